@@ -38,6 +38,8 @@ type Count struct {
 	Icon  string
 	Path  string
 	Count int
+
+	Figure bool // a statistic ("今日接诊") rather than waiting work
 }
 
 // TaskKind describes tasks to a store.

@@ -138,7 +138,7 @@ type Page struct {
 	Back string // path of the page before; empty is the home page
 }
 
-// Entry is a tile on a home page.
+// Entry is a tile on a resident's home page, or an item of the staff menu.
 type Entry struct {
 	Icon   string
 	Label  string // zh-CN
@@ -146,4 +146,6 @@ type Entry struct {
 	Order  int
 	Roles  []Role // who sees it; nil: everybody whom the view allows
 	Item   string // service item of the catalogue that can take it offline; empty: always there
+
+	Group MenuGroup // in the staff menu; empty: MenuGroupFor the purpose of the view
 }
