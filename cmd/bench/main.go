@@ -24,6 +24,7 @@ import (
 
 	"xiangyi/cmd/bench/bare"
 	"xiangyi/cmd/internal/corpus"
+	"xiangyi/cmd/internal/version"
 	"xiangyi/replication/frame"
 )
 
@@ -92,6 +93,7 @@ func train(ctx context.Context, number uint32) error {
 }
 
 func main() {
+	version.ExitIfAsked("bench")
 	if len(os.Args) > 1 && os.Args[1] == "bare" { // a process of the floor that the county is compared with
 		if err := bare.Main(context.Background(), os.Args[2:], os.Stdin, os.Stdout); err != nil {
 			fmt.Fprintf(os.Stderr, "bench bare: %v\n", err)

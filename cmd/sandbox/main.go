@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/internal/version"
 	"xiangyi/cmd/sandbox/control"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/episode"
@@ -44,6 +45,7 @@ type options struct {
 }
 
 func main() {
+	version.ExitIfAsked("sandbox")
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	err := run(ctx, os.Args[1:])
 	stop()

@@ -11,11 +11,12 @@ import (
 	"net/netip"
 	"net/url"
 	"os"
-	"os/exec"
+	"os/signal"
 	"strings"
 	"time"
 
 	"github.com/go-json-experiment/json"
+	"golang.org/x/term"
 
 	"xiangyi/cloud/portal"
 	"xiangyi/protocol"
@@ -74,12 +75,12 @@ func unseen(what, file, needed string) (string, error) {
 		}
 		defer f.Close()
 		from = bufio.NewReader(io.LimitReader(f, 1<<10))
-	} else if echo("-echo") == nil { // else there is no terminal, and nobody watches
-		fmt.Fprintf(os.Stderr, "%s: ", what)
-		defer func() {
-			_ = echo("echo")
-			fmt.Fprintln(os.Stderr)
-		}()
+	} else if interactive() {
+		secret, err := readHidden(what)
+		if err != nil {
+			return "", err
+		}
+		from = bufio.NewReader(strings.NewReader(secret + "\n"))
 	}
 	line, err := from.ReadString('\n')
 	if line = strings.TrimRight(line, "\r\n"); line == "" {
@@ -88,10 +89,32 @@ func unseen(what, file, needed string) (string, error) {
 	return line, nil
 }
 
-func echo(how string) error {
-	c := exec.Command("stty", how)
-	c.Stdin = os.Stdin
-	return c.Run()
+func interactive() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
+
+// readHidden prompts without echo, and turns echo back on after Ctrl-C too.
+func readHidden(prompt string) (string, error) {
+	fd := int(os.Stdin.Fd())
+	state, err := term.GetState(fd)
+	if err != nil {
+		return "", err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	fmt.Fprintf(os.Stderr, "%s: ", prompt)
+	defer fmt.Fprintln(os.Stderr)
+	var secret []byte
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		secret, err = term.ReadPassword(fd)
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return string(secret), err
+	case <-ctx.Done():
+		return "", errors.Join(errors.New("interrupted"), term.Restore(fd, state))
+	}
 }
 
 // address is where the password goes: in the clear to this machine alone.

@@ -19,6 +19,7 @@ import (
 	"reflect"
 	"syscall"
 
+	"xiangyi/cmd/internal/version"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )
@@ -157,7 +158,12 @@ func (f Final) Unwrap() error { return f.Cause }
 func Main(name string, run func(ctx context.Context, config string, log *slog.Logger) error) {
 	config := flag.String("config", name+".json", "configuration file")
 	verbose := flag.Bool("v", false, "say more")
+	showVersion := flag.Bool("version", false, "print the version and exit")
 	flag.Parse()
+	if *showVersion {
+		fmt.Println(name, version.String())
+		return
+	}
 	level := slog.LevelInfo
 	if *verbose {
 		level = slog.LevelDebug

@@ -1,0 +1,164 @@
+package main
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+const overview = `xyctl installs and operates a Xiangyi county and its stations.
+
+Exit status: 0 success, 1 a check found a fault, 2 the command could not be carried out.`
+
+const overviewExamples = `  xyctl doctor 127.0.0.1:8091
+  source <(xyctl completion bash)`
+
+var groups = []struct{ title, commands string }{
+	{"Install", "init token join enrol config found"},
+	{"Operate", "start stop status doctor nodes stations update"},
+	{"Back up and recover", "backup recover restore"},
+	{"Keys and audit", "certs keys safe sign verify audit"},
+	{"Devices and testing", "devices triage simulate"},
+}
+
+// parentSummaries summarises the words that only group subcommands.
+var parentSummaries = map[string]string{
+	"audit":    "Prove, verify and export the audit log",
+	"backup":   "Make and test backups",
+	"certs":    "Show and renew a node's TLS certificate",
+	"config":   "Check a configuration file",
+	"devices":  "List, probe, decode and simulate devices",
+	"keys":     "Create, export and rotate keys",
+	"safe":     "Manage a machine's keystore",
+	"stations": "Disconnect or close a station",
+	"update":   "Pack and verify station updates",
+}
+
+func groupOf(word string) string {
+	for _, g := range groups {
+		if slices.Contains(strings.Fields(g.commands), word) {
+			return g.title
+		}
+	}
+	return ""
+}
+
+var (
+	synopsisFlag = regexp.MustCompile(`--([a-z][a-z-]*)( [^-\[(|\s])?`)
+	synopsisPart = regexp.MustCompile(`\S*--[a-z-]+ [^-\[(|\s]\S*|\S+`) // a flag stays on one line with its value
+)
+
+// describe fills in help and declares the flags for completion.
+func (c command) describe(cmd *cobra.Command) {
+	cmd.Use += " " + wrap(c.args, "\n      ")
+	cmd.Short, _, _ = strings.Cut(strings.TrimSuffix(c.what, "."), ". ")
+	cmd.Long = wrap(c.what, "\n")
+	cmd.Example = "  " + wrap("xyctl "+c.words+" "+c.example, " \\\n      ")
+	for _, m := range synopsisFlag.FindAllStringSubmatch(c.args, -1) {
+		name, usage := m[1], cmp.Or(flagHelp[c.words+" "+m[1]], flagHelp[m[1]])
+		switch {
+		case cmd.Flags().Lookup(name) != nil:
+		case m[2] == "":
+			cmd.Flags().Bool(name, false, usage)
+		default:
+			cmd.Flags().String(name, "", usage)
+		}
+	}
+}
+
+func wrap(text, newline string) string {
+	const width = 76
+	var lines []string
+	for _, part := range synopsisPart.FindAllString(text, -1) {
+		if last := len(lines) - 1; last >= 0 && len(lines[last])+len(part) < width {
+			lines[last] += " " + part
+		} else {
+			lines = append(lines, part)
+		}
+	}
+	return strings.Join(lines, newline)
+}
+
+// flagHelp is keyed by a flag's name, or by command and name where it means something else there.
+var flagHelp = map[string]string{
+	"after":               "oldest version that may take this update",
+	"anchors":             "trusted update CAs, PEM",
+	"aside":               "parent of the scratch directory",
+	"at":                  "time to verify at, RFC 3339",
+	"auditor":             "first auditor, as LOGIN=NAME",
+	"binary":              "station program to pack",
+	"by":                  "name of the replacement node",
+	"ca":                  "CA certificate",
+	"ca-key":              "CA private key",
+	"cert":                "certificate file",
+	"change":              "position of a Change, or restored",
+	"clock":               "offset of the device's clock",
+	"code":                "current second-factor code",
+	"config":              "configuration file",
+	"county":              "file with the county's escrow public key",
+	"crl":                 "revocation list",
+	"data":                "a stopped node's data directory",
+	"days":                "validity in days",
+	"drop":                "inject dropped connections",
+	"exact-peers":         "restore only the nodes listed under peers",
+	"exchange":            "make a GM-TLS key exchange certificate",
+	"explain":             "include the reasons",
+	"for":                 "how long to run, such as 10m",
+	"from":                "first day, YYYY-MM-DD",
+	"head":                "signed head saved by audit head",
+	"hospital":            "name of the county hospital",
+	"hours":               "validity in hours",
+	"in":                  "input to read",
+	"json":                "print JSON lines",
+	"key":                 "key file",
+	"key-out":             "write a new unlock key to this file",
+	"lang":                "language: en or zh",
+	"link":                "symbolic link to the pseudo-terminal",
+	"list":                "revocation list to update",
+	"login":               "your portal login",
+	"models":              "directory of your own device profiles",
+	"name":                "name of the node, key or key holder",
+	"new-passphrase-file": "read the new passphrase from this file",
+	"node":                "a node's ops address",
+	"noise":               "inject line noise",
+	"operator":            "first operator, as LOGIN=NAME",
+	"organisation":        "organisation in the certificate",
+	"out":                 "file to write",
+	"paper":               "restore plan shared by all nodes",
+	"passphrase-file":     "read the passphrase from this file",
+	"password-file":       "read the password from this file",
+	"person":              "sample person to measure",
+	"portal":              "portal URL, or the local node's ops address",
+	"profile":             "fault profile",
+	"program":             "installed program to compare",
+	"proof":               "proof file",
+	"raft":                "the node's raft address",
+	"reason":              "reason for the audit log",
+	"repair":              "rebuild index rows that differ",
+	"replace":             "replace the station's current machine",
+	"roots":               "trusted root certificates",
+	"running":             "version that the station runs",
+	"safe":                "keystore file",
+	"secrets":             "the county's secrets.json",
+	"security":            "first security officer, as LOGIN=NAME",
+	"seed":                "random seed",
+	"seeds":               "range of random seeds",
+	"sig":                 "signature file",
+	"since":               "earlier signed head",
+	"keys revoke since":   "when the key was lost, RFC 3339",
+	"site":                "station ID",
+	"stays":               "how long the person stays",
+	"stdio":               "use standard input and output",
+	"stuck":               "simulate a stuck device",
+	"sure":                "allow fewer than three nodes",
+	"target":              "platform, such as linux/arm64",
+	"tcp":                 "listen on this address",
+	"to":                  "last day, YYYY-MM-DD",
+	"torn":                "inject truncated frames",
+	"version":             "version of the update",
+	"whole":               "make a full backup",
+	"simulate whole":      "simulate with the real stores and services",
+}
