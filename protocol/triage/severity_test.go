@@ -115,21 +115,29 @@ func TestSeverityModelOnHeldOutCases(t *testing.T) {
 	if testing.Short() {
 		t.Skip("trains several models")
 	}
-	var all []example
+	talk := newChatter(t)
+	var all, wordy []example
 	for _, c := range readCases(t, tuningCases) {
 		x := example{features: Default().gather(c.Case).features()}
 		if c.urgency == "e" {
 			x.label = 1
 		}
 		all = append(all, x)
+		wordy = append(wordy, example{Default().gather(talk.wrap(c.Case)).features(), x.label})
 	}
 	plain := plainComplaints()
+	for range 1200 {
+		plain = append(plain, example{features: Default().gather(talk.enquiry()).features()})
+	}
+	for range 200 {
+		plain = append(plain, example{features: Default().gather(talk.minorIllness()).features()})
+	}
 	var raised, total [2]int
 	for fold := range 5 {
 		rest := slices.Clone(plain)
 		for i, x := range all {
 			if i%5 != fold {
-				rest = append(rest, x)
+				rest = append(rest, x, wordy[i])
 			}
 		}
 		w := train(rest)
@@ -144,7 +152,7 @@ func TestSeverityModelOnHeldOutCases(t *testing.T) {
 		t.Error("want at least 60 % and at most 15 %")
 	}
 	if *update {
-		writeWeights(t, train(append(all, plain...)))
+		writeWeights(t, train(slices.Concat(all, wordy, plain)))
 	}
 }
 
