@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/archive"
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cloud/portal/openid"
@@ -89,6 +90,8 @@ type HospitalConfig struct {
 	From callers.Machines
 	// TLS is what both sides show and believe, in both directions; nil: messages are in clear.
 	TLS *tls.Config
+	// Profiles translate the dialects of its systems; nil: the default dialect.
+	Profiles *profile.Set
 }
 
 // Clear lists the addresses at which messages leave this machine, or come to it, in clear.

@@ -179,6 +179,7 @@ func (n *Node) loops() []*connect.Loop {
 	}
 	if n.Hospital.Addr != "" {
 		to := hospital.Config{Addr: n.Hospital.Addr, TLS: n.Hospital.TLS, Timeout: 10 * time.Second, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Organisation: n.Hospital.Organisation}
+		to.Profiles = n.Hospital.Profiles
 		add(hospital.New(to), care.Hospital)
 		to.Addr = cmp.Or(n.Hospital.Records, to.Addr)
 		add(hospital.NewRecords(to), care.HospitalRecords)

@@ -117,7 +117,7 @@ func Open(c Config) (_ *Node, err error) {
 		return nil, err
 	}
 	if c.Hospital.Listen != "" {
-		if n.inbox, err = hospital.Listen(hospital.InboxConfig{Addr: c.Hospital.Listen, TLS: c.Hospital.TLS, From: c.Hospital.From,
+		if n.inbox, err = hospital.Listen(hospital.InboxConfig{Addr: c.Hospital.Listen, TLS: c.Hospital.TLS, From: c.Hospital.From, Profiles: c.Hospital.Profiles,
 			Hospital: []string{c.Hospital.Addr, c.Hospital.Records}, Organisation: c.Hospital.Organisation, Engine: n.engine, Store: n.ledger, Now: c.Now, Log: c.Log}); err != nil {
 			return nil, err
 		}

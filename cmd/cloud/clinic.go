@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/callers"
@@ -18,12 +19,16 @@ type clinic struct {
 	Records      string           `json:"records"`
 	Listen       string           `json:"listen"`
 	Organisation care.ID          `json:"organisation"`
-	From         callers.Machines `json:"from"` // who speaks in its name at listen; empty: the machines of addr and records
-	TLS          boot.TLSFiles    `json:"tls"`  // ca signed what the hospital shows; without cert and key this node shows its own; without ca all is in clear
+	Profiles     string           `json:"profiles"` // file of mapping profiles
+	From         callers.Machines `json:"from"`     // who speaks in its name at listen; empty: the machines of addr and records
+	TLS          boot.TLSFiles    `json:"tls"`      // ca signed what the hospital shows; without cert and key this node shows its own; without ca all is in clear
 }
 
 func (h *clinic) config(own boot.TLSFiles, key *safe.Key) (c cluster.HospitalConfig, err error) {
 	c = cluster.HospitalConfig{Addr: h.Addr, Records: h.Records, Listen: h.Listen, Organisation: h.Organisation, From: h.From}
+	if c.Profiles, err = profile.Load(h.Profiles); err != nil {
+		return c, fmt.Errorf("hospital.profiles: %w", err)
+	}
 	if h.TLS == (boot.TLSFiles{}) {
 		return c, nil
 	}

@@ -147,6 +147,7 @@ func pid(id care.ID, p *care.Person) hl7.Segment {
 const (
 	authority    = "XY" // who gives out our person identifiers, in PID-3.4
 	residentCard = "01" // CV02.01.101
+	passportType = "03"
 )
 
 // Repeatable implements connect.Letter: many hospitals book what they hear.

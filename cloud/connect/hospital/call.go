@@ -6,11 +6,13 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"time"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -23,6 +25,10 @@ type caller struct {
 	timeout time.Duration
 	conn    net.Conn
 	in      *bufio.Scanner
+
+	transport Transport // replaces the connection
+	profiles  *profile.Set
+	log       *slog.Logger
 }
 
 // dialTimeout bounds how long a hospital may be looked for.
@@ -30,6 +36,9 @@ const dialTimeout = 5 * time.Second
 
 // reach makes sure that there is a connection that is not known to be dead.
 func (c *caller) reach(ctx context.Context) error {
+	if c.transport != nil {
+		return c.transport.Reach(ctx)
+	}
 	if c.conn != nil && !c.alive() {
 		c.close()
 	}
@@ -87,9 +96,9 @@ func silent(conn net.Conn, wait time.Duration) error {
 	}
 }
 
-// call sends a message and gives its answer. ErrAway means that nothing was
+// callMLLP sends a message and gives its answer. ErrAway means that nothing was
 // sent; any other error that it may have been.
-func (c *caller) call(ctx context.Context, m *hl7.Message) (*hl7.Message, error) {
+func (c *caller) callMLLP(ctx context.Context, m *hl7.Message) (*hl7.Message, error) {
 	b, err := m.Encode()
 	if err != nil {
 		return nil, fmt.Errorf("write message: %w", err)
@@ -133,7 +142,7 @@ func (c *caller) answerTo(id string) (*hl7.Message, error) {
 	if !c.in.Scan() {
 		return nil, errors.Join(errors.New("connection ended before the answer"), c.in.Err())
 	}
-	answer, err := hl7.Decode(c.in.Bytes())
+	answer, err := c.profiles.Sender(c.in.Bytes()).Decode(c.in.Bytes())
 	if err != nil {
 		return nil, err
 	}
@@ -144,6 +153,9 @@ func (c *caller) answerTo(id string) (*hl7.Message, error) {
 }
 
 func (c *caller) close() {
+	if c.transport != nil {
+		c.transport.Close()
+	}
 	if c.conn != nil {
 		_ = c.conn.Close()
 		c.conn = nil

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/report"
@@ -65,29 +66,6 @@ func (in *Inbox) hear(ctx context.Context, frame []byte) (answers []*hl7.Message
 	return answers
 }
 
-func (in *Inbox) hearOne(ctx context.Context, raw []byte) []*hl7.Message {
-	m, err := hl7.Decode(raw)
-	if err != nil {
-		return []*hl7.Message{in.unreadable(ctx, raw, err)}
-	}
-	kind, event := m.Type()
-	code, problems := hl7.Accepted, []hl7.Problem(nil)
-	err = in.act(ctx, m, raw)
-	var f *fault
-	switch {
-	case errors.As(err, &f):
-		code, problems = hl7.Failed, []hl7.Problem{f.Problem}
-	case err != nil:
-		code, problems = hl7.Rejected, []hl7.Problem{{Code: hl7.ApplicationInternal, Text: "县里暂时不能保存，请稍后用原消息重发"}}
-	}
-	log := in.Log.Info
-	if err != nil {
-		log = in.Log.Warn
-	}
-	log("hospital's message", "type", kind+"^"+event, "control", m.ControlID(), "answer", string(code), "err", err)
-	return in.answers(m, code, problems)
-}
-
 // answers puts a verdict into the mode that the sender speaks.
 func (in *Inbox) answers(m *hl7.Message, code hl7.AckCode, problems []hl7.Problem) []*hl7.Message {
 	var out []*hl7.Message
@@ -120,10 +98,10 @@ func (in *Inbox) controlID() string {
 
 // act does what a message asks for, all of it committed when it returns nil. A fault is on record for staff before it
 // is returned.
-func (in *Inbox) act(ctx context.Context, m *hl7.Message, raw []byte) error {
+func (in *Inbox) act(ctx context.Context, m *hl7.Message, p *profile.Profile, key string) error {
 	reading, done := context.WithTimeout(ctx, patience)
 	defer done()
-	deeds, err := in.read(reading, m)
+	deeds, err := in.readFrom(reading, m, p)
 	var f *fault
 	if err != nil && !errors.As(err, &f) {
 		return err
@@ -131,7 +109,7 @@ func (in *Inbox) act(ctx context.Context, m *hl7.Message, raw []byte) error {
 	if f != nil && len(deeds) == 0 {
 		deeds = wholeRefusal(m, f)
 	}
-	return cmp.Or(in.run(ctx, m, deeds, keyOf("", identity(m, raw)...)), err)
+	return cmp.Or(in.run(ctx, m, deeds, key), err)
 }
 
 // run commits the actions of a message. It goes on after one that is refused, and returns the first such fault.
@@ -160,15 +138,20 @@ func faultOf(r *protocol.Refusal) *fault {
 	return wrong(hl7.DataType, "", 0, fmt.Sprintf(r.Words, r.Args...))
 }
 
-// read turns a message into deeds.
-func (in *Inbox) read(ctx context.Context, m *hl7.Message) ([]deed, error) {
-	kind, event := m.Type()
+// readFrom checks the header of a translated message and turns it into actions.
+func (in *Inbox) readFrom(ctx context.Context, m *hl7.Message, p *profile.Profile) ([]deed, error) {
 	switch processing := code(m.First("MSH"), 11); {
 	case m.ControlID() == "":
 		return nil, wrong(hl7.RequiredFieldMissing, "MSH", 10, "缺少消息编号 MSH-10")
 	case processing != "" && processing != "P":
 		return nil, wrong(hl7.UnsupportedProcessingID, "MSH", 11, "这里只收正式消息（MSH-11 为 P），测试消息不保存")
 	}
+	return in.read(ctx, m)
+}
+
+// read turns a message that means the same under every profile into actions.
+func (in *Inbox) read(ctx context.Context, m *hl7.Message) ([]deed, error) {
+	kind, event := m.Type()
 	switch kind + "^" + event {
 	case "ORU^R01", "OUL^R21", "OUL^R22", "OUL^R23", "OUL^R24":
 		return in.reports(ctx, m)

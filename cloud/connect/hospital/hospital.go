@@ -1,7 +1,6 @@
 package hospital
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"log/slog"
@@ -9,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
@@ -27,6 +27,9 @@ type Config struct {
 	Log     *slog.Logger
 
 	Organisation care.ID // which of our organisations it is
+
+	Profiles  *profile.Set // nil: the default dialect
+	Transport Transport    // nil: MLLP to Addr
 }
 
 // Hospital is the connector of outgoing messages. It implements
@@ -39,7 +42,9 @@ type Hospital struct {
 
 // New makes the connector. It connects when there is something to say.
 func New(c Config) *Hospital {
-	return &Hospital{Config: c, line: caller{addr: c.Addr, tls: c.TLS, timeout: cmp.Or(c.Timeout, 10*time.Second)}}
+	h := &Hospital{Config: c, line: newCaller(c)}
+	h.line.transport = c.Transport
+	return h
 }
 
 // Name implements connect.Connector.

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/hl7"
@@ -30,6 +31,8 @@ type InboxConfig struct {
 	Store        protocol.Store
 	Now          func() time.Time
 	Log          *slog.Logger
+	Profiles     *profile.Set // nil: the default dialect
+	Journal      Journal      // optional
 }
 
 // Inbox takes the hospital's messages, one after the other on each connection.
@@ -58,7 +61,9 @@ func Listen(c InboxConfig) (*Inbox, error) {
 	if c.TLS != nil {
 		l = tls.NewListener(l, c.TLS)
 	}
-	return &Inbox{InboxConfig: c, listener: l, conns: map[net.Conn]bool{}}, nil
+	in := NewInbox(c)
+	in.listener = l
+	return in, nil
 }
 
 // Addr is where it listens, host:port.

@@ -13,6 +13,7 @@ import (
 // whose reads who the report is about: our own identifier, the resident
 // identity number, or both.
 func (g *group) whose(out *report.Incoming) error {
+	passport := ""
 	for _, id := range g.pid.Field(3) {
 		number, kind := strings.TrimSpace(id.Text(1)), id.Text(5)
 		switch {
@@ -21,6 +22,8 @@ func (g *group) whose(out *report.Incoming) error {
 			out.Person = care.ID(number)
 		case kind == "NI" || kind == "NNCHN":
 			out.Document = care.Document{Type: residentCard, Number: plain(number)}
+		case kind == "PPN" && !isNumber(number):
+			passport = strings.ToUpper(number)
 		case (kind == "" || len(number) == 18) && isNumber(number) && out.Document.Number == "":
 			// Vendors name the type as they like. The check digit tells this number from a card number.
 			out.Document = care.Document{Type: residentCard, Number: plain(number)}
@@ -30,6 +33,9 @@ func (g *group) whose(out *report.Incoming) error {
 		if old := code(g.pid, field); out.Document.Number == "" && isNumber(old) && (field == 19 || len(old) == 18) {
 			out.Document = care.Document{Type: residentCard, Number: plain(old)}
 		}
+	}
+	if passport != "" && out.Person == "" && out.Document.Number == "" {
+		out.Document = care.Document{Type: passportType, Number: passport}
 	}
 	switch {
 	case out.Person == "" && out.Document.Number == "":

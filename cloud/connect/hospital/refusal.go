@@ -1,6 +1,7 @@
 package hospital
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -41,17 +42,34 @@ var unreadableWords = map[hl7.Kind]string{
 	hl7.BadText:        "消息里有乱码，与 MSH-18 的字符集不符",
 }
 
-// unreadable answers bytes that are no valid message, after listing for staff what can be made out of them.
-func (in *Inbox) unreadable(ctx context.Context, raw []byte, why error) *hl7.Message {
+func keepAlive(frame []byte) bool { return len(bytes.TrimSpace(frame)) == 0 }
+
+// decodeFault words a decoding error for the sender.
+func decodeFault(why error) *fault {
+	bad := &hl7.Error{Kind: hl7.BadSegment}
+	errors.As(why, &bad)
+	return wrong(bad.Code(), "", 0, cmp.Or(unreadableWords[bad.Kind], "消息不符合 HL7 v2 的格式，无法读取"))
+}
+
+// noteUnreadable lists for staff what can be made out of bytes that are no valid message, and returns their fault.
+func (in *Inbox) noteUnreadable(ctx context.Context, raw []byte, why error) error {
 	in.Log.Warn("hospital's message cannot be read", "err", why)
-	var bad *hl7.Error
-	if !errors.As(why, &bad) || len(strings.TrimSpace(string(raw))) == 0 { // an empty frame is a keep-alive
-		return hl7.Refuse(raw, why, in.controlID(), in.Now())
+	f := decodeFault(why)
+	if keepAlive(raw) {
+		return f
 	}
-	f := wrong(bad.Code(), "", 0, cmp.Or(unreadableWords[bad.Kind], "消息不符合 HL7 v2 的格式，无法读取"))
-	m := hl7.DecodeLenient(raw)
+	m := in.Profiles.Sender(raw).Read(hl7.DecodeLenient(raw))
 	if err := in.run(ctx, m, wholeRefusal(m, f), keyOf("", raw)); err != nil && !errors.As(err, new(*fault)) {
-		return hl7.Refuse(raw, err, in.controlID(), in.Now()) // not on record yet: the hospital must try again
+		return err // not on record yet: the hospital must try again
+	}
+	return f
+}
+
+// unreadable answers a frame that is too large to be read.
+func (in *Inbox) unreadable(ctx context.Context, raw []byte, why error) *hl7.Message {
+	var f *fault
+	if err := in.noteUnreadable(ctx, raw, why); !errors.As(err, &f) {
+		return hl7.Refuse(raw, err, in.controlID(), in.Now())
 	}
 	answer := hl7.Refuse(raw, why, in.controlID(), in.Now())
 	answer.First("MSA").Set(3, hl7.Text(f.Text))

@@ -161,7 +161,7 @@ func before25(version string) bool {
 // or CE in the enhanced mode. What can be made out of MSH is answered to; of the rest nothing is repeated. An err that is not
 // an *Error is our own trouble: AR or CR, and the sender tries again.
 func Refuse(raw []byte, err error, id string, at time.Time) *Message {
-	m := salvage(raw)
+	m := SalvageHeader(raw)
 	code, problem := Rejected, Problem{Code: ApplicationInternal}
 	var refused *Error
 	if errors.As(err, &refused) {
@@ -176,8 +176,8 @@ func Refuse(raw []byte, err error, id string, at time.Time) *Message {
 // maxHeader bounds what is looked at of a message that is no message.
 const maxHeader = 4 << 10
 
-// salvage reads the MSH of raw as well as it can be read, or returns an empty one.
-func salvage(raw []byte) *Message {
+// SalvageHeader reads the MSH of raw as well as it can be read, or returns an empty one.
+func SalvageHeader(raw []byte) *Message {
 	line := trim(raw)
 	line = line[:min(len(line), maxHeader)]
 	if i := strings.IndexAny(string(line), "\r\n"); i >= 0 {
