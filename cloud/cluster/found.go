@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -25,7 +26,8 @@ type Founding struct {
 const FoundingPlace care.ID = "c1"
 
 // found answers the tool by which a county gets its first accounts. There are none before, so nobody is asked who they are; who
-// is on this machine has its secrets anyway. It does all or, said again, the rest; the people come last.
+// is on this machine has its secrets anyway. It does all or, said again, the rest; the people come last,
+// and only then the baseline of the access tables, which a running county must not get this way.
 func (n *Node) found(w http.ResponseWriter, r *http.Request) {
 	var in Founding
 	if err := json.UnmarshalRead(http.MaxBytesReader(w, r.Body, 64<<10), &in); err != nil {
@@ -39,7 +41,7 @@ func (n *Node) found(w http.ResponseWriter, r *http.Request) {
 	}
 	hospital := catalogue.OrganisationInput{ID: FoundingPlace, Name: in.Hospital, Type: catalogue.TypeCounty}
 	for _, q := range slices.Concat([]care.Request{catalogue.Place(hospital)}, catalogue.Functions(), identity.Initial(), appointment.Questions(),
-		[]care.Request{{Actor: care.Machine("setup"), Name: identity.FoundCounty, Input: people}}) {
+		[]care.Request{{Actor: care.Machine("setup"), Name: identity.FoundCounty, Input: people}, privacy.Baseline(n.portal.Roster)}) {
 		_, err := n.portal.Do(r.Context(), q)
 		refusal, refused := protocol.AsRefusal(err)
 		switch {

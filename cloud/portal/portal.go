@@ -17,7 +17,7 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-// Config of a portal. Web.Channel, Frame and SignIn are filled in.
+// Config of a portal. Web.Channel, Frame, SignIn and Search are filled in.
 type Config struct {
 	Web     web.Config
 	Place   string
@@ -41,6 +41,7 @@ type Portal struct {
 func New(c Config) (*Portal, error) {
 	p := &Portal{config: c}
 	c.Web.Channel, c.Web.SignIn, c.Web.Frame = care.Portal, "/identity/signin", p.frame
+	c.Web.Search = "/identity/find"
 	host, err := web.New(c.Web)
 	if err != nil {
 		return nil, err

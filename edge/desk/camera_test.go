@@ -40,7 +40,7 @@ func TestADoctorTakesAPhotoWithTheDesksOwnCamera(t *testing.T) {
 	defer r.desk.Close()
 	tab := webtest.Browser(t, 1280, 900, webtest.Seeing)
 	webtest.Open(t, tab, server.URL+"/media/person/"+string(s.Actor.ID))
-	webtest.Eval[bool](t, tab, `(document.querySelector('details').open = true)`)
+	webtest.Eval[bool](t, tab, `(document.querySelector('main details').open = true)`)
 	webtest.Clean(t, tab)
 	const until = `const until = async (is) => { for (let i = 0; i < 600 && !is(); i++) await new Promise((f) => setTimeout(f, 50)); return is(); };`
 	taken := webtest.Eval[string](t, tab, `(async () => { `+until+`

@@ -16,7 +16,7 @@ import (
 	"xiangyi/protocol/host/web"
 )
 
-// Config of a desk. Web.Channel, Frame, Fresh and SignIn are filled in.
+// Config of a desk. Web.Channel, Frame, Fresh, SignIn and Search are filled in.
 type Config struct {
 	Web     web.Config
 	Place   string
@@ -35,6 +35,7 @@ type Desk struct {
 func New(c Config) (*Desk, error) {
 	d := &Desk{config: c}
 	c.Web.Channel, c.Web.SignIn, c.Web.Frame, c.Web.Fresh = care.Desk, "/identity/signin", d.frame, d.fresh
+	c.Web.Search = "/identity/find"
 	host, err := web.New(c.Web)
 	if err != nil {
 		return nil, err

@@ -15,6 +15,8 @@ import (
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/privacy"
+	"xiangyi/protocol/care/roster"
 )
 
 // Person works in the county of the demonstration.
@@ -76,5 +78,6 @@ func Requests(sites []protocol.Site, passwords map[string]string) []care.Request
 	}
 	out = append(out, papers(enrolled, time.Now())...)
 	out = append(append(out, officer()), agreements(time.Now(), clinic, archive, carrier)...)
+	out = append(out, privacy.Baseline(roster.Services()))
 	return slices.Concat(out, prices(), healthAdvice(), routes(), payments(), consultations(enrolled), teleconsultations(), medicines(), pharmacies(time.Now()), appointment.Initial(sites...))
 }

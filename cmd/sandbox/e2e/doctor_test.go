@@ -118,7 +118,7 @@ func (w *world) entersReading(t *testing.T) {
 }
 
 // unfold opens what a page keeps folded.
-const unfold = "document.querySelectorAll('details').forEach((d) => { d.open = true; }), true"
+const unfold = "document.querySelectorAll('main details').forEach((d) => { d.open = true; }), true"
 
 // keepsPhoto takes a photo into somebody's record, and sees it arrive in the county.
 func (w *world) keepsPhoto(t *testing.T) {

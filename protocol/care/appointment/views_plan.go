@@ -104,7 +104,7 @@ var allotmentPage = care.Show(care.View{
 		if err != nil {
 			return out, err
 		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: n.Department}, {Text: n.Org}, {Text: string(a.Value.Site)},
+		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: n.Department}, {Text: n.Org}, {Text: care.SiteLabel(l, a.Value.Site)},
 			figure(a.Value.Share), figure(a.Value.Reserve), figure(a.Value.Before)}})
 	}
 	departments, err := departmentOptions(l, "")

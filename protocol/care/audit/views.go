@@ -95,7 +95,7 @@ func (t titles) mine() care.View {
 				if err != nil {
 					return page, err
 				}
-				table.Rows = append(table.Rows, screen.Row{Cells: []screen.Cell{{Text: clock(e.First)}, {Text: name, Note: string(e.Site)}, {Text: t.of(e.Action)}}})
+				table.Rows = append(table.Rows, screen.Row{Cells: []screen.Cell{{Text: clock(e.First)}, {Text: name, Note: care.SiteLabel(l, e.Site)}, {Text: t.of(e.Action)}}})
 			}
 			page.Days = append(page.Days, DayRows{table, d.Value.More})
 		}
@@ -203,8 +203,8 @@ func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom s
 		if last := clock(e.Last); last != when {
 			when += "–" + last
 		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: when}, {Text: name, Note: string(e.Actor) + " · " + string(e.Site), Href: "/audit/staff?actor=" + string(e.Actor)},
-			{Text: t.of(e.Action), Note: string(e.Action)}, {Mark: &mark}, {Text: fmt.Sprint(e.Times)}}})
+		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: when}, {Text: name, Note: care.SiteLabel(r, e.Site), Href: "/audit/staff?actor=" + string(e.Actor)},
+			{Text: t.of(e.Action)}, {Mark: &mark}, {Text: fmt.Sprint(e.Times)}}})
 	}
 	return out, nil
 }

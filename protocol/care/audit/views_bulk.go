@@ -64,7 +64,7 @@ func bulkPage() care.View {
 			if err != nil {
 				return page, err
 			}
-			page.Table.Rows = append(page.Table.Rows, bulkCells(b, name, l.Now()))
+			page.Table.Rows = append(page.Table.Rows, bulkCells(l, b, name, l.Now()))
 			if b.State == care.BulkAsked && b.By != l.Actor.ID && l.Site() == protocol.County && decides(l.Actor.Role, b.Role) {
 				page.Open = append(page.Open, bulkForm(all[i].Ref.ID, b, name))
 			}
@@ -89,7 +89,7 @@ func lastDay(until time.Time) string {
 	return until.Add(-time.Second).In(care.Zone).Format(time.DateOnly)
 }
 
-func bulkCells(b *care.Bulk, name string, now time.Time) screen.Row {
+func bulkCells(l *care.Look, b *care.Bulk, name string, now time.Time) screen.Row {
 	mark, note := bulkMarks[b.State], b.Note
 	if b.State == care.BulkApproved && !b.Until.After(now) {
 		mark = screen.Mark{Kind: screen.Info, Text: "已到期"}
@@ -97,7 +97,7 @@ func bulkCells(b *care.Bulk, name string, now time.Time) screen.Row {
 	if b.Approver != "" {
 		note = string(b.Approver) + " " + note
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: b.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: name, Note: string(b.Site)}, {Text: b.Why}, {Text: strconv.Itoa(b.Most)}, {Text: lastDay(b.Until)}, {Mark: &mark, Note: note}}}
+	return screen.Row{Cells: []screen.Cell{{Text: b.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: name, Note: care.SiteLabel(l, b.Site)}, {Text: b.Why}, {Text: strconv.Itoa(b.Most)}, {Text: lastDay(b.Until)}, {Mark: &mark, Note: note}}}
 }
 
 func bulkForm(id care.ID, b *care.Bulk, name string) BulkRow {

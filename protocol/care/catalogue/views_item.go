@@ -37,7 +37,7 @@ func items() care.View {
 			i := &f.Value
 			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: strconv.Itoa(i.Order)}, {Text: i.Title, Href: path(f.Ref.ID), Note: i.Detail}, {Mark: stateMark(i.State)},
-				{Text: strconv.Itoa(i.Version)}, {Text: stamp(i)}, {Text: string(i.By)}}})
+				{Text: strconv.Itoa(i.Version)}, {Text: stamp(i)}, {Text: care.StaffLabel(l, i.By)}}})
 		}
 		return List{t, addTo(l, "起草服务事项", "/catalogue/items/new")}, nil
 	})
@@ -188,7 +188,7 @@ func history(r protocol.Reader, id care.ID) (screen.Table, error) {
 			return t, err
 		}
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{{Text: stamp(&i)}, {Text: strconv.Itoa(i.Version)}, {Mark: stateMark(i.State)},
-			{Text: i.Reason}, {Text: string(i.By)}}})
+			{Text: i.Reason}, {Text: care.StaffLabel(r, i.By)}}})
 	}
 	return t, err
 }

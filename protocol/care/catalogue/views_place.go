@@ -22,6 +22,7 @@ type TerminalRow struct {
 	Name      string
 	Room      string
 	Site      protocol.Site
+	Place     string // name of Site
 	Owner     string
 	Abilities []string
 	Theme     string
@@ -42,7 +43,7 @@ func terminals() care.View {
 			None: screen.Empty{Icon: "tv", Title: "还没有终端", Text: "请县里的管理员登记。"}}
 		for _, f := range found {
 			t := &f.Value
-			row := TerminalRow{ID: f.Ref.ID, Name: t.Name, Room: t.Room, Site: t.Site, Owner: ownerWord(t.Owner),
+			row := TerminalRow{ID: f.Ref.ID, Name: t.Name, Room: t.Room, Site: t.Site, Place: care.SiteLabel(l, t.Site), Owner: ownerWord(t.Owner),
 				Theme: themeWord(t.Theme), Mark: serviceMark(t.Retired)}
 			for _, c := range t.Capabilities {
 				row.Abilities = append(row.Abilities, capabilityWord(c))

@@ -22,7 +22,7 @@ func Service() care.Service {
 	return care.Service{
 		Name: "checklist", Title: "合规清单", Screens: screens, Views: []care.View{page()},
 		Pages: []care.Page{{Path: "/checklist", Channels: "portal", View: "checklist.page", Template: "checklist/page", Title: "合规清单",
-			Entry: &care.Entry{Icon: "list-checks", Label: "合规清单", Detail: "每一条由什么证明", Order: 90}}},
+			Entry: &care.Entry{Group: care.MenuSecurity, Icon: "list-checks", Label: "合规清单", Order: 90}}},
 	}
 }
 

@@ -42,7 +42,7 @@ func page() care.View {
 			out.Due, out.Late = a.due().In(care.Zone).Format(time.DateOnly), l.Now().After(a.due())
 		}
 		for _, d := range slices.Backward(a.Done) {
-			out.Done.Rows = append(out.Done.Rows, screen.Row{Cells: []screen.Cell{{Text: d.At.In(care.Zone).Format(time.DateOnly), Note: string(d.By)}, {Text: d.From + " – " + d.To}, {Text: d.Auditor}, {Text: d.Words}}})
+			out.Done.Rows = append(out.Done.Rows, screen.Row{Cells: []screen.Cell{{Text: d.At.In(care.Zone).Format(time.DateOnly), Note: care.StaffLabel(l, d.By)}, {Text: d.From + " – " + d.To}, {Text: d.Auditor}, {Text: d.Words}}})
 		}
 		days := func(apart string) []screen.Field {
 			return []screen.Field{{Name: "from", Apart: apart, Label: "从哪天", Type: "date", Value: cmp.Or(in.From, from)}, {Name: "to", Apart: apart, Label: "到哪天", Type: "date", Value: cmp.Or(in.To, to)}}

@@ -157,7 +157,7 @@ func (s *userScreen) judge(name string) {
 		if dir := os.Getenv("SHOTS"); dir != "" {
 			webtest.Shot(t, s.tab, filepath.Join(dir, fmt.Sprintf("%s-%s-%.2s.png", s.channel, name, look)))
 		}
-		s.run("document.querySelectorAll('details').forEach((d) => { d.open = true }); scrollTo(0, 0)")
+		s.run("document.querySelectorAll('main details').forEach((d) => { d.open = true }); scrollTo(0, 0)")
 		limits := webtest.Elder
 		if strings.HasPrefix(look, "zh") {
 			limits = webtest.Standard

@@ -20,6 +20,6 @@ func Service() care.Service {
 		Shares:  shares, Partners: partners, Waits: waits, Moves: []protocol.Kind{care.KindDelivery},
 		Pages: []care.Page{{Path: "/delivery", Channels: "portal", View: "delivery.open", Template: "delivery/open",
 			Title: "没有送到的", Live: []protocol.Kind{care.KindDelivery, care.KindUse},
-			Entry: &care.Entry{Icon: "send", Label: "对外传送", Order: 85}}},
+			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "对外传送", Order: 85}}},
 	}
 }

@@ -126,7 +126,7 @@ func deviceRows(l *care.Look, site protocol.Site) ([]screen.Row, error) {
 		if site == "" {
 			cell.Href = "/equipment?site=" + string(v.Site)
 		}
-		out = append(out, screen.Row{Cells: []screen.Cell{cell, {Mark: &mark}, {Text: minute(v.Used)}, {Text: date(v.Due)}, {Text: v.Firmware}, {Text: string(v.Terminal)}}})
+		out = append(out, screen.Row{Cells: []screen.Cell{cell, {Mark: &mark}, {Text: minute(v.Used)}, {Text: date(v.Due)}, {Text: v.Firmware}, {Text: care.TerminalLabel(l, v.Terminal)}}})
 	}
 	return out, nil
 }
@@ -210,7 +210,7 @@ func one() care.View {
 		}
 		page.Notes = screen.Table{Caption: "处理经过", Columns: columns("时间", "谁", "做了什么")}
 		for _, n := range r.Notes {
-			page.Notes.Rows = append(page.Notes.Rows, screen.Row{Cells: []screen.Cell{{Text: minute(n.At)}, {Text: string(n.By)}, {Text: n.Text}}})
+			page.Notes.Rows = append(page.Notes.Rows, screen.Row{Cells: []screen.Cell{{Text: minute(n.At)}, {Text: care.StaffLabel(l, n.By)}, {Text: n.Text}}})
 		}
 		return page, nil
 	})

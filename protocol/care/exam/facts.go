@@ -105,3 +105,11 @@ func rawRows(o *Observation) []RawRow {
 	}
 	return out
 }
+
+func namedFacts(r protocol.Reader, o *Observation) []screen.SummaryRow {
+	rows := facts(o)
+	for i, row := range rows {
+		rows[i].Value = care.Line{Label: row.Key, Value: row.Value}.Display(r)
+	}
+	return rows
+}

@@ -15,7 +15,7 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "exam", Title: "测量", Screens: screens, Kinds: kinds(), Pages: pages(), Tell: outward,
-		Contributes: []care.Contribution{care.LatestVitals(latestVitals), care.BodyWeight(latestWeight)},
+		Contributes: []care.Contribution{measuredToday, care.LatestVitals(latestVitals), care.BodyWeight(latestWeight)},
 		Actions: []care.Action{
 			record(), enter(), start(), stop(), assign(), discard(), attend(), withdraw(), move(), instrument(),
 			answer(), unreadable(),
@@ -37,7 +37,7 @@ func pages() []care.Page {
 	readings := []protocol.Kind{KindObservation, screen.LiveReceipts}
 	receipts := []protocol.Kind{screen.LiveReceipts}
 	waiting := []protocol.Kind{KindObservation, KindHeld, care.KindTask, screen.LiveReceipts}
-	staff := &care.Entry{Icon: "heart-pulse", Label: "测量读数", Order: 30}
+	staff := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "测量读数", Order: 30}
 	return []care.Page{
 		{Path: "/exam", Channels: "kiosk", View: "exam.menu", Template: "exam/menu", Title: "测什么", Entry: tile},
 		{Path: "/exam/measure/{what}", Channels: "kiosk", View: "exam.instructions", Template: "exam/measure", Title: "准备测量", Back: "/exam"},

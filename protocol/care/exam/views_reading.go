@@ -17,6 +17,7 @@ type ReadingPage struct {
 	Facts   []screen.SummaryRow
 	Raw     []RawRow
 	Fault   *Fault
+	FaultBy string // name
 	MovedTo care.ID
 	From    care.ID
 	Trace   []Trace
@@ -37,6 +38,7 @@ type Trace struct {
 	At     time.Time
 	Site   protocol.Site
 	Status Status
+	Place  string // name of Site
 }
 
 type readingInput struct {
@@ -59,7 +61,7 @@ func readingPage() care.View {
 				return ReadingPage{}, err
 			}
 			out := ReadingPage{
-				ID: in.Observation, Person: o.Person, Facts: facts(&o), Raw: rawRows(&o), Fault: o.Fault, MovedTo: o.MovedTo, From: o.MovedFrom,
+				ID: in.Observation, Person: o.Person, Facts: namedFacts(l, &o), Raw: rawRows(&o), Fault: o.Fault, MovedTo: o.MovedTo, From: o.MovedFrom,
 				Alarmed: alarmed, Search: searchField(in.Q), Asked: in.Q != "",
 				Attend: screen.Field{Name: "note", Label: "看到了什么，做了什么", Type: "textarea", MaxLength: 200},
 				Reason: screen.Field{Name: "reason", Label: "原因", Type: "text", MaxLength: 200},
@@ -98,6 +100,9 @@ func (p *ReadingPage) fill(l *care.Look, o *Observation, rec *protocol.Record, q
 		p.Review = review.Words
 	}
 	p.Result.Path = "/exam/reading/" + string(p.ID)
+	if p.Fault != nil {
+		p.FaultBy = care.StaffLabel(l, p.Fault.By)
+	}
 	if p.Trace, err = traces(l, rec.Ref); err != nil {
 		return err
 	}
@@ -113,7 +118,7 @@ func traces(l *care.Look, ref protocol.Ref) ([]Trace, error) {
 		if err := protocol.Decode(revs[i].Value, &o); err != nil {
 			return nil, err
 		}
-		out = append(out, Trace{revs[i].HLC.Time(), revs[i].Site, o.Status})
+		out = append(out, Trace{revs[i].HLC.Time(), revs[i].Site, o.Status, care.SiteLabel(l, revs[i].Site)})
 	}
 	return out, err
 }

@@ -14,6 +14,7 @@ type Row struct {
 	Person    care.ID
 	Name      string // of the person; empty when this site does not know them
 	Site      protocol.Site
+	Place     string // name of Site
 	At        time.Time
 	Figures   []Figure
 	Mark      screen.Mark
@@ -139,7 +140,7 @@ func rowOf(l *care.Look, p *past) (Row, error) {
 	o := &p.Obs
 	level, err := care.LevelOf(l, &p.Rec)
 	return Row{
-		ID: p.ID, Person: o.Person, Site: o.Site, At: o.ObservedAt, Figures: brief(o),
+		ID: p.ID, Person: o.Person, Site: o.Site, Place: care.SiteLabel(l, o.Site), At: o.ObservedAt, Figures: brief(o),
 		Mark: overallMark(o), By: o.Method, Device: string(o.Device), Withdrawn: !o.Counts(),
 		Receipt: screen.Receipt{Level: screen.Level(level) + 1}, Href: "/exam/reading/" + string(p.ID),
 	}, err

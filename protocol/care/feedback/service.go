@@ -24,7 +24,7 @@ func Service() care.Service {
 				Entry: &care.Entry{Icon: "star", Label: "评价看病", Detail: "满意不满意，按三下就好", Order: 94, Roles: []care.Role{care.Visitor, care.Resident}}},
 			{Path: "/feedback/visit/{survey}", Channels: "kiosk", View: "feedback.ask", Template: "feedback/ask", Title: "评价看病", Back: "/feedback"},
 			{Path: "/feedback/figures", Channels: "portal", View: "feedback.figures", Template: "feedback/figures", Title: "满意度", Live: []protocol.Kind{KindSurvey},
-				Entry: &care.Entry{Icon: "star", Label: "满意度", Detail: "居民看完病怎么说", Order: 78}},
+				Entry: &care.Entry{Group: care.MenuQuality, Icon: "star", Label: "满意度", Order: 78}},
 		},
 	}
 }

@@ -19,6 +19,6 @@ func Service() care.Service {
 		Views:     []care.View{who()},
 		Pages: []care.Page{{Path: "/fleet", Channels: "portal", View: "fleet.who", Template: "fleet/who", Title: "程序升级",
 			Live:  []protocol.Kind{KindRelease, KindRollout, KindSoftware},
-			Entry: &care.Entry{Icon: "refresh-cw", Label: "程序升级", Detail: "各站运行的版本、分批升级", Order: 88}}},
+			Entry: &care.Entry{Group: care.MenuSystem, Icon: "refresh-cw", Label: "程序升级", Order: 88}}},
 	}
 }

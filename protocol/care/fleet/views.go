@@ -217,7 +217,7 @@ func (p *WhoPage) releases(l *care.Look) error {
 	found, err := care.Collect[Release](l, protocol.Query{Kind: KindRelease, Index: "all", Latest: true, Limit: 50})
 	for _, f := range found {
 		v := &f.Value
-		p.Releases.Rows = append(p.Releases.Rows, screen.Row{Cells: []screen.Cell{{Text: stamp(v.At), Note: string(v.By)}, {Text: string(v.Version)},
+		p.Releases.Rows = append(p.Releases.Rows, screen.Row{Cells: []screen.Cell{{Text: stamp(v.At), Note: care.StaffLabel(l, v.By)}, {Text: string(v.Version)},
 			{Text: string(v.After)}, {Text: v.Target}, {Text: fmt.Sprintf("%.1f MB", float64(v.Blob.Size)/1e6)}, {Text: v.Signer}}})
 		p.Version.Options = append(p.Version.Options, screen.Option{Value: string(v.Version), Label: string(v.Version)})
 	}

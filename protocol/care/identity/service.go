@@ -15,6 +15,7 @@ var screens embed.FS
 func Service() care.Service {
 	return withPhone(care.Service{
 		Name: "identity", Title: "身份与同意", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores,
+		Contributes: []care.Contribution{staffAccounts},
 		Actions: []care.Action{
 			readCard(), signedIn(), failed(), askCode(), tryCode(), offer(), bindAccount(), setPIN(), dropPIN(), setPassword(), unlock(), unlockStaff(), keepStaff(), unused(),
 			register(), edit(), contact(), wishes(), advice(), visit(), lookUp(), reveal(), breakGlass(), reviewEmergency(),
@@ -69,11 +70,11 @@ func kioskPages() []care.Page {
 }
 
 func officePages() []care.Page {
-	search := &care.Entry{Icon: "search", Label: "找居民", Detail: "姓名、拼音、户号、后四位", Order: 10}
-	word := &care.Entry{Icon: "key-round", Label: "修改密码", Order: 95}
-	factor := &care.Entry{Icon: "smartphone", Label: "动态口令", Order: 96}
-	computer := &care.Entry{Icon: "shield-check", Label: "本机口令", Detail: "接诊和登录时用的 6 位数字", Order: 97}
-	bells := &care.Entry{Icon: "bell-ring", Label: "呼叫", Detail: "自助机前有人要帮忙", Order: 5}
+	search := &care.Entry{Group: care.MenuPatients, Icon: "search", Label: "找居民", Order: 10}
+	word := &care.Entry{Group: care.MenuAccount, Icon: "key-round", Label: "修改密码", Order: 95}
+	factor := &care.Entry{Group: care.MenuAccount, Icon: "smartphone", Label: "动态口令", Order: 96}
+	computer := &care.Entry{Group: care.MenuAccount, Icon: "shield-check", Label: "本机口令", Order: 97}
+	bells := &care.Entry{Group: care.MenuClinical, Icon: "bell-ring", Label: "呼叫", Order: 5}
 	return []care.Page{
 		{Path: "/identity/signin", Channels: office, View: "identity.staff-entry", Template: "identity/enter", Title: "工作人员登录"},
 		{Path: "/identity/password", Channels: office, View: "identity.password-form", Template: "identity/staff-password", Title: "修改自己的密码", Entry: word},
@@ -94,9 +95,9 @@ func officePages() []care.Page {
 }
 
 func staffPages() []care.Page {
-	alarms := &care.Entry{Icon: "triangle-alert", Label: "紧急查阅", Detail: "没有同意就打开的资料，等待核查", Order: 8}
-	texts := &care.Entry{Icon: "book-open", Label: "告知书", Detail: "居民同意的内容，修改和审核", Order: 87}
-	people := &care.Entry{Icon: "users", Label: "工作人员", Detail: "账号和身份", Order: 70}
+	alarms := &care.Entry{Group: care.MenuSecurity, Icon: "triangle-alert", Label: "紧急查阅", Order: 8}
+	texts := &care.Entry{Group: care.MenuSecurity, Icon: "book-open", Label: "告知书", Order: 87}
+	people := &care.Entry{Group: care.MenuSystem, Icon: "users", Label: "工作人员", Order: 70}
 	return []care.Page{
 		{Path: "/identity/emergencies", Channels: "portal", View: "identity.emergencies", Template: "identity/emergencies", Title: "紧急查阅的核查", Entry: alarms, Live: []protocol.Kind{care.KindEmergency}},
 		{Path: "/identity/emergencies/{emergency}", Channels: "portal", View: "identity.emergency", Template: "identity/emergency-one", Title: "核查紧急查阅", Back: "/identity/emergencies"},

@@ -94,7 +94,7 @@ func glassTable(l *care.Look, found []care.Found[care.Emergency], href func(care
 		l.Saw(e.Person, 1)
 		mark := verdictMark(e, l.Now())
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: screen.Stamp(e.At), Href: href(found[i].Ref.ID, e)}, {Text: whom}, {Text: who, Note: RoleWord(e.Role)}, {Text: string(e.Site)},
+			{Text: screen.Stamp(e.At), Href: href(found[i].Ref.ID, e)}, {Text: whom}, {Text: who, Note: RoleWord(e.Role)}, {Text: care.SiteLabel(l, e.Site)},
 			{Text: care.CodedLabel(emergencies, e.Why)}, {Mark: &mark}}})
 	}
 	return t, nil
@@ -204,7 +204,7 @@ func glassFacts(r protocol.Reader, e *care.Emergency) (screen.Summary, error) {
 	}
 	who, err := staffName(r, e.By)
 	mark := verdictMark(e, r.Now())
-	rows := []screen.SummaryRow{{Key: "居民", Value: whom}, {Key: "医生", Value: who}, {Key: "站点", Value: string(e.Site)},
+	rows := []screen.SummaryRow{{Key: "居民", Value: whom}, {Key: "医生", Value: who}, {Key: "站点", Value: care.SiteLabel(r, e.Site)},
 		{Key: "时间", Value: screen.Stamp(e.At)}, {Key: "打开到", Value: screen.Stamp(e.Until)}, {Key: "紧急情况", Value: care.CodedLabel(emergencies, e.Why)},
 		{Key: "发生了什么", Value: e.Words}, {Key: "核查", Mark: &mark}}
 	if e.State == "reviewed" && err == nil {

@@ -81,7 +81,7 @@ func residentTable(l *care.Look, found []care.Found[care.Person]) screen.Table {
 		l.Offers(f.Ref.ID)
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
 			{Text: p.Name, Href: "/identity/person/" + string(f.Ref.ID)}, {Text: care.SexWord(p.Sex)}, {Text: age(p, l)},
-			{Text: p.Household}, {Text: p.Group}, {Text: documentMasked(p)}, {Text: mask.Phone(p.Phone)}, {Text: string(p.Home)},
+			{Text: p.Household}, {Text: p.Group}, {Text: documentMasked(p)}, {Text: mask.Phone(p.Phone)}, {Text: care.SiteLabel(l, p.Home)},
 			{Mark: knownMark(p, f.Conflicted())},
 		}})
 	}

@@ -78,7 +78,7 @@ func ofPerson() care.View {
 			if m.Sort == attachment {
 				continue
 			}
-			out.Rows = append(out.Rows, Row{Href: "/media/item/" + string(found[i].Ref.ID), Sort: m.Sort.Label(), Words: m.Words, Site: string(m.Site),
+			out.Rows = append(out.Rows, Row{Href: "/media/item/" + string(found[i].Ref.ID), Sort: m.Sort.Label(), Words: m.Words, Site: care.SiteLabel(l, m.Site),
 				At: m.At, Bytes: bytesMark(&m), Withdrawn: m.Fault != nil})
 		}
 		l.Saw(in.Person, len(found))
@@ -105,6 +105,7 @@ type ItemPage struct {
 	Receipt screen.Receipt
 	Alt     string
 	Fault   *Fault
+	FaultBy string // name
 	Reason  screen.Field
 }
 
@@ -131,9 +132,12 @@ func one() care.View {
 				Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere},
 				Reason:  screen.Field{Name: "reason", Label: "作废的原因", Type: "text", MaxLength: mostWords},
 			}
+			if m.Fault != nil {
+				out.FaultBy = care.StaffLabel(l, m.Fault.By)
+			}
 			out.Facts.Rows = []screen.SummaryRow{
 				{Key: "照片里是什么", Value: m.Sort.Label()}, {Key: "说明", Value: m.Words},
-				{Key: "拍摄时间", Value: m.At.In(care.Zone).Format("2006-01-02 15:04")}, {Key: "拍摄站点", Value: string(m.Site)},
+				{Key: "拍摄时间", Value: m.At.In(care.Zone).Format("2006-01-02 15:04")}, {Key: "拍摄站点", Value: care.SiteLabel(l, m.Site)},
 			}
 			out.Name, err = nameOf(l, m.Person)
 			return out, err

@@ -34,7 +34,7 @@ func pages() []care.Page {
 	const office care.Channels = "desk,portal"
 	return []care.Page{
 		{Path: "/medicine", Channels: office, View: "medicine.list", Template: "medicine/list", Title: "药品目录",
-			Entry: &care.Entry{Icon: "pill", Label: "药品目录", Detail: "查药名、用法和价格", Order: 66}},
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "药品目录", Order: 66}},
 		{Path: "/medicine/one/{medicine}", Channels: office, View: "medicine.one", Template: "medicine/one", Title: "一种药", Back: "/medicine"},
 		{Path: "/medicine/rules", Channels: office, View: "medicine.rules", Template: "medicine/rules", Title: "配伍和禁忌表", Back: "/medicine"},
 		{Path: "/medicine/new", Channels: "portal", View: "medicine.form", Template: "medicine/form", Title: "登记药品", Back: "/medicine"},

@@ -116,7 +116,7 @@ func drafts() care.View {
 			} else if d.By != l.Actor.ID {
 				ready.Options = append(ready.Options, screen.Option{Value: d.name(id), Label: d.Medicine.Generic, Note: pack(&d.Medicine)})
 			}
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: d.Medicine.Generic, Href: draftPath(id)}, {Text: pack(&d.Medicine)}, {Text: string(d.By)}, {Text: screen.Stamp(d.At)}, {Mark: mark, Text: d.Why}}})
+			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: d.Medicine.Generic, Href: draftPath(id)}, {Text: pack(&d.Medicine)}, {Text: care.StaffLabel(l, d.By)}, {Text: screen.Stamp(d.At)}, {Mark: mark, Text: d.Why}}})
 		}
 		if len(ready.Options) > 0 {
 			out.Form = &Form{Action: "/do/medicine.accept", Hidden: []screen.Hidden{{Name: "next", Value: "/medicine/drafts"}}, Choices: []screen.Choices{ready}, Submit: screen.Button{Label: "审核通过并启用", Look: screen.Primary, Icon: "check"}}

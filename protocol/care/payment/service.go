@@ -40,6 +40,7 @@ func Service(roster []care.Service) care.Service {
 		Kinds: kinds(), Actions: b.actions(), Views: b.views(), Pages: pages(), Chores: expired,
 		Reactions: []care.Reaction{{Name: "payment", Place: care.InCounty, Unread: true, Do: b.react}},
 		Contributes: []care.Contribution{
+			ordersToday,
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},
 			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, care.KindTill}},
 			care.Recipients(recipients),
@@ -122,6 +123,7 @@ func pages() []care.Page {
 	}
 	entry := func(p care.Page, icon, detail string, order int, item string, roles ...care.Role) care.Page {
 		p.Entry = &care.Entry{Icon: icon, Label: p.Title, Detail: detail, Order: order, Item: item, Roles: roles}
+		p.Entry.Group = care.MenuOperations
 		return p
 	}
 	const item = care.PaymentItem

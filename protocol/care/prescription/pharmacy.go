@@ -42,22 +42,22 @@ func pharmacyKinds() []care.Kind {
 func pharmacyPages() []care.Page {
 	return []care.Page{
 		{Path: "/prescription/stock", Channels: "desk,portal", View: "prescription.stock", Template: "prescription/stock",
-			Title: "药品库存", Entry: &care.Entry{Icon: "inbox", Label: "药品库存", Detail: "批号、有效期、入库和盘点", Order: 47}},
+			Title: "药品库存", Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "inbox", Label: "药品库存", Order: 47}},
 		{Path: "/prescription/stock/{medicine}", Channels: "desk,portal", View: "prescription.lots",
 			Template: "prescription/lots", Title: "盘点或报损", Back: "/prescription/stock"},
 		{Path: "/prescription/offline-rules", Channels: "portal", View: "prescription.offline-rules",
 			Template: "prescription/offline-rules", Title: "断网发药",
-			Entry: &care.Entry{Icon: "wifi-off", Label: "断网发药", Detail: "哪些药可以先发后审", Order: 78}},
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "wifi-off", Label: "断网发药", Order: 78}},
 		{Path: "/prescription/offline/{prescription}", Channels: "desk", View: "prescription.offline",
 			Template: "prescription/offline", Title: "断网时先发药", Back: "/prescription"},
 		{Path: "/prescription/couriers", Channels: "portal", View: "prescription.couriers", Template: "prescription/couriers",
-			Title: "配送单位", Entry: &care.Entry{Icon: "send", Label: "配送单位", Detail: "谁替药房送药", Order: 79}},
+			Title: "配送单位", Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "send", Label: "配送单位", Order: 79}},
 		{Path: "/prescription/deliver/{prescription}/{courier}", Channels: "kiosk,desk", View: "prescription.delivery",
 			Template: "prescription/deliver", Title: "送药上门"},
 		{Path: "/prescription/shipment/{shipment}", Channels: "kiosk,desk,portal", View: "prescription.shipment",
 			Template: "prescription/shipment", Title: "配送进度", Live: []protocol.Kind{KindShipment}},
 		{Path: "/prescription/shipments", Channels: "portal", View: "prescription.shipments", Template: "prescription/list",
 			Title: "药品配送", Live: []protocol.Kind{KindShipment, KindChoice},
-			Entry: &care.Entry{Icon: "send", Label: "药品配送", Detail: "待寄出和在途的药", Order: 48}},
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "send", Label: "药品配送", Order: 48}},
 	}
 }

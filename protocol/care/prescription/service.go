@@ -19,7 +19,7 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), file()},
 		Reactions: []care.Reaction{follows(), afterwards()},
 
-		Contributes: []care.Contribution{billing, care.CareSteps(careSteps)},
+		Contributes: []care.Contribution{prescribedToday, dispensedToday, billing, care.CareSteps(careSteps)},
 	})
 }
 
@@ -28,16 +28,16 @@ func pages() []care.Page {
 	moves := []protocol.Kind{KindReview, KindStop, KindRight, KindOffline, KindShipment, KindSupply}
 	return []care.Page{
 		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "我开的处方", Live: moves,
-			Entry: &care.Entry{Icon: "pill", Label: "处方", Detail: "我开的处方，审核到哪一步了", Order: 44}},
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "处方", Order: 44}},
 		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "居民的处方", Live: moves},
 		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "一张处方"},
 		{Path: "/prescription/medicines", Channels: office, View: "prescription.medicines", Template: "prescription/medicines", Title: "加一种药"},
 		{Path: "/prescription/line/{prescription}/{medicine}", Channels: office, View: "prescription.line", Template: "prescription/line", Title: "怎么用这种药"},
 		{Path: "/prescription/earlier/{prescription}", Channels: office, View: "prescription.earlier", Template: "prescription/earlier", Title: "以前开过的药"},
 		{Path: "/prescription/queue", Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "等审核的处方", Live: append(moves, care.KindTask),
-			Entry: &care.Entry{Icon: "clipboard-check", Label: "审核处方", Detail: "先来的排在前面，看等了多久", Order: 43}},
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "clipboard-check", Label: "审核处方", Order: 43}},
 		{Path: "/prescription/counter", Channels: office, View: "prescription.counter", Template: "prescription/counter", Title: "发药",
-			Entry: &care.Entry{Icon: "pill", Label: "发药", Detail: "凭取药码发药，记批号和数量", Order: 46}},
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "发药", Order: 46}},
 		{Path: "/prescription/back/{handout}", Channels: office, View: "prescription.back", Template: "prescription/back", Title: "收回发错的药", Back: "/prescription/counter"},
 		{Path: "/prescription/check", Channels: "kiosk,desk,portal", View: "prescription.check", Template: "prescription/check", Title: "核对纸质处方"},
 

@@ -111,7 +111,7 @@ func openings() care.View {
 				}
 				for _, f := range all {
 					o := &f.Value
-					out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(o.At)}, {Text: string(o.By), Note: roleNames[o.Role]}, {Text: string(o.Person)}, {Text: o.Why, Note: note}}})
+					out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(o.At)}, {Text: care.StaffLabel(l, o.By), Note: roleNames[o.Role]}, {Text: string(o.Person)}, {Text: o.Why, Note: note}}})
 				}
 			}
 			slices.SortStableFunc(out.Table.Rows, func(a, b screen.Row) int { return strings.Compare(b.Cells[0].Text, a.Cells[0].Text) })

@@ -66,8 +66,11 @@ func compareTables() care.Action {
 	return care.Do(care.Action{Name: "privacy.tables", Title: "核对权限表", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative},
 		func(d *care.Deed, in Digest) error {
 			t, err := care.ReadOrNone[Tables](d, tablesRef)
-			if err != nil || t.has(in.Digest) {
+			if err != nil {
 				return err
+			}
+			if t.has(in.Digest) {
+				return closeTableAlarms(d, in.Digest)
 			}
 			return care.Task{Reason: "tables", For: care.Security, Site: d.Site(), About: protocol.Ref{Kind: KindTables, ID: care.ID(in.Digest)}, Path: "/privacy/tables",
 				Words: "程序里的权限表和批准过的不一样。刚升级过，请在“权限表核对”里批准；没有升级过，请马上查明原因"}.Open(d, tablesTask(d.Site(), in.Digest))
@@ -81,26 +84,38 @@ func approveTables() care.Action {
 		if err != nil {
 			return err
 		}
-		if !t.has(in.Digest) {
-			t.Approved = append(t.Approved, Approved{in.Digest, d.Actor.ID, d.Now()})
-		}
-		if _, err := care.Write(d, protocol.Draft{Ref: tablesRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, &t); err != nil {
-			return err
-		}
-		waiting, err := care.Collect[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
-		if err != nil {
-			return err
-		}
-		for _, w := range waiting {
-			if w.Value.Reason != "tables" || string(w.Value.About.ID) != in.Digest {
-				continue
-			}
-			if err := care.CloseTask(d, w.Ref.ID, "approved"); err != nil {
-				return err
-			}
-		}
-		return nil
+		return t.approve(d, in.Digest)
 	})
+}
+
+func (t *Tables) approve(d *care.Deed, digest string) error {
+	if !t.has(digest) {
+		t.Approved = append(t.Approved, Approved{digest, d.Actor.ID, d.Now()})
+	}
+	if _, err := care.Write(d, protocol.Draft{Ref: tablesRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, t); err != nil {
+		return err
+	}
+	return closeTableAlarms(d, digest)
+}
+
+// closeTableAlarms acts in the county alone, so that two sites never close the same task.
+func closeTableAlarms(d *care.Deed, digest string) error {
+	if d.Site() != protocol.County {
+		return nil
+	}
+	waiting, err := care.Collect[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
+	if err != nil {
+		return err
+	}
+	for _, w := range waiting {
+		if w.Value.Reason != "tables" || string(w.Value.About.ID) != digest {
+			continue
+		}
+		if err := care.CloseTask(d, w.Ref.ID, "approved"); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func tablesPage() care.View {
@@ -116,7 +131,7 @@ func tablesPage() care.View {
 				if f.Value.Reason != "tables" {
 					continue
 				}
-				row := screen.Row{Cells: []screen.Cell{{Text: day(f.Value.Opened)}, {Text: string(f.Value.About.ID)[:16]}, {Text: string(f.Value.Site)}, {Mark: &screen.Mark{Kind: screen.Bad, Text: "没有批准过"}}, {}}}
+				row := screen.Row{Cells: []screen.Cell{{Text: day(f.Value.Opened)}, {Text: string(f.Value.About.ID)[:16]}, {Text: care.SiteLabel(l, f.Value.Site)}, {Mark: &screen.Mark{Kind: screen.Bad, Text: "没有批准过"}}, {}}}
 				if l.Actor.Role == care.Security {
 					row.Cells[4].Buttons = []screen.Button{{Label: "批准", Action: "/do/privacy.approve-tables", Fields: []screen.Hidden{{Name: "digest", Value: string(f.Value.About.ID)}, {Name: "next", Value: "/privacy/tables"}}}}
 				}
@@ -124,7 +139,7 @@ func tablesPage() care.View {
 			}
 			t, err := care.ReadOrNone[Tables](l, tablesRef)
 			for _, a := range slices.Backward(t.Approved) {
-				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: day(a.At)}, {Text: a.Digest[:16]}, {}, {Mark: &screen.Mark{Kind: screen.Good, Text: "已批准"}, Note: string(a.By)}, {}}})
+				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: day(a.At)}, {Text: a.Digest[:16]}, {}, {Mark: &screen.Mark{Kind: screen.Good, Text: "已批准"}, Note: care.StaffLabel(l, a.By)}, {}}})
 			}
 			return out, err
 		})

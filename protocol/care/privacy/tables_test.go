@@ -55,3 +55,30 @@ func TestAProgramWithOtherRightsThanApprovedAlarms(t *testing.T) {
 	}
 	v01.Refused("role", protocol.Actor{ID: "x", Role: care.Operator, Assurance: 2}, "privacy.tables", privacy.Digest{})
 }
+
+func TestBaselineClearsOnlyAlarmsAboutTheFoundingTables(t *testing.T) {
+	services := roster.Services()
+	w := caretest.New(t, services...)
+	start := func(s *caretest.Site, as []care.Service) {
+		s.Do(care.Machine("privacy"), "privacy.tables", privacy.Digest{Digest: care.AccessDigest(as)})
+	}
+	expect := func(alarms int) {
+		t.Helper()
+		w.Settle()
+		rows := caretest.Show[privacy.TablePage](w.County(), guard, "privacy.tables-page", nil).Table.Rows
+		if len(rows) != alarms+1 || alarms > 0 && len(rows[0].Cells[4].Buttons) == 0 {
+			t.Errorf("want %d alarms and the baseline, got %+v", alarms, rows)
+		}
+	}
+	offline := w.Station("v01")
+	offline.Cut()
+	start(offline, services)
+	start(w.County(), services)
+	w.County().Run(privacy.Baseline(services))
+	offline.Restore()
+	expect(0)
+
+	start(offline, services[1:])
+	w.County().Run(privacy.Baseline(services[1:]))
+	expect(1)
+}

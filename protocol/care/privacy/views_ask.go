@@ -113,7 +113,7 @@ func rowOf(r protocol.Reader, id care.ID, q *Request) screen.Row {
 	if q.State == Open && q.Due.Before(r.Now()) {
 		mark = screen.Mark{Kind: screen.Bad, Text: "已超过期限"}
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: day(q.Due)}, {Text: labelOf(q.About)}, {Text: string(q.Site)}, {Mark: &mark},
+	return screen.Row{Cells: []screen.Cell{{Text: day(q.Due)}, {Text: labelOf(q.About)}, {Text: care.SiteLabel(r, q.Site)}, {Mark: &mark},
 		{Buttons: []screen.Button{{Label: "打开", Href: "/privacy/requests/" + string(id)}}}}}
 }
 

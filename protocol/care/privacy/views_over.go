@@ -55,7 +55,7 @@ func (k kept) over() care.View {
 			for _, f := range all {
 				c := &f.Value
 				mark := screen.Mark{Kind: screen.Good, Text: "已销毁"}
-				row := screen.Row{Cells: []screen.Cell{{Text: day(c.At), Note: string(c.Proposed)}, {Text: string(c.Person)}, {Text: count(c.Records)}, {Mark: &mark, Note: string(c.Approved)}, {Text: c.Digest[:16]}, {}}}
+				row := screen.Row{Cells: []screen.Cell{{Text: day(c.At), Note: care.StaffLabel(l, c.Proposed)}, {Text: string(c.Person)}, {Text: count(c.Records)}, {Mark: &mark, Note: care.StaffLabel(l, c.Approved)}, {Text: c.Digest[:16]}, {}}}
 				switch c.State {
 				case Begun:
 					mark = screen.Mark{Kind: screen.Warn, Text: "正在销毁"}

@@ -38,8 +38,8 @@ func researchPage() care.View {
 				if !e.Approved.IsZero() {
 					mark = screen.Mark{Kind: screen.Good, Text: "已批准"}
 				}
-				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: day(e.At), Note: string(e.Asked)}, {Text: e.Title}, {Text: sources[e.Sort].label}, {Text: e.From, Note: e.To}, {Text: count(e.Least)},
-					{Mark: &mark, Note: string(e.Approver)}, {Buttons: []screen.Button{{Label: "打开", Href: "/privacy/research/" + string(f.Ref.ID)}}}}})
+				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: day(e.At), Note: care.StaffLabel(l, e.Asked)}, {Text: e.Title}, {Text: sources[e.Sort].label}, {Text: e.From, Note: e.To}, {Text: count(e.Least)},
+					{Mark: &mark, Note: care.StaffLabel(l, e.Approver)}, {Buttons: []screen.Button{{Label: "打开", Href: "/privacy/research/" + string(f.Ref.ID)}}}}})
 			}
 			if err != nil || l.Actor.Role != care.Supervisor {
 				return out, err

@@ -20,7 +20,7 @@ func Service() care.Service {
 		Pages: []care.Page{
 			{Path: "/quarantine", Channels: "portal", View: "quarantine.open", Template: "quarantine/open",
 				Title: "待修复的记录", Live: []protocol.Kind{KindParked, KindDifference},
-				Entry: &care.Entry{Icon: "triangle-alert", Label: "待修复的记录", Order: 86}},
+				Entry: &care.Entry{Group: care.MenuSystem, Icon: "triangle-alert", Label: "待修复的记录", Order: 86}},
 			{Path: "/quarantine/{id}", Channels: "portal", View: "quarantine.one", Template: "quarantine/one",
 				Title: "放到一边", Back: "/quarantine"},
 		},

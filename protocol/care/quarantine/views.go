@@ -57,21 +57,21 @@ func open() care.View {
 					return OpenPage{}, err
 				}
 				for i := range found {
-					page.Parked.Rows = append(page.Parked.Rows, row(&found[i], &states[n].mark))
+					page.Parked.Rows = append(page.Parked.Rows, row(l, &found[i], &states[n].mark))
 				}
 			}
 			found, err := care.Collect[Difference](l, protocol.Query{Kind: KindDifference, Index: "all", Latest: true, Limit: 50})
 			for i := range found {
-				page.Differences.Rows = append(page.Differences.Rows, differenceRow(&found[i].Value))
+				page.Differences.Rows = append(page.Differences.Rows, differenceRow(l, &found[i].Value))
 			}
 			return page, err
 		})
 }
 
-func row(f *care.Found[Parked], mark *screen.Mark) screen.Row {
+func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) screen.Row {
 	v := &f.Value
 	cells := []screen.Cell{
-		{Text: v.Since.In(care.Zone).Format("2006-01-02 15:04")}, {Text: string(v.Site)},
+		{Text: v.Since.In(care.Zone).Format("2006-01-02 15:04")}, {Text: care.SiteLabel(l, v.Site)},
 		{Text: laneWords[v.Lane%protocol.Lanes], Note: v.Position},
 		{Text: causeWords[v.Cause], Note: v.Words}, {Text: strconv.Itoa(v.Behind)}, {Mark: mark, Note: v.Why}, {},
 	}
@@ -86,7 +86,7 @@ func row(f *care.Found[Parked], mark *screen.Mark) screen.Row {
 	return screen.Row{Cells: cells}
 }
 
-func differenceRow(v *Difference) screen.Row {
+func differenceRow(l *care.Look, v *Difference) screen.Row {
 	mark := screen.Mark{Kind: screen.Good, Text: "已自动补齐"}
 	switch {
 	case v.Walk:
@@ -94,7 +94,7 @@ func differenceRow(v *Difference) screen.Row {
 	case v.Foreign > 0:
 		mark = screen.Mark{Kind: screen.Warn, Text: "县里缺别的站点的记录，等那个站点补"}
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: v.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: string(v.Site)},
+	return screen.Row{Cells: []screen.Cell{{Text: v.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: care.SiteLabel(l, v.Site)},
 		{Text: strconv.Itoa(v.Fetched)}, {Text: strconv.Itoa(v.Offered)}, {Mark: &mark}}}
 }
 
@@ -115,7 +115,7 @@ func one() care.View {
 			}
 			return OnePage{ID: in.ID, May: v.State == Stuck,
 				Summary: screen.Summary{Rows: []screen.SummaryRow{
-					{Key: "站点", Value: string(v.Site)}, {Key: "记录||entry", Value: v.Position},
+					{Key: "站点", Value: care.SiteLabel(l, v.Site)}, {Key: "记录||entry", Value: v.Position},
 					{Key: "原因", Value: causeWords[v.Cause]}, {Key: "等着它的", Value: strconv.Itoa(v.Behind)}}},
 				Why: screen.Field{Name: "why", Label: "为什么放到一边", Hint: "记录本身会一直保存，等着它的会继续", Value: in.Why, MaxLength: 200},
 			}, nil

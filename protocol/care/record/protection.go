@@ -38,7 +38,7 @@ func withProtection(s care.Service) care.Service {
 	}, care.Page{
 		Path: "/record/withheld", Channels: "desk,portal", Title: "暂不上传的病历",
 		View: "record.withheld", Template: "record/withheld",
-		Entry: &care.Entry{Icon: "shield-check", Label: "暂不上传的病历", Detail: "复核受特别保护的病历", Order: 72},
+		Entry: &care.Entry{Group: care.MenuPatients, Icon: "shield-check", Label: "暂不上传的病历", Order: 72},
 	})
 	return s
 }

@@ -25,11 +25,11 @@ func Service() care.Service {
 			{Path: "/record/new/{person}", Channels: office, View: "record.form", Template: "record/form", Title: "写病历"},
 			{Path: "/record/note/{note}", Channels: office, View: "record.note", Template: "record/note", Title: "一份病历"},
 			{Path: "/record/findings", Channels: office, View: "record.findings", Template: "record/findings", Title: "病历抽查", Live: []protocol.Kind{KindReview},
-				Entry: &care.Entry{Icon: "clipboard-list", Label: "病历抽查", Detail: "同行看了您的病历，有哪些要补充", Order: 70}},
+				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-list", Label: "病历抽查", Order: 70}},
 			{Path: "/record/judge", Channels: "portal", View: "record.to-judge", Template: "record/judge", Title: "看一份抽到的病历",
-				Entry: &care.Entry{Icon: "check-check", Label: "看抽到的病历", Detail: "一次一份，不显示姓名", Order: 71}},
+				Entry: &care.Entry{Group: care.MenuQuality, Icon: "check-check", Label: "看抽到的病历", Order: 71}},
 			{Path: "/record/quality", Channels: "portal", View: "record.quality", Template: "record/quality", Title: "病历质量", Live: []protocol.Kind{KindReview, KindDraw},
-				Entry: &care.Entry{Icon: "clipboard-list", Label: "病历质量", Detail: "抽查了多少，缺什么，谁没有答复", Order: 79}},
+				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-list", Label: "病历质量", Order: 79}},
 		},
 	})
 }

@@ -174,6 +174,7 @@ type PrintRow struct {
 	Version  int64
 	Copy     int
 	Site     protocol.Site
+	Place    string // name of Site
 	Terminal string
 	Medium   string // zh-CN
 	Asked    time.Time
@@ -195,7 +196,8 @@ func printRows(l *care.Look, copies []care.Found[Print]) ([]PrintRow, error) {
 			return nil, err
 		}
 		row := PrintRow{
-			Name: name, Report: p.Report, Version: p.Version, Copy: p.Copy, Site: p.Site, Terminal: string(p.Terminal), Medium: "纸",
+			Name: name, Report: p.Report, Version: p.Version, Copy: p.Copy, Site: p.Site,
+			Place: care.SiteLabel(l, p.Site), Terminal: care.TerminalLabel(l, p.Terminal), Medium: "纸",
 			Asked: p.Asked, Mark: printMarks[p.State],
 		}
 		if p.Medium == AsFile {

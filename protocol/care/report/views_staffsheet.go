@@ -19,6 +19,7 @@ type StaffSheet struct {
 	Code     string
 	Critical bool // waits for a doctor
 	Handled  *Handled
+	Handler  string // name
 	Sign     string // where the doctor puts their signature to what they did
 	Note     screen.Field
 	Versions []VersionRow
@@ -98,6 +99,7 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error
 	}
 	for _, ref := range []protocol.Ref{handledRef(id, r.SettledIn), handledRef(id, r.Version)} {
 		if h, _, err := care.Read[Handled](l, ref); err == nil && !out.Critical {
+			out.Handler = care.StaffLabel(l, h.By)
 			out.Handled, out.Sign = &h, "/signature/of/"+string(KindHandled)+"/"+string(ref.ID)
 		}
 	}

@@ -16,7 +16,7 @@ func Service() care.Service {
 		Name: "roll", Title: "导入名册", Screens: screens, Views: []care.View{list(), one(), model()},
 		Pages: []care.Page{
 			{Path: "/roll", Channels: office, View: "roll.list", Template: "roll/list", Title: "导入名册",
-				Entry: &care.Entry{Icon: "clipboard-list", Label: "导入名册", Detail: "用电子表格一次登记很多", Order: 94}},
+				Entry: &care.Entry{Group: care.MenuPatients, Icon: "clipboard-list", Label: "导入名册", Order: 94}},
 			{Path: "/roll/{table}", Channels: office, View: "roll.one", Template: "roll/one", Title: "导入名册", Back: "/roll"},
 			{Path: "/roll/{table}/model", Channels: office, View: "roll.model", Title: "模板"},
 		},

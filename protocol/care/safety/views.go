@@ -93,7 +93,7 @@ func list() care.View {
 				table = &page.Done
 			}
 			for _, m := range all {
-				table.Rows = append(table.Rows, rowOf(&m, l.Now()))
+				table.Rows = append(table.Rows, rowOf(l, &m, l.Now()))
 			}
 			l.Saw("", len(all))
 		}
@@ -120,7 +120,7 @@ func dueOf(m *Matter) time.Time {
 	return m.At
 }
 
-func rowOf(m *care.Found[Matter], now time.Time) screen.Row {
+func rowOf(l *care.Look, m *care.Found[Matter], now time.Time) screen.Row {
 	c, _ := courseOf(m.Value.Sort)
 	next, due, mark := m.Value.next(), "", screen.Mark{Kind: screen.Good, Text: "已办完"}
 	if next != nil {
@@ -129,7 +129,7 @@ func rowOf(m *care.Found[Matter], now time.Time) screen.Row {
 			mark.Kind = screen.Bad
 		}
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: m.Value.Title, Note: stamp(m.Value.At), Href: "/safety/matter/" + string(m.Ref.ID)}, {Text: c.label}, {Mark: &mark}, {Text: due}, {Text: string(m.Value.Site)}}}
+	return screen.Row{Cells: []screen.Cell{{Text: m.Value.Title, Note: stamp(m.Value.At), Href: "/safety/matter/" + string(m.Ref.ID)}, {Text: c.label}, {Mark: &mark}, {Text: due}, {Text: care.SiteLabel(l, m.Value.Site)}}}
 }
 
 func stamp(t time.Time) string { return t.In(care.Zone).Format("2006-01-02 15:04") }
@@ -150,14 +150,15 @@ func reportFields(role care.Role, in *listInput) []screen.Field {
 
 // OnePage is one matter with its steps.
 type OnePage struct {
-	ID    care.ID
-	Facts screen.Summary
-	Words string
-	Steps []StepRow
-	Next  string // name of the step that the looker can do; "" for none
-	Hint  string
-	Form  screen.Field
-	Leak  bool // the looker works off whom it reached
+	ID     care.ID
+	Person care.ID // the resident concerned, if any
+	Facts  screen.Summary
+	Words  string
+	Steps  []StepRow
+	Next   string // name of the step that the looker can do; "" for none
+	Hint   string
+	Form   screen.Field
+	Leak   bool // the looker works off whom it reached
 }
 
 // StepRow is one step as it stands.
@@ -183,7 +184,7 @@ func one() care.View {
 		}
 		l.Saw(m.Person, 1)
 		c, _ := courseOf(m.Sort)
-		page.Words = m.Words
+		page.Words, page.Person = m.Words, m.Person
 		page.Leak = m.Sort == Breach && l.Site() == protocol.County && (l.Actor.Role == care.Security || l.Actor.Role == care.Supervisor)
 		place, err := placeOf(l, m.Site)
 		if err != nil {
@@ -206,7 +207,7 @@ func one() care.View {
 			row := StepRow{Label: stepLabel(c, s.Name), When: stamp(s.Due), Mark: screen.Mark{Kind: screen.Calm, Text: "期限"}}
 			switch {
 			case !s.Done.IsZero():
-				row.When, row.By, row.Words, row.Mark = stamp(s.Done), string(s.By), s.Words, screen.Mark{Kind: screen.Good, Text: "已办"}
+				row.When, row.By, row.Words, row.Mark = stamp(s.Done), care.StaffLabel(l, s.By), s.Words, screen.Mark{Kind: screen.Good, Text: "已办"}
 			case l.Now().After(s.Due):
 				row.Mark = screen.Mark{Kind: screen.Bad, Text: "超过期限"}
 			}
@@ -227,10 +228,14 @@ func placeOf(r protocol.Reader, site protocol.Site) (string, error) {
 	return care.PlaceName(r, site)
 }
 
-// nameOf is a member of staff's name; of anybody else it is their number.
+// nameOf is the name of a reporter, whether staff or resident.
 func nameOf(r protocol.Reader, id care.ID) (string, error) {
 	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
-	return cmp.Or(s.Name, string(id)), err
+	if s.Name != "" || err != nil {
+		return s.Name, err
+	}
+	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(id))
+	return cmp.Or(p.Name, string(id)), err
 }
 
 func severityLabel(s Severity) string {

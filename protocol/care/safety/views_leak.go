@@ -121,7 +121,7 @@ func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) error {
 		if !f.Value.Told.IsZero() {
 			when = stamp(f.Value.Told)
 		}
-		p.People.Rows = append(p.People.Rows, screen.Row{Cells: []screen.Cell{{Text: mask.Name(person.Name)}, {Text: string(f.Value.Home)}, {Mark: &mark}, {Text: when}}})
+		p.People.Rows = append(p.People.Rows, screen.Row{Cells: []screen.Cell{{Text: mask.Name(person.Name)}, {Text: care.SiteLabel(l, f.Value.Home)}, {Mark: &mark}, {Text: when}}})
 		l.Listed(f.Value.Person)
 	}
 	p.Begin = k.Telling.IsZero() && k.Spared == "" && len(all) > 0 && l.Actor.Role == care.Security

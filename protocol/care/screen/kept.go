@@ -74,7 +74,8 @@ func (s *Set) parts(p *Page) (err error) {
 	if p.Channel != Desk && p.Channel != Portal {
 		return nil
 	}
-	if d.bar, err = s.part("screen/bar", strings.Join([]string{theme, string(p.Channel), p.Mode.Classes(), p.Place, p.Who}, "\x00"), p); err != nil {
+	bar := []string{theme, string(p.Channel), p.Mode.Classes(), p.Place, p.Who, fmt.Sprint(p.Search, p.Account)}
+	if d.bar, err = s.part("screen/bar", strings.Join(bar, "\x00"), p); err != nil {
 		return err
 	}
 	d.side, err = s.part("screen/side", p.navigation(), p)
@@ -85,7 +86,7 @@ func (s *Set) parts(p *Page) (err error) {
 func (p *Page) navigation() string {
 	var key strings.Builder
 	for _, n := range p.Nav {
-		fmt.Fprintf(&key, "%s\x00%s\x00%s\x00%s\x00%t%d\x00", n.Label, n.Href, n.Icon, n.Key, n.Current, n.Count)
+		fmt.Fprintf(&key, "%s\x00%s\x00%s\x00%s\x00%s\x00%t%d\x00", n.Group, n.Label, n.Href, n.Icon, n.Key, n.Current, n.Count)
 	}
 	for _, k := range p.Shortcuts {
 		fmt.Fprintf(&key, "\x01%s\x00%s\x00%s\x00", k.Key, k.Label, k.Href)

@@ -28,6 +28,8 @@ type Chrome struct {
 
 	Freshness  Freshness
 	Nav        []NavItem
+	Account    []NavItem         // personal settings, under the user's name
+	Search     bool              // the header offers patient search
 	Errors     []FieldError      // shown above the body, focused; <title> says 错误
 	Given      map[string]string // what was filled in when Errors came back, but for secrets
 	Unsaved    string            // what was typed into a form that no longer exists
@@ -48,6 +50,7 @@ type Chrome struct {
 type NavItem struct {
 	Label   string
 	Detail  string // one line of plain words, where there is room
+	Group   string // heading; the items of a group are adjacent. Empty: top level
 	Href    string
 	Icon    string
 	Key     string // keyboard shortcut, shown and bound

@@ -140,7 +140,7 @@ func oneKey() care.View {
 			mark := markOf(&k, l.Now())
 			page.Facts = screen.Summary{Title: name, Rows: []screen.SummaryRow{{Key: "工号", Value: string(k.Holder)}, {Key: "状态", Mark: &mark, Value: k.Reason},
 				{Key: "申请时间", Value: screen.Stamp(k.Asked)}}}
-			for _, f := range []screen.SummaryRow{{Key: "核准人", Value: string(k.Approver)}, {Key: "有效期到", Value: screen.Stamp(k.Until)}, {Key: "停用时间", Value: screen.Stamp(k.Ended)}} {
+			for _, f := range []screen.SummaryRow{{Key: "核准人", Value: care.StaffLabel(l, k.Approver)}, {Key: "有效期到", Value: screen.Stamp(k.Until)}, {Key: "停用时间", Value: screen.Stamp(k.Ended)}} {
 				if f.Value != "" {
 					page.Facts.Rows = append(page.Facts.Rows, f)
 				}

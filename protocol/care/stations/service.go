@@ -16,13 +16,14 @@ const mostRows = 1 << 16
 func Service() care.Service {
 	return care.Service{
 		Name: "stations", Title: "站点管理", Screens: screens, Kinds: []care.Kind{admissionKind, authorityKind},
-		Actions: []care.Action{invite(), replace(), admit(), renew(), revoke(), retire(), clearFollows(), found()},
-		Views:   []care.View{list(), one()},
-		Chores:  chores,
+		Contributes: []care.Contribution{registeredStations},
+		Actions:     []care.Action{invite(), replace(), admit(), renew(), revoke(), retire(), clearFollows(), found()},
+		Views:       []care.View{list(), one()},
+		Chores:      chores,
 		Pages: []care.Page{
 			{Path: "/stations", Channels: "portal", View: "stations.list", Template: "stations/list", Title: "站点管理",
 				Live:  []protocol.Kind{care.KindAdmission},
-				Entry: &care.Entry{Icon: "house", Label: "站点管理", Detail: "登记、更换、停用各站的机器", Order: 87}},
+				Entry: &care.Entry{Group: care.MenuSystem, Icon: "house", Label: "站点管理", Order: 87}},
 			{Path: "/stations/{site}", Channels: "portal", View: "stations.one", Template: "stations/one", Title: "站点", Back: "/stations",
 				Live: []protocol.Kind{care.KindAdmission}},
 		},

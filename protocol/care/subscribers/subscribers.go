@@ -78,7 +78,7 @@ func Service(roster ...care.Service) care.Service {
 		Actions: []care.Action{admit(), end()},
 		Views:   []care.View{list(), data(roster)}, Partners: partners,
 		Pages: []care.Page{{Path: "/subscribers", Channels: "portal", View: "subscribers.list", Template: "subscribers/list", Title: "外部订阅",
-			Entry: &care.Entry{Icon: "send", Label: "外部订阅", Detail: "哪些系统知道有变化", Order: 92}}},
+			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "外部订阅", Order: 92}}},
 	}
 }
 

@@ -30,18 +30,3 @@ func Service(roster []care.Service) care.Service {
 		},
 	}
 }
-
-// served tells on which pages a channel's work can be done.
-func served(roster []care.Service, channel care.Channel) func(path string) bool {
-	var pages []care.Page
-	for _, s := range roster {
-		for _, p := range s.Pages {
-			if p.Channels.Has(channel) {
-				pages = append(pages, p)
-			}
-		}
-	}
-	return func(path string) bool {
-		return slices.ContainsFunc(pages, func(p care.Page) bool { return path != "" && p.Matches(path) })
-	}
-}

@@ -11,18 +11,19 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// Page is what waits for somebody, and all else that they can do.
+// Page is the staff home page.
 type Page struct {
-	Counts screen.Tiles // who and what waits, where it is more than nobody
-	Tasks  screen.Table // one line each: what may not wait first, then the oldest
-	All    screen.Tiles
+	Counts  screen.Tiles // queues that hold work
+	Tasks   screen.Table // urgent first, then the oldest
+	Figures screen.Tiles // today's statistics
+	All     screen.Tiles // shortcuts: the first entry of each menu group
 }
 
-// Frame lists the rest from the side bar, which the host knows.
+// Frame takes the shortcuts from the side bar, which the host knows.
 func (p *Page) Frame(c *screen.Chrome) {
-	p.All = screen.Tiles{Label: "可以办的事"}
-	for _, n := range c.Nav {
-		if n.Href != "/" {
+	p.All = screen.Tiles{Label: "快捷入口"}
+	for _, group := range (screen.Page{Chrome: *c}).Menu() {
+		if n := group.Items[0]; n.Href != "/" {
 			p.All.Items = append(p.All.Items, screen.Tile{Label: n.Label, Note: n.Detail, Icon: n.Icon, Href: n.Href})
 		}
 	}
@@ -39,22 +40,22 @@ type input struct {
 }
 
 func waiting(roster []care.Service) care.View {
-	desk, portal := served(roster, care.Desk), served(roster, care.Portal)
 	return care.Show(care.View{Name: "today.waiting", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true},
 		func(l *care.Look, in input) (*Page, error) {
-			leads := portal
-			if l.Site() != protocol.County {
-				leads = desk
-			}
-			out := &Page{Counts: screen.Tiles{Label: "在等的"}}
+			leads := func(path string) bool { return path != "" && l.MayOpen(path) }
+			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}}
 			for _, source := range care.Contributions[care.WorkCounts](roster) {
 				counts, err := source.Count(l)
 				if err != nil {
 					return nil, fmt.Errorf("count waiting work: %w", err)
 				}
 				for _, c := range counts {
-					if c.Count > 0 && leads(c.Path) {
-						out.Counts.Items = append(out.Counts.Items, screen.Tile{Label: c.Label, Icon: c.Icon, Href: c.Path, Count: c.Count})
+					tile := screen.Tile{Label: c.Label, Icon: c.Icon, Href: c.Path, Count: c.Count}
+					switch {
+					case c.Figure && leads(c.Path):
+						out.Figures.Items = append(out.Figures.Items, tile)
+					case c.Count > 0 && leads(c.Path):
+						out.Counts.Items = append(out.Counts.Items, tile)
 					}
 				}
 			}

@@ -70,15 +70,3 @@ func pageOf(r *http.Request) int {
 	_, _ = fmt.Sscanf(r.URL.Query().Get("page"), "%d", &n)
 	return n
 }
-
-// nav is the office channels' side bar.
-func (h *Host) nav(r *http.Request, who Session) []screen.NavItem {
-	if h.forResidents() || who.IsVisitor() {
-		return nil
-	}
-	out := []screen.NavItem{{Label: "首页", Href: "/", Icon: "house", Current: r.URL.Path == "/"}}
-	for _, p := range h.entries(r, who) {
-		out = append(out, screen.NavItem{Label: p.Entry.Label, Detail: p.Entry.Detail, Href: p.Path, Icon: p.Entry.Icon, Current: r.URL.Path == p.Path})
-	}
-	return out
-}

@@ -52,6 +52,7 @@ type Config struct {
 	Files    map[protocol.ActionName]Files // who keeps the files of a form that brings no pictures
 	Terminal care.ID                       // of the screen itself, for the audit
 	SignIn   string                        // where a visitor is sent who needs to be known
+	Search   string                        // the page that answers the header's patient search; empty: none
 	Wait     time.Duration
 	DraftDir string // where desk and portal keep unfinished forms; empty: no drafts
 
@@ -124,6 +125,7 @@ func New(c Config) (*Host, error) {
 	h.mux.Handle("POST /do/{action}", http.HandlerFunc(h.do))
 	h.mux.Handle("POST "+screen.LookPath, http.HandlerFunc(h.look))
 	h.mux.Handle("POST "+screen.SeekPath, http.HandlerFunc(h.seek))
+	h.mux.HandleFunc("POST "+screen.SearchPath, h.searchPatients)
 	h.mux.Handle("POST "+screen.LeavePath, http.HandlerFunc(h.leave))
 	h.mux.HandleFunc("GET "+screen.KeepAlivePath, keepSession)
 	h.mountDrafts()
@@ -176,7 +178,8 @@ func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
 	if who.Elder && !hasLook(r) {
 		c.Mode.Elder = true
 	}
-	c.Nav, c.IdleLimit, c.Drafts = h.nav(r, who), who.Idle, h.unfinished(r, who)
+	c.IdleLimit, c.Drafts = who.Idle, h.unfinished(r, who)
+	h.navigation(r, who, &c)
 	if h.Fresh != nil {
 		c.Freshness = h.Fresh(r.Context())
 	}

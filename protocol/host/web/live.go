@@ -227,7 +227,7 @@ func (h *Host) picture(r *http.Request, p servedPage) (html []byte, refusal *pro
 		h.Log.Error("live region cannot be rendered", "template", p.Template, "err", err)
 		return nil, nil
 	}
-	return b.Bytes(), nil
+	return h.dropForbiddenLinks(b.Bytes(), who), nil
 }
 
 // message writes one message; every line of it is a data line, so that no text

@@ -97,7 +97,9 @@ func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Curs
 	if adjust != nil {
 		adjust(&c)
 	}
-	return h.fill(p.Template, screen.Page{Chrome: c, Body: s.body})
+	drawn := h.fill(p.Template, screen.Page{Chrome: c, Body: s.body})
+	drawn.html = h.dropForbiddenLinks(drawn.html, who)
+	return drawn
 }
 
 // fill renders into a buffer, and gives every form its key and its way back.

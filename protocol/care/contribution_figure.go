@@ -1,0 +1,25 @@
+package care
+
+import (
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// HomeFigure puts the number of records that a query finds on the home page of the roles that may open path.
+func HomeFigure(label, icon, path string, query func(*Look) protocol.Query) WorkCounts {
+	return WorkCounts{Count: func(l *Look) ([]Count, error) {
+		if !l.MayOpen(path) {
+			return nil, nil
+		}
+		n, err := Tally(l, query(l))
+		return []Count{{Label: label, Icon: icon, Path: path, Count: n, Figure: true}}, err
+	}}
+}
+
+// QueryToday selects the current local day from an index.
+func QueryToday(r protocol.Reader, kind protocol.Kind, index string, match ...string) protocol.Query {
+	y, m, d := r.Now().In(Zone).Date()
+	from := time.Date(y, m, d, 0, 0, 0, 0, Zone)
+	return protocol.Query{Kind: kind, Index: index, Match: match, From: from, To: from.AddDate(0, 0, 1)}
+}

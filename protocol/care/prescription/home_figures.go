@@ -1,0 +1,31 @@
+package prescription
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// Figures on the staff home page.
+var (
+	prescribedToday = care.HomeFigure("今日处方", "pill", "/prescription", func(l *care.Look) protocol.Query {
+		return care.QueryToday(l, Kind, "by", string(l.Actor.ID))
+	})
+	dispensedToday = care.WorkCounts{Count: countDispensed}
+)
+
+// countDispensed counts what the counter page lists: a station's dispensings, or the user's own in the county.
+func countDispensed(l *care.Look) ([]care.Count, error) {
+	out := care.Count{Label: "今日发药", Icon: "check-check", Path: "/prescription/counter", Figure: true}
+	if !l.MayOpen(out.Path) {
+		return nil, nil
+	}
+	q := care.QueryToday(l, KindHandout, "all")
+	q.Latest, q.Limit = true, mostHere
+	found, err := care.Collect[Handout](l, q)
+	for i := range found {
+		if h := &found[i].Value; h.Site == l.Site() && (h.Site != protocol.County || h.By == l.Actor.ID) {
+			out.Count++
+		}
+	}
+	return []care.Count{out}, err
+}
