@@ -57,7 +57,7 @@ func beside(ctx context.Context, o options, out, say io.Writer) (err error) {
 			return err
 		}
 	}
-	fmt.Fprintln(out, "两县已经互通：在一个县登记的人，另一个县的医生可以在“外县居民”里查。\n"+
+	fmt.Fprintln(out, "两县已经互通：在一个县登记的人，另一个县的医生可以在“跨县调阅”里查。\n"+
 		"The counties know each other: a doctor of one asks the other about its people at \"People of other counties\".")
 	<-ctx.Done()
 	fmt.Fprintln(say, "Stopping …")

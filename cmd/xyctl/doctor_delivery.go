@@ -24,8 +24,8 @@ func (a *answer) ofDeliveries(add func(code string, grave bool, what, do, whatZH
 				continue
 			}
 			said[l.To] = true
-			add("refused-there", false, fmt.Sprintf("%s did not take everything, or did not say so", who[0]), "open 对外传送 in the portal: each has its reason, and can be sent again",
-				who[1]+"有没接受或不确定收到的内容", "打开门户的“对外传送”：每条都写了原因，可以再送")
+			add("refused-there", false, fmt.Sprintf("%s did not take everything, or did not say so", who[0]), "open 接口消息 in the portal: each has its reason, and can be sent again",
+				who[1]+"有没接受或不确定收到的内容", "打开门户的“接口消息”：每条都写了原因，可以再送")
 		case age > answerTime:
 			add("no-answer", true, fmt.Sprintf("%s has not answered for %v: what is for it waits", who[0], age.Round(time.Minute)),
 				"see that its system runs and this node reaches it; everything goes out by itself then, once",

@@ -107,7 +107,7 @@ func (r *room) sits() (tab webtest.Tab, at string) {
 	webtest.Open(r.T, tab, server.URL+"/identity/signin")
 	fits(r.T, tab)
 	picture(r.T, tab, "signin")
-	has(r.T, "home", leads(r.T, tab, `type('f-login', 'vd01'); type('f-password', '`+password+`'); `+enter), "今天的预约")
+	has(r.T, "home", leads(r.T, tab, `type('f-login', 'vd01'); type('f-password', '`+password+`'); `+enter), "今日预约")
 	return tab, server.URL
 }
 
@@ -144,7 +144,7 @@ func TestStaffSignInWithThePINOfTheComputer(t *testing.T) {
 	}
 	has(t, "a wrong PIN", leads(t, tab, with("314159")), "本机口令不对")
 	picture(t, tab, "signin-wrong")
-	has(t, "the right one", leads(t, tab, with("271828")), "今天的预约")
+	has(t, "the right one", leads(t, tab, with("271828")), "今日预约")
 	err := r.store.View(t.Context(), func(rd protocol.Reader) error {
 		a, _, err := care.Read[identity.Attempts](rd, protocol.Ref{Kind: identity.KindAttempts, ID: "staff-vd01.v01"})
 		if a.Signed.IsZero() {

@@ -118,10 +118,12 @@ var (
 	localLink  = regexp.MustCompile(`<a [^>]*href="(/[^"#]*)`)
 	formAction = regexp.MustCompile(`action="/do/([^"?]*)`)
 	parameter  = regexp.MustCompile(`[^/=]*[0-9][^/&?]*`)
-	rawID      = regexp.MustCompile(`[> ](v01|v11|[0-9A-Za-z]{26})( ·|<)`)
+	rawID      = regexp.MustCompile(`[> ](v01|v11|[a-z2-7]{24})( ·|<)`)
 	sideBar    = regexp.MustCompile(`(?s)<nav class="side".*?</nav>`)
+	// These refusals depend on the patient, not the role.
+	offersNextStep = regexp.MustCompile(` (no-tie|no-consent|person-missing)<`)
 	// Registries show the codes that they assign, and pseudonymous logs must not show names.
-	showsCodes = regexp.MustCompile(`^/(catalogue/organisations|identity/staff|dossier|fleet|stations|privacy|delivery)`)
+	showsCodes = regexp.MustCompile(`^/(catalogue/places|roll|identity/staff|dossier|fleet|stations|privacy|delivery)`)
 )
 
 func TestStaffNavigation(t *testing.T) {
@@ -133,8 +135,11 @@ func TestStaffNavigation(t *testing.T) {
 				if n := strings.Count(sideBar.FindString(home), "<summary"); n < 1 || n > 7 {
 					t.Errorf("%d menu groups", n)
 				}
-				if role == care.Security && !strings.Contains(home, "现在没有等您处理的事") {
+				if role == care.Security && !strings.Contains(home, "暂无待办事项") {
 					t.Error("a fresh demo has security alarms")
+				}
+				if strings.Contains(home, "暂无待办事项") && role == care.Supervisor && host.Channel == care.Portal {
+					t.Error("the home page says that nothing waits, although a complaint does")
 				}
 				results := c.request("POST", screen.SearchPath, url.Values{"patient": {"示例28"}}).Header().Get("Location")
 				if !regexp.MustCompile(`^/identity/find\?sealed=[\w-]+$`).MatchString(results) {
@@ -166,8 +171,7 @@ func (c staffClient) crawl(t *testing.T, maySearch bool, queue ...string) {
 		path := queue[0]
 		w := c.request("GET", path, nil)
 		page := w.Body.String()
-		// Consent and the care relationship depend on the patient; their pages offer the next step.
-		if w.Code >= 400 && !strings.Contains(page, " no-tie<") && !strings.Contains(page, " no-consent<") {
+		if w.Code >= 400 && !offersNextStep.MatchString(page) {
 			t.Errorf("%s, linked from %s, answers %d", path, from[parameter.ReplaceAllString(path, "*")], w.Code)
 		}
 		if !strings.Contains(page, "<main") {

@@ -26,7 +26,7 @@ func villageDoctor(t *testing.T, w *world) {
 
 func (w *world) registers(t *testing.T) {
 	d := w.desk
-	d.say(t, "找居民")
+	d.say(t, "居民档案")
 	d.say(t, "登记新居民")
 	d.at(t, "/identity/register")
 	d.fill(t, "name", "钱无卡")
@@ -100,7 +100,7 @@ func (w *world) answers(t *testing.T) {
 func (w *world) entersReading(t *testing.T) {
 	d := w.desk
 	d.open(t, "/exam/person/"+w.people[granny])
-	d.say(t, "手工录入读数")
+	d.say(t, "体征录入")
 	d.at(t, "/exam/enter/")
 	d.fill(t, "systolic", "13")
 	d.fill(t, "diastolic", "86")
@@ -163,7 +163,7 @@ func (w *world) assigns(t *testing.T) {
 	d.says(t, "117/73", "没有人按“开始测量”")
 	d.press(t, "(all) => { const row = [...document.querySelectorAll('tr')].find((r) => r.innerText.includes('117/73')); return row && row.querySelector('a'); }")
 	d.fill(t, "q", "zsy")
-	d.say(t, "找人")
+	d.say(t, "患者检索")
 	d.says(t, "张试用")
 	d.choose(t, "张试用")
 	d.picture(t, "assign")

@@ -184,7 +184,7 @@ func (p payer) twice(t *testing.T) {
 	p.check(t, p.desk, "order")
 	p.desk.press(t, doing("payment.cash"))
 	p.desk.says(t, "缴费成功")
-	p.desk.open(t, "/payment/till")
+	p.desk.say(t, "现金日结")
 	p.check(t, p.desk, "till")
 	p.desk.fill(t, "counted", "1")
 	p.desk.fill(t, "note", "找错零钱")

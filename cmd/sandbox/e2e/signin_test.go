@@ -26,7 +26,7 @@ func (w *world) staffIn(t testing.TB, b *tab, login string) {
 	b.fill(t, "password", w.word[login])
 	b.say(t, "登录")
 	b.at(t, "/")
-	b.says(t, "今天的工作")
+	b.says(t, "今日工作")
 }
 
 // staffOut signs out whoever is there.

@@ -23,7 +23,7 @@ func (w *world) held(t *testing.T, site string) int {
 
 func (w *world) grants(t *testing.T) {
 	p, s := w.portal, w.take(t)
-	p.say(t, "排班和号源")
+	p.say(t, "排班与号源")
 	p.says(t, "已排到")
 	p.open(t, "/appointment/sessions/"+s.ID)
 	before := w.held(t, "v01")

@@ -153,6 +153,7 @@ type spot struct {
 func (b *tab) aim(t testing.TB, pick string) spot {
 	t.Helper()
 	s := see[spot](t, b, `(() => {
+	document.querySelectorAll('.side details').forEach((group) => { group.open = true; });
 	const shown = (el) => el.getClientRects().length > 0 && getComputedStyle(el).visibility === 'visible' && !el.closest('[inert]');
 	const all = [...document.querySelectorAll('a[href],button,label,summary,input,select,textarea')].filter(shown);
 	const text = (el) => el.textContent.replace(/\s+/g, '');

@@ -106,7 +106,7 @@ func byAccount(t *testing.T, l *land, hospital *accounts.Provider, reasons *reas
 		t.Errorf("an account that is nobody's: %s", p.Short())
 	}
 	l.press(operator, "/identity/staff/d01", "/do/identity.bind-account", map[string]string{"subject": "hz-0017"})
-	if p := l.comes(t, b, "hz-0017"); !p.Says("今天的工作") {
+	if p := l.comes(t, b, "hz-0017"); !p.Says("今日工作") {
 		t.Fatalf("the doctor is not let in: %s", p.Short())
 	}
 	l.replays(t, way.back)

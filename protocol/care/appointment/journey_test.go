@@ -210,7 +210,7 @@ func TestTheOfficeSeesWhoseEachSlotIsAndWhatWaits(t *testing.T) {
 	sold := c.v01.Do(resident(1), "appointment.book", Booking{Slot: mine}).About.ID
 	asked := c.v01.Do(resident(2), "appointment.request", RequestInput{Session: session}).About.ID
 	c.Settle()
-	wants(t, "held at the station", b.open(c.v01, care.Desk, village, "/appointment/today", DayInput{}), "本站手上的号", "2030-01-14 08:00", `action="/do/appointment.return"`)
+	wants(t, "held at the station", b.open(c.v01, care.Desk, village, "/appointment/today", DayInput{}), "本站号源", "2030-01-14 08:00", `action="/do/appointment.return"`)
 	wants(t, "week", b.open(c.office, p, planner, "/appointment/schedules", DayInput{Date: monday}), "何样本", "已排到 2030-01-21", `action="/do/appointment.open"`, "/appointment/sessions/"+string(session))
 	for _, do := range []string{"grant", "stop", "move", "extra", "substitute"} {
 		custody := b.open(c.office, p, planner, "/appointment/sessions/{session}", SessionInput{session, do})

@@ -59,21 +59,21 @@ func pages() []care.Page {
 
 		{Path: "/appointment/person/{person}", Channels: staff, View: personPage.Name, Template: "appointment/person", Title: "为居民预约"},
 		{Path: "/appointment/queue/{session}", Channels: staff, View: queuePage.Name, Template: "appointment/queue", Title: "候诊"},
-		{Path: "/appointment/today", Channels: desk, View: todayPage.Name, Template: "appointment/today", Title: "今天的预约",
-			Entry: entry("calendar-check", "今天的预约", "本站约的就诊和候诊", 20, care.Doctor)},
+		{Path: "/appointment/today", Channels: desk, View: todayPage.Name, Template: "appointment/today", Title: "今日预约",
+			Entry: entry("calendar-check", "今日预约", "本站约的就诊和候诊", 20, care.Doctor)},
 
-		{Path: "/appointment/schedules", Channels: portal, View: week.Name, Template: "appointment/week", Title: "排班和号源", Entry: entry("calendar-days", "排班和号源", "出诊、分号、停诊", 10, office...)},
+		{Path: "/appointment/schedules", Channels: portal, View: week.Name, Template: "appointment/week", Title: "排班与号源", Entry: entry("calendar-days", "排班与号源", "出诊、分号、停诊", 10, office...)},
 		{Path: "/appointment/sessions/{session}", Channels: portal, View: sessionPage.Name, Template: "appointment/custody", Title: "出诊", Back: "/appointment/schedules"},
 		{Path: "/appointment/repossess/{slot}", Channels: portal, View: repossessPage.Name, Template: "appointment/repossess", Title: "强制收回号源", Back: "/appointment/schedules"},
 		{Path: "/appointment/repossess-numbers/{numbers}", Channels: portal, View: repossessNumbersPage.Name, Template: "appointment/repossess", Title: "强制收回现场号", Back: "/appointment/schedules"},
 		{Path: "/appointment/templates", Channels: portal, View: templatePage.Name, Template: "appointment/table", Title: "每周排班", Back: "/appointment/schedules"},
-		{Path: "/appointment/holidays", Channels: portal, View: holidayPage.Name, Template: "appointment/table", Title: "放假安排", Back: "/appointment/schedules"},
+		{Path: "/appointment/holidays", Channels: portal, View: holidayPage.Name, Template: "appointment/table", Title: "节假日设置", Back: "/appointment/schedules"},
 		{Path: "/appointment/allotments", Channels: portal, View: allotmentPage.Name, Template: "appointment/table", Title: "村站固定份额", Back: "/appointment/schedules"},
 		{Path: "/appointment/setup", Channels: portal, View: setupPage.Name, Template: "appointment/table", Title: "科室设置", Back: "/appointment/schedules"},
 		{Path: "/appointment/bookings", Channels: portal, View: bookings.Name, Template: "appointment/bookings", Title: "预约列表", Entry: entry("list-checks", "预约列表", "按日期或预约号查", 20, schedulers...)},
-		{Path: "/appointment/requests", Channels: portal, View: requests.Name, Template: "appointment/table", Title: "待答复的申请", Entry: entry("inbox", "待答复的申请", "同意或说明原因", 30, care.Scheduler, care.CountyDoctor)},
+		{Path: "/appointment/requests", Channels: portal, View: requests.Name, Template: "appointment/table", Title: "预约申请审核", Entry: entry("inbox", "预约申请审核", "同意或说明原因", 30, care.Scheduler, care.CountyDoctor)},
 		{Path: "/appointment/requests/{appointment}", Channels: portal, View: requestPage.Name, Template: "appointment/request", Title: "答复申请", Back: "/appointment/requests"},
 		{Path: "/appointment/displaced", Channels: portal, View: displaced.Name, Template: "appointment/table", Title: "需要改约", Entry: entry("calendar-x", "需要改约", "停诊或号源冲突", 40, schedulers...)},
-		{Path: "/appointment/my-day", Channels: portal, View: myDay.Name, Template: "appointment/my-day", Title: "我今天的病人", Entry: entry("stethoscope", "我今天的病人", "名单、问答、叫号", 5, care.CountyDoctor)},
+		{Path: "/appointment/my-day", Channels: portal, View: myDay.Name, Template: "appointment/my-day", Title: "今日患者", Entry: entry("stethoscope", "今日患者", "名单、问答、叫号", 5, care.CountyDoctor)},
 	}
 }

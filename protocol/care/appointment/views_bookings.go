@@ -77,7 +77,7 @@ func inState(l *care.Look, s State, caption string) (screen.Table, error) {
 var requests = care.Show(care.View{
 	Name: "appointment.requests", Roles: []care.Role{care.Scheduler, care.CountyDoctor}, Purpose: care.ForBooking, Personal: true,
 }, func(l *care.Look, _ nobody) (TablePage, error) {
-	t, err := inState(l, Requested, "待答复的申请")
+	t, err := inState(l, Requested, "预约申请审核")
 	t.Empty = &screen.Empty{Icon: "check-check", Title: "没有待答复的申请"}
 	for i := range t.Rows {
 		number := &t.Rows[i].Cells[1]
@@ -125,7 +125,7 @@ var requestPage = care.Show(care.View{
 		return out, err
 	}
 	if len(free) > 0 {
-		yes := form("appointment.accept", "/appointment/requests", "同意并约号", screen.Field{Name: "slot", Label: "约哪个时间", Type: "select", Options: free}).with("appointment", in.Appointment)
+		yes := form("appointment.accept", "/appointment/requests", "同意并约号", screen.Field{Name: "slot", Label: "预约时段", Type: "select", Options: free}).with("appointment", in.Appointment)
 		yes.Submit.Look = screen.Primary
 		out.Forms = append(out.Forms, yes)
 	}

@@ -67,7 +67,7 @@ var sessionPage = care.Show(care.View{
 })
 
 func custodyTable(l *care.Look, session care.ID, all []care.Found[Slot]) (screen.Table, error) {
-	t := screen.Table{Caption: "号源", Columns: []screen.Column{{Label: "序号", Numeric: true}, {Label: "时间"}, {Label: "在谁手上"}, {Label: "截止"}, {Label: "状态"}, {Label: "预约号"}, {Label: "操作", Hidden: true}}}
+	t := screen.Table{Caption: "号源", Columns: []screen.Column{{Label: "序号", Numeric: true}, {Label: "时间"}, {Label: "当前持有方"}, {Label: "截止"}, {Label: "状态"}, {Label: "预约号"}, {Label: "操作", Hidden: true}}}
 	holder, err := holderNames(l)
 	if err != nil {
 		return t, err
@@ -142,18 +142,18 @@ func sessionForms(l *care.Look, id care.ID, s *Session) ([]FormPart, error) {
 		return nil, err
 	}
 	grantForm := form("appointment.grant", here, "分给村站", screen.Field{Name: "site", Label: "村站", Type: "select", Options: stations},
-		screen.Field{Name: "count", Label: "几个号", Type: "number", Value: fmt.Sprint(max(used, 1)), Width: 4},
-		screen.Field{Name: "reserve", Label: "县里至少保留几个空号", Type: "number", Value: "2", Width: 4},
-		screen.Field{Name: "before", Label: "开始前几分钟截止", Type: "number", Value: fmt.Sprint(usualCutoff), Width: 5}).with("session", id)
+		screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: fmt.Sprint(max(used, 1)), Width: 4},
+		screen.Field{Name: "reserve", Label: "县级最少保留号数", Type: "number", Value: "2", Width: 4},
+		screen.Field{Name: "before", Label: "开诊前截止（分钟）", Type: "number", Value: fmt.Sprint(usualCutoff), Width: 5}).with("session", id)
 	stopForm := form("appointment.stop", here, "停诊", screen.Field{Name: "reason", Label: "停诊原因", Hint: "群众会看到", Width: 20, MaxLength: 60}).with("session", id)
 	stopForm.Submit.Look, stopForm.Note = screen.Danger, "约好的人会收到通知，可以改约"
-	moveForm := form("appointment.move", "/appointment/sessions/{about}", "移到其他院区", screen.Field{Name: "department", Label: "移到哪个科室", Type: "select", Options: departments},
-		screen.Field{Name: "count", Label: "几个号", Type: "number", Value: "2", Width: 4}).with("session", id)
+	moveForm := form("appointment.move", "/appointment/sessions/{about}", "移到其他院区", screen.Field{Name: "department", Label: "转入科室", Type: "select", Options: departments},
+		screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: "2", Width: 4}).with("session", id)
 	numbers, err := numbersForms(l, id, s, stations)
 	return append([]FormPart{grantForm,
-		form("appointment.extra", here, "加号", screen.Field{Name: "at", Label: "加在几点", Value: clock(s.To.Add(-time.Duration(s.Minutes) * time.Minute)), Width: 6},
-			screen.Field{Name: "count", Label: "几个号", Type: "number", Value: "1", Width: 4}).with("session", id),
-		form("appointment.substitute", here, "替诊", screen.Field{Name: "doctor", Label: "换成哪位医生", Type: "select", Options: doctors}).with("session", id),
+		form("appointment.extra", here, "加号", screen.Field{Name: "at", Label: "加号时间", Value: clock(s.To.Add(-time.Duration(s.Minutes) * time.Minute)), Width: 6},
+			screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: "1", Width: 4}).with("session", id),
+		form("appointment.substitute", here, "替诊", screen.Field{Name: "doctor", Label: "替诊医生", Type: "select", Options: doctors}).with("session", id),
 		moveForm, stopForm}, numbers...), err
 }
 

@@ -73,7 +73,7 @@ var week = care.Show(care.View{
 	if out.Table, err = sessionTable(l, all); err != nil || l.Actor.Role != care.Scheduler {
 		return out, err
 	}
-	out.Links = []screen.Button{{Label: "每周排班", Href: "/appointment/templates", Icon: "calendar-days"}, {Label: "放假安排", Href: "/appointment/holidays", Icon: "calendar-x"},
+	out.Links = []screen.Button{{Label: "每周排班", Href: "/appointment/templates", Icon: "calendar-days"}, {Label: "节假日设置", Href: "/appointment/holidays", Icon: "calendar-x"},
 		{Label: "村站固定份额", Href: "/appointment/allotments", Icon: "building-2"}, {Label: "科室设置", Href: "/appointment/setup", Icon: "settings"}}
 	fields, err := hoursFields(l, screen.Field{Name: "date", Label: "日期", Type: "date", Width: 12})
 	out.Forms = []FormPart{form("appointment.plan", "/appointment/schedules", "生成两周排班"), form("appointment.open", "/appointment/sessions/{about}", "临时开放一次出诊", fields...)}
@@ -82,7 +82,7 @@ var week = care.Show(care.View{
 
 func sessionTable(r protocol.Reader, all []care.Found[Session]) (screen.Table, error) {
 	t := screen.Table{Caption: "出诊", Columns: []screen.Column{{Label: "日期"}, {Label: "时间"}, {Label: "院区"}, {Label: "科室"}, {Label: "医生"},
-		{Label: "空号", Numeric: true}, {Label: "等医院", Numeric: true}, {Label: "在村站", Numeric: true}, {Label: "已约出", Numeric: true}, {Label: "共", Numeric: true}, {Label: "状态"}},
+		{Label: "空号", Numeric: true}, {Label: "待医院确认", Numeric: true}, {Label: "在村站", Numeric: true}, {Label: "已约出", Numeric: true}, {Label: "共", Numeric: true}, {Label: "状态"}},
 		Empty: &screen.Empty{Icon: "calendar-days", Title: "这一周没有出诊", Text: "先设置每周排班，再生成两周排班"}}
 	for _, s := range all {
 		n, err := lookUp(r, s.Value.Org, s.Value.Department, s.Value.Doctor)
@@ -141,7 +141,7 @@ func hoursFields(r protocol.Reader, first ...screen.Field) ([]screen.Field, erro
 		{Name: "department", Label: "科室", Type: "select", Options: departments},
 	}, append(first,
 		screen.Field{Name: "from", Label: "开始", Value: "08:00", Width: 6, Hint: "如 08:00"}, screen.Field{Name: "to", Label: "结束", Value: "11:30", Width: 6, Hint: "如 11:30"},
-		screen.Field{Name: "minutes", Label: "每个号几分钟", Type: "number", Value: "10", Width: 4}, screen.Field{Name: "places", Label: "每个时段几人", Type: "number", Value: "1", Width: 4},
+		screen.Field{Name: "minutes", Label: "每号时长（分钟）", Type: "number", Value: "10", Width: 4}, screen.Field{Name: "places", Label: "每时段人数", Type: "number", Value: "1", Width: 4},
 	)...), err
 }
 

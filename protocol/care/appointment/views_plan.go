@@ -45,7 +45,7 @@ var holidayPage = care.Show(care.View{
 	Name: "appointment.holidays", Roles: schedulers, Purpose: care.ForOperations,
 }, func(l *care.Look, _ nobody) (TablePage, error) {
 	here := "/appointment/holidays"
-	out := TablePage{Table: screen.Table{Caption: "放假安排", Columns: []screen.Column{{Label: "放假名称"}, {Label: "第一天"}, {Label: "最后一天"}, {Label: "院区"}, {Label: "操作", Hidden: true}},
+	out := TablePage{Table: screen.Table{Caption: "节假日设置", Columns: []screen.Column{{Label: "放假名称"}, {Label: "第一天"}, {Label: "最后一天"}, {Label: "院区"}, {Label: "操作", Hidden: true}},
 		Empty: &screen.Empty{Title: "没有放假安排"}}}
 	all, err := holidays(l)
 	if err != nil {
@@ -114,8 +114,8 @@ var allotmentPage = care.Show(care.View{
 	stations, err := stationOptions(l)
 	add := form("appointment.allot", here, "保存份额", screen.Field{Name: "department", Label: "科室", Type: "select", Options: departments},
 		screen.Field{Name: "site", Label: "村站", Type: "select", Options: stations}, screen.Field{Name: "share", Label: "份额", Type: "number", Unit: "%", Value: "25", Width: 4},
-		screen.Field{Name: "reserve", Label: "县里至少保留几个空号", Type: "number", Value: "2", Width: 4},
-		screen.Field{Name: "before", Label: "开始前几分钟截止", Type: "number", Value: fmt.Sprint(usualCutoff), Width: 5})
+		screen.Field{Name: "reserve", Label: "县级最少保留号数", Type: "number", Value: "2", Width: 4},
+		screen.Field{Name: "before", Label: "开诊前截止（分钟）", Type: "number", Value: fmt.Sprint(usualCutoff), Width: 5})
 	add.Note = "份额填 0 表示不再分"
 	out.Forms = []FormPart{add}
 	return out, err

@@ -68,7 +68,7 @@ var walkInPage = care.Show(care.View{
 
 // numbersTable is whose each walk-in number is to give out, for schedulers.
 func numbersTable(l *care.Look, session care.ID) (screen.Table, error) {
-	t := screen.Table{Caption: "现场号", Columns: []screen.Column{{Label: "号码"}, {Label: "在谁手上"}, {Label: "截止"}, {Label: "已取", Numeric: true}, {Label: "操作", Hidden: true}}}
+	t := screen.Table{Caption: "现场号", Columns: []screen.Column{{Label: "号码"}, {Label: "当前持有方"}, {Label: "截止"}, {Label: "已取", Numeric: true}, {Label: "操作", Hidden: true}}}
 	all, err := numbersOf(l, session)
 	if err != nil {
 		return t, err
@@ -100,14 +100,14 @@ func numbersForms(l *care.Look, id care.ID, s *Session, stations []screen.Option
 		return nil, err
 	}
 	here := "/appointment/sessions/" + string(id)
-	out := []FormPart{form("appointment.open-numbers", here, "放现场号", screen.Field{Name: "count", Label: "几个号", Type: "number", Value: "10", Width: 4}).with("session", id)}
+	out := []FormPart{form("appointment.open-numbers", here, "放现场号", screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: "10", Width: 4}).with("session", id)}
 	out[0].Note = "没有预约的人当天取号，排在已预约的人后面"
 	all, err := numbersOf(l, id)
 	if from, ok := largest(l, all); ok && from.Value.Left() > 0 {
 		out = append(out, form("appointment.grant-numbers", here, "把现场号分给村站", screen.Field{Name: "site", Label: "村站", Type: "select", Options: stations},
-			screen.Field{Name: "count", Label: "几个号", Type: "number", Value: fmt.Sprint((from.Value.Left() + 1) / 2), Width: 4},
-			screen.Field{Name: "reserve", Label: "县里至少保留几个空号", Type: "number", Value: "2", Width: 4},
-			screen.Field{Name: "before", Label: "出诊结束前几分钟截止", Type: "number", Value: fmt.Sprint(usualWalkInEnd), Width: 5}).with("session", id))
+			screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: fmt.Sprint((from.Value.Left() + 1) / 2), Width: 4},
+			screen.Field{Name: "reserve", Label: "县级最少保留号数", Type: "number", Value: "2", Width: 4},
+			screen.Field{Name: "before", Label: "结束前截止（分钟）", Type: "number", Value: fmt.Sprint(usualWalkInEnd), Width: 5}).with("session", id))
 	}
 	return out, err
 }

@@ -20,7 +20,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 		return inQueues(l, sessions, "/appointment/my-day", err)
 	case care.Scheduler:
 		asked, err := care.Tally(l, protocol.Query{Kind: KindAppointment, Index: "state", Match: []string{string(Requested)}, From: l.Now().Add(-shownBack)})
-		return []care.Count{{Label: "待答复的申请", Icon: "inbox", Path: "/appointment/requests", Count: asked}}, err
+		return []care.Count{{Label: "预约申请审核", Icon: "inbox", Path: "/appointment/requests", Count: asked}}, err
 	}
 	return nil, nil
 }

@@ -256,7 +256,7 @@ func TestThePagesOfWalkInNumbers(t *testing.T) {
 	says(b.open(c.v01, "kiosk", resident(1), "/appointment/walk-in/{session}", ChooseInput{Session: session}), "11 号", `action="/do/appointment.walk-in"`, "按号候诊")
 	says(b.open(c.v01, "desk", village, "/appointment/walk-in/{session}", ChooseInput{Session: session, Person: "p02"}), "11 号", `value="p02"`)
 	says(b.open(c.office, "portal", planner, "/appointment/sessions/{session}", SessionInput{session, "open-numbers"}), "放现场号", "05–10", "11–14", "08:40")
-	says(b.open(c.office, "portal", planner, "/appointment/sessions/{session}", SessionInput{session, "grant-numbers"}), "把现场号分给村站", "出诊结束前几分钟截止")
+	says(b.open(c.office, "portal", planner, "/appointment/sessions/{session}", SessionInput{session, "grant-numbers"}), "把现场号分给村站", "结束前截止（分钟）")
 	says(b.open(c.office, "portal", supervisor, "/appointment/repossess-numbers/{numbers}", ByNumbers{lent}), "强制收回", "11–14")
 	if html := b.open(c.v02, "kiosk", resident(1), "/appointment/session/{session}", ChooseInput{Session: session}); strings.Contains(html, "取现场号") {
 		t.Error("a station that holds no numbers offers some")

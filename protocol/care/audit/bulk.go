@@ -50,7 +50,7 @@ func askBulk() care.Action {
 		if err := putBulk(d, id, &b); err != nil {
 			return err
 		}
-		t := care.Task{Reason: "bulk", For: care.Supervisor, Site: d.Site(), About: care.BulkRef(id), Path: "/audit/bulk", Words: "有人申请批量查看居民资料，请在“批量查看”里决定"}
+		t := care.Task{Reason: "bulk", For: care.Supervisor, Site: d.Site(), About: care.BulkRef(id), Path: "/audit/bulk", Words: "有批量调阅申请待审批"}
 		if d.Actor.Role == care.Supervisor {
 			t.For = care.Security
 		}

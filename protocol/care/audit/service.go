@@ -15,18 +15,18 @@ func Service(services []care.Service) care.Service {
 	t := titlesOf(services)
 	alertsLive := []protocol.Kind{KindAlert}
 	return care.Service{
-		Name: "audit", Title: "查阅审计", Screens: screens, Kinds: kinds(), Reactions: []care.Reaction{judge()}, Chores: lapsed, Seen: Seen, Accounts: accounts, Waits: waits, Moves: alertsLive,
+		Name: "audit", Title: "访问日志", Screens: screens, Kinds: kinds(), Reactions: []care.Reaction{judge()}, Chores: lapsed, Seen: Seen, Accounts: accounts, Waits: waits, Moves: alertsLive,
 		Contributes: []care.Contribution{alertsToday},
 		Actions:     []care.Action{note(), alert(), review(), watch(), askBulk(), decideBulk(), lapseBulk(), limitBulk()},
 		Views:       []care.View{t.mine(), t.person(), t.staff(), alerts(), bulkPage()},
 		Pages: []care.Page{
 			{Path: "/audit/mine", Channels: "kiosk", View: "audit.mine", Template: "audit/mine", Title: "每天谁看过我的资料", Back: "/identity/me/looks"},
-			{Path: "/audit", Channels: "portal", View: "audit.alerts", Template: "audit/alerts", Title: "查阅审计", Live: alertsLive,
-				Entry: &care.Entry{Group: care.MenuSecurity, Icon: "eye", Label: "查阅审计", Order: 84}},
-			{Path: "/audit/bulk", Channels: "desk,portal", View: "audit.bulk", Template: "audit/bulk", Title: "批量查看", Live: []protocol.Kind{care.KindBulk, care.KindBulkLimit},
-				Entry: &care.Entry{Group: care.MenuSecurity, Icon: "list-checks", Label: "批量查看", Order: 85}},
-			{Path: "/audit/person/{person}", Channels: "portal", View: "audit.person", Template: "audit/days", Title: "居民的查阅记录", Back: "/audit"},
-			{Path: "/audit/staff", Channels: "portal", View: "audit.staff", Template: "audit/days", Title: "工作人员的查阅记录", Back: "/audit"},
+			{Path: "/audit", Channels: "portal", View: "audit.alerts", Template: "audit/alerts", Title: "访问日志", Live: alertsLive,
+				Entry: &care.Entry{Group: care.MenuSecurity, Icon: "eye", Label: "访问日志", Order: 84}},
+			{Path: "/audit/bulk", Channels: "desk,portal", View: "audit.bulk", Template: "audit/bulk", Title: "批量调阅", Live: []protocol.Kind{care.KindBulk, care.KindBulkLimit},
+				Entry: &care.Entry{Group: care.MenuSecurity, Icon: "list-checks", Label: "批量调阅", Order: 85}},
+			{Path: "/audit/person/{person}", Channels: "portal", View: "audit.person", Template: "audit/days", Title: "档案访问记录", Back: "/audit"},
+			{Path: "/audit/staff", Channels: "portal", View: "audit.staff", Template: "audit/days", Title: "员工访问记录", Back: "/audit"},
 		},
 	}
 }

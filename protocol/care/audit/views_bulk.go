@@ -44,8 +44,8 @@ var bulkMarks = map[care.BulkState]screen.Mark{
 // bulkPage: who decides or audits sees all requests, everybody else their own.
 func bulkPage() care.View {
 	return care.Show(care.View{Name: "audit.bulk", Roles: care.Roles(care.Askers, care.Security, care.Auditor), Purpose: care.ForOperations}, func(l *care.Look, in bulkInput) (BulkPage, error) {
-		page := BulkPage{Table: screen.Table{Caption: "批量查看的申请", Empty: &screen.Empty{Icon: "inbox", Title: "还没有申请"},
-			Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "做什么"}, {Label: "最多几人", Numeric: true}, {Label: "到哪天"}, {Label: "结果"}}}}
+		page := BulkPage{Table: screen.Table{Caption: "批量调阅申请", Empty: &screen.Empty{Icon: "inbox", Title: "还没有申请"},
+			Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "用途"}, {Label: "人数上限", Numeric: true}, {Label: "截止日期"}, {Label: "结果"}}}}
 		var err error
 		if page.Most, err = care.BulkMost(l); err != nil {
 			return page, err
@@ -71,10 +71,10 @@ func bulkPage() care.View {
 		}
 		if slices.Contains(care.Askers, l.Actor.Role) {
 			page.Ask = []screen.Field{{Name: "why", Label: "要做什么，为什么要看这么多人", Type: "textarea", MaxLength: 300, Value: in.Why},
-				{Name: "most", Label: "一天最多看多少人", Type: "number", Width: 8, Value: in.Most}, {Name: "until", Label: "到哪天", Type: "date", Value: in.Until}}
+				{Name: "most", Label: "每日调阅上限", Type: "number", Width: 8, Value: in.Most}, {Name: "until", Label: "截止日期", Type: "date", Value: in.Until}}
 		}
 		if l.Actor.Role == care.Security && l.Site() == protocol.County {
-			page.Limit = &screen.Field{Name: "most", Apart: "-limit", Label: "超过多少人要批准", Type: "number", Width: 8, Value: strconv.Itoa(page.Most)}
+			page.Limit = &screen.Field{Name: "most", Apart: "-limit", Label: "审批阈值（人）", Type: "number", Width: 8, Value: strconv.Itoa(page.Most)}
 		}
 		return page, nil
 	})
@@ -102,6 +102,6 @@ func bulkCells(l *care.Look, b *care.Bulk, name string, now time.Time) screen.Ro
 
 func bulkForm(id care.ID, b *care.Bulk, name string) BulkRow {
 	return BulkRow{ID: id, Name: name, Why: b.Why, Most: b.Most, Until: lastDay(b.Until),
-		Granted: screen.Choices{Name: "granted", Apart: "-" + string(id), Legend: "这样看有必要吗", Options: []screen.Option{{Value: "true", Label: "批准"}, {Value: "false", Label: "不批准"}}},
+		Granted: screen.Choices{Name: "granted", Apart: "-" + string(id), Legend: "审批意见", Options: []screen.Option{{Value: "true", Label: "批准"}, {Value: "false", Label: "不批准"}}},
 		Note:    screen.Field{Name: "note", Apart: "-" + string(id), Label: "说明", Hint: "不批准时要写原因", MaxLength: 300, Optional: true}}
 }

@@ -22,7 +22,7 @@ func TestEveryPageRenders(t *testing.T) {
 	field := screen.Field{Name: "x", Label: "电话"}
 	visits := VisitsPage{Visits: []VisitPart{{Told: told, Words: "请复查"}}, Ask: "/away?person=p"}
 	for template, bodies := range map[string][]any{
-		"away/asking":     {AskPage{Fields: []screen.Field{field}, Asks: table, Visits: table}, AskPage{Nobody: &screen.Notice{Kind: screen.Info, Title: "邻县"}}},
+		"away/asking":     {AskPage{Fields: []screen.Field{field}, Asks: table, Visits: table}, AskPage{Nobody: &screen.Notice{Kind: screen.Info, Title: "县际互联"}}},
 		"away/answer":     {AnswerPage{Ask: "a", Told: told, More: 3, Note: field, Sent: &screen.Receipt{Level: screen.SavedHere}}},
 		"away/visits":     {visits, VisitsPage{None: screen.Empty{Title: "还没有"}}},
 		"away/mine":       {visits, VisitsPage{None: screen.Empty{Title: "还没有"}}},
@@ -32,7 +32,7 @@ func TestEveryPageRenders(t *testing.T) {
 		for _, body := range bodies {
 			for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 				var out strings.Builder
-				if err := set.Render(&out, template, screen.Page{Chrome: screen.Chrome{Title: "外县居民", Channel: "desk", Lang: lang}, Body: body}); err != nil {
+				if err := set.Render(&out, template, screen.Page{Chrome: screen.Chrome{Title: "跨县调阅", Channel: "desk", Lang: lang}, Body: body}); err != nil {
 					t.Errorf("%s: %v", template, err)
 				}
 				if _, page, _ := strings.Cut(out.String(), "<main"); lang == screen.English && strings.Contains(page, "外县") {

@@ -92,9 +92,9 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 			{Name: "number", Label: "证件号码", Value: in.Number, Width: 20, MaxLength: 40}}
 	}
 	out.Fields = append(out.Fields,
-		screen.Field{Name: "county", Label: "健康档案在哪个县", Type: "select", Value: string(in.County), Options: where, Width: 20},
-		screen.Field{Name: "why", Label: "为什么要查", Hint: "会留下记录，本人和对方县都看得到", Value: in.Why, MaxLength: 100})
-	out.Leave = screen.Choices{Name: "leave", Legend: "本人或监护人怎么同意的", Options: []screen.Option{
+		screen.Field{Name: "county", Label: "档案所在县", Type: "select", Value: string(in.County), Options: where, Width: 20},
+		screen.Field{Name: "why", Label: "调阅原因", Hint: "会留下记录，本人和对方县都看得到", Value: in.Why, MaxLength: 100})
+	out.Leave = screen.Choices{Name: "leave", Legend: "授权方式", Options: []screen.Option{
 		{Value: ByCard, Label: "本人刚在自助机上登录", Note: "刷身份证或输入密码，半小时内", Checked: in.Leave == ByCard},
 		{Value: ByWord, Label: "当面问过，同意", Note: "由您作证", Checked: in.Leave == ByWord},
 		{Value: ByEmergency, Label: "昏迷或说不清话，来不及问", Note: "对方县会有人核查", Checked: in.Leave == ByEmergency}}}
@@ -104,7 +104,7 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 
 // askTable lists what was asked from here, the newest on top. It names nobody whose record did not come.
 func askTable(l *care.Look) (screen.Table, error) {
-	t := screen.Table{Caption: "向外县查过的人", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "哪个县"}, {Label: "为什么要查"}, {Label: "状态"}},
+	t := screen.Table{Caption: "跨县调阅记录", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "哪个县"}, {Label: "调阅原因"}, {Label: "状态"}},
 		Empty: &screen.Empty{Icon: "search", Title: "还没有查过", Text: "取来的资料保留一天，到时自动清除"}}
 	asks, err := care.Collect[Ask](l, protocol.Query{Kind: KindAsk, Index: "all", Latest: true, Limit: rowsRead})
 	for i := 0; i < len(asks) && len(t.Rows) < rowsShown && err == nil; i++ {

@@ -28,7 +28,7 @@ func neighboursPage() care.View {
 	return care.Show(care.View{
 		Name: "away.neighbours", Roles: officials, Purpose: care.ForOperations, Place: care.InCounty,
 	}, func(l *care.Look, _ struct{}) (NeighboursPage, error) {
-		out := NeighboursPage{Table: screen.Table{Caption: "邻县", Columns: []screen.Column{{Label: "县"}, {Label: "简称"}, {Label: "电话"}, {Label: "状态"}},
+		out := NeighboursPage{Table: screen.Table{Caption: "县际互联", Columns: []screen.Column{{Label: "县"}, {Label: "简称"}, {Label: "电话"}, {Label: "状态"}},
 			Empty: &screen.Empty{Icon: "map-pin", Title: "还没有登记邻县", Text: "把本县的介绍信交给对方，再粘贴他们的"}}}
 		all, err := Neighbours(l)
 		for i := range all {
@@ -91,7 +91,7 @@ func neighbourPage() care.View {
 			out.Read = &screen.Field{Name: "read", Label: "对方念的核对码", Hint: "打对方县公开的电话，请他们念“本县”一栏的核对码", MaxLength: 24, Width: 24}
 		}
 		if n.Standing != Parted {
-			out.Why = &screen.Field{Name: "why", Label: "为什么停止", MaxLength: 100}
+			out.Why = &screen.Field{Name: "why", Label: "停止原因", MaxLength: 100}
 		}
 		return out, nil
 	})

@@ -31,7 +31,7 @@ func items() care.View {
 			return List{}, err
 		}
 		t := screen.Table{Caption: "服务事项", Columns: []screen.Column{{Label: "顺序", Numeric: true}, {Label: "名字"}, {Label: "状态"},
-			{Label: "版本号", Numeric: true}, {Label: "最近一步"}, {Label: "经手人"}},
+			{Label: "版本号", Numeric: true}, {Label: "最近操作"}, {Label: "经手人"}},
 			Empty: &screen.Empty{Icon: "list-checks", Title: "还没有服务事项", Text: "请先起草。"}}
 		for _, f := range sorted(found) {
 			i := &f.Value
@@ -114,12 +114,12 @@ func (in itemInput) form() Form {
 	return Form{Action: "/do/catalogue.draft",
 		Fields: []screen.Field{
 			{Name: "title", Label: "名字", Value: in.Title, Width: 20, MaxLength: 20},
-			{Name: "detail", Label: "一句话说明", Value: in.Detail, MaxLength: 40},
+			{Name: "detail", Label: "事项简介", Value: in.Detail, MaxLength: 40},
 			{Name: "order", Label: "顺序", Type: "number", Value: in.Order, Optional: true, Width: 4, MaxLength: 3},
 		},
 		Choices: []screen.Choices{
-			{Name: "needs", Legend: "终端要有的能力", Hint: "没有这些能力的终端不显示", Many: true, Options: options(care.Capabilities, in.Needs, capabilityWord)},
-			{Name: "owners", Legend: "哪些终端可以提供", Hint: "都不选表示全部", Many: true, Options: options(care.Owners, in.Owners, ownerWord)},
+			{Name: "needs", Legend: "终端能力要求", Hint: "没有这些能力的终端不显示", Many: true, Options: options(care.Capabilities, in.Needs, capabilityWord)},
+			{Name: "owners", Legend: "适用终端", Hint: "都不选表示全部", Many: true, Options: options(care.Owners, in.Owners, ownerWord)},
 		},
 		Submit: screen.Button{Label: "存为草稿", Look: screen.Primary, Icon: "check", Key: "F2"},
 	}
@@ -143,7 +143,7 @@ func itemPage() care.View {
 		}
 		out := ItemPage{ID: in.ID, Title: i.Title, Mark: stateMark(i.State), Reason: i.Reason}
 		out.choose(l.Actor.Role, &i)
-		out.Facts.Rows = []screen.SummaryRow{{Key: "编号", Value: string(in.ID)}, {Key: "一句话说明", Value: i.Detail},
+		out.Facts.Rows = []screen.SummaryRow{{Key: "编号", Value: string(in.ID)}, {Key: "事项简介", Value: i.Detail},
 			{Key: "版本号", Value: strconv.Itoa(i.Version)}}
 		out.History, err = history(l, in.ID)
 		return out, err

@@ -130,7 +130,7 @@ func (in TerminalInput) form(r protocol.Reader) (Form, error) {
 			{Name: "name", Label: "名字", Value: in.Name, Width: 20, MaxLength: 20},
 			{Name: "site", Label: "所属站点", Type: "select", Value: string(in.Site), Options: sites, Width: 20},
 			{Name: "organisation", Label: "所在机构", Type: "select", Value: string(in.Organisation), Options: places, Width: 20},
-			{Name: "room", Label: "放在哪里", Value: in.Room, Optional: true, Width: 20, MaxLength: 20},
+			{Name: "room", Label: "安装位置", Value: in.Room, Optional: true, Width: 20, MaxLength: 20},
 			{Name: "owner", Label: "归属", Type: "select", Value: in.Owner, Options: options(care.Owners, nil, ownerWord), Width: 12},
 			{Name: "theme", Label: "界面风格", Type: "select", Value: in.Theme, Options: options(themes(), nil, themeWord), Width: 12},
 		},

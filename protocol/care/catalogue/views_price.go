@@ -35,7 +35,7 @@ func prices() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.prices", Roles: care.Roles(care.Visitor, care.Resident, care.Staff), Purpose: care.ForOperations,
 	}, func(l *care.Look, in PriceSearch) (Prices, error) {
-		out := Prices{Search: screen.Field{Name: "text", Label: "找一项收费", Hint: "名称的前几个字，或拼音首字母", Type: "search", Value: in.Text, Width: 20, Optional: true},
+		out := Prices{Search: screen.Field{Name: "text", Label: "收费项目查询", Hint: "名称的前几个字，或拼音首字母", Type: "search", Value: in.Text, Width: 20, Optional: true},
 			Add: addTo(l, "登记收费标准", "/catalogue/prices/new")}
 		found, err := pricesFor(l, in.Text)
 		if err != nil {
@@ -153,11 +153,11 @@ func (in PriceInput) form(r protocol.Reader) (Form, error) {
 			{Name: "name", Label: "名字", Value: in.Name, MaxLength: 60},
 			{Name: "unit", Label: "单位", Hint: "例如 次、日", Value: in.Unit, Optional: true, Width: 12, MaxLength: 12},
 			{Name: "price", Label: "价格（元）", Value: in.Price, Width: 12, MaxLength: 12},
-			{Name: "visit", Label: "挂号时收不收", Hint: "约号的人会先看到这个价格", Type: "select", Value: in.Visit, Options: visits, Width: 20},
+			{Name: "visit", Label: "挂号收费范围", Hint: "约号的人会先看到这个价格", Type: "select", Value: in.Visit, Options: visits, Width: 20},
 			{Name: "note", Label: "说明", Value: in.Note, Optional: true, MaxLength: 100},
-			{Name: "basis", Label: "依据的文件", Value: in.Basis, Optional: true, MaxLength: 60},
+			{Name: "basis", Label: "收费依据", Value: in.Basis, Optional: true, MaxLength: 60},
 		},
-		Choices: []screen.Choices{{Name: "stopped", Legend: "还收不收", Options: []screen.Option{{Value: "false", Label: "照常收取", Checked: !in.Stopped}, {Value: "true", Label: "不再收取", Checked: in.Stopped}}}},
+		Choices: []screen.Choices{{Name: "stopped", Legend: "收费状态", Options: []screen.Option{{Value: "false", Label: "照常收取", Checked: !in.Stopped}, {Value: "true", Label: "不再收取", Checked: in.Stopped}}}},
 		Submit:  screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
 	}, err
 }

@@ -44,7 +44,7 @@ func page() care.View {
 	}, func(_ *care.Look, in pageInput) (Page, error) {
 		all := Rows()
 		shown, pager := screen.Window(all, rowsShown, in.Page, func(n int) string { return fmt.Sprintf("/checklist?page=%d", n) })
-		out := Page{Table: screen.Table{Caption: "每一条由什么证明", Pager: pager,
+		out := Page{Table: screen.Table{Caption: "合规项与证据", Pager: pager,
 			Columns: []screen.Column{{Label: "编号"}, {Label: "要求"}, {Label: "状态"}, {Label: "证明"}}}}
 		for _, s := range statuses {
 			n := 0

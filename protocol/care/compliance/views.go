@@ -27,7 +27,7 @@ type typed struct {
 
 func page() care.View {
 	return care.Show(care.View{Name: "compliance.page", Roles: auditors, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in typed) (Page, error) {
-		out := Page{Done: screen.Table{Caption: "做过的审计", Columns: []screen.Column{{Label: "完成日期"}, {Label: "审计的时间段"}, {Label: "谁做的"}, {Label: "结论"}},
+		out := Page{Done: screen.Table{Caption: "审计记录", Columns: []screen.Column{{Label: "完成日期"}, {Label: "审计期间"}, {Label: "审计方"}, {Label: "结论"}},
 			Empty: &screen.Empty{Icon: "inbox", Title: "还没有做过审计"}}}
 		a, err := care.ReadOrNone[Audits](l, auditsRef)
 		if err != nil {
@@ -45,11 +45,11 @@ func page() care.View {
 			out.Done.Rows = append(out.Done.Rows, screen.Row{Cells: []screen.Cell{{Text: d.At.In(care.Zone).Format(time.DateOnly), Note: care.StaffLabel(l, d.By)}, {Text: d.From + " – " + d.To}, {Text: d.Auditor}, {Text: d.Words}}})
 		}
 		days := func(apart string) []screen.Field {
-			return []screen.Field{{Name: "from", Apart: apart, Label: "从哪天", Type: "date", Value: cmp.Or(in.From, from)}, {Name: "to", Apart: apart, Label: "到哪天", Type: "date", Value: cmp.Or(in.To, to)}}
+			return []screen.Field{{Name: "from", Apart: apart, Label: "开始日期", Type: "date", Value: cmp.Or(in.From, from)}, {Name: "to", Apart: apart, Label: "截止日期", Type: "date", Value: cmp.Or(in.To, to)}}
 		}
 		out.Span = days("")
 		if l.Actor.Role == care.Supervisor {
-			out.Filed = append(days("-filed"), screen.Field{Name: "auditor", Label: "谁做的审计", MaxLength: 100, Value: in.Auditor},
+			out.Filed = append(days("-filed"), screen.Field{Name: "auditor", Label: "审计方", MaxLength: 100, Value: in.Auditor},
 				screen.Field{Name: "words", Label: "结论", Type: "textarea", MaxLength: 500, Value: in.Words})
 		}
 		return out, nil

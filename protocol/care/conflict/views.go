@@ -91,6 +91,6 @@ func compare(rec *protocol.Record, cleared care.Level) ([]Line, error) {
 
 func pages() []care.Page {
 	return []care.Page{
-		{Path: "/conflict/{id}", Channels: "portal", View: "conflict.one", Template: "conflict/one", Title: "两处的内容不一致", Back: "/"},
+		{Path: "/conflict/{id}", Channels: "portal", View: "conflict.one", Template: "conflict/one", Title: "数据冲突处理", Back: "/"},
 	}
 }

@@ -91,7 +91,7 @@ func mayRetry(r care.Role) bool { return slices.Contains(retriers, r) }
 // feed, sees it.
 func retry() care.Action {
 	return care.Do(care.Action{
-		Name: Retry, Title: "再送一次", Roles: retriers,
+		Name: Retry, Title: "重新发送", Roles: retriers,
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Which) error {
 		ref := protocol.Ref{Kind: care.KindDelivery, ID: in.ID}

@@ -240,7 +240,7 @@ func fields(r protocol.Reader, in *filled) ([]screen.Field, error) {
 		if err != nil {
 			return nil, err
 		}
-		where := screen.Field{Name: "organisation", Label: "在哪家机构", Hint: "执业注册、备案和网上诊疗授权要选", Type: "select", Optional: true, Value: string(in.Organisation), Options: []screen.Option{{}}}
+		where := screen.Field{Name: "organisation", Label: "执业机构", Hint: "执业注册、备案和网上诊疗授权要选", Type: "select", Optional: true, Value: string(in.Organisation), Options: []screen.Option{{}}}
 		for _, o := range places {
 			where.Options = append(where.Options, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
 		}
@@ -248,6 +248,6 @@ func fields(r protocol.Reader, in *filled) ([]screen.Field, error) {
 	} else {
 		out = append(out, screen.Field{Name: "subjects", Label: "诊疗科目", Hint: "代码，用空格分开，例如 03 05.01；年度校验不填", Optional: true, Value: in.Subjects})
 	}
-	return append(out, screen.Field{Name: "from", Label: "从哪天起有效", Type: "date", Value: in.From},
-		screen.Field{Name: "until", Label: "到哪天为止", Hint: "长期有效的不填", Type: "date", Optional: true, Value: in.Until}), nil
+	return append(out, screen.Field{Name: "from", Label: "生效日期", Type: "date", Value: in.From},
+		screen.Field{Name: "until", Label: "截止日期", Hint: "长期有效的不填", Type: "date", Optional: true, Value: in.Until}), nil
 }

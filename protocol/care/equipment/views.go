@@ -35,11 +35,11 @@ func list() care.View {
 			in.Site = l.Site()
 		}
 		page := ListPage{
-			Open: screen.Table{Caption: "要修的设备", Columns: columns("设备", "什么问题", "由谁处理", "最晚处理到", "出现时间"),
+			Open: screen.Table{Caption: "待维修设备", Columns: columns("设备", "故障描述", "当前处理人", "处理期限", "出现时间"),
 				Empty: &screen.Empty{Icon: "check-check", Title: "没有要修的设备", Text: "设备出了问题会自动出现在这里，修好了会自动结束"}},
 			Devices: screen.Table{Caption: "设备状态", Columns: columns("设备", "状态", "最近使用", "校准到期", "固件版本", "位置"),
 				Empty: &screen.Empty{Icon: "inbox", Title: "还没有设备", Text: "村站的仪器、打印机和读卡器接好后会列在这里"}},
-			Closed: screen.Table{Caption: "修好的设备", Columns: columns("设备", "什么问题", "由谁处理", "修好时间", "出现时间")},
+			Closed: screen.Table{Caption: "已修复设备", Columns: columns("设备", "故障描述", "当前处理人", "修复时间", "出现时间")},
 		}
 		if in.Site == "" {
 			page.Devices.Caption = "有问题的设备"
@@ -194,16 +194,16 @@ func one() care.View {
 		rule := ruleOf(r.Fault)
 		page := OnePage{ID: in.ID, May: r.State == "open" && slices.Contains(menders, l.Actor.Role),
 			Summary: screen.Summary{Rows: []screen.SummaryRow{
-				{Key: "设备", Value: r.name()}, {Key: "设备编号", Value: where(l, r.Site, r.Device)}, {Key: "什么问题", Value: rule.words},
-				{Key: "出现时间", Value: minute(r.Opened)}, {Key: "由谁处理", Value: owners[r.Owner]}, {Key: "最晚处理到", Value: minute(r.Due)}}},
-			Owner: screen.Field{Name: "owner", Label: "由谁处理", Type: "select", Value: cmp.Or(in.Owner, string(r.Owner))},
-			Due:   screen.Field{Name: "due", Label: "最晚处理到", Type: "date", Value: cmp.Or(in.Due, date(r.Due)), Width: 14},
+				{Key: "设备", Value: r.name()}, {Key: "设备编号", Value: where(l, r.Site, r.Device)}, {Key: "故障描述", Value: rule.words},
+				{Key: "出现时间", Value: minute(r.Opened)}, {Key: "当前处理人", Value: owners[r.Owner]}, {Key: "处理期限", Value: minute(r.Due)}}},
+			Owner: screen.Field{Name: "owner", Label: "当前处理人", Type: "select", Value: cmp.Or(in.Owner, string(r.Owner))},
+			Due:   screen.Field{Name: "due", Label: "处理期限", Type: "date", Value: cmp.Or(in.Due, date(r.Due)), Width: 14},
 			Text:  screen.Field{Name: "text", Label: "做了什么", Hint: "例如“已打电话给厂家，周四来修”。不要写病人的名字", Value: in.Text, Optional: true, MaxLength: 300},
 		}
 		if r.State == "open" {
 			page.Advice = rule.advice
 		} else {
-			page.Summary.Rows = append(page.Summary.Rows, screen.SummaryRow{Key: "修好时间", Value: minute(r.Closed)})
+			page.Summary.Rows = append(page.Summary.Rows, screen.SummaryRow{Key: "修复时间", Value: minute(r.Closed)})
 		}
 		for _, o := range []Owner{OfStation, OfVendor, OfCounty} {
 			page.Owner.Options = append(page.Owner.Options, screen.Option{Value: string(o), Label: owners[o]})

@@ -128,7 +128,7 @@ func (e Entry) values() []Value {
 
 func enter() care.Action {
 	return care.Do(care.Action{
-		Name: "exam.enter", Title: "手工录入读数", Roles: care.Clinicians,
+		Name: "exam.enter", Title: "体征录入", Roles: care.Clinicians,
 		Purpose: care.ForCare, Lane: protocol.Urgent, Consent: care.ConsentHealth,
 	}, func(d *care.Deed, e Entry) error {
 		if err := known(d, e.Person); err != nil {

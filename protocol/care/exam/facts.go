@@ -49,7 +49,7 @@ func facts(o *Observation) []screen.SummaryRow {
 		row("来源", "手工录入")
 		for _, t := range Techniques {
 			if t.Code == o.Technique {
-				row("怎么测的", t.Label)
+				row("测量方式", t.Label)
 			}
 		}
 	} else {

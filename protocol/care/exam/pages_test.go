@@ -50,7 +50,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 	}{
 		{"exam/menu", "-1", caretest.Show[Menu](s.station, gran, "exam.menu", nil), []string{"血压和脉搏", "我的测量记录"}, []string{"Blood pressure and pulse"}},
 		{"exam/measure", "-1", caretest.Show[Instructions](s.station, gran, "exam.instructions", whatInput{What: Pressure}), []string{"休息 5 分钟", `name="person" value="p-grandma"`, "/exam/wait/{about}"}, []string{"Start measuring"}},
-		{"exam/wait", "-open", waiting, []string{"正在等仪器的读数", `id="live"`}, []string{"Waiting for the instrument"}},
+		{"exam/wait", "-open", waiting, []string{"正在等仪器的读数", `id="live"`}, []string{"Waiting for the device"}},
 		{"exam/wait", "-done", caretest.Show[Wait](s.station, gran, Waits, sessionInput{fine}), []string{"您的血压是 128/78，在正常范围。"}, []string{"Blood pressure: 128/78, in the normal range."}},
 		{"exam/result", "-fine", see(fine), []string{"128/78", "36.6 ℃", "本站"}, []string{"In the normal range this time"}},
 		{"exam/result", "-fever", see(fever), []string{"您的体温是 38.20，比正常高。", "多喝水"}, []string{"Drink water"}},
@@ -59,14 +59,14 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		{"exam/mine", "-1", caretest.Show[Mine](s.station, gran, "exam.mine", nil), []string{"128/78", "36.6"}, []string{"Temperature"}},
 		{"exam/history", "-1", caretest.Show[History](s.station, gran, "exam.history", whatInput{What: Pressure}), []string{"最近 5 次平均", "186", "最近一次的说明", `href="/exam/result/`}, []string{"Average of the last 5", "About the newest one"}},
 		{"exam/readings", "-desk", caretest.Show[Readings](s.station, doctor, "exam.readings", nil), []string{"石大妹", "1 条读数没有对上人", "危急读数", "已作废"}, []string{"Readings without a person: 1"}},
-		{"exam/person", "-1", caretest.Show[PersonPage](s.station, doctor, "exam.person", personInput{Person: grandma}), []string{"手工录入读数", "最近几次平均"}, []string{"Type in a reading"}},
+		{"exam/person", "-1", caretest.Show[PersonPage](s.station, doctor, "exam.person", personInput{Person: grandma}), []string{"体征录入", "最近几次平均"}, []string{"Type in a reading"}},
 		{"exam/enter", "-1", caretest.Show[EnterPage](s.station, doctor, "exam.entering", personInput{Person: grandma}), []string{"收缩压", `name="systolic"`}, []string{"Systolic"}},
 		{"exam/unassigned", "-1", caretest.Show[HeldList](s.station, doctor, "exam.unassigned", nil), []string{"已经超过 3 分钟"}, []string{"more than 3 minutes"}},
 		{"exam/assign", "-1", caretest.Show[AssignPage](s.station, doctor, "exam.assigning", assignInput{held, "sdm"}), []string{"确认是这位居民"}, []string{"It is this resident"}},
 		{"exam/reading", "-moved", reading(wrong, ""), []string{"看错了人", "看那一条"}, []string{"See that one"}},
 		{"exam/reading", "-right", reading(right, "tlg"), []string{"原来记在另一位居民名下", "田老根"}, []string{"Was filed for another resident"}},
-		{"exam/reading", "-alarm", reading(alarming, ""), []string{"危急读数，等人处理", "记错了人"}, []string{"Filed for the wrong person"}},
-		{"exam/reading", "-raw", reading(fine, ""), []string{"97.9 [degF]", "36.6111"}, []string{"As the instrument sent it"}},
+		{"exam/reading", "-alarm", reading(alarming, ""), []string{"待处理危急值", "记错了人"}, []string{"Filed for the wrong person"}},
+		{"exam/reading", "-raw", reading(fine, ""), []string{"97.9 [degF]", "36.6111"}, []string{"As the device sent it"}},
 	} {
 		pages.Says(c.template, c.name, c.body, c.zh, c.en)
 	}

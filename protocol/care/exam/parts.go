@@ -29,7 +29,8 @@ func (Readings) None() screen.Empty {
 
 // Filter is the portal's choice of a station.
 func (r Readings) Filter() screen.Field {
-	return screen.Field{Name: "site", Label: "站点", Hint: "不填就是全部", Value: string(r.Site), Type: "text", Width: 10, MaxLength: 24, Optional: true}
+	options := append([]screen.Option{{Label: "全部站点"}}, r.Stations...)
+	return screen.Field{Name: "site", Label: "站点", Value: string(r.Site), Type: "select", Options: options, Optional: true}
 }
 
 // None stands where the person was not measured yet.
@@ -95,7 +96,7 @@ func (p AssignPage) PageTitle() string {
 	if p.Reading.Problem != "" {
 		return heldWhy[heldUnreadable]
 	}
-	return "这是谁的读数"
+	return "匹配患者"
 }
 
 // restTimes are how long the instructions or the advice ask a resident to wait. The kiosk stays signed in meanwhile.

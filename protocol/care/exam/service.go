@@ -37,7 +37,7 @@ func pages() []care.Page {
 	readings := []protocol.Kind{KindObservation, screen.LiveReceipts}
 	receipts := []protocol.Kind{screen.LiveReceipts}
 	waiting := []protocol.Kind{KindObservation, KindHeld, care.KindTask, screen.LiveReceipts}
-	staff := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "测量读数", Order: 30}
+	staff := &care.Entry{Group: care.MenuClinical, Icon: "heart-pulse", Label: "体征监测", Order: 30}
 	return []care.Page{
 		{Path: "/exam", Channels: "kiosk", View: "exam.menu", Template: "exam/menu", Title: "测什么", Entry: tile},
 		{Path: "/exam/measure/{what}", Channels: "kiosk", View: "exam.instructions", Template: "exam/measure", Title: "准备测量", Back: "/exam"},
@@ -47,11 +47,11 @@ func pages() []care.Page {
 		{Path: "/exam/mine", Channels: "kiosk", View: "exam.mine", Template: "exam/mine", Title: "我的测量记录", Back: "/exam"},
 		{Path: "/exam/mine/{what}", Channels: "kiosk", View: "exam.history", Template: "exam/history", Title: "最近几次", Back: "/exam/mine"},
 
-		{Path: "/exam", Channels: office, View: "exam.readings", Template: "exam/readings", Title: "测量读数", Live: waiting, Entry: staff},
-		{Path: "/exam/person/{person}", Channels: office, View: "exam.person", Template: "exam/person", Title: "居民的测量记录", Live: receipts, Back: "/exam"},
-		{Path: "/exam/enter/{person}", Channels: office, View: "exam.entering", Template: "exam/enter", Title: "手工录入读数", Back: "/exam"},
-		{Path: "/exam/reading/{observation}", Channels: office, View: "exam.reading", Template: "exam/reading", Title: "一条读数", Live: receipts, Back: "/exam"},
-		{Path: "/exam/unassigned", Channels: "desk", View: "exam.unassigned", Template: "exam/unassigned", Title: "没有对上人的读数", Back: "/exam"},
-		{Path: "/exam/unassigned/{reading}", Channels: "desk", View: "exam.assigning", Template: "exam/assign", Title: "这是谁的读数", Back: "/exam/unassigned"},
+		{Path: "/exam", Channels: office, View: "exam.readings", Template: "exam/readings", Title: "体征监测", Live: waiting, Entry: staff},
+		{Path: "/exam/person/{person}", Channels: office, View: "exam.person", Template: "exam/person", Title: "体征记录", Live: receipts, Back: "/exam"},
+		{Path: "/exam/enter/{person}", Channels: office, View: "exam.entering", Template: "exam/enter", Title: "体征录入", Back: "/exam"},
+		{Path: "/exam/reading/{observation}", Channels: office, View: "exam.reading", Template: "exam/reading", Title: "测量详情", Live: receipts, Back: "/exam"},
+		{Path: "/exam/unassigned", Channels: "desk", View: "exam.unassigned", Template: "exam/unassigned", Title: "待匹配读数", Back: "/exam"},
+		{Path: "/exam/unassigned/{reading}", Channels: "desk", View: "exam.assigning", Template: "exam/assign", Title: "匹配患者", Back: "/exam/unassigned"},
 	}
 }

@@ -113,7 +113,7 @@ func assignPage() care.View {
 			l.Saw("", 1)
 			out := AssignPage{
 				Reading: heldRow(in.Reading, &h), Search: searchField(in.Q), Asked: in.Q != "",
-				Reason: screen.Field{Name: "reason", Label: "不属于任何人的原因", Type: "text", MaxLength: 200},
+				Reason: screen.Field{Name: "reason", Label: "无法匹配的原因", Type: "text", MaxLength: 200},
 			}
 			if h.Reading.deviceTimeUsable() {
 				out.Time = screen.Choices{Name: "useDeviceTime", Legend: "测量时间", Options: []screen.Option{
@@ -122,7 +122,7 @@ func assignPage() care.View {
 				}}
 			}
 			if h.Why == heldUnreadable {
-				out.Reason.Label = "看到了什么，做了什么"
+				out.Reason.Label = "处置记录"
 			}
 			others, err := alike(l, l.Site(), in.Reading, &h)
 			if err != nil {
@@ -135,14 +135,14 @@ func assignPage() care.View {
 }
 
 func searchField(q string) screen.Field {
-	return screen.Field{Name: "q", Label: "找人", Hint: "姓名、拼音首字母、手机号或证件末四位", Type: "search", Value: q, MaxLength: 40}
+	return screen.Field{Name: "q", Label: "患者检索", Hint: "姓名、拼音首字母、手机号或证件末四位", Type: "search", Value: q, MaxLength: 40}
 }
 
 // mostPeople is how many people a choice offers; more ask for more letters.
 const mostPeople = 12
 
 func peopleChoices(l *care.Look, q string) (screen.Choices, error) {
-	out := screen.Choices{Name: "person", Legend: "这是谁的读数"}
+	out := screen.Choices{Name: "person", Legend: "匹配患者"}
 	found, err := care.People(l, q, mostPeople)
 	for _, p := range found {
 		out.Options = append(out.Options, screen.Option{Value: string(p.ID), Label: p.Name, Note: p.Note})

@@ -97,7 +97,7 @@ func enterPage() care.View {
 			m := measures[code]
 			return screen.Field{Name: name, Label: m.Name, Unit: m.Shown, Type: "number", Width: 8, MaxLength: 12, Optional: true}
 		}
-		technique := screen.Field{Name: "technique", Label: "怎么测的", Type: "select"}
+		technique := screen.Field{Name: "technique", Label: "测量方式", Type: "select"}
 		for _, t := range Techniques {
 			technique.Options = append(technique.Options, screen.Option{Value: t.Code, Label: t.Label})
 		}

@@ -63,7 +63,7 @@ func readingPage() care.View {
 			out := ReadingPage{
 				ID: in.Observation, Person: o.Person, Facts: namedFacts(l, &o), Raw: rawRows(&o), Fault: o.Fault, MovedTo: o.MovedTo, From: o.MovedFrom,
 				Alarmed: alarmed, Search: searchField(in.Q), Asked: in.Q != "",
-				Attend: screen.Field{Name: "note", Label: "看到了什么，做了什么", Type: "textarea", MaxLength: 200},
+				Attend: screen.Field{Name: "note", Label: "处置记录", Type: "textarea", MaxLength: 200},
 				Reason: screen.Field{Name: "reason", Label: "原因", Type: "text", MaxLength: 200},
 			}
 			return out, out.fill(l, &o, &rec, in.Q)

@@ -27,11 +27,12 @@ type Row struct {
 
 // Readings is a list of observations, newest first.
 type Readings struct {
-	Site       protocol.Site // only this station's; empty: all
-	Alarms     []Row         // that nobody attended to
-	Reviews    []Row         // that the program could not assess
-	Unreadable int           // messages without a usable reading
-	Held       int           // readings of nobody
+	Site       protocol.Site   // only this station's; empty: all
+	Stations   []screen.Option // to filter by
+	Alarms     []Row           // that nobody attended to
+	Reviews    []Row           // that the program could not assess
+	Unreadable int             // messages without a usable reading
+	Held       int             // readings of nobody
 	Rows       []Row
 	Older      string // path of the next ones, or ""
 }
@@ -51,6 +52,9 @@ func readings() care.View {
 				in.Site = l.Site()
 			}
 			out := Readings{Site: in.Site}
+			if err := out.listStations(l); err != nil {
+				return out, err
+			}
 			q := protocol.Query{Index: "all", To: in.Before, Latest: true, Limit: rowsShown + 1}
 			if in.Site != "" {
 				q.Index, q.Match = "site", []string{string(in.Site)}
@@ -200,4 +204,17 @@ func withOpenTask(l *care.Look, site protocol.Site, reason string) ([]Row, error
 		found = append(found, past{t.Value.About.ID, o, rec})
 	}
 	return rows(l, found)
+}
+
+func (r *Readings) listStations(l *care.Look) error {
+	if l.Site() != protocol.County {
+		return nil
+	}
+	places, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	for i := range places {
+		if p := &places[i].Value; p.Site != "" {
+			r.Stations = append(r.Stations, screen.Option{Value: string(p.Site), Label: p.Name})
+		}
+	}
+	return err
 }

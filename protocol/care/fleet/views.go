@@ -36,7 +36,7 @@ func who() care.View {
 		page := WhoPage{May: l.Actor.Role == care.Operator,
 			Version: screen.Field{Name: "version", Label: "程序版本", Type: "select", Value: in.Version},
 			Sites:   screen.Field{Name: "sites", Label: "第一批站点", Hint: "站点编号，例如 v01 v02", Value: in.Sites, Optional: true, MaxLength: 2000},
-			Shares:  screen.Field{Name: "shares", Label: "之后每批到百分之几", Hint: "从小到大，例如 10 50 100", Value: in.Shares, Optional: true, MaxLength: 60},
+			Shares:  screen.Field{Name: "shares", Label: "后续批次比例（％）", Hint: "从小到大，例如 10 50 100", Value: in.Shares, Optional: true, MaxLength: 60},
 		}
 		if err := page.stations(l); err != nil {
 			return page, err
@@ -51,9 +51,9 @@ func who() care.View {
 // stations lists all that the county knows of; those that never said anything too.
 func (p *WhoPage) stations(l *care.Look) error {
 	p.Stations = screen.Table{
-		Caption: "各站运行的版本",
+		Caption: "站点版本",
 		Empty:   &screen.Empty{Icon: "house", Title: "还没有站点", Text: "登记了站点的机构会列在这里"},
-		Columns: []screen.Column{{Label: "站点"}, {Label: "运行版本"}, {Label: "从何时起"}, {Label: "应升到"}, {Label: "状态"}, {Label: "上报时间"}},
+		Columns: []screen.Column{{Label: "站点"}, {Label: "运行版本"}, {Label: "启用时间"}, {Label: "目标版本"}, {Label: "状态"}, {Label: "上报时间"}},
 	}
 	places, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: mostRows})
 	if err != nil {
@@ -212,7 +212,7 @@ func (p *WhoPage) releases(l *care.Look) error {
 	p.Releases = screen.Table{
 		Caption: "升级包",
 		Empty:   &screen.Empty{Icon: "list-checks", Title: "还没有升级包", Text: "用 xyctl update pack 打包并签名，再发布"},
-		Columns: []screen.Column{{Label: "发布时间"}, {Label: "程序版本"}, {Label: "可从哪版升级"}, {Label: "适用机器"}, {Label: "下载大小", Numeric: true}, {Label: "签名者"}},
+		Columns: []screen.Column{{Label: "发布时间"}, {Label: "程序版本"}, {Label: "起始版本"}, {Label: "适用机器"}, {Label: "下载大小", Numeric: true}, {Label: "签名者"}},
 	}
 	found, err := care.Collect[Release](l, protocol.Query{Kind: KindRelease, Index: "all", Latest: true, Limit: 50})
 	for _, f := range found {

@@ -57,7 +57,7 @@ func (in NewPassword) Check() error { return in.Secret.asPassword() }
 // setPassword changes one's own password, minutes after a sign-in.
 func setPassword() care.Action {
 	return care.Do(care.Action{
-		Name: "identity.set-password", Title: "修改自己的密码", Roles: care.Staff,
+		Name: "identity.set-password", Title: "修改密码", Roles: care.Staff,
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in NewPassword) error {
 		if err := justSignedIn(d, "/identity/password"); err != nil {

@@ -38,7 +38,7 @@ type LookupInput struct {
 // line is there, and leaves the disk when the time is over.
 func lookUp() care.Action {
 	return care.Do(care.Action{
-		Name: "identity.lookup", Title: "查外站居民", Roles: []care.Role{care.Doctor},
+		Name: "identity.lookup", Title: "跨站调档", Roles: []care.Role{care.Doctor},
 		Purpose: care.ForIdentity, Lane: protocol.Urgent, Place: care.AtStation,
 	}, func(d *care.Deed, in LookupInput) error {
 		doc, err := care.ReadDocument(in.Type, strings.TrimSpace(in.Number), d.Now())
@@ -99,7 +99,7 @@ func lookupPage() care.View {
 					{Name: "why", Label: "为什么要查", Hint: "会留下记录，可以查到是谁查的", Value: in.Why, MaxLength: 100}},
 				Choices: []screen.Choices{{Name: "agreed", Legend: "本人或监护人是否同意", Many: true,
 					Options: []screen.Option{{Value: "true", Label: "当面问过，同意", Checked: in.Agreed}}}}},
-			Table: screen.Table{Caption: "查过的外站居民",
+			Table: screen.Table{Caption: "跨站调档记录",
 				Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "为什么要查"}, {Label: "状态"}},
 				Empty:   &screen.Empty{Icon: "search", Title: "还没有查过", Text: "资料在本站保留一天，到时自动清除"}},
 		}

@@ -113,7 +113,7 @@ func consentForms() care.View {
 	return care.Show(care.View{
 		Name: "identity.forms", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty,
 	}, func(l *care.Look, _ struct{}) (Forms, error) {
-		t := screen.Table{Caption: "告知书", Columns: []screen.Column{{Label: "事项"}, {Label: "现在的版本"}, {Label: "下次审核"}}}
+		t := screen.Table{Caption: "告知书", Columns: []screen.Column{{Label: "事项"}, {Label: "当前版本"}, {Label: "下次审核"}}}
 		for _, p := range slices.Concat(purposes, onWish) {
 			f, err := currentForm(l, p)
 			if err != nil {

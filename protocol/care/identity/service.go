@@ -70,18 +70,18 @@ func kioskPages() []care.Page {
 }
 
 func officePages() []care.Page {
-	search := &care.Entry{Group: care.MenuPatients, Icon: "search", Label: "找居民", Order: 10}
+	search := &care.Entry{Group: care.MenuPatients, Icon: "search", Label: "居民档案", Order: 10}
 	word := &care.Entry{Group: care.MenuAccount, Icon: "key-round", Label: "修改密码", Order: 95}
 	factor := &care.Entry{Group: care.MenuAccount, Icon: "smartphone", Label: "动态口令", Order: 96}
 	computer := &care.Entry{Group: care.MenuAccount, Icon: "shield-check", Label: "本机口令", Order: 97}
 	bells := &care.Entry{Group: care.MenuClinical, Icon: "bell-ring", Label: "呼叫", Order: 5}
 	return []care.Page{
 		{Path: "/identity/signin", Channels: office, View: "identity.staff-entry", Template: "identity/enter", Title: "工作人员登录"},
-		{Path: "/identity/password", Channels: office, View: "identity.password-form", Template: "identity/staff-password", Title: "修改自己的密码", Entry: word},
+		{Path: "/identity/password", Channels: office, View: "identity.password-form", Template: "identity/staff-password", Title: "修改密码", Entry: word},
 		{Path: "/identity/factor", Channels: office, View: "identity.factor-form", Template: "identity/factor", Title: "动态口令", Entry: factor},
 		{Path: "/identity/computer", Channels: office, View: "identity.computer-form", Template: "identity/computer", Title: "本机口令", Entry: computer},
-		{Path: "/identity/find", Channels: office, View: "identity.find", Template: "identity/find", Title: "找居民", Entry: search},
-		{Path: "/identity/lookup", Channels: "desk", View: "identity.lookup-form", Template: "identity/lookup", Title: "查外站居民", Back: "/identity/find"},
+		{Path: "/identity/find", Channels: office, View: "identity.find", Template: "identity/find", Title: "居民档案", Entry: search},
+		{Path: "/identity/lookup", Channels: "desk", View: "identity.lookup-form", Template: "identity/lookup", Title: "跨站调档", Back: "/identity/find"},
 		{Path: "/identity/emergency", Channels: office, View: "identity.emergency-form", Template: "identity/emergency", Title: "紧急查阅", Back: "/identity/find"},
 		{Path: "/identity/register", Channels: office, View: "identity.register-form", Template: "identity/register", Title: "登记新居民", Back: "/identity/find"},
 		{Path: "/identity/person/{person}", Channels: office, View: "identity.person", Template: "identity/person", Title: "居民资料", Back: "/identity/find"},
@@ -99,13 +99,13 @@ func staffPages() []care.Page {
 	texts := &care.Entry{Group: care.MenuSecurity, Icon: "book-open", Label: "告知书", Order: 87}
 	people := &care.Entry{Group: care.MenuSystem, Icon: "users", Label: "工作人员", Order: 70}
 	return []care.Page{
-		{Path: "/identity/emergencies", Channels: "portal", View: "identity.emergencies", Template: "identity/emergencies", Title: "紧急查阅的核查", Entry: alarms, Live: []protocol.Kind{care.KindEmergency}},
+		{Path: "/identity/emergencies", Channels: "portal", View: "identity.emergencies", Template: "identity/emergencies", Title: "紧急查阅核查", Entry: alarms, Live: []protocol.Kind{care.KindEmergency}},
 		{Path: "/identity/emergencies/{emergency}", Channels: "portal", View: "identity.emergency", Template: "identity/emergency-one", Title: "核查紧急查阅", Back: "/identity/emergencies"},
 		{Path: "/identity/forms", Channels: "portal", View: "identity.forms", Template: "identity/forms", Title: "告知书", Entry: texts},
 		{Path: "/identity/forms/{purpose}", Channels: "portal", View: "identity.form-page", Template: "identity/person-form", Title: "告知书", Back: "/identity/forms"},
 		{Path: "/identity/staff", Channels: "portal", View: "identity.staff", Template: "identity/staff", Title: "工作人员", Entry: people},
 		{Path: "/identity/staff/new", Channels: "portal", View: "identity.staff-new", Template: "identity/staff-page", Title: "新增工作人员", Back: "/identity/staff"},
-		{Path: "/identity/staff/orphans", Channels: "portal", View: "identity.orphans", Template: "identity/orphans", Title: "要清理的账号", Back: "/identity/staff"},
+		{Path: "/identity/staff/orphans", Channels: "portal", View: "identity.orphans", Template: "identity/orphans", Title: "待清理账号", Back: "/identity/staff"},
 		{Path: "/identity/staff/{id}", Channels: "portal", View: "identity.staff-page", Template: "identity/staff-page", Title: "工作人员", Back: "/identity/staff"},
 	}
 }

@@ -41,7 +41,7 @@ func computerForm() care.View {
 		out := ComputerPage{Holder: l.Actor.ID, Login: s.Login, Next: in.to("/identity/computer"), Fields: []screen.Field{
 			{Name: "one", Label: "6 位数字", Hint: "不要用生日、电话、连号或一样的数字", Type: "password", Numpad: true, Width: 8, MaxLength: 6, Autocomplete: "new-password"},
 			{Name: "two", Label: "再输入一次", Type: "password", Numpad: true, Width: 8, MaxLength: 6, Autocomplete: "new-password"}},
-			Name: screen.Field{Name: "name", Label: "这台电脑叫什么", Hint: "比如：诊室、药房", Optional: true, Width: 14, MaxLength: 30}}
+			Name: screen.Field{Name: "name", Label: "电脑名称", Hint: "比如：诊室、药房", Optional: true, Width: 14, MaxLength: 30}}
 		if in.Back != "" {
 			out.Back = screen.SafeBack(in.Back)
 		}

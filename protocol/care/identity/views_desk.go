@@ -61,8 +61,8 @@ func guardianForm() care.View {
 			Hidden: []screen.Hidden{{Name: "ward", Value: string(in.Person)}, {Name: "next", Value: "/identity/person/" + string(in.Person)}},
 			Fields: []screen.Field{{Name: "guardian", Label: "监护人的身份证号", Hint: "监护人要先登记，或刷过身份证", Width: 20, MaxLength: 60}},
 			Choices: []screen.Choices{
-				{Name: "relation", Legend: "监护人是孩子的什么人", Options: optionsOf(relations)},
-				{Name: "basis", Legend: "看到了哪种证明", Options: optionsOf(bases)},
+				{Name: "relation", Legend: "监护关系", Options: optionsOf(relations)},
+				{Name: "basis", Legend: "证明材料", Options: optionsOf(bases)},
 			},
 			Submit: screen.Button{Label: "登记监护人", Look: screen.Primary, Icon: "check", Key: "F2"},
 		}}, nil

@@ -74,7 +74,7 @@ func (in glassTyped) form() Form {
 	why := []screen.Option{{Label: "请选择"}}
 	f.Fields = append(f.Fields,
 		screen.Field{Name: "why", Label: "紧急情况", Type: "select", Value: in.Why, Options: append(why, optionsOf(emergencies)...), Width: 20},
-		screen.Field{Name: "words", Label: "发生了什么", Hint: "不要写检查结果", Type: "textarea", Value: in.Words, MaxLength: 200})
+		screen.Field{Name: "words", Label: "事件概述", Hint: "不要写检查结果", Type: "textarea", Value: in.Words, MaxLength: 200})
 	return f
 }
 
@@ -189,7 +189,7 @@ func glassOne() care.View {
 		if e.State == "open" && l.Actor.Role != care.Auditor && l.Actor.ID != e.By {
 			out.Form = &Form{Action: "/do/identity.review-emergency", Submit: screen.Button{Label: "提交结论", Look: screen.Primary, Icon: "check"},
 				Hidden: []screen.Hidden{{Name: "emergency", Value: string(in.Emergency)}, {Name: "next", Value: "/identity/emergencies"}},
-				Choices: []screen.Choices{{Name: "verdict", Legend: "核查的结论", Options: []screen.Option{
+				Choices: []screen.Choices{{Name: "verdict", Legend: "核查结论", Options: []screen.Option{
 					{Value: care.Justified, Label: "合理", Note: "当时来不及征得同意"}, {Value: care.Unjustified, Label: "不合理", Note: "马上关闭，并请处理"}}}},
 				Fields: []screen.Field{{Name: "note", Label: "说明", Hint: "不合理的一定要写", Type: "textarea", Optional: true, MaxLength: 200}}}
 		}
@@ -206,7 +206,7 @@ func glassFacts(r protocol.Reader, e *care.Emergency) (screen.Summary, error) {
 	mark := verdictMark(e, r.Now())
 	rows := []screen.SummaryRow{{Key: "居民", Value: whom}, {Key: "医生", Value: who}, {Key: "站点", Value: care.SiteLabel(r, e.Site)},
 		{Key: "时间", Value: screen.Stamp(e.At)}, {Key: "打开到", Value: screen.Stamp(e.Until)}, {Key: "紧急情况", Value: care.CodedLabel(emergencies, e.Why)},
-		{Key: "发生了什么", Value: e.Words}, {Key: "核查", Mark: &mark}}
+		{Key: "事件概述", Value: e.Words}, {Key: "核查", Mark: &mark}}
 	if e.State == "reviewed" && err == nil {
 		var by string
 		by, err = staffName(r, e.Reviewer)

@@ -34,7 +34,7 @@ func findView() care.View {
 		Name: "identity.find", Roles: atDesks, Purpose: care.ForIdentity, Personal: true,
 	}, func(l *care.Look, in Search) (Found, error) {
 		out := Found{Search: in, Few: in.tooShort(), Can: l.Actor.Role == care.Doctor,
-			Query: screen.Field{Name: "q", Label: "找谁", Hint: "姓名、拼音、首字母、户号，或证件、电话的后四位", Type: "search", Value: in.Q, Width: 20},
+			Query: screen.Field{Name: "q", Label: "检索条件", Hint: "姓名、拼音、首字母、户号，或证件、电话的后四位", Type: "search", Value: in.Q, Width: 20},
 			Group: screen.Field{Name: "group", Label: "村民小组", Value: in.Group, Width: 12, Optional: true},
 		}
 		out.Away = out.Can && l.Site() != protocol.County
@@ -72,7 +72,7 @@ func (s Search) path(n int) string {
 // residentTable shows enough to tell two people of one name apart: age,
 // household, group, and numbers with their ends.
 func residentTable(l *care.Look, found []care.Found[care.Person]) screen.Table {
-	t := screen.Table{Caption: "找到的居民", Columns: []screen.Column{
+	t := screen.Table{Caption: "检索结果", Columns: []screen.Column{
 		{Label: "姓名"}, {Label: "性别"}, {Label: "年龄", Numeric: true}, {Label: "户号"}, {Label: "小组"},
 		{Label: "证件号码"}, {Label: "手机号"}, {Label: "所属站点"}, {Label: "认证"}},
 		Empty: &screen.Empty{Icon: "search", Title: "没有找到", Text: "换个写法再试：姓名或名字都行，可以只打首字母，或用户号、证件后四位。"}}

@@ -31,7 +31,7 @@ func orphans() care.View {
 			}
 		}
 		page, pager := screen.Window(rows, rowsShown, in.Page, pagePath("/identity/staff/orphans"))
-		return Orphans{screen.Table{Caption: "可能没有人该用的账号", Pager: pager, Rows: page,
+		return Orphans{screen.Table{Caption: "疑似闲置账号", Pager: pager, Rows: page,
 			Columns: []screen.Column{{Label: "工号"}, {Label: "姓名"}, {Label: "最近使用"}, {Label: "机构"}, {Label: "资质"}, {Label: "共用"}},
 			Empty:   &screen.Empty{Icon: "check-check", Title: "没有要清理的账号", Text: "90 天没有用过的账号会自动停用，14 天前提醒安全管理员"}}}, nil
 	})

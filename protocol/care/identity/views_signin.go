@@ -129,8 +129,8 @@ func codeOfFactor() screen.Field {
 }
 
 func asWhat() screen.Field {
-	return screen.Field{Name: "role", Label: "这次以什么身份工作", Type: "select", Optional: true, Width: 20,
-		Options: append([]screen.Option{{Value: "", Label: "我的常用身份"}}, roleOptions(nil)...)}
+	return screen.Field{Name: "role", Label: "登录角色", Type: "select", Optional: true, Width: 20,
+		Options: append([]screen.Option{{Value: "", Label: "默认角色"}}, roleOptions(nil)...)}
 }
 
 // Remainder asks who came in by the hospital's account for what that does not say.

@@ -153,7 +153,7 @@ func (in staffInput) fields(r protocol.Reader) ([]screen.Field, error) {
 		{Name: "organisation", Label: "所在机构", Type: "select", Value: string(in.Organisation), Options: places, Width: 20},
 		{Name: "department", Label: "科室编号", Hint: "出诊的医生要填，和排班里的科室编号一致", Value: string(in.Department), Optional: true, Width: 12, MaxLength: 40},
 		{Name: "title", Label: "职称", Type: "select", Value: in.Title, Options: append([]screen.Option{{Label: "请选择"}}, optionsOf(care.Titles)...), Optional: true, Width: 12},
-		{Name: "since", Label: "开始执业的年份", Type: "number", Value: in.Since, Optional: true, Width: 8, MaxLength: 4},
+		{Name: "since", Label: "执业起始年份", Type: "number", Value: in.Since, Optional: true, Width: 8, MaxLength: 4},
 		{Name: "expertise", Label: "擅长", Value: in.Expertise, Optional: true, MaxLength: 100},
 		{Name: "profile", Label: "简介", Type: "textarea", Value: in.Profile, Optional: true, MaxLength: 500},
 	}, err

@@ -22,8 +22,8 @@ func Service() care.Service {
 func pages() []care.Page {
 	const office care.Channels = "desk,portal"
 	return []care.Page{
-		{Path: "/media/person/{person}", Channels: office, View: "media.person", Template: "media/person", Title: "居民的照片"},
-		{Path: "/media/item/{media}", Channels: office, View: "media.item", Template: "media/item", Title: "一张照片", Live: []protocol.Kind{Kind}},
+		{Path: "/media/person/{person}", Channels: office, View: "media.person", Template: "media/person", Title: "临床照片"},
+		{Path: "/media/item/{media}", Channels: office, View: "media.item", Template: "media/item", Title: "照片详情", Live: []protocol.Kind{Kind}},
 		{Path: "/media/picture/{media}", Channels: office, View: "media.picture", Title: "照片"}, // the bytes themselves
 	}
 }

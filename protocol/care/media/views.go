@@ -52,7 +52,7 @@ func ofPerson() care.View {
 	}, func(l *care.Look, in personInput) (PersonPage, error) {
 		out := PersonPage{
 			Person: in.Person, Add: l.Actor.Role == care.Doctor,
-			Sort:  screen.Field{Name: "sort", Label: "照片里是什么", Type: "select"},
+			Sort:  screen.Field{Name: "sort", Label: "照片类型", Type: "select"},
 			Words: screen.Field{Name: "words", Label: "说明", Hint: "部位、大小，或单子上的要点", Type: "text", MaxLength: mostWords, Optional: true},
 		}
 		for _, s := range sorts {
@@ -130,13 +130,13 @@ func one() care.View {
 			out := ItemPage{
 				ID: in.Media, Person: m.Person, Bytes: bytesMark(&m), Alt: m.Sort.Label(), Fault: m.Fault,
 				Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere},
-				Reason:  screen.Field{Name: "reason", Label: "作废的原因", Type: "text", MaxLength: mostWords},
+				Reason:  screen.Field{Name: "reason", Label: "作废原因", Type: "text", MaxLength: mostWords},
 			}
 			if m.Fault != nil {
 				out.FaultBy = care.StaffLabel(l, m.Fault.By)
 			}
 			out.Facts.Rows = []screen.SummaryRow{
-				{Key: "照片里是什么", Value: m.Sort.Label()}, {Key: "说明", Value: m.Words},
+				{Key: "照片类型", Value: m.Sort.Label()}, {Key: "说明", Value: m.Words},
 				{Key: "拍摄时间", Value: m.At.In(care.Zone).Format("2006-01-02 15:04")}, {Key: "拍摄站点", Value: care.SiteLabel(l, m.Site)},
 			}
 			out.Name, err = nameOf(l, m.Person)

@@ -86,7 +86,7 @@ func summary(m *care.Medicine) (out screen.Summary) {
 
 // difference is what a correction changes, or all of a new medicine.
 func difference(now, then *care.Medicine) screen.Table {
-	t := screen.Table{Caption: "改了什么", Columns: []screen.Column{{Label: "项目"}, {Label: "现在"}, {Label: "改成"}}, Empty: &screen.Empty{Icon: "info", Title: "和现在的一样"}}
+	t := screen.Table{Caption: "变更内容", Columns: []screen.Column{{Label: "项目"}, {Label: "现在"}, {Label: "改成"}}, Empty: &screen.Empty{Icon: "info", Title: "和现在的一样"}}
 	for _, f := range facts {
 		before, after := "", f.of(then)
 		if now.Version > 0 {

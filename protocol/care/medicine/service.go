@@ -35,11 +35,11 @@ func pages() []care.Page {
 	return []care.Page{
 		{Path: "/medicine", Channels: office, View: "medicine.list", Template: "medicine/list", Title: "药品目录",
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "药品目录", Order: 66}},
-		{Path: "/medicine/one/{medicine}", Channels: office, View: "medicine.one", Template: "medicine/one", Title: "一种药", Back: "/medicine"},
-		{Path: "/medicine/rules", Channels: office, View: "medicine.rules", Template: "medicine/rules", Title: "配伍和禁忌表", Back: "/medicine"},
+		{Path: "/medicine/one/{medicine}", Channels: office, View: "medicine.one", Template: "medicine/one", Title: "药品详情", Back: "/medicine"},
+		{Path: "/medicine/rules", Channels: office, View: "medicine.rules", Template: "medicine/rules", Title: "配伍禁忌", Back: "/medicine"},
 		{Path: "/medicine/new", Channels: "portal", View: "medicine.form", Template: "medicine/form", Title: "登记药品", Back: "/medicine"},
 		{Path: "/medicine/edit/{medicine}", Channels: "portal", View: "medicine.edit", Template: "medicine/form", Title: "更正药品", Back: "/medicine"},
-		{Path: "/medicine/drafts", Channels: "portal", View: "medicine.drafts", Template: "medicine/drafts", Title: "等审核的药品", Back: "/medicine"},
+		{Path: "/medicine/drafts", Channels: "portal", View: "medicine.drafts", Template: "medicine/drafts", Title: "待审核药品", Back: "/medicine"},
 		{Path: "/medicine/draft/{medicine}", Channels: "portal", View: "medicine.draft", Template: "medicine/draft", Title: "审核药品", Back: "/medicine/drafts"},
 		{Path: "/medicine/leaflet/{medicine}", Channels: "kiosk", View: "medicine.leaflet", Template: "medicine/leaflet", Title: "用药说明", Back: "/taking"},
 		{Path: "/medicine/leaflet/{medicine}", Channels: office, View: "medicine.leaflet", Template: "medicine/leaflet", Title: "用药说明", Back: "/medicine"},
@@ -52,5 +52,5 @@ func waits(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	n, err := care.Tally(l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}, Limit: 100})
-	return []care.Count{{Label: "等审核的药品", Icon: "pill", Path: "/medicine/drafts", Count: n}}, err
+	return []care.Count{{Label: "待审核药品", Icon: "pill", Path: "/medicine/drafts", Count: n}}, err
 }

@@ -33,10 +33,10 @@ const (
 
 func list() care.View {
 	return care.Show(care.View{Name: "medicine.list", Roles: readers, Purpose: care.ForOperations}, func(l *care.Look, in Search) (ListPage, error) {
-		out := ListPage{Search: screen.Field{Name: "text", Label: "找一种药", Hint: "药名的前几个字，或拼音首字母", Type: "search", Value: in.Text, Width: 20, Optional: true},
-			Buttons: []screen.Button{{Label: "配伍和禁忌表", Href: "/medicine/rules", Icon: "triangle-alert"}}}
+		out := ListPage{Search: screen.Field{Name: "text", Label: "药品检索", Hint: "药名的前几个字，或拼音首字母", Type: "search", Value: in.Text, Width: 20, Optional: true},
+			Buttons: []screen.Button{{Label: "配伍禁忌", Href: "/medicine/rules", Icon: "triangle-alert"}}}
 		if keeps(l) {
-			out.Buttons = append([]screen.Button{{Label: "登记药品", Href: "/medicine/new", Icon: "plus", Look: screen.Primary, Key: "n"}, {Label: "等审核的药品", Href: "/medicine/drafts", Icon: "check-check"}}, out.Buttons...)
+			out.Buttons = append([]screen.Button{{Label: "登记药品", Href: "/medicine/new", Icon: "plus", Look: screen.Primary, Key: "n"}, {Label: "待审核药品", Href: "/medicine/drafts", Icon: "check-check"}}, out.Buttons...)
 		}
 		found, err := care.SearchMedicines(l, in.Text)
 		if in.Text == "" && err == nil {
@@ -49,7 +49,7 @@ func list() care.View {
 		page, pager := screen.Window(found, rowsShown, in.Page, func(n int) string {
 			return "/medicine?" + url.Values{"text": {in.Text}, "page": {strconv.Itoa(n)}}.Encode()
 		})
-		out.Table = screen.Table{Caption: "药品目录", Pager: pager, Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "平常用法"}, {Label: "价格（元）", Numeric: true}, {Label: "状态"}},
+		out.Table = screen.Table{Caption: "药品目录", Pager: pager, Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "常规用法"}, {Label: "价格（元）", Numeric: true}, {Label: "状态"}},
 			Empty: &screen.Empty{Icon: "search", Title: "没有找到这种药", Text: "请换几个字再找。停用的药查不到。"}}
 		for i := range page {
 			m := &page[i].Value
@@ -117,7 +117,7 @@ func one() care.View {
 		if !found {
 			return OnePage{}, noMedicine()
 		}
-		out := OnePage{Generic: m.Generic, Mark: stateOf(l, &m), Facts: summary(&m), Buttons: []screen.Button{{Label: "给病人看的说明", Href: leafletPath(in.Medicine), Icon: "file-text"}}}
+		out := OnePage{Generic: m.Generic, Mark: stateOf(l, &m), Facts: summary(&m), Buttons: []screen.Button{{Label: "患者用药说明", Href: leafletPath(in.Medicine), Icon: "file-text"}}}
 		if m.Withdrawn != nil {
 			out.Stopped = &screen.Notice{Kind: screen.Warn, Title: m.Withdrawn.Why, Text: m.Withdrawn.From}
 		}
@@ -137,9 +137,9 @@ var unjudged = &screen.Notice{Kind: screen.Info, Title: "没有核对资料", Te
 
 func withdrawal(id care.ID) *Form {
 	return &Form{Action: "/do/medicine.withdraw", Hidden: []screen.Hidden{{Name: "medicine", Value: string(id)}, {Name: "next", Value: path(id)}},
-		Fields:  []screen.Field{{Name: "why", Label: "停用的理由", MaxLength: 200}, {Name: "from", Label: "从哪天起停用", Hint: "不填就是今天；召回总是从今天起", Type: "date", Optional: true}},
-		Choices: []screen.Choices{{Name: "recall", Legend: "是不是召回", Hint: "召回的药，已经拿回家的也不能再用", Options: []screen.Option{{Value: "false", Label: "只是停用", Checked: true}, {Value: "true", Label: "召回"}}}},
-		Submit:  screen.Button{Label: "停用这种药", Look: screen.Danger}}
+		Fields:  []screen.Field{{Name: "why", Label: "停用原因", MaxLength: 200}, {Name: "from", Label: "停用日期", Hint: "不填就是今天；召回总是从今天起", Type: "date", Optional: true}},
+		Choices: []screen.Choices{{Name: "recall", Legend: "是否召回", Hint: "召回的药，已经拿回家的也不能再用", Options: []screen.Option{{Value: "false", Label: "只是停用", Checked: true}, {Value: "true", Label: "召回"}}}},
+		Submit:  screen.Button{Label: "停用药品", Look: screen.Danger}}
 }
 
 // history lists the versions, the newest first.

@@ -95,7 +95,7 @@ type DraftsPage struct {
 
 func drafts() care.View {
 	return care.Show(care.View{Name: "medicine.drafts", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in Search) (DraftsPage, error) {
-		out := DraftsPage{Table: screen.Table{Caption: "等审核的药品", Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "谁写的"}, {Label: "时间"}, {Label: "状态"}},
+		out := DraftsPage{Table: screen.Table{Caption: "待审核药品", Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "录入人"}, {Label: "时间"}, {Label: "状态"}},
 			Empty: &screen.Empty{Icon: "check-check", Title: "没有等审核的药品"}}}
 		found, err := care.Collect[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}, Limit: mostListed})
 		if err != nil {
@@ -157,7 +157,7 @@ func draft() care.View {
 		case d.State == accepted:
 			out.Notice = &screen.Notice{Kind: screen.Good, Title: "已启用"}
 		case d.By == l.Actor.ID:
-			out.Edit = &screen.Button{Label: "接着改", Href: "/medicine/edit/" + string(in.Medicine), Icon: "pencil"}
+			out.Edit = &screen.Button{Label: "继续编辑", Href: "/medicine/edit/" + string(in.Medicine), Icon: "pencil"}
 			out.Notice = &screen.Notice{Kind: screen.Calm, Title: "等另一位药师审核", Text: "审核通过以前，用的还是原来的"}
 			if d.State == returned {
 				out.Notice = &screen.Notice{Kind: screen.Warn, Title: "退回了", Text: d.Why}
@@ -165,7 +165,7 @@ func draft() care.View {
 		case d.State == waiting:
 			out.Accept = &screen.Button{Label: "审核通过并启用", Action: "/do/medicine.accept", Icon: "check", Look: screen.Primary, Key: "F2", Fields: append(here, screen.Hidden{Name: "drafts", Value: d.name(in.Medicine)})}
 			out.Form = &Form{Action: "/do/medicine.return", Hidden: []screen.Hidden{{Name: "medicine", Value: string(in.Medicine)}, {Name: "next", Value: "/medicine/drafts"}},
-				Fields: []screen.Field{{Name: "why", Label: "退回的理由", MaxLength: 200}}, Submit: screen.Button{Label: "退回修改"}}
+				Fields: []screen.Field{{Name: "why", Label: "退回原因", MaxLength: 200}}, Submit: screen.Button{Label: "退回修改"}}
 		}
 		return out, err
 	})

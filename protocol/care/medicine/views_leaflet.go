@@ -47,7 +47,7 @@ type RulesPage struct {
 func rulesPage() care.View {
 	return care.Show(care.View{Name: "medicine.rules", Roles: readers, Purpose: care.ForOperations}, func(_ *care.Look, in Search) (RulesPage, error) {
 		a := tables()
-		out := RulesPage{Reviewed: a.reviewed, Table: screen.Table{Caption: "配伍和禁忌表", Columns: []screen.Column{{Label: "药或药类"}, {Label: "什么时候"}, {Label: "提醒"}, {Label: "医生要做什么"}}}}
+		out := RulesPage{Reviewed: a.reviewed, Table: screen.Table{Caption: "配伍禁忌", Columns: []screen.Column{{Label: "药或药类"}, {Label: "触发条件"}, {Label: "提醒"}, {Label: "处理要求"}}}}
 		shown, pager := screen.Window(a.rules, rowsShown, in.Page, func(n int) string { return fmt.Sprintf("/medicine/rules?page=%d", n) })
 		out.Table.Pager = pager
 		for i := range shown {

@@ -22,9 +22,9 @@ func who() care.View {
 	return care.Show(care.View{Name: "nodes.who", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, in Newcomer) (WhoPage, error) {
 		page := WhoPage{May: l.Actor.Role == care.Operator,
 			Name: screen.Field{Name: "node", Label: "节点名称", Hint: "和它证书里的名称一致，例如 n4", Value: string(in.Node), MaxLength: 32},
-			Raft: screen.Field{Name: "raft", Label: "节点间的地址", Hint: "例如 10.0.0.4:7400；它已经在申请加入时可以不填", Value: in.Raft, Optional: true, MaxLength: 255},
+			Raft: screen.Field{Name: "raft", Label: "集群通信地址", Hint: "例如 10.0.0.4:7400；它已经在申请加入时可以不填", Value: in.Raft, Optional: true, MaxLength: 255},
 			Nodes: screen.Table{Caption: "县中心节点", Empty: &screen.Empty{Icon: "server", Title: "还没有节点报告状态", Text: "节点运行几秒后会列在这里"},
-				Columns: []screen.Column{{Label: "节点"}, {Label: "状态"}, {Label: "程序"}, {Label: "节点间的地址"}, {Label: "站点连接的地址"}, {Label: "从何时起"}, {Label: "处理", Hidden: true}}},
+				Columns: []screen.Column{{Label: "节点"}, {Label: "状态"}, {Label: "程序"}, {Label: "集群通信地址"}, {Label: "站点接入地址"}, {Label: "从何时起"}, {Label: "处理", Hidden: true}}},
 		}
 		all, err := All(l)
 		if err != nil {
@@ -95,7 +95,7 @@ func row(n *Node, may bool) screen.Row {
 	switch {
 	case !may:
 	case n.State == Asks:
-		cells[6].Buttons = []screen.Button{{Label: "让它加入", Action: "/do/" + string(Add), Icon: "check",
+		cells[6].Buttons = []screen.Button{{Label: "加入集群", Action: "/do/" + string(Add), Icon: "check",
 			Fields: []screen.Hidden{{Name: "node", Value: string(n.Name)}, {Name: "next", Value: "/nodes"}}}}
 	case n.State != Gone:
 		cells[6].Buttons = []screen.Button{{Label: "更换或移除", Href: "/nodes/" + string(n.Name)}}
@@ -126,8 +126,8 @@ func one() care.View {
 		left := len(all.votes(in.Node))
 		page := OnePage{Node: in.Node, May: l.Actor.Role == care.Operator && n.State != Gone,
 			By:   screen.Field{Name: "by", Label: "新节点的名称", Hint: "留空：还是这个节点，只换地址", Value: string(in.By), Optional: true, MaxLength: 32},
-			Raft: screen.Field{Name: "raft", Label: "节点间的地址", Hint: "例如 10.0.0.4:7400", Value: in.Raft, MaxLength: 255},
-			Summary: screen.Summary{Rows: []screen.SummaryRow{{Key: "节点", Value: string(n.Name)}, {Key: "状态", Value: markOf(n).Text}, {Key: "节点间的地址", Value: n.Raft},
+			Raft: screen.Field{Name: "raft", Label: "集群通信地址", Hint: "例如 10.0.0.4:7400", Value: in.Raft, MaxLength: 255},
+			Summary: screen.Summary{Rows: []screen.SummaryRow{{Key: "节点", Value: string(n.Name)}, {Key: "状态", Value: markOf(n).Text}, {Key: "集群通信地址", Value: n.Raft},
 				{Key: "移除后剩下的节点", Value: strconv.Itoa(left)}, {Key: "那时还能坏几个", Value: strconv.Itoa(max(all.spare(in.Node), 0))}}}}
 		if all.spare(in.Node) == 0 {
 			page.Spare = "yes"

@@ -245,7 +245,7 @@ func (in Mistake) Check() error { return Reason{Why: in.Why}.Check() }
 
 // takeBack undoes a wrong hand-out at the place that made it: the slip can be used again.
 func takeBack() care.Action {
-	a := act("prescription.take-back", "收回发错的药", counters...)
+	a := act("prescription.take-back", "发药差错退回", counters...)
 	a.Lane = protocol.Administrative
 	return care.Do(a, func(d *care.Deed, in Mistake) error {
 		ref := protocol.Ref{Kind: KindHandout, ID: in.Handout}

@@ -81,8 +81,8 @@ func offlinePolicyForm() care.View {
 				{Value: "false", Label: "不允许，一律先审核", Checked: !policy.Enabled},
 				{Value: "true", Label: "允许先发药，联网后补审", Checked: policy.Enabled},
 			}},
-			Days:      screen.Field{Name: "days", Label: "最多发几天的药", Type: "number", Width: 4},
-			Medicines: screen.Choices{Name: "medicines", Legend: "可以先发的药", Hint: notListable, Many: true},
+			Days:      screen.Field{Name: "days", Label: "最多发药天数", Type: "number", Width: 4},
+			Medicines: screen.Choices{Name: "medicines", Legend: "允许先发的药品", Hint: notListable, Many: true},
 		}
 		out.Days.Value = itoa(cmp.Or(policy.Days, urgentDays))
 		options, listErr := medicineOptions(l, listable)

@@ -27,18 +27,18 @@ func pages() []care.Page {
 	const office care.Channels = "desk,portal"
 	moves := []protocol.Kind{KindReview, KindStop, KindRight, KindOffline, KindShipment, KindSupply}
 	return []care.Page{
-		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "我开的处方", Live: moves,
+		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "已开处方", Live: moves,
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "处方", Order: 44}},
-		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "居民的处方", Live: moves},
-		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "一张处方"},
-		{Path: "/prescription/medicines", Channels: office, View: "prescription.medicines", Template: "prescription/medicines", Title: "加一种药"},
-		{Path: "/prescription/line/{prescription}/{medicine}", Channels: office, View: "prescription.line", Template: "prescription/line", Title: "怎么用这种药"},
-		{Path: "/prescription/earlier/{prescription}", Channels: office, View: "prescription.earlier", Template: "prescription/earlier", Title: "以前开过的药"},
-		{Path: "/prescription/queue", Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "等审核的处方", Live: append(moves, care.KindTask),
+		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "患者处方", Live: moves},
+		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "处方详情"},
+		{Path: "/prescription/medicines", Channels: office, View: "prescription.medicines", Template: "prescription/medicines", Title: "添加药品"},
+		{Path: "/prescription/line/{prescription}/{medicine}", Channels: office, View: "prescription.line", Template: "prescription/line", Title: "用法用量"},
+		{Path: "/prescription/earlier/{prescription}", Channels: office, View: "prescription.earlier", Template: "prescription/earlier", Title: "历史处方"},
+		{Path: "/prescription/queue", Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "clipboard-check", Label: "审核处方", Order: 43}},
 		{Path: "/prescription/counter", Channels: office, View: "prescription.counter", Template: "prescription/counter", Title: "发药",
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "发药", Order: 46}},
-		{Path: "/prescription/back/{handout}", Channels: office, View: "prescription.back", Template: "prescription/back", Title: "收回发错的药", Back: "/prescription/counter"},
+		{Path: "/prescription/back/{handout}", Channels: office, View: "prescription.back", Template: "prescription/back", Title: "发药差错退回", Back: "/prescription/counter"},
 		{Path: "/prescription/check", Channels: "kiosk,desk,portal", View: "prescription.check", Template: "prescription/check", Title: "核对纸质处方"},
 
 		{Path: "/prescription", Channels: "kiosk", View: "prescription.mine", Template: "prescription/mine", Title: "我的处方",

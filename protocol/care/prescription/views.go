@@ -69,7 +69,7 @@ type pageInput struct {
 func written() care.View {
 	return care.Show(care.View{Name: "prescription.written", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in pageInput) (ListPage, error) {
-			out := ListPage{Table: table("我开的处方")}
+			out := ListPage{Table: table("已开处方")}
 			return out, list(l, &out.Table, "by", l.Actor.ID, in.Page, "/prescription")
 		})
 }
@@ -176,7 +176,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 	switch l.Actor.Role {
 	case care.Pharmacist:
 		n, err := care.Tally(l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid)})
-		return []care.Count{{Label: "等审核的处方", Icon: "pill", Path: "/prescription/queue", Count: n}}, err
+		return []care.Count{{Label: "待审核处方", Icon: "pill", Path: "/prescription/queue", Count: n}}, err
 	case care.Doctor, care.CountyDoctor:
 		n, err := care.Tally(l, protocol.Query{Kind: KindReview, Index: "by", Match: []string{string(l.Actor.ID), string(Returned)}, From: l.Now().AddDate(0, 0, -mostValid)})
 		return []care.Count{{Label: "药师退回的处方", Icon: "pill", Path: "/prescription", Count: n}}, err

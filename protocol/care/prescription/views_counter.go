@@ -63,7 +63,7 @@ func (p *CounterPage) show(l *care.Look, t *counter) error {
 		sum += t.sheet.Lines[i].Fee()
 	}
 	p.Fee = sum.Yuan()
-	p.Paid = screen.Field{Name: "paid", Label: "怎么付的钱", Hint: "系统不收钱，照实记下", Type: "select", Options: codedOptions(payments)}
+	p.Paid = screen.Field{Name: "paid", Label: "支付方式", Hint: "系统不收钱，照实记下", Type: "select", Options: codedOptions(payments)}
 	p.Why = screen.Field{Name: "why", Label: "少发的原因", Hint: "比处方少发时要写", MaxLength: 100, Optional: true}
 	if t.choice.Shipment != "" {
 		s, err := findShipment(l, t.choice.Shipment)
@@ -77,7 +77,7 @@ func (p *CounterPage) show(l *care.Look, t *counter) error {
 
 // waiting lists who chose this place and has not come yet.
 func (p *CounterPage) waiting(l *care.Look) error {
-	p.Wait = screen.Table{Caption: "等取药的", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "本人选了在这里取，会出现在这里"}}
+	p.Wait = screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "本人选了在这里取，会出现在这里"}}
 	held, err := care.Collect[Right](l, protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(l.Site()), "no"}, From: l.Now(), Limit: mostHere})
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func (p *CounterPage) waiting(l *care.Look) error {
 
 // done lists what was handed out here today.
 func (p *CounterPage) done(l *care.Look) error {
-	p.Done = screen.Table{Caption: "今天发的药", Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "金额（元）", Numeric: true}, {Label: "状态"}, {Label: "操作", Hidden: true}}}
+	p.Done = screen.Table{Caption: "今日发药", Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "金额（元）", Numeric: true}, {Label: "状态"}, {Label: "操作", Hidden: true}}}
 	y, m, d := l.Now().In(care.Zone).Date()
 	found, err := care.Collect[Handout](l, protocol.Query{Kind: KindHandout, Index: "all", From: startOf(y, m, d), Latest: true, Limit: mostHere})
 	for i := 0; i < len(found) && err == nil; i++ {
@@ -115,7 +115,7 @@ func (p *CounterPage) done(l *care.Look) error {
 		l.Saw(h.Person, 1)
 		row := screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(h.At)}, {Text: name}, {Text: h.Fen.Yuan()}, {Text: care.WordOf(payments, h.Paid)}, {}}}
 		if h.Back.IsZero() {
-			row.Cells[4].Buttons = []screen.Button{{Label: "发错了", Icon: "undo-2", Look: screen.Quiet, Href: "/prescription/back/" + string(found[i].Ref.ID)}}
+			row.Cells[4].Buttons = []screen.Button{{Label: "发药差错", Icon: "undo-2", Look: screen.Quiet, Href: "/prescription/back/" + string(found[i].Ref.ID)}}
 		} else {
 			row.Cells[3] = screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "已收回"}, Note: h.Wrong}
 		}
@@ -137,7 +137,7 @@ type handoutInput struct {
 
 func backForm() care.View {
 	return care.Show(care.View{Name: "prescription.back", Roles: counters, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in handoutInput) (BackPage, error) {
-		out := BackPage{Handout: in.Handout, Why: screen.Field{Name: "why", Label: "哪里错了", Hint: "收回以后，这张凭条可以重新取药", MaxLength: 200}}
+		out := BackPage{Handout: in.Handout, Why: screen.Field{Name: "why", Label: "差错说明", Hint: "收回以后，这张凭条可以重新取药", MaxLength: 200}}
 		h, _, err := care.Read[Handout](l, protocol.Ref{Kind: KindHandout, ID: in.Handout})
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != l.Site() {
 			return out, protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")

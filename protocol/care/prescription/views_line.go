@@ -33,7 +33,7 @@ type searchInput struct {
 func search() care.View {
 	return care.Show(care.View{Name: "prescription.medicines", Roles: care.Clinicians, Purpose: care.ForCare}, func(l *care.Look, in searchInput) (FoundPage, error) {
 		out := FoundPage{ID: in.Prescription, Asked: strings.TrimSpace(in.Q) != "", Items: screen.Tiles{Label: "药品"},
-			Search: screen.Field{Name: "q", Label: "加一种药", Hint: "药名或拼音的开头", Type: "search", Value: in.Q, MaxLength: 40}}
+			Search: screen.Field{Name: "q", Label: "添加药品", Hint: "药名或拼音的开头", Type: "search", Value: in.Q, MaxLength: 40}}
 		p, _, err := find(l, in.Prescription)
 		if err != nil {
 			return out, err
@@ -136,13 +136,13 @@ func lineFields(m *care.Medicine, was *Line) []screen.Field {
 	for _, c := range care.Routes {
 		route.Options = append(route.Options, screen.Option{Value: c.Code, Label: c.Label})
 	}
-	often := screen.Field{Name: "often", Label: "多久用一次", Type: "select", Value: was.Often}
+	often := screen.Field{Name: "often", Label: "用药频次", Type: "select", Value: was.Often}
 	for _, f := range care.Frequencies {
 		often.Options = append(often.Options, screen.Option{Value: f.Code, Label: f.Label})
 	}
-	out := []screen.Field{{Name: "dose", Label: "每次用多少", Unit: m.Unit, Type: "number", Value: string(was.Dose), Width: 8}, route, often,
-		{Name: "days", Label: "用几天", Type: "number", Value: days, Width: 4},
-		{Name: "packs", Label: "一共给几盒", Hint: "不填就按天数算", Type: "number", Value: packs, Width: 4, Optional: true}}
+	out := []screen.Field{{Name: "dose", Label: "单次剂量", Unit: m.Unit, Type: "number", Value: string(was.Dose), Width: 8}, route, often,
+		{Name: "days", Label: "用药天数", Type: "number", Value: days, Width: 4},
+		{Name: "packs", Label: "总量（盒）", Hint: "不填就按天数算", Type: "number", Value: packs, Width: 4, Optional: true}}
 	if m.SkinTest {
 		test := screen.Field{Name: "test", Label: "皮试", Type: "select", Value: was.Test, Options: []screen.Option{{}}}
 		for _, c := range tests {
@@ -150,7 +150,7 @@ func lineFields(m *care.Medicine, was *Line) []screen.Field {
 		}
 		out = append(out, test)
 	}
-	return append(out, screen.Field{Name: "heed", Label: "给本人的话", Hint: "例如：饭后吃", Value: was.Heed, MaxLength: mostHeed, Optional: true})
+	return append(out, screen.Field{Name: "heed", Label: "用药嘱托", Hint: "例如：饭后吃", Value: was.Heed, MaxLength: mostHeed, Optional: true})
 }
 
 // EarlierPage is what the person was prescribed before, each line to be taken over by itself.
@@ -166,7 +166,7 @@ const earlierShown = 10 // prescriptions
 
 func earlier() care.View {
 	return care.Show(care.View{Name: "prescription.earlier", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in oneInput) (EarlierPage, error) {
-		out := EarlierPage{ID: in.Prescription, Table: screen.Table{Caption: "以前开过的药", Columns: []screen.Column{{Label: "日期"}, {Label: "药品"}, {Label: "诊断"}, {Label: "操作", Hidden: true}},
+		out := EarlierPage{ID: in.Prescription, Table: screen.Table{Caption: "历史处方", Columns: []screen.Column{{Label: "日期"}, {Label: "药品"}, {Label: "诊断"}, {Label: "操作", Hidden: true}},
 			Empty: &screen.Empty{Icon: "pill", Title: "以前没有开过药"}}}
 		p, _, err := find(l, in.Prescription)
 		if err != nil {
@@ -183,7 +183,7 @@ func earlier() care.View {
 			for i := range f.Value.Lines {
 				was := &f.Value.Lines[i]
 				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(f.Value.At)}, {Text: was.Name, Note: was.Strength}, {Text: f.Value.Diagnosis},
-					{Buttons: []screen.Button{{Label: "照这样填，再核对", Href: "/prescription/line/" + string(in.Prescription) + "/" + string(was.Medicine) + "?from=" + string(f.Ref.ID)}}}}})
+					{Buttons: []screen.Button{{Label: "引用处方", Href: "/prescription/line/" + string(in.Prescription) + "/" + string(was.Medicine) + "?from=" + string(f.Ref.ID)}}}}})
 			}
 		}
 		l.Saw(p.Person, len(found))

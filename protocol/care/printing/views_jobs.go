@@ -40,7 +40,7 @@ func jobs() care.View {
 
 func table(caption string, rows []screen.Row) screen.Table {
 	return screen.Table{Caption: caption, Rows: rows, Columns: []screen.Column{
-		{Label: "时间"}, {Label: "文件"}, {Label: "谁的"}, {Label: "打印状态"}, {Label: "说明"}, {Label: "次数", Numeric: true}, {Label: "操作", Hidden: true},
+		{Label: "时间"}, {Label: "文件"}, {Label: "居民"}, {Label: "打印状态"}, {Label: "说明"}, {Label: "次数", Numeric: true}, {Label: "操作", Hidden: true},
 	}}
 }
 

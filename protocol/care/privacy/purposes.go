@@ -111,7 +111,7 @@ func Grounds(p protocol.Purpose) (out []care.Ground) {
 func purposesPage() care.View {
 	return care.Show(care.View{Name: "privacy.purposes", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "用途和法律依据", Columns: []screen.Column{{Label: "用途"}, {Label: "凭什么可以用"}, {Label: "管哪些事"}, {Label: "存了几种数据", Numeric: true}}}}
+			out := TablePage{Table: screen.Table{Caption: "用途和法律依据", Columns: []screen.Column{{Label: "用途"}, {Label: "法律依据"}, {Label: "适用范围"}, {Label: "数据类别数", Numeric: true}}}}
 			for i := range purposes {
 				p := &purposes[i]
 				held := 0

@@ -57,7 +57,7 @@ func tieForm() care.View {
 	return care.Show(care.View{Name: "privacy.tie-form", Roles: care.Clinicians, Purpose: care.ForCare, Place: care.InCounty, Personal: true},
 		func(l *care.Look, in care.AboutPerson) (AskPage, error) {
 			of, err := called(l, in.Person)
-			return AskPage{Of: of, Title: "为什么要看这位居民的资料", Action: "/do/privacy.tie", Submit: screen.Button{Label: "记下来，打开一天", Icon: "eye", Look: screen.Primary},
+			return AskPage{Of: of, Title: "填写调阅原因", Action: "/do/privacy.tie", Submit: screen.Button{Label: "登记并调阅一天", Icon: "eye", Look: screen.Primary},
 				Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: "/identity/person/" + string(in.Person)}},
 				Words:  &screen.Field{Name: "why", Label: "原因", Hint: "例如：同事请我看看；处理危急值。本人能看到您写的话", MaxLength: 200}}, err
 		})
@@ -94,7 +94,7 @@ func specialForm() care.View {
 			of, err := called(l, in.Person)
 			return AskPage{Of: of, Title: "打开受特别保护的资料", Action: "/do/privacy.open-special", Submit: screen.Button{Label: "打开一小时", Icon: "eye", Look: screen.Primary},
 				Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: "/report/person/" + string(in.Person)}},
-				Words:  &screen.Field{Name: "why", Label: "为什么要看", Hint: "例如：复诊；会诊。每次打开都有记录，会有人核查", MaxLength: 200}}, err
+				Words:  &screen.Field{Name: "why", Label: "调阅原因", Hint: "例如：复诊；会诊。每次打开都有记录，会有人核查", MaxLength: 200}}, err
 		})
 }
 
@@ -102,7 +102,7 @@ func specialForm() care.View {
 func openings() care.View {
 	return care.Show(care.View{Name: "privacy.openings", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "特别保护资料的查阅", Columns: []screen.Column{{Label: "时间"}, {Label: "谁打开的"}, {Label: "居民编号"}, {Label: "原因"}},
+			out := TablePage{Table: screen.Table{Caption: "敏感档案访问", Columns: []screen.Column{{Label: "时间"}, {Label: "调阅人"}, {Label: "居民编号"}, {Label: "原因"}},
 				Empty: &screen.Empty{Icon: "eye", Title: "还没有人打开过", Text: "艾滋病、性病、精神疾病、结核病等资料，打开前要写明原因"}}}
 			for kind, note := range map[protocol.Kind]string{care.KindOpening: "", care.KindTie: "没有约过"} {
 				all, err := care.Collect[care.Reason](l, protocol.Query{Kind: kind, Index: "all", Latest: true, Limit: 200})

@@ -72,8 +72,12 @@ func compareTables() care.Action {
 			if t.has(in.Digest) {
 				return closeTableAlarms(d, in.Digest)
 			}
+			var scopes []protocol.Scope
+			if d.Site() != protocol.County { // so that the station learns when the task is closed
+				scopes = append(scopes, protocol.SiteScope(d.Site()))
+			}
 			return care.Task{Reason: "tables", For: care.Security, Site: d.Site(), About: protocol.Ref{Kind: KindTables, ID: care.ID(in.Digest)}, Path: "/privacy/tables",
-				Words: "程序里的权限表和批准过的不一样。刚升级过，请在“权限表核对”里批准；没有升级过，请马上查明原因"}.Open(d, tablesTask(d.Site(), in.Digest))
+				Words: "程序里的权限表和批准过的不一样。刚升级过，请在“权限表核对”里批准；没有升级过，请马上查明原因"}.Open(d, tablesTask(d.Site(), in.Digest), scopes...)
 		})
 }
 
@@ -121,7 +125,7 @@ func closeTableAlarms(d *care.Deed, digest string) error {
 func tablesPage() care.View {
 	return care.Show(care.View{Name: "privacy.tables-page", Roles: care.Roles(care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Reads: 4},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "在哪里运行"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
+			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "运行站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "shield-check", Title: "还没有核对过", Text: "程序启动时会自动核对"}}}
 			waiting, err := care.Collect[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
 			if err != nil {

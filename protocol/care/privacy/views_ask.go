@@ -99,7 +99,7 @@ func requests() care.View {
 					to.Rows = append(to.Rows, rowOf(l, f.Ref.ID, &f.Value))
 				}
 			}
-			columns := []screen.Column{{Label: "答复期限"}, {Label: "什么请求"}, {Label: "站点"}, {Label: "状态"}, {Label: "去处理", Hidden: true}}
+			columns := []screen.Column{{Label: "答复期限"}, {Label: "请求类型"}, {Label: "站点"}, {Label: "状态"}, {Label: "去处理", Hidden: true}}
 			out.Waiting.Caption, out.Waiting.Columns = "等待答复", columns
 			out.Waiting.Empty = &screen.Empty{Icon: "circle-check", Title: "没有等待答复的请求", Text: "居民在自助机上提出，或您在居民资料页代为登记"}
 			out.Answered.Caption, out.Answered.Columns = "已经答复", columns
@@ -151,9 +151,9 @@ func requestPage() care.View {
 			mark := marks[q.State]
 			out := RequestPage{ID: in.Request, Open: q.State == Open, Kept: q.Kept, Person: q.Person,
 				Answer: screen.Field{Name: "answer", Label: "答复", Hint: "本人会看到。没有同意的，要写明原因", Type: "textarea", MaxLength: 500},
-				Granted: screen.Choices{Name: "granted", Legend: "办了吗？", Options: []screen.Option{
+				Granted: screen.Choices{Name: "granted", Legend: "办理结果", Options: []screen.Option{
 					{Value: "true", Label: "照办了", Checked: true}, {Value: "false", Label: "不能照办，原因写在答复里"}}},
-				Facts: screen.Summary{Rows: []screen.SummaryRow{{Key: "谁提出的", Value: p.Name}, {Key: "什么请求", Value: labelOf(q.About)},
+				Facts: screen.Summary{Rows: []screen.SummaryRow{{Key: "谁提出的", Value: p.Name}, {Key: "请求类型", Value: labelOf(q.About)},
 					{Key: "原话", Value: q.Words}, {Key: "提出日期", Value: day(q.Asked)}, {Key: "答复期限", Value: day(q.Due)}, {Key: "状态", Mark: &mark}}}}
 			if q.Answer != "" {
 				out.Facts.Rows = append(out.Facts.Rows, screen.SummaryRow{Key: "答复", Value: q.Answer})

@@ -40,7 +40,7 @@ var keepers = care.Roles(care.Supervisor, care.Security, care.Auditor, care.Oper
 func (k kept) ledger() care.View {
 	return care.Show(care.View{Name: "privacy.ledger", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "存了哪些数据", Columns: []screen.Column{{Label: "数据"}, {Label: "最高级别", Numeric: true}, {Label: "负责人"}, {Label: "用来做什么"}, {Label: "存多久"}, {Label: "几项", Numeric: true}}}}
+			out := TablePage{Table: screen.Table{Caption: "数据类别", Columns: []screen.Column{{Label: "数据"}, {Label: "最高级别", Numeric: true}, {Label: "负责人"}, {Label: "用来做什么"}, {Label: "存多久"}, {Label: "字段数", Numeric: true}}}}
 			for _, h := range care.Holdings() {
 				top := care.Level(0)
 				for _, f := range h.Fields {
@@ -69,7 +69,7 @@ func (k kept) ledgerOf() care.View {
 			}
 			h := &care.Holdings()[at]
 			out := TablePage{Facts: screen.Summary{Rows: []screen.SummaryRow{{Key: "数据", Value: kindName(h.Kind)}, {Key: "负责人", Value: roleNames[h.Owner]}, {Key: "存多久", Value: keptName(h.Kept)}}},
-				Table: screen.Table{Caption: "每一项", Columns: []screen.Column{{Label: "项目"}, {Label: "级别"}, {Label: "分类"}, {Label: "敏感信息"}, {Label: "别人看到的"}}}}
+				Table: screen.Table{Caption: "每一项", Columns: []screen.Column{{Label: "项目"}, {Label: "级别"}, {Label: "分类"}, {Label: "敏感信息"}, {Label: "脱敏方式"}}}}
 			for _, f := range h.Fields {
 				shown := "原文"
 				if f.Shown != "whole" {

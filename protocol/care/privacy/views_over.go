@@ -32,7 +32,7 @@ func (k kept) over() care.View {
 	return care.Show(care.View{Name: "privacy.over", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 5},
 		func(l *care.Look, in overInput) (OverPage, error) {
 			out := OverPage{
-				Due: screen.Table{Caption: "保存期满、可以销毁的", Columns: []screen.Column{{Label: "居民编号"}, {Label: "最后一次看病"}, {Label: "几条", Numeric: true}, {Label: "处理", Hidden: true}},
+				Due: screen.Table{Caption: "待销毁记录", Columns: []screen.Column{{Label: "居民编号"}, {Label: "末次就诊"}, {Label: "几条", Numeric: true}, {Label: "处理", Hidden: true}},
 					Empty: &screen.Empty{Icon: "circle-check", Title: "没有期满的记录", Text: "看病的记录从最后一次看病起保存 15 年"}},
 				Done: screen.Table{Caption: "销毁清单", Columns: []screen.Column{{Label: "提出日期"}, {Label: "居民编号"}, {Label: "几条", Numeric: true}, {Label: "状态"}, {Label: "校验码"}, {Label: "处理", Hidden: true}},
 					Empty: &screen.Empty{Icon: "inbox", Title: "还没有销毁过", Text: "每次销毁都留下清单，一直保存"}},

@@ -42,7 +42,7 @@ type typed struct {
 func registerPage(roster []care.Service) care.View {
 	return care.Show(care.View{Name: "privacy.uses", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in typed) (RegisterPage, error) {
-			out := RegisterPage{Table: screen.Table{Caption: "新用途和合作方", Columns: []screen.Column{{Label: "登记了什么"}, {Label: "用到的信息"}, {Label: "凭什么可以用"}, {Label: "到哪天"}, {Label: "状态"}, {Label: "影响和办法"}, {Label: "处理", Hidden: true}},
+			out := RegisterPage{Table: screen.Table{Caption: "新用途和合作方", Columns: []screen.Column{{Label: "登记事项"}, {Label: "用到的信息"}, {Label: "法律依据"}, {Label: "到哪天"}, {Label: "状态"}, {Label: "风险与措施"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "clipboard-list", Title: "还没有登记", Text: "随系统提供的用途不用登记；新增用途、交给别人处理之前要登记和评估"}}}
 			partners, err := care.PartnersOf(l, roster)
 			if err != nil {
@@ -87,7 +87,7 @@ func apart(f screen.Field, from string) screen.Field {
 
 // partnersTable says whom the system gives data by itself, and why somebody gets nothing now.
 func partnersTable(r protocol.Reader, all []care.Partner) (screen.Table, error) {
-	out := screen.Table{Caption: "系统自动把信息给谁", Columns: []screen.Column{{Label: "合作方"}, {Label: "状态"}, {Label: "到哪天"}},
+	out := screen.Table{Caption: "自动共享的接收方", Columns: []screen.Column{{Label: "合作方"}, {Label: "状态"}, {Label: "到哪天"}},
 		Empty: &screen.Empty{Icon: "circle-check", Title: "没有接通外面的系统"}}
 	for _, p := range all {
 		state, until := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "可以给出"}}, ""
@@ -136,21 +136,21 @@ func termMark(t *care.Term, now time.Time) screen.Mark {
 }
 
 func (p *RegisterPage) forms(in *typed, running screen.Field, partners []care.Partner) {
-	p.Kind = screen.Choices{Name: "partner", Legend: "登记哪一种", Options: []screen.Option{{Value: "false", Label: "本县新的用途", Checked: true}, {Value: "true", Label: "交给别人处理"}}}
-	to := screen.Field{Name: "to", Label: "系统自动把信息给谁", Type: "select", Value: in.To, Options: []screen.Option{{Label: "不自动给出"}}}
+	p.Kind = screen.Choices{Name: "partner", Legend: "登记类型", Options: []screen.Option{{Value: "false", Label: "本县新的用途", Checked: true}, {Value: "true", Label: "委托处理"}}}
+	to := screen.Field{Name: "to", Label: "自动共享的接收方", Type: "select", Value: in.To, Options: []screen.Option{{Label: "不自动给出"}}}
 	for _, one := range partners {
 		to.Options = append(to.Options, screen.Option{Value: string(one.Name), Label: one.Title})
 	}
-	by := screen.Field{Name: "ground", Label: "凭什么可以用", Type: "select", Value: in.Ground}
+	by := screen.Field{Name: "ground", Label: "法律依据", Type: "select", Value: in.Ground}
 	for _, g := range groundNames {
 		by.Options = append(by.Options, screen.Option{Value: string(g.ground), Label: g.name})
 	}
 	p.New = []screen.Field{to, {Name: "title", Label: "用途或合作方", MaxLength: 100, Value: in.Title}, {Name: "data", Label: "用到的信息", Hint: "只写必需的", MaxLength: mostLine, Value: in.Data},
-		{Name: "why", Label: "为什么需要", MaxLength: mostLine, Value: in.Why}, by, {Name: "contract", Label: "合同编号", MaxLength: 60, Optional: true, Value: in.Contract}, {Name: "until", Label: "到哪天", Type: "date", Value: in.Until}}
+		{Name: "why", Label: "必要性说明", MaxLength: mostLine, Value: in.Why}, by, {Name: "contract", Label: "合同编号", MaxLength: 60, Optional: true, Value: in.Contract}, {Name: "until", Label: "到哪天", Type: "date", Value: in.Until}}
 	again := apart(by, "-renewed")
 	again.Optional, again.Options = true, append([]screen.Option{{Label: "和以前一样"}}, by.Options...)
-	p.Assess = []screen.Field{running, {Name: "risk", Label: "对居民可能有什么影响", Type: "textarea", MaxLength: mostWords, Value: in.Risk}, {Name: "measures", Label: "用什么办法防止", Type: "textarea", MaxLength: mostWords, Value: in.Measures},
+	p.Assess = []screen.Field{running, {Name: "risk", Label: "个人权益影响", Type: "textarea", MaxLength: mostWords, Value: in.Risk}, {Name: "measures", Label: "保护措施", Type: "textarea", MaxLength: mostWords, Value: in.Measures},
 		again, {Name: "contract", Apart: "-renewed", Label: "新的合同编号", Hint: "续签时填写", MaxLength: 60, Optional: true, Value: in.Contract},
-		{Name: "until", Apart: "-renewed", Label: "新的合同到哪天", Type: "date", Optional: true, Value: in.Until}}
-	p.End = []screen.Field{apart(running, "-end"), {Name: "words", Apart: "-end", Label: "对方手里的信息怎么处理了", Hint: "例如：已经删除，有证明", MaxLength: mostLine, Value: in.Words}}
+		{Name: "until", Apart: "-renewed", Label: "新合同截止日期", Type: "date", Optional: true, Value: in.Until}}
+	p.End = []screen.Field{apart(running, "-end"), {Name: "words", Apart: "-end", Label: "对方数据处置情况", Hint: "例如：已经删除，有证明", MaxLength: mostLine, Value: in.Words}}
 }

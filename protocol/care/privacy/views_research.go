@@ -29,7 +29,7 @@ type wished struct {
 func researchPage() care.View {
 	return care.Show(care.View{Name: "privacy.research", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in wished) (ResearchPage, error) {
-			out := ResearchPage{Table: screen.Table{Caption: "研究用的去标识化数据", Columns: []screen.Column{{Label: "申请日期"}, {Label: "用途"}, {Label: "哪一种数据"}, {Label: "时间段"}, {Label: "每组至少", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
+			out := ResearchPage{Table: screen.Table{Caption: "研究用的去标识化数据", Columns: []screen.Column{{Label: "申请日期"}, {Label: "用途"}, {Label: "数据类型"}, {Label: "时间段"}, {Label: "每组至少", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "chart-line", Title: "还没有申请过", Text: "先在“新用途和合作方”里登记研究项目，批准后在这里申请"}}}
 			all, err := care.Collect[Extract](l, protocol.Query{Kind: KindExtract, Index: "all", Latest: true, Limit: 200})
 			for _, f := range all {
@@ -53,7 +53,7 @@ func wishForm(l *care.Look, in *wished) ([]screen.Field, error) {
 	choose := func(name, label string, options ...screen.Option) screen.Field {
 		return screen.Field{Name: name, Label: label, Type: "select", Options: options}
 	}
-	use, sort, years, places := choose("use", "研究项目"), choose("sort", "哪一种数据"), choose("years", "年龄段"), choose("places", "地区")
+	use, sort, years, places := choose("use", "研究项目"), choose("sort", "数据类型"), choose("years", "年龄段"), choose("places", "地区")
 	uses, err := care.Collect[care.Use](l, protocol.Query{Kind: care.KindUse, Index: "all", Latest: true, Limit: 200})
 	for _, f := range uses {
 		if f.Value.InForce(l.Now()) != nil {
@@ -73,8 +73,8 @@ func wishForm(l *care.Look, in *wished) ([]screen.Field, error) {
 		places.Options = append(places.Options, screen.Option{Value: name, Label: placeNames[name]})
 	}
 	years.Hint = "几岁一段"
-	return []screen.Field{use, sort, {Name: "from", Label: "从哪一天起", Type: "date", Value: in.From}, {Name: "to", Label: "到哪一天为止", Type: "date", Value: in.To}, years, places,
-		{Name: "least", Label: "每组至少几个人", Hint: "不能少于 5 个，越多越难认出是谁", Type: "number", Value: strconv.Itoa(max(in.Least, leastPeople))}}, nil
+	return []screen.Field{use, sort, {Name: "from", Label: "开始日期", Type: "date", Value: in.From}, {Name: "to", Label: "截止日期", Type: "date", Value: in.To}, years, places,
+		{Name: "least", Label: "最小分组人数", Hint: "不能少于 5 个，越多越难认出是谁", Type: "number", Value: strconv.Itoa(max(in.Least, leastPeople))}}, nil
 }
 
 // ExtractPage says what an extract would hold, before anybody approves it.
@@ -100,9 +100,9 @@ func extractPage() care.View {
 				out.Facts.Rows = append(out.Facts.Rows, screen.SummaryRow{Key: key, Value: value})
 			}
 			fact("用途", e.Title)
-			fact("哪一种数据", sources[e.Sort].label)
+			fact("数据类型", sources[e.Sort].label)
 			fact("时间段", e.From+" – "+e.To)
-			fact("每组至少几个人", count(e.Least))
+			fact("最小分组人数", count(e.Least))
 			s, err := draw(l, in.Extract, &e)
 			if err == nil {
 				l.Saw("", len(s.people))

@@ -58,8 +58,8 @@ func sharing(services []care.Service) care.View {
 			slices.SortStableFunc(all, func(a, b care.Share) int { return b.At.Compare(a.At) })
 			month := func(t time.Time) string { return "/privacy/shares?month=" + t.Format("2006-01") }
 			shown, pager := screen.Window(all, sharesShown, in.Page, func(n int) string { return month(from) + "&page=" + count(n) })
-			out := SharesPage{Before: month(from.AddDate(0, -1, 0)), Table: screen.Table{Caption: "哪些信息给了谁", Pager: pager,
-				Columns: []screen.Column{{Label: "时间"}, {Label: "给了谁"}, {Label: "内容"}, {Label: "居民编号"}, {Label: "几人", Numeric: true}, {Label: "用来做什么"}, {Label: "经手人"}},
+			out := SharesPage{Before: month(from.AddDate(0, -1, 0)), Table: screen.Table{Caption: "共享明细", Pager: pager,
+				Columns: []screen.Column{{Label: "时间"}, {Label: "接收方"}, {Label: "内容"}, {Label: "居民编号"}, {Label: "几人", Numeric: true}, {Label: "用来做什么"}, {Label: "经手人"}},
 				Empty:   &screen.Empty{Icon: "circle-check", Title: "这个月没有", Text: "送到医院、短信公司的，打印和存成文件的，都会列在这里"}}}
 			l.Saw("", len(shown))
 			for _, s := range shown {
@@ -74,11 +74,11 @@ func sharing(services []care.Service) care.View {
 }
 
 func handFields(in *monthInput) []screen.Field {
-	by := screen.Field{Name: "ground", Label: "凭什么可以用", Type: "select", Value: in.Ground}
+	by := screen.Field{Name: "ground", Label: "法律依据", Type: "select", Value: in.Ground}
 	for _, g := range groundNames {
 		by.Options = append(by.Options, screen.Option{Value: string(g.ground), Label: g.name})
 	}
-	return []screen.Field{{Name: "on", Label: "哪天给的", Type: "date", Value: in.On}, {Name: "to", Label: "给了谁", Hint: "例如：法院、保险公司", MaxLength: mostLine, Value: in.To},
-		{Name: "what", Label: "给了什么", Hint: "不写姓名和号码", MaxLength: mostLine, Value: in.What}, {Name: "people", Label: "涉及几个人", Type: "number", Width: 8, Value: in.People},
+	return []screen.Field{{Name: "on", Label: "提供日期", Type: "date", Value: in.On}, {Name: "to", Label: "接收方", Hint: "例如：法院、保险公司", MaxLength: mostLine, Value: in.To},
+		{Name: "what", Label: "提供内容", Hint: "不写姓名和号码", MaxLength: mostLine, Value: in.What}, {Name: "people", Label: "涉及人数", Type: "number", Width: 8, Value: in.People},
 		{Name: "why", Label: "用来做什么", MaxLength: mostLine, Value: in.Why}, by}
 }

@@ -39,13 +39,13 @@ func open() care.View {
 		func(l *care.Look, _ struct{}) (OpenPage, error) {
 			page := OpenPage{
 				Parked: screen.Table{
-					Caption: "收到但放不进去的",
+					Caption: "未能入库的记录",
 					Empty:   &screen.Empty{Icon: "check-check", Title: "没有放不进去的记录", Text: "有问题的记录单独放在这里，不耽误别的记录"},
 					Columns: []screen.Column{{Label: "时间"}, {Label: "站点"}, {Label: "记录||entry"}, {Label: "原因"},
-						{Label: "等着它的", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
+						{Label: "受阻记录", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 				},
 				Differences: screen.Table{
-					Caption: "与站点核对出的差别",
+					Caption: "站点核对差异",
 					Empty:   &screen.Empty{Icon: "check-check", Title: "各站与县里一致", Text: "核对出差别时会自动补齐，并记在这里"},
 					Columns: []screen.Column{{Label: "时间"}, {Label: "站点"}, {Label: "站里补上", Numeric: true}, {Label: "县里补上", Numeric: true}, {Label: "状态"}},
 				},
@@ -79,7 +79,7 @@ func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) screen.Row {
 		Fields: []screen.Hidden{{Name: "id", Value: string(f.Ref.ID)}, {Name: "next", Value: "/quarantine"}}}
 	switch v.State {
 	case Stuck:
-		cells[6].Buttons = []screen.Button{again, {Label: "放到一边", Href: "/quarantine/" + string(f.Ref.ID)}}
+		cells[6].Buttons = []screen.Button{again, {Label: "搁置", Href: "/quarantine/" + string(f.Ref.ID)}}
 	case Aside:
 		cells[6].Buttons = []screen.Button{again}
 	}
@@ -116,8 +116,8 @@ func one() care.View {
 			return OnePage{ID: in.ID, May: v.State == Stuck,
 				Summary: screen.Summary{Rows: []screen.SummaryRow{
 					{Key: "站点", Value: care.SiteLabel(l, v.Site)}, {Key: "记录||entry", Value: v.Position},
-					{Key: "原因", Value: causeWords[v.Cause]}, {Key: "等着它的", Value: strconv.Itoa(v.Behind)}}},
-				Why: screen.Field{Name: "why", Label: "为什么放到一边", Hint: "记录本身会一直保存，等着它的会继续", Value: in.Why, MaxLength: 200},
+					{Key: "原因", Value: causeWords[v.Cause]}, {Key: "受阻记录", Value: strconv.Itoa(v.Behind)}}},
+				Why: screen.Field{Name: "why", Label: "搁置原因", Hint: "记录本身会一直保存，等着它的会继续", Value: in.Why, MaxLength: 200},
 			}, nil
 		})
 }

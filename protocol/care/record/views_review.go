@@ -37,7 +37,7 @@ const mostFindings = 50
 
 func findings() care.View {
 	return care.Show(care.View{Name: "record.findings", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in replying) (FindingsPage, error) {
-		out := FindingsPage{Done: screen.Table{Caption: "以前抽到的", Columns: []screen.Column{{Label: "病历"}, {Label: "结果"}, {Label: "您的答复"}}}}
+		out := FindingsPage{Done: screen.Table{Caption: "历史抽查", Columns: []screen.Column{{Label: "病历"}, {Label: "结果"}, {Label: "您的答复"}}}}
 		found, err := care.Collect[Review](l, protocol.Query{Kind: KindReview, Index: "by", Match: []string{string(l.Actor.ID)}, Latest: true, Limit: mostFindings})
 		for i := 0; i < len(found) && err == nil; i++ {
 			v, id := &found[i].Value, found[i].Ref.ID
@@ -96,11 +96,11 @@ func toJudge() care.View {
 				err = nil // it speaks of a special disease since it was drawn
 			}
 		}
-		out.Points = screen.Choices{Name: "missing", Legend: "哪几条没有做到", Hint: "都做到了就不选", Many: true}
+		out.Points = screen.Choices{Name: "missing", Legend: "缺陷项", Hint: "都做到了就不选", Many: true}
 		for _, p := range points {
 			out.Points.Options = append(out.Points.Options, screen.Option{Value: p.name, Label: p.asks})
 		}
-		out.Words = screen.Field{Name: "words", Label: "怎么改", Hint: "写给医生看，不写姓名", Type: "textarea", MaxLength: mostWords, Optional: true, Value: in.Words}
+		out.Words = screen.Field{Name: "words", Label: "整改意见", Hint: "写给医生看，不写姓名", Type: "textarea", MaxLength: mostWords, Optional: true, Value: in.Words}
 		return out, err
 	})
 }

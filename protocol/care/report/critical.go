@@ -30,7 +30,7 @@ func handledLines(v protocol.Value) ([]care.Line, error) {
 		return nil, err
 	}
 	return []care.Line{{Label: "报告编号", Value: string(h.Report)}, {Label: "第几版", Value: strconv.FormatInt(h.Version, 10)},
-		{Label: "联系了谁，怎么处理的", Value: h.Note}, {Label: "处理人", Value: string(h.By)}, {Label: "时间", Value: h.At.In(care.Zone).Format("2006-01-02 15:04")}}, nil
+		{Label: "通知对象及处置记录", Value: h.Note}, {Label: "处理人", Value: string(h.By)}, {Label: "时间", Value: h.At.In(care.Zone).Format("2006-01-02 15:04")}}, nil
 }
 
 func handledRef(id care.ID, version int64) protocol.Ref {

@@ -82,7 +82,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		{"report/verify", "-ask", ask(""), []string{"验证码"}, []string{"Verification code"}},
 		{"report/verify", "-true", ask(code), []string{"这份报告是真的", "石**", "清溪县人民医院"}, []string{"This report is genuine"}},
 		{"report/verify", "-unknown", ask(strings.Repeat("Z", 16)), []string{"没有查到这份报告"}, []string{"may not have arrived here yet"}},
-		{"report/desk", "-1", caretest.Show[Desk](s.station, doctor, "report.desk", nil), []string{"危急值，等医生处理", "1 份报告没有对上人", "石大妹", "危急值待处理", "本人可看"}, []string{"Critical values waiting for a doctor"}},
+		{"report/desk", "-1", caretest.Show[Desk](s.station, doctor, "report.desk", nil), []string{"待处理危急值", "1 份报告没有对上人", "石大妹", "危急值待处理", "本人可看"}, []string{"Open critical values"}},
 		{"report/person", "-1", caretest.Show[PersonPage](s.station, doctor, "report.person", care.AboutPerson{Person: grandma}), []string{"石大妹", "腹部超声"}, []string{"Open to the patient"}},
 		{"report/staff", "-critical", staff(critical), []string{"请先联系病人", `action="/do/report.handle"`, "过高，危急"}, []string{"Contact the patient first"}},
 		{"report/staff", "-1", staff(blood), []string{"更正", "正式报告", "打印记录", "空腹血糖"}, []string{"Correction", "Print log"}},

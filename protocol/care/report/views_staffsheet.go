@@ -76,7 +76,7 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error
 	id := rec.Ref.ID
 	out := StaffSheet{
 		Person: r.Person, Version: r.Version, Code: care.ShowPaperCode(r.Code),
-		Note: screen.Field{Name: "note", Label: "联系了谁，怎么处理的", Type: "textarea", MaxLength: 200},
+		Note: screen.Field{Name: "note", Label: "通知对象及处置记录", Type: "textarea", MaxLength: 200},
 	}
 	level, err := pending(l, id, r)
 	if err != nil {

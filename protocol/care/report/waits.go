@@ -13,5 +13,5 @@ func waits(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	back, err := care.Tally(l, protocol.Query{Kind: KindReport, Index: "all", From: l.Now().Add(-24 * time.Hour), Limit: 100})
-	return []care.Count{{Label: "新回来的报告", Icon: "file-text", Path: "/report", Count: back}}, err
+	return []care.Count{{Label: "新到报告", Icon: "file-text", Path: "/report", Count: back}}, err
 }

@@ -16,7 +16,7 @@ var bringers = []care.Role{care.Operator, care.Doctor, care.Pharmacist}
 
 func list() care.View {
 	return care.Show(care.View{Name: "roll.list", Roles: bringers, Purpose: care.ForOperations}, func(l *care.Look, _ struct{}) (ListPage, error) {
-		page := ListPage{screen.Tiles{Label: "导入名册"}}
+		page := ListPage{screen.Tiles{Label: "批量导入"}}
 		for _, t := range Tables {
 			if t.Role == l.Actor.Role {
 				page.Tiles.Items = append(page.Tiles.Items, screen.Tile{Label: t.Title, Icon: "clipboard-list", Href: "/roll/" + t.Name})
@@ -42,7 +42,7 @@ func one() care.View {
 		if err != nil {
 			return OnePage{}, err
 		}
-		page := OnePage{t.Name, screen.Table{Caption: "第一行写这些列名", Columns: []screen.Column{{Label: "列名"}, {Label: "必填"}, {Label: "怎么填"}}}}
+		page := OnePage{t.Name, screen.Table{Caption: "表头格式", Columns: []screen.Column{{Label: "列名"}, {Label: "必填"}, {Label: "填写说明"}}}}
 		for _, c := range t.Columns {
 			must := ""
 			if c.Must {

@@ -28,6 +28,8 @@ func Service(looked func(r protocol.Reader, who care.ID, day time.Time) ([]care.
 		Actions: []care.Action{report(), complain(), take(), overdue(), check(), plan(), drill(), drillDue(), describeLeak(), reach(), listReached(), tellPeople(), tellReached(), told()},
 		Views:   []care.View{mine(), list(), one(), plansPage(), export(), leakPage(), letter(), toldPage(), visits()},
 		Pages:   pages(),
+
+		Contributes: []care.Contribution{care.WorkCounts{Count: countOpen}},
 	}
 }
 
@@ -41,7 +43,7 @@ func pages() []care.Page {
 			Entry: &care.Entry{Group: care.MenuQuality, Icon: "triangle-alert", Label: "质量与安全", Order: 80}},
 		{Path: "/safety/matter/{matter}", Channels: office, View: "safety.matter", Template: "safety/one", Title: "质量与安全", Back: "/safety"},
 		{Path: "/safety/plans", Channels: office, View: "safety.plans", Template: "safety/plans", Title: "应急预案", Back: "/safety"},
-		{Path: "/safety/leak/{matter}", Channels: "portal", View: "safety.leak", Template: "safety/leak", Title: "信息泄露：要告诉谁", Live: []protocol.Kind{KindLeak, KindReached}, Back: "/safety"},
+		{Path: "/safety/leak/{matter}", Channels: "portal", View: "safety.leak", Template: "safety/leak", Title: "信息泄露告知", Live: []protocol.Kind{KindLeak, KindReached}, Back: "/safety"},
 		{Path: "/safety/letter/{matter}", Channels: "portal", View: "safety.letter", Template: "safety/letter", Title: "个人信息泄露报告", Back: "/safety"},
 		{Path: "/safety/told/{leak}", Channels: "kiosk", View: "safety.told-page", Template: "safety/told", Title: "您的信息可能泄露了"},
 		{Path: "/safety/visits", Channels: "desk", View: "safety.visits", Template: "safety/visits", Title: "要当面告知的人", Live: []protocol.Kind{KindReached}, Back: "/safety"},

@@ -78,7 +78,8 @@ type listInput struct {
 
 func list() care.View {
 	return care.Show(care.View{Name: "safety.list", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in listInput) (ListPage, error) {
-		page := ListPage{Open: tableOf("正在处理", "没有要处理的事"), Done: tableOf("已办完", "还没有办完的事"), Export: l.Actor.Role == care.Supervisor,
+		page := ListPage{Open: tableOf("正在处理", "没有要处理的事"), Done: tableOf("已办完", "还没有办完的事"),
+			Export: l.MayOpen("/safety/export"),
 			Visits: l.Actor.Role == care.Doctor && l.Site() != protocol.County}
 		page.Fields = reportFields(l.Actor.Role, &in)
 		for _, state := range []string{"open", "done"} {
@@ -110,7 +111,7 @@ func sees(who protocol.Actor, m *Matter) bool {
 
 func tableOf(caption, empty string) screen.Table {
 	return screen.Table{Caption: caption, Empty: &screen.Empty{Icon: "circle-check", Title: empty},
-		Columns: []screen.Column{{Label: "什么事"}, {Label: "哪一类"}, {Label: "下一步"}, {Label: "期限"}, {Label: "站点"}}}
+		Columns: []screen.Column{{Label: "事项"}, {Label: "类别"}, {Label: "下一步"}, {Label: "期限"}, {Label: "站点"}}}
 }
 
 func dueOf(m *Matter) time.Time {
@@ -135,17 +136,20 @@ func rowOf(l *care.Look, m *care.Found[Matter], now time.Time) screen.Row {
 func stamp(t time.Time) string { return t.In(care.Zone).Format("2006-01-02 15:04") }
 
 func reportFields(role care.Role, in *listInput) []screen.Field {
-	what := screen.Field{Name: "sort", Label: "哪一类", Type: "select", Value: string(in.Sort)}
+	what := screen.Field{Name: "sort", Label: "类别", Type: "select", Value: string(in.Sort)}
 	for _, c := range courses {
 		if slices.Contains(c.reporters, role) {
 			what.Options = append(what.Options, screen.Option{Value: string(c.sort), Label: c.label})
 		}
 	}
+	if len(what.Options) == 0 || role == care.Auditor {
+		return nil
+	}
 	return []screen.Field{what, {Name: "severity", Label: "严重程度", Type: "select", Options: severities, Value: string(in.Severity)},
-		{Name: "title", Label: "发生了什么", Hint: "一句话，不写姓名和号码", MaxLength: 100, Value: in.Title},
+		{Name: "title", Label: "事件概述", Hint: "一句话，不写姓名和号码", MaxLength: 100, Value: in.Title},
 		{Name: "words", Label: "详细经过", Type: "textarea", MaxLength: mostWords, Optional: true, Value: in.Words},
-		{Name: "happened", Label: "哪天发生的", Type: "date", Optional: true, Value: in.Happened},
-		{Name: "people", Label: "涉及几人", Type: "number", Width: 6, Optional: true, Value: in.People}}
+		{Name: "happened", Label: "发生日期", Type: "date", Optional: true, Value: in.Happened},
+		{Name: "people", Label: "涉及人数", Type: "number", Width: 6, Optional: true, Value: in.People}}
 }
 
 // OnePage is one matter with its steps.
@@ -174,7 +178,7 @@ type matterInput struct {
 
 func one() care.View {
 	return care.Show(care.View{Name: "safety.matter", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in matterInput) (OnePage, error) {
-		page := OnePage{ID: in.Matter, Form: screen.Field{Name: "words", Label: "做了什么", Type: "textarea", MaxLength: mostWords, Value: in.Words}}
+		page := OnePage{ID: in.Matter, Form: screen.Field{Name: "words", Label: "处理记录", Type: "textarea", MaxLength: mostWords, Value: in.Words}}
 		m, err := read(l, in.Matter)
 		if err != nil {
 			return page, err
@@ -194,13 +198,13 @@ func one() care.View {
 		if err != nil {
 			return page, err
 		}
-		page.Facts = screen.Summary{Title: m.Title, Rows: []screen.SummaryRow{{Key: "哪一类", Value: c.label}, {Key: "严重程度", Value: severityLabel(m.Severity)},
+		page.Facts = screen.Summary{Title: m.Title, Rows: []screen.SummaryRow{{Key: "类别", Value: c.label}, {Key: "严重程度", Value: severityLabel(m.Severity)},
 			{Key: "上报时间", Value: stamp(m.At)}, {Key: "上报人", Value: who}, {Key: "站点", Value: place}}}
 		if m.Happened != "" {
-			page.Facts.Rows = append(page.Facts.Rows, screen.SummaryRow{Key: "哪天发生的", Value: m.Happened})
+			page.Facts.Rows = append(page.Facts.Rows, screen.SummaryRow{Key: "发生日期", Value: m.Happened})
 		}
 		if m.People > 0 {
-			page.Facts.Rows = append(page.Facts.Rows, screen.SummaryRow{Key: "涉及几人", Value: strconv.Itoa(m.People)})
+			page.Facts.Rows = append(page.Facts.Rows, screen.SummaryRow{Key: "涉及人数", Value: strconv.Itoa(m.People)})
 		}
 		next := m.next()
 		for i, s := range m.Steps {
@@ -245,4 +249,20 @@ func severityLabel(s Severity) string {
 		}
 	}
 	return string(s)
+}
+
+// countOpen counts the incidents and complaints that await the user's role. Steps are taken in the county.
+func countOpen(l *care.Look) ([]care.Count, error) {
+	role := l.Actor.Role
+	if l.Site() != protocol.County || !slices.ContainsFunc(courses, func(c course) bool { return c.answers == role }) {
+		return nil, nil
+	}
+	out := care.Count{Label: "待处理事件与投诉", Icon: "triangle-alert", Path: "/safety"}
+	all, err := care.Collect[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
+	for i := range all {
+		if c, _ := courseOf(all[i].Value.Sort); c.answers == role {
+			out.Count++
+		}
+	}
+	return []care.Count{out}, err
 }

@@ -139,9 +139,9 @@ func (p *LeakPage) forms(in *leakInput, k *Leak, fresh bool) {
 	if fresh {
 		return
 	}
-	p.Add = []screen.Field{{Name: "staff", Label: "哪个工作人员的账号", Hint: "填写编号。这个账号看过的人都会列进来", MaxLength: 60, Optional: true, Value: in.Staff},
+	p.Add = []screen.Field{{Name: "staff", Label: "涉事账号", Hint: "填写编号。这个账号看过的人都会列进来", MaxLength: 60, Optional: true, Value: in.Staff},
 		{Name: "from", Label: "从哪天", Type: "date", Optional: true, Value: in.From}, {Name: "to", Label: "到哪天", Type: "date", Optional: true, Value: in.To},
-		{Name: "site", Label: "哪个站点的全部居民", Hint: "填写站点编号，例如整台机器丢失时", MaxLength: 20, Optional: true, Value: in.Site},
+		{Name: "site", Label: "涉及站点（全部居民）", Hint: "填写站点编号，例如整台机器丢失时", MaxLength: 20, Optional: true, Value: in.Site},
 		{Name: "people", Label: "或者逐个写上", Hint: "居民编号或身份证号，一行一个", Type: "textarea", MaxLength: mostWords, Optional: true, Value: in.People}}
 	p.Spare = &screen.Field{Name: "spared", Label: "为什么不会造成危害", Type: "textarea", MaxLength: mostFact, Value: in.Spared}
 }
@@ -179,8 +179,8 @@ func letter() care.View {
 				}
 				out.People += len(some)
 			}
-			out.Head = screen.Summary{Rows: []screen.SummaryRow{{Key: "编号", Value: string(in.Matter)}, {Key: "严重程度", Value: severityLabel(m.Severity)}, {Key: "哪天发生的", Value: cmp.Or(m.Happened, "还在查")},
-				{Key: "发现时间", Value: stamp(m.At)}, {Key: "站点", Value: place}, {Key: "涉及几人", Value: strconv.Itoa(max(out.People, m.People))}, {Key: "联系人", Value: contact}}}
+			out.Head = screen.Summary{Rows: []screen.SummaryRow{{Key: "编号", Value: string(in.Matter)}, {Key: "严重程度", Value: severityLabel(m.Severity)}, {Key: "发生日期", Value: cmp.Or(m.Happened, "还在查")},
+				{Key: "发现时间", Value: stamp(m.At)}, {Key: "站点", Value: place}, {Key: "涉及人数", Value: strconv.Itoa(max(out.People, m.People))}, {Key: "联系人", Value: contact}}}
 			out.Said = k.summary("")
 			out.Said.Rows[len(out.Said.Rows)-1].Key = "告诉居民可以做什么"
 			return out, nil

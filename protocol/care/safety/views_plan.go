@@ -43,7 +43,7 @@ func plansPage() care.View {
 			}
 			if writes {
 				apart := "-" + string(p.Ref.ID)
-				row.Fields = []screen.Field{{Name: "on", Apart: apart, Label: "哪天演练的", Type: "date"}, {Name: "words", Apart: apart, Label: "谁参加了，结果怎样", Type: "textarea", MaxLength: mostWords}}
+				row.Fields = []screen.Field{{Name: "on", Apart: apart, Label: "演练日期", Type: "date"}, {Name: "words", Apart: apart, Label: "参加人员及结果", Type: "textarea", MaxLength: mostWords}}
 			}
 			page.Plans = append(page.Plans, row)
 		}
@@ -56,14 +56,14 @@ func plansPage() care.View {
 
 func planFields(r protocol.Reader) ([]screen.Field, error) {
 	staff, err := care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
-	leads := screen.Field{Name: "leads", Label: "负责的人", Type: "select"}
+	leads := screen.Field{Name: "leads", Label: "负责人", Type: "select"}
 	for _, s := range staff {
 		if !s.Value.Suspended {
 			leads.Options = append(leads.Options, screen.Option{Value: string(s.Ref.ID), Label: s.Value.Name})
 		}
 	}
-	return []screen.Field{{Name: "title", Label: "是什么预案", MaxLength: 100}, {Name: "words", Label: "先做什么、找谁、电话", Type: "textarea", MaxLength: mostWords}, leads,
-		{Name: "months", Label: "几个月演练一次", Type: "number", Width: 4, Value: "12"}}, err
+	return []screen.Field{{Name: "title", Label: "预案名称", MaxLength: 100}, {Name: "words", Label: "处置流程及联系人", Type: "textarea", MaxLength: mostWords}, leads,
+		{Name: "months", Label: "演练周期（月）", Type: "number", Width: 4, Value: "12"}}, err
 }
 
 // export gives the regulator what happened, when and how it was dealt with: no names, no words

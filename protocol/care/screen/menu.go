@@ -15,7 +15,7 @@ type NavGroup struct {
 	Open  bool
 }
 
-// Menu groups Nav. A long menu opens only the current page's group, or else the first.
+// Menu groups Nav. A long menu opens only the current page's group, or else the first groups that fit.
 func (p Page) Menu() (groups []NavGroup) {
 	for _, item := range p.Nav {
 		if len(groups) == 0 || groups[len(groups)-1].Label != item.Group {
@@ -25,9 +25,15 @@ func (p Page) Menu() (groups []NavGroup) {
 		g.Items = append(g.Items, item)
 		g.Open = g.Open || g.Label != "" && (item.Current || len(p.Nav) <= maxUnfolded)
 	}
-	first := slices.IndexFunc(groups, func(g NavGroup) bool { return g.Label != "" })
-	if first >= 0 && !slices.ContainsFunc(groups, func(g NavGroup) bool { return g.Open }) {
-		groups[first].Open = true
+	if slices.ContainsFunc(groups, func(g NavGroup) bool { return g.Open }) {
+		return groups
+	}
+	shown := 0
+	for i, g := range groups {
+		if g.Label != "" {
+			groups[i].Open = shown == 0 || shown+len(g.Items) <= maxUnfolded
+			shown += len(g.Items)
+		}
 	}
 	return groups
 }

@@ -128,7 +128,7 @@ type KeyPage struct {
 func oneKey() care.View {
 	return care.Show(care.View{Name: "signature.key", Reads: 5, Roles: []care.Role{care.Security, care.Auditor}, Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in Named) (KeyPage, error) {
-			page := KeyPage{ID: in.Key, Reason: reason(), Since: screen.Field{Name: "since", Label: "从哪天起不算数", Hint: "丢失或泄露的日期；不填是现在", Type: "date", Optional: true}}
+			page := KeyPage{ID: in.Key, Reason: reason(), Since: screen.Field{Name: "since", Label: "失效日期", Hint: "丢失或泄露的日期；不填是现在", Type: "date", Optional: true}}
 			k, _, err := care.Read[Key](l, KeyRef(in.Key))
 			if err != nil {
 				return page, err

@@ -16,7 +16,7 @@ func Service() care.Service {
 			Indexes: []protocol.Index{{Name: "state", Fields: []string{"state"}, Time: "at"}}}, Decider: care.Doctor}},
 		Actions: []care.Action{teach(), forget()},
 		Views:   []care.View{taught(), heard()},
-		Pages: []care.Page{{Path: Path, Channels: "desk", View: "speech.taught", Template: "speech/taught", Title: "教屏幕听懂本地话", Live: []protocol.Kind{KindPhrase},
+		Pages: []care.Page{{Path: Path, Channels: "desk", View: "speech.taught", Template: "speech/taught", Title: "方言指令训练", Live: []protocol.Kind{KindPhrase},
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "mic", Label: "语音指令", Order: 70}}},
 	}
 }
@@ -39,9 +39,9 @@ func taught() care.View {
 				return Taught{}, err
 			}
 			out := Taught{
-				Command: screen.Field{Name: "command", Label: "这句话要办什么", Type: "select"},
-				Words:   screen.Field{Name: "words", Label: "这句话怎么说", Hint: "例如：我想睇医生", MaxLength: 20, Width: 20},
-				Table: screen.Table{Caption: "已经教会的话", Columns: []screen.Column{{Label: "这句话"}, {Label: "要办什么"}, {Label: "时间"}, {Label: "处理", Hidden: true}},
+				Command: screen.Field{Name: "command", Label: "对应功能", Type: "select"},
+				Words:   screen.Field{Name: "words", Label: "指令文本", Hint: "例如：我想睇医生", MaxLength: 20, Width: 20},
+				Table: screen.Table{Caption: "已录入指令", Columns: []screen.Column{{Label: "指令文本"}, {Label: "对应功能"}, {Label: "时间"}, {Label: "处理", Hidden: true}},
 					Empty: &screen.Empty{Icon: "mic", Title: "还没有教过", Text: "屏幕本来就听得懂普通话和粤语的常用说法。口音重或讲客家话、潮汕话，请在这里各录两三遍。"}},
 			}
 			for _, c := range Commands {
@@ -50,7 +50,7 @@ func taught() care.View {
 			for i := range known {
 				p := &known[i].Value
 				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: p.Words}, {Text: labelOf(p.Command)}, {Text: screen.Chrome{}.Stamp(p.At)},
-					{Buttons: []screen.Button{{Label: "删掉", Icon: "trash-2", Action: "/do/speech.forget", Fields: []screen.Hidden{{Name: "id", Value: string(known[i].Ref.ID)}}}}}}})
+					{Buttons: []screen.Button{{Label: "删除", Icon: "trash-2", Action: "/do/speech.forget", Fields: []screen.Hidden{{Name: "id", Value: string(known[i].Ref.ID)}}}}}}})
 			}
 			return out, nil
 		})

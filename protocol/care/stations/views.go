@@ -31,7 +31,7 @@ type ListPage struct{ Stations screen.Table }
 func list() care.View {
 	return care.Show(care.View{Name: "stations.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, _ struct{}) (ListPage, error) {
 		page := ListPage{screen.Table{
-			Caption: "各站的机器",
+			Caption: "站点主机",
 			Empty:   &screen.Empty{Icon: "house", Title: "还没有站点", Text: "先在“机构”里登记村站，并写上站点编号"},
 			Columns: []screen.Column{{Label: "站点"}, {Label: "状态"}, {Label: "机器指纹"}, {Label: "登记时间"}, {Label: "证书到期"}},
 		}}
@@ -126,7 +126,7 @@ func one() care.View {
 			page.Ends, page.Replace = a.Standing != care.Retired, a.Standing == care.Admitted
 			page.Invite, page.Shut = page.Ends && !page.Replace, a.Standing != care.Revoked && !a.Shut
 		}
-		page.Hours = screen.Field{Name: "hours", Label: "登记码几小时内有效", Hint: "1 到 72，不填是 2", Value: in.Hours, Optional: true, Width: 4, MaxLength: 2, Type: "number"}
+		page.Hours = screen.Field{Name: "hours", Label: "登记码有效期（小时）", Hint: "1 到 72，不填是 2", Value: in.Hours, Optional: true, Width: 4, MaxLength: 2, Type: "number"}
 		page.Reason = screen.Field{Name: "reason", Label: "原因", Value: in.Reason, MaxLength: 200}
 		page.Why = page.Reason
 		page.Why.Apart = "-retire"

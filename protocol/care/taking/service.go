@@ -22,8 +22,8 @@ func Service() care.Service {
 			{Path: "/taking/missed", Channels: "kiosk", View: "taking.missed", Template: "taking/mine", Title: "哪一次没吃？", Back: "/taking"},
 			{Path: "/taking/one/{taking}", Channels: "kiosk", View: "taking.one", Template: "taking/one", Title: "一种药", Back: "/taking"},
 			{Path: "/taking/person/{person}", Channels: "desk,portal", View: "taking.person", Template: "taking/person", Title: "正在用的药"},
-			{Path: "/taking/late", Channels: "desk", View: "taking.late", Template: "taking/late", Title: "说没有吃药的人"},
-			{Path: "/taking/recall/{medicine}", Channels: "desk", View: "taking.recalled", Template: "taking/late", Title: "正在用这种药的人"},
+			{Path: "/taking/late", Channels: "desk", View: "taking.late", Template: "taking/late", Title: "漏服药患者"},
+			{Path: "/taking/recall/{medicine}", Channels: "desk", View: "taking.recalled", Template: "taking/late", Title: "在用患者"},
 		},
 	}
 }

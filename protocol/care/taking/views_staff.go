@@ -30,7 +30,7 @@ func ofPerson() care.View {
 		out := PersonPage{Person: in.Person, Fields: fields(),
 			Now: screen.Table{Caption: "正在用的药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "提醒"}, {Label: "近 14 天"}, {Label: "操作", Hidden: true}},
 				Empty: &screen.Empty{Icon: "pill", Title: "没有记下正在用的药", Text: "别处开的药也请记下，开药时会一起核对"}},
-			Before: screen.Table{Caption: "用过的药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "停药的原因"}}}}
+			Before: screen.Table{Caption: "既往用药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "停药原因"}}}}
 		all, err := care.Collect[care.Taking](l, protocol.Query{Kind: care.KindTaking, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {
 			return out, err
@@ -107,7 +107,7 @@ const asksAfter = 3
 
 func late() care.View {
 	return care.Show(care.View{Name: "taking.late", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation, Personal: true}, func(l *care.Look, _ struct{}) (LatePage, error) {
-		out := LatePage{screen.Table{Caption: "说没有吃药的人", Columns: []screen.Column{{Label: "居民"}, {Label: "哪天"}}, Empty: &screen.Empty{Icon: "circle-check", Title: "这几天没有人说漏吃了药"}}}
+		out := LatePage{screen.Table{Caption: "漏服药患者", Columns: []screen.Column{{Label: "居民"}, {Label: "哪天"}}, Empty: &screen.Empty{Icon: "circle-check", Title: "这几天没有人说漏吃了药"}}}
 		found, err := care.Collect[Day](l, lately(l))
 		var people []care.ID
 		for i := range found {
@@ -144,7 +144,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	n, err := care.Tally(l, lately(l))
-	return []care.Count{{Label: "说没有吃药的人", Icon: "pill", Path: "/taking/late", Count: n}}, err
+	return []care.Count{{Label: "漏服药患者", Icon: "pill", Path: "/taking/late", Count: n}}, err
 }
 
 // Stops asks which medicine is over.
@@ -154,5 +154,5 @@ func (p PersonPage) Stops() screen.Choices {
 
 // Why asks for the reason.
 func (PersonPage) Why() screen.Field {
-	return screen.Field{Name: "why", Label: "停药的原因", MaxLength: 200}
+	return screen.Field{Name: "why", Label: "停药原因", MaxLength: 200}
 }

@@ -16,21 +16,22 @@ type Page struct {
 	Counts  screen.Tiles // queues that hold work
 	Tasks   screen.Table // urgent first, then the oldest
 	Figures screen.Tiles // today's statistics
-	All     screen.Tiles // shortcuts: the first entry of each menu group
+	All     screen.Tiles // shortcuts: the first entry of the leading menu groups
 }
 
 // Frame takes the shortcuts from the side bar, which the host knows.
 func (p *Page) Frame(c *screen.Chrome) {
 	p.All = screen.Tiles{Label: "快捷入口"}
 	for _, group := range (screen.Page{Chrome: *c}).Menu() {
-		if n := group.Items[0]; n.Href != "/" {
+		if n := group.Items[0]; n.Href != "/" && len(p.All.Items) < maxShortcuts {
 			p.All.Items = append(p.All.Items, screen.Tile{Label: n.Label, Note: n.Detail, Icon: n.Icon, Href: n.Href})
 		}
 	}
 }
 
 const (
-	rowsShown = 12
+	maxShortcuts = 4
+	rowsShown    = 12
 	// leftAlone is how long an emergency of a village may wait before the county's doctors see it on their first page.
 	leftAlone = 15 * time.Minute
 )
@@ -136,15 +137,15 @@ func rank(t *care.Task) int {
 
 func table(l *care.Look, tasks []care.Task, leads func(string) bool) (screen.Table, error) {
 	county := l.Site() == protocol.County
-	t := screen.Table{Caption: "等您处理的事", Columns: []screen.Column{{Label: "什么事"}, {Label: "从什么时候"}, {Label: "去处理", Hidden: true}},
-		Empty: &screen.Empty{Icon: "check-check", Title: "现在没有等您处理的事", Text: "有事会自己出现在这里"}}
+	t := screen.Table{Columns: []screen.Column{{Label: "事项"}, {Label: "创建时间"}, {Label: "去处理", Hidden: true}},
+		Empty: &screen.Empty{Icon: "check-check", Title: "暂无待办事项", Text: "新任务会自动显示"}}
 	if county {
 		t.Columns = slices.Insert(t.Columns, 1, screen.Column{Label: "站点"})
 	}
 	for _, task := range tasks {
 		what := screen.Cell{Text: task.Words}
 		if task.Now {
-			what.Mark = &screen.Mark{Kind: screen.Bad, Text: "马上"}
+			what.Mark = &screen.Mark{Kind: screen.Bad, Text: "紧急"}
 		}
 		to := screen.Cell{}
 		switch {

@@ -108,7 +108,7 @@ func (d *desk) answer(w http.ResponseWriter, r *http.Request, out roll.Outcome) 
 			faults[i].Text = d.Words.Text(d.Lang(r), f.Why.Words, f.Why.Args...)
 		}
 	}
-	d.Answer(w, r, http.StatusOK, "roll/outcome", out, func(c *screen.Chrome) { c.Title, c.Back = "导入名册", "/roll/"+out.Table })
+	d.Answer(w, r, http.StatusOK, "roll/outcome", out, func(c *screen.Chrome) { c.Title, c.Back = "批量导入", "/roll/"+out.Table })
 }
 
 func fileOf(w http.ResponseWriter, r *http.Request) ([]byte, error) {
