@@ -52,7 +52,7 @@ func village() care.Service {
 		Cares: func(_ protocol.Reader, who protocol.Actor, person care.ID) (bool, error) { return person != uncle, nil },
 		Kinds: []care.Kind{
 			spec(care.KindResident, protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}, protocol.Index{Name: care.ByGiven, Fields: []string{"given[]"}, Prefix: true}, by("last4", "last4"), by("phone", "phone"), by("household", "household")),
-			spec(care.KindConsent), spec(care.KindRelation),
+			spec(care.KindConsent), spec(care.KindRelation), spec(care.KindOrganisation, protocol.Index{Name: "all"}),
 		},
 		Actions: []care.Action{
 			care.Do(about, func(d *care.Deed, v villager) error {
