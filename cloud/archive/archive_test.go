@@ -130,3 +130,17 @@ func TestAStoreThatRefusesSaysWhatToDo(t *testing.T) {
 		t.Error("no place is one")
 	}
 }
+
+func TestEveryUploadCarriesADigest(t *testing.T) {
+	s := archivetest.New(t)
+	s.Fail(func(r *http.Request) bool { return r.Method == http.MethodPut && r.Header.Get("Content-Md5") == "" })
+	p, err := archive.Open(archive.Config{S3: s.S3})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, size := range []int{10, 9 << 20} {
+		if err := p.Put(t.Context(), "n1-1", write(strings.Repeat("x", size), nil)); err != nil {
+			t.Errorf("%d bytes: %v", size, err)
+		}
+	}
+}

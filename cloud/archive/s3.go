@@ -27,6 +27,7 @@ type S3 struct {
 	Secret   string
 	Root     *x509.CertPool // whom the store's certificate is from; nil: whom this machine trusts
 	Plain    bool           // without TLS: on one machine only
+	Style    string         // of bucket addresses: "path" or "virtual"; empty: by the endpoint
 }
 
 // bucket is a Place in a store.
@@ -39,11 +40,29 @@ type bucket struct {
 // 10,000 parts, so a file has at most 80 GB.
 const partSize = 8 << 20
 
+// lookup chooses the address style. The library recognises Alibaba OSS and Amazon, but not Tencent COS.
+func (s S3) lookup() (minio.BucketLookupType, error) {
+	host, _, _ := strings.Cut(s.Endpoint, ":")
+	switch {
+	case s.Style == "path":
+		return minio.BucketLookupPath, nil
+	case s.Style == "virtual", s.Style == "" && strings.HasSuffix(host, ".myqcloud.com"):
+		return minio.BucketLookupDNS, nil
+	case s.Style == "":
+		return minio.BucketLookupAuto, nil
+	}
+	return 0, fmt.Errorf("archive: style is %q, want path or virtual", s.Style)
+}
+
 func (s S3) open() (Place, error) {
 	if s.Region == "" {
 		s.Region = "us-east-1"
 	}
-	o := &minio.Options{Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: !s.Plain, Region: s.Region, BucketLookup: minio.BucketLookupPath}
+	lookup, err := s.lookup()
+	if err != nil {
+		return nil, err
+	}
+	o := &minio.Options{Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: !s.Plain, Region: s.Region, BucketLookup: lookup}
 	if s.Root != nil {
 		t, err := minio.DefaultTransport(true)
 		if err != nil {
@@ -81,7 +100,8 @@ func (b *bucket) Put(ctx context.Context, name string, write func(io.Writer) err
 
 // send uploads what it reads: in one request when it is small, as photos are.
 func (b *bucket) send(ctx context.Context, key string, in io.Reader) error {
-	o := minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream"}
+	// Buckets with Object Lock refuse uploads without a digest.
+	o := minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream", SendContentMd5: true}
 	start, err := io.ReadAll(io.LimitReader(in, partSize))
 	if err != nil {
 		return err

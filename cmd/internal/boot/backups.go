@@ -28,6 +28,7 @@ type S3 struct {
 	Bucket   string `json:"bucket"`
 	Prefix   string `json:"prefix"`
 	Region   string `json:"region"`
+	Style    string `json:"style"` // "path" or "virtual"; empty: by the endpoint
 	Key      string `json:"key"`
 	Secret   string `json:"secret" is:"file"` // file that holds the key's secret, and nothing else
 	CA       string `json:"ca" is:"file"`     // file of the authority whose certificate the store has; empty: one that this machine knows
@@ -47,6 +48,7 @@ func (b *Backups) Place() (archive.Config, error) {
 		return c, fmt.Errorf("configuration: backups.s3.secret: %w", err)
 	}
 	c.S3 = archive.S3{Endpoint: b.S3.Endpoint, Bucket: b.S3.Bucket, Prefix: b.S3.Prefix, Region: b.S3.Region, Key: b.S3.Key, Secret: strings.TrimSpace(string(secret))}
+	c.S3.Style = b.S3.Style
 	if b.S3.CA == "" {
 		return c, nil
 	}
