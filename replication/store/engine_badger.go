@@ -13,7 +13,7 @@ func openBadger(o CoreOptions) (engine, error) {
 	if err := settle(b); err != nil {
 		return nil, err
 	}
-	db, err := badger.Open(b)
+	db, err := openDespiteEmptyLogs(b)
 	return badgerEngine{db}, err
 }
 

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/dgraph-io/badger/v4"
 )
@@ -30,7 +31,7 @@ func settle(b badger.Options) error {
 	if err != nil || !larger {
 		return err
 	}
-	db, err := badger.Open(b.WithMemTableSize(largestTable))
+	db, err := openDespiteEmptyLogs(b.WithMemTableSize(largestTable))
 	if err != nil {
 		return fmt.Errorf("with larger tables: %w", err)
 	}
@@ -39,3 +40,15 @@ func settle(b badger.Options) error {
 
 // largestTable is what any profile keeps in memory before it writes a table.
 const largestTable = 64 << 20
+
+// openDespiteEmptyLogs opens Badger. For each .mem or .vlog file that a power cut left empty, Badger initialises the
+// file and then fails once, with an error that it does not wrap. Trying again keeps the repair under Badger's lock;
+// deleting the file beforehand could take it from a running process.
+func openDespiteEmptyLogs(b badger.Options) (db *badger.DB, err error) {
+	for range 8 {
+		if db, err = badger.Open(b); err == nil || !strings.Contains(err.Error(), "Create a new file") {
+			break
+		}
+	}
+	return db, err
+}
