@@ -86,7 +86,9 @@ func (p *Provider) Begin(ctx context.Context) (to string, e Errand, err error) {
 		drawn[i] = base64.RawURLEncoding.EncodeToString(b[:])
 	}
 	e = Errand{drawn[0], drawn[1], drawn[2], p.Now()}
-	return p.client(found).AuthCodeURL(e.State, oidc.Nonce(e.Nonce), oauth2.S256ChallengeOption(e.Verifier)), e, nil
+	// On a shared computer, the provider's session may be the previous user's.
+	return p.client(found).AuthCodeURL(e.State, oidc.Nonce(e.Nonce), oauth2.S256ChallengeOption(e.Verifier),
+		oauth2.SetAuthURLParam("max_age", "0"), oauth2.SetAuthURLParam("prompt", "login")), e, nil
 }
 
 // End gives the provider's name for who came back with an answer.
@@ -126,6 +128,14 @@ func (p *Provider) End(ctx context.Context, e Errand, answer url.Values) (subjec
 	}
 	if id.Nonce != e.Nonce || id.Subject == "" {
 		return "", errors.New("openid: the token was made for another sign-in")
+	}
+	var claims struct {
+		AuthTime float64 `json:"auth_time"`
+	}
+	// Both times are by the provider's clock, so skew does not matter.
+	if id.Claims(&claims) != nil || id.IssuedAt.Sub(time.Unix(int64(claims.AuthTime), 0)) > age+2*patience ||
+		claims.AuthTime == 0 || id.IssuedAt.IsZero() {
+		return "", errors.New("openid: auth_time is missing, or shows a reused session")
 	}
 	return id.Subject, nil
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/sms"
@@ -115,6 +116,7 @@ func byAccount(t *testing.T, l *land, hospital *accounts.Provider, reasons *reas
 	}
 	for why, f := range map[string]accounts.Faults{
 		"different provider": {Issuer: "https://elsewhere.example"}, "audience": {Audience: "another-system"}, "expired": {Expired: true},
+		"reused session":  {SessionAge: 5 * time.Minute},
 		"another sign-in": {Nonce: true}, "signature": {Signature: true},
 	} {
 		hospital.Spoil(f)

@@ -22,11 +22,12 @@ type Person struct{ Subject, Name string }
 
 // Faults spoil the tokens that are made while they are set.
 type Faults struct {
-	Issuer    string // in place of its own
-	Audience  string // in place of the client
-	Expired   bool
-	Nonce     bool
-	Signature bool
+	Issuer     string // in place of its own
+	Audience   string // in place of the client
+	Expired    bool
+	Nonce      bool
+	SessionAge time.Duration // of a session that is reused although a new sign-in was asked for
+	Signature  bool
 }
 
 // Provider is a running one.

@@ -25,6 +25,7 @@ func (p *Provider) sign(q question) string {
 	f, key, now := p.faults, p.key, time.Now()
 	claims := map[string]any{"iss": cmp.Or(f.Issuer, p.Issuer()), "aud": cmp.Or(f.Audience, p.client.ID), "sub": q.subject,
 		"nonce": q.nonce, "iat": now.Unix(), "exp": now.Add(time.Minute).Unix()}
+	claims["auth_time"] = now.Add(-f.SessionAge).Unix()
 	if f.Expired {
 		claims["iat"], claims["exp"] = now.Add(-time.Hour).Unix(), now.Add(-time.Minute).Unix()
 	}
