@@ -167,6 +167,7 @@ func (s *Station) measure(_ context.Context, m *ops.Metrics) error {
 		m.Gauge("xiangyi_county_heard_seconds", "When the county was heard last.", float64(st.Heard.Unix()))
 	}
 	m.Gauge("xiangyi_digest_equal", "Records and county's were equal when last compared.", ops.Bool(st.Compared && st.Equal))
+	m.Gauge("xiangyi_digest_compared", "Records were compared with the county's since the start.", ops.Bool(st.Compared))
 	m.Gauge("xiangyi_custody_frozen", "Custody is frozen.", ops.Bool(st.Alarm != ""))
 	m.Gauge("xiangyi_parked", "Changes that came and could not be taken.", float64(st.Parked))
 	m.Gauge("xiangyi_records", "Changes that this station knows of.", float64(st.Records))

@@ -1,79 +1,87 @@
 package ops
 
 import (
-	"fmt"
+	"bytes"
+	"errors"
 	"runtime"
-	"strconv"
-	"strings"
+	"slices"
 	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
+	dto "github.com/prometheus/client_model/go"
+	"github.com/prometheus/common/expfmt"
 )
 
-// Metrics gathers figures in the text format of Prometheus, version 0.0.4.
+// Metrics gathers the figures of one Prometheus scrape.
 type Metrics struct {
-	families []*family
+	samples    samples
+	names      []string
+	collectors []prometheus.Collector
+	err        error // why samples were left out
 }
 
-type family struct {
-	name, help, kind string
-	samples          []string
+// samples is an unchecked collector: which metrics exist is known only during the scrape.
+type samples []prometheus.Metric
+
+func (samples) Describe(chan<- *prometheus.Desc) {}
+
+func (s samples) Collect(out chan<- prometheus.Metric) {
+	for _, sample := range s {
+		out <- sample
+	}
 }
 
 // Gauge notes a figure that goes up and down. Labels are names and values in turn:
 // names of machines, never of people.
 func (m *Metrics) Gauge(name, help string, value float64, labels ...string) {
-	m.add(name, help, "gauge", value, labels)
+	m.add(name, help, prometheus.GaugeValue, value, labels)
 }
 
 // Counter notes a figure that only grows while the program runs. Its name ends in
 // "_total".
 func (m *Metrics) Counter(name, help string, value float64, labels ...string) {
-	m.add(name, help, "counter", value, labels)
+	m.add(name, help, prometheus.CounterValue, value, labels)
 }
 
-func (m *Metrics) add(name, help, kind string, value float64, labels []string) {
-	var f *family
-	for _, known := range m.families {
-		if known.name == name {
-			f = known
-		}
+func (m *Metrics) add(name, help string, kind prometheus.ValueType, value float64, pairs []string) {
+	labels := prometheus.Labels{}
+	for i := 0; i+1 < len(pairs); i += 2 {
+		labels[pairs[i]] = pairs[i+1]
 	}
-	if f == nil {
-		f = &family{name: name, help: help, kind: kind}
-		m.families = append(m.families, f)
+	sample, err := prometheus.NewConstMetric(prometheus.NewDesc(name, help, nil, labels), kind, value)
+	if err != nil {
+		m.err = errors.Join(m.err, err)
+		return
 	}
-	var tags []string
-	for i := 0; i+1 < len(labels); i += 2 {
-		tags = append(tags, labels[i]+`="`+escape.Replace(labels[i+1])+`"`)
-	}
-	sample := name
-	if len(tags) > 0 {
-		sample += "{" + strings.Join(tags, ",") + "}"
-	}
-	f.samples = append(f.samples, sample+" "+strconv.FormatFloat(value, 'g', -1, 64))
+	m.samples, m.names = append(m.samples, sample), append(m.names, name)
 }
 
-var escape = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
-
+// text encodes the valid samples, with families in the order in which they were noted.
 func (m *Metrics) text() []byte {
-	var b strings.Builder
-	for _, f := range m.families {
-		fmt.Fprintf(&b, "# HELP %s %s\n# TYPE %s %s\n", f.name, f.help, f.name, f.kind)
-		for _, s := range f.samples {
-			b.WriteString(s + "\n")
-		}
+	registry := prometheus.NewRegistry()
+	registry.MustRegister(append(m.collectors, m.samples)...)
+	families, err := registry.Gather()
+	m.err = errors.Join(m.err, err)
+	slices.SortStableFunc(families, func(a, b *dto.MetricFamily) int {
+		return slices.Index(m.names, a.GetName()) - slices.Index(m.names, b.GetName())
+	})
+	var out bytes.Buffer
+	for _, family := range families {
+		_, err := expfmt.MetricFamilyToText(&out, family)
+		m.err = errors.Join(m.err, err)
 	}
-	return []byte(b.String())
+	return out.Bytes()
 }
 
 // Machine notes what is known of where the program runs.
 func (m *Metrics) Machine(h Machine) {
-	var mem runtime.MemStats
-	runtime.ReadMemStats(&mem)
+	m.collectors = []prometheus.Collector{
+		collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
+		actionLatency, pageLatency,
+	}
 	m.Gauge("xiangyi_build_info", "What program this is; always 1.", 1, "revision", h.Revision, "go", runtime.Version())
 	m.Gauge("xiangyi_clock_seconds", "This machine's own clock.", seconds(h.Now))
-	m.Gauge("process_start_time_seconds", "When the program started.", seconds(h.Started))
-	m.Gauge("go_goroutines", "Goroutines.", float64(runtime.NumGoroutine()))
-	m.Gauge("go_memstats_heap_alloc_bytes", "Heap in use.", float64(mem.HeapAlloc))
 	m.Gauge("xiangyi_disk_free_bytes", "Room on the disk of the records.", float64(h.DiskFree))
 	m.Gauge("xiangyi_disk_total_bytes", "Size of the disk of the records.", float64(h.DiskTotal))
 	if !h.Certificate.IsZero() {

@@ -59,6 +59,9 @@ func (d Door) Handler() *http.ServeMux {
 		}
 		w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
 		_, _ = w.Write(m.text()) // the reader may have gone
+		if m.err != nil {
+			d.Log.Warn("invalid metrics were left out", "err", m.err)
+		}
 	})
 	return mux
 }

@@ -8,11 +8,13 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/seal"
 )
 
@@ -137,6 +139,7 @@ func (h *Host) salt(form url.Values) {
 // Do runs a request, and repeats it while its outcome is unknown or the leader
 // is being chosen. Its key makes that harmless.
 func (h *Host) Do(ctx context.Context, q care.Request) (care.Answer, error) {
+	defer ops.ObserveAction(time.Now())
 	ctx, cancel := context.WithTimeout(ctx, h.Wait)
 	defer cancel()
 	for {

@@ -7,10 +7,12 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/ops"
 )
 
 // page shows one page of a service.
@@ -37,6 +39,7 @@ type seen struct {
 func (h *Host) ask(r *http.Request, who Session, p servedPage, form url.Values, then func(seen)) error {
 	input, err := p.view.FromForm(form)
 	if err == nil {
+		defer ops.ObservePage(time.Now())
 		err = h.Engine.ShowWhile(r.Context(), care.Request{Actor: h.Actor(who), Name: p.View, Input: input}, func(body any, head *care.Head) { then(seen{body, head}) })
 	}
 	if _, refused := protocol.AsRefusal(err); refused {

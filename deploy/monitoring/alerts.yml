@@ -1,0 +1,94 @@
+# Prometheus alert rules. docs/monitoring.md has the scrape configuration that they expect.
+groups:
+  - name: xiangyi
+    rules:
+      - alert: XiangyiNodeDown
+        expr: up{job="xiangyi-node"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: A county node does not answer. Restart it, or replace it before another fails.
+      - alert: XiangyiNoLeader
+        expr: max by (county) (xiangyi_node_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The county accepts no writes. Bring back a majority of its nodes.
+      - alert: XiangyiBackupOld
+        expr: time() - max by (county) (xiangyi_node_backup_seconds or 0 * xiangyi_node_term) > 26 * 3600
+        for: 1h
+        labels: {severity: critical}
+        annotations:
+          summary: No node has a backup from the last 26 hours. Run xyctl doctor.
+      - alert: XiangyiBackupFailed
+        expr: xiangyi_node_backup_failed == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The latest backup failed. Run xyctl doctor.
+      - alert: XiangyiChangesParked
+        expr: xiangyi_node_quarantine > 0 or xiangyi_parked > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Changes could not be applied and wait for a person.
+      - alert: XiangyiCustodyViolated
+        expr: delta(xiangyi_node_custody_violations[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A station wrote without custody. Check for rebooking tasks.
+      - alert: XiangyiDeliveriesLate
+        expr: max by (county) (xiangyi_node_deliveries_late) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: An external system has not acknowledged a message. Run xyctl doctor.
+      - alert: XiangyiStationSilent
+        expr: time() - max by (county, site) (xiangyi_station_newest_seconds) > 72 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The county has had nothing from this station for three days.
+      - alert: XiangyiStationBacklog
+        expr: time() - xiangyi_waiting_oldest_seconds > 24 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Records have existed only at this station for a day. Check its uplink.
+      - alert: XiangyiReplicaDiffers
+        expr: xiangyi_digest_equal == 0 and xiangyi_digest_compared == 1
+        for: 30m
+        labels: {severity: critical}
+        annotations:
+          summary: This station differs from the county and has not healed. Run xyctl doctor.
+      - alert: XiangyiCustodyFrozen
+        expr: xiangyi_custody_frozen == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: This station cannot sell slots. Run xyctl doctor.
+      - alert: XiangyiDiskLow
+        expr: xiangyi_disk_free_bytes / xiangyi_disk_total_bytes < 0.15
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Less than 15 % of the data disk is free.
+      - alert: XiangyiCertificateExpiring
+        expr: xiangyi_certificate_expiry_seconds - time() < 14 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate expires within 14 days.
+      - alert: XiangyiClockSkew
+        expr: abs(xiangyi_clock_seconds - timestamp(xiangyi_clock_seconds)) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock is more than a minute off.
+      - alert: XiangyiActionsSlow
+        expr: histogram_quantile(0.95, rate(xiangyi_action_duration_seconds_bucket[10m])) > 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Saving takes more than a second. Check the disk.

@@ -1,0 +1,57 @@
+# For promtool test rules.
+rule_files: [alerts.yml]
+tests:
+  - name: a healthy county raises no alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="xiangyi-node"}', values: '1x300'}
+      - {series: 'xiangyi_node_leader', values: '1x300'}
+      - {series: 'xiangyi_node_term', values: '1x300'}
+      - {series: 'xiangyi_node_backup_seconds', values: '0+60x300'}
+      - {series: 'xiangyi_node_backup_failed', values: '0x300'}
+      - {series: 'xiangyi_node_quarantine', values: '0x300'}
+      - {series: 'xiangyi_node_custody_violations', values: '3x300'}
+      - {series: 'xiangyi_node_deliveries_late', values: '0x300'}
+      - {series: 'xiangyi_station_newest_seconds', values: '0x300'}
+      - {series: 'xiangyi_waiting_oldest_seconds', values: '0x300'}
+      - {series: 'xiangyi_digest_equal', values: '0x300'}
+      - {series: 'xiangyi_digest_compared', values: '0x300'}
+      - {series: 'xiangyi_custody_frozen', values: '0x300'}
+      - {series: 'xiangyi_disk_free_bytes', values: '50x300'}
+      - {series: 'xiangyi_disk_total_bytes', values: '100x300'}
+      - {series: 'xiangyi_certificate_expiry_seconds', values: '9999999x300'}
+      - {series: 'xiangyi_clock_seconds', values: '0+60x300'}
+      - {series: 'xiangyi_action_duration_seconds_bucket{le="0.512"}', values: '0+1x300'}
+      - {series: 'xiangyi_action_duration_seconds_bucket{le="4.096"}', values: '0+1x300'}
+      - {series: 'xiangyi_action_duration_seconds_bucket{le="+Inf"}', values: '0+1x300'}
+    promql_expr_test:
+      - expr: count(count by (alertname) (ALERTS{alertstate="firing"})) or vector(0)
+        eval_time: 2h
+        exp_samples: [{labels: '{}', value: 0}]
+  - name: each fault raises its alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="xiangyi-node"}', values: '0x300'}
+      - {series: 'xiangyi_node_leader', values: '0x300'}
+      - {series: 'xiangyi_node_term', values: '1x300'}
+      - {series: 'xiangyi_node_backup_seconds', values: '-99999x300'}
+      - {series: 'xiangyi_node_backup_failed', values: '1x300'}
+      - {series: 'xiangyi_node_quarantine', values: '2x300'}
+      - {series: 'xiangyi_node_custody_violations', values: '0+1x300'}
+      - {series: 'xiangyi_node_deliveries_late', values: '1x300'}
+      - {series: 'xiangyi_station_newest_seconds', values: '-300000x300'}
+      - {series: 'xiangyi_waiting_oldest_seconds', values: '-99999x300'}
+      - {series: 'xiangyi_digest_equal', values: '0x300'}
+      - {series: 'xiangyi_digest_compared', values: '1x300'}
+      - {series: 'xiangyi_custody_frozen', values: '1x300'}
+      - {series: 'xiangyi_disk_free_bytes', values: '5x300'}
+      - {series: 'xiangyi_disk_total_bytes', values: '100x300'}
+      - {series: 'xiangyi_certificate_expiry_seconds', values: '86400x300'}
+      - {series: 'xiangyi_clock_seconds', values: '300+60x300'}
+      - {series: 'xiangyi_action_duration_seconds_bucket{le="0.512"}', values: '0x300'}
+      - {series: 'xiangyi_action_duration_seconds_bucket{le="4.096"}', values: '0+1x300'}
+      - {series: 'xiangyi_action_duration_seconds_bucket{le="+Inf"}', values: '0+1x300'}
+    promql_expr_test:
+      - expr: count(count by (alertname) (ALERTS{alertstate="firing"})) or vector(0)
+        eval_time: 2h
+        exp_samples: [{labels: '{}', value: 15}]
