@@ -26,10 +26,11 @@ var (
 	ErrStranger = errors.New("somebody whom it does not know")
 	ErrUnclear  = errors.New("not seen clearly")
 	ErrKnown    = errors.New("known at another place already")
+	ErrFull     = errors.New("no such place: it is full")
 )
 
 // Unrecognised reports whether an error is about who stands there, and not about
 // the instrument.
 func Unrecognised(err error) bool {
-	return errors.Is(err, ErrStranger) || errors.Is(err, ErrUnclear) || errors.Is(err, ErrKnown)
+	return errors.Is(err, ErrStranger) || errors.Is(err, ErrUnclear) || errors.Is(err, ErrKnown) || errors.Is(err, ErrFull)
 }

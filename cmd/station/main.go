@@ -14,6 +14,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/devices/registry"
+	"xiangyi/edge/printing"
 	"xiangyi/edge/station"
 	"xiangyi/edge/update"
 	"xiangyi/protocol"
@@ -58,6 +59,9 @@ type file struct {
 	Printers struct {
 		Slips string `json:"slips"`
 		Pages string `json:"pages"`
+
+		SlipModel printing.SlipModel `json:"slipModel"`
+		PagesPin  string             `json:"pagesCertificate"`
 	} `json:"printers"`
 	Reader  string `json:"reader"` // host:port, or a port as instruments have it; so the next three
 	Scanner string `json:"scanner"`
@@ -135,6 +139,8 @@ func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logg
 		Site: f.Site, Name: f.Name, Dir: f.Dir, Kiosk: f.Kiosk, Panel: f.Panel, Desk: f.Desk, Ops: f.Ops, MQTT: f.MQTT, County: f.County,
 		Models: f.Models, Terminal: f.Terminal, Theme: f.Theme, WidthPx: f.WidthPx, WidthMM: f.WidthMM,
 		LectureBudget: int64(f.LectureCacheMB) << 20,
+		SlipModel:     f.Printers.SlipModel,
+		PagesPin:      f.Printers.PagesPin,
 		Slips:         f.Printers.Slips, Pages: f.Printers.Pages, Reader: f.Reader, Scanner: f.Scanner, Finger: f.Finger, Face: f.Face, Clips: f.Clips, Disk: f.Disk, Now: time.Now, Rand: rand.Reader, Log: log,
 	}
 	for _, d := range f.Devices {

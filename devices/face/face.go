@@ -17,13 +17,14 @@ import (
 
 // Engine is an open instrument. It implements devices.Recogniser.
 type Engine struct {
-	conn io.ReadWriteCloser
-	in   *bufio.Scanner
+	conn  io.ReadWriteCloser
+	in    *bufio.Scanner
+	slack time.Duration // beyond the time that the next question allows
 }
 
 // Open takes a connection over. It sends nothing.
 func Open(conn io.ReadWriteCloser) *Engine {
-	e := &Engine{conn, bufio.NewScanner(conn)}
+	e := &Engine{conn, bufio.NewScanner(conn), startTime}
 	e.in.Buffer(nil, longest)
 	return e
 }
@@ -49,6 +50,7 @@ const (
 	lookTime  = 2  // seconds for one look: who leaves the page is looked at no longer
 	enrolTime = 30 // seconds
 	grace     = 2 * time.Second
+	startTime = time.Minute // for the first answer: a program loads its models first
 )
 
 // Identify implements devices.Recogniser.
@@ -81,12 +83,16 @@ func (e *Engine) Forget(_ context.Context, place int) error {
 
 var errNobody = errors.New("nobody is there")
 
-var whys = map[string]error{"nobody": errNobody, "stranger": devices.ErrStranger, "unclear": devices.ErrUnclear, "known": devices.ErrKnown}
+var whys = map[string]error{
+	"nobody": errNobody, "stranger": devices.ErrStranger, "unclear": devices.ErrUnclear,
+	"known": devices.ErrKnown, "full": devices.ErrFull,
+}
 
 // ask waits for the answer to one question. An instrument that gives none in time
 // loses its line: what it says later must meet nobody.
 func (e *Engine) ask(q question) (answer, error) {
-	late := time.AfterFunc(time.Duration(q.Seconds)*time.Second+grace, func() { e.conn.Close() })
+	late := time.AfterFunc(time.Duration(q.Seconds)*time.Second+e.slack, func() { e.conn.Close() })
+	e.slack = grace
 	defer late.Stop()
 	b, err := json.Marshal(q)
 	if err != nil {

@@ -65,3 +65,22 @@ func TestAnInstrumentThatSpeaksOtherwiseLosesItsLine(t *testing.T) {
 		})
 	}
 }
+
+func TestSlowStartIsAwaitedOnlyOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		near, far := net.Pipe()
+		go func() {
+			time.Sleep(20 * time.Second)
+			_, _ = far.Read(make([]byte, 256))
+			_, _ = far.Write([]byte(`{"ok":true,"place":3}` + "\n"))
+		}()
+		e := Open(near)
+		if place, err := e.Identify(t.Context()); place != 3 || err != nil {
+			t.Errorf("place %d, %v", place, err)
+		}
+		start := time.Now()
+		if err := e.Forget(t.Context(), 3); err == nil || time.Since(start) != grace {
+			t.Errorf("%v after %v", err, time.Since(start))
+		}
+	})
+}

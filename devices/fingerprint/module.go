@@ -31,6 +31,8 @@ const (
 	featureless = 0x07
 	notFound    = 0x09
 	apart       = 0x0A // two pictures of two fingers
+	beyond      = 0x0B // the module's capacity
+	residual    = 0x17 // a trace on the sensor, or the finger was not moved
 
 	answerTime = 3 * time.Second        // a module that says nothing for so long is gone
 	lookEvery  = 100 * time.Millisecond // for a finger
@@ -134,10 +136,12 @@ func (a answer) err() error {
 		return nil
 	case notFound:
 		return devices.ErrStranger
-	case noFinger, captured, unordered, featureless, apart:
+	case noFinger, captured, unordered, featureless, apart, residual:
 		return devices.ErrUnclear
+	case beyond:
+		return devices.ErrFull
 	}
-	return fmt.Errorf("fingerprint module: %s", meanings[a.confirm])
+	return fmt.Errorf("fingerprint module: code %#02x %s", a.confirm, meanings[a.confirm])
 }
 
 // ask is an exchange that must be confirmed.

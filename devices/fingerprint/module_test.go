@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -58,4 +59,15 @@ func TestAModuleThatIsSilentLosesItsLine(t *testing.T) {
 			t.Errorf("after %v: %v", time.Since(begun), err)
 		}
 	})
+}
+
+func TestConfirmationCodes(t *testing.T) {
+	for code, want := range map[byte]error{0x17: devices.ErrUnclear, 0x0B: devices.ErrFull} {
+		if err := (answer{confirm: code}).err(); !errors.Is(err, want) || !devices.Unrecognised(err) {
+			t.Errorf("%#x: %v", code, err)
+		}
+	}
+	if err := (answer{confirm: 0x42}).err(); devices.Unrecognised(err) || !strings.Contains(err.Error(), "0x42") {
+		t.Error(err)
+	}
 }

@@ -3,6 +3,7 @@ package port
 import (
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"strings"
 	"sync"
@@ -23,6 +24,7 @@ func run(line string) (io.ReadWriteCloser, error) {
 		return nil, fmt.Errorf("open port: no program is named")
 	}
 	c := exec.Command(words[0], words[1:]...)
+	c.Stderr = os.Stderr // the station's log
 	in, err := c.StdinPipe()
 	if err != nil {
 		return nil, fmt.Errorf("open port: %w", err)

@@ -132,6 +132,8 @@ func (k *Kiosk) whyNot(m protocol.Method, err error) protocol.Code {
 		return ""
 	case errors.Is(err, devices.ErrKnown):
 		return "known"
+	case errors.Is(err, devices.ErrFull):
+		return "full"
 	case devices.Unrecognised(err):
 		return "unclear"
 	case errors.Is(err, context.DeadlineExceeded):

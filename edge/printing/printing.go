@@ -61,9 +61,10 @@ type Config struct {
 	Slips  SlipPrinter // nil: the station has none, and slips fail with plain words
 	Pages  PagePrinter // nil: likewise
 
-	Profile  escpos.Profile // of the slip printer
-	Address  string         // put before the path in a report's code: "https://health.example"
-	Patience time.Duration  // how long a job may wait for its printer; default 1 h
+	Profile     escpos.Profile // of the slip printer
+	Unconfirmed bool           // the slip printer's model cannot confirm a slip, so silence is no doubt
+	Address     string         // put before the path in a report's code: "https://health.example"
+	Patience    time.Duration  // how long a job may wait for its printer; default 1 h
 
 	// Pause waits before another try or look, longer with each one in a row, and
 	// never more than ten seconds. Nil: from a tenth of a second up.

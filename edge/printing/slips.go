@@ -72,6 +72,8 @@ func (p *Printing) printSlip(ctx context.Context, j *job) (bool, error) {
 	switch {
 	case outcome == printer.Printed:
 		return false, p.mark(ctx, j, printing.Step{State: printing.Printed})
+	case err == nil && p.Unconfirmed:
+		return false, p.mark(ctx, j, printing.Step{State: printing.Printed, Why: printing.Unconfirmed})
 	case outcome == printer.NotSent:
 		return p.notTaken(ctx, j, err)
 	case needsPerson(printer.ConditionOf(err)) && err != nil:

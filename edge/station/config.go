@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/edge/broker"
 	"xiangyi/edge/papers"
+	"xiangyi/edge/printing"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/callers"
@@ -54,6 +55,9 @@ type Config struct {
 	Finger      string  // fingerprint module, likewise; empty: none
 	Face        string  // what recognises faces, likewise: devices/face/DESIGN.md; empty: none
 	Clips       string  // folder of recorded sentences, as devices/voice describes it; empty: none
+
+	SlipModel printing.SlipModel
+	PagesPin  string // SHA-256 fingerprint of a self-signed page printer
 
 	Dictation *dictation.Client // the kiosk's transcription server; nil: none
 

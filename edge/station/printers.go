@@ -5,7 +5,6 @@ import (
 
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/devices/printer/raster"
-	"xiangyi/devices/printer/raw9100"
 	"xiangyi/edge/printing"
 )
 
@@ -13,10 +12,12 @@ import (
 func (s *Station) openPrinting() (*printing.Printing, error) {
 	c := printing.Config{Site: s.Site, Engine: s.engine, Store: s.store, Log: s.Log, Address: s.Check}
 	if s.Slips != "" {
-		c.Slips = raw9100.New(raw9100.Options{Addr: s.Slips})
+		if err := c.UseSlipPrinter(s.Slips, s.SlipModel); err != nil {
+			return nil, fmt.Errorf("printers.slipModel: %w", err)
+		}
 	}
 	if s.Pages != "" {
-		pages, err := ipp.New(ipp.Options{URL: s.Pages, Raster: raster.FromPDF})
+		pages, err := ipp.New(ipp.Options{URL: s.Pages, Raster: raster.FromPDF, Certificate: s.PagesPin})
 		if err != nil {
 			return nil, fmt.Errorf("page printer: %w", err)
 		}

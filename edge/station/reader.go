@@ -32,7 +32,10 @@ func (c *cardReader) Poll(ctx context.Context) (card identity.Card, present bool
 	err = c.with(ctx, func(r *idcard.Reader) (err error) {
 		var read idcard.Card
 		read, present, err = r.Poll(ctx)
-		card = identity.Card{Name: read.Name, Number: read.Number, Sex: read.Sex, Ethnic: read.Ethnic, Birth: read.Birth, Address: read.Address, Photo: read.Photo}
+		card = identity.Card{ // without the photo, which only a licensed decoder can show
+			Name: read.Name, Number: read.Number, Sex: read.Sex, Ethnic: read.Ethnic, Birth: read.Birth,
+			Address: read.Address, ValidTo: read.ValidTo,
+		}
 		return err
 	})
 	if ctx.Err() != nil {

@@ -242,3 +242,6 @@ func words(text string) []string {
 	}
 	return out
 }
+
+// Width is the number of half-width columns that a text takes.
+func Width(text string) int { return columns(text) }

@@ -9,6 +9,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -31,6 +32,8 @@ type Options struct {
 	// Raster draws a PDF as PWG Raster, for printers that take nothing else; devices/printer/raster does. Nil: such a
 	// printer refuses every document.
 	Raster func(ctx context.Context, pdf []byte, dpi int) ([]byte, error)
+	// Certificate is the hexadecimal SHA-256 fingerprint of a self-signed ipps printer. It replaces the chain check.
+	Certificate string
 }
 
 // Client is one printer. It is safe for concurrent use; many printers take one job at a time and say Busy otherwise.
@@ -59,16 +62,20 @@ func New(o Options) (*Client, error) {
 		c.o.Timeout = 30 * time.Second
 	}
 	if c.o.HTTP == nil {
-		c.o.HTTP = ownHTTP()
+		trust, err := pin(o.Certificate, c.post)
+		if err != nil {
+			return nil, err
+		}
+		c.o.HTTP = ownHTTP(trust)
 	}
 	return c, nil
 }
 
 // ownHTTP makes a client for printers. A connection kept idle is one that the printer may have closed meanwhile: the next
 // document would be lost on it, and nobody could say how much of it arrived.
-func ownHTTP() *http.Client {
+func ownHTTP(trust *tls.Config) *http.Client {
 	return &http.Client{
-		Transport:     &http.Transport{DisableKeepAlives: true},
+		Transport:     &http.Transport{DisableKeepAlives: true, TLSClientConfig: trust},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }

@@ -54,8 +54,12 @@ func (c *Client) ask(ctx context.Context) (*wish, error) {
 		return nil, err
 	}
 	formats := texts(answer.Printer, "document-format-supported")
-	if slices.Contains(formats, typePDF) || !slices.Contains(formats, typeRaster) {
+	if slices.Contains(formats, typePDF) || len(formats) == 0 {
 		return &wish{format: typePDF}, nil
+	}
+	if !slices.Contains(formats, typeRaster) {
+		err := fmt.Errorf("printer takes neither PDF nor PWG raster, only %q: print through a CUPS queue", formats)
+		return nil, fault(printer.NeedsService, printer.NotSent, err)
 	}
 	return &wish{typeRaster, resolution(answer.Printer)}, nil
 }

@@ -3,6 +3,7 @@ package ipp
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/OpenPrinting/goipp"
@@ -71,5 +72,20 @@ func TestAPrinterGetsWhatItTakes(t *testing.T) {
 		if !errors.As(err, &fault) || fault.Outcome != printer.NotSent || fault.Condition != printer.NeedsService {
 			t.Errorf("%s, and nobody draws: %v", name, err)
 		}
+	}
+}
+
+func TestUnsupportedFormatIsReportedAndNothingSent(t *testing.T) {
+	c := serve(t, func(m *goipp.Message, document []byte) *goipp.Message {
+		if len(document) > 0 {
+			t.Error("a document was sent")
+		}
+		r := reply(m, goipp.StatusOk)
+		r.Printer.Add(goipp.MakeAttr("document-format-supported", goipp.TagMimeType, goipp.String("image/urf")))
+		return r
+	})
+	c.wish.Store(nil)
+	if _, err := c.Print(t.Context(), "a", []byte("page"), 1); err == nil || !strings.Contains(err.Error(), "CUPS") {
+		t.Error(err)
 	}
 }

@@ -12,19 +12,19 @@ import (
 // error a report. State decides only when no keyword says anything.
 func statusOf(attrs goipp.Attributes) printer.Status {
 	st := printer.Status{Condition: printer.Ready}
+	state, said := integer(attrs, "printer-state")
 	for _, reason := range texts(attrs, "printer-state-reasons") {
 		if reason == "none" {
 			continue
 		}
 		st.Reasons = append(st.Reasons, reason)
-		if c, ok := conditionOf(reason); ok {
+		if c, ok := conditionOf(reason); ok && !advisory(reason, c, state) {
 			st.Condition = printer.Worse(st.Condition, c)
 		}
 	}
 	if !st.CanPrint() {
 		return st
 	}
-	state, said := integer(attrs, "printer-state")
 	switch {
 	case !said:
 		st.Condition = printer.Unknown
@@ -36,7 +36,17 @@ func statusOf(attrs goipp.Attributes) printer.Status {
 	return st
 }
 
-const printerStopped = 5 // printer-state of RFC 8011
+// advisory reports whether a reason leaves a running printer able to print (RFC 8011, 5.4.12): media-empty-warning is
+// one empty tray of several. Whatever its suffix, a jam stops every tray, and media-needed the job in progress.
+func advisory(reason string, c printer.Condition, state int) bool {
+	if state == printerStopped || state == printerProcessing && strings.HasPrefix(reason, "media-needed") {
+		return false
+	}
+	mild := strings.HasSuffix(reason, "-report") || strings.HasSuffix(reason, "-warning")
+	return mild && c != printer.Jam && c != printer.NearEnd
+}
+
+const printerProcessing, printerStopped = 4, 5 // printer-state of RFC 8011
 
 // conditionOf classifies a keyword of RFC 8011 section 5.4.12 or PWG 5100.9. What does not stop a page (toner low, waste
 // almost full) is no condition for a villager; the caller keeps it as a reason.

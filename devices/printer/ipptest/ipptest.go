@@ -30,9 +30,9 @@ const bus = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configura
 const prints = `#!/bin/sh
 dir=$(dirname "$0")
 if [ ! -e "$dir/paper" ]; then
-	echo "STATE: +media-empty-error" >&2
+	echo "STATE: +media-empty-error,media-needed" >&2
 	while [ ! -e "$dir/paper" ]; do [ -e "$0" ] || exit 1; sleep 0.05; done # the folder goes with the test
-	echo "STATE: -media-empty" >&2
+	echo "STATE: -media-empty,media-needed" >&2
 fi
 cp "$1" "$dir/printed.$(ls "$dir" | grep -c printed)"
 `

@@ -21,7 +21,7 @@ import (
 
 // Options describe one printer. Only Addr is required.
 type Options struct {
-	Addr string    // host:port, or the path of a serial port
+	Addr string    // host:port, or the path of a serial port or USB printer
 	Mode port.Mode // of a serial port; the zero value is the usual 9600 8N1
 
 	Connect time.Duration // to open the connection; default 3 s
@@ -108,6 +108,9 @@ func (p *Printer) dial(ctx context.Context) (*line, error) {
 }
 
 func (p *Printer) connect(ctx context.Context) (net.Conn, error) {
+	if isUSB(p.o.Addr) {
+		return openUSB(p.o.Addr)
+	}
 	if strings.HasPrefix(p.o.Addr, "/") {
 		s, err := port.Open(ctx, p.o.Addr, p.o.Mode)
 		if err != nil {

@@ -3,6 +3,7 @@ package identity
 import (
 	"errors"
 	"reflect"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -16,7 +17,14 @@ type Card struct {
 	Ethnic  string `json:"ethnic,omitzero"` // GB/T 3304
 	Birth   string `json:"birth,omitzero"`  // yyyy-mm-dd or yyyymmdd
 	Address string `json:"address,omitzero"`
-	Photo   []byte `json:"photo,omitempty"` // as the card holds it
+	Photo   []byte `json:"photo,omitempty"`  // as the card holds it
+	ValidTo string `json:"validTo,omitzero"` // the last day, like Birth; anything else: no end
+}
+
+// expired reports whether the card's last day has passed.
+func (c Card) expired(now time.Time) bool {
+	last, err := time.ParseInLocation("20060102", digits(c.ValidTo), care.Zone)
+	return err == nil && !now.Before(last.AddDate(0, 0, 1))
 }
 
 // Check implements care.Checked.
@@ -37,6 +45,10 @@ func readCard() care.Action {
 		}
 		if b := digits(in.Birth); b != "" && b != digits(n.Birth().String()) {
 			return protocol.Refuse("card-unclear", "身份证没有读清楚，请拿开再放一次").Offer("/identity/signin/card")
+		}
+		// An expired card may have been thrown away. A wrong clock must not lock everybody out.
+		if in.expired(d.Now()) && !d.Clock().Suspect {
+			return protocol.Refuse("card-expired", "这张身份证已过期。请换一种方式登录，或找村医帮您办理").Offer("/identity/signin")
 		}
 		person := d.PersonID(care.DocumentCard, n.String())
 		was, _, err := care.Read[care.Person](d, care.ResidentRef(person))

@@ -55,6 +55,7 @@ func TestACardThatIsMisreadOrImpossibleIsRefusedInPlainWords(t *testing.T) {
 		"id-character": {Name: "张桂兰", Number: "99010119520309A226"},
 		"id-birth":     {Name: "张桂兰", Number: "990101195202301221"},
 		"id-region":    {Name: "张桂兰", Number: "090101195203091226"},
+		"card-expired": {Name: "张桂兰", Number: "990101195203091226", ValidTo: "2020-03-09"},
 		"card-unclear": {Name: "张桂兰", Number: "990101195203091226", Birth: "19520310"},
 		"name-missing": {Name: "  ", Number: "990101195203091226"},
 	} {

@@ -47,7 +47,7 @@ type Trait struct {
 var traitConsents = map[protocol.Method]care.ConsentPurpose{care.ByFinger: care.ConsentFinger, care.ByFace: care.ConsentFace}
 
 const (
-	mostPlaces = 100             // that any instrument has
+	mostPlaces = 999             // an instrument with fewer says when it is full
 	wantedFor  = 2 * time.Minute // somebody stands before an instrument
 )
 

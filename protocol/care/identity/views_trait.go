@@ -142,6 +142,8 @@ func whyFailed(why protocol.Code) string {
 	switch why {
 	case "known":
 		return "仪器里已经有了，属于另一个人。请告诉村医"
+	case "full":
+		return "这台仪器已经录满了，请用身份证或密码登录，或告诉村医"
 	case "nobody":
 		return "等了一会儿没有看到。请再试一次"
 	case "unclear":

@@ -30,7 +30,7 @@ const (
 	Printing       State = "printing"        // written before the first byte leaves
 	WaitingPaper   State = "waiting-paper"   // goes on by itself when paper is in
 	WaitingPrinter State = "waiting-printer" // anything else that a person must see to
-	Printed        State = "printed"         // the printer said so, or somebody who saw it
+	Printed        State = "printed"         // the printer said so, or somebody who saw it; but see Unconfirmed
 	InDoubt        State = "in-doubt"        // may or may not have come out
 	Failed         State = "failed"          // will not come out
 	Cancelled      State = "cancelled"
@@ -61,6 +61,7 @@ const (
 	Aborted     Why = "aborted"     // cancelled at the printer
 	Interrupted Why = "interrupted" // the station stopped while it was printing
 	Silent      Why = "silent"      // the printer took it and did not answer
+	Unconfirmed Why = "unconfirmed" // with Printed: taken whole by a model that never confirms
 	Forgotten   Why = "forgotten"   // the printer does not know the job any more
 )
 

@@ -42,6 +42,8 @@ var reasons = map[Why]string{
 	Forgotten:       "打印机已经不记得这份文件",
 }
 
+const handedOver = "已交给打印机"
+
 var papers = map[What]string{Slip: "预约凭条", Report: "检查检验报告"}
 
 // called is what a job prints, in words.
@@ -68,6 +70,9 @@ func (j *Job) says() Said {
 	if j.State == WaitingPrinter && j.Why == "busy" {
 		s.Kind, s.Icon, s.Title = screen.Calm, "hourglass", "打印机正忙"
 	}
+	if j.Why == Unconfirmed {
+		s.Kind, s.Icon, s.Title = screen.Info, "printer", handedOver
+	}
 	return s
 }
 
@@ -79,6 +84,9 @@ var marks = map[State]string{
 
 func (j *Job) mark() screen.Mark {
 	s := j.says()
+	if j.Why == Unconfirmed {
+		return screen.Mark{Kind: s.Kind, Icon: s.Icon, Text: handedOver}
+	}
 	return screen.Mark{Kind: s.Kind, Icon: s.Icon, Text: marks[j.State]}
 }
 
