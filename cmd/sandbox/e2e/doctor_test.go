@@ -201,7 +201,7 @@ func (w *world) signs(t *testing.T) {
 	w.staffIn(t, p, "security")
 	eventually(t, "the county hears of it", func() bool {
 		p.open(t, "/signature/keys")
-		return strings.Contains(p.text(t), "等安全管理员核准")
+		return strings.Contains(p.text(t), "待安全管理员核准")
 	})
 	p.press(t, leading("/signature/key/"))
 	p.holds(t, officeLimits)

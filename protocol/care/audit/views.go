@@ -89,7 +89,7 @@ func (t titles) mine() care.View {
 		}
 		l.Saw(me, len(found))
 		for _, d := range found {
-			table := screen.Table{Caption: d.Value.On.In(care.Zone).Format("2006-01-02"), Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "操作内容"}}}
+			table := screen.Table{Caption: d.Value.On.In(care.Zone).Format("2006-01-02"), Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "操作内容"}}}
 			for _, e := range d.Value.Entries {
 				name, err := staffName(l, e.Actor)
 				if err != nil {
@@ -189,7 +189,7 @@ func (t titles) staff() care.View {
 // rows tells a day to who audits.
 func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom string) (DayRows, error) {
 	out := DayRows{More: d.More, Table: screen.Table{Caption: d.On.In(care.Zone).Format("2006-01-02") + " " + whom,
-		Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "操作内容"}, {Label: "结果"}, {Label: "次数", Numeric: true}}}}
+		Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "操作内容"}, {Label: "结果"}, {Label: "次数", Numeric: true}}}}
 	for i := range d.Entries {
 		e := &d.Entries[i]
 		if !wanted(e) {
@@ -246,7 +246,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 func alerts() care.View {
 	return care.Show(care.View{Name: "audit.alerts", Roles: readers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in findInput) (AlertsPage, error) {
 		page := AlertsPage{Find: screen.Field{Name: "actor", Label: "按员工查询", Hint: "工号", Type: "search", Value: in.Actor},
-			Done: screen.Table{Caption: "已核查记录", Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "告警原因"}, {Label: "结果"}}, Empty: &screen.Empty{Icon: "inbox", Title: "还没有"}}}
+			Done: screen.Table{Caption: "已核查记录", Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "告警原因"}, {Label: "结果"}}, Empty: &screen.Empty{Icon: "inbox", Title: "还没有"}}}
 		for _, state := range []string{"open", "reviewed"} {
 			all, err := care.Collect[Alert](l, protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}, Latest: state != "open", Limit: 100})
 			if err != nil {

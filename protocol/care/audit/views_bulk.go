@@ -37,7 +37,7 @@ type bulkInput struct {
 }
 
 var bulkMarks = map[care.BulkState]screen.Mark{
-	care.BulkAsked: {Kind: screen.Calm, Text: "等批准"}, care.BulkApproved: {Kind: screen.Good, Text: "已批准"},
+	care.BulkAsked: {Kind: screen.Calm, Text: "待审批"}, care.BulkApproved: {Kind: screen.Good, Text: "已批准"},
 	care.BulkRefused: {Kind: screen.Bad, Text: "没有同意"}, care.BulkLapsed: {Kind: screen.Info, Text: "没有人决定，已过期"},
 }
 
@@ -45,7 +45,7 @@ var bulkMarks = map[care.BulkState]screen.Mark{
 func bulkPage() care.View {
 	return care.Show(care.View{Name: "audit.bulk", Roles: care.Roles(care.Askers, care.Security, care.Auditor), Purpose: care.ForOperations}, func(l *care.Look, in bulkInput) (BulkPage, error) {
 		page := BulkPage{Table: screen.Table{Caption: "批量调阅申请", Empty: &screen.Empty{Icon: "inbox", Title: "还没有申请"},
-			Columns: []screen.Column{{Label: "时间"}, {Label: "谁"}, {Label: "用途"}, {Label: "人数上限", Numeric: true}, {Label: "截止日期"}, {Label: "结果"}}}}
+			Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "用途"}, {Label: "人数上限", Numeric: true}, {Label: "截止日期"}, {Label: "结果"}}}}
 		var err error
 		if page.Most, err = care.BulkMost(l); err != nil {
 			return page, err

@@ -98,13 +98,13 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 		{Value: ByCard, Label: "本人刚在自助机上登录", Note: "刷身份证或输入密码，半小时内", Checked: in.Leave == ByCard},
 		{Value: ByWord, Label: "当面问过，同意", Note: "由您作证", Checked: in.Leave == ByWord},
 		{Value: ByEmergency, Label: "昏迷或说不清话，来不及问", Note: "对方县会有人核查", Checked: in.Leave == ByEmergency}}}
-	out.Words = screen.Field{Name: "words", Label: "紧急时写明发生了什么", Type: "textarea", Value: in.Words, MaxLength: 200, Optional: true}
+	out.Words = screen.Field{Name: "words", Label: "紧急情况说明", Type: "textarea", Value: in.Words, MaxLength: 200, Optional: true}
 	return out, err
 }
 
 // askTable lists what was asked from here, the newest on top. It names nobody whose record did not come.
 func askTable(l *care.Look) (screen.Table, error) {
-	t := screen.Table{Caption: "跨县调阅记录", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "哪个县"}, {Label: "调阅原因"}, {Label: "状态"}},
+	t := screen.Table{Caption: "跨县调阅记录", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "档案所在县"}, {Label: "调阅原因"}, {Label: "状态"}},
 		Empty: &screen.Empty{Icon: "search", Title: "还没有查过", Text: "取来的资料保留一天，到时自动清除"}}
 	asks, err := care.Collect[Ask](l, protocol.Query{Kind: KindAsk, Index: "all", Latest: true, Limit: rowsRead})
 	for i := 0; i < len(asks) && len(t.Rows) < rowsShown && err == nil; i++ {

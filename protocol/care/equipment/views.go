@@ -198,7 +198,7 @@ func one() care.View {
 				{Key: "出现时间", Value: minute(r.Opened)}, {Key: "当前处理人", Value: owners[r.Owner]}, {Key: "处理期限", Value: minute(r.Due)}}},
 			Owner: screen.Field{Name: "owner", Label: "当前处理人", Type: "select", Value: cmp.Or(in.Owner, string(r.Owner))},
 			Due:   screen.Field{Name: "due", Label: "处理期限", Type: "date", Value: cmp.Or(in.Due, date(r.Due)), Width: 14},
-			Text:  screen.Field{Name: "text", Label: "做了什么", Hint: "例如“已打电话给厂家，周四来修”。不要写病人的名字", Value: in.Text, Optional: true, MaxLength: 300},
+			Text:  screen.Field{Name: "text", Label: "处理记录", Hint: "例如“已打电话给厂家，周四来修”。不要写病人的名字", Value: in.Text, Optional: true, MaxLength: 300},
 		}
 		if r.State == "open" {
 			page.Advice = rule.advice
@@ -208,7 +208,7 @@ func one() care.View {
 		for _, o := range []Owner{OfStation, OfVendor, OfCounty} {
 			page.Owner.Options = append(page.Owner.Options, screen.Option{Value: string(o), Label: owners[o]})
 		}
-		page.Notes = screen.Table{Caption: "处理经过", Columns: columns("时间", "谁", "做了什么")}
+		page.Notes = screen.Table{Caption: "处理经过", Columns: columns("时间", "操作人", "处理记录")}
 		for _, n := range r.Notes {
 			page.Notes.Rows = append(page.Notes.Rows, screen.Row{Cells: []screen.Cell{{Text: minute(n.At)}, {Text: care.StaffLabel(l, n.By)}, {Text: n.Text}}})
 		}

@@ -63,7 +63,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		{"exam/enter", "-1", caretest.Show[EnterPage](s.station, doctor, "exam.entering", personInput{Person: grandma}), []string{"收缩压", `name="systolic"`}, []string{"Systolic"}},
 		{"exam/unassigned", "-1", caretest.Show[HeldList](s.station, doctor, "exam.unassigned", nil), []string{"已经超过 3 分钟"}, []string{"more than 3 minutes"}},
 		{"exam/assign", "-1", caretest.Show[AssignPage](s.station, doctor, "exam.assigning", assignInput{held, "sdm"}), []string{"确认是这位居民"}, []string{"It is this resident"}},
-		{"exam/reading", "-moved", reading(wrong, ""), []string{"看错了人", "看那一条"}, []string{"See that one"}},
+		{"exam/reading", "-moved", reading(wrong, ""), []string{"看错了人", "查看关联记录"}, []string{"View the linked reading"}},
 		{"exam/reading", "-right", reading(right, "tlg"), []string{"原来记在另一位居民名下", "田老根"}, []string{"Was filed for another resident"}},
 		{"exam/reading", "-alarm", reading(alarming, ""), []string{"待处理危急值", "记错了人"}, []string{"Filed for the wrong person"}},
 		{"exam/reading", "-raw", reading(fine, ""), []string{"97.9 [degF]", "36.6111"}, []string{"As the device sent it"}},

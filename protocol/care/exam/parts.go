@@ -61,7 +61,7 @@ func (p ReadingPage) Source() screen.Summary { return screen.Summary{Title: "来
 
 // To leads to the observation that stands in this one's place, or stood there.
 func (ReadingPage) To(id care.ID) screen.Button {
-	return screen.Button{Label: "看那一条", Href: "/exam/reading/" + string(id)}
+	return screen.Button{Label: "查看关联记录", Href: "/exam/reading/" + string(id)}
 }
 
 // Late says that no reading came in time.

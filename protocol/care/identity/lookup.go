@@ -96,11 +96,11 @@ func lookupPage() care.View {
 				Fields: []screen.Field{
 					{Name: "type", Label: "证件类型", Type: "select", Value: in.Type, Options: optionsOf(care.Documents), Optional: true, Width: 20},
 					{Name: "number", Label: "证件号码", Value: in.Number, Width: 20, MaxLength: 30},
-					{Name: "why", Label: "为什么要查", Hint: "会留下记录，可以查到是谁查的", Value: in.Why, MaxLength: 100}},
+					{Name: "why", Label: "调阅原因", Hint: "会留下记录，可以查到是谁查的", Value: in.Why, MaxLength: 100}},
 				Choices: []screen.Choices{{Name: "agreed", Legend: "本人或监护人是否同意", Many: true,
 					Options: []screen.Option{{Value: "true", Label: "当面问过，同意", Checked: in.Agreed}}}}},
 			Table: screen.Table{Caption: "跨站调档记录",
-				Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "为什么要查"}, {Label: "状态"}},
+				Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "调阅原因"}, {Label: "状态"}},
 				Empty:   &screen.Empty{Icon: "search", Title: "还没有查过", Text: "资料在本站保留一天，到时自动清除"}},
 		}
 		found, err := care.Collect[Lookup](l, protocol.Query{Kind: KindLookup, Index: "all", Latest: true, Limit: rowsShown})

@@ -153,9 +153,9 @@ func glassList() care.View {
 		if out.Open, err = list("open", false); err != nil {
 			return out, err
 		}
-		out.Open.Caption, out.Open.Empty = "等待核查", &screen.Empty{Icon: "shield-check", Title: "没有等待核查的"}
+		out.Open.Caption, out.Open.Empty = "等待核查", &screen.Empty{Icon: "shield-check", Title: "暂无待核查记录"}
 		out.Done, err = list("reviewed", true)
-		out.Done.Caption, out.Done.Empty = "核查过的", &screen.Empty{Icon: "inbox", Title: "还没有"}
+		out.Done.Caption, out.Done.Empty = "已核查记录", &screen.Empty{Icon: "inbox", Title: "还没有"}
 		return out, err
 	})
 }

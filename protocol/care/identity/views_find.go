@@ -152,7 +152,7 @@ func registerForm() care.View {
 		if len(alike) > 0 {
 			out.Alike = residentTable(l, alike)
 			out.Alike.Caption = "资料相近的居民"
-			out.Ask = &screen.Choices{Name: "another", Legend: "是不是同一个人", Many: true, Options: []screen.Option{
+			out.Ask = &screen.Choices{Name: "another", Legend: "重复档案确认", Many: true, Options: []screen.Option{
 				{Value: "true", Label: "我核对过，是另一个人", Checked: in.Another}}}
 		}
 		return out, err

@@ -76,7 +76,7 @@ func entrustForm(person care.ID, next string) Form {
 			{Name: "relation", Legend: "代办人是本人的什么人", Options: optionsOf(kinship)},
 			{Name: "errands", Legend: "可以代办哪些事", Many: true, Options: append(optionsOf(errands), screen.Option{Value: guarded.Code, Label: guarded.Label, Note: "只有法院指定的监护人"})},
 			{Name: "lasts", Legend: "可以代办多久", Options: optionsOf(lasting)},
-			{Name: "basis", Legend: "本人是怎么表示的", Options: optionsOf(words)},
+			{Name: "basis", Legend: "授权方式", Options: optionsOf(words)},
 		},
 		Submit: screen.Button{Label: "登记代办人", Look: screen.Primary, Icon: "check", Key: "F2"},
 	}

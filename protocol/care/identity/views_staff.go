@@ -73,7 +73,7 @@ func withRoles(row []screen.Cell, roles []care.Role) []screen.Cell {
 
 func accountMark(s *care.StaffMember) *screen.Mark {
 	if len(s.Roles) == 0 {
-		return &screen.Mark{Kind: screen.Calm, Text: "等安全管理员分配身份"}
+		return &screen.Mark{Kind: screen.Calm, Text: "待分配角色"}
 	}
 	if s.Suspended {
 		return &screen.Mark{Kind: screen.Warn, Text: "已停用"}
@@ -135,7 +135,7 @@ func newStaff() care.View {
 			{Name: "login", Label: "登录名", Value: in.Login, Width: 12, MaxLength: 16}}, fields...)
 		return StaffPage{Work: &Form{
 			Action: "/do/identity.enrol-staff", Hidden: []screen.Hidden{{Name: "next", Value: "/identity/staff/{about}"}},
-			Fields: append(fields, passwordFields("第一个密码")...),
+			Fields: append(fields, passwordFields("初始密码")...),
 			Note:   &screen.Notice{Kind: screen.Info, Text: "第一个密码请当面告诉本人，本人第一次登录时要换掉。安全管理员分配身份以后才能登录。"},
 			Submit: screen.Button{Label: "新增", Look: screen.Primary, Icon: "user-plus", Key: "F2"},
 		}}, err
@@ -198,7 +198,7 @@ func (p *StaffPage) work(r protocol.Reader, s *care.StaffMember, here []screen.H
 	fields, err := typed.fields(r)
 	p.Work = &Form{Action: "/do/identity.edit-staff", Hidden: here, Fields: fields,
 		Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"}}
-	p.Reset = &Form{Action: "/do/identity.reset-password", Hidden: here, Fields: passwordFields("新的第一个密码"), Submit: screen.Button{Label: "重设密码"}}
+	p.Reset = &Form{Action: "/do/identity.reset-password", Hidden: here, Fields: passwordFields("新的初始密码"), Submit: screen.Button{Label: "重设密码"}}
 	if apart(s.Roles) {
 		p.Reset.Note = &screen.Notice{Kind: screen.Info, Text: "管理员的密码重设以后，账号先停用，由安全管理员核对本人后恢复。"}
 	}

@@ -31,8 +31,8 @@ func jobs() care.View {
 			return Jobs{}, err
 		}
 		done, err := rows(l, mostDone, Printed, Cancelled)
-		page := Jobs{Due: table("要打印的", due), Done: table("打印过的", done)}
-		page.Due.Empty = &screen.Empty{Icon: "printer", Title: "没有等着打印的", Text: "缺纸、没打出来的和不确定的会出现在这里"}
+		page := Jobs{Due: table("打印队列", due), Done: table("最近打印", done)}
+		page.Due.Empty = &screen.Empty{Icon: "printer", Title: "暂无打印任务", Text: "缺纸、没打出来的和不确定的会出现在这里"}
 		page.Done.Empty = &screen.Empty{Icon: "inbox", Title: "还没有打印过"}
 		return page, err
 	})

@@ -105,7 +105,7 @@ func labelOf(name string) string {
 
 func judge() care.Action {
 	return care.Do(care.Action{
-		Name: "record.judge", Title: "评一份病历", Roles: []care.Role{care.CountyDoctor}, Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.InCounty,
+		Name: "record.judge", Title: "病历评审", Roles: []care.Role{care.CountyDoctor}, Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.InCounty,
 	}, func(d *care.Deed, in Judgement) error {
 		v, err := review(d, in.Note)
 		if err != nil {

@@ -143,7 +143,7 @@ func (p *LeakPage) forms(in *leakInput, k *Leak, fresh bool) {
 		{Name: "from", Label: "从哪天", Type: "date", Optional: true, Value: in.From}, {Name: "to", Label: "到哪天", Type: "date", Optional: true, Value: in.To},
 		{Name: "site", Label: "涉及站点（全部居民）", Hint: "填写站点编号，例如整台机器丢失时", MaxLength: 20, Optional: true, Value: in.Site},
 		{Name: "people", Label: "或者逐个写上", Hint: "居民编号或身份证号，一行一个", Type: "textarea", MaxLength: mostWords, Optional: true, Value: in.People}}
-	p.Spare = &screen.Field{Name: "spared", Label: "为什么不会造成危害", Type: "textarea", MaxLength: mostFact, Value: in.Spared}
+	p.Spare = &screen.Field{Name: "spared", Label: "无危害的判定依据", Type: "textarea", MaxLength: mostFact, Value: in.Spared}
 }
 
 // Letter is the report to the authority, as it is printed and signed.

@@ -80,7 +80,7 @@ func markOf(k *Key, now time.Time) screen.Mark {
 		return screen.Mark{Kind: screen.Warn, Text: "证书已到期"}
 	}
 	return map[State]screen.Mark{
-		Asked:    {Kind: screen.Warn, Text: "等安全管理员核准"},
+		Asked:    {Kind: screen.Warn, Text: "待安全管理员核准"},
 		Approved: {Kind: screen.Calm, Text: "正在签发"},
 		Good:     {Kind: screen.Good, Text: "可以签名"},
 		Ended:    {Kind: screen.Info, Text: "证书已停用"},
