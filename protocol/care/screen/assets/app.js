@@ -35,7 +35,7 @@
   // alone while somebody writes; function keys work everywhere. Escape closes an input method's
   // candidate list, so it never leaves a field or a form that has been changed.
   let edited = false;
-  document.addEventListener('input', (e) => { edited ||= !!e.target.closest?.('form[action^="/do/"]'); });
+  document.addEventListener('input', (e) => { edited = edited || !!e.target.closest?.('form[action^="/do/"]'); });
   const writes = (el) => el && (el.isContentEditable || /^(TEXTAREA|SELECT)$/.test(el.tagName) ||
     (el.tagName === 'INPUT' && !/^(radio|checkbox|button|submit)$/.test(el.type)));
   document.addEventListener('keydown', (e) => {
@@ -218,7 +218,7 @@
     };
     // Not an <audio>: a browser loads none for a hidden page on which nothing was heard yet.
     const sound = async (address) => {
-      speaker ??= new AudioContext();
+      speaker = speaker || new AudioContext();
       await speaker.resume();
       const note = speaker.createBufferSource();
       note.buffer = await speaker.decodeAudioData(await (await fetch(address)).arrayBuffer());

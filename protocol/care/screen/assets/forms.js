@@ -30,7 +30,7 @@
       for (const [name, value] of new FormData(this.form)) {
         if (typeof value === 'string' && !secrets.includes(name)) this.unsaved.append(name, value);
       }
-      this.deadline ||= Date.now() + maxDelayMs;
+      this.deadline = this.deadline || Date.now() + maxDelayMs;
       this.schedule(Math.min(pauseMs, this.deadline - Date.now()));
     }
 

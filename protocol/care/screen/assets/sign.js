@@ -43,7 +43,7 @@
     // move keeps a point where the finger went on a little: more tells nobody anything.
     move(e) {
       if (!this.line) return;
-      const [x, y] = this.at(e), [a, b] = this.line.at(-1);
+      const [x, y] = this.at(e), [a, b] = this.line[this.line.length - 1];
       if (Math.hypot(x - a, y - b) < 3) return;
       this.line.push([x, y]);
       const sx = this.canvas.width / wide, sy = this.canvas.height / high;
