@@ -33,6 +33,8 @@ var specialFields = map[protocol.Kind]struct{ coded, text []string }{
 	"referral-summary":   {[]string{"diagnosis"}, []string{"results", "treatment", "plan"}},
 	"transfer-remark":    {nil, []string{"text"}},
 
+	"chronic-visit": {nil, []string{"otherSymptoms", "otherSigns", "tests", "details", "referralReason", "voided"}},
+
 	"consult-entry":          {nil, []string{"text"}},
 	"consult-interpretation": {nil, []string{"text"}},
 }

@@ -16,8 +16,8 @@ var valueSets = map[string][]screen.Option{
 	"mode":          options("clinic=门诊 home=家庭 phone=电话"),
 	"offScale":      options("HI=HI LO=LO"),
 	"salt":          options("light=轻 medium=中 heavy=重"),
-	"mood":          options("good=良好 fair=一般 poor=差"),
-	"compliance":    options("good=良好 fair=一般 poor=差"),
+	"mood":          options("good=良好 fair=一般||rating poor=差"),
+	"compliance":    options("good=良好 fair=一般||rating poor=差"),
 	"adherence":     options("regular=规律 intermittent=间断 none=不服药"),
 	"hypoglycaemia": options("none=无 occasional=偶尔 frequent=频繁"),
 	"sideEffect":    options("no=无 yes=有"),
@@ -31,6 +31,8 @@ var valueSets = map[string][]screen.Option{
 		blurred=视力模糊 infection=感染 numb-hands=手脚麻木 oedema=下肢水肿 weight-loss=体重明显下降`),
 	"dangerSigns": options(`consciousness=意识改变 headache=剧烈头痛或头晕 vomiting=呕吐 sight=视物模糊或眼痛
 		chest=胸闷或喘憋不能平卧 acetone=呼气有烂苹果味 pregnancy=妊娠或哺乳期指标偏高`),
+	"list": options(`overdue=逾期未随访 upcoming=近期应随访 called=已催访 lost=失访或暂停 hypertension=高血压名册
+		diabetes=糖尿病名册`),
 	"result": options(`agreed=同意来访 later=稍后再联系 wrong-number=号码有误 refused=拒绝来访 away=长期外出
 		restored=恢复催访`),
 }
@@ -57,7 +59,12 @@ func Number(field, code string) int {
 }
 
 // Label is the Chinese of a code, or the code itself if it is unknown.
-func Label(field, code string) string {
+func Label(field, code string) string { return chinese(wordKey(field, code)) }
+
+// chinese drops the suffix that gives 一般 a translation of its own.
+func chinese(keys string) string { return strings.ReplaceAll(keys, "||rating", "") }
+
+func wordKey(field, code string) string {
 	if n := Number(field, code); n > 0 {
 		return valueSets[field][n-1].Label
 	}

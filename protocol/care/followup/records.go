@@ -84,11 +84,12 @@ type Findings struct {
 	Mood           string           `json:"mood,omitempty"`       // 心理调整: good, fair, poor
 	Compliance     string           `json:"compliance,omitempty"` // 遵医行为: good, fair, poor
 	Tests          string           `json:"tests,omitempty"`
-	Adherence      string           `json:"adherence,omitempty"`     // regular, intermittent, none
-	Hypoglycaemia  string           `json:"hypoglycaemia,omitempty"` // none, occasional, frequent
-	SideEffect     string           `json:"sideEffect,omitempty"`    // no, yes
-	Complication   string           `json:"complication,omitempty"`  // new or worse: no, yes
-	Details        string           `json:"details,omitempty"`       // of the side effect or complication
+	Examined       string           `json:"examined,omitempty" form:"day"` // date of the yearly examination
+	Adherence      string           `json:"adherence,omitempty"`           // regular, intermittent, none
+	Hypoglycaemia  string           `json:"hypoglycaemia,omitempty"`       // none, occasional, frequent
+	SideEffect     string           `json:"sideEffect,omitempty"`          // no, yes
+	Complication   string           `json:"complication,omitempty"`        // new or worse: no, yes
+	Details        string           `json:"details,omitempty"`             // of the side effect or complication
 	ReferralReason string           `json:"referralReason,omitempty"`
 	ReferralPlace  string           `json:"referralPlace,omitempty"`
 }
@@ -104,9 +105,9 @@ type Drug struct {
 type Outcome struct {
 	Condition string `json:"condition"`
 	Class     string `json:"class"`
-	Control   string `json:"control"` // of the measurement alone: Controlled, Uncontrolled or Unassessed
-	Target    string `json:"target"`  // <140/90 mmHg
-	Next      string `json:"next"`    // yyyy-mm-dd
+	Control   string `json:"control"`   // of the measurement alone: Controlled, Uncontrolled or Unassessed
+	Target    string `json:"target"`    // <140/90 mmHg
+	Next      string `json:"nextVisit"` // yyyy-mm-dd
 }
 
 // Visit is one follow-up for all of a resident's registers. Its only later change is being voided.

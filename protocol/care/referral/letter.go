@@ -170,7 +170,11 @@ func (ports Ports) send(d *care.Deed, head *protocol.Head) error {
 		p.Site = cmp.Or(patient.Home, p.Site)
 	}
 	task := p.task(care.Scheduler, protocol.County, "有转诊申请，请接收并预约")
-	if err := cmp.Or(p.save(d), task.Open(d, p.intakeTask())); err != nil || v.Case == "" {
+	err := cmp.Or(p.save(d), task.Open(d, p.intakeTask()))
+	if err == nil && ports.Sent != nil {
+		err = ports.Sent(d, v.Person, v.Recipient, v.Urgent)
+	}
+	if err != nil || v.Case == "" {
 		return err
 	}
 	return ports.Link(d, v.Case, p.Path())
@@ -193,6 +197,9 @@ func (ports Ports) formView() care.View {
 	return care.Show(v, func(l *care.Look, in formInput) (FormPage, error) {
 		l.Saw(in.Person, 1)
 		o, originErr := ports.origin(l, l.Actor, in.Person, in.Case)
+		if in.Case == "" && ports.Pending != nil {
+			o, originErr = ports.Pending(l, in.Person)
+		}
 		to := screen.Field{Name: "department", Label: "接收科室", Type: "select", Options: []screen.Option{{Label: "请选择"}}}
 		found, err := care.Collect[department](l, protocol.Query{Kind: kindDepartment, Index: "all"})
 		for _, f := range found {

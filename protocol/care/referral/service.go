@@ -32,6 +32,10 @@ type Ports struct {
 	Book func(d *care.Deed, person, slot care.ID) (care.ID, error)
 	// Booking reads an appointment, or the one that it was rescheduled to.
 	Booking func(r protocol.Reader, appointment care.ID) (Booking, error)
+	// Pending gives the text for a letter that a follow-up visit called for, if any. It may be nil.
+	Pending func(r protocol.Reader, person care.ID) (Origin, error)
+	// Sent is told of each signed letter. It may be nil.
+	Sent func(d *care.Deed, person care.ID, recipient string, urgent bool) error
 }
 
 // Origin is the consultation that a referral comes from.

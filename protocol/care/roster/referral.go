@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/followup"
 	"xiangyi/protocol/care/referral"
 )
 
@@ -16,6 +17,11 @@ func referrals() care.Service {
 		Book:  appointment.BookSlot,
 		Origin: func(r protocol.Reader, who care.Actor, id care.ID) (referral.Origin, error) {
 			draft, err := consult.DraftReferral(r, who, id)
+			return referral.Origin(draft), err
+		},
+		Sent: followup.Referred,
+		Pending: func(r protocol.Reader, person care.ID) (referral.Origin, error) {
+			draft, err := followup.DraftReferral(r, person)
 			return referral.Origin(draft), err
 		},
 		Booking: func(r protocol.Reader, id care.ID) (referral.Booking, error) {

@@ -61,6 +61,7 @@ func independent() []care.Service {
 		report.Service(),
 		consultation(),
 		referrals(),
+		followUps(),
 		media.Service(),
 		printing.Service(),
 		speech.Service(),

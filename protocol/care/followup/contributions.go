@@ -1,0 +1,80 @@
+package followup
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+func contributions() []care.Contribution {
+	return []care.Contribution{
+		care.ChartLink{Label: "慢病随访", Icon: "calendar-check", Path: personPath},
+		care.ChartSummary{Panel: care.ChartDue, Items: dueItems},
+		care.ChartSummary{Panel: care.ChartProblems, Items: problems},
+		care.ChartTimeline{Label: "慢病随访", Icon: "calendar-check", Kind: KindVisit, Item: timelineItem},
+		care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindEnrolment, KindVisit, KindCall}},
+	}
+}
+
+func dueItems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
+	p, err := loadPatient(r, person, dayOf(r.Now()))
+	if err != nil || len(p.enrolments) == 0 {
+		return nil, err
+	}
+	return []care.ChartItem{
+		{At: midnight(p.nextDue()), Title: "慢病随访", Path: formPath + string(person)},
+		{At: midnight(p.examinationDue()), Title: "慢病年度体检", Path: personPath + string(person)},
+	}, nil
+}
+
+func problems(r protocol.Reader, person care.ID) (out []care.ChartItem, err error) {
+	found, err := care.Collect[Enrolment](r, byPerson(KindEnrolment, person, 0))
+	for _, f := range found {
+		if e := f.Value; e.EndReason != "error" {
+			out = append(out, care.ChartItem{At: midnight(e.Since), Title: Label("condition", e.Condition), Path: personPath + string(person)})
+		}
+	}
+	return out, err
+}
+
+func timelineItem(_ protocol.Reader, rec *protocol.Record) (care.ChartItem, error) {
+	var v Visit
+	var into any = &v
+	if care.Protected(rec.Head()) { // masked numbers do not decode
+		into = &struct {
+			Date *string `json:"date"`
+		}{&v.Date}
+	}
+	if err := protocol.Decode(rec.Head().Value, into); err != nil {
+		return care.ChartItem{}, err
+	}
+	item := care.ChartItem{At: midnight(v.Date), Title: "慢病随访", Detail: v.Readings(), Path: visitPath + string(rec.Ref.ID)}
+	other := slices.IndexFunc(v.Outcomes, func(o Outcome) bool { return o.Class != Controlled })
+	switch {
+	case v.Voided != "":
+		item.Detail, item.Status = "", "已作废"
+	case len(v.Refer) > 0:
+		item.Status, item.Level = "需转诊", care.ChartCritical
+	case other >= 0:
+		item.Status, item.Level = Label("class", v.Outcomes[other].Class), care.ChartWarning
+	case len(v.Outcomes) > 0:
+		item.Status = Label("class", Controlled)
+	}
+	return item, nil
+}
+
+func workCounts(l *care.Look) ([]care.Count, error) {
+	if l.Actor.Role != care.Doctor {
+		return nil, nil
+	}
+	v, err := ownVillage(l)
+	if len(v.patients) == 0 {
+		return nil, err
+	}
+	lists := v.lists()
+	return []care.Count{
+		{Label: "逾期未随访", Icon: "calendar-x", Path: listPath, Count: len(lists["overdue"])},
+		{Label: "近期应随访", Icon: "calendar-check", Path: listPath + "?list=upcoming", Count: len(lists["upcoming"])},
+	}, err
+}

@@ -1,0 +1,290 @@
+package followup
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// patient is a resident with what the rules need of their history.
+type patient struct {
+	care.Person
+	id         care.ID
+	today      string
+	enrolments []Enrolment         // current ones, one a condition; none once the resident has died
+	visits     []care.Found[Visit] // newest first, without voided ones
+	calls      []care.Found[Call]  // newest first
+}
+
+const (
+	maxCalls     = 12
+	maxResidents = 100_000 // of one village
+)
+
+func byPerson(kind protocol.Kind, person care.ID, limit int) protocol.Query {
+	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true, Limit: limit}
+}
+
+// loadPatient reads a patient with their visits up to a day.
+func loadPatient(r protocol.Reader, id care.ID, day string) (*patient, error) {
+	p := &patient{today: day}
+	var err error
+	if p.id, err = care.Main(r, id); err != nil {
+		return p, err
+	}
+	found, err := care.Collect[Enrolment](r, byPerson(KindEnrolment, p.id, 0))
+	if err != nil || len(found) == 0 {
+		return p, err
+	}
+	if dead, err := care.Deceased(r, p.id); dead || err != nil {
+		return p, err
+	}
+	for _, f := range slices.Backward(found) {
+		if f.Value.Ended == "" && !p.has(f.Value.Condition) {
+			p.enrolments = append(p.enrolments, f.Value)
+		}
+	}
+	slices.SortFunc(p.enrolments, func(a, b Enrolment) int { return cmp.Compare(b.Condition, a.Condition) })
+	if p.Person, err = care.ReadOrNone[care.Person](r, care.ResidentRef(p.id)); err != nil {
+		return p, err
+	}
+	p.calls, err = care.Collect[Call](r, byPerson(KindCall, p.id, maxCalls))
+	return p, cmp.Or(err, p.loadVisits(r))
+}
+
+// loadVisits reads a year and the face-to-face visit before it. Specially protected visits must count too, so they are
+// unmasked: check care.NeedOpening before showing their free text.
+func (p *patient) loadVisits(r protocol.Reader) error {
+	q, yearAgo := byPerson(KindVisit, p.id, 0), p.yearAgo()
+	q.To = midnight(addDays(p.today, 1))
+	for rec, err := range care.Unmasked(r).Scan(q) {
+		if err != nil {
+			return err
+		}
+		f := care.Found[Visit]{Record: rec}
+		if err := protocol.Decode(rec.Head().Value, &f.Value); err != nil {
+			return err
+		}
+		if f.Value.Voided != "" {
+			continue
+		}
+		if p.visits = append(p.visits, f); f.Value.Date < yearAgo && f.Value.faceToFace() {
+			break
+		}
+	}
+	slices.SortStableFunc(p.visits, newestFirst)
+	return nil
+}
+
+func newestFirst(a, b care.Found[Visit]) int {
+	return cmp.Or(cmp.Compare(b.Value.Date, a.Value.Date), b.Value.At.Compare(a.Value.At))
+}
+
+// registered finds everybody who was ever on a register. It reads only the index.
+func registered(r protocol.Reader) (map[care.ID]bool, error) {
+	people := map[care.ID]bool{}
+	for rec, err := range r.Scan(protocol.Query{Kind: KindEnrolment, Index: "all", Shut: true, Limit: 1 << 30}) {
+		if err != nil {
+			return nil, err
+		}
+		id, err := care.Main(r, enrolledPerson(rec.Ref.ID))
+		if err != nil {
+			return nil, err
+		}
+		people[id] = true
+	}
+	return people, nil
+}
+
+// village is the living, registered patients whose home is one station.
+type village struct {
+	patients []*patient
+	withheld int // left out for lack of consent
+}
+
+func loadVillage(r protocol.Reader, site protocol.Site, registered map[care.ID]bool) (v village, err error) {
+	if len(registered) == 0 || site == "" {
+		return v, nil
+	}
+	q := protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(site)}, Shut: true, Limit: maxResidents}
+	for rec, err := range r.Scan(q) {
+		if err == nil && registered[rec.Ref.ID] {
+			err = v.add(r, site, rec.Ref.ID)
+		}
+		if err != nil {
+			return v, err
+		}
+	}
+	return v, nil
+}
+
+func (v *village) add(r protocol.Reader, site protocol.Site, id care.ID) error {
+	p, err := loadPatient(r, id, dayOf(r.Now()))
+	if err != nil || len(p.enrolments) == 0 || p.Home != site {
+		return err
+	}
+	consented, err := care.Consented(r, id, care.ConsentHealth)
+	if consented {
+		v.patients = append(v.patients, p)
+	} else {
+		v.withheld++
+	}
+	return err
+}
+
+// ownSite is the station of a village doctor, also in the portal.
+func ownSite(l *care.Look) (protocol.Site, error) {
+	if l.Site() != protocol.County {
+		return l.Site(), nil
+	}
+	me, readErr := care.ReadOrNone[care.StaffMember](l, care.StaffRef(l.Actor.ID))
+	place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(me.Organisation))
+	return place.Site, cmp.Or(readErr, err)
+}
+
+func ownVillage(l *care.Look) (village, error) {
+	site, siteErr := ownSite(l)
+	people, err := registered(l)
+	if err := cmp.Or(siteErr, err); err != nil {
+		return village{}, err
+	}
+	return loadVillage(l, site, people)
+}
+
+func (p *patient) yearAgo() string { return addMonths(p.today, -12) }
+
+func (p *patient) enrolment(condition string) *Enrolment {
+	for i := range p.enrolments {
+		if p.enrolments[i].Condition == condition {
+			return &p.enrolments[i]
+		}
+	}
+	return nil
+}
+
+func (p *patient) has(condition string) bool { return p.enrolment(condition) != nil }
+
+func (p *patient) risks() (out []string) {
+	for _, e := range p.enrolments {
+		out = append(out, e.Risks...)
+	}
+	return out
+}
+
+// last is the newest matching visit for a condition, or nil. A nil match takes any.
+func (p *patient) last(condition string, match func(*Visit) bool) *Visit {
+	for i := range p.visits {
+		if v := &p.visits[i].Value; v.Outcome(condition) != nil && (match == nil || match(v)) {
+			return v
+		}
+	}
+	return nil
+}
+
+func (p *patient) faceToFaceDue(condition string) string {
+	if v := p.last(condition, (*Visit).faceToFace); v != nil {
+		return addMonths(v.Date, rules.RoutineMonths)
+	}
+	// Somebody copied from an old paper register is due now, not lost.
+	e := p.enrolment(condition)
+	return max(e.Since, addMonths(dayOf(e.At), -rules.RoutineMonths))
+}
+
+// due is the next visit for a condition. A telephone visit never postpones the face-to-face one.
+func (p *patient) due(condition string) string {
+	due := p.faceToFaceDue(condition)
+	if v := p.last(condition, nil); v != nil {
+		return min(due, v.Outcome(condition).Next)
+	}
+	return due
+}
+
+// nextDue is the earliest due date of a registered patient.
+func (p *patient) nextDue() string {
+	due := p.due(p.enrolments[0].Condition)
+	for _, e := range p.enrolments[1:] {
+		due = min(due, p.due(e.Condition))
+	}
+	return due
+}
+
+func (p *patient) daysLate() int {
+	return int(midnight(p.today).Sub(midnight(p.nextDue())) / (24 * time.Hour))
+}
+
+// examinationDue is a year after the last examination, or after joining the first register.
+func (p *patient) examinationDue() string {
+	since, examined := p.today, ""
+	for _, e := range p.enrolments {
+		since = min(since, e.Since)
+	}
+	for i := range p.visits {
+		examined = max(examined, p.visits[i].Value.Examined)
+	}
+	return addMonths(cmp.Or(examined, since), 12)
+}
+
+// pendingCall is the last call, unless a visit followed it.
+func (p *patient) pendingCall() *Call {
+	if len(p.calls) == 0 || slices.ContainsFunc(p.visits, p.calls[0].Value.precedes) {
+		return nil
+	}
+	return &p.calls[0].Value
+}
+
+func (c *Call) precedes(v care.Found[Visit]) bool {
+	return v.Value.Date >= dayOf(c.At) && !v.Value.At.Before(c.At)
+}
+
+// worklist names the list that a registered patient is on, or is empty if nothing is due soon.
+func (p *patient) worklist() string {
+	late, call := p.daysLate(), p.pendingCall()
+	switch {
+	case late < -rules.UpcomingDays:
+		return ""
+	case late <= 0:
+		return "upcoming"
+	case call == nil && late > rules.LostDays:
+		return "lost"
+	case call == nil || call.Result == "restored":
+		return "overdue"
+	case rules.HiddenDays[call.Result] == 0:
+		return "lost"
+	case p.today < addDays(dayOf(call.At), rules.HiddenDays[call.Result]):
+		return "called"
+	}
+	return "overdue"
+}
+
+// Risk groups, in rising order.
+const (
+	riskRoutine = iota
+	riskUnknown
+	riskUncontrolled
+	riskReferred
+	riskHigh
+)
+
+func (p *patient) risk() (risk int) {
+	raise := func(to int, applies bool) {
+		if applies {
+			risk = max(risk, to)
+		}
+	}
+	for _, e := range p.enrolments {
+		v := p.last(e.Condition, nil)
+		if raise(riskUnknown, v == nil || !v.measured(e.Condition)); v == nil {
+			continue
+		}
+		raise(riskReferred, len(v.Refer) > 0)
+		raise(riskUncontrolled, v.hasSideEffect(e.Condition))
+		m := cmp.Or(p.last(e.Condition, func(v *Visit) bool { return v.measured(e.Condition) }), v)
+		raise(riskUncontrolled, m.Outcome(e.Condition).Control == Uncontrolled)
+		raise(riskHigh, p.daysLate() >= rules.RiskDays && (m.Urgent || m.pressureRaised() && len(p.risks()) > 0 ||
+			num(m.Glucose) >= rules.RiskGlucose || num(m.HbA1c) >= rules.RiskHbA1c))
+	}
+	return risk
+}

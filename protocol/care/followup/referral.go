@@ -1,0 +1,97 @@
+package followup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const taskReferral = "followup-referral"
+
+func taskRef(visit care.ID) protocol.Ref {
+	return protocol.Ref{Kind: care.KindTask, ID: "refer-" + visit}
+}
+
+func openReferralTask(d *care.Deed, id care.ID, v *Visit, home protocol.Site) error {
+	t := care.Task{
+		Reason: taskReferral, For: care.Doctor, Site: d.Site(), About: visitRef(id), Person: v.Person,
+		Path: visitPath + string(id), Words: "随访结果需要转诊",
+	}
+	if v.Urgent {
+		t.Words = "随访发现危急情况，请立即转诊"
+		return t.OpenEmergency(d, taskRef(id).ID)
+	}
+	if t.Site == protocol.County {
+		t.Site = cmp.Or(home, t.Site)
+	}
+	return t.Open(d, taskRef(id).ID, protocol.SiteScope(t.Site))
+}
+
+// resolve closes a referral task without a letter, as after calling an ambulance.
+func resolve(d *care.Deed, in NoteInput) error {
+	_, visitErr := ownVisit(d, in.Visit)
+	t, err := care.ReadOrNone[care.Task](d, taskRef(in.Visit))
+	if err := cmp.Or(visitErr, err); err != nil {
+		return err
+	}
+	if t.State != "open" {
+		return protocol.Refuse("no-task", "这次随访没有待处理的转诊")
+	}
+	return care.CloseTask(d, taskRef(in.Visit).ID, in.Note)
+}
+
+func referralTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
+	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
+	open, err := care.Collect[care.Task](r, q)
+	return slices.DeleteFunc(open, func(f care.Found[care.Task]) bool { return f.Value.Reason != taskReferral }), err
+}
+
+// ReferralDraft is the text of a referral letter.
+type ReferralDraft struct {
+	Person                                care.ID
+	Diagnosis, Illness, Treatment, Reason string
+	Urgent                                bool
+}
+
+// DraftReferral words the most pressing visit that awaits referral. It is empty if the reader may see none.
+func DraftReferral(r protocol.Reader, person care.ID) (ReferralDraft, error) {
+	tasks, err := referralTasks(r, person)
+	if len(tasks) == 0 {
+		return ReferralDraft{}, err
+	}
+	urgent := slices.IndexFunc(tasks, func(f care.Found[care.Task]) bool { return f.Value.Now })
+	v, err := care.ReadOrNone[Visit](r, tasks[max(urgent, 0)].Value.About)
+	if _, protected := protocol.AsRefusal(err); protected {
+		return ReferralDraft{Urgent: urgent >= 0}, nil
+	}
+	var conditions []string
+	for _, o := range v.Outcomes {
+		conditions = append(conditions, Label("condition", o.Condition))
+	}
+	illness := []string{v.Date, v.Readings(), v.OtherSymptoms, v.OtherSigns, v.Details}
+	for _, code := range v.Symptoms {
+		illness = append(illness, Label("symptoms", code))
+	}
+	return ReferralDraft{
+		Person:    person,
+		Diagnosis: strings.Join(conditions, "、"),
+		Illness:   strings.Join(present(illness...), "；"),
+		Treatment: strings.Join(drugLines(v.Drugs), "；"),
+		Reason:    strings.Join(v.Refer, "；"),
+		Urgent:    v.Urgent,
+	}, err
+}
+
+// Referred closes the tasks that a signed letter answers. A routine letter leaves an urgent task open.
+func Referred(d *care.Deed, person care.ID, recipient string, urgent bool) error {
+	tasks, err := referralTasks(d, person)
+	for _, t := range tasks {
+		if err == nil && (urgent || !t.Value.Now) {
+			err = care.CloseTask(d, t.Ref.ID, recipient)
+		}
+	}
+	return err
+}

@@ -1,0 +1,122 @@
+package followup
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const visitsPerPage = 12
+
+type personInput struct {
+	care.AboutPerson
+	Page int `json:"page,omitzero"`
+}
+
+// PersonPage is a resident's registers and visits.
+type PersonPage struct {
+	ID             care.ID
+	MayEdit        bool
+	Registers      []Register
+	ExaminationDue string // empty if they are on no register
+	Visits         screen.Table
+}
+
+// Register is a resident's standing in one register, with the forms that change it.
+type Register struct {
+	Condition, Name  string
+	Due, Target      string // empty unless enrolled
+	Ended, EndReason string
+	Fields           []screen.Field
+	Risks            screen.Choices
+	End              screen.Field
+}
+
+func personPage(l *care.Look, in personInput) (PersonPage, error) {
+	l.Saw(in.Person, 1)
+	p, loadErr := loadPatient(l, in.Person, dayOf(l.Now()))
+	dead, err := care.Deceased(l, in.Person)
+	page := PersonPage{ID: in.Person, MayEdit: l.Actor.Role == care.Doctor && !dead}
+	if err := cmp.Or(loadErr, err); err != nil {
+		return page, err
+	}
+	for _, c := range valueSets["condition"] {
+		former, err := care.ReadOrNone[Enrolment](l, enrolmentRef(in.Person, c.Value))
+		if err != nil {
+			return page, err
+		}
+		page.Registers = append(page.Registers, p.register(c.Value, &former))
+	}
+	if len(p.enrolments) > 0 {
+		page.ExaminationDue = p.examinationDue()
+	}
+	page.Visits, err = visitTable(l, in)
+	return page, err
+}
+
+func (p *patient) register(condition string, former *Enrolment) Register {
+	e, since := cmp.Or(p.enrolment(condition), former), p.today
+	r := Register{
+		Condition: condition, Name: Label("condition", condition), Ended: e.Ended, EndReason: Label("endReason", e.EndReason),
+		Risks: choices("risks", "高危病史", e.Risks), End: coded("endReason", "终止管理原因", "").Field,
+	}
+	if p.has(condition) {
+		r.Due, since = p.due(condition), e.Since
+		_, r.Target = p.control(condition, &Findings{Date: p.today})
+	}
+	r.Risks.Apart, r.End.Apart = condition, condition
+	r.Fields = []screen.Field{
+		{Name: "since", Apart: condition, Label: "纳入管理日期", Type: "date", Value: since},
+		{Name: "diagnosed", Apart: condition, Label: "确诊年月", Value: e.Diagnosed, Optional: true},
+	}
+	return r
+}
+
+func choices(field, legend string, checked []string) screen.Choices {
+	c := screen.Choices{Name: field, Legend: legend, Many: true, Options: slices.Clone(valueSets[field])}
+	for i := range c.Options {
+		c.Options[i].Checked = slices.Contains(checked, c.Options[i].Value)
+	}
+	return c
+}
+
+func visitTable(l *care.Look, in personInput) (screen.Table, error) {
+	t := screen.Table{
+		Columns: []screen.Column{{Label: "随访日期"}, {Label: "随访方式"}, {Label: "血压和血糖"}, {Label: "高血压"}, {Label: "2型糖尿病"}},
+		Empty:   &screen.Empty{Icon: "calendar-check", Title: "还没有随访记录"},
+	}
+	visits, err := care.Collect[Visit](care.Unmasked(l), byPerson(KindVisit, in.Person, 0)) // protection is checked below
+	visits, t.Pager = screen.Window(visits, visitsPerPage, in.Page, func(n int) string {
+		return fmt.Sprintf("%s%s?page=%d", personPath, in.Person, n)
+	})
+	for _, f := range visits {
+		v := &f.Value
+		cells := []screen.Cell{{Text: v.Date, Href: visitPath + string(f.Ref.ID)}, {Text: Label("mode", v.Mode)}, {}, {}, {}}
+		switch {
+		case care.NeedOpening(l, l.Actor, f.Head()) != nil:
+			cells[2].Text = "内容受特别保护"
+		case v.Voided != "":
+			cells[2].Text = "已作废"
+		default:
+			cells[2].Text, cells[3].Mark, cells[4].Mark = v.Readings(), v.Outcome(Hypertension).mark(), v.Outcome(Diabetes).mark()
+			if len(v.Refer) > 0 {
+				cells[2].Mark = &screen.Mark{Kind: screen.Bad, Text: "需转诊"}
+			}
+		}
+		t.Rows = append(t.Rows, screen.Row{Cells: cells})
+	}
+	return t, err
+}
+
+func (o *Outcome) mark() *screen.Mark {
+	if o == nil {
+		return nil
+	}
+	if o.Class == Controlled {
+		return &screen.Mark{Kind: screen.Good, Text: Label("class", o.Class)}
+	}
+	return &screen.Mark{Kind: screen.Warn, Text: Label("class", o.Class)}
+}

@@ -1,0 +1,69 @@
+package roster
+
+import (
+	"cmp"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/followup"
+	"xiangyi/protocol/care/identity"
+)
+
+// followUps connects chronic-disease follow-up to vital signs and to residents' telephone numbers.
+func followUps() care.Service {
+	return followup.Service(followup.Ports{
+		Readings:     followUpReadings,
+		FileReadings: fileFollowUpReadings,
+		Revealed:     identity.Revealed,
+		VoidReadings: func(d *care.Deed, visit care.ID, reason string) error {
+			return cmp.Or(exam.VoidTranscribed(d, visit+".v", reason), exam.VoidTranscribed(d, visit+".g", reason))
+		},
+	})
+}
+
+func followUpReadings(r protocol.Reader, person care.ID, day string) (followup.Findings, error) {
+	start, parseErr := time.ParseInLocation(time.DateOnly, day, care.Zone)
+	v, err := exam.ValuesOfDay(r, person, start)
+	return followup.Findings{Height: v.Height, Measurements: followup.Measurements{
+		Systolic: v.Systolic, Diastolic: v.Diastolic, Pulse: v.Pulse, Temperature: v.Temperature, Weight: v.Weight,
+		Glucose: v.FastingGlucose, RandomGlucose: v.OtherGlucose, OffScale: v.GlucoseOffScale,
+	}}, cmp.Or(parseErr, err)
+}
+
+// fileFollowUpReadings files the values that the day's readings lack. Those of a past visit are dated at its midnight.
+// Glucose that is not fasting is a second observation.
+func fileFollowUpReadings(d *care.Deed, visit care.ID, v *followup.Visit) error {
+	at, parseErr := time.ParseInLocation(time.DateOnly, v.Date, care.Zone)
+	known, err := followUpReadings(d, v.Person, v.Date)
+	if err := cmp.Or(parseErr, err); err != nil {
+		return err
+	}
+	if d.Now().Before(at.AddDate(0, 0, 1)) {
+		at = d.Now()
+	}
+	e := exam.Entry{Person: v.Person, At: at, Technique: "own-device"}
+	if v.Mode == "phone" {
+		e.Technique = "told"
+	}
+	other := e
+	if other.SugarOffScale = unlessSame(v.OffScale, known.OffScale); other.SugarOffScale == "" {
+		other.Sugar = unlessSame(v.RandomGlucose, known.RandomGlucose)
+	}
+	if v.Systolic != known.Systolic || v.Diastolic != known.Diastolic {
+		e.Systolic, e.Diastolic = v.Systolic, v.Diastolic
+	}
+	e.Pulse, e.Temperature = unlessSame(v.Pulse, known.Pulse), unlessSame(v.Temperature, known.Temperature)
+	if e.Sugar = unlessSame(v.Glucose, known.Glucose); e.Sugar != "" {
+		e.Meal = exam.Fasting
+	}
+	return cmp.Or(exam.Transcribe(d, visit+".v", e, unlessSame(v.Weight, known.Weight)), exam.Transcribe(d, visit+".g", other, ""))
+}
+
+func unlessSame[T ~string](value, known T) T {
+	if value == known {
+		return ""
+	}
+	return value
+}
