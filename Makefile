@@ -3,10 +3,15 @@ GO ?= go
 BIN := bin
 # Compiler and linker end soon, and need not tidy their memory: a fifth less processor where nothing is built yet.
 export GOFLAGS := $(GOFLAGS) '-toolexec=env GOGC=off GOMEMLIMIT=1GiB'
+PREFIX ?= /usr/local
+VERSION ?= 0.$(shell TZ=UTC git log -1 --date=format-local:%Y%m%d.%H%M%S --format=%cd 2>/dev/null || echo 0)
+DIST ?= dist
+ARCHS ?= amd64 arm64
+FORMATS ?= tar deb rpm
 # Packages under test at once: many wait for a county of theirs, and leave a processor to others.
 AT_ONCE := -timeout 30m -p $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
-.PHONY: demo help test check lint race scenarios compat bench soak e2e build story
+.PHONY: demo help test check lint race scenarios compat bench soak e2e build story install dist interop
 
 demo: ## a county on your desk: prints addresses and test accounts
 	$(GO) run ./cmd/sandbox
@@ -19,6 +24,14 @@ story: ## the main job, played end to end by outsiders
 
 build: ## the four programs, into bin/
 	$(GO) build -o $(BIN)/ ./cmd/station ./cmd/cloud ./cmd/sandbox ./cmd/xyctl
+
+install: ## the four programs, static, into PREFIX/bin (/usr/local)
+	CGO_ENABLED=0 $(GO) build -ldflags '-s -w -X xiangyi/cmd/internal/version.Release=$(VERSION)' \
+		-o "$(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))/bin/" ./cmd/station ./cmd/cloud ./cmd/sandbox ./cmd/xyctl
+
+dist: ## tarballs, deb and rpm for amd64 and arm64, into dist/; set VERSION, ARCHS, FORMATS or DIST to choose
+	GO="$(GO)" GOFLAGS="$$GOFLAGS -trimpath" VERSION="$(VERSION)" ARCHS="$(ARCHS)" FORMATS="$(FORMATS)" DIST="$(DIST)" \
+		deploy/package/build.sh
 
 test: ## every package, without the race detector and the long scenarios
 	$(GO) test -short -vet=off $(AT_ONCE) ./...
@@ -36,12 +49,19 @@ compat: ## API, data, backups and stations of the released commit still work
 # These drive separately built programs or compute for minutes, so they run without the race detector.
 SCENARIOS := cmd/sandbox/e2e cloud/connect/payment protocol/triage protocol/codec/picture cmd/sandbox/episode
 
+# The race detector needs cgo. Programs that the tests build keep the caller's setting, and so share its build cache.
+RACE = CGO_ENABLED=1 $(GO) test -race -vet=off -exec 'env CGO_ENABLED=$(CGO_ENABLED)'
+
 race: ## all other tests under the race detector, the long ones and the browser included
-	RELEASE_BEFORE=1 $(GO) test -race -vet=off $(AT_ONCE) $$($(GO) list ./... | grep -vx $(SCENARIOS:%=-e xiangyi/%))
-	$(GO) test -race -short -vet=off ./cloud/connect/payment
+	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx $(SCENARIOS:%=-e xiangyi/%))
+	$(RACE) -short ./cloud/connect/payment
 
 scenarios: ## 10,000 payments, calls, and every page in a browser
 	$(GO) test -vet=off -count=1 -p 2 -timeout 40m $(SCENARIOS:%=./%)
+
+interop: ## our formats against independent programs; .ci/install-peers installs them
+	PATH="$$PATH:$(CURDIR)/bin/tools" INTEROP=1 $(GO) test -vet=off -count=1 -run '^TestInterop' $(AT_ONCE) \
+		$$(git grep -l '^func TestInterop' -- '*_test.go' | sed 's|^|./|; s|/[^/]*$$||' | sort -u)
 
 e2e: ## the pages in a real browser (Chromium must be installed), and the story
 	REQUIRE_BROWSER=1 $(GO) test -count=1 -timeout 30m ./protocol/host/web/... ./cmd/sandbox/...

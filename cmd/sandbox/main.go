@@ -24,7 +24,6 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/internal/version"
 	"xiangyi/cmd/sandbox/control"
 	"xiangyi/cmd/sandbox/county"
@@ -79,8 +78,8 @@ func parse(args []string, usage io.Writer) (options, error) {
 	var o options
 	f := flag.NewFlagSet("sandbox", flag.ContinueOnError)
 	f.SetOutput(usage)
-	f.StringVar(&o.dir, "dir", "", "directory of the county (default .demo in the module)")
-	f.StringVar(&o.bin, "bin", "", "directory of ready programs station and cloud (default: build them)")
+	f.StringVar(&o.dir, "dir", "", "directory of the county (default: .demo in the source tree, else in the user's cache)")
+	f.StringVar(&o.bin, "bin", "", "directory of ready programs station and cloud (default: beside this one, else built)")
 	f.BoolVar(&o.keep, "keep", false, "go on with the county that is there")
 	f.BoolVar(&o.story, "story", false, "play the story and end")
 	f.BoolVar(&o.episode, "episode", false, "play an episode of online care and end")
@@ -111,26 +110,6 @@ func parse(args []string, usage io.Writer) (options, error) {
 		return o, errors.New("--json is for --story, --episode and --storm")
 	}
 	return o, nil
-}
-
-// place fills in where the county lies and builds its programs.
-func (o *options) place(ctx context.Context, say io.Writer) error {
-	if o.dir != "" && o.bin != "" {
-		return nil
-	}
-	module, err := programs.Module(ctx)
-	if err != nil {
-		return err
-	}
-	if o.dir == "" {
-		o.dir = filepath.Join(module, ".demo")
-	}
-	if o.bin != "" {
-		return nil
-	}
-	o.bin = filepath.Join(o.dir, "bin")
-	fmt.Fprintln(say, "Building station and cloud …")
-	return programs.Build(ctx, module, o.bin, "station", "cloud")
 }
 
 // blow lets a storm pass over a county of its own, in a directory that is removed afterwards when nothing was broken.

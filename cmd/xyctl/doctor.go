@@ -267,6 +267,7 @@ func (a *answer) ofStation() []finding {
 		add("mute", false, "its kiosk cannot read pages aloud", "install the Debian package "+s.Mute+" on its box; nothing has to be restarted",
 			"村站的屏幕不能朗读", "在盒子上安装 Debian 软件包 "+s.Mute+"，不用重启")
 	}
+	ofDenied(s.Denied, add)
 	ofMQTT(s.MQTT, s.Devices, add)
 	for _, d := range s.Devices {
 		if !d.Online && !d.Heard.IsZero() {

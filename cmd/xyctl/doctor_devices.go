@@ -23,3 +23,11 @@ func ofMQTT(fault string, devices []intake.Device, add func(code string, grave b
 		}
 	}
 }
+
+// ofDenied reports device files that the station's account may not open.
+func ofDenied(paths []string, add func(code string, grave bool, what, do, whatZH, doZH string)) {
+	const remedy = "usermod -aG dialout,video,lp xiangyi && systemctl restart xiangyi-station"
+	for _, path := range paths {
+		add("device-denied", true, "the station may not open "+path, "run "+remedy, "村站无权打开 "+path, "运行 "+remedy)
+	}
+}

@@ -114,6 +114,7 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"unread", true, func(all []answer) {
 			all[3].station.Unread = []station.Unread{{Path: "/var/lib/xiangyi/mqtt.unread/1", At: noon}}
 		}},
+		{"device-denied", true, func(all []answer) { all[3].station.Denied = []string{"/dev/ttyUSB0"} }},
 		{"mqtt", true, func(all []answer) { all[3].station.MQTT = "cannot assign requested address" }},
 		{"instrument-unreadable", true, func(all []answer) { all[3].station.Devices[0].Unreadable = "not JSON" }},
 		{"instrument", false, func(all []answer) { all[3].station.Devices[0].Online = false }},

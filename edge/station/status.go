@@ -34,6 +34,7 @@ type Status struct {
 	Records     protocol.Cursor `json:"records"` // Changes that this station knows of
 	Devices     []intake.Device `json:"devices"`
 	MQTT        string          `json:"mqtt,omitempty"`   // why MQTT devices cannot be served
+	Denied      []string        `json:"denied,omitempty"` // device files that it may not open
 	Unread      []Unread        `json:"unread,omitempty"` // what instruments had said and this disk does not give back
 	Head        HeadState       `json:"head"`             // of the county's proof log
 	Rows        store.RowState  `json:"rows"`             // by which records are found
@@ -81,7 +82,7 @@ func (s *Station) Status() (Status, error) {
 	}
 	st := Status{Site: s.Site, Machine: host, Heard: line.Heard, Head: s.heads.state(), Rows: s.rows.State(), Incarnation: fmt.Sprintf("%016x", uint64(s.store.Incarnation())), Line: line.Up,
 		Compared: line.Fresh.Compared, Equal: line.Fresh.Equal, Records: s.store.Last(), Devices: append(s.intake.Devices(), s.measured.Known(s.registry.States())...)}
-	st.MQTT = s.mqttFault()
+	st.MQTT, st.Denied = s.mqttFault(), s.deniedDevices()
 	c := s.clock.State()
 	st.Clock = Clock{c.Suspect, c.Error.Seconds()}
 	if s.speaker.Works() != nil {

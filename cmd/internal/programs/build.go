@@ -4,6 +4,7 @@ package programs
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -14,11 +15,14 @@ import (
 // Module finds the directory of the module that the working directory lies in: the sandbox is run from its source.
 func Module(ctx context.Context) (string, error) {
 	out, err := exec.CommandContext(ctx, "go", "env", "GOMOD").Output()
-	mod := strings.TrimSpace(string(out))
-	if err != nil || mod == "" || mod == os.DevNull {
-		return "", fmt.Errorf("find module: run this inside the source tree, or give --bin (%w)", err)
+	if err != nil {
+		return "", fmt.Errorf("find the source tree: %w", err)
 	}
-	return filepath.Dir(mod), nil
+	dir := filepath.Dir(strings.TrimSpace(string(out)))
+	if _, err := os.Stat(filepath.Join(dir, "cmd", "xyctl")); err != nil {
+		return "", errors.New("the working directory is outside the source tree")
+	}
+	return dir, nil
 }
 
 // Build builds some of the programs below cmd into a directory. What is there and up to date stays.

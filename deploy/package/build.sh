@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Builds static programs and packs them. Run it as "make dist", which documents the variables.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+mkdir -p "$DIST"
+out=$(cd "$DIST" && pwd)
+stage=$(mktemp -d)
+trap 'rm -rf "$stage"' EXIT
+
+PATH=$PATH:$PWD/bin/tools
+# Unoptimised, it compiles faster.
+command -v nfpm >/dev/null || GOBIN=$PWD/bin/tools "$GO" install -gcflags='all=-N -l -dwarf=false' \
+  github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
+
+for arch in $ARCHS; do
+  name=xiangyi_${VERSION}_linux_$arch
+  GOOS=linux GOARCH=$arch make --no-print-directory install PREFIX="$stage/$name" DESTDIR=
+  cp -R LICENSE README*.md CHANGELOG.md docs deploy "$stage/$name"
+  chmod -R u=rwX,go=rX "$stage/$name"
+  for format in $FORMATS; do
+    if [ "$format" = tar ]; then
+      tar -czf "$out/$name.tar.gz" --owner=0 --group=0 -C "$stage" "$name"
+    else
+      (cd "$stage/$name" && ARCH=$arch nfpm package -f deploy/package/nfpm.yaml -p "$format" -t "$out/$name.$format")
+    fi
+  done
+done
+cd "$out" && sha256sum "xiangyi_${VERSION}"_* >SHA256SUMS

@@ -1,0 +1,25 @@
+name: xiangyi
+arch: ${ARCH}
+version: ${VERSION}
+version_schema: none
+section: misc
+maintainer: The Xiangyi authors
+description: Offline-first services for village health stations, and their county cluster
+license: Apache-2.0
+suggests: [chromium, cage, espeak-ng, poppler-utils, ffmpeg]
+overrides:
+  deb: {depends: [passwd]}
+  rpm: {depends: [/usr/sbin/useradd]}
+scripts:
+  postinstall: deploy/package/postinstall.sh
+  preremove: deploy/package/preremove.sh
+contents:
+  - {src: bin/station, dst: /usr/bin/xiangyi-station}
+  - {src: bin/cloud, dst: /usr/bin/xiangyi-cloud}
+  - {src: bin/xyctl, dst: /usr/bin/xyctl}
+  - {src: deploy/systemd/*.service, dst: /usr/lib/systemd/system/}
+  - {src: deploy/package/chromium-policy.json, dst: /etc/chromium/policies/managed/xiangyi.json, type: config|noreplace}
+  - {src: deploy/monitoring, dst: /usr/share/xiangyi/monitoring, type: tree}
+  - {src: docs, dst: /usr/share/doc/xiangyi/manual, type: tree}
+  - {src: LICENSE, dst: /usr/share/doc/xiangyi/copyright}
+  - {dst: /etc/xiangyi, type: dir}
