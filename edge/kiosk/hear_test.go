@@ -179,6 +179,8 @@ var unspoken = map[string]string{
 	"/consult/mine":    byTranscript,
 	"/consult/renewal": byTranscript,
 	"/lecture":         byTranscript,
+	"/order":           byTranscript,
+	"/checkup":         byTranscript,
 	"/payment":         byTranscript,
 	"/referral":        byTranscript,
 	"/triage":          byTranscript,

@@ -4,6 +4,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/printing"
@@ -21,6 +22,7 @@ var orders = map[protocol.ActionName]func(c *protocol.Change) (printing.Order, e
 	prescription.Choose:      collectOrder,
 	prescription.Ask:         prescriptionOrder,
 	payment.ActPrint:         receiptOrder,
+	order.ActPrint:           preparationOrder,
 }
 
 func slipOrder(c *protocol.Change) (printing.Order, error) {
@@ -67,6 +69,12 @@ func receiptOrder(c *protocol.Change) (printing.Order, error) {
 	var p payment.Print
 	err := protocol.Decode(c.Writes[0].Value, &p)
 	return printing.Order{What: printing.Slip, About: c.About(), Copy: p.Copy}, err
+}
+
+func preparationOrder(c *protocol.Change) (printing.Order, error) {
+	var p order.Print
+	err := protocol.Decode(c.Writes[0].Value, &p)
+	return printing.Order{What: printing.Slip, About: order.Ref(p.Order), Copy: p.Copy}, err
 }
 
 // asks reports whether a person's deed asks for paper.

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
 )
@@ -20,6 +21,10 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 		if j.About.Kind == prescription.Kind {
 			slip, err = prescription.SlipOf(r, j.About.ID)
 			slip.QR = p.Address + slip.QR
+			return err
+		}
+		if j.About.Kind == order.KindRequest {
+			slip, err = order.SlipOf(r, j.About.ID)
 			return err
 		}
 		if j.About.Kind == payment.KindPrint {

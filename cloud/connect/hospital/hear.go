@@ -155,6 +155,8 @@ func (in *Inbox) read(ctx context.Context, m *hl7.Message) ([]deed, error) {
 	switch kind + "^" + event {
 	case "ORU^R01", "OUL^R21", "OUL^R22", "OUL^R23", "OUL^R24":
 		return in.reports(ctx, m)
+	case "ORM^O01", "OML^O21", "OMG^O19":
+		return in.orderStatus(ctx, m)
 	case "SIU^S12", "SIU^S23", "SIU^S24":
 		return in.slots(ctx, m, event)
 	case "SIU^S15", "SIU^S16", "SIU^S17":

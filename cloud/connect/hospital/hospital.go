@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
+	orders "xiangyi/protocol/care/order"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )
@@ -67,6 +68,10 @@ func (h *Hospital) Wants(c *protocol.Change) []int {
 			if protocol.Decode(w.Value, &a) == nil && trigger(a.State) != "" {
 				out = append(out, n)
 			}
+		case orders.KindRequest:
+			if transmitsOrder(w) {
+				out = append(out, n)
+			}
 		case appointment.KindSlot:
 			var s appointment.Slot
 			if protocol.Decode(w.Value, &s) == nil && s.State == appointment.SlotBlocking {
@@ -79,6 +84,9 @@ func (h *Hospital) Wants(c *protocol.Change) []int {
 
 // Letter implements connect.Connector.
 func (h *Hospital) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
+	if it.Ref.Kind == orders.KindRequest {
+		return h.orderLetter(r, it)
+	}
 	if it.Ref.Kind == appointment.KindSlot {
 		return h.keeping(r, it)
 	}

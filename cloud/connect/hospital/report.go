@@ -30,7 +30,11 @@ func (in *Inbox) reports(ctx context.Context, m *hl7.Message) ([]deed, error) {
 			out, err = append(out, refusal(m, &o.report, f)), cmp.Or(err, o.err)
 			continue
 		}
-		out = append(out, deed{name: report.Receive, input: &o.report})
+		events, readErr := in.compareWithOrders(ctx, o)
+		if readErr != nil {
+			return nil, readErr
+		}
+		out = append(append(out, deed{name: report.Receive, input: &o.report}), events...)
 		for _, pdf := range o.files {
 			for _, chunk := range report.Chunks(report.ReportID(o.report.Source, o.report.Number), pdf) {
 				files = append(files, deed{name: report.StoreChunk, input: chunk})
@@ -137,6 +141,7 @@ func (o *order) panel(g *group, m *hl7.Message, from sender) report.Incoming {
 	o.fail(g.state(m, c))
 	files := o.content(g, c)
 	p := c.AsPanel()
+	p.Order = g.placer()
 	if parent := g.obr.At(26, 1, 2, 1); parent != "" {
 		p.Key += "/" + parent
 	}

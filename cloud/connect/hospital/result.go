@@ -56,7 +56,7 @@ func (o *order) content(g *group, c *report.Content) (files []report.Attachment)
 			comments = append(comments, note)
 		}
 		narrative := (kind == "TX" || kind == "FT") && (c.Category == report.Imaging || l.obx.Field(3) == nil) ||
-			len(item.Value) > longText
+			len(item.Value) > longText || c.Category == report.Exam && isCheckupSummary(kind, item.Name)
 		switch {
 		case item.Status == report.Cancelled:
 			item.Value = ""

@@ -79,5 +79,5 @@ func Requests(sites []protocol.Site, passwords map[string]string) []care.Request
 	out = append(out, papers(enrolled, time.Now())...)
 	out = append(append(out, officer()), agreements(time.Now(), clinic, archive, carrier)...)
 	out = append(out, privacy.Baseline(roster.Services()))
-	return slices.Concat(out, prices(), healthAdvice(), routes(), payments(), consultations(enrolled), teleconsultations(), medicines(), pharmacies(time.Now()), appointment.Initial(sites...))
+	return slices.Concat(out, prices(), healthAdvice(), routes(), payments(), consultations(enrolled), teleconsultations(), orders(enrolled), medicines(), pharmacies(time.Now()), appointment.Initial(sites...))
 }

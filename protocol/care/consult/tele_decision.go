@@ -233,6 +233,7 @@ func decisionView() care.View {
 		case v.Action == "prescribe":
 			p.Prescribe = ref.ID
 		case v.Action == "examine":
+			panel.offerLink(l, "开检查单", "flask-conical", "/order/person/"+person+"?decision="+string(ref.ID))
 			panel.offerLink(l, "手工录入读数", "pencil", "/exam/enter/"+person)
 			panel.offerLink(l, "转医院检查", "hospital", p.Case.referPath())
 		default:

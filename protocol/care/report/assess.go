@@ -87,12 +87,17 @@ func (s *section) assess(item Item, p Patient) result {
 func results(c *Content, panels []Panel, p Patient) []result {
 	var out []result
 	for _, s := range split(c, panels) {
-		if len(s.items) == 0 && len(panels) > 1 && (s.Conclusion == "" || s.Status == Cancelled) {
-			s.items = []Item{{Code: s.Key, Name: s.Title, Status: s.Status}}
-		}
-		for _, item := range s.items {
-			out = append(out, s.assess(item, p))
-		}
+		out = append(out, s.results(p, len(panels) > 1)...)
+	}
+	return out
+}
+
+func (s section) results(p Patient, oneOfSeveral bool) (out []result) {
+	if len(s.items) == 0 && oneOfSeveral && (s.Conclusion == "" || s.Status == Cancelled) {
+		s.items = []Item{{Code: s.Key, Name: s.Title, Status: s.Status}}
+	}
+	for _, item := range s.items {
+		out = append(out, s.assess(item, p))
 	}
 	return out
 }

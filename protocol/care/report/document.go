@@ -40,12 +40,18 @@ func Document(person *care.Person, r *Report, copy *Print) Paper {
 		QRLines:  []string{"扫码或在村卫生站输入验证码，核对真伪", "验证码 " + care.ShowPaperCode(r.Code), "摘要 " + onPaper(eights(r.Digest))},
 		FileName: "report-" + care.ShowPaperCode(r.Code) + ".pdf", Created: copy.Asked,
 	}
-	all := results(&r.Content, r.Panels, cmp.Or(r.Patient, Patient{Birth: person.Birth, Sex: person.Sex}))
+	patient := cmp.Or(r.Patient, Patient{Birth: person.Birth, Sex: person.Sex})
+	all := results(&r.Content, r.Panels, patient)
 	if len(all) > 0 {
 		p.Columns = []Column{{Label: "项目", Width: 3}, {Label: "结果", Width: 2, Right: true}, {Label: "提示", Width: 1.2, Flag: true}, {Label: "单位", Width: 1.5}, {Label: "参考范围", Width: 2}}
 	}
-	for i := range all {
-		p.Rows = append(p.Rows, rowOf(&all[i]))
+	for _, s := range split(&r.Content, r.Panels) {
+		for i, result := range s.results(patient, len(r.Panels) > 1) {
+			if i == 0 && r.Category == Exam && len(r.Panels) > 1 {
+				p.Rows = append(p.Rows, []string{"【" + s.Title + "】", "", "", "", ""})
+			}
+			p.Rows = append(p.Rows, rowOf(&result))
+		}
 	}
 	for _, s := range [][2]string{{"结论", r.Conclusion}, {"备注", r.Comment}, {"未评估的内容", caveats(r, all)}} {
 		if s[1] != "" {

@@ -84,7 +84,7 @@ func (h *Held) identify(d *care.Deed) error {
 	}
 	if h.Wanted != "" {
 		person, why, err := whose(d, in)
-		if err == nil && why == "" {
+		if err == nil && why == "" && !in.OtherOrder {
 			h.Person = person
 			in.Patient, err = patientOf(d, person, in.Patient)
 		}
@@ -187,7 +187,7 @@ func attach() care.Action {
 		by := d.Actor.ID
 		if d.Actor.Role == care.System {
 			by = ""
-			if h.Wanted != in.Person || !sameName(p.Name, h.Paper.Name) {
+			if h.Why == heldOrder || h.Wanted != in.Person || !sameName(p.Name, h.Paper.Name) {
 				return protocol.Refuse("not-sure", "姓名或证件对不上，需要人工核对")
 			}
 		}

@@ -12,6 +12,7 @@ import (
 type Panel struct {
 	Key          string       `json:"key"` // the examination's code, qualified where it occurs more than once
 	Title        string       `json:"title"`
+	Order        string       `json:"order,omitempty"` // placer order number
 	Specimen     string       `json:"specimen,omitempty"`
 	Status       Status       `json:"status"`
 	Reviewer     string       `json:"reviewer,omitempty"`

@@ -41,8 +41,13 @@ func (Sheet) Explain() screen.Notice {
 	}
 }
 
-// PageTitle is the report's own.
-func (s Sheet) PageTitle() string { return s.Title }
+// PageTitle is the report's own, unless that lists the sections of a check-up.
+func (s Sheet) PageTitle() string {
+	if len(s.Sections) > 1 {
+		return "体检报告"
+	}
+	return s.Title
+}
 
 // PageTitle is the item's name.
 func (c Course) PageTitle() string { return c.Name }

@@ -24,6 +24,8 @@ type Incoming struct {
 	Station  protocol.Site `json:"station,omitempty"` // which station asked for it, if one did
 	Panels   []Panel       `json:"panels,omitempty"`  // with them it updates those panels; without, the whole report
 	Patient  Patient       `json:"patient,omitzero"`
+
+	OtherOrder bool `json:"otherOrder,omitzero"` // its placer order number is another patient's
 }
 
 // Limits of one report. A longer one belongs into a document beside it.
@@ -97,6 +99,9 @@ func receive() care.Action {
 		person, why, err := whose(d, &in)
 		if err != nil {
 			return err
+		}
+		if in.OtherOrder {
+			why = heldOrder
 		}
 		if why == "" {
 			why, err = file(d, &in, person, "", false)

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -145,6 +146,7 @@ func (s *section) agrees(old *section) bool {
 func (s section) over(old *section) section {
 	seen := append(slices.Clone(old.history()), s.fingerprint())
 	s.Seen = seen[max(0, len(seen)-maxSeen):]
+	s.Order = cmp.Or(s.Order, old.Order)
 	if old.Status == Cancelled {
 		return s
 	}

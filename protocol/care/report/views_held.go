@@ -30,6 +30,7 @@ type HeldRow struct {
 var heldWhy = map[string]string{
 	heldUnknown: "还没有登记这个人",
 	heldName:    "姓名和登记的不一样",
+	heldOrder:   "申请单号是另一个人的",
 	heldOther:   "以前的版本是另一个人的",
 	heldDiffers: "同一版本内容不同",
 	heldRefused: "消息被拒收，没有归档",
@@ -92,7 +93,7 @@ func (p MatchPage) PageTitle() string {
 	if p.Held.Refused || p.Person != "" {
 		return p.Held.Why
 	}
-	return "这是谁的报告"
+	return "匹配患者"
 }
 
 func heldList() care.View {
@@ -145,8 +146,8 @@ func matchPage() care.View {
 			l.Saw(h.Person, 1)
 			out := MatchPage{
 				Held: heldRow(in.Held, &h), Asked: in.Q != "",
-				Search: screen.Field{Name: "q", Label: "找人", Hint: "姓名、拼音首字母、手机号或证件末四位", Type: "search", Value: in.Q, MaxLength: 40},
-				People: screen.Choices{Name: "person", Legend: "这是谁的报告"},
+				Search: screen.Field{Name: "q", Label: "患者检索", Hint: "姓名、拼音首字母、手机号或证件末四位", Type: "search", Value: in.Q, MaxLength: 40},
+				People: screen.Choices{Name: "person", Legend: "匹配患者"},
 				Reason: screen.Field{Name: "reason", Label: "退回的原因，通知了医院的谁", Type: "text", MaxLength: 200},
 			}
 			if h.Why == heldDiffers {

@@ -38,6 +38,7 @@ type Sheet struct {
 	Disputed    bool // more came under its number, which could not be filed
 	Urgent      bool // it holds a danger that no doctor has handled
 	Attachments []AttachmentRow
+	Sections    []ResultTable // of a check-up, in place of Lines
 }
 
 type reportInput struct {
@@ -105,7 +106,8 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 	all := r.results()
 	s.Collected, s.Reviewer = r.Collected, strings.TrimSpace(r.ReviewerName+" "+r.Reviewer)
 	s.Items, s.Tally, s.Conclusion, s.Comment = len(all), tally(all), r.Conclusion, r.Comment
-	s.Lines = lines(all, pastItems(others), l.Actor.Role != care.Resident)
+	past, staff := pastItems(others), l.Actor.Role != care.Resident
+	s.Lines, s.Sections = lines(all, past, staff), checkupSections(s.ID, r, past, staff)
 	for _, line := range s.Lines {
 		if line.weight() > 0 {
 			s.Out = append(s.Out, line.Name)

@@ -15,6 +15,7 @@ const (
 	heldName    = "name-differs"    // the registered name is another
 	heldOther   = "other-person"    // an earlier version was somebody else's
 	heldDiffers = "version-differs" // this version is here already, and says something else
+	heldOrder   = "other-order"     // it answers another patient's order
 	heldRefused = "refused"         // the hospital was told that its message cannot be filed
 )
 

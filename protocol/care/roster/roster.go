@@ -62,6 +62,7 @@ func independent() []care.Service {
 		consultation(),
 		referrals(),
 		followUps(),
+		orders(),
 		media.Service(),
 		printing.Service(),
 		speech.Service(),

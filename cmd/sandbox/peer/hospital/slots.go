@@ -65,6 +65,7 @@ type agenda struct {
 	Slots     map[SlotID]*Slot      `json:"slots"`
 	Bookings  map[PlacerID]*Booking `json:"bookings"`
 	Number    int                   `json:"number"` // of the last filler id
+	Orders    []*Order              `json:"orders,omitempty"`
 	Outbox    []*Letter             `json:"outbox"`
 	Documents []*Document           `json:"documents,omitempty"`
 }

@@ -1,0 +1,223 @@
+package order
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// Application is the form behind the ServiceRequest of the same ID. Only the site that began it writes it, and not
+// after submission, so the countersignature stays valid.
+type Application struct {
+	Person care.ID `json:"person"`
+	Test
+	Answers  []Answer      `json:"answers,omitempty"`
+	Start    time.Time     `json:"start,omitzero"` // set on submission
+	Decision care.ID       `json:"decision,omitempty"`
+	By       care.ID       `json:"by"`
+	Site     protocol.Site `json:"site"`
+	At       time.Time     `json:"at"`
+	Rest     protocol.Rest `json:",unknown"`
+}
+
+// Answer is a suitability question with its reply, which is empty until it is given.
+type Answer struct {
+	Question string `json:"question"`
+	Reply    string `json:"reply,omitempty"`
+}
+
+// ByID names an application or its ServiceRequest.
+type ByID struct {
+	ID care.ID `json:"id"`
+}
+
+// StartInput is the input of order.start.
+type StartInput struct {
+	care.AboutPerson
+	Offering care.ID `json:"offering"`
+	Decision care.ID `json:"decision,omitempty"`
+}
+
+// AnswerInput is the input of order.answer.
+type AnswerInput struct {
+	ByID
+	Answer
+}
+
+// SubmitInput is the input of order.submit.
+type SubmitInput struct {
+	ByID
+	Start time.Time `json:"start"`
+}
+
+// NumberPrefix begins every placer order number.
+const NumberPrefix = "XY"
+
+const maxApplicationsADay = 30
+
+func (a *Application) reply(question string) string {
+	if i := slices.IndexFunc(a.Answers, func(q Answer) bool { return q.Question == question }); i >= 0 {
+		return a.Answers[i].Reply
+	}
+	return ""
+}
+
+// unanswered is the index of the next question, or -1.
+func (a *Application) unanswered() int {
+	return slices.IndexFunc(a.Answers, func(q Answer) bool { return q.Reply == "" })
+}
+
+// put writes a person's record, which also reaches the station where they ordered.
+func put(d *care.Deed, at protocol.Ref, person care.ID, site protocol.Site, record any) error {
+	draft := protocol.Draft{Ref: at, Subject: person}
+	if site != protocol.County {
+		draft.Scopes = []protocol.Scope{protocol.SiteScope(site)}
+	}
+	_, err := care.Write(d, draft, record)
+	return err
+}
+
+func admitted(d *care.Deed, offering, person care.ID) (*screening, error) {
+	o, err := offered(d, offering)
+	if err != nil {
+		return nil, err
+	}
+	s, err := screenFor(d, o, person, "")
+	return s, cmp.Or(err, care.NeedItem(d, o.Category.item()), care.NeedLiving(d, person), s.admit(d, d.Actor))
+}
+
+func (p Ports) start(d *care.Deed, in StartInput) error {
+	if !in.Person.Valid() {
+		return notFound()
+	}
+	s, err := admitted(d, in.Offering, in.Person)
+	if err == nil && in.Decision != "" {
+		err = p.MayFollow(d, d.Actor, in.Decision, in.Person)
+	}
+	if err != nil {
+		return err
+	}
+	n, err := care.Tally(d, protocol.Query{
+		Kind: KindApplication, Index: "person", Match: []string{string(in.Person)}, From: d.Now().Add(-day),
+	})
+	if err != nil {
+		return err
+	} else if n >= maxApplicationsADay {
+		return protocol.Refuse("too-many", "今天申请的次数太多了，请明天再试")
+	}
+	a := &Application{Person: in.Person, Test: s.Test, Decision: in.Decision, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
+	for _, q := range s.questions {
+		a.Answers = append(a.Answers, Answer{Question: q})
+	}
+	return put(d, ref(KindApplication, d.NewID()), a.Person, a.Site, a)
+}
+
+func notFound() error { return protocol.Refuse("no-order", "没有找到这张申请单").Offer("/") }
+
+func application(r protocol.Reader, id care.ID) (*Application, error) {
+	a, err := care.ReadOrNone[Application](r, ref(KindApplication, id))
+	if err == nil && a.Person == "" {
+		err = notFound()
+	}
+	return &a, err
+}
+
+// editable reports whether who may go on with the form here. Answers and price hold for a day.
+func (a *Application) editable(r protocol.Reader, who care.Actor) bool {
+	return a.Start.IsZero() && a.Site == r.Site() && a.By == who.ID && r.Now().Sub(a.At) < day
+}
+
+func draft(d *care.Deed, id care.ID) (*Application, error) {
+	a, err := application(d, id)
+	if err == nil {
+		err = care.NeedConsent(d, d.Actor, a.Person, care.ConsentHealth)
+	}
+	if err == nil && !a.editable(d, d.Actor) {
+		err = protocol.Refuse("not-editable", "这张申请单已经提交或过期，不能再改").Offer(sheetPath + string(id))
+	}
+	return a, err
+}
+
+func answer(d *care.Deed, in AnswerInput) error {
+	a, err := draft(d, in.ID)
+	if err := cmp.Or(err, needCode("reply", replies, in.Reply)); err != nil {
+		return err
+	}
+	i := slices.IndexFunc(a.Answers, func(q Answer) bool { return q.Question == in.Question })
+	if i < 0 {
+		return protocol.Refuse("bad-choice", "请从列出的选项里选择")
+	}
+	if a.Answers[i] = in.Answer; in.Question != askEmergency || in.Reply != "yes" {
+		return put(d, ref(KindApplication, in.ID), a.Person, a.Site, a)
+	}
+	s, err := a.freeze(d, in.ID, d.Now())
+	s.Status, s.Cause, s.Due = Cancelled, causeEmergency, time.Time{}
+	return cmp.Or(err, s.write(d), s.task(taskEmergency).OpenEmergency(d, s.taskID(taskEmergency)))
+}
+
+// freeze closes the form and returns its ServiceRequest, not yet written.
+func (a *Application) freeze(d *care.Deed, id care.ID, start time.Time) (*ServiceRequest, error) {
+	a.Start = start
+	return &ServiceRequest{
+		ID: id, Person: a.Person, Number: string(care.PaymentNumber(d, NumberPrefix, id)), Test: a.Test, Start: start,
+		By: a.By, Site: a.Site, At: d.Now(), Decision: a.Decision, Status: Requested, Changed: d.Now(), Due: d.Now(),
+	}, put(d, ref(KindApplication, id), a.Person, a.Site, a)
+}
+
+func (p Ports) submit(d *care.Deed, in SubmitInput) error {
+	a, err := draft(d, in.ID)
+	if err != nil {
+		return err
+	}
+	_, refusal := admitted(d, a.offeringID(), a.Person)
+	free, err := freeSlots(d, &a.Test)
+	switch err = cmp.Or(refusal, err); {
+	case err != nil:
+		return err
+	case a.unanswered() >= 0:
+		return protocol.Refuse("unanswered", "请先回答完问题").Offer(sheetPath + string(in.ID))
+	case !slices.ContainsFunc(free, in.Start.Equal):
+		return protocol.Refuse("slot-taken", causeAdvice[causeNoSlot]).Offer(sheetPath + string(in.ID))
+	}
+	s, err := a.freeze(d, in.ID, in.Start)
+	if err == nil && a.Decision != "" {
+		err = p.Link(d, a.Decision, s.path())
+	}
+	if err != nil {
+		return err
+	}
+	if d.Site() != protocol.County {
+		return s.write(d)
+	}
+	return s.update(d, func() error { return s.place(d, a) })
+}
+
+// Withdrawal asks the county to cancel the ServiceRequest of the same ID.
+type Withdrawal struct {
+	Person care.ID       `json:"person"`
+	Rest   protocol.Rest `json:",unknown"`
+}
+
+func withdrawn(r protocol.Reader, id care.ID) (bool, error) {
+	return care.Exists(r, ref(KindWithdrawal, id))
+}
+
+// withdraw needs no consent: somebody who has revoked it must still get their money back.
+func withdraw(d *care.Deed, in ByID) error {
+	s, err := load(d, in.ID)
+	if err == nil {
+		err = d.Own(s.Person)
+	}
+	switch {
+	case err != nil:
+		return err
+	case s.delivered():
+		return protocol.Refuse("already-sampled", noRefund).Offer(s.path())
+	case !s.cancellable():
+		return nil
+	}
+	return put(d, ref(KindWithdrawal, s.ID), s.Person, d.Site(), &Withdrawal{Person: s.Person})
+}

@@ -1,0 +1,151 @@
+package order
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+func contributions() []care.Contribution {
+	timeline := care.ChartTimeline{Label: "检查申请", Icon: "flask-conical", Kind: KindRequest}
+	return []care.Contribution{
+		care.Billing{Kind: KindRequest, Charge: charge, Recent: unpaid},
+		care.CareSteps(careSteps),
+		care.Cares(cares),
+		care.WorkCounts{Count: unsignedCount, Live: []protocol.Kind{KindRequest}},
+		care.ChartLink{Label: "检查申请", Icon: "flask-conical", Path: "/order/person/"},
+		care.ChartSummary{Panel: care.ChartDue, Items: chartDue},
+		care.Timeline(timeline, func(_ protocol.Reader, _ care.ID, s *ServiceRequest) (care.ChartItem, error) {
+			return s.chartItem(s.At), nil
+		}),
+	}
+}
+
+func (s *ServiceRequest) charge() care.Charge {
+	c := care.Charge{
+		About:     Ref(s.ID),
+		Person:    s.Person,
+		Payee:     s.Org,
+		Title:     "检查检验费",
+		Path:      s.path(),
+		Errand:    care.ErrandBooking,
+		Items:     []care.ChargeItem{{Code: s.Code, Name: s.Name, Quantity: 1, Fen: s.Fen}},
+		At:        s.Start,
+		Until:     s.Start,
+		Sites:     []protocol.Site{s.Site},
+		Cancelled: s.Status == Cancelled,
+		Closed:    s.is(Requested, InReview, Cancelling),
+		Delivered: s.delivered(),
+	}
+	if s.Category == Checkup {
+		c.Title = "体检费"
+	}
+	return c
+}
+
+func charge(r protocol.Reader, id care.ID) (care.Charge, error) {
+	s, _, readErr := care.Read[ServiceRequest](r, Ref(id))
+	gone, err := withdrawn(r, id)
+	c := s.charge()
+	c.Closed = c.Closed || gone && !c.Delivered
+	return c, cmp.Or(readErr, err)
+}
+
+// recent lists a person's orders whose slot may be ahead, or at most a month ago.
+func recent(r protocol.Reader, person care.ID) ([]care.Found[ServiceRequest], error) {
+	return orderedSince(r, person, r.Now().AddDate(0, -1, -horizonDays))
+}
+
+func orderedSince(r protocol.Reader, person care.ID, since time.Time) ([]care.Found[ServiceRequest], error) {
+	return care.Collect[ServiceRequest](r, protocol.Query{
+		Kind: KindRequest, Index: "person", Match: []string{string(person)}, From: since,
+	})
+}
+
+func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
+	all, err := recent(r, person)
+	for _, f := range all {
+		if f.Value.is(Unpaid, Active) {
+			ids = append(ids, f.Ref.ID)
+		}
+	}
+	return ids, err
+}
+
+func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.CareStep, err error) {
+	all, err := orderedSince(r, person, since)
+	for _, f := range all {
+		s := &f.Value
+		if err := s.showWithdrawal(r); err != nil {
+			return nil, err
+		}
+		if s.is(Cancelled, Cancelling) || !s.delivered() && dateOf(r.Now()) > dateOf(s.Start) {
+			continue
+		}
+		step := care.CareStep{
+			ToDo:  care.ToDo{Label: "按时去做检查", Icon: "flask-conical", Path: s.path(), Due: s.Start},
+			Stage: care.StageImaging, Done: s.delivered(), At: s.Start, About: f.Ref, Org: s.Org, Note: s.Preparation,
+		}
+		if s.Category == Laboratory || s.Category == Checkup {
+			step.Stage = care.StageLaboratory
+		}
+		if s.is(Requested, InReview, Unpaid) || s.unconfirmed() {
+			step.Label = "检查还没约好"
+		}
+		out = append(out, step)
+	}
+	return out, err
+}
+
+// showWithdrawal displays an order as cancelling while its withdrawal is on the way to the county.
+func (s *ServiceRequest) showWithdrawal(r protocol.Reader) error {
+	if !s.cancellable() {
+		return nil
+	}
+	gone, err := withdrawn(r, s.ID)
+	if gone {
+		s.Status = Cancelling
+	}
+	return err
+}
+
+func (s *ServiceRequest) chartItem(at time.Time) care.ChartItem {
+	return care.ChartItem{At: at, Title: cmp.Or(s.Name, "检查申请"), Status: s.Mark().Text, Path: s.path()}
+}
+
+func chartDue(r protocol.Reader, person care.ID) (out []care.ChartItem, err error) {
+	all, err := recent(r, person)
+	for _, f := range all {
+		if f.Value.cancellable() {
+			out = append(out, f.Value.chartItem(f.Value.Start))
+		}
+	}
+	return out, err
+}
+
+// cares ties a hospital's doctors to the people whose orders are open there, or changed in the last week.
+func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
+	if who.Role != care.CountyDoctor {
+		return false, nil
+	}
+	me, readErr := staffMember(r, who.ID)
+	all, err := ordersOf(r, person)
+	return slices.ContainsFunc(all, func(f care.Found[ServiceRequest]) bool {
+		s := &f.Value
+		return s.Org == me.Organisation && (s.Unsigned || s.is(Unpaid, Active, Cancelling) || r.Now().Sub(s.Changed) < 7*day)
+	}), cmp.Or(readErr, err)
+}
+
+func unsignedCount(l *care.Look) ([]care.Count, error) {
+	if l.Actor.Role != care.CountyDoctor {
+		return nil, nil
+	}
+	n, err := care.Tally(l, protocol.Query{Kind: KindRequest, Index: "doctor", Match: []string{string(l.Actor.ID), "true"}})
+	if n == 0 {
+		return nil, err
+	}
+	return []care.Count{{Label: "待审签的检查申请", Icon: "flask-conical", Path: workPath, Count: n}}, err
+}

@@ -1,0 +1,155 @@
+package order
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// NoteInput is a doctor's words about an order.
+type NoteInput struct {
+	ByID
+	Text string `json:"text"`
+}
+
+// Check implements care.Checked.
+func (in NoteInput) Check() error { return needText("text", in.Text, maxText) }
+
+// managed loads an order of the hospital where who works.
+func managed(r protocol.Reader, who care.Actor, id care.ID) (*ServiceRequest, error) {
+	s, err := load(r, id)
+	if err != nil {
+		return s, err
+	}
+	return s, needStaffOf(r, who, s.Org)
+}
+
+func (a *Application) answerLines() (out []care.Line) {
+	for _, q := range a.Answers {
+		if q.Reply != "" {
+			out = append(out, care.Line{Label: care.WordOf(questions, q.Question), Value: care.WordOf(replies, q.Reply)})
+		}
+	}
+	return out
+}
+
+func signedLines(v protocol.Value) ([]care.Line, error) {
+	var a Application
+	err := protocol.Decode(v, &a)
+	out := []care.Line{
+		{Label: "检查项目", Value: a.Name}, {Label: "预约时间", Value: screen.Stamp(a.Start)},
+		{Label: "金额（元）", Value: a.Fen.Yuan()}, {Label: "注意事项", Value: a.Preparation},
+	}
+	for _, item := range a.Items {
+		out = append(out, care.Line{Label: "包含项目", Value: item})
+	}
+	return append(out, a.answerLines()...), err
+}
+
+func wrongStatus() error {
+	return protocol.Refuse("order-status", "申请单状态已变化，请刷新后再处理")
+}
+
+// signable admits any qualified doctor of the hospital, so that a colleague can stand in for the responsible one.
+func signable(r protocol.Reader, who care.Actor, id care.ID) (*ServiceRequest, error) {
+	s, err := managed(r, who, id)
+	if err == nil && (!s.Unsigned || r.Site() != protocol.County) {
+		err = wrongStatus()
+	}
+	if err != nil {
+		return s, err
+	}
+	return s, care.Qualified(r, who.ID, s.Org, r.Now())
+}
+
+func (s *ServiceRequest) needsAssessment() bool { return len(s.Concerns) > 0 && s.Assessment == "" }
+
+func maySign(r protocol.Reader, who care.Actor, head *protocol.Head) error {
+	s, err := signable(r, who, head.Ref.ID)
+	if err == nil && s.needsAssessment() {
+		err = protocol.Refuse("not-assessed", "请先核实适用性提示，写明意见后再签名").Offer(s.path())
+	}
+	return err
+}
+
+func countersign(d *care.Deed, head *protocol.Head) error {
+	s, err := load(d, head.Ref.ID)
+	if err != nil {
+		return err
+	}
+	return s.update(d, func() error {
+		if s.Unsigned, s.Signer, s.Signed = false, d.Actor.ID, d.Now(); s.Status == InReview {
+			s.Status = Unpaid
+		}
+		return nil
+	})
+}
+
+func assess(d *care.Deed, in NoteInput) error {
+	s, err := signable(d, d.Actor, in.ID)
+	if err != nil {
+		return err
+	}
+	return s.update(d, func() error { s.Assessment = in.Text; return nil })
+}
+
+func decline(d *care.Deed, in NoteInput) error {
+	s, err := managed(d, d.Actor, in.ID)
+	if err != nil {
+		return err
+	} else if !s.cancellable() {
+		return wrongStatus()
+	}
+	return s.update(d, func() error { s.Reason = in.Text; return s.cancel(d, causeDeclined) })
+}
+
+// manualEvents lists what staff may record in place of the hospital's system.
+func (s *ServiceRequest) manualEvents() (out []care.Coded) {
+	if s.unconfirmed() {
+		out = coded(string(EventAccepted), "登记医院已接收")
+	} else if s.Status == Cancelling {
+		out = coded(string(EventCancelled), "确认未采样，取消并退费")
+	}
+	if s.is(Active, Cancelling) {
+		out = append(out, coded(string(EventCollected), "登记已采样或已检查")...)
+	}
+	return out
+}
+
+func recordEvent(d *care.Deed, in EventInput) error {
+	s, err := managed(d, d.Actor, in.ID)
+	if err != nil {
+		return err
+	} else if care.CodedLabel(s.manualEvents(), string(in.Event)) == "" {
+		return wrongStatus()
+	}
+	return s.update(d, func() error { return s.apply(d, in.Event) })
+}
+
+// followUps lists the open tasks that who closes with a note. The others close when the order moves on.
+func (s *ServiceRequest) followUps(r protocol.Reader, who care.Actor) ([]care.Found[care.Task], error) {
+	all, err := care.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(s.ID)}})
+	return slices.DeleteFunc(all, func(f care.Found[care.Task]) bool {
+		t := &f.Value
+		automatic := slices.Contains([]care.ID{s.taskID(taskReview), s.taskID(taskCancelling)}, f.Ref.ID)
+		return automatic || t.Reason != "order" || t.State != "open" || t.For != who.Role && !t.Now
+	}), err
+}
+
+func followUp(d *care.Deed, in NoteInput) error {
+	s, err := load(d, in.ID)
+	if err != nil {
+		return err
+	}
+	tasks, err := s.followUps(d, d.Actor)
+	if err == nil && len(tasks) == 0 {
+		return wrongStatus()
+	}
+	for _, t := range tasks {
+		err = cmp.Or(err, care.CloseTask(d, t.Ref.ID, in.Text))
+	}
+	return err
+}

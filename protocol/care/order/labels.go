@@ -1,0 +1,113 @@
+package order
+
+import (
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// coded builds a list from pairs of code and label.
+func coded(pairs ...string) (out []care.Coded) {
+	for i := 0; i < len(pairs); i += 2 {
+		out = append(out, care.Coded{Code: pairs[i], Label: pairs[i+1]})
+	}
+	return out
+}
+
+var (
+	categories = coded("laboratory", "化验", "ecg", "心电图", "ultrasound", "超声", "imaging", "放射影像",
+		"checkup", "健康体检")
+	populations  = coded("adult", "成年人", "elderly", "老年人", "women", "女性", "men", "男性", "children", "儿童")
+	packageTypes = coded("routine", "常规体检", "chronic", "慢病体检", "screening", "专项筛查",
+		"employment", "入职体检", "school", "入学体检")
+	sexes    = coded("", "不限", "1", "男", "2", "女")
+	weekdays = coded("1", "星期一", "2", "星期二", "3", "星期三", "4", "星期四", "5", "星期五", "6", "星期六", "0", "星期日")
+)
+
+var statusMarks = map[Status]screen.Mark{
+	Requested:  {Kind: screen.Calm, Text: "已申请，时间还没确认"},
+	InReview:   {Kind: screen.Calm, Text: "等医生审核"},
+	Unpaid:     {Kind: screen.Info, Text: "待缴费"},
+	Active:     {Kind: screen.Good, Text: "已约好"},
+	Cancelling: {Kind: screen.Calm, Text: "正在取消"},
+	Collected:  {Kind: screen.Calm, Text: "已检查，等报告"},
+	Completed:  {Kind: screen.Good, Text: "医院已出报告"},
+	Cancelled:  {Kind: screen.Warn, Text: "已取消"},
+}
+
+// Mark is the status in words.
+func (s *ServiceRequest) Mark() screen.Mark {
+	if s.unconfirmed() {
+		return screen.Mark{Kind: screen.Calm, Text: "等医院接收"}
+	}
+	return statusMarks[s.Status]
+}
+
+const (
+	noRefund      = "已经采样或开始检查，不能取消和退费"
+	awaitHospital = "医院接收后会通知您，收到通知再去。"
+)
+
+var statusAdvice = map[Status]string{
+	Requested:  "申请已保存。联网后县里才能确认时间和收费，确认前请不要去医院。",
+	InReview:   "时间先给您留着。医生看过能不能做，再通知您缴费。",
+	Unpaid:     "时间先给您留着，缴费后才发给医院。断网时可以向村医交现金。",
+	Active:     "请带身份证，按时到医院。采样或检查前可以取消，全额退费。",
+	Cancelling: "医院确认还没有采样或检查后，已缴的费用会退回。",
+	Collected:  noRefund,
+	Completed:  "医生核对后，报告就能在这里看。",
+}
+
+// Causes of a cancellation.
+const (
+	causeWithdrawn = "withdrawn"
+	causeNoSlot    = "no-slot"
+	causeStopped   = "stopped"
+	causeDuplicate = "duplicate"
+	causeExpired   = "expired"
+	causeDeclined  = "declined"
+	causeHospital  = "hospital"
+	causeEmergency = "emergency"
+)
+
+var causeAdvice = map[string]string{
+	causeWithdrawn: "已按您的要求取消，已缴的费用会退回。",
+	causeNoSlot:    "这个时间约不上了，请另选时间。",
+	causeStopped:   "医院没有开放这个项目，请选别的或问村医",
+	causeDuplicate: "这个项目您已经申请过，还没有做",
+	causeExpired:   "到预约时间还没有完成审核或缴费，请重新申请。",
+	causeDeclined:  "医生没有同意这次检查，已缴的费用会退回。",
+	causeHospital:  "医院不能做这次检查，已缴的费用会退回。",
+	causeEmergency: "不要等检查。请马上打 120，或者找村医。",
+}
+
+// notice tells the resident how the order stands and what to do.
+func (s *ServiceRequest) notice() screen.Notice {
+	mark := s.Mark()
+	n := screen.Notice{Kind: mark.Kind, Title: mark.Text, Text: statusAdvice[s.Status]}
+	switch {
+	case s.unconfirmed():
+		n.Text = awaitHospital
+	case s.Cause == causeEmergency:
+		n = screen.Notice{Kind: screen.Bad, Title: "可能是急症", Text: causeAdvice[s.Cause]}
+	case s.Status == Cancelled:
+		n.Text = causeAdvice[s.Cause]
+	}
+	return n
+}
+
+// item is the catalogue item that switches the category on.
+func (c Category) item() string {
+	if c == Checkup {
+		return CheckupItem
+	}
+	return TestItem
+}
+
+func (c Category) home() string {
+	if c == Checkup {
+		return "/checkup"
+	}
+	return "/order"
+}
+
+func (c Category) label() string { return care.WordOf(categories, string(c)) }

@@ -1,0 +1,212 @@
+package order
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/codec/normal"
+)
+
+// Offering is an entry of a hospital's allow-list: a test or a check-up package. ID: OfferingID.
+type Offering struct {
+	Test
+	Rules
+	Reviewer care.ID       `json:"reviewer,omitempty"` // the doctor who approved this version
+	Rest     protocol.Rest `json:",unknown"`
+}
+
+// Rules say what an offering is for and who may order it.
+type Rules struct {
+	Description string   `json:"description"`
+	Population  string   `json:"population,omitempty"` // of a package
+	Type        string   `json:"type,omitempty"`       // of a package
+	Sex         string   `json:"sex,omitempty"`
+	MinAge      int      `json:"minAge,omitzero"`
+	MaxAge      int      `json:"maxAge,omitzero"`   // zero: no limit
+	Interval    int      `json:"interval,omitzero"` // days within which a repeat needs a doctor's approval
+	Questions   []string `json:"questions,omitempty"`
+	SignFirst   bool     `json:"signFirst,omitzero"` // every order is countersigned before payment
+	Stopped     bool     `json:"stopped,omitzero"`
+}
+
+// OfferingInput is the input of order.set-offering.
+type OfferingInput struct {
+	Org         care.ID  `json:"org"`
+	Code        string   `json:"code" form:"code"`
+	LOINC       bool     `json:"loinc,omitzero"`
+	Name        string   `json:"name"`
+	Category    Category `json:"category"`
+	Items       string   `json:"items,omitempty"` // one a line
+	Preparation string   `json:"preparation"`
+	Price       string   `json:"price"` // yuan
+	Doctor      care.ID  `json:"doctor"`
+	Rules
+	Replace bool `json:"replace,omitzero"`
+	Approve bool `json:"approve,omitzero"`
+}
+
+// Limits of the allow-list. Lengths are in characters.
+const (
+	maxOfferings = 500
+	maxItems     = 60
+	maxName      = 40
+	maxText      = 500
+)
+
+// OfferingID names an offering.
+func OfferingID(org care.ID, code string) care.ID { return org + "." + care.ID(strings.ToLower(code)) }
+
+func (t *Test) offeringID() care.ID { return OfferingID(t.Org, t.Code) }
+
+func offerings(r protocol.Reader) ([]care.Found[Offering], error) {
+	all, err := care.Collect[Offering](r, protocol.Query{Kind: KindOffering, Index: "all"})
+	rank := func(c Category) int {
+		return slices.IndexFunc(categories, func(e care.Coded) bool { return e.Code == string(c) })
+	}
+	slices.SortFunc(all, func(a, b care.Found[Offering]) int {
+		x, y := &a.Value, &b.Value
+		return cmp.Or(rank(x.Category)-rank(y.Category), cmp.Compare(x.Fen, y.Fen), cmp.Compare(a.Ref.ID, b.Ref.ID))
+	})
+	return all, err
+}
+
+// offered refuses what is not on the allow-list.
+func offered(r protocol.Reader, id care.ID) (*Offering, error) {
+	o, err := care.ReadOrNone[Offering](r, ref(KindOffering, id))
+	if err == nil && (o.Code == "" || o.Stopped) {
+		err = protocol.Refuse("not-offered", "医院没有开放这个项目，请选别的或问村医").Offer(o.Category.home())
+	}
+	return &o, err
+}
+
+func needText(field, text string, limit int) error {
+	if strings.TrimSpace(text) == "" || utf8.RuneCountInString(text) > limit {
+		return protocol.Refuse("bad-text", "这一项要填写，最多 %d 个字", limit).OnField(field)
+	}
+	return nil
+}
+
+func needCode(field string, list []care.Coded, codes ...string) error {
+	if slices.ContainsFunc(codes, func(code string) bool { return care.CodedLabel(list, code) == "" }) {
+		return protocol.Refuse("bad-choice", "请从列出的选项里选择").OnField(field)
+	}
+	return nil
+}
+
+func needRange(field string, n, low, high int) error {
+	if n < low || n > high {
+		return protocol.Refuse("bad-range", "请填 %d 到 %d 之间的整数", low, high).OnField(field)
+	}
+	return nil
+}
+
+func splitAt(text, separators string) (out []string) {
+	for _, part := range strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(separators, r) }) {
+		if part = strings.TrimSpace(part); part != "" {
+			out = append(out, part)
+		}
+	}
+	return out
+}
+
+// mentions matches regardless of case, width and punctuation.
+func mentions(pattern *regexp.Regexp, texts ...string) bool {
+	return slices.ContainsFunc(texts, func(text string) bool {
+		return pattern.MatchString(strings.Map(func(r rune) rune {
+			if unicode.IsLetter(r) || unicode.IsDigit(r) {
+				return unicode.ToLower(r)
+			}
+			return -1
+		}, normal.Text(text)))
+	})
+}
+
+var codePattern = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,19}$`)
+
+func (in OfferingInput) items() []string { return splitAt(in.Items, "\r\n") }
+
+// Check implements care.Checked.
+func (in OfferingInput) Check() error {
+	if !codePattern.MatchString(in.Code) || !OfferingID(in.Org, in.Code).Valid() {
+		return protocol.Refuse("bad-code", "项目编码用字母、数字、点和横线，最多 20 位").OnField("code")
+	}
+	if _, ok := care.ParseYuan(in.Price); !ok {
+		return protocol.Refuse("bad-price", "请按元填写价格，例如 25.50；免费填 0").OnField("price")
+	}
+	return cmp.Or(needText("name", in.Name, maxName), needCode("category", categories, string(in.Category)),
+		needText("description", in.Description, maxText), needText("preparation", in.Preparation, maxText),
+		needCode("sex", sexes, in.Sex), needCode("questions", questions, in.Questions...),
+		needRange("minAge", in.MinAge, 0, 120), needRange("maxAge", cmp.Or(in.MaxAge, 120), in.MinAge, 120),
+		needRange("interval", in.Interval, 0, 730), in.checkPackage())
+}
+
+func (in OfferingInput) checkPackage() error {
+	items := in.items()
+	if in.Category != Checkup && len(items) == 0 {
+		return nil
+	}
+	tooLong := func(item string) bool { return utf8.RuneCountInString(item) > maxName }
+	if len(items) == 0 || len(items) > maxItems || slices.ContainsFunc(items, tooLong) {
+		return protocol.Refuse("bad-items", "每行写一项，1 至 60 项，每项最多 40 个字").OnField("items")
+	}
+	entry := in.Type == "employment" || in.Type == "school" || mentions(entryExam, in.Name)
+	if entry && mentions(hepatitisB, append(items, in.Name, in.Code)...) {
+		return protocol.Refuse("hepatitis-b", "入职、入学体检不得包含乙肝项目或含乙肝的组合项目").OnField("items")
+	}
+	return cmp.Or(needCode("population", populations, in.Population), needCode("type", packageTypes, in.Type))
+}
+
+func staffMember(r protocol.Reader, id care.ID) (care.StaffMember, error) {
+	return care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+}
+
+// needStaffOf admits a hospital's own staff, and supervisors.
+func needStaffOf(r protocol.Reader, who care.Actor, org care.ID) error {
+	me, readErr := staffMember(r, who.ID)
+	known, err := care.Exists(r, care.OrganisationRef(org))
+	if err = cmp.Or(readErr, err); err == nil && (!known || who.Role != care.Supervisor && me.Organisation != org) {
+		err = protocol.Refuse("other-hospital", "只能处理本机构的项目和申请")
+	}
+	return err
+}
+
+func practisesAt(m *care.StaffMember, org care.ID) bool {
+	return m.Organisation == org && !m.Suspended && slices.Contains(m.Roles, care.CountyDoctor)
+}
+
+func setOffering(d *care.Deed, in OfferingInput) error {
+	at := ref(KindOffering, OfferingID(in.Org, in.Code))
+	o, readErr := care.ReadOrNone[Offering](d, at)
+	n, countErr := care.Tally(d, protocol.Query{Kind: KindOffering, Index: "all"})
+	doctor, err := staffMember(d, in.Doctor)
+	switch err = cmp.Or(readErr, countErr, err, needStaffOf(d, d.Actor, in.Org)); {
+	case err != nil:
+		return err
+	case !practisesAt(&doctor, in.Org):
+		return protocol.Refuse("no-doctor", "请选择本机构在职的责任医师").OnField("doctor")
+	case o.Code != "" && !in.Replace:
+		return protocol.Refuse("code-taken", "这个编码已有项目，请在目录里打开修改").OnField("code")
+	case o.Code == "" && n >= maxOfferings:
+		return protocol.Refuse("too-many", "全县最多 %d 个项目和套餐", maxOfferings)
+	}
+	fen, _ := care.ParseYuan(in.Price)
+	o.Test = Test{
+		Org: in.Org, Code: in.Code, LOINC: in.LOINC, Name: in.Name, Category: in.Category, Items: in.items(),
+		Preparation: in.Preparation, Fen: fen, Doctor: in.Doctor, Department: doctor.Department,
+	}
+	if o.Rules, o.Reviewer = in.Rules, ""; in.Approve && d.Actor.Role == care.CountyDoctor {
+		o.Reviewer = d.Actor.ID
+	}
+	return publish(d, at, &o)
+}
+
+func publish(d *care.Deed, at protocol.Ref, record any) error {
+	_, err := care.Write(d, protocol.Draft{Ref: at, Scopes: []protocol.Scope{protocol.CatalogueScope}}, record)
+	return err
+}

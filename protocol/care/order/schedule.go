@@ -1,0 +1,133 @@
+package order
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// Schedule is the quota that a hospital sets aside for one category. ID: organisation.category.
+type Schedule struct {
+	Weekdays   []string      `json:"weekdays,omitempty"` // "0" is Sunday
+	Times      []string      `json:"times,omitempty"`    // hh:mm, ascending
+	Closed     []string      `json:"closed,omitempty"`   // yyyy-mm-dd
+	Capacity   int           `json:"capacity"`           // orders a slot
+	Interfaced bool          `json:"interfaced,omitzero"`
+	Rest       protocol.Rest `json:",unknown"`
+}
+
+// Slot counts the orders that hold one time of a schedule. Only the county writes it, after reading it by name, so
+// concurrent orders cannot both take the last place.
+type Slot struct {
+	Taken int           `json:"taken"`
+	Rest  protocol.Rest `json:",unknown"`
+}
+
+// ScheduleInput is the input of order.set-schedule. Times and Closed are lists separated by commas or spaces.
+type ScheduleInput struct {
+	Org        care.ID  `json:"org"`
+	Category   Category `json:"category"`
+	Weekdays   []string `json:"weekdays,omitempty"`
+	Times      string   `json:"times"`
+	Closed     string   `json:"closed,omitempty"`
+	Capacity   int      `json:"capacity"`
+	Interfaced bool     `json:"interfaced,omitzero"`
+}
+
+const (
+	day         = 24 * time.Hour
+	horizonDays = 14
+	maxListed   = 48 // times, and closed days, of a schedule
+)
+
+func scheduleRef(org care.ID, c Category) protocol.Ref { return ref(KindSchedule, org+"."+care.ID(c)) }
+
+func (t *Test) slotRef(start time.Time) protocol.Ref {
+	return ref(KindSlot, scheduleRef(t.Org, t.Category).ID+care.ID(start.In(care.Zone).Format("-200601021504")))
+}
+
+func parseList(field, format, text string) ([]string, error) {
+	out := splitAt(text, ",，、;； \u3000\t\r\n")
+	if len(out) > maxListed {
+		return nil, protocol.Refuse("too-many", "最多填 %d 个", maxListed).OnField(field)
+	}
+	for i := range out {
+		var refusal *protocol.Refusal
+		if out[i], refusal = care.Normalize(format, out[i]); refusal != nil {
+			return nil, refusal.OnField(field)
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out), nil
+}
+
+func setSchedule(d *care.Deed, in ScheduleInput) error {
+	times, timesErr := parseList("times", "clock", in.Times)
+	closed, err := parseList("closed", "day", in.Closed)
+	if err := cmp.Or(needStaffOf(d, d.Actor, in.Org), needCode("category", categories, string(in.Category)),
+		needCode("weekdays", weekdays, in.Weekdays...), needText("times", in.Times, maxText), timesErr, err,
+		needRange("capacity", in.Capacity, 1, 500)); err != nil {
+		return err
+	}
+	return publish(d, scheduleRef(in.Org, in.Category), &Schedule{
+		Weekdays: in.Weekdays, Times: times, Closed: closed, Capacity: in.Capacity, Interfaced: in.Interfaced,
+	})
+}
+
+func dateOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
+
+// startsOn lists the slots on the day of t.
+func (s *Schedule) startsOn(t time.Time) (out []time.Time) {
+	weekday := strconv.Itoa(int(t.In(care.Zone).Weekday()))
+	if !slices.Contains(s.Weekdays, weekday) || slices.Contains(s.Closed, dateOf(t)) {
+		return nil
+	}
+	for _, clock := range s.Times {
+		if start, err := time.ParseInLocation("2006-01-02 15:04", dateOf(t)+" "+clock, care.Zone); err == nil {
+			out = append(out, start)
+		}
+	}
+	return out
+}
+
+// freeSlots lists what this site knows to be free. It begins tomorrow, which leaves time to prepare.
+func freeSlots(r protocol.Reader, t *Test) (out []time.Time, err error) {
+	s, err := care.ReadOrNone[Schedule](r, scheduleRef(t.Org, t.Category))
+	for n := 1; n <= horizonDays; n++ {
+		for _, start := range s.startsOn(r.Now().AddDate(0, 0, n)) {
+			slot, err := care.ReadOrNone[Slot](r, t.slotRef(start))
+			if err != nil {
+				return nil, err
+			}
+			if slot.Taken < s.Capacity {
+				out = append(out, start)
+			}
+		}
+	}
+	return out, err
+}
+
+func (s *ServiceRequest) takeSlot(d *care.Deed) (bool, error) {
+	schedule, readErr := care.ReadOrNone[Schedule](d, scheduleRef(s.Org, s.Category))
+	slot, err := care.ReadOrNone[Slot](d, s.slotRef(s.Start))
+	listed := slices.ContainsFunc(schedule.startsOn(s.Start), s.Start.Equal)
+	if err := cmp.Or(readErr, err); err != nil || !listed || !s.Start.After(d.Now()) || slot.Taken >= schedule.Capacity {
+		return false, err
+	}
+	slot.Taken++
+	s.Interfaced = schedule.Interfaced
+	return true, publish(d, s.slotRef(s.Start), &slot)
+}
+
+func (s *ServiceRequest) releaseSlot(d *care.Deed) error {
+	slot, err := care.ReadOrNone[Slot](d, s.slotRef(s.Start))
+	if err != nil || slot.Taken == 0 {
+		return err
+	}
+	slot.Taken--
+	return publish(d, s.slotRef(s.Start), &slot)
+}

@@ -1,0 +1,49 @@
+package order
+
+import (
+	"cmp"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// Print counts the preparation notices of an order that a station printed. ID: order.site.
+type Print struct {
+	Order care.ID       `json:"order"`
+	Copy  int           `json:"copy"` // 0 for the first
+	Rest  protocol.Rest `json:",unknown"`
+}
+
+func printNotice(d *care.Deed, in ByID) error {
+	s, err := load(d, in.ID)
+	if err != nil {
+		return err
+	}
+	at := ref(KindPrint, s.ID+"."+care.ID(d.Site()))
+	p, err := care.ReadOrNone[Print](d, at)
+	if err := cmp.Or(err, care.NeedConsent(d, d.Actor, s.Person, care.ConsentHealth)); err != nil {
+		return err
+	}
+	if p.Order != "" {
+		p.Copy++
+	}
+	p.Order = s.ID
+	return put(d, at, s.Person, d.Site(), &p)
+}
+
+// SlipOf is an order's preparation notice on paper.
+func SlipOf(r protocol.Reader, id care.ID) (care.Slip, error) {
+	s, err := load(r, id)
+	if err != nil {
+		return care.Slip{}, err
+	}
+	facts, err := s.facts(r, s.Start)
+	err = cmp.Or(err, s.showWithdrawal(r))
+	n := s.notice()
+	slip := care.Slip{Title: "检查申请单", Level: n.Title, QR: s.Number, Notes: []string{n.Text, s.Preparation}}
+	slip.Facts = [][2]string{{"申请单号", s.Number}}
+	for _, row := range facts.Rows {
+		slip.Facts = append(slip.Facts, [2]string{row.Key, row.Value})
+	}
+	return slip, err
+}

@@ -1,0 +1,104 @@
+package order
+
+import (
+	"cmp"
+	"time"
+
+	"xiangyi/protocol/care"
+)
+
+// topic is a reason for a task about an order. Each opens once.
+type topic struct {
+	name  care.ID
+	role  care.Role
+	words string
+}
+
+var (
+	taskEmergency   = topic{"emergency", care.Doctor, "居民申请检查时说有急症表现，请马上联系"}
+	taskReview      = topic{"review", care.CountyDoctor, "有检查申请须先审核，居民在等答复"}
+	taskUnreviewed  = topic{"unreviewed", care.CountyDoctor, "检查申请到期未审核，已取消，请联系居民"}
+	taskUnsigned    = topic{"unsigned", care.Supervisor, "检查申请超过一天未审签，请督促责任医师"}
+	taskUnconfirmed = topic{"unconfirmed", care.CountyDoctor, "医院系统未确认接收检查申请，请核实"}
+	taskCancelling  = topic{"cancelling", care.CountyDoctor, "检查申请等待取消，请核实是否已采样"}
+	taskMissed      = topic{"missed", care.CountyDoctor, "预约时间已过，没有采样记录，请核实"}
+	taskNoResult    = topic{"no-result", care.CountyDoctor, "采样七天仍无正式报告，请核实"}
+	taskRefused     = topic{"refused", care.CountyDoctor, "医院系统拒绝或取消了检查申请，请联系居民"}
+	taskUnexpected  = topic{"unexpected", care.CountyDoctor, "医院发来的执行状态或报告与申请单状态不符，请核实"}
+)
+
+const hospitalTimeout = time.Hour
+
+func (s *ServiceRequest) taskID(t topic) care.ID { return "order-" + t.name + "-" + s.ID }
+
+func (s *ServiceRequest) task(t topic) care.Task {
+	return care.Task{Reason: "order", For: t.role, About: Ref(s.ID), Person: s.Person, Words: t.words, Path: s.path()}
+}
+
+func (s *ServiceRequest) openTask(d *care.Deed, t topic) error { return s.task(t).Open(d, s.taskID(t)) }
+
+// runTimers opens the tasks that are due, closes those that no longer apply, sends the guide, and sets Due.
+func (s *ServiceRequest) runTimers(d *care.Deed) (err error) {
+	s.Due = time.Time{}
+	reached := func(at time.Time) bool {
+		if at.After(d.Now()) && (s.Due.IsZero() || at.Before(s.Due)) {
+			s.Due = at
+		}
+		return !at.After(d.Now())
+	}
+	watch := func(t topic, applies bool, at time.Time) {
+		if !applies {
+			err = cmp.Or(err, care.CloseTask(d, s.taskID(t), string(s.Status)))
+		} else if reached(at) {
+			err = cmp.Or(err, s.openTask(d, t))
+		}
+	}
+	answerBy := s.Changed
+	if s.Interfaced {
+		answerBy = answerBy.Add(hospitalTimeout)
+	}
+	if s.Status == Requested {
+		s.Due = s.At
+	} else if s.is(InReview, Unpaid) {
+		s.Due = s.Start
+	}
+	watch(taskReview, s.Status == InReview, s.Changed)
+	watch(taskUnsigned, s.Unsigned, s.At.Add(day))
+	watch(taskUnconfirmed, s.unconfirmed(), answerBy)
+	watch(taskCancelling, s.Status == Cancelling, answerBy)
+	watch(taskMissed, s.Status == Active, s.Start.Add(day))
+	watch(taskNoResult, s.Status == Collected, s.Collected.Add(7*day))
+	year, month, date := s.Start.In(care.Zone).Date()
+	eve := time.Date(year, month, date-1, 10, 0, 0, 0, care.Zone)
+	if s.Status == Active && !s.unconfirmed() && d.Now().Before(s.Start) && reached(eve) {
+		err = cmp.Or(err, s.sendGuide(d))
+	}
+	return err
+}
+
+func (s *ServiceRequest) sendGuide(d *care.Deed) error {
+	text := "您预约的检查快到了。请带身份证，提前在自助机或手机上看注意事项。"
+	if s.Category == Checkup {
+		text = "体检指南：前一天清淡饮食、不喝酒，要求空腹的晚10点后不进食；带身份证，穿宽松衣服，不戴首饰。详情请在自助机或手机上查看。"
+	}
+	return care.Notify(d, care.Notice{
+		Person: s.Person, About: Ref(s.ID), Reason: "guide", Text: text, Path: s.path(), Stale: s.Start,
+	})
+}
+
+func (s *ServiceRequest) tell(d *care.Deed, reason, text string) error {
+	return care.Notify(d, care.Notice{Person: s.Person, About: Ref(s.ID), Reason: reason, Text: text, Path: s.path()})
+}
+
+// notify sends each status's notice once.
+func (s *ServiceRequest) notify(d *care.Deed) error {
+	switch {
+	case s.Status == Unpaid:
+		return s.tell(d, "payable", "您的检查申请已留好时间，请在自助机或手机上缴费。")
+	case s.Status == Active && !s.unconfirmed():
+		return s.tell(d, "ordered", "您的检查已约好，请在自助机或手机上查看时间和注意事项。")
+	case s.Status == Cancelled:
+		return s.tell(d, "order-cancelled", "您的检查申请已取消，已缴的费用会退回。原因请在自助机或手机上查看。")
+	}
+	return nil
+}

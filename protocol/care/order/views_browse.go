@@ -1,0 +1,207 @@
+package order
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+type browseInput struct {
+	Category   string `json:"category,omitempty"`
+	Population string `json:"population,omitempty"`
+	Type       string `json:"type,omitempty"`
+	Place      string `json:"place,omitempty"`
+	Price      string `json:"price,omitempty"`  // the most, in yuan
+	Choose     string `json:"choose,omitempty"` // the filter whose options are shown
+	Page       int    `json:"page,omitzero"`
+}
+
+// filter narrows a list of offerings.
+type filter struct {
+	name, label, value string
+	options            []care.Coded
+	admits             func(o *Offering, value string) bool
+}
+
+// Browse is a list of tests or packages, or of one filter's options.
+type Browse struct {
+	Filters, Links []screen.Button
+	Tiles          []screen.Tile
+	path           string
+	query          url.Values
+	page           int
+}
+
+// with is the address of the list with one parameter set, or removed.
+func (b Browse) with(name, value string) string {
+	q := maps.Clone(b.query)
+	if q.Del(name); value != "" {
+		q.Set(name, value)
+	}
+	return (&url.URL{Path: b.path, RawQuery: q.Encode()}).String()
+}
+
+// Shown is the tiles of this page.
+func (b Browse) Shown(size int) (out screen.Tiles) {
+	out.Items, out.Pager = screen.Window(b.Tiles, size, b.page, func(n int) string { return b.with("page", strconv.Itoa(n)) })
+	return out
+}
+
+func testList(l *care.Look, in browseInput) (Browse, error) {
+	return browse(l, in, Laboratory,
+		filter{"category", "按类别选", in.Category, categories, func(o *Offering, v string) bool { return string(o.Category) == v }})
+}
+
+var priceLimits = coded("0", "免费", "200", "200 元以内", "500", "500 元以内", "1000", "1000 元以内")
+
+func packageList(l *care.Look, in browseInput) (Browse, error) {
+	return browse(l, in, Checkup,
+		filter{"population", "按人群选", in.Population, populations, func(o *Offering, v string) bool { return o.Population == v }},
+		filter{"type", "按类型选", in.Type, packageTypes, func(o *Offering, v string) bool { return o.Type == v }},
+		filter{"price", "按价格选", in.Price, priceLimits, func(o *Offering, v string) bool {
+			limit, ok := care.ParseYuan(v)
+			return ok && o.Fen <= limit
+		}})
+}
+
+// hospitals lists the organisations that can have an allow-list.
+func hospitals(r protocol.Reader) (out []care.Coded, err error) {
+	all, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	for _, f := range all {
+		if f.Value.Site == "" {
+			out = append(out, care.Coded{Code: string(f.Ref.ID), Label: f.Value.Name})
+		}
+	}
+	return out, err
+}
+
+// browse lists the offerings of the function that category c belongs to.
+func browse(l *care.Look, in browseInput, c Category, filters ...filter) (Browse, error) {
+	b := Browse{path: c.home(), query: url.Values{}, page: in.Page}
+	places, readErr := hospitals(l)
+	all, err := offerings(l)
+	if err := cmp.Or(readErr, err); err != nil {
+		return b, err
+	}
+	all = slices.DeleteFunc(all, func(f care.Found[Offering]) bool { return f.Value.Stopped || f.Value.Category.item() != c.item() })
+	filters = append(filters, filter{"place", "按地点选", in.Place, places, func(o *Offering, v string) bool { return string(o.Org) == v }})
+	for _, f := range filters {
+		if f.value != "" {
+			b.query.Set(f.name, f.value)
+		}
+	}
+	if i := slices.IndexFunc(filters, func(f filter) bool { return f.name == in.Choose }); i >= 0 {
+		b.listOptions(filters[i], all)
+		return b, nil
+	}
+	for _, f := range filters {
+		button := screen.Button{Label: f.label, Href: b.with("choose", f.name)}
+		if f.value != "" {
+			button.Label, button.Icon = cmp.Or(care.CodedLabel(f.options, f.value), f.label), "check"
+			all = slices.DeleteFunc(all, func(o care.Found[Offering]) bool { return !f.admits(&o.Value, f.value) })
+		}
+		b.Filters = append(b.Filters, button)
+	}
+	for _, f := range all {
+		note := "¥" + f.Value.Fen.Yuan() + " " + care.CodedLabel(places, string(f.Value.Org))
+		b.Tiles = append(b.Tiles, screen.Tile{Label: f.Value.Name, Note: note, Href: "/order/item/" + string(f.Ref.ID)})
+	}
+	b.Links = []screen.Button{{Label: "我的检查和体检", Href: "/order/mine"}, {Label: "处方和用药提醒", Href: "/prescription"}}
+	if c == Checkup {
+		b.Links[1] = screen.Button{Label: "体检报告", Href: "/report?category=exam"}
+	}
+	return b, nil
+}
+
+func (b *Browse) listOptions(f filter, all []care.Found[Offering]) {
+	b.Tiles = []screen.Tile{{Label: "不限", Href: b.with(f.name, "")}}
+	for _, option := range f.options {
+		if slices.ContainsFunc(all, func(o care.Found[Offering]) bool { return f.admits(&o.Value, option.Code) }) {
+			b.Tiles = append(b.Tiles, screen.Tile{Label: option.Label, Href: b.with(f.name, option.Code)})
+		}
+	}
+	b.query.Set("choose", f.name)
+}
+
+// summary builds rows from pairs of label and value, without the empty ones.
+func summary(pairs ...string) (out screen.Summary) {
+	for i := 0; i < len(pairs); i += 2 {
+		if pairs[i+1] != "" {
+			out.Rows = append(out.Rows, screen.SummaryRow{Key: pairs[i], Value: pairs[i+1]})
+		}
+	}
+	return out
+}
+
+func (t *Test) facts(r protocol.Reader, start time.Time) (screen.Summary, error) {
+	org, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(t.Org))
+	return summary("检查项目", t.Name, "预约时间", screen.Stamp(start), "医院", org.Name, "金额（元）", t.Fen.Yuan()), err
+}
+
+// post is a button that runs an action with pairs of field name and value, then opens next.
+func post(label, action, next string, fields ...string) screen.Button {
+	b := screen.Button{Label: label, Action: "/do/order." + action, Fields: []screen.Hidden{{Name: "next", Value: next}}}
+	for i := 0; i < len(fields); i += 2 {
+		b.Fields = append(b.Fields, screen.Hidden{Name: fields[i], Value: fields[i+1]})
+	}
+	return b
+}
+
+func startButton(label string, in StartInput) screen.Button {
+	return post(label, "start", sheetPath+"{about}",
+		"person", string(in.Person), "offering", string(in.Offering), "decision", string(in.Decision))
+}
+
+// OfferingPage describes one test or package.
+type OfferingPage struct {
+	*Offering
+	Hospital       care.Organisation
+	DepartmentName string
+	Tags           []string
+	Start          screen.Button
+}
+
+// PageTitle is the offering's name.
+func (p OfferingPage) PageTitle() string { return p.Name }
+
+// Frame leads back to the list.
+func (p OfferingPage) Frame(f *screen.Chrome) { f.Back = p.Category.home() }
+
+func (ports Ports) offeringPage(l *care.Look, in ByID) (p OfferingPage, err error) {
+	if p.Offering, err = offered(l, in.ID); err != nil {
+		return p, err
+	}
+	if p.Category == Checkup {
+		p.Tags = []string{care.WordOf(populations, p.Population), care.WordOf(packageTypes, p.Type)}
+	}
+	p.Start = startButton("预约这一项", StartInput{AboutPerson: care.AboutPerson{Person: care.Self(l.Actor)}, Offering: in.ID})
+	p.Start.Look = screen.Primary
+	if p.DepartmentName, err = ports.Department(l, p.Department); err != nil {
+		return p, err
+	}
+	p.Hospital, err = care.ReadOrNone[care.Organisation](l, care.OrganisationRef(p.Org))
+	return p, err
+}
+
+type pageInput struct {
+	Page int `json:"page,omitzero"`
+}
+
+func myOrders(l *care.Look, in pageInput) (screen.Pick, error) {
+	out := screen.Pick{Path: "/order/mine", Page: in.Page, None: screen.Empty{Icon: "flask-conical", Title: "没有检查申请"}}
+	me := care.Self(l.Actor)
+	all, err := ordersOf(l, me)
+	l.Saw(me, len(all))
+	for _, f := range all {
+		err = cmp.Or(err, f.Value.showWithdrawal(l))
+		out.All = append(out.All, screen.Tile{Label: cmp.Or(f.Value.Name, "检查申请"), Note: f.Value.Mark().Text, Href: f.Value.path()})
+	}
+	return out, err
+}

@@ -1,0 +1,267 @@
+package order
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+type sheetInput struct {
+	ByID
+	Day    string `json:"day,omitempty"`
+	Slot   int64  `json:"slot,omitzero"` // Unix time
+	Page   int    `json:"page,omitzero"`
+	Cancel bool   `json:"cancel,omitzero"`
+}
+
+// Sheet is the page of an order: the next step of its form, and after submission its progress.
+type Sheet struct {
+	Question    string
+	Replies     screen.Tiles
+	Slots       *SlotChoice
+	Notice      *screen.Notice
+	Reason      string
+	Pay         *care.PayPrompt
+	Facts       screen.Summary
+	Preparation string
+	Buttons     []screen.Button
+	Review      screen.Summary // for staff
+	Forms       []Form
+	back        string
+}
+
+// Frame leads one step back.
+func (p Sheet) Frame(f *screen.Chrome) { f.Back = p.back }
+
+// SlotChoice offers days, or the times of Day.
+type SlotChoice struct {
+	Day    string
+	Starts []time.Time
+	Pager  screen.Pager
+	path   string
+	page   int
+}
+
+// Shown cuts the choice to one page.
+func (c SlotChoice) Shown(size int) SlotChoice {
+	c.Starts, c.Pager = screen.Window(c.Starts, size, c.page, func(n int) string {
+		return fmt.Sprintf("%s?day=%s&page=%d", c.path, url.QueryEscape(c.Day), n)
+	})
+	return c
+}
+
+// Href is the address that chooses a day or time.
+func (c SlotChoice) Href(start time.Time) string {
+	if c.Day == "" {
+		return c.path + "?day=" + dateOf(start)
+	}
+	return fmt.Sprint(c.path, "?slot=", start.Unix())
+}
+
+func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
+	a, err := application(l, in.ID)
+	if err != nil {
+		return p, err
+	}
+	if p.back, err = "/order/mine", l.Own(a.Person); l.Actor.Role != care.Resident {
+		p.back, err = "/order/person/"+string(a.Person), l.NeedConsent(a.Person, care.ConsentHealth)
+	}
+	if err != nil {
+		return p, err
+	}
+	if !l.MayOpen(p.back) {
+		p.back = "/"
+	}
+	if l.Saw(a.Person, 1); a.Start.IsZero() {
+		err = p.fillForm(l, a, in)
+		return p, err
+	}
+	s, err := load(l, in.ID)
+	if err != nil {
+		return p, err
+	}
+	err = cmp.Or(s.showWithdrawal(l), p.fillProgress(l, s), ports.linkReports(l, &p, s))
+	if slices.Contains(requesters, l.Actor.Role) {
+		p.offerActions(l, s, a, in.Cancel)
+	}
+	if l.Actor.Role != care.Resident {
+		err = cmp.Or(err, p.fillReview(l, s, a))
+	}
+	return p, err
+}
+
+func (a *Application) restart(who care.Actor) screen.Button {
+	in := StartInput{AboutPerson: care.AboutPerson{Person: a.Person}, Offering: a.offeringID()}
+	if who.ID == a.By {
+		in.Decision = a.Decision
+	}
+	return startButton("重新申请", in)
+}
+
+func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
+	id, path := string(in.ID), sheetPath+string(in.ID)
+	if l.Actor.Role == care.Resident {
+		p.back = "/order/item/" + string(a.offeringID())
+	}
+	if !a.editable(l, l.Actor) {
+		p.Notice = &screen.Notice{Kind: screen.Info, Title: "这张申请单没有提交"}
+		if slices.Contains(requesters, l.Actor.Role) {
+			p.Buttons = []screen.Button{a.restart(l.Actor)}
+		}
+		return nil
+	}
+	if i := a.unanswered(); i >= 0 {
+		p.Question = care.WordOf(questions, a.Answers[i].Question)
+		for _, r := range replies {
+			b := post(r.Label, "answer", path, "id", id, "question", a.Answers[i].Question, "reply", r.Code)
+			p.Replies.Items = append(p.Replies.Items, screen.Tile{Label: b.Label, Action: b.Action, Fields: b.Fields})
+		}
+		return nil
+	}
+	if a.reply(askEmergency) != "no" {
+		p.Notice = &screen.Notice{Kind: screen.Warn, Text: "现在不舒服就不要等检查，请马上找村医或打 120。"}
+	} else if slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply != "no" }) {
+		p.Notice = &screen.Notice{Kind: screen.Info, Text: "提交后，医生会先看您能不能做这项检查。"}
+	}
+	free, err := freeSlots(l, &a.Test)
+	if start := time.Unix(in.Slot, 0).In(care.Zone); slices.ContainsFunc(free, start.Equal) {
+		submit := post("提交检查申请", "submit", path, "id", id, "start", start.Format(time.RFC3339))
+		submit.Look = screen.Primary
+		p.Buttons, p.Preparation, p.back = []screen.Button{submit}, a.Preparation, path
+		p.Facts, err = a.facts(l, start)
+		return err
+	}
+	p.Slots = &SlotChoice{path: path, page: in.Page}
+	if slices.ContainsFunc(free, func(t time.Time) bool { return dateOf(t) == in.Day }) {
+		p.Slots.Starts = slices.DeleteFunc(free, func(t time.Time) bool { return dateOf(t) != in.Day })
+		p.Slots.Day, p.back = in.Day, path
+	} else {
+		p.Slots.Starts = slices.CompactFunc(free, func(a, b time.Time) bool { return dateOf(a) == dateOf(b) })
+	}
+	return err
+}
+
+func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest) (err error) {
+	notice := s.notice()
+	if p.Notice, p.Reason = &notice, s.Reason; s.Cause == causeEmergency {
+		return nil
+	}
+	if s.cancellable() {
+		p.Preparation = s.Preparation
+	}
+	if s.Status == Active && !s.Signed.IsZero() {
+		p.Reason = s.Assessment
+	}
+	if p.Facts, err = s.facts(l, s.Start); err != nil {
+		return err
+	}
+	p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "申请单号", Value: s.Number})
+	if p.Pay, err = l.PayPrompt(s.charge()); p.Pay == nil && s.Status == Active && s.Fen > 0 {
+		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "缴费", Value: "检查当天到医院窗口交"})
+	}
+	if s.Status == Unpaid && p.Pay != nil && p.Pay.State == care.OrderPaid { // the county has not heard of it yet
+		p.Notice = &screen.Notice{Kind: screen.Calm, Title: "等医院接收", Text: awaitHospital}
+	}
+	return err
+}
+
+func (ports Ports) linkReports(l *care.Look, p *Sheet, s *ServiceRequest) error {
+	for _, id := range s.Reports {
+		path := "/report/staff/" + string(id)
+		if l.Actor.Role == care.Resident {
+			result, err := ports.Result(l, id, "")
+			if _, protected := protocol.AsRefusal(err); err != nil && !protected {
+				return err
+			} else if !result.Released {
+				continue
+			}
+			if path = "/report/" + string(id); s.Status == Completed {
+				p.Notice.Text = ""
+			}
+		}
+		if l.MayOpen(path) {
+			p.Buttons = append(p.Buttons, screen.Button{Label: "看报告", Icon: "file-text", Href: path, Look: screen.Primary})
+		}
+	}
+	return nil
+}
+
+func (p *Sheet) offerActions(l *care.Look, s *ServiceRequest, a *Application, confirming bool) {
+	switch {
+	case s.cancellable() && confirming:
+		cancel := post("取消检查申请", "cancel", s.path(), "id", string(s.ID))
+		cancel.Look = screen.Danger
+		p.Notice = &screen.Notice{Kind: screen.Warn, Title: "确定不做这项检查了？", Text: statusAdvice[Cancelling]}
+		p.Buttons, p.Pay, p.Preparation = []screen.Button{cancel, {Label: "先不取消", Href: s.path()}}, nil, ""
+	case s.cancellable():
+		if l.Site() != protocol.County {
+			p.Buttons = append(p.Buttons, post("打印注意事项", "print", s.path(), "id", string(s.ID)))
+		}
+		p.Buttons = append(p.Buttons, screen.Button{Label: "取消检查申请", Href: s.path() + "?cancel=true"})
+	case s.Status == Cancelled && slices.Contains([]string{causeWithdrawn, causeNoSlot, causeExpired}, s.Cause):
+		p.Buttons = append(p.Buttons, a.restart(l.Actor))
+	}
+}
+
+func (p *Sheet) fillReview(l *care.Look, s *ServiceRequest, a *Application) error {
+	doctor, doctorErr := staffMember(l, s.Doctor)
+	signer, signerErr := staffMember(l, cmp.Or(s.Signer, s.Doctor))
+	tasks, err := s.followUps(l, l.Actor)
+	var rows []string
+	for _, t := range tasks {
+		rows = append(rows, "待核实", t.Value.Words)
+	}
+	for _, concern := range s.Concerns {
+		rows = append(rows, "适用性提示", concern)
+	}
+	for _, line := range a.answerLines() {
+		rows = append(rows, line.Label, line.Value)
+	}
+	rows = append(rows, "核实意见", s.Assessment, "责任医师", doctor.Name, "医院单号", s.Filler, "采样登记时间", screen.Stamp(s.Collected))
+	if s.Signer != "" {
+		rows = append(rows, "审签医师", signer.Name+" "+screen.Stamp(s.Signed))
+	}
+	p.Review = summary(rows...)
+	if path := "/consult/decision/" + string(s.Decision); s.Decision != "" && l.Actor.Role == care.Doctor {
+		p.Buttons = append(p.Buttons, screen.Button{Label: "会诊后处理", Href: path})
+	}
+	if len(tasks) > 0 && l.Actor.Role != care.Supervisor {
+		p.addNoteForm(s, "follow-up", "核实和处理情况", "记录核实结果", s.path())
+	}
+	if l.Actor.Role == care.CountyDoctor && l.Site() == protocol.County && needStaffOf(l, l.Actor, s.Org) == nil {
+		p.offerReview(s)
+	}
+	return cmp.Or(doctorErr, signerErr, err)
+}
+
+func (p *Sheet) addNoteForm(s *ServiceRequest, action, label, submit, next string) {
+	p.Forms = append(p.Forms, Form{
+		Submit: post(submit, action, next, "id", string(s.ID)),
+		Fields: []screen.Field{{Name: "text", Apart: action, Label: label, MaxLength: maxText}},
+	})
+}
+
+func (s *ServiceRequest) signPath() string {
+	return "/signature/of/" + string(KindApplication) + "/" + string(s.ID)
+}
+
+func (p *Sheet) offerReview(s *ServiceRequest) {
+	p.back = workPath
+	if s.Unsigned && s.needsAssessment() {
+		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意，去签名", s.signPath())
+	} else if s.Unsigned {
+		p.Buttons = append(p.Buttons, screen.Button{Label: "同意，去签名", Href: s.signPath(), Look: screen.Primary})
+	}
+	for _, e := range s.manualEvents() {
+		p.Buttons = append(p.Buttons, post(e.Label, "record", s.path(), "id", string(s.ID), "event", e.Code))
+	}
+	if s.cancellable() {
+		p.addNoteForm(s, "decline", "退回原因和建议（居民会看到）", "退回检查申请", workPath)
+	}
+}

@@ -1,0 +1,54 @@
+package report
+
+import (
+	"slices"
+
+	"xiangyi/protocol/care"
+)
+
+// ResultTable is the lines of a report, or of one section of a check-up.
+type ResultTable struct {
+	ID      care.ID // of the report
+	Title   string
+	Earlier string // heading of the column with the earlier values
+	Lines   []Line
+}
+
+// Tables is a check-up's sections, or else one table.
+func (s Sheet) Tables() []ResultTable {
+	if len(s.Sections) > 0 {
+		return s.Sections
+	}
+	return []ResultTable{{ID: s.ID, Title: "各项结果", Earlier: "上次", Lines: s.Lines}}
+}
+
+var yearlyChanges = map[string]string{"比上次低": "比去年低", "和上次一样": "和去年一样", "比上次高": "比去年高"}
+
+// checkupSections compares with last year's check-up, and for items that it lacks with that year's latest result.
+func checkupSections(id care.ID, r *Report, past []pastItem, staff bool) (out []ResultTable) {
+	if r.Category != Exam {
+		return nil
+	}
+	for _, s := range split(&r.Content, r.Panels) {
+		year := s.taken().In(care.Zone).Year() - 1
+		earlier := slices.DeleteFunc(slices.Clone(past), func(p pastItem) bool { return p.in.taken().In(care.Zone).Year() != year })
+		rank := func(p pastItem) int {
+			if p.report.Category != Exam {
+				return 2
+			} else if p.in.Key != s.Key { // blood and urine panels may share an item code
+				return 1
+			}
+			return 0
+		}
+		slices.SortStableFunc(earlier, func(a, b pastItem) int { return rank(a) - rank(b) })
+		section := ResultTable{ID: id, Title: s.Title, Earlier: "去年"}
+		section.Lines = lines(s.results(r.Patient, len(r.Panels) > 1), earlier, staff)
+		for i := range section.Lines {
+			section.Lines[i].Change = yearlyChanges[section.Lines[i].Change]
+		}
+		if len(section.Lines) > 0 {
+			out = append(out, section)
+		}
+	}
+	return out
+}

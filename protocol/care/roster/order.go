@@ -1,0 +1,27 @@
+package roster
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/report"
+)
+
+// orders connects the order service to reports, departments and teleconsultations.
+func orders() care.Service {
+	return order.Service(order.Ports{
+		ReportKind: report.KindReport,
+		MayFollow:  consult.MayOrder,
+		Link:       consult.LinkOrder,
+		Result: func(r protocol.Reader, id care.ID, number string) (order.Result, error) {
+			result, err := report.ForOrder(r, id, number)
+			return order.Result(result), err
+		},
+		Department: func(r protocol.Reader, id care.ID) (string, error) {
+			d, err := care.ReadOrNone[appointment.Department](r, appointment.DepartmentRef(id))
+			return d.Name, err
+		},
+	})
+}
