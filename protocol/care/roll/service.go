@@ -16,7 +16,7 @@ func Service() care.Service {
 		Name: "roll", Title: "批量导入", Screens: screens, Views: []care.View{list(), one(), model()},
 		Pages: []care.Page{
 			{Path: "/roll", Channels: office, View: "roll.list", Template: "roll/list", Title: "批量导入",
-				Entry: &care.Entry{Group: care.MenuPatients, Icon: "clipboard-list", Label: "批量导入", Order: 94}},
+				Entry: &care.Entry{Group: care.MenuSystem, Icon: "clipboard-list", Label: "批量导入", Order: 94}},
 			{Path: "/roll/{table}", Channels: office, View: "roll.one", Template: "roll/one", Title: "批量导入", Back: "/roll"},
 			{Path: "/roll/{table}/model", Channels: office, View: "roll.model", Title: "模板"},
 		},

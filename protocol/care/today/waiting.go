@@ -15,7 +15,7 @@ import (
 type Page struct {
 	Counts  screen.Tiles // queues that hold work
 	Tasks   screen.Table // urgent first, then the oldest
-	Figures screen.Tiles // today's statistics
+	Figures screen.Tiles // today's statistics; empty queues fill the first row
 	All     screen.Tiles // shortcuts: the first entry of the leading menu groups
 }
 
@@ -30,8 +30,9 @@ func (p *Page) Frame(c *screen.Chrome) {
 }
 
 const (
-	maxShortcuts = 4
-	rowsShown    = 12
+	figuresPerRow = 5
+	maxShortcuts  = 4
+	rowsShown     = 12
 	// leftAlone is how long an emergency of a village may wait before the county's doctors see it on their first page.
 	leftAlone = 15 * time.Minute
 )
@@ -45,6 +46,7 @@ func waiting(roster []care.Service) care.View {
 		func(l *care.Look, in input) (*Page, error) {
 			leads := func(path string) bool { return path != "" && l.MayOpen(path) }
 			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}}
+			var idle []screen.Tile
 			for _, source := range care.Contributions[care.WorkCounts](roster) {
 				counts, err := source.Count(l)
 				if err != nil {
@@ -53,13 +55,18 @@ func waiting(roster []care.Service) care.View {
 				for _, c := range counts {
 					tile := screen.Tile{Label: c.Label, Icon: c.Icon, Href: c.Path, Count: c.Count}
 					switch {
-					case c.Figure && leads(c.Path):
+					case !leads(c.Path):
+					case c.Figure:
 						out.Figures.Items = append(out.Figures.Items, tile)
-					case c.Count > 0 && leads(c.Path):
+					case c.Count == 0:
+						idle = append(idle, tile)
+					default:
 						out.Counts.Items = append(out.Counts.Items, tile)
 					}
 				}
 			}
+			room := max(0, figuresPerRow-len(out.Figures.Items))
+			out.Figures.Items = append(out.Figures.Items, idle[:min(room, len(idle))]...)
 			tasks, err := open(l)
 			if err != nil {
 				return nil, err
