@@ -18,6 +18,7 @@ func TestACountyInABrowser(t *testing.T) {
 	}{
 		{"a villager", villagers},
 		{"the screen", screens},
+		{"no permission alarms", noPermissionAlarms},
 		{"the village doctor", villageDoctor},
 		{"a prescription", prescriptions},
 		{"the county's staff", countyStaff},
