@@ -48,19 +48,26 @@ func (b *box) fill(ctx context.Context, n int) ([]care.ID, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, q := range demo.Requests([]protocol.Site{"v01"}, map[string]string{"doctor1": password}) {
-		if q.Name == "prescription.stock-in" {
-			continue // a station refuses the stock of other sites
-		}
-		if _, err := engine.Do(ctx, q); err != nil {
-			return nil, fmt.Errorf("seed: %w", err)
-		}
+	if err := seedDemo(ctx, engine); err != nil {
+		return nil, err
 	}
 	residents, err := registerAll(ctx, engine)
 	if err != nil {
 		return nil, err
 	}
 	return residents, enterAll(ctx, engine, residents, n-2*people)
+}
+
+func seedDemo(ctx context.Context, engine *care.Engine) error {
+	for _, q := range demo.Requests([]protocol.Site{"v01"}, map[string]string{"doctor1": password}) {
+		if q.Name == "prescription.stock-in" {
+			continue // a station refuses the stock of other sites
+		}
+		if _, err := engine.Do(ctx, q); err != nil {
+			return fmt.Errorf("seed: %w", err)
+		}
+	}
+	return nil
 }
 
 func registerAll(ctx context.Context, engine *care.Engine) ([]care.ID, error) {

@@ -60,6 +60,7 @@ var families = []struct {
 	measure func(*run) error
 }{
 	{"edge", edge},
+	{"edge", patientChart},
 	{"sync", synchronise},
 	{"consult", consultCalls},
 	{"seal", sealing},

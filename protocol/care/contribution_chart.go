@@ -1,9 +1,12 @@
 package care
 
 import (
+	"errors"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/screen"
 )
 
 // The patient chart checks health consent and the care relationship before it calls these contributions, and writes
@@ -13,6 +16,7 @@ import (
 type ChartItem struct {
 	At     time.Time // when it happened; in ChartDue, when it is due
 	Title  string    // zh-CN, translated if the words have it
+	Terms  []string  // stand before Detail, each translated: a figure and its unit
 	Detail string    // shown as it is
 	Status string    // zh-CN, a word or two
 	Level  ChartLevel
@@ -20,6 +24,40 @@ type ChartItem struct {
 	Locked bool   // the record is Protected: the chart shows only its time and link
 	Trend  []TrendPoint
 }
+
+// Marked returns the item with a mark's text and severity as its status.
+func (item ChartItem) Marked(m screen.Mark) ChartItem {
+	item.Status, item.Level = m.Text, chartLevels[m.Kind]
+	return item
+}
+
+var chartLevels = map[screen.Kind]ChartLevel{screen.Warn: ChartWarning, screen.Bad: ChartCritical}
+
+// Abridge cuts free text to the length of a chart line.
+func Abridge(text string) string {
+	const maxRunes = 60
+	if runes := []rune(text); len(runes) > maxRunes {
+		return string(runes[:maxRunes]) + "…"
+	}
+	return text
+}
+
+// Locked reports whether any head of a record is Protected.
+func Locked(rec *protocol.Record) bool {
+	return slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool { return Protected(&h) })
+}
+
+// LockedRef is Locked for the record from which an item derives. One that has not arrived here counts as locked.
+func LockedRef(r protocol.Reader, ref protocol.Ref) (bool, error) {
+	rec, err := Unmasked(r).Get(ref)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return true, nil
+	}
+	return err != nil || Locked(&rec), err
+}
+
+// ChartAction is a main button at the top of the chart.
+type ChartAction ChartLink
 
 // TrendPoint is one value of a vital sign's sparkline.
 type TrendPoint struct {
@@ -52,7 +90,7 @@ const (
 // ChartSummary adds items to a panel. It runs whenever a chart opens, so its reads must be bounded.
 type ChartSummary struct {
 	Panel ChartPanel
-	Roles []Role // nil: Clinicians
+	Roles []Role // which of the Clinicians; nil: all
 	Items func(r protocol.Reader, person ID) ([]ChartItem, error)
 }
 
@@ -60,7 +98,7 @@ type ChartSummary struct {
 type ChartTimeline struct {
 	Label string // zh-CN, the filter's name
 	Icon  string
-	Roles []Role // nil: Clinicians
+	Roles []Role // which of the Clinicians; nil: all
 	Kind  protocol.Kind
 	Index string // on the person alone, with a time; empty: "person"
 
@@ -80,5 +118,6 @@ func Timeline[T any](t ChartTimeline, item func(r protocol.Reader, id ID, v *T) 
 	return t
 }
 
+func (ChartAction) contribution()   {}
 func (ChartSummary) contribution()  {}
 func (ChartTimeline) contribution() {}

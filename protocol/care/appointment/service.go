@@ -17,7 +17,7 @@ func Service() care.Service {
 	return care.Service{
 		Name: "appointment", Title: "预约挂号", Screens: Screens,
 		Kinds: kinds(), Actions: actions(), Views: views(), Pages: pages(), Reactions: reactions(), Chores: Chores, Tell: outward, Cares: cares,
-		Contributes: []care.Contribution{bookedHere, bookedToday, care.CareSteps(careSteps), bookingHold, billing},
+		Contributes: []care.Contribution{chartTimeline, chartDue, bookedHere, bookedToday, care.CareSteps(careSteps), bookingHold, billing},
 		Waits:       waits, Moves: []protocol.Kind{KindQueue, KindAppointment},
 	}
 }

@@ -2,6 +2,7 @@ package identity
 
 import (
 	"errors"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -32,6 +33,7 @@ type PersonPage struct {
 	Twins     []Twin         // other records of this person, or that may be
 	Deceased  *screen.Notice
 	Record    []screen.Button // lead to the forms for pregnancy, a move and death
+	Chart     *Chart          // nil for who is no clinician
 }
 
 // Frame puts the person on top of the page.
@@ -53,8 +55,8 @@ var PersonLinks = []screen.Tile{
 
 func personView() care.View {
 	return care.Show(care.View{
-		Name: "identity.person", Reads: 5, Roles: atDesks, Purpose: care.ForIdentity, Personal: true,
-	}, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
+		Name: "identity.person", Reads: 5, Roles: atDesks, Purpose: care.ForCare, Personal: true,
+	}, func(l *care.Look, in chartInput) (PersonPage, error) {
 		p, rec, err := resident(l, in.Person)
 		if err != nil {
 			return PersonPage{}, err
@@ -67,17 +69,9 @@ func personView() care.View {
 			return out, err
 		}
 		out.Receipt = screen.Receipt{Level: screen.Level(level) + screen.SavedHere, To: "县医院"}
-		for _, t := range PersonLinks {
-			t.Href += string(in.Person)
-			out.Links = append(out.Links, t)
-		}
-		for _, link := range care.Contributions[care.ChartLink](l.Roster()) {
-			if href := link.Path + string(in.Person); l.MayOpen(href) {
-				out.Links = append(out.Links, screen.Tile{Label: link.Label, Icon: link.Icon, Href: href})
-			}
-		}
-		if l.Actor.Role == care.Supervisor {
-			out.Links = append(out.Links, screen.Tile{Label: "查阅记录", Icon: "eye", Href: "/audit/person/" + string(in.Person)})
+		out.Links = recordLinks(l, in.Person)
+		if out.Chart, err = chartOf(l, in, p.Died == ""); err != nil {
+			return out, err
 		}
 		if out.Twins, err = twins(l, in.Person, &p); err != nil {
 			return out, err
@@ -112,17 +106,34 @@ func personView() care.View {
 	})
 }
 
+// recordLinks lead to the services' own pages about a person, as far as the viewer may open them.
+func recordLinks(l *care.Look, person care.ID) []screen.Tile {
+	links := slices.Clone(PersonLinks)
+	for _, link := range care.Contributions[care.ChartLink](l.Roster()) {
+		links = append(links, screen.Tile{Label: link.Label, Icon: link.Icon, Href: link.Path})
+	}
+	links = append(links, screen.Tile{Label: "查阅记录", Icon: "eye", Href: "/audit/person/"})
+	for i := range links {
+		links[i].Href += string(person)
+	}
+	return slices.DeleteFunc(links, func(t screen.Tile) bool { return !l.MayOpen(t.Href) })
+}
+
 // HeadOf is the line above every page of somebody's record.
 func HeadOf(id care.ID, p *care.Person, r protocol.Reader) screen.Person {
 	return screen.Person{Name: p.Name, Sex: care.SexWord(p.Sex), Age: age(p, r), ID: documentMasked(p), Href: "/identity/person/" + string(id)}
 }
 
 func personFacts(r protocol.Reader, id care.ID, p *care.Person) (screen.Summary, error) {
+	home, err := care.PlaceName(r, p.Home)
+	if err != nil {
+		return screen.Summary{}, err
+	}
 	rows := []screen.SummaryRow{
 		{Key: "出生日期", Value: care.Born(p.Birth, r.Now())}, {Key: "证件号码", Value: documentMasked(p)},
 		{Key: "手机号", Value: orNone(mask.Phone(p.Phone))}, {Key: "户号", Value: orNone(p.Household)},
 		{Key: "村民小组", Value: orNone(p.Group)}, {Key: "住址", Value: addressMasked(p.Address)},
-		{Key: "所属站点", Value: string(p.Home)}, {Key: "接收消息", Value: wishWord(p.Notices)},
+		{Key: "所属站点", Value: orNone(home)}, {Key: "接收消息", Value: wishWord(p.Notices)},
 	}
 	if p.BirthEstimated() {
 		rows[0].Value = min(rows[0].Value, p.BirthEstimate) // one is a prefix of the other

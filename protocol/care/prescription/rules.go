@@ -57,7 +57,7 @@ func (k *desk) sound(r protocol.Reader, c *Case) (over bool, err error) {
 		return false, found[0].Refusal()
 	}
 	over = c.over(found)
-	if over && c.Why == "" {
+	if over && !c.reasoned(found) {
 		return over, protocol.Refuse("reason-missing", "超过了一般用量，或有要注意的用药问题，请写明原因").OnField("why")
 	}
 	return over, c.checkRevisit(r)

@@ -15,11 +15,11 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 	k := &desk{judge, roster}
 	return k.withPharmacy(care.Service{
 		Name: "prescription", Title: "处方", Screens: screens, Kinds: kinds(k), Pages: pages(), Waits: waits, Moves: []protocol.Kind{KindReview}, Cares: cares, Tell: outward, Watched: watched,
-		Actions:   []care.Action{begin(), add(), drop(), settle(), giveBack(), stop(), choose(), pass(), k.handOut(), takeBack(), carry(), ask()},
-		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), file()},
+		Actions:   []care.Action{begin(), add(), drop(), settle(), giveBack(), stop(), choose(), pass(), k.handOut(), takeBack(), carry(), ask(), compose()},
+		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), file(), medicineSuggestions()},
 		Reactions: []care.Reaction{follows(), afterwards()},
 
-		Contributes: []care.Contribution{prescribedToday, dispensedToday, billing, care.CareSteps(careSteps)},
+		Contributes: []care.Contribution{chartTimeline, chartMedicines, prescribedToday, dispensedToday, billing, care.CareSteps(careSteps)},
 	})
 }
 
@@ -32,6 +32,7 @@ func pages() []care.Page {
 		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "患者处方", Live: moves},
 		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "处方详情"},
 		{Path: "/prescription/medicines", Channels: office, View: "prescription.medicines", Template: "prescription/medicines", Title: "添加药品"},
+		{Path: "/prescription/options", Channels: office, View: "prescription.options", Title: "药品"},
 		{Path: "/prescription/line/{prescription}/{medicine}", Channels: office, View: "prescription.line", Template: "prescription/line", Title: "用法用量"},
 		{Path: "/prescription/earlier/{prescription}", Channels: office, View: "prescription.earlier", Template: "prescription/earlier", Title: "历史处方"},
 		{Path: "/prescription/queue", Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),

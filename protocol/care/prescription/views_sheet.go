@@ -90,46 +90,48 @@ type Edit struct {
 func (p SheetPage) Frame(c *screen.Chrome) { c.Back = p.Back }
 
 func (k *desk) sheet() care.View {
-	return care.Show(care.View{Name: "prescription.sheet", Roles: care.Signers, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in oneInput) (SheetPage, error) {
-		c, err := read(l, in.Prescription)
-		if err != nil {
+	return care.Show(care.View{Name: "prescription.sheet", Roles: care.Signers, Purpose: care.ForCare, Personal: true}, k.sheetOf)
+}
+
+func (k *desk) sheetOf(l *care.Look, in oneInput) (SheetPage, error) {
+	c, err := read(l, in.Prescription)
+	if err != nil {
+		return SheetPage{}, err
+	}
+	if c.By != l.Actor.ID {
+		if err := l.NeedConsent(c.Person, care.ConsentHealth); err != nil {
 			return SheetPage{}, err
 		}
-		if c.By != l.Actor.ID {
-			if err := l.NeedConsent(c.Person, care.ConsentHealth); err != nil {
-				return SheetPage{}, err
-			}
-		}
-		l.Saw(c.Person, 1)
-		page := SheetPage{ID: c.ID, Person: c.Person, Mark: c.mark(), Fee: c.Fee().Yuan(), Why: screen.Field{Name: "why", Apart: "-end", Label: "原因", MaxLength: 200}, Back: "/prescription"}
-		level, err := care.LevelOf(l, &c.Rec)
-		if err != nil {
-			return page, err
-		}
-		page.Receipt = screen.Receipt{Level: screen.Level(level) + screen.SavedHere}
-		if page.Name, err = nameOf(l, c.Person); err != nil {
-			return page, err
-		}
-		if page.Facts, err = c.facts(l); err != nil {
-			return page, err
-		}
-		found, err := k.findings(l, &c)
-		if err != nil {
-			return page, err
-		}
-		if err := page.lines(l, &c, found); err != nil {
-			return page, err
-		}
-		if l.Actor.Role == care.Pharmacist {
-			page.Back = "/prescription/queue"
-		}
-		page.offers(l, &c, level)
-		if page.Edit != nil {
-			page.Edit.Expects, err = pregnancyChoices(l, &c)
-		}
-		err = errors.Join(err, k.offerOffline(l, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c))
+	}
+	l.Saw(c.Person, 1)
+	page := SheetPage{ID: c.ID, Person: c.Person, Mark: c.mark(), Fee: c.Fee().Yuan(), Why: screen.Field{Name: "why", Apart: "-end", Label: "原因", MaxLength: 200}, Back: "/prescription"}
+	level, err := care.LevelOf(l, &c.Rec)
+	if err != nil {
 		return page, err
-	})
+	}
+	page.Receipt = screen.Receipt{Level: screen.Level(level) + screen.SavedHere}
+	if page.Name, err = nameOf(l, c.Person); err != nil {
+		return page, err
+	}
+	if page.Facts, err = c.facts(l); err != nil {
+		return page, err
+	}
+	found, err := k.findings(l, &c)
+	if err != nil {
+		return page, err
+	}
+	if err := page.lines(l, &c, found); err != nil {
+		return page, err
+	}
+	if l.Actor.Role == care.Pharmacist {
+		page.Back = "/prescription/queue"
+	}
+	page.offers(l, &c, level)
+	if page.Edit != nil {
+		page.Edit.Expects, err = pregnancyChoices(l, &c)
+	}
+	err = errors.Join(err, k.offerOffline(l, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c))
+	return page, err
 }
 
 // offers are what the looker can do now.
@@ -148,7 +150,7 @@ func (p *SheetPage) offers(l *care.Look, c *Case, level protocol.Level) {
 		}
 		switch {
 		case open && len(c.Lines) > 0:
-			p.Sign = "看清楚后签名"
+			p.Sign = "核对并签名"
 		case c.State == Second:
 			p.Sign = "再次签名"
 		}
@@ -185,7 +187,7 @@ func (c *Case) facts(r protocol.Reader) (screen.Summary, error) {
 		rows = append(rows, screen.SummaryRow{Key: "审核药师", Value: who})
 	}
 	if c.Where == Online {
-		rows = append(rows, screen.SummaryRow{Key: "本人在面前吗？", Value: "不在，线上看的"})
+		rows = append(rows, screen.SummaryRow{Key: "接诊方式", Value: "线上接诊"})
 	}
 	if c.State != Draft {
 		rows = append(rows, screen.SummaryRow{Key: "有效期到", Value: c.Until().AddDate(0, 0, -1).Format(time.DateOnly)})
@@ -258,11 +260,11 @@ func edit(c *Case) *Edit {
 		return screen.Option{Value: value, Label: label, Checked: now == value}
 	}
 	out := &Edit{Full: len(c.Lines) >= mostLines, Earlier: "/prescription/earlier/" + string(c.ID),
-		Search: screen.Field{Name: "q", Label: "加一种药", Hint: "药名或拼音的开头", Type: "search", MaxLength: 40},
-		Where:  screen.Choices{Name: "where", Legend: "本人在面前吗？", Options: []screen.Option{choice("where", Here, "在，当面看的", c.Where), choice("where", Online, "不在，线上看的", c.Where)}},
+		Search: screen.Field{Name: "q", Label: "添加药品", Hint: "药名或拼音的开头", Type: "search", MaxLength: 40},
+		Where:  screen.Choices{Name: "where", Legend: "接诊方式", Options: []screen.Option{choice("where", Here, "当面接诊", c.Where), choice("where", Online, "线上接诊", c.Where)}},
 		Asked:  screen.Choices{Name: "asked", Legend: "过敏史", Many: true, Options: []screen.Option{{Value: "true", Label: "今天当面问过了", Checked: c.Asked}}},
 		Urgent: screen.Choices{Name: "urgent", Legend: "急诊", Many: true, Options: []screen.Option{{Value: "true", Label: "急诊处方，一般不超过 3 天", Checked: c.Urgent}}},
-		Valid:  screen.Field{Name: "valid", Label: "几天内有效", Hint: "一般当天，最多 3 天", Type: "select", Value: strconv.Itoa(max(c.Valid, 1)), Options: []screen.Option{{Value: "1", Label: "当天"}, {Value: "2", Label: "2 天"}, {Value: "3", Label: "3 天"}}},
+		Valid:  screen.Field{Name: "valid", Label: "处方有效期", Hint: "一般当天，最多 3 天", Type: "select", Value: strconv.Itoa(max(c.Valid, 1)), Options: []screen.Option{{Value: "1", Label: "当天"}, {Value: "2", Label: "2 天"}, {Value: "3", Label: "3 天"}}},
 		More: []screen.Field{text("why", "超量或特殊用药的原因", "超过 7 天（急诊 3 天），或下面有要注意的问题时要写，还要再次签名", c.Terms.Why),
 			text("guardian", "陪同的监护人", "不满 6 岁、线上看的要写", c.Guardian), text("with", "陪同的儿科医生", "工号；不满 6 岁、线上看的要写", string(c.With))}}
 	if c.Where == Online {

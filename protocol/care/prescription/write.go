@@ -25,37 +25,45 @@ const noteLasts = 3 * 24 * time.Hour
 // begin writes an empty prescription out of the doctor's own note, with its diagnosis.
 func begin() care.Action {
 	return care.Do(act("prescription.begin", "开始写处方", care.Clinicians...), func(d *care.Deed, in FromNote) error {
-		v, _, err := care.Read[care.Visit](d, care.VisitRef(in.Note))
-		if errors.Is(err, protocol.ErrNotFound) || !in.Note.Valid() {
-			return protocol.Refuse("no-note", "请先写好病历，再开处方")
-		}
-		switch {
-		case err != nil:
-			return err
-		case v.By != d.Actor.ID:
-			return protocol.Refuse("not-author", "处方由接诊的医生本人开，请先写自己的病历").Offer("/record/new/" + string(v.Person))
-		case d.Now().Sub(v.At) > noteLasts:
-			return protocol.Refuse("note-old", "这份病历是前几天的，请先写今天的病历").Offer("/record/new/" + string(v.Person))
-		case v.Diagnosis == "":
-			return protocol.Refuse("no-diagnosis", "处方要有诊断，请先在病历里写明")
-		}
-		if err := care.NeedLiving(d, v.Person); err != nil {
-			return err
-		}
-		who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(v.Person))
+		p, err := draftFrom(d, in.Note)
 		if err != nil {
 			return err
-		}
-		p := Prescription{Person: v.Person, Site: d.Site(), By: d.Actor.ID, Note: in.Note, At: d.Now(), Age: ageOn(who.Birth, d.Now()), Diagnosis: v.Diagnosis, Code: v.Code}
-		online, err := p.checkOnlineVisit(d)
-		if err != nil {
-			return err
-		}
-		if online {
-			p.Where, p.Valid = Online, mostValid // review, payment and dispatch rarely fit into one day
 		}
 		return save(d, d.NewID(), &p)
 	})
+}
+
+func draftFrom(d *care.Deed, note care.ID) (p Prescription, _ error) {
+	v, _, err := care.Read[care.Visit](d, care.VisitRef(note))
+	if errors.Is(err, protocol.ErrNotFound) || !note.Valid() {
+		return p, protocol.Refuse("no-note", "请先写好病历，再开处方")
+	}
+	switch {
+	case err != nil:
+		return p, err
+	case v.By != d.Actor.ID:
+		return p, protocol.Refuse("not-author", "处方由接诊的医生本人开，请先写自己的病历").Offer("/record/new/" + string(v.Person))
+	case d.Now().Sub(v.At) > noteLasts:
+		return p, protocol.Refuse("note-old", "这份病历是前几天的，请先写今天的病历").Offer("/record/new/" + string(v.Person))
+	case v.Diagnosis == "":
+		return p, protocol.Refuse("no-diagnosis", "处方要有诊断，请先在病历里写明")
+	}
+	if err := care.NeedLiving(d, v.Person); err != nil {
+		return p, err
+	}
+	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(v.Person))
+	if err != nil {
+		return p, err
+	}
+	p = Prescription{Person: v.Person, Site: d.Site(), By: d.Actor.ID, Note: note, At: d.Now(), Age: ageOn(who.Birth, d.Now()), Diagnosis: v.Diagnosis, Code: v.Code}
+	online, err := p.checkOnlineVisit(d)
+	if err != nil {
+		return p, err
+	}
+	if online {
+		p.Where, p.Valid = Online, mostValid // review, payment and dispatch rarely fit into one day
+	}
+	return p, nil
 }
 
 // Entry is the input of prescription.add: one medicine, as the doctor wants it taken. Each line is a deed of its own, one that is
@@ -97,24 +105,26 @@ func (in Entry) Check() error {
 
 func add() care.Action {
 	return care.Do(act("prescription.add", "处方上加一种药", care.Clinicians...), func(d *care.Deed, in Entry) error {
-		return change(d, in.Prescription, func(p *Prescription) error {
-			m, err := medicineOf(d, in.Medicine)
-			if err != nil {
-				return err
-			}
-			l, err := in.line(&m)
-			switch {
-			case err != nil:
-				return err
-			case slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Medicine == in.Medicine }):
-				return protocol.Refuse("line-twice", "处方上已经有这种药，要改请先删去那一行").OnField("medicine")
-			case len(p.Lines) >= mostLines:
-				return tooMany()
-			}
-			p.Lines = append(p.Lines, l)
-			return nil
-		})
+		return change(d, in.Prescription, func(p *Prescription) error { return p.addLine(d, &in) })
 	})
+}
+
+func (p *Prescription) addLine(r protocol.Reader, in *Entry) error {
+	m, err := medicineOf(r, in.Medicine)
+	if err != nil {
+		return err
+	}
+	l, err := in.line(&m)
+	switch {
+	case err != nil:
+		return err
+	case slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Medicine == in.Medicine }):
+		return protocol.Refuse("line-twice", "处方上已经有这种药，要改请先删去那一行").OnField("medicine")
+	case len(p.Lines) >= mostLines:
+		return tooMany()
+	}
+	p.Lines = append(p.Lines, l)
+	return nil
 }
 
 // line is what an entry says of a medicine as it is listed today.
@@ -185,16 +195,20 @@ func settle() care.Action {
 		var before Prescription
 		err := change(d, in.Prescription, func(p *Prescription) error {
 			before = *p
-			p.Terms = in.Terms
-			p.Why, p.Guardian = strings.TrimSpace(in.Why), strings.TrimSpace(in.Guardian)
-			_, err := p.checkOnlineVisit(d)
-			return err
+			return p.setTerms(d, &in.Terms)
 		})
 		if err != nil {
 			return err
 		}
 		return recordPregnancy(d, &before, in.Expects)
 	})
+}
+
+func (p *Prescription) setTerms(r protocol.Reader, t *Terms) error {
+	p.Terms = *t
+	p.Why, p.Guardian = strings.TrimSpace(t.Why), strings.TrimSpace(t.Guardian)
+	_, err := p.checkOnlineVisit(r)
+	return err
 }
 
 // change writes another revision, which nobody has signed: whatever signature was there is void. Its day is today.

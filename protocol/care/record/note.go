@@ -68,6 +68,8 @@ func (w Words) Check() error {
 		switch {
 		case len([]rune(text)) > mostWords:
 			return protocol.Refuse("words-long", "请写在 2000 字以内").OnField(p.name)
+		case strings.Contains(text, "【待填】"):
+			return protocol.Refuse("template-blank", "模板里还有待填的内容，请补全或删去").OnField(p.name)
 		case text == "" && (!p.optional || p.name == "past" && w.First):
 			return protocol.Refuse("part-missing", "病历缺一项，请补上；没有就写“无”").OnField(p.name)
 		}

@@ -15,6 +15,8 @@ func Service() care.Service {
 	const office care.Channels = "desk,portal"
 	return withProtection(care.Service{
 		Name: "record", Title: "门诊病历", Screens: screens, Kinds: kinds(), Tell: outward, Allergies: allergies, Watched: watched, Chores: chores,
+		Contributes: chart,
+
 		Actions: []care.Action{write(), correct(), draw(), judge(), answer(), late()},
 		Views:   []care.View{ofPerson(), form(), one(), mine(), read(), findings(), toJudge(), figures()},
 		Pages: []care.Page{
@@ -23,7 +25,7 @@ func Service() care.Service {
 			{Path: "/record/read/{note}", Channels: "kiosk", View: "record.read", Template: "record/read", Title: "医生的意见", Back: "/record"},
 			{Path: "/record/person/{person}", Channels: office, View: "record.person", Template: "record/person", Title: "门诊病历"},
 			{Path: "/record/new/{person}", Channels: office, View: "record.form", Template: "record/form", Title: "写病历"},
-			{Path: "/record/note/{note}", Channels: office, View: "record.note", Template: "record/note", Title: "一份病历"},
+			{Path: "/record/note/{note}", Channels: office, View: "record.note", Template: "record/note", Title: "病历详情"},
 			{Path: "/record/findings", Channels: office, View: "record.findings", Template: "record/findings", Title: "病历抽查", Live: []protocol.Kind{KindReview},
 				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-list", Label: "病历抽查", Order: 70}},
 			{Path: "/record/judge", Channels: "portal", View: "record.to-judge", Template: "record/judge", Title: "病历评审",

@@ -79,7 +79,7 @@ func form() care.View {
 			return out, err
 		}
 		out.Person, out.Fields = in.Person, fields(&known)
-		out.First = screen.Choices{Name: "first", Legend: "初诊还是复诊", Many: true, Options: []screen.Option{{Value: "true", Label: "初诊"}}}
+		out.First = firstVisitChoice()
 		l.Saw(in.Person, 1)
 		out.Name, err = nameOf(l, in.Person)
 		return out, err
@@ -134,40 +134,41 @@ type noteInput struct {
 }
 
 func one() care.View {
-	return care.Show(care.View{Name: "record.note", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
-		func(l *care.Look, in noteInput) (NotePage, error) {
-			n, rec, err := find(l, in.Note)
-			if needsOpening(err) {
-				err = protocol.Refuse("special", "病历已保存，暂不上传。这份资料受特别保护，打开前请写明原因").Offer(protectionPath + string(in.Note))
-			}
-			if err != nil {
-				return NotePage{}, err
-			}
-			if n.By != l.Actor.ID { // who wrote it may read it: nothing in it is new to them
-				if err := l.NeedConsent(n.Person, care.ConsentHealth); err != nil {
-					return NotePage{}, err
-				}
-			}
-			l.Saw(n.Person, 1)
-			level, err := care.LevelOf(l, &rec)
-			if err != nil {
-				return NotePage{}, err
-			}
-			out := NotePage{ID: in.Note, Person: n.Person, Why: n.Why, First: n.First, Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere}}
-			if out.Facts, err = summary(l, &n, n.At); err != nil {
-				return out, err
-			}
-			out.Facts.Rows = append(out.Facts.Rows, allergyRows(n.Allergies)...)
-			if n.By == l.Actor.ID {
-				out.Fields = append(fields(&n.Words), screen.Field{Name: "why", Label: "为什么要改", MaxLength: 200})
-			}
-			if out.Name, err = nameOf(l, n.Person); err != nil {
-				return out, err
-			}
-			out.Withheld = care.Protected(rec.Head())
-			err = out.history(l, &rec)
-			return out, err
-		})
+	return care.Show(care.View{Name: "record.note", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}, notePage)
+}
+
+func notePage(l *care.Look, in noteInput) (NotePage, error) {
+	n, rec, err := find(l, in.Note)
+	if needsOpening(err) {
+		err = protocol.Refuse("special", "病历已保存，暂不上传。这份资料受特别保护，打开前请写明原因").Offer(protectionPath + string(in.Note))
+	}
+	if err != nil {
+		return NotePage{}, err
+	}
+	if n.By != l.Actor.ID { // who wrote it may read it: nothing in it is new to them
+		if err := l.NeedConsent(n.Person, care.ConsentHealth); err != nil {
+			return NotePage{}, err
+		}
+	}
+	l.Saw(n.Person, 1)
+	level, err := care.LevelOf(l, &rec)
+	if err != nil {
+		return NotePage{}, err
+	}
+	out := NotePage{ID: in.Note, Person: n.Person, Why: n.Why, First: n.First, Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere}}
+	if out.Facts, err = summary(l, &n, n.At); err != nil {
+		return out, err
+	}
+	out.Facts.Rows = append(out.Facts.Rows, allergyRows(n.Allergies)...)
+	if n.By == l.Actor.ID {
+		out.Fields = append(fields(&n.Words), screen.Field{Name: "why", Label: "为什么要改", MaxLength: 200})
+	}
+	if out.Name, err = nameOf(l, n.Person); err != nil {
+		return out, err
+	}
+	out.Withheld = care.Protected(rec.Head())
+	err = out.history(l, &rec)
+	return out, err
 }
 
 // history adds what stood there before, the newest first.

@@ -35,23 +35,25 @@ func (in writeInput) Check() error {
 func write() care.Action {
 	return care.Do(care.Action{
 		Name: "record.write", Title: "写病历", Roles: care.Clinicians, Purpose: care.ForCare, Lane: protocol.Clinical,
-	}, func(d *care.Deed, in writeInput) error {
-		if err := in.apply(&in.Words); err != nil {
-			return err
-		}
-		there, err := care.Exists(d, care.ResidentRef(in.Person))
-		if err != nil {
-			return err
-		}
-		if !there {
-			return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").Offer("/identity/register")
-		}
-		n := Note{Person: in.Person, Site: d.Site(), By: d.Actor.ID, At: d.Now(), Words: in.trimmed()}
-		if err = saveNote(d, d.NewID(), &n, in.Protected); err != nil {
-			return err
-		}
-		return remember(d, "", &n)
-	})
+	}, func(d *care.Deed, in writeInput) error { return in.save(d, d.NewID()) })
+}
+
+func (in writeInput) save(d *care.Deed, id care.ID) error {
+	if err := in.apply(&in.Words); err != nil {
+		return err
+	}
+	there, err := care.Exists(d, care.ResidentRef(in.Person))
+	if err != nil {
+		return err
+	}
+	if !there {
+		return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").Offer("/identity/register")
+	}
+	n := Note{Person: in.Person, Site: d.Site(), By: d.Actor.ID, At: d.Now(), Words: in.trimmed()}
+	if err = saveNote(d, id, &n, in.Protected); err != nil {
+		return err
+	}
+	return remember(d, "", &n)
 }
 
 // Correction is the input of record.correct.

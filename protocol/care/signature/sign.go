@@ -3,6 +3,7 @@ package signature
 import (
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -56,39 +57,51 @@ func (t desk) sense(kind protocol.Kind, as string) (care.Signing, error) {
 func (t desk) sign() care.Action {
 	a := act(Sign, "电子签名", care.Everywhere, care.Signers...)
 	a.Purpose, a.Lane = care.ForCare, protocol.Clinical
-	return care.Do(a, func(d *care.Deed, in Signed) error {
-		sense, err := t.sense(in.Kind, in.As)
-		if err != nil {
-			return err
+	return care.Do(a, func(d *care.Deed, in signInput) error {
+		records, err := in.records()
+		open := sync.OnceValues(func() (*pen, error) {
+			key, err := own(d, in.Password)
+			return &key, err
+		})
+		for i := 0; i < len(records) && err == nil; i++ {
+			err = t.signOne(d, &records[i], open)
 		}
-		if !slices.Contains(sense.Roles, d.Actor.Role) {
-			return protocol.Refuse("role", "您没有办理这项业务的权限")
-		}
-		need := func(person care.ID, p care.ConsentPurpose) error { return care.NeedConsent(d, d.Actor, person, p) }
-		head, err := readable(d, protocol.Ref{Kind: in.Kind, ID: in.ID}, need)
-		if err != nil {
-			return err
-		}
-		if head.String() != in.Revision {
-			return protocol.Refuse("changed", "这条记录刚刚有改动，请重新看一遍再签名")
-		}
-		if done, err := signedBy(d, head, in.As, d.Actor.ID); err != nil {
-			return err
-		} else if done {
-			return protocol.Refuse("signed-already", "您已经签过这一版")
-		}
-		if err := sense.Allows(d, d.Actor, &head); err != nil {
-			return err
-		}
-		key, err := own(d, in.Password)
-		if err != nil {
-			return err
-		}
-		if err := key.put(d, head, in.As); err != nil || sense.Then == nil {
-			return err
-		}
-		return sense.Then(d, &head)
+		return err
 	})
+}
+
+func (t desk) signOne(d *care.Deed, in *Signed, open func() (*pen, error)) error {
+	sense, err := t.sense(in.Kind, in.As)
+	if err != nil {
+		return err
+	}
+	if !slices.Contains(sense.Roles, d.Actor.Role) {
+		return protocol.Refuse("role", "您没有办理这项业务的权限")
+	}
+	need := func(person care.ID, p care.ConsentPurpose) error { return care.NeedConsent(d, d.Actor, person, p) }
+	head, err := readable(d, protocol.Ref{Kind: in.Kind, ID: in.ID}, need)
+	if err != nil {
+		return err
+	}
+	if head.String() != in.Revision {
+		return protocol.Refuse("changed", "这条记录刚刚有改动，请重新看一遍再签名")
+	}
+	if done, err := signedBy(d, head, in.As, d.Actor.ID); err != nil {
+		return err
+	} else if done {
+		return protocol.Refuse("signed-already", "您已经签过这一版")
+	}
+	if err := sense.Allows(d, d.Actor, &head); err != nil {
+		return err
+	}
+	key, err := open()
+	if err != nil {
+		return err
+	}
+	if err := key.put(d, head, in.As); err != nil || sense.Then == nil {
+		return err
+	}
+	return sense.Then(d, &head)
 }
 
 // readable reads the newest revision of a record, for who may know what it says.

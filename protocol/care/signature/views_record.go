@@ -39,6 +39,8 @@ type Row struct {
 	Counted string // the county's time
 }
 
+var passwordField = screen.Field{Name: "password.text", Label: "签名密码", Type: "password", Autocomplete: "off", MaxLength: mostPassword}
+
 type recordInput struct {
 	Kind protocol.Kind `json:"kind"`
 	ID   care.ID       `json:"id"`
@@ -47,7 +49,7 @@ type recordInput struct {
 func (t desk) record() care.View {
 	return care.Show(care.View{Name: "signature.record", Reads: 5, Roles: care.Signers, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in recordInput) (RecordPage, error) {
 		ref := protocol.Ref{Kind: in.Kind, ID: in.ID}
-		page := RecordPage{Record: ref, Password: screen.Field{Name: "password.text", Label: "签名密码", Type: "password", Autocomplete: "off", MaxLength: mostPassword}}
+		page := RecordPage{Record: ref, Password: passwordField}
 		if len(t[in.Kind]) == 0 {
 			return page, protocol.Refuse("not-signed", "这类记录不需要签名")
 		}

@@ -30,6 +30,7 @@ func Service(others []care.Service) care.Service {
 		Views:   s.views(),
 		Pages:   pages(),
 		Contributes: []care.Contribution{
+			chartTimeline,
 			care.ChartLink{Label: "导诊记录", Icon: "clipboard-list", Path: staffPath},
 			care.Cares(alerted),
 		},

@@ -15,7 +15,7 @@ func (e *QuoteError) Unwrap() error { return ErrFormat }
 
 // splitRows reads RFC 4180 and takes any other quotation mark as text. encoding/csv cannot: strictly it rejects
 // "老榕树"旁, and with LazyQuotes it swallows the following rows into that cell.
-func splitRows(text string, separator rune) (rows []Row, err error) {
+func splitRows(text string, separator rune, maxRows int) (rows []Row, err error) {
 	ends := string(separator) + "\n"
 	text = strings.ReplaceAll(text, "\r\n", "\n") + "\n"
 	var cells []string
@@ -29,7 +29,7 @@ func splitRows(text string, separator rune) (rows []Row, err error) {
 		}
 		line += strings.Count(text[:end+1], "\n")
 		if text[end] == '\n' {
-			if rows, err = add(rows, first, cells); err != nil {
+			if rows, err = add(rows, first, cells, maxRows); err != nil {
 				return nil, err
 			}
 			cells, first = cells[:0], line

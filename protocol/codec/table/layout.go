@@ -20,7 +20,7 @@ type layout struct {
 }
 
 // scanLayout also rejects a damaged sheet, at which the iterator would stop without an error.
-func scanLayout(part *zip.File, kinds []numberKind) (*layout, error) {
+func scanLayout(part *zip.File, kinds []numberKind, maxRows int) (*layout, error) {
 	r, err := part.Open()
 	if err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func scanLayout(part *zip.File, kinds []numberKind) (*layout, error) {
 	l := &layout{numbers: map[int][mostColumns]numberKind{}}
 	var line, column int
 	var kind numberKind
-	for d := xml.NewDecoder(r); len(l.numbers) <= MostRows+1; {
+	for d := xml.NewDecoder(r); len(l.numbers) <= maxRows+1; {
 		token, err := d.Token()
 		if errors.Is(err, io.EOF) {
 			return l, nil

@@ -36,14 +36,17 @@ type Sheet struct {
 
 // Read gives the tables with their cells trimmed, the headings first. Rows without any text are left out but
 // counted: Line says where a row stands in the file. So are tables that people hid, or that have nothing below the headings.
-func Read(raw []byte) ([]Sheet, error) {
+func Read(raw []byte) ([]Sheet, error) { return ReadUpTo(raw, MostRows) }
+
+// ReadUpTo is Read with another limit than MostRows.
+func ReadUpTo(raw []byte, maxRows int) ([]Sheet, error) {
 	switch head := bytes.ToLower(bytes.TrimSpace(bytes.TrimPrefix(raw[:min(len(raw), 512)], []byte("\ufeff")))); {
 	case bytes.HasPrefix(raw, []byte("PK\x03\x04")):
-		return readWorkbook(raw)
+		return readWorkbook(raw, maxRows)
 	case bytes.HasPrefix(raw, []byte("\xd0\xcf\x11\xe0")), bytes.HasPrefix(head, []byte("<")):
 		return nil, ErrNamed
 	}
-	rows, err := readText(raw)
+	rows, err := readText(raw, maxRows)
 	if err == nil && len(rows) < 2 {
 		err = ErrEmpty
 	}
@@ -64,7 +67,7 @@ func (r *Row) Cell(n int) string {
 	return r.Cells[n]
 }
 
-func readText(raw []byte) (rows []Row, err error) {
+func readText(raw []byte, maxRows int) (rows []Row, err error) {
 	text := strings.TrimPrefix(string(wide(raw)), "\ufeff")
 	if !utf8.ValidString(text) {
 		var bad int
@@ -78,7 +81,7 @@ func readText(raw []byte) (rows []Row, err error) {
 	if endsLinesWithCR(text) {
 		text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	}
-	return splitRows(text, separator(text))
+	return splitRows(text, separator(text), maxRows)
 }
 
 // wide is text of which each character has two bytes, as spreadsheets save "Unicode text", in UTF-8.
@@ -114,7 +117,7 @@ func separator(text string) rune {
 	return out
 }
 
-func add(rows []Row, line int, cells []string) ([]Row, error) {
+func add(rows []Row, line int, cells []string, maxRows int) ([]Row, error) {
 	empty := true
 	cells = cells[:min(len(cells), mostColumns)]
 	for i := range cells {
@@ -124,7 +127,7 @@ func add(rows []Row, line int, cells []string) ([]Row, error) {
 	if empty {
 		return rows, nil
 	}
-	if len(rows) > MostRows {
+	if len(rows) > maxRows {
 		return rows, ErrSize
 	}
 	return append(rows, Row{line, slices.Clone(cells)}), nil

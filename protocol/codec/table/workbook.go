@@ -15,11 +15,12 @@ type workbook struct {
 	file     *excelize.File
 	kinds    []numberKind // by style
 	from1904 bool
+	maxRows  int
 	budget   int // bytes of cells that may still be read; shared strings and far columns multiply a small file
 }
 
-func readWorkbook(raw []byte) ([]Sheet, error) {
-	sheets, err := visibleSheets(raw)
+func readWorkbook(raw []byte, maxRows int) ([]Sheet, error) {
+	sheets, err := visibleSheets(raw, maxRows)
 	switch {
 	case errors.Is(err, ErrSize), errors.Is(err, ErrNamed):
 		return nil, err
@@ -31,7 +32,7 @@ func readWorkbook(raw []byte) ([]Sheet, error) {
 	return sheets, nil
 }
 
-func visibleSheets(raw []byte) (out []Sheet, err error) {
+func visibleSheets(raw []byte, maxRows int) (out []Sheet, err error) {
 	a, err := openArchive(raw)
 	if err != nil {
 		return nil, err
@@ -41,14 +42,14 @@ func visibleSheets(raw []byte) (out []Sheet, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	b := &workbook{file: f, kinds: numberKinds(f), budget: mostUnpacked}
+	b := &workbook{file: f, kinds: numberKinds(f), budget: mostUnpacked, maxRows: maxRows}
 	b.from1904 = f.WorkBook.WorkbookPr != nil && f.WorkBook.WorkbookPr.Date1904
 	for _, s := range f.WorkBook.Sheets.Sheet {
 		part := a.parts[strings.ToLower(a.targets[s.ID])]
 		if part == nil || cmp.Or(s.State, "visible") != "visible" {
 			continue
 		}
-		layout, err := scanLayout(part, b.kinds)
+		layout, err := scanLayout(part, b.kinds, maxRows)
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +88,7 @@ func (b *workbook) rows(sheet string, l *layout) (rows []Row, err error) {
 		for len(cells) > 0 && strings.TrimSpace(cells[len(cells)-1]) == "" { // spaces, or a formula without a result
 			cells = cells[:len(cells)-1]
 		}
-		if rows, err = add(rows, line, cells); err != nil {
+		if rows, err = add(rows, line, cells, b.maxRows); err != nil {
 			return nil, err
 		}
 	}

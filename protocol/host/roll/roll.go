@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roll"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/visit"
 	"xiangyi/protocol/codec/table"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -68,6 +69,7 @@ func Mount(h *web.Host) {
 	d := &desk{Host: h}
 	h.Handle("POST /roll/{table}", http.HandlerFunc(d.rehearse))
 	h.Handle("POST /roll/{table}/run", http.HandlerFunc(d.run))
+	h.Handle("POST "+visit.ListPath, http.HandlerFunc(d.importDiagnoses))
 }
 
 func (d *desk) rehearse(w http.ResponseWriter, r *http.Request) {

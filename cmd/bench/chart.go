@@ -1,0 +1,126 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"xiangyi/cmd/internal/demo"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/roster"
+)
+
+// patientChart times the chart of a patient with ten years of records, over HTTP from a station process. It includes
+// the durable entry in the access log.
+func patientChart(r *run) error {
+	b, err := newBox(r)
+	if err != nil {
+		return err
+	}
+	defer b.stop()
+	person, err := b.fillHistory(r)
+	if err != nil {
+		return fmt.Errorf("fill: %w", err)
+	}
+	if _, err := b.start(r.ctx); err != nil {
+		return err
+	}
+	c, err := signIn(b)
+	if err = cmp.Or(err, b.settle(r.ctx)); err != nil {
+		return err
+	}
+	var took []time.Duration
+	for range 200 {
+		began := time.Now()
+		answer, err := c.Get(c.base + "/identity/person/" + string(person))
+		if err != nil {
+			return err
+		}
+		page, err := io.ReadAll(answer.Body)
+		answer.Body.Close()
+		took = append(took, time.Since(began))
+		for _, want := range []string{"E11.9", "二甲双胍", "<polyline", "更早的记录"} {
+			if err != nil || !strings.Contains(string(page), want) {
+				return cmp.Or(err, fmt.Errorf("chart without %s: %s", want, answer.Status))
+			}
+		}
+	}
+	r.emit(Figure{Bench: "edge.chart", Metric: "p50_ms", Value: percentile(took, 0.5), Unit: "ms"})
+	r.emit(Figure{Bench: "edge.chart", Metric: "p95_ms", Value: percentile(took, 0.95), Unit: "ms"})
+	return nil
+}
+
+func (b *box) fillHistory(r *run) (care.ID, error) {
+	db, err := b.records()
+	if err != nil {
+		return "", err
+	}
+	defer db.Close()
+	engine, err := care.NewEngine(db, care.Everywhere, nil, roster.Services())
+	if err != nil {
+		return "", err
+	}
+	if err := seedDemo(r.ctx, engine); err != nil {
+		return "", err
+	}
+	who, err := demo.Villager(r.ctx, engine, 0)
+	if err != nil {
+		return "", err
+	}
+	order := protocol.Order{Actor: care.Machine("bench"), Action: "bench.history", Lane: protocol.Clinical}
+	return who.ID, spread(3653, func(daysAgo int) error {
+		_, err := db.Do(r.ctx, order, func(tx protocol.Tx) error { return writeHistoryDay(tx, who.ID, daysAgo) })
+		return err
+	})
+}
+
+// writeHistoryDay is a reading every day, a visit with three medicines every four weeks and a report every quarter.
+func writeHistoryDay(tx protocol.Tx, person care.ID, daysAgo int) (err error) {
+	at := tx.Now().AddDate(0, 0, -daysAgo)
+	put := func(kind protocol.Kind, value any) protocol.Ref {
+		ref := protocol.Ref{Kind: kind, ID: tx.NewID()}
+		_, writeErr := care.Write(tx, protocol.Draft{Ref: ref, Subject: person}, value)
+		err = cmp.Or(err, writeErr)
+		return ref
+	}
+	value := func(code, unit string, n int) exam.Value {
+		return exam.Value{Code: code, Unit: unit, Value: protocol.Decimal(fmt.Sprint(n + daysAgo%3)), Quality: exam.OK}
+	}
+	put(exam.KindObservation, &exam.Observation{
+		Person: person, Site: "v01", ObservedAt: at, Received: at, Status: exam.Final, Quality: exam.OK,
+		Values: []exam.Value{
+			value("8480-6", "mm[Hg]", 135), value("8462-4", "mm[Hg]", 82), value("8867-4", "/min", 70),
+			value("14743-9", "mmol/L", 6), value("29463-7", "kg", 60),
+		},
+	})
+	if daysAgo%91 == 0 {
+		put(report.KindReport, &report.Report{Person: person, Content: report.Content{
+			Title: "电解质", Version: 1, Issued: at, Reviewer: "r1", Status: report.Final, Category: report.Lab,
+			Items: []report.Item{{Code: "2823-3", Name: "钾", Value: "4.1", Unit: "mmol/L", Range: "3.5-5.3"}},
+		}})
+	}
+	if daysAgo%28 != 0 {
+		return err
+	}
+	note := put(record.Kind, &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
+		Complaint: "复诊配药", Illness: strings.Repeat("规律服药，无头晕胸闷。", 8), Allergies: "青霉素", Findings: "心肺未见异常",
+		Diagnosis: "原发性高血压；2型糖尿病", Code: "I10,E11.9", Plan: "按时服药，四周后复诊",
+	}})
+	p := prescription.Prescription{Person: person, Site: "v01", By: "v11", At: at, Note: note.ID}
+	for i, name := range []string{"苯磺酸氨氯地平片", "盐酸二甲双胍片", "阿托伐他汀钙片"} {
+		dosage := care.Dosage{Medicine: care.ID(fmt.Sprint("m", i)), Dose: "1", Route: "1", Often: "qd", Days: 28}
+		p.Lines = append(p.Lines, prescription.Line{Dosage: dosage, Name: name})
+	}
+	rx, until := put(prescription.Kind, &p), at.AddDate(0, 0, 27).Format(time.DateOnly)
+	for _, l := range p.Lines {
+		put(care.KindTaking, &care.Taking{Person: person, Dosage: l.Dosage, Name: l.Name, At: at, Until: until, Because: rx})
+	}
+	return err
+}

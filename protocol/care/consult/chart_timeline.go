@@ -1,0 +1,18 @@
+package consult
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+var chartTimeline = care.Timeline(care.ChartTimeline{Label: "问诊记录", Icon: "message-circle", Kind: KindCase}, timelineItem)
+
+// timelineItem links to the patient's list, since only its participants may open a case.
+func timelineItem(r protocol.Reader, _ care.ID, c *Case) (item care.ChartItem, err error) {
+	item = care.ChartItem{At: c.At, Title: c.rules().Title, Path: "/consult/person/" + string(c.Person)}
+	if c.State == Closed {
+		item = item.Marked(c.status(false, false))
+	}
+	item.Detail, err = staffName(r, c.Doctor)
+	return item, err
+}

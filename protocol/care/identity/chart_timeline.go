@@ -1,0 +1,103 @@
+package identity
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const (
+	timelineRows = 15
+	maxScanned   = 200 // records of one kind for one page
+)
+
+// Timeline is a page of a patient's records across services, newest first. A page ends on a whole second, so that
+// simultaneous records are neither split nor repeated.
+type Timeline struct {
+	Rows       []ChartRow
+	Filters    []screen.NavItem
+	Kind       protocol.Kind
+	Jump       screen.Field
+	Older      string // link to the next page
+	Focus      bool   // the viewer has filtered or paged
+	Incomplete bool
+
+	cutoff time.Time // of a full page: older records are on the next
+	more   bool
+}
+
+func timelineOf(l *care.Look, in chartInput) (Timeline, error) {
+	t := Timeline{Kind: in.Kind, Focus: in.Kind != "" || !in.Before.IsZero()}
+	t.Jump = screen.Field{Name: "before", Label: "早于", Type: "date", Width: 14}
+	path := "/identity/person/" + string(in.Person) + "?kind="
+	t.Filters = []screen.NavItem{{Label: "全部", Href: path + "#timeline", Current: in.Kind == ""}}
+	for _, s := range care.Contributions[care.ChartTimeline](l.Roster()) {
+		if !offeredTo(l, s.Roles) {
+			continue
+		}
+		t.Filters = append(t.Filters, screen.NavItem{Label: s.Label, Href: path + string(s.Kind), Current: in.Kind == s.Kind})
+		if in.Kind != "" && in.Kind != s.Kind {
+			continue
+		}
+		if err := t.merge(l, &s, in); unavailable(err) {
+			t.Incomplete = true
+		} else if err != nil {
+			return t, err
+		}
+	}
+	for i := range t.Rows {
+		t.Rows[i].ChartItem = visible(l, t.Rows[i].ChartItem)
+	}
+	if t.more {
+		t.Older = path + url.QueryEscape(string(in.Kind)) + "&before=" + t.cutoff.UTC().Format(time.RFC3339)
+	}
+	l.Saw(in.Person, len(t.Rows))
+	return t, nil
+}
+
+// merge reads a source only as far back as the page reaches.
+func (t *Timeline) merge(l *care.Look, s *care.ChartTimeline, in chartInput) error {
+	for rec, err := range l.Scan(protocol.Query{
+		Kind: s.Kind, Index: cmp.Or(s.Index, "person"), Match: []string{string(in.Person)},
+		To: in.Before, Latest: true, Limit: maxScanned,
+	}) {
+		if err != nil {
+			return err
+		}
+		item, err := timelineItem(l, s, &rec)
+		if err != nil {
+			return err
+		}
+		if item.Title == "" {
+			continue
+		}
+		t.add(ChartRow{ChartItem: item, Source: s.Label, Icon: s.Icon})
+		if item.At.Before(t.cutoff) {
+			break
+		}
+	}
+	return nil
+}
+
+func (t *Timeline) add(row ChartRow) {
+	t.Rows = append(t.Rows, row)
+	slices.SortStableFunc(t.Rows, newestFirst)
+	if n := len(t.Rows); n > timelineRows {
+		t.cutoff = t.Rows[timelineRows-1].At.Truncate(time.Second)
+		t.Rows = slices.DeleteFunc(t.Rows, func(r ChartRow) bool { return r.At.Before(t.cutoff) })
+		t.more = t.more || len(t.Rows) < n
+	}
+}
+
+func timelineItem(l *care.Look, s *care.ChartTimeline, rec *protocol.Record) (care.ChartItem, error) {
+	item, err := s.Item(l, rec)
+	item.Locked = item.Locked || care.Locked(rec)
+	return item, err
+}
+
+func newestFirst(a, b ChartRow) int { return b.At.Compare(a.At) }

@@ -1,0 +1,48 @@
+package prescription
+
+import (
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+var (
+	chartTimeline  = care.ChartTimeline{Label: "处方", Icon: "pill", Kind: Kind, Item: timelineItem}
+	chartMedicines = care.ChartSummary{Panel: care.ChartMedicines, Items: pendingMedicines}
+)
+
+func timelineItem(r protocol.Reader, rec *protocol.Record) (care.ChartItem, error) {
+	c := Case{ID: rec.Ref.ID, Rec: *rec}
+	err := protocol.Decode(rec.Head().Value, &c.Prescription)
+	if err == nil {
+		err = c.gather(r)
+	}
+	var names []string
+	for _, l := range c.Lines {
+		names = append(names, l.Name)
+	}
+	item := care.ChartItem{At: c.At, Title: strings.Join(names, "、"), Path: "/prescription/sheet/" + string(c.ID)}
+	if care.Locked(rec) {
+		item.Title = "处方"
+	}
+	return item.Marked(c.mark()), err
+}
+
+// pendingMedicines are signed but not handed out, and so not yet on the medication list.
+func pendingMedicines(r protocol.Reader, person care.ID) (out []care.ChartItem, err error) {
+	patient := Case{Prescription: Prescription{Person: person}}
+	pending, err := patient.pending(care.Unmasked(r))
+	for _, c := range pending {
+		for _, l := range c.Lines {
+			out = append(out, care.ChartItem{
+				Title:  l.Name,
+				Terms:  []string{string(l.Dose), l.Unit, rowOf(&l).Often},
+				Status: "未发药",
+				Path:   "/prescription/sheet/" + string(c.ID),
+				Locked: care.Locked(&c.Rec),
+			})
+		}
+	}
+	return out, err
+}

@@ -1,0 +1,107 @@
+package prescription
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// renewalDays is how far back prescriptions are offered for renewal.
+const renewalDays = 180
+
+// longTermReason is prefilled on a renewal. It justifies the length of renewed lines, and nothing else.
+const longTermReason = "慢性病长期用药，续开原处方"
+
+// reasoned reports whether the prescription has a reason for all that exceeds a limit.
+func (p *Prescription) reasoned(found []care.Finding) bool {
+	rest := *p
+	rest.Lines = slices.DeleteFunc(slices.Clone(p.Lines), func(l Line) bool { return l.From != "" })
+	return p.Why != "" && (p.Why != longTermReason || !rest.over(found))
+}
+
+// Renewable is a line of an earlier prescription.
+type Renewable struct {
+	Row
+	Key    string // in Order.Renew
+	Source *Case
+}
+
+// renewable lists the latest signed line of each medicine. It leaves out protected prescriptions, medicines that were
+// stopped or withdrawn, and those that need a new skin test.
+func renewable(r protocol.Reader, person care.ID) (out []Renewable, err error) {
+	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
+	q.From = r.Now().AddDate(0, 0, -renewalDays)
+	found, readErr := care.Collect[Prescription](r, q)
+	q.Kind = care.KindTaking
+	taken, err := care.Collect[care.Taking](r, q)
+	if err = cmp.Or(readErr, err); err != nil {
+		return nil, err
+	}
+	seen := map[care.ID]bool{}
+	for i := range found {
+		c := &Case{Prescription: found[i].Value, ID: found[i].Ref.ID, Rec: found[i].Record}
+		if err := c.gather(r); err != nil {
+			return nil, err
+		}
+		signed := c.Review.State == Sent || c.Review.State == Good
+		if !signed || c.State == Draft || !c.Stop.At.IsZero() || care.Locked(&c.Rec) {
+			continue
+		}
+		for _, l := range c.Lines {
+			m, listed, err := care.FindMedicine(r, l.Medicine)
+			if err != nil {
+				return nil, err
+			}
+			unchanged := listed && m.Usable(r.Now()) && m.Unit == l.Unit
+			if !seen[l.Medicine] && unchanged && !m.SkinTest && !c.discontinued(l.Medicine, taken) {
+				out = append(out, Renewable{rowOf(&l), c.Rec.Head().String() + " " + string(l.Medicine), c})
+			}
+			seen[l.Medicine] = true
+		}
+	}
+	return out, nil
+}
+
+// discontinued reports whether the medicine was stopped or replaced on the medication list since this prescription.
+func (c *Case) discontinued(medicine care.ID, taken []care.Found[care.Taking]) bool {
+	return slices.ContainsFunc(taken, func(f care.Found[care.Taking]) bool {
+		t := &f.Value
+		return t.Medicine == medicine && t.Ended != "" && (t.Because.ID == c.ID || t.At.After(c.At))
+	})
+}
+
+// renew adds the ticked lines at today's prices.
+func (o *Order) renew(d *care.Deed, p *Prescription) error {
+	if len(o.Renew) == 0 {
+		return nil
+	}
+	offered, err := renewable(d, p.Person)
+	if err = cmp.Or(err, care.NeedConsent(d, d.Actor, p.Person, care.ConsentHealth)); err != nil {
+		return err
+	}
+	for _, key := range o.Renew {
+		at := slices.IndexFunc(offered, func(r Renewable) bool { return r.Key == key })
+		if at < 0 {
+			return protocol.Refuse("not-renewable", "勾选的药品已有变动，请核对后重新勾选").OnField("renew")
+		}
+		was := &offered[at]
+		e := Entry{Dosage: was.Dosage, Heed: was.Heed, From: was.Source.ID}
+		e.Days = cmp.Or(o.Days, e.Days)
+		m, err := medicineOf(d, e.Medicine)
+		if needs, known := packsFor(&m, &e.Dosage); !known || e.Days == was.Days && was.Packs < needs {
+			e.Packs = was.Packs
+		}
+		if was.Days <= usualDays && e.Days > usualDays && o.Why == longTermReason {
+			return protocol.Refuse("reason-missing", "%s上次是短期用药，延长疗程请另写原因", was.Name).OnField("why")
+		}
+		if err = cmp.Or(err, e.Check()); err == nil {
+			err = p.addLine(d, &e)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

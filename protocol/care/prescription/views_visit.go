@@ -1,0 +1,149 @@
+package prescription
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// OrderForm is the prescription part of the visit page. It submits an Order.
+type OrderForm struct {
+	Saved    []SheetPage // the note's prescriptions, with their findings
+	ID       care.ID     // the one that the form changes; empty: it makes a new one
+	Revision string
+	Renew    []Renewable
+	Days     screen.Field
+	Lines    [mostLines][]screen.Field
+	Choices  []screen.Choices
+	Fields   []screen.Field
+
+	RareChoices []screen.Choices // folded away
+	RareFields  []screen.Field
+}
+
+// Records lists the saved prescriptions that can still be signed.
+func (f *OrderForm) Records() (out []protocol.Ref) {
+	for i := range f.Saved {
+		if f.Saved[i].Sign != "" {
+			out = append(out, Ref(f.Saved[i].ID))
+		}
+	}
+	return out
+}
+
+// Renewal prefills the reason for a long supply, and returns the diagnosis of the latest long-term prescription, or
+// else of the latest one. It ticks no line.
+func (f *OrderForm) Renewal() (diagnosis, code string) {
+	if len(f.Renew) == 0 {
+		return "", ""
+	}
+	at := slices.IndexFunc(f.Renew, func(r Renewable) bool { return r.Days > usualDays })
+	for i := range f.Fields {
+		if at >= 0 && f.Fields[i].Name == orderField+"why" {
+			f.Fields[i].Value = longTermReason
+		}
+	}
+	source := f.Renew[max(at, 0)].Source
+	return source.Diagnosis, source.Code
+}
+
+// VisitForm builds the form for a visit. note is the viewer's own, or empty before it is saved.
+func VisitForm(l *care.Look, judge care.JudgeMedicines, person, note care.ID) (*OrderForm, error) {
+	f := &OrderForm{Days: screen.Field{Name: orderField + "days", Label: "续开天数改为", Type: "number", Optional: true}}
+	current := Case{Prescription: Prescription{Person: person}}
+	if l.Site() != protocol.County {
+		current.Where = Here
+	}
+	if note != "" {
+		if err := f.addSaved(l, &desk{judge, l.Roster()}, note, &current); err != nil {
+			return nil, err
+		}
+	}
+	consented, err := l.MayShow(person, care.ConsentHealth)
+	if consented {
+		f.Renew, err = renewable(l, person)
+		f.Renew = slices.DeleteFunc(f.Renew, func(r Renewable) bool {
+			return r.Source.Note == note ||
+				slices.ContainsFunc(current.Lines, func(l Line) bool { return l.Medicine == r.Medicine })
+		})
+	}
+	return f, cmp.Or(err, f.addLines(l, current.Lines), f.addTerms(l, &current, consented))
+}
+
+// addSaved makes the newest prescription that still needs a signature the current one.
+func (f *OrderForm) addSaved(l *care.Look, k *desk, note care.ID, current *Case) error {
+	cases, err := ofNote(l, current.Person, note)
+	for i := 0; i < len(cases) && err == nil; i++ {
+		var sheet SheetPage
+		if sheet, err = k.sheetOf(l, oneInput{cases[i].ID}); sheet.Sign != "" && f.ID == "" {
+			*current, f.ID, f.Revision = cases[i], sheet.ID, cases[i].Rec.Head().String()
+		}
+		sheet.Edit = nil
+		f.Saved = append(f.Saved, sheet)
+	}
+	return err
+}
+
+var orderLabels = map[string]string{"dose": "单次剂量", "route": "给药途径", "often": "频次", "days": "天数", "packs": "盒数", "heed": "用药嘱托"}
+
+func (f *OrderForm) addLines(r protocol.Reader, lines []Line) error {
+	for i := range f.Lines {
+		name, line := screen.Field{Name: "medicine", Label: "药品"}, Line{}
+		if i < len(lines) {
+			line = lines[i]
+			m, _, err := care.FindMedicine(r, line.Medicine)
+			if err != nil {
+				return err
+			}
+			name.Value = medicineLabel(line.Medicine, &m)
+			if needs, _ := packsFor(&m, &line.Dosage); needs == line.Packs {
+				line.Packs = 0 // so that it follows a changed dose
+			}
+		}
+		for _, field := range append([]screen.Field{name}, lineFields(&care.Medicine{SkinTest: true}, &line)...) {
+			if field.Name == "test" {
+				field.Optional = true
+			} else if field.Type == "select" {
+				field.Options = slices.Insert(field.Options, 0, screen.Option{})
+			}
+			field.Label, field.Hint, field.Width = cmp.Or(orderLabels[field.Name], field.Label), "", 0
+			field.Name = orderField + itoa(i+1) + "." + field.Name
+			f.Lines[i] = append(f.Lines[i], field)
+		}
+	}
+	return nil
+}
+
+// addTerms reuses the sheet's fields, and folds away those that rarely apply to this patient.
+func (f *OrderForm) addTerms(r protocol.Reader, c *Case, consented bool) error {
+	expects, readErr := pregnancyChoices(r, c)
+	for i := 0; !consented && i < len(expects.Options); i++ {
+		expects.Options[i].Checked = expects.Options[i].Value == c.Expects
+	}
+	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
+	age, e := who.Age(r.Now()), edit(c)
+	usual := map[string]bool{
+		"asked": true, "why": true, "where": c.Where != Here, "weight": age < 18,
+		"expects": who.Sex != "1" && (age < 0 || age >= 10 && age < 60),
+	}
+	for _, choices := range []screen.Choices{e.Asked, e.Where, *expects, e.Urgent} {
+		to := &f.RareChoices
+		if usual[choices.Name] {
+			to = &f.Choices
+		}
+		choices.Name = orderField + choices.Name
+		*to = append(*to, choices)
+	}
+	for _, field := range append(e.More, e.Valid) {
+		to := &f.RareFields
+		if usual[field.Name] {
+			to = &f.Fields
+		}
+		field.Name = orderField + field.Name
+		*to = append(*to, field)
+	}
+	return cmp.Or(readErr, err)
+}

@@ -1,0 +1,74 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/clinical/diagnosis"
+)
+
+// acuteDays is how long a diagnosis that is known to be self-limiting stays on the problem list.
+const acuteDays = 90
+
+var chart = []care.Contribution{
+	care.ChartSummary{Panel: care.ChartProblems, Items: problems},
+	care.Timeline(care.ChartTimeline{Label: "门诊病历", Icon: "clipboard-list", Kind: Kind}, timelineItem),
+}
+
+func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error) {
+	doctor, err := doctorName(r, n.By)
+	return care.ChartItem{
+		At:     n.At,
+		Title:  cmp.Or(care.Abridge(n.Diagnosis), "门诊病历"),
+		Detail: care.Abridge(n.Complaint) + " · " + doctor,
+		Path:   "/record/note/" + string(id),
+	}, err
+}
+
+// problems lists each diagnosis of the last 1,000 notes once, the chronic ones first.
+func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
+	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
+	notes, err := care.Collect[care.Visit](r, q)
+	var chronic, locked, other []care.ChartItem
+	seen := map[string]bool{}
+	for i := range notes {
+		n := &notes[i].Value
+		item := care.ChartItem{At: n.At, Path: "/record/note/" + string(notes[i].Ref.ID)}
+		if item.Locked = care.Locked(&notes[i].Record); item.Locked {
+			locked = append(locked, item)
+			continue
+		}
+		for _, d := range diagnoses(n) {
+			if seen[d.Name] {
+				continue
+			}
+			seen[d.Name], item.Title, item.Detail = true, d.Name, d.Code
+			switch course := diagnosis.CourseOf(d); {
+			case course == diagnosis.Chronic:
+				chronic = append(chronic, item)
+			case course != diagnosis.Acute || n.At.AddDate(0, 0, acuteDays).After(r.Now()):
+				other = append(other, item)
+			}
+		}
+	}
+	return slices.Concat(chronic, locked[:min(len(locked), 1)], other), err
+}
+
+// diagnoses splits a note's diagnosis at semicolons. Codes are paired with names only if there are as many of each.
+func diagnoses(n *care.Visit) (out []diagnosis.Entry) {
+	names := strings.FieldsFunc(n.Diagnosis, func(r rune) bool { return strings.ContainsRune(";；\n", r) })
+	codes := strings.Split(n.Code, ",")
+	if len(names) == 1 {
+		codes = []string{n.Code}
+	}
+	for i, name := range names {
+		out = append(out, diagnosis.Entry{Name: strings.TrimSpace(name)})
+		if len(codes) == len(names) {
+			out[i].Code = codes[i]
+		}
+	}
+	return out
+}

@@ -1,0 +1,37 @@
+package report
+
+import (
+	"cmp"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+var chartTimeline = care.ChartTimeline{Label: "检查报告", Icon: "file-text", Kind: KindReport, Item: timelineItem}
+
+func timelineItem(rd protocol.Reader, rec *protocol.Record) (care.ChartItem, error) {
+	r, err := newest(rec)
+	item := care.ChartItem{At: r.Issued, Title: cmp.Or(r.Title, "检查报告"), Path: "/report/staff/" + string(rec.Ref.ID)}
+	if err != nil || care.Locked(rec) {
+		return item, err
+	}
+	marks, err := stateMarks(rd, rec.Ref.ID, &r)
+	for _, m := range marks {
+		if marked := item.Marked(m); item.Status == "" || marked.Level > item.Level {
+			item = marked
+		}
+	}
+	if err != nil || r.Status == Cancelled {
+		return item, err
+	}
+	err = r.loadPatient(rd)
+	var findings []string // the critical ones alone while they are open
+	for _, l := range lines(r.results(), nil, true) {
+		if l.Mark != nil && item.Marked(*l.Mark).Level >= max(item.Level, care.ChartWarning) {
+			findings = append(findings, strings.TrimSpace(l.Name+" "+l.Value+" "+l.Unit))
+		}
+	}
+	item.Detail = care.Abridge(cmp.Or(strings.Join(findings, "; "), r.Conclusion))
+	return item, err
+}

@@ -1,0 +1,94 @@
+package visit_test
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/identity"
+)
+
+func (c *clinic) chart(before string) *identity.Chart {
+	in := map[string]string{"person": "p1"}
+	if before != "" {
+		in["before"] = before
+	}
+	return caretest.Show[identity.PersonPage](c.station, doctor, "identity.person", in).Chart
+}
+
+func TestChartFollowsRolesConsentAndLocks(t *testing.T) {
+	c := newClinic(t)
+	shows(t, c.get(care.Desk, doctor, chartPath), "没有记过过敏史", "!无已知过敏", "未记录用药")
+	c.review("allergies=不详")
+	shows(t, c.get(care.Desk, doctor, chartPath), "过敏史待核实", "!无已知过敏")
+	c.busy()
+	_, err := c.write("diagnosis=梅毒&complaint=皮损" + line(1, "阿莫西林胶囊", 250, 3))
+	c.must(err)
+	marked, err := c.write("diagnosis=难言之隐&protected=true")
+	c.must(err)
+	c.takes(care.Taking{Name: "阿莫西林胶囊", Dosage: care.Dosage{Medicine: "amoxicillin"}, Because: care.VisitRef(marked)})
+	c.criticalReport("梅毒抗体阳性")
+	if chart := c.chart(""); len(chart.Alerts.Rows) != 3 || strings.Count(fmt.Sprint(chart.Timeline.Rows), "受特别保护") != 4 {
+		t.Errorf("locked records are missing: %v", chart)
+	}
+	for _, channel := range []care.Channel{care.Desk, care.Portal} {
+		shows(t, c.get(channel, doctor, chartPath), "2型糖尿病", "钾 6.8", "受特别保护的记录", "!梅毒", "!皮损", "!难言", "!阿莫西林")
+		shows(t, c.get(channel, doctor, "/visit/renew/p1"), "2型糖尿病", "!梅毒", "!难言", "!阿莫西林")
+	}
+	hidden := []string{"!2型糖尿病", "!钾 6.8", "!158/84", "!二甲双胍"}
+	for _, role := range []care.Role{care.Pharmacist, care.Scheduler, care.Supervisor} {
+		who := caretest.Staff("other", role)
+		shows(t, c.get(care.Portal, who, chartPath), append(hidden, "!/visit/new", "!/record/person")...)
+		for _, link := range caretest.Show[identity.PersonPage](c.County(), who, "identity.person", care.AboutPerson{Person: "p1"}).Links {
+			c.get(care.Portal, who, link.Href)
+		}
+	}
+	stranger := caretest.Staff("d9", care.CountyDoctor)
+	shows(t, c.get(care.Portal, stranger, chartPath), append(hidden, "/privacy/tie/p1")...)
+	shows(t, c.get(care.Portal, stranger, "/visit/renew/p1"), hidden...)
+	c.station.Seed(care.ConsentRef("p1", care.ConsentHealth), "p1", &care.Consent{Person: "p1", Purpose: care.ConsentHealth})
+	shows(t, c.get(care.Desk, doctor, chartPath), append(hidden, "诊疗记录未显示", "!没有未处理的危急值")...)
+	shows(t, c.get(care.Desk, doctor, "/visit/renew/p1"), hidden...)
+}
+
+func TestTimelinePagesLoseAndRepeatNothing(t *testing.T) {
+	c := newClinic(t)
+	const visits = 22
+	for i := range visits {
+		c.review("")
+		c.station.Do(doctor, "exam.enter", exam.Entry{Person: "p1", Technique: "counted", Pulse: "70"})
+		c.Advance(time.Duration(i%3) * 400 * time.Millisecond)
+	}
+	seen, last, pages := map[string]bool{}, c.Now(), 0
+	for before := ""; pages == 0 || before != ""; pages++ {
+		page := c.chart(before).Timeline
+		for _, row := range page.Rows {
+			if seen[row.Path] || row.At.After(last) {
+				t.Fatalf("repeated or out of order: %+v", row)
+			}
+			seen[row.Path], last = true, row.At
+		}
+		query, _ := url.ParseQuery(page.Older)
+		before = query.Get("before")
+	}
+	if len(seen) != 2*visits || pages != 3 {
+		t.Errorf("%d records on %d pages", len(seen), pages)
+	}
+}
+
+func TestOnlyKnownAcuteProblemsExpire(t *testing.T) {
+	c := newClinic(t)
+	c.review("diagnosis=感冒；哮喘；某罕见病")
+	c.Advance(8 * 365 * day)
+	c.review("diagnosis=急性咽炎")
+	var got []string
+	for _, row := range c.chart("").Panels[0].Rows {
+		got = append(got, row.Title)
+	}
+	shows(t, fmt.Sprint(got), "[哮喘 急性咽炎 某罕见病]")
+}

@@ -1,0 +1,61 @@
+// Package diagnosis has the starter list of ICD-10 diagnoses, and searches it or a county's list.
+package diagnosis
+
+import (
+	_ "embed"
+	"strings"
+	"sync"
+)
+
+//go:embed starter.txt
+var starterText string
+
+// Entry is a coded diagnosis.
+type Entry struct{ Code, Name string }
+
+// Course says how a condition usually runs. It is empty where that varies or is not known.
+type Course string
+
+// The courses, which are also the sections of starter.txt.
+const (
+	Chronic Course = "chronic"
+	Acute   Course = "acute"
+)
+
+type starterList struct {
+	entries []Entry
+	aliases map[string][]string // by name; every entry has a key
+	courses map[string]Course   // by name, alias and ICD-10 category
+}
+
+var starter = sync.OnceValue(func() starterList {
+	s := starterList{aliases: map[string][]string{}, courses: map[string]Course{}}
+	var course Course
+	for line := range strings.Lines(starterText) {
+		switch f := strings.Fields(line); {
+		case len(f) == 0 || f[0] == "#":
+		case len(f) == 1:
+			course = map[string]Course{"[chronic]": Chronic, "[acute]": Acute}[f[0]]
+		default:
+			s.entries, s.aliases[f[1]] = append(s.entries, Entry{f[0], f[1]}), f[2:]
+			for _, name := range f[1:] {
+				s.courses[name] = course
+			}
+			if course == Chronic {
+				s.courses[f[0][:3]] = course
+			}
+		}
+	}
+	return s
+})
+
+// Starter is the built-in list.
+var Starter = sync.OnceValue(func() *Index { return NewIndex(starter().entries) })
+
+// CourseOf is Acute only for an exact name: free text beside an acute code may name a lasting condition too.
+func CourseOf(e Entry) Course {
+	if course, known := starter().courses[e.Name]; known {
+		return course
+	}
+	return starter().courses[e.Code[:min(len(e.Code), 3)]]
+}

@@ -1,0 +1,140 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"xiangyi/protocol/codec/normal"
+	"xiangyi/protocol/codec/pinyin"
+)
+
+// maxQuery is in bytes. Matching keeps its positions in the query in one machine word.
+const maxQuery = 63
+
+// Index is an immutable, searchable list.
+type Index struct {
+	Entries   []Entry
+	keys      []key
+	spellings [][]string // for each character that occurs: itself and its readings
+}
+
+// key is a name or alias, as indexes into spellings.
+type key struct {
+	entry  int
+	chars  []int32
+	common bool // on the starter list
+}
+
+// NewIndex indexes entries. Those named as on the starter list get its aliases and rank higher.
+func NewIndex(entries []Entry) *Index {
+	x := &Index{Entries: entries}
+	numbers := map[rune]int32{}
+	for i, e := range entries {
+		aliases, common := starter().aliases[e.Name]
+		for _, name := range append([]string{e.Name}, aliases...) {
+			k := key{entry: i, common: common}
+			for _, r := range fold(name) {
+				if _, known := numbers[r]; !known {
+					numbers[r] = int32(len(x.spellings))
+					x.spellings = append(x.spellings, append(pinyin.Readings(r), string(r)))
+				}
+				k.chars = append(k.chars, numbers[r])
+			}
+			x.keys = append(x.keys, k)
+		}
+	}
+	return x
+}
+
+// fold keeps letters and digits, in lower case and half width.
+func fold(text string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == 'ü':
+			return 'v'
+		case unicode.IsLetter(r) || unicode.IsNumber(r):
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, normal.Text(text))
+}
+
+// Search finds entries by the beginning of their code, or by any part of their name in characters, pinyin, initials
+// or a mixture. Whole names come first, then common diagnoses, then matches nearer the beginning, then short names.
+func (x *Index) Search(query string, limit int) (out []Entry) {
+	q := fold(query)
+	if q == "" || len(q) > maxQuery {
+		return nil
+	}
+	type hit struct{ entry, class, offset, length int }
+	var hits []hit
+	isCode := len(q) > 1 && unicode.IsDigit(rune(q[1]))
+	for _, k := range x.keys {
+		if isCode && strings.HasPrefix(fold(x.Entries[k.entry].Code), q) {
+			hits = append(hits, hit{entry: k.entry})
+			continue
+		}
+		for offset := range k.chars {
+			n := x.match(k.chars[offset:], q)
+			if n == 0 {
+				continue
+			}
+			h := hit{k.entry, 0, offset, len(k.chars)}
+			if n < len(k.chars) {
+				h.class += 2
+			}
+			if !k.common {
+				h.class++
+			}
+			hits = append(hits, h)
+			break
+		}
+	}
+	slices.SortFunc(hits, func(a, b hit) int {
+		return cmp.Or(a.class-b.class, a.offset-b.offset, a.length-b.length, a.entry-b.entry)
+	})
+	for i := 0; i < len(hits) && len(out) < limit; i++ {
+		if e := x.Entries[hits[i].entry]; !slices.Contains(out, e) {
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+// match returns how many leading characters q spells, or 0. Bit p of reached says that q[:p] is spelled so far.
+func (x *Index) match(chars []int32, q string) (n int) {
+	reached := uint64(1)
+	for i := 0; i < len(chars) && reached != 0; i++ {
+		var next uint64
+		for p := 0; p < len(q) && reached>>p != 0; p++ {
+			if reached>>p&1 != 0 {
+				next |= consumed(x.spellings[chars[i]], q[p:]) << p
+			}
+		}
+		if reached = next; next>>len(q) != 0 {
+			n = i + 1
+		}
+	}
+	return n
+}
+
+// consumed has a bit for each number of bytes of q that can stand for one character.
+func consumed(spellings []string, q string) (lengths uint64) {
+	for _, s := range spellings {
+		if s[0] != q[0] {
+			continue
+		}
+		if n := min(len(s), len(q)); s[:n] == q[:n] { // the last syllable may be unfinished
+			lengths |= 1 << n
+		}
+		if s[0] <= unicode.MaxASCII {
+			lengths |= 1 << 1
+		}
+		if len(s) > 1 && len(q) > 1 && s[1] == 'h' && q[1] == 'h' {
+			lengths |= 1 << 2
+		}
+	}
+	return lengths
+}
