@@ -87,7 +87,7 @@ func (b *browser) press(text string, fields ...string) string {
 	return ""
 }
 
-// judge checks the page in both languages, and its downloads. SHOTS names a folder for screenshots.
+// judge checks the page in both languages, and its links. SHOTS names a folder for screenshots.
 func (b *browser) judge(name string) {
 	b.t.Helper()
 	path := b.run("return location.pathname + location.search")
@@ -122,7 +122,7 @@ func TestFollowUpInBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs a browser")
 	}
-	b := &browser{fixture: setUp(t), tab: webtest.Browser(t, 1366, 1700)}
+	b := &browser{fixture: setUp(t), tab: webtest.Browser(t, 1366, 768)}
 	b.visit(b.enrol("Chen", 58, htn), -50, "systolic=158/96")
 	b.visit(b.enrol("Zhao", 66, dm), -110, "glucose=6.2")
 	id := b.enrol("Wang", 71, dm)
@@ -130,7 +130,7 @@ func TestFollowUpInBrowser(t *testing.T) {
 	b.open("/followup/person/Wang")
 	b.press("纳入慢病管理", "since", "2028年3月1日", "diagnosed", "2019")
 	b.press("补录既往随访")
-	b.wantText(b.press("保存随访", "date", "2029/2/1", "systolic", "１３２/８２", "weight", "640", "drug", "<b>A</b>"), "20 至 300")
+	b.wantText(b.press("保存随访", "date", "2029/2/1", "systolic", "１３２/８２", "weight", "640", "drug", "Metformin"), "20 至 300")
 	b.wantText(b.press("保存随访", "weight", "64", "height", "160"), "BMI 25.0", "2029-05-01", "请补测空腹血糖")
 	for i, readings := range []string{"systolic=136/84 glucose=6.4", "systolic=152/92 glucose=7.8", "systolic=166/98 glucose=12"} {
 		b.visit(id, -250+90*i, readings+" pulse=76 weight=64 goalWeight=62 height=160 symptoms=headache symptoms=thirst "+
@@ -139,7 +139,7 @@ func TestFollowUpInBrowser(t *testing.T) {
 	}
 	b.press("慢病管理")
 	b.judge("person")
-	b.wantText(b.press("打印或导出记录表"), "<b>A</b>")
+	b.wantText(b.press("打印或导出记录表"), "132 / 82")
 	b.judge("sheet")
 	if n := b.printedPages(); n != 2 {
 		t.Errorf("two forms print on %d pages", n)

@@ -101,11 +101,19 @@ func (v *Visit) column(condition, doctor, referredTo string) []FormRow {
 	const signs, life, tests = "体征", "生活方式指导", "辅助检查"
 	o, now, goal := cmp.Or(v.Outcome(condition), &Outcome{}), v.Habits, v.Goals
 	details := map[string]string{"yes": v.Details}
+	var symptoms, others []string
+	for _, code := range v.Symptoms {
+		if slices.Contains(FormSymptoms(condition), code) {
+			symptoms = append(symptoms, code)
+		} else {
+			others = append(others, Label("symptoms", code))
+		}
+	}
 	rows := slices.Concat([]FormRow{
 		row("", "随访日期", v.Date),
 		codedRow("", "随访方式", "mode", v.Mode),
-		choiceRow("", "症状", "symptoms", FormSymptoms(condition), v.Symptoms...),
-		row("", "其他症状", v.OtherSymptoms),
+		choiceRow("", "症状", "symptoms", FormSymptoms(condition), symptoms...),
+		row("", "其他症状", append(others, v.OtherSymptoms)...),
 		row(signs, "血压（mmHg）", pair(v.Systolic, v.Diastolic)...),
 		row(signs, "体重（kg）", pair(v.Weight, v.GoalWeight)...),
 		row(signs, "体质指数（kg/m²）", pair(v.BMI, v.GoalBMI)...),

@@ -20,8 +20,8 @@ type patient struct {
 }
 
 const (
-	maxCalls     = 12
-	maxResidents = 100_000 // of one village
+	maxCalls = 12
+	maxScan  = 100_000 // residents of a village, or villages of a county
 )
 
 func byPerson(kind protocol.Kind, person care.ID, limit int) protocol.Query {
@@ -83,36 +83,27 @@ func newestFirst(a, b care.Found[Visit]) int {
 	return cmp.Or(cmp.Compare(b.Value.Date, a.Value.Date), b.Value.At.Compare(a.Value.At))
 }
 
-// registered finds everybody who was ever on a register. It reads only the index.
-func registered(r protocol.Reader) (map[care.ID]bool, error) {
-	people := map[care.ID]bool{}
-	for rec, err := range r.Scan(protocol.Query{Kind: KindEnrolment, Index: "all", Shut: true, Limit: 1 << 30}) {
-		if err != nil {
-			return nil, err
-		}
-		id, err := care.Main(r, enrolledPerson(rec.Ref.ID))
-		if err != nil {
-			return nil, err
-		}
-		people[id] = true
-	}
-	return people, nil
-}
-
 // village is the living, registered patients whose home is one station.
 type village struct {
 	patients []*patient
 	withheld int // left out for lack of consent
 }
 
-func loadVillage(r protocol.Reader, site protocol.Site, registered map[care.ID]bool) (v village, err error) {
-	if len(registered) == 0 || site == "" {
-		return v, nil
+// loadVillage starts from the shorter list: a station's enrolments, or in the county the village's residents.
+func loadVillage(r protocol.Reader, site protocol.Site) (v village, err error) {
+	q := protocol.Query{Kind: KindEnrolment, Index: "all", Shut: true, Limit: maxScan}
+	if r.Site() == protocol.County {
+		q.Kind, q.Index, q.Match = care.KindResident, "home", []string{string(site)}
 	}
-	q := protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(site)}, Shut: true, Limit: maxResidents}
-	for rec, err := range r.Scan(q) {
-		if err == nil && registered[rec.Ref.ID] {
-			err = v.add(r, site, rec.Ref.ID)
+	seen := map[care.ID]bool{}
+	for rec, scanErr := range r.Scan(q) {
+		id := rec.Ref.ID
+		if q.Kind == KindEnrolment {
+			id = enrolledPerson(id)
+		}
+		id, err := care.Main(r, id)
+		if err = cmp.Or(scanErr, err); err == nil && !seen[id] {
+			seen[id], err = true, v.add(r, site, id)
 		}
 		if err != nil {
 			return v, err
@@ -146,12 +137,11 @@ func ownSite(l *care.Look) (protocol.Site, error) {
 }
 
 func ownVillage(l *care.Look) (village, error) {
-	site, siteErr := ownSite(l)
-	people, err := registered(l)
-	if err := cmp.Or(siteErr, err); err != nil {
+	site, err := ownSite(l)
+	if err != nil || site == "" {
 		return village{}, err
 	}
-	return loadVillage(l, site, people)
+	return loadVillage(l, site)
 }
 
 func (p *patient) yearAgo() string { return addMonths(p.today, -12) }

@@ -98,7 +98,7 @@ type RatesPage struct {
 // visibleVillages are all villages for county staff, and their own for village doctors and at a station.
 func visibleVillages(l *care.Look) ([]care.Organisation, error) {
 	own, siteErr := ownSite(l)
-	found, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: 1 << 30})
+	found, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: maxScan})
 	var out []care.Organisation
 	for _, f := range found {
 		site := f.Value.Site
@@ -119,9 +119,8 @@ func rates(l *care.Look, villages []care.Organisation, total string) (RatesPage,
 		}
 		page.Tables, page.Totals[c.Value] = append(page.Tables, t), &Indicators{}
 	}
-	people, err := registered(l)
 	for _, place := range villages {
-		v, err := loadVillage(l, place.Site, people)
+		v, err := loadVillage(l, place.Site)
 		if err != nil {
 			return page, err
 		}
@@ -140,7 +139,7 @@ func rates(l *care.Look, villages []care.Organisation, total string) (RatesPage,
 			page.Tables[i].Rows = append(page.Tables[i].Rows, page.Totals[c.Value].row(total))
 		}
 	}
-	return page, err
+	return page, nil
 }
 
 type pageInput struct {

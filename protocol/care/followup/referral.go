@@ -9,7 +9,10 @@ import (
 	"xiangyi/protocol/care"
 )
 
-const taskReferral = "followup-referral"
+const (
+	taskReferral  = "followup-referral"
+	backlogReason = "结合补录的随访，已连续两次控制不满意或有不良反应"
+)
 
 func taskRef(visit care.ID) protocol.Ref {
 	return protocol.Ref{Kind: care.KindTask, ID: "refer-" + visit}
@@ -29,6 +32,24 @@ func openReferralTask(d *care.Deed, id care.ID, v *Visit, home protocol.Site) er
 	}
 	return t.Open(d, taskRef(id).ID, protocol.SiteScope(t.Site))
 }
+
+// reviewLatest opens a task if a visit entered late makes the latest one the second bad visit running.
+func reviewLatest(d *care.Deed, person care.ID) error {
+	p, err := loadPatient(d, person, dayOf(d.Now()))
+	if err != nil || len(p.visits) == 0 {
+		return err
+	}
+	v := p.visits[0].Value
+	for _, o := range v.Outcomes {
+		p.classify(o.Condition, &v)
+	}
+	if len(v.Refer) == 0 || !v.recent(p.today) {
+		return nil
+	}
+	return openReferralTask(d, p.visits[0].Ref.ID, &v, p.Home)
+}
+
+func (f *Findings) recent(today string) bool { return addDays(f.Date, rules.RecheckDays) >= today }
 
 // resolve closes a referral task without a letter, as after calling an ambulance.
 func resolve(d *care.Deed, in NoteInput) error {
@@ -80,7 +101,7 @@ func DraftReferral(r protocol.Reader, person care.ID) (ReferralDraft, error) {
 		Diagnosis: strings.Join(conditions, "、"),
 		Illness:   strings.Join(present(illness...), "；"),
 		Treatment: strings.Join(drugLines(v.Drugs), "；"),
-		Reason:    strings.Join(v.Refer, "；"),
+		Reason:    cmp.Or(strings.Join(v.Refer, "；"), backlogReason),
 		Urgent:    v.Urgent,
 	}, err
 }

@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/clinical"
 )
 
 //go:embed rules.json
@@ -109,11 +110,19 @@ func (v *Visit) referIf(indicated bool, reason string) {
 	}
 }
 
+// alarms applies the station's general alarm limits for adults.
+func alarms(vital clinical.Vital, value protocol.Decimal, unit string) bool {
+	q, ok := clinical.ParseQuantity(string(value), unit)
+	return ok && clinical.AssessVital(vital, q, clinical.Patient{}).Assessment.IsCritical()
+}
+
 func (v *Visit) findDangers(diabetic, pregnantOrNursing bool) {
 	v.referIf(v.pressureCritical(), "血压达到危急范围")
 	v.referIf(v.glucoseCritical(), "血糖达到危急范围")
 	v.referIf(diabetic && num(v.Pulse) > rules.DangerPulse, "糖尿病伴心动过速")
 	v.referIf(diabetic && num(v.Temperature) > rules.DangerTemperature, "糖尿病伴高热")
+	v.referIf(alarms(clinical.VitalPulse, v.Pulse, "/min") || alarms(clinical.VitalTemperature, v.Temperature, "Cel"),
+		"心率或体温达到危急范围")
 	raised := v.pressureRaised() || num(v.Glucose) >= rules.Glucose || num(v.RandomGlucose) >= rules.RiskGlucose
 	v.referIf(pregnantOrNursing && raised, Label("dangerSigns", "pregnancy"))
 	for _, code := range v.DangerSigns {

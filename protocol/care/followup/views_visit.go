@@ -16,7 +16,7 @@ type formInput struct {
 // FormPage is the visit form for all of a patient's registers.
 type FormPage struct {
 	Person            care.ID
-	Past              bool
+	Past, AskFasting  bool
 	ReadingsOf        string
 	Last              string // date and readings of the previous visit
 	Fields            map[string][]screen.Field
@@ -42,7 +42,7 @@ func (ports Ports) formPage(l *care.Look, in formInput) (FormPage, error) {
 			return page, err
 		}
 		if f.Measurements != (Measurements{}) {
-			page.ReadingsOf = p.today
+			page.ReadingsOf, page.AskFasting = p.today, p.has(Diabetes) && f.Glucose == "" && f.RandomGlucose != ""
 		}
 		f.Date, f.Habits, f.Goals, f.GoalWeight = p.today, last.Habits, last.Goals, last.GoalWeight
 		page.Drugs, err = offeredDrugs(l, in.Person, &last)
@@ -101,6 +101,8 @@ func (v *Visit) nextStep(o Outcome) string {
 	switch {
 	case len(v.Refer) > 0:
 		return "转诊，并按期随访转诊情况"
+	case o.Class == Controlled && v.Outcome(Hypertension) == nil && v.pressureRaised():
+		return "血压偏高，请复测并评估是否纳入高血压管理"
 	case o.Class == Controlled:
 		return "常规随访"
 	case o.Class == Unassessed && o.Condition == Diabetes:
@@ -119,8 +121,14 @@ func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
 	if err != nil {
 		return VisitPage{}, err
 	}
+	task, err := care.ReadOrNone[care.Task](l, taskRef(in.Visit))
+	if err != nil {
+		return VisitPage{}, err
+	}
 	l.Saw(v.Person, 1)
+	v.referIf(task.State != "" && len(v.Refer) == 0, backlogReason)
 	page := VisitPage{
+		Task:  task,
 		Visit: v, ID: in.Visit, MayEdit: l.Actor.Role == care.Doctor && v.Voided == "", Past: v.Date < dayOf(v.At),
 		VoidNote:  screen.Field{Name: "note", Label: "作废原因"},
 		ReferNote: screen.Field{Name: "note", Apart: "-refer", Label: "转诊去向或未转诊的原因"},
@@ -136,6 +144,5 @@ func visitPage(l *care.Look, in visitInput) (VisitPage, error) {
 		}
 		page.Forms = append(page.Forms, form)
 	}
-	page.Task, err = care.ReadOrNone[care.Task](l, taskRef(in.Visit))
-	return page, err
+	return page, nil
 }

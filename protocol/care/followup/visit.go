@@ -26,7 +26,7 @@ func (ports Ports) recordVisit(d *care.Deed, in VisitInput) error {
 	if err := cmp.Or(err, readErr); err != nil {
 		return err
 	}
-	recent := addDays(in.Date, rules.RecheckDays) >= today
+	recent := in.recent(today)
 	v := Visit{Findings: in.Findings, Drugs: drugs, Site: d.Site(), By: d.Actor.ID, At: d.Now()}
 	p.assess(&v, recent && (pregnancy.Status == care.PregnancyYes || pregnancy.Status == care.PregnancyBreastfeeding))
 	if slices.ContainsFunc(p.visits, v.repeats) {
@@ -39,6 +39,8 @@ func (ports Ports) recordVisit(d *care.Deed, in VisitInput) error {
 	// An older visit is already overdue for its recheck, and ranks high on the overdue list instead.
 	if recent && len(v.Refer) > 0 {
 		err = openReferralTask(d, id, &v, p.Home)
+	} else if in.Date < today {
+		err = reviewLatest(d, in.Person)
 	}
 	return cmp.Or(err, ports.FileReadings(d, id, &v))
 }

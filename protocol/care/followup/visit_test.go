@@ -31,6 +31,8 @@ func TestClassNextDateAndReferral(t *testing.T) {
 		{60, htn, "systolic=179/109", poor},
 		{60, htn, "systolic=180/80", urgent},
 		{60, htn, "systolic=150/110", urgent},
+		{60, htn, "systolic=120/80 pulse=32", urgent},
+		{60, htn, "systolic=120/80 temperature=41", urgent},
 		{60, htn, "systolic=80/50", urgent},
 		{60, htn, "systolic=120/80 dangerSigns=consciousness", urgent},
 		{60, htn, "systolic=120/80 symptoms=palpitations", urgent},
@@ -112,6 +114,20 @@ func TestReferralTask(t *testing.T) {
 		f.station.Do(doctor, action, form{"visit": v.ID, "note": "120"})
 		f.wantText(f.result(v.ID).Task, "State:done")
 	}
+}
+
+func TestBacklogRevealsSecondUncontrolledVisit(t *testing.T) {
+	f := setUp(t)
+	v := f.visit(f.enrol("anna", 60, htn), 0, "systolic=150/90")
+	f.visit("anna", -30, "systolic=155/90")
+	f.wantText(f.result(v.ID), "State:open", "连续两次")
+}
+
+func TestChartShowsDueDateAndVisits(t *testing.T) {
+	f := setUp(t)
+	f.station.Do(doctor, "followup.visit", f.input(f.enrol("anna", 60, htn), -90, "systolic=130/80 tests=梅毒抗体阳性"))
+	f.visit("anna", -1, "systolic=150/90")
+	f.wantText(show[any](f, "identity.person", form{"person": "anna"}), "2030-01-20", "150/90", "控制不满意", "2029-10-09")
 }
 
 func TestFormTakesOnlyTodaysReadings(t *testing.T) {
