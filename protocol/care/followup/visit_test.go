@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/followup"
+	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/codec/table"
 )
 
@@ -127,7 +128,8 @@ func TestChartShowsDueDateAndVisits(t *testing.T) {
 	f := setUp(t)
 	f.station.Do(doctor, "followup.visit", f.input(f.enrol("anna", 60, htn), -90, "systolic=130/80 tests=梅毒抗体阳性"))
 	f.visit("anna", -1, "systolic=150/90")
-	f.wantText(show[any](f, "identity.person", form{"person": "anna"}), "2030-01-20", "150/90", "控制不满意", "2029-10-09")
+	f.wantText(show[identity.PersonPage](f, "identity.person", form{"person": "anna"}).Chart,
+		"2030-01-20", "150/90", "控制不满意", "2029-10-09")
 }
 
 func TestFormTakesOnlyTodaysReadings(t *testing.T) {
