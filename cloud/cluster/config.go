@@ -54,6 +54,7 @@ type Config struct {
 	Calls      relay.Options
 	Backups    Backups
 	Neighbours Neighbours
+	FHIR       FHIRConfig
 	Outlet     Outlet
 	Accounts   openid.Config // the hospital's own accounts, with which staff may sign in at the portal; no issuer: there are none. Now and Rand are the node's
 	SMS        *sms.Gateway  // the SMS provider; nil: SMSDir applies

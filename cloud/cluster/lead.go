@@ -58,6 +58,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { (&warden{ledger: n.ledger, store: n.ledger, engine: n.local, log: n.Log}).run(ctx) })
 	work.Go(func() { n.offer(ctx) })
 	work.Go(func() { n.offerCalls(ctx) })
+	work.Go(func() { n.fhir.notify(ctx) })
 	n.hearsay.begin(n.Now())
 	work.Go(func() { n.steward().run(ctx) })
 	work.Go(func() { n.publish(ctx) })

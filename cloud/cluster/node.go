@@ -61,6 +61,7 @@ type Node struct {
 	bridge    atomic.Pointer[bridge.Bridge] // to other counties, while this node leads
 	regulator *regulator.Desk               // nil: nobody fetches data for oversight
 	outlet    *outlet.Outlet                // nil: no outsider hears of changes
+	fhir      fhirEndpoint
 	audience  audience
 	summed    atomic.Uint64 // stations whose digests were told, one after the other
 	odd       chan error    // why this node must stop
@@ -123,6 +124,9 @@ func Open(c Config) (_ *Node, err error) {
 		}
 	}
 	if err = n.listen(); err != nil {
+		return nil, err
+	}
+	if err = n.openFHIR(); err != nil {
 		return nil, err
 	}
 	if err = n.openCalls(); err != nil {
@@ -234,6 +238,7 @@ func (n *Node) Run(ctx context.Context) error {
 	if n.regulator != nil {
 		run(n.regulator.Run)
 	}
+	n.fhir.start(run)
 	err := <-ended
 	cancel()
 	n.portal.Close()
@@ -262,6 +267,7 @@ func (n *Node) Close() error {
 		if n.outlet != nil {
 			n.outlet.Close()
 		}
+		n.fhir.close()
 		if n.gate != nil {
 			n.gate.Close()
 		}

@@ -72,6 +72,7 @@ var families = []struct {
 	{"consult", consultMessages},
 	{"advice", adviceSearch},
 	{"phone", phonePages},
+	{"fhir", fhirInterface},
 }
 
 // train writes a dictionary into the folder of those that are shipped. One that

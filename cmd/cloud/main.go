@@ -53,6 +53,7 @@ type file struct {
 	GM         boot.GM           `json:"gm"`
 	LLM        languageModel     `json:"llm"`
 	Phone      phoneChannel      `json:"phone"`
+	FHIR       fhirInterface     `json:"fhir"`
 	TV         tvChannel         `json:"tv"`
 	Lectures   lectureHall       `json:"lectures"`
 	Hospital   clinic            `json:"hospital"`
@@ -166,7 +167,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	if c.Lectures, err = f.lectures(key); err != nil {
 		return c, err
 	}
-	if err = f.phone(&c, key); err != nil {
+	if err = cmp.Or(f.phone(&c, key), f.fhir(&c)); err != nil {
 		return c, err
 	}
 	if c.Hospital, err = f.Hospital.config(f.TLS, key); err != nil {

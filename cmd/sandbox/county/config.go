@@ -66,6 +66,7 @@ type nodeConfig struct {
 	Ops        Address        `json:"ops"`
 	Phone      *phoneConfig   `json:"phone,omitempty"`
 	Calls      callsConfig    `json:"calls,omitzero"`
+	FHIR       map[string]any `json:"fhir,omitempty"`
 	TV         map[string]any `json:"tv,omitempty"`
 	Lectures   map[string]any `json:"lectures,omitempty"`
 	Peers      []peerConfig   `json:"peers"`
@@ -177,6 +178,9 @@ func (p *Plan) writeNode(dir string, a *authority, n *Node) error {
 	c.Accounts.Issuer, c.Accounts.Secret = "http://"+string(p.Provider.Addr), a.path("provider.secret")
 	if err := os.WriteFile(c.Accounts.Secret, []byte(p.Provider.Secret), 0o600); err != nil {
 		return fmt.Errorf("write configuration of %s: %w", n.ID, err)
+	}
+	if c.FHIR, err = p.fhirConfig(a, n); err != nil {
+		return err
 	}
 	c.Calls.Listen = n.Calls
 	c.Lectures, c.TV = n.lectureConfig()

@@ -20,6 +20,7 @@ type Address string
 type Plan struct {
 	Control  Address   `json:"control"` // of the control page
 	WeChat   Address   `json:"wechat,omitempty"`
+	FHIRHook Address   `json:"fhirHook,omitempty"`
 	Nodes    []Node    `json:"nodes"`
 	Stations []Station `json:"stations"`
 	Hospital Hospital  `json:"hospital"`
@@ -46,6 +47,7 @@ type Node struct {
 	Portal   Address `json:"portal"`
 	Phone    Address `json:"phone,omitempty"`
 	Calls    Address `json:"calls,omitempty"` // TURN
+	FHIR     Address `json:"fhir,omitempty"`
 	TV       Address `json:"tv,omitempty"`
 	Ops      Address `json:"ops"`
 	HL7      Address `json:"hl7"`              // where the hospital sends its messages
@@ -146,13 +148,13 @@ func newPlan(free func() Address, secret func() string, among *Among) Plan {
 	if among != nil && among.Small {
 		nodes, stations = nodes[:1], stations[:1]
 	}
-	p.WeChat = free()
+	p.WeChat, p.FHIRHook = free(), free()
 	for _, id := range nodes {
 		n := Node{ID: id, Raft: free(), Stations: free(), Routes: free(), Portal: free(), Phone: free(), TV: free(), Ops: free(), HL7: free()}
 		if among != nil {
 			n.Others = free()
 		}
-		n.Pay, n.Calls = free(), free()
+		n.Pay, n.Calls, n.FHIR = free(), free(), free()
 		p.Nodes = append(p.Nodes, n)
 	}
 	p.Cashier = free()
@@ -219,6 +221,9 @@ func (p *Plan) Addresses() []Door {
 	}
 	for _, n := range p.Nodes {
 		out = append(out, Door{"县平台", string(n.ID), Browse("portal-"+n.ID, n.Portal)})
+	}
+	if p.FHIRHook != "" {
+		out = append(out, Door{"FHIR R4", "", "http://" + string(p.Nodes[0].FHIR) + "/fhir/metadata"})
 	}
 	return out
 }

@@ -42,7 +42,7 @@ func TestAPlanGivesEverybodyAnAddressOfTheirOwn(t *testing.T) {
 		}
 		seen[a] = true
 	}
-	if want := 6 + 3*10 + 2*(14+2); len(seen) != want {
+	if want := 7 + 3*11 + 2*(14+2); len(seen) != want {
 		t.Errorf("%d addresses, want %d", len(seen), want)
 	}
 	names := map[Name]bool{}

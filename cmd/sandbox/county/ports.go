@@ -90,6 +90,9 @@ func (p *Plan) listeners() []Address {
 			out = append(out, n.Pay)
 		}
 	}
+	if p.FHIRHook != "" {
+		out = append(out, p.FHIRHook)
+	}
 	if p.WeChat != "" {
 		out = append(out, p.WeChat)
 	}
@@ -100,6 +103,9 @@ func (p *Plan) listeners() []Address {
 		}
 		if n.Calls != "" {
 			out = append(out, n.Calls)
+		}
+		if n.FHIR != "" {
+			out = append(out, n.FHIR)
 		}
 		if n.TV != "" {
 			out = append(out, n.TV)

@@ -56,7 +56,7 @@ func callPart() care.Service {
 			healthKind(KindCallConsent, CallConsent{}, indexBy("case", "case")),
 			healthKind(KindCall, Call{}), segment, healthKind(KindCallReview, care.Reason{}), callSettingsKind(),
 		},
-		Actions: []care.Action{callJoinAction(), callSegmentAction(), callReviewAction(), callOfferAction()},
+		Actions: []care.Action{callJoinAction(), callSegmentAction(), callReviewAction(), callOfferAction(), callDiscloseAction()},
 		Views:   []care.View{callNoticeView(), callRoomView(), callAdmissionView(), callRecordingView()},
 		Pages: []care.Page{
 			{Path: "/consult/call/{case}", Channels: channels, View: "consult.call", Template: "consult/call", Title: "通话前请确认"},

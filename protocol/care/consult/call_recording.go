@@ -168,13 +168,14 @@ func callRecordingView() care.View {
 		reason, err := care.ReadOrNone[care.Reason](l, callReviewRef(p.Case, l.Actor.ID))
 		p.ID, p.At, p.Opened = in.Call, call.At, l.Now().Before(reason.Until)
 		if err == nil && p.Opened {
-			p.Streams, err = callStreams(l, in.Call)
+			p.Streams, err = CallStreams(l, in.Call)
 		}
 		return p, err
 	})
 }
 
-func callStreams(r protocol.Reader, call care.ID) (out []CallStream, err error) {
+// CallStreams lists the streams of a call. The caller checks access.
+func CallStreams(r protocol.Reader, call care.ID) (out []CallStream, err error) {
 	q := protocol.Query{Kind: KindCallSegment, Index: "call", Match: []string{string(call)}, Limit: maxCallSegments}
 	found, err := care.Collect[CallSegment](r, q)
 	if err != nil {

@@ -1,6 +1,7 @@
 // Package subscribers is the service of outside systems that hear when something changes in the county: a regional
 // platform, a data warehouse. They hear which kind of record changed and where, with tokens for people, and nothing that
-// a record says. It keeps who they are; how they are told is cloud/gateway/outlet.
+// a record says. It keeps who they are; how they are told is cloud/gateway/outlet. It also keeps the clients of the FHIR
+// interface, cloud/connect/fhir.
 package subscribers
 
 import (
@@ -71,7 +72,7 @@ func partners(r protocol.Reader) (out []care.Partner, err error) {
 
 // Service is the outside subscribers. roster has the services whose data they may fetch.
 func Service(roster ...care.Service) care.Service {
-	return care.Service{
+	return withFHIR(care.Service{
 		Name: "subscribers", Title: "外部订阅", Screens: screens,
 		Kinds: []care.Kind{{Record: Subscriber{}, KindSpec: protocol.KindSpec{Kind: KindSubscriber, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
 			Indexes: []protocol.Index{{Name: "all"}}}, Decider: care.Security}},
@@ -79,7 +80,7 @@ func Service(roster ...care.Service) care.Service {
 		Views:   []care.View{list(), data(roster)}, Partners: partners,
 		Pages: []care.Page{{Path: "/subscribers", Channels: "portal", View: "subscribers.list", Template: "subscribers/list", Title: "外部订阅",
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "外部订阅", Order: 92}}},
-	}
+	})
 }
 
 func step(name protocol.ActionName, title string) care.Action {
@@ -202,12 +203,12 @@ func list() care.View {
 			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: s.Title}, {Text: s.Name}, {Text: s.Why}, {Mark: &mark, Note: why}, stop}})
 		}
 		if l.Actor.Role == care.Security {
-			out.Reads = screen.Choices{Name: "reads", Legend: "可以取哪几类监管数据", Hint: "只有监管平台需要；里面没有居民的信息", Many: true}
+			out.Reads = screen.Choices{Name: "reads", Legend: "监管数据范围", Hint: "只有监管平台需要；里面没有居民的信息", Many: true}
 			for _, c := range care.Classes {
 				out.Reads.Options = append(out.Reads.Options, screen.Option{Value: c.Name, Label: c.Title})
 			}
-			out.Fields = []screen.Field{{Name: "title", Label: "哪个单位的什么系统", MaxLength: 60}, {Name: "name", Label: "简称", Hint: "小写字母、数字和短横线", MaxLength: 24, Width: 24},
-				{Name: "why", Label: "为什么需要知道变化", MaxLength: 200}, {Name: "certificate", Label: "对方的证书", Hint: "不要对方的密钥", Type: "textarea", MaxLength: 8000}}
+			out.Fields = []screen.Field{{Name: "title", Label: "单位及系统名称", MaxLength: 60}, {Name: "name", Label: "简称", Hint: "小写字母、数字和短横线", MaxLength: 24, Width: 24},
+				{Name: "why", Label: "订阅用途", MaxLength: 200}, {Name: "certificate", Label: "对方的证书", Hint: "不要对方的密钥", Type: "textarea", MaxLength: 8000}}
 		}
 		return out, err
 	})

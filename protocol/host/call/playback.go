@@ -47,7 +47,7 @@ func openRecording(h *web.Host, r *http.Request) (io.ReadSeeker, error) {
 	}
 	for _, stream := range body.(consult.CallRecording).Streams {
 		if strconv.Itoa(stream.Number) == r.PathValue("stream") {
-			return newRecordingFile(h.Blobs, stream.Segments)
+			return RecordingFile(h.Blobs, stream.Segments)
 		}
 	}
 	return nil, protocol.Refuse("not-opened", "")
@@ -66,7 +66,8 @@ type recordingFile struct {
 	data   []byte
 }
 
-func newRecordingFile(blobs web.Blobs, segments []consult.CallSegment) (io.ReadSeeker, error) {
+// RecordingFile joins the segments of one stream into a WebM file. The caller checks access.
+func RecordingFile(blobs web.Blobs, segments []consult.CallSegment) (io.ReadSeeker, error) {
 	parts := make([]webm.Part, len(segments))
 	for i, s := range segments {
 		parts[i] = webm.Part{Size: s.Blob.Size, From: s.From, To: s.To, KeyFrame: s.KeyFrame, Width: s.Width, Height: s.Height}

@@ -1,0 +1,238 @@
+package fhir
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/cloud/connect/fhir/internal/index"
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/protocol/care/subscribers"
+)
+
+const (
+	ndjson      = "application/fhir+ndjson"
+	deletedFile = "deleted"
+	chunkSize   = 2048 // resources that a download renders, audits and sends at a time
+)
+
+// export starts a Bulk Data job. The job only fixes a range of the ledger, so it is complete at once, puts no personal
+// data on disk, and honours a lock or withdrawal that comes before the download.
+func (s *Server) export(r *request) error {
+	job, err := parseExport(r)
+	if err != nil {
+		return err
+	}
+	// This returns once the node has caught up with the leader, so the job covers everything acknowledged so far.
+	if _, err := s.do(r.Context(), r.client.actor(), subscribers.Stamp, "", struct{}{}); err != nil {
+		return err
+	}
+	head, err := s.head(r.Context())
+	if err != nil {
+		return err
+	}
+	job.Client, job.At, job.Request = r.client.Name, head.Time, s.config.Address+r.URL.RequestURI()
+	answer, err := s.do(r.Context(), r.client.actor(), subscribers.SaveExport, "", job)
+	if err != nil {
+		return err
+	}
+	r.w.Header().Set("Content-Location", s.base+"/_jobs/"+string(answer.About.ID))
+	return r.reply(http.StatusAccepted, outcome("information", "informational", "export accepted"))
+}
+
+func parseExport(r *request) (job subscribers.Export, err error) {
+	if err := r.addParameters(); err != nil {
+		return job, err
+	}
+	types := r.params["_type"]
+	delete(r.params, "_type")
+	if err := r.only("_since", "_outputFormat"); err != nil {
+		return job, err
+	}
+	format := strings.ReplaceAll(r.params.Get("_outputFormat"), " ", "+")
+	if !slices.Contains([]string{"", ndjson, "application/ndjson", "ndjson"}, format) {
+		return job, invalid("_outputFormat: want %s", ndjson)
+	}
+	if r.params.Has("_since") {
+		if job.Since, _, err = parseDate("_since", r.params.Get("_since")); err != nil {
+			return job, err
+		}
+	}
+	outside := func(name string) bool {
+		t := resource.TypeOf(name)
+		return t == nil || !t.Patient && strings.Contains(r.Pattern, "/Patient/")
+	}
+	if types == nil {
+		if job.Types = slices.DeleteFunc(r.client.types("r"), outside); len(job.Types) == 0 {
+			err = forbidden("the token can read nothing that this export covers")
+		}
+		return job, err
+	}
+	for name := range strings.SplitSeq(strings.Join(types, ","), ",") {
+		if name = strings.TrimSpace(name); outside(name) {
+			return job, invalid("_type: %.40q is not exported here", name)
+		}
+		if err = cmp.Or(err, r.client.need(name, "r")); !slices.Contains(job.Types, name) {
+			job.Types = append(job.Types, name)
+		}
+	}
+	return job, err
+}
+
+// addParameters adds those of a Parameters resource in the body.
+func (r *request) addParameters() error {
+	body, err := r.body()
+	if err != nil || len(body) == 0 {
+		return err
+	}
+	var in struct {
+		ResourceType string
+		Parameter    []struct{ Name, ValueString, ValueInstant, ValueDateTime string }
+	}
+	if json.Unmarshal(body, &in) != nil || in.ResourceType != "Parameters" {
+		return invalid("want a Parameters resource in JSON")
+	}
+	for _, p := range in.Parameter {
+		r.params.Add(p.Name, cmp.Or(p.ValueString, p.ValueInstant, p.ValueDateTime))
+	}
+	return nil
+}
+
+// job reads the client's job and the range that it covers.
+func (s *Server) job(r *request) (job subscribers.Export, q index.Query, err error) {
+	if job, err = stored[subscribers.Export](s, r, subscribers.KindExport); err != nil {
+		return job, q, err
+	}
+	if job.Client != r.client.Name || job.Cancelled || s.config.Now().After(job.At.Add(exportLifetime)) {
+		return job, q, errNotFound
+	}
+	head, err := s.head(r.Context())
+	if err != nil {
+		return job, q, err
+	}
+	if q.Types = job.Types; !job.Since.IsZero() {
+		q.From = job.Since.Add(time.Nanosecond)
+	}
+	q.AsOf, err = s.index.CursorAt(job.At, head)
+	return job, q, cmp.Or(err, r.only())
+}
+
+func (s *Server) manifest(r *request) error {
+	job, all, err := s.job(r)
+	if err != nil {
+		return err
+	}
+	folder := s.base + "/_jobs/" + string(job.ID) + "/"
+	output, deleted := []any{}, []any{}
+	for _, typ := range job.Types {
+		q := all
+		q.Types = []string{typ}
+		found, more, err := s.index.Scan(&q, 1)
+		if err != nil {
+			return err
+		}
+		if len(found) > 0 || more {
+			output = append(output, map[string]string{"type": typ, "url": folder + typ + ".ndjson"})
+		}
+	}
+	if len(output) > 0 && !job.Since.IsZero() {
+		deleted = append(deleted, map[string]string{"type": "Bundle", "url": folder + deletedFile + ".ndjson"})
+	}
+	r.w.Header().Set("Expires", job.At.Add(exportLifetime).UTC().Format(http.TimeFormat))
+	return r.replyJSON(http.StatusOK, map[string]any{
+		"transactionTime": job.At.UTC(), "request": job.Request, "requiresAccessToken": true,
+		"output": output, "deleted": deleted, "error": []any{},
+	})
+}
+
+func (s *Server) cancelExport(r *request) error {
+	job, _, err := s.job(r)
+	if err != nil {
+		return err
+	}
+	job.Cancelled = true
+	if _, err := s.do(r.Context(), r.client.actor(), subscribers.SaveExport, "", job); err != nil {
+		return err
+	}
+	return r.reply(http.StatusAccepted, outcome("information", "informational", "export deleted"))
+}
+
+func (s *Server) download(r *request) error {
+	job, q, err := s.job(r)
+	if err != nil {
+		return err
+	}
+	file := strings.TrimSuffix(r.PathValue("file"), ".ndjson")
+	if slices.Contains(job.Types, file) {
+		q.Types = []string{file}
+	} else if file != deletedFile {
+		return errNotFound
+	}
+	for _, typ := range q.Types {
+		if err := r.client.need(typ, "r"); err != nil {
+			return err
+		}
+	}
+	select {
+	case s.downloads <- struct{}{}:
+		defer func() { <-s.downloads }()
+	default:
+		return errThrottled
+	}
+	r.w.Header().Set("Content-Type", ndjson)
+	var lines []byte
+	for n, more := 0, true; more; n++ {
+		if lines, more, err = s.chunk(r, &q, file, lines[:0]); err != nil && n == 0 {
+			return err
+		}
+		if err == nil {
+			_, err = r.Write(lines)
+		}
+		if err != nil {
+			s.config.Log.Warn("FHIR download aborted", "client", r.client.Name, "err", err)
+			panic(http.ErrAbortHandler) // a clean end would pass for a complete file
+		}
+	}
+	return nil
+}
+
+// chunk appends the next lines of a file, and audits them.
+func (s *Server) chunk(r *request, q *index.Query, file string, lines []byte) ([]byte, bool, error) {
+	ctx := r.Context()
+	if c, err := s.loadClient(ctx, r.client.Name); err != nil || c.Serial != r.client.Serial {
+		return nil, false, cmp.Or(err, errLogin)
+	}
+	if _, _, err := s.index.CatchUp(ctx); err != nil { // for withdrawals during a long download
+		return nil, false, err
+	}
+	found, more, err := s.index.Scan(q, chunkSize)
+	if err != nil {
+		return nil, false, err
+	}
+	sent := tally{}
+	err = s.render(ctx, r.client, func(renderer *resource.Renderer) error {
+		for i := range found {
+			body, err := renderer.Render(&found[i])
+			switch {
+			case err != nil:
+				return err
+			case file != deletedFile && body != nil:
+				sent[found[i].Subject]++
+			case file == deletedFile && body == nil && !found[i].First:
+				deletion := object{"request", object{"method", http.MethodDelete, "url", found[i].Path()}}
+				body = object{"resourceType", "Bundle", "type", "transaction", "entry", list{deletion}}
+			default:
+				continue
+			}
+			lines = append(resource.Append(lines, body), '\n')
+		}
+		return nil
+	})
+	if err == nil {
+		_, err = s.audit(ctx, r.client, "export "+file, "", sent)
+	}
+	return lines, more, err
+}

@@ -1,0 +1,297 @@
+package index
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	bolt "go.etcd.io/bbolt"
+
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/consult"
+)
+
+const batchSize = 1024
+
+// use is a slot of Version.Revs that the records of a kind fill.
+type use struct {
+	source, slot int
+	prefix       string
+}
+
+var uses = func() map[protocol.Kind][]use {
+	out := map[protocol.Kind][]use{}
+	for i, s := range resource.Sources {
+		out[s.Kind] = append(out[s.Kind], use{source: i})
+		for n, c := range s.Companions {
+			out[c.Kind] = append(out[c.Kind], use{i, n + 1, c.Prefix})
+		}
+	}
+	return out
+}()
+
+func relevant(c *protocol.Change) bool {
+	return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool {
+		kind := w.Ref.Kind
+		return uses[kind] != nil || kind == protocol.KindDestroyed || slices.Contains(resource.PrivacyKinds, kind)
+	})
+}
+
+// CatchUp indexes what the feed held when it was called. undated reports that some of that still waits for a county
+// Change.
+func (x *Index) CatchUp(ctx context.Context) (head Head, undated bool, err error) {
+	select {
+	case x.turn <- struct{}{}:
+		defer func() { <-x.turn }()
+	case <-ctx.Done():
+		return head, false, ctx.Err()
+	}
+	last := x.feed.Last()
+	if last == 0 {
+		return head, false, protocol.ErrClosed // or not yet filled; neither is a reason to rebuild
+	}
+	if last < x.progress.Cursor {
+		err = x.reset()
+	}
+	for more := true; more && err == nil; more = x.progress.Cursor < last {
+		err = x.step(ctx)
+	}
+	return x.progress.Head, x.progress.Undated != 0, err
+}
+
+// step reads the last indexed Change again, to check that this is still the same ledger, and a batch after it.
+func (x *Index) step(ctx context.Context) error {
+	items, err := x.feed.Next(ctx, max(x.progress.Cursor, 1)-1, batchSize, relevant)
+	if err != nil {
+		return err
+	}
+	if x.progress.Cursor > 0 {
+		if items[0].Cursor != x.progress.Cursor || items[0].Change.Position.String() != x.progress.Change {
+			return x.reset()
+		}
+		items = items[1:]
+	}
+	tx, err := x.db.Begin(true)
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback() // has no effect after Commit
+	w := writer{tx: tx, ids: x.ids, progress: x.progress}
+	for i := range items {
+		w.apply(&items[i])
+	}
+	if x.unsaved += len(items); w.dirty || x.unsaved >= batchSize {
+		if w.putJSON(meta, progressKey, w.progress); w.err == nil {
+			w.err, x.unsaved = tx.Commit(), 0
+		}
+	}
+	if w.err != nil {
+		return fmt.Errorf("write FHIR index: %w", w.err)
+	}
+	x.progress = w.progress
+	return nil
+}
+
+// writer applies Changes in one transaction, and keeps the first error.
+type writer struct {
+	progress
+	tx    *bolt.Tx
+	ids   resource.IDs
+	dirty bool
+	err   error
+}
+
+// tracked is the current state of a record for one source.
+type tracked struct {
+	Record  care.ID
+	Subject care.ID
+	Date    int64
+	Locked  bool
+	Revs    []string
+	Clocks  []protocol.HLC
+	Parts   int             // the most that it ever had: a dropped part becomes a deletion
+	Cursor  protocol.Cursor // of its newest versions
+}
+
+func (w *writer) put(bucket, key, value []byte) {
+	w.dirty, w.err = true, cmp.Or(w.err, w.tx.Bucket(bucket).Put(key, value))
+}
+
+func (w *writer) putJSON(bucket, key []byte, v any) {
+	value, err := json.Marshal(v)
+	w.err = cmp.Or(w.err, err)
+	w.put(bucket, key, value)
+}
+
+func (w *writer) apply(item *protocol.Item) {
+	c := &item.Change
+	w.Cursor, w.Change = item.Cursor, c.Position.String()
+	for n := range c.Writes {
+		write := &c.Writes[n]
+		for _, u := range uses[write.Ref.Kind] {
+			w.revise(u, &protocol.Head{Rev: c.Rev(n), Write: *write, HLC: c.HLC})
+		}
+		if affects, withholds := resource.Restricts(write); affects {
+			w.restrict(write, withholds)
+		}
+		if write.Ref.Kind == protocol.KindDestroyed {
+			w.erase(write.Value)
+		}
+	}
+	if c.Site != protocol.County {
+		return
+	}
+	at := max(c.HLC.Time().UnixMicro(), w.Head.Time.UnixMicro()+1)
+	if w.Head = (Head{w.Cursor, time.UnixMicro(at)}); w.Undated != 0 {
+		w.put(times, number(w.Undated), number(at))
+		w.Undated = 0
+	}
+}
+
+// recordKey gives all segments of a stream one key.
+func recordKey(source int, id care.ID) []byte {
+	if resource.Sources[source].Kind == consult.KindCallSegment {
+		id = id[:strings.LastIndexByte(string(id), '.')+1]
+	}
+	return append([]byte{byte(source)}, id...)
+}
+
+func (w *writer) load(source int, id care.ID) *tracked {
+	slots := 1 + len(resource.Sources[source].Companions)
+	t := &tracked{Record: id, Revs: make([]string, slots), Clocks: make([]protocol.HLC, slots)}
+	if stored := w.tx.Bucket(records).Get(recordKey(source, id)); stored != nil {
+		w.err = cmp.Or(w.err, json.Unmarshal(stored, t))
+	}
+	return t
+}
+
+func (w *writer) revise(u use, h *protocol.Head) {
+	id, ok := strings.CutPrefix(string(h.Ref.ID), u.prefix)
+	t := w.load(u.source, care.ID(id))
+	if !ok || t.Record != care.ID(id) {
+		return
+	}
+	// Of concurrent revisions the newest is served, as protocol.Record.Head does.
+	follows := slices.ContainsFunc(h.Parents, func(p protocol.Rev) bool { return p.String() == t.Revs[u.slot] })
+	if follows || h.HLC >= t.Clocks[u.slot] {
+		if t.Revs[u.slot], t.Clocks[u.slot] = h.Rev.String(), h.HLC; u.slot == 0 {
+			t.describe(&resource.Sources[u.source], h)
+		}
+	}
+	w.put(revisions, []byte(h.Rev.String()), []byte(h.Ref.String()))
+	relabelled := u.slot == 0 && t.Locked != care.Protected(h)
+	if relabelled {
+		t.Locked = !t.Locked
+	}
+	w.publish(u.source, t)
+	// Other resources are withheld with a locked one: a note's prescriptions and conversation, a report's order.
+	if relabelled && (t.Parts > 0 || w.load(uses[consult.KindCase][0].source, t.Record).Parts > 0) {
+		w.republish(t.Subject)
+	}
+}
+
+func (t *tracked) describe(s *resource.Source, h *protocol.Head) {
+	if resource.TypeOf(s.Type).Patient {
+		t.Subject = h.Subject
+	}
+	switch {
+	case care.Protected(h): // locked from the start, it leaves no trace
+	case s.Parts == nil:
+		t.Parts = 1
+	default:
+		t.Parts = max(t.Parts, s.Parts(h.Value))
+	}
+	text, _ := h.Value.Text(s.Date) // an erased record has no date
+	if at, err := time.Parse(time.RFC3339, text); err == nil {
+		t.Date = at.UnixMilli()
+	} else if day, err := time.ParseInLocation(time.DateOnly, text, care.Zone); err == nil {
+		t.Date = day.UnixMilli()
+	}
+}
+
+// publish adds a version of each of a record's resources at the current cursor.
+func (w *writer) publish(source int, t *tracked) {
+	s := &resource.Sources[source]
+	for part := range t.Parts {
+		id := w.ids.Of(s.Type, s.Kind, t.Record, part)
+		key := slices.Concat(typePrefix(s.Type), number(w.Cursor), id[:])
+		oldKey := slices.Concat(typePrefix(s.Type), number(t.Cursor), id[:])
+		old := row(w.tx.Bucket(versions).Get(oldKey))
+		first := old == nil || t.Cursor == w.Cursor && old.version(Position{}).First
+		if old != nil {
+			w.put(versions, oldKey, slices.Concat(number(w.Cursor), old[8:]))
+		}
+		w.put(versions, key, newRow(source, part, first, t))
+		w.put(byID, slices.Concat(id[:], key), nil)
+		if t.Subject != "" {
+			patient := w.ids.Patient(t.Subject)
+			w.put(byPatient, slices.Concat(patient[:], key), nil)
+		}
+		w.Undated = w.Cursor
+	}
+	t.Cursor = w.Cursor
+	w.putJSON(records, recordKey(source, t.Record), t)
+}
+
+// restrict republishes a person's resources, so that incremental clients learn what they lost or regained.
+func (w *writer) restrict(write *protocol.Write, withholds bool) {
+	person := write.Subject
+	var same care.Same
+	if write.Ref.Kind == care.KindSame && protocol.Decode(write.Value, &same) == nil {
+		w.flag(same.Person, write.Ref.ID)
+		person = write.Ref.ID
+	}
+	if withholds {
+		w.flag(person, "")
+	}
+	w.republish(person)
+	for duplicate := range strings.FieldsSeq(string(w.tx.Bucket(flagged).Get([]byte(person)))) {
+		w.republish(care.ID(duplicate))
+	}
+}
+
+func (w *writer) flag(person, duplicate care.ID) {
+	if key := []byte(person); person != "" {
+		w.put(flagged, key, slices.Concat(w.tx.Bucket(flagged).Get(key), []byte(" "+duplicate)))
+	}
+}
+
+func (w *writer) republish(person care.ID) {
+	var found []resource.Version
+	patient, c := w.ids.Patient(person), w.tx.Bucket(byPatient).Cursor()
+	for k, _ := c.Seek(patient[:]); bytes.HasPrefix(k, patient[:]); k, _ = c.Next() {
+		if r := row(w.tx.Bucket(versions).Get(k[len(patient):])); r.superseded() == 0 {
+			found = append(found, r.version(Position{}))
+		}
+	}
+	for _, v := range found {
+		if v.Part == 0 {
+			w.publish(v.Source, w.load(v.Source, v.Record))
+		}
+	}
+}
+
+func (w *writer) erase(value protocol.Value) {
+	var d protocol.Destroyed
+	if protocol.Decode(value, &d) != nil {
+		return // the store destroys nothing either
+	}
+	for _, rev := range d.Revisions {
+		kind, id, _ := strings.Cut(string(w.tx.Bucket(revisions).Get([]byte(rev))), "/")
+		for _, u := range uses[protocol.Kind(kind)] {
+			if t := w.load(u.source, care.ID(strings.TrimPrefix(id, u.prefix))); t.Revs[u.slot] == rev {
+				w.publish(u.source, t)
+			}
+		}
+	}
+	for _, person := range d.Persons {
+		w.republish(person)
+	}
+}

@@ -1,0 +1,158 @@
+// Package index lists the versions of FHIR resources in ledger order. Each node derives it from the feed alone, so
+// all nodes agree, records of earlier releases are covered, and the file can be deleted. It holds references and
+// times, never the content of a record.
+//
+// A station's Change carries only the station's clock. Its commit time is that of the next county Change in the
+// ledger, and it is not listed until there is one.
+package index
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	bolt "go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
+
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/protocol"
+)
+
+const format = 1
+
+// The buckets. A position is a cursor and a resource id.
+var (
+	versions  = []byte("versions")  // type, position -> row
+	byID      = []byte("by-id")     // resource id, type, position
+	byPatient = []byte("patients")  // patient id, type, position
+	records   = []byte("records")   // source, record ID -> tracked
+	revisions = []byte("revisions") // revision -> record, because an erasure names only revisions
+	flagged   = []byte("flagged")   // person -> the duplicates that were linked to them, each after a space
+	times     = []byte("times")     // cursor -> commit time of the versions since the previous key
+	meta      = []byte("meta")
+
+	progressKey = []byte("progress")
+)
+
+// Index is safe for concurrent use.
+type Index struct {
+	db   *bolt.DB
+	feed protocol.Feed
+	ids  resource.IDs
+
+	turn     chan struct{} // a lock that a request can give up on; guards the fields below
+	progress progress
+	unsaved  int // Changes read since progress was stored
+}
+
+// Head is the point up to which every version has a commit time. All later versions get a later one.
+type Head struct {
+	Cursor protocol.Cursor
+	Time   time.Time
+}
+
+type progress struct {
+	Layout  string
+	Cursor  protocol.Cursor
+	Change  string // at Cursor, to notice a ledger that was restored
+	Head    Head
+	Undated protocol.Cursor // of the newest version after Head; zero if there is none
+}
+
+// Open opens or creates the index in a directory.
+func Open(dir string, feed protocol.Feed, ids resource.IDs) (*Index, error) {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, fmt.Errorf("open FHIR index: %w", err)
+	}
+	path := filepath.Join(dir, "index.db")
+	options := &bolt.Options{Timeout: time.Second, FreelistType: bolt.FreelistMapType}
+	db, err := bolt.Open(path, 0o600, options)
+	if err != nil && !errors.Is(err, bolterrors.ErrTimeout) && os.Remove(path) == nil {
+		db, err = bolt.Open(path, 0o600, options)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("open FHIR index: %w", err)
+	}
+	x := &Index{db: db, feed: feed, ids: ids, turn: make(chan struct{}, 1)}
+	err = db.View(func(tx *bolt.Tx) error {
+		if b := tx.Bucket(meta); b != nil {
+			return json.Unmarshal(b.Get(progressKey), &x.progress)
+		}
+		return nil
+	})
+	if err != nil || x.progress.Layout != x.layout() {
+		if err := x.reset(); err != nil {
+			return nil, errors.Join(err, db.Close())
+		}
+	}
+	return x, nil
+}
+
+// Close closes the file.
+func (x *Index) Close() error { return x.db.Close() }
+
+// layout identifies the format, the key and the table of sources.
+func (x *Index) layout() string {
+	out := fmt.Sprint(format, x.ids.Patient(""))
+	for _, s := range resource.Sources {
+		out += fmt.Sprint(";", s.Type, s.Kind, s.Date, s.Companions)
+	}
+	return out
+}
+
+func (x *Index) reset() error {
+	err := x.db.Update(func(tx *bolt.Tx) error {
+		for _, name := range [][]byte{versions, byID, byPatient, records, revisions, flagged, times, meta} {
+			if err := tx.DeleteBucket(name); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+				return err
+			}
+			if _, err := tx.CreateBucket(name); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("reset FHIR index: %w", err)
+	}
+	x.progress = progress{Layout: x.layout()}
+	return nil
+}
+
+func number[N ~uint64 | ~int64](n N) []byte { return binary.BigEndian.AppendUint64(nil, uint64(n)) }
+
+func typePrefix(typ string) []byte { return []byte(typ + "/") }
+
+// row is a stored version: the cursor that superseded it (8 bytes), its clinical date in Unix milliseconds (8), part
+// (2), source (1), whether it is the first (1), and then record, subject and revisions, separated by spaces.
+type row []byte
+
+func newRow(source, part int, first bool, t *tracked) row {
+	r := binary.BigEndian.AppendUint16(append(make([]byte, 8), number(t.Date)...), uint16(part))
+	if r = append(r, byte(source), 0); first {
+		r[19] = 1
+	}
+	return fmt.Appendf(r, "%s %s %s", t.Record, t.Subject, strings.Join(t.Revs, " "))
+}
+
+func (r row) superseded() protocol.Cursor { return protocol.Cursor(binary.BigEndian.Uint64(r)) }
+func (r row) date() time.Time             { return time.UnixMilli(int64(binary.BigEndian.Uint64(r[8:]))) }
+
+func (r row) version(p Position) resource.Version {
+	names := strings.Split(string(r[20:]), " ")
+	return resource.Version{
+		ID:      resource.ID(p[8:]),
+		Cursor:  p.cursor(),
+		Part:    int(binary.BigEndian.Uint16(r[16:])),
+		Source:  int(r[18]),
+		First:   r[19] == 1,
+		Record:  protocol.ID(names[0]),
+		Subject: protocol.ID(names[1]),
+		Revs:    names[2:],
+	}
+}

@@ -1,0 +1,143 @@
+package resource
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/media"
+	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/subscribers"
+)
+
+// Content is what a one-time link leads to: an attachment, or one participant's stream of a call.
+type Content struct {
+	Case   care.ID
+	Blob   care.Blob
+	Call   care.ID
+	Stream int
+}
+
+// Content returns nil unless rendering the version now would give the client a link.
+func (r *Renderer) Content(version *Version) (*Content, error) {
+	v := view{Renderer: r, Version: version}
+	v.render()
+	return v.content, v.err
+}
+
+var caseStatuses = map[consult.State]string{
+	consult.Unpaid: "planned", consult.Queued: "arrived", consult.Active: "in-progress", consult.Closed: "finished",
+}
+
+func onlineEncounter(v *view, c *consult.Case) Object {
+	if stop := companion[consult.Stop](v, 0); stop.Outcome != "" && c.State != consult.Closed {
+		c.State, c.Outcome, c.Closed = consult.Closed, stop.Outcome, stop.At
+	}
+	status := cmp.Or(caseStatuses[c.State], "unknown")
+	if c.State == consult.Closed && c.Accepted.IsZero() {
+		status = "cancelled"
+	}
+	return encounter(v, status, "VR", string(c.Type), c.Doctor,
+		"period", period(c.At, c.Closed),
+		"serviceProvider", v.institution(c.Organisation),
+		"extension", List{
+			extension("consultation-mode", "valueCode", string(c.Mode)),
+			extension("consultation-outcome", "valueCode", string(c.Outcome)),
+		})
+}
+
+func (v *view) participant(id care.ID, role care.Role) Object {
+	switch {
+	case id == v.Subject:
+		return v.subject()
+	case slices.Contains(care.Signers, role):
+		return v.clinician(id)
+	}
+	return nil
+}
+
+func communication(v *view, e *consult.Entry) Object {
+	if v.isLocked(care.VisitRef(e.Case)) { // the conversation says what the locked note says
+		return nil
+	}
+	category := "message"
+	if e.Event {
+		category = "event"
+	}
+	return Object{
+		"extension", List{extension("sender-role", "valueCode", string(e.Role))},
+		"status", "completed",
+		"category", List{concept(local+"CodeSystem/communication", category, "")},
+		"subject", v.subject(),
+		"about", List{sharedRecord(v, e.About)},
+		"topic", Object{"text", e.Label},
+		"encounter", v.reference("Encounter", consult.KindCase, e.Case),
+		"sent", e.At,
+		"sender", v.participant(e.By, e.Role),
+		"payload", List{Object{"contentString", v.redact(e.Text)}, Object{"contentAttachment", attachment(v, e)}},
+	}
+}
+
+var sharedTypes = map[protocol.Kind]string{report.KindReport: "DiagnosticReport", exam.KindObservation: "Observation"}
+
+func sharedRecord(v *view, ref protocol.Ref) Object {
+	if typ := sharedTypes[ref.Kind]; typ != "" && !v.isLocked(ref) {
+		return v.reference(typ, ref.Kind, ref.ID)
+	}
+	return nil
+}
+
+func attachment(v *view, e *consult.Entry) Object {
+	if e.Media == "" {
+		return nil
+	}
+	ref := protocol.Ref{Kind: media.Kind, ID: e.Media}
+	m := current[media.Media](v, ref)
+	if !v.granted(subscribers.GrantRecordings) || m.Fault != nil || v.isLocked(ref) || v.caseLocked(e.Case) {
+		return masked
+	}
+	if m.Blob.Ref == "" {
+		return absent("unknown")
+	}
+	v.content = &Content{Case: e.Case, Blob: m.Blob}
+	return Object{"contentType", m.Blob.Type, "url", v.Link(v.ID), "size", int(m.Blob.Size)}
+}
+
+// caseLocked reports whether a case has locked text. Media cannot be screened, so they are withheld with it.
+func (v *view) caseLocked(id care.ID) bool {
+	kinds := []protocol.Kind{care.KindVisitNote, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation}
+	for _, kind := range kinds {
+		if v.isLocked(protocol.Ref{Kind: kind, ID: id}) {
+			return true
+		}
+	}
+	q := protocol.Query{Kind: consult.KindEntry, Index: "case", Match: []string{string(id)}, Limit: care.MostAccount}
+	for record, err := range v.Reader.Scan(q) {
+		if v.fail(err); locked(record.Heads) {
+			return true
+		}
+	}
+	return false
+}
+
+// recording is one stream, indexed under its first segment.
+func recording(v *view, s *consult.CallSegment) Object {
+	consent := current[consult.CallConsent](v, protocol.Ref{Kind: consult.KindCallConsent, ID: s.Consent})
+	if consent.Case == "" || v.caseLocked(consent.Case) {
+		return nil
+	}
+	v.content = &Content{Case: consent.Case, Call: s.Call, Stream: s.Stream}
+	staff := current[care.StaffMember](v, care.StaffRef(consent.By))
+	return Object{
+		"identifier", List{identifier("call", v.IDs.Of("", consult.KindCall, s.Call, 0).String())},
+		"status", "completed",
+		"subject", v.subject(),
+		"encounter", v.reference("Encounter", consult.KindCase, consent.Case),
+		"createdDateTime", s.Start,
+		"operator", When(signers(&staff) > 0, v.clinician(consent.By)),
+		"content", Object{"contentType", "video/webm", "url", v.Link(v.ID)},
+	}
+}

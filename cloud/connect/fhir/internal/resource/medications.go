@@ -1,0 +1,90 @@
+package resource
+
+import (
+	"cmp"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/subscribers"
+)
+
+func prescribedLines(p *prescription.Prescription) int { return len(p.Lines) }
+func dispensedLines(h *prescription.Handout) int       { return len(h.Lines) }
+
+// medicationRequest is one line of a prescription that has been signed.
+func medicationRequest(v *view, p *prescription.Prescription) Object {
+	review, stop := companion[prescription.Review](v, 0), companion[prescription.Stop](v, 1)
+	if v.Part >= len(p.Lines) || review.State == "" || v.isLocked(care.VisitRef(p.Note)) {
+		return nil
+	}
+	status := "draft"
+	switch {
+	case !stop.At.IsZero():
+		status = "cancelled"
+	case review.State == prescription.Good:
+		status = "active"
+	case review.State == prescription.Returned:
+		status = "on-hold"
+	}
+	reviewed := review.State == prescription.Good || review.State == prescription.Returned
+	line, drugs, drug := &p.Lines[v.Part], v.granted(subscribers.GrantDrugs), masked
+	if drugs {
+		drug = concept(local+"CodeSystem/medicine", string(line.Medicine), line.Name+" "+line.Strength)
+	}
+	return Object{
+		"extension", List{extension("prescription-review", "extension", List{
+			subExtension("state", "valueCode", string(review.State)),
+			subExtension("signed", "valueDateTime", review.Signed),
+			subExtension("pharmacist", "valueReference", v.clinician(review.Reviewer)),
+			subExtension("reviewed", "valueDateTime", When(reviewed, review.At)),
+			subExtension("cancelled", "valueDateTime", stop.At),
+		})},
+		"status", status,
+		"intent", "order",
+		"medicationCodeableConcept", drug,
+		"subject", v.subject(),
+		"encounter", v.encounterOf(p.Note),
+		"authoredOn", p.At,
+		"requester", v.clinician(p.By),
+		"groupIdentifier", identifier("prescription", v.IDs.Of("", prescription.Kind, v.Record, 0).String()),
+		"dosageInstruction", List{When(drugs, dosage(v, line))},
+		"dispenseRequest", Object{"validityPeriod", period(p.At, review.Until), "quantity", When(drugs, packs(line.Packs))},
+	}
+}
+
+func packs(n int) Object { return Object{"value", n, "unit", "盒"} }
+
+func dosage(v *view, line *prescription.Line) Object {
+	f, _ := care.FrequencyOf(line.Often)
+	repeat := Object{
+		"boundsDuration", Object{"value", line.Days, "system", ucum, "code", "d"},
+		"frequency", f.Times, "period", f.Days, "periodUnit", "d",
+	}
+	return Object{
+		"patientInstruction", v.text(line.Heed),
+		"timing", Object{"repeat", When(f.Times > 0, repeat), "code", Object{"text", cmp.Or(f.Label, line.Often)}},
+		"route", concept(local+"CodeSystem/CV06.00.102", line.Route, care.WordOf(care.Routes, line.Route)),
+		"doseAndRate", List{Object{"doseQuantity", Object{"value", line.Dose, "unit", line.Unit}}},
+	}
+}
+
+// medicationDispense names no patient, place or prescription: each would lead from the drug to its prescriber.
+func medicationDispense(v *view, h *prescription.Handout) Object {
+	if v.Part >= len(h.Lines) || h.Lines[v.Part].Packs == 0 {
+		return nil
+	}
+	if v.isLocked(protocol.Ref{Kind: prescription.Kind, ID: h.Prescription}) {
+		return nil
+	}
+	line := &h.Lines[v.Part]
+	m, _, err := care.FindMedicine(v.Reader, line.Medicine)
+	v.fail(err)
+	return Object{
+		"status", cmp.Or(When(!h.Back.IsZero(), "entered-in-error"), "completed"),
+		"medicationCodeableConcept", concept(local+"CodeSystem/medicine", string(line.Medicine), m.Generic+" "+m.Strength),
+		"quantity", packs(line.Packs),
+		"whenHandedOver", h.At.In(care.Zone).Format(time.DateOnly),
+	}
+}

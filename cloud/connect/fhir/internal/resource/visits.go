@@ -1,0 +1,134 @@
+package resource
+
+import (
+	"cmp"
+	"html"
+	"strings"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/followup"
+	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/clinical"
+)
+
+func encounter(v *view, status, class, typ string, by care.ID, rest ...any) Object {
+	return append(Object{
+		"status", status,
+		"class", coding(terminology+"v3-ActCode", class),
+		"type", List{concept(local+"CodeSystem/encounter-type", typ, "")},
+		"subject", v.subject(),
+		"participant", List{Object{"individual", v.clinician(by)}},
+	}, rest...)
+}
+
+// online reports whether a note concludes an online consultation, whose ID and Encounter it then shares.
+func (v *view) online(note care.ID) bool {
+	_, err := v.Reader.Heads(consult.Ref(note))
+	v.fail(err)
+	return err == nil
+}
+
+func (v *view) encounterOf(note care.ID) Object {
+	if v.online(note) {
+		return v.reference("Encounter", consult.KindCase, note)
+	}
+	return v.reference("Encounter", care.KindVisitNote, note)
+}
+
+func visitEncounter(v *view, n *record.Note) Object {
+	if v.online(v.Record) {
+		return nil
+	}
+	typ := "return-visit"
+	if n.First {
+		typ = "first-visit"
+	}
+	return encounter(v, "finished", "AMB", typ, n.By, "period", Object{"start", n.At}, "serviceProvider", v.station(n.Site))
+}
+
+func composition(v *view, n *record.Note) Object {
+	var sections List
+	for _, s := range [][2]string{
+		{"主诉", n.Complaint}, {"现病史", n.Illness}, {"既往史", n.Past}, {"过敏史", n.Allergies}, {"体格检查", n.Findings},
+		{"辅助检查结果", n.Results}, {"诊断", n.Diagnosis}, {"治疗意见和医嘱", n.Plan}, {"更正原因", n.Why},
+	} {
+		if text := strings.TrimSpace(v.text(s[1])); text != "" {
+			text = strings.ReplaceAll(html.EscapeString(text), "\n", "<br/>")
+			div := `<div xmlns="http://www.w3.org/1999/xhtml">` + text + "</div>"
+			sections = append(sections, Object{"title", s[0], "text", Object{"status", "additional", "div", div}})
+		}
+	}
+	return Object{
+		"extension", List{extension("corrected", "valueDateTime", n.Changed)},
+		"status", cmp.Or(When(!n.Changed.IsZero(), "amended"), "final"),
+		"type", concept(loinc, "34108-1", "门诊病历"),
+		"subject", v.subject(),
+		"encounter", v.encounterOf(v.Record),
+		"date", n.At,
+		"author", List{v.clinician(n.By)},
+		"title", "门诊病历",
+		"section", sections,
+	}
+}
+
+// diagnosisCodes gives one empty code for a diagnosis without a readable one.
+func diagnosisCodes(text string) []string {
+	if codes, ok := clinical.ParseICD10(text); ok && len(codes) > 0 {
+		return codes
+	}
+	return []string{""}
+}
+
+func diagnoses(n *record.Note) int { return len(diagnosisCodes(n.Code)) }
+
+func diagnosis(v *view, n *record.Note) Object {
+	codes := diagnosisCodes(n.Code)
+	if v.Part >= len(codes) {
+		return nil
+	}
+	code := absent("unknown")
+	if codes[v.Part] != "" {
+		code = Object{"coding", List{coding(icd10, codes[v.Part])}}
+	}
+	return Object{
+		"category", List{concept(terminology+"condition-category", "encounter-diagnosis", "")},
+		"code", append(code, "text", When(len(codes) == 1, v.text(n.Diagnosis))), // otherwise it names several
+		"subject", v.subject(),
+		"encounter", v.encounterOf(v.Record),
+		"recordedDate", n.At,
+		"recorder", v.clinician(n.By),
+	}
+}
+
+var (
+	chronicCodes    = map[string]string{followup.Hypertension: "I10", followup.Diabetes: "E11"}
+	followUpClasses = map[string]string{"home": "HH", "phone": "VR"}
+)
+
+func chronicCondition(v *view, e *followup.Enrolment) Object {
+	wrong := e.EndReason == "error"
+	return Object{
+		"extension", List{extension("management-period", "valuePeriod", Object{"start", e.Since, "end", e.Ended})},
+		"clinicalStatus", When(!wrong, concept(terminology+"condition-clinical", "active", "")),
+		"verificationStatus", When(wrong, concept(terminology+"condition-ver-status", "entered-in-error", "")),
+		"category", List{concept(terminology+"condition-category", "problem-list-item", "")},
+		"code", concept(icd10, chronicCodes[e.Condition], ""),
+		"subject", v.subject(),
+		"recordedDate", e.At,
+		"recorder", v.clinician(e.By),
+	}
+}
+
+func followUpEncounter(v *view, f *followup.Visit) Object {
+	status := "finished"
+	if f.Voided != "" {
+		status = "entered-in-error"
+	}
+	var reasons List
+	for _, o := range f.Outcomes {
+		reasons = append(reasons, concept(icd10, chronicCodes[o.Condition], ""))
+	}
+	return encounter(v, status, cmp.Or(followUpClasses[f.Mode], "AMB"), "follow-up", f.By,
+		"period", Object{"start", f.Date}, "reasonCode", reasons, "serviceProvider", v.station(f.Site))
+}

@@ -1,0 +1,173 @@
+package fhir
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+
+	"xiangyi/cloud/connect/fhir/internal/index"
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/internal/httpcall"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/subscribers"
+)
+
+const (
+	notifyInterval = 250 * time.Millisecond
+	notifyTimeout  = 10 * time.Second
+	notifyBatch    = 20
+	maxBackoff     = 30 * time.Second
+)
+
+// sender is the state of one subscription on the leader. Its lock is held while it delivers.
+type sender struct {
+	sync.Mutex
+	serial  int // of the subscription as this sender last saw or saved it
+	backoff time.Duration
+	retryAt time.Time
+}
+
+// Notify delivers subscriptions until ctx ends, each in its own goroutine, and gives what stations send a commit
+// time. Only the leader runs it.
+func (s *Server) Notify(ctx context.Context) {
+	var work sync.WaitGroup
+	defer work.Wait()
+	senders := map[care.ID]*sender{}
+	for protocol.Pause(ctx, notifyInterval) == nil {
+		head, err := s.head(ctx)
+		if err != nil {
+			continue // Run reports it
+		}
+		all, err := s.subscriptions(ctx, "")
+		if err != nil {
+			continue
+		}
+		known := senders
+		senders = map[care.ID]*sender{}
+		for _, sub := range all {
+			sd := cmp.Or(known[sub.ID], &sender{})
+			if senders[sub.ID] = sd; sub.Status(s.config.Now()) != "off" && sd.TryLock() {
+				work.Go(func() {
+					defer sd.Unlock()
+					s.attempt(ctx, sd, sub, head)
+				})
+			}
+		}
+	}
+}
+
+// attempt delivers up to head, and saves progress and failure in the subscription.
+func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscription, head index.Head) {
+	if sub.Serial < sd.serial || sub.Serial == sd.serial && time.Now().Before(sd.retryAt) {
+		return
+	}
+	for more := true; more; {
+		before := sub
+		var err error
+		more, err = s.deliver(ctx, &sub, head)
+		if sub.Error, sd.serial = "", sub.Serial; err == nil {
+			sd.backoff = 0
+		} else {
+			sd.backoff = min(max(2*sd.backoff, notifyInterval), maxBackoff)
+			sub.Error, sd.retryAt = fmt.Sprintf("%.200s", err), time.Now().Add(sd.backoff)
+		}
+		if sub.Position == before.Position && sub.Error == before.Error {
+			return
+		}
+		if _, err := s.do(ctx, subscribers.ClientPartner(sub.Client), subscribers.SaveSubscription, "", sub); err != nil {
+			return // the client changed it, or leadership moved: the batch is repeated
+		}
+		sub.Serial++
+		sd.serial++
+	}
+}
+
+// deliver sends a batch in ledger order and advances sub.Position past what the endpoint accepted.
+func (s *Server) deliver(ctx context.Context, sub *subscribers.Subscription, head index.Head) (more bool, err error) {
+	c, err := s.loadClient(ctx, sub.Client)
+	if err != nil {
+		return false, err
+	}
+	c.scopes = []string{"system/*.rs"}
+	q, err := s.subscriptionQuery(c, sub)
+	if err != nil {
+		return false, err
+	}
+	limit := notifyBatch
+	if q.AsOf = head.Cursor; sub.Error != "" {
+		limit = 1
+	}
+	found, more, err := s.find(ctx, c, q, limit)
+	if err != nil {
+		return false, err
+	}
+	if len(found) > 0 && sub.Payload == "" {
+		found = found[len(found)-1:] // one ping stands for the batch, and discloses nothing
+	} else if len(found) > 0 {
+		key := s.onceKey("notify", string(sub.ID), sub.Position, eventID(&found[len(found)-1])) // retries are audited once
+		if _, err := s.audit(ctx, c, "subscription "+q.Types[0], key, tallyOf(found)); err != nil {
+			return false, err
+		}
+	}
+	rendered := time.Now()
+	for i := range found {
+		if err := s.send(ctx, sub, &found[i]); err != nil {
+			return false, err
+		}
+		if sub.Position = eventID(&found[i]); time.Since(rendered) > time.Second {
+			return true, nil // a slow endpoint: check consents and the registration again
+		}
+	}
+	sub.Position = q.After.String()
+	return more, nil
+}
+
+func eventID(e *entry) string { return index.At(&e.Version).String() }
+
+// send follows no redirect, which could lead to an address that is not registered.
+func (s *Server) send(ctx context.Context, sub *subscribers.Subscription, e *entry) error {
+	method, address, body := http.MethodPost, sub.Endpoint, []byte(nil)
+	if sub.Payload != "" {
+		method, address, body = http.MethodPut, strings.TrimSuffix(address, "/")+"/"+e.Path(), resource.Append(nil, e.body)
+		if e.body == nil {
+			method = http.MethodDelete
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, notifyTimeout)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
+	if err != nil {
+		return err
+	}
+	var headers []string
+	if !s.unseal("headers", sub.Headers, &headers) {
+		return errors.New("the channel's headers cannot be read; update the subscription")
+	}
+	for _, h := range headers {
+		name, value, _ := strings.Cut(h, ":")
+		req.Header.Add(name, strings.TrimSpace(value))
+	}
+	req.Header.Set("Content-Type", cmp.Or(sub.Payload, fhirJSON))
+	req.Header.Set("X-Subscription", string(sub.ID))
+	req.Header.Set("X-Event-Id", eventID(e))
+	resp, err := httpcall.Client().Do(req)
+	if op, ok := errors.AsType[*net.OpError](err); ok {
+		return op.Err // without the local port, which would make every retry a new error to save
+	} else if err != nil {
+		return httpcall.WithoutURL(err)
+	}
+	defer resp.Body.Close()
+	unknown := resp.StatusCode == http.StatusNotFound || resp.StatusCode == http.StatusGone
+	if resp.StatusCode/100 == 2 || method == http.MethodDelete && unknown {
+		return nil
+	}
+	return fmt.Errorf("the endpoint answered HTTP %d", resp.StatusCode)
+}

@@ -1,0 +1,166 @@
+// Package fhir serves the county's records as FHIR R4 to registered backend clients; see docs/fhir.md. Any node answers
+// any request: tokens and links are sealed under a county key, and jobs and subscriptions are ledger records.
+package fhir
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"xiangyi/cloud/connect/fhir/internal/index"
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/host/web"
+	"xiangyi/protocol/seal"
+)
+
+type (
+	object = resource.Object
+	list   = resource.List
+)
+
+// Config of a Server.
+type Config struct {
+	Address string // the origin that clients use; the FHIR base is Address + "/fhir"
+	Rate    int    // requests a second for each client; 0 is 50
+	Dir     string // for the index
+	Secret  []byte // the same on every node
+	Store   protocol.Store
+	Engine  *care.Engine
+	Blobs   web.Blobs
+	Now     func() time.Time
+	Rand    io.Reader
+	Log     *slog.Logger
+}
+
+// Server is an http.Handler.
+type Server struct {
+	config    Config
+	base      string
+	started   time.Time
+	ids       resource.IDs
+	cipher    *seal.Cipher
+	index     *index.Index
+	mux       http.ServeMux
+	limits    limits
+	downloads chan struct{}
+}
+
+// Open opens the index. Run keeps it current.
+func Open(c Config) (s *Server, err error) {
+	key := seal.Derive(c.Secret, "xiangyi fhir ids")
+	s = &Server{
+		config:    c,
+		base:      c.Address + "/fhir",
+		started:   c.Now(),
+		ids:       resource.IDs{Tokens: seal.NewTokens(key[:])},
+		cipher:    seal.Derive(c.Secret, "xiangyi fhir tokens").Prepare(),
+		downloads: make(chan struct{}, maxDownloads),
+	}
+	if s.index, err = index.Open(c.Dir, c.Store, s.ids); err != nil {
+		return nil, err
+	}
+	s.route()
+	return s, nil
+}
+
+func (s *Server) route() {
+	for pattern, h := range map[string]handler{
+		"GET /fhir/metadata":                        s.capabilities,
+		"GET /fhir/.well-known/smart-configuration": s.smartConfiguration,
+		"POST /auth/token":                          s.token,
+		"GET /media/{link}":                         s.media,
+		"/":                                         unsupported,
+	} {
+		s.mux.Handle(pattern, s.serve(h))
+	}
+	routes := map[string]handler{
+		"GET /fhir/_history":             s.history,
+		"GET /fhir/$export":              s.export,
+		"POST /fhir/$export":             s.export,
+		"GET /fhir/Patient/$export":      s.export,
+		"POST /fhir/Patient/$export":     s.export,
+		"GET /fhir/_jobs/{id}":           s.manifest,
+		"DELETE /fhir/_jobs/{id}":        s.cancelExport,
+		"GET /fhir/_jobs/{id}/{file}":    s.download,
+		"POST /fhir/Subscription":        s.saveSubscription,
+		"PUT /fhir/Subscription/{id}":    s.saveSubscription,
+		"GET /fhir/Subscription":         s.listSubscriptions,
+		"GET /fhir/Subscription/{id}":    s.readSubscription,
+		"DELETE /fhir/Subscription/{id}": s.deleteSubscription,
+	}
+	for _, t := range resource.Types {
+		add := func(method, path string, h handler) {
+			routes[method+" /fhir/"+t.Name+path] = func(r *request) error {
+				r.typ = &t
+				return h(r)
+			}
+		}
+		add("GET", "", s.search)
+		add("POST", "/_search", s.search)
+		add("GET", "/_history", s.history)
+		add("GET", "/{id}", s.read)
+		add("GET", "/{id}/_history", s.history)
+		add("GET", "/{id}/_history/{version}", s.read)
+	}
+	for pattern, h := range routes {
+		s.mux.Handle(pattern, s.serve(s.authorised(h)))
+	}
+}
+
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.mux.ServeHTTP(w, r) }
+
+// Run indexes the ledger until ctx ends.
+func (s *Server) Run(ctx context.Context) error {
+	for pause := time.Second; protocol.Pause(ctx, pause) == nil; {
+		pause = time.Second
+		if _, _, err := s.index.CatchUp(ctx); err != nil && ctx.Err() == nil && s.config.Store.Last() > 0 {
+			s.config.Log.Warn("FHIR index is behind", "err", err)
+			pause = time.Minute
+		}
+	}
+	return ctx.Err()
+}
+
+// Close closes the index.
+func (s *Server) Close() error { return s.index.Close() }
+
+// head brings the index up to this node's ledger, and has the county date what stations have just sent.
+func (s *Server) head(ctx context.Context) (index.Head, error) {
+	ctx, cancel := context.WithTimeout(ctx, maxWait)
+	defer cancel()
+	head, undated, err := s.index.CatchUp(ctx)
+	if err == nil && undated {
+		if _, err = s.do(ctx, "fhir", subscribers.Stamp, "", struct{}{}); err == nil {
+			head, _, err = s.index.CatchUp(ctx)
+		}
+	}
+	return head, err
+}
+
+func (s *Server) do(ctx context.Context, as care.ID, name protocol.ActionName, key string, in any) (care.Answer, error) {
+	input, err := protocol.Encode(in)
+	if err != nil {
+		return care.Answer{}, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, maxWait)
+	defer cancel()
+	return s.config.Engine.Do(ctx, care.Request{Actor: care.Machine(as), Name: name, Input: input, Key: key})
+}
+
+// stored reads the job or subscription that a request names.
+func stored[T any](s *Server, r *request, kind protocol.Kind) (record T, err error) {
+	id := care.ID(r.PathValue("id"))
+	if !id.Valid() {
+		return record, errNotFound
+	}
+	err = s.config.Store.View(r.Context(), func(rd protocol.Reader) error {
+		record, err = care.ReadOrNone[T](rd, protocol.Ref{Kind: kind, ID: id})
+		return err
+	})
+	return record, err
+}

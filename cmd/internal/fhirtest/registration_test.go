@@ -1,0 +1,111 @@
+package fhirtest
+
+import (
+	"crypto/rand"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/host/web"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/seal"
+)
+
+func (f *fixture) testRegistration() {
+	set := read[subscribers.Client](f, subscribers.ClientRef("demo")).Keys
+	for i, try := range []struct {
+		change form
+		want   protocol.Code
+	}{
+		{form{"keys": set}, ""},
+		{form{"keys": strings.TrimSuffix(strings.TrimPrefix(set, `{"keys":[`), "]}")}, ""},
+		{form{"keys": "\ufeff" + strings.ReplaceAll(f.publicKey, "\n", "\r\n")}, ""},
+		{form{"keys": f.demo.Key}, "key-private"},
+		{form{"keys": `{"kty":"oct","k":"c2VjcmV0"}`}, "key-private"},
+		{form{"keys": f.publicKey + f.publicKey[:80]}, "key-form"},
+		{form{"keys": "{}"}, "key-form"},
+		{form{"name": "demo"}, "name-taken"},
+		{form{"reads": []string{"all"}}, "no-class"},
+		{form{"endpoints": "http://subscriber.invalid/hook"}, "endpoint-form"},
+		{form{"endpoints": "https://user@subscriber.invalid"}, "endpoint-form"},
+	} {
+		in := form{"name": fmt.Sprint("c", i), "title": "t", "why": "w", "keys": f.publicKey, "reads": []string{"staff"}}
+		if maps.Copy(in, try.change); try.want == "" {
+			f.do(f.county, officer, "subscribers.fhir-register", in)
+		} else {
+			f.county.Refused(try.want, officer, "subscribers.fhir-register", in)
+		}
+	}
+}
+
+// portal serves the security officer's pages in a language.
+func (f *fixture) portal(language string) string {
+	var screens []fs.FS
+	services := roster.Services()
+	for _, s := range services {
+		if s.Screens != nil {
+			screens = append(screens, s.Screens)
+		}
+	}
+	assets, err := web.LoadLook(screens, []screen.Theme{screen.Xiangyi()}, nil)
+	f.must(err)
+	sessions := &web.Sessions{Cookie: "s", Key: seal.Derive([]byte("test"), "sessions"), Rand: rand.Reader, Now: f.Now}
+	host, err := web.New(web.Config{
+		Channel: care.Portal, Engine: f.county.Engine, Store: f.county.Model, Roster: services, Sessions: sessions,
+		Screens: assets.Screens, Words: assets.Words, Static: assets.Static, Blobs: blobs{},
+		Wait: time.Minute, Now: f.Now, Rand: rand.Reader, Log: slog.Default(),
+		Frame: func(_ *http.Request, _ web.Session, c *screen.Chrome) { c.Theme = screen.Xiangyi() },
+	})
+	f.must(err)
+	signedIn := httptest.NewRecorder()
+	f.must(sessions.Begin(signedIn, web.Session{Actor: officer, Idle: time.Hour, Most: time.Hour}))
+	cookie := signedIn.Result().Cookies()[0]
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Set("Cookie", "xiangyi-look="+language)
+		r.AddCookie(cookie)
+		host.ServeHTTP(w, r)
+	}))
+	f.t.Cleanup(server.Close)
+	return server.URL
+}
+
+func (f *fixture) testRegistrationPage() {
+	if testing.Short() {
+		f.t.Skip("needs a browser")
+	}
+	pages := []string{f.portal("zh-CN") + "/subscribers/fhir", f.portal("en") + "/subscribers/fhir?edit=province"}
+	tab := webtest.Browser(f.t, 1366, 900)
+	for i, script := range []string{
+		fmt.Sprintf(`e.name.value = 'province'; e.title.value = 'Province'; e.why.value = 'Oversight'; e.keys.value = %q`, f.publicKey),
+		`e.endpoints.value = '` + unusedEndpoint + `'`,
+	} {
+		webtest.Open(f.t, tab, pages[i])
+		webtest.Clean(f.t, tab)
+		webtest.Eval[bool](f.t, tab, fmt.Sprintf(`{ const form = document.querySelector('[action$=fhir-register]'), e = form.elements;
+			form.closest('details').open = true; %s; e.reads[%d].click(); setTimeout(() => form.requestSubmit()); true }`, script, i))
+		saved := func() (c subscribers.Client) {
+			f.county.Look(func(r protocol.Reader) (err error) {
+				c, err = care.ReadOrNone[subscribers.Client](r, subscribers.ClientRef("province"))
+				return err
+			})
+			return c
+		}
+		for deadline := time.Now().Add(30 * time.Second); saved().Serial == i && time.Now().Before(deadline); {
+			time.Sleep(50 * time.Millisecond)
+		}
+		if c := saved(); len(c.Reads) != i+1 || len(c.Endpoints) != i {
+			f.t.Fatalf("the form saved %+v", c)
+		}
+	}
+}

@@ -1,0 +1,119 @@
+package subscribers
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const clientsPath = "/subscribers/fhir"
+
+// ClientsQuery is the input of subscribers.fhir.
+type ClientsQuery struct {
+	Edit string `json:"edit,omitempty"`
+}
+
+// ClientsPage lists FHIR clients and their subscriptions.
+type ClientsPage struct {
+	Clients, Subscriptions screen.Table
+
+	Edit   string
+	Fields []screen.Field // none for those who may only look
+	Reads  screen.Choices
+}
+
+func clientsView() care.View {
+	v := care.View{
+		Name: "subscribers.fhir", Roles: care.Roles(care.Security, care.Operator, care.Auditor),
+		Purpose: care.ForOperations, Place: care.InCounty,
+	}
+	return care.Show(v, func(l *care.Look, in ClientsQuery) (p ClientsPage, err error) {
+		p.Clients = screen.Table{
+			Caption: "FHIR 客户端",
+			Columns: []screen.Column{{Label: "系统"}, {Label: "授权范围"}, {Label: "状态"}, {Label: "操作", Hidden: true}},
+			Empty:   &screen.Empty{Icon: "send", Title: "尚未登记 FHIR 客户端", Text: "由安全管理员登记监管平台或省平台的公钥"},
+		}
+		found, err := collect[Client](l, protocol.Query{Kind: KindClient, Index: "all"})
+		if err != nil {
+			return p, err
+		}
+		var edited Client
+		for _, f := range found {
+			row, err := clientRow(l, &f.Value)
+			if err != nil {
+				return p, err
+			}
+			if p.Clients.Rows = append(p.Clients.Rows, row); f.Value.Name == in.Edit {
+				edited = f.Value
+			}
+		}
+		if l.Actor.Role == care.Security {
+			p.form(&edited)
+		}
+		p.Subscriptions, err = subscriptionTable(l)
+		return p, err
+	})
+}
+
+func clientRow(l *care.Look, c *Client) (screen.Row, error) {
+	state := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "可以访问"}}
+	err := care.MayGive(l, ClientPartner(c.Name))
+	if refusal, refused := protocol.AsRefusal(err); refused {
+		state, err = screen.Cell{Mark: &screen.Mark{Kind: screen.Bad, Text: "已暂停"}, Note: refusal.Words}, nil
+	}
+	buttons := []screen.Button{{Label: "修改", Href: clientsPath + "?edit=" + c.Name}, {
+		Label: "停止", Action: "/do/subscribers.fhir-revoke",
+		Fields: []screen.Hidden{{Name: "name", Value: c.Name}, {Name: "next", Value: clientsPath}},
+	}}
+	if c.Keys == "" {
+		state, buttons = screen.Cell{Mark: &screen.Mark{Kind: screen.Info, Text: "已停止"}}, buttons[:1]
+	}
+	if l.Actor.Role != care.Security {
+		buttons = nil
+	}
+	cells := []screen.Cell{{Text: c.Title, Note: c.Name}, {Text: strings.Join(c.Reads, ", ")}, state, {Buttons: buttons}}
+	return screen.Row{Cells: cells}, err
+}
+
+func (p *ClientsPage) form(c *Client) {
+	if p.Edit = c.Name; p.Edit == "" {
+		p.Fields = []screen.Field{{Name: "name", Label: "客户端标识（client_id）", Hint: "小写字母、数字和短横线", MaxLength: 24, Width: 24}}
+	}
+	p.Fields = append(p.Fields, []screen.Field{
+		{Name: "title", Label: "单位及系统名称", Value: c.Title, MaxLength: 60},
+		{Name: "why", Label: "数据用途", Value: c.Why, MaxLength: 200},
+		{Name: "keys", Label: "对方的公钥", Hint: "JWKS 或 PEM 格式", Value: c.Keys, Type: "textarea", MaxLength: 16000},
+		{
+			Name: "endpoints", Label: "通知地址", Hint: "每行一个；订阅通知只发往这些地址",
+			Value: strings.Join(c.Endpoints, "\n"), Type: "textarea", MaxLength: 4000, Optional: true,
+		},
+	}...)
+	p.Reads = screen.Choices{Name: "reads", Legend: "授权范围", Hint: "按最少必要原则勾选；前十类不含患者标识", Many: true}
+	for _, g := range Grants {
+		option := screen.Option{Value: g.Name, Label: g.Title, Note: g.Name, Checked: slices.Contains(c.Reads, g.Name)}
+		p.Reads.Options = append(p.Reads.Options, option)
+	}
+}
+
+func subscriptionTable(r protocol.Reader) (screen.Table, error) {
+	marks := map[string]*screen.Mark{
+		"active": {Kind: screen.Good, Text: "订阅中"},
+		"error":  {Kind: screen.Bad, Text: "通知失败，正在重试"},
+		"off":    {Kind: screen.Info, Text: "已停止"},
+	}
+	t := screen.Table{
+		Caption: "FHIR 订阅",
+		Columns: []screen.Column{{Label: "系统"}, {Label: "资源类型"}, {Label: "通知地址"}, {Label: "状态"}},
+	}
+	all, err := Subscriptions(r, "")
+	for _, s := range all {
+		resource, _, _ := strings.Cut(s.Criteria, "?")
+		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: s.Client}, {Text: resource}, {Text: s.Endpoint}, {Mark: marks[s.Status(r.Now())], Note: s.Error},
+		}})
+	}
+	return t, err
+}
