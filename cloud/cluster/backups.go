@@ -22,6 +22,7 @@ type backups struct {
 	to     archive.Place // nil: it keeps none
 	making sync.Mutex    // one at a time
 	made   chan struct{} // says that one was made, or tried
+	meter  archive.Meter // of the one being made
 
 	mu        sync.Mutex
 	last      backupMade
@@ -95,11 +96,11 @@ func (n *Node) backup(ctx context.Context, whole bool) (ledger.Backup, error) {
 	next.At = now
 	err := ledger.ErrWhole
 	if !whole && n.Backups.Since > 0 && now.Sub(b.last.Whole) < n.Backups.Every {
-		next.Made, err = n.ledger.BackupSince(ctx, b.to, b.last.Made, now)
+		next.Made, err = n.ledger.BackupSince(ctx, b.meter.Watch(b.to), b.last.Made, now)
 	}
 	if errors.Is(err, ledger.ErrWhole) {
 		next.Whole = now
-		next.Made, err = n.ledger.BackupTo(ctx, b.to, now, n.Backups.Keep)
+		next.Made, err = n.ledger.BackupTo(ctx, b.meter.Watch(b.to), now, n.Backups.Keep)
 		if next.Size = next.Made.Size; err != nil {
 			n.goOn(ctx, now)
 		}
@@ -162,6 +163,9 @@ func (n *Node) backUp(ctx context.Context) error {
 		<-ctx.Done()
 		return ctx.Err()
 	}
+	for n.ledger.Learning() && ctx.Err() == nil { // a restore would prefer its nearly empty backup as the newest
+		protocol.Pause(ctx, time.Second)
+	}
 	pace := n.Backups.Every
 	if n.Backups.Since > 0 {
 		pace = min(pace, n.Backups.Since)
@@ -208,4 +212,12 @@ func (n *Node) backupNow(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "application/json")
 	_, _ = w.Write(raw) // the reader may have gone
+}
+
+// backupProgress tells xyctl how far the running backup is.
+func (n *Node) backupProgress(w http.ResponseWriter, _ *http.Request) {
+	p := n.backups.meter.Progress()
+	state := map[string]any{"bytes": p.Bytes, "total": p.Total, "photosMissing": n.backupState().Photos.Missing}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.MarshalWrite(w, state) // the reader may have gone
 }

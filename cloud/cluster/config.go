@@ -45,6 +45,9 @@ type Config struct {
 	Sites    []protocol.Site // stations that are admitted by a certificate of the nodes' root, without a code
 	Roots    []byte          // that root, PEM: newcomers get it
 
+	// JoinCredentials gives what a node admitted by token receives; nil: tokens are refused.
+	JoinCredentials func() ([]byte, error)
+
 	Phone      PhoneConfig
 	Lectures   LectureConfig
 	Hospital   HospitalConfig

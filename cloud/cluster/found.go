@@ -25,8 +25,8 @@ type Founding struct {
 // FoundingPlace is the hospital's number among the places.
 const FoundingPlace care.ID = "c1"
 
-// found answers the tool by which a county gets its first accounts. There are none before, so nobody is asked who they are; who
-// is on this machine has its secrets anyway. It does all or, said again, the rest; the people come last,
+// found answers the tool by which a county gets its first accounts. There are none before, so ownerOnly
+// guards it instead of a login. It does all or, said again, the rest; the people come last,
 // and only then the baseline of the access tables, which a running county must not get this way.
 func (n *Node) found(w http.ResponseWriter, r *http.Request) {
 	var in Founding

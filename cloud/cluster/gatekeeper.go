@@ -89,11 +89,20 @@ func (k *gatekeeper) judge(ctx context.Context, claim stations.Claim) error {
 	return k.ledger.View(ctx, func(r protocol.Reader) error { return stations.Judge(r, claim) })
 }
 
+// errStarting is no verdict on a certificate: the station simply tries again.
+var errStarting = errors.New("this node has not loaded the station authorities yet")
+
 // claim is what a certificate says, if one of the county's authorities stands behind it.
 func (k *gatekeeper) claim(c *x509.Certificate) (stations.Claim, error) {
 	now := k.now()
 	issued := k.verified(c, k.issued.Load().pool)
 	byHand := !issued && k.verified(c, k.nodes)
+	if !issued && !byHand { // stations reconnect before a starting node has read the authorities
+		if err := k.refresh(context.Background()); err != nil || k.issued.Load().count == 0 {
+			return stations.Claim{}, errStarting
+		}
+		issued = k.verified(c, k.issued.Load().pool)
+	}
 	site := protocol.Site(c.Subject.CommonName)
 	switch {
 	case !issued && !byHand:
@@ -119,6 +128,9 @@ func (k *gatekeeper) verified(c *x509.Certificate, roots *x509.CertPool) bool {
 
 // Refused implements gateway.Stations.
 func (k *gatekeeper) Refused(c *x509.Certificate, from string, why error) {
+	if errors.Is(why, errStarting) {
+		return
+	}
 	site := protocol.Site("")
 	if c != nil {
 		site = protocol.Site(c.Subject.CommonName) // as it says

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/nodejoin"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/stations"
@@ -25,6 +26,9 @@ func (n *Node) newcomer(ctx context.Context, what string, request []byte) ([]byt
 		switch what {
 		case enrol.Join:
 			a, err = n.join(ctx, request)
+		case nodejoin.Subject:
+			admit := func(p nodejoin.Peer) (nodejoin.Grant, error) { return n.admitNode(ctx, p) }
+			return nodejoin.Answer(&n.Secrets, n.Now(), request, admit)
 		case enrol.Renew:
 			a, err = n.renew(ctx, request)
 		case enrol.Standing:

@@ -74,6 +74,9 @@ type Node struct {
 
 // Open makes the node ready. Nothing is served before Run.
 func Open(c Config) (_ *Node, err error) {
+	if c.Portal == "" || c.Ops == "" {
+		return nil, errors.New("configuration: portal and ops are required")
+	}
 	n := &Node{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(),
 		census: newCensus(), odd: make(chan error, 1),
 		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}

@@ -101,11 +101,12 @@ func (n *Node) ops() http.Handler {
 	}.Handler()
 	mux.HandleFunc("GET /head", n.head)
 	mux.HandleFunc("GET /proof", n.proof)
-	mux.HandleFunc("POST /backup", here(n.backupNow))
+	mux.HandleFunc("POST /backup", ownerOnly(n.backupNow))
+	mux.HandleFunc("GET /backup/progress", n.backupProgress)
 	mux.HandleFunc("GET /restored", n.restored)
 	mux.HandleFunc("POST /restored/give-up", here(n.portal.Operate(n.giveUp)))
 	mux.HandleFunc("GET /nodes", n.listNodes)
-	mux.HandleFunc("POST /found", here(n.found))
+	mux.HandleFunc("POST /found", ownerOnly(n.found))
 	mux.HandleFunc("POST "+portal.OperatePath+"{action}", here(n.portal.Operate(n.portal.Operation)))
 	return mux
 }

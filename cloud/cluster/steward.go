@@ -124,6 +124,9 @@ func (s *steward) seats(ctx context.Context) ([]seat, error) {
 	early := !s.hearsay.listened(now)
 	for i := range out {
 		out[i].early = early
+		if o := &out[i]; o.Wish == nodes.In && o.Counts() && !o.there { // left out of a restore: do not wait for it
+			o.Wish = nodes.Out
+		}
 		if out[i].word = s.hearsay.of(string(out[i].Name), now); string(out[i].Name) == s.self {
 			out[i].self, out[i].word = true, &word{report: s.own(), at: now}
 		}

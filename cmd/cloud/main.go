@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -19,8 +20,10 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/callers"
+	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/replication/store"
 )
@@ -49,6 +52,7 @@ type file struct {
 	Announce   string            `json:"announce"` // where stations reach it
 	TLS        boot.TLSFiles     `json:"tls"`
 	Secrets    string            `json:"secrets" is:"file"`
+	CAKey      string            `json:"caKey" is:"file"` // of tls.ca, for join tokens and renewal
 	Safe       boot.Safe         `json:"safe"`
 	GM         boot.GM           `json:"gm"`
 	LLM        languageModel     `json:"llm"`
@@ -83,22 +87,45 @@ type file struct {
 	Small bool              `json:"small"` // a machine with less than 4 GB, or that is somebody's desk
 	Check string            `json:"check"`
 	Demo  map[string]string `json:"demo"` // first password of each demonstration login; empty: no demonstration
+
+	path string // of this file
 }
 
-func main() { boot.Main("cloud", run) }
+func main() {
+	exitIfChecking := boot.CheckFlag(check)
+	boot.Main("cloud", func(ctx context.Context, path string, log *slog.Logger) error {
+		exitIfChecking(path)
+		return run(ctx, path, log)
+	})
+}
 
-func run(ctx context.Context, path string, log *slog.Logger) error {
-	var f file
-	if err := boot.Load(path, &f); err != nil {
-		return err
+func (f *file) open(log *slog.Logger) (*cluster.Node, error) {
+	if err := boot.Load(f.path, f); err != nil {
+		return nil, err
 	}
 	c, err := f.config(log)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	n, err := cluster.Open(c)
+	return cluster.Open(c)
+}
+
+// joinCredentials reads the files for each new node, because an erasure rewrites the secrets.
+func (f *file) joinCredentials(key *safe.Key) func() ([]byte, error) {
+	return func() ([]byte, error) {
+		c, err := install.ReadCredentials(f.path, key)
+		if err != nil {
+			return nil, fmt.Errorf("the leader %s: %w", f.Node, err)
+		}
+		return json.Marshal(c)
+	}
+}
+
+func run(ctx context.Context, path string, log *slog.Logger) error {
+	f := file{path: path}
+	n, err := f.open(log)
 	if err != nil {
-		return final(err)
+		return final(boot.Explain(err, path, check))
 	}
 	log.Info("node is open", "node", f.Node, "portal", f.Portal)
 	if err := n.Run(ctx); ctx.Err() == nil {
@@ -149,7 +176,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 		return c, err
 	}
 	if key != nil {
-		boot.Shelter(key, log, "", f.Secrets, f.TLS.Key, f.GM.Key, f.GM.ExchangeKey, f.Hospital.TLS.Key)
+		boot.Shelter(key, log, "", f.Secrets, f.CAKey, f.TLS.Key, f.GM.Key, f.GM.ExchangeKey, f.Hospital.TLS.Key)
 	}
 	c.TunnelAt = f.GM.Listen
 	if c.Tunnel, err = f.GM.Door(key, log); err != nil {
@@ -182,7 +209,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	if err = f.providers(&c, key); err != nil {
 		return c, fmt.Errorf("configuration: %w", err)
 	}
-	c.Calls = f.Calls
+	c.Calls, c.JoinCredentials = f.Calls, f.joinCredentials(key)
 	c.Secrets, err = boot.Secrets(f.Secrets, key)
 	return c, err
 }

@@ -29,6 +29,7 @@ type file struct {
 	Site        protocol.Site    `json:"site"`
 	Name        string           `json:"name"`
 	Dir         string           `json:"dir" is:"file"`
+	Witness     string           `json:"witness" is:"file"`
 	Kiosk       string           `json:"kiosk"`
 	Panel       callers.Machines `json:"panel"` // the computer with the kiosk's screen, if it is another
 	Desk        string           `json:"desk"`
@@ -80,7 +81,9 @@ type file struct {
 func main() {
 	watch := flag.Bool("supervise", false, "run the right version of the station, and change it when the county wants another")
 	code := flag.String("enrol", "", "enrol this box, and end: the one-time code, and where the county is (\"K7Q2-M9TD-4HRX-0WEB n1.county.example:4222\")")
+	exitIfChecking := boot.CheckFlag(check)
 	boot.Main("station", func(ctx context.Context, path string, log *slog.Logger) error {
+		exitIfChecking(path)
 		if *code != "" {
 			return join(ctx, path, *code, log)
 		}
@@ -108,7 +111,7 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	}
 	var f file
 	if err := boot.Load(path, &f); err != nil {
-		return err
+		return boot.Explain(err, path, check)
 	}
 	opened, err := f.open(ctx, log)
 	if err != nil {
@@ -116,11 +119,11 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	}
 	c, err := f.config(ctx, opened, log)
 	if err != nil {
-		return err
+		return boot.Explain(err, path, check)
 	}
 	s, err := station.Open(c)
 	if err != nil {
-		return err
+		return boot.Explain(err, path, check)
 	}
 	log.Info("station is open", "site", string(c.Site), "kiosk", f.Kiosk, "desk", f.Desk)
 	err = s.Run(ctx)
@@ -135,7 +138,7 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 }
 
 func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logger) (station.Config, error) {
-	c := station.Config{Opened: opened,
+	c := station.Config{Opened: opened, Witness: f.Witness,
 		Site: f.Site, Name: f.Name, Dir: f.Dir, Kiosk: f.Kiosk, Panel: f.Panel, Desk: f.Desk, Ops: f.Ops, MQTT: f.MQTT, County: f.County,
 		Models: f.Models, Terminal: f.Terminal, Theme: f.Theme, WidthPx: f.WidthPx, WidthMM: f.WidthMM,
 		LectureBudget: int64(f.LectureCacheMB) << 20,

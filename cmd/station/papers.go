@@ -158,5 +158,6 @@ func (f *file) ask(ctx context.Context, p *papers.Papers, log *slog.Logger) erro
 	}
 	log.Info("this box waits for its code", "kiosk", f.Kiosk, "desk", f.Desk, "fingerprint", p.Fingerprint())
 	status := func() any { return map[string]string{"waits": "for a code", "fingerprint": p.Fingerprint()} }
-	return lobby.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops}.Serve(ctx, page, page, status, page.Done(), log)
+	doors := lobby.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops, NotReady: errors.New("not enrolled")}
+	return doors.Serve(ctx, page, page, status, page.Done(), log)
 }

@@ -38,7 +38,9 @@ func backupNow(out io.Writer, args []string) error {
 		path += "?whole=1"
 	}
 	var made cluster.BackupAnswer
-	if err := request(context.Background(), http.MethodPost, node, path, &made); err != nil { // as long as the disk takes
+	if err := withProgress("backup", func() string { return backupProgress(node) }, func() error {
+		return request(context.Background(), http.MethodPost, node, path, &made) // as long as the disk takes
+	}); err != nil {
 		return err
 	}
 	said := map[string]any{"path": made.Path, "bytes": made.Size, "at": made.Head.At, "size": made.Head.Size, "photosMissing": made.Photos.Missing}
@@ -73,7 +75,13 @@ func backupProve(out io.Writer, args []string) error {
 		return err
 	}
 	photos := &album{from: from, keys: trust.Keys, until: chain.Until()}
-	head, size, err := ledger.ProveChain(context.Background(), from, chain, dir, trust, photos.look)
+	var head proof.Head
+	var size uint64
+	from, state := watchChain(from, chain)
+	err = withProgress("test restore", state, func() (err error) {
+		head, size, err = ledger.ProveChain(context.Background(), from, chain, dir, trust, photos.look)
+		return err
+	})
 	said := map[string]any{"backup": chain.Whole, "links": len(chain.Links), "at": head.At, "size": size, "photos": photos.whole, "photosComing": photos.coming, "ok": true}
 	if err == nil {
 		err = photos.verdict()

@@ -17,7 +17,36 @@ type command struct {
 	run     func(out io.Writer, args []string) error
 }
 
+const setupFlags = "[--address HOST] [--announce HOST] [--backups DIR] [--name N] [--small] [--dir DIR] [--port-base N]"
+
 var commands = []command{
+	{"init", "--hospital NAME [--operator LOGIN=NAME] [--security LOGIN=NAME] [--auditor LOGIN=NAME] " + setupFlags,
+		"Create a county and start its first node. Generates keys, TLS, configuration, accounts and a recovery kit.",
+		"--hospital 示例县人民医院 --address 10.0.0.1 --backups /backup/xiangyi", initCounty},
+	{"token", "[--ttl 1h] [--dir DIR]",
+		"Print a short-lived token for adding nodes. Whoever holds it can obtain the county's keys.",
+		"--ttl 15m", printToken},
+	{"join", "[TOKEN | CODE | --at-screen] " + setupFlags,
+		"Set this machine up as a node (token) or station (enrolment code). Without either, it is read from input.",
+		`"K7Q2-M9TD-4HRX-0WEB n1.county.example:4222"`, joinCounty},
+	{"recover", "--kit FILE [--in BACKUP] [--head HEAD] [--paper FILE] " + setupFlags,
+		"Rebuild a destroyed county from its recovery kit and backups. The other nodes then join it.",
+		"--kit recovery.kit --backups /backup/xiangyi", recoverCounty},
+	{"start", "[--dir DIR]", "Start this machine's node or station.", "--dir ./n1", startPrograms},
+	{"stop", "[--dir DIR]", "Stop this machine's node or station.", "--dir ./n1", stopPrograms},
+	{"config check", "[FILE... | --dir DIR]",
+		"Name the file, line and key of each configuration error. Exits with 1 if there is one.",
+		"/etc/xiangyi/cloud.json", configCheck},
+	{"certs list", "[--dir DIR]", "Show when the CA's and this node's certificates expire.", "--dir ./n1", certsList},
+	{"certs renew", "[--add-host HOST] [--dir DIR]",
+		"Renew this node's certificate for five years. It works after expiry too.",
+		"--add-host portal.county.example", certsRenew},
+	{"backup kit", "--out FILE [--dir DIR]",
+		"Export the keys and settings that recovery needs.",
+		"--out /media/usb/recovery.kit", backupKit},
+	{"keys public", "--secrets COUNTY.json",
+		"Print the county's public key.",
+		"--secrets secrets.json > county.pub", keysPublic},
 	{"found", "--node ADDR --hospital NAME --operator LOGIN=NAME --security LOGIN=NAME [--auditor LOGIN=NAME]",
 		"Create the first accounts of a manually configured county. Each password is shown once.",
 		"--node 127.0.0.1:8091 --hospital 示例县人民医院 --operator liang=梁示例 --security qin=覃示例", found},

@@ -148,8 +148,8 @@ func (a *answer) ofMachine() (out []finding) {
 			fmt.Sprintf("它的时钟和这里差 %v", off.Round(time.Second)), "核对哪一台不准并校正；临近截止的号源要靠时钟")
 	}
 	if left := m.Certificate.Sub(a.asked); !m.Certificate.IsZero() && left < certSoon {
-		add("certificate", left < 0, fmt.Sprintf("its certificate ends on %s", m.Certificate.Format(time.DateOnly)), "renew it; without one it can reach nobody",
-			fmt.Sprintf("证书 %s 到期", m.Certificate.Format(time.DateOnly)), "尽快更换；没有证书就连不上")
+		add("certificate", left < 0, fmt.Sprintf("its certificate ends on %s", m.Certificate.Format(time.DateOnly)), "on a node run xyctl certs renew; an enrolled station renews once it is online",
+			fmt.Sprintf("证书 %s 到期", m.Certificate.Format(time.DateOnly)), "节点请运行 xyctl certs renew；已登记的村站联网后自动更换")
 	}
 	return out
 }

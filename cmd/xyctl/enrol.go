@@ -36,7 +36,8 @@ func enrolStation(out io.Writer, args []string) error {
 		s.Code.Text += " n1.county.example:4222"
 		s.Code.Until += ". Put the address at which stations reach the county behind the code"
 	}
-	_, err = fmt.Fprintf(out, "%s\n\nIt lets one machine in as %s, until %s. At the machine type it, or run, before its program is started:\n  xiangyi-station -config /etc/xiangyi/station.json -enrol \"%s\"\n"+
+	_, err = fmt.Fprintf(out, "%s\n\nIt lets one machine in as %s, until %s. At the machine type it, or run:\n  sudo xyctl join \"%[4]s\"\n"+
+		"If it is configured already, run before its program is started:\n  xiangyi-station -config /etc/xiangyi/station.json -enrol \"%[4]s\"\n"+
 		"Then compare the fingerprint that it shows with the portal's page of the station.\n", s.Code.Code, s.Code.Site, s.Code.Until, s.Code.Text)
 	return err
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -9,41 +10,45 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/go-json-experiment/json"
 
 	"xiangyi/cloud/cluster"
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/screen"
 )
 
-// found gives a new county its first people. Each gets a password that is drawn here, shown once, and changed by whom it is for.
-func found(out io.Writer, args []string) error {
-	var node string
-	in := cluster.Founding{}
-	who := map[care.Role]*string{care.Operator: new(string), care.Security: new(string), care.Auditor: new(string)}
-	if err := options("found", args, func(f *flag.FlagSet) {
-		f.StringVar(&node, "node", "", "")
-		f.StringVar(&in.Hospital, "hospital", "", "")
-		for role, value := range who {
-			f.StringVar(value, string(role), "", "")
-		}
-	}); err != nil {
-		return err
-	}
-	if node == "" || in.Hospital == "" || *who[care.Operator] == "" || *who[care.Security] == "" {
-		return errors.New("--node (the \"ops\" address of a node, on its own machine), --hospital, --operator and --security are needed; people are written LOGIN=NAME")
-	}
-	shown := ""
+// founders are the hospital and the first accounts of a county.
+type founders struct {
+	cluster.Founding
+	accounts map[care.Role]*string // LOGIN=NAME
+}
+
+func (p *founders) flags(f *flag.FlagSet, defaults map[care.Role]string) {
+	f.StringVar(&p.Hospital, "hospital", "", "")
+	p.accounts = map[care.Role]*string{}
 	for _, role := range care.Apart {
-		if *who[role] == "" {
+		p.accounts[role] = f.String(string(role), defaults[role], "")
+	}
+}
+
+// draw validates the input and generates the first passwords.
+func (p *founders) draw() error {
+	for _, role := range care.Apart {
+		account := *p.accounts[role]
+		if account == "" {
 			continue
 		}
-		login, name, ok := strings.Cut(*who[role], "=")
-		if !ok {
-			return fmt.Errorf("--%s %s: people are written LOGIN=NAME", role, *who[role])
+		login, name, ok := strings.Cut(account, "=")
+		if !ok || slices.ContainsFunc(p.People, func(e identity.Enrolment) bool { return e.Login == login }) {
+			return fmt.Errorf("--%s %s: people are written LOGIN=NAME, each with their own login", role, account)
 		}
 		password, err := identity.FirstPassword(rand.Reader)
 		if err != nil {
@@ -51,14 +56,73 @@ func found(out io.Writer, args []string) error {
 		}
 		salt := make([]byte, 16)
 		_, _ = rand.Read(salt) // does not fail
-		in.People = append(in.People, identity.Enrolment{ID: care.ID(login), Login: login, Name: name, Organisation: cluster.FoundingPlace, Roles: []string{string(role)},
-			Secret: identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt)}})
-		shown += fmt.Sprintf("%-10s %-16s %s\n", role, login, password)
+		person := identity.Enrolment{
+			ID:           care.ID(login),
+			Login:        login,
+			Name:         name,
+			Organisation: cluster.FoundingPlace,
+			Roles:        []string{string(role)},
+			Secret:       identity.Secret{Text: password, Again: password, Salt: hex.EncodeToString(salt)},
+		}
+		raw, err := protocol.Encode(&person)
+		if err == nil {
+			err = protocol.Decode(raw, &person) // hashes the password, which Check requires
+		}
+		if err = cmp.Or(err, person.Check()); err != nil {
+			return fmt.Errorf("--%s %s: %w", role, account, inWords(err))
+		}
+		p.People = append(p.People, person)
 	}
-	if _, err := fmt.Fprintf(out, "First passwords, shown once:\n%s", shown); err != nil { // before they count: an answer may be lost
+	hospital := catalogue.OrganisationInput{ID: cluster.FoundingPlace, Name: p.Hospital, Type: catalogue.TypeCounty}
+	if err := hospital.Check(); err != nil {
+		return fmt.Errorf("--hospital: %w", inWords(err))
+	}
+	return inWords(identity.Founding{People: p.People}.Check())
+}
+
+// inWords replaces a refusal's code with its English text.
+func inWords(err error) error {
+	if refusal, ok := protocol.AsRefusal(err); ok {
+		if words, err := screen.LoadWords(identity.Service().Screens, catalogue.Service().Screens); err == nil {
+			return errors.New(words.Text(screen.English, refusal.Words, refusal.Args...))
+		}
+	}
+	return err
+}
+
+var errInDoubt = errors.New("the accounts may have been created: if a second try is refused, these passwords are valid")
+
+// send creates the accounts. It prints their passwords unless it is certain that they were not created.
+func (p *founders) send(out io.Writer, node string) error {
+	err := sendFounding(node, p.Founding)
+	if err != nil && !errors.Is(err, errInDoubt) {
 		return err
 	}
-	if err := sendFounding(node, in); err != nil {
+	text := "First passwords, shown once:\n"
+	for _, e := range p.People {
+		text += fmt.Sprintf("%-10s %-16s %s\n", e.Roles[0], e.Login, e.Secret.Text)
+	}
+	_, unwritten := io.WriteString(out, text)
+	return errors.Join(err, unwritten)
+}
+
+// found creates the first accounts of a county that is already running.
+func found(out io.Writer, args []string) error {
+	var node string
+	var first founders
+	if err := options("found", args, func(f *flag.FlagSet) {
+		f.StringVar(&node, "node", "", "")
+		first.flags(f, nil)
+	}); err != nil {
+		return err
+	}
+	if node == "" || first.Hospital == "" || *first.accounts[care.Operator] == "" || *first.accounts[care.Security] == "" {
+		return errors.New("--node (the local node's ops address), --hospital, --operator and --security are needed")
+	}
+	if err := first.draw(); err != nil {
+		return err
+	}
+	if err := first.send(out, node); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintln(out, "The county begins. Each of them signs in at the portal and chooses a password of their own.")
@@ -79,12 +143,17 @@ func sendFounding(node string, in cluster.Founding) error {
 		return err
 	}
 	r, err := http.DefaultClient.Do(req)
-	if err != nil {
+	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" {
 		return fmt.Errorf("%s %w", node, errSilent)
+	} else if err != nil {
+		return fmt.Errorf("%s %w; %w", node, errSilent, errInDoubt)
 	}
 	defer r.Body.Close()
-	if r.StatusCode != http.StatusOK {
-		said, _ := io.ReadAll(io.LimitReader(r.Body, mostStatus)) // what there is of it
+	said, _ := io.ReadAll(io.LimitReader(r.Body, mostStatus)) // what there is of it
+	switch {
+	case r.StatusCode >= http.StatusInternalServerError:
+		return fmt.Errorf("%s; %w", bytes.TrimSpace(said), errInDoubt)
+	case r.StatusCode != http.StatusOK:
 		return errors.New(strings.TrimSpace(string(said)))
 	}
 	return nil

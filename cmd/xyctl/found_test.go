@@ -43,7 +43,7 @@ func TestANewCountyHasNoAccountUntilItsFirstPeopleAreNamed(t *testing.T) {
 	if p, err = b.Open(t.Context(), "/identity/staff"); err != nil || !p.Says("覃示例") {
 		t.Errorf("the operator sees %s, %v", p.Short(), err)
 	}
-	if code, text := founds("--security", "other=另一位"); code != 2 || !strings.Contains(text, "has people already") {
+	if code, text := founds("--security", "other=另一位"); code != 2 || !strings.Contains(text, "has people already") || strings.Contains(text, "A7") {
 		t.Errorf("a second founding: %d %s", code, text)
 	}
 }

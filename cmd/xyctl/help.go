@@ -13,7 +13,9 @@ const overview = `xyctl installs and operates a Xiangyi county and its stations.
 
 Exit status: 0 success, 1 a check found a fault, 2 the command could not be carried out.`
 
-const overviewExamples = `  xyctl doctor 127.0.0.1:8091
+const overviewExamples = `  sudo xyctl init --hospital 示例县人民医院
+  sudo xyctl join TOKEN
+  xyctl doctor 127.0.0.1:8091
   source <(xyctl completion bash)`
 
 var groups = []struct{ title, commands string }{
@@ -84,11 +86,16 @@ func wrap(text, newline string) string {
 
 // flagHelp is keyed by a flag's name, or by command and name where it means something else there.
 var flagHelp = map[string]string{
+	"add-host":            "another name or IP address for the certificate",
+	"address":             "name or IP address at which other nodes reach this one",
 	"after":               "oldest version that may take this update",
 	"anchors":             "trusted update CAs, PEM",
+	"announce":            "HOST[:PORT] at which stations reach it, if different",
 	"aside":               "parent of the scratch directory",
 	"at":                  "time to verify at, RFC 3339",
+	"at-screen":           "start a station that asks for its code on its screen",
 	"auditor":             "first auditor, as LOGIN=NAME",
+	"backups":             "backup directory, best on another disk",
 	"binary":              "station program to pack",
 	"by":                  "name of the replacement node",
 	"ca":                  "CA certificate",
@@ -102,6 +109,7 @@ var flagHelp = map[string]string{
 	"crl":                 "revocation list",
 	"data":                "a stopped node's data directory",
 	"days":                "validity in days",
+	"dir":                 "use this directory and the current user, without systemd",
 	"drop":                "inject dropped connections",
 	"exact-peers":         "restore only the nodes listed under peers",
 	"exchange":            "make a GM-TLS key exchange certificate",
@@ -115,6 +123,8 @@ var flagHelp = map[string]string{
 	"json":                "print JSON lines",
 	"key":                 "key file",
 	"key-out":             "write a new unlock key to this file",
+	"keys revoke since":   "when the key was lost, RFC 3339",
+	"kit":                 "recovery kit",
 	"lang":                "language: en or zh",
 	"link":                "symbolic link to the pseudo-terminal",
 	"list":                "revocation list to update",
@@ -131,6 +141,7 @@ var flagHelp = map[string]string{
 	"passphrase-file":     "read the passphrase from this file",
 	"password-file":       "read the password from this file",
 	"person":              "sample person to measure",
+	"port-base":           "use consecutive ports from this one",
 	"portal":              "portal URL, or the local node's ops address",
 	"profile":             "fault profile",
 	"program":             "installed program to compare",
@@ -147,9 +158,10 @@ var flagHelp = map[string]string{
 	"seed":                "random seed",
 	"seeds":               "range of random seeds",
 	"sig":                 "signature file",
+	"simulate whole":      "simulate with the real stores and services",
 	"since":               "earlier signed head",
-	"keys revoke since":   "when the key was lost, RFC 3339",
 	"site":                "station ID",
+	"small":               "use less memory, for machines under 4 GB",
 	"stays":               "how long the person stays",
 	"stdio":               "use standard input and output",
 	"stuck":               "simulate a stuck device",
@@ -158,7 +170,7 @@ var flagHelp = map[string]string{
 	"tcp":                 "listen on this address",
 	"to":                  "last day, YYYY-MM-DD",
 	"torn":                "inject truncated frames",
+	"ttl":                 "validity, at most 24h (default 1h)",
 	"version":             "version of the update",
 	"whole":               "make a full backup",
-	"simulate whole":      "simulate with the real stores and services",
 }

@@ -31,7 +31,7 @@ func run(out, complaints io.Writer, args []string) int {
 		return 0
 	}
 	fmt.Fprintf(complaints, "%s: %v\n", cmd.CommandPath(), err)
-	if errors.Is(err, errIll) || errors.Is(err, errFalse) {
+	if errors.Is(err, errIll) || errors.Is(err, errFalse) || errors.Is(err, errInvalid) {
 		return 1
 	}
 	return 2

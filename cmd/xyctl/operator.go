@@ -24,7 +24,10 @@ import (
 )
 
 // operator is somebody who changes the county by this tool, under their own name.
-type operator struct{ at, login, passwordFile, code, lang string }
+type operator struct {
+	at, login, passwordFile, code, lang string
+	received                            byteCounter
+}
 
 // flags adds what every deed of an operator needs. Where it is done is the portal, or an
 // operators' door on its own machine.
@@ -84,6 +87,9 @@ func unseen(what, file, needed string) (string, error) {
 	}
 	line, err := from.ReadString('\n')
 	if line = strings.TrimRight(line, "\r\n"); line == "" {
+		if errors.Is(err, io.EOF) {
+			err = nil
+		}
 		return "", errors.Join(errors.New(needed), err)
 	}
 	return line, nil
@@ -156,9 +162,24 @@ func (o *operator) post(path string, fields url.Values, answer any) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+	if path != portal.CompliancePath {
+		return o.send(to.JoinPath(path), password, fields, answer, 30*time.Second)
+	}
+	state := func() string {
+		if n := o.received.Load(); n > 0 {
+			return megabytes(n) + " received"
+		}
+		return "the county is collecting the records"
+	}
+	return withProgress("export", state, func() error {
+		return o.send(to.JoinPath(path), password, fields, answer, 30*time.Minute)
+	})
+}
+
+func (o *operator) send(to *url.URL, password string, fields url.Values, answer any, timeout time.Duration) error {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to.JoinPath(path).String(), strings.NewReader(fields.Encode()))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to.String(), strings.NewReader(fields.Encode()))
 	if err != nil {
 		return err
 	}
@@ -174,7 +195,7 @@ func (o *operator) post(path string, fields url.Values, answer any) error {
 		return fmt.Errorf("%s does not answer: see its address, and that a node runs", to.Host)
 	}
 	defer r.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(r.Body, mostAnswer))
+	body, err := io.ReadAll(io.TeeReader(io.LimitReader(r.Body, mostAnswer), &o.received))
 	var no refused
 	switch {
 	case r.StatusCode == http.StatusConflict && json.Unmarshal(body, &no) == nil:

@@ -22,62 +22,92 @@ import (
 	"xiangyi/replication/store"
 )
 
-// restore makes this node's directory from the newest backup. The first node of the county
-// writes a paper that the others need.
+// restoreJob makes a node's data directory from a backup.
+type restoreJob struct {
+	config, in, head string
+	paper            string // the first node writes it and the others read it; empty: there are no others
+	exact            bool
+	keepAddresses    bool // refuse a former member's name at another address, which the leader would move back
+}
+
+func (j *restoreJob) flags(f *flag.FlagSet) {
+	f.StringVar(&j.in, "in", "", "")
+	f.StringVar(&j.paper, "paper", "", "")
+	f.StringVar(&j.head, "head", "", "")
+}
+
 func restore(out io.Writer, args []string) error {
-	var config, in, paper, head string
-	var exact bool
+	var j restoreJob
 	if err := options("restore", args, func(f *flag.FlagSet) {
-		f.StringVar(&config, "config", "", "")
-		f.StringVar(&in, "in", "", "")
-		f.StringVar(&paper, "paper", "", "")
-		f.StringVar(&head, "head", "", "")
-		f.BoolVar(&exact, "exact-peers", false, "")
+		j.flags(f)
+		f.StringVar(&j.config, "config", "", "")
+		f.BoolVar(&j.exact, "exact-peers", false, "")
 	}); err != nil {
 		return err
 	}
-	if config == "" || paper == "" {
+	if j.config == "" || j.paper == "" {
 		return errors.New("--config (this node's configuration) and --paper (a file: the first node writes it, the others need a copy) are needed")
 	}
-	f, err := readNode(config)
+	result, err := j.run()
 	if err != nil {
 		return err
 	}
-	o := ledger.Restoring{Dir: f.Dir, Now: time.Now(), Sites: f.Sites, Lives: answers, Node: f.Node, ExactPeers: exact}
+	return line(out, result)
+}
+
+func (j *restoreJob) run() (map[string]any, error) {
+	f, err := readNode(j.config)
+	if err != nil {
+		return nil, err
+	}
+	o := ledger.Restoring{Dir: f.Dir, Now: time.Now(), Sites: f.Sites, Node: f.Node, ExactPeers: j.exact}
+	var moved error
+	o.Lives = func(p ledger.Peer) bool { // called for each member in the backup
+		if j.keepAddresses && p.ID == f.Node && p.Addr != f.Raft {
+			moved = fmt.Errorf("%s was at %s: at another address, choose a new --name", p.ID, p.Addr)
+		}
+		return moved != nil || answers(p)
+	}
 	for _, p := range f.Peers {
 		o.Peers = append(o.Peers, ledger.Peer{ID: p.ID, Addr: p.Raft})
 	}
 	key, err := f.Safe.Unattended(slog.Default())
 	if err != nil {
-		return err
+		return nil, err
 	}
 	s, err := boot.Secrets(f.Secrets, key)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	o.Trust = ledger.Trust{Keys: seal.Derived(s), County: s.Key.Public(), Rand: rand.Reader}
-	if o.From, o.Chain, err = findChain(context.Background(), in, config); err != nil {
-		return err
+	if o.From, o.Chain, err = findChain(context.Background(), j.in, j.config); err != nil {
+		return nil, err
 	}
-	if o.Paper, o.Last, err = begun(paper, head); err != nil {
-		return err
+	if o.Paper, o.Last, err = begun(j.paper, j.head); err != nil {
+		return nil, err
 	}
-	made, err := ledger.Restore(context.Background(), o)
+	var made ledger.Restoration
+	var state func() string
+	o.From, state = watchChain(o.From, o.Chain)
+	err = withProgress("restore", state, func() (err error) {
+		made, err = ledger.Restore(context.Background(), o)
+		return err
+	})
 	if err != nil {
-		return toDo(err, &f)
+		return nil, cmp.Or(moved, toDo(err, &f))
 	}
-	if o.Paper == nil {
-		if err := put(out, paper, made); err != nil {
-			return fmt.Errorf("this node is restored, and the others need its paper: %w", err)
+	if o.Paper == nil && j.paper != "" {
+		if err := put(io.Discard, j.paper, made); err != nil {
+			return nil, fmt.Errorf("this node is restored, and the others need its paper: %w", err)
 		}
 	}
 	from := &made.Statement.From
 	next := "start the nodes when all of them are restored"
 	if o.Paper == nil && len(made.Members) > 1 {
-		next = "copy " + paper + " to the other nodes and do the same there; then start all"
+		next = "copy " + j.paper + " to the other nodes and do the same there; then start all"
 	}
-	return line(out, map[string]any{"node": f.Node, "backup": o.Chain.Whole, "links": len(o.Chain.Links), "until": cmp.Or(o.Chain.Until(), from.At),
-		"entries": from.Size, "lost": made.Statement.Last.Size - from.Size, "members": made.Members, "next": next})
+	return map[string]any{"node": f.Node, "backup": o.Chain.Whole, "links": len(o.Chain.Links), "until": cmp.Or(o.Chain.Until(), from.At),
+		"entries": from.Size, "lost": made.Statement.Last.Size - from.Size, "members": made.Members, "next": next}, nil
 }
 
 // begun reads what the first node wrote, if this is not it, and the head that outsiders hold.
@@ -109,7 +139,7 @@ func toDo(err error, f *nodeFile) error {
 	advice := ""
 	switch {
 	case errors.Is(err, store.ErrSecret):
-		advice = "name in \"secrets\" the file that the county had when that backup was made: a later one may lack what was retired since (docs/security.md, \"Changing the county's secret\")"
+		advice = "use the recovery kit, or name in \"secrets\" the file, that the county had when that backup was made: a later one may lack what was retired since (docs/security.md, \"Changing the county's secret\")"
 	case errors.Is(err, ledger.ErrLiving):
 		advice = "a county lives there: a node that lost its disk joins it again, with an empty directory and \"join\": true in its configuration. If all are to begin from the backup, stop every node first"
 	case errors.Is(err, ledger.ErrNotEmpty):

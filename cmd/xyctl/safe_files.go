@@ -11,6 +11,7 @@ type machine struct {
 	Safe    boot.Safe     `json:"safe"`
 	Papers  string        `json:"papers" is:"file"`
 	Secrets string        `json:"secrets" is:"file"`
+	CAKey   string        `json:"caKey" is:"file"`
 	TLS     boot.TLSFiles `json:"tls"`
 	GM      boot.GM       `json:"gm"`
 
@@ -23,6 +24,6 @@ type machine struct {
 
 // secretFiles must list every file that a station or node seals: one that is left out stays under a retired key.
 func (m *machine) secretFiles() ([]string, error) {
-	named := []string{m.Secrets, m.TLS.Key, m.GM.Key, m.GM.ExchangeKey, m.Hospital.TLS.Key, m.SMS.Secret}
+	named := []string{m.Secrets, m.CAKey, m.TLS.Key, m.GM.Key, m.GM.ExchangeKey, m.Hospital.TLS.Key, m.SMS.Secret}
 	return boot.Secret(m.Papers, append(named, m.Payment.SecretFiles()...)...)
 }

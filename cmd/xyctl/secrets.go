@@ -41,7 +41,7 @@ func keysRotate(out io.Writer, args []string) error {
 	}); err != nil {
 		return err
 	}
-	return line(out, map[string]any{"secret": number,
+	return line(out, map[string]any{"secret": number, "offsite": renewKit,
 		"next": "copy " + secrets + " to all nodes, and start them again one after the other; do not run this on each of them: xyctl keys state says when it counts"})
 }
 

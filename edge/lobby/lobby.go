@@ -53,12 +53,14 @@ func New(c Config) (*web.Host, error) {
 }
 
 // Doors are where the screens and the operators look.
-type Doors struct{ Kiosk, Desk, Ops string }
+type Doors struct {
+	Kiosk, Desk, Ops string
+	NotReady         error // what /readyz answers meanwhile; nil: ok
+}
 
-// Serve shows pages until done is closed: then the station can take the same addresses. status is for
-// operators; a box that waits for a person is as ready as it can be.
+// Serve shows pages until done is closed: then the station can take the same addresses. status is for operators.
 func (d Doors) Serve(ctx context.Context, kiosk, desk http.Handler, status func() any, done <-chan struct{}, log *slog.Logger) error {
-	door := ops.Door{Log: log, Ready: func() error { return nil },
+	door := ops.Door{Log: log, Ready: func() error { return d.NotReady },
 		Status:  func(context.Context) (any, error) { return status(), nil },
 		Measure: func(context.Context, *ops.Metrics) error { return nil }}.Handler()
 	ctx, cancel := context.WithCancel(ctx)

@@ -40,6 +40,8 @@ type Config struct {
 	Opened
 	Refill bool // this box takes another's place: nothing in custody is used before it is level
 
+	Witness string // file that records the journal's end, best on another disk; empty: in Dir
+
 	Devices     []Device
 	Instruments []Instrument // at serial ports and on TCP
 	Models      string       // folder of profiles of models that are not shipped; empty: none

@@ -76,12 +76,16 @@ func Open(c Config) (_ *Station, err error) {
 	if err = store.Claim(c.Dir, c.Site, c.Secrets); err != nil {
 		return nil, err
 	}
+	if err = c.moveWitness(); err != nil {
+		return nil, err
+	}
 	began := time.Now()
 	s.clock = clock.New(c.Now, func() time.Duration { return time.Since(began) })
 	if s.store, err = store.Open(store.Options{
 		CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: s.keys, Rand: c.Rand,
 			Kinds: care.Kinds(s.roster), Own: true, Small: true, Log: c.Log},
-		Now: c.Now, Clock: s.clock.State, Refill: c.Refill, Free: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) },
+		Witness: c.Witness,
+		Now:     c.Now, Clock: s.clock.State, Refill: c.Refill, Free: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) },
 	}); err != nil {
 		return nil, err
 	}

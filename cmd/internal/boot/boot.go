@@ -7,7 +7,9 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/asn1"
 	"encoding/hex"
+	"encoding/pem"
 	"errors"
 	"flag"
 	"fmt"
@@ -50,6 +52,9 @@ func Look(path string, v any) error {
 // here makes the names of files in a configuration count from the folder in which it lies, wherever its reader was started: two
 // programs that read it mean the same files. A setting that names files is marked so: `is:"file"`.
 func here(dir string, v reflect.Value) {
+	if v.Kind() != reflect.Struct {
+		return
+	}
 	for i := range v.NumField() {
 		f, file := v.Field(i), v.Type().Field(i).Tag.Get("is") == "file"
 		switch {
@@ -128,17 +133,39 @@ func (f TLSFiles) Config(k *safe.Key) (*tls.Config, error) {
 		ClientAuth: tls.RequireAndVerifyClientCert, MinVersion: tls.VersionTLS13}, nil
 }
 
-// PublicKey reads the hexadecimal point of a public key.
+// PublicKey reads an SM2 public key: its point in hexadecimal, or a PEM public key or certificate.
 func PublicKey(path string) (seal.PublicKey, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return seal.PublicKey{}, fmt.Errorf("county key: %w", err)
+	}
+	if block, _ := pem.Decode(bytes.TrimSpace(editorText(text))); block != nil {
+		key, err := pemPublicKey(block)
+		if err != nil {
+			return key, fmt.Errorf("county key %s: %w", path, err)
+		}
+		return key, nil
 	}
 	b, err := hex.DecodeString(string(bytes.Join(bytes.Fields(editorText(text)), nil)))
 	if err != nil {
 		return seal.PublicKey{}, fmt.Errorf("county key %s: %w", path, err)
 	}
 	return seal.ParsePublicKey(b)
+}
+
+func pemPublicKey(block *pem.Block) (seal.PublicKey, error) {
+	if block.Type == "CERTIFICATE" {
+		cert, err := seal.ParseCertificate(pem.EncodeToMemory(block))
+		return cert.Public(), err
+	}
+	var info struct { // SubjectPublicKeyInfo; ParsePublicKey checks the curve
+		Algorithm asn1.RawValue
+		Point     asn1.BitString
+	}
+	if _, err := asn1.Unmarshal(block.Bytes, &info); err != nil {
+		return seal.PublicKey{}, fmt.Errorf("this %s is not a public key: xyctl keys public prints one", block.Type)
+	}
+	return seal.ParsePublicKey(info.Point.Bytes)
 }
 
 // Final is an end that no restart mends: the program's status is FinalStatus, on which the

@@ -111,9 +111,21 @@ func (f *secretsFile) write(path string, k *safe.Key) error {
 
 // WriteSecrets writes a site's secrets as Secrets reads them.
 func WriteSecrets(path string, s seal.Secrets) error {
-	key, err := s.Key.MarshalPEM()
+	raw, err := MarshalSecrets(s)
+	if err == nil {
+		err = safe.Write(path, raw)
+	}
 	if err != nil {
 		return fmt.Errorf("write secrets: %w", err)
+	}
+	return nil
+}
+
+// MarshalSecrets gives the content of a secrets file.
+func MarshalSecrets(s seal.Secrets) ([]byte, error) {
+	key, err := s.Key.MarshalPEM()
+	if err != nil {
+		return nil, err
 	}
 	f := secretsFile{County: hex.EncodeToString(s.County[:]), Site: hex.EncodeToString(s.Site[:]), Key: string(key)}
 	if s.Line.Box != 0 {
@@ -123,9 +135,9 @@ func WriteSecrets(path string, s seal.Secrets) error {
 		f.Persons = s.Persons.Marshal()
 	}
 	if err := f.setLater(s); err != nil {
-		return fmt.Errorf("write secrets: %w", err)
+		return nil, err
 	}
-	return f.write(path, nil)
+	return json.Marshal(f)
 }
 
 // setLater puts in what a site drew since it began.

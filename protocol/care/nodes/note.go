@@ -39,6 +39,9 @@ func note() care.Action {
 		if n.State == Gone && in.State == Votes { // it is back with a county that was restored from a backup
 			n.Wish, n.After = "", ""
 		}
+		if n.Wish == In && n.Counts() && (in.State == Gone || in.State == Asks) { // a restore left it out
+			n.Wish = Out
+		}
 		n.Name, n.Routes, n.Stations, n.State, n.Why = in.Node, in.Routes, in.Stations, in.State, in.Why
 		n.Leads, n.Silent, n.Program, n.Level = in.Leads, in.Silent, in.Program, in.Level
 		if n.Wish == "" { // else an operator has said where it is

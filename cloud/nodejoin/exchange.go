@@ -1,0 +1,138 @@
+package nodejoin
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"xiangyi/protocol/seal"
+	"xiangyi/replication/link"
+)
+
+// Subject names the request at the gateway's enrolment endpoint.
+const Subject = "node"
+
+// ErrLater marks a failure that may pass, such as an election or another node that is still joining.
+var ErrLater = errors.New("the county is not ready")
+
+// Peer is a node's name and addresses.
+type Peer struct {
+	ID     string `json:"id"` // empty in a request: the county picks one
+	Raft   string `json:"raft"`
+	Routes string `json:"routes"`
+}
+
+// Grant is what an admitted node receives.
+type Grant struct {
+	Name        string `json:"name"`
+	Peers       []Peer `json:"peers"` // the other nodes
+	Credentials []byte `json:"credentials"`
+}
+
+type request struct {
+	Node    Peer   `json:"node"`
+	ReplyTo []byte `json:"replyTo"` // one-time public key
+}
+
+type answer struct {
+	Grant   []byte `json:"grant,omitempty"`
+	Refused string `json:"refused,omitempty"`
+	Later   bool   `json:"later,omitempty"`
+}
+
+// Join asks the county to admit a node.
+func (t Token) Join(ctx context.Context, node Peer) (Grant, error) {
+	// The machine has no CA yet. The token's key authenticates the county instead.
+	unverified := &tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS13}
+	conn, err := link.Knock(ctx, []string{t.Server}, strings.ToLower(rand.Text())[:26], unverified, nil)
+	if err != nil {
+		return Grant{}, fmt.Errorf("connect to %s (is that node running, and its port open?): %w", t.Server, err)
+	}
+	defer conn.Close()
+	return t.exchange(node, func(b []byte) ([]byte, error) { return conn.Ask(ctx, Subject, b) })
+}
+
+func (t Token) exchange(node Peer, send func([]byte) ([]byte, error)) (g Grant, err error) {
+	once, err := seal.NewPrivateKey(rand.Reader)
+	if err != nil {
+		return g, err
+	}
+	raw, err := json.Marshal(request{Node: node, ReplyTo: once.Public().Marshal()})
+	if err == nil {
+		raw, err = seal.Seal(t.key, rand.Reader, raw, nil)
+	}
+	if err != nil {
+		return g, err
+	}
+	sent := append(t.expiry(), raw...)
+	var a answer
+	if raw, err = send(sent); err == nil {
+		err = json.Unmarshal(raw, &a)
+	}
+	switch {
+	case err != nil:
+		return g, fmt.Errorf("%w: %w", ErrLater, err)
+	case a.Later:
+		return g, fmt.Errorf("%w%s", ErrLater, strings.TrimPrefix(a.Refused, ErrLater.Error()))
+	case a.Refused != "":
+		return g, errors.New(a.Refused)
+	}
+	if raw, err = seal.Open(t.key, a.Grant, sent); err == nil {
+		raw, err = seal.OpenFrom(once, raw, nil)
+	}
+	if err != nil {
+		return g, fmt.Errorf("the answer is not from the county that issued the token: %w", err)
+	}
+	err = json.Unmarshal(raw, &g)
+	return g, err
+}
+
+// Answer serves one request. It calls admit only for a valid token, and passes admit's error on to the operator.
+func Answer(s *seal.Secrets, now time.Time, received []byte, admit func(Peer) (Grant, error)) ([]byte, error) {
+	grant, err := sealGrant(s, now, received, admit)
+	if err != nil {
+		return json.Marshal(answer{Refused: err.Error(), Later: errors.Is(err, ErrLater)})
+	}
+	return json.Marshal(answer{Grant: grant})
+}
+
+var (
+	errInvalid = errors.New("the token is not valid for this county: make another with xyctl token")
+	errExpired = errors.New("the token has expired: make another with xyctl token")
+)
+
+func sealGrant(s *seal.Secrets, now time.Time, received []byte, admit func(Peer) (Grant, error)) ([]byte, error) {
+	if len(received) < expirySize {
+		return nil, errInvalid
+	}
+	t := NewToken(s, "", readExpiry(received))
+	var in request
+	raw, err := seal.Open(t.key, received[expirySize:], nil)
+	const clockSkew = 5 * time.Minute
+	if err != nil || json.Unmarshal(raw, &in) != nil || t.Expires.Sub(now) > MaxValidity+clockSkew {
+		return nil, errInvalid
+	}
+	if now.After(t.Expires) {
+		return nil, errExpired
+	}
+	to, err := seal.ParsePublicKey(in.ReplyTo)
+	if err != nil {
+		return nil, err
+	}
+	grant, err := admit(in.Node)
+	if err != nil {
+		return nil, err
+	}
+	if raw, err = json.Marshal(grant); err == nil {
+		raw, err = seal.SealTo(to, rand.Reader, raw, nil)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return seal.Seal(t.key, rand.Reader, raw, received)
+}

@@ -1,0 +1,49 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/install"
+)
+
+// configCheck has the installed programs check their configuration, since they know best what they accept.
+func configCheck(out io.Writer, args []string) error {
+	files, err := operands(args, func(f *flag.FlagSet) { f.String("dir", "", "") })
+	if err != nil {
+		return err
+	}
+	check := func(p install.Program, path string) error {
+		err := runProgram(out, p, "-check", "-config", path)
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
+			return fmt.Errorf("%s: %w", path, errInvalid)
+		}
+		return err
+	}
+	if len(files) == 0 {
+		return eachProgram(args, func(m install.Machine, p install.Program) error { return check(p, m.Config(p)) })
+	}
+	for _, path := range files {
+		err = errors.Join(err, check(programOf(path), path))
+	}
+	return err
+}
+
+var errInvalid = errors.New("the configuration has errors")
+
+// programOf goes by a file's keys, or else by its name.
+func programOf(path string) install.Program {
+	var f struct{ Node, Raft, Kiosk, Desk any }
+	_ = boot.Look(path, &f) // either program reports a file that cannot be parsed
+	station := f.Kiosk != nil || f.Desk != nil || strings.Contains(filepath.Base(path), "station")
+	if station && f.Node == nil && f.Raft == nil {
+		return install.Station
+	}
+	return install.Cloud
+}

@@ -1,0 +1,158 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"strings"
+	"time"
+
+	"xiangyi/cloud/nodejoin"
+	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/install"
+	"xiangyi/protocol/host/safe"
+)
+
+// localNode is the node installed on this machine, with its keystore open.
+type localNode struct {
+	install.NodeConfig
+	path string
+	key  *safe.Key
+}
+
+func openNode(m install.Machine) (n localNode, err error) {
+	n.path = m.Config(install.Cloud)
+	if err := boot.Look(n.path, &n.NodeConfig); err != nil {
+		return n, fmt.Errorf("%w\n  run this on a node, with sudo or --dir", err)
+	}
+	n.key, err = n.Safe.Unattended(slog.Default())
+	return n, err
+}
+
+// nodeFromFlags parses --dir and a command's own flags.
+func nodeFromFlags(args []string, more func(*flag.FlagSet)) (localNode, error) {
+	var dir string
+	if err := options("", args, func(f *flag.FlagSet) {
+		f.StringVar(&dir, "dir", "", "")
+		more(f)
+	}); err != nil {
+		return localNode{}, err
+	}
+	m, err := install.At(dir)
+	if err != nil {
+		return localNode{}, err
+	}
+	return openNode(m)
+}
+
+func (n *localNode) token(validity time.Duration) (nodejoin.Token, error) {
+	s, err := boot.Secrets(n.Secrets, n.key)
+	return nodejoin.NewToken(&s, n.Gateway(), time.Now().Add(validity)), err
+}
+
+func printToken(out io.Writer, args []string) error {
+	var ttl time.Duration
+	n, err := nodeFromFlags(args, func(f *flag.FlagSet) { f.DurationVar(&ttl, "ttl", time.Hour, "") })
+	if err != nil {
+		return err
+	}
+	if ttl <= 0 || ttl > nodejoin.MaxValidity {
+		return errors.New("--ttl must be positive and at most 24h")
+	}
+	token, err := n.token(ttl)
+	if err == nil {
+		_, err = fmt.Fprintln(out, token)
+	}
+	return err
+}
+
+func printJoinCommand(out io.Writer, m install.Machine) error {
+	n, err := openNode(m)
+	if err != nil {
+		return err
+	}
+	token, err := n.token(time.Hour)
+	if err == nil {
+		_, err = fmt.Fprintf(out, "To add nodes, run this on each within an hour. Keep it secret:\n  xyctl join %s\n", token)
+	}
+	return err
+}
+
+func refuseOverwrite(kit string) error {
+	if _, err := os.Lstat(kit); err == nil {
+		return fmt.Errorf("%s exists, and older backups may need it: move it away first", kit)
+	}
+	return nil
+}
+
+const renewKit = "run xyctl backup kit: later backups do not open with the old recovery kit"
+
+func backupKit(out io.Writer, args []string) error {
+	var to string
+	n, err := nodeFromFlags(args, func(f *flag.FlagSet) { f.StringVar(&to, "out", "", "") })
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(need(map[string]string{"out": to}), refuseOverwrite(to)); err != nil {
+		return err
+	}
+	if err := install.ExportKit(n.path, n.key, to); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(out, "%s holds the county's keys unencrypted. Keep it off-site, apart from the backups.\n", to)
+	return err
+}
+
+// keysPublic prints the county's first signing key, from which verifiers follow later ones.
+func keysPublic(out io.Writer, args []string) error {
+	var secrets string
+	if err := options("keys public", args, func(f *flag.FlagSet) { f.StringVar(&secrets, "secrets", "", "") }); err != nil {
+		return err
+	}
+	s, err := countySecrets(secrets)
+	if err == nil {
+		_, err = fmt.Fprintf(out, "%x\n", s.Key.Public().Marshal())
+	}
+	return err
+}
+
+func certsList(out io.Writer, args []string) error {
+	n, err := nodeFromFlags(args, func(*flag.FlagSet) {})
+	if err != nil {
+		return err
+	}
+	return printCertificates(out, n.TLS.CA, n.TLS.Cert)
+}
+
+func printCertificates(out io.Writer, paths ...string) error {
+	for _, path := range paths {
+		c, err := install.ReadCertificate(path)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(out, path, "expires", c.NotAfter.Format(time.DateOnly), strings.Join(install.Hosts(c), " "))
+	}
+	return nil
+}
+
+func certsRenew(out io.Writer, args []string) error {
+	var hosts []string
+	n, err := nodeFromFlags(args, func(f *flag.FlagSet) {
+		f.Func("add-host", "", func(host string) error { hosts = append(hosts, host); return nil })
+	})
+	if err != nil {
+		return err
+	}
+	credentials, err := install.ReadCredentials(n.path, n.key)
+	if err != nil {
+		return err
+	}
+	if err := credentials.CA.Renew(n.TLS.Cert, hosts, time.Now()); err != nil {
+		return err
+	}
+	fmt.Fprintln(out, "Renewed. Restart this node with xyctl stop and xyctl start, one node at a time.")
+	return printCertificates(out, n.TLS.Cert)
+}

@@ -1,0 +1,99 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"xiangyi/cloud/archive"
+	"xiangyi/cloud/ledger"
+	"xiangyi/cmd/internal/install"
+	"xiangyi/protocol/care"
+)
+
+// initCounty creates a county of one node, starts it and creates its first accounts.
+func initCounty(out io.Writer, args []string) error {
+	var s setup
+	var first founders
+	if err := options("init", args, func(f *flag.FlagSet) {
+		s.flags(f)
+		first.flags(f, map[care.Role]string{
+			care.Operator: "operator=系统管理员", care.Security: "security=安全管理员", care.Auditor: "auditor=审计管理员",
+		})
+	}); err != nil {
+		return err
+	}
+	if first.Hospital == "" && interactive() {
+		fmt.Fprint(os.Stderr, "Name of the county hospital: ")
+		first.Hospital, _ = typed.ReadString('\n') // an empty answer is refused below
+	}
+	if first.Hospital = strings.TrimSpace(first.Hospital); first.Hospital == "" {
+		return errors.New("--hospital is missing: the name of the county hospital")
+	}
+	if err := first.draw(); err != nil {
+		return err
+	}
+	node, kit, err := s.createCounty()
+	if err != nil {
+		return err
+	}
+	m := s.machine
+	if err = launch(m, install.Cloud, "/readyz"); err == nil {
+		err = awaitVote(m, node)
+	}
+	if err == nil {
+		err = m.MarkFounded()
+	}
+	if err == nil {
+		err = first.send(out, node.Ops)
+	}
+	if err != nil {
+		return fmt.Errorf("%w\n  the node is installed; finish with xyctl start and xyctl found --node %s", err, node.Ops)
+	}
+	fmt.Fprintf(out, "\nThe county is running. Sign in as the operator and follow the checklist:\n  %s/setup\n\n",
+		node.PortalURL())
+	fmt.Fprintf(out, "Keep these off-site, apart from each other. Recovery needs both:\n"+
+		"  %s (holds the county's keys: move it off this machine)\n  %s (copy it regularly)\n\n", kit, s.backups)
+	if err := backupNow(io.Discard, []string{"--node", node.Ops}); err != nil {
+		fmt.Fprintf(out, "Warning: the first backup failed: %v\n\n", err)
+	}
+	return printJoinCommand(out, m)
+}
+
+func (s *setup) createCounty() (node install.Node, kit string, err error) {
+	s.Name = cmp.Or(s.Name, "n1")
+	if node, err = s.prepareNode(install.Node{}); err != nil {
+		return node, "", err
+	}
+	if err := s.prepareBackups(); err != nil {
+		return node, "", err
+	}
+	// The new county's retention would delete them.
+	if old, err := ledger.Chains(context.Background(), archive.Folder(s.backups), ""); err != nil {
+		return node, "", err
+	} else if len(old) > 0 {
+		return node, "", fmt.Errorf("%s holds a county's backups: use xyctl recover, or other --backups", s.backups)
+	}
+	m := s.machine
+	kit = filepath.Join(m.State, "recovery.kit")
+	if err := refuseOverwrite(kit); err != nil {
+		return node, "", err
+	}
+	credentials, err := install.NewCredentials(time.Now())
+	if err != nil {
+		return node, "", err
+	}
+	config, err := m.WriteKeys(credentials, node, nil, time.Now())
+	if err != nil {
+		return node, "", err
+	}
+	export := func(path string) error { return install.ExportKit(path, nil, kit) }
+	return node, kit, m.Try(install.Cloud, s.apply(config), export)
+}

@@ -1,0 +1,102 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"xiangyi/cmd/internal/install"
+)
+
+// recoverCounty rebuilds a node on an empty machine from the recovery kit and the backups. It becomes a county of one
+// that the others join, unless --paper has every former member restored from the backup.
+func recoverCounty(out io.Writer, args []string) error {
+	var s setup
+	var kitFile string
+	job := restoreJob{keepAddresses: true}
+	if err := options("recover", args, func(f *flag.FlagSet) {
+		s.flags(f)
+		job.flags(f)
+		f.StringVar(&kitFile, "kit", "", "")
+	}); err != nil {
+		return err
+	}
+	if kitFile == "" {
+		return errors.New("--kit is missing: the file from xyctl init or xyctl backup kit")
+	}
+	node, config, err := s.unpack(kitFile)
+	if err != nil {
+		return err
+	}
+	m := s.machine
+	job.exact = job.paper == ""
+	var result map[string]any
+	if err := m.Try(install.Cloud, config, func(path string) (err error) {
+		if err = adoptBackups(m, path, job.in); err == nil {
+			job.config = path
+			result, err = job.run()
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "%s is restored from %s, as of %v.\n", node.Name, result["backup"], result["until"])
+	if job.paper != "" {
+		_, err := fmt.Fprintf(out, "Recover all of %v with a copy of %s. Then run xyctl start on each, in any order.\n",
+			result["members"], job.paper)
+		return err
+	}
+	if err := launch(m, install.Cloud, "/readyz"); err != nil {
+		return err
+	}
+	if err := awaitVote(m, node); err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "The county is running at %s. Stations resend their work; follow them with:\n"+
+		"  xyctl restore report --node %s\n\n", node.PortalURL(), node.Ops)
+	return printJoinCommand(out, m)
+}
+
+// adoptBackups gives the backup directory to the node, which reads its photos back from there.
+func adoptBackups(m install.Machine, config, in string) error {
+	if _, _, err := findChain(context.Background(), in, config); err != nil {
+		return fmt.Errorf("%w\n  name the directory of the backups with --backups", err)
+	}
+	f, err := readNode(config)
+	if err != nil || f.Backups.Dir == "" {
+		return err
+	}
+	if err := m.AllowBackups(f.Backups.Dir); err != nil {
+		return err
+	}
+	return m.Own(f.Backups.Dir)
+}
+
+// unpack writes the kit's keys and returns the node's configuration.
+func (s *setup) unpack(kitFile string) (node install.Node, config map[string]any, err error) {
+	kit, err := install.ReadKit(kitFile)
+	if err != nil {
+		return node, nil, err
+	}
+	if node, err = s.prepareNode(kit.Node); err != nil {
+		return node, nil, err
+	}
+	if s.backups != "" {
+		if _, err = os.Stat(s.backups); err == nil {
+			err = s.prepareBackups()
+		}
+		if err != nil {
+			return node, nil, fmt.Errorf("--backups: %w", err)
+		}
+	}
+	if config, err = s.machine.WriteKeys(kit.Credentials, node, nil, time.Now()); err != nil {
+		return node, nil, err
+	}
+	config["join"] = true // with its data lost again, it must not found an empty county
+	err = kit.Unpack(s.machine, config)
+	return node, s.apply(config), err
+}
