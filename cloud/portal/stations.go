@@ -79,7 +79,7 @@ func (p *Portal) showCode(w http.ResponseWriter, r *http.Request) {
 		p.Refuse(w, r, err)
 		return
 	}
-	page := stations.CodePage{Site: protocol.Site(made.Site), Code: made.Code, Until: made.Until,
+	page := stations.CodePage{Site: protocol.Site(made.Site), Code: made.Code, Until: made.Until, Text: made.Text,
 		Picture: template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(picture))}
 	p.Answer(w, r, http.StatusOK, "stations/code", page, func(c *screen.Chrome) { c.Title, c.Back = "登记码", "/stations" })
 }

@@ -35,6 +35,7 @@ import (
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roll"
 	"xiangyi/protocol/care/safety"
+	"xiangyi/protocol/care/setup"
 	"xiangyi/protocol/care/signature"
 	"xiangyi/protocol/care/speech"
 	"xiangyi/protocol/care/stations"
@@ -77,6 +78,7 @@ func independent() []care.Service {
 		roll.Service(),
 		stations.Service(),
 		nodes.Service(),
+		setup.Service(),
 	}
 }
 

@@ -140,4 +140,5 @@ type CodePage struct {
 	Code    string
 	Picture any // template.URL of a PNG; the host draws it
 	Until   string
+	Text    string // the code with the county's addresses
 }

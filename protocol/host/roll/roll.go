@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"xiangyi/protocol"
@@ -54,6 +55,8 @@ type list struct {
 	head   roll.Heading
 	sheet  string
 	left   []string // sheets with the same headings
+
+	done *atomic.Int64 // rows that the running import has finished
 }
 
 type row struct {
@@ -70,6 +73,19 @@ func Mount(h *web.Host) {
 	h.Handle("POST /roll/{table}", http.HandlerFunc(d.rehearse))
 	h.Handle("POST /roll/{table}/run", http.HandlerFunc(d.run))
 	h.Handle("POST "+visit.ListPath, http.HandlerFunc(d.importDiagnoses))
+	h.Handle("POST /roll/{table}/progress", http.HandlerFunc(d.progress))
+}
+
+// progress tells the page that started an import how far it is.
+func (d *desk) progress(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)
+	l, there := d.take(d.Actor(d.Sessions.Of(r)).ID, r.PostFormValue("token"))
+	if !there {
+		http.NotFound(w, r)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	fmt.Fprintf(w, `{"done":%d,"total":%d}`, min(int(l.done.Load()), len(l.rows)), len(l.rows))
 }
 
 func (d *desk) rehearse(w http.ResponseWriter, r *http.Request) {
@@ -132,7 +148,7 @@ func fileOf(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 
 // read makes a request of each row.
 func (d *desk) read(t *roll.Table, who protocol.Actor, raw []byte) (list, error) {
-	l := list{table: t}
+	l := list{table: t, done: new(atomic.Int64)}
 	d.reading.Lock()
 	defer d.reading.Unlock()
 	sheets, err := table.Read(raw)
@@ -269,6 +285,7 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 		d.Refuse(w, r, protocol.Refuse("list-gone", "等的时间太久，请重新选择文件核对").Offer("/roll/"+r.PathValue("table")))
 		return
 	}
+	l.done.Store(0)
 	results := make([]error, len(l.rows))
 	var work sync.WaitGroup
 	turns := make(chan struct{}, atOnce)
@@ -277,6 +294,7 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 		work.Go(func() {
 			defer func() { <-turns }()
 			_, results[i] = d.Do(r.Context(), l.rows[i].request)
+			l.done.Add(1)
 		})
 	}
 	work.Wait()

@@ -1,0 +1,86 @@
+// Package setup is the first-run checklist, which leads from an empty county to its first patient. It stores nothing:
+// each step is ticked by the records that it produces.
+package setup
+
+import (
+	"embed"
+	"fmt"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+//go:embed screens words
+var screens embed.FS
+
+const path = "/setup"
+
+// Service is the checklist.
+func Service() care.Service {
+	return care.Service{
+		Name:        "setup",
+		Title:       "开通向导",
+		Screens:     screens,
+		Views:       []care.View{checklist()},
+		Contributes: []care.Contribution{care.WorkCounts{Count: remaining}},
+		Pages: []care.Page{{
+			Path: path, Channels: "portal", View: "setup.checklist", Template: "setup/checklist", Title: "开通向导",
+			Entry: &care.Entry{Icon: "list-checks", Label: "开通向导", Detail: "从安装到首次接诊", Order: 59, Group: care.MenuSystem},
+		}},
+	}
+}
+
+// Page is the checklist as it stands.
+type Page struct {
+	Done, Total int
+	Next        string // title of the first open step; empty: none
+	Steps       screen.Table
+}
+
+func checklist() care.View {
+	return care.Show(care.View{
+		Name:    "setup.checklist",
+		Roles:   []care.Role{care.Operator, care.Security, care.Supervisor},
+		Purpose: care.ForOperations,
+		Reads:   4, // only whether any resident and any visit exist
+	}, func(l *care.Look, _ struct{}) (Page, error) { return evaluate(l) })
+}
+
+func evaluate(l *care.Look) (Page, error) {
+	page := Page{Total: len(steps), Steps: screen.Table{
+		Caption: "开通步骤",
+		Columns: []screen.Column{{Label: "开通事项"}, {Label: "负责角色"}, {Label: "完成情况"}},
+	}}
+	for i, s := range steps {
+		done, err := s.done(l)
+		if err != nil {
+			return page, fmt.Errorf("setup step %d: %w", i+1, err)
+		}
+		mark := screen.Mark{Kind: screen.Warn, Text: "尚未办理"}
+		if done {
+			mark = screen.Mark{Kind: screen.Good, Text: "已办妥"}
+			page.Done++
+		} else if page.Next == "" {
+			page.Next = s.title
+		}
+		what := screen.Cell{Text: s.title, Note: s.how}
+		if s.path != "" && l.MayOpen(s.path) {
+			what.Href = s.path
+		}
+		page.Steps.Rows = append(page.Steps.Rows, screen.Row{Cells: []screen.Cell{what, {Text: s.who}, {Mark: &mark}}})
+	}
+	return page, nil
+}
+
+// remaining puts the open steps on the home page until the first patient has been seen.
+func remaining(l *care.Look) ([]care.Count, error) {
+	if l.Site() != protocol.County || !l.MayOpen(path) {
+		return nil, nil
+	}
+	if seen, err := firstVisit(l); seen || err != nil {
+		return nil, err
+	}
+	page, err := evaluate(l)
+	return []care.Count{{Label: "开通向导", Icon: "list-checks", Path: path, Count: page.Total - page.Done}}, err
+}

@@ -1,0 +1,13 @@
+package setup
+
+import (
+	"os"
+	"testing"
+
+	"xiangyi/protocol/care/caretest"
+)
+
+// The steps need every service, so roster/setup_test.go tests how they are ticked.
+func TestScreensAndTranslations(t *testing.T) {
+	caretest.SoundScreens(t, screens, os.DirFS("."))
+}
