@@ -49,3 +49,14 @@ func TestPublicKeyWithByteOrderMarkAndLineBreak(t *testing.T) {
 		t.Errorf("key is not read back: %v", err)
 	}
 }
+
+func TestPublicKeyInPEMFromOpenSSL(t *testing.T) {
+	got, err := PublicKey(saved(t, `-----BEGIN PUBLIC KEY-----
+MFkwEwYHKoZIzj0CAQYIKoEcz1UBgi0DQgAE0ZXsgnwhk8+h5uqGMj51hSwn/gdd
+ApStp8SDbAnsSKFGpAoPTd2GYrChTJyCG2q7/KbFp1IbC6LSc8WYPHOCeA==
+-----END PUBLIC KEY-----
+`))
+	if err != nil || !strings.HasSuffix(fmt.Sprintf("%x", got.Marshal()), "d273c5983c738278") {
+		t.Errorf("key is not read: %v", err)
+	}
+}
