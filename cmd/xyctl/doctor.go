@@ -193,8 +193,8 @@ func (a *answer) ofNode() []finding {
 	}
 	for _, county := range n.Away {
 		add("county-away", false, "there is no line to the county "+string(county)+": questions about people of there wait",
-			"ask their office whether its nodes run; see that both counties reach each other's addresses for neighbours (邻县 in the portal has them)",
-			"连不上邻县 "+string(county)+"：向那里查询的资料在等待", "问对方县的节点是否在运行，并检查两县互通的地址和端口（门户的邻县页面里有）")
+			"ask their office whether its nodes run; see that both counties reach each other's addresses for neighbours (县际互联 in the portal has them)",
+			"连不上邻县 "+string(county)+"：向那里查询的资料在等待", "问对方县的节点是否在运行，并检查两县互通的地址和端口（门户的县际互联页面里有）")
 	}
 	if n.Leader {
 		a.ofDeliveries(add)

@@ -16,6 +16,7 @@ Exit status: 0 success, 1 a check found a fault, 2 the command could not be carr
 const overviewExamples = `  sudo xyctl init --hospital 示例县人民医院
   sudo xyctl join TOKEN
   xyctl doctor 127.0.0.1:8091
+  xyctl devices decode PROTOCOL HEX
   source <(xyctl completion bash)`
 
 var groups = []struct{ title, commands string }{

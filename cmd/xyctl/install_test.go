@@ -122,7 +122,7 @@ func (in *installation) openStation(operator, security *outsider.Browser) *outsi
 	in.submit(operator, "/identity/staff/new", "/do/identity.enrol-staff",
 		"id=shi login=shi name=石示例 organisation=v01 secret.text="+password+" secret.again="+password)
 	in.submit(security, "/identity/staff/shi", "/do/identity.assign-roles", "roles=doctor")
-	page := in.submit(operator, "/stations", "/stations/code", "site=v01")
+	page := in.submit(operator, "/stations/v01", "/stations/code", "")
 	code := regexp.MustCompile(`xyctl join "(.*?)"`).FindStringSubmatch(page.Text)[1]
 
 	in.xyctl("v01", 0, "on its screen", "join", "--at-screen", in.base("v01"))

@@ -70,6 +70,9 @@ func commandTree() *cobra.Command {
 		}
 		c.describe(cmd)
 		cmd.DisableFlagParsing, cmd.RunE = true, c.execute
+		if parent := cmd.Parent(); parentSummaries[parent.Name()] != "" {
+			parent.Example = strings.TrimPrefix(parent.Example+"\n"+cmd.Example, "\n")
+		}
 	}
 	return root
 }

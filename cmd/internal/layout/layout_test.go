@@ -208,6 +208,8 @@ var homes = map[string][]string{
 	"github.com/OpenPrinting/goipp":       {"devices/printer/ipp", "cmd/sandbox/peer/paper"},
 	"golang.org/x/image":                  {"protocol/codec/picture", "edge/printing"},
 	"github.com/prometheus":               {"protocol/host/ops"},
+	"github.com/spf13/cobra":              {"cmd/xyctl"},
+	"golang.org/x/term":                   {"cmd/xyctl"},
 	"golang.org/x/text":                   {"protocol/codec", "protocol/host/safe", "devices/printer/escpos", "cmd/sandbox", "cmd/internal/boot"},
 	"github.com/chromedp":                 {"protocol/host/web/webtest"},
 	"golang.org/x/crypto/argon2":          {"protocol/seal"},

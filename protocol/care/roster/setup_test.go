@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/setup"
+	"xiangyi/protocol/care/signature"
 )
 
 func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
@@ -34,6 +35,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		{care.StaffRef("d1"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}}},
 		{care.StaffRef("q1"), "", &care.StaffMember{Roles: countyRoles}},
 		{care.StaffDossier("d1"), "", &care.Dossier{Papers: []care.Paper{{Sort: care.Qualification}, {Sort: care.Filing}}}},
+		{ref(signature.KindKey), "d1", &signature.Key{State: signature.Good, Asked: w.Now()}},
 		{ref(care.KindMedicine), "", &care.Medicine{}},
 		{ref(appointment.KindSession), "", &appointment.Session{From: w.Now()}},
 		{ref(care.KindItem), "", &care.Item{State: care.ItemOnline}},
@@ -42,7 +44,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 	} {
 		county.Seed(step.ref, step.subject, step.record)
 		page = caretest.Show[setup.Page](county, caretest.Staff("op", care.Operator), "setup.checklist", nil)
-		if page.Done != i+1 || page.Steps.Rows[i].Cells[2].Mark.Kind != screen.Good {
+		if page.Done != i+1 || page.Steps.Rows[i].Cells[3].Mark.Kind != screen.Good {
 			t.Fatalf("after a %s, %d steps are done and the next is %q", step.ref.Kind, page.Done, page.Next)
 		}
 	}

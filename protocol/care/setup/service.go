@@ -43,14 +43,13 @@ func checklist() care.View {
 		Name:    "setup.checklist",
 		Roles:   []care.Role{care.Operator, care.Security, care.Supervisor},
 		Purpose: care.ForOperations,
-		Reads:   4, // only whether any resident and any visit exist
 	}, func(l *care.Look, _ struct{}) (Page, error) { return evaluate(l) })
 }
 
 func evaluate(l *care.Look) (Page, error) {
 	page := Page{Total: len(steps), Steps: screen.Table{
 		Caption: "开通步骤",
-		Columns: []screen.Column{{Label: "开通事项"}, {Label: "负责角色"}, {Label: "完成情况"}},
+		Columns: []screen.Column{{Label: "开通事项"}, {Label: "办理方法"}, {Label: "负责角色"}, {Label: "完成情况"}},
 	}}
 	for i, s := range steps {
 		done, err := s.done(l)
@@ -64,11 +63,12 @@ func evaluate(l *care.Look) (Page, error) {
 		} else if page.Next == "" {
 			page.Next = s.title
 		}
-		what := screen.Cell{Text: s.title, Note: s.how}
+		what := screen.Cell{Text: s.title}
 		if s.path != "" && l.MayOpen(s.path) {
 			what.Href = s.path
 		}
-		page.Steps.Rows = append(page.Steps.Rows, screen.Row{Cells: []screen.Cell{what, {Text: s.who}, {Mark: &mark}}})
+		cells := []screen.Cell{what, {Text: s.how}, {Text: s.who}, {Mark: &mark}}
+		page.Steps.Rows = append(page.Steps.Rows, screen.Row{Cells: cells})
 	}
 	return page, nil
 }

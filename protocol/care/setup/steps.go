@@ -20,7 +20,7 @@ var firstVisit = indexed(care.KindVisitNote, "all")
 var steps = []step{
 	{
 		title: "登记村卫生站",
-		how:   "类型选卫生站，并填写站点编号，例如 v01",
+		how:   "类型选卫生站，并填写站点编号",
 		who:   "系统管理员",
 		path:  "/catalogue/places/new",
 		done:  exists(care.KindOrganisation, func(o care.Organisation) bool { return o.Site != "" }),
@@ -55,10 +55,17 @@ var steps = []step{
 	},
 	{
 		title: "录入医师资质",
-		how:   "录入医师资格和执业注册。开处方还需本人申请签名证书，由安全管理员核准",
+		how:   "医师资格，以及在所在机构的执业注册",
 		who:   "质控督导",
 		path:  "/dossier",
 		done:  credentialed,
+	},
+	{
+		title: "核准首张签名证书",
+		how:   "医生和药师登录后自行申请，签处方时需要",
+		who:   "安全管理员",
+		path:  "/signature/keys",
+		done:  indexed("signing-key", "state", "good"),
 	},
 	{
 		title: "建立药品目录",
@@ -121,10 +128,10 @@ func exists[T any](kind protocol.Kind, match func(T) bool) condition {
 	}
 }
 
-// indexed holds when an index has an entry. The limit allows for specially protected records, which a scan skips.
-func indexed(kind protocol.Kind, index string) condition {
+// indexed holds when an index has an entry. The record stays encrypted, so this needs no clearance.
+func indexed(kind protocol.Kind, index string, match ...string) condition {
 	return func(r protocol.Reader) (bool, error) {
-		for _, err := range r.Scan(protocol.Query{Kind: kind, Index: index, Limit: 20}) {
+		for _, err := range r.Scan(protocol.Query{Kind: kind, Index: index, Match: match, Limit: 1, Shut: true}) {
 			return err == nil, err
 		}
 		return false, nil
