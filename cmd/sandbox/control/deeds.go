@@ -35,6 +35,7 @@ var sayings = map[string]screen.Notice{
 	"lose":     {Kind: screen.Good, Text: "医院会办好下一件事，但不回答"},
 	"away":     {Kind: screen.Good, Text: "医院的状态已改"},
 	"report":   {Kind: screen.Good, Text: "检验报告已排队发往县里"},
+	"order":    {Kind: screen.Good, Text: "检查进度已排队发往县里"},
 	"sold":     {Kind: screen.Good, Text: "医院窗口已卖出或保留了这个号"},
 }
 
@@ -48,7 +49,7 @@ func flash(r *http.Request) *screen.Notice {
 func (p *Page) deeds() map[string]deed {
 	return map[string]deed{
 		"power": p.power, "line": p.setLine, "card": p.placeCard, "stand": p.stand, "measure": p.measure, "replay": p.replay,
-		"paper": p.setPaper, "hospital": p.setHospital, "report": p.sendReport, "slot": p.sellSlot,
+		"paper": p.setPaper, "hospital": p.setHospital, "report": p.sendReport, "slot": p.sellSlot, "order": p.advanceOrder,
 	}
 }
 

@@ -18,6 +18,7 @@ type HospitalPage struct {
 	Bookings screen.Table
 	Heard    screen.Table
 	Outbox   screen.Table
+	Orders   screen.Table
 }
 
 func (p *Page) hospital(r *http.Request) (shown, error) {
@@ -45,9 +46,11 @@ func (p *Page) hospital(r *http.Request) (shown, error) {
 			body.Slot.Options = append(body.Slot.Options, screen.Option{Value: string(s.ID), Label: string(s.ID)})
 		}
 	}
+	body.Orders = orderTable(b.Orders)
 	body.Bookings, body.Heard, body.Outbox = bookingTable(b), heardTable(b), outboxTable(b)
 	return shown{title: "县医院||place", lead: "医院有自己的系统和窗口；县里用 HL7 和它说话。", template: "sandbox/hospital", body: body,
-		regions: []region{{"bookings", "sandbox/table-live", body.Bookings}, {"heard", "sandbox/table-live", body.Heard}, {"outbox", "sandbox/table-live", body.Outbox}}}, nil
+		regions: []region{{"orders", "sandbox/table-live", body.Orders},
+			{"bookings", "sandbox/table-live", body.Bookings}, {"heard", "sandbox/table-live", body.Heard}, {"outbox", "sandbox/table-live", body.Outbox}}}, nil
 }
 
 func bookingTable(b Books) screen.Table {

@@ -153,6 +153,7 @@ type Books struct {
 	Slots    []hospital.Slot
 	Messages []hospital.Heard
 	Outbox   []hospital.Letter
+	Orders   []hospital.Order
 }
 
 func books(ctx context.Context, h county.Hospital) Books {
@@ -162,5 +163,6 @@ func books(ctx context.Context, h county.Hospital) Books {
 		Slots:    hear[[]hospital.Slot](ctx, h.Admin, "/slots").Value,
 		Messages: hear[[]hospital.Heard](ctx, h.Admin, "/messages").Value,
 		Outbox:   hear[[]hospital.Letter](ctx, h.Admin, "/outbox").Value,
+		Orders:   hear[[]hospital.Order](ctx, h.Admin, "/orders").Value,
 	}
 }

@@ -81,13 +81,15 @@ func (s *ServiceRequest) sendGuide(d *care.Deed) error {
 	if s.Category == Checkup {
 		text = "体检指南：前一天清淡饮食、不喝酒，要求空腹的晚10点后不进食；带身份证，穿宽松衣服，不戴首饰。详情请在自助机或手机上查看。"
 	}
-	return care.Notify(d, care.Notice{
-		Person: s.Person, About: Ref(s.ID), Reason: "guide", Text: text, Path: s.path(), Stale: s.Start,
-	})
+	return s.tell(d, "guide", text)
 }
 
 func (s *ServiceRequest) tell(d *care.Deed, reason, text string) error {
-	return care.Notify(d, care.Notice{Person: s.Person, About: Ref(s.ID), Reason: reason, Text: text, Path: s.path()})
+	n := care.Notice{Person: s.Person, About: Ref(s.ID), Reason: reason, Text: text, Path: s.path()}
+	if s.cancellable() {
+		n.Stale = s.Start
+	}
+	return care.Notify(d, n)
 }
 
 // notify sends each status's notice once.

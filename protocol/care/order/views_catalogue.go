@@ -19,7 +19,7 @@ func cataloguePage(l *care.Look, _ struct{}) (p Office, err error) {
 		if needStaffOf(l, l.Actor, org) != nil {
 			continue
 		}
-		hours := table(place.Label, "", "类别", "时段", "每时段名额", "操作")
+		hours := table(place.Label, "", "项目类别", "时段", "每时段名额", "操作")
 		for _, c := range categories {
 			s, readErr := care.ReadOrNone[Schedule](l, scheduleRef(org, Category(c.Code)))
 			err = cmp.Or(err, readErr)
@@ -31,7 +31,7 @@ func cataloguePage(l *care.Look, _ struct{}) (p Office, err error) {
 				}},
 			}})
 		}
-		list := table("可申请的项目", "还没有项目", "检查项目", "项目编码", "类别", "金额（元）", "状态")
+		list := table("可申请的项目", "还没有项目", "检查项目", "项目编码", "项目类别", "金额（元）", "状态")
 		for _, f := range all {
 			if o := &f.Value; o.Org == org {
 				list.Rows = append(list.Rows, screen.Row{Cells: []screen.Cell{
@@ -103,7 +103,7 @@ func offeringForm(l *care.Look, in editInput) (Office, error) {
 	}
 	f.Fields = append(f.Fields,
 		switchField("loinc", "编码体系", o.LOINC, "院内编码", "LOINC"),
-		screen.Field{Name: "name", Label: "名称", Value: o.Name, MaxLength: maxName},
+		screen.Field{Name: "name", Label: "项目名称", Value: o.Name, MaxLength: maxName},
 		screen.Field{Name: "price", Label: "金额（元）", Value: price, Type: "number", Width: 10},
 		selectField("doctor", "责任医师", string(o.Doctor), append(coded("", "请选择"), doctors...)),
 		screen.Field{Name: "description", Label: "项目说明", Value: o.Description, Type: "textarea", MaxLength: maxText},
@@ -126,7 +126,7 @@ func offeringForm(l *care.Look, in editInput) (Office, error) {
 		Options: options(questions[1:], o.Questions...),
 	}}
 	f.Submit = post("保存", "set-offering", cataloguePath, hidden...)
-	return Office{Facts: summary("类别", category.label(), "项目编码", o.Code), Forms: []Form{f}},
+	return Office{Facts: summary("项目类别", category.label(), "项目编码", o.Code), Forms: []Form{f}},
 		cmp.Or(needStaffOf(l, l.Actor, in.Org), needCode("category", categories, string(category)), readErr, err)
 }
 
@@ -145,6 +145,6 @@ func scheduleForm(l *care.Look, in editInput) (Office, error) {
 		Choices: []screen.Choices{{Name: "weekdays", Legend: "每周开放日", Many: true, Options: options(weekdays, s.Weekdays...)}},
 		Submit:  post("保存", "set-schedule", cataloguePath, "org", string(in.Org), "category", string(in.Category)),
 	}
-	return Office{Facts: summary("类别", in.Category.label()), Forms: []Form{f}},
+	return Office{Facts: summary("项目类别", in.Category.label()), Forms: []Form{f}},
 		cmp.Or(needStaffOf(l, l.Actor, in.Org), needCode("category", categories, string(in.Category)), err)
 }

@@ -32,6 +32,7 @@ type Sheet struct {
 	Preparation string
 	Buttons     []screen.Button
 	Review      screen.Summary // for staff
+	Answers     []care.Line
 	Forms       []Form
 	back        string
 }
@@ -155,7 +156,7 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest) (err error) {
 	if s.cancellable() {
 		p.Preparation = s.Preparation
 	}
-	if s.Status == Active && !s.Signed.IsZero() {
+	if s.cancellable() && !s.Signed.IsZero() {
 		p.Reason = s.Assessment
 	}
 	if p.Facts, err = s.facts(l, s.Start); err != nil {
@@ -201,7 +202,11 @@ func (p *Sheet) offerActions(l *care.Look, s *ServiceRequest, a *Application, co
 		p.Buttons, p.Pay, p.Preparation = []screen.Button{cancel, {Label: "先不取消", Href: s.path()}}, nil, ""
 	case s.cancellable():
 		if l.Site() != protocol.County {
-			p.Buttons = append(p.Buttons, post("打印注意事项", "print", s.path(), "id", string(s.ID)))
+			next := "/printing"
+			if l.Actor.Role == care.Resident {
+				next += "/" + string(KindRequest) + "/" + string(s.ID)
+			}
+			p.Buttons = append(p.Buttons, post("打印注意事项", "print", next, "id", string(s.ID)))
 		}
 		p.Buttons = append(p.Buttons, screen.Button{Label: "取消检查申请", Href: s.path() + "?cancel=true"})
 	case s.Status == Cancelled && slices.Contains([]string{causeWithdrawn, causeNoSlot, causeExpired}, s.Cause):
@@ -220,14 +225,18 @@ func (p *Sheet) fillReview(l *care.Look, s *ServiceRequest, a *Application) erro
 	for _, concern := range s.Concerns {
 		rows = append(rows, "适用性提示", concern)
 	}
-	for _, line := range a.answerLines() {
-		rows = append(rows, line.Label, line.Value)
-	}
+	p.Answers = a.answerLines()
 	rows = append(rows, "核实意见", s.Assessment, "责任医师", doctor.Name, "医院单号", s.Filler, "采样登记时间", screen.Stamp(s.Collected))
 	if s.Signer != "" {
 		rows = append(rows, "审签医师", signer.Name+" "+screen.Stamp(s.Signed))
 	}
 	p.Review = summary(rows...)
+	if l.Actor.Role != care.Doctor { // a village doctor passes the advice on to the patient
+		p.Preparation = ""
+		if s.Status != Cancelled {
+			p.Notice.Text = ""
+		}
+	}
 	if path := "/consult/decision/" + string(s.Decision); s.Decision != "" && l.Actor.Role == care.Doctor {
 		p.Buttons = append(p.Buttons, screen.Button{Label: "会诊后处理", Href: path})
 	}

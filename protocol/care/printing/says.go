@@ -51,6 +51,9 @@ func (j *Job) called() string {
 	if j.About.Kind == "prescription" {
 		return map[What]string{Slip: "取药凭条", Report: "处方"}[j.What]
 	}
+	if j.About.Kind == "service-request" {
+		return "检查申请单"
+	}
 	if j.About.Kind == "pay-print" {
 		return "缴费凭证"
 	}
