@@ -100,9 +100,7 @@ func (p Ports) start(d *care.Deed, in StartInput) error {
 	if err != nil {
 		return err
 	}
-	n, err := care.Tally(d, protocol.Query{
-		Kind: KindApplication, Index: "person", Match: []string{string(in.Person)}, From: d.Now().Add(-day),
-	})
+	n, err := care.Tally(d, personSince(KindApplication, in.Person, d.Now().Add(-day)))
 	if err != nil {
 		return err
 	} else if n >= maxApplicationsADay {

@@ -56,13 +56,7 @@ func charge(r protocol.Reader, id care.ID) (care.Charge, error) {
 
 // recent lists a person's orders whose slot may be ahead, or at most a month ago.
 func recent(r protocol.Reader, person care.ID) ([]care.Found[ServiceRequest], error) {
-	return orderedSince(r, person, r.Now().AddDate(0, -1, -horizonDays))
-}
-
-func orderedSince(r protocol.Reader, person care.ID, since time.Time) ([]care.Found[ServiceRequest], error) {
-	return care.Collect[ServiceRequest](r, protocol.Query{
-		Kind: KindRequest, Index: "person", Match: []string{string(person)}, From: since,
-	})
+	return care.Collect[ServiceRequest](r, personSince(KindRequest, person, r.Now().AddDate(0, -1, -horizonDays)))
 }
 
 func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
@@ -76,7 +70,7 @@ func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 }
 
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.CareStep, err error) {
-	all, err := orderedSince(r, person, since)
+	all, err := care.Collect[ServiceRequest](r, personSince(KindRequest, person, since))
 	for _, f := range all {
 		s := &f.Value
 		if err := s.showWithdrawal(r); err != nil {

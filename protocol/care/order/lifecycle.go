@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -24,6 +25,10 @@ func load(r protocol.Reader, id care.ID) (*ServiceRequest, error) {
 func find(r protocol.Reader, limit int, index string, match ...string) ([]care.Found[ServiceRequest], error) {
 	q := protocol.Query{Kind: KindRequest, Index: index, Match: match, Latest: true, Limit: limit}
 	return care.Collect[ServiceRequest](r, q)
+}
+
+func personSince(kind protocol.Kind, person care.ID, since time.Time) protocol.Query {
+	return protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, From: since}
 }
 
 func ordersOf(r protocol.Reader, person care.ID) ([]care.Found[ServiceRequest], error) {

@@ -116,16 +116,18 @@ func TestRefundUntilSampling(t *testing.T) {
 
 func TestConcernsReachADoctorBeforePayment(t *testing.T) {
 	f := setUp(t)
-	review := func(id care.ID) {
+	review := func(id care.ID, concern string) {
 		t.Helper()
-		f.expect(id, order.InReview)
+		if f.expect(id, order.InReview); !strings.Contains(strings.Join(f.get(id).Concerns, " "), concern) {
+			t.Errorf("concerns %v lack %s", f.get(id).Concerns, concern)
+		}
 		if f.expectTasks(f.county, id, "review"); f.pay(id) == nil || f.sign(doctor, id) == nil {
 			t.Error("paid or signed without an assessment")
 		}
 	}
 	for _, reply := range []string{"pregnancy=yes", "pregnancy=unknown", "fasting=yes", "emergency=unknown"} {
 		id := f.order(f.station, anna, job, reply) // the package has an X-ray
-		review(id)
+		review(id, "问卷")
 		f.county.Do(doctor, "order.decline", form{"id": id, "text": "请到门诊"})
 		f.expect(id, order.Cancelled)
 		f.expectTasks(f.county, id)
@@ -135,7 +137,8 @@ func TestConcernsReachADoctorBeforePayment(t *testing.T) {
 		&care.Pregnancy{Person: anna.ID, Status: care.PregnancyYes, Until: "2030-06-01", At: f.Now()})
 	id := f.order(f.station, anna, job)
 	f.station.Restore()
-	review(id)
+	review(id, "妊娠")
+	review(id, "不同回答")
 	if f.county.Do(doctor, "order.assess", form{"id": id, "text": "不拍胸片"}); f.sign(township, id) == nil {
 		t.Error("another hospital signed")
 	}
@@ -143,7 +146,7 @@ func TestConcernsReachADoctorBeforePayment(t *testing.T) {
 	f.expect(id, order.Unpaid)
 	f.expect(f.order(f.station, bo, xray), order.InReview) // the hospital wants to sign first
 	f.register(bo, "1", "")
-	review(f.order(f.station, bo, glucose))
+	review(f.order(f.station, bo, glucose), "不详")
 }
 
 func TestEmergencyAlertsTheDoctorOffline(t *testing.T) {

@@ -34,6 +34,7 @@ type screening struct {
 	pregnant  bool
 	questions []string
 	earlier   []care.Found[ServiceRequest] // of the same test, not cancelled
+	forms     []care.Found[Application]    // of the last week, submitted or not
 }
 
 // screenFor reads the record, without the order self.
@@ -42,6 +43,8 @@ func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening
 	pregnancy, pregnancyErr := care.PregnancyOf(r, person)
 	all, err := ordersOf(r, person)
 	s := &screening{Offering: o, age: p.Age(r.Now()), sex: p.Sex, pregnant: pregnancy.Status == care.PregnancyYes}
+	var formsErr error
+	s.forms, formsErr = care.Collect[Application](r, personSince(KindApplication, person, r.Now().Add(-7*day)))
 	s.earlier = slices.DeleteFunc(all, func(f care.Found[ServiceRequest]) bool {
 		v := &f.Value
 		same := v.Name == o.Name || v.Code == o.Code && (v.Org == o.Org || v.LOINC && o.LOINC)
@@ -57,7 +60,7 @@ func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening
 			s.questions = append(s.questions, q.Code)
 		}
 	}
-	return s, cmp.Or(personErr, pregnancyErr, err)
+	return s, cmp.Or(personErr, pregnancyErr, formsErr, err)
 }
 
 func (s *screening) sexKnown() bool { return s.sex == "1" || s.sex == "2" }
@@ -95,6 +98,7 @@ func (s *screening) concerns(a *Application) (out []string) {
 	add(slices.ContainsFunc(s.questions, func(q string) bool { return a.reply(q) == "" }), "有适用性问题未作答")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "yes" }), "问卷提示可能不适宜")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "unknown" }), "问卷有不清楚的回答")
+	add(slices.ContainsFunc(s.forms, a.retracts), "一周内对同一问题有过不同回答")
 	add(s.pregnant && slices.Contains(s.questions, askPregnancy), "档案记载正在妊娠")
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")
@@ -102,4 +106,11 @@ func (s *screening) concerns(a *Application) (out []string) {
 		return !f.Value.Collected.IsZero() && a.Start.Sub(f.Value.Collected) < time.Duration(s.Interval)*day
 	}), "距上次检查不足规定间隔")
 	return out
+}
+
+// retracts reports whether a says "no" where another form did not, so that starting again cannot skip the review.
+func (a *Application) retracts(other care.Found[Application]) bool {
+	return slices.ContainsFunc(other.Value.Answers, func(q Answer) bool {
+		return q.Reply != "" && q.Reply != "no" && a.reply(q.Question) == "no"
+	})
 }
