@@ -9,6 +9,8 @@ func actions() []care.Action {
 		setDepartment, setTemplate, endTemplate, addHoliday, endHoliday, publishForm, allot, plan, open, extra, substitute, stop, reopen, move,
 		// Whose a slot is.
 		grant, giveBackAll, settle, openNumbers, grantNumbers, repossessNumbers, repossess, confirmBlock, hospitalSold, releaseSlot,
+		// What the hospital's own schedule says.
+		syncSlot, hospitalAccept,
 		// A person's visit.
 		book, walkIn, request, accept, decline, cancel, reschedule, displace, rebooked, newDoctor, tellDearer, doubledTask, reprint, markRead,
 		// Before the visit and on the day.

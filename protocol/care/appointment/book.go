@@ -128,6 +128,6 @@ func vacate(d *care.Deed, a *Appointment, id care.ID) error {
 	if err != nil || s.Holder != d.Site() || s.State != SlotBooked || s.Appointment != id {
 		return err
 	}
-	s.State, s.Appointment = SlotFree, ""
+	s.State, s.Appointment = s.vacant(), ""
 	return writeSlot(d, a.Slot, &s)
 }

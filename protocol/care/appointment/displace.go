@@ -47,7 +47,9 @@ func (in DisplaceInput) Check() error {
 var displace = care.Do(care.Action{
 	Name: "appointment.displace", Title: "预约需要重新安排", Roles: []care.Role{care.System, care.Scheduler},
 	Purpose: care.ForBooking, Lane: protocol.Administrative, Place: care.InCounty,
-}, func(d *care.Deed, in DisplaceInput) error {
+}, displaceAppointment)
+
+func displaceAppointment(d *care.Deed, in DisplaceInput) error {
 	a, _, err := readAppointment(d, d.Actor, in.Appointment)
 	if err != nil {
 		return err
@@ -69,7 +71,7 @@ var displace = care.Do(care.Action{
 	return care.Task{Reason: "rebook", For: care.Scheduler, Site: a.Site, About: AppointmentRef(in.Appointment), Person: a.Person, Path: "/appointment/displaced",
 		Words: fmt.Sprintf("预约 %s 不能按时就诊（%s），已向本人致歉。请联系本人改约。", a.Number, a.Reason),
 	}.Open(d, rebookTask(in.Appointment))
-})
+}
 
 func rebookTask(appointment care.ID) care.ID { return "rebook-" + appointment }
 

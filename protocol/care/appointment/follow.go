@@ -12,7 +12,8 @@ import (
 // is missing, and asks for nothing when nothing is.
 
 // booked are the actions after which an appointment may turn out not to hold.
-var booked = []protocol.ActionName{"appointment.book", "appointment.request", "appointment.accept", "appointment.reschedule", "appointment.walk-in"}
+var booked = []protocol.ActionName{"appointment.book", "appointment.request", "appointment.accept", "appointment.reschedule", "appointment.walk-in",
+	HospitalAccept}
 
 // calledOff are those after which something may have to be given up.
 var calledOff = []protocol.ActionName{"appointment.cancel", "appointment.reschedule", "appointment.accept", "appointment.book",
@@ -28,7 +29,7 @@ func reactions() []care.Reaction {
 		{Name: "appointment-holiday", Place: county, On: on("appointment.holiday"), Do: stopHoliday},
 		{Name: "appointment-stopped", Place: county, On: on("appointment.stop"), Do: tellStopped},
 		{Name: "appointment-substitute", Place: county, On: on("appointment.substitute"), Do: tellSubstitute},
-		{Name: "appointment-hospital", Place: county, On: on("appointment.hospital-sold"), Do: tellHospitalSold},
+		{Name: "appointment-hospital", Place: county, On: on("appointment.hospital-sold", SyncSlot), Do: tellWithdrawn},
 		{Name: "appointment-holds", Place: county, On: booked, Do: eachAppointment(holds)},
 		{Name: "appointment-prompt", Place: county, On: on("appointment.request"), Do: eachAppointment(acceptPromptly)},
 		{Name: "appointment-both", Place: county, On: calledOff, Do: eachAppointment(callOffBoth)},
@@ -190,18 +191,6 @@ func doubled(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
 	return c.Appointment != "" && c.Appointment != id, err
 }
 
-// tellHospitalSold displaces whoever is booked in a slot that the hospital sold.
-func tellHospitalSold(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-	if c.About().IsZero() {
-		return nil, nil
-	}
-	s, _, err := readSlot(r, c.About().ID)
-	if err != nil || s.Appointment == "" {
-		return nil, err
-	}
-	return []care.Request{ask("appointment.displace", DisplaceInput{s.Appointment, CauseHospital})}, nil
-}
-
 // acceptPromptly answers a request for a free slot of the county at once, where
 // the department wants it so.
 func acceptPromptly(r protocol.Reader, id care.ID, a *Appointment) ([]care.Request, error) {
@@ -321,7 +310,7 @@ var releaseSlot = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	s.State, s.Appointment = SlotFree, ""
+	s.State, s.Appointment = s.vacant(), ""
 	return writeSlot(d, in.Slot, &s)
 })
 

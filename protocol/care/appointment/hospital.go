@@ -29,7 +29,7 @@ var confirmBlock = care.Do(care.Action{
 		if s.Value.State != SlotBlocking || !named || s.Value.Holder != d.Site() {
 			continue
 		}
-		s.Value.State = SlotFree
+		s.Value.State, s.Value.RequestOnly = SlotFree, false
 		if err := writeSlot(d, s.Ref.ID, &s.Value); err != nil {
 			return err
 		}

@@ -22,6 +22,7 @@ func kinds() []care.Kind {
 		kind(KindDepartment, Department{}, public, operational, nil, by("all", ""), by("org", "", "org")),
 		kind(KindTemplate, Template{}, public, operational, nil, by("all", "")),
 		kind(KindHoliday, Holiday{}, public, operational, nil, by("all", "from")),
+		kind(KindPublished, Published{}, internal, operational, nil),
 		kind(KindPlan, Plan{}, public, operational, nil),
 		kind(KindAllotment, Allotment{}, internal, operational, nil, by("all", ""), by("department", "", "department")),
 		kind(KindForm, Form{}, public, operational, nil, by("all", "")),

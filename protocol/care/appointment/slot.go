@@ -37,6 +37,8 @@ type Slot struct {
 	State      SlotState `json:"state"`
 	custody.Term
 	Appointment care.ID       `json:"appointment,omitempty"` // whose it is when booked
+	Foreign     string        `json:"foreign,omitempty"`     // the hospital's own ID of it
+	RequestOnly bool          `json:"requestOnly,omitzero"`  // not reserved for the county: the hospital confirms each booking
 	Rest        protocol.Rest `json:",unknown"`
 }
 

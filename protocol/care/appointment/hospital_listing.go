@@ -1,0 +1,60 @@
+package appointment
+
+import (
+	"cmp"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// ScheduleChanges compares a department's open slots, as the hospital lists them, with the county's, and returns the
+// events that make them agree. A complete list also withdraws the unsold places that it omits. A slot with an
+// unanswered request is left alone: the hospital may have just booked it for that request.
+func ScheduleChanges(r protocol.Reader, department care.ID, until time.Time, listed []ScheduleInput, complete bool,
+) (out []ScheduleInput, err error) {
+	sessions, err := sessionsBy(r, "department", string(department), midnight(r.Now()), until)
+	if err != nil {
+		return nil, err
+	}
+	free, booked, asked := map[string]int{}, map[string]int{}, map[string]bool{}
+	for _, session := range sessions {
+		slots, slotsErr := slotsOf(r, session.Ref.ID)
+		visits, err := bookedIn(r, session.Ref.ID)
+		if err := cmp.Or(slotsErr, err); err != nil {
+			return nil, err
+		}
+		foreign := map[care.ID]string{}
+		for _, f := range slots {
+			switch s := &f.Value; {
+			case s.Foreign == "", s.State == SlotWithdrawn, !s.Start.After(r.Now()), !s.Start.Before(until):
+			case s.State == SlotBlocking:
+				free[s.Foreign]++
+			default:
+				booked[s.Foreign]++
+			}
+			foreign[f.Ref.ID] = f.Value.Foreign
+		}
+		for _, a := range visits {
+			if a.Value.State == Requested {
+				asked[foreign[a.Value.Slot]] = true
+			}
+		}
+	}
+	for _, in := range listed {
+		o, want := in.Offer, max(1-booked[in.Slot], 0)
+		if o.Places != nil {
+			want = *o.Places
+		}
+		if free[in.Slot] != want && !asked[in.Slot] && o.Department == department && o.Start.After(r.Now()) && o.Start.Before(until) {
+			out = append(out, in)
+		}
+		delete(free, in.Slot)
+	}
+	for slot := range free {
+		if complete && !asked[slot] {
+			out = append(out, ScheduleInput{Event: ScheduleFull, Slot: slot})
+		}
+	}
+	return out, nil
+}
