@@ -13,7 +13,7 @@ var screens embed.FS
 
 // Service is who people are.
 func Service() care.Service {
-	return withPhone(care.Service{
+	return withHospitalUpdates(withPhone(care.Service{
 		Name: "identity", Title: "身份与同意", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores,
 		Contributes: []care.Contribution{staffAccounts},
 		Actions: []care.Action{
@@ -35,7 +35,7 @@ func Service() care.Service {
 			staffList(), newStaff(), staffPage(), orphans(), glassForm(), glassList(), glassOne(),
 			deathForm(), moveForm(), pregnancyForm(),
 		},
-	})
+	}))
 }
 
 const office care.Channels = "desk,portal"
