@@ -64,6 +64,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.publish(ctx) })
 	work.Go(func() { n.payments(n.local).Run(ctx) })
 	work.Go(func() { n.foundAuthority(ctx) })
+	work.Go(func() { n.pollHospital(ctx) })
 	work.Go(func() { n.certify(ctx) })
 	work.Go(func() { n.runLanguageModel(ctx) })
 	work.Go(func() { (&audit.Keeper{Engine: n.local, Store: n.ledger, Log: n.Log, Pause: backOff}).Run(ctx) })
@@ -180,7 +181,7 @@ func (n *Node) loops() []*connect.Loop {
 	}
 	if n.Hospital.Addr != "" {
 		to := hospital.Config{Addr: n.Hospital.Addr, TLS: n.Hospital.TLS, Timeout: 10 * time.Second, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Organisation: n.Hospital.Organisation}
-		to.Profiles = n.Hospital.Profiles
+		to.Profiles, to.Invoices = n.Hospital.Profiles, n.invoices()
 		add(hospital.New(to), care.Hospital)
 		to.Addr = cmp.Or(n.Hospital.Records, to.Addr)
 		add(hospital.NewRecords(to), care.HospitalRecords)

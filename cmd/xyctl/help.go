@@ -24,7 +24,7 @@ var groups = []struct{ title, commands string }{
 	{"Operate", "start stop status doctor nodes stations update"},
 	{"Back up and recover", "backup recover restore"},
 	{"Keys and audit", "certs keys safe sign verify audit"},
-	{"Devices and testing", "devices triage simulate"},
+	{"Devices and testing", "devices hl7 triage simulate"},
 }
 
 // parentSummaries summarises the words that only group subcommands.
@@ -34,6 +34,7 @@ var parentSummaries = map[string]string{
 	"certs":    "Show and renew a node's TLS certificate",
 	"config":   "Check a configuration file",
 	"devices":  "List, probe, decode and simulate devices",
+	"hl7":      "Try a hospital's messages",
 	"keys":     "Create, export and rotate keys",
 	"safe":     "Manage a machine's keystore",
 	"stations": "Disconnect or close a station",
@@ -145,6 +146,7 @@ var flagHelp = map[string]string{
 	"port-base":           "use consecutive ports from this one",
 	"portal":              "portal URL, or the local node's ops address",
 	"profile":             "fault profile",
+	"profiles":            "the hospital's mapping profiles, JSON",
 	"program":             "installed program to compare",
 	"proof":               "proof file",
 	"raft":                "the node's raft address",

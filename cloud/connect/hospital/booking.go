@@ -22,9 +22,9 @@ const (
 // trigger is what a state of an appointment has to tell, or empty.
 func trigger(s appointment.State) string {
 	switch s {
-	case appointment.Booked:
+	case appointment.Booked, appointment.Requested:
 		return book
-	case appointment.Cancelled, appointment.Rescheduled, appointment.Displaced:
+	case appointment.Cancelled, appointment.Rescheduled, appointment.Displaced, appointment.Declined:
 		return cancel
 	}
 	return ""
@@ -32,12 +32,15 @@ func trigger(s appointment.State) string {
 
 // booking is SRM^S01 or S04 about one revision of an appointment.
 type booking struct {
-	h       *Hospital
-	item    connect.Item
-	event   string
-	slot    care.ID
-	before  bool // the hospital acknowledged another revision of it
-	message *hl7.Message
+	h        *Hospital
+	item     connect.Item
+	event    string
+	visit    appointment.Appointment
+	slot     string // as the hospital knows it
+	schedule string
+	filler   string // its number of the booking
+	before   bool   // the hospital acknowledged another revision of it
+	message  *hl7.Message
 }
 
 func (h *Hospital) booking(r protocol.Reader, it connect.Item) (connect.Letter, error) {
@@ -49,12 +52,29 @@ func (h *Hospital) booking(r protocol.Reader, it connect.Item) (connect.Letter, 
 	if err != nil || !dep.Hospital {
 		return nil, err
 	}
-	b := &booking{h: h, item: it, event: trigger(a.State), slot: a.Slot}
+	b := &booking{h: h, item: it, event: trigger(a.State), visit: a.Appointment}
+	var slot appointment.Slot
+	if a.Slot != "" {
+		if slot, err = care.ReadOrNone[appointment.Slot](r, appointment.SlotRef(a.Slot)); err != nil {
+			return nil, err
+		}
+	}
+	if b.slot, b.schedule, err = slotIDs(r, a.Slot, &slot); err != nil {
+		return nil, err
+	}
+	if b.filler, err = fillerNumber(r, it.Ref); err != nil {
+		return nil, err
+	}
+	switch {
+	case a.State == appointment.Requested && !it.Sent && !slot.AsksHospital():
+		return nil, nil
+	case a.State == appointment.Booked && a.previous == appointment.Requested && slot.RequestOnly:
+		return &notification{answer: connect.Answer{Foreign: b.filler}}, nil // only the hospital's answer books such a slot
+	}
 	if b.before, err = known(r, it); err != nil {
 		return nil, err
 	}
-	b.message, err = h.srm(r, b, &a, &dep)
-	if err != nil {
+	if b.message, err = h.srm(r, b, &dep); err != nil {
 		return nil, err
 	}
 	return b, nil
@@ -62,36 +82,47 @@ func (h *Hospital) booking(r protocol.Reader, it connect.Item) (connect.Letter, 
 
 // known reports whether the hospital acknowledged another revision.
 func known(r protocol.Reader, it connect.Item) (bool, error) {
-	all, err := care.Deliveries(r, it.Ref)
-	return slices.ContainsFunc(all, func(d care.Delivery) bool {
-		return d.To == "hospital" && d.State == care.DeliveryAcknowledged && d.Source != it.Rev.String()
-	}), err
+	all, err := deliveriesTo(r, care.Hospital, it.Ref)
+	return slices.ContainsFunc(all, func(d care.Delivery) bool { return acknowledged(d) && d.Source != it.Rev.String() }), err
 }
 
-// told reads the revision that an item is about; said is false when there is
-// nothing to tell (any more): a booking that never left us and is held by
-// nobody now, or the end of what never was booked.
-func told(r protocol.Reader, it connect.Item) (a appointment.Appointment, said bool, err error) {
+// bookingRevision is an appointment as of one revision, and its state before that.
+type bookingRevision struct {
+	appointment.Appointment
+	previous appointment.State
+}
+
+// told reads the revision that an item is about. said is false for a booking or request that ended before it was sent,
+// and for the end of a request that the hospital does not have.
+func told(r protocol.Reader, it connect.Item) (a bookingRevision, said bool, err error) {
 	history, err := r.History(it.Ref)
 	if err != nil {
 		return a, false, err
 	}
-	found, everBooked := false, false
-	for i := range history {
+	var parents []protocol.Rev
+	states := map[protocol.Rev]appointment.State{}
+	everBooked, answered := false, false
+	for _, h := range history {
 		var v appointment.Appointment
-		if err := protocol.Decode(history[i].Value, &v); err != nil {
+		if err := protocol.Decode(h.Value, &v); err != nil {
 			return a, false, err
 		}
-		everBooked = everBooked || v.State == appointment.Booked
-		if history[i].Rev == it.Rev {
-			a, found = v, true
+		if states[h.Rev] = v.State; h.Rev == it.Rev {
+			a.Appointment, parents = v, h.Parents
 		}
+		everBooked, answered = everBooked || v.State == appointment.Booked, answered || v.State != appointment.Requested
 	}
-	if !found {
+	if len(parents) > 0 {
+		a.previous = states[parents[0]]
+	}
+	switch {
+	case a.State == "":
 		return a, false, fmt.Errorf("revision %s: %w", it.Rev, protocol.ErrNotFound)
-	}
-	if trigger(a.State) == cancel {
-		return a, everBooked && a.Cause != appointment.CauseHospitalCancelled, nil
+	case a.State == appointment.Requested:
+		return a, !answered || it.Sent, nil
+	case trigger(a.State) == cancel:
+		sent, err := deliveriesTo(r, care.Hospital, it.Ref)
+		return a, (everBooked || slices.ContainsFunc(sent, mayHaveArrived)) && a.Cause != appointment.CauseHospitalCancelled, err
 	}
 	held, err := holding(r, it.Ref)
 	return a, held || it.Sent, err
@@ -113,17 +144,23 @@ func holding(r protocol.Reader, ref protocol.Ref) (bool, error) {
 }
 
 // srm writes the message.
-func (h *Hospital) srm(r protocol.Reader, b *booking, a *appointment.Appointment, dep *appointment.Department) (*hl7.Message, error) {
-	person, _, err := care.Read[care.Person](r, care.ResidentRef(a.Person))
+func (h *Hospital) srm(r protocol.Reader, b *booking, dep *appointment.Department) (*hl7.Message, error) {
+	a := &b.visit
+	patient, err := readPID(r, a.Person)
 	if err != nil {
 		return nil, err
 	}
 	m := h.header("SRM", b.event, "SRM_S01", b.item.Rev)
-	arq := hl7.NewSegment("ARQ", hl7.Text(string(b.item.Ref.ID)))
-	arq.Set(11, hl7.Parts(hl7.FormatTime(a.Start), hl7.FormatTime(a.End)))
-	m.Add(arq, pid(a.Person, &person), hl7.NewSegment("RGS", hl7.Text("1")))
-	if a.Slot != "" {
-		m.Add(hl7.NewSegment("AIG", hl7.Text("1"), nil, hl7.Text(string(a.Slot))))
+	m.Add(segmentOf("ARQ", map[int]hl7.Field{
+		1:  hl7.Text(string(b.item.Ref.ID)),
+		2:  hl7.Text(b.filler),
+		5:  hl7.Text(b.schedule),
+		11: hl7.Parts(localTime(a.Start), localTime(a.End)),
+		15: hl7.Text(application),
+		19: hl7.Text(application),
+	}), patient, hl7.NewSegment("RGS", hl7.Text("1")))
+	if b.slot != "" {
+		m.Add(slotResource(b.slot))
 	}
 	m.Add(place(a.Department, dep.Name), hl7.NewSegment("AIP", hl7.Text("1"), nil, hl7.Text(string(a.Doctor))))
 	return m, nil
@@ -172,6 +209,8 @@ func (b *booking) Send(ctx context.Context) (connect.Answer, error) {
 		return refused(m), nil
 	case err != nil:
 		return a, err
+	case b.visit.State == appointment.Requested && a.Accepted() && !onlyReceipt(m):
+		return b.requestAnswer(m, a), nil
 	case onlyReceipt(m), a.Accepted() && undecided(m):
 		return connect.Answer{}, fmt.Errorf("%w: hospital has received the request but not decided", connect.ErrLost)
 	case b.event == cancel && a.Code == unknownKey:
@@ -185,8 +224,7 @@ func (b *booking) Send(ctx context.Context) (connect.Answer, error) {
 // Ask implements connect.Letter.
 func (b *booking) Ask(ctx context.Context) (connect.Answer, bool, error) {
 	m := b.h.header("SQM", "S25", "SQM_S25", b.item.Rev)
-	m.Add(hl7.NewSegment("QRD", hl7.Text(hl7.FormatTime(b.h.Now())), hl7.Text("R"), hl7.Text("I"), hl7.Text(m.ControlID())),
-		hl7.NewSegment("ARQ", hl7.Text(string(b.item.Ref.ID))))
+	m.Add(b.h.query(m, b.visit.Person, "SBK", string(b.item.Ref.ID)), *b.message.First("ARQ"), *b.message.First("RGS"))
 	answer, err := b.h.line.call(ctx, m)
 	if err != nil {
 		return connect.Answer{}, false, err
@@ -195,6 +233,8 @@ func (b *booking) Ask(ctx context.Context) (connect.Answer, bool, error) {
 	switch {
 	case err != nil || !found:
 		return a, false, err
+	case b.visit.State == appointment.Requested:
+		return b.requestAnswer(answer, a), true, nil
 	case b.event == book && undecided(answer):
 		return a, false, connect.ErrCannotAsk
 	case b.event == cancel:
@@ -203,12 +243,35 @@ func (b *booking) Ask(ctx context.Context) (connect.Answer, bool, error) {
 		return calledOff, true, nil
 	}
 	slot := answer.First("AIG").Text(3)
-	return a, slot == "" || slot == string(b.slot), nil
+	return a, slot == "" || slot == b.slot, nil
+}
+
+// Codes of a request that was delivered but is no booking.
+const (
+	requestPending = "pending" // the hospital will answer by SIU
+	requestMoved   = "moved"   // it booked another time
+)
+
+func (b *booking) requestAnswer(m *hl7.Message, a connect.Answer) connect.Answer {
+	switch {
+	case cancelled(m):
+		return calledOff
+	case !confirmed(m):
+		a.Code = requestPending
+	case movedTo(startOf(m), &b.visit):
+		a.Code = requestMoved
+	}
+	return a
 }
 
 // cancelled reads SCH-25.
 func cancelled(m *hl7.Message) bool {
 	return slices.Contains([]string{"CANCELLED", "CANCELED", "DELETED", "DC"}, code(m.First("SCH"), 25))
+}
+
+// confirmed reports a filler status that turns a request into a booking. An unknown one does not.
+func confirmed(m *hl7.Message) bool {
+	return slices.Contains([]string{"", "BOOKED", "OVERBOOK"}, code(m.First("SCH"), 25))
 }
 
 // undecided reports a filler status that is not yet a booking.
@@ -220,7 +283,11 @@ func undecided(m *hl7.Message) bool {
 // made good, never dropped. A refusal for another reason (a field that it wants
 // and did not get) is for people to mend and send again.
 func (b *booking) Settle(ctx context.Context, a connect.Answer) error {
-	if b.event != book || a.Code != unknownKey && a.Code != taken {
+	if b.visit.State == appointment.Requested && a.Accepted() && a.Code == "" {
+		return b.h.do(ctx, appointment.HospitalAccept, keyOf("accept:", []byte(b.item.Rev.String())),
+			appointment.ByAppointment{Appointment: b.item.Ref.ID})
+	}
+	if b.event != book || a.Code != unknownKey && a.Code != taken && a.Code != requestMoved {
 		return nil
 	}
 	return b.h.do(ctx, "appointment.displace", keyOf("displace:", []byte(b.item.Rev.String())),

@@ -22,7 +22,11 @@ import (
 
 // serve gives the address of the station's pages, with who signed in.
 func (v *village) serve(channel care.Channel, who care.Actor) string {
-	services := []care.Service{report.Service()}
+	return v.serveService(report.Service(), channel, who)
+}
+
+func (v *village) serveService(service care.Service, channel care.Channel, who care.Actor) string {
+	services := []care.Service{service}
 	look, err := web.LoadLook([]fs.FS{services[0].Screens}, []screen.Theme{screen.Xiangyi()}, nil)
 	if err != nil {
 		v.t.Fatal(err)

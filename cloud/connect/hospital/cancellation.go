@@ -10,8 +10,7 @@ import (
 	"xiangyi/protocol/codec/hl7"
 )
 
-// cancellation reads SIU^S15, S16 and S17. The resident is told and the slot leaves the pool, because the hospital may
-// have cancelled the clinic itself.
+// cancellation reads SIU^S15, S16 and S17 that name a slot of the county but none of its appointments.
 func (in *Inbox) cancellation(ctx context.Context, m *hl7.Message) (out []deed, err error) {
 	err = in.Store.View(ctx, func(r protocol.Reader) error {
 		id, err := cancelledBooking(r, m)
@@ -19,26 +18,16 @@ func (in *Inbox) cancellation(ctx context.Context, m *hl7.Message) (out []deed, 
 			return err
 		}
 		a, _, err := care.Read[appointment.Appointment](r, appointment.AppointmentRef(id))
-		if err != nil || !a.Holding() && a.Cause != appointment.CauseHospitalCancelled {
-			return err // the echo of our own cancellation
-		}
-		displace := appointment.DisplaceInput{Appointment: id, Cause: appointment.CauseHospitalCancelled}
-		out = []deed{{"appointment.displace", displace, "not-open"}}
-		if a.Slot != "" {
-			out = append(out, deed{hospitalSold, appointment.BySlot{Slot: a.Slot}, noSlot})
-		}
-		return nil
+		out = cancelBooking(id, &a)
+		return err
 	})
 	return out, err
 }
 
-// cancelledBooking finds the appointment by our number (SCH-1), or by its slot and the hospital's number (SCH-2). It
+// cancelledBooking finds the appointment by its slot and the hospital's number (SCH-2). It
 // is empty for a booking of the hospital's own.
 func cancelledBooking(r protocol.Reader, m *hl7.Message) (care.ID, error) {
 	sch, slotID := m.First("SCH"), care.ID(m.First("AIG").Text(3))
-	if ours, err := placedByUs(r, m); ours || err != nil {
-		return care.ID(sch.Text(1)), err
-	}
 	unclear := wrong(hl7.UnknownKey, "SCH", 1, "无法确定取消的是哪个预约，请在 SCH-1 填县里的预约编号")
 	if !slotID.Valid() {
 		return "", unclear

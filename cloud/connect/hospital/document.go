@@ -19,6 +19,7 @@ type document struct {
 	item   connect.Item
 	person care.Person
 	said   cda.Document
+	parent string // TXA-12 of the document that it replaces
 }
 
 // mdm writes the message: the parts as lines that any system can show, and the whole as the shared document, which needs the
@@ -37,13 +38,13 @@ func (d *document) mdm() (*hl7.Message, error) {
 	txa := hl7.NewSegment("TXA", hl7.Text("1"), hl7.Text(said.Type.Code), hl7.Text("TX"), hl7.Text(hl7.FormatTime(said.Visit)))
 	txa.Set(6, hl7.Text(hl7.FormatTime(said.Written)))
 	txa.Set(9, author)
-	txa.Set(12, hl7.Parts(said.ID, authority))
+	txa.Set(12, hl7.Parts(shortNumber(said.ID), authority))
 	if said.Replaces != "" {
-		txa.Set(13, hl7.Parts(said.Replaces, authority))
+		txa.Set(13, hl7.Parts(d.parent, authority))
 	}
 	txa.Set(17, hl7.Text("DO"))
 	txa.Set(19, hl7.Text("AV"))
-	m.Add(hl7.NewSegment("EVN", hl7.Text(event), hl7.Text(hl7.FormatTime(d.h.Now()))), pid(d.item.Subject, &d.person), visit, txa)
+	m.Add(d.h.evn(event), pid(d.item.Subject, &d.person), visit, txa)
 	for i := range said.Sections {
 		elements(m, said.Sections[i].Entries)
 	}
@@ -105,23 +106,21 @@ func (d *document) Send(ctx context.Context) (connect.Answer, error) {
 		d.said.Replaces = ""
 		return d.Send(ctx)
 	}
+	a.Foreign = shortNumber(d.said.ID)
 	return a, err
 }
 
 // Ask implements connect.Letter: QRY^T12 by the document's number.
 func (d *document) Ask(ctx context.Context) (connect.Answer, bool, error) {
-	m := d.h.header("QRY", "T12", "QRY_T12", d.item.Rev)
-	qrd := hl7.NewSegment("QRD", hl7.Text(hl7.FormatTime(d.h.Now())), hl7.Text("R"), hl7.Text("I"), hl7.Text(m.ControlID()))
-	qrd.Set(7, hl7.Parts("1", "RD"))
-	qrd.Set(8, hl7.Text(string(d.item.Subject)))
-	qrd.Set(9, hl7.Text("MRI"))
-	qrd.Set(10, hl7.Text(d.said.ID))
-	m.Add(qrd)
+	m := d.h.header("QRY", "T12", "QRY", d.item.Rev)
+	m.Add(d.h.query(m, d.item.Subject, "MRI", shortNumber(d.said.ID)))
 	answer, err := d.h.line.call(ctx, m)
 	if err != nil {
 		return connect.Answer{}, false, err
 	}
-	return queryReply(answer)
+	a, found, err := queryReply(answer)
+	a.Foreign = shortNumber(d.said.ID)
+	return a, found, err
 }
 
 // Settle implements connect.Letter: nothing follows but the receipt.

@@ -50,6 +50,9 @@ func (in *Inbox) firstVisitDocument(ctx context.Context, m *hl7.Message, event s
 		return nil, wrong(hl7.SegmentSequence, "TXA", 0, "一条 MDM 消息要有一个 PID 段和一个 TXA 段")
 	}
 	txa, pid := m.First("TXA"), m.First("PID")
+	if _, diagnostic := reportDocuments[code(txa, 2)]; diagnostic {
+		return in.reportDocument(ctx, m, event)
+	}
 	var patient report.Incoming
 	from, err := in.issuer(ctx, m)
 	if err := cmp.Or(err, (&group{pid: pid}).whose(&patient)); err != nil {
@@ -66,7 +69,7 @@ func (in *Inbox) firstVisitDocument(ctx context.Context, m *hl7.Message, event s
 	switch status := code(txa, 17); {
 	case doc.Withdrawn:
 	case doc.Type == "":
-		return nil, wrong(hl7.DataType, "TXA", 2, "只收门诊病历、住院病历、出院小结和诊断证明，请在 TXA-2 写明")
+		return nil, wrong(hl7.DataType, "TXA", 2, "只收门诊病历、住院病历、出院小结、诊断证明和检查检验报告，请在 TXA-2 写明")
 	case status != "AU" && status != "LA" || code(txa, 19) == "UN":
 		return nil, wrong(hl7.DataType, "TXA", 17, "只收医生已签名、可供使用的病历（TXA-17 为 AU 或 LA）")
 	}

@@ -40,6 +40,9 @@ type deed struct {
 	fine  protocol.Code // a refusal with this code says that the matter is not ours: no fault
 }
 
+// maxAckText leaves room for escapes within the 80 characters of MSA-3.
+const maxAckText = 72
+
 // maxBatch bounds the messages of one frame.
 const maxBatch = 500
 
@@ -86,7 +89,7 @@ var commits = map[hl7.AckCode]hl7.AckCode{
 func (in *Inbox) answer(m *hl7.Message, code hl7.AckCode, problems []hl7.Problem) *hl7.Message {
 	out := hl7.Ack(m, code, in.controlID(), in.Now(), problems...)
 	if len(problems) > 0 {
-		out.First("MSA").Set(3, hl7.Text(problems[0].Text))
+		out.First("MSA").Set(3, hl7.Text(clipRunes(problems[0].Text, maxAckText)))
 	}
 	return out
 }
@@ -146,10 +149,16 @@ func (in *Inbox) readFrom(ctx context.Context, m *hl7.Message, p *profile.Profil
 	case processing != "" && processing != "P":
 		return nil, wrong(hl7.UnsupportedProcessingID, "MSH", 11, "这里只收正式消息（MSH-11 为 P），测试消息不保存")
 	}
+	switch kind, event := m.Type(); kind {
+	case "SIU":
+		return in.scheduling(ctx, m, p)
+	case "ADT":
+		return readADT(m, event)
+	}
 	return in.read(ctx, m)
 }
 
-// read turns a message that means the same under every profile into actions.
+// read turns a clinical message into actions.
 func (in *Inbox) read(ctx context.Context, m *hl7.Message) ([]deed, error) {
 	kind, event := m.Type()
 	switch kind + "^" + event {
@@ -157,18 +166,18 @@ func (in *Inbox) read(ctx context.Context, m *hl7.Message) ([]deed, error) {
 		return in.reports(ctx, m)
 	case "ORM^O01", "OML^O21", "OMG^O19":
 		return in.orderStatus(ctx, m)
-	case "SIU^S12", "SIU^S23", "SIU^S24":
-		return in.slots(ctx, m, event)
-	case "SIU^S15", "SIU^S16", "SIU^S17":
-		return in.cancellation(ctx, m)
 	case "MDM^T02", "MDM^T04", "MDM^T08", "MDM^T10", "MDM^T11":
 		return in.firstVisitDocument(ctx, m, event)
 	}
+	return nil, unsupported(kind)
+}
+
+func unsupported(kind string) error {
 	code := hl7.UnsupportedMessage
 	if kind == "ORU" || kind == "OUL" || kind == "SIU" || kind == "MDM" {
 		code = hl7.UnsupportedEvent
 	}
-	return nil, wrong(code, "MSH", 9, "县里不接收这类消息，只收 ORU^R01、OUL^R21–R24、MDM^T02、T04、T08、T10、T11 和 SIU^S12、S15–S17、S23、S24")
+	return wrong(code, "MSH", 9, "县里不接收这类消息，只收 ORU^R01、OUL^R21–R24、MDM^T02、T04、T08、T10、T11、ORM^O01、ADT 和 SIU^S12–S17、S23、S24、S26")
 }
 
 // identity is by what a message is known again: sender, control id, and what it

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
 	orders "xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )
@@ -31,6 +32,7 @@ type Config struct {
 
 	Profiles  *profile.Set // nil: the default dialect
 	Transport Transport    // nil: MLLP to Addr
+	Invoices  Invoices     // nil: no charges are sent
 }
 
 // Hospital is the connector of outgoing messages. It implements
@@ -57,8 +59,7 @@ func (h *Hospital) Reach(ctx context.Context) error { return h.line.reach(ctx) }
 // Close implements connect.Connector.
 func (h *Hospital) Close() { h.line.close() }
 
-// Wants implements connect.Connector: appointments that were booked or called
-// off, and slots that the hospital should keep.
+// Wants implements connect.Connector: appointments, orders, slots to reserve, and the feeds that a profile has switched on.
 func (h *Hospital) Wants(c *protocol.Change) []int {
 	var out []int
 	for n := range c.Writes {
@@ -74,7 +75,15 @@ func (h *Hospital) Wants(c *protocol.Change) []int {
 			}
 		case appointment.KindSlot:
 			var s appointment.Slot
-			if protocol.Decode(w.Value, &s) == nil && s.State == appointment.SlotBlocking {
+			if protocol.Decode(w.Value, &s) == nil && s.State == appointment.SlotBlocking && !s.RequestOnly {
+				out = append(out, n)
+			}
+		case care.KindPayment, care.KindRefund:
+			if h.Invoices != nil && h.line.receiver(profile.Charges) != nil {
+				out = append(out, n)
+			}
+		case referral.KindProgress:
+			if h.line.receiver(profile.Referrals) != nil {
 				out = append(out, n)
 			}
 		}
@@ -84,11 +93,17 @@ func (h *Hospital) Wants(c *protocol.Change) []int {
 
 // Letter implements connect.Connector.
 func (h *Hospital) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	if it.Ref.Kind == orders.KindRequest {
-		return h.orderLetter(r, it)
-	}
-	if it.Ref.Kind == appointment.KindSlot {
+	switch it.Ref.Kind {
+	case appointment.KindSlot:
 		return h.keeping(r, it)
+	case orders.KindRequest:
+		return h.orderLetter(r, it)
+	case care.KindPayment:
+		return h.charge(r, it)
+	case care.KindRefund:
+		return h.refund(r, it)
+	case referral.KindProgress:
+		return h.referral(r, it)
 	}
 	return h.booking(r, it)
 }
@@ -100,8 +115,8 @@ func (h *Hospital) header(message, event, structure string, rev protocol.Rev) *h
 	now := h.Now()
 	d := seal.Sum([]byte(rev.String()), binaryOf(h.sent), binaryOf(uint64(now.UnixNano())))
 	return hl7.New(hl7.Header{
-		Sender: hl7.Party{Application: "XIANGYI", Facility: "COUNTY"}, Receiver: hl7.Party{Application: "HIS"},
-		Time: now, Message: message, Event: event, Structure: structure, ControlID: "XY" + d.String()[:18],
+		Sender: hl7.Party{Application: application, Facility: "COUNTY"}, Receiver: hl7.Party{Application: "HIS"},
+		Time: now.In(care.Zone), Message: message, Event: event, Structure: structure, ControlID: "XY" + d.String()[:18],
 	}, hl7.UTF8)
 }
 

@@ -147,9 +147,9 @@ func TestABookingSaysWhoWhereAndWhen(t *testing.T) {
 	}
 	lines := strings.Split(strings.TrimSpace(string(b)), "\r")
 	want := []string{
-		"ARQ|" + string(id) + "||||||||||20300114083000+0800^20300114084000+0800",
+		"ARQ|" + string(id) + "||||||||||20300114083000+0800^20300114084000+0800||||XIANGYI||||XIANGYI",
 		"PID|1||" + number + "^^^MPS^NI~" + string(c.person) + "^^^XY^PI||测试甲明||19500307|F",
-		"RGS|1", "AIG|1||" + string(c.slotID("0830")), "AIL|1||c1-03.04^^^^^^^^心血管内科", "AIP|1||d02",
+		"RGS|1", "AIG|1||" + string(c.slotID("0830")) + "|SLOT", "AIL|1||c1-03.04^^^^^^^^心血管内科", "AIP|1||d02",
 	}
 	if got := lines[1:]; !slices.Equal(normal(got), want) {
 		t.Errorf("says\n%s\nwant\n%s", strings.Join(normal(got), "\n"), strings.Join(want, "\n"))

@@ -41,6 +41,7 @@ type Inbox struct {
 	listener net.Listener
 	said     atomic.Uint64 // answers given, for their control ids
 	machines machines
+	checking bool // a dry run, which assumes that the records a message names exist
 
 	mu    sync.Mutex
 	conns map[net.Conn]bool

@@ -5,11 +5,14 @@ import (
 	"strconv"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/codec/hl7"
 )
+
+const cannotReserve = "cannot-reserve"
 
 // keeping is SIU^S23: the hospital is asked to keep a slot for the county.
 type keeping struct {
@@ -22,20 +25,26 @@ type keeping struct {
 // keeping gives no letter for a slot that is kept already, sold, or gone.
 func (h *Hospital) keeping(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	s, _, err := care.Read[appointment.Slot](r, it.Ref)
-	if err != nil || s.State != appointment.SlotBlocking {
+	if err != nil || s.State != appointment.SlotBlocking || h.line.receiver(profile.Bookings).RequestOnly() {
 		return nil, err
 	}
 	dep, _, err := care.Read[appointment.Department](r, appointment.DepartmentRef(s.Department))
 	if err != nil {
 		return nil, err
 	}
+	slot, schedule, err := slotIDs(r, it.Ref.ID, &s)
+	if err != nil {
+		return nil, err
+	}
 	m := h.header("SIU", "S23", "SIU_S12", it.Rev)
 	sch := hl7.NewSegment("SCH")
+	sch.Set(5, hl7.Text(schedule))
 	sch.Set(6, hl7.Text("BLOCK"))
-	sch.Set(11, hl7.Parts("", "", strconv.Itoa(int(s.End.Sub(s.Start).Minutes())), hl7.FormatTime(s.Start), hl7.FormatTime(s.End)))
+	sch.Set(11, hl7.Parts("", "", strconv.Itoa(int(s.End.Sub(s.Start).Minutes())), localTime(s.Start), localTime(s.End)))
+	sch.Set(16, hl7.Text(application))
+	sch.Set(20, hl7.Text(application))
 	sch.Set(25, hl7.Text("Blocked"))
-	m.Add(sch, hl7.NewSegment("RGS", hl7.Text("1")), hl7.NewSegment("AIG", hl7.Text("1"), nil, hl7.Text(string(it.Ref.ID))),
-		place(s.Department, dep.Name))
+	m.Add(sch, hl7.NewSegment("RGS", hl7.Text("1")), slotResource(slot), place(s.Department, dep.Name))
 	return &keeping{h, it, s.Session, m}, nil
 }
 
@@ -47,6 +56,9 @@ func (k *keeping) Send(ctx context.Context) (connect.Answer, error) {
 	m, err := k.h.line.call(ctx, k.message)
 	if err != nil {
 		return connect.Answer{}, err
+	}
+	if notSpoken(m) { // nothing to mend: the slot can still be requested
+		return connect.Answer{Code: cannotReserve}, nil
 	}
 	if onlyReceipt(m) {
 		return connect.Answer{Refusal: "医院只回了收到，没有确认预留。请向医院核实"}, nil
@@ -65,6 +77,7 @@ func (k *keeping) Ask(context.Context) (connect.Answer, bool, error) {
 func (k *keeping) Settle(ctx context.Context, a connect.Answer) error {
 	rev := []byte(k.item.Rev.String())
 	switch {
+	case a.Code == cannotReserve:
 	case a.Accepted():
 		return k.h.do(ctx, confirmBlock, keyOf("kept:", rev), appointment.BlockInput{Session: k.session, Slots: []care.ID{k.item.Ref.ID}})
 	case a.Code == unknownKey, a.Code == taken:

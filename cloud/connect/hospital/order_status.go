@@ -87,6 +87,9 @@ func (in *Inbox) orderStatus(ctx context.Context, m *hl7.Message) (out []deed, e
 			s, err := orders.ByNumber(r, g.placer())
 			if err != nil {
 				return err
+			} else if in.checking && orders.OwnNumber(g.placer()) {
+				out = append(out, deed{name: orders.ActEvent, input: eventInput(care.ID(g.placer()), orderEvent(g.orc), g.number())})
+				continue
 			} else if s == nil {
 				if g.placer() == "" || orders.OwnNumber(g.placer()) {
 					first = cmp.Or(first, wrong(hl7.UnknownKey, "ORC", 2, "县里没有这个申请单号，请核对 ORC-2"))

@@ -24,7 +24,9 @@ func (Records) Name() string { return string(care.HospitalRecords) }
 // Wants implements connect.Connector: each revision of a note, and prescriptions that may have been reviewed. What is specially protected stays with the doctor who wrote it.
 func (Records) Wants(c *protocol.Change) (out []int) {
 	for n := range c.Writes {
-		if w := &c.Writes[n]; (w.Ref.Kind == record.Kind || w.Ref.Kind == prescription.KindReview) && w.Class != protocol.ClassSensitive {
+		w := &c.Writes[n]
+		if w.Ref.Kind == prescription.KindStop ||
+			(w.Ref.Kind == record.Kind || w.Ref.Kind == prescription.KindReview) && w.Class != protocol.ClassSensitive {
 			out = append(out, n)
 		}
 	}
@@ -33,8 +35,11 @@ func (Records) Wants(c *protocol.Change) (out []int) {
 
 // Letter implements connect.Connector. There is nothing to say of a revision after the hospital took a later one.
 func (rs Records) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	if it.Ref.Kind == prescription.KindReview {
+	switch it.Ref.Kind {
+	case prescription.KindReview:
 		return rs.prescription(r, it)
+	case prescription.KindStop:
+		return rs.cancelPrescription(r, it)
 	}
 	history, err := r.History(it.Ref)
 	if err != nil {
@@ -51,7 +56,7 @@ func (rs Records) Letter(r protocol.Reader, it connect.Item) (connect.Letter, er
 	var replaces *protocol.Head
 	for i := range history {
 		switch {
-		case !taken[history[i].Rev.String()]:
+		case taken[history[i].Rev.String()] == "":
 		case i > at:
 			return nil, nil
 		case i < at:
@@ -62,10 +67,10 @@ func (rs Records) Letter(r protocol.Reader, it connect.Item) (connect.Letter, er
 	if err != nil {
 		return nil, err
 	}
-	if replaces != nil {
-		said.Replaces = record.DocumentID(replaces.Rev)
-	}
 	d := &document{h: rs.Hospital, item: it, said: said}
+	if replaces != nil {
+		d.said.Replaces, d.parent = record.DocumentID(replaces.Rev), taken[replaces.Rev.String()]
+	}
 	d.person, _, err = care.Read[care.Person](r, care.ResidentRef(it.Subject))
 	return d, err
 }
@@ -86,13 +91,15 @@ func (rs Records) prescription(r protocol.Reader, it connect.Item) (connect.Lett
 	return d, err
 }
 
-// taken lists the revisions that the hospital acknowledged.
-func (rs Records) taken(r protocol.Reader, ref protocol.Ref) (map[string]bool, error) {
+// taken maps the revisions that the hospital acknowledged to their document numbers.
+func (rs Records) taken(r protocol.Reader, ref protocol.Ref) (map[string]string, error) {
 	all, err := care.Deliveries(r, ref)
-	out := map[string]bool{}
+	out := map[string]string{}
 	for _, d := range all {
 		if d.To == rs.Name() && d.State == care.DeliveryAcknowledged {
-			out[d.Source] = true
+			if out[d.Source], err = sentNumber(d); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return out, err

@@ -22,10 +22,6 @@ func (in *Inbox) slots(ctx context.Context, m *hl7.Message, event string) ([]dee
 	}
 	var out []deed
 	err := in.Store.View(ctx, func(r protocol.Reader) error {
-		ours, err := placedByUs(r, m)
-		if err != nil || ours && event == "S12" {
-			return err // our own booking, told back to us
-		}
 		for n, g := range groups {
 			id := care.ID(g.Text(3))
 			if id == "" {
@@ -35,6 +31,10 @@ func (in *Inbox) slots(ctx context.Context, m *hl7.Message, event string) ([]dee
 			}
 			if event != "S23" {
 				out = append(out, deed{hospitalSold, appointment.BySlot{Slot: id}, noSlot})
+				continue
+			}
+			if in.checking {
+				out = append(out, deed{name: confirmBlock, input: appointment.BlockInput{Slots: []care.ID{id}}})
 				continue
 			}
 			d, err := kept(r, id, n+1)

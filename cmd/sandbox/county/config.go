@@ -117,6 +117,7 @@ type hospitalConfig struct {
 	Addr         Address `json:"addr"`
 	Listen       Address `json:"listen"`
 	Organisation string  `json:"organisation"` // which of the county's first organisations it is
+	Profiles     string  `json:"profiles"`
 	TLS          trusted `json:"tls"`
 }
 
@@ -174,6 +175,11 @@ func (p *Plan) writeNode(dir string, a *authority, n *Node) error {
 	c := nodeConfig{Node: n.ID, Dir: filepath.Join(dir, string(n.ID)), Raft: n.Raft, Stations: n.Stations, Routes: n.Routes,
 		Portal: n.Portal, Ops: n.Ops, TLS: pair, Secrets: a.path("county.json"),
 		Hospital: hospitalConfig{Addr: p.Hospital.Addr, Listen: n.HL7, Organisation: "c1", TLS: trusted{pair.CA}}, Theme: "xiangyi", Small: true, Disk: disk, Check: p.check(), Demo: map[string]string{}}
+	c.Hospital.Profiles = configPath(dir, "hospital-profiles")
+	feeds := map[string]any{"name": "simulator", "application": "HIS", "receives": []string{"charges", "referrals"}}
+	if err := writeJSON(dir, "hospital-profiles", []any{feeds}); err != nil {
+		return err
+	}
 	c.Accounts = n.outside()
 	c.Accounts.Issuer, c.Accounts.Secret = "http://"+string(p.Provider.Addr), a.path("provider.secret")
 	if err := os.WriteFile(c.Accounts.Secret, []byte(p.Provider.Secret), 0o600); err != nil {

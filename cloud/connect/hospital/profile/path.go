@@ -98,7 +98,7 @@ func blank(f hl7.Field) bool {
 	return true
 }
 
-// scope places a segment: which patient, which order or resource group, and which observation. 0 is before the first.
+// scope places a segment: which patient or schedule entry, which order or resource group, and which observation. 0 is before the first.
 type scope [3]int
 
 // outwards lists a scope and those that contain it.
@@ -113,7 +113,7 @@ func scopes(m *hl7.Message) []scope {
 	opener := "" // the ORC or OBR that began this order, until the other one follows
 	for i := range m.Segments {
 		switch name := m.Segments[i].Name; {
-		case name == "PID":
+		case name == "SCH", name == "PID" && m.Segments[at[0]].Name != "SCH":
 			at, opener = scope{i}, ""
 		case name == "OBR" && opener == "ORC", name == "ORC" && opener == "OBR" && kind == "OUL":
 			opener = ""

@@ -30,10 +30,11 @@ type Profile struct {
 	Doctors     map[string]string `json:"doctors"`
 	Reviewed    *Reviewed         `json:"reviewed"`
 
-	Schedule string  `json:"schedule"` // whose slot IDs are used: county or hospital
-	Booking  string  `json:"booking"`  // reserve or request
-	Receives []Feed  `json:"receives"`
-	Outgoing Mapping `json:"outgoing"`
+	Schedule    string  `json:"schedule"`     // whose slot IDs are used: county or hospital
+	Booking     string  `json:"booking"`      // reserve or request
+	PollMinutes int     `json:"poll_minutes"` // between queries for open slots; 0: the hospital announces them
+	Receives    []Feed  `json:"receives"`
+	Outgoing    Mapping `json:"outgoing"`
 
 	digest string
 }
@@ -126,6 +127,9 @@ func (p *Profile) check() error {
 	}
 	if p.Booking != "" && !slices.Contains(p.Receives, Bookings) {
 		problems = append(problems, errors.New(`booking: add "bookings" to receives`))
+	}
+	if p.PollMinutes < 0 || p.PollMinutes > 24*60 || p.PollMinutes > 0 && !(p.OwnSchedule() && p.RequestOnly()) {
+		problems = append(problems, errors.New(`poll_minutes: want 1 to 1440, with schedule "hospital" and booking "request"`))
 	}
 	for _, name := range keys(p.Identifiers) {
 		problems = append(problems, oneOf("identifiers", cmp.Or(p.Identifiers[name], " "), keys(identifierKinds)...))

@@ -10,7 +10,7 @@ import (
 
 // Where the default dialect names departments and doctors.
 var (
-	departmentFields = []string{"AIL-3", "PRD-4"}
+	departmentFields = []string{"AIL-3", "PRD-4", "ORC-17"}
 	doctorFields     = []string{"AIP-3", "PV1-7", "TXA-9", "PRD-7", "ORC-12", "OBR-16"}
 )
 

@@ -27,6 +27,10 @@ var known = map[string]heardAs{
 	"SIU^S24": {(*Hospital).heardRelease, [3]string{"ACK", "S24", "ACK"}, false, false},
 	"MDM^T02": {(*Hospital).heardDocument, [3]string{"ACK", "T02", "ACK"}, false, true},
 	"MDM^T10": {(*Hospital).heardDocument, [3]string{"ACK", "T10", "ACK"}, false, true},
+	"MDM^T11": {(*Hospital).heardDocumentCancel, [3]string{"ACK", "T11", "ACK"}, false, true},
+	"DFT^P03": {(*Hospital).heardCharge, [3]string{"ACK", "P03", "ACK"}, false, false},
+	"REF^I12": {(*Hospital).heardReferral, [3]string{"ACK", "I12", "ACK"}, false, false},
+	"REF^I14": {(*Hospital).heardReferral, [3]string{"ACK", "I14", "ACK"}, false, false},
 	"QRY^T12": {(*Hospital).heardDocumentQuery, [3]string{"DOC", "T12", "DOC_T12"}, false, false},
 }
 

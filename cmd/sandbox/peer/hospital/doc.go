@@ -67,7 +67,7 @@
 // tells of slots kept by its own decision. SIU^S12 from the hospital, with an empty SCH-1 and without PID, tells that the
 // counter sold a slot.
 //
-// # Documents for the hospital's records: MDM^T02, T10 → ACK; QRY^T12 → DOC
+// # Documents for the hospital's records: MDM^T02, T10, T11 → ACK; QRY^T12 → DOC
 //
 //	MSH   9 = MDM^T02^MDM_T02 (a new document) | MDM^T10^MDM_T02 (it replaces another)
 //	PID   3 as for a booking (required)

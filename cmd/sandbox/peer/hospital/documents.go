@@ -4,15 +4,16 @@ import "time"
 
 // Document is one that the county sent for the hospital's records.
 type Document struct {
-	Number   string            `json:"number"`
-	Replaces string            `json:"replaces,omitempty"`
-	Replaced bool              `json:"replaced,omitzero"`
-	Type     string            `json:"type"`
-	Person   string            `json:"person"` // PID-3 as it came
-	Author   string            `json:"author"`
-	Says     map[string]string `json:"says"`            // by data element
-	Whole    string            `json:"whole,omitempty"` // the shared document, base64
-	At       time.Time         `json:"at"`
+	Number    string            `json:"number"`
+	Replaces  string            `json:"replaces,omitempty"`
+	Replaced  bool              `json:"replaced,omitzero"`
+	Cancelled bool              `json:"cancelled,omitzero"`
+	Type      string            `json:"type"`
+	Person    string            `json:"person"` // PID-3 as it came
+	Author    string            `json:"author"`
+	Says      map[string]string `json:"says"`            // by data element
+	Whole     string            `json:"whole,omitempty"` // the shared document, base64
+	At        time.Time         `json:"at"`
 }
 
 var errNoDocument = &refusal{204, "TXA^1^13", "the hospital has no such document"}
@@ -93,6 +94,15 @@ func (h *Hospital) heardDocument(m *message) ([]segment, error) {
 		}
 	}
 	h.agenda.Documents = append(h.agenda.Documents, &d)
+	return nil, nil
+}
+
+func (h *Hospital) heardDocumentCancel(m *message) ([]segment, error) {
+	d := h.agenda.document(m.find("TXA").get(12, 1))
+	if d == nil {
+		return nil, &refusal{204, "TXA^1^12", "the hospital has no such document"}
+	}
+	d.Cancelled = true
 	return nil, nil
 }
 

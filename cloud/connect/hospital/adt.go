@@ -1,0 +1,111 @@
+package hospital
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol/care"
+	people "xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/codec/hl7"
+	typed "xiangyi/protocol/codec/normal"
+)
+
+var (
+	updateEvents = []string{"A08", "A28", "A31"}
+	mergeEvents  = []string{"A18", "A30", "A34", "A36", "A39", "A40", "A47"}
+	// visitEvents repeat the hospital's details at every visit, so only a death is read from them.
+	visitEvents = []string{"A01", "A02", "A03", "A04", "A05", "A06", "A07", "A11", "A12", "A13"}
+	// expired are the discharge dispositions of a death (table 0112).
+	expired = []string{"20", "40", "41", "42"}
+)
+
+const maxADTPatients = 50
+
+// readADT returns one action for each patient about whom the message may say something new.
+func readADT(m *hl7.Message, event string) (out []deed, err error) {
+	merge, pids, mrgs := slices.Contains(mergeEvents, event), m.All("PID"), m.All("MRG")
+	switch {
+	case m.First("OBR") != nil:
+		return nil, wrong(hl7.UnsupportedMessage, "MSH", 9, "ADT 消息不能带报告（OBR），请用 ORU^R01 发送")
+	case !merge && !slices.Contains(updateEvents, event) && !slices.Contains(visitEvents, event):
+		return nil, wrong(hl7.UnsupportedEvent, "MSH", 9, "不接收这个 ADT 事件；资料更新请用 A08，合并请用 A40")
+	case m.First("EVN") == nil:
+		return nil, wrong(hl7.SegmentSequence, "EVN", 0, "缺少事件段 EVN")
+	case len(pids) == 0 || len(pids) > maxADTPatients || !merge && len(pids) > 1:
+		return nil, wrong(hl7.SegmentSequence, "PID", 0, "一条 ADT 消息要有一个 PID 段，合并消息最多 50 个")
+	case merge && (len(mrgs) != len(pids) || slices.ContainsFunc(mrgs, func(s *hl7.Segment) bool { return s.Field(1) == nil })):
+		return nil, wrong(hl7.RequiredFieldMissing, "MRG", 1, "每个 PID 段后要有原病人编号 MRG-1")
+	}
+	for i, pid := range pids {
+		in := people.IncomingUpdate{Facts: people.HospitalFacts{Name: nameOf(pid), Merged: merge}}
+		if err := readDeath(pid, m.First("PV1"), &in.Facts); err != nil {
+			return nil, err
+		}
+		if slices.Contains(visitEvents, event) && !in.Facts.Dead {
+			continue
+		}
+		if slices.Contains(updateEvents, event) {
+			readDemographics(pid, &in.Facts)
+		}
+		if merge {
+			prior := hl7.NewSegment("PID", nil, nil, mrgs[i].Field(1))
+			in.Prior, _ = patientKey(&prior) // often only the hospital's own number
+			in.PriorID = text(mrgs[i].Field(1))
+		}
+		if in.Patient, err = patientKey(pid); err != nil && in.Prior == (people.PatientKey{}) {
+			return nil, err
+		}
+		out = append(out, deed{name: people.ReceiveHospitalUpdate, input: in})
+	}
+	return out, nil
+}
+
+func patientKey(pid *hl7.Segment) (people.PatientKey, error) {
+	var who report.Incoming
+	if err := (&group{pid: pid}).whose(&who); err != nil {
+		return people.PatientKey{}, err
+	}
+	if who.Person == "" && who.Document.Type == residentCard && !isNumber(who.Document.Number) {
+		return people.PatientKey{}, wrong(hl7.DataType, "PID", 3, "病人编号或身份证号的格式不对")
+	}
+	return people.PatientKey{Person: who.Person, Document: who.Document}, nil
+}
+
+func readDeath(pid, pv1 *hl7.Segment, f *people.HospitalFacts) error {
+	stamp, indicator := code(pid, 29), code(pid, 30)
+	discharged := slices.Contains(expired, code(pv1, 36))
+	if discharged {
+		stamp = cmp.Or(stamp, code(pv1, 45))
+	}
+	f.Dead, f.Alive = indicator == "Y" || stamp != "" || discharged, indicator == "N"
+	switch at, precision, err := hl7.ParseTime(stamp, care.Zone); {
+	case indicator != "" && indicator != "Y" && indicator != "N":
+		return wrong(hl7.TableValueNotFound, "PID", 30, "死亡标志 PID-30 应为 Y 或 N")
+	case f.Dead && f.Alive:
+		return wrong(hl7.DataType, "PID", 30, "PID-30 为 N，却有死亡时间 PID-29 或死亡离院 PV1-36")
+	case stamp != "" && err != nil:
+		return wrong(hl7.DataType, "PID", 29, "时间的格式不对，应为 YYYYMMDDHHMMSS")
+	case precision >= hl7.Day:
+		f.Died = at.In(care.Zone).Format(time.DateOnly)
+	}
+	return nil
+}
+
+func readDemographics(pid *hl7.Segment, f *people.HospitalFacts) {
+	patient := patientOf(pid)
+	f.Sex, f.Birth = patient.Sex, patient.Birth
+	for _, r := range slices.Concat(pid.Field(13), pid.Field(14)) {
+		if phone, err := typed.Phone(cmp.Or(r.Text(1), r.Text(12), r.Text(6)+r.Text(7))); err == nil && phone.Mobile {
+			f.Phone = cmp.Or(f.Phone, phone.Digits)
+		}
+	}
+	address := pid.Field(11).Repeat(1)
+	for _, component := range []int{2, 1, 9, 3, 4} { // from the house outwards; many put all of it in the street
+		if part := lines(address.Text(component)); !strings.Contains(f.Address, part) {
+			f.Address = part + f.Address
+		}
+	}
+}

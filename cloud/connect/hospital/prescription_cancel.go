@@ -1,0 +1,57 @@
+package hospital
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/cloud/connect"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/codec/cda"
+	"xiangyi/protocol/codec/hl7"
+)
+
+// cancelPrescription is MDM^T11 for each copy that the hospital may hold. It omits the doctor's reason, which may be
+// specially protected.
+func (rs Records) cancelPrescription(r protocol.Reader, it connect.Item) (connect.Letter, error) {
+	stop, stopErr := firstRevision(r, it, func(*prescription.Stop) bool { return true })
+	sent, err := deliveriesTo(r, care.HospitalRecords, protocol.Ref{Kind: prescription.KindReview, ID: it.Ref.ID})
+	sent = slices.DeleteFunc(sent, func(d care.Delivery) bool { return !mayHaveArrived(d) })
+	if err := cmp.Or(stopErr, err); err != nil || stop == nil || len(sent) == 0 {
+		return nil, err
+	}
+	patient, err := readPID(r, stop.Person)
+	if err != nil {
+		return nil, err
+	}
+	n := &notification{h: rs.Hospital, cancels: true}
+	for _, d := range sent {
+		number, err := sentNumber(d)
+		if err != nil {
+			return nil, err
+		}
+		m := rs.header("MDM", "T11", "MDM_T01", it.Rev)
+		m.Add(rs.evn("T11"), patient, hl7.NewSegment("PV1", hl7.Text("1"), hl7.Text("O")), segmentOf("TXA", map[int]hl7.Field{
+			1:  hl7.Text("1"),
+			2:  hl7.Text(cda.Prescription.Code),
+			8:  hl7.Text(localTime(stop.At)),
+			9:  hl7.Text(string(stop.By)),
+			12: hl7.Parts(number, authority),
+			17: hl7.Text("DO"),
+			19: hl7.Text("CA"),
+		}))
+		n.messages = append(n.messages, m)
+	}
+	return n, nil
+}
+
+// sentNumber is the TXA-12 of a delivery. A receipt without a number is from a release that sent the whole ID.
+func sentNumber(d care.Delivery) (string, error) {
+	rev, err := protocol.ParseRev(d.Source)
+	if acknowledged(d) {
+		return cmp.Or(d.Foreign, record.DocumentID(rev)), err
+	}
+	return shortNumber(record.DocumentID(rev)), err
+}
