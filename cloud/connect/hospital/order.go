@@ -82,11 +82,11 @@ func (o *orderMessage) compose(person *care.Person, doctor string) {
 	provider := hl7.Parts(string(cmp.Or(s.Signer, s.Doctor)), doctor)
 	orc := hl7.NewSegment("ORC", hl7.Text(o.control), placer, filler)
 	orc.Set(6, hl7.Text("F")) // asks for an explicit confirmation
-	orc.Set(9, hl7.Text(hl7.FormatTime(s.Changed)))
+	orc.Set(9, hl7.Text(localTime(s.Changed)))
 	orc.Set(12, provider)
 	orc.Set(17, hl7.Text(string(s.Department)))
 	timing := hl7.NewSegment("TQ1", hl7.Text("1"))
-	timing.Set(7, hl7.Text(hl7.FormatTime(s.Start)))
+	timing.Set(7, hl7.Text(localTime(s.Start)))
 	timing.Set(9, hl7.Text("R"))
 	obr := hl7.NewSegment("OBR", hl7.Text("1"), placer, filler, hl7.Parts(s.Code, s.Name, system))
 	obr.Set(16, provider)
@@ -159,9 +159,7 @@ func (o *orderMessage) ownControl(m *hl7.Message) *hl7.Segment {
 
 func (o *orderMessage) statusQuery() *hl7.Message {
 	m := o.h.header("OSQ", "Q06", "OSQ_Q06", o.rev)
-	m.Add(hl7.NewSegment("QRD", hl7.Text(hl7.FormatTime(o.h.Now())), hl7.Text("R"), hl7.Text("I"),
-		hl7.Text(m.ControlID()[:10]), nil, nil, hl7.Parts("1", "RD"), hl7.Text(string(o.request.Person)), hl7.Text("STA"),
-		hl7.Text(o.request.Number)))
+	m.Add(o.h.query(m, o.request.Person, "STA", o.request.Number))
 	return m
 }
 
