@@ -11,7 +11,7 @@ import (
 
 var chartVitals = care.ChartSummary{Panel: care.ChartVitals, Items: vitalsSince(time.Time{})}
 
-var chartTimeline = care.ChartTimeline{Label: "测量", Icon: "heart-pulse", Kind: KindObservation, Item: timelineItem}
+var chartTimeline = care.ChartTimeline{Label: "测量记录", Icon: "heart-pulse", Kind: KindObservation, Item: timelineItem}
 
 func timelineItem(_ protocol.Reader, rec *protocol.Record) (care.ChartItem, error) {
 	o, err := current(rec)
@@ -22,14 +22,15 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (care.ChartItem, erro
 	for _, w := range Whats() { // critical values stand alone
 		if flag, _, _ := o.summary(w); flag.Alarming() {
 			figure, unit := figureOf(&o, w)
-			item.Terms = append(item.Terms, w.Name(), figure, unit)
+			item.Terms = append(item.Terms, "·", w.Name(), figure, unit)
 		}
 	}
 	if item.Terms == nil {
 		for _, f := range brief(&o) {
-			item.Terms = append(item.Terms, f.Name, f.Figure, f.Unit)
+			item.Terms = append(item.Terms, "·", f.Name, f.Figure, f.Unit)
 		}
 	}
+	item.Terms = item.Terms[min(1, len(item.Terms)):] // without the first separator
 	return item.Marked(overallMark(&o)), nil
 }
 
@@ -98,5 +99,8 @@ func TodaysReadings(r protocol.Reader, person care.ID) (string, error) {
 		}
 		parts = append(parts, text)
 	}
-	return strings.Join(parts, "，"), err
+	if len(parts) == 0 {
+		return "", err
+	}
+	return strings.Join(parts, "，") + "。", err
 }

@@ -20,7 +20,7 @@ const (
 // simultaneous records are neither split nor repeated.
 type Timeline struct {
 	Rows       []ChartRow
-	Filters    []screen.NavItem
+	Filters    []screen.Option
 	Kind       protocol.Kind
 	Jump       screen.Field
 	Older      string // link to the next page
@@ -35,13 +35,14 @@ func timelineOf(l *care.Look, in chartInput) (Timeline, error) {
 	t := Timeline{Kind: in.Kind, Focus: in.Kind != "" || !in.Before.IsZero()}
 	t.Jump = screen.Field{Name: "before", Label: "早于", Type: "date", Width: 14}
 	path := "/identity/person/" + string(in.Person) + "?kind="
-	t.Filters = []screen.NavItem{{Label: "全部", Href: path + "#timeline", Current: in.Kind == ""}}
+	all := in.Kind == "" || in.Kind == "all"
+	t.Filters = []screen.Option{{Label: "全部记录", Value: "all", Checked: all}}
 	for _, s := range care.Contributions[care.ChartTimeline](l.Roster()) {
 		if !offeredTo(l, s.Roles) {
 			continue
 		}
-		t.Filters = append(t.Filters, screen.NavItem{Label: s.Label, Href: path + string(s.Kind), Current: in.Kind == s.Kind})
-		if in.Kind != "" && in.Kind != s.Kind {
+		t.Filters = append(t.Filters, screen.Option{Label: s.Label, Value: string(s.Kind), Checked: in.Kind == s.Kind})
+		if !all && in.Kind != s.Kind {
 			continue
 		}
 		if err := t.merge(l, &s, in); unavailable(err) {

@@ -83,7 +83,7 @@ func TestTimelinePagesLoseAndRepeatNothing(t *testing.T) {
 
 func TestOnlyKnownAcuteProblemsExpire(t *testing.T) {
 	c := newClinic(t)
-	c.review("diagnosis=感冒；哮喘；某罕见病")
+	c.review("diagnosis=感冒；哮喘；支气管哮喘；某罕见病")
 	c.Advance(8 * 365 * day)
 	c.review("diagnosis=急性咽炎")
 	var got []string

@@ -60,6 +60,7 @@ func TestCountyListIsSearchedOffline(t *testing.T) {
 	for i := range rows {
 		fmt.Fprintf(&file, "%d,R69.%03dx%03d,,示范疾病第%d号\n", i+4, i/1000, i%1000, i)
 	}
+	shows(t, c.upload(supervisor, "Code\tName\nJ06.9\t上呼吸道感染,急性,未特指\n"), "303")
 	shows(t, c.upload(doctor, file.String()), "403")
 	shows(t, c.upload(supervisor, file.String()), "303")
 	shows(t, c.upload(supervisor, "姓名,电话\n甲,1\n"), "没有读到诊断")

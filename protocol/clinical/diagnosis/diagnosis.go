@@ -2,6 +2,7 @@
 package diagnosis
 
 import (
+	"cmp"
 	_ "embed"
 	"strings"
 	"sync"
@@ -25,11 +26,12 @@ const (
 type starterList struct {
 	entries []Entry
 	aliases map[string][]string // by name; every entry has a key
+	names   map[string]string   // by alias
 	courses map[string]Course   // by name, alias and ICD-10 category
 }
 
 var starter = sync.OnceValue(func() starterList {
-	s := starterList{aliases: map[string][]string{}, courses: map[string]Course{}}
+	s := starterList{aliases: map[string][]string{}, names: map[string]string{}, courses: map[string]Course{}}
 	var course Course
 	for line := range strings.Lines(starterText) {
 		switch f := strings.Fields(line); {
@@ -39,7 +41,7 @@ var starter = sync.OnceValue(func() starterList {
 		default:
 			s.entries, s.aliases[f[1]] = append(s.entries, Entry{f[0], f[1]}), f[2:]
 			for _, name := range f[1:] {
-				s.courses[name] = course
+				s.courses[name], s.names[name] = course, f[1]
 			}
 			if course == Chronic {
 				s.courses[f[0][:3]] = course
@@ -59,3 +61,6 @@ func CourseOf(e Entry) Course {
 	}
 	return starter().courses[e.Code[:min(len(e.Code), 3)]]
 }
+
+// Canonical gives the listed name for an alias, and any other name unchanged.
+func Canonical(name string) string { return cmp.Or(starter().names[name], name) }

@@ -100,18 +100,19 @@ func wide(raw []byte) []byte {
 	return []byte(string(utf16.Decode(units)))
 }
 
-// separator is the one that cuts the lines at the top into most cells. The first lines may be a title.
+// separator is the one that most lines at the top have, and then cuts them into most cells. The first lines may be a title.
 func separator(text string) rune {
 	top, most := strings.SplitN(text, "\n", 11), 0
 	top = top[:min(len(top), 10)]
-	out := ','
+	out, mostLines := ',', 0
 	for _, s := range ",;\t" {
-		n := 0
+		n, lines := 0, 0
 		for _, line := range top {
-			n = max(n, strings.Count(line, string(s)))
+			count := strings.Count(line, string(s))
+			n, lines = max(n, count), lines+min(count, 1)
 		}
-		if n > most {
-			out, most = s, n
+		if lines > mostLines || lines == mostLines && n > most {
+			out, most, mostLines = s, n, lines
 		}
 	}
 	return out
