@@ -17,7 +17,7 @@ type ChartItem struct {
 	At     time.Time // when it happened; in ChartDue, when it is due
 	Title  string    // zh-CN, translated if the words have it
 	Terms  []string  // stand before Detail, each translated: a figure and its unit
-	Detail string    // shown as it is
+	Detail string    // likewise
 	Status string    // zh-CN, a word or two
 	Level  ChartLevel
 	Path   string // of the staff page

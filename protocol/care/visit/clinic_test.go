@@ -180,7 +180,7 @@ func (c *clinic) serve(channel care.Channel, who protocol.Actor) http.HandlerFun
 	sessions := &web.Sessions{Cookie: "staff", Key: seal.Derive([]byte("test"), "sessions"), Rand: rand.Reader, Now: c.Now}
 	host, err := web.New(web.Config{
 		Channel: channel, Engine: site.Engine, Store: site.Model, Roster: c.services, Sessions: sessions,
-		Screens: look.Screens, Words: look.Words, Static: look.Static, DraftDir: c.t.TempDir(),
+		Screens: look.Screens, Words: look.Words, Static: look.Static, DraftDir: c.t.TempDir(), Search: "/identity/find",
 		Wait: time.Minute, Now: c.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(c.t.Output(), nil)),
 		Frame: func(_ *http.Request, _ web.Session, frame *screen.Chrome) {
 			frame.Theme, frame.Place = screen.Xiangyi(), "青石村卫生站"
