@@ -51,7 +51,7 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 			return true, l.mark(ctx, w, delivery.Mark{State: care.DeliveryInDoubt, Reason: doubtWords})
 		}
 		if err != nil {
-			return false, err
+			return l.giveUp(ctx, w, err)
 		}
 		w.asked = true
 		if known {
@@ -66,8 +66,9 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	a, err := letter.Send(ctx)
 	w.spared = errors.Is(err, ErrLater) || errors.Is(err, ErrAway)
 	if err != nil {
-		return false, err
+		return l.giveUp(ctx, w, err)
 	}
+	l.answered++
 	return true, l.settle(ctx, w, letter, state, a)
 }
 

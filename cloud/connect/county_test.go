@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -33,7 +34,11 @@ func visits() care.Service {
 		Kinds: []care.Kind{{KindSpec: protocol.KindSpec{Kind: kindVisit, Class: protocol.ClassPublic, Retention: protocol.RetainOperational}}},
 		Actions: []care.Action{care.Do(care.Action{Name: "visit.set", Roles: []care.Role{care.System}, Purpose: care.ForBooking},
 			func(d *care.Deed, v visit) error {
-				_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kindVisit, ID: v.Name}}, &v)
+				draft := protocol.Draft{Ref: protocol.Ref{Kind: kindVisit, ID: v.Name}}
+				if patient, _, ok := strings.Cut(string(v.Name), "."); ok {
+					draft.Subject = care.ID(patient)
+				}
+				_, err := care.Write(d, draft, &v)
 				return err
 			})},
 	}
@@ -217,6 +222,9 @@ const (
 	dawdles step = "answers after five seconds"
 	dies    step = "the leader dies before it is sent"
 	diesNow step = "the leader dies when it was acted upon"
+
+	garbles     step = "answers something unreadable"
+	unavailable step = "answers that it is down"
 )
 
 func (f *farSide) on(name care.ID, steps ...step) {
@@ -305,6 +313,10 @@ func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 		return connect.Answer{}, connect.ErrLost
 	case putsOff:
 		return connect.Answer{}, connect.ErrLater
+	case garbles:
+		return connect.Answer{}, connect.ErrUnreadable
+	case unavailable:
+		return connect.Answer{}, connect.ErrAway
 	case refuses:
 		return connect.Answer{Refusal: "the slot is taken", Code: "205"}, nil
 	case dawdles:

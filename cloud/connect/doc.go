@@ -11,7 +11,8 @@
 //	the far side cannot be reached      nothing is written; all items wait, longer each time
 //	after "sent", before sending        the next leader asks; never heard of, so it is sent
 //	the answer is lost                  asked; if it acted, its answer is taken and nothing is sent
-//	it answers "not now"                this item waits; the others go on
+//	it answers "not now"                this patient's items wait, in order; the others go on
+//	it keeps failing on one item        parked or in doubt, once it has answered others or its responses are unreadable
 //	it refuses                          parked, with its reason, until a person lets it be tried again
 //	it cannot be asked                  in doubt, until a person says so
 //	our own record makes no message     parked after a few tries

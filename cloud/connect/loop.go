@@ -37,12 +37,15 @@ type Loop struct {
 	saved   protocol.Cursor
 	waiting []*work
 	away    pause
+
+	answered int // items that the external system has accepted or refused
 }
 
 // work is an item under way.
 type work struct {
 	Item
 	pause
+	attempts
 	by     protocol.Position // the Change that brought it up
 	asked  bool
 	spared bool // it was marked as sent, and the far side said that it did nothing
@@ -59,6 +62,8 @@ const (
 	// mostWaiting bounds the items under way; the feed waits beyond it.
 	mostWaiting = 1000
 	batch       = 256
+	// minRead lets new items in even while slow ones are always overdue.
+	minRead = 20 * time.Millisecond
 	// ledgerSaves is in cursors of the ledger, which counts each raft entry as
 	// 1<<16.
 	ledgerSaves = 200 << 16
@@ -94,13 +99,12 @@ func (l *Loop) Run(ctx context.Context) error {
 }
 
 // round attends to everything that is due, and says when the next thing is;
-// zero when nothing waits. What concerns one record goes in order: a
-// cancellation waits for its booking.
+// zero when nothing waits. An item waits for the earlier ones of its queue.
 func (l *Loop) round(ctx context.Context) (due time.Time, err error) {
 	kept := l.waiting[:0]
 	behind := map[protocol.Ref]bool{}
 	for _, w := range l.waiting {
-		if !behind[w.Ref] {
+		if !behind[l.queue(w)] {
 			done, err := l.try(ctx, w)
 			if err != nil {
 				return due, err
@@ -112,7 +116,7 @@ func (l *Loop) round(ctx context.Context) (due time.Time, err error) {
 				due = next
 			}
 		}
-		behind[w.Ref] = true
+		behind[l.queue(w)] = true
 		kept = append(kept, w)
 	}
 	clear(l.waiting[len(kept):])
@@ -134,6 +138,7 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 	if now.Before(w.next) || now.Before(l.away.next) {
 		return false, nil
 	}
+	w.reached = false
 	done, err = l.attend(ctx, w)
 	switch {
 	case err == nil:
@@ -144,6 +149,9 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 		return false, err
 	case errors.Is(err, ErrAway):
 		l.away.fail(l.Now())
+		if w.reached { // it may be unavailable for this item only, so let another go first
+			w.fail(l.away.next)
+		}
 		l.Log.Info("far side is away", "to", l.Connector.Name(), "fails", l.away.fails, "err", err)
 	default:
 		w.fail(l.Now())
@@ -157,7 +165,7 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 func (l *Loop) read(ctx context.Context, due time.Time) error {
 	until, cancel := ctx, context.CancelFunc(func() {})
 	if !due.IsZero() {
-		until, cancel = context.WithTimeout(ctx, due.Sub(l.Now()))
+		until, cancel = context.WithTimeout(ctx, max(due.Sub(l.Now()), minRead))
 	}
 	defer cancel()
 	if len(l.waiting) >= mostWaiting {

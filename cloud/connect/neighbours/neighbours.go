@@ -56,6 +56,9 @@ var self = care.Machine("neighbour")
 // Name implements connect.Connector.
 func (*Connector) Name() string { return "neighbour" }
 
+// Independent implements connect.Independent: one county may be down while another answers.
+func (*Connector) Independent() {}
+
 // Reach implements connect.Connector. Each letter finds out for itself: one county that is away holds up no other.
 func (*Connector) Reach(context.Context) error { return nil }
 

@@ -173,7 +173,7 @@ func TestThePlatformHasLicencesDoctorsAndNotesWithReceipts(t *testing.T) {
 	all := strings.Join(p.heard, " ")
 	var documents, licences int
 	for _, m := range p.filed {
-		if strings.Contains(m, `<high value="20311231"/>`) && strings.Contains(m, `extension="12990101000000019T"`) {
+		if strings.Contains(m, `<high value="20311231235959"/>`) && strings.Contains(m, `extension="12990101000000019T"`) {
 			licences++
 		}
 		if _, rest, found := strings.Cut(m, `originalText value="`); found {

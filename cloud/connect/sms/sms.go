@@ -65,6 +65,9 @@ func New(c Config) *Connector { return &Connector{c} }
 // Name implements connect.Connector.
 func (c *Connector) Name() string { return "sms" }
 
+// Independent implements connect.Independent: an urgent text must not wait for an unanswered reminder.
+func (*Connector) Independent() {}
+
 // Reach implements connect.Connector.
 func (c *Connector) Reach(ctx context.Context) error {
 	if c.Gateway != nil {

@@ -1,4 +1,4 @@
-// Package cda writes shared documents (卫生信息共享文档, WS/T 500-2016), which hospitals and platforms keep as they are: CDA R2
+// Package cda writes shared documents (卫生信息共享文档, WS/T 500 and 483), which hospitals and platforms keep as they are: CDA R2
 // with the national templates. It knows how such a document is built and refuses one that a receiver's schema would refuse;
 // what stands in it is its caller's business.
 //
@@ -22,7 +22,7 @@ type Document struct {
 	Written   time.Time
 	Visit     time.Time
 	VisitID   string // the outpatient number
-	Number    string // of a prescription
+	Number    string // of a prescription or report
 	Patient   Patient
 	Author    Person
 	Reviewer  Person       // who answers for a prescription; empty: the author does
@@ -30,6 +30,7 @@ type Document struct {
 	Sections  []Section
 
 	Authenticators []Authenticator
+	Withdrawn      bool // see Withdraw
 }
 
 // Type is a kind of document.
@@ -39,13 +40,28 @@ type Type struct {
 }
 
 // Outpatient is a visit's record (门（急）诊病历, part 2).
-var Outpatient = Type{"C0002", "门（急）诊病历"}
+var Outpatient = Type{"C0002", "门急诊病历"}
 
 // Prescription is one of western medicines (西药处方, part 4).
 var Prescription = Type{"C0004", "西药处方"}
 
-// template is the last part of the template's identifier: part n of the standard has 20+n.
+// Reports (WS/T 500 parts 6 and 7) and health-record documents (WS/T 483).
+var (
+	ImagingReport     = Type{"C0006", "检查报告"}
+	LabReport         = Type{"C0007", "检验报告"}
+	HypertensionVisit = Type{"HSDB04.01", "高血压患者随访服务"}
+	DiabetesVisit     = Type{"HSDB04.02", "2型糖尿病患者随访服务"}
+	Checkup           = Type{"HSDC00.01", "成人健康体检"}
+	Referral          = Type{"HSDC00.05", "转诊（院）记录"}
+)
+
+var healthRecordParts = map[Type]string{HypertensionVisit: "12", DiabetesVisit: "13", Checkup: "16", Referral: "20"}
+
+// template is the last part of the template's identifier: part n of WS/T 483 has n, of WS/T 500 20+n.
 func (t Type) template() (string, error) {
+	if part := healthRecordParts[t]; part != "" {
+		return part, nil
+	}
 	var n int
 	if _, err := fmt.Sscanf(t.Code, "C%04d", &n); err != nil || n < 1 || n > 53 {
 		return "", fmt.Errorf("cda: %q is no document of WS/T 500", t.Code)
@@ -59,6 +75,8 @@ type Patient struct {
 	Name   string
 	Sex    string // GB/T 2261.1
 	Birth  time.Time
+	ID     string // the county's patient ID
+	Phone  string
 }
 
 // Person is somebody who writes or signs.
@@ -79,6 +97,7 @@ type Entry struct {
 	Value      Value
 	Under      []Entry // what explains it
 	Drug       *Drug   // of a medicine; Value then says the same in words
+	Group      []Entry // makes it an organizer of these, without code or value
 }
 
 // Drug is a medicine as it is taken.
@@ -87,7 +106,8 @@ type Drug struct {
 	Route      Value // of RouteTable
 	Form       Value // of FormTable
 	Dose, Unit string
-	Often      Value // code and name, of no table
+	Often      Value  // code and name, of no table
+	Times, Per string // the same as a rate: "2", "次/日"
 }
 
 // Value is a text, or a code out of a table, an amount, a price, or a yes or no.
@@ -99,7 +119,8 @@ type Value struct {
 	Code  string // with Text as its name
 	Truth *bool
 
-	TruthUnknown bool // a yes-or-no value that is not known
+	TruthUnknown bool   // a yes-or-no value that is not known
+	DataType     string // REAL or TS, of Text
 }
 
 // Table is a set of codes, by the last parts of its identifier.
@@ -111,7 +132,7 @@ var (
 	ICD10      = Table{"2.3.3.11", "诊断代码表（ICD-10）"}
 	RouteTable = Table{"2.3.1.158", "用药途径代码表"}
 	FormTable  = Table{"2.3.1.211", "药物剂型代码表"}
-	sexes      = Table{"2.3.3.4", "生理性别代码表（GB/T 2261.1）"}
+	SexTable   = Table{"2.3.3.4", "生理性别代码表(GB/T 2261.1)"}
 )
 
 // Edition is the number of the version as documents write it.

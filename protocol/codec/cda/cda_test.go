@@ -65,7 +65,7 @@ func TestADocumentStandsInTheOrderOfTheSchema(t *testing.T) {
 	}
 	order, all := read(t, b)
 	const want = "realmCode typeId templateId id code title effectiveTime confidentialityCode languageCode setId versionNumber " +
-		"recordTarget author custodian legalAuthenticator relatedDocument componentOf component"
+		"recordTarget author custodian legalAuthenticator relatedDocument component"
 	if got := strings.Join(order, " "); got != want {
 		t.Errorf("it has\n%s, the schema has\n%s", got, want)
 	}

@@ -21,12 +21,13 @@ func (a *Authenticator) element() *markup.Element {
 	entity, role := markup.New("assignedEntity"), markup.New("code", "displayName", a.Role)
 	organisation := markup.Say("name", a.Organisation)
 	if a.Person.ID != "" {
-		entity.Add(id("1.4", a.Person.ID), role, markup.New("assignedPerson").Add(markup.Say("name", a.Person.Name)))
+		entity.Add(id("1.4", a.Person.ID), role, person(a.Person.Name))
 	} else {
 		// The template nests the institution inside a department, which is left empty.
-		for range 2 {
-			organisation = markup.New("asOrganizationPartOf").Add(markup.New("wholeOrganization").Add(organisation))
+		partOf := func(in ...*markup.Element) *markup.Element {
+			return markup.New("asOrganizationPartOf").Add(markup.New("wholeOrganization").Add(in...))
 		}
+		organisation = partOf(partOf(id("1.5", None), organisation))
 		entity.Add(markup.New("id"), role)
 	}
 	entity.Add(markup.New("representedOrganization").Add(organisation))

@@ -1,6 +1,8 @@
 package cda
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -29,41 +31,13 @@ func (d *Document) Encode() ([]byte, error) {
 		markup.New("effectiveTime", "value", stamp(d.Written)),
 		markup.New("confidentialityCode", "code", "N", "codeSystem", "2.16.840.1.113883.5.25", "codeSystemName", "Confidentiality", "displayName", "正常访问保密级别"),
 		markup.New("languageCode", "code", "zh-CN"),
-		markup.New("setId", "extension", d.Set),
-		markup.New("versionNumber", "value", d.Edition()),
-		d.patient(), d.author(), d.custodian(), d.signer())
-	for i := range d.Authenticators {
-		root.Add(d.Authenticators[i].element())
-	}
-	if d.Replaces != "" {
-		root.Add(markup.New("relatedDocument", "typeCode", "RPLC").Add(markup.New("parentDocument").Add(
-			id("1.1", d.Replaces), markup.New("setId", "extension", d.Set), markup.New("versionNumber", "value", strconv.Itoa(d.Version-1)))))
-	}
-	root.Add(markup.New("componentOf").Add(markup.New("encompassingEncounter").Add(markup.New("effectiveTime", "value", stamp(d.Visit)))))
+	).Add(d.header()...)
 	body := markup.New("structuredBody")
 	for i := range d.Sections {
 		body.Add(markup.New("component").Add(d.Sections[i].element()))
 	}
 	root.Add(markup.New("component").Add(body))
 	return root.Document(), nil
-}
-
-func (d *Document) patient() *markup.Element {
-	p := &d.Patient
-	who := markup.New("patient", "classCode", "PSN", "determinerCode", "INSTANCE")
-	if p.Number != "" {
-		who.Add(id("1.3", p.Number))
-	}
-	who.Add(markup.Say("name", p.Name), coded("administrativeGenderCode", sexes, p.Sex, ""))
-	if !p.Birth.IsZero() {
-		n, unit := age(p.Birth, d.Visit)
-		who.Add(markup.New("birthTime", "value", p.Birth.Format("20060102")), markup.New("age", "value", strconv.Itoa(n), "unit", unit))
-	}
-	role := markup.New("patientRole", "classCode", "PAT").Add(id("1.11", d.VisitID))
-	if d.Number != "" {
-		role.Add(id("1.20", d.Number))
-	}
-	return markup.New("recordTarget", "typeCode", "RCT", "contextControlCode", "OP").Add(role.Add(who))
 }
 
 // age is in years, for the smallest in months, and then in days.
@@ -79,26 +53,6 @@ func age(birth, at time.Time) (int, string) {
 		return months, "月"
 	}
 	return max(0, int(at.Sub(birth).Hours()/24)), "天"
-}
-
-func (d *Document) author() *markup.Element {
-	return markup.New("author", "typeCode", "AUT", "contextControlCode", "OP").Add(markup.New("time", "value", stamp(d.Written)),
-		markup.New("assignedAuthor", "classCode", "ASSIGNED").Add(id("1.7", d.Author.ID), markup.New("assignedPerson").Add(markup.Say("name", d.Author.Name))))
-}
-
-func (d *Document) custodian() *markup.Element {
-	return markup.New("custodian", "typeCode", "CST").Add(markup.New("assignedCustodian", "classCode", "ASSIGNED").Add(
-		markup.New("representedCustodianOrganization", "classCode", "ORG", "determinerCode", "INSTANCE").Add(id("1.5", d.Custodian.Code), markup.Say("name", d.Custodian.Name))))
-}
-
-// signer is who answers for what it says: the doctor, for a prescription the pharmacist who reviewed it.
-func (d *Document) signer() *markup.Element {
-	who, as := &d.Author, "责任医生"
-	if d.Reviewer.ID != "" {
-		who, as = &d.Reviewer, "处方审核药剂师"
-	}
-	return markup.New("legalAuthenticator").Add(markup.New("time", "value", stamp(d.Written)), markup.New("signatureCode"),
-		markup.New("assignedEntity").Add(id("1.4", who.ID), markup.New("code", "displayName", as), markup.New("assignedPerson").Add(markup.Say("name", who.Name))))
 }
 
 func (s *Section) element() *markup.Element {
@@ -117,6 +71,13 @@ func (e *Entry) element() *markup.Element {
 	if e.Drug != nil {
 		return e.medicine()
 	}
+	if len(e.Group) > 0 {
+		out := markup.New("organizer", "classCode", "CLUSTER", "moodCode", "EVN").Add(markup.New("statusCode"))
+		for i := range e.Group {
+			out.Add(markup.New("component").Add(e.Group[i].element()))
+		}
+		return out
+	}
 	out := markup.New("observation", "classCode", "OBS", "moodCode", "EVN").Add(
 		markup.New("code", "code", e.Code, "displayName", e.Name, "codeSystem", arc+"2.2.1", "codeSystemName", "卫生信息数据元目录"), e.Value.element())
 	for i := range e.Under {
@@ -128,13 +89,17 @@ func (e *Entry) element() *markup.Element {
 // medicine is how one is taken, in the order of the schema.
 func (e *Entry) medicine() *markup.Element {
 	d := e.Drug
+	rate := markup.New("rateQuantity", "value", d.Times, "unit", d.Per)
+	if d.Times == "" {
+		rate.Add(markup.New("translation", "code", d.Often.Code, "displayName", d.Often.Text))
+	}
 	out := markup.New("substanceAdministration", "classCode", "SBADM", "moodCode", "EVN").Add(markup.New("text"),
 		coded("routeCode", d.Route.Table, d.Route.Code, d.Route.Text), markup.New("doseQuantity", "value", d.Dose, "unit", d.Unit),
-		markup.New("rateQuantity").Add(markup.New("translation", "code", d.Often.Code, "displayName", d.Often.Text)),
-		coded("administrationUnitCode", d.Form.Table, d.Form.Code, d.Form.Text),
+		rate, coded("administrationUnitCode", d.Form.Table, d.Form.Code, d.Form.Text),
 		markup.New("consumable").Add(markup.New("manufacturedProduct").Add(markup.New("manufacturedLabeledDrug").Add(markup.New("code"), markup.Say("name", d.Name)))))
-	for i := range e.Under {
-		out.Add(markup.New("entryRelationship", "typeCode", "COMP").Add(e.Under[i].element()))
+	// The rate cannot say "at bedtime" or for how many days.
+	for _, under := range append(slices.Clone(e.Under), Remark("用法", cmp.Or(e.Value.Text, d.Often.Text))) {
+		out.Add(markup.New("entryRelationship", "typeCode", "COMP").Add(under.element()))
 	}
 	return out
 }
@@ -143,6 +108,8 @@ func (v *Value) element() *markup.Element {
 	switch {
 	case v.Unit != "":
 		return markup.New("value", "xsi:type", "PQ", "value", v.Text, "unit", v.Unit)
+	case v.DataType != "":
+		return markup.New("value", "xsi:type", v.DataType, "value", v.Text)
 	case v.Yuan:
 		return markup.New("value", "xsi:type", "MO", "value", v.Text, "currency", "元")
 	case v.TruthUnknown:
@@ -156,11 +123,14 @@ func (v *Value) element() *markup.Element {
 }
 
 func id(root, extension string) *markup.Element {
+	if extension == "" {
+		return markup.New("id", "root", arc+root, "nullFlavor", "UNK")
+	}
 	return markup.New("id", "root", arc+root, "extension", extension)
 }
 
 func coded(name string, t Table, code, text string) *markup.Element {
-	return markup.New(name, "code", code, "codeSystem", arc+t.OID, "codeSystemName", t.Name, "displayName", text)
+	return markup.New(name, "code", code, "codeSystem", arc+t.OID, "codeSystemName", t.Name, "displayName", cmp.Or(t.Display(code), text))
 }
 
 // zone is where all who read these documents are.

@@ -44,7 +44,7 @@ func TestADocumentThatNoPlatformTakesIsNotSent(t *testing.T) {
 
 func TestWhoseLicenceEndedIsNotActive(t *testing.T) {
 	over := string(envelope.Institution(hip.Institution{Code: "12990101000000019T", Name: "示范县人民医院", Until: time.Date(2029, 12, 31, 0, 0, 0, 0, time.UTC)}).Body)
-	for _, says := range []string{`<interactionId root="2.16.156.10011.2.5.1.2" extension="PRPM_IN401030UV01"/>`, `<statusCode code="suspended"/>`, `<high value="20291231"/>`, `<creationTime value="20300107090000"/>`} {
+	for _, says := range []string{`<interactionId root="2.16.156.10011.2.5.1.2" extension="PRPM_IN401030UV01"/>`, `<statusCode code="suspended"/>`, `<high value="20291231235959"/>`, `<creationTime value="20300107090000"/>`} {
 		if !strings.Contains(over, says) {
 			t.Errorf("it does not say %s", says)
 		}

@@ -1,5 +1,5 @@
 // Package markup writes XML by hand: elements in the order in which they are added, for receivers whose schemas take no other. It
-// knows no names and reads nothing.
+// reads XML into the same tree.
 package markup
 
 import (

@@ -1,0 +1,158 @@
+package cda
+
+import (
+	"cmp"
+	"strconv"
+
+	"xiangyi/protocol/codec/markup"
+)
+
+// header writes the participants and context, which each part of WS/T 500 constrains differently.
+func (d *Document) header() []*markup.Element {
+	set, version := markup.New("setId"), markup.New("versionNumber")
+	parent := []*markup.Element{markup.New("id"), set, version}
+	if d.Replaces != "" { // the templates leave all of these empty in an original
+		set, version = markup.New("setId", "extension", d.Set), markup.New("versionNumber", "value", d.Edition())
+		parent = []*markup.Element{id("1.1", d.Replaces), set, markup.New("versionNumber")}
+	}
+	out := []*markup.Element{set, version, d.patient(), d.author(), d.custodian()}
+	if d.Type != Consultation {
+		out = append(out, d.signer())
+	}
+	for i := range d.Authenticators {
+		out = append(out, d.Authenticators[i].element())
+	}
+	if role := unrecordedRoles[d.Type]; role != "" && len(d.Authenticators) == 0 {
+		out = append(out, signature("authenticator", role, None, person(None)))
+	}
+	if d.isReport() {
+		out = append(out, d.requester())
+	}
+	out = append(out, markup.New("relatedDocument", "typeCode", "RPLC").Add(markup.New("parentDocument").Add(parent...)))
+	if d.Type != Outpatient && d.Type != Prescription {
+		out = append(out, d.encounter())
+	}
+	return out
+}
+
+// unrecordedRoles are mandatory participants who are not known when the document is written.
+var unrecordedRoles = map[Type]string{Prescription: "处方调配药剂师", LabReport: "检验技师", ImagingReport: "检查技师"}
+
+func (d *Document) isReport() bool { return d.Type == LabReport || d.Type == ImagingReport }
+
+func (d *Document) patient() *markup.Element {
+	p := &d.Patient
+	who := entity("patient", "PSN").Add(id("1.3", p.Number), markup.Say("name", p.Name),
+		coded("administrativeGenderCode", SexTable, cmp.Or(p.Sex, "0"), ""))
+	if !p.Birth.IsZero() {
+		born := p.Birth.Format("20060102")
+		if d.Type == Consultation {
+			born += "000000"
+		}
+		if d.Type != Prescription && !d.isReport() {
+			who.Add(markup.New("birthTime", "value", born))
+		}
+		n, unit := age(p.Birth, d.Visit)
+		if unit == "月" && d.isReport() { // their templates have no months
+			n, unit = int(d.Visit.Sub(p.Birth).Hours()/24), "天"
+		}
+		who.Add(markup.New("age", "value", strconv.Itoa(n), "unit", unit))
+	}
+	role := markup.New("patientRole", "classCode", "PAT").Add(id("1.11", cmp.Or(d.VisitID, None)))
+	if d.Number != "" {
+		role.Add(id(cmp.Or(map[Type]string{Prescription: "1.20", LabReport: "1.33"}[d.Type], "1.32"), d.Number))
+	}
+	if p.ID != "" {
+		role.Add(id("2.5.1.4", p.ID))
+	}
+	if d.isReport() {
+		role.Add(markup.New("patientType").Add(coded("patienttypeCode", Table{"2.3.1.271", "患者类型代码"}, "9", "其他")),
+			markup.New("telecom", "value", cmp.Or(p.Phone, None)))
+	}
+	role.Add(who)
+	if d.Type == Outpatient || d.Type == Prescription {
+		role.Add(d.department("providerOrganization", markup.New("id", "root", arc+"1.26")))
+	}
+	return markup.New("recordTarget", "typeCode", "RCT", "contextControlCode", "OP").Add(role)
+}
+
+// department places an unnamed department in the custodian.
+func (d *Document) department(element string, identifier *markup.Element) *markup.Element {
+	return markup.New(element).Add(identifier, markup.Say("name", None),
+		markup.New("asOrganizationPartOf").Add(markup.New("wholeOrganization").Add(d.Custodian.elements()...)))
+}
+
+func (o Organisation) elements() []*markup.Element {
+	return []*markup.Element{id("1.5", o.Code), markup.Say("name", o.Name)}
+}
+
+func (d *Document) author() *markup.Element {
+	at := stamp(d.Written)
+	switch d.Type {
+	case Outpatient: // which has no other place for the time of the visit
+		at = stamp(d.Visit)
+	case Prescription:
+		at = stamp(d.Visit)[:8]
+	}
+	return markup.New("author", "typeCode", "AUT", "contextControlCode", "OP").Add(markup.New("time", "value", at),
+		markup.New("assignedAuthor", "classCode", "ASSIGNED").Add(id("1.7", d.Author.ID),
+			markup.New("assignedPerson").Add(markup.Say("name", d.Author.Name))))
+}
+
+func (d *Document) custodian() *markup.Element {
+	return markup.New("custodian", "typeCode", "CST").Add(markup.New("assignedCustodian", "classCode", "ASSIGNED").Add(
+		entity("representedCustodianOrganization", "ORG").Add(d.Custodian.elements()...)))
+}
+
+// signer is the responsible doctor or, of a prescription, the pharmacist who reviewed it.
+func (d *Document) signer() *markup.Element {
+	who, role := cmp.Or(d.Reviewer, d.Author), "责任医生"
+	named := person(who.Name)
+	switch {
+	case d.Type == Outpatient:
+		named = markup.New("assignedPerson").Add(markup.Say("name", who.Name))
+	case d.isReport():
+		role = "审核医师"
+	case d.Reviewer.ID != "":
+		role = "处方审核药剂师"
+	}
+	return signature("legalAuthenticator", role, who.ID, named)
+}
+
+func signature(element, role, staff string, named *markup.Element) *markup.Element {
+	return markup.New(element).Add(markup.New("time"), markup.New("signatureCode"),
+		markup.New("assignedEntity").Add(id("1.4", staff), markup.New("code", "displayName", role), named))
+}
+
+func (d *Document) requester() *markup.Element {
+	return markup.New("participant", "typeCode", "PRF").Add(markup.New("time", "value", stamp(d.Visit)),
+		markup.New("associatedEntity", "classCode", "ASSIGNED").Add(d.department("scopingOrganization", id("1.26", None))))
+}
+
+// encounter has the inpatient chain of bed, room, department and ward that WS/T 500 demands of outpatients too.
+func (d *Document) encounter() *markup.Element {
+	out := markup.New("encompassingEncounter").Add(markup.New("effectiveTime", "value", stamp(d.Visit)))
+	if d.isReport() || d.Type == Consultation {
+		partOf := func(in ...*markup.Element) *markup.Element {
+			return markup.New("asOrganizationPartOf", "classCode", "PART").Add(entity("wholeOrganization", "ORG").Add(in...))
+		}
+		place := partOf(d.Custodian.elements()...)
+		for i, root := range []string{"1.27", "1.26", "1.21", "1.22"} {
+			if i < 2 || d.Type == Consultation {
+				place = partOf(id(root, None), markup.Say("name", None), place)
+			} else {
+				place = partOf(id(root, None), place)
+			}
+		}
+		out.Add(markup.New("location").Add(markup.New("healthCareFacility").Add(markup.New("serviceProviderOrganization").Add(place))))
+	}
+	return markup.New("componentOf").Add(out)
+}
+
+func entity(name, class string) *markup.Element {
+	return markup.New(name, "classCode", class, "determinerCode", "INSTANCE")
+}
+
+func person(name string) *markup.Element {
+	return entity("assignedPerson", "PSN").Add(markup.Say("name", name))
+}
