@@ -52,6 +52,7 @@ type Config struct {
 	Lectures   LectureConfig
 	Hospital   HospitalConfig
 	Platform   platform.Config // the province's; no URL: none. Organisation and Now are the node's
+	Platforms  []platform.Config
 	LLM        LLMConfig
 	Payment    PaymentConfig
 	Calls      relay.Options

@@ -157,7 +157,7 @@ func (n *Node) doubt(ctx context.Context, p protocol.Position) (bool, error) {
 // joined puts on record with whom this county's configuration joins it, so that the pages can say how it stands
 // with each.
 func (n *Node) joined(ctx context.Context, loops []*connect.Loop) {
-	in := delivery.Joined{To: []care.ID{}}
+	in := delivery.Joined{To: []care.ID{}, Titles: n.platformTitles()}
 	for _, l := range loops {
 		if l.Partner != "" {
 			in.To = append(in.To, l.Partner)
@@ -189,10 +189,8 @@ func (n *Node) loops() []*connect.Loop {
 	if n.Neighbours.Name != "" {
 		add(neighbours.New(n.neighbours()), "")
 	}
-	if n.Platform.URL != "" {
-		to := n.Platform
-		to.Organisation, to.Now = n.Hospital.Organisation, n.Now
-		add(platform.New(to), care.Platform)
+	for _, to := range n.platforms() {
+		add(platform.New(to), to.Partner())
 	}
 	if n.SMS != nil {
 		add(sms.New(sms.Config{Gateway: n.SMS}), care.Messenger)

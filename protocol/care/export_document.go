@@ -15,7 +15,7 @@ func SharedDocument(r protocol.Reader, person, author ID, keepers ...ID) (out cd
 	if err != nil {
 		return out, err
 	}
-	out.Patient = cda.Patient{Name: who.Name, Sex: who.Sex}
+	out.Patient = cda.Patient{ID: string(person), Name: who.Name, Sex: who.Sex, Phone: who.Phone}
 	if who.Document.Type == DocumentCard {
 		out.Patient.Number = who.Document.Number
 	}
@@ -39,6 +39,9 @@ func SharedDocument(r protocol.Reader, person, author ID, keepers ...ID) (out cd
 
 // SharedPerson is a member of staff as such a document names them.
 func SharedPerson(r protocol.Reader, id ID) (cda.Person, error) {
+	if id == "" {
+		return cda.Person{}, nil
+	}
 	s, _, err := Read[StaffMember](r, StaffRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return cda.Person{ID: string(id), Name: string(id)}, nil

@@ -1,56 +1,74 @@
 package platform
 
 import (
-	"bytes"
+	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"io"
-	"net"
 	"net/http"
-	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/internal/soapcall"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/codec/hip"
 )
 
-// Config of the join.
+// Config describes one platform.
 type Config struct {
-	URL      string            // of its HIPService
+	URL      string
 	Sender   string            // our system's number there
 	Receiver string            // the platform's own
-	Road     http.RoundTripper // nil: the machine's
+	Road     http.RoundTripper // nil: the default transport
 	Now      func() time.Time
 
 	Organisation care.ID // the county's hospital: it answers for stations without a code of their own
+
+	ID      string        // tells several platforms apart; one may have none
+	Title   string        // as staff see it
+	Timeout time.Duration // for one response; zero is 30 s
+	Mapping *Mapping      // nil is the zero Mapping
+}
+
+// Partner names the platform in receipts and in the register of recipients.
+func (c Config) Partner() care.ID {
+	if c.ID == "" {
+		return care.Platform
+	}
+	return care.Platform + "." + care.ID(c.ID)
 }
 
 // Platform implements connect.Connector.
 type Platform struct {
 	Config
-	road http.Client
+	client   *soapcall.Client
+	standard standard
+	// partial holds the accepted messages of letters that have more to send.
+	partial map[string]bool
 }
 
-// New makes the connector. It calls when there is something to say.
+// New makes the connector. It connects when there is something to send.
 func New(c Config) *Platform {
-	return &Platform{c, http.Client{Transport: c.Road, Timeout: 30 * time.Second}}
+	c.Mapping = cmp.Or(c.Mapping, &Mapping{})
+	p := &Platform{Config: c, client: soapcall.New(c.Road, c.Timeout, &c.Mapping.SOAP), partial: map[string]bool{}}
+	p.standard = wst846{p}
+	if c.Mapping.Standard == WST790 {
+		p.standard = newWST790(p)
+	}
+	return p
 }
 
 // Name implements connect.Connector.
-func (*Platform) Name() string { return string(care.Platform) }
+func (p *Platform) Name() string { return string(p.Partner()) }
 
-// told are the kinds that it hears of.
-var told = []protocol.Kind{care.KindOrganisation, care.KindStaff, care.KindDossier, record.Kind}
+var registryKinds = []protocol.Kind{care.KindOrganisation, care.KindStaff, care.KindDossier, care.KindResident, care.KindSame}
 
-// Wants implements connect.Connector. What is specially protected stays in the county.
+// Wants implements connect.Connector. Specially protected records stay in the county.
 func (*Platform) Wants(c *protocol.Change) (out []int) {
 	for n := range c.Writes {
-		if w := &c.Writes[n]; slices.Contains(told, w.Ref.Kind) && w.Class != protocol.ClassSensitive {
+		w := &c.Writes[n]
+		if (slices.Contains(registryKinds, w.Ref.Kind) || sourceOf(w.Ref.Kind) != nil) && w.Class != protocol.ClassSensitive {
 			out = append(out, n)
 		}
 	}
@@ -58,73 +76,93 @@ func (*Platform) Wants(c *protocol.Change) (out []int) {
 }
 
 // Reach implements connect.Connector.
-func (p *Platform) Reach(ctx context.Context) error {
-	at, err := url.Parse(p.URL)
-	if err != nil {
-		return fmt.Errorf("platform: %w", err)
-	}
-	port := at.Port()
-	if port == "" {
-		port = at.Scheme
-	}
-	ctx, done := context.WithTimeout(ctx, 5*time.Second)
-	defer done()
-	conn, err := new(net.Dialer).DialContext(ctx, "tcp", net.JoinHostPort(at.Hostname(), port))
-	if err != nil {
-		return fmt.Errorf("call platform: %w", err)
-	}
-	return conn.Close()
-}
+func (p *Platform) Reach(ctx context.Context) error { return soapcall.Reach(ctx, p.URL) }
 
 // Close implements connect.Connector.
-func (p *Platform) Close() { p.road.CloseIdleConnections() }
+func (p *Platform) Close() { p.client.Close() }
 
-// letter is one request.
-type letter struct {
-	p       *Platform
+// Letter implements connect.Connector.
+func (p *Platform) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
+	compose := p.registration
+	if sourceOf(it.Ref.Kind) != nil {
+		compose = p.documents
+	}
+	messages, err := compose(r, it)
+	if err != nil || len(messages) == 0 {
+		return nil, err
+	}
+	for _, m := range messages {
+		if m.request, err = p.standard.write(p.envelope(m), m.subject); err != nil {
+			return nil, err
+		}
+	}
+	return &letter{p, messages}, nil
+}
+
+func (p *Platform) envelope(m *message) hip.Envelope {
+	return hip.Envelope{
+		ID: m.id, At: p.Now(), Sender: p.Sender, Receiver: p.Receiver,
+		Namespace: p.Mapping.SOAP.MessageNamespace, Update: m.update,
+	}
+}
+
+type message struct {
+	id      string
+	subject any // hip.Institution, hip.Provider, *hip.Patient, merge or file
+	update  bool
 	request hip.Request
 }
 
-// Repeatable implements connect.Letter. It could be, but then nobody would see that it arrived.
+// letter is what one revision sends: one message, or two for a follow-up of two conditions.
+type letter struct {
+	p        *Platform
+	messages []*message
+}
+
+// Repeatable implements connect.Letter. Every upload needs a receipt.
 func (*letter) Repeatable() bool { return false }
 
-// Ask implements connect.Letter: the same numbers again are the same registration, so there is nothing to ask.
-func (*letter) Ask(context.Context) (connect.Answer, bool, error) {
+// Ask implements connect.Letter. A registry recognises a repeat by its identifiers, unless the Mapping denies that.
+func (l *letter) Ask(context.Context) (connect.Answer, bool, error) {
+	if l.p.Mapping.NoRepeat {
+		return connect.Answer{}, false, connect.ErrCannotAsk
+	}
 	return connect.Answer{}, false, nil
 }
 
 // Settle implements connect.Letter.
 func (*letter) Settle(context.Context, connect.Answer) error { return nil }
 
-// mostAnswer bounds what a platform says.
-const mostAnswer = 1 << 20
-
 // Send implements connect.Letter.
-func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
-	ask, err := http.NewRequestWithContext(ctx, http.MethodPost, l.p.URL, bytes.NewReader(l.request.SOAP()))
-	if err != nil {
-		return connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrAway, err)
+func (l *letter) Send(ctx context.Context) (a connect.Answer, err error) {
+	for _, m := range l.messages {
+		if l.p.partial[m.id] {
+			continue
+		}
+		if a, err = l.p.send(ctx, m); err != nil || !a.Accepted() {
+			return a, err
+		}
+		l.p.partial[m.id] = true
 	}
-	ask.Header.Set("Content-Type", hip.ContentType)
-	r, err := l.p.road.Do(ask)
-	if err != nil {
-		return connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrLost, err)
+	for _, m := range l.messages {
+		delete(l.p.partial, m.id)
 	}
-	defer func() { _ = r.Body.Close() }()
-	body, err := io.ReadAll(io.LimitReader(r.Body, mostAnswer))
-	if err != nil {
-		return connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrLost, err)
+	return a, nil
+}
+
+// send takes "I have this already" as the receipt of a document, and as the cue to update a registration.
+func (p *Platform) send(ctx context.Context, m *message) (connect.Answer, error) {
+	a, err := p.standard.post(ctx, m.id, m.request)
+	if err != nil || m.update || p.Mapping.Duplicate == "" || !strings.Contains(a.Refusal, p.Mapping.Duplicate) {
+		return a, err
 	}
-	a, err := hip.ReadAnswer(body)
-	switch {
-	case errors.Is(err, hip.ErrNoAnswer) && r.StatusCode != http.StatusOK:
-		return connect.Answer{}, fmt.Errorf("%w: platform answers %d", connect.ErrAway, r.StatusCode) // it does not know us, or is being mended
-	case err != nil:
-		return connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrLater, err)
-	case a.Accepted:
+	switch m.subject.(type) {
+	case file, merge:
 		return connect.Answer{}, nil
-	case a.Text == "":
-		a.Text = "平台没有说明原因"
 	}
-	return connect.Answer{Refusal: a.Text, Code: "AE"}, nil
+	update := &message{id: m.id + "-u", subject: m.subject, update: true}
+	if update.request, err = p.standard.write(p.envelope(update), m.subject); err != nil {
+		return a, err
+	}
+	return p.send(ctx, update)
 }

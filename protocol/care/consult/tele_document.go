@@ -34,7 +34,48 @@ func minutesFileView(chart Chart) care.View {
 	})
 }
 
-func (c *Case) minutesDocument(l *care.Look, chart Chart) (doc cda.Document, err error) {
+// SharedAt gives the consultation record for a revision of a teleconsultation whose opinion is signed.
+func (chart Chart) SharedAt(r protocol.Reader, at *protocol.Head, _ care.ID) ([]cda.Document, error) {
+	var c Case
+	if err := protocol.Decode(at.Value, &c); err != nil || cmp.Or(c.needType(Teleconsult), c.needOpinion()) != nil {
+		return nil, err
+	}
+	for _, kind := range []protocol.Kind{KindInvitation, KindOpinion} {
+		if rec, err := r.Get(c.part(kind)); err != nil || care.Protected(rec.Head()) {
+			return nil, err
+		}
+	}
+	d, err := c.minutesDocument(r, chart)
+	return []cda.Document{d}, err
+}
+
+// attachedResults lists the reports and readings of a case, without those that are specially protected.
+func (c *Case) attachedResults(r protocol.Reader, chart Chart) (lines []string, err error) {
+	entries, err := c.entries(r)
+	for _, e := range entries {
+		about := e.Value.About
+		if about.Kind != reportKind && about.Kind != readingKind || care.Protected(e.Head()) {
+			continue
+		}
+		rec, err := r.Get(about)
+		if _, refused := protocol.AsRefusal(err); refused || errors.Is(err, protocol.ErrNotFound) {
+			continue
+		}
+		var x *care.Excerpt
+		if err == nil && !care.Protected(rec.Head()) {
+			x, err = c.ownExcerpt(r, chart, about)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if x != nil {
+			lines = append(lines, excerptLine(x))
+		}
+	}
+	return lines, err
+}
+
+func (c *Case) minutesDocument(l protocol.Reader, chart Chart) (doc cda.Document, err error) {
 	v, _, readErr := care.Read[Invitation](l, c.part(KindInvitation))
 	o, rec, err := care.Read[Opinion](l, c.part(KindOpinion))
 	if err := cmp.Or(readErr, err); err != nil {
@@ -52,21 +93,13 @@ func (c *Case) minutesDocument(l *care.Look, chart Chart) (doc cda.Document, err
 		{Role: "会诊申请医疗机构", Organisation: v.Inviting, At: c.At},
 		{Role: "会诊所在机构", Organisation: v.Invited, At: c.Signed},
 	}
-	items, err := c.timeline(l, chart)
-	var results []string
-	for i := range items {
-		if x := items[i].Excerpt; x != nil {
-			results = append(results, excerptLine(x))
-		}
-	}
+	results, err := c.attachedResults(l, chart)
 	doc.Sections = minutesSections(&v, &o, strings.Join(results, "\n"))
 	return doc, cmp.Or(readErr, err)
 }
 
 func minutesSections(v *Invitation, o *Opinion, results string) []cda.Section {
-	text := func(code, name, text string) cda.Entry {
-		return cda.Entry{Code: code, Name: name, Value: cda.Value{Text: text}}
-	}
+	text := cda.Text
 	section := func(code, name string, entries ...cda.Entry) cda.Section {
 		return cda.Section{Code: code, Name: name, Entries: entries}
 	}

@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"maps"
 	"slices"
 
 	"xiangyi/protocol"
@@ -17,8 +18,10 @@ var joinedRef = protocol.Ref{Kind: KindJoined, ID: "county"}
 
 // Joined is the input of delivery.join, and what is kept of it.
 type Joined struct {
-	To   []care.ID     `json:"to"`
-	Rest protocol.Rest `json:",unknown"`
+	To []care.ID `json:"to"`
+	// Titles names the regional platforms. One that is no longer joined stays, for its receipts and disclosures.
+	Titles map[care.ID]string `json:"titles,omitempty"`
+	Rest   protocol.Rest      `json:",unknown"`
 }
 
 func join() care.Action {
@@ -27,7 +30,10 @@ func join() care.Action {
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Joined) error {
 		was, err := care.ReadOrNone[Joined](d, joinedRef)
-		if err != nil || slices.Equal(was.To, in.To) {
+		titles := map[care.ID]string{}
+		maps.Copy(titles, was.Titles)
+		maps.Copy(titles, in.Titles)
+		if in.Titles = titles; err != nil || slices.Equal(was.To, in.To) && maps.Equal(was.Titles, titles) {
 			return err
 		}
 		_, err = care.Write(d, protocol.Draft{Ref: joinedRef}, &in)
@@ -35,10 +41,24 @@ func join() care.Action {
 	})
 }
 
+// systems lists the external systems whose deliveries are shown.
+func systems(r protocol.Reader) ([]system, error) {
+	j, err := care.ReadOrNone[Joined](r, joinedRef)
+	return j.systems(), err
+}
+
+func (j *Joined) systems() []system {
+	all := slices.DeleteFunc(slices.Clone(farSides), func(s system) bool { return j.Titles[s.name] != "" })
+	for _, name := range slices.Sorted(maps.Keys(j.Titles)) {
+		all = append(all, system{name, j.Titles[name]})
+	}
+	return all
+}
+
 // partners are those far sides.
 func partners(r protocol.Reader) (out []care.Partner, err error) {
 	now, err := care.ReadOrNone[Joined](r, joinedRef)
-	for _, far := range farSides {
+	for _, far := range now.systems() {
 		if slices.Contains(now.To, far.name) {
 			out = append(out, care.Partner{Name: far.name, Title: far.title})
 		}

@@ -16,7 +16,11 @@ type Late struct {
 
 // Oldest lists them, at most one for each far side and state: for who looks after the county.
 func Oldest(r protocol.Reader) (out []Late, err error) {
-	for _, side := range farSides {
+	all, err := systems(r)
+	if err != nil {
+		return nil, err
+	}
+	for _, side := range all {
 		for _, o := range open {
 			if o.state == Accepted {
 				continue // a phone that is switched off is not an outage

@@ -10,7 +10,11 @@ import (
 // shares lists what far sides took.
 func shares(r protocol.Reader, from, to time.Time) ([]care.Share, error) {
 	var out []care.Share
-	for _, far := range farSides {
+	all, err := systems(r)
+	if err != nil {
+		return nil, err
+	}
+	for _, far := range all {
 		found, err := disclosed(r, far.name, from, to)
 		if err != nil {
 			return nil, err
@@ -20,7 +24,9 @@ func shares(r protocol.Reader, from, to time.Time) ([]care.Share, error) {
 			switch v.About.Kind {
 			case care.KindNotice:
 				purpose = care.ForNotice
-			case "visit-note":
+			case care.KindResident, care.KindSame:
+				purpose = care.ForIdentity
+			case "visit-note", "drug-review", "drug-stop", "report", "consult-case", "transfer", "chronic-visit":
 				purpose = care.ForCare
 			case care.KindOrganisation, care.KindStaff, care.KindDossier:
 				continue // nobody's data who is treated here

@@ -18,11 +18,13 @@ type OpenPage struct {
 // Stopped is a far side that is told nothing now, and why: what is for it waits.
 type Stopped struct{ To, Why string }
 
-// farSides are those whose deliveries are listed, in this order.
-var farSides = []struct {
+type system struct {
 	name  care.ID
 	title string
-}{{care.Hospital, "县医院"}, {care.HospitalRecords, "县医院病历"}, {care.Platform, "省平台"}, {care.Messenger, "短信"}, {"neighbour", "外县"}}
+}
+
+// farSides are those whose deliveries are listed, in this order.
+var farSides = []system{{care.Hospital, "县医院"}, {care.HospitalRecords, "县医院病历"}, {care.Platform, "省平台"}, {care.Messenger, "短信"}, {"neighbour", "外县"}}
 
 // open states, in the order in which they are listed.
 var open = []struct {
@@ -38,7 +40,9 @@ var open = []struct {
 }
 
 // matters are the words for what deliveries are about.
-var matters = map[protocol.Kind]string{"appointment": "预约||matter", "slot": "号源||matter", care.KindNotice: "通知||matter", "away-visit": "在外县的就诊", "visit-note": "门诊病历", care.KindOrganisation: "机构信息", care.KindStaff: "医生信息", care.KindDossier: "执业证件"}
+var matters = map[protocol.Kind]string{"appointment": "预约||matter", "slot": "号源||matter", care.KindNotice: "通知||matter", "away-visit": "在外县的就诊", "visit-note": "门诊病历", care.KindOrganisation: "机构信息", care.KindStaff: "医生信息", care.KindDossier: "执业证件",
+	care.KindResident: "居民登记||upload", care.KindSame: "档案合并||upload", "drug-review": "处方||upload", "drug-stop": "处方作废||upload",
+	"report": "报告||upload", "consult-case": "会诊记录||upload", "transfer": "转诊记录||upload", "chronic-visit": "随访记录||upload"}
 
 // mostOpen bounds the rows of one far side and state.
 const mostOpen = 200
@@ -52,8 +56,12 @@ func waits(l *care.Look) ([]care.Count, error) {
 	if !slices.Contains(lookers, l.Actor.Role) || l.Site() != protocol.County {
 		return nil, nil
 	}
+	all, err := systems(l)
+	if err != nil {
+		return nil, err
+	}
 	for n := range open {
-		for _, to := range farSides {
+		for _, to := range all {
 			if !open[n].again {
 				continue // it is on its way
 			}
@@ -81,9 +89,13 @@ func undelivered() care.View {
 			Columns: []screen.Column{{Label: "时间"}, {Label: "送往"}, {Label: "事项"}, {Label: "传送状态"}, {Label: "原因"},
 				{Label: "次数", Numeric: true}, {Label: "再送", Hidden: true}},
 		}}
+		all, err := systems(l)
+		if err != nil {
+			return OpenPage{}, err
+		}
 		may := mayRetry(l.Actor.Role)
 		for n := range open {
-			for _, to := range farSides {
+			for _, to := range all {
 				found, err := care.Collect[care.Delivery](l, protocol.Query{Kind: care.KindDelivery, Index: "state",
 					Match: []string{string(to.name), string(open[n].state)}, Limit: mostOpen})
 				if err != nil {

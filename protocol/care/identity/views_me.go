@@ -30,7 +30,7 @@ func me() care.View {
 		if err != nil {
 			return Me{}, err
 		}
-		out := Me{Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere, To: "县医院"}}
+		out := Me{Receipt: screen.Receipt{Level: screen.Level(level) + screen.SavedHere}}
 		out.Facts.Rows = []screen.SummaryRow{
 			{Key: "姓名", Value: p.Name},
 			{Key: "证件号码", Value: documentMasked(&p)},

@@ -68,7 +68,7 @@ func personView() care.View {
 		if err != nil {
 			return out, err
 		}
-		out.Receipt = screen.Receipt{Level: screen.Level(level) + screen.SavedHere, To: "县医院"}
+		out.Receipt = screen.Receipt{Level: screen.Level(level) + screen.SavedHere}
 		out.Links = recordLinks(l, in.Person)
 		if out.Chart, err = chartOf(l, in, p.Died == ""); err != nil {
 			return out, err

@@ -16,6 +16,30 @@ func Shared(r protocol.Reader, id, hospital care.ID) (out cda.Document, ok bool,
 	if err != nil || c.Review.State != Good || c.State == Draft || c.State == Stopped || care.Protected(c.Rec.Head()) {
 		return out, false, err
 	}
+	return c.sharedDocument(r, hospital)
+}
+
+// SharedAt gives the document for the Review that passed a prescription, and its withdrawal for a Stop that took effect.
+func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Document, error) {
+	c, err := read(r, at.Ref.ID)
+	if err != nil || c.Review.State != Good || c.State == Draft || care.Protected(c.Rec.Head()) {
+		return nil, err
+	}
+	if at.Ref.Kind == KindReview {
+		var then Review
+		if err := protocol.Decode(at.Value, &then); err != nil || then.State != Good {
+			return nil, err
+		}
+	}
+	d, _, err := c.sharedDocument(r, hospital)
+	if at.Ref.Kind == KindStop && c.State == Stopped {
+		d.Written = c.Stop.At
+		d.Withdraw(c.Stop.Why)
+	}
+	return []cda.Document{d}, err
+}
+
+func (c *Case) sharedDocument(r protocol.Reader, hospital care.ID) (out cda.Document, ok bool, err error) {
 	if out, err = care.SharedDocument(r, c.Person, c.By, care.ID(c.Site), hospital); err != nil {
 		return out, false, err
 	}
@@ -28,11 +52,20 @@ func Shared(r protocol.Reader, id, hospital care.ID) (out cda.Document, ok bool,
 	return out, true, err
 }
 
-func (c *Case) sections(r protocol.Reader) ([]cda.Section, error) {
-	text := func(code, name, text string) cda.Entry {
-		return cda.Entry{Code: code, Name: name, Value: cda.Value{Text: text}}
+func sharedRate(f care.Frequency) (times, unit string) {
+	switch {
+	case f.Code == "":
+		return "", ""
+	case f.Times == 0:
+		return "1", "次"
+	case f.Days == 1:
+		return strconv.Itoa(f.Times), "次/日"
 	}
-	diagnosis := cda.Section{Code: "29548-5", Name: "Diagnosis", Entries: []cda.Entry{text("DE05.01.025.00", "诊断名称", c.Diagnosis)}}
+	return strconv.Itoa(f.Times), "次/" + strconv.Itoa(f.Days) + "日"
+}
+
+func (c *Case) sections(r protocol.Reader) ([]cda.Section, error) {
+	diagnosis := cda.Section{Code: "29548-5", Name: "Diagnosis", Entries: []cda.Entry{cda.Text("DE05.01.025.00", "诊断名称", c.Diagnosis)}}
 	for _, code := range strings.Fields(strings.ReplaceAll(c.Code, ",", " ")) {
 		diagnosis.Entries = append(diagnosis.Entries, cda.Entry{Code: "DE05.01.024.00", Name: "诊断代码", Value: cda.Value{Table: cda.ICD10, Code: code, Text: c.Diagnosis}})
 	}
@@ -44,13 +77,14 @@ func (c *Case) sections(r protocol.Reader) ([]cda.Section, error) {
 			return nil, err
 		}
 		often, _ := care.FrequencyOf(l.Often)
-		taken.Entries = append(taken.Entries, cda.Entry{Code: "DE08.50.022.00", Name: "药物名称", Value: cda.Value{Text: l.whole()}, Under: []cda.Entry{text("DE08.50.043.00", "药物规格", l.Strength)},
-			Drug: &cda.Drug{Name: l.Name, Route: cda.Value{Table: cda.RouteTable, Code: l.Route, Text: care.WordOf(care.Routes, l.Route)}, Form: cda.Value{Table: cda.FormTable, Code: m.Form, Text: care.WordOf(care.Forms, m.Form)},
-				Dose: string(l.Dose), Unit: l.Unit, Often: cda.Value{Code: often.Code, Text: often.Label}}})
+		times, per := sharedRate(often)
+		taken.Entries = append(taken.Entries, cda.Entry{Code: "DE08.50.022.00", Name: "药物名称", Value: cda.Value{Text: l.whole()}, Under: []cda.Entry{cda.Text("DE08.50.043.00", "药物规格", l.Strength)},
+			Drug: &cda.Drug{Name: l.Name, Route: cda.Value{Table: cda.RouteTable, Code: l.Route, Text: cda.RouteTable.Display(l.Route)}, Form: cda.Value{Table: cda.FormTable, Code: m.Form, Text: cda.FormTable.Display(m.Form)},
+				Times: times, Per: per, Dose: string(l.Dose), Unit: l.Unit, Often: cda.Value{Code: often.Code, Text: often.Label}}})
 	}
 	taken.Entries = append(taken.Entries, cda.Entry{Code: "DE06.00.294.00", Name: "处方有效天数", Value: cda.Value{Text: strconv.Itoa(max(c.Valid, 1)), Unit: "天"}})
 	if c.Why != "" {
-		taken.Entries = append(taken.Entries, text("DE06.00.179.00", "处方备注信息", c.Why))
+		taken.Entries = append(taken.Entries, cda.Text("DE06.00.179.00", "处方备注信息", c.Why))
 	}
 	return []cda.Section{diagnosis, taken, {Code: "48768-6", Name: "PAYMENT SOURCES", Entries: []cda.Entry{{Code: "DE07.00.004.00", Name: "处方药品金额", Value: cda.Value{Text: c.Fee().Yuan(), Yuan: true}}}}}, nil
 }

@@ -130,7 +130,7 @@ func id(root, extension string) *markup.Element {
 }
 
 func coded(name string, t Table, code, text string) *markup.Element {
-	return markup.New(name, "code", code, "codeSystem", arc+t.OID, "codeSystemName", t.Name, "displayName", cmp.Or(t.Display(code), text))
+	return markup.New(name, "code", code, "codeSystem", arc+t.OID, "codeSystemName", t.Name, "displayName", cmp.Or(text, t.Display(code)))
 }
 
 // zone is where all who read these documents are.

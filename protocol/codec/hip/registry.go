@@ -15,7 +15,6 @@ type Institution struct {
 	Address, Phone string
 	From, Until    time.Time // of its licence
 	Active         bool
-	Parent         cda.Organisation // empty: itself
 }
 
 // Provider is a clinician.
@@ -61,7 +60,7 @@ func (e Envelope) Institution(p Institution) Request {
 	if e.Update {
 		action, interaction, scoper = "OrganizationInfoUpdate", "PRPM_IN403010UV01", "affiliatedPrincipalOrganization:ORG"
 	}
-	parent := cmp.Or(p.Parent, cda.Organisation{Code: p.Code, Name: p.Name})
+	parent := cda.Organisation{Code: p.Code, Name: p.Name} // mandatory, and no hierarchy is recorded
 	return e.register(action, interaction, el("assignedEntity:ASSIGNED",
 		id(rootOrganisation, p.Code), coded("code", cda.Table{OID: "2.3.2.62", Name: "医疗卫生机构业务科室分类与代码表"}, "A69", "其他业务科室"),
 		name(p.Name), address(p.Address), phone(p.Phone), status(p.Active), e.validity(p.From, p.Until),

@@ -41,6 +41,9 @@ var fieldNames = map[string]string{
 		"Written Visit VisitID Author AuthorID Content",
 }
 
+// Operations lists the operations.
+func Operations() []string { return slices.Sorted(maps.Keys(fieldNames)) }
+
 //go:embed templates/*.xml
 var files embed.FS
 
@@ -52,7 +55,7 @@ func Load(replacements map[string]string) (Templates, error) {
 	t := Templates{template.Must(template.New("").Option("missingkey=error").ParseFS(files, "templates/*.xml"))}
 	for operation, text := range replacements {
 		if fieldNames[operation] == "" {
-			return t, fmt.Errorf("template %q: want one of %v", operation, slices.Sorted(maps.Keys(fieldNames)))
+			return t, fmt.Errorf("template %q: want one of %v", operation, Operations())
 		}
 		if text = strings.TrimSpace(strings.TrimPrefix(text, "\ufeff")); text == "" {
 			return t, fmt.Errorf("template %s is empty", operation)

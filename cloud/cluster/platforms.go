@@ -1,0 +1,31 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/cloud/connect/platform"
+	"xiangyi/protocol/care"
+)
+
+// platforms lists the configured regional platforms.
+func (n *Node) platforms() []platform.Config {
+	all := slices.Clone(n.Platforms)
+	if n.Platform.URL != "" {
+		all = append(all, n.Platform)
+	}
+	for i := range all {
+		all[i].Organisation, all[i].Now = n.Hospital.Organisation, n.Now
+	}
+	return all
+}
+
+func (n *Node) platformTitles() map[care.ID]string {
+	titles := map[care.ID]string{}
+	for _, p := range n.platforms() {
+		if p.ID != "" || p.Title != "" {
+			titles[p.Partner()] = cmp.Or(p.Title, p.ID)
+		}
+	}
+	return titles
+}

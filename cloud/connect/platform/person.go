@@ -1,0 +1,72 @@
+package platform
+
+import (
+	"cmp"
+	"time"
+
+	"xiangyi/cloud/connect"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/codec/cda"
+	"xiangyi/protocol/codec/hip"
+)
+
+// merge says that the patient ID prior is replaced by the Patient's.
+type merge struct {
+	*hip.Patient
+	prior string
+}
+
+var errUnmerge = protocol.Refuse("no-unmerge", "两份档案已拆分，但平台没有拆分接口。请联系平台人工拆分")
+
+// person sends each revision that changes the demographics, so that a registration precedes the first document.
+func (p *Platform) person(r protocol.Reader, it connect.Item, m *message) error {
+	l, err := p.lineage(r, it, care.KindResident)
+	if err != nil || l.superseded {
+		return err
+	}
+	now, err := p.patient(r, l.this)
+	if err != nil {
+		return err
+	}
+	if m.update = l.previous != nil; m.update {
+		if before, err := p.patient(r, l.previous); err != nil || *before == *now {
+			return err
+		}
+	}
+	m.subject = now
+	return nil
+}
+
+func (p *Platform) patient(r protocol.Reader, h *protocol.Head) (*hip.Patient, error) {
+	var who care.Person
+	if err := protocol.Decode(h.Value, &who); err != nil {
+		return nil, err
+	}
+	born, _ := time.Parse(time.DateOnly, who.KnownBirth()) // zero if it is an estimate
+	at, err := p.firstWithCode(r, care.ID(who.Home))
+	return &hip.Patient{
+		Patient: cda.Patient{
+			ID: string(h.Ref.ID), Number: who.Document.Number, Name: who.Name, Sex: who.Sex, Birth: born, Phone: who.Phone,
+		},
+		DocumentType: who.Document.Type, Address: who.Address, Ethnic: who.Ethnic, Died: who.Died, At: at,
+	}, err
+}
+
+func (p *Platform) link(r protocol.Reader, it connect.Item, m *message) error {
+	l, err := p.lineage(r, it, care.KindSame)
+	same, _, readErr := care.Read[care.Same](r, it.Ref)
+	switch err = cmp.Or(err, readErr); {
+	case err != nil, l.this != l.newest && !it.Sent, !same.On && l.previous == nil && !it.Sent:
+		return err
+	case !same.On:
+		return errUnmerge
+	}
+	rec, err := r.Get(care.ResidentRef(same.Person))
+	if err != nil {
+		return err
+	}
+	survivor, err := p.patient(r, rec.Head())
+	m.subject = merge{survivor, string(same.Other)}
+	return err
+}

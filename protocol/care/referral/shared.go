@@ -1,0 +1,43 @@
+package referral
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/codec/cda"
+)
+
+// SharedAt gives a referral as WS/T 483.20, as it stood at a revision of its Progress.
+func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Document, error) {
+	var p Progress
+	if err := protocol.Decode(at.Value, &p); err != nil {
+		return nil, err
+	}
+	v, rec, err := care.Read[Letter](r, p.ref(KindLetter))
+	if err != nil || care.Protected(rec.Head()) {
+		return nil, err
+	}
+	d, err := care.SharedDocument(r, p.Person, v.By, care.ID(v.Site), hospital)
+	if err != nil {
+		return nil, err
+	}
+	d.Type, d.VisitID, d.Visit, d.Written = cda.Referral, string(p.ID), v.At.In(care.Zone), p.At
+	d.AddSection("29548-5", "Diagnosis", cda.Text("DE05.01.025.00", "诊断名称", v.Diagnosis))
+	d.AddSection("10164-2", "HISTORY OF PRESENT ILLNESS", cda.Text("DE02.10.071.00", "现病史", v.Illness))
+	d.AddSection("8648-8", "Hospital Course", cda.Text("DE06.00.296.00", "诊疗过程描述", v.Treatment))
+	d.AddSection("42349-1", "Reason for referral", cda.Text("DE06.00.177.00", "转诊原因", v.Reason),
+		cda.Text("DE08.10.013.00", "转出机构", v.Sender), cda.Text("DE08.10.013.00", "转入机构及科室", v.Recipient),
+		cda.Remark("紧急程度", urgencies[v.Urgent]))
+	switch p.State {
+	case Withdrawn, Declined:
+		d.Withdraw(stateMarks[p.State].Text)
+	case Returned:
+		s, rec, err := care.Read[Summary](r, p.ref(KindSummary))
+		if err != nil || care.Protected(rec.Head()) {
+			return nil, err
+		}
+		d.AddSection("", "回转记录", cda.Text("DE05.01.025.00", "诊断名称", s.Diagnosis),
+			cda.Text("DE04.30.009.00", "辅助检查结果", s.Results), cda.Text("DE06.00.296.00", "诊疗过程描述", s.Treatment),
+			cda.Remark("下一步治疗及康复建议", s.Plan), cda.Remark("回转医生", s.Sender))
+	}
+	return []cda.Document{d}, nil
+}
