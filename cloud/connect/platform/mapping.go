@@ -45,7 +45,7 @@ type Service struct {
 var (
 	basicClasses = []string{"organisation", "staff", "note"}
 	classes      = append(basicClasses, "person", "prescription", "report", "consultation", "referral", "checkup", "followup")
-	codeTables   = []string{"organisation", "staff", "staff_identity", "diagnosis", "route", "form", "element"}
+	codeTables   = []string{"organisation", "staff", "staff_identity", "diagnosis", "route", "form", "result", "element"}
 	validName    = regexp.MustCompile(`^([a-z][a-z0-9-]{0,15})?$`)
 )
 
@@ -127,6 +127,8 @@ func (m *Mapping) recodeEntries(entries []cda.Entry) {
 		e.Code = m.code("element", e.Code)
 		if e.Value.Table == cda.ICD10 {
 			e.Value.Code = m.code("diagnosis", e.Value.Code)
+		} else if e.Value.Table == cda.ResultTable {
+			e.Value.Code = m.code("result", e.Value.Code)
 		}
 		if d := e.Drug; d != nil {
 			d.Route.Code, d.Form.Code = m.code("route", d.Route.Code), m.code("form", d.Form.Code)

@@ -13,6 +13,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/hip"
+	"xiangyi/protocol/codec/markup"
+	"xiangyi/protocol/seal"
 )
 
 // Config describes one platform.
@@ -26,6 +28,7 @@ type Config struct {
 	Organisation care.ID // the county's hospital: it answers for stations without a code of their own
 
 	ID      string        // tells several platforms apart; one may have none
+	As      care.ID       // the recipient, where it is not a platform but the hospital
 	Title   string        // as staff see it
 	Timeout time.Duration // for one response; zero is 30 s
 	Mapping *Mapping      // nil is the zero Mapping
@@ -34,7 +37,7 @@ type Config struct {
 // Partner names the platform in receipts and in the register of recipients.
 func (c Config) Partner() care.ID {
 	if c.ID == "" {
-		return care.Platform
+		return cmp.Or(c.As, care.Platform)
 	}
 	return care.Platform + "." + care.ID(c.ID)
 }
@@ -123,9 +126,27 @@ type letter struct {
 func (*letter) Repeatable() bool { return false }
 
 // Ask implements connect.Letter. A registry recognises a repeat by its identifiers, unless the Mapping denies that.
-func (l *letter) Ask(context.Context) (connect.Answer, bool, error) {
-	if l.p.Mapping.NoRepeat {
-		return connect.Answer{}, false, connect.ErrCannotAsk
+// Then only documents under WS/T 846 can be looked up.
+func (l *letter) Ask(ctx context.Context) (connect.Answer, bool, error) {
+	if !l.p.Mapping.NoRepeat {
+		return connect.Answer{}, false, nil
+	}
+	for _, m := range l.messages {
+		d, isDocument := m.subject.(file)
+		if !isDocument || l.p.Mapping.Standard == WST790 {
+			return connect.Answer{}, false, connect.ErrCannotAsk
+		}
+		e := l.p.envelope(&message{id: seal.Sum([]byte(m.id + l.p.Now().String())).String()[:32]})
+		response, _, err := l.p.client.HIP(ctx, l.p.URL, e.ID, e.Retrieve(d.ID, d.Patient.ID))
+		isIt := func(id *markup.Element) bool { return id.Attr("extension") == d.ID }
+		switch {
+		case err != nil:
+			return connect.Answer{}, false, err
+		case slices.ContainsFunc(response.Find("clinicalDocument").At("id").All("*"), isIt):
+			l.p.partial[m.id] = true // so Send has nothing to do for it
+		case !hip.NothingFound(response):
+			return connect.Answer{}, false, connect.ErrCannotAsk
+		}
 	}
 	return connect.Answer{}, false, nil
 }

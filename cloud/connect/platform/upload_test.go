@@ -143,7 +143,7 @@ func TestMappingSettings(t *testing.T) {
 		p.Set(region.Lossy, "")
 		f.note("n1", "p1", "复诊")
 		time.Sleep(time.Minute)
-		last := p.Filed()[len(p.Filed())-3:]
+		last := p.Filed()[len(p.Filed())-4:] // the last is a query that it does not understand
 		if last[0].Service != "ProviderInfoUpdate" || !bytes.Contains(last[1].Document, []byte("J06.900")) ||
 			last[2].Copies != 1 || last[2].Replaces != "" || !strings.Contains(fmt.Sprint(f.receipts(record.Kind, "n1")), "in-doubt") {
 			f.t.Errorf("filed %s, %d copies; receipts %v", last[0].Service, last[2].Copies, f.receipts(record.Kind, "n1"))

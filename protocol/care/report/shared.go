@@ -41,14 +41,11 @@ func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Do
 	return []cda.Document{d}, nil
 }
 
-var (
-	sharedResults = cda.Table{OID: "2.3.2.38", Name: "检查(检验)结果代码表"}
-	sharedNumber  = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
-)
+var sharedNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
 
 func (r *result) sharedEntry() cda.Entry {
 	group := []cda.Entry{cda.Text("DE04.30.019.00", "项目代码", r.Code), cda.Text("DE04.30.020.00", "项目名称", r.Name)}
-	verdict := cda.Value{Table: sharedResults, Code: "3", Text: "不确定"}
+	verdict := cda.Value{Table: cda.ResultTable, Code: "3", Text: "不确定"}
 	if t := tally([]result{*r}); t.Abnormal > 0 {
 		verdict.Code, verdict.Text = "2", "异常"
 	} else if t.Normal > 0 {

@@ -128,11 +128,12 @@ type Table struct{ OID, Name string }
 
 // Tables of codes that documents refer to.
 var (
-	FirstVisit = Table{"2.3.2.39", "初诊标志代码表"}
-	ICD10      = Table{"2.3.3.11", "诊断代码表（ICD-10）"}
-	RouteTable = Table{"2.3.1.158", "用药途径代码表"}
-	FormTable  = Table{"2.3.1.211", "药物剂型代码表"}
-	SexTable   = Table{"2.3.3.4", "生理性别代码表(GB/T 2261.1)"}
+	FirstVisit  = Table{"2.3.2.39", "初诊标志代码表"}
+	ICD10       = Table{"2.3.3.11", "诊断代码表（ICD-10）"}
+	RouteTable  = Table{"2.3.1.158", "用药途径代码表"}
+	FormTable   = Table{"2.3.1.211", "药物剂型代码表"}
+	ResultTable = Table{"2.3.2.38", "检查(检验)结果代码表"}
+	SexTable    = Table{"2.3.3.4", "生理性别代码表(GB/T 2261.1)"}
 )
 
 // Edition is the number of the version as documents write it.

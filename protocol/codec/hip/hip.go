@@ -24,7 +24,7 @@ const (
 	rootStaff        = arc + "1.4"
 	rootOrganisation = arc + "1.5"
 	rootVisit        = arc + "1.11"
-	rootRequest      = arc + "1.24"
+	RootRequest      = arc + "1.24"
 	rootDepartment   = arc + "1.26"
 	rootMessage      = arc + "2.5.1.1"
 	rootSystem       = arc + "2.5.1.3"

@@ -13,6 +13,7 @@ type Element struct {
 	attributes []string // name, value, name, value
 	text       string
 	in         []*Element
+	at         int // where a parsed element stands in its parent's text
 }
 
 // New is an element with attributes: name, value, name, value. Those without a value are left out.

@@ -65,7 +65,7 @@ func ParseText(text string) (*Element, error) {
 		last := len(open) - 1
 		switch t := token.(type) {
 		case xml.StartElement:
-			e := New(t.Name.Local)
+			e := &Element{name: t.Name.Local, at: len(texts[last])}
 			for _, a := range t.Attr {
 				e.attributes = append(e.attributes, a.Name.Local, a.Value)
 			}
@@ -74,7 +74,7 @@ func ParseText(text string) (*Element, error) {
 		case xml.CharData:
 			texts[last] = append(texts[last], t...)
 		case xml.EndElement:
-			open[last].text = string(bytes.TrimSpace(texts[last]))
+			open[last].text = string(texts[last])
 			open, texts = open[:last], texts[:last]
 		}
 	}
@@ -93,7 +93,21 @@ func (e *Element) Text() string {
 	if e == nil {
 		return ""
 	}
-	return e.text
+	return strings.TrimSpace(e.text)
+}
+
+// AllText is the character data of a parsed element and its descendants in reading order, with single spaces.
+func (e *Element) AllText() string {
+	if e == nil {
+		return ""
+	}
+	var parts []string
+	from := 0
+	for _, child := range e.in {
+		to := max(from, child.at)
+		parts, from = append(parts, e.text[from:to], child.AllText()), to
+	}
+	return strings.Join(strings.Fields(strings.Join(append(parts, e.text[from:]), " ")), " ")
 }
 
 // Attr is the trimmed value of an attribute.

@@ -1,0 +1,202 @@
+package wst846
+
+import (
+	"cmp"
+	"encoding/base64"
+	"strconv"
+	"strings"
+
+	"xiangyi/protocol/codec/hip"
+	"xiangyi/protocol/codec/hl7"
+	"xiangyi/protocol/codec/markup"
+)
+
+// reportSections gives OBR-24 for the document types that are reports.
+var reportSections = map[string]string{"C0006": "RAD", "C0007": "LAB", "HSDC00.01": "PHY"}
+
+// document reads DocumentRegister: a report becomes ORU, any other document MDM.
+func (t *translation) document(e *markup.Element) {
+	content := e.At("storageCode/originalText")
+	raw, decodeErr := base64.StdEncoding.DecodeString(strings.Join(strings.Fields(cmp.Or(content.Attr("value"), content.Text())), ""))
+	doc, err := markup.Parse(raw)
+	if cmp.Or(decodeErr, err) != nil || len(doc.All("recordTarget")) != 1 || doc.Find("structuredBody") == nil {
+		t.refuse(e, "storageCode/originalText 应为 Base64 编码的 CDA 文档，含一位患者和 structuredBody")
+		return
+	}
+	patient, outer := pid(doc.Find("patientRole")), pid(e.Find("patient"))
+	switch national := func(s hl7.Segment) bool { return s.At(3, 1, 5, 1) == "NI" }; {
+	case !national(patient) && outer.Text(3) != "":
+		patient.Set(3, outer.Field(3))
+	case national(outer) && !strings.EqualFold(patient.Text(3), outer.Text(3)):
+		// Without an identifier the inbox refuses it, and still raises any critical value.
+		t.refusal = cmp.Or(t.refusal, "消息和文档里的身份证号不一致")
+		patient.Set(3, nil)
+	}
+	if reportSections[doc.At("code").Attr("code")] != "" {
+		t.emit("ORU", "R01", append([]hl7.Segment{patient, request(e, doc)}, results(doc)...)...)
+		return
+	}
+	event, parent := "T02", idOf(doc.Find("parentDocument"))
+	if ended(e) {
+		event = "T11"
+	} else if parent != "" && parent != idOf(doc) {
+		event = "T10"
+	}
+	txa := segment("TXA", texts{4: stampOf(doc.At("author/time")), 6: stampOf(doc.At("effectiveTime")), 12: idOf(doc), 17: "DO"})
+	txa.Set(2, hl7.Parts(doc.At("code").Attr("code"), doc.At("title").Text()))
+	if event == "T10" {
+		txa.Set(13, hl7.Text(parent))
+	}
+	if id, _ := signer(cmp.Or(doc.At("legalAuthenticator"), doc.At("authenticator"))); id != "" {
+		txa.Set(17, hl7.Text("LA"))
+	}
+	segments := []hl7.Segment{segment("EVN", texts{2: t.created()}), patient, txa}
+	for _, o := range doc.All("observation") {
+		line := observation(o)
+		if line.code == "DE05.01.024.00" {
+			segments = append(segments, hl7.NewSegment("DG1", nil, nil, hl7.Parts(o.At("value").Attr("code"), line.value)))
+		} else {
+			segments = append(segments, line.obx())
+		}
+	}
+	t.emit("MDM", event, append(segments, narrative(doc)...)...)
+}
+
+func signer(e *markup.Element) (id, name string) {
+	name = textOf(e.Find("assignedPerson").At("name"))
+	return cmp.Or(idOf(e.At("assignedEntity")), name), name
+}
+
+func request(e, doc *markup.Element) hl7.Segment {
+	role, status, title := doc.Find("patientRole"), "F", doc.At("title").Text()
+	if version, _ := strconv.Atoi(e.At("versionNumber").Attr("value")); ended(e) {
+		status = "X"
+	} else if version > 1 || idOf(doc.Find("parentDocument")) != "" {
+		status = "C"
+	}
+	collected := ""
+	for _, o := range doc.All("observation") {
+		switch line := observation(o); line.code {
+		case "DE04.30.018.00":
+			title = cmp.Or(hip.Stated(line.value), title)
+		case "DE04.50.134.00":
+			collected = stampOf(o.At("effectiveTime/low"))
+		}
+	}
+	number := cmp.Or(hip.Identifier(role, "2.16.156.10011.1.33"), hip.Identifier(role, "2.16.156.10011.1.32"),
+		doc.At("setId").Attr("extension"), idOf(doc))
+	obr := segment("OBR", texts{1: "1", 2: hip.Identifier(role, hip.RootRequest), 3: number, 7: collected,
+		22: stampOf(doc.At("effectiveTime")), 24: reportSections[doc.At("code").Attr("code")], 25: status})
+	obr.Set(4, hl7.Parts(title, title))
+	if id, name := signer(doc.At("legalAuthenticator")); id != "" {
+		obr.Set(32, hl7.Field{hl7.Repeat{hl7.Component{id, name}}})
+	}
+	return obr
+}
+
+type result struct {
+	code, name, value, unit, interval string
+	flags                             []string
+}
+
+func observation(o *markup.Element) *result {
+	v, interval := o.At("value"), o.At("referenceRange/observationRange")
+	r := &result{
+		code: o.At("code").Attr("code"), name: displayOf(o.At("code")), unit: v.Attr("unit"),
+		value:    cmp.Or(v.Attr("value"), v.Text(), displayOf(v), v.Attr("code"), bounds(v)),
+		interval: cmp.Or(interval.At("text").Text(), bounds(interval.At("value"))),
+	}
+	r.unit = cmp.Or(r.unit, v.At("low").Attr("unit"), v.At("high").Attr("unit"))
+	r.flags = []string{o.At("interpretationCode").Attr("code")}
+	return r
+}
+
+func bounds(interval *markup.Element) string {
+	switch low, high := interval.At("low").Attr("value"), interval.At("high").Attr("value"); {
+	case low != "" && high != "":
+		return low + "-" + high
+	case low != "":
+		return "≥" + low
+	case high != "":
+		return "≤" + high
+	}
+	return ""
+}
+
+func (r *result) obx() hl7.Segment {
+	s := segment("OBX", texts{2: "ST", 5: r.value, 6: hip.Stated(r.unit), 7: hip.Stated(r.interval),
+		8: strings.TrimSpace(strings.Join(r.flags, " "))})
+	s.Set(3, hl7.Parts(r.code, cmp.Or(r.name, r.code)))
+	return s
+}
+
+// results reads the entries in order: DE04.30.019.00 begins an item, and what follows in the same organizer or section
+// describes it. Other measurements become items of their own and other texts notes, so that nothing is dropped.
+func results(doc *markup.Element) (out []hl7.Segment) {
+	var items []*result
+	var item *result
+	var notes []hl7.Segment
+	for _, e := range doc.Find("structuredBody").All("*") {
+		if e.Name() == "section" || e.Name() == "organizer" {
+			item = nil
+		}
+		if e.Name() != "observation" {
+			continue
+		}
+		switch o := observation(e); {
+		case o.code == "DE04.30.019.00":
+			o.code, o.name, o.value = cmp.Or(e.At("value").Attr("code"), o.value), o.value, ""
+			items, item = append(items, o), o
+		case item != nil && item.absorb(o, e.At("value")), o.code == "DE04.30.018.00":
+		case o.code == "DE04.50.130.00", o.code == "DE04.50.131.00", o.code == "DE04.50.132.00":
+			out = append(out, segment("OBX", texts{2: "TX", 5: o.value}))
+		case o.code == "DE04.30.015.00", o.unit != "", o.flags[0] != "", !strings.HasPrefix(o.code, "DE"):
+			items, item = append(items, o), o
+		case o.value != "":
+			notes = append(notes, segment("NTE", texts{3: cmp.Or(o.name, o.code) + "：" + o.value}))
+		}
+	}
+	for _, item := range items {
+		item.value = cmp.Or(item.value, "见结论")
+		out = append(out, item.obx())
+	}
+	return append(append(notes, out...), narrative(doc)...)
+}
+
+// absorb takes an observation that describes the item.
+func (r *result) absorb(o *result, value *markup.Element) bool {
+	switch {
+	case (o.code == "DE04.30.015.00" || o.code == "DE04.30.009.00") && r.value == "":
+		r.value, r.unit = o.value, cmp.Or(o.unit, r.unit)
+	case o.code == "DE04.30.016.00":
+		r.unit = cmp.Or(o.unit, o.value)
+	case o.code == "DE04.30.020.00":
+		r.name = o.value
+	case o.code == "DE04.30.017.00":
+		// Implementations disagree on whether 1 or 2 is normal, so only the words count.
+		words := cmp.Or(displayOf(value), value.Text())
+		if words == "" || words == "不确定" || words == "不详" {
+			return false
+		}
+		o.flags = append(o.flags, words)
+	case strings.Contains(o.name, "参考"):
+		r.interval = o.value
+	default:
+		return false
+	}
+	r.flags, r.interval = append(r.flags, o.flags...), cmp.Or(r.interval, o.interval)
+	return true
+}
+
+// narrative keeps the sections' own text, and notes attachments that are not read.
+func narrative(doc *markup.Element) (out []hl7.Segment) {
+	for _, section := range doc.All("section") {
+		if text := section.At("text").AllText(); text != "" {
+			out = append(out, segment("OBX", texts{2: "TX", 5: text}))
+		}
+	}
+	if doc.Find("observationMedia") != nil {
+		out = append(out, segment("OBX", texts{2: "TX", 5: "文档含有附件，县里没有读取，请向医院查阅"}))
+	}
+	return out
+}
