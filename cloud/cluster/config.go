@@ -12,6 +12,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cloud/connect/sms"
+	"xiangyi/cloud/connect/wst846"
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
@@ -97,6 +98,8 @@ type HospitalConfig struct {
 	TLS *tls.Config
 	// Profiles translate the dialects of its systems; nil: the default dialect.
 	Profiles *profile.Set
+	// WST846 is the second transport; nil: MLLP only.
+	WST846 *wst846.Config
 }
 
 // Clear lists the addresses at which messages leave this machine, or come to it, in clear.
@@ -104,7 +107,7 @@ func (h *HospitalConfig) Clear() (out []string) {
 	if h.TLS != nil {
 		return nil
 	}
-	for _, addr := range []string{h.Addr, h.Records, h.Listen} {
+	for _, addr := range append(h.WST846.Plain(), h.Addr, h.Records, h.Listen) {
 		host, _, err := net.SplitHostPort(addr)
 		if err != nil || host == "localhost" {
 			continue // none is called

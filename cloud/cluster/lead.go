@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"xiangyi/cloud/connect/neighbours"
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cloud/connect/sms"
+	"xiangyi/cloud/connect/wst846"
 	"xiangyi/cloud/gateway"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -179,12 +179,12 @@ func (n *Node) loops() []*connect.Loop {
 	add := func(c connect.Connector, partner care.ID) {
 		out = append(out, &connect.Loop{Connector: c, Partner: partner, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Doubt: n.doubt})
 	}
-	if n.Hospital.Addr != "" {
+	if n.Hospital.Addr != "" || n.Hospital.WST846.Sends() {
 		to := hospital.Config{Addr: n.Hospital.Addr, TLS: n.Hospital.TLS, Timeout: 10 * time.Second, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Organisation: n.Hospital.Organisation}
 		to.Profiles, to.Invoices = n.Hospital.Profiles, n.invoices()
-		add(hospital.New(to), care.Hospital)
-		to.Addr = cmp.Or(n.Hospital.Records, to.Addr)
-		add(hospital.NewRecords(to), care.HospitalRecords)
+		bookings, documents := wst846.Connectors(n.Hospital.WST846, to, n.Hospital.Records)
+		add(bookings, care.Hospital)
+		add(documents, care.HospitalRecords)
 	}
 	if n.Neighbours.Name != "" {
 		add(neighbours.New(n.neighbours()), "")

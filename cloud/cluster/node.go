@@ -47,6 +47,7 @@ type Node struct {
 	phoneAt   net.Listener
 	relay     *relay.Relay                // nil: no calls
 	serveTV   func(context.Context) error // nil: no TV channel
+	serveSOAP func(context.Context) error // nil: the hospital does not call by WS/T 846
 	menu      catalogue.Menu
 	blobs     *blobs.Store
 	inbox     *hospital.Inbox // nil: no hospital
@@ -120,16 +121,13 @@ func Open(c Config) (_ *Node, err error) {
 	if err = n.openOutlet(); err != nil {
 		return nil, err
 	}
-	if c.Hospital.Listen != "" {
-		if n.inbox, err = hospital.Listen(hospital.InboxConfig{Addr: c.Hospital.Listen, TLS: c.Hospital.TLS, From: c.Hospital.From, Profiles: c.Hospital.Profiles,
-			Hospital: []string{c.Hospital.Addr, c.Hospital.Records}, Organisation: c.Hospital.Organisation, Engine: n.engine, Store: n.ledger, Now: c.Now, Log: c.Log}); err != nil {
-			return nil, err
-		}
-	}
 	if err = n.listen(); err != nil {
 		return nil, err
 	}
 	if err = n.openFHIR(); err != nil {
+		return nil, err
+	}
+	if err = n.listenForHospital(); err != nil {
 		return nil, err
 	}
 	if err = n.openCalls(); err != nil {
@@ -231,6 +229,9 @@ func (n *Node) Run(ctx context.Context) error {
 	}
 	if n.inbox != nil {
 		run(n.inbox.Run)
+	}
+	if n.serveSOAP != nil {
+		run(n.serveSOAP)
 	}
 	if n.outlet != nil {
 		run(n.watchAudience)

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strings"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/hospital/profile"
+	"xiangyi/cloud/connect/wst846"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/callers"
@@ -18,6 +20,7 @@ type clinic struct {
 	Addr         string           `json:"addr"`
 	Records      string           `json:"records"`
 	Listen       string           `json:"listen"`
+	WST846       *wst846.Config   `json:"wst846"`
 	Organisation care.ID          `json:"organisation"`
 	Profiles     string           `json:"profiles"` // file of mapping profiles
 	From         callers.Machines `json:"from"`     // who speaks in its name at listen; empty: the machines of addr and records
@@ -29,8 +32,15 @@ func (h *clinic) config(own boot.TLSFiles, key *safe.Key) (c cluster.HospitalCon
 	if c.Profiles, err = profile.Load(h.Profiles); err != nil {
 		return c, fmt.Errorf("hospital.profiles: %w", err)
 	}
+	c.WST846 = h.WST846
+	if err := h.WST846.Check(); err != nil {
+		return c, fmt.Errorf("configuration: hospital.wst846: %w", err)
+	}
 	if h.TLS == (boot.TLSFiles{}) {
 		return c, nil
+	}
+	if h.WST846.Sends() && !strings.HasPrefix(h.WST846.URL, "https:") {
+		return c, errors.New("configuration: with hospital.tls, hospital.wst846.url must be https")
 	}
 	if h.TLS.CA == "" || (h.TLS.Cert == "") != (h.TLS.Key == "") {
 		return c, errors.New("configuration: hospital.tls needs ca, and cert and key or neither")

@@ -62,6 +62,7 @@ type file struct {
 	Lectures   lectureHall       `json:"lectures"`
 	Hospital   clinic            `json:"hospital"`
 	Platform   province          `json:"platform"`
+	Platforms  []province        `json:"platforms"`
 	Sites      []protocol.Site   `json:"sites"` // set up by hand; those with a code need not stand here
 	SMSDir     string            `json:"smsDir" is:"file"`
 	SMS        sms.Settings      `json:"sms"`
@@ -200,7 +201,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	if c.Hospital, err = f.Hospital.config(f.TLS, key); err != nil {
 		return c, err
 	}
-	if c.Platform, err = f.Platform.config(c.TLS); err != nil {
+	if c.Platforms, err = f.platforms(c.TLS, key); err != nil {
 		return c, err
 	}
 	if c.LLM, err = f.LLM.config(key, c.Log); err != nil {

@@ -7,37 +7,85 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"slices"
+	"time"
 
 	"xiangyi/cloud/connect/platform"
+	"xiangyi/cmd/internal/boot"
+	"xiangyi/protocol/host/safe"
 )
 
-// province names the platform of the province that is told of licences, doctors and notes. Without a URL there is none.
+// province is one regional platform. docs/platforms.md describes the keys.
 type province struct {
-	URL      string `json:"url"`      // of its HIPService
-	Sender   string `json:"sender"`   // the number that it gave this county's system
-	Receiver string `json:"receiver"` // its own
-	CA       string `json:"ca"`       // of its certificate; empty: the machine's
+	Name     string `json:"name"`
+	Title    string `json:"title"`
+	URL      string `json:"url"`
+	Sender   string `json:"sender"`
+	Receiver string `json:"receiver"`
+	CA       string `json:"ca" is:"file"`   // empty: the system's roots
+	Cert     string `json:"cert" is:"file"` // empty: the node's own
+	Key      string `json:"key" is:"file"`
+	Timeout  int    `json:"timeout_s"`
+	platform.Mapping
 }
 
-// config reads the file that it names. The node shows its own certificate, for a platform that asks for one.
-func (p province) config(own *tls.Config) (platform.Config, error) {
-	if p.URL == "" {
-		return platform.Config{}, nil
+// platforms reads the keys platform and platforms.
+func (f *file) platforms(own *tls.Config, key *safe.Key) (out []platform.Config, err error) {
+	for i, p := range append([]province{f.Platform}, f.Platforms...) {
+		where := "platform"
+		if i > 0 {
+			where = fmt.Sprintf("platforms[%d]", i-1)
+		} else if p.URL == "" {
+			continue
+		}
+		if p.Cert != "" || p.Key != "" {
+			var issued *tls.Config
+			if issued, err = (boot.TLSFiles{CA: f.TLS.CA, Cert: p.Cert, Key: p.Key}).Config(key); err == nil {
+				out, err = p.appendTo(out, issued)
+			}
+		} else {
+			out, err = p.appendTo(out, own)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("configuration: %s: %w", where, err)
+		}
 	}
-	if p.Sender == "" || p.Receiver == "" {
-		return platform.Config{}, errors.New("configuration: platform.sender and platform.receiver are the numbers that the platform gave")
+	return out, nil
+}
+
+func (p *province) appendTo(others []platform.Config, identity *tls.Config) ([]platform.Config, error) {
+	if slices.ContainsFunc(others, func(c platform.Config) bool { return c.ID == p.Name }) {
+		return nil, errors.New("name: each platform needs its own")
 	}
-	line := &tls.Config{MinVersion: tls.VersionTLS12, Certificates: own.Certificates, GetClientCertificate: own.GetClientCertificate}
+	if p.Timeout < 0 || p.Timeout > 300 {
+		return nil, errors.New("timeout_s: want 1 to 300")
+	}
+	client := &tls.Config{MinVersion: tls.VersionTLS12, Certificates: identity.Certificates, GetClientCertificate: identity.GetClientCertificate}
 	if p.CA != "" {
 		root, err := os.ReadFile(p.CA)
 		if err != nil {
-			return platform.Config{}, fmt.Errorf("configuration: platform.ca: %w", err)
+			return nil, fmt.Errorf("ca: %w", err)
 		}
-		if line.RootCAs = x509.NewCertPool(); !line.RootCAs.AppendCertsFromPEM(root) {
-			return platform.Config{}, fmt.Errorf("configuration: %s holds no certificate", p.CA)
+		if client.RootCAs = x509.NewCertPool(); !client.RootCAs.AppendCertsFromPEM(root) {
+			return nil, fmt.Errorf("ca: %s holds no certificate", p.CA)
 		}
 	}
+	for operation, s := range p.Services {
+		if s.TemplateFile == "" {
+			continue
+		}
+		text, err := os.ReadFile(s.TemplateFile)
+		if err != nil {
+			return nil, fmt.Errorf("services.%s.template: %w", operation, err)
+		}
+		s.Template = string(text)
+		p.Services[operation] = s
+	}
 	road := http.DefaultTransport.(*http.Transport).Clone()
-	road.TLSClientConfig = line
-	return platform.Config{URL: p.URL, Sender: p.Sender, Receiver: p.Receiver, Road: road}, nil
+	road.TLSClientConfig = client
+	c := platform.Config{
+		ID: p.Name, Title: p.Title, URL: p.URL, Sender: p.Sender, Receiver: p.Receiver,
+		Road: road, Timeout: time.Duration(p.Timeout) * time.Second, Mapping: &p.Mapping,
+	}
+	return append(others, c), c.Check()
 }

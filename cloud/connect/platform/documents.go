@@ -48,6 +48,11 @@ func sourceOf(kind protocol.Kind) *source {
 	return nil
 }
 
+// protected exempts a prescription's cancellation, of which only the fact is sent.
+func protected(w *protocol.Write) bool {
+	return w.Class == protocol.ClassSensitive && w.Ref.Kind != prescription.KindStop
+}
+
 func note(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Document, error) {
 	d, err := record.Shared(r, []protocol.Head{*at}, 0, hospital)
 	return []cda.Document{d}, err
@@ -62,8 +67,14 @@ type file struct {
 func (p *Platform) documents(r protocol.Reader, it connect.Item) (out []*message, err error) {
 	s := sourceOf(it.Ref.Kind)
 	l, err := p.lineage(r, it, s.kinds...)
-	if err != nil || l.superseded || care.Protected(l.newest) {
+	if err != nil || l.superseded || protected(&l.newest.Write) {
 		return nil, err
+	}
+	if p.As != "" && it.Ref.Kind == referral.KindProgress { // a hospital gets only the referrals that are addressed to it
+		var to referral.Progress
+		if err := protocol.Decode(l.this.Value, &to); err != nil || p.Organisation != "" && to.Organisation != p.Organisation {
+			return nil, err
+		}
 	}
 	docs, err := s.render(r, l.this, p.Organisation)
 	if err != nil || len(docs) == 0 || !p.Mapping.sends(documentClasses[docs[0].Type]) {

@@ -71,7 +71,7 @@ var registryKinds = []protocol.Kind{care.KindOrganisation, care.KindStaff, care.
 func (*Platform) Wants(c *protocol.Change) (out []int) {
 	for n := range c.Writes {
 		w := &c.Writes[n]
-		if (slices.Contains(registryKinds, w.Ref.Kind) || sourceOf(w.Ref.Kind) != nil) && w.Class != protocol.ClassSensitive {
+		if (slices.Contains(registryKinds, w.Ref.Kind) || sourceOf(w.Ref.Kind) != nil) && !protected(w) {
 			out = append(out, n)
 		}
 	}

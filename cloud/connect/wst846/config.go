@@ -7,7 +7,9 @@ import (
 	"cmp"
 	"crypto/tls"
 	"errors"
+	"net"
 	"net/http"
+	"net/url"
 	"time"
 
 	"xiangyi/cloud/connect/internal/soapcall"
@@ -44,6 +46,17 @@ func (c *Config) Sends() bool { return c != nil && c.URL != "" }
 
 // Receives reports whether the hospital may call the county so.
 func (c *Config) Receives() bool { return c != nil && c.Listen != "" }
+
+// Plain lists the addresses, as host:port, at which its messages would pass in clear without hospital.tls.
+func (c *Config) Plain() []string {
+	if c == nil {
+		return nil
+	}
+	if u, err := url.Parse(c.URL); err == nil && u.Scheme == "http" {
+		return []string{c.Listen, net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80"))}
+	}
+	return []string{c.Listen}
+}
 
 func (c *Config) envelope(id string, at time.Time) hip.Envelope {
 	return hip.Envelope{

@@ -52,7 +52,7 @@ var lookers = []care.Role{care.Operator, care.Scheduler, care.Supervisor, care.C
 
 // waits counts what did not arrive.
 func waits(l *care.Look) ([]care.Count, error) {
-	out := care.Count{Label: "没有送到的", Icon: "send", Path: "/delivery"}
+	out := care.Count{Label: "未送达消息", Icon: "send", Path: "/delivery"}
 	if !slices.Contains(lookers, l.Actor.Role) || l.Site() != protocol.County {
 		return nil, nil
 	}
@@ -84,10 +84,10 @@ func undelivered() care.View {
 			return OpenPage{}, err
 		}
 		page := OpenPage{stopped, screen.Table{
-			Caption: "没有送到的",
+			Caption: "未送达消息",
 			Empty:   &screen.Empty{Icon: "check-check", Title: "都送到了", Text: "对方没有接受或没有回音的会出现在这里"},
-			Columns: []screen.Column{{Label: "时间"}, {Label: "送往"}, {Label: "事项"}, {Label: "传送状态"}, {Label: "原因"},
-				{Label: "次数", Numeric: true}, {Label: "再送", Hidden: true}},
+			Columns: []screen.Column{{Label: "时间"}, {Label: "接收系统"}, {Label: "事项"}, {Label: "传送状态"}, {Label: "原因"},
+				{Label: "次数", Numeric: true}, {Label: "重发", Hidden: true}},
 		}}
 		all, err := systems(l)
 		if err != nil {
@@ -129,7 +129,7 @@ func row(f *care.Found[care.Delivery], to string, n int, may bool) screen.Row {
 		{Mark: &s.mark}, {Text: v.Reason}, {Text: fmt.Sprint(v.Tries)}, {},
 	}
 	if s.again && may {
-		cells[6].Buttons = []screen.Button{{Label: "再送一次", Action: "/do/" + string(Retry), Icon: "refresh-cw",
+		cells[6].Buttons = []screen.Button{{Label: "重新发送", Action: "/do/" + string(Retry), Icon: "refresh-cw",
 			Fields: []screen.Hidden{{Name: "id", Value: string(f.Ref.ID)}}}}
 	}
 	return screen.Row{Cells: cells}

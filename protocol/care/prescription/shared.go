@@ -34,7 +34,7 @@ func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Doc
 	d, _, err := c.sharedDocument(r, hospital)
 	if at.Ref.Kind == KindStop && c.State == Stopped {
 		d.Written = c.Stop.At
-		d.Withdraw(c.Stop.Why)
+		d.Withdraw("医生作废处方") // the reason may be specially protected
 	}
 	return []cda.Document{d}, err
 }
