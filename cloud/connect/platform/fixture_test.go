@@ -58,7 +58,7 @@ func (reachable) Reach(context.Context) error { return nil }
 
 func (f fixture) join(name string, peer http.Handler, m platform.Mapping) {
 	c := platform.Config{
-		ID: name, URL: "http://127.0.0.1/", Sender: "XY-01", Receiver: "GD", Organisation: "c1", Mapping: &m,
+		ID: name, URL: "http://127.0.0.1/", Sender: "XIANGYI-01", Receiver: "PLATFORM", Organisation: "c1", Mapping: &m,
 		Road: inMemory{peer}, Now: func() time.Time { return visitTime },
 	}
 	if err := c.Check(); err != nil {

@@ -4,8 +4,8 @@
  <creationTime value="20300107080000"/>
  <interactionId root="2.16.156.10011.2.5.1.2" extension="PRSC_IN030101UV"/>
  <processingCode code="P"/><processingModeCode/><acceptAckCode code="AL"/>
- <receiver typeCode="RCV"><device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="XY-01"/></id></device></receiver>
- <sender typeCode="SND"><device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="HIS"/></id></device></sender>
+ <receiver typeCode="RCV"><device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="XIANGYI-01"/></id></device></receiver>
+ <sender typeCode="SND"><device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="HOSPITAL"/></id></device></sender>
  <controlActProcess classCode="CACT" moodCode="EVN">
   <dataEnterer typeCode="ENT"><assignedPerson classCode="ASSIGNED">
    <id><item root="2.16.156.10011.1.4" extension="G01"/></id><assignedPerson classCode="PSN" determinerCode="INSTANCE"><name/></assignedPerson>

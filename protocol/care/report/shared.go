@@ -23,6 +23,9 @@ func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Do
 	d.Author = cda.Person{ID: cmp.Or(r.Reviewer, cda.None), Name: cmp.Or(r.ReviewerName, cda.None)}
 	d.Number, d.Written, d.Visit = r.Number, r.Issued, cmp.Or(r.Collected, r.Ordered, r.Issued).In(care.Zone)
 	entries := []cda.Entry{cda.Text("DE04.30.018.00", "检查（检验）类别", r.Title)}
+	if !r.Collected.IsZero() {
+		entries = append(entries, cda.Text("DE04.50.137.00", "采样或检查时间", r.Collected.In(care.Zone).Format("20060102T150405")))
+	}
 	for _, item := range r.results() {
 		entries = append(entries, item.sharedEntry())
 	}
@@ -41,7 +44,7 @@ func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Do
 	return []cda.Document{d}, nil
 }
 
-var sharedNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
+var sharedNumber = regexp.MustCompile(`^-?\d{1,5}(\.\d{1,4})?$`)
 
 func (r *result) sharedEntry() cda.Entry {
 	group := []cda.Entry{cda.Text("DE04.30.019.00", "项目代码", r.Code), cda.Text("DE04.30.020.00", "项目名称", r.Name)}
@@ -57,7 +60,10 @@ func (r *result) sharedEntry() cda.Entry {
 	}
 	value := cda.Text("DE04.30.009.00", "结果", r.Value)
 	if sharedNumber.MatchString(r.Value) {
-		value = cda.Entry{Code: "DE04.30.015.00", Name: "定量结果", Value: cda.Value{Text: r.Value, DataType: "REAL"}}
+		// The data element has four decimals, so the laboratory's own digits stand beside it.
+		whole, fraction, _ := strings.Cut(r.Value, ".")
+		number := cda.Value{Text: whole + "." + (fraction + "0000")[:4], DataType: "REAL"}
+		value = cda.Entry{Code: "DE04.30.015.00", Name: "定量结果", Value: number, Under: []cda.Entry{cda.Remark("报告值", r.Value)}}
 	}
 	if r.Unit != "" {
 		value.Under = append(value.Under, cda.Text("DE04.30.016.00", "计量单位", r.Unit))

@@ -8,7 +8,7 @@ import (
 )
 
 // None fills a mandatory text or local identifier that does not apply or is not recorded.
-const None = "-"
+const None = "--"
 
 //go:embed valuesets.txt
 var valueSets string

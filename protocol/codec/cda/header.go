@@ -45,12 +45,8 @@ func (d *Document) patient() *markup.Element {
 	who := entity("patient", "PSN").Add(id("1.3", p.Number), markup.Say("name", p.Name),
 		coded("administrativeGenderCode", SexTable, cmp.Or(p.Sex, "0"), ""))
 	if !p.Birth.IsZero() {
-		born := p.Birth.Format("20060102")
-		if d.Type == Consultation {
-			born += "000000"
-		}
 		if d.Type != Prescription && !d.isReport() {
-			who.Add(markup.New("birthTime", "value", born))
+			who.Add(markup.New("birthTime", "value", p.Birth.Format("20060102")))
 		}
 		n, unit := age(p.Birth, d.Visit)
 		if unit == "月" && d.isReport() { // their templates have no months
@@ -93,6 +89,8 @@ func (d *Document) author() *markup.Element {
 		at = stamp(d.Visit)
 	case Prescription:
 		at = stamp(d.Visit)[:8]
+	case LabReport, ImagingReport:
+		at = at[:8]
 	}
 	return markup.New("author", "typeCode", "AUT", "contextControlCode", "OP").Add(markup.New("time", "value", at),
 		markup.New("assignedAuthor", "classCode", "ASSIGNED").Add(id("1.7", d.Author.ID),
@@ -125,13 +123,13 @@ func signature(element, role, staff string, named *markup.Element) *markup.Eleme
 }
 
 func (d *Document) requester() *markup.Element {
-	return markup.New("participant", "typeCode", "PRF").Add(markup.New("time", "value", stamp(d.Visit)),
+	return markup.New("participant", "typeCode", "PRF").Add(d.visitTime("time", d.Type == ImagingReport),
 		markup.New("associatedEntity", "classCode", "ASSIGNED").Add(d.department("scopingOrganization", id("1.26", None))))
 }
 
 // encounter has the inpatient chain of bed, room, department and ward that WS/T 500 demands of outpatients too.
 func (d *Document) encounter() *markup.Element {
-	out := markup.New("encompassingEncounter").Add(markup.New("effectiveTime", "value", stamp(d.Visit)))
+	out := markup.New("encompassingEncounter").Add(d.visitTime("effectiveTime", !d.isReport()))
 	if d.isReport() || d.Type == Consultation {
 		partOf := func(in ...*markup.Element) *markup.Element {
 			return markup.New("asOrganizationPartOf", "classCode", "PART").Add(entity("wholeOrganization", "ORG").Add(in...))
@@ -147,6 +145,14 @@ func (d *Document) encounter() *markup.Element {
 		out.Add(markup.New("location").Add(markup.New("healthCareFacility").Add(markup.New("serviceProviderOrganization").Add(place))))
 	}
 	return markup.New("componentOf").Add(out)
+}
+
+// visitTime is empty where the template allows no value.
+func (d *Document) visitTime(element string, allowed bool) *markup.Element {
+	if !allowed {
+		return markup.New(element)
+	}
+	return markup.New(element, "value", stamp(d.Visit))
 }
 
 func entity(name, class string) *markup.Element {

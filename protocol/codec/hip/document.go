@@ -23,7 +23,7 @@ func (e Envelope) Document(d *cda.Document) (Request, error) {
 func (e Envelope) EncodedDocument(d *cda.Document, whole []byte) Request {
 	patient := el("recordTarget:RCT/patient:PAT",
 		id(RootPatient, cmp.Or(d.Patient.ID, d.Patient.Number)).Add(instance("item", rootVisit, cmp.Or(d.VisitID, cda.None))),
-		el("statusCode"), el("effectiveTime", when("low", d.Visit), el("high")),
+		el("statusCode"), el("effectiveTime", value("low", d.Visit.In(zone).Format("20060102")), el("high")),
 		el("patientPerson:PSN", id(RootIdentity, d.Patient.Number), name(d.Patient.Name)),
 		organisation("providerOrganization:ORG", d.Custodian).Add(el("organizationContains:PART", id(rootDepartment, cda.None))))
 	return e.request("DocumentRegister", "RCMR_IN000002UV02", el(controlAct+"/subject:SUBJ/clinicalDocument:DOCCLIN:EVN",

@@ -139,7 +139,7 @@ func Identifier(e *markup.Element, root string) string {
 // Stated is empty for the placeholders with which systems fill mandatory fields.
 func Stated(text string) string {
 	switch text {
-	case cda.None, "--", "/", "无", "NA", "N/A", "null":
+	case cda.None, "-", "/", "无", "NA", "N/A", "null":
 		return ""
 	}
 	return text
