@@ -35,7 +35,7 @@ func (p *Platform) lineage(r protocol.Reader, it connect.Item, kinds ...protocol
 				l.this = l.newest
 			case l.this != nil:
 				l.superseded = l.superseded || d.State == care.DeliveryAcknowledged
-			case d.State == care.DeliveryAcknowledged, d.State == care.DeliveryInDoubt:
+			case d.State == care.DeliveryAcknowledged, d.State == care.DeliveryInDoubt, d.Foreign != "":
 				l.previous, l.held = l.newest, l.held+1
 			}
 		}

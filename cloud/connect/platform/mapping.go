@@ -38,7 +38,7 @@ type Mapping struct {
 type Service struct {
 	URL          string `json:"url"`
 	Success      string `json:"success"` // an element whose presence in the response means acceptance
-	TemplateFile string `json:"template"`
+	TemplateFile string `json:"template" is:"file"`
 	Template     string `json:"-"` // the content of that file
 }
 

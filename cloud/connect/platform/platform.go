@@ -156,11 +156,14 @@ func (*letter) Settle(context.Context, connect.Answer) error { return nil }
 
 // Send implements connect.Letter.
 func (l *letter) Send(ctx context.Context) (a connect.Answer, err error) {
-	for _, m := range l.messages {
+	for i, m := range l.messages {
 		if l.p.partial[m.id] {
 			continue
 		}
 		if a, err = l.p.send(ctx, m); err != nil || !a.Accepted() {
+			if i > 0 {
+				a.Foreign = l.messages[0].id // which the platform holds, and a withdrawal must reach
+			}
 			return a, err
 		}
 		l.p.partial[m.id] = true

@@ -101,8 +101,7 @@ func TestOrdersAndTheirCancellation(t *testing.T) {
 	s := order.ServiceRequest{ID: "o3", Person: f.person, Number: "XY0002", Status: order.Active}
 	ref := protocol.Ref{Kind: order.KindRequest, ID: s.ID}
 	f.Seed(ref, f.person, &s)
-	f.receive("成功", `<POLB_IN224000UV01><id extension="1"/><controlActProcess><observationReport>
-		<id><item extension="XY0002"/></id><modeCode code="SE02"/></observationReport></controlActProcess></POLB_IN224000UV01>`)
+	f.receive("成功", f.example("ExamStatusInfoUpdate"))
 	if got := read[order.ServiceRequest](f, ref).Status; got != order.Collected {
 		t.Errorf("after SE02 the order is %s", got)
 	}

@@ -24,7 +24,7 @@
    </patient>
    <providerOrganization>
     <id root="2.16.156.10011.1.26"/>
-    <name>-</name>
+    <name>--</name>
     <asOrganizationPartOf>
      <wholeOrganization><id root="2.16.156.10011.1.5" extension="12990101000000019T"/><name>示范县人民医院</name></wholeOrganization>
     </asOrganizationPartOf>

@@ -24,7 +24,7 @@
    </patient>
    <providerOrganization>
     <id root="2.16.156.10011.1.26"/>
-    <name>-</name>
+    <name>--</name>
     <asOrganizationPartOf>
      <wholeOrganization><id root="2.16.156.10011.1.5" extension="12990101000000019T"/><name>示范县人民医院</name></wholeOrganization>
     </asOrganizationPartOf>
@@ -59,9 +59,9 @@
   <time/>
   <signatureCode/>
   <assignedEntity>
-   <id root="2.16.156.10011.1.4" extension="-"/>
+   <id root="2.16.156.10011.1.4" extension="--"/>
    <code displayName="处方调配药剂师"/>
-   <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name>-</name></assignedPerson>
+   <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name>--</name></assignedPerson>
   </assignedEntity>
  </authenticator>
  <relatedDocument typeCode="RPLC">

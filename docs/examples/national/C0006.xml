@@ -13,7 +13,7 @@
  <versionNumber/>
  <recordTarget typeCode="RCT" contextControlCode="OP">
   <patientRole classCode="PAT">
-   <id root="2.16.156.10011.1.11" extension="-"/>
+   <id root="2.16.156.10011.1.11" extension="--"/>
    <id root="2.16.156.10011.1.32" extension="R-01"/>
    <id root="2.16.156.10011.2.5.1.4" extension="p1"/>
    <patientType>
@@ -29,7 +29,7 @@
   </patientRole>
  </recordTarget>
  <author typeCode="AUT" contextControlCode="OP">
-  <time value="20300107090000"/>
+  <time value="20300107"/>
   <assignedAuthor classCode="ASSIGNED">
    <id root="2.16.156.10011.1.7" extension="J07"/>
    <assignedPerson><name>邬示例</name></assignedPerson>
@@ -56,17 +56,17 @@
   <time/>
   <signatureCode/>
   <assignedEntity>
-   <id root="2.16.156.10011.1.4" extension="-"/>
+   <id root="2.16.156.10011.1.4" extension="--"/>
    <code displayName="检查技师"/>
-   <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name>-</name></assignedPerson>
+   <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name>--</name></assignedPerson>
   </assignedEntity>
  </authenticator>
  <participant typeCode="PRF">
   <time value="20300107090000"/>
   <associatedEntity classCode="ASSIGNED">
    <scopingOrganization>
-    <id root="2.16.156.10011.1.26" extension="-"/>
-    <name>-</name>
+    <id root="2.16.156.10011.1.26" extension="--"/>
+    <name>--</name>
     <asOrganizationPartOf>
      <wholeOrganization><id root="2.16.156.10011.1.5" extension="12990101000000019T"/><name>示范县人民医院</name></wholeOrganization>
     </asOrganizationPartOf>
@@ -76,24 +76,24 @@
  <relatedDocument typeCode="RPLC"><parentDocument><id/><setId/><versionNumber/></parentDocument></relatedDocument>
  <componentOf>
   <encompassingEncounter>
-   <effectiveTime value="20300107090000"/>
+   <effectiveTime/>
    <location>
     <healthCareFacility>
      <serviceProviderOrganization>
       <asOrganizationPartOf classCode="PART">
        <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-        <id root="2.16.156.10011.1.22" extension="-"/>
+        <id root="2.16.156.10011.1.22" extension="--"/>
         <asOrganizationPartOf classCode="PART">
          <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-          <id root="2.16.156.10011.1.21" extension="-"/>
+          <id root="2.16.156.10011.1.21" extension="--"/>
           <asOrganizationPartOf classCode="PART">
            <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-            <id root="2.16.156.10011.1.26" extension="-"/>
-            <name>-</name>
+            <id root="2.16.156.10011.1.26" extension="--"/>
+            <name>--</name>
             <asOrganizationPartOf classCode="PART">
              <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-              <id root="2.16.156.10011.1.27" extension="-"/>
-              <name>-</name>
+              <id root="2.16.156.10011.1.27" extension="--"/>
+              <name>--</name>
               <asOrganizationPartOf classCode="PART">
                <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
                 <id root="2.16.156.10011.1.5" extension="12990101000000019T"/>

@@ -19,7 +19,7 @@
     <id root="2.16.156.10011.1.3" extension="990101195003071028"/>
     <name>石大妹</name>
     <administrativeGenderCode code="2" codeSystem="2.16.156.10011.2.3.3.4" codeSystemName="生理性别代码表(GB/T 2261.1)" displayName="女性"/>
-    <birthTime value="19500307000000"/>
+    <birthTime value="19500307"/>
     <age value="79" unit="岁"/>
    </patient>
   </patientRole>
@@ -69,7 +69,7 @@
     <asOrganizationPartOf>
      <wholeOrganization>
       <asOrganizationPartOf>
-       <wholeOrganization><id root="2.16.156.10011.1.5" extension="-"/><name>青石村卫生站</name></wholeOrganization>
+       <wholeOrganization><id root="2.16.156.10011.1.5" extension="--"/><name>青石村卫生站</name></wholeOrganization>
       </asOrganizationPartOf>
      </wholeOrganization>
     </asOrganizationPartOf>
@@ -86,7 +86,7 @@
     <asOrganizationPartOf>
      <wholeOrganization>
       <asOrganizationPartOf>
-       <wholeOrganization><id root="2.16.156.10011.1.5" extension="-"/><name>示范县人民医院</name></wholeOrganization>
+       <wholeOrganization><id root="2.16.156.10011.1.5" extension="--"/><name>示范县人民医院</name></wholeOrganization>
       </asOrganizationPartOf>
      </wholeOrganization>
     </asOrganizationPartOf>
@@ -102,20 +102,20 @@
      <serviceProviderOrganization>
       <asOrganizationPartOf classCode="PART">
        <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-        <id root="2.16.156.10011.1.22" extension="-"/>
-        <name>-</name>
+        <id root="2.16.156.10011.1.22" extension="--"/>
+        <name>--</name>
         <asOrganizationPartOf classCode="PART">
          <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-          <id root="2.16.156.10011.1.21" extension="-"/>
-          <name>-</name>
+          <id root="2.16.156.10011.1.21" extension="--"/>
+          <name>--</name>
           <asOrganizationPartOf classCode="PART">
            <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-            <id root="2.16.156.10011.1.26" extension="-"/>
-            <name>-</name>
+            <id root="2.16.156.10011.1.26" extension="--"/>
+            <name>--</name>
             <asOrganizationPartOf classCode="PART">
              <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
-              <id root="2.16.156.10011.1.27" extension="-"/>
-              <name>-</name>
+              <id root="2.16.156.10011.1.27" extension="--"/>
+              <name>--</name>
               <asOrganizationPartOf classCode="PART">
                <wholeOrganization classCode="ORG" determinerCode="INSTANCE">
                 <id root="2.16.156.10011.1.5" extension="12990101000000019T"/>

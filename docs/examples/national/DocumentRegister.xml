@@ -7,10 +7,10 @@
  <processingModeCode/>
  <acceptAckCode code="AL"/>
  <receiver typeCode="RCV">
-  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="GD"/></id></device>
+  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="PLATFORM"/></id></device>
  </receiver>
  <sender typeCode="SND">
-  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="XY-01"/></id></device>
+  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="XIANGYI-01"/></id></device>
  </sender>
  <controlActProcess classCode="CACT" moodCode="EVN">
   <subject typeCode="SUBJ">
@@ -28,7 +28,7 @@
      <patient classCode="PAT">
       <id><item root="2.16.156.10011.2.5.1.4" extension="p1"/><item root="2.16.156.10011.1.11" extension="n1"/></id>
       <statusCode/>
-      <effectiveTime><low value="20300107090000"/><high/></effectiveTime>
+      <effectiveTime><low value="20300107"/><high/></effectiveTime>
       <patientPerson classCode="PSN" determinerCode="INSTANCE">
        <id><item root="2.16.156.10011.1.3" extension="990101195003071028"/></id>
        <name><item><part value="石大妹"/></item></name>
@@ -36,7 +36,7 @@
       <providerOrganization classCode="ORG" determinerCode="INSTANCE">
        <id><item root="2.16.156.10011.1.5" extension="12990101000000019T"/></id>
        <name><item><part value="示范县人民医院"/></item></name>
-       <organizationContains classCode="PART"><id><item root="2.16.156.10011.1.26" extension="-"/></id></organizationContains>
+       <organizationContains classCode="PART"><id><item root="2.16.156.10011.1.26" extension="--"/></id></organizationContains>
       </providerOrganization>
      </patient>
     </recordTarget>

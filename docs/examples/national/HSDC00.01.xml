@@ -13,7 +13,7 @@
  <versionNumber/>
  <recordTarget typeCode="RCT" contextControlCode="OP">
   <patientRole classCode="PAT">
-   <id root="2.16.156.10011.1.11" extension="-"/>
+   <id root="2.16.156.10011.1.11" extension="--"/>
    <id root="2.16.156.10011.1.32" extension="R-01"/>
    <id root="2.16.156.10011.2.5.1.4" extension="p1"/>
    <patient classCode="PSN" determinerCode="INSTANCE">
@@ -87,7 +87,13 @@
        <component>
         <observation classCode="OBS" moodCode="EVN">
          <code code="DE04.30.015.00" displayName="定量结果" codeSystem="2.16.156.10011.2.2.1" codeSystemName="卫生信息数据元目录"/>
-         <value xsi:type="REAL" value="2.90"/>
+         <value xsi:type="REAL" value="2.9000"/>
+         <entryRelationship typeCode="COMP">
+          <observation classCode="OBS" moodCode="EVN">
+           <code code="DE06.00.179.00" displayName="报告值" codeSystem="2.16.156.10011.2.2.1" codeSystemName="卫生信息数据元目录"/>
+           <value xsi:type="ST">2.90</value>
+          </observation>
+         </entryRelationship>
          <entryRelationship typeCode="COMP">
           <observation classCode="OBS" moodCode="EVN">
            <code code="DE04.30.016.00" displayName="计量单位" codeSystem="2.16.156.10011.2.2.1" codeSystemName="卫生信息数据元目录"/>

@@ -7,10 +7,10 @@
  <processingModeCode/>
  <acceptAckCode code="AL"/>
  <receiver typeCode="RCV">
-  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="GD"/></id></device>
+  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="PLATFORM"/></id></device>
  </receiver>
  <sender typeCode="SND">
-  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="XY-01"/></id></device>
+  <device classCode="DEV" determinerCode="INSTANCE"><id><item root="2.16.156.10011.2.5.1.3" extension="XIANGYI-01"/></id></device>
  </sender>
  <controlActProcess classCode="CACT" moodCode="EVN">
   <subject typeCode="SUBJ">
@@ -32,7 +32,7 @@
     </subject1>
     <custodian typeCode="CST">
      <assignedEntity classCode="ASSIGNED">
-      <id><item root="2.16.156.10011.1.4" extension="XY-01"/></id>
+      <id><item root="2.16.156.10011.1.4" extension="XIANGYI-01"/></id>
       <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name><item><part value="乡医"/></item></name></assignedPerson>
      </assignedEntity>
     </custodian>

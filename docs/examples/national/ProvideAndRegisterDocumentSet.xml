@@ -9,7 +9,7 @@
   <SubmissionSet targetObject="aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa" availabilityStatus="Submitted">
    <SubmissionTime>2030-01-07T09:00:00+08:00</SubmissionTime>
    <UniqueId>aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa</UniqueId>
-   <SourceId>XY-01</SourceId>
+   <SourceId>XIANGYI-01</SourceId>
    <Comments></Comments>
    <Title>门急诊病历</Title>
    <CreateTime>2030-01-07T09:00:00+08:00</CreateTime>
