@@ -149,11 +149,12 @@ func results(doc *markup.Element) (out []hl7.Segment) {
 			items, item = append(items, o), o
 		case item != nil && item.absorb(o, e.At("value")), o.code == "DE04.30.018.00":
 		case o.code == "DE04.50.130.00", o.code == "DE04.50.131.00", o.code == "DE04.50.132.00":
-			out = append(out, segment("OBX", texts{2: "TX", 5: o.value}))
+			out = append(out, segment("OBX", texts{2: "TX", 5: cmp.Or(o.name, o.code) + "：" + o.value}))
 		case o.code == "DE04.30.015.00", o.unit != "", o.flags[0] != "", !strings.HasPrefix(o.code, "DE"):
 			items, item = append(items, o), o
 		case o.value != "":
-			notes = append(notes, segment("NTE", texts{3: cmp.Or(o.name, o.code) + "：" + o.value}))
+			label := strings.TrimSpace(cmp.Or(item, &result{}).name + " " + cmp.Or(o.name, o.code))
+			notes = append(notes, segment("NTE", texts{3: label + "：" + o.value}))
 		}
 	}
 	for _, item := range items {

@@ -29,7 +29,7 @@ func TestIncomingReports(t *testing.T) {
 		return out
 	}
 	want := report.Item{Code: "TG", Name: "甘油三酯", Value: "2.9000", Unit: "mmol/L", Range: "0.4-1.7", Flag: report.Abnormal}
-	if r := only("R-01"); len(r.Items) != 1 || r.Items[0] != want || r.Reviewer != "J07" || r.Conclusion != "建议复查" {
+	if r := only("R-01"); len(r.Items) != 1 || r.Items[0] != want || r.Reviewer != "J07" || !strings.Contains(r.Conclusion, "建议复查") {
 		t.Fatalf("report %+v", r.Content)
 	}
 	critical := []string{"R-01", "R-02", ">TG<", ">K<", "甘油三酯", "钾", "2.9000", "7.2000", "0.4-1.7", "3.5-5.3",

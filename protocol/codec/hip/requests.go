@@ -73,8 +73,9 @@ func (e Envelope) Order(o *Order) Request {
 		code("statusCode", state), el("effectiveTime", when("low", o.Start)), local("priorityCode", "R", "常规"))
 	item := el("observationRequest:OBS:RQO", id(arc+"1.28", o.Number), local("code", o.Code, o.Name), el("statusCode"),
 		el("methodCode", unstated("item")))
-	if o.Laboratory {
-		service = "ExamAppInfo"
+	verifier := doctor()
+	if o.Laboratory { // whose schema takes only a numeric staff ID there, or none
+		service, verifier = "ExamAppInfo", el("assignedEntity:ASSIGNED", el("id/item"), el("assignedPerson:PSN", name(o.Doctor.Name)))
 		request.Add(el("specimen/specimen:SPEC", instance("id", arc+"1.14", cda.None), unstated("code")))
 	} else {
 		item.Add(el("targetSiteCode", unstated("item")))
@@ -84,7 +85,7 @@ func (e Envelope) Order(o *Order) Request {
 	request.Add(
 		el("author:AUT", when("time", o.Ordered), value("signatureText", cmp.Or(o.Doctor.Name, cda.None)),
 			doctor().Add(el("representedOrganization:ORG", id(rootDepartment, cmp.Or(o.Department, cda.None)), el("name")))),
-		el("verifier:VRF", el("time"), el("assignedEntity:ASSIGNED", el("id/item"), el("assignedPerson:PSN/name"))),
+		el("verifier:VRF", when("time", o.Ordered), verifier),
 		el("component2", item),
 		el("subjectOf6", value("seperatableInd", "false"), el("annotation", value("text", cmp.Or(o.Note, cda.None)),
 			code("statusCode", "completed"), el("author/assignedEntity:ASSIGNED"))).With("contextConductionInd", "false"),
