@@ -34,10 +34,10 @@
      </assignedEntity>
     </author>
     <verifier typeCode="VRF">
-     <time/>
+     <time value="20300107090000"/>
      <assignedEntity classCode="ASSIGNED">
-      <id><item/></id>
-      <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name/></assignedPerson>
+      <id><item root="2.16.156.10011.1.4" extension="d01"/></id>
+      <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name><item><part value="曾内科"/></item></name></assignedPerson>
      </assignedEntity>
     </verifier>
     <component2>

@@ -37,10 +37,10 @@
      </assignedEntity>
     </author>
     <verifier typeCode="VRF">
-     <time/>
+     <time value="20300107090000"/>
      <assignedEntity classCode="ASSIGNED">
       <id><item/></id>
-      <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name/></assignedPerson>
+      <assignedPerson classCode="PSN" determinerCode="INSTANCE"><name><item><part value="曾内科"/></item></name></assignedPerson>
      </assignedEntity>
     </verifier>
     <component2>

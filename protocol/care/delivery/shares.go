@@ -24,9 +24,11 @@ func shares(r protocol.Reader, from, to time.Time) ([]care.Share, error) {
 			switch v.About.Kind {
 			case care.KindNotice:
 				purpose = care.ForNotice
+			case care.KindPayment, care.KindRefund:
+				purpose = care.ForPayment
 			case care.KindResident, care.KindSame:
 				purpose = care.ForIdentity
-			case "visit-note", "drug-review", "drug-stop", "report", "consult-case", "transfer", "chronic-visit":
+			case "visit-note", "drug-review", "drug-stop", "report", "consult-case", "transfer", "chronic-visit", "service-request":
 				purpose = care.ForCare
 			case care.KindOrganisation, care.KindStaff, care.KindDossier:
 				continue // nobody's data who is treated here
