@@ -1,14 +1,29 @@
 package main
 
 import (
+	"bytes"
+	"context"
 	"crypto/tls"
 	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/connect/wst846"
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/peer/region"
+	"xiangyi/protocol"
+	"xiangyi/protocol/codec/hip"
 )
 
 func TestManualsPlatformAndWST846SettingsLoad(t *testing.T) {
@@ -37,5 +52,62 @@ func TestManualsPlatformAndWST846SettingsLoad(t *testing.T) {
 	f.Platforms[1].Name = f.Platforms[0].Name
 	if _, err := f.platforms(&tls.Config{}, nil); !strings.Contains(fmt.Sprint(err), "platforms[1]: name") {
 		t.Errorf("two platforms of one name: %v", err)
+	}
+}
+
+func TestNodeUploadsAndHearsWST846OverMutualTLS(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs a node")
+	}
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	dir, city := t.TempDir(), &region.Platform{}
+	peer, spare := httptest.NewUnstartedServer(city), httptest.NewUnstartedServer(nil)
+	listen, passwords := spare.Listener.Addr().String(), map[string]string{}
+	for _, p := range demo.People() {
+		passwords[p.Login] = "Sample-password-1"
+	}
+	_, err := cell.Open(cell.Options{Dir: dir, Nodes: 1, Sites: []protocol.Site{"v01"}, Demo: passwords})
+	must(err)
+	f := file{path: filepath.Join(dir, "n1.json")}
+	must(boot.Load(f.path, &f))
+	f.Small, f.Hospital.Organisation, f.Hospital.TLS.CA = true, "c1", f.TLS.CA
+	f.Hospital.WST846 = &wst846.Config{Listen: listen, Sender: "XIANGYI-01", Receiver: "HOSPITAL"}
+	f.Platforms = []province{{Name: "city", URL: "https://" + peer.Listener.Addr().String(), Sender: "a", Receiver: "b", CA: f.TLS.CA}}
+	f.Platforms[0].Standard = "wst790"
+	c, err := f.config(slog.New(slog.DiscardHandler))
+	must(err)
+	c.Seed, peer.TLS = append(c.Seed, demo.Platform("platform.city")...), c.Hospital.TLS
+	peer.StartTLS()
+	defer peer.Close()
+	spare.Close()
+	n, err := cluster.Open(c)
+	must(err)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ended := make(chan error)
+	go func() { ended <- n.Run(ctx) }()
+	defer func() { cancel(); <-ended; must(n.Close()) }()
+	for !slices.ContainsFunc(city.Filed(), func(m region.Message) bool { return m.Service == "PractitionerFeed" }) {
+		must(ctx.Err())
+		time.Sleep(50 * time.Millisecond)
+	}
+
+	message, err := os.ReadFile("../../docs/examples/national/PatientInfoUpdate.xml")
+	must(err)
+	for identity, want := range map[*tls.Config]bool{c.Hospital.TLS: true, {RootCAs: c.Hospital.TLS.RootCAs}: false} {
+		client := http.Client{Transport: &http.Transport{TLSClientConfig: identity, DisableKeepAlives: true}}
+		var body []byte
+		resp, err := client.Post("https://"+listen, hip.ContentType, bytes.NewReader(hip.Request{Body: message}.SOAP()))
+		if err == nil {
+			body, err = io.ReadAll(resp.Body)
+			must(resp.Body.Close())
+		}
+		if a, _ := hip.ReadAnswer(body); a.Accepted != want {
+			t.Errorf("with a client certificate %v: %s, %v", want, body, err)
+		}
 	}
 }
