@@ -18,6 +18,9 @@ func (a *answer) ofDeliveries(add func(code string, grave bool, what, do, whatZH
 	said := map[care.ID]bool{}
 	for _, l := range a.node.Late {
 		who, age := farSide[l.To], a.asked.Sub(l.Since)
+		if who[0] == "" { // a platform goes by its configured name
+			who = [2]string{string(l.To), string(l.To)}
+		}
 		switch {
 		case l.State == care.DeliveryParked || l.State == care.DeliveryInDoubt:
 			if said[l.To] {

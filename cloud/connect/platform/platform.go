@@ -79,7 +79,7 @@ func (*Platform) Wants(c *protocol.Change) (out []int) {
 }
 
 // Reach implements connect.Connector.
-func (p *Platform) Reach(ctx context.Context) error { return soapcall.Reach(ctx, p.URL) }
+func (p *Platform) Reach(ctx context.Context) error { return p.client.Reach(ctx, p.URL) }
 
 // Close implements connect.Connector.
 func (p *Platform) Close() { p.client.Close() }

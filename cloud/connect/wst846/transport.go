@@ -30,7 +30,7 @@ func newTransport(c *Config, h hospital.Config) *transport {
 	return t
 }
 
-func (t *transport) Reach(ctx context.Context) error { return soapcall.Reach(ctx, t.URL) }
+func (t *transport) Reach(ctx context.Context) error { return t.client.Reach(ctx, t.URL) }
 
 func (t *transport) Close() {
 	if t.client.Close(); t.mllp != nil {

@@ -29,16 +29,17 @@ const MaxBody = 4 << 20
 // NoReason is what staff read of a refusal without words.
 const NoReason = "对方没有说明原因"
 
-// Client calls one system.
+// Client calls one system, from one goroutine.
 type Client struct {
-	http    http.Client
-	binding *hip.Binding
+	http     http.Client
+	binding  *hip.Binding
+	answered time.Time // of the last call; zero if it failed
 }
 
 // New makes a client that follows no redirect. A zero timeout is 30 s.
 func New(transport http.RoundTripper, timeout time.Duration, b *hip.Binding) *Client {
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	return &Client{http.Client{Transport: transport, Timeout: cmp.Or(timeout, 30*time.Second), CheckRedirect: stay}, b}
+	return &Client{http: http.Client{Transport: transport, Timeout: cmp.Or(timeout, 30*time.Second), CheckRedirect: stay}, binding: b}
 }
 
 // CheckURL refuses an address that cannot be called.
@@ -51,8 +52,11 @@ func CheckURL(address string) error {
 
 var errURL = errors.New("url: want an address such as https://host/path")
 
-// Reach tests that the host accepts connections.
-func Reach(ctx context.Context, address string) error {
+// Reach tests that the host accepts connections, unless it has just answered.
+func (c *Client) Reach(ctx context.Context, address string) error {
+	if time.Since(c.answered) < 5*time.Second {
+		return nil
+	}
 	u, err := url.Parse(address)
 	if err != nil {
 		return errURL
@@ -86,8 +90,10 @@ func (c *Client) Post(ctx context.Context, address, action string, body []byte) 
 		contentType += "; action=" + strconv.Quote(action)
 	}
 	req.Header.Set("Content-Type", contentType)
+	c.answered = time.Time{}
 	resp, err := c.http.Do(req)
 	if err == nil {
+		c.answered = time.Now()
 		defer resp.Body.Close()
 		body, err = io.ReadAll(io.LimitReader(resp.Body, MaxBody))
 	}
