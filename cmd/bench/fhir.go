@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
+	"runtime"
 	"sync"
 	"time"
 
@@ -151,6 +152,7 @@ type ndjsonSink struct {
 
 func (s *ndjsonSink) Write(b []byte) (int, error) {
 	if s.lines += bytes.Count(b, []byte{'\n'}); s.every > 0 && s.lines >= s.next {
+		runtime.GC() // meanwhile the server fills the socket and stops; what it allocates during a cycle counts as live
 		s.peakMB, s.next = max(s.peakMB, liveHeapMB()), s.next+s.every
 	}
 	return len(b), nil

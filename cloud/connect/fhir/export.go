@@ -16,7 +16,7 @@ import (
 const (
 	ndjson      = "application/fhir+ndjson"
 	deletedFile = "deleted"
-	chunkSize   = 2048 // resources that a download renders, audits and sends at a time
+	chunkSize   = 1024 // resources that a download renders, audits and sends at a time
 )
 
 // export starts a Bulk Data job. The job only fixes a range of the ledger, so it is complete at once, puts no personal

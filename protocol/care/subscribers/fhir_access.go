@@ -148,6 +148,9 @@ func disclose(d *care.Deed, in Access) error {
 	if in.Denied != "" {
 		return protocol.Refuse(in.Denied, "这一类没有允许您取")
 	}
+	if in.Count == 0 {
+		return nil // audited, but empty polls must not crowd the register
+	}
 	record := Disclosure{Client: in.Client, What: in.What, Count: in.Count, People: in.People, At: d.Now()}
 	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindDisclosure, ID: d.NewID()}}, &record)
 	return err
