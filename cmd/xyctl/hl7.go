@@ -12,11 +12,13 @@ import (
 	"strings"
 	"time"
 	"unicode"
+	"unicode/utf8"
 
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -71,7 +73,7 @@ func hl7Check(out io.Writer, args []string) error {
 	}
 	var refused hl7Refused
 	for _, raw := range messages {
-		result := describeHL7(hospital.Check(context.Background(), raw, profiles, time.Now()))
+		result := checkHL7(raw, profiles)
 		if !result.Answer.OK() {
 			refused++
 		}
@@ -108,6 +110,21 @@ func readHL7File(path string) (messages [][]byte, err error) {
 	return hl7.SplitBatch([]byte(strings.NewReplacer("\v", "\r", "\x1c", "\r").Replace(string(data)))), nil
 }
 
+// checkHL7 allows for a sample that an editor saved as UTF-8 although its system sends GBK.
+func checkHL7(raw []byte, profiles *profile.Set) hl7Result {
+	p := profiles.Sender(raw)
+	resaved := p != nil && strings.HasPrefix(p.Charset, "GB") && utf8.Valid(raw) &&
+		bytes.ContainsFunc(raw, func(r rune) bool { return unicode.Is(unicode.Han, r) })
+	if resaved {
+		raw, _ = gb18030.Encode(string(raw))
+	}
+	out := describeHL7(hospital.Check(context.Background(), raw, profiles, time.Now()))
+	if resaved {
+		out.Notes = append(out.Notes, "this file is UTF-8 and was read as such; on the wire the profile requires "+p.Charset)
+	}
+	return out
+}
+
 func describeHL7(r hospital.Reading) hl7Result {
 	out := hl7Result{Type: r.Type, ControlID: r.ControlID, Profile: r.Profile, Answer: r.Code, Mapped: r.Mapped, Steps: []hl7Step{}}
 	switch p := r.Problem; {
@@ -119,7 +136,7 @@ func describeHL7(r hospital.Reading) hl7Result {
 		out.Error = fmt.Sprintf("%d %s%s: %s", int(p.Code), p.Code, where, p.Text)
 	case r.Ignored:
 		out.Notes = append(out.Notes, "the profile ignores this message type")
-	case strings.HasPrefix(r.Type, "SIU"):
+	case strings.HasPrefix(r.Type, "SIU^S1"):
 		out.Notes = append(out.Notes, "if SCH-1 or SCH-2 names a booking of the county, the message acts on that booking")
 	case len(r.Steps) == 0:
 		out.Notes = append(out.Notes, "nothing would be stored")

@@ -17,7 +17,7 @@ func TestHL7CheckShowsHowAMessageIsRead(t *testing.T) {
 	}
 	const message = "MSH|^~\\&|LIS|H|||20300107090000||ORU^R01|7|P|2.4\r\nPID|1||990101195003071028||王样例\r\n" +
 		"OBR|1||R1|K^血钾\r\nOBX|1|NM|K^钾||7.2|mmol/L|3.5-5.3\r\n"
-	profiles := file(`[{"name": "lis", "defaults": {"OBR-25": "F"}}]`)
+	profiles := file(`[{"name": "lis", "charset": "GBK", "defaults": {"OBR-25": "F"}}]`)
 	for _, tc := range []struct {
 		args []string
 		exit int
@@ -25,6 +25,7 @@ func TestHL7CheckShowsHowAMessageIsRead(t *testing.T) {
 	}{
 		{[]string{file(message)}, 1, "AE 103 Table value not found at OBR[1]-25"},
 		{[]string{file(message), "--profiles", profiles}, 0, "R1 does not count as reviewed"},
+		{[]string{file(message), "--profiles", profiles}, 0, `"name": "王样例"`},
 		{[]string{"--json", "--profiles", profiles, file("\v" + message + "\x1c\r")}, 0, `"alerts":[`},
 		{[]string{file(message + "\n" + message)}, 1, "2 of the messages"},
 		{[]string{file("hello")}, 1, "AE 100"},

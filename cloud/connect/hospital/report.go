@@ -131,7 +131,7 @@ func (o *order) panel(g *group, m *hl7.Message, from sender) report.Incoming {
 	c.Service, c.Title = coded(g.obr, 4)
 	c.Category = categoryOf(code(g.obr, 24))
 	c.Reviewer = lines(g.obr.At(32, 1, 1, 1))
-	c.ReviewerName = g.obr.At(32, 1, 1, 2) + g.obr.At(32, 1, 1, 3)
+	c.ReviewerName = lines(g.obr.At(32, 1, 1, 2) + g.obr.At(32, 1, 1, 3))
 	switch {
 	case c.Number == "":
 		o.fail(g.wrong(hl7.RequiredFieldMissing, 3, "缺少报告编号 OBR-3"))
