@@ -1,6 +1,7 @@
 package hospital
 
 import (
+	"encoding/base64"
 	"os"
 	"regexp"
 	"slices"
@@ -153,6 +154,11 @@ func TestManualSpecifiesEveryMessage(t *testing.T) {
 		}
 		if id, number := m.First("QRD").Text(4), text(m.First("TXA").Field(12)); len(id) > 10 || len(number) > 30 {
 			t.Errorf("QRD-4 %q or TXA-12 %q is too long", id, number)
+		}
+		if obx := m.All("OBX"); m.First("TXA").Text(2) == "C0002" {
+			document, err := base64.StdEncoding.DecodeString(obx[len(obx)-1].At(5, 1, 5, 1))
+			mustSucceed(t, err)
+			l.reads(string(document), `<providerOrganization|displayName="女`)
 		}
 	}
 }
