@@ -65,7 +65,7 @@ func (f *fixture) writeRecords() {
 	patient := caretest.Resident(id)
 	for _, e := range []exam.Entry{
 		{Systolic: "148", Diastolic: "88", Pulse: "72", Breath: "16", Temperature: "36.6", Oxygen: "97", Sugar: "6.1"},
-		{Temperature: "36.5"},
+		{Temperature: "36.5", SugarOffScale: "HI"},
 	} {
 		e.Person, e.Technique = id, "own-device"
 		f.do(f.station, villageDoctor, "exam.enter", e)
@@ -85,6 +85,7 @@ func (f *fixture) writeRecords() {
 		Items: []report.Item{{Code: "PH", Name: "酸碱度", Value: "6.0", Range: "4.5-8.0"}, {Code: "PRO", Name: "蛋白", Value: "阴性"}},
 	}})
 	f.consult(patient, lab)
+	f.followUp(id)
 	f.order(patient)
 }
 
