@@ -113,18 +113,22 @@ func (in *installation) ticked(operator *outsider.Browser, steps int) {
 	})
 }
 
-// openStation follows the checklist up to a doctor who is signed in at a station.
-func (in *installation) openStation(operator, security *outsider.Browser) *outsider.Browser {
+const doctorAccount = "shi A7-first-Password"
+
+// registerStation follows the checklist up to the enrolment code of a station with a doctor.
+func (in *installation) registerStation(operator, security *outsider.Browser) string {
 	in.submit(operator, "/catalogue/places/new", "/do/catalogue.organisation", "id=v01 name=示例村卫生站 type=village site=v01")
 	in.submit(operator, "/catalogue/terminals/new", "/do/catalogue.terminal",
 		"id=v01-kiosk name=一号机 site=v01 organisation=v01 owner=primary-care theme=xiangyi")
-	const password = "A7-first-Password"
+	password := strings.Fields(doctorAccount)[1]
 	in.submit(operator, "/identity/staff/new", "/do/identity.enrol-staff",
 		"id=shi login=shi name=石示例 organisation=v01 secret.text="+password+" secret.again="+password)
 	in.submit(security, "/identity/staff/shi", "/do/identity.assign-roles", "roles=doctor")
 	page := in.submit(operator, "/stations/v01", "/stations/code", "")
-	code := regexp.MustCompile(`xyctl join "(.*?)"`).FindStringSubmatch(page.Text)[1]
+	return regexp.MustCompile(`xyctl join "(.*?)"`).FindStringSubmatch(page.Text)[1]
+}
 
+func (in *installation) openStation(code string) *outsider.Browser {
 	in.xyctl("v01", 0, "on its screen", "join", "--at-screen", in.base("v01"))
 	r, err := http.Get("http://" + in.address("v01", 2) + "/readyz")
 	in.check(err)
@@ -135,7 +139,7 @@ func (in *installation) openStation(operator, security *outsider.Browser) *outsi
 	in.xyctl("v01", 2, "not enrolled", "join", strings.Fields(code)[0], in.base("v01"))
 	in.xyctl("v01", 0, "fingerprint=", "join", code, in.base("v01"))
 	in.xyctl("v01", 0, ": ok", "config", "check")
-	return in.signIn(in.address("v01", 1), "shi", "shi "+password)
+	return in.signIn(in.address("v01", 1), "shi", doctorAccount)
 }
 
 func (in *installation) destroy(machines ...string) {
@@ -161,7 +165,7 @@ func TestInstallJoinAndRecoverWithoutWritingAFile(t *testing.T) {
 	in.check(os.Rename(filepath.Join(in.root, "n1", "recovery.kit"), filepath.Join(in.root, "kit")))
 	operator := in.signIn(in.address("n1", 0), "operator", printed)
 	in.ticked(operator, 0)
-	doctor := in.openStation(operator, in.signIn(in.address("n1", 0), "security", printed))
+	doctor := in.openStation(in.registerStation(operator, in.signIn(in.address("n1", 0), "security", printed)))
 	in.ticked(operator, 4)
 
 	in.xyctl("n2", 2, "expired", "join", in.xyctl("n1", 0, "", "token", "--ttl", "1ns"), in.base("n2"))

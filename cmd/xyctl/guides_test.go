@@ -1,0 +1,193 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"xiangyi/cmd/sandbox/outsider"
+)
+
+// guideCommands lists the lines of the shell blocks in the installation and recovery guides.
+func guideCommands(t *testing.T, extension string) (lines []string) {
+	for _, name := range []string{"installation", "recovery"} {
+		text, err := os.ReadFile("../../docs/" + name + extension)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)\n```").FindAllSubmatch(text, -1) {
+			lines = append(lines, strings.Split(string(block[1]), "\n")...)
+		}
+	}
+	return lines
+}
+
+func TestGuidesGiveTheSameCommandsInBothLanguages(t *testing.T) {
+	if en, zh := guideCommands(t, ".md"), guideCommands(t, ".zh-CN.md"); len(en) == 0 || !slices.Equal(en, zh) {
+		t.Errorf("English:\n%s\nChinese:\n%s", strings.Join(en, "\n"), strings.Join(zh, "\n"))
+	}
+}
+
+// guide runs the guides' commands for a system installation, with paths and addresses mapped to an installation's.
+type guide struct {
+	*installation
+	ran         map[string]bool // by command line
+	token, code string
+}
+
+// run runs the documented command that starts with prefix.
+func (g *guide) run(machine, prefix, want string) string {
+	g.Helper()
+	base := g.base(machine)
+	local := strings.NewReplacer(`"$TOKEN"`, g.token, `"$CODE"`, g.code, `"$NAME"`, machine, `"$ADDRESS"`, "127.0.0.1",
+		"n1.county.example", "127.0.0.1", "n2.county.example", "127.0.0.1", "127.0.0.1:8091", g.address(machine, 1),
+		"/backup/xiangyi", machine+"/disk2", "/var/lib/xiangyi", machine, "/media/usb/", "")
+	for line := range g.ran {
+		if !strings.HasPrefix(line, prefix) {
+			continue
+		}
+		g.ran[line] = true
+		args := strings.Fields(local.Replace(line))
+		c := commands[slices.IndexFunc(commands, func(c command) bool { return strings.HasPrefix(line, c.words) })]
+		if strings.Contains(c.args, "--port-base") {
+			args = append(args, base, fmt.Sprint("--small=", machine != "v01"))
+		}
+		if !strings.Contains(c.args, "--dir") {
+			machine = ""
+		}
+		return g.xyctl(machine, 0, want, args...)
+	}
+	g.Fatalf("the guides have no command xyctl %s", prefix)
+	return ""
+}
+
+func (g *guide) join(machines ...string) {
+	g.token = g.run("n1", "token", "xy1.")
+	for _, machine := range machines {
+		g.run(machine, `join "$TOKEN"`, machine+" has joined")
+	}
+}
+
+var allNodes = []string{"n1", "n2", "n3"}
+
+// disaster backs up, calls afterBackup, and leaves empty machines with a copy of that backup on the given ones.
+func (g *guide) disaster(afterBackup func(), machines ...string) {
+	g.run("n1", "backup now", "backup: done")
+	offsite := g.TempDir()
+	g.eventually("copy the backups", func() error { // a file may be renamed meanwhile
+		g.check(os.RemoveAll(offsite))
+		return os.CopyFS(offsite, os.DirFS(filepath.Join(g.root, "n1", "disk2")))
+	})
+	afterBackup()
+	g.destroy(allNodes...)
+	g.check(os.RemoveAll(filepath.Join(g.root, "restore.json")))
+	for _, machine := range machines {
+		g.check(os.CopyFS(filepath.Join(g.root, machine, "disk2"), os.DirFS(offsite)))
+	}
+}
+
+// patient is a resident whose readings must survive.
+type patient struct {
+	*installation
+	desk     *outsider.Browser
+	id       string
+	readings map[string]string // systolic pressure by the reading's page
+}
+
+// measure enters a reading at the station, and waits until every node shows all readings so far.
+func (p *patient) measure() {
+	p.Helper()
+	systolic := fmt.Sprint(121 + len(p.readings))
+	page := p.submit(p.desk, "/exam/enter/"+p.id, "/do/exam.enter", "diastolic=79 systolic="+systolic)
+	p.readings[page.URL.Path] = systolic
+	for _, node := range allNodes {
+		portal := p.enter(p.address(node, 0))
+		for path, value := range p.readings {
+			p.eventually(node+" shows "+value, func() error {
+				page, err := portal.Open(p.Context(), path)
+				if err == nil && !(page.Says(value) && page.Says("王样例")) {
+					err = fmt.Errorf("it says %s", page.Short())
+				}
+				return err
+			})
+		}
+		if s := look(p.Context(), p.address(node, 1)).node; s == nil || len(s.Peers) != len(allNodes) {
+			p.Fatalf("%s does not have all members: %+v", node, s)
+		}
+	}
+}
+
+// followGuides installs three nodes and a station, then destroys and recovers the county three times.
+func followGuides(t *testing.T, bin string) {
+	in := &installation{T: t, bin: bin, root: t.TempDir(), ports: map[string]int{}}
+	g := &guide{installation: in, ran: map[string]bool{}}
+	for _, line := range guideCommands(t, ".md") {
+		if _, args, ok := strings.Cut(line, "xyctl "); ok && !strings.Contains(line, "--dir") {
+			g.ran[args] = false
+		}
+	}
+	printed := g.run("n1", "init", "/setup")
+	g.join("n2", "n3")
+	portal := g.address("n1", 0)
+	g.code = g.registerStation(g.signIn(portal, "operator", printed), g.signIn(portal, "security", printed))
+	g.signIn(portal, "shi", doctorAccount)
+	g.run("v01", `join "$CODE"`, "fingerprint=")
+	p := &patient{installation: in, readings: map[string]string{}}
+	p.register()
+	p.measure()
+	g.run("n1", "config check", ": ok")
+	g.run("n1", "backup kit", "off-site")
+	g.run("n1", "backup prove", `"ok":true`)
+
+	for _, order := range [][]string{{"n3", "n2", "n1"}, {"n1", "n3", "n2"}} {
+		g.disaster(p.measure, allNodes...)
+		for _, node := range order {
+			g.run(node, "recover --name", node+" is restored")
+		}
+		for _, node := range order {
+			g.run(node, "start", "running")
+		}
+		p.measure()
+	}
+	g.disaster(p.measure, "n1")
+	g.run("n1", "recover --kit", "The county is running")
+	g.join("n3", "n2")
+	for _, prefix := range []string{"certs list", "certs renew", "stop", "start"} {
+		g.run("n2", prefix, "")
+	}
+	p.measure()
+	g.run("n1", "restore report", "{")
+	g.run("n1", "doctor", "")
+	for line, ran := range g.ran {
+		if !ran {
+			t.Errorf("never run: xyctl %s", line)
+		}
+	}
+}
+
+func (p *patient) register() {
+	p.desk = p.enter(p.address("v01", 1))
+	page := p.submit(p.desk, "/identity/register", "/do/identity.register", "name=王样例 type= number= sex=1 birth=1950-02-03")
+	p.id = strings.Split(strings.TrimPrefix(page.URL.Path, "/identity/person/"), "/")[0]
+	p.submit(p.desk, "/identity/person/"+p.id+"/consent/health", "/do/identity.consent", "")
+}
+
+// enter signs the doctor in, as soon as that machine can.
+func (p *patient) enter(address string) *outsider.Browser {
+	b, err := outsider.NewBrowser(address)
+	p.check(err)
+	p.Cleanup(b.Close)
+	p.eventually("sign in at "+address, func() error {
+		account := map[string]string{"login": "shi", "password": "Chosen-by-me-1"}
+		page, err := b.Press(p.Context(), "/identity/signin", "/identity/enter", account)
+		if err != nil {
+			return err
+		}
+		return page.OK()
+	})
+	return b
+}
