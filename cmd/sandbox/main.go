@@ -27,7 +27,6 @@ import (
 	"xiangyi/cmd/internal/version"
 	"xiangyi/cmd/sandbox/control"
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/episode"
 	"xiangyi/cmd/sandbox/stand"
 	"xiangyi/cmd/sandbox/storm"
 	"xiangyi/cmd/sandbox/story"
@@ -37,7 +36,7 @@ import (
 type options struct {
 	dir, bin                 string
 	keep, story, storm, json bool
-	episode                  bool
+	scenario                 *scenario // nil: run until interrupted
 	counties                 int
 	seed                     uint64
 	wait                     time.Duration
@@ -81,23 +80,26 @@ func parse(args []string, usage io.Writer) (options, error) {
 	f.StringVar(&o.dir, "dir", "", "directory of the county (default: .demo in the source tree, else in the user's cache)")
 	f.StringVar(&o.bin, "bin", "", "directory of ready programs station and cloud (default: beside this one, else built)")
 	f.BoolVar(&o.keep, "keep", false, "go on with the county that is there")
-	f.BoolVar(&o.story, "story", false, "play the story and end")
-	f.BoolVar(&o.episode, "episode", false, "play an episode of online care and end")
+	chosen := scenarioFlags(f)
 	f.IntVar(&o.counties, "counties", 1, "2: a second, small county beside the first, and a line between them")
 	f.BoolVar(&o.storm, "storm", false, "let a storm of faults blow over three nodes under load, about two minutes, and end")
 	f.Uint64Var(&o.seed, "seed", 0, "with --storm: repeat the faults of another storm (default: new ones)")
-	f.BoolVar(&o.json, "json", false, "with --story, --episode or --storm: one JSON object a step")
+	f.BoolVar(&o.json, "json", false, "with --story, --storm or another scripted run: one JSON object a step")
 	f.DurationVar(&o.wait, "wait", 60*time.Second, "how long everything may take to be ready")
 	if err := f.Parse(args); err != nil {
 		return o, err
 	}
+	for _, s := range chosen() {
+		if o.scenario != nil {
+			return o, fmt.Errorf("--%s and --%s do not go together", o.scenario.flag, s.flag)
+		}
+		o.scenario, o.story = &s, s.flag == "story"
+	}
 	switch {
 	case f.NArg() > 0:
 		return o, fmt.Errorf("unknown argument %q", f.Arg(0))
-	case o.episode && (o.story || o.storm || o.keep || o.counties != 1):
-		return o, errors.New("--episode needs one new county: it goes with none of --story, --storm, --keep and --counties")
-	case o.story && o.keep:
-		return o, errors.New("the story begins with a new county: --story and --keep do not go together")
+	case o.scenario != nil && (o.storm || o.keep || o.counties != 1):
+		return o, fmt.Errorf("--%s needs one new county: it goes with none of --storm, --keep and --counties", o.scenario.flag)
 	case o.storm && (o.story || o.keep):
 		return o, errors.New("the storm has a county of its own: --storm goes with neither --story nor --keep")
 	case o.counties < 1 || o.counties > 2:
@@ -106,8 +108,8 @@ func parse(args []string, usage io.Writer) (options, error) {
 		return o, errors.New("two counties are new ones, for people to walk through: --counties 2 goes with none of --story, --keep and --storm")
 	case o.seed != 0 && !o.storm:
 		return o, errors.New("--seed is for --storm")
-	case o.json && !o.story && !o.storm && !o.episode:
-		return o, errors.New("--json is for --story, --episode and --storm")
+	case o.json && o.scenario == nil && !o.storm:
+		return o, errors.New("--json is for scripted runs, such as --story and --storm")
 	}
 	return o, nil
 }
@@ -132,7 +134,7 @@ func blow(ctx context.Context, o options, out, say io.Writer) error {
 	return os.RemoveAll(dir)
 }
 
-// sandbox starts a county and stays, or plays the story in it.
+// sandbox starts a county and stays, or plays a scenario in it.
 func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	if err := o.place(ctx, say); err != nil {
 		return err
@@ -152,11 +154,8 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 		return err
 	}
 	defer page.Close()
-	if o.episode {
-		return episode.Play(ctx, c, story.Printer(out, o.json))
-	}
-	if o.story {
-		return story.Play(ctx, c, story.Printer(out, o.json))
+	if o.scenario != nil {
+		return o.scenario.play(ctx, c, story.Printer(out, o.json))
 	}
 	if err := c.Plan.Table(out); err != nil {
 		return err

@@ -1,0 +1,37 @@
+package main
+
+import (
+	"context"
+	"flag"
+
+	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/episode"
+	"xiangyi/cmd/sandbox/story"
+)
+
+// scenario is a scripted run in a new county. Its flag selects it, and the sandbox ends with it.
+type scenario struct {
+	flag, usage string
+	play        func(context.Context, *county.County, func(story.Step) error) error
+}
+
+var scenarios = []scenario{
+	{"story", "play the story and end", story.Play},
+	{"episode", "play an episode of online care and end", episode.Play},
+}
+
+// scenarioFlags declares a flag for each scenario. After parsing, chosen lists those that were set.
+func scenarioFlags(f *flag.FlagSet) (chosen func() []scenario) {
+	set := make([]bool, len(scenarios))
+	for i, s := range scenarios {
+		f.BoolVar(&set[i], s.flag, false, s.usage)
+	}
+	return func() (out []scenario) {
+		for i, s := range scenarios {
+			if set[i] {
+				out = append(out, s)
+			}
+		}
+		return out
+	}
+}
