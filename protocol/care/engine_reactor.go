@@ -64,24 +64,34 @@ func (r *Reactor) Run(ctx context.Context) error {
 		return err
 	}
 	saved := cursor
+	var unsaved backlogSinceSave
 	for {
 		items, err := r.Store.Next(ctx, cursor, reactBatch, r.wants)
 		if err != nil {
 			return err
 		}
 		for _, it := range items {
-			if err := r.answer(ctx, it.Change); err != nil {
+			if err := r.answer(ctx, it.Change, &unsaved); err != nil {
 				return err
 			}
 			cursor = it.Cursor
 		}
-		if n := len(items); n > 0 && cursor-saved >= saveEvery && items[n-1].Change.Action != "engine.progress" {
+		unsaved.changes += len(items)
+		// County cursors advance by 65,536 a raft entry, so their distance alone would add a commit to every frame.
+		due := cursor-saved >= saveEvery && (unsaved.acted || unsaved.changes >= saveEvery)
+		if n := len(items); n > 0 && due && items[n-1].Change.Action != "engine.progress" {
 			if err := r.save(ctx, cursor); err != nil {
 				return err
 			}
-			saved = cursor
+			saved, unsaved = cursor, backlogSinceSave{}
 		}
 	}
+}
+
+// backlogSinceSave is what a restart would read again.
+type backlogSinceSave struct {
+	changes int
+	acted   bool // a reaction made a request or failed
 }
 
 // wants reports whether a reaction reads the values of a Change.
@@ -97,13 +107,13 @@ func (re *Reaction) Answers(c *protocol.Change) bool {
 	return c.Outcome == protocol.Done && (re.On == nil || slices.Contains(re.On, c.Action))
 }
 
-func (r *Reactor) answer(ctx context.Context, c protocol.Change) error {
+func (r *Reactor) answer(ctx context.Context, c protocol.Change, unsaved *backlogSinceSave) error {
 	for _, re := range r.Reactions {
 		if !re.Answers(&c) {
 			continue
 		}
 		for try := 0; ; try++ {
-			err := r.once(ctx, re, c)
+			err := r.once(ctx, re, c, unsaved)
 			if err == nil {
 				break
 			}
@@ -162,12 +172,13 @@ func tellOperator(ctx context.Context, s protocol.Store, name func(now time.Time
 	return err
 }
 
-func (r *Reactor) once(ctx context.Context, re Reaction, c protocol.Change) error {
+func (r *Reactor) once(ctx context.Context, re Reaction, c protocol.Change, unsaved *backlogSinceSave) error {
 	var requests []Request
 	err := r.Store.View(ctx, func(rd protocol.Reader) (err error) {
 		requests, err = re.Do(rd, c)
 		return err
 	})
+	unsaved.acted = unsaved.acted || err != nil || len(requests) > 0
 	if err != nil {
 		return err
 	}
