@@ -137,6 +137,8 @@ type Status struct {
 	Machine    ops.Machine      `json:"machine"`
 	Stations   []StationStatus  `json:"stations"`
 	Refused    []Refusal        `json:"refused,omitempty"` // at this node's door, of late
+
+	RestoreAudit *ledger.RestoreAudit `json:"restoreAudit,omitempty"` // on a node that was restored from a backup
 }
 
 // Stopped is a partner whose contract or assessment does not hold. What is for them waits.
@@ -200,7 +202,8 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 	}
 	s := Status{Node: n.Node(), Leader: l.Serving, LeaderID: l.Leader, Term: l.Term, Applied: l.Command, State: l.Hash.String(),
 		Backup: n.backupState(), Rows: n.rows.State(), Last: n.ledger.Last(), Connected: n.gate.Connected(), Quarantine: l.Quarantine,
-		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(), Comeback: n.comeback(ctx)}
+		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(), Comeback: n.comeback(ctx),
+		RestoreAudit: n.ledger.RestoreAudit()}
 	if s.Secrets, err = n.secretState(); err != nil {
 		return Status{}, err
 	}

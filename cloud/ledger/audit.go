@@ -141,31 +141,58 @@ func audit(s *store.Snapshot, head *proof.Head, key seal.PublicKey) error {
 			return err
 		}
 	}
-	size, err := treeSize(s)
+	a, err := newAuditor(s)
 	if err != nil {
 		return err
 	}
-	a := &auditor{s: s, size: size, papers: map[protocol.Rev]seal.Digest{}, newest: newest{map[protocol.Rev]Fault{}, map[protocol.Rev]bool{}}}
-	if err := s.EachFeed(0, a.entry); err != nil {
-		return a.unread(err)
+	if _, err := a.walk(0, func(protocol.Cursor) bool { return true }); err != nil {
+		return err
 	}
-	if err := a.between(^protocol.Cursor(0)); err != nil {
-		return a.unread(err)
+	if err := a.tree(head); err != nil {
+		return err
+	}
+	return a.hides()
+}
+
+func newAuditor(s *store.Snapshot) (*auditor, error) {
+	size, err := treeSize(s)
+	open := newest{map[protocol.Rev]Fault{}, map[protocol.Rev]bool{}}
+	return &auditor{s: s, size: size, papers: map[protocol.Rev]seal.Digest{}, newest: open}, err
+}
+
+// walk compares the entries after a cursor with their leaves. proceed is asked after each; done is false if it
+// stopped the walk.
+func (a *auditor) walk(after protocol.Cursor, proceed func(protocol.Cursor) bool) (done bool, err error) {
+	done = true
+	err = a.s.EachFeed(after, func(at protocol.Cursor, c protocol.Change) (bool, error) {
+		if more, err := a.entry(at, c); err != nil || !more {
+			return false, err
+		}
+		done = proceed(at)
+		return done, nil
+	})
+	if err == nil && done {
+		err = a.between(^protocol.Cursor(0))
 	}
 	switch {
-	case a.next < size:
-		return a.fault("it is missing, and so is all behind it")
-	case head != nil && head.Size > size:
-		a.next = size
-		return a.fault(fmt.Sprintf("the log ends before it; the head that was kept speaks of %d entries", head.Size))
+	case err != nil:
+		return false, a.unread(err)
+	case done && a.next < a.size:
+		return false, a.fault("it is missing, and so is all behind it")
 	}
-	if err := a.hides(); err != nil {
-		return err
+	return done, nil
+}
+
+// tree recomputes the log's roots from its leaves, and compares them with a head, if there is one.
+func (a *auditor) tree(head *proof.Head) error {
+	if head != nil && head.Size > a.size {
+		a.next = a.size
+		return a.fault(fmt.Sprintf("the log ends before it; the head that was kept speaks of %d entries", head.Size))
 	}
 	if err := a.nodes(); err != nil || head == nil {
 		return err
 	}
-	root, err := rootOf(s, head.Size)
+	root, err := rootOf(a.s, head.Size)
 	if err == nil && root != head.Root {
 		a.next = 0
 		return a.fault("somewhere from here to the head that was kept, entries and log were changed together")

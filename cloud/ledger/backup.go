@@ -60,6 +60,9 @@ func (l *Ledger) BackupTo(ctx context.Context, to archive.Place, at time.Time, k
 	if err != nil {
 		return b, fmt.Errorf("backup: %w", err)
 	}
+	if l.RestoreAudit().Pending() { // an older chain may be the last sound one
+		return b, nil
+	}
 	return b, dropChains(ctx, to, l.opts.Node, keep)
 }
 

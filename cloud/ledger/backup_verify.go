@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 
 	"github.com/hashicorp/raft"
 
@@ -82,7 +83,11 @@ func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Tru
 		return nil, head, err
 	}
 	var sum seal.Digest
-	err = reading(ctx, from, c.Whole, &sum, func(r io.Reader) (err error) {
+	wholeSum := &sum
+	if len(links) == 0 { // only a link names this sum; the dump has its own
+		wholeSum = nil
+	}
+	err = reading(ctx, from, c.Whole, wholeSum, func(r io.Reader) (err error) {
 		head, err = readWhole(r, dir, t)
 		return err
 	})
@@ -118,19 +123,33 @@ func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Tru
 	return a, head, nil
 }
 
-// reading hands a file to read, and sums all of it. Errors say which file it was.
+// reading hands a file to read, and sums all of it unless sum is nil. Errors say which file it was.
 func reading(ctx context.Context, from archive.Place, name string, sum *seal.Digest, read func(io.Reader) error) error {
 	f, err := from.Open(ctx, name)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", name, err)
 	}
 	defer f.Close()
-	all := seal.NewDigest()
-	if err := read(io.TeeReader(f, all)); err != nil {
+	if sum == nil {
+		err = read(f)
+	} else {
+		*sum, err = sumWhile(f, read)
+	}
+	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	*sum = seal.Digest(all.Sum(nil))
 	return nil
+}
+
+// sumWhile hashes, on another core, what read takes from r.
+func sumWhile(r io.Reader, read func(io.Reader) error) (seal.Digest, error) {
+	all := seal.NewDigest()
+	copied, copies := io.Pipe()
+	var hashing sync.WaitGroup
+	hashing.Go(func() { _, _ = io.CopyBuffer(all, copied, make([]byte, 256<<10)) }) // neither end fails
+	err := errors.Join(read(io.TeeReader(r, copies)), copies.Close())
+	hashing.Wait()
+	return seal.Digest(all.Sum(nil)), err
 }
 
 // ProveChain restores a chain aside, in a new folder of dir that it removes again, and

@@ -19,6 +19,7 @@ import (
 //	CURRENT          the name of the directory that counts, and a newline
 //	records-000001/  the records (replication/store)
 //	log/             the consensus log
+//	AUDIT            after a restore, the audit's checkpoint or result
 //
 // A records directory that CURRENT does not name is a snapshot that was never
 // finished, or one that a later snapshot replaced; both go at the next start.

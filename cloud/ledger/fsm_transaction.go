@@ -38,13 +38,15 @@ func (m *machine) openAll(logs []*raft.Log) []opened {
 		share <- i
 	}
 	close(share)
-	for range min(len(logs), runtime.GOMAXPROCS(0)) {
-		work.Go(func() {
-			for i := range share {
-				out[i] = early[i].open(m, logs[i])
-			}
-		})
+	open := func() {
+		for i := range share {
+			out[i] = early[i].open(m, logs[i])
+		}
 	}
+	for range min(len(logs), runtime.GOMAXPROCS(0)) - 1 {
+		work.Go(open)
+	}
+	open()
 	work.Wait()
 	return out
 }
@@ -106,6 +108,7 @@ type turn struct {
 	task    task // its work, nil before the first step
 	n       int  // next place in the feed within the entry
 	marked  bool // its progress was stored
+	begun   bool // a command was begun in this turn
 
 	lanes   map[laneID]*Lane             // as far as this turn moved or asked for them
 	moved   map[laneID]bool              // to be written
@@ -245,8 +248,11 @@ func (t *turn) work() (done bool, err error) {
 // begin makes the task of a command, and puts it where a crash left it.
 func (t *turn) begin(l *raft.Log) (err error) {
 	var p progress
-	if p, err = readProgress(t.b.Snapshot); err != nil {
-		return err
+	if !t.begun { // only the first command after the applied index can have been interrupted
+		if p, err = readProgress(t.b.Snapshot); err != nil {
+			return err
+		}
+		t.begun = true
 	}
 	if t.marked = p.index == l.Index; !t.marked {
 		p = progress{}

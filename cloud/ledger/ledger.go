@@ -34,6 +34,9 @@ type Ledger struct {
 	grown   signal
 	fresh   chan struct{} // something may need reindexing
 
+	submitted    submitted
+	restoreAudit atomic.Pointer[RestoreAudit]
+
 	left    sync.Once
 	removed chan struct{} // closed when this node does not belong any more
 
@@ -74,6 +77,9 @@ func Open(o Options) (*Ledger, error) {
 func (l *Ledger) open() (err error) {
 	if _, err := os.Stat(filepath.Join(l.opts.Dir, restoringName)); err == nil {
 		return errors.New("ledger: this node was not restored to the end: run xyctl restore again")
+	}
+	if c := readCheckpoint(l.opts.Dir); c != nil {
+		l.restoreAudit.Store(new(c.Progress))
 	}
 	if l.shelf, err = openShelf(l.opts.Dir, l.openRecords, l.step); err != nil {
 		return err
@@ -135,6 +141,7 @@ func (l *Ledger) Run(ctx context.Context) error {
 	work.Go(func() { l.keepIndexed(ctx) })
 	work.Go(func() { l.keepRenewed(ctx) })
 	work.Go(func() { l.learn(ctx) })
+	work.Go(func() { l.auditRestored(ctx) })
 	var err error
 	select {
 	case <-ctx.Done():

@@ -37,6 +37,8 @@ type Restoring struct {
 	Node string
 	// ExactPeers makes Peers the membership even if the backup has further voters.
 	ExactPeers bool
+	// AuditFirst audits every entry before Restore returns, instead of while the node serves.
+	AuditFirst bool
 
 	// Lives reports whether somebody answers where a node was or will be; nil: nobody does.
 	Lives func(Peer) bool
@@ -60,7 +62,8 @@ var (
 // restoringName marks a directory that is not finished: a node must not found a new county in it.
 const restoringName = "RESTORING"
 
-// Restore makes a node's directory from a backup. Its records are audited before they count.
+// Restore makes a node's directory from a backup. It verifies the checksums, the signed head and the proof log;
+// the node audits the entries while it serves (restore_audit.go).
 // A crash leaves a directory that no node starts in, and in which Restore begins again.
 func Restore(ctx context.Context, o Restoring) (paper Restoration, err error) {
 	if err := o.alone(o.Peers); err != nil {
@@ -79,7 +82,7 @@ func Restore(ctx context.Context, o Restoring) (paper Restoration, err error) {
 	if err != nil {
 		return paper, err
 	}
-	if _, err = a.audit(&head, o.County); err == nil {
+	if err = o.verify(a, &head); err == nil {
 		err = o.close(ctx, a)
 	}
 	if err == nil {
@@ -124,7 +127,11 @@ func emptyNode(dir string) error {
 
 // clearNode removes what Restore made and nobody counts on yet.
 func clearNode(dir string) error {
-	return errors.Join((&shelf{dir: dir}).sweep(""), os.RemoveAll(filepath.Join(dir, currentName)), os.RemoveAll(filepath.Join(dir, currentName)+".new"), os.RemoveAll(filepath.Join(dir, logName)))
+	err := (&shelf{dir: dir}).sweep("")
+	for _, name := range []string{currentName, currentName + ".new", logName, auditName} {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
+	}
+	return err
 }
 
 // turn makes records of a lost county those of one that goes on.

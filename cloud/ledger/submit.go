@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 
 	"xiangyi/protocol"
 	"xiangyi/replication"
@@ -48,12 +49,14 @@ func (l *Ledger) Enter(raw []byte) (wait func(context.Context) (protocol.Receipt
 			return r, err
 		}, nil
 	}
-	lane, err := l.lane(id)
-	if err != nil {
-		return nil, err
-	}
-	if f.First+protocol.Seq(f.Count)-1 == lane.Seq && f.Last == lane.Hash { // a repeat of the newest
-		return func(context.Context) (protocol.Receipt, error) { return l.receipt(id, protocol.OK, lane) }, nil
+	if last := f.First + protocol.Seq(f.Count) - 1; !l.submitted.advances(id, last) {
+		lane, err := l.lane(id)
+		if err != nil {
+			return nil, err
+		}
+		if last == lane.Seq && f.Last == lane.Hash { // a repeat of the newest
+			return func(context.Context) (protocol.Receipt, error) { return l.receipt(id, protocol.OK, lane) }, nil
+		}
 	}
 	entered := l.apply(command(frameCommand, raw))
 	return func(ctx context.Context) (protocol.Receipt, error) {
@@ -71,6 +74,28 @@ func (l *Ledger) Enter(raw []byte) (wait func(context.Context) (protocol.Receipt
 		}
 		return r, err
 	}, nil
+}
+
+// submitted remembers where each lane's latest frame ended, so that only a likely repeat is looked up. A read waits
+// for the commit in progress, and frames enter one at a time: reading for each would keep raft's batches small. It is
+// only a hint, since the state machine skips repeats.
+type submitted struct {
+	mu   sync.Mutex
+	last map[laneID]protocol.Seq
+}
+
+const maxSubmittedLanes = 1 << 16
+
+// advances reports whether a frame is known to end after the lane's previous one.
+func (s *submitted) advances(id laneID, last protocol.Seq) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.last == nil || len(s.last) >= maxSubmittedLanes {
+		s.last = map[laneID]protocol.Seq{}
+	}
+	previous, known := s.last[id]
+	s.last[id] = last
+	return known && last > previous
 }
 
 // groundTime is how many milliseconds a frame waits whose ground has not come: it is

@@ -171,6 +171,7 @@ func (a *answer) ofNode() []finding {
 		add("learning", false, "it is new, or lost its disk, and does not vote yet", "stop no other node until this is gone: xyctl nodes says how far it is",
 			"它是新节点或丢过磁盘，还不能投票", "在它补齐之前不要停别的节点；用 xyctl nodes 查看进度")
 	}
+	out = append(out, ofRestoreAudit(n.Node, n.RestoreAudit)...)
 	ofRows(n.Rows, add)
 	a.ofBackups(add)
 	a.ofPhotos(add)

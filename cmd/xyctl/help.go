@@ -113,6 +113,7 @@ var flagHelp = map[string]string{
 	"days":                "validity in days",
 	"dir":                 "use this directory and the current user, without systemd",
 	"drop":                "inject dropped connections",
+	"audit-first":         "audit every entry before serving, not in the background",
 	"exact-peers":         "restore only the nodes listed under peers",
 	"exchange":            "make a GM-TLS key exchange certificate",
 	"explain":             "include the reasons",

@@ -26,6 +26,7 @@ import (
 type restoreJob struct {
 	config, in, head string
 	paper            string // the first node writes it and the others read it; empty: there are no others
+	auditFirst       bool
 	exact            bool
 	keepAddresses    bool // refuse a former member's name at another address, which the leader would move back
 }
@@ -34,6 +35,7 @@ func (j *restoreJob) flags(f *flag.FlagSet) {
 	f.StringVar(&j.in, "in", "", "")
 	f.StringVar(&j.paper, "paper", "", "")
 	f.StringVar(&j.head, "head", "", "")
+	f.BoolVar(&j.auditFirst, "audit-first", false, "")
 }
 
 func restore(out io.Writer, args []string) error {
@@ -61,6 +63,7 @@ func (j *restoreJob) run() (map[string]any, error) {
 		return nil, err
 	}
 	o := ledger.Restoring{Dir: f.Dir, Now: time.Now(), Sites: f.Sites, Node: f.Node, ExactPeers: j.exact}
+	o.AuditFirst = j.auditFirst
 	var moved error
 	o.Lives = func(p ledger.Peer) bool { // called for each member in the backup
 		if j.keepAddresses && p.ID == f.Node && p.Addr != f.Raft {

@@ -167,7 +167,8 @@ func status(out io.Writer, args []string) error {
 				role = "knows no leader"
 			}
 			fmt.Fprintf(t, "node %s\t%s in term %d\tcommand %d\tstate %.12s\t%d connections\t%d parked\tdisk %.0f%% free%s\n",
-				n.Node, role, n.Term, n.Applied, n.State, n.Connected, n.Quarantine, 100*n.Machine.Free(), stoppedPartners(n.Stopped))
+				n.Node, role, n.Term, n.Applied, n.State, n.Connected, n.Quarantine, 100*n.Machine.Free(),
+				restoreAuditColumn(n.RestoreAudit)+stoppedPartners(n.Stopped))
 		default:
 			s := a.station
 			line := "line down"

@@ -26,6 +26,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The latest backup failed. Run xyctl doctor.
+      - alert: XiangyiRestoreAuditFailed
+        expr: xiangyi_node_restore_audit_failed == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Restored data failed its audit. Run xyctl doctor.
       - alert: XiangyiChangesParked
         expr: xiangyi_node_quarantine > 0 or xiangyi_parked > 0
         for: 15m

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"hash"
 	"io"
+	"slices"
 
 	"xiangyi/protocol/seal"
 )
@@ -77,20 +78,21 @@ func Size(all Rows) (int64, error) {
 }
 
 // Read gives the rows of an image to put. They are to be believed only
-// when it returns nil.
+// when it returns nil. The slices are valid until put returns.
 func Read(r io.Reader, put func(key, value []byte) error) error {
 	in := NewReader(r)
 	if string(in.Bytes(len(imageMagic))) != imageMagic {
 		return fmt.Errorf("%w: not one of this version", ErrDamaged)
 	}
 	var count uint64
+	var key, value []byte
 	for {
 		n := in.Length(maxImageKey)
 		if n == 0 && in.Err == nil {
 			return in.footer(count)
 		}
-		key := in.Bytes(n)
-		value := in.Bytes(in.Length(MaxValue))
+		key = in.into(key, n)
+		value = in.into(value, in.Length(MaxValue))
 		if in.Err != nil {
 			return fmt.Errorf("%w: %w", ErrDamaged, in.Err)
 		}
@@ -103,9 +105,11 @@ func Read(r io.Reader, put func(key, value []byte) error) error {
 
 // Reader sums what it reads. After the first fault it gives nothing.
 type Reader struct {
-	in  *bufio.Reader
-	sum hash.Hash
-	Err error
+	in     *bufio.Reader
+	digest hash.Hash
+	sum    *bufio.Writer // into digest, which is faster on long runs than on single fields
+	one    [1]byte
+	Err    error
 }
 
 func (r *Reader) footer(count uint64) error {
@@ -122,7 +126,8 @@ func (r *Reader) End() error {
 	if _, err := io.ReadFull(r.in, got); err != nil {
 		return fmt.Errorf("%w: %w", ErrDamaged, noEOF(err))
 	}
-	if string(got) != string(r.sum.Sum(nil)) {
+	_ = r.sum.Flush() // a hash does not fail
+	if string(got) != string(r.digest.Sum(nil)) {
 		return fmt.Errorf("%w: another sum", ErrDamaged)
 	}
 	if _, err := r.in.ReadByte(); err != io.EOF {
@@ -161,17 +166,20 @@ func (r *Reader) Read(b []byte) (int, error) {
 
 // ReadByte lets binary.ReadUvarint feed the sum too.
 func (r *Reader) ReadByte() (byte, error) {
-	if b := r.Bytes(1); b != nil {
+	if b := r.into(r.one[:], 1); b != nil {
 		return b[0], nil
 	}
 	return 0, r.Err
 }
 
-func (r *Reader) Bytes(n int) []byte {
+func (r *Reader) Bytes(n int) []byte { return r.into([]byte{}, n) }
+
+// into reads n bytes, reusing b if it is large enough.
+func (r *Reader) into(b []byte, n int) []byte {
 	if r.Err != nil {
 		return nil
 	}
-	b := make([]byte, n)
+	b = slices.Grow(b[:0], n)[:n]
 	if _, err := io.ReadFull(r.in, b); err != nil {
 		r.Err = noEOF(err)
 		return nil
@@ -189,5 +197,6 @@ func noEOF(err error) error {
 
 // NewReader starts reading a checksummed stream.
 func NewReader(r io.Reader) *Reader {
-	return &Reader{in: bufio.NewReaderSize(r, 256<<10), sum: seal.NewDigest()}
+	digest := seal.NewDigest()
+	return &Reader{in: bufio.NewReaderSize(r, 256<<10), digest: digest, sum: bufio.NewWriterSize(digest, 16<<10)}
 }

@@ -1,14 +1,16 @@
 package dump
 
 import (
+	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"sync"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
-	"github.com/dgraph-io/badger/v4/pb"
 	"github.com/dgraph-io/ristretto/v2/z"
 )
 
@@ -23,20 +25,15 @@ func Load(dir string, image io.Reader) (err error) {
 		return fmt.Errorf("load image: %w", err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	l := &loader{to: db.NewStreamWriter(), buf: newBuffer()}
-	defer func() { _ = l.buf.Release() }()
-	if err := l.to.Prepare(); err != nil {
+	to := db.NewStreamWriter()
+	if err := to.Prepare(); err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}
-	if err := Read(image, l.put); err != nil {
-		l.to.Cancel()
+	if err := fill(to, image); err != nil {
+		to.Cancel()
 		return err
 	}
-	if err := l.pass(); err != nil {
-		l.to.Cancel()
-		return err
-	}
-	if err := l.to.Flush(); err != nil {
+	if err := to.Flush(); err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}
 	return nil
@@ -45,37 +42,48 @@ func Load(dir string, image io.Reader) (err error) {
 // loading is how the database is opened while it fills: tables are written
 // directly, so memory stays small. Who opens it later chooses for itself.
 func loading(dir string) badger.Options {
-	return badger.DefaultOptions(dir).WithLogger(nil).WithMetricsEnabled(false).WithDetectConflicts(false).
+	o := badger.DefaultOptions(dir).WithLogger(nil).WithMetricsEnabled(false).WithDetectConflicts(false).
 		WithCompression(options.Snappy).WithMemTableSize(16 << 20).WithValueThreshold(1 << 20).
-		WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20)
+		WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20).WithBaseTableSize(8 << 20)
+	o.TableSizeMultiplier = 1 // else it builds tables 32 times that size, in memory
+	return o
 }
 
-// loader gathers rows, which come in order, and passes them on in pieces.
-type loader struct {
-	to  *badger.StreamWriter
-	buf *z.Buffer
-}
+const loadPiece = 512 << 10
 
-const loadPiece = 4 << 20
-
-func newBuffer() *z.Buffer { return z.NewBuffer(loadPiece+1<<20, "ledger image") }
-
-func (l *loader) put(key, value []byte) error {
-	badger.KVToBuffer(&pb.KV{Key: key, Value: value, Version: 1, StreamId: 1}, l.buf)
-	if l.buf.LenNoPadding() < loadPiece {
+// fill reads and hashes one piece of rows while Badger takes the previous one on another core.
+func fill(to *badger.StreamWriter, image io.Reader) error {
+	piece, writing := z.NewBuffer(2*loadPiece, "ledger image"), z.NewBuffer(2*loadPiece, "ledger image")
+	var writer sync.WaitGroup
+	var writeErr error
+	pass := func() error {
+		if writer.Wait(); writeErr != nil {
+			return writeErr
+		}
+		piece, writing = writing, piece
+		piece.Reset()
+		writer.Go(func() { writeErr = to.Write(writing) })
 		return nil
 	}
-	return l.pass()
+	var row []byte
+	err := Read(image, func(key, value []byte) error {
+		row = appendKV(row[:0], key, value)
+		if piece.WriteSlice(row); piece.LenNoPadding() < loadPiece {
+			return nil
+		}
+		return pass()
+	})
+	if err == nil {
+		err = pass()
+	}
+	writer.Wait()
+	return cmp.Or(err, writeErr, piece.Release(), writing.Release())
 }
 
-func (l *loader) pass() error {
-	if l.buf.IsEmpty() {
-		return nil
-	}
-	if err := l.to.Write(l.buf); err != nil {
-		return fmt.Errorf("load image: %w", err)
-	}
-	err := l.buf.Release()
-	l.buf = newBuffer()
-	return err
+// appendKV encodes Badger's protobuf message KV at version 1. badger.KVToBuffer takes a quarter of the reader's time.
+func appendKV(b, key, value []byte) []byte {
+	const keyTag, valueTag, versionTag = 1<<3 | 2, 2<<3 | 2, 4 << 3
+	b = append(binary.AppendUvarint(append(b, keyTag), uint64(len(key))), key...)
+	b = append(binary.AppendUvarint(append(b, valueTag), uint64(len(value))), value...)
+	return append(b, versionTag, 1)
 }
