@@ -3,6 +3,7 @@ package gateway
 import (
 	"container/heap"
 	"sync"
+	"time"
 
 	"xiangyi/protocol"
 )
@@ -25,6 +26,11 @@ const (
 	shared      = 32 << 20
 	leastCredit = 64 << 10
 	mostCredit  = 1 << 20
+
+	// New frames wait up to gatherTime for at least gatherFrames small ones that are in flight.
+	gatherTime   = 20 * time.Millisecond
+	gatherFrames = 2
+	smallFrame   = 2 << 10 // bytes, on average
 )
 
 // arrival is a frame at the door. Enter is called when its turn has come, one after the
@@ -141,13 +147,41 @@ func (t *turns) run(stop <-chan struct{}) {
 			return
 		case <-t.wake:
 		}
+		entered := false
 		for a, ok := t.next(); ok; a, ok = t.next() {
+			entered = true
 			a.enter(func() { t.done(a.size) })
 			if stopped(stop) {
 				return
 			}
 		}
+		if entered {
+			t.gather()
+		}
 	}
+}
+
+// gather is group commit: frames that arrive while several small ones are in flight enter together after them, and
+// share their fsyncs and raft messages. A lone frame never waits, and large frames are batches already.
+func (t *turns) gather() {
+	frames, bytes := t.inFlight()
+	if frames < gatherFrames || bytes > frames*smallFrame {
+		return
+	}
+	defer t.rouse() // for the arrivals whose signal is taken here
+	for limit := time.After(gatherTime); frames > 0; frames, _ = t.inFlight() {
+		select {
+		case <-t.wake:
+		case <-limit:
+			return
+		}
+	}
+}
+
+func (t *turns) inFlight() (frames, bytes int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.frames, t.bytes
 }
 
 func stopped(stop <-chan struct{}) bool {

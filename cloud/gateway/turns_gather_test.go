@@ -1,0 +1,34 @@
+package gateway
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestFramesWaitOnlyBrieflyForSmallOnesInFlight(t *testing.T) {
+	for _, c := range []struct {
+		frames, size int
+		commit, wait time.Duration
+	}{
+		{1, 200, time.Hour, 0},
+		{4, 64 << 10, time.Hour, 0},
+		{4, 200, 3 * time.Millisecond, 3 * time.Millisecond},
+		{4, 200, time.Hour, gatherTime},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			turns := newTurns()
+			for range c.frames {
+				turns.put(arrival{site: "v01", size: c.size, enter: func(done func()) { time.AfterFunc(c.commit, done) }})
+			}
+			go turns.run(t.Context().Done())
+			synctest.Wait()
+			began, entered := time.Now(), make(chan time.Duration)
+			turns.put(arrival{site: "v02", size: 200, enter: func(func()) { entered <- time.Since(began) }})
+			if wait := <-entered; wait != c.wait {
+				t.Errorf("%+v: waited %v", c, wait)
+			}
+			time.Sleep(time.Second)
+		})
+	}
+}
