@@ -132,15 +132,18 @@ func (b *box) start(ctx context.Context) (time.Duration, error) {
 // settle waits until the station has nothing to do: its followers read the
 // feed of what was filled in behind their back, once, and a station that runs
 // is not in that state.
-func (b *box) settle(ctx context.Context) error {
+func (b *box) settle(ctx context.Context) error { return awaitIdle(ctx, 4, b.cpu) }
+
+// awaitIdle returns after so many half seconds in a row in which cpu, in ticks, grew by at most a tenth of a core.
+func awaitIdle(ctx context.Context, periods int, cpu func() int) error {
 	calm := 0
-	for last := b.cpu(); calm < 4; {
+	for last := cpu(); calm < periods; {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-time.After(500 * time.Millisecond):
 		}
-		now := b.cpu()
+		now := cpu()
 		if calm++; now-last > 5 { // of 50 ticks
 			calm = 0
 		}

@@ -109,7 +109,10 @@ func cellCommit(r *run, program string) error {
 	if r.long {
 		more = 5
 	}
-	for _, v := range []volley{{"ops_1", 1, 150 * more, 64}, {"ops_16", 16, 25 * more, 64}, {"ops_64", 64, 12 * more, 64}, {"ops_64_single", 64, 60 * more, 1}} {
+	for _, v := range []volley{
+		{"ops_1", 1, 150 * more, 64}, {"ops_16", 16, 25 * more, 64}, {"ops_64", 64, 12 * more, 64},
+		{"ops_64_single", 64, 60 * more, 1}, {"ops_1_single", 1, 1000 * more, 1},
+	} {
 		if err := v.measure(r, g, b, stations); err != nil {
 			return fmt.Errorf("%s: %w", v.metric, err)
 		}
@@ -137,6 +140,9 @@ func (v volley) pack(stations []*cell.Station) ([][]cell.Packed, error) {
 func (v volley) measure(r *run, g *cell.Group, b *bareGroup, stations []*cell.Station) error {
 	frames, err := v.pack(stations)
 	if err != nil {
+		return err
+	}
+	if err := awaitIdle(r.ctx, 1, func() int { return nodesCPU(g) }); err != nil { // work left from the volley before
 		return err
 	}
 	flushed, worked := flushes(), nodesCPU(g)

@@ -63,6 +63,8 @@ var families = []struct {
 	{"edge", patientChart},
 	{"sync", synchronise},
 	{"consult", consultCalls},
+	{"peers", comparePeers},
+	{"scale", stationScale},
 	{"seal", sealing},
 	{"serial", decoding},
 	{"print", slips},
@@ -74,6 +76,9 @@ var families = []struct {
 	{"phone", phonePages},
 	{"fhir", fhirInterface},
 }
+
+// namedOnly are families that take minutes or need Node.js, and run only when asked for.
+var namedOnly = map[string]bool{"peers": true, "scale": true}
 
 // train writes a dictionary into the folder of those that are shipped. One that
 // was ever shipped is never trained anew: its number is in frames.
@@ -110,6 +115,13 @@ func main() {
 		}
 		return
 	}
+	if len(os.Args) == 3 && os.Args[1] == "jetstream" {
+		if err := runJetStream(os.Args[2]); err != nil {
+			fmt.Fprintf(os.Stderr, "bench jetstream: %v\n", err)
+			os.Exit(1)
+		}
+		return
+	}
 	family := flag.String("family", "", "one family, or long for the long forms of all")
 	dictionary := flag.Uint("train", 0, "instead of measuring, train the line's dictionary of this number, in the module's root")
 	flag.Parse()
@@ -130,7 +142,7 @@ func main() {
 	defer cancel()
 	known := *family == "" || *family == "long"
 	for _, f := range families {
-		if *family != "" && *family != "long" && !strings.HasPrefix(*family, f.name) {
+		if (*family != "" && *family != "long" || namedOnly[f.name]) && !strings.HasPrefix(*family, f.name) {
 			continue
 		}
 		known = true

@@ -15,8 +15,8 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-// cellRestore measures how many Changes of 1 KB a second a node's directory is made of, audit
-// included: from a whole backup, and from the log's entries behind an empty one.
+// cellRestore measures how many Changes of 1 KB a second a node's directory is made of, until it
+// can serve: from a whole backup, and from the log's entries behind an empty one.
 func cellRestore(r *run, program string) error {
 	backups := filepath.Join(r.dir, "backups")
 	dir, err := os.MkdirTemp(r.dir, "cell")
@@ -85,12 +85,14 @@ func (r *run) restore(ctx context.Context, metric, backups string, s seal.Secret
 	}
 	dir := filepath.Join(r.dir, metric)
 	defer os.RemoveAll(dir)
-	began := time.Now()
+	began, worked := time.Now(), cpuOf(os.Getpid())
 	made, err := ledger.Restore(ctx, ledger.Restoring{Trust: ledger.Trust{Keys: seal.Derived(s), County: s.Key.Public(), Rand: rand.Reader},
 		From: place, Chain: all[len(all)-1], Dir: dir, Peers: []ledger.Peer{{ID: "n1", Addr: "n1"}}, Now: time.Now()})
 	if err != nil {
 		return err
 	}
 	r.emit(Figure{Bench: "cell.restore", Metric: metric, Value: float64(made.Statement.From.Size) / time.Since(began).Seconds(), Unit: "1/s"})
+	cpu := float64(cpuOf(os.Getpid())-worked) * 10_000 / float64(made.Statement.From.Size)
+	r.emit(Figure{Bench: "cell.restore", Metric: metric + "_cpu_us", Value: cpu, Unit: "us"})
 	return nil
 }

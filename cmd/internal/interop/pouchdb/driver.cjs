@@ -1,0 +1,60 @@
+// @ts-check
+// The PouchDB side of make bench BENCH=peers. Both modes answer in JSON lines and end with their input.
+//   serve DIR       prints the address of express-pouchdb on LevelDB
+//   push DIR FILE   loads FILE's documents, then starts a replication for each line of input
+const fs = require('node:fs');
+const http = require('node:http');
+const readline = require('node:readline');
+const zlib = require('node:zlib');
+const PouchDB = require('pouchdb');
+
+const [mode, dir, file] = process.argv.slice(2);
+const Local = PouchDB.defaults({ prefix: dir + '/' });
+const input = readline.createInterface({ input: process.stdin }).on('close', () => process.exit());
+
+/** @param {string} text */
+function answer(text) {
+  console.log(JSON.stringify(text));
+}
+
+function serve() {
+  const app = require('express-pouchdb')(Local, { mode: 'minimumForPouchDB' });
+  const server = app.listen(0, '127.0.0.1', () => answer(`127.0.0.1:${server.address().port}`));
+  server.keepAliveTimeout = 120_000;
+}
+
+/**
+ * Opens a remote database over persistent connections. PouchDB does not compress requests by itself.
+ * @param {{url: string, gzip: boolean}} job
+ */
+function remote({ url, gzip }) {
+  const agent = new http.Agent({ keepAlive: true });
+  /** @type {(address: string, options: {body?: string | Buffer, headers: Headers}) => Promise<Response>} */
+  const fetch = (address, options) => {
+    if (gzip && options.body) {
+      options.body = zlib.gzipSync(options.body);
+      options.headers.set('Content-Encoding', 'gzip');
+    }
+    return PouchDB.fetch(address, { ...options, agent });
+  };
+  return new PouchDB(url, { fetch, skip_setup: true });
+}
+
+async function push() {
+  const source = new Local('source');
+  source.setMaxListeners(0);
+  const docs = JSON.parse(fs.readFileSync(file, 'utf8'));
+  for (let i = 0; i < docs.length; i++) docs[i]._id = `v01-${i.toString(36)}`;
+  while (docs.length > 0) await source.bulkDocs(docs.splice(0, 1000));
+  input.on('line', async (line) => {
+    const job = JSON.parse(line);
+    // A checkpoint at the source alone saves two round trips a batch.
+    const options = { batch_size: job.batch, batches_limit: 2, checkpoint: 'source' };
+    await source.replicate.to(remote(job), { ...options, retry: true, back_off_function: () => 10 });
+    answer('done');
+  });
+  answer('ready');
+}
+
+if (mode === 'serve') serve();
+else push();
