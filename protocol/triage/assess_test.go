@@ -80,8 +80,8 @@ func TestHeldOutAccuracy(t *testing.T) {
 	cases := readCases(t, "testdata/heldout.txt")
 	count := evaluate(cases, func(labelled, Result) {})
 	t.Log(len(cases), "cases:", count)
-	if count["found"]*100 < 90*count["emergencies"] || count["false"]*100 > 12*count["others"] {
-		t.Error("want at least 90 % of emergencies and at most 12 % false ones")
+	if count["found"]*100 < 96*count["emergencies"] || count["false"]*100 > 12*count["others"] {
+		t.Error("want at least 96 % of emergencies and at most 12 % false ones")
 	}
 }
 
