@@ -81,7 +81,7 @@ func New(c Config) (*Kiosk, error) {
 	k := &Kiosk{Config: c, phone: phone.Select(c.Web.Roster), news: make(chan struct{})}
 	c.Web.Channel, c.Web.SignIn = care.Kiosk, "/identity/signin"
 	c.Web.Frame, c.Web.Events, c.Web.Left, c.Web.Fresh = k.frame, k.events, k.left, c.Fresh
-	c.Web.Dictation = c.Transcriber
+	c.Web.Dictation, c.Web.Welcome = c.Transcriber, k.welcome
 	if c.Speaker != nil {
 		c.Web.Voice = speech{c.Speaker}
 	}

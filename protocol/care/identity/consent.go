@@ -33,38 +33,40 @@ func agree() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.consent", Title: "同意告知书", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
-	}, func(d *care.Deed, in Agreement) error {
-		p, _, err := resident(d, in.Person)
-		if err != nil {
-			return err
-		}
-		form, err := currentForm(d, in.Purpose)
-		if err != nil {
-			return err
-		}
-		if in.Version != form.Version {
-			return protocol.Refuse("form-changed", "告知书有了新的内容，请重新看一遍").Offer("/identity/consent/" + string(in.Purpose))
-		}
-		if err := guardianDecides(d, in.Person, &p); err != nil {
-			return err
-		}
-		if d.Actor.Role != care.Resident && in.Hand != "" {
-			return protocol.Refuse("hand-not-theirs", "要由本人在自助机上签名")
-		}
-		text, err := form.digest()
-		if err != nil {
-			return err
-		}
-		err = putConsent(d, care.Consent{
-			Person: in.Person, Purpose: in.Purpose, Version: form.Version, Given: true, Text: text, Hand: in.Hand,
-		})
-		reachable := p.Phone != ""
-		if err != nil || in.Purpose != care.ConsentNotice || p.Notices.SMS == reachable && !p.Muted {
-			return err
-		}
-		p.Notices.SMS, p.Muted = reachable, false
-		return put(d, in.Person, &p)
+	}, recordConsent)
+}
+
+func recordConsent(d *care.Deed, in Agreement) error {
+	p, _, err := resident(d, in.Person)
+	if err != nil {
+		return err
+	}
+	form, err := currentForm(d, in.Purpose)
+	if err != nil {
+		return err
+	}
+	if in.Version != form.Version {
+		return protocol.Refuse("form-changed", "告知书有了新的内容，请重新看一遍").Offer("/identity/consent/" + string(in.Purpose))
+	}
+	if err := guardianDecides(d, in.Person, &p); err != nil {
+		return err
+	}
+	if d.Actor.Role != care.Resident && in.Hand != "" {
+		return protocol.Refuse("hand-not-theirs", "要由本人在自助机上签名")
+	}
+	text, err := form.digest()
+	if err != nil {
+		return err
+	}
+	err = putConsent(d, care.Consent{
+		Person: in.Person, Purpose: in.Purpose, Version: form.Version, Given: true, Text: text, Hand: in.Hand,
 	})
+	reachable := p.Phone != ""
+	if err != nil || in.Purpose != care.ConsentNotice || p.Notices.SMS == reachable && !p.Muted {
+		return err
+	}
+	p.Notices.SMS, p.Muted = reachable, false
+	return put(d, in.Person, &p)
 }
 
 // guardianDecides refuses a child's own yes, and a doctor's record of one while

@@ -20,7 +20,7 @@ func Service() care.Service {
 			readCard(), signedIn(), failed(), askCode(), tryCode(), offer(), bindAccount(), setPIN(), dropPIN(), setPassword(), unlock(), unlockStaff(), keepStaff(), unused(),
 			register(), edit(), contact(), wishes(), advice(), visit(), lookUp(), reveal(), breakGlass(), reviewEmergency(),
 			unite(), part(), decided(), hold(), vouch(), openKiosk(), closeKiosk(), ring(), answer(), takeOver(), closeCall(),
-			agree(), withdraw(), publishForm(), rewrite(), relate(), entrust(), endRelation(), actFor(), fetchWard(),
+			agree(), agreeToChosen(), withdraw(), publishForm(), rewrite(), relate(), entrust(), endRelation(), actFor(), fetchWard(),
 			enrol(), found(), editStaff(), resetPassword(), assignRoles(), suspend(),
 			beginFactor(), confirmFactor(), freeFactor(), requireFactor(), askForFactors(), bindComputer(), endComputer(), again(),
 			sense(), enrolTrait(), traitKept(), dropTrait(), traitGone(), known(),

@@ -21,7 +21,10 @@ func pagePath(path string) func(int) string {
 }
 
 // Consents lists what a resident is asked, and where each stands.
-type Consents struct{ Tiles screen.Tiles }
+type Consents struct {
+	Tiles screen.Tiles
+	Ask   *ConsentChoices // at a first visit
+}
 
 func consents() care.View {
 	return care.Show(care.View{
@@ -29,7 +32,8 @@ func consents() care.View {
 	}, func(l *care.Look, in Return) (Consents, error) {
 		me := care.Self(l.Actor)
 		l.Saw(me, len(purposes))
-		out := Consents{screen.Tiles{Label: "同意书"}}
+		out := Consents{Tiles: screen.Tiles{Label: "同意书"}}
+		var pending []ConsentForm
 		for _, p := range slices.Concat(purposes, onWish) {
 			form, err := currentForm(l, p)
 			if err != nil {
@@ -42,10 +46,15 @@ func consents() care.View {
 			if !s.Asked && slices.Contains(onWish, p) {
 				continue
 			}
+			if !s.Given && slices.Contains(purposes, p) {
+				pending = append(pending, form)
+			}
 			out.Tiles.Items = append(out.Tiles.Items, screen.Tile{Label: purposeWord(p), Note: s.word(form.Version),
-				Icon: purposeIcon(p), Href: in.to("/identity/consent/" + string(p)), Main: !s.Given && p == care.ConsentBasic})
+				Icon: purposeIcon(p), Href: in.to("/identity/consent/" + string(p))})
 		}
-		return out, nil
+		var err error
+		out.Ask, err = consentChoices(l, pending, in.Back)
+		return out, err
 	})
 }
 

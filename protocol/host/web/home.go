@@ -48,21 +48,48 @@ func (s *Session) runs(v *care.View) bool {
 type Home struct {
 	Tiles screen.Tiles
 	Who   string
+
+	Sections   []screen.Tiles // on a phone, which scrolls: the groups, each under its label
+	AskForCard bool
+	Shortcut   *screen.Button
 }
 
 func (h *Host) home(w http.ResponseWriter, r *http.Request) {
 	who := h.Sessions.Of(r)
-	size := h.chrome(r, who).Mode.Choices()
+	frame := h.chrome(r, who)
+	frame.Title = "您好，想办什么事？"
+	menu := homeMenu{h.entries(r, who), h.Words, frame.Lang}
 	body := Home{Who: who.Name, Tiles: screen.Tiles{Label: "可以办的事"}}
-	var all []screen.Tile
-	for i, p := range h.entries(r, who) {
-		all = append(all, screen.Tile{Label: p.Entry.Label, Note: p.Entry.Detail, Icon: p.Entry.Icon, Href: p.Path, Main: i == 0})
+	name, address, size := r.URL.Query().Get("group"), "/?", frame.Mode.Choices()
+	all := menu.group(name)
+	inGroup := len(all) > 0
+	switch {
+	case inGroup:
+		frame.Title, frame.Back, address = homeGroups[name].label, "/", "/?group="+name+"&"
+		if slices.Contains(homeGroups[moreGroup].members, name) {
+			frame.Back = "/?group=" + moreGroup
+		}
+	case !h.forResidents() || len(menu.entries) <= size:
+		for _, p := range menu.entries {
+			all = append(all, entryTile(p))
+		}
+	case h.Channel == care.Phone:
+		all, size = menu.tiles(standardHome[:slices.Index(standardHome, moreGroup)]), len(standardHome)
+		for _, name := range homeGroups[moreGroup].members {
+			body.Sections = append(body.Sections, screen.Tiles{Label: homeGroups[name].label, Items: menu.group(name)})
+		}
+	case frame.Mode.Elder:
+		all = menu.tiles(elderHome)
+	default:
+		all = menu.tiles(standardHome)
 	}
-	if h.Channel == care.Phone { // a phone scrolls
-		size = max(size, len(all))
+	body.Tiles.Items, body.Tiles.Pager = screen.Window(all, size, pageOf(r), func(n int) string {
+		return fmt.Sprintf("%spage=%d", address, n)
+	})
+	if h.Welcome != nil && !inGroup {
+		h.Welcome(r, who, &body)
 	}
-	body.Tiles.Items, body.Tiles.Pager = screen.Window(all, size, pageOf(r), func(n int) string { return fmt.Sprintf("/?page=%d", n) })
-	h.Answer(w, r, http.StatusOK, "web/home", body, func(c *screen.Chrome) { c.Title = "您好，想办什么事？" })
+	h.send(w, r, http.StatusOK, h.fill("web/home", screen.Page{Chrome: frame, Body: body}))
 }
 
 func pageOf(r *http.Request) int {

@@ -39,6 +39,8 @@ type Config struct {
 	// Events tells pages that stand open what happened at this screen, beside
 	// what they show: a card was read, the doctor answers. Nil: nothing does.
 	Events func(ctx context.Context, page *http.Request, who Session) <-chan Event
+	// Welcome adds what depends on the screen's equipment to the home page. May be nil.
+	Welcome func(r *http.Request, who Session, home *Home)
 	// Voice reads pages aloud. Nil: they are silent.
 	Voice Voice
 	// Dictation transcribes speech for text fields. Nil: they offer none.

@@ -55,6 +55,11 @@
     }
 
     send(e) {
+      if (e.target.dataset.unchosen && !e.target.querySelector(':checked')) { // the host's refusal would cost the signature
+        e.preventDefault();
+        this.says.textContent = e.target.dataset.unchosen;
+        return;
+      }
       const drawn = this.lines.filter((l) => l.length > 1).map((l) => l.map((p) => p.join(',')).join(' ')).join(';');
       if (!drawn && !this.asked) {
         e.preventDefault();

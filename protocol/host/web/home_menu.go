@@ -1,0 +1,113 @@
+package web
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol/care/screen"
+)
+
+// homeGroup is a screen of the residents' menu. A member is an entry's path or the name of another group.
+type homeGroup struct {
+	label, note, icon string
+	members           []string
+}
+
+// The first level holds measuring and the standard's functions: two pages of six tiles, or of four in elder mode.
+var (
+	standardHome = []string{
+		"/appointment", "/exam", "/triage", "/consult", "/report", "/consult/renewal",
+		"/payment", "/order", "/checkup", "/advice", "/lecture", moreGroup,
+	}
+	elderHome = []string{"/appointment", "/exam", "ask", "/report", "/payment", "tests", "/lecture", moreGroup}
+)
+
+const (
+	moreGroup  = "more"
+	otherGroup = "other" // also takes every entry that no group names
+)
+
+var homeGroups = map[string]homeGroup{
+	"ask": {
+		label: "问病和续方", note: "导诊、问诊、续方、咨询", icon: "stethoscope",
+		members: []string{"/triage", "/consult", "/consult/renewal", "/advice"},
+	},
+	"tests": {label: "检查和体检", icon: "flask-conical", members: []string{"/order", "/checkup"}},
+	moreGroup: {
+		label: "更多服务", note: "待办、处方、资料、意见", icon: "list-checks",
+		members: []string{"news", "records", "account", otherGroup},
+	},
+	"news": {
+		label: "待办和消息", icon: "inbox",
+		members: []string{"/triage/todo", "/appointment/notices", "/consult/mine", "/referral"},
+	},
+	"records": {
+		label: "病历和用药", icon: "pill",
+		members: []string{"/prescription", "/taking", "/record", "/exam/mine"},
+	},
+	"account":  {label: "资料和隐私", icon: "user-round", members: []string{"/identity/me", "/identity/wards", "/privacy"}},
+	otherGroup: {label: "意见和其他", icon: "message-circle", members: []string{"/safety/mine", "/feedback"}},
+}
+
+// homeMenu arranges the entries that one resident is offered.
+type homeMenu struct {
+	entries []servedPage
+	words   *screen.Words
+	lang    screen.Lang
+}
+
+// tiles leaves out what is not offered. A group of one is shown as its member.
+func (m homeMenu) tiles(members []string) (out []screen.Tile) {
+	for _, name := range members {
+		if i := slices.IndexFunc(m.entries, func(p servedPage) bool { return p.Path == name }); i >= 0 {
+			out = append(out, entryTile(m.entries[i]))
+		} else if inside := m.group(name); len(inside) > 1 {
+			out = append(out, m.groupTile(name, inside))
+		} else {
+			out = append(out, inside...)
+		}
+	}
+	return out
+}
+
+func (m homeMenu) group(name string) []screen.Tile {
+	out := m.tiles(homeGroups[name].members)
+	if name == otherGroup {
+		for _, p := range m.entries {
+			if !placedOnHome(p.Path) {
+				out = append(out, entryTile(p))
+			}
+		}
+	}
+	return out
+}
+
+// groupTile lists the members of a group that has no note.
+func (m homeMenu) groupTile(name string, inside []screen.Tile) screen.Tile {
+	g := homeGroups[name]
+	if g.note == "" {
+		var labels []string
+		for _, t := range inside {
+			labels = append(labels, m.words.Text(m.lang, t.Label))
+		}
+		separator := "、"
+		if m.lang == screen.English {
+			separator = ", "
+		}
+		g.note = strings.Join(labels, separator)
+	}
+	return screen.Tile{Label: g.label, Note: g.note, Icon: g.icon, Href: "/?group=" + name}
+}
+
+func entryTile(p servedPage) screen.Tile {
+	return screen.Tile{Label: p.Entry.Label, Note: p.Entry.Detail, Icon: p.Entry.Icon, Href: p.Path}
+}
+
+func placedOnHome(path string) bool {
+	for _, g := range homeGroups {
+		if slices.Contains(g.members, path) {
+			return true
+		}
+	}
+	return slices.Contains(standardHome, path)
+}
