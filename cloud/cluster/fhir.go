@@ -43,6 +43,8 @@ func (n *Node) openFHIR() (err error) {
 		Now:     n.Now,
 		Rand:    n.Rand,
 		Log:     n.Log,
+
+		TokenSecret: n.Secrets.Passing(),
 	})
 	return err
 }

@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/seal"
 )
 
 // client is a registered client whose partner agreement is in force.
@@ -77,13 +78,21 @@ type ticket struct {
 
 var sealedText = base64.RawURLEncoding.Strict()
 
+// cipherFor gives the rotating key for what grants access, and the permanent one for the rest.
+func (s *Server) cipherFor(purpose string) *seal.Cipher {
+	if purpose == "token" || purpose == "link" {
+		return s.tickets
+	}
+	return s.cipher
+}
+
 // seal encrypts and authenticates a value for one purpose.
 func (s *Server) seal(purpose string, v any) (string, error) {
 	plain, err := json.Marshal(v)
 	if err != nil {
 		return "", err
 	}
-	sealed, err := s.cipher.Seal(s.config.Rand, plain, []byte(purpose))
+	sealed, err := s.cipherFor(purpose).Seal(s.config.Rand, plain, []byte(purpose))
 	return sealedText.EncodeToString(sealed), err
 }
 
@@ -93,7 +102,7 @@ func (s *Server) unseal(purpose, text string, v any) bool {
 	if err != nil || sealedText.EncodedLen(len(sealed)) != len(text) {
 		return false
 	}
-	plain, err := s.cipher.Open(sealed, []byte(purpose))
+	plain, err := s.cipherFor(purpose).Open(sealed, []byte(purpose))
 	return err == nil && json.Unmarshal(plain, v) == nil
 }
 

@@ -28,13 +28,16 @@ type Config struct {
 	Address string // the origin that clients use; the FHIR base is Address + "/fhir"
 	Rate    int    // requests a second for each client; 0 is 50
 	Dir     string // for the index
-	Secret  []byte // the same on every node
+	Secret  []byte // the same on every node, and never rotated: ids and stored subscription headers depend on it
 	Store   protocol.Store
 	Engine  *care.Engine
 	Blobs   web.Blobs
 	Now     func() time.Time
 	Rand    io.Reader
 	Log     *slog.Logger
+
+	// TokenSecret is the county's newest secret, so that a rotation ends tokens and links. Empty: Secret.
+	TokenSecret []byte
 }
 
 // Server is an http.Handler.
@@ -44,6 +47,7 @@ type Server struct {
 	started   time.Time
 	ids       resource.IDs
 	cipher    *seal.Cipher
+	tickets   *seal.Cipher
 	index     *index.Index
 	mux       http.ServeMux
 	limits    limits
@@ -52,6 +56,9 @@ type Server struct {
 
 // Open opens the index. Run keeps it current.
 func Open(c Config) (s *Server, err error) {
+	if len(c.TokenSecret) == 0 {
+		c.TokenSecret = c.Secret
+	}
 	key := seal.Derive(c.Secret, "xiangyi fhir ids")
 	s = &Server{
 		config:    c,
@@ -59,6 +66,7 @@ func Open(c Config) (s *Server, err error) {
 		started:   c.Now(),
 		ids:       resource.IDs{Tokens: seal.NewTokens(key[:])},
 		cipher:    seal.Derive(c.Secret, "xiangyi fhir tokens").Prepare(),
+		tickets:   seal.Derive(c.TokenSecret, "xiangyi fhir tickets").Prepare(),
 		downloads: make(chan struct{}, maxDownloads),
 	}
 	if s.index, err = index.Open(c.Dir, c.Store, s.ids); err != nil {

@@ -41,6 +41,7 @@ type fixture struct {
 	county, station *caretest.Site
 	server          atomic.Pointer[fhir.Server]
 	dir, publicKey  string
+	tokenSecret     []byte
 	demo            *fhirclient.Client
 }
 
@@ -87,11 +88,17 @@ func (f *fixture) restart(dir string) {
 	}
 	server, err := fhir.Open(fhir.Config{
 		Address: f.demo.Origin, Rate: 100, Dir: dir, Secret: []byte("test"), Store: f.county.Model, Engine: f.county.Engine,
-		Blobs: blobs{}, Now: f.Now, Rand: rand.Reader, Log: slog.Default(),
+		Blobs: blobs{}, Now: f.Now, Rand: rand.Reader, Log: slog.Default(), TokenSecret: f.tokenSecret,
 	})
 	f.must(err)
 	f.dir = dir
 	f.server.Store(server)
+}
+
+// rotate restarts the server with a new county secret.
+func (f *fixture) rotate() {
+	f.tokenSecret = []byte(rand.Text())
+	f.restart(f.dir)
 }
 
 func (f *fixture) must(err error) {

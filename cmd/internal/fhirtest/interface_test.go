@@ -32,6 +32,7 @@ func TestFHIRInterface(t *testing.T) {
 		{"revocation", f.testRevocation},
 		{"audit", f.testAudit},
 		{"one-time links", f.testLinks},
+		{"secret rotation", f.testRotation},
 		{"paging and history", f.testPaging},
 		{"late records", f.testLateRecords},
 		{"export jobs", f.testJobs},
@@ -67,6 +68,14 @@ func (f *fixture) testEveryType() {
 	}
 	f.contains(all, `"value":148`, `"birthDate":"1950"`, "&lt;b&gt;", "咳嗽三天",
 		"!"+card.Name, "!"+card.Number, "!138 0000", "!不外传", "![]", "!{}", "!null", `!""`)
+}
+
+func (f *fixture) testRotation() {
+	media := f.search(f.demo, 1, "Media")[0]
+	f.rotate()
+	f.expect(f.demo, 401, media.path())
+	f.expect(f.demo, 410, media.Content.URL)
+	f.expect(f.signIn(f.demo), 200, media.path())
 }
 
 func (f *fixture) testSearch() {

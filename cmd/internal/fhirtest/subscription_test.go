@@ -63,7 +63,7 @@ func (f *fixture) testSubscriptions() {
 	}
 	f.notifyUntil(says("HTTP 307"))
 	up.Store(true)
-	f.restart(f.dir)
+	f.rotate()
 	f.notifyUntil(func() bool { return len(received) >= 2 })
 	f.contains(<-received, "PUT /hook/Condition/", "[secret]", "R05", "!Patient/")
 	f.contains(<-received, "R51")
