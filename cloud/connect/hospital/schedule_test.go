@@ -1,6 +1,7 @@
 package hospital
 
 import (
+	"strings"
 	"testing"
 
 	"xiangyi/protocol/care"
@@ -141,4 +142,20 @@ func TestPollingFollowsTheHospitalsList(t *testing.T) {
 	l.answers["SQM^S25"] = "MSA|AA\rQAK||NF"
 	mustSucceed(t, poll())
 	l.is("slot with an open request", l.states("HY9002"), "blocking")
+}
+
+func TestFutureTimestampDoesNotHideACounterSale(t *testing.T) {
+	l := newLink(t)
+	l.send("AA", strings.Replace(l.example("SIU^S24"), "|2030", "|2031", 1))
+	l.send("AA", l.example("SIU^S12"))
+	l.is("sold", l.states("HY9001"), "withdrawn")
+}
+
+func TestPollingFollowsAMovedSlot(t *testing.T) {
+	l := requestOnlyLink(t, "HY9001", "HY9002", "203001140830", "203001141100")
+	for range 2 {
+		mustSucceed(t, New(l.config).poll(t.Context()))
+		l.Settle()
+		l.is("old time, new time", l.states("HY9002"), "withdrawn blocking")
+	}
 }

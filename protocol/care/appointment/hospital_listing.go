@@ -41,7 +41,14 @@ func ScheduleChanges(r protocol.Reader, department care.ID, until time.Time, lis
 			}
 		}
 	}
+	moved, err := movedSlots(r, listed)
+	if err != nil {
+		return nil, err
+	}
 	for _, in := range listed {
+		if moved[in.Slot] && free[in.Slot] > 0 && !asked[in.Slot] {
+			out, free[in.Slot] = append(out, ScheduleInput{Event: ScheduleFull, Slot: in.Slot}), 0
+		}
 		o, want := in.Offer, max(1-booked[in.Slot], 0)
 		if o.Places != nil {
 			want = *o.Places
@@ -57,4 +64,19 @@ func ScheduleChanges(r protocol.Reader, department care.ID, until time.Time, lis
 		}
 	}
 	return out, nil
+}
+
+// movedSlots finds the IDs that are no longer listed with the time and doctor that the county has for them.
+func movedSlots(r protocol.Reader, listed []ScheduleInput) (map[string]bool, error) {
+	moved := map[string]bool{}
+	for _, in := range listed {
+		p, err := care.ReadOrNone[Published](r, PublishedRef(in.Slot))
+		if err != nil {
+			return nil, err
+		}
+		if soFar, seen := moved[in.Slot]; soFar || !seen {
+			moved[in.Slot] = !p.Start.Equal(in.Offer.Start) || p.Doctor != in.Offer.Doctor
+		}
+	}
+	return moved, nil
 }

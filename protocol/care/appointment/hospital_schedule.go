@@ -69,6 +69,7 @@ type ScheduleInput struct {
 const (
 	maxForeignID   = 64
 	maxPublishDays = 90
+	maxClockLead   = time.Hour // of the hospital's clock
 )
 
 // Check implements care.Checked.
@@ -92,6 +93,9 @@ var syncSlot = care.Do(care.Action{
 	p, err := care.ReadOrNone[Published](d, PublishedRef(in.Slot))
 	if err != nil {
 		return err
+	}
+	if in.At.After(d.Now().Add(maxClockLead)) {
+		in.At = d.Now() // or it would outdate every sale and closure that follows
 	}
 	if in.Event == ScheduleOpened && !p.End.IsZero() && p.End.Before(d.Now()) {
 		p = Published{} // the hospital may use an ID again once its time has passed
