@@ -73,7 +73,7 @@ func (s *ServiceRequest) apply(d *care.Deed, e Event) (err error) {
 		s.Accepted = cmp.Or(s.Accepted, d.Now())
 	case e == EventCollected && s.is(Active, Cancelling):
 		if s.Cause == causeDeclined {
-			err = s.openTask(d, taskUnexpected)
+			err = s.raiseUnexpected(d)
 		}
 		s.Status, s.Collected, s.Cause = Collected, d.Now(), ""
 	case e == EventCancelled && s.is(Active, Cancelling):
@@ -85,7 +85,7 @@ func (s *ServiceRequest) apply(d *care.Deed, e Event) (err error) {
 		return s.openTask(d, taskCancelling)
 	case (e == EventCollected || e == EventNotCancelled) && s.delivered(), e == EventCancelled && s.Status == Cancelled:
 	default:
-		return s.openTask(d, taskUnexpected)
+		return s.raiseUnexpected(d)
 	}
 	return err
 }

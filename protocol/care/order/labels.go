@@ -89,6 +89,8 @@ func (s *ServiceRequest) notice() screen.Notice {
 		n.Text = awaitHospital
 	case s.Cause == causeEmergency:
 		n = screen.Notice{Kind: screen.Bad, Title: "可能是急症", Text: causeAdvice[s.Cause]}
+	case s.Status == Cancelling && s.Cause == causeDeclined:
+		n.Kind, n.Text = screen.Warn, "医生没有同意这次检查，请不要去做。医院确认后，已缴的费用会退回。"
 	case s.Status == Cancelled:
 		n.Text = causeAdvice[s.Cause]
 	}

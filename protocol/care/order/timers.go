@@ -2,6 +2,7 @@ package order
 
 import (
 	"cmp"
+	"strconv"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -36,6 +37,19 @@ func (s *ServiceRequest) task(t topic) care.Task {
 }
 
 func (s *ServiceRequest) openTask(d *care.Deed, t topic) error { return s.task(t).Open(d, s.taskID(t)) }
+
+// raiseUnexpected opens a further task once the earlier ones are closed, since those were about other events.
+func (s *ServiceRequest) raiseUnexpected(d *care.Deed) error {
+	for t, n := taskUnexpected, 2; ; n++ {
+		earlier, err := care.ReadOrNone[care.Task](d, ref(care.KindTask, s.taskID(t)))
+		if err != nil {
+			return err
+		} else if earlier.State != "done" {
+			return s.openTask(d, t)
+		}
+		t.name = taskUnexpected.name + care.ID(strconv.Itoa(n))
+	}
+}
 
 // runTimers opens the tasks that are due, closes those that no longer apply, sends the guide, and sets Due.
 func (s *ServiceRequest) runTimers(d *care.Deed) (err error) {
@@ -99,6 +113,8 @@ func (s *ServiceRequest) notify(d *care.Deed) error {
 		return s.tell(d, "payable", "您的检查申请已留好时间，请在自助机或手机上缴费。")
 	case s.Status == Active && !s.unconfirmed():
 		return s.tell(d, "ordered", "您的检查已约好，请在自助机或手机上查看时间和注意事项。")
+	case s.Status == Cancelling && s.Cause == causeDeclined: // the hospital may not answer before the slot
+		return s.tell(d, "declined", "医生没有同意您约的检查，请不要去做。原因请在自助机或手机上查看。")
 	case s.Status == Cancelled:
 		return s.tell(d, "order-cancelled", "您的检查申请已取消，已缴的费用会退回。原因请在自助机或手机上查看。")
 	}
