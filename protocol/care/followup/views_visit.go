@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 )
@@ -68,18 +69,32 @@ func (ports Ports) formPage(l *care.Look, in formInput) (FormPage, error) {
 	return page, err
 }
 
-// offeredDrugs are those of the last visit, updated by what joined the medication list since.
+// offeredDrugs are those of the last visit, updated by what joined or was stopped on the medication list since. Drugs
+// from a specially protected prescription are left out, because the visit is printed and uploaded unprotected.
 func offeredDrugs(l *care.Look, person care.ID, last *Visit) ([]Drug, error) {
-	drugs := slices.Clone(last.Drugs)
-	taking, err := care.Takes(l, person)
-	for _, f := range taking {
-		if t := f.Value; t.From >= last.Date || len(last.Drugs) == 0 {
-			often, _ := care.FrequencyOf(t.Often)
-			drugs = slices.DeleteFunc(drugs, func(d Drug) bool { return d.Name == t.Name })
-			drugs = append(drugs, Drug{t.Name, t.Amount, often.Label})
+	today := dayOf(l.Now())
+	taking, err := care.Collect[care.Taking](l, protocol.Query{
+		Kind: care.KindTaking, Index: "person", Match: []string{string(person)},
+		From: midnight(addDays(cmp.Or(last.Date, today), -1)), // a stopped entry ends on the day before
+	})
+	drugs, stopped := slices.Clone(last.Drugs), map[string]bool{}
+	for _, f := range taking { // by last day, so current entries follow those that they replace
+		t := &f.Value
+		if stopped[t.Name] = t.Ended != ""; t.Until < today || t.From < last.Date && len(last.Drugs) > 0 {
+			continue
 		}
+		if t.Because.ID != "" {
+			if locked, err := care.LockedRef(l, t.Because); err != nil {
+				return nil, err
+			} else if locked {
+				continue
+			}
+		}
+		often, _ := care.FrequencyOf(t.Often)
+		drugs = slices.DeleteFunc(drugs, func(d Drug) bool { return d.Name == t.Name })
+		drugs = append(drugs, Drug{t.Name, t.Amount, often.Label})
 	}
-	return drugs, err
+	return slices.DeleteFunc(drugs, func(d Drug) bool { return stopped[d.Name] }), err
 }
 
 type visitInput struct {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestScreensAreTranslated(t *testing.T) {
-	caretest.SoundScreens(t, screens, os.DirFS("."), "codes.go")
+	caretest.SoundScreens(t, screens, os.DirFS("."), "codes.go", "shared.go") // CDA documents are Chinese only
 	var labels []string
 	for field, set := range valueSets {
 		for _, o := range set {

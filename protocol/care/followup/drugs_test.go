@@ -1,0 +1,38 @@
+package followup_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/followup"
+)
+
+func TestFormOffersNoStoppedOrProtectedDrug(t *testing.T) {
+	f := setUp(t)
+	id := f.enrol("p1", 60, htn)
+	take := func(record care.ID, name string, because protocol.Ref) {
+		f.station.Seed(care.TakingRef(record), id,
+			&care.Taking{Person: id, Name: name, From: f.day(0), Until: f.day(90), At: f.Now(), Because: because})
+	}
+	take("a", "stopped", protocol.Ref{})
+	take("b", "renewed", protocol.Ref{})
+	f.visit(id, 0, "drug=stopped drug=renewed drug=bought dose=1 dose=1 dose=1 frequency=qd frequency=qd frequency=qd")
+	f.Advance(48 * time.Hour)
+	f.station.Do(doctor, "taking.stop", form{"taking": "a", "why": "血管性水肿"})
+	f.station.Do(doctor, "taking.stop", form{"taking": "b", "why": "续开"})
+	take("c", "renewed", protocol.Ref{})
+	take("d", "protected", f.station.Do(doctor, "record.write", form{
+		"person": id, "complaint": "复诊", "illness": "同前", "allergies": "青霉素", "findings": "神清", "plan": "按时服药",
+		"diagnosis": "艾滋病",
+	}).About)
+	var got []string
+	for _, d := range show[followup.FormPage](f, "followup.form", form{"person": id}).Drugs {
+		got = append(got, d.Name)
+	}
+	if slices.Sort(got); !slices.Equal(got, []string{"", "bought", "renewed"}) {
+		t.Errorf("offered %q", got)
+	}
+}
