@@ -47,13 +47,17 @@ func Locked(rec *protocol.Record) bool {
 	return slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool { return Protected(&h) })
 }
 
-// LockedRef is Locked for the record from which an item derives. One that has not arrived here counts as locked.
+// LockedRef is Locked for the record from which an item derives. One that has not arrived here counts as locked,
+// as does a prescription whose note a doctor protected afterwards.
 func LockedRef(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	rec, err := Unmasked(r).Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return true, nil
 	}
-	return err != nil || Locked(&rec), err
+	if err != nil || Locked(&rec) {
+		return true, err
+	}
+	return fromMarkedNote(Unmasked(r), rec.Head().Value)
 }
 
 // ChartAction is a main button at the top of the chart.

@@ -297,6 +297,9 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 		return out, nil
 	}
 	order.Subject, order.Count = look.subject, look.count
+	if look.purpose != "" {
+		order.Purpose = look.purpose
+	}
 	if look.emergency != "" {
 		order.Purpose, order.Consent = ForEmergency, look.emergency
 	} else if look.approval != "" {

@@ -51,6 +51,7 @@ type Look struct {
 	Actor protocol.Actor
 
 	roster    []Service
+	purpose   protocol.Purpose // logged instead of the view's, if set
 	subject   protocol.ID
 	count     uint32
 	emergency protocol.ID // the opening that it rests on, in place of a consent
@@ -64,6 +65,9 @@ type Look struct {
 
 // Own refuses when the looker is a resident and the subject somebody else.
 func (l *Look) Own(subject protocol.ID) error { return own(l, l.Actor, subject) }
+
+// LogPurpose names a narrower purpose in the audit, when this viewer saw only part of the page. It changes no access.
+func (l *Look) LogPurpose(p protocol.Purpose) { l.purpose = p }
 
 // Saw tells the audit whose records were shown and how many. Several subjects
 // are counted, and none is named.

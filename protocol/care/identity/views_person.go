@@ -73,6 +73,9 @@ func personView() care.View {
 		if out.Chart, err = chartOf(l, in, p.Died == ""); err != nil {
 			return out, err
 		}
+		if out.Chart == nil {
+			l.LogPurpose(care.ForIdentity)
+		}
 		if out.Twins, err = twins(l, in.Person, &p); err != nil {
 			return out, err
 		}

@@ -23,7 +23,10 @@ func timelineItem(r protocol.Reader, rec *protocol.Record) (care.ChartItem, erro
 		names = append(names, l.Name)
 	}
 	item := care.ChartItem{At: c.At, Title: strings.Join(names, "、"), Path: "/prescription/sheet/" + string(c.ID)}
-	if care.Locked(rec) {
+	if err == nil {
+		item.Locked, err = care.LockedRef(r, rec.Ref)
+	}
+	if item.Locked {
 		item.Title = "处方"
 	}
 	return item.Marked(c.mark()), err
@@ -34,13 +37,17 @@ func pendingMedicines(r protocol.Reader, person care.ID) (out []care.ChartItem, 
 	patient := Case{Prescription: Prescription{Person: person}}
 	pending, err := patient.pending(care.Unmasked(r))
 	for _, c := range pending {
+		locked, err := care.LockedRef(r, Ref(c.ID))
+		if err != nil {
+			return nil, err
+		}
 		for _, l := range c.Lines {
 			out = append(out, care.ChartItem{
 				Title:  l.Name,
 				Terms:  []string{string(l.Dose), l.Unit, rowOf(&l).Often},
 				Status: "未发药",
 				Path:   "/prescription/sheet/" + string(c.ID),
-				Locked: care.Locked(&c.Rec),
+				Locked: locked,
 			})
 		}
 	}

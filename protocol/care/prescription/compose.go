@@ -98,7 +98,8 @@ func (o *Order) apply(d *care.Deed, p *Prescription) error {
 		var err error
 		e.Medicine, err = medicineNamed(d, string(e.Medicine))
 		e.From = ""
-		if at := slices.IndexFunc(old, func(l Line) bool { return l.Medicine == e.Medicine }); at >= 0 {
+		at := slices.IndexFunc(old, func(l Line) bool { return l.Medicine == e.Medicine })
+		if at >= 0 && (old[at].Days > usualDays || e.Days <= usualDays) { // an extended short course is no renewal
 			e.From = old[at].From
 		}
 		if err = cmp.Or(err, e.Check()); err == nil {

@@ -3,6 +3,7 @@ package prescription
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -45,8 +46,12 @@ func renewable(r protocol.Reader, person care.ID) (out []Renewable, err error) {
 		if err := c.gather(r); err != nil {
 			return nil, err
 		}
+		locked, err := care.LockedRef(r, c.Rec.Ref)
+		if err != nil {
+			return nil, err
+		}
 		signed := c.Review.State == Sent || c.Review.State == Good
-		if !signed || c.State == Draft || !c.Stop.At.IsZero() || care.Locked(&c.Rec) {
+		if !signed || c.State == Draft || !c.Stop.At.IsZero() || locked {
 			continue
 		}
 		for _, l := range c.Lines {
@@ -55,7 +60,7 @@ func renewable(r protocol.Reader, person care.ID) (out []Renewable, err error) {
 				return nil, err
 			}
 			unchanged := listed && m.Usable(r.Now()) && m.Unit == l.Unit
-			if !seen[l.Medicine] && unchanged && !m.SkinTest && !c.discontinued(l.Medicine, taken) {
+			if !seen[l.Medicine] && unchanged && !m.SkinTest && !c.discontinued(&l, taken) {
 				out = append(out, Renewable{rowOf(&l), c.Rec.Head().String() + " " + string(l.Medicine), c})
 			}
 			seen[l.Medicine] = true
@@ -65,11 +70,22 @@ func renewable(r protocol.Reader, person care.ID) (out []Renewable, err error) {
 }
 
 // discontinued reports whether the medicine was stopped or replaced on the medication list since this prescription.
-func (c *Case) discontinued(medicine care.ID, taken []care.Found[care.Taking]) bool {
-	return slices.ContainsFunc(taken, func(f care.Found[care.Taking]) bool {
-		t := &f.Value
-		return t.Medicine == medicine && t.Ended != "" && (t.Because.ID == c.ID || t.At.After(c.At))
-	})
+// One that was not dispensed here has no entry of its own, so the stop may be on an older entry.
+func (c *Case) discontinued(l *Line, taken []care.Found[care.Taking]) bool {
+	eve := c.At.In(care.Zone).AddDate(0, 0, -1).Format(time.DateOnly) // a stopped entry ends on the day before
+	dispensed, olderStopped := false, false
+	for i := range taken {
+		switch t := &taken[i].Value; {
+		case t.Medicine != l.Medicine:
+		case t.Because.ID != c.ID && !t.At.After(c.At):
+			olderStopped = olderStopped || t.Ended != "" && t.Until >= eve
+		case t.Ended != "", t.Because.ID != c.ID && (t.Dose != l.Dose || t.Often != l.Often):
+			return true
+		default:
+			dispensed = true
+		}
+	}
+	return olderStopped && !dispensed
 }
 
 // renew adds the ticked lines at today's prices.

@@ -197,6 +197,10 @@ func (p place) tries(r *row, a attempt) error {
 	if code == "no-such-action" || code == "no-such-view" || err != nil && code == "" || err == nil && !r.personal {
 		return nil // nothing was there to do, it broke off, or no personal data was shown
 	}
+	if r.name == "identity.person" && err == nil && !slices.Contains(care.Clinicians, a.who.Role) {
+		r = new(*r)
+		r.purpose = care.ForIdentity // they see no chart
+	}
 	return p.onRecord(r, before, code)
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/exam"
@@ -91,4 +92,19 @@ func TestOnlyKnownAcuteProblemsExpire(t *testing.T) {
 		got = append(got, row.Title)
 	}
 	shows(t, fmt.Sprint(got), "[哮喘 急性咽炎 某罕见病]")
+}
+
+func TestOnlyADoctorsOpeningIsLoggedAsCare(t *testing.T) {
+	c := newClinic(t)
+	for who, want := range map[care.Actor]protocol.Purpose{
+		doctor:                               care.ForCare,
+		caretest.Staff("s2", care.Scheduler): care.ForIdentity,
+	} {
+		before := c.County().Last()
+		caretest.Show[identity.PersonPage](c.County(), who, "identity.person", care.AboutPerson{Person: "p1"})
+		logged, err := c.County().Model.Next(t.Context(), before, 1, protocol.AllValues)
+		if c.must(err); logged[0].Change.Purpose != want {
+			t.Errorf("%s: logged as %q, want %q", who.Role, logged[0].Change.Purpose, want)
+		}
+	}
 }

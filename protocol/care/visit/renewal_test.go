@@ -1,0 +1,77 @@
+package visit_test
+
+import (
+	"fmt"
+	"net/url"
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/visit"
+)
+
+// approved is a prescription that has passed review and is not dispensed here.
+func (c *clinic) approved(fields string) {
+	form := c.review(fields).Orders.(*prescription.OrderForm)
+	review := prescription.Review{Person: "p1", Revision: form.Revision, State: prescription.Good, At: c.Now()}
+	c.station.Seed(protocol.Ref{Kind: prescription.KindReview, ID: form.ID}, "p1", &review)
+	c.Advance(10 * day)
+}
+
+func (c *clinic) renewable() []prescription.Renewable {
+	page := caretest.Show[visit.Page](c.station, doctor, "visit.renew", care.AboutPerson{Person: "p1"})
+	return page.Orders.(*prescription.OrderForm).Renew
+}
+
+func TestRenewalFollowsTheMedicationList(t *testing.T) {
+	c := newClinic(t)
+	stop := func(id string) {
+		c.station.Do(doctor, "taking.stop", map[string]any{"taking": id, "why": "不良反应"})
+	}
+	c.takes(care.Taking{Dosage: care.Dosage{Medicine: "metformin", Dose: "500"}})
+	c.takes(care.Taking{Dosage: care.Dosage{Medicine: "atorvastatin", Dose: "20"}})
+	stop("atorvastatin") // and prescribed again
+	c.Advance(day)
+	c.approved(line(1, "苯磺酸氨氯地平片", 5, 7) + line(2, "盐酸二甲双胍片", 500, 7) + line(3, "阿托伐他汀钙片", 20, 7))
+	stop("metformin")
+	c.takes(care.Taking{Dosage: care.Dosage{Medicine: "amlodipine", Dose: "2.5"}})
+	var offered []care.ID
+	for _, r := range c.renewable() {
+		offered = append(offered, r.Medicine)
+	}
+	shows(t, fmt.Sprint(offered), "[atorvastatin]")
+}
+
+func TestExtendingARenewedShortCourseNeedsItsOwnReason(t *testing.T) {
+	c := newClinic(t)
+	c.approved(line(1, "苯磺酸氨氯地平片", 5, 3))
+	page := c.review("rx.renew=" + url.QueryEscape(c.renewable()[0].Key))
+	saved := page.Orders.(*prescription.OrderForm)
+	form, _ := url.ParseQuery("rx.where=here&rx.asked=true&rx.valid=1&rx.why=慢性病长期用药，续开原处方" +
+		line(1, "苯磺酸氨氯地平片", 5, 28))
+	form.Set("prescription", string(saved.ID))
+	form.Set("revision", saved.Revision)
+	action, _ := c.station.Engine.Action("prescription.compose")
+	input, err := action.FromForm(form)
+	c.must(err)
+	c.station.Run(care.Request{Actor: doctor, Name: action.Name, Input: input})
+	page = caretest.Show[visit.Page](c.station, doctor, "visit.review", map[string]any{"note": page.Note})
+	shows(t, fmt.Sprint(page.Signing.(*signature.Batch).Blocked), "reason-missing")
+}
+
+func TestRenewalOmitsANoteThatWasProtectedLater(t *testing.T) {
+	c := newClinic(t)
+	c.approved("diagnosis=难言之隐" + line(1, "苯磺酸氨氯地平片", 5, 7))
+	note := c.renewable()[0].Source.Note
+	var rec protocol.Record
+	c.station.Look(func(r protocol.Reader) (err error) {
+		rec, err = r.Get(care.VisitRef(note))
+		return err
+	})
+	c.station.Do(doctor, "record.protect", map[string]any{"note": note, "revision": rec.Head().String()})
+	shows(t, c.get(care.Desk, doctor, "/visit/renew/p1"), "!难言")
+	shows(t, c.get(care.Desk, doctor, chartPath), "!难言", "!氨氯地平")
+}
