@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/media"
+	reports "xiangyi/protocol/care/report"
 	"xiangyi/replication/blobs"
 )
 
@@ -69,6 +70,9 @@ func (n *Node) stationBlobs(ctx context.Context, site string, request []byte) ([
 			return err
 		}
 		about, err = media.Carries(r, protocol.Site(site), ref.String(), reads)
+		if err == nil && reads && len(about) == 0 {
+			offered, err = reports.StationMayFetch(r, protocol.Site(site), ref.String())
+		}
 		return err
 	})
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/connect/hospital/profile"
+	"xiangyi/cloud/connect/pacs"
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/cloud/connect/wst846"
@@ -100,6 +101,8 @@ type HospitalConfig struct {
 	Profiles *profile.Set
 	// WST846 is the second transport; nil: MLLP only.
 	WST846 *wst846.Config
+	// PACS has the images of its reports; nil: none are fetched.
+	PACS *pacs.Client
 }
 
 // Clear lists the addresses at which messages leave this machine, or come to it, in clear.

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/media"
+	reports "xiangyi/protocol/care/report"
 	"xiangyi/replication/blobs"
 )
 
@@ -46,8 +47,12 @@ func (c *couriers) newest(ctx context.Context) error {
 		if err != nil {
 			return nil, err
 		}
+		images, _, err := reports.ImageBlobs(r, time.Time{})
+		if err != nil {
+			return nil, err
+		}
 		shared, err := sharedBlobs(r)
-		for _, ref := range shared {
+		for _, ref := range append(shared, images...) {
 			errands = append(errands, media.Errand{Ref: ref})
 		}
 		return errands, err
@@ -58,7 +63,7 @@ func (c *couriers) newest(ctx context.Context) error {
 		c.level.Store(true)
 		defer c.level.Store(false)
 		_, err := protocol.News(ctx, c.store, cursor, func(made *protocol.Change) bool {
-			return made.Site == protocol.County && media.WrittenBy(made) || addsSharedBlob(made)
+			return made.Site == protocol.County && media.WrittenBy(made) || addsSharedBlob(made) || made.Action == reports.StoreImages
 		})
 		return err
 	})
@@ -72,7 +77,16 @@ func (c *couriers) older(ctx context.Context) error {
 		if before.IsZero() {
 			before = c.now().AddDate(1, 0, 0) // clocks may have been wrong
 		}
-		errands, next, err = media.Older(r, before)
+		if errands, next, err = media.Older(r, before); err != nil {
+			return nil, err
+		}
+		images, more, err := reports.ImageBlobs(r, before)
+		for _, ref := range images {
+			errands = append(errands, media.Errand{Ref: ref})
+		}
+		if more.After(next) { // go on where neither list has a gap
+			next = more
+		}
 		return errands, err
 	}, func(ctx context.Context, fails int) error {
 		missed = missed || fails > 0 // and on: what nobody has must not hold up the others

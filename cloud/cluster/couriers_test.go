@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/media"
+	reports "xiangyi/protocol/care/report"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )
@@ -30,7 +31,7 @@ func (n near) Ask(ctx context.Context, request []byte) ([]byte, error) {
 // that no node has any more holds up none.
 func TestANodeWithoutItsDiskFetchesEveryPhoto(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		services := []care.Service{media.Service()}
+		services := []care.Service{media.Service(), reports.Service()}
 		store := caretest.NewModel(protocol.County, 5, care.Kinds(services), time.Now)
 		open := func() *blobs.Store {
 			s, err := blobs.Open(blobs.Options{Disk: blobs.NewDisk(), Keys: seal.Derived(seal.Secrets{}), Rand: rand.Reader, Now: time.Now, Log: slog.New(slog.DiscardHandler), Keeps: true})
@@ -52,12 +53,16 @@ func TestANodeWithoutItsDiskFetchesEveryPhoto(t *testing.T) {
 				t.Fatal(err)
 			}
 			taken := media.Media{Site: "v01", Blob: care.Blob{Ref: m.Ref().String()}, State: media.Held, At: time.Now().AddDate(-n, 0, 0)}
-			value, err := protocol.Encode(taken)
+			kind, record := media.Kind, any(taken)
+			if n == 3 {
+				kind, record = reports.KindImages, reports.ImageSet{State: reports.ImagesReady, Images: []string{taken.Blob.Ref}, At: taken.At}
+			}
+			value, err := protocol.Encode(record)
 			if err != nil {
 				t.Fatal(err)
 			}
 			_, err = store.Do(t.Context(), protocol.Order{Action: "test.hold", Purpose: "care"}, func(tx protocol.Tx) error {
-				_, err := tx.Put(protocol.Draft{Ref: media.Ref(tx.NewID()), Subject: "p1", Value: value})
+				_, err := tx.Put(protocol.Draft{Ref: protocol.Ref{Kind: kind, ID: tx.NewID()}, Subject: "p1", Value: value})
 				return err
 			})
 			if err != nil {

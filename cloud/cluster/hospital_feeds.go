@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"xiangyi/cloud/connect/hospital"
+	"xiangyi/cloud/connect/pacs"
 	"xiangyi/protocol/care/payment"
 )
 
@@ -14,6 +15,10 @@ func (n *Node) pollHospital(ctx context.Context) {
 			Addr: h.Addr, TLS: h.TLS, Profiles: h.Profiles, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log,
 		})
 	}
+}
+
+func (n *Node) fetchImages(ctx context.Context) {
+	(&pacs.Fetcher{PACS: n.Hospital.PACS, Engine: n.local, Store: n.ledger, Blobs: n.uploads(), Log: n.Log}).Run(ctx)
 }
 
 func (n *Node) invoices() hospital.Invoices { return payment.BooksOf(n.roster) }

@@ -65,6 +65,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.payments(n.local).Run(ctx) })
 	work.Go(func() { n.foundAuthority(ctx) })
 	work.Go(func() { n.pollHospital(ctx) })
+	work.Go(func() { n.fetchImages(ctx) })
 	work.Go(func() { n.certify(ctx) })
 	work.Go(func() { n.runLanguageModel(ctx) })
 	work.Go(func() { (&audit.Keeper{Engine: n.local, Store: n.ledger, Log: n.Log, Pause: backOff}).Run(ctx) })

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/hospital/profile"
+	"xiangyi/cloud/connect/pacs"
 	"xiangyi/cloud/connect/wst846"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care"
@@ -21,6 +22,7 @@ type clinic struct {
 	Records      string           `json:"records"`
 	Listen       string           `json:"listen"`
 	WST846       *wst846.Config   `json:"wst846"`
+	PACS         pacs.Config      `json:"pacs"`
 	Organisation care.ID          `json:"organisation"`
 	Profiles     string           `json:"profiles"` // file of mapping profiles
 	From         callers.Machines `json:"from"`     // who speaks in its name at listen; empty: the machines of addr and records
@@ -31,6 +33,9 @@ func (h *clinic) config(own boot.TLSFiles, key *safe.Key) (c cluster.HospitalCon
 	c = cluster.HospitalConfig{Addr: h.Addr, Records: h.Records, Listen: h.Listen, Organisation: h.Organisation, From: h.From}
 	if c.Profiles, err = profile.Load(h.Profiles); err != nil {
 		return c, fmt.Errorf("hospital.profiles: %w", err)
+	}
+	if c.PACS, err = pacs.Open(h.PACS); err != nil {
+		return c, fmt.Errorf("hospital.pacs.%w", err)
 	}
 	c.WST846 = h.WST846
 	if err := h.WST846.Check(); err != nil {

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/media"
+	"xiangyi/protocol/care/report"
 	"xiangyi/replication/blobs"
 )
 
@@ -29,7 +30,7 @@ const blobKeep = 48 * time.Hour
 const blobBudget = 8 << 30
 
 // errands are the photos that this station took and the county does not hold, and
-// those of its people that it does not have; then the program that it is to run.
+// those of its people that it does not have; then the program that it is to run, and reports' images.
 func (s *Station) errands(ctx context.Context) (out []blobs.Errand, err error) {
 	s.blobsSeen = s.store.Last()
 	wanted := ""
@@ -48,7 +49,14 @@ func (s *Station) errands(ctx context.Context) (out []blobs.Errand, err error) {
 			return err
 		}
 		again, err := s.lostBlobs(r)
+		if err != nil {
+			return err
+		}
 		out = append(out, again...)
+		images, _, err := report.ImageBlobs(r, time.Time{})
+		for _, ref := range images {
+			out = append(out, blobs.Errand{Ref: ref})
+		}
 		return err
 	})
 	return out, err
@@ -83,7 +91,8 @@ func (s *Station) nextErrands(ctx context.Context, fails int) error {
 		return protocol.Pause(ctx, min(time.Minute, time.Second<<min(fails-1, 6)))
 	}
 	_, err := protocol.News(ctx, s.store, s.blobsSeen, func(c *protocol.Change) bool {
-		return media.WrittenBy(c) || c.About().Kind == fleet.KindSoftware // what this station is to run changed
+		return media.WrittenBy(c) || c.Action == report.StoreImages ||
+			c.About().Kind == fleet.KindSoftware // what this station is to run changed
 	})
 	return err
 }

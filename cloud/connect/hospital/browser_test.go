@@ -34,7 +34,7 @@ func (v *village) serveService(service care.Service, channel care.Channel, who c
 	sessions := &web.Sessions{Cookie: string(channel), Key: seal.Derive([]byte("test"), "sessions", nil), Rand: rand.Reader, Now: v.Now}
 	host, err := web.New(web.Config{
 		Channel: channel, Engine: v.station.Engine, Store: v.station.Model, Roster: services, Sessions: sessions,
-		Screens: look.Screens, Words: look.Words, Static: look.Static,
+		Screens: look.Screens, Words: look.Words, Static: look.Static, Blobs: v.blobs,
 		Wait: time.Minute, Now: v.Now, Rand: rand.Reader, Log: v.inbox.Log,
 		Frame: func(_ *http.Request, _ web.Session, c *screen.Chrome) { c.Theme = screen.Xiangyi() },
 	})

@@ -1,6 +1,7 @@
 package hospital
 
 import (
+	"cmp"
 	"strings"
 
 	"xiangyi/protocol/codec/hl7"
@@ -9,6 +10,8 @@ import (
 // group is one OBR with what belongs to it. obr is nil for results that came without one.
 type group struct {
 	pid, orc, obr, spm *hl7.Segment
+	zds, ipc           *hl7.Segment
+	studyUID           string // from an OBX
 	lines              []line
 	notes              []string // NTE of the order, or of its patient
 	nth                int      // which OBR of the message
@@ -65,7 +68,15 @@ func ordersOf(segments []hl7.Segment, oul bool, counts map[string]int) []*group 
 				out = append(out, g)
 			}
 			g.obr, g.orc, g.spm, g.nth, orc = s, orc, spm, counts["OBR"], nil
+		case "ZDS":
+			g.zds = s
+		case "IPC":
+			g.ipc = s
 		case "OBX":
+			if namesStudy(s) {
+				g.studyUID = cmp.Or(lines(s.Text(5)), s.At(5, 1, 2, 1))
+				continue
+			}
 			g.lines = append(g.lines, line{obx: s, nth: counts["OBX"]})
 		case "NTE":
 			g.note(text(s.Field(3)))

@@ -141,7 +141,7 @@ func (o *order) panel(g *group, m *hl7.Message, from sender) report.Incoming {
 	o.fail(g.state(m, c))
 	files := o.content(g, c)
 	p := c.AsPanel()
-	p.Order = g.placer()
+	p.Order, p.Study = g.placer(), g.study(c.Category)
 	if parent := g.obr.At(26, 1, 2, 1); parent != "" {
 		p.Key += "/" + parent
 	}

@@ -39,6 +39,7 @@ func (in *Inbox) reportDocument(ctx context.Context, m *hl7.Message, event strin
 			3:  hl7.Text(number),
 			4:  hl7.Parts(code(txa, 2), cmp.Or(title, txa.At(2, 1, 2, 1), kind[0])),
 			7:  txa.Field(4),
+			18: ordered.Field(18),
 			22: m.First("EVN").Field(2),
 			24: hl7.Text(kind[1]),
 			25: hl7.Text(status),
@@ -47,7 +48,7 @@ func (in *Inbox) reportDocument(ctx context.Context, m *hl7.Message, event strin
 	}
 	oru := &hl7.Message{Segments: []hl7.Segment{*m.First("MSH"), *m.First("PID"), obr(txa.Text(12), status)}}
 	for _, s := range m.Segments {
-		if s.Name == "OBX" || s.Name == "NTE" || s.Name[0] == 'Z' {
+		if s.Name == "OBX" || s.Name == "NTE" || s.Name == "IPC" || s.Name[0] == 'Z' {
 			oru.Add(s)
 		}
 	}

@@ -34,11 +34,12 @@ type village struct {
 	station *caretest.Site
 	inbox   *Inbox
 	pages   *caretest.Pages
+	blobs   memoryBlobs
 	ids     map[string]care.ID
 }
 
 func newVillage(t *testing.T) *village {
-	v := &village{t: t, ids: map[string]care.ID{}}
+	v := &village{t: t, ids: map[string]care.ID{}, blobs: memoryBlobs{}}
 	people := setup()
 	people.Actions[0] = care.Do(care.Action{Name: "setup.all", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, v.register)
 	v.World = caretest.New(t, people, report.Service())
@@ -56,8 +57,10 @@ func (v *village) register(d *care.Deed, _ nothing) error {
 		id := d.PersonID("01", number)
 		v.ids[number] = id
 		follow := protocol.Ref{Kind: protocol.KindFollow, ID: "v01." + id}
+		person := care.Person{Name: name, Sex: "2", Birth: number[6:10] + "-03-07", Home: "v01"}
+		person.Document = care.Document{Type: "01", Number: number}
 		for ref, record := range map[protocol.Ref]any{
-			care.ResidentRef(id):                    &care.Person{Name: name, Sex: "2", Birth: number[6:10] + "-03-07", Home: "v01"},
+			care.ResidentRef(id):                    &person,
 			care.ConsentRef(id, care.ConsentHealth): &care.Consent{Person: id, Purpose: care.ConsentHealth, Given: true, At: d.Now()},
 			follow:                                  &protocol.Follow{Site: "v01", Scope: protocol.PersonScope(id)},
 		} {

@@ -118,7 +118,10 @@ type hospitalConfig struct {
 	Listen       Address `json:"listen"`
 	Organisation string  `json:"organisation"` // which of the county's first organisations it is
 	Profiles     string  `json:"profiles"`
-	TLS          trusted `json:"tls"`
+	PACS         struct {
+		URL string `json:"url"`
+	} `json:"pacs"`
+	TLS trusted `json:"tls"`
 }
 
 // trusted names whose certificates count; the machine shows its own.
@@ -175,6 +178,7 @@ func (p *Plan) writeNode(dir string, a *authority, n *Node) error {
 	c := nodeConfig{Node: n.ID, Dir: filepath.Join(dir, string(n.ID)), Raft: n.Raft, Stations: n.Stations, Routes: n.Routes,
 		Portal: n.Portal, Ops: n.Ops, TLS: pair, Secrets: a.path("county.json"),
 		Hospital: hospitalConfig{Addr: p.Hospital.Addr, Listen: n.HL7, Organisation: "c1", TLS: trusted{pair.CA}}, Theme: "xiangyi", Small: true, Disk: disk, Check: p.check(), Demo: map[string]string{}}
+	c.Hospital.PACS.URL = "http://" + string(p.Hospital.Admin) + "/dicom-web"
 	c.Hospital.Profiles = configPath(dir, "hospital-profiles")
 	feeds := map[string]any{"name": "simulator", "application": "HIS", "receives": []string{"charges", "referrals"}}
 	if err := writeJSON(dir, "hospital-profiles", []any{feeds}); err != nil {

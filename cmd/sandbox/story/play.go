@@ -61,6 +61,7 @@ var chapters = []chapter{
 	{"a report in two panels without flags is assessed from its ranges", time.Minute, unflaggedPanels},
 	{"a correction with the same report time alerts the village doctor", time.Minute, sameTimeCorrection},
 	{"a PDF report is kept and shown at A", time.Minute, pdfReport},
+	{"a report's images come from the PACS to A", time.Minute, imagingReport},
 	{"digests equal everywhere, chains verify", 2 * time.Minute, allEqual},
 	{"nothing of anybody can be read on any disk", time.Minute, nothingReadable},
 }

@@ -76,6 +76,9 @@ func (p *Pages) Show(template string, body any, lang screen.Lang, mode screen.Mo
 func (p *Pages) Empty(bodies map[string]any) {
 	p.t.Helper()
 	for _, page := range p.all {
+		if page.Template == "" { // it gives a file
+			continue
+		}
 		body, ok := bodies[page.Template]
 		if !ok {
 			p.t.Errorf("%s is not tried", page.Template)

@@ -164,17 +164,22 @@ type AttachmentInput struct {
 	N      int     `json:"n,omitzero"`
 }
 
+// forViewer reads the version that the viewer sees on the report's page.
+func forViewer(l *care.Look, id care.ID) (r Report, err error) {
+	if l.Actor.Role == care.Resident {
+		r, _, _, err = visible(l, l.Actor, id)
+	} else {
+		r, _, err = forStaff(l, id)
+	}
+	return r, err
+}
+
 func attachmentFile() care.View {
 	return care.Show(care.View{
 		Name: AttachmentView, Roles: care.Roles(care.Resident, care.Clinicians),
 		Purpose: care.ForCare, Errand: care.ErrandResults, Personal: true,
 	}, func(l *care.Look, in AttachmentInput) (file care.File, err error) {
-		var r Report
-		if l.Actor.Role == care.Resident {
-			r, _, _, err = visible(l, l.Actor, in.Report)
-		} else {
-			r, _, err = forStaff(l, in.Report)
-		}
+		r, err := forViewer(l, in.Report)
 		if err != nil {
 			return file, err
 		}

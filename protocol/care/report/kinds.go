@@ -37,6 +37,7 @@ func kinds() []care.Kind {
 		{Record: Read{}, KindSpec: spec(KindRead, protocol.ClassPersonal), Merge: mergeFirst, Decider: care.Doctor},
 		{Record: Code{}, KindSpec: spec(KindCode, protocol.ClassPersonal), Merge: mergeFirst, Decider: care.CountyDoctor},
 		{Record: Chunk{}, KindSpec: spec(KindChunk, protocol.ClassHealth), Merge: mergeFirst, Decider: care.CountyDoctor},
+		imagesKind,
 		{Record: Print{}, KindSpec: spec(KindPrint, protocol.ClassPersonal,
 			protocol.Index{Name: "report", Fields: []string{"report"}, Time: "asked"},
 			protocol.Index{Name: "all", Time: "asked"}),

@@ -25,6 +25,7 @@ type Panel struct {
 	Conclusion   string       `json:"conclusion,omitempty"`
 	Comment      string       `json:"comment,omitempty"`
 	Attachments  []Attachment `json:"attachments,omitempty"`
+	Study        Study        `json:"study,omitzero"`
 	Seen         []string     `json:"seen,omitempty"` // fingerprints of its last versions, the current one last
 }
 

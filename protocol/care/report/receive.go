@@ -141,7 +141,7 @@ func file(d *care.Deed, in *Incoming, person, by care.ID, accepted bool) (why st
 		return "", err
 	case was.Person != person:
 		return heldOther, nil
-	case r.Digest == was.Digest && len(attachments(in.Panels)) == 0:
+	case r.Digest == was.Digest && len(attachments(in.Panels))+len(studies(in.Panels)) == 0:
 		return "", nil
 	case len(in.Panels)+len(was.Panels) > 0, in.Version == was.Version && revised && by != "":
 		next, result := update(&was, *in, accepted)
@@ -185,6 +185,9 @@ func replace(d *care.Deed, r, was *Report, rec *protocol.Record, revised bool) e
 	if err := closeTasks(d, id, was.Version, "superseded"); err != nil {
 		return err
 	}
+	if err := withdrawImages(d, id, r, was); err != nil {
+		return err
+	}
 	if r.Status == Cancelled && sight != Hidden {
 		return tell(d, id, r, "withdrawn", "您的一份检查报告已被医院撤回。")
 	}
@@ -220,6 +223,9 @@ func write(d *care.Deed, id care.ID, r *Report, since time.Time) error {
 	}
 	code := Code{Report: id, Version: r.Version, Digest: r.Digest}
 	if _, err := care.Write(d, protocol.Draft{Ref: codeRef(r.Code), Subject: r.Person}, &code); err != nil {
+		return err
+	}
+	if err := queueImages(d, id, r); err != nil {
 		return err
 	}
 	if err := alert(d, id, r, since); err != nil || !r.reviewed() || len(r.Critical) > 0 {

@@ -18,10 +18,11 @@ func Service() care.Service {
 		Contributes: []care.Contribution{chartTimeline, care.CareSteps(careSteps)},
 		Actions: []care.Action{
 			receive(), attach(), giveBack(), handle(), open(), ask(), save(), printed(), storeChunk(), noteRefusal(), recheck(),
+			storeImages(), refetchImages(),
 		},
 		Views: []care.View{
 			mine(), filters(), read(), course(), again(), progress(), paper(), verify(),
-			desk(), personPage(), staffSheet(), heldList(), matchPage(), prints(), attachmentFile(),
+			desk(), personPage(), staffSheet(), heldList(), matchPage(), prints(), attachmentFile(), imagePage(), imageFile(),
 		},
 		Reactions: []care.Reaction{arrivals(), follow(), attachedFiles()},
 		Chores:    recheckDue,
@@ -47,6 +48,8 @@ func pages() []care.Page {
 		{Path: "/report/item/{report}", Channels: "kiosk,desk,portal", View: "report.item", Template: "report/item", Title: "历次结果", Back: "/report"},
 		{Path: "/report/reprint/{report}", Channels: "kiosk,desk", View: "report.reprint", Template: "report/reprint", Title: "再打一份", Back: "/report"},
 		{Path: "/report/print/{print}", Channels: "kiosk,desk", View: "report.printing", Template: "report/print", Title: "打印报告", Live: moving, Back: "/report"},
+		{Path: "/report/images/{report}/{n}", Channels: "kiosk,desk,portal", View: "report.image", Template: "report/image", Title: "影像预览", Back: "/report"},
+		{Path: "/report/images/{report}/{n}/file", Channels: "kiosk,desk,portal", View: "report.image-file", Title: "影像预览"},
 		{Path: "/verify", Channels: "kiosk,desk,portal", View: "report.verify", Template: "report/verify", Title: "核对纸质报告", Entry: check},
 
 		{Path: "/report", Channels: office, View: "report.desk", Template: "report/desk", Title: "检查报告", Live: coming, Entry: staff},

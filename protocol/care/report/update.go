@@ -24,7 +24,11 @@ const maxSeen = 8
 func fingerprint(parts ...any) string { return seal.Sum(fmt.Appendf(nil, "%#v", parts)).String()[:16] }
 
 func (s *section) fingerprint() string {
-	return fingerprint(s.Status, s.Reviewer, s.Issued.Unix(), s.Collected.Unix(), s.items, s.Conclusion, s.Comment, s.Attachments)
+	sum := fingerprint(s.Status, s.Reviewer, s.Issued.Unix(), s.Collected.Unix(), s.items, s.Conclusion, s.Comment, s.Attachments)
+	if s.Study.Named() {
+		return fingerprint(sum, s.Study.UID, s.Study.Accession, strings.Join(s.Study.PatientIDs, "~"))
+	}
+	return sum
 }
 
 // history lists the fingerprints of the versions received. A panel that was never updated stores none.
@@ -138,6 +142,8 @@ func (s *section) agrees(old *section) bool {
 	changed := func(i Item) bool { return i.told() && i.Value != "" && s.has(i) && !s.states(i) }
 	return !slices.ContainsFunc(old.items, changed) &&
 		(s.Conclusion == "" || strings.Contains(s.Conclusion, old.Conclusion)) &&
+		(s.Study.UID == "" || old.Study.UID == "" || s.Study.UID == old.Study.UID) &&
+		(s.Study.Accession == "" || old.Study.Accession == "" || s.Study.Accession == old.Study.Accession) &&
 		(len(s.Attachments) == 0 || len(old.Attachments) == 0 || slices.Equal(s.Attachments, old.Attachments))
 }
 
@@ -149,6 +155,9 @@ func (s section) over(old *section) section {
 	s.Order = cmp.Or(s.Order, old.Order)
 	if old.Status == Cancelled {
 		return s
+	}
+	if !s.Study.Named() {
+		s.Study = old.Study
 	}
 	// A correction may turn a paragraph of the conclusion into an item, or an item into a paragraph.
 	paragraph := func(of *section, i Item) bool { return strings.Contains("\n"+of.Conclusion, "\n"+i.Name+"：") }

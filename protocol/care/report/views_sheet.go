@@ -38,6 +38,7 @@ type Sheet struct {
 	Disputed    bool // more came under its number, which could not be filed
 	Urgent      bool // it holds a danger that no doctor has handled
 	Attachments []AttachmentRow
+	Gallery     *Gallery
 	Sections    []ResultTable // of a check-up, in place of Lines
 }
 
@@ -116,6 +117,9 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 	s.Outdated, s.Urgent = sight == Renewing, level == AlertCritical && sight == Open
 	s.AllNormal = s.Items > 0 && s.Tally.Normal == s.Items && r.Status.issued() && !s.Outdated && !s.Disputed &&
 		level == 0 && len(r.ownAlerts()) == 0
+	if s.Gallery, err = gallery(l, s.ID, r); err != nil {
+		return err
+	}
 	s.Attachments, err = attachmentRows(l, s.ID, r)
 	return err
 }

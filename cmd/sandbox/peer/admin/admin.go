@@ -14,6 +14,7 @@ import (
 )
 
 // Route answers one request: in is the raw JSON body (empty for GET), the result is sent as JSON; nil sends {}.
+// A result that is an http.Handler writes the response itself.
 type Route func(ctx context.Context, in json.RawMessage) (any, error)
 
 // Server is an open admin door.
@@ -76,6 +77,10 @@ func handler(route Route) http.Handler {
 		out, err := route(r.Context(), in)
 		if err != nil {
 			answer(w, http.StatusConflict, map[string]string{"error": err.Error()})
+			return
+		}
+		if h, ok := out.(http.Handler); ok {
+			h.ServeHTTP(w, r)
 			return
 		}
 		if out == nil {

@@ -152,7 +152,7 @@ func (h *Hospital) result(o *Order) []segment {
 	for i, panel := range panels {
 		out = append(out, fields("OBR", map[int]string{
 			1: strconv.Itoa(i + 1), 2: escape(o.Placer), 3: o.Filler, 4: join(panel.ID, panel.Name, "L"),
-			7: stamp(now), 22: stamp(now), 24: escape(o.Section), 25: "F", 32: "r01&示例审核",
+			7: stamp(now), 18: o.accession(), 22: stamp(now), 24: escape(o.Section), 25: "F", 32: "r01&示例审核",
 		}))
 		for n, item := range inventedResults[panel.Name] {
 			out = append(out, item.segment(n+1, now))

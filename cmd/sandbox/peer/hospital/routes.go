@@ -38,6 +38,7 @@ func (h *Hospital) routes() map[string]admin.Route {
 		"GET /outbox":         get(func() any { return h.Outbox() }),
 		"POST /lose-next-ack": get(func() any { h.LoseNextAck(); return nil }),
 		"GET /orders":         get(func() any { return h.Orders() }),
+		"GET /dicom-web/":     pacs(),
 		"POST /sample":        orderRoute(h.Sample),
 		"POST /complete":      orderRoute(h.Complete),
 		"POST /sell":          at(h.SellOwn),

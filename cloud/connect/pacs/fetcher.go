@@ -1,0 +1,105 @@
+package pacs
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/codec/picture"
+)
+
+const (
+	pollInterval = 2 * time.Second
+	studyTimeout = 3 * time.Minute
+	roundSize    = 50
+)
+
+// Fetcher works off the image sets that are due, one request at a time. All its state is in those records.
+type Fetcher struct {
+	PACS   *Client // nil: sets are marked as having no PACS
+	Engine *care.Engine
+	Store  protocol.Store
+	Blobs  interface {
+		Put(mediaType string, data []byte) (ref string, err error)
+	}
+	Log *slog.Logger
+}
+
+// Run fetches until the context ends.
+func (f *Fetcher) Run(ctx context.Context) {
+	for wait := pollInterval; protocol.Pause(ctx, wait) == nil; {
+		if err := f.Round(ctx); err == nil {
+			wait = pollInterval
+		} else if ctx.Err() == nil {
+			wait = min(2*wait, 5*time.Minute)
+			f.Log.Warn("report images were not stored", "err", err)
+		}
+	}
+}
+
+// Round makes one attempt at each set that is due. Failures of the PACS are recorded, not returned.
+func (f *Fetcher) Round(ctx context.Context) error {
+	var due []care.Found[report.ImageSet]
+	err := f.Store.View(ctx, func(r protocol.Reader) (err error) {
+		due, err = report.ImagesDue(r, roundSize)
+		return err
+	})
+	for i := 0; i < len(due) && ctx.Err() == nil; i++ {
+		err = errors.Join(err, f.attempt(ctx, due[i].Ref.ID, &due[i].Value))
+	}
+	return err
+}
+
+func (f *Fetcher) attempt(ctx context.Context, id care.ID, set *report.ImageSet) error {
+	p := &patient{id: set.Person, localIDs: set.Study.PatientIDs}
+	err := f.Store.View(ctx, func(r protocol.Reader) (err error) {
+		p.Person, err = care.ReadOrNone[care.Person](r, care.ResidentRef(set.Person))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	out := report.FetchedImages{Set: id, Version: set.Version, State: report.ImagesNoPACS}
+	var images [][]byte
+	if f.PACS != nil {
+		bounded, cancel := context.WithTimeout(ctx, studyTimeout)
+		defer cancel()
+		if images, out.Total, err = f.PACS.previews(bounded, set.Study, p); ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if out.State = stateOf(err); err != nil && out.State != report.ImagesAbsent {
+			f.Log.Warn("report images were not fetched", "set", string(id), "err", err)
+		}
+	}
+	for _, image := range images {
+		ref, err := f.Blobs.Put(picture.MediaType, image)
+		if err != nil {
+			return fmt.Errorf("store image: %w", err)
+		}
+		out.Images = append(out.Images, ref)
+	}
+	input, err := protocol.Encode(out)
+	if err == nil {
+		_, err = f.Engine.Do(ctx, care.Request{Actor: care.Machine("pacs"), Name: report.StoreImages, Input: input})
+	}
+	return err
+}
+
+func stateOf(err error) report.ImageState {
+	state, known := errors.AsType[stateError](err)
+	switch {
+	case err == nil:
+		return report.ImagesReady
+	case known:
+		return report.ImageState(state)
+	case errors.Is(err, statusError(http.StatusUnauthorized)), errors.Is(err, statusError(http.StatusForbidden)):
+		return report.ImagesDenied
+	}
+	return report.ImagesDown
+}

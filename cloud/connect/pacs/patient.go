@@ -1,0 +1,66 @@
+package pacs
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/codec/idnumber"
+	"xiangyi/protocol/codec/pinyin"
+)
+
+// patient is the resident in whose record the report is filed.
+type patient struct {
+	care.Person
+	id       care.ID
+	localIDs []string // the hospital's numbers, from the report
+}
+
+// owns reports whether a study is the patient's: an identifier matches and nothing contradicts it. A hospital has
+// several series of numbers, so one of those counts only together with the name or the birth date.
+func (p *patient) owns(study dataset) bool {
+	var unique, local bool
+	for _, id := range append(study.texts(tagPatientID), study.texts(tagOtherPatientIDs)...) {
+		number, err := idnumber.Parse(id)
+		switch {
+		case id == string(p.id), id == p.Document.Number, err == nil && string(number) == p.Document.Number:
+			unique = true
+		case err == nil:
+			return false
+		case slices.Contains(p.localIDs, id):
+			local = true
+		}
+	}
+	names, birth := study.texts(tagPatientName), study.text(tagBirthDate)
+	if p.Birth == "" || p.BirthEstimate != "" {
+		birth = ""
+	}
+	switch sex := study.text(tagSex); {
+	case sex == "M" && p.Sex == "2", sex == "F" && p.Sex == "1":
+		return false
+	case birth != "" && birth != strings.ReplaceAll(p.Birth, "-", ""):
+		return false
+	case slices.ContainsFunc(names, func(name string) bool { return !p.isCalled(name) }):
+		return false
+	}
+	return unique || local && (birth != "" || len(names) > 0)
+}
+
+// isCalled compares a DICOM name, in characters or pinyin, with the family name first or last.
+func (p *patient) isCalled(name string) bool {
+	words := func(s string) []string {
+		return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) })
+	}
+	umlaut := strings.NewReplacer("lyu", "lu", "nyu", "nu", "ü", "u", "v", "u")
+	joined := func(parts []string) string { return umlaut.Replace(strings.Join(parts, "")) }
+	parts := words(name)
+	for _, own := range append(pinyin.Keys(p.Name), p.Name) {
+		for i := range parts {
+			if joined(slices.Concat(parts[i:], parts[:i])) == joined(words(own)) {
+				return true
+			}
+		}
+	}
+	return false
+}
