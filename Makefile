@@ -14,7 +14,7 @@ AT_ONCE := -timeout 30m -p $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 .PHONY: demo help test check lint race scenarios compat bench soak e2e build story install dist interop
 
 demo: ## a county on your desk: prints addresses and test accounts
-	$(GO) run ./cmd/sandbox
+	$(GO) run ./cmd/sandbox --sample-data
 
 help: ## list these targets
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)

@@ -109,6 +109,7 @@ func (n *Node) seed(ctx context.Context) {
 			}
 		}
 	}
+	n.seeded.Store(true)
 	n.Log.Info("the county's first records are there", "count", len(n.Seed))
 }
 

@@ -65,6 +65,7 @@ type Node struct {
 	fhir      fhirEndpoint
 	audience  audience
 	summed    atomic.Uint64 // stations whose digests were told, one after the other
+	seeded    atomic.Bool   // it has run every request of Seed
 	odd       chan error    // why this node must stop
 
 	listeners []net.Listener

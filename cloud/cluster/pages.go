@@ -115,6 +115,7 @@ func (n *Node) ops() http.Handler {
 type Status struct {
 	Node       string           `json:"node"`
 	Leader     bool             `json:"leader"`
+	Seeding    bool             `json:"seeding,omitzero"` // it leads, and still writes the demo's first records
 	LeaderID   string           `json:"leaderId"`
 	Term       uint64           `json:"term"`
 	Applied    uint64           `json:"applied"`
@@ -176,7 +177,9 @@ const digestTime = time.Second
 
 // Status gathers it from this node's own records, with digests as far as there is time for them.
 func (n *Node) Status(ctx context.Context) (Status, error) {
+	seeding := len(n.Seed) > 0 && !n.seeded.Load() // read before Last, which then includes the seeds
 	s, err := n.figures(ctx)
+	s.Seeding = s.Leader && seeding
 	if err != nil || len(s.Stations) == 0 {
 		return s, err
 	}

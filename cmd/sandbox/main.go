@@ -2,6 +2,7 @@
 // readers and telephone lines as processes on loopback, with a page on which lines are cut and power is pulled.
 //
 //	go run ./cmd/sandbox            start it, print addresses and accounts, run until Ctrl-C
+//	go run ./cmd/sandbox --sample-data  the same, with 200 residents, a year of history and a start page
 //	go run ./cmd/sandbox --story    play the story of one village by itself; the exit status says how it went
 //	go run ./cmd/sandbox --episode  play one villager's online consultations, likewise
 //	go run ./cmd/sandbox --counties 2    a second, small county beside it, to which each may send a question about the other's people
@@ -39,6 +40,7 @@ type options struct {
 	scenario                 *scenario // nil: run until interrupted
 	counties                 int
 	seed                     uint64
+	sample                   bool
 	wait                     time.Duration
 }
 
@@ -79,13 +81,14 @@ func parse(args []string, usage io.Writer) (options, error) {
 	f.SetOutput(usage)
 	f.StringVar(&o.dir, "dir", "", "directory of the county (default: .demo in the source tree, else in the user's cache)")
 	f.StringVar(&o.bin, "bin", "", "directory of ready programs station and cloud (default: beside this one, else built)")
+	f.BoolVar(&o.sample, "sample-data", false, "begin with 200 fictional residents, a year of history and staff ready to sign")
 	f.BoolVar(&o.keep, "keep", false, "go on with the county that is there")
 	chosen := scenarioFlags(f)
 	f.IntVar(&o.counties, "counties", 1, "2: a second, small county beside the first, and a line between them")
 	f.BoolVar(&o.storm, "storm", false, "let a storm of faults blow over three nodes under load, about two minutes, and end")
 	f.Uint64Var(&o.seed, "seed", 0, "with --storm: repeat the faults of another storm (default: new ones)")
 	f.BoolVar(&o.json, "json", false, "with --story, --storm or another scripted run: one JSON object a step")
-	f.DurationVar(&o.wait, "wait", 60*time.Second, "how long everything may take to be ready")
+	f.DurationVar(&o.wait, "wait", 3*time.Minute, "how long everything may take to be ready")
 	if err := f.Parse(args); err != nil {
 		return o, err
 	}
@@ -102,6 +105,8 @@ func parse(args []string, usage io.Writer) (options, error) {
 		return o, fmt.Errorf("--%s needs one new county: it goes with none of --storm, --keep and --counties", o.scenario.flag)
 	case o.storm && (o.story || o.keep):
 		return o, errors.New("the storm has a county of its own: --storm goes with neither --story nor --keep")
+	case o.sample && (o.scenario != nil || o.storm || o.counties != 1):
+		return o, errors.New("--sample-data is for one county that stays open: it goes with no scripted run, nor --counties")
 	case o.counties < 1 || o.counties > 2:
 		return o, errors.New("--counties is 1 or 2")
 	case o.counties == 2 && (o.story || o.keep || o.storm):
@@ -145,6 +150,9 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
 	began := time.Now()
+	if err := writeSampleData(ctx, c, o, say); err != nil {
+		return err
+	}
 	if err := start(ctx, c, o.wait, say); err != nil {
 		return err
 	}
@@ -172,10 +180,15 @@ func start(ctx context.Context, c *county.County, wait time.Duration, say io.Wri
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	last := ""
-	return c.Ready(ctx, func(waiting []county.Name) {
+	err := c.Ready(ctx, func(waiting []county.Name) {
 		if now := fmt.Sprint(waiting); now != last {
 			fmt.Fprintln(say, "Waiting for", now)
 			last = now
 		}
 	})
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(say, "Waiting for the first records to reach nodes and stations")
+	return c.Seeded(ctx)
 }

@@ -23,7 +23,7 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-//go:embed screens/*.html words/*.json assets/*.css
+//go:embed screens/*.html words/*.json assets/*
 var files embed.FS
 
 // Page serves the control page of a county.
@@ -82,7 +82,8 @@ func (p *Page) Close() error {
 func (p *Page) handler() http.Handler {
 	mux := http.NewServeMux()
 	for pattern, show := range map[string]func(*http.Request) (shown, error){
-		"/{$}":            p.overview,
+		"/{$}":            p.start,
+		"/overview":       p.overview,
 		"/station/{site}": p.station,
 		"/hospital":       p.hospital,
 		"/messages":       p.messages,
@@ -99,7 +100,7 @@ func (p *Page) handler() http.Handler {
 	mux.Handle("GET "+screen.AssetPrefix, http.StripPrefix(screen.AssetPrefix, cached(http.FileServerFS(screen.Static([]screen.Theme{screen.Xiangyi()}, nil)))))
 	mux.HandleFunc("GET "+sheet, p.sheet)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { p.sorry(w, r, errMissing) })
-	return guard(mux)
+	return p.withStaffHosts(guard(mux))
 }
 
 // guard keeps pages of other origins from steering anything, and sets the headers that the product's pages have.
@@ -181,7 +182,10 @@ func (p *Page) chrome(r *http.Request) screen.Chrome {
 	entry := func(label, href, icon string) {
 		c.Nav = append(c.Nav, screen.NavItem{Label: label, Href: href, Icon: icon, Current: r.URL.Path == href})
 	}
-	entry("全县情况", "/", "activity")
+	if p.county.Plan.Sample {
+		entry("从这里开始", "/", "house")
+	}
+	entry("全县情况", p.overviewPath(), "activity")
 	for _, s := range p.county.Plan.Stations {
 		entry(s.Title, "/station/"+string(s.Site), "map-pin")
 	}

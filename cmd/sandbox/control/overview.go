@@ -58,11 +58,11 @@ func (p *Page) overview(r *http.Request) (shown, error) {
 	out := shown{title: "全县情况", lead: "切断线路、拔掉电源，再看记录怎样一条不少地到达。", template: "sandbox/overview"}
 	out.regions = []region{{"equal", "sandbox/verdicts-live", o.Verdicts}, {"stations", "sandbox/table-live", o.Stations}, {"nodes", "sandbox/table-live", o.Nodes}}
 	for _, v := range p.county.Plan.Stations {
-		card := lineCard(v, s.Lines[v.Site], "/")
+		card := lineCard(v, s.Lines[v.Site], p.overviewPath())
 		o.Lines = append(o.Lines, card)
 		out.regions = append(out.regions, region{card.Region, "sandbox/line-live", card})
 	}
-	o.Groups = groups(p.county.Plan, s, "/")
+	o.Groups = groups(p.county.Plan, s, p.overviewPath())
 	for _, g := range o.Groups {
 		for _, c := range g.Processes {
 			out.regions = append(out.regions, region{c.Region, "sandbox/process-live", c})

@@ -28,6 +28,7 @@ type Plan struct {
 	Provider Provider  `json:"provider"`
 	Among    *Among    `json:"among,omitempty"`
 	Cashier  Address   `json:"cashier,omitempty"` // the payment and SMS simulators
+	Sample   bool      `json:"sample,omitempty"`  // it began with sample data
 }
 
 // Among is what a county is called among others; nil where it is alone.

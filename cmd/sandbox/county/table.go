@@ -25,7 +25,7 @@ func (p *Plan) Table(w io.Writer) error {
 	}
 	columns(&b, rows)
 	b.WriteString("居民登录：在控制台的村站页把身份证放上读卡器。\n" +
-		"Residents sign in with a card that the control page lays on the reader.\n" + p.phoneHint() + p.fhirHint() +
+		"Residents sign in with a card that the control page lays on the reader.\n" + p.phoneHint() + p.fhirHint() + p.sampleHint() +
 		"Ctrl-C 停下一切。Ctrl-C stops everything.\n")
 	if _, err := io.WriteString(w, b.String()); err != nil {
 		return fmt.Errorf("print table: %w", err)

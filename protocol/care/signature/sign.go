@@ -55,12 +55,22 @@ func (t desk) sense(kind protocol.Kind, as string) (care.Signing, error) {
 
 // sign puts the actor's signature to a record.
 func (t desk) sign() care.Action {
+	return t.signWith(func(_ care.ID, typed Password) Password { return typed })
+}
+
+// SignWithPasswords is signature.sign for a simulation that knows the signers' passwords, and hashes each only once.
+// It makes the same checks. No host may serve it, because it does not ask the signer.
+func SignWithPasswords(services []care.Service, passwords map[care.ID]Password) care.Action {
+	return deskOf(services).signWith(func(signer care.ID, _ Password) Password { return passwords[signer] })
+}
+
+func (t desk) signWith(password func(signer care.ID, typed Password) Password) care.Action {
 	a := act(Sign, "电子签名", care.Everywhere, care.Signers...)
 	a.Purpose, a.Lane = care.ForCare, protocol.Clinical
 	return care.Do(a, func(d *care.Deed, in signInput) error {
 		records, err := in.records()
 		open := sync.OnceValues(func() (*pen, error) {
-			key, err := own(d, in.Password)
+			key, err := own(d, password(d.Actor.ID, in.Password))
 			return &key, err
 		})
 		for i := 0; i < len(records) && err == nil; i++ {

@@ -1,0 +1,67 @@
+package sample
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/referral"
+)
+
+type question struct{ doctor, topic, text, answer string }
+
+var questions = []question{
+	{"county1", "咨询饮食", "家里做菜口味重，常吃咸菜，平时吃饭要注意什么？", "每天盐不超过5克，咸菜腊肉少吃，多吃新鲜蔬菜。"},
+	{"county2", "咨询家庭血压测量", "孩子给买了血压计，一天里什么时候量比较准？", "早晚各量一次，先静坐5分钟，记下来带给村医看。"},
+	{"county5", "咨询运动", "农闲了想锻炼身体，每天走多少路合适？", "从每天20分钟开始，慢慢加到半小时以上，微微出汗就好。"},
+	{"county1", "咨询体检准备", "下个月想去体检，抽血前一天要注意什么？", "前一天吃清淡些，不喝酒，晚上10点以后不再吃东西。"},
+}
+
+func (h *history) ask(p *resident, q question) care.ID {
+	return h.openCase(p, "consult.ask", form{"doctor": staff(q.doctor).ID, "text": q.text})
+}
+
+func (h *history) requestRenewal(p *resident) {
+	h.openCase(p, "consult.renew", form{
+		"doctor": internist.ID, "text": "降压药快吃完了，想照原来的再开一次。", "documents": []string{care.VisitRef(p.lastNote).String()},
+	})
+}
+
+// openCase requests online care and pays for it, which puts the case in the doctor's queue.
+func (h *history) openCase(p *resident, action protocol.ActionName, in form) care.ID {
+	in["person"], in["agreed"], in["allergies"] = p.ID, true, p.allergies
+	ref := consult.Ref(h.do(p.home.site, p.Actor, action, in))
+	h.pay(p, ref, read[consult.Case](h, p.home.site, ref.Kind, ref.ID).Fen)
+	return ref.ID
+}
+
+func (h *history) consultation(p *resident, q question) {
+	id, doctor, county := h.ask(p, q), staff(q.doctor), h.county.site
+	h.after(5, 70, func() {
+		h.do(county, verified(doctor), "consult.accept", form{"case": id})
+		h.after(2, 5, func() { h.do(county, doctor, "consult.send", form{"case": id, "text": q.answer}) })
+		h.after(10, 20, func() {
+			h.do(county, doctor, "consult.close", form{
+				"case": id, "complaint": q.topic, "illness": q.text, "allergies": p.allergies, "plan": q.answer,
+			})
+			h.sign(county, doctor, signed{care.KindVisitNote, id, "author"})
+			h.sync(p.home)
+			h.rate(p, id)
+		})
+	})
+}
+
+func (h *history) inviteSpecialist(p *resident) {
+	h.do(p.home.site, p.home.doctor, "consult.invite", form{
+		"person": p.ID, "organisation": "c1", "relation": "self", "hand": "20,20 70,22 40,60;90,15 95,65;120,30 190,50",
+		"illness": "近一个月自测晨起血压偏高，白天平稳。", "diagnosis": "原发性高血压", "treatment": "氨氯地平 5mg 每日1次", "purpose": "请指导调整用药",
+	})
+	h.sync(p.home)
+}
+
+func (h *history) refer(p *resident) {
+	id := h.do(p.home.site, p.home.doctor, "referral.write", form{
+		"person": p.ID, "department": "c1-03.04", "agreed": true, "diagnosis": "原发性高血压",
+		"illness": "高血压多年，未做过靶器官评估。", "treatment": "氨氯地平 5mg 每日1次", "reason": "本站不能做心脏超声和动态血压监测",
+	})
+	h.sign(p.home.site, p.home.doctor, signed{referral.KindLetter, id, "author"})
+}

@@ -1,0 +1,28 @@
+package sample
+
+import (
+	"fmt"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// pay has the village doctor take a fee in cash. The payment simulators know no past transactions.
+func (h *history) pay(p *resident, what protocol.Ref, fee care.Fen) {
+	if fee > 0 {
+		h.do(p.home.site, p.home.doctor, "payment.cash", form{"order": care.OrderID(what), "shown": fee})
+		h.closeTillTonight(p.home)
+	}
+	h.sync(p.home)
+}
+
+func (h *history) closeTillTonight(s *station) {
+	h.at(h.now.Add(7*time.Hour), func() {
+		ref := care.TillRef(s.name, s.doctor.ID)
+		if till := read[care.Till](h, s.site, ref.Kind, ref.ID); till.Entries > 0 {
+			counted := fmt.Sprintf("%.2f", float64(till.In-till.Out)/100)
+			h.do(s.site, s.doctor, "payment.close-till", form{"entries": till.Entries, "counted": counted})
+		}
+	})
+}

@@ -1,0 +1,171 @@
+// Package sample gives a new sandbox county 200 fictional residents and a year of history.
+//
+// Actions take their time from the host, so a running county cannot be given a past. The history is therefore played
+// before any process starts, by the real services and replication code on in-memory disks with a simulated clock, and
+// then saved as the data directories of the nodes and stations.
+package sample
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sort"
+	"time"
+
+	"xiangyi/cmd/sandbox/county"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/signature"
+)
+
+const (
+	day         = 24 * time.Hour
+	historyDays = 365
+)
+
+// Write plays the year before now and saves it in a county that has never run. A case that a service refuses ends
+// there, and is listed in skipped.
+func Write(ctx context.Context, c *county.County, now time.Time) (skipped []error, err error) {
+	h, err := play(ctx, c, now)
+	if err == nil {
+		err = h.save()
+	}
+	if err = errors.Join(err, h.close()); err != nil {
+		return nil, fmt.Errorf("write sample data: %w", err)
+	}
+	return h.skipped, nil
+}
+
+// history is a discrete-event simulation. An event's first error makes its remaining steps do nothing.
+type history struct {
+	ctx      context.Context
+	sandbox  *county.County
+	services []care.Service
+	rand     *rand.Rand
+	now, end time.Time
+	events   []event // in time order
+	err      error   // of the running event
+	skipped  []error
+
+	county    *countySite
+	stations  []*station
+	residents []*resident
+	passwords map[care.ID]signature.Password
+	reports   int
+}
+
+type event struct {
+	at  time.Time
+	run func()
+}
+
+// form is an action's input.
+type form = map[string]any
+
+func play(ctx context.Context, c *county.County, now time.Time) (*history, error) {
+	h := &history{ctx: ctx, sandbox: c, passwords: map[care.ID]signature.Password{}, rand: rand.New(rand.NewPCG(1, 2))}
+	h.services = services(h.passwords)
+	h.end = now.In(care.Zone).Truncate(time.Second)
+	h.now = h.daysAgo(historyDays+10, 8)
+	if err := h.open(); err != nil {
+		return h, err
+	}
+	h.foundCounty()
+	h.registerResidents()
+	if h.err != nil {
+		return h, h.err
+	}
+	h.planYear()
+	h.planToday()
+	for len(h.events) > 0 && ctx.Err() == nil {
+		e := h.events[0]
+		h.events, h.now = h.events[1:], e.at
+		e.run()
+		if _, refused := protocol.AsRefusal(h.err); refused {
+			h.skipped, h.err = append(h.skipped, fmt.Errorf("%s: %w", h.today(), h.err)), nil
+		} else if h.err != nil {
+			return h, h.err
+		}
+	}
+	h.now = h.end
+	h.prepareSignIn()
+	h.sync(h.stations...)
+	return h, errors.Join(h.err, ctx.Err())
+}
+
+// at schedules an event. One beyond the end never happens, so its case is left waiting.
+func (h *history) at(t time.Time, run func()) {
+	if h.err == nil && t.Before(h.end) {
+		i := sort.Search(len(h.events), func(i int) bool { return h.events[i].at.After(t) })
+		h.events = slices.Insert(h.events, i, event{t, run})
+	}
+}
+
+// after schedules an event some minutes from now.
+func (h *history) after(least, most int, run func()) {
+	h.at(h.now.Add(time.Duration(h.between(least, most))*time.Minute), run)
+}
+
+func (h *history) daysAgo(days, hour int) time.Time {
+	return time.Date(h.end.Year(), h.end.Month(), h.end.Day()-days, hour, 0, 0, 0, care.Zone)
+}
+
+// on schedules an event in the morning clinic of a past day.
+func (h *history) on(daysAgo int, run func()) {
+	h.at(h.daysAgo(daysAgo, 8).Add(time.Duration(h.rand.IntN(3*3600))*time.Second), run)
+}
+
+func (h *history) today() string               { return h.now.Format(time.DateOnly) }
+func (h *history) between(least, most int) int { return least + h.rand.IntN(most-least+1) }
+func (h *history) chance(percent int) bool     { return h.rand.IntN(100) < percent }
+
+// around is a measurement within spread of its mean.
+func (h *history) around(mean, spread float64, decimals int) protocol.Decimal {
+	return protocol.Decimal(fmt.Sprintf("%.*f", decimals, mean+spread*(h.rand.Float64()-h.rand.Float64())))
+}
+
+func pick[T any](h *history, from []T) T { return from[h.rand.IntN(len(from))] }
+
+// do runs an action and returns the ID of the first record that it wrote.
+func (h *history) do(at *site, who care.Actor, name protocol.ActionName, in any) care.ID {
+	q := care.Request{Actor: who, Name: name}
+	if h.err == nil {
+		q.Input, h.err = protocol.Encode(in)
+	}
+	return h.request(at, q)
+}
+
+func (h *history) request(at *site, q care.Request) care.ID {
+	var a care.Answer
+	if h.err == nil {
+		a, h.err = at.engine.Do(h.ctx, q)
+	}
+	if h.err == nil {
+		h.err = at.react(h.ctx)
+	}
+	return a.About.ID
+}
+
+func (h *history) view(at *site, look func(protocol.Reader) error) {
+	if h.err == nil {
+		h.err = at.store.View(h.ctx, look)
+	}
+}
+
+func read[T any](h *history, at *site, kind protocol.Kind, id care.ID) (v T) {
+	h.view(at, func(r protocol.Reader) (err error) {
+		v, err = care.ReadOrNone[T](r, protocol.Ref{Kind: kind, ID: id})
+		return err
+	})
+	return v
+}
+
+func find[T any](h *history, at *site, kind protocol.Kind, index string, match ...string) (all []care.Found[T]) {
+	h.view(at, func(r protocol.Reader) (err error) {
+		all, err = care.Collect[T](r, protocol.Query{Kind: kind, Index: index, Match: match, Limit: 1000})
+		return err
+	})
+	return all
+}

@@ -1,0 +1,164 @@
+package sample
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/prescription"
+)
+
+const (
+	chronicDays = 84
+	batch       = "S0101"
+)
+
+type drug struct {
+	id                          care.ID
+	name, dose, unit, frequency string
+	days                        int
+}
+
+// clinicalCase is an invented presentation and its treatment.
+type clinicalCase struct {
+	complaint, illness, findings, diagnosis, code, plan string
+	drugs                                               []drug
+}
+
+var (
+	amlodipine = drug{"amlodipine-5", "苯磺酸氨氯地平片", "5", "mg", "qd", chronicDays}
+	metformin  = drug{"metformin-500", "盐酸二甲双胍片", "0.5", "g", "bid", chronicDays}
+)
+
+var acuteCases = []clinicalCase{
+	{"咳嗽、咳痰3天", "受凉后咳嗽，咳少量白痰，饮食睡眠尚可。", "咽部稍红，双肺呼吸音清。", "急性支气管炎", "J20.9",
+		"多喝温水，注意保暖。一周不见好请复诊。", []drug{{id: "ambroxol-30", dose: "30", frequency: "tid", days: 5}}},
+	{"鼻痒、打喷嚏1周", "晨起连续打喷嚏，流清涕，往年也有发作。", "鼻黏膜苍白水肿。", "过敏性鼻炎", "J30.4",
+		"打扫时戴口罩，勤晒被褥。", []drug{{id: "loratadine-10", dose: "10", frequency: "qd", days: 6}}},
+	{"反酸2周", "饭后反酸，平卧时明显，食欲正常。", "腹软，无压痛。", "胃食管反流病", "K21.9",
+		"少食多餐，睡前3小时不进食。一周后复诊。", []drug{{id: "omeprazole-20", dose: "20", frequency: "qd", days: 7}}},
+	{"腰部酸痛4天", "干农活后腰部酸痛，休息后减轻。", "腰肌轻压痛，直腿抬高试验阴性。", "腰痛", "M54.5",
+		"局部热敷，暂不挑重担。", []drug{{id: "paracetamol-500", dose: "0.5", frequency: "tid", days: 3}}},
+	{"鼻塞、流涕2天", "淋雨后鼻塞流涕，精神尚好。", "咽部稍红，扁桃体不大。", "急性上呼吸道感染", "J06.9",
+		"多休息，多喝水，暂不用药。", nil},
+	{"入睡困难半个月", "近来午睡时间长，晚饭后常喝浓茶。", "神志清楚，心肺听诊未见异常。", "失眠", "G47.0",
+		"午后不喝茶，午睡不超过半小时。", nil},
+}
+
+func chronicCase(p *resident) clinicalCase {
+	c := clinicalCase{
+		complaint: "慢性病复诊取药", illness: "规律服药，近期自觉良好。", findings: "心律齐，双下肢无水肿。",
+		plan: "继续按时服药，少盐少油，每天散步半小时。三个月内复诊。",
+	}
+	switch {
+	case p.hypertension && p.diabetes:
+		c.diagnosis, c.code, c.drugs = "原发性高血压；2型糖尿病", "I10,E11.9", []drug{amlodipine, metformin}
+	case p.diabetes:
+		c.diagnosis, c.code, c.drugs = "2型糖尿病", "E11.9", []drug{metformin}
+	default:
+		c.diagnosis, c.code, c.drugs = "原发性高血压", "I10", []drug{amlodipine}
+	}
+	return c
+}
+
+func (h *history) stockShelves() {
+	drugs := []drug{amlodipine, metformin}
+	for _, c := range acuteCases {
+		drugs = append(drugs, c.drugs...)
+	}
+	for _, s := range h.stations {
+		for _, d := range drugs {
+			lot := prescription.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 30 + 6*d.days}
+			h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockIn{Place: care.ID(s.name), Medicine: d.id, Lot: lot})
+		}
+	}
+}
+
+// treat is a whole visit: note, prescription, review, dispensing and rating.
+func (h *history) treat(p *resident, c clinicalCase) {
+	rx := h.visit(p, c)
+	h.rate(p, p.lastNote)
+	if rx == "" {
+		return
+	}
+	h.after(3, 25, func() {
+		if c.drugs[0].days < chronicDays && h.chance(12) {
+			h.do(h.county.site, pharmacist, "prescription.return", form{"prescription": rx, "why": "请核实家中是否还有同类药，避免重复用药。"})
+			h.sync(p.home)
+			h.do(p.home.site, p.home.doctor, "prescription.cancel", form{"prescription": rx, "why": "家中还有同类药，不再开具。"})
+			return
+		}
+		h.review(p, rx)
+		h.after(2, 10, func() { h.dispense(p, rx) })
+	})
+}
+
+// visit writes and signs a note, and returns its prescription if there is one.
+func (h *history) visit(p *resident, c clinicalCase) (rx care.ID) {
+	at, doctor, vitals := p.home.site, p.home.doctor, h.measure(p)
+	p.lastNote = h.do(at, doctor, "record.write", form{
+		"person": p.ID, "complaint": c.complaint, "illness": c.illness, "allergies": p.allergies,
+		"findings":  fmt.Sprintf("血压 %s/%s mmHg。%s", vitals["systolic"], vitals["diastolic"], c.findings),
+		"diagnosis": c.diagnosis, "code": c.code, "plan": c.plan,
+	})
+	note := signed{care.KindVisitNote, p.lastNote, "author"}
+	if len(c.drugs) == 0 {
+		h.sign(at, doctor, note)
+		return ""
+	}
+	rx = h.do(at, doctor, "prescription.begin", form{"note": note.id})
+	terms := form{"prescription": rx, "where": prescription.Here, "asked": true, "valid": 1}
+	if !p.male {
+		terms["expects"] = "no"
+	}
+	for _, d := range c.drugs {
+		h.do(at, doctor, "prescription.add", form{
+			"prescription": rx, "medicine": d.id, "dose": protocol.Decimal(d.dose), "route": "1", "often": d.frequency, "days": d.days,
+		})
+		if d.days == chronicDays {
+			terms["why"] = "慢性病，病情稳定"
+		}
+	}
+	h.do(at, doctor, "prescription.settle", terms)
+	h.sign(at, doctor, note, signed{prescription.Kind, rx, prescription.AsPrescriber})
+	if terms["why"] != nil {
+		h.sign(at, doctor, signed{prescription.Kind, rx, prescription.AsOver})
+	}
+	return rx
+}
+
+// review passes a prescription, which the patient will collect in the village.
+func (h *history) review(p *resident, rx care.ID) {
+	h.sign(h.county.site, pharmacist, signed{prescription.Kind, rx, prescription.AsReviewer})
+	h.sync(p.home)
+	h.do(p.home.site, p.Actor, prescription.Choose, form{"prescription": rx, "place": p.home.name})
+}
+
+func (h *history) dispense(p *resident, rx care.ID) {
+	at := p.home.site
+	slip := prescription.Slip{Code: read[prescription.Review](h, at, prescription.KindReview, rx).Code, Paid: "cash"}
+	for _, line := range read[prescription.Prescription](h, at, prescription.Kind, rx).Lines {
+		slip.Batch, slip.Packs = append(slip.Batch, batch), append(slip.Packs, strconv.Itoa(line.Packs))
+	}
+	h.do(at, p.home.doctor, "prescription.hand-out", slip)
+	h.closeTillTonight(p.home)
+	h.sync(p.home)
+}
+
+// rate has most patients answer the survey about a visit.
+func (h *history) rate(p *resident, note care.ID) {
+	if !h.chance(70) {
+		return
+	}
+	h.after(40, 60, func() {
+		for i, question := range []string{"whole", "clear", "wait"} {
+			answer := "good"
+			if h.chance(10 + 7*i) {
+				answer = pick(h, []string{"fair", "fair", "fair", "poor"})
+			}
+			h.do(p.home.site, p.Actor, "feedback.answer", form{"survey": note, "question": question, "answer": answer})
+		}
+	})
+}
