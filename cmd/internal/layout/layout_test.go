@@ -193,8 +193,8 @@ func TestAServiceKnowsNoOtherService(t *testing.T) {
 var homes = map[string][]string{
 	"github.com/dgraph-io/badger":         {"replication/store", "cloud/ledger"},
 	"github.com/hashicorp/raft":           {"cloud/ledger", "cmd/bench/bare"},
-	"github.com/nats-io/nats-server":      {"edge/broker", "cloud/gateway"},
-	"github.com/nats-io/nats.go":          {"replication/link", "cloud/gateway", "edge/broker"},
+	"github.com/nats-io/nats-server":      {"edge/broker", "cloud/gateway", "cmd/bench"},
+	"github.com/nats-io/nats.go":          {"replication/link", "cloud/gateway", "edge/broker", "cmd/bench"},
 	"github.com/eclipse/paho.mqtt.golang": {"edge/intake", "cmd/bench"},
 	"github.com/blevesearch/bleve":        {"protocol/care/advice/knowledge"},
 	"go.bug.st/serial":                    {"devices/port"},
