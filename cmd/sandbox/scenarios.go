@@ -18,6 +18,7 @@ type scenario struct {
 var scenarios = []scenario{
 	{"story", "play the story and end", story.Play},
 	{"episode", "play an episode of online care and end", episode.Play},
+	{"tour", "complete every function on every channel and end", episode.Tour},
 }
 
 // scenarioFlags declares a flag for each scenario. After parsing, chosen lists those that were set.

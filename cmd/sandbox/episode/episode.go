@@ -1,4 +1,5 @@
-// Package episode plays one villager's online care in a sandbox county, through the pages that people use.
+// Package episode plays online care in a sandbox county, through the pages that people use: one villager's episode
+// under faults (Play), and every function on every channel (Tour).
 package episode
 
 import (
@@ -65,7 +66,11 @@ func Play(ctx context.Context, c *county.County, report func(story.Step) error) 
 		return err
 	}
 	defer e.close()
-	for _, ch := range chapters() {
+	return e.play(ctx, "episode", chapters(), report)
+}
+
+func (e *episode) play(ctx context.Context, name string, all []chapter, report func(story.Step) error) error {
+	for _, ch := range all {
 		limited, cancel := context.WithTimeout(ctx, ch.limit)
 		began := time.Now()
 		detail, failure := ch.play(limited, e)
@@ -75,10 +80,10 @@ func Play(ctx context.Context, c *county.County, report func(story.Step) error) 
 		}
 		step := story.Step{Step: ch.name, OK: failure == nil, MS: time.Since(began).Milliseconds(), Detail: detail}
 		if err := report(step); err != nil {
-			return fmt.Errorf("report the episode: %w", err)
+			return fmt.Errorf("report the %s: %w", name, err)
 		}
 		if failure != nil {
-			return fmt.Errorf("the episode ends at %q: %w", ch.name, failure)
+			return fmt.Errorf("the %s ends at %q: %w", name, ch.name, failure)
 		}
 	}
 	return nil

@@ -40,7 +40,7 @@ func requestInterpretation(ctx context.Context, e *episode) (string, error) {
 		return "", err
 	}
 	report := stand.BloodCount(e.Card(), "LAB-1", hospital.UTF8)
-	if _, err := outsider.Tell[outsider.Told](ctx, string(e.county.Plan.Hospital.Admin), "/report", report); err != nil {
+	if err := e.tellHospital(ctx, "/report", report); err != nil {
 		return "", err
 	}
 	var address string
@@ -70,6 +70,11 @@ func requestInterpretation(ctx context.Context, e *episode) (string, error) {
 }
 
 func signInterpretation(ctx context.Context, e *episode) (string, error) {
+	return e.interpret(ctx, kiosk)
+}
+
+// interpret has the internist sign an interpretation in the current case, which the villager reads on a channel.
+func (e *episode) interpret(ctx context.Context, channel string) (string, error) {
 	const opinion = "略低于参考范围，一个月后复查"
 	id := e.current()
 	return "the report shows the doctor's signed interpretation once", inOrder(
@@ -81,11 +86,11 @@ func signInterpretation(ctx context.Context, e *episode) (string, error) {
 			return e.do(ctx, internist, "/consult/conclude/"+id, "consult.close", fields{"allergies": "无"})
 		},
 		func() error {
-			report, err := e.follow(ctx, kiosk, casePath(id)+"?all=true", "打开查看")
+			report, err := e.follow(ctx, channel, casePath(id)+"?all=true", "打开查看")
 			if err != nil {
 				return err
 			}
-			p, err := e.page(ctx, kiosk, report, "已电子签名", "曾内科")
+			p, err := e.page(ctx, channel, report, "已电子签名", "曾内科")
 			if err != nil {
 				return err
 			}

@@ -37,7 +37,13 @@ func (e *episode) transactions() ([]transaction, error) {
 
 // pay has the villager pay an order at the kiosk with WeChat Pay, and expects the providers to keep the amount.
 func (e *episode) pay(ctx context.Context, order string) error {
-	b, err := e.Kiosk(ctx)
+	return e.payOn(ctx, kiosk, order)
+}
+
+// payOn is pay at the kiosk or on the phone.
+func (e *episode) payOn(ctx context.Context, channel, order string) error {
+	prompt := map[string]string{kiosk: "请用手机扫这个码", phone: "去支付平台确认"}[channel]
+	b, err := e.browser(ctx, channel)
 	if err != nil {
 		return err
 	}
@@ -53,9 +59,9 @@ func (e *episode) pay(ctx context.Context, order string) error {
 	}
 	return inOrder(
 		func() error { return accepted(b.Submit(ctx, f, nil)) },
-		func() error { return e.sees(ctx, kiosk, order, "请用手机扫这个码") },
+		func() error { return e.sees(ctx, channel, order, prompt) },
 		func() error { return story.Until(ctx, func() error { return e.scanCode(ctx) }) },
-		func() error { return e.sees(ctx, kiosk, order, "缴费成功") },
+		func() error { return e.sees(ctx, channel, order, "缴费成功") },
 	)
 }
 
@@ -79,6 +85,12 @@ func balance(ctx context.Context, e *episode) (string, error) {
 	if err != nil || len(listed) != len(e.cases) {
 		return "", errors.Join(err, fmt.Errorf("%d cases were requested, %d exist", len(e.cases), len(listed)))
 	}
+	detail, err := e.reconcile(ctx)
+	return fmt.Sprintf("%d cases; %s", len(listed), detail), err
+}
+
+// reconcile compares the orders paid so far, as finance staff see them, with the providers' books.
+func (e *episode) reconcile(ctx context.Context) (string, error) {
 	var owed int64
 	for order, fen := range e.kept {
 		want := []string{"缴费成功", care.Fen(fen).Yuan()}
@@ -96,8 +108,8 @@ func balance(ctx context.Context, e *episode) (string, error) {
 			sums[t.Kind] += care.Fen(t.Fen)
 		}
 	}
-	detail := fmt.Sprintf("%d cases; the providers took ¥%s and refunded ¥%s; %d orders owe ¥%s",
-		len(listed), sums["trade"].Yuan(), sums["refund"].Yuan(), len(e.kept), care.Fen(owed).Yuan())
+	detail := fmt.Sprintf("the providers took ¥%s and refunded ¥%s; %d orders owe ¥%s",
+		sums["trade"].Yuan(), sums["refund"].Yuan(), len(e.kept), care.Fen(owed).Yuan())
 	if err == nil && sums["trade"]-sums["refund"] != care.Fen(owed) {
 		err = errors.New(detail)
 	}

@@ -1,10 +1,13 @@
 package episode
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -21,6 +24,7 @@ import (
 const (
 	kiosk         = "kiosk"
 	phone         = "phone"
+	television    = "tv"
 	internist     = "county1"
 	cardiologist  = "county2"
 	villageDoctor = "doctor1"
@@ -33,6 +37,8 @@ func (e *episode) browser(ctx context.Context, who string) (*outsider.Browser, e
 		return e.Kiosk(ctx)
 	case phone:
 		return e.phone(ctx)
+	case television:
+		return e.television()
 	}
 	return e.staff(ctx, who)
 }
@@ -56,6 +62,37 @@ func (e *episode) staff(ctx context.Context, login string) (*outsider.Browser, e
 	return b, e.SignIn(ctx, b, at, login)
 }
 
+// television has no sign-in.
+func (e *episode) television() (*outsider.Browser, error) {
+	if e.browsers[television] == nil {
+		b, err := outsider.NewBrowser(string(e.county.Plan.Nodes[0].TV))
+		if err != nil {
+			return nil, err
+		}
+		e.browsers[television] = b
+	}
+	return e.browsers[television], nil
+}
+
+// sms waits until the simulator has delivered a matching message to the villager, and returns the submatches.
+func (e *episode) sms(ctx context.Context, pattern *regexp.Regexp) (found []string, err error) {
+	number := e.PhoneNumber()
+	err = story.Until(ctx, func() error {
+		raw, err := os.ReadFile(filepath.Join(e.county.Dir, "sms", "messages.jsonl"))
+		for line := range bytes.Lines(raw) {
+			var m struct{ To, Text string }
+			if json.Unmarshal(line, &m) != nil || !strings.HasSuffix(m.To, number[len(number)-4:]) { // To is masked
+				continue
+			}
+			if found = pattern.FindStringSubmatch(m.Text); found != nil {
+				return nil
+			}
+		}
+		return errors.Join(fmt.Errorf("no SMS matches %s", pattern), err)
+	})
+	return found, err
+}
+
 var smsCode = regexp.MustCompile(`验证码\D*(\d{6})`)
 
 // phone signs the villager in with the code that the SMS simulator delivers.
@@ -75,18 +112,12 @@ func (e *episode) phone(ctx context.Context) (*outsider.Browser, error) {
 	if err := accepted(p, err); err != nil {
 		return nil, err
 	}
-	var code [][]byte
-	if err := story.Until(ctx, func() error {
-		raw, err := os.ReadFile(filepath.Join(e.county.Dir, "sms", "messages.jsonl"))
-		if code = smsCode.FindSubmatch(raw); code == nil {
-			return errors.Join(errors.New("no sign-in code was sent"), err)
-		}
-		return nil
-	}); err != nil {
+	code, err := e.sms(ctx, smsCode)
+	if err != nil {
 		return nil, err
 	}
 	number := e.Card().Number
-	return b, accepted(b.Submit(ctx, p.Forms[0], fields{"secret": string(code[1]), "proof": number[len(number)-4:]}))
+	return b, accepted(b.Submit(ctx, p.Forms[0], fields{"secret": code[1], "proof": number[len(number)-4:]}))
 }
 
 // presence gives the fields of the real-name check for an action, as the browser's script derives them from a PIN.

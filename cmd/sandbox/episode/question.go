@@ -70,20 +70,25 @@ func payAndAccept(ctx context.Context, e *episode) (string, error) {
 }
 
 func answerQuestion(ctx context.Context, e *episode) (string, error) {
+	return e.answer(ctx, kiosk)
+}
+
+// answer has the internist answer and close the current case, which the villager follows on a channel.
+func (e *episode) answer(ctx context.Context, channel string) (string, error) {
 	const reply, advice = "最近换过洗衣粉吗？", "先不要抓，三天不退就到门诊看"
 	id, path := e.current(), casePath(e.current())
 	return "both sides have read receipts; the supervisor's timeline has each entry once", inOrder(
 		func() error { return e.do(ctx, internist, path, "consult.read", nil) },
 		func() error { return e.say(ctx, internist, reply) },
-		func() error { return e.sees(ctx, kiosk, path, reply, "医生已读") },
-		func() error { return e.do(ctx, kiosk, path, "consult.read", nil) },
+		func() error { return e.sees(ctx, channel, path, reply, "医生已读") },
+		func() error { return e.do(ctx, channel, path, "consult.read", nil) },
 		func() error { return e.sees(ctx, internist, path, "对方已读") },
 		func() error {
 			return e.do(ctx, internist, "/consult/conclude/"+id, "consult.close", fields{"plan": advice})
 		},
-		func() error { return e.sees(ctx, kiosk, path, "评价看病") },
-		func() error { return e.sees(ctx, kiosk, "/record/read/"+id, advice) },
-		func() error { return e.do(ctx, kiosk, "/feedback/visit/"+id, "feedback.answer", nil) },
+		func() error { return e.sees(ctx, channel, path, "评价看病") },
+		func() error { return e.sees(ctx, channel, "/record/read/"+id, advice) },
+		func() error { return e.do(ctx, channel, "/feedback/visit/"+id, "feedback.answer", nil) },
 		func() error {
 			p, err := e.page(ctx, "supervisor", path)
 			if err != nil {

@@ -45,19 +45,30 @@ func medicineFeePath(rx string) string {
 	return care.OrderPath(care.OrderID(prescription.Ref(care.ID(rx))))
 }
 
-func (r *renewal) request(ctx context.Context, e *episode) (string, error) {
-	const address = "/consult/renew/d01"
+// tellHospital steers the simulated hospital.
+func (e *episode) tellHospital(ctx context.Context, route string, body any) error {
+	_, err := outsider.Tell[outsider.Told](ctx, string(e.county.Plan.Hospital.Admin), route, body)
+	return err
+}
+
+// discharge has the hospital send the villager's discharge summary, which diagnoses hypertension.
+func (e *episode) discharge(ctx context.Context, id string) error {
 	discharged := time.Now().AddDate(0, -2, 0).Format("20060102")
 	summary := strings.Join([]string{
-		`MSH|^~\&|HIS|COUNTY-HOSPITAL|XIANGYI|COUNTY|` + discharged + `||MDM^T02^MDM_T02|DOC-1|P|2.5.1||||||UNICODE UTF-8`,
+		`MSH|^~\&|HIS|COUNTY-HOSPITAL|XIANGYI|COUNTY|` + discharged + `||MDM^T02^MDM_T02|` + id + `|P|2.5.1||||||UNICODE UTF-8`,
 		"EVN||" + discharged,
 		"PID|1||" + e.Card().Number + "^^^MPS^NI||" + e.Card().Name,
 		"PV1|1|I",
-		"TXA|1|DS|TX|" + discharged + "||||||||DS-1|||||AU",
+		"TXA|1|DS|TX|" + discharged + "||||||||" + id + "|||||AU",
 		"OBX|1|TX|DE05.01.025.00^诊断名称||原发性高血压||||||F",
 		"OBX|2|TX|^出院医嘱||氨氯地平 5 mg、缬沙坦 80 mg，每天一次||||||F",
 	}, "\r")
-	if _, err := outsider.Tell[outsider.Told](ctx, string(e.county.Plan.Hospital.Admin), "/message", fields{"text": summary}); err != nil {
+	return e.tellHospital(ctx, "/message", fields{"text": summary})
+}
+
+func (r *renewal) request(ctx context.Context, e *episode) (string, error) {
+	const address = "/consult/renew/d01"
+	if err := e.discharge(ctx, "DS-1"); err != nil {
 		return "", err
 	}
 	return "the summary arrived by HL7; the kiosk says: saved here", inOrder(
@@ -124,9 +135,10 @@ func (e *episode) prescribeLongTerm(ctx context.Context, rx, medicine, dose stri
 	)
 }
 
-func (r *renewal) prescribe(ctx context.Context, e *episode) (string, error) {
+// assess has the internist accept the case, find it eligible, and sign a prescription of amlodipine.
+func (r *renewal) assess(ctx context.Context, e *episode, dose string) error {
 	evidence := "/consult/evidence/" + r.id
-	if err := inOrder(
+	return inOrder(
 		func() error { return e.accept(ctx, internist, r.id) },
 		func() error { return e.sees(ctx, internist, evidence, "出院医嘱：氨氯地平 5 mg") },
 		func() error {
@@ -143,8 +155,12 @@ func (r *renewal) prescribe(ctx context.Context, e *episode) (string, error) {
 			r.rx, err = e.create(ctx, internist, "/record/note/"+r.id, "prescription.begin", nil)
 			return err
 		},
-		func() error { return e.prescribeLongTerm(ctx, r.rx, "amlodipine-5", "10") },
-	); err != nil {
+		func() error { return e.prescribeLongTerm(ctx, r.rx, "amlodipine-5", dose) },
+	)
+}
+
+func (r *renewal) prescribe(ctx context.Context, e *episode) (string, error) {
+	if err := r.assess(ctx, e, "10"); err != nil {
 		return "", err
 	}
 	return e.killLeader(ctx)

@@ -55,7 +55,12 @@ func (t *tale) readAndPrint(ctx context.Context, r hospital.Report, printedBefor
 	if err != nil {
 		return err
 	}
-	text, err := pdfText(ctx, doc.PDF)
+	return CheckReportPDF(ctx, doc.PDF, r)
+}
+
+// CheckReportPDF checks a printed or saved report: its fonts and, where pdftotext is installed, its text.
+func CheckReportPDF(ctx context.Context, pdf []byte, r hospital.Report) error {
+	text, err := pdfText(ctx, pdf)
 	if err != nil {
 		return err
 	}
@@ -64,7 +69,7 @@ func (t *tale) readAndPrint(ctx context.Context, r hospital.Report, printedBefor
 			return fmt.Errorf("on paper: %w", err)
 		}
 	}
-	return embedded(ctx, doc.PDF)
+	return embedded(ctx, pdf)
 }
 
 // findReport waits until the list of reports shows a title, and opens it.

@@ -24,7 +24,7 @@ const phone = "13800138000"
 
 // leavePhone has the villager write down how to be reached.
 func (t *tale) leavePhone(ctx context.Context) error {
-	_, err := t.atA.Press(ctx, "/identity/me/phone", "/do/identity.contact", map[string]string{"phone": phone})
+	_, err := t.atA.Press(ctx, "/identity/me/phone", "/do/identity.contact", map[string]string{"phone": t.phone})
 	return err
 }
 

@@ -66,7 +66,7 @@ func (t *tale) chooseSession(ctx context.Context, kept map[string]bool) (missing
 		return "", err
 	}
 	for _, place := range places {
-		sessions, err := t.sessionsOf(ctx, place.Href)
+		sessions, err := sessionsOf(ctx, t.atA, place.Href)
 		if err != nil {
 			return "", err
 		}
@@ -97,8 +97,8 @@ func allKept(kept map[string]bool, lists ...[]string) bool {
 }
 
 // sessionsOf lists the sessions of a department; a day with several has a page of its own.
-func (t *tale) sessionsOf(ctx context.Context, place string) ([]string, error) {
-	days, err := t.atA.All(ctx, place, "/appointment/")
+func sessionsOf(ctx context.Context, b *outsider.Browser, place string) ([]string, error) {
+	days, err := b.All(ctx, place, "/appointment/")
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (t *tale) sessionsOf(ctx context.Context, place string) ([]string, error) {
 		case strings.HasPrefix(d.Href, sessionPath):
 			out = append(out, strings.TrimPrefix(d.Href, sessionPath))
 		case strings.HasPrefix(d.Href, place+"/"):
-			more, err := t.atA.All(ctx, d.Href, sessionPath)
+			more, err := b.All(ctx, d.Href, sessionPath)
 			if err != nil {
 				return nil, err
 			}

@@ -2,10 +2,14 @@ package story
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/peer/line"
+	"xiangyi/cmd/sandbox/peer/paper"
 )
 
 // Stage lends the story's villager at station A, and its checks, to other scripted runs.
@@ -15,6 +19,16 @@ type Stage struct{ t *tale }
 func NewStage(c *county.County) (Stage, error) {
 	t, err := newTale(c)
 	return Stage{t}, err
+}
+
+// AtB is a stage on which station B and one of its residents take the places of A and the villager. It shares the
+// browsers and the staff's passwords with s.
+func (s Stage) AtB() Stage {
+	t := *s.t
+	t.a, t.b, t.atA, t.atB = t.b, t.a, t.atB, t.atA
+	t.cards, t.phone = slices.Clone(t.cards), "13800138002"
+	t.cards[villager], t.cards[farOne] = t.cards[farOne], t.cards[villager]
+	return Stage{&t}
 }
 
 // Close ends the browsers' connections.
@@ -30,7 +44,7 @@ func (s Stage) Person() string { return s.t.person(villager) }
 func (s Stage) Card() county.Card { return s.t.cards[villager] }
 
 // PhoneNumber is theirs.
-func (Stage) PhoneNumber() string { return phone }
+func (s Stage) PhoneNumber() string { return s.t.phone }
 
 // Kiosk is A's kiosk with the villager signed in.
 func (s Stage) Kiosk(ctx context.Context) (*outsider.Browser, error) {
@@ -48,6 +62,51 @@ func (s Stage) Measure(ctx context.Context) (string, error) {
 		return "", err
 	}
 	return systolic, s.t.measure(ctx)
+}
+
+// FreeSlot waits until a department's pages offer a slot that the hospital keeps for the county, and returns the
+// address of the latest day's first.
+func (s Stage) FreeSlot(ctx context.Context, b *outsider.Browser, department string) (address string, err error) {
+	err = Until(ctx, func() error {
+		kept, err := s.t.kept(ctx)
+		if err != nil {
+			return err
+		}
+		sessions, err := sessionsOf(ctx, b, department)
+		if err != nil {
+			return err
+		}
+		for _, session := range slices.Backward(sessions) {
+			free, _, err := slotsOn(ctx, b, sessionPath+session)
+			if err != nil {
+				return err
+			}
+			if len(free) > 0 && kept[free[0]] {
+				address = slotPath + free[0]
+				return nil
+			}
+		}
+		return fmt.Errorf("%s has no free slot in %d sessions", department, len(sessions))
+	})
+	return address, err
+}
+
+// Booked waits until the hospital holds a booking, exactly once.
+func (s Stage) Booked(ctx context.Context, id string) error { return s.t.settled(ctx, []string{id}) }
+
+// Slip waits until A has printed a slip with all the words.
+func (s Stage) Slip(ctx context.Context, words ...string) error {
+	_, err := s.t.slipWith(ctx, 0, words...)
+	return err
+}
+
+// PrintReport reads a report at A's kiosk, prints it, and checks screen and paper.
+func (s Stage) PrintReport(ctx context.Context, r hospital.Report) error {
+	before, err := outsider.Ask[[]paper.Document](ctx, string(s.t.a.Paper.Admin), "/pages")
+	if err != nil {
+		return err
+	}
+	return s.t.readAndPrint(ctx, r, len(before))
 }
 
 // SetLine shapes A's uplink.

@@ -22,6 +22,7 @@ type tale struct {
 	county       *county.County
 	a, b         county.Station
 	cards        []county.Card
+	phone        string            // the villager's
 	atA, atB     *outsider.Browser // the stations' screens
 	scheduler    *outsider.Browser // in the portal
 	doctor       *outsider.Browser // in the portal
@@ -51,6 +52,7 @@ const (
 
 func newTale(c *county.County) (*tale, error) {
 	t := &tale{county: c, a: c.Plan.Stations[0], b: c.Plan.Stations[1], cards: county.Cards(), portal: c.Plan.Nodes[0].Portal, people: map[string]string{}, passwords: map[string]string{}}
+	t.phone = phone
 	for _, x := range []struct {
 		into **outsider.Browser
 		addr county.Address
