@@ -85,7 +85,11 @@ func reply(d *care.Deed, in Reply) error {
 	if err := put(d, ref(KindInquiry, in.Inquiry), q.Person, &q); err != nil {
 		return err
 	}
-	return care.CloseTask(d, taskRef(in.Inquiry).ID, "handled")
+	notice := care.Notice{
+		Person: q.Person, About: ref(KindInquiry, in.Inquiry), Reason: "answered",
+		Text: "您的健康咨询有医生回复了，请在“我问过的”里查看。", Path: "/advice/answer/" + string(in.Inquiry),
+	}
+	return cmp.Or(care.Notify(d, notice), care.CloseTask(d, taskRef(in.Inquiry).ID, "handled"))
 }
 
 // cares gives county doctors a care relationship while an emergency, or a question addressed to them, is open.
