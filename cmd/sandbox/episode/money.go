@@ -42,7 +42,6 @@ func (e *episode) pay(ctx context.Context, order string) error {
 
 // payOn is pay at the kiosk or on the phone.
 func (e *episode) payOn(ctx context.Context, channel, order string) error {
-	prompt := map[string]string{kiosk: "请用手机扫这个码", phone: "去支付平台确认"}[channel]
 	b, err := e.browser(ctx, channel)
 	if err != nil {
 		return err
@@ -59,10 +58,25 @@ func (e *episode) payOn(ctx context.Context, channel, order string) error {
 	}
 	return inOrder(
 		func() error { return accepted(b.Submit(ctx, f, nil)) },
-		func() error { return e.sees(ctx, channel, order, prompt) },
-		func() error { return story.Until(ctx, func() error { return e.scanCode(ctx) }) },
+		func() error { return e.confirm(ctx, channel, order) },
 		func() error { return e.sees(ctx, channel, order, "缴费成功") },
 	)
+}
+
+// confirm approves a started payment at the provider: by its link on the phone, by its QR code at the kiosk.
+func (e *episode) confirm(ctx context.Context, channel, order string) error {
+	if channel == phone {
+		checkout, err := e.follow(ctx, phone, order, "去支付平台确认")
+		if err != nil {
+			return err
+		}
+		// The link may lead to a node that does not have the payment yet.
+		return story.Until(ctx, func() error { return pay.Confirm(ctx, checkout) })
+	}
+	if err := e.sees(ctx, kiosk, order, "请用手机扫这个码"); err != nil {
+		return err
+	}
+	return story.Until(ctx, func() error { return e.scanCode(ctx) })
 }
 
 // scanCode confirms the pending trade, as scanning its QR code would.

@@ -27,7 +27,7 @@ var residentFunctions = []function{
 	{"图文问诊 text and photo consultation", "/consult", (*journey).consult},
 	{"报告查询 reports", "/report", (*journey).readReport},
 	{"报告解读 report interpretation", "/report", (*journey).interpretReport},
-	{"复诊续方 prescription renewal", "/consult", (*journey).renew},
+	{"复诊续方 prescription renewal", "/consult/renewal", (*journey).renew},
 	{"健康咨询 health advice", "/advice", (*journey).advice},
 	{"自助开单 self-ordered tests", "/order", (*journey).orderTest},
 	{"健康体检 check-up", "/checkup", (*journey).checkUp},

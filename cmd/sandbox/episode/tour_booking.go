@@ -7,7 +7,7 @@ func (j *journey) triage() string {
 	j.answerNo("triage.answer", "value")
 	j.sees("建议看", "不是诊断")
 	j.press("triage.choose", "示范县人民医院")
-	j.sees("预约挂号", "到科室看病", "缴费", "取药", "报告")
+	j.sees("预约挂号", "到科室看病", "缴纳费用", "到药房取药", "看报告")
 	j.carePath = j.address
 	j.clickTo("/appointment/departments/")
 	j.department = j.address

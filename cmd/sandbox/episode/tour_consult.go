@@ -54,7 +54,7 @@ func (j *journey) readReport() string {
 // keepReport prints the open report at the kiosk, or saves it on the phone, and checks the copy.
 func (j *journey) keepReport(report hospital.Report) (how string) {
 	if j.channel == kiosk {
-		j.then(func() error { return j.e.PrintReport(j.ctx, report) })
+		j.then(func() error { return j.e.PrintReport(j.ctx, &j.page, report) })
 		return "printed"
 	}
 	j.fill("report.save", nil)
@@ -72,7 +72,7 @@ func (j *journey) interpretReport() (detail string) {
 
 func (j *journey) renew() string {
 	j.then(func() error { return j.e.discharge(j.ctx, "DS-"+j.channel) })
-	j.click("复诊续方", internistName)
+	j.click("选医生", internistName)
 	j.sees("原发性高血压")
 	values := fields{"text": renewalText, "allergies": "无"}
 	documents := j.form("consult.renew", "").Choices("documents")

@@ -17,8 +17,10 @@ func (j *journey) advice() string {
 	j.then(func() error { _, err := j.e.links(j.ctx, j.doctor, "/", inquiry, 1); return err })
 	j.staffSees(j.doctor, inquiry, question)
 	j.staffDoes(j.doctor, inquiry, "advice.reply", fields{"text": reply})
-	j.sees("医生的回复", reply)
-	return "a sourced answer with personal notes, then the village doctor's own reply"
+	answer := j.address
+	j.open("/appointment/notices", "健康咨询有医生回复了")
+	j.open(answer, "医生的回复", reply)
+	return "a sourced answer with personal notes, then the village doctor's own reply, with a notice"
 }
 
 var lectureMedia = regexp.MustCompile(`src="(/lecture/media/[^"]+)"`)

@@ -41,6 +41,11 @@ func (t *tale) readAndPrint(ctx context.Context, r hospital.Report, printedBefor
 	if err := saysAll(p.Text, r); err != nil {
 		return fmt.Errorf("on the kiosk: %w", err)
 	}
+	return t.printReport(ctx, p, r, printedBefore)
+}
+
+// printReport prints the report on a page, and checks the paper.
+func (t *tale) printReport(ctx context.Context, p *outsider.Page, r hospital.Report, printedBefore int) error {
 	f, err := p.Form("/do/report.print")
 	if err != nil {
 		return err

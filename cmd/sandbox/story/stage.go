@@ -100,13 +100,13 @@ func (s Stage) Slip(ctx context.Context, words ...string) error {
 	return err
 }
 
-// PrintReport reads a report at A's kiosk, prints it, and checks screen and paper.
-func (s Stage) PrintReport(ctx context.Context, r hospital.Report) error {
+// PrintReport prints the report that is open at A's kiosk, and checks the paper.
+func (s Stage) PrintReport(ctx context.Context, p *outsider.Page, r hospital.Report) error {
 	before, err := outsider.Ask[[]paper.Document](ctx, string(s.t.a.Paper.Admin), "/pages")
 	if err != nil {
 		return err
 	}
-	return s.t.readAndPrint(ctx, r, len(before))
+	return s.t.printReport(ctx, p, r, len(before))
 }
 
 // SetLine shapes A's uplink.
