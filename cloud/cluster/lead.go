@@ -15,8 +15,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/audit"
+	"xiangyi/protocol/care/dashboard"
 	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/roster"
 )
 
 // lead serves what only the leader may, and runs the followers, while this node
@@ -69,6 +71,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.certify(ctx) })
 	work.Go(func() { n.runLanguageModel(ctx) })
 	work.Go(func() { (&audit.Keeper{Engine: n.local, Store: n.ledger, Log: n.Log, Pause: backOff}).Run(ctx) })
+	work.Go(func() { (&dashboard.Aggregator{Store: n.ledger, Sources: roster.DashboardSources()}).Run(ctx, n.Log) })
 	loops := n.loops()
 	work.Go(func() { n.joined(ctx, loops) })
 	work.Go(func() { connect.Run(ctx, n.Log, loops...) })

@@ -61,6 +61,7 @@ var families = []struct {
 }{
 	{"edge", edge},
 	{"edge", patientChart},
+	{"dashboard", supervisorDashboard},
 	{"sync", synchronise},
 	{"consult", consultCalls},
 	{"peers", comparePeers},

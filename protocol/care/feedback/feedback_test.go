@@ -2,6 +2,7 @@ package feedback
 
 import (
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -78,6 +79,35 @@ func TestAVillagerSaysHowTheVisitWasWithThreeTouches(t *testing.T) {
 		return err
 	})
 	v01.ShowRefused("role", doctor, "feedback.ask", surveyInput{survey})
+}
+
+func TestCommentOffline(t *testing.T) {
+	w, v01, survey := visited(t)
+	for _, q := range questions {
+		v01.Do(herself, "feedback.answer", Reply{survey, q.name, fair})
+	}
+	for _, words := range []string{" ", strings.Repeat("长", maxComment+1)} {
+		v01.Refused("words-missing", herself, "feedback.comment", commentInput{survey, words})
+	}
+	in := commentInput{survey, "回家以后胸口疼得厉害"}
+	v01.Do(herself, "feedback.comment", in)
+	v01.Refused("done-already", herself, "feedback.comment", in)
+	if page := caretest.Show[Ask](v01, herself, "feedback.ask", surveyInput{survey}); page.Flag == "" {
+		t.Error("no emergency advice")
+	}
+	v01.Look(func(r protocol.Reader) error {
+		n, err := care.Tally(r, protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(care.Doctor), "true", "open"}})
+		if n != 1 {
+			t.Errorf("%d urgent tasks", n)
+		}
+		return err
+	})
+	v01.Restore()
+	w.Settle()
+	rows := caretest.Show[screen.Table](w.County(), supervisor, "feedback.comments", nil).Rows
+	if len(rows) != 1 || rows[0].Cells[3].Text != "还行" || rows[0].Cells[4].Text != in.Words {
+		t.Errorf("the supervisor sees %+v", rows)
+	}
 }
 
 func TestEveryPageIsThereInBothLanguages(t *testing.T) {

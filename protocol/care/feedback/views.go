@@ -45,6 +45,10 @@ type Ask struct {
 	Step    string
 	Answers []screen.Tile
 	Unhappy bool // they were not content: somebody should hear why
+
+	Survey  care.ID
+	Comment []screen.Field // until one is written
+	Flag    string         // the emergency that today's comment sounds like
 }
 
 // Frame has the question for a title.
@@ -69,7 +73,7 @@ func ask() care.View {
 		l.Saw(s.Person, 1)
 		q := s.next()
 		if q == nil {
-			return Ask{Title: "谢谢您", Unhappy: s.Whole == poor || s.Clear == poor || s.Wait == poor}, nil
+			return thanks(l, in.Survey, &s)
 		}
 		out := Ask{Title: q.asks}
 		for i, a := range looks {
@@ -78,6 +82,17 @@ func ask() care.View {
 		}
 		return out, nil
 	})
+}
+
+func thanks(r protocol.Reader, id care.ID, s *Survey) (Ask, error) {
+	out := Ask{Title: "谢谢您", Survey: id, Unhappy: s.Whole == poor || s.Clear == poor || s.Wait == poor}
+	c, err := commentOn(r, id)
+	if c.Words == "" {
+		out.Comment = []screen.Field{{Name: "words", Label: "还有想说的吗？", Type: "textarea", MaxLength: maxComment, Optional: true}}
+	} else if r.Now().Sub(c.At) < 24*time.Hour {
+		out.Flag = care.RedFlag(c.Words)
+	}
+	return out, err
 }
 
 // Figures is what people said in the last three months, by place.

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/checklist"
 	"xiangyi/protocol/care/compliance"
 	"xiangyi/protocol/care/conflict"
+	"xiangyi/protocol/care/dashboard"
 	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/dossier"
 	"xiangyi/protocol/care/equipment"
@@ -72,8 +73,9 @@ func independent() []care.Service {
 		delivery.Service(),
 		quarantine.Service(),
 		checklist.Service(),
-		safety.Service(audit.Seen),
+		safety.WithPhotos(audit.Seen, media.Attach),
 		feedback.Service(),
+		dashboard.Service(),
 		fleet.Service(),
 		roll.Service(),
 		stations.Service(),

@@ -31,7 +31,10 @@ type Matter struct {
 	At       time.Time     `json:"at"`
 	Steps    []Step        `json:"steps"`
 	State    string        `json:"state"` // open, done
-	Rest     protocol.Rest `json:",unknown"`
+
+	Photo       care.Blob     `json:"photo,omitzero"`        // of a complaint
+	Assignments []Assignment  `json:"assignments,omitempty"` // of a complaint, the one in force last
+	Rest        protocol.Rest `json:",unknown"`
 }
 
 // Step is one of its steps.
@@ -113,10 +116,11 @@ func report() care.Action {
 	})
 }
 
-// Grievance is a resident's complaint, at the kiosk.
+// Grievance is a resident's complaint, at the kiosk or on the phone.
 type Grievance struct {
-	Title string `json:"title"`
-	Words string `json:"words,omitempty"`
+	Title string    `json:"title"`
+	Words string    `json:"words,omitempty"`
+	Photo care.Blob `json:"photo,omitzero"`
 }
 
 // Check implements care.Checked.
@@ -124,12 +128,18 @@ func (in Grievance) Check() error {
 	return Report{Sort: Complaint, Title: in.Title, Words: in.Words}.Check()
 }
 
-func complain() care.Action {
+func complain(attach Attach) care.Action {
 	a := act("safety.complain", "投诉和建议", care.Everywhere, care.Resident)
 	a.Asks = care.AsksHealth // people write what happened to them
 	return care.Do(a, func(d *care.Deed, in Grievance) error {
 		c, _ := courseOf(Complaint)
-		if err := open(d, Report{Sort: Complaint, Title: in.Title, Words: in.Words, Person: care.Self(d.Actor)}, c); err != nil || care.RedFlag(in.Words) == "" {
+		m := newMatter(d, Report{Sort: Complaint, Title: in.Title, Words: in.Words, Person: care.Self(d.Actor)}, c)
+		m.Photo = in.Photo
+		err := put(d, d.NewID(), m)
+		if err == nil && in.Photo != (care.Blob{}) {
+			_, err = attach(d, m.Person, in.Photo)
+		}
+		if err != nil || care.RedFlag(in.Words) == "" {
 			return err
 		}
 		return alarm(d)
@@ -161,7 +171,9 @@ func alarmTask(person care.ID, now time.Time) care.ID {
 	return "safety-red-flag-" + person + care.ID(now.In(care.Zone).Format("-060102"))
 }
 
-func open(d *care.Deed, in Report, c course) error {
+func open(d *care.Deed, in Report, c course) error { return put(d, d.NewID(), newMatter(d, in, c)) }
+
+func newMatter(d *care.Deed, in Report, c course) *Matter {
 	if in.Severity == "" {
 		in.Severity = Minor
 	}
@@ -170,7 +182,7 @@ func open(d *care.Deed, in Report, c course) error {
 	for _, s := range c.steps {
 		m.Steps = append(m.Steps, Step{Name: s.name, Due: s.due(d.Now(), in.Severity)})
 	}
-	return put(d, d.NewID(), &m)
+	return &m
 }
 
 func put(d *care.Deed, id care.ID, m *Matter) error {
@@ -231,6 +243,11 @@ func take() care.Action {
 		}
 		if m.Sort == Breach && in.Step == "people" {
 			if err := closeLeak(d, in.Matter); err != nil {
+				return err
+			}
+		}
+		if m.Sort == Complaint && m.State == "done" {
+			if err := closeComplaint(d, in.Matter, &m); err != nil {
 				return err
 			}
 		}

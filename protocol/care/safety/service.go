@@ -14,6 +14,13 @@ var screens embed.FS
 // Service is what went wrong, what might, and what is done about it. looked tells whom a member of staff saw on a
 // day (care.Service.Seen): whoever took their account saw the same.
 func Service(looked func(r protocol.Reader, who care.ID, day time.Time) ([]care.ID, error)) care.Service {
+	return WithPhotos(looked, func(*care.Deed, care.ID, care.Blob) (care.ID, error) {
+		return "", protocol.Refuse("no-photos", "这里不能上传照片").OnField("photo")
+	})
+}
+
+// WithPhotos is Service, with complaints that take a photo.
+func WithPhotos(looked care.AccessHistory, attach Attach) care.Service {
 	return care.Service{
 		Name: "safety", Title: "质量与安全", Screens: screens, Chores: seen(looked).chores, Accounts: accounts, Watched: watched,
 		Kinds: []care.Kind{
@@ -25,9 +32,15 @@ func Service(looked func(r protocol.Reader, who care.ID, day time.Time) ([]care.
 			{Record: Reached{}, KindSpec: protocol.KindSpec{Kind: KindReached, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical, Indexes: []protocol.Index{
 				{Name: "leak", Fields: []string{"leak", "state"}, Time: "at"}, {Name: "home", Fields: []string{"home", "state"}, Time: "at"}}}, Merge: knowsBest, Decider: care.Supervisor},
 		},
-		Actions: []care.Action{report(), complain(), take(), overdue(), check(), plan(), drill(), drillDue(), describeLeak(), reach(), listReached(), tellPeople(), tellReached(), told()},
-		Views:   []care.View{mine(), list(), one(), plansPage(), export(), leakPage(), letter(), toldPage(), visits()},
-		Pages:   pages(),
+		Actions: []care.Action{
+			report(), complain(attach), take(), overdue(), check(), plan(), drill(), drillDue(),
+			describeLeak(), reach(), listReached(), tellPeople(), tellReached(), told(),
+			care.Do(act("safety.assign", "转办投诉", care.InCounty, care.Supervisor), assign),
+			care.Do(act("safety.result", "提交办理结果", care.InCounty, ownerRoles...), recordResult),
+			care.Do(act("safety.escalate", "督办投诉", care.InCounty, care.System), escalate),
+		},
+		Views: []care.View{mine(), list(), one(), plansPage(), export(), leakPage(), letter(), toldPage(), visits(), photo()},
+		Pages: pages(),
 
 		Contributes: []care.Contribution{care.WorkCounts{Count: countOpen}},
 	}
@@ -47,6 +60,7 @@ func pages() []care.Page {
 		{Path: "/safety/letter/{matter}", Channels: "portal", View: "safety.letter", Template: "safety/letter", Title: "个人信息泄露报告", Back: "/safety"},
 		{Path: "/safety/told/{leak}", Channels: "kiosk", View: "safety.told-page", Template: "safety/told", Title: "您的信息可能泄露了"},
 		{Path: "/safety/visits", Channels: "desk", View: "safety.visits", Template: "safety/visits", Title: "要当面告知的人", Live: []protocol.Kind{KindReached}, Back: "/safety"},
+		{Path: "/safety/photo/{matter}", Channels: office, View: "safety.photo", Title: "照片"},
 		{Path: "/safety/export", Channels: "portal", View: "safety.export", Title: "导出"},
 	}
 }

@@ -27,6 +27,7 @@ type Answered struct {
 	At    time.Time
 	Mark  screen.Mark
 	Reply string
+	Photo bool
 }
 
 // abouts are what people complain about, so that nobody has to type.
@@ -48,7 +49,10 @@ func mine() care.View {
 			if page.Flag == "" && l.Now().Sub(m.Value.At) < day {
 				page.Flag = care.RedFlag(m.Value.Words)
 			}
-			a := Answered{Title: m.Value.Title, At: m.Value.At, Mark: screen.Mark{Kind: screen.Calm, Text: "正在处理"}}
+			a := Answered{Title: m.Value.Title, At: m.Value.At, Mark: m.Value.progress(), Photo: m.Value.Photo.Ref != ""}
+			if m.Head().Level == protocol.SavedHere && l.Site() != protocol.County {
+				a.Mark.Text = "已记下，还没有传到县里"
+			}
 			if m.Value.State == "done" {
 				a.Mark, a.Reply = screen.Mark{Kind: screen.Good, Text: "已答复"}, m.Value.Steps[len(m.Value.Steps)-1].Words
 			}
@@ -103,10 +107,11 @@ func list() care.View {
 }
 
 // sees: who answers for a sort sees all of it, a supervisor and an auditor what is about nobody
-// too, everybody else what they reported.
+// too, everybody else what they reported or own.
 func sees(who protocol.Actor, m *Matter) bool {
 	c, _ := courseOf(m.Sort)
-	return who.Role == c.answers || who.ID == m.By || (who.Role == care.Supervisor || who.Role == care.Auditor) && m.Person == "" && m.Sort != Adverse
+	return who.Role == c.answers || who.ID == m.By || m.ownedBy(who) ||
+		(who.Role == care.Supervisor || who.Role == care.Auditor) && m.Person == "" && m.Sort != Adverse
 }
 
 func tableOf(caption, empty string) screen.Table {
@@ -129,6 +134,9 @@ func rowOf(l *care.Look, m *care.Found[Matter], now time.Time) screen.Row {
 		if now.After(next.Due) {
 			mark.Kind = screen.Bad
 		}
+	}
+	if m.Value.ownerOverdue(now) {
+		due, mark = stamp(m.Value.assignment().Due), screen.Mark{Kind: screen.Bad, Text: "督办投诉"}
 	}
 	return screen.Row{Cells: []screen.Cell{{Text: m.Value.Title, Note: stamp(m.Value.At), Href: "/safety/matter/" + string(m.Ref.ID)}, {Text: c.label}, {Mark: &mark}, {Text: due}, {Text: care.SiteLabel(l, m.Value.Site)}}}
 }
@@ -155,7 +163,7 @@ func reportFields(role care.Role, in *listInput) []screen.Field {
 // OnePage is one matter with its steps.
 type OnePage struct {
 	ID     care.ID
-	Person care.ID // the resident concerned, if any
+	Person care.ID // the resident concerned, if the user may open their page
 	Facts  screen.Summary
 	Words  string
 	Steps  []StepRow
@@ -163,6 +171,10 @@ type OnePage struct {
 	Hint   string
 	Form   screen.Field
 	Leak   bool // the looker works off whom it reached
+
+	Photo          bool
+	Assignments    screen.Table
+	Assign, Result []screen.Field
 }
 
 // StepRow is one step as it stands.
@@ -188,7 +200,9 @@ func one() care.View {
 		}
 		l.Saw(m.Person, 1)
 		c, _ := courseOf(m.Sort)
-		page.Words, page.Person = m.Words, m.Person
+		if page.Words = m.Words; l.MayOpen("/identity/person/" + string(m.Person)) {
+			page.Person = m.Person
+		}
 		page.Leak = m.Sort == Breach && l.Site() == protocol.County && (l.Actor.Role == care.Security || l.Actor.Role == care.Supervisor)
 		place, err := placeOf(l, m.Site)
 		if err != nil {
@@ -220,7 +234,8 @@ func one() care.View {
 			}
 			page.Steps = append(page.Steps, row)
 		}
-		return page, nil
+		err = page.showComplaint(l, &m)
+		return page, err
 	})
 }
 

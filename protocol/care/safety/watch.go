@@ -28,6 +28,10 @@ func (s seen) chores(r protocol.Reader) ([]care.Request, error) {
 		if next := m.Value.next(); next != nil && r.Now().After(next.Due) {
 			out = append(out, ask("safety.overdue", "safety:"+string(m.Ref.ID)+":"+next.Name, &Doing{Matter: m.Ref.ID, Step: next.Name}))
 		}
+		if m.Value.ownerOverdue(r.Now()) {
+			key := fmt.Sprintf("safety:late%d:%s", len(m.Value.Assignments), m.Ref.ID)
+			out = append(out, ask("safety.escalate", key, &matterInput{Matter: m.Ref.ID}))
+		}
 	}
 	plans, err := plansOf(r)
 	if err != nil {

@@ -1,0 +1,147 @@
+package dashboard
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const (
+	interval    = 10 * time.Second
+	lateAfter   = time.Hour // a Change that took longer to reach the county is late
+	maxPending  = 4096      // records and days between checkpoints
+	maxUnsaved  = 50_000    // Changes between checkpoints: what a new leader reads again
+	maxSteps    = 128       // records and days in one transaction, which other writers wait for
+	maxSeenDays = 20_000
+)
+
+// checkpoint is how far the feed is counted.
+type checkpoint struct {
+	Cursor protocol.Cursor `json:"cursor"`
+	Clock  time.Time       `json:"clock,omitzero"`  // of the county's newest Change: what follows arrived no earlier
+	Behind bool            `json:"behind,omitzero"` // the feed had more
+	At     time.Time       `json:"at"`
+	Rest   protocol.Rest   `json:",unknown"`
+}
+
+var checkpointRef = protocol.Ref{Kind: kindCheckpoint, ID: "county"}
+
+// Aggregator keeps the totals. It reads the county's feed from its beginning, so records count whenever they arrive
+// and whichever release stored them. Every step is idempotent, so it can be stopped anywhere.
+type Aggregator struct {
+	Store   protocol.Store
+	Sources Sources
+
+	at       checkpoint
+	unsaved  int
+	seenDays map[stationDay]bool // nil until the checkpoint is loaded
+}
+
+// step counts one record or marks one day.
+type step func(*update) error
+
+// Run counts until the context ends.
+func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) {
+	for failures := 0; ctx.Err() == nil; protocol.Pause(ctx, interval) {
+		err := a.CatchUp(ctx)
+		if err == nil || ctx.Err() != nil {
+			failures = 0
+			continue
+		}
+		failures++
+		taskErr := care.Stands(ctx, a.Store, "dashboard", failures, err, "运营看板的统计已停止更新，请查看日志")
+		log.Warn("dashboard totals will be tried again", "err", err, "task_err", taskErr)
+	}
+}
+
+// CatchUp counts what the feed holds now. It writes nothing if there is nothing to count.
+func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
+	if a.seenDays == nil {
+		a.seenDays = map[stationDay]bool{}
+		err = a.Store.View(ctx, func(r protocol.Reader) (err error) {
+			a.at, err = care.ReadOrNone[checkpoint](r, checkpointRef)
+			return err
+		})
+	}
+	for end := a.Store.Last(); err == nil && a.at.Cursor < end; {
+		var steps []step
+		steps, err = a.gather(ctx, end)
+		if err == nil && (len(steps) > 0 || a.unsaved >= maxUnsaved || a.at.Behind || a.at.At.IsZero()) {
+			a.at.Behind, a.unsaved = a.at.Cursor < end, 0
+			err = a.commit(ctx, steps)
+		}
+	}
+	if err != nil {
+		a.seenDays = nil
+		return fmt.Errorf("aggregate: %w", err)
+	}
+	return nil
+}
+
+func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []step, err error) {
+	seen := map[protocol.Ref]bool{}
+	if len(a.seenDays) > maxSeenDays {
+		clear(a.seenDays)
+	}
+	for a.at.Cursor < end && len(steps) < maxPending && a.unsaved < maxUnsaved {
+		items, err := a.Store.Next(ctx, a.at.Cursor, 256, nil)
+		if err != nil {
+			return nil, err
+		}
+		a.unsaved += len(items)
+		for i := range items {
+			c := &items[i].Change
+			a.at.Cursor = items[i].Cursor
+			if c.Site == protocol.County {
+				a.at.Clock = c.HLC.Time()
+			} else if day := a.dayOf(c); !a.seenDays[day] {
+				a.seenDays[day] = true
+				steps = append(steps, func(u *update) error { return u.markDay(day) })
+			}
+			for n := range c.Writes {
+				if ref := c.Writes[n].Ref; a.Sources[ref.Kind] != nil && !seen[ref] {
+					seen[ref] = true
+					steps = append(steps, func(u *update) error { return u.recount(ref, a.Sources[ref.Kind]) })
+				}
+			}
+		}
+	}
+	return steps, nil
+}
+
+func (a *Aggregator) dayOf(c *protocol.Change) stationDay {
+	made := c.HLC.Time().In(care.Zone)
+	return stationDay{c.Site, monthOf(made), made.Day(), a.at.Clock.Sub(made) > lateAfter}
+}
+
+// commit runs the steps in as many Changes as they need. The last one holds the checkpoint.
+func (a *Aggregator) commit(ctx context.Context, steps []step) error {
+	order := protocol.Order{
+		Actor: care.Machine("dashboard"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative,
+	}
+	for {
+		var done int
+		_, err := a.Store.Do(ctx, order, func(tx protocol.Tx) (err error) {
+			u := update{tx: tx, totals: map[care.ID]*total{}}
+			for done = 0; done < min(len(steps), maxSteps) && !u.full(); done++ {
+				if err := steps[done](&u); err != nil {
+					return err
+				}
+			}
+			if done == len(steps) {
+				a.at.At = tx.Now()
+				_, err = care.Write(tx, protocol.Draft{Ref: checkpointRef}, &a.at)
+			}
+			return cmp.Or(err, u.writeTotals())
+		})
+		if err != nil || done == len(steps) {
+			return err
+		}
+		steps = steps[done:]
+	}
+}

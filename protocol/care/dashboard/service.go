@@ -1,0 +1,77 @@
+// Package dashboard is the supervisor's dashboard and monthly report (Q9.6), and the findings that follow from them.
+//
+// Pages read only totals by month and site. The Aggregator maintains those from the county's feed, and a Source says
+// what one record of another service counts for.
+package dashboard
+
+import (
+	"embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed screens words
+var screens embed.FS
+
+const (
+	kindTotal      protocol.Kind = "dashboard-total"
+	kindEntry      protocol.Kind = "dashboard-entry"
+	kindCheckpoint protocol.Kind = "dashboard-checkpoint"
+	kindFinding    protocol.Kind = "dashboard-finding"
+)
+
+var supervisors = []care.Role{care.Supervisor}
+
+// Service declares the dashboard. The county's leader must also run an Aggregator.
+func Service() care.Service {
+	return care.Service{
+		Name: "dashboard", Title: "运营看板", Screens: screens, Chores: overdueFindings,
+		Kinds: []care.Kind{
+			kind(kindTotal, total{}, protocol.Index{Name: "month", Fields: []string{"month"}}),
+			kind(kindEntry, entry{}),
+			kind(kindCheckpoint, checkpoint{}),
+			kind(kindFinding, finding{},
+				protocol.Index{Name: "month", Fields: []string{"month"}, Time: "at"},
+				protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"}),
+		},
+		Actions: []care.Action{
+			care.Do(action("dashboard.assign", "下达整改任务", supervisors), assignFinding),
+			care.Do(action("dashboard.resolve", "完成整改", ownerRoles), resolveFinding),
+			care.Do(action("dashboard.escalate", "整改任务逾期", []care.Role{care.System}), escalateFinding),
+		},
+		Views: []care.View{
+			care.Show(view("dashboard.overview", supervisors), showOverview),
+			care.Show(view("dashboard.export", supervisors), exportReport),
+			care.Show(view("dashboard.findings", supervisors), showFindings),
+			care.Show(view("dashboard.finding", ownerRoles), showFinding),
+		},
+		Pages: []care.Page{
+			{Path: "/dashboard", Channels: "portal", View: "dashboard.overview", Template: "dashboard/overview",
+				Title: "运营看板", Entry: &care.Entry{Group: care.MenuQuality, Icon: "chart-line", Label: "运营看板", Order: 1}},
+			{Path: "/dashboard/export", Channels: "portal", View: "dashboard.export", Title: "导出月报"},
+			{Path: "/dashboard/findings", Channels: "portal", View: "dashboard.findings", Template: "dashboard/findings",
+				Title: "整改任务", Entry: &care.Entry{Group: care.MenuQuality, Icon: "list-checks", Label: "整改任务", Order: 2}},
+			{Path: "/dashboard/finding/{id}", Channels: "portal", View: "dashboard.finding", Template: "dashboard/finding",
+				Title: "整改任务"},
+		},
+	}
+}
+
+// kind has the longest retention of any source: without its entry, a record would be counted again.
+func kind(name protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
+	return care.Kind{Record: record, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
+		Kind: name, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Indexes: indexes,
+	}}
+}
+
+func action(name protocol.ActionName, title string, roles []care.Role) care.Action {
+	return care.Action{
+		Name: name, Title: title, Roles: roles,
+		Place: care.InCounty, Purpose: care.ForOperations, Lane: protocol.Administrative,
+	}
+}
+
+func view(name protocol.ActionName, roles []care.Role) care.View {
+	return care.View{Name: name, Roles: roles, Place: care.InCounty, Purpose: care.ForOperations}
+}

@@ -1,0 +1,183 @@
+package dashboard
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"math/bits"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const monthLayout = "2006-01"
+
+// firstYear tells a date from a missing one, or from that of a clock that was never set.
+const firstYear = 2001
+
+func monthOf(t time.Time) string { return t.In(care.Zone).Format(monthLayout) }
+
+// tally is a sum of Facts.
+type tally struct {
+	Topic   Topic `json:"topic"`
+	Count   int64 `json:"count,omitzero"`
+	Open    int64 `json:"open,omitzero"`
+	Success int64 `json:"success,omitzero"`
+	Waits   int64 `json:"waits,omitzero"`
+	Seconds int64 `json:"seconds,omitzero"` // of all waits
+}
+
+func (t *tally) add(u tally, sign int64) {
+	t.Count += sign * u.Count
+	t.Open += sign * u.Open
+	t.Success += sign * u.Success
+	t.Waits += sign * u.Waits
+	t.Seconds += sign * u.Seconds
+}
+
+// total is one month of one site, or of all sites. The zero value means no data.
+type total struct {
+	Month   string        `json:"month"`
+	Tallies []tally       `json:"tallies,omitempty"`
+	Days    uint32        `json:"days,omitzero"` // of a station: bit n-1 is set if it made a Change on day n
+	Late    uint32        `json:"late,omitzero"` // likewise, if one of them arrived late
+	Active  int           `json:"activeDays,omitzero"`
+	Delayed int           `json:"delayedDays,omitzero"`
+	Rest    protocol.Rest `json:",unknown"`
+}
+
+// totalRef names a total. The empty site is the sum of all.
+func totalRef(month string, site protocol.Site) protocol.Ref {
+	return protocol.Ref{Kind: kindTotal, ID: care.ID(month + "." + string(site))}
+}
+
+func (t *total) sum(topics ...Topic) (sum tally) {
+	for _, u := range t.Tallies {
+		if slices.Contains(topics, u.Topic) {
+			sum.add(u, 1)
+		}
+	}
+	return sum
+}
+
+// entry is what a record has added to the totals, so that counting it again replaces that. Its ID is a keyed hash of
+// the record's, and it names no person.
+type entry struct {
+	Month string        `json:"month"`
+	Site  protocol.Site `json:"site"`
+	Tally tally         `json:"tally"`
+	Rest  protocol.Rest `json:",unknown"`
+}
+
+func entryOf(source Source, revisions []protocol.Head, now time.Time) entry {
+	f, err := source(revisions)
+	if err == nil && f.Topic == "" {
+		return entry{}
+	}
+	origin := revisions[0].Site
+	f.Site = cmp.Or(f.Site, origin)
+	if err != nil || f.At.Year() < firstYear || !f.Site.Valid() {
+		f = Fact{Topic: Unreadable, Site: origin, At: now}
+	}
+	return entry{Month: monthOf(f.At), Site: f.Site, Tally: f.tally()}
+}
+
+// update changes entries and their totals in one Change.
+type update struct {
+	tx      protocol.Tx
+	totals  map[care.ID]*total
+	entries int
+}
+
+// full leaves room for a record that moves (its entry and four totals), and for the checkpoint.
+func (u *update) full() bool { return u.entries+len(u.totals)+6 > protocol.MaxWrites }
+
+// edit gives a site's total and that of all sites, to be changed.
+func (u *update) edit(month string, site protocol.Site) (both [2]*total, err error) {
+	for i, ref := range []protocol.Ref{totalRef(month, site), totalRef(month, "")} {
+		if u.totals[ref.ID] == nil {
+			t, err := care.ReadOrNone[total](u.tx, ref)
+			if err != nil {
+				return both, err
+			}
+			t.Month, u.totals[ref.ID] = month, &t
+		}
+		both[i] = u.totals[ref.ID]
+	}
+	return both, nil
+}
+
+func (u *update) add(e *entry, sign int64) error {
+	if e.Month == "" {
+		return nil
+	}
+	both, err := u.edit(e.Month, e.Site)
+	if err != nil {
+		return err
+	}
+	for _, t := range both {
+		i := slices.IndexFunc(t.Tallies, func(x tally) bool { return x.Topic == e.Tally.Topic })
+		if i < 0 {
+			i, t.Tallies = len(t.Tallies), append(t.Tallies, tally{Topic: e.Tally.Topic})
+		}
+		t.Tallies[i].add(e.Tally, sign)
+	}
+	return nil
+}
+
+// recount is idempotent. A record that was destroyed stays as it was counted.
+func (u *update) recount(ref protocol.Ref, source Source) error {
+	revisions, err := u.tx.History(ref)
+	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+		return err
+	}
+	if revisions = slices.DeleteFunc(revisions, func(h protocol.Head) bool { return h.Value == nil }); len(revisions) == 0 {
+		return nil
+	}
+	entryRef := protocol.Ref{Kind: kindEntry, ID: u.tx.PersonID(string(kindEntry), ref.String())}
+	old, err := care.ReadOrNone[entry](u.tx, entryRef)
+	next := entryOf(source, revisions, u.tx.Now())
+	if err != nil || old.Month == next.Month && old.Site == next.Site && old.Tally == next.Tally {
+		return err
+	}
+	u.entries++
+	_, err = care.Write(u.tx, protocol.Draft{Ref: entryRef}, &next)
+	return cmp.Or(err, u.add(&old, -1), u.add(&next, 1))
+}
+
+// stationDay says that a station made a Change on a day.
+type stationDay struct {
+	site  protocol.Site
+	month string
+	day   int
+	late  bool
+}
+
+// markDay is idempotent.
+func (u *update) markDay(d stationDay) error {
+	both, err := u.edit(d.month, d.site)
+	if err != nil {
+		return err
+	}
+	station, all := both[0], both[1]
+	station.Days |= 1 << (d.day - 1)
+	if d.late {
+		station.Late |= 1 << (d.day - 1)
+	}
+	active, delayed := bits.OnesCount32(station.Days), bits.OnesCount32(station.Late)
+	all.Active += active - station.Active
+	all.Delayed += delayed - station.Delayed
+	station.Active, station.Delayed = active, delayed
+	return nil
+}
+
+func (u *update) writeTotals() error {
+	for _, id := range slices.Sorted(maps.Keys(u.totals)) {
+		if _, err := care.Write(u.tx, protocol.Draft{Ref: protocol.Ref{Kind: kindTotal, ID: id}}, u.totals[id]); err != nil {
+			return err
+		}
+	}
+	return nil
+}

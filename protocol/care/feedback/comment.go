@@ -1,0 +1,105 @@
+package feedback
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const (
+	kindComment protocol.Kind = "visit-comment"
+
+	maxComment      = 500
+	commentsPerPage = 20
+)
+
+// comment is the text that goes with a rating. A site takes one for each visit that it knows none of.
+type comment struct {
+	Survey care.ID       `json:"survey"`
+	Words  string        `json:"words"`
+	At     time.Time     `json:"at"`
+	Rest   protocol.Rest `json:",unknown"`
+}
+
+var commentKind = care.Kind{Record: comment{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
+	Kind: kindComment, Class: protocol.ClassHealth, Retention: protocol.RetainOperational,
+	Indexes: []protocol.Index{{Name: "survey", Fields: []string{"survey"}, Time: "at"}, {Name: "all", Time: "at"}},
+}}
+
+func commentOn(r protocol.Reader, survey care.ID) (comment, error) {
+	q := protocol.Query{Kind: kindComment, Index: "survey", Match: []string{string(survey)}, Latest: true, Limit: 1}
+	found, err := care.Collect[comment](r, q)
+	if len(found) == 0 {
+		return comment{}, err
+	}
+	return found[0].Value, err
+}
+
+type commentInput struct {
+	Survey care.ID `json:"survey"`
+	Words  string  `json:"words"`
+}
+
+func addComment() care.Action {
+	return care.Do(care.Action{
+		Name: "feedback.comment", Title: "评价留言", Roles: []care.Role{care.Resident},
+		Purpose: care.ForOperations, Lane: protocol.Administrative, Asks: care.AsksHealth,
+	}, func(d *care.Deed, in commentInput) error {
+		s, err := find(d, in.Survey)
+		if err != nil {
+			return err
+		}
+		earlier, err := commentOn(d, in.Survey)
+		c := comment{Survey: in.Survey, Words: strings.TrimSpace(in.Words), At: d.Now()}
+		switch err := cmp.Or(d.Own(s.Person), err); {
+		case err != nil:
+			return err
+		case c.Words == "" || utf8.RuneCountInString(c.Words) > maxComment:
+			return protocol.Refuse("words-missing", "请写几句话，最多 %d 字", maxComment).OnField("words")
+		case earlier.Words != "":
+			return protocol.Refuse("done-already", "已经留过言了，还有话请到“投诉和建议”里说").Offer("/safety/mine")
+		}
+		id := d.NewID()
+		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kindComment, ID: id}, Subject: s.Person}, &c)
+		if err != nil || care.RedFlag(c.Words) == "" {
+			return err
+		}
+		return care.Task{
+			Reason: "red-flag", Person: s.Person, About: care.ResidentRef(s.Person), Path: "/appointment/person/" + string(s.Person),
+			Words: "有居民写的话像是急症，请马上联系本人",
+		}.OpenEmergency(d, "feedback-red-flag-"+id)
+	})
+}
+
+// comments lists the newest thousand, without their writers.
+func comments() care.View {
+	return care.Show(care.View{
+		Name: "feedback.comments", Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty, Personal: true,
+	}, func(l *care.Look, in pageInput) (screen.Table, error) {
+		out := screen.Table{
+			Columns: []screen.Column{{Label: "时间"}, {Label: "地点"}, {Label: "医生"}, {Label: "满意度"}, {Label: "评价留言"}},
+			Empty:   &screen.Empty{Icon: "star", Title: "暂无评价留言"},
+		}
+		found, err := care.Collect[comment](l, protocol.Query{Kind: kindComment, Index: "all", Latest: true})
+		found, out.Pager = screen.Window(found, commentsPerPage, in.Page, func(n int) string { return fmt.Sprint("/feedback/comments?page=", n) })
+		for i := range found {
+			c := &found[i].Value
+			s, err := care.ReadOrNone[Survey](l, surveyRef(c.Survey))
+			if err != nil {
+				return out, err
+			}
+			out.Rows = append(out.Rows, screen.Row{Cells: []screen.Cell{
+				{Text: screen.Stamp(c.At)}, {Text: care.SiteLabel(l, s.Site)}, {Text: care.StaffLabel(l, s.Doctor)},
+				{Text: map[string]string{good: "满意", fair: "还行", poor: "不满意"}[s.Whole]}, {Text: c.Words},
+			}})
+			l.Listed(found[i].Head().Subject)
+		}
+		return out, err
+	})
+}

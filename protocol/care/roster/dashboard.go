@@ -1,0 +1,168 @@
+package roster
+
+import (
+	"cmp"
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/advice"
+	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/dashboard"
+	"xiangyi/protocol/care/equipment"
+	"xiangyi/protocol/care/feedback"
+	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/safety"
+	"xiangyi/protocol/care/triage"
+)
+
+// DashboardSources says what the services' records count for. docs/dashboard.md states the same definitions.
+func DashboardSources() dashboard.Sources {
+	return dashboard.Sources{
+		triage.KindAssessment:       dashboard.FromLatest(triageFact),
+		appointment.KindAppointment: dashboard.FromHistory(appointmentFact),
+		care.KindPayment:            dashboard.FromLatest(paymentFact),
+		consult.KindCase:            dashboard.FromLatest(caseFact),
+		report.KindRead:             dashboard.FromHistory(reportReadFact),
+		report.KindPrint:            dashboard.FromLatest(reportPrintFact),
+		advice.KindInquiry:          dashboard.FromLatest(adviceFact),
+		order.KindRequest:           dashboard.FromLatest(orderFact),
+		"lecture-score":             dashboard.FromHistory(lectureFact),
+		feedback.KindSurvey:         dashboard.FromLatest(ratingFact),
+		safety.KindMatter:           dashboard.FromLatest(complaintFact),
+		prescription.KindReview:     dashboard.FromHistory(reviewFact),
+		equipment.KindRepair:        dashboard.FromLatest(repairFact),
+	}
+}
+
+type fact = dashboard.Fact
+
+func triageFact(a *triage.Assessment) fact {
+	return fact{Topic: dashboard.Triage, At: a.At, Success: a.Pending.Question == ""}
+}
+
+// appointmentFact waits from check-in to the first call. A rescheduled appointment counts as its successor.
+func appointmentFact(history []appointment.Appointment) fact {
+	last := &history[len(history)-1]
+	f := fact{Topic: dashboard.Appointment, Site: last.Site, At: last.At}
+	switch last.State {
+	case appointment.Rescheduled:
+		return fact{}
+	case appointment.Seen:
+		f.Success = true
+	case appointment.Declined, appointment.Cancelled, appointment.NoShow:
+	default:
+		f.Open = true
+	}
+	for i := range history {
+		switch a := &history[i]; a.State {
+		case appointment.CheckedIn:
+			f.WaitFrom = cmp.Or(f.WaitFrom, a.Changed)
+		case appointment.Called, appointment.Seen:
+			f.WaitTo = cmp.Or(f.WaitTo, a.Changed)
+		}
+	}
+	return f
+}
+
+func paymentFact(p *care.Payment) fact {
+	paid := p.State == care.PaymentPaid
+	return fact{Topic: dashboard.Payment, Site: p.Site, At: p.At, Success: paid, Open: !paid && p.State != care.PaymentClosed}
+}
+
+var caseTopics = map[consult.Type]dashboard.Topic{
+	consult.Question:       dashboard.Question,
+	consult.Interpretation: dashboard.Interpretation,
+	consult.Renewal:        dashboard.Renewal,
+	consult.Teleconsult:    dashboard.Teleconsult,
+}
+
+func caseFact(c *consult.Case) fact {
+	return fact{
+		Topic: cmp.Or(caseTopics[c.Type], dashboard.Unreadable), Site: c.Site, At: c.At,
+		Open: c.State != consult.Closed, Success: c.Outcome == consult.Completed || c.Outcome == consult.Referred,
+		WaitFrom: c.Queued, WaitTo: c.Accepted,
+	}
+}
+
+func reportReadFact(history []report.Read) fact {
+	return fact{Topic: dashboard.Report, At: history[0].At, Success: true}
+}
+
+func reportPrintFact(p *report.Print) fact {
+	done := p.State == report.PrintDone
+	return fact{Topic: dashboard.Report, Site: p.Site, At: p.Asked, Success: done, Open: !done && p.State != report.PrintFailed}
+}
+
+func adviceFact(q *advice.Inquiry) fact {
+	return fact{Topic: dashboard.Advice, At: q.At, Success: q.Article != "" || q.Reply != "" || q.Flag != "" || q.Distress}
+}
+
+// orderFact waits from sampling to the report.
+func orderFact(r *order.ServiceRequest) fact {
+	f := fact{Topic: dashboard.Order, Site: r.Site, At: r.At, Open: r.Status != order.Cancelled}
+	if r.Category == order.Checkup {
+		f.Topic = dashboard.Checkup
+	}
+	if r.Status == order.Completed {
+		f.Open, f.Success, f.WaitFrom, f.WaitTo = false, true, r.Collected, r.Changed
+	}
+	return f
+}
+
+// lectureScore is the part of a lecture's score that tells a viewing.
+type lectureScore struct {
+	Metric string    `json:"metric"`
+	Value  int       `json:"value"`
+	At     time.Time `json:"at"`
+}
+
+func lectureFact(history []lectureScore) fact {
+	if history[0].Metric != "completion" {
+		return fact{}
+	}
+	return fact{Topic: dashboard.Lecture, At: history[0].At, Success: history[len(history)-1].Value > 0}
+}
+
+func ratingFact(s *feedback.Survey) fact {
+	if s.Whole == "" {
+		return fact{}
+	}
+	return fact{Topic: dashboard.Rating, Site: s.Site, At: s.At, Success: s.Whole == "good"}
+}
+
+func complaintFact(m *safety.Matter) fact {
+	if m.Sort != safety.Complaint {
+		return fact{}
+	}
+	f := fact{Topic: dashboard.Complaint, Site: m.Site, At: m.At, Open: m.State != "done"}
+	if n := len(m.Steps); n > 0 {
+		f.Success = !m.Steps[n-1].Done.After(m.Steps[n-1].Due)
+	}
+	return f
+}
+
+// reviewFact goes by the first decision, so that correcting a returned prescription does not raise the pass rate.
+func reviewFact(history []prescription.Review) (f fact) {
+	for i := range history {
+		switch r := &history[i]; r.State {
+		case prescription.Sent:
+			f = fact{Topic: dashboard.Prescription, Site: r.Site, At: cmp.Or(r.Signed, r.At), Open: true, WaitFrom: r.At}
+		case prescription.Good, prescription.Returned:
+			return fact{
+				Topic: dashboard.Prescription, Site: r.Site, At: cmp.Or(f.At, r.Signed, r.At),
+				Success: r.State == prescription.Good, WaitFrom: cmp.Or(f.WaitFrom, r.Signed), WaitTo: r.At,
+			}
+		}
+	}
+	return f
+}
+
+func repairFact(r *equipment.Repair) fact {
+	return fact{
+		Topic: dashboard.Repair, Site: r.Site, At: r.Opened,
+		Open: r.State == "open", Success: !r.Closed.After(r.Due), WaitFrom: r.Opened, WaitTo: r.Closed,
+	}
+}
