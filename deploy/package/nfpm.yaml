@@ -22,4 +22,5 @@ contents:
   - {src: deploy/monitoring, dst: /usr/share/xiangyi/monitoring, type: tree}
   - {src: docs, dst: /usr/share/doc/xiangyi/manual, type: tree}
   - {src: LICENSE, dst: /usr/share/doc/xiangyi/copyright}
+  - {src: THIRD-PARTY, dst: /usr/share/doc/xiangyi/THIRD-PARTY}
   - {dst: /etc/xiangyi, type: dir}
