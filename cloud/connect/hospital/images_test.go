@@ -22,6 +22,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	phonepages "xiangyi/protocol/host/phone"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
 )
@@ -234,8 +235,16 @@ func TestImagesInABrowser(t *testing.T) {
 	}))
 	v.station.Cut()
 	desk, kiosk := v.serve(care.Desk, villageDoctor), v.serve(care.Kiosk, v.resident(wang))
+	mobile := v.serveService(phonepages.Select([]care.Service{report.Service()}).Roster[0], care.Phone, v.resident(wang))
+	portal := v.serve(care.Portal, villageDoctor)
 	tab := webtest.Browser(t, 1080, 1920)
-	for i, page := range []string{kiosk + "/report/c1.I", kiosk + "/report/images/c1.I/2", desk + "/report/staff/c1.I", desk + "/report/images/c1.I/12"} {
+	for i, page := range []string{
+		kiosk + "/report/c1.I", kiosk + "/report/images/c1.I/2", desk + "/report/staff/c1.I",
+		portal + "/report/images/c1.I/12", mobile + "/report/images/c1.I/3",
+	} {
+		if strings.HasPrefix(page, mobile) {
+			tab = webtest.Window(t, tab, 360, 740)
+		}
 		for look, want := range map[string]string{"zh-CN%2Belder": twelveShown, "en": "12 of 30 shown|not for diagnosis"} {
 			webtest.Open(t, tab, page+"?lang="+look)
 			v.reads(webtest.Eval[string](t, tab, "document.body.innerText"), want)

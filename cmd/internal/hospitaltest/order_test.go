@@ -136,6 +136,9 @@ func TestOrdersGoToTheHospitalAndBack(t *testing.T) {
 		if sectioned := len(sheet.Sections) > 1 && sheet.Conclusion != ""; sectioned != (s.Category == order.Checkup) {
 			t.Errorf("%s: %+v", offering, sheet)
 		}
+		if g := sheet.Gallery; (g != nil && g.Studies[0].Accession == hospital.AccessionPrefix+string(s.Person)) != (s.Category == order.Ultrasound) {
+			t.Errorf("%s: images %+v", offering, g)
+		}
 		c.transmit(dropped.ID, false)
 		c.withdraw(dropped)
 		if c.transmit(dropped.ID, i == 1); c.get(dropped.ID).Status != order.Cancelled || h.Orders()[2*i+1].Status != "CA" {

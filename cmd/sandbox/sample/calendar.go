@@ -90,6 +90,7 @@ func (h *history) planToday() {
 		then(func() { h.refer(patients[1]) })
 		then(func() { h.laboratoryReport(patients[2]) })
 	}
+	h.at(h.end.Add(-time.Second), func() { h.imagingReport(h.residents[0]) })
 	then(h.upcomingBookings)
 	then(func() { h.complain(well[20], 0) })
 	then(func() {

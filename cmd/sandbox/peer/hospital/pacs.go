@@ -94,7 +94,9 @@ func phantom(slice int) image.Image {
 func (o *Order) accession() string {
 	switch o.Section {
 	case "RAD", "RX", "CT", "IMG", "US", "RUS":
-		return escape(AccessionPrefix + segment(o.Patient).get(3, 1))
+		ids := o.Patient[3] // the county's ID comes last
+		id, _, _ := strings.Cut(ids[strings.LastIndex(ids, "~")+1:], "^")
+		return AccessionPrefix + id
 	}
 	return ""
 }
