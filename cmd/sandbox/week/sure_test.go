@@ -4,7 +4,9 @@ import (
 	"encoding/base32"
 	"regexp"
 	"strings"
+	"time"
 
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
@@ -88,11 +90,41 @@ func (p *person) booksIn(department care.ID) {
 	p.t.Helper()
 	page := p.open("/appointment/departments/" + string(department))
 	for _, l := range page.LinksTo("/appointment/session/") {
-		if strings.Contains(l.Text, "还剩") && p.booksAt(l) != "" {
+		if !strings.Contains(l.Text, "还剩") {
+			continue
+		}
+		if booking := p.booksAt(l); booking != "" {
+			p.tried("reprints a slip", func() (*outsider.Page, error) {
+				return p.browser.Press(p.t.Context(), "/appointment/done/"+booking, "/do/appointment.reprint", nil)
+			})
 			return
 		}
 	}
 	p.t.Errorf("%s cannot book in %s: %s", p.name, department, page.Short())
+}
+
+// confirmsADose has a new patient start a medicine in the morning, and say that they took it when a dose is due.
+func (w *world) confirmsADose() {
+	w.t.Helper()
+	c := card("蒋按时", "2", "19590614", 126)
+	w.byCard(c, (*person).agree)
+	p := w.atDesk("doctor1", care.Doctor)
+	for _, l := range p.open("/identity/find?q=" + c.Number[14:]).LinksTo("/identity/person/") {
+		page := "/taking/person/" + strings.TrimPrefix(l.Href, "/identity/person/")
+		p.do(p.open(page), "taking.note", map[string]string{"name": "二甲双胍", "dose": "0.5", "often": "qid", "days": ""})
+	}
+	for range 2 { // the first visit sets the reminder, the second finds a dose due
+		w.sleep(5 * time.Hour)
+		w.byCard(c, (*person).takesMedicine)
+	}
+}
+
+// readsALeaflet has a visitor read about a medicine without signing in.
+func (w *world) readsALeaflet() {
+	w.t.Helper()
+	if page := w.person("somebody", care.Visitor, theKiosk).open("/medicine/leaflet/amlodipine-5"); !page.Says("氨氯地平") {
+		w.t.Errorf("the leaflet says: %s", page.Short())
+	}
 }
 
 // withoutCard registers somebody who has no card with them.

@@ -88,6 +88,8 @@ func liveAWeek(t *testing.T, w *world) {
 	if w.power.cuts != 3 {
 		t.Errorf("the power was cut %d times", w.power.cuts)
 	}
+	w.confirmsADose()
+	w.readsALeaflet()
 	w.reckon(from)
 	w.exchange()
 	w.level()
