@@ -100,7 +100,7 @@ func (e *episode) phone(ctx context.Context) (*outsider.Browser, error) {
 	if b := e.browsers[phone]; b != nil {
 		return b, nil
 	}
-	b, err := outsider.NewBrowser(string(e.county.Plan.Nodes[0].Phone))
+	b, err := outsider.NewBrowserBy(string(e.county.Plan.Nodes[0].Phone), newPacedTransport())
 	if err != nil {
 		return nil, err
 	}
