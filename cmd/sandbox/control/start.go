@@ -28,7 +28,7 @@ var suggestions = []struct{ login, hint string }{
 	{"pharmacist1", "审核村医刚开的处方"},
 	{"supervisor", "看全县的服务质量，答复一条投诉"},
 	{"scheduler", "安排会诊和转诊"},
-	{"finance", "看一年的收费和日结"},
+	{"finance", "处理一笔现金差异"},
 	{"operator", "看村站、节点和对接的状态"},
 	{"security", "整改一项隐患，管理账号和证书"},
 	{"auditor", "查谁看过哪些记录"},

@@ -18,11 +18,13 @@ func (h *history) pay(p *resident, what protocol.Ref, fee care.Fen) {
 }
 
 func (h *history) closeTillTonight(s *station) {
-	h.at(h.now.Add(7*time.Hour), func() {
-		ref := care.TillRef(s.name, s.doctor.ID)
-		if till := read[care.Till](h, s.site, ref.Kind, ref.ID); till.Entries > 0 {
-			counted := fmt.Sprintf("%.2f", float64(till.In-till.Out)/100)
-			h.do(s.site, s.doctor, "payment.close-till", form{"entries": till.Entries, "counted": counted})
-		}
-	})
+	h.at(h.now.Add(7*time.Hour), func() { h.closeTill(s, 0, "") })
+}
+
+func (h *history) closeTill(s *station, surplus care.Fen, note string) {
+	ref := care.TillRef(s.name, s.doctor.ID)
+	if till := read[care.Till](h, s.site, ref.Kind, ref.ID); till.Entries > 0 {
+		counted := fmt.Sprintf("%.2f", float64(till.In-till.Out+surplus)/100)
+		h.do(s.site, s.doctor, "payment.close-till", form{"entries": till.Entries, "counted": counted, "note": note})
+	}
 }
