@@ -26,7 +26,7 @@ var suggestions = []struct{ login, hint string }{
 	{"doctor1", "搜索“王样例”看一年的病历，再看逾期的随访"},
 	{"county1", "接诊问诊和续方，审签检查申请"},
 	{"pharmacist1", "审核村医刚开的处方"},
-	{"supervisor", "看全县的服务质量，答复一条投诉"},
+	{"supervisor", "看运营看板，答复一条投诉"},
 	{"scheduler", "安排会诊和转诊"},
 	{"finance", "处理一笔现金差异"},
 	{"operator", "看村站、节点和对接的状态"},

@@ -28,7 +28,11 @@ func (h *history) planYear() {
 	for i, p := range h.residents {
 		h.on(h.between(1, historyDays), func() { h.measure(p) })
 		if p.hypertension || p.diabetes {
-			h.planFollowUp(p, i >= featured && h.chance(15))
+			c := steady
+			if i >= featured && h.chance(45) {
+				c = pick(h, []course{lapsed, worsened, worsened})
+			}
+			h.planFollowUp(p, c)
 		}
 		if i < featured {
 			h.planFeatured(p, i)
@@ -70,8 +74,12 @@ func (h *history) planFeatured(p *resident, i int) {
 // planToday leaves work waiting for each role.
 func (h *history) planToday() {
 	next := h.end.Add(-todaySpan)
+	if midnight := h.daysAgo(0, 0); next.Before(midnight) { // a prescription expires with its day
+		next = midnight
+	}
+	step := h.end.Sub(next) / 30
 	then := func(run func()) {
-		next = next.Add(4 * time.Minute)
+		next = next.Add(step)
 		h.at(next, run)
 	}
 	then(func() { h.sync(h.stations...) })
@@ -96,6 +104,12 @@ func (h *history) planToday() {
 	then(func() {
 		h.do(h.county.site, staff("operator"), "safety.report", safety.Report{
 			Sort: safety.Finding, Severity: safety.Minor, Title: "竹溪村机柜门锁松动", Words: "巡检时发现，设备完好，需要更换锁芯。",
+		})
+	})
+	then(func() {
+		h.do(h.county.site, supervisor, "dashboard.assign", form{
+			"month": h.now.Format("2006-01"), "title": "竹溪村还不能申请会诊，请核对终端配置",
+			"owner": staff("operator").ID, "due": h.now.Add(14 * day).Format(time.DateOnly),
 		})
 	})
 	for i, q := range questions {

@@ -38,6 +38,7 @@ func (h *history) consultation(p *resident, q question) {
 	id, doctor, county := h.ask(p, q), staff(q.doctor), h.county.site
 	h.after(5, 70, func() {
 		h.do(county, verified(doctor), "consult.accept", form{"case": id})
+		h.readMessages(county, doctor, id)
 		h.after(2, 5, func() { h.do(county, doctor, "consult.send", form{"case": id, "text": q.answer}) })
 		h.after(10, 20, func() {
 			h.do(county, doctor, "consult.close", form{
@@ -45,9 +46,18 @@ func (h *history) consultation(p *resident, q question) {
 			})
 			h.sign(county, doctor, signed{care.KindVisitNote, id, "author"})
 			h.sync(p.home)
+			h.readMessages(p.home.site, p.Actor, id)
 			h.rate(p, id)
 		})
 	})
+}
+
+func (h *history) readMessages(at *site, who care.Actor, id care.ID) {
+	var entries []care.ID
+	for _, e := range find[consult.Entry](h, at, consult.KindEntry, "case", string(id)) {
+		entries = append(entries, e.Ref.ID)
+	}
+	h.do(at, who, "consult.read", form{"case": id, "entries": entries})
 }
 
 func (h *history) inviteSpecialist(p *resident) {

@@ -6,15 +6,34 @@ import (
 	"xiangyi/protocol/care/followup"
 )
 
-// planFollowUp registers a patient, who is then seen about quarterly. One who lapses misses the latest visit.
-func (h *history) planFollowUp(p *resident, lapses bool) {
+// course is how a patient's year of follow-up ends.
+type course int
+
+const (
+	steady   course = iota
+	lapsed          // missed the latest visit
+	worsened        // was above target at the latest visit, and is not yet rechecked
+)
+
+// planFollowUp registers a patient, who is then seen about quarterly.
+func (h *history) planFollowUp(p *resident, c course) {
 	last := h.between(1, 88)
-	if lapses {
+	switch c {
+	case lapsed:
 		last = h.between(97, 140)
+	case worsened:
+		last = h.between(1, 20)
+		high := *p
+		high.glucose += 2.2
+		if p.hypertension {
+			high.systolic = 158
+		}
+		h.on(last, func() { h.followUp(&high) })
+		last += 85
 	}
 	h.on(historyDays+2, func() {
 		in := form{"person": p.ID}
-		if p.age > 70 && h.chance(20) && lapses {
+		if p.age > 70 && c != steady && h.chance(40) {
 			in["risks"] = []string{"stroke"}
 		}
 		for i, condition := range []string{followup.Hypertension, followup.Diabetes} {
@@ -24,27 +43,29 @@ func (h *history) planFollowUp(p *resident, lapses bool) {
 		}
 	})
 	for ago := last; ago <= historyDays; ago += h.between(82, 89) {
-		h.on(ago, func() { h.followUp(p, false) })
+		h.on(ago, func() {
+			if h.followUp(p) {
+				better := *p
+				better.systolic, better.glucose = 122, 6.1
+				h.at(h.now.Add(13*day), func() { h.followUp(&better) })
+			}
+		})
 	}
-	if lapses && h.chance(30) {
+	if c == lapsed && h.chance(40) {
 		h.on(2, func() { h.do(p.home.site, p.home.doctor, "followup.contact", form{"person": p.ID, "result": "agreed"}) })
 	}
 }
 
-// followUp records a visit. Values above target are checked again within two weeks, and have then come down.
-func (h *history) followUp(p *resident, recheck bool) {
-	state := *p
-	if recheck {
-		state.systolic, state.glucose = 122, 6.1
-	}
-	in := h.vitals(&state)
+// followUp records a visit, and reports whether a value is above target.
+func (h *history) followUp(p *resident) bool {
+	in := h.vitals(p)
 	in["date"], in["mode"] = h.today(), pick(h, []string{"clinic", "clinic", "home"})
 	in["height"], in["weight"] = h.around(p.height, 0, 0), h.around(p.weight, 1.5, 1)
 	in["symptoms"], in["adherence"], in["sideEffect"], in["complication"] = []string{"none"}, "regular", "no", "no"
 	in["mood"], in["compliance"] = "good", "good"
 	in["habits"] = form{"cigarettes": 0, "alcohol": 0, "exercise": h.around(4, 3, 0), "minutes": 30, "salt": "medium"}
 	if p.diabetes {
-		in["glucose"], in["hypoglycaemia"] = h.around(state.glucose, 0.7, 1), "none"
+		in["glucose"], in["hypoglycaemia"] = h.around(p.glucose, 0.7, 1), "none"
 	}
 	if h.chance(40) {
 		in["examined"] = h.today()
@@ -58,7 +79,5 @@ func (h *history) followUp(p *resident, recheck bool) {
 	id := h.do(p.home.site, p.home.doctor, "followup.visit", in)
 	visit := read[followup.Visit](h, p.home.site, followup.KindVisit, id)
 	aboveTarget := func(o followup.Outcome) bool { return o.Control == followup.Uncontrolled }
-	if !recheck && slices.ContainsFunc(visit.Outcomes, aboveTarget) {
-		h.at(h.now.Add(13*day), func() { h.followUp(p, true) })
-	}
+	return slices.ContainsFunc(visit.Outcomes, aboveTarget)
 }

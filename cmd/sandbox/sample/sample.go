@@ -6,6 +6,7 @@
 package sample
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -83,6 +84,9 @@ func play(ctx context.Context, c *county.County, now time.Time) (*history, error
 		e := h.events[0]
 		h.events, h.now = h.events[1:], e.at
 		e.run()
+		for _, s := range h.stations { // at once, or the dashboard would count late uploads
+			h.err = cmp.Or(s.upload(ctx, h.county), h.err)
+		}
 		if _, refused := protocol.AsRefusal(h.err); refused {
 			h.skipped, h.err = append(h.skipped, fmt.Errorf("%s: %w", h.today(), h.err)), nil
 		} else if h.err != nil {

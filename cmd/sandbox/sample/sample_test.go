@@ -55,17 +55,25 @@ func TestSampleCountyInAFreshBrowser(t *testing.T) {
 	defer page.Close()
 
 	tab := webtest.Browser(t, 1366, 768)
+	await := func(condition string) {
+		t.Helper()
+		for until := time.Now().Add(time.Minute); time.Now().Before(until); time.Sleep(20 * time.Millisecond) {
+			// It fails while the browser navigates.
+			if ok, _ := chromedp.Run(tab, chromedp.Evaluate[bool](`document.readyState === 'complete' && `+condition)); ok {
+				return
+			}
+		}
+		t.Fatalf("not %s: %s", condition, webtest.Eval[string](t, tab, `document.body.innerText`))
+	}
 	follow := func(href string) {
 		t.Helper()
-		link := fmt.Sprintf(`main a[href*=%q]`, href)
-		wait, cancel := context.WithTimeout(tab, time.Minute)
-		defer cancel()
-		check(t, chromedp.Run(wait, chromedp.WaitReady(link, chromedp.ByQuery)))
-		webtest.Open(t, tab, webtest.Eval[string](t, tab, fmt.Sprintf(`document.querySelector(%q).href`, link)))
+		link := fmt.Sprintf(`document.querySelector('main a[href*=%q]')`, href)
+		await("!!" + link)
+		webtest.Open(t, tab, webtest.Eval[string](t, tab, link+".href"))
 	}
-	for _, step := range []struct{ login, links, secret string }{
-		{"county1", "/consult/workbench /consult/case/", county.PIN},
-		{"pharmacist1", "/prescription/queue /prescription/sheet/ /signature/of/", county.SigningPassword},
+	for _, step := range []struct{ login, links, secret, result string }{
+		{"county1", "/consult/workbench /consult/case/", county.PIN, "接诊"},
+		{"pharmacist1", "/prescription/queue /prescription/sheet/ /signature/of/", county.SigningPassword, "晏药师"},
 	} {
 		webtest.Open(t, tab, "http://"+string(c.Plan.Control))
 		webtest.Clean(t, tab)
@@ -73,12 +81,9 @@ func TestSampleCountyInAFreshBrowser(t *testing.T) {
 		for href := range strings.FieldsSeq(step.links) {
 			follow(href)
 		}
-		const field = `main input[type=password]`
-		submit := fmt.Sprintf(`{const f = document.querySelector(%q); f.value = %q; f.form.requestSubmit()}`, field, step.secret)
-		_, err := chromedp.RunResponse(tab, chromedp.Evaluate(submit, nil))
-		check(t, err)
-		if webtest.Eval[bool](t, tab, `!!document.querySelector('.errors, `+field+`')`) {
-			t.Errorf("%s is refused: %s", step.login, webtest.Eval[string](t, tab, `document.body.innerText`))
-		}
+		const field = `document.querySelector('main input[type=password]')`
+		await("!!" + field)
+		webtest.Eval[bool](t, tab, fmt.Sprintf(`{const f = %s; f.value = %q; f.form.requestSubmit(); true}`, field, step.secret))
+		await(fmt.Sprintf(`!%s && document.querySelector('main').innerText.includes(%q)`, field, step.result))
 	}
 }

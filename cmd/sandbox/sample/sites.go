@@ -178,18 +178,22 @@ func (h *history) sync(stations ...*station) {
 	}
 }
 
-func (s *station) exchange(ctx context.Context, c *countySite) (more bool, err error) {
+func (s *station) upload(ctx context.Context, c *countySite) error {
 	var frames []replication.Departure
 	if err := s.up.Fill(func(d replication.Departure) { frames = append(frames, d) }); err != nil {
-		return false, err
+		return err
 	}
 	for _, d := range frames {
 		receipt, err := c.replica.Submit(ctx, d.Frame)
 		if err := errors.Join(err, s.up.Land(d, receipt, err)); err != nil {
-			return false, err
+			return err
 		}
 	}
-	if err := c.react(ctx); err != nil {
+	return c.react(ctx)
+}
+
+func (s *station) exchange(ctx context.Context, c *countySite) (more bool, err error) {
+	if err := s.upload(ctx, c); err != nil {
 		return false, err
 	}
 	if more, err = s.down.Step(ctx); err != nil {
