@@ -13,7 +13,6 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
-	"net"
 	"net/http"
 	"net/url"
 	"strings"
@@ -34,7 +33,6 @@ type Page struct {
 	words  *screen.Words
 	log    *slog.Logger
 	http   *http.Server
-	l      net.Listener
 	stop   chan struct{}
 	done   chan struct{}
 }
@@ -56,13 +54,10 @@ func Open(c *county.County, log *slog.Logger) (*Page, error) {
 	if p.set, err = screen.Load(p.words, files); err != nil {
 		return nil, fmt.Errorf("open control page: %w", err)
 	}
-	if p.l, err = net.Listen("tcp", string(c.Plan.Control)); err != nil {
-		return nil, fmt.Errorf("open control page: %w", err)
-	}
 	p.http = &http.Server{Handler: p.handler(), ReadHeaderTimeout: 5 * time.Second}
 	go func() {
 		defer close(p.done)
-		_ = p.http.Serve(p.l)
+		_ = p.http.Serve(c.ControlListener())
 	}()
 	return p, nil
 }

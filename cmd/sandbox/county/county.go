@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -31,6 +32,7 @@ type County struct {
 	Dir  string
 
 	lock      *os.File
+	control   net.Listener
 	spawn     *spawner
 	processes []*Process
 	once      sync.Once
@@ -54,6 +56,7 @@ func Open(o Options) (_ *County, err error) {
 	}
 	defer func() {
 		if err != nil {
+			c.releaseControl()
 			_ = c.lock.Close()
 		}
 	}()
@@ -96,7 +99,10 @@ func (c *County) prepare(keep bool, as *Among) error {
 	}
 	if keep && there {
 		c.Plan = old
-		return c.Plan.checkFree()
+		if err := c.Plan.checkFree(); err != nil {
+			return err
+		}
+		return c.holdControl(old.Control)
 	}
 	if err := wipe(c.Dir); err != nil {
 		return err
@@ -108,13 +114,12 @@ func (c *County) prepare(keep bool, as *Among) error {
 		drawn = errors.Join(drawn, err)
 		return s
 	}
-	control := p.prefer(ControlPort)
+	control := []Address{loopback(ControlPort), p.free()}
 	if as != nil && as.Small {
-		control = p.free() // the large one's is the one that people remember
+		control = control[1:] // the large one's is the one that people remember
 	}
 	c.Plan = newPlan(p.free, secret, as)
-	c.Plan.Control = control
-	if err := errors.Join(p.err, drawn); err != nil {
+	if err := errors.Join(p.err, drawn, c.holdControl(control...)); err != nil {
 		return fmt.Errorf("plan county: %w", err)
 	}
 	for _, sub := range []string{"logs", "printed", "sms"} {
@@ -305,6 +310,7 @@ func (c *County) Close() error {
 		}
 		wg.Wait()
 		c.spawn.close()
+		c.releaseControl()
 		c.err = errors.Join(errors.Join(errs...), c.lock.Close())
 	})
 	return c.err

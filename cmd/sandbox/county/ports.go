@@ -45,14 +45,25 @@ func (p *ports) free() Address {
 	return ""
 }
 
-// prefer gives one certain port if it is free, since people remember it, else any.
-func (p *ports) prefer(port int) Address {
-	if quiet(port) {
-		p.tried[port] = true
-		return loopback(port)
+// holdControl binds the first free address for the control page. Otherwise a second sandbox would choose the same one
+// while this one starts.
+func (c *County) holdControl(choices ...Address) (err error) {
+	for _, c.Plan.Control = range choices {
+		if c.control, err = net.Listen("tcp", string(c.Plan.Control)); err == nil {
+			break
+		}
 	}
-	return p.free()
+	return err
 }
+
+func (c *County) releaseControl() {
+	if c.control != nil {
+		_ = c.control.Close() // the page may have closed it
+	}
+}
+
+// ControlListener is bound to Plan.Control from Open until Close.
+func (c *County) ControlListener() net.Listener { return c.control }
 
 func loopback(port int) Address {
 	return Address(net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))

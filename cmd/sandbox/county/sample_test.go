@@ -65,3 +65,18 @@ func TestOnlyACompletelyPopulatedCountyIsKept(t *testing.T) {
 		}
 	}
 }
+
+func TestTwoStartingCountiesGetDifferentControlPorts(t *testing.T) {
+	var first Address
+	for range 2 {
+		c, err := Open(Options{Dir: t.TempDir()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = c.Close() })
+		if c.Plan.Control == first || c.ControlListener().Addr().String() != string(c.Plan.Control) {
+			t.Errorf("control page at %s, the other at %s", c.Plan.Control, first)
+		}
+		first = c.Plan.Control
+	}
+}
