@@ -45,7 +45,7 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 	}
 	if (w.Sent || doubt) && !w.spared {
 		// It went out before, or may have, and nobody heard the answer: ask before repeating.
-		a, known, err := letter.Ask(ctx)
+		a, known, err := l.ask(ctx, w, letter)
 		if errors.Is(err, ErrCannotAsk) {
 			l.Log.Warn("delivery is in doubt", "to", l.Connector.Name(), "rev", w.Rev.String())
 			return true, l.mark(ctx, w, delivery.Mark{State: care.DeliveryInDoubt, Reason: doubtWords})
@@ -63,7 +63,7 @@ func (l *Loop) attend(ctx context.Context, w *work) (done bool, err error) {
 			return false, err
 		}
 	}
-	a, err := letter.Send(ctx)
+	a, err := l.send(ctx, w, letter)
 	w.spared = errors.Is(err, ErrLater) || errors.Is(err, ErrAway)
 	if err != nil {
 		return l.giveUp(ctx, w, err)

@@ -8,7 +8,7 @@
 // What may go wrong at which moment, and what follows:
 //
 //	its contract or assessment ended    the same as the next; the pages say why, and it goes on with the renewal
-//	the far side cannot be reached      nothing is written; all items wait, longer each time
+//	the far side cannot be reached      all items wait, longer each time; the console shows the backlog
 //	after "sent", before sending        the next leader asks; never heard of, so it is sent
 //	the answer is lost                  asked; if it acted, its answer is taken and nothing is sent
 //	it answers "not now"                this patient's items wait, in order; the others go on

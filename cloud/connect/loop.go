@@ -50,6 +50,9 @@ type work struct {
 	asked  bool
 	spared bool // it was marked as sent, and the far side said that it did nothing
 	unfit  int  // how often no letter could be made of it
+
+	since   time.Time // of that Change
+	problem error     // of the last attempt
 }
 
 // pause is when to try again.
@@ -62,6 +65,7 @@ const (
 	// mostWaiting bounds the items under way; the feed waits beyond it.
 	mostWaiting = 1000
 	batch       = 256
+	reportEvery = 100 * time.Millisecond
 	// minRead lets new items in even while slow ones are always overdue.
 	minRead = 20 * time.Millisecond
 	// ledgerSaves is in cursors of the ledger, which counts each raft entry as
@@ -103,7 +107,12 @@ func (l *Loop) Run(ctx context.Context) error {
 func (l *Loop) round(ctx context.Context) (due time.Time, err error) {
 	kept := l.waiting[:0]
 	behind := map[protocol.Ref]bool{}
-	for _, w := range l.waiting {
+	var reported time.Time
+	for i, w := range l.waiting {
+		if time.Since(reported) > reportEvery { // a round with a slow system is long
+			reported = time.Now()
+			l.report(ctx, kept, l.waiting[i:])
+		}
 		if !behind[l.queue(w)] {
 			done, err := l.try(ctx, w)
 			if err != nil {
@@ -121,6 +130,7 @@ func (l *Loop) round(ctx context.Context) (due time.Time, err error) {
 	}
 	clear(l.waiting[len(kept):])
 	l.waiting = kept
+	l.report(ctx, kept)
 	return due, nil
 }
 
@@ -140,6 +150,7 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 	}
 	w.reached = false
 	done, err = l.attend(ctx, w)
+	w.problem = err
 	switch {
 	case err == nil:
 		return done, nil
@@ -196,11 +207,15 @@ func (l *Loop) take(it *protocol.Item) {
 	}
 	for _, n := range l.Connector.Wants(c) {
 		w := &c.Writes[n]
-		l.waiting = append(l.waiting, &work{by: c.Position, Item: Item{Cursor: it.Cursor, Rev: c.Rev(n), Ref: w.Ref, Subject: w.Subject}})
+		l.enqueue(c, Item{Cursor: it.Cursor, Rev: c.Rev(n), Ref: w.Ref, Subject: w.Subject})
 	}
-	if c.Action == delivery.Retry {
+	if c.Action == delivery.Retry || c.Action == delivery.RetryAll {
 		l.again(it)
 	}
+}
+
+func (l *Loop) enqueue(c *protocol.Change, it Item) {
+	l.waiting = append(l.waiting, &work{Item: it, by: c.Position, since: c.HLC.Time()})
 }
 
 // again takes up what a person let be tried once more.
@@ -212,7 +227,7 @@ func (l *Loop) again(it *protocol.Item) {
 			continue
 		}
 		if rev, err := protocol.ParseRev(d.Source); err == nil {
-			l.waiting = append(l.waiting, &work{by: it.Change.Position, Item: Item{Cursor: it.Cursor, Rev: rev, Ref: d.About, Subject: w.Subject}})
+			l.enqueue(&it.Change, Item{Cursor: it.Cursor, Rev: rev, Ref: d.About, Subject: w.Subject})
 		}
 	}
 }

@@ -193,5 +193,8 @@ func (s *Server) audit(ctx context.Context, c *client, what, key string, t tally
 		access.Person = ""
 	}
 	answer, err := s.do(ctx, c.actor(), subscribers.Disclose, key, access)
+	if err == nil && !answer.Repeat {
+		logRequest(ctx, c, what)
+	}
 	return answer.Repeat, err
 }

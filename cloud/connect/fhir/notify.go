@@ -15,6 +15,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/cloud/connect/internal/httpcall"
+	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/subscribers"
@@ -50,15 +51,21 @@ func (s *Server) Notify(ctx context.Context) {
 		if err != nil {
 			continue
 		}
-		known := senders
-		senders = map[care.ID]*sender{}
+		active := map[care.ID]bool{}
 		for _, sub := range all {
-			sd := cmp.Or(known[sub.ID], &sender{})
-			if senders[sub.ID] = sd; sub.Status(s.config.Now()) != "off" && sd.TryLock() {
+			sd := cmp.Or(senders[sub.ID], &sender{})
+			senders[sub.ID], active[sub.ID] = sd, sub.Status(s.config.Now()) != "off"
+			if active[sub.ID] && sd.TryLock() {
 				work.Go(func() {
 					defer sd.Unlock()
 					s.attempt(ctx, sd, sub, head)
 				})
+			}
+		}
+		for id, sd := range senders {
+			if !active[id] && sd.TryLock() { // its last attempt has ended
+				delete(senders, id)
+				traffic.Forget(ctx, queueID(id))
 			}
 		}
 	}
@@ -73,6 +80,7 @@ func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscr
 		before := sub
 		var err error
 		more, err = s.deliver(ctx, &sub, head)
+		s.reportBacklog(ctx, &sub, head, err)
 		if sub.Error, sd.serial = "", sub.Serial; err == nil {
 			sd.backoff = 0
 		} else {
@@ -90,19 +98,28 @@ func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscr
 	}
 }
 
-// deliver sends a batch in ledger order and advances sub.Position past what the endpoint accepted.
-func (s *Server) deliver(ctx context.Context, sub *subscribers.Subscription, head index.Head) (more bool, err error) {
+// undelivered is the query for what a subscription has yet to receive.
+func (s *Server) undelivered(ctx context.Context, sub *subscribers.Subscription, head index.Head) (*client, *query, error) {
 	c, err := s.loadClient(ctx, sub.Client)
 	if err != nil {
-		return false, err
+		return nil, nil, err
 	}
 	c.scopes = []string{"system/*.rs"}
 	q, err := s.subscriptionQuery(c, sub)
+	if err == nil {
+		q.AsOf = head.Cursor
+	}
+	return c, q, err
+}
+
+// deliver sends a batch in ledger order and advances sub.Position past what the endpoint accepted.
+func (s *Server) deliver(ctx context.Context, sub *subscribers.Subscription, head index.Head) (more bool, err error) {
+	c, q, err := s.undelivered(ctx, sub, head)
 	if err != nil {
 		return false, err
 	}
 	limit := notifyBatch
-	if q.AsOf = head.Cursor; sub.Error != "" {
+	if sub.Error != "" {
 		limit = 1
 	}
 	found, more, err := s.find(ctx, c, q, limit)
@@ -119,7 +136,7 @@ func (s *Server) deliver(ctx context.Context, sub *subscribers.Subscription, hea
 	}
 	rendered := time.Now()
 	for i := range found {
-		if err := s.send(ctx, sub, &found[i]); err != nil {
+		if err := s.sendLogged(ctx, sub, &found[i]); err != nil {
 			return false, err
 		}
 		if sub.Position = eventID(&found[i]); time.Since(rendered) > time.Second {

@@ -2,10 +2,13 @@ package hospital
 
 import (
 	"bufio"
+	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"os"
@@ -13,6 +16,7 @@ import (
 
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/hospital/profile"
+	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -20,11 +24,12 @@ import (
 // After any doubt it is closed: an answer that comes late must not be taken
 // for another message's.
 type caller struct {
-	addr    string
-	tls     *tls.Config
-	timeout time.Duration
-	conn    net.Conn
-	in      *bufio.Scanner
+	addr     string
+	tls      *tls.Config
+	timeout  time.Duration
+	conn     net.Conn
+	in       *bufio.Scanner
+	response []byte // the last frame read, for the message log
 
 	transport Transport // replaces the connection
 	profiles  *profile.Set
@@ -108,7 +113,9 @@ func (c *caller) callMLLP(ctx context.Context, m *hl7.Message) (*hl7.Message, er
 			return nil, fmt.Errorf("%w: %w", connect.ErrAway, err)
 		}
 	}
+	c.response = nil
 	answer, err := c.exchange(ctx, b, m.ControlID())
+	traffic.Capture(ctx, traffic.Wire{Type: outcome(m, nil).Type, ControlID: m.ControlID(), Request: b, Response: c.response})
 	if err != nil {
 		c.close()
 		return nil, fmt.Errorf("%w: %w", connect.ErrLost, err)
@@ -140,8 +147,9 @@ func (c *caller) exchange(ctx context.Context, b []byte, id string) (*hl7.Messag
 
 func (c *caller) answerTo(id string) (*hl7.Message, error) {
 	if !c.in.Scan() {
-		return nil, errors.Join(errors.New("connection ended before the answer"), c.in.Err())
+		return nil, fmt.Errorf("connection ended before the answer: %w", cmp.Or(c.in.Err(), io.EOF))
 	}
+	c.response = bytes.Clone(c.in.Bytes())
 	answer, err := c.profiles.Sender(c.in.Bytes()).Decode(c.in.Bytes())
 	if err != nil {
 		return nil, err

@@ -202,7 +202,10 @@ func (in *Inbox) do(ctx context.Context, d deed, key string) error {
 	}
 	ctx, done := context.WithTimeout(ctx, patience)
 	defer done()
-	_, err = in.Engine.Do(ctx, care.Request{Actor: machine, Name: d.name, Input: input, Key: key})
+	answer, err := in.Engine.Do(ctx, care.Request{Actor: machine, Name: d.name, Input: input, Key: key})
+	if held, ok := ctx.Value(heldKey{}).(*[]care.ID); ok && d.name == report.NoteRefusal && answer.About.ID != "" {
+		*held = append(*held, answer.About.ID)
+	}
 	refusal, refused := protocol.AsRefusal(err)
 	switch {
 	case refused && refusal.Code == d.fine:

@@ -100,7 +100,10 @@ func (in *Inbox) Run(ctx context.Context) error {
 		case err != nil: // too many open files: it passes
 			in.Log.Warn("hospital's call was not taken", "err", err)
 			protocol.Pause(ctx, 100*time.Millisecond)
-		case !in.knows(ctx, conn) || !in.admit(conn):
+		case !in.knows(ctx, conn):
+			noteUnread(ctx, "来源地址不在允许的范围内", conn.RemoteAddr().String())
+			_ = conn.Close()
+		case !in.admit(conn):
 			_ = conn.Close()
 		default:
 			in.work.Go(func() { in.serve(ctx, conn) })
@@ -136,6 +139,7 @@ func (in *Inbox) certified(ctx context.Context, conn net.Conn) bool {
 	err := line.HandshakeContext(ctx)
 	if err != nil && !errors.Is(err, io.EOF) { // which only looked whether somebody answers
 		in.Log.Warn("a call from the hospital's machine is not let in: it speaks no TLS 1.3, or its certificate does not count", "from", callers.Of(conn.RemoteAddr()), "err", err)
+		noteUnread(ctx, "TLS 握手失败，请核对双方的证书", err.Error())
 	}
 	return err == nil
 }
@@ -166,6 +170,18 @@ func (in *Inbox) serve(ctx context.Context, conn net.Conn) {
 	var bad *hl7.Error
 	if errors.As(frames.Err(), &bad) && bad.Kind == hl7.TooLarge {
 		in.say(conn, in.unreadable(ctx, oversized, bad))
+		drain(conn)
+	}
+}
+
+// drain lets a sender finish writing. Closing at once would reset the connection before it reads the refusal, and it
+// would retry for ever, with its later messages waiting behind.
+func drain(conn net.Conn) {
+	if half, ok := conn.(interface{ CloseWrite() error }); ok {
+		_ = half.CloseWrite()
+	}
+	if conn.SetReadDeadline(time.Now().Add(time.Minute)) == nil {
+		_, _ = io.Copy(io.Discard, conn)
 	}
 }
 

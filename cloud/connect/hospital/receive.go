@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -17,7 +18,13 @@ type Received struct {
 	Profile   string
 	Code      hl7.AckCode // AA, AE or AR, whatever the acknowledgement mode
 	Problem   hl7.Problem // of AE and AR
+
+	read *hl7.Message // in the default dialect; nil if unreadable or ignored
+	held []care.ID    // the worklist entries that its refusal opened
 }
+
+// heldKey is the context key of the *[]care.ID that collects Received.held.
+type heldKey struct{}
 
 // Journal keeps incoming messages. Record runs before the answer; if it fails, the sender is told to try again.
 type Journal interface {
@@ -41,6 +48,9 @@ var tryLater = hl7.Problem{Code: hl7.ApplicationInternal, Text: "县里暂时不
 
 // receive translates and commits one message. It also returns the message to which the answer is addressed.
 func (in *Inbox) receive(ctx context.Context, raw []byte, attempt string) (*hl7.Message, Received) {
+	var read *hl7.Message
+	var held []care.ID
+	ctx = context.WithValue(ctx, heldKey{}, &held)
 	p := current(in.Profiles, in.Log).Sender(raw)
 	m, err := p.Decode(raw)
 	switch {
@@ -51,11 +61,12 @@ func (in *Inbox) receive(ctx context.Context, raw []byte, attempt string) (*hl7.
 		if p != nil || attempt != "" { // under another mapping it is another message
 			key = append(key, []byte(p.Digest()), []byte(attempt))
 		}
-		err = in.act(ctx, p.Read(m), p, keyOf("", key...))
+		read = p.Read(m)
+		err = in.act(ctx, read, p, keyOf("", key...))
 	}
 	p.SetAckMode(m)
 	r := outcome(m, err)
-	r.Raw, r.Profile = raw, p.Title()
+	r.Raw, r.Profile, r.read, r.held = raw, p.Title(), read, held
 	log := in.Log.Info
 	if err != nil {
 		log = in.Log.Warn

@@ -67,6 +67,7 @@ func (in *Inbox) noteUnreadable(ctx context.Context, raw []byte, why error) erro
 
 // unreadable answers a frame that is too large to be read.
 func (in *Inbox) unreadable(ctx context.Context, raw []byte, why error) *hl7.Message {
+	noteUnread(ctx, decodeFault(why).Text, "")
 	var f *fault
 	if err := in.noteUnreadable(ctx, raw, why); !errors.As(err, &f) {
 		return hl7.Refuse(raw, err, in.controlID(), in.Now())

@@ -52,7 +52,8 @@ func reply(m *hl7.Message) (connect.Answer, error) {
 	case hl7.Failed, hl7.CommitFailed:
 		return refused(m), nil
 	case hl7.Rejected, hl7.CommitRejected:
-		return connect.Answer{}, fmt.Errorf("%w: hospital answers %s", connect.ErrLater, code)
+		later := fmt.Errorf("%w: hospital answers %s", connect.ErrLater, code)
+		return connect.Answer{}, &connect.Failure{Err: later, Reason: refused(m).Refusal}
 	default:
 		return connect.Answer{}, fmt.Errorf("%w: hospital answers %q", connect.ErrLost, code)
 	}

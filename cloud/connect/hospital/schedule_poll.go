@@ -26,12 +26,14 @@ func PollSchedule(ctx context.Context, c Config) {
 	h := New(c)
 	for ctx.Err() == nil {
 		minutes := 1
+		var err error
 		if p := h.line.receiver(profile.Bookings); p != nil && p.PollMinutes > 0 {
 			minutes = p.PollMinutes
-			if err := h.poll(ctx); err != nil && ctx.Err() == nil {
+			if err = h.poll(ctx); err != nil && ctx.Err() == nil {
 				h.Log.Warn("hospital's schedule is not up to date", "err", err)
 			}
 		}
+		reportJob(ctx, "schedule", "查询医院排班失败，号源可能不是最新的", err)
 		protocol.Pause(ctx, time.Duration(minutes)*time.Minute)
 	}
 }

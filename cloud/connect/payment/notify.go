@@ -65,8 +65,9 @@ func (c *channel) notified(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), notifyTimeout)
 	defer cancel()
 	event, err := c.provider.Notification(r)
+	verified := err == nil
 	switch {
-	case err != nil:
+	case !verified:
 		c.audit(ctx, &c.rejected, service.Rejection{})
 	case c.isRepeat(ctx, event):
 		c.audit(ctx, &c.repeated, service.Rejection{Repeated: true})
@@ -77,6 +78,7 @@ func (c *channel) notified(w http.ResponseWriter, r *http.Request) {
 	case event.Card != nil && event.Card.Token != "":
 		err = report(ctx, c, service.ActMandate, c.cardResult(*event.Card))
 	}
+	c.logNotification(ctx, event, verified, err)
 	c.provider.Acknowledge(w, err)
 }
 

@@ -28,6 +28,7 @@ type job struct {
 	ref         protocol.Ref
 	rev         protocol.Rev
 	since, next time.Time
+	problem     error // of the last attempt
 }
 
 // poll advances every record that is due. New revisions go first; the others wait a tenth of their age between calls.
@@ -35,6 +36,7 @@ func (c *channel) poll(ctx context.Context) error {
 	var first error
 	for began := c.Now(); ctx.Err() == nil; {
 		due, err := c.due(ctx, began)
+		c.reportBacklog(ctx)
 		if err != nil || len(due) == 0 {
 			return cmp.Or(err, first)
 		}
@@ -45,7 +47,7 @@ func (c *channel) poll(ctx context.Context) error {
 			slots <- struct{}{}
 			calls.Go(func() {
 				defer func() { <-slots }()
-				errs[i] = c.advance(ctx, j.ref)
+				errs[i] = c.attempt(ctx, j)
 				j.next = c.Now().Add(min(max(c.Now().Sub(j.since)/10, minInterval), maxInterval))
 			})
 		}

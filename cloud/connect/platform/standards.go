@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/internal/soapcall"
+	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/hip"
 	"xiangyi/protocol/codec/rhin"
@@ -113,7 +114,8 @@ func date(t time.Time) string {
 func (s wst790) post(ctx context.Context, id string, r hip.Request) (connect.Answer, error) {
 	binding, service := &s.p.Mapping.SOAP, s.p.Mapping.Services[r.Action]
 	action := cmp.Or(binding.Actions[r.Action], r.Action)
-	response, a, err := s.p.client.Post(ctx, cmp.Or(service.URL, s.p.URL), action, binding.Version.Wrap(r.Body))
+	wire := traffic.Wire{Type: r.Action, ControlID: id, Request: binding.Version.Wrap(r.Body)}
+	response, a, err := s.p.client.Post(ctx, cmp.Or(service.URL, s.p.URL), action, wire)
 	if response == nil {
 		return a, err
 	}

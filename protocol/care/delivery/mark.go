@@ -40,7 +40,7 @@ func (in Mark) Check() error {
 	rev, err := protocol.ParseRev(in.Source)
 	if err != nil || in.To == "" || !care.DeliveryRef(in.To, rev).ID.Valid() ||
 		!in.About.Kind.Valid() || !in.About.ID.Valid() || !slices.Contains(states, in.State) {
-		return protocol.Refuse("bad-mark", "回执的内容不完整")
+		return incomplete()
 	}
 	return nil
 }
@@ -109,8 +109,12 @@ func retry() care.Action {
 		if rec.State != care.DeliveryParked && rec.State != care.DeliveryInDoubt {
 			return protocol.Refuse("not-parked", "这一条已经在办理，不用再送").Offer("/delivery")
 		}
-		rec.State, rec.Reason, rec.At = care.DeliveryPending, "", d.Now()
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &rec)
-		return err
+		return requeue(d, ref, rec)
 	})
+}
+
+func requeue(d *care.Deed, ref protocol.Ref, rec care.Delivery) error {
+	rec.State, rec.Reason, rec.At = care.DeliveryPending, "", d.Now()
+	_, err := care.Write(d, protocol.Draft{Ref: ref}, &rec)
+	return err
 }

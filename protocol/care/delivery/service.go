@@ -12,14 +12,14 @@ var screens embed.FS
 
 // Service is the delivery ledger.
 func Service() care.Service {
-	return care.Service{
+	return withConsole(care.Service{
 		Name: "delivery", Title: "接口消息", Screens: screens,
 		Kinds:   []care.Kind{{Record: Joined{}, KindSpec: protocol.KindSpec{Kind: KindJoined, Class: protocol.ClassInternal, Retention: protocol.RetainOperational}}},
 		Actions: []care.Action{mark(), retry(), join()},
 		Views:   []care.View{undelivered()},
 		Shares:  shares, Partners: partners, Waits: waits, Moves: []protocol.Kind{care.KindDelivery},
 		Pages: []care.Page{{Path: "/delivery", Channels: "portal", View: "delivery.open", Template: "delivery/open",
-			Title: "未送达消息", Live: []protocol.Kind{care.KindDelivery, care.KindUse},
+			Title: "未送达消息", Live: []protocol.Kind{care.KindDelivery, care.KindUse, KindQueue},
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "接口消息", Order: 85}}},
-	}
+	})
 }

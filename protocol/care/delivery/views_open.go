@@ -13,6 +13,7 @@ import (
 type OpenPage struct {
 	Stopped []Stopped
 	Table   screen.Table
+	Failing []Status // systems whose backlog may have no receipts yet
 }
 
 // Stopped is a far side that is told nothing now, and why: what is for it waits.
@@ -84,12 +85,18 @@ func undelivered() care.View {
 		if err != nil {
 			return OpenPage{}, err
 		}
-		page := OpenPage{stopped, screen.Table{
+		page := OpenPage{Stopped: stopped, Table: screen.Table{
 			Caption: "未送达消息",
 			Empty:   &screen.Empty{Icon: "check-check", Title: "都送到了", Text: "对方没有接受或没有回音的会出现在这里"},
 			Columns: []screen.Column{{Label: "时间"}, {Label: "接收系统"}, {Label: "事项"}, {Label: "传送状态"}, {Label: "原因"},
 				{Label: "次数", Numeric: true}, {Label: "重发", Hidden: true}},
 		}}
+		if page.Failing, err = statuses(l); err != nil {
+			return OpenPage{}, err
+		}
+		page.Failing = slices.DeleteFunc(page.Failing, func(s Status) bool {
+			return s.Problems == nil || slices.ContainsFunc(stopped, func(x Stopped) bool { return x.To == s.Title })
+		})
 		all, err := systems(l)
 		if err != nil {
 			return OpenPage{}, err

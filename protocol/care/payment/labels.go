@@ -19,6 +19,9 @@ var methodNames = map[care.PayMethod]string{
 	care.PayCredit:    "信用就医",
 }
 
+// MethodLabel is what staff call a payment method.
+func MethodLabel(m care.PayMethod) string { return methodNames[m] }
+
 var orderMarks = map[care.OrderState]*screen.Mark{
 	care.OrderUnpaid:       {Kind: screen.Info, Text: "待缴费"},
 	care.OrderPartPaid:     {Kind: screen.Warn, Text: "还没缴清"},

@@ -19,6 +19,7 @@ func Service() care.Service {
 		Actions: []care.Action{
 			receive(), attach(), giveBack(), handle(), open(), ask(), save(), printed(), storeChunk(), noteRefusal(), recheck(),
 			storeImages(), refetchImages(),
+			closeRefusal(),
 		},
 		Views: []care.View{
 			mine(), filters(), read(), course(), again(), progress(), paper(), verify(),

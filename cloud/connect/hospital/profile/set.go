@@ -22,6 +22,7 @@ type Set struct {
 
 	mu       sync.Mutex
 	version  string // of the file when it was last read
+	problem  error  // of that version
 	profiles []*Profile
 }
 
@@ -36,8 +37,15 @@ func Load(path string) (*Set, error) {
 	return s, s.Reload()
 }
 
+// Problem says why the file is not in use as it was last read.
+func (s *Set) Problem() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.problem
+}
+
 // Reload reads the file again if it has changed. An invalid file is reported once, and the previous profiles stay.
-func (s *Set) Reload() error {
+func (s *Set) Reload() (err error) {
 	if s == nil || s.path == "" {
 		return nil
 	}
@@ -51,6 +59,7 @@ func (s *Set) Reload() error {
 	if version == s.version {
 		return nil
 	}
+	defer func() { s.problem = err }()
 	if s.version = version; err != nil {
 		return err
 	}

@@ -10,6 +10,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"xiangyi/cloud/connect/traffic"
 )
 
 // MaxResponse is the size limit of a response, in bytes.
@@ -27,6 +29,7 @@ func Client() *http.Client {
 type boundedTransport struct{}
 
 func (boundedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	traffic.Capture(r.Context(), traffic.Wire{Type: "HTTP " + r.Method})
 	resp, err := http.DefaultTransport.RoundTrip(r)
 	if err == nil {
 		resp.Body = http.MaxBytesReader(nil, resp.Body, MaxResponse)

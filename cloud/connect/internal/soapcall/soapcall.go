@@ -18,6 +18,7 @@ import (
 
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/internal/httpcall"
+	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/codec/hip"
 	"xiangyi/protocol/codec/markup"
 	"xiangyi/protocol/codec/soap"
@@ -72,14 +73,14 @@ func (c *Client) Reach(ctx context.Context, address string) error {
 // Close drops idle connections.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
-// Post returns the opened response, or else a refusal or an error.
-func (c *Client) Post(ctx context.Context, address, action string, body []byte) (*markup.Element, connect.Answer, error) {
+// Post sends w.Request and returns the opened response, or else a refusal or an error.
+func (c *Client) Post(ctx context.Context, address, action string, w traffic.Wire) (*markup.Element, connect.Answer, error) {
 	var connecting atomic.Bool
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GetConn: func(string) { connecting.Store(true) },
 		GotConn: func(httptrace.GotConnInfo) { connecting.Store(false) },
 	})
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(w.Request))
 	if err != nil {
 		return nil, connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrAway, errURL)
 	}
@@ -95,15 +96,16 @@ func (c *Client) Post(ctx context.Context, address, action string, body []byte) 
 	if err == nil {
 		c.answered = time.Now()
 		defer resp.Body.Close()
-		body, err = io.ReadAll(io.LimitReader(resp.Body, MaxBody))
+		w.Response, err = io.ReadAll(io.LimitReader(resp.Body, MaxBody))
 	}
+	traffic.Capture(ctx, w)
 	switch {
 	case err != nil && connecting.Load():
 		return nil, connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrAway, httpcall.WithoutURL(err))
 	case err != nil:
 		return nil, connect.Answer{}, fmt.Errorf("%w: %w", connect.ErrLost, httpcall.WithoutURL(err))
 	}
-	return classify(resp.StatusCode, body)
+	return classify(resp.StatusCode, w.Response)
 }
 
 func classify(status int, body []byte) (response *markup.Element, refusal connect.Answer, err error) {
@@ -134,7 +136,8 @@ func classify(status int, body []byte) (response *markup.Element, refusal connec
 
 // HIP sends a WS/T 846 request and reads the acknowledgement of the message id.
 func (c *Client) HIP(ctx context.Context, address, id string, r hip.Request) (*markup.Element, connect.Answer, error) {
-	response, out, err := c.Post(ctx, address, c.binding.SOAPAction, c.binding.Wrap(r))
+	wire := traffic.Wire{Type: r.Action, ControlID: id, Request: c.binding.Wrap(r)}
+	response, out, err := c.Post(ctx, address, c.binding.SOAPAction, wire)
 	if response == nil {
 		return nil, out, err
 	}

@@ -1,0 +1,56 @@
+package payment
+
+import (
+	"context"
+
+	"xiangyi/cloud/connect/payment/provider"
+	"xiangyi/cloud/connect/traffic"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/delivery"
+	service "xiangyi/protocol/care/payment"
+)
+
+// system names the provider in the integration console.
+func (c *channel) system() care.ID { return "payment." + care.ID(c.method) }
+
+// attempt advances a job, and logs the call that it made.
+func (c *channel) attempt(ctx context.Context, j *job) error {
+	ctx, end := traffic.Begin(ctx, traffic.Entry{
+		Message: delivery.Message{System: c.system(), Matter: j.ref.Kind, ControlID: string(j.ref.ID)}, Key: j.rev.String(),
+	})
+	if j.problem = c.advance(ctx, j.ref); traffic.Captured(ctx) {
+		end("", j.problem)
+	}
+	return j.problem
+}
+
+// reportBacklog counts the jobs that fail. The others wait for a payer, not for the provider.
+func (c *channel) reportBacklog(ctx context.Context) {
+	q := delivery.Queue{System: c.system(), Title: service.MethodLabel(c.method)}
+	var problem error
+	for _, j := range c.jobs {
+		if j.problem == nil {
+			continue
+		}
+		if q.Waiting++; problem == nil || j.since.Before(q.Oldest) {
+			q.Oldest, problem = j.since, j.problem
+		}
+	}
+	traffic.Report(ctx, q, problem)
+}
+
+func (c *channel) logNotification(ctx context.Context, event provider.Event, verified bool, err error) {
+	m := delivery.Message{System: c.system(), Direction: delivery.Inbound, Type: "notify", Outcome: delivery.Succeeded}
+	switch {
+	case !verified:
+		m.Outcome, m.Reason = delivery.Failed, "通知没有通过验签"
+	case event.Payment != nil:
+		m.Matter, m.ControlID = care.KindPayment, event.Payment.Number
+	case event.Refund != nil:
+		m.Matter, m.ControlID = care.KindRefund, event.Refund.Number
+	}
+	if verified && err != nil {
+		m.Outcome, m.Reason, m.Detail = delivery.Failed, "通知没有入账", err.Error()
+	}
+	traffic.Note(ctx, traffic.Entry{Message: m, Key: m.ControlID})
+}

@@ -1,0 +1,78 @@
+package traffic
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/delivery"
+)
+
+// Report notes the state of a queue, with the error that holds it up. It does no I/O.
+func Report(ctx context.Context, q delivery.Queue, problem error) {
+	r := From(ctx)
+	if r == nil || ctx.Err() != nil {
+		return
+	}
+	if q.ID = cmp.Or(q.ID, q.System); problem != nil {
+		q.Reason, q.Detail = clip(Explain(problem), 200), clip(problem.Error(), 300)
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.queues[q.ID] = q
+}
+
+// Forget empties the queue of a job that has ended.
+func Forget(ctx context.Context, id care.ID) {
+	if r := From(ctx); r != nil {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		delete(r.queues, id)
+	}
+}
+
+// PublishQueues stores changed queues every second while this node leads. Its engine must not forward.
+func (r *Recorder) PublishQueues(ctx context.Context, engine *care.Engine) {
+	for protocol.Pause(ctx, time.Second) == nil {
+		if err := r.publish(ctx, engine); err != nil && ctx.Err() == nil {
+			r.log.Warn("the console's queues are not up to date", "err", err)
+		}
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	clear(r.queues)
+}
+
+func (r *Recorder) publish(ctx context.Context, engine *care.Engine) error {
+	var stored []delivery.Queue
+	if err := r.store.View(ctx, func(rd protocol.Reader) (err error) {
+		stored, err = delivery.Queues(rd)
+		return err
+	}); err != nil {
+		return err
+	}
+	r.mu.Lock()
+	changed := maps.Clone(r.queues)
+	r.mu.Unlock()
+	for _, old := range stored {
+		q, reported := changed[old.ID]
+		if !reported { // the job has ended, or was an earlier leader's
+			q = delivery.Queue{ID: old.ID, System: old.System, Title: old.Title}
+			changed[q.ID] = q
+		}
+		// An error's text can name a local port, and so differ at each retry.
+		same := q.Reason == old.Reason && (q.Detail == old.Detail || q.Waiting > 0)
+		if same && q.Waiting == old.Waiting && q.More == old.More && q.Oldest.Equal(old.Oldest) {
+			delete(changed, q.ID)
+		}
+	}
+	for _, q := range changed {
+		if err := do(ctx, engine, delivery.ReportQueue, q); err != nil {
+			return err
+		}
+	}
+	return nil
+}

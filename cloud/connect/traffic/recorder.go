@@ -1,0 +1,179 @@
+// Package traffic feeds the integration console with the messages that connectors exchange and the state of their
+// queues. Like a tracer, the Recorder travels in the context; without one, nothing is recorded.
+package traffic
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/delivery"
+)
+
+const (
+	// MaxReplayBytes is the size up to which a refused message is kept whole.
+	MaxReplayBytes = 4 << 20
+
+	excerptBytes = 8 << 10 // kept of any other message, and of a response
+	maxPending   = 1024    // entries that wait to be stored
+	maxRecent    = 10_000
+	repeatWindow = 10 * time.Minute
+)
+
+// Recorder writes one node's part of the message log. It is safe for concurrent use.
+type Recorder struct {
+	engine  *care.Engine
+	store   protocol.Store
+	now     func() time.Time
+	log     *slog.Logger
+	pending chan Entry
+	dropped atomic.Int64
+
+	mu     sync.Mutex
+	recent map[string]time.Time
+	queues map[care.ID]delivery.Queue
+}
+
+// New needs an engine that forwards to the leader.
+func New(engine *care.Engine, store protocol.Store, now func() time.Time, log *slog.Logger) *Recorder {
+	return &Recorder{
+		engine: engine, store: store, now: now, log: log, pending: make(chan Entry, maxPending),
+		recent: map[string]time.Time{}, queues: map[care.ID]delivery.Queue{},
+	}
+}
+
+type recorderKey struct{}
+
+// With returns a context whose traffic r records.
+func With(ctx context.Context, r *Recorder) context.Context {
+	return context.WithValue(ctx, recorderKey{}, r)
+}
+
+// From returns the context's Recorder, or nil.
+func From(ctx context.Context) *Recorder {
+	r, _ := ctx.Value(recorderKey{}).(*Recorder)
+	return r
+}
+
+// Entry is a message on its way into the log.
+type Entry struct {
+	delivery.Message
+	Content delivery.Content
+	Key     string // the same for copies of one message
+	Replay  bool
+}
+
+// ID is the name of an entry in the log. It is a keyed digest, because it appears in addresses.
+func (e *Entry) ID(r protocol.Reader) care.ID {
+	return "m-" + r.PersonID("message", string(e.System)+" "+e.Key)
+}
+
+// trim applies the size limits, and copies the content.
+func (e *Entry) trim(now time.Time) {
+	c := &e.Content
+	e.At, e.Size, e.Kept = now, len(c.Data), min(len(c.Data), excerptBytes)
+	if e.Outcome == delivery.Refused && e.Size <= MaxReplayBytes {
+		e.Kept = e.Size
+	}
+	c.Data = append([]byte(nil), c.Data[:e.Kept]...)
+	c.Response = append([]byte(nil), c.Response[:min(len(c.Response), excerptBytes)]...)
+	for _, text := range []*string{&e.Type, &e.ControlID, &e.Sender, &e.Profile} {
+		*text = clip(*text, 64)
+	}
+	e.Reason, e.Detail = clip(e.Reason, 200), clip(e.Detail, 300)
+}
+
+func clip(s string, runes int) string {
+	return strings.ToValidUTF8(fmt.Sprintf("%.*s", runes, s), "�")
+}
+
+// Add logs an entry in the background. It drops the entry rather than delay a delivery.
+func (r *Recorder) Add(e Entry) {
+	e.trim(r.now())
+	select {
+	case r.pending <- e:
+	default:
+		r.dropped.Add(1)
+	}
+}
+
+// Note is Add for retries and polls: it logs one key and result once in ten minutes.
+func Note(ctx context.Context, e Entry) {
+	r := From(ctx)
+	if r == nil {
+		return
+	}
+	key, now := fmt.Sprintln(e.System, e.Key, e.Type, e.Outcome, e.Reason), r.now()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if now.Sub(r.recent[key]) < repeatWindow {
+		return
+	}
+	if len(r.recent) >= maxRecent {
+		clear(r.recent)
+	}
+	r.recent[key], e.Key = now, fmt.Sprint(key, now.UnixNano())
+	r.Add(e)
+}
+
+// Commit returns once an entry is stored.
+func (r *Recorder) Commit(ctx context.Context, e Entry) error {
+	e.trim(r.now())
+	return r.write(ctx, &e)
+}
+
+// Run stores added entries until the context ends.
+func (r *Recorder) Run(ctx context.Context) error {
+	for {
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case e := <-r.pending:
+			err := r.write(ctx, &e)
+			for try := 0; try < 10 && errors.Is(err, protocol.ErrNotLeader) && protocol.Pause(ctx, time.Second) == nil; try++ {
+				err = r.write(ctx, &e)
+			}
+			if dropped := r.dropped.Swap(0); (err != nil || dropped > 0) && ctx.Err() == nil {
+				r.log.Warn("the message log is incomplete", "dropped", dropped, "err", err)
+			}
+		}
+	}
+}
+
+func (r *Recorder) write(ctx context.Context, e *Entry) error {
+	in := delivery.LogInput{Message: e.Message, First: e.Content, Replay: e.Replay}
+	var old delivery.Message
+	err := r.store.View(ctx, func(rd protocol.Reader) (err error) {
+		in.ID = e.ID(rd)
+		old, err = care.ReadOrNone[delivery.Message](rd, delivery.MessageRef(in.ID))
+		return err
+	})
+	chunk := func(n int) []byte {
+		return e.Content.Data[n*delivery.ChunkBytes : min((n+1)*delivery.ChunkBytes, e.Kept)]
+	}
+	for n := 1; err == nil && old.Kept < e.Kept && n*delivery.ChunkBytes < e.Kept; n++ {
+		err = do(ctx, r.engine, delivery.StoreContent, delivery.ChunkInput{ID: in.ID, N: n, Data: chunk(n)})
+	}
+	if err != nil {
+		return fmt.Errorf("store message content: %w", err)
+	}
+	in.First.Data = chunk(0)
+	return do(ctx, r.engine, delivery.LogMessage, in)
+}
+
+func do(ctx context.Context, engine *care.Engine, name protocol.ActionName, in any) error {
+	ctx, cancel := context.WithTimeout(ctx, 15*time.Second)
+	defer cancel()
+	input, err := protocol.Encode(in)
+	if err == nil {
+		_, err = engine.Do(ctx, care.Request{Actor: care.Machine("connect"), Name: name, Input: input})
+	}
+	return err
+}

@@ -1,0 +1,59 @@
+package traffic
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"syscall"
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/delivery"
+)
+
+func recording(t *testing.T) (context.Context, *Recorder, *caretest.World) {
+	w := caretest.New(t, delivery.Service())
+	r := New(w.County().Engine, w.County().Model, w.Now, slog.New(slog.DiscardHandler))
+	return With(t.Context(), r), r, w
+}
+
+func TestBacklogShowsWithoutReceiptsAndIsWrittenOnlyOnChange(t *testing.T) {
+	ctx, r, w := recording(t)
+	failing := func() []delivery.Status {
+		if err := r.publish(ctx, r.engine); err != nil {
+			t.Fatal(err)
+		}
+		return caretest.Show[delivery.OpenPage](w.County(), caretest.Staff("s01", care.Scheduler), "delivery.open", nil).Failing
+	}
+	queue := delivery.Queue{System: care.Hospital, Waiting: 3, Oldest: w.Now()}
+	Report(ctx, queue, syscall.ECONNREFUSED)
+	if got := failing(); len(got) != 1 || got[0].Waiting != 3 || got[0].Problems[0].Reason != "对方拒绝连接" {
+		t.Fatalf("shown: %+v", got)
+	}
+	before := r.store.Last()
+	Report(ctx, queue, fmt.Errorf("from another port: %w", syscall.ECONNREFUSED))
+	if failing(); r.store.Last() != before {
+		t.Error("a retry was written to the ledger")
+	}
+	if Forget(ctx, care.Hospital); len(failing()) != 0 {
+		t.Error("a job that ended still fails")
+	}
+}
+
+func TestRetriesAreLoggedOnceAndLargeMessagesFit(t *testing.T) {
+	ctx, r, _ := recording(t)
+	large := []byte(strings.Repeat("\xff\x00", 1<<19))
+	for _, refusal := range []string{string(large), string(large), ""} {
+		ctx, end := Begin(ctx, Entry{Message: delivery.Message{System: care.Platform}, Key: "one"})
+		Capture(ctx, Wire{Type: string(large), Request: large, Response: large})
+		end(refusal, nil)
+	}
+	if len(r.pending) != 2 {
+		t.Fatalf("%d entries, want a failure and a success", len(r.pending))
+	}
+	if e := <-r.pending; r.write(ctx, &e) != nil || e.Outcome != delivery.Failed || e.Kept != excerptBytes {
+		t.Errorf("not stored as an excerpt: %+v", e.Message)
+	}
+}

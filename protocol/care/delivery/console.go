@@ -1,0 +1,69 @@
+package delivery
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const (
+	consolePath = "/delivery/console"
+	systemPath  = "/delivery/system/"
+	messagePath = "/delivery/message/"
+	contentPath = "/delivery/content/"
+)
+
+// integrators use the console. Of them, only a supervisor is cleared for message content.
+var integrators = []care.Role{care.Operator, care.Supervisor}
+
+// withConsole adds the integration console to the service.
+func withConsole(s care.Service) care.Service {
+	kind := func(k protocol.Kind, record any, class protocol.Class, indexes ...protocol.Index) care.Kind {
+		return care.Kind{Record: record, KindSpec: protocol.KindSpec{
+			Kind: k, Class: class, Retention: protocol.RetainOperational, Indexes: indexes,
+		}}
+	}
+	by := func(field string) protocol.Index {
+		return protocol.Index{Name: field, Fields: []string{"system", field}, Time: "at"}
+	}
+	s.Kinds = append(s.Kinds,
+		kind(KindMessage, Message{}, protocol.ClassInternal, by("direction"), by("outcome"), by("control")),
+		kind(KindContent, Content{}, protocol.ClassHealth),
+		kind(KindQueue, Queue{}, protocol.ClassInternal, protocol.Index{Name: "all"}),
+	)
+	action := func(name protocol.ActionName, title string, roles ...care.Role) care.Action {
+		return care.Action{
+			Name: name, Title: title, Roles: roles, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
+		}
+	}
+	s.Actions = append(s.Actions,
+		care.Do(action(LogMessage, "记录接口消息", care.System), logMessage),
+		care.Do(action(StoreContent, "保存消息原文", care.System), storeContent),
+		care.Do(action(ReportQueue, "记录接口积压", care.System), reportQueue),
+		care.Do(action(Replay, "重放消息", integrators...), replay),
+		care.Do(action(ReplayAll, "批量重放", integrators...), replayAll),
+		care.Do(action(Dismiss, "不再重放", integrators...), dismiss),
+		care.Do(action(RetryAll, "批量重发", integrators...), retryAll),
+	)
+	view := func(name protocol.ActionName) care.View {
+		return care.View{Name: name, Roles: integrators, Purpose: care.ForOperations, Place: care.InCounty}
+	}
+	content := view("delivery.content")
+	content.Roles, content.Purpose, content.Personal = []care.Role{care.Supervisor}, care.ForCare, true
+	s.Views = append(s.Views,
+		care.Show(view("delivery.console"), showConsole), care.Show(view("delivery.system"), showSystem),
+		care.Show(view("delivery.message"), showMessage), care.Show(content, showContent),
+	)
+	page := func(path, name, title string, live ...protocol.Kind) care.Page {
+		return care.Page{
+			Path: path, Channels: "portal", View: protocol.ActionName("delivery." + name), Template: "delivery/" + name,
+			Title: title, Live: live, Back: consolePath,
+		}
+	}
+	live := []protocol.Kind{KindMessage, KindQueue, care.KindDelivery}
+	overview := page(consolePath, "console", "集成控制台", live...)
+	overview.Back, overview.Entry = "", &care.Entry{Group: care.MenuSystem, Icon: "refresh-cw", Label: "集成控制台", Order: 84}
+	s.Pages = append(s.Pages, overview, page(systemPath+"{system}", "system", "消息日志", live...),
+		page(messagePath+"{message}", "message", "消息详情", KindMessage), page(contentPath+"{message}", "content", "消息原文"))
+	s.Contributes = append(s.Contributes, care.WorkCounts{Count: failingCount, Live: []protocol.Kind{KindQueue}})
+	return s
+}

@@ -1,0 +1,44 @@
+package delivery
+
+import (
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// KindQueue is the kind of Queue.
+const KindQueue protocol.Kind = "interface-queue"
+
+// ReportQueue is the action by which the leader stores a Queue that has changed.
+const ReportQueue protocol.ActionName = "delivery.report-queue"
+
+// Queue is the state of one of the leader's jobs for an external system. It shows what has no receipt yet.
+type Queue struct {
+	ID      care.ID       `json:"id"`
+	System  care.ID       `json:"system"`
+	Title   string        `json:"title,omitempty"` // of a system that is no registered recipient
+	Waiting int           `json:"waiting,omitzero"`
+	More    bool          `json:"more,omitzero"` // counting stopped at Waiting
+	Oldest  time.Time     `json:"oldest,omitzero"`
+	Reason  string        `json:"reason,omitempty"` // empty while nothing fails
+	Detail  string        `json:"detail,omitempty"`
+	Rest    protocol.Rest `json:",unknown"`
+}
+
+func reportQueue(d *care.Deed, in Queue) error {
+	if !in.ID.Valid() || !in.System.Valid() {
+		return incomplete()
+	}
+	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindQueue, ID: in.ID}}, &in)
+	return err
+}
+
+// Queues lists them all.
+func Queues(r protocol.Reader) (out []Queue, err error) {
+	found, err := care.Collect[Queue](r, protocol.Query{Kind: KindQueue, Index: "all", Limit: 10_000})
+	for _, f := range found {
+		out = append(out, f.Value)
+	}
+	return out, err
+}

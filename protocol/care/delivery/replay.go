@@ -1,0 +1,80 @@
+package delivery
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// The actions by which staff settle refused messages. The leader replays what they mark.
+const (
+	Replay    protocol.ActionName = "delivery.replay"
+	ReplayAll protocol.ActionName = "delivery.replay-all"
+	Dismiss   protocol.ActionName = "delivery.dismiss"
+	RetryAll  protocol.ActionName = "delivery.retry-all"
+)
+
+// maxBatch records fit one Change.
+const maxBatch = 50
+
+// SystemInput names an external system.
+type SystemInput struct {
+	System care.ID `json:"system"`
+}
+
+func (m *Message) replayable() bool {
+	return (m.Outcome == Refused || m.Outcome == Dismissed) && m.Kept == m.Size
+}
+
+func notRefused() error {
+	return protocol.Refuse("not-refused", "这条消息已经处理，或原文没有完整保存").Offer(consolePath)
+}
+
+func replay(d *care.Deed, in MessageInput) error {
+	m, err := readMessage(d, in.Message)
+	if err != nil {
+		return err
+	}
+	if !m.replayable() {
+		return notRefused()
+	}
+	m.Outcome, m.Replays = Replaying, m.Replays+1
+	_, err = care.Write(d, protocol.Draft{Ref: MessageRef(in.Message)}, &m)
+	return err
+}
+
+func replayAll(d *care.Deed, in SystemInput) error {
+	found, err := care.Collect[Message](d, WithOutcome(in.System, Refused))
+	for i, marked := 0, 0; err == nil && i < len(found) && marked < maxBatch; i++ {
+		if found[i].Value.replayable() {
+			err = replay(d, MessageInput{found[i].Ref.ID})
+			marked++
+		}
+	}
+	return err
+}
+
+func dismiss(d *care.Deed, in MessageInput) error {
+	m, err := readMessage(d, in.Message)
+	if err != nil {
+		return err
+	}
+	if m.Outcome != Refused {
+		return notRefused()
+	}
+	m.Outcome = Dismissed
+	_, err = care.Write(d, protocol.Draft{Ref: MessageRef(in.Message)}, &m)
+	return err
+}
+
+// retryAll leaves out deliveries in doubt: each must be checked with the recipient first.
+func retryAll(d *care.Deed, in SystemInput) error {
+	found, err := care.Collect[care.Delivery](d, inState(in.System, care.DeliveryParked, maxBatch))
+	for i := 0; err == nil && i < len(found); i++ {
+		err = requeue(d, found[i].Ref, found[i].Value)
+	}
+	return err
+}
+
+func inState(system care.ID, state care.DeliveryState, limit int) protocol.Query {
+	return protocol.Query{Kind: care.KindDelivery, Index: "state", Match: []string{string(system), string(state)}, Limit: limit}
+}

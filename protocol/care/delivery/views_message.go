@@ -1,0 +1,109 @@
+package delivery
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/codec/gb18030"
+)
+
+// MessagePage is all about a message but its content.
+type MessagePage struct {
+	Message Message
+	Facts   screen.Summary
+	Actions []screen.Button
+}
+
+func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
+	m, err := readMessage(l, in.Message)
+	if err != nil {
+		return MessagePage{}, err
+	}
+	status, err := findStatus(l, m.System)
+	if m.Direction == Outbound {
+		m.Copies = 0 // identical attempts are not all logged
+	}
+	rows := []screen.SummaryRow{
+		{Key: "外部系统", Value: status.Title}, {Key: "时间", Value: stamp(m.At)}, {Key: "收发方向", Value: directions[m.Direction]},
+		{Key: "消息类型", Value: m.Type}, {Key: "事项", Value: matters[m.Matter]}, {Key: "消息编号", Value: m.ControlID},
+		{Key: "发送应用", Value: m.Sender}, {Key: "映射配置", Value: m.Profile},
+		{Key: "处理结果||message", Mark: outcomeMarks[m.Outcome]}, {Key: "原因", Value: m.Reason}, {Key: "错误详情", Value: m.Detail},
+		{Key: "耗时（毫秒）", Value: fmt.Sprint(m.Millis)}, {Key: "大小（字节）", Value: fmt.Sprint(m.Size)},
+		{Key: "收到次数", Value: fmt.Sprint(m.Copies)}, {Key: "重放次数", Value: fmt.Sprint(m.Replays)},
+	}
+	rows = slices.DeleteFunc(rows, func(r screen.SummaryRow) bool { return r.Mark == nil && (r.Value == "" || r.Value == "0") })
+	page := MessagePage{Message: m, Facts: screen.Summary{Rows: rows}}
+	if m.replayable() {
+		page.Actions = append(page.Actions, actionButton("重放消息", "refresh-cw", Replay, "message", in.Message))
+	}
+	if m.Outcome == Refused {
+		page.Actions = append(page.Actions, actionButton("不再重放", "x", Dismiss, "message", in.Message))
+	}
+	if href := contentPath + string(in.Message); m.Kept > 0 && l.MayOpen(href) {
+		page.Actions = append(page.Actions, screen.Button{Label: "消息原文", Icon: "shield-check", Href: href})
+	}
+	page.Actions = append(page.Actions, screen.Button{Label: "消息日志", Icon: "inbox", Href: systemPath + string(m.System)})
+	return page, err
+}
+
+// ContentPage is a message and its response, as they were on the wire.
+type ContentPage struct {
+	Text, Response string
+	Partial        bool
+}
+
+const maxShown = 4 * ChunkBytes
+
+func showContent(l *care.Look, in MessageInput) (ContentPage, error) {
+	m, err := readMessage(l, in.Message)
+	if err != nil {
+		return ContentPage{}, err
+	}
+	if m.Kept == 0 {
+		return ContentPage{}, protocol.Refuse("no-content", "这条消息没有保存原文").Offer(messagePath + string(in.Message))
+	}
+	c, err := ReadContent(l, in.Message, min(m.Kept, maxShown))
+	if err == nil && c.About.ID != "" {
+		_, err = care.Exists(l, c.About) // refuses a record that was protected after it was sent
+	}
+	if err != nil {
+		return ContentPage{}, err
+	}
+	page := ContentPage{Text: readable(c.Data), Response: readable(c.Response), Partial: len(c.Data) < m.Size}
+	if namesProtectedDisease(page.Text + "\n" + page.Response) {
+		return ContentPage{}, protocol.Refuse("special", "这条消息涉及特别保护的疾病，不能在控制台查看")
+	}
+	l.Saw(c.Person, 1)
+	return page, nil
+}
+
+// embedded matches a file in base64, which cannot be searched for protected diseases.
+var embedded = regexp.MustCompile(`[A-Za-z0-9+/=]{60,}`)
+
+func readable(raw []byte) string {
+	text := strings.ToValidUTF8(string(raw), "")
+	if len(raw)-len(text) >= utf8.UTFMax || !strings.HasPrefix(string(raw), text) { // more than a character cut short
+		text, _ = gb18030.Decode(raw)
+	}
+	return embedded.ReplaceAllString(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "[base64]")
+}
+
+// namesProtectedDisease reads each field alone, so that a negation in one cannot hide a diagnosis in the next.
+func namesProtectedDisease(text string) bool {
+	for line := range strings.Lines(text) {
+		coded := strings.HasPrefix(line, "DG1") || strings.HasPrefix(line, "OBX") && strings.Contains(line, "|C")
+		for field := range strings.FieldsFuncSeq(line, func(r rune) bool { return strings.ContainsRune(`|^~&<>"`, r) }) {
+			if len(clinical.ProtectedTerms(field, coded)) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,32 @@
+package report
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// CloseRefusal is the action that connectors run once they have accepted a message that they had refused.
+const CloseRefusal protocol.ActionName = "report.close-refusal"
+
+// CloseRefusalInput is its input.
+type CloseRefusalInput struct {
+	Held care.ID `json:"held"`
+}
+
+// closeRefusal leaves an entry with a critical value to a clinician: a wrong mapping could have dropped that value.
+func closeRefusal() care.Action {
+	return care.Do(care.Action{
+		Name: CloseRefusal, Title: "被拒收的消息已重新接收", Roles: []care.Role{care.System},
+		Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.InCounty,
+	}, func(d *care.Deed, in CloseRefusalInput) error {
+		h, err := waiting(d, in.Held)
+		if err != nil || h.Why != heldRefused || highest(h.alerts()) == AlertCritical {
+			return err
+		}
+		h.State, h.Done, h.By = Attached, d.Now(), d.Actor.ID
+		if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held)}, &h); err != nil {
+			return err
+		}
+		return closeMatch(d, in.Held, "attached")
+	})
+}
