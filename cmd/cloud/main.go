@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"slices"
 	"time"
 
 	"xiangyi/cloud/cluster"
@@ -157,7 +158,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 		return c, err
 	}
 	if len(f.Demo) > 0 {
-		c.Seed = append(demo.Requests(f.Sites, f.Demo), demo.LectureHall()...)
+		c.Seed = slices.Concat(demo.Requests(f.Sites, f.Demo), demo.LectureHall(), f.demoPlatforms())
 		if f.Neighbours.Name != "" {
 			c.Seed = append(c.Seed, demo.Neighbours(f.Neighbours.Name)...)
 		}

@@ -12,6 +12,8 @@ import (
 
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/demo"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/safe"
 )
 
@@ -51,6 +53,15 @@ func (f *file) platforms(own *tls.Config, key *safe.Key) (out []platform.Config,
 		}
 	}
 	return out, nil
+}
+
+// demoPlatforms approves the platforms of a demonstration county as recipients.
+func (f *file) demoPlatforms() (out []care.Request) {
+	for _, p := range f.Platforms {
+		config := platform.Config{ID: p.Name}
+		out = append(out, demo.Platform(config.Partner())...)
+	}
+	return out
 }
 
 func (p *province) appendTo(others []platform.Config, identity *tls.Config) ([]platform.Config, error) {

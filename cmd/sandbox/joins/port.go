@@ -1,0 +1,154 @@
+package joins
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/tls"
+	"errors"
+	"io"
+	"maps"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
+	"time"
+
+	"xiangyi/cmd/sandbox/county"
+	"xiangyi/protocol"
+)
+
+// fault spoils the response to a request that the simulator has acted on.
+type fault int32
+
+const (
+	none    fault = iota
+	late          // by lateBy
+	silent        // until the county gives up
+	garbled       // a web page takes its place
+	lost          // HTTP only: status 504 takes its place
+	doubled       // MLLP only: it is sent twice
+)
+
+const (
+	lateBy  = 1500 * time.Millisecond
+	webPage = "<html><br>请登录"
+)
+
+// port stands in front of a simulator. While it is down, connections are refused.
+type port struct {
+	addr  county.Address
+	serve func(context.Context, net.Listener)
+	stop  func()
+	next  atomic.Int32 // the fault for the next request
+}
+
+func (p *port) origin() string { return "http://" + string(p.addr) }
+
+func (p *port) up(context.Context) error {
+	l, err := net.Listen("tcp", string(p.addr))
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan struct{})
+	p.stop = func() { cancel(); _ = l.Close(); <-ended }
+	go func() { defer close(ended); p.serve(ctx, l) }()
+	return nil
+}
+
+func (p *port) down(context.Context) error { p.stop(); return nil }
+
+func (p *port) inject(f fault) action { return call(func() { p.next.Store(int32(f)) }) }
+
+// struck fails if no request has met the injected fault.
+func (p *port) struck(context.Context) error {
+	if fault(p.next.Load()) != none {
+		return errors.New("no request met the fault")
+	}
+	return nil
+}
+
+func httpPort(addr county.Address, simulator http.Handler) *port {
+	p := &port{addr: addr}
+	handler := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		response, f := httptest.NewRecorder(), none
+		if r.Method != http.MethodGet && r.Header.Get("X-Acs-Action") != "QuerySendDetails" { // not a background poll
+			f = fault(p.next.Swap(int32(none)))
+		}
+		simulator.ServeHTTP(response, r)
+		switch f {
+		case late:
+			_ = protocol.Pause(r.Context(), lateBy)
+		case silent:
+			<-r.Context().Done()
+		case garbled:
+			response = httptest.NewRecorder()
+			response.Body.WriteString(webPage)
+		case lost:
+			response.Code = http.StatusGatewayTimeout
+		}
+		maps.Copy(w.Header(), response.Header())
+		w.WriteHeader(response.Code)
+		_, _ = response.Body.WriteTo(w)
+	})
+	p.serve = func(_ context.Context, l net.Listener) {
+		s := &http.Server{Handler: handler, ReadHeaderTimeout: time.Minute}
+		s.SetKeepAlivesEnabled(false) // so that going down cuts no request short
+		_ = s.Serve(l)
+	}
+	return p
+}
+
+func mllpPort(addr county.Address, identity *tls.Config, simulator string) *port {
+	p := &port{addr: addr}
+	p.serve = func(ctx context.Context, l net.Listener) {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			context.AfterFunc(ctx, func() { _ = conn.Close() })
+			go p.relay(tls.Server(conn, identity), simulator)
+		}
+	}
+	return p
+}
+
+// relay applies faults to documents only, since slots are reserved in the background.
+func (p *port) relay(near net.Conn, simulator string) {
+	defer near.Close()
+	far, err := net.Dial("tcp", simulator)
+	if err != nil {
+		return
+	}
+	defer far.Close()
+	for requests := bufio.NewReader(near); ; {
+		request, err := readFrame(requests)
+		if err != nil {
+			return
+		}
+		_, _ = far.Write(request) // a failure shows in the read
+		response, err := readFrame(bufio.NewReader(far))
+		if err != nil {
+			return
+		}
+		if bytes.Contains(request, []byte("|MDM^")) {
+			switch fault(p.next.Swap(int32(none))) {
+			case silent:
+				_, _ = io.Copy(io.Discard, requests)
+			case garbled:
+				response = frame(webPage)
+			case doubled:
+				response = bytes.Repeat(response, 2)
+			}
+		}
+		_, _ = near.Write(response)
+	}
+}
+
+func frame(message string) []byte { return []byte("\v" + message + "\x1c\r") }
+
+func readFrame(r *bufio.Reader) ([]byte, error) {
+	b, err := r.ReadBytes(0x1c)
+	if err == nil {
+		_, err = r.ReadByte()
+	}
+	return append(b, '\r'), err
+}

@@ -1,0 +1,64 @@
+package joins
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"xiangyi/cmd/internal/demo"
+)
+
+const regulator = "fhir." + demo.FHIRClientID
+
+// subscriber is a FHIR endpoint. As the manual asks, it drops a repeated X-Event-Id.
+type subscriber struct {
+	broken  atomic.Bool
+	repeats atomic.Int32
+
+	mu            sync.Mutex
+	events, filed []string
+}
+
+func (s *subscriber) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(r.Body)
+	if err != nil || s.broken.Load() {
+		w.WriteHeader(http.StatusInternalServerError)
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if id := r.Header.Get("X-Event-Id"); slices.Contains(s.events, id) {
+		s.repeats.Add(1)
+	} else {
+		s.events, s.filed = append(s.events, id), append(s.filed, string(markerPattern.Find(body)))
+	}
+}
+
+func (s *subscriber) markers() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.filed)
+}
+
+func (r *run) subscribe(ctx context.Context) error {
+	_, err := r.fhir.Subscribe(ctx, "Composition", r.county.Plan.FHIREndpoint())
+	return err
+}
+
+func (r *run) subscriberSteps() []step {
+	const name = "the regulator's FHIR subscriber"
+	s := &r.subscriber
+	return []step{
+		r.outage(name, regulator, r.subscriberPort),
+		script(name+" is slow", "it answers after 1.5 s, and later events keep their order", r.spoiled(r.subscriberPort, late)),
+		script(name+" is wrong", "HTTP 500 shows in the console, and no event is skipped",
+			call(func() { s.broken.Store(true) }), r.writeNotes, r.shows(regulator, "HTTP 500", backlog),
+			call(func() { s.broken.Store(false) }), r.delivered()),
+		script(name+" is repetitive", "it stores an event and asks for it again; the repeat has the same event ID",
+			call(func() { s.repeats.Store(0) }), r.spoiled(r.subscriberPort, lost),
+			func(context.Context) error { return expect("an event was repeated", s.repeats.Load() > 0, true) }),
+	}
+}
