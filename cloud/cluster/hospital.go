@@ -14,10 +14,12 @@ import (
 // inboxConfig is shared by the hospital's two transports.
 func (n *Node) inboxConfig() hospital.InboxConfig {
 	h := &n.Hospital
-	return hospital.InboxConfig{
+	c := hospital.InboxConfig{
 		Addr: h.Listen, TLS: h.TLS, From: h.From, Profiles: h.Profiles, Hospital: []string{h.Addr, h.Records},
 		Organisation: h.Organisation, Engine: n.engine, Store: n.ledger, Now: n.Now, Log: n.Log,
 	}
+	c.Journal = hospital.NewConsole(c)
+	return c
 }
 
 // listenForHospital runs after listen, whose listeners come first.

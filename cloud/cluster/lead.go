@@ -66,6 +66,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.publish(ctx) })
 	work.Go(func() { n.payments(n.local).Run(ctx) })
 	work.Go(func() { n.foundAuthority(ctx) })
+	work.Go(func() { n.runConsole(ctx) })
 	work.Go(func() { n.pollHospital(ctx) })
 	work.Go(func() { n.fetchImages(ctx) })
 	work.Go(func() { n.certify(ctx) })

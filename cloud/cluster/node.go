@@ -14,6 +14,7 @@ import (
 	"xiangyi/cloud/archive/copies"
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/regulator"
+	"xiangyi/cloud/connect/traffic"
 	"xiangyi/cloud/gateway"
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/cloud/gateway/outlet"
@@ -205,6 +206,9 @@ func (n *Node) Run(ctx context.Context) error {
 			}
 		})
 	}
+	recorder := traffic.New(n.engine, n.ledger, n.Now, n.Log)
+	ctx = traffic.With(ctx, recorder)
+	run(recorder.Run)
 	run(n.ledger.Run)
 	run(n.compare)
 	run(n.watchAdmissions)

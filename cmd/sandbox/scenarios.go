@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/episode"
+	"xiangyi/cmd/sandbox/joins"
 	"xiangyi/cmd/sandbox/story"
 )
 
@@ -15,10 +16,14 @@ type scenario struct {
 	play        func(context.Context, *county.County, func(story.Step) error) error
 }
 
+// joinsFlag names the scenario that configures and starts the county itself.
+const joinsFlag = "joins"
+
 var scenarios = []scenario{
 	{"story", "play the story and end", story.Play},
 	{"episode", "play an episode of online care and end", episode.Play},
 	{"tour", "complete every function on every channel and end", episode.Tour},
+	{joinsFlag, "make each external system fail in turn, check what is delivered, and end", joins.Play},
 }
 
 // scenarioFlags declares a flag for each scenario. After parsing, chosen lists those that were set.
