@@ -113,7 +113,7 @@ func TestMessageContentIsRoleCheckedAndAudited(t *testing.T) {
 		l.county.ShowRefused("role", who, "delivery.content", in)
 	}
 	before := l.county.Model.Last()
-	l.reads(caretest.Show[delivery.ContentPage](l.County(), overseer, "delivery.content", in).Text, "王样例")
+	l.reads(caretest.Show[delivery.ContentPage](l.County(), overseer, "delivery.content", in).Text, "~**************1028^^^^SFZ||王样例")
 	trail, err := finiteFeed{l.county.Model}.Next(t.Context(), before, 1, protocol.AllValues)
 	mustSucceed(t, err)
 	seen := trail[0].Change

@@ -139,8 +139,8 @@ func statusTable(all ...Status) screen.Table {
 		Caption: "接口状态",
 		Empty:   &screen.Empty{Icon: "send", Title: "尚未连接外部系统"},
 		Columns: []screen.Column{
-			{Label: "外部系统"}, {Label: "传送状态"}, {Label: "队列积压", Numeric: true}, {Label: "待重发", Numeric: true},
-			{Label: "待重放", Numeric: true}, {Label: "最近发出"}, {Label: "最近收到"},
+			{Label: "外部系统"}, {Label: "传送状态"}, {Label: "队列积压"}, {Label: "待重发"},
+			{Label: "待重放"}, {Label: "最近发出"}, {Label: "最近收到"},
 		},
 	}
 	for _, s := range all {

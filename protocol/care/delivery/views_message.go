@@ -53,7 +53,7 @@ func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
 	return page, err
 }
 
-// ContentPage is a message and its response, as they were on the wire.
+// ContentPage is a message and its response.
 type ContentPage struct {
 	Text, Response string
 	Partial        bool
@@ -87,11 +87,15 @@ func showContent(l *care.Look, in MessageInput) (ContentPage, error) {
 // embedded matches a file in base64, which cannot be searched for protected diseases.
 var embedded = regexp.MustCompile(`[A-Za-z0-9+/=]{60,}`)
 
+// identifying matches identity, card and mobile numbers, but no HL7 time.
+var identifying = regexp.MustCompile(`\d{15,}[Xx]?|\b(86)?1[3-9]\d{9}\b`)
+
 func readable(raw []byte) string {
 	text := strings.ToValidUTF8(string(raw), "")
 	if len(raw)-len(text) >= utf8.UTFMax || !strings.HasPrefix(string(raw), text) { // more than a character cut short
 		text, _ = gb18030.Decode(raw)
 	}
+	text = identifying.ReplaceAllStringFunc(text, func(n string) string { return strings.Repeat("*", len(n)-4) + n[len(n)-4:] })
 	return embedded.ReplaceAllString(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "[base64]")
 }
 
