@@ -34,6 +34,11 @@ const (
 
 // Document writes a report for one copy.
 func Document(person *care.Person, r *Report, copy *Print) Paper {
+	return document(person, r, copy, nil)
+}
+
+// document adds a column of last year's values if past has any.
+func document(person *care.Person, r *Report, copy *Print, past []pastItem) Paper {
 	p := Paper{
 		Title: titleOf(r), Organisation: r.Issuer, Number: r.Number,
 		Facts: factsOf(person, r), Footer: footerOf(copy), Code: care.ShowPaperCode(r.Code), QR: verifyPath(r.Code),
@@ -45,12 +50,23 @@ func Document(person *care.Person, r *Report, copy *Print) Paper {
 	if len(all) > 0 {
 		p.Columns = []Column{{Label: "项目", Width: 3}, {Label: "结果", Width: 2, Right: true}, {Label: "提示", Width: 1.2, Flag: true}, {Label: "单位", Width: 1.5}, {Label: "参考范围", Width: 2}}
 	}
+	lastYear := map[int]string{} // by row
 	for _, s := range split(&r.Content, r.Panels) {
+		earlier := s.lastYear(past)
 		for i, result := range s.results(patient, len(r.Panels) > 1) {
 			if i == 0 && r.Category == Exam && len(r.Panels) > 1 {
 				p.Rows = append(p.Rows, []string{"【" + s.Title + "】", "", "", "", ""})
 			}
+			if value := printedValue(&result, earlier); value != "" {
+				lastYear[len(p.Rows)] = value
+			}
 			p.Rows = append(p.Rows, rowOf(&result))
+		}
+	}
+	if len(lastYear) > 0 {
+		p.Columns = append(p.Columns, Column{Label: "去年", Width: 2})
+		for i := range p.Rows {
+			p.Rows[i] = append(p.Rows[i], lastYear[i])
 		}
 	}
 	for _, s := range [][2]string{{"结论", r.Conclusion}, {"备注", r.Comment}, {"未评估的内容", caveats(r, all)}} {

@@ -145,6 +145,7 @@ func paper() care.View {
 			return Paper{}, err
 		}
 		l.Saw(p.Person, 1)
-		return Document(&person, &r, &p), nil
+		past, err := printablePast(l, &r)
+		return document(&person, &r, &p, past), err
 	})
 }
