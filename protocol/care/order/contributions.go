@@ -86,7 +86,7 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		if s.Category == Laboratory || s.Category == Checkup {
 			step.Stage = care.StageLaboratory
 		}
-		if s.is(Requested, InReview, Unpaid) || s.unconfirmed() {
+		if s.is(Requested, InReview, Unpaid) || s.unconfirmed() || s.held() {
 			step.Label = "检查还没约好"
 		}
 		out = append(out, step)

@@ -89,6 +89,9 @@ func countersign(d *care.Deed, head *protocol.Head) error {
 }
 
 func assess(d *care.Deed, in NoteInput) error {
+	if s, err := managed(d, d.Actor, in.ID); err == nil && s.held() {
+		return s.resume(d, in.Text)
+	}
 	s, err := signable(d, d.Actor, in.ID)
 	if err != nil {
 		return err
@@ -134,7 +137,7 @@ func (s *ServiceRequest) followUps(r protocol.Reader, who care.Actor) ([]care.Fo
 	all, err := care.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(s.ID)}})
 	return slices.DeleteFunc(all, func(f care.Found[care.Task]) bool {
 		t := &f.Value
-		automatic := slices.Contains([]care.ID{s.taskID(taskReview), s.taskID(taskCancelling)}, f.Ref.ID)
+		automatic := slices.Contains([]care.ID{s.taskID(taskReview), s.taskID(taskHold), s.taskID(taskCancelling)}, f.Ref.ID)
 		return automatic || t.Reason != "order" || t.State != "open" || t.For != who.Role && !t.Now
 	}), err
 }

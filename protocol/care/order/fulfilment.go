@@ -72,7 +72,7 @@ func (s *ServiceRequest) apply(d *care.Deed, e Event) (err error) {
 	case e == EventAccepted:
 		s.Accepted = cmp.Or(s.Accepted, d.Now())
 	case e == EventCollected && s.is(Active, Cancelling):
-		if s.Cause == causeDeclined {
+		if s.Cause == causeDeclined || s.held() {
 			err = s.raiseUnexpected(d)
 		}
 		s.Status, s.Collected, s.Cause = Collected, d.Now(), ""

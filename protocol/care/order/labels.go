@@ -36,6 +36,9 @@ var statusMarks = map[Status]screen.Mark{
 
 // Mark is the status in words.
 func (s *ServiceRequest) Mark() screen.Mark {
+	if s.held() {
+		return statusMarks[InReview]
+	}
 	if s.unconfirmed() {
 		return screen.Mark{Kind: screen.Calm, Text: "等医院接收"}
 	}
@@ -85,6 +88,8 @@ func (s *ServiceRequest) notice() screen.Notice {
 	mark := s.Mark()
 	n := screen.Notice{Kind: mark.Kind, Title: mark.Text, Text: statusAdvice[s.Status]}
 	switch {
+	case s.held():
+		n.Kind, n.Text = screen.Warn, heldAdvice
 	case s.unconfirmed():
 		n.Text = awaitHospital
 	case s.Cause == causeEmergency:

@@ -86,7 +86,7 @@ func (s *ServiceRequest) place(d *care.Deed, a *Application) error {
 	for _, other := range screened.earlier {
 		if gone, err := withdrawn(d, other.Ref.ID); err != nil {
 			return err
-		} else if !gone && other.Value.is(InReview, Unpaid, Active) {
+		} else if !gone && other.Value.upcoming() {
 			return s.end(d, causeDuplicate)
 		}
 	}
@@ -116,11 +116,11 @@ func (s *ServiceRequest) proceed(d *care.Deed) error {
 	case gone && s.cancellable():
 		return s.cancel(d, causeWithdrawn)
 	case s.is(InReview, Unpaid) && !d.Now().Before(s.Start):
-		if s.Status == InReview {
+		if s.Status == InReview || s.held() {
 			err = s.openTask(d, taskUnreviewed)
 		}
 		return cmp.Or(err, s.end(d, causeExpired))
-	case s.Status != Unpaid:
+	case s.Status != Unpaid, s.held():
 		return nil
 	}
 	invoice, readErr := care.ReadInvoice(d, s.charge())
@@ -156,7 +156,7 @@ func advance(d *care.Deed, in ByID) error {
 	if err := cmp.Or(readErr, err); err != nil || s.Status == Cancelled {
 		return err
 	}
-	return s.update(d, func() error { return s.place(d, a) })
+	return s.update(d, func() error { return cmp.Or(s.place(d, a), s.holdIfPregnant(d, a)) })
 }
 
 func systemRequest(name protocol.ActionName, id care.ID) (care.Request, error) {
@@ -164,7 +164,7 @@ func systemRequest(name protocol.ActionName, id care.ID) (care.Request, error) {
 	return care.Request{Actor: care.Machine("order"), Name: name, Input: raw}, err
 }
 
-// react follows stations' requests, withdrawals, payments and reports.
+// react follows stations' requests, withdrawals, payments, pregnancies and reports.
 func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
 	add := func(name protocol.ActionName, id care.ID) {
 		q, failed := systemRequest(name, id)
@@ -181,6 +181,12 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 			err = errors.Join(err, failed)
 			if source := care.OrderSource(paid.Order); source.Kind == KindRequest && paid.State == care.PaymentPaid {
 				add(actAdvance, source.ID)
+			}
+		case at.Kind == care.KindPregnancy:
+			ids, failed := ordersToRescreen(r, at)
+			err = errors.Join(err, failed)
+			for _, id := range ids {
+				add(actAdvance, id)
 			}
 		case at.Kind == p.ReportKind:
 			m, failed := p.matches(r, at.ID)

@@ -53,14 +53,17 @@ func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening
 	for _, q := range questions {
 		ask := q.Code == askEmergency || slices.Contains(o.Questions, q.Code)
 		if q.Code == askPregnancy {
-			radiates := o.Category == Imaging || mentions(radiation, o.Name) || mentions(radiation, o.Items...)
-			ask = (ask || radiates) && (s.pregnant || p.MayBePregnant(r.Now()))
+			ask = (ask || o.radiates()) && (s.pregnant || p.MayBePregnant(r.Now()))
 		}
 		if ask {
 			s.questions = append(s.questions, q.Code)
 		}
 	}
 	return s, cmp.Or(personErr, pregnancyErr, formsErr, err)
+}
+
+func (t *Test) radiates() bool {
+	return t.Category == Imaging || mentions(radiation, t.Name) || mentions(radiation, t.Items...)
 }
 
 func (s *screening) sexKnown() bool { return s.sex == "1" || s.sex == "2" }
@@ -99,7 +102,7 @@ func (s *screening) concerns(a *Application) (out []string) {
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "yes" }), "问卷提示可能不适宜")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "unknown" }), "问卷有不清楚的回答")
 	add(slices.ContainsFunc(s.forms, a.retracts), "一周内对同一问题有过不同回答")
-	add(s.pregnant && slices.Contains(s.questions, askPregnancy), "档案记载正在妊娠")
+	add(s.pregnant && slices.Contains(s.questions, askPregnancy), concernPregnant)
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")
 	add(slices.ContainsFunc(s.earlier, func(f care.Found[ServiceRequest]) bool {

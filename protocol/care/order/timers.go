@@ -18,6 +18,7 @@ type topic struct {
 var (
 	taskEmergency   = topic{"emergency", care.Doctor, "居民申请检查时说有急症表现，请马上联系"}
 	taskReview      = topic{"review", care.CountyDoctor, "有检查申请须先审核，居民在等答复"}
+	taskHold        = topic{"hold", care.CountyDoctor, "居民申请检查后登记了妊娠，请在检查前重新核实"}
 	taskUnreviewed  = topic{"unreviewed", care.CountyDoctor, "检查申请到期未审核，已取消，请联系居民"}
 	taskUnsigned    = topic{"unsigned", care.Supervisor, "检查申请超过一天未审签，请督促责任医师"}
 	taskUnconfirmed = topic{"unconfirmed", care.CountyDoctor, "医院系统未确认接收检查申请，请核实"}
@@ -77,6 +78,7 @@ func (s *ServiceRequest) runTimers(d *care.Deed) (err error) {
 		s.Due = s.Start
 	}
 	watch(taskReview, s.Status == InReview, s.Changed)
+	watch(taskHold, s.held(), d.Now())
 	watch(taskUnsigned, s.Unsigned, s.At.Add(day))
 	watch(taskUnconfirmed, s.unconfirmed(), answerBy)
 	watch(taskCancelling, s.Status == Cancelling, answerBy)
@@ -84,7 +86,7 @@ func (s *ServiceRequest) runTimers(d *care.Deed) (err error) {
 	watch(taskNoResult, s.Status == Collected, s.Collected.Add(7*day))
 	year, month, date := s.Start.In(care.Zone).Date()
 	eve := time.Date(year, month, date-1, 10, 0, 0, 0, care.Zone)
-	if s.Status == Active && !s.unconfirmed() && d.Now().Before(s.Start) && reached(eve) {
+	if s.Status == Active && !s.unconfirmed() && !s.held() && d.Now().Before(s.Start) && reached(eve) {
 		err = cmp.Or(err, s.sendGuide(d))
 	}
 	return err
@@ -109,6 +111,8 @@ func (s *ServiceRequest) tell(d *care.Deed, reason, text string) error {
 // notify sends each status's notice once.
 func (s *ServiceRequest) notify(d *care.Deed) error {
 	switch {
+	case s.held():
+		return s.tell(d, "held", heldAdvice)
 	case s.Status == Unpaid:
 		return s.tell(d, "payable", "您的检查申请已留好时间，请在自助机或手机上缴费。")
 	case s.Status == Active && !s.unconfirmed():

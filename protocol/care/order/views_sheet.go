@@ -156,7 +156,7 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest) (err error) {
 	if s.cancellable() {
 		p.Preparation = s.Preparation
 	}
-	if s.cancellable() && !s.Signed.IsZero() {
+	if s.cancellable() && (!s.Signed.IsZero() || slices.Contains(s.Concerns, concernPregnantSince)) {
 		p.Reason = s.Assessment
 	}
 	if p.Facts, err = s.facts(l, s.Start); err != nil {
@@ -166,7 +166,7 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest) (err error) {
 	if p.Pay, err = l.PayPrompt(s.charge()); p.Pay == nil && s.Status == Active && s.Fen > 0 {
 		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "缴费", Value: "检查当天到医院窗口交"})
 	}
-	if s.Status == Unpaid && p.Pay != nil && p.Pay.State == care.OrderPaid { // the county has not heard of it yet
+	if s.Status == Unpaid && !s.held() && p.Pay != nil && p.Pay.State == care.OrderPaid { // the county has not heard of it yet
 		p.Notice = &screen.Notice{Kind: screen.Calm, Title: "等医院接收", Text: awaitHospital}
 	}
 	return err
@@ -264,6 +264,8 @@ func (p *Sheet) offerReview(s *ServiceRequest) {
 	p.back = workPath
 	if s.Unsigned && s.needsAssessment() {
 		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意，去签名", s.signPath())
+	} else if s.held() {
+		p.addNoteForm(s, "assess", "核实意见和嘱咐（居民会看到）", "同意继续检查", s.path())
 	} else if s.Unsigned {
 		p.Buttons = append(p.Buttons, screen.Button{Label: "同意，去签名", Href: s.signPath(), Look: screen.Primary})
 	}

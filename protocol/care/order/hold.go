@@ -1,0 +1,63 @@
+package order
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const (
+	concernPregnant      = "档案记载正在妊娠"
+	concernPregnantSince = "申请后登记了妊娠，须重新核实"
+
+	// The resident's texts do not name the pregnancy, since relatives share phones.
+	heldAdvice    = "医生要再核实您申请的检查，请先不要去做，等候通知。"
+	resumedAdvice = "医生已核实您申请的检查。请在自助机或手机上查看医生的嘱咐和下一步。"
+)
+
+func (s *ServiceRequest) upcoming() bool { return s.is(InReview, Unpaid, Active) }
+
+// held reports whether the order waits for a doctor to assess a pregnancy that was recorded after its screening.
+// It keeps its status, since it may be signed, paid and with the hospital already.
+func (s *ServiceRequest) held() bool {
+	return s.upcoming() && s.Assessment == "" && slices.Contains(s.Concerns, concernPregnantSince)
+}
+
+// holdIfPregnant discards an earlier assessment, which was made without knowledge of the pregnancy.
+func (s *ServiceRequest) holdIfPregnant(r protocol.Reader, a *Application) error {
+	known := slices.Contains(s.Concerns, concernPregnant) || slices.Contains(s.Concerns, concernPregnantSince)
+	if known || !s.upcoming() || !s.radiates() && a.reply(askPregnancy) == "" {
+		return nil
+	}
+	p, err := care.PregnancyOf(r, s.Person)
+	if p.Status == care.PregnancyYes {
+		s.Concerns, s.Assessment = append(s.Concerns, concernPregnantSince), ""
+	}
+	return err
+}
+
+// ordersToRescreen lists the upcoming orders of the person whom a statement calls pregnant.
+func ordersToRescreen(r protocol.Reader, statement protocol.Ref) (ids []care.ID, err error) {
+	p, err := care.ReadOrNone[care.Pregnancy](r, statement)
+	if err != nil || p.Status != care.PregnancyYes {
+		return nil, err
+	}
+	all, err := ordersOf(r, p.Person)
+	for _, f := range all {
+		if f.Value.upcoming() {
+			ids = append(ids, f.Ref.ID)
+		}
+	}
+	return ids, err
+}
+
+func (s *ServiceRequest) resume(d *care.Deed, assessment string) error {
+	if err := care.Qualified(d, d.Actor.ID, s.Org, d.Now()); err != nil {
+		return err
+	}
+	return s.update(d, func() error {
+		s.Assessment = assessment
+		return s.tell(d, "resumed", resumedAdvice)
+	})
+}

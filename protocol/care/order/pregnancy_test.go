@@ -1,0 +1,82 @@
+package order_test
+
+import (
+	"strings"
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/order"
+)
+
+func (f *fixture) recordPregnancy(status care.PregnancyStatus) {
+	f.station.Do(village, "identity.pregnancy", form{"person": anna.ID, "status": status})
+	f.Settle()
+}
+
+func (f *fixture) bookedXray() care.ID {
+	id := f.order(f.station, anna, xray)
+	f.must(f.sign(doctor, id))
+	f.must(f.pay(id))
+	f.event(id, order.EventAccepted)
+	return id
+}
+
+func TestLaterPregnancyVoidsAnEarlierAssessment(t *testing.T) {
+	f := setUp(t)
+	id := f.order(f.station, anna, xray, "pregnancy=unknown")
+	f.county.Do(doctor, "order.assess", form{"id": id, "text": "自述未孕"})
+	f.recordPregnancy(care.PregnancyYes)
+	if f.sign(doctor, id) == nil {
+		t.Error("signed without a new assessment")
+	}
+}
+
+func TestLaterPregnancyHoldsASignedBooking(t *testing.T) {
+	f := setUp(t)
+	id, blood := f.bookedXray(), f.booked(anna, glucose)
+	told := func(reason string) bool {
+		return read[care.Notice](f.county, care.KindNotice, care.NoticeRef(order.Ref(id), reason).ID).SMS
+	}
+	f.recordPregnancy(care.PregnancyBreastfeeding)
+	f.expectTasks(f.county, id)
+	f.recordPregnancy(care.PregnancyYes)
+	f.expectTasks(f.county, id, "hold")
+	f.expectTasks(f.county, blood)
+	f.wait(f.slot.Sub(f.Now()) * 9 / 10)
+	if text := f.sheet(id).Notice.Text; !strings.Contains(text, "先不要去做") || !told("held") || told("guide") {
+		t.Errorf("page %q, warning %t, guide %t", text, told("held"), told("guide"))
+	}
+	forms := caretest.Show[order.Sheet](f.county, doctor, "order.sheet", form{"id": id}).Forms
+	if len(forms) != 2 || forms[0].Submit.Action != "/do/order.assess" {
+		t.Errorf("the doctor's forms: %+v", forms)
+	}
+	f.county.Do(doctor, "order.assess", form{"id": id, "text": "确有必要，做好防护"})
+	f.recordPregnancy(care.PregnancyYes)
+	if f.expectTasks(f.county, id); !told("resumed") {
+		t.Error("the resident was not told to go ahead")
+	}
+}
+
+func TestHeldOrderIsNotReleasedByPayment(t *testing.T) {
+	f := setUp(t)
+	id := f.order(f.station, anna, xray)
+	f.must(f.sign(doctor, id))
+	f.expect(id, order.Unpaid)
+	f.station.Cut()
+	f.recordPregnancy(care.PregnancyYes)
+	f.must(f.pay(id))
+	f.station.Restore()
+	f.expect(id, order.Unpaid)
+	f.county.Do(doctor, "order.decline", form{"id": id, "text": "孕期不宜"})
+	f.expect(id, order.Cancelled)
+	f.expectTasks(f.county, id)
+}
+
+func TestExaminationDuringAHoldIsRaised(t *testing.T) {
+	f := setUp(t)
+	id := f.bookedXray()
+	f.recordPregnancy(care.PregnancyYes)
+	f.event(id, order.EventCollected)
+	f.expectTasks(f.county, id, "unexpected")
+}
