@@ -81,6 +81,14 @@ func (c cleared) opened(h *protocol.Head) error {
 	if c.unseen {
 		return nil
 	}
+	// A prescription follows its note when it is read: relabelling it would make a revision that nobody signed.
+	if h.Ref.Kind == "prescription" && !Protected(h) {
+		if marked, err := fromMarkedNote(c.Reader, h.Value); err != nil || !marked {
+			return err
+		}
+		h = new(*h)
+		h.Class = protocol.ClassSensitive
+	}
 	return NeedOpening(c.Reader, c.who, h)
 }
 

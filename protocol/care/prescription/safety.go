@@ -64,9 +64,13 @@ func (k *desk) check(r protocol.Reader, c *Case, others []Case) ([]care.Finding,
 	}
 	var protected []care.ID // checked, but not named
 	for i := range others {
+		locked, err := care.LockedRef(r, others[i].Rec.Ref)
+		if err != nil {
+			return nil, err
+		}
 		for _, l := range others[i].Lines {
 			course.Taking = append(course.Taking, l.Medicine)
-			if care.Protected(others[i].Rec.Head()) {
+			if locked {
 				protected = append(protected, l.Medicine)
 			}
 		}

@@ -13,7 +13,10 @@ import (
 // does not count, or is specially protected: that never leaves by itself.
 func Shared(r protocol.Reader, id, hospital care.ID) (out cda.Document, ok bool, err error) {
 	c, err := read(r, id)
-	if err != nil || c.Review.State != Good || c.State == Draft || c.State == Stopped || care.Protected(c.Rec.Head()) {
+	if err != nil || c.Review.State != Good || c.State == Draft || c.State == Stopped {
+		return out, false, err
+	}
+	if locked, err := care.LockedRef(r, c.Rec.Ref); locked || err != nil {
 		return out, false, err
 	}
 	return c.sharedDocument(r, hospital)
@@ -26,6 +29,9 @@ func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Doc
 		return nil, err
 	}
 	if at.Ref.Kind == KindReview {
+		if locked, err := care.LockedRef(r, c.Rec.Ref); locked || err != nil {
+			return nil, err
+		}
 		var then Review
 		if err := protocol.Decode(at.Value, &then); err != nil || then.State != Good {
 			return nil, err

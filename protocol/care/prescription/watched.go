@@ -97,7 +97,11 @@ func outward(r protocol.Reader, person care.ID) ([]care.Told, error) {
 	var out []care.Told
 	for i := 0; i < len(found) && err == nil; i++ {
 		c := Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
-		if err = c.gather(r); err != nil || care.Protected(found[i].Head()) || c.Review.State != Good && !c.Offline.stands() || !c.Stop.At.IsZero() {
+		var locked bool
+		if locked, err = care.LockedRef(r, c.Rec.Ref); locked || err != nil {
+			continue
+		}
+		if err = c.gather(r); err != nil || c.Review.State != Good && !c.Offline.stands() || !c.Stop.At.IsZero() {
 			continue
 		}
 		t := care.Told{At: c.At, Title: "处方", Words: c.Diagnosis}
