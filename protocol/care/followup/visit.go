@@ -86,5 +86,5 @@ func (ports Ports) void(d *care.Deed, in NoteInput) error {
 	}
 	v.Voided = in.Note
 	_, err = care.Write(d, protocol.Draft{Ref: visitRef(in.Visit)}, &v)
-	return cmp.Or(err, care.CloseTask(d, taskRef(in.Visit).ID, "已作废"), ports.VoidReadings(d, in.Visit, "随访记录已作废"))
+	return cmp.Or(err, care.CloseTask(d, taskRef(in.Visit).ID, "已作废"), ports.withdrawReadings(d, in.Visit, &v))
 }

@@ -40,8 +40,8 @@ func fileFollowUpReadings(d *care.Deed, visit care.ID, v *followup.Visit) error 
 	if err := cmp.Or(parseErr, err); err != nil {
 		return err
 	}
-	if d.Now().Before(at.AddDate(0, 0, 1)) {
-		at = d.Now()
+	if v.At.Before(at.AddDate(0, 0, 1)) {
+		at = v.At
 	}
 	e := exam.Entry{Person: v.Person, At: at, Technique: "own-device"}
 	if v.Mode == "phone" {
