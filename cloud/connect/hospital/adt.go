@@ -41,6 +41,7 @@ func readADT(m *hl7.Message, event string) (out []deed, err error) {
 	}
 	for i, pid := range pids {
 		in := people.IncomingUpdate{Facts: people.HospitalFacts{Name: nameOf(pid), Merged: merge}}
+		in.Event = cmp.Or(code(m.First("EVN"), 2), code(m.First("MSH"), 10))
 		if err := readDeath(pid, m.First("PV1"), &in.Facts); err != nil {
 			return nil, err
 		}

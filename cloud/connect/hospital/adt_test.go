@@ -93,3 +93,17 @@ func TestHospitalUpdatesInABrowser(t *testing.T) {
 	}
 	l.is("record", l.details(), "13800138001//2030-01-06/true")
 }
+
+func TestNewADTEventWithReviewedContentIsReviewedAgain(t *testing.T) {
+	l := newLink(t)
+	send := func(id, hour string) int {
+		l.send("AA", l.example("ADT^A03", "|32|", "|"+id+"|", "EVN||2030010709", "EVN||20300107"+hour))
+		return len(l.updates())
+	}
+	send("41", "06")
+	l.is("a new event during the review", send("42", "07"), 1)
+	l.station.Do(villageDoctor, "identity.close-hospital-update",
+		map[string]any{"person": l.county.person, "update": l.updates()[0].Done.Fields[0].Value})
+	l.is("the reviewed event, resent", send("43", "06"), 0)
+	l.is("a new event after the review", send("44", "08"), 1)
+}

@@ -3,6 +3,7 @@ package identity
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,6 +53,7 @@ type IncomingUpdate struct {
 	Patient PatientKey    `json:"patient"`
 	Prior   PatientKey    `json:"prior,omitzero"`
 	PriorID string        `json:"priorId,omitempty"` // as the hospital wrote it; tells one merge from the next
+	Event   string        `json:"event,omitempty"`   // tells a new event from one that is sent again
 	Facts   HospitalFacts `json:"facts"`
 }
 
@@ -124,15 +126,15 @@ func receiveHospitalUpdate() care.Action {
 		if prior == person {
 			prior = ""
 		}
-		if err := (HospitalUpdate{HospitalFacts: in.Facts, Person: person, Other: prior}).open(d, in.PriorID); err != nil {
+		if err := (HospitalUpdate{HospitalFacts: in.Facts, Person: person, Other: prior}).open(d, &in); err != nil {
 			return err
 		}
-		return HospitalUpdate{HospitalFacts: HospitalFacts{Merged: true}, Person: prior, Other: person}.open(d, in.PriorID)
+		return HospitalUpdate{HospitalFacts: HospitalFacts{Merged: true}, Person: prior, Other: person}.open(d, &in)
 	})
 }
 
-// open stores what differs, once for the same content.
-func (u HospitalUpdate) open(d *care.Deed, priorID string) error {
+// open stores what differs, once for an event, unless the same content is still waiting for review.
+func (u HospitalUpdate) open(d *care.Deed, in *IncomingUpdate) error {
 	if u.Person == "" {
 		return nil
 	}
@@ -143,9 +145,17 @@ func (u HospitalUpdate) open(d *care.Deed, priorID string) error {
 	if u.dropAgreed(&p); u.HospitalFacts == (HospitalFacts{}) {
 		return nil
 	}
-	content := seal.Sum(fmt.Appendf(nil, "%s %+v %s", u.Person, u.HospitalFacts, priorID)).String()
-	ref := protocol.Ref{Kind: KindHospitalUpdate, ID: "adt-" + d.PersonID("adt", content)} // keyed, so it reveals nothing
+	content := seal.Sum(fmt.Appendf(nil, "%s %+v %s", u.Person, u.HospitalFacts, in.PriorID)).String()
+	prefix := "adt-" + string(d.PersonID("adt", content)) // keyed, so it reveals nothing
+	ref := protocol.Ref{Kind: KindHospitalUpdate, ID: care.ID(prefix + "-" + seal.Sum([]byte(in.Event)).String()[:12])}
 	if there, err := care.Exists(d, ref); there || err != nil {
+		return err
+	}
+	q := protocol.Query{Kind: KindHospitalUpdate, Index: "person", Match: []string{string(u.Person)}, Latest: true}
+	earlier, err := care.Collect[HospitalUpdate](d, q)
+	if err != nil || slices.ContainsFunc(earlier, func(f care.Found[HospitalUpdate]) bool {
+		return f.Value.Open && strings.HasPrefix(string(f.Ref.ID), prefix)
+	}) {
 		return err
 	}
 	u.At, u.Open = d.Now(), true
