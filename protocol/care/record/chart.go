@@ -28,12 +28,14 @@ func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error
 	}, err
 }
 
-// problems lists each diagnosis of the last 1,000 notes once, the chronic ones first.
+// problems lists each diagnosis of the last 1,000 notes once, the chronic ones first. One that a doctor closed
+// is left out of that note and the earlier ones.
 func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
 	notes, err := care.Collect[care.Visit](r, q)
+	marks, marksErr := problemMarksOf(r, person)
 	var chronic, locked, other []care.ChartItem
-	seen := map[string]bool{}
+	seen, closed := map[string]bool{}, map[string]bool{}
 	for i := range notes {
 		n := &notes[i].Value
 		item := care.ChartItem{At: n.At, Path: "/record/note/" + string(notes[i].Ref.ID)}
@@ -46,7 +48,10 @@ func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 				continue
 			}
 			seen[d.Name], item.Title, item.Detail = true, d.Name, d.Code
+			name := diagnosis.Canonical(d.Name)
+			closed[name] = closed[name] || marks.status(r, notes[i].Ref.ID, d.Name) != problemActive
 			switch course := diagnosis.CourseOf(d); {
+			case closed[name]:
 			case course == diagnosis.Chronic:
 				chronic = append(chronic, item)
 			case course != diagnosis.Acute || n.At.AddDate(0, 0, acuteDays).After(r.Now()):
@@ -54,7 +59,7 @@ func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 			}
 		}
 	}
-	return slices.Concat(chronic, locked[:min(len(locked), 1)], other), err
+	return slices.Concat(chronic, locked[:min(len(locked), 1)], other), cmp.Or(err, marksErr)
 }
 
 // diagnoses splits a note's diagnosis at semicolons. Codes are paired with names only if there are as many of each.

@@ -122,6 +122,8 @@ type NotePage struct {
 	Fields  []screen.Field // to correct it; none for who did not write it
 	First   bool
 
+	Problems []ProblemRow
+
 	Withheld      bool // specially protected, and so not delivered
 	HistoryClosed bool // an earlier version is protected
 }
@@ -166,7 +168,11 @@ func notePage(l *care.Look, in noteInput) (NotePage, error) {
 	if out.Name, err = nameOf(l, n.Person); err != nil {
 		return out, err
 	}
-	out.Withheld = care.Protected(rec.Head())
+	if out.Withheld = care.Protected(rec.Head()); !out.Withheld {
+		if out.Problems, err = problemRows(l, in.Note, &n); err != nil {
+			return out, err
+		}
+	}
 	err = out.history(l, &rec)
 	return out, err
 }

@@ -1,0 +1,122 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical/diagnosis"
+)
+
+// KindProblemStatus is the kind of ProblemStatus records. They are append-only, and the latest counts.
+const KindProblemStatus protocol.Kind = "problem-status"
+
+// ProblemStatus says whether a diagnosis of a note belongs on the problem list. The note itself stays as signed.
+type ProblemStatus struct {
+	Person care.ID       `json:"person"`
+	Note   care.ID       `json:"note"`
+	Key    care.ID       `json:"key"` // see problemKey
+	Status string        `json:"status"`
+	By     care.ID       `json:"by"`
+	At     time.Time     `json:"at"`
+	Rest   protocol.Rest `json:",unknown"`
+}
+
+const problemActive = "active"
+
+var problemStatuses = []care.Coded{
+	{Code: problemActive, Label: "现存问题"},
+	{Code: "resolved", Label: "已治愈或缓解"},
+	{Code: "entered-in-error", Label: "录入有误"},
+}
+
+func withProblemStatus(s care.Service) care.Service {
+	s.Kinds = append(s.Kinds, care.Kind{Record: ProblemStatus{}, Decider: care.Doctor, KindSpec: protocol.KindSpec{
+		Kind: KindProblemStatus, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
+		Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
+	}})
+	s.Actions = append(s.Actions, care.Do(care.Action{
+		Name: "record.mark-problem", Title: "更新问题状态", Roles: care.Clinicians, Purpose: care.ForCare,
+		Lane: protocol.Clinical,
+	}, markProblem))
+	return s
+}
+
+// problemKey is a keyed digest, so that a status does not disclose the diagnosis of a note that is protected later.
+func problemKey(r protocol.Reader, note care.ID, name string) care.ID {
+	return r.PersonID("problem", string(note)+" "+name)
+}
+
+type problemInput struct {
+	Note      care.ID `json:"note"`
+	Diagnosis string  `json:"diagnosis"`
+	Status    string  `json:"status"`
+}
+
+func markProblem(d *care.Deed, in problemInput) error {
+	n, rec, err := find(d, in.Note)
+	if err != nil {
+		return err
+	}
+	err = cmp.Or(care.NeedConsent(d, d.Actor, n.Person, care.ConsentHealth), care.NeedOpening(d, d.Actor, rec.Head()))
+	if err != nil {
+		return err
+	}
+	listed := slices.ContainsFunc(n.diagnoses(), func(e diagnosis.Entry) bool { return e.Name == in.Diagnosis })
+	if !listed || care.CodedLabel(problemStatuses, in.Status) == "" {
+		return protocol.Refuse("no-problem", "没有这个诊断或状态，请重新打开病历").Offer("/record/note/" + string(in.Note))
+	}
+	s := ProblemStatus{Person: n.Person, Note: in.Note, Status: in.Status, By: d.Actor.ID, At: d.Now()}
+	s.Key = problemKey(d, in.Note, in.Diagnosis)
+	ref := protocol.Ref{Kind: KindProblemStatus, ID: d.NewID()}
+	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: n.Person}, &s)
+	return err
+}
+
+func (n *Note) diagnoses() []diagnosis.Entry { return diagnoses(&care.Visit{Diagnosis: n.Diagnosis}) }
+
+// problemMarks are a person's statuses, newest first.
+type problemMarks []care.Found[ProblemStatus]
+
+func problemMarksOf(r protocol.Reader, person care.ID) (problemMarks, error) {
+	q := protocol.Query{Kind: KindProblemStatus, Index: "person", Match: []string{string(person)}, Latest: true}
+	return care.Collect[ProblemStatus](r, q)
+}
+
+func (m problemMarks) status(r protocol.Reader, note care.ID, name string) string {
+	for i := range m {
+		if s := &m[i].Value; s.Note == note && s.Key == problemKey(r, note, name) {
+			return s.Status
+		}
+	}
+	return problemActive
+}
+
+// ProblemRow is one diagnosis on a note's page, with a button for each other status.
+type ProblemRow struct {
+	Name, Status string
+	Buttons      []screen.Button
+}
+
+func problemRows(r protocol.Reader, id care.ID, n *Note) (out []ProblemRow, err error) {
+	marks, err := problemMarksOf(r, n.Person)
+	for _, d := range n.diagnoses() {
+		row, status := ProblemRow{Name: d.Name}, marks.status(r, id, d.Name)
+		for _, s := range problemStatuses {
+			if s.Code == status {
+				row.Status = s.Label
+				continue
+			}
+			fields := []screen.Hidden{
+				{Name: "note", Value: string(id)}, {Name: "diagnosis", Value: d.Name}, {Name: "status", Value: s.Code},
+				{Name: "next", Value: "/record/note/" + string(id)},
+			}
+			row.Buttons = append(row.Buttons, screen.Button{Label: s.Label, Action: "/do/record.mark-problem", Fields: fields})
+		}
+		out = append(out, row)
+	}
+	return out, err
+}
