@@ -2,6 +2,7 @@ package record
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +13,9 @@ import (
 
 // acuteDays is how long a diagnosis that is known to be self-limiting stays on the problem list.
 const acuteDays = 90
+
+// contactOnly matches ICD-10 codes that give only a reason for the visit: examination, counselling or a repeat prescription.
+var contactOnly = regexp.MustCompile(`^(Z(0[0-2]|71|76)[^,]*,?)+$`)
 
 var chart = []care.Contribution{
 	care.ChartSummary{Panel: care.ChartProblems, Items: problems},
@@ -44,7 +48,7 @@ func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 			continue
 		}
 		for _, d := range diagnoses(n) {
-			if seen[d.Name] {
+			if seen[d.Name] || contactOnly.MatchString(d.Code) {
 				continue
 			}
 			seen[d.Name], item.Title, item.Detail = true, d.Name, d.Code

@@ -65,7 +65,7 @@ func markProblem(d *care.Deed, in problemInput) error {
 	if err != nil {
 		return err
 	}
-	listed := slices.ContainsFunc(n.diagnoses(), func(e diagnosis.Entry) bool { return e.Name == in.Diagnosis })
+	listed := slices.ContainsFunc(n.problems(), func(e diagnosis.Entry) bool { return e.Name == in.Diagnosis })
 	if !listed || care.CodedLabel(problemStatuses, in.Status) == "" {
 		return protocol.Refuse("no-problem", "没有这个诊断或状态，请重新打开病历").Offer("/record/note/" + string(in.Note))
 	}
@@ -76,7 +76,10 @@ func markProblem(d *care.Deed, in problemInput) error {
 	return err
 }
 
-func (n *Note) diagnoses() []diagnosis.Entry { return diagnoses(&care.Visit{Diagnosis: n.Diagnosis}) }
+func (n *Note) problems() []diagnosis.Entry {
+	all := diagnoses(&care.Visit{Diagnosis: n.Diagnosis, Code: n.Code})
+	return slices.DeleteFunc(all, func(e diagnosis.Entry) bool { return contactOnly.MatchString(e.Code) })
+}
 
 // problemMarks are a person's statuses, newest first.
 type problemMarks []care.Found[ProblemStatus]
@@ -103,7 +106,7 @@ type ProblemRow struct {
 
 func problemRows(r protocol.Reader, id care.ID, n *Note) (out []ProblemRow, err error) {
 	marks, err := problemMarksOf(r, n.Person)
-	for _, d := range n.diagnoses() {
+	for _, d := range n.problems() {
 		row, status := ProblemRow{Name: d.Name}, marks.status(r, id, d.Name)
 		for _, s := range problemStatuses {
 			if s.Code == status {

@@ -36,6 +36,13 @@ func TestProblemsCanBeClosedAndRecur(t *testing.T) {
 	shows(t, c.problems(), "[哮喘 甲病 乙病]")
 }
 
+func TestReasonsForAVisitAreNotProblems(t *testing.T) {
+	c := newClinic(t)
+	c.review("diagnosis=网上咨询，未作诊断；体检；支架术后&code=Z71.9,Z00.0,Z95.5")
+	c.review("diagnosis=高血压续方&code=Z76.0,I10")
+	shows(t, c.problems(), "支架术后", "高血压续方", "!咨询", "!体检")
+}
+
 func TestProblemStatusInBrowser(t *testing.T) {
 	u := &user{T: t, tab: webtest.Browser(t, 1366, 768)}
 	c := newClinic(t)
