@@ -154,7 +154,7 @@ func (f *fixture) expect(state referral.State, words string) {
 }
 
 func TestScreensAreSound(t *testing.T) {
-	caretest.SoundScreens(t, referral.Service(referral.Ports{}).Screens, os.DirFS("."))
+	caretest.SoundScreens(t, referral.Service(referral.Ports{}).Screens, os.DirFS("."), "shared.go") // CDA is in Chinese
 }
 
 func TestOfflineReferralIsBookedAndReturned(t *testing.T) {

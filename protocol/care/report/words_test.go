@@ -8,7 +8,7 @@ import (
 )
 
 func TestEveryWordHasEnglish(t *testing.T) {
-	// A report on paper is in Chinese: it goes to other doctors. band.go reads what
+	// A report on paper or in CDA is in Chinese: it goes to other doctors. band.go reads what
 	// laboratories write.
-	caretest.SoundScreens(t, screens, os.DirFS("."), "document.go", "band.go")
+	caretest.SoundScreens(t, screens, os.DirFS("."), "document.go", "shared.go", "band.go")
 }
