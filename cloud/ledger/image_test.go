@@ -107,3 +107,20 @@ func TestADamagedSnapshotLeavesTheNodeAsItWas(t *testing.T) {
 		t.Errorf("left over: %v", entries)
 	}
 }
+
+// Rows reach Badger before the checksum at the end is read.
+func TestLoadRefusesADamagedKeyInALargeImage(t *testing.T) {
+	var image bytes.Buffer
+	value := make([]byte, 300<<10)
+	if err := dump.Write(&image, func(emit func(key, value []byte) error) error {
+		return errors.Join(emit([]byte("key-1"), value), emit([]byte("key-2"), value), emit([]byte("key-3"), value))
+	}); err != nil {
+		t.Fatal(err)
+	}
+	for _, key := range []string{"key-0", "key-1"} {
+		damaged := bytes.Replace(image.Bytes(), []byte("key-2"), []byte(key), 1)
+		if err := dump.Load(filepath.Join(t.TempDir(), "records"), bytes.NewReader(damaged)); !errors.Is(err, dump.ErrDamaged) {
+			t.Errorf("%s after key-1: %v", key, err)
+		}
+	}
+}

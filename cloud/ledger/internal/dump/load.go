@@ -1,6 +1,7 @@
 package dump
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
@@ -65,8 +66,12 @@ func fill(to *badger.StreamWriter, image io.Reader) error {
 		writer.Go(func() { writeErr = to.Write(writing) })
 		return nil
 	}
-	var row []byte
+	var row, previous []byte
 	err := Read(image, func(key, value []byte) error {
+		if bytes.Compare(key, previous) <= 0 { // Badger would panic before the checksum is read
+			return fmt.Errorf("%w: keys out of order", ErrDamaged)
+		}
+		previous = append(previous[:0], key...)
 		row = appendKV(row[:0], key, value)
 		if piece.WriteSlice(row); piece.LenNoPadding() < loadPiece {
 			return nil
