@@ -25,6 +25,7 @@ const (
 	maxPending   = 1024    // entries that wait to be stored
 	maxRecent    = 10_000
 	repeatWindow = 10 * time.Minute
+	maxRetries   = 20 // failed retries logged for one system in a repeatWindow
 )
 
 // Recorder writes one node's part of the message log. It is safe for concurrent use.
@@ -39,6 +40,9 @@ type Recorder struct {
 	mu     sync.Mutex
 	recent map[string]time.Time
 	queues map[care.ID]delivery.Queue
+
+	retries      map[care.ID]int // by system
+	retriesSince time.Time
 }
 
 // New needs an engine that forwards to the leader.
@@ -113,7 +117,7 @@ func Note(ctx context.Context, e Entry) {
 	key, now := fmt.Sprintln(e.System, e.Key, e.Type, e.Outcome, e.Reason), r.now()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if now.Sub(r.recent[key]) < repeatWindow {
+	if now.Sub(r.recent[key]) < repeatWindow || r.excessRetry(&e, now) {
 		return
 	}
 	if len(r.recent) >= maxRecent {
@@ -121,6 +125,24 @@ func Note(ctx context.Context, e Entry) {
 	}
 	r.recent[key], e.Key = now, fmt.Sprint(key, now.UnixNano())
 	r.Add(e)
+}
+
+// excessRetry keeps an outage from copying its whole backlog into the ledger again and again. A message's first
+// failure is always logged. The caller holds mu.
+func (r *Recorder) excessRetry(e *Entry, now time.Time) bool {
+	if e.Direction != delivery.Outbound || e.Outcome != delivery.Failed {
+		return false
+	}
+	key := fmt.Sprintln(e.System, e.Key) // without the reason, which may differ at each attempt
+	if _, failedBefore := r.recent[key]; !failedBefore {
+		r.recent[key] = now
+		return false
+	}
+	if r.retries == nil || now.Sub(r.retriesSince) >= repeatWindow {
+		r.retries, r.retriesSince = map[care.ID]int{}, now
+	}
+	r.retries[e.System]++
+	return r.retries[e.System] > maxRetries
 }
 
 // Commit returns once an entry is stored.

@@ -57,3 +57,25 @@ func TestRetriesAreLoggedOnceAndLargeMessagesFit(t *testing.T) {
 		t.Errorf("not stored as an excerpt: %+v", e.Message)
 	}
 }
+
+func TestAnOutageLogsFewRetriesWhateverTheBacklog(t *testing.T) {
+	ctx, r, w := recording(t)
+	const backlog = 200
+	round := func(refusal string, want int) {
+		t.Helper()
+		before := len(r.pending)
+		for n := range backlog {
+			_, end := Begin(ctx, Entry{Message: delivery.Message{System: care.Platform}, Key: fmt.Sprint(n)})
+			end(refusal, nil)
+		}
+		if got := len(r.pending) - before; got != want {
+			t.Errorf("%q: %d entries, want %d", refusal, got, want)
+		}
+	}
+	round("fault, trace 1", backlog)
+	round("fault, trace 2", maxRetries)
+	round("fault, trace 3", 0)
+	w.Advance(repeatWindow)
+	round("fault, trace 1", maxRetries)
+	round("", backlog)
+}
