@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -70,18 +71,40 @@ func showContent(l *care.Look, in MessageInput) (ContentPage, error) {
 		return ContentPage{}, protocol.Refuse("no-content", "这条消息没有保存原文").Offer(messagePath + string(in.Message))
 	}
 	c, err := ReadContent(l, in.Message, min(m.Kept, maxShown))
-	if err == nil && c.About.ID != "" {
-		_, err = care.Exists(l, c.About) // refuses a record that was protected after it was sent
+	if err == nil {
+		err = checkSource(l, &c)
 	}
 	if err != nil {
 		return ContentPage{}, err
 	}
 	page := ContentPage{Text: readable(c.Data), Response: readable(c.Response), Partial: len(c.Data) < m.Size}
 	if namesProtectedDisease(page.Text + "\n" + page.Response) {
-		return ContentPage{}, protocol.Refuse("special", "这条消息涉及特别保护的疾病，不能在控制台查看")
+		return ContentPage{}, protectedContent()
 	}
 	l.Saw(c.Person, 1)
 	return page, nil
+}
+
+// checkSource applies later destruction and protection to the log's copy. Any protected record of the patient counts,
+// because a message quotes more records than the one that caused it.
+func checkSource(l *care.Look, c *Content) error {
+	if source := cmp.Or(c.About, care.ResidentRef(c.Person)); source.ID != "" {
+		if exists, err := care.Exists(l, source); !exists {
+			return cmp.Or[error](err, protocol.Refuse("source-destroyed", "相关记录已销毁，消息原文不再显示"))
+		}
+	}
+	if c.Person == "" {
+		return nil
+	}
+	revisions, err := l.AllAbout(c.Person)
+	if slices.ContainsFunc(revisions, func(h protocol.Head) bool { return care.Protected(&h) }) {
+		return protectedContent()
+	}
+	return err
+}
+
+func protectedContent() error {
+	return protocol.Refuse("special", "这条消息涉及特别保护的疾病，不能在控制台查看")
 }
 
 // embedded matches a file in base64, which cannot be searched for protected diseases.

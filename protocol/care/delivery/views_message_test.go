@@ -1,0 +1,38 @@
+package delivery
+
+import (
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+)
+
+func TestContentFollowsThePatientsRecords(t *testing.T) {
+	c := caretest.New(t, Service(), caretest.People(care.KindVisitNote, "drug-review")).County()
+	supervisor := caretest.Staff("q01", care.Supervisor)
+	logged := func(id care.ID, about protocol.Ref) MessageInput {
+		c.Do(connector, LogMessage, LogInput{
+			ID:      id,
+			Message: Message{System: care.Hospital, Direction: Outbound, Outcome: Succeeded, Size: 3, Kept: 3},
+			First:   Content{Data: []byte("RXE"), Person: "p1", About: about},
+		})
+		return MessageInput{id}
+	}
+	review := protocol.Ref{Kind: "drug-review", ID: "r1"}
+	c.Seed(review, "p1", struct{}{})
+	prescription := logged("m1", review)
+	if got := caretest.Show[ContentPage](c, supervisor, "delivery.content", prescription).Text; got != "RXE" {
+		t.Errorf("shown: %q", got)
+	}
+	c.ShowRefused("source-destroyed", supervisor, "delivery.content", logged("m2", care.VisitRef("destroyed")))
+
+	order := protocol.Order{Actor: physician, Action: "record.protect", Purpose: care.ForCare, Lane: protocol.Clinical}
+	if _, err := c.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
+		_, err := care.Write(tx, protocol.Draft{Ref: care.VisitRef("n1"), Subject: "p1", Class: protocol.ClassSensitive}, struct{}{})
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
+	c.ShowRefused("special", supervisor, "delivery.content", prescription)
+}
