@@ -50,6 +50,8 @@ func (h *history) planYear() {
 	h.spread(24, 1, func(i int) { h.consultation(well[len(well)-1-i], pick(h, questions)) })
 	h.spread(14, 5, func(i int) { h.completedOrder(chronic[i], glucoseTest) })
 	h.spread(18, 3, h.pastClinic)
+	h.spread(20, 2, func(i int) { h.minorComplaint(well[i]) })
+	h.spread(20, 2, func(i int) { h.askAdvice(chronic[i]) })
 	h.spread(len(complaints)-1, 12, func(i int) { h.answerComplaint(h.complain(well[i], i+1), i+1) })
 	h.on(historyDays+1, h.stockShelves)
 }

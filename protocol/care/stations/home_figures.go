@@ -7,7 +7,7 @@ import (
 
 // Figures on the staff home page.
 var (
-	registeredStations = care.HomeFigure("已登记站点", "house", "/stations", func(*care.Look) protocol.Query {
+	registeredStations = care.HomeFigure("凭登记码接入的站点", "house", "/stations", func(*care.Look) protocol.Query {
 		return protocol.Query{Kind: care.KindAdmission, Index: "all"}
 	})
 )
