@@ -128,6 +128,7 @@ func TestMessageLogPagesFiltersAndReplaysInBatches(t *testing.T) {
 	for n := range 53 {
 		last = l.refuse("|L1|", fmt.Sprint("|L", n, "|"))
 	}
+	l.county.Do(engineer, delivery.Replay, last) // a pending replay can be dismissed too
 	l.county.Do(engineer, delivery.Dismiss, last)
 	first := l.log(delivery.LogQuery{Show: "refused"})
 	l.is("first page", fmt.Sprint(len(first.Messages.Rows), first.Older != ""), "50 true")

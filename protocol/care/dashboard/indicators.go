@@ -76,7 +76,7 @@ var (
 	}
 	functionLabels = map[Topic]string{
 		Triage: "智能导诊", Appointment: "预约挂号", Payment: "便捷支付", Question: "图文问诊",
-		Report: "报告查询与打印", Interpretation: "报告解读", Renewal: "复诊续方", Advice: "健康咨询",
+		Report: "报告查询及打印", Interpretation: "报告解读", Renewal: "复诊续方", Advice: "健康咨询",
 		Order: "自助开单", Teleconsult: "基层医院会诊", Checkup: "健康体检", Lecture: "健康讲堂",
 	}
 

@@ -58,7 +58,7 @@ func dismiss(d *care.Deed, in MessageInput) error {
 	if err != nil {
 		return err
 	}
-	if m.Outcome != Refused {
+	if m.Outcome != Refused && m.Outcome != Replaying { // a replay that keeps failing would block later ones
 		return notRefused()
 	}
 	m.Outcome = Dismissed

@@ -44,7 +44,7 @@ func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
 	if m.replayable() {
 		page.Actions = append(page.Actions, actionButton("重放消息", "refresh-cw", Replay, "message", in.Message))
 	}
-	if m.Outcome == Refused {
+	if m.Outcome == Refused || m.Outcome == Replaying {
 		page.Actions = append(page.Actions, actionButton("不再重放", "x", Dismiss, "message", in.Message))
 	}
 	if href := contentPath + string(in.Message); m.Kept > 0 && l.MayOpen(href) {
