@@ -48,7 +48,7 @@ func Browser(t testing.TB, width, height int, more ...Option) Tab {
 	if testing.Short() {
 		t.Skip("needs a browser: make check runs it")
 	}
-	path := chromium()
+	path := chromium(len(more) > 0)
 	if path == "" {
 		const why = "no Chromium found: install the package chromium, or name one in CHROMIUM"
 		if os.Getenv("REQUIRE_BROWSER") == "1" {
@@ -102,9 +102,12 @@ func Seeing(a *chromedp.ExecAllocator) {
 	chromedp.Flag("use-fake-ui-for-media-stream", true)(a)
 }
 
-func chromium() string {
-	for _, name := range []string{os.Getenv("CHROMIUM"), "chromium", "chromium-browser", "google-chrome"} {
-		if name == "" {
+// chromium finds a browser. The headless shell has the same engine and needs half the CPU, but tests with devices and
+// permissions get the full one.
+func chromium(full bool) string {
+	const shell = "chromium-headless-shell"
+	for _, name := range []string{os.Getenv("CHROMIUM"), shell, "chromium", "chromium-browser", "google-chrome"} {
+		if name == "" || name == shell && full {
 			continue
 		}
 		if path, err := exec.LookPath(name); err == nil {
