@@ -47,7 +47,9 @@ compat: ## API, data, backups and stations of the released commit still work
 	.ci/compat
 
 # These drive separately built programs or compute for minutes, so they run without the race detector.
-SCENARIOS := cmd/sandbox/e2e cloud/connect/payment protocol/triage protocol/codec/picture cmd/sandbox/episode
+SCENARIOS := cmd/sandbox/e2e cloud/connect/payment protocol/triage protocol/codec/picture cmd/sandbox/episode cmd/sandbox/sample
+# So do the services, which start no goroutines, unless their tests do. The hosts' tests run them under the detector.
+SCENARIOS += $(filter-out %/appointment %/audit,$(patsubst %/access.txt,%,$(wildcard protocol/care/*/access.txt)))
 
 # The race detector needs cgo. Programs that the tests build keep the caller's setting, and so share its build cache.
 RACE = CGO_ENABLED=1 $(GO) test -race -vet=off -exec 'env CGO_ENABLED=$(CGO_ENABLED)'
@@ -56,7 +58,7 @@ race: ## all other tests under the race detector, the long ones and the browser 
 	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx $(SCENARIOS:%=-e xiangyi/%))
 	$(RACE) -short ./cloud/connect/payment
 
-scenarios: ## 10,000 payments, calls, and every page in a browser
+scenarios: ## 10,000 payments, calls, the services, and every page in a browser
 	$(GO) test -vet=off -count=1 -p 2 -timeout 40m $(SCENARIOS:%=./%)
 
 interop: ## our formats against independent programs; .ci/install-peers installs them
