@@ -55,7 +55,9 @@ SCENARIOS += $(filter-out %/appointment %/audit,$(patsubst %/access.txt,%,$(wild
 RACE = CGO_ENABLED=1 $(GO) test -race -vet=off -exec 'env CGO_ENABLED=$(CGO_ENABLED)'
 
 race: ## all other tests under the race detector, the long ones and the browser included
-	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx $(SCENARIOS:%=-e xiangyi/%))
+	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx -e xiangyi/cloud/relay $(SCENARIOS:%=-e xiangyi/%))
+	@# A call drops its video when the machine is saturated, so the relay runs apart.
+	$(RACE) ./cloud/relay
 	$(RACE) -short ./cloud/connect/payment
 
 scenarios: ## 10,000 payments, calls, the services, and every page in a browser

@@ -32,7 +32,10 @@ func TestANewMachineBecomesAStationIsReplacedAndShutOut(t *testing.T) {
 	code := s.code()
 	one := s.machine()
 	one.start()
-	one.await("the page that asks for the code", func() bool { return update.ReadyAt(one.ops)(ctx) == nil })
+	one.await("the page that asks for the code", func() bool {
+		err := update.ReadyAt(one.ops)(ctx) // it answers, but is not ready until it is enrolled
+		return err != nil && strings.Contains(err.Error(), "readyz: 503")
+	})
 	nodes := code[strings.Index(code, " "):]
 	if p := one.enter("K7Q2-M9TD-4HRX-0WEB" + nodes); !p.Says("没有这个登记码") {
 		t.Errorf("a code that nobody made: %s", p.Short())
