@@ -51,13 +51,15 @@ SCENARIOS := cmd/sandbox/e2e cloud/connect/payment protocol/triage protocol/code
 # So do the services, which start no goroutines, unless their tests do. The hosts' tests run them under the detector.
 SCENARIOS += $(filter-out %/appointment %/audit,$(patsubst %/access.txt,%,$(wildcard protocol/care/*/access.txt)))
 
+# On a saturated machine a call drops its video and publishing an update times out, so these run after the rest.
+APART := cloud/relay cmd/sandbox/rollout
+
 # The race detector needs cgo. Programs that the tests build keep the caller's setting, and so share its build cache.
 RACE = CGO_ENABLED=1 $(GO) test -race -vet=off -exec 'env CGO_ENABLED=$(CGO_ENABLED)'
 
 race: ## all other tests under the race detector, the long ones and the browser included
-	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx -e xiangyi/cloud/relay $(SCENARIOS:%=-e xiangyi/%))
-	@# A call drops its video when the machine is saturated, so the relay runs apart.
-	$(RACE) ./cloud/relay
+	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx $(APART:%=-e xiangyi/%) $(SCENARIOS:%=-e xiangyi/%))
+	$(RACE) -p 2 -timeout 30m $(APART:%=./%)
 	$(RACE) -short ./cloud/connect/payment
 
 scenarios: ## 10,000 payments, calls, the services, and every page in a browser
