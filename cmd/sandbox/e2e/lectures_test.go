@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -203,9 +204,14 @@ func (h *lectureHall) kioskOffline(t *testing.T) {
 
 func (h *lectureHall) moderate(t *testing.T) {
 	p := h.portal
-	eventually(t, "the post reaches the county", func() bool {
+	arrived := func() bool {
 		return strings.Contains(at(t, h.enter(t, "county1"), "/lecture/moderation").Text, "酱油")
-	})
+	}
+	// After an outage, a station waits up to a minute before it dials again.
+	for redial := time.Now().Add(time.Minute); !arrived() && time.Now().Before(redial); {
+		time.Sleep(time.Second)
+	}
+	eventually(t, "the post reaches the county", arrived)
 	p.open(t, "/lecture/moderation")
 	p.fill(t, "answer", "算，要一起减")
 	h.judge(t, p, "moderation")
