@@ -136,6 +136,7 @@ func TestResidentPagesInABrowser(t *testing.T) {
 	w, tab := newWorld(t), webtest.Browser(t, 1080, 1920)
 	w.enableModel()
 	b := w.browse(tab, care.Kiosk, visitor, "").open("/advice").judge().ask("瞓唔着", "固定起床时间").judge()
+	b.ask("拉了十几次现在不哭不要水只是睡", "不要只照文章处理").judge()
 	b.ask("牙痛", "蛀牙").open("/advice/topics").judge()
 	b.press("a.tile", "感冒了怎么照顾自己").judge().press("a.tile", "分人群提醒").judge()
 	w.browse(tab, care.Kiosk, w.young, "en").open("/advice").press("button[value]", "antibiotics do not help").judge()

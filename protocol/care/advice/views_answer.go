@@ -22,6 +22,7 @@ type answerPage struct {
 
 	Shown   *shownArticle
 	Changed bool // the article was revised or withdrawn since
+	Serious bool // triage suspects danger, though no red flag was raised
 	Links   []*knowledge.Article
 
 	Escalated bool
@@ -31,7 +32,7 @@ type answerPage struct {
 }
 
 // NeedsPerson puts the offer of a doctor before the answer.
-func (p answerPage) NeedsPerson() bool { return p.Distress || p.Shown == nil }
+func (p answerPage) NeedsPerson() bool { return p.Distress || p.Serious || p.Shown == nil }
 
 // questionForm asks in the resident's name if they consented, and anonymously otherwise.
 func questionForm(l *care.Look) (p answerPage, err error) {
@@ -122,6 +123,7 @@ func (p *answerPage) fill(l *care.Look, lib *library) error {
 		p.Shown.Notes, p.Shown.Cautions = a.Article.NotesFor(p.Traits)
 		p.Shown.Steps = slices.DeleteFunc(p.Shown.Steps, func(step string) bool { return step == p.Shown.Passage })
 	}
+	p.Serious = p.Flag == "" && p.Reply == "" && knowledge.Serious(p.Text)
 	p.Changed = p.Article != "" && (p.Shown == nil || p.Shown.Version != p.Version)
 	for _, id := range p.Related {
 		if a := lib.byID[id]; a.visible() {

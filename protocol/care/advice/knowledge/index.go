@@ -16,6 +16,7 @@ const (
 	charWeight  = 0.3  // of a single character against a bigram
 	keywordGain = 0.1  // for each character of the longest matching keyword
 	minRelated  = 0.25 // relevance below which an article without a matching keyword is not listed
+	maxBrief    = 16   // characters in a question that an incidental keyword alone may answer
 )
 
 type posting struct{ doc, count uint16 }
@@ -37,11 +38,27 @@ func (s *signature) within(t *signature) bool {
 }
 
 type keyword struct {
-	parts []string // all must occur
-	chars signature
+	parts  []string // all must occur
+	chars  signature
+	weight float64 // its length in characters, or one of the weights below
 }
 
-func newKeyword(parts ...string) keyword { return keyword{parts, signature{}.with(parts...)} }
+const (
+	traitWeight      = 0.1  // 我有糖尿病，感冒了 is about the cold
+	incidentalWeight = 0.01 // 胃炎吃了中药不见好 is about the stomach
+)
+
+func newKeyword(parts ...string) keyword {
+	word := strings.Join(parts, "")
+	k := keyword{parts, signature{}.with(word), float64(len(word)) / 3} // three Latin letters count as one character
+	switch {
+	case incidental()[strings.Join(parts, "+")]:
+		k.weight = incidentalWeight
+	case TraitOf(word).Code != "":
+		k.weight = traitWeight
+	}
+	return k
+}
 
 type document struct {
 	*Article
@@ -54,12 +71,13 @@ type document struct {
 type Index struct {
 	docs       []document
 	postings   map[string][]posting
+	bySound    map[string]string
 	meanLength float64
 }
 
 // NewIndex indexes up to 65,536 articles.
 func NewIndex(articles []*Article) *Index {
-	x := &Index{postings: map[string][]posting{}}
+	x := &Index{postings: map[string][]posting{}, bySound: wordsBySound(articles)}
 	counts := map[string]uint16{}
 	for i, a := range articles {
 		doc := document{Article: a, audience: TraitOf(a.Audience)}
@@ -89,7 +107,7 @@ func NewIndex(articles []*Article) *Index {
 // Hit is an article found.
 type Hit struct {
 	*Article
-	// Direct is set when the question contains one of its keywords. Only then is it an answer, not just related.
+	// Direct is set when the question names or describes one of its keywords. Only then is it an answer.
 	Direct bool
 	score  float64
 }
@@ -103,9 +121,22 @@ func (x *Index) weight(term string) float64 {
 	return idf
 }
 
-// Search ranks articles for a question about somebody with the given traits, direct hits first.
+// Search ranks articles for a question about somebody with the given traits, the best first.
 func (x *Index) Search(question string, traits []string, limit int) (hits []Hit) {
-	text, scores, total := canonical(question), make([]float64, len(x.docs)), math.SmallestNonzeroFloat64
+	text, implied := x.interpret(question)
+	hits = x.rank(text+implied, traits, utf8.RuneCountInString(question) <= maxBrief)
+	// A lay description is too weak a reason to give self-care advice to somebody who may be in danger.
+	if implied != "" && len(hits) > 0 && hits[0].Category != FirstAid && Serious(question) {
+		named := x.rank(text, traits, false)
+		for i, h := range hits {
+			hits[i].Direct = h.Direct && len(named) > 0 && named[0].Direct && named[0].Article == h.Article
+		}
+	}
+	return hits[:min(limit, len(hits))]
+}
+
+func (x *Index) rank(text string, traits []string, brief bool) (hits []Hit) {
+	scores, total := make([]float64, len(x.docs)), math.SmallestNonzeroFloat64
 	for _, term := range queryTerms(text) {
 		w := x.weight(term)
 		total += w
@@ -114,7 +145,7 @@ func (x *Index) Search(question string, traits []string, limit int) (hits []Hit)
 			scores[p.doc] += w * n / (n + saturation*(1-lengthBias+lengthBias*x.docs[p.doc].length/x.meanLength))
 		}
 	}
-	chars := signature{}.with(text)
+	chars, required := signature{}.with(text), concepts(subjects(), text)
 	for i, doc := range x.docs {
 		subject, boost := text, 1.0
 		if doc.audience.Code != "" {
@@ -128,31 +159,34 @@ func (x *Index) Search(question string, traits []string, limit int) (hits []Hit)
 		if !h.Direct && h.score < minRelated {
 			continue
 		}
+		if matched == incidentalWeight && !brief {
+			h.Direct = false
+		}
 		if h.score *= boost; h.Direct {
 			h.score += 10
 		}
+		h.Direct = h.Direct && doc.treats(required) // it keeps its rank, so that a worse match does not answer instead
 		hits = append(hits, h)
 	}
 	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Compare(b.score, a.score) })
-	return hits[:min(limit, len(hits))]
+	return hits
 }
 
-// match is the length in characters of the longest keyword in text. A keyword that only names a trait counts little:
-// 我有糖尿病，感冒了 is about the cold.
-func (d *document) match(text string, chars signature) (longest float64) {
+// treats reports whether the article has a keyword for each of the subjects. First aid is never withheld.
+func (d *document) treats(subjects []string) bool {
+	return d.Category == FirstAid ||
+		!slices.ContainsFunc(subjects, func(s string) bool { return !strings.Contains(d.Keywords, s) })
+}
+
+// match is the greatest weight of the keywords in text.
+func (d *document) match(text string, chars signature) (best float64) {
 	missing := func(p string) bool { return !asserts(text, p) && !assertsApart(text, p) }
 	for _, k := range d.keywords {
-		if !k.chars.within(&chars) || slices.ContainsFunc(k.parts, missing) {
-			continue
+		if k.weight > best && k.chars.within(&chars) && !slices.ContainsFunc(k.parts, missing) {
+			best = k.weight
 		}
-		word := strings.Join(k.parts, "")
-		n := float64(len(word)) / 3 // three Latin letters count as one character
-		if TraitOf(word).Code != "" {
-			n = 0.1
-		}
-		longest = max(longest, n)
 	}
-	return longest
+	return best
 }
 
 // Passage is the step that best answers what a question asks beyond the article's title, or "".

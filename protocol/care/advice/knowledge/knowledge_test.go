@@ -29,7 +29,7 @@ func answerOf(x *Index, question string) string {
 }
 
 func TestStartersAreCompleteAndFindable(t *testing.T) {
-	x, seen := NewIndex(starters()), map[string]bool{}
+	x, seen := starterIndex(), map[string]bool{}
 	for _, a := range starters() {
 		length := utf8.RuneCountInString(a.Summary + a.Steps + a.Warnings + a.Notes)
 		if seen[a.ID] || length < 190 || len(Lines(a.Steps)) < 4 || a.EnglishSummary == "" {
@@ -46,7 +46,7 @@ func TestStartersAreCompleteAndFindable(t *testing.T) {
 }
 
 func TestQuestionsFindTheirArticle(t *testing.T) {
-	x := NewIndex(starters())
+	x := starterIndex()
 	for _, line := range Lines(string(must(os.ReadFile("testdata/questions.txt"))))[1:] {
 		row := cells(line)
 		if got := answerOf(x, row[0]); !slices.Contains(strings.Fields(row[1]), got) {

@@ -67,7 +67,7 @@ type Cues struct {
 	FollowUp bool // it refers to the previous answer
 }
 
-var cueWords = sync.OnceValue(func() *clinical.Vocabulary { return must(clinical.ParseVocabulary(dataFile("cues.txt"))) })
+var cueWords = vocabulary("cues.txt")
 
 // ReadCues reads a question.
 func ReadCues(text string) (c Cues) {

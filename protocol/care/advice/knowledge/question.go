@@ -1,0 +1,52 @@
+package knowledge
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/triage"
+)
+
+func vocabulary(file string) func() *clinical.Vocabulary {
+	return sync.OnceValue(func() *clinical.Vocabulary { return must(clinical.ParseVocabulary(dataFile(file))) })
+}
+
+var phrasings, subjects = vocabulary("phrasings.txt"), vocabulary("subjects.txt")
+
+var incidental = sync.OnceValue(func() map[string]bool {
+	set := map[string]bool{}
+	for _, row := range dataRows("incidental.txt") {
+		for _, word := range strings.Fields(canonical(row[0])) {
+			set[word] = true
+		}
+	}
+	return set
+})
+
+// interpret gives a question in canonical form, and the keywords that its lay descriptions stand for.
+func (x *Index) interpret(question string) (text, implied string) {
+	spelled := spelling().Replace(x.correctHomophones(clinical.FoldText(question)))
+	text = synonyms().Replace(spelled)
+	for _, keywords := range concepts(phrasings(), spelled+"。"+text) {
+		implied += "。" + canonical(keywords)
+	}
+	return text, implied
+}
+
+// concepts lists what a folded text asserts. Mention.Negated is not used, since many complaints contain a negation.
+func concepts(v *clinical.Vocabulary, text string) (out []string) {
+	for _, m := range v.Find(text) {
+		if !slices.Contains(out, m.Concept) && asserts(text, m.Text) {
+			out = append(out, m.Concept)
+		}
+	}
+	return out
+}
+
+// Serious reports whether triage rates a text an emergency. Its severity model finds danger that the red-flag rules
+// miss, but errs too often on general questions to raise an alarm.
+func Serious(text string) bool {
+	return triage.Default().Assess(triage.Case{Text: text}).Urgency == triage.Emergency
+}
