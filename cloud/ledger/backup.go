@@ -20,8 +20,8 @@ import (
 // A whole backup is a node's records, and the signed head of the proof log from right before:
 //
 //	"XYBACKUP" version:u8=1
-//	head length:u32be, head as JSON
-//	image (image.go)
+//	head length:u32be, backupHead as JSON
+//	image (internal/dump)
 //
 // Values in it are sealed as they rest: without the county's secrets it opens nothing.
 // Behind it stand links with what came since (backup_incremental.go).
@@ -109,20 +109,30 @@ func (l *Ledger) writeWhole(ctx context.Context, w io.Writer, room func(int64) e
 	rows := func(emit func(key, value []byte) error) error {
 		return image.rows(func(key, value []byte) error { return errors.Join(ctx.Err(), emit(key, value)) })
 	}
-	size, err := dump.Size(rows)
-	if err == nil {
-		err = room(size)
+	// The signature precedes the image, so the pass that measures it also hashes it.
+	digest, size := seal.NewDigest(), &counted{}
+	if err := dump.WriteBody(io.MultiWriter(digest, size), rows); err != nil {
+		return err
 	}
+	if err := room(size.n + seal.DigestSize); err != nil {
+		return err
+	}
+	sum := seal.Digest(digest.Sum(nil))
+	head, err := l.signBackup(b.Head, sum)
 	if err != nil {
 		return err
 	}
 	if _, err := io.WriteString(w, backupMagic); err != nil {
 		return err
 	}
-	if err := writePaper(w, b.Head); err != nil {
+	if err := writePaper(w, head); err != nil {
 		return err
 	}
-	return dump.Write(w, rows)
+	if err := dump.WriteBody(w, rows); err != nil {
+		return err
+	}
+	_, err = w.Write(sum[:])
+	return err
 }
 
 func writePaper(w io.Writer, paper any) error {
@@ -160,22 +170,32 @@ func begins(r io.Reader, magic string) error {
 	return nil
 }
 
-// readWhole fills a directory of records from a whole backup.
-func readWhole(r io.Reader, records string, t Trust) (head proof.Head, err error) {
-	if err := begins(r, backupMagic); err != nil {
-		return head, err
+// readWhole fills a directory of records from a whole backup. It returns the sum of an unsigned file only: a signed
+// one is not worth hashing twice.
+func readWhole(r io.Reader, records string, t Trust) (head backupHead, sum seal.Digest, err error) {
+	all := seal.NewDigest()
+	hashed := io.TeeReader(r, all)
+	if err := begins(hashed, backupMagic); err != nil {
+		return head, sum, err
 	}
-	if err := readPaper(r, &head); err != nil {
-		return head, err
+	if err := readPaper(hashed, &head); err != nil {
+		return head, sum, err
 	}
 	if err := head.Check(t.County); err != nil {
-		return head, fmt.Errorf("%w: it is another county's backup, or not this county's key", err)
+		return head, sum, fmt.Errorf("%w: it is another county's backup, or not this county's key", err)
 	}
 	if err := t.check(); err != nil {
-		return head, err
+		return head, sum, err
 	}
-	if err := dump.Load(records, r); err != nil {
-		return head, fmt.Errorf("%w: %w", ErrBackup, err)
+	if !head.signed() {
+		r = hashed
 	}
-	return head, nil
+	image := dump.NewReader(r)
+	if err := image.Load(records); err != nil {
+		return head, sum, fmt.Errorf("%w: %w", ErrBackup, err)
+	}
+	if !head.signed() {
+		sum = seal.Digest(all.Sum(nil))
+	}
+	return head, sum, head.checkContent(t.County, image.Sum())
 }

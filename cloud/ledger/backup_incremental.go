@@ -16,7 +16,6 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger/internal/dump"
-	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
 )
 
@@ -45,7 +44,7 @@ type linkFoot struct {
 	Index   uint64      `json:"index"`
 	Command uint64      `json:"command"`
 	Hash    seal.Digest `json:"hash"`
-	Head    proof.Head  `json:"head"` // of the proof log, signed right before
+	Head    backupHead  `json:"head"` // its content is all before the foot
 }
 
 const (
@@ -84,10 +83,8 @@ func (l *Ledger) BackupSince(ctx context.Context, to archive.Place, last Backup,
 	b := Backup{Head: head, Whole: last.Whole, Number: last.Number + 1, Index: now.Index}
 	b.Name = linkName(b.Whole, b.Number, at)
 	err = b.put(ctx, to, func(w io.Writer) error {
-		return writeLink(w, linkHead{b.Whole, b.Number, last.Sum, last.Index}, linkFoot{now.Index, now.Command, now.Hash, head}, func(index uint64) (*raft.Log, error) {
-			entry := &raft.Log{}
-			return entry, errors.Join(ctx.Err(), l.node.log.GetLog(index, entry))
-		})
+		foot := linkFoot{now.Index, now.Command, now.Hash, backupHead{Head: head}}
+		return l.writeLink(ctx, w, linkHead{b.Whole, b.Number, last.Sum, last.Index}, foot)
 	})
 	if err == nil {
 		err = l.noteClosed(ctx, to)
@@ -101,7 +98,7 @@ func (l *Ledger) BackupSince(ctx context.Context, to archive.Place, last Backup,
 	return b, nil
 }
 
-func writeLink(to io.Writer, head linkHead, foot linkFoot, entry func(uint64) (*raft.Log, error)) error {
+func (l *Ledger) writeLink(ctx context.Context, to io.Writer, head linkHead, foot linkFoot) (err error) {
 	sum := seal.NewDigest()
 	w := bufio.NewWriter(io.MultiWriter(to, sum))
 	_, _ = w.WriteString(linkMagic) // a bufio.Writer keeps its first error for Flush
@@ -109,8 +106,8 @@ func writeLink(to io.Writer, head linkHead, foot linkFoot, entry func(uint64) (*
 		return err
 	}
 	for index := head.After + 1; index <= foot.Index; index++ {
-		e, err := entry(index)
-		if err != nil {
+		var e raft.Log
+		if err := errors.Join(ctx.Err(), l.node.log.GetLog(index, &e)); err != nil {
 			return fmt.Errorf("entry %d: %w", index, err)
 		}
 		kind := map[raft.LogType]byte{raft.LogCommand: entryCommand, raft.LogConfiguration: entryMembers}[e.Type]
@@ -122,16 +119,22 @@ func writeLink(to io.Writer, head linkHead, foot linkFoot, entry func(uint64) (*
 		_, _ = w.Write(e.Data)
 	}
 	_ = w.WriteByte(entryEnd)
+	if err := w.Flush(); err != nil {
+		return err
+	}
+	if foot.Head, err = l.signBackup(foot.Head.Head, seal.Digest(sum.Sum(nil))); err != nil {
+		return err
+	}
 	if err := errors.Join(writePaper(w, foot), w.Flush()); err != nil {
 		return err
 	}
-	_, err := to.Write(sum.Sum(nil))
+	_, err = to.Write(sum.Sum(nil))
 	return err
 }
 
 // readLink gives the entries of a link to take, some at a time. What it gives is to be
 // believed only when it ends without an error.
-func readLink(r io.Reader, take func(linkHead, []*raft.Log) error) (foot linkFoot, err error) {
+func readLink(r io.Reader, county seal.PublicKey, take func(linkHead, []*raft.Log) error) (foot linkFoot, err error) {
 	in := dump.NewReader(r)
 	if err := begins(in, linkMagic); err != nil {
 		return foot, err
@@ -162,13 +165,14 @@ func readLink(r io.Reader, take func(linkHead, []*raft.Log) error) (foot linkFoo
 		e.Data = in.Bytes(in.Length(dump.MaxValue))
 		some = append(some, e)
 	}
+	content := in.Sum()
 	if err := readPaper(in, &foot); err != nil {
 		return foot, err
 	}
 	if err := in.End(); err != nil {
 		return foot, fmt.Errorf("%w: %w", ErrBackup, err)
 	}
-	return foot, nil
+	return foot, foot.Head.checkContent(county, content)
 }
 
 // linkStep is how many entries are applied at once.

@@ -41,7 +41,8 @@ func (t *Trust) check() error {
 // aside is a node's records that no node has open: they are filled from a backup.
 type aside struct {
 	*machine
-	dir string
+	dir    string
+	signed bool // the county signed the content of every file
 }
 
 func openAside(dir string, t Trust) (*aside, error) {
@@ -56,7 +57,7 @@ func openAside(dir string, t Trust) (*aside, error) {
 	if err := m.load(); err != nil {
 		return nil, errors.Join(err, s.close())
 	}
-	return &aside{m, dir}, nil
+	return &aside{machine: m, dir: dir}, nil
 }
 
 func (a *aside) close() error { return a.shelf.close() }
@@ -83,12 +84,9 @@ func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Tru
 		return nil, head, err
 	}
 	var sum seal.Digest
-	wholeSum := &sum
-	if len(links) == 0 { // only a link names this sum; the dump has its own
-		wholeSum = nil
-	}
-	err = reading(ctx, from, c.Whole, wholeSum, func(r io.Reader) (err error) {
-		head, err = readWhole(r, dir, t)
+	var whole backupHead
+	err = reading(ctx, from, c.Whole, nil, func(r io.Reader) (err error) {
+		whole, sum, err = readWhole(r, dir, t)
 		return err
 	})
 	if err != nil {
@@ -97,11 +95,16 @@ func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Tru
 	if a, err = openAside(dir, t); err != nil {
 		return nil, head, err
 	}
-	for _, name := range links {
-		previous := sum
+	head, a.signed = whole.Head, whole.signed()
+	for i, name := range links {
+		previous, index := sum, a.now().Index
 		err := reading(ctx, from, name, &sum, func(r io.Reader) error {
-			foot, err := readLink(r, func(h linkHead, some []*raft.Log) error {
-				if h.Previous != previous || h.Whole != c.Whole {
+			foot, err := readLink(r, t.County, func(h linkHead, some []*raft.Log) error {
+				continues := h.Previous == previous
+				if i == 0 && whole.signed() { // the state hash below proves that the history is the same
+					continues = h.After == index
+				}
+				if !continues || h.Whole != c.Whole {
 					return fmt.Errorf("%w: it does not continue the backup before it, which is another one now", ErrLink)
 				}
 				a.ApplyBatch(some)
@@ -113,7 +116,7 @@ func rebuild(ctx context.Context, from archive.Place, c Chain, dir string, t Tru
 			if now := a.now(); now.Command != foot.Command || now.Hash != foot.Hash {
 				return fmt.Errorf("%w: the records behind it are not those of the node that wrote it", ErrBackup)
 			}
-			head = foot.Head
+			head, a.signed = foot.Head.Head, a.signed && foot.Head.signed()
 			return nil
 		})
 		if err != nil {

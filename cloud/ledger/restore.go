@@ -37,7 +37,8 @@ type Restoring struct {
 	Node string
 	// ExactPeers makes Peers the membership even if the backup has further voters.
 	ExactPeers bool
-	// AuditFirst audits every entry before Restore returns, instead of while the node serves.
+	// AuditFirst audits every entry before Restore returns, instead of while the node serves. A chain with an
+	// unsigned file is always audited first.
 	AuditFirst bool
 
 	// Lives reports whether somebody answers where a node was or will be; nil: nobody does.
@@ -62,7 +63,7 @@ var (
 // restoringName marks a directory that is not finished: a node must not found a new county in it.
 const restoringName = "RESTORING"
 
-// Restore makes a node's directory from a backup. It verifies the checksums, the signed head and the proof log;
+// Restore makes a node's directory from a backup. It verifies the checksums, the signatures and the proof log;
 // the node audits the entries while it serves (restore_audit.go).
 // A crash leaves a directory that no node starts in, and in which Restore begins again.
 func Restore(ctx context.Context, o Restoring) (paper Restoration, err error) {

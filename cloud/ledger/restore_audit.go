@@ -73,7 +73,7 @@ func readCheckpoint(dir string) *auditCheckpoint {
 }
 
 // verify checks the loaded proof log against the signed head, and leaves a checkpoint that makes the node compare
-// the entries with that log.
+// the entries with that log. Anybody can recompute the checksum of an unsigned backup, so that is audited here.
 func (o *Restoring) verify(loaded *aside, head *proof.Head) error {
 	var c auditCheckpoint
 	err := loaded.shelf.view(func(s *store.Snapshot) error {
@@ -82,7 +82,7 @@ func (o *Restoring) verify(loaded *aside, head *proof.Head) error {
 			return err
 		}
 		c.Progress.Total = a.size
-		if o.AuditFirst || a.size <= auditSample {
+		if o.AuditFirst || !loaded.signed || a.size <= auditSample {
 			c.Progress.Checked, c.Progress.Passed = a.size, o.Now
 			return audit(s, head, o.County)
 		}

@@ -22,6 +22,7 @@ import (
 type auditedCounty struct {
 	*cluster
 	sound, badEntry, badLog string // folders with one backup each, all with valid checksums
+	linked                  string // a sound backup and one link
 }
 
 func newAuditedCounty(t *testing.T) *auditedCounty {
@@ -62,6 +63,15 @@ func newAuditedCounty(t *testing.T) *auditedCounty {
 	}
 	c.sound, c.badEntry, c.badLog = backUp(), damaged('r', "v01"), damaged('m', tileKey(0, 20))
 	h.give()
+	c.linked = t.TempDir()
+	whole, err := leader.BackupTo(t.Context(), archive.Folder(c.linked), time.Now(), 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.write(leader, note("linked"), "third")
+	if _, err := leader.BackupSince(t.Context(), archive.Folder(c.linked), whole, time.Now()); err != nil {
+		t.Fatal(err)
+	}
 	c.stopAll()
 	return c
 }
@@ -96,6 +106,7 @@ func (c *auditedCounty) verdict() *RestoreAudit {
 func TestRestoreAuditsInTheBackground(t *testing.T) {
 	c := newAuditedCounty(t)
 	t.Run("refused at once", c.testRefusals)
+	t.Run("signatures", c.testSignatures)
 	t.Run("resumed", c.testResume)
 	t.Run("failed", c.testFailure)
 }

@@ -37,7 +37,18 @@ type Rows func(emit func(key, value []byte) error) error
 // Write writes all rows to w.
 func Write(w io.Writer, all Rows) error {
 	sum := seal.NewDigest()
-	out := bufio.NewWriterSize(io.MultiWriter(w, sum), 256<<10)
+	if err := WriteBody(io.MultiWriter(w, sum), all); err != nil {
+		return err
+	}
+	if _, err := w.Write(sum.Sum(nil)); err != nil {
+		return fmt.Errorf("write image: %w", err)
+	}
+	return nil
+}
+
+// WriteBody writes an image up to its checksum.
+func WriteBody(w io.Writer, all Rows) error {
+	out := bufio.NewWriterSize(w, 256<<10)
 	_, _ = out.WriteString(imageMagic) // a bufio.Writer keeps its first error for Flush
 	var head []byte
 	var count uint64
@@ -55,9 +66,6 @@ func Write(w io.Writer, all Rows) error {
 	}
 	_, _ = out.Write(binary.BigEndian.AppendUint64([]byte{0}, count))
 	if err := out.Flush(); err != nil {
-		return fmt.Errorf("write image: %w", err)
-	}
-	if _, err := w.Write(sum.Sum(nil)); err != nil {
 		return fmt.Errorf("write image: %w", err)
 	}
 	return nil
@@ -79,8 +87,9 @@ func Size(all Rows) (int64, error) {
 
 // Read gives the rows of an image to put. They are to be believed only
 // when it returns nil. The slices are valid until put returns.
-func Read(r io.Reader, put func(key, value []byte) error) error {
-	in := NewReader(r)
+func Read(r io.Reader, put func(key, value []byte) error) error { return readRows(NewReader(r), put) }
+
+func readRows(in *Reader, put func(key, value []byte) error) error {
 	if string(in.Bytes(len(imageMagic))) != imageMagic {
 		return fmt.Errorf("%w: not one of this version", ErrDamaged)
 	}
@@ -120,14 +129,19 @@ func (r *Reader) footer(count uint64) error {
 	return r.End()
 }
 
+// Sum is the digest of what was read so far, without the checksum that End reads.
+func (r *Reader) Sum() seal.Digest {
+	_ = r.sum.Flush() // a hash does not fail
+	return seal.Digest(r.digest.Sum(nil))
+}
+
 // End compares the sum of all before it, behind which nothing stands.
 func (r *Reader) End() error {
 	got := make([]byte, seal.DigestSize)
 	if _, err := io.ReadFull(r.in, got); err != nil {
 		return fmt.Errorf("%w: %w", ErrDamaged, noEOF(err))
 	}
-	_ = r.sum.Flush() // a hash does not fail
-	if string(got) != string(r.digest.Sum(nil)) {
+	if seal.Digest(got) != r.Sum() {
 		return fmt.Errorf("%w: another sum", ErrDamaged)
 	}
 	if _, err := r.in.ReadByte(); err != io.EOF {

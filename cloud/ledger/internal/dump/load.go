@@ -17,7 +17,10 @@ import (
 
 // Load fills a new directory from an image and closes it. When it fails
 // the directory is garbage.
-func Load(dir string, image io.Reader) (err error) {
+func Load(dir string, image io.Reader) error { return NewReader(image).Load(dir) }
+
+// Load is the function Load for a caller that needs Sum afterwards.
+func (r *Reader) Load(dir string) (err error) {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}
@@ -30,7 +33,7 @@ func Load(dir string, image io.Reader) (err error) {
 	if err := to.Prepare(); err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}
-	if err := fill(to, image); err != nil {
+	if err := fill(to, r); err != nil {
 		to.Cancel()
 		return err
 	}
@@ -53,7 +56,7 @@ func loading(dir string) badger.Options {
 const loadPiece = 512 << 10
 
 // fill reads and hashes one piece of rows while Badger takes the previous one on another core.
-func fill(to *badger.StreamWriter, image io.Reader) error {
+func fill(to *badger.StreamWriter, image *Reader) error {
 	piece, writing := z.NewBuffer(2*loadPiece, "ledger image"), z.NewBuffer(2*loadPiece, "ledger image")
 	var writer sync.WaitGroup
 	var writeErr error
@@ -67,7 +70,7 @@ func fill(to *badger.StreamWriter, image io.Reader) error {
 		return nil
 	}
 	var row, previous []byte
-	err := Read(image, func(key, value []byte) error {
+	err := readRows(image, func(key, value []byte) error {
 		if bytes.Compare(key, previous) <= 0 { // Badger would panic before the checksum is read
 			return fmt.Errorf("%w: keys out of order", ErrDamaged)
 		}
