@@ -15,6 +15,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/peer/hospital"
@@ -357,4 +358,26 @@ func TestAllNodesBurnAndTheCountyComesBack(t *testing.T) {
 	proof := filepath.Join(t.TempDir(), "proof.json")
 	b.must("audit", "prove", "--node", b.addr[9], "--change", "restored", "--since", head, "--out", proof)
 	b.must("audit", "verify", "--key", public, "--proof", proof, "--head", head)
+	b.until("the hospital is asked to reconcile its test orders", func() bool { return b.hasTask("order-reconcile-c1-") })
+}
+
+// hasTask looks for a supervisor's open task in a new backup.
+func (b *burning) hasTask(prefix string) (found bool) {
+	b.must("backup", "now", "--node", b.addr[4])
+	from, chain, err := findChain(b.Context(), b.backups, "")
+	if err != nil {
+		b.Fatal(err)
+	}
+	trust := ledger.Trust{Keys: seal.Derived(b.secrets), County: b.secrets.Key.Public(), Rand: rand.Reader}
+	if _, _, err := ledger.ProveChain(b.Context(), from, chain, b.TempDir(), trust, func(r protocol.Reader) error {
+		q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Supervisor), "open"}}
+		all, err := care.Collect[care.Task](r, q)
+		for _, t := range all {
+			found = found || strings.HasPrefix(string(t.Ref.ID), prefix)
+		}
+		return err
+	}); err != nil {
+		b.Fatal(err)
+	}
+	return found
 }

@@ -164,7 +164,7 @@ func systemRequest(name protocol.ActionName, id care.ID) (care.Request, error) {
 	return care.Request{Actor: care.Machine("order"), Name: name, Input: raw}, err
 }
 
-// react follows stations' requests, withdrawals, payments, pregnancies and reports.
+// react follows stations' requests, withdrawals, payments, pregnancies, reports and restores.
 func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
 	add := func(name protocol.ActionName, id care.ID) {
 		q, failed := systemRequest(name, id)
@@ -187,6 +187,11 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 			err = errors.Join(err, failed)
 			for _, id := range ids {
 				add(actAdvance, id)
+			}
+		case at.Kind == protocol.KindHead:
+			orgs, failed := untoldHospitals(r, at.ID)
+			if err = errors.Join(err, failed); len(orgs) > 0 {
+				add(actRestored, at.ID)
 			}
 		case at.Kind == p.ReportKind:
 			m, failed := p.matches(r, at.ID)

@@ -123,9 +123,11 @@ func (s *ServiceRequest) takeSlot(d *care.Deed) (bool, error) {
 	return true, publish(d, s.slotRef(s.Start), &slot)
 }
 
+// releaseSlot leaves the place taken while a restored county awaits its stations: they may return a later count,
+// with which this one would conflict.
 func (s *ServiceRequest) releaseSlot(d *care.Deed) error {
 	slot, err := care.ReadOrNone[Slot](d, s.slotRef(s.Start))
-	if err != nil || slot.Taken == 0 {
+	if err != nil || slot.Taken == 0 || d.Clock().Frozen {
 		return err
 	}
 	slot.Taken--

@@ -33,6 +33,8 @@ const (
 	ActPrint   protocol.ActionName = "order.print"
 	actAdvance protocol.ActionName = "order.advance"
 	actMatch   protocol.ActionName = "order.match"
+
+	actRestored protocol.ActionName = "order.restored"
 )
 
 const (
@@ -59,6 +61,7 @@ var (
 	requesters   = care.Roles(care.Resident, care.Doctor)
 	countyDoctor = care.Roles(care.CountyDoctor)
 	editors      = care.Roles(care.CountyDoctor, care.Scheduler, care.Supervisor)
+	reconcilers  = care.Roles(care.CountyDoctor, care.Supervisor)
 	system       = care.Roles(care.System)
 )
 
@@ -133,6 +136,8 @@ func (p Ports) actions() []care.Action {
 		care.Do(county(ActEvent, "登记执行状态", system), hospitalEvent),
 		care.Do(county(actAdvance, "更新检查申请", system), advance),
 		care.Do(county(actMatch, "核对报告和申请", system), p.match),
+		care.Do(county(actRestored, reconcileTitle, system), openReconciliations),
+		care.Do(county("order.reconcile", reconcileTitle, reconcilers), reconcile),
 		care.Do(setting("order.set-offering", "编辑项目或套餐"), setOffering),
 		care.Do(setting("order.set-schedule", "设置检查时段"), setSchedule),
 	}
@@ -153,12 +158,13 @@ func (p Ports) views() []care.View {
 	work, match := personal("order.work", countyDoctor), personal("order.matching", countyDoctor)
 	mine.Errand, sheet.Errand, person.Consent = care.ErrandBooking, care.ErrandBooking, care.ConsentHealth
 	work.Place, match.Place = care.InCounty, care.InCounty
+	restored := care.View{Name: "order.reconciliation", Roles: reconcilers, Purpose: care.ForCare, Place: care.InCounty}
 	return []care.View{
 		care.Show(browse("order.tests"), testList), care.Show(browse("order.packages"), packageList),
 		care.Show(browse("order.offering"), p.offeringPage), care.Show(mine, myOrders), care.Show(sheet, p.sheet),
 		care.Show(person, personPage), care.Show(work, workList), care.Show(match, p.matchPage),
 		care.Show(setting("order.catalogue"), cataloguePage), care.Show(setting("order.offering-form"), offeringForm),
-		care.Show(setting("order.schedule-form"), scheduleForm),
+		care.Show(setting("order.schedule-form"), scheduleForm), care.Show(restored, reconcilePage),
 	}
 }
 
@@ -189,6 +195,8 @@ func pages() []care.Page {
 	}, {
 		Path: "/order/match/{id}", Channels: "portal", View: "order.matching", Template: "order/office",
 		Title: "核对报告和申请", Back: workPath,
+	}, {
+		Path: reconcilePath, Channels: "portal", View: "order.reconciliation", Template: "order/office", Title: reconcileTitle,
 	}, {
 		Path: cataloguePath, Channels: "portal", View: "order.catalogue", Template: "order/office", Title: "检查体检目录",
 		Entry: &care.Entry{Icon: "clipboard-list", Label: "检查体检目录", Order: 62, Group: care.MenuOperations},

@@ -13,6 +13,7 @@ import (
 
 // Office is a staff page of links, tables and forms.
 type Office struct {
+	Notice  *screen.Notice
 	Facts   screen.Summary
 	Buttons []screen.Button
 	Tables  []screen.Table
