@@ -195,12 +195,12 @@ func judged(out io.Writer, said map[string]any, err error) error {
 }
 
 func read(file string, paper any) error {
-	raw, err := os.ReadFile(file)
+	raw, err := boot.ReadText(file)
 	if err != nil {
 		return err
 	}
 	if err := json.Unmarshal(raw, paper); err != nil {
-		return fmt.Errorf("%s is no paper of the proof log", file)
+		return fmt.Errorf("%s is no paper of the proof log: %w", file, err)
 	}
 	return nil
 }

@@ -86,7 +86,7 @@ func (j *restoreJob) run() (map[string]any, error) {
 	if o.From, o.Chain, err = findChain(context.Background(), j.in, j.config); err != nil {
 		return nil, err
 	}
-	if o.Paper, o.Last, err = begun(j.paper, j.head); err != nil {
+	if o.Paper, o.Last, err = begun(j.paper, j.head, o.County); err != nil {
 		return nil, err
 	}
 	var made ledger.Restoration
@@ -114,18 +114,28 @@ func (j *restoreJob) run() (map[string]any, error) {
 }
 
 // begun reads what the first node wrote, if this is not it, and the head that outsiders hold.
-func begun(paper, head string) (r *ledger.Restoration, last *proof.Head, err error) {
+func begun(paper, head string, county seal.PublicKey) (r *ledger.Restoration, last *proof.Head, err error) {
+	const altered = "%s %s was edited, or is not this county's: copy it again from its source (%w)"
 	if head != "" {
 		last = &proof.Head{}
 		if err := read(head, last); err != nil {
 			return nil, nil, err
+		}
+		if err := last.Check(county); err != nil {
+			return nil, nil, fmt.Errorf(altered, "--head", head, err)
 		}
 	}
 	if _, err := os.Stat(paper); errors.Is(err, fs.ErrNotExist) {
 		return nil, last, nil
 	}
 	r = &ledger.Restoration{}
-	return r, last, read(paper, r)
+	if err := read(paper, r); err != nil {
+		return nil, nil, err
+	}
+	if err := r.Statement.Check(county); err != nil {
+		return nil, nil, fmt.Errorf(altered, "--paper", paper, err)
+	}
+	return r, last, nil
 }
 
 // answers reports whether somebody listens where a node's log did.

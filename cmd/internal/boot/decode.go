@@ -6,10 +6,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
+
+// ReadText reads a file that an editor may have saved with a byte order mark, as plain UTF-8.
+func ReadText(path string) ([]byte, error) {
+	raw, err := os.ReadFile(path)
+	return editorText(raw), err
+}
 
 // editorText converts a file saved with a byte order mark (UTF-8 or UTF-16) to plain UTF-8.
 func editorText(raw []byte) []byte {

@@ -84,7 +84,9 @@ func ReadKit(path string) (k Kit, err error) {
 	}
 	if err := boot.Look(path, &k); errors.Is(err, os.ErrPermission) {
 		return k, err
-	} else if err != nil || k.Format != kitFormat || k.Checksum != k.sum() {
+	} else if err != nil {
+		return k, fmt.Errorf("%s is damaged or is not a recovery kit: use another copy (%w)", path, err)
+	} else if k.Format != kitFormat || k.Checksum != k.sum() {
 		return k, fmt.Errorf("%s is damaged or is not a recovery kit: use another copy", path)
 	}
 	return k, nil
