@@ -7,9 +7,23 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
+	"xiangyi/cloud/archive"
 	"xiangyi/protocol/seal"
 )
+
+// proveNewBackup verifies a backup made now with one of the county's keys.
+func (c *cluster) proveNewBackup(m *member, county seal.PublicKey) {
+	place, trust := archive.Folder(c.TempDir()), c.trust()
+	trust.County = county
+	if _, err := m.BackupTo(c.Context(), place, time.Now(), 1); err != nil {
+		c.Fatal(err)
+	}
+	if _, _, err := c.proven(place, trust); err != nil {
+		c.Errorf("a new backup: %v", err)
+	}
+}
 
 func (c *auditedCounty) testSignatures(t *testing.T) {
 	read := func(dir string, n int) []byte {

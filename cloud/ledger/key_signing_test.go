@@ -65,6 +65,7 @@ func TestAnotherKeySignsForTheCountyFromADayOn(t *testing.T) {
 	c.public = second
 	v.note(protocol.Clinical, "the day has come")
 	c.expect(c.submit(leader, v.frame(protocol.Clinical, 3, 3)), protocol.OK, 3)
+	c.proveNewBackup(leader, first)
 	now, err := leader.Head(t.Context())
 	if err != nil {
 		t.Fatal(err)
