@@ -29,7 +29,6 @@ const (
 	maxFields       = 16
 	maxFieldSize    = 4 << 10
 	uploadTimeout   = 45 * time.Minute // transfer and transcoding
-	stallTimeout    = time.Minute
 )
 
 // Uploader handles the portal's upload form, one upload at a time. The video passes through a file, not memory.
@@ -81,13 +80,11 @@ func (u *Uploader) receive(w http.ResponseWriter, r *http.Request) error {
 	defer u.clean()
 	ctx, cancel := context.WithTimeout(r.Context(), uploadTimeout)
 	defer cancel()
-	conn := http.NewResponseController(w)
-	r.Body = slowBody{http.MaxBytesReader(w, r.Body, u.sourceLimit()+2*maxCaptionsFile), conn, ctx.Err}
+	r.Body = web.SlowBody(ctx, w, http.MaxBytesReader(w, r.Body, u.sourceLimit()+2*maxCaptionsFile))
 	in, path, err := u.readForm(r)
 	if err != nil {
 		return err
 	}
-	_ = conn.SetReadDeadline(time.Time{}) // its expiry would cancel the request during transcoding
 	draft, err := video.Find(ctx, h.Engine, who, lecture.PreviewView, string(in.Lecture))
 	if err == nil && path != "" {
 		in.Video, err = u.ingest(ctx, path, in.Lecture, draft.Generated)
@@ -100,21 +97,6 @@ func (u *Uploader) receive(w http.ResponseWriter, r *http.Request) error {
 		_, err = h.Do(ctx, care.Request{Actor: who, Name: lecture.Attach, Input: input, Key: rand.Text()})
 	}
 	return err
-}
-
-// slowBody replaces the server's deadline for a whole request with one for each read.
-type slowBody struct {
-	io.ReadCloser
-	conn    *http.ResponseController
-	expired func() error
-}
-
-func (b slowBody) Read(p []byte) (int, error) {
-	if err := b.expired(); err != nil {
-		return 0, err
-	}
-	_ = b.conn.SetReadDeadline(time.Now().Add(stallTimeout)) // where unsupported, the server's deadline stays
-	return b.ReadCloser.Read(p)
 }
 
 // readForm fills r.PostForm, and gives the path of the video if there is one.

@@ -80,7 +80,7 @@ var commands = []command{
 	{"stations retire", "--portal URL --login NAME --site SITE --reason TEXT [--password-file F] [--code N]",
 		"Close a station for good. Its slots return to the county and its records stay.",
 		"--portal 127.0.0.1:8091 --login liang --site v01 --reason closed", endStation(stations.Retire, "is closed")},
-	{"update pack", "--binary STATION --version V --key K.pem --cert C.pem --out P [--after V] [--target OS/ARCH]",
+	{"update pack", "--binary STATION --version V --key K.pem --cert C.pem --out P [--after V [--large]] [--target OS/ARCH]",
 		"Make a signed update package of the station program.",
 		"--binary station --version 1.4.0 --key k.pem --cert c.pem --out station.package", updatePack},
 	{"update verify", "P [--anchors CA.pem] [--running V [--target OS/ARCH]] [--program FILE]",

@@ -128,6 +128,7 @@ var flagHelp = map[string]string{
 	"key-out":             "write a new unlock key to this file",
 	"keys revoke since":   "when the key was lost, RFC 3339",
 	"kit":                 "recovery kit",
+	"large":               "allow 48 MiB; the first release takes only 32",
 	"lang":                "language: en or zh",
 	"link":                "symbolic link to the pseudo-terminal",
 	"list":                "revocation list to update",

@@ -18,6 +18,7 @@ import (
 // updatePack makes a signed package of a station's program.
 func updatePack(out io.Writer, args []string) error {
 	var binary, version, after, target, keyFile, certFile, to string
+	var large bool
 	if err := options("update pack", args, func(f *flag.FlagSet) {
 		f.StringVar(&binary, "binary", "", "")
 		f.StringVar(&version, "version", "", "")
@@ -26,6 +27,7 @@ func updatePack(out io.Writer, args []string) error {
 		f.StringVar(&keyFile, "key", "", "")
 		f.StringVar(&certFile, "cert", "", "")
 		f.StringVar(&to, "out", "", "")
+		f.BoolVar(&large, "large", false, "")
 	}); err != nil {
 		return err
 	}
@@ -52,6 +54,9 @@ func updatePack(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
+	if err := checkPackageSize(len(raw), large && after != ""); err != nil {
+		return err
+	}
 	if err := create(to, raw); err != nil {
 		return err
 	}
@@ -74,11 +79,20 @@ func packed(binary, keyFile, certFile string, a release.About) ([]byte, error) {
 	if err := cert.GoodAt(time.Now()); err != nil {
 		return nil, fmt.Errorf("%s: %w: have it renewed before anything is signed", certFile, err)
 	}
-	raw, err := release.Pack(program, a, key, cert, rand.Reader)
-	if err == nil && len(raw) > blobs.MaxLength {
-		err = fmt.Errorf("%w (the package has %d bytes, %d may travel)", release.ErrLarge, len(raw), blobs.MaxLength)
+	return release.Pack(program, a, key, cert, rand.Reader)
+}
+
+// checkPackageSize protects stations of the first release, which would try to fetch a large package for ever. With a
+// suitable --after they refuse it, and the portal says why.
+func checkPackageSize(size int, large bool) error {
+	switch {
+	case size > blobs.MaxPackageLength:
+		return fmt.Errorf("%w (the package has %d bytes, %d may travel)", release.ErrLarge, size, blobs.MaxPackageLength)
+	case size > blobs.MaxLength && !large:
+		return fmt.Errorf("the package has %d bytes, and stations of the first release take %d: pack the program from "+
+			"make dist, or give --large and an --after that excludes them", size, blobs.MaxLength)
 	}
-	return raw, err
+	return nil
 }
 
 // updateVerify says whether a station with these anchors would take a package; and with --program, whether the program

@@ -60,3 +60,14 @@ func TestAnUpdateIsPackedAndVerified(t *testing.T) {
 		}
 	}
 }
+
+func TestPackagesThatOldStationsCannotFetchNeedLarge(t *testing.T) {
+	for _, tt := range []struct {
+		size      int
+		large, ok bool
+	}{{32 << 20, false, true}, {32<<20 + 1, false, false}, {48 << 20, true, true}, {48<<20 + 1, true, false}} {
+		if err := checkPackageSize(tt.size, tt.large); (err == nil) != tt.ok {
+			t.Errorf("%+v: %v", tt, err)
+		}
+	}
+}

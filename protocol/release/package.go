@@ -193,8 +193,10 @@ func Program(raw []byte) (Head, []byte, error) {
 		return h, nil, ErrCut
 	}
 	packed := bytes.NewReader(raw[at:])
-	r := flate.NewReader(packed)
-	program, err := io.ReadAll(io.LimitReader(r, h.About.Size+1))
+	// Sized ahead, since a growing buffer doubles a station's peak memory. Programs deflate to about a third.
+	out := bytes.NewBuffer(make([]byte, 0, min(h.About.Size, 8*h.About.Packed)+bytes.MinRead))
+	_, err = out.ReadFrom(io.LimitReader(flate.NewReader(packed), h.About.Size+1))
+	program := out.Bytes()
 	if err != nil || int64(len(program)) != h.About.Size || packed.Len() > 0 || seal.Sum(program) != h.About.Digest {
 		return h, nil, ErrAltered
 	}

@@ -20,7 +20,7 @@ import (
 // It opens to who has the site's secrets and the blob's ref, as the blob does.
 const (
 	copyMagic = "XYCOPY1\x00"
-	maxCopy   = MaxLength + MaxLength/ChunkSize*(overhead+2*seal.DigestSize+4) + 4<<10
+	maxCopy   = MaxPackageLength + maxChunks*(overhead+2*seal.DigestSize+4) + 4<<10
 )
 
 // Uncopied lists the whole blobs of which no copy is known.

@@ -50,7 +50,7 @@ func decodeEntry(b []byte) (*entry, error) {
 	}
 	e := &entry{flags: b[head-5], size: int64(len(b))}
 	count := uint64(binary.BigEndian.Uint32(b[head-4:]))
-	if count > MaxLength/ChunkSize || uint64(len(b)-head) < count*seal.DigestSize {
+	if count > maxChunks || uint64(len(b)-head) < count*seal.DigestSize {
 		return nil, ErrManifest
 	}
 	b = b[head:]

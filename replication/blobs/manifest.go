@@ -11,8 +11,14 @@ import (
 const (
 	// ChunkSize is the plaintext length of every chunk but the last: two seconds of a line of 64 kbit/s.
 	ChunkSize = 16 << 10
-	// MaxLength is the largest blob, 32 MiB: its manifest is 64 KiB.
+	// MaxLength is the largest blob that every release takes, 32 MiB: its manifest is 64 KiB.
 	MaxLength = 32 << 20
+	// PackageType is the media type of a station's update package, the only one that may exceed MaxLength.
+	PackageType = "application/vnd.xiangyi.update"
+	// MaxPackageLength leaves a station of 512 MB the memory to unpack it.
+	MaxPackageLength = 48 << 20
+
+	maxChunks = MaxPackageLength / ChunkSize
 
 	manifestMagic = "xiangyi/blob/1\x00"
 )
@@ -76,7 +82,11 @@ func DecodeManifest(b []byte) (Manifest, error) {
 }
 
 func (m *Manifest) check() error {
-	if m.Length == 0 || m.Length > MaxLength || len(m.Type) > 127 || len(m.Chunks) != chunksOf(m.Length) {
+	limit := uint64(MaxLength)
+	if m.Type == PackageType {
+		limit = MaxPackageLength
+	}
+	if m.Length == 0 || m.Length > limit || len(m.Type) > 127 || len(m.Chunks) != chunksOf(m.Length) {
 		return fmt.Errorf("%w: %d bytes in %d chunks", ErrManifest, m.Length, len(m.Chunks))
 	}
 	return nil
@@ -88,7 +98,7 @@ func (m *Manifest) size(i int) int {
 }
 
 func chunksOf(length uint64) int {
-	if length > MaxLength {
+	if length > MaxPackageLength {
 		return 0
 	}
 	return int((length + ChunkSize - 1) / ChunkSize)

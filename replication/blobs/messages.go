@@ -82,7 +82,7 @@ func splitChunk(b []byte) (Ref, int, []byte, error) {
 		return Ref{}, 0, nil, fmt.Errorf("%w: no index", ErrWrong)
 	}
 	i := binary.BigEndian.Uint32(b)
-	if i >= MaxLength/ChunkSize {
+	if i >= maxChunks {
 		return Ref{}, 0, nil, fmt.Errorf("%w: index %d", ErrWrong, i)
 	}
 	return ref, int(i), b[4:], nil

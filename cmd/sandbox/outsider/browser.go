@@ -153,7 +153,9 @@ func (b *Browser) SubmitFile(ctx context.Context, f *Form, values map[string]str
 	if err != nil {
 		return nil, fmt.Errorf("submit %s: %w", f.Action, err)
 	}
-	return b.post(ctx, f, u, m.FormDataContentType(), &body)
+	client := *b.client
+	client.Timeout += time.Duration(len(file)>>20) * 10 * time.Second
+	return (&Browser{base: b.base, client: &client}).post(ctx, f, u, m.FormDataContentType(), &body)
 }
 
 // Bytes gets what is no page: a picture, a file.

@@ -32,6 +32,8 @@ type Files struct {
 	Long *protocol.Refusal // of a file that has more
 	// Keep gives the form's values that say what was kept.
 	Keep func(ctx context.Context, field string, raw []byte) (map[string]string, error)
+	// Timeout replaces the server's 30 seconds for receiving the form. Such uploads run one at a time.
+	Timeout time.Duration
 }
 
 const (
@@ -60,14 +62,13 @@ func (h *Host) readForm(w http.ResponseWriter, r *http.Request, who Session, nam
 		return protocol.Refuse("role", "您没有办理这项业务的权限")
 	}
 	files := h.filesOf(name)
-	release, err := admitUpload(r.ContentLength, files.Most)
+	release, err := files.admit(r.ContentLength)
 	if err != nil {
 		return err
 	}
 	defer release()
-	r.Body = http.MaxBytesReader(w, r.Body, files.Most+maxForm)
-	if err := r.ParseMultipartForm(files.Most + maxForm); err != nil {
-		return files.Long
+	if err := files.receive(w, r); err != nil {
+		return err
 	}
 	h.dropRefs(r)
 	for field, given := range r.MultipartForm.File {

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol/codec/picture"
 )
 
-// maxUploading bounds the bytes of uploads in progress. A single larger upload, such as a release, is let in alone.
+// maxUploading bounds the bytes of uploads in progress. A single larger upload is let in alone.
 const maxUploading = 26 << 20
 
 // The memory limit is the process's, so all its channels share these.
