@@ -152,7 +152,10 @@ func (s *setup) joinStation(out io.Writer, code string) error {
 			return runProgram(out, install.Station, "-config", path, "-enrol", code)
 		})
 	}
-	if err != nil {
+	if _, ended := errors.AsType[*exec.ExitError](err); ended {
+		return errors.New("the station is not enrolled, for the reason above. Check the code and its addresses, " +
+			"or make a new one under 站点管理, and run this command again")
+	} else if err != nil {
 		return fmt.Errorf("the station is not enrolled: %w", err)
 	}
 	if err := launch(m, install.Station, endpoint); err != nil {

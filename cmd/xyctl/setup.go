@@ -84,6 +84,11 @@ func launch(m install.Machine, p install.Program, endpoint string) error {
 	if err := boot.Look(m.Config(p), &f); err != nil {
 		return err
 	}
+	if !m.Running(p) {
+		if err := m.CheckPorts(p); err != nil {
+			return err
+		}
+	}
 	if err := m.Start(p); err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ overrides:
 scripts:
   postinstall: deploy/package/postinstall.sh
   preremove: deploy/package/preremove.sh
+  postremove: deploy/package/postremove.sh
 contents:
   - {src: bin/station, dst: /usr/bin/xiangyi-station}
   - {src: bin/cloud, dst: /usr/bin/xiangyi-cloud}
@@ -21,6 +22,7 @@ contents:
   - {src: deploy/package/chromium-policy.json, dst: /etc/chromium/policies/managed/xiangyi.json, type: config|noreplace}
   - {src: deploy/monitoring, dst: /usr/share/xiangyi/monitoring, type: tree}
   - {src: docs, dst: /usr/share/doc/xiangyi/manual, type: tree}
+  - {src: CHANGELOG.md, dst: /usr/share/doc/xiangyi/CHANGELOG.md}
   - {src: LICENSE, dst: /usr/share/doc/xiangyi/copyright}
   - {src: THIRD-PARTY, dst: /usr/share/doc/xiangyi/THIRD-PARTY}
   - {dst: /etc/xiangyi, type: dir}

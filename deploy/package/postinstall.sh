@@ -13,3 +13,8 @@ usermod --append --groups dialout,video,lp xiangyi
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
 fi
+if [ -e /etc/xiangyi/cloud.json ] || [ -e /etc/xiangyi/station.json ]; then
+  echo "Nothing was restarted. To run this version, one node at a time: sudo xyctl stop && sudo xyctl start"
+else
+  echo "Next: sudo xyctl init, or sudo xyctl join. See /usr/share/doc/xiangyi/manual/installation.md"
+fi

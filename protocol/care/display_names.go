@@ -12,7 +12,7 @@ func StaffLabel(r protocol.Reader, id ID) string {
 		return string(id)
 	}
 	s, _ := ReadOrNone[StaffMember](r, StaffRef(id))
-	if s.Name == "" && id == "setup" {
+	if s.Name == "" && (id == "setup" || id == "setup-review") {
 		return "系统初始化"
 	}
 	return cmp.Or(s.Name, string(id))

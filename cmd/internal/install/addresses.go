@@ -7,7 +7,9 @@ import (
 	"net"
 	"regexp"
 	"strconv"
+	"syscall"
 
+	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/enrol"
 )
 
@@ -134,6 +136,21 @@ func available(addresses ...string) error {
 			return fmt.Errorf("%w\n  choose free ports with --port-base; a node's --address must be this machine's", err)
 		}
 		_ = l.Close() // it accepted nothing
+	}
+	return nil
+}
+
+// CheckPorts finds a port of a stopped program that another one holds. That one could otherwise answer the health
+// check in its place.
+func (m Machine) CheckPorts(p Program) error {
+	var config map[string]any
+	if err := boot.Look(m.Config(p), &config); err != nil {
+		return err
+	}
+	for _, key := range []string{"ops", "portal", "stations", "raft", "routes", "kiosk", "desk", "mqtt"} {
+		if address, _ := config[key].(string); address != "" && errors.Is(available(address), syscall.EADDRINUSE) {
+			return fmt.Errorf("%s is in use: stop what listens there, or change %q in %s", address, key, m.Config(p))
+		}
 	}
 	return nil
 }

@@ -89,6 +89,9 @@ func (m Machine) Prepare(p Program) error {
 			return fmt.Errorf("a system service needs root and the user %s: install the package and use sudo, "+
 				"or give --dir DIR to run in a directory of your own", m.User)
 		}
+		if _, err := os.Stat("/run/systemd/system"); err != nil {
+			return errors.New("systemd is not running on this machine: give --dir DIR to run without it")
+		}
 	}
 	return errors.Join(os.MkdirAll(m.State, 0o700), os.MkdirAll(m.Etc, 0o755))
 }

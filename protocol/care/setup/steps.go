@@ -48,7 +48,7 @@ var steps = []step{
 	},
 	{
 		title: "开设县级业务账号",
-		how:   "质控督导、排班员、县乡医生和药师各至少一名",
+		how:   "质控督导、排班员、县乡医生和药师各至少一名；启用药品还需要第二名药师",
 		who:   "系统管理员、安全管理员",
 		path:  "/identity/staff",
 		done:  staffed(care.Supervisor, care.Scheduler, care.CountyDoctor, care.Pharmacist),
