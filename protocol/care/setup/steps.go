@@ -76,7 +76,7 @@ var steps = []step{
 	},
 	{
 		title: "发布门诊排班",
-		how:   "先设置科室，再排班；有号源后居民才能预约",
+		how:   "先设置科室和村站固定份额，再排班；没有份额的村站只能提交预约申请",
 		who:   "排班员",
 		path:  "/appointment/schedules",
 		done:  indexed("session", "all"),
