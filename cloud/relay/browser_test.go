@@ -180,14 +180,11 @@ func TestBrowsersHoldARecordedCall(t *testing.T) {
 	kiosk.check("kiosk-slow", webtest.Elder)
 	for _, b := range []browser{kiosk, portal} {
 		counter := func(key string) float64 { return b.number(`await inbound('audio', '` + key + `')`) }
-		// Packets that the video pushed out of the link's queue are counted late, so the first windows may still have them.
-		lost, energy := 40.0, counter("totalAudioEnergy")
-		for window := 0; window < 4 && lost > 4; window++ {
-			received, before := counter("packetsReceived"), counter("packetsLost")
-			eventually(t, "audio at 100 kbit/s", func() bool { return counter("packetsReceived") >= received+40 })
-			lost = counter("packetsLost") - before
-		}
-		if lost > 4 || counter("totalAudioEnergy") <= energy {
+		// Losses from the video's last moments are counted once the link's queue has drained.
+		b.await(fmt.Sprint(`await inbound('audio', 'packetsReceived') > `, counter("packetsReceived")+10))
+		received, lost, energy := counter("packetsReceived"), counter("packetsLost"), counter("totalAudioEnergy")
+		eventually(t, "audio at 100 kbit/s", func() bool { return counter("packetsReceived") >= received+40 })
+		if lost = counter("packetsLost") - lost; lost > 4 || counter("totalAudioEnergy") <= energy {
 			t.Errorf("at 100 kbit/s: silence, or %v of 40 audio packets lost", lost)
 		}
 		t.Logf("at 100 kbit/s: %v of 40 audio packets lost", lost)

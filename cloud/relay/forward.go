@@ -10,14 +10,6 @@ import (
 	"github.com/pion/webrtc/v4"
 )
 
-// A downlink loses its video after poorReports receiver reports in a row beyond either limit. Browsers send about one
-// a second.
-const (
-	poorReports  = 3
-	maxLoss      = 0.08
-	maxRoundTrip = 1200 * time.Millisecond
-)
-
 // output is one slot's track towards a browser. It renumbers packets so that the browser sees one continuous stream
 // across pauses and changes of source.
 type output struct {
@@ -62,7 +54,7 @@ func (o *output) renumber(from *party, packet rtp.Packet, now time.Time) *rtp.Pa
 
 // readFeedback passes on requests for key frames, and gives audio priority on a congested downlink.
 func (p *party) readFeedback(sender *webrtc.RTPSender, o *output) {
-	ssrc, poor := uint32(sender.GetParameters().Encodings[0].SSRC), 0
+	ssrc, link := uint32(sender.GetParameters().Encodings[0].SSRC), congestion{}
 	for {
 		packets, _, err := sender.ReadRTCP()
 		if err != nil {
@@ -70,7 +62,7 @@ func (p *party) readFeedback(sender *webrtc.RTPSender, o *output) {
 		}
 		source := o.source.Load()
 		if o.kind != video || source == nil {
-			poor = 0
+			link = congestion{}
 			continue
 		}
 		var reports []rtcp.ReceptionReport
@@ -85,22 +77,9 @@ func (p *party) readFeedback(sender *webrtc.RTPSender, o *output) {
 			}
 		}
 		for _, report := range reports {
-			if report.SSRC != ssrc {
-				continue
-			}
-			if poor++; !congested(report, time.Now()) {
-				poor = 0
-			} else if poor >= poorReports {
+			if report.SSRC == ssrc && link.observe(report, time.Now()) {
 				p.slow.Store(true)
 			}
 		}
 	}
-}
-
-// congested also looks at the round trip (RFC 3550, 6.4.1), because a link with a deep queue delays before it drops.
-func congested(report rtcp.ReceptionReport, now time.Time) bool {
-	const ntpToUnix = 2_208_988_800
-	ntp := uint32(now.Unix()+ntpToUnix)<<16 | uint32(int64(now.Nanosecond())<<16/1e9)
-	roundTrip := time.Duration(int32(ntp-report.LastSenderReport-report.Delay)) * time.Second >> 16
-	return float64(report.FractionLost)/256 > maxLoss || report.LastSenderReport != 0 && roundTrip > maxRoundTrip
 }

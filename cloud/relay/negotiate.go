@@ -62,6 +62,7 @@ func (r *Relay) listenMedia(ip net.IP) error {
 	settings.SetICEMulticastDNSMode(ice.MulticastDNSModeDisabled)
 
 	engine, chain := &webrtc.MediaEngine{}, &interceptor.Registry{}
+	chain.Add(&resendLimiter{})
 	err = errors.Join(
 		engine.RegisterCodec(webrtc.RTPCodecParameters{RTPCodecCapability: codecs[audio], PayloadType: 111}, webrtc.RTPCodecTypeAudio),
 		engine.RegisterCodec(webrtc.RTPCodecParameters{RTPCodecCapability: codecs[video], PayloadType: 96}, webrtc.RTPCodecTypeVideo),
