@@ -58,7 +58,10 @@ func evaluate(cases []labelled, report func(labelled, Result)) map[string]int {
 	count := map[string]int{}
 	for _, c := range cases {
 		r := Default().Assess(c.Case)
-		got, routed := string(r.Urgency[:1]), slices.Contains(r.Departments[:min(3, len(r.Departments))], c.department)
+		got, accepted := string(r.Urgency[:1]), strings.Split(c.department, "/")
+		routed := slices.ContainsFunc(r.Departments[:min(3, len(r.Departments))], func(d string) bool {
+			return slices.Contains(accepted, d)
+		})
 		for name, holds := range map[string]bool{
 			"exact": got == c.urgency, "routed": routed, "others": c.urgency != "e", "false": c.urgency != "e" && got == "e",
 			"emergencies": c.urgency == "e", "found": c.urgency == "e" && got == "e",
