@@ -88,6 +88,18 @@ func TestHeldOutAccuracy(t *testing.T) {
 	}
 }
 
+func TestHeldOutAccuracyOfTerseMessages(t *testing.T) {
+	count := evaluate(readCases(t, "testdata/heldout_terse.txt"), func(c labelled, r Result) {
+		if c.urgency == "e" && r.Urgency != Emergency && (!r.Unclear || r.Next == nil) {
+			t.Errorf("%s: a missed emergency must lead to questions and a person", c.Text)
+		}
+	})
+	t.Log(count)
+	if count["found"]*100 < 80*count["emergencies"] || count["false"]*100 > 12*count["others"] {
+		t.Error("want at least 80 % of emergencies and at most 12 % false ones")
+	}
+}
+
 func TestLayDescriptions(t *testing.T) {
 	cases := readCases(t, tuningCases)
 	count := evaluate(cases, func(c labelled, r Result) {
@@ -169,6 +181,17 @@ func TestContextMakesAnEmergency(t *testing.T) {
 	}
 }
 
+func TestRedFlagFindsTerseMessages(t *testing.T) {
+	for text, want := range map[string]string{
+		"我今晚就去死": "RF12", "攒了一瓶安定片": "RF12", "老伴不在了我想跟他去": "RF12",
+		"娃把奶奶的降压片吃了": "RF10", "头要炸了从来没这么厉害": "RF01", "钢筋穿过大腿": "RF15",
+	} {
+		if got := Default().RedFlag(text); got != want {
+			t.Errorf("%s: got %q, want %s", text, got, want)
+		}
+	}
+}
+
 func TestRedFlagIgnoresHarmlessText(t *testing.T) {
 	table, err := os.ReadFile("../clinical/testdata/text_redflags.txt")
 	if err != nil {
@@ -181,6 +204,7 @@ func TestRedFlagIgnoresHarmlessText(t *testing.T) {
 		"血压控制可以，药瓶空了来开药", "吃了饭以后事情多忘了吃药", "报告说窦性心动过缓，要紧吗", "孕妇可以喝茶吗", "怀孕了羊水偏少",
 		"诊室的窗帘坏了", "孩子睡觉张口呼吸", "袜子勒痕很深", "医生早点走了没看上", "一个月的药都吃完了", "医生让我多跳绳",
 		"护士说怪话", "药名念不出来", "我走了他们才来", "永远睡不够", "失眠总治不好，想开安眠药", "问他啥都不知道",
+		"脚底怎么去死皮", "我要去死皮的药", "想跟他去县医院", "存了点钱想做体检", "三轮车翻新要多久",
 	}
 	for line := range strings.Lines(string(table)) {
 		if text, ok := strings.CutPrefix(line, "none | "); ok {

@@ -16,7 +16,7 @@ const (
 	emergencyScore = 0.30
 	overruleScore  = 0.46 // needed instead where the rules explain the case or the text reassures
 	selfCareScore  = 0.15 // from which self-care is not advised
-	minGrams       = 16   // eight characters: anything shorter is left to the questions
+	minGrams       = 12   // six characters: anything shorter is left to the questions
 	generalFlag    = "RF15"
 )
 
