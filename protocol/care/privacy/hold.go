@@ -67,3 +67,30 @@ func held(r protocol.Reader, names []care.ID) error {
 	}
 	return nil
 }
+
+// OnHold reports whether a legal hold covers a patient under any of their linked records. It follows the links itself,
+// because care.Names does not for the plain Reader that chores get.
+func OnHold(r protocol.Reader, person care.ID) (bool, error) {
+	link, err := care.ReadOrNone[care.Same](r, care.SameRef(person))
+	if err != nil {
+		return false, err
+	}
+	names := []care.ID{person}
+	if link.On {
+		person, names = link.Person, append(names, link.Person)
+	}
+	links, err := care.Collect[care.Same](r, protocol.Query{Kind: care.KindSame, Index: "person", Match: []string{string(person)}})
+	if err != nil {
+		return false, err
+	}
+	for _, f := range links {
+		if f.Value.On {
+			names = append(names, f.Value.Other)
+		}
+	}
+	err = held(r, names)
+	if refusal, ok := protocol.AsRefusal(err); ok && refusal.Code == onHold {
+		return true, nil
+	}
+	return false, err
+}

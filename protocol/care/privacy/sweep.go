@@ -62,7 +62,7 @@ func (k kept) sweep(r protocol.Reader) (out []care.Request, err error) {
 		}
 		for len(over) > 0 && len(out) < mostPieces {
 			n := min(len(over), protocol.MostDestroyed)
-			out, over = append(out, step(&Stride{Revisions: over[:n]})), over[n:]
+			out, over = append(out, step(&Stride{Person: people[i].Ref.ID, Revisions: over[:n]})), over[n:]
 		}
 	}
 	switch {
@@ -81,10 +81,7 @@ func (k kept) served(r protocol.Reader, person care.ID) (out []string, err error
 	if err != nil || names[0] != person { // with the record that people open
 		return nil, err
 	}
-	if err := held(r, names); err != nil {
-		if _, court := protocol.AsRefusal(err); court {
-			err = nil
-		}
+	if hold, err := OnHold(r, person); hold || err != nil {
 		return nil, err
 	}
 	all, err := about(r, names)
@@ -105,6 +102,7 @@ func (k kept) served(r protocol.Reader, person care.ID) (out []string, err error
 
 // Stride is the input of privacy.sweep: revisions to destroy, who comes next, or the end of the round.
 type Stride struct {
+	Person    care.ID   `json:"of,omitempty"` // whose revisions they are
 	Revisions []string  `json:"revisions,omitempty"`
 	After     time.Time `json:"after,omitzero"`
 	Over      bool      `json:"over,omitzero"`
@@ -121,6 +119,11 @@ func step(in *Stride) care.Request {
 func sweep() care.Action {
 	return care.Do(care.Action{Name: "privacy.sweep", Title: "销毁满 3 年的办事记录", Roles: []care.Role{care.System}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty}, func(d *care.Deed, in Stride) error {
+		if in.Person != "" { // a hold may have been placed since the revisions were listed
+			if hold, err := OnHold(d, in.Person); hold || err != nil {
+				return err
+			}
+		}
 		s, err := care.ReadOrNone[Sweep](d, sweepRef)
 		if err != nil {
 			return err
