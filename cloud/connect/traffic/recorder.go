@@ -43,6 +43,8 @@ type Recorder struct {
 
 	retries      map[care.ID]int // by system
 	retriesSince time.Time
+
+	refused quota
 }
 
 // New needs an engine that forwards to the leader.
@@ -145,7 +147,7 @@ func (r *Recorder) excessRetry(e *Entry, now time.Time) bool {
 	return r.retries[e.System] > maxRetries
 }
 
-// Commit returns once an entry is stored.
+// Commit returns once an entry is stored, as far as the quota for refused messages allows.
 func (r *Recorder) Commit(ctx context.Context, e Entry) error {
 	e.trim(r.now())
 	return r.write(ctx, &e)
@@ -170,13 +172,24 @@ func (r *Recorder) Run(ctx context.Context) error {
 }
 
 func (r *Recorder) write(ctx context.Context, e *Entry) error {
-	in := delivery.LogInput{Message: e.Message, First: e.Content, Replay: e.Replay}
+	var id care.ID
 	var old delivery.Message
 	err := r.store.View(ctx, func(rd protocol.Reader) (err error) {
-		in.ID = e.ID(rd)
-		old, err = care.ReadOrNone[delivery.Message](rd, delivery.MessageRef(in.ID))
+		id = e.ID(rd)
+		old, err = delivery.Logged(rd, id)
 		return err
 	})
+	if err != nil {
+		return fmt.Errorf("read message log: %w", err)
+	}
+	if e.Outcome == delivery.Refused && !e.Replay {
+		return r.saveRefused(ctx, id, e, &old)
+	}
+	return r.save(ctx, id, e, &old)
+}
+
+func (r *Recorder) save(ctx context.Context, id care.ID, e *Entry, old *delivery.Message) (err error) {
+	in := delivery.LogInput{ID: id, Message: e.Message, First: e.Content, Replay: e.Replay}
 	chunk := func(n int) []byte {
 		return e.Content.Data[n*delivery.ChunkBytes : min((n+1)*delivery.ChunkBytes, e.Kept)]
 	}

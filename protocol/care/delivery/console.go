@@ -26,7 +26,8 @@ func withConsole(s care.Service) care.Service {
 		return protocol.Index{Name: field, Fields: []string{"system", field}, Time: "at"}
 	}
 	s.Kinds = append(s.Kinds,
-		kind(KindMessage, Message{}, protocol.ClassInternal, by("direction"), by("outcome"), by("control")),
+		kind(KindMessage, Message{}, protocol.ClassInternal, by("direction"), by("outcome"), by("control"),
+			protocol.Index{Name: "all", Time: "at"}),
 		kind(KindContent, Content{}, protocol.ClassHealth),
 		kind(KindQueue, Queue{}, protocol.ClassInternal, protocol.Index{Name: "all"}),
 	)

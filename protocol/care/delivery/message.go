@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -108,7 +109,7 @@ func logMessage(d *care.Deed, in LogInput) error {
 	if !in.ID.Valid() || !m.System.Valid() || outcomeMarks[m.Outcome] == nil {
 		return incomplete()
 	}
-	old, err := care.ReadOrNone[Message](d, MessageRef(in.ID))
+	old, err := Logged(d, in.ID)
 	if err != nil {
 		return err
 	}
@@ -156,9 +157,24 @@ type MessageInput struct {
 	Message care.ID `json:"message"`
 }
 
+// Logged reads an entry of the log, or gives an empty one. Kept is zero once its destruction has begun.
+func Logged(r protocol.Reader, id care.ID) (Message, error) {
+	m, err := care.ReadOrNone[Message](r, MessageRef(id))
+	if err != nil || m.Kept == 0 {
+		return m, err
+	}
+	if _, err = r.Heads(contentRef(id, 0)); err == nil {
+		_, err = r.Heads(contentRef(id, (m.Kept-1)/ChunkBytes))
+	}
+	if errors.Is(err, protocol.ErrNotFound) {
+		m.Kept, err = 0, nil
+	}
+	return m, err
+}
+
 func readMessage(r protocol.Reader, id care.ID) (m Message, err error) {
 	if id.Valid() {
-		m, err = care.ReadOrNone[Message](r, MessageRef(id))
+		m, err = Logged(r, id)
 	}
 	if err == nil && m.System == "" {
 		err = protocol.Refuse("no-message", "没有找到这一条，请刷新后再看").Offer(consolePath)

@@ -70,7 +70,7 @@ func independent() []care.Service {
 		printing.Service(),
 		speech.Service(),
 		equipment.Service(),
-		delivery.Service(),
+		delivery.WithRetention(privacy.OnHold),
 		quarantine.Service(),
 		checklist.Service(),
 		safety.WithPhotos(audit.Seen, media.Attach),
