@@ -3,14 +3,11 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"errors"
-	"time"
 
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/media"
 	"xiangyi/protocol/host/call"
 )
 
@@ -50,36 +47,4 @@ func (n *Node) offerCalls(ctx context.Context) {
 
 func (n *Node) stationCall(ctx context.Context, site string, request []byte) ([]byte, error) {
 	return n.relay.Signal(ctx, protocol.Site(site), request)
-}
-
-// recordings fetches the segments that this node lacks, from other nodes or the backup. It walks all of them, follows
-// new ones, and starts over as often as older does for photos.
-func (c *couriers) recordings(ctx context.Context) error {
-	var since, next time.Time
-	var more, missed bool
-	began := c.now()
-	c.recordingsBehind.Store(true)
-	return c.fetch(ctx, func(r protocol.Reader) (errands []media.Errand, err error) {
-		var refs []string
-		refs, next, more, err = consult.RecordedBlobs(r, since)
-		if errors.Is(err, protocol.ErrNoIndex) {
-			return nil, nil // the leader runs a release without calls, or this node is still catching up
-		}
-		for _, ref := range refs {
-			errands = append(errands, media.Errand{Ref: ref})
-		}
-		if more {
-			c.recordingsBehind.Store(true)
-		}
-		return errands, err
-	}, func(ctx context.Context, fails int) error {
-		if since, missed = next, missed || fails > 0; more {
-			return ctx.Err()
-		}
-		c.recordingsBehind.Store(false)
-		if c.now().Sub(began) > lookAgain(missed) {
-			since, began, missed = time.Time{}, c.now(), false
-		}
-		return protocol.Pause(ctx, 2*time.Second)
-	})
 }

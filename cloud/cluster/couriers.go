@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/media"
 	reports "xiangyi/protocol/care/report"
 	"xiangyi/replication/blobs"
+	"xiangyi/replication/store"
 )
 
 // couriers carry large bytes between the nodes.
@@ -21,6 +22,8 @@ type couriers struct {
 	spare func(context.Context, blobs.Ref) error // what no node has; nil: nobody has it
 	now   func() time.Time
 	log   *slog.Logger
+
+	snapshot func(context.Context, func(*store.Snapshot) error) error // of store
 
 	level   atomic.Bool // this node has everything of late that it knows of
 	through atomic.Bool // it looked for all photos that there ever were
@@ -34,7 +37,9 @@ func (c *couriers) whole() bool {
 }
 
 func (n *Node) couriers() *couriers {
-	return &couriers{store: n.ledger, blobs: n.blobs, peers: n.peers, spare: n.spare, now: n.Now, log: n.Log}
+	return &couriers{
+		store: n.ledger, snapshot: n.ledger.Snapshot, blobs: n.blobs, peers: n.peers, spare: n.spare, now: n.Now, log: n.Log,
+	}
 }
 
 // newest brings to this node what the others hold: a majority had it when the

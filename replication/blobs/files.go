@@ -17,6 +17,7 @@ const (
 	manifests = "manifests"
 	chunks    = "chunks"
 	epochs    = "epochs" // a file for each after which Anew was done
+	claims    = "claims" // a file for each Claim
 )
 
 // shelf is where a Store keeps its files: a directory, or a Disk in memory.

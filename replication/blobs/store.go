@@ -45,6 +45,7 @@ type Store struct {
 	mu     sync.Mutex
 	blobs  map[string]*entry
 	chunks map[string]*chunk
+	owners map[string][]string // by blob name
 	used   int64
 }
 
@@ -80,6 +81,9 @@ func Open(o Options) (*Store, error) {
 		} else if err := s.shelf.remove(chunks, name); err != nil {
 			return nil, fmt.Errorf("blobs: %w", err)
 		}
+	}
+	if err := s.loadClaims(); err != nil {
+		return nil, err
 	}
 	return s, nil
 }

@@ -16,3 +16,9 @@ func (s *Snapshot) Standing(rev protocol.Rev, ref protocol.Ref) (part, newest bo
 	record, err := s.record(ref)
 	return err == nil, slices.Contains(record.heads, rev), err
 }
+
+// Destroyed reports whether this store has applied a revision's destruction. An unknown revision is not destroyed.
+func (s *Snapshot) Destroyed(rev protocol.Rev) (bool, error) {
+	row, _, err := s.part(rev)
+	return err == nil && row.gone && !row.write.Ref.IsZero(), err
+}

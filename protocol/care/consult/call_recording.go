@@ -89,13 +89,19 @@ func callSegmentAction() care.Action {
 	})
 }
 
+// RecordedBlob is a segment's media and the revision that names it.
+type RecordedBlob struct {
+	Ref string
+	Rev protocol.Rev
+}
+
 // RecordedBlobs lists a batch of the blobs filed since a time, oldest first, for nodes that replicate them.
-func RecordedBlobs(r protocol.Reader, since time.Time) (refs []string, next time.Time, more bool, err error) {
+func RecordedBlobs(r protocol.Reader, since time.Time) (refs []RecordedBlob, next time.Time, more bool, err error) {
 	q := protocol.Query{Kind: KindCallSegment, Index: "all", From: since, Limit: callSegmentBatch}
 	found, err := care.Collect[CallSegment](r, q)
 	next = since
 	for _, f := range found {
-		refs, next = append(refs, f.Value.Blob.Ref), f.Value.At
+		refs, next = append(refs, RecordedBlob{f.Value.Blob.Ref, f.Head().Rev}), f.Value.At
 	}
 	return refs, next, len(found) == callSegmentBatch && next.After(since), err
 }
