@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/safety"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
 )
 
 // blobs stands in for the stores of all sites, and for their replication.
@@ -103,39 +104,39 @@ func TestFeedbackInABrowser(t *testing.T) {
 	}
 	f.Settle()
 	f.station.Cut()
-	for _, d := range []display{
-		{care.Kiosk, 1080, 1920, screen.Metric{WidthPx: 1080, WidthMM: 398}, webtest.Elder, true, screen.Chinese},
-		{care.Phone, 360, 740, screen.Metric{}, pointerLimits, false, screen.English},
+	for _, d := range []pagetest.Display{
+		pagetest.ElderKiosk(),
+		pagetest.On(care.Phone, screen.English),
 	} {
 		b := f.serve(first, d, resident)
-		b.open("/feedback/visit/" + string(d.channel))
-		b.check("comment", "还有想说的吗", "Anything else")
-		b.fill("words", "From the "+string(d.channel))
+		b.Open("/feedback/visit/" + string(d.Channel))
+		b.Check("comment", "还有想说的吗", "Anything else")
+		b.Fill("words", "From the "+string(d.Channel))
 		b.do("feedback.comment")
-		b.open("/safety/mine")
-		b.await("document.querySelector('[name=title]').checked = true")
-		if d.channel == care.Kiosk {
+		b.Open("/safety/mine")
+		b.Await("document.querySelector('[name=title]').checked = true")
+		if d.Channel == care.Kiosk {
 			for _, then := range []string{"!document.querySelector('video').hidden", "document.querySelector('#f-photo').files.length > 0"} {
-				b.await("document.querySelector('[data-shoot]').click(), true")
-				b.await(then)
+				b.Await("document.querySelector('[data-shoot]').click(), true")
+				b.Await(then)
 			}
 		}
-		b.check("complaint", "拍好了", "Photo")
+		b.Check("complaint", "拍好了", "Photo")
 		b.do("safety.complain")
-		b.check("complained", "附有照片", "2030")
+		b.Check("complained", "附有照片", "2030")
 		f.Advance(time.Minute)
 	}
 	f.station.Restore()
 	f.Settle()
-	b := f.serve(first, display{care.Portal, 1366, 768, screen.Metric{}, pointerLimits, false, screen.English}, supervisor)
-	b.open("/feedback/comments")
-	b.check("comments", "", "From the kiosk")
-	b.open("/safety")
-	b.press("main [href^='/safety/matter/']")
-	b.await("document.querySelector('.picture img')?.naturalWidth > 0")
-	b.fill("category", "device", "owner", "q01", "vendor", "Acme")
+	b := f.serve(first, pagetest.On(care.Portal, screen.English), supervisor)
+	b.Open("/feedback/comments")
+	b.Check("comments", "", "From the kiosk")
+	b.Open("/safety")
+	b.Press("main [href^='/safety/matter/']")
+	b.Await("document.querySelector('.picture img')?.naturalWidth > 0")
+	b.Fill("category", "device", "owner", "q01", "vendor", "Acme")
 	b.do("safety.assign")
-	b.fill("result", "Replaced")
+	b.Fill("result", "Replaced")
 	b.do("safety.result")
-	b.check("assigned", "", "Replaced")
+	b.Check("assigned", "", "Replaced")
 }
