@@ -49,6 +49,7 @@ func (h *history) planYear() {
 	h.spread(48, 1, func(i int) { h.treat(well[i], pick(h, acuteCases)) })
 	h.spread(24, 1, func(i int) { h.consultation(well[len(well)-1-i], pick(h, questions)) })
 	h.spread(14, 5, func(i int) { h.completedOrder(chronic[i], glucoseTest) })
+	h.spread(5, 2, func(i int) { h.interpretation(chronic[len(chronic)-1-i]) })
 	h.spread(18, 3, h.pastClinic)
 	h.spread(20, 2, func(i int) { h.minorComplaint(well[i]) })
 	h.spread(20, 2, func(i int) { h.askAdvice(chronic[i]) })
@@ -66,7 +67,7 @@ func (h *history) planFeatured(p *resident, i int) {
 	}
 	h.on(historyDays-i, func() { h.completedOrder(p, basicCheckup) })
 	h.on(20+i, func() { h.completedOrder(p, basicCheckup) })
-	h.on(120+i, func() { h.laboratoryReport(p) })
+	h.on(120+i, func() { h.interpretation(p) })
 	h.on(40+i, func() { h.consultation(p, questions[i%len(questions)]) })
 	if !p.hypertension {
 		h.on(9+i, func() { h.treat(p, acuteCases[0]) })
@@ -102,6 +103,10 @@ func (h *history) planToday() {
 	}
 	h.at(h.end.Add(-time.Second), func() { h.imagingReport(h.residents[0]) })
 	then(h.upcomingBookings)
+	then(func() {
+		h.requestInterpretation(well[19])
+		h.askLecturer(well[18])
+	})
 	then(func() { h.complain(well[20], 0) })
 	then(func() {
 		h.do(h.county.site, staff("operator"), "safety.report", safety.Report{

@@ -40,16 +40,38 @@ func (h *history) consultation(p *resident, q question) {
 		h.do(county, verified(doctor), "consult.accept", form{"case": id})
 		h.readMessages(county, doctor, id)
 		h.after(2, 5, func() { h.do(county, doctor, "consult.send", form{"case": id, "text": q.answer}) })
-		h.after(10, 20, func() {
-			h.do(county, doctor, "consult.close", form{
-				"case": id, "complaint": q.topic, "illness": q.text, "allergies": p.allergies, "plan": q.answer,
-			})
-			h.sign(county, doctor, signed{care.KindVisitNote, id, "author"})
-			h.sync(p.home)
-			h.readMessages(p.home.site, p.Actor, id)
-			h.rate(p, id)
-		})
+		h.after(10, 20, func() { h.closeCase(p, doctor, id, form{"complaint": q.topic, "illness": q.text, "plan": q.answer}) })
 	})
+}
+
+// requestInterpretation asks about a laboratory report that has just arrived.
+func (h *history) requestInterpretation(p *resident) care.ID {
+	reports := []care.ID{h.laboratoryReport(p)}
+	h.sync(p.home)
+	return h.openCase(p, "consult.interpret", form{"doctor": internist.ID, "reports": reports, "text": "肝功能和肾功能有没有问题？"})
+}
+
+// interpretation speaks only of results that bloodResults keeps within their ranges.
+func (h *history) interpretation(p *resident) {
+	const opinion = "转氨酶和肌酐都在参考范围内。血糖和血脂请带报告找村医，结合平时的情况一起看。"
+	id, county := h.requestInterpretation(p), h.county.site
+	h.after(10, 70, func() {
+		h.do(county, verified(internist), "consult.accept", form{"case": id})
+		h.readMessages(county, internist, id)
+		h.do(county, internist, "consult.explain", form{"case": id, "text": opinion})
+		h.sign(county, internist, signed{consult.KindInterpretation, id, "author"})
+		h.closeCase(p, internist, id, form{"complaint": "报告解读", "illness": "咨询肝肾功能检验结果。", "plan": opinion})
+	})
+}
+
+// closeCase signs the note, which the patient reads and rates.
+func (h *history) closeCase(p *resident, doctor care.Actor, id care.ID, note form) {
+	note["case"], note["allergies"] = id, p.allergies
+	h.do(h.county.site, doctor, "consult.close", note)
+	h.sign(h.county.site, doctor, signed{care.KindVisitNote, id, "author"})
+	h.sync(p.home)
+	h.readMessages(p.home.site, p.Actor, id)
+	h.rate(p, id)
 }
 
 func (h *history) readMessages(at *site, who care.Actor, id care.ID) {

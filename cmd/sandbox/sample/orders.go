@@ -48,8 +48,8 @@ func (h *history) completedOrder(p *resident, offering string) {
 	})
 }
 
-func (h *history) laboratoryReport(p *resident) {
-	h.receiveReport(p, report.Lab, "慢性病复查", "", h.bloodResults(p))
+func (h *history) laboratoryReport(p *resident) care.ID {
+	return h.receiveReport(p, report.Lab, "慢性病复查", "", h.bloodResults(p))
 }
 
 func (h *history) bloodResults(p *resident) []report.Item {
@@ -63,7 +63,7 @@ func (h *history) bloodResults(p *resident) []report.Item {
 }
 
 // receiveReport files a report, which the patient reads on the next day.
-func (h *history) receiveReport(p *resident, category report.Category, title, placer string, items []report.Item) {
+func (h *history) receiveReport(p *resident, category report.Category, title, placer string, items []report.Item) care.ID {
 	h.reports++
 	in := report.Incoming{Person: p.ID, Name: p.name, Content: report.Content{
 		Source:   "c1",
@@ -79,7 +79,7 @@ func (h *history) receiveReport(p *resident, category report.Category, title, pl
 	in.Panels = []report.Panel{in.AsPanel()}
 	in.Panels[0].Order = placer
 	h.do(h.county.site, hospital, report.Receive, in)
-	h.at(h.now.Add(day), func() {
-		h.do(h.county.site, p.Actor, "report.open", form{"report": report.ReportID("c1", in.Number)})
-	})
+	id := report.ReportID("c1", in.Number)
+	h.at(h.now.Add(day), func() { h.do(h.county.site, p.Actor, "report.open", form{"report": id}) })
+	return id
 }

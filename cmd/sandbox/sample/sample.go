@@ -79,6 +79,7 @@ func play(ctx context.Context, c *county.County, now time.Time) (*history, error
 		return h, h.err
 	}
 	h.planYear()
+	h.planLectures()
 	h.planToday()
 	for len(h.events) > 0 && ctx.Err() == nil {
 		e := h.events[0]
