@@ -5,10 +5,12 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 	"testing/fstest"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 )
@@ -33,4 +35,20 @@ func TestEveryWordHasItsEnglish(t *testing.T) {
 		words[fmt.Sprintf("words/en.%d.json", i)] = &fstest.MapFile{Data: raw}
 	}
 	caretest.HasEnglish(t, words, texts...)
+}
+
+func TestEveryKindAboutAPersonHasAName(t *testing.T) {
+	files, _ := filepath.Glob("../*/fields.txt")
+	personal := regexp.MustCompile(`(?m)^([a-z]\S+) .*\n(?:  .*\n)*?  person `)
+	for _, file := range append(files, "../fields.txt") {
+		table, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range personal.FindAllSubmatch(table, -1) {
+			if names.Kinds[protocol.Kind(m[1])] == "" {
+				t.Errorf("%s: residents would see the code %s; add it to names.json", file, m[1])
+			}
+		}
+	}
 }
