@@ -23,6 +23,8 @@ type ChartItem struct {
 	Path   string // of the staff page
 	Locked bool   // the record is Protected: the chart shows only its time and link
 	Trend  []TrendPoint
+
+	DateOnly bool // At has no time of day
 }
 
 // Marked returns the item with a mark's text and severity as its status.

@@ -31,7 +31,11 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (care.ChartItem, erro
 		}
 	}
 	item.Terms = item.Terms[min(1, len(item.Terms)):] // without the first separator
-	return item.Marked(overallMark(&o)), nil
+	item = item.Marked(overallMark(&o))
+	if w, _, _, ok := leading(&o); ok && item.Level == care.ChartWarning {
+		item.Title = w.Name() // or a high glucose would read as a verdict on the pressure, which is listed first
+	}
+	return item, nil
 }
 
 // vitalsSince gives the latest usable value of each vital sign, with its trend.

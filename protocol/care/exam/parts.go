@@ -51,7 +51,7 @@ func (ReadingPage) Nobody() screen.Empty { return nobody() }
 
 func nobody() screen.Empty {
 	return screen.Empty{
-		Icon: "search", Title: "没有找到这个人", Text: "换一种写法再找，或先登记。",
+		Icon: "search", Title: "没有找到这个人", Text: "请调整检索条件，或先为居民建档。",
 		Action: &screen.Button{Label: "登记居民", Href: "/identity/register"},
 	}
 }

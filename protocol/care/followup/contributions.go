@@ -50,6 +50,7 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (care.ChartItem, erro
 		return care.ChartItem{}, err
 	}
 	item := care.ChartItem{At: midnight(v.Date), Title: "慢病随访", Detail: v.Readings(), Path: visitPath + string(rec.Ref.ID)}
+	item.DateOnly = true
 	other := slices.IndexFunc(v.Outcomes, func(o Outcome) bool { return o.Class != Controlled })
 	switch {
 	case v.Voided != "":

@@ -143,7 +143,7 @@ func (p *Panel) fill(l *care.Look, sources []care.ChartSummary, person care.ID) 
 // visible strips a locked item. It stays locked after an opening too, since others can see the doctor's screen.
 func visible(l *care.Look, item care.ChartItem) care.ChartItem {
 	if item.Locked {
-		item = care.ChartItem{At: item.At, Path: item.Path, Title: "受特别保护的记录", Locked: true}
+		item = care.ChartItem{At: item.At, DateOnly: item.DateOnly, Path: item.Path, Title: "受特别保护的记录", Locked: true}
 	}
 	if item.Path != "" && !l.MayOpen(item.Path) {
 		item.Path = ""
@@ -207,6 +207,14 @@ func (r ChartRow) Day() string {
 		return ""
 	}
 	return chartDay(r.At)
+}
+
+// Clock is the row's time of day, if it has one.
+func (r ChartRow) Clock() string {
+	if r.DateOnly {
+		return ""
+	}
+	return r.At.In(care.Zone).Format("15:04")
 }
 
 // Tone is the colour of the row's status.

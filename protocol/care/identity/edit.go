@@ -52,7 +52,7 @@ func edit() care.Action {
 			return err
 		}
 		if seenOnCard(&p) && (name(in.Name) != p.Name || sex != p.Sex || birth != p.Birth || estimate != "") {
-			return protocol.Refuse("from-card", "姓名、性别和出生日期来自身份证，要改请让本人再刷一次身份证").OnField("name")
+			return protocol.Refuse("from-card", "姓名、性别和出生日期取自身份证，如需更正请重新读卡").OnField("name")
 		}
 		p.Name, p.Sex = name(in.Name), sex
 		if estimate != p.KnownBirth() { // an unchanged estimate keeps its day

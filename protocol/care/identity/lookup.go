@@ -96,7 +96,7 @@ func lookupPage() care.View {
 				Fields: []screen.Field{
 					{Name: "type", Label: "证件类型", Type: "select", Value: in.Type, Options: optionsOf(care.Documents), Optional: true, Width: 20},
 					{Name: "number", Label: "证件号码", Value: in.Number, Width: 20, MaxLength: 30},
-					{Name: "why", Label: "调阅原因", Hint: "会留下记录，可以查到是谁查的", Value: in.Why, MaxLength: 100}},
+					{Name: "why", Label: "调阅原因", Hint: "本次调阅将记入访问日志", Value: in.Why, MaxLength: 100}},
 				Choices: []screen.Choices{{Name: "agreed", Legend: "本人或监护人是否同意", Many: true,
 					Options: []screen.Option{{Value: "true", Label: "当面问过，同意", Checked: in.Agreed}}}}},
 			Table: screen.Table{Caption: "跨站调档记录",
@@ -121,7 +121,7 @@ type lookupTyped LookupInput
 
 func lookupRow(l *care.Look, v *Lookup) (screen.Row, error) {
 	who := screen.Cell{}
-	mark := screen.Mark{Kind: screen.Calm, Text: "线路通了会自动取来；等不及就先按新来的人登记"}
+	mark := screen.Mark{Kind: screen.Calm, Text: "网络恢复后自动调档；急需接诊可先新建档案"}
 	p, _, err := care.Read[care.Person](l, care.ResidentRef(v.Person))
 	switch {
 	case err == nil:

@@ -33,7 +33,7 @@ func TestADoctorLooksUpSomebodyOfAnotherStation(t *testing.T) {
 	v01.Cut()
 	v01.Do(doctor, "identity.lookup", ask)
 	w.Settle()
-	if mark, name := row(); mark != "线路通了会自动取来；等不及就先按新来的人登记" || name != "" {
+	if mark, name := row(); mark != "网络恢复后自动调档；急需接诊可先新建档案" || name != "" {
 		t.Errorf("without a line: %q, %q", mark, name)
 	}
 	v01.Restore()

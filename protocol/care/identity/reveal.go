@@ -94,7 +94,7 @@ func (p *PersonPage) numbers(l *care.Look, who *care.Person) error {
 	}
 	if !open {
 		p.Reveal = &Form{Action: "/do/identity.reveal", Hidden: []screen.Hidden{{Name: "person", Value: string(p.ID)}, {Name: "next", Value: "/identity/person/" + string(p.ID)}},
-			Fields: []screen.Field{{Name: "why", Label: "查看完整号码的原因", Type: "select", Width: 20, Hint: "会留下记录，本人可以查到",
+			Fields: []screen.Field{{Name: "why", Label: "查看完整号码的原因", Type: "select", Width: 20, Hint: "本次查看将记入访问日志，居民本人可查询",
 				Options: append([]screen.Option{{Label: "请选择"}}, optionsOf(reveals)...)}},
 			Submit: screen.Button{Label: "显示完整号码", Icon: "eye"}}
 		return nil

@@ -41,7 +41,7 @@ func editForm() care.View {
 			}
 		}
 		if seenOnCard(&p) {
-			out.Form.Note = &screen.Notice{Kind: screen.Info, Text: "姓名、性别和出生日期来自身份证，要改请让本人再刷一次身份证"}
+			out.Form.Note = &screen.Notice{Kind: screen.Info, Text: "姓名、性别和出生日期取自身份证，如需更正请重新读卡"}
 		}
 		return out, nil
 	})

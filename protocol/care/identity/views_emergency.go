@@ -63,7 +63,7 @@ func glassForm() care.View {
 func (in glassTyped) form() Form {
 	f := Form{Action: "/do/identity.break-glass", Submit: screen.Button{Label: "打开资料", Look: screen.Danger, Icon: "triangle-alert"},
 		Note: &screen.Notice{Kind: screen.Warn, Title: "只在来不及征得同意时用",
-			Text: "打开 4 小时，只能看。每次都会马上报给质控督导和安全管理员核查，本人也会收到通知。"}}
+			Text: "授权 4 小时，仅可查阅。每次均即时上报质控督导和安全管理员核查，并通知居民本人。"}}
 	if in.Person != "" {
 		f.Hidden = []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: "/identity/person/" + string(in.Person)}}
 	} else {

@@ -75,7 +75,7 @@ func residentTable(l *care.Look, found []care.Found[care.Person]) screen.Table {
 	t := screen.Table{Caption: "检索结果", Columns: []screen.Column{
 		{Label: "姓名"}, {Label: "性别"}, {Label: "年龄", Numeric: true}, {Label: "户号"}, {Label: "小组"},
 		{Label: "证件号码"}, {Label: "手机号"}, {Label: "所属站点"}, {Label: "认证"}},
-		Empty: &screen.Empty{Icon: "search", Title: "没有找到", Text: "换个写法再试：姓名或名字都行，可以只打首字母，或用户号、证件后四位。"}}
+		Empty: &screen.Empty{Icon: "search", Title: "没有找到", Text: "请改用姓名、拼音首字母、户号或证件后四位检索。"}}
 	for _, f := range found {
 		p := &f.Value
 		l.Offers(f.Ref.ID)

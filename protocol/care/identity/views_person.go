@@ -256,7 +256,7 @@ func (p *PersonPage) terminals(l *care.Look) error {
 	if err != nil {
 		return err
 	}
-	ask := screen.Choices{Name: "terminal", Legend: "打开哪台自助机"}
+	ask := screen.Choices{Name: "terminal", Legend: "选择自助机"}
 	for _, t := range found {
 		if t.Value.Retired {
 			continue

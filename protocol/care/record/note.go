@@ -48,15 +48,15 @@ type part struct {
 }
 
 var parts = []part{
-	{"complaint", "主诉", "哪里不舒服、多久了", func(w *Words) *string { return &w.Complaint }, false},
-	{"illness", "现病史", "怎么开始、怎么变化、用过什么药", func(w *Words) *string { return &w.Illness }, false},
-	{"past", "既往史", "初诊要写；没有写“无”", func(w *Words) *string { return &w.Past }, true},
-	{"allergies", "过敏史", "其他过敏原和过敏反应；上面已选好的可以不写", func(w *Words) *string { return &w.Allergies }, false},
+	{"complaint", "主诉", "主要症状及持续时间", func(w *Words) *string { return &w.Complaint }, false},
+	{"illness", "现病史", "起病情况、病情演变及诊疗经过", func(w *Words) *string { return &w.Illness }, false},
+	{"past", "既往史", "初诊必填；无特殊填“无”", func(w *Words) *string { return &w.Past }, true},
+	{"allergies", "过敏史", "其他过敏原及过敏反应；已勾选的无需重复填写", func(w *Words) *string { return &w.Allergies }, false},
 	{"findings", "体格检查", "", func(w *Words) *string { return &w.Findings }, false},
 	{"results", "辅助检查结果", "", func(w *Words) *string { return &w.Results }, true},
 	{"diagnosis", "诊断", "", func(w *Words) *string { return &w.Diagnosis }, false},
 	{"code", "诊断代码（ICD-10）", "例如 J06.9；几个之间用逗号隔开", func(w *Words) *string { return &w.Code }, true},
-	{"plan", "治疗意见和医嘱", "本人会读到，请写得明白：吃什么药、注意什么、什么时候再来", func(w *Words) *string { return &w.Plan }, false},
+	{"plan", "治疗意见和医嘱", "患者可见。请写明用药、注意事项和复诊时间", func(w *Words) *string { return &w.Plan }, false},
 }
 
 const mostWords = 2000

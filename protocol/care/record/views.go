@@ -86,14 +86,25 @@ func form() care.View {
 	})
 }
 
-// standing is what stays true from one visit to the next: allergies and illnesses of before are carried on, not asked anew.
+// standing carries past history and allergies into a new note. A later note that omits the one or denies the other,
+// as that of an online consultation may, does not erase them. It looks no further back than a protected note.
 func standing(l *care.Look, person care.ID) (out Words, err error) {
 	if may, err := l.MayShow(person, care.ConsentHealth); !may || err != nil {
 		return out, err
 	}
-	last, err := care.Collect[Note](l, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true, Limit: 1})
-	if len(last) > 0 && !care.Protected(last[0].Head()) {
-		out.Past, out.Allergies = last[0].Value.Past, last[0].Value.Allergies
+	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true, Limit: lastNotes}
+	notes, err := care.Collect[Note](l, q)
+	allergic := false
+	for i := 0; i < len(notes) && !care.Protected(notes[i].Head()); i++ {
+		n := &notes[i].Value
+		if out.Past == "" {
+			out.Past = n.Past
+		}
+		if !allergic && n.Allergies != out.Allergies {
+			if allergic = codeAllergy(n.Allergies).Status == AllergyPresent; allergic || i == 0 {
+				out.Allergies = n.Allergies
+			}
+		}
 	}
 	return out, err
 }

@@ -62,7 +62,7 @@ func findings() care.View {
 			l.Offers(v.Person)
 		}
 		if len(out.Open)+len(out.Done.Rows) == 0 {
-			out.None = &screen.Empty{Icon: "clipboard-list", Title: "还没有抽到您的病历", Text: "每周从每位医生的病历里抽一小部分，请别的科室的医生看"}
+			out.None = &screen.Empty{Icon: "clipboard-list", Title: "还没有抽到您的病历", Text: "每周抽查各医生的部分病历，由其他科室医生评审"}
 		}
 		return out, err
 	})
@@ -120,7 +120,7 @@ func (p *JudgePage) show(l *care.Look, note care.ID) error {
 	if n.First {
 		visit = "初诊"
 	}
-	p.Facts.Rows = []screen.SummaryRow{{Key: "病人", Value: sexes[person.Sex]}, {Key: "初诊还是复诊", Value: visit}}
+	p.Facts.Rows = []screen.SummaryRow{{Key: "病人", Value: sexes[person.Sex]}, {Key: "初复诊", Value: visit}}
 	if age := person.Age(n.At); age >= 0 {
 		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "年龄", Value: fmt.Sprint(age)})
 	}

@@ -43,5 +43,5 @@ func OwnNote(l *care.Look, id care.ID) (person care.ID, content screen.Summary, 
 }
 
 func firstVisitChoice() screen.Choices {
-	return screen.Choices{Name: "first", Legend: "初诊还是复诊", Many: true, Options: []screen.Option{{Value: "true", Label: "初诊"}}}
+	return screen.Choices{Name: "first", Legend: "初复诊", Many: true, Options: []screen.Option{{Value: "true", Label: "初诊"}}}
 }

@@ -32,6 +32,9 @@ func timelineItem(rd protocol.Reader, rec *protocol.Record) (care.ChartItem, err
 			findings = append(findings, strings.TrimSpace(l.Name+" "+l.Value+" "+l.Unit))
 		}
 	}
+	if len(findings) > 0 && item.Level == care.ChartPlain && r.reviewed() {
+		item.Status, item.Level = "有需关注项", care.ChartWarning
+	}
 	item.Detail = care.Abridge(cmp.Or(strings.Join(findings, "; "), r.Conclusion))
 	return item, err
 }

@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/signature"
 	"xiangyi/protocol/care/visit"
 	"xiangyi/protocol/host/web/webtest"
@@ -101,7 +102,7 @@ func TestChartAndVisitInBrowser(t *testing.T) {
 	u.sitAt(c, care.Desk, doctor)
 	u.open(chartPath)
 	u.checkFold("chart")
-	u.renew(c)
+	u.renew(c.station)
 
 	u.sitAt(c, care.Portal, doctor)
 	u.open(chartPath)
@@ -126,6 +127,14 @@ func TestChartAndVisitInBrowser(t *testing.T) {
 
 	u.sitAt(c, care.Desk, doctor)
 	u.newVisit()
+
+	c = newClinic(t)
+	c.longTerm()
+	c.station.Do(doctor, "exam.enter", exam.Entry{Person: "p1", Technique: "counted", Systolic: "158", Diastolic: "84"})
+	c.certify()
+	u.sitAt(c, care.Portal, doctor)
+	u.open(chartPath)
+	u.renew(c.County())
 }
 
 func (u *user) checkFold(name string) {
@@ -143,15 +152,14 @@ func (u *user) checkFold(name string) {
 }
 
 // renew is three medicines for four weeks, which also needs the second signature.
-func (u *user) renew(c *clinic) {
+func (u *user) renew(site *caretest.Site) {
 	u.clicks = 0
 	u.follow(`[href="/visit/renew/p1"]`)
 	for range 3 {
 		u.click(`[name="rx.renew"]:not(:checked)`)
 	}
-	u.click(`[name="rx.asked"]`)
 	u.inspect("visit")
-	u.follow(saveButton)
+	u.follow("[data-attest]")
 	u.inspect("visit-review")
 	for _, sense := range []string{"开方签名 + 病历签名", "超量再次签名"} {
 		shows(u.T, u.text(signButton), sense)
@@ -159,11 +167,11 @@ func (u *user) renew(c *clinic) {
 		u.follow(signButton)
 	}
 	shows(u.T, u.text("main"), "本次接诊已签名", "等药师审核", "血压 158/84", "E11.9", "阿托伐他汀")
-	if u.clicks > 8 {
+	if u.clicks > 7 { // leaves the eighth for a fourth medicine
 		u.Errorf("a renewal takes %d clicks", u.clicks)
 	}
 	note := map[string]string{"kind": "visit-note", "id": u.text(`[name=note]`)}
-	if rows := caretest.Show[signature.RecordPage](c.station, doctor, "signature.record", note).Rows; len(rows) != 1 || rows[0].Old {
+	if rows := caretest.Show[signature.RecordPage](site, doctor, "signature.record", note).Rows; len(rows) != 1 || rows[0].Old {
 		u.Errorf("signatures of the note: %+v", rows)
 	}
 }

@@ -12,6 +12,8 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/report"
 )
 
 func (c *clinic) chart(before string) *identity.Chart {
@@ -106,5 +108,43 @@ func TestOnlyADoctorsOpeningIsLoggedAsCare(t *testing.T) {
 		if c.must(err); logged[0].Change.Purpose != want {
 			t.Errorf("%s: logged as %q, want %q", who.Role, logged[0].Change.Purpose, want)
 		}
+	}
+}
+
+func TestALaterNoteErasesNoHistoryFromTheNextForm(t *testing.T) {
+	c := newClinic(t)
+	for _, step := range [][2]string{
+		{"allergies=无&past=胃溃疡", "胃溃疡 无"},
+		{"allergies=青霉素", "胃溃疡 青霉素"},
+		{"allergies=不详", "胃溃疡 青霉素"},
+		{"allergies=无&past=胃溃疡、痛风", "胃溃疡、痛风 青霉素"},
+		{"allergies=磺胺&past=隐私&protected=true", " "},
+		{"allergies=不详", " 不详"},
+	} {
+		c.Advance(day)
+		_, err := c.write(step[0])
+		c.must(err)
+		values := map[string]string{}
+		for _, f := range caretest.Show[record.FormPage](c.station, doctor, "record.form", care.AboutPerson{Person: "p1"}).Fields {
+			values[f.Name] = f.Value
+		}
+		if got := values["past"] + " " + values["allergies"]; got != step[1] {
+			t.Errorf("after %s the form has %q, want %q", step[0], got, step[1])
+		}
+	}
+}
+
+func TestTimelineSaysWhatIsAbnormal(t *testing.T) {
+	c := newClinic(t)
+	c.station.Do(doctor, "exam.enter", exam.Entry{Person: "p1", Technique: "counted", Systolic: "116", Diastolic: "73", Sugar: "12"})
+	c.Advance(time.Hour)
+	c.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{Person: "p1", Name: "王样例", Content: report.Content{
+		Source: "c1", Number: "1", Category: report.Lab, Title: "生化", Issuer: "示范县医院",
+		Issued: c.Now(), Reviewer: "r1", Status: report.Final,
+		Items: []report.Item{{Code: "GLU", Name: "空腹血糖", Value: "6.5", Unit: "mmol/L", Range: "3.9-6.1"}},
+	}})
+	c.Settle()
+	if rows := c.chart("").Timeline.Rows; len(rows) != 2 || rows[0].Status != "有需关注项" || rows[1].Title != "血糖" {
+		t.Errorf("timeline: %+v", rows)
 	}
 }

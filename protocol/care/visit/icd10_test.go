@@ -29,6 +29,7 @@ func TestStarterListSearch(t *testing.T) {
 	for query, want := range map[string]string{
 		"高血压": "I10", "gxy": "I10", "Gao Xue Ya": "I10", "高xy": "I10", "ｉ１０": "I10", "e11.9": "E11.9", "2xtnb": "E11.9",
 		"gxb": "I25.1", "copd": "J44.9", "xunmazhen": "L50.9", "bianmi": "K59.0", "shhxd": "J06.9", "tongfe": "M10.9",
+		"II型糖尿病": "E11.9", "Ⅱ型糖尿病": "E11.9", "I型糖尿病": "E10.9", "Ⅰ型": "E10.9",
 		"": "", "%": "", "qqqq": "", strings.Repeat("a", 63): "",
 	} {
 		if got := append(diagnosis.Starter().Search(query, 1), diagnosis.Entry{})[0]; got.Code != want {

@@ -168,6 +168,21 @@
     });
   }
 
+  /**
+   * Answers both questions that the button's label states, and saves. Medicines are still ticked one by one.
+   * @param {HTMLInputElement} button
+   */
+  function attestAndSave(button) {
+    const [online] = all('[name="rx.where"][value=online]');
+    enable(button, () => {
+      for (const answer of all('[name="rx.asked"][type=checkbox], [name="rx.where"][value=here]')) answer.checked = true;
+      button.form?.requestSubmit();
+    });
+    button.hidden = online.checked;
+    button.form?.addEventListener('input', () => { button.hidden = online.checked; });
+  }
+
+  all('[data-attest]').forEach(attestAndSave);
   const lines = all('.visit-line');
   const [add] = all('[data-add]');
   lines.forEach((line, i) => prescriptionLine(line, `rx.${i + 1}.`, add));
