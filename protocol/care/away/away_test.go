@@ -37,7 +37,7 @@ func TestSomebodyIsTreatedAwayFromHome(t *testing.T) {
 		t.Helper()
 		return caretest.Show[away.AskPage](west.Station, lands.Doctor, "away.asking", nil).Asks.Rows[0].Cells[4].Mark.Text
 	}
-	if got := state(); !strings.Contains(got, "线路通了就会发给对方县") {
+	if got := state(); !strings.Contains(got, "网络恢复后自动发送至对方县") {
 		t.Errorf("before it leaves: %q", got)
 	}
 	west.County.Do(lands.Host, away.Hear, away.Heard{Ask: a.Ask, Code: away.NoAnswer})

@@ -125,7 +125,7 @@ func myVisits() care.View {
 }
 
 func visitsOf(l *care.Look, person care.ID) (VisitsPage, error) {
-	out := VisitsPage{None: screen.Empty{Icon: "map-pin", Title: "没有外县的就诊记录", Text: "在互通的县看病，测量和报告会送回来"}}
+	out := VisitsPage{None: screen.Empty{Icon: "map-pin", Title: "没有外县的就诊记录", Text: "在互通县就诊的体征和报告可回传本县"}}
 	all, err := care.Collect[Visit](l, protocol.Query{Kind: KindVisit, Index: "person", Match: []string{string(person)}, Latest: true, Limit: rowsShown})
 	for i := range all {
 		v := &all[i].Value
@@ -142,7 +142,7 @@ func visitsOf(l *care.Look, person care.ID) (VisitsPage, error) {
 // visitTable lists visits by whose they are: those that came from elsewhere.
 func visitTable(l *care.Look, all []care.Found[Visit]) (screen.Table, error) {
 	t := screen.Table{Caption: "本县居民在外县的就诊", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "地点"}},
-		Empty: &screen.Empty{Icon: "map-pin", Title: "还没有外县送回来的就诊", Text: "本县居民在外县看病后，那里的医生送回的结果会在这里"}}
+		Empty: &screen.Empty{Icon: "map-pin", Title: "还没有外县送回来的就诊", Text: "外县医生回传的本县居民就诊结果在此显示"}}
 	for i := 0; i < len(all) && len(t.Rows) < rowsShown; i++ {
 		v := &all[i].Value
 		if !v.Came {

@@ -80,7 +80,7 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 		}
 	}
 	if len(where) == 1 {
-		out.Nobody = &screen.Notice{Kind: screen.Info, Title: "本县还没有和别的县互通", Text: "外县来的人请先按新来的人登记，需要以前的病历就打电话给他们家乡的卫生站或医院。"}
+		out.Nobody = &screen.Notice{Kind: screen.Info, Title: "本县还没有和别的县互通", Text: "外县患者请先新建档案；如需既往病历，请电话联系其原就诊机构。"}
 	}
 	if !out.Known {
 		var documents []screen.Option
@@ -93,7 +93,7 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 	}
 	out.Fields = append(out.Fields,
 		screen.Field{Name: "county", Label: "档案所在县", Type: "select", Value: string(in.County), Options: where, Width: 20},
-		screen.Field{Name: "why", Label: "调阅原因", Hint: "会留下记录，本人和对方县都看得到", Value: in.Why, MaxLength: 100})
+		screen.Field{Name: "why", Label: "调阅原因", Hint: "本次调阅将记入访问日志，居民本人和对方县均可查询", Value: in.Why, MaxLength: 100})
 	out.Leave = screen.Choices{Name: "leave", Legend: "授权方式", Options: []screen.Option{
 		{Value: ByCard, Label: "本人刚在自助机上登录", Note: "刷身份证或输入密码，半小时内", Checked: in.Leave == ByCard},
 		{Value: ByWord, Label: "当面问过，同意", Note: "由您作证", Checked: in.Leave == ByWord},
@@ -105,7 +105,7 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 // askTable lists what was asked from here, the newest on top. It names nobody whose record did not come.
 func askTable(l *care.Look) (screen.Table, error) {
 	t := screen.Table{Caption: "跨县调阅记录", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "档案所在县"}, {Label: "调阅原因"}, {Label: "状态"}},
-		Empty: &screen.Empty{Icon: "search", Title: "还没有查过", Text: "取来的资料保留一天，到时自动清除"}}
+		Empty: &screen.Empty{Icon: "search", Title: "还没有查过", Text: "调阅资料保留一天，到期自动清除"}}
 	asks, err := care.Collect[Ask](l, protocol.Query{Kind: KindAsk, Index: "all", Latest: true, Limit: rowsRead})
 	for i := 0; i < len(asks) && len(t.Rows) < rowsShown && err == nil; i++ {
 		a := &asks[i].Value
@@ -155,5 +155,5 @@ func (a *Ask) mark(now time.Time, here bool) screen.Mark {
 	case a.Code != "":
 		return screen.Mark{Kind: screen.Calm, Text: Words(a.Code)}
 	}
-	return screen.Mark{Kind: screen.Calm, Text: "已经保存，线路通了就会发给对方县"}
+	return screen.Mark{Kind: screen.Calm, Text: "已保存，网络恢复后自动发送至对方县"}
 }

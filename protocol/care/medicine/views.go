@@ -133,7 +133,7 @@ func one() care.View {
 	})
 }
 
-var unjudged = &screen.Notice{Kind: screen.Info, Title: "没有核对资料", Text: "系统不知道这种药和别的药能不能一起用，请医生自己核对"}
+var unjudged = &screen.Notice{Kind: screen.Info, Title: "没有核对资料", Text: "系统未收录本药的相互作用，请医生自行核对"}
 
 func withdrawal(id care.ID) *Form {
 	return &Form{Action: "/do/medicine.withdraw", Hidden: []screen.Hidden{{Name: "medicine", Value: string(id)}, {Name: "next", Value: path(id)}},

@@ -107,7 +107,7 @@ func drafts() care.View {
 		}
 		found = append(found, slices.DeleteFunc(back, func(f care.Found[Draft]) bool { return f.Value.By != l.Actor.ID })...)
 		found, out.Table.Pager = screen.Window(found, mostAtOnce, in.Page, func(n int) string { return fmt.Sprintf("/medicine/drafts?page=%d", n) })
-		ready := screen.Choices{Name: "drafts", Legend: "一起启用", Hint: "先点开药名看过，再在这里打勾", Many: true}
+		ready := screen.Choices{Name: "drafts", Legend: "一起启用", Hint: "请先查看药品详情，再勾选", Many: true}
 		for i := range found {
 			d, id := &found[i].Value, found[i].Ref.ID
 			mark := &screen.Mark{Kind: screen.Calm, Text: "待审核"}
@@ -158,7 +158,7 @@ func draft() care.View {
 			out.Notice = &screen.Notice{Kind: screen.Good, Title: "已启用"}
 		case d.By == l.Actor.ID:
 			out.Edit = &screen.Button{Label: "继续编辑", Href: "/medicine/edit/" + string(in.Medicine), Icon: "pencil"}
-			out.Notice = &screen.Notice{Kind: screen.Calm, Title: "待另一位药师审核", Text: "审核通过以前，用的还是原来的"}
+			out.Notice = &screen.Notice{Kind: screen.Calm, Title: "待另一位药师审核", Text: "审核通过前沿用原版本"}
 			if d.State == returned {
 				out.Notice = &screen.Notice{Kind: screen.Warn, Title: "退回了", Text: d.Why}
 			}

@@ -49,7 +49,7 @@ func (p ListPage) Frame(c *screen.Chrome) { c.Back = p.Back }
 
 func table(caption string) screen.Table {
 	return screen.Table{Caption: caption, Columns: []screen.Column{{Label: "日期"}, {Label: "居民"}, {Label: "诊断"}, {Label: "药品"}, {Label: "状态"}},
-		Empty: &screen.Empty{Icon: "pill", Title: "还没有处方", Text: "先写病历，再从病历里开处方"}}
+		Empty: &screen.Empty{Icon: "pill", Title: "还没有处方", Text: "请在居民档案中选择“门诊接诊”开具处方"}}
 }
 
 // ofPerson is somebody's prescriptions, whoever wrote them.
@@ -121,7 +121,7 @@ type QueuePage struct{ Rows []Waiting }
 
 // None stands where nobody waits.
 func (QueuePage) None() screen.Empty {
-	return screen.Empty{Icon: "check-check", Title: "没有等审核的处方", Text: "医生签名以后，处方会出现在这里，先来的排在前面"}
+	return screen.Empty{Icon: "check-check", Title: "没有等审核的处方", Text: "医生签名后的处方按提交时间排列"}
 }
 
 const mostWaiting = 200

@@ -31,7 +31,7 @@ const mostHere = 100
 
 func (k *desk) atDesk() care.View {
 	return care.Show(care.View{Name: "prescription.counter", Roles: counters, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in Question) (CounterPage, error) {
-		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫凭条上的码，或照着输入", Value: in.Code, MaxLength: 120, Width: 24}}
+		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫描或输入凭条上的取药码", Value: in.Code, MaxLength: 120, Width: 24}}
 		if in.Code == "" {
 			if err := out.waiting(l); err != nil {
 				return out, err
@@ -77,7 +77,7 @@ func (p *CounterPage) show(l *care.Look, t *counter) error {
 
 // waiting lists who chose this place and has not come yet.
 func (p *CounterPage) waiting(l *care.Look) error {
-	p.Wait = screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "本人选了在这里取，会出现在这里"}}
+	p.Wait = screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"}}
 	held, err := care.Collect[Right](l, protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(l.Site()), "no"}, From: l.Now(), Limit: mostHere})
 	if err != nil {
 		return err

@@ -22,7 +22,7 @@ func (p FoundPage) Frame(c *screen.Chrome) { c.Back = "/prescription/sheet/" + s
 
 // None stands where nothing begins so.
 func (FoundPage) None() screen.Empty {
-	return screen.Empty{Icon: "search", Title: "没有找到这种药", Text: "写药名或拼音的开头；目录里没有的药不能开"}
+	return screen.Empty{Icon: "search", Title: "没有找到这种药", Text: "按药名或拼音检索；仅可开具目录内药品"}
 }
 
 type searchInput struct {

@@ -163,18 +163,18 @@ func (p *SheetPage) offers(l *care.Look, c *Case, level protocol.Level) {
 func (c *Case) next(level protocol.Level) *screen.Notice {
 	switch c.State {
 	case Second:
-		return &screen.Notice{Kind: screen.Warn, Title: "还要再次签名", Text: "超过了一般用量或有要注意的用药问题。请再看一遍原因，再次签名后才会送去审核。"}
+		return &screen.Notice{Kind: screen.Warn, Title: "还要再次签名", Text: "处方超量或有用药警示。请核对原因，再次签名后提交审核。"}
 	case Sent:
 		if level == protocol.SavedHere {
-			return &screen.Notice{Kind: screen.Calm, Title: "写在本站，还没有审核", Text: "有网络后会自动送到县里的药师。审核以前不能取药；等不及请打电话给县医院药房，或让病人去医院。"}
+			return &screen.Notice{Kind: screen.Calm, Title: "写在本站，还没有审核", Text: "联网后自动提交药师审核，通过前不得发药。急需用药请电话联系县医院药房，或安排患者到医院就诊。"}
 		}
-		return &screen.Notice{Kind: screen.Calm, Title: "已送到，等药师审核", Text: "审核以前不能取药。结果会自动回到这里。"}
+		return &screen.Notice{Kind: screen.Calm, Title: "已送到，等药师审核", Text: "审核通过前不得发药，审核结果自动更新。"}
 	case Returned:
 		return &screen.Notice{Kind: screen.Warn, Title: "药师退回了这张处方", Text: c.Review.Why}
 	case Stopped:
 		return &screen.Notice{Kind: screen.Bad, Title: "这张处方已作废", Text: c.Stop.Why}
 	case Void:
-		return &screen.Notice{Kind: screen.Bad, Title: "这张处方已过有效期", Text: "还要用药，请另开一张。"}
+		return &screen.Notice{Kind: screen.Bad, Title: "这张处方已过有效期", Text: "如需继续用药，请重新开具处方。"}
 	}
 	return nil
 }
@@ -265,13 +265,13 @@ func edit(c *Case) *Edit {
 		Asked:  screen.Choices{Name: "asked", Legend: "过敏史", Many: true, Options: []screen.Option{{Value: "true", Label: "今天当面问过了", Checked: c.Asked}}},
 		Urgent: screen.Choices{Name: "urgent", Legend: "急诊", Many: true, Options: []screen.Option{{Value: "true", Label: "急诊处方，一般不超过 3 天", Checked: c.Urgent}}},
 		Valid:  screen.Field{Name: "valid", Label: "处方有效期", Hint: "一般当天，最多 3 天", Type: "select", Value: strconv.Itoa(max(c.Valid, 1)), Options: []screen.Option{{Value: "1", Label: "当天"}, {Value: "2", Label: "2 天"}, {Value: "3", Label: "3 天"}}},
-		More: []screen.Field{text("why", "超量或特殊用药的原因", "超过 7 天（急诊 3 天），或下面有要注意的问题时要写，还要再次签名", c.Terms.Why),
-			text("guardian", "陪同的监护人", "不满 6 岁、线上看的要写", c.Guardian), text("with", "陪同的儿科医生", "工号；不满 6 岁、线上看的要写", string(c.With))}}
+		More: []screen.Field{text("why", "超量或特殊用药的原因", "疗程超过 7 天（急诊 3 天）或有用药警示时必填，并须再次签名", c.Terms.Why),
+			text("guardian", "陪同的监护人", "未满 6 岁患儿线上就诊时必填", c.Guardian), text("with", "陪同的儿科医生", "填写工号；未满 6 岁患儿线上就诊时必填", string(c.With))}}
 	if c.Where == Online {
 		out.Asked.Options[0].Label = "今天向本人问过了"
 	}
 	out.More = slices.Insert(out.More, 0, screen.Field{
-		Name: "weight", Label: "体重（kg）", Hint: "核对儿童剂量用；不填就用最近的测量值", Type: "number",
+		Name: "weight", Label: "体重（kg）", Hint: "用于核对儿童剂量；留空则取最近一次测量值", Type: "number",
 		Value: string(c.Weight), Width: 6, Optional: true,
 	})
 	return out

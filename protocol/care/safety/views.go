@@ -82,7 +82,7 @@ type listInput struct {
 
 func list() care.View {
 	return care.Show(care.View{Name: "safety.list", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in listInput) (ListPage, error) {
-		page := ListPage{Open: tableOf("正在处理", "没有要处理的事"), Done: tableOf("已办完", "还没有办完的事"),
+		page := ListPage{Open: tableOf("正在处理", "暂无待处理事件"), Done: tableOf("已办完", "暂无已办结事件"),
 			Export: l.MayOpen("/safety/export"),
 			Visits: l.Actor.Role == care.Doctor && l.Site() != protocol.County}
 		page.Fields = reportFields(l.Actor.Role, &in)

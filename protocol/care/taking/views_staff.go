@@ -29,7 +29,7 @@ func ofPerson() care.View {
 	return care.Show(care.View{Name: "taking.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth}, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 		out := PersonPage{Person: in.Person, Fields: fields(),
 			Now: screen.Table{Caption: "正在用的药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "提醒"}, {Label: "近 14 天"}, {Label: "操作", Hidden: true}},
-				Empty: &screen.Empty{Icon: "pill", Title: "没有记下正在用的药", Text: "别处开的药也请记下，开药时会一起核对"}},
+				Empty: &screen.Empty{Icon: "pill", Title: "没有记下正在用的药", Text: "请同时登记外院用药，开方时一并审查"}},
 			Before: screen.Table{Caption: "既往用药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "停药原因"}}}}
 		all, err := care.Collect[care.Taking](l, protocol.Query{Kind: care.KindTaking, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {
@@ -83,11 +83,11 @@ func kept(id care.ID, days []care.Found[Day]) screen.Cell {
 	}
 	switch {
 	case not > 0:
-		return screen.Cell{Text: itoa(taken) + "/" + itoa(taken+not), Mark: &screen.Mark{Kind: screen.Warn, Text: "有漏的"}}
+		return screen.Cell{Text: itoa(taken) + "/" + itoa(taken+not), Mark: &screen.Mark{Kind: screen.Warn, Text: "有漏服"}}
 	case taken > 0:
 		return screen.Cell{Text: itoa(taken) + "/" + itoa(taken), Mark: &screen.Mark{Kind: screen.Good, Text: "都吃了"}}
 	}
-	return screen.Cell{Text: "没有记"}
+	return screen.Cell{Text: "无服药记录"}
 }
 
 func fields() []screen.Field {
@@ -95,8 +95,8 @@ func fields() []screen.Field {
 	for _, f := range care.Frequencies {
 		often.Options = append(often.Options, screen.Option{Value: f.Code, Label: f.Label})
 	}
-	return []screen.Field{{Name: "name", Label: "药名", Hint: "药品目录里的名字或拼音的开头", MaxLength: 60}, {Name: "dose", Label: "每次用多少", Hint: "按目录里的剂量单位", Type: "number", Width: 8, MaxLength: 8}, often,
-		{Name: "days", Label: "还要用几天", Hint: "长期用就不填", Type: "number", Width: 4, MaxLength: 3, Optional: true}}
+	return []screen.Field{{Name: "name", Label: "药名", Hint: "按目录药名或拼音检索", MaxLength: 60}, {Name: "dose", Label: "每次用多少", Hint: "按目录里的剂量单位", Type: "number", Width: 8, MaxLength: 8}, often,
+		{Name: "days", Label: "剩余疗程（天）", Hint: "长期用药请留空", Type: "number", Width: 4, MaxLength: 3, Optional: true}}
 }
 
 // LatePage is who said lately that they had not taken something.
