@@ -17,18 +17,19 @@ var questions = []question{
 }
 
 func (h *history) ask(p *resident, q question) care.ID {
-	return h.openCase(p, "consult.ask", form{"doctor": staff(q.doctor).ID, "text": q.text})
+	return h.openCase(p, "consult.ask", form{"doctor": staff(q.doctor).ID, "text": q.text, "allergies": p.allergies})
 }
 
 func (h *history) requestRenewal(p *resident) {
 	h.openCase(p, "consult.renew", form{
 		"doctor": internist.ID, "text": "降压药快吃完了，想照原来的再开一次。", "documents": []string{care.VisitRef(p.lastNote).String()},
+		"allergies": p.allergies,
 	})
 }
 
 // openCase requests online care and pays for it, which puts the case in the doctor's queue.
 func (h *history) openCase(p *resident, action protocol.ActionName, in form) care.ID {
-	in["person"], in["agreed"], in["allergies"] = p.ID, true, p.allergies
+	in["person"], in["agreed"] = p.ID, true
 	ref := consult.Ref(h.do(p.home.site, p.Actor, action, in))
 	h.pay(p, ref, read[consult.Case](h, p.home.site, ref.Kind, ref.ID).Fen)
 	return ref.ID
