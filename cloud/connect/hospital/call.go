@@ -30,6 +30,7 @@ type caller struct {
 	conn     net.Conn
 	in       *bufio.Scanner
 	response []byte // the last frame read, for the message log
+	previous string // control ID of the last message sent
 
 	transport Transport // replaces the connection
 	profiles  *profile.Set
@@ -115,6 +116,7 @@ func (c *caller) callMLLP(ctx context.Context, m *hl7.Message) (*hl7.Message, er
 	}
 	c.response = nil
 	answer, err := c.exchange(ctx, b, m.ControlID())
+	c.previous = m.ControlID()
 	traffic.Capture(ctx, traffic.Wire{Type: outcome(m, nil).Type, ControlID: m.ControlID(), Request: b, Response: c.response})
 	if err != nil {
 		c.close()
@@ -138,26 +140,31 @@ func (c *caller) exchange(ctx context.Context, b []byte, id string) (*hl7.Messag
 	if err != nil || !onlyReceipt(answer) {
 		return answer, err
 	}
-	if result, err := c.answerTo(id); err == nil {
-		return result, nil
+	for result, err := c.answerTo(id); err == nil; result, err = c.answerTo(id) {
+		if !onlyReceipt(result) {
+			return result, nil
+		}
 	}
 	c.close() // the result may still come, and must not answer the next message
 	return answer, nil
 }
 
+// answerTo skips repeats of the previous answer, until the connection's deadline.
 func (c *caller) answerTo(id string) (*hl7.Message, error) {
-	if !c.in.Scan() {
-		return nil, fmt.Errorf("connection ended before the answer: %w", cmp.Or(c.in.Err(), io.EOF))
+	for c.in.Scan() {
+		c.response = bytes.Clone(c.in.Bytes())
+		answer, err := c.profiles.Sender(c.in.Bytes()).Decode(c.in.Bytes())
+		if err != nil {
+			return nil, err
+		}
+		switch got := answer.First("MSA").Text(2); {
+		case got == id:
+			return answer, nil
+		case got == "" || got != c.previous:
+			return nil, fmt.Errorf("answer is to message %q, not to this one", got)
+		}
 	}
-	c.response = bytes.Clone(c.in.Bytes())
-	answer, err := c.profiles.Sender(c.in.Bytes()).Decode(c.in.Bytes())
-	if err != nil {
-		return nil, err
-	}
-	if got := answer.First("MSA").Text(2); got != id {
-		return nil, fmt.Errorf("answer is to message %q, not to this one", got)
-	}
-	return answer, nil
+	return nil, fmt.Errorf("connection ended before the answer: %w", cmp.Or(c.in.Err(), io.EOF))
 }
 
 func (c *caller) close() {
