@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -27,7 +28,8 @@ type hl7Result struct {
 	Type      string      `json:"type"`
 	ControlID string      `json:"control_id"`
 	Profile   string      `json:"profile"`
-	Answer    hl7.AckCode `json:"answer"`
+	Answer    hl7.AckCode `json:"answer"` // empty for a response, which gets none
+	Response  string      `json:"response,omitempty"`
 	Error     string      `json:"error,omitempty"`
 	Mapped    []string    `json:"mapped,omitempty"`
 	Notes     []string    `json:"notes,omitempty"`
@@ -74,7 +76,7 @@ func hl7Check(out io.Writer, args []string) error {
 	var refused hl7Refused
 	for _, raw := range messages {
 		result := checkHL7(raw, profiles)
-		if !result.Answer.OK() {
+		if result.Error != "" {
 			refused++
 		}
 		if err := result.write(out, *asJSON); err != nil {
@@ -138,8 +140,14 @@ func describeHL7(r hospital.Reading) hl7Result {
 		out.Notes = append(out.Notes, "the profile ignores this message type")
 	case strings.HasPrefix(r.Type, "SIU^S1"):
 		out.Notes = append(out.Notes, "if SCH-1 or SCH-2 names a booking of the county, the message acts on that booking")
-	case len(r.Steps) == 0:
+	case len(r.Steps) == 0 && r.Response == "":
 		out.Notes = append(out.Notes, "nothing would be stored")
+	}
+	if out.Response = r.Response; r.Response != "" {
+		out.Answer = ""
+	}
+	if r.Sender == "XIANGYI" {
+		out.Notes = append(out.Notes, "MSH-3 names the county, but the message was read as one from the hospital")
 	}
 	for _, s := range r.Steps {
 		input, _ := protocol.Encode(s.Input) // Check has refused what cannot be encoded
@@ -165,7 +173,8 @@ func (r *hl7Result) write(out io.Writer, asJSON bool) error {
 			fmt.Fprintln(out, label+strings.Join(strings.FieldsFunc(line, unicode.IsControl), " "))
 		}
 	}
-	say("", strings.TrimSpace(fmt.Sprintf("%s %s, profile %s: %s %s", r.Type, r.ControlID, r.Profile, r.Answer, r.Error)))
+	verdict := cmp.Or(string(r.Answer), "response, "+r.Response)
+	say("", strings.TrimSpace(fmt.Sprintf("%s %s, profile %s: %s %s", r.Type, r.ControlID, r.Profile, verdict, r.Error)))
 	say("mapped: ", r.Mapped...)
 	say("note: ", r.Notes...)
 	encoder.SetIndent("", "  ")

@@ -16,9 +16,10 @@ import (
 // Reading is how the inbox would read a message.
 type Reading struct {
 	Received
-	Ignored bool
-	Mapped  []string // the segments that the profile changed, in the default dialect
-	Steps   []Step
+	Ignored  bool
+	Mapped   []string // the segments that the profile changed, in the default dialect
+	Steps    []Step
+	Response string // what it says, if it responds to a message of the county
 }
 
 // Step is an action that a message asks for.
@@ -34,6 +35,8 @@ func Check(ctx context.Context, raw []byte, profiles *profile.Set, now time.Time
 	var deeds []deed
 	if err != nil {
 		m, err = hl7.SalvageHeader(raw), decodeFault(err)
+	} else if isResponse(m) {
+		return checkResponse(m, p, profiles)
 	} else if out.Ignored = p.Ignores(m); !out.Ignored {
 		in := NewInbox(InboxConfig{Store: emptyStore{now: now}, Now: func() time.Time { return now }})
 		in.checking = true

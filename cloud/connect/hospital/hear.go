@@ -177,7 +177,7 @@ func unsupported(kind string) error {
 	if kind == "ORU" || kind == "OUL" || kind == "SIU" || kind == "MDM" {
 		code = hl7.UnsupportedEvent
 	}
-	return wrong(code, "MSH", 9, "县里不接收这类消息，只收 ORU^R01、OUL^R21–R24、MDM^T02、T04、T08、T10、T11、ORM^O01、ADT 和 SIU^S12–S17、S23、S24、S26")
+	return wrong(code, "MSH", 9, "县里不接收这类消息，只收 ORU^R01、OUL^R21–R24、MDM^T02、T04、T08、T10、T11、ORM^O01、OML^O21、OMG^O19、ADT 和 SIU^S12–S17、S23、S24、S26")
 }
 
 // identity is by what a message is known again: sender, control id, and what it

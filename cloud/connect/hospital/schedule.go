@@ -36,7 +36,8 @@ func (in *Inbox) scheduling(ctx context.Context, m *hl7.Message, p *profile.Prof
 		return nil, unsupported("SIU")
 	}
 	sch, aboutBooking, countySlots := m.First("SCH"), event != "S23" && event != "S24", false
-	if in.checking && aboutBooking && m.First("AIG") == nil && (sch.Text(1) != "" || sch.Text(2) != "" && m.First("PID") != nil) {
+	assumed := in.checking && aboutBooking && (sch.Text(1) != "" || sch.Text(2) != "" && m.First("PID") != nil)
+	if assumed && m.First("AIG") == nil {
 		return nil, nil
 	}
 	err = in.Store.View(ctx, func(r protocol.Reader) error {
@@ -57,6 +58,8 @@ func (in *Inbox) scheduling(ctx context.Context, m *hl7.Message, p *profile.Prof
 	switch {
 	case err != nil || !countySlots:
 		return out, err
+	case assumed && scheduleEvents[event] != appointment.ScheduleSold:
+		return nil, nil
 	case event == "S26":
 		return nil, wrong(hl7.UnknownKey, "SCH", 1, "请在 SCH-1 填县里的预约编号")
 	case scheduleEvents[event] == appointment.ScheduleReturned:
