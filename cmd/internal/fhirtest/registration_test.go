@@ -2,6 +2,7 @@ package fhirtest
 
 import (
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io/fs"
 	"log/slog"
@@ -12,11 +13,13 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/codec/jwks"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
@@ -106,6 +109,36 @@ func (f *fixture) testRegistrationPage() {
 		}
 		if c := saved(); len(c.Reads) != i+1 || len(c.Endpoints) != i {
 			f.t.Fatalf("the form saved %+v", c)
+		}
+	}
+}
+
+func TestPastedKeys(t *testing.T) {
+	private, public, _ := fhirclient.NewKey()
+	set, err := jwks.Normalise(public)
+	if err != nil {
+		t.Fatal(err)
+	}
+	bare := func(pem string) string { return strings.Split(pem, "-----")[2] }
+	for _, tc := range []struct {
+		text string
+		want error
+	}{
+		{strings.ReplaceAll(public, "\n", "\r"), nil},
+		{strings.ReplaceAll(public, "\n", " "), nil},
+		{"公钥：" + strings.ReplaceAll(public, "\n", "\n\u00a0\u3000"), nil},
+		{bare(public), nil},
+		{"```json\n" + set + "\n```", nil},
+		{bare(private), jwks.ErrPrivate},
+		{set + private, jwks.ErrPrivate},
+		{public + set, jwks.ErrUnreadable},
+		{public[40:] + public, jwks.ErrUnreadable},
+		{public[:100] + public[104:], jwks.ErrUnreadable},
+		{set + set, jwks.ErrUnreadable},
+		{set[:40], jwks.ErrUnreadable},
+	} {
+		if got, err := jwks.Normalise(tc.text); !errors.Is(err, tc.want) || err == nil && got != set {
+			t.Errorf("%q: %s, %v; want %v", tc.text, got, err, tc.want)
 		}
 	}
 }

@@ -136,6 +136,8 @@ func registerClient() care.Action {
 		keys, err := jwks.Normalise(in.Keys)
 		if errors.Is(err, jwks.ErrPrivate) {
 			return protocol.Refuse("key-private", "这是私钥，未予保存。请对方更换密钥，只提供公钥").OnField("keys")
+		} else if errors.Is(err, jwks.ErrUnreadable) {
+			return protocol.Refuse("key-form", "公钥不完整或格式有误。请原样粘贴完整的 PEM 或 JWKS，不要混用").OnField("keys")
 		} else if err != nil {
 			return protocol.Refuse("key-form", "请粘贴 1 至 5 把公钥：RSA（2048 至 8192 位）或 EC P-384").OnField("keys")
 		}

@@ -6,9 +6,12 @@ import (
 	"crypto/elliptic"
 	"crypto/rsa"
 	"crypto/x509"
+	"encoding/asn1"
+	"encoding/base64"
 	"encoding/json"
-	"encoding/pem"
 	"errors"
+	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/go-jose/go-jose/v4"
@@ -17,14 +20,17 @@ import (
 // ErrPrivate is returned for a private or symmetric key.
 var ErrPrivate = errors.New("jwks: not a public key")
 
+// ErrUnreadable is returned for text that is damaged or in no known format.
+var ErrUnreadable = errors.New("jwks: not complete PEM, Base64 or JWKS")
+
 var errKeys = errors.New("jwks: want 1 to 5 keys, each RSA of 2048 to 8192 bits or EC P-384")
 
 // Normalise turns a JWK Set, a JWK, or PEM public keys and certificates into a JWK Set.
 func Normalise(text string) (string, error) {
 	text = strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))
 	parse := parsePEM
-	if strings.HasPrefix(text, "{") {
-		parse = Parse
+	if strings.Contains(text, "{") && !strings.Contains(text, "--BEGIN") {
+		parse = parseJSON
 	}
 	keys, err := parse(text)
 	if err != nil {
@@ -65,30 +71,61 @@ func Parse(text string) ([]jose.JSONWebKey, error) {
 	return set.Keys, err
 }
 
+// parseJSON ignores text around the object, such as a code fence.
+func parseJSON(text string) ([]jose.JSONWebKey, error) {
+	text = text[strings.Index(text, "{"):]
+	keys, err := Parse(text[:strings.LastIndex(text, "}")+1])
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
+	}
+	return keys, nil
+}
+
+// pemBlock allows any white space, unlike encoding/pem: mail and chat programs indent and join lines.
+var pemBlock = regexp.MustCompile(`-----BEGIN[^-]+-----([^-]*)-----END[^-]+-----`)
+
+// parsePEM also takes bare Base64, as Java programs print a key.
 func parsePEM(text string) (keys []jose.JSONWebKey, err error) {
 	if strings.Contains(text, "PRIVATE KEY") {
 		return nil, ErrPrivate
 	}
-	for block, rest := pem.Decode([]byte(text)); block != nil; block, rest = pem.Decode(rest) {
-		var key any
-		switch block.Type {
-		case "CERTIFICATE":
-			var c *x509.Certificate
-			if c, err = x509.ParseCertificate(block.Bytes); err == nil {
-				key = c.PublicKey
-			}
-		case "RSA PUBLIC KEY":
-			key, err = x509.ParsePKCS1PublicKey(block.Bytes)
-		default:
-			key, err = x509.ParsePKIXPublicKey(block.Bytes)
+	blocks := pemBlock.FindAllStringSubmatch(text, -1)
+	if rest := pemBlock.ReplaceAllString(text, ""); strings.Contains(rest, "--BEGIN") ||
+		strings.Contains(rest, "--END") || strings.Contains(rest, `"kty"`) {
+		return nil, ErrUnreadable // rather than drop one of several keys
+	}
+	if blocks == nil {
+		blocks = [][]string{{1: text}}
+	}
+	for _, block := range blocks {
+		der, err := base64.StdEncoding.DecodeString(strings.Join(strings.Fields(block[1]), ""))
+		if err != nil {
+			return nil, ErrUnreadable
 		}
+		key, err := parseDER(der)
 		if err != nil {
 			return nil, err
 		}
 		keys = append(keys, jose.JSONWebKey{Key: key})
 	}
-	if len(keys) != strings.Count(text, "-----BEGIN") { // pem.Decode skips damaged blocks
+	return keys, nil
+}
+
+func parseDER(der []byte) (any, error) {
+	if key, err := x509.ParsePKIXPublicKey(der); err == nil {
+		return key, nil
+	}
+	if key, err := x509.ParsePKCS1PublicKey(der); err == nil {
+		return key, nil
+	}
+	if c, err := x509.ParseCertificate(der); err == nil {
+		return c.PublicKey, nil
+	}
+	if _, err := asn1.Unmarshal(der, new(struct{ Version int })); err == nil { // PKCS #1, PKCS #8 and SEC 1 begin so
+		return nil, ErrPrivate
+	}
+	if _, err := asn1.Unmarshal(der, new(asn1.RawValue)); err == nil { // whole, but of another algorithm such as SM2
 		return nil, errKeys
 	}
-	return keys, nil
+	return nil, ErrUnreadable
 }
