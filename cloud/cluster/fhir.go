@@ -45,8 +45,17 @@ func (n *Node) openFHIR() (err error) {
 		Log:     n.Log,
 
 		TokenSecret: n.Secrets.Passing(),
+		Restores:    n.fhirRestores,
 	})
 	return err
+}
+
+func (n *Node) fhirRestores(ctx context.Context) (out []fhir.Restore, err error) {
+	all, err := n.ledger.Restorations(ctx)
+	for _, r := range all {
+		out = append(out, fhir.Restore{Kept: r.Held, Resumed: r.Epoch(), At: r.Statement.At})
+	}
+	return out, err
 }
 
 func (f fhirEndpoint) start(run func(func(context.Context) error)) {

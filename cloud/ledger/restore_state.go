@@ -61,6 +61,15 @@ func restorations(s *store.Snapshot) (out []Restoration, err error) {
 	return out, err
 }
 
+// Restorations lists the county's restores, oldest first.
+func (l *Ledger) Restorations(ctx context.Context) (all []Restoration, err error) {
+	err = l.Snapshot(ctx, func(s *store.Snapshot) (err error) {
+		all, err = restorations(s)
+		return err
+	})
+	return all, err
+}
+
 func statements(all []Restoration) (out []proof.Restored) {
 	for i := range all {
 		out = append(out, all[i].Statement)

@@ -26,8 +26,7 @@ func (s *Server) export(r *request) error {
 	if err != nil {
 		return err
 	}
-	// This returns once the node has caught up with the leader, so the job covers everything acknowledged so far.
-	if _, err := s.do(r.Context(), r.client.actor(), subscribers.Stamp, "", struct{}{}); err != nil {
+	if err := s.barrier(r); err != nil {
 		return err
 	}
 	head, err := s.head(r.Context())
@@ -126,7 +125,12 @@ func (s *Server) manifest(r *request) error {
 		return err
 	}
 	folder := s.base + "/_jobs/" + string(job.ID) + "/"
-	output, deleted := []any{}, []any{}
+	output, deleted, warnings := []any{}, []any{}, []any{}
+	if lines, err := s.restoreWarnings(r.Context(), job.Since); err != nil {
+		return err
+	} else if lines != nil {
+		warnings = append(warnings, map[string]string{"type": "OperationOutcome", "url": folder + warningsFile + ".ndjson"})
+	}
 	for _, typ := range job.Types {
 		q := all
 		q.Types = []string{typ}
@@ -144,7 +148,7 @@ func (s *Server) manifest(r *request) error {
 	r.w.Header().Set("Expires", job.At.Add(exportLifetime).UTC().Format(http.TimeFormat))
 	return r.replyJSON(http.StatusOK, map[string]any{
 		"transactionTime": job.At.UTC(), "request": job.Request, "requiresAccessToken": true,
-		"output": output, "deleted": deleted, "error": []any{},
+		"output": output, "deleted": deleted, "error": warnings,
 	})
 }
 
@@ -166,6 +170,14 @@ func (s *Server) download(r *request) error {
 		return err
 	}
 	file := strings.TrimSuffix(r.PathValue("file"), ".ndjson")
+	if file == warningsFile {
+		lines, err := s.restoreWarnings(r.Context(), job.Since)
+		if err == nil {
+			r.w.Header().Set("Content-Type", ndjson)
+			_, _ = r.Write(lines) // as in reply
+		}
+		return err
+	}
 	if slices.Contains(job.Types, file) {
 		q.Types = []string{file}
 	} else if file != deletedFile {

@@ -77,6 +77,15 @@ func (s *Server) lookup(ctx context.Context, id string, at protocol.Cursor, type
 	return &found[0], nil
 }
 
+// instance looks up the resource that a request names.
+func (s *Server) instance(r *request, at protocol.Cursor) (v *resource.Version, err error) {
+	err = s.confirmAbsence(r, func() (err error) {
+		v, err = s.lookup(r.Context(), r.PathValue("id"), at, r.typ.Name)
+		return err
+	})
+	return v, err
+}
+
 func (s *Server) read(r *request) error {
 	if err := cmp.Or(r.client.need(r.typ.Name, "r"), r.only()); err != nil {
 		return err
@@ -85,7 +94,7 @@ func (s *Server) read(r *request) error {
 	if at == 0 && r.PathValue("version") != "" {
 		return errNotFound
 	}
-	v, err := s.lookup(r.Context(), r.PathValue("id"), protocol.Cursor(at), r.typ.Name)
+	v, err := s.instance(r, protocol.Cursor(at))
 	if err != nil {
 		return err
 	}
@@ -157,7 +166,7 @@ func (s *Server) history(r *request) (err error) {
 		err = forbidden("the token has no search scope")
 	}
 	if err == nil && id != "" {
-		_, err = s.lookup(r.Context(), id, 0, r.typ.Name)
+		_, err = s.instance(r, 0)
 	}
 	if err == nil && r.params.Has("_since") {
 		q.From, _, err = parseDate("_since", r.params.Get("_since"))
@@ -188,6 +197,9 @@ func (s *Server) page(r *request, q *query, bundleType, what string) error {
 	mark, continued := bookmark{Head: head}, r.params.Has("_cursor")
 	if continued && !s.unseal("cursor", r.params.Get("_cursor"), &mark) {
 		return invalid("_cursor: follow the next link unchanged")
+	}
+	if err := s.checkBookmark(r.Context(), mark.Head.Cursor); err != nil {
+		return err
 	}
 	if mark.Head.Cursor > head.Cursor {
 		return errBehind

@@ -4,6 +4,7 @@ package fhir
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"net/http"
@@ -38,6 +39,8 @@ type Config struct {
 
 	// TokenSecret is the county's newest secret, so that a rotation ends tokens and links. Empty: Secret.
 	TokenSecret []byte
+	// Restores lists the county's recoveries from a backup. Nil: there were none.
+	Restores func(context.Context) ([]Restore, error)
 }
 
 // Server is an http.Handler.
@@ -59,6 +62,9 @@ func Open(c Config) (s *Server, err error) {
 	if len(c.TokenSecret) == 0 {
 		c.TokenSecret = c.Secret
 	}
+	if c.Restores == nil {
+		c.Restores = func(context.Context) ([]Restore, error) { return nil, nil }
+	}
 	key := seal.Derive(c.Secret, "xiangyi fhir ids")
 	s = &Server{
 		config:    c,
@@ -69,7 +75,7 @@ func Open(c Config) (s *Server, err error) {
 		tickets:   seal.Derive(c.TokenSecret, "xiangyi fhir tickets").Prepare(),
 		downloads: make(chan struct{}, maxDownloads),
 	}
-	if s.index, err = index.Open(c.Dir, c.Store, s.ids); err != nil {
+	if s.index, err = index.Open(c.Dir, c.Store, s.ids, c.Restores); err != nil {
 		return nil, err
 	}
 	s.route()
@@ -150,6 +156,30 @@ func (s *Server) head(ctx context.Context) (index.Head, error) {
 	return head, err
 }
 
+// barrier returns once this node holds everything that the county has acknowledged so far.
+func (s *Server) barrier(r *request) error {
+	ctx, cancel := context.WithTimeout(r.Context(), maxWait)
+	defer cancel()
+	last := s.config.Store.Last()
+	stamp, err := s.do(ctx, r.client.actor(), subscribers.Stamp, "", struct{}{})
+	if err == nil {
+		_, err = protocol.News(ctx, s.config.Store, last, func(c *protocol.Change) bool { return c.Position == stamp.Change })
+	}
+	return err
+}
+
+// confirmAbsence repeats a read that found nothing behind a barrier. The client may have the id from a node that is
+// ahead of this one, and takes 404 as final.
+func (s *Server) confirmAbsence(r *request, read func() error) error {
+	if err := read(); err != errNotFound {
+		return err
+	}
+	if err := s.barrier(r); err != nil {
+		return err
+	}
+	return read()
+}
+
 func (s *Server) do(ctx context.Context, as care.ID, name protocol.ActionName, key string, in any) (care.Answer, error) {
 	input, err := protocol.Encode(in)
 	if err != nil {
@@ -166,9 +196,13 @@ func stored[T any](s *Server, r *request, kind protocol.Kind) (record T, err err
 	if !id.Valid() {
 		return record, errNotFound
 	}
-	err = s.config.Store.View(r.Context(), func(rd protocol.Reader) error {
-		record, err = care.ReadOrNone[T](rd, protocol.Ref{Kind: kind, ID: id})
-		return err
+	err = s.confirmAbsence(r, func() error {
+		return s.config.Store.View(r.Context(), func(rd protocol.Reader) (err error) {
+			if record, _, err = care.Read[T](rd, protocol.Ref{Kind: kind, ID: id}); errors.Is(err, protocol.ErrNotFound) {
+				return errNotFound
+			}
+			return err
+		})
 	})
 	return record, err
 }

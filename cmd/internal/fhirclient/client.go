@@ -15,6 +15,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -124,18 +125,18 @@ func (c *Client) JSON(ctx context.Context, method, target, body string, into any
 	return header, cmp.Or(err, json.Unmarshal([]byte(text.String()), into))
 }
 
-// Export runs a bulk export such as "$export?_type=Encounter", and writes all its files, the deletions last.
+// Export runs a bulk export such as "$export?_type=Encounter", and writes its resources, deletions and warnings.
 func (c *Client) Export(ctx context.Context, target string, to io.Writer) (transactionTime string, err error) {
 	header, err := c.Copy(ctx, http.MethodGet, target, "", io.Discard)
 	if err != nil {
 		return "", err
 	}
 	var manifest struct {
-		TransactionTime string
-		Output, Deleted []struct{ URL string }
+		TransactionTime        string
+		Output, Deleted, Error []struct{ URL string }
 	}
 	_, err = c.JSON(ctx, http.MethodGet, header.Get("Content-Location"), "", &manifest)
-	for _, file := range append(manifest.Output, manifest.Deleted...) {
+	for _, file := range slices.Concat(manifest.Output, manifest.Deleted, manifest.Error) {
 		if _, err := c.Copy(ctx, http.MethodGet, file.URL, "", to); err != nil {
 			return "", err
 		}

@@ -1,6 +1,7 @@
 package fhirtest
 
 import (
+	"context"
 	"crypto/rand"
 	"encoding/json"
 	"io"
@@ -42,6 +43,8 @@ type fixture struct {
 	server          atomic.Pointer[fhir.Server]
 	dir, publicKey  string
 	tokenSecret     []byte
+	restores        []fhir.Restore
+	behindAt        atomic.Uint64
 	demo            *fhirclient.Client
 }
 
@@ -87,8 +90,10 @@ func (f *fixture) restart(dir string) {
 		f.must(old.Close())
 	}
 	server, err := fhir.Open(fhir.Config{
-		Address: f.demo.Origin, Rate: 100, Dir: dir, Secret: []byte("test"), Store: f.county.Model, Engine: f.county.Engine,
+		Address: f.demo.Origin, Rate: 100, Dir: dir, Secret: []byte("test"), Engine: f.county.Engine,
 		Blobs: blobs{}, Now: f.Now, Rand: rand.Reader, Log: slog.Default(), TokenSecret: f.tokenSecret,
+		Store:    follower{f.county.Model, &f.behindAt},
+		Restores: func(context.Context) ([]fhir.Restore, error) { return f.restores, nil },
 	})
 	f.must(err)
 	f.dir = dir

@@ -41,6 +41,8 @@ func TestFHIRInterface(t *testing.T) {
 		{"subscriptions", f.testSubscriptions},
 		{"registration", f.testRegistration},
 		{"registration page", f.testRegistrationPage},
+		{"lagging node", f.testLaggingNode},
+		{"restore", f.testRestore},
 		{"erasure", f.testErasure},
 	} {
 		t.Run(step.name, func(t *testing.T) {

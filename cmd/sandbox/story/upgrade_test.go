@@ -29,6 +29,8 @@ func TestUpgradeFromRelease(t *testing.T) {
 	u := upgrade{dir: releasedCounty(t, released), xyctl: filepath.Join(current, "xyctl"), records: map[string][]string{}}
 	backup := filepath.Join(t.TempDir(), "backup")
 
+	var fhir *regulator
+	whole := t
 	u.stage(t, "released", released, released, func(t *testing.T, s *tale) {
 		p, err := s.lay(t.Context(), s.a, villager)
 		noError(t, err)
@@ -40,16 +42,17 @@ func TestUpgradeFromRelease(t *testing.T) {
 		u.person = f.Get("person")
 		u.run(t, "backup", "now", "--whole", "--node", string(s.county.Plan.Nodes[0].Ops))
 		noError(t, os.CopyFS(backup, os.DirFS(filepath.Join(u.dir, "backups"))))
-	})
-	u.stage(t, "released station, new county", released, current, nil)
-	u.stage(t, "new station, new county", current, current, nil)
+		fhir = newRegulator(whole, u.dir) // while the county holds its ports
+	}, nil)
+	u.stage(t, "released station, new county", released, current, nil, fhir.readsReleasedData)
+	u.stage(t, "new station, new county", current, current, nil, fhir.survivesFailover)
 
 	paper := filepath.Join(t.TempDir(), "restore.json")
 	for _, node := range []string{"n3", "n1", "n2"} {
 		noError(t, os.RemoveAll(filepath.Join(u.dir, node)))
 		u.run(t, "restore", "--config", filepath.Join(u.dir, node+".json"), "--in", backup, "--paper", paper)
 	}
-	u.stage(t, "restored from the released backup", current, current, nil)
+	u.stage(t, "restored from the released backup", current, current, nil, fhir.survivesRestore)
 }
 
 // releasedCounty plays the released story for its data. That story has deadlines which a busy machine can miss.
@@ -79,8 +82,10 @@ func (u *upgrade) run(t *testing.T, args ...string) {
 	}
 }
 
-// stage starts the county with the station and cloud programs of the given folders, runs first, and checks it.
-func (u *upgrade) stage(t *testing.T, name, station, cloud string, first func(*testing.T, *tale)) {
+// stage starts the county with the station and cloud programs of the given folders, and checks it between first and last.
+func (u *upgrade) stage(t *testing.T, name, station, cloud string, first func(*testing.T, *tale),
+	last func(context.Context, *testing.T, *tale),
+) {
 	passed := t.Run(name, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 		defer cancel()
@@ -109,6 +114,9 @@ func (u *upgrade) stage(t *testing.T, name, station, cloud string, first func(*t
 		noError(t, s.enter(ctx, s.doctor, "county1"))
 		u.checkRecords(t, s.atDesk)
 		u.checkRecords(t, s.doctor)
+		if last != nil {
+			last(ctx, t, s)
+		}
 	})
 	if !passed {
 		t.FailNow()

@@ -78,12 +78,16 @@ func (x *Index) step(ctx context.Context) error {
 		}
 		items = items[1:]
 	}
+	restores, err := x.restores(ctx)
+	if err != nil {
+		return err
+	}
 	tx, err := x.db.Begin(true)
 	if err != nil {
 		return err
 	}
 	defer tx.Rollback() // has no effect after Commit
-	w := writer{tx: tx, ids: x.ids, progress: x.progress}
+	w := writer{tx: tx, ids: x.ids, restores: restores, progress: x.progress}
 	for i := range items {
 		w.apply(&items[i])
 	}
@@ -102,10 +106,11 @@ func (x *Index) step(ctx context.Context) error {
 // writer applies Changes in one transaction, and keeps the first error.
 type writer struct {
 	progress
-	tx    *bolt.Tx
-	ids   resource.IDs
-	dirty bool
-	err   error
+	tx       *bolt.Tx
+	ids      resource.IDs
+	restores []Restore
+	dirty    bool
+	err      error
 }
 
 // tracked is the current state of a record for one source.
@@ -149,6 +154,11 @@ func (w *writer) apply(item *protocol.Item) {
 		return
 	}
 	at := max(c.HLC.Time().UnixMicro(), w.Head.Time.UnixMicro()+1)
+	for _, r := range w.restores { // stations give back the lost county's Changes, with their old clocks
+		if w.Cursor >= r.Resumed {
+			at = max(at, r.At.UnixMicro()+1)
+		}
+	}
 	if w.Head = (Head{w.Cursor, time.UnixMicro(at)}); w.Undated != 0 {
 		w.put(times, number(w.Undated), number(at))
 		w.Undated = 0

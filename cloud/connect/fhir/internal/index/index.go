@@ -7,6 +7,7 @@
 package index
 
 import (
+	"context"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -23,7 +24,7 @@ import (
 	"xiangyi/protocol"
 )
 
-const format = 1
+const format = 2
 
 // The buckets. A position is a cursor and a resource id.
 var (
@@ -41,9 +42,10 @@ var (
 
 // Index is safe for concurrent use.
 type Index struct {
-	db   *bolt.DB
-	feed protocol.Feed
-	ids  resource.IDs
+	db       *bolt.DB
+	feed     protocol.Feed
+	ids      resource.IDs
+	restores Restores
 
 	turn     chan struct{} // a lock that a request can give up on; guards the fields below
 	progress progress
@@ -56,6 +58,15 @@ type Head struct {
 	Time   time.Time
 }
 
+// Restore is one recovery of the county from a backup. The cursors between Kept and Resumed are lost.
+type Restore struct {
+	Kept, Resumed protocol.Cursor
+	At            time.Time
+}
+
+// Restores lists them.
+type Restores func(context.Context) ([]Restore, error)
+
 type progress struct {
 	Layout  string
 	Cursor  protocol.Cursor
@@ -65,7 +76,7 @@ type progress struct {
 }
 
 // Open opens or creates the index in a directory.
-func Open(dir string, feed protocol.Feed, ids resource.IDs) (*Index, error) {
+func Open(dir string, feed protocol.Feed, ids resource.IDs, restores Restores) (*Index, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open FHIR index: %w", err)
 	}
@@ -78,7 +89,7 @@ func Open(dir string, feed protocol.Feed, ids resource.IDs) (*Index, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open FHIR index: %w", err)
 	}
-	x := &Index{db: db, feed: feed, ids: ids, turn: make(chan struct{}, 1)}
+	x := &Index{db: db, feed: feed, ids: ids, restores: restores, turn: make(chan struct{}, 1)}
 	err = db.View(func(tx *bolt.Tx) error {
 		if b := tx.Bucket(meta); b != nil {
 			return json.Unmarshal(b.Get(progressKey), &x.progress)
