@@ -23,15 +23,26 @@ const (
 )
 
 func (r *run) hospitalSteps() []step {
-	const refusal = "科室代码不存在"
+	resend := func(ctx context.Context) error {
+		return inOrder(ctx, r.sees(operator, "/delivery", refusal), r.press(operator, "/delivery", "delivery.retry", nil))
+	}
 	return []step{
-		r.outage("the hospital", records, r.hospitalPort),
-		script("the hospital is slow", "it files a note and misses the 10 s limit; the county asks, and does not send it again",
-			r.spoiled(r.hospitalPort, silent), r.shows(records, timedOut, "QRY^T12")),
+		script("the hospital is down", "notes, a booking and an order wait visibly, unconfirmed; then all arrive in order",
+			eventually(r.findSlot), r.hospitalPort.down, r.writeNotes, r.book, r.orderTest, r.unconfirmed, r.delivered(records),
+			r.shows(records, refusesConnections, backlog), r.shows(his, refusesConnections, backlog),
+			r.hospitalPort.up, r.delivered(), r.confirmed),
+		script("the hospital garbles its answers to two cancellations", "queries settle both, and the fee is refunded once",
+			r.spoilRequests(garbled, garbled, r.cancelBoth), r.shows(his, invalidResponse, "SQM^S25", "OSQ^Q06")),
+		script("the hospital is slow", "a note and a booking miss the 10 s limit and are queried, not resent; an order waits its turn",
+			r.spoilRequests(silent, late, r.hospitalPort.inject(silent), r.writeNotes, r.book, r.orderTest, r.confirmed),
+			r.delivered(), r.hospitalPort.struck, r.shows(records, timedOut, "QRY^T12"), r.shows(his, timedOut)),
+		script("the hospital acknowledges each cancellation twice", "each is sent once, and the fee is refunded once",
+			r.spoilRequests(doubled, doubled, r.cancelBoth)),
+		script("the hospital refuses a booking and an order", "each is parked with its reason, then resent",
+			r.spoilRequests(refused, refused, r.book, resend, r.requestedOnce, r.orderTest, resend, r.confirmed), r.cancelBoth),
 		script("the hospital is wrong", "a garbled answer is settled by a query; a refused note is parked with its reason, then resent",
 			r.spoiled(r.hospitalPort, garbled), r.shows(records, invalidResponse),
-			call(func() { r.hospital.RefuseNextDocument(refusal) }), r.write(0), r.sees(operator, "/delivery", refusal),
-			r.press(operator, "/delivery", "delivery.retry", nil), r.delivered()),
+			call(func() { r.hospital.RefuseNextDocument(refusal) }), r.write(0), resend, r.delivered()),
 		script("the hospital is repetitive", "a doubled acknowledgement answers no other message; a report sent to every node is filed once",
 			r.spoiled(r.hospitalPort, doubled), r.repeatReport, r.filedOnce),
 		script("the hospital sends an unknown dialect", "refused with its reason; only a supervisor reads it; replayed after a mapping change",

@@ -28,6 +28,7 @@ type step struct {
 type run struct {
 	story.Stage
 	peers
+	requests
 	county   *county.County
 	staff    map[string]*outsider.Browser // by login
 	patients [2]string
@@ -49,7 +50,8 @@ func Play(ctx context.Context, c *county.County, report func(story.Step) error) 
 	}
 	for _, s := range slices.Concat(
 		[]step{{"the county starts, and every external system is connected", r.connect}},
-		r.hospitalSteps(), r.platformSteps(), r.subscriberSteps(), r.smsSteps(), r.paymentSteps(), r.refusalSteps(),
+		// The hospital comes late, when it has reserved the new county's slots: bookings queue behind those.
+		r.platformSteps(), r.subscriberSteps(), r.smsSteps(), r.paymentSteps(), r.hospitalSteps(), r.refusalSteps(),
 		[]step{{"everything arrived once and in order, and no backlog is left", r.settled}},
 	) {
 		limited, cancel := context.WithTimeout(ctx, stepLimit)
@@ -101,15 +103,16 @@ func (r *run) startCounty(ctx context.Context) (err error) {
 }
 
 func (r *run) settled(ctx context.Context) (string, error) {
-	err := inOrder(ctx, r.delivered(), r.paidOnce, r.textedOnce, r.sees(operator, "/delivery", "都送到了"),
+	err := inOrder(ctx, r.delivered(), r.requestedOnce, r.paidOnce, r.textedOnce,
+		r.sees(operator, "/delivery", "都送到了"),
 		r.checks(operator, "/delivery/console", func(p *outsider.Page) error {
 			if slices.ContainsFunc([]string{"接口异常", "等待传送", "需人工处理"}, p.Says) {
 				return errors.New("the console still shows: " + p.Text)
 			}
 			return nil
 		}))
-	return fmt.Sprintf("%d notes at each of %d systems, %d reports with one text message each, %d payments",
-		len(r.notes), len(r.recipients()), r.reports, r.orders), err
+	return fmt.Sprintf("%d notes at each of %d systems, %d booking and order messages, %d reports with one SMS each, %d payments",
+		len(r.notes), len(r.recipients()), len(r.due), r.reports, r.orders), err
 }
 
 // action is a part of a step.

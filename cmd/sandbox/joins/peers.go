@@ -28,6 +28,7 @@ type peers struct {
 	cashier     *pay.Simulator
 
 	hospitalPort, subscriberPort, smsPort, payPort *port
+	bookingFault, orderFault                       injector
 	closers                                        []func()
 }
 
@@ -81,7 +82,7 @@ func (p *peers) open(c *county.County) error {
 	}
 	p.closers = append(p.closers, func() { _ = p.hospital.Close() })
 
-	p.hospitalPort = mllpPort(his.Addr, p.hospitalTLS, p.hospital.Addr())
+	p.hospitalPort = mllpPort(his.Addr, p.hospitalTLS, p.hospital.Addr(), &p.bookingFault, &p.orderFault)
 	p.subscriberPort = httpPort(c.Plan.FHIRHook, &p.subscriber)
 	p.smsPort, p.payPort = httpPort(his.Admin, p.carrier), httpPort(providers.Addr, p.cashier)
 	ports := []*port{p.hospitalPort, p.subscriberPort, p.smsPort, p.payPort}

@@ -28,11 +28,13 @@ const (
 	garbled       // a web page takes its place
 	lost          // HTTP only: status 504 takes its place
 	doubled       // MLLP only: it is sent twice
+	refused       // MLLP only: AE, and the simulator never sees the request
 )
 
 const (
 	lateBy  = 1500 * time.Millisecond
 	webPage = "<html><br>请登录"
+	refusal = "科室代码不存在"
 )
 
 // port stands in front of a simulator. While it is down, connections are refused.
@@ -40,7 +42,7 @@ type port struct {
 	addr  county.Address
 	serve func(context.Context, net.Listener)
 	stop  func()
-	next  atomic.Int32 // the fault for the next request
+	injector
 }
 
 func (p *port) origin() string { return "http://" + string(p.addr) }
@@ -59,10 +61,15 @@ func (p *port) up(context.Context) error {
 
 func (p *port) down(context.Context) error { p.stop(); return nil }
 
-func (p *port) inject(f fault) action { return call(func() { p.next.Store(int32(f)) }) }
+// injector holds the fault for the next request.
+type injector struct{ next atomic.Int32 }
+
+func (p *injector) take() fault { return fault(p.next.Swap(int32(none))) }
+
+func (p *injector) inject(f fault) action { return call(func() { p.next.Store(int32(f)) }) }
 
 // struck fails if no request has met the injected fault.
-func (p *port) struck(context.Context) error {
+func (p *injector) struck(context.Context) error {
 	if fault(p.next.Load()) != none {
 		return errors.New("no request met the fault")
 	}
@@ -74,7 +81,7 @@ func httpPort(addr county.Address, simulator http.Handler) *port {
 	handler := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		response, f := httptest.NewRecorder(), none
 		if r.Method != http.MethodGet && r.Header.Get("X-Acs-Action") != "QuerySendDetails" { // not a background poll
-			f = fault(p.next.Swap(int32(none)))
+			f = p.take()
 		}
 		simulator.ServeHTTP(response, r)
 		switch f {
@@ -100,19 +107,20 @@ func httpPort(addr county.Address, simulator http.Handler) *port {
 	return p
 }
 
-func mllpPort(addr county.Address, identity *tls.Config, simulator string) *port {
+// mllpPort applies its own faults to documents. Slots are reserved in the background, and meet none.
+func mllpPort(addr county.Address, identity *tls.Config, simulator string, bookings, orders *injector) *port {
 	p := &port{addr: addr}
+	faults := map[string]*injector{"|MDM^": &p.injector, "|SRM^": bookings, "|OML^": orders}
 	p.serve = func(ctx context.Context, l net.Listener) {
 		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
 			context.AfterFunc(ctx, func() { _ = conn.Close() })
-			go p.relay(tls.Server(conn, identity), simulator)
+			go relay(tls.Server(conn, identity), simulator, faults)
 		}
 	}
 	return p
 }
 
-// relay applies faults to documents only, since slots are reserved in the background.
-func (p *port) relay(near net.Conn, simulator string) {
+func relay(near net.Conn, simulator string, faults map[string]*injector) {
 	defer near.Close()
 	far, err := net.Dial("tcp", simulator)
 	if err != nil {
@@ -124,20 +132,31 @@ func (p *port) relay(near net.Conn, simulator string) {
 		if err != nil {
 			return
 		}
+		f := none
+		for kind, next := range faults {
+			if bytes.Contains(request, []byte(kind)) {
+				f = next.take()
+			}
+		}
+		if f == refused {
+			controlID := string(bytes.Split(request, []byte("|"))[9])
+			_, _ = near.Write(frame("MSH|^~\\&|HIS||||||ACK|1|P|2.5.1\rMSA|AE|" + controlID + "|" + refusal + "\r"))
+			continue
+		}
 		_, _ = far.Write(request) // a failure shows in the read
 		response, err := readFrame(bufio.NewReader(far))
 		if err != nil {
 			return
 		}
-		if bytes.Contains(request, []byte("|MDM^")) {
-			switch fault(p.next.Swap(int32(none))) {
-			case silent:
-				_, _ = io.Copy(io.Discard, requests)
-			case garbled:
-				response = frame(webPage)
-			case doubled:
-				response = bytes.Repeat(response, 2)
-			}
+		switch f {
+		case late:
+			time.Sleep(lateBy)
+		case silent:
+			_, _ = io.Copy(io.Discard, requests)
+		case garbled:
+			response = frame(webPage)
+		case doubled:
+			response = bytes.Repeat(response, 2)
 		}
 		_, _ = near.Write(response)
 	}

@@ -61,7 +61,8 @@ func (r *run) paymentSteps() []step {
 		script(name+" is wrong", "an unsigned web page is not believed; one trade, one refund",
 			p.inject(garbled), r.payment(r.shows(wechat, invalidResponse))),
 		script(name+" is repetitive", "each notification comes four times, and is booked once",
-			call(func() { r.cashier.SetFaults(pay.Faults{Repeat: 3}) }), r.payment(), eventually(r.repeatsAcknowledged), r.paidOnce),
+			call(func() { r.cashier.SetFaults(pay.Faults{Repeat: 3}) }), r.payment(), eventually(r.repeatsAcknowledged), r.paidOnce,
+			call(func() { r.cashier.SetFaults(pay.Faults{}) })),
 	}
 }
 
