@@ -13,11 +13,13 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/outsider"
 )
 
 // regulator is a FHIR client that follows Observations through the stages of TestUpgradeFromRelease.
@@ -140,8 +142,9 @@ func (r *regulator) seesNewReading(ctx context.Context, t *testing.T, s *tale) {
 	var page string
 	retry(ctx, t, func() (err error) { page, err = s.startMeasuring(ctx); return err })
 	retry(ctx, t, func() error { return s.measure(ctx) })
-	_, err := s.receipt(ctx, page)
+	_, err := s.seen(ctx, time.Now(), func() (*outsider.Page, error) { return s.atA.Open(ctx, page) })
 	noError(t, err)
+	noError(t, s.caughtUp(ctx))
 	since := "?_since=" + r.since
 	ids := r.export(ctx, t, since)["Observation"]
 	history := r.search(ctx, t, "Observation/_history"+since)
