@@ -147,7 +147,7 @@ func (s *Server) manifest(r *request) error {
 	}
 	r.w.Header().Set("Expires", job.At.Add(exportLifetime).UTC().Format(http.TimeFormat))
 	return r.replyJSON(http.StatusOK, map[string]any{
-		"transactionTime": job.At.UTC(), "request": job.Request, "requiresAccessToken": true,
+		"transactionTime": job.At.UTC().Format(resource.CommitTime), "request": job.Request, "requiresAccessToken": true,
 		"output": output, "deleted": deleted, "error": warnings,
 	})
 }

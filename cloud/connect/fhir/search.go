@@ -13,6 +13,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 )
 
 // entry is a rendered version. A nil body is a deletion.
@@ -228,7 +229,7 @@ func (s *Server) page(r *request, q *query, bundleType, what string) error {
 	}
 	return r.reply(http.StatusOK, object{
 		"resourceType", "Bundle",
-		"meta", object{"lastUpdated", mark.Head.Time},
+		"meta", object{"lastUpdated", mark.Head.Time.In(care.Zone).Format(resource.CommitTime)},
 		"type", bundleType,
 		"total", resource.When(!more && !continued, len(found)),
 		"link", links,
@@ -256,5 +257,5 @@ func (s *Server) bundleEntry(e *entry, history bool) object {
 	}
 	return append(out,
 		"request", object{"method", method, "url", e.Path()},
-		"response", object{"status", status, "etag", e.etag(), "lastModified", e.Updated})
+		"response", object{"status", status, "etag", e.etag(), "lastModified", e.Updated.In(care.Zone).Format(resource.CommitTime)})
 }

@@ -41,6 +41,7 @@ func TestFHIRInterface(t *testing.T) {
 		{"subscriptions", f.testSubscriptions},
 		{"registration", f.testRegistration},
 		{"registration page", f.testRegistrationPage},
+		{"polling", f.testPolling},
 		{"lagging node", f.testLaggingNode},
 		{"restore", f.testRestore},
 		{"erasure", f.testErasure},

@@ -68,3 +68,12 @@ func (f *fixture) testRestore() {
 		f.contains(lines, "!OperationOutcome")
 	}
 }
+
+// testPolling commits on a whole second, which must not be written as if it stood for all of that second.
+func (f *fixture) testPolling() {
+	f.At(f.Now().Truncate(time.Second).Add(time.Second))
+	_, since := f.export(f.demo, "$export?_type=Organization")
+	f.resident("polled")
+	f.Settle()
+	f.search(f.demo, 1, "Patient?_lastUpdated=gt"+since)
+}

@@ -136,7 +136,7 @@ func (r *regulator) subscribe(ctx context.Context, t *testing.T) {
 	retry(ctx, t, func() error { _, err := r.Subscribe(ctx, "Observation", r.hook); return err })
 }
 
-// seesNewReading takes one at the station, and expects it in history, an incremental export and a notification.
+// seesNewReading takes one at the station, and expects it in a search, history, an export and a notification.
 func (r *regulator) seesNewReading(ctx context.Context, t *testing.T, s *tale) {
 	noError(t, s.signed(ctx, s.a, villager))
 	var page string
@@ -145,11 +145,14 @@ func (r *regulator) seesNewReading(ctx context.Context, t *testing.T, s *tale) {
 	_, err := s.seen(ctx, time.Now(), func() (*outsider.Page, error) { return s.atA.Open(ctx, page) })
 	noError(t, err)
 	noError(t, s.caughtUp(ctx))
-	since := "?_since=" + r.since
-	ids := r.export(ctx, t, since)["Observation"]
-	history := r.search(ctx, t, "Observation/_history"+since)
-	sameIDs(t, "history", slices.Compact(slices.Sorted(slices.Values(history))), ids)
+	since := r.since
+	ids := r.export(ctx, t, "?_since="+since)["Observation"]
+	sameIDs(t, "search", r.search(ctx, t, observations+"&_lastUpdated=gt"+since), ids)
+	history := r.search(ctx, t, "Observation/_history?_since="+since) // includes that instant
 	for _, id := range ids {
+		if !slices.Contains(history, id) {
+			t.Errorf("the history lacks Observation/%s", id)
+		}
 		retry(ctx, t, func() error {
 			if _, ok := r.notified.Load(id); !ok {
 				return fmt.Errorf("no notification of Observation/%s", id)

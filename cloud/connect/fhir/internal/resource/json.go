@@ -123,3 +123,7 @@ func When(ok bool, v any) any {
 	}
 	return nil
 }
+
+// CommitTime is the layout of commit times. It keeps trailing zeros, because a search reads a time at its precision:
+// _lastUpdated=gt with a whole second would skip the rest of that second.
+const CommitTime = "2006-01-02T15:04:05.000000Z07:00"

@@ -79,7 +79,7 @@ func (v *view) render() Object {
 	if body == nil || v.err != nil {
 		return nil
 	}
-	meta := Object{"versionId", v.VersionID(), "lastUpdated", v.Updated}
+	meta := Object{"versionId", v.VersionID(), "lastUpdated", v.Updated.In(care.Zone).Format(CommitTime)}
 	if v.conflicted {
 		meta = append(meta, "tag", List{coding(local+"CodeSystem/tag", "conflict")})
 	}
