@@ -6,14 +6,14 @@ import (
 )
 
 // Emergency is what a person should do now about one red flag. Texts are zh-CN
-// keys with English in the words. They follow commonly taught first aid; each
-// says when it was reviewed.
+// keys with English in the words. They follow commonly taught first aid, and
+// are not clinician-reviewed.
 type Emergency struct {
 	Flag     string
 	Title    string
 	Do       []string
 	Call     string // the number to ring, in words
-	Reviewed string
+	Reviewed string // date of the last edit
 }
 
 // PageTitle says what it may be.

@@ -54,7 +54,7 @@ const day = 24 * time.Hour
 // 医疗质量安全事件报告暂行规定 (2011): 15 days, 12 hours, 2 hours; those of complaints are of
 // 医疗机构投诉管理办法 (2019), art. 23: five working days. A leak is reported and told at once
 // by law, which names no hours: ours are one hour and three days. The others are our own.
-// Reviewed 2026-12-17; a county checks them against its own rules.
+// A county checks them against its own rules.
 var courses = []course{
 	{Breach, "个人信息泄露", care.Security, reporters, []step{
 		{"contain", "马上止损", "停用账号、断开机器或收回文件；不要删除痕迹", always(time.Hour), 0},
