@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/today"
 	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
 	"xiangyi/protocol/proof"
 )
 
@@ -70,12 +71,12 @@ func TestReconcileInABrowser(t *testing.T) {
 	}
 	f := setUp(t)
 	f.publishHead(1, f.Now())
-	d := display{care.Portal, 1366, 768, screen.Metric{}, pointerLimits, false, screen.English}
+	d := pagetest.On(care.Portal, screen.English)
 	b := f.serve(webtest.Browser(t, 800, 600), d, doctor)
-	b.open("/order/reconcile")
-	b.check("reconcile", "", "restored from a backup")
-	if b.do("reconcile"); strings.Contains(b.text(), "restored from a backup") {
+	b.Open("/order/reconcile")
+	b.Check("reconcile", "", "restored from a backup")
+	if b.do("reconcile"); strings.Contains(b.Text(), "restored from a backup") {
 		t.Error("the warning stays")
 	}
-	b.check("reconciled", "", "No orders to reconcile")
+	b.Check("reconciled", "", "No orders to reconcile")
 }
