@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/protocol/care/screen"
 )
 
 // elsewhere is another computer than the station's, the county's and the hospital's own.
@@ -35,9 +34,7 @@ func (a *attacker) steals(t *testing.T) {
 	}
 	b, own := a.another(t), a.another(t)
 	own.http.Transport = nil
-	a.w.lift(t)
-	a.w.kiosk.open(t, screen.AssetPrefix+screen.AssetName("app.css")) // its own browser looks elsewhere, or it would be first
-	a.w.lay(t, neighbor)
+	a.w.layForGuest(t, neighbor)
 	eventually(t, "somebody is let in at the kiosk", func() bool {
 		if in(b) {
 			t.Error("another computer gets the session of whoever lays a card down")

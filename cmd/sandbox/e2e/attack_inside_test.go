@@ -27,8 +27,7 @@ func (a *attacker) inside(t *testing.T, who int) *attacker {
 		t.Fatal(err)
 	}
 	b := &attacker{a.w, &http.Client{Jar: jar, Timeout: a.http.Timeout, CheckRedirect: a.http.CheckRedirect}}
-	a.w.lift(t)
-	a.w.lay(t, who)
+	a.w.layForGuest(t, who)
 	eventually(t, "the kiosk lets in "+a.w.cards[who].Number, func() bool {
 		b.ask(t, http.MethodGet, a.w.a.Kiosk, "/arrived?back=%2Fidentity%2Fme", "")
 		return b.ask(t, http.MethodGet, a.w.a.Kiosk, "/identity/me", "") == http.StatusOK

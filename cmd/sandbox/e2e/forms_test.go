@@ -21,8 +21,7 @@ const formSeed = 1
 // back. It starts from the same addresses as everyPage.
 func everyForm(t *testing.T, w *world) {
 	check := formCheck{random: rand.New(rand.NewPCG(formSeed, 0)), tried: map[string]bool{}, actions: map[string]bool{}}
-	w.lift(t)
-	w.lay(t, granny)
+	w.layForGuest(t, granny)
 	eventually(t, "the kiosk lets her in", func() bool {
 		p, err := w.atKiosk.Open(t.Context(), "/arrived?back="+url.QueryEscape("/identity/me"))
 		return err == nil && p.URL.Path == "/identity/me"

@@ -137,6 +137,15 @@ func (w *world) lay(t testing.TB, who int) {
 	w.tell(t, w.a.Reader.Admin, "/place", w.cards[who])
 }
 
+// layForGuest lays a card down for a browser without script. An arrival can be claimed once, and an open kiosk page
+// claims it by itself, so the kiosk's window first leaves for a file that has no event stream.
+func (w *world) layForGuest(t testing.TB, who int) {
+	t.Helper()
+	w.kiosk.open(t, screen.AssetPrefix+screen.AssetName("app.css"))
+	w.lift(t)
+	w.lay(t, who)
+}
+
 // guest opens a browser without script at a screen.
 func guest(t testing.TB, a county.Address) *outsider.Browser {
 	t.Helper()
@@ -196,8 +205,7 @@ func (w *world) note(c care.Channel, p *outsider.Page) *outsider.Page {
 // welcome signs somebody in by card at A, without a browser's script, and agrees to all that is asked.
 func (w *world) welcome(t testing.TB, who int) {
 	t.Helper()
-	w.lift(t)
-	w.lay(t, who)
+	w.layForGuest(t, who)
 	eventually(t, "the kiosk lets in "+w.cards[who].Number, func() bool {
 		p, err := w.atKiosk.Open(t.Context(), "/arrived?back="+url.QueryEscape("/identity/me"))
 		return err == nil && strings.HasPrefix(p.URL.Path, "/identity/")
