@@ -69,15 +69,8 @@ const type = (id, text) => { document.getElementById(id).value = text; };
 // leads presses a button, and waits for the page that it leads to.
 func leads(t *testing.T, tab webtest.Tab, script string) string {
 	t.Helper()
-	webtest.Eval[bool](t, tab, steps+"window.old = true; setTimeout(() => {"+script+"}, 0); true")
-	for range 400 {
-		if webtest.Eval[bool](t, tab, `!window.old && document.readyState === 'complete'`) {
-			return webtest.Eval[string](t, tab, `document.body.innerText`)
-		}
-		time.Sleep(25 * time.Millisecond) // the browser has to act; there is nothing to wait on
-	}
-	t.Fatal("no page comes")
-	return ""
+	webtest.Follow(t, tab, steps+script)
+	return webtest.Eval[string](t, tab, `document.body.innerText`)
 }
 
 // fits holds a page against what desks promise tired eyes and hands.

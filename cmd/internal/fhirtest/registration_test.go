@@ -95,19 +95,14 @@ func (f *fixture) testRegistrationPage() {
 	} {
 		webtest.Open(f.t, tab, pages[i])
 		webtest.Clean(f.t, tab)
-		webtest.Eval[bool](f.t, tab, fmt.Sprintf(`{ const form = document.querySelector('[action$=fhir-register]'), e = form.elements;
-			form.closest('details').open = true; %s; e.reads[%d].click(); setTimeout(() => form.requestSubmit()); true }`, script, i))
-		saved := func() (c subscribers.Client) {
-			f.county.Look(func(r protocol.Reader) (err error) {
-				c, err = care.ReadOrNone[subscribers.Client](r, subscribers.ClientRef("province"))
-				return err
-			})
-			return c
-		}
-		for deadline := time.Now().Add(30 * time.Second); saved().Serial == i && time.Now().Before(deadline); {
-			time.Sleep(50 * time.Millisecond)
-		}
-		if c := saved(); len(c.Reads) != i+1 || len(c.Endpoints) != i {
+		webtest.Follow(f.t, tab, fmt.Sprintf(`const form = document.querySelector('[action$=fhir-register]'), e = form.elements;
+			form.closest('details').open = true; %s; e.reads[%d].click(); form.requestSubmit()`, script, i))
+		var c subscribers.Client
+		f.county.Look(func(r protocol.Reader) (err error) {
+			c, err = care.ReadOrNone[subscribers.Client](r, subscribers.ClientRef("province"))
+			return err
+		})
+		if len(c.Reads) != i+1 || len(c.Endpoints) != i {
 			f.t.Fatalf("the form saved %+v", c)
 		}
 	}

@@ -308,11 +308,8 @@ var officeLimits = webtest.Limits{TargetPx: 44, FontMM: 14 * 25.4 / 96}
 func sound(t *testing.T, tab webtest.Tab, host, login string, pages ...string) {
 	t.Helper()
 	webtest.Open(t, tab, "http://"+host+"/identity/signin")
-	webtest.Eval[bool](t, tab, fmt.Sprintf(`(() => { const f = document.querySelector('form[action="/identity/enter"]');
-		f.elements.login.value = %q; f.elements.password.value = %q; f.requestSubmit(); return true })()`, login, chosen))
-	for webtest.Eval[string](t, tab, "document.readyState === 'complete' ? location.pathname : ''") != "/" {
-		time.Sleep(5 * time.Millisecond) // the browser has to act
-	}
+	webtest.Follow(t, tab, fmt.Sprintf(`const f = document.querySelector('form[action="/identity/enter"]');
+		f.elements.login.value = %q; f.elements.password.value = %q; f.requestSubmit()`, login, chosen))
 	for _, p := range pages {
 		webtest.Open(t, tab, "http://"+host+p)
 		if at := webtest.Eval[string](t, tab, "location.pathname"); at != p {

@@ -32,13 +32,10 @@ func TestCashierInABrowser(t *testing.T) {
 				t.Fatal(err)
 			}
 			open(checkout.URL)
-			page := webtest.Eval[string](t, tab, `setTimeout(() => document.getElementById('`+button+`').click()), location.href`)
-			for deadline := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
-				if got, err := p.Query(t.Context(), trade); got.State == want {
-					break
-				} else if time.Now().After(deadline) {
-					t.Fatalf("%s after %s: %+v, %v", method, button, got, err)
-				}
+			page := webtest.Eval[string](t, tab, `location.href`)
+			webtest.Follow(t, tab, `document.getElementById('`+button+`').click()`)
+			if got, err := p.Query(t.Context(), trade); got.State != want {
+				t.Fatalf("%s after %s: %+v, %v", method, button, got, err)
 			}
 			open(page)
 			if back := webtest.Eval[string](t, tab, `document.getElementById('back').origin`); back != sim.URL {

@@ -154,15 +154,29 @@ func WithoutScript(t testing.TB, tab Tab, off bool) {
 func Open(t testing.TB, tab Tab, url string) {
 	t.Helper()
 	do(t, tab, chromedp.Navigate(url))
+	awaitPage(t, tab, "true", url)
+}
+
+// Follow runs a script that leaves the page, such as a click, and waits for the next page. Waiting for the script's
+// effect on the server is not enough: the navigation that is still under way would abort the next Open.
+func Follow(t testing.TB, tab Tab, script string) {
+	t.Helper()
+	Eval[bool](t, tab, "setTimeout(() => {"+script+"\n}), window.__left = true")
+	awaitPage(t, tab, "!window.__left", "the page after "+script)
+}
+
+// awaitPage polls until a loaded page meets a condition. Evaluation fails during a navigation.
+func awaitPage(t testing.TB, tab Tab, condition, what string) {
+	t.Helper()
 	ctx, cancel := context.WithTimeout(tab, patience)
 	defer cancel()
 	for { // without scripts a page calls nobody back
-		whole, err := chromedp.Run(ctx, chromedp.Evaluate[bool](`document.readyState === 'complete'`))
+		whole, err := chromedp.Run(ctx, chromedp.Evaluate[bool](`document.readyState === 'complete' && `+condition))
 		if err == nil && whole {
 			return
 		}
 		if ctx.Err() != nil {
-			t.Fatalf("webtest: %s is not whole: %v", url, err)
+			t.Fatalf("webtest: %s is not whole: %v", what, err)
 		}
 		time.Sleep(5 * time.Millisecond) // the browser has to act; there is nothing to wait on
 	}

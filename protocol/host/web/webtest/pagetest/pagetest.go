@@ -149,9 +149,7 @@ func (b *Browser) Press(selector string) {
 	if !b.Has(selector) {
 		b.T.Fatalf("no %s in: %s", selector, b.Text())
 	}
-	click := fmt.Sprintf("setTimeout(() => document.querySelector(%q).click()); window.old = true", selector)
-	webtest.Eval[bool](b.T, b.Tab, click)
-	b.Await("!window.old && document.readyState === 'complete'")
+	webtest.Follow(b.T, b.Tab, fmt.Sprintf("document.querySelector(%q).click()", selector))
 }
 
 // Check holds a page to its channel's limits, and looks for its Chinese or English words.
