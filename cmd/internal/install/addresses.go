@@ -74,7 +74,27 @@ func (m Machine) Place(p Placement, former Node) (Node, error) {
 	if err := checkHost(hostOf(n.Announce)); err != nil {
 		return n, fmt.Errorf("--announce: %w", err)
 	}
+	if m.Units != "" {
+		if err := checkResolution(n.Raft); err != nil {
+			return n, err
+		}
+	}
 	return n, available(n.Raft, n.Routes, n.Stations, n.Portal, n.Ops)
+}
+
+// checkResolution refuses a name that this machine resolves to loopback, as Debian's /etc/hosts does with the machine's
+// own. The node would run, but listen where no other node can reach it.
+func checkResolution(address string) error {
+	host := hostOf(address)
+	resolved, err := net.ResolveTCPAddr("tcp", address)
+	if err != nil {
+		return fmt.Errorf("%w\n  add %s to DNS or /etc/hosts, or give an IP address as --address", err, host)
+	}
+	if resolved.IP.IsLoopback() && !isLoopback(host) {
+		return fmt.Errorf("%s resolves to %s here, which other nodes cannot reach\n"+
+			"  correct its line in /etc/hosts, or give this machine's IP address as --address", host, resolved.IP)
+	}
+	return nil
 }
 
 func (m Machine) addresses(host string, base int) (n Node, err error) {

@@ -113,3 +113,13 @@ func TestSystemdUnitIsEnabledAndMayWriteBackups(t *testing.T) {
 		t.Errorf("drop-in: %s", text)
 	}
 }
+
+func TestSystemNodeRefusesANameThatResolvesToLoopback(t *testing.T) {
+	// Only the lower-case spelling is taken as a wish for loopback, and the hosts file ignores case.
+	_, err := Machine{Units: t.TempDir()}.Place(Placement{Address: "LOCALHOST"}, Node{})
+	if err == nil || !strings.Contains(err.Error(), "/etc/hosts") || !strings.Contains(err.Error(), "cannot reach") {
+		t.Errorf("got %v", err)
+	}
+	must(t, checkResolution("localhost:7400"))
+	must(t, checkResolution("127.0.0.1:7400"))
+}
