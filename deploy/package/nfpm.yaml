@@ -6,7 +6,7 @@ section: misc
 maintainer: The Xiangyi authors
 description: Offline-first services for village health stations, and their county cluster
 license: Apache-2.0
-suggests: [chromium, cage, espeak-ng, poppler-utils, ffmpeg]
+suggests: [chromium, cage, xwayland, curl, fonts-noto-cjk, espeak-ng, poppler-utils, ffmpeg]
 overrides:
   deb: {depends: [passwd]}
   rpm: {depends: [/usr/sbin/useradd]}
