@@ -80,11 +80,13 @@ func evaluate(cases []labelled, report func(labelled, Result)) map[string]int {
 
 // TestHeldOutAccuracy gives the score in docs/triage.md. It names no case, so that nobody tunes on them.
 func TestHeldOutAccuracy(t *testing.T) {
-	cases := readCases(t, "testdata/heldout.txt")
-	count := evaluate(cases, func(labelled, Result) {})
-	t.Log(len(cases), "cases:", count)
-	if count["found"]*100 < 96*count["emergencies"] || count["false"]*100 > 12*count["others"] {
-		t.Error("want at least 96 % of emergencies and at most 12 % false ones")
+	for _, name := range []string{"testdata/heldout_first_run.txt", "testdata/heldout.txt"} {
+		cases := readCases(t, name)
+		count := evaluate(cases, func(labelled, Result) {})
+		t.Log(name, len(cases), "cases:", count)
+		if count["found"]*100 < 96*count["emergencies"] || count["false"]*100 > 12*count["others"] {
+			t.Errorf("%s: want at least 96 %% of emergencies and at most 12 %% false ones", name)
+		}
 	}
 }
 
