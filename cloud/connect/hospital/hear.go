@@ -40,8 +40,8 @@ type deed struct {
 	fine  protocol.Code // a refusal with this code says that the matter is not ours: no fault
 }
 
-// maxAckText leaves room for escapes within the 80 characters of MSA-3.
-const maxAckText = 72
+// maxAckText is the length of MSA-3.
+const maxAckText = 80
 
 // maxBatch bounds the messages of one frame.
 const maxBatch = 500
@@ -89,7 +89,7 @@ var commits = map[hl7.AckCode]hl7.AckCode{
 func (in *Inbox) answer(m *hl7.Message, code hl7.AckCode, problems []hl7.Problem) *hl7.Message {
 	out := hl7.Ack(m, code, in.controlID(), in.Now(), problems...)
 	if len(problems) > 0 {
-		out.First("MSA").Set(3, hl7.Text(clipRunes(problems[0].Text, maxAckText)))
+		out.First("MSA").Set(3, hl7.Text(hl7.Clip(problems[0].Text, maxAckText)))
 	}
 	return out
 }

@@ -65,8 +65,8 @@ func (h *Hospital) ref(it connect.Item, event string, v *referral.Letter, patien
 	if event == "I14" {
 		return m
 	}
-	const maxDiagnosis = 80 // fits DG1-3 however it is escaped; the first NTE has all of it
-	m.Add(hl7.NewSegment("DG1", hl7.Text("1"), nil, hl7.Parts("", clipRunes(v.Diagnosis, maxDiagnosis)), nil, nil, hl7.Text("W")))
+	const maxDiagnosis = 80 // well within DG1-3; the first NTE has all of it
+	m.Add(hl7.NewSegment("DG1", hl7.Text("1"), nil, hl7.Parts("", hl7.Clip(v.Diagnosis, maxDiagnosis)), nil, nil, hl7.Text("W")))
 	for i, note := range []string{"初步印象：" + v.Diagnosis, "病情描述：" + v.Illness, "已做的治疗：" + v.Treatment, "转诊原因和目的：" + v.Reason} {
 		m.Add(hl7.NewSegment("NTE", hl7.Text(strconv.Itoa(i+1)), nil, hl7.Text(note)))
 	}

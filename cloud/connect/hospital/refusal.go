@@ -73,6 +73,6 @@ func (in *Inbox) unreadable(ctx context.Context, raw []byte, why error) *hl7.Mes
 		return hl7.Refuse(raw, err, in.controlID(), in.Now())
 	}
 	answer := hl7.Refuse(raw, why, in.controlID(), in.Now())
-	answer.First("MSA").Set(3, hl7.Text(f.Text))
+	answer.First("MSA").Set(3, hl7.Text(hl7.Clip(f.Text, maxAckText)))
 	return answer
 }

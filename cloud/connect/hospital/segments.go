@@ -58,8 +58,3 @@ func slotIDs(r protocol.Reader, id care.ID, s *appointment.Slot) (slot, schedule
 	published, err := care.ReadOrNone[appointment.Published](r, appointment.PublishedRef(s.Foreign))
 	return s.Foreign, published.Schedule, err
 }
-
-func clipRunes(text string, most int) string {
-	runes := []rune(text)
-	return string(runes[:min(len(runes), most)])
-}

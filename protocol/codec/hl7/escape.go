@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"strings"
+	"unicode/utf8"
 )
 
 // unescape turns the escape sequences of a text into characters: \F\ \S\ \T\ \R\ \E\ \P\ into delimiters, \Xhh…\ into the
@@ -95,6 +96,20 @@ func escape(s string, d Delimiters) string {
 		out.WriteByte(d.Escape)
 	}
 	return out.String()
+}
+
+// Clip shortens text to a field's length, which counts escapes under the standard delimiters. It marks a cut with "…".
+func Clip(text string, length int) string {
+	used, cut := 0, 0
+	for i, r := range text {
+		if used < length {
+			cut = i
+		}
+		if used += utf8.RuneCountInString(escape(string(r), Standard)); used > length {
+			return text[:cut] + "…"
+		}
+	}
+	return text
 }
 
 // needsEscape is true of delimiters, and of control characters but TAB: CR would end the segment, VT and FS the frame.
