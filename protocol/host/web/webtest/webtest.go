@@ -57,7 +57,9 @@ func Browser(t testing.TB, width, height int, more ...Option) Tab {
 		t.Skip(why)
 	}
 	options := append([]Option{chromedp.ExecPath(path), chromedp.Headless, chromedp.NoSandbox, chromedp.WindowSize(width, height),
-		chromedp.Flag("disable-gpu", true), chromedp.Flag("hide-scrollbars", true)}, more...)
+		chromedp.Flag("disable-gpu", true), chromedp.Flag("hide-scrollbars", true),
+		// axe runs once a page, too briefly to repay V8's optimising compilers.
+		chromedp.Flag("js-flags", "--no-maglev --no-turbofan")}, more...)
 	alloc, endAlloc := chromedp.NewExecAllocator(context.Background(), options...)
 	tab, endTab := chromedp.NewContext(alloc)
 	t.Cleanup(func() { endTab(); endAlloc() })
