@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"sync"
 	"time"
 
@@ -102,22 +101,6 @@ func (s *Station) head(w http.ResponseWriter, _ *http.Request) {
 // watchHeads looks at each head that comes.
 func (s *Station) watchHeads(ctx context.Context) error {
 	return s.watch(ctx, protocol.KindHead, s.lookAtHead)
-}
-
-// watch looks at a kind of records now, and each time that one was written.
-func (s *Station) watch(ctx context.Context, kind protocol.Kind, look func(context.Context) error) error {
-	cursor := s.store.Last()
-	for {
-		err := look(ctx)
-		if err == nil {
-			cursor, err = protocol.News(ctx, s.store, cursor, func(c *protocol.Change) bool {
-				return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == kind })
-			})
-		}
-		if err != nil {
-			return err
-		}
-	}
 }
 
 func (s *Station) lookAtHead(ctx context.Context) error {

@@ -54,6 +54,7 @@ type DB struct {
 	watch struct {
 		sync.Mutex
 		changed chan struct{}
+		walked  chan struct{}
 	}
 	disputed []protocol.Incarnation // under watch's lock
 	follow   following
@@ -85,7 +86,7 @@ func Open(o Options) (*DB, error) {
 		o.Clock = func() protocol.ClockState { return protocol.ClockState{} }
 	}
 	d := &DB{opts: o, turns: newTurns(), queue: make(chan *job, maxRound), quit: make(chan struct{}), stopped: make(chan struct{}), older: make(chan struct{}, 1)}
-	d.watch.changed = make(chan struct{})
+	d.watch.changed, d.watch.walked = make(chan struct{}), make(chan struct{})
 	if err := d.open(); err != nil {
 		return nil, fmt.Errorf("open store: %w", err)
 	}

@@ -74,7 +74,21 @@ func (d *DB) Absorb(a Arrival) error {
 	if err != nil {
 		return fmt.Errorf("absorb: %w", err)
 	}
+	if len(a.Walked) > 0 {
+		d.watch.Lock()
+		defer d.watch.Unlock()
+		close(d.watch.walked)
+		d.watch.walked = make(chan struct{})
+	}
 	return nil
+}
+
+// Walked is closed after a scope walk next stores records. They enter no feed, so a reader that follows a record's
+// current state waits on this too. Take it before reading.
+func (d *DB) Walked() <-chan struct{} {
+	d.watch.Lock()
+	defer d.watch.Unlock()
+	return d.watch.walked
 }
 
 // absorb stores by itself; the round that it stands in stays empty.

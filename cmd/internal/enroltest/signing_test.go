@@ -67,9 +67,9 @@ func (l *lines) has(text string) bool {
 	return strings.Contains(l.String(), text)
 }
 
-// A village was without a line for weeks. Meanwhile another key signs for the county. The program of the release before does not believe it, and keeps what it
-// has; this one hears of the key by the line, and all arrives.
-func TestAStationThatWasOffForWeeksBelievesTheCountysNextKey(t *testing.T) {
+// afterHandover opens a county that signs with its second key, and configures a station that was given the first.
+func afterHandover(t *testing.T) (*office, station.Config) {
+	t.Helper()
 	from := time.Now().Add(week)
 	o := open(t, func(s *seal.Secrets) error { return s.DrawKey(rand.Reader, from) })
 	o.until("the word of the key before", func() bool {
@@ -84,10 +84,34 @@ func TestAStationThatWasOffForWeeksBelievesTheCountysNextKey(t *testing.T) {
 	o.must(err)
 	addr, err := cell.Free(4)
 	o.must(err)
-	c := station.Config{Site: "v09", Name: "青石村卫生站", Dir: t.TempDir(), Kiosk: addr[0], Desk: addr[1], Ops: addr[2], MQTT: addr[3],
+	return o, station.Config{Site: "v09", Name: "青石村卫生站", Dir: t.TempDir(), Kiosk: addr[0], Desk: addr[1], Ops: addr[2], MQTT: addr[3],
 		County: []string{o.stations}, TLS: line, Secrets: seal.Secrets{County: o.secrets.County, Site: [32]byte{9}, Key: key}, CountyKey: o.secrets.Key.Public(),
 		Terminal: "v09-kiosk", Theme: "xiangyi", WidthPx: 1080, WidthMM: 398, Now: o.now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}
+}
 
+// A new station gets the published head by a scope walk, which enters no feed.
+func TestNewStationLearnsTheCurrentKey(t *testing.T) {
+	o, c := afterHandover(t)
+	s, err := station.Open(c)
+	o.must(err)
+	ctx, cancel := context.WithCancel(t.Context())
+	ended := make(chan error, 1)
+	go func() { ended <- s.Run(ctx) }()
+	defer func() {
+		cancel()
+		<-ended
+		o.must(s.Close())
+	}()
+	o.until("the head, and a receipt", func() bool {
+		var now station.Status
+		return o.get("http://"+c.Ops+"/status", &now) && now.Head.Size > 0 && now.Waiting == 0
+	})
+}
+
+// A village was without a line for weeks. Meanwhile another key signs for the county. The program of the release before does not believe it, and keeps what it
+// has; this one hears of the key by the line, and all arrives.
+func TestAStationThatWasOffForWeeksBelievesTheCountysNextKey(t *testing.T) {
+	o, c := afterHandover(t)
 	log := &lines{}
 	keys := seal.Derived(c.Secrets)
 	d, err := store.Open(store.Options{CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: keys, Rand: rand.Reader, Kinds: care.Kinds(roster.Services()), Own: true, Small: true}, Now: o.now})
