@@ -5,6 +5,9 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
+
+	"xiangyi/protocol/care"
 )
 
 // countyStaff is the scheduler's work in the portal, as far as a village sees it.
@@ -42,11 +45,11 @@ func (w *world) grants(t *testing.T) {
 	})
 }
 
-// releases looks at the last clinic of the week whose numbers are the county's to
-// give: of one that sees people today they would be offered to whoever walks by.
+// releases takes next week's last clinic whose numbers are the county's to give. At a weekend this week may have none
+// left, and those of today's would be offered to whoever walks by.
 func (w *world) releases(t *testing.T) {
 	p := w.portal
-	p.open(t, "/appointment/schedules")
+	p.open(t, "/appointment/schedules?date="+time.Now().In(care.Zone).AddDate(0, 0, 7).Format(time.DateOnly))
 	for _, href := range slices.Backward(see[[]string](t, p, "[...document.querySelectorAll('a[href^=\"/appointment/sessions/\"]')].map((a) => a.getAttribute('href'))")) {
 		p.open(t, href)
 		if !strings.Contains(p.text(t), "放现场号") {
@@ -61,6 +64,7 @@ func (w *world) releases(t *testing.T) {
 		p.press(t, doing("appointment.grant-numbers"))
 		p.says(t, "现场号", "（v01）")
 		p.picture(t, "walk-in-numbers")
+		w.landed[care.Portal] = append(w.landed[care.Portal], href)
 		return
 	}
 	t.Fatal("no clinic has walk-in numbers to give")
