@@ -81,6 +81,9 @@ func CheckReportPDF(ctx context.Context, pdf []byte, r hospital.Report) error {
 func (t *tale) findReport(ctx context.Context, title string) (page *outsider.Page, err error) {
 	err = until(ctx, soon, func() (string, error) {
 		list, err := t.atA.Open(ctx, "/report")
+		for err == nil && !list.Says(title) && list.Next() != "" {
+			list, err = t.atA.Open(ctx, list.Next())
+		}
 		if err != nil {
 			return "", err
 		}
