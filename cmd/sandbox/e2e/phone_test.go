@@ -182,10 +182,8 @@ func phoneMedicines(t *testing.T, w *world, p *tab) {
 	p.open(t, strings.TrimSuffix(w.landed[care.Kiosk][i], "/true"))
 	p.say(t, w.a.Title)
 	p.says(t, "取药码")
-	eventually(t, "the kiosk shows the collection code", func() bool {
-		w.kiosk.open(t, p.path(t))
-		return strings.Contains(w.kiosk.text(t), "取药码")
-	})
+	w.kiosk.open(t, p.path(t))
+	w.kiosk.until(t, "取药码")
 	p.open(t, "/taking")
 	p.press(t, leading("/taking/one/"))
 	p.press(t, doing("taking.remind"))
