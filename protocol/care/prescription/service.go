@@ -25,7 +25,7 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 
 func pages() []care.Page {
 	const office care.Channels = "desk,portal"
-	moves := []protocol.Kind{KindReview, KindStop, KindRight, KindOffline, KindShipment, KindSupply}
+	moves := []protocol.Kind{KindReview, KindStop, KindRight, KindOffline, KindShipment, KindSupply, KindChoice, KindHandout}
 	return []care.Page{
 		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "已开处方", Live: moves,
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "处方", Order: 44}},
