@@ -11,6 +11,8 @@ import (
 type Record struct {
 	Ref   Ref
 	Heads []Head // newest HLC first; never empty
+
+	Indexed time.Time // from a Scan: the record's time in that index, to the microsecond
 }
 
 // Head is one current revision.
@@ -66,8 +68,18 @@ type Query struct {
 	From   time.Time // inclusive; zero is open
 	To     time.Time // exclusive; zero is open
 	Latest bool      // newest first
-	Limit  int       // 0 is 1,000
+	Limit  int       // 0 is DefaultLimit, and a scan that it cuts is reported as a fault: see care.All and care.List
 	Shut   bool      // heads have their names alone: for who only counts, since most of a scan's cost is opening values
+	After  IndexKey  // only records beyond it, in the order of the scan; zero: from the first
+}
+
+// DefaultLimit ends a scan whose Query sets no Limit.
+const DefaultLimit = 1000
+
+// IndexKey is a record's place in an index, which is ordered by time and then by ID.
+type IndexKey struct {
+	Time time.Time
+	ID   ID
 }
 
 // Reader is one consistent look at the records. It is valid only inside the

@@ -1,12 +1,11 @@
 package care
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"xiangyi/protocol"
 )
@@ -153,7 +152,7 @@ func (p *people) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 		return p.Reader.Scan(q)
 	}
 	return func(yield func(protocol.Record, error) bool) {
-		all, err := p.gather(q, names, p.indexes[q.Kind][at].Time, err)
+		all, err := p.gather(q, names, err)
 		for _, rec := range all {
 			if !yield(rec, nil) {
 				return
@@ -165,7 +164,7 @@ func (p *people) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	}
 }
 
-func (p *people) gather(q protocol.Query, names []ID, when string, err error) ([]protocol.Record, error) {
+func (p *people) gather(q protocol.Query, names []ID, err error) ([]protocol.Record, error) {
 	var all []protocol.Record
 	for _, name := range names {
 		one := q
@@ -178,7 +177,7 @@ func (p *people) gather(q protocol.Query, names []ID, when string, err error) ([
 		}
 	}
 	slices.SortStableFunc(all, func(a, b protocol.Record) int {
-		order := timeAt(a.Head().Value, when).Compare(timeAt(b.Head().Value, when))
+		order := cmp.Or(a.Indexed.Compare(b.Indexed), strings.Compare(string(a.Ref.ID), string(b.Ref.ID)))
 		if q.Latest {
 			order = -order
 		}
@@ -188,22 +187,4 @@ func (p *people) gather(q protocol.Query, names []ID, when string, err error) ([
 		all = all[:q.Limit]
 	}
 	return all, err
-}
-
-// timeAt reads the time of an index from a value.
-func timeAt(v protocol.Value, path string) time.Time {
-	var at any
-	if path == "" || json.Unmarshal(v, &at) != nil {
-		return time.Time{}
-	}
-	for _, name := range strings.Split(path, ".") {
-		fields, _ := at.(map[string]any)
-		at = fields[name]
-	}
-	text, _ := at.(string)
-	t, err := time.Parse(time.RFC3339, text)
-	if err != nil {
-		t, _ = time.Parse(time.DateOnly, text)
-	}
-	return t
 }

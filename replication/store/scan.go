@@ -8,14 +8,12 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 )
 
-const (
-	defaultLimit = 1000
-	prefixRunes  = 12 // as KindSpec.Entries makes them
-)
+const prefixRunes = 12 // as KindSpec.Entries makes them
 
 // plan is a query made ready.
 type plan struct {
@@ -27,6 +25,7 @@ type plan struct {
 	from, to uint64
 	latest   bool
 	limit    int
+	after    candidate // the scan continues beyond it; without an ID, from the first
 }
 
 // candidate is one index row without its token.
@@ -52,8 +51,9 @@ func (s *Snapshot) plan(q protocol.Query) (*plan, error) {
 	}
 	p := &plan{kind: q.Kind, index: x, match: q.Match, to: ^uint64(0), latest: q.Latest, limit: q.Limit}
 	if p.limit <= 0 {
-		p.limit = defaultLimit
+		p.limit = protocol.DefaultLimit
 	}
+	p.after = candidate{sortable(q.After.Time), q.After.ID}
 	if !q.From.IsZero() {
 		p.from = sortable(q.From)
 	}
@@ -87,8 +87,12 @@ func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record
 		seen := map[protocol.ID]bool{}
 		count := 0
 		for c := range found {
-			if seen[c.id] {
+			if seen[c.id] || p.after.id != "" && p.compare(c, p.after) <= 0 {
 				continue
+			}
+			if count == p.limit {
+				s.core.opts.Log.Error("scan cut at the default limit", "kind", q.Kind, "index", q.Index)
+				return
 			}
 			seen[c.id] = true
 			ref, read := protocol.Ref{Kind: p.kind, ID: c.id}, s.Get
@@ -99,7 +103,8 @@ func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record
 			if errors.Is(err, protocol.ErrNotFound) || err == nil && !p.narrow(&record) {
 				continue // the former: it went with its person's key (key_erasure.go)
 			}
-			if count++; !yield(record, err) || err != nil || count == p.limit {
+			record.Indexed = time.UnixMicro(int64(c.time ^ 1<<63)).UTC()
+			if count++; !yield(record, err) || err != nil || count == q.Limit {
 				return
 			}
 		}
@@ -122,8 +127,11 @@ func (s *Snapshot) walkIndex(p *plan) iter.Seq[candidate] {
 		if p.latest && start == ^uint64(0) {
 			seek = append(seek, 0xff)
 		}
+		if p.after.id != "" && p.after.time >= p.from && p.after.time < p.to {
+			seek = append(binary.BigEndian.AppendUint64(bytes.Clone(p.prefix), p.after.time), p.after.id...)
+		}
 		it.seek(seek)
-		if !it.valid() && p.from == 0 && p.to == ^uint64(0) {
+		if !it.valid() && p.after.id == "" && p.from == 0 && p.to == ^uint64(0) {
 			s.read.keepNone(p.prefix)
 		}
 		for ; it.valid(); it.next() {

@@ -29,6 +29,8 @@ type Model struct {
 	changes map[protocol.Position]protocol.Change
 	feed    []protocol.Item
 	held    map[protocol.Position]bool
+	walked  chan struct{}
+	onCut   func(protocol.Query) // told of a scan that the default limit ended; may be nil
 }
 
 // NewModel makes an empty store of a site.
@@ -42,6 +44,7 @@ func NewModel(site protocol.Site, inc protocol.Incarnation, kinds []protocol.Kin
 		used:    map[string]protocol.Position{},
 		changes: map[protocol.Position]protocol.Change{},
 		held:    map[protocol.Position]bool{},
+		walked:  make(chan struct{}),
 	}
 	m.grown = sync.NewCond(&m.mu)
 	for _, k := range kinds {
@@ -129,8 +132,31 @@ func (m *Model) commit(c protocol.Change) protocol.Change {
 
 // apply takes a Change, its own or another site's. Twice is once.
 func (m *Model) apply(c protocol.Change) {
+	if m.store(c) {
+		m.feed = append(m.feed, protocol.Item{Cursor: protocol.Cursor(len(m.feed) + 1), Change: c})
+		m.grown.Broadcast()
+	}
+}
+
+// applyWalked takes a Change of a scope walk, which enters no feed.
+func (m *Model) applyWalked(c protocol.Change) {
+	if m.store(c) {
+		close(m.walked)
+		m.walked = make(chan struct{})
+	}
+}
+
+// Walked is closed after a scope walk next stores records, as a station's store does for protocol.Watcher.
+func (m *Model) Walked() <-chan struct{} {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.walked
+}
+
+// store keeps a Change's revisions, and reports whether it was new.
+func (m *Model) store(c protocol.Change) bool {
 	if _, ok := m.changes[c.Position]; ok {
-		return
+		return false
 	}
 	m.changes[c.Position] = c
 	if c.Key != "" {
@@ -142,8 +168,7 @@ func (m *Model) apply(c protocol.Change) {
 			m.destroy(w.Value, c.HLC.Time())
 		}
 	}
-	m.feed = append(m.feed, protocol.Item{Cursor: protocol.Cursor(len(m.feed) + 1), Change: c})
-	m.grown.Broadcast()
+	return true
 }
 
 // Next implements protocol.Feed.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -131,9 +130,16 @@ func (t *tx) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 			yield(protocol.Record{}, err)
 			return
 		}
-		limit := cmp.Or(q.Limit, 1000)
-		for _, ref := range rows[:min(limit, len(rows))] {
+		for n, row := range rows {
+			if n == cmp.Or(q.Limit, protocol.DefaultLimit) {
+				if q.Limit == 0 && t.m.onCut != nil {
+					t.m.onCut(q)
+				}
+				return
+			}
+			ref := protocol.Ref{Kind: q.Kind, ID: row.ID}
 			rec, err := t.Get(ref)
+			rec.Indexed = row.Time
 			for i := range rec.Heads {
 				if q.Shut {
 					rec.Heads[i] = protocol.Head{Rev: rec.Heads[i].Rev, Write: protocol.Write{Ref: ref}}
@@ -147,7 +153,7 @@ func (t *tx) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 }
 
 // rows looks at every record of the kind, as no real store would.
-func (t *tx) rows(q protocol.Query) ([]protocol.Ref, error) {
+func (t *tx) rows(q protocol.Query) ([]protocol.IndexKey, error) {
 	spec := t.m.kinds[q.Kind]
 	known := slices.ContainsFunc(spec.Indexes, func(x protocol.Index) bool { return x.Name == q.Index })
 	if !known {
@@ -176,14 +182,21 @@ func (t *tx) rows(q protocol.Query) ([]protocol.Ref, error) {
 	if err := t.written(&spec, found, look); err != nil {
 		return nil, err
 	}
-	out := slices.Collect(maps.Keys(found))
-	slices.SortFunc(out, func(a, b protocol.Ref) int {
-		by := cmp.Or(found[a].Compare(found[b]), strings.Compare(string(a.ID), string(b.ID)))
+	compare := func(a, b protocol.IndexKey) int {
+		by := cmp.Or(a.Time.Compare(b.Time), strings.Compare(string(a.ID), string(b.ID)))
 		if q.Latest {
 			by = -by
 		}
 		return by
-	})
+	}
+	var out []protocol.IndexKey
+	for ref, at := range found {
+		key := protocol.IndexKey{Time: at.Truncate(time.Microsecond).UTC(), ID: ref.ID}
+		if q.After.ID == "" || compare(key, q.After) > 0 {
+			out = append(out, key)
+		}
+	}
+	slices.SortFunc(out, compare)
 	return out, nil
 }
 

@@ -32,6 +32,7 @@ type Site struct {
 	sent   protocol.Cursor // of its own feed: what the county was offered
 	heard  protocol.Cursor // of the county's feed
 	react  protocol.Cursor // of its own feed: what its reactions saw
+	joined protocol.Cursor // of the county's feed: what was there before the station
 	place  care.Place
 }
 
@@ -44,7 +45,13 @@ func New(t testing.TB, roster ...care.Service) *World {
 
 func (w *World) site(name protocol.Site, place care.Place) *Site {
 	model := NewModel(name, protocol.Incarnation(len(w.sites)+1), care.Kinds(w.roster), w.Now)
+	model.onCut = func(q protocol.Query) {
+		w.t.Errorf("a scan of %s by %s was cut at %d records: use care.All or care.List", q.Kind, q.Index, protocol.DefaultLimit)
+	}
 	s := &Site{Model: model, world: w, place: place}
+	if place == care.AtStation {
+		s.joined = w.County().Last()
+	}
 	engine, err := care.NewEngine(s.Model, place, nil, w.roster)
 	if err != nil {
 		w.t.Fatal(err)
@@ -119,26 +126,44 @@ func (w *World) exchange(s *Site) bool {
 	if len(up)+len(down) == 0 {
 		return false
 	}
-	s.follow(county)
+	for s.follow(county) { // what arrived may name further scopes
+	}
 	return true
 }
 
-// follow takes everything in the station's scopes that the county has. The
-// real thing walks new scopes and then reads the feed; the outcome is this.
-func (s *Site) follow(county *Site) {
+// follow takes everything in the station's scopes that the county has, and reports whether any of it was new. As on
+// a real station, what is older than the Follow of its scope comes by a walk and enters no feed.
+func (s *Site) follow(county *Site) bool {
 	scopes := s.scopes()
-	for _, it := range items(county.Model, 0) {
+	fed := map[protocol.Scope]bool{protocol.CatalogueScope: true, protocol.SiteScope(s.site): true}
+	ledger := items(county.Model, 0)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	before := len(s.changes)
+	for _, it := range ledger {
 		c := it.Change
-		inScope := slices.ContainsFunc(c.Writes, func(w protocol.Write) bool {
-			return slices.ContainsFunc(w.AllScopes(), func(sc protocol.Scope) bool { return scopes[sc] })
-		})
-		if c.Site != s.site && inScope {
-			s.mu.Lock()
+		if _, held := s.changes[c.Position]; !held && c.Site != s.site && writesIn(&c, scopes) {
 			s.hlc = s.hlc.Observe(c.HLC, s.now(), 5*time.Minute)
-			s.apply(c)
-			s.mu.Unlock()
+			if it.Cursor > s.joined && writesIn(&c, fed) {
+				s.apply(c)
+			} else {
+				s.applyWalked(c)
+			}
+		}
+		for _, w := range c.Writes {
+			var f protocol.Follow
+			if w.Ref.Kind == protocol.KindFollow && protocol.Decode(w.Value, &f) == nil && f.Site == s.site {
+				fed[f.Scope] = !f.Ended
+			}
 		}
 	}
+	return len(s.changes) > before
+}
+
+func writesIn(c *protocol.Change, scopes map[protocol.Scope]bool) bool {
+	return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool {
+		return slices.ContainsFunc(w.AllScopes(), func(sc protocol.Scope) bool { return scopes[sc] })
+	})
 }
 
 func (s *Site) scopes() map[protocol.Scope]bool {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"xiangyi/protocol"
@@ -63,6 +64,48 @@ func scanRanges(b *bench) {
 	day.Match = []string{"nowhere"}
 	b.mustBe(b.scan(day), nil)
 	b.mustBe(b.scan(protocol.Query{Kind: "visit", Index: "all", Limit: 3}), []protocol.ID{"a", "b", "c"})
+}
+
+// scanContinues pages through 50 records of one instant and their neighbours, the last written by the action itself.
+func scanContinues(b *bench) {
+	b.do(keyed("stored"), func(tx protocol.Tx) error {
+		for i := range 50 {
+			if _, err := tx.Put(draft(b, protocol.ID("n"+strconv.Itoa(i)), "east", "2030-01-01T08:00:00Z")); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	b.put(draft(b, "z-first", "east", "1949-10-01T00:00:00Z"))
+	b.do(keyed("paging"), func(tx protocol.Tx) error {
+		if _, err := tx.Put(draft(b, "a-last", "east", "2030-01-01T08:00:00.000001Z")); err != nil {
+			return err
+		}
+		for _, q := range []protocol.Query{
+			{Kind: "visit", Index: "day", Match: []string{"east"}},
+			{Kind: "visit", Index: "day", Match: []string{"east"}, Latest: true},
+			{Kind: "visit", Index: "all"},
+			{Kind: "visit", Index: "all", Latest: true},
+		} {
+			whole := b.scanIn(tx, q)
+			var paged []protocol.ID
+			q.Limit = 7
+			for range 10 {
+				for rec, err := range tx.Scan(q) {
+					if err != nil {
+						return err
+					}
+					paged = append(paged, rec.Ref.ID)
+					q.After = protocol.IndexKey{Time: rec.Indexed, ID: rec.Ref.ID}
+				}
+			}
+			if len(whole) != 52 {
+				b.Errorf("scan by %s found %d records, want 52", q.Index, len(whole))
+			}
+			b.mustBe(paged, whole)
+		}
+		return nil
+	})
 }
 
 // countsWithoutOpening: names and number are what a scan and a get give, before and within an action.

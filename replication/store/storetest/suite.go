@@ -47,6 +47,7 @@ func Run(t *testing.T, open Open) {
 		{"one key pressed by many runs once", keyPressedByMany},
 		{"an action reads what it wrote", readsOwnWrites},
 		{"a scan keeps to its range and order", scanRanges},
+		{"a scan continues inside one instant", scanContinues},
 		{"who only counts opens nothing", countsWithoutOpening},
 		{"a changed record moves in the index", scanFollowsChanges},
 		{"a scan finds by prefix and by nested field", scanPrefix},
