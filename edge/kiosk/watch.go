@@ -91,13 +91,12 @@ func (k *Kiosk) cardGone() {
 // watchDoctor opens the screen for whom the doctor vouches, and passes on how
 // far a call came.
 func (k *Kiosk) watchDoctor(ctx context.Context) error {
-	cursor := k.Web.Store.Last()
+	watcher := protocol.NewWatcher(k.Web.Store)
 	if err := k.openIfWanted(ctx); err != nil {
 		return err
 	}
 	for {
-		var err error
-		if cursor, err = protocol.News(ctx, k.Web.Store, cursor, touchesScreen); err != nil {
+		if err := watcher.Wait(ctx, touchesScreen); err != nil {
 			return err
 		}
 		if err := k.openIfWanted(ctx); err != nil {

@@ -32,7 +32,7 @@ const blobBudget = 8 << 30
 // errands are the photos that this station took and the county does not hold, and
 // those of its people that it does not have; then the program that it is to run, and reports' images.
 func (s *Station) errands(ctx context.Context) (out []blobs.Errand, err error) {
-	s.blobsSeen = s.store.Last()
+	s.blobsSeen = protocol.NewWatcher(s.store)
 	wanted := ""
 	if s.updater != nil {
 		wanted = s.updater.Wanted()
@@ -84,15 +84,14 @@ func (s *Station) lostBlobs(r protocol.Reader) (out []blobs.Errand, err error) {
 	return out, err
 }
 
-// nextErrands waits for a Change about a photo or the program, since errands were last listed; and
+// nextErrands waits for a scope walk or a Change about a photo or the program, since errands were last listed; and
 // where one failed, longer each time.
 func (s *Station) nextErrands(ctx context.Context, fails int) error {
 	if fails > 0 {
 		return protocol.Pause(ctx, min(time.Minute, time.Second<<min(fails-1, 6)))
 	}
-	_, err := protocol.News(ctx, s.store, s.blobsSeen, func(c *protocol.Change) bool {
+	return s.blobsSeen.Wait(ctx, func(c *protocol.Change) bool {
 		return media.WrittenBy(c) || c.Action == report.StoreImages ||
 			c.About().Kind == fleet.KindSoftware // what this station is to run changed
 	})
-	return err
 }

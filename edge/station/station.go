@@ -47,8 +47,8 @@ type Station struct {
 	speaker   *voice.Speaker
 	desk      *desk.Desk
 	blobs     *blobs.Store
-	blobsSeen protocol.Cursor // by the courier alone: before this, errands were listed
-	blobsAnew protocol.Cursor // by it too: the county's return after which it has all photos again; 0: it never came back
+	blobsSeen protocol.Watcher // by the courier alone: before this, errands were listed
+	blobsAnew protocol.Cursor  // by it too: the county's return after which it has all photos again; 0: it never came back
 	printing  *printing.Printing
 	cards     *cardReader // nil: the station has none
 	traits    map[protocol.Method]*recogniser

@@ -2,7 +2,6 @@ package station
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"xiangyi/protocol"
@@ -11,35 +10,16 @@ import (
 // watch calls look now, after each write to a kind of record, and after each scope walk. A new station gets the county's
 // existing records by walks, which enter no feed.
 func (s *Station) watch(ctx context.Context, kind protocol.Kind, look func(context.Context) error) error {
-	cursor := s.store.Last()
+	watcher := protocol.NewWatcher(s.store)
+	writesKind := func(c *protocol.Change) bool {
+		return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == kind })
+	}
 	for {
-		walked := s.store.Walked()
-		err := look(ctx)
-		if err == nil {
-			cursor, err = s.awaitWrite(ctx, kind, cursor, walked)
+		if err := look(ctx); err != nil {
+			return err
 		}
-		if err != nil {
+		if err := watcher.Wait(ctx, writesKind); err != nil {
 			return err
 		}
 	}
-}
-
-// awaitWrite waits for a write to a kind after the cursor, or for walked to close, and returns how far it read the feed.
-func (s *Station) awaitWrite(ctx context.Context, kind protocol.Kind, after protocol.Cursor, walked <-chan struct{}) (protocol.Cursor, error) {
-	waiting, cancel := context.WithCancel(ctx)
-	defer cancel()
-	go func() {
-		select {
-		case <-walked:
-			cancel()
-		case <-waiting.Done():
-		}
-	}()
-	cursor, err := protocol.News(waiting, s.store, after, func(c *protocol.Change) bool {
-		return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == kind })
-	})
-	if errors.Is(err, context.Canceled) {
-		err = ctx.Err()
-	}
-	return cursor, err
 }

@@ -257,7 +257,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	}
 	look := Look{Actor: r.Actor, subject: order.Subject, cares: e.cares, roster: e.roster}
 	err = e.store.View(ctx, func(rd protocol.Reader) error {
-		all := &people{Reader: rd, indexes: e.indexes}
+		all := &people{Reader: e.recorded(ctx, rd, r.Actor, order.Subject), indexes: e.indexes}
 		look.Reader = all
 		err := mayEnter(r.Actor, v.Roles, v.Assured)
 		if err == nil {

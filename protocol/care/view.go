@@ -135,10 +135,13 @@ type Page struct {
 	Template string // defined in the service's screens: "appointment/departments"; empty where the view gives a Blob or a File, and the host its bytes
 	Title    string // zh-CN
 	Entry    *Entry // a tile on the channel's home page, or nil
-	// Live lists the kinds whose Changes are shown while the page stands open:
-	// the host runs the view again and puts the template named Template+"-live"
-	// into the element with the id "live". Never a form that somebody fills in.
+	// Live makes the page update while it stands open, when a Change touches what the view
+	// read (Reads) or a kind listed here: the host runs the view again and puts the template named
+	// Template+"-live" into the element with the id "live". Never a form that somebody fills in.
 	Live []protocol.Kind
+	// LiveOnly ignores what the view read, for a page that reads what a county writes all the time.
+	LiveOnly bool
+
 	Back string // path of the page before; empty is the home page
 }
 

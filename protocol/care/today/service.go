@@ -26,7 +26,7 @@ func Service(roster []care.Service) care.Service {
 		Pages: []care.Page{
 			{Path: "/", Channels: "desk", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live},
 			// Each look is on record, and a county books all the time: only tasks are followed there, not what is counted beside.
-			{Path: "/", Channels: "portal", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live[:1]},
+			{Path: "/", Channels: "portal", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live[:1], LiveOnly: true},
 		},
 	}
 }

@@ -73,7 +73,7 @@ type Host struct {
 	said     said
 	patience *patience
 	drafts   *drafts.Store // nil without drafts
-
+	watches  recentWatches
 }
 
 type servedPage struct {

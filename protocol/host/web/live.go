@@ -47,8 +47,8 @@ func streamed(stream *http.Request) (*http.Request, protocol.Cursor) {
 }
 
 // live is the event stream of one page: it runs the page's view again when a
-// record of a kind that the page named was written since the page was read, and
-// sends the region when it looks different. p is nil for pages that name none.
+// Change touches what it read, and sends the region when it looks different.
+// p is nil for pages without a live region.
 func (h *Host) live(p *servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream")
@@ -74,6 +74,9 @@ type stream struct {
 	fresh   screen.Freshness // what the page says below, but for the time; the zero value before it was told
 	settled bool             // the last repaint showed no pending receipt
 	refused bool             // the page is no longer theirs: asking again would put a refusal on record at every change
+
+	changed <-chan struct{} // closed when the page may look different
+	unwatch context.CancelFunc
 }
 
 // run sends until the reader or the host goes away; an error is the reader's
@@ -84,9 +87,12 @@ func (s *stream) run(ctx context.Context) {
 	if h.Events != nil {
 		events = h.Events(ctx, s.request, h.Sessions.Of(s.request))
 	}
-	changed := make(chan struct{}, 1)
 	if s.page != nil {
-		go h.watch(ctx, min(s.since, h.Store.Last()), s.page.Live, changed)
+		watch, ok := h.watches.get(h.Sessions.Of(s.request), s.request.URL.RequestURI(), s.since)
+		if !ok {
+			watch = pageWatch{watcher: protocol.WatcherAfter(h.Store, min(s.since, h.Store.Last()))}
+		}
+		s.await(ctx, watch, 0)
 	}
 	beat, look := time.NewTicker(keepAlive), time.NewTicker(glance)
 	defer beat.Stop()
@@ -104,13 +110,29 @@ func (s *stream) run(ctx context.Context) {
 			err = s.refresh(ctx)
 		case e := <-events:
 			err = s.event(e)
-		case <-changed:
-			err = s.repaint(true)
+		case <-s.changed:
+			s.changed = nil
+			err = s.repaint(ctx, true)
 		}
 		if err != nil {
 			return
 		}
 	}
+}
+
+// await replaces the stream's watch. It stays quiet for a pause first, and then also sees what happened in it.
+func (s *stream) await(ctx context.Context, watch pageWatch, pause time.Duration) {
+	if s.unwatch != nil {
+		s.unwatch()
+	}
+	ctx, s.unwatch = context.WithCancel(ctx)
+	changed := make(chan struct{})
+	s.changed = changed
+	go func() {
+		if protocol.Pause(ctx, pause) == nil {
+			watch.wait(ctx, s.page, changed)
+		}
+	}()
 }
 
 func (s *stream) send(text string) error {
@@ -120,11 +142,13 @@ func (s *stream) send(text string) error {
 	return s.out.Flush()
 }
 
-func (s *stream) repaint(aloud bool) error {
+func (s *stream) repaint(ctx context.Context, aloud bool) error {
 	if s.refused {
 		return nil
 	}
-	now, refusal := s.host.picture(s.request, *s.page)
+	request, watch := s.host.watchPage(s.request, s.page)
+	now, refusal := s.host.picture(request, *s.page)
+	s.await(ctx, watch, calm)
 	if who := s.host.Sessions.Of(s.request); refusal != nil && endsSession(refusal) {
 		s.host.Sessions.end(who)
 		return refusal // the browser comes again by itself, with the session that it has by then
@@ -151,7 +175,7 @@ func (s *stream) refresh(ctx context.Context) error {
 	what := now
 	what.AsOf = time.Time{} // the clock alone is no news
 	if s.receiptDue(now.Sync) {
-		if err := s.repaint(false); err != nil {
+		if err := s.repaint(ctx, false); err != nil {
 			return err
 		}
 	}
@@ -183,32 +207,6 @@ func (s *stream) event(e Event) error {
 		return nil
 	}
 	return s.message(b.Bytes())
-}
-
-// watch says that something was written which the page shows, after a cursor.
-func (h *Host) watch(ctx context.Context, cursor protocol.Cursor, kinds []protocol.Kind, changed chan<- struct{}) {
-	for {
-		items, err := h.Store.Next(ctx, cursor, 512, nil)
-		if err != nil {
-			return
-		}
-		hit := false
-		for _, it := range items {
-			cursor = it.Cursor
-			hit = hit || slices.ContainsFunc(it.Change.Writes, func(w protocol.Write) bool { return slices.Contains(kinds, w.Ref.Kind) })
-		}
-		if !hit {
-			continue
-		}
-		cursor = h.Store.Last() // the picture is yet to be taken, and shows all of that
-		select {
-		case changed <- struct{}{}:
-		default:
-		}
-		if protocol.Pause(ctx, calm) != nil {
-			return
-		}
-	}
 }
 
 // picture is the live region as it looks now, or nil when it cannot be shown

@@ -18,11 +18,15 @@ import (
 // page shows one page of a service.
 func (h *Host) page(p servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		who, at := h.Sessions.Of(r), h.Store.Last()
+		r, watch := h.watchPage(r, &p)
+		who, at := h.Sessions.Of(r), watch.watcher.Cursor()
 		var drawn sheet
 		if err := h.ask(r, who, p, h.values(p.Path, r), func(s seen) { drawn = h.withDrafts(r, who, h.draw(r, p, who, at, s, nil)) }); err != nil {
 			h.fail(w, r, who, err)
 			return
+		}
+		if len(p.Live) > 0 {
+			h.watches.put(who, r.URL.RequestURI(), watch)
 		}
 		h.Sessions.allowRest(w, who, drawn.frame.Rest)
 		h.send(w, r, http.StatusOK, drawn)

@@ -1,0 +1,79 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"sync"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// pageWatch is the moment at which a live page was read, and what it read. It is not changed after that read.
+type pageWatch struct {
+	watcher protocol.Watcher
+	reads   *care.Reads // nil: unknown, so any write may matter
+}
+
+// watchPage starts a watch, and returns the request under which the page's view records its reads.
+func (h *Host) watchPage(r *http.Request, p *servedPage) (*http.Request, pageWatch) {
+	w := pageWatch{watcher: protocol.NewWatcher(h.Store)}
+	if len(p.Live) == 0 || p.LiveOnly {
+		return r, w
+	}
+	w.reads = &care.Reads{}
+	return r.WithContext(care.WithReads(r.Context(), w.reads)), w
+}
+
+// wait closes changed when the page may look different.
+func (w pageWatch) wait(ctx context.Context, p *servedPage, changed chan<- struct{}) {
+	reads := w.reads
+	if p.LiveOnly {
+		reads = &care.Reads{}
+	}
+	err := w.watcher.Wait(ctx, func(c *protocol.Change) bool {
+		if reads == nil {
+			return len(c.Writes) > 0
+		}
+		return reads.Touched(c, p.Live)
+	})
+	if err == nil {
+		close(changed)
+	}
+}
+
+// watchKey identifies one rendering of a page for the stream that its browser opens next.
+type watchKey struct {
+	actor, ward care.ID
+	uri         string
+	cursor      protocol.Cursor
+}
+
+// maxWatches is how many pages are remembered at least, and half of how many at most.
+const maxWatches = 128
+
+// recentWatches hands a page's watch to its stream. A stream that finds none repaints once at the next write.
+type recentWatches struct {
+	mu           sync.Mutex
+	newer, older map[watchKey]pageWatch
+}
+
+func (c *recentWatches) put(who Session, uri string, w pageWatch) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.newer == nil || len(c.newer) >= maxWatches {
+		c.newer, c.older = map[watchKey]pageWatch{}, c.newer
+	}
+	c.newer[watchKey{who.Actor.ID, who.Actor.For, uri, w.watcher.Cursor()}] = w
+}
+
+func (c *recentWatches) get(who Session, uri string, cursor protocol.Cursor) (pageWatch, bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	key := watchKey{who.Actor.ID, who.Actor.For, uri, cursor}
+	w, ok := c.newer[key]
+	if !ok {
+		w, ok = c.older[key]
+	}
+	return w, ok
+}
