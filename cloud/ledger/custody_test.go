@@ -31,6 +31,7 @@ func (c *cluster) grant(m *member, id protocol.ID, to protocol.Site) protocol.Re
 }
 
 func TestASaleWithoutCustodyIsKeptAndReported(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -102,6 +103,7 @@ func sell(id protocol.ID, to string) func(protocol.Tx) error {
 }
 
 func TestOfManyWhoWantOneSlotExactlyOneGetsIt(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	for n := range 5 {
@@ -133,6 +135,7 @@ func TestOfManyWhoWantOneSlotExactlyOneGetsIt(t *testing.T) {
 // A station's frame arrives while the county decides about the same record: the
 // county's action must see it.
 func TestTheCountyNeverDecidesOnAStaleRecord(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -191,6 +194,7 @@ func TestTheCountyNeverDecidesOnAStaleRecord(t *testing.T) {
 }
 
 func TestOnlyTheLeaderWrites(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	other := c.follower(leader)
@@ -217,6 +221,7 @@ func TestOnlyTheLeaderWrites(t *testing.T) {
 }
 
 func TestAnActionThatPanicsFailsAlone(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	_, err := leader.Do(t.Context(), protocol.Order{Action: "bad"}, func(protocol.Tx) error { panic("defect") })

@@ -193,6 +193,7 @@ func (c *cluster) once(all []protocol.Position) {
 }
 
 func TestACountyComesBackFromItsBackup(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := archive.Folder(t.TempDir())
@@ -304,6 +305,7 @@ func TestACountyComesBackFromItsBackup(t *testing.T) {
 
 // Another box wrote under v01's name once. What the lost county had of the old name comes again.
 func TestWhatWasSentBeforeAForkComesBack(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := archive.Folder(t.TempDir())
@@ -332,6 +334,7 @@ func TestWhatWasSentBeforeAForkComesBack(t *testing.T) {
 
 // A slot goes from one station to the other after the backup, and the other comes back first.
 func TestWhatComesOutOfOrderIsNoBreachOfCustody(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := archive.Folder(t.TempDir())
@@ -369,6 +372,7 @@ func TestWhatComesOutOfOrderIsNoBreachOfCustody(t *testing.T) {
 }
 
 func TestABurntStationIsGivenUpAndWhatItToldOthersStays(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := archive.Folder(t.TempDir())
@@ -407,6 +411,7 @@ func TestABurntStationIsGivenUpAndWhatItToldOthersStays(t *testing.T) {
 }
 
 func TestAStationIsToldNothingByTheCountyFromBefore(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	b := c.box("v01")
 	b.sync()
@@ -419,6 +424,7 @@ func TestAStationIsToldNothingByTheCountyFromBefore(t *testing.T) {
 }
 
 func TestWhatCannotBeRestoredIsRefusedAndSaysWhy(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	place := archive.Folder(t.TempDir())
 	if _, err := c.leader().BackupTo(t.Context(), place, time.Now(), 2); err != nil {

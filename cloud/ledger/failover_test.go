@@ -54,6 +54,7 @@ func (c *cluster) somebody(ctx context.Context, ask func(*member) (protocol.Rece
 }
 
 func TestEveryReceiptOutlivesTheLeaderThatGaveIt(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	c.leader()
 	ctx, cancel := context.WithTimeout(t.Context(), 90*time.Second)
@@ -179,6 +180,7 @@ func (c *cluster) allHeld(all []protocol.Position) {
 }
 
 func TestALeaderCutOffPromisesNothing(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	old := c.leader()
 	c.cut(old.opts.Node)
@@ -205,6 +207,7 @@ func TestALeaderCutOffPromisesNothing(t *testing.T) {
 }
 
 func TestAWholeCountyRestartsFromItsDisks(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)

@@ -35,6 +35,7 @@ func (c *cluster) feed(m *member, site protocol.Site) []protocol.Position {
 }
 
 func TestFramesTakeEffectOnceHoweverTheyCome(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -81,6 +82,7 @@ func TestFramesTakeEffectOnceHoweverTheyCome(t *testing.T) {
 }
 
 func TestFramesEnteredInOrderMayAllBeUnderWay(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -103,6 +105,7 @@ func TestFramesEnteredInOrderMayAllBeUnderWay(t *testing.T) {
 }
 
 func TestAGapIsSentAgainFromTheHighWaterMark(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -115,6 +118,7 @@ func TestAGapIsSentAgainFromTheHighWaterMark(t *testing.T) {
 }
 
 func TestAnotherPastUnderTheSameNameIsAFork(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	v, clone := c.village("v01", 7), c.village("v01", 7)
@@ -141,6 +145,7 @@ func TestAnotherPastUnderTheSameNameIsAFork(t *testing.T) {
 // A station found that a journal is not its own, asks how far it is, and journals the rest again. What
 // it had sent before that and was under way comes too late: it would be there twice.
 func TestNothingLandsInAJournalThatItsSiteDisowned(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	if err := leader.Raise(t.Context(), disowning); err != nil {
@@ -172,6 +177,7 @@ func TestNothingLandsInAJournalThatItsSiteDisowned(t *testing.T) {
 // Two boxes of one name wrote in lane 0, and one of them something in lane 1 that
 // rests on it. That comes first: it must not come to rest on the other box's.
 func TestAFrameWhoseGroundHasNotComeWaitsAtItsStation(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	v, clone := c.village("v01", 7), c.village("v01", 7)
@@ -196,6 +202,7 @@ func TestAFrameWhoseGroundHasNotComeWaitsAtItsStation(t *testing.T) {
 }
 
 func TestAFrameThatProvesNothingMovesNothing(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -215,6 +222,7 @@ func TestAFrameThatProvesNothingMovesNothing(t *testing.T) {
 }
 
 func TestFramesOfManyStationsAtOnce(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	var work sync.WaitGroup

@@ -8,6 +8,7 @@ import (
 )
 
 func TestTheCountysClockFollowsStationsWithinReason(t *testing.T) {
+	t.Parallel()
 	now := time.Date(2031, 5, 4, 8, 0, 0, 0, time.UTC)
 	var h hlc
 	h.wind(protocol.MakeHLC(now.Add(-time.Hour), 3))

@@ -39,6 +39,7 @@ func takesOut(t *testing.T, m *member, rows int) {
 }
 
 func TestRowsTakenOutOfANodeAreNamedAndComeBack(t *testing.T) {
+	t.Parallel()
 	c, leader, _ := full(t)
 	if found, err := leader.CheckRows(t.Context(), 0); len(found) > 0 || err != nil {
 		t.Fatalf("nobody touched them: %v, %v", found, err)

@@ -17,6 +17,7 @@ import (
 // The newest backup is damaged, and the county comes back from an older one, with a copy of its secrets
 // that lay in a drawer for years. Who was destroyed meanwhile stays destroyed, and everybody else is there.
 func TestAnOlderBackupBringsNobodyBackWhoWasDestroyed(t *testing.T) {
+	t.Parallel()
 	persons, err := seal.NewPersons(rand.Reader)
 	if err != nil {
 		t.Fatal(err)

@@ -77,6 +77,7 @@ func (c *cluster) stopped(id string) error {
 // A node was off while the others got the next secret. It comes with the old file, and is given the log, or the others'
 // records themselves: it meets neither.
 func TestANodeWithoutTheNextSecretStopsBeforeItIsUsed(t *testing.T) {
+	t.Parallel()
 	for name, after := range map[string]int{"by the log": 0, "by an image": 60} {
 		t.Run(name, func(t *testing.T) {
 			c := trimmed(t)
@@ -118,6 +119,7 @@ func TestANodeWithoutTheNextSecretStopsBeforeItIsUsed(t *testing.T) {
 // A node that runs the release before knows one secret of index rows: while there may be one, they stay. Each node makes its rows by itself, and
 // all hold the same.
 func TestIndexRowsFollowWhenEveryNodeKnowsHow(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	files := secretFiles(t, c, 2)
 	c.keys = seal.Derived(files[1])
@@ -172,6 +174,7 @@ func TestIndexRowsFollowWhenEveryNodeKnowsHow(t *testing.T) {
 
 // Somebody left with the file of secrets, and gets at a node's disk and log later.
 func TestWhoLeftWithTheSecretsReadsNothingThatCameAfter(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	files := secretFiles(t, c, 2)
 	c.keys = seal.Derived(files[1])
@@ -202,6 +205,7 @@ func TestWhoLeftWithTheSecretsReadsNothingThatCameAfter(t *testing.T) {
 
 // Backups from before and after a turn, each with the files that there were, and with one out of which a secret was taken.
 func TestABackupNeedsTheSecretsOfItsTime(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	files := secretFiles(t, c, 3)
 	c.keys = seal.Derived(files[2])

@@ -17,6 +17,7 @@ import (
 // Somebody has the county's key. Another one takes its place on a day, and nobody loses anything by it: neither who knew the old one alone, nor what
 // it signed in its time.
 func TestAnotherKeySignsForTheCountyFromADayOn(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old := secretFiles(t, c, 1)[0]
 	next := old
@@ -90,6 +91,7 @@ func TestAnotherKeySignsForTheCountyFromADayOn(t *testing.T) {
 
 // A backup from before the word: the county says it again, and it is the same to who heard it before.
 func TestACountyBackFromABackupHandsOverAsItDid(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	s := secretFiles(t, c, 1)[0]
 	from := time.Now().Add(48 * time.Hour)

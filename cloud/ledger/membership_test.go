@@ -41,6 +41,7 @@ func (c *cluster) gone(m *member, why error) {
 }
 
 func TestANodeJoinsAndTheLeaderLeaves(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	v, leader := c.village("v01", 7), c.leader()
 	c.goOn(v, 10)
@@ -84,6 +85,7 @@ func TestANodeJoinsAndTheLeaderLeaves(t *testing.T) {
 }
 
 func TestAFollowerThatWasDismissedEndsWhenItIsTold(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	out := c.follower(leader)
@@ -96,6 +98,7 @@ func TestAFollowerThatWasDismissedEndsWhenItIsTold(t *testing.T) {
 }
 
 func TestAnOlderProgramStopsBeforeWhatItDoesNotKnow(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, func(o *Options) { o.Release.Level = Level + 1 })
 	c.start("n1")
 	c.start("n2")
@@ -119,6 +122,7 @@ func TestAnOlderProgramStopsBeforeWhatItDoesNotKnow(t *testing.T) {
 }
 
 func TestACountyOfFiveBearsTwoFailures(t *testing.T) {
+	t.Parallel()
 	c := county(t, 5)
 	v := c.village("v01", 7)
 	c.goOn(v, 3)

@@ -8,6 +8,7 @@ import (
 )
 
 func TestACountyIsFilledWhileItsNodeIsStopped(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	v := c.village("v01", 7)
 	for range 60 {
@@ -42,6 +43,7 @@ func TestACountyIsFilledWhileItsNodeIsStopped(t *testing.T) {
 }
 
 func TestANodeThatNeverRanIsNotFilled(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	if s, err := OpenStopped(t.TempDir(), c.keys, rand.Reader); err == nil {
 		t.Error("it would have no votes", s.Close())

@@ -35,6 +35,7 @@ func full(t *testing.T) (*cluster, *member, []protocol.Position) {
 }
 
 func TestEveryChangeOfTheLedgerIsProven(t *testing.T) {
+	t.Parallel()
 	c, leader, all := full(t)
 	older, err := leader.Head(t.Context())
 	if err != nil || older.Check(c.public) != nil {
@@ -73,6 +74,7 @@ func changeOf(m *member, p protocol.Position) (c protocol.Change, err error) {
 }
 
 func TestNodesHaveOneLogAndAnImageBringsIt(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -99,6 +101,7 @@ func TestNodesHaveOneLogAndAnImageBringsIt(t *testing.T) {
 }
 
 func TestAStoppedNodesDirectoryIsAudited(t *testing.T) {
+	t.Parallel()
 	c, leader, all := full(t)
 	head, err := leader.Head(t.Context())
 	if err != nil {
@@ -126,6 +129,7 @@ func TestAStoppedNodesDirectoryIsAudited(t *testing.T) {
 
 // Records from before there was a log get one, the same as if it had always been.
 func TestALogIsMadeOfOldRecords(t *testing.T) {
+	t.Parallel()
 	c, leader, _ := full(t)
 	want, err := leader.Head(t.Context())
 	if err != nil {
@@ -205,6 +209,7 @@ func (r raw) set(key, value []byte) {
 
 // Whatever is done to a stored entry, the audit says so, and where.
 func TestAnAlteredRemovedOrSwappedEntryIsFound(t *testing.T) {
+	t.Parallel()
 	c, leader, _ := full(t)
 	head, err := leader.Head(t.Context())
 	if err != nil {
@@ -286,6 +291,7 @@ func TestAnAlteredRemovedOrSwappedEntryIsFound(t *testing.T) {
 
 // What counts of one record is put back to what it was, and nothing else is touched.
 func TestACorrectionThatSomebodyHidIsFound(t *testing.T) {
+	t.Parallel()
 	c, leader, _ := full(t)
 	ref := protocol.Ref{Kind: "note", ID: "corrected"}
 	write := func(text string) {

@@ -35,6 +35,7 @@ func (c *cluster) heldOrder(m *member, site protocol.Site) string {
 }
 
 func TestAChangeWaitsForWhatItDependsOn(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -120,6 +121,7 @@ func many(w protocol.Write, n int) []protocol.Write {
 }
 
 func TestOnePoisonedChangeParksAlone(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	c.kinds = append(c.kinds, protocol.KindSpec{Kind: "wide", Class: protocol.ClassPublic, Retention: protocol.RetainOperational,
 		Indexes: []protocol.Index{{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}}})
@@ -164,6 +166,7 @@ func TestOnePoisonedChangeParksAlone(t *testing.T) {
 }
 
 func TestAFrameThatNobodyCanReadParksWhole(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v := c.village("v01", 7)
@@ -198,6 +201,7 @@ func headOf(v *village) []byte {
 
 // A kind that the ledger could not read is mended; what parked comes in.
 func TestWhatParkedIsTakenAfterTheCauseIsMended(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	c.kinds = append(c.kinds, protocol.KindSpec{Kind: "wide", Class: protocol.ClassPublic, Retention: protocol.RetainOperational,
 		Indexes: []protocol.Index{{Name: "keys", Fields: []string{"keys[]"}, Prefix: true}}})

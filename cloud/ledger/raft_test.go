@@ -15,6 +15,7 @@ import (
 )
 
 func TestALogThatDoesNotContinueTheRecords(t *testing.T) {
+	t.Parallel()
 	entries := func(first, last uint64) *raft.InmemStore {
 		s := raft.NewInmemStore()
 		for i := first; i <= last && first > 0; i++ {
@@ -57,6 +58,7 @@ func TestALogThatDoesNotContinueTheRecords(t *testing.T) {
 }
 
 func TestANodeWhoseLogLostItsTailCatchesUp(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	v := c.village("v01", 7)
 	leader := c.leader()
@@ -86,6 +88,7 @@ func TestANodeWhoseLogLostItsTailCatchesUp(t *testing.T) {
 }
 
 func TestALogThatCannotBeWrittenEndsTheNode(t *testing.T) {
+	t.Parallel()
 	log, err := wal.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

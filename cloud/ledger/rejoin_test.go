@@ -13,6 +13,7 @@ import (
 )
 
 func TestAnApprenticeNeitherVotesNorStands(t *testing.T) {
+	t.Parallel()
 	_, master := raft.NewInmemTransport("master")
 	_, wire := raft.NewInmemTransport("apprentice")
 	master.Connect("apprentice", wire)
@@ -59,6 +60,7 @@ func TestAnApprenticeNeitherVotesNorStands(t *testing.T) {
 }
 
 func TestANodeThatLostItsDiskDoesNotVoteBeforeItKnowsAll(t *testing.T) {
+	t.Parallel()
 	c := trimmed(t)
 	for _, p := range c.peers {
 		c.start(p.ID)
@@ -121,6 +123,7 @@ func TestANodeThatLostItsDiskDoesNotVoteBeforeItKnowsAll(t *testing.T) {
 
 // At night nobody writes anything: the image that the node gets is all that there is.
 func TestANodeWithoutItsDiskVotesAgainInAQuietCounty(t *testing.T) {
+	t.Parallel()
 	c := trimmed(t)
 	for _, p := range c.peers {
 		c.start(p.ID)

@@ -79,6 +79,7 @@ func has(t testing.TB, m *member, p protocol.Position) (there bool) {
 // A node lost a Change that its marks say it holds. The station offers it; the
 // node takes it, the others are as they were, and all agree.
 func TestWhatTheCountyLostIsTakenFromTheStation(t *testing.T) {
+	t.Parallel()
 	c := county(t, 3)
 	leader := c.leader()
 	v, w := c.village("v01", 7), c.village("v02", 7)
@@ -120,6 +121,7 @@ func TestWhatTheCountyLostIsTakenFromTheStation(t *testing.T) {
 // A person sets a poisoned Change aside for good: it stays, and what waited for
 // it goes on.
 func TestWhatIsSetAsideHoldsUpNothing(t *testing.T) {
+	t.Parallel()
 	c := county(t, 1)
 	leader := c.leader()
 	v := c.village("v01", 7)

@@ -104,6 +104,7 @@ func (c *auditedCounty) verdict() *RestoreAudit {
 }
 
 func TestRestoreAuditsInTheBackground(t *testing.T) {
+	t.Parallel()
 	c := newAuditedCounty(t)
 	t.Run("refused at once", c.testRefusals)
 	t.Run("signatures", c.testSignatures)

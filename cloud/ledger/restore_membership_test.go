@@ -14,6 +14,7 @@ import (
 
 // Each node's configuration lists only the nodes that existed when it joined.
 func TestRestoreGivesEveryNodeOneMembership(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	place := archive.Folder(t.TempDir())
 	if _, err := c.leader().BackupTo(t.Context(), place, time.Now(), 2); err != nil {

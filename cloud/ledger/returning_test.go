@@ -38,6 +38,7 @@ func (c *cluster) backup(boxes ...*box) archive.Place {
 // The new county does not know yet whom a station follows since the backup, and has news of them
 // meanwhile: the station hears it all the same, without an alarm.
 func TestNewsOfWhoIsFollowedSinceTheBackupIsHeard(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := c.backup(a, b)
@@ -67,6 +68,7 @@ func TestNewsOfWhoIsFollowedSinceTheBackupIsHeard(t *testing.T) {
 // A station says what it has to send, and then that name turns out to be another box's too. What it
 // journals again is awaited under the new name, and nothing under the old one.
 func TestACountyAwaitsWhatIsJournaledAgain(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := c.backup(a, b)
@@ -88,6 +90,7 @@ func TestACountyAwaitsWhatIsJournaledAgain(t *testing.T) {
 
 // A station's box breaks after it said what it has to send. The one in its place comes level.
 func TestABoxInThePlaceOfOneThatWasGivenUpComesLevel(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	place := c.backup(a, b)
@@ -105,6 +108,7 @@ func TestABoxInThePlaceOfOneThatWasGivenUpComesLevel(t *testing.T) {
 // Two boxes have one name and wrote under one position. The county that held the one's word burns down, gets it
 // back from a neighbour, and hears the other box first: both are kept, and the second box goes on.
 func TestASecondBoxLosesNothingToWhatOthersGaveBack(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	disk := store.NewDisk()
 	a, b := c.boxOn("v01", disk), c.box("v02")
@@ -130,6 +134,7 @@ func TestASecondBoxLosesNothingToWhatOthersGaveBack(t *testing.T) {
 
 // A station that was stolen gives back, in the lost county's name, an order to destroy what others hold.
 func TestAReturnedOrderDestroysNothing(t *testing.T) {
+	t.Parallel()
 	c := drilled(t)
 	a, b := c.box("v01"), c.box("v02")
 	kept := c.write(b.db, note("kept"), "somebody's last visit was long ago")

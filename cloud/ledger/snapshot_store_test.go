@@ -45,6 +45,7 @@ func (c *cluster) goOn(v *village, n int) {
 }
 
 func TestANodeThatWasAwayTakesTheRecordsThemselves(t *testing.T) {
+	t.Parallel()
 	c := trimmed(t)
 	for _, p := range c.peers {
 		c.start(p.ID)
@@ -106,6 +107,7 @@ func (c *cluster) oneDirectory(id string) {
 
 // A reader that began on the old records reads them to the end.
 func TestTheRecordsAreReplacedUnderWhoReads(t *testing.T) {
+	t.Parallel()
 	c := trimmed(t)
 	for _, p := range c.peers {
 		c.start(p.ID)
@@ -159,6 +161,7 @@ func (c *cluster) goOn2(v *village, n int, cut string) {
 }
 
 func TestACrashAtEachStepOfATakeoverIsRecovered(t *testing.T) {
+	t.Parallel()
 	c := trimmed(t)
 	for _, p := range c.peers {
 		c.start(p.ID)
@@ -212,6 +215,7 @@ func TestACrashAtEachStepOfATakeoverIsRecovered(t *testing.T) {
 }
 
 func TestRecordsThatAreGoneAreNotMadeAnew(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 1, nil)
 	b := c.bare(filepath.Join(c.dir, "x"), func(string) {})
 	b.end()
