@@ -40,6 +40,9 @@ func pathOf(p archive.Place, name string) string {
 type Chain struct {
 	Whole string
 	Links []string
+
+	Proven bool // the full backup passed its test restore
+	Failed bool // it failed it
 }
 
 // Until is when the newest entry in it was written, or zero when the names do not say.
@@ -66,6 +69,8 @@ func Chains(ctx context.Context, p archive.Place, of string) ([]Chain, error) {
 	for _, name := range names {
 		if strings.HasSuffix(name, wholeEnd) {
 			c := Chain{Whole: name}
+			_, c.Failed = slices.BinarySearch(names, markerName(name, failedEnd))
+			_, c.Proven = slices.BinarySearch(names, markerName(name, provenEnd))
 			for _, link := range names {
 				if strings.HasSuffix(link, linkEnd) && strings.HasPrefix(link, strings.TrimSuffix(name, wholeEnd)+"-") {
 					c.Links = append(c.Links, link)
@@ -125,5 +130,7 @@ func (c *Chain) UpTo(name string) (part Chain, found bool) {
 		return *c, true
 	}
 	n := slices.Index(c.Links, name)
-	return Chain{c.Whole, c.Links[:n+1]}, n >= 0
+	part = *c
+	part.Links = c.Links[:n+1]
+	return part, n >= 0
 }
