@@ -11,7 +11,7 @@ FORMATS ?= tar deb rpm
 # Packages under test at once: many wait for a county of theirs, and leave a processor to others.
 AT_ONCE := -timeout 30m -p $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
-.PHONY: demo help test check lint race scenarios compat bench soak e2e build story install dist interop
+.PHONY: demo help test quick check lint race walk scenarios long race-long compat bench soak e2e build story install dist interop
 
 demo: ## a county on your desk: prints addresses and test accounts
 	$(GO) run ./cmd/sandbox --sample-data
@@ -36,34 +36,42 @@ dist: ## tarballs, deb and rpm for amd64 and arm64, into dist/; set VERSION, ARC
 test: ## every package, without the race detector and the long scenarios
 	$(GO) test -short -vet=off $(AT_ONCE) ./...
 
-check: lint race scenarios compat ## the gate for every change
+quick: ## short tests of the packages changed since BASE (main), and the checks of the whole roster and tree
+	changed=$$(.ci/changed $(BASE)) && \
+		$(GO) test -short -vet=off $(AT_ONCE) $$changed ./protocol/care/roster ./cmd/internal/layout
+
+check: test lint race walk compat story ## the Go steps of the gate; .ci/run also installs tools and lints scripts
 
 lint: ## gofmt, vet and staticcheck
-	@out=$$(gofmt -l $$(git ls-files '*.go')); if [ -n "$$out" ]; then echo "gofmt these files:"; echo "$$out"; exit 1; fi
-	$(GO) vet ./...
-	$(GO) tool staticcheck ./...
+	status=0; out=$$(gofmt -l $$(git ls-files '*.go')) || status=1; \
+		if [ -n "$$out" ]; then echo "gofmt these files:"; echo "$$out"; status=1; fi; \
+		$(GO) vet ./... || status=1; \
+		$(GO) tool staticcheck ./... || status=1; \
+		exit $$status
 
-compat: ## API, data, backups and stations of the released commit still work
+compat: ## API, data, backups and stations of the last release still work
 	.ci/compat
 
-# These drive separately built programs or compute for minutes, so they run without the race detector.
-SCENARIOS := cmd/sandbox/e2e cloud/connect/payment protocol/triage protocol/codec/picture cmd/sandbox/episode cmd/sandbox/sample
-# So do the services, which start no goroutines, unless their tests do. The hosts' tests run them under the detector.
-SCENARIOS += $(filter-out %/appointment %/audit,$(patsubst %/access.txt,%,$(wildcard protocol/care/*/access.txt)))
-
-# On a saturated machine a call drops its video and publishing an update times out, so these run after the rest.
-APART := cloud/relay cmd/sandbox/rollout
+# The packages that the two lists name for a mode.
+listed = $(shell awk '$$1 == "$(1)" {print "./" $$2}' .ci/gate.txt .ci/full.txt)
 
 # The race detector needs cgo. Programs that the tests build keep the caller's setting, and so share its build cache.
 RACE = CGO_ENABLED=1 $(GO) test -race -vet=off -exec 'env CGO_ENABLED=$(CGO_ENABLED)'
 
-race: ## all other tests under the race detector, the long ones and the browser included
-	RELEASE_BEFORE=1 $(RACE) $(AT_ONCE) $$($(GO) list ./... | grep -vx $(APART:%=-e xiangyi/%) $(SCENARIOS:%=-e xiangyi/%))
-	$(RACE) -p 2 -timeout 30m $(APART:%=./%)
-	$(RACE) -short ./cloud/connect/payment
+race: ## short tests of the packages that start goroutines, under the race detector
+	$(RACE) -short $(AT_ONCE) $(call listed,race-short)
 
-scenarios: ## 10,000 payments, calls, the services, and every page in a browser
-	$(GO) test -vet=off -count=1 -p 2 -timeout 40m $(SCENARIOS:%=./%)
+walk: ## every page of a running county, in a browser
+	$(GO) test -vet=off -count=1 -timeout 40m $(call listed,walk)
+
+scenarios: walk long race-long ## all long tests
+
+long: ## long tests without the race detector: 10,000 payments, storms, calls, services in a browser
+	$(GO) test -vet=off -count=1 -p 2 -timeout 40m $(call listed,long)
+
+race-long: ## hosts and whole counties under the race detector, long tests included
+	$(RACE) $(AT_ONCE) $(call listed,race-long); status=$$?; \
+		$(RACE) -p 2 -timeout 30m $(call listed,race-alone) && exit $$status
 
 interop: ## our formats against independent programs; .ci/install-peers installs them
 	PATH="$$PATH:$(CURDIR)/bin/tools" INTEROP=1 $(GO) test -vet=off -count=1 -run '^TestInterop' $(AT_ONCE) \
@@ -76,5 +84,5 @@ e2e: ## the pages in a real browser (Chromium must be installed), and the story
 soak: ## seeds of all profiles of the simulator, for SOAK (10m)
 	$(GO) run ./cmd/xyctl simulate --for "$(or $(SOAK),10m)"
 
-bench: ## one JSON object a line; BENCH=edge for one family, BENCH=long for the long forms
+bench: ## one JSON object a line; BENCH=edge for one family, BENCH=long for the long forms, BENCH=small as a test
 	$(GO) run ./cmd/bench -family "$(BENCH)"

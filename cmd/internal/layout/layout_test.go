@@ -7,6 +7,7 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -16,6 +17,9 @@ import (
 )
 
 const module = "xiangyi/"
+
+// buildOutput names the top-level directories that make writes.
+var buildOutput = []string{"bin", "dist"}
 
 // file is one Go file of the tree.
 type file struct {
@@ -80,7 +84,8 @@ var files = sync.OnceValues(func() (out []file, err error) {
 		}
 		rel = filepath.ToSlash(rel)
 		if d.IsDir() {
-			if strings.HasPrefix(d.Name(), ".") && rel != "." || d.Name() == "testdata" || d.Name() == "node_modules" {
+			if strings.HasPrefix(d.Name(), ".") && rel != "." || d.Name() == "testdata" || d.Name() == "node_modules" ||
+				slices.Contains(buildOutput, rel) {
 				return fs.SkipDir
 			}
 			return nil
@@ -313,17 +318,22 @@ func TestFilesAndFunctionsStayShort(t *testing.T) {
 	}
 }
 
-var topLevel = []string{".ci", ".git", ".gitignore", "CHANGELOG.md", "LICENSE", "Makefile", "README.md", "bin", ".demo", "node_modules",
-	"cloud", "cmd", "deploy", "devices", "docs", "README.zh-CN.md", "edge", "go.mod", "go.sum", "protocol", "replication"}
+var topLevel = []string{".ci", ".gitignore", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "Makefile", "README.md",
+	"README.zh-CN.md", "SECURITY.md", "cloud", "cmd", "deploy", "devices", "docs", "edge", "go.mod", "go.sum", "protocol",
+	"replication"}
 
+// Only tracked files count, so that build output and a contributor's own files fail nothing.
 func TestTheTopLevelIsTheAgreedOne(t *testing.T) {
-	entries, err := os.ReadDir(root(t))
-	if err != nil {
-		t.Fatal(err)
+	if _, err := os.Stat(filepath.Join(root(t), ".git")); err != nil {
+		t.Skip("not a git checkout")
 	}
-	for _, e := range entries {
-		if !slices.Contains(topLevel, e.Name()) {
-			t.Errorf("%s stands at the top level, which holds only %v", e.Name(), topLevel)
+	out, err := exec.CommandContext(t.Context(), "git", "-C", root(t), "ls-files", "-z").Output()
+	if err != nil {
+		t.Fatalf("git ls-files: %v", err)
+	}
+	for path := range strings.SplitSeq(strings.TrimSuffix(string(out), "\x00"), "\x00") {
+		if name, _, _ := strings.Cut(path, "/"); !slices.Contains(topLevel, name) {
+			t.Errorf("%s is tracked, but the top level holds only %v", path, topLevel)
 		}
 	}
 }

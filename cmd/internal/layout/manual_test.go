@@ -86,6 +86,8 @@ func brokenLinks(t *testing.T, dir fs.FS) (broken []string) {
 			return err
 		case entry.IsDir() && slices.Contains([]string{".git", ".demo", "node_modules"}, entry.Name()):
 			return fs.SkipDir
+		case entry.IsDir() && slices.Contains(buildOutput, name):
+			return fs.SkipDir
 		case path.Ext(name) != ".md":
 			return nil
 		}

@@ -3,7 +3,6 @@ package storm
 import (
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -24,32 +23,13 @@ func TestNoPromiseIsBrokenInAShortStorm(t *testing.T) {
 	}
 }
 
-// earlier is the newest source before that of nodes that know a level: the release before,
-// until there are tags of releases.
-const earlier = "51a4c030b36752d6fab5d5481c40a42649aab327"
-
 func TestACountyIsUpgradedNodeByNode(t *testing.T) {
-	if os.Getenv("RELEASE_BEFORE") == "" {
-		t.Skip("make check builds the release before this one, too; set RELEASE_BEFORE to have it here")
+	released := os.Getenv("RELEASED_BIN")
+	if released == "" {
+		t.Skip("make compat builds the released programs and runs this")
 	}
-	dir := t.TempDir()
-	old, source := filepath.Join(dir, "old"), filepath.Join(dir, "source")
-	git := func(args ...string) ([]byte, error) { return exec.CommandContext(t.Context(), "git", args...).Output() }
-	release := earlier
-	if tag, err := git("describe", "--tags", "--abbrev=0", "--match=v*"); err == nil {
-		release = strings.TrimSpace(string(tag))
-	}
-	if _, err := git("cat-file", "-e", release+"^{commit}"); err != nil {
-		t.Skipf("this clone does not have the source of the release before (%s): fetch its whole history", release)
-	}
-	if out, err := exec.CommandContext(t.Context(), "sh", "-c", `mkdir "$1" && git -C "$(git rev-parse --show-toplevel)" archive "$0" | tar x -C "$1"`, release, source).CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	if err := programs.Build(t.Context(), source, old, "cloud"); err != nil {
-		t.Fatal(err)
-	}
-	err := Upgrade(t.Context(), Options{Dir: t.TempDir(), Program: cloud(t), Earlier: filepath.Join(old, "cloud"), Stations: 5}, telling(t))
-	if err != nil {
+	o := Options{Dir: t.TempDir(), Program: cloud(t), Earlier: filepath.Join(released, "cloud"), Stations: 5}
+	if err := Upgrade(t.Context(), o, telling(t)); err != nil {
 		t.Error(err)
 	}
 }

@@ -46,7 +46,7 @@ const patience = 60 * time.Second
 func Browser(t testing.TB, width, height int, more ...Option) Tab {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("needs a browser: make check runs it")
+		t.Skip("needs a browser: make scenarios runs it")
 	}
 	path := chromium(len(more) > 0)
 	if path == "" {
