@@ -97,6 +97,11 @@ func resetPassword() care.Action {
 		if err != nil {
 			return err
 		}
+		if apart(s.Roles) {
+			if err := needReopener(d, in.ID); err != nil {
+				return err
+			}
+		}
 		ref, c, err := account(d, in.ID)
 		if err != nil {
 			return err

@@ -21,7 +21,7 @@ func Service() care.Service {
 			register(), edit(), contact(), wishes(), advice(), visit(), lookUp(), reveal(), breakGlass(), reviewEmergency(),
 			unite(), part(), decided(), hold(), vouch(), openKiosk(), closeKiosk(), ring(), answer(), takeOver(), closeCall(),
 			agree(), agreeToChosen(), withdraw(), publishForm(), rewrite(), relate(), entrust(), endRelation(), actFor(), fetchWard(),
-			enrol(), found(), editStaff(), resetPassword(), assignRoles(), suspend(),
+			enrol(), found(), editStaff(), resetPassword(), resetAdministrator(), assignRoles(), suspend(),
 			beginFactor(), confirmFactor(), freeFactor(), requireFactor(), askForFactors(), bindComputer(), endComputer(), again(),
 			sense(), enrolTrait(), traitKept(), dropTrait(), traitGone(), known(),
 			recordDeath(), retractDeath(), move(), transfer(), recordPregnancy(),

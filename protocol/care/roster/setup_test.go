@@ -21,6 +21,9 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 	county.Run(catalogue.Functions()...)
 	county.Seed(care.StaffRef("away"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}, Suspended: true})
 	county.Seed(care.AdmissionRef("v09"), "", &care.Admission{Standing: care.Invited, At: w.Now()})
+	for _, id := range []care.ID{"operator1", "operator2", "security1", "security2", "auditor1"} {
+		county.Seed(care.StaffRef(id), "", &care.StaffMember{Roles: []care.Role{care.Role(id[:len(id)-1])}})
+	}
 	ref := func(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: "x1"} }
 	countyRoles := []care.Role{care.Supervisor, care.Scheduler, care.CountyDoctor, care.Pharmacist}
 	var page setup.Page
@@ -34,6 +37,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		{care.AdmissionRef("v01"), "", &care.Admission{Standing: care.Admitted, At: w.Now()}},
 		{care.StaffRef("d1"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}}},
 		{care.StaffRef("q1"), "", &care.StaffMember{Roles: countyRoles}},
+		{care.StaffRef("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
 		{care.StaffDossier("d1"), "", &care.Dossier{Papers: []care.Paper{{Sort: care.Qualification}, {Sort: care.Filing}}}},
 		{ref(signature.KindKey), "d1", &signature.Key{State: signature.Good, Asked: w.Now()}},
 		{ref(care.KindMedicine), "", &care.Medicine{}},

@@ -54,6 +54,13 @@ var steps = []step{
 		done:  staffed(care.Supervisor, care.Scheduler, care.CountyDoctor, care.Pharmacist),
 	},
 	{
+		title: "为三类管理员各增设一人",
+		how:   "系统、安全和审计管理员各两名，一人忘记密码或离岗时由另一人接手",
+		who:   "系统管理员、安全管理员",
+		path:  "/identity/staff",
+		done:  staffed(slices.Concat(care.Apart, care.Apart)...),
+	},
+	{
 		title: "录入医师资质",
 		how:   "医师资格，以及在所在机构的执业注册",
 		who:   "质控督导",
@@ -138,12 +145,16 @@ func indexed(kind protocol.Kind, index string, match ...string) condition {
 	}
 }
 
-// staffed holds when each role has an active account.
+// staffed holds when each role has an active account. A role that is listed twice needs two.
 func staffed(roles ...care.Role) condition {
 	return func(r protocol.Reader) (bool, error) {
 		open := slices.Clone(roles)
 		return search(r, care.KindStaff, func(_ care.ID, s care.StaffMember) (bool, error) {
-			open = slices.DeleteFunc(open, func(role care.Role) bool { return !s.Suspended && slices.Contains(s.Roles, role) })
+			for _, role := range s.Roles {
+				if i := slices.Index(open, role); i >= 0 && !s.Suspended {
+					open = slices.Delete(open, i, i+1)
+				}
+			}
 			return len(open) == 0, nil
 		})
 	}
