@@ -37,6 +37,8 @@ type Core struct {
 	keys  *seal.Tokens            // of idempotency keys
 	db    engine
 
+	reclaim func() // gives back reserved disk space; may be nil
+
 	ciphers seal.Ciphers
 	opened  opened
 	recent  recent
@@ -66,6 +68,9 @@ func OpenCore(o CoreOptions) (*Core, error) {
 		return nil, errors.New("open records: site, keys and randomness are required")
 	}
 	o = quiet(o)
+	if err := checkFloor(&o, nil); err != nil {
+		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
+	}
 	db, err := openEngine(o)
 	if err != nil {
 		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
@@ -183,6 +188,9 @@ func (c *Core) Update(change func(*Batch) error) error {
 	}
 	if err := b.finish(); err != nil {
 		return err
+	}
+	if err := checkFloor(&c.opts, c.reclaim); err != nil {
+		return c.fail(fmt.Errorf("%w: %w", ErrDisk, err))
 	}
 	if b.respecified {
 		c.respecs.Add(1)

@@ -116,6 +116,7 @@ func (d *DB) open() (err error) {
 	if d.core, err = OpenCore(core); err != nil {
 		return err
 	}
+	d.core.reclaim = d.releaseBallast
 	if core.Dir == "" && core.Disk != nil {
 		d.witness = readWitness(&core.Disk.witness, core.Site)
 	} else if d.witness, err = openWitness(path, core.Site); err != nil {

@@ -204,6 +204,9 @@ func Main(name string, run func(ctx context.Context, config string, log *slog.Lo
 	told := ctx.Err() != nil
 	stop()
 	if err != nil && !(told && errors.Is(err, context.Canceled)) {
+		if errors.Is(err, syscall.ENOSPC) {
+			err = fmt.Errorf("disk full: %w", err)
+		}
 		log.Error(name+" ends", "err", err)
 		if final := (Final{}); errors.As(err, &final) {
 			os.Exit(FinalStatus)
