@@ -82,6 +82,8 @@ type Backups struct {
 	Every time.Duration  // between two of all records
 	Since time.Duration  // between two of what came since; 0: none of those
 	Keep  int            // of this node: the newest whole ones, with what came since each
+
+	Weekly, Monthly int // weeks and months of which the first full backup is kept too
 }
 
 // Peer is one node.

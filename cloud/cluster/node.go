@@ -41,6 +41,8 @@ type Node struct {
 	roster    []care.Service
 	ledger    *ledger.Ledger
 	gate      *gateway.Gateway
+	leader    *forwarder
+	disks     disks
 	local     *care.Engine // deeds that must run here, when this node leads
 	engine    *care.Engine // the door of this node's pages: passes on to the leader
 	portal    *portal.Portal
@@ -105,10 +107,12 @@ func Open(c Config) (_ *Node, err error) {
 	if n.gate, err = gateway.Open(n.gatewayConfig()); err != nil {
 		return nil, err
 	}
-	if n.local, err = care.NewEngine(n.ledger, care.InCounty, nil, n.roster); err != nil {
+	n.leader = &forwarder{gate: n.gate, term: n.ledger.Term}
+	guarded := guardedLedger{n.ledger, n.isDiskFull}
+	if n.local, err = care.NewEngine(guarded, care.InCounty, nil, n.roster); err != nil {
 		return nil, err
 	}
-	if n.engine, err = care.NewEngine(n.ledger, care.InCounty, remote{n.gate, n.ledger}, n.roster); err != nil {
+	if n.engine, err = care.NewEngine(guarded, care.InCounty, remote{n.leader, n.ledger}, n.roster); err != nil {
 		return nil, err
 	}
 	n.menu.Feed, n.menu.Read, n.menu.Now = n.ledger, n.readOffline, c.Now
@@ -218,6 +222,7 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.carry.recordings)
 	run(n.rows.Run)
 	run(n.backUp)
+	run(n.watchDisks)
 	run(n.copyPhotos)
 	if n.Admin == "" {
 		run(web.Serve(n.listeners[0], n.portal, grace))
@@ -300,6 +305,9 @@ func (n *Node) enter(site string, frame []byte) (gateway.Wait, error) {
 	}
 	if string(f.Site) != site {
 		return nil, refuse(stations.FrameForeign, fmt.Errorf("frame names %s, the connection is another's", f.Site))
+	}
+	if later := n.postponed(&f); later != nil {
+		return later, nil
 	}
 	wait, err := n.ledger.Enter(frame)
 	if err != nil {

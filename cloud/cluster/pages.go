@@ -56,6 +56,7 @@ func (n *Node) openPortal() (*portal.Portal, error) {
 			Files: withArticleImport(map[protocol.ActionName]web.Files{fleet.Publish: n.packages()}), DraftDir: filepath.Join(n.Dir, "drafts"),
 		},
 		Accounts: accounts, Fresh: n.fresh, Reach: n.doors, Secret: seal.Derive(n.Secrets.Passing(), "xiangyi codes"), Sign: n.signReport,
+		Warning: n.diskWarning,
 	})
 }
 
@@ -106,6 +107,7 @@ func (n *Node) ops() http.Handler {
 	mux.HandleFunc("GET /restored", n.restored)
 	mux.HandleFunc("POST /restored/give-up", here(n.portal.Operate(n.giveUp)))
 	mux.HandleFunc("GET /nodes", n.listNodes)
+	mux.HandleFunc("POST /admin/reset", ownerOnly(n.resetAdministrator))
 	mux.HandleFunc("POST /found", ownerOnly(n.found))
 	mux.HandleFunc("POST "+portal.OperatePath+"{action}", here(n.portal.Operate(n.portal.Operation)))
 	return mux

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"time"
 
-	"xiangyi/cloud/gateway"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -23,50 +22,9 @@ type note struct {
 	Code    protocol.Code
 }
 
-// verdict is the answer to both.
-type verdict struct {
-	Answer  care.Answer
-	Refusal *protocol.Refusal
-	Fault   string // an error of the store, by name
-}
-
-// faults are the errors that keep their meaning between nodes.
-var faults = map[string]error{
-	"not-leader": protocol.ErrNotLeader, "unknown": protocol.ErrUnknown, "too-large": protocol.ErrTooLarge,
-	"no-space": protocol.ErrSpace, "not-found": protocol.ErrNotFound, "not-allowed": protocol.ErrNotAllowed,
-}
-
-func verdictOf(a care.Answer, err error) verdict {
-	if refusal, ok := protocol.AsRefusal(err); ok {
-		return verdict{a, refusal, ""}
-	}
-	for name, known := range faults {
-		if errors.Is(err, known) {
-			return verdict{a, nil, name}
-		}
-	}
-	if err != nil {
-		return verdict{a, nil, "failed"}
-	}
-	return verdict{Answer: a}
-}
-
-func (v verdict) error() error {
-	switch {
-	case v.Refusal != nil:
-		return v.Refusal
-	case v.Fault == "":
-		return nil
-	}
-	if known, ok := faults[v.Fault]; ok {
-		return known
-	}
-	return errors.New("the leader could not do it")
-}
-
 // remote asks the leader through the gateway. It implements care.Leader.
 type remote struct {
-	gate   *gateway.Gateway
+	gate   asker
 	ledger *ledger.Ledger
 }
 
@@ -106,16 +64,18 @@ func (r remote) catchUp(ctx context.Context, p protocol.Position) {
 	}
 }
 
-// Note implements care.Leader.
+// Note implements care.Leader. An audit entry that is repeated is better than a page that fails.
 func (r remote) Note(ctx context.Context, o protocol.Order, out protocol.Outcome, code protocol.Code) error {
-	v, err := ask(ctx, r.gate, "note", note{o, out, code})
-	if err != nil {
-		return err
-	}
-	return v.error()
+	return duringElection(ctx, func() error {
+		v, err := ask(ctx, r.gate, "note", note{o, out, code})
+		if err != nil {
+			return err
+		}
+		return v.error()
+	})
 }
 
-func ask(ctx context.Context, g *gateway.Gateway, what string, in any) (verdict, error) {
+func ask(ctx context.Context, g asker, what string, in any) (verdict, error) {
 	raw, err := json.Marshal(in)
 	if err != nil {
 		return verdict{}, err
@@ -157,6 +117,8 @@ func (n *Node) deeds(ctx context.Context, what string, request []byte) ([]byte, 
 		return n.relay.Signal(ctx, protocol.County, request)
 	case "state":
 		return n.told(request)
+	case "disk":
+		return n.answerDisk(request)
 	case "nodes":
 		return n.seatsNow(ctx)
 	case "note":

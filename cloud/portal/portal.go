@@ -28,6 +28,8 @@ type Config struct {
 	Secret  seal.Key                                                     // from which those codes are drawn
 	Sign    func(context.Context, *compliance.Report) (care.File, error) // makes the county's file of what an auditor takes along
 
+	Warning func(web.Session) *screen.Notice // heads every page that has no notice of its own; may be nil
+
 	Accounts *openid.Provider // of the hospital's own accounts; nil: staff have a password here alone
 }
 
@@ -61,6 +63,9 @@ func New(c Config) (*Portal, error) {
 	return p, nil
 }
 
-func (p *Portal) frame(r *http.Request, _ web.Session, c *screen.Chrome) {
+func (p *Portal) frame(r *http.Request, who web.Session, c *screen.Chrome) {
 	c.Place, c.Theme, c.Freshness = p.config.Place, p.config.Theme, p.config.Fresh(r)
+	if c.Flash == nil && p.config.Warning != nil {
+		c.Flash = p.config.Warning(who)
+	}
 }

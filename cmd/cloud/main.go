@@ -217,7 +217,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 }
 
 func (f *file) backups(b *cluster.Backups) (err error) {
-	b.Keep = cmp.Or(f.Backups.Keep, 7)
+	b.Keep, b.Weekly, b.Monthly = f.Backups.Retention()
 	if b.Every, b.Since, err = f.Backups.Pace(); err != nil {
 		return err
 	}

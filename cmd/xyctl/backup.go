@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -23,20 +24,25 @@ import (
 // backupNow has a node make a backup, and waits for it.
 func backupNow(out io.Writer, args []string) error {
 	var node string
-	var whole bool
+	var whole, stale bool
 	if err := options("backup now", args, func(f *flag.FlagSet) {
 		f.StringVar(&node, "node", "", "")
 		f.BoolVar(&whole, "whole", false, "")
+		f.BoolVar(&stale, "allow-stale", false, "")
 	}); err != nil {
 		return err
 	}
 	if node == "" {
 		return errors.New("--node is missing: the \"ops\" address of a node")
 	}
-	path := "/backup"
+	query := url.Values{}
 	if whole {
-		path += "?whole=1"
+		query.Set("whole", "1")
 	}
+	if stale {
+		query.Set("stale", "1")
+	}
+	path := "/backup?" + query.Encode()
 	var made cluster.BackupAnswer
 	if err := withProgress("backup", func() string { return backupProgress(node) }, func() error {
 		return request(context.Background(), http.MethodPost, node, path, &made) // as long as the disk takes

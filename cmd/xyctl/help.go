@@ -21,7 +21,7 @@ const overviewExamples = `  sudo xyctl init --hospital 示例县人民医院
 
 var groups = []struct{ title, commands string }{
 	{"Install", "init token join enrol config found"},
-	{"Operate", "start stop status doctor nodes stations update"},
+	{"Operate", "start stop status doctor admin nodes stations update"},
 	{"Back up and recover", "backup recover restore"},
 	{"Keys and audit", "certs keys safe sign verify audit"},
 	{"Devices and testing", "devices hl7 triage simulate"},
@@ -29,6 +29,7 @@ var groups = []struct{ title, commands string }{
 
 // parentSummaries summarises the words that only group subcommands.
 var parentSummaries = map[string]string{
+	"admin":    "Restore an administrator's access",
 	"audit":    "Prove, verify and export the audit log",
 	"backup":   "Make and test backups",
 	"certs":    "Show and renew a node's TLS certificate",
@@ -88,9 +89,11 @@ func wrap(text, newline string) string {
 
 // flagHelp is keyed by a flag's name, or by command and name where it means something else there.
 var flagHelp = map[string]string{
+	"account":             "login of the operator, security officer or auditor",
 	"add-host":            "another name or IP address for the certificate",
 	"address":             "name or IP address at which other nodes reach this one",
 	"after":               "oldest version that may take this update",
+	"allow-stale":         "back up a node that has no leader, or lags behind it",
 	"anchors":             "trusted update CAs, PEM",
 	"announce":            "HOST[:PORT] at which stations reach it, if different",
 	"aside":               "parent of the scratch directory",

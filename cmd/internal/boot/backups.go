@@ -20,6 +20,9 @@ type Backups struct {
 	Hours   int    `json:"hours"`   // between two of all records; 0: 24
 	Minutes int    `json:"minutes"` // between two of what came since; 0: 1, below 0: none of those
 	Keep    int    `json:"keep"`    // whole ones, each with what came since; 0: 7
+
+	Weekly  int `json:"weekly,omitzero"`  // weeks of which one full backup is kept too; 0: 4, below 0: none
+	Monthly int `json:"monthly,omitzero"` // months likewise; 0: 3
 }
 
 // S3 names a bucket.
@@ -58,6 +61,11 @@ func (b *Backups) Place() (archive.Config, error) {
 		return c, fmt.Errorf("configuration: backups.s3.ca %s holds no certificate: %w", b.S3.CA, err)
 	}
 	return c, nil
+}
+
+// Retention applies the defaults to the numbers of backups that are kept.
+func (b *Backups) Retention() (keep, weekly, monthly int) {
+	return cmp.Or(b.Keep, 7), max(0, cmp.Or(b.Weekly, 4)), max(0, cmp.Or(b.Monthly, 3))
 }
 
 // Pace is how long there is between two of all records, and of what came since.
