@@ -3,6 +3,7 @@ package care
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -15,7 +16,7 @@ const maxAll = 100_000
 
 // All decodes every match of a query, whatever its Limit. More than 100,000 are an error, never a shorter list.
 func All[T any](r protocol.Reader, q protocol.Query) ([]Found[T], error) {
-	rows, more, err := collectPage[T](r, q, maxAll)
+	rows, more, err := collectPage[T](r, q, maxAll, nil)
 	if more {
 		return nil, fmt.Errorf("scan %s by %s: over %d records: %w", q.Kind, q.Index, maxAll, protocol.ErrTooLarge)
 	}
@@ -24,14 +25,21 @@ func All[T any](r protocol.Reader, q protocol.Query) ([]Found[T], error) {
 
 // List decodes one page of at most size matches. after is empty for the first page, and otherwise the next of the
 // page before; next is empty on the last. It holds an index time and a record ID, so records of one instant appear
-// once each. A time in RFC 3339 is taken too, and continues strictly beyond it.
+// once each.
 func List[T any](r protocol.Reader, q protocol.Query, size int, after string) (rows []Found[T], next string, err error) {
+	return ListWhere[T](r, q, size, after, nil)
+}
+
+// ListWhere is List of the matches that keep accepts. Filtering a page afterwards would hide what lies behind it.
+func ListWhere[T any](
+	r protocol.Reader, q protocol.Query, size int, after string, keep func(*T) bool,
+) (rows []Found[T], next string, err error) {
 	if after != "" {
-		if q, err = continued(q, after); err != nil {
+		if q.After, err = indexKey(after); err != nil {
 			return nil, "", err
 		}
 	}
-	rows, more, err := collectPage[T](r, q, max(size, 1))
+	rows, more, err := collectPage(r, q, max(size, 1), keep)
 	if more {
 		next = PageAfter(&rows[len(rows)-1].Record)
 	}
@@ -43,40 +51,53 @@ func PageAfter(rec *protocol.Record) string {
 	return strconv.FormatInt(rec.Indexed.UnixMicro(), 36) + "~" + string(rec.Ref.ID)
 }
 
-func continued(q protocol.Query, after string) (protocol.Query, error) {
-	if at, err := time.Parse(time.RFC3339Nano, after); err == nil {
-		if q.Latest && (q.To.IsZero() || at.Before(q.To)) {
-			q.To = at
-		} else if !q.Latest && !at.Before(q.From) {
-			q.From = at.Add(time.Microsecond)
-		}
-		return q, nil
-	}
+func indexKey(after string) (protocol.IndexKey, error) {
 	digits, id, _ := strings.Cut(after, "~")
 	micros, err := strconv.ParseInt(digits, 36, 64)
 	if err != nil || !ID(id).Valid() {
-		return q, protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
+		return protocol.IndexKey{}, protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
 	}
-	q.After = protocol.IndexKey{Time: time.UnixMicro(micros), ID: ID(id)}
-	return q, nil
+	return protocol.IndexKey{Time: time.UnixMicro(micros), ID: ID(id)}, nil
 }
 
 // collectPage counts what it is given instead of setting a Limit, since a reader may withhold records that a store's
 // Limit has counted.
-func collectPage[T any](r protocol.Reader, q protocol.Query, size int) (rows []Found[T], more bool, err error) {
+func collectPage[T any](r protocol.Reader, q protocol.Query, size int, keep func(*T) bool) ([]Found[T], bool, error) {
+	var rows []Found[T]
 	q.Limit = math.MaxInt
 	for rec, err := range r.Scan(q) {
 		if err != nil {
 			return nil, false, fmt.Errorf("scan %s by %s: %w", q.Kind, q.Index, err)
 		}
-		if len(rows) == size {
-			return rows, true, nil
-		}
 		f := Found[T]{Record: rec}
 		if err := protocol.Decode(rec.Head().Value, &f.Value); err != nil {
 			return nil, false, err
 		}
+		if keep != nil && !keep(&f.Value) {
+			continue
+		}
+		if len(rows) == size {
+			return rows, true, nil
+		}
 		rows = append(rows, f)
 	}
 	return rows, false, nil
+}
+
+// finishedShown is how much finished work a page lists beside the open.
+const finishedShown = 100
+
+// Worklist reads one state of a queue: all that is open, oldest first, or else the newest 100 of what is finished.
+// capped is for screen.Table.Capped. keep, which may be nil, is as in ListWhere.
+func Worklist[T any](
+	r protocol.Reader, q protocol.Query, open bool, keep func(*T) bool,
+) (rows []Found[T], capped bool, err error) {
+	if q.Latest = !open; !open {
+		return collectPage(r, q, finishedShown, keep)
+	}
+	rows, err = All[T](r, q)
+	if keep != nil {
+		rows = slices.DeleteFunc(rows, func(f Found[T]) bool { return !keep(&f.Value) })
+	}
+	return rows, false, err
 }

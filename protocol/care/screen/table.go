@@ -14,6 +14,16 @@ type Table struct {
 	Rows    []Row
 	Empty   *Empty // shown without rows
 	Pager   Pager
+	Capped  bool // more records exist than the table lists, and it says so
+}
+
+// maxQueueRows keeps one page of a queue well below the bulk access limit of 500 people.
+const maxQueueRows = 200
+
+// QueueHead cuts a sorted queue to what one page shows. The rest moves up as work is done. capped is for
+// Table.Capped, or the part ui/capped.
+func QueueHead[T any](queue []T) (head []T, capped bool) {
+	return queue[:min(len(queue), maxQueueRows)], len(queue) > maxQueueRows
 }
 
 // Column is one column of a Table.

@@ -67,60 +67,71 @@ func waiting(roster []care.Service) care.View {
 			}
 			room := max(0, figuresPerRow-len(out.Figures.Items))
 			out.Figures.Items = append(out.Figures.Items, idle[:min(room, len(idle))]...)
-			tasks, err := open(l)
+			tasks, capped, err := open(l)
 			if err != nil {
 				return nil, err
 			}
-			l.Saw("", len(tasks))
 			tasks, pager := screen.Window(tasks, rowsShown, in.Page, func(n int) string { return fmt.Sprintf("/?page=%d", n) })
+			l.Saw("", len(tasks))
 			out.Tasks, err = table(l, tasks, leads)
-			out.Tasks.Pager = pager
+			out.Tasks.Pager, out.Tasks.Capped = pager, capped
 			return out, err
 		})
 }
 
-// open lists the tasks of who looks, at their site.
-func open(l *care.Look) (out []care.Task, err error) {
+// maxRoutine is how many routine tasks of one index are listed, oldest first. Urgent ones are all listed.
+const maxRoutine = 2500
+
+// open lists the tasks of who looks, at their site, and reports whether routine ones were left out.
+func open(l *care.Look) (out []care.Task, capped bool, err error) {
 	role := string(l.Actor.Role)
+	routine := []protocol.Query{{Index: "for", Match: []string{role, "open"}}}
+	here := func(t *care.Task) bool { // what the county asks came to a station because somebody there is meant
+		return l.Site() == protocol.County || t.Site == "" || t.Site == protocol.County || t.Site == l.Site()
+	}
 	if l.Site() == protocol.County && l.Actor.Role == care.Doctor { // who looks in from a village
 		home, err := station(l)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
-		for _, site := range []protocol.Site{home, protocol.County} {
-			some, err := found(l, protocol.Query{Index: "site", Match: []string{role, string(site), "open"}})
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, some...)
+		routine = []protocol.Query{
+			{Index: "site", Match: []string{role, string(home), "open"}},
+			{Index: "site", Match: []string{role, string(protocol.County), "open"}},
 		}
-	} else if out, err = found(l, protocol.Query{Index: "for", Match: []string{role, "open"}}); err != nil {
-		return nil, err
+		here = func(t *care.Task) bool { return t.Site != "" && t.Site == home || t.Site == protocol.County }
 	}
-	if l.Site() != protocol.County { // what the county asks came here because somebody here is meant
-		out = slices.DeleteFunc(out, func(t care.Task) bool { return t.Site != "" && t.Site != protocol.County && t.Site != l.Site() })
+	if out, err = urgent(l, l.Actor.Role, here); err != nil {
+		return nil, false, err
 	}
 	if l.Actor.Role == care.CountyDoctor {
-		alone, err := found(l, protocol.Query{Index: "now", Match: []string{string(care.Doctor), "true", "open"}})
+		alone, err := urgent(l, care.Doctor, func(t *care.Task) bool { return t.Remote || l.Now().Sub(t.Opened) > leftAlone })
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
-		out = append(out, slices.DeleteFunc(alone, func(t care.Task) bool {
-			return !t.Remote && l.Now().Sub(t.Opened) <= leftAlone
-		})...)
+		out = append(out, alone...)
+	}
+	for _, q := range routine {
+		q.Kind = care.KindTask
+		found, next, err := care.ListWhere(l, q, maxRoutine, "", func(t *care.Task) bool { return !t.Now && here(t) })
+		if err != nil {
+			return nil, false, err
+		}
+		for i := range found {
+			out = append(out, found[i].Value)
+		}
+		capped = capped || next != ""
 	}
 	slices.SortStableFunc(out, func(a, b care.Task) int { return cmp.Or(cmp.Compare(rank(&a), rank(&b)), a.Opened.Compare(b.Opened)) })
-	return out, nil
+	return out, capped, nil
 }
 
-// most is how many tasks are looked at. Who has more does the oldest first.
-const most = 500
-
-func found(r protocol.Reader, q protocol.Query) (out []care.Task, err error) {
-	q.Kind, q.Limit = care.KindTask, most
-	all, err := care.Collect[care.Task](r, q)
-	for i := range all {
-		out = append(out, all[i].Value)
+func urgent(r protocol.Reader, role care.Role, keep func(*care.Task) bool) (out []care.Task, err error) {
+	q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
+	found, err := care.All[care.Task](r, q)
+	for i := range found {
+		if keep(&found[i].Value) {
+			out = append(out, found[i].Value)
+		}
 	}
 	return out, err
 }
