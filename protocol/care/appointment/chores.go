@@ -68,7 +68,7 @@ func heldBack(r protocol.Reader) ([]care.Request, error) {
 	if doubtful(r) {
 		return nil, nil
 	}
-	kept, err := care.Collect[Slot](r, protocol.Query{Kind: KindSlot, Index: "holder", Match: []string{string(r.Site()), string(SlotBooked)}, From: r.Now()})
+	kept, err := care.All[Slot](r, protocol.Query{Kind: KindSlot, Index: "holder", Match: []string{string(r.Site()), string(SlotBooked)}, From: r.Now()})
 	var out []care.Request
 	for i := 0; err == nil && i < len(kept); i++ {
 		var free bool

@@ -78,7 +78,7 @@ var endHoliday = care.Do(care.Action{
 })
 
 func holidays(r protocol.Reader) ([]care.Found[Holiday], error) {
-	return care.Collect[Holiday](r, protocol.Query{Kind: KindHoliday, Index: "all", Latest: true})
+	return care.All[Holiday](r, protocol.Query{Kind: KindHoliday, Index: "all", Latest: true})
 }
 
 // closedOn gives the holiday that closes an organisation on a date.

@@ -68,7 +68,7 @@ func sessionsBy(r protocol.Reader, index, match string, from, to time.Time) ([]c
 	if match != "" {
 		q.Match = []string{match}
 	}
-	return care.Collect[Session](r, q)
+	return care.All[Session](r, q)
 }
 
 // mergeSession joins what two places changed in one session. Sessions are

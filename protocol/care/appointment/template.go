@@ -137,7 +137,7 @@ var endTemplate = care.Do(care.Action{
 
 // templates lists the weekly schedules that are in force.
 func templates(r protocol.Reader) ([]care.Found[Template], error) {
-	all, err := care.Collect[Template](r, protocol.Query{Kind: KindTemplate, Index: "all"})
+	all, err := care.All[Template](r, protocol.Query{Kind: KindTemplate, Index: "all"})
 	var out []care.Found[Template]
 	for _, t := range all {
 		if !t.Value.Ended {

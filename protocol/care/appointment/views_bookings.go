@@ -65,7 +65,7 @@ func bookedOn(r protocol.Reader, at time.Time) ([]care.Found[Appointment], error
 
 // inState lists appointments that wait for somebody, the earliest visit first.
 func inState(l *care.Look, s State, caption string) (screen.Table, error) {
-	found, err := care.Collect[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "state", Match: []string{string(s)}, From: l.Now().Add(-shownBack)})
+	found, err := care.All[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "state", Match: []string{string(s)}, From: l.Now().Add(-shownBack)})
 	if err != nil {
 		return screen.Table{}, err
 	}

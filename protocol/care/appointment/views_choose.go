@@ -69,7 +69,7 @@ var chooseDepartment = care.Show(care.View{
 })
 
 func departmentRows(r protocol.Reader, w way) ([]DepartmentRow, error) {
-	all, err := care.Collect[Department](r, protocol.Query{Kind: KindDepartment, Index: "all"})
+	all, err := care.All[Department](r, protocol.Query{Kind: KindDepartment, Index: "all"})
 	if err != nil {
 		return nil, err
 	}

@@ -167,7 +167,7 @@ func recentUse(l *care.Look, s *Session) (int, error) {
 	from := l.Now().AddDate(0, 0, -28)
 	sold := 0
 	for _, o := range stations {
-		all, err := care.Collect[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "made", Match: []string{o.Value, string(s.Department)}, From: from})
+		all, err := care.All[Appointment](l, protocol.Query{Kind: KindAppointment, Index: "made", Match: []string{o.Value, string(s.Department)}, From: from})
 		if err != nil {
 			return 0, err
 		}

@@ -147,7 +147,7 @@ func hoursFields(r protocol.Reader, first ...screen.Field) ([]screen.Field, erro
 
 // staffOptions are the doctors of the county who may see people.
 func staffOptions(r protocol.Reader) ([]screen.Option, error) {
-	all, err := care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	all, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	var out []screen.Option
 	for _, s := range all {
 		for _, role := range s.Value.Roles {
@@ -161,7 +161,7 @@ func staffOptions(r protocol.Reader) ([]screen.Option, error) {
 
 // departmentOptions are the departments that are open, without those of one organisation.
 func departmentOptions(r protocol.Reader, not care.ID) ([]screen.Option, error) {
-	all, err := care.Collect[Department](r, protocol.Query{Kind: KindDepartment, Index: "all"})
+	all, err := care.All[Department](r, protocol.Query{Kind: KindDepartment, Index: "all"})
 	var out []screen.Option
 	for _, d := range all {
 		n, err := lookUp(r, d.Value.Org, d.Ref.ID, "")
@@ -177,7 +177,7 @@ func departmentOptions(r protocol.Reader, not care.ID) ([]screen.Option, error) 
 
 // stationOptions are the stations that may get slots.
 func stationOptions(r protocol.Reader) ([]screen.Option, error) {
-	all, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	var out []screen.Option
 	for _, o := range all {
 		if o.Value.Site != "" && o.Value.Site != protocol.County {

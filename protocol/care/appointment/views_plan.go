@@ -77,7 +77,7 @@ var holidayPage = care.Show(care.View{
 
 // campusOptions are the organisations that have departments.
 func campusOptions(r protocol.Reader) ([]screen.Option, error) {
-	all, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	var out []screen.Option
 	for _, o := range all {
 		out = append(out, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
@@ -91,7 +91,7 @@ var allotmentPage = care.Show(care.View{
 	here := "/appointment/allotments"
 	out := TablePage{Table: screen.Table{Caption: "村站固定份额", Columns: []screen.Column{{Label: "科室"}, {Label: "院区"}, {Label: "村站"}, {Label: "份额 %", Numeric: true},
 		{Label: "县里保留", Numeric: true}, {Label: "截止（开始前分钟）", Numeric: true}}, Empty: &screen.Empty{Title: "还没有固定份额", Text: "每次出诊开放时，按份额把号分给村站"}}}
-	all, err := care.Collect[Allotment](l, protocol.Query{Kind: KindAllotment, Index: "all"})
+	all, err := care.All[Allotment](l, protocol.Query{Kind: KindAllotment, Index: "all"})
 	if err != nil {
 		return out, err
 	}
@@ -126,11 +126,11 @@ var setupPage = care.Show(care.View{
 }, func(l *care.Look, _ nobody) (TablePage, error) {
 	here := "/appointment/setup"
 	out := TablePage{Table: screen.Table{Caption: "科室设置", Columns: []screen.Column{{Label: "代码"}, {Label: "科室"}, {Label: "院区"}, {Label: "位置"}, {Label: "就诊前问答"}, {Label: "挂号收费"}, {Label: "号源"}, {Label: "申请"}, {Label: "状态"}}}}
-	all, err := care.Collect[Department](l, protocol.Query{Kind: KindDepartment, Index: "all"})
+	all, err := care.All[Department](l, protocol.Query{Kind: KindDepartment, Index: "all"})
 	if err != nil {
 		return out, err
 	}
-	forms, err := care.Collect[Form](l, protocol.Query{Kind: KindForm, Index: "all"})
+	forms, err := care.All[Form](l, protocol.Query{Kind: KindForm, Index: "all"})
 	if err != nil {
 		return out, err
 	}

@@ -151,7 +151,7 @@ func takeNumbers(d *care.Deed, rec *protocol.Record, n Numbers, reason string) e
 
 // unused lists the ranges that this site holds and may give out no longer.
 func unused(r protocol.Reader) ([]care.Found[Numbers], error) {
-	held, err := standingNumbers(care.Collect[Numbers](r, protocol.Query{Kind: KindNumbers, Index: "holder",
+	held, err := standingNumbers(care.All[Numbers](r, protocol.Query{Kind: KindNumbers, Index: "holder",
 		Match: []string{string(r.Site())}, From: r.Now().AddDate(0, 0, -ahead)}))
 	var out []care.Found[Numbers]
 	for _, n := range held {

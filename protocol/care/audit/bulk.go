@@ -143,7 +143,7 @@ func lapsed(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	asked, err := care.Collect[care.Bulk](r, protocol.Query{Kind: care.KindBulk, Index: "state", Match: []string{string(care.BulkAsked)}, Limit: 1000})
+	asked, err := care.All[care.Bulk](r, protocol.Query{Kind: care.KindBulk, Index: "state", Match: []string{string(care.BulkAsked)}})
 	for i := 0; i < len(asked) && err == nil; i++ {
 		if asked[i].Value.Until.After(r.Now()) {
 			continue
@@ -181,7 +181,7 @@ func limitBulk() care.Action {
 // Seen tells whom somebody looked at on a day, at all sites: the door, which counts them, and whoever has to tell people that the
 // account was taken.
 func Seen(r protocol.Reader, who care.ID, day time.Time) (out []care.ID, err error) {
-	days, err := care.Collect[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(who)}, From: day, To: day.AddDate(0, 0, 1), Limit: 10_000})
+	days, err := care.All[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(who)}, From: day, To: day.AddDate(0, 0, 1)})
 	for i := range days {
 		for _, e := range days[i].Value.Entries {
 			if e.Actor == who && e.How == "seen" {

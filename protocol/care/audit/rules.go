@@ -159,7 +159,7 @@ func (k looks) many(r protocol.Reader, actor care.ID) (most int, at time.Time, e
 }
 
 func looksOf(r protocol.Reader, actor care.ID) (out []look, err error) {
-	days, err := care.Collect[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: midnight(r.Now().Add(-2 * time.Hour)), Limit: 10_000})
+	days, err := care.All[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: midnight(r.Now().Add(-2 * time.Hour))})
 	for _, d := range days {
 		for _, e := range d.Value.Entries {
 			if e.Actor == actor && e.How == "seen" {

@@ -61,18 +61,16 @@ const daysAPage = 14
 type personInput struct {
 	Person care.ID   `json:"person,omitempty"`
 	Before time.Time `json:"before,omitzero"`
+	After  string    `json:"after,omitempty"`
 	Why    string    `json:"why,omitempty"`
 }
 
 func (in personInput) Subject() care.ID { return in.Person }
 
 // days reads one page of days.
-func days(r protocol.Reader, index, match string, before time.Time) (found []care.Found[Day], older time.Time, err error) {
-	found, err = care.Collect[Day](r, protocol.Query{Kind: KindDay, Index: index, Match: []string{match}, To: before, Latest: true, Limit: daysAPage + 1})
-	if len(found) > daysAPage {
-		found, older = found[:daysAPage], found[daysAPage-1].Value.On
-	}
-	return found, older, err
+func days(r protocol.Reader, index, match string, before time.Time, after string) ([]care.Found[Day], string, error) {
+	q := protocol.Query{Kind: KindDay, Index: index, Match: []string{match}, To: before, Latest: true}
+	return care.List[Day](r, q, daysAPage, after)
 }
 
 // mine is what a resident reads: who, when, what. The name of the page is what they know.
@@ -80,12 +78,12 @@ func (t titles) mine() care.View {
 	return care.Show(care.View{Name: "audit.mine", Reads: 4, Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity, Personal: true}, func(l *care.Look, in personInput) (DaysPage, error) {
 		me := care.Self(l.Actor)
 		var page DaysPage
-		found, older, err := days(l, "person", string(me), in.Before)
+		found, older, err := days(l, "person", string(me), in.Before, in.After)
 		if err != nil {
 			return page, err
 		}
-		if !older.IsZero() {
-			page.Older = "/audit/mine?before=" + older.UTC().Format(time.RFC3339)
+		if older != "" {
+			page.Older = "/audit/mine?after=" + older
 		}
 		l.Saw(me, len(found))
 		for _, d := range found {
@@ -127,12 +125,12 @@ func (t titles) person() care.View {
 			return page, err
 		}
 		l.Saw(in.Person, 1)
-		found, older, err := days(l, "person", string(in.Person), in.Before)
+		found, older, err := days(l, "person", string(in.Person), in.Before, in.After)
 		if err != nil {
 			return page, err
 		}
-		if !older.IsZero() {
-			page.Older = "/audit/person/" + string(in.Person) + "?before=" + older.UTC().Format(time.RFC3339)
+		if older != "" {
+			page.Older = "/audit/person/" + string(in.Person) + "?after=" + older
 		}
 		for _, d := range found {
 			rows, err := t.rows(l, &d.Value, func(*Entry) bool { return true }, "")
@@ -155,6 +153,7 @@ func (t titles) person() care.View {
 type staffInput struct {
 	Actor  care.ID   `json:"actor"`
 	Before time.Time `json:"before,omitzero"`
+	After  string    `json:"after,omitempty"`
 }
 
 // staff is what one member of staff did, with masked names of whose records it was.
@@ -163,12 +162,12 @@ func (t titles) staff() care.View {
 		if page.Name, err = staffName(l, in.Actor); err != nil {
 			return page, err
 		}
-		found, older, err := days(l, "actor", string(in.Actor), in.Before)
+		found, older, err := days(l, "actor", string(in.Actor), in.Before, in.After)
 		if err != nil {
 			return page, err
 		}
-		if !older.IsZero() {
-			page.Older = "/audit/staff?actor=" + string(in.Actor) + "&before=" + older.UTC().Format(time.RFC3339)
+		if older != "" {
+			page.Older = "/audit/staff?actor=" + string(in.Actor) + "&after=" + older
 		}
 		l.Saw("", len(found))
 		for _, d := range found {
@@ -248,7 +247,8 @@ func alerts() care.View {
 		page := AlertsPage{Find: screen.Field{Name: "actor", Label: "按员工查询", Hint: "工号", Type: "search", Value: in.Actor},
 			Done: screen.Table{Caption: "已核查记录", Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "告警原因"}, {Label: "结果"}}, Empty: &screen.Empty{Icon: "inbox", Title: "还没有"}}}
 		for _, state := range []string{"open", "reviewed"} {
-			all, err := care.Collect[Alert](l, protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}, Latest: state != "open", Limit: 100})
+			all, capped, err := care.Worklist[Alert](l, protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}}, state == "open", nil)
+			page.Done.Capped = capped
 			if err != nil {
 				return page, err
 			}

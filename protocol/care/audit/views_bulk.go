@@ -50,16 +50,15 @@ func bulkPage() care.View {
 		if page.Most, err = care.BulkMost(l); err != nil {
 			return page, err
 		}
-		all, err := care.Collect[care.Bulk](l, protocol.Query{Kind: care.KindBulk, Index: "all", Latest: true, Limit: 500})
+		readsAll := slices.Contains(readers, l.Actor.Role)
+		q := protocol.Query{Kind: care.KindBulk, Index: "all", Latest: true}
+		all, older, err := care.ListWhere(l, q, 500, "", func(b *care.Bulk) bool { return readsAll || b.By == l.Actor.ID })
 		if err != nil {
 			return page, err
 		}
-		readsAll := slices.Contains(readers, l.Actor.Role)
+		page.Table.Capped = older != ""
 		for i := range all {
 			b := &all[i].Value
-			if b.By != l.Actor.ID && !readsAll {
-				continue
-			}
 			name, err := staffName(l, b.By)
 			if err != nil {
 				return page, err

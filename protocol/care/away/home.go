@@ -88,7 +88,7 @@ func chores(roster []care.Service) func(protocol.Reader) ([]care.Request, error)
 			out = append(out, request("away.forget", &Which{over[i].Ref.ID}))
 		}
 		before := time.Unix(last.Load(), 0)
-		asks, err := care.Collect[Ask](r, protocol.Query{Kind: KindAsk, Index: "all", From: r.Now().Add(-late), Limit: 1 << 14})
+		asks, err := care.All[Ask](r, protocol.Query{Kind: KindAsk, Index: "all", From: r.Now().Add(-late)})
 		for i := 0; i < len(asks) && err == nil; i++ {
 			a, v := &asks[i].Value, (*Visit)(nil)
 			// After the visit little comes any more: each is looked at once an hour.

@@ -36,7 +36,7 @@ func readNeighbour(r protocol.Reader, name neighbour.Name) (Neighbour, error) {
 
 // Neighbours lists all counties that this one knows, itself among them.
 func Neighbours(r protocol.Reader) ([]Neighbour, error) {
-	found, err := care.Collect[Neighbour](r, protocol.Query{Kind: KindNeighbour, Index: "all"})
+	found, err := care.All[Neighbour](r, protocol.Query{Kind: KindNeighbour, Index: "all"})
 	var out []Neighbour
 	for i := range found {
 		out = append(out, found[i].Value)

@@ -35,7 +35,7 @@ func introduce() care.Reaction {
 	return care.Reaction{
 		Name: "catalogue-introduce", Place: care.InCounty, On: []protocol.ActionName{"catalogue.organisation"},
 		Do: func(r protocol.Reader, _ protocol.Change) ([]care.Request, error) {
-			all, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+			all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 			if err != nil {
 				return nil, err
 			}

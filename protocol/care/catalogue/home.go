@@ -56,7 +56,7 @@ func home() care.View {
 		for _, f := range functions {
 			out.Closed[string(f.ID)] = true // until its record says otherwise
 		}
-		found, err := care.Collect[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
+		found, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
 		for _, f := range found {
 			id := string(f.Ref.ID)
 			open, err := care.ItemOpen(l, id)

@@ -171,7 +171,7 @@ func setOrganisation() care.Action {
 			return protocol.Refuse("site-fixed", "站点编号登记后不能再改").OnField("site")
 		}
 		if in.Site != "" && o.Site == "" {
-			holder, err := care.Collect[care.Organisation](d, protocol.Query{Kind: care.KindOrganisation, Index: "site", Match: []string{string(in.Site)}})
+			holder, err := care.All[care.Organisation](d, protocol.Query{Kind: care.KindOrganisation, Index: "site", Match: []string{string(in.Site)}})
 			if err != nil {
 				return err
 			}

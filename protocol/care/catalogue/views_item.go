@@ -26,7 +26,7 @@ func items() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.items", Roles: managers, Purpose: care.ForOperations,
 	}, func(l *care.Look, _ struct{}) (List, error) {
-		found, err := care.Collect[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
+		found, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
 		if err != nil {
 			return List{}, err
 		}

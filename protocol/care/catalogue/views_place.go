@@ -38,7 +38,7 @@ func terminals() care.View {
 		if l.Site() == protocol.County {
 			q = protocol.Query{Kind: care.KindTerminal, Index: "all"}
 		}
-		found, err := care.Collect[care.Terminal](l, q)
+		found, err := care.All[care.Terminal](l, q)
 		out := Terminals{Add: addTo(l, "登记终端", "/catalogue/terminals/new"),
 			None: screen.Empty{Icon: "tv", Title: "还没有终端", Text: "请县里的管理员登记。"}}
 		for _, f := range found {
@@ -108,7 +108,7 @@ func terminalPage() care.View {
 }
 
 func (in TerminalInput) form(r protocol.Reader) (Form, error) {
-	orgs, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	places, sites := []screen.Option{{Label: "请选择"}}, []screen.Option{{Label: "请选择"}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
@@ -119,7 +119,7 @@ func (in TerminalInput) form(r protocol.Reader) (Form, error) {
 	if err != nil {
 		return Form{}, err
 	}
-	items, err := care.Collect[care.Item](r, protocol.Query{Kind: care.KindItem, Index: "all"})
+	items, err := care.All[care.Item](r, protocol.Query{Kind: care.KindItem, Index: "all"})
 	off := screen.Choices{Name: "disabled", Legend: "这台终端不提供的事项", Many: true}
 	for _, i := range sorted(items) {
 		id := string(i.Ref.ID)
@@ -153,7 +153,7 @@ func organisations() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.places", Roles: managers, Purpose: care.ForOperations,
 	}, func(l *care.Look, _ struct{}) (List, error) {
-		found, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		found, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		t := screen.Table{Caption: "机构", Columns: []screen.Column{{Label: "编号"}, {Label: "名字"}, {Label: "类型"}, {Label: "站点"}, {Label: "统一社会信用代码"}, {Label: "地址"}, {Label: "电话"}},
 			Empty: &screen.Empty{Icon: "hospital", Title: "还没有机构", Text: "请先登记。"}}
 		for _, f := range found {

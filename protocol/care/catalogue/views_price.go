@@ -79,7 +79,7 @@ func pricesFor(l *care.Look, text string) ([]care.Found[care.Price], error) {
 	if key := pinyin.Normal(text); key != "" {
 		return charged(l, protocol.Query{Kind: care.KindPrice, Index: "keys", Match: []string{key}, Limit: mostPrices})
 	}
-	here, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "site", Match: []string{string(l.Site())}})
+	here, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "site", Match: []string{string(l.Site())}})
 	if err != nil {
 		return nil, err
 	}
@@ -137,7 +137,7 @@ func pricePage() care.View {
 }
 
 func (in PriceInput) form(r protocol.Reader) (Form, error) {
-	orgs, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	places := []screen.Option{{Label: "请选择"}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})

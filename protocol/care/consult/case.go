@@ -141,6 +141,13 @@ func casesOf(r protocol.Reader, person care.ID) ([]*Case, error) {
 func findCases(r protocol.Reader, q protocol.Query) (out []*Case, err error) {
 	q.Kind = KindCase
 	found, err := care.Collect[Case](r, q)
+	if err != nil {
+		return nil, err
+	}
+	return withStops(r, found)
+}
+
+func withStops(r protocol.Reader, found []care.Found[Case]) (out []*Case, err error) {
 	for i := 0; i < len(found) && err == nil; i++ {
 		out, err = append(out, &found[i].Value), found[i].Value.applyStop(r)
 	}

@@ -92,8 +92,6 @@ func needCaseAgreement(r protocol.Reader, c *Case) error {
 	return err
 }
 
-const maxInstitutions = 5000
-
 // invitingStation is the doctor's organisation, if a terminal there offers teleconsultation (C4.a.2).
 func invitingStation(r protocol.Reader, doctor care.ID) (id care.ID, o care.Organisation, err error) {
 	if id, err = employerOf(r, doctor); err == nil {
@@ -103,7 +101,7 @@ func invitingStation(r protocol.Reader, doctor care.ID) (id care.ID, o care.Orga
 		return id, o, err
 	}
 	item, readErr := care.ReadOrNone[care.Item](r, care.ItemRef(string(Teleconsult)))
-	terminals, err := care.Collect[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(o.Site)}})
+	terminals, err := care.All[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(o.Site)}})
 	if err = cmp.Or(readErr, err); err == nil && !slices.ContainsFunc(terminals, func(t care.Found[care.Terminal]) bool {
 		return t.Value.Offers(string(Teleconsult), &item)
 	}) {
@@ -129,7 +127,7 @@ type agreementsPage struct {
 func agreementsView() care.View {
 	v := care.View{Name: "consult.agreements", Place: care.InCounty, Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations}
 	return care.Show(v, func(l *care.Look, _ struct{}) (p agreementsPage, err error) {
-		places, readErr := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: maxInstitutions})
+		places, readErr := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		var stations, hospitals []care.Coded
 		for _, o := range places {
 			if option := (care.Coded{Code: string(o.Ref.ID), Label: o.Value.Name}); o.Value.Site != "" {
@@ -147,7 +145,7 @@ func agreementsView() care.View {
 		for _, f := range p.Fields {
 			p.Table.Columns = append(p.Table.Columns, screen.Column{Label: f.Label})
 		}
-		found, err := care.Collect[Agreement](l, protocol.Query{Kind: KindAgreement, Index: "all", Limit: maxInstitutions})
+		found, err := care.All[Agreement](l, protocol.Query{Kind: KindAgreement, Index: "all"})
 		for i := range found {
 			a := &found[i].Value
 			until := screen.Cell{Text: a.Until}

@@ -101,6 +101,9 @@ type Workbench struct {
 
 const closedOnWorkbench = 10
 
+// memberCases is how far back the workbench looks for open cases in which a doctor takes part. They end within days.
+const memberCases = 1000
+
 func doctorQuery(doctor care.ID, state State, limit int) protocol.Query {
 	return protocol.Query{Kind: KindCase, Index: "doctor", Match: []string{string(doctor), string(state)}, Latest: true, Limit: limit}
 }
@@ -135,7 +138,7 @@ func (w *Workbench) addCases(l *care.Look) error {
 	var cases []*Case
 	for _, q := range []protocol.Query{
 		doctorQuery(me, Queued, 0), doctorQuery(me, Active, 0), doctorQuery(me, Closed, closedOnWorkbench),
-		{Index: "member", Match: []string{string(me)}, Latest: true, Limit: listLength},
+		{Index: "member", Match: []string{string(me)}, Latest: true, Limit: memberCases},
 	} {
 		found, err := findCases(l, q)
 		if err != nil {
@@ -183,22 +186,28 @@ type listPage struct {
 
 type listInput struct {
 	Before time.Time `json:"before,omitzero"`
+	After  string    `json:"after,omitempty"`
 }
 
 // listView lists a station's cases for its doctor, and the county's for a supervisor.
 func listView() care.View {
 	v := careView("consult.list", care.Everywhere, care.Roles(care.Doctor, care.Supervisor))
 	return care.Show(v, func(l *care.Look, in listInput) (p listPage, err error) {
-		q := protocol.Query{Index: "all", To: in.Before, Latest: true, Limit: listLength}
+		q := protocol.Query{Index: "all", To: in.Before, Latest: true}
 		if l.Actor.Role == care.Doctor && l.Site() == protocol.County {
 			q.Index, q.Match = "member", []string{string(l.Actor.ID)}
 		}
-		cases, err := findCases(l, q)
+		q.Kind = KindCase
+		found, next, err := care.List[Case](l, q, listLength, in.After)
 		if err != nil {
 			return p, err
 		}
-		if len(cases) == listLength {
-			p.Older = "/consult/list?before=" + cases[listLength-1].At.UTC().Format(time.RFC3339Nano)
+		if next != "" {
+			p.Older = "/consult/list?after=" + next
+		}
+		cases, err := withStops(l, found)
+		if err != nil {
+			return p, err
 		}
 		p.Rows, err = listedRows(l, cases)
 		return p, err

@@ -153,7 +153,7 @@ func escalateFinding(d *care.Deed, in findingInput) error {
 }
 
 func findingsBy(r protocol.Reader, index, value string) ([]care.Found[finding], error) {
-	return care.Collect[finding](r, protocol.Query{Kind: kindFinding, Index: index, Match: []string{value}, Limit: maxRows})
+	return care.All[finding](r, protocol.Query{Kind: kindFinding, Index: index, Match: []string{value}})
 }
 
 func overdueFindings(r protocol.Reader) (due []care.Request, err error) {

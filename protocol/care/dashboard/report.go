@@ -75,7 +75,7 @@ func (p *report) loadSites(r protocol.Reader) error {
 		_, site, _ := strings.Cut(string(rec.Ref.ID), ".")
 		p.names[protocol.Site(site)] = site
 	}
-	places, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: maxRows})
+	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	for i := range places {
 		if o := &places[i].Value; o.Site != "" && o.Site != protocol.County {
 			if p.names[o.Site] == "" && (p.Site == "" || p.Site == o.Site) {

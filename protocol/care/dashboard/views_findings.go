@@ -72,7 +72,7 @@ func showFindings(l *care.Look, in Selection) (FindingList, error) {
 
 func ownerField(r protocol.Reader) (screen.Field, error) {
 	field := screen.Field{Name: "owner", Label: "负责人", Type: "select", Options: []screen.Option{{Label: "请选择"}}}
-	staff, err := care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all", Limit: maxRows})
+	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	for i := range staff {
 		if s := &staff[i].Value; ownerRole(s) != "" {
 			field.Options = append(field.Options, screen.Option{Value: string(staff[i].Ref.ID), Label: s.Name})

@@ -36,7 +36,7 @@ func reportQueue(d *care.Deed, in Queue) error {
 
 // Queues lists them all.
 func Queues(r protocol.Reader) (out []Queue, err error) {
-	found, err := care.Collect[Queue](r, protocol.Query{Kind: KindQueue, Index: "all", Limit: 10_000})
+	found, err := care.All[Queue](r, protocol.Query{Kind: KindQueue, Index: "all"})
 	for _, f := range found {
 		out = append(out, f.Value)
 	}

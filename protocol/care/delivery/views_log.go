@@ -38,20 +38,24 @@ var logFilters = []logFilter{
 	{"refused", "待重放", "outcome", []string{string(Refused), string(Replaying)}},
 }
 
-// newest merges the messages before a time that have any of the values in an index.
-func newest(r protocol.Reader, system care.ID, before time.Time, limit int, index string, values ...string) (
-	all []care.Found[Message], err error) {
+// newest merges one page of the messages that have any of the values in an index. next is as care.List's.
+func newest(r protocol.Reader, in LogQuery, size int, index string, values ...string) (
+	all []care.Found[Message], next string, err error) {
 	for _, v := range values {
-		found, err := care.Collect[Message](r, protocol.Query{
-			Kind: KindMessage, Index: index, Match: []string{string(system), v}, To: before, Latest: true, Limit: limit,
-		})
+		q := protocol.Query{Kind: KindMessage, Index: index, Match: []string{string(in.System), v}, To: in.Before, Latest: true}
+		found, _, err := care.List[Message](r, q, size+1, in.After)
 		if err != nil {
-			return nil, err
+			return nil, "", err
 		}
 		all = append(all, found...)
 	}
-	slices.SortStableFunc(all, func(a, b care.Found[Message]) int { return b.Value.At.Compare(a.Value.At) })
-	return all[:min(len(all), limit)], nil
+	slices.SortFunc(all, func(a, b care.Found[Message]) int {
+		return cmp.Or(b.Indexed.Compare(a.Indexed), cmp.Compare(b.Ref.ID, a.Ref.ID))
+	})
+	if len(all) > size {
+		all, next = all[:size], care.PageAfter(&all[size-1].Record)
+	}
+	return all, next, nil
 }
 
 // LogQuery selects a page of one system's messages.
@@ -60,6 +64,7 @@ type LogQuery struct {
 	Show    string    `json:"show,omitempty"`
 	Control string    `json:"control,omitempty"` // overrides Show
 	Before  time.Time `json:"before,omitzero"`
+	After   string    `json:"after,omitempty"`
 }
 
 // SystemPage is one system's status and messages.
@@ -105,13 +110,10 @@ func showSystem(l *care.Look, in LogQuery) (page SystemPage, err error) {
 	if page.Control.Value != "" {
 		filter.index, filter.values = "control", []string{page.Control.Value}
 	}
-	found, err := newest(l, in.System, in.Before, 2*pageSize, filter.index, filter.values...)
-	// The next page starts before a time, so messages of one millisecond stay together.
-	for n := pageSize; n < len(found); n++ {
-		if last := found[n-1].Value.At.Truncate(time.Millisecond); found[n].Value.At.Before(last) || n == 2*pageSize-1 {
-			query := url.Values{"show": {filter.name}, "control": {in.Control}, "before": {last.UTC().Format(time.RFC3339Nano)}}
-			found, page.Older = found[:n], systemPath+string(in.System)+"?"+query.Encode()
-		}
+	found, next, err := newest(l, in, pageSize, filter.index, filter.values...)
+	if next != "" {
+		query := url.Values{"show": {filter.name}, "control": {in.Control}, "after": {next}}
+		page.Older = systemPath + string(in.System) + "?" + query.Encode()
 	}
 	page.Messages = messageTable(found)
 	return page, err

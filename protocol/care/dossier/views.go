@@ -13,8 +13,6 @@ import (
 
 var readers = []care.Role{care.Supervisor, care.Scheduler, care.Auditor}
 
-const mostRows = 1 << 14
-
 type holder struct {
 	Holder
 	name    string
@@ -24,11 +22,11 @@ type holder struct {
 
 // holders lists who treats people here and where, each with their papers.
 func holders(r protocol.Reader) ([]holder, error) {
-	staff, err := care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all", Limit: mostRows})
+	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	if err != nil {
 		return nil, err
 	}
-	places, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: mostRows})
+	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	if err != nil {
 		return nil, err
 	}
@@ -236,7 +234,7 @@ func fields(r protocol.Reader, in *filled) ([]screen.Field, error) {
 	}
 	out := []screen.Field{kind, {Name: "number", Label: "证件编号", MaxLength: 60, Value: in.Number}}
 	if in.Of == "staff" {
-		places, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: mostRows})
+		places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		if err != nil {
 			return nil, err
 		}

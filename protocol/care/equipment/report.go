@@ -146,7 +146,7 @@ func done(d *care.Deed, id care.ID) error {
 
 // Last lists what a station said of its devices, but for those that it has no more.
 func Last(r protocol.Reader, site protocol.Site) ([]Said, error) {
-	found, err := care.Collect[Device](r, protocol.Query{Kind: KindDevice, Index: "site", Match: []string{string(site)}, Limit: mostDevices})
+	found, err := care.All[Device](r, protocol.Query{Kind: KindDevice, Index: "site", Match: []string{string(site)}})
 	var out []Said
 	for i := range found {
 		v := &found[i].Value

@@ -76,7 +76,7 @@ func (i *Instrument) same(o *Instrument) bool {
 // offered lists what can be measured at a terminal. Where no instrument ever
 // announced itself nobody knows, and the four vital signs are offered.
 func offered(r protocol.Reader, terminal care.ID) ([]What, error) {
-	found, err := care.Collect[Instrument](r, protocol.Query{Kind: KindInstrument, Index: "site", Match: []string{string(r.Site())}})
+	found, err := care.All[Instrument](r, protocol.Query{Kind: KindInstrument, Index: "site", Match: []string{string(r.Site())}})
 	if err != nil {
 		return nil, err
 	}

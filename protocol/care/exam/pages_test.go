@@ -138,7 +138,7 @@ func TestTheListGoesBackPageByPage(t *testing.T) {
 	}
 }
 
-func TestAPageOfOnePersonEndsWhereTheTimeChanges(t *testing.T) {
+func TestAPersonsPagesContinueInsideOneInstant(t *testing.T) {
 	s := newScene(t)
 	for i := range personRows + 5 {
 		s.start(grandma, Pressure)
@@ -148,11 +148,12 @@ func TestAPageOfOnePersonEndsWhereTheTimeChanges(t *testing.T) {
 		}
 	}
 	first := caretest.Show[PersonPage](s.station, doctor, "exam.person", personInput{Person: grandma})
-	if len(first.Rows) != personRows-1 || first.Older == "" || len(first.Trends) == 0 {
+	if len(first.Rows) != personRows || first.Older == "" || len(first.Trends) == 0 {
 		t.Fatalf("%d rows, older %q, %d trends", len(first.Rows), first.Older, len(first.Trends))
 	}
-	second := caretest.Show[PersonPage](s.station, doctor, "exam.person", personInput{grandma, first.Rows[len(first.Rows)-1].At})
-	if len(second.Rows) != 6 || second.Older != "" || len(second.Trends) != len(first.Trends) {
+	_, after, _ := strings.Cut(first.Older, "?after=")
+	second := caretest.Show[PersonPage](s.station, doctor, "exam.person", personInput{Person: grandma, After: after})
+	if len(second.Rows) != 5 || second.Older != "" || len(second.Trends) != len(first.Trends) {
 		t.Errorf("%d rows, older %q, %d trends", len(second.Rows), second.Older, len(second.Trends))
 	}
 }

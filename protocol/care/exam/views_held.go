@@ -54,7 +54,7 @@ type heldInput struct {
 const heldOnPage = 30
 
 func heldAt(r protocol.Reader, site protocol.Site) ([]care.Found[Held], error) {
-	return care.Collect[Held](r, protocol.Query{Kind: KindHeld, Index: "state", Match: []string{string(site), string(Waiting)}, Latest: true})
+	return care.All[Held](r, protocol.Query{Kind: KindHeld, Index: "state", Match: []string{string(site), string(Waiting)}, Latest: true})
 }
 
 func heldRow(id care.ID, h *Held) HeldRow {

@@ -25,6 +25,7 @@ const personRows = 20
 type personInput struct {
 	Person care.ID   `json:"person"`
 	Before time.Time `json:"before,omitzero"`
+	After  string    `json:"after,omitempty"`
 }
 
 func (in personInput) Subject() care.ID { return in.Person }
@@ -41,21 +42,21 @@ func personPage() care.View {
 		if p != nil {
 			out.Name = p.Name
 		}
-		q := protocol.Query{Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true, Limit: personRows + 1}
-		found, err := scan(l, q)
+		q := protocol.Query{Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true}
+		found, next, err := pageOf(l, q, personRows, in.After)
 		if err != nil {
 			return out, err
 		}
-		found, more := pageOf(found, personRows)
+		more := next != ""
 		if more {
-			out.Older = "/exam/person/" + string(in.Person) + "?before=" + lastOf(found)
+			out.Older = "/exam/person/" + string(in.Person) + "?after=" + next
 		}
 		if out.Rows, err = rows(l, newestFirst(found)); err != nil {
 			return out, err
 		}
 		for _, w := range Whats() {
 			list := seriesOf(found, w)
-			if !in.Before.IsZero() || more && !enough(list, w) { // there are others
+			if !in.Before.IsZero() || in.After != "" || more && !enough(list, w) { // there are others
 				if list, err = series(l, in.Person, w, time.Time{}); err != nil {
 					return out, err
 				}

@@ -42,6 +42,7 @@ const rowsShown = 50
 type readingsInput struct {
 	Site   protocol.Site `json:"site,omitempty"`
 	Before time.Time     `json:"before,omitzero"`
+	After  string        `json:"after,omitempty"`
 }
 
 // readings is the list at the desk (this station's) and in the portal.
@@ -55,17 +56,16 @@ func readings() care.View {
 			if err := out.listStations(l); err != nil {
 				return out, err
 			}
-			q := protocol.Query{Index: "all", To: in.Before, Latest: true, Limit: rowsShown + 1}
+			q := protocol.Query{Index: "all", To: in.Before, Latest: true}
 			if in.Site != "" {
 				q.Index, q.Match = "site", []string{string(in.Site)}
 			}
-			found, err := scan(l, q)
+			found, next, err := pageOf(l, q, rowsShown, in.After)
 			if err != nil {
 				return out, err
 			}
-			found, more := pageOf(found, rowsShown)
-			if more {
-				out.Older = older(in.Site, lastOf(found))
+			if next != "" {
+				out.Older = older(in.Site, next)
 			}
 			if out.Rows, err = rows(l, newestFirst(found)); err != nil {
 				return out, err
@@ -87,33 +87,29 @@ func readings() care.View {
 		})
 }
 
-func older(site protocol.Site, before string) string {
-	path := "/exam?before=" + before
+func older(site protocol.Site, after string) string {
+	path := "/exam?after=" + after
 	if site != "" {
 		path += "&site=" + string(site)
 	}
 	return path
 }
 
-// pageOf cuts a list of the newest first, read one further than a page, where
-// the time changes: the next page begins before the last time of this one.
-func pageOf(found []past, most int) (page []past, more bool) {
-	if len(found) <= most {
-		return found, false
+// pageOf reads one page of observations, as care.List does.
+func pageOf(r protocol.Reader, q protocol.Query, size int, after string) (page []past, next string, err error) {
+	q.Kind = KindObservation
+	found, next, err := care.List[struct{}](r, q, size, after)
+	if err != nil {
+		return nil, "", err
 	}
-	cut := most
-	for cut > 0 && found[cut-1].Obs.ObservedAt.Equal(found[cut].Obs.ObservedAt) {
-		cut--
+	for i := range found {
+		o, err := current(&found[i].Record)
+		if err != nil {
+			return nil, "", err
+		}
+		page = append(page, past{found[i].Ref.ID, o, found[i].Record})
 	}
-	if cut == 0 { // a whole page of one moment
-		cut = most
-	}
-	return found[:cut], true
-}
-
-// lastOf is the time of the last of a page, as an address carries it.
-func lastOf(page []past) string {
-	return page[len(page)-1].Obs.ObservedAt.UTC().Format("2006-01-02T15:04:05.999999999Z")
+	return page, next, nil
 }
 
 // rows tells observations to staff, and puts on record that they were seen.
@@ -185,7 +181,7 @@ func withOpenTask(l *care.Look, site protocol.Site, reason string) ([]Row, error
 	if site != "" {
 		q.Index, q.Match = "site", []string{string(care.Doctor), string(site), "open"}
 	}
-	tasks, err := care.Collect[care.Task](l, q)
+	tasks, err := care.All[care.Task](l, q)
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +206,7 @@ func (r *Readings) listStations(l *care.Look) error {
 	if l.Site() != protocol.County {
 		return nil
 	}
-	places, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	for i := range places {
 		if p := &places[i].Value; p.Site != "" {
 			r.Stations = append(r.Stations, screen.Option{Value: string(p.Site), Label: p.Name})

@@ -86,7 +86,8 @@ func comments() care.View {
 			Columns: []screen.Column{{Label: "时间"}, {Label: "地点"}, {Label: "医生"}, {Label: "满意度"}, {Label: "评价留言"}},
 			Empty:   &screen.Empty{Icon: "star", Title: "暂无评价留言"},
 		}
-		found, err := care.Collect[comment](l, protocol.Query{Kind: kindComment, Index: "all", Latest: true})
+		found, older, err := care.List[comment](l, protocol.Query{Kind: kindComment, Index: "all", Latest: true}, 1000, "")
+		out.Capped = older != ""
 		found, out.Pager = screen.Window(found, commentsPerPage, in.Page, func(n int) string { return fmt.Sprint("/feedback/comments?page=", n) })
 		for i := range found {
 			c := &found[i].Value

@@ -27,8 +27,6 @@ type PlanForm struct {
 	Shares  string `json:"shares,omitempty"`
 }
 
-const mostRows = 1 << 16
-
 var watchers = []care.Role{care.Operator, care.Supervisor}
 
 func who() care.View {
@@ -55,11 +53,11 @@ func (p *WhoPage) stations(l *care.Look) error {
 		Empty:   &screen.Empty{Icon: "house", Title: "还没有站点", Text: "登记了站点的机构会列在这里"},
 		Columns: []screen.Column{{Label: "站点"}, {Label: "运行版本"}, {Label: "启用时间"}, {Label: "目标版本"}, {Label: "状态"}, {Label: "上报时间"}},
 	}
-	places, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: mostRows})
+	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	if err != nil {
 		return err
 	}
-	said, err := care.Collect[Software](l, protocol.Query{Kind: KindSoftware, Index: "all", Limit: mostRows})
+	said, err := care.All[Software](l, protocol.Query{Kind: KindSoftware, Index: "all"})
 	if err != nil {
 		return err
 	}

@@ -98,7 +98,7 @@ type RatesPage struct {
 // visibleVillages are all villages for county staff, and their own for village doctors and at a station.
 func visibleVillages(l *care.Look) ([]care.Organisation, error) {
 	own, siteErr := ownSite(l)
-	found, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: maxScan})
+	found, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	var out []care.Organisation
 	for _, f := range found {
 		site := f.Value.Site

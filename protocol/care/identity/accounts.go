@@ -28,7 +28,7 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 
 func rolesChanged(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	out := care.Account{Name: "roles", Title: "账号和角色变动", Columns: []string{"时间", "工号", "原来的角色", "现在的角色", "停用", "记录位置"}}
-	staff, err := care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all", Limit: care.MostAccount})
+	staff, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	if err != nil {
 		return out, err
 	}

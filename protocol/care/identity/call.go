@@ -115,7 +115,7 @@ func ringing() care.View {
 	return care.Show(care.View{
 		Name: "identity.ringing", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Place: care.AtStation,
 	}, func(l *care.Look, _ struct{}) (out Ringing, err error) {
-		bells, err := care.Collect[Bell](l, protocol.Query{Kind: KindBell, Index: "site", Match: []string{string(l.Site())}, From: l.Now().Add(-ringsFor)})
+		bells, err := care.All[Bell](l, protocol.Query{Kind: KindBell, Index: "site", Match: []string{string(l.Site())}, From: l.Now().Add(-ringsFor)})
 		for _, b := range bells {
 			if b.Value.State == BellRinging && b.Value.pending(l.Now()) {
 				t, err := care.ReadOrNone[care.Terminal](l, care.TerminalRef(b.Value.Terminal))

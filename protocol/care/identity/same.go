@@ -217,7 +217,7 @@ func alsoHere() care.Reaction {
 			if err != nil {
 				return nil, err
 			}
-			places, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: 1 << 14})
+			places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 			if err != nil {
 				return nil, err
 			}

@@ -199,7 +199,7 @@ func freePlace(r protocol.Reader, terminal care.ID, m protocol.Method, own care.
 }
 
 func traitsAt(r protocol.Reader, terminal care.ID) ([]care.Found[Trait], error) {
-	return care.Collect[Trait](r, protocol.Query{Kind: KindTrait, Index: "terminal", Match: []string{string(terminal)}, Limit: 1 << 14})
+	return care.All[Trait](r, protocol.Query{Kind: KindTrait, Index: "terminal", Match: []string{string(terminal)}})
 }
 
 // putTrait writes a trait. It stays at the station of its instrument, also when
@@ -217,7 +217,7 @@ func dropTrait() care.Action {
 		Name: "identity.drop-trait", Title: "删除指纹或人脸", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in OwnTrait) error {
-		all, err := care.Collect[Trait](d, protocol.Query{Kind: KindTrait, Index: "person", Match: []string{string(in.Person)}, Limit: 100})
+		all, err := care.All[Trait](d, protocol.Query{Kind: KindTrait, Index: "person", Match: []string{string(in.Person)}})
 		if err != nil {
 			return err
 		}

@@ -97,7 +97,7 @@ func lastOfTheirs(r protocol.Reader, id care.ID, roles []care.Role) (bool, error
 }
 
 func everybodyAtWork(r protocol.Reader) ([]care.Found[care.StaffMember], error) {
-	return care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all", Limit: 10_000})
+	return care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
 }
 
 // chores lists the accounts about which something is due.

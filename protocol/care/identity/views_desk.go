@@ -99,7 +99,7 @@ func calls() care.View {
 		Name: "identity.calls", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Personal: true,
 	}, func(l *care.Look, _ struct{}) (Calls, error) {
 		out := Calls{None: screen.Empty{Icon: "bell-ring", Title: "现在没有人呼叫", Text: "有人按“呼叫村医”，这里会马上出现。"}}
-		bells, err := care.Collect[Bell](l, protocol.Query{Kind: KindBell, Index: "site", Match: []string{string(l.Site())}})
+		bells, err := care.All[Bell](l, protocol.Query{Kind: KindBell, Index: "site", Match: []string{string(l.Site())}})
 		if err != nil {
 			return out, err
 		}

@@ -142,11 +142,15 @@ func glassList() care.View {
 		Name: "identity.emergencies", Reads: 4, Roles: watchers, Purpose: care.ForOperations, Place: care.InCounty, Personal: true,
 	}, func(l *care.Look, _ struct{}) (GlassList, error) {
 		list := func(state string, latest bool) (screen.Table, error) {
-			found, err := care.Collect[care.Emergency](l, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{state}, Latest: latest, Limit: rowsShown})
+			q := protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{state}}
+			found, capped, err := care.Worklist[care.Emergency](l, q, !latest, nil)
 			if err != nil {
 				return screen.Table{}, err
 			}
-			return glassTable(l, found, func(id care.ID, _ *care.Emergency) string { return "/identity/emergencies/" + string(id) })
+			found, cut := screen.QueueHead(found)
+			t, err := glassTable(l, found, func(id care.ID, _ *care.Emergency) string { return "/identity/emergencies/" + string(id) })
+			t.Capped = capped || cut
+			return t, err
 		}
 		var out GlassList
 		var err error

@@ -252,7 +252,7 @@ func (p *PersonPage) forDoctor(l *care.Look) error {
 }
 
 func (p *PersonPage) terminals(l *care.Look) error {
-	found, err := care.Collect[care.Terminal](l, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(l.Site())}})
+	found, err := care.All[care.Terminal](l, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(l.Site())}})
 	if err != nil {
 		return err
 	}

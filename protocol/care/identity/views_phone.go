@@ -108,7 +108,7 @@ func stationContact() care.View {
 		if err != nil || p.Home == "" {
 			return StationContact{}, err
 		}
-		all, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		all, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		for _, o := range all {
 			if o.Value.Site == p.Home {
 				return StationContact{o.Value.Name, o.Value.Address, digits(o.Value.Phone)}, nil

@@ -21,7 +21,7 @@ func staffList() care.View {
 	return care.Show(care.View{
 		Name: "identity.staff", Roles: care.Roles(care.Operator, care.Security, care.Auditor, care.Supervisor), Purpose: care.ForOperations,
 	}, func(l *care.Look, in pageInput) (StaffList, error) {
-		found, err := care.Collect[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
+		found, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
 		if err != nil {
 			return StaffList{}, err
 		}
@@ -143,7 +143,7 @@ func newStaff() care.View {
 }
 
 func (in staffInput) fields(r protocol.Reader) ([]screen.Field, error) {
-	orgs, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	places := []screen.Option{{Label: "请选择"}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})

@@ -40,6 +40,7 @@ type Row struct {
 type personInput struct {
 	Person care.ID   `json:"person"`
 	Before time.Time `json:"before,omitzero"`
+	After  string    `json:"after,omitempty"`
 }
 
 func (in personInput) Subject() care.ID { return in.Person }
@@ -62,13 +63,13 @@ func ofPerson() care.View {
 		if out.Name, err = nameOf(l, in.Person); err != nil {
 			return out, err
 		}
-		found, err := care.Collect[Media](l, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true, Limit: rowsAPage + 1})
+		q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}, To: in.Before, Latest: true}
+		found, next, err := care.List[Media](l, q, rowsAPage, in.After)
 		if err != nil {
 			return out, err
 		}
-		if len(found) > rowsAPage {
-			found = found[:rowsAPage]
-			out.Older = "/media/person/" + string(in.Person) + "?before=" + found[rowsAPage-1].Value.At.UTC().Format(time.RFC3339Nano)
+		if next != "" {
+			out.Older = "/media/person/" + string(in.Person) + "?after=" + next
 		}
 		for i := range found {
 			m, err := current(&found[i].Record)

@@ -50,7 +50,7 @@ func (h *hearing) allergies(r protocol.Reader) error {
 // catalogueNames includes withdrawn medicines: an allergy outlasts a product.
 func (a *aid) catalogueNames(r protocol.Reader) (*clinical.ProductNames, error) {
 	var names clinical.ProductNames
-	all, err := care.Collect[care.Medicine](r, protocol.Query{Kind: care.KindMedicine, Index: "all"})
+	all, err := care.All[care.Medicine](r, protocol.Query{Kind: care.KindMedicine, Index: "all"})
 	for i := range all {
 		d := a.drug(&all[i].Value, all[i].Ref.ID, -1)
 		d.addNames(&names)

@@ -97,11 +97,11 @@ func drafts() care.View {
 	return care.Show(care.View{Name: "medicine.drafts", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in Search) (DraftsPage, error) {
 		out := DraftsPage{Table: screen.Table{Caption: "待审核药品", Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "录入人"}, {Label: "时间"}, {Label: "状态"}},
 			Empty: &screen.Empty{Icon: "check-check", Title: "没有等审核的药品"}}}
-		found, err := care.Collect[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}, Limit: mostListed})
+		found, err := care.All[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}})
 		if err != nil {
 			return out, err
 		}
-		back, err := care.Collect[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{returned}, Limit: mostListed})
+		back, err := care.All[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{returned}})
 		if err != nil {
 			return out, err
 		}

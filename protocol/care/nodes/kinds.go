@@ -100,12 +100,9 @@ func kinds() []care.Kind {
 	}
 }
 
-// mostNodes bounds how many nodes there ever were.
-const mostNodes = 256
-
 // All lists every node that there is or was, by name.
 func All(r protocol.Reader) ([]Node, error) {
-	found, err := care.Collect[Node](r, protocol.Query{Kind: KindNode, Index: "all", Limit: mostNodes})
+	found, err := care.All[Node](r, protocol.Query{Kind: KindNode, Index: "all"})
 	var out []Node
 	for i := range found {
 		out = append(out, found[i].Value)

@@ -65,7 +65,7 @@ func OfferingID(org care.ID, code string) care.ID { return org + "." + care.ID(s
 func (t *Test) offeringID() care.ID { return OfferingID(t.Org, t.Code) }
 
 func offerings(r protocol.Reader) ([]care.Found[Offering], error) {
-	all, err := care.Collect[Offering](r, protocol.Query{Kind: KindOffering, Index: "all"})
+	all, err := care.All[Offering](r, protocol.Query{Kind: KindOffering, Index: "all"})
 	rank := func(c Category) int {
 		return slices.IndexFunc(categories, func(e care.Coded) bool { return e.Code == string(c) })
 	}

@@ -73,7 +73,7 @@ func packageList(l *care.Look, in browseInput) (Browse, error) {
 
 // hospitals lists the organisations that can have an allow-list.
 func hospitals(r protocol.Reader) (out []care.Coded, err error) {
-	all, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	for _, f := range all {
 		if f.Value.Site == "" {
 			out = append(out, care.Coded{Code: string(f.Ref.ID), Label: f.Value.Name})

@@ -81,7 +81,7 @@ type editInput struct {
 }
 
 func doctorsOf(r protocol.Reader, org care.ID) (out []care.Coded, err error) {
-	all, err := care.Collect[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	all, err := care.All[care.StaffMember](r, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	for _, f := range all {
 		if practisesAt(&f.Value, org) {
 			out = append(out, care.Coded{Code: string(f.Ref.ID), Label: f.Value.Name})

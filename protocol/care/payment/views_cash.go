@@ -92,7 +92,7 @@ func balanceMark(balanced bool) *screen.Mark {
 }
 
 func closesPage(l *care.Look, in pageInput) (Tables, error) {
-	tills, err := care.Collect[care.Till](l, protocol.Query{Kind: care.KindTill, Index: "open"})
+	tills, err := care.All[care.Till](l, protocol.Query{Kind: care.KindTill, Index: "open"})
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,7 @@ func setCourier() care.Action {
 }
 
 func couriers(r protocol.Reader) ([]care.Found[Courier], error) {
-	all, err := care.Collect[Courier](r, protocol.Query{Kind: KindCourier, Index: "all"})
+	all, err := care.All[Courier](r, protocol.Query{Kind: KindCourier, Index: "all"})
 	slices.SortFunc(all, func(a, b care.Found[Courier]) int {
 		return cmp.Or(cmp.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})

@@ -42,7 +42,7 @@ func (c *Case) followOffline(d *care.Deed) error {
 
 // awaitingReview lists what was dispensed offline and is not reviewed yet, oldest first.
 func awaitingReview(r protocol.Reader) (ids []care.ID, err error) {
-	tasks, err := care.Collect[care.Task](r, protocol.Query{
+	tasks, err := care.All[care.Task](r, protocol.Query{
 		Kind: care.KindTask, Index: "for", Match: []string{string(care.Pharmacist), "open"},
 	})
 	for i := range tasks {

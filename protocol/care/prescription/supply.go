@@ -71,7 +71,7 @@ func (p pharmacy) reserved(r protocol.Reader, before care.ID) (map[care.ID]int, 
 		return nil, err
 	}
 	packs := map[care.ID]int{}
-	rights, err := care.Collect[Right](r, protocol.Query{
+	rights, err := care.All[Right](r, protocol.Query{
 		Kind: KindRight, Index: "holder", Match: []string{string(p.site), "no"}, From: r.Now(),
 	})
 	for i := range rights {
@@ -109,7 +109,7 @@ func (c *Case) needStock(d *care.Deed, want *Choice) error {
 // surveySupply lists the places that can and cannot fill the prescription. It runs outside any action, whose commit
 // would otherwise depend on every shelf in the county.
 func (c *Case) surveySupply(r protocol.Reader) (out Supply, err error) {
-	places, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	for i := 0; i < len(places) && err == nil; i++ {
 		p := pharmacy{id: places[i].Ref.ID, site: siteOf(&places[i].Value)}
 		var a availability

@@ -76,7 +76,9 @@ func written() care.View {
 
 // list fills a table from an index, the newest first. Diagnoses stand in it for who wrote or may read them.
 func list(l *care.Look, to *screen.Table, index string, match care.ID, page int, path string) error {
-	found, err := care.Collect[Prescription](l, protocol.Query{Kind: Kind, Index: index, Match: []string{string(match)}, Latest: true, Limit: mostListed})
+	q := protocol.Query{Kind: Kind, Index: index, Match: []string{string(match)}, Latest: true}
+	found, older, err := care.List[Prescription](l, q, mostListed, "")
+	to.Capped = older != ""
 	if err != nil {
 		return err
 	}
@@ -117,19 +119,21 @@ type Waiting struct {
 }
 
 // QueuePage is what waits for a pharmacist, who has waited longest first.
-type QueuePage struct{ Rows []Waiting }
+type QueuePage struct {
+	Rows   []Waiting
+	Capped bool
+}
 
 // None stands where nobody waits.
 func (QueuePage) None() screen.Empty {
 	return screen.Empty{Icon: "check-check", Title: "没有等审核的处方", Text: "医生签名后的处方按提交时间排列"}
 }
 
-const mostWaiting = 200
-
 func queue() care.View {
 	return care.Show(care.View{Name: "prescription.queue", Roles: []care.Role{care.Pharmacist}, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, _ struct{}) (out QueuePage, err error) {
 			waiting, err := sent(l)
+			waiting, out.Capped = screen.QueueHead(waiting)
 			for i := 0; i < len(waiting) && err == nil; i++ {
 				c := &waiting[i]
 				row := Waiting{ID: c.ID, Drugs: len(c.Lines), Waits: l.Now().Sub(c.Review.At), Own: c.By == l.Actor.ID, Dispensed: c.unreviewed()}
@@ -145,12 +149,11 @@ func queue() care.View {
 
 // sent are the prescriptions that wait for a pharmacist. Only those dispensed offline outlast their validity.
 func sent(l *care.Look) (out []Case, err error) {
-	found, err := care.Collect[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid-1), Limit: mostWaiting})
+	found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid-1)})
 	if err != nil {
 		return nil, err
 	}
 	ids, err := awaitingReview(l)
-	ids = ids[:min(len(ids), mostWaiting)]
 	for i := range found {
 		if !slices.Contains(ids, found[i].Ref.ID) {
 			ids = append(ids, found[i].Ref.ID)

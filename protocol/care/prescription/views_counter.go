@@ -78,7 +78,7 @@ func (p *CounterPage) show(l *care.Look, t *counter) error {
 // waiting lists who chose this place and has not come yet.
 func (p *CounterPage) waiting(l *care.Look) error {
 	p.Wait = screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"}}
-	held, err := care.Collect[Right](l, protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(l.Site()), "no"}, From: l.Now(), Limit: mostHere})
+	held, err := care.All[Right](l, protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(l.Site()), "no"}, From: l.Now()})
 	if err != nil {
 		return err
 	}
@@ -90,6 +90,9 @@ func (p *CounterPage) waiting(l *care.Look) error {
 		if err != nil {
 			return err
 		}
+		if p.Wait.Capped = len(p.Wait.Rows) == mostHere; p.Wait.Capped {
+			break
+		}
 		l.Saw(t.choice.Person, 1)
 		p.Wait.Rows = append(p.Wait.Rows, screen.Row{Cells: []screen.Cell{{Text: t.sheet.Name}, {Text: dayOf(t.sheet.Until.AddDate(0, 0, -1))}, {Buttons: []screen.Button{{Label: "发药", Icon: "pill", Href: "/prescription/counter?code=" + t.code}}}}})
 	}
@@ -100,11 +103,14 @@ func (p *CounterPage) waiting(l *care.Look) error {
 func (p *CounterPage) done(l *care.Look) error {
 	p.Done = screen.Table{Caption: "今日发药", Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "金额（元）", Numeric: true}, {Label: "状态"}, {Label: "操作", Hidden: true}}}
 	y, m, d := l.Now().In(care.Zone).Date()
-	found, err := care.Collect[Handout](l, protocol.Query{Kind: KindHandout, Index: "all", From: startOf(y, m, d), Latest: true, Limit: mostHere})
+	found, err := care.All[Handout](l, protocol.Query{Kind: KindHandout, Index: "all", From: startOf(y, m, d), Latest: true})
 	for i := 0; i < len(found) && err == nil; i++ {
 		h := &found[i].Value
 		if h.Site != l.Site() || l.Site() == protocol.County && h.By != l.Actor.ID {
 			continue
+		}
+		if p.Done.Capped = len(p.Done.Rows) == mostHere; p.Done.Capped {
+			break
 		}
 		var name string
 		if name, err = nameOf(l, h.Person); name == "" {

@@ -161,7 +161,7 @@ func (k *desk) places() care.View {
 				}
 				near = p.Home
 			}
-			all, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+			all, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 			slices.SortFunc(all, func(a, b care.Found[care.Organisation]) int {
 				return cmp.Or(strings.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 			})

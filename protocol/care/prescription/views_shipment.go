@@ -199,11 +199,11 @@ func openShipments(l *care.Look) (out []openShipment, err error) {
 		return nil, err
 	}
 	for _, state := range append([]string{shipRequested}, underWay...) {
-		q := protocol.Query{Kind: KindShipment, Index: "place", Match: []string{string(place), state}, Limit: mostHere}
+		q := protocol.Query{Kind: KindShipment, Index: "place", Match: []string{string(place), state}}
 		if state == shipRequested {
-			q.From, q.Limit = l.Now().AddDate(0, 0, -mostValid), 0
+			q.From = l.Now().AddDate(0, 0, -mostValid)
 		}
-		found, err := care.Collect[Shipment](l, q)
+		found, err := care.All[Shipment](l, q)
 		if err != nil {
 			return nil, err
 		}

@@ -107,7 +107,7 @@ func closeTableAlarms(d *care.Deed, digest string) error {
 	if d.Site() != protocol.County {
 		return nil
 	}
-	waiting, err := care.Collect[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
+	waiting, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
 	if err != nil {
 		return err
 	}
@@ -127,7 +127,7 @@ func tablesPage() care.View {
 		func(l *care.Look, _ struct{}) (TablePage, error) {
 			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "运行站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "shield-check", Title: "还没有核对过", Text: "程序启动时会自动核对"}}}
-			waiting, err := care.Collect[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
+			waiting, err := care.All[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
 			if err != nil {
 				return out, err
 			}

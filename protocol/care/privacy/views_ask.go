@@ -83,15 +83,15 @@ func requests() care.View {
 		func(l *care.Look, _ struct{}) (RequestsPage, error) {
 			var out RequestsPage
 			for _, s := range []State{Open, Granted, Denied} {
-				found, err := care.Collect[Request](l, protocol.Query{Kind: KindRequest, Index: "state", Match: []string{string(s)}, Latest: s != Open, Limit: 100})
+				q := protocol.Query{Kind: KindRequest, Index: "state", Match: []string{string(s)}}
+				found, capped, err := care.Worklist(l, q, s == Open, func(r *Request) bool { return mayAnswer(l, l.Actor, r) })
 				if err != nil {
 					return out, err
 				}
+				found, cut := screen.QueueHead(found)
 				l.Saw("", len(found))
+				out.Waiting.Capped, out.Answered.Capped = out.Waiting.Capped || cut, out.Answered.Capped || capped
 				for _, f := range found {
-					if !mayAnswer(l, l.Actor, &f.Value) {
-						continue
-					}
 					to := &out.Answered
 					if s == Open {
 						to = &out.Waiting

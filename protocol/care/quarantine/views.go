@@ -11,9 +11,6 @@ import (
 // OpenPage lists what is parked, and where stations differed lately.
 type OpenPage struct{ Parked, Differences screen.Table }
 
-// mostRows bounds the rows of one state.
-const mostRows = 200
-
 // states in the order in which they are listed.
 var states = []struct {
 	state State
@@ -51,8 +48,8 @@ func open() care.View {
 				},
 			}
 			for n := range states {
-				found, err := care.Collect[Parked](l, protocol.Query{Kind: KindParked, Index: "state",
-					Match: []string{string(states[n].state)}, Limit: mostRows})
+				found, err := care.All[Parked](l, protocol.Query{Kind: KindParked, Index: "state",
+					Match: []string{string(states[n].state)}})
 				if err != nil {
 					return OpenPage{}, err
 				}

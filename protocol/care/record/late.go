@@ -18,12 +18,10 @@ func (v *Review) end() time.Time {
 	return time.Time{}
 }
 
-const mostReviews = 1000
-
 // lateReviews asks for a task about each drawn note that nobody read, and each finding that nobody answered.
 func lateReviews(r protocol.Reader) (out []care.Request, err error) {
 	for _, state := range []string{Drawn, Wanting} {
-		found, err := care.Collect[Review](r, protocol.Query{Kind: KindReview, Index: "state", Match: []string{state}, Limit: mostReviews})
+		found, err := care.All[Review](r, protocol.Query{Kind: KindReview, Index: "state", Match: []string{state}})
 		if err != nil {
 			return nil, err
 		}

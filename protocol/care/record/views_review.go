@@ -81,7 +81,7 @@ type JudgePage struct {
 func toJudge() care.View {
 	return care.Show(care.View{Name: "record.to-judge", Roles: []care.Role{care.CountyDoctor}, Purpose: care.ForCare, Place: care.InCounty, Personal: true}, func(l *care.Look, in judging) (JudgePage, error) {
 		out := JudgePage{None: screen.Empty{Icon: "check-check", Title: "没有等您看的病历", Text: "每周一抽一次"}}
-		found, err := care.Collect[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{Drawn}, Limit: mostReviews})
+		found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{Drawn}})
 		for i := 0; i < len(found) && err == nil; i++ {
 			var may bool
 			if may, err = mayJudge(l, l.Actor.ID, found[i].Value.By); !may || err != nil {

@@ -201,7 +201,7 @@ func (ports Ports) formView() care.View {
 			o, originErr = ports.Pending(l, in.Person)
 		}
 		to := screen.Field{Name: "department", Label: "接收科室", Type: "select", Options: []screen.Option{{Label: "请选择"}}}
-		found, err := care.Collect[department](l, protocol.Query{Kind: kindDepartment, Index: "all"})
+		found, err := care.All[department](l, protocol.Query{Kind: kindDepartment, Index: "all"})
 		for _, f := range found {
 			name, err := atInstitution(l, f.Value.Org, f.Value.Name)
 			if err != nil {

@@ -40,7 +40,7 @@ var heldWhy = map[string]string{
 type HeldList struct{ Rows []HeldRow }
 
 func heldHere(l *care.Look) ([]care.Found[Held], error) {
-	return care.Collect[Held](l, protocol.Query{Kind: KindHeld, Index: "state", Match: []string{string(Waiting)}})
+	return care.All[Held](l, protocol.Query{Kind: KindHeld, Index: "state", Match: []string{string(Waiting)}})
 }
 
 func heldRow(id care.ID, h *Held) HeldRow {
@@ -228,13 +228,13 @@ func prints() care.View {
 	return care.Show(care.View{Name: "report.prints", Roles: care.Roles(care.Clinicians, care.Supervisor), Purpose: care.ForOperations, Personal: true},
 		func(l *care.Look, in deskInput) (Prints, error) {
 			var out Prints
-			found, err := care.Collect[Print](l, protocol.Query{Kind: KindPrint, Index: "all", To: in.Before, Latest: true, Limit: rowsShown + 1})
+			q := protocol.Query{Kind: KindPrint, Index: "all", To: in.Before, Latest: true}
+			found, next, err := care.List[Print](l, q, rowsShown, in.After)
 			if err != nil {
 				return out, err
 			}
-			if len(found) > rowsShown {
-				found = found[:rowsShown]
-				out.Older = "/report/prints?before=" + found[rowsShown-1].Value.Asked.UTC().Format("2006-01-02T15:04:05.999999999Z")
+			if next != "" {
+				out.Older = "/report/prints?after=" + next
 			}
 			out.Rows, err = printRows(l, found)
 			return out, err

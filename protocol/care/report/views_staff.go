@@ -22,19 +22,20 @@ const rowsShown = 50
 
 type deskInput struct {
 	Before time.Time `json:"before,omitzero"`
+	After  string    `json:"after,omitempty"`
 }
 
 func desk() care.View {
 	return care.Show(care.View{Name: "report.desk", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
 		func(l *care.Look, in deskInput) (Desk, error) {
 			var out Desk
-			found, err := care.Collect[Report](l, protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true, Limit: rowsShown + 1})
+			q := protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true}
+			found, next, err := care.List[Report](l, q, rowsShown, in.After)
 			if err != nil {
 				return out, err
 			}
-			if len(found) > rowsShown {
-				found = found[:rowsShown]
-				out.Older = "/report?before=" + found[rowsShown-1].Value.Issued.UTC().Format("2006-01-02T15:04:05.999999999Z")
+			if next != "" {
+				out.Older = "/report?after=" + next
 			}
 			if out.Rows, err = staffRows(l, found); err != nil {
 				return out, err
@@ -134,7 +135,7 @@ func criticalRows(l *care.Look) ([]Row, error) {
 	var tasks []care.Found[care.Task]
 	for _, role := range []care.Role{care.Doctor, care.CountyDoctor} {
 		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-		some, err := care.Collect[care.Task](l, q)
+		some, err := care.All[care.Task](l, q)
 		if err != nil {
 			return nil, err
 		}
@@ -169,7 +170,7 @@ func personPage() care.View {
 		Name: "report.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 		out := PersonPage{Person: in.Person}
-		found, err := care.Collect[Report](l, protocol.Query{Kind: KindReport, Index: "person", Match: []string{string(in.Person)}, Latest: true, Limit: 200})
+		found, err := care.All[Report](l, protocol.Query{Kind: KindReport, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {
 			return out, err
 		}

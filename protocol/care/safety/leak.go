@@ -174,7 +174,7 @@ func ready(r protocol.Reader, matter care.ID, step string) error {
 // untold counts who does not know yet.
 func untold(r protocol.Reader, leak care.ID) (n int, err error) {
 	for _, state := range []Told{Listed, Waiting} {
-		some, err := care.Collect[Reached](r, protocol.Query{Kind: KindReached, Index: "leak", Match: []string{string(leak), string(state)}, Limit: mostMatters})
+		some, err := care.All[Reached](r, protocol.Query{Kind: KindReached, Index: "leak", Match: []string{string(leak), string(state)}})
 		if err != nil {
 			return n, err
 		}

@@ -87,16 +87,18 @@ func list() care.View {
 			Visits: l.Actor.Role == care.Doctor && l.Site() != protocol.County}
 		page.Fields = reportFields(l.Actor.Role, &in)
 		for _, state := range []string{"open", "done"} {
-			all, err := care.Collect[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{state}, Latest: true, Limit: 200})
+			q := protocol.Query{Kind: KindMatter, Index: "state", Match: []string{state}}
+			all, capped, err := care.Worklist(l, q, state == "open", func(m *Matter) bool { return sees(l.Actor, m) })
 			if err != nil {
 				return page, err
 			}
-			all = slices.DeleteFunc(all, func(m care.Found[Matter]) bool { return !sees(l.Actor, &m.Value) })
 			slices.SortStableFunc(all, func(a, b care.Found[Matter]) int { return dueOf(&a.Value).Compare(dueOf(&b.Value)) })
-			table := &page.Open
-			if state == "done" {
-				table = &page.Done
+			table := &page.Done
+			if state == "open" {
+				table = &page.Open
+				all, capped = screen.QueueHead(all)
 			}
+			table.Capped = capped
 			for _, m := range all {
 				table.Rows = append(table.Rows, rowOf(l, &m, l.Now()))
 			}
@@ -273,7 +275,7 @@ func countOpen(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	out := care.Count{Label: "待处理事件与投诉", Icon: "triangle-alert", Path: "/safety"}
-	all, err := care.Collect[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
+	all, err := care.All[Matter](l, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
 	for i := range all {
 		if c, _ := courseOf(all[i].Value.Sort); c.answers == role {
 			out.Count++

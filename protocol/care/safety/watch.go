@@ -11,7 +11,7 @@ import (
 const mostMatters = 10_000
 
 func openMatters(r protocol.Reader) ([]care.Found[Matter], error) {
-	return care.Collect[Matter](r, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}, Limit: mostMatters})
+	return care.All[Matter](r, protocol.Query{Kind: KindMatter, Index: "state", Match: []string{"open"}})
 }
 
 // chores are the county's: what is overdue, the weekly self-check, and who was reached by a leak and does not know.
@@ -123,13 +123,13 @@ func weekly(r protocol.Reader) (string, error) {
 			late++
 		}
 	}
-	glass, err := care.Collect[care.Emergency](r, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{"open"}, Limit: mostMatters})
+	glass, err := care.All[care.Emergency](r, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{"open"}})
 	if err != nil {
 		return "", err
 	}
 	old := 0
 	for _, role := range care.AllRoles {
-		tasks, err := care.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}, To: r.Now().Add(-7 * day), Limit: mostMatters})
+		tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}, To: r.Now().Add(-7 * day)})
 		if err != nil {
 			return "", err
 		}
@@ -167,5 +167,5 @@ func (p *Plan) due() time.Time {
 }
 
 func plansOf(r protocol.Reader) ([]care.Found[Plan], error) {
-	return care.Collect[Plan](r, protocol.Query{Kind: KindPlan, Index: "all", Limit: 200})
+	return care.All[Plan](r, protocol.Query{Kind: KindPlan, Index: "all"})
 }

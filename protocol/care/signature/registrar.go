@@ -77,7 +77,7 @@ func (g Registrar) authority(by *Issuer, now time.Time) (seal.Authority, error) 
 
 // endedKeys are those that had a certificate. They are read whenever somebody signs, and opened when a list is due.
 func endedKeys(r protocol.Reader) ([]care.Found[Key], error) {
-	found, err := care.Collect[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Ended)}, Limit: 1 << 16})
+	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Ended)}})
 	return slices.DeleteFunc(found, func(k care.Found[Key]) bool { return k.Value.Certificate == "" }), err
 }
 
@@ -93,7 +93,7 @@ func revocations(ended []care.Found[Key]) (out []seal.Revocation, err error) {
 }
 
 func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []care.Request, err error) {
-	found, err := care.Collect[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Approved)}})
+	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Approved)}})
 	for _, k := range found {
 		name, err := nameOf(r, k.Value.Holder)
 		if err != nil {

@@ -57,7 +57,7 @@ func renewals(r protocol.Reader) (due []care.Request, err error) {
 		return nil, nil
 	}
 	// Nobody's certificate ends earlier than this after they asked for it.
-	found, err := care.Collect[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Good)}, To: r.Now().AddDate(-keyYears, 0, noticeDays+1)})
+	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Good)}, To: r.Now().AddDate(-keyYears, 0, noticeDays+1)})
 	for _, k := range found {
 		told, failed := care.Exists(r, protocol.Ref{Kind: care.KindTask, ID: taskOf(k.Ref.ID)})
 		if failed != nil {

@@ -90,12 +90,10 @@ func markOf(k *Key, now time.Time) screen.Mark {
 // KeysPage is all keys, those that wait first.
 type KeysPage struct{ Waiting, All screen.Table }
 
-const mostRows = 500
-
 func keys() care.View {
 	return care.Show(care.View{Name: "signature.keys", Reads: 5, Roles: []care.Role{care.Security, care.Auditor}, Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, _ struct{}) (page KeysPage, err error) {
-			all, err := care.Collect[Key](l, protocol.Query{Kind: KindKey, Index: "all", Latest: true, Limit: mostRows})
+			all, err := care.All[Key](l, protocol.Query{Kind: KindKey, Index: "all", Latest: true})
 			if err != nil {
 				return page, err
 			}

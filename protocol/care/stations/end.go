@@ -99,7 +99,7 @@ func clearFollows() care.Action {
 }
 
 func follows(r protocol.Reader, site protocol.Site) ([]care.Found[protocol.Follow], error) {
-	all, err := care.Collect[protocol.Follow](r, protocol.Query{Kind: protocol.KindFollow, Index: "site", Match: []string{string(site)}, Limit: mostRows})
+	all, err := care.All[protocol.Follow](r, protocol.Query{Kind: protocol.KindFollow, Index: "site", Match: []string{string(site)}})
 	return slices.DeleteFunc(all, func(f care.Found[protocol.Follow]) bool { return f.Value.Ended }), err
 }
 
@@ -108,7 +108,7 @@ func chores(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	found, err := care.Collect[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "standing", Match: []string{string(care.Retired)}, Limit: mostRows})
+	found, err := care.All[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "standing", Match: []string{string(care.Retired)}})
 	for _, f := range found {
 		if f.Value.Cleared {
 			continue

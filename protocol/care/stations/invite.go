@@ -122,7 +122,7 @@ func write(d *care.Deed, a *care.Admission) error {
 
 // place is what the county knows of a station: its organisation, and its screen.
 func place(r protocol.Reader, site protocol.Site) (care.Organisation, care.Found[care.Terminal], error) {
-	all, err := care.Collect[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: mostRows})
+	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	if err != nil {
 		return care.Organisation{}, care.Found[care.Terminal]{}, err
 	}
@@ -130,7 +130,7 @@ func place(r protocol.Reader, site protocol.Site) (care.Organisation, care.Found
 		if o.Value.Site != site {
 			continue
 		}
-		screens, err := care.Collect[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(site)}})
+		screens, err := care.All[care.Terminal](r, protocol.Query{Kind: care.KindTerminal, Index: "site", Match: []string{string(site)}})
 		for _, t := range screens {
 			if !t.Value.Retired {
 				return o.Value, t, err

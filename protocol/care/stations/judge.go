@@ -80,7 +80,7 @@ func Holder(r protocol.Reader, box string) (protocol.Site, error) {
 
 // All lists how all sites stand, by name.
 func All(r protocol.Reader) ([]care.Admission, error) {
-	found, err := care.Collect[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "all", Limit: mostRows})
+	found, err := care.All[care.Admission](r, protocol.Query{Kind: care.KindAdmission, Index: "all"})
 	out := make([]care.Admission, 0, len(found))
 	for _, f := range found {
 		out = append(out, f.Value)

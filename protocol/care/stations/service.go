@@ -10,8 +10,6 @@ import (
 //go:embed screens words
 var screens embed.FS
 
-const mostRows = 1 << 16
-
 // Service is who may be a station.
 func Service() care.Service {
 	return care.Service{

@@ -35,7 +35,7 @@ func list() care.View {
 			Empty:   &screen.Empty{Icon: "house", Title: "还没有站点", Text: "先在“机构”里登记村站，并写上站点编号"},
 			Columns: []screen.Column{{Label: "站点"}, {Label: "状态"}, {Label: "机器指纹"}, {Label: "登记时间"}, {Label: "证书到期"}},
 		}}
-		places, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all", Limit: mostRows})
+		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		if err != nil {
 			return page, err
 		}

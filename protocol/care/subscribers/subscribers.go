@@ -40,7 +40,7 @@ type Subscriber struct {
 
 // All lists them.
 func All(r protocol.Reader) ([]Subscriber, error) {
-	found, err := care.Collect[Subscriber](r, protocol.Query{Kind: KindSubscriber, Index: "all"})
+	found, err := care.All[Subscriber](r, protocol.Query{Kind: KindSubscriber, Index: "all"})
 	var out []Subscriber
 	for i := range found {
 		out = append(out, found[i].Value)

@@ -46,7 +46,7 @@ const recalled = "recalled"
 
 // having is who takes a medicine now.
 func having(r protocol.Reader, medicine care.ID) ([]care.Found[care.Taking], error) {
-	found, err := care.Collect[care.Taking](r, protocol.Query{Kind: care.KindTaking, Index: "medicine", Match: []string{string(medicine)}, From: care.Today(r), Limit: mostDue})
+	found, err := care.All[care.Taking](r, protocol.Query{Kind: care.KindTaking, Index: "medicine", Match: []string{string(medicine)}, From: care.Today(r)})
 	var living []care.Found[care.Taking]
 	for i := 0; i < len(found) && err == nil; i++ {
 		var dead bool

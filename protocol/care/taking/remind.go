@@ -97,7 +97,7 @@ func reminders(r protocol.Reader) (out []care.Request, err error) {
 	now := r.Now().In(care.Zone)
 	told := map[care.ID]bool{}
 	for slot := now.Truncate(time.Hour); slot.After(now.Add(-counts)); slot = slot.Add(-time.Hour) {
-		takes, err := care.Collect[care.Taking](r, protocol.Query{Kind: care.KindTaking, Index: "time", Match: []string{slot.Format(clockForm)}, From: care.Today(r), Limit: mostDue})
+		takes, err := care.All[care.Taking](r, protocol.Query{Kind: care.KindTaking, Index: "time", Match: []string{slot.Format(clockForm)}, From: care.Today(r)})
 		if err != nil {
 			return nil, err
 		}
@@ -116,8 +116,6 @@ func reminders(r protocol.Reader) (out []care.Request, err error) {
 	}
 	return out, nil
 }
-
-const mostDue = 5000 // medicines at one station at one hour
 
 // reminder is for who wants messages; the others find what is due at the kiosk.
 func reminder(r protocol.Reader, person care.ID, slot time.Time) ([]care.Request, error) {

@@ -33,7 +33,7 @@ func readDepartment(r protocol.Reader, id care.ID) (department, error) {
 // localDepartments maps suggested codes to this county's open departments. Where a specialty is missing its parent or
 // a subspecialty stands in. Each code gets one department before any gets a second.
 func localDepartments(r protocol.Reader, codes []string) ([]care.Found[department], error) {
-	open, err := care.Collect[department](r, protocol.Query{Kind: kindDepartment, Index: "all"})
+	open, err := care.All[department](r, protocol.Query{Kind: kindDepartment, Index: "all"})
 	open = slices.DeleteFunc(open, func(f care.Found[department]) bool {
 		return f.Value.Closed || f.Value.Code == rules.EmergencyDepartment
 	})

@@ -96,7 +96,7 @@ func setRoute(d *care.Deed, in RouteInput) error {
 
 // routesPage lists the routes of the hospitals and township centres.
 func routesPage(l *care.Look, _ struct{}) (out []screen.Summary, err error) {
-	orgs, err := care.Collect[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	orgs, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	for i := range orgs {
 		if orgs[i].Value.Site != "" {
 			continue
