@@ -1,13 +1,14 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -15,34 +16,43 @@ import (
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
+	"xiangyi/replication/store"
 )
 
-// backups is what a node knows of its own.
+// backups is what a node knows of its own. A proof can take hours, so increments continue the previous chain meanwhile.
 type backups struct {
-	to     archive.Place // nil: it keeps none
-	making sync.Mutex    // one at a time
-	made   chan struct{} // says that one was made, or tried
-	meter  archive.Meter // of the one being made
+	to      archive.Place // nil: it keeps none
+	full    sync.Mutex    // held while a full backup is written and proven
+	writing sync.Mutex    // held while a file is written, and to change last; taken after full
+	made    chan struct{} // says that one was made, or tried
+	meter   archive.Meter // of the full backup in progress
+	proving atomic.Bool
 
 	mu        sync.Mutex
 	last      backupMade
-	fault     string // why the newest try failed; empty: it did not
-	copyFault string // the same of photos
+	broken    bool   // increments cannot continue the chain
+	fullFault string // why the newest full backup does not count; empty: it does
+	linkFault string // the same of the newest increment
+	copyFault string // and of photos
+	unrotated bool   // the newest rotation failed
+	stale     string // why the newest backup may lack acknowledged writes
 }
 
-// backupMade is the newest one, as the node notes it in its directory: the next one
-// continues it, after a restart too.
+// backupMade is the current chain, as the node notes it in its directory to continue it after a restart.
 type backupMade struct {
-	At    time.Time     `json:"at"`
-	Whole time.Time     `json:"whole"` // when the one was made with which its chain begins
-	Size  int64         `json:"size"`  // of that one
-	Made  ledger.Backup `json:"made"`
+	At     time.Time     `json:"at"`    // everything acknowledged before it is in a proven chain
+	Whole  time.Time     `json:"whole"` // when the chain's full backup was made
+	Size   int64         `json:"size"`  // of that one
+	Made   ledger.Backup `json:"made"`
+	Proven string        `json:"proven,omitempty"` // name of the newest proven full backup
+	Failed bool          `json:"failed,omitzero"`  // the chain's full backup failed its proof
 }
+
+func (m *backupMade) isProven() bool { return m.Proven != "" && m.Proven == m.Made.Whole }
 
 const backupNote = "BACKUP"
 
-// openBackups finds the place, and the newest backup that is there. Without the note the
-// next one is whole.
+// openBackups finds the place and the current chain. Without the note, the next backup is full.
 func (n *Node) openBackups() (err error) {
 	n.backups.made = make(chan struct{}, 1)
 	if !n.Backups.To.Configured() {
@@ -60,13 +70,15 @@ func (n *Node) openBackups() (err error) {
 
 // BackupState is how a node's backups stand.
 type BackupState struct {
-	Every string    `json:"every,omitempty"` // empty: none are made by themselves
-	Since string    `json:"since,omitempty"` // between two of what came since; empty: none of those
-	At    time.Time `json:"at,omitzero"`     // of the newest
-	Whole time.Time `json:"whole,omitzero"`  // of the whole one that it rests on
-	Path  string    `json:"path,omitempty"`
-	Size  int64     `json:"size,omitempty"`
-	Fault string    `json:"fault,omitempty"`
+	Every  string    `json:"every,omitempty"` // empty: none are made by themselves
+	Since  string    `json:"since,omitempty"` // between two increments; empty: there are none
+	At     time.Time `json:"at,omitzero"`     // everything acknowledged before it is in a proven chain
+	Whole  time.Time `json:"whole,omitzero"`  // of the full backup that the newest rests on
+	Path   string    `json:"path,omitempty"`
+	Size   int64     `json:"size,omitempty"`
+	Proven string    `json:"proven,omitempty"` // name of the newest proven full backup
+	Fault  string    `json:"fault,omitempty"`
+	Stale  string    `json:"stale,omitempty"` // why the newest may lack acknowledged writes
 
 	Photos CopyState `json:"photos"`
 }
@@ -75,7 +87,18 @@ func (n *Node) backupState() BackupState {
 	b := &n.backups
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	s := BackupState{At: b.last.At, Whole: b.last.Whole, Path: b.last.Made.Path, Size: b.last.Made.Size, Fault: b.fault}
+	s := BackupState{
+		At:     b.last.At,
+		Whole:  b.last.Whole,
+		Path:   b.last.Made.Path,
+		Size:   b.last.Made.Size,
+		Proven: b.last.Proven,
+		Fault:  cmp.Or(b.fullFault, b.linkFault),
+		Stale:  b.stale,
+	}
+	if s.Fault == "" && b.unrotated {
+		s.Fault = BackupUnrotated
+	}
 	if b.to != nil {
 		s.Photos = CopyState{n.copies.Missing(), b.copyFault}
 		s.Every = n.Backups.Every.String()
@@ -86,63 +109,164 @@ func (n *Node) backupState() BackupState {
 	return s
 }
 
-// backup makes one now: of what came since the last one, or of all records when that is due
-// or asked for.
-func (n *Node) backup(ctx context.Context, whole bool) (ledger.Backup, error) {
-	b := &n.backups
-	b.making.Lock()
-	defer b.making.Unlock()
-	now, next := n.Now(), b.last
-	next.At = now
-	err := ledger.ErrWhole
-	if !whole && n.Backups.Since > 0 && now.Sub(b.last.Whole) < n.Backups.Every {
-		next.Made, err = n.ledger.BackupSince(ctx, b.meter.Watch(b.to), b.last.Made, now)
-	}
-	if errors.Is(err, ledger.ErrWhole) {
-		next.Whole = now
-		next.Made, err = n.ledger.BackupTo(ctx, b.meter.Watch(b.to), now, n.Backups.Keep)
-		if next.Size = next.Made.Size; err != nil {
-			n.goOn(ctx, now)
-		}
-	}
-	if err == nil {
-		err = n.noteBackup(&next)
-	}
+func (b *backups) chain() backupMade {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	switch {
-	case ctx.Err() != nil:
-	case errors.Is(err, protocol.ErrSpace):
-		b.fault = "the disk of the backups is full"
-	case err != nil:
-		b.fault = "it could not be written: the log says why"
-	default:
-		b.last, b.fault = next, ""
-	}
-	if err != nil && ctx.Err() == nil {
-		n.Log.Error("no backup was made", "err", err)
-	}
-	return next.Made, err
+	return b.last
 }
 
-// goOn keeps what came since, though all records were due and could not be kept: a disk that is too full for
-// them may have room for that.
-func (n *Node) goOn(ctx context.Context, now time.Time) {
-	next := n.backups.last
-	next.At = now
-	var err error
-	if next.Made, err = n.ledger.BackupSince(ctx, n.backups.to, next.Made, now); err == nil {
-		err = n.noteBackup(&next)
+// backupStart is the moment from which a backup must hold everything acknowledged.
+type backupStart struct {
+	at    time.Time
+	stale error // why this node may lack some of it
+}
+
+// startBackup waits up to most for this node to catch up.
+func (n *Node) startBackup(ctx context.Context, most time.Duration) backupStart {
+	s := backupStart{at: n.Now()}
+	s.stale = n.awaitAcknowledged(ctx, most)
+	if ctx.Err() == nil {
+		n.backups.mu.Lock()
+		defer n.backups.mu.Unlock()
+		if n.backups.stale = ""; s.stale != nil {
+			n.backups.stale = s.stale.Error()
+		}
+	}
+	return s
+}
+
+// incrementalBackup continues the chain. ledger.ErrWhole: that needs a full backup.
+func (n *Node) incrementalBackup(ctx context.Context, start backupStart) (ledger.Backup, error) {
+	if n.Backups.Since <= 0 {
+		return ledger.Backup{}, ledger.ErrWhole
+	}
+	b := &n.backups
+	b.writing.Lock()
+	defer b.writing.Unlock()
+	next := b.chain()
+	made, err := n.ledger.BackupSince(ctx, b.to, next.Made, n.Now())
+	if errors.Is(err, ledger.ErrWhole) {
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		b.broken = true
+		return made, err
 	}
 	if err == nil {
-		n.backups.mu.Lock()
-		n.backups.last = next
-		n.backups.mu.Unlock()
+		next.Made = made
+		err = n.noteBackup(next, start)
 	}
+	n.noteFault(ctx, &b.linkFault, err)
+	return made, err
 }
 
-// noteBackup writes down what the next one continues. It is torn at worst: then that is whole.
-func (n *Node) noteBackup(m *backupMade) error {
+// fullBackup writes and proves one, and then rotates. The caller holds backups.full.
+func (n *Node) fullBackup(ctx context.Context, start backupStart) (made ledger.Backup, err error) {
+	b := &n.backups
+	defer func() { n.noteFault(ctx, &b.fullFault, err) }()
+	b.writing.Lock()
+	made, err = n.ledger.WriteBackup(ctx, b.meter.Watch(b.to), n.Now())
+	b.writing.Unlock()
+	if err != nil {
+		_, _ = n.incrementalBackup(ctx, start) // a place too full for all records may have room for this
+		return made, err
+	}
+	unproven := n.prove(ctx, made.Name, made.Size)
+	if ctx.Err() != nil {
+		return made, ctx.Err()
+	}
+	damaged := errors.Is(unproven, ledger.ErrUnsound)
+	if old := b.chain(); damaged && old.isProven() {
+		// Increments copy the raft log, so they are sound even if this node's tables are not.
+		if _, err := n.incrementalBackup(ctx, start); err == nil {
+			return made, errors.Join(unproven, ledger.DiscardBackup(ctx, b.to, made.Name))
+		}
+	}
+	// Without a proven chain to continue, a doubtful backup is better than none.
+	b.writing.Lock()
+	next := b.chain()
+	next.Made, next.Whole, next.Size, next.Failed = made, start.at, made.Size, damaged
+	if unproven == nil {
+		next.Proven = made.Name
+	}
+	err = n.noteBackup(next, start)
+	b.writing.Unlock()
+	if err != nil || unproven != nil {
+		return made, errors.Join(unproven, err)
+	}
+	n.rotateBackups(ctx, start)
+	return made, nil
+}
+
+// proveChain proves the current chain's full backup: one that an older release wrote, or that could not be tested
+// before. The caller holds backups.full.
+func (n *Node) proveChain(ctx context.Context, start backupStart) (err error) {
+	b := &n.backups
+	defer func() { n.noteFault(ctx, &b.fullFault, err) }()
+	chain := b.chain()
+	unproven := n.prove(ctx, chain.Made.Whole, chain.Size)
+	b.writing.Lock()
+	next := b.chain()
+	if next.Failed = errors.Is(unproven, ledger.ErrUnsound); unproven == nil {
+		next.Proven = next.Made.Whole
+	}
+	err = n.noteBackup(next, backupStart{at: next.At}) // the proof adds nothing to the chain
+	b.writing.Unlock()
+	if err != nil || unproven != nil {
+		return errors.Join(unproven, err)
+	}
+	n.rotateBackups(ctx, start)
+	return nil
+}
+
+var errNoScratch = errors.New("the node's own disk has no room for the test restore of its full backup")
+
+// prove leaves enough of the node's disk free for routine writes.
+func (n *Node) prove(ctx context.Context, whole string, size int64) error {
+	free, _, err := store.FreeSpace(n.Dir)
+	if err != nil {
+		return err
+	}
+	_, total, err := n.host.Disk()
+	if err != nil {
+		return err
+	}
+	if total > 1 && float64(free) < 1.25*float64(size)+diskFull*float64(total) { // 1: this system does not tell
+		return errNoScratch
+	}
+	n.backups.proving.Store(true)
+	defer n.backups.proving.Store(false)
+	return n.ledger.ProveBackup(ctx, n.backups.to, whole)
+}
+
+// rotateBackups first brings the new chain up to date, since the old one's increments went on during the proof. Its
+// failure is not the backup's: another full one would only fill the place faster.
+func (n *Node) rotateBackups(ctx context.Context, start backupStart) {
+	if start.stale != nil {
+		return
+	}
+	if n.Backups.Since > 0 {
+		if _, err := n.incrementalBackup(ctx, start); err != nil {
+			return // it is in the state
+		}
+	}
+	keep := ledger.Retention{Keep: n.Backups.Keep, Weekly: n.Backups.Weekly, Monthly: n.Backups.Monthly}
+	err := n.ledger.RotateBackups(ctx, n.backups.to, keep)
+	if ctx.Err() != nil {
+		return
+	}
+	if err != nil {
+		n.Log.Error(BackupUnrotated, "err", err)
+	}
+	n.backups.mu.Lock()
+	defer n.backups.mu.Unlock()
+	n.backups.unrotated = err != nil
+}
+
+// noteBackup makes m the current chain. A torn note only makes the next backup full. The caller holds backups.writing.
+func (n *Node) noteBackup(m backupMade, start backupStart) error {
+	if start.stale == nil && m.isProven() {
+		m.At = start.at
+	}
 	raw, err := json.Marshal(m)
 	if err == nil {
 		err = os.WriteFile(filepath.Join(n.Dir, backupNote), raw, 0o600)
@@ -150,74 +274,45 @@ func (n *Node) noteBackup(m *backupMade) error {
 	if err != nil {
 		return fmt.Errorf("note the backup: %w", err)
 	}
+	b := &n.backups
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if m.Made.Whole != b.last.Made.Whole {
+		b.broken, b.linkFault = false, ""
+	}
+	b.last = m
 	return nil
 }
 
-// backupRetry is how soon one that failed is tried again, at the latest: to find out whether all records fit
-// is to read them.
-const backupRetry = 15 * time.Minute
-
-// backUp makes backups at the pace that it is told, the first when it is due.
-func (n *Node) backUp(ctx context.Context) error {
-	if n.backups.to == nil {
-		<-ctx.Done()
-		return ctx.Err()
-	}
-	for n.ledger.Learning() && ctx.Err() == nil { // a restore would prefer its nearly empty backup as the newest
-		protocol.Pause(ctx, time.Second)
-	}
-	pace := n.Backups.Every
-	if n.Backups.Since > 0 {
-		pace = min(pace, n.Backups.Since)
-	}
-	for fails := 0; ctx.Err() == nil; {
-		wait := pace
-		if _, err := n.backup(ctx, false); err == nil {
-			fails = 0
-		} else {
-			wait = min(pace<<fails, backupRetry)
-			fails = min(fails+1, 10)
-		}
-		select {
-		case n.backups.made <- struct{}{}:
-		default: // photos are still being copied
-		}
-		protocol.Pause(ctx, wait)
-	}
-	return ctx.Err()
-}
-
-// BackupAnswer is what an operator hears who asked for a backup.
-type BackupAnswer struct {
-	ledger.Backup
-	Photos CopyState `json:"photos"`
-}
-
-// backupNow is an operator asking for one.
-func (n *Node) backupNow(w http.ResponseWriter, r *http.Request) {
-	if n.backups.to == nil {
-		http.Error(w, "this node keeps no backups: name a folder or a store in its configuration (backups)", http.StatusConflict)
+// noteFault records an attempt's outcome for doctor and the metrics. One that was interrupted has none.
+func (n *Node) noteFault(ctx context.Context, fault *string, err error) {
+	if ctx.Err() != nil {
 		return
 	}
-	made, err := n.backup(r.Context(), r.FormValue("whole") != "")
 	if err != nil {
-		http.Error(w, "no backup was made: "+n.backupState().Fault, http.StatusInternalServerError)
-		return
+		n.Log.Error("no backup was made", "err", err)
 	}
-	_ = n.copyRound(r.Context()) // what it says is in the state
-	raw, err := json.Marshal(BackupAnswer{made, n.backupState().Photos})
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	_, _ = w.Write(raw) // the reader may have gone
+	n.backups.mu.Lock()
+	defer n.backups.mu.Unlock()
+	*fault = backupFault(err)
 }
 
-// backupProgress tells xyctl how far the running backup is.
-func (n *Node) backupProgress(w http.ResponseWriter, _ *http.Request) {
-	p := n.backups.meter.Progress()
-	state := map[string]any{"bytes": p.Bytes, "total": p.Total, "photosMissing": n.backupState().Photos.Missing}
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.MarshalWrite(w, state) // the reader may have gone
+// Values of BackupState.Fault that have their own remedy.
+const (
+	BackupUnsound   = "the full backup failed its test restore"
+	BackupUnrotated = "old backups could not be deleted"
+)
+
+func backupFault(err error) string {
+	switch {
+	case err == nil:
+		return ""
+	case errors.Is(err, ledger.ErrUnsound):
+		return BackupUnsound
+	case errors.Is(err, errNoScratch):
+		return errNoScratch.Error()
+	case errors.Is(err, protocol.ErrSpace):
+		return "the disk of the backups is full"
+	}
+	return "it could not be written or read back: the log says why"
 }

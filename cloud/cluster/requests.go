@@ -117,6 +117,8 @@ func (n *Node) deeds(ctx context.Context, what string, request []byte) ([]byte, 
 		return n.relay.Signal(ctx, protocol.County, request)
 	case "state":
 		return n.told(request)
+	case "acknowledged":
+		return n.answerAcknowledged(ctx)
 	case "disk":
 		return n.answerDisk(request)
 	case "nodes":

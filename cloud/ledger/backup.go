@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -45,25 +46,46 @@ type Backup struct {
 	Sum    seal.Digest `json:"sum"`    // of all its bytes: the next one names it
 }
 
-// BackupTo keeps all records at a place, as they stand between two entries, and then lets
-// all chains of this node go but the newest. The node goes on meanwhile.
-func (l *Ledger) BackupTo(ctx context.Context, to archive.Place, at time.Time, keep int) (Backup, error) {
+// WriteBackup writes all records to a place, as they stand between two entries. The node goes on meanwhile. The backup
+// is not proven yet, and nothing is deleted.
+func (l *Ledger) WriteBackup(ctx context.Context, to archive.Place, at time.Time) (Backup, error) {
+	prefix := l.opts.Node + "-20" // with the century: n1-b is another node
+	if err := to.Sweep(ctx, prefix); err != nil {
+		return Backup{}, fmt.Errorf("backup: %w", err)
+	}
+	taken, err := to.Names(ctx, prefix)
+	if err != nil {
+		return Backup{}, fmt.Errorf("backup: %w", err)
+	}
+	for slices.Contains(taken, wholeName(l.opts.Node, at)) { // an unproven file must not replace a proven one
+		at = at.Add(time.Second)
+	}
 	b := Backup{Name: wholeName(l.opts.Node, at)}
 	b.Whole = b.Name
-	err := to.Sweep(ctx, l.opts.Node+"-20") // with the century: n1-b is another node
-	if err == nil {
-		err = b.put(ctx, to, func(w io.Writer) error { return l.writeWhole(ctx, w, to.Room, &b) })
-	}
-	if err == nil {
-		err = l.noteClosed(ctx, to)
-	}
-	if err != nil {
+	if err := b.put(ctx, to, func(w io.Writer) error { return l.writeWhole(ctx, w, to.Room, &b) }); err != nil {
 		return b, fmt.Errorf("backup: %w", err)
 	}
-	if l.RestoreAudit().Pending() { // an older chain may be the last sound one
-		return b, nil
+	if err := l.noteClosed(ctx, to); err != nil {
+		return b, fmt.Errorf("backup: %w", err)
 	}
-	return b, dropChains(ctx, to, l.opts.Node, keep)
+	return b, nil
+}
+
+// BackupTo is WriteBackup for a caller that keeps only this node's newest chains. Before it deletes one, it proves the
+// new backup.
+func (l *Ledger) BackupTo(ctx context.Context, to archive.Place, at time.Time, keep int) (Backup, error) {
+	b, err := l.WriteBackup(ctx, to, at)
+	if err != nil || l.RestoreAudit().Pending() {
+		return b, err
+	}
+	own, err := ownChains(ctx, to, l.opts.Node)
+	if err != nil || len(own) <= max(keep, 1) {
+		return b, err
+	}
+	if err := l.ProveBackup(ctx, to, b.Name); err != nil {
+		return b, err
+	}
+	return b, l.RotateBackups(ctx, to, Retention{Keep: keep})
 }
 
 // put counts and sums what is written.

@@ -103,26 +103,6 @@ func (c *Chain) gapless() (out []string, err error) {
 	return out, nil
 }
 
-// dropChains lets all chains of a node go but the newest: links first and from the end, so
-// that what is left after a crash is a chain.
-func dropChains(ctx context.Context, p archive.Place, node string, keep int) error {
-	all, err := Chains(ctx, p, node+"-")
-	if err != nil {
-		return fmt.Errorf("backup: %w", err)
-	}
-	own := len(wholeName(node, time.Time{}))
-	all = slices.DeleteFunc(all, func(c Chain) bool { return len(c.Whole) != own }) // n1-b has a name that begins like n1's
-	slices.SortFunc(all, func(a, b Chain) int { return strings.Compare(a.Whole, b.Whole) })
-	for _, c := range all[:max(0, len(all)-max(keep, 1))] {
-		for _, name := range slices.Backward(append([]string{c.Whole}, c.Links...)) {
-			if err := p.Remove(ctx, name); err != nil {
-				return fmt.Errorf("backup: %w", err)
-			}
-		}
-	}
-	return nil
-}
-
 // UpTo is the chain as far as a backup of it; found is false when that is not in it. With ""
 // or the whole backup's name it is all of it.
 func (c *Chain) UpTo(name string) (part Chain, found bool) {

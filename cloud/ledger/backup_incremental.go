@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -68,17 +67,14 @@ func (l *Ledger) BackupSince(ctx context.Context, to archive.Place, last Backup,
 		return last, err
 	}
 	now := l.machine.now()
-	switch {
-	case last.Name == "" || now.Index < last.Index || last.Number >= mostLinks:
+	if last.Name == "" || now.Index < last.Index || last.Number >= mostLinks {
 		return last, ErrWhole
-	case now.Command <= last.Index:
-		return last, nil
 	}
-	// Somebody may have removed what this would continue.
-	if names, err := to.Names(ctx, strings.TrimSuffix(last.Whole, wholeEnd)); err != nil {
-		return last, fmt.Errorf("backup: %w", err)
-	} else if !slices.Contains(names, last.Whole) || !slices.Contains(names, last.Name) {
-		return last, ErrWhole
+	if err := checkContinuable(ctx, to, last); err != nil {
+		return last, err
+	}
+	if now.Command <= last.Index {
+		return last, nil
 	}
 	b := Backup{Head: head, Whole: last.Whole, Number: last.Number + 1, Index: now.Index}
 	b.Name = linkName(b.Whole, b.Number, at)
@@ -86,6 +82,9 @@ func (l *Ledger) BackupSince(ctx context.Context, to archive.Place, last Backup,
 		foot := linkFoot{now.Index, now.Command, now.Hash, backupHead{Head: head}}
 		return l.writeLink(ctx, w, linkHead{b.Whole, b.Number, last.Sum, last.Index}, foot)
 	})
+	if err == nil {
+		err = readBack(ctx, to, b)
+	}
 	if err == nil {
 		err = l.noteClosed(ctx, to)
 	}
@@ -96,6 +95,31 @@ func (l *Ledger) BackupSince(ctx context.Context, to archive.Place, last Backup,
 		return last, fmt.Errorf("backup: %w", err)
 	}
 	return b, nil
+}
+
+// checkContinuable returns ErrWhole if a file of the chain up to last has been removed.
+func checkContinuable(ctx context.Context, p archive.Place, last Backup) error {
+	all, err := Chains(ctx, p, last.Whole)
+	if err != nil {
+		return fmt.Errorf("backup: %w", err)
+	}
+	for _, c := range all {
+		links, _ := c.gapless() // those before a gap are enough
+		if c.Whole == last.Whole && (last.Name == c.Whole || slices.Contains(c.Links, last.Name) && len(links) >= last.Number) {
+			return nil
+		}
+	}
+	return ErrWhole
+}
+
+// readBack compares a stored link with what was written, and removes one that differs.
+func readBack(ctx context.Context, p archive.Place, b Backup) error {
+	var sum seal.Digest
+	err := reading(ctx, p, b.Name, &sum, func(r io.Reader) error { _, err := io.Copy(io.Discard, r); return err })
+	if err != nil || sum == b.Sum {
+		return err
+	}
+	return errors.Join(fmt.Errorf("%s: %w: it reads back altered", b.Name, ErrBackup), p.Remove(ctx, b.Name))
 }
 
 func (l *Ledger) writeLink(ctx context.Context, to io.Writer, head linkHead, foot linkFoot) (err error) {

@@ -2,10 +2,20 @@ package ledger
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
+	"time"
 
 	"xiangyi/cloud/archive"
+	"xiangyi/protocol"
+	"xiangyi/protocol/proof"
+	"xiangyi/replication/store"
 )
 
 // The result of a full backup's test restore is a marker file beside it, so that it survives the node and travels with
@@ -26,4 +36,108 @@ func NewestProven(ctx context.Context, p archive.Place) (c Chain, found bool, er
 		}
 	}
 	return Chain{}, false, err
+}
+
+// ErrUnsound: a full backup was read to its end, and does not restore or lacks something that its proof log has.
+var ErrUnsound = errors.New("the backup failed its test restore")
+
+// scratchName holds the test restore, in the node's directory.
+const scratchName = "proving"
+
+// ProveBackup reads a full backup back, restores it into a scratch directory, audits every entry against its signed
+// head, and marks the result beside it. Any error but ErrUnsound means that it could not be tested. Only one call may
+// run at a time.
+func (l *Ledger) ProveBackup(ctx context.Context, p archive.Place, whole string) error {
+	scratch := filepath.Join(l.opts.Dir, scratchName)
+	if err := os.RemoveAll(scratch); err != nil { // a crash may have left it
+		return fmt.Errorf("prove %s: %w", whole, err)
+	}
+	source := &watchedPlace{Place: p}
+	verdict := l.testRestore(ctx, source, whole, scratch)
+	if err := errors.Join(ctx.Err(), source.err, os.RemoveAll(scratch)); err != nil {
+		return fmt.Errorf("prove %s: %w", whole, err)
+	}
+	if errors.Is(verdict, syscall.ENOSPC) || errors.Is(verdict, protocol.ErrSpace) {
+		return fmt.Errorf("prove %s: %w", whole, verdict)
+	}
+	mark, outdated := provenEnd, failedEnd
+	if verdict != nil {
+		mark, outdated = failedEnd, provenEnd
+		verdict = fmt.Errorf("%w: %s: %w", ErrUnsound, whole, verdict)
+	}
+	old, err := p.Names(ctx, markerName(whole, outdated))
+	if err != nil {
+		return errors.Join(verdict, err)
+	}
+	if err := removeAll(ctx, p, old); err != nil {
+		return errors.Join(verdict, err)
+	}
+	return errors.Join(verdict, p.Put(ctx, markerName(whole, mark), func(w io.Writer) error {
+		_, err := fmt.Fprintln(w, l.opts.Now().UTC().Format(time.RFC3339))
+		return err
+	}))
+}
+
+func (l *Ledger) testRestore(ctx context.Context, from archive.Place, whole, dir string) (err error) {
+	t := Trust{Keys: l.opts.Keys, County: l.opts.Keys.Signs()[0], Rand: l.opts.Rand}
+	a, head, err := rebuild(ctx, from, Chain{Whole: whole}, dir, t)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, a.close()) }()
+	return a.shelf.view(func(s *store.Snapshot) error { return auditUntilDone(ctx, s, &head, t) })
+}
+
+// auditUntilDone is audit for a node that must be able to stop meanwhile.
+func auditUntilDone(ctx context.Context, s *store.Snapshot, head *proof.Head, t Trust) error {
+	if err := checkHead(s, head, t.County); err != nil {
+		return err
+	}
+	a, err := newAuditor(s)
+	if err != nil {
+		return err
+	}
+	done, err := a.walk(0, func(protocol.Cursor) bool { return ctx.Err() == nil })
+	if err != nil {
+		return err
+	}
+	if !done {
+		return ctx.Err()
+	}
+	if err := a.tree(head); err != nil {
+		return err
+	}
+	return a.hides()
+}
+
+// watchedPlace remembers a failure to read, which says nothing about the backup, and ends reading with the context.
+type watchedPlace struct {
+	archive.Place
+	err error
+}
+
+func (p *watchedPlace) Open(ctx context.Context, name string) (io.ReadCloser, error) {
+	f, err := p.Place.Open(ctx, name)
+	if err != nil {
+		p.err = err
+		return nil, err
+	}
+	return watchedFile{f, ctx, p}, nil
+}
+
+type watchedFile struct {
+	io.ReadCloser
+	ctx   context.Context
+	place *watchedPlace
+}
+
+func (f watchedFile) Read(b []byte) (int, error) {
+	if err := f.ctx.Err(); err != nil {
+		return 0, err
+	}
+	n, err := f.ReadCloser.Read(b)
+	if err != nil && err != io.EOF {
+		f.place.err = err
+	}
+	return n, err
 }

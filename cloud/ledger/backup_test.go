@@ -4,10 +4,8 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -139,7 +137,7 @@ func TestOldChainsGoWholeAndOnlyBehindNewOnes(t *testing.T) {
 	}
 	c, leader, first := chained(t, place)
 	for day := range 3 {
-		if keys, _ := store.Keys(); (len(keys) > 2) != (day < 2) {
+		if keys, _ := store.Keys(); strings.Contains(strings.Join(keys, " "), linkEnd) != (day < 2) {
 			t.Errorf("day %d: %v", day, keys)
 		}
 		last, err := leader.BackupTo(t.Context(), place, time.Unix(2e9, 0).AddDate(0, 0, day), 2)
@@ -161,30 +159,5 @@ func TestOldChainsGoWholeAndOnlyBehindNewOnes(t *testing.T) {
 	}
 	if _, err := leader.BackupTo(t.Context(), archive.Folder(filepath.Join(t.TempDir(), "gone")), time.Now(), 2); err == nil {
 		t.Error("a folder that is not there is taken")
-	}
-}
-
-func TestANodeLetsGoOfItsOwnBackupsAlone(t *testing.T) {
-	place, at := archive.Folder(t.TempDir()), time.Date(2030, 1, 7, 8, 0, 0, 0, time.UTC)
-	var others []string
-	for day := range 3 {
-		for _, node := range []string{"n1", "n1-2", "n1-b"} {
-			name := wholeName(node, at.AddDate(0, 0, day))
-			if err := place.Put(t.Context(), name, func(w io.Writer) error { _, err := w.Write([]byte{1}); return err }); err != nil {
-				t.Fatal(err)
-			}
-			if node != "n1" {
-				others = append(others, name)
-			}
-		}
-	}
-	if err := dropChains(t.Context(), place, "n1", 2); err != nil {
-		t.Fatal(err)
-	}
-	left, err := place.Names(t.Context(), "")
-	want := append(others, wholeName("n1", at.AddDate(0, 0, 1)), wholeName("n1", at.AddDate(0, 0, 2)))
-	slices.Sort(want)
-	if err != nil || !slices.Equal(left, want) {
-		t.Errorf("left are %q, %v", left, err)
 	}
 }

@@ -32,7 +32,7 @@ func (w *whole) backUp(id string) {
 		w.t.Fatal(err)
 	}
 	time.Sleep(time.Second) // backups are named by the second
-	if _, err := n.BackupTo(context.Background(), w.backups(), time.Now(), 1); err != nil {
+	if _, err := n.WriteBackup(context.Background(), w.backups(), time.Now()); err != nil {
 		w.t.Errorf("%s: no backup: %v", id, err)
 		return
 	}

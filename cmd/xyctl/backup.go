@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"xiangyi/cloud/archive"
@@ -50,6 +51,9 @@ func backupNow(out io.Writer, args []string) error {
 		return err
 	}
 	said := map[string]any{"path": made.Path, "bytes": made.Size, "at": made.Head.At, "size": made.Head.Size, "photosMissing": made.Photos.Missing}
+	if made.Stale != "" {
+		said["stale"] = made.Stale
+	}
 	if made.Photos.Fault != "" {
 		said["photosFault"] = made.Photos.Fault
 	}
@@ -140,6 +144,10 @@ func findChain(ctx context.Context, in, config string) (from archive.Place, c le
 	}
 	all, err := ledger.Chains(ctx, from, "")
 	for i := len(all) - 1; i >= 0; i-- {
+		if of == "" && all[i].Failed && slices.ContainsFunc(all[:i], func(c ledger.Chain) bool { return !c.Failed }) {
+			fmt.Fprintf(os.Stderr, "skipping %s, which failed its test restore\n", all[i].Whole)
+			continue
+		}
 		if c, found := all[i].UpTo(of); found {
 			return from, c, nil
 		}

@@ -1,8 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"time"
+
+	"xiangyi/cloud/cluster"
 )
 
 // ofBackups says what is wrong with a node's backups: none could be made, the newest is old,
@@ -13,6 +16,15 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 	since, _ := time.ParseDuration(b.Since) // zero: none of those
 	age := a.asked.Sub(b.At)
 	switch {
+	case b.Fault == cluster.BackupUnsound:
+		proven := cmp.Or(b.Proven, "-")
+		add("backup", true, "its full backup failed the test restore, so no older one is deleted; the newest proven one is "+proven,
+			"check its disk and the backup disk, and run xyctl backup now --whole; if that fails too, replace the node, or recover a lone one from the proven backup",
+			"全量备份未通过恢复校验，旧备份不会删除；最近一份通过校验的是 "+proven,
+			"检查节点磁盘和备份磁盘，再运行 xyctl backup now --whole；仍然失败时更换该节点，单节点则从通过校验的备份恢复")
+	case b.Fault == cluster.BackupUnrotated:
+		add("backup-rotation", false, b.Fault, "let the node delete files in the place of its backups, before that fills up",
+			"旧备份删除失败", "请允许节点删除备份位置中的文件，以免空间耗尽")
 	case b.Fault != "":
 		add("backup", true, "no backup was made: "+b.Fault, "make room or mend the place of its backups; it tries again within 15 minutes",
 			"备份没有做成："+b.Fault, "清理或修好备份位置，15 分钟内会自动重试")
@@ -20,6 +32,10 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 	case a.asked.Sub(b.Whole) > 2*every && age > 2*every:
 		add("backup", true, fmt.Sprintf("its newest backup is %s old", age.Round(time.Hour)), "see its log, and that the place of its backups can be written",
 			fmt.Sprintf("最近一次备份是 %.0f 小时前", age.Hours()), "查看节点日志，确认备份位置可写")
+	case b.Stale != "":
+		add("backup-stale", false, "its newest backup may lack acknowledged writes: "+b.Stale,
+			"it catches up by itself once it reaches the leader; until then rely on another node's backups",
+			"最新备份可能缺少已确认的记录："+b.Stale, "连上主节点后会自动补齐；在此之前请以其他节点的备份为准")
 	case since > 0 && age > 3*since+backupSlack:
 		add("backup-gap", false, fmt.Sprintf("nothing of the last %s is in a backup; it should be %s at most", age.Round(time.Minute), since),
 			"see its log; if all nodes burnt now, the county would begin from there",

@@ -97,9 +97,14 @@ func backupProgress(node string) string {
 		Bytes  int64 `json:"bytes"`
 		Total  int64 `json:"total"`
 		Photos int   `json:"photosMissing"`
+
+		Proving bool `json:"proving"`
 	}
 	if ask(node, "/backup/progress", &p) != nil {
 		return "waiting for the node"
+	}
+	if p.Proving {
+		return megabytes(p.Bytes) + " written, test restore running"
 	}
 	return fmt.Sprintf("%s written, %d photos to copy", share(p.Bytes, p.Total), p.Photos)
 }
