@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
+	"slices"
 	"sync"
 	"time"
 
@@ -135,13 +135,13 @@ func routine(o *protocol.Order) bool {
 	if o.Always || o.Lane == protocol.Urgent || o.Actor.Role == care.System {
 		return false
 	}
-	switch o.Action {
-	case "identity.set-password", "identity.begin-factor", "identity.confirm-factor": // a sign-in may demand them
-		return false
-	case "identity.suspend-staff", "stations.revoke": // they stop an intruder
-		return false
-	}
-	return !strings.HasPrefix(string(o.Action), "nodes.") // a full node can be replaced
+	return !slices.Contains(neverPostponed, o.Action)
+}
+
+var neverPostponed = []protocol.ActionName{
+	"identity.set-password", "identity.begin-factor", "identity.confirm-factor", // a sign-in may demand them
+	"identity.suspend-staff", "stations.revoke", // they stop an intruder
+	nodes.Add, nodes.Remove, nodes.Replace, // a full node can be replaced
 }
 
 // guardedLedger is the engines' store. It refuses routine orders while a disk is full; views are notes, and pass.

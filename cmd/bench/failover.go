@@ -37,7 +37,10 @@ func cellFailover(r *run, program string) error {
 	r.emit(Figure{Bench: "cell.failover", Metric: "p50_s", Value: percentile(times, 0.5) / 1000, Unit: "s"})
 	r.emit(Figure{Bench: "cell.failover", Metric: "p95_s", Value: percentile(times, 0.95) / 1000, Unit: "s"})
 	r.emit(Figure{Bench: "cell.failover", Metric: "kills", Value: float64(n), Unit: ""})
-	return nil
+	if err := g.Close(); err != nil {
+		return err
+	}
+	return portalFailover(r, program, n)
 }
 
 // oneKill is from a kill to the first receipt of a frame that was sent after it.

@@ -98,11 +98,15 @@ func ctl(args ...string) (code int, said map[string]any, text string) {
 	return code, said, out.String() + complaints.String()
 }
 
+// addEntry makes the ledger grow, once it has a leader: a refusal is journaled too.
+func addEntry(ops string) { ctl("admin", "reset", "--node", ops, "--account", "nobody") }
+
 func TestABackupOfARunningNodeIsProven(t *testing.T) {
 	dir := t.TempDir()
 	ops, secrets, public := node(t, dir)
 	path := ""
-	for size := 0.0; size < 10; { // until the county that just began has something to keep
+	for size := 0.0; size < 10 || !strings.HasSuffix(path, ".xyi"); { // until the new county has an increment
+		addEntry(ops)
 		code, said, text := ctl("backup", "now", "--node", ops)
 		if code != 0 {
 			t.Fatalf("backup now: %d %s", code, text)
@@ -162,6 +166,7 @@ func TestWhenAllRecordsDoNotFitWhatCameSinceIsKeptAllTheSame(t *testing.T) {
 	before := links()
 	there.Fail(func(r *http.Request) bool { return r.Method == http.MethodPut && strings.HasSuffix(r.URL.Path, ".xyb") })
 	for n := before; n == before; n = links() { // until the county has done something since
+		addEntry(c.Ops)
 		if code, _, text := ctl("backup", "now", "--node", c.Ops, "--whole"); code == 0 || !strings.Contains(text, "no backup was made") {
 			t.Fatalf("the store takes none of all records: %d %s", code, text)
 		}

@@ -1,0 +1,52 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/outsider"
+)
+
+func TestAPortalSaveSurvivesTheLeader(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	g := countyOfThree(t, ctx)
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, signal := range []syscall.Signal{syscall.SIGSTOP, syscall.SIGKILL} {
+		_, err := g.Level(ctx)
+		check(err)
+		leader, err := g.Leader(ctx)
+		check(err)
+		follower := g.Nodes[slices.IndexFunc(g.Nodes, func(n *cell.Node) bool { return n != leader })]
+		b, err := outsider.NewBrowser(follower.Portal)
+		check(err)
+		defer b.Close()
+		_, err = b.Press(ctx, "/identity/signin", "/identity/enter", map[string]string{"login": "operator", "password": own})
+		check(err)
+		page, err := b.Open(ctx, "/identity/staff/new")
+		check(err)
+		form, err := page.Form("/do/identity.enrol-staff")
+		check(err)
+		id, name := fmt.Sprint("new", i), []string{"甲示例", "乙示例"}[i]
+		values := map[string]string{"id": id, "login": id, "name": name, "organisation": "c1", "secret.text": first, "secret.again": first}
+
+		leader.Signal(signal)
+		page, err = b.Submit(ctx, form, values)
+		check(err)
+		if err := page.OK(); err != nil || !strings.Contains(page.Text, name) {
+			t.Fatalf("a save as the leader is %v: %v: %s", signal, err, page.Short())
+		}
+		leader.Signal(syscall.SIGCONT)
+	}
+}
