@@ -21,7 +21,6 @@ import (
 const (
 	benchCalls = 20
 	callWarmUp = 12 * time.Second
-	callSpan   = 30 * time.Second
 )
 
 // consultCalls measures the leader of a three-node county while it relays and records two-party video calls.
@@ -60,6 +59,7 @@ func consultCalls(r *run) (err error) {
 		return err
 	}
 	_ = protocol.Pause(ctx, callWarmUp) // the next pause reports a cancellation
+	callSpan := sized(r, 5*time.Second, 30*time.Second, 30*time.Second)
 	before := countCalls(leader, clients)
 	if err := protocol.Pause(ctx, callSpan); err != nil {
 		return err

@@ -21,6 +21,7 @@ func county(r *run) error {
 	if err != nil {
 		return err
 	}
+	var failures []error
 	for _, part := range []struct {
 		name string
 		run  func(*run, string) error
@@ -29,10 +30,10 @@ func county(r *run) error {
 			continue
 		}
 		if err := part.run(r, program); err != nil {
-			return fmt.Errorf("%s: %w", part.name, err)
+			failures = append(failures, fmt.Errorf("%s: %w", part.name, err))
 		}
 	}
-	return nil
+	return errors.Join(failures...)
 }
 
 // openCell starts a county with so many stations admitted, in a folder of its own.
@@ -113,6 +114,9 @@ func cellCommit(r *run, program string) error {
 		{"ops_1", 1, 150 * more, 64}, {"ops_16", 16, 25 * more, 64}, {"ops_64", 64, 12 * more, 64},
 		{"ops_64_single", 64, 60 * more, 1}, {"ops_1_single", 1, 1000 * more, 1},
 	} {
+		if r.small {
+			v.frames /= 10
+		}
 		if err := v.measure(r, g, b, stations); err != nil {
 			return fmt.Errorf("%s: %w", v.metric, err)
 		}

@@ -25,10 +25,7 @@ func consultMessages(r *run) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	n := 21
-	if r.long {
-		n = 100
-	}
+	n := sized(r, 3, 21, 100)
 	ctx, cancel := context.WithTimeout(r.ctx, 2*time.Minute+time.Duration(n)*6*time.Second)
 	defer cancel()
 	if err := c.Start(); err != nil {

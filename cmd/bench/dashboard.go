@@ -24,10 +24,7 @@ import (
 // supervisorDashboard times the dashboard's HTTP handler on a Badger store, in this process, and again with ten times
 // the stations and residents. Each resident has an appointment and a rating in one of twelve months.
 func supervisorDashboard(r *run) error {
-	perMonth := 3 // residents of a station
-	if r.long {
-		perMonth = 30
-	}
+	perMonth := sized(r, 1, 3, 30) // residents of a station
 	if err := measureDashboard(r, "dashboard", 50, perMonth); err != nil {
 		return err
 	}

@@ -21,7 +21,7 @@ func edge(r *run) error {
 	if err := idle(r, b); err != nil {
 		return err
 	}
-	const records = 100_000
+	records := sized(r, 4_000, 100_000, 100_000)
 	residents, err := b.fill(r.ctx, records)
 	if err != nil {
 		return fmt.Errorf("fill: %w", err)
@@ -126,10 +126,7 @@ func deeds(r *run, b *box, residents []care.ID) error {
 	if err != nil {
 		return err
 	}
-	rounds, each := 10, 40
-	if r.long {
-		rounds = 100
-	}
+	rounds, each := sized(r, 2, 10, 100), 40
 	var saves, pages, syncs []time.Duration
 	var alone, together float64
 	for round := range rounds {

@@ -28,7 +28,6 @@ import (
 )
 
 const (
-	fhirPatients   = 500 // at the first size
 	fhirVisits     = 4
 	fhirPerPatient = 1 + fhirVisits*5 // a visit is an Encounter, a Composition, a Condition and two Observations
 )
@@ -63,10 +62,11 @@ func fhirInterface(r *run) error {
 	defer server.Close()
 	host.Config.Handler = server
 	host.Start()
+	patients := sized(r, 100, 500, 500) // at the first size
 	for _, size := range []struct {
 		from, to int
 		suffix   string
-	}{{0, fhirPatients, ""}, {fhirPatients, 10 * fhirPatients, "_10x"}} {
+	}{{0, patients, ""}, {patients, 10 * patients, "_10x"}} {
 		if err := r.fhirFill(l, size.from, size.to); err != nil {
 			return err
 		}

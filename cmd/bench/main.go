@@ -5,8 +5,9 @@
 //
 // Absolute figures of a shared machine are worth little; a ratio compares with
 // something measured in the same run. -family edge measures one family, -family
-// long the long forms of all, -family cell-long that of one. It talks to programs that it starts itself, on
-// loopback, and ends them.
+// long the long forms of all, -family cell-long that of one. -family small and
+// cell-small only test that the benchmarks still run: their figures mean nothing.
+// It talks to programs that it starts itself, on loopback, and ends them.
 package main
 
 import (
@@ -19,7 +20,6 @@ import (
 	"os/signal"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"time"
 
 	"xiangyi/cmd/bench/bare"
@@ -36,29 +36,46 @@ type Figure struct {
 	Unit    string  `json:"unit"`
 	Ratio   float64 `json:"ratio,omitempty"`
 	RatioTo string  `json:"ratio_to,omitempty"`
+	Small   bool    `json:"small,omitempty"` // from a test run, whatever size the metric names
 }
 
 // run is one measurement's surroundings.
 type run struct {
-	ctx  context.Context
-	dir  string // of its own, removed afterwards
-	long bool
+	ctx         context.Context
+	dir         string // of its own, removed afterwards
+	long, small bool
+	invalid     error // figures that could not be printed
 }
 
-// emit prints a figure.
+// sized chooses a count or duration for the size of the run.
+func sized[T any](r *run, small, usual, long T) T {
+	switch {
+	case r.small:
+		return small
+	case r.long:
+		return long
+	}
+	return usual
+}
+
+// emit prints a figure. One that is not a number fails its family.
 func (r *run) emit(f Figure) {
+	f.Small = r.small
 	b, err := json.Marshal(f)
 	if err != nil {
-		panic(err) // a struct of numbers
+		r.invalid = errors.Join(r.invalid, fmt.Errorf("%s %s: %w", f.Bench, f.Metric, err))
+		return
 	}
 	fmt.Println(string(b))
 }
 
-// families in the order in which they run.
-var families = []struct {
+type family struct {
 	name    string
 	measure func(*run) error
-}{
+}
+
+// families in the order in which they run.
+var families = []family{
 	{"edge", edge},
 	{"edge", patientChart},
 	{"dashboard", supervisorDashboard},
@@ -78,7 +95,7 @@ var families = []struct {
 	{"fhir", fhirInterface},
 }
 
-// namedOnly are families that take minutes or need Node.js, and run only when asked for.
+// namedOnly are families that take minutes or need Node.js, and run only when asked for or at the small size.
 var namedOnly = map[string]bool{"peers": true, "scale": true}
 
 // train writes a dictionary into the folder of those that are shipped. One that
@@ -123,7 +140,7 @@ func main() {
 		}
 		return
 	}
-	family := flag.String("family", "", "one family, or long for the long forms of all")
+	selection := flag.String("family", "", "one family, long for the long forms of all, or small to test that all run")
 	dictionary := flag.Uint("train", 0, "instead of measuring, train the line's dictionary of this number, in the module's root")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -141,28 +158,12 @@ func main() {
 	}
 	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel()
-	known := *family == "" || *family == "long"
-	for _, f := range families {
-		if (*family != "" && *family != "long" || namedOnly[f.name]) && !strings.HasPrefix(*family, f.name) {
-			continue
-		}
-		known = true
-		if err := measure(ctx, f.measure, strings.HasSuffix(*family, "long")); err != nil {
-			fmt.Fprintf(os.Stderr, "bench %s: %v\n", f.name, err)
-			os.Exit(1)
-		}
-	}
-	if !known {
-		fmt.Fprintf(os.Stderr, "bench: no family %q\n", *family)
+	switch err := measureAll(ctx, families, *selection, os.Stderr); {
+	case errors.Is(err, errNoFamily):
+		fmt.Fprintf(os.Stderr, "bench: %v\n", err)
 		os.Exit(2)
+	case err != nil:
+		fmt.Fprintf(os.Stderr, "bench: %v\n", err)
+		os.Exit(1)
 	}
-}
-
-func measure(ctx context.Context, f func(*run) error, long bool) error {
-	dir, err := os.MkdirTemp("", "xiangyi-bench-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	return f(&run{ctx, dir, long})
 }

@@ -4,12 +4,11 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"os"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	mqtt "github.com/eclipse/paho.mqtt.golang"
 
 	"xiangyi/cmd/sandbox/peer/monitor"
 	"xiangyi/edge/broker"
@@ -23,34 +22,33 @@ import (
 const publishers = 50
 
 // ingest measures how fast readings of 50 monitors come into the journal, on disk,
-// in turn with a durable consumer that only counts what the same broker gives it;
-// then whether any is lost or taken twice while everything is killed.
+// in turn with a second broker whose consumer only counts them; then whether any is
+// lost or taken twice while everything is killed.
 func ingest(r *run) error {
-	m, err := newMill(r)
-	if err != nil {
+	m, floor := &mill{}, &mill{bare: true}
+	defer m.close()
+	defer floor.close()
+	if err := m.open(r); err != nil {
 		return err
 	}
-	defer m.close()
-	rounds, each := 4, 40
-	if r.long {
-		rounds, each = 10, 200
+	if err := floor.open(r); err != nil {
+		return fmt.Errorf("bare consumer: %w", err)
 	}
+	rounds, each := sized(r, 1, 4, 10), sized(r, 10, 40, 200)
 	var taken, bare float64
 	for n := range rounds {
-		for _, what := range []string{"bare", "vitals"} {
-			rate, _, err := m.round(r.ctx, what, uint64(n+1), each, 0)
-			if err != nil {
-				return err
-			}
-			if what == "bare" {
-				bare += rate / float64(rounds)
-			} else {
-				taken += rate / float64(rounds)
-			}
+		rate, _, err := floor.round(r.ctx, uint64(n+1), each, 0)
+		if err != nil {
+			return fmt.Errorf("bare consumer: %w", err)
 		}
+		bare += rate / float64(rounds)
+		if rate, _, err = m.round(r.ctx, uint64(n+1), each, 0); err != nil {
+			return err
+		}
+		taken += rate / float64(rounds)
 	}
 	// How long one takes is asked of monitors that measure, not of a flood.
-	_, waits, err := m.round(r.ctx, "vitals", uint64(rounds+1), 10, time.Second)
+	_, waits, err := m.round(r.ctx, uint64(rounds+1), sized(r, 2, 10, 10), time.Second)
 	if err != nil {
 		return err
 	}
@@ -60,12 +58,13 @@ func ingest(r *run) error {
 	return kills(r)
 }
 
-// mill is a broker with its intake, and fifty monitors.
+// mill is a broker with its consumer, and fifty monitors. The baseline needs a broker of its own, because a broker
+// reroutes every topic that the intake does not read to one that it does.
 type mill struct {
+	bare     bool // count the messages instead of running the intake
 	broker   *broker.Broker
 	db       *store.DB
 	monitors []*monitor.Monitor
-	counter  mqtt.Client
 	end      func()
 	seen     atomic.Int64 // by the bare consumer
 
@@ -76,55 +75,74 @@ type mill struct {
 
 func device(i int) broker.Device { return broker.Device{Name: fmt.Sprintf("bp-%d", i), Secret: "s"} }
 
-func newMill(r *run) (*mill, error) {
-	m := &mill{said: map[string]time.Time{}, heard: map[string]time.Duration{}}
-	var devices []broker.Device
+// open starts the broker, its consumer and the monitors. Call close even if it fails.
+func (m *mill) open(r *run) error {
+	m.said, m.heard = map[string]time.Time{}, map[string]time.Duration{}
+	dir, err := os.MkdirTemp(r.dir, "mill")
+	if err != nil {
+		return err
+	}
+	config := broker.Config{Site: "v01", Dir: filepath.Join(dir, "mqtt"), Key: make([]byte, 32), Listen: "127.0.0.1:0", Log: quiet}
 	for i := range publishers {
-		devices = append(devices, device(i))
+		config.Devices = append(config.Devices, device(i))
+	}
+	var line intake.Line
+	if m.broker, line, err = intake.Open(config, rand.Reader); err != nil {
+		return err
+	}
+	consume, err := m.consumer(r, line)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(r.ctx)
+	ended := make(chan error, 1)
+	go func() { ended <- consume(ctx) }()
+	m.end = func() { cancel(); <-ended }
+	for _, d := range config.Devices {
+		one, err := monitor.Open(monitor.Options{Addr: m.broker.Addr(), Site: "v01", Device: d.Name, Secret: d.Secret, Boot: 1, Ack: time.Minute})
+		if err != nil {
+			return err
+		}
+		m.monitors = append(m.monitors, one)
+	}
+	if m.bare {
+		return nil
+	}
+	go m.follow(ctx)
+	return m.introduced(ctx)
+}
+
+func (m *mill) consumer(r *run, line intake.Line) (func(context.Context) error, error) {
+	if m.bare {
+		count := func(context.Context, broker.Message) error {
+			m.seen.Add(1)
+			return nil
+		}
+		return func(ctx context.Context) error { return m.broker.Read(ctx, count) }, nil
 	}
 	db, engine, err := clinicOf(r, "ingest")
 	if err != nil {
 		return nil, err
 	}
 	m.db = db
-	var line intake.Line
-	if m.broker, line, err = intake.Open(broker.Config{Site: "v01", Dir: filepath.Join(r.dir, "mqtt"), Key: make([]byte, 32), Listen: "127.0.0.1:0", Devices: devices, Log: quiet}, rand.Reader); err != nil {
-		return nil, err
-	}
-	ctx, cancel := context.WithCancel(r.ctx)
 	in := &intake.Intake{Config: intake.Config{Line: line, Engine: engine, Now: time.Now, Log: quiet,
 		Aside: func(_ care.ID, why, _ string, _ []byte) error { return fmt.Errorf("a reading was refused: %s", why) }}}
-	ended := make(chan error, 1)
-	go func() { ended <- in.Run(ctx) }()
-	go m.follow(ctx)
-	m.end = func() { cancel(); <-ended }
-	m.counter = mqtt.NewClient(mqtt.NewClientOptions().AddBroker("tcp://" + line.Broker).SetClientID("bare").SetUsername(line.User).SetPassword(line.Secret).
-		SetCleanSession(false).SetOrderMatters(false))
-	if t := m.counter.Connect(); !t.WaitTimeout(20*time.Second) || t.Error() != nil {
-		return nil, fmt.Errorf("bare consumer: %w", t.Error())
-	}
-	if t := m.counter.Subscribe("xiangyi/v1/v01/+/bare/+", 1, func(mqtt.Client, mqtt.Message) { m.seen.Add(1) }); !t.WaitTimeout(20*time.Second) || t.Error() != nil {
-		return nil, fmt.Errorf("bare consumer: %w", t.Error())
-	}
-	for i := range publishers {
-		d := device(i)
-		one, err := monitor.Open(monitor.Options{Addr: m.broker.Addr(), Site: "v01", Device: d.Name, Secret: d.Secret, Boot: 1, Ack: time.Minute})
-		if err != nil {
-			return nil, err
-		}
-		m.monitors = append(m.monitors, one)
-	}
-	return m, m.introduced(r.ctx)
+	return in.Run, nil
 }
 
 func (m *mill) close() {
 	for _, one := range m.monitors {
 		_ = one.Close()
 	}
-	m.counter.Disconnect(100)
-	m.end()
-	m.broker.Close()
-	_ = m.db.Close()
+	if m.end != nil {
+		m.end()
+	}
+	if m.broker != nil {
+		m.broker.Close()
+	}
+	if m.db != nil {
+		_ = m.db.Close()
+	}
 }
 
 // introduced waits until the intake has heard of every monitor: it has subscribed.
@@ -169,7 +187,7 @@ func (m *mill) follow(ctx context.Context) {
 
 // round has every monitor publish its readings one after the other, at most one in
 // every, and gives how many a second arrived, and how long each took.
-func (m *mill) round(ctx context.Context, what string, boot uint64, each int, every time.Duration) (rate float64, late []time.Duration, err error) {
+func (m *mill) round(ctx context.Context, boot uint64, each int, every time.Duration) (rate float64, late []time.Duration, err error) {
 	want := publishers * each
 	m.seen.Store(0)
 	m.mu.Lock()
@@ -187,7 +205,7 @@ func (m *mill) round(ctx context.Context, what string, boot uint64, each int, ev
 				m.said[key] = time.Now()
 				m.mu.Unlock()
 				payload := fmt.Appendf(nil, `{"boot":%d,"seq":%d,"readings":[{"code":"8867-4","value":%d,"unit":"/min"}]}`, boot, seq+1, 60+seq%40)
-				if err := one.Raw(ctx, "xiangyi/v1/v01/"+device(i).Name+"/"+what+"/-", payload); err != nil {
+				if err := one.Raw(ctx, "xiangyi/v1/v01/"+device(i).Name+"/vitals/-", payload); err != nil {
 					failed <- err
 					return
 				}
@@ -205,7 +223,7 @@ func (m *mill) round(ctx context.Context, what string, boot uint64, each int, ev
 		m.mu.Lock()
 		arrived := len(m.heard)
 		m.mu.Unlock()
-		if what == "bare" {
+		if m.bare {
 			arrived = int(m.seen.Load())
 		}
 		if arrived >= want {

@@ -17,10 +17,7 @@ import (
 // cellFalse lets nobody die on a noisy machine, and counts the elections: each would be a false one. Eight stations send all the
 // time, and every ten seconds the processors and the disk are busy with something else for two.
 func cellFalse(r *run, program string) error {
-	lasts := 30 * time.Second
-	if r.long {
-		lasts = 10 * time.Minute
-	}
+	lasts := sized(r, 10*time.Second, 30*time.Second, 10*time.Minute)
 	g, err := r.openCell(program, 8)
 	if err != nil {
 		return err

@@ -47,10 +47,7 @@ func cellPortal(r *run, program string) error {
 }
 
 func (r *run) fillStock(program string) (*stock, error) {
-	people := 20_000
-	if r.long {
-		people = 1_000_000
-	}
+	people := sized(r, 2_000, 20_000, 1_000_000)
 	if n := os.Getenv("PEOPLE"); n != "" { // to look at one size
 		if _, err := fmt.Sscan(n, &people); err != nil {
 			return nil, fmt.Errorf("PEOPLE: %w", err)

@@ -72,10 +72,7 @@ func silent(r *run) error {
 	if err := protocol.Pause(ctx, 10*time.Second); err != nil { // it dials, and learns where it stands
 		return err
 	}
-	span := 100 * time.Second // four pulls, five pings of each connection
-	if r.long {
-		span = 10 * time.Minute
-	}
+	span := sized(r, 5*time.Second, 100*time.Second, 10*time.Minute) // 100 s: four pulls, five pings of each connection
 	up, down := m.passed()
 	if err := protocol.Pause(ctx, span); err != nil {
 		return err
@@ -195,11 +192,8 @@ func documents(r *run) error {
 		return err
 	}
 	defer m.Close()
-	span := 20 * time.Second
-	n := 40_000
-	if r.long {
-		span, n = time.Minute, 110_000
-	}
+	span := sized(r, 3*time.Second, 20*time.Second, time.Minute)
+	n := sized(r, 6_000, 40_000, 110_000)
 	if _, err := m.backlog(r.ctx, protocol.Clinical, n, document); err != nil {
 		return err
 	}

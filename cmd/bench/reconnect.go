@@ -13,10 +13,7 @@ import (
 // the moment that it is there again, until each has a receipt for what it did
 // meanwhile: one frame of 8 Changes.
 func cellReconnect(r *run, program string) error {
-	stations := 500
-	if r.long {
-		stations = 3000
-	}
+	stations := sized(r, 50, 500, 3000)
 	g, err := r.openCell(program, stations)
 	if err != nil {
 		return err

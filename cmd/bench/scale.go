@@ -23,13 +23,14 @@ type scaleStation struct {
 // stationScale compares a station of 1,000,000 records with one of 100,000. They have the same number of residents,
 // so each history is ten times as long. They take turns, so that noise hits both.
 func stationScale(r *run) error {
-	small, large := &scaleStation{size: 100_000}, &scaleStation{size: 1_000_000}
+	base := sized(r, 4_000, 100_000, 100_000)
+	small, large := &scaleStation{size: base}, &scaleStation{size: 10 * base}
 	for _, s := range []*scaleStation{small, large} {
 		dir, err := os.MkdirTemp(r.dir, "station")
 		if err != nil {
 			return err
 		}
-		if s.box, err = newBox(&run{r.ctx, dir, r.long}); err != nil {
+		if s.box, err = newBox(&run{ctx: r.ctx, dir: dir, long: r.long, small: r.small}); err != nil {
 			return err
 		}
 		defer s.stop()

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -19,6 +20,7 @@ import (
 // synchronise measures the line between a station and its county: what things
 // cost in bytes at the socket, TLS included, and how fast they go.
 func synchronise(r *run) error {
+	var failures []error
 	for _, part := range []struct {
 		name string
 		run  func(*run) error
@@ -27,10 +29,10 @@ func synchronise(r *run) error {
 			continue
 		}
 		if err := part.run(r); err != nil {
-			return fmt.Errorf("%s: %w", part.name, err)
+			failures = append(failures, fmt.Errorf("%s: %w", part.name, err))
 		}
 	}
-	return nil
+	return errors.Join(failures...)
 }
 
 // senders are a station's two connections up, without its pulls.

@@ -65,10 +65,7 @@ func catchUp(r *run) error {
 		return err
 	}
 	defer m.Close()
-	n := 20_000
-	if r.long {
-		n = 50_000
-	}
+	n := sized(r, 2_000, 20_000, 50_000)
 	if _, err := m.backlog(r.ctx, protocol.Clinical, n, reading(0)); err != nil {
 		return err
 	}
@@ -97,13 +94,10 @@ func thinLines(r *run) error {
 		return err
 	}
 	defer m.Close()
-	if _, err := m.backlog(r.ctx, protocol.Clinical, 60_000, reading(0)); err != nil {
+	if _, err := m.backlog(r.ctx, protocol.Clinical, sized(r, 10_000, 60_000, 60_000), reading(0)); err != nil {
 		return err
 	}
-	span := 20 * time.Second
-	if r.long {
-		span = 2 * time.Minute
-	}
+	span := sized(r, 3*time.Second, 20*time.Second, 2*time.Minute)
 	for _, l := range []struct {
 		name  string
 		rate  int64
