@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -26,7 +26,7 @@ import (
 type regulator struct {
 	fhirclient.Client
 	origins  map[county.Name]string
-	hook     string
+	hook     string   // host and port
 	notified sync.Map // by resource id
 
 	released    []string // ids of what the release wrote
@@ -36,18 +36,31 @@ type regulator struct {
 
 const observations = "Observation?_count=1"
 
-// newRegulator turns FHIR on in the nodes' files.
-func newRegulator(t *testing.T, dir string) *regulator {
+// newRegulator acts as the demo client that the released sandbox registered.
+func newRegulator(t *testing.T, dir string, plan *county.Plan) *regulator {
+	if plan.FHIRHook == "" {
+		return enableFHIR(t, dir)
+	}
+	client, _, err := county.FHIRClient(dir)
+	noError(t, err)
+	r := &regulator{Client: *client, origins: map[county.Name]string{}, hook: string(plan.FHIRHook)}
+	for _, n := range plan.Nodes {
+		r.origins[n.ID] = "http://" + string(n.FHIR)
+	}
+	return r
+}
+
+// enableFHIR adds the interface and its demo client to the nodes' files, for a release that has neither.
+func enableFHIR(t *testing.T, dir string) *regulator {
 	private, public, err := fhirclient.NewKey()
 	noError(t, err)
-	r := &regulator{Client: fhirclient.Client{ID: demo.FHIRClientID, Key: private}, origins: map[county.Name]string{}}
-	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, q *http.Request) {
-		r.notified.Store(strings.TrimPrefix(q.URL.Path, "/Observation/"), true)
-	}))
-	t.Cleanup(hook.Close)
-	r.hook = hook.URL
-	addresses, err := cell.Free(3)
+	addresses, err := cell.Free(4)
 	noError(t, err)
+	r := &regulator{
+		Client:  fhirclient.Client{ID: demo.FHIRClientID, Key: private},
+		origins: map[county.Name]string{},
+		hook:    addresses[3],
+	}
 	for i, node := range []county.Name{"n1", "n2", "n3"} {
 		path, config := filepath.Join(dir, string(node)+".json"), map[string]any{}
 		raw, err := os.ReadFile(path)
@@ -55,13 +68,27 @@ func newRegulator(t *testing.T, dir string) *regulator {
 		noError(t, json.Unmarshal(raw, &config))
 		r.origins[node] = "http://" + addresses[i]
 		config["fhir"] = map[string]any{
-			"listen": addresses[i], "address": r.origins[node], "demo": map[string]string{"keys": public, "endpoint": r.hook},
+			"listen": addresses[i], "address": r.origins[node],
+			"demo": map[string]string{"keys": public, "endpoint": r.endpoint()},
 		}
 		raw, err = json.Marshal(config)
 		noError(t, err)
 		noError(t, os.WriteFile(path, raw, 0o600))
 	}
 	return r
+}
+
+func (r *regulator) endpoint() string { return "http://" + r.hook + "/hook" }
+
+// listen takes notifications until the stage ends. A county does not open while one of its ports is in use.
+func (r *regulator) listen(t *testing.T) {
+	l, err := net.Listen("tcp", r.hook)
+	noError(t, err)
+	server := &http.Server{Handler: http.HandlerFunc(func(_ http.ResponseWriter, q *http.Request) {
+		r.notified.Store(strings.TrimPrefix(q.URL.Path, "/hook/Observation/"), true)
+	})}
+	go func() { _ = server.Serve(l) }() // ends with Close
+	t.Cleanup(func() { noError(t, server.Close()) })
 }
 
 // retry repeats a request through elections, as a client does after 503.
@@ -133,7 +160,7 @@ func sameIDs(t *testing.T, what string, got, want []string) {
 }
 
 func (r *regulator) subscribe(ctx context.Context, t *testing.T) {
-	retry(ctx, t, func() error { _, err := r.Subscribe(ctx, "Observation", r.hook); return err })
+	retry(ctx, t, func() error { _, err := r.Subscribe(ctx, "Observation", r.endpoint()); return err })
 }
 
 // seesNewReading takes one at the station, and expects it in a search, history, an export and a notification.
@@ -164,6 +191,7 @@ func (r *regulator) seesNewReading(ctx context.Context, t *testing.T, s *tale) {
 }
 
 func (r *regulator) readsReleasedData(ctx context.Context, t *testing.T, s *tale) {
+	r.listen(t)
 	r.signIn(ctx, t, "n1")
 	all := r.export(ctx, t, "")
 	for _, typ := range []string{"Organization", "Practitioner", "Patient", "Observation", "DiagnosticReport"} {
@@ -176,6 +204,7 @@ func (r *regulator) readsReleasedData(ctx context.Context, t *testing.T, s *tale
 
 // survivesFailover begins a search on the leader, kills it, and continues elsewhere with the same token.
 func (r *regulator) survivesFailover(ctx context.Context, t *testing.T, s *tale) {
+	r.listen(t)
 	leader := func(except county.Name) (name county.Name) {
 		retry(ctx, t, func() error {
 			if name, _ = s.leader(ctx, except); name == "" {
@@ -199,6 +228,7 @@ func (r *regulator) survivesFailover(ctx context.Context, t *testing.T, s *tale)
 
 // survivesRestore runs once the stations have resent what the backup lacks. The subscription is lost with the rest.
 func (r *regulator) survivesRestore(ctx context.Context, t *testing.T, s *tale) {
+	r.listen(t)
 	r.signIn(ctx, t, "n2")
 	retry(ctx, t, func() error {
 		if _, err := r.Copy(ctx, http.MethodGet, r.next, "", io.Discard); !strings.Contains(fmt.Sprint(err), "HTTP 410") {

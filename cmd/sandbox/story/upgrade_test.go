@@ -30,7 +30,6 @@ func TestUpgradeFromRelease(t *testing.T) {
 	backup := filepath.Join(t.TempDir(), "backup")
 
 	var fhir *regulator
-	whole := t
 	u.stage(t, "released", released, released, func(t *testing.T, s *tale) {
 		p, err := s.lay(t.Context(), s.a, villager)
 		noError(t, err)
@@ -42,7 +41,7 @@ func TestUpgradeFromRelease(t *testing.T) {
 		u.person = f.Get("person")
 		u.run(t, "backup", "now", "--whole", "--node", string(s.county.Plan.Nodes[0].Ops))
 		noError(t, os.CopyFS(backup, os.DirFS(filepath.Join(u.dir, "backups"))))
-		fhir = newRegulator(whole, u.dir) // while the county holds its ports
+		fhir = newRegulator(t, u.dir, &s.county.Plan) // while the county holds its ports
 	}, nil)
 	u.stage(t, "released station, new county", released, current, nil, fhir.readsReleasedData)
 	u.stage(t, "new station, new county", current, current, nil, fhir.survivesFailover)
