@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
 )
 
 //go:embed screens words
@@ -30,7 +31,8 @@ func pages() []care.Page {
 		{Path: "/prescription", Channels: office, View: "prescription.written", Template: "prescription/list", Title: "已开处方", Live: moves,
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "处方", Order: 44}},
 		{Path: "/prescription/person/{person}", Channels: office, View: "prescription.person", Template: "prescription/list", Title: "患者处方", Live: moves},
-		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "处方详情"},
+		{Path: "/prescription/sheet/{prescription}", Channels: office, View: "prescription.sheet", Template: "prescription/sheet", Title: "处方详情",
+			Live: []protocol.Kind{KindReview, screen.LiveReceipts}},
 		{Path: "/prescription/medicines", Channels: office, View: "prescription.medicines", Template: "prescription/medicines", Title: "添加药品"},
 		{Path: "/prescription/options", Channels: office, View: "prescription.options", Title: "药品"},
 		{Path: "/prescription/line/{prescription}/{medicine}", Channels: office, View: "prescription.line", Template: "prescription/line", Title: "用法用量"},

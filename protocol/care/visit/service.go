@@ -38,7 +38,10 @@ func Service(p Ports) care.Service {
 		Pages: []care.Page{
 			{Path: "/visit/new/{person}", Channels: office, View: "visit.new", Template: "visit/form", Title: "门诊接诊"},
 			{Path: "/visit/renew/{person}", Channels: office, View: "visit.renew", Template: "visit/form", Title: "门诊续方"},
-			{Path: "/visit/note/{note}", Channels: office, View: "visit.review", Template: "visit/review", Title: "核对并签名"},
+			{
+				Path: "/visit/note/{note}", Channels: office, View: "visit.review", Template: "visit/review", Title: "核对并签名",
+				Live: []protocol.Kind{screen.LiveReceipts},
+			},
 			{Path: "/visit/diagnoses", Channels: office, View: "visit.diagnoses", Title: "诊断目录"},
 			{
 				Path: ListPath, Channels: "portal", View: "visit.icd10", Template: "visit/icd10", Title: "诊断目录",
