@@ -2,6 +2,7 @@ package care
 
 import (
 	"iter"
+	"slices"
 
 	"xiangyi/protocol"
 )
@@ -46,6 +47,9 @@ type cleared struct {
 	up     Level
 	care   bool
 	unseen bool
+
+	purpose protocol.Purpose // of the view
+	held    *withholding
 }
 
 // everybodys is the label up to which whoever signed in may open records: no resident can be told
@@ -59,13 +63,21 @@ func (v *View) clear(r protocol.Reader, who protocol.Actor) cleared {
 	if who.Role != Visitor {
 		up = max(up, everybodys)
 	}
-	return cleared{r, who, up, v.Reads > everybodys || v.Purpose == ForCare || v.Purpose == ForPrint, v.Unseen}
+	return cleared{
+		Reader:  r,
+		who:     who,
+		up:      up,
+		care:    v.Reads > everybodys || v.Purpose == ForCare || v.Purpose == ForPrint,
+		unseen:  v.Unseen,
+		purpose: v.Purpose,
+		held:    new(withholding),
+	}
 }
 
 func (c cleared) may(h *protocol.Head) error {
 	level := LabelOf(h.Class)
 	if Protected(h) {
-		level = 4 // what it would be but for its disease, which opened asks about
+		level = 4 // what it would be but for its disease, which protect asks about
 	}
 	switch {
 	case level > c.up:
@@ -76,30 +88,25 @@ func (c cleared) may(h *protocol.Head) error {
 	return nil
 }
 
-// opened refuses what is specially protected, unless the looker opened it.
-func (c cleared) opened(h *protocol.Head) error {
-	if c.unseen {
-		return nil
+// admit checks one revision and masks what the reader may not see of it.
+func (c cleared) admit(h *protocol.Head, listed bool) error {
+	if err := c.may(h); err != nil {
+		return err
 	}
-	// A prescription follows its note when it is read: relabelling it would make a revision that nobody signed.
-	if h.Ref.Kind == "prescription" && !Protected(h) {
-		if marked, err := fromMarkedNote(c.Reader, h.Value); err != nil || !marked {
-			return err
-		}
-		h = new(*h)
-		h.Class = protocol.ClassSensitive
-	}
-	return NeedOpening(c.Reader, c.who, h)
+	return c.protect(h, listed)
 }
 
-// all asks both about every one of some revisions.
-func (c cleared) all(heads []protocol.Head) (err error) {
-	for i := 0; i < len(heads) && err == nil; i++ {
-		if err = c.may(&heads[i]); err == nil {
-			err = c.opened(&heads[i])
+// admitAll is admit for each head of a record. The heads are copied before one changes, since the store may share them.
+func (c cleared) admitAll(rec *protocol.Record, listed bool) error {
+	if screenings()[rec.Ref.Kind] != nil {
+		rec.Heads = slices.Clone(rec.Heads)
+	}
+	for i := range rec.Heads {
+		if err := c.admit(&rec.Heads[i], listed); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 func tooHigh() error {
@@ -107,18 +114,13 @@ func tooHigh() error {
 }
 
 // names lets Main ask through it who is one person.
-func (c cleared) names(id ID) ([]ID, error) {
-	if p, ok := c.Reader.(interface{ names(ID) ([]ID, error) }); ok {
-		return p.names(id)
-	}
-	return []ID{id}, nil
-}
+func (c cleared) names(id ID) ([]ID, error) { return Names(c.Reader, id) }
 
 // Get implements protocol.Reader.
 func (c cleared) Get(ref protocol.Ref) (protocol.Record, error) {
 	rec, err := c.Reader.Get(ref)
 	if err == nil {
-		err = c.all(rec.Heads)
+		err = c.admitAll(&rec, false)
 	}
 	if err != nil {
 		return protocol.Record{}, err
@@ -135,7 +137,7 @@ func (c cleared) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	return func(yield func(protocol.Record, error) bool) {
 		for rec, err := range c.Reader.Scan(q) {
 			if err == nil {
-				err = c.glance(&rec)
+				err = c.admitAll(&rec, true)
 			}
 			if err != nil {
 				yield(protocol.Record{}, err)
@@ -148,24 +150,6 @@ func (c cleared) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	}
 }
 
-// glance leaves of a record what a list may say.
-func (c cleared) glance(rec *protocol.Record) error {
-	for i := range rec.Heads {
-		h := &rec.Heads[i]
-		err := c.may(h)
-		if err == nil {
-			err = c.opened(h)
-			if _, shut := protocol.AsRefusal(err); shut {
-				h.Value, err = Masked(h.Ref.Kind, h.Value, everybodys)
-			}
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // Glance is Get for a list: of what is specially protected it tells that it is there.
 func (l *Look) Glance(ref protocol.Ref) (protocol.Record, error) {
 	c, ok := l.Reader.(cleared)
@@ -174,7 +158,7 @@ func (l *Look) Glance(ref protocol.Ref) (protocol.Record, error) {
 	}
 	rec, err := c.Reader.Get(ref)
 	if err == nil {
-		err = c.glance(&rec)
+		err = c.admitAll(&rec, true)
 	}
 	return rec, err
 }
@@ -182,11 +166,17 @@ func (l *Look) Glance(ref protocol.Ref) (protocol.Record, error) {
 // History implements protocol.Reader.
 func (c cleared) History(ref protocol.Ref) ([]protocol.Head, error) {
 	all, err := c.Reader.History(ref)
-	if err == nil {
-		err = c.all(unreleased(all))
-	}
 	if err != nil {
 		return nil, err
+	}
+	all = slices.Clone(all)
+	for i := range all {
+		if released(&all[i], all[i+1:]) {
+			continue
+		}
+		if err := c.admit(&all[i], false); err != nil {
+			return nil, err
+		}
 	}
 	return all, nil
 }

@@ -7,69 +7,33 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/jsontree"
 	"xiangyi/protocol/clinical"
 )
 
-// A record that attributes a specially protected disease to a person gets the highest label when it is written,
+// A document that attributes a specially protected disease to a person gets the highest label when it is written,
 // whichever service writes it. Lists then show only that it exists; a treating clinician opens it by giving a reason.
-
-// specialFields are the fields that are searched. In the coded ones a bare ICD-10 category counts.
-var specialFields = map[protocol.Kind]struct{ coded, text []string }{
-	"report": {[]string{"title", "conclusion"}, []string{
-		"items[].code", "items[].name", "items[].value", "comment",
-		"panels[].title", "panels[].conclusion", "panels[].comment", "panels[].attachments[].name",
-	}},
-	"media":        {nil, []string{"words"}},
-	"prescription": {[]string{"diagnosis", "code"}, []string{"why"}},
-	KindVisitNote:  {[]string{"diagnosis", "code"}, []string{"complaint", "illness", "past", "findings", "results", "plan"}},
-
-	"consult-document": {[]string{"diagnosis", "code"}, []string{"text"}},
-
-	"consult-invitation": {[]string{"diagnosis"}, []string{"illness", "treatment", "purpose"}},
-	"consult-opinion":    {[]string{"diagnosis"}, []string{"plan", "medication", "discussion"}},
-	"consult-decision":   {[]string{"diagnosis"}, []string{"findings", "allergies", "plan"}},
-	"referral":           {[]string{"diagnosis"}, []string{"illness", "treatment", "reason"}},
-	"referral-summary":   {[]string{"diagnosis"}, []string{"results", "treatment", "plan"}},
-	"transfer-remark":    {nil, []string{"text"}},
-
-	"chronic-visit": {nil, []string{"otherSymptoms", "otherSigns", "tests", "details", "referralReason", "voided"}},
-
-	"consult-entry":          {nil, []string{"text"}},
-	"consult-interpretation": {nil, []string{"text"}},
-}
-
-func protectable(kind protocol.Kind) bool { return specialFields[kind].text != nil }
 
 // Special reports whether a record attributes a specially protected disease to its subject.
 func Special(kind protocol.Kind, v protocol.Value) bool { return len(SpecialTerms(kind, v)) > 0 }
 
 // SpecialTerms lists each occurrence of a word or code by which it does so.
-func SpecialTerms(kind protocol.Kind, v protocol.Value) (terms []string) {
-	if !protectable(kind) {
-		return nil
-	}
-	tree, err := jsontree.Parse(v)
-	if err != nil {
-		return nil // no store takes it
-	}
-	fields := specialFields[kind]
-	jsontree.Walk(tree, "", func(path string, leaf any) {
-		coded := slices.Contains(fields.coded, path)
-		if text, ok := leaf.(string); ok && (coded || slices.Contains(fields.text, path)) {
-			terms = append(terms, clinical.ProtectedTerms(text, coded)...)
-		}
-	})
-	return terms
-}
+func SpecialTerms(kind protocol.Kind, v protocol.Value) []string { return screenings()[kind].terms(v) }
 
-// Put masks card numbers in free text, and labels a draft that names no class itself.
+// Put masks card numbers in free text, and labels a document that names no class itself.
 func (d deedPeople) Put(draft protocol.Draft) (protocol.Rev, error) {
 	var err error
 	if draft.Value, err = withoutCards(draft.Ref.Kind, draft.Value); err != nil {
 		return protocol.Rev{}, err
 	}
-	if protectable(draft.Ref.Kind) && draft.Class == 0 {
+	if err := keepsWithheldText(d.Tx, &draft); err != nil {
+		return protocol.Rev{}, err
+	}
+	if draft.Ref.Kind == KindTask && draft.Subject != "" {
+		if draft.Value, err = withNeutralWords(draft.Value); err != nil {
+			return protocol.Rev{}, err
+		}
+	}
+	if document(draft.Ref.Kind) && draft.Class == 0 {
 		if protect, err := needsProtection(d.Tx, &draft); err != nil {
 			return protocol.Rev{}, err
 		} else if protect {
@@ -77,6 +41,39 @@ func (d deedPeople) Put(draft protocol.Draft) (protocol.Rev, error) {
 		}
 	}
 	return d.Tx.Put(draft)
+}
+
+// keepsWithheldText refuses a form that was filled from a masked record, and would overwrite the text with the mask.
+func keepsWithheldText(r protocol.Reader, draft *protocol.Draft) error {
+	if !bytes.Contains(draft.Value, []byte(Withheld)) {
+		return nil
+	}
+	rec, err := r.Get(draft.Ref)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if h := rec.Head(); !bytes.Contains(h.Value, []byte(Withheld)) && Special(h.Ref.Kind, h.Value) {
+		return protocol.Refuse("special", "这份资料受特别保护，打开前请写明原因").Offer(openingPath + string(h.Subject))
+	}
+	return nil
+}
+
+// withNeutralWords keeps a protected condition out of a task's words, which every list of work shows. The task keeps
+// its urgency and its link to the record.
+func withNeutralWords(v protocol.Value) (protocol.Value, error) {
+	words, err := v.Text("words")
+	if err != nil || len(clinical.ProtectedTerms(words, false)) == 0 {
+		return v, err
+	}
+	var t Task
+	if err := protocol.Decode(v, &t); err != nil {
+		return nil, err
+	}
+	t.Words = "有一项涉及特别保护资料的工作，请打开查看"
+	return protocol.Encode(&t)
 }
 
 // needsProtection keeps a label until a clinician releases the record, and a release until its terms change.
@@ -112,38 +109,54 @@ func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
-	return err == nil && Protected(note.Head()) && !Special(KindVisitNote, note.Head().Value), err
-}
-
-// unreleased leaves out the protected revisions of a history whose content a later revision released.
-func unreleased(history []protocol.Head) (out []protocol.Head) {
-	for i := range history {
-		releases := func(h protocol.Head) bool { return !Protected(&h) && bytes.Equal(h.Value, history[i].Value) }
-		if !Protected(&history[i]) || !slices.ContainsFunc(history[i+1:], releases) {
-			out = append(out, history[i])
-		}
+	if err != nil || !Protected(note.Head()) {
+		return false, err
 	}
-	return out
+	// A term in the allergies or in the reason for a correction does not explain a doctor's mark.
+	return len(screenings()[KindVisitNote].terms(note.Head().Value, "allergies", "why")) == 0, nil
 }
 
-// Protected reports whether a record speaks of a special disease.
-func Protected(h *protocol.Head) bool {
-	return h.Class == protocol.ClassSensitive && h.Subject != "" && protectable(h.Ref.Kind)
+// released reports whether a later revision of a history released the content of a protected one.
+func released(h *protocol.Head, later []protocol.Head) bool {
+	return Protected(h) && slices.ContainsFunc(later, func(l protocol.Head) bool {
+		return !Protected(&l) && bytes.Equal(l.Value, h.Value)
+	})
 }
+
+// Protected reports whether a revision has the label of special protection. A document stores it; any other record
+// gets it from a view's reader when that withholds part of it. See IsProtected.
+func Protected(h *protocol.Head) bool {
+	return h.Class == protocol.ClassSensitive && h.Subject != "" && screenings()[h.Ref.Kind] != nil
+}
+
+const openingPath = "/privacy/special/"
 
 // NeedOpening refuses a specially protected record to who did not open that person's.
 func NeedOpening(r protocol.Reader, who protocol.Actor, h *protocol.Head) error {
+	if protected, err := IsProtected(r, h); err != nil || !protected {
+		return err
+	}
+	return needOpeningOf(r, who, h.Subject)
+}
+
+// needOpeningToRevise refuses to change a protected document that the actor has not opened. Other records may change,
+// so that an alarm can be closed and a dispensed medicine can replace an older entry.
+func needOpeningToRevise(r protocol.Reader, who protocol.Actor, h *protocol.Head) error {
 	if !Protected(h) {
 		return nil
 	}
-	open, err := isOpen(r, who, h.Subject)
+	return needOpeningOf(r, who, h.Subject)
+}
+
+func needOpeningOf(r protocol.Reader, who protocol.Actor, person ID) error {
+	open, err := isOpen(r, who, person)
 	switch {
 	case err != nil || open:
 		return err
 	case who.Role == Resident:
 		return protocol.Refuse("special", "这份资料受特别保护，只有本人能看")
 	case allowed(Signers, who.Role):
-		return protocol.Refuse("special", "这份资料受特别保护，打开前请写明原因").Offer("/privacy/special/" + string(h.Subject))
+		return protocol.Refuse("special", "这份资料受特别保护，打开前请写明原因").Offer(openingPath + string(person))
 	}
 	return tooHigh()
 }

@@ -14,6 +14,9 @@ func (BodyWeight) contribution() {}
 // Unmasked returns a view's reader without the masking of specially protected records, for safety checks only.
 // Clearance and purpose still apply. The caller may show the check's findings, but not the records.
 func Unmasked(r protocol.Reader) protocol.Reader {
+	if u, ok := r.(unprotectedOnly); ok {
+		return Unmasked(u.Reader)
+	}
 	if l, ok := r.(*Look); ok {
 		r = l.Reader
 	}

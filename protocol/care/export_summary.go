@@ -30,8 +30,9 @@ type ToldLine struct {
 // ToldMost is how many things of a service leave at most, the newest.
 const ToldMost = 100
 
-// ToldOf lists what the services may tell of somebody, the newest first.
+// ToldOf lists what the services may tell of somebody, the newest first. Their scans find no specially protected record.
 func ToldOf(r protocol.Reader, roster []Service, person ID) ([]Told, error) {
+	r = WithoutProtected(r)
 	var out []Told
 	for _, source := range Contributions[PatientSummary](roster) {
 		told, err := source(r, person)

@@ -18,6 +18,7 @@ type Head struct {
 	Shut      bool      // what the notes say may not be shown to this clinician: they ask the person
 	Allergies []Allergy // each once, as of the latest note that says so, newest first; none: nobody wrote anything down
 	Pregnancy PregnancyStatus
+	Withheld  bool // the page masks a specially protected text, which the clinician can open
 }
 
 // Allergy is what a doctor wrote down about somebody's allergies.
@@ -59,11 +60,33 @@ func (a Allergy) masked() (out []Allergy) {
 	for _, code := range clinical.Drugs().ReadAllergies(a.Words, nil).Allergens {
 		names = append(names, clinical.Drugs().Name(code))
 	}
-	if a.Words = strings.Join(names, "、"); a.Words != "" {
+	if a.Words = strings.Join(append(names, otherAllergens(a.Words)...), "、"); a.Words != "" {
 		out = append(out, a)
 	}
 	a.Words = "见受特别保护的病历"
 	return append(out, a)
+}
+
+// otherAllergens keeps the clauses that the drug tables do not understand, such as a food, without protected terms.
+func otherAllergens(words string) (out []string) {
+	separates := func(r rune) bool { return strings.ContainsRune("。；;，,、（）()\n", r) }
+	for clause := range strings.FieldsFuncSeq(words, separates) {
+		clause = strings.TrimSpace(clause)
+		terms := clinical.ProtectedTerms(clause, false)
+		if len(clinical.Drugs().ReadAllergies(clause, nil).Allergens) > 0 || clause == "" {
+			continue
+		}
+		if len(terms) > 0 && !strings.Contains(clause, "过敏") {
+			continue // history, not an allergen
+		}
+		for _, term := range terms {
+			clause = strings.ReplaceAll(strings.ToUpper(clinical.FoldText(clause)), term, "**")
+		}
+		if len(clinical.ProtectedTerms(clause, false)) == 0 {
+			out = append(out, clause)
+		}
+	}
+	return out
 }
 
 func recordedAllergies(r protocol.Reader, from []Allergies, person ID) (out []Allergy, err error) {
@@ -93,7 +116,7 @@ func (l *Look) head(all protocol.Reader, from []Allergies) (*Head, error) {
 	if err != nil || p.Name == "" {
 		return nil, err
 	}
-	out := &Head{ID: l.subject, Person: p}
+	out := &Head{ID: l.subject, Person: p, Withheld: l.withheldTexts()}
 	asks := Look{Reader: all, Actor: l.Actor, cares: l.cares}
 	may, err := asks.MayShow(l.subject, ConsentHealth)
 	if err != nil || !may {

@@ -90,7 +90,8 @@ func NotTaken(d *Deed, id ID, why string) error {
 	return StopTaking(d, id, &t, why)
 }
 
-// Takes lists what somebody takes today.
+// Takes lists what somebody takes today. In a view, an entry from a protected prescription is masked until it is opened.
+// A safety check passes an Unmasked reader; a summary or profile passes WithoutProtected.
 func Takes(r protocol.Reader, person ID) ([]Found[Taking], error) {
 	return Collect[Taking](r, protocol.Query{Kind: KindTaking, Index: "person", Match: []string{string(person)}, From: Today(r)})
 }

@@ -115,7 +115,10 @@ func (s *service) ask(d *care.Deed, in Ask) error {
 	}
 	q := Inquiry{Person: in.Person, Text: clip(strings.TrimSpace(in.Text), maxText), Earlier: previous.Text, At: d.Now()}
 	// The emergency check ignores the profile's switch, and no limit refuses an emergency.
-	if q.Flag = redFlag(q.Earlier+"。\n"+q.Text, union(recorded.codes(), profile.Added)); q.Flag == "" {
+	if q.Flag, err = s.redFlag(d, in.Person, q.Earlier+"。\n"+q.Text, profile.Added); err != nil {
+		return err
+	}
+	if q.Flag == "" {
 		err = cmp.Or(needText("text", q.Text, maxQuestion), care.NeedItem(d, Item),
 			needQuota(d, KindInquiry, in.Person, dailyQuestions))
 	}

@@ -68,8 +68,21 @@ func (p Profile) traits(recorded origins) []string {
 	})
 }
 
-// recorded derives traits from the record. Specially protected entries are left out.
+// recorded derives the profile's traits from the record. Specially protected entries are left out.
 func (s *service) recorded(r protocol.Reader, person care.ID) (origins, error) {
+	return s.derive(care.WithoutProtected(r), person)
+}
+
+// redFlag checks a text against the whole record, protected entries included. Only the flag leaves it.
+func (s *service) redFlag(d *care.Deed, person care.ID, text string, added []string) (string, error) {
+	all, err := s.derive(d, person)
+	if err != nil {
+		return "", err
+	}
+	return redFlag(text, union(all.codes(), added)), nil
+}
+
+func (s *service) derive(r protocol.Reader, person care.ID) (origins, error) {
 	who, whoErr := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
 	pregnancy, pregnancyErr := care.PregnancyOf(r, person)
 	visits, visitErr := care.Collect[care.Visit](r, latestOf(care.KindVisitNote, person, notesRead))
@@ -94,18 +107,14 @@ func (s *service) recorded(r protocol.Reader, person care.ID) (origins, error) {
 	}
 	var icd, atc, named []string
 	for _, v := range visits {
-		if !care.Protected(v.Head()) {
-			codes, _ := clinical.ParseICD10(v.Value.Code)
-			if icd = append(icd, codes...); len(codes) == 0 {
-				named = append(named, knowledge.ReadCues(v.Value.Diagnosis).Traits...)
-			}
+		codes, _ := clinical.ParseICD10(v.Value.Code)
+		if icd = append(icd, codes...); len(codes) == 0 {
+			named = append(named, knowledge.ReadCues(v.Value.Diagnosis).Traits...)
 		}
 	}
 	for _, t := range takes {
-		if !care.Protected(t.Head()) {
-			for _, substance := range clinical.Drugs().Resolve(t.Value.Name, nil, "") {
-				atc = append(atc, substance.ATC...)
-			}
+		for _, substance := range clinical.Drugs().Resolve(t.Value.Name, nil, "") {
+			atc = append(atc, substance.ATC...)
 		}
 	}
 	for _, t := range knowledge.Traits() {

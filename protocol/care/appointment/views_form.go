@@ -156,6 +156,9 @@ func nextQuestion(f *Form, p *Previsit, named string) int {
 // ask puts one question on the page.
 func (p *FormPage) ask(q *Question, i int, given *Previsit) {
 	was, _ := given.given(q.ID)
+	if was.Value == care.Withheld {
+		was.Value = ""
+	}
 	p.Question, p.At = q, i+1
 	p.Choices = screen.Choices{Name: "value", Legend: q.Text, Hint: q.Hint}
 	p.Field = screen.Field{Name: "value", Label: q.Text, Hint: q.Hint, Value: was.Value, Optional: q.Optional, MaxLength: 300}

@@ -180,7 +180,7 @@ func (p *CasePage) addRecord(l *care.Look) error {
 		return nil
 	}
 	recent, readErr := care.ToldOf(l, l.Roster(), p.Person)
-	takes, err := care.Takes(l, p.Person)
+	takes, err := care.Takes(care.WithoutProtected(l), p.Person)
 	p.Record = &recordPane{Recent: recent[:min(len(recent), recordPaneLength)]}
 	for i := range p.Items {
 		if e := &p.Items[i]; e.Past && e.Role == care.Resident && e.Text != "" {

@@ -2,6 +2,8 @@ package consult
 
 import (
 	"cmp"
+	"net/url"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -48,6 +50,9 @@ func (c *Case) timeline(l *care.Look, chart Chart) (out []TimelineItem, err erro
 		}
 		if item.Path != "" && !l.MayOpen(item.Path) {
 			item.Path = ""
+		}
+		if strings.HasPrefix(item.Path, "/privacy/special/") {
+			item.Path += "?back=" + url.QueryEscape(c.Path())
 		}
 		if l.Actor.Role == care.Supervisor {
 			item.Change = e.Head().Position.String()

@@ -73,7 +73,7 @@ func (ports Ports) formPage(l *care.Look, in formInput) (FormPage, error) {
 // from a specially protected prescription are left out, because the visit is printed and uploaded unprotected.
 func offeredDrugs(l *care.Look, person care.ID, last *Visit) ([]Drug, error) {
 	today := dayOf(l.Now())
-	taking, err := care.Collect[care.Taking](l, protocol.Query{
+	taking, err := care.Collect[care.Taking](care.Unmasked(l), protocol.Query{
 		Kind: care.KindTaking, Index: "person", Match: []string{string(person)},
 		From: midnight(addDays(cmp.Or(last.Date, today), -1)), // a stopped entry ends on the day before
 	})

@@ -84,7 +84,7 @@ func (rec recommender) recommend(r protocol.Reader, person care.ID) (out []recom
 	}
 	var history []care.Told
 	for _, source := range rec.sources {
-		told, err := source(r, person)
+		told, err := source(care.WithoutProtected(r), person)
 		if err != nil {
 			return nil, err
 		}

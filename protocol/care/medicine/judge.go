@@ -121,7 +121,7 @@ func Judge(r protocol.Reader, c care.Course) ([]care.Finding, error) {
 func (h *hearing) taken(r protocol.Reader) error {
 	taking := slices.Clone(h.Taking)
 	if h.Person != "" {
-		now, err := care.Takes(r, h.Person)
+		now, err := care.Takes(care.Unmasked(r), h.Person)
 		if err != nil {
 			return err
 		}

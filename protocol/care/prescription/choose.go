@@ -139,6 +139,13 @@ func (c *Case) reach(d *care.Deed, want *Choice) ([]protocol.Scope, error) {
 		return scopes, nil
 	}
 	s, err := c.sheet(d)
+	if err != nil {
+		return nil, err
+	}
+	locked, err := care.LockedRef(d, Ref(c.ID))
+	if locked {
+		s.Diagnosis = "" // the other station dispenses the lines, and cannot open the person's records
+	}
 	want.Sheet = &s
 	if there := protocol.SiteScope(want.Site); !slices.Contains(scopes, there) {
 		scopes = append(scopes, there)

@@ -200,7 +200,7 @@ func atCounter(r protocol.Reader, who protocol.Actor, typed string) (t counter, 
 		return t, err
 	}
 	c, err := read(r, t.right.Prescription)
-	if _, none := protocol.AsRefusal(err); none && t.choice.Sheet != nil {
+	if refusal, ok := protocol.AsRefusal(err); ok && refusal.Code != "special" && t.choice.Sheet != nil {
 		t.sheet = *t.choice.Sheet
 		return t, nil
 	}

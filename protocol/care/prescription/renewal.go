@@ -36,7 +36,7 @@ func renewable(r protocol.Reader, person care.ID) (out []Renewable, err error) {
 	q.From = r.Now().AddDate(0, 0, -renewalDays)
 	found, readErr := care.Collect[Prescription](r, q)
 	q.Kind = care.KindTaking
-	taken, err := care.Collect[care.Taking](r, q)
+	taken, err := care.Collect[care.Taking](care.Unmasked(r), q) // compared, not shown
 	if err = cmp.Or(readErr, err); err != nil {
 		return nil, err
 	}

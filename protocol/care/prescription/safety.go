@@ -62,7 +62,10 @@ func (k *desk) check(r protocol.Reader, c *Case, others []Case) ([]care.Finding,
 			course.Allergens = append(course.Allergens, strings.Fields(a.Codes)...)
 		}
 	}
-	var protected []care.ID // checked, but not named
+	protected, err := protectedMedicines(r, c.Person) // checked, but not named
+	if err != nil {
+		return nil, err
+	}
 	for i := range others {
 		locked, err := care.LockedRef(r, others[i].Rec.Ref)
 		if err != nil {
@@ -99,6 +102,24 @@ func (k *desk) check(r protocol.Reader, c *Case, others []Case) ([]care.Finding,
 		})
 	}
 	return found, err
+}
+
+// protectedMedicines are the person's current medicines that come from specially protected prescriptions.
+func protectedMedicines(r protocol.Reader, person care.ID) (out []care.ID, err error) {
+	takes, err := care.Takes(r, person)
+	if err != nil {
+		return nil, err
+	}
+	for i := range takes {
+		protected, err := care.IsProtected(r, takes[i].Head())
+		if err != nil {
+			return nil, err
+		}
+		if protected {
+			out = append(out, takes[i].Value.Medicine)
+		}
+	}
+	return out, nil
 }
 
 // How many days a measured weight counts for dosing.

@@ -65,10 +65,10 @@ func onwardPath(r protocol.Reader, id care.ID) (string, error) {
 	return strings.Join(parts, "；"), err
 }
 
-// used counts what was handed out, by medicine.
+// used counts what was handed out, by medicine. It names nobody, so protected prescriptions count too.
 func used(r protocol.Reader, from, to time.Time) (care.Account, error) {
 	out := care.Account{Name: "medication", Columns: []string{"药品编号", "通用名", "规格", "发药次数", "盒数"}}
-	found, err := care.Collect[Handout](r, protocol.Query{Kind: KindHandout, Index: "all", From: from, To: to, Limit: care.MostAccount})
+	found, err := care.Collect[Handout](care.Unmasked(r), protocol.Query{Kind: KindHandout, Index: "all", From: from, To: to, Limit: care.MostAccount})
 	if err != nil {
 		return out, err
 	}

@@ -79,7 +79,7 @@ func openSpecial(roster []care.Service) care.Action {
 		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
 			return notHere(err)
 		}
-		if theirs, err := care.LooksAfter(d, roster, d.Actor, in.Person); err != nil {
+		if theirs, err := attends(d, roster, in.Person); err != nil {
 			return err
 		} else if !theirs {
 			return protocol.Refuse("not-attending", "这类资料只给正在看这位居民的医生打开。情况紧急，请用“紧急查阅”").Offer("/identity/emergency?person=" + string(in.Person))
@@ -88,12 +88,37 @@ func openSpecial(roster []care.Service) care.Action {
 	})
 }
 
+// attends reports whether the actor treats the person, or is a clinician who may answer their open alarm.
+func attends(d *care.Deed, roster []care.Service, person care.ID) (bool, error) {
+	theirs, err := care.LooksAfter(d, roster, d.Actor, person)
+	if err != nil || theirs || d.Actor.Role != care.CountyDoctor {
+		return theirs, err
+	}
+	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
+	tasks, err := care.All[care.Task](d, q)
+	return slices.ContainsFunc(tasks, func(t care.Found[care.Task]) bool {
+		return t.Value.Now && slices.Contains(care.Clinicians, t.Value.For)
+	}), err
+}
+
+type openingInput struct {
+	care.AboutPerson
+	Back string `json:"back,omitzero"` // the page to return to
+}
+
+func (in openingInput) next() string {
+	if in.Back == "" {
+		return "/report/person/" + string(in.Person)
+	}
+	return screen.SafeBack(in.Back)
+}
+
 func specialForm() care.View {
 	return care.Show(care.View{Name: "privacy.special-form", Roles: care.Signers, Purpose: care.ForCare, Personal: true},
-		func(l *care.Look, in care.AboutPerson) (AskPage, error) {
+		func(l *care.Look, in openingInput) (AskPage, error) {
 			of, err := called(l, in.Person)
 			return AskPage{Of: of, Title: "打开受特别保护的资料", Action: "/do/privacy.open-special", Submit: screen.Button{Label: "打开一小时", Icon: "eye", Look: screen.Primary},
-				Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: "/report/person/" + string(in.Person)}},
+				Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: in.next()}},
 				Words:  &screen.Field{Name: "why", Label: "调阅原因", Hint: "例如：复诊；会诊。每次打开都有记录，会有人核查", MaxLength: 200}}, err
 		})
 }

@@ -219,6 +219,7 @@ type Person struct {
 	ID                   string // masked
 	Href                 string
 	Allergies            *Allergies // nil: no matter of the reader's
+	Open                 string     // where the page's specially protected text is opened; empty: none is withheld
 }
 
 // Allergies is what a clinician must not overlook. "Nobody wrote anything down" is another thing than "there are none".

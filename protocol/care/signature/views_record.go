@@ -57,6 +57,9 @@ func (t desk) record() care.View {
 		if err != nil {
 			return page, err
 		}
+		if err := care.NeedOpening(l, l.Actor, &head); err != nil { // a masked text would not match its signature
+			return page, err
+		}
 		l.Saw(head.Subject, 1)
 		if own := t[in.Kind][0].Page; own != "" {
 			page.Back = own + string(in.ID)

@@ -33,7 +33,7 @@ func chartItem(r protocol.Reader, t *care.Taking) (item care.ChartItem, err erro
 }
 
 func currentMedicines(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
-	found, err := care.Takes(r, person)
+	found, err := care.Takes(care.Unmasked(r), person) // chartItem locks
 	out := make([]care.ChartItem, len(found))
 	for i := 0; i < len(found) && err == nil; i++ {
 		out[i], err = chartItem(r, &found[i].Value)
@@ -42,7 +42,7 @@ func currentMedicines(r protocol.Reader, person care.ID) ([]care.ChartItem, erro
 }
 
 func dueRenewals(r protocol.Reader, person care.ID) (out []care.ChartItem, err error) {
-	found, err := care.Collect[care.Taking](r, protocol.Query{
+	found, err := care.Collect[care.Taking](care.Unmasked(r), protocol.Query{
 		Kind: care.KindTaking, Index: "person", Match: []string{string(person)},
 		From: care.Today(r).AddDate(0, 0, -lapsedDays), Latest: true,
 	})

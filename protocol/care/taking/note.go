@@ -110,9 +110,21 @@ func stop() care.Action {
 		if err != nil {
 			return err
 		}
+		if err := needOpening(d, in.Taking); err != nil {
+			return err
+		}
 		if t.Ended != "" {
 			return protocol.Refuse("already-over", "已经停了")
 		}
 		return care.StopTaking(d, in.Taking, &t, strings.TrimSpace(in.Why))
 	})
+}
+
+// needOpening refuses to change an entry that the actor sees only masked.
+func needOpening(d *care.Deed, id care.ID) error {
+	rec, err := d.Get(care.TakingRef(id))
+	if err != nil {
+		return err
+	}
+	return care.NeedOpening(d, d.Actor, rec.Head())
 }

@@ -48,7 +48,9 @@ func ofPerson() care.View {
 				continue
 			}
 			out.Now.Rows = append(out.Now.Rows, screen.Row{Cells: []screen.Cell{{Text: t.Name}, usage, {Text: until}, {Text: strings.Join(t.Times, " ")}, kept(id, days), {Buttons: wishes(in.Person, id, t)}}})
-			out.Stop = append(out.Stop, screen.Option{Value: string(id), Label: t.Name, Note: t.Amount})
+			if !care.Protected(all[i].Head()) {
+				out.Stop = append(out.Stop, screen.Option{Value: string(id), Label: t.Name, Note: t.Amount})
+			}
 		}
 		l.Saw(in.Person, len(all))
 		return out, err

@@ -114,7 +114,9 @@ func (s service) evaluate(d *care.Deed, a *Assessment) (unclear bool, err error)
 		if err := s.addRecords(d, a, &c); err != nil {
 			return false, err
 		}
-		r = engine.Assess(c)
+		if r, err = weighProtected(d, a, c, engine.Assess(c)); err != nil {
+			return false, err
+		}
 	}
 	a.Version, a.Urgency, a.Flag, a.Suggested, a.Reasons = engine.Version, r.Urgency, r.Flag, r.Departments, r.Reasons
 	for _, condition := range r.Conditions {

@@ -13,6 +13,7 @@ const maxNotes = 30 // whose diagnoses count as known conditions
 
 // addRecords completes a case from the person's records. Age, sex and pregnancy always count, because danger depends
 // on them. The rest needs the person's wish and, since reasons can reveal it, a proxy's right to see results.
+// Specially protected records are left out; see weighProtected.
 func (s service) addRecords(d *care.Deed, a *Assessment, c *rules.Case) (err error) {
 	if c.Patient, err = patient(d, a.Person); err != nil {
 		return err
@@ -40,8 +41,33 @@ func (s service) addRecords(d *care.Deed, a *Assessment, c *rules.Case) (err err
 			}
 		}
 	}
-	c.History, err = history(d, a.Person)
+	c.History, err = history(care.WithoutProtected(d), a.Person)
 	return err
+}
+
+// weighProtected returns the result with the whole history if that is more urgent, or needs one more question about
+// danger. It keeps the reasons of the result without protected records, so that it does not say what they hold.
+func weighProtected(r protocol.Reader, a *Assessment, c rules.Case, plain rules.Result) (rules.Result, error) {
+	if a.NoRecords {
+		return plain, nil
+	}
+	all, err := history(r, a.Person)
+	if err != nil || slices.Equal(all, c.History) {
+		return plain, err
+	}
+	c.History = all
+	whole := rules.Default().Assess(c)
+	if whole.Urgency.Rank() > plain.Urgency.Rank() {
+		whole.Reasons = plain.Reasons
+		if whole.Urgency != rules.Emergency { // an emergency needs its first aid
+			whole.Conditions = plain.Conditions
+		}
+		return whole, nil
+	}
+	if plain.Urgency != rules.Emergency && plain.Next == nil && whole.Next != nil && whole.Next.Danger {
+		plain.Next = whole.Next
+	}
+	return plain, nil
 }
 
 func patient(r protocol.Reader, person care.ID) (clinical.Patient, error) {
@@ -57,7 +83,7 @@ func patient(r protocol.Reader, person care.ID) (clinical.Patient, error) {
 	return out, err
 }
 
-// history lists diagnoses and current medicines. Specially protected notes are left out.
+// history lists diagnoses and current medicines.
 func history(r protocol.Reader, person care.ID) (out []string, err error) {
 	notes, err := care.Collect[care.Visit](r, protocol.Query{
 		Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true, Limit: maxNotes,
@@ -66,9 +92,7 @@ func history(r protocol.Reader, person care.ID) (out []string, err error) {
 		return nil, err
 	}
 	for i := range notes {
-		if !care.Protected(notes[i].Head()) {
-			out = append(out, notes[i].Value.Diagnosis)
-		}
+		out = append(out, notes[i].Value.Diagnosis)
 	}
 	medicines, err := care.Takes(r, person)
 	for i := range medicines {

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"time"
@@ -30,4 +32,16 @@ func personOf(h *care.Head, now time.Time) *screen.Person {
 		out.Allergies.Said = append(out.Allergies.Said, screen.AllergySaid{Text: a.Words, None: a.None, On: a.At.In(care.Zone).Format(time.DateOnly)})
 	}
 	return out
+}
+
+// openingOf is the form that opens a page's withheld text and then returns to the page; empty if nothing is withheld.
+func openingOf(h *care.Head, r *http.Request) string {
+	if !h.Withheld {
+		return ""
+	}
+	form := "/privacy/special/" + string(h.ID)
+	if r.Method != http.MethodGet {
+		return form
+	}
+	return form + "?back=" + url.QueryEscape(r.URL.Path)
 }

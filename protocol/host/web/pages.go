@@ -97,6 +97,7 @@ func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Curs
 	}
 	if s.head != nil && h.Channel != care.Kiosk {
 		c.Person = personOf(s.head, h.Now())
+		c.Person.Open = openingOf(s.head, r)
 	}
 	if len(p.Live) > 0 {
 		c.Live = livePath(r.URL.RequestURI(), at)

@@ -52,6 +52,29 @@ func Mask(v any, path string, less func(path, text string) (string, bool)) any {
 	return v
 }
 
+// Prune is a tree without the members and list elements for which drop reports true.
+func Prune(v any, path string, drop func(path string, member any) bool) any {
+	switch v := v.(type) {
+	case map[string]any:
+		out := map[string]any{}
+		for name, member := range v {
+			if at := strings.TrimPrefix(path+"."+name, "."); !drop(at, member) {
+				out[name] = Prune(member, at, drop)
+			}
+		}
+		return out
+	case []any:
+		out := []any{}
+		for _, element := range v {
+			if !drop(path+"[]", element) {
+				out = append(out, Prune(element, path+"[]", drop))
+			}
+		}
+		return out
+	}
+	return v
+}
+
 // Walk visits every text, number and yes or no of a decoded value, in order of
 // the names.
 func Walk(v any, path string, visit func(path string, leaf any)) {

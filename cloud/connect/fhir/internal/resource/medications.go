@@ -75,7 +75,8 @@ func medicationDispense(v *view, h *prescription.Handout) Object {
 	if v.Part >= len(h.Lines) || h.Lines[v.Part].Packs == 0 {
 		return nil
 	}
-	if v.isLocked(protocol.Ref{Kind: prescription.Kind, ID: h.Prescription}) {
+	source := protocol.Ref{Kind: prescription.Kind, ID: h.Prescription}
+	if v.isLocked(source) || v.isLocked(care.VisitRef(current[prescription.Prescription](v, source).Note)) {
 		return nil
 	}
 	line := &h.Lines[v.Part]

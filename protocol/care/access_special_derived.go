@@ -1,0 +1,178 @@
+package care
+
+import (
+	"errors"
+	"fmt"
+	"iter"
+
+	"xiangyi/protocol"
+)
+
+// Records other than documents get their label when they are read, from their own text and from the record that they
+// derive from. That covers what earlier releases stored, and follows a note that is protected or released later.
+
+// Withheld stands in a view for a text that the reader has not opened.
+const Withheld = "（内容受特别保护）"
+
+// extent is how much of a record is specially protected.
+type extent uint8
+
+const (
+	unprotected extent = iota
+	matchingTexts
+	allTexts
+	wholeRecord // reading it by name is refused
+)
+
+// extentOf decides how much of a revision is protected. r must not mask.
+func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
+	s := screenings()[h.Ref.Kind]
+	switch {
+	case s == nil || h.Subject == "":
+		return unprotected, nil
+	case h.Class == protocol.ClassSensitive:
+		return wholeRecord, nil
+	case h.Ref.Kind == kindPrescription:
+		// It follows its note when it is read: relabelling it would make a revision that nobody signed.
+		if marked, err := fromMarkedNote(r, h.Value); err != nil || !marked {
+			return unprotected, err
+		}
+		return wholeRecord, nil
+	case s.document || !s.hasTexts(h.Value):
+		return unprotected, nil
+	}
+	if inherited, err := s.source.protected(r, h); err != nil || inherited {
+		return allTexts, err
+	}
+	switch {
+	case len(s.terms(h.Value)) == 0:
+		return unprotected, nil
+	case s.together:
+		return allTexts, nil
+	}
+	return matchingTexts, nil
+}
+
+func (s source) protected(r protocol.Reader, h *protocol.Head) (bool, error) {
+	if s.kind == "" {
+		return false, nil
+	}
+	id, err := s.id(h)
+	if err != nil || !id.Valid() {
+		return false, err
+	}
+	rec, err := r.Get(protocol.Ref{Kind: s.kind, ID: id})
+	if errors.Is(err, protocol.ErrNotFound) {
+		return s.assumed, nil
+	}
+	if err != nil {
+		return false, fmt.Errorf("read the source of %s: %w", h.Ref.Kind, err)
+	}
+	if Locked(&rec) {
+		return true, nil
+	}
+	return fromMarkedNote(r, rec.Head().Value)
+}
+
+// IsProtected is Protected for any kind and any reader: it also looks at the revision's text and source.
+func IsProtected(r protocol.Reader, h *protocol.Head) (bool, error) {
+	e, err := extentOf(Unmasked(r), h)
+	return e != unprotected, err
+}
+
+// WithoutProtected returns a reader whose scans leave out specially protected records, whoever reads. Use it to derive
+// something that is stored, sent or shown without protection: a summary, a profile, a recommendation. Its scans can
+// return fewer records than their limit although there are more, so it does not suit List.
+func WithoutProtected(r protocol.Reader) protocol.Reader { return unprotectedOnly{r} }
+
+type unprotectedOnly struct{ protocol.Reader }
+
+func (u unprotectedOnly) names(id ID) ([]ID, error) { return Names(u.Reader, id) }
+
+// Scan implements protocol.Reader.
+func (u unprotectedOnly) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	return func(yield func(protocol.Record, error) bool) {
+		for rec, err := range u.Reader.Scan(q) {
+			protected := false
+			for i := 0; i < len(rec.Heads) && err == nil && !protected; i++ {
+				protected, err = IsProtected(u.Reader, &rec.Heads[i])
+			}
+			if err != nil {
+				yield(protocol.Record{}, err)
+				return
+			}
+			if !protected && !yield(rec, nil) {
+				return
+			}
+		}
+	}
+}
+
+// withholding is what one run of a view has learnt about special protection.
+type withholding struct {
+	refusals map[ID]error // by person; nil for those who are open to the reader
+	texts    bool         // a text was withheld
+}
+
+// needOpening is NeedOpening for a person, asked once in a view.
+func (c cleared) needOpening(person ID) error {
+	err, known := c.held.refusals[person]
+	if !known {
+		err = needOpeningOf(c.Reader, c.who, person)
+		if c.held.refusals == nil {
+			c.held.refusals = map[ID]error{}
+		}
+		c.held.refusals[person] = err
+	}
+	return err
+}
+
+// addressee reports whether the reader is staff to whom records of a kind are written, and who could not open them for
+// want of a care relationship: those who handle a complaint, moderate a post or check a reason for access.
+func (c cleared) addressee(kind protocol.Kind) bool {
+	held := PurposeOf(kind)
+	switch {
+	case c.who.Role == Resident || c.who.Role == Visitor:
+		return false
+	case allowed(Signers, c.who.Role):
+		return held != ForCare && held == c.purpose
+	}
+	return held != ForCare || protections[kind].audit
+}
+
+// readsAsWritten reports whether the reader sees a revision whole, protected or not.
+func (c cleared) readsAsWritten(h *protocol.Head) bool {
+	self := c.who.Role == Resident && c.who.ID == h.Subject && Self(c.who) == c.who.ID
+	return c.unseen || c.who.Role == System || self || !Protected(h) && c.addressee(h.Ref.Kind)
+}
+
+// protect labels and masks a revision that the reader has not opened. A document is refused, unless it stands in a list.
+func (c cleared) protect(h *protocol.Head, listed bool) error {
+	if screenings()[h.Ref.Kind] == nil || c.readsAsWritten(h) {
+		return nil
+	}
+	e, err := extentOf(c.Reader, h)
+	if err != nil || e == unprotected {
+		return err
+	}
+	err = c.needOpening(h.Subject)
+	if _, refused := protocol.AsRefusal(err); !refused || e == wholeRecord && !listed {
+		return err
+	}
+	h.Class = protocol.ClassSensitive
+	if e == wholeRecord {
+		h.Value, err = Masked(h.Ref.Kind, h.Value, everybodys)
+		return err
+	}
+	c.held.texts = true
+	if h.Value, err = screenings()[h.Ref.Kind].withhold(h.Value, e == allTexts); err != nil {
+		return fmt.Errorf("mask %s: %w", h.Ref.Kind, err)
+	}
+	return nil
+}
+
+// withheldTexts reports whether the view has read a text that it may not show.
+func (l *Look) withheldTexts() bool {
+	c, ok := l.Reader.(cleared)
+	return ok && c.held.texts
+}

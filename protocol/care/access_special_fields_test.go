@@ -1,0 +1,38 @@
+package care
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A misspelt path would silently leave its field unscreened.
+func TestProtectionsNameFieldsThatExist(t *testing.T) {
+	for kind, p := range protections {
+		rows, known := holdings()[kind]
+		if !known {
+			t.Errorf("%s is not in fields.txt", kind)
+		}
+		for _, path := range slices.Concat(p.coded, p.also, p.except, p.removed, strings.Fields(p.filtered)) {
+			found := false
+			for row := range rows.fields {
+				found = found || row == path || strings.HasPrefix(row, path+"[]")
+			}
+			if !found {
+				t.Errorf("%s has no field %s", kind, path)
+			}
+		}
+	}
+}
+
+func TestAllergensShowBesideAProtectedCondition(t *testing.T) {
+	for words, want := range map[string]string{
+		"海鲜、花粉过敏；治疗肺结核时青霉素皮疹": "青霉素类、海鲜、花粉过敏",
+		"梅毒治疗期间吃芒果过敏":         "**治疗期间吃芒果过敏",
+		"有艾滋病，鸡蛋":             "鸡蛋",
+	} {
+		if got := (Allergy{Words: words}).masked(); len(got) != 2 || got[0].Words != want {
+			t.Errorf("%s shows as %+v, want %s", words, got, want)
+		}
+	}
+}
