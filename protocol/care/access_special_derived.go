@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 
 	"xiangyi/protocol"
 )
@@ -127,17 +128,12 @@ func (c cleared) needOpening(person ID) error {
 	return err
 }
 
-// addressee reports whether the reader is staff to whom records of a kind are written, and who could not open them for
-// want of a care relationship: those who handle a complaint, moderate a post or check a reason for access.
+// addressee reports whether records of a kind are written to the reader; see protection.addressed.
 func (c cleared) addressee(kind protocol.Kind) bool {
-	held := PurposeOf(kind)
-	switch {
-	case c.who.Role == Resident || c.who.Role == Visitor:
+	if !screenings()[kind].addressed || !slices.Contains(Staff, c.who.Role) {
 		return false
-	case allowed(Signers, c.who.Role):
-		return held != ForCare && held == c.purpose
 	}
-	return held != ForCare || protections[kind].audit
+	return !allowed(Signers, c.who.Role) || c.purpose != ForCare && c.purpose == PurposeOf(kind)
 }
 
 // readsAsWritten reports whether the reader sees a revision whole, protected or not.

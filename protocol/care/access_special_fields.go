@@ -30,7 +30,9 @@ type protection struct {
 	removed  []string // left out when all texts are withheld
 	filtered string   // a list that then loses the elements which name a protected condition
 
-	audit bool // a stated reason for access, which oversight staff check as written
+	// addressed is for what is written to staff who have no care relationship, and so could never open it. They read
+	// it as written; clinicians only on pages of the kind's own purpose, if that is not care.
+	addressed bool
 }
 
 // source finds the record that another derives from.
@@ -93,9 +95,22 @@ var protections = map[protocol.Kind]protection{
 		"report.conclusion", "report.comment", "report.panels[].conclusion", "report.panels[].comment",
 	}},
 
-	KindOpening:           {audit: true},
-	"consult-call-review": {audit: true},
-	"note-protection":     {audit: true},
+	// Complaints, requests and posts.
+	"safety-matter": {addressed: true},
+	"visit-comment": {addressed: true},
+	"data-request":  {addressed: true},
+	"lecture-post":  {addressed: true},
+	"pay-order":     {addressed: true},
+
+	// Stated reasons, which oversight staff check.
+	KindOpening:           {addressed: true},
+	KindTie:               {addressed: true},
+	KindEmergency:         {addressed: true},
+	"audit-watch":         {addressed: true},
+	"away-ask":            {addressed: true},
+	"consult-call-review": {addressed: true},
+	"legal-hold":          {addressed: true},
+	"note-protection":     {addressed: true},
 }
 
 func becauseID(h *protocol.Head) (ID, error) {

@@ -83,7 +83,7 @@ func (p *CounterPage) waiting(l *care.Look) error {
 		return err
 	}
 	for i := range held {
-		t, err := atCounter(l, l.Actor, string(held[i].Ref.ID))
+		t, err := atCounter(care.Unmasked(l), l.Actor, string(held[i].Ref.ID)) // the row names no medicine
 		if _, refused := protocol.AsRefusal(err); refused {
 			continue // another house's, or taken back
 		}
@@ -144,11 +144,14 @@ type handoutInput struct {
 func backForm() care.View {
 	return care.Show(care.View{Name: "prescription.back", Roles: counters, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in handoutInput) (BackPage, error) {
 		out := BackPage{Handout: in.Handout, Why: screen.Field{Name: "why", Label: "差错说明", Hint: "收回以后，这张凭条可以重新取药", MaxLength: 200}}
-		h, _, err := care.Read[Handout](l, protocol.Ref{Kind: KindHandout, ID: in.Handout})
+		h, rec, err := care.Read[Handout](l, protocol.Ref{Kind: KindHandout, ID: in.Handout})
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != l.Site() {
 			return out, protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")
 		}
 		if err != nil {
+			return out, err
+		}
+		if err := care.NeedOpening(l, l.Actor, rec.Head()); err != nil {
 			return out, err
 		}
 		l.Saw(h.Person, 1)

@@ -65,6 +65,9 @@ func remind() care.Action {
 		if err := d.Own(t.Person); err != nil {
 			return err
 		}
+		if err := needOpening(d, in.Taking); err != nil {
+			return err
+		}
 		t.Times, t.Since = nil, d.Now()
 		if at := slices.IndexFunc(shifts, func(s shift) bool { return s.name == in.Shift }); at >= 0 {
 			t.Times = timesOf(t.Often, shifts[at].by)

@@ -1,0 +1,220 @@
+package roster_test
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/advice"
+	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/catalogue"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/triage"
+)
+
+// specialWorld is a station with one resident. What it seeds has no label, as if an earlier release had stored it.
+type specialWorld struct {
+	*caretest.World
+	t        *testing.T
+	v01      *caretest.Site
+	resident protocol.Actor
+}
+
+func newSpecialWorld(t *testing.T) *specialWorld {
+	w := &specialWorld{World: caretest.New(t, roster.Services()...), t: t}
+	w.v01 = w.Station("v01")
+	w.County().Run(catalogue.Initial()...)
+	for _, item := range []string{triage.Item, advice.Item} {
+		w.County().Seed(care.ItemRef(item), "", care.Item{State: care.ItemOnline})
+	}
+	person := care.Person{Name: "石大妹", Sex: "2", Birth: "1986-03-01"}
+	w.resident = w.v01.Register("p1", person, care.ConsentBasic, care.ConsentHealth)
+	w.Settle()
+	return w
+}
+
+// dispensed puts a medicine on the resident's list, from a prescription and a note with the given labels.
+func (w *specialWorld) dispensed(id care.ID, name string, ofPrescription, ofNote protocol.Class) {
+	person := w.resident.ID
+	plant(w.t, w.v01, func(tx protocol.Tx) error {
+		note := protocol.Draft{Ref: care.VisitRef(id), Subject: person, Class: ofNote}
+		if _, err := care.Write(tx, note, &care.Visit{Person: person, At: tx.Now(), Diagnosis: "复诊"}); err != nil {
+			return err
+		}
+		draft := protocol.Draft{Ref: prescription.Ref(id), Subject: person, Class: ofPrescription}
+		if _, err := care.Write(tx, draft, &prescription.Prescription{Person: person, Note: id, At: tx.Now()}); err != nil {
+			return err
+		}
+		return write(tx, care.TakingRef(id), person, &care.Taking{
+			Person: person, Dosage: care.Dosage{Medicine: id, Dose: "1", Often: "qd"}, Name: name, Amount: "1 片",
+			From: tx.Now().Format(time.DateOnly), Until: "2199-12-31", Because: draft.Ref, At: tx.Now(),
+		})
+	})
+}
+
+// page returns all that a view gives to its template, and whether the banner offers an opening.
+func (w *specialWorld) page(at *caretest.Site, who protocol.Actor, view protocol.ActionName, in any) (string, bool) {
+	w.t.Helper()
+	input, err := json.Marshal(in)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	var body any
+	offered := false
+	err = at.Engine.ShowWhile(w.t.Context(), care.Request{Actor: who, Name: view, Input: input}, func(b any, h *care.Head) {
+		body, offered = b, h != nil && h.Withheld
+	})
+	if err != nil {
+		w.t.Fatalf("%s as %s: %v", view, who.ID, err)
+	}
+	text, err := json.Marshal(body)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return string(text), offered
+}
+
+func (w *specialWorld) shows(who protocol.Actor, view protocol.ActionName, in any, shown string, hidden ...string) {
+	w.t.Helper()
+	got, _ := w.page(w.v01, who, view, in)
+	if !strings.Contains(got, shown) {
+		w.t.Errorf("%s as %s lacks %s: %s", view, who.ID, shown, got)
+	}
+	for _, text := range hidden {
+		if strings.Contains(got, text) {
+			w.t.Errorf("%s as %s shows %s: %s", view, who.ID, text, got)
+		}
+	}
+}
+
+func (w *specialWorld) open(at *caretest.Site, who protocol.Actor) {
+	w.t.Helper()
+	at.Do(who, "privacy.open-special", map[string]any{"person": w.resident.ID, "why": "接诊需要查看"})
+}
+
+func TestMedicinesFollowTheirProtectedPrescription(t *testing.T) {
+	w := newSpecialWorld(t)
+	w.dispensed("risperidone", "利培酮片", protocol.ClassSensitive, protocol.ClassSensitive)
+	w.dispensed("metformin", "盐酸二甲双胍片", 0, protocol.ClassSensitive) // the note was marked later
+	w.dispensed("amlodipine", "苯磺酸氨氯地平片", 0, 0)
+	person, hidden := byPerson{w.resident.ID}, []string{"利培酮", "二甲双胍"}
+
+	w.shows(atStation, "taking.person", person, "氨氯地平", hidden...)
+	w.shows(atStation, "identity.person", person, "氨氯地平", hidden...)
+	if _, offered := w.page(w.v01, atStation, "taking.person", person); !offered {
+		t.Error("the list does not lead to an opening")
+	}
+	w.v01.Refused("special", atStation, "taking.stop", map[string]any{"taking": "risperidone", "why": "不用了"})
+	w.v01.Refused("special", atStation, "taking.remind", map[string]any{"taking": "metformin", "shift": "usual"})
+
+	w.shows(w.resident, "taking.mine", nil, "利培酮")
+	w.v01.Do(w.resident, "taking.remind", map[string]any{"taking": "risperidone", "shift": "usual"})
+	if profile, _ := w.page(w.v01, w.resident, "advice.profile", nil); strings.Count(profile, "来自在吃的药") != 1 {
+		t.Errorf("only the blood pressure tablets should give a trait: %s", profile)
+	}
+	w.v01.Look(func(r protocol.Reader) error {
+		told, err := care.ToldOf(r, roster.Services(), w.resident.ID)
+		raw, _ := json.Marshal(told)
+		if got := string(raw); !strings.Contains(got, "氨氯地平") || strings.Contains(got, "利培酮") || strings.Contains(got, "二甲双胍") {
+			t.Errorf("another county reads %s", got)
+		}
+		return err
+	})
+
+	w.open(w.v01, atStation)
+	w.shows(atStation, "taking.person", person, "利培酮")
+	w.shows(colleague, "taking.person", person, "氨氯地平", hidden...)
+	w.v01.Do(atStation, "taking.stop", map[string]any{"taking": "risperidone", "why": "不用了"})
+}
+
+func TestEmergencyChecksReadProtectedMedicines(t *testing.T) {
+	for _, takes := range []bool{false, true} {
+		w := newSpecialWorld(t)
+		if takes {
+			w.dispensed("warfarin", "华法林钠片", protocol.ClassSensitive, protocol.ClassSensitive)
+		}
+		id := w.v01.Do(w.resident, "triage.describe", map[string]any{"text": "撞到头了"}).About.ID
+		page := caretest.Show[triage.AssessmentPage](w.v01, w.resident, "triage.assessment", map[string]any{"id": id})
+		if (page.Flag != "") != takes {
+			t.Errorf("on warfarin %v: triage says %s", takes, page.Urgency)
+		}
+		asked := w.v01.Do(w.resident, "advice.ask", map[string]any{"person": w.resident.ID, "text": "刚才摔倒撞到头了"}).About
+		w.v01.Look(func(r protocol.Reader) error {
+			q, _, err := care.Read[advice.Inquiry](r, asked)
+			if (q.Flag != "") != takes || len(q.Traits) > 0 {
+				t.Errorf("on warfarin %v: advice has flag %q and traits %v", takes, q.Flag, q.Traits)
+			}
+			return err
+		})
+	}
+}
+
+func TestAProtectedAlarmStaysAnAlarm(t *testing.T) {
+	w := newSpecialWorld(t)
+	const text = "我有艾滋病，现在胸口痛，喘不上气"
+	person := byPerson{w.resident.ID}
+	id := w.v01.Do(w.resident, "triage.describe", map[string]any{"text": text}).About.ID
+	inquiry := map[string]any{
+		"inquiry": w.v01.Do(w.resident, "advice.ask", map[string]any{"person": w.resident.ID, "text": text}).About.ID,
+	}
+	w.shows(atStation, "triage.person", person, `"urgency":"emergency"`, "艾滋")
+	w.shows(atStation, "advice.inquiry", inquiry, `"flag":"RF`, "艾滋")
+	w.shows(atStation, "advice.person", person, care.Withheld, "艾滋")
+	w.shows(w.resident, "triage.assessment", map[string]any{"id": id}, text)
+
+	w.open(w.v01, colleague)
+	w.shows(colleague, "triage.person", person, text)
+	w.shows(colleague, "advice.inquiry", inquiry, text)
+	w.v01.Do(atStation, "triage.review", map[string]any{"id": id, "finding": "已叫救护车"}) // needs no opening
+}
+
+func TestAProtectedPrevisitAnswerIsWithheldAndItsAlarmIsNot(t *testing.T) {
+	w := newSpecialWorld(t)
+	county, scheduler := w.County(), caretest.Staff("s01", care.Scheduler)
+	for _, q := range appointment.Initial() {
+		if q.Name == "appointment.publish-form" || q.Name == "appointment.set-department" {
+			county.Run(q)
+		}
+	}
+	county.Seed(care.StaffRef("d05"), "", &care.StaffMember{Name: "李医生", Roles: []care.Role{care.CountyDoctor}})
+	session := county.Do(scheduler, "appointment.open", appointment.OpenInput{
+		Doctor: "d05", Department: "c2-02", Date: w.Now().AddDate(0, 0, 3).Format(time.DateOnly),
+		From: "08:30", To: "09:10", Minutes: 10, Places: 1, Fee: "10",
+	}).About.ID
+	id := county.Do(w.resident, "appointment.book", appointment.Booking{Slot: session + ".0830.1"}).About.ID
+	const text = "我有艾滋病，走路时胸口疼"
+	county.Do(w.resident, "appointment.answer", appointment.AnswerInput{Appointment: id, Question: "temperature", Value: "38.6"})
+	county.Do(w.resident, "appointment.answer", appointment.AnswerInput{Appointment: id, Question: "more", Value: text})
+	w.Settle()
+	visit, question := map[string]any{"appointment": id}, map[string]any{"appointment": id, "q": "more"}
+
+	w.shows(atStation, "appointment.one", visit, "38.6", "艾滋")
+	w.shows(atStation, "appointment.one", visit, "急症提示")
+	w.shows(w.resident, "appointment.form", question, text)
+	son := w.v01.Register("p2", care.Person{Name: "石小宝", Birth: "2006-01-01"}, care.ConsentBasic)
+	proxy := w.v01.MayActFor(son.ID, w.resident.ID, care.ErrandBooking)
+	w.shows(proxy, "appointment.form", question, "textarea", "艾滋", care.Withheld)
+	w.shows(proxy, "appointment.form", visit, `"Emergency":{`, "艾滋")
+	if got, _ := w.page(county, scheduler, "appointment.one", visit); strings.Contains(got, "艾滋") {
+		t.Errorf("the scheduler reads %s", got)
+	}
+
+	w.open(county, inCounty) // has no booking with her, but answers the alarm
+	w.open(w.v01, atStation)
+	w.shows(atStation, "appointment.one", visit, text)
+}
+
+func TestAComplaintIsReadAsWrittenByItsHandler(t *testing.T) {
+	w := newSpecialWorld(t)
+	const text = "我有艾滋病，医生不肯给我看病"
+	id := w.v01.Do(w.resident, "safety.complain", map[string]any{"title": "被拒诊", "words": text}).About.ID
+	w.Settle()
+	if got, _ := w.page(w.County(), supervisor, "safety.matter", map[string]any{"matter": id}); !strings.Contains(got, text) {
+		t.Errorf("the supervisor reads %s", got)
+	}
+}
