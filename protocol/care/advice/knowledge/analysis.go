@@ -8,18 +8,8 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"github.com/blevesearch/bleve/v2/analysis"
-	"github.com/blevesearch/bleve/v2/analysis/lang/cjk"
-	"github.com/blevesearch/bleve/v2/analysis/tokenizer/unicode"
-
 	"xiangyi/protocol/clinical"
 )
-
-// analyzer gives characters and bigrams of Chinese, and words of other scripts. It needs no dictionary in memory.
-var analyzer = &analysis.DefaultAnalyzer{
-	Tokenizer:    unicode.NewUnicodeTokenizer(),
-	TokenFilters: []analysis.TokenFilter{cjk.NewCJKBigramFilter(true)},
-}
 
 // rewriter replaces the words of a table by the first cell of their row, the longest match first.
 func rewriter(file string) func() *strings.Replacer {
@@ -43,13 +33,6 @@ var spelling, synonyms = rewriter("spelling.txt"), rewriter("synonyms.txt")
 // canonical is the form in which both articles and questions are matched.
 func canonical(text string) string {
 	return synonyms().Replace(spelling().Replace(clinical.FoldText(text)))
-}
-
-func terms(text string) (out []string) {
-	for _, token := range analyzer.Analyze([]byte(text)) {
-		out = append(out, string(token.Term))
-	}
-	return out
 }
 
 var questionWords = regexp.MustCompile(`怎么(办|样|回事)?|[为是]?什么|可不可以|可以|能不能|要不要|是不是|有没有|需要|应该|请问|` +
