@@ -144,7 +144,9 @@ func rules() []rule {
 	return []rule{
 		{from("protocol"), func(p string) bool { return strings.HasPrefix(p, module) && !strings.HasPrefix(p, module+"protocol") },
 			"protocol imports nothing of ours outside it: every site must be able to agree on it alone"},
-		{pure, names("os", "os/exec", "net", "net/http", "crypto/rand", "syscall", "io/ioutil"),
+		{not(pure, from("protocol/care/caretest")), names("os"),
+			"protocol opens no files: only protocol/host may, and caretest, which checks a service's source files"},
+		{pure, names("os/exec", "net", "net/http", "crypto/rand", "syscall", "io/ioutil"),
 			"protocol does no I/O and draws no randomness: hosts hand in time, randomness and bytes (only protocol/host may)"},
 		{from("replication"), ours("protocol/care", "edge", "cloud", "devices", "cmd"), "replication knows records, never what is in them"},
 		{from("replication"), names("net/http"), "replication has no pages"},
@@ -201,7 +203,6 @@ var homes = map[string][]string{
 	"github.com/nats-io/nats-server":      {"edge/broker", "cloud/gateway", "cmd/bench"},
 	"github.com/nats-io/nats.go":          {"replication/link", "cloud/gateway", "edge/broker", "cmd/bench"},
 	"github.com/eclipse/paho.mqtt.golang": {"edge/intake", "cmd/bench"},
-	"github.com/blevesearch/bleve":        {"protocol/care/advice/knowledge"},
 	"go.bug.st/serial":                    {"devices/port"},
 	"github.com/emmansun/gmsm":            {"protocol/seal"},
 	"github.com/tjfoc/gmsm":               {"replication/gmline"},

@@ -2,21 +2,15 @@ package roster_test
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
 )
-
-// labels are the levels that records of a class may hold at most: the class of a
-// record is its label, in the envelope that chain and proof log cover.
-var labels = map[protocol.Class]care.Level{
-	protocol.ClassPublic: 1, protocol.ClassInternal: 3, protocol.ClassPersonal: 4, protocol.ClassHealth: 4, protocol.ClassSensitive: 5,
-}
 
 const undecided = 9
 
@@ -88,35 +82,15 @@ func TestEveryFieldOfEveryKindIsInTheDataLedger(t *testing.T) {
 
 // What is shown, exported and opened follows the level, so the rows must make sense.
 func TestTheRowsOfTheDataLedgerAreDecidedAndFitTheirLabels(t *testing.T) {
-	class := map[protocol.Kind]protocol.Class{}
+	kinds := map[protocol.Kind]care.Kind{}
 	for _, k := range care.AllKinds(roster.Services()) {
-		class[k.Kind] = k.Class
+		kinds[k.Kind] = k
 	}
-	purposes := []protocol.Purpose{care.ForCare, care.ForBooking, care.ForOperations, care.ForIdentity, care.ForNotice, care.ForPrint, care.ForEmergency, care.ForRights, care.ForPayment}
 	for _, h := range care.Holdings() {
-		if !slices.Contains(care.Staff, h.Owner) || !slices.Contains(purposes, h.Purpose) {
-			t.Errorf("%s: nobody who works here answers for it (%q), or its purpose is unknown (%q)", h.Kind, h.Owner, h.Purpose)
-		}
-		for _, f := range h.Fields {
-			if why := wrong(&f, labels[class[h.Kind]]); why != "" {
-				t.Errorf("%s.%s: %s", h.Kind, f.Path, why)
-			}
+		for _, err := range caretest.CheckHolding(h, kinds[h.Kind]) {
+			t.Error(err)
 		}
 	}
-}
-
-func wrong(f *care.Field, label care.Level) string {
-	switch {
-	case f.Level < 1 || f.Level > 5 || care.FieldSorts[f.Sort] == "" || !care.CanShow(f.Shown):
-		return "level, category or the way to show it is not decided"
-	case f.Level > label:
-		return fmt.Sprintf("level %d in records that are labelled up to %d: give the kind a higher class", f.Level, label)
-	case f.Level <= 3 && f.Shown != "whole":
-		return "it identifies nobody, and is hidden: is its level right?"
-	case f.Level == 4 && f.Shown == "whole", f.Level == 5 && f.Shown != "hidden":
-		return fmt.Sprintf("level %d is shown %q to everybody who may open the page", f.Level, f.Shown)
-	}
-	return ""
 }
 
 // Names and numbers that identify people must not pass as harmless because somebody

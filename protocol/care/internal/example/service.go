@@ -1,0 +1,53 @@
+// Package example is a small, complete service that docs/adding-a-service.md explains: a village doctor records a
+// vaccination, and the resident is told and can look it up. It is tested, but it is not on the roster.
+package example
+
+import (
+	"embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed screens words
+var screens embed.FS
+
+const (
+	chartPath = "/example/person/"
+	minePath  = "/example"
+)
+
+// Service declares everything that the hosts serve.
+func Service() care.Service {
+	return care.Service{
+		Name:    "example",
+		Title:   "预防接种",
+		Screens: screens,
+		Kinds:   []care.Kind{immunizationKind},
+		Actions: []care.Action{recordAction()},
+		Views:   []care.View{personView(), mineView()},
+		Pages: []care.Page{{
+			Path:     chartPath + "{person}",
+			Channels: "desk",
+			View:     "example.person",
+			Template: "example/person",
+			Title:    "预防接种",
+		}, {
+			Path:     minePath,
+			Channels: "kiosk",
+			View:     "example.mine",
+			Template: "example/mine",
+			Title:    "我打过的疫苗",
+			Entry:    &care.Entry{Icon: "syringe", Label: "我打过的疫苗", Order: 95},
+			Live:     []protocol.Kind{kindImmunization},
+		}},
+		Contributes: []care.Contribution{
+			care.ChartLink{Label: "预防接种", Icon: "syringe", Path: chartPath},
+			care.Timeline(care.ChartTimeline{Label: "预防接种", Icon: "syringe", Kind: kindImmunization}, chartItem),
+		},
+	}
+}
+
+func chartItem(_ protocol.Reader, _ care.ID, v *Immunization) (care.ChartItem, error) {
+	return care.ChartItem{At: v.At, Title: "预防接种", Detail: v.Vaccine, Path: chartPath + string(v.Person)}, nil
+}
