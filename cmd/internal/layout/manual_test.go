@@ -134,3 +134,17 @@ func prose(t *testing.T, dir fs.FS, name string) string {
 func anchor(heading string) string {
 	return strings.ReplaceAll(notInAnchors.ReplaceAllString(strings.ToLower(heading), ""), " ", "-")
 }
+
+func TestTheIndexLinksToEveryPageOfTheManual(t *testing.T) {
+	dir := os.DirFS(root(t))
+	index := prose(t, dir, "docs/README.md")
+	pages, err := fs.Glob(dir, "docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, page := range pages {
+		if name := path.Base(page); name != "README.md" && !strings.Contains(index, "]("+name+")") {
+			t.Errorf("docs/README.md does not link to %s", name)
+		}
+	}
+}
