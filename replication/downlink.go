@@ -229,6 +229,7 @@ func (d *Downlink) take(ctx context.Context, p *Pull, a *Answer) error {
 	} else {
 		arrival.Changes = a.Changes
 	}
+	frozen := d.Shelf.Frozen()
 	err := d.Shelf.Absorb(arrival)
 	var forked *store.Forked
 	switch {
@@ -238,6 +239,11 @@ func (d *Downlink) take(ctx context.Context, p *Pull, a *Answer) error {
 		return &DiskError{err}
 	case err != nil:
 		return err
+	case !frozen && d.Shelf.Frozen():
+		// Another copy of this disk has written. It may have ended Follows meanwhile, which leaves gaps in the feed.
+		d.drop()
+		d.again = true
+		return nil
 	}
 	return d.compare(ctx, p, a)
 }

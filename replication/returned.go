@@ -64,6 +64,7 @@ func (d *Downlink) beginAnew(ctx context.Context, a *Answer) error {
 		return &DiskError{err}
 	}
 	given := 0
+	var own []store.Mark
 	for len(lanes) > 0 {
 		some := lanes[:min(len(lanes), lanesMost)]
 		lanes = lanes[len(some):]
@@ -75,6 +76,9 @@ func (d *Downlink) beginAnew(ctx context.Context, a *Answer) error {
 			return fmt.Errorf("begin anew: %w", errWire)
 		}
 		for i, l := range some {
+			if l.Site == d.Site {
+				own = append(own, store.Mark{Incarnation: l.Incarnation, Lane: l.Lane, Seq: protocol.Seq(held.Marks[i])})
+			}
 			n, err := d.giveBack(ctx, l, protocol.Seq(held.Marks[i]))
 			if err != nil {
 				return err
@@ -93,7 +97,8 @@ func (d *Downlink) beginAnew(ctx context.Context, a *Answer) error {
 	if err := d.returned(ctx, &last); err != nil {
 		return err
 	}
-	if err := d.Shelf.BeginAnew(ctx, store.Anew{Epoch: a.Anew, Position: a.Position, Held: a.Held}); err != nil {
+	anew := store.Anew{Epoch: a.Anew, Position: a.Position, Held: a.Held, Lanes: own}
+	if err := d.Shelf.BeginAnew(ctx, anew); err != nil {
 		return &DiskError{err}
 	}
 	d.Log.Warn("the county came back from a backup; what it lost is sent again", "epoch", uint64(a.Anew), "position", uint64(a.Position), "given", given)

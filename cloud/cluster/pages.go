@@ -238,17 +238,10 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 	if err != nil {
 		return Status{}, err
 	}
-	err = n.ledger.Snapshot(ctx, func(sn *store.Snapshot) error {
-		for _, site := range sites {
-			st, err := station(sn, site, held)
-			if err != nil {
-				return err
-			}
-			s.Stations = append(s.Stations, st)
-		}
-		return nil
-	})
-	return s, err
+	for _, site := range sites {
+		s.Stations = append(s.Stations, station(site, held))
+	}
+	return s, nil
 }
 
 // doors are where stations reach the county, as far as its nodes say.
@@ -279,19 +272,18 @@ func (n *Node) sites(ctx context.Context) ([]protocol.Site, error) {
 	return out, err
 }
 
-func station(sn *store.Snapshot, site protocol.Site, held []ledger.SiteLane) (StationStatus, error) {
+func station(site protocol.Site, held []ledger.SiteLane) StationStatus {
 	out := StationStatus{Site: site}
 	for _, l := range held {
 		if l.Site != site || l.Held.Seq == 0 {
 			continue
 		}
 		out.HighWater[l.Lane] += l.Held.Seq
-		c, err := sn.Change(protocol.Position{Site: site, Incarnation: l.Incarnation, Lane: l.Lane, Seq: l.Held.Seq})
-		if err == nil && c.HLC.Time().After(out.Heard) {
-			out.Heard = c.HLC.Time()
+		if at := l.Held.HLC.Time(); l.Held.HLC != 0 && at.After(out.Heard) {
+			out.Heard = at
 		}
 	}
-	return out, nil
+	return out
 }
 
 // sum adds the digest over all that the station follows.

@@ -143,7 +143,7 @@ func TestAStationServesWithoutALineAndRemembersAcrossARestart(t *testing.T) {
 	stop()
 	run(t, c)
 	after := status(t, c)
-	if after.Incarnation != before.Incarnation || after.Alarm != "" || after.Waiting < before.Waiting {
+	if after.Incarnation == before.Incarnation || after.Alarm != "" || after.Waiting < before.Waiting {
 		t.Errorf("before the restart %+v, after it %+v", before, after)
 	}
 }

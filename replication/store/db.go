@@ -27,6 +27,9 @@ type Options struct {
 	// Refill says that this box takes another's place: a new store is frozen until it
 	// holds what the county has.
 	Refill bool
+	// Resume continues the newest incarnation after a clean start, as the first releases did. Positions can then
+	// repeat after a restore, so it serves only to simulate those stations.
+	Resume bool
 	// Inline has each call store in its caller's goroutine, and nothing happen
 	// between calls but what Tidy does: for simulations that must run again alike.
 	Inline bool
@@ -73,7 +76,7 @@ type condition struct {
 	alarm       protocol.Code
 }
 
-// Open opens or creates a station's store: it finds or mints the incarnation,
+// Open opens or creates a station's store: it mints an incarnation,
 // checks the journal against its witness, and finishes index rows that an update
 // of the software asks for. A lost tail is no error: the station must go on.
 // Frozen and Alarm say so.

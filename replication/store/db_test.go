@@ -30,18 +30,18 @@ func TestWhatWasSavedIsThereAfterAReopen(t *testing.T) {
 
 	clock = noon.AddDate(-40, 0, 0) // the battery of the clock is empty
 	d = openDB(t, o)
-	if d.Incarnation() != inc || d.Frozen() {
-		t.Fatalf("incarnation %d, frozen %v: the station does not trust its whole journal", d.Incarnation(), d.Frozen())
+	if d.Incarnation() == inc || d.Frozen() {
+		t.Fatalf("incarnation %d, frozen %v: want a new one, and no doubt about the journal", d.Incarnation(), d.Frozen())
 	}
 	second := do(t, d, order, putVisit("a", "west"))
-	if second.Seq != first.Seq+1 || second.HLC <= first.HLC {
+	if second.Writes[0].Parents[0] != first.Rev(0) || second.HLC <= first.HLC {
 		t.Errorf("%s at %d follows %s at %d", second.Position, second.HLC, first.Position, first.HLC)
 	}
-	if d.Last() != 2 {
-		t.Errorf("feed stands at %d, want 2", d.Last())
+	if d.Last() != 3 { // with the end of the first incarnation
+		t.Errorf("feed stands at %d, want 3", d.Last())
 	}
 	changes, prev, err := d.Journal(protocol.Clinical, 0, 10, 1<<20)
-	if err != nil || len(changes) != 2 || prev != protocol.Genesis("v01", inc, protocol.Clinical) {
+	if err != nil || len(changes) != 2 || prev != protocol.Genesis("v01", d.Incarnation(), protocol.Clinical) {
 		t.Fatalf("journal has %d changes, %v", len(changes), err)
 	}
 	for i := range changes {
@@ -328,6 +328,7 @@ func receipt(d *DB, lane protocol.Lane, seq protocol.Seq, hash seal.Digest) prot
 
 func TestAReceiptShowsWhatTheCountyHolds(t *testing.T) {
 	o := stationOptions(t.TempDir())
+	o.Resume = true // the same lane is looked at after a reopen
 	d := openDB(t, o)
 	one := do(t, d, order, putVisit("a", "east"))
 	_, hash, err := d.Tail(protocol.Clinical)

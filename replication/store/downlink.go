@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 
@@ -126,6 +125,11 @@ func (r *round) absorb(a *Arrival) error {
 		d.end = in.end
 		d.last.Store(uint64(d.end.cursor))
 		in.stored()
+		if in.copied && !d.Frozen() {
+			if err := d.reportCopy(); err != nil {
+				return err
+			}
+		}
 		d.wake()
 	}
 	return nil
@@ -237,20 +241,4 @@ func (d *DB) Waiting() (w Waiting, err error) {
 		return nil
 	})
 	return w, err
-}
-
-// incarnations lists those under which this station wrote, oldest first.
-func (s *Snapshot) incarnations() ([]protocol.Incarnation, error) {
-	b, err := s.Meta(metaIncarnations)
-	if err == nil && len(b)%8 != 0 {
-		err = damaged(metaIncarnations, errors.New("cut short"))
-	}
-	if err != nil {
-		return nil, err
-	}
-	var out []protocol.Incarnation
-	for ; len(b) > 0; b = b[8:] {
-		out = append(out, protocol.Incarnation(binary.BigEndian.Uint64(b)))
-	}
-	return out, nil
 }

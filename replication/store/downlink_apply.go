@@ -17,6 +17,7 @@ type intake struct {
 	end      journal
 	stored   func()
 	finished bool
+	copied   bool // another copy of this disk has written
 }
 
 // part is one transaction: as many Changes as it should hold, and with the last
@@ -89,6 +90,12 @@ func (in *intake) mark(b *Batch, last bool) error {
 			return err
 		}
 	}
+	// Before the position reaches AsOf, the feed still has what the marks cover, and would send it.
+	if in.arrival.Position >= in.arrival.AsOf && !in.db.opts.Resume {
+		if err := b.retire(); err != nil {
+			return err
+		}
+	}
 	if err := b.extensions(); err != nil {
 		return err
 	}
@@ -149,6 +156,11 @@ func (in *intake) take(b *Batch, c *protocol.Change, feed bool) error {
 	}
 	if known && row.chained && row.change.HLC != c.HLC {
 		return forked(c.Incarnation, "the county holds another change at %s", c.Position)
+	}
+	if !known && c.Site == in.end.site {
+		if err := in.noticeCopy(b, c, feed); err != nil {
+			return err
+		}
 	}
 	if known && row.change.HLC != c.HLC {
 		if err := in.displace(b, &row); err != nil {

@@ -59,12 +59,12 @@ func (s *Snapshot) since(inc protocol.Incarnation) ([]protocol.Incarnation, erro
 	if done, err := s.Meta(forkedName(inc)); err != nil || done != nil {
 		return nil, err
 	}
-	all, err := s.sending()
+	all, err := s.incarnations()
 	at := slices.Index(all, inc)
 	if err != nil || at < 0 {
 		return nil, err
 	}
-	return all[at:], nil
+	return s.withoutDisowned(all[at:])
 }
 
 // Disown ends an incarnation for which the county holds another journal, and all
@@ -91,6 +91,9 @@ func (d *DB) disown(s *Snapshot, inc protocol.Incarnation, common map[protocol.I
 		if _, err := b.mint(d.opts.Rand); err != nil {
 			return err
 		}
+		if err := b.reactivate(inc); err != nil { // so that its end is declared
+			return err
+		}
 		for _, old := range ended {
 			if err := b.end(old, common[old]); err != nil {
 				return err
@@ -101,7 +104,7 @@ func (d *DB) disown(s *Snapshot, inc protocol.Incarnation, common map[protocol.I
 	if err != nil {
 		return err
 	}
-	if err := d.findIncarnation(); err != nil {
+	if err := d.chooseIncarnation(true); err != nil {
 		return err
 	}
 	if err := d.loadJournal(); err != nil {

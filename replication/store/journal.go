@@ -108,8 +108,8 @@ type Line struct {
 }
 
 // Lines lists every lane that has Changes, the oldest incarnation first. Older
-// incarnations may still hold Changes that never left; one that forked is left
-// out, because what it held is journaled again.
+// incarnations may still hold Changes that never left. Retired ones are left out,
+// and one that forked, because what it held is journaled again.
 func (d *DB) Lines() (lines []Line, err error) {
 	err = d.look(func(s *Snapshot) (err error) { lines, err = s.lines(); return err })
 	return lines, err
@@ -123,12 +123,16 @@ func (s *Snapshot) lines() ([]Line, error) {
 	return s.linesOf(incs)
 }
 
-// sending lists the incarnations that were not disowned, the oldest first.
+// sending lists the incarnations that were neither retired nor disowned, the oldest first.
 func (s *Snapshot) sending() ([]protocol.Incarnation, error) {
-	all, err := s.incarnations()
+	active, err := s.active()
 	if err != nil {
 		return nil, err
 	}
+	return s.withoutDisowned(active)
+}
+
+func (s *Snapshot) withoutDisowned(all []protocol.Incarnation) ([]protocol.Incarnation, error) {
 	out := all[:0]
 	for _, inc := range all {
 		forked, err := s.Meta(forkedName(inc))

@@ -12,25 +12,43 @@ import (
 // earlier one ends: what the county holds of it may rest on Changes that this disk
 // lost, or that are journaled again, and would wait for them for ever.
 
-// sayEnded states it, once for each, also on a full disk: a station that lost a tail
-// and has no room must start all the same. It belongs to who may store.
+// The actions of the store's own Changes. The county tells the security officer of the last two.
+const (
+	actionStarted  protocol.ActionName = "store.started"
+	actionEnded    protocol.ActionName = "store.journal-ended"
+	actionCopySeen protocol.ActionName = "store.copy-seen"
+)
+
+func storeOrder(action protocol.ActionName) protocol.Order {
+	return protocol.Order{
+		Actor:   protocol.Actor{ID: "store", Role: "system"},
+		Action:  action,
+		Purpose: "operations",
+		Lane:    protocol.Clinical,
+	}
+}
+
+// sayEnded states it, also on a full disk, where a station must start all the same. A clean start ends only the
+// incarnation before it; after a fork or a lost tail any active one may end earlier. It belongs to who may store.
 func (d *DB) sayEnded() error {
+	action, all := actionStarted, diverged(d.state.Load().alarm)
+	if all {
+		action = actionEnded
+	}
 	var said []protocol.Ended
 	err := d.core.View(d.now(), protocol.ClockState{}, func(s *Snapshot) (err error) {
-		said, err = s.unsaid(d.end.inc)
+		said, err = s.unsaid(d.end.inc, all)
 		return err
 	})
 	for i := 0; err == nil && i < len(said); i++ {
-		err = d.say(&said[i])
+		err = d.say(action, &said[i])
 	}
 	return err
 }
 
-func (d *DB) say(e *protocol.Ended) error {
-	order := protocol.Order{Actor: protocol.Actor{ID: "store", Role: "system"}, Action: "store.journal-ended",
-		Purpose: "operations", Lane: protocol.Clinical}
+func (d *DB) say(action protocol.ActionName, e *protocol.Ended) error {
 	j := &job{live: true, done: make(chan struct{}), work: func(r *round) (protocol.Change, error) {
-		return r.run(order, func(tx protocol.Tx) error {
+		return r.run(storeOrder(action), func(tx protocol.Tx) error {
 			value, err := protocol.Encode(e)
 			if err != nil {
 				return err
@@ -51,14 +69,17 @@ func endedRef(e *protocol.Ended, now protocol.Incarnation) protocol.Ref {
 	return protocol.Ref{Kind: protocol.KindEnded, ID: protocol.ID(id)}
 }
 
-// unsaid lists the earlier incarnations of which the present one did not speak yet.
-func (s *Snapshot) unsaid(now protocol.Incarnation) (out []protocol.Ended, err error) {
+// unsaid lists the earlier incarnations of which the present one did not speak yet: all active ones, or the last.
+func (s *Snapshot) unsaid(now protocol.Incarnation, all bool) (out []protocol.Ended, err error) {
 	if _, known := s.Kind(protocol.KindEnded); !known {
 		return nil, nil
 	}
-	incs, err := s.incarnations()
+	incs, err := s.active()
 	if err != nil {
 		return nil, err
+	}
+	if !all {
+		incs = incs[max(0, len(incs)-2):]
 	}
 	for _, inc := range incs {
 		if inc == now {

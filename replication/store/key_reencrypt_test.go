@@ -42,6 +42,7 @@ func opens(t *testing.T, o Options, keys seal.Keyring) (n int) {
 
 func TestOlderValuesAreSealedAnewWhileTheStationWorks(t *testing.T) {
 	o := stationOptions(t.TempDir())
+	o.Resume = true // opens reads one lane
 	d := openDB(t, o)
 	const before, during = 3*renewStep + 7, 20
 	for i := range before {
@@ -75,6 +76,7 @@ func TestOlderValuesAreSealedAnewWhileTheStationWorks(t *testing.T) {
 
 func TestANewStationBeginsWithItsOwnKeys(t *testing.T) {
 	o := stationOptions(t.TempDir())
+	o.Resume = true // opens reads one lane
 	o.Own = true
 	d := openDB(t, o)
 	do(t, d, order, putVisit("a", "east"))

@@ -25,6 +25,7 @@ const (
 	alarmWitness protocol.Code = "witness-lost"
 	alarmForked  protocol.Code = "journal-forked"
 	alarmRefill  protocol.Code = "box-replaced"
+	alarmDamaged protocol.Code = "storage-damaged"
 )
 
 var alarmWords = map[protocol.Code]string{
@@ -33,7 +34,13 @@ var alarmWords = map[protocol.Code]string{
 	alarmRecords: "本站的记录目录是空的，但校验文件表明这里曾有记录。由本站保管的资源已暂停发放，等待从县中心补齐。",
 	alarmWitness: "本站的校验文件丢失，无法证明记录完整。由本站保管的资源已暂停发放，等待与县中心核对。",
 	alarmRefill:  "这台机器接替了原来的机器，正在从县中心补齐记录。补齐之前，由本站保管的资源暂停发放。",
+	alarmDamaged: "本站硬盘损坏，部分记录读不出来；读不出来不等于没有。由本站保管的资源已暂停发放，联网后自动从县中心补齐。",
 	alarmForked:  "县中心持有的本站记录与本机不同，可能有另一台设备使用同一站点身份。由本站保管的资源已暂停发放，请联系运维人员。",
+}
+
+// diverged reports whether an alarm means that the journal is not, or may not be, the one that the county knows.
+func diverged(alarm protocol.Code) bool {
+	return slices.Contains([]protocol.Code{alarmTail, alarmAltered, alarmRecords, alarmWitness, alarmForked}, alarm)
 }
 
 // Frozen reports whether what is in this station's custody may not be used,
@@ -60,9 +67,12 @@ func (d *DB) Thaw(ctx context.Context) error {
 	return nil
 }
 
-// findIncarnation takes the present one, or mints another when there is none or
-// the journal cannot prove its tail.
-func (d *DB) findIncarnation() error {
+// findIncarnation checks the journal against its witness at a start, and mints an incarnation. Nothing on a disk shows
+// whether it is a copy, so only a fresh incarnation keeps positions, and all that is derived from them, from repeating.
+func (d *DB) findIncarnation() error { return d.chooseIncarnation(d.opts.Resume) }
+
+// chooseIncarnation mints one, unless resume is set and the journal of the newest can prove its tail.
+func (d *DB) chooseIncarnation(resume bool) error {
 	now := condition{}
 	var found protocol.Code
 	err := d.core.View(d.now(), protocol.ClockState{}, func(s *Snapshot) error {
@@ -83,7 +93,7 @@ func (d *DB) findIncarnation() error {
 		}
 		return err
 	})
-	if err == nil && (now.incarnation == 0 || found != "") {
+	if err == nil && (!resume || now.incarnation == 0 || found != "") {
 		if found != "" {
 			now.alarm = found
 		}
@@ -104,7 +114,7 @@ func (s *Snapshot) judge(w *witness, incs []protocol.Incarnation) (protocol.Code
 		}
 		return "", nil
 	case !w.found:
-		lines, err := s.lines()
+		lines, err := s.linesOf(incs)
 		if len(lines) > 0 {
 			return alarmWitness, err
 		}

@@ -41,8 +41,8 @@ func TestANameThatMeansAnotherChangeAfterTheFireHidesNeither(t *testing.T) {
 		}
 		return err
 	}))
-	if lines := must2(d.Lines()); len(lines) != 1 || lines[0].Tail != 1 {
-		t.Errorf("lanes to send %+v, want one Change in one", lines)
+	if lines := must2(d.Lines()); len(lines) != 2 || lines[0].Tail != 1 {
+		t.Errorf("lanes to send %+v, want one Change, and the restart's", lines)
 	}
 }
 

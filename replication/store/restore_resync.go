@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"xiangyi/protocol"
 )
@@ -12,10 +11,11 @@ import (
 type Anew struct {
 	Epoch    protocol.Cursor // where the county's ledger went on
 	Position protocol.Cursor // up to where it is the one that this station heard
-	Held     []Mark          // what it holds of this station's journal
+	Held     []Mark          // what it holds of the incarnations that the pull named
+	Lanes    []Mark          // what it holds of every lane of this site; read for retired incarnations
 }
 
-// AllLines is Lines with the names that were given up: what the lost county had of those may
+// AllLines is Lines with the retired and disowned incarnations: what the lost county had of those may
 // be here alone.
 func (d *DB) AllLines() (lines []Line, err error) {
 	err = d.look(func(s *Snapshot) error {
@@ -62,13 +62,18 @@ func (b *Batch) beginAnew(a *Anew) error {
 	if err != nil {
 		return err
 	}
-	for _, inc := range incs {
+	retired, err := b.retired()
+	if err != nil {
+		return err
+	}
+	named, all := byLane(a.Held), byLane(a.Lanes)
+	for i, inc := range incs {
+		held := named
+		if i < retired {
+			held = all
+		}
 		for lane := range protocol.Lane(protocol.Lanes) {
-			held := protocol.Seq(0)
-			if i := slices.IndexFunc(a.Held, func(m Mark) bool { return m.Incarnation == inc && m.Lane == lane }); i >= 0 {
-				held = a.Held[i].Seq
-			}
-			missing, err := b.lower(inc, lane, held)
+			missing, err := b.lower(inc, lane, held[Mark{Incarnation: inc, Lane: lane}])
 			if err == nil && missing { // also of a name that was given up: nobody else may have it
 				err = b.SetMeta(forkedName(inc), nil)
 			}
@@ -85,7 +90,19 @@ func (b *Batch) beginAnew(a *Anew) error {
 			return err
 		}
 	}
-	return nil
+	if err := b.setRetired(0); err != nil {
+		return err
+	}
+	return b.retire()
+}
+
+// byLane keys marks by their lane, with Seq zero.
+func byLane(marks []Mark) map[Mark]protocol.Seq {
+	out := make(map[Mark]protocol.Seq, len(marks))
+	for _, m := range marks {
+		out[Mark{Incarnation: m.Incarnation, Lane: m.Lane}] = m.Seq
+	}
+	return out
 }
 
 // followAnew has scopes walked again of which this county does not know yet that they are

@@ -198,8 +198,8 @@ func TestACutArrivalIsCompletedByItsRepeat(t *testing.T) {
 	if sum != want || !whole || err != nil {
 		t.Errorf("digest %x, whole %v, %v, want %x", sum, whole, err, want)
 	}
-	if d.Last() != 40 {
-		t.Errorf("feed stands at %d, want 40", d.Last())
+	if d.Last() != 41 { // with the restart's
+		t.Errorf("feed stands at %d, want 41", d.Last())
 	}
 }
 
@@ -253,19 +253,21 @@ func TestAScopeThatEndedIsWalkedAgain(t *testing.T) {
 	}
 }
 
-// Two boxes believe to be v01. The second to arrive opens a new incarnation and
+// Two stations of the first release believe to be v01. The second to arrive opens a new incarnation and
 // journals again what only it holds: nothing is lost, nothing stands twice.
 func TestAForkedStationJournalsItsOwnTailAgain(t *testing.T) {
 	c := openCounty(t)
 	o := stationOptions(t.TempDir())
+	o.Resume = true
 	a := openDB(t, o)
 	do(t, a, order, putVisit("before", "east"))
 	must(t, c.take(a, 10))
 	shared := do(t, a, order, putVisit("shared", "east")) // on both boxes, its receipt never seen
 	must(t, a.Close())
-	clone := t.TempDir()
-	copyDir(t, o.Dir, clone)
-	a, b := openDB(t, o), station(t, "v01", clone)
+	clone := o
+	clone.Dir = t.TempDir()
+	copyDir(t, o.Dir, clone.Dir)
+	a, b := openDB(t, o), openDB(t, clone)
 
 	do(t, a, order, putVisit("only-a", "east"))
 	must(t, c.take(a, 10))
@@ -285,7 +287,7 @@ func TestAForkedStationJournalsItsOwnTailAgain(t *testing.T) {
 		}
 	}
 	must(t, b.Close())
-	b = station(t, "v01", clone)
+	b = openDB(t, clone)
 	must(t, b.Verify(t.Context()))
 	c.settle(b)
 	view(t, c.Core, func(s *Snapshot) error {

@@ -143,6 +143,10 @@ func (l *lately) keepNone(prefix []byte) {
 	l.empty[string(prefix)] = true
 }
 
+// Moved is the value of a revision that ends a branch of a record which belongs under another ID, after two records
+// were given the same one. History does not follow it, since that branch may be another patient's.
+const Moved = `{"movedAfterCollision":true}`
+
 // History lists the revisions of a record, oldest HLC first. It walks from the
 // heads to their parents, so that what is here is complete and what never came
 // is left out.
@@ -163,6 +167,7 @@ func (s *Snapshot) History(ref protocol.Ref) ([]protocol.Head, error) {
 			continue
 		}
 		seen[rev] = true
+		isHead := slices.Contains(row.heads, rev)
 		row, err := s.revision(rev)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && (row.gone || row.write.Ref != ref) {
 			continue // what was before a destroyed one is destroyed too, or soon will be
@@ -174,7 +179,11 @@ func (s *Snapshot) History(ref protocol.Ref) ([]protocol.Head, error) {
 		if err != nil {
 			return nil, fmt.Errorf("history of %s: %w", ref, err)
 		}
-		out, todo = append(out, head), append(todo, head.Parents...)
+		if string(head.Value) != Moved {
+			out, todo = append(out, head), append(todo, head.Parents...)
+		} else if isHead {
+			out = append(out, head)
+		}
 	}
 	slices.SortFunc(out, older)
 	return out, nil

@@ -78,7 +78,7 @@ func TestALostTailFreezesCustodyUntilTheCountyFilledIt(t *testing.T) {
 	// The alarm outlives a restart, and the county brings back what was lost.
 	must(t, d.Close())
 	d = openDB(t, o)
-	if alarm, on := d.Alarm(); !on || alarm.Code != alarmTail || len(must2(d.Lines())) != 2 {
+	if alarm, on := d.Alarm(); !on || alarm.Code != alarmTail || len(must2(d.Lines())) != 3 {
 		t.Errorf("after a restart: %+v", alarm)
 	}
 	must(t, d.Absorb(Arrival{Position: 9, Changes: changes, Held: []Mark{{old, protocol.Clinical, 2}}}))
@@ -161,7 +161,7 @@ func TestWhatTheWitnessFinds(t *testing.T) {
 			tt.change(t, o)
 			d := openDB(t, o)
 			if tt.want == "" {
-				if alarm, on := d.Alarm(); on || d.Incarnation() != inc || d.Frozen() {
+				if alarm, on := d.Alarm(); on || d.Incarnation() == inc || d.Frozen() {
 					t.Errorf("alarm %+v, incarnation %d, was %d", alarm, d.Incarnation(), inc)
 				}
 				return
@@ -170,7 +170,7 @@ func TestWhatTheWitnessFinds(t *testing.T) {
 			do(t, d, order, putVisit("z", "east"))
 			must(t, d.Close())
 			d = openDB(t, o) // the new incarnation has a good witness again
-			if alarm, on := d.Alarm(); !on || alarm.Code != tt.want || len(must2(d.Lines())) > 2 {
+			if alarm, on := d.Alarm(); !on || alarm.Code != tt.want || len(must2(d.Lines())) > 3 {
 				t.Errorf("after a restart: %+v, %v", alarm, on)
 			}
 		})

@@ -13,14 +13,14 @@ import (
 
 // stationSays is what the story reads at a station's operators' door.
 type stationSays struct {
-	Incarnation string
-	Lanes       []struct{ Tail, Held uint64 }
-	Position    uint64 // of the county's ledger, up to which it heard
-	Digest      string
-	Waiting     int
-	Line        bool
-	Alarm       string
-	Parked      int
+	Records  uint64
+	Lanes    []struct{ Tail, Held uint64 }
+	Position uint64 // of the county's ledger, up to which it heard
+	Digest   string
+	Waiting  int
+	Line     bool
+	Alarm    string
+	Parked   int
 }
 
 // nodeSays is what the story reads at a node's operators' door.
@@ -101,13 +101,12 @@ func killStation(ctx context.Context, t *tale) (string, error) {
 
 // same checks that a station came back with its whole journal.
 func same(before, after stationSays) error {
-	if after.Incarnation != before.Incarnation || after.Alarm != "" {
-		return fmt.Errorf("the station came back as another (alarm %q)", after.Alarm)
+	if after.Alarm != "" {
+		return fmt.Errorf("the station came back with the alarm %q", after.Alarm)
 	}
-	for i := range before.Lanes {
-		if after.Lanes[i].Tail < before.Lanes[i].Tail {
-			return fmt.Errorf("lane %d came back with %d of %d", i, after.Lanes[i].Tail, before.Lanes[i].Tail)
-		}
+	if after.Records < before.Records || after.Waiting < before.Waiting {
+		return fmt.Errorf("it came back with %d of %d Changes, and %d of %d unsent ones",
+			after.Records, before.Records, after.Waiting, before.Waiting)
 	}
 	return nil
 }
