@@ -58,6 +58,7 @@ func (n *Node) begin(ctx context.Context) func() {
 		_ = (&care.Clerk{Engine: n.local, Store: n.ledger, Roster: n.roster, Pause: minute, Log: n.Log}).Run(ctx) // ends with ctx alone
 	})
 	work.Go(func() { (&warden{ledger: n.ledger, store: n.ledger, engine: n.local, log: n.Log}).run(ctx) })
+	work.Go(func() { (&separator{ledger: n.ledger, log: n.Log}).run(ctx) })
 	work.Go(func() { n.offer(ctx) })
 	work.Go(func() { n.offerCalls(ctx) })
 	work.Go(func() { n.fhir.notify(ctx) })

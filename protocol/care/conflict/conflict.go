@@ -17,7 +17,7 @@ var screens embed.FS
 
 // Service watches over the kinds of a roster.
 func Service(roster []care.Service) care.Service {
-	rules := map[protocol.Kind]care.Kind{}
+	rules := map[protocol.Kind]care.Kind{care.KindTask: care.TaskKind}
 	for _, s := range roster {
 		for _, k := range s.Kinds {
 			rules[k.Kind] = k
@@ -25,10 +25,10 @@ func Service(roster []care.Service) care.Service {
 	}
 	return care.Service{
 		Name: "conflict", Title: "待核对", Screens: screens,
-		Actions:   []care.Action{resolve(rules), decide()},
+		Actions:   []care.Action{resolve(rules), decide(), reportFork()},
 		Views:     []care.View{one()},
 		Pages:     pages(),
-		Reactions: []care.Reaction{watch()},
+		Reactions: []care.Reaction{watch(), watchForks()},
 	}
 }
 
@@ -94,7 +94,11 @@ func resolve(rules map[protocol.Kind]care.Kind) care.Action {
 		if rule.Custody && rec.Custodian().Custodian != d.Site() {
 			return nil // not ours to write: its custodian's next revision ends it, or the service does
 		}
-		if v, ok := merge(rule, rec.Heads); ok {
+		twice, err := createdTwice(d, &rec)
+		if err != nil {
+			return err
+		}
+		if v, ok := merge(rule, rec.Heads); ok && !twice {
 			_, err := d.Put(draft(&rec, v))
 			return err
 		}

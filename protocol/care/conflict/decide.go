@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// Decision takes one head as the value, and says why.
+// Decision takes one head as the value, and says why. Without heads to choose from, it records what a check found.
 type Decision struct {
 	Task   care.ID `json:"task"`
 	Rev    string  `json:"rev"`
@@ -45,6 +45,9 @@ func decide() care.Action {
 		}
 		if err := mayDecide(d.Actor, &task); err != nil {
 			return err
+		}
+		if isReview(&task) {
+			return care.CloseTask(d, in.Task, in.Reason)
 		}
 		rec, err := d.Get(task.About)
 		if err != nil {

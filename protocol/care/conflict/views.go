@@ -13,7 +13,7 @@ import (
 type OnePage struct {
 	Task   care.ID
 	Words  string
-	Sides  []Side
+	Sides  []Side // none: the task asks for a check, not for a choice
 	Fields []Line
 	Done   bool
 }
@@ -43,6 +43,10 @@ func one() care.View {
 			}
 			if err != nil {
 				return OnePage{}, err
+			}
+			if isReview(&task) {
+				l.Saw("", 1)
+				return OnePage{Task: in.ID, Words: task.Words, Done: task.State != "open"}, nil
 			}
 			rec, err := l.Get(task.About)
 			if err != nil {
