@@ -37,7 +37,7 @@ func TestSeedsOfEachProfileHold(t *testing.T) {
 				}
 			}
 			t.Logf("%+v", total)
-			if total.Held == 0 || total.Conflicts == 0 || p.Slots > 0 && total.Sold == 0 || p.Kill > 0 && total.Crashes == 0 || p.Lose > 0 && total.Lost == 0 || p.Clone > 0 && total.Forks == 0 || p.Photos > 0 && total.Photos == 0 || p.Burn > 0 && total.Burnt == 0 {
+			if total.Held == 0 || total.Conflicts == 0 || p.Slots > 0 && total.Sold == 0 || p.Kill > 0 && total.Crashes == 0 || p.Lose > 0 && total.Lost == 0 || p.Clone > 0 && total.Forks == 0 || p.Photos > 0 && total.Photos == 0 || p.Burn > 0 && total.Burnt == 0 || p.Offline > 0 && total.Separated == 0 {
 				t.Errorf("these seeds are too quiet: %+v", total)
 			}
 		})
@@ -102,6 +102,7 @@ func TestTheChecksSeeARuleTakenOut(t *testing.T) {
 				a.Changes = a.Changes[1:]
 			}
 		}}, "holds something else than the county", "calm", 0},
+		{"IDs do not repeat after a restore", simulate.Spoil{Reuse: true}, "does not keep the patient", "restore", 0},
 		{"what is sold is not sold again", simulate.Spoil{Sell: true}, "was sold", "calm", 0},
 		{"what its holder may still sell is not taken back", simulate.Spoil{Reclaim: true}, "was sold", "custody", 45},
 		{"a majority has a photo that is held", simulate.Spoil{Alone: true}, "is on the disk of 1 nodes", "calm", 0},

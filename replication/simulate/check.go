@@ -19,6 +19,7 @@ type ledgerOf struct {
 	refs    map[protocol.Ref]map[protocol.Rev][]protocol.Rev // revision -> parents
 	scopes  map[protocol.Ref]map[protocol.Rev][]protocol.Scope
 	values  map[protocol.Rev]protocol.Value
+	byValue map[string][]protocol.Ref
 	// returned are those that stations gave back to a county that burnt down, perhaps in part.
 	returned map[protocol.Position]bool
 	aside    map[protocol.Position]bool // set aside for good: where it was written it still stands
@@ -40,6 +41,7 @@ func (w *world) check() {
 		}
 		w.checkLanes(n, l)
 		w.checkSaid(n, l, journaled)
+		w.checkIdentity(n, l)
 		w.checkRecords(n.name, l, n.look, nil)
 		w.checkRows(n.name, n.look)
 	}
@@ -90,7 +92,8 @@ func (s *station) look(f func(*store.Snapshot) error) error {
 func (w *world) read(n *node) *ledgerOf {
 	l := &ledgerOf{changes: map[protocol.Position]protocol.Change{}, byKey: map[string][]protocol.Position{},
 		refs: map[protocol.Ref]map[protocol.Rev][]protocol.Rev{}, scopes: map[protocol.Ref]map[protocol.Rev][]protocol.Scope{},
-		values: map[protocol.Rev]protocol.Value{}, returned: map[protocol.Position]bool{}, aside: n.aside()}
+		values: map[protocol.Rev]protocol.Value{}, returned: map[protocol.Position]bool{}, aside: n.aside(),
+		byValue: map[string][]protocol.Ref{}}
 	last := protocol.Cursor(0)
 	err := n.look(func(s *store.Snapshot) error {
 		return s.EachFeed(0, func(at protocol.Cursor, c protocol.Change) (bool, error) {
@@ -126,6 +129,9 @@ func (l *ledgerOf) add(rev protocol.Rev, w *protocol.Write) {
 		l.refs[w.Ref], l.scopes[w.Ref] = map[protocol.Rev][]protocol.Rev{}, map[protocol.Rev][]protocol.Scope{}
 	}
 	l.refs[w.Ref][rev], l.scopes[w.Ref][rev], l.values[rev] = w.Parents, w.AllScopes(), w.Value
+	if refs := l.byValue[string(w.Value)]; !slices.Contains(refs, w.Ref) {
+		l.byValue[string(w.Value)] = append(refs, w.Ref)
+	}
 }
 
 // checkLanes: each lane is dense from its first Change to its mark, and its
@@ -304,6 +310,9 @@ func (w *world) checkRecord(who string, s *store.Snapshot, l *ledgerOf, ref prot
 		if !slices.Contains(want, h.Rev) {
 			w.breaks("%s: %s: %s is not a head", who, ref, h.Rev)
 		}
+	}
+	if slices.Contains(l.byValue[store.Moved], ref) {
+		return nil // the branch that moved is reached under its new ID: checkIdentity
 	}
 	all, err := s.History(ref)
 	if err != nil {

@@ -12,13 +12,14 @@ import (
 // model is what people were told, and nothing of how the program works: a list
 // of what was saved, and a map of who bought what.
 type model struct {
-	said   []*saved
-	photos []*photo
-	serial int
-	slots  int
-	forced map[protocol.ID]bool // slots that were taken by force
-	clones bool                 // some disk was copied, put back or forgot: custody may have been sold twice
-	epoch  protocol.Cursor      // where the county went on that came back from a backup last; 0: none did
+	said    []*saved
+	photos  []*photo
+	serial  int
+	slots   int
+	forced  map[protocol.ID]bool // slots that were taken by force
+	clones  bool                 // some disk was copied, put back or forgot: custody may have been sold twice
+	epoch   protocol.Cursor      // where the county went on that came back from a backup last; 0: none did
+	resumed bool                 // some station ran the first release, so positions may repeat
 }
 
 // saved is one thing that somebody was told is saved.
@@ -31,17 +32,20 @@ type saved struct {
 	slot    protocol.ID
 	refused bool
 	refs    []protocol.Ref
-	box     *station // nil: the county, which means held
-	held    bool     // and they were told that the county holds it
-	lost    bool     // the disk forgot it before it left
-	again   bool     // the county held it, burnt down, and must get it under this name once more
-	burnt   bool     // only the county that burnt down had it
+	writes  []protocol.Write // as the author was shown them
+	resumed bool             // written under the first release
+	box     *station         // nil: the county, which means held
+	held    bool             // and they were told that the county holds it
+	lost    bool             // the disk forgot it before it left
+	again   bool             // the county held it, burnt down, and must get it under this name once more
+	burnt   bool             // only the county that burnt down had it
 }
 
 func newModel() *model { return &model{forced: map[protocol.ID]bool{}} }
 
 func (m *model) save(s *station, e *errand, c *protocol.Change, refused bool) {
 	x := &saved{at: c.Position, leaf: protocol.Leaf(c), key: e.key, what: e.what, item: e.item, slot: e.slot, refused: refused, box: s, held: s == nil}
+	x.writes, x.resumed = c.Writes, s != nil && s.released
 	for i := range c.Writes {
 		x.refs = append(x.refs, c.Writes[i].Ref)
 	}

@@ -14,6 +14,8 @@ type Profile struct {
 	Slots     int // of a hundred errands, those about slots alone
 	Photos    int // of a hundred others, those that bring a photo
 	Lists     int // of a thousand others, those that bring a list too long for the county
+	Offline   int // rounds of work that a restored or cloned station does before it reaches the county
+	Released  int // chance that a station runs the first release, which keeps its incarnation across starts
 
 	Drop   int // chance that a message is lost, there or back
 	Repeat int // chance that it comes twice
@@ -26,11 +28,12 @@ type Profile struct {
 var Profiles = []Profile{
 	{Name: "calm", Photos: 6, Drop: 5},
 	{Name: "harsh", Photos: 6, Lists: 25, Kill: 12, Partition: 25, Drop: 150, Repeat: 80, Cut: 60, Tear: 4, Skew: 200},
-	{Name: "power", Photos: 8, Kill: 40, Partition: 10, Clone: 4, Lose: 10, Drop: 40, Repeat: 20, Cut: 20, Tear: 30, Skew: 60},
+	{Name: "power", Photos: 8, Kill: 40, Partition: 10, Clone: 4, Lose: 10, Drop: 40, Repeat: 20, Cut: 20, Tear: 30, Skew: 60, Released: 400},
 	{Name: "clock", Photos: 3, Kill: 10, Partition: 15, Clock: 40, Drop: 40, Cut: 20, Tear: 4, Skew: 60, Burn: 2},
 	{Name: "custody", Kill: 8, Partition: 20, Clock: 50, Drop: 100, Repeat: 40, Cut: 40, Tear: 2, Slots: 95, Burn: 2},
-	{Name: "disk", Photos: 30, Kill: 10, Partition: 5, Clone: 3, Lose: 6, Full: 40, Drop: 40, Cut: 20, Tear: 15},
-	{Name: "burn", Photos: 6, Lists: 25, Kill: 12, Partition: 25, Clone: 4, Lose: 5, Drop: 150, Repeat: 80, Cut: 60, Tear: 4, Skew: 200, Burn: 2},
+	{Name: "disk", Photos: 30, Kill: 10, Partition: 5, Clone: 3, Lose: 6, Full: 40, Drop: 40, Cut: 20, Tear: 15, Released: 400},
+	{Name: "burn", Photos: 6, Lists: 25, Kill: 12, Partition: 25, Clone: 4, Lose: 5, Drop: 150, Repeat: 80, Cut: 60, Tear: 4, Skew: 200, Burn: 2, Released: 400},
+	{Name: "restore", Kill: 30, Partition: 10, Clone: 25, Offline: 6, Released: 300, Drop: 40, Cut: 20, Tear: 4},
 }
 
 // Named finds one.

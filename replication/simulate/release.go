@@ -10,6 +10,12 @@ import (
 // may start with the other one, which is an update or its being taken back. The later one knows
 // another dictionary, another level of the ledger, a kind and some indexes (work.go), and says
 // more in its messages.
+//
+// Beside that, a station may run the first release until it is upgraded. It keeps its incarnation across starts, so its
+// restored or cloned disk forks the journal and mints IDs again.
+
+// upgradeChance is the chance, in a thousand, that such a station is upgraded when it starts.
+const upgradeChance = 60
 
 // Release is what a program knows, as the county's ledger has it.
 type Release struct {

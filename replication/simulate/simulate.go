@@ -87,6 +87,7 @@ type Spoil struct {
 	LetGo   bool                                     // nodes let photos go to make room
 	Silent  bool                                     // a county that came back from a backup does not say so
 	Offer   bool                                     // stations may use a dictionary that the release before does not know
+	Reuse   bool                                     // every station mints IDs as the first release did, and the county separates nothing
 }
 
 // Result is what one seed showed.
@@ -115,10 +116,11 @@ type Counts struct {
 	Conflicts int `json:"conflicts"`
 	Slots     int `json:"slots"` // each with a schedule of its own: granted, sold, returned, taken
 	Sold      int `json:"sold"`
-	Photos    int `json:"photos"` // held by the county
-	Waited    int `json:"waited"` // for something that the county could not take
-	Burnt     int `json:"burnt"`  // counties that lost every node and came back from a backup
-	Raised    int `json:"raised"` // that write what only the later release understands
+	Photos    int `json:"photos"`    // held by the county
+	Waited    int `json:"waited"`    // for something that the county could not take
+	Burnt     int `json:"burnt"`     // counties that lost every node and came back from a backup
+	Raised    int `json:"raised"`    // that write what only the later release understands
+	Separated int `json:"separated"` // records whose ID collided
 }
 
 // Add sums up.
@@ -127,7 +129,7 @@ func (c *Counts) Add(d Counts) {
 	c.Elections, c.Crashes, c.Lost, c.Forks = c.Elections+d.Elections, c.Crashes+d.Crashes, c.Lost+d.Lost, c.Forks+d.Forks
 	c.Heals, c.Images, c.Conflicts = c.Heals+d.Heals, c.Images+d.Images, c.Conflicts+d.Conflicts
 	c.Slots, c.Sold, c.Photos, c.Waited = c.Slots+d.Slots, c.Sold+d.Sold, c.Photos+d.Photos, c.Waited+d.Waited
-	c.Burnt, c.Raised = c.Burnt+d.Burnt, c.Raised+d.Raised
+	c.Burnt, c.Raised, c.Separated = c.Burnt+d.Burnt, c.Raised+d.Raised, c.Separated+d.Separated
 }
 
 // Run lives through one seed. The error is a fault of the simulation itself.
@@ -195,7 +197,8 @@ func newWorld(seed uint64, o Options) (*world, error) {
 		return nil, err
 	}
 	for i := range 2 + w.IntN(2) {
-		s, err := newStation(w, protocol.Site(fmt.Sprintf("v%02d", i+1)), store.NewDisk(), blobs.NewDisk())
+		released := w.IntN(1000) < o.Profile.Released
+		s, err := newStation(w, protocol.Site(fmt.Sprintf("v%02d", i+1)), store.NewDisk(), blobs.NewDisk(), released)
 		if err != nil {
 			return nil, err
 		}
@@ -315,6 +318,7 @@ func (w *world) acts(p *Profile) []act {
 		{p.Clock, w.county.setClock},
 		{p.Clone, some((*station).clone)},
 		{p.Clone, some((*station).restore)},
+		{p.Clone, w.county.separate},
 		{p.Lose, some((*station).lose)},
 		{p.Lose, w.county.loseDisk},
 		{3 * p.Burn, w.county.backUp},
@@ -337,6 +341,7 @@ func (w *world) settle() {
 	const rounds = 60
 	for round := range rounds {
 		w.now = w.now.Add(time.Minute)
+		w.county.separate()
 		w.county.settleConflicts()
 		for _, s := range w.stations {
 			s.start()
@@ -394,6 +399,9 @@ func (w *world) restless() string {
 	}
 	if why := w.county.restless(); why != "" {
 		return why
+	}
+	if repairs := w.county.repairs(); len(repairs) > 0 {
+		return repairs[0].Ref.String() + " is not separated"
 	}
 	return w.photosWait()
 }

@@ -36,14 +36,16 @@ type station struct {
 	suspect  bool // its clock was set, and it noticed
 	alone    bool // with what others wrote and the county lacks
 	later    bool
+	released bool // it runs the first release
 	due      []*errand
 	followed map[protocol.ID]bool
 	listed   string // the key of the newest list
 	lister   protocol.ID
 }
 
-func newStation(w *world, name protocol.Site, disk *store.Disk, photos *blobs.Disk) (*station, error) {
+func newStation(w *world, name protocol.Site, disk *store.Disk, photos *blobs.Disk, released bool) (*station, error) {
 	s := &station{world: w, name: name, box: len(w.stations), disk: disk, photos: &album{world: w, disk: photos}, followed: map[protocol.ID]bool{}}
+	s.released = released || w.Spoil.Reuse
 	s.keys = seal.Derived(seal.Secrets{County: w.secret, Site: [32]byte(seal.Sum([]byte(name)))})
 	s.start()
 	if s.db == nil {
@@ -67,6 +69,11 @@ func (s *station) start() {
 	if s.chance(s.Profile.Skew) {
 		s.later = !s.later
 	}
+	if s.released && !s.Spoil.Reuse && s.chance(upgradeChance) {
+		s.released = false
+		s.tell("%s is upgraded from the first release", s)
+	}
+	s.model.resumed = s.model.resumed || s.released
 	s.disk.Fault = func(store.Write) store.Outcome {
 		if s.full && !s.fair {
 			return store.Never
@@ -77,7 +84,7 @@ func (s *station) start() {
 		CoreOptions: store.CoreOptions{Disk: s.disk, Site: s.name, Keys: s.keys, Rand: s.random(), Kinds: kinds(s.later),
 			Log: slog.New(slog.DiscardHandler)},
 		Now: s.clock, Clock: func() protocol.ClockState { return protocol.ClockState{Suspect: s.suspect} },
-		Free: s.free, Ballast: -1, Inline: true,
+		Free: s.free, Ballast: -1, Inline: true, Resume: s.released,
 	}
 	db, err := store.Open(o)
 	if err != nil {
@@ -251,7 +258,7 @@ func (s *station) clone() {
 		return
 	}
 	s.tell("%s is cloned", s)
-	c, err := newStation(s.world, s.name, s.disk.Copy(), s.photos.disk.Copy())
+	c, err := newStation(s.world, s.name, s.disk.Copy(), s.photos.disk.Copy(), s.released)
 	if err != nil {
 		return
 	}
@@ -260,6 +267,7 @@ func (s *station) clone() {
 		c.followed[p] = true
 	}
 	s.stations = append(s.stations, c)
+	c.workOffline()
 }
 
 // restore puts an older copy of the disk back, or takes one.
@@ -276,6 +284,7 @@ func (s *station) restore() {
 		p.gone = p.gone || p.box == s
 	}
 	s.start()
+	s.workOffline()
 }
 
 // lose has the disk of a station that does not run forget what it had synced.
