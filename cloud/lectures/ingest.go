@@ -51,7 +51,7 @@ func probe(path string) (info mp4.Info, size int64, err error) {
 	return info, size, err
 }
 
-// ingest checks an uploaded file, transcodes it where that is needed and possible, and stores it.
+// ingest checks an uploaded file, transcodes it where that is needed and possible, strips its metadata and stores it.
 func (u *Uploader) ingest(ctx context.Context, path string, id care.ID, generated bool) (lecture.Video, error) {
 	info, size, err := probe(path)
 	heavy, unlabelled := size > min(int64(info.Seconds)*maxBitRate/8, lecture.MaxVideoSize), generated && !info.AIGC
@@ -72,11 +72,16 @@ func (u *Uploader) ingest(ctx context.Context, path string, id care.ID, generate
 	case !info.Playable:
 		return lecture.Video{}, badVideo("video-format", "不支持这种格式。请导出为 1080p 以内的 MP4（H.264 和 AAC），或请运维人员启用转码")
 	}
-	f, err := os.Open(path)
+	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return lecture.Video{}, err
 	}
 	defer f.Close()
+	if err := mp4.Strip(f, size); errors.Is(err, mp4.ErrDamaged) {
+		return lecture.Video{}, damaged()
+	} else if err != nil {
+		return lecture.Video{}, err
+	}
 	return store(f, size, info, u.Put)
 }
 

@@ -1,5 +1,5 @@
 // Package mp4 reads enough of an ISO base media file (ISO/IEC 14496-12) to tell whether browsers and set-top boxes can
-// play it. It decodes no frames.
+// play it, and strips its metadata. It decodes no frames.
 package mp4
 
 import (
@@ -82,8 +82,23 @@ func seconds(header []byte) int {
 }
 
 // boxes gives the payloads of consecutive boxes by type, and whether the last one is complete.
-func boxes(r *io.SectionReader) (found map[string][]*io.SectionReader, whole bool) {
-	found = map[string][]*io.SectionReader{}
+func boxes(r *io.SectionReader) (map[string][]*io.SectionReader, bool) {
+	all, whole := scan(r)
+	found := map[string][]*io.SectionReader{}
+	for _, b := range all {
+		found[b.name] = append(found[b.name], io.NewSectionReader(r, b.payload, b.end-b.payload))
+	}
+	return found, whole
+}
+
+// box is where a box lies in its parent.
+type box struct {
+	name                string
+	start, payload, end int64
+}
+
+// scan lists consecutive boxes, and reports whether the last one is complete.
+func scan(r *io.SectionReader) (found []box, whole bool) {
 	for at, n := int64(0), 0; r.Size()-at >= 8; n++ {
 		var head [16]byte
 		if read, _ := r.ReadAt(head[:], at); read < 8 || n == maxBoxes {
@@ -101,17 +116,17 @@ func boxes(r *io.SectionReader) (found map[string][]*io.SectionReader, whole boo
 			// Some phones append a trailer that is no box.
 			return found, !slices.Contains([]string{"moov", "moof", "mdat"}, name)
 		}
-		found[name] = append(found[name], io.NewSectionReader(r, at+header, size-header))
+		found = append(found, box{name, at, at + header, at + size})
 		at += size
 	}
 	return found, true
 }
 
 func children(parent []byte, name string) (out [][]byte) {
-	found, _ := boxes(io.NewSectionReader(bytes.NewReader(parent), 0, int64(len(parent))))
-	for _, box := range found[name] {
-		_, at, size := box.Outer()
-		out = append(out, parent[at:at+size])
+	for _, b := range inMemory(parent) {
+		if b.name == name {
+			out = append(out, parent[b.payload:b.end])
+		}
 	}
 	return out
 }
