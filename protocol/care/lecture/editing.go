@@ -165,7 +165,11 @@ func attach() care.Action {
 		if in.Video.Size > 0 {
 			dr.Content.Video = in.Video
 		}
-		dr.Captions = cmp.Or(in.Captions, dr.Captions)
+		if in.Captions != "" {
+			if err := dr.setCaptions(d, in.Captions); err != nil {
+				return err
+			}
+		}
 		return saveEdit(d, in.Lecture, &dr)
 	})
 }

@@ -39,15 +39,19 @@ func mediaView() care.View {
 		if err != nil {
 			return Media{}, err
 		}
-		track, err := find[captionTrack](l, kindCaptions, in.Lecture)
-		return Media{lec.Content.Video, track.WebVTT, lec.Content.Generated}, err
+		text, err := publishedCaptions(l, in.Lecture)
+		return Media{lec.Content.Video, text, lec.Content.Generated}, err
 	})
 }
 
 func previewView() care.View {
 	return care.Show(staffView(PreviewView), func(l *care.Look, in Named) (Media, error) {
 		dr, err := find[draft](l, kindDraft, in.Lecture)
-		return Media{dr.Content.Video, dr.Captions, dr.Content.Generated}, err
+		if err != nil {
+			return Media{}, err
+		}
+		text, err := dr.track().text(l)
+		return Media{dr.Content.Video, text, dr.Content.Generated}, err
 	})
 }
 

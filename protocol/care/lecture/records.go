@@ -69,6 +69,7 @@ type Lecture struct {
 // captionTrack is a record of its own so that lists need not decode it.
 type captionTrack struct {
 	WebVTT string        `json:"webvtt"`
+	More   []care.ID     `json:"more,omitempty"` // further parts, each a record of this kind
 	Rest   protocol.Rest `json:",unknown"`
 }
 
@@ -82,6 +83,8 @@ type draft struct {
 	Reason   string        `json:"reason,omitempty"`  // why it was returned or withdrawn
 	At       time.Time     `json:"at"`
 	Rest     protocol.Rest `json:",unknown"`
+
+	MoreCaptions []care.ID `json:"moreCaptions,omitempty"` // see captionTrack.More
 }
 
 type category struct{ code, label, icon string }

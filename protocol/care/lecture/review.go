@@ -36,8 +36,12 @@ func decide(name protocol.ActionName, title, from string, step reviewStep) care.
 }
 
 func submit() care.Action {
-	return decide("lecture.submit", "提交讲座审核", editing, func(_ *care.Deed, _ decision, dr *draft) error {
-		cues, err := captions.Parse([]byte(dr.Captions))
+	return decide("lecture.submit", "提交讲座审核", editing, func(d *care.Deed, _ decision, dr *draft) error {
+		text, err := dr.track().text(d)
+		if err != nil {
+			return err
+		}
+		cues, err := captions.Parse([]byte(text))
 		switch video := dr.Content.Video; {
 		case video.Size == 0:
 			return protocol.Refuse("no-video", "请先上传视频")
@@ -82,11 +86,13 @@ func release(d *care.Deed, id care.ID, dr *draft, reviewer string) error {
 		return err
 	}
 	next := Lecture{Content: dr.Content, Version: old.Version + 1, State: published, Reviewer: reviewer, At: d.Now()}
-	return cmp.Or(
-		put(d, kindLecture, id, &next, everyStation...),
-		put(d, kindCaptions, id, &captionTrack{WebVTT: dr.Captions}, everyStation...),
-		care.CloseTask(d, revisionTask(id, old.Version), published),
-	)
+	if err := put(d, kindLecture, id, &next, everyStation...); err != nil {
+		return err
+	}
+	if err := publishCaptions(d, id, dr.track()); err != nil {
+		return err
+	}
+	return care.CloseTask(d, revisionTask(id, old.Version), published)
 }
 
 func sendBack() care.Action {

@@ -124,11 +124,11 @@ type transcriptPage struct {
 func transcriptView() care.View {
 	v := publicView("lecture.transcript")
 	return showLecture(v, func(l *care.Look, in lectureInput, p lecturePage) (transcriptPage, error) {
-		track, err := find[captionTrack](l, kindCaptions, p.ID)
+		text, err := publishedCaptions(l, p.ID)
 		if err != nil {
 			return transcriptPage{}, err
 		}
-		cues, err := captions.Parse([]byte(track.WebVTT))
+		cues, err := captions.Parse([]byte(text))
 		return transcriptPage{p, window(cues, 6, in.Page, pathOf("transcript", p.ID))}, err
 	})
 }

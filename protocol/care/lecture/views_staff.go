@@ -156,7 +156,11 @@ func draftView() care.View {
 			Hidden: hidden("lecture", string(id), "edit", strconv.Itoa(dr.Edit)),
 		}
 		out.Scores.Rows = []screen.Row{scores}
-		out.Cues, _ = captions.Parse([]byte(dr.Captions)) // none before the upload
+		text, err := dr.track().text(l)
+		if err != nil {
+			return out, err
+		}
+		out.Cues, _ = captions.Parse([]byte(text)) // none before the upload
 		c, live := &dr.Content, lec.versionCell()
 		out.Facts.Rows = []screen.SummaryRow{
 			{Key: "最新稿", Value: dr.Reason, Mark: stateMarks[dr.State]},

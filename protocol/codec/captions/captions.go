@@ -50,7 +50,7 @@ func Parse(raw []byte) ([]Cue, error) {
 		switch m := timing.FindStringSubmatch(narrow); {
 		case strings.ContainsAny(line, "\x00\ufffd"):
 			return nil, LineError(i + 1)
-		case m != nil && duration(m[1:5]) < duration(m[5:9]):
+		case m != nil && duration(m[1:5]) <= duration(m[5:9]): // editors export cues of no length
 			cues, skipping = append(cues, Cue{Start: duration(m[1:5]), End: duration(m[5:9])}), false
 		case nearTiming.MatchString(narrow):
 			return nil, LineError(i + 1)

@@ -52,3 +52,10 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+func TestParseKeepsACueOfNoLength(t *testing.T) {
+	cues, err := Parse([]byte(strings.Replace(subRip, "00:00:01,500", "00:00:04,000", 1)))
+	if err != nil || len(cues) != 2 {
+		t.Errorf("%v, %v", cues, err)
+	}
+}
