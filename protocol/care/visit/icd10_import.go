@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -28,8 +29,8 @@ const (
 
 // Headings of the national clinical and insurance editions and of hospital exports, the most specific first.
 var (
-	codeHeadings = headings(`(诊断|疾病|疾病诊断|主要)(编码|代码)`, `icd(10)?(编码|代码|码|code)?`, `编码|代码|(diagnosis)?code`)
-	nameHeadings = headings(`(诊断|疾病|疾病诊断)名称`, `(icd(10)?|中文)?名称|诊断|病名|(diagnosis)?name|diagnosis|title|description`)
+	codeHeadings = headings(`(诊断|疾病|疾病诊断|主要)(编码|代码)`, `icd(10)?(编码|代码|码|code)?`, `编码|代码|(diagnosis|disease)?code`)
+	nameHeadings = headings(`(诊断|疾病|疾病诊断)名称`, `(icd(10)?|中文)?名称|诊断|病名|疾病|(diagnosis|disease)?name|diagnosis|disease|title|description`)
 	starHeadings = headings(`附加(编码|代码|码)`)
 	headingNoise = regexp.MustCompile(`\(.*\)|[\s*:_-]`)
 )
@@ -109,6 +110,21 @@ type listReader struct {
 	skipped []string
 }
 
+// unwrapped undoes line breaks inside a cell. White space remains only where neither neighbour is Chinese.
+func unwrapped(cell string) string {
+	chinese := func(r rune) bool { return r >= '\u2e80' } // characters, and their punctuation
+	var out []byte
+	for word := range strings.FieldsFuncSeq(cell, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }) {
+		last, _ := utf8.DecodeLastRune(out)
+		first, _ := utf8.DecodeRuneInString(word)
+		if len(out) > 0 && !chinese(last) && !chinese(first) {
+			out = append(out, ' ')
+		}
+		out = append(out, word...)
+	}
+	return string(out)
+}
+
 // addSheet reports the rows of a sheet without headings as skipped.
 func (r *listReader) addSheet(s *table.Sheet) {
 	code, name, star := -1, -1, -1
@@ -121,8 +137,8 @@ func (r *listReader) addSheet(s *table.Sheet) {
 		if text == "" || strings.HasSuffix(text, "+") { // the asterisk code of a pair has its own column
 			text += row.Cell(star)
 		}
-		codes, _ := clinical.ParseICD10(text)
-		title := strings.Join(strings.FieldsFunc(row.Cell(name), func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) }), " ")
+		codes, _ := clinical.ParseICD10(strings.Join(strings.Fields(text), ""))
+		title := unwrapped(row.Cell(name))
 		if len(codes) != 1 || title == "" || len(codes[0])+len(title) > maxNameBytes {
 			r.skipped = append(r.skipped, strings.TrimSpace(fmt.Sprintf("%.31s %d", s.Name, row.Line)))
 		} else if line := codes[0] + " " + title + "\n"; !r.seen[line] {

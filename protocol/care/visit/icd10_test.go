@@ -77,3 +77,25 @@ func TestCountyListIsSearchedOffline(t *testing.T) {
 		shows(t, c.get(care.Desk, doctor, "/visit/diagnoses?q="+url.QueryEscape(query)), want)
 	}
 }
+
+func TestImportUnwrapsCellsAndKeepsEverydayWords(t *testing.T) {
+	c := newClinic(t)
+	shows(t, c.upload(supervisor, "code,disease\n\"A18.001+M90.\n0*\",骨结核\nE11.002,\"2型糖尿病性低血\r\n糖性昏迷\"\n"+
+		"G20.x00,\"Parkinson\ndisease\"\nY45.800x001,感冒药物反应\nJ00.x00,急性鼻咽炎[感冒]\n"+
+		"O98.800x035,妊娠合并急性胃肠炎\nA09.901,胃肠炎\n"), "303")
+	shows(t, c.get(care.Portal, supervisor, visit.ListPath), "本县目录：7 条")
+	c.Settle()
+	for query, want := range map[string]string{
+		"骨结核":   "骨结核 A18.001+M90.0*",
+		"低血糖":   "2型糖尿病性低血糖性昏迷 E11.002",
+		"G20":   "Parkinson disease G20.x00",
+		"感冒":    "急性鼻咽炎[感冒] J00.x00",
+		"急性胃肠炎": "胃肠炎 A09.901",
+		"jxwcy": "胃肠炎 A09.901",
+	} {
+		found := c.get(care.Desk, doctor, "/visit/diagnoses?q="+url.QueryEscape(query))
+		if _, first, _ := strings.Cut(found, `"label":"`); !strings.HasPrefix(first, want) {
+			t.Errorf("%s finds %s, want %s first", query, found, want)
+		}
+	}
+}

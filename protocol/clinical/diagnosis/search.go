@@ -25,16 +25,17 @@ type key struct {
 	entry  int
 	chars  []int32
 	common bool // on the starter list
+	byCode bool // a starter name that the list lacks, leading to an entry of its code
 }
 
-// NewIndex indexes entries. Those named as on the starter list get its aliases and rank higher.
+// NewIndex indexes entries. Those named as on the starter list get its aliases and rank higher. A starter name that no
+// entry has leads, with its aliases, to the entries of its code.
 func NewIndex(entries []Entry) *Index {
 	x := &Index{Entries: entries}
 	numbers := map[rune]int32{}
-	for i, e := range entries {
-		aliases, common := starter().aliases[e.Name]
-		for _, name := range append([]string{e.Name}, aliases...) {
-			k := key{entry: i, common: common}
+	add := func(k key, name string) {
+		for _, name := range append([]string{name}, starter().aliases[name]...) {
+			k.chars = nil
 			for _, r := range fold(name) {
 				if _, known := numbers[r]; !known {
 					numbers[r] = int32(len(x.spellings))
@@ -43,6 +44,20 @@ func NewIndex(entries []Entry) *Index {
 				k.chars = append(k.chars, numbers[r])
 			}
 			x.keys = append(x.keys, k)
+		}
+	}
+	listed, categories := map[string]bool{}, map[string][]int{}
+	for i, e := range entries {
+		_, common := starter().aliases[e.Name]
+		add(key{entry: i, common: common}, e.Name)
+		category := e.Code[:min(len(e.Code), 3)]
+		listed[e.Name], categories[category] = true, append(categories[category], i)
+	}
+	for _, e := range starter().entries {
+		for _, i := range categories[e.Code[:3]] {
+			if !listed[e.Name] && strings.HasPrefix(entries[i].Code, e.Code) {
+				add(key{entry: i, byCode: true}, e.Name)
+			}
 		}
 	}
 	return x
@@ -62,7 +77,8 @@ func fold(text string) string {
 }
 
 // Search finds entries by the beginning of their code, or by any part of their name in characters, pinyin, initials
-// or a mixture. Whole names come first, then common diagnoses, then matches nearer the beginning, then short names.
+// or a mixture. Whole names come first, then the entries of a starter name's code, then common diagnoses, matches
+// nearer the beginning, and short names.
 func (x *Index) Search(query string, limit int) (out []Entry) {
 	q := fold(query)
 	if q == "" || len(q) > maxQuery {
@@ -72,7 +88,7 @@ func (x *Index) Search(query string, limit int) (out []Entry) {
 	var hits []hit
 	isCode := len(q) > 1 && unicode.IsDigit(rune(q[1]))
 	for _, k := range x.keys {
-		if isCode && strings.HasPrefix(fold(x.Entries[k.entry].Code), q) {
+		if isCode && !k.byCode && strings.HasPrefix(fold(x.Entries[k.entry].Code), q) {
 			hits = append(hits, hit{entry: k.entry})
 			continue
 		}
@@ -82,8 +98,13 @@ func (x *Index) Search(query string, limit int) (out []Entry) {
 				continue
 			}
 			h := hit{k.entry, 0, offset, len(k.chars)}
-			if n < len(k.chars) {
-				h.class += 2
+			switch whole := n == len(k.chars); {
+			case k.byCode && !whole:
+				continue
+			case k.byCode:
+				h.class = 1
+			case !whole:
+				h.class = 3
 			}
 			if !k.common {
 				h.class++
