@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/delivery"
+	"xiangyi/replication/store"
 )
 
 // Loop runs one connector on the leader.
@@ -207,6 +208,9 @@ func (l *Loop) take(it *protocol.Item) {
 	}
 	for _, n := range l.Connector.Wants(c) {
 		w := &c.Writes[n]
+		if string(w.Value) == store.Moved { // the record is sent under its new ID
+			continue
+		}
 		l.enqueue(c, Item{Cursor: it.Cursor, Rev: c.Rev(n), Ref: w.Ref, Subject: w.Subject})
 	}
 	if c.Action == delivery.Retry || c.Action == delivery.RetryAll {
