@@ -62,6 +62,8 @@ var chapters = []chapter{
 	{"a correction with the same report time alerts the village doctor", time.Minute, sameTimeCorrection},
 	{"a PDF report is kept and shown at A", time.Minute, pdfReport},
 	{"a report's images come from the PACS to A", time.Minute, imagingReport},
+	{"station A is restored from an older copy and registers a resident offline", 2 * time.Minute, restoreStation},
+	{"it rejoins: its lost records come back, no patients are mixed, security is told", 2 * time.Minute, rejoin},
 	{"digests equal everywhere, chains verify", 2 * time.Minute, allEqual},
 	{"nothing of anybody can be read on any disk", time.Minute, nothingReadable},
 }

@@ -38,6 +38,8 @@ type tale struct {
 	atDesk       *outsider.Browser // A's village doctor
 	photo        string            // kept at A
 	photoBytes   []byte
+	lost         newcomer          // registered at A after its disk was copied
+	offline      newcomer          // registered at A after the copy was put back
 	passwords    map[string]string // that replaced the first ones, by login
 }
 
