@@ -7,7 +7,7 @@
 //	service, action, view, signing  what a service declares
 //	contribution*, patient_banner   what it adds to shared pages
 //	engine*                         running actions, views, reactions and scheduled jobs
-//	form*, blob                     decoding input
+//	form*, blob, quota              decoding and limiting input
 //	access_*                        access policy
 //	fields*, internal/jsontree      classification and masking of stored fields
 //	record_*, billing*, redflag     records and clinical checks that several services share

@@ -16,17 +16,21 @@ const KindNotice protocol.Kind = "notice"
 // and why, so that a sender that restarts writes the same record again, not a
 // second one. Texts hold no diagnosis, result or department.
 type Notice struct {
-	Person ID            `json:"person"`
-	About  protocol.Ref  `json:"about"`
-	Reason string        `json:"reason"` // "booked", "stopped", "cancelled", ...
-	Text   string        `json:"text"`   // zh-CN, as the SMS says it
-	Path   string        `json:"path,omitempty"`
-	At     time.Time     `json:"at"`
-	SMS    bool          `json:"sms,omitzero"` // the person wants it by SMS
-	Read   time.Time     `json:"read,omitzero"`
-	Until  time.Time     `json:"until,omitzero"` // of what the person asked for this minute: it goes by SMS alone, whatever they wish else, and not after this
-	Stale  time.Time     `json:"stale,omitzero"` // from when on it would mislead: it is neither sent nor listed any more
-	Rest   protocol.Rest `json:",unknown"`
+	Person ID           `json:"person"`
+	About  protocol.Ref `json:"about"`
+	Reason string       `json:"reason"` // "booked", "stopped", "cancelled", ...
+	Text   string       `json:"text"`   // zh-CN, as the SMS says it
+	Path   string       `json:"path,omitempty"`
+	At     time.Time    `json:"at"`
+	SMS    bool         `json:"sms,omitzero"` // the person wants it by SMS
+	Read   time.Time    `json:"read,omitzero"`
+	Until  time.Time    `json:"until,omitzero"` // of what the person asked for this minute: it goes by SMS alone, whatever they wish else, and not after this
+	Stale  time.Time    `json:"stale,omitzero"` // from when on it would mislead: it is neither sent nor listed any more
+
+	// Routine marks a notice that can wait in the in-app list once the person's SMS of the day are used up.
+	Routine bool `json:"routine,omitzero"`
+
+	Rest protocol.Rest `json:",unknown"`
 }
 
 // NoticeRef names the notice about a record for a reason.
@@ -48,8 +52,38 @@ func Notify(d *Deed, n Notice) error {
 		return err
 	}
 	n.At, n.SMS = d.Now(), person.Phone != "" && (person.Notices.SMS || !n.Until.IsZero())
+	if n.SMS {
+		if n.SMS, err = n.withinSMSQuota(d); err != nil {
+			return err
+		}
+	}
 	_, err = Write(d, protocol.Draft{Ref: ref, Subject: n.Person}, &n)
 	return err
+}
+
+// SMS to one person in 24 hours. Providers have a quota for each number, of which these leave room for sign-in codes and
+// to notices from clinicians, which are never held back.
+const (
+	maxRoutineSMS  = 20
+	maxResidentSMS = 30 // beyond this many of any sort, a resident's own actions send no more
+)
+
+func (n *Notice) withinSMSQuota(d *Deed) (bool, error) {
+	byResident := d.Actor.Role == Resident
+	if !n.Until.IsZero() || !n.Routine && !byResident {
+		return true, nil
+	}
+	earlier, err := All[Notice](d, lastDay(d, KindNotice, n.Person))
+	var sent, routine int
+	for _, e := range earlier {
+		if e.Value.SMS && e.Value.Until.IsZero() {
+			sent++
+			if e.Value.Routine {
+				routine++
+			}
+		}
+	}
+	return (!n.Routine || routine < maxRoutineSMS) && (!byResident || sent < maxResidentSMS), err
 }
 
 // telling are words in a hospital's name that say what somebody goes there for.

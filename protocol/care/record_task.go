@@ -1,6 +1,7 @@
 package care
 
 import (
+	"bytes"
 	"errors"
 	"time"
 
@@ -25,6 +26,7 @@ type Task struct {
 	Now    bool          `json:"now,omitzero"`    // somebody may be in danger: it stands before all else
 	Remote bool          `json:"remote,omitzero"` // an emergency reported from outside the station; see OpenEmergency
 	Opened time.Time     `json:"opened"`
+	Raised time.Time     `json:"raised,omitzero"` // of its newest alarm; see RaiseAlarm
 	Closed time.Time     `json:"closed,omitzero"`
 	By     ID            `json:"by,omitempty"`
 	Result string        `json:"result,omitempty"`
@@ -43,7 +45,7 @@ type Count struct {
 }
 
 // TaskKind describes tasks to a store.
-var TaskKind = Kind{Record: Task{}, KindSpec: protocol.KindSpec{
+var TaskKind = Kind{Record: Task{}, Merge: mergeTasks, KindSpec: protocol.KindSpec{
 	Kind: KindTask, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
 	Indexes: []protocol.Index{
 		{Name: "for", Fields: []string{"for", "state"}, Time: "opened"},
@@ -54,9 +56,27 @@ var TaskKind = Kind{Record: Task{}, KindSpec: protocol.KindSpec{
 	},
 }}
 
+func taskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }
+
+// mergeTasks settles an alarm that one site joined to a later task while another changed it. A clinician's result
+// stands; otherwise the task stays joined, since its successor is open.
+func mergeTasks(a, b protocol.Value) (protocol.Value, bool) {
+	if bytes.Compare(a, b) > 0 {
+		a, b = b, a
+	}
+	var x, y Task
+	if protocol.Decode(a, &x) != nil || protocol.Decode(b, &y) != nil || !x.Joined() && !y.Joined() {
+		return nil, false
+	}
+	if x.State == "open" || y.State != "open" && !y.Joined() {
+		return b, true
+	}
+	return a, true
+}
+
 // Open writes the task unless it was opened before.
 func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
-	ref := protocol.Ref{Kind: KindTask, ID: id}
+	ref := taskRef(id)
 	if there, err := Exists(d, ref); there || err != nil {
 		return err
 	}
@@ -67,7 +87,7 @@ func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 
 // CloseTask finishes a task. One that is not there, or is done, stays as it is.
 func CloseTask(d *Deed, id ID, result string) error {
-	ref := protocol.Ref{Kind: KindTask, ID: id}
+	ref := taskRef(id)
 	t, _, err := Read[Task](d, ref)
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && t.State != "open" {
 		return nil

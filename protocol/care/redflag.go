@@ -13,3 +13,7 @@ func RedFlag(text string) string {
 	}
 	return triage.Default().RedFlag(text)
 }
+
+// SymptomFields are the names of the form fields in which residents say how they are now. A host screens them when an
+// action that asks about health fails. A medical history is left out, because it names past emergencies.
+var SymptomFields = []string{"text", "words", "value"}

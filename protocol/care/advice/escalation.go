@@ -3,6 +3,7 @@ package advice
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -22,8 +23,8 @@ func (q *Inquiry) openTask(d *care.Deed, id care.ID) error {
 	}
 	switch {
 	case q.Flag != "":
-		task.Reason, task.Words = "red-flag", "健康咨询提示可能有急症，请马上联系本人并记录处理结果。"
-		return task.OpenEmergency(d, taskRef(id).ID)
+		task.Reason, task.Words = care.AlarmReason, "健康咨询提示可能有急症，请马上联系本人并记录处理结果。"
+		return task.RaiseAlarm(d, taskRef(id).ID, q.Flag, strings.TrimSpace(q.Earlier+"\n"+q.Text))
 	case q.Distress:
 		task.Words = "居民咨询时情绪不安，想和医生谈谈，请尽快联系。"
 	}
@@ -77,6 +78,15 @@ func reply(d *care.Deed, in Reply) error {
 	q, err := in.read(d, d.Actor)
 	if err := cmp.Or(err, needText("text", in.Text, maxText)); err != nil {
 		return err
+	}
+	if q.Flag == "" { // an alarm may be closed unread, but a protected question is not answered unread
+		rec, err := d.Get(ref(KindInquiry, in.Inquiry))
+		if err != nil {
+			return err
+		}
+		if err := care.NeedOpening(d, d.Actor, rec.Head()); err != nil {
+			return err
+		}
 	}
 	if q.Reply != "" {
 		return protocol.Refuse("replied", "已经有医生回复了")

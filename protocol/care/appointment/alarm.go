@@ -38,15 +38,15 @@ func alarmOf(r protocol.Reader, person care.ID) (flag string, raised bool, err e
 }
 
 // raise writes the alarm and alerts a clinician.
-func raise(d *care.Deed, person care.ID, flag string) error {
+func raise(d *care.Deed, person care.ID, flag, text string) error {
 	a := Alarm{Flag: flag, At: d.Now(), Site: d.Site()}
 	rev, err := care.Write(d, protocol.Draft{Ref: alarmRef(person), Subject: person}, &a)
 	if err != nil {
 		return err
 	}
-	return care.Task{Reason: "red-flag", About: alarmRef(person), Person: person, Path: "/appointment/person/" + string(person),
+	return care.Task{Reason: care.AlarmReason, About: alarmRef(person), Person: person, Path: care.AlarmPath(person),
 		Words: "就诊前问答提示可能有急症，请马上联系本人并记录处理结果。",
-	}.OpenEmergency(d, "red-flag-"+rev.ID())
+	}.RaiseAlarm(d, "red-flag-"+rev.ID(), flag, text)
 }
 
 // ClearInput ends an alarm, with what was found.
@@ -66,25 +66,32 @@ func (in ClearInput) Check() error {
 	return nil
 }
 
-// alarmTasks lists a person's open emergency tasks that have no page of their own: those of pre-visit answers and of
-// complaints. Stations of the previous release link the latter to the resident's record.
+// alarmTasks lists a person's open emergency tasks that have no page of their own: joint ones, and those of pre-visit
+// answers, complaints and failed forms.
 func alarmTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
-	query := protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(person)}}
-	tasks, err := care.Collect[care.Task](r, query)
-	paths := []string{"/appointment/person/" + string(person), "/identity/person/" + string(person)}
+	tasks, err := care.OpenAlarms(r, person)
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
-		return t.Value.State != "open" || t.Value.Reason != "red-flag" || !slices.Contains(paths, t.Value.Path)
+		return t.Value.About != alarmRef(t.Value.Person) && t.Value.About != care.ResidentRef(t.Value.Person)
 	}), err
+}
+
+type clearForm struct {
+	ClearInput
+	Seen string `json:"seen,omitempty"` // AlarmList.Seen
 }
 
 // clearAlarm is for clinicians: they spoke with the person.
 var clearAlarm = care.Do(care.Action{
 	Name: "appointment.clear-alarm", Title: "处理急症提示", Roles: care.Clinicians,
 	Purpose: care.ForCare, Lane: protocol.Clinical,
-}, func(d *care.Deed, in ClearInput) error {
+}, func(d *care.Deed, in clearForm) error {
 	tasks, err := alarmTasks(d, in.Person)
 	if err != nil {
 		return err
+	}
+	joint := slices.ContainsFunc(tasks, func(t care.Found[care.Task]) bool { return t.Value.IsJoint() })
+	if len(tasks) > 0 && in.Seen != seenTasks(tasks) && (in.Seen != "" || joint) {
+		return protocol.Refuse("new-alarm", "还有您没看到的急症提示，请先看过再处理").Offer(care.AlarmPath(in.Person))
 	}
 	for _, t := range tasks {
 		if err := care.CloseTask(d, t.Ref.ID, in.Finding); err != nil {

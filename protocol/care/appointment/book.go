@@ -69,10 +69,16 @@ func mayBook(d *care.Deed, named care.ID) (care.ID, error) {
 		return person, err
 	}
 	flag, raised, err := alarmOf(d, person)
-	if err == nil && raised {
-		err = protocol.Refuse("red-flag", "您刚才的回答提示可能有急症，请先看急救提示，或请村医帮忙").Offer("/appointment/emergency/" + flag)
+	if err != nil {
+		return person, err
 	}
-	return person, err
+	if raised {
+		return person, protocol.Refuse("red-flag", "您刚才的回答提示可能有急症，请先看急救提示，或请村医帮忙").Offer("/appointment/emergency/" + flag)
+	}
+	if err := openBookings.Check(d, person); err != nil {
+		return person, err
+	}
+	return person, dailyBookings.Check(d, person)
 }
 
 // chosen reads a slot that somebody picked, with its session, and refuses one

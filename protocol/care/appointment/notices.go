@@ -39,7 +39,8 @@ func tell(d *care.Deed, id care.ID, a *Appointment, reason string) error {
 	kind, _, _ := strings.Cut(reason, ".")
 	return care.Notify(d, care.Notice{
 		Person: a.Person, About: AppointmentRef(id), Reason: reason, Path: "/appointment/mine/" + string(id),
-		Text: fmt.Sprintf(messages[kind], spoken(a.Start), care.Discreet(org.Name), a.Number, feeWords(a.Fee)),
+		Text:    fmt.Sprintf(messages[kind], spoken(a.Start), care.Discreet(org.Name), a.Number, feeWords(a.Fee)),
+		Routine: d.Actor.Role == care.Resident, // they have just read it on the screen
 	})
 }
 

@@ -80,7 +80,10 @@ var answer = care.Do(care.Action{
 	if _, err := care.Write(d, protocol.Draft{Ref: previsitRef(in.Appointment), Subject: a.Person}, &p); err != nil || flag == "" {
 		return err
 	}
-	return raise(d, a.Person, flag)
+	if care.RedFlag(in.Value) == "" { // a choice or a number says nothing without its question
+		return raise(d, a.Person, flag, "")
+	}
+	return raise(d, a.Person, flag, in.Value)
 })
 
 // formOf is the form that an appointment's department asks to fill in.

@@ -25,6 +25,9 @@ var reschedule = care.Do(care.Action{
 	if old.State == Requested {
 		return protocol.Refuse("still-requested", "申请还没有答复，请先取消申请再约别的时间").Offer("/appointment/mine/" + string(in.Appointment))
 	}
+	if err := dailyBookings.Check(d, old.Person); err != nil {
+		return err
+	}
 	s, session, err := chosen(d, in.Slot)
 	if err != nil {
 		return err

@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"embed"
+	"errors"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -16,8 +17,15 @@ var Screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "appointment", Title: "预约挂号", Screens: Screens,
-		Kinds: kinds(), Actions: actions(), Views: views(), Pages: pages(), Reactions: reactions(), Chores: Chores, Tell: outward, Cares: cares,
-		Contributes: []care.Contribution{chartTimeline, chartDue, bookedHere, bookedToday, care.CareSteps(careSteps), bookingHold, billing},
-		Waits:       waits, Moves: []protocol.Kind{KindQueue, KindAppointment},
+		Kinds: kinds(), Actions: actions(), Views: views(), Pages: pages(), Reactions: reactions(), Chores: allChores, Tell: outward, Cares: cares,
+		Contributes: []care.Contribution{chartTimeline, chartDue, bookedHere, bookedToday, care.CareSteps(careSteps), bookingHold, billing,
+			care.Cares(alarmed)},
+		Waits: waits, Moves: []protocol.Kind{KindQueue, KindAppointment},
 	}
+}
+
+func allChores(r protocol.Reader) ([]care.Request, error) {
+	alarms, alarmsErr := alarmChores(r)
+	others, err := Chores(r)
+	return append(alarms, others...), errors.Join(alarmsErr, err)
 }

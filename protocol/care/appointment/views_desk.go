@@ -16,6 +16,7 @@ type PersonPage struct {
 	Departments screen.Table
 	Doctors     string // the list of doctors, for this person
 	Alarm       *Alarm
+	Alarms      AlarmList
 	Person      care.ID
 	CanClear    bool
 }
@@ -25,7 +26,7 @@ func (p PersonPage) Frame(c *screen.Chrome) { c.Person = p.Head }
 
 var personPage = care.Show(care.View{
 	Name: "appointment.person", Roles: []care.Role{care.Doctor, care.CountyDoctor, care.Scheduler}, Purpose: care.ForBooking, Personal: true,
-	Reads: 4, // of tasks it shows only that an emergency is open, and only to clinicians
+	Reads: 4, // open alarms, only to clinicians; their words need consent and a care relationship
 }, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 	head, err := headOf(l, in.Person)
 	if err != nil {
@@ -48,11 +49,16 @@ var personPage = care.Show(care.View{
 			out.Alarm = &Alarm{At: tasks[0].Value.Opened, Site: tasks[0].Value.Site}
 		}
 	}
+	if out.Alarm != nil {
+		if out.Alarms, err = alarmList(l, in.Person); err != nil {
+			return out, err
+		}
+	}
 	visits, err := visitsOf(l, in.Person)
 	if err != nil {
 		return out, err
 	}
-	l.Saw(in.Person, len(visits))
+	l.Saw(in.Person, len(visits)+len(out.Alarms.Rows))
 	out.Visits = visitTable("已有的预约", visits, false)
 	rows, err := departmentRows(l, way{Person: in.Person})
 	out.Departments = departmentTable(rows)

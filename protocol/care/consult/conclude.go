@@ -113,7 +113,7 @@ func terminateAction() care.Action {
 		if err := c.finish(d, Referred, in.Text); err != nil || in.Cause != causeEmergency {
 			return err
 		}
-		return c.raiseAlarm(d)
+		return c.raiseAlarm(d, "", in.Text)
 	})
 }
 

@@ -48,7 +48,7 @@ func sendAction(chart Chart) care.Action {
 			}
 		}
 		if flag != "" {
-			return c.stop(d, RedFlag, flag)
+			return c.stopForEmergency(d, flag, in.Text)
 		}
 		return c.markAnswered(d)
 	})

@@ -3,6 +3,7 @@ package consult
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -12,6 +13,13 @@ import (
 const termsVersion = "1"
 
 const maxOpenCases = 5 // per patient
+
+var dailyCases = care.Quota{
+	Most:  20,
+	Words: "24 小时内最多发起 %d 次问诊，请明天再试，或直接找村医",
+	Next:  "/consult",
+	Used:  care.Daily(KindCase),
+}
 
 // Opening is the part of a request that all types share.
 type Opening struct {
@@ -44,9 +52,10 @@ func (in Opening) draft(t Type) *Case {
 // write. A red flag, in c.Cause or in a patient's text, skips the checks: the case is then Closed and raises an alarm.
 func (c *Case) open(d *care.Deed, entries ...Entry) error {
 	c.Site, c.By, c.At, c.Mode = d.Site(), d.Actor.ID, d.Now(), cmp.Or(c.Mode, ByText)
-	for i := range entries {
-		if !c.rules().StaffOnly {
-			c.Cause = cmp.Or(c.Cause, entries[i].redFlag())
+	var alarming []string
+	for i := 0; i < len(entries) && !c.rules().StaffOnly; i++ {
+		if flag := entries[i].redFlag(); flag != "" {
+			c.Cause, alarming = cmp.Or(c.Cause, flag), append(alarming, entries[i].Text)
 		}
 	}
 	if c.Cause != "" {
@@ -64,7 +73,7 @@ func (c *Case) open(d *care.Deed, entries ...Entry) error {
 		}
 	}
 	if c.Outcome == RedFlag {
-		return c.raiseAlarm(d)
+		return c.raiseAlarm(d, c.Cause, strings.Join(alarming, "\n"))
 	}
 	return nil
 }
@@ -79,6 +88,9 @@ func (c *Case) admit(d *care.Deed) (err error) {
 	}
 	if !c.rules().StaffOnly {
 		if err := cmp.Or(c.checkConsent(d), needNoAlarm(d, c.Person), c.checkOpenCases(d), c.checkMode(d)); err != nil {
+			return err
+		}
+		if err := dailyCases.Check(d, c.Person); err != nil {
 			return err
 		}
 	}

@@ -103,7 +103,13 @@ func addEvidenceAction(chart Chart) care.Action {
 			return err
 		}
 		if flag := care.RedFlag(in.Text); flag != "" && d.Actor.Role == care.Resident {
-			return cmp.Or(c.post(d, Entry{Text: in.Text}), in.postFiles(d, chart, c), c.stop(d, RedFlag, flag))
+			if err := c.post(d, Entry{Text: in.Text}); err != nil {
+				return err
+			}
+			if err := in.postFiles(d, chart, c); err != nil {
+				return err
+			}
+			return c.stopForEmergency(d, flag, in.Text)
 		}
 		entries, err := in.entries(d, c.Person)
 		entries = append(entries, Entry{Text: in.Text})

@@ -35,10 +35,8 @@ func (c *Case) applyStop(r protocol.Reader) error {
 
 func (c *Case) stop(d *care.Deed, outcome Outcome, cause string) error {
 	draft := protocol.Draft{Ref: stopRef(c.ID), Subject: c.Person}
-	if _, err := care.Write(d, draft, &Stop{Outcome: outcome, Cause: cause, At: d.Now()}); err != nil || outcome != RedFlag {
-		return err
-	}
-	return c.raiseAlarm(d)
+	_, err := care.Write(d, draft, &Stop{Outcome: outcome, Cause: cause, At: d.Now()})
+	return err
 }
 
 // mergeStops prefers a red flag, then the earlier.

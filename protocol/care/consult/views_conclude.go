@@ -3,6 +3,7 @@ package consult
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -93,10 +94,12 @@ func (t NoteText) fields(diagnoses bool) []screen.Field {
 }
 
 type alarmPage struct {
-	Case *Case
-	Said []Entry
-	Open bool
-	Text screen.Field
+	Case  *Case
+	Said  []Entry
+	Open  bool
+	Text  screen.Field
+	Seen  string
+	Joint string // the page of the task that the patient's alarms have joined
 }
 
 // alarmView shows any clinician who cares for the patient the words that raised an open alarm.
@@ -108,6 +111,10 @@ func alarmView() care.View {
 		}
 		l.Saw(p.Case.Person, 1)
 		alarms, err := p.Case.alarms(l)
+		if p.Seen = seenAlarms(alarms); slices.ContainsFunc(alarms, isJoint) {
+			p.Joint = care.AlarmPath(p.Case.Person)
+			return p, err
+		}
 		if p.Open = len(alarms) > 0; !p.Open {
 			return p, cmp.Or(err, l.NeedConsent(p.Case.Person, care.ConsentHealth))
 		}

@@ -67,13 +67,14 @@ func addComment() care.Action {
 		}
 		id := d.NewID()
 		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: kindComment, ID: id}, Subject: s.Person}, &c)
-		if err != nil || care.RedFlag(c.Words) == "" {
+		flag := care.RedFlag(c.Words)
+		if err != nil || flag == "" {
 			return err
 		}
 		return care.Task{
-			Reason: "red-flag", Person: s.Person, About: care.ResidentRef(s.Person), Path: "/appointment/person/" + string(s.Person),
+			Reason: care.AlarmReason, Person: s.Person, About: care.ResidentRef(s.Person), Path: care.AlarmPath(s.Person),
 			Words: "有居民写的话像是急症，请马上联系本人",
-		}.OpenEmergency(d, "feedback-red-flag-"+id)
+		}.RaiseAlarm(d, "feedback-red-flag-"+id, flag, "") // the doctor who is rated does not read the comment
 	})
 }
 

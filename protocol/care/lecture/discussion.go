@@ -84,22 +84,23 @@ func post() care.Action {
 			Person: me, Lecture: in.Lecture, ReplyTo: in.ReplyTo, Text: strings.TrimSpace(in.Text), Public: in.Public,
 			State: pending, At: d.Now(),
 		})
-		if err != nil || care.RedFlag(in.Text) == "" {
+		flag := care.RedFlag(in.Text)
+		if err != nil || flag == "" {
 			return err
 		}
-		return alert(d, id, me)
+		return alert(d, id, me, flag)
 	})
 }
 
 func alertTask(post care.ID) care.ID { return "lecture-alert-" + post }
 
-// alert asks a clinician to contact the writer. Moderating the post closes the task.
-func alert(d *care.Deed, post, person care.ID) error {
+// alert asks a clinician to contact the writer. Moderating the post closes the task, unless it has joined another.
+func alert(d *care.Deed, post, person care.ID, flag string) error {
 	t := care.Task{
-		Reason: "red-flag", Person: person, About: ref(kindPost, post),
+		Reason: care.AlarmReason, Person: person, About: ref(kindPost, post),
 		Words: "有居民在讲堂留言里写的话像是急症，请马上联系本人", Path: "/identity/person/" + string(person),
 	}
-	return t.OpenEmergency(d, alertTask(post))
+	return t.RaiseAlarm(d, alertTask(post), flag, "")
 }
 
 type namedPost struct {

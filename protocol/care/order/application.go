@@ -153,7 +153,10 @@ func answer(d *care.Deed, in AnswerInput) error {
 	}
 	s, err := a.freeze(d, in.ID, d.Now())
 	s.Status, s.Cause, s.Due = Cancelled, causeEmergency, time.Time{}
-	return cmp.Or(err, s.write(d), s.task(taskEmergency).OpenEmergency(d, s.taskID(taskEmergency)))
+	if err := cmp.Or(err, s.write(d)); err != nil {
+		return err
+	}
+	return s.task(taskEmergency).RaiseAlarm(d, s.taskID(taskEmergency), "", "")
 }
 
 // freeze closes the form and returns its ServiceRequest, not yet written.

@@ -16,7 +16,8 @@ func addressee(v *care.Invoice) recipient { return recipient{v.Person, care.Orde
 
 // tell notifies a person once per record and reason. Money is booked even if their record has not arrived.
 func tell(d *care.Deed, to recipient, about protocol.Ref, reason, text string) error {
-	err := care.Notify(d, care.Notice{Person: to.person, About: about, Reason: reason, Text: text, Path: to.path})
+	routine := reason == "paid" || reason == "payment-failed" || reason == "refunded" // the others ask for something
+	err := care.Notify(d, care.Notice{Person: to.person, About: about, Reason: reason, Text: text, Path: to.path, Routine: routine})
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}

@@ -32,10 +32,17 @@ func (in Asking) Check() error {
 	return nil
 }
 
+var dailyRequests = care.Quota{
+	Most:  10,
+	Words: "24 小时内最多提 %d 个请求，请明天再提，或请村医代办",
+	Next:  "/privacy/mine",
+	Used:  care.Daily(KindRequest),
+}
+
 // ask writes down what somebody asks for. A doctor does it for who cannot write, and
 // for relatives of somebody who died.
 func (k kept) ask() care.Action {
-	return care.Do(care.Action{
+	return dailyRequests.Limit(care.Do(care.Action{
 		Name: "privacy.ask", Title: "提出个人信息请求", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForRights, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Asking) error {
@@ -64,7 +71,7 @@ func (k kept) ask() care.Action {
 			q.Kept = until.Year()
 		}
 		return write(d, d.NewID(), &q)
-	})
+	}))
 }
 
 // write puts a request where its person, its station and the county see it.

@@ -3,7 +3,6 @@ package safety
 import (
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -128,10 +127,16 @@ func (in Grievance) Check() error {
 	return Report{Sort: Complaint, Title: in.Title, Words: in.Words}.Check()
 }
 
+var dailyComplaints = care.Quota{
+	Most:  10,
+	Words: "24 小时内最多提 %d 条投诉和建议，请明天再提",
+	Used:  care.Daily(KindMatter),
+}
+
 func complain(attach Attach) care.Action {
 	a := act("safety.complain", "投诉和建议", care.Everywhere, care.Resident)
 	a.Asks = care.AsksHealth // people write what happened to them
-	return care.Do(a, func(d *care.Deed, in Grievance) error {
+	return dailyComplaints.Limit(care.Do(a, func(d *care.Deed, in Grievance) error {
 		c, _ := courseOf(Complaint)
 		m := newMatter(d, Report{Sort: Complaint, Title: in.Title, Words: in.Words, Person: care.Self(d.Actor)}, c)
 		m.Photo = in.Photo
@@ -139,36 +144,22 @@ func complain(attach Attach) care.Action {
 		if err == nil && in.Photo != (care.Blob{}) {
 			_, err = attach(d, m.Person, in.Photo)
 		}
-		if err != nil || care.RedFlag(in.Words) == "" {
+		flag := care.RedFlag(in.Words)
+		if err != nil || flag == "" {
 			return err
 		}
-		return alarm(d)
-	})
+		return alarm(d, flag)
+	}))
 }
 
-// alarm has a clinician talk to somebody whose words sound like an emergency. A person has one open task a day;
-// appointment.clear-alarm closes it.
-func alarm(d *care.Deed) error {
+// alarm has a clinician talk to somebody whose words sound like an emergency. The clinician does not get the words: the
+// complaint may be about them.
+func alarm(d *care.Deed, flag string) error {
 	me := care.Self(d.Actor)
-	id := alarmTask(me, d.Now())
-	for n := 2; ; n++ {
-		t, err := care.ReadOrNone[care.Task](d, protocol.Ref{Kind: care.KindTask, ID: id})
-		if err != nil {
-			return err
-		}
-		if t.State != "done" {
-			break
-		}
-		id = alarmTask(me, d.Now()) + care.ID("-"+strconv.Itoa(n))
-	}
 	return care.Task{
-		Reason: "red-flag", Person: me, About: care.ResidentRef(me), Path: "/appointment/person/" + string(me),
+		Reason: care.AlarmReason, Person: me, About: care.ResidentRef(me), Path: care.AlarmPath(me),
 		Words: "有居民在投诉和建议里写的话像是急症，请马上联系本人",
-	}.OpenEmergency(d, id)
-}
-
-func alarmTask(person care.ID, now time.Time) care.ID {
-	return "safety-red-flag-" + person + care.ID(now.In(care.Zone).Format("-060102"))
+	}.RaiseAlarm(d, d.NewID(), flag, "")
 }
 
 func open(d *care.Deed, in Report, c course) error { return put(d, d.NewID(), newMatter(d, in, c)) }

@@ -50,7 +50,7 @@ func (s service) alert(d *care.Deed, id care.ID, a *Assessment) error {
 				return err
 			}
 		}
-		return task.OpenEmergency(d, taskID(id, true))
+		return task.RaiseAlarm(d, taskID(id, true), a.Flag, a.Complaint)
 	}
 	return task.Open(d, taskID(id, false), protocol.SiteScope(d.Site()))
 }
@@ -95,6 +95,9 @@ func (s service) review(d *care.Deed, in Review) error {
 	task, err := a.task(d, in.ID)
 	if err != nil {
 		return err
+	}
+	if task.Joined() {
+		return protocol.Refuse("new-alarm", "还有您没看到的急症提示，请先看过再处理").Offer(care.AlarmPath(a.Person))
 	}
 	if task.State != "open" {
 		return protocol.Refuse("no-alert", "这条导诊提示已经处理过了").Offer("/")

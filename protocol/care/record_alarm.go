@@ -1,0 +1,196 @@
+package care
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// KindAlarm is the kind of reports of a possible emergency. They are append-only. ID: the task that it raised.
+const KindAlarm protocol.Kind = "alarm"
+
+// AlarmKind describes alarms to a store.
+var AlarmKind = Kind{Record: Alarm{}, Decider: Doctor, KindSpec: protocol.KindSpec{
+	Kind: KindAlarm, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
+	Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}},
+}}
+
+// Alarm is one report of a possible emergency. It keeps what was said, so that many can share one task.
+type Alarm struct {
+	Person ID            `json:"person"`
+	At     time.Time     `json:"at"`
+	Flag   string        `json:"flag,omitempty"` // "RF02"; empty if no rule named it
+	Source string        `json:"source"`         // the Words of its task
+	Path   string        `json:"path,omitempty"` // of the page where it was raised
+	Text   string        `json:"text,omitempty"` // empty where clinicians may not read it, as in a complaint
+	Rest   protocol.Rest `json:",unknown"`
+}
+
+// AlarmReason is the Reason of tasks about a possible emergency.
+const AlarmReason = "red-flag"
+
+// RaiseAlarmAction is what a host runs, with an AlarmReport, when a form that describes an emergency fails.
+const RaiseAlarmAction protocol.ActionName = "appointment.raise-alarm"
+
+// AlarmReport is the input of RaiseAlarmAction.
+type AlarmReport struct {
+	Person ID     `json:"person"`
+	Flag   string `json:"flag"`
+	Text   string `json:"text,omitempty"`
+}
+
+// AlarmPath is the page that lists a person's unhandled alarms and closes their task.
+func AlarmPath(person ID) string { return "/appointment/person/" + string(person) }
+
+const (
+	jointAlarmWords = "同一位居民多次提示可能有急症，请马上联系本人并记录处理结果。"
+	resultJoined    = "joined"
+
+	maxAlarmText = 8000 // characters: four times the longest field, and within protocol.MaxValueBytes if escaped
+	maxJoined    = 8    // tasks joined in one Change, which leaves the caller most of protocol.MaxWrites
+)
+
+// AlarmText is as much of a text as an alarm keeps, with a mark where it was cut.
+func AlarmText(text string) string {
+	if runes := []rune(text); len(runes) > maxAlarmText {
+		return string(runes[:maxAlarmText]) + "…"
+	}
+	return text
+}
+
+// IsAlarm reports whether the task was raised by RaiseAlarm, or by a station that does not join alarms.
+func (t Task) IsAlarm() bool {
+	return t.Now && (!t.Raised.IsZero() || t.Reason == AlarmReason || t.Reason == "triage")
+}
+
+// IsJoint reports whether the task stands for alarms of several sources.
+func (t Task) IsJoint() bool { return t.Words == jointAlarmWords }
+
+// Joined reports whether a later task took this one's place.
+func (t Task) Joined() bool { return t.Result == resultJoined }
+
+// OpenAlarms lists the open alarm tasks of a person.
+func OpenAlarms(r protocol.Reader, person ID) ([]Found[Task], error) {
+	q := protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "open"}}
+	tasks, err := All[Task](r, q)
+	return slices.DeleteFunc(tasks, func(t Found[Task]) bool { return !t.Value.IsAlarm() }), err
+}
+
+// RaiseAlarm stores an alarm, and leaves its person with one open task at the site that OpenEmergency would choose.
+// That task is always a new record, so a clinician who closes the earlier one, here or apart, does not close it.
+// An id that was used before raises nothing.
+func (t Task) RaiseAlarm(d *Deed, id ID, flag, text string) error {
+	if there, err := Exists(d, taskRef(id)); there || err != nil {
+		return err
+	}
+	if err := t.routeEmergency(d); err != nil {
+		return err
+	}
+	t.Opened, t.Raised = d.Now(), d.Now()
+	earlier, err := OpenAlarms(d, t.Person)
+	if err != nil && !errors.Is(err, protocol.ErrNoIndex) { // while the index is built, JoinAlarms follows later
+		return err
+	}
+	if earlier = atSite(earlier, t.Site); len(earlier) > maxJoined {
+		earlier = earlier[:maxJoined]
+	}
+	raised := t
+	if slices.ContainsFunc(earlier, func(e Found[Task]) bool { return e.Value.About != t.About || e.Value.Words != t.Words }) {
+		// The service would close its own task without showing the other alarms.
+		if err := t.writeJoined(d, id); err != nil {
+			return err
+		}
+		err = t.joint().replace(d, d.NewID(), earlier)
+	} else {
+		err = t.replace(d, id, earlier)
+	}
+	if err != nil {
+		return err
+	}
+	return raised.writeAlarm(d, id, flag, AlarmText(text))
+}
+
+// JoinAlarms joins the tasks that two sites raised apart for the same station.
+func JoinAlarms(d *Deed, person ID, site protocol.Site) error {
+	tasks, err := OpenAlarms(d, person)
+	if tasks = atSite(tasks, site); err != nil || len(tasks) < 2 {
+		return err
+	}
+	d.Hurry()
+	return tasks[0].Value.joint().replace(d, d.NewID(), tasks[:min(len(tasks), 3*maxJoined)])
+}
+
+// atSite keeps the tasks of one site. A station never loses its task to another: the patient may be standing there.
+func atSite(tasks []Found[Task], site protocol.Site) []Found[Task] {
+	return slices.DeleteFunc(tasks, func(t Found[Task]) bool { return t.Value.Site != site })
+}
+
+// joint has the reason, record and path by which stations of every release list and close it.
+func (t Task) joint() Task {
+	t.Reason, t.About, t.Words, t.Path = AlarmReason, ResidentRef(t.Person), jointAlarmWords, AlarmPath(t.Person)
+	return t
+}
+
+// replace opens t in place of earlier tasks. It keeps the oldest Opened, so that repeating an alarm neither sends it
+// to the back of the list nor delays its escalation.
+func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
+	for _, e := range earlier {
+		if e.Value.Opened.Before(t.Opened) {
+			t.Opened = e.Value.Opened
+		}
+		if e.Value.LastRaised().After(t.Raised) {
+			t.Raised = e.Value.LastRaised()
+		}
+		t.Remote = t.Remote || e.Value.Remote
+	}
+	t.State = "open"
+	if _, err := Write(d, t.draft(taskRef(id)), &t); err != nil {
+		return err
+	}
+	for _, e := range earlier {
+		if err := e.Value.writeJoined(d, e.Ref.ID); err != nil {
+			return err
+		}
+		if e.Value.Raised.IsZero() { // of a station that stores no alarms
+			if err := e.Value.writeAlarm(d, e.Ref.ID, "", ""); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// LastRaised is the time of the newest alarm behind a task.
+func (t Task) LastRaised() time.Time {
+	if t.Raised.IsZero() {
+		return t.Opened
+	}
+	return t.Raised
+}
+
+func (t Task) writeJoined(d *Deed, id ID) error {
+	t.State, t.Closed, t.Result = "done", d.Now(), resultJoined
+	_, err := Write(d, t.draft(taskRef(id)), &t)
+	return err
+}
+
+func (t Task) writeAlarm(d *Deed, id ID, flag, text string) error {
+	ref := protocol.Ref{Kind: KindAlarm, ID: id}
+	if there, err := Exists(d, ref); there || err != nil {
+		return err
+	}
+	a := Alarm{Person: t.Person, At: t.Opened, Flag: flag, Source: t.Words, Path: t.Path, Text: text}
+	_, err := Write(d, t.draft(ref), &a)
+	return err
+}
+
+// draft is scoped to the task's station, which may not follow the person.
+func (t Task) draft(ref protocol.Ref) protocol.Draft {
+	draft := protocol.Draft{Ref: ref, Subject: t.Person}
+	if t.Site != protocol.County {
+		draft.Scopes = []protocol.Scope{protocol.SiteScope(t.Site)}
+	}
+	return draft
+}
