@@ -17,16 +17,12 @@ const publishTimeout = 2 * time.Hour
 
 // packages takes the packages that operators publish.
 func (n *Node) packages() web.Files {
-	return web.Files{Most: blobs.MaxPackageLength, Timeout: publishTimeout, Keep: n.keepPackage,
+	return web.Files{Most: blobs.MaxPackageLength, Timeout: publishTimeout, Keep: n.checkPackage, Store: n.storePackage,
 		Long: protocol.Refuse("file-too-large", "升级包太大，请用 -trimpath -ldflags '-s -w' 编译后重新打包").OnField("package")}
 }
 
-// keepPackage keeps a package that is whole, on a majority of the nodes, before any record
-// names it.
-func (n *Node) keepPackage(ctx context.Context, field string, raw []byte) (map[string]string, error) {
-	if len(raw) > blobs.MaxPackageLength { // the form's limit includes its other fields
-		return nil, n.packages().Long
-	}
+// checkPackage refuses a package that is not whole, and gives the form's values that name it.
+func (n *Node) checkPackage(_ context.Context, field string, raw []byte) (map[string]string, error) {
 	_, _, err := release.Program(raw)
 	if err != nil {
 		n.Log.Warn("a package was refused", "err", err)
@@ -36,17 +32,26 @@ func (n *Node) keepPackage(ctx context.Context, field string, raw []byte) (map[s
 	if err != nil {
 		return nil, err
 	}
-	ref, err := n.blobs.Put(blobs.PackageType, raw)
-	if errors.Is(err, protocol.ErrSpace) {
-		return nil, protocol.Refuse("no-space", "县中心的存储空间不够，请先清理磁盘再发布").OnField(field)
-	}
+	ref, err := blobs.Named{}.RefOf(blobs.PackageType, raw)
 	if err != nil {
 		return nil, err
 	}
-	if !blobs.SaysHeld((&blobs.Keeper{Store: n.blobs, Peers: n.peers()}).Answer(ctx, blobs.AskHeld(ref))) {
-		return nil, protocol.Refuse("not-held", "县中心的多数节点还没有存好升级包，请稍后再发布一次").OnField(field)
-	}
-	values := web.BlobValues(field, ref.String(), blobs.PackageType, len(raw))
+	values := web.BlobValues(field, ref, blobs.PackageType, len(raw))
 	values["head"] = base64.StdEncoding.EncodeToString(raw[:head])
 	return values, nil
+}
+
+// storePackage puts a package on a majority of the nodes, before any record names it.
+func (n *Node) storePackage(ctx context.Context, field string, raw []byte) error {
+	ref, err := n.blobs.Put(blobs.PackageType, raw)
+	if errors.Is(err, protocol.ErrSpace) {
+		return protocol.Refuse("no-space", "县中心的存储空间不够，请先清理磁盘再发布").OnField(field)
+	}
+	if err != nil {
+		return err
+	}
+	if !blobs.SaysHeld((&blobs.Keeper{Store: n.blobs, Peers: n.peers()}).Answer(ctx, blobs.AskHeld(ref))) {
+		return protocol.Refuse("not-held", "县中心的多数节点还没有存好升级包，请稍后再发布一次").OnField(field)
+	}
+	return nil
 }

@@ -51,7 +51,7 @@ func newLimits(perSecond int) *limits {
 	}
 }
 
-// admit counts a request, or answers it with 429 before any record is read.
+// admit counts a request, or refuses it and sets Retry-After, before any record is read.
 func (l *limits) admit(w http.ResponseWriter, r *http.Request, who web.Session, now time.Time) (release func(), ok bool) {
 	path, address := r.URL.Path, network(r)
 	if strings.HasPrefix(path, screen.AssetPrefix) && r.Method == http.MethodGet {
@@ -75,7 +75,6 @@ func (l *limits) admit(w http.ResponseWriter, r *http.Request, who web.Session, 
 		return func() { pool.release(client) }, true
 	}
 	w.Header().Set("Retry-After", strconv.Itoa(max(1, int(math.Ceil(wait.Seconds())))))
-	http.Error(w, "操作太频繁，请过一分钟再试。 / Too many requests. Please try again in a minute.", http.StatusTooManyRequests)
 	return nil, false
 }
 

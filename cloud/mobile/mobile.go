@@ -128,6 +128,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r = fromClient(r, s.config.Proxies)
 	release, ok := s.limits.admit(w, r, s.Sessions.Of(r), s.Now())
 	if !ok {
+		s.Overloaded(w, r)
 		return
 	}
 	defer release()

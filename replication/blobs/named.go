@@ -26,6 +26,15 @@ func (n Named) Put(mediaType string, data []byte) (string, error) {
 	return ref.String(), err
 }
 
+// RefOf gives the ref that Put would give, and stores nothing.
+func (Named) RefOf(mediaType string, data []byte) (string, error) {
+	m, err := MakeManifest(mediaType, data)
+	if err != nil {
+		return "", err
+	}
+	return m.Ref().String(), nil
+}
+
 // Read gives a whole blob; protocol.ErrNotFound when it is not here, or not whole.
 func (n Named) Read(text string) (string, []byte, error) {
 	ref, err := ParseRef(text)

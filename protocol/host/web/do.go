@@ -34,33 +34,59 @@ func (h *Host) formLimit() int64 {
 func (h *Host) do(w http.ResponseWriter, r *http.Request) {
 	who := h.Sessions.Of(r)
 	name := protocol.ActionName(r.PathValue("action"))
-	if err := h.readForm(w, r, who, name); err != nil {
-		h.Refuse(w, r, err)
-		return
+	action, _ := h.Engine.Action(name)
+	budget := newReservation(r, who, h.filesOf(name))
+	defer budget.release()
+	files, err := h.readForm(w, r, who, &action, budget)
+	danger := h.screenForm(who, &action, r.PostForm)
+	var answer care.Answer
+	if err == nil {
+		ctx := r.Context()
+		if danger.flag != "" {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, emergencyWait)
+			defer cancel()
+		}
+		answer, err = h.act(ctx, r, who, name, files)
+		h.settleDraft(r, err == nil)
 	}
-	answer, err := h.act(r, who, name)
-	h.settleDraft(r, err == nil)
+	budget.release()
 	if err == nil {
 		err = h.goOn(w, who, name, answer)
 	}
-	if err == nil {
+	switch {
+	case err == nil:
 		http.Redirect(w, r, h.next(r, answer), http.StatusSeeOther)
-		return
+	case danger.flag != "":
+		h.adviseEmergency(w, r, who, &action, danger, err)
+	default:
+		h.formFailed(w, r, who, &action, err)
 	}
-	refusal, refused := protocol.AsRefusal(err)
+}
+
+// formFailed answers a form that was refused, or whose action ended in an error.
+func (h *Host) formFailed(w http.ResponseWriter, r *http.Request, who Session, action *care.Action, err error) {
+	why, refused := protocol.AsRefusal(err)
 	if refused {
 		h.Tire(r)
+	} else {
+		h.Log.Error("action failed", "action", r.PathValue("action"), "err", err)
+		why = troubleOf(err)
+	}
+	if why.Code == "too-large" || why.Code == "upload-interrupted" {
+		clear(r.PostForm) // text that was cut off must not be shown as if it were whole
+	}
+	if h.describesSymptoms(who, action) {
+		why = h.withEmergencyHint(r, why)
 	}
 	switch {
-	case refused && refusal.Code == "role" && who.IsVisitor() && h.SignIn != "":
+	case why.Code == "role" && who.IsVisitor() && h.SignIn != "":
 		http.Redirect(w, r, h.SignIn+"?back="+url.QueryEscape(screen.SafeBack(r.PostForm.Get(fromField))), http.StatusSeeOther)
 	case refused:
-		h.again(w, r, who, refusal)
-	default:
-		h.Log.Error("action failed", "action", r.PathValue("action"), "err", err)
-		if !h.redisplay(w, r, who, troubleOf(err), http.StatusServiceUnavailable) {
-			h.trouble(w, r, err)
-		}
+		h.again(w, r, who, why)
+	case !h.redisplay(w, r, who, why, http.StatusServiceUnavailable):
+		h.Answer(w, r, http.StatusServiceUnavailable, "web/sorry", Sorry{Text: h.say(r, why), Code: why.Code},
+			func(c *screen.Chrome) { c.Title, c.Back, c.Unsaved = "请稍等", "/", h.unsavedText(r) })
 	}
 }
 
@@ -93,7 +119,7 @@ func (h *Host) Refuse(w http.ResponseWriter, r *http.Request, err error) {
 
 // act decodes and runs. An outcome that nobody knows is asked for again with
 // the same key until the request's time is up.
-func (h *Host) act(r *http.Request, who Session, name protocol.ActionName) (care.Answer, error) {
+func (h *Host) act(ctx context.Context, r *http.Request, who Session, name protocol.ActionName, files []stagedFile) (care.Answer, error) {
 	action, ok := h.Engine.Action(name)
 	if !ok {
 		return care.Answer{}, protocol.Refuse("no-such-action", "这里不能办理这项业务")
@@ -110,11 +136,11 @@ func (h *Host) act(r *http.Request, who Session, name protocol.ActionName) (care
 	}
 	q := care.Request{Actor: h.Actor(who), Name: name, Input: input, Key: formKey(r.PostForm.Get("key"), name, input)}
 	if action.Assured >= care.Anew && h.Again != nil && !who.IsVisitor() {
-		if q.Actor, err = h.Again(r.Context(), q.Actor, r.PostForm, name, q.Key); err != nil {
+		if q.Actor, err = h.Again(ctx, q.Actor, r.PostForm, name, q.Key); err != nil {
 			return care.Answer{}, err
 		}
 	}
-	return h.Do(r.Context(), q)
+	return h.doWithFiles(ctx, r, who, q, files)
 }
 
 // salt puts the host's randomness into a form that sets a password or begins a

@@ -32,6 +32,8 @@ type Files struct {
 	Long *protocol.Refusal // of a file that has more
 	// Keep gives the form's values that say what was kept.
 	Keep func(ctx context.Context, field string, raw []byte) (map[string]string, error)
+	// Store, if set, stores the file that Keep has only checked and named. It does not run for a refused form.
+	Store func(ctx context.Context, field string, raw []byte) error
 	// Timeout replaces the server's 30 seconds for receiving the form. Such uploads run one at a time.
 	Timeout time.Duration
 }
@@ -45,53 +47,42 @@ func tooBig() *protocol.Refusal {
 	return protocol.Refuse("file-too-large", "照片太大，请选 12 MB 以内的")
 }
 
-// readForm parses a post, and keeps its files. A field of files is a Blob of the
-// action's input; what the browser itself says to that is taken out.
-func (h *Host) readForm(w http.ResponseWriter, r *http.Request, who Session, name protocol.ActionName) error {
-	if !strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
-		r.Body = http.MaxBytesReader(w, r.Body, h.formLimit())
-		if err := r.ParseForm(); err != nil {
-			return protocol.Refuse("too-large", "填写的内容太长，请缩短后再试")
-		}
+// readForm parses a post, and stages its files. A field of files is a Blob of the action's input; what the browser
+// itself says to that is taken out.
+func (h *Host) readForm(w http.ResponseWriter, r *http.Request, who Session, action *care.Action, budget *reservation) ([]stagedFile, error) {
+	if !isMultipart(r) {
+		err := h.readText(w, r)
 		h.dropRefs(r)
-		return nil
+		return nil, err
 	}
 	// Bytes are taken only from somebody who may do something with them.
-	action, ok := h.Engine.Action(name)
-	if role := h.Actor(who).Role; !ok || h.Blobs == nil || !slices.Contains(action.Roles, role) {
-		return protocol.Refuse("role", "您没有办理这项业务的权限")
+	if h.Blobs == nil || !slices.Contains(action.Roles, h.Actor(who).Role) {
+		_ = h.readText(w, r) // only to screen it
+		return nil, protocol.Refuse("role", "您没有办理这项业务的权限")
 	}
-	files := h.filesOf(name)
-	release, err := files.admit(r.ContentLength)
+	files := h.filesOf(action.Name)
+	received, err := files.receive(w, r, h.formLimit(), budget)
 	if err != nil {
-		return err
-	}
-	defer release()
-	if err := files.receive(w, r); err != nil {
-		return err
+		return nil, err
 	}
 	h.dropRefs(r)
-	for field, given := range r.MultipartForm.File {
-		if !action.Takes(field) || len(given) != 1 || given[0].Size == 0 {
+	var staged []stagedFile
+	for field, chunks := range received {
+		if !action.Takes(field) {
 			continue
 		}
-		f, err := given[0].Open()
+		raw := slices.Concat(chunks...)
+		clear(chunks) // they must not stay in memory while a picture is decoded
+		values, file, err := h.stage(r.Context(), files, field, raw)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		raw, err := io.ReadAll(f)
-		if err := errors.Join(err, f.Close()); err != nil {
-			return err
-		}
-		kept, err := files.Keep(r.Context(), field, raw)
-		if err != nil {
-			return err
-		}
-		for name, value := range kept {
+		for name, value := range values {
 			r.PostForm.Set(name, value)
 		}
+		staged = append(staged, file)
 	}
-	return nil
+	return staged, nil
 }
 
 // dropRefs takes out what names a blob: only the host may say which file a form
@@ -109,23 +100,28 @@ func (h *Host) filesOf(name protocol.ActionName) Files {
 	if files, ok := h.Files[name]; ok {
 		return files
 	}
-	return Files{Most: maxFile, Long: tooBig(), Keep: h.keep}
+	return Files{Most: maxFile, Long: tooBig()}
 }
 
-// keep makes a picture of a form's file and keeps it as a blob.
-func (h *Host) keep(_ context.Context, field string, raw []byte) (map[string]string, error) {
+// stage checks and converts a form's file, and gives the form's values that name it.
+func (h *Host) stage(ctx context.Context, files Files, field string, raw []byte) (map[string]string, stagedFile, error) {
+	if files.Keep != nil {
+		values, err := files.Keep(ctx, field, raw)
+		file := stagedFile{ref: values[field+refSuffix], size: int64(len(raw))}
+		if files.Store != nil {
+			file.store = func(ctx context.Context) error { return files.Store(ctx, field, raw) }
+		}
+		return values, file, err
+	}
 	if field == voiceField {
-		return h.keepVoice(raw)
+		return h.stageVoice(raw)
 	}
 	data, err := normalPhoto(field, raw)
 	if err != nil {
-		return nil, err
+		return nil, stagedFile{}, err
 	}
-	ref, err := h.Blobs.Put(picture.MediaType, data)
-	if errors.Is(err, protocol.ErrSpace) {
-		return nil, protocol.Refuse("no-space", "本机的存储空间不够，暂时存不了照片。请联系运维人员。")
-	}
-	return BlobValues(field, ref, picture.MediaType, len(data)), err
+	full := protocol.Refuse("no-space", "本机的存储空间不够，暂时存不了照片。请联系运维人员。")
+	return h.stageBlob(field, picture.MediaType, data, full)
 }
 
 // BlobValues are the form's values of a Blob field.

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/seal"
 )
 
@@ -24,13 +25,26 @@ func (s *shelf) Put(mediaType string, data []byte) (string, error) {
 	if s.full {
 		return "", protocol.ErrSpace
 	}
-	d := seal.Sum(data)
-	ref := hex.EncodeToString(d[:])
+	ref, err := s.RefOf(mediaType, data)
 	if s.kept == nil {
 		s.kept = map[string][]byte{}
 	}
 	s.kept[ref] = data
-	return ref, nil
+	return ref, err
+}
+
+func (s *shelf) RefOf(_ string, data []byte) (string, error) {
+	d := seal.Sum(data)
+	return hex.EncodeToString(d[:]), nil
+}
+
+// notes counts what the notebook's actions committed. An action with a file also runs once without committing.
+func (d *desk) notes() (n int) {
+	d.site.Look(func(r protocol.Reader) (err error) {
+		n, err = care.Tally(r, protocol.Query{Kind: "note", Index: "all"})
+		return err
+	})
+	return n
 }
 
 func (s *shelf) Read(ref string) (string, []byte, error) {
@@ -86,8 +100,8 @@ func TestAFileIsKeptAndComesBack(t *testing.T) {
 			t.Fatalf("got %d: %s", code, body)
 		}
 	}
-	if len(d.shelf.kept) != 1 || d.runs.Load() != 1 {
-		t.Fatalf("%d blobs are kept, the action ran %d times", len(d.shelf.kept), d.runs.Load())
+	if len(d.shelf.kept) != 1 || d.notes() != 1 {
+		t.Fatalf("%d blobs are kept, the action ran %d times", len(d.shelf.kept), d.notes())
 	}
 	for ref, data := range d.shelf.kept {
 		code, body, head := d.get("/notebook/photo/" + ref)
@@ -120,8 +134,8 @@ func TestABrowserCannotNameABlob(t *testing.T) {
 			t.Error("a form with an empty file named somebody's photo")
 		}
 	}
-	if d.runs.Load() != 1 {
-		t.Errorf("the action ran %d times", d.runs.Load())
+	if d.notes() != 1 {
+		t.Errorf("the action ran %d times", d.notes())
 	}
 }
 
@@ -144,7 +158,7 @@ func TestWhatIsNoPhotoIsToldInWords(t *testing.T) {
 	if code, body, _ := d.bring(drawn(t, 9, 9), from); code != http.StatusConflict || !strings.Contains(body, "存储空间不够") {
 		t.Errorf("a full disk: %d %s", code, body)
 	}
-	if len(d.shelf.kept) != 0 || d.runs.Load() != 0 {
+	if len(d.shelf.kept) != 0 || d.notes() != 0 {
 		t.Error("something was kept")
 	}
 }

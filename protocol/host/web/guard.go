@@ -51,6 +51,13 @@ func (h *Host) guard(next http.Handler) http.Handler {
 			http.Redirect(w, r, first.Page, http.StatusSeeOther)
 			return
 		}
+		if strings.HasPrefix(r.URL.Path, "/live/") {
+			release, ok := h.admitStream(w, r, who)
+			if !ok {
+				return
+			}
+			defer release()
+		}
 		next.ServeHTTP(w, r)
 	}))
 }

@@ -72,6 +72,7 @@ type Host struct {
 	stop     chan struct{}
 	said     said
 	patience *patience
+	usages   usages
 	drafts   *drafts.Store // nil without drafts
 	watches  recentWatches
 }

@@ -96,7 +96,8 @@ func (h *Host) Tire(r *http.Request) {
 	}
 }
 
-const tired = "这台电脑上太多次没有办成，请过一分钟再试。 / Too much was refused to this computer. Please try again in a minute."
+const tired = "这台电脑上太多次没有办成，请过一分钟再试。急症请马上打 120。 / " +
+	"Too much was refused to this computer. Please try again in a minute. In an emergency call 120."
 
 // tiredOf answers whoever was refused too often, and says whether it did.
 func (h *Host) tiredOf(w http.ResponseWriter, r *http.Request, who Session) bool {

@@ -4,33 +4,13 @@ import (
 	"errors"
 	"runtime/debug"
 	"sync"
-	"sync/atomic"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/codec/picture"
 )
 
-// maxUploading bounds the bytes of uploads in progress. A single larger upload is let in alone.
-const maxUploading = 26 << 20
-
-// The memory limit is the process's, so all its channels share these.
-var (
-	decoding  sync.Mutex
-	uploading atomic.Int64
-)
-
-// admitUpload reserves memory for a request body of the given length, or of limit if that is unknown.
-func admitUpload(length, limit int64) (release func(), err error) {
-	if length < 0 || length > limit {
-		length = limit
-	}
-	release = func() { uploading.Add(-length) }
-	if total := uploading.Add(length); total > maxUploading && total > length {
-		release()
-		return nil, protocol.Refuse("uploads-busy", "正在处理其他文件，请过几秒再传一次")
-	}
-	return release, nil
-}
+// decoding is shared by all channels, because the memory limit is the process's.
+var decoding sync.Mutex
 
 // normalPhoto converts an uploaded picture, one at a time, or refuses it with the reason and what to do.
 func normalPhoto(field string, raw []byte) ([]byte, error) {

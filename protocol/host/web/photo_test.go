@@ -21,15 +21,3 @@ func TestPhotoRefusalsSayWhy(t *testing.T) {
 		}
 	}
 }
-
-func TestThirdLargeUploadIsRefused(t *testing.T) {
-	for i, want := range []bool{true, true, false} {
-		release, err := admitUpload(-1, maxFile)
-		if (err == nil) != want {
-			t.Fatalf("upload %d: %v", i, err)
-		}
-		if err == nil {
-			t.Cleanup(release)
-		}
-	}
-}

@@ -5,12 +5,14 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 )
 
 // pipeListener accepts in-memory connections, whose deadlines follow fake time.
@@ -33,7 +35,9 @@ func trickle(ctx context.Context, files Files, pause time.Duration) error {
 	l, result := make(pipeListener, 1), make(chan error, 1)
 	l <- server
 	serve := Serve(l, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		err := files.receive(w, r)
+		budget := newReservation(r, Session{}, files)
+		defer budget.release()
+		_, err := files.receive(w, r, maxForm, budget)
 		if err == nil {
 			err = protocol.Pause(r.Context(), 5*time.Minute) // replication to slow nodes
 		}
@@ -75,16 +79,46 @@ func TestSlowUploadLastsWhileBytesArrive(t *testing.T) {
 	}
 }
 
+func reserve(t *testing.T, person care.ID, address string, files Files, n int64) error {
+	r := httptest.NewRequest(http.MethodPost, "/", nil)
+	r.RemoteAddr = address + ":1"
+	budget := newReservation(r, Session{ID: "s", Actor: care.Actor{ID: person, Role: care.Resident}}, files)
+	t.Cleanup(budget.release)
+	return budget.grow(n)
+}
+
 func TestLongUploadExcludesAnotherButNoPhoto(t *testing.T) {
 	long := Files{Most: 2 * maxUploading, Timeout: time.Hour}
 	for _, files := range []Files{long, {Most: 1}} {
-		release, err := files.admit(files.Most)
-		if err != nil {
+		if err := reserve(t, "p1", "192.0.2.1", files, files.Most); err != nil {
 			t.Fatal(err)
 		}
-		defer release()
 	}
-	if _, err := long.admit(1); err == nil {
+	if reserve(t, "p2", "192.0.2.2", long, 1) == nil {
 		t.Error("a second long upload was admitted")
+	}
+}
+
+func TestUploadSharesLeaveRoomForOthers(t *testing.T) {
+	for i, step := range []struct {
+		person  care.ID
+		address string
+		bytes   int64
+		ok      bool
+	}{
+		{"p1", "192.0.2.1", maxFile, true},
+		{"p1", "192.0.2.9", 1, false}, // the person's share
+		{"p2", "192.0.2.1", maxFile, true},
+		{"p3", "192.0.2.1", 1, false}, // the address's
+		{"p3", "192.0.2.2", 1, true},
+		{"p3", "192.0.2.2", 1, true},
+		{"p3", "192.0.2.2", 1, true},
+		{"p3", "192.0.2.2", 1, false}, // a fourth at once
+		{"p4", "192.0.2.3", maxFile - 3, true},
+		{"p5", "192.0.2.4", 1, false}, // the process's
+	} {
+		if err := reserve(t, step.person, step.address, Files{Most: maxFile}, step.bytes); (err == nil) != step.ok {
+			t.Errorf("step %d: %v", i, err)
+		}
 	}
 }

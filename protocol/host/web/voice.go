@@ -1,7 +1,6 @@
 package web
 
 import (
-	"errors"
 	"net/http"
 
 	"xiangyi/protocol"
@@ -42,14 +41,10 @@ func voiceType(raw []byte) (string, error) {
 // mp4Brands are prefixes of major brands. HEIC photos use the same container under other brands.
 var mp4Brands = map[string]bool{"M4A": true, "iso": true, "mp4": true}
 
-func (h *Host) keepVoice(raw []byte) (map[string]string, error) {
+func (h *Host) stageVoice(raw []byte) (map[string]string, stagedFile, error) {
 	mediaType, err := voiceType(raw)
 	if err != nil {
-		return nil, err
+		return nil, stagedFile{}, err
 	}
-	ref, err := h.Blobs.Put(mediaType, raw)
-	if errors.Is(err, protocol.ErrSpace) {
-		return nil, protocol.Refuse("no-space", "存储空间不够，暂时存不了录音，请改用文字")
-	}
-	return BlobValues(voiceField, ref, mediaType, len(raw)), err
+	return h.stageBlob(voiceField, mediaType, raw, protocol.Refuse("no-space", "存储空间不够，暂时存不了录音，请改用文字"))
 }
