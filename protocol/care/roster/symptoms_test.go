@@ -1,0 +1,24 @@
+package roster_test
+
+import (
+	"slices"
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/roster"
+)
+
+// A host screens a failed form by its field names, so an action that names its text otherwise would lose emergencies.
+func TestFailedFormsCanBeScreened(t *testing.T) {
+	for _, s := range roster.Services() {
+		for _, a := range s.Actions {
+			choicesOnly := a.Name == "order.answer"
+			if policy.RedFlagTests[a.Name] == "" || choicesOnly {
+				continue
+			}
+			if a.Asks != care.AsksHealth || !slices.ContainsFunc(care.SymptomFields, a.Takes) {
+				t.Errorf("%s: want Asks: care.AsksHealth, and the text in one of the fields %q", a.Name, care.SymptomFields)
+			}
+		}
+	}
+}
