@@ -81,6 +81,7 @@ func New(c Config) (*Server, error) {
 		return nil, err
 	}
 	s.door = &door.Door{Host: s.Host}
+	s.door.ShareSignOuts()
 	s.mount()
 	return s, nil
 }

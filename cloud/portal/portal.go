@@ -51,6 +51,7 @@ func New(c Config) (*Portal, error) {
 	p.Host = host
 	d := &door.Door{Host: host, Staff: true, MayCome: mayCome}
 	d.Mount()
+	d.ShareSignOuts()
 	if c.Accounts != nil {
 		(&outside{p, d, c.Accounts, seal.Derive(c.Secret[:], "accounts", nil)}).mount()
 	}

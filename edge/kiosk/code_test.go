@@ -56,7 +56,11 @@ func (v *village) message(person ...care.ID) (code string) {
 				return err
 			}
 			for _, n := range all {
-				code = sixDigits.FindStringSubmatch(n.Value.Text)[1]
+				text, err := n.Value.SMSText(r)
+				if err != nil {
+					return err
+				}
+				code = sixDigits.FindStringSubmatch(text)[1]
 			}
 		}
 		return nil
@@ -81,7 +85,7 @@ func TestACodeComesOnlyWhileThereIsALine(t *testing.T) {
 		v.countySends()
 		gran, uncle := v.resident("王样例", "990101195003071028"), v.resident("李样本", "990101196211201012")
 		for _, p := range []care.ID{gran, uncle} {
-			v.act(protocol.Actor{ID: p, Role: care.Resident, Method: care.ByCard, Assurance: 2}, "identity.contact", identity.Contact{Person: p, Phone: "19900001234", Keep: true})
+			v.act(protocol.Actor{ID: "vd01", Role: care.Doctor, Assurance: 2}, "identity.contact", identity.Contact{Person: p, Phone: "19900001234", Keep: true})
 		}
 		time.Sleep(time.Minute)
 

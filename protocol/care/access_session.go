@@ -87,3 +87,17 @@ func wayInAfter(c *protocol.Change, who ID) ID {
 	}
 	return ""
 }
+
+// NeedStrongSignIn refuses a resident whose session may be somebody else's: one that rests on a shared number, or came
+// to a phone by a kiosk's QR code. Such a session must not change how the resident signs in, or close the account.
+func NeedStrongSignIn(who protocol.Actor) error {
+	switch {
+	case who.Assurance >= 2:
+		return nil
+	case who.Terminal == PhoneTerminal:
+		return protocol.Refuse("assurance", "改登录方式、手机号或注销，请带身份证到村卫生站办理")
+	case who.Method == BySMS:
+		return protocol.Refuse("assurance", "这个手机号不止一个人在用。改登录方式和号码，请先刷身份证登录，或请村医帮忙").Offer("/identity/signin")
+	}
+	return nil
+}

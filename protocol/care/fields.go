@@ -171,10 +171,14 @@ func show(kind protocol.Kind, path, text string, cleared Level) (shown string, l
 	if !known {
 		f = Field{Level: 5, Shown: "hidden"}
 	}
-	if f.Level <= cleared || text == "" {
-		return text, false
+	switch {
+	case f.Level > cleared && text != "":
+		return shownAs[f.Shown](text), true
+	case kind == KindNotice && path == "text": // no clearance shows a one-time code
+		shown = withoutCode(text)
+		return shown, shown != text
 	}
-	return shownAs[f.Shown](text), true
+	return text, false
 }
 
 // Tell lists what a value says, as far as somebody is cleared for it.

@@ -29,6 +29,8 @@ type Notice struct {
 
 	// Routine marks a notice that can wait in the in-app list once the person's SMS of the day are used up.
 	Routine bool `json:"routine,omitzero"`
+	// Phone is the number that it goes to, in place of the person's. See NotifyNumber.
+	Phone string `json:"phone,omitempty"`
 
 	Rest protocol.Rest `json:",unknown"`
 }

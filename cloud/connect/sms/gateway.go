@@ -81,7 +81,7 @@ type templateLetter struct {
 func (g *Gateway) letter(r protocol.Reader, it connect.Item, n care.Notice, phone string) (connect.Letter, error) {
 	name, params := match(n.Text)
 	if g.templates[name] == "" {
-		if !n.Until.IsZero() {
+		if n.CarriesCode() {
 			return nil, protocol.Refuse("no-template", "这条验证码没有对应的短信模板，请联系运维人员")
 		}
 		name, params = genericTemplate, nil

@@ -1,6 +1,7 @@
 package sms
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -98,7 +99,7 @@ func (c *Connector) Wants(change *protocol.Change) []int {
 }
 
 // Letter implements connect.Connector. A person who no longer wants messages,
-// or who is gone, gets none.
+// or who is gone, gets none; a notice with a number of its own does not depend on their wishes.
 func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	n, _, err := care.Read[care.Notice](r, it.Ref)
 	if err != nil {
@@ -114,15 +115,18 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 		return nil, nil
 	case err != nil:
 		return nil, err
-	case !it.Sent && (p.Died != "" || p.Phone == "" || !p.Notices.SMS && n.Until.IsZero()):
+	case !it.Sent && (p.Died != "" || n.Phone == "" && (p.Phone == "" || !p.Notices.SMS && n.Until.IsZero())):
 		return nil, nil
 	case !n.Until.IsZero() && !r.Now().Before(n.Until):
 		return nil, nil // a code that opens nothing any more
 	case !n.Stale.IsZero() && !r.Now().Before(n.Stale):
 		return nil, nil // a reminder that would have somebody take a dose twice
 	}
+	if n.Text, err = n.SMSText(r); err != nil {
+		return nil, err
+	}
 	m := Message{ID: MessageID(it.Ref.ID), Text: c.Signature + n.Text}
-	if number, err := idnumber.ParsePhone(p.Phone); err == nil {
+	if number, err := idnumber.ParsePhone(cmp.Or(n.Phone, p.Phone)); err == nil {
 		m.Phone = string(number)
 	}
 	if c.Gateway != nil {

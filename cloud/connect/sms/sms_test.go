@@ -37,8 +37,9 @@ func people() care.Service {
 		return care.Action{Name: name, Roles: []care.Role{care.System}, Purpose: care.ForNotice}
 	}
 	return care.Service{
-		Name:  "people",
-		Kinds: []care.Kind{{KindSpec: protocol.KindSpec{Kind: care.KindResident, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}}},
+		Name: "people",
+		Kinds: []care.Kind{{KindSpec: protocol.KindSpec{Kind: care.KindResident, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}},
+			{KindSpec: protocol.KindSpec{Kind: "phone-code", Class: protocol.ClassSensitive, Retention: protocol.RetainOperational}}},
 		Actions: []care.Action{
 			care.Do(act("people.set"), func(d *care.Deed, p care.Person) error {
 				id := care.ID(p.Household)
@@ -52,6 +53,14 @@ func people() care.Service {
 			care.Do(act("people.code"), func(d *care.Deed, in told) error {
 				return care.Notify(d, care.Notice{Person: in.Person, About: protocol.Ref{Kind: "visit", ID: in.About},
 					Reason: "booked", Text: "登录验证码 123456", Until: d.Now().Add(5 * time.Minute)})
+			}),
+			care.Do(act("people.confirm"), func(d *care.Deed, in told) error {
+				about := protocol.Ref{Kind: "phone-code", ID: in.About}
+				if _, err := care.Write(d, protocol.Draft{Ref: about}, map[string]any{"code": "480213", "at": d.Now()}); err != nil {
+					return err
+				}
+				return care.NotifyNumber(d, care.Notice{Person: in.Person, Phone: "13900009999", About: about,
+					Reason: "code", Text: "验证码 " + care.CodeMask, Until: d.Now().Add(5 * time.Minute)})
 			}),
 			care.Do(act("people.remind"), func(d *care.Deed, in told) error {
 				return care.Notify(d, care.Notice{Person: in.Person, About: protocol.Ref{Kind: "visit", ID: in.About},
@@ -204,6 +213,17 @@ func TestACodeGoesToWhoAskedForItWhateverTheyWishElseAndNotWhenItIsOld(t *testin
 		c.lead()()
 		if got := c.entries(); len(got) != 1 {
 			t.Errorf("a code that opens nothing any more is sent: %+v", got)
+		}
+	})
+}
+
+func TestCodeIsFilledInAndGoesToTheNoticesOwnNumber(t *testing.T) {
+	story(t, func(c *county) {
+		c.resident("p2", "", false)
+		c.do("people.confirm", told{"p2", "a1"})
+		c.lead()()
+		if got := c.entries(); len(got) != 1 || got[0].To != "139****9999" || got[0].Text != "【乡医】验证码 480213" {
+			t.Errorf("sent %+v", got)
 		}
 	})
 }

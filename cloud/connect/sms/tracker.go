@@ -1,6 +1,7 @@
 package sms
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,11 +89,15 @@ func (t *Tracker) update(ctx context.Context, d care.Delivery, person care.ID) e
 
 func (t *Tracker) lookup(ctx context.Context, d care.Delivery, person care.ID) (report, error) {
 	var p care.Person
+	var n care.Notice
 	err := t.Store.View(ctx, func(r protocol.Reader) (err error) {
+		if n, err = care.ReadOrNone[care.Notice](r, d.About); err != nil {
+			return err
+		}
 		p, err = care.ReadOrNone[care.Person](r, care.ResidentRef(person))
 		return errors.Join(err, care.MayGive(r, care.Messenger))
 	})
-	phone, invalid := idnumber.ParsePhone(p.Phone)
+	phone, invalid := idnumber.ParsePhone(cmp.Or(n.Phone, p.Phone))
 	if err != nil || invalid != nil {
 		return report{}, err
 	}

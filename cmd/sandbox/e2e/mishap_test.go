@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -121,6 +122,19 @@ func (w *world) forgedCard(t *testing.T) {
 	w.lift(t)
 }
 
+// confirmPhone types the code that went to a new number into the kiosk's open form.
+func (w *world) confirmPhone(t *testing.T, number string) {
+	t.Helper()
+	var code []string
+	eventually(t, "the code for the new number arrives", func() bool {
+		code = regexp.MustCompile(`验证码\D*(\d{6})[^\n]*登记到乡医[^\n]*$`).FindStringSubmatch(strings.Join(w.sms(t, number), "\n"))
+		return code != nil
+	})
+	w.kiosk.fill(t, "code", code[1])
+	w.kiosk.press(t, doing("identity.confirm-phone"))
+	w.kiosk.says(t, "手机号已经改好")
+}
+
 // lockedOut sets a PIN, and then somebody guesses it.
 func (w *world) lockedOut(t *testing.T) {
 	k := w.kiosk
@@ -131,6 +145,7 @@ func (w *world) lockedOut(t *testing.T) {
 	k.says(t, "手机号应该是 1 开头的 11 位数字")
 	k.fill(t, "phone", "13900001234")
 	k.say(t, "保存")
+	w.confirmPhone(t, "13900001234")
 	k.open(t, "/identity/me/pin")
 	for _, field := range []string{"secret.text", "secret.again"} {
 		k.fill(t, field, "111111")

@@ -26,6 +26,7 @@ func payments(t *testing.T, w *world) {
 	w.kiosk.open(t, "/identity/me/phone")
 	w.kiosk.fill(t, "phone", payerPhone)
 	w.kiosk.press(t, doing("identity.contact"))
+	w.confirmPhone(t, payerPhone)
 	t.Run("by QR code at the kiosk", p.atTheKiosk)
 	t.Run("on the phone", p.onThePhone)
 	t.Run("insurance, card and credit", p.withMandates)

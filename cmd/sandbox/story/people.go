@@ -22,9 +22,22 @@ func signIn(ctx context.Context, t *tale) (string, error) {
 // phone is the villager's, and nobody's.
 const phone = "13800138000"
 
-// leavePhone has the villager write down how to be reached.
+// leavePhone has the village doctor enter the villager's number.
 func (t *tale) leavePhone(ctx context.Context) error {
-	_, err := t.atA.Press(ctx, "/identity/me/phone", "/do/identity.contact", map[string]string{"phone": t.phone})
+	login := "doctor1"
+	if t.a.Site != t.county.Plan.Stations[0].Site {
+		login = "doctor2"
+	}
+	desk, err := outsider.NewBrowser(string(t.a.Desk))
+	if err != nil {
+		return err
+	}
+	defer desk.Close()
+	if err := t.enterAt(ctx, desk, string(t.a.Desk), login); err != nil {
+		return err
+	}
+	edit := "/identity/person/" + t.person(villager) + "/edit"
+	_, err = desk.Press(ctx, edit, "/do/identity.edit", map[string]string{"phone": t.phone})
 	return err
 }
 

@@ -194,7 +194,7 @@ func (w *world) byPIN(day int) {
 	w.t.Helper()
 	if day == 0 {
 		w.byCard(pinHolder, func(p *person) {
-			p.do(p.open("/identity/me/phone"), "identity.contact", map[string]string{"phone": phone})
+			w.entersPhone(pinHolder, phone)
 			if p.do(p.open("/identity/me/pin"), "identity.set-pin", map[string]string{"secret.text": pin, "secret.again": pin}) == nil {
 				w.t.Error("no PIN can be set")
 			}
@@ -250,6 +250,21 @@ func (w *world) unlocks() {
 	p := w.atDesk("doctor3", care.Doctor)
 	for _, l := range p.open("/identity/find?q=" + pinHolder.Number[14:]).LinksTo("/identity/person/") {
 		p.do(p.open(l.Href), "identity.unlock", nil)
+	}
+}
+
+// entersPhone has the doctor enter a resident's number at the desk.
+func (w *world) entersPhone(c identity.Card, number string) {
+	w.t.Helper()
+	p := w.atDesk("doctor1", care.Doctor)
+	for _, l := range p.open("/identity/find?q=" + c.Number[14:]).LinksTo("/identity/person/") {
+		f, err := p.open(l.Href + "/edit").Form("/do/identity.edit")
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		p.tried("enters a number", func() (*outsider.Page, error) {
+			return p.browser.Submit(w.t.Context(), f, map[string]string{"phone": number})
+		})
 	}
 }
 

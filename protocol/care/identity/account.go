@@ -34,6 +34,7 @@ func suspend() care.Action {
 		if err != nil {
 			return err
 		}
+		reopened := s.Suspended && !in.Suspend
 		s.Suspended = in.Suspend
 		if err := putStaff(d, in.ID, &s); err != nil || in.Suspend {
 			return err
@@ -41,6 +42,11 @@ func suspend() care.Action {
 		ref := staffCredential(s.Login)
 		if there, err := care.Exists(d, ref); err != nil || !there {
 			return err
+		}
+		if reopened { // cookies from before the suspension would work again
+			if err := signOut(d, ref, in.ID); err != nil {
+				return err
+			}
 		}
 		return forgetTries(d, ref) // else it were closed again for the months before
 	})

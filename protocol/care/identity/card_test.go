@@ -20,7 +20,7 @@ func TestACardRegistersAtFirstSightAndRefreshesLater(t *testing.T) {
 	if s.Who != "张*兰" || !s.Elder || s.Consent || s.Actor.Method != care.ByCard || s.Actor.Role != care.Resident || s.Policy != ElderPolicy {
 		t.Errorf("session %+v", s)
 	}
-	v01.Do(s.Actor, "identity.contact", Contact{Person: s.Actor.ID, Phone: "138 0013 8000", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: s.Actor.ID, Phone: "138 0013 8000", Keep: true})
 	w.Advance(time.Hour)
 	card.Address = "示范省示范市示范县石坝镇三村8号"
 	again := byCard(t, v01, card)
@@ -109,7 +109,7 @@ func TestTwoStationsThatRegisterSomebodyApartMeetInOneRecord(t *testing.T) {
 	if err != nil || a.Actor.ID != b.Actor.ID {
 		t.Fatalf("%v: %s and %s", err, a.Actor.ID, b.Actor.ID)
 	}
-	v02.Do(b.Actor, "identity.contact", Contact{Person: b.Actor.ID, Phone: "13900139000", Keep: true})
+	v02.Do(doctor, "identity.contact", Contact{Person: b.Actor.ID, Phone: "13900139000", Keep: true})
 	v01.Restore()
 	v02.Restore()
 	w.Settle()

@@ -43,6 +43,9 @@ const (
 // sent is when the code was drawn.
 func (c *PhoneCode) sent() time.Time { return c.Asked[len(c.Asked)-1] }
 
+// codeReason distinguishes the notices of one PhoneCode.
+func codeReason(sent time.Time) string { return "code-" + strconv.FormatInt(sent.Unix(), 36) }
+
 func codeRef(r protocol.Reader, phone idnumber.Phone) protocol.Ref {
 	return protocol.Ref{Kind: KindPhoneCode, ID: r.PersonID("phone", string(phone))}
 }
@@ -101,8 +104,8 @@ func askCode() care.Action {
 		if _, err := care.Write(d, protocol.Draft{Ref: codeScreenRef(d.Actor.Terminal), Scopes: here}, &s); err != nil || len(c.People) == 0 {
 			return err
 		}
-		return care.Notify(d, care.Notice{Person: c.People[0], About: ref, Reason: "code-" + strconv.FormatInt(d.Now().Unix(), 36), Until: d.Now().Add(codeFor),
-			Text: fmt.Sprintf("登录验证码 %s，5 分钟内有效，只用于在卫生站自助机上登录。不是您本人操作请不用理会，不要告诉别人。", in.Code)})
+		return care.Notify(d, care.Notice{Person: c.People[0], About: ref, Reason: codeReason(d.Now()), Until: d.Now().Add(codeFor),
+			Text: fmt.Sprintf("登录验证码 %s，5 分钟内有效，只用于在卫生站自助机上登录。不是您本人操作请不用理会，不要告诉别人。", care.CodeMask)})
 	})
 }
 

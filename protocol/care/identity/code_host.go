@@ -56,8 +56,18 @@ func ByCode(ctx context.Context, door Door, terminal care.ID, code string, who c
 	if who != "" {
 		actor.Assurance = 1
 	}
+	actor.Under, err = look[care.ID](ctx, door, host("door", terminal), "identity.way-in", Holder{ID: actor.ID})
+	if err != nil {
+		return Session{}, nil, err
+	}
 	s, err := open(ctx, door, actor)
 	return s, nil, err
+}
+
+// wayIn gives the mark under which a session begins, so that a new number ends it.
+func wayIn() care.View {
+	return care.Show(care.View{Name: "identity.way-in", Roles: []care.Role{care.System}, Purpose: care.ForIdentity},
+		func(l *care.Look, in Holder) (care.ID, error) { return care.WayInNow(l, in.ID) })
 }
 
 // Kin is one of those who have a telephone.

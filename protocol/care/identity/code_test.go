@@ -32,7 +32,7 @@ func reached(t *testing.T, cards ...Card) (*phones, []Session) {
 	var who []Session
 	for _, c := range cards {
 		s := byCard(t, v01, c)
-		v01.Do(s.Actor, "identity.contact", Contact{Person: s.Actor.ID, Phone: number, Keep: true})
+		v01.Do(doctor, "identity.contact", Contact{Person: s.Actor.ID, Phone: number, Keep: true})
 		who = append(who, s)
 	}
 	w.Advance(time.Hour)
@@ -67,7 +67,11 @@ func (p *phones) reads(who ...Session) (word string) {
 			all, err := care.Collect[care.Notice](r, protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(s.Actor.ID)}})
 			for _, n := range all {
 				if n.Value.At.After(newest) && n.Value.SMS {
-					newest, word = n.Value.At, sixDigits.FindString(n.Value.Text)
+					text, err := n.Value.SMSText(r)
+					if err != nil {
+						return err
+					}
+					newest, word = n.Value.At, sixDigits.FindString(text)
 				}
 				if len := utf8.RuneCountInString("【乡医】" + n.Value.Text); len > 70 {
 					p.Errorf("the message is %d characters long and goes out as two", len)
@@ -222,7 +226,7 @@ func TestWithoutAMessengerNoCodeIsOffered(t *testing.T) {
 	}
 }
 
-// A code stands in the message and in its own record; never where logs, addresses and lists are made of.
+// A code is stored in its own record alone, never where logs, addresses and lists are made of.
 func TestNoCodeStandsInAChange(t *testing.T) {
 	p, who := reached(t, SampleCards()[2])
 	p.asks(number)
@@ -244,7 +248,7 @@ func TestNoCodeStandsInAChange(t *testing.T) {
 			}
 		}
 	}
-	if len(held) != 2 || !held[care.KindNotice] || !held[KindPhoneCode] {
+	if len(held) != 1 || !held[KindPhoneCode] {
 		t.Errorf("the code stands in %v", held)
 	}
 }

@@ -179,7 +179,7 @@ func TestTheDoctorRecordsAYesSpokenBeforeThemAsItsWitness(t *testing.T) {
 func TestTakingTheMessagesBackStopsThem(t *testing.T) {
 	_, v01, _ := countyWith(t)
 	a := byCard(t, v01, SampleCards()[0])
-	v01.Do(a.Actor, "identity.contact", Contact{Person: a.Actor.ID, Phone: "13800138000", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: a.Actor.ID, Phone: "13800138000", Keep: true})
 	v01.Do(a.Actor, "identity.consent", Agreement{a.Actor.ID, care.ConsentNotice, version(care.ConsentNotice), ""})
 	v01.Do(a.Actor, "identity.wishes", Wishes{Person: a.Actor.ID, SMS: true, Lectures: true})
 	v01.Do(a.Actor, "identity.withdraw", Withdrawal{a.Actor.ID, care.ConsentNotice})
@@ -255,7 +255,7 @@ func TestAGuardianActsForAChildAndNobodyElseDoes(t *testing.T) {
 func TestActingForAChildAndBackIsNoNewSignIn(t *testing.T) {
 	w, v01, _ := countyWith(t)
 	granny, child := family(t, w, v01)
-	v01.Do(granny.Actor, "identity.contact", Contact{Person: granny.Actor.ID, Phone: "13800138000", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: granny.Actor.ID, Phone: "13800138000", Keep: true})
 	w.Advance(freshSignIn + time.Minute)
 	if _, err := ActFor(t.Context(), v01.Engine, granny.Actor, child.Actor.ID); err != nil {
 		t.Fatal(err)

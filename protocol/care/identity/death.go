@@ -31,7 +31,10 @@ func recordDeath() care.Action {
 		if err != nil || day < p.KnownBirth() || day > d.Now().In(care.Zone).Format(time.DateOnly) {
 			return protocol.Refuse("death-date", "死亡日期应在出生日期和今天之间，例如 2026-03-09").OnField("date")
 		}
-		return setDied(d, in.Person, day)
+		if err := setDied(d, in.Person, day); err != nil {
+			return err
+		}
+		return endSessions(d, in.Person)
 	})
 }
 

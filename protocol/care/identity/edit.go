@@ -2,6 +2,7 @@ package identity
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -29,8 +30,29 @@ func (in Correction) Check() error {
 	if err := checkName(in.Name); err != nil {
 		return err
 	}
+	if err := checkResidence(in.Address, in.Household, in.Group); err != nil {
+		return err
+	}
 	_, err := phoneNumber(in.Phone, "phone")
 	return err
+}
+
+// Limits in characters. They are above the forms', since a hospital or an imported list may have given longer ones.
+const (
+	maxAddress   = 200
+	maxHousehold = 60 // and group
+)
+
+func checkResidence(address, household, group string) error {
+	for _, f := range []struct {
+		name, text string
+		limit      int
+	}{{"address", address, maxAddress}, {"household", household, maxHousehold}, {"group", group, maxHousehold}} {
+		if utf8.RuneCountInString(strings.TrimSpace(f.text)) > f.limit {
+			return protocol.Refuse("too-long", "这一项最多 %d 个字", f.limit).OnField(f.name)
+		}
+	}
+	return nil
 }
 
 // edit corrects a person. What came from a card is corrected by a card.
@@ -58,11 +80,8 @@ func edit() care.Action {
 		if estimate != p.KnownBirth() { // an unchanged estimate keeps its day
 			p.Birth, p.BirthEstimate = birth, estimate
 		}
-		if err := setPhone(d, in.Person, &p, in.Phone); err != nil {
-			return err
-		}
 		p.Household, p.Group, p.Address = normal.Text(in.Household), normal.Text(in.Group), strings.TrimSpace(in.Address)
-		return put(d, in.Person, &p)
+		return putWithPhone(d, in.Person, &p, in.Phone)
 	})
 }
 
@@ -81,30 +100,59 @@ func (in Contact) Subject() protocol.ID { return in.Person }
 
 // Check implements care.Checked.
 func (in Contact) Check() error {
+	if err := checkResidence(in.Address, "", ""); err != nil {
+		return err
+	}
 	_, err := phoneNumber(in.Phone, "phone")
 	return err
 }
 
+// contact stores a number at once when a doctor enters it, with the resident present. A resident's own new number waits
+// for the code that is sent to it.
 func contact() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.contact", Title: "修改联系方式", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Contact) error {
-		if err := sure(d); err != nil {
+		if err := care.NeedStrongSignIn(d.Actor); err != nil {
 			return err
 		}
 		p, _, err := resident(d, in.Person)
 		if err != nil {
 			return err
 		}
-		if err := setPhone(d, in.Person, &p, in.Phone); err != nil {
+		phone, err := phoneNumber(in.Phone, "phone")
+		if err != nil {
 			return err
 		}
 		if !in.Keep {
 			p.Address = strings.TrimSpace(in.Address)
 		}
-		return put(d, in.Person, &p)
+		if d.Actor.Role != care.Resident || phone == "" || phone == p.Phone {
+			return putWithPhone(d, in.Person, &p, phone)
+		}
+		if !in.Keep {
+			if err := put(d, in.Person, &p); err != nil {
+				return err
+			}
+		}
+		return askNewNumber(d, in.Person, phone)
 	})
+}
+
+// putWithPhone writes a person with a number. Replacing or removing one ends the sessions that may rest on it.
+func putWithPhone(d *care.Deed, person care.ID, p *care.Person, phone string) error {
+	old := p.Phone
+	if err := setPhone(d, person, p, phone); err != nil {
+		return err
+	}
+	if err := put(d, person, p); err != nil {
+		return err
+	}
+	if old == "" || old == p.Phone {
+		return nil
+	}
+	return endSessions(d, person)
 }
 
 // setPhone stops SMS when the number is removed, and starts it when somebody who consented adds one.

@@ -211,7 +211,8 @@ func FindHandover(ctx context.Context, door Door, token string) (HandoverState, 
 	return look[HandoverState](ctx, door, phoneHost, "identity.handover-state", handoverClaim{Token: token})
 }
 
-// ByHandover uses a hand-over up and signs its resident in, with the assurance that they had when it was made.
+// ByHandover uses a hand-over up and signs its resident in. A kiosk's code gives a weak session: whoever finds the
+// kiosk unattended can make a code and read the proof off its pages.
 func ByHandover(ctx context.Context, door Door, h *Handover, proof string) (Session, error) {
 	if err := checkProof(proof); err != nil && h.App == "" {
 		return Session{}, err
@@ -220,5 +221,9 @@ func ByHandover(ctx context.Context, door Door, h *Handover, proof string) (Sess
 	if err != nil || answer.About.Kind != care.KindSignIn {
 		return Session{}, orElse(err, protocol.Refuse("proof-wrong", "这 4 位不对。请填在自助机上登录的那个人的").OnField(ProofField))
 	}
-	return openPhone(ctx, door, protocol.Actor{ID: answer.About.ID, Method: h.method(), Assurance: h.Assurance})
+	who := protocol.Actor{ID: answer.About.ID, Method: h.method(), Assurance: h.Assurance}
+	if h.App == "" {
+		who.Assurance = 1
+	}
+	return openPhone(ctx, door, who)
 }

@@ -20,6 +20,9 @@ type Move struct {
 // Subject implements care.Subjected.
 func (in Move) Subject() protocol.ID { return in.Person }
 
+// Check implements care.Checked.
+func (in Move) Check() error { return checkResidence(in.Address, "", "") }
+
 // move makes another station responsible for a resident. Either station may record it, also offline.
 func move() care.Action {
 	return care.Do(care.Action{
@@ -104,13 +107,14 @@ func transfer() care.Action {
 // maxTransferredTasks keeps a transfer within protocol.MaxWrites. Any further tasks stay open where they are.
 const maxTransferredTasks = 48
 
-// transferTasks leaves tasks about a note or prescription with the doctor who wrote it.
+// transferTasks leaves tasks about a note or prescription with the doctor who wrote it, and the check of an outside
+// change with the former station.
 func transferTasks(d *care.Deed, person care.ID, from []protocol.Site, to protocol.Site) error {
 	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
 	open, err := care.Collect[care.Task](d, q)
 	open = slices.DeleteFunc(open, func(f care.Found[care.Task]) bool {
 		authored := f.Value.About.Kind == care.KindVisitNote || f.Value.About.Kind == "prescription"
-		return authored || f.Value.For != care.Doctor || !slices.Contains(from, f.Value.Site)
+		return authored || f.Value.Reason == outsideChange || f.Value.For != care.Doctor || !slices.Contains(from, f.Value.Site)
 	})
 	for i := 0; i < min(len(open), maxTransferredTasks) && err == nil; i++ {
 		open[i].Value.Site = to

@@ -18,7 +18,7 @@ type shownPage struct {
 func filled(t *testing.T) []shownPage {
 	w, v01, _ := countyWith(t)
 	granny, child := family(t, w, v01)
-	v01.Do(granny.Actor, "identity.contact", Contact{Person: granny.Actor.ID, Phone: "13800138000", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: granny.Actor.ID, Phone: "13800138000", Keep: true})
 	v01.Do(granny.Actor, "identity.set-pin", NewPIN{granny.Actor.ID, secret(somebodysPIN)})
 	v01.Do(granny.Actor, "identity.consent", Agreement{granny.Actor.ID, care.ConsentHealth, version(care.ConsentHealth), ""})
 	v01.Do(granny.Actor, "identity.call", Ring{"/identity/me"})

@@ -33,8 +33,9 @@ func withPhone(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
 		care.Kind{Record: Handover{}, KindSpec: plain(KindHandover, protocol.ClassSensitive, protocol.RetainOperational),
 			Merge: latest("at")},
-		care.Kind{Record: PhoneLink{}, KindSpec: plain(KindPhoneLink, protocol.ClassPersonal, protocol.RetainOperational),
-			Merge: latest("at")})
+		care.Kind{Record: PhoneLink{}, KindSpec: plain(KindPhoneLink, protocol.ClassPersonal, protocol.RetainOperational,
+			byField("person", "person", "at")), Merge: latest("at")})
+	s.Contributes = append(s.Contributes, care.Mentions(phoneLinksOf))
 	s.Actions = append(s.Actions, askPhoneCode(), tryPhoneCode(), linkWeChat(), signInWeChat(), revokePhones(),
 		handOver(), handOverFromApp(), claimHandover())
 	s.Views = append(s.Views, offerView(), phoneFactsView(), handoverStateView(), handoverPage(), myMobile(), stationContact())
@@ -45,13 +46,25 @@ func withPhone(s care.Service) care.Service {
 			Template: "identity/mobile", Title: "在手机上办事", Back: "/identity/me"},
 		care.Page{Path: "/identity/calling", Channels: "phone", View: "identity.station-contact",
 			Template: "identity/station-contact", Title: "联系村医"})
+	return withAccountSecurity(s)
+}
+
+// withAccountSecurity adds what confirms and announces changes to an account, and ends its sessions.
+func withAccountSecurity(s care.Service) care.Service {
+	s.Kinds = append(s.Kinds, care.StaffCopyKind, care.Kind{Record: EndedSession{}, Merge: latest("at"),
+		KindSpec: plain(KindEndedSession, protocol.ClassInternal, protocol.RetainOperational)})
+	s.Actions = append(s.Actions, confirmPhone(), announce(), reviewChange(), endSession())
+	s.Views = append(s.Views, changePage(), sessionEnded(), wayIn())
+	s.Reactions = append(s.Reactions, announceChanges())
+	s.Pages = append(s.Pages, care.Page{Path: outsideChangePath + "{task}", Channels: office, View: "identity.change",
+		Template: "identity/person-form", Title: "核实资料变更"})
 	return s
 }
 
 // phoneHost is the actor of the phone channel's own sign-in steps.
 var phoneHost = host("door", care.PhoneTerminal)
 
-// phoneAction declares a sign-in step that only the county's phone host runs.
+// phoneAction declares a sign-in step that only the county's hosts run.
 func phoneAction(name protocol.ActionName, title string) care.Action {
 	return care.Action{Name: name, Title: title, Roles: []care.Role{care.System},
 		Purpose: care.ForIdentity, Lane: protocol.Administrative, Place: care.InCounty}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strconv"
 	"time"
 
 	"xiangyi/protocol"
@@ -69,9 +68,9 @@ func askPhoneCode() care.Action {
 		return care.Notify(d, care.Notice{
 			Person: c.People[0],
 			About:  ref,
-			Reason: "code-" + strconv.FormatInt(d.Now().Unix(), 36),
+			Reason: codeReason(d.Now()),
 			Until:  d.Now().Add(codeFor),
-			Text:   fmt.Sprintf("登录验证码 %s，5 分钟内有效，只用于在手机上登录。不是您本人操作请不用理会，不要告诉别人。", in.Code),
+			Text:   fmt.Sprintf("登录验证码 %s，5 分钟内有效，只用于在手机上登录。不是您本人操作请不用理会，不要告诉别人。", care.CodeMask),
 		})
 	})
 }

@@ -75,16 +75,27 @@ func signInWeChat() care.Action {
 // revokePhones ends the resident's other sessions, WeChat links and unused hand-overs, as after losing a phone.
 func revokePhones() care.Action {
 	return care.Do(care.Action{
-		Name: "identity.revoke-phones", Title: "退出其他手机，解除微信绑定", Roles: []care.Role{care.Resident},
+		Name: "identity.revoke-phones", Title: "退出其他手机，解除微信绑定", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in care.AboutPerson) error {
+		if err := care.NeedStrongSignIn(d.Actor); err != nil {
+			return err
+		}
 		if _, _, err := resident(d, in.Person); err != nil {
 			return err
 		}
-		_, err := care.Write(d, protocol.Draft{Ref: care.WayInRef(in.Person), Subject: in.Person},
-			&care.WayIn{Holder: in.Person, Marks: []care.ID{d.NewID()}, At: d.Now()})
-		return err
+		return endSessions(d, in.Person)
 	})
+}
+
+// phoneLinksOf implements care.Mentions.
+func phoneLinksOf(r protocol.Reader, person care.ID) (links []protocol.Ref, err error) {
+	q := protocol.Query{Kind: KindPhoneLink, Index: "person", Match: []string{string(person)}}
+	found, err := care.All[PhoneLink](r, q)
+	for _, f := range found {
+		links = append(links, f.Ref)
+	}
+	return links, err
 }
 
 // LinkWeChat binds an account that WeChat has confirmed to a resident who has just signed in.

@@ -34,7 +34,7 @@ func setPIN() care.Action {
 		if err := justSignedIn(d, "/identity/me/pin"); err != nil {
 			return err
 		}
-		if err := sure(d); err != nil {
+		if err := care.NeedStrongSignIn(d.Actor); err != nil {
 			return err
 		}
 		p, _, err := resident(d, in.Person)
@@ -71,6 +71,9 @@ func dropPIN() care.Action {
 		Name: "identity.drop-pin", Title: "取消登录密码", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in care.AboutPerson) error {
+		if err := care.NeedStrongSignIn(d.Actor); err != nil {
+			return err
+		}
 		ref := residentCredential(in.Person)
 		c, _, err := care.Read[Credential](d, ref)
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && c.Hash == "" {

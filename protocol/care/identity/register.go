@@ -30,6 +30,9 @@ func (in Registration) Check() error {
 	if err := checkName(in.Name); err != nil {
 		return err
 	}
+	if err := checkResidence(in.Address, in.Household, in.Group); err != nil {
+		return err
+	}
 	_, err := phoneNumber(in.Phone, "phone")
 	return err
 }

@@ -176,7 +176,7 @@ func TestResidentsChangeTheirOwnNumberAndWishesOnly(t *testing.T) {
 	if r := v01.Refused("phone-missing", a.Actor, "identity.wishes", Wishes{Person: a.Actor.ID, SMS: true}); r.Next == "" {
 		t.Error("a dead end")
 	}
-	v01.Do(a.Actor, "identity.contact", Contact{Person: a.Actor.ID, Phone: "13800138000", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: a.Actor.ID, Phone: "13800138000", Keep: true})
 	v01.Refused("no-consent", a.Actor, "identity.wishes", Wishes{Person: a.Actor.ID, SMS: true})
 	v01.Do(a.Actor, "identity.consent", Agreement{a.Actor.ID, care.ConsentNotice, shipped[care.ConsentNotice].Version, ""})
 	v01.Do(a.Actor, "identity.wishes", Wishes{Person: a.Actor.ID, SMS: true, Lectures: true})

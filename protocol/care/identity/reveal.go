@@ -142,14 +142,10 @@ func looks() care.View {
 		if err != nil {
 			return out, err
 		}
-		q.Kind = care.KindTie
-		said, err := care.Collect[care.Reason](l, q)
-		for i := 0; i < len(said) && err == nil; i++ {
-			t := &said[i].Value
-			err = out.add(l, t.At, t.By, t.Role, t.Why)
-		}
-		if err != nil {
-			return out, err
+		for _, q.Kind = range []protocol.Kind{care.KindTie, care.KindStaffCopy} {
+			if err := out.reasons(l, q); err != nil {
+				return out, err
+			}
 		}
 		q.Kind = care.KindOutside
 		outside, err := care.Collect[care.Outside](l, q)
@@ -161,6 +157,22 @@ func looks() care.View {
 		slices.SortStableFunc(out.Table.Rows, func(a, b screen.Row) int { return strings.Compare(b.Cells[0].Text, a.Cells[0].Text) })
 		return out, err
 	})
+}
+
+func (k *Looks) reasons(l *care.Look, q protocol.Query) error {
+	said, err := care.Collect[care.Reason](l, q)
+	if q.Kind == care.KindStaffCopy && errors.Is(err, protocol.ErrNoIndex) {
+		return nil // the kind is new to this store, which has none yet
+	}
+	if err != nil {
+		return err
+	}
+	for _, f := range said {
+		if err := k.add(l, f.Value.At, f.Value.By, f.Value.Role, f.Value.Why); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (k *Looks) history(l *care.Look, ref protocol.Ref) error {

@@ -12,7 +12,7 @@ import (
 func TestWholeNumbersAreShownForAReasonAndAMoment(t *testing.T) {
 	w, v01, _ := countyWith(t)
 	who := byCard(t, v01, SampleCards()[2])
-	v01.Do(who.Actor, "identity.contact", Contact{Person: who.Actor.ID, Phone: "13800138000", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: who.Actor.ID, Phone: "13800138000", Keep: true})
 	phone := func(by care.Actor) string {
 		t.Helper()
 		for _, r := range caretest.Show[PersonPage](v01, by, "identity.person", care.AboutPerson{Person: who.Actor.ID}).Facts.Rows {

@@ -19,7 +19,7 @@ const somebodysPIN = "270418"
 func withPIN(t testing.TB, s *caretest.Site, c Card, phone, pin string) Session {
 	t.Helper()
 	who := byCard(t, s, c)
-	s.Do(who.Actor, "identity.contact", Contact{Person: who.Actor.ID, Phone: phone, Keep: true})
+	s.Do(doctor, "identity.contact", Contact{Person: who.Actor.ID, Phone: phone, Keep: true})
 	s.Do(who.Actor, "identity.set-pin", NewPIN{who.Actor.ID, secret(pin)})
 	return who
 }
@@ -131,7 +131,7 @@ func TestAPINThatAnybodyWouldGuessIsRefused(t *testing.T) {
 	w, v01, _ := countyWith(t)
 	who := byCard(t, v01, SampleCards()[2]) // born 1985-06-15
 	v01.Refused("phone-missing", who.Actor, "identity.set-pin", NewPIN{who.Actor.ID, secret(somebodysPIN)})
-	v01.Do(who.Actor, "identity.contact", Contact{Person: who.Actor.ID, Phone: "13800713926", Keep: true})
+	v01.Do(doctor, "identity.contact", Contact{Person: who.Actor.ID, Phone: "13800713926", Keep: true})
 	for _, p := range []string{"111111", "123456", "654321", "850615", "198506", "713926", "061585"} {
 		v01.Refused("pin-guessable", who.Actor, "identity.set-pin", NewPIN{who.Actor.ID, secret(p)})
 	}

@@ -217,6 +217,9 @@ func dropTrait() care.Action {
 		Name: "identity.drop-trait", Title: "删除指纹或人脸", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in OwnTrait) error {
+		if err := care.NeedStrongSignIn(d.Actor); err != nil {
+			return err
+		}
 		all, err := care.All[Trait](d, protocol.Query{Kind: KindTrait, Index: "person", Match: []string{string(in.Person)}})
 		if err != nil {
 			return err

@@ -1,7 +1,6 @@
 package identity
 
 import (
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 )
@@ -48,15 +47,4 @@ func Choose(kin []Kin, code, back string) Choice {
 			Fields: append([]screen.Hidden{{Name: CodeField, Value: code}, {Name: "person", Value: string(k.ID)}}, hiddenBack(back)...)})
 	}
 	return out
-}
-
-// sure refuses who came in by a family's telephone what would make them somebody else for good.
-func sure(d *care.Deed) error {
-	if d.Actor.Terminal == care.PhoneTerminal && d.Actor.Assurance < 2 {
-		return protocol.Refuse("assurance", "改密码和手机号，请带身份证到村卫生站办理")
-	}
-	if d.Actor.Method == care.BySMS && d.Actor.Assurance < 2 {
-		return protocol.Refuse("assurance", "这个手机号不止一个人在用。改登录方式和号码，请先刷身份证登录，或请村医帮忙").Offer("/identity/signin")
-	}
-	return nil
 }

@@ -118,20 +118,6 @@ type Form struct {
 	Other   *screen.Button // another way, with a form of its own
 }
 
-func phoneForm() care.View {
-	return care.Show(care.View{
-		Name: "identity.my-phone", Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity, Personal: true,
-	}, func(l *care.Look, _ struct{}) (Form, error) {
-		person, p, _, err := aboutMe(l)
-		return Form{
-			Action: "/do/identity.contact",
-			Hidden: []screen.Hidden{{Name: "person", Value: string(person)}, {Name: "keep", Value: "true"}, {Name: "next", Value: "/identity/me"}},
-			Fields: []screen.Field{{Name: "phone", Label: "新的手机号", Hint: hintNow(mask.Phone(p.Phone)), Type: "tel", Numpad: true, Width: 12, MaxLength: 13}},
-			Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check"},
-		}, err
-	})
-}
-
 func hintNow(masked string) string {
 	if masked == "" {
 		return "挂号、停诊时用它找您"

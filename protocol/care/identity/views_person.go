@@ -225,7 +225,7 @@ func (s Standing) mark(current string) *screen.Mark {
 }
 
 // forDoctor adds what the village doctor can do for somebody: open a terminal,
-// free a locked PIN.
+// free a locked PIN, sign a lost phone out.
 func (p *PersonPage) forDoctor(l *care.Look) error {
 	c, wait, err := usable(l, residentCredential(p.ID))
 	if err != nil {
@@ -238,6 +238,8 @@ func (p *PersonPage) forDoctor(l *care.Look) error {
 	if c.Hash != "" {
 		p.Account = append(p.Account, screen.Button{Label: "取消登录密码", Action: "/do/identity.drop-pin", Icon: "trash-2", Look: screen.Quiet, Fields: fields})
 	}
+	p.Account = append(p.Account, screen.Button{Label: "退出本人的所有手机", Action: "/do/identity.revoke-phones",
+		Icon: "log-out", Look: screen.Quiet, Fields: fields})
 	there, err := care.Exists(l, portraitRef(p.ID))
 	if err != nil {
 		return err

@@ -38,6 +38,11 @@ func (d *Door) Mount() {
 	d.Host.Handle("POST "+identity.CodePath, http.HandlerFunc(d.sendCode))
 }
 
+// ShareSignOuts makes a sign-out count on all nodes of the county, which accept each other's cookies.
+func (d *Door) ShareSignOuts() {
+	d.Host.Sessions.Share(identity.SignOuts{Door: d.Host.Engine}, d.Host.Log)
+}
+
 // enter is the answer to phone and PIN, or to login and password.
 func (d *Door) enter(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 8<<10)

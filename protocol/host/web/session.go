@@ -51,6 +51,8 @@ type Sessions struct {
 	Now    func() time.Time
 	Secure bool // behind TLS
 
+	shared *sharedSignOuts // nil: no other node accepts these cookies
+
 	mu    sync.Mutex
 	ended map[string]time.Time // session: when it may be forgotten
 	known map[string]Session   // cookie: what it says, as long as a browser is likely to come again with it
@@ -188,6 +190,10 @@ func (s *Sessions) touch(w http.ResponseWriter, r *http.Request) (over bool) {
 	if who.IsVisitor() {
 		return s.Stale(r)
 	}
+	if s.shared.endedElsewhere(r, who) {
+		s.end(who)
+		return true
+	}
 	if s.Now().Sub(who.Last) >= 5*time.Second {
 		who.Last = s.Now()
 		_ = s.set(w, who) // a session that is not prolonged ends: safe
@@ -205,6 +211,7 @@ func (s *Sessions) End(w http.ResponseWriter, r *http.Request) {
 	who := s.Of(r)
 	s.drop(w)
 	s.end(who)
+	s.shared.publish(r, who)
 }
 
 // end makes every copy of a session worth nothing.
