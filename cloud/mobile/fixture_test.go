@@ -25,6 +25,8 @@ import (
 
 const origin = "https://m.county.example"
 
+var villageDoctor = care.Actor{ID: "vd01", Role: care.Doctor, Method: care.ByPassword, Assurance: 2, Terminal: "v01-desk"}
+
 type resident struct {
 	care.Actor
 	name, number, phone string
@@ -39,30 +41,37 @@ type county struct {
 	station     *caretest.Site
 	server      *mobile.Server
 	mother, son resident
+	blobs       memoryBlobs
 }
 
 func newCounty(t *testing.T, o mobile.Options) *county {
 	t.Helper()
 	identity.CheapSecrets(t)
 	services := roster.Services()
-	c := &county{World: caretest.New(t, services...), t: t}
+	c := &county{World: caretest.New(t, services...), t: t, blobs: memoryBlobs{}}
 	c.station = c.Station("v01")
 	c.County().Run(identity.Initial()...)
 	c.County().Do(care.Machine("county"), "identity.offer", identity.Offering{SMS: true, Phone: origin})
 	c.Settle()
 	c.mother = c.register("王样例", "99010119500307102", "13800000001")
 	c.son = c.register("李样本", "99010119791120115", "13800000002")
+	c.serve(o)
+	return c
+}
+
+// serve starts a node's phone channel.
+func (c *county) serve(o mobile.Options) {
+	t := c.t
 	o.Address = origin
 	var err error
 	c.server, err = mobile.New(mobile.Config{Options: o, Secret: []byte("test"), Theme: screen.Xiangyi(),
 		Fresh: func(*http.Request) screen.Freshness { return screen.Freshness{} },
-		Web: web.Config{Engine: c.County().Engine, Store: c.County().Model, Roster: services, Wait: time.Minute,
-			Now: c.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}})
+		Web: web.Config{Engine: c.County().Engine, Store: c.County().Model, Roster: roster.Services(), Wait: time.Minute,
+			Blobs: c.blobs, Now: c.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.server.Close)
-	return c
 }
 
 // register completes the ID number with its check character.
@@ -90,7 +99,7 @@ func (c *county) register(name, number, phone string) resident {
 
 func (c *county) setPhone(r *resident, phone string) {
 	r.phone = phone
-	c.station.Do(r.Actor, "identity.contact", identity.Contact{Person: r.ID, Phone: phone})
+	c.station.Do(villageDoctor, "identity.contact", identity.Contact{Person: r.ID, Phone: phone})
 	c.Settle()
 }
 
@@ -102,7 +111,11 @@ func (c *county) codes() (n int, newest string) {
 			all, err := care.Collect[care.Notice](rd,
 				protocol.Query{Kind: care.KindNotice, Index: "person", Match: []string{string(r.ID)}})
 			for _, f := range all {
-				if code := regexp.MustCompile(`\d{6}`).FindString(f.Value.Text); code != "" && f.Value.SMS {
+				text, err := f.Value.SMSText(rd)
+				if err != nil {
+					return err
+				}
+				if code := regexp.MustCompile(`\d{6}`).FindString(text); code != "" && f.Value.SMS {
 					if n++; f.Value.At.After(at) {
 						at, newest = f.Value.At, code
 					}

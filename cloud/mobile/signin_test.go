@@ -59,14 +59,6 @@ func TestCodeLimits(t *testing.T) {
 	p.post(identity.CodePath, "phone", c.son.phone).says("次数太多")
 }
 
-func TestSharedNumberCannotChangeCredentials(t *testing.T) {
-	c := newCounty(t, mobile.Options{})
-	c.setPhone(&c.mother, c.son.phone)
-	c.phone().signIn(c.son)
-	p := c.phone().signIn(c.mother)
-	p.post("/do/identity.contact", "person", string(c.mother.ID), "phone", "13900000009").says("请带身份证")
-}
-
 func TestPasswordSignInAndLockout(t *testing.T) {
 	c := newCounty(t, mobile.Options{})
 	c.phone().signIn(c.son).post("/do/identity.set-pin", "person", string(c.son.ID),

@@ -36,6 +36,7 @@ func reactions() []care.Reaction {
 		{Name: "appointment-rebooked", Place: county, On: calledOff, Do: eachAppointment(closeTask)},
 		{Name: "appointment-release", Place: both, On: calledOff, Do: release},
 		{Name: "appointment-death", Place: county, On: on("identity.death"), Do: cancelAfterDeath},
+		{Name: "appointment-closure", Place: county, On: on("privacy.leave"), Do: cancelAfterClosure},
 		{Name: "appointment-deceased", Place: county, On: booked, Do: eachAppointment(cancelIfDeceased)},
 	}
 	for i := range all {

@@ -13,24 +13,6 @@ import (
 	"xiangyi/protocol/codec/mask"
 )
 
-// titles names what was done and looked at, as people know it.
-type titles map[protocol.ActionName]string
-
-func titlesOf(services []care.Service) titles {
-	out := titles{}
-	for _, s := range services {
-		for _, p := range s.Pages {
-			out[p.View] = p.Title
-		}
-		for _, a := range s.Actions {
-			out[a.Name] = a.Title
-		}
-	}
-	return out
-}
-
-func (t titles) of(a protocol.ActionName) string { return cmp.Or(t[a], string(a)) }
-
 var howWords = map[string]screen.Mark{
 	"done": {Kind: screen.Info, Text: "办理"}, "seen": {Kind: screen.Info, Text: "查看"}, "refused": {Kind: screen.Warn, Text: "被拒绝"},
 }
@@ -93,7 +75,12 @@ func (t titles) mine() care.View {
 				if err != nil {
 					return page, err
 				}
-				table.Rows = append(table.Rows, screen.Row{Cells: []screen.Cell{{Text: clock(e.First)}, {Text: name, Note: care.SiteLabel(l, e.Site)}, {Text: t.of(e.Action)}}})
+				what := screen.Cell{Text: t.plain(e.Action)}
+				if e.How == "refused" {
+					what.Mark = &screen.Mark{Kind: screen.Calm, Text: "被拒绝，没有看到"}
+				}
+				who := screen.Cell{Text: name, Note: care.SiteLabel(l, e.Site)}
+				table.Rows = append(table.Rows, screen.Row{Cells: []screen.Cell{{Text: clock(e.First)}, who, what}})
 			}
 			page.Days = append(page.Days, DayRows{table, d.Value.More})
 		}

@@ -28,9 +28,10 @@ func withConsole(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds,
 		kind(KindMessage, Message{}, protocol.ClassInternal, by("direction"), by("outcome"), by("control"),
 			protocol.Index{Name: "all", Time: "at"}),
-		kind(KindContent, Content{}, protocol.ClassHealth),
+		kind(KindContent, Content{}, protocol.ClassHealth, protocol.Index{Name: "person", Fields: []string{"person"}}),
 		kind(KindQueue, Queue{}, protocol.ClassInternal, protocol.Index{Name: "all"}),
 	)
+	s.Contributes = append(s.Contributes, care.Mentions(messagesAbout))
 	action := func(name protocol.ActionName, title string, roles ...care.Role) care.Action {
 		return care.Action{
 			Name: name, Title: title, Roles: roles, Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,

@@ -130,15 +130,11 @@ func (s sweeper) expired(r protocol.Reader, id care.ID) (revisions []string, err
 	if needed, err := s.needed(r, id); needed || err != nil {
 		return nil, err
 	}
-	refs := []protocol.Ref{MessageRef(id), contentRef(id, 0)}
-	for n := 1; ; n++ { // not up to Kept: an interrupted write can have stored more
-		if _, err := r.Heads(contentRef(id, n)); errors.Is(err, protocol.ErrNotFound) {
-			break
-		} else if err != nil {
-			return nil, err
-		}
-		refs = append(refs, contentRef(id, n))
+	later, err := laterChunks(r, id)
+	if err != nil {
+		return nil, err
 	}
+	refs := append([]protocol.Ref{MessageRef(id), contentRef(id, 0)}, later...)
 	for _, ref := range slices.Backward(refs) {
 		history, err := r.History(ref)
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {

@@ -108,7 +108,8 @@ type namedPost struct {
 }
 
 func retract() care.Action {
-	return care.Do(action("lecture.retract", "撤回留言", care.Everywhere, residents), func(d *care.Deed, in namedPost) error {
+	a := action("lecture.retract", "撤回留言", care.Everywhere, care.Roles(residents, system))
+	return care.Do(a, func(d *care.Deed, in namedPost) error {
 		p, err := find[residentPost](d, kindPost, in.Post)
 		if err == nil {
 			err = d.Own(p.Person)

@@ -49,7 +49,7 @@ func Service(others []care.Service) care.Service {
 			rec.view(), discussionView(), writeView(), myPostsView(),
 			libraryView(), editView(), draftView(), previewView(), moderationView(), dashboardView(),
 		},
-		Reactions: []care.Reaction{rec.afterCare(), announce(), evaluate(), hideRetracted()},
+		Reactions: []care.Reaction{rec.afterCare(), announce(), evaluate(), hideRetracted(), retractAfterClosure()},
 		Contributes: []care.Contribution{
 			care.WorkCounts{Count: waiting, Live: []protocol.Kind{kindDraft, kindPost}},
 		},

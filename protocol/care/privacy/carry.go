@@ -22,7 +22,7 @@ type Piece struct {
 }
 
 // underWay lists the next pieces of what was approved.
-func (k kept) underWay(r protocol.Reader) (out []care.Request, err error) {
+func (k inventory) underWay(r protocol.Reader) (out []care.Request, err error) {
 	begun, err := care.Collect[Destruction](r, protocol.Query{Kind: KindDestruction, Index: "state", Match: []string{Begun}, Limit: mostPieces})
 	for _, f := range begun {
 		over, _, err := k.ended(r, f.Value.names())
@@ -54,7 +54,7 @@ func (k kept) underWay(r protocol.Reader) (out []care.Request, err error) {
 
 // carryOn destroys a piece: the stores drop the values when this Change reaches them, and look
 // at the law themselves.
-func (k kept) carryOn() care.Action {
+func (k inventory) carryOn() care.Action {
 	return care.Do(care.Action{Name: "privacy.carry-on", Title: "继续销毁已批准的记录", Roles: []care.Role{care.System}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty}, func(d *care.Deed, in Piece) error {
 		c, _, err := care.Read[Destruction](d, destructionRef(in.Destruction))
@@ -85,7 +85,7 @@ func endRef(d *care.Deed) protocol.Ref {
 }
 
 // finish ends a destruction of which nothing is left to do. Then their keys go, and with them every older copy.
-func (k kept) finish(d *care.Deed, c *Destruction) error {
+func (k inventory) finish(d *care.Deed, c *Destruction) error {
 	left, _, err := k.ended(d, c.names())
 	if refusal, kept := protocol.AsRefusal(err); kept && refusal.Code != onHold {
 		c.State, c.Done = Stopped, d.Now()

@@ -10,7 +10,7 @@ type oneRequest struct {
 }
 
 // chores are the county's: what is to be destroyed next, approved or after its three years, requests that nobody answered in time, and partnerships that end.
-func chores(all kept, roster []care.Service) func(protocol.Reader) ([]care.Request, error) {
+func chores(all inventory, roster []care.Service) func(protocol.Reader) ([]care.Request, error) {
 	lists := []func(protocol.Reader) ([]care.Request, error){all.underWay, all.sweep, lateRequests, partnersDue(roster)}
 	return func(r protocol.Reader) (out []care.Request, err error) {
 		if r.Site() != protocol.County {

@@ -20,6 +20,7 @@ type Copy struct {
 	Made   time.Time     `json:"made"`
 	Site   protocol.Site `json:"site"` // a station holds whom it looks after; the county holds all
 	Parts  []Part        `json:"parts"`
+	Files  []Attachment  `json:"files,omitempty"`
 }
 
 // Part is one kind of records.
@@ -39,13 +40,28 @@ type Entry struct {
 	Others  int            `json:"others,omitzero"` // other values that stand beside it until somebody decides
 }
 
-func (k kept) copyOf(l *care.Look, person care.ID) (Copy, error) {
+func (k inventory) copyOf(l *care.Look, person care.ID) (Copy, error) {
 	if _, _, err := care.Read[care.Person](l, care.ResidentRef(person)); err != nil {
 		return Copy{}, notHere(err)
 	}
-	found, err := k.of(l, person)
+	if err := mayCopy(l, person); err != nil {
+		return Copy{}, err
+	}
+	staff := l.Actor.Role != care.Resident
+	found, err := k.of(l, person, func(kind protocol.Kind) bool { return !staff || forStaff(kind) })
+	if err != nil {
+		return Copy{}, err
+	}
+	if !staff {
+		if err := k.addMentions(l, person, found); err != nil {
+			return Copy{}, err
+		}
+	}
 	out, n := Copy{Format: "xiangyi/copy/1", Person: person, Made: l.Now(), Site: l.Site()}, 0
-	for _, kind := range k {
+	if found[kindMedia], out.Files, err = sortMedia(found[kindMedia], staff); err != nil {
+		return Copy{}, err
+	}
+	for _, kind := range k.kept {
 		records := found[kind.Kind]
 		if len(records) == 0 {
 			continue
@@ -63,7 +79,7 @@ func (k kept) copyOf(l *care.Look, person care.ID) (Copy, error) {
 		out.Parts = append(out.Parts, p)
 	}
 	l.Saw(person, n)
-	return out, err
+	return out, nil
 }
 
 // whose names whose copy is asked for; a resident's own when the input names nobody.
@@ -74,7 +90,7 @@ func whose(a protocol.Actor, in care.AboutPerson) care.ID {
 	return in.Person
 }
 
-// copiers: the person, and a doctor at the desk on their behalf. Like every look it is
+// copiers: the person, and a doctor at their request (copy_staff.go). Like every look it is
 // on record, as one entry.
 var copiers = care.Roles(care.Resident, care.Clinicians)
 
@@ -82,8 +98,8 @@ func copyView(name protocol.ActionName) care.View {
 	return care.View{Name: name, Roles: copiers, Purpose: care.ForRights, Personal: true, Reads: 5}
 }
 
-func (k kept) copyFile() care.View {
-	return care.Show(copyView("privacy.file"), func(l *care.Look, in care.AboutPerson) (care.File, error) {
+func (k inventory) copyFile() care.View {
+	return care.Show(copyView(FileView), func(l *care.Look, in care.AboutPerson) (care.File, error) {
 		c, err := k.copyOf(l, whose(l.Actor, in))
 		if err != nil {
 			return care.File{}, err
@@ -110,7 +126,7 @@ type Section struct {
 // PaperView is the view from which hosts make the PDF of a copy.
 const PaperView protocol.ActionName = "privacy.paper"
 
-func (k kept) copyPaper() care.View {
+func (k inventory) copyPaper() care.View {
 	return care.Show(copyView(PaperView), func(l *care.Look, in care.AboutPerson) (Paper, error) {
 		c, err := k.copyOf(l, whose(l.Actor, in))
 		if err != nil {
@@ -155,22 +171,71 @@ type CopyPage struct {
 	File, PDF string
 	Asks      []screen.Button // at the desk: what can be asked on the person's behalf
 	Away      string          // where more may lie: "county", or nothing
+	Archive   string          // the file with photos and voice messages; empty where there are none
+	Note      *screen.Notice  // for staff: what their copy is, or why there is none
+	Next      *screen.Button  // asks the doctor for a copy, or makes it
 }
 
-func (k kept) copyPage() care.View {
+func (k inventory) copyPage() care.View {
 	return care.Show(copyView("privacy.copy"), func(l *care.Look, in care.AboutPerson) (CopyPage, error) {
 		person := whose(l.Actor, in)
-		c, err := k.copyOf(l, person)
-		out := CopyPage{File: "/privacy/file/" + string(person), PDF: "/privacy/pdf/" + string(person),
-			Table: screen.Table{Caption: "这里存了什么", Columns: []screen.Column{{Label: "内容"}, {Label: "几条", Numeric: true}, {Label: "用来做什么"}, {Label: "存多久"}}}}
-		for _, p := range c.Parts {
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: kindName(p.Kind)}, {Text: count(len(p.Records))}, {Text: PurposeName(p.Purpose)}, {Text: keptName(p.Kept)}}})
+		out, err := k.contents(l, person)
+		if err != nil {
+			return out, err
 		}
 		if l.Actor.Role == care.Doctor && l.Site() != protocol.County { // asked face to face, at a station's desk
 			for _, a := range abouts {
 				out.Asks = append(out.Asks, screen.Button{Label: a.Label, Icon: a.Icon, Href: "/privacy/person/" + string(person) + "/ask/" + string(a.Code)})
 			}
 		}
-		return out, err
+		return out, nil
 	})
+}
+
+// contents lists what a copy holds. Staff who have not made one see only how to.
+func (k inventory) contents(l *care.Look, person care.ID) (CopyPage, error) {
+	c, err := k.copyOf(l, person)
+	if refusal, ok := protocol.AsRefusal(err); ok && strings.HasPrefix(string(refusal.Code), "copy-") {
+		return beforeCopy(l, person)
+	}
+	if err != nil {
+		return CopyPage{}, err
+	}
+	out := CopyPage{File: "/privacy/file/" + string(person), PDF: "/privacy/pdf/" + string(person)}
+	out.Table = screen.Table{Caption: "这里存了什么", Columns: []screen.Column{
+		{Label: "内容"}, {Label: "几条", Numeric: true}, {Label: "用来做什么"}, {Label: "存多久"},
+	}}
+	for _, p := range c.Parts {
+		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: kindName(p.Kind)}, {Text: count(len(p.Records))}, {Text: PurposeName(p.Purpose)}, {Text: keptName(p.Kept)},
+		}})
+	}
+	if len(c.Files) > 0 {
+		out.Archive = out.File + "/zip"
+	}
+	if l.Actor.Role == care.Resident {
+		out.Next = &screen.Button{Label: labelOf(GiveCopy), Icon: "file-text", Href: "/privacy/ask/" + string(GiveCopy)}
+	} else {
+		out.Note = staffCopyNote()
+	}
+	return out, nil
+}
+
+func staffCopyNote() *screen.Notice {
+	return &screen.Notice{Kind: screen.Info, Text: "医生生成的副本不含投诉、评价、私下的提问和附件，30 分钟内可以下载。本人查得到是谁生成的。"}
+}
+
+func beforeCopy(l *care.Look, person care.ID) (CopyPage, error) {
+	l.Saw(person, 1)
+	_, err := copyRequest(l, person)
+	if refusal, ok := protocol.AsRefusal(err); ok {
+		return CopyPage{Note: &screen.Notice{Kind: screen.Info, Text: refusal.Words}}, nil
+	}
+	return CopyPage{Note: staffCopyNote(), Next: &screen.Button{
+		Label:  "应本人请求生成副本",
+		Icon:   "file-text",
+		Look:   screen.Primary,
+		Action: "/do/privacy.make-copy",
+		Fields: []screen.Hidden{{Name: "person", Value: string(person)}},
+	}}, err
 }

@@ -54,7 +54,7 @@ func destructionRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDes
 
 // ended lists what of a person may be destroyed, or says why nothing may. A record goes as a
 // whole: one that was written in lately goes another year, and so does who they are.
-func (k kept) ended(r protocol.Reader, names []care.ID) (over []protocol.Head, last time.Time, err error) {
+func (k inventory) ended(r protocol.Reader, names []care.ID) (over []protocol.Head, last time.Time, err error) {
 	if err := held(r, names); err != nil {
 		return nil, last, err
 	}
@@ -70,6 +70,11 @@ func (k kept) ended(r protocol.Reader, names []care.ID) (over []protocol.Head, l
 	if until := protocol.RetainClinical.KeptUntil(last); until.After(r.Now()) {
 		return nil, last, protocol.Refuse("law-keeps", "法律规定看病的记录从最后一次看病起保存 15 年，%s 前不能销毁", until.In(care.Zone).Format(time.DateOnly))
 	}
+	mentions, err := k.mentionRevisions(r, names)
+	if err != nil {
+		return nil, last, err
+	}
+	all = append(all, mentions...)
 	var them []protocol.Head // go with the last: until then a court can name them
 	rest := false
 	for from, to := 0, 0; from < len(all); from = to {
@@ -104,7 +109,7 @@ type Naming struct {
 }
 
 // propose is the first of two people's word.
-func (k kept) propose() care.Action {
+func (k inventory) propose() care.Action {
 	return care.Do(care.Action{Name: "privacy.propose", Title: "提出销毁到期记录", Roles: []care.Role{care.Supervisor}, Purpose: care.ForRights,
 		Lane: protocol.Administrative, Place: care.InCounty}, func(d *care.Deed, in Naming) error {
 		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
@@ -173,7 +178,7 @@ type Approval struct {
 }
 
 // destroy is the second word, another person's. From then on the clerk carries it out.
-func (k kept) destroy() care.Action {
+func (k inventory) destroy() care.Action {
 	return care.Do(care.Action{Name: "privacy.destroy", Title: "批准并销毁到期记录", Roles: []care.Role{care.Security}, Purpose: care.ForOperations,
 		Lane: protocol.Administrative, Place: care.InCounty, Assured: 2}, func(d *care.Deed, in Approval) error {
 		c, _, err := care.Read[Destruction](d, destructionRef(in.Destruction))

@@ -144,7 +144,7 @@ func TestADestructionGoesOnPieceByPieceUntilACourtAsks(t *testing.T) {
 	w, _, who := village(t)
 	county := w.County()
 	for i := range 150 {
-		county.Do(doctor, "identity.contact", map[string]any{"person": who.ID, "phone": fmt.Sprintf("138001%05d", i)})
+		county.Do(doctor, "identity.contact", map[string]any{"person": who.ID, "phone": "13800138000", "address": fmt.Sprint("一村", i)})
 	}
 	w.At(time.Date(2050, 1, 8, 8, 0, 0, 0, care.Zone))
 	id := county.Do(supervisor, "privacy.propose", privacy.Naming{Person: who.ID}).About.ID

@@ -38,9 +38,9 @@ func about(r protocol.Reader, names []care.ID) (all []protocol.Head, err error) 
 	return slices.CompactFunc(all, func(a, b protocol.Head) bool { return a.Rev == b.Rev }), err
 }
 
-// of collects what is held about a person, by kind. Secrets are left out: a password is
+// of collects the wanted kinds of what is held about a person. Secrets are left out: a password is
 // no information about somebody.
-func (k kept) of(r protocol.Reader, person care.ID) (map[protocol.Kind][]protocol.Record, error) {
+func (k kept) of(r protocol.Reader, person care.ID, wanted func(protocol.Kind) bool) (map[protocol.Kind][]protocol.Record, error) {
 	all, err := r.AllAbout(person)
 	if err != nil {
 		return nil, err
@@ -51,7 +51,7 @@ func (k kept) of(r protocol.Reader, person care.ID) (map[protocol.Kind][]protoco
 	}
 	out := map[protocol.Kind][]protocol.Record{}
 	for _, h := range slices.CompactFunc(all, func(a, b protocol.Head) bool { return a.Ref == b.Ref }) {
-		if kind := k.kind(h.Ref.Kind); kind == nil || kind.Class == protocol.ClassSensitive {
+		if kind := k.kind(h.Ref.Kind); kind == nil || kind.Class == protocol.ClassSensitive || !wanted(kind.Kind) {
 			continue
 		}
 		rec, err := r.Get(h.Ref)

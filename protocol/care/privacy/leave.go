@@ -31,6 +31,9 @@ func (k kept) leave() care.Action {
 		Name: "privacy.leave", Title: "注销账户", Roles: care.Roles(care.Resident, care.Doctor),
 		Purpose: care.ForRights, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Leaving) error {
+		if err := care.NeedStrongSignIn(d.Actor); err != nil { // stopAll would be refused halfway
+			return err
+		}
 		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
 			return notHere(err)
 		}
@@ -51,7 +54,7 @@ func notHere(err error) error {
 }
 
 // stopAll ends what rests on somebody's word, in the name of who closed the account:
-// every consent, the password, and the telephone number.
+// every session and consent, the password, and the telephone number.
 func stopAll() care.Reaction {
 	return care.Reaction{Name: "leave", Place: care.Everywhere, On: []protocol.ActionName{"privacy.leave"}, Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 		if c.Site != r.Site() {
@@ -68,6 +71,6 @@ func stopAll() care.Reaction {
 		for _, p := range []care.ConsentPurpose{care.ConsentFinger, care.ConsentFace, care.ConsentNotice, care.ConsentHealth, care.ConsentBasic} {
 			err = errors.Join(err, request("identity.withdraw", map[string]any{"purpose": p}))
 		}
-		return out, err
+		return out, errors.Join(err, request("identity.revoke-phones", map[string]any{}))
 	}}
 }

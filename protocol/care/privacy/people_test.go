@@ -43,7 +43,7 @@ func village(t *testing.T) (w *caretest.World, v01 *caretest.Site, who protocol.
 		page := caretest.Show[identity.ConsentPage](v01, who, "identity.consent-page", map[string]any{"purpose": p})
 		v01.Do(who, "identity.consent", identity.Agreement{Person: who.ID, Purpose: p, Version: page.Form.Version})
 	}
-	v01.Do(who, "identity.contact", identity.Contact{Person: who.ID, Phone: "13800138000", Keep: true})
+	v01.Do(doctor, "identity.contact", identity.Contact{Person: who.ID, Phone: "13800138000", Keep: true})
 	v01.Do(who, "identity.wishes", identity.Wishes{Person: who.ID, SMS: true})
 	v01.Do(who, "identity.set-pin", identity.NewPIN{Person: who.ID, Secret: identity.Secret{Text: "739218", Again: "739218", Salt: strings.Repeat("ab", 16)}})
 	v01.Do(doctor, "exam.enter", exam.Entry{Person: who.ID, Systolic: "128", Diastolic: "82", Temperature: "36.60", Technique: "auscultation"})
@@ -100,9 +100,6 @@ func TestAPersonTakesAWholeCopyWithoutSecrets(t *testing.T) {
 	}
 	neighbour := protocol.Actor{ID: "p-neighbour", Role: care.Resident, Method: care.ByCard, Assurance: 2}
 	v01.ShowRefused("not-yours", neighbour, "privacy.file", map[string]any{"person": who.ID})
-	if again, _ := copyOf(t, v01, doctor, who.ID); len(again.Parts) != len(c.Parts) {
-		t.Error("at the desk the copy is another one")
-	}
 }
 
 func TestARequestIsAnsweredInTimeOrASupervisorHears(t *testing.T) {

@@ -21,6 +21,8 @@ func TestEveryPageRendersInBothLanguages(t *testing.T) {
 	settle(t, w.County(), 10, func(int) string { return "1962-03-04" })
 	extract := project(w, privacy.Wish{Sort: "readings", From: "2030-05-01", To: "2030-05-31", Years: 5, Places: "station", Least: 5})
 	w.County().Do(guard, "privacy.approve-extract", privacy.Taking{Extract: extract})
+	v01.Do(who, "privacy.ask", privacy.Asking{Person: who.ID, About: privacy.GiveCopy, Words: "referral"})
+	v01.Do(doctor, "privacy.make-copy", care.AboutPerson{Person: who.ID})
 	services := roster.Services()
 	set := caretest.Templates(t, roster.Screens(services)...)
 	for _, s := range services {

@@ -11,11 +11,12 @@ import (
 // About is what somebody asks for.
 type About string
 
-// What can be asked (PIPL 44 to 49). A copy is had at once and needs no asking.
+// What can be asked (PIPL 44 to 49). A resident takes a copy at once; staff make one only on request.
 const (
 	Correct  About = "correct"
 	Erase    About = "erase"
 	Explain  About = "explain"
+	GiveCopy About = "copy"
 	Deceased About = "deceased" // a relative of somebody who died
 	Leave    About = "leave"    // the account is closed; done at once
 )
@@ -30,6 +31,7 @@ var abouts = []topic{
 	{Correct, "有写错的，请改正", "请说清楚哪里错了、应该是什么", "pencil"},
 	{Erase, "请删掉我的信息", "请说清楚想删掉什么", "x"},
 	{Explain, "请给我讲清楚", "例如：为什么要用、谁看过", "info"},
+	{GiveCopy, "请村医给我一份副本", "请说清楚做什么用，例如：转到外地看病", "file-text"},
 	{Deceased, "替去世的家人提出", "请写您的姓名、和逝者的关系、想办什么；请带上证明", "users"},
 	{Leave, "注销，不再用我的信息", "", "log-out"},
 }

@@ -13,10 +13,10 @@ var screens embed.FS
 // Service looks after the data of a roster. It stands behind the services whose kinds
 // it copies and counts.
 func Service(roster []care.Service) care.Service {
-	all := append(kept(care.AllKinds(roster)), kinds()...)
+	all := inventory{append(kept(care.AllKinds(roster)), kinds()...), care.Contributions[care.Mentions](roster)}
 	s := care.Service{
 		Name: "privacy", Title: "个人信息保护", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores(all, roster), Start: atStart, Accounts: accounts,
-		Actions: []care.Action{all.ask(), answer(), overdue(), all.leave(), hold(), all.propose(), all.destroy(), all.carryOn(), sweep(), openSpecial(roster), tie(), extract(), approveExtract(),
+		Actions: []care.Action{all.ask(), answer(), makeCopy(), overdue(), all.leave(), hold(), all.propose(), all.destroy(), all.carryOn(), sweep(), openSpecial(roster), tie(), extract(), approveExtract(),
 			handOver(), register(), assess(), admit(), withdraw(), endUse(), partnerDue(), setOfficer(), compareTables(), approveTables(), recordBaseline()},
 		Reactions: []care.Reaction{stopAll(), recheckTables()},
 	}

@@ -93,7 +93,7 @@ func mine() care.View {
 				{Label: "谁看过我的资料", Icon: "eye", Href: "/identity/me/looks"},
 			}}}
 			for _, a := range abouts {
-				if a.Code != Deceased {
+				if a.Code != Deceased && a.Code != GiveCopy { // that one is on the page of the copy
 					out.Tiles.Items = append(out.Tiles.Items, screen.Tile{Label: a.Label, Icon: a.Icon, Href: "/privacy/ask/" + string(a.Code)})
 				}
 			}

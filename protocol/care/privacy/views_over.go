@@ -28,7 +28,7 @@ type overInput struct {
 // searched is how many people one page looks at: the oldest first.
 const searched = 200
 
-func (k kept) over() care.View {
+func (k inventory) over() care.View {
 	return care.Show(care.View{Name: "privacy.over", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 5},
 		func(l *care.Look, in overInput) (OverPage, error) {
 			out := OverPage{
@@ -78,7 +78,7 @@ func (k kept) over() care.View {
 }
 
 // due looks through those who registered long enough ago.
-func (k kept) due(l *care.Look, in overInput, out *OverPage) error {
+func (k inventory) due(l *care.Look, in overInput, out *OverPage) error {
 	long := l.Now().AddDate(-protocol.RetainClinical.Years(), 0, 0)
 	people, err := care.Collect[care.Person](l, protocol.Query{Kind: care.KindResident, Index: "recent", From: in.After, To: long, Limit: searched})
 	if err != nil {

@@ -1,0 +1,38 @@
+package audit
+
+import (
+	"cmp"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// titles names what was done and looked at, as people know it. A service's title stands under its name.
+type titles map[protocol.ActionName]string
+
+func titlesOf(services []care.Service) titles {
+	out := titles{ // files that hosts serve without a page
+		"privacy.paper": "我的信息副本",
+		"report.file":   "报告文件",
+	}
+	for _, s := range services {
+		out[protocol.ActionName(s.Name)] = s.Title
+		for _, p := range s.Pages {
+			out[p.View] = cmp.Or(p.Title, out[p.View])
+		}
+		for _, a := range s.Actions {
+			out[a.Name] = a.Title
+		}
+	}
+	return out
+}
+
+// of gives an auditor the action's own name where it has no title.
+func (t titles) of(a protocol.ActionName) string { return cmp.Or(t[a], string(a)) }
+
+// plain is for residents, to whom an action's name means nothing.
+func (t titles) plain(a protocol.ActionName) string {
+	service, _, _ := strings.Cut(string(a), ".")
+	return cmp.Or(t[a], t[protocol.ActionName(service)], "其他资料")
+}

@@ -1,0 +1,57 @@
+package privacy
+
+import (
+	"fmt"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// FileView is the view of the copy as JSON. Hosts also make the archive from it, with the files that it lists.
+const FileView protocol.ActionName = "privacy.file"
+
+// Attachment is a photo or voice message that belongs to a copy.
+type Attachment struct {
+	Name   string    `json:"name"`   // in the archive
+	Record care.ID   `json:"record"` // of kind media
+	Blob   care.Blob `json:"blob"`
+}
+
+// kindMedia files every photo and voice message of a resident, whichever service took it.
+const kindMedia protocol.Kind = "media"
+
+// mediaRecord is what a copy needs of one.
+type mediaRecord struct {
+	Sort  string    `json:"sort"`
+	Blob  care.Blob `json:"blob"`
+	Fault *struct{} `json:"fault"` // entered in error: it may show somebody else
+}
+
+// attached reports whether another service filed it, as for a complaint or a consultation.
+func (m *mediaRecord) attached() bool { return m.Sort == "attachment" }
+
+var extensions = map[string]string{
+	"image/jpeg": ".jpg", "image/png": ".png", "audio/webm": ".webm", "audio/ogg": ".ogg", "audio/mp4": ".m4a",
+	"audio/wav": ".wav", "audio/mpeg": ".mp3",
+}
+
+// sortMedia lists the files of a copy's media records, and gives the records that stay in it. Staff get no attachment,
+// since the record does not say whether it came with a complaint.
+func sortMedia(records []protocol.Record, staff bool) (keep []protocol.Record, files []Attachment, err error) {
+	for _, rec := range records {
+		var m mediaRecord
+		if err := protocol.Decode(rec.Head().Value, &m); err != nil {
+			return nil, nil, err
+		}
+		if staff && m.attached() {
+			continue
+		}
+		keep = append(keep, rec)
+		if m.Fault == nil && !slices.ContainsFunc(files, func(a Attachment) bool { return a.Blob.Ref == m.Blob.Ref }) {
+			name := fmt.Sprintf("files/%s-%d%s", day(rec.Head().HLC.Time()), len(files)+1, extensions[m.Blob.Type])
+			files = append(files, Attachment{name, rec.Ref.ID, m.Blob})
+		}
+	}
+	return keep, files, nil
+}
