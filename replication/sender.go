@@ -200,13 +200,13 @@ func (s *Sender) Fill(launch func(Departure)) error {
 		}
 		d, err := s.pack(next)
 		var disk *DiskError
-		if errors.As(err, &disk) {
+		if errors.As(err, &disk) && !errors.Is(err, store.ErrDamaged) {
 			if ended, err := s.ended(next); ended && err == nil {
 				continue
 			}
 			return err
 		}
-		if err != nil { // a defect of ours: the journal is whole, and other lanes go on
+		if err != nil { // a defect of ours, or an unreadable Change: more urgent lanes go on
 			s.Log.Error("frame cannot be packed", "lane", int(next.Lane), "err", err)
 			s.flow.until = s.now().Add(patience(s.flow.fails, s.Rand))
 			s.flow.fails++

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"sync"
@@ -66,6 +67,10 @@ func (s *sending) rows(emit func(key, value []byte) error) error {
 		if err := item.Value(func(v []byte) error { return emit(item.Key(), v) }); err != nil {
 			return fmt.Errorf("walk records: %w", err)
 		}
+	}
+	// Badger's iterator skips a damaged block, and the rest of its table, without an error.
+	if err := s.holding.Verify(context.Background()); err != nil {
+		return fmt.Errorf("walk records: %w", err)
 	}
 	return nil
 }

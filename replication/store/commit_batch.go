@@ -91,7 +91,7 @@ func (r *round) advance() *advance {
 func (r *round) settle() {
 	err := r.store()
 	r.lost = err != nil
-	if err == nil || len(r.jobs) == 1 || errors.Is(err, ErrDisk) {
+	if err == nil || len(r.jobs) == 1 || errors.Is(err, ErrDisk) && !errors.Is(err, ErrDamaged) {
 		answer(r.jobs, err)
 		return
 	}

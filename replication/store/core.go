@@ -28,6 +28,8 @@ type CoreOptions struct {
 	Own   bool
 	Small bool // the profile of a box with 2 GB
 	Log   *slog.Logger
+	// Salvage opens records that have lost rows to damage; reads of those fail with ErrDamaged. Without it opening does.
+	Salvage bool
 }
 
 // Core holds the records of one site. Reads may run at once; Update is serial.
@@ -71,12 +73,13 @@ func OpenCore(o CoreOptions) (*Core, error) {
 	if err := checkFloor(&o, nil); err != nil {
 		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
 	}
-	db, err := openEngine(o)
+	c := &Core{opts: o, index: map[uint32]*seal.Tokens{}, fresh: freshOf(o.Authority), failed: make(chan struct{}),
+		single: o.Keys.Forgotten() != nil, marks: o.Keys.Marks()}
+	db, err := openEngine(o, func(err error) { _ = c.fail(fmt.Errorf("%w: %w", ErrDisk, err)) }) // Err has it
 	if err != nil {
 		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
 	}
-	c := &Core{opts: o, index: map[uint32]*seal.Tokens{}, db: db, fresh: freshOf(o.Authority), failed: make(chan struct{}),
-		single: o.Keys.Forgotten() != nil, marks: o.Keys.Marks()}
+	c.db = db
 	for _, m := range c.marks {
 		c.index[m.Number] = seal.NewTokens(o.Keys.Index(m.Number))
 	}
@@ -116,7 +119,7 @@ func (c *Core) Close() error {
 	return nil
 }
 
-// Failed is closed when a write failed; Err says how. The host ends the process.
+// Failed is closed when a write failed or damage was found; Err says how. The host ends the process.
 func (c *Core) Failed() <-chan struct{} { return c.failed }
 
 // Err is why the records can no longer be trusted, or nil.
@@ -137,7 +140,7 @@ func (c *Core) View(now time.Time, clock protocol.ClockState, look func(*Snapsho
 		return err
 	}
 	defer s.close()
-	return look(s)
+	return s.checked(look(s))
 }
 
 // open is a View that lasts until its Snapshot is closed. It may go on with a look that began before.
@@ -183,10 +186,10 @@ func (c *Core) Update(change func(*Batch) error) error {
 	}
 	b := &Batch{Snapshot: s, digests: map[protocol.Scope]protocol.Digest{}}
 	s.batch = b
-	if err := change(b); err != nil {
+	if err := s.checked(change(b)); err != nil {
 		return err
 	}
-	if err := b.finish(); err != nil {
+	if err := s.checked(b.finish()); err != nil {
 		return err
 	}
 	if err := checkFloor(&c.opts, c.reclaim); err != nil {

@@ -7,6 +7,7 @@
 //	run, tx, overlay, read_set       running an action to produce a Change
 //	validate, apply*, kind_specs     storing a Change
 //	row_*, engine*, cache_*          row formats, Badger and its in-memory twin, read caches
+//	health, internal/lsm             detection of damaged files, and what is reported about them
 //	index*, feed*                    secondary indexes and the ordered feed
 //	encryption, key_*, retention     encryption at rest, key rotation, lawful destruction
 //
@@ -16,6 +17,7 @@
 //	journal*, witness, recover       the hash chain, and detection of a lost tail
 //	downlink*, scope_*               what the station follows and receives
 //	fork*, restore_*                 recovery from a cloned station or a restored county
+//	repair*                          replacing a damaged store, and saving its unsent Changes
 //	datadir_owner, free_space        guards on the data directory
 //	internal/disk                    free-space thresholds, ballast and sync calls
 package store

@@ -10,10 +10,11 @@ type engine interface {
 	close() error
 }
 
-func openEngine(o CoreOptions) (engine, error) {
+// openEngine calls failed when it finds damage later.
+func openEngine(o CoreOptions, failed func(error)) (engine, error) {
 	switch {
 	case o.Dir != "":
-		return openBadger(o)
+		return openBadger(o, failed)
 	case o.Disk != nil:
 		return o.Disk, nil
 	}
@@ -27,6 +28,10 @@ type transaction interface {
 	set(key, val []byte) error      // both are the transaction's from now on
 	delete(key []byte) error
 	walk(walk) walker
+	// damage is the first read since forgive that met damaged rows. A walker that meets them ends early, so whoever
+	// opened the transaction asks this before trusting any result.
+	damage() error
+	forgive()
 	commit() error
 	discard()
 }

@@ -4,54 +4,104 @@ import (
 	"errors"
 
 	"github.com/dgraph-io/badger/v4"
+
+	"xiangyi/replication/store/internal/lsm"
 )
 
-type badgerEngine struct{ db *badger.DB }
+type badgerEngine struct {
+	db    *badger.DB
+	guard *lsm.Guard
+	check lsm.Report
+}
 
-func openBadger(o CoreOptions) (engine, error) {
+func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
+	check, err := lsm.Check(o.Dir, o.Salvage)
+	if err != nil {
+		return nil, err
+	}
+	if !check.Found.IsZero() {
+		o.Log.Warn("a file of the records was damaged", "file", check.File, "found", check.Found, "lost", len(check.Lost))
+	}
 	b := badgerOptions(o)
 	if err := settle(b); err != nil {
 		return nil, err
 	}
 	db, err := openDespiteEmptyLogs(b)
-	return badgerEngine{db}, err
+	if err != nil {
+		return nil, err
+	}
+	return &badgerEngine{db: db, guard: lsm.NewGuard(db, check.Partial, o.Log, failed), check: check}, nil
 }
 
-// Badger is the database below, for whoever copies all of it from one read
-// transaction to another machine; nil in memory. Write through Update only.
+// Badger is the database below, for whoever copies all of it from one read transaction to another machine; nil in
+// memory. Its iterators skip damaged rows, so call Verify after reading. Write through Update only.
 func (c *Core) Badger() *badger.DB {
-	e, _ := c.db.(badgerEngine)
-	return e.db
+	if e, ok := c.db.(*badgerEngine); ok {
+		return e.db
+	}
+	return nil
 }
 
-func (e badgerEngine) begin(write bool) transaction { return badgerRows{e.db.NewTransaction(write)} }
+func (e *badgerEngine) begin(write bool) transaction {
+	return &badgerRows{engine: e, txn: e.db.NewTransaction(write)}
+}
 
-func (e badgerEngine) room() (bytes, rows int) {
+func (e *badgerEngine) room() (bytes, rows int) {
 	return int(e.db.MaxBatchSize()), int(e.db.MaxBatchCount())
 }
 
-func (e badgerEngine) close() error { return e.db.Close() }
+func (e *badgerEngine) close() error {
+	e.guard.Close()
+	return e.db.Close()
+}
 
-type badgerRows struct{ txn *badger.Txn }
+type badgerRows struct {
+	engine  *badgerEngine
+	txn     *badger.Txn
+	damaged error
+}
 
-func (r badgerRows) get(key []byte) ([]byte, error) {
-	item, err := r.txn.Get(key)
-	if errors.Is(err, badger.ErrKeyNotFound) {
-		return nil, nil
+func (r *badgerRows) damage() error { return r.damaged }
+func (r *badgerRows) forgive()      { r.damaged = nil }
+
+func (r *badgerRows) fail(err error) error {
+	if r.damaged == nil {
+		r.damaged = err
 	}
-	if err != nil {
+	return err
+}
+
+func (r *badgerRows) get(key []byte) ([]byte, error) {
+	trips := lsm.Trips()
+	item, err := r.txn.Get(key)
+	if lsm.Trips() != trips {
+		if err := r.engine.guard.Confirm(key); err != nil {
+			return nil, r.fail(err)
+		}
+	}
+	if err != nil && !errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, err
+	}
+	var version uint64
+	if item != nil {
+		version = item.Version()
+	}
+	if loss := r.engine.check.Lost.Hiding(key, version); loss != nil {
+		return nil, r.fail(loss.Err())
+	}
+	if item == nil {
+		return nil, nil
 	}
 	return item.ValueCopy([]byte{})
 }
 
-func (r badgerRows) set(key, val []byte) error {
+func (r *badgerRows) set(key, val []byte) error {
 	return tooBig(r.txn.SetEntry(badger.NewEntry(key, val)))
 }
 
-func (r badgerRows) delete(key []byte) error { return tooBig(r.txn.Delete(key)) }
-func (r badgerRows) commit() error           { return r.txn.Commit() }
-func (r badgerRows) discard()                { r.txn.Discard() }
+func (r *badgerRows) delete(key []byte) error { return tooBig(r.txn.Delete(key)) }
+func (r *badgerRows) commit() error           { return r.txn.Commit() }
+func (r *badgerRows) discard()                { r.txn.Discard() }
 
 func tooBig(err error) error {
 	if errors.Is(err, badger.ErrTxnTooBig) {
@@ -60,16 +110,73 @@ func tooBig(err error) error {
 	return err
 }
 
-func (r badgerRows) walk(w walk) walker {
-	// Values stand beside their keys: to fetch them ahead would only start a goroutine for each.
-	return badgerWalker{r.txn.NewIterator(badger.IteratorOptions{Prefix: w.prefix, Reverse: w.reverse})}
+func (r *badgerRows) walk(w walk) walker {
+	return &badgerWalker{
+		walk: w,
+		rows: r,
+		// Values stand beside their keys: to fetch them ahead would only start a goroutine for each.
+		it:   r.txn.NewIterator(badger.IteratorOptions{Prefix: w.prefix, Reverse: w.reverse}),
+		lost: r.engine.check.Lost.Within(w.prefix),
+	}
 }
 
-type badgerWalker struct{ it *badger.Iterator }
+// badgerWalker ends where it would step over damaged rows.
+type badgerWalker struct {
+	walk
+	rows   *badgerRows
+	it     *badger.Iterator
+	lost   lsm.Losses
+	from   []byte // where the last seek began; only kept if rows are lost
+	failed bool
+}
 
-func (w badgerWalker) seek(key []byte)        { w.it.Seek(key) }
-func (w badgerWalker) valid() bool            { return w.it.Valid() }
-func (w badgerWalker) next()                  { w.it.Next() }
-func (w badgerWalker) key() []byte            { return w.it.Item().Key() }
-func (w badgerWalker) value() ([]byte, error) { return w.it.Item().ValueCopy(nil) }
-func (w badgerWalker) close()                 { w.it.Close() }
+func (w *badgerWalker) seek(key []byte) {
+	if len(w.lost) > 0 {
+		w.from = append(w.from[:0], key...)
+	}
+	trips := lsm.Trips()
+	w.it.Seek(key)
+	w.check(trips)
+}
+
+func (w *badgerWalker) next() {
+	trips := lsm.Trips()
+	w.it.Next()
+	w.check(trips)
+}
+
+func (w *badgerWalker) check(trips uint64) {
+	var err error
+	if lsm.Trips() != trips {
+		err = w.rows.engine.guard.Confirm(w.prefix)
+	}
+	if err == nil && len(w.lost) > 0 {
+		err = w.crossed()
+	}
+	if err != nil {
+		w.failed = true
+		_ = w.rows.fail(err) // the transaction's owner asks for it
+	}
+}
+
+// crossed fails if the keys passed since the seek reach into a lost range.
+func (w *badgerWalker) crossed() error {
+	from, to := w.from, []byte(nil)
+	if w.it.Valid() {
+		to = w.key()
+	}
+	if w.reverse {
+		from, to = to, from
+	}
+	for i := range w.lost {
+		if w.lost[i].Overlaps(from, to) {
+			return w.lost[i].Err()
+		}
+	}
+	return nil
+}
+
+func (w *badgerWalker) valid() bool            { return !w.failed && w.it.Valid() }
+func (w *badgerWalker) key() []byte            { return w.it.Item().Key() }
+func (w *badgerWalker) value() ([]byte, error) { return w.it.Item().ValueCopy(nil) }
+func (w *badgerWalker) close()                 { w.it.Close() }

@@ -14,11 +14,11 @@ func TestEmptyLogFilesDoNotStopTheStart(t *testing.T) {
 	o := CoreOptions{Dir: t.TempDir(), Small: true, Log: slog.New(slog.DiscardHandler)}
 	update := func(f func(*badger.Txn) error) {
 		t.Helper()
-		e, err := openBadger(o)
+		e, err := openBadger(o, func(err error) { t.Error(err) })
 		if err != nil {
 			t.Fatal(err)
 		}
-		db := e.(badgerEngine).db
+		db := e.db
 		if err := errors.Join(db.Update(f), db.Close()); err != nil {
 			t.Fatal(err)
 		}

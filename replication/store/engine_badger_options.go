@@ -21,10 +21,10 @@ func badgerOptions(o CoreOptions) badger.Options {
 		WithDetectConflicts(false). // one writer
 		WithMetricsEnabled(false).
 		WithVerifyValueChecksum(true).
-		WithCompactL0OnClose(true).
+		WithCompactL0OnClose(false). // nothing could verify what it consumes
 		WithNumCompactors(2).
-		// A block is checked whenever it is read. To check whole tables at the start
-		// as well would read all of them into memory before the first person is served.
+		// A block is checked whenever it is read. Badger's own check at the start would map all tables into
+		// memory; lsm.Check streams them.
 		WithChecksumVerificationMode(options.OnBlockRead)
 	// Values are sealed and do not shrink; what does is the keys, which are half of a table. Snappy leaves a tenth more than
 	// ZSTD, and a tenth of the processor.

@@ -161,6 +161,9 @@ func (r *diskRows) commit() error {
 	return nil
 }
 
+func (r *diskRows) damage() error { return nil }
+func (r *diskRows) forgive()      {}
+
 func (r *diskRows) walk(w walk) walker {
 	tree := r.tree
 	if r.write {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"xiangyi/protocol"
+	"xiangyi/replication/store/internal/lsm"
 )
 
 var (
@@ -12,6 +13,9 @@ var (
 	// can no longer be trusted: the host ends the process and starts again from
 	// what is true.
 	ErrDisk = errors.New("the disk failed")
+	// ErrDamaged means that a file failed its checksum, or that a read needs rows which were lost that way. What was
+	// asked for is unknown, not absent. The store's own errors of this kind are ErrDisk too.
+	ErrDamaged = lsm.ErrDamaged
 	// ErrContent means that a Change cannot be applied because of what it says.
 	// Nothing of it was stored; it parks, and what follows goes on.
 	ErrContent = errors.New("content cannot be applied")

@@ -29,7 +29,11 @@ func Run(s *Snapshot, overlay *Overlay, seat Seat, hlc protocol.HLC, o protocol.
 	lane := o.Lane
 	for {
 		t := newTx(s, overlay, seat(lane), hlc, o)
+		s.txn.forgive() // the snapshot is shared, and an earlier action has had its error
 		err := act(t)
+		if damage := s.checked(nil); damage != nil {
+			return protocol.Change{}, nil, damage
+		}
 		if refusal, ok := protocol.AsRefusal(err); ok && t.fault == nil {
 			c := Noted(seat(o.Lane), hlc, o, protocol.Refused, refusal.Code)
 			overlay.keep(c, nil)

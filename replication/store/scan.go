@@ -131,7 +131,7 @@ func (s *Snapshot) walkIndex(p *plan) iter.Seq[candidate] {
 			seek = append(binary.BigEndian.AppendUint64(bytes.Clone(p.prefix), p.after.time), p.after.id...)
 		}
 		it.seek(seek)
-		if !it.valid() && p.after.id == "" && p.from == 0 && p.to == ^uint64(0) {
+		if !it.valid() && s.txn.damage() == nil && p.after.id == "" && p.from == 0 && p.to == ^uint64(0) {
 			s.read.keepNone(p.prefix)
 		}
 		for ; it.valid(); it.next() {

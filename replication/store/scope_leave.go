@@ -125,7 +125,7 @@ func (d *DB) loadLeaving() error {
 // belongs to who may store.
 func (d *DB) evict() bool {
 	scope, at := d.leaving.next()
-	if at == nil || d.core.Err() != nil {
+	if at == nil || d.core.Err() != nil || d.core.lossy() {
 		return false
 	}
 	var next []byte
@@ -180,7 +180,7 @@ func (d *DB) untilEnd() *time.Timer {
 	for _, f := range d.follow.known() {
 		first = min(first, f.until)
 	}
-	if first == ^uint64(0) || d.core.Err() != nil {
+	if first == ^uint64(0) || d.core.Err() != nil || d.core.lossy() {
 		return nil
 	}
 	micros := int64(first - sortable(d.now())) // of two numbers with the same offset

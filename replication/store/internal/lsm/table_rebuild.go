@@ -1,0 +1,158 @@
+package lsm
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"math"
+
+	"github.com/dgraph-io/badger/v4/fb"
+	"github.com/dgraph-io/badger/v4/options"
+	"github.com/dgraph-io/badger/v4/table"
+	"github.com/dgraph-io/badger/v4/y"
+)
+
+// rebuilder copies the intact blocks of a damaged table into a new one.
+type rebuilder struct {
+	decoder
+	to   *table.Builder
+	last []byte // the newest key added, with its version
+}
+
+// rebuildTable returns a sound table with what could be read, and what could not. next is the first key of the
+// following table in the same level, or nil.
+func rebuildTable(data []byte, compression options.CompressionType, next []byte) ([]byte, []Loss, error) {
+	r := &rebuilder{to: table.NewTableBuilder(table.Options{
+		TableSize:            uint64(len(data)) + 1<<16,
+		BlockSize:            4 << 10,
+		BloomFalsePositive:   0.01,
+		Compression:          compression,
+		ZSTDCompressionLevel: 1,
+	})}
+	defer r.to.Close()
+	var lost []Loss
+	if index, err := readIndex(bytes.NewReader(data), int64(len(data))); err == nil && index != nil {
+		lost = r.copyIndexed(data, index, next)
+	} else if !r.copySequential(data) {
+		lost = []Loss{{From: bytes.Clone(y.ParseKey(r.last)), To: next, Version: math.MaxUint64}}
+	}
+	rebuilt := r.to.Finish()
+	if r.last == nil {
+		return nil, nil, fmt.Errorf("%w: neither the index nor a block can be read", ErrDamaged)
+	}
+	return rebuilt, lost, nil
+}
+
+func (r *rebuilder) copyIndexed(data []byte, index *fb.TableIndex, next []byte) (lost []Loss) {
+	for i := range index.OffsetsLength() {
+		at := blockAt(index, i)
+		if end := int(at.Offset() + at.Len()); end <= len(data) && r.copyBlock(data[at.Offset():end]) {
+			continue
+		}
+		to := next
+		if i+1 < index.OffsetsLength() {
+			to = y.ParseKey(blockAt(index, i+1).KeyBytes())
+		}
+		if i > 0 && len(lost) > 0 && bytes.Equal(lost[len(lost)-1].To, y.ParseKey(at.KeyBytes())) {
+			lost[len(lost)-1].To = to
+			continue
+		}
+		lost = append(lost, Loss{
+			From:    y.ParseKey(at.KeyBytes()),
+			To:      to,
+			Version: index.MaxVersion(),
+			Bloom:   index.BloomFilterBytes(),
+		})
+	}
+	if r.last == nil { // Badger opens no empty table
+		const deleted = 1
+		r.last = blockAt(index, 0).KeyBytes()
+		r.to.Add(r.last, y.ValueStruct{Meta: deleted}, 0)
+	}
+	return lost
+}
+
+// copySequential finds the blocks without the index, and reports whether only index and footer follow the last.
+func (r *rebuilder) copySequential(data []byte) bool {
+	for {
+		n := snappyLength(data)
+		if n == 0 || !r.copyBlock(data[:n]) {
+			break
+		}
+		data = data[n:]
+	}
+	// Any one part of the footer may be the damaged one, so either the index's length or its checksum confirms.
+	for sumLength := 2; sumLength <= 6; sumLength++ {
+		end := len(data) - 8 - sumLength
+		if end <= 0 {
+			break
+		}
+		if int(binary.BigEndian.Uint32(data[end:])) == end || bytes.Equal(checksum(data[:end]), data[end+4:len(data)-4]) {
+			return true
+		}
+	}
+	return false
+}
+
+// copyBlock adds a block's entries, if it is intact. An entry is overlap:2 length:2, the key behind what it shares
+// with the block's first key, and the value.
+func (r *rebuilder) copyBlock(raw []byte) bool {
+	body := r.block(raw)
+	if body == nil {
+		return false
+	}
+	count := int(binary.BigEndian.Uint32(body[len(body)-4:]))
+	entries, offsets := body[:len(body)-4-4*count], body[len(body)-4-4*count:]
+	var base []byte
+	for i := range count {
+		end := len(entries)
+		if i+1 < count {
+			end = int(binary.NativeEndian.Uint32(offsets[4*i+4:]))
+		}
+		entry := entries[binary.NativeEndian.Uint32(offsets[4*i:]):end]
+		overlap, length := binary.NativeEndian.Uint16(entry), int(binary.NativeEndian.Uint16(entry[2:]))
+		r.last = append(bytes.Clone(base[:overlap]), entry[4:4+length]...)
+		if i == 0 {
+			base = r.last
+		}
+		var value y.ValueStruct
+		value.Decode(entry[4+length:])
+		r.to.Add(r.last, value, 0)
+	}
+	return true
+}
+
+// snappyLength is the length of the Snappy block at the start of b, or 0 if there is none.
+func snappyLength(b []byte) int {
+	want, at := binary.Uvarint(b)
+	if at <= 0 || want > maxBlock {
+		return 0
+	}
+	for made := uint64(0); made < want; {
+		if at+5 > len(b) { // a footer follows every block
+			return 0
+		}
+		tag := b[at]
+		length := uint64(tag >> 2)
+		switch tag & 3 {
+		case 0:
+			if length >= 60 {
+				width := length - 59
+				length = uint64(binary.LittleEndian.Uint32(b[at+1:])) & (1<<(8*width) - 1)
+				at += int(width)
+			}
+			at += 1 + int(min(length, maxBlock)) + 1
+		case 1:
+			at, length = at+2, length&7+3
+		case 2:
+			at += 3
+		case 3:
+			at += 5
+		}
+		made += length + 1
+	}
+	if at > len(b) {
+		return 0
+	}
+	return at
+}
