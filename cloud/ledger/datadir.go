@@ -20,6 +20,7 @@ import (
 //	records-000001/  the records (replication/store)
 //	log/             the consensus log
 //	AUDIT            after a restore, the audit's checkpoint or result
+//	damaged-<time>/  records and log that were damaged, until their refill is verified (damage.go)
 //
 // A records directory that CURRENT does not name is a snapshot that was never
 // finished, or one that a later snapshot replaced; both go at the next start.

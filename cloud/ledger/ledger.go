@@ -36,6 +36,7 @@ type Ledger struct {
 
 	submitted    submitted
 	restoreAudit atomic.Pointer[RestoreAudit]
+	health       atomic.Pointer[store.Health]
 
 	left    sync.Once
 	removed chan struct{} // closed when this node does not belong any more
@@ -68,7 +69,7 @@ func Open(o Options) (*Ledger, error) {
 	}
 	l := &Ledger{opts: o, log: o.Log.With("node", o.Node), orders: make(chan *order, mostOrders),
 		halted: make(chan struct{}), stopped: make(chan struct{}), fresh: make(chan struct{}, 1), removed: make(chan struct{})}
-	if err := l.open(); err != nil {
+	if err := l.openOrRefill(); err != nil {
 		return nil, err
 	}
 	return l, nil
@@ -92,6 +93,9 @@ func (l *Ledger) open() (err error) {
 		return errors.Join(err, l.shelf.close())
 	}
 	if err := l.checkRestoredMembership(); err != nil {
+		return errors.Join(err, l.shelf.close())
+	}
+	if err := l.checkLog(); err != nil {
 		return errors.Join(err, l.shelf.close())
 	}
 	snaps := &snapshots{shelf: l.shelf, machine: l.machine}
@@ -142,6 +146,8 @@ func (l *Ledger) Run(ctx context.Context) error {
 	work.Go(func() { l.keepRenewed(ctx) })
 	work.Go(func() { l.learn(ctx) })
 	work.Go(func() { l.auditRestored(ctx) })
+	work.Go(func() { l.watchStorage(ctx) })
+	work.Go(func() { l.scrubLog(ctx) })
 	var err error
 	select {
 	case <-ctx.Done():
@@ -189,7 +195,7 @@ func (l *Ledger) reindexing() (yes bool) {
 func (l *Ledger) Close() error {
 	l.closing.Do(func() {
 		close(l.stopped)
-		l.closed = errors.Join(l.node.close(), l.shelf.close())
+		l.closed = errors.Join(l.node.close(), l.shelf.close(), l.noteLogDamage())
 	})
 	return l.closed
 }

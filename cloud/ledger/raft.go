@@ -26,7 +26,7 @@ const logCached = 128
 // node is the consensus library with what it stands on.
 type node struct {
 	*raft.Raft
-	log       *wal.WAL
+	log       raftadapter.LogStore
 	meta      *metadb.BoltMetaDB // term, vote and list of segments; the log does not close it
 	transport raft.Transport
 
@@ -47,8 +47,11 @@ func start(o *Options, m *machine, snaps *snapshots) (*node, error) {
 		segment = first(o.segment, walSegmentSmall)
 	}
 	n := &node{meta: &metadb.BoltMetaDB{}, transport: o.Transport, roll: &roll{opts: o}}
+	n.log = raftadapter.LogStore{Failed: m.stop, Begin: m.begin}
 	var err error
-	n.log, err = wal.Open(dir, wal.WithLogger(logger.Named("log")), wal.WithSegmentSize(segment), wal.WithMetaStore(n.meta))
+	n.log.WAL, err = openLog(func() (*wal.WAL, error) {
+		return wal.Open(dir, wal.WithLogger(logger.Named("log")), wal.WithSegmentSize(segment), wal.WithMetaStore(n.meta))
+	})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("ledger: open log: %w", err), n.close())
 	}
@@ -88,12 +91,11 @@ func (n *node) begin(o *Options, m *machine, snaps *snapshots) error {
 			return fmt.Errorf("ledger: found the group: %w", err)
 		}
 	}
-	log := raftadapter.LogStore{WAL: n.log, Failed: m.stop, Begin: m.begin}
-	cached, err := raft.NewLogCache(logCached, log)
+	cached, err := raft.NewLogCache(logCached, n.log)
 	if err != nil {
 		return fmt.Errorf("ledger: open log: %w", err)
 	}
-	if n.Raft, err = raft.NewRaft(config, m, cached, log, snaps, n.transport); err != nil {
+	if n.Raft, err = raft.NewRaft(config, m, cached, n.log, snaps, n.transport); err != nil {
 		return fmt.Errorf("ledger: join the group: %w", err)
 	}
 	n.roll.group.Store(n.Raft)
@@ -183,7 +185,7 @@ func (n *node) close() error {
 	if c, ok := n.transport.(raft.WithClose); ok {
 		errs = append(errs, c.Close())
 	}
-	if n.log != nil {
+	if n.log.WAL != nil {
 		errs = append(errs, n.log.Close())
 	}
 	errs = append(errs, n.meta.Close())

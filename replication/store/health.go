@@ -87,6 +87,24 @@ func (h Health) Finish(dir string) (Health, error) {
 	return h, h.Write(dir)
 }
 
+// Measure gives the state as gauges.
+func (h Health) Measure(gauge func(name, help string, value float64, labels ...string)) {
+	for _, state := range []HealthState{Damaged, Refilling, Repaired} {
+		gauge("xiangyi_storage_state", "Damage was found, and how far its repair is.", one(h.State == state), "state", string(state))
+	}
+	gauge("xiangyi_storage_unsent_lost", "Unsent Changes may be lost in a damaged store.", one(h.Unsent))
+	if !h.Scrubbed.IsZero() {
+		gauge("xiangyi_storage_scrubbed_seconds", "When all tables were last found sound.", float64(h.Scrubbed.Unix()))
+	}
+}
+
+func one(yes bool) float64 {
+	if yes {
+		return 1
+	}
+	return 0
+}
+
 // Write stores the state in a directory, durably.
 func (h Health) Write(dir string) error {
 	raw, err := json.Marshal(h)

@@ -108,6 +108,9 @@ func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record
 				return
 			}
 		}
+		if err := s.checked(nil); err != nil {
+			yield(protocol.Record{}, err)
+		}
 	}
 }
 

@@ -25,13 +25,13 @@ func (l LogStore) note(what string, err error) error {
 
 // StoreLog implements raft.LogStore.
 func (l LogStore) StoreLog(entry *raft.Log) error {
-	return l.note("write log", l.WAL.StoreLog(entry))
+	return l.note("write log", l.WAL.StoreLogs(withSums([]*raft.Log{entry})))
 }
 
 // StoreLogs implements raft.LogStore.
 func (l LogStore) StoreLogs(entries []*raft.Log) error {
 	l.Begin(entries)
-	return l.note("write log", l.WAL.StoreLogs(entries))
+	return l.note("write log", l.WAL.StoreLogs(withSums(entries)))
 }
 
 // DeleteRange implements raft.LogStore.
