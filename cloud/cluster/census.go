@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/seal"
+	"xiangyi/replication/store"
 )
 
 // A census compares the nodes' states. Each follower tells the leader, every few
@@ -38,13 +39,14 @@ type report struct {
 
 	Raft, Routes, Stations string // where it is reached
 	Program                string
-	Level                  int         // of the ledger, the newest that its program knows
-	Belongs                bool        // it knows a group
-	Learning               bool        // it does not vote yet, whatever the group says
-	Whole                  bool        // it has every photo that it knows of
-	Secrets                []seal.Mark // in its file, newest first
-	Needs                  []uint32    // of these, those without which its records cannot be read
-	Signs                  []string    // marks of the keys in its file with which the county signs, oldest first
+	Level                  int               // of the ledger, the newest that its program knows
+	Belongs                bool              // it knows a group
+	Learning               bool              // it does not vote yet, whatever the group says
+	Whole                  bool              // it has every photo that it knows of
+	Storage                store.HealthState `json:",omitempty"`
+	Secrets                []seal.Mark       // in its file, newest first
+	Needs                  []uint32          // of these, those without which its records cannot be read
+	Signs                  []string          // marks of the keys in its file with which the county signs, oldest first
 }
 
 // finding is the leader's answer.
@@ -117,6 +119,9 @@ func (n *Node) told(request []byte) ([]byte, error) {
 	}
 	own, known := n.ledger.StateAt(r.Command)
 	f, err := n.census.take(r, own, known, len(n.ledger.Members()), n.Now())
+	if f == findingSame {
+		n.agreed.Store(true)
+	}
 	if f == findingDiffers || f == findingOdd {
 		n.Log.Error("a node holds other records", "node", r.Node, "command", r.Command, "finding", string(f))
 	}
@@ -154,6 +159,7 @@ func (n *Node) report() report {
 	r := report{Node: n.Node(), Routes: n.Routes, Stations: n.Announce, Program: ops.Program(), Level: ledger.Level,
 		Belongs: len(n.ledger.Members()) > 0, Learning: n.ledger.Learning(), Whole: n.carry.whole(), Secrets: n.keys.Marks(), Signs: marksOf(n.keys.Signs())}
 	r.Needs, _ = n.ledger.Needs() // none: it closes
+	r.Storage = n.ledger.Health().State
 	r.Command, r.Hash = n.ledger.State()
 	for _, p := range n.Peers {
 		if p.ID == r.Node {
@@ -190,6 +196,8 @@ func (n *Node) compare(ctx context.Context) error {
 			continue // there is no leader now, or not one of this version
 		}
 		switch f {
+		case findingSame:
+			n.agreed.Store(!r.Learning)
 		case findingOdd:
 			return fmt.Errorf("%w (at command %d)", ErrDiverged, r.Command)
 		case findingGone:

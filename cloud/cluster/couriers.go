@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -29,6 +30,9 @@ type couriers struct {
 	through atomic.Bool // it looked for all photos that there ever were
 
 	recordingsBehind atomic.Bool
+
+	scrubDay atomic.Int64
+	scrubbed sync.Map // of blobs.Ref, on that day
 }
 
 // whole reports whether this node has what another one may rely on.
@@ -105,6 +109,20 @@ func (c *couriers) older(ctx context.Context) error {
 	})
 }
 
+// dueForScrub picks a 32nd of the blobs each day, each once.
+func (c *couriers) dueForScrub(ref blobs.Ref) bool {
+	const days = 32
+	today := c.now().Unix() / 86400
+	if int64(ref[0]%days) != today%days {
+		return false
+	}
+	if c.scrubDay.Swap(today) != today {
+		c.scrubbed.Clear()
+	}
+	_, done := c.scrubbed.LoadOrStore(ref, true)
+	return !done
+}
+
 // lookAgain is how long it takes until all photos are looked through again.
 func lookAgain(missed bool) time.Duration {
 	if missed {
@@ -127,7 +145,7 @@ func (c *couriers) fetch(ctx context.Context, list func(protocol.Reader) ([]medi
 			})
 			return out, err
 		},
-		Spare: c.spare, Wait: wait, Log: c.log,
+		Scrub: c.dueForScrub, Spare: c.spare, Wait: wait, Log: c.log,
 	}
 	for {
 		// A node that is new, or behind, does not know the index of photos yet.

@@ -13,6 +13,8 @@ func (n *Node) measure(ctx context.Context, m *ops.Metrics) error {
 		return err
 	}
 	m.Machine(s.Machine)
+	s.Storage.Measure(m.Gauge)
+	m.Counter("xiangyi_blobs_damaged_total", "Blob files that failed verification.", float64(s.DamagedBlobs))
 	m.Gauge("xiangyi_node_leader", "This node leads and serves.", ops.Bool(s.Leader))
 	m.Gauge("xiangyi_node_term", "Term of the group.", float64(s.Term))
 	m.Gauge("xiangyi_node_applied", "Newest command in the records.", float64(s.Applied))

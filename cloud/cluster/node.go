@@ -69,6 +69,7 @@ type Node struct {
 	audience  audience
 	summed    atomic.Uint64 // stations whose digests were told, one after the other
 	seeded    atomic.Bool   // it has run every request of Seed
+	agreed    atomic.Bool   // the census has found its state equal to another node's
 	odd       chan error    // why this node must stop
 
 	listeners []net.Listener
@@ -112,7 +113,7 @@ func Open(c Config) (_ *Node, err error) {
 	if n.local, err = care.NewEngine(guarded, care.InCounty, nil, n.roster); err != nil {
 		return nil, err
 	}
-	if n.engine, err = care.NewEngine(guarded, care.InCounty, remote{n.leader, n.ledger}, n.roster); err != nil {
+	if n.engine, err = care.NewEngine(wholeStore{guarded}, care.InCounty, remote{n.leader, n.ledger}, n.roster); err != nil {
 		return nil, err
 	}
 	n.menu.Feed, n.menu.Read, n.menu.Now = n.ledger, n.readOffline, c.Now
@@ -215,6 +216,7 @@ func (n *Node) Run(ctx context.Context) error {
 	run(recorder.Run)
 	run(n.ledger.Run)
 	run(n.compare)
+	run(n.finishRefill)
 	run(n.watchAdmissions)
 	run(n.lead)
 	run(n.carry.newest)

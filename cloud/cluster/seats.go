@@ -67,8 +67,12 @@ func next(seats []seat) move {
 		}
 	}
 	for i := range seats { // what a member suffers from is said, too
-		if s := &seats[i]; s.Why == "" && s.there && !s.self && s.word != nil && s.word.behind() {
+		switch s := &seats[i]; {
+		case s.Why != "" || !s.there || s.word == nil:
+		case !s.self && s.word.behind():
 			s.Why = nodes.WhyBehind
+		case s.word.Storage != "":
+			s.Why = nodes.WhyDamaged
 		}
 	}
 	return out

@@ -124,16 +124,41 @@ func (f *file) joinCredentials(key *safe.Key) func() ([]byte, error) {
 }
 
 func run(ctx context.Context, path string, log *slog.Logger) error {
+	for {
+		if again, err := runOnce(ctx, path, log); !again {
+			return err
+		}
+	}
+}
+
+// runOnce reports again when the node found damage and closed: opening it repairs, refills or reports.
+func runOnce(ctx context.Context, path string, log *slog.Logger) (again bool, err error) {
 	f := file{path: path}
 	n, err := f.open(log)
+	if damage, ok := errors.AsType[*ledger.DamageError](err); ok {
+		c, err := f.config(log)
+		if err == nil {
+			err = cluster.ServeDamaged(ctx, c, damage)
+		}
+		if ctx.Err() != nil {
+			err = nil
+		}
+		return false, err
+	}
 	if err != nil {
-		return final(boot.Explain(err, path, check))
+		return false, final(boot.Explain(err, path, check))
 	}
 	log.Info("node is open", "node", f.Node, "portal", f.Portal)
-	if err := n.Run(ctx); ctx.Err() == nil {
-		return final(err) // its disk failed, most likely, and closing would wait for it without end
+	err = n.Run(ctx)
+	if ctx.Err() != nil {
+		return false, n.Close()
 	}
-	return n.Close()
+	if !errors.Is(err, store.ErrDamaged) {
+		return false, final(err) // its disk failed, most likely, and closing would wait for it without end
+	}
+	log.Error("the node stops to check its storage", "err", err)
+	err = n.Close()
+	return err == nil, err
 }
 
 // final marks what no restart mends.

@@ -117,6 +117,15 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	if err != nil {
 		return err
 	}
+	for {
+		if err := f.serve(ctx, path, opened, log); !errors.Is(err, station.ErrReopen) {
+			return err
+		}
+	}
+}
+
+// serve returns station.ErrReopen only after it has closed the station. The keystore stays unlocked meanwhile.
+func (f *file) serve(ctx context.Context, path string, opened station.Opened, log *slog.Logger) error {
 	c, err := f.config(ctx, opened, log)
 	if err != nil {
 		return boot.Explain(err, path, check)
@@ -130,6 +139,13 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	if errors.Is(err, update.ErrRestart) {
 		log.Info("the station ends for another version")
 		return s.Close()
+	}
+	if errors.Is(err, station.ErrReopen) && ctx.Err() == nil {
+		log.Warn("the station opens its store again", "err", err)
+		if err := s.Close(); err != nil {
+			return err
+		}
+		return station.ErrReopen
 	}
 	if ctx.Err() == nil {
 		return err // its disk failed, most likely, and closing would wait for it without end

@@ -110,6 +110,8 @@ func diagnose(all []answer) []finding {
 			out = append(out, finding{a.addr, "silent", true, a.err.Error(),
 				"look whether its program runs and its operators' address is right; its log says why it ended", "没有应答",
 				"看它的程序是否在运行、运维地址是否正确；日志里有停止的原因"})
+		case a.node != nil && a.node.Recovery != nil:
+			out = append(out, ofRecovery(a.node))
 		case a.node != nil:
 			out = append(out, a.ofNode()...)
 		default:
@@ -161,8 +163,11 @@ func (a *answer) ofNode() []finding {
 	}
 	switch {
 	case n.LeaderID == "":
-		add("no-leader", true, "it knows no leader: nothing can be written in the county", "see that more than half of the nodes run and reach each other at their raft addresses",
-			"不知道谁是主节点：县里现在不能写入", "检查是否过半节点在运行，并且节点之间的网络是通的")
+		add("no-leader", true, "it knows no leader: nothing can be written in the county",
+			"start the stopped nodes and check their raft addresses; if most nodes are lost for good, run xyctl backup now "+
+				"--allow-stale on a survivor and recover from its backups (docs/recovery.md, Most nodes are lost)",
+			"不知道谁是主节点：县里现在不能写入",
+			"启动已停止的节点并检查节点间网络；如果多数节点已永久损坏，在幸存节点运行 xyctl backup now --allow-stale，再用它的备份恢复（见 docs/recovery.zh-CN.md）")
 	case time.Duration(n.Contact*float64(time.Second)) > farBehind:
 		add("cut-off", true, fmt.Sprintf("it has not heard the leader for %.0f s: its pages are that old", n.Contact), "look at the network between the nodes",
 			fmt.Sprintf("已经 %.0f 秒没有听到主节点，页面内容停在那时", n.Contact), "检查节点之间的网络")
@@ -172,6 +177,7 @@ func (a *answer) ofNode() []finding {
 			"它是新节点或丢过磁盘，还不能投票", "在它补齐之前不要停别的节点；用 xyctl nodes 查看进度")
 	}
 	out = append(out, ofRestoreAudit(n.Node, n.RestoreAudit)...)
+	out = append(out, ofStorage(n.Node, n.Storage, n.DamagedBlobs)...)
 	ofRows(n.Rows, add)
 	a.ofBackups(add)
 	a.ofPhotos(add)
@@ -252,6 +258,7 @@ func (a *answer) ofStation() []finding {
 		add("past", true, "the county's proof log does not continue the one that it knows: "+s.Head.Broken, "keep every disk as it is; audit the nodes against this station's last head (xyctl audit verify)",
 			"县里的存证日志和本站留存的对不上："+s.Head.Broken, "保留所有磁盘原样；用本站最后的日志头核对各节点（xyctl audit verify）")
 	}
+	out = append(out, ofStorage(string(s.Site), s.Storage, s.DamagedBlobs)...)
 	ofRows(s.Rows, add)
 	if s.Parked > 0 {
 		add("parked", false, fmt.Sprintf("%d changes that came cannot be taken", s.Parked), "update this station's program; they stay until then",

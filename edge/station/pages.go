@@ -129,6 +129,9 @@ func (s *Station) freshForStaff(ctx context.Context) screen.Freshness {
 	if refusal := s.standing.Load(); refusal != nil {
 		f.Sync.Reason = refusal.Words
 	}
+	if s.damaged() {
+		f.Sync.Reason = web.Unreadable().Words
+	}
 	return f
 }
 
@@ -158,6 +161,8 @@ func (s *Station) measure(_ context.Context, m *ops.Metrics) error {
 		return err
 	}
 	m.Machine(st.Machine)
+	st.Storage.Measure(m.Gauge)
+	m.Counter("xiangyi_blobs_damaged_total", "Blob files that failed verification.", float64(st.DamagedBlobs))
 	m.Gauge("xiangyi_line_up", "The line to the county stands.", ops.Bool(st.Line))
 	m.Gauge("xiangyi_waiting", "Changes that the county does not hold.", float64(st.Waiting))
 	if !st.Oldest.IsZero() {

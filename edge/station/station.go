@@ -37,6 +37,7 @@ type Station struct {
 	roster    []care.Service
 	clock     *clock.Watch
 	store     *store.DB
+	repair    *store.Repair
 	engine    *care.Engine
 	broker    *broker.Broker
 	intake    *intake.Intake
@@ -65,7 +66,9 @@ type Station struct {
 }
 
 // Open makes everything ready. Nothing is served before Run.
-func Open(c Config) (_ *Station, err error) {
+func Open(c Config) (*Station, error) { return openDespiteDamage(c) }
+
+func open(c Config) (_ *Station, err error) {
 	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(),
 		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}
 	defer func() {
@@ -81,7 +84,7 @@ func Open(c Config) (_ *Station, err error) {
 	}
 	began := time.Now()
 	s.clock = clock.New(c.Now, func() time.Duration { return time.Since(began) })
-	if s.store, err = store.Open(store.Options{
+	if s.store, s.repair, err = store.OpenRepairing(store.Options{
 		CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: s.keys, Rand: c.Rand,
 			Kinds: care.Kinds(s.roster), Own: true, Small: true, Log: c.Log},
 		Witness: c.Witness,
@@ -144,7 +147,7 @@ func (s *Station) openUplink() error {
 		return err
 	}
 	s.uplink, err = uplink.Open(uplink.Config{Site: s.Site, Store: s.store, Servers: doors, TLS: s.TLS, Road: s.Road, Keys: s.keys,
-		County: &s.heads, Rand: s.Rand, Log: s.Log, Alarm: s.differed,
+		County: &s.heads, Rand: s.Rand, Log: s.Log, Alarm: s.differed, Damaged: s.damaged(),
 		Blobs: s.blobs, Errands: s.errands, NextErrands: s.nextErrands})
 	return err
 }
@@ -230,7 +233,7 @@ func (s *Station) Run(ctx context.Context) error {
 	ended := make(chan error, 1) // the first end is that of all
 	run := func(f func(context.Context) error) {
 		work.Go(func() {
-			err := f(ctx)
+			err := s.despiteDamage(ctx, f)
 			select {
 			case ended <- err:
 			default:
@@ -238,6 +241,7 @@ func (s *Station) Run(ctx context.Context) error {
 		})
 	}
 	run(s.watchDisk)
+	run(s.repairStore)
 	run(s.watchHeads)
 	run(s.watchStanding)
 	run(s.watchDoors)
@@ -254,8 +258,8 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.renew)
 	run(s.rows.Run)
 	run((&care.Clerk{Engine: s.engine, Store: s.store, Roster: s.roster, Pause: minute, Log: s.Log}).Run)
-	run(web.Serve(s.listeners[0], s.Panel.Only(s.kiosk, elsewhere, s.Log), grace))
-	run(web.Serve(s.listeners[1], s.desk, grace))
+	run(web.Serve(s.listeners[0], s.Panel.Only(s.unlessEmpty(s.kiosk), elsewhere, s.Log), grace))
+	run(web.Serve(s.listeners[1], s.unlessEmpty(s.desk), grace))
 	run(web.Serve(s.listeners[2], s.ops(), grace))
 	err := <-ended
 	cancel()

@@ -41,6 +41,9 @@ type Status struct {
 	Clock       Clock           `json:"clock"`
 	Mute        string          `json:"mute,omitempty"` // the package without which pages cannot be read aloud
 	Machine     ops.Machine     `json:"machine"`
+
+	Storage      store.Health `json:"storage,omitzero"`
+	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
 }
 
 // Clock is how far the station's clock may be trusted.
@@ -55,10 +58,13 @@ type Lane struct {
 	Held protocol.Seq `json:"held"`
 }
 
-// verify walks this station's whole journal: every value against its
+// verify reads every table, and walks this station's whole journal: every value against its
 // commitment, every Change against the hash chain; then all rows by which records are found, which it puts right.
 func (s *Station) verify(w http.ResponseWriter, r *http.Request) {
-	err := s.store.Verify(r.Context())
+	err := s.repair.Verify(r.Context())
+	if err == nil {
+		err = s.store.Verify(r.Context())
+	}
 	if err == nil {
 		var altered []store.RowFault
 		if altered, err = s.store.CheckRows(r.Context(), 0); len(altered) > 0 {
@@ -73,8 +79,17 @@ func (s *Station) verify(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write([]byte(`{"whole":true}`)) // the reader may have gone
 }
 
-// Status gathers it.
+// Status gathers it. Of a damaged store it gives what can be read.
 func (s *Station) Status() (Status, error) {
+	st, err := s.status()
+	st.Storage, st.DamagedBlobs = s.repair.Health(), s.blobs.Damaged()
+	if errors.Is(err, store.ErrDamaged) && st.Storage.State == store.Damaged {
+		return st, nil
+	}
+	return st, err
+}
+
+func (s *Station) status() (Status, error) {
 	line := s.uplink.State()
 	host, err := s.host.Machine()
 	if err != nil {

@@ -38,8 +38,19 @@ func (s *Station) unread() (out []Unread) {
 
 // box is the station's own machine. It is told of while something is wrong with it.
 func (s *Station) box() []equipment.Said {
-	if len(s.unread()) == 0 {
+	var faults []equipment.Fault
+	if len(s.unread()) > 0 {
+		faults = append(faults, equipment.Spoilt)
+	}
+	health := s.repair.Health()
+	if health.State != "" {
+		faults = append(faults, equipment.Damaged)
+	}
+	if health.Unsent {
+		faults = append(faults, equipment.UnsentLost)
+	}
+	if len(faults) == 0 {
 		return nil
 	}
-	return []equipment.Said{{Name: "box", Sort: equipment.Box, Faults: []equipment.Fault{equipment.Spoilt}}}
+	return []equipment.Said{{Name: "box", Sort: equipment.Box, Faults: faults}}
 }

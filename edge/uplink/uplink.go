@@ -38,6 +38,8 @@ type Config struct {
 	// NextErrands returns when there may be others, or when it is time to try again
 	// after so many rounds in a row in which one failed.
 	NextErrands func(ctx context.Context, fails int) error
+	// Damaged says that the store has lost rows. Replication then goes on as far as it can.
+	Damaged bool
 	// Alarm hears of each difference from the county's records; may be nil.
 	Alarm func(context.Context, replication.Difference)
 }
@@ -70,6 +72,9 @@ func Open(c Config) (*Uplink, error) {
 		return nil, err
 	}
 	u.down = &replication.Downlink{Site: c.Site, Shelf: c.Store, Line: u.second, Keys: c.Keys, Rand: c.Rand, Log: c.Log, Budget: 64 << 10, Alarm: c.Alarm}
+	if c.Damaged {
+		u.down.Shelf = damagedShelf{c.Store}
+	}
 	urgent := []protocol.Lane{protocol.Urgent, protocol.Clinical}
 	u.urgent = u.sender(u.first, urgent, nil)
 	u.bulk = u.sender(u.second, []protocol.Lane{protocol.Administrative, protocol.Media}, urgent)
@@ -99,7 +104,7 @@ func (u *Uplink) Run(ctx context.Context) error {
 	}
 	for _, f := range runs {
 		work.Go(func() {
-			err := f(ctx)
+			err := u.despiteDamage(f)(ctx)
 			cancel() // one that ends for good ends the others
 			ended <- err
 		})

@@ -23,6 +23,8 @@ type Courier struct {
 	Wait func(ctx context.Context, fails int) error
 	// Spare brings a blob that the far side did not give; nil: nobody else has any.
 	Spare func(context.Context, Ref) error
+	// Scrub picks blobs that are read and verified although they seem whole; nil: none.
+	Scrub func(Ref) bool
 	Log   *slog.Logger
 }
 
@@ -33,7 +35,7 @@ func (c *Courier) Run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		failed := false
+		damage, failed := c.Store.nextDamage(), false
 		for _, e := range errands {
 			if err := c.do(ctx, e); err != nil && ctx.Err() == nil {
 				c.Log.Debug("a blob did not travel", "up", e.Up, "err", err)
@@ -44,7 +46,7 @@ func (c *Courier) Run(ctx context.Context) error {
 		if !failed {
 			fails = 0
 		}
-		if err := c.Wait(ctx, fails); err != nil {
+		if err := c.wait(ctx, damage, fails); err != nil {
 			return err
 		}
 	}
@@ -60,7 +62,7 @@ func (c *Courier) do(ctx context.Context, e Errand) error {
 		c.Log.Error("a record names no blob", "err", err)
 		return nil // it will not get better
 	}
-	if !e.Up && c.Store.Whole(ref) {
+	if !e.Up && c.Store.Whole(ref) && (c.Scrub == nil || !c.Scrub(ref) || c.Store.verify(ref)) {
 		return nil
 	}
 	if err := c.Quiet(ctx); err != nil {

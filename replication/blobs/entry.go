@@ -71,6 +71,7 @@ func (s *Store) load(name string, f file) error {
 	e, err := decodeEntry(b)
 	if err != nil {
 		s.opts.Log.Error("a manifest is damaged", "manifest", name)
+		s.damage.note()
 		return s.shelf.remove(manifests, name)
 	}
 	e.used = f.used
@@ -112,6 +113,7 @@ func (s *Store) manifest(ref Ref) (Manifest, error) {
 	plain, err := s.cipher('m', seal.Digest(ref)).Open(e.sealed, []byte(name))
 	if err != nil || Ref(seal.Sum(plain)) != ref {
 		s.opts.Log.Error("a manifest is damaged, the blob will be fetched again", "manifest", name)
+		s.damage.note()
 		return Manifest{}, errors.Join(fmt.Errorf("%w: manifest", ErrDamaged), s.drop(name))
 	}
 	return DecodeManifest(plain)

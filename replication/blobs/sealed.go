@@ -65,6 +65,7 @@ func (s *Store) read(d seal.Digest) ([]byte, error) {
 		}
 	}
 	s.opts.Log.Error("a chunk of a blob is damaged, it will be fetched again", "chunk", name)
+	s.damage.note()
 	s.used -= c.size
 	c.size = 0
 	if err := s.shelf.remove(chunks, name); err != nil && !errors.Is(err, os.ErrNotExist) {

@@ -47,6 +47,7 @@ type Store struct {
 	chunks map[string]*chunk
 	owners map[string][]string // by blob name
 	used   int64
+	damage damage
 }
 
 // chunk is a file of chunks/, or one that a manifest waits for (size 0).

@@ -18,7 +18,9 @@ const (
 	CoverOpen   Fault = "cover-open"
 	Jam         Fault = "jam"
 	NoToner     Fault = "no-toner"
-	Spoilt      Fault = "spoilt" // its disk does not give back what it had kept
+	Spoilt      Fault = "spoilt"          // its disk does not give back what it had kept
+	Damaged     Fault = "storage-damaged" // its records failed a checksum; reported for a week after the repair
+	UnsentLost  Fault = "unsent-lost"     // the damage may have taken records that the county never received
 )
 
 // rule is what a fault means to people: its name, what to do first, who is asked
@@ -44,6 +46,8 @@ var rules = map[Fault]rule{
 	Jam:         {"卡纸", "请打开盖子，把卡住的纸取出来", OfStation, 4 * time.Hour},
 	NoToner:     {"墨粉用完了", "请换墨粉盒", OfStation, 2 * day},
 	Spoilt:      {"硬盘上有测量数据读不出来", "请村医看一看那天的测量有没有少，少了就重新量；请县里检查这台主机的硬盘，用 xyctl doctor 查看怎样结束", OfCounty, day},
+	Damaged:     {"硬盘上的记录出现过损坏", "村站联网后会自动从县中心补齐；请县里检查这台主机的硬盘，用 xyctl doctor 查看进度", OfCounty, day},
+	UnsentLost:  {"有未上传的记录可能丢失", "请村医核对断网期间的就诊记录，特别是过敏史和处方，缺少的请补录", OfStation, day},
 }
 
 // ruleOf gives a station's newer fault the words of a defect.

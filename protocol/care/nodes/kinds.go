@@ -46,6 +46,8 @@ const (
 	WhyPhotos Why = "photos" // photos are still being copied to those that stay
 	WhyQuorum Why = "quorum" // too many others are silent: the county would stand still
 	WhyAfter  Why = "after"  // the node that takes its place is not ready
+
+	WhyDamaged Why = "damaged" // its storage was damaged in the last week; no step waits for that
 )
 
 // Node is one of the county's nodes.

@@ -60,11 +60,12 @@ var states = map[State]screen.Mark{
 }
 
 var whys = map[Why]string{
-	WhySilent: "没有应答：请在那台机器上启动程序，并核对地址",
-	WhyBehind: "正在补记录",
-	WhyPhotos: "正在复制照片",
-	WhyQuorum: "没有应答的节点太多，先恢复它们",
-	WhyAfter:  "等接替它的节点准备好",
+	WhySilent:  "没有应答：请在那台机器上启动程序，并核对地址",
+	WhyBehind:  "正在补记录",
+	WhyPhotos:  "正在复制照片",
+	WhyQuorum:  "没有应答的节点太多，先恢复它们",
+	WhyDamaged: "硬盘上的记录出现过损坏，请检查硬盘",
+	WhyAfter:   "等接替它的节点准备好",
 }
 
 // Text is the counsel in words.

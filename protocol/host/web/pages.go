@@ -236,6 +236,9 @@ func troubleOf(err error) *protocol.Refusal {
 	if errors.Is(err, protocol.ErrSpace) {
 		return full
 	}
+	if isDamage(err) {
+		return Unreadable()
+	}
 	return later
 }
 

@@ -1,0 +1,89 @@
+package main
+
+import (
+	"fmt"
+	"time"
+
+	"xiangyi/cloud/cluster"
+	"xiangyi/replication/store"
+)
+
+// ofStorage reports damaged files on a node or a station.
+func ofStorage(where string, h store.Health, damagedBlobs int) (out []finding) {
+	since := h.Since.Format(time.RFC3339)
+	switch h.State {
+	case store.Damaged:
+		out = append(out, finding{
+			Where:  where,
+			Code:   "storage-damaged",
+			Grave:  true,
+			What:   fmt.Sprintf("some records are unreadable since %s (%s); pages show them as unknown", since, h.Detail),
+			Do:     "bring it online: it refills from the county by itself. Delete nothing, and check its disk",
+			WhatZH: fmt.Sprintf("从 %s 起有记录读不出来（%s），页面上显示为未知", since, h.Detail),
+			DoZH:   "让它联网，它会自动从县中心补齐。不要删除任何文件，并检查硬盘",
+		})
+	case store.Refilling:
+		out = append(out, finding{
+			Where: where,
+			Code:  "storage-refilling",
+			Grave: true,
+			What:  fmt.Sprintf("it is being refilled since %s (%s); the damaged store is in %s", since, h.Detail, h.Kept),
+			Do: "keep it connected, and stop no other node until this ends. It needs a majority of healthy nodes; " +
+				"without one, see docs/storage-damage.md",
+			WhatZH: fmt.Sprintf("从 %s 起正在补齐记录（%s），损坏的数据保留在 %s", since, h.Detail, h.Kept),
+			DoZH:   "保持联网，结束之前不要停别的节点。补齐需要过半节点完好，否则见 docs/storage-damage.md",
+		})
+	case store.Repaired:
+		out = append(out, finding{
+			Where:  where,
+			Code:   "storage-repaired",
+			What:   fmt.Sprintf("damage found on %s is repaired (%s)", since, h.Detail),
+			Do:     "check its disk, and replace it if this recurs. This ends after a week",
+			WhatZH: fmt.Sprintf("%s 发现的损坏已经修复（%s）", since, h.Detail),
+			DoZH:   "检查硬盘，再次出现就更换。这一条一周后结束",
+		})
+	}
+	if h.Unsent {
+		out = append(out, finding{
+			Where: where,
+			Code:  "storage-unsent",
+			Grave: true,
+			What:  "records that never reached the county may be lost in the damaged store",
+			Do: fmt.Sprintf("have the doctor check the visits before %s that were made offline, and enter what is "+
+				"missing. Then move %s off the machine, and this ends", since, h.Kept),
+			WhatZH: "有尚未上传到县中心的记录可能随损坏丢失",
+			DoZH:   fmt.Sprintf("请村医核对 %s 之前断网期间的就诊记录，补录缺少的；然后把 %s 移走，这一条就结束", since, h.Kept),
+		})
+	}
+	if damagedBlobs > 0 {
+		out = append(out, finding{
+			Where:  where,
+			Code:   "blobs-damaged",
+			What:   fmt.Sprintf("%d files of photos or recordings were damaged since its start", damagedBlobs),
+			Do:     "check its disk. They are fetched again; a photo that was never uploaded must be taken again",
+			WhatZH: fmt.Sprintf("启动以来发现 %d 个照片或录音文件损坏", damagedBlobs),
+			DoZH:   "检查硬盘。这些文件会自动重新获取；还没有上传的照片需要重拍",
+		})
+	}
+	return out
+}
+
+// ofRecovery is the only finding about a lone node that is damaged.
+func ofRecovery(n *cluster.Status) finding {
+	f := finding{
+		Where:  n.Node,
+		Code:   "storage-damaged",
+		Grave:  true,
+		What:   "its records are damaged, and no other node can refill it (" + n.Storage.Detail + ")",
+		Do:     "no proven backup was found: keep its directory, and try xyctl backup prove on each copy, newest first",
+		WhatZH: "记录已损坏，也没有别的节点可以补齐（" + n.Storage.Detail + "）",
+		DoZH:   "没有找到经过验证的备份：保留它的目录，从最新的一份起逐份运行 xyctl backup prove",
+	}
+	if r := n.Recovery; r.Backup != "" {
+		command := "xyctl recover --kit recovery.kit --dir NEW --in " + r.Backup
+		until := r.Until.Format(time.RFC3339)
+		f.Do = fmt.Sprintf("stop it, keep its directory, and run %s. That backup reaches %s; stations resend the rest", command, until)
+		f.DoZH = fmt.Sprintf("停止节点并保留它的目录，然后运行 %s。这份备份到 %s 为止，之后的记录由村站补传", command, until)
+	}
+	return f
+}
