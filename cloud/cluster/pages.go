@@ -56,7 +56,7 @@ func (n *Node) openPortal() (*portal.Portal, error) {
 			Files: withArticleImport(map[protocol.ActionName]web.Files{fleet.Publish: n.packages()}), DraftDir: filepath.Join(n.Dir, "drafts"),
 		},
 		Accounts: accounts, Fresh: n.fresh, Reach: n.doors, Secret: seal.Derive(n.Secrets.Passing(), "xiangyi codes"), Sign: n.signReport,
-		Warning: n.diskWarning,
+		Warning: n.warning,
 	})
 }
 
@@ -92,6 +92,9 @@ func (n *Node) readOffline(ctx context.Context) (map[string]bool, error) {
 func (n *Node) ops() http.Handler {
 	mux := ops.Door{Log: n.Log,
 		Ready: func() error {
+			if n.ledger.Incomplete() {
+				return errRefilling
+			}
 			if id, _ := n.ledger.Leader(); id == "" {
 				return errors.New("no leader is known")
 			}
@@ -142,6 +145,10 @@ type Status struct {
 	Refused    []Refusal        `json:"refused,omitempty"` // at this node's door, of late
 
 	RestoreAudit *ledger.RestoreAudit `json:"restoreAudit,omitempty"` // on a node that was restored from a backup
+
+	Storage      store.Health `json:"storage,omitzero"`
+	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
+	Recovery     *Recovery    `json:"recovery,omitempty"`     // on a lone node that is damaged
 }
 
 // Stopped is a partner whose contract or assessment does not hold. What is for them waits.
@@ -209,6 +216,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		Backup: n.backupState(), Rows: n.rows.State(), Last: n.ledger.Last(), Connected: n.gate.Connected(), Quarantine: l.Quarantine,
 		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(), Comeback: n.comeback(ctx),
 		RestoreAudit: n.ledger.RestoreAudit()}
+	s.Storage, s.DamagedBlobs = n.ledger.Health(), n.blobs.Damaged()
 	if s.Secrets, err = n.secretState(); err != nil {
 		return Status{}, err
 	}

@@ -30,7 +30,7 @@ func repositoryText(t *testing.T, names ...string) (text string) {
 func TestMetricsAreDocumentedAndAlertsNameRealOnes(t *testing.T) {
 	metric := regexp.MustCompile(`xiangyi_\w+`)
 	source := repositoryText(t, "cloud/cluster/measure.go", "edge/station/pages.go", "protocol/host/ops/metrics.go",
-		"protocol/host/ops/latency.go")
+		"protocol/host/ops/latency.go", "replication/store/health.go")
 	manual := repositoryText(t, "docs/monitoring.md")
 	for _, name := range metric.FindAllString(source, -1) {
 		if !strings.Contains(manual, "`"+strings.TrimPrefix(name, "xiangyi_")+"`") {

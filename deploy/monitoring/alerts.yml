@@ -31,6 +31,22 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Restored data failed its audit. Run xyctl doctor.
+      - alert: XiangyiStorageDamaged
+        expr: xiangyi_storage_state{state=~"damaged|refilling"} == 1 or xiangyi_storage_unsent_lost == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Records on a disk are damaged, and the repair is not finished. Run xyctl doctor.
+      - alert: XiangyiStorageRepaired
+        expr: xiangyi_storage_state{state="repaired"} == 1 or xiangyi_blobs_damaged_total > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Damaged files were found and replaced. Check the disk.
+      - alert: XiangyiScrubOld
+        expr: time() - xiangyi_storage_scrubbed_seconds > 48 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The tables have not been verified for two days. Read the program's log.
       - alert: XiangyiChangesParked
         expr: xiangyi_node_quarantine > 0 or xiangyi_parked > 0
         for: 15m
