@@ -18,8 +18,7 @@ func TestEmptyLogFilesDoNotStopTheStart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		db := e.db
-		if err := errors.Join(db.Update(f), db.Close()); err != nil {
+		if err := errors.Join(e.db.Update(f), e.close()); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -1,0 +1,36 @@
+package main
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"xiangyi/cloud/cluster"
+	"xiangyi/edge/station"
+	"xiangyi/replication/store"
+)
+
+func TestDoctorReportsDamagedStorage(t *testing.T) {
+	const backup = "/backups/n1-20300506.xyb"
+	lone := &cluster.Status{Node: "n1", Storage: store.Health{State: store.Damaged}, Recovery: &cluster.Recovery{Backup: backup}}
+	unsent := store.Health{State: store.Repaired, Unsent: true, Kept: "/data/damaged-1"}
+	for _, c := range []struct {
+		from         answer
+		code, advice string
+		grave        bool
+	}{
+		{answer{node: lone}, "storage-damaged", "--in " + backup, true},
+		{answer{node: &cluster.Status{Storage: store.Health{State: store.Refilling}}}, "storage-refilling", "stop no other", true},
+		{answer{node: &cluster.Status{DamagedBlobs: 1}}, "blobs-damaged", "check its disk", false},
+		{answer{station: &station.Status{Storage: store.Health{State: store.Damaged}}}, "storage-damaged", "online", true},
+		{answer{station: &station.Status{Storage: unsent}}, "storage-repaired", "check its disk", false},
+		{answer{station: &station.Status{Storage: unsent}}, "storage-unsent", unsent.Kept, true},
+	} {
+		found := diagnose([]answer{c.from})
+		if !slices.ContainsFunc(found, func(f finding) bool {
+			return f.Code == c.code && f.Grave == c.grave && strings.Contains(f.Do, c.advice) && f.DoZH != ""
+		}) {
+			t.Errorf("want %s with %q, got %+v", c.code, c.advice, found)
+		}
+	}
+}
