@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -25,19 +26,39 @@ type number struct {
 	counter Counter
 }
 
-// nextNumber prepares a number that nobody else has, without asking anybody:
-// the site, the day it was made (yymmdd) and a dense count, "V01-301126-007".
-// It can be said over the telephone and does not tell whose it is.
+// maxSkip keeps a station's number at 16 characters, the width of a 58 mm slip in large type.
+const maxSkip = 30_000
+
+// nextNumber prepares a number without asking anybody: the site, the day it was made (yymmdd) and a count,
+// "V01-301126-20417". It can be said over the telephone and does not tell whose it is.
+//
+// A restored disk has an old counter. So the first number that an incarnation gives on a day skips ahead by an amount
+// drawn from the incarnation, and two copies that book 15 times each that day overlap once in 1,000 restores. The number
+// only labels a booking; its ID identifies it.
 func nextNumber(d *care.Deed) (number, error) {
 	date := d.Now().In(care.Zone).Format("060102")
 	n := number{ref: protocol.Ref{Kind: KindCounter, ID: care.ID(d.Site()) + "." + care.ID(date)}}
-	var err error
-	if n.counter, _, err = optional[Counter](d, n.ref); err != nil {
+	counter, record, err := care.Read[Counter](d, n.ref)
+	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return n, err
+	}
+	n.counter = counter
+	if now := incarnationOf(d); err != nil || record.Head().Incarnation != now {
+		n.counter.Last += int(uint64(now) >> 32 % maxSkip)
 	}
 	n.counter.Last++
 	n.text = fmt.Sprintf("%s-%s-%03d", strings.ToUpper(string(d.Site())), date, n.counter.Last)
 	return n, nil
+}
+
+// incarnationOf is the incarnation that an action writes under, or zero in a dry run.
+func incarnationOf(d *care.Deed) protocol.Incarnation {
+	id := string(d.NewID())
+	position, err := protocol.ParsePosition(id[:max(strings.LastIndexByte(id, '-'), 0)])
+	if err != nil {
+		return 0
+	}
+	return position.Incarnation
 }
 
 // use writes that the number is given out. It comes after the record that the
