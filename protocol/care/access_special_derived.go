@@ -155,13 +155,14 @@ func (c cleared) protect(h *protocol.Head, listed bool) error {
 	if _, refused := protocol.AsRefusal(err); !refused || e == wholeRecord && !listed {
 		return err
 	}
+	s := screenings()[h.Ref.Kind]
 	h.Class = protocol.ClassSensitive
+	c.held.texts = c.held.texts || e != wholeRecord || s.inline
 	if e == wholeRecord {
 		h.Value, err = Masked(h.Ref.Kind, h.Value, everybodys)
 		return err
 	}
-	c.held.texts = true
-	if h.Value, err = screenings()[h.Ref.Kind].withhold(h.Value, e == allTexts); err != nil {
+	if h.Value, err = s.withhold(h.Value, e == allTexts); err != nil {
 		return fmt.Errorf("mask %s: %w", h.Ref.Kind, err)
 	}
 	return nil

@@ -20,6 +20,7 @@ type protection struct {
 	// document gives the whole record a stored label when it is written. Released stations refuse to read that label on
 	// any other kind, so this set cannot grow.
 	document bool
+	inline   bool // a document without a page of its own, so the patient banner offers its opening
 
 	coded  []string // diagnoses, in which a bare ICD-10 category counts
 	also   []string // screened, although fields.txt does not show them as text
@@ -67,7 +68,7 @@ var protections = map[protocol.Kind]protection{
 	"consult-invitation":     {document: true, coded: diagnosis},
 	"consult-opinion":        {document: true, coded: diagnosis},
 	"consult-decision":       {document: true, coded: diagnosis},
-	"consult-entry":          {document: true},
+	"consult-entry":          {document: true, inline: true},
 	"consult-interpretation": {document: true},
 	"referral":               {document: true, coded: diagnosis},
 	"referral-summary":       {document: true, coded: diagnosis},

@@ -106,6 +106,8 @@ func (f *fixture) withdraws(c *fhirclient.Client, search string, act func()) {
 func (f *fixture) testLockedRecords() {
 	person := f.resident("locked")
 	note := f.note(person, "皮炎", "L30.9")
+	f.prescribe(caretest.Resident(person), note)
+	f.search(f.demo, 2, "MedicationDispense")
 	_, since := f.export(f.demo, "$export?_type=Media")
 	f.note(person, "艾滋病", "B24")
 	if changes, _ := f.export(f.demo, "$export?_since="+since); changes != "" {
@@ -120,6 +122,7 @@ func (f *fixture) testLockedRecords() {
 		})
 		f.do(f.station, villageDoctor, "record.protect", in)
 	})
+	f.search(f.demo, 1, "MedicationDispense")
 }
 
 func (f *fixture) testConsent() {

@@ -30,3 +30,28 @@ func TestRecordPaneLeavesOutProtectedMedicines(t *testing.T) {
 		t.Errorf("the pane says %s", got)
 	}
 }
+
+func TestAProtectedMessageRaisesAnAlarmThatOffersItsOpening(t *testing.T) {
+	f := setUp(t)
+	id := f.ask(form{"text": "我有艾滋病，现在胸口痛，喘不上气"})
+	if p := f.page(f.station, patient, id); !p.Emergency {
+		t.Fatalf("no alarm: %+v", p)
+	}
+	alarm := func() (page string, offered bool) {
+		r := care.Request{Actor: villageDoctor, Name: "consult.alarm", Input: fmt.Appendf(nil, `{"case":%q}`, id)}
+		err := f.station.Engine.ShowWhile(t.Context(), r, func(body any, head *care.Head) {
+			page, offered = fmt.Sprintf("%+v", body), head.Withheld
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return page, offered
+	}
+	if page, offered := alarm(); !strings.Contains(page, "Open:true") || strings.Contains(page, "艾滋") || !offered {
+		t.Errorf("opening offered %v on %s", offered, page)
+	}
+	f.do(f.station, villageDoctor, "privacy.open-special", form{"person": patient.ID, "why": "处理急症提示"})
+	if page, _ := alarm(); !strings.Contains(page, "艾滋病") {
+		t.Errorf("opened, it says %s", page)
+	}
+}

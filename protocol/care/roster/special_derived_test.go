@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/triage"
 )
@@ -217,4 +218,26 @@ func TestAComplaintIsReadAsWrittenByItsHandler(t *testing.T) {
 	if got, _ := w.page(w.County(), supervisor, "safety.matter", map[string]any{"matter": id}); !strings.Contains(got, text) {
 		t.Errorf("the supervisor reads %s", got)
 	}
+}
+
+func TestASavedProtectedReportNeedsAnOpening(t *testing.T) {
+	w := newSpecialWorld(t)
+	w.County().Do(care.Machine("hospital"), report.Receive, report.Incoming{
+		Person: w.resident.ID, Name: "石大妹", Content: report.Content{
+			Source: "c1", Number: "1", Version: 1, Category: report.Lab, Title: "传染病筛查", Issued: w.Now(),
+			Issuer: "示范县医院", Reviewer: "d77", Status: report.Final,
+			Items: []report.Item{{Code: "x", Name: "抗-HIV", Value: "阴性"}},
+		},
+	})
+	w.Settle()
+	w.v01.Seed(report.PrintRef("saved"), w.resident.ID, &report.Print{
+		Report: report.ReportID("c1", "1"), Version: 1, Person: w.resident.ID, Site: "v01", Medium: report.AsFile,
+	})
+	saved := map[string]any{"print": "saved"}
+	son := w.v01.Register("p2", care.Person{Name: "石小宝", Birth: "2006-01-01"}, care.ConsentBasic)
+	w.v01.ShowRefused("special", w.v01.MayActFor(son.ID, w.resident.ID, care.ErrandResults), report.File, saved)
+	w.v01.ShowRefused("special", atStation, report.File, saved)
+	w.shows(w.resident, report.File, saved, "HIV")
+	w.open(w.v01, atStation)
+	w.shows(atStation, report.File, saved, "HIV")
 }
