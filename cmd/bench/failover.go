@@ -22,10 +22,7 @@ func cellFailover(r *run, program string) error {
 	if err != nil {
 		return err
 	}
-	n := kills
-	if r.long {
-		n = 5 * kills
-	}
+	n := sized(r, 2, kills, 5*kills)
 	var times []time.Duration
 	for range n {
 		took, err := oneKill(r.ctx, g, load)

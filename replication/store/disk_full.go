@@ -15,7 +15,9 @@ const (
 )
 
 // checkFloor fails when the disk is too full for any write. It first lets the owner give back reserved space.
-func checkFloor(o *CoreOptions, reclaim func()) error {
+func checkFloor(o *CoreOptions, reclaim func()) error { return checkFloorBy(FreeSpace, o, reclaim) }
+
+func checkFloorBy(measure func(dir string) (free, total uint64, err error), o *CoreOptions, reclaim func()) error {
 	if o.Dir == "" {
 		return nil
 	}
@@ -24,7 +26,7 @@ func checkFloor(o *CoreOptions, reclaim func()) error {
 		floor = floorSmall
 	}
 	for {
-		free, total, err := FreeSpace(o.Dir)
+		free, total, err := measure(o.Dir)
 		if err != nil || free >= min(floor, total/floorShare) { // a missing directory is Badger's to create or report
 			return nil
 		}
