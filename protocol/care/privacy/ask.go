@@ -92,6 +92,9 @@ func (in Reply) Check() error {
 	if utf8.RuneCountInString(strings.TrimSpace(in.Answer)) < 4 {
 		return protocol.Refuse("answer-missing", "请写清楚办了什么；没有同意的，要写明原因").OnField("answer")
 	}
+	if utf8.RuneCountInString(strings.TrimSpace(in.Answer)) > 500 {
+		return protocol.Refuse("words-many", "写得太长了，请写在 500 字以内").OnField("answer")
+	}
 	return nil
 }
 
@@ -112,17 +115,23 @@ func answer() care.Action {
 		if q.State != Open {
 			return protocol.Refuse("answered", "这个请求已经答复过").Offer("/privacy/requests")
 		}
-		q.State, q.Answer, q.Answered, q.Answerer = Denied, in.Answer, d.Now(), d.Actor.ID
+		q.State, q.Answer = Denied, in.Answer
 		if in.Granted {
 			q.State = Granted
 		}
-		if err := write(d, in.Request, &q); err != nil {
-			return err
-		}
-		if err := care.CloseTask(d, overdueTask(in.Request).ID, "answered"); err != nil || q.About == Deceased {
-			return err
-		}
-		return care.Notify(d, care.Notice{Person: q.Person, About: requestRef(in.Request), Reason: "answered",
-			Text: "您对个人信息提出的请求有了答复，请到村卫生站的自助机查看。", Path: "/privacy/mine"})
+		return closeRequest(d, in.Request, &q)
 	})
+}
+
+// closeRequest stores a request's outcome and tells the resident.
+func closeRequest(d *care.Deed, id care.ID, q *Request) error {
+	q.Answered, q.Answerer = d.Now(), d.Actor.ID
+	if err := write(d, id, q); err != nil {
+		return err
+	}
+	if err := care.CloseTask(d, overdueTask(id).ID, "answered"); err != nil || q.About == Deceased {
+		return err
+	}
+	return care.Notify(d, care.Notice{Person: q.Person, About: requestRef(id), Reason: "answered",
+		Text: "您对个人信息提出的请求有了答复，请到村卫生站的自助机查看。", Path: "/privacy/mine"})
 }

@@ -171,7 +171,7 @@ type CopyPage struct {
 	File, PDF string
 	Asks      []screen.Button // at the desk: what can be asked on the person's behalf
 	Away      string          // where more may lie: "county", or nothing
-	Archive   string          // the file with photos and voice messages; empty where there are none
+	Archive   string          // the file with photos and voice messages
 	Note      *screen.Notice  // for staff: what their copy is, or why there is none
 	Next      *screen.Button  // asks the doctor for a copy, or makes it
 }
@@ -210,7 +210,7 @@ func (k inventory) contents(l *care.Look, person care.ID) (CopyPage, error) {
 			{Text: kindName(p.Kind)}, {Text: count(len(p.Records))}, {Text: PurposeName(p.Purpose)}, {Text: keptName(p.Kept)},
 		}})
 	}
-	if len(c.Files) > 0 {
+	if len(c.Files) > 0 || l.Actor.Role != care.Resident { // their host may hold drafts
 		out.Archive = out.File + "/zip"
 	}
 	if l.Actor.Role == care.Resident {

@@ -102,20 +102,9 @@ func makeCopy() care.Action {
 		if asked.Value.About == Deceased {
 			return nil // it may ask for more, and is answered by hand
 		}
-		return grantCopy(d, asked.Ref.ID, &asked.Value)
+		asked.Value.State = Granted
+		return closeRequest(d, asked.Ref.ID, &asked.Value)
 	})
-}
-
-func grantCopy(d *care.Deed, id care.ID, q *Request) error {
-	q.State, q.Answered, q.Answerer = Granted, d.Now(), d.Actor.ID
-	if err := write(d, id, q); err != nil {
-		return err
-	}
-	if err := care.CloseTask(d, overdueTask(id).ID, "answered"); err != nil {
-		return err
-	}
-	return care.Notify(d, care.Notice{Person: q.Person, About: requestRef(id), Reason: "answered",
-		Text: "您对个人信息提出的请求有了答复，请到村卫生站的自助机查看。", Path: "/privacy/mine"})
 }
 
 // mayCopy lets staff through who look after the resident and have just run makeCopy.

@@ -24,6 +24,8 @@ const (
 	Lifetime    = 7 * 24 * time.Hour // from the last save
 	MaxPerOwner = 200
 
+	SweepInterval = time.Hour
+
 	maxClosed = 1024
 )
 
@@ -40,7 +42,8 @@ type Draft struct {
 	Load   string     `json:"load"` // identifies one page load of it
 	Page   string     `json:"page"`
 	Title  string     `json:"title"`
-	Prose  bool       `json:"prose,omitzero"` // the form has a text area
+	Person string     `json:"person,omitzero"` // the patient whom the form is about, if one
+	Prose  bool       `json:"prose,omitzero"`  // the form has a text area
 	Saved  time.Time  `json:"saved,omitzero"`
 	Values url.Values `json:"values,omitzero"`
 }
@@ -145,10 +148,17 @@ func (s *Store) Delete(d Draft) error {
 	return remove(s.path(d.Owner, d.Form))
 }
 
-// sweep removes everybody's expired files, at most once an hour.
+// Sweep removes expired drafts on a host where nobody saves or lists any.
+func (s *Store) Sweep() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.sweep()
+}
+
+// sweep removes everybody's expired files, at most once a SweepInterval.
 func (s *Store) sweep() {
 	now := s.Now()
-	if now.Sub(s.swept).Abs() < time.Hour {
+	if now.Sub(s.swept).Abs() < SweepInterval {
 		return
 	}
 	s.swept = now

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"archive/zip"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -13,13 +14,19 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/privacy"
+	"xiangyi/protocol/host/drafts"
 	"xiangyi/protocol/host/web"
 )
 
-// serveArchive answers with a resident's copy and its photos and voice messages, as a ZIP file.
+// serveArchive answers with a resident's copy, its photos and voice messages, and a doctor's drafts, as a ZIP file.
 func serveArchive(h *web.Host) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		file, files, err := readCopy(h, r)
+		if err != nil {
+			h.Fail(w, r, err)
+			return
+		}
+		texts, err := withDrafts(file, h.DraftsAbout(r, care.ID(r.PathValue("person"))))
 		if err != nil {
 			h.Fail(w, r, err)
 			return
@@ -31,7 +38,7 @@ func serveArchive(h *web.Host) http.HandlerFunc {
 			w.WriteHeader(http.StatusOK) // a kiosk discards downloads, and hands the address to the phone
 			return
 		}
-		if err := writeArchive(w, file, files, h.Blobs); err != nil {
+		if err := writeArchive(w, texts, files, h.Blobs); err != nil {
 			h.Log.Warn("a copy was cut off", "err", err)
 			panic(http.ErrAbortHandler) // so that the browser does not keep half a file as a whole one
 		}
@@ -58,8 +65,26 @@ func readCopy(h *web.Host, r *http.Request) (care.File, []privacy.Attachment, er
 	return file, listed.Files, err
 }
 
+// withDrafts gives the copy, and a second file if there are drafts.
+func withDrafts(copied care.File, unfinished []drafts.Draft) ([]care.File, error) {
+	if len(unfinished) == 0 {
+		return []care.File{copied}, nil
+	}
+	type entry struct {
+		Title  string     `json:"title"`
+		Saved  time.Time  `json:"saved"`
+		Values url.Values `json:"values"`
+	}
+	var entries []entry
+	for _, d := range unfinished {
+		entries = append(entries, entry{d.Title, d.Saved, d.Values})
+	}
+	data, err := json.MarshalIndent(entries, "", " ")
+	return []care.File{copied, {Name: "未提交的草稿 drafts.json", Data: data}}, err
+}
+
 // writeArchive holds one file in memory at a time. Those that this host does not have yet are listed, not fetched.
-func writeArchive(w io.Writer, copied care.File, files []privacy.Attachment, blobs web.Blobs) error {
+func writeArchive(w io.Writer, texts []care.File, files []privacy.Attachment, blobs web.Blobs) error {
 	archive := zip.NewWriter(w)
 	add := func(name string, method uint16, data []byte) error {
 		entry, err := archive.CreateHeader(&zip.FileHeader{Name: name, Method: method, Modified: time.Now()})
@@ -69,8 +94,10 @@ func writeArchive(w io.Writer, copied care.File, files []privacy.Attachment, blo
 		_, err = entry.Write(data)
 		return err
 	}
-	if err := add(copied.Name, zip.Deflate, copied.Data); err != nil {
-		return err
+	for _, text := range texts {
+		if err := add(text.Name, zip.Deflate, text.Data); err != nil {
+			return err
+		}
 	}
 	var missing []string
 	for _, f := range files {

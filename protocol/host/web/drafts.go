@@ -7,9 +7,12 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
+	"time"
 
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/host/drafts"
@@ -35,6 +38,34 @@ func (h *Host) mountDrafts() {
 	h.drafts = &drafts.Store{Dir: h.DraftDir, Key: seal.Derive(h.Sessions.Key[:], "drafts"), Rand: h.Rand, Now: h.Now}
 	h.mux.HandleFunc("POST "+screen.DraftPath, h.autosave)
 	h.mux.HandleFunc("POST "+screen.DiscardDraftPath, h.discardDraft)
+	h.sweepDrafts()
+}
+
+// sweepDrafts erases expired drafts now and periodically, until the host is closed.
+func (h *Host) sweepDrafts() {
+	select {
+	case <-h.stop:
+	default:
+		h.drafts.Sweep()
+		time.AfterFunc(drafts.SweepInterval, h.sweepDrafts)
+	}
+}
+
+// DraftsAbout lists the signed-in user's drafts about a patient, for a copy of that patient's data.
+func (h *Host) DraftsAbout(r *http.Request, person care.ID) []drafts.Draft {
+	who := h.Sessions.Of(r)
+	if h.drafts == nil || who.IsVisitor() {
+		return nil
+	}
+	return slices.DeleteFunc(h.drafts.List(draftOwner(who)), func(d drafts.Draft) bool { return d.Person != string(person) })
+}
+
+// patientOf is whom a form is about: the patient that it names, or the one in the page's banner.
+func patientOf(form *htmlform.Form, c *screen.Chrome) string {
+	if person := form.Fixed().Get("person"); person != "" || c.Person == nil || c.Person.Href == "" {
+		return person
+	}
+	return path.Base(c.Person.Href)
 }
 
 func draftOwner(who Session) string { return string(who.Actor.ID) + "/" + string(who.Actor.Role) }
@@ -67,12 +98,13 @@ func (h *Host) attachDrafts(r *http.Request, who Session, c screen.Chrome, page 
 			continue
 		}
 		ticket := draftTicket{Baseline: map[string]string{}, Draft: drafts.Draft{
-			Owner: draftOwner(who),
-			Form:  digestOf(r.URL.Path, query.Encode(), form.Action, userFields(form.Fixed()).Encode()),
-			Load:  h.Sessions.nonce(),
-			Page:  r.URL.RequestURI(),
-			Title: c.Title,
-			Prose: form.Has("textarea"),
+			Owner:  draftOwner(who),
+			Form:   digestOf(r.URL.Path, query.Encode(), form.Action, userFields(form.Fixed()).Encode()),
+			Load:   h.Sessions.nonce(),
+			Page:   r.URL.RequestURI(),
+			Title:  c.Title,
+			Person: patientOf(form, &c),
+			Prose:  form.Has("textarea"),
 		}}
 		for name, values := range userFields(form.Values()) {
 			ticket.Baseline[name] = digestOf(values...)
@@ -92,10 +124,10 @@ func (h *Host) attachDrafts(r *http.Request, who Session, c screen.Chrome, page 
 }
 
 func draftLink(d drafts.Draft) screen.Draft {
-	path, rawQuery, _ := strings.Cut(d.Page, "?")
+	page, rawQuery, _ := strings.Cut(d.Page, "?")
 	query, _ := url.ParseQuery(rawQuery) // the page itself ignored malformed pairs too
 	query.Set(draftField, d.Form)
-	return screen.Draft{ID: d.Form, Title: d.Title, Saved: d.Saved, Href: path + "?" + query.Encode()}
+	return screen.Draft{ID: d.Form, Title: d.Title, Saved: d.Saved, Href: page + "?" + query.Encode()}
 }
 
 // unfinished lists a user's written drafts for the home page.

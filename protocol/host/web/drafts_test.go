@@ -139,6 +139,32 @@ func TestSubmitAfterTimeOutLeavesADraftThatExpires(t *testing.T) {
 	}
 }
 
+func TestExpiredDraftsAreErasedOnAnUnusedHost(t *testing.T) {
+	dir := t.TempDir()
+	editor(t, dir, writePath, noteControls).autosave("forgotten")
+	files := must(filepath.Glob(filepath.Join(dir, "*", "*")))
+	if err := os.Chtimes(files[0], time.Unix(0, 0), time.Unix(0, 0)); err != nil {
+		t.Fatal(err)
+	}
+	open(t, func(c *web.Config) { c.Channel, c.DraftDir = care.Desk, dir })
+	if _, err := os.Stat(files[0]); !os.IsNotExist(err) {
+		t.Errorf("the draft remains: %v", err)
+	}
+}
+
+func TestDraftsAreFoundByPatient(t *testing.T) {
+	d := editor(t, t.TempDir(), writePath, noteControls+`<input type="hidden" name="person" value="p1">`)
+	d.autosave("unfinished")
+	found := map[care.ID][]drafts.Draft{}
+	d.host.Handle("GET /about", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		found["p1"], found["p2"] = d.host.DraftsAbout(r, "p1"), d.host.DraftsAbout(r, "p2")
+	}))
+	d.get("/about")
+	if len(found["p1"]) != 1 || found["p1"][0].Values.Get("text") != "unfinished" || len(found["p2"]) != 0 {
+		t.Errorf("found %v", found)
+	}
+}
+
 func TestShortFormDraftIsOnlyOffered(t *testing.T) {
 	d := editor(t, t.TempDir(), writePath, `<input name="text">`)
 	d.autosave("150")
