@@ -71,7 +71,7 @@ func (h *Host) formFailed(w http.ResponseWriter, r *http.Request, who Session, a
 		h.Tire(r)
 	} else {
 		h.Log.Error("action failed", "action", r.PathValue("action"), "err", err)
-		why = troubleOf(err)
+		why = h.troubleOf(err)
 	}
 	if why.Code == "too-large" || why.Code == "upload-interrupted" {
 		clear(r.PostForm) // text that was cut off must not be shown as if it were whole

@@ -72,7 +72,7 @@ func (h *Host) adviseEmergency(w http.ResponseWriter, r *http.Request, who Sessi
 		status = statusOf(refusal)
 	} else {
 		h.Log.Error("action failed", "action", string(action.Name), "err", err)
-		refusal = troubleOf(err)
+		refusal = h.troubleOf(err)
 	}
 	page := emergencyPage{Flag: d.flag, Text: d.text, Why: h.say(r, refusal)}
 	switch {

@@ -232,18 +232,24 @@ func (h *Host) missing(w http.ResponseWriter, r *http.Request) {
 		func(c *screen.Chrome) { c.Title, c.Back = "没有找到", "/" })
 }
 
-func troubleOf(err error) *protocol.Refusal {
-	if errors.Is(err, protocol.ErrSpace) {
+// troubleOf words a failure. County staff are sent to their operator, everybody else to the village doctor.
+func (h *Host) troubleOf(err error) *protocol.Refusal {
+	noSpace, portal := errors.Is(err, protocol.ErrSpace), h.Channel == care.Portal
+	switch {
+	case noSpace && portal:
+		return protocol.Refuse(full.Code, "县中心磁盘空间不足，本次没有保存。请联系系统管理员。")
+	case noSpace:
 		return full
-	}
-	if isDamage(err) {
+	case isDamage(err):
 		return Unreadable()
+	case portal:
+		return protocol.Refuse(later.Code, "这一步没有办成，请稍后重试。仍然失败请联系系统管理员。")
 	}
 	return later
 }
 
 func (h *Host) trouble(w http.ResponseWriter, r *http.Request, err error) {
-	why := troubleOf(err)
+	why := h.troubleOf(err)
 	h.Answer(w, r, http.StatusServiceUnavailable, "web/sorry", Sorry{Text: h.say(r, why), Code: why.Code},
 		func(c *screen.Chrome) { c.Title, c.Back, c.Unsaved = "请稍等", "/", h.unsavedText(r) })
 }
