@@ -171,7 +171,12 @@ func TestAProtectedAlarmStaysAnAlarm(t *testing.T) {
 	w.open(w.v01, colleague)
 	w.shows(colleague, "triage.person", person, text)
 	w.shows(colleague, "advice.inquiry", inquiry, text)
-	w.v01.Do(atStation, "triage.review", map[string]any{"id": id, "finding": "已叫救护车"}) // needs no opening
+	w.shows(colleague, "appointment.person", person, text)
+
+	// Closing the alarm needs no opening.
+	w.shows(atStation, "appointment.person", person, care.Withheld, "艾滋")
+	seen := caretest.Show[appointment.PersonPage](w.v01, atStation, "appointment.person", person).Alarms.Seen
+	w.v01.Do(atStation, "appointment.clear-alarm", map[string]any{"person": w.resident.ID, "finding": "已叫救护车", "seen": seen})
 }
 
 func TestAProtectedPrevisitAnswerIsWithheldAndItsAlarmIsNot(t *testing.T) {
@@ -240,4 +245,15 @@ func TestASavedProtectedReportNeedsAnOpening(t *testing.T) {
 	w.shows(w.resident, report.File, saved, "HIV")
 	w.open(w.v01, atStation)
 	w.shows(atStation, report.File, saved, "HIV")
+}
+
+func TestAProtectedQuestionIsAnsweredAfterAnOpening(t *testing.T) {
+	w := newSpecialWorld(t)
+	id := w.v01.Do(w.resident, "advice.ask", map[string]any{"person": w.resident.ID, "text": "我有肺结核，能喝酒吗"}).About.ID
+	w.v01.Do(w.resident, "advice.escalate", map[string]any{"inquiry": id})
+	reply := map[string]any{"inquiry": id, "text": "吃利福平期间不要喝酒"}
+	w.v01.Refused("special", atStation, "advice.reply", reply)
+	w.open(w.v01, atStation)
+	w.v01.Do(atStation, "advice.reply", reply)
+	w.shows(colleague, "advice.inquiry", map[string]any{"inquiry": id}, care.Withheld, "结核", "利福平")
 }
