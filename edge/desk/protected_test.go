@@ -15,6 +15,10 @@ func TestDoctorOpensAWithheldMedicineFromTheBanner(t *testing.T) {
 	tab, at := r.sits()
 	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForCare, Lane: protocol.Clinical}
 	_, err := r.store.Do(t.Context(), order, func(tx protocol.Tx) error {
+		consent := protocol.Draft{Ref: care.ConsentRef("p1", care.ConsentHealth), Subject: "p1"}
+		if _, err := care.Write(tx, consent, &care.Consent{Person: "p1", Purpose: care.ConsentHealth, Given: true}); err != nil {
+			return err
+		}
 		source := protocol.Draft{Ref: protocol.Ref{Kind: "prescription", ID: "rx1"}, Subject: "p1", Class: protocol.ClassSensitive}
 		if _, err := care.Write(tx, source, map[string]any{"person": "p1", "at": tx.Now(), "diagnosis": "精神分裂症"}); err != nil {
 			return err
