@@ -63,8 +63,8 @@ func Notify(d *Deed, n Notice) error {
 	return err
 }
 
-// SMS to one person in 24 hours. Providers have a quota for each number, of which these leave room for sign-in codes and
-// to notices from clinicians, which are never held back.
+// SMS to one person in 24 hours. Providers have a quota for each number. These limits leave room in it for sign-in
+// codes and for notices from clinicians, which are never held back.
 const (
 	maxRoutineSMS  = 20
 	maxResidentSMS = 30 // beyond this many of any sort, a resident's own actions send no more

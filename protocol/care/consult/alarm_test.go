@@ -114,6 +114,29 @@ func TestAlarmInFinishedCaseShowsTheAdviceOnceJoined(t *testing.T) {
 	}
 }
 
+func TestJointAlarmClosesWithoutConsent(t *testing.T) {
+	for _, who := range []care.Actor{villageDoctor, doctor} {
+		f := setUp(t)
+		f.county.Seed(care.ItemRef("triage"), "", &care.Item{State: care.ItemOnline})
+		f.county.Do(patient, "triage.describe", form{"text": "喝了农药"})
+		withdrawn := care.Consent{Person: patient.ID, Purpose: care.ConsentHealth}
+		f.county.Seed(care.ConsentRef(patient.ID, care.ConsentHealth), patient.ID, &withdrawn)
+		f.do(f.county, care.Machine("alarm"), care.RaiseAlarmAction, care.AlarmReport{Person: patient.ID, Text: chestPain})
+		at := f.county
+		if who.Role == care.Doctor {
+			at = f.station
+		}
+		list := f.alarms(at, who)
+		if len(list.Rows) != 0 {
+			t.Errorf("%s reads without consent: %+v", who.Role, list.Rows)
+		}
+		f.do(at, who, "appointment.clear-alarm", clearing(list))
+		if open := f.urgent(f.county); len(open) != 0 {
+			t.Errorf("%s left open: %+v", who.Role, open)
+		}
+	}
+}
+
 func TestAlarmRaisedWhileTheEarlierIsHandledStaysOpen(t *testing.T) {
 	f := setUp(t)
 	id := f.ask(form{"text": chestPain})

@@ -308,7 +308,7 @@ func TestRefusedEmergencyInBrowser(t *testing.T) {
 	f, tab := setUpBrowser(t)
 	sites := pagetest.Sites{
 		Services: roster.Services(), Station: f.station, County: f.county, Now: f.Now, Blobs: &countedBlobs{},
-		Names: []string{chestPain},
+		Names: []string{chestPain, "喝了农药"},
 	}
 	id := f.ask(form{"text": "喝了农药"})
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {

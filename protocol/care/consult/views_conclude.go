@@ -113,7 +113,6 @@ func alarmView() care.View {
 		alarms, err := p.Case.alarms(l)
 		if p.Seen = seenAlarms(alarms); slices.ContainsFunc(alarms, isJoint) {
 			p.Joint = care.AlarmPath(p.Case.Person)
-			return p, err
 		}
 		if p.Open = len(alarms) > 0; !p.Open {
 			return p, cmp.Or(err, l.NeedConsent(p.Case.Person, care.ConsentHealth))
