@@ -129,6 +129,8 @@ func (c *Core) Health(replaced Health, now time.Time) Health {
 		h = Health{State: Damaged, Since: e.check.Found, Detail: e.check.Lost[0].Err().Error()}
 	case h.State == "":
 		h = own
+	case h.State == Repaired && own.Since.After(h.Since):
+		h.Since, h.Detail = own.Since, own.Detail
 	}
 	h.Scrubbed = e.guard.Scrubbed()
 	return h

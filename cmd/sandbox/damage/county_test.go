@@ -118,10 +118,13 @@ func (c *county) backupsOf(node int) string {
 	return filepath.Join(c.dir, "backups-"+string(rune('1'+node)))
 }
 
+var chatter = regexp.MustCompile(`(?m)^.*(level=INFO|part=raft|gateway:).*\n`)
+
 func (c *county) showLogs() {
 	logs, _ := filepath.Glob(filepath.Join(c.dir, "*.log")) // the pattern is sound
 	for _, name := range logs {
 		said, err := os.ReadFile(name)
+		said = chatter.ReplaceAll(said, nil)
 		c.Logf("%s (%v):\n%s", filepath.Base(name), err, said[max(0, len(said)-4000):])
 	}
 }

@@ -87,7 +87,17 @@ func (c *county) addPhoto(desk *outsider.Browser) {
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix) // does not fail
 	var photo bytes.Buffer
 	c.must(jpeg.Encode(&photo, noise, nil))
-	p, err := desk.Open(c.Context(), "/media/person/"+c.people[0])
+	p, err := desk.Open(c.Context(), "/identity/person/"+c.people[0])
+	c.must(err)
+	for _, consent := range p.LinksTo("/identity/person/" + c.people[0] + "/consent/") {
+		page, err := desk.Open(c.Context(), consent.Href)
+		c.must(err)
+		if form, err := page.Form("/do/identity.consent"); err == nil { // some are given at the kiosk only
+			_, err = desk.Submit(c.Context(), form, nil)
+			c.must(err)
+		}
+	}
+	p, err = desk.Open(c.Context(), "/media/person/"+c.people[0])
 	c.must(err)
 	form, err := p.Form("/do/media.add")
 	c.must(err)
