@@ -67,40 +67,80 @@ func anyCares(r protocol.Reader, all []Cares, who protocol.Actor, person ID) (bo
 
 // tied refuses a clinician of the county the health records of somebody whom they have nothing to do with.
 func (l *Look) tied(person ID) error {
-	person, err := Main(l, person)
+	if l.guard == nil {
+		return nil
+	}
+	person, err := Main(l.Reader, person)
 	if err != nil {
 		return err
 	}
-	if yes, err := anyCares(l, l.cares, l.Actor, person); yes || err != nil {
+	return l.guard.needRelationship(person)
+}
+
+// attends reports whether a service knows of a care relationship.
+func (g *guard) attends(person ID) (bool, error) {
+	return g.once("attends", person, func() (bool, error) { return anyCares(g.records, g.cares, g.who, person) })
+}
+
+// needAttending refuses unless a service knows of a care relationship.
+func (g *guard) needAttending(person ID) error {
+	if yes, err := g.attends(person); yes || err != nil {
 		return err
 	}
-	if said, err := gaveReason(l, KindTie, l.Actor.ID, person); said || err != nil {
-		return err
-	}
-	if asked, err := l.asked(person); asked || err != nil {
+	return protocol.Refuse("not-attending", "这项业务要由这位居民所在卫生站的医生或正在接诊的医生办理")
+}
+
+// needRelationship also accepts a stated reason, and an open task: nobody writes a reason first when a value is critical.
+func (g *guard) needRelationship(person ID) error {
+	yes, err := g.once("related", person, func() (bool, error) {
+		if yes, err := g.attends(person); yes || err != nil {
+			return yes, err
+		}
+		if said, err := gaveReason(g.records, KindTie, g.who.ID, person); said || err != nil {
+			return said, err
+		}
+		return g.asked(person)
+	})
+	if yes || err != nil {
 		return err
 	}
 	return protocol.Refuse("no-tie", "这位居民没有约过您和您的科室。要看资料，请先写明原因，本人查得到").Offer("/privacy/tie/" + string(person))
 }
 
-// asked reports whether somebody of the looker's role is waited for about a person: nobody writes a reason first when a value is critical.
-func (l *Look) asked(person ID) (bool, error) {
-	open, err := Collect[Task](l, protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "open"}})
+// openTasks reads a person's tasks once, so an action that closes one keeps the access that it gave.
+func (g *guard) openTasks(person ID) ([]Found[Task], error) {
+	if open, read := g.tasks[person]; read {
+		return open, nil
+	}
+	open, err := All[Task](g.records, protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "open"}})
 	if errors.Is(err, protocol.ErrNoIndex) {
-		return false, nil // it is being built, for an hour after an update: a reason opens the record meanwhile
+		return nil, nil // it is being built, for an hour after an update: a reason opens the record meanwhile
 	}
+	if err != nil {
+		return nil, err
+	}
+	if g.tasks == nil {
+		g.tasks = map[ID][]Found[Task]{}
+	}
+	g.tasks[person] = open
+	return open, nil
+}
+
+// asked reports whether a task about a person waits for the actor's role.
+func (g *guard) asked(person ID) (bool, error) {
+	open, err := g.openTasks(person)
+	if err != nil || len(open) == 0 {
+		return false, err
+	}
+	me, err := ReadOrNone[StaffMember](g.records, StaffRef(g.who.ID))
 	if err != nil {
 		return false, err
 	}
-	me, err := ReadOrNone[StaffMember](l, StaffRef(l.Actor.ID))
-	if err != nil {
-		return false, err
-	}
-	place, err := ReadOrNone[Organisation](l, OrganisationRef(me.Organisation))
+	place, err := ReadOrNone[Organisation](g.records, OrganisationRef(me.Organisation))
 	return slices.ContainsFunc(open, func(f Found[Task]) bool {
 		// A station's routine task, such as an unread report, is no reason for the doctors of other villages.
 		t := &f.Value
 		elsewhere := t.For == Doctor && t.Site != "" && t.Site != protocol.County && t.Site != place.Site
-		return t.For == l.Actor.Role && (t.Now || !elsewhere)
+		return t.For == g.who.Role && (t.Now || !elsewhere)
 	}), err
 }

@@ -156,6 +156,9 @@ func (l *Look) Glance(ref protocol.Ref) (protocol.Record, error) {
 	if !ok {
 		return l.Get(ref)
 	}
+	if err := l.mayRead(ref); err != nil {
+		return protocol.Record{}, err
+	}
 	rec, err := c.Reader.Get(ref)
 	if err == nil {
 		err = c.admitAll(&rec, true)

@@ -70,3 +70,16 @@ func Consented(r protocol.Reader, person ID, p ConsentPurpose) (bool, error) {
 	}
 	return true, nil
 }
+
+// NotWithdrawn refuses if the person has withdrawn a consent. Somebody who was never asked has not.
+func NotWithdrawn(r protocol.Reader, who protocol.Actor, person ID, p ConsentPurpose) error {
+	person, err := Main(r, person)
+	if err != nil {
+		return err
+	}
+	asked, err := Exists(r, ConsentRef(person, p))
+	if err != nil || !asked {
+		return err
+	}
+	return agreed(r, who, person, p)
+}

@@ -8,7 +8,7 @@ import (
 )
 
 // AccessDigest sums up what a program lets whom do and see: each action and view with its
-// place, roles, purpose, consent and assurance, and the data ledger. Two programs that
+// place, roles, purpose, consent and assurance, the exceptions, and the data ledger. Two programs that
 // differ in one cell of the tables differ in it.
 func AccessDigest(roster []Service) string {
 	var rows []string
@@ -20,6 +20,9 @@ func AccessDigest(roster []Service) string {
 		for _, v := range s.Views {
 			row("show", v.Name, v.Place, v.Roles, v.Purpose, v.Consent, v.Assured, v.Errand, v.Reads, v.Personal, v.Unseen)
 		}
+	}
+	for _, x := range Exceptions() {
+		row("except", x.Name, x.Waives, x.Roles, x.Kinds, x.For)
 	}
 	slices.Sort(rows)
 	return seal.Sum([]byte(fmt.Sprint(rows)), []byte(fieldsText())).String()

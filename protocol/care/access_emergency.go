@@ -95,14 +95,14 @@ func (l *Look) MayShow(person ID, need ConsentPurpose) (bool, error) {
 }
 
 func (l *Look) agreed(person ID, need ConsentPurpose) error {
-	err := agreed(l, l.Actor, person, need)
+	err := agreed(l.Reader, l.Actor, person, need)
 	if err == nil && need == ConsentHealth && person != "" {
 		err = l.tied(person)
 	}
 	if _, refused := protocol.AsRefusal(err); !refused || !allowed(Clinicians, l.Actor.Role) {
 		return err
 	}
-	id, failed := InEmergency(l, l.Actor.ID, person)
+	id, failed := InEmergency(l.Reader, l.Actor.ID, person)
 	if failed != nil {
 		return failed
 	}

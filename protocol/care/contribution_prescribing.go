@@ -12,13 +12,17 @@ type BodyWeight func(r protocol.Reader, person ID, since time.Time) (float64, er
 func (BodyWeight) contribution() {}
 
 // Unmasked returns a view's reader without the masking of specially protected records, for safety checks only.
-// Clearance and purpose still apply. The caller may show the check's findings, but not the records.
+// Clearance, purpose and the access rule still apply, but a scan is refused instead of leaving anything out.
+// The caller may show the check's findings, but not the records.
 func Unmasked(r protocol.Reader) protocol.Reader {
 	if u, ok := r.(unprotectedOnly); ok {
 		return Unmasked(u.Reader)
 	}
 	if l, ok := r.(*Look); ok {
-		r = l.Reader
+		r = l.guarded()
+	}
+	if g, ok := r.(guarded); ok {
+		return g.forChecks(Unmasked(g.Reader))
 	}
 	if c, ok := r.(cleared); ok {
 		c.unseen = true

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 
 	"xiangyi/protocol"
 )
@@ -42,8 +43,9 @@ type Engine struct {
 	views   map[protocol.ActionName]View
 	indexes map[protocol.Kind][]protocol.Index
 	today   tallies
-	cares   []Cares
+	policy  *policy
 	warns   []Allergies
+	trace   func(Request, Answer)
 }
 
 // NewEngine makes the door of one host. leader may be nil.
@@ -56,7 +58,7 @@ func NewEngine(store protocol.Store, place Place, leader Leader, roster []Servic
 	for _, k := range Kinds(roster) {
 		e.indexes[k.Kind] = k.Indexes
 	}
-	e.today.of, e.cares, e.warns = map[ID]*tally{}, Contributions[Cares](roster), allergiesOf(roster)
+	e.today.of, e.policy, e.warns = map[ID]*tally{}, newPolicy(roster, e.indexes), allergiesOf(roster)
 	for _, seen := range Contributions[AccessHistory](roster) {
 		e.today.known = append(e.today.known, seen)
 	}
@@ -100,7 +102,7 @@ func (e *Engine) Do(ctx context.Context, r Request) (Answer, error) {
 	ran := false
 	change, err := e.store.Do(ctx, order, func(tx protocol.Tx) error {
 		ran = true
-		return a.attempt(e.oneEach(tx), r.Actor, in)
+		return e.attempt(&a, tx, r.Actor, in)
 	})
 	if errors.Is(err, protocol.ErrNotLeader) && e.leader != nil {
 		return e.leader.Do(ctx, r)
@@ -108,11 +110,19 @@ func (e *Engine) Do(ctx context.Context, r Request) (Answer, error) {
 	if err != nil {
 		return Answer{Change: change.Position}, fmt.Errorf("%s: %w", a.Name, err)
 	}
-	return Answer{change.Position, change.About(), !ran, wayInAfter(&change, r.Actor.ID)}, nil
+	answer := Answer{change.Position, change.About(), !ran, wayInAfter(&change, r.Actor.ID)}
+	if e.trace != nil && ran {
+		e.trace(r, answer)
+	}
+	return answer, nil
 }
 
+// Trace has f called after each action that was done and, with an empty Answer, each view that was shown. It is for
+// tests, and must be called before the Engine is used.
+func (e *Engine) Trace(f func(Request, Answer)) { e.trace = f }
+
 // oneEach is a transaction in which somebody with two records is one person.
-func (e *Engine) oneEach(tx protocol.Tx) protocol.Tx {
+func (e *Engine) oneEach(tx protocol.Tx) deedPeople {
 	return deedPeople{tx, &people{Reader: tx, indexes: e.indexes}}
 }
 
@@ -121,6 +131,7 @@ func (e *Engine) oneEach(tx protocol.Tx) protocol.Tx {
 type input struct {
 	sent             any
 	subject          ID
+	named            []ID
 	malformed, wrong error
 }
 
@@ -129,12 +140,14 @@ func (a *Action) read(raw []byte) (in input) {
 	if s, ok := in.sent.(Subjected); ok {
 		in.subject = s.Subject()
 	}
+	in.named = namedIDs(nil, reflect.ValueOf(in.sent))
 	in.wrong = checked(in.sent)
 	return in
 }
 
 // attempt asks all that is asked at the door, and runs the action.
-func (a *Action) attempt(tx protocol.Tx, who protocol.Actor, in input) error {
+func (e *Engine) attempt(a *Action, raw protocol.Tx, who protocol.Actor, in input) error {
+	tx := e.oneEach(raw)
 	if err := mayEnter(who, a.Roles, a.Assured); err != nil {
 		return err
 	}
@@ -154,7 +167,14 @@ func (a *Action) attempt(tx protocol.Tx, who protocol.Actor, in input) error {
 	if err := mayTouch(who, in.subject, in.wrong, consented); err != nil {
 		return err
 	}
-	return a.run(&Deed{tx, who}, in.sent)
+	g := e.policy.guard(&people{Reader: unnoted{raw}, indexes: e.indexes}, who, a.Name, a.Purpose)
+	if g == nil {
+		return a.run(&Deed{tx, who}, in.sent)
+	}
+	if err := a.run(&Deed{guardedTx{tx, g, in.named}, who}, in.sent); err != nil {
+		return err
+	}
+	return g.refused
 }
 
 // mayEnter is the first question at the door: may somebody in this role do it,
@@ -195,17 +215,22 @@ func agreed(r protocol.Reader, actor protocol.Actor, subject ID, need ConsentPur
 	}
 	ok, err := Consented(r, subject, need)
 	if err == nil && !ok {
-		page := "/identity/consent/" + string(need)
-		switch actor.Role {
-		case Resident:
-		case CountyDoctor: // the person is not there to be asked
-			page = "/identity/emergency?person=" + string(subject)
-		default:
-			page = "/identity/person/" + string(subject) + "/consent/" + string(need)
-		}
-		err = protocol.Refuse("no-consent", "办理前需要本人同意，请先阅读并同意告知书").Offer(page)
+		return noConsent(actor, subject, need)
 	}
 	return err
+}
+
+// noConsent is the refusal for a missing consent, with the page where this actor can go on.
+func noConsent(actor protocol.Actor, subject ID, need ConsentPurpose) error {
+	page := "/identity/consent/" + string(need)
+	switch actor.Role {
+	case Resident:
+	case CountyDoctor: // the person is not there to be asked
+		page = "/identity/emergency?person=" + string(subject)
+	default:
+		page = "/identity/person/" + string(subject) + "/consent/" + string(need)
+	}
+	return protocol.Refuse("no-consent", "办理前需要本人同意，请先阅读并同意告知书").Offer(page)
 }
 
 // Show runs a view, and puts on record that it was seen before it answers. The
@@ -255,10 +280,10 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	if s, ok := in.(Subjected); ok {
 		order.Subject = s.Subject()
 	}
-	look := Look{Actor: r.Actor, subject: order.Subject, cares: e.cares, roster: e.roster}
+	look := Look{Actor: r.Actor, subject: order.Subject, roster: e.roster}
 	err = e.store.View(ctx, func(rd protocol.Reader) error {
 		all := &people{Reader: e.recorded(ctx, rd, r.Actor, order.Subject), indexes: e.indexes}
-		look.Reader = all
+		look.Reader, look.guard = all, e.policy.guard(all, r.Actor, v.Name, v.Purpose)
 		err := mayEnter(r.Actor, v.Roles, v.Assured)
 		if err == nil {
 			err = inOffice(look.Reader, r.Actor)
@@ -283,7 +308,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 			out.body, err = e.today.count(rd, &look, out.body)
 		}
 		if err == nil && v.Personal {
-			out.head, err = look.head(all, e.warns)
+			out.head, err = look.guardedHead(all, e.warns)
 		}
 		return err
 	})
@@ -293,12 +318,18 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	if err != nil {
 		return sight{}, fmt.Errorf("%s: %w", v.Name, err)
 	}
+	if e.trace != nil {
+		e.trace(r, Answer{})
+	}
 	if !v.Personal {
 		return out, nil
 	}
 	order.Subject, order.Count = look.subject, look.count
 	if look.purpose != "" {
 		order.Purpose = look.purpose
+	}
+	if look.emergency == "" && look.guard != nil {
+		look.emergency = look.guard.emergency
 	}
 	if look.emergency != "" {
 		order.Purpose, order.Consent = ForEmergency, look.emergency

@@ -22,7 +22,7 @@ func (e *Engine) Rehearse(ctx context.Context, requests []Request) ([]error, err
 				return fmt.Errorf("rehearse %s: there is no such action here", q.Name)
 			}
 			stage.trying = map[protocol.Ref]protocol.Record{}
-			out[i] = a.attempt(e.oneEach(stage), q.Actor, a.read(q.Input))
+			out[i] = e.attempt(&a, stage, q.Actor, a.read(q.Input))
 			if _, refused := protocol.AsRefusal(out[i]); out[i] != nil && !refused {
 				return out[i]
 			}

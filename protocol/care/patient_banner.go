@@ -117,7 +117,7 @@ func (l *Look) head(all protocol.Reader, from []Allergies) (*Head, error) {
 		return nil, err
 	}
 	out := &Head{ID: l.subject, Person: p, Withheld: l.withheldTexts()}
-	asks := Look{Reader: all, Actor: l.Actor, cares: l.cares}
+	asks := Look{Reader: all, Actor: l.Actor, guard: l.guard}
 	may, err := asks.MayShow(l.subject, ConsentHealth)
 	if err != nil || !may {
 		out.Shut = true

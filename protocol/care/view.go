@@ -55,7 +55,7 @@ type Look struct {
 	subject   protocol.ID
 	count     uint32
 	emergency protocol.ID // the opening that it rests on, in place of a consent
-	cares     []Cares     // who can tell whom the looker looks after
+	guard     *guard      // nil: the access rule does not apply
 	choosing  bool        // the subject stands in a list (Offers)
 
 	people   map[ID]bool // who was shown, where it is known

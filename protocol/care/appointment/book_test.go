@@ -138,6 +138,7 @@ func TestNumbersAreUniqueAcrossSitesAndDaysWithoutTheLine(t *testing.T) {
 	for range 2 {
 		for _, site := range []*caretest.Site{c.office, c.v01, c.v02} {
 			for range 2 {
+				c.office.StateReason(village, resident(person).ID)
 				id := site.Do(village, "appointment.book", Booking{Person: resident(person).ID, Slot: firstFree(site, session)}).About.ID
 				person++
 				seen[visit(site, id).Number] = true

@@ -71,6 +71,11 @@ var answer = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
+	if flag == "" { // an emergency is taken whatever was withdrawn
+		if err := care.NotWithdrawn(d, d.Actor, a.Person, care.ConsentHealth); err != nil {
+			return err
+		}
+	}
 	p, _, err := optional[Previsit](d, previsitRef(in.Appointment))
 	if err != nil {
 		return err

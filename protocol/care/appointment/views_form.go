@@ -114,6 +114,11 @@ var formPage = care.Show(care.View{
 	if err != nil {
 		return FormPage{}, err
 	}
+	if l.Actor.Role != care.Resident {
+		if err := care.NotWithdrawn(l, l.Actor, a.Person, care.ConsentHealth); err != nil {
+			return FormPage{}, err
+		}
+	}
 	l.Saw(a.Person, 1)
 	_, form, err := formOf(l, &a)
 	if err != nil {

@@ -189,11 +189,18 @@ func (p *One) answers(l *care.Look, id care.ID, a *Appointment) error {
 	if err != nil {
 		return err
 	}
-	p.Form, p.Answered, p.Questions = a.Live(), len(given.Answers), len(form.Questions)
+	p.Answered, p.Questions = len(given.Answers), len(form.Questions)
+	p.Form = a.Live() && l.Actor.Role != care.Scheduler
 	if l.Actor.Role != care.Doctor && l.Actor.Role != care.CountyDoctor {
 		return nil
 	}
-	p.Answers, p.Flags = summary(&form, &given), given.flags()
+	p.Flags = given.flags() // an emergency shows whatever was withdrawn
+	err = care.NotWithdrawn(l, l.Actor, a.Person, care.ConsentHealth)
+	if err == nil {
+		p.Answers = summary(&form, &given)
+	} else if _, refused := protocol.AsRefusal(err); !refused {
+		return err
+	}
 	alarm, there, err := optional[Alarm](l, alarmRef(a.Person))
 	if there && alarm.Cleared.Before(alarm.At) {
 		p.Alarm = &alarm
@@ -263,7 +270,7 @@ var done = care.Show(care.View{
 		if err != nil {
 			return out, err
 		}
-		out.Form = len(given.Answers) < len(form.Questions)
+		out.Form = len(given.Answers) < len(form.Questions) && l.Actor.Role != care.Scheduler
 	}
 	if a.Previous == "" {
 		return out, nil

@@ -1,6 +1,8 @@
 package caretest
 
 import (
+	"time"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -20,4 +22,18 @@ func (s *Site) MayActFor(who, ward care.ID, errands ...care.Errand) protocol.Act
 		s.world.t.Fatal(err)
 	}
 	return protocol.Actor{ID: who, Role: care.Resident, Method: care.ByCard, Assurance: 2, For: ward}
+}
+
+// StateReason records that a clinician said why they treat a person, which is a care relationship for a day.
+func (s *Site) StateReason(who protocol.Actor, person care.ID) {
+	s.world.t.Helper()
+	reason := care.Reason{Person: person, By: who.ID, Role: who.Role, At: s.now(), Until: s.now().Add(24 * time.Hour)}
+	s.Seed(protocol.Ref{Kind: care.KindTie, ID: who.ID + "." + person}, person, &reason)
+}
+
+// Employ makes somebody a member of a station's staff. In the county, that relates them to its residents.
+func (s *Site) Employ(who protocol.Actor, station protocol.Site) {
+	s.world.t.Helper()
+	s.Seed(care.OrganisationRef(care.ID(station)), "", &care.Organisation{Type: "village", Site: station})
+	s.Seed(care.StaffRef(who.ID), "", &care.StaffMember{Roles: []care.Role{who.Role}, Organisation: care.ID(station)})
 }

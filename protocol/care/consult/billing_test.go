@@ -28,6 +28,7 @@ func TestVoidedCashTakesACaseOutOfTheQueue(t *testing.T) {
 	id := f.pay(f.ask(nil))
 	f.voidCash(id)
 	f.expect(id, consult.Unpaid, "")
+	f.county.StateReason(doctor, patient.ID)
 	f.county.Refused("case-unpaid", verified(doctor), "consult.accept", form{"case": id})
 	f.expect(f.pay(id), consult.Queued, "")
 }

@@ -88,6 +88,7 @@ func TestOnlyReviewersWithAReasonOpenRecordings(t *testing.T) {
 		return caretest.Show[consult.CallRecording](f.county, who, consult.ShowRecording, call).Streams
 	}
 	f.county.ShowRefused("role", villageDoctor, consult.ShowRecording, call)
+	f.county.StateReason(colleague, patient.ID)
 	f.county.Refused("not-participant", colleague, "consult.call-review", form{"case": id, "text": "x"})
 	f.county.Refused("text-missing", supervisor, "consult.call-review", form{"case": id, "text": " "})
 	f.do(f.county, supervisor, "consult.call-review", form{"case": id, "text": "投诉核查"})

@@ -69,7 +69,7 @@ func TestQuestionWrittenOffline(t *testing.T) {
 	f.expectReceipt(id, 2, "已存在本站，还没送到")
 	f.do(f.county, care.Machine("blobs"), "media.hold", form{"media": items[2].Media})
 	f.expectReceipt(id, 2, "县里已收到，未读")
-	f.county.ShowRefused("not-participant", colleague, "consult.file", form{"entry": items[2].ID})
+	f.county.ShowRefused("no-tie", colleague, "consult.file", form{"entry": items[2].ID})
 	f.county.ShowRefused("not-found", doctor, "media.picture", form{"media": items[2].Media})
 
 	f.do(f.county, doctor, "consult.send", form{"case": id, "text": "胸痛就打 120"})
@@ -123,7 +123,7 @@ func TestUnfinishedCasesAreRefunded(t *testing.T) {
 func TestUnpaidAndAbandonedCasesExpire(t *testing.T) {
 	f := setUp(t)
 	answered, unpaid := f.active(), f.ask(form{"doctor": colleague.ID})
-	f.county.ShowRefused("not-participant", colleague, "consult.case", form{"case": unpaid})
+	f.county.ShowRefused("no-tie", colleague, "consult.case", form{"case": unpaid})
 	f.do(f.county, doctor, "consult.send", form{"case": answered, "text": "有痰吗"})
 	f.Advance(25 * time.Hour)
 	f.Chores()

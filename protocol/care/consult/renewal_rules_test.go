@@ -38,6 +38,7 @@ var renewalRules = []struct {
 		return r.try(doctor, "prescription.begin", form{"note": id})
 	}},
 	{"R-10 first visit outside a case", renewalDocumented, "first-visit", func(r *renewal) error {
+		r.county.StateReason(doctor, patient.ID)
 		r.visit(r.county, doctor)
 		return r.thenSign(r.settle(nil))
 	}},
@@ -67,6 +68,7 @@ var renewalRules = []struct {
 		return r.thenSign(r.decide(form{"conditions": []string{"E11"}}))
 	}},
 	{"R-20 another doctor", renewalNoted, "not-author", func(r *renewal) error {
+		r.county.StateReason(colleague, patient.ID)
 		return r.try(colleague, "prescription.begin", form{"note": r.id})
 	}},
 	{"R-20 a program", renewalDrafted, "role", func(r *renewal) error {

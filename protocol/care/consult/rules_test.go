@@ -73,7 +73,7 @@ func TestRequestRulesAreRefused(t *testing.T) {
 		{"unknown mode", "mode-unknown", form{"mode": "fax"}, nil},
 		{"blank", "text-missing", form{"text": "\u3000\n"}, nil},
 		{"too long", "words-long", form{"history": strings.Repeat("病", 2001)}, nil},
-		{"another's reading", "not-attachable", form{"readings": []string{"o1"}}, func(f *fixture) {
+		{"another's reading", "not-yours", form{"readings": []string{"o1"}}, func(f *fixture) {
 			f.reading("o1", f.register("ben", "1960-01-01").ID)
 		}},
 	} {
@@ -131,6 +131,7 @@ func TestCaseRulesAreRefused(t *testing.T) {
 		t.Run(tc.rule, func(t *testing.T) {
 			f := setUp(t)
 			tc.in["case"] = tc.state(f)
+			f.county.StateReason(tc.who, patient.ID) // so that the case's own rules decide
 			f.county.Refused(tc.code, tc.who, tc.action, tc.in)
 		})
 	}

@@ -58,7 +58,9 @@ var teleRules = []struct {
 		return err
 	}},
 	{"R-71 another station decides", "not-inviter", func(f *tele) error {
-		_, err := f.county.Try(f.employ(caretest.Staff("vd2", care.Doctor), "v02"), "consult.follow-on", f.advised().decision("plan"))
+		other := f.employ(caretest.Staff("vd2", care.Doctor), "v02")
+		f.county.StateReason(other, patient.ID)
+		_, err := f.county.Try(other, "consult.follow-on", f.advised().decision("plan"))
 		return err
 	}},
 	{"R-71 decision signed by another", "not-author", func(f *tele) error {
@@ -98,7 +100,9 @@ var teleRules = []struct {
 func TestTeleconsultRulesAreRefused(t *testing.T) {
 	for _, c := range teleRules {
 		t.Run(c.rule, func(t *testing.T) {
-			err := c.try(setUpTele(t))
+			f := setUpTele(t)
+			f.county.StateReason(colleague, patient.ID) // so that the case's own rules decide
+			err := c.try(f)
 			if refusal, ok := protocol.AsRefusal(err); !ok || refusal.Code != c.want {
 				t.Errorf("got %v, want %s", err, c.want)
 			}

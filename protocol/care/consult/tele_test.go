@@ -206,7 +206,7 @@ func TestReassignmentMovesAccess(t *testing.T) {
 	f := setUpTele(t).drafted()
 	f.must(f.schedule(form{"doctor": colleague.ID, "text": "临时手术"})).expect(f.id, consult.Queued, "")
 	f.expectTasks(1)
-	f.county.ShowRefused("not-participant", doctor, "consult.case", form{"case": f.id})
+	f.county.ShowRefused("no-tie", doctor, "consult.case", form{"case": f.id})
 	if f.must(f.step(verified(colleague), "accept")).signOpinion(colleague) == nil {
 		t.Error("signed the predecessor's draft")
 	}
@@ -245,7 +245,7 @@ func TestEndAndReferIssuesAReferral(t *testing.T) {
 	f.id = f.pay(f.ask(nil))
 	f.county.Refused("case-open", doctor, "referral.write", referralFrom(f.id))
 	f.must(f.step(doctor, "terminate", form{"cause": "first-visit", "text": "需要听诊"}))
-	f.county.Refused("not-participant", colleague, "referral.write", referralFrom(f.id))
+	f.county.Refused("no-tie", colleague, "referral.write", referralFrom(f.id))
 	fields := caretest.Show[referral.FormPage](f.county, doctor, "referral.form", form{"person": patient.ID, "case": f.id}).Fields
 	if fields[3].Value != "咳嗽三天" || fields[5].Value != "需要听诊" {
 		t.Errorf("draft: %+v", fields)

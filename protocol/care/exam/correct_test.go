@@ -163,6 +163,8 @@ func TestTwoPlacesWithdrawTheSameReading(t *testing.T) {
 	s.station.Cut()
 	s.station.Do(doctor, "exam.entered-in-error", Withdraw{id, "袖带松"})
 	s.Advance(time.Minute)
+	s.County().StateReason(countyDoctor, grandma)
+	s.County().StateReason(countyDoctor, uncle)
 	s.County().Do(countyDoctor, "exam.move", Move{id, uncle, "不是她的"})
 	s.station.Restore()
 	s.Settle()

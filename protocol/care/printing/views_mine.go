@@ -34,7 +34,7 @@ func mine() care.View {
 		Roles: []care.Role{care.Resident, care.Doctor},
 	}, func(l *care.Look, in mineInput) (Mine, error) {
 		about := protocol.Ref{Kind: in.Kind, ID: in.ID}
-		id, j, found, err := NewestAbout(l, about)
+		id, j, found, err := NewestAbout(care.Unmasked(l), about) // refuses somebody else's job, where a list would omit it
 		if err != nil {
 			return Mine{}, err
 		}

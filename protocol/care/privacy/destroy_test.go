@@ -143,6 +143,7 @@ func TestWhatServedSomebodyIsDestroyedAfterThreeYears(t *testing.T) {
 func TestADestructionGoesOnPieceByPieceUntilACourtAsks(t *testing.T) {
 	w, _, who := village(t)
 	county := w.County()
+	county.Employ(doctor, "v01")
 	for i := range 150 {
 		county.Do(doctor, "identity.contact", map[string]any{"person": who.ID, "phone": "13800138000", "address": fmt.Sprint("一村", i)})
 	}

@@ -228,7 +228,9 @@ func TestReferralOpensNoRecordToOthers(t *testing.T) {
 		t.Errorf("the scheduler reads %+v", doc)
 	}
 	f.county.ShowRefused("not-party", stranger, "referral.sheet", form{"referral": f.id})
+	f.county.StateReason(surgeon, patient.ID)
 	f.must(f.write(surgeon, form{"department": "c1-04"})).must(f.sign(surgeon, referral.KindLetter))
+	f.Advance(25 * time.Hour)
 	f.county.ShowRefused("no-tie", surgeon, "record.person", form{"person": patient.ID})
 }
 
@@ -269,7 +271,9 @@ func TestReferralRulesAreRefused(t *testing.T) {
 		}},
 	} {
 		t.Run(string(c.want), func(t *testing.T) {
-			err := c.try(setUp(t))
+			f := setUp(t)
+			f.county.StateReason(surgeon, patient.ID) // so that the referral's own rules decide
+			err := c.try(f)
 			if refusal, ok := protocol.AsRefusal(err); !ok || refusal.Code != c.want {
 				t.Errorf("got %v", err)
 			}

@@ -30,13 +30,15 @@ func desk() care.View {
 		func(l *care.Look, in deskInput) (Desk, error) {
 			var out Desk
 			q := protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true}
+			var err error
+			if q.From, err = searchEnd(l, q); err != nil {
+				return out, err
+			}
 			found, next, err := care.List[Report](l, q, rowsShown, in.After)
 			if err != nil {
 				return out, err
 			}
-			if next != "" {
-				out.Older = "/report?after=" + next
-			}
+			out.Older = olderReports(&q, next)
 			if out.Rows, err = staffRows(l, found); err != nil {
 				return out, err
 			}
@@ -56,6 +58,37 @@ func desk() care.View {
 			}
 			return out, err
 		})
+}
+
+// maxSearched bounds the reports that one page examines. The county has everybody's, and a doctor may read few of them.
+const maxSearched = 1000
+
+// searchEnd is the time of the oldest report that a page examines; zero if it examines all.
+func searchEnd(l *care.Look, q protocol.Query) (time.Time, error) {
+	if l.Site() != protocol.County {
+		return time.Time{}, nil
+	}
+	q.Shut, q.Limit = true, maxSearched
+	n := 0
+	for rec, err := range l.Scan(q) {
+		if n++; err != nil || n == maxSearched {
+			return rec.Indexed, err
+		}
+	}
+	return time.Time{}, nil
+}
+
+// olderReports links to the rest of the period that q covers, and then to the period before it.
+func olderReports(q *protocol.Query, next string) string {
+	switch {
+	case next != "" && q.To.IsZero():
+		return "/report?after=" + next
+	case next != "":
+		return "/report?after=" + next + "&before=" + q.To.UTC().Format(time.RFC3339Nano)
+	case !q.From.IsZero():
+		return "/report?before=" + q.From.UTC().Format(time.RFC3339Nano)
+	}
+	return ""
 }
 
 // staffRows tells reports in whatever state they are. It names no result.

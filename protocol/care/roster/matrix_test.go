@@ -190,6 +190,10 @@ func (p place) tries(r *row, a attempt) error {
 	if refusal, ok := protocol.AsRefusal(err); ok {
 		code = refusal.Code
 	}
+	// Behind the door, the access rule may refuse the records that the input happens to name.
+	if a.want == "" && (code == "no-consent" && a.about == doubtful || code == "not-yours" && a.about != care.Self(a.who)) {
+		return p.onRecord(r, before, code)
+	}
 	// Choosing for whom to act is refused with the same words behind the door.
 	if door := slices.Contains(doorCodes, code) || code == "not-guardian" && a.want == code; door && code != a.want || !door && a.want != "" {
 		return fmt.Errorf("the table says %q, the door %q (%w)", a.want, code, errOrNone(err))

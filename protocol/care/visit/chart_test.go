@@ -53,7 +53,7 @@ func TestChartFollowsRolesConsentAndLocks(t *testing.T) {
 	}
 	stranger := caretest.Staff("d9", care.CountyDoctor)
 	shows(t, c.get(care.Portal, stranger, chartPath), append(hidden, "/privacy/tie/p1")...)
-	shows(t, c.get(care.Portal, stranger, "/visit/renew/p1"), hidden...)
+	c.County().ShowRefused("no-tie", stranger, "visit.renew", care.AboutPerson{Person: "p1"})
 	c.station.Seed(care.ConsentRef("p1", care.ConsentHealth), "p1", &care.Consent{Person: "p1", Purpose: care.ConsentHealth})
 	shows(t, c.get(care.Desk, doctor, chartPath), append(hidden, "诊疗记录未显示", "!没有未处理的危急值")...)
 	shows(t, c.get(care.Desk, doctor, "/visit/renew/p1"), hidden...)

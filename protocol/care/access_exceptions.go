@@ -1,0 +1,41 @@
+package care
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+)
+
+// Waiver is a set of conditions of the access rule.
+type Waiver uint8
+
+// The conditions that an exception can waive.
+const (
+	WaiveConsent      Waiver = 1 << iota
+	WaiveRelationship        // for residents and visitors: that the record is their own
+	WaiveOpening             // for revising a specially protected record; reading one always needs an opening
+	WaiveInChecks            // the whole rule, for what a view reads through Unmasked
+)
+
+// Exception is a named departure from the access rule. The checks that an action or view makes itself still apply.
+type Exception struct {
+	Name   string
+	Waives Waiver
+	Unseen bool            // the view counts or checks the records, and shows nothing of them
+	Roles  []Role          // nil: every role of the action or view
+	Kinds  []protocol.Kind // nil: every kind
+	For    []protocol.ActionName
+}
+
+// Covers reports whether the exception applies to a role's access to a kind.
+func (x *Exception) Covers(role Role, kind protocol.Kind) bool {
+	return (x.Roles == nil || allowed(x.Roles, role)) && (x.Kinds == nil || slices.Contains(x.Kinds, kind))
+}
+
+// Exceptions lists every exception. access.txt is their reviewed copy.
+func Exceptions() []Exception { return slices.Clone(exceptions) }
+
+// ExceptionsOf lists the exceptions of one action or view.
+func ExceptionsOf(name protocol.ActionName) []Exception {
+	return slices.DeleteFunc(Exceptions(), func(x Exception) bool { return !slices.Contains(x.For, name) })
+}

@@ -1,0 +1,253 @@
+package care
+
+import (
+	"errors"
+	"iter"
+	"math"
+	"reflect"
+	"slices"
+
+	"xiangyi/protocol"
+)
+
+// guarded is a view's reader under the access rule.
+type guarded struct {
+	protocol.Reader
+	guard *guard
+	whole bool // a scan is refused rather than filtered: its reader is a safety check
+}
+
+func (l *Look) guarded() protocol.Reader {
+	if l.guard == nil {
+		return l.Reader
+	}
+	return guarded{Reader: l.Reader, guard: l.guard}
+}
+
+// Get implements protocol.Reader. It refuses a record that the viewer may not read.
+func (l *Look) Get(ref protocol.Ref) (protocol.Record, error) { return l.guarded().Get(ref) }
+
+// Scan implements protocol.Reader. A scan of one person's records is refused if the viewer may not read them; any
+// other scan leaves those records out. A scan that only counts (Query.Shut) across people counts them all.
+func (l *Look) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] { return l.guarded().Scan(q) }
+
+// History implements protocol.Reader.
+func (l *Look) History(ref protocol.Ref) ([]protocol.Head, error) { return l.guarded().History(ref) }
+
+// AllAbout implements protocol.Reader.
+func (l *Look) AllAbout(person ID) ([]protocol.Head, error) { return l.guarded().AllAbout(person) }
+
+// mayRead refuses a record that exists and that the viewer may not read.
+func (l *Look) mayRead(ref protocol.Ref) error {
+	if l.guard == nil {
+		return nil
+	}
+	return l.guard.checkStored(viewing, ref)
+}
+
+// guardedHead is the patient banner, if the viewer may know who the patient is.
+func (l *Look) guardedHead(all protocol.Reader, from []Allergies) (*Head, error) {
+	head, err := l.head(all, from)
+	if err != nil || head == nil {
+		return nil, err
+	}
+	if err := l.mayRead(ResidentRef(head.ID)); isRefusal(err) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return head, nil
+}
+
+func (g *guard) checkStored(op operation, ref protocol.Ref) error {
+	rec, err := g.records.Get(ref)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return g.checkHeads(op, rec.Heads)
+}
+
+func (g *guard) checkHeads(op operation, heads []protocol.Head) error {
+	for i := range heads {
+		if err := g.check(op, heads[i].Ref, heads[i].Subject); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// forChecks puts a safety check's reader under the rule, unless an exception frees the view's checks from it.
+func (r guarded) forChecks(inner protocol.Reader) protocol.Reader {
+	if slices.ContainsFunc(r.guard.exceptions, func(x Exception) bool { return x.Waives&WaiveInChecks != 0 }) {
+		return inner
+	}
+	return guarded{Reader: inner, guard: r.guard, whole: true}
+}
+
+func (r guarded) names(id ID) ([]ID, error) { return Names(r.Reader, id) }
+
+func (r guarded) Get(ref protocol.Ref) (protocol.Record, error) {
+	rec, err := r.Reader.Get(ref)
+	if err != nil {
+		return protocol.Record{}, r.first(ref, err)
+	}
+	if err := r.guard.checkHeads(viewing, rec.Heads); err != nil {
+		return protocol.Record{}, err
+	}
+	return rec, nil
+}
+
+// first puts the rule's refusal before that of special protection, which would tell an outsider that the record is
+// protected.
+func (r guarded) first(ref protocol.Ref, err error) error {
+	if no, refused := protocol.AsRefusal(err); refused && no.Code == "special" {
+		if denied := r.guard.checkStored(viewing, ref); denied != nil {
+			return denied
+		}
+	}
+	return err
+}
+
+// History is decided by the record's present subject: a reading that was moved belongs to whom it was moved to.
+func (r guarded) History(ref protocol.Ref) ([]protocol.Head, error) {
+	if err := r.guard.checkStored(viewing, ref); err != nil {
+		return nil, err
+	}
+	return r.Reader.History(ref)
+}
+
+func (r guarded) AllAbout(person ID) ([]protocol.Head, error) {
+	if err := r.guard.check(viewing, protocol.Ref{Kind: KindResident}, person); err != nil {
+		return nil, err
+	}
+	return r.Reader.AllAbout(person)
+}
+
+// personOf is whose records a query asks for; empty if it asks across people.
+func (p *policy) personOf(q *protocol.Query) ID {
+	byPerson := func(x protocol.Index) bool { return x.Name == q.Index && len(x.Fields) > 0 && x.Fields[0] == "person" }
+	if len(q.Match) == 0 || !slices.ContainsFunc(p.indexes[q.Kind], byPerson) {
+		return ""
+	}
+	return ID(q.Match[0])
+}
+
+func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	return func(yield func(protocol.Record, error) bool) {
+		person := r.guard.personOf(&q)
+		if err := r.guard.check(viewing, protocol.Ref{Kind: q.Kind}, person); err != nil {
+			yield(protocol.Record{}, err)
+			return
+		}
+		wide, shown := q, 0
+		if q.Limit > 0 && person == "" {
+			wide.Limit = math.MaxInt // withheld records do not count
+		}
+		for rec, err := range r.Reader.Scan(wide) {
+			if err == nil {
+				err = r.guard.checkHeads(viewing, rec.Heads)
+				if isRefusal(err) && !r.whole {
+					continue
+				}
+			}
+			if err != nil {
+				yield(protocol.Record{}, err)
+				return
+			}
+			if shown++; !yield(rec, nil) || shown == q.Limit {
+				return
+			}
+		}
+	}
+}
+
+// guardedTx is an action's transaction under the access rule. It checks every write, and every record that the input
+// names. Other reads are the action's invariants and safety checks: they see everything, and an action shows nothing.
+type guardedTx struct {
+	deedPeople
+	guard *guard
+	named []ID
+}
+
+func (t guardedTx) Get(ref protocol.Ref) (protocol.Record, error) {
+	rec, err := t.deedPeople.Get(ref)
+	if err != nil || !slices.Contains(t.named, ref.ID) {
+		return rec, err
+	}
+	if err := t.guard.checkHeads(naming, rec.Heads); err != nil {
+		return protocol.Record{}, err
+	}
+	return rec, nil
+}
+
+func (t guardedTx) Put(d protocol.Draft) (protocol.Rev, error) {
+	if err := t.guard.checkDraft(&d); err != nil {
+		if t.guard.refused == nil {
+			t.guard.refused = err
+		}
+		return protocol.Rev{}, err
+	}
+	rev, err := t.deedPeople.Put(d)
+	t.guard.written = append(t.guard.written, d.Ref)
+	return rev, err
+}
+
+// checkDraft checks both whom a record is about and whom it will be about.
+func (g *guard) checkDraft(d *protocol.Draft) error {
+	if err := g.check(writing, d.Ref, d.Subject); err != nil {
+		return err
+	}
+	rec, err := g.records.Get(d.Ref)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if err := g.checkHeads(writing, rec.Heads); err != nil {
+		return err
+	}
+	if g.waived(d.Ref.Kind)&WaiveOpening != 0 || slices.Contains(g.written, d.Ref) {
+		return nil
+	}
+	return needOpeningToRevise(g.records, g.who, rec.Head())
+}
+
+// unnoted reads without adding to a transaction's read set, where the store can. The rule reads much that an action
+// does not depend on, and the county runs an action again when anything in that set has changed.
+type unnoted struct{ protocol.Reader }
+
+func (r unnoted) Get(ref protocol.Ref) (protocol.Record, error) {
+	if p, ok := r.Reader.(interface {
+		Peek(protocol.Ref) (protocol.Record, error)
+	}); ok {
+		return p.Peek(ref)
+	}
+	return r.Reader.Get(ref)
+}
+
+// namedIDs appends the IDs in an input.
+func namedIDs(ids []ID, v reflect.Value) []ID {
+	switch v.Kind() {
+	case reflect.String:
+		if v.Type() == reflect.TypeFor[ID]() && v.Len() > 0 {
+			ids = append(ids, ID(v.String()))
+		}
+	case reflect.Pointer:
+		ids = namedIDs(ids, v.Elem())
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if f := v.Type().Field(i); f.IsExported() || f.Anonymous {
+				ids = namedIDs(ids, v.Field(i))
+			}
+		}
+	case reflect.Slice:
+		for i := 0; i < v.Len() && v.Type().Elem().Kind() != reflect.Uint8; i++ {
+			ids = namedIDs(ids, v.Index(i))
+		}
+	}
+	return ids
+}
