@@ -1,0 +1,112 @@
+package caretest
+
+import (
+	"encoding/gob"
+	"fmt"
+	"os"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// SamplesEnv names a directory. When it is set, every World writes samples of its successful requests there, so that
+// the roster's tests can repeat each service's real requests as somebody else.
+const SamplesEnv = "XIANGYI_TEST_SAMPLES"
+
+// samplesEach bounds what one test program writes for a name, role and site.
+const samplesEach = 4
+
+// Sample is a request that succeeded, with the records as they were before it.
+type Sample struct {
+	Request   care.Request
+	Site      protocol.Site
+	Now       time.Time
+	Revisions []protocol.Head
+}
+
+var sampled = struct {
+	sync.Mutex
+	tests map[string][]string
+}{tests: map[string][]string{}}
+
+// firstSample reports whether a test has not given this sample yet, and more are wanted.
+func firstSample(key, test string) bool {
+	sampled.Lock()
+	defer sampled.Unlock()
+	tests := sampled.tests[key]
+	if len(tests) == samplesEach || slices.Contains(tests, test) {
+		return false
+	}
+	sampled.tests[key] = append(tests, test)
+	return true
+}
+
+func (s *Site) recordSamples() {
+	dir := os.Getenv(SamplesEnv)
+	if dir == "" {
+		return
+	}
+	t := s.world.t
+	s.Engine.Trace(func(q care.Request, done care.Answer) {
+		key := fmt.Sprintf("%s_%s_%s_", q.Name, q.Actor.Role, s.site)
+		if q.Actor.Role == care.System || !firstSample(key, t.Name()) {
+			return
+		}
+		f, err := os.CreateTemp(dir, key)
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		defer f.Close()
+		if err := gob.NewEncoder(f).Encode(Sample{q, s.site, s.now(), s.revisionsBut(done.Change)}); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func (m *Model) revisionsBut(change protocol.Position) (out []protocol.Head) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for rev, r := range m.revs {
+		if rev.Position != change {
+			out = append(out, protocol.Head{Rev: rev, Write: r.Write, HLC: r.hlc})
+		}
+	}
+	slices.SortFunc(out, byAge)
+	return out
+}
+
+// ReadSample reads a file that a World wrote.
+func ReadSample(t testing.TB, path string) (s Sample) {
+	t.Helper()
+	f, err := os.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	if err := gob.NewDecoder(f).Decode(&s); err != nil {
+		t.Fatalf("read %s: %v", path, err)
+	}
+	return s
+}
+
+// Load replaces everything in the store by some revisions, unchecked.
+func (m *Model) Load(revisions []protocol.Head) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	clear(m.revs)
+	clear(m.records)
+	clear(m.used)
+	clear(m.changes)
+	m.feed, m.hlc = nil, 0
+	for i := range revisions {
+		h := &revisions[i]
+		m.keep(h.Rev, h.Write, h.HLC)
+		m.hlc = max(m.hlc, h.HLC)
+		m.seq[h.Rev.Lane] = max(m.seq[h.Rev.Lane], h.Rev.Seq)
+	}
+}
