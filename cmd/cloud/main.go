@@ -12,7 +12,6 @@ import (
 	"log/slog"
 	"os"
 	"slices"
-	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/connect/payment/adapters"
@@ -21,6 +20,7 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/internal/install"
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/callers"
@@ -174,7 +174,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 		Node: f.Node, Dir: f.Dir, Raft: f.Raft, Stations: f.Stations, Routes: f.Routes, Portal: f.Portal, Ops: f.Ops,
 		Neighbours: cluster.Neighbours(f.Neighbours), Outlet: cluster.Outlet(f.Outlet),
 		Via: f.Via, Join: f.Join, Announce: f.Announce,
-		Sites: f.Sites, SMSDir: f.SMSDir, Theme: f.Theme, Small: f.Small, Disk: f.Disk, Now: time.Now, Rand: rand.Reader, Log: log,
+		Sites: f.Sites, SMSDir: f.SMSDir, Theme: f.Theme, Small: f.Small, Disk: f.Disk, Now: democlock.Now, Rand: rand.Reader, Log: log,
 	}
 	for _, p := range f.Peers {
 		c.Peers = append(c.Peers, cluster.Peer{ID: p.ID, Raft: p.Raft, Routes: p.Routes})

@@ -27,12 +27,14 @@ import (
 	"syscall"
 	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/internal/version"
 	"xiangyi/cmd/sandbox/control"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/stand"
 	"xiangyi/cmd/sandbox/storm"
 	"xiangyi/cmd/sandbox/story"
+	"xiangyi/protocol/care"
 )
 
 // options are the command line.
@@ -44,6 +46,7 @@ type options struct {
 	seed                     uint64
 	sample                   bool
 	wait                     time.Duration
+	clock                    time.Time // at which the county starts; zero: now
 }
 
 func main() {
@@ -68,6 +71,12 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	if !o.clock.IsZero() {
+		if err := democlock.Set(o.clock); err != nil {
+			return fmt.Errorf("--clock: %w", err)
+		}
+		defer func() { fmt.Fprintln(os.Stderr, "The county's clock ended at", countyTime()) }()
+	}
 	if o.storm {
 		return blow(ctx, o, os.Stdout, os.Stderr)
 	}
@@ -91,6 +100,10 @@ func parse(args []string, usage io.Writer) (options, error) {
 	f.Uint64Var(&o.seed, "seed", 0, "with --storm: repeat the faults of another storm (default: new ones)")
 	f.BoolVar(&o.json, "json", false, "with --story, --storm or another scripted run: one JSON object a step")
 	f.DurationVar(&o.wait, "wait", 3*time.Minute, "how long everything may take to be ready")
+	f.Func("clock", "with --story: start at this future China time, as in \"2032-01-31 23:59:30\"", func(s string) (err error) {
+		o.clock, err = time.ParseInLocation(time.DateTime, s, care.Zone)
+		return err
+	})
 	if err := f.Parse(args); err != nil {
 		return o, err
 	}
@@ -113,6 +126,8 @@ func parse(args []string, usage io.Writer) (options, error) {
 		return o, errors.New("--counties is 1 or 2")
 	case o.counties == 2 && (o.story || o.keep || o.storm):
 		return o, errors.New("two counties are new ones, for people to walk through: --counties 2 goes with none of --story, --keep and --storm")
+	case !o.clock.IsZero() && !o.story:
+		return o, errors.New("--clock is for --story: payment providers and calls keep the machine's time")
 	case o.seed != 0 && !o.storm:
 		return o, errors.New("--seed is for --storm")
 	case o.json && o.scenario == nil && !o.storm:
@@ -162,6 +177,9 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 		return err
 	}
 	fmt.Fprintf(say, "Ready after %.1f s.\n", time.Since(began).Seconds())
+	if !o.clock.IsZero() {
+		fmt.Fprintln(say, "The county's clock shows", countyTime())
+	}
 	page, err := control.Open(c, slog.New(slog.NewTextHandler(say, nil)))
 	if err != nil {
 		return err
@@ -177,6 +195,8 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	fmt.Fprintln(say, "Stopping …")
 	return nil
 }
+
+func countyTime() string { return democlock.Now().In(care.Zone).Format("Mon " + time.DateTime) }
 
 func start(ctx context.Context, c *county.County, wait time.Duration, say io.Writer) error {
 	if err := c.Start(); err != nil {

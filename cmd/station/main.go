@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/devices/registry"
 	"xiangyi/edge/printing"
 	"xiangyi/edge/station"
@@ -158,9 +159,10 @@ func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logg
 		Site: f.Site, Name: f.Name, Dir: f.Dir, Kiosk: f.Kiosk, Panel: f.Panel, Desk: f.Desk, Ops: f.Ops, MQTT: f.MQTT, County: f.County,
 		Models: f.Models, Terminal: f.Terminal, Theme: f.Theme, WidthPx: f.WidthPx, WidthMM: f.WidthMM,
 		LectureBudget: int64(f.LectureCacheMB) << 20,
+		ClockOffset:   democlock.Offset(),
 		SlipModel:     f.Printers.SlipModel,
 		PagesPin:      f.Printers.PagesPin,
-		Slips:         f.Printers.Slips, Pages: f.Printers.Pages, Reader: f.Reader, Scanner: f.Scanner, Finger: f.Finger, Face: f.Face, Clips: f.Clips, Disk: f.Disk, Now: time.Now, Rand: rand.Reader, Log: log,
+		Slips:         f.Printers.Slips, Pages: f.Printers.Pages, Reader: f.Reader, Scanner: f.Scanner, Finger: f.Finger, Face: f.Face, Clips: f.Clips, Disk: f.Disk, Now: democlock.Now, Rand: rand.Reader, Log: log,
 	}
 	for _, d := range f.Devices {
 		c.Devices = append(c.Devices, station.Device{Device: d.broker(), Model: d.Model, Terminal: d.Terminal})

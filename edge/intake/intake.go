@@ -31,6 +31,8 @@ type Config struct {
 	Aside func(device care.ID, reason string, topic string, payload []byte) error
 	Now   func() time.Time
 	Log   *slog.Logger
+	// ClockOffset is how far Now is ahead of the machine's clock, with which the broker stamps messages.
+	ClockOffset time.Duration
 }
 
 // Intake takes what instruments publish.
@@ -47,7 +49,7 @@ func (in *Intake) Run(ctx context.Context) error {
 	if err := in.introduceMapped(ctx); err != nil {
 		return err
 	}
-	s := &subscriber{line: in.Line, now: in.Now, take: in.take}
+	s := &subscriber{line: in.Line, now: in.Now, offset: in.ClockOffset, take: in.take}
 	in.heard.Store(s)
 	return s.run(ctx)
 }

@@ -53,6 +53,7 @@ type said struct {
 type subscriber struct {
 	line   Line
 	now    func() time.Time
+	offset time.Duration // of now from the broker's clock
 	take   func(context.Context, said) error
 	client atomic.Pointer[mqtt.Client] // nil before run
 	work   chan mqtt.Message
@@ -83,7 +84,7 @@ func (s *subscriber) run(ctx context.Context) error {
 	measured := make(chan error, 1)
 	go func() {
 		measured <- s.line.measured(ctx, func(ctx context.Context, m broker.Message) error {
-			return s.take(ctx, said{m.Topic, m.Payload, false, m.At})
+			return s.take(ctx, said{m.Topic, m.Payload, false, m.At.Add(s.offset)})
 		})
 	}()
 	var err error

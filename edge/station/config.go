@@ -71,6 +71,9 @@ type Config struct {
 
 	Disk store.DiskSize // of which photos and programs leave the records their part
 
+	// ClockOffset is how far Now is ahead of the machine's clock. Only a sandbox has one.
+	ClockOffset time.Duration
+
 	Now  func() time.Time
 	Rand io.Reader
 	Log  *slog.Logger

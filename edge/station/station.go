@@ -171,7 +171,7 @@ func (s *Station) openInstruments() (err error) {
 	}
 	aside := &asideDir{dir: filepath.Join(s.Dir, "aside"), keys: s.keys, rand: s.Rand, now: s.Now}
 	s.intake = &intake.Intake{Config: intake.Config{Line: line, Profiles: profiles,
-		Terminals: terminals, Engine: s.engine, Aside: aside.keep, Now: s.Now, Log: s.Log}}
+		Terminals: terminals, Engine: s.engine, Aside: aside.keep, Now: s.Now, ClockOffset: s.ClockOffset, Log: s.Log}}
 	return nil
 }
 

@@ -1,8 +1,7 @@
 package demo
 
 import (
-	"time"
-
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/privacy"
@@ -26,7 +25,7 @@ func FHIRClient(keys, endpoint string) []care.Request {
 	}
 	officer := protocol.Actor{ID: "e01", Role: care.Security, Method: care.ByPassword, Assurance: 2}
 	return append([]care.Request{{Actor: officer, Name: "subscribers.fhir-register", Input: raw, Key: "demo:fhir"}},
-		agreements(time.Now(), privacy.NewUse{
+		agreements(democlock.Now(), privacy.NewUse{
 			To: subscribers.ClientPartner(in.Name), Title: in.Title, Data: "脱敏后的诊疗记录", Why: in.Why,
 			Ground: care.ByDuty, Contract: "示例协议-监管",
 		})...)

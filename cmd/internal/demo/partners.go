@@ -3,6 +3,7 @@ package demo
 import (
 	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/privacy"
@@ -29,7 +30,7 @@ func officer() care.Request {
 func Neighbours(own neighbour.Name) (out []care.Request) {
 	for _, name := range []neighbour.Name{"east", "west"} {
 		if name != own {
-			out = append(out, agreements(time.Now(), privacy.NewUse{To: care.NeighbourPartner(string(name)), Title: "示例邻县 " + string(name), Data: "病历摘要",
+			out = append(out, agreements(democlock.Now(), privacy.NewUse{To: care.NeighbourPartner(string(name)), Title: "示例邻县 " + string(name), Data: "病历摘要",
 				Why: "居民在外县看病时，经本人同意查询", Ground: care.Ground(care.ConsentHealth), Contract: "示例协议-" + string(name)})...)
 		}
 	}
@@ -38,7 +39,7 @@ func Neighbours(own neighbour.Name) (out []care.Request) {
 
 // Subscriber is the agreement with a system that hears of changes.
 func Subscriber(name string) []care.Request {
-	return agreements(time.Now(), privacy.NewUse{To: care.SubscriberPartner(name), Title: "示例平台 " + name, Data: "哪类记录有变化，没有姓名和内容",
+	return agreements(democlock.Now(), privacy.NewUse{To: care.SubscriberPartner(name), Title: "示例平台 " + name, Data: "哪类记录有变化，没有姓名和内容",
 		Why: "更新健康档案索引", Ground: care.ByDuty, Contract: "示例协议-" + name})
 }
 

@@ -1,8 +1,7 @@
 package demo
 
 import (
-	"time"
-
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/payment"
@@ -27,6 +26,6 @@ func payments() []care.Request {
 		To: payment.Lender, Title: "示例农商银行", Data: "姓名和证件号",
 		Why: "本人申请信用就医", Ground: care.ByContract, Contract: "示例协议-信用就医",
 	}
-	return append(agreements(time.Now(), insurer, lender),
+	return append(agreements(democlock.Now(), insurer, lender),
 		step("catalogue.submit", "o01", care.Operator), step("catalogue.online", "q01", care.Supervisor))
 }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol/seal"
 )
 
@@ -70,7 +71,7 @@ func (a *authority) sign(template, parent *x509.Certificate, key *ecdsa.PublicKe
 	}
 	template.SerialNumber = serial
 	// A clock that is a little behind must not see a certificate from the future.
-	template.NotBefore, template.NotAfter = a.now.Add(-time.Hour), a.now.Add(life)
+	template.NotBefore, template.NotAfter = a.now.Add(-time.Hour), a.now.Add(life+democlock.Offset())
 	return x509.CreateCertificate(a.rand, template, parent, key, a.key)
 }
 

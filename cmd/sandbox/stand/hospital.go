@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/peer/hospital"
 )
@@ -19,6 +20,7 @@ func clinic(ctx context.Context, c county.HospitalConfig) error {
 	}
 	h, err := hospital.Open(hospital.Options{
 		TLS: line, Addr: string(c.Addr), Admin: string(c.Admin), File: c.File, Adopt: true, County: whoever(c.County),
+		Now: democlock.Now,
 	})
 	if err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/peer/admin"
 	"xiangyi/cmd/sandbox/peer/monitor"
@@ -77,7 +78,7 @@ func instrument(ctx context.Context, c county.InstrumentConfig) error {
 func (t *tool) switchOn(ctx context.Context) (*monitor.Monitor, error) {
 	for {
 		m, err := monitor.Open(monitor.Options{Addr: string(t.c.Broker), Site: string(t.c.Site), Device: string(t.c.Device),
-			Secret: t.c.Secret, Boot: t.boot, Model: t.c.Model, Codes: t.c.Codes})
+			Secret: t.c.Secret, Boot: t.boot, Model: t.c.Model, Codes: t.c.Codes, Now: democlock.Now})
 		t.mu.Lock()
 		if err == nil {
 			t.m, t.patient = m, m.NewPatient()
@@ -152,7 +153,7 @@ func (t *tool) measure(ctx context.Context, in json.RawMessage) (any, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(q.Within)*time.Second)
 	defer cancel()
-	at := time.Now().Add(-time.Duration(q.Late) * time.Second)
+	at := democlock.Now().Add(-time.Duration(q.Late) * time.Second)
 	t.mu.Lock()
 	t.state.Last, t.state.At = q.Readings, at
 	t.mu.Unlock()

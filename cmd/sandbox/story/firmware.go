@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/peer/monitor"
 )
@@ -19,7 +20,8 @@ func fixedFirmware(ctx context.Context, t *tale) (string, error) {
 	if err := t.enterAt(ctx, t.atDesk, string(t.a.Desk), "doctor1"); err != nil {
 		return "", err
 	}
-	device := monitor.Options{Addr: string(t.a.MQTT), Device: county.WardMonitor, Secret: t.a.Tools[0].Secret}
+	device := monitor.Options{Addr: string(t.a.MQTT), Device: county.WardMonitor, Secret: t.a.Tools[0].Secret,
+		Now: democlock.Now}
 	var list string
 	for _, step := range []struct{ payload, shows string }{
 		{`{"n":1,"data":{"nibp":"121/80","temp":[979]}}`, "121/80 mmHg · 体温 36.6"},

@@ -4,14 +4,14 @@ import (
 	"context"
 	"fmt"
 	"path"
-	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/peer/hospital"
 )
 
 // imagingReport sends a report that names a study, and reads the last of its images from the station's own store.
 func imagingReport(ctx context.Context, t *tale) (string, error) {
-	now := time.Now()
+	now := democlock.Now()
 	err := t.sendResult(ctx, now, orderSegment("CT-1", "CT^胸部CT", now),
 		"IPC|"+hospital.AccessionPrefix+t.person(villager), "OBX|1|TX|IMP^结论||未见明显异常。||||||F")
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/codec/hl7"
 )
@@ -24,7 +25,7 @@ const allClear = "都在参考范围内"
 
 // unflaggedPanels sends two panels of one report apart, without any flag.
 func unflaggedPanels(ctx context.Context, t *tale) (string, error) {
-	now := time.Now()
+	now := democlock.Now()
 	err := errors.Join(
 		t.sendResult(ctx, now, orderSegment("LAB-3", "LIV^肝功能", now),
 			"OBX|1|NM|ALT^丙氨酸氨基转移酶||486|U/L|男:9-50 女:7-40||||F",
@@ -40,7 +41,7 @@ func unflaggedPanels(ctx context.Context, t *tale) (string, error) {
 
 // sameTimeCorrection corrects a normal potassium to a critical one without changing the report time.
 func sameTimeCorrection(ctx context.Context, t *tale) (string, error) {
-	now := time.Now()
+	now := democlock.Now()
 	order := orderSegment("LAB-4", "K^血钾复查", now)
 	err := errors.Join(
 		t.sendResult(ctx, now, order, "OBX|1|NM|K^钾||4.1|mmol/l|3.5~5.3||||F"),
@@ -86,7 +87,7 @@ func sameTimeCorrection(ctx context.Context, t *tale) (string, error) {
 
 // pdfReport sends a report that is only a PDF, and fetches it from the doctor's page.
 func pdfReport(ctx context.Context, t *tale) (string, error) {
-	now := time.Now()
+	now := democlock.Now()
 	obx := "OBX|1|ED|DOC^病理报告||^AP^PDF^Base64^" + base64.StdEncoding.EncodeToString(pathologyPDF) + "||||||F"
 	if err := t.sendResult(ctx, now, orderSegment("LAB-5", "PATH^胃镜活检病理", now), obx); err != nil {
 		return "", err

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/hospital"
 )
@@ -52,7 +53,7 @@ func (t *tale) kept(ctx context.Context) (map[string]bool, error) {
 	all, err := outsider.Ask[[]hospital.Slot](ctx, string(t.county.Plan.Hospital.Admin), "/slots")
 	out := map[string]bool{}
 	for _, s := range all {
-		if s.Kept && s.Start.After(time.Now().Add(ahead)) {
+		if s.Kept && s.Start.After(democlock.Now().Add(ahead)) {
 			out[string(s.ID)] = true
 		}
 	}
