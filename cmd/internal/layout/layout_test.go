@@ -220,7 +220,7 @@ var homes = map[string][]string{
 	"github.com/chromedp":                 {"protocol/host/web/webtest"},
 	"golang.org/x/crypto/argon2":          {"protocol/seal"},
 	"github.com/go-json-experiment/json":  {"protocol", "edge", "cloud", "cmd/xyctl"},
-	"github.com/dgraph-io/ristretto":      {"cloud/ledger"},
+	"github.com/dgraph-io/ristretto":      {"cloud/ledger", "replication/store/internal/lsm"},
 	"github.com/minio/minio-go":           {"cloud/archive"},
 	"github.com/coreos/go-oidc":           {"cloud/portal/openid"},
 	"github.com/go-jose/go-jose":          {"cloud/mobile/hostapp", "cloud/connect/fhir", "protocol/codec/jwks", "cmd/internal/fhirclient"},
