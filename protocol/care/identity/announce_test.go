@@ -62,6 +62,9 @@ func TestOutsideChangesAreAnnounced(t *testing.T) {
 	v02.Do(outsideDoctor, "identity.entrust", Entrusting{Person: who.ID, Number: SampleCards()[1].Number, Relation: "97",
 		Errands: []string{string(care.ErrandWhole)}, Lasts: "year", Basis: "court"})
 	v02.Do(outsideDoctor, "identity.move", Move{Person: who.ID, Home: "v02"})
+	for _, purpose := range []care.ConsentPurpose{care.ConsentHealth, care.ConsentBasic} { // it must not hide the tasks
+		v02.Do(outsideDoctor, "identity.withdraw", Withdrawal{Person: who.ID, Purpose: purpose})
+	}
 	w.Settle()
 
 	told := announced(w.County(), who.ID)

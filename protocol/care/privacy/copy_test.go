@@ -95,6 +95,9 @@ func TestOnlyTheResidentCopiesAfterWithdrawalOrClosure(t *testing.T) {
 				t.Errorf("after %s the doctor's download gives %v", action, err)
 			}
 		}
+		if page := caretest.Show[privacy.CopyPage](v01, doctor, "privacy.copy", her); page.File != "" || len(page.Asks) == 0 {
+			t.Errorf("after %s the desk offers %q and %d requests", action, page.File, len(page.Asks))
+		}
 		if c, _ := copyOf(t, v01, who, who.ID); !hasPart(&c, "observation") {
 			t.Errorf("after %s her own copy lacks her readings", action)
 		}
