@@ -105,7 +105,11 @@ func train(ctx context.Context, number uint32) error {
 	if err != nil {
 		return err
 	}
-	raw, words, err := frame.Train(number, frames)
+	more, err := sampleFrames(ctx)
+	if err != nil {
+		return err
+	}
+	raw, words, err := frame.Train(number, append(frames, more...))
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ const (
 	None    = 0
 	Oldest  = 1
 	Offered = 1
-	Newest  = 1
+	Newest  = 2
 )
 
 // dictionary is one of them, and the compressor that has it.
@@ -47,7 +47,10 @@ type Dense struct{ packers map[uint32]*zstd.Encoder }
 
 // packer gives the compressor of a dictionary: its own, unless how asks for a better one.
 func (how *Packing) packer(d dictionary) *zstd.Encoder {
-	if how.Dense == nil || d.raw == nil {
+	if d.raw == nil {
+		return encoder(quick) // no station packs without a dictionary, so none keeps a compressor for it
+	}
+	if how.Dense == nil {
 		return d.packer
 	}
 	e, made := how.Dense.packers[how.Dictionary]
@@ -115,7 +118,7 @@ func Rehearse(newest uint32) {
 }
 
 // unaided is for what has no dictionary: recordings and tests.
-func unaided() dictionary { return dictionary{words: newLexicon(nil), packer: encoder(quick)} }
+func unaided() dictionary { return dictionary{words: newLexicon(nil)} }
 
 // A good line is quicker than the better compression. The best level of all
 // would hold 35 MB of tables an encoder, twice that with a dictionary: more than

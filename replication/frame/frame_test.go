@@ -187,7 +187,10 @@ func TestADamagedCollectionIsRefusedOrAnotherOne(t *testing.T) {
 // A dictionary that was shipped is in logs and backups for as long as the law
 // keeps them.
 func TestDictionariesNeverChange(t *testing.T) {
-	for n, want := range map[uint32]string{1: "824ebb80ab279cdf36447c7e7524484670f372e9643cba1229f13afcf4a560b5"} {
+	for n, want := range map[uint32]string{
+		1: "824ebb80ab279cdf36447c7e7524484670f372e9643cba1229f13afcf4a560b5",
+		2: "8c9f2c6deb621d91b7a808a6c337f298428791d017433f70cc3e99fe1094b562",
+	} {
 		raw, words := load(n)
 		list, err := json.Marshal(words)
 		if err != nil {
@@ -210,7 +213,7 @@ func TestAFrameUnderAnotherDictionaryIsNotReadWrongly(t *testing.T) {
 		t.Errorf("with another number in its head: %v, want ErrSealed", err)
 	}
 	body := encodeBody(c, newLexicon(nil))
-	plain := books.Load().dictionaries[None].packer.EncodeAll(body.join(), binary.AppendUvarint(nil, uint64(len(body.raw))))
+	plain := encoder(quick).EncodeAll(body.join(), binary.AppendUvarint(nil, uint64(len(body.raw))))
 	if f.Body, err = seal.Seal(keys.Line("v01", 21921), noise(1), append(plain, body.raw...), f.Head()); err != nil {
 		t.Fatal(err)
 	}
@@ -252,7 +255,7 @@ func TestAnAlteredFrameIsRefused(t *testing.T) {
 }
 
 func TestABombIsNotInflated(t *testing.T) {
-	body := books.Load().dictionaries[None].packer.EncodeAll(make([]byte, 64<<20), []byte{0})
+	body := encoder(quick).EncodeAll(make([]byte, 64<<20), []byte{0})
 	f := protocol.Frame{Site: "v01", Incarnation: 3, First: 1, Count: 1, Day: 1}
 	sealed, err := seal.Seal(keys.Line("v01", 1), noise(2), body, f.Head())
 	if err != nil {
@@ -279,7 +282,7 @@ func FuzzParseBody(f *testing.F) {
 // 224 MB and kept the collector running without pause.
 func TestTheCompressorsFitAStation(t *testing.T) {
 	for _, d := range books.Load().dictionaries {
-		d.packer.EncodeAll([]byte("a"), nil)
+		(&Packing{}).packer(d).EncodeAll([]byte("a"), nil)
 	}
 	runtime.GC()
 	var m runtime.MemStats
