@@ -38,7 +38,7 @@ const campus protocol.Scope = "campus/c1"
 // box opens a station that follows the campus.
 func (c *cluster) box(site protocol.Site) *box { return c.boxOn(site, nil) }
 
-// boxOn opens one on what is on a disk.
+// boxOn opens one on what is on a disk. Such a station keeps its incarnation, as the first release did.
 func (c *cluster) boxOn(site protocol.Site, disk *store.Disk) *box {
 	c.Helper()
 	b := &box{cluster: c, site: site, now: time.Now()}
@@ -46,7 +46,7 @@ func (c *cluster) boxOn(site protocol.Site, disk *store.Disk) *box {
 	log := slog.New(slog.DiscardHandler)
 	var err error
 	b.db, err = store.Open(store.Options{CoreOptions: store.CoreOptions{Disk: disk, Site: site, Keys: c.keys, Rand: rand.Reader, Kinds: c.kinds, Small: true}, Now: now,
-		Clock: func() protocol.ClockState { return protocol.ClockState{} }})
+		Resume: disk != nil, Clock: func() protocol.ClockState { return protocol.ClockState{} }})
 	if err != nil {
 		c.Fatal(err)
 	}
