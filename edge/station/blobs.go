@@ -3,6 +3,7 @@ package station
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -52,13 +53,28 @@ func (s *Station) errands(ctx context.Context) (out []blobs.Errand, err error) {
 		if err != nil {
 			return err
 		}
-		out = append(out, again...)
+		own, err := s.missingOwn(r, found)
+		if err != nil {
+			return err
+		}
+		out = slices.Concat(out, again, own)
 		images, _, err := report.ImageBlobs(r, time.Time{})
 		for _, ref := range images {
 			out = append(out, blobs.Errand{Ref: ref})
 		}
 		return err
 	})
+	return out, err
+}
+
+// missingOwn are recent photos that this station took and no longer has whole, because its disk damaged or lost them.
+func (s *Station) missingOwn(r protocol.Reader, listed []media.Errand) (out []blobs.Errand, err error) {
+	held, err := media.Errands(r, "") // without a site it leaves none out
+	for _, e := range held {
+		if ref, err := blobs.ParseRef(e.Ref); err == nil && !slices.Contains(listed, e) && !s.blobs.Whole(ref) {
+			out = append(out, blobs.Errand(e))
+		}
+	}
 	return out, err
 }
 
