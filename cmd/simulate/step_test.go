@@ -104,10 +104,10 @@ func TestTheChecksSeeARuleTakenOut(t *testing.T) {
 		}}, "holds something else than the county", "calm", 0},
 		{"IDs do not repeat after a restore", simulate.Spoil{Reuse: true}, "does not keep the patient", "restore", 0},
 		{"what is sold is not sold again", simulate.Spoil{Sell: true}, "was sold", "calm", 0},
-		{"what its holder may still sell is not taken back", simulate.Spoil{Reclaim: true}, "was sold", "custody", 45},
+		{"what its holder may still sell is not taken back", simulate.Spoil{Reclaim: true}, "was sold", "custody", 90},
 		{"a majority has a photo that is held", simulate.Spoil{Alone: true}, "is on the disk of 1 nodes", "calm", 0},
-		{"the county keeps what it holds", simulate.Spoil{LetGo: true}, "let photo", "disk", 155},
-		{"frames are packed as the release before can read", simulate.Spoil{Offer: true}, "differs from another node", "burn", 15},
+		{"the county keeps what it holds", simulate.Spoil{LetGo: true}, "let photo", "disk", 170},
+		{"frames are packed as the release before can read", simulate.Spoil{Offer: true}, "differs from another node", "burn", 22},
 	} {
 		var broken string
 		profile, _ := simulate.Named(tt.in)
