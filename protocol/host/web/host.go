@@ -79,7 +79,8 @@ type Host struct {
 
 type servedPage struct {
 	care.Page
-	view care.View
+	view  care.View
+	reads *care.Reads // of one showing of a live page: where its view records them
 }
 
 // New makes a host. A page whose template or view is missing is an error here,
@@ -108,7 +109,7 @@ func New(c Config) (*Host, error) {
 			if len(p.Live) > 0 && !c.Screens.Has(p.Template+"-live") {
 				return nil, errors.New("web: page " + p.Path + ": live template missing")
 			}
-			sp := servedPage{p, view}
+			sp := servedPage{Page: p, view: view}
 			h.pages[p.Path] = sp
 			if p.Entry != nil {
 				h.menu = append(h.menu, sp)

@@ -146,8 +146,8 @@ func (s *stream) repaint(ctx context.Context, aloud bool) error {
 	if s.refused {
 		return nil
 	}
-	request, watch := s.host.watchPage(s.request, s.page)
-	now, refusal := s.host.picture(request, *s.page)
+	page, watch := s.host.watchPage(*s.page)
+	now, refusal := s.host.picture(s.request, page)
 	s.await(ctx, watch, calm)
 	if who := s.host.Sessions.Of(s.request); refusal != nil && endsSession(refusal) {
 		s.host.Sessions.end(who)

@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"net/http"
 	"sync"
 
 	"xiangyi/protocol"
@@ -15,14 +14,12 @@ type pageWatch struct {
 	reads   *care.Reads // nil: unknown, so any write may matter
 }
 
-// watchPage starts a watch, and returns the request under which the page's view records its reads.
-func (h *Host) watchPage(r *http.Request, p *servedPage) (*http.Request, pageWatch) {
-	w := pageWatch{watcher: protocol.NewWatcher(h.Store)}
-	if len(p.Live) == 0 || p.LiveOnly {
-		return r, w
+// watchPage starts a watch, and returns a copy of the page whose view records its reads there.
+func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
+	if len(p.Live) > 0 && !p.LiveOnly {
+		p.reads = &care.Reads{}
 	}
-	w.reads = &care.Reads{}
-	return r.WithContext(care.WithReads(r.Context(), w.reads)), w
+	return p, pageWatch{watcher: protocol.NewWatcher(h.Store), reads: p.reads}
 }
 
 // wait closes changed when the page may look different.

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web"
 )
 
@@ -29,6 +30,13 @@ func TestLivePageFollowsWhatItRead(t *testing.T) {
 			w = caretest.New(t, c.Roster...)
 			station = w.Station("v01")
 			c.Engine, c.Store = station.Engine, station.Model
+			frame := c.Frame
+			c.Frame = func(r *http.Request, who web.Session, chrome *screen.Chrome) { // as the kiosk's runs a view
+				frame(r, who, chrome)
+				if _, err := station.Engine.Show(r.Context(), care.Request{Actor: who.Actor, Name: "notebook.find"}); err != nil {
+					t.Error(err)
+				}
+			}
 		})
 		signIn := httptest.NewRecorder()
 		d.host.ServeHTTP(signIn, httptest.NewRequest(http.MethodPost, "/enter", nil))

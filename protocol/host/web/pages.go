@@ -18,7 +18,7 @@ import (
 // page shows one page of a service.
 func (h *Host) page(p servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		r, watch := h.watchPage(r, &p)
+		p, watch := h.watchPage(p)
 		who, at := h.Sessions.Of(r), watch.watcher.Cursor()
 		var drawn sheet
 		if err := h.ask(r, who, p, h.values(p.Path, r), func(s seen) { drawn = h.withDrafts(r, who, h.draw(r, p, who, at, s, nil)) }); err != nil {
@@ -44,7 +44,11 @@ func (h *Host) ask(r *http.Request, who Session, p servedPage, form url.Values, 
 	input, err := p.view.FromForm(form)
 	if err == nil {
 		defer ops.ObservePage(time.Now())
-		err = h.Engine.ShowWhile(r.Context(), care.Request{Actor: h.Actor(who), Name: p.View, Input: input}, func(body any, head *care.Head) { then(seen{body, head}) })
+		ctx := r.Context() // the frame runs other views under it, which are not the page's
+		if p.reads != nil {
+			ctx = care.WithReads(ctx, p.reads)
+		}
+		err = h.Engine.ShowWhile(ctx, care.Request{Actor: h.Actor(who), Name: p.View, Input: input}, func(body any, head *care.Head) { then(seen{body, head}) })
 	}
 	if _, refused := protocol.AsRefusal(err); refused {
 		h.Tire(r)
