@@ -155,9 +155,12 @@ func Write(tx protocol.Tx, d protocol.Draft, record any) (protocol.Rev, error) {
 	return tx.Put(d)
 }
 
-// Tally counts what a query finds, up to its limit, and opens none of it.
+// Tally counts what a query finds, up to its limit or else 100,000, and opens none of it.
 func Tally(r protocol.Reader, q protocol.Query) (n int, err error) {
 	q.Shut = true
+	if q.Limit == 0 {
+		q.Limit = maxAll
+	}
 	for _, err := range r.Scan(q) {
 		if err != nil {
 			return n, fmt.Errorf("count %s by %s: %w", q.Kind, q.Index, err)

@@ -8,6 +8,7 @@
 //	contribution*, patient_banner   what it adds to shared pages
 //	engine*                         running actions, views, reactions and scheduled jobs
 //	form*, blob, quota              decoding and limiting input
+//	list                            complete and paged reads
 //	access_*                        access policy
 //	fields*, internal/jsontree      classification and masking of stored fields
 //	record_*, billing*, redflag     records and clinical checks that several services share

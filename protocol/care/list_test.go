@@ -84,6 +84,9 @@ func TestOnlyASilentCutFailsATest(t *testing.T) {
 		if len(all) != 1200 {
 			t.Errorf("All found %d of 1,200: %v", len(all), err)
 		}
+		if n, err := care.Tally(r, notesOf("over")); n != 1200 {
+			t.Errorf("Tally counted %d of 1,200: %v", n, err)
+		}
 		last := func(n *note) bool { return n.Text == "over-1199" }
 		done, capped, err := care.Worklist[note](r, notesOf("over"), false, nil)
 		if len(done) != 100 || !capped || !last(&done[0].Value) {
