@@ -51,7 +51,7 @@ func recipients(r protocol.Reader) (out []care.Partner, err error) {
 func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err error) {
 	list := func(kind protocol.Kind, m care.PayMethod, what string) error {
 		found, err := care.Collect[care.Payment](r, protocol.Query{ // a Mandate has the same person and time
-			Kind: kind, Index: "method", Match: []string{string(m)}, From: from, To: to, Limit: care.MostShares / 2,
+			Kind: kind, Index: "method", Match: []string{string(m)}, From: from, To: to, Limit: care.MostShares,
 		})
 		for _, f := range found {
 			if p := f.Value; p.Cause != CauseUnavailable {
