@@ -21,22 +21,24 @@ import (
 
 // bench runs samples under the whole roster.
 type bench struct {
-	t        *testing.T
-	world    *caretest.World
-	sites    map[protocol.Site]*caretest.Site
-	kinds    map[protocol.Kind]protocol.KindSpec
-	marked   map[protocol.Kind]bool
-	reported map[string]bool
+	t         *testing.T
+	world     *caretest.World
+	sites     map[protocol.Site]*caretest.Site
+	kinds     map[protocol.Kind]protocol.KindSpec
+	marked    map[protocol.Kind]bool
+	documents map[protocol.Kind]bool
+	reported  map[string]bool
 }
 
 func newBench(t *testing.T) *bench {
 	services := roster.Services()
 	b := &bench{
-		t:        t,
-		world:    caretest.New(t, services...),
-		kinds:    map[protocol.Kind]protocol.KindSpec{},
-		marked:   map[protocol.Kind]bool{},
-		reported: map[string]bool{},
+		t:         t,
+		world:     caretest.New(t, services...),
+		kinds:     map[protocol.Kind]protocol.KindSpec{},
+		marked:    map[protocol.Kind]bool{},
+		documents: map[protocol.Kind]bool{},
+		reported:  map[string]bool{},
 	}
 	b.sites = map[protocol.Site]*caretest.Site{protocol.County: b.world.County()}
 	for _, k := range care.Kinds(services) {
@@ -174,18 +176,41 @@ func (w *scene) protect(withMarkers bool) {
 		}
 		marked := *h
 		w.markTexts(&marked, condition, func(f care.Field, text string) bool { return f.Level >= 4 && prose(f, text) })
-		if care.Special(h.Ref.Kind, marked.Value) {
+		if w.storesLabel(&marked) {
 			h.Class = protocol.ClassSensitive
 		} else {
 			marked = *h
 			w.markTexts(&marked, condition, func(f care.Field, _ string) bool {
-				return f.Level >= 4 && f.Shown == "text" && !strings.HasSuffix(f.Path, "allergens[]") // allergens always show
+				code := strings.HasSuffix(f.Path, "allergens[]") || strings.HasSuffix(f.Path, ".medicine") // nobody types these
+				return f.Level >= 4 && f.Shown == "text" && !code
 			})
 		}
 		if withMarkers {
 			h.Value = marked.Value
 		}
 	}
+}
+
+// storesLabel reports whether the engine labels a record when it is written, as it does a clinical document.
+func (b *bench) storesLabel(h *protocol.Head) bool {
+	if !care.Special(h.Ref.Kind, h.Value) {
+		return false
+	}
+	if label, asked := b.documents[h.Ref.Kind]; asked {
+		return label
+	}
+	system := care.Action{Name: "probe.write", Roles: []care.Role{care.System}, Purpose: care.ForCare}
+	write := care.Do(system, func(d *care.Deed, _ struct{}) error {
+		if _, err := d.Put(protocol.Draft{Ref: h.Ref, Subject: h.Subject, Value: h.Value}); err != nil {
+			return err
+		}
+		rec, err := d.Get(h.Ref)
+		b.documents[h.Ref.Kind] = care.Locked(&rec)
+		return err
+	})
+	county := caretest.New(b.t, append(roster.Services(), care.Service{Name: "probe", Actions: []care.Action{write}})...).County()
+	county.Do(care.Machine("probe"), system.Name, nil)
+	return b.documents[h.Ref.Kind]
 }
 
 func (w *scene) openTo(who protocol.Actor) {
