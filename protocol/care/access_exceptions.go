@@ -33,7 +33,8 @@ func (x *Exception) Covers(role Role, kind protocol.Kind) bool {
 }
 
 // Exceptions lists every exception. access.txt is their reviewed copy.
-func Exceptions() []Exception { return slices.Clone(exceptions) }
+// Before adding one, ask whether a Cares contribution would do.
+func Exceptions() []Exception { return slices.Concat(clinicalExceptions, officeExceptions) }
 
 // ExceptionsOf lists the exceptions of one action or view.
 func ExceptionsOf(name protocol.ActionName) []Exception {
