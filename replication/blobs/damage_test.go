@@ -39,3 +39,21 @@ func TestScrubFindsADamagedChunkAndTheCourierFetchesIt(t *testing.T) {
 		t.Errorf("%d damaged files are counted", here.Damaged())
 	}
 }
+
+func TestABlobWithADamagedChunkNameIsReportedAndFetchedAgain(t *testing.T) {
+	county, o := open(t, options(t.TempDir(), "county")), options(t.TempDir(), "v01")
+	data := photo(1, 2*ChunkSize)
+	ref := put(t, county, data)
+	put(t, open(t, o), data)
+	paths, err := filepath.Glob(filepath.Join(o.Dir, "manifests", "*"))
+	must(t, err)
+	file, err := os.ReadFile(paths[0])
+	must(t, err)
+	file[20] ^= 0x10
+	must(t, os.WriteFile(paths[0], file, 0o600))
+	here := open(t, o)
+	_, _, err = here.Read(ref)
+	wants(t, err, ErrDamaged)
+	must(t, mover(here, &wire{far: &Keeper{Store: county}}).Fetch(t.Context(), ref))
+	same(t, here, ref, data)
+}

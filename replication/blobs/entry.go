@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"xiangyi/protocol/seal"
@@ -28,6 +29,8 @@ type entry struct {
 	size   int64
 	used   time.Time
 	copied bool // a backup has it; not kept over restarts
+
+	checked bool // the chunk names, which no checksum covers, were compared with the manifest
 }
 
 func (e *entry) encode() ([]byte, error) {
@@ -111,12 +114,32 @@ func (s *Store) manifest(ref Ref) (Manifest, error) {
 		return Manifest{}, ErrUnknown
 	}
 	plain, err := s.cipher('m', seal.Digest(ref)).Open(e.sealed, []byte(name))
-	if err != nil || Ref(seal.Sum(plain)) != ref {
+	if err != nil || Ref(seal.Sum(plain)) != ref || !s.namesChunks(e, plain) {
 		s.opts.Log.Error("a manifest is damaged, the blob will be fetched again", "manifest", name)
 		s.damage.note()
 		return Manifest{}, errors.Join(fmt.Errorf("%w: manifest", ErrDamaged), s.drop(name))
 	}
 	return DecodeManifest(plain)
+}
+
+// namesChunks reports whether an entry lists the chunk files of its manifest; mu is held.
+func (s *Store) namesChunks(e *entry, manifest []byte) bool {
+	if e.checked {
+		return true
+	}
+	m, err := DecodeManifest(manifest)
+	if err != nil {
+		return false
+	}
+	want, listed := map[string]bool{}, map[string]bool{}
+	for _, d := range m.Chunks {
+		want[s.name('c', d)] = true
+	}
+	for _, name := range e.chunks {
+		listed[name] = true
+	}
+	e.checked = maps.Equal(want, listed)
+	return e.checked
 }
 
 // mark sets and clears flags of a blob, durable when it returns; mu is held.

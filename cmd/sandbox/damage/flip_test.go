@@ -68,9 +68,9 @@ func TestFlippedBytes(t *testing.T) {
 	t.Run("three nodes", func(t *testing.T) {
 		c := startCounty(t, bin, 3)
 		c.populate()
-		each(0, stationFiles, c.flipStation)
-		each(1, nodeFiles, c.flipFollower)
-		each(2, nodeFiles, c.flipLeader)
+		c.run("station", func() { each(0, stationFiles, c.flipStation) })
+		c.run("follower", func() { each(1, nodeFiles, c.flipFollower) })
+		c.run("leader", func() { each(2, nodeFiles, c.flipLeader) })
 		c.settled(c.ops, synced)
 		c.allRight(c.desk)
 	})
@@ -91,6 +91,19 @@ func TestFlippedBytes(t *testing.T) {
 			c.flipLoneNode(p, n)
 		})
 	})
+}
+
+// run is a subtest that shares the county. After a failure the county is no basis for another.
+func (c *county) run(name string, test func()) {
+	parent := c.T
+	passed := parent.Run(name, func(t *testing.T) {
+		c.T = t
+		defer func() { c.T = parent }()
+		test()
+	})
+	if !passed {
+		c.FailNow()
+	}
 }
 
 // copy keeps sparse files sparse.
