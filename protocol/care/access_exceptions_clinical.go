@@ -233,6 +233,15 @@ var clinicalExceptions = []Exception{
 		For:    []protocol.ActionName{"appointment.form"},
 	},
 
+	// A station admitted its doctor to the call of a visiting patient, and the county checks that ticket.
+	{
+		Name:   "call",
+		Waives: WaiveRelationship,
+		Roles:  []Role{Doctor},
+		Kinds:  []protocol.Kind{"consult-case", "consult-stop", "consult-call-consent", "consent"},
+		For:    []protocol.ActionName{"consult.call-admission"},
+	},
+
 	// An invited expert has no relationship until they join the teleconsultation.
 	{
 		Name:   "invitation",

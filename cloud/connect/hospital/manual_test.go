@@ -57,6 +57,7 @@ func (l *link) head(ref protocol.Ref) (rev string) {
 }
 
 func (l *link) stop(id care.ID) {
+	l.county.StateReason(countyDoctor, l.county.person)
 	l.county.Do(countyDoctor, "prescription.cancel", prescription.Reason{Prescription: id, Why: "剂量写错了"})
 }
 
@@ -106,6 +107,7 @@ func everyMessage(t *testing.T) []*hl7.Message {
 	mustSucceed(t, err)
 	var words record.Words
 	mustSucceed(t, protocol.Decode(raw, &words))
+	l.county.StateReason(countyDoctor, l.county.person)
 	note := l.county.Do(countyDoctor, "record.write", record.Written{Person: l.county.person, Words: words}).About.ID
 	l.answers["MDM^T02"] = ""
 	l.is("note with a lost answer", l.deliver(), "MDM^T02 QRY^T12 MDM^T02")

@@ -137,7 +137,9 @@ func TestThePlatformHasLicencesDoctorsAndNotesWithReceipts(t *testing.T) {
 	defer far.Close()
 	supervisor := care.Actor{ID: "q01", Role: care.Supervisor}
 	c.Do(supervisor, "dossier.add", dossier.Entry{Holder: dossier.Holder{Of: "organisation", ID: "c1"}, Sort: care.Licence, Number: "L-1", Subjects: "03", From: "2025-01-01", Until: "2031-12-31"})
-	note := c.Do(care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}, "record.write",
+	author := care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}
+	c.StateReason(author, "p1")
+	note := c.Do(author, "record.write",
 		record.Written{Person: "p1", Words: record.Words{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Findings: "咽红", Diagnosis: "感冒", Code: "J06.9", Plan: "多喝水"}}).About
 
 	quiet := slog.New(slog.DiscardHandler)

@@ -66,7 +66,9 @@ func province(t *testing.T, certificate string) *caretest.Site {
 		t.Fatal(err)
 	}
 	c.Do(care.Actor{ID: "q01", Role: care.Supervisor}, "dossier.add", dossier.Entry{Holder: dossier.Holder{Of: "staff", ID: "d01"}, Sort: care.Qualification, Number: "Q-1", From: "2010-07-01"})
-	c.Do(care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}, "record.write", record.Written{Person: "p1", Words: record.Words{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Findings: "咽红", Diagnosis: "感冒", Code: "J06.9", Plan: "多喝水"}})
+	author := care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}
+	c.StateReason(author, "p1")
+	c.Do(author, "record.write", record.Written{Person: "p1", Words: record.Words{Complaint: "咳嗽", Illness: "三天", Allergies: "无", Findings: "咽红", Diagnosis: "感冒", Code: "J06.9", Plan: "多喝水"}})
 	c.Do(care.Actor{ID: "e01", Role: care.Security, Assurance: 2}, "subscribers.admit", subscribers.Newcomer{Name: "province", Title: "省监管平台", Why: "互联网诊疗监管", Certificate: certificate,
 		Reads: []string{"staff", "records", "diseases", "prescriptions"}})
 	return c

@@ -20,6 +20,7 @@ var physician = care.Actor{ID: "d02", Role: care.CountyDoctor, Assurance: 2, Ter
 
 func (c *county) write(diagnosis string) care.ID {
 	c.t.Helper()
+	c.StateReason(physician, c.person(0))
 	return c.Do(physician, "record.write", record.Written{Person: c.person(0), Words: words(diagnosis)}).About.ID
 }
 
