@@ -122,6 +122,16 @@ var clinicalExceptions = []Exception{
 		},
 	},
 
+	// The author may read and relabel what they wrote. Each of these asks everybody else for consent itself.
+	{
+		Name:   "author",
+		Waives: WaiveConsent,
+		Roles:  Clinicians,
+		For: []protocol.ActionName{
+			"record.note", "record.protection", "record.protect", "record.release", "visit.review", "prescription.sheet",
+		},
+	},
+
 	// Care that has begun can be ended or handed on after a withdrawal.
 	{
 		Name:   "ending",

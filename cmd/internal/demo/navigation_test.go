@@ -121,7 +121,7 @@ var (
 	rawID      = regexp.MustCompile(`[> ](v01|v11|[a-z2-7]{24})( ·|<)`)
 	sideBar    = regexp.MustCompile(`(?s)<nav class="side".*?</nav>`)
 	// These refusals depend on the patient, not the role.
-	offersNextStep = regexp.MustCompile(` (no-tie|no-consent|person-missing)<`)
+	offersNextStep = regexp.MustCompile(` (no-tie|not-attending|no-consent|person-missing)<`)
 	// Registries show the codes that they assign, and pseudonymous logs must not show names.
 	showsCodes = regexp.MustCompile(`^/(catalogue/places|roll|identity/staff|dossier|fleet|stations|privacy|delivery)`)
 )
