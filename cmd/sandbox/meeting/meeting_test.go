@@ -92,10 +92,13 @@ func open(t *testing.T, name neighbour.Name, title string, secret byte, with ...
 	l.stations, l.portal, l.outlet = at[1], at[3], at[6]
 	seed := demo.Requests([]protocol.Site{"v01"}, map[string]string{"operator": first, "security": first, "auditor": first, "supervisor": first, "doctor1": first, "county1": first})
 	seed = append(append(seed, demo.Neighbours(name)...), demo.Subscriber("region")...)
-	card, err := protocol.Encode(&granny)
+	home, err := protocol.Encode(&identity.Registration{
+		Name: granny.Name, Type: care.DocumentCard, Number: granny.Number, Home: "v01",
+	})
 	l.must(err)
 	if name == "east" { // she lives there
-		seed = append(seed, care.Request{Actor: care.Machine("card-reader"), Name: "identity.card", Input: card, Key: "granny"})
+		doctor := care.Actor{ID: "v11", Role: care.Doctor, Method: care.ByPassword, Assurance: 2}
+		seed = append(seed, care.Request{Actor: doctor, Name: "identity.register", Input: home, Key: "granny"})
 	}
 	c := cluster.Config{Node: "n1", Dir: t.TempDir(), Raft: at[0], Stations: at[1], Routes: at[2], Portal: at[3], Ops: at[4],
 		Peers: []cluster.Peer{{ID: "n1", Raft: at[0], Routes: at[2]}}, TLS: tls, Roots: l.trust.PEM(), Secrets: l.secrets, Sites: []protocol.Site{"v01"}, Seed: seed,
@@ -173,7 +176,6 @@ func TestADoctorReadsWhatAnotherCountyKnows(t *testing.T) {
 	east.must(err)
 	east.press(atHome, person.Href+"/consent/health", "/do/identity.consent", nil)
 	id := person.Href[len("/identity/person/"):]
-	east.press(atHome, "/privacy/tie/"+id, "/do/privacy.tie", map[string]string{"why": "下乡巡诊时量血压"})
 	east.press(atHome, "/exam/enter/"+id, "/do/exam.enter", map[string]string{"systolic": "162", "diastolic": "95"})
 	east.must(Introduce(east.ctx, office(east), office(west)))
 
