@@ -48,6 +48,9 @@ type Downlink struct {
 	Now   func() time.Time // nil: time.Now
 	// MostWalks is how many scopes one pull names; 0: 64, two kilobytes of question.
 	MostWalks int
+	// AlreadyReturned is for a store that is filled beside the one that sends the station's journal. It reports
+	// whether that one has answered the restored county of an epoch, so that this one need not. Nil: it has not.
+	AlreadyReturned func(ctx context.Context, epoch protocol.Cursor) (bool, error)
 
 	ahead      []*question // pulls that left before the answer of now came
 	mu         sync.Mutex

@@ -86,15 +86,7 @@ func (d *Downlink) beginAnew(ctx context.Context, a *Answer) error {
 			given += n
 		}
 	}
-	lines, err := d.Shelf.AllLines()
-	if err != nil {
-		return &DiskError{err}
-	}
-	last := Answer{Held: []store.Mark{}}
-	for _, l := range lines {
-		last.Held = append(last.Held, store.Mark{Incarnation: l.Incarnation, Lane: l.Lane, Seq: l.Tail})
-	}
-	if err := d.returned(ctx, &last); err != nil {
+	if err := d.announceTails(ctx, a.Anew); err != nil {
 		return err
 	}
 	anew := store.Anew{Epoch: a.Anew, Position: a.Position, Held: a.Held, Lanes: own}
@@ -103,6 +95,25 @@ func (d *Downlink) beginAnew(ctx context.Context, a *Answer) error {
 	}
 	d.Log.Warn("the county came back from a backup; what it lost is sent again", "epoch", uint64(a.Anew), "position", uint64(a.Position), "given", given)
 	return nil
+}
+
+// announceTails says how far the journal goes. The county keeps a site's last announcement, and compares no digests
+// with that site until all of it has arrived.
+func (d *Downlink) announceTails(ctx context.Context, epoch protocol.Cursor) error {
+	if d.AlreadyReturned != nil {
+		if done, err := d.AlreadyReturned(ctx, epoch); done || err != nil {
+			return err
+		}
+	}
+	lines, err := d.Shelf.AllLines()
+	if err != nil {
+		return &DiskError{err}
+	}
+	last := Answer{Held: []store.Mark{}}
+	for _, l := range lines {
+		last.Held = append(last.Held, store.Mark{Incarnation: l.Incarnation, Lane: l.Lane, Seq: l.Tail})
+	}
+	return d.returned(ctx, &last)
 }
 
 // giveBack sends what is here of a lane behind what the county holds.

@@ -51,6 +51,7 @@ type Uplink struct {
 	first, second *link.Link
 	urgent, bulk  *replication.Sender
 	down          *replication.Downlink
+	resend        *resend
 }
 
 // Open starts connecting. The line may be down for days.
@@ -72,8 +73,9 @@ func Open(c Config) (*Uplink, error) {
 		return nil, err
 	}
 	u.down = &replication.Downlink{Site: c.Site, Shelf: c.Store, Line: u.second, Keys: c.Keys, Rand: c.Rand, Log: c.Log, Budget: 64 << 10, Alarm: c.Alarm}
+	u.resend = &resend{journal: c.Store, online: u.second.Up}
 	if c.Damaged {
-		u.down.Shelf = damagedShelf{c.Store}
+		u.down.Shelf = damagedShelf{c.Store, u.resend}
 	}
 	urgent := []protocol.Lane{protocol.Urgent, protocol.Clinical}
 	u.urgent = u.sender(u.first, urgent, nil)

@@ -256,3 +256,25 @@ func TestCompactionOfADamagedTableIsNoticed(t *testing.T) {
 		t.Errorf("Open after the compaction: %v", err)
 	}
 }
+
+func TestDamagedStoreIsKeptIfTheCountyWasRestoredSinceItsReceipts(t *testing.T) {
+	for _, restored := range []bool{false, true} {
+		dir := closedStation(t)
+		must(t, Abandon(dir, ErrDamaged, noon))
+		d, r := openAsStation(t, dir)
+		if restored {
+			must(t, d.BeginAnew(t.Context(), Anew{Epoch: 1 << 40}))
+		}
+		must(t, d.Thaw(t.Context()))
+		lines, err := d.Lines()
+		must(t, err)
+		for _, l := range lines {
+			must(t, d.core.Update(func(b *Batch) error { return b.Receive(l.Incarnation, l.Lane, l.Tail) }))
+		}
+		kept := r.Health().Kept
+		done, err := r.Finish(t.Context())
+		if h := r.Health(); !done || err != nil || h.Unsent != restored || exists(kept) != restored {
+			t.Errorf("restored %v: done %v, error %v, %+v", restored, done, err, h)
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/replication/store/internal/lsm"
 )
 
@@ -33,6 +34,8 @@ type Repair struct {
 
 	mu     sync.Mutex
 	health Health
+
+	keptEpoch protocol.Cursor // the damaged store's Epoch
 }
 
 // OpenRepairing is Open for a store that may be damaged. One that has lost rows opens with custody frozen, and its
@@ -129,6 +132,7 @@ func (r *Repair) resume() error {
 	if r.health.Unsent = err != nil || found.incomplete; r.health.Unsent {
 		r.opts.Log.Error("unsent changes may be lost in the damaged store", "kept", r.health.Kept, "error", err)
 	}
+	r.keptEpoch = found.epoch
 	if err := r.db.adopt(found); err != nil {
 		return err
 	}
@@ -186,8 +190,16 @@ func (r *Repair) Finish(ctx context.Context) (done bool, err error) {
 	if err := r.Verify(ctx); err != nil {
 		return false, err
 	}
+	epoch, err := r.db.Epoch()
+	if err != nil {
+		return false, err
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	// A county that was restored since may have lost Changes for which the damaged store holds receipts.
+	if epoch != r.keptEpoch && exists(r.health.Kept) {
+		r.health.Unsent = true
+	}
 	h, err := r.health.Finish(r.opts.Dir)
 	if err != nil {
 		return false, err

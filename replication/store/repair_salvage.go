@@ -18,6 +18,7 @@ type salvaged struct {
 	unsent     []protocol.Change // without a receipt, oldest first
 	recent     []protocol.Change // held by the county, but perhaps too new to have reached the replacement
 	incomplete bool              // some Change without a receipt cannot be read
+	epoch      protocol.Cursor   // of the county that gave the receipts
 }
 
 // recentFor is far longer than a pull takes.
@@ -52,7 +53,9 @@ func readUnsent(o CoreOptions, dir string, now time.Time) (_ salvaged, err error
 	for _, lane := range s.ownLanes() {
 		s.readLane(lane)
 	}
-	s.incomplete = s.incomplete || s.txn.damage() != nil
+	epoch, err := s.number(MetaKey(metaEpoch))
+	s.epoch = protocol.Cursor(epoch)
+	s.incomplete = s.incomplete || err != nil || s.txn.damage() != nil
 	slices.SortStableFunc(s.unsent, func(a, b protocol.Change) int { return cmp.Compare(a.HLC, b.HLC) })
 	return s.salvaged, nil
 }
