@@ -230,3 +230,14 @@ func TestARecordNamedAfterAnOlderOneIsAnOrdinaryConflict(t *testing.T) {
 		t.Error("one patient's two entries were separated")
 	}
 }
+
+func TestCollisionWithoutPatientsAsksForNoCharts(t *testing.T) {
+	c := newForkedCounty(t)
+	ref := protocol.Ref{Kind: "note", ID: mintedAt(1)}
+	c.arrive(heldAt(1), ref, "", `{"text":"received"}`)
+	c.arrive(copyOf(1), ref, "", `{"text":"counted"}`)
+	c.separate()
+	if tasks := c.tasks(); len(tasks) != 1 || !strings.Contains(tasks[0].Words, "不属于任何居民") || strings.Contains(tasks[0].Words, "两人") {
+		t.Errorf("tasks %+v, want one about the station's own records", tasks)
+	}
+}

@@ -71,30 +71,43 @@ func (c Collision) obsoleteChoices(r protocol.Reader) (out []care.ID, err error)
 const (
 	separatedWords = "%s的机器曾被还原或复制，%s和%s的记录用了同一个编号。系统已把两份记录分开。请与村医一起核对两人的档案、过敏史、处方、预约和缴费；移走的记录需要重新签名，已发给医院的要通知更正。"
 	mixedWords     = "%s的机器曾被还原或复制，%s和%s的记录用了同一个编号，系统未能全部分开。核对之前不要依据这两人的档案用药，并请联系运维人员。"
+
+	// For records about no patient, such as stock movements.
+	separatedSiteWords = "%s的机器曾被还原或复制，有不属于任何居民的记录用了同一个编号。系统已把它们分开。请与村医一起核对本站的药品库存和现金日结。"
+	mixedSiteWords     = "%s的机器曾被还原或复制，有不属于任何居民的记录用了同一个编号，系统未能全部分开。请联系运维人员。"
 )
 
 // openTask leaves the task without a Person: it names two, and must not appear in the copy of either's data.
 func (c Collision) openTask(d *care.Deed) error {
-	first, err := patientName(d, c.First)
+	words, err := c.words(d)
 	if err != nil {
 		return err
-	}
-	second, err := patientName(d, c.Second)
-	if err != nil {
-		return err
-	}
-	words := mixedWords
-	if c.Separated {
-		words = separatedWords
 	}
 	return care.Task{
 		Reason: reasonCollision,
 		For:    care.Supervisor,
 		Site:   c.Site,
-		Words:  fmt.Sprintf(words, care.SiteLabel(d, c.Site), first, second),
+		Words:  words,
 		Path:   "/conflict/" + string(c.taskID()),
 		Now:    !c.Separated,
 	}.Open(d, c.taskID())
+}
+
+func (c Collision) words(r protocol.Reader) (string, error) {
+	site := care.SiteLabel(r, c.Site)
+	forPatients, forSite := mixedWords, mixedSiteWords
+	if c.Separated {
+		forPatients, forSite = separatedWords, separatedSiteWords
+	}
+	if c.First == "" && c.Second == "" {
+		return fmt.Sprintf(forSite, site), nil
+	}
+	first, err := patientName(r, c.First)
+	if err != nil {
+		return "", err
+	}
+	second, err := patientName(r, c.Second)
+	return fmt.Sprintf(forPatients, site, first, second), err
 }
 
 // patientName adds the date of birth, since villagers share names.

@@ -36,7 +36,7 @@ func watchForks() care.Reaction {
 		}}
 }
 
-const forkWords = "这个站点的记录与县中心所存的不连续：机器可能从旧的副本还原过、磁盘丢失过记录，或者另有一台机器在使用它的身份。请向运维人员核实。如果没有人还原过，请在“站点管理”里更换机器，使原来的身份失效。"
+const forkWords = "这个站点的记录与县中心所存的不连续：机器可能从旧的副本还原过、磁盘丢失过记录，或者另有一台机器在使用它的身份。请向运维人员核实。如果没有人还原过，请系统管理员在“站点管理”里更换机器，使原来的身份失效。"
 
 // reportFork opens a task for the security officer, unless one about that station is open.
 func reportFork() care.Action {

@@ -42,7 +42,8 @@ func TestAForkOpensOneTaskForTheSecurityOfficer(t *testing.T) {
 			t.Fatalf("%s twice: tasks %v, want one", action, open)
 		}
 		id := care.ID(strings.TrimPrefix(open[0], "/conflict/"))
-		if page := caretest.Show[conflict.OnePage](w.County(), officer, "conflict.one", map[string]any{"id": id}); page.Done || page.Words == "" {
+		page := caretest.Show[conflict.OnePage](w.County(), officer, "conflict.one", map[string]any{"id": id})
+		if page.Done || page.Words == "" || page.Site == "" {
 			t.Errorf("the task's page: %+v", page)
 		}
 		w.County().Refused("not-your-task", doctor, "conflict.decide", conflict.Decision{Task: id, Reason: "不是我的事"})

@@ -13,6 +13,7 @@ import (
 type OnePage struct {
 	Task   care.ID
 	Words  string
+	Site   string // the station that a check is about
 	Sides  []Side // none: the task asks for a check, not for a choice
 	Fields []Line
 	Done   bool
@@ -46,7 +47,7 @@ func one() care.View {
 			}
 			if isReview(&task) {
 				l.Saw("", 1)
-				return OnePage{Task: in.ID, Words: task.Words, Done: task.State != "open"}, nil
+				return OnePage{Task: in.ID, Words: task.Words, Site: care.SiteLabel(l, task.Site), Done: task.State != "open"}, nil
 			}
 			rec, err := l.Get(task.About)
 			if err != nil {
