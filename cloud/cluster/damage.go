@@ -51,20 +51,21 @@ func (n *Node) warning(who web.Session) *screen.Notice {
 	if notice := n.diskWarning(who); notice != nil || who.Actor.Role != care.Operator {
 		return notice
 	}
-	if n.ledger.Health().State != "" || n.hearsay.anyDamaged(n.Now()) {
+	if n.ledger.Health().State != "" || len(n.hearsay.damaged(n.Now())) > 0 {
 		return nodes.DamageNotice()
 	}
 	return nil
 }
 
-// anyDamaged knows of other nodes only on the leader.
-func (h *hearsay) anyDamaged(now time.Time) bool {
+// damaged knows of other nodes only on the leader.
+func (h *hearsay) damaged(now time.Time) map[string]store.HealthState {
+	out := map[string]store.HealthState{}
 	for _, name := range h.names() {
 		if w := h.of(name, now); w != nil && w.Storage != "" {
-			return true
+			out[name] = w.Storage
 		}
 	}
-	return false
+	return out
 }
 
 // Recovery names the backup from which a damaged lone node is to be recovered.
@@ -115,9 +116,13 @@ func ServeDamaged(ctx context.Context, c Config, damage *ledger.DamageError) err
 	page := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, damagedPage, http.StatusServiceUnavailable)
 	})
+	commands := door.Handler()
+	commands.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, "this node's records are damaged, and it takes no commands: run xyctl doctor", http.StatusServiceUnavailable)
+	})
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan error, 2)
-	go func() { ended <- web.Serve(opsAt, door.Handler(), grace)(ctx) }()
+	go func() { ended <- web.Serve(opsAt, commands, grace)(ctx) }()
 	go func() { ended <- web.Serve(pagesAt, page, grace)(ctx) }()
 	err = <-ended
 	cancel()

@@ -149,6 +149,8 @@ type Status struct {
 	Storage      store.Health `json:"storage,omitzero"`
 	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
 	Recovery     *Recovery    `json:"recovery,omitempty"`     // on a lone node that is damaged
+
+	PeerStorage map[string]store.HealthState `json:"peerStorage,omitempty"` // on the leader: nodes that report damage
 }
 
 // Stopped is a partner whose contract or assessment does not hold. What is for them waits.
@@ -217,6 +219,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(), Comeback: n.comeback(ctx),
 		RestoreAudit: n.ledger.RestoreAudit()}
 	s.Storage, s.DamagedBlobs = n.ledger.Health(), n.blobs.Damaged()
+	s.PeerStorage = n.hearsay.damaged(n.Now())
 	if s.Secrets, err = n.secretState(); err != nil {
 		return Status{}, err
 	}

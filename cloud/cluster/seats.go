@@ -15,6 +15,8 @@ type seat struct {
 	self       bool   // it leads
 	word       *word  // nil: silent
 	early      bool   // nobody had the time to say anything to the one that leads
+
+	notedWhy nodes.Why // as stored, before next replaced Why
 }
 
 // sit notes that the group has the node. One that had gone came back with a county that was restored from a
@@ -53,7 +55,7 @@ func next(seats []seat) move {
 	out := move{}
 	for i := range seats {
 		s := &seats[i]
-		s.Why = ""
+		s.notedWhy, s.Why = s.Why, ""
 		if out.what != stay {
 			continue
 		}
@@ -168,6 +170,9 @@ func (s *seat) sight() nodes.Seen {
 	}
 	return out
 }
+
+// changed reports whether the stored record differs from what is known now.
+func (s *seat) changed() bool { return s.sight() != s.Sight() || s.Why != s.notedWhy }
 
 func (s *seat) state() nodes.State {
 	switch {

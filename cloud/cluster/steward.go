@@ -137,7 +137,7 @@ func (s *steward) seats(ctx context.Context) ([]seat, error) {
 // note writes down how a node stands, when that has changed.
 func (s *steward) note(ctx context.Context, at *seat) error {
 	seen := at.sight()
-	if seen == at.Sight() || at.At.IsZero() && seen.State == nodes.Gone {
+	if !at.changed() || at.At.IsZero() && seen.State == nodes.Gone {
 		return nil
 	}
 	input, err := protocol.Encode(seen)

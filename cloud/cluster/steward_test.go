@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/nodes"
+	"xiangyi/replication/store"
 )
 
 // county reads seats from a line such as "n1* n2 n3- n4:in+", where * leads, - is silent,
@@ -142,5 +143,30 @@ func TestANodeIsLevelWhenItHasWhatTheLeaderHadBefore(t *testing.T) {
 	}
 	if h.of("n2", now.Add(stale)) != nil || !h.listened(now.Add(stale)) {
 		t.Error("who said nothing for long is not silent")
+	}
+}
+
+func TestANodesDamageIsWrittenDownAndCleared(t *testing.T) {
+	seats := county("n1* n2 n3")
+	n3 := &seats[2]
+	n3.State = nodes.Votes
+	for i, c := range []struct {
+		storage store.HealthState
+		changed bool
+	}{{"", false}, {store.Repaired, true}, {store.Repaired, false}, {"", true}} {
+		n3.word.Storage = c.storage
+		if next(seats); n3.changed() != c.changed {
+			t.Errorf("round %d: changed is %v: %+v, stored %+v", i, !c.changed, n3.sight(), n3.Sight())
+		}
+	}
+}
+
+func TestTheLeaderNamesDamagedNodes(t *testing.T) {
+	var h hearsay
+	now := time.Date(2031, 3, 1, 12, 0, 0, 0, time.UTC)
+	h.take(report{Node: "n2"}, 0, now)
+	h.take(report{Node: "n3", Storage: store.Refilling}, 0, now)
+	if got := h.damaged(now); len(got) != 1 || got["n3"] != store.Refilling {
+		t.Errorf("damaged nodes: %v", got)
 	}
 }

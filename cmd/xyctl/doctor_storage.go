@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"xiangyi/cloud/cluster"
@@ -68,6 +70,39 @@ func ofStorage(where string, h store.Health, damagedBlobs int) (out []finding) {
 	return out
 }
 
+// ofPeerStorage passes on what the leader has heard of nodes that were not asked themselves.
+func ofPeerStorage(all []answer) (out []finding) {
+	heard := map[string]store.HealthState{}
+	for _, a := range all {
+		if a.node != nil {
+			maps.Copy(heard, a.node.PeerStorage)
+		}
+	}
+	for _, a := range all {
+		if a.node != nil {
+			delete(heard, a.node.Node)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(heard)) {
+		f := finding{
+			Where:  name,
+			Code:   "storage-" + string(heard[name]),
+			Grave:  true,
+			What:   "it reports damaged storage that is not repaired yet",
+			Do:     "stop no other node, and run xyctl doctor on that node",
+			WhatZH: "它报告硬盘损坏，还没有修复",
+			DoZH:   "不要停别的节点，并在那个节点上运行 xyctl doctor",
+		}
+		if heard[name] == store.Repaired {
+			f.Grave = false
+			f.What, f.Do = "it reports damaged storage that is repaired", "check its disk; xyctl doctor on that node has the details"
+			f.WhatZH, f.DoZH = "它报告硬盘出现过损坏，已经修复", "检查它的硬盘；详情请在那个节点上运行 xyctl doctor"
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
 // ofRecovery is the only finding about a lone node that is damaged.
 func ofRecovery(n *cluster.Status) finding {
 	f := finding{
@@ -80,10 +115,13 @@ func ofRecovery(n *cluster.Status) finding {
 		DoZH:   "没有找到经过验证的备份：保留它的目录，从最新的一份起逐份运行 xyctl backup prove",
 	}
 	if r := n.Recovery; r.Backup != "" {
-		command := "xyctl recover --kit recovery.kit --dir NEW --in " + r.Backup
+		command := "xyctl recover --kit NEW.kit --in " + r.Backup
 		until := r.Until.Format(time.RFC3339)
-		f.Do = fmt.Sprintf("stop it, keep its directory, and run %s. That backup reaches %s; stations resend the rest", command, until)
-		f.DoZH = fmt.Sprintf("停止节点并保留它的目录，然后运行 %s。这份备份到 %s 为止，之后的记录由村站补传", command, until)
+		f.Do = fmt.Sprintf("run xyctl backup kit --out NEW.kit, stop it, rename its data directory and cloud.json, and run %s "+
+			"(see docs/storage-damage.md). That backup reaches %s. Stations resend their later work; later work at the "+
+			"county is lost", command, until)
+		f.DoZH = fmt.Sprintf("运行 xyctl backup kit --out NEW.kit，停止节点，给它的数据目录和 cloud.json 改名，然后运行 %s"+
+			"（见 docs/storage-damage.md）。这份备份到 %s 为止；之后村站的记录会补传，在县中心办理的会丢失", command, until)
 	}
 	return f
 }

@@ -10,6 +10,10 @@ import (
 	"xiangyi/replication/store"
 )
 
+func leaderWhoHeard(state store.HealthState) *cluster.Status {
+	return &cluster.Status{Node: "n1", PeerStorage: map[string]store.HealthState{"n2": state}}
+}
+
 func TestDoctorReportsDamagedStorage(t *testing.T) {
 	const backup = "/backups/n1-20300506.xyb"
 	lone := &cluster.Status{Node: "n1", Storage: store.Health{State: store.Damaged}, Recovery: &cluster.Recovery{Backup: backup}}
@@ -19,8 +23,11 @@ func TestDoctorReportsDamagedStorage(t *testing.T) {
 		code, advice string
 		grave        bool
 	}{
-		{answer{node: lone}, "storage-damaged", "--in " + backup, true},
+		{answer{node: lone}, "storage-damaged", "recover --kit NEW.kit --in " + backup, true},
+		{answer{node: lone}, "storage-damaged", "work at the county is lost", true},
 		{answer{node: &cluster.Status{Storage: store.Health{State: store.Refilling}}}, "storage-refilling", "stop no other", true},
+		{answer{node: leaderWhoHeard(store.Refilling)}, "storage-refilling", "on that node", true},
+		{answer{node: leaderWhoHeard(store.Repaired)}, "storage-repaired", "check its disk", false},
 		{answer{node: &cluster.Status{DamagedBlobs: 1}}, "blobs-damaged", "check its disk", false},
 		{answer{station: &station.Status{Storage: store.Health{State: store.Damaged}}}, "storage-damaged", "online", true},
 		{answer{station: &station.Status{Storage: unsent}}, "storage-repaired", "check its disk", false},

@@ -268,6 +268,9 @@ func (c *county) flipLoneNode(p place, n *cell.Node) {
 	if out, _ := c.xyctl("doctor", n.Door); s.Recovery.Backup == "" || !strings.Contains(out, s.Recovery.Backup) { // it exits 1
 		c.Fatalf("doctor names no backup: %s", out)
 	}
+	if out, err := c.xyctl("backup", "now", "--node", n.Door); err == nil || !strings.Contains(out, "records are damaged") {
+		c.Fatalf("a backup of the damaged node: %v: %s", err, out)
+	}
 	out, err := c.xyctl("backup", "prove", "--in", s.Recovery.Backup,
 		"--secrets", filepath.Join(c.dir, "secrets.json"), "--key", filepath.Join(c.dir, "county.pub"))
 	if err != nil {
