@@ -55,6 +55,7 @@ func (c *county) populate() {
 			map[string]string{"name": name, "type": "", "number": "", "sex": "2", "birth": fmt.Sprintf("195%d-04-09", i)})
 		c.must(err)
 		c.people = append(c.people, path.Base(p.URL.Path))
+		c.consent(desk, c.people[i])
 		paths = append(paths, p.URL.Path, c.writeNote(desk, i, "皮肤痒"), "/record/new/"+c.people[i])
 	}
 	c.addPhoto(desk)
@@ -73,6 +74,19 @@ func (c *county) populate() {
 	}
 }
 
+func (c *county) consent(desk *outsider.Browser, person string) {
+	p, err := desk.Open(c.Context(), "/identity/person/"+person)
+	c.must(err)
+	for _, consent := range p.LinksTo("/identity/person/" + person + "/consent/") {
+		page, err := desk.Open(c.Context(), consent.Href)
+		c.must(err)
+		if form, err := page.Form("/do/identity.consent"); err == nil { // some are given at the kiosk only
+			_, err = desk.Submit(c.Context(), form, nil)
+			c.must(err)
+		}
+	}
+}
+
 func (c *county) writeNote(desk *outsider.Browser, person int, complaint string) (path string) {
 	p, err := desk.Press(c.Context(), "/record/new/"+c.people[person], "/do/record.write", map[string]string{
 		"complaint": complaint, "illness": "两天", "allergies": allergies[person], "allergyStatus": "present",
@@ -87,17 +101,7 @@ func (c *county) addPhoto(desk *outsider.Browser) {
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix) // does not fail
 	var photo bytes.Buffer
 	c.must(jpeg.Encode(&photo, noise, nil))
-	p, err := desk.Open(c.Context(), "/identity/person/"+c.people[0])
-	c.must(err)
-	for _, consent := range p.LinksTo("/identity/person/" + c.people[0] + "/consent/") {
-		page, err := desk.Open(c.Context(), consent.Href)
-		c.must(err)
-		if form, err := page.Form("/do/identity.consent"); err == nil { // some are given at the kiosk only
-			_, err = desk.Submit(c.Context(), form, nil)
-			c.must(err)
-		}
-	}
-	p, err = desk.Open(c.Context(), "/media/person/"+c.people[0])
+	p, err := desk.Open(c.Context(), "/media/person/"+c.people[0])
 	c.must(err)
 	form, err := p.Form("/do/media.add")
 	c.must(err)
