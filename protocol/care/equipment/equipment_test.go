@@ -187,3 +187,22 @@ func TestWhoMayNotAndWhatMakesNoSense(t *testing.T) {
 }
 
 func TestTheScreensAreSound(t *testing.T) { caretest.SoundScreens(t, screens, os.DirFS(".")) }
+
+func TestLostUnsentRecordsGiveTheDoctorATask(t *testing.T) {
+	v := caretest.New(t, Service()).Station("v01")
+	box := Said{Name: "box", Sort: Box}
+	for i, c := range []struct {
+		faults []Fault
+		open   int
+	}{{[]Fault{Damaged}, 0}, {[]Fault{Damaged, UnsentLost}, 1}, {[]Fault{UnsentLost}, 1}, {nil, 0}, {[]Fault{UnsentLost}, 1}} {
+		v.Do(host, Report, with(box, c.faults...))
+		v.Look(func(r protocol.Reader) error {
+			q := protocol.Query{Kind: care.KindTask, Index: "site", Match: []string{string(care.Doctor), "v01", "open"}}
+			tasks, err := care.Collect[care.Task](r, q)
+			if len(tasks) != c.open {
+				t.Errorf("report %d: %d open tasks, want %d", i, len(tasks), c.open)
+			}
+			return err
+		})
+	}
+}

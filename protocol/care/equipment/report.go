@@ -124,8 +124,10 @@ func open(d *care.Deed, v *Device, t Trouble) error {
 		r.Notes = append(r.Notes, Note{d.Now(), d.Actor.ID, again})
 	}
 	r.State, r.Closed = "open", time.Time{}
-	_, err = care.Write(d, v.draft(repairRef(t.Repair)), &r)
-	return err
+	if _, err := care.Write(d, v.draft(repairRef(t.Repair)), &r); err != nil || t.Fault != UnsentLost {
+		return err
+	}
+	return openUnsentTask(d, t.Repair)
 }
 
 // again is the note of a fault that came back.
@@ -140,8 +142,10 @@ func done(d *care.Deed, id care.ID) error {
 		return err
 	}
 	r.State, r.Closed = "done", d.Now()
-	_, err = care.Write(d, protocol.Draft{Ref: repairRef(id)}, &r)
-	return err
+	if _, err := care.Write(d, protocol.Draft{Ref: repairRef(id)}, &r); err != nil || r.Fault != UnsentLost {
+		return err
+	}
+	return closeUnsentTasks(d, id)
 }
 
 // Last lists what a station said of its devices, but for those that it has no more.

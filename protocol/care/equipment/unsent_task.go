@@ -1,0 +1,34 @@
+package equipment
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const unsentWords = "本站硬盘损坏，有未上传的记录可能丢失。请核对断网期间的就诊记录，特别是过敏史和处方，补录缺少的，然后告诉运维人员。"
+
+// openUnsentTask puts lost records on the doctor's home page. A repair alone shows only in the list of devices, and
+// a chart that lacks an allergy looks complete.
+func openUnsentTask(d *care.Deed, repair care.ID) error {
+	return care.Task{
+		Reason: string(UnsentLost),
+		For:    care.Doctor,
+		Site:   d.Site(),
+		About:  repairRef(repair),
+		Words:  unsentWords,
+		Path:   "/equipment/" + string(repair),
+	}.Open(d, "unsent-"+d.NewID(), protocol.SiteScope(d.Site()))
+}
+
+func closeUnsentTasks(d *care.Deed, repair care.ID) error {
+	tasks, err := care.Collect[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(repair)}})
+	if err != nil {
+		return err
+	}
+	for _, t := range tasks {
+		if err := care.CloseTask(d, t.Ref.ID, "repaired"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
