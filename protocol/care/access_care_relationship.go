@@ -87,7 +87,8 @@ func (g *guard) needAttending(person ID) error {
 	if yes, err := g.attends(person); yes || err != nil {
 		return err
 	}
-	return protocol.Refuse("not-attending", "这项业务要由这位居民所在卫生站的医生或正在接诊的医生办理")
+	return protocol.Refuse("not-attending", "这项业务要由这位居民所在卫生站的医生或正在接诊的医生办理").
+		Offer("/identity/person/" + string(person))
 }
 
 // needRelationship also accepts a stated reason, and an open task: nobody writes a reason first when a value is critical.
@@ -126,21 +127,30 @@ func (g *guard) openTasks(person ID) ([]Found[Task], error) {
 	return open, nil
 }
 
-// asked reports whether a task about a person waits for the actor's role.
+// asked reports whether a task about a person waits for the actor's role. A station's task, urgent or not, is no reason
+// for the doctors of other villages, whose lists do not show it.
 func (g *guard) asked(person ID) (bool, error) {
 	open, err := g.openTasks(person)
 	if err != nil || len(open) == 0 {
 		return false, err
 	}
-	me, err := ReadOrNone[StaffMember](g.records, StaffRef(g.who.ID))
-	if err != nil {
-		return false, err
-	}
-	place, err := ReadOrNone[Organisation](g.records, OrganisationRef(me.Organisation))
+	station, err := StationOf(g.records, g.who.ID)
 	return slices.ContainsFunc(open, func(f Found[Task]) bool {
-		// A station's routine task, such as an unread report, is no reason for the doctors of other villages.
-		t := &f.Value
-		elsewhere := t.For == Doctor && t.Site != "" && t.Site != protocol.County && t.Site != place.Site
-		return t.For == g.who.Role && (t.Now || !elsewhere)
+		return f.Value.For == g.who.Role && !f.Value.ForOtherStation(station)
 	}), err
+}
+
+// ForOtherStation reports whether the task is for the village doctor of a station other than the given one.
+func (t Task) ForOtherStation(station protocol.Site) bool {
+	return t.For == Doctor && t.Site != "" && t.Site != protocol.County && t.Site != station
+}
+
+// StationOf is the station where a member of staff works, or empty.
+func StationOf(r protocol.Reader, staff ID) (protocol.Site, error) {
+	member, err := ReadOrNone[StaffMember](r, StaffRef(staff))
+	if err != nil {
+		return "", err
+	}
+	place, err := ReadOrNone[Organisation](r, OrganisationRef(member.Organisation))
+	return place.Site, err
 }

@@ -66,7 +66,7 @@ func board() care.Service {
 var doctor = care.Actor{ID: "d01", Role: care.Doctor}
 
 func world(t *testing.T) (w *caretest.World, a, b *caretest.Site) {
-	roster := []care.Service{board()}
+	roster := []care.Service{caretest.People(), board()}
 	w = caretest.New(t, append(roster, conflict.Service(roster))...)
 	return w, w.Station("v01"), w.Station("v02")
 }
@@ -189,4 +189,26 @@ func TestTheCountyDoesNotWriteWhatAStationHolds(t *testing.T) {
 	a.Restore()
 	w.Settle() // must not go round for ever
 	b.Do(doctor, "board.set", set{Kind: "token", ID: "x", N: 9})
+}
+
+func TestOnlyTheTasksStationReadsAndDecidesADoctorsConflict(t *testing.T) {
+	w, _, _, ref := apart(t, "opinion")
+	county, neighbour := w.County(), care.Actor{ID: "d02", Role: care.Doctor}
+	county.Employ(doctor, "v01")
+	county.Employ(neighbour, "v02")
+	task := care.Task{Reason: "conflict", For: care.Doctor, Site: "v01", About: ref, State: "open"}
+	county.Look(func(r protocol.Reader) error {
+		rec, err := r.Get(ref)
+		for _, h := range rec.Heads {
+			task.Heads = append(task.Heads, h.Rev.String())
+		}
+		return err
+	})
+	county.Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, "", &task)
+	page, decision := map[string]any{"id": "t1"}, conflict.Decision{Task: "t1", Rev: task.Heads[0], Reason: "电话核实"}
+
+	county.ShowRefused("not-your-task", neighbour, "conflict.one", page)
+	county.Refused("not-your-task", neighbour, "conflict.decide", decision)
+	caretest.Show[conflict.OnePage](county, doctor, "conflict.one", page)
+	county.Do(doctor, "conflict.decide", decision)
 }

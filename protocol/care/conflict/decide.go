@@ -26,9 +26,19 @@ func (d Decision) Check() error {
 var deciders = slices.DeleteFunc(slices.Clone(care.Staff), func(r care.Role) bool { return r == care.Auditor })
 
 // mayDecide refuses whom the task is not for: both values stand on its page.
-func mayDecide(a protocol.Actor, t *care.Task) error {
-	if t.For != a.Role && a.Role != care.Supervisor {
+func mayDecide(r protocol.Reader, a protocol.Actor, t *care.Task) error {
+	if a.Role == care.Supervisor {
+		return nil
+	}
+	if t.For != a.Role {
 		return protocol.Refuse("not-your-task", "这件事由“%s”来决定", string(t.For))
+	}
+	station, err := care.StationOf(r, a.ID)
+	if err != nil {
+		return err
+	}
+	if t.ForOtherStation(station) {
+		return protocol.Refuse("not-your-task", "这件事由居民所在卫生站的医生来决定")
 	}
 	return nil
 }
@@ -43,7 +53,7 @@ func decide() care.Action {
 		if err != nil {
 			return err
 		}
-		if err := mayDecide(d.Actor, &task); err != nil {
+		if err := mayDecide(d, d.Actor, &task); err != nil {
 			return err
 		}
 		if isReview(&task) {

@@ -40,7 +40,7 @@ func one() care.View {
 		func(l *care.Look, in oneInput) (OnePage, error) {
 			task, _, err := care.Read[care.Task](l, protocol.Ref{Kind: care.KindTask, ID: in.ID})
 			if err == nil {
-				err = mayDecide(l.Actor, &task)
+				err = mayDecide(l, l.Actor, &task)
 			}
 			if err != nil {
 				return OnePage{}, err

@@ -320,6 +320,9 @@ func TestTheCountysDoctorsSeeWhomTheyCareFor(t *testing.T) {
 	c.ShowRefused("no-tie", as("vd02", care.Doctor), "exam.person", look)
 	task.Now = true
 	c.Seed(protocol.Ref{Kind: care.KindTask, ID: "urgent"}, who.ID, &task)
+	c.ShowRefused("no-tie", as("vd02", care.Doctor), "exam.person", look)
+	task.Site = "v02" // she was taken ill there
+	c.Seed(protocol.Ref{Kind: care.KindTask, ID: "visiting"}, who.ID, &task)
 	caretest.Show[any](c, as("vd02", care.Doctor), "exam.person", look)
 }
 

@@ -90,7 +90,7 @@ func open(l *care.Look) (out []care.Task, capped bool, err error) {
 		return l.Site() == protocol.County || t.Site == "" || t.Site == protocol.County || t.Site == l.Site()
 	}
 	if l.Site() == protocol.County && l.Actor.Role == care.Doctor { // who looks in from a village
-		home, err := station(l)
+		home, err := care.StationOf(l, l.Actor.ID)
 		if err != nil {
 			return nil, false, err
 		}
@@ -134,16 +134,6 @@ func urgent(r protocol.Reader, role care.Role, keep func(*care.Task) bool) (out 
 		}
 	}
 	return out, err
-}
-
-// station is where somebody works.
-func station(l *care.Look) (protocol.Site, error) {
-	me, err := care.ReadOrNone[care.StaffMember](l, care.StaffRef(l.Actor.ID))
-	if err != nil {
-		return "", err
-	}
-	place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(me.Organisation))
-	return place.Site, err
 }
 
 func rank(t *care.Task) int {
