@@ -74,7 +74,7 @@ func alarmed(r protocol.Reader, who protocol.Actor, person care.ID) (bool, error
 // AlarmList is what a clinician reads before closing a person's alarm task.
 type AlarmList struct {
 	Seen string     // names the tasks, so that an alarm raised meanwhile is not closed unread
-	Rows []AlarmRow // newest first; none without consent or emergency access
+	Rows []AlarmRow // newest first
 }
 
 // AlarmRow is an alarm at its latest time, with how often the same was said.
@@ -98,7 +98,9 @@ func alarmList(l *care.Look, person care.ID) (out AlarmList, _ error) {
 	if out.Seen = seenTasks(tasks); err != nil || len(tasks) == 0 {
 		return out, err
 	}
-	if may, err := l.MayShow(person, care.ConsentHealth); !may {
+	// The words of an open alarm need no consent (个人信息保护法 13(4)). The records behind them do.
+	consented, err := l.MayShow(person, care.ConsentHealth)
+	if err != nil {
 		return out, err
 	}
 	oldest := slices.MinFunc(tasks, func(a, b care.Found[care.Task]) int { return a.Value.Opened.Compare(b.Value.Opened) })
@@ -115,7 +117,7 @@ func alarmList(l *care.Look, person care.ID) (out AlarmList, _ error) {
 		key := [3]string{a.Source, a.Flag, a.Text}
 		if _, listed := rowOf[key]; !listed {
 			rowOf[key] = len(out.Rows)
-			if a.Path == care.AlarmPath(person) || !l.MayOpen(a.Path) {
+			if !consented || a.Path == care.AlarmPath(person) || !l.MayOpen(a.Path) {
 				a.Path = ""
 			}
 			out.Rows = append(out.Rows, AlarmRow{Alarm: a, Title: emergencyOf(a.Flag).Title})

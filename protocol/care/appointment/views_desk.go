@@ -26,7 +26,7 @@ func (p PersonPage) Frame(c *screen.Chrome) { c.Person = p.Head }
 
 var personPage = care.Show(care.View{
 	Name: "appointment.person", Roles: []care.Role{care.Doctor, care.CountyDoctor, care.Scheduler}, Purpose: care.ForBooking, Personal: true,
-	Reads: 4, // open alarms, only to clinicians; their words need consent and a care relationship
+	Reads: 4, // open alarms, only to clinicians; their words need a care relationship
 }, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 	head, err := headOf(l, in.Person)
 	if err != nil {

@@ -114,7 +114,7 @@ func TestAlarmInFinishedCaseShowsTheAdviceOnceJoined(t *testing.T) {
 	}
 }
 
-func TestJointAlarmClosesWithoutConsent(t *testing.T) {
+func TestJointAlarmIsReadAndClosedWithoutConsent(t *testing.T) {
 	for _, who := range []care.Actor{villageDoctor, doctor} {
 		f := setUp(t)
 		f.county.Seed(care.ItemRef("triage"), "", &care.Item{State: care.ItemOnline})
@@ -126,15 +126,32 @@ func TestJointAlarmClosesWithoutConsent(t *testing.T) {
 		if who.Role == care.Doctor {
 			at = f.station
 		}
-		list := f.alarms(at, who)
-		if len(list.Rows) != 0 {
-			t.Errorf("%s reads without consent: %+v", who.Role, list.Rows)
+		list := f.alarms(at, who, "喝了农药", chestPain)
+		for _, row := range list.Rows {
+			if row.Path != "" {
+				t.Errorf("%s is led to %s, which needs consent", who.Role, row.Path)
+			}
 		}
 		f.do(at, who, "appointment.clear-alarm", clearing(list))
 		if open := f.urgent(f.county); len(open) != 0 {
 			t.Errorf("%s left open: %+v", who.Role, open)
 		}
 	}
+}
+
+func TestAlarmDoesNotOpenTheChartToAnotherVillage(t *testing.T) {
+	f := setUp(t)
+	own, neighbour := caretest.Staff("own", care.Doctor), caretest.Staff("neighbour", care.Doctor)
+	f.do(f.station, care.Machine("alarm"), care.RaiseAlarmAction, care.AlarmReport{Person: patient.ID, Text: chestPain})
+	f.county.Employ(own, f.oneTask(f.county).Value.Site)
+	f.county.Employ(neighbour, "v09")
+
+	for _, view := range []protocol.ActionName{"appointment.person", "consult.person"} {
+		f.county.ShowRefused("no-tie", neighbour, view, form{"person": patient.ID})
+	}
+	f.alarms(f.county, own, chestPain)
+	f.county.StateReason(neighbour, patient.ID)
+	f.alarms(f.county, neighbour, chestPain)
 }
 
 func TestAlarmRaisedWhileTheEarlierIsHandledStaysOpen(t *testing.T) {
