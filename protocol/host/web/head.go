@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -39,9 +40,16 @@ func openingOf(h *care.Head, r *http.Request) string {
 	if !h.Withheld {
 		return ""
 	}
-	form := "/privacy/special/" + string(h.ID)
-	if r.Method != http.MethodGet {
-		return form
+	return returningOpening(openingPath+string(h.ID), r)
+}
+
+const openingPath = "/privacy/special/"
+
+// returningOpening makes a link to the opening form return to the requested page. The form's default is the list of
+// reports, which a pharmacist may not open. Other links stay as they are.
+func returningOpening(link string, r *http.Request) string {
+	if r.Method != http.MethodGet || !strings.HasPrefix(link, openingPath) || strings.Contains(link, "?") {
+		return link
 	}
-	return form + "?back=" + url.QueryEscape(r.URL.Path)
+	return link + "?back=" + url.QueryEscape(r.URL.Path)
 }

@@ -207,7 +207,7 @@ func (h *Host) say(r *http.Request, refusal *protocol.Refusal) string {
 }
 
 func (h *Host) refuse(w http.ResponseWriter, r *http.Request, refusal *protocol.Refusal) {
-	next, title := refusal.Next, "现在办不了"
+	next, title := returningOpening(refusal.Next, r), "现在办不了"
 	if endsSession(refusal) {
 		h.signOut(w, r) // else the way to the sign-in were refused too
 	}
