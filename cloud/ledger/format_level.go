@@ -28,7 +28,7 @@ import (
 const Level = 6
 
 func (r Release) orThis() Release {
-	return Release{first(r.Level, Level), first(r.Dictionary, frame.Newest)}
+	return Release{first(r.Level, Level), first(r.Dictionary, frame.Latest)}
 }
 
 // ErrOlder ends a node whose program does not know all that the county writes.

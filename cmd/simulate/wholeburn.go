@@ -110,7 +110,7 @@ func (b *box) burntAshes(ref blobs.Ref) bool {
 }
 
 // later is what the release after this one knows.
-var later = ledger.Release{Level: ledger.Level + 1, Dictionary: frame.Newest + 1}
+var later = ledger.Release{Level: ledger.Level + 1, Dictionary: frame.Latest + 1}
 
 // update ends a node, and starts it with the other release: a program that is newer, or the one
 // before it when the update is taken back. What the county writes by now an older one refuses.

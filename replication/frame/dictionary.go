@@ -23,7 +23,7 @@ import (
 //go:embed dictionaries
 var shipped embed.FS
 
-// Newest is the newest dictionary that this program knows; Oldest is known to
+// Latest is the newest dictionary that this program knows; Oldest is known to
 // all. Offered is the newest that the release before knew too: the county tells
 // stations of it, since every one of its nodes must open a frame alike while
 // nodes of two releases stand beside each other.
@@ -31,8 +31,13 @@ const (
 	None    = 0
 	Oldest  = 1
 	Offered = 1
-	Newest  = 2
+	Latest  = 2
 )
+
+// Newest is the newest dictionary of release fc61490b.
+//
+// Deprecated: use Latest.
+const Newest = 1
 
 // dictionary is one of them, and the compressor that has it.
 type dictionary struct {
@@ -76,7 +81,7 @@ type book struct {
 // concurrent use.
 var books = func() *atomic.Pointer[book] {
 	b := &atomic.Pointer[book]{}
-	b.Store(compressors(Newest))
+	b.Store(compressors(Latest))
 	return b
 }()
 
@@ -84,8 +89,8 @@ func compressors(newest uint32) *book {
 	b := &book{dictionaries: map[uint32]dictionary{None: unaided()}, newest: newest}
 	var all [][]byte
 	for n := uint32(Oldest); n <= newest; n++ {
-		raw, words := load(min(n, Newest))
-		if n > Newest {
+		raw, words := load(min(n, Latest))
+		if n > Latest {
 			raw, words = another(n, raw, words)
 		}
 		all = append(all, raw)

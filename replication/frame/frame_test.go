@@ -87,7 +87,7 @@ func journal(t *rapid.T, n int) []protocol.Change {
 func TestAFrameOpensToTheJournalThatWasPacked(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		changes := journal(t, rapid.IntRange(1, 20).Draw(t, "n"))
-		f, err := Pack(keys, noise(1), 21921, Packing{Dictionary: Newest, Dense: &Dense{}}, seal.Digest{1}, changes)
+		f, err := Pack(keys, noise(1), 21921, Packing{Dictionary: Latest, Dense: &Dense{}}, seal.Digest{1}, changes)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -204,11 +204,11 @@ func TestDictionariesNeverChange(t *testing.T) {
 
 func TestAFrameUnderAnotherDictionaryIsNotReadWrongly(t *testing.T) {
 	c := []protocol.Change{{Position: protocol.Position{Site: "v01", Incarnation: 3, Lane: 0, Seq: 1}, Action: "exam.enter", Outcome: protocol.Done}}
-	f, err := Pack(keys, noise(1), 21921, Packing{Dictionary: Newest, Dense: &Dense{}}, protocol.Genesis("v01", 3, 0), c)
+	f, err := Pack(keys, noise(1), 21921, Packing{Dictionary: Latest, Dense: &Dense{}}, protocol.Genesis("v01", 3, 0), c)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.Dictionary = Newest + 1
+	f.Dictionary = Latest + 1
 	if _, err := Unpack(keys, &f); !errors.Is(err, ErrSealed) {
 		t.Errorf("with another number in its head: %v, want ErrSealed", err)
 	}
@@ -226,7 +226,7 @@ func TestAnAlteredFrameIsRefused(t *testing.T) {
 	c := protocol.Change{Position: protocol.Position{Site: "v01", Incarnation: 3, Lane: 0, Seq: 1}, Action: "a.b", Outcome: protocol.Done,
 		Writes: []protocol.Write{{Ref: protocol.Ref{Kind: "note", ID: "n1"}, Class: 4, Retention: 3, Value: protocol.Value(`{"n":1}`)}}}
 	protocol.CommitAll(keys, &c)
-	f, err := Pack(keys, noise(1), 21921, Packing{Dictionary: Newest, Dense: &Dense{}}, protocol.Genesis("v01", 3, 0), []protocol.Change{c})
+	f, err := Pack(keys, noise(1), 21921, Packing{Dictionary: Latest, Dense: &Dense{}}, protocol.Genesis("v01", 3, 0), []protocol.Change{c})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -271,8 +271,8 @@ func FuzzParseBody(f *testing.F) {
 	f.Add([]byte{0, 0, 0}, uint16(1))
 	f.Fuzz(func(t *testing.T, b []byte, n uint16) {
 		head := protocol.Frame{Site: "v01", Incarnation: 3, First: 1, Count: n%protocol.MaxFrameCount + 1}
-		_, _ = decodeBody(b, b[:len(b)/2], &head, books.Load().dictionaries[Newest].words)
-		r := newBodyReader(b, b[:len(b)/2], books.Load().dictionaries[Newest].words)
+		_, _ = decodeBody(b, b[:len(b)/2], &head, books.Load().dictionaries[Latest].words)
+		r := newBodyReader(b, b[:len(b)/2], books.Load().dictionaries[Latest].words)
 		r.places(int(n))
 		_, _ = r.read()
 	})

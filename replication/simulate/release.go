@@ -28,10 +28,10 @@ func (w *world) releaseOf(later bool) Release {
 	if later {
 		return Release{w.Level + 1, laterDictionary}
 	}
-	return Release{w.Level, frame.Newest + 1}
+	return Release{w.Level, frame.Latest + 1}
 }
 
-const laterDictionary = frame.Newest + 2
+const laterDictionary = frame.Latest + 2
 
 // speaks puts behind a message what only a later release says.
 func (r Release) speaks(message []byte) []byte {
