@@ -261,7 +261,7 @@ func (h *Host) trouble(w http.ResponseWriter, r *http.Request, err error) {
 // statusOf is the one table from refusals to HTTP.
 func statusOf(r *protocol.Refusal) int {
 	switch r.Code {
-	case "role", "out-of-office", "signed-out", "assurance", "not-yours", "no-consent", "no-tie", "bulk":
+	case "role", "out-of-office", "signed-out", "assurance", "not-yours", "no-consent", "no-tie", "not-attending", "bulk":
 		return http.StatusForbidden
 	case "no-such-action", "no-such-view", "not-found":
 		return http.StatusNotFound
