@@ -121,10 +121,11 @@ func (c *county) shown(p *outsider.Page) []string {
 func (c *county) browse(address string) (unknown error) {
 	c.Helper()
 	b, err := c.signIn(address)
-	defer b.Close()
 	if err != nil {
+		b.Close()
 		return err
 	}
+	defer b.Close()
 	for _, at := range slices.Sorted(maps.Keys(c.pages)) {
 		p, err := b.Open(c.Context(), at)
 		switch {
