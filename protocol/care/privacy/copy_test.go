@@ -191,3 +191,15 @@ func TestAccessLogMarksRefusalsInPlainWords(t *testing.T) {
 		}
 	}
 }
+
+func TestCopyOmitsARecordThatIsNowSomebodyElses(t *testing.T) {
+	_, v01, who := village(t)
+	moved, kept := protocol.Ref{Kind: "advice-inquiry", ID: "moved"}, protocol.Ref{Kind: "advice-inquiry", ID: "kept"}
+	v01.Seed(kept, who.ID, &fields{"text": "本人标记"})
+	v01.Seed(moved, who.ID, &fields{"text": "原先标记"})
+	v01.Seed(moved, "neighbour", &fields{"text": "邻居标记"})
+	data := string(caretest.Show[care.File](v01, who, privacy.FileView, nil).Data)
+	if !strings.Contains(data, "本人标记") || strings.Contains(data, "邻居标记") {
+		t.Errorf("the copy holds %s", data)
+	}
+}

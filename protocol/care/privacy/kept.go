@@ -55,7 +55,7 @@ func (k kept) of(r protocol.Reader, person care.ID, wanted func(protocol.Kind) b
 			continue
 		}
 		rec, err := r.Get(h.Ref)
-		if errors.Is(err, protocol.ErrNotFound) {
+		if errors.Is(err, protocol.ErrNotFound) || aboutAnother(err) {
 			continue // it was about them once
 		}
 		if err != nil {
@@ -68,6 +68,13 @@ func (k kept) of(r protocol.Reader, person care.ID, wanted func(protocol.Kind) b
 		}
 	}
 	return out, nil
+}
+
+// aboutAnother reports whether the access rule refused a record. The reader may read this person's, so it is somebody
+// else's by now, as a terminal's measuring session is after the next resident.
+func aboutAnother(err error) bool {
+	refusal, ok := protocol.AsRefusal(err)
+	return ok && slices.Contains([]protocol.Code{"not-yours", "no-consent", "no-tie", "not-attending"}, refusal.Code)
 }
 
 // lastVisit is when care last wrote something down about a person; the time of their
