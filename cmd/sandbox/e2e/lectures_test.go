@@ -20,6 +20,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/lecture"
+	"xiangyi/protocol/codec/mp4"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -124,9 +125,9 @@ func (h *lectureHall) publish(t *testing.T) {
 	}
 	h.upload(t, map[string][]byte{"video": video[:len(video)/2]})
 	p.says(t, "不是完整的视频")
-	padding := make([]byte, lecture.SegmentSize) // a free box, so that the file has two segments
+	padding := make([]byte, lecture.SegmentSize) // more media data, so that the file has two segments
 	_, _ = rand.NewChaCha8([32]byte{}).Read(padding)
-	copy(padding, append(binary.BigEndian.AppendUint32(nil, lecture.SegmentSize), "free"...))
+	copy(padding, append(binary.BigEndian.AppendUint32(nil, lecture.SegmentSize), "mdat"...))
 	video = append(video, padding...)
 	h.upload(t, map[string][]byte{"video": video, "captions": []byte("1\n零秒到二十秒\n少吃盐")})
 	p.says(t, "字幕第 1 行")
@@ -145,6 +146,7 @@ func (h *lectureHall) publish(t *testing.T) {
 	for _, n := range h.county.Plan.Nodes {
 		hosts = append(hosts, n.TV)
 	}
+	video = stripped(t, video)
 	for _, address := range hosts {
 		b := guest(t, address)
 		eventually(t, "the video reaches "+string(address), func() bool {
@@ -152,6 +154,27 @@ func (h *lectureHall) publish(t *testing.T) {
 			return bytes.Equal(got, video)
 		})
 	}
+}
+
+// stripped is a video as it is published: without its tags.
+func stripped(t *testing.T, video []byte) []byte {
+	t.Helper()
+	f, err := os.Create(filepath.Join(t.TempDir(), "video"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	if _, err := f.Write(video); err != nil {
+		t.Fatal(err)
+	}
+	if err := mp4.Strip(f, int64(len(video))); err != nil {
+		t.Fatal(err)
+	}
+	out, err := os.ReadFile(f.Name())
+	if err != nil || bytes.Equal(out, video) {
+		t.Fatalf("nothing was stripped: %v", err)
+	}
+	return out
 }
 
 func (h *lectureHall) kioskOffline(t *testing.T) {
