@@ -127,6 +127,9 @@ func TestSimulateSaysWhatItSaw(t *testing.T) {
 	for _, tt := range []struct{ args, out, err string }{
 		{"--seeds 1-2 --profile calm", "2 runs", ""},
 		{"--seeds 3 --profile harsh --json", `"seed":3,"profile":"harsh"`, ""},
+		// Three copies of an older station reuse one position.
+		{"--seeds 41 --profile restore", "every promise held", ""},
+		{"--seeds 94 --profile restore", "every promise held", ""},
 		{"--seeds 2-1", "", `seeds "2-1": want A-B`},
 		{"--profile stormy", "", `no profile "stormy"`},
 	} {

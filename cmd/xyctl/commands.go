@@ -196,7 +196,7 @@ var commands = []command{
 	{"triage", "[--explain] < CASES.jsonl",
 		"Assess cases with the triage engine. Reads one JSON object a line; see docs/triage.md.",
 		"--explain < cases.jsonl", triageCommand},
-	{"simulate", "[--seeds A-B] [--profile calm|harsh|power|clock|custody|disk|burn] [--for 10m] [--whole] [--json]",
+	{"simulate", "[--seeds A-B] [--profile calm|harsh|power|clock|custody|disk|burn|restore] [--for 10m] [--whole] [--json]",
 		"Check the replication guarantees under simulated faults.",
 		"--seeds 1-20 --profile harsh", simulate.Command},
 }

@@ -3,22 +3,44 @@ package store
 import (
 	"errors"
 	"io"
+	"slices"
 
 	"xiangyi/protocol"
 )
 
 // Rejournaled lists the journals that hold Changes which were journaled again after a fork, each by its first lane.
+// The successor rows only say which sites forked: of several clones that reused a position, they name the last.
 func (s *Snapshot) Rejournaled() ([]Lane, error) {
-	var out []Lane
-	seen := map[Lane]bool{}
+	var sites []protocol.Site
 	err := s.each([]byte{rowWas}, func(_, value []byte) error {
 		p, _, err := parsePosition(value)
-		if l := (Lane{Site: p.Site, Incarnation: p.Incarnation}); err == nil && !seen[l] {
-			seen[l], out = true, append(out, l)
+		if err == nil && !slices.Contains(sites, p.Site) {
+			sites = append(sites, p.Site)
 		}
 		return damaged("successor", err)
 	})
-	return out, err
+	if err != nil || len(sites) == 0 {
+		return nil, err
+	}
+	lanes, err := s.Lanes()
+	if err != nil {
+		return nil, err
+	}
+	var out []Lane
+	for _, l := range lanes {
+		if !slices.Contains(sites, l.Site) {
+			continue
+		}
+		row, known, err := s.lookUpChange(l.at(1))
+		if err != nil {
+			return nil, err
+		}
+		journal := Lane{Site: l.Site, Incarnation: l.Incarnation}
+		if known && !row.change.Was.IsZero() && !slices.Contains(out, journal) {
+			out = append(out, journal)
+		}
+	}
+	return out, nil
 }
 
 // Copies gives the Changes that a site journaled again under an incarnation. They begin its lanes.
