@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -58,7 +59,17 @@ func TestDoctorRegistersTwinsAndRecordsLifeEvents(t *testing.T) {
 }
 
 func TestDoctorReleasesAWithheldNote(t *testing.T) {
-	tab, at := open(t).sits()
+	r := open(t)
+	tab, at := r.sits()
+	order := protocol.Order{Actor: care.Machine("setup"), Action: "test.seed", Purpose: care.ForCare, Lane: protocol.Clinical}
+	_, err := r.store.Do(t.Context(), order, func(tx protocol.Tx) error { // the list omits patients without consent
+		consent := protocol.Draft{Ref: care.ConsentRef("p1", care.ConsentHealth), Subject: "p1"}
+		_, err := care.Write(tx, consent, &care.Consent{Person: "p1", Purpose: care.ConsentHealth, Given: true})
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	webtest.Open(t, tab, at+"/record/new/p1")
 	fits(t, tab)
 	text := sendAction(t, tab, "record.write", "complaint", "咳嗽", "illness", "在结核病医院食堂工作", "allergies", "无",
