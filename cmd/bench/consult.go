@@ -34,6 +34,9 @@ func consultMessages(r *run) (err error) {
 	if err := c.Ready(ctx, func([]sandbox.Name) {}); err != nil {
 		return err
 	}
+	if err := c.Seeded(ctx); err != nil {
+		return err
+	}
 	took, err := episode.MessageLatency(ctx, c, line.Settings{Rate: 64_000, Delay: 300 * time.Millisecond}, n)
 	if err != nil {
 		return err

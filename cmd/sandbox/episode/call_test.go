@@ -44,6 +44,7 @@ func TestCallSurvivesAKilledLeader(t *testing.T) {
 	defer c.Close()
 	check(c.Start())
 	check(c.Ready(ctx, func([]county.Name) {}))
+	check(c.Seeded(ctx))
 	e, err := newEpisode(c)
 	check(err)
 	defer e.close()
