@@ -130,6 +130,7 @@ func TestSimulateSaysWhatItSaw(t *testing.T) {
 		// Three copies of an older station reuse one position.
 		{"--seeds 41 --profile restore", "every promise held", ""},
 		{"--seeds 94 --profile restore", "every promise held", ""},
+		{"--seeds 437 --profile restore", "every promise held", ""}, // and write at one instant
 		{"--seeds 2-1", "", `seeds "2-1": want A-B`},
 		{"--profile stormy", "", `no profile "stormy"`},
 	} {

@@ -33,10 +33,17 @@ type journal struct {
 	s       *store.Snapshot
 	site    protocol.Site
 	copies  []protocol.Change
-	times   map[protocol.HLC]bool              // a copy keeps its time, which identifies it under every position
+	writes  map[written]bool
 	was     map[protocol.Position]protocol.HLC // by original position
 	minted  *regexp.Regexp                     // matches the IDs that the site mints
 	renamed map[string]string
+}
+
+// written identifies a revision under every position. Its time alone does not: two clones can write at one instant.
+type written struct {
+	at    protocol.HLC
+	ref   protocol.Ref
+	value string
 }
 
 // Find examines the Changes that a site journaled again under an incarnation. It changes nothing.
@@ -71,18 +78,24 @@ func load(s *store.Snapshot, site protocol.Site, inc protocol.Incarnation) (*jou
 		s:       s,
 		site:    site,
 		copies:  copies,
-		times:   map[protocol.HLC]bool{},
+		writes:  map[written]bool{},
 		was:     map[protocol.Position]protocol.HLC{},
 		minted:  regexp.MustCompile(regexp.QuoteMeta(string(site)) + `\.[0-9a-z]+\.[0-3]\.[0-9a-z]+-[0-9a-z]+`),
 		renamed: map[string]string{},
 	}
 	for i := range copies {
-		j.times[copies[i].HLC], j.was[copies[i].Was] = true, copies[i].HLC
+		c := &copies[i]
+		j.was[c.Was] = c.HLC
+		for n := range c.Writes {
+			j.writes[written{c.HLC, c.Writes[n].Ref, string(c.Writes[n].Value)}] = true
+		}
 	}
 	return j, nil
 }
 
-func (j *journal) wrote(h *protocol.Head) bool { return h.Site == j.site && j.times[h.HLC] }
+func (j *journal) wrote(h *protocol.Head) bool {
+	return h.Site == j.site && j.writes[written{h.HLC, h.Ref, string(h.Value)}]
+}
 
 // collisions finds the records that both this journal and another history created, and gives their IDs new names.
 func (j *journal) collisions() ([]Collision, error) {
