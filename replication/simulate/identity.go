@@ -66,6 +66,16 @@ func (c *county) separate() {
 	}
 }
 
+// mintedByOlderRelease reports whether a station of the first release gave a record one of these IDs.
+func (w *world) mintedByOlderRelease(refs []protocol.Ref) bool {
+	for _, x := range w.model.said {
+		if x.resumed && slices.ContainsFunc(x.refs, func(ref protocol.Ref) bool { return slices.Contains(refs, ref) }) {
+			return true
+		}
+	}
+	return false
+}
+
 // checkIdentity: each note that reached the county is a record of its own there, with one patient and one content in
 // all its history. It has the ID that its author was shown, unless a station of the first release reused that.
 func (w *world) checkIdentity(n *node, l *ledgerOf) {
@@ -85,7 +95,7 @@ func (w *world) checkIdentity(n *node, l *ledgerOf) {
 				if minted {
 					arrived++
 				}
-				if ok && (minted || x.resumed) {
+				if ok && (minted || w.mintedByOlderRelease(x.refs)) {
 					intact++
 				}
 			}
