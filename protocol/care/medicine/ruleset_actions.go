@@ -24,6 +24,8 @@ const (
 	rulesPath       = "/medicine/rules"
 )
 
+const actApproveRules protocol.ActionName = "medicine.approve-rules"
+
 // maxAmendmentBytes leaves room in one record for the approval.
 const maxAmendmentBytes = protocol.MaxValueBytes - 4<<10
 
@@ -140,7 +142,7 @@ func closeDraft(d *care.Deed, draft *RuleSetDraft) error {
 
 // approveRules puts the draft in force in the county and, as they receive it, at the stations.
 func approveRules() care.Action {
-	return care.Do(ruleAction("medicine.approve-rules", "批准用药规则"), func(d *care.Deed, in Decision) error {
+	return care.Do(ruleAction(actApproveRules, "批准用药规则"), func(d *care.Deed, in Decision) error {
 		draft, err := waitingDraft(d, in.Edit)
 		if err != nil {
 			return err

@@ -14,7 +14,13 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "medicine", Title: "药品目录", Screens: screens, Kinds: append(kinds(), ruleSetKinds()...), Pages: pages(), Waits: waits, Moves: []protocol.Kind{KindDraft},
-		Actions: []care.Action{enter(), accept(), giveBack(), withdraw(), proposeRules(), approveRules(), discardRules()},
+		Actions: []care.Action{
+			enter(), accept(), giveBack(), withdraw(), proposeRules(), approveRules(), discardRules(), tellOldStation(),
+		},
+		Reactions: []care.Reaction{{
+			Name: "medicine-old-stations", Place: care.InCounty, On: []protocol.ActionName{actApproveRules}, Unread: true,
+			Do: afterApproval,
+		}},
 		Views: []care.View{
 			list(), one(), form(), edit(), drafts(), draft(), leaflet(),
 			rulesPage(), rulesFile(), uploadPage(), readWorkbook(), rulesDraftPage(),

@@ -1,0 +1,28 @@
+package story
+
+import (
+	"testing"
+
+	"xiangyi/protocol/care/medicine"
+)
+
+// TestAReleasedStationObeysNoCountyRuleAndIsTold approves a rule that a released station does not apply.
+func TestAReleasedStationObeysNoCountyRuleAndIsTold(t *testing.T) {
+	ctx, s := withReleasedStations(t)
+	noError(t, s.enter(ctx, s.doctor, "pharmacist1"))
+	pharmacist := s.doctor
+
+	p, err := pharmacist.Open(ctx, medicine.RulesUploadPath)
+	noError(t, err)
+	form, err := p.Form(medicine.RulesUploadPath)
+	noError(t, err)
+	rules := "级别,提醒,药品,来源\n严重,本县规定复核,阿托伐他汀＋二甲双胍,县药事会纪要\n"
+	p, err = pharmacist.SubmitFile(ctx, form, nil, "list", []byte(rules))
+	noError(t, err)
+	noError(t, p.OK())
+	p, err = pharmacist.Press(ctx, medicine.RulesDraftPath, "/do/medicine.approve-rules", map[string]string{"note": "药事会通过"})
+	noError(t, err)
+	noError(t, p.OK())
+
+	awaitText(ctx, t, s.atDesk, "/", "不会按本县修改的用药规则")
+}
