@@ -115,6 +115,8 @@ func (e *Entry) identify(l *care.Look) error {
 	return err
 }
 
+const noConsent = "未同意使用健康信息"
+
 // withheld says why a note's content is not listed. A protected one never is, since lists are printed and left open.
 func withheld(l *care.Look, note *care.Found[encounter]) (string, error) {
 	if locked, err := care.LockedRef(l, note.Ref); locked || err != nil {
@@ -124,7 +126,7 @@ func withheld(l *care.Look, note *care.Found[encounter]) (string, error) {
 	if may || err != nil {
 		return "", err
 	}
-	return "未同意使用健康信息", nil
+	return noConsent, nil
 }
 
 func (ports Ports) nextStep(l *care.Look, e *Entry, note *care.Found[encounter], title string) error {
@@ -234,6 +236,8 @@ func (e *Entry) row() screen.Row {
 	switch {
 	case e.Note == "":
 		next = screen.Button{Label: "接诊", Href: "/visit/new/" + string(e.Person)}
+	case e.Withheld == noConsent: // the note would be refused, and consent is given on the resident's page
+		next = screen.Button{Label: "查看", Look: screen.Quiet, Href: "/identity/person/" + string(e.Person)}
 	case e.Next == "":
 		next.Label, next.Look = "查看", screen.Quiet
 	}
