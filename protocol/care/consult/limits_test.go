@@ -316,7 +316,7 @@ func TestRefusedEmergencyInBrowser(t *testing.T) {
 		phone.Open("/consult/ask/d1") // before the first alarm, whose lock replaces the form
 		id := f.ask(form{"text": "喝了农药"})
 		phone.Fill("text", chestPain, "duration", strings.Repeat("a", 2001))
-		phone.Press(`form[action="/do/consult.ask"] button.primary`)
+		phone.Press("#f-agreed")
 		phone.Check("refused-emergency", "请写在 2000 字以内", "Call 120 now")
 		f.Settle()
 		desk := sites.Serve(t, tab, pagetest.On(care.Desk, lang), villageDoctor)

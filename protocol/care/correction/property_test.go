@@ -290,7 +290,10 @@ func (w *twins) marked(text string) bool {
 func (w *twins) compare(v *care.View, who care.Actor, at, twin *caretest.Site) {
 	page := func(at *caretest.Site, id care.ID) string {
 		in, _ := inputOf(v, id)
-		text := w.with.page(at, who, v.Name, in, w.marked)
+		text := w.with.page(at, who, v.Name, in, func(entry string) bool {
+			// Both counties mint the same IDs, so a right record of the twin can have that of a withdrawn one.
+			return at != twin && w.marked(entry)
+		})
 		if strings.HasPrefix(string(v.Name), "dashboard.") { // it says when it last counted something
 			text = stamp.ReplaceAllString(text, "")
 		}

@@ -68,7 +68,7 @@ func (u *user) click(selector string) {
 func (u *user) follow(selector string) {
 	u.Helper()
 	u.click(selector)
-	u.until(`!window.old && document.readyState === 'complete'`)
+	webtest.Await(u, u.tab, `!window.old`)
 	if u.pages != nil {
 		u.pages[webtest.Eval[string](u, u.tab, "location.pathname")] = true
 	}

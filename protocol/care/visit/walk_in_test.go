@@ -218,7 +218,7 @@ func TestVisitByKeyboardInBrowser(t *testing.T) {
 	leave := func(key string) {
 		d.until("window.old = true")
 		d.keys(key)
-		d.until(`!window.old && document.readyState === 'complete'`)
+		webtest.Await(d, d.tab, `!window.old`)
 	}
 	d.open("/")
 	leave(kb.F4)

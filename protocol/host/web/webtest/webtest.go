@@ -167,6 +167,12 @@ func Follow(t testing.TB, tab Tab, script string) {
 	awaitPage(t, tab, "!window.__left", "the page after "+script)
 }
 
+// Await polls until a loaded page meets a condition, also across a navigation.
+func Await(t testing.TB, tab Tab, condition string) {
+	t.Helper()
+	awaitPage(t, tab, "!!("+condition+")", "a page with "+condition)
+}
+
 // awaitPage polls until a loaded page meets a condition. Evaluation fails during a navigation.
 func awaitPage(t testing.TB, tab Tab, condition, what string) {
 	t.Helper()
