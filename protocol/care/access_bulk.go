@@ -135,7 +135,7 @@ func (t *tallies) renew(r protocol.Reader, who ID, mine *tally) error {
 // count judges a look that is about to be shown, and remembers it when it may be. A file comes back with the
 // approval on it. Pages are drawn again and again: whom they name counts once, and rows that name nobody count only
 // in files, which leave.
-func (t *tallies) count(r protocol.Reader, l *Look, shown any) (any, error) {
+func (t *tallies) count(r protocol.Reader, l *Look, shown any, neverBulk bool) (any, error) {
 	if l.subject != "" {
 		l.met(l.subject)
 	}
@@ -160,7 +160,7 @@ func (t *tallies) count(r protocol.Reader, l *Look, shown any) (any, error) {
 	if fresh := mine.without(l.people); fresh+rows > 0 {
 		many = max(many, len(mine.people)+fresh+mine.rows+rows)
 	}
-	if many > most {
+	if many > most && !neverBulk {
 		if err := l.approved(r, many, most); err != nil {
 			return nil, err
 		}

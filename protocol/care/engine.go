@@ -308,7 +308,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 			return filter.explain(r.Actor, err)
 		}
 		if v.Personal {
-			out.body, err = e.today.count(rd, &look, out.body)
+			out.body, err = e.today.count(rd, &look, out.body, v.NeverBulk)
 		}
 		if err == nil && v.Personal {
 			out.head, err = look.guardedHead(all, e.warns)

@@ -64,7 +64,10 @@ type input struct {
 }
 
 func waiting(roster []care.Service) care.View {
-	return care.Show(care.View{Name: "today.waiting", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true},
+	view := care.View{
+		Name: "today.waiting", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true, NeverBulk: true,
+	}
+	return care.Show(view,
 		func(l *care.Look, in input) (*Page, error) {
 			leads := func(path string) bool { return path != "" && l.MayOpen(path) }
 			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}}

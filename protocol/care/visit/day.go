@@ -155,15 +155,21 @@ func (ports Ports) nextStep(l *care.Look, e *Entry, note *care.Found[encounter],
 	return err
 }
 
-// arrivals lists who was measured or registered with their consent today, and has not been seen since.
-func (ports Ports) arrivals(l *care.Look, seen []Entry) (out []Entry, _ error) {
+// maxArrivals bounds the list on a day of screening or mass registration.
+const maxArrivals = 50
+
+// arrivals lists the latest who were measured or registered with their consent today, and have not been seen since.
+// capped says that there may be earlier ones.
+func (ports Ports) arrivals(l *care.Look, seen []Entry) (out []Entry, capped bool, _ error) {
 	came, err := ports.Measured(l)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
-	registered, err := care.All[care.Person](l, care.QueryToday(l, care.KindResident, "home", string(l.Site())))
+	q := care.QueryToday(l, care.KindResident, "home", string(l.Site()))
+	q.Latest, q.Limit = true, len(seen)+maxArrivals+1
+	registered, err := care.Collect[care.Person](l, q)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	for i := range registered {
 		came = append(came, Arrival{registered[i].Ref.ID, registered[i].Value.Registered})
@@ -172,28 +178,32 @@ func (ports Ports) arrivals(l *care.Look, seen []Entry) (out []Entry, _ error) {
 	for i := range seen {
 		main, err := care.Main(l, seen[i].Person)
 		if listed[main] = true; err != nil {
-			return nil, err
+			return nil, false, err
 		}
 	}
 	slices.SortStableFunc(came, func(a, b Arrival) int { return a.At.Compare(b.At) })
-	for _, a := range came {
+	for _, a := range slices.Backward(came) {
 		main, err := care.Main(l, a.Person)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		may, err := l.MayShow(main, care.ConsentHealth) // an imported list of residents has no consents
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		if may && !listed[main] {
+			if capped = len(out) == maxArrivals; capped {
+				break
+			}
 			e := Entry{Person: main, At: a.At, Status: screen.Mark{Kind: screen.Calm, Text: "已到站，未接诊"}}
 			if err := e.identify(l); err != nil {
-				return nil, err
+				return nil, false, err
 			}
 			out, listed[main] = append(out, e), true
 		}
 	}
-	return out, nil
+	slices.Reverse(out)
+	return out, capped, nil
 }
 
 // dayPatients is the home page's list: first the visits with something to do, then who waits, then the rest, newest first.
@@ -209,7 +219,8 @@ func (ports Ports) dayPatients(l *care.Look) (screen.Table, error) {
 	if err != nil {
 		return t, err
 	}
-	waiting, err := ports.arrivals(l, seen)
+	waiting, capped, err := ports.arrivals(l, seen)
+	t.Capped = capped
 	slices.Reverse(seen)
 	all := slices.Concat(seen, waiting)
 	slices.SortStableFunc(all, func(a, b Entry) int { return a.rank() - b.rank() })

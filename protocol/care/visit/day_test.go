@@ -152,6 +152,22 @@ func (c *clinic) withdraw(note care.ID) {
 	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
 }
 
+func TestHomeStaysOpenOnADayOfMassRegistration(t *testing.T) {
+	c := newClinic(t)
+	c.County().Seed(care.BulkLimitRef, "", &care.BulkLimit{Most: 20})
+	c.Settle()
+	for n := range 60 {
+		c.Advance(time.Second)
+		p := care.Person{Name: fmt.Sprint("样例", n), Sex: "1", Birth: c.born(50), Registered: c.Now()}
+		c.station.Register(care.ID(fmt.Sprint("new", n)), p, care.ConsentBasic, care.ConsentHealth)
+	}
+	list := caretest.Show[*today.Page](c.station, doctor, "today.waiting", nil).Patients
+	if len(list.Rows) != 50 || !list.Capped || list.Rows[49].Cells[1].Text != "样例59" {
+		t.Errorf("%d rows, capped: %t:\n%s", len(list.Rows), list.Capped, c.home())
+	}
+	c.station.ShowRefused("bulk", doctor, "identity.person", care.AboutPerson{Person: "new0"})
+}
+
 func TestHomeAndRegisterListEveryVisitAndKeepConfidences(t *testing.T) {
 	c := stockedClinic(t)
 	c.station.Register("p2", care.Person{Name: "李样例", Sex: "2", Birth: c.born(28)}, care.ConsentBasic)
