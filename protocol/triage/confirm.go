@@ -81,6 +81,9 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	if flag = e.suspectAside(m, c); flag == "" && !c.Reply && e.leavesUnexplained(m, c, score) {
 		return suspicion{flag: generalFlag, floor: Routine, unexplained: true}
 	}
+	if flag == "" && e.hasDangerousPhrase(m, c) {
+		flag = generalFlag
+	}
 	if flag == "" && !c.Reply {
 		return e.suspectStatement(c)
 	}

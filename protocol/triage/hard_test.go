@@ -1,6 +1,7 @@
 package triage
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,5 +64,31 @@ func BenchmarkAssessManyAsides(b *testing.B) {
 	e := Default()
 	for b.Loop() {
 		e.Assess(c)
+	}
+}
+
+// TestBuriedEmergencies gives the score in docs/triage.md. Neither the emergencies nor the questions train the phrase model.
+func TestBuriedEmergencies(t *testing.T) {
+	questions := readLines(t, "testdata/enquiries.txt")
+	total, missed := 0, 0
+	for _, line := range readLines(t, "testdata/short_emergencies.txt") {
+		for text := range strings.FieldsSeq(line) {
+			for place := range 3 { // before, inside and after, without any transition
+				clauses := strings.Split(questions[total%len(questions)], "，")
+				clauses = slices.Insert(clauses, len(clauses)*place/2, text)
+				if total++; !raised(Default().Assess(Case{Text: strings.Join(clauses, "，")})) {
+					missed++
+				}
+			}
+		}
+	}
+	if t.Logf("%d of %d neither alarm nor ask", missed, total); missed*100 > total*5 {
+		t.Error("want at most 5 %")
+	}
+}
+
+func TestAcuteRetentionIsAskedAbout(t *testing.T) {
+	if r := Default().Assess(aged(70, "血糖高好多年，昨天下午起很想尿却尿不出，跑了好几趟厕所，是不是肾出了毛病")); !raised(r) {
+		t.Error(r.Urgency, r.Reasons)
 	}
 }

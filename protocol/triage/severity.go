@@ -17,21 +17,23 @@ const minGrams = 12 // six characters: a shorter text is never an emergency by i
 // weights maps features to their log odds of an emergency.
 type weights map[string]float64
 
-func (w weights) logOdds(features []string) float64 {
+func (w weights) logOdds(features []string) float64 { return w.sum(features, featureScale(features)) }
+
+func (w weights) sum(features []string, scale float64) float64 {
 	sum := 0.0
 	for _, f := range features {
 		sum += w[f]
 	}
-	return w["bias"] + sum*featureScale(features)
+	return w["bias"] + sum*scale
 }
 
 // featureScale keeps a long description from scoring high by its length alone.
 func featureScale(features []string) float64 { return 1 / math.Sqrt(float64(max(len(features), 50))) }
 
-func (l *loader) addWeights(e entry) (err error) {
+func (w weights) add(e entry) (err error) {
 	for _, pair := range strings.Fields(e.cells[0]) {
 		feature, value, _ := strings.Cut(pair, "=")
-		if l.weights[feature], err = strconv.ParseFloat(value, 64); err != nil {
+		if w[feature], err = strconv.ParseFloat(value, 64); err != nil {
 			return fmt.Errorf("weight of %s: %w", feature, err)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol/clinical"
 )
 
-var update = flag.Bool("update", false, "train data/severity.txt on testdata/cases.txt")
+var update = flag.Bool("update", false, "train the models again, and write their weights to data/")
 
 type example struct {
 	features []string
@@ -157,20 +157,20 @@ func TestSeverityModelOnHeldOutCases(t *testing.T) {
 		t.Error("want at least 60 % and at most 15 %")
 	}
 	if *update {
-		writeWeights(t, train(slices.Concat(all, wordy, plain)))
+		writeWeights(t, "data/severity.txt", "SeverityModel", train(slices.Concat(all, wordy, plain)))
 	}
 }
 
-func writeWeights(t *testing.T, w weights) {
+func writeWeights(t *testing.T, file, test string, w weights) {
 	var out strings.Builder
-	out.WriteString("# Generated from model-labelled cases: go test ./protocol/triage -run SeverityModel -update\n")
+	fmt.Fprintf(&out, "# Generated from model-labelled cases: go test ./protocol/triage -run %s -update\n", test)
 	for line := range slices.Chunk(slices.Sorted(maps.Keys(w)), 10) {
 		for i, f := range line {
 			line[i] = fmt.Sprintf("%s=%.2f", f, w[f])
 		}
 		fmt.Fprintln(&out, strings.Join(line, " "))
 	}
-	if err := os.WriteFile("data/severity.txt", []byte(out.String()), 0o644); err != nil {
+	if err := os.WriteFile(file, []byte(out.String()), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }

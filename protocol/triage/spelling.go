@@ -77,7 +77,9 @@ var pinyinSpelling = regexp.MustCompile(`[xq]|zh|ao|uo|ui|iu|[eo]ng|[iu]an|\b(wo
 
 // inPinyin reports whether a text was typed without choosing characters. The tables cannot read it.
 func (m message) inPinyin() bool {
-	return slices.ContainsFunc(m.texts, func(p passage) bool {
-		return pinyinText.MatchString(string(p.text)) && pinyinSpelling.MatchString(string(p.text))
-	})
+	return slices.ContainsFunc(m.texts, func(p passage) bool { return isPinyin(string(p.text)) })
+}
+
+func isPinyin(text string) bool {
+	return pinyinText.MatchString(text) && pinyinSpelling.MatchString(text)
 }
