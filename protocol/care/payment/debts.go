@@ -46,7 +46,7 @@ func (b Books) clearDebts(d *care.Deed) error {
 // debtsPage lists what the site is still owed. Each row leads to the order, where it is collected.
 func (b Books) debtsPage(l *care.Look, in pageInput) (Tables, error) {
 	if !care.IsCashier(l.Actor, l.Site()) {
-		return nil, protocol.Refuse("role", "收费请在卫生站的工作台办理")
+		return nil, protocol.Refuse("not-cashier", "收费请在卫生站的工作台办理")
 	}
 	t := table("欠款和待结算", "没有欠款，也没有待结算的医保", "居民", "就诊时间", "支付方式", "未缴（元）")
 	var people []care.ID
