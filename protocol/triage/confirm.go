@@ -81,6 +81,9 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	if flag = e.suspectAside(m, c); flag == "" && !c.Reply && e.leavesUnexplained(m, c, score) {
 		return suspicion{flag: generalFlag, floor: Routine, unexplained: true}
 	}
+	for _, condition := range all.Conditions { // one that can hide an emergency, although it is told as background
+		flag = cmp.Or(flag, condition.suspected)
+	}
 	if flag == "" && e.hasDangerousPhrase(m, c) {
 		flag = generalFlag
 	}

@@ -87,8 +87,14 @@ func TestBuriedEmergencies(t *testing.T) {
 	}
 }
 
-func TestAcuteRetentionIsAskedAbout(t *testing.T) {
-	if r := Default().Assess(aged(70, "血糖高好多年，昨天下午起很想尿却尿不出，跑了好几趟厕所，是不是肾出了毛病")); !raised(r) {
-		t.Error(r.Urgency, r.Reasons)
+func TestAChronicDiseaseDoesNotExplainAwayItsComplication(t *testing.T) {
+	for _, text := range []string{
+		"血糖高好多年，昨天下午起很想尿却尿不出，跑了好几趟厕所，是不是肾出了毛病",
+		"肝硬化好几年，又有腹水了，这一个月经常发烧",
+		"有糖尿病多年，最近一个月反复高烧，吃药能退",
+	} {
+		if r := Default().Assess(aged(58, text)); !raised(r) {
+			t.Error(text, r.Urgency, r.Reasons)
+		}
 	}
 }
