@@ -171,6 +171,7 @@ func (ports Ports) arrivals(l *care.Look, seen []Entry) (out []Entry, capped boo
 	if err != nil {
 		return nil, false, err
 	}
+	capped = len(registered) == q.Limit
 	for i := range registered {
 		came = append(came, Arrival{registered[i].Ref.ID, registered[i].Value.Registered})
 	}
@@ -192,7 +193,8 @@ func (ports Ports) arrivals(l *care.Look, seen []Entry) (out []Entry, capped boo
 			return nil, false, err
 		}
 		if may && !listed[main] {
-			if capped = len(out) == maxArrivals; capped {
+			if len(out) == maxArrivals {
+				capped = true
 				break
 			}
 			e := Entry{Person: main, At: a.At, Status: screen.Mark{Kind: screen.Calm, Text: "已到站，未接诊"}}
