@@ -16,7 +16,7 @@ func TestAReleasedStationObeysNoCountyRuleAndIsTold(t *testing.T) {
 	noError(t, err)
 	form, err := p.Form(medicine.RulesUploadPath)
 	noError(t, err)
-	rules := "级别,提醒,药品,来源\n严重,本县规定复核,阿托伐他汀＋二甲双胍,县药事会纪要\n"
+	rules := "药品编号,禁用,慎用\namlodipine-5,孕妇,\n"
 	p, err = pharmacist.SubmitFile(ctx, form, nil, "list", []byte(rules))
 	noError(t, err)
 	noError(t, p.OK())
