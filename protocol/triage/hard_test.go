@@ -17,6 +17,7 @@ func TestHardEmergenciesAlarmOrAsk(t *testing.T) {
 	t.Log(evaluate(cases, func(labelled, Result) {}))
 	for _, text := range []string{
 		"腿软嘴麻", "烧伤了", "嘴麻头晕", "脸发紫", "被捅", "wo ba hu xi kun nan",
+		"脚气好多年了，抹什么药能断根，womahundaole，要不要忌口",
 		"我有脚气好多年了，夏天特别痒，想问问吃什么药能断根，对了今天右手老是掉东西，舌头也有点大，脚气药贵不贵",
 	} {
 		cases = append(cases, labelled{Case: aged(70, text)})
