@@ -61,8 +61,9 @@ func TestEveryPhrasingLeadsToAnArticle(t *testing.T) {
 	x := starterIndex()
 	for _, keywords := range phrasings().Concepts() {
 		c := newComplaint("某")
+		c.brief = true
 		c.implied = []implication{{span{0, len(c.text)}, canonical(keywords)}}
-		if hits := x.rank(c, nil, true); keywords != "怀孕" && (len(hits) == 0 || !hits[0].Direct) {
+		if hits := x.rank(c, ReadCues(keywords).Traits); keywords != "怀孕" && (len(hits) == 0 || !hits[0].Direct) {
 			t.Errorf("no article has the keywords %s", keywords) // 怀孕 only completes keywords such as 怀孕+呕吐
 		}
 	}

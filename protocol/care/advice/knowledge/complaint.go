@@ -2,18 +2,29 @@ package knowledge
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
 	"xiangyi/protocol/triage"
 )
 
-var termWords = vocabulary("terms.txt")
+var termWords, exclusions = vocabulary("terms.txt"), vocabulary("exclusions.txt")
+
+// The wording of a clause that puts a question, and of one that reports a diagnosis.
+var (
+	asks      = regexp.MustCompile(`怎么|如何|什么|哪些|吗|是不是|是否|会不会|能不能|可以不|请问|想问|咨询|想知道|多久|多少`)
+	diagnoses = regexp.MustCompile(`诊断|确诊|查出|说是|[生夫]说|检查[是为有]|结果|得了|患|才知`)
+)
+
+func byteOffset(text string, runes int) int { return len(string([]rune(text)[:runes])) }
 
 // span is a range of bytes in a canonical text.
 type span struct{ start, end int }
 
 func (s span) overlaps(t span) bool { return s.start < t.end && t.start < s.end }
+
+func overlapsAny(s span, spans []span) bool { return slices.ContainsFunc(spans, s.overlaps) }
 
 // term is a site, sign, disease or medicine that a text names, or a word of terms.txt about them.
 type term struct {
@@ -35,7 +46,7 @@ func readTerms(text string) (out []term) {
 	offsets = append(offsets, len(text))
 	var all []term
 	for _, m := range termWords().Locate(text) {
-		kind := cmp.Or(map[byte]string{'@': "site", '+': "sign", '=': "qualifier"}[m.Concept[0]], m.Concept)
+		kind := cmp.Or(map[byte]string{'@': "site", '+': "sign", '!': "disease", '=': "qualifier"}[m.Concept[0]], m.Concept)
 		all = append(all, term{span{offsets[m.Start], offsets[m.End]}, m.Concept, kind, nil})
 	}
 	own := len(all)
@@ -75,9 +86,17 @@ type complaint struct {
 	text    string // canonical
 	clauses []span
 	terms   []term // asserted sites, signs, diseases, medicines and qualifiers
+	lead    int    // index in terms of the main complaint, or -1
 	aside   []span // background, and treatment already tried
 	implied []implication
 	words   []span // of diseases and other compounds, whose characters mean nothing alone
+
+	brief      bool     // of at most maxBrief characters
+	asked      []span   // clauses that put a question
+	diagnosed  []span   // what follows "the doctor said" in a clause
+	unbroken   []span   // words of exclusions.txt
+	subjects   []string // of subjects.txt
+	situations []string // keywords whose articles do not cover the situation
 }
 
 // implication is the keywords that a lay description stands for.
@@ -102,19 +121,35 @@ func clausesOf(text string) (out []span) {
 }
 
 func newComplaint(text string) *complaint {
-	c := &complaint{text: text, clauses: clausesOf(text)}
+	c := &complaint{text: text, clauses: clausesOf(text), subjects: concepts(subjects(), text)}
 	all := readTerms(text)
 	for _, t := range all {
 		if t.kind == "disease" || t.kind == "plain" {
 			c.words = append(c.words, t.span)
 		}
 	}
+	for _, m := range exclusions().Locate(text) {
+		found := span{byteOffset(text, m.Start), byteOffset(text, m.End)}
+		if m.Concept == "word" {
+			c.unbroken = append(c.unbroken, found)
+		} else if !deniedAt(text, found.start) {
+			c.situations = append(c.situations, canonical(m.Concept))
+		}
+	}
 	for _, clause := range c.clauses {
+		words := text[clause.start:clause.end]
+		if asks.MatchString(words) {
+			c.asked = append(c.asked, clause)
+		}
+		if at := diagnoses.FindStringIndex(words); at != nil {
+			c.diagnosed = append(c.diagnosed, span{clause.start + at[1], clause.end})
+		}
 		c.readClause(clause, slices.DeleteFunc(slices.Clone(all), func(t term) bool { return !t.overlaps(clause) }))
 	}
 	if !slices.ContainsFunc(c.terms, func(t term) bool { return termWeights[t.kind] >= 1 && !c.isAside(t.span) }) {
 		c.aside = nil // it says nothing else
 	}
+	c.lead = c.findLead()
 	return c
 }
 
@@ -141,6 +176,7 @@ func (c *complaint) readClause(clause span, terms []term) {
 			c.aside = append(c.aside, span{max(clause.start, t.start-len("例假")), t.start})
 		case t.kind == "normal" && !asking && i > 0 && (adjacent || t.start-terms[i-1].end <= len("也都")):
 			c.aside = append(c.aside, terms[i-1].span)
+		case t.kind == "sign" && strings.HasPrefix(c.text[t.end:], "性"): // 糜烂性胃炎 is one complaint
 		case termWeights[t.kind] > 0 || t.kind == "qualifier":
 			if !deniedAt(c.text, t.start) {
 				c.terms = append(c.terms, t)
@@ -152,20 +188,41 @@ func (c *complaint) readClause(clause span, terms []term) {
 // maxRemedy is how many bytes before "it did not help" may name the remedy.
 const maxRemedy = len("抗生素")
 
-func (c *complaint) isAside(s span) bool { return slices.ContainsFunc(c.aside, s.overlaps) }
+// breaksWord reports whether a span begins or ends inside a word that means something else.
+func (c *complaint) breaksWord(s span) bool {
+	return slices.ContainsFunc(c.unbroken, func(w span) bool {
+		return w.start < s.start && s.start < w.end || w.start < s.end && s.end < w.end
+	})
+}
+
+func (c *complaint) isAside(s span) bool { return overlapsAny(s, c.aside) }
 
 // weight is a term's share of the complaint. People begin with what troubles them most.
 func (c *complaint) weight(t term) float64 {
 	const asideShare, leadGain = 0.25, 2.5
 	w := termWeights[t.kind]
-	if c.isAside(t.span) || TraitOf(c.text[t.start:t.end]).Code != "" {
+	if c.isAside(t.span) || c.isTrait(t) {
 		return w * asideShare
 	}
-	lead := slices.IndexFunc(c.terms, func(u term) bool { return termWeights[u.kind] > 1 && !c.isAside(u.span) })
-	if lead >= 0 && c.sameClause(c.terms[lead].span, t.span) {
+	if c.lead >= 0 && c.sameClause(c.terms[c.lead].span, t.span) {
 		return w * leadGain
 	}
 	return w
+}
+
+// isTrait reports whether a term says what the patient is, such as pregnant or diabetic.
+func (c *complaint) isTrait(t term) bool {
+	word := c.text[t.start:t.end]
+	return word == "怀孕" || TraitOf(word).Code != ""
+}
+
+// findLead gives the index of the first term that is a complaint, or -1. A trait is one only if nothing else is.
+func (c *complaint) findLead() int {
+	complains := func(t term) bool { return termWeights[t.kind] > 1 && !c.isAside(t.span) }
+	if i := slices.IndexFunc(c.terms, func(t term) bool { return complains(t) && !c.isTrait(t) }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(c.terms, complains)
 }
 
 func (c *complaint) sameClause(a, b span) bool {

@@ -71,7 +71,7 @@ func conceptsOf(terms []term) (out []string) {
 func (c *complaint) locate(k keyword, audience string) (spans []span, ok bool) {
 	var anchor []span // where the last part that must stand together was found
 	for _, part := range k.parts {
-		found := slices.DeleteFunc(occurrences(c.text, part), c.insideWord)
+		found := slices.DeleteFunc(slices.DeleteFunc(occurrences(c.text, part), c.insideWord), c.breaksWord)
 		if len(found) == 1 && found[0].end-found[0].start < len(part) { // half of 腿…麻
 			found = nil
 		}
@@ -157,4 +157,32 @@ func (c *complaint) covered(t term, s *scope, own, others []span) float64 {
 		return plainShare
 	}
 	return 0
+}
+
+// gaps is how far an article falls short of the term of each kind that it covers least, from 0 to 1.
+type gaps struct {
+	disease, site float64
+	diagnosis     float64 // a disease that a doctor has found
+	trait         float64 // a lasting condition, such as diabetes
+}
+
+func (c *complaint) gaps(s *scope, own, others []span) (g gaps) {
+	for _, t := range c.terms {
+		if c.isAside(t.span) || t.kind != "disease" && t.kind != "site" {
+			continue
+		}
+		gap := 1 - c.covered(t, s, own, others)
+		switch {
+		case t.kind == "site":
+			g.site = max(g.site, gap)
+		case c.isTrait(t):
+			g.trait = max(g.trait, gap)
+		default:
+			g.disease = max(g.disease, gap)
+		}
+		if t.kind == "disease" && overlapsAny(t.span, c.diagnosed) {
+			g.diagnosis = max(g.diagnosis, gap)
+		}
+	}
+	return g
 }

@@ -74,5 +74,10 @@ func (x *Index) mistyped(text []rune, start int, word []rune) bool {
 		}
 		wrong++
 	}
-	return 2*wrong <= len(word)
+	if wrong == 0 || 2*wrong > len(word) {
+		return wrong == 0
+	}
+	// 性功能 sounds like 心功能, but is a term itself.
+	typed := string(text[start : start+len(word)])
+	return !slices.ContainsFunc(readTerms(typed), func(t term) bool { return t.end-t.start == len(typed) })
 }

@@ -40,9 +40,9 @@ func (s *signature) within(t *signature) bool {
 }
 
 type keyword struct {
+	text   string   // as written, with + between its parts
 	parts  []string // all must occur
 	chars  signature
-	titled bool    // all parts are in the article's title
 	weight float64 // its length in characters, or one of the weights below
 }
 
@@ -53,9 +53,9 @@ const (
 
 func newKeyword(parts ...string) keyword {
 	word := strings.Join(parts, "")
-	k := keyword{parts: parts, chars: signature{}.with(word), weight: float64(len(word)) / 3} // three Latin letters count as one character
+	k := keyword{text: strings.Join(parts, "+"), parts: parts, chars: signature{}.with(word), weight: float64(len(word)) / 3} // three Latin letters count as one character
 	switch {
-	case incidental()[strings.Join(parts, "+")]:
+	case incidental()[k.text]:
 		k.weight = incidentalWeight
 	case TraitOf(word).Code != "":
 		k.weight = traitWeight
@@ -91,10 +91,6 @@ func NewIndex(articles []*Article) *Index {
 		}
 		doc.keywords = append(doc.keywords,
 			newKeyword(canonical(a.Title)), newKeyword(strings.Fields(canonical(a.EnglishTitle))...))
-		title := canonical(a.Title + " " + a.EnglishTitle)
-		for j, k := range doc.keywords {
-			doc.keywords[j].titled = !slices.ContainsFunc(k.parts, func(p string) bool { return !strings.Contains(title, p) })
-		}
 		clear(counts)
 		add := func(weight uint16, fields ...string) {
 			for _, term := range terms(canonical(strings.Join(fields, "\n"))) {
@@ -116,8 +112,8 @@ func NewIndex(articles []*Article) *Index {
 // Hit is an article found.
 type Hit struct {
 	*Article
-	// Direct is set when the complaint names or describes one of its keywords, and the article covers most of the
-	// complaint. Only then is it an answer.
+	// Direct is set when the complaint names or describes one of its keywords, and the evidence for the article
+	// is strong. Only then is it an answer.
 	Direct bool
 }
 

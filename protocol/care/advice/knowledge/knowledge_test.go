@@ -63,6 +63,12 @@ func TestCues(t *testing.T) {
 		"没有糖尿病":      {},
 		"我孙子咳嗽":      {Traits: []string{Child}, Other: true},
 		"生完孩子掉头发":    {},
+		"女宝老是揉眼睛":    {Traits: []string{Child}, Other: true},
+		"两岁半，不爱吃菜":   {Traits: []string{Child}, Other: true},
+		"4岁的男孩总眨眼":   {Traits: []string{Child}, Other: true},
+		"24岁的女孩掉头发":  {},
+		"孕26周腿酸":     {Traits: []string{Pregnant}},
+		"备孕3周了":      {},
 		"那能喝酒吗":      {FollowUp: true},
 		"我有痛风，可以喝酒吗": {Traits: []string{"gout"}},
 	} {

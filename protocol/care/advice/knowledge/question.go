@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/triage"
@@ -29,15 +30,17 @@ var incidental = sync.OnceValue(func() map[string]bool {
 func (x *Index) interpret(question string) *complaint {
 	spelled := spelling().Replace(x.correctHomophones(clinical.FoldText(question)))
 	c := newComplaint(synonyms().Replace(spelled))
+	c.brief = utf8.RuneCountInString(question) <= maxBrief
 	for _, text := range slices.Compact([]string{spelled, c.text}) {
 		runes := []rune(text)
 		offset := func(at int) int { return min(len(synonyms().Replace(string(runes[:at]))), len(c.text)) }
 		if text == c.text {
-			offset = func(at int) int { return len(string(runes[:at])) }
+			offset = func(at int) int { return byteOffset(text, at) }
 		}
 		for _, m := range phrasings().Locate(text) {
 			found := implication{span{offset(m.Start), offset(m.End)}, canonical(m.Concept)}
-			if found.start < found.end && !deniedAt(c.text, found.start) && !slices.Contains(c.implied, found) {
+			asserted := found.start < found.end && !deniedAt(c.text, found.start) && !c.breaksWord(found.span)
+			if asserted && !slices.Contains(c.implied, found) {
 				c.implied = append(c.implied, found)
 			}
 		}

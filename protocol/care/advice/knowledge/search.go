@@ -4,24 +4,15 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"unicode/utf8"
+	"strings"
 )
 
-// An article answers when its coverage and the further evidence below, less a share of the next article's coverage,
-// reach minConfidence. The values were chosen on the development questions of docs/advice.md.
-const (
-	minConfidence = 0.82
-	maxRelevance  = 0.3
-	titleGain     = 0.2 // for a keyword that is in the title
-	repeatGain    = 0.1 // for the second and the third mention of a keyword
-	rivalShare    = 0.3
-	coverageGain  = 1.5 // in the rank, against 1 for relevance
-	maxCandidates = 8   // articles whose coverage is worked out
-)
+// maxCandidates is how many articles have their evidence weighed.
+const maxCandidates = 8
 
 // Search ranks articles for a question about somebody with the given traits, the best first.
 func (x *Index) Search(question string, traits []string, limit int) []Hit {
-	hits := x.rank(x.interpret(question), traits, utf8.RuneCountInString(question) <= maxBrief)
+	hits := x.rank(x.interpret(question), traits)
 	return hits[:min(limit, len(hits))]
 }
 
@@ -30,52 +21,35 @@ type candidate struct {
 	*document
 	spans               []span  // of its keywords
 	keyword             float64 // the greatest weight among them
-	titled              bool    // one of them is in its title
+	matched             int     // how many of them, apart from incidental ones
+	scattered           bool    // one of those has parts that stand apart, and may meet by chance
+	excluded            bool    // by a situation of exclusions.txt
 	relevance, coverage float64
+	gaps                gaps
 	boost               float64 // by its audience
-	score               float64
+	score               float64 // by keyword and relevance alone
+	confidence          float64 // by all the evidence
 }
 
 func byScore(a, b candidate) int { return cmp.Compare(b.score, a.score) }
 
-func (x *Index) rank(c *complaint, traits []string, brief bool) (hits []Hit) {
+func (x *Index) rank(c *complaint, traits []string) (hits []Hit) {
 	found := x.candidates(c, traits)
-	best := found[:min(len(found), maxCandidates)]
-	var named []span
-	for _, f := range best {
-		if f.keyword > incidentalWeight {
-			named = append(named, f.spans...)
-		}
+	weighed := slices.IndexFunc(found, func(f candidate) bool { return f.keyword == 0 })
+	if weighed < 0 {
+		weighed = len(found)
 	}
-	for i := range best {
-		if f := &best[i]; f.keyword > 0 {
-			f.coverage = c.coverage(f.scope(), f.spans, named)
-			f.score += coverageGain * f.coverage * min(f.boost, 1)
-		}
-	}
-	slices.SortStableFunc(best, byScore)
-	required := concepts(subjects(), c.text)
+	best := found[:min(weighed, maxCandidates)]
+	c.weigh(best, traits)
+	slices.SortStableFunc(best, func(a, b candidate) int { return cmp.Compare(b.confidence, a.confidence) })
 	for i, f := range found {
-		// An article that may not answer keeps its rank, so that a worse match does not answer instead.
-		direct := i < len(best) && f.keyword > 0 && (brief || f.keyword > incidentalWeight) && f.treats(required)
 		if i > 0 && hits[0].Direct && f.score < minBeside {
 			break
 		}
-		hits = append(hits, Hit{f.Article, direct && f.confident(best[i+1:])})
+		// An article that may not answer keeps its rank, so that a worse match does not answer instead.
+		hits = append(hits, Hit{f.Article, i < len(best) && f.answers(c)})
 	}
 	return hits
-}
-
-// confident weighs an article against the next one. The article for adults is no rival of the one for children.
-func (f *candidate) confident(rest []candidate) bool {
-	confidence := f.coverage + min(f.relevance, maxRelevance) + repeatGain*float64(min(max(mentions(f.spans)-1, 0), 2))
-	if f.titled {
-		confidence += titleGain
-	}
-	if i := slices.IndexFunc(rest, func(r candidate) bool { return r.boost >= f.boost }); i >= 0 {
-		confidence -= rivalShare * rest[i].coverage
-	}
-	return confidence >= minConfidence
 }
 
 // mentions counts spans, taking those that overlap as one.
@@ -129,7 +103,11 @@ func (f *candidate) match(c *complaint, chars signature, audience string) {
 			continue
 		}
 		spans, ok := c.locate(k, audience)
-		f.spans, f.titled = append(f.spans, spans...), f.titled || ok && k.titled
+		f.spans = append(f.spans, spans...)
+		if ok && k.weight > incidentalWeight {
+			f.matched++
+			f.scattered = f.scattered || len(k.parts) > 1 && !strings.Contains(c.text, strings.Join(k.parts, ""))
+		}
 		if ok && (len(spans) == 0 || slices.ContainsFunc(spans, func(s span) bool { return !c.isAside(s) })) {
 			f.keyword = max(f.keyword, k.weight)
 		} else if ok {

@@ -1,0 +1,45 @@
+package knowledge
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestEvidenceChoosesTheSubject(t *testing.T) {
+	for _, c := range []struct{ kind, question, want string }{
+		{"diagnosis before symptoms", "阿伯这阵子没胃口，人也瘦了，上县里查出肝硬化", "cirrhosis"},
+		{"diagnosis before symptoms", "我婶老喊头晕，卫生院说是高血压，往后要注意啥", "hypertension"},
+		{"diagnosis without an article", "我姐肚子痛了半年，县医院确诊是卵巢囊肿，要开刀吗", "-"},
+		{"disease without an article", "脖子痛，片子上说是神经鞘瘤，这个瘤要紧吗", "-"},
+		{"lasting condition as background", "我有痛风，最近睡不着", "insomnia"},
+		{"lasting condition as background", "怀孕了便秘", "constipation"},
+		{"narrower keyword", "有糖尿病能吃西瓜吗", "diabetes-diet"},
+		{"audience", "女宝，一岁两个月，昨晚起咳嗽", "child-cough"},
+		{"audience", "孙子下周该打疫苗了，要带什么", "child-vaccines"},
+		{"inside another word", "三叉神经痛扎针管用吗", "-"},
+		{"inside another word", "精索静脉曲张要紧吗", "-"},
+		{"inside another word", "小孩吃鱼肝油好吗", "-"},
+		{"a term is no homophone", "性功能差", "-"},
+		{"situation not covered", "月经是三月初八来的，预产期怎么算", "antenatal"},
+		{"situation not covered", "左半身麻木", "- stroke"},
+		{"situation not covered", "给狗咬了，伤口不深", "animal-bite"},
+		{"subject without an article", "胃癌晚期老是呕吐", "-"},
+		{"first aid stays", "被邻居的狗咬了小腿，破了皮流了点血", "animal-bite"},
+		{"first aid stays", "胸部痛了两小时，出大汗", "heart-attack"},
+		{"first aid stays", "耳朵给黄蜂蛰了，脸也肿，脖子也肿，还有点麻", "stings"},
+	} {
+		if got := answerOf(starterIndex(), c.question); !slices.Contains(strings.Fields(c.want), got) {
+			t.Errorf("%s: %s: got %s, want %s", c.kind, c.question, got, c.want)
+		}
+	}
+}
+
+func TestEveryExclusionNamesAKeyword(t *testing.T) {
+	for _, name := range exclusions().Concepts() {
+		c := &complaint{situations: []string{canonical(name)}}
+		if name != "word" && !slices.ContainsFunc(starterIndex().docs, func(d document) bool { return d.excludedBy(c) }) {
+			t.Errorf("no article has the keyword %s", name)
+		}
+	}
+}
