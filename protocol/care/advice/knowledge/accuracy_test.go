@@ -17,12 +17,18 @@ type tally struct {
 	declined, unfitting      int // of questions without one
 }
 
-func evaluate(x *Index, file string) (n tally) {
+// labelledRows reads a file of questions, each with its right articles or "-".
+func labelledRows(file string) (rows [][]string) {
 	for _, line := range Lines(string(must(os.ReadFile("testdata/" + file)))) {
-		if line[0] == '#' {
-			continue
+		if line[0] != '#' {
+			rows = append(rows, cells(line))
 		}
-		row := cells(line)
+	}
+	return rows
+}
+
+func evaluate(x *Index, file string) (n tally) {
+	for _, row := range labelledRows(file) {
 		got, want := answerOf(x, row[0]), strings.Fields(row[1])
 		switch {
 		case row[1] == "-" && got == "-":
@@ -45,7 +51,7 @@ func evaluate(x *Index, file string) (n tally) {
 	return n
 }
 
-// TestAccuracy gives the figures in docs/advice.md.
+// TestAccuracy gives the figures in docs/advice.md. The weights are fitted on tuning.txt, but not on held-out.txt.
 func TestAccuracy(t *testing.T) {
 	const maxWrong = 4
 	for file, minRight := range map[string]int{"tuning.txt": 100, "held-out.txt": 90} {

@@ -17,6 +17,9 @@ var (
 	diagnoses = regexp.MustCompile(`诊断|确诊|查出|说是|[生夫]说|检查[是为有]|结果|得了|患|才知`)
 )
 
+// kindByMark gives the kind of a concept of terms.txt by its first character.
+var kindByMark = map[byte]string{'@': "site", '+': "sign", '!': "disease", '=': "qualifier"}
+
 func byteOffset(text string, runes int) int { return len(string([]rune(text)[:runes])) }
 
 // span is a range of bytes in a canonical text.
@@ -46,7 +49,7 @@ func readTerms(text string) (out []term) {
 	offsets = append(offsets, len(text))
 	var all []term
 	for _, m := range termWords().Locate(text) {
-		kind := cmp.Or(map[byte]string{'@': "site", '+': "sign", '!': "disease", '=': "qualifier"}[m.Concept[0]], m.Concept)
+		kind := cmp.Or(kindByMark[m.Concept[0]], m.Concept)
 		all = append(all, term{span{offsets[m.Start], offsets[m.End]}, m.Concept, kind, nil})
 	}
 	own := len(all)

@@ -3,10 +3,13 @@ package knowledge
 import (
 	"math"
 	"slices"
+	"strconv"
+	"sync"
 )
 
 // The weighted sum of evidence at which the best article answers. A brief question has no room to repeat its subject.
-const minConfidence, minBriefConfidence = 1.0, 0.55
+// Unlike the weights, these two are chosen with public questions in view; see docs/advice.md.
+const minConfidence, minBriefConfidence = 0.6, 0.4
 
 // answers reports whether a weighed article may be given as the answer.
 func (f *candidate) answers(c *complaint) bool {
@@ -20,7 +23,20 @@ func (f *candidate) answers(c *complaint) bool {
 }
 
 // factor is one piece of evidence for or against an article.
-type factor struct{ weight, value float64 }
+type factor struct {
+	name  string
+	value float64
+}
+
+// weights has each factor's weight by its name. TestWeights fits them by logistic regression on the project's own
+// fictional questions, so the weighted sum is roughly the log odds that an article is right.
+var weights = sync.OnceValue(func() map[string]float64 {
+	out := map[string]float64{}
+	for _, row := range dataRows("weights.txt") {
+		out[row[0]] = must(strconv.ParseFloat(row[1], 64))
+	}
+	return out
+})
 
 // weigh sets the coverage and the confidence of the articles that compete for a complaint.
 func (c *complaint) weigh(all []candidate, traits []string) {
@@ -38,14 +54,13 @@ func (c *complaint) weigh(all []candidate, traits []string) {
 	}
 	for i := range all {
 		for _, e := range c.evidence(&all[i], all, traits) {
-			all[i].confidence += e.weight * e.value
+			all[i].confidence += weights()[e.name] * e.value
 		}
 	}
 }
 
-// evidence lists what speaks for and against an article. The weights are a logistic regression on the model-labelled
-// development questions of docs/advice.md, so their sum is roughly the log odds that the article is right. None depends
-// on a particular article, and a county's own are judged alike.
+// evidence lists what speaks for and against an article. No factor depends on a particular article, so a county's own
+// are judged alike.
 func (c *complaint) evidence(f *candidate, all []candidate, traits []string) []factor {
 	isDisease := func(t term) bool { return t.kind == "disease" && overlapsAny(t.span, f.spans) }
 	disease := f.keyword > incidentalWeight && slices.ContainsFunc(c.terms, isDisease)
@@ -54,41 +69,41 @@ func (c *complaint) evidence(f *candidate, all []candidate, traits []string) []f
 	}
 	r := f.rivalry(all)
 	return []factor{
-		{-2.7, 1}, // the intercept
+		{"intercept", 1},
 
 		// How much of the question the article speaks of.
-		{2.9, f.coverage},
-		{4.2, min(f.relevance, 0.3)},
-		{-0.5, f.gaps.disease},
-		{-1.9, f.gaps.diagnosis},
-		{-1.2, f.gaps.trait},
-		{-0.3, f.gaps.site},
-		{-3.0, when(f.excluded)},
+		{"coverage", f.coverage},
+		{"relevance", min(f.relevance, 0.3)},
+		{"disease-gap", f.gaps.disease},
+		{"diagnosis-gap", f.gaps.diagnosis},
+		{"trait-gap", f.gaps.trait},
+		{"site-gap", f.gaps.site},
+		{"excluded", when(f.excluded)},
 
 		// Whether its keywords are what the question is about.
-		{0.7, when(disease)},
-		{1.7, when(disease && in(c.diagnosed))},
-		{0.8, when(c.lead >= 0 && overlapsAny(c.terms[c.lead].span, f.spans))},
-		{0.3, when(in(c.asked))},
-		{0.9, math.Log(float64(min(max(mentions(f.spans), 1), 5)))},
-		{0.7, math.Log(float64(min(max(f.matched, 1), 4)))},
-		{-1.9, when(f.keyword <= incidentalWeight && !c.brief)},
-		{-0.5, when(f.scattered)},
-		{-0.7, when(f.keyword == traitWeight && !in(c.asked))}, // 我有痛风，最近睡不着
-		{-0.6, when(c.onlySites(f.spans))},
-		{-0.5, when(f.Category == Categories[0])}, // a symptom has many causes
-		{1.7, when(len(c.subjects) > 0 && f.Category != FirstAid && f.treats(c.subjects))},
+		{"disease", when(disease)},
+		{"diagnosed", when(disease && in(c.diagnosed))},
+		{"lead", when(c.lead >= 0 && overlapsAny(c.terms[c.lead].span, f.spans))},
+		{"asked", when(in(c.asked))},
+		{"mentions", math.Log(float64(min(max(mentions(f.spans), 1), 5)))},
+		{"keywords", math.Log(float64(min(max(f.matched, 1), 4)))},
+		{"incidental", when(f.keyword <= incidentalWeight && !c.brief)},
+		{"scattered", when(f.scattered)},
+		{"background-trait", when(f.keyword == traitWeight && !in(c.asked))}, // 我有痛风，最近睡不着
+		{"only-sites", when(c.onlySites(f.spans))},
+		{"symptom-article", when(f.Category == Categories[0])}, // a symptom has many causes
+		{"listed-subject", when(len(c.subjects) > 0 && f.Category != FirstAid && f.treats(c.subjects))},
 
 		// Whom it is written for.
-		{1.0, when(f.boost > 1)},
-		{-1.1, when(f.boost < 1)},
-		{-0.6, when(f.boost == 1 && slices.Contains(traits, Child))},
+		{"audience", when(f.boost > 1)},
+		{"other-audience", when(f.boost < 1)},
+		{"general-for-child", when(f.boost == 1 && slices.Contains(traits, Child))},
 
 		// The other articles.
-		{1.1, f.relevance / r.relevance},
-		{-0.9, r.coverage},
-		{-3.6, when(r.narrower)},
-		{-0.7, when(r.forAudience)},
+		{"relative-relevance", f.relevance / r.relevance},
+		{"rival-coverage", r.coverage},
+		{"narrower-rival", when(r.narrower)},
+		{"audience-rival", when(r.forAudience)},
 	}
 }
 

@@ -38,7 +38,8 @@ func TestEvidenceChoosesTheSubject(t *testing.T) {
 func TestEveryExclusionNamesAKeyword(t *testing.T) {
 	for _, name := range exclusions().Concepts() {
 		c := &complaint{situations: []string{canonical(name)}}
-		if name != "word" && !slices.ContainsFunc(starterIndex().docs, func(d document) bool { return d.excludedBy(c) }) {
+		excluded := func(d document) bool { return d.excludedBy(c) }
+		if name != "word" && !slices.ContainsFunc(starterIndex().docs, excluded) {
 			t.Errorf("no article has the keyword %s", name)
 		}
 	}

@@ -53,7 +53,12 @@ const (
 
 func newKeyword(parts ...string) keyword {
 	word := strings.Join(parts, "")
-	k := keyword{text: strings.Join(parts, "+"), parts: parts, chars: signature{}.with(word), weight: float64(len(word)) / 3} // three Latin letters count as one character
+	k := keyword{
+		text:   strings.Join(parts, "+"),
+		parts:  parts,
+		chars:  signature{}.with(word),
+		weight: float64(len(word)) / 3, // three Latin letters count as one character
+	}
 	switch {
 	case incidental()[k.text]:
 		k.weight = incidentalWeight

@@ -35,11 +35,7 @@ func byScore(a, b candidate) int { return cmp.Compare(b.score, a.score) }
 
 func (x *Index) rank(c *complaint, traits []string) (hits []Hit) {
 	found := x.candidates(c, traits)
-	weighed := slices.IndexFunc(found, func(f candidate) bool { return f.keyword == 0 })
-	if weighed < 0 {
-		weighed = len(found)
-	}
-	best := found[:min(weighed, maxCandidates)]
+	best := contenders(found)
 	c.weigh(best, traits)
 	slices.SortStableFunc(best, func(a, b candidate) int { return cmp.Compare(b.confidence, a.confidence) })
 	for i, f := range found {
@@ -50,6 +46,15 @@ func (x *Index) rank(c *complaint, traits []string) (hits []Hit) {
 		hits = append(hits, Hit{f.Article, i < len(best) && f.answers(c)})
 	}
 	return hits
+}
+
+// contenders gives the leading candidates that have a keyword. Only they are weighed and may answer.
+func contenders(found []candidate) []candidate {
+	n := slices.IndexFunc(found, func(f candidate) bool { return f.keyword == 0 })
+	if n < 0 {
+		n = len(found)
+	}
+	return found[:min(n, maxCandidates)]
 }
 
 // mentions counts spans, taking those that overlap as one.
