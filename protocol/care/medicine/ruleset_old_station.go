@@ -1,19 +1,24 @@
 package medicine
 
 import (
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
-const actTellOldStation protocol.ActionName = "medicine.tell-old-station"
+const (
+	actTellOldStation  protocol.ActionName = "medicine.tell-old-station"
+	actSetOrganisation protocol.ActionName = "catalogue.organisation"
+)
 
 type station struct {
 	Organisation care.ID `json:"organisation"`
 }
 
-// afterApproval warns every station once the county's rules differ from the built-in ones, since a released station
-// does not apply them. Each station takes its own Change, because one holds only protocol.MaxWrites records.
-func afterApproval(r protocol.Reader, _ protocol.Change) (out []care.Request, err error) {
+// warnStations warns every station, and each that is registered later, once the county's rules differ from the built-in
+// ones, since a released station does not apply them. Each takes its own Change, which holds only protocol.MaxWrites records.
+func warnStations(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
 	s, err := ruleSetInForce(r)
 	if err != nil || len(s.Rules)+len(s.Labels) == 0 {
 		return nil, err
@@ -24,7 +29,8 @@ func afterApproval(r protocol.Reader, _ protocol.Change) (out []care.Request, er
 		return nil, err
 	}
 	for _, place := range places {
-		if place.Value.Site == "" {
+		written := slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref == place.Ref })
+		if place.Value.Site == "" || c.Action == actSetOrganisation && !written {
 			continue
 		}
 		input, err := protocol.Encode(station{place.Ref.ID})

@@ -18,8 +18,8 @@ func Service() care.Service {
 			enter(), accept(), giveBack(), withdraw(), proposeRules(), approveRules(), discardRules(), tellOldStation(),
 		},
 		Reactions: []care.Reaction{{
-			Name: "medicine-old-stations", Place: care.InCounty, On: []protocol.ActionName{actApproveRules}, Unread: true,
-			Do: afterApproval,
+			Name: "medicine-old-stations", Place: care.InCounty, Unread: true,
+			On: []protocol.ActionName{actApproveRules, actSetOrganisation}, Do: warnStations,
 		}},
 		Views: []care.View{
 			list(), one(), form(), edit(), drafts(), draft(), leaflet(),

@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/medicine"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/codec/table"
@@ -247,11 +248,12 @@ func TestCountyRulesInBrowser(t *testing.T) {
 func TestAnOlderStationIsToldOnceThatItAppliesNoCountyRule(t *testing.T) {
 	c := rulesClinic(t)
 	c.station.Cut() // the task stays open meanwhile, as it does at a released station
+	site := "v01"
 	open := func(want int) {
 		t.Helper()
 		c.Settle()
 		c.County().Look(func(r protocol.Reader) error {
-			match := []string{string(care.Doctor), "v01", "open"}
+			match := []string{string(care.Doctor), site, "open"}
 			tasks, err := care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "site", Match: match})
 			tasks = slices.DeleteFunc(tasks, func(f care.Found[care.Task]) bool { return f.Value.Reason != care.TaskOldRelease })
 			if len(tasks) != want {
@@ -270,4 +272,10 @@ func TestAnOlderStationIsToldOnceThatItAppliesNoCountyRule(t *testing.T) {
 	}
 	c.station.Restore()
 	open(0)
+
+	site = "v09"
+	operator := protocol.Actor{Role: care.Operator, ID: "operator1"}
+	c.County().Do(operator, "catalogue.organisation",
+		catalogue.OrganisationInput{ID: "v09", Name: "新村卫生站", Type: catalogue.TypeVillage, Site: "v09"})
+	open(1)
 }
