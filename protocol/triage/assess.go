@@ -203,7 +203,7 @@ func (e *Engine) gather(m message, c Case, upTo topic) *assessment {
 			a.doubt(Urgent, dangerUnsure)
 		}
 	}
-	text := withDigits(strings.Join(texts, ";"))
+	text := withPressurePairs(withDigits(strings.Join(texts, ";")))
 	a.addVitals(c.Vitals, addPatient(a.facts, c.Patient, text), text)
 	for _, s := range e.derived {
 		if a.holds[s.ID] || s.when.holds(a.facts) {

@@ -69,7 +69,7 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 		hidden = cmp.Or(hidden, condition.suspected)
 	}
 	flag := cmp.Or(present.sign(), hidden)
-	unexplained := hidden == "" && !all.explained() || hidden == strokeFlag // a stroke's warning explains nothing away
+	unexplained := !all.explained() || hidden == strokeFlag // a stroke's warning explains nothing away
 	switch {
 	case len(all.grams) >= minGrams && (score >= overruleScore || score >= alarmScore && unexplained):
 		return suspicion{flag: cmp.Or(flag, generalFlag), clear: true}
@@ -84,7 +84,7 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	for _, condition := range all.Conditions { // one that can hide an emergency, although it is told as background
 		flag = cmp.Or(flag, condition.suspected)
 	}
-	if flag == "" && e.hasDangerousPhrase(m, c) {
+	if flag == "" && (e.hasDangerousPhrase(m, c) || e.concerns(m, c, all)) {
 		flag = generalFlag
 	}
 	if flag == "" && !c.Reply {
@@ -151,10 +151,12 @@ func (f facts) sign() string {
 	return append(clinical.RedFlagsOf(func(concept string) bool { return f.holds["s:"+concept] }), "")[0]
 }
 
-// explained reports whether the text reassures, or a same-day condition accounts for it.
+// explained reports whether the text reassures, or a same-day condition that hides no emergency accounts for it.
 func (a *assessment) explained() bool {
 	return a.holds["stable"] || a.holds["well"] || a.holds["better"] ||
-		slices.ContainsFunc(a.Conditions, func(c *Condition) bool { return c.urgency == Urgent && c.isDiagnosis() })
+		slices.ContainsFunc(a.Conditions, func(c *Condition) bool {
+			return c.urgency == Urgent && c.suspected == "" && c.isDiagnosis()
+		})
 }
 
 // emergencies lists the entries of the tables that make the result an emergency.

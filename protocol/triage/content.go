@@ -26,18 +26,19 @@ type Engine struct {
 	Questions  []*Question
 	SelfChecks []*SelfCheck
 
-	derived       []*Symptom // symptoms and intermediate facts, in the order of evaluation
-	symptoms      map[string]*Symptom
-	departments   []department
-	cues          departmentCues
-	vocabulary    *clinical.Vocabulary
-	clauses       *clinical.Vocabulary
-	harmless      *clinical.Vocabulary
-	dictionary    dictionary
-	speller       speller
-	weights       weights // of the severity model
-	phraseWeights weights
-	confirming    map[string]*Question // by ID; see confirm.go
+	derived        []*Symptom // symptoms and intermediate facts, in the order of evaluation
+	symptoms       map[string]*Symptom
+	departments    []department
+	cues           departmentCues
+	vocabulary     *clinical.Vocabulary
+	clauses        *clinical.Vocabulary
+	harmless       *clinical.Vocabulary
+	dictionary     dictionary
+	speller        speller
+	weights        weights // of the severity model
+	phraseWeights  weights
+	concernWeights weights
+	confirming     map[string]*Question // by ID; see confirm.go
 }
 
 // Default returns the engine for Content, which it loads on first use.
@@ -66,12 +67,13 @@ type loader struct {
 // Load builds an engine from tables laid out as in Content.
 func Load(content fs.FS) (*Engine, error) {
 	l := &loader{Engine: &Engine{
-		symptoms:      map[string]*Symptom{},
-		dictionary:    dictionary{},
-		speller:       speller{},
-		weights:       weights{},
-		phraseWeights: weights{},
-		confirming:    map[string]*Question{},
+		symptoms:       map[string]*Symptom{},
+		dictionary:     dictionary{},
+		speller:        speller{},
+		weights:        weights{},
+		phraseWeights:  weights{},
+		concernWeights: weights{},
+		confirming:     map[string]*Question{},
 	}}
 	var sum uint32
 	for _, table := range []struct {
@@ -93,6 +95,7 @@ func Load(content fs.FS) (*Engine, error) {
 		{"confirmation", entries(3, l.addConfirming)},
 		{"severity", entries(1, l.weights.add)},
 		{"phrases", entries(1, l.phraseWeights.add)},
+		{"concern", entries(1, l.concernWeights.add)},
 		{"selfchecks", entries(5, l.addSelfCheck)},
 		{"selfcheck_items", entries(4, l.addCheckItem)},
 	} {

@@ -16,8 +16,8 @@ const (
 
 // Thresholds on Engine.phraseScore, from which the engine asks.
 const (
-	phraseAskScore  = -0.5
-	phraseHighScore = 1.5 // in a short text, which hides nothing, and in a conversation, which a doctor reads
+	phraseAskScore  = -1.5
+	phraseHighScore = 1.0 // in a short text, which hides nothing, and in a conversation, which a doctor reads
 )
 
 // phrases cuts a passage at punctuation and spaces, and leaves out denied complaints, renewals and general questions.
@@ -71,7 +71,7 @@ func (e *Engine) phraseScore(phrase []rune) float64 {
 func (e *Engine) hasDangerousPhrase(m message, c Case) bool {
 	for _, p := range m.texts {
 		threshold := phraseAskScore
-		if c.Reply || len(p.text) <= shortStatement {
+		if c.Reply || countHan(p.text) <= shortStatement {
 			threshold = phraseHighScore
 		}
 		for _, phrase := range e.phrases(p) {

@@ -44,11 +44,7 @@ func (a *assessment) onlyMinor() bool {
 // and chosen symptoms are left out: they are understood.
 func (e *Engine) leavesUnexplained(m message, c Case, score float64) bool {
 	c = Case{Patient: c.Patient, Region: c.Region, History: c.History}
-	size := 0
-	for _, p := range m.texts {
-		size += countHan(p.text)
-	}
-	if size > 0 && size <= shortStatement {
+	if size := m.size(); size > 0 && size <= shortStatement {
 		written := e.gather(m, c, background)
 		if slices.ContainsFunc(m.texts, func(p passage) bool { return e.shortAndUnexplained(p, size, written, score) }) {
 			return true
@@ -146,6 +142,14 @@ func (e *Engine) unexplained(p passage, a *assessment) []bool {
 		out[i] = unicode.Is(unicode.Han, r) && !out[i] && !known[i] && !p.renewal[i]
 	}
 	return out
+}
+
+// size counts the Chinese characters of the free text.
+func (m message) size() (n int) {
+	for _, p := range m.texts {
+		n += countHan(p.text)
+	}
+	return n
 }
 
 func countHan(text []rune) (n int) {

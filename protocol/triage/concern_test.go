@@ -1,0 +1,67 @@
+package triage
+
+import (
+	"testing"
+
+	"xiangyi/protocol/clinical"
+)
+
+// silent is the engine with models that vouch for every text, so that a test sees the rules alone.
+func silent() *Engine {
+	e := *Default()
+	e.weights, e.phraseWeights, e.concernWeights = weights{"bias": -9}, weights{"bias": -9}, weights{"bias": -9}
+	return &e
+}
+
+func TestASignThatCanBeAnEmergencyIsAskedAbout(t *testing.T) {
+	for _, text := range []string{
+		"孙子昨天烧起来，今早身上抽动了一阵，这种情况是不是缺钙了，应该补点什么",
+		"我哥有癫痫，药一直吃着，今天又发作了，想问问有没有效果好一点的药可以换",
+		"左眼没有视力了，眼白红红的还胀痛，滴了两天眼药水，想问问该换哪一种好",
+		"胃不太舒服，这两天拉的大便是黑色的，想问一下可以吃点什么养胃的东西吗",
+		"顺产回家十天了，昨天开始发烧，还在喂奶，想问一下有哪些药是可以吃的呢",
+		"怀孕七个月，在家量血压150/96，别的都还好，想问一下平时饮食要注意什么",
+		"朋友大量服用了一种治头痛的药，想问一下这样对肝脏和肾脏有没有什么影响",
+	} {
+		if r := silent().Assess(Case{Text: text}); !raised(r) {
+			t.Error(text, r.Urgency, r.Reasons)
+		}
+	}
+}
+
+func TestAFlatAccountIsAskedAbout(t *testing.T) {
+	blind := *Default()
+	blind.concernWeights = weights{"bias": -9}
+	for _, text := range []string{
+		"我爸一直在做透析，这两天老是犯恶心，人也没什么精神，想问问吃点什么开胃的好",
+		"我妈昨天在镇上检查，人家说她是肺栓塞，她不想住院，我想问问在家里吃什么药合适",
+	} {
+		if c := aged(68, text); !raised(Default().Assess(c)) || raised(blind.Assess(c)) {
+			t.Errorf("%s: want a doubt, from the concern model alone", text)
+		}
+	}
+}
+
+func TestEverydayComplaintsRaiseNothing(t *testing.T) {
+	for _, text := range []string{
+		"今天有点头晕", "孩子身上起了小红点，一直抓", "孩子有抽动症，老是眨眼睛，能治好吗", "昨天做了俯卧撑，胸肌酸，按着疼",
+		"去年心梗放了支架，现在没不舒服，来开药", "这几天有点咳嗽流鼻涕，嗓子也有点痒，想问一下吃点什么药比较好",
+	} {
+		if r := Default().Assess(aged(45, text)); raised(r) {
+			t.Error(text, r.Reasons)
+		}
+	}
+}
+
+func TestBloodPressureIsReadInAnyNotation(t *testing.T) {
+	for text, want := range map[string][2]float64{
+		"血压180120": {180, 120}, "血压15090": {150, 90}, "血压是120，190": {190, 120}, "血压高，110---230": {230, 110},
+		"血压148-96": {148, 96}, "血压188/90": {188, 90}, "血压在150到190之间": {190, 0}, "高血压10年，今年65岁": {},
+	} {
+		c := Case{Text: text, Patient: clinical.Patient{Age: clinical.AgeYears(60)}}
+		a := Default().gather(Default().read(c), c, background)
+		if got := [2]float64{a.numbers["sbp"], a.numbers["dbp"]}; got != want {
+			t.Errorf("%s: got %v, want %v", text, got, want)
+		}
+	}
+}
