@@ -14,7 +14,8 @@ type Guidance struct {
 	Questions []triage.Text // for a reader whose answers cannot be stored: any yes is an emergency
 	Reasons   []triage.Text
 	Advice    triage.Text
-	Alerted   bool // a doctor's task is open
+	Suspected string // the red flag that the complaint may hide
+	Alerted   bool   // a doctor's task is open
 	Places    []Organisation
 }
 
@@ -77,7 +78,7 @@ func GuidanceFor(l *Look, about protocol.Ref) (*Guidance, error) {
 		return nil, err
 	}
 	s := &all[at].Value
-	g := Guidance{Reasons: s.Reasons, Advice: s.Advice, Alerted: !s.Alerted.IsZero()}
+	g := Guidance{Reasons: s.Reasons, Advice: s.Advice, Suspected: s.Flag, Alerted: !s.Alerted.IsZero()}
 	if s.Question != "" {
 		g.Confirm = ConfirmPath(all[at].Ref.ID)
 	}
@@ -92,7 +93,7 @@ func AnonymousGuidance(r protocol.Reader, c Complaint, result triage.Result) (*G
 	}
 	var s Screening
 	s.show(result)
-	g := Guidance{Reasons: s.Reasons, Advice: s.Advice}
+	g := Guidance{Reasons: s.Reasons, Advice: s.Advice, Suspected: s.Flag}
 	for _, q := range triage.Default().DangerQuestions(c.Case()) {
 		g.Questions = append(g.Questions, q.Text)
 	}

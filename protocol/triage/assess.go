@@ -77,6 +77,9 @@ func (e *Engine) assess(m message, c Case) *assessment {
 		a.raise(Routine, "")
 		a.notes = append(a.notes, Text{"考虑到病程和身体情况，建议看医生", "Given its course and your health, see a doctor"})
 	}
+	if a.Suspected != "" && a.holds["unclear"] { // the chart's chronic diseases do not account for what was not understood
+		a.Conditions = slices.DeleteFunc(a.Conditions, func(x *Condition) bool { return x.urgency == Routine })
+	}
 	slices.SortStableFunc(a.Conditions, func(x, y *Condition) int { return y.urgency.Rank() - x.urgency.Rank() })
 	slices.SortStableFunc(a.Symptoms, func(x, y *Symptom) int { return y.urgency.Rank() - x.urgency.Rank() })
 	a.Departments = e.rankDepartments(a, c)

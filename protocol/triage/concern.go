@@ -3,8 +3,6 @@ package triage
 import (
 	"slices"
 	"unicode/utf8"
-
-	"xiangyi/protocol/clinical"
 )
 
 // The severity model learns from clear emergencies, but real ones are told flatly, beside a chronic disease or a question
@@ -12,9 +10,8 @@ import (
 // It is only ever a reason to ask.
 const (
 	concernAskScore  = -1.0
-	concernHighScore = 1.5  // in a short text, where the model takes any vague complaint for a doubt, and in a conversation
-	diagnosisScore   = -4.0 // in a text that names an emergency
-	todayBonus       = 1.5  // the emergencies that the rules miss are mostly rated "today"
+	concernHighScore = 1.5 // in a short text, where the model takes any vague complaint for a doubt, and in a conversation
+	todayBonus       = 1.5 // the emergencies that the rules miss are mostly rated "today"
 )
 
 // concernFeatures leaves out denials, which in the training cases would mark a message as harmless.
@@ -42,12 +39,5 @@ func (e *Engine) concerns(m message, c Case, a *assessment) bool {
 	if c.Reply || m.size() <= shortStatement {
 		threshold = concernHighScore
 	}
-	return score >= threshold && len(a.grams) >= minGrams ||
-		score >= diagnosisScore && slices.ContainsFunc(m.texts, passage.namesEmergency)
-}
-
-// namesEmergency reports whether somebody is said to have a diagnosis that would make a report urgent, such as an embolism.
-func (p passage) namesEmergency() bool {
-	return p.setting["person"] > 0 &&
-		slices.ContainsFunc(clinical.ReportFindings(string(p.text)), func(f clinical.ReportFinding) bool { return f.Emergency })
+	return score >= threshold && len(a.grams) >= minGrams
 }

@@ -1,6 +1,7 @@
 package triage
 
 import (
+	"slices"
 	"testing"
 
 	"xiangyi/protocol/clinical"
@@ -34,7 +35,6 @@ func TestAFlatAccountIsAskedAbout(t *testing.T) {
 	blind.concernWeights = weights{"bias": -9}
 	for _, text := range []string{
 		"我爸一直在做透析，这两天老是犯恶心，人也没什么精神，想问问吃点什么开胃的好",
-		"我妈昨天在镇上检查，人家说她是肺栓塞，她不想住院，我想问问在家里吃什么药合适",
 	} {
 		if c := aged(68, text); !raised(Default().Assess(c)) || raised(blind.Assess(c)) {
 			t.Errorf("%s: want a doubt, from the concern model alone", text)
@@ -63,5 +63,51 @@ func TestBloodPressureIsReadInAnyNotation(t *testing.T) {
 		if got := [2]float64{a.numbers["sbp"], a.numbers["dbp"]}; got != want {
 			t.Errorf("%s: got %v, want %v", text, got, want)
 		}
+	}
+}
+
+func TestANamedEmergencyIsConfirmedByOneQuestion(t *testing.T) {
+	for _, text := range []string{
+		"医生说我是肺栓塞", "CT说是主动脉夹层", "查出来是宫外孕", "肺栓塞",
+		"我妈昨天在镇上检查，人家说她是肺栓塞，她不想住院，我想问问在家里吃什么药合适",
+	} {
+		c := Case{Text: text, History: []string{"高血压", "2型糖尿病"}}
+		if r := interview(t, c, map[string]Answer{diagnosisQuestion: Yes}); r.Urgency != Emergency {
+			t.Errorf("%s: %s after yes", text, r.Urgency)
+		}
+		if r := interview(t, c, nil); r.Urgency == Emergency || len(r.Conditions) > 0 {
+			t.Errorf("%s: %s after no, with %v", text, r.Urgency, r.Reasons)
+		}
+	}
+}
+
+func TestAHiddenEmergencyIsAskedAboutByName(t *testing.T) {
+	for text, flag := range map[string]string{"这两天拉黑便": "RF06", "顺产回家十天了，昨天开始发烧": "RF08"} {
+		if r := interview(t, Case{Text: text}, map[string]Answer{"now:" + flag: Yes}); r.Flag != flag {
+			t.Errorf("%s: %s %q after yes", text, r.Urgency, r.Flag)
+		}
+	}
+	r := interview(t, aged(60, "血压180120"), map[string]Answer{nowQuestion: Yes})
+	if r.Urgency != Urgent || slices.Contains(r.Reasons, stillHappening) {
+		t.Errorf("a critical reading gives %s, %v", r.Urgency, r.Reasons)
+	}
+}
+
+func TestEnglishThatIsNotUnderstoodIsAskedAbout(t *testing.T) {
+	for text, want := range map[string]bool{
+		"I took too many sleeping pills": true, "my child has a fever and is jerking": true, "grandpa went all floppy": true,
+		"he cannot wake": true, "I have a cough and a runny nose": false, "what should I eat with diabetes": false,
+	} {
+		if got := raised(Default().Assess(aged(40, text))); got != want {
+			t.Errorf("%s: raised %v", text, got)
+		}
+	}
+}
+
+func TestBleedingAfterMenopauseGoesToGynaecology(t *testing.T) {
+	woman := clinical.Patient{Age: clinical.AgeYears(76), Sex: clinical.Female}
+	r := interview(t, Case{Text: "绝经五年又来血了", Patient: woman, History: []string{"2型糖尿病"}}, nil)
+	if r.Departments[0] != "05.01" || len(r.Conditions) == 0 || r.Conditions[0].Code != "N95.0" {
+		t.Error(r.Departments, r.Reasons)
 	}
 }

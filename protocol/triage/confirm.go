@@ -48,6 +48,7 @@ type suspicion struct {
 	named bool    // the rules name the sign, so that one question can confirm it
 	floor Urgency // what remains when every answer is no
 
+	diagnosis   bool // the text names an emergency, and the question is whether it is new
 	unexplained bool // nothing speaks for danger, but the text is not known to be harmless
 }
 
@@ -74,8 +75,9 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	case len(all.grams) >= minGrams && (score >= overruleScore || score >= alarmScore && unexplained):
 		return suspicion{flag: cmp.Or(flag, generalFlag), clear: true}
 	case flag != "":
-		return suspicion{flag: flag, floor: Urgent}
-	case !c.Reply && present.unclearInjury(), all.resembles(c, score), terse && !c.Reply && all.cryptic(score), !c.Reply && m.inPinyin():
+		return suspicion{flag: flag, named: flag == hidden && flag != generalFlag, floor: Urgent}
+	case !c.Reply && present.unclearInjury(), all.resembles(c, score), terse && !c.Reply && all.cryptic(score),
+		!c.Reply && m.inPinyin(), slices.ContainsFunc(m.texts, e.hasUnknownEnglish):
 		return suspicion{flag: generalFlag, floor: Routine}
 	}
 	if flag = e.suspectAside(m, c); flag == "" && !c.Reply && e.leavesUnexplained(m, c, score) {
@@ -192,6 +194,9 @@ func (e *Engine) weigh(m message, c Case) *assessment {
 		described = e.applyRules(m, unanswered, background)
 	}
 	s := e.suspect(m, unanswered, described)
+	if s.diagnosis = !s.clear && slices.ContainsFunc(m.texts, e.namesEmergency); s.diagnosis {
+		s.flag = cmp.Or(s.flag, generalFlag)
+	}
 	switch {
 	case s.clear && a.Flag == "":
 		a.raise(Emergency, s.flag)
@@ -199,7 +204,8 @@ func (e *Engine) weigh(m message, c Case) *assessment {
 		return a
 	case s.clear:
 		return a
-	case s.named && c.Answers[s.question()] == Yes, s.flag != "" && c.Answers[lastQuestion] == Yes:
+	case s.named && c.Answers[s.question()] == Yes, s.diagnosis && c.Answers[diagnosisQuestion] == Yes,
+		s.flag != "" && c.Answers[lastQuestion] == Yes:
 		a.raise(Emergency, s.flag)
 		a.notes = append(a.notes, confirmedByAnswer)
 		return a
@@ -214,8 +220,11 @@ func (e *Engine) weigh(m message, c Case) *assessment {
 }
 
 func (s suspicion) question() string {
-	if s.named {
+	switch {
+	case s.named:
 		return nowQuestion + ":" + s.flag
+	case s.diagnosis:
+		return diagnosisQuestion
 	}
 	return nowQuestion
 }
@@ -228,10 +237,13 @@ func (e *Engine) confirm(a *assessment, s suspicion, answers map[string]Answer) 
 	}
 	a.raise(s.floor, "")
 	now := answers[s.question()]
-	if now == Unsure || answers[lastQuestion] == Unsure {
+	if now == Unsure || answers[diagnosisQuestion] == Unsure || answers[lastQuestion] == Unsure {
 		a.doubt(Urgent, dangerUnsure)
 	}
 	asked := 0
+	if s.named && s.diagnosis { // it takes the place of a danger question
+		asked++
+	}
 	for _, q := range e.Questions {
 		if q.Danger && answers[q.ID] != "" {
 			asked++
@@ -241,13 +253,15 @@ func (e *Engine) confirm(a *assessment, s suspicion, answers map[string]Answer) 
 	switch {
 	case now == "":
 		a.Next = e.confirming[s.question()]
+	case s.diagnosis && answers[diagnosisQuestion] == "":
+		a.Next = e.confirming[diagnosisQuestion]
 	case next >= 0 && asked < maxConfirming:
 		a.Next = e.Questions[next]
 	case answers[lastQuestion] == "":
 		a.Next = e.confirming[lastQuestion]
 	case now == Yes:
 		a.raise(Urgent, "")
-		if !slices.Contains(a.notes, dangerUnsure) {
+		if s.floor != Urgent && !slices.Contains(a.notes, dangerUnsure) { // otherwise the rules did find a sign
 			a.notes = append(a.notes, stillHappening)
 		}
 	}

@@ -160,3 +160,21 @@ func countHan(text []rune) (n int) {
 	}
 	return n
 }
+
+var latinWord = regexp.MustCompile(`[a-z]{2,}`)
+
+// hasUnknownEnglish reports whether a text in Latin letters has a word that neither the tables nor harmless.txt know.
+// The models read only Chinese, so nothing can vouch for it.
+func (e *Engine) hasUnknownEnglish(p passage) bool {
+	if countHan(p.text) > 0 || len(latinWord.FindAllString(string(p.text), 2)) < 2 {
+		return false
+	}
+	p.mentions = slices.Concat(p.mentions, e.harmless.Locate(string(p.text)))
+	rest := slices.Clone(p.text)
+	for i, known := range p.covered(func(mention) bool { return true }) {
+		if known {
+			rest[i] = ' '
+		}
+	}
+	return latinWord.MatchString(string(rest))
+}

@@ -75,6 +75,14 @@ func TestKnowledgeQuestionsRaiseNoAlarm(t *testing.T) {
 	}
 }
 
+func TestAComplaintThatCanHideAnEmergencyGetsNoHomeCare(t *testing.T) {
+	w := newWorld(t)
+	for _, text := range []string{"宝宝出生十天咳嗽", "眼睛又红又痛"} {
+		p := caretest.Show[answerPage](w.station, visitor, "advice.search", Search{text})
+		w.says(p, "什么时候要看医生", "!可以这样做")
+	}
+}
+
 func TestDistressOrNoAnswerOffersAHuman(t *testing.T) {
 	w := newWorld(t)
 	w.says(w.ask(w.old, "血压高，我好害怕"), "一步一步来", "12356", "请村医回答", "可以这样做")

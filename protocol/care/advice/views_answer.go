@@ -36,6 +36,12 @@ type answerPage struct {
 // Asking holds the answer back until the danger questions are answered.
 func (p answerPage) Asking() bool { return p.Today != nil && p.Today.Confirm != "" }
 
+// hidesEmergency reports a complaint that can be one particular emergency, such as a newborn's cough. Home care is wrong for it.
+func (p answerPage) hidesEmergency() bool {
+	const unspecific = "RF15"
+	return p.Today != nil && p.Today.Suspected != "" && p.Today.Suspected != unspecific
+}
+
 // NeedsPerson puts the offer of a doctor before the answer.
 func (p answerPage) NeedsPerson() bool {
 	return p.Distress || p.Today != nil || p.Warning != nil || p.Shown == nil
@@ -143,7 +149,7 @@ func (p *answerPage) fill(l *care.Look, lib *library) error {
 		p.Shown.Notes, p.Shown.Cautions = a.Article.NotesFor(p.Traits)
 		p.Shown.Steps = slices.DeleteFunc(p.Shown.Steps, func(step string) bool { return step == p.Shown.Passage })
 	}
-	if p.Warning = p.warning(lib); p.Warning != nil {
+	if p.Warning = p.warning(lib); p.Warning != nil || p.hidesEmergency() {
 		p.Shown.dropSelfCare()
 	}
 	p.Changed = p.Article != "" && (p.Shown == nil || p.Shown.Version != p.Version)

@@ -22,6 +22,7 @@ func TestEvidenceChoosesTheSubject(t *testing.T) {
 		{"inside another word", "小孩吃鱼肝油好吗", "-"},
 		{"a term is no homophone", "性功能差", "-"},
 		{"situation not covered", "月经是三月初八来的，预产期怎么算", "antenatal"},
+		{"situation not covered", "绝经五年又来血了", "-"},
 		{"situation not covered", "左半身麻木", "- stroke"},
 		{"situation not covered", "给狗咬了，伤口不深", "animal-bite"},
 		{"subject without an article", "胃癌晚期老是呕吐", "-"},
