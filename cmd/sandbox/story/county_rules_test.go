@@ -12,7 +12,14 @@ func TestAReleasedStationObeysNoCountyRuleAndIsTold(t *testing.T) {
 	noError(t, s.enter(ctx, s.doctor, "pharmacist1"))
 	pharmacist := s.doctor
 
-	p, err := pharmacist.Open(ctx, medicine.RulesUploadPath)
+	p, err := pharmacist.Open(ctx, medicine.RulesDraftPath)
+	noError(t, err)
+	if discard, err := p.Form("/do/medicine.discard-rules"); err == nil { // sample data leaves a draft
+		p, err = pharmacist.Submit(ctx, discard, nil)
+		noError(t, err)
+		noError(t, p.OK())
+	}
+	p, err = pharmacist.Open(ctx, medicine.RulesUploadPath)
 	noError(t, err)
 	form, err := p.Form(medicine.RulesUploadPath)
 	noError(t, err)

@@ -63,6 +63,10 @@ func proposeRules() care.Action {
 		if draft.Waiting && draft.By != d.Actor.ID {
 			return protocol.Refuse("in-review", "有一份别人提交的规则在等批准，请先批准或放弃").Offer(RulesDraftPath)
 		}
+		if draft.Waiting { // a proposal starts from the rules in force, so it would drop what the draft holds
+			return protocol.Refuse("own-draft-waiting", "您先前提交的规则还在等批准，这次没有提交。请先批准那一份，再重新导出、修改和导入；不要那一份了，就先放弃它").
+				Offer(RulesDraftPath)
+		}
 		if in.Restore != 0 {
 			if in.Amendments, err = earlierAmendments(d, in.Restore); err != nil {
 				return err

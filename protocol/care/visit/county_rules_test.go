@@ -77,6 +77,11 @@ func (c *clinic) approve() {
 	c.County().Do(pharmacist, "medicine.approve-rules", medicine.Decision{Edit: c.rulesDraft().Edit, Note: "药事会讨论通过"})
 }
 
+func (c *clinic) discardRules() {
+	c.t.Helper()
+	c.County().Do(pharmacist, "medicine.discard-rules", medicine.Decision{Edit: c.rulesDraft().Edit})
+}
+
 func rulesClinic(t *testing.T) *clinic {
 	c := pharmacyClinic(t)
 	c.County().Seed(care.StaffRef(pharmacist.ID), "", &care.StaffMember{Name: "余样例", Roles: []care.Role{care.Pharmacist}})
@@ -94,6 +99,7 @@ func TestCountyChangesItsRules(t *testing.T) {
 	if draft := c.propose(table.Write(book...)); draft.Edit == 0 || len(draft.Changes) > 0 {
 		t.Fatalf("an unchanged export proposes %+v", draft)
 	}
+	c.discardRules()
 	book.set(0, id, 1, "停用")
 	book.set(1, "amlodipine", 2, "孕妇及哺乳期妇女禁用、６５岁及以上")
 	book.addRule("", "严重", "本县规定 100% 复核", "阿托伐他汀＋二甲双胍", "", "县药事会纪要")
@@ -120,6 +126,7 @@ func TestCountyChangesItsRules(t *testing.T) {
 	if draft := c.propose(table.Write(c.exportRules()...)); len(draft.Changes) > 0 {
 		t.Errorf("a second export proposes %+v", draft.Changes)
 	}
+	c.discardRules()
 	if draft := c.propose([]byte("药品编号,禁用,慎用\namlodipine,,\n")); len(draft.Changes) != 1 {
 		t.Errorf("a list of one label changes %+v", draft.Changes)
 	}
@@ -137,6 +144,22 @@ func TestCountyChangesItsRules(t *testing.T) {
 	c.approve()
 	c.Settle()
 	shows(t, serious(c.sheet(elderly)), "说明书禁用")
+}
+
+func TestImportKeepsTheImportersOwnDraft(t *testing.T) {
+	c := rulesClinic(t)
+	first := c.propose([]byte("药品编号,禁用,慎用\namlodipine,孕妇,\n"))
+	second := []byte("药品编号,禁用,慎用\nibuprofen,,6岁以下\n")
+	_, page := c.uploadRules(pharmacist, second)
+	shows(t, page, "您先前提交的规则还在等批准", medicine.RulesDraftPath)
+	c.County().Refused("own-draft-waiting", pharmacist, medicine.ActProposeRules, medicine.Proposal{})
+	if now := c.rulesDraft(); now.Edit != first.Edit || len(now.Changes) != 1 || now.Changes[0].Name != first.Changes[0].Name {
+		t.Fatalf("the draft became %+v", now)
+	}
+	c.approve()
+	if next := c.propose(second); len(next.Changes) != 1 || next.Changes[0].Name == first.Changes[0].Name {
+		t.Errorf("after the approval the import proposes %+v", next.Changes)
+	}
 }
 
 func faultyWorkbook(c *clinic) []byte {
