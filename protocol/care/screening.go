@@ -23,6 +23,7 @@ type Complaint struct {
 type Reply struct {
 	Question string        `json:"question"`
 	Value    triage.Answer `json:"value"`
+	Wording  triage.Text   `json:"wording,omitzero"` // as it was asked, for the doctor who reads the answer
 }
 
 // Case is the complaint without anything from the chart.

@@ -6,7 +6,7 @@ import (
 )
 
 // listKinds change what a list of cases shows.
-var listKinds = []protocol.Kind{KindCase, KindEntry, KindStop, KindReceipt}
+var listKinds = []protocol.Kind{KindCase, KindEntry, KindStop, KindReceipt, care.KindScreening}
 
 func casePages(chart Chart) care.Service {
 	public := []care.Role{care.Visitor, care.Resident}

@@ -31,6 +31,8 @@ type CasePage struct {
 	Record    *recordPane
 	Tools     *doctorTools
 	Relative  *relativePane
+
+	Screenings []screeningPane // for clinicians
 }
 
 // replyWait is added to the idle limit while a resident waits for the doctor's next message.
@@ -79,6 +81,7 @@ func caseView(chart Chart) care.View {
 		}
 		for _, step := range []func(*care.Look) error{
 			p.addAlarm, p.addPayment, p.addPanels, p.addOutcome, p.addOutdated, p.addRecord, p.addTools, p.addRelative,
+			p.addScreenings,
 		} {
 			if err := step(l); err != nil {
 				return p, err

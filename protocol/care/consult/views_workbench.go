@@ -17,7 +17,8 @@ type CaseRow struct {
 	Title, ModeName, Patient, DoctorName string
 
 	Status screen.Mark
-	Local  bool // the county has not taken up the request yet
+	Rating string // zh-CN; the urgency engine's, if the case is open and urgent and the viewer is its clinician
+	Local  bool   // the county has not taken up the request yet
 	Waited time.Duration
 	Unread int
 	Href   string // empty if the viewer takes no part
@@ -34,6 +35,9 @@ func caseRow(l *care.Look, c *Case) (row CaseRow, err error) {
 	}
 	row.Status = c.status(row.Local, paid)
 	if err := row.markCalling(l); err != nil {
+		return row, err
+	}
+	if err := row.markRating(l); err != nil {
 		return row, err
 	}
 	if c.State == Queued {
@@ -160,7 +164,9 @@ func (w *Workbench) addCases(l *care.Look) error {
 			w.Active = append(w.Active, row)
 		}
 	}
-	priority := func(a, b CaseRow) int { return cmp.Or(trueFirst(a.Urgent, b.Urgent), a.Queued.Compare(b.Queued)) }
+	priority := func(a, b CaseRow) int {
+		return cmp.Or(trueFirst(a.Urgent || a.Rating != "", b.Urgent || b.Rating != ""), a.Queued.Compare(b.Queued))
+	}
 	slices.SortStableFunc(w.Queue, priority)
 	slices.SortStableFunc(w.Active, func(a, b CaseRow) int { return cmp.Or(trueFirst(a.Unread > 0, b.Unread > 0), priority(a, b)) })
 	return err

@@ -64,13 +64,13 @@ func (s service) confirm(d *care.Deed, in Answer) error {
 		in.ID = sc.About.ID
 		return s.record(d, &a, in)
 	}
-	c := &sc.Complaint
+	c, wording := &sc.Complaint, sc.Wording
 	if at := slices.IndexFunc(c.Answers, func(r care.Reply) bool { return r.Question == in.Question }); at >= 0 {
-		c.Answers = c.Answers[:at]
+		wording, c.Answers = c.Answers[at].Wording, c.Answers[:at]
 	} else if in.Question != sc.Question {
 		return unknownChoice()
 	}
-	c.Answers = append(c.Answers, care.Reply{Question: in.Question, Value: in.Value})
+	c.Answers = append(c.Answers, care.Reply{Question: in.Question, Value: in.Value, Wording: wording})
 	r, err := d.Assess(sc.Person, c)
 	if err != nil {
 		return err
