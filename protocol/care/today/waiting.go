@@ -121,10 +121,48 @@ func taskTable(l *care.Look, page int, leads func(string) bool) (screen.Table, e
 		return screen.Table{}, err
 	}
 	tasks, pager := screen.Window(tasks, rowsShown, page, func(n int) string { return fmt.Sprintf("/?page=%d", n) })
-	l.Saw("", len(tasks))
 	t, err := table(l, tasks, leads)
+	if err != nil {
+		return t, err
+	}
 	t.Pager, t.Capped = pager, capped
+	named, err := nameAlarms(l, &t, tasks, leads)
+	l.Saw("", len(tasks)-len(named))
+	if len(named) > 0 {
+		l.Listed(named...)
+		l.LogPurpose(care.ForCare)
+	}
 	return t, err
+}
+
+// nameAlarms adds a column that says whose each alarm is, for a clinician who can open it and reads the name there
+// anyway. Other tasks stay unnamed: their words can tell of a result or a treatment.
+func nameAlarms(l *care.Look, t *screen.Table, tasks []care.Task, leads func(string) bool) (named []care.ID, _ error) {
+	names := make([]string, len(tasks))
+	for i := range tasks {
+		task := &tasks[i]
+		if !task.IsAlarm() || task.Person == "" || !slices.Contains(care.Clinicians, l.Actor.Role) || !leads(task.Path) {
+			continue
+		}
+		var p care.Person
+		unknown, err := l.Section(func() (err error) { // a lost name must not hide the alarm
+			p, err = care.ReadOrNone[care.Person](l, care.ResidentRef(task.Person))
+			return err
+		})
+		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
+			return nil, err
+		}
+		if !unknown && p.Name != "" {
+			names[i], named = p.Name, append(named, task.Person)
+		}
+	}
+	if len(named) > 0 {
+		t.Columns = slices.Insert(t.Columns, 1, screen.Column{Label: "居民"})
+		for i, name := range names {
+			t.Rows[i].Cells = slices.Insert(t.Rows[i].Cells, 1, screen.Cell{Text: name})
+		}
+	}
+	return named, nil
 }
 
 // maxRoutine is how many routine tasks of one index are listed, oldest first. Urgent ones are all listed.
