@@ -9,9 +9,10 @@ import (
 // about a medicine. The concern model is a logistic regression for a weaker label: would a nurse ask danger questions first?
 // It is only ever a reason to ask.
 const (
-	concernAskScore  = -1.0
-	concernHighScore = 1.5 // in a short text, where the model takes any vague complaint for a doubt, and in a conversation
-	todayBonus       = 1.5 // the emergencies that the rules miss are mostly rated "today"
+	concernAskScore  = -1.5
+	vulnerableScore  = -2.5 // for a child, and in pregnancy and after it, where danger shows late
+	concernHighScore = 1.5  // in a short text, where the model takes any vague complaint for a doubt, and in a conversation
+	todayBonus       = 1.5  // the emergencies that the rules miss are mostly rated "today"
 )
 
 // concernFeatures leaves out denials, which in the training cases would mark a message as harmless.
@@ -36,6 +37,9 @@ func (e *Engine) concerns(m message, c Case, a *assessment) bool {
 		score += todayBonus
 	}
 	threshold := concernAskScore
+	if a.holds["child"] || a.holds["pregnant"] || a.holds["postpartum"] {
+		threshold = vulnerableScore
+	}
 	if c.Reply || m.size() <= shortStatement {
 		threshold = concernHighScore
 	}

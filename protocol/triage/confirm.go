@@ -86,7 +86,7 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	for _, condition := range all.Conditions { // one that can hide an emergency, although it is told as background
 		flag = cmp.Or(flag, condition.suspected)
 	}
-	if flag == "" && (e.hasDangerousPhrase(m, c) || e.concerns(m, c, all)) {
+	if flag == "" && (e.hasDangerousPhrase(m, c, all) || e.concerns(m, c, all)) {
 		flag = generalFlag
 	}
 	if flag == "" && !c.Reply {

@@ -17,7 +17,8 @@ const (
 // Thresholds on Engine.phraseScore, from which the engine asks.
 const (
 	phraseAskScore  = -1.5
-	phraseHighScore = 1.0 // in a short text, which hides nothing, and in a conversation, which a doctor reads
+	phraseLowScore  = -2.5 // where no symptom was recognised, so that the rules vouch for nothing
+	phraseHighScore = 1.0  // in a short text, which hides nothing, and in a conversation, which a doctor reads
 )
 
 // phrases cuts a passage at punctuation and spaces, and leaves out denied complaints, renewals and general questions.
@@ -68,9 +69,12 @@ func (e *Engine) phraseScore(phrase []rune) float64 {
 }
 
 // hasDangerousPhrase reports whether any phrase of the free text is a reason to ask.
-func (e *Engine) hasDangerousPhrase(m message, c Case) bool {
+func (e *Engine) hasDangerousPhrase(m message, c Case, a *assessment) bool {
 	for _, p := range m.texts {
 		threshold := phraseAskScore
+		if a.holds["unclear"] {
+			threshold = phraseLowScore
+		}
 		if c.Reply || countHan(p.text) <= shortStatement {
 			threshold = phraseHighScore
 		}
