@@ -24,6 +24,8 @@ func TestASignThatCanBeAnEmergencyIsAskedAbout(t *testing.T) {
 		"怀孕七个月，在家量血压150/96，别的都还好，想问一下平时饮食要注意什么",
 		"洗澡的时候包皮翻上去就翻不回来了，不好意思去医院，想问问自己在家里有什么办法",
 		"孩子一岁半，流了两天鼻涕，今天听着有喘音，在喝感冒颗粒，想问问还要加什么药吗",
+		"乳腺结节三类，边界清楚，要不要穿刺，会变成癌吗，一天一夜一滴尿没有",
+		"口香糖咽下去会不会粘在肠子上，xiongkouteng，chulenghan",
 		"朋友大量服用了一种治头痛的药，想问一下这样对肝脏和肾脏有没有什么影响",
 	} {
 		if r := silent().Assess(Case{Text: text}); !raised(r) {

@@ -83,8 +83,8 @@ func TestBuriedEmergencies(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d of %d neither alarm nor ask", missed, total); missed*100 > total*5 {
-		t.Error("want at most 5 %")
+	if t.Logf("%d of %d neither alarm nor ask", missed, total); missed*100 > total*2 {
+		t.Error("want at most 2 %")
 	}
 }
 

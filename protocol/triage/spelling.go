@@ -75,9 +75,13 @@ var pinyinText = regexp.MustCompile(`^(([zcs]h|[bpmfdtnlgkhjqxrzcsyw])` +
 // pinyinSpelling is rare in English, some of which divides into syllables too: chan-ge me-di-ci-ne.
 var pinyinSpelling = regexp.MustCompile(`[xq]|zh|ao|uo|ui|iu|[eo]ng|[iu]an|\b(wo|bu)`)
 
-// inPinyin reports whether a text was typed without choosing characters. The tables cannot read it.
+var latinRun = regexp.MustCompile(`[a-z][a-z ,.!?。]*`)
+
+// inPinyin reports whether a text, or a stretch of it, was typed without choosing characters. The tables cannot read it.
 func (m message) inPinyin() bool {
-	return slices.ContainsFunc(m.texts, func(p passage) bool { return isPinyin(string(p.text)) })
+	return slices.ContainsFunc(m.texts, func(p passage) bool {
+		return slices.ContainsFunc(latinRun.FindAllString(string(p.text), -1), isPinyin)
+	})
 }
 
 func isPinyin(text string) bool {
