@@ -77,7 +77,7 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	case flag != "":
 		return suspicion{flag: flag, named: flag == hidden && flag != generalFlag, floor: Urgent}
 	case !c.Reply && present.unclearInjury(), all.resembles(c, score), terse && !c.Reply && all.cryptic(score),
-		!c.Reply && m.inPinyin(), slices.ContainsFunc(m.texts, e.hasUnknownEnglish):
+		!c.Reply && (m.inPinyin() || slices.ContainsFunc(m.texts, e.hasUnknownEnglish)):
 		return suspicion{flag: generalFlag, floor: Routine}
 	}
 	if flag = e.suspectAside(m, c); flag == "" && !c.Reply && e.leavesUnexplained(m, c, score) {

@@ -37,6 +37,7 @@ func TestOrdinaryQuestionsRaiseNothing(t *testing.T) {
 		{Text: "糖尿病"},
 		{Text: "布洛芬"},
 		{Text: "左边里头那颗", Reply: true},
+		{Text: "the lower left molar", Reply: true},
 	} {
 		r := Default().Assess(c)
 		cold := slices.ContainsFunc(r.Conditions, func(x *Condition) bool { return x.Code == "J00" })

@@ -16,7 +16,7 @@ func TestHardEmergenciesAlarmOrAsk(t *testing.T) {
 	cases := readCases(t, "testdata/hard.txt")
 	t.Log(evaluate(cases, func(labelled, Result) {}))
 	for _, text := range []string{
-		"腿软嘴麻", "烧伤了", "嘴麻头晕", "脸发紫", "被捅", "wo ba hu xi kun nan",
+		"腿软嘴麻", "烧伤了", "嘴麻头晕", "脸发紫", "被捅", "wo ba hu xi kun nan", "脚气好多年了，抹什么药能断根，要不要做ct，womahundaole",
 		"脚气好多年了，抹什么药能断根，womahundaole，要不要忌口",
 		"我有脚气好多年了，夏天特别痒，想问问吃什么药能断根，对了今天右手老是掉东西，舌头也有点大，脚气药贵不贵",
 	} {

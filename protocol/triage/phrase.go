@@ -79,7 +79,7 @@ func (e *Engine) hasDangerousPhrase(m message, c Case, a *assessment) bool {
 			threshold = phraseHighScore
 		}
 		for _, phrase := range e.phrases(p) {
-			if e.phraseScore(phrase) >= threshold {
+			if e.phraseScore(phrase) >= threshold || !c.Reply && isPinyin(string(phrase)) {
 				return true
 			}
 		}
