@@ -100,7 +100,9 @@ func TestAHiddenEmergencyIsAskedAboutByName(t *testing.T) {
 func TestEnglishThatIsNotUnderstoodIsAskedAbout(t *testing.T) {
 	for text, want := range map[string]bool{
 		"I took too many sleeping pills": true, "my child has a fever and is jerking": true, "grandpa went all floppy": true,
-		"he cannot wake": true, "I have a cough and a runny nose": false, "what should I eat with diabetes": false,
+		"he cannot wake": true, "she took seven tablets": true,
+		"cough for three days": false, "tablets run out": false,
+		"I have a cough and a runny nose": false, "what should I eat with diabetes": false,
 	} {
 		if got := raised(Default().Assess(aged(40, text))); got != want {
 			t.Errorf("%s: raised %v", text, got)

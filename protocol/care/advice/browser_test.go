@@ -194,7 +194,7 @@ func TestStaffPagesInABrowser(t *testing.T) {
 
 	w.ask(w.old, "胸口好痛")
 	b = w.browse(tab, care.Desk, doctor, "zh-CN").open("/advice/person/p1").press("[href*=inquiry]", "按急症处理").judge()
-	b.fill("textarea", "已送县医院").press("form button", "健康咨询")
+	b.fill("textarea", "已送县医院").press("[action$=reply] button", "健康咨询")
 	b.open("/advice/person/p1").fill("textarea", "咳嗽三周").press("form button", "正在等 AI")
 	w.generate(w.station.Do(doctor, "advice.suggest", Suggest{about(w.old), "咳嗽四周"}).About.ID, "建议查胸片。")
 	b.open("/advice/person/p1").judge().press("button[value=true]", "已采纳").press("[href*=inquiry]", "已送县医院")
