@@ -61,6 +61,7 @@ func TestBloodPressureIsReadInAnyNotation(t *testing.T) {
 	for text, want := range map[string][2]float64{
 		"血压180120": {180, 120}, "血压15090": {150, 90}, "血压是120，190": {190, 120}, "血压高，110---230": {230, 110},
 		"血压148-96": {148, 96}, "血压188/90": {188, 90}, "血压在150到190之间": {190, 0}, "高血压10年，今年65岁": {},
+		"血压一直在130-160": {160, 0}, "血压120到150之间": {150, 0}, "血压220/150": {220, 150},
 	} {
 		c := Case{Text: text, Patient: clinical.Patient{Age: clinical.AgeYears(60)}}
 		a := Default().gather(Default().read(c), c, background)
@@ -100,7 +101,7 @@ func TestAHiddenEmergencyIsAskedAboutByName(t *testing.T) {
 func TestEnglishThatIsNotUnderstoodIsAskedAbout(t *testing.T) {
 	for text, want := range map[string]bool{
 		"I took too many sleeping pills": true, "my child has a fever and is jerking": true, "grandpa went all floppy": true,
-		"he cannot wake": true, "she took seven tablets": true,
+		"he cannot wake": true, "she took seven tablets": true, "the child drink my medicine": true,
 		"cough for three days": false, "tablets run out": false,
 		"I have a cough and a runny nose": false, "what should I eat with diabetes": false,
 	} {
@@ -115,5 +116,13 @@ func TestBleedingAfterMenopauseGoesToGynaecology(t *testing.T) {
 	r := interview(t, Case{Text: "绝经五年又来血了", Patient: woman, History: []string{"2型糖尿病"}}, nil)
 	if r.Departments[0] != "05.01" || len(r.Conditions) == 0 || r.Conditions[0].Code != "N95.0" {
 		t.Error(r.Departments, r.Reasons)
+	}
+}
+
+func TestADoseOfGlucoseIsNoReading(t *testing.T) {
+	for _, text := range []string{"输了葡萄糖50毫升", "喝葡萄糖2支"} {
+		if r := Default().Assess(aged(50, text)); r.Urgency == Emergency {
+			t.Error(text, r.Reasons)
+		}
 	}
 }

@@ -33,7 +33,7 @@ var vitals = []vital{
 	{"rr", Text{"呼吸", "Respiration"}, clinical.VitalRespiration, "/min", 1, 150, spoken(`呼吸(?:频率|[每一]分钟)`)},
 	{"spo2", Text{"血氧", "SpO2"}, clinical.VitalOxygen, "%", 20, 100, spoken(`血氧`)},
 	{"temp", Text{"体温", "Temperature"}, clinical.VitalTemperature, "Cel", 25, 45, spoken(`体温|烧|[发低高]热|最高`)},
-	{"glucose_mmol", Text{"血糖", "Glucose"}, clinical.VitalGlucose, "mmol/L", 0.1, 100, spoken(`血糖|葡萄糖`)},
+	{"glucose_mmol", Text{"血糖", "Glucose"}, clinical.VitalGlucose, "mmol/L", 0.1, 100, spoken(`血糖`)},
 }
 
 // VitalNames maps the keys of Case.Vitals to their vital signs. Units are mmHg, /min, %, °C and mmol/L.
