@@ -175,7 +175,7 @@ func (a *answer) ofNode() []finding {
 			"start the stopped nodes and check their raft addresses; if most nodes are lost for good, run xyctl backup now "+
 				"--allow-stale on a survivor and recover from its backups (docs/recovery.md, Most nodes are lost)",
 			"不知道谁是主节点：县里现在不能写入",
-			"启动已停止的节点并检查节点间网络；如果多数节点已永久损坏，在幸存节点运行 xyctl backup now --allow-stale，再用它的备份恢复（见 docs/recovery.zh-CN.md）")
+			"启动已停止的节点并检查节点间网络；如果多数节点已永久损坏，在幸存节点运行 xyctl backup now --allow-stale，再用它的备份恢复（见 docs/runbook/recovery.md）")
 	case time.Duration(n.Contact*float64(time.Second)) > farBehind:
 		add("cut-off", true, fmt.Sprintf("it has not heard the leader for %.0f s: its pages are that old", n.Contact), "look at the network between the nodes",
 			fmt.Sprintf("已经 %.0f 秒没有听到主节点，页面内容停在那时", n.Contact), "检查节点之间的网络")

@@ -144,7 +144,7 @@ func ofForks(all []answer) (out []finding) {
 			Do: "if nobody restored it, replace its machine under 站点管理. Then have the security officer close the " +
 				"task (docs/station-restore.md)",
 			WhatZH: "它曾从旧的副本还原、丢失过记录，或者另有一台机器在使用它的身份",
-			DoZH:   "如果没有人还原过，请在“站点管理”里更换机器；然后请安全管理员关闭待办（见 docs/station-restore.zh-CN.md）",
+			DoZH:   "如果没有人还原过，请在“站点管理”里更换机器；然后请安全管理员关闭待办（见 docs/runbook/station-restore.md）",
 		})
 	}
 	return out

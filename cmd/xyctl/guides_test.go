@@ -13,9 +13,9 @@ import (
 )
 
 // guideCommands lists the lines of the shell blocks in the installation and recovery guides.
-func guideCommands(t *testing.T, extension string) (lines []string) {
+func guideCommands(t *testing.T, folder string) (lines []string) {
 	for _, name := range []string{"installation", "recovery"} {
-		text, err := os.ReadFile("../../docs/" + name + extension)
+		text, err := os.ReadFile("../../" + folder + "/" + name + ".md")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -27,7 +27,7 @@ func guideCommands(t *testing.T, extension string) (lines []string) {
 }
 
 func TestGuidesGiveTheSameCommandsInBothLanguages(t *testing.T) {
-	if en, zh := guideCommands(t, ".md"), guideCommands(t, ".zh-CN.md"); len(en) == 0 || !slices.Equal(en, zh) {
+	if en, zh := guideCommands(t, "docs"), guideCommands(t, "docs/runbook"); len(en) == 0 || !slices.Equal(en, zh) {
 		t.Errorf("English:\n%s\nChinese:\n%s", strings.Join(en, "\n"), strings.Join(zh, "\n"))
 	}
 }
@@ -125,7 +125,7 @@ func (p *patient) measure() {
 func followGuides(t *testing.T, bin string) {
 	in := &installation{T: t, bin: bin, root: t.TempDir(), ports: map[string]int{}}
 	g := &guide{installation: in, ran: map[string]bool{}}
-	for _, line := range guideCommands(t, ".md") {
+	for _, line := range guideCommands(t, "docs") {
 		if _, args, ok := strings.Cut(line, "xyctl "); ok && !strings.Contains(line, "--dir") {
 			g.ran[args] = false
 		}

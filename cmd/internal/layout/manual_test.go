@@ -20,6 +20,7 @@ var (
 	inlineLink   = regexp.MustCompile(`\]\(([^)\s]+)[^)]*\)`)
 	headingLine  = regexp.MustCompile(`(?m)^#+ (.+)`)
 	notInAnchors = regexp.MustCompile(`[^\pL\pN_ -]`)
+	redirect     = regexp.MustCompile(`^(See |见)\[.*\n$`) // the one line at a page's old address
 )
 
 func TestConformanceListsEveryClauseWithItsTests(t *testing.T) {
@@ -142,8 +143,16 @@ func TestTheIndexLinksToEveryPageOfTheManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, page := range pages {
-		if name := path.Base(page); name != "README.md" && !strings.Contains(index, "]("+name+")") {
+	inFolders, err := fs.Glob(dir, "docs/*/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, page := range append(pages, inFolders...) {
+		name := strings.TrimPrefix(page, "docs/")
+		if name == "README.md" || redirect.MatchString(prose(t, dir, page)) {
+			continue
+		}
+		if !strings.Contains(index, "]("+name+")") {
 			t.Errorf("docs/README.md does not link to %s", name)
 		}
 	}
