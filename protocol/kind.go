@@ -125,6 +125,9 @@ func (d *Destroyed) Revs() (out []Rev) {
 // KindLevel is the kind of the record that says what the county's nodes may write.
 const KindLevel Kind = "ledger-level"
 
+// CurrentLevel is the ledger level of this release. cloud/ledger/format_level.go lists the levels.
+const CurrentLevel = 7
+
 // LevelRef names that record.
 var LevelRef = Ref{Kind: KindLevel, ID: "county"}
 
@@ -137,7 +140,9 @@ type LedgerLevel struct {
 	Mark   []byte `json:"mark,omitempty"` // seal.Mark.Sum of it
 	// Keys are the words by which the county's signature key was handed over, oldest first.
 	Keys []proof.Handover `json:"keys,omitempty"`
-	Rest Rest             `json:",unknown"`
+	// Passes names the passes over old records that a finished upgrade has still to run.
+	Passes []string `json:"passes,omitempty"`
+	Rest   Rest     `json:",unknown"`
 }
 
 // BaseKinds are the kinds that the protocol itself interprets.

@@ -21,6 +21,7 @@ type Progress struct {
 	At       time.Time       `json:"at"`
 	Until    protocol.Cursor `json:"until,omitzero"` // of who writes a stretch in pieces: where it ends, while some are missing
 	Done     int             `json:"done,omitzero"`  // how much of that stretch is written
+	Release  ReleaseStart    `json:"release,omitzero"`
 	Rest     protocol.Rest   `json:",unknown"`
 }
 
@@ -42,6 +43,11 @@ type Reactor struct {
 	Name      string                                   // of its cursor: "v01.reactions"
 	Pause     func(ctx context.Context, try int) error // waits before another try; the host's clock
 	Log       *slog.Logger
+	// FeedEnd is where the feed ended before the host took its first write. At the first start of a release, what lies
+	// before is history (Reaction.OnHistory).
+	FeedEnd protocol.Cursor
+
+	release ReleaseStart
 }
 
 // Reactions lists those of a roster that run at a place, in its order.
@@ -71,7 +77,7 @@ func (r *Reactor) Run(ctx context.Context) error {
 			return err
 		}
 		for _, it := range items {
-			if err := r.answer(ctx, it.Change, &unsaved); err != nil {
+			if err := r.answer(ctx, it, &unsaved); err != nil {
 				return err
 			}
 			cursor = it.Cursor
@@ -107,10 +113,14 @@ func (re *Reaction) Answers(c *protocol.Change) bool {
 	return c.Outcome == protocol.Done && (re.On == nil || slices.Contains(re.On, c.Action))
 }
 
-func (r *Reactor) answer(ctx context.Context, c protocol.Change, unsaved *backlogSinceSave) error {
+func (r *Reactor) answer(ctx context.Context, it protocol.Item, unsaved *backlogSinceSave) error {
+	c := it.Change
 	for _, re := range r.Reactions {
 		if !re.Answers(&c) {
 			continue
+		}
+		if it.Cursor <= r.release.After && re.OnHistory != nil {
+			re.Do = re.OnHistory
 		}
 		for try := 0; ; try++ {
 			err := r.once(ctx, re, c, unsaved)
@@ -200,22 +210,31 @@ func (r *Reactor) once(ctx context.Context, re Reaction, c protocol.Change, unsa
 
 func (r *Reactor) ref() protocol.Ref { return protocol.Ref{Kind: KindCursor, ID: ID(r.Name)} }
 
+// load returns the saved cursor, and marks the start of this release if the feed has a history.
 func (r *Reactor) load(ctx context.Context) (protocol.Cursor, error) {
 	var p Progress
 	err := r.Store.View(ctx, func(rd protocol.Reader) (err error) {
-		p, _, err = Read[Progress](rd, r.ref())
+		r.release = ReleaseStart{Level: protocol.CurrentLevel, After: r.FeedEnd, At: rd.Now()}
+		p, err = ReadOrNone[Progress](rd, r.ref())
 		return err
 	})
-	if errors.Is(err, protocol.ErrNotFound) {
-		return 0, nil
+	if err != nil {
+		return 0, err
 	}
-	return p.Cursor, err
+	if p.Release.Level == protocol.CurrentLevel {
+		r.release = p.Release
+		return p.Cursor, nil
+	}
+	if r.FeedEnd == 0 {
+		return p.Cursor, nil
+	}
+	return p.Cursor, r.save(ctx, p.Cursor)
 }
 
 func (r *Reactor) save(ctx context.Context, at protocol.Cursor) error {
 	order := protocol.Order{Actor: Machine("reactions"), Action: "engine.progress", Purpose: ForOperations, Lane: protocol.Administrative}
 	_, err := r.Store.Do(ctx, order, func(tx protocol.Tx) error {
-		_, err := Write(tx, protocol.Draft{Ref: r.ref()}, &Progress{Follower: r.Name, Cursor: at, At: tx.Now()})
+		_, err := Write(tx, protocol.Draft{Ref: r.ref()}, &Progress{Follower: r.Name, Cursor: at, At: tx.Now(), Release: r.release})
 		return err
 	})
 	return err

@@ -75,6 +75,9 @@ type Reaction struct {
 	Refusal protocol.Code // it answers that action's refusals of this code, not what was done: wrong passwords are counted so
 	Unread  bool          // it looks at what was written, never at what it says: the Change comes without values, which costs much less
 	Do      func(r protocol.Reader, c protocol.Change) ([]Request, error)
+	// OnHistory replaces Do for the Changes that the site held before this release first ran there, of which a restart
+	// reads the last few hundred again. A new reaction sets it to SkipHistory, and leaves old records to an UpgradePass.
+	OnHistory func(r protocol.Reader, c protocol.Change) ([]Request, error)
 }
 
 // Check finds what is wrong in a roster before anybody is served: doubled or

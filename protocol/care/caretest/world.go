@@ -21,6 +21,8 @@ type World struct {
 	roster []care.Service
 	sites  []*Site // the county first
 	keyed  int
+
+	history bool // within BeforeUpgrade
 }
 
 // Site is one place: a store, its door, and its line.
@@ -207,6 +209,9 @@ func (s *Site) reactions() bool {
 }
 
 func (s *Site) answer(r care.Reaction, c protocol.Change) bool {
+	if s.world.history && r.OnHistory != nil {
+		r.Do = r.OnHistory
+	}
 	var requests []care.Request
 	err := s.View(context.Background(), func(rd protocol.Reader) (err error) {
 		requests, err = r.Do(s.Engine.Linked(rd), c)

@@ -1,0 +1,57 @@
+package caretest
+
+import (
+	"context"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// BeforeUpgrade runs history as if under an earlier release: reactions answer it with OnHistory. It leaves the world a
+// second later, with the programs replaced and the upgrade unfinished.
+func (w *World) BeforeUpgrade(history func()) {
+	w.t.Helper()
+	w.County().Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: protocol.CurrentLevel - 1})
+	w.history = true
+	history()
+	w.Settle()
+	w.history = false
+	w.Advance(time.Second)
+	w.County().Seed(protocol.Ref{Kind: care.KindCursor, ID: care.CountyReactor}, "", &care.Progress{
+		Follower: care.CountyReactor,
+		Release:  care.ReleaseStart{Level: protocol.CurrentLevel, At: w.now},
+	})
+}
+
+// UpgradePreview returns what `xyctl upgrade check` lists for a pass.
+func (w *World) UpgradePreview(name string) (items []care.UpgradeItem) {
+	w.t.Helper()
+	for _, pass := range care.Contributions[care.UpgradePass](w.roster) {
+		if pass.Name == name {
+			w.County().Look(func(r protocol.Reader) (err error) {
+				items, err = pass.Pending(w.County().Engine.Linked(r))
+				return err
+			})
+			return items
+		}
+	}
+	w.t.Fatalf("there is no upgrade pass %s", name)
+	return nil
+}
+
+// FinishUpgrade does what `xyctl upgrade finish` does, and settles. No request may be refused.
+func (w *World) FinishUpgrade() {
+	w.t.Helper()
+	w.County().Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: protocol.CurrentLevel})
+	for _, pass := range care.Contributions[care.UpgradePass](w.roster) {
+		refused, err := w.County().Engine.RunUpgradePass(context.Background(), pass)
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		if len(refused) > 0 {
+			w.t.Fatalf("upgrade pass %s was refused for %v", pass.Name, refused)
+		}
+	}
+	w.Settle()
+}
