@@ -168,7 +168,7 @@ func (g *guard) openTasks(person ID) ([]Found[Task], error) {
 	return open, nil
 }
 
-// asked reports whether a task about a person waits for the actor's role. A station's task, urgent or not, is no reason
+// asked reports whether a task that opens the chart waits for the actor's role. A station's task, urgent or not, is no reason
 // for the doctors of other villages, whose lists do not show it. An alarm gives the county's doctors only what its
 // exception lists.
 func (g *guard) asked(person ID) (bool, error) {
@@ -179,6 +179,9 @@ func (g *guard) asked(person ID) (bool, error) {
 	station, err := StationOf(g.records, g.who.ID)
 	county := g.who.Role == CountyDoctor
 	yes := slices.ContainsFunc(open, func(f Found[Task]) bool {
+		if !g.taskTypes.Of(f.Value).OpensChart {
+			return false
+		}
 		return f.Value.For == g.who.Role && !f.Value.ForOtherStation(station) && !(county && f.Value.IsAlarm())
 	})
 	if yes && county {
@@ -189,7 +192,7 @@ func (g *guard) asked(person ID) (bool, error) {
 
 // ForOtherStation reports whether the task is for the village doctor of a station other than the given one.
 func (t Task) ForOtherStation(station protocol.Site) bool {
-	return t.For == Doctor && t.Site != "" && t.Site != protocol.County && t.Site != station
+	return t.forStation() && t.Site != station
 }
 
 // StationOf is the station where a member of staff works, or empty.

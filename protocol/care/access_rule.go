@@ -19,6 +19,7 @@ import (
 // policy is what the rule knows of a roster.
 type policy struct {
 	cares      []Cares
+	taskTypes  TaskTypes
 	indexes    map[protocol.Kind][]protocol.Index
 	health     map[protocol.Kind]bool
 	exceptions map[protocol.ActionName][]Exception
@@ -27,6 +28,7 @@ type policy struct {
 func newPolicy(roster []Service, indexes map[protocol.Kind][]protocol.Index) *policy {
 	p := &policy{
 		cares:      Contributions[Cares](roster),
+		taskTypes:  TaskTypesOf(roster),
 		indexes:    indexes,
 		health:     map[protocol.Kind]bool{},
 		exceptions: map[protocol.ActionName][]Exception{},

@@ -8,14 +8,15 @@ const KindOrganisation protocol.Kind = "organisation"
 
 // Organisation is a place of care. ID: short and stable ("c1", "v01").
 type Organisation struct {
-	Name    string        `json:"name"`
-	Type    string        `json:"type"`           // county-hospital, township, village
-	Code    string        `json:"code,omitempty"` // USCC, 18 characters
-	Site    protocol.Site `json:"site,omitempty"` // of a village: its station
-	Address string        `json:"address,omitempty"`
-	Phone   string        `json:"phone,omitempty"`
-	Visits  []VisitPrice  `json:"visits,omitempty"` // what a visit costs here
-	Rest    protocol.Rest `json:",unknown"`
+	Name     string        `json:"name"`
+	Type     string        `json:"type"`               // county-hospital, township, village
+	Code     string        `json:"code,omitempty"`     // USCC, 18 characters
+	Site     protocol.Site `json:"site,omitempty"`     // of a village: its station
+	Township ID            `json:"township,omitempty"` // of a village: the health centre that is responsible for it
+	Address  string        `json:"address,omitempty"`
+	Phone    string        `json:"phone,omitempty"`
+	Visits   []VisitPrice  `json:"visits,omitempty"` // what a visit costs here
+	Rest     protocol.Rest `json:",unknown"`
 }
 
 // OrganisationRef names an organisation.

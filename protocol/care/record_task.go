@@ -1,7 +1,6 @@
 package care
 
 import (
-	"bytes"
 	"errors"
 	"time"
 
@@ -15,7 +14,7 @@ const KindTask protocol.Kind = "task"
 // Task is one piece of such work. Its ID is derived from its cause, so that it
 // opens once.
 type Task struct {
-	Reason string        `json:"reason"` // "conflict", "rebook", "assign"
+	Reason string        `json:"reason"` // of its TaskType
 	For    Role          `json:"for"`
 	Site   protocol.Site `json:"site,omitempty"`
 	About  protocol.Ref  `json:"about"`
@@ -31,7 +30,21 @@ type Task struct {
 	By     ID            `json:"by,omitempty"`
 	Result string        `json:"result,omitempty"`
 	State  string        `json:"state"` // open, done
-	Rest   protocol.Rest `json:",unknown"`
+
+	Subject string    `json:"subject,omitempty"` // what it concerns, in a few words: a medicine, a test, a device
+	Fen     Fen       `json:"fen,omitzero"`
+	Due     time.Time `json:"due,omitzero"` // zero: as its type says
+
+	// These narrow For, as long as somebody on duty matches; see TaskInbox.
+	Organisation ID `json:"organisation,omitempty"`
+	Department   ID `json:"department,omitempty"`
+	Staff        ID `json:"staff,omitempty"`
+
+	TakenBy   ID        `json:"taken_by,omitempty"`
+	Taken     time.Time `json:"taken_at,omitzero"`
+	Handovers int       `json:"handovers,omitzero"` // times taken or given back; it orders revisions without a clock
+
+	Rest protocol.Rest `json:",unknown"`
 }
 
 // Count is how many people or things wait, and where they are seen to.
@@ -58,23 +71,7 @@ var TaskKind = Kind{Record: Task{}, Merge: mergeTasks, KindSpec: protocol.KindSp
 
 func taskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }
 
-// mergeTasks settles an alarm that one site joined to a later task while another changed it. A clinician's result
-// stands; otherwise the task stays joined, since its successor is open.
-func mergeTasks(a, b protocol.Value) (protocol.Value, bool) {
-	if bytes.Compare(a, b) > 0 {
-		a, b = b, a
-	}
-	var x, y Task
-	if protocol.Decode(a, &x) != nil || protocol.Decode(b, &y) != nil || !x.Joined() && !y.Joined() {
-		return nil, false
-	}
-	if x.State == "open" || y.State != "open" && !y.Joined() {
-		return b, true
-	}
-	return a, true
-}
-
-// Open writes the task unless it was opened before.
+// Open writes the task unless it was opened before. New code uses TaskType.Open.
 func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 	ref := taskRef(id)
 	if there, err := Exists(d, ref); there || err != nil {

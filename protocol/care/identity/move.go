@@ -128,17 +128,16 @@ func formerHomes(r protocol.Reader, records []care.Found[care.Person], home prot
 // maxTransferredTasks keeps a transfer within protocol.MaxWrites. Any further tasks stay open where they are.
 const maxTransferredTasks = 48
 
-// transferTasks leaves tasks about a note or prescription with the doctor who wrote it, and the check of an outside
-// change with the former station.
+// transferTasks hands over the tasks whose type follows a move.
 func transferTasks(d *care.Deed, person care.ID, from []protocol.Site, to protocol.Site) error {
 	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
 	open, err := care.Collect[care.Task](d, q)
+	types := care.TaskTypesOf(d.Roster())
 	open = slices.DeleteFunc(open, func(f care.Found[care.Task]) bool {
-		authored := f.Value.About.Kind == care.KindVisitNote || f.Value.About.Kind == "prescription"
-		return authored || f.Value.Reason == outsideChange || f.Value.For != care.Doctor || !slices.Contains(from, f.Value.Site)
+		return !types.Of(f.Value).FollowsMove || f.Value.For != care.Doctor || !slices.Contains(from, f.Value.Site)
 	})
 	for i := 0; i < min(len(open), maxTransferredTasks) && err == nil; i++ {
-		open[i].Value.Site = to
+		open[i].Value.MoveTo(to)
 		_, err = care.Write(d, protocol.Draft{Ref: open[i].Ref}, &open[i].Value)
 	}
 	return err

@@ -1,0 +1,150 @@
+package care
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// urgentWait is how long an urgent task stays with one circle of addressees: the station, then its township, then
+// every county doctor.
+const urgentWait = 15 * time.Minute
+
+// TaskInbox decides which tasks are one member of staff's. It serves one request, and reads each fact once.
+//
+// Routing orders work and grants nothing: whoever holds the role may take a task that was routed to a colleague.
+type TaskInbox struct {
+	r       protocol.Reader
+	types   TaskTypes
+	who     Actor
+	member  StaffMember
+	station protocol.Site
+
+	townships map[protocol.Site]ID
+	staff     []Found[StaffMember] // on duty; read when first needed
+}
+
+// NewTaskInbox reads where a member of staff works.
+func NewTaskInbox(r protocol.Reader, types TaskTypes, who Actor) (*TaskInbox, error) {
+	member, err := ReadOrNone[StaffMember](r, StaffRef(who.ID))
+	if err != nil {
+		return nil, err
+	}
+	in := &TaskInbox{r: r, types: types, who: who, member: member, station: r.Site(), townships: map[protocol.Site]ID{}}
+	if r.Site() == protocol.County && who.Role == Doctor {
+		in.station, err = StationOf(r, who.ID)
+	}
+	return in, err
+}
+
+// MayTake reports whether the task is for the viewer's role here. A county doctor may take a village's urgent task.
+func (in *TaskInbox) MayTake(t Task) bool {
+	if in.backsUp(t) {
+		return true
+	}
+	if t.For != in.who.Role {
+		return false
+	}
+	if in.r.Site() != protocol.County { // what the county asks came to a station because somebody there is meant
+		return t.Site == "" || t.Site == protocol.County || t.Site == in.station
+	}
+	return !t.ForOtherStation(in.station)
+}
+
+func (in *TaskInbox) backsUp(t Task) bool {
+	return in.who.Role == CountyDoctor && t.For == Doctor && t.Now
+}
+
+// Addressed reports whether the task is routed to the viewer, whether or not somebody has taken it. It goes to the
+// narrowest of its person, department and township in which somebody is on duty, and otherwise to the whole role.
+func (in *TaskInbox) Addressed(t Task) (bool, error) {
+	if !in.MayTake(t) {
+		return false, nil
+	}
+	waited := in.r.Now().Sub(t.Opened)
+	if in.backsUp(t) && !t.Remote {
+		if waited -= urgentWait; waited <= 0 {
+			return false, nil
+		}
+	}
+	if t.Now && waited > urgentWait {
+		return true, nil
+	}
+	place, err := in.organisation(t)
+	if err != nil {
+		return false, err
+	}
+	for _, c := range []circle{{staff: t.Staff}, {department: t.Department}, {organisation: place}} {
+		if c == (circle{}) {
+			continue
+		}
+		if c.includes(in.who.ID, &in.member) {
+			return true, nil
+		}
+		staffed, err := in.onDuty(in.who.Role, c)
+		if err != nil {
+			return false, err
+		}
+		if staffed {
+			return false, nil
+		}
+	}
+	return true, nil
+}
+
+// circle is a part of a role. The zero circle is all of it.
+type circle struct{ staff, department, organisation ID }
+
+func (c circle) includes(id ID, s *StaffMember) bool {
+	is := func(want, got ID) bool { return want == "" || want == got }
+	return is(c.staff, id) && is(c.department, s.Department) && is(c.organisation, s.Organisation)
+}
+
+func (in *TaskInbox) organisation(t Task) (ID, error) {
+	if t.Organisation != "" || in.who.Role != CountyDoctor {
+		return t.Organisation, nil
+	}
+	if township, read := in.townships[t.Site]; read {
+		return township, nil
+	}
+	township, err := TownshipOf(in.r, t.Site)
+	if err != nil {
+		return "", err
+	}
+	in.townships[t.Site] = township
+	return township, nil
+}
+
+// onDuty reports whether a circle has a member with an open account in a role.
+func (in *TaskInbox) onDuty(role Role, c circle) (bool, error) {
+	if in.staff == nil {
+		all, err := All[StaffMember](in.r, protocol.Query{Kind: KindStaff, Index: "all"})
+		if errors.Is(err, protocol.ErrNoIndex) {
+			return false, nil // while it is built, the whole role sees the task
+		}
+		if err != nil {
+			return false, err
+		}
+		in.staff = slices.DeleteFunc(all, func(f Found[StaffMember]) bool { return f.Value.Suspended })
+	}
+	for i := range in.staff {
+		if s := &in.staff[i]; allowed(s.Value.Roles, role) && c.includes(s.Ref.ID, &s.Value) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// TownshipOf is the health centre that is responsible for a station, or empty.
+func TownshipOf(r protocol.Reader, site protocol.Site) (ID, error) {
+	if site == "" || site == protocol.County {
+		return "", nil
+	}
+	village, err := ReadOrNone[Organisation](r, OrganisationRef(ID(site)))
+	return village.Township, err
+}
+
+// forStation reports whether the task is for the doctor of one station.
+func (t Task) forStation() bool { return t.For == Doctor && t.Site != "" && t.Site != protocol.County }

@@ -1,0 +1,50 @@
+package care
+
+import (
+	"bytes"
+
+	"xiangyi/protocol"
+)
+
+// mergeTasks settles a task that two sites changed apart. Two results, or two descriptions of the work, are left to a
+// person.
+func mergeTasks(a, b protocol.Value) (protocol.Value, bool) {
+	if bytes.Compare(a, b) > 0 {
+		a, b = b, a
+	}
+	var x, y Task
+	if protocol.Decode(a, &x) != nil || protocol.Decode(b, &y) != nil {
+		return nil, false
+	}
+	xOpen, yOpen := x.State == "open", y.State == "open"
+	var second bool
+	switch {
+	case x.Joined() || y.Joined(): // a clinician's result stands; otherwise it stays joined, since its successor is open
+		second = xOpen || !yOpen && !y.Joined()
+	case !xOpen && !yOpen:
+		return nil, false
+	case !x.sameWork(y):
+		// Taking a task says nothing about the work, so the revision that is newer by its own account stands.
+		if !xOpen || !yOpen || x.Handovers == y.Handovers || x.Opened.Equal(y.Opened) {
+			return nil, false
+		}
+		second = y.Opened.After(x.Opened)
+	case xOpen != yOpen:
+		second = xOpen
+	case x.Handovers != y.Handovers:
+		second = y.Handovers > x.Handovers
+	default: // the first taker; a task that was given back has no time, and so returns to everybody
+		second = y.Taken.Before(x.Taken)
+	}
+	if second {
+		return b, true
+	}
+	return a, true
+}
+
+// sameWork reports whether two revisions ask for the same, wherever and by whomever it is done.
+func (t Task) sameWork(u Task) bool {
+	sameCause := t.Reason == u.Reason && t.About == u.About && t.Person == u.Person
+	sameRequest := t.For == u.For && t.Words == u.Words && t.Now == u.Now && t.Fen == u.Fen
+	return sameCause && sameRequest && t.Opened.Equal(u.Opened) && t.Raised.Equal(u.Raised)
+}

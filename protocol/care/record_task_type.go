@@ -1,0 +1,165 @@
+package care
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// TaskGrade is how a task asks for attention.
+type TaskGrade uint8
+
+// The grades, in rising order.
+const (
+	GradeRoutine  TaskGrade = iota
+	GradeCallBack           // stands above routine work, and does not ring
+	GradeAlarm              // rings until a clinician takes it
+)
+
+// String is the grade's name in tasks.txt.
+func (g TaskGrade) String() string { return [...]string{"routine", "call-back", "alarm"}[g] }
+
+// TaskType is the Contribution that declares the tasks of one reason. tasks.txt is the reviewed list.
+type TaskType struct {
+	Reason string
+	Label  string   // zh-CN; it names no person and no condition
+	For    []Role   // who may be the addressee; the first is the default
+	Paths  []string // the Page.Path of each page on which such a task is done
+
+	Grade  TaskGrade            // the highest of its tasks
+	Lower  func(Task) TaskGrade // grades single tasks; nil: all have Grade
+	Within time.Duration        // from opening to the deadline, unless the task has its own; zero: none
+
+	OpensChart    bool // while open, it counts as a care relationship between its role and Task.Person
+	FollowsMove   bool // a village doctor's task goes to the person's new station
+	ClosesAtDeath bool // unless it is urgent
+
+	// ClosedByHand is for work that leaves no record by which a service could close the task. Its row has a button.
+	ClosedByHand bool
+	// CloseAction, with the input {task}, is the button in the row of a call-back. CloseLabel is its text.
+	CloseAction protocol.ActionName
+	CloseLabel  string
+}
+
+func (TaskType) contribution() {}
+
+// Open writes a task of this type unless id was used before. A village doctor's task is scoped to its station.
+func (tt TaskType) Open(d *Deed, id ID, t Task, scopes ...protocol.Scope) error {
+	t.Reason, t.For = tt.Reason, cmp.Or(t.For, tt.For[0])
+	if len(tt.Paths) == 1 && !strings.Contains(tt.Paths[0], "{") {
+		t.Path = cmp.Or(t.Path, tt.Paths[0])
+	}
+	if err := tt.Covers(t); err != nil {
+		return err
+	}
+	if tt.grade(t) == GradeAlarm {
+		t.Now = true
+		d.Hurry()
+	}
+	if scope := protocol.SiteScope(t.Site); t.forStation() && !slices.Contains(scopes, scope) {
+		scopes = append(slices.Clip(scopes), scope)
+	}
+	return t.Open(d, id, scopes...)
+}
+
+// Close finishes a task of this type. One that is missing, done or of another type stays as it is.
+func (tt TaskType) Close(d *Deed, id ID, result string) error {
+	t, err := ReadOrNone[Task](d, taskRef(id))
+	if err != nil {
+		return err
+	}
+	if t.Reason != tt.Reason {
+		return nil
+	}
+	return CloseTask(d, id, result)
+}
+
+// List gives the open tasks of this type, oldest first. An empty site means every site.
+func (tt TaskType) List(r protocol.Reader, site protocol.Site) ([]Found[Task], error) {
+	var out []Found[Task]
+	for _, role := range tt.For {
+		found, err := All[Task](r, openTasksOf(role, site))
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, slices.DeleteFunc(found, func(f Found[Task]) bool { return f.Value.Reason != tt.Reason })...)
+	}
+	slices.SortStableFunc(out, func(a, b Found[Task]) int { return a.Value.Opened.Compare(b.Value.Opened) })
+	return out, nil
+}
+
+func openTasksOf(role Role, site protocol.Site) protocol.Query {
+	if site == "" {
+		return protocol.Query{Kind: KindTask, Index: "for", Match: []string{string(role), "open"}}
+	}
+	return protocol.Query{Kind: KindTask, Index: "site", Match: []string{string(role), string(site), "open"}}
+}
+
+// Covers returns an error if the type does not declare a task's addressee or page.
+func (tt TaskType) Covers(t Task) error {
+	if !allowed(tt.For, t.For) {
+		return fmt.Errorf("task type %s: undeclared addressee %s", tt.Reason, t.For)
+	}
+	if t.Path == "" && len(tt.Paths) == 0 {
+		return nil
+	}
+	if !slices.ContainsFunc(tt.Paths, func(p string) bool { return p == AnyPage || (&Page{Path: p}).Matches(t.Path) }) {
+		return fmt.Errorf("task type %s: undeclared page", tt.Reason)
+	}
+	return nil
+}
+
+func (tt TaskType) grade(t Task) TaskGrade {
+	if tt.Lower == nil {
+		return tt.Grade
+	}
+	return min(tt.Grade, tt.Lower(t))
+}
+
+// AlarmIfUrgent is the TaskType.Lower of a type whose other tasks are routine.
+func AlarmIfUrgent(t Task) TaskGrade {
+	if t.Now {
+		return GradeAlarm
+	}
+	return GradeRoutine
+}
+
+// TaskTypes holds declared types by reason.
+type TaskTypes map[string]TaskType
+
+// TaskTypesOf collects the types of the kit and of a roster.
+func TaskTypesOf(roster []Service) TaskTypes {
+	types := TaskTypes{}
+	for _, tt := range append(kitTaskTypes(), Contributions[TaskType](roster)...) {
+		types[tt.Reason] = tt
+	}
+	return types
+}
+
+// Of is the type of a task. A reason that another release wrote gets one under which its addressee can finish it.
+func (types TaskTypes) Of(t Task) TaskType {
+	if tt, declared := types[t.Reason]; declared {
+		return tt
+	}
+	tt := TaskType{Reason: t.Reason, Label: "其他事项", For: []Role{t.For}, OpensChart: true, FollowsMove: true}
+	if t.IsAlarm() {
+		tt.Grade = GradeAlarm
+	}
+	tt.ClosedByHand = !t.IsAlarm()
+	return tt
+}
+
+// Grade is the grade of a task.
+func (types TaskTypes) Grade(t Task) TaskGrade { return types.Of(t).grade(t) }
+
+// Due is the deadline of a task, or zero.
+func (types TaskTypes) Due(t Task) time.Time {
+	if within := types.Of(t).Within; t.Due.IsZero() && within > 0 {
+		return t.Opened.Add(within)
+	}
+	return t.Due
+}

@@ -1,0 +1,36 @@
+package today
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// workers are the roles that get tasks: an auditor has no actions.
+var workers = care.Roles(care.Signers, care.Scheduler, care.Supervisor, care.Finance, care.Operator, care.Security)
+
+// TaskInput names a task.
+type TaskInput struct {
+	Task care.ID `json:"task"`
+}
+
+// TakeInput is the input of today.take.
+type TakeInput struct {
+	Task care.ID `json:"task"`
+	From care.ID `json:"from,omitempty"` // the colleague who has it now
+}
+
+func taskAction(name protocol.ActionName, title string) care.Action {
+	return care.Action{Name: name, Title: title, Roles: workers, Purpose: care.ForOperations, Lane: protocol.Clinical}
+}
+
+func take() care.Action {
+	return care.Do(taskAction("today.take", "认领待办事项"), func(d *care.Deed, in TakeInput) error {
+		return care.TakeTask(d, in.Task, in.From)
+	})
+}
+
+func giveBack() care.Action {
+	return care.Do(taskAction("today.give-back", "退回待办事项"), func(d *care.Deed, in TaskInput) error {
+		return care.GiveBackTask(d, in.Task)
+	})
+}
