@@ -16,7 +16,7 @@ const (
 	EndedByDeath     EndingCause = "death"
 	EndedByMove      EndingCause = "moved"     // out of the county
 	EndedByClosure   EndingCause = "closed"    // the resident closed their account
-	EndedByDeparture EndingCause = "departure" // the account is suspended, or lost its role
+	EndedByDeparture EndingCause = "departure" // the holder left, or lost their role
 )
 
 // Label is the cause in zh-CN.
@@ -123,11 +123,12 @@ func deathRecorded(r protocol.Reader, person ID) (at time.Time, err error) {
 	return at, err
 }
 
-// StaffEnding gives the departure of somebody whose account is suspended, or who was left with none of some roles.
+// StaffEnding gives the departure of somebody who left, or who has none of some roles any more. It includes those who
+// MayHaveLeft, so that what 18ac8cba settled for them stands; the ending service starts nothing new for them.
 func StaffEnding(r protocol.Reader, staff ID, roles ...Role) (Ending, error) {
 	departed := func(s *StaffMember) bool {
 		holds := slices.ContainsFunc(s.Roles, func(role Role) bool { return allowed(roles, role) })
-		return s.Departed() || len(roles) > 0 && len(s.Roles) > 0 && !holds
+		return s.Departed() || s.MayHaveLeft() || len(roles) > 0 && len(s.Roles) > 0 && !holds
 	}
 	s, _, err := Read[StaffMember](r, StaffRef(staff))
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && !departed(&s) {

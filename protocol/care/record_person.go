@@ -122,7 +122,8 @@ type StaffMember struct {
 	Keys         []string      `json:"keys,omitempty"` // search keys of the name (pinyin)
 	Login        string        `json:"login,omitempty"`
 	Suspended    bool          `json:"suspended,omitzero"`
-	Locked       bool          `json:"locked,omitzero"` // the suspension is for disuse or new credentials
+	Locked       bool          `json:"locked,omitzero"` // the suspension is of somebody who still works here
+	Left         bool          `json:"left,omitzero"`   // it is a departure
 	Rest         protocol.Rest `json:",unknown"`
 }
 
@@ -131,8 +132,11 @@ func (s *StaffMember) Lock() {
 	s.Suspended, s.Locked = true, s.Locked || !s.Suspended
 }
 
-// Departed reports whether a security officer has suspended the account.
-func (s *StaffMember) Departed() bool { return s.Suspended && !s.Locked }
+// Departed reports whether a security officer has recorded that the holder left.
+func (s *StaffMember) Departed() bool { return s.Suspended && !s.Locked && s.Left }
+
+// MayHaveLeft reports a suspension by a release up to 18ac8cba, which does not ask whether the holder left.
+func (s *StaffMember) MayHaveLeft() bool { return s.Suspended && !s.Locked && !s.Left }
 
 // Titles are the professional titles of GB/T 8561 that occur here.
 var Titles = []Coded{

@@ -287,7 +287,7 @@ func (c *county) takeBack(at *place, p care.Actor, cause care.EndingCause) {
 
 func (c *county) suspend(staff care.ID, suspend bool) {
 	c.t.Helper()
-	c.do(c.hq, security, "identity.suspend-staff", form{"id": staff, "suspend": suspend, "reason": "已经离职"})
+	c.do(c.hq, security, "identity.suspend-staff", form{"id": staff, "left": suspend, "reason": "已经离职"})
 }
 
 // confirmCancellations answers as the hospital does to an order that was not sampled.

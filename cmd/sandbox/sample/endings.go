@@ -29,6 +29,6 @@ func (h *history) planEndings() {
 		h.do(county, scheduler, "appointment.set-template", appointment.TemplateInput{
 			Doctor: leaver, Department: "c1-03", Weekday: 3, From: "14:00", To: "15:00", Minutes: 20, Places: 1,
 		})
-		h.do(county, security, "identity.suspend-staff", form{"id": leaver, "suspend": true, "reason": "已经离职"})
+		h.do(county, security, "identity.suspend-staff", form{"id": leaver, "left": true, "reason": "已经离职"})
 	})
 }

@@ -61,7 +61,7 @@ func TestAReleasedStationObeysEndings(t *testing.T) {
 	booking := book(s.offers[0])
 	doctor, _, _ := strings.Cut(s.session, ".")
 	noError(t, s.enter(ctx, s.scheduler, "security"))
-	press(s.scheduler, "/identity/staff/"+doctor, "/do/identity.suspend-staff", map[string]string{"reason": "已经离职"})
+	press(s.scheduler, "/identity/staff/"+doctor, "/do/identity.suspend-staff", map[string]string{"reason": "已经离职", "left": "true"})
 	await(s.atA, booking, "需要改约")
 	if p, err := s.atA.Press(ctx, slotPath+s.offers[1], "/do/appointment.book", nil); err == nil && p.OK() == nil {
 		t.Errorf("the station still sells the session of a doctor who has left: %s", p.Short())

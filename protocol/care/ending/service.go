@@ -68,6 +68,7 @@ func Service(roster []care.Service) care.Service {
 	for _, c := range own {
 		s.Contributes = append(s.Contributes, c)
 	}
+	s.Contributes = append(s.Contributes, g.upgradePasses()...)
 	return s
 }
 

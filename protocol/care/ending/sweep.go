@@ -16,6 +16,8 @@ type sweep struct {
 	seen map[protocol.Ref]bool
 	out  []care.Request
 	err  error
+
+	finishing bool // it includes what waits for the upgrade to finish
 }
 
 func (s *sweep) check(about protocol.Ref) {
@@ -28,6 +30,14 @@ func (s *sweep) check(about protocol.Ref) {
 	s.seen[about] = true
 	work, err := s.due(s.r, about)
 	if s.err = err; work == nil || err != nil {
+		return
+	}
+	later, err := s.postponed(about)
+	if err != nil {
+		s.err = err
+		return
+	}
+	if later {
 		return
 	}
 	q := care.Request{Actor: care.Machine("ending"), Name: care.SettleAction}
@@ -171,6 +181,13 @@ func (g *registry) chores(r protocol.Reader) ([]care.Request, error) {
 	s.steps("state", string(Handed))
 	if s.err != nil || progress.After == "" && r.Now().Sub(progress.At) < passEvery {
 		return s.out, s.err
+	}
+	waits, err := awaitsFinish(r)
+	if err != nil {
+		return nil, err
+	}
+	if waits {
+		return s.out, nil
 	}
 	var staff []care.ID
 	if progress.After == "" {

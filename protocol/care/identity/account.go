@@ -12,6 +12,7 @@ import (
 type Suspension struct {
 	ID      care.ID `json:"id"`
 	Suspend bool    `json:"suspend,omitzero"`
+	Left    bool    `json:"left,omitzero"` // a departure, which also suspends, and ends the holder's commitments
 	Reason  string  `json:"reason"`
 }
 
@@ -35,9 +36,19 @@ func suspend() care.Action {
 			return err
 		}
 		reopened := s.Suspended && !in.Suspend
-		s.Suspended, s.Locked = in.Suspend, false
-		if err := putStaff(d, in.ID, &s); err != nil || in.Suspend {
+		switch {
+		case in.Left:
+			s.Suspended, s.Locked, s.Left = true, false, true
+		case in.Suspend:
+			s.Lock()
+		default:
+			s.Suspended, s.Locked, s.Left = false, false, false
+		}
+		if err := putStaff(d, in.ID, &s); err != nil {
 			return err
+		}
+		if s.Suspended {
+			return nil
 		}
 		ref := staffCredential(s.Login)
 		if there, err := care.Exists(d, ref); err != nil || !there {

@@ -51,7 +51,7 @@ func resetAdministrator() care.Action {
 		if err := putAnew(d, protocol.Draft{Ref: ref}, &c); err != nil {
 			return err
 		}
-		member.Suspended, member.Locked = false, false
+		member.Suspended, member.Locked, member.Left = false, false, false
 		return putStaff(d, id, &member)
 	})
 }

@@ -88,9 +88,9 @@ func TestAnAccountThatNobodyUsesIsClosedAfterAWarning(t *testing.T) {
 	if e := departed(); e.Cause != "" {
 		t.Errorf("disuse counts as %s, which would cancel the doctor's bookings", e.Cause)
 	}
-	c.Do(guard, "identity.suspend-staff", Suspension{ID: "d01", Suspend: true, Reason: "已经离职"})
+	c.Do(guard, "identity.suspend-staff", Suspension{ID: "d01", Left: true, Reason: "已经离职"})
 	if departed().Cause != care.EndedByDeparture {
-		t.Error("the security officer's suspension is no departure")
+		t.Error("a recorded departure is no ending")
 	}
 	c.Do(guard, "identity.suspend-staff", Suspension{ID: "d01", Reason: "进修回来"})
 	passes(t, w, 1, "vd01", "o01", "e01")

@@ -75,6 +75,9 @@ func accountMark(s *care.StaffMember) *screen.Mark {
 	if len(s.Roles) == 0 {
 		return &screen.Mark{Kind: screen.Calm, Text: "待分配角色"}
 	}
+	if s.Departed() {
+		return &screen.Mark{Kind: screen.Calm, Text: "已离岗"}
+	}
 	if s.Suspended {
 		return &screen.Mark{Kind: screen.Warn, Text: "已停用"}
 	}
@@ -100,6 +103,7 @@ type StaffPage struct {
 	Rights  *Form // the security officer's
 	Mark    *screen.Mark
 	Close   *Form
+	Left    bool // a departure is recorded
 	Reset   *Form
 	Outside *Form // the operator's, where the hospital has accounts of its own
 	Buttons []screen.Button
@@ -178,7 +182,7 @@ func staffPage() care.View {
 		if err != nil {
 			return StaffPage{}, err
 		}
-		out := StaffPage{ID: in.ID, Name: s.Name, Mark: accountMark(&s)}
+		out := StaffPage{ID: in.ID, Name: s.Name, Mark: accountMark(&s), Left: s.Departed()}
 		here := []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "next", Value: "/identity/staff/" + string(in.ID)}}
 		if l.Actor.Role == care.Security {
 			out.rights(&s, here)
@@ -229,7 +233,7 @@ func outsideForm(r protocol.Reader, id care.ID, here []screen.Hidden) (*Form, er
 func (p *StaffPage) rights(s *care.StaffMember, here []screen.Hidden) {
 	p.Rights = &Form{Action: "/do/identity.assign-roles", Hidden: here, Choices: roleChoices(s.Roles),
 		Submit: screen.Button{Label: "保存身份", Look: screen.Primary, Icon: "check", Key: "F2"}}
-	to, label, hint := "true", "停用账号", "停用后，其出诊停诊、预约退费，未结的问诊移交质控。需要替诊的，请先让排班员安排"
+	to, label, hint := "true", "停用账号", "停用只禁止登录，出诊和预约照常"
 	if s.Suspended {
 		to, label, hint = "false", "恢复账号", ""
 	}

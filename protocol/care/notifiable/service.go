@@ -43,8 +43,9 @@ func Service() care.Service {
 			care.Do(action("notifiable.file", "登记传染病报告结果", care.InCounty, care.CountyDoctor), file),
 			care.Do(action(actFollow, "安排传染病报告待办", care.Everywhere, care.System), follow),
 		},
-		Views:     []care.View{care.Show(view("notifiable.card"), cardView), care.Show(view("notifiable.list"), listView)},
-		Reactions: []care.Reaction{follower()},
+		Views:       []care.View{care.Show(view("notifiable.card"), cardView), care.Show(view("notifiable.list"), listView)},
+		Reactions:   []care.Reaction{withinDeadline(follower())},
+		Contributes: []care.Contribution{unreportedNotes},
 		Pages: []care.Page{{
 			Path: listPath, Channels: "desk,portal", View: "notifiable.list", Template: "notifiable/list", Title: "传染病报告",
 			Live:  []protocol.Kind{KindCard, KindFiling},
