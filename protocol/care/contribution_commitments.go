@@ -21,7 +21,7 @@ type Commitments struct {
 	Open func(r protocol.Reader, id ID) (*Commitment, error)
 	// Resume undoes a cancellation once the ending is taken back. Nil: the patient's doctor is told of it instead.
 	Resume func(d *Deed, id ID) error
-	// Tasks lists the reasons of the service's routine tasks that are pointless after a death. Others stay open.
+	// Tasks is equivalent to TaskType.ClosesAtDeath for these reasons. New services declare that.
 	Tasks []string
 }
 

@@ -25,7 +25,7 @@ func (g TaskGrade) String() string { return [...]string{"routine", "call-back", 
 
 // TaskType is the Contribution that declares the tasks of one reason. tasks.txt is the reviewed list.
 type TaskType struct {
-	Reason string
+	Reason string   // "fleet-*" stands for every reason that begins with "fleet-"
 	Label  string   // zh-CN; it names no person and no condition
 	For    []Role   // who may be the addressee; the first is the default
 	Paths  []string // the Page.Path of each page on which such a task is done
@@ -45,7 +45,11 @@ type TaskType struct {
 	CloseLabel  string
 }
 
-func (TaskType) contribution() {}
+// TaskTypeList contributes several types.
+type TaskTypeList []TaskType
+
+func (TaskType) contribution()     {}
+func (TaskTypeList) contribution() {}
 
 // Open writes a task of this type unless id was used before. A village doctor's task is scoped to its station.
 func (tt TaskType) Open(d *Deed, id ID, t Task, scopes ...protocol.Scope) error {
@@ -134,15 +138,37 @@ type TaskTypes map[string]TaskType
 // TaskTypesOf collects the types of the kit and of a roster.
 func TaskTypesOf(roster []Service) TaskTypes {
 	types := TaskTypes{}
-	for _, tt := range append(kitTaskTypes(), Contributions[TaskType](roster)...) {
+	for _, tt := range declaredTaskTypes(roster) {
 		types[tt.Reason] = tt
+	}
+	for _, c := range Contributions[Commitments](roster) {
+		for _, reason := range c.Tasks {
+			tt := types.Of(Task{Reason: reason})
+			tt.ClosesAtDeath = true
+			types[reason] = tt
+		}
 	}
 	return types
 }
 
+func declaredTaskTypes(roster []Service) []TaskType {
+	listed := slices.Concat(Contributions[TaskTypeList](roster)...)
+	return slices.Concat(kitTaskTypes(), Contributions[TaskType](roster), listed)
+}
+
+// Declared finds the type of a reason.
+func (types TaskTypes) Declared(reason string) (TaskType, bool) {
+	if tt, declared := types[reason]; declared {
+		return tt, true
+	}
+	family, _, _ := strings.Cut(reason, "-")
+	tt, declared := types[family+"-*"]
+	return tt, declared
+}
+
 // Of is the type of a task. A reason that another release wrote gets one under which its addressee can finish it.
 func (types TaskTypes) Of(t Task) TaskType {
-	if tt, declared := types[t.Reason]; declared {
+	if tt, declared := types.Declared(t.Reason); declared {
 		return tt
 	}
 	tt := TaskType{Reason: t.Reason, Label: "其他事项", For: []Role{t.For}, OpensChart: true, FollowsMove: true}
@@ -156,9 +182,9 @@ func (types TaskTypes) Of(t Task) TaskType {
 // Grade is the grade of a task.
 func (types TaskTypes) Grade(t Task) TaskGrade { return types.Of(t).grade(t) }
 
-// Due is the deadline of a task, or zero.
+// Due is the deadline of a task, or zero. An urgent task is due at once, so its type gives it none.
 func (types TaskTypes) Due(t Task) time.Time {
-	if within := types.Of(t).Within; t.Due.IsZero() && within > 0 {
+	if within := types.Of(t).Within; t.Due.IsZero() && within > 0 && !t.Now {
 		return t.Opened.Add(within)
 	}
 	return t.Due

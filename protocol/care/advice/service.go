@@ -51,6 +51,7 @@ func Service(others []care.Service) care.Service {
 		Name: "advice", Title: "健康咨询", Screens: screens,
 		Kinds: kinds(), Actions: s.actions(), Views: s.views(), Pages: pages(),
 		Contributes: []care.Contribution{
+			taskTypes,
 			care.Retractable{Kind: KindInquiry, Label: "健康咨询", Parts: []protocol.Kind{KindGeneration}},
 			onEmergency, care.Cares(cares), care.Recipients(recipients), care.Disclosures(disclosures),
 			care.WorkCounts{Count: reviewCount, Live: []protocol.Kind{KindDraft}},

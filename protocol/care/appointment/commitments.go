@@ -15,7 +15,7 @@ func fromToday(kind protocol.Kind) func(protocol.Reader, care.Ending) ([]care.ID
 }
 
 var bookingCommitments = care.Commitments{
-	Kind: KindAppointment, Label: "预约挂号", Roles: care.Clinicians, Tasks: []string{"doubled"},
+	Kind: KindAppointment, Label: "预约挂号", Roles: care.Clinicians,
 	OfPatient: care.Indexed(KindAppointment, "person"), OfStaff: fromToday(KindAppointment),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		a, ok, err := settled(r, id)

@@ -15,9 +15,10 @@ func Service(roster []care.Service) care.Service {
 	all := append(roster[:len(roster):len(roster)], care.Service{}) // the last is this one
 	s := care.Service{
 		Name: "compliance", Title: "合规审计", Screens: screens, Chores: chores,
-		Kinds:   []care.Kind{{Record: Audits{}, KindSpec: protocol.KindSpec{Kind: KindAudits, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Supervisor}},
-		Actions: []care.Action{begin(), file(), due()},
-		Views:   []care.View{page(), report(all)},
+		Contributes: []care.Contribution{taskTypes},
+		Kinds:       []care.Kind{{Record: Audits{}, KindSpec: protocol.KindSpec{Kind: KindAudits, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}, Decider: care.Supervisor}},
+		Actions:     []care.Action{begin(), file(), due()},
+		Views:       []care.View{page(), report(all)},
 		Pages: []care.Page{{Path: "/compliance", Channels: "portal", View: "compliance.page", Template: "compliance/page", Title: "合规审计", Live: []protocol.Kind{KindAudits},
 			Entry: &care.Entry{Group: care.MenuSecurity, Icon: "clipboard-list", Label: "合规审计", Order: 89}}},
 	}

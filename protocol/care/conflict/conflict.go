@@ -25,10 +25,11 @@ func Service(roster []care.Service) care.Service {
 	}
 	return care.Service{
 		Name: "conflict", Title: "待核对", Screens: screens,
-		Actions:   []care.Action{resolve(rules), decide(), reportFork()},
-		Views:     []care.View{one()},
-		Pages:     pages(),
-		Reactions: []care.Reaction{watch(), watchForks()},
+		Contributes: []care.Contribution{taskTypes},
+		Actions:     []care.Action{resolve(rules), decide(), reportFork()},
+		Views:       []care.View{one()},
+		Pages:       pages(),
+		Reactions:   []care.Reaction{watch(), watchForks()},
 	}
 }
 

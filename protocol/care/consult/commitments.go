@@ -24,7 +24,7 @@ func endings() care.Service {
 			Title: "改派问诊",
 		}},
 		Contributes: []care.Contribution{care.Commitments{
-			Kind: KindCase, Label: "网上问诊", Roles: countyDoctor, Tasks: []string{"teleconsult"},
+			Kind: KindCase, Label: "网上问诊", Roles: countyDoctor,
 			OfPatient: care.Indexed(KindCase, "person"), OfStaff: openCasesOfDoctor, Open: openCase,
 		}},
 	}

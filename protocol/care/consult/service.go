@@ -60,7 +60,7 @@ func core(chart Chart) care.Service {
 			{Name: "consult-deliver", Place: care.InCounty, Unread: true, Do: followEntries},
 		},
 		Chores:      overdueCases,
-		Contributes: []care.Contribution{chartTimeline, care.Cares(cares), care.Billing{Kind: KindCase, Charge: caseCharge, Recent: unpaidCases}},
+		Contributes: []care.Contribution{taskTypes, chartTimeline, care.Cares(cares), care.Billing{Kind: KindCase, Charge: caseCharge, Recent: unpaidCases}},
 	}
 }
 

@@ -56,16 +56,12 @@ var vacancies = care.Commitments{
 }
 
 // routineTasks closes the tasks that their services declare pointless after a death, and never an urgent one.
-func routineTasks(declared []care.Commitments) care.Commitments {
-	var reasons []string
-	for i := range declared {
-		reasons = append(reasons, declared[i].Tasks...)
-	}
+func routineTasks(types care.TaskTypes) care.Commitments {
 	return care.Commitments{
 		Kind: care.KindTask, Label: "待办任务", OfPatient: care.Indexed(care.KindTask, "person", "open"),
 		Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 			t, err := care.ReadOrNone[care.Task](r, taskRef(id))
-			if t.State != "open" || t.Now || !slices.Contains(reasons, t.Reason) || err != nil {
+			if t.State != "open" || t.Now || !types.Of(t).ClosesAtDeath || err != nil {
 				return nil, err
 			}
 			return &care.Commitment{Person: t.Person, Path: t.Path, Settle: func(e care.Ending) (s care.Settlement) {

@@ -38,7 +38,7 @@ type registry struct {
 // Service settles the commitments of a roster.
 func Service(roster []care.Service) care.Service {
 	declared := care.Contributions[care.Commitments](roster)
-	own := []care.Commitments{moveNotices, vacancies, routineTasks(declared)} // tasks last: a cancellation closes its own
+	own := []care.Commitments{moveNotices, vacancies, routineTasks(care.TaskTypesOf(roster))} // tasks last: a cancellation closes its own
 	g := &registry{
 		commitments: slices.Concat(declared, own),
 		sources:     care.Contributions[care.EndingSource](roster),
@@ -57,6 +57,7 @@ func Service(roster []care.Service) care.Service {
 	}
 	s := care.Service{
 		Name: "ending", Title: "交接与善后", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: g.chores,
+		Contributes: []care.Contribution{taskTypes},
 		Actions: []care.Action{
 			moveOut(), moveBack(), acknowledge(),
 			care.Do(county(care.SettleAction, "取消或移交未结事项", care.ForCare), g.settle),

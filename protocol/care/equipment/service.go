@@ -14,8 +14,9 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "equipment", Title: "设备", Screens: screens, Kinds: kinds(), Chores: chores,
-		Actions: []care.Action{report(), handle(), escalate()},
-		Views:   []care.View{list(), one()},
+		Contributes: []care.Contribution{taskTypes},
+		Actions:     []care.Action{report(), handle(), escalate()},
+		Views:       []care.View{list(), one()},
 		Pages: []care.Page{
 			{Path: "/equipment", Channels: "desk,portal", View: "equipment.list", Template: "equipment/list", Title: "设备", Live: []protocol.Kind{KindDevice, KindRepair},
 				Entry: &care.Entry{Group: care.MenuSystem, Icon: "settings", Label: "设备", Order: 82}},

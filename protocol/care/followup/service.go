@@ -39,7 +39,7 @@ func Service(ports Ports) care.Service {
 	}
 	return care.Service{
 		Name: "followup", Title: "慢病随访", Screens: screens, Pages: pages(),
-		Contributes: append(contributions(), ports.retractables()...),
+		Contributes: append(append(contributions(), taskTypes), ports.retractables()...),
 		Kinds:       []care.Kind{kind(KindEnrolment, Enrolment{}, "since"), kind(KindVisit, Visit{}, "date"), kind(KindCall, Call{}, "at")},
 		Actions: []care.Action{
 			care.Do(action("followup.enrol", "纳入慢病管理", care.ConsentHealth), enrol),

@@ -52,6 +52,7 @@ func Service(others []care.Service) care.Service {
 		},
 		Reactions: []care.Reaction{rec.afterCare(), announce(), evaluate(), hideRetracted(), retractAfterClosure()},
 		Contributes: []care.Contribution{
+			taskTypes,
 			care.WorkCounts{Count: waiting, Live: []protocol.Kind{kindDraft, kindPost}},
 		},
 	}

@@ -43,12 +43,13 @@ var participants = []care.Role{care.Operator, care.Security, care.Supervisor, ca
 // Service is the roll-out from a workbook.
 func Service(ports Ports) care.Service {
 	return care.Service{
-		Name:    "onboarding",
-		Title:   "批量开站",
-		Screens: screens,
-		Kinds:   kinds(),
-		Actions: []care.Action{stage(), open(), decide()},
-		Views:   []care.View{list(), emptyWorkbook(), check(ports), batch(ports)},
+		Name:        "onboarding",
+		Contributes: []care.Contribution{taskTypes},
+		Title:       "批量开站",
+		Screens:     screens,
+		Kinds:       kinds(),
+		Actions:     []care.Action{stage(), open(), decide()},
+		Views:       []care.View{list(), emptyWorkbook(), check(ports), batch(ports)},
 		Pages: []care.Page{
 			{
 				Path: Path, Channels: "portal", View: "onboarding.list", Template: "onboarding/list", Title: "批量开站",

@@ -71,7 +71,7 @@ func ref(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind
 func Service(p Ports) care.Service {
 	return care.Service{
 		Name: "order", Title: "检查申请", Screens: screens, Kinds: kinds(), Actions: p.actions(), Views: p.views(),
-		Pages: pages(), Chores: due, Contributes: append(contributions(), retractable, care.AfterRetraction(p.reopen)),
+		Pages: pages(), Chores: due, Contributes: append(contributions(), taskTypes, retractable, care.AfterRetraction(p.reopen)),
 		Reactions: []care.Reaction{{Name: "order", Place: care.InCounty, Unread: true, Do: p.react}},
 	}
 }

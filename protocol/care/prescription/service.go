@@ -20,7 +20,7 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), file(), medicineSuggestions()},
 		Reactions: []care.Reaction{follows(), afterwards()},
 
-		Contributes: []care.Contribution{retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines, prescribedToday, dispensedToday, billing, care.CareSteps(careSteps),
+		Contributes: []care.Contribution{taskTypes, retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines, prescribedToday, dispensedToday, billing, care.CareSteps(careSteps),
 			commitments, shipments},
 	})))
 }

@@ -15,7 +15,7 @@ func Service() care.Service {
 	const office care.Channels = "desk,portal"
 	return withSkinTests(withRetraction(withProblemStatus(withProtection(care.Service{
 		Name: "record", Title: "门诊病历", Screens: screens, Kinds: kinds(), Tell: outward, Allergies: allergies, Watched: watched, Chores: chores,
-		Contributes: chart,
+		Contributes: append([]care.Contribution{taskTypes}, chart...),
 
 		Actions: []care.Action{write(), correct(), draw(), judge(), answer(), late()},
 		Views:   []care.View{ofPerson(), form(), one(), mine(), read(), findings(), toJudge(), figures()},

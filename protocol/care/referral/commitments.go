@@ -9,7 +9,7 @@ import (
 
 // commitments names no staff: a station sends a referral, and a department receives it. Its booking ends by itself.
 var commitments = care.Commitments{
-	Kind: KindProgress, Label: "转诊", Tasks: []string{"referral"}, OfPatient: care.Indexed(KindProgress, "person"),
+	Kind: KindProgress, Label: "转诊", OfPatient: care.Indexed(KindProgress, "person"),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		p, err := care.ReadOrNone[Progress](r, protocol.Ref{Kind: KindProgress, ID: id})
 		if !p.open() || err != nil {

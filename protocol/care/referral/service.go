@@ -70,6 +70,7 @@ func Service(ports Ports) care.Service {
 		Views:     []care.View{ports.formView(), ports.sheetView(), listView(), personView(), mineView(), ports.readView()},
 		Reactions: []care.Reaction{{Name: "referral-withdrawal", Place: care.InCounty, Unread: true, Do: followRemarks}},
 		Contributes: []care.Contribution{
+			taskTypes,
 			chartTimeline, ports.retractable(), care.AfterRetraction(ports.afterRetraction),
 			care.Cares(cares),
 			commitments,

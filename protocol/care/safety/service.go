@@ -42,7 +42,7 @@ func WithPhotos(looked care.AccessHistory, attach Attach) care.Service {
 		Views: []care.View{mine(), list(), one(), plansPage(), export(), leakPage(), letter(), toldPage(), visits(), photo()},
 		Pages: pages(),
 
-		Contributes: []care.Contribution{care.WorkCounts{Count: countOpen}},
+		Contributes: []care.Contribution{taskTypes, care.WorkCounts{Count: countOpen}},
 	}
 }
 

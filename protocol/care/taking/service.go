@@ -14,7 +14,7 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "taking", Title: "用药提醒", Screens: screens, Kinds: kinds(), Chores: chores, Tell: outward, Waits: waits, Moves: []protocol.Kind{KindDay},
-		Contributes: append([]care.Contribution{retractable, commitments}, chart...),
+		Contributes: append([]care.Contribution{taskTypes, retractable, commitments}, chart...),
 
 		Actions: []care.Action{note(), stop(), remind(), say(), tell(), recall()},
 		Views:   []care.View{mine(), missed(), one(), ofPerson(), late(), recallPage()},

@@ -1,0 +1,17 @@
+package equipment
+
+import (
+	"time"
+
+	"xiangyi/protocol/care"
+)
+
+var taskTypes = care.TaskTypeList{
+	{
+		Reason: string(UnsentLost),
+		Label:  "未上传记录丢失",
+		For:    []care.Role{care.Doctor},
+		Paths:  []string{"/equipment/{id}"},
+		Within: 3 * 24 * time.Hour,
+	},
+}

@@ -1,0 +1,37 @@
+package exam
+
+import (
+	"time"
+
+	"xiangyi/protocol/care"
+)
+
+var taskTypes = care.TaskTypeList{
+	{
+		Reason:      TaskAlarm,
+		Label:       "测量危急值",
+		For:         []care.Role{care.Doctor},
+		Paths:       []string{"/exam/reading/{id}"},
+		Grade:       care.GradeAlarm,
+		OpensChart:  true,
+		FollowsMove: true,
+	},
+	{
+		Reason: TaskAssign,
+		Label:  "读数待认人",
+		For:    []care.Role{care.Doctor},
+		Paths:  []string{"/exam/unassigned/{id}"},
+		Grade:  care.GradeAlarm,
+		Lower:  care.AlarmIfUrgent,
+		Within: 24 * time.Hour,
+	},
+	{
+		Reason:      TaskReview,
+		Label:       "读数待复核",
+		For:         []care.Role{care.Doctor},
+		Paths:       []string{"/exam/reading/{id}"},
+		Within:      24 * time.Hour,
+		OpensChart:  true,
+		FollowsMove: true,
+	},
+}
