@@ -34,7 +34,7 @@ func hiddenFromDelegate(r protocol.Reader, who protocol.Actor, h *protocol.Head)
 		return noticeHiddenFromDelegate(r, who, h)
 	}
 	s := screenings()[h.Ref.Kind]
-	if !actsForAnother(who) || s == nil || s.inline || !s.document && s.source.kind == "" {
+	if !actsForAnother(who) || s == nil || s.Inline || !s.Document && !s.Source.declared() {
 		return false, nil
 	}
 	if e, err := extentOf(r, h); err != nil || e < allTexts {

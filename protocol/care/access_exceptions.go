@@ -36,10 +36,13 @@ func (x *Exception) Covers(role Role, kind protocol.Kind) bool {
 	return (x.Roles == nil || allowed(x.Roles, role)) && (x.Kinds == nil || slices.Contains(x.Kinds, kind))
 }
 
-// Exceptions lists every exception. access.txt is their reviewed copy.
+// Exceptions lists the exceptions of every registered Policy. access.txt is their reviewed copy.
 // Before adding one, ask whether a Cares contribution would do.
-func Exceptions() []Exception {
-	return slices.Concat(clinicalExceptions, officeExceptions, correctionExceptions)
+func Exceptions() (all []Exception) {
+	for _, p := range registry.policies {
+		all = append(all, p.Exceptions...)
+	}
+	return all
 }
 
 // ExceptionsOf lists the exceptions of one action or view.

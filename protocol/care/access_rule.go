@@ -14,7 +14,7 @@ import (
 //     An open alarm replaces both for the record that raised it. It is no care relationship.
 //   - Other staff reach administrative records by their role, and no health records.
 //
-// access_guard.go applies it to every read and write, and access_exceptions_*.go lists the departures from it.
+// access_guard.go applies it to every read and write, and each service's Policy lists the departures from it.
 
 // policy is what the rule knows of a roster.
 type policy struct {

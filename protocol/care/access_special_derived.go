@@ -39,32 +39,32 @@ func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
 			return unprotected, err
 		}
 		return wholeRecord, nil
-	case s.document || !s.hasTexts(h.Value):
+	case s.Document || !s.hasTexts(h.Value):
 		return unprotected, nil
 	}
-	if inherited, err := s.source.protected(r, h); err != nil || inherited {
+	if inherited, err := s.Source.protected(r, h); err != nil || inherited {
 		return allTexts, err
 	}
 	switch {
 	case len(s.terms(h.Value)) == 0:
 		return unprotected, nil
-	case s.together:
+	case s.Together:
 		return allTexts, nil
 	}
 	return matchingTexts, nil
 }
 
-func (s source) protected(r protocol.Reader, h *protocol.Head) (bool, error) {
-	if s.kind == "" {
+func (s PrescriptionSource) protected(r protocol.Reader, h *protocol.Head) (bool, error) {
+	if !s.declared() {
 		return false, nil
 	}
 	id, err := s.id(h)
 	if err != nil || !id.Valid() {
 		return false, err
 	}
-	rec, err := r.Get(protocol.Ref{Kind: s.kind, ID: id})
+	rec, err := r.Get(protocol.Ref{Kind: kindPrescription, ID: id})
 	if errors.Is(err, protocol.ErrNotFound) {
-		return s.assumed, nil
+		return s.Assumed, nil
 	}
 	if err != nil {
 		return false, fmt.Errorf("read the source of %s: %w", h.Ref.Kind, err)
@@ -128,9 +128,9 @@ func (c cleared) needOpening(person ID) error {
 	return err
 }
 
-// addressee reports whether records of a kind are written to the reader; see protection.addressed.
+// addressee reports whether records of a kind are written to the reader; see Protection.Addressed.
 func (c cleared) addressee(kind protocol.Kind) bool {
-	if !screenings()[kind].addressed || !slices.Contains(Staff, c.who.Role) {
+	if !screenings()[kind].Addressed || !slices.Contains(Staff, c.who.Role) {
 		return false
 	}
 	return !allowed(Signers, c.who.Role) || c.purpose != ForCare && c.purpose == PurposeOf(kind)
@@ -160,7 +160,7 @@ func (c cleared) protect(h *protocol.Head, listed bool) error {
 	}
 	s := screenings()[h.Ref.Kind]
 	h.Class = protocol.ClassSensitive
-	c.held.texts = c.held.texts || e != wholeRecord || s.inline
+	c.held.texts = c.held.texts || e != wholeRecord || s.Inline
 	if e == wholeRecord {
 		h.Value, err = Masked(h.Ref.Kind, h.Value, everybodys)
 		return err

@@ -1,29 +1,6 @@
 package care
 
-import (
-	"slices"
-	"strings"
-	"testing"
-)
-
-// A misspelt path would silently leave its field unscreened.
-func TestProtectionsNameFieldsThatExist(t *testing.T) {
-	for kind, p := range protections {
-		rows, known := holdings()[kind]
-		if !known {
-			t.Errorf("%s is not in fields.txt", kind)
-		}
-		for _, path := range slices.Concat(p.coded, p.also, p.except, p.removed, strings.Fields(p.filtered)) {
-			found := false
-			for row := range rows.fields {
-				found = found || row == path || strings.HasPrefix(row, path+"[]")
-			}
-			if !found {
-				t.Errorf("%s has no field %s", kind, path)
-			}
-		}
-	}
-}
+import "testing"
 
 func TestAllergensShowBesideAProtectedCondition(t *testing.T) {
 	for words, want := range map[string]string{

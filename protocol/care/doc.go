@@ -11,6 +11,7 @@
 //	list                            complete and paged reads
 //	access_*                        access policy
 //	fields*, internal/jsontree      classification and masking of stored fields
+//	policy*                         what each service registers about its data
 //	record_*, billing*, redflag     records and clinical checks that several services share
 //	export_*, print_*               shapes of exports and printed output
 //

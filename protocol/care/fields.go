@@ -1,11 +1,8 @@
 package care
 
 import (
-	"embed"
 	"fmt"
-	"io/fs"
 	"strings"
-	"sync"
 	"unicode/utf8"
 
 	"xiangyi/protocol"
@@ -18,15 +15,12 @@ import (
 // roster holds the text against the records' types, and the stores of the tests
 // refuse a value with a field that has no row.
 
-//go:embed fields.txt */fields.txt */names.json
-var fieldTables embed.FS
-
 // FieldNameTables returns each service's names.json, which gives its kinds and fields the names that residents read.
 func FieldNameTables() (out [][]byte) {
-	names, _ := fs.Glob(fieldTables, "*/names.json") // embedded files cannot fail
-	for _, name := range names {
-		raw, _ := fieldTables.ReadFile(name)
-		out = append(out, raw)
+	for _, p := range registry.policies {
+		if p.Names != nil {
+			out = append(out, p.Names)
+		}
 	}
 	return out
 }
@@ -34,10 +28,8 @@ func FieldNameTables() (out [][]byte) {
 // fieldsText joins the kit's field table and those in the services' folders.
 func fieldsText() string {
 	var text strings.Builder
-	names, _ := fs.Glob(fieldTables, "*/fields.txt") // embedded files cannot fail
-	for _, name := range append([]string{"fields.txt"}, names...) {
-		raw, _ := fieldTables.ReadFile(name)
-		text.Write(raw)
+	for _, p := range registry.policies {
+		text.WriteString(p.Fields)
 		text.WriteByte('\n')
 	}
 	return text.String()
@@ -94,14 +86,13 @@ func maskDocument(number string) string {
 // CanShow reports whether there is such a way to show a field.
 func CanShow(as string) bool { return shownAs[as] != nil }
 
-// Holdings gives the ledger in the order of the file.
-var Holdings = sync.OnceValue(func() []Holding {
-	all, err := readHoldings(fieldsText())
-	if err != nil {
-		panic(err) // part of the program; a test reads it too
+// Holdings gives the rows of the kit and of every registered Policy, by service and then in the order of its file.
+var Holdings = func() (all []Holding) {
+	for _, p := range registry.policies {
+		all = append(all, p.holdings...)
 	}
 	return all
-})
+}
 
 func readHoldings(text string) ([]Holding, error) {
 	var out []Holding
@@ -128,18 +119,16 @@ type holding struct {
 	texts   bool // some are written by people
 }
 
-var holdings = sync.OnceValue(func() map[protocol.Kind]holding {
-	out := map[protocol.Kind]holding{}
-	for _, h := range Holdings() {
-		of := holding{purpose: h.Purpose, fields: map[string]*Field{}}
-		for i := range h.Fields {
-			of.fields[h.Fields[i].Path] = &h.Fields[i]
-			of.texts = of.texts || h.Fields[i].Shown == "text"
-		}
-		out[h.Kind] = of
+func holdings() map[protocol.Kind]holding { return registry.holdings }
+
+func newHolding(h Holding) holding {
+	of := holding{purpose: h.Purpose, fields: map[string]*Field{}}
+	for i := range h.Fields {
+		of.fields[h.Fields[i].Path] = &h.Fields[i]
+		of.texts = of.texts || h.Fields[i].Shown == "text"
 	}
-	return out
-})
+	return of
+}
 
 // PurposeOf is why records of a kind are held; empty for a kind without rows.
 func PurposeOf(kind protocol.Kind) protocol.Purpose { return holdings()[kind].purpose }

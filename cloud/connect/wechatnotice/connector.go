@@ -76,11 +76,6 @@ const maxAge = 24 * time.Hour
 
 const noticesPage = "/appointment/notices"
 
-var subjects = map[protocol.Kind]string{
-	"appointment": "您的预约有新消息", "consult-case": "您的问诊有新消息", "report": "您有新的报告消息", "prescription": "您的处方有新消息",
-	care.KindPayment: "您有新的缴费消息", care.KindRefund: "您有新的退款消息", care.KindRelation: "您的代办人有变动",
-}
-
 // Letter implements connect.Connector.
 func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, error) {
 	if c.unwanted[it.Rev] {
@@ -106,7 +101,7 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 		Template: c.template.ID,
 		Link:     c.address + "/identity/wechat?back=" + url.QueryEscape(noticesPage),
 		Values: map[string]string{
-			c.template.Subject: cmp.Or(subjects[n.About.Kind], "您有一条新的通知"),
+			c.template.Subject: cmp.Or(care.KindLabelOf(n.About.Kind).News, "您有一条新的通知"),
 			c.template.Time:    n.At.In(care.Zone).Format("2006年1月2日 15:04"),
 		},
 	}}, nil

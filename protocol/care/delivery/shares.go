@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"time"
 
 	"xiangyi/protocol"
@@ -20,22 +21,13 @@ func shares(r protocol.Reader, from, to time.Time) ([]care.Share, error) {
 			return nil, err
 		}
 		for i := range found {
-			v, purpose := &found[i].Value, care.ForBooking
-			switch v.About.Kind {
-			case care.KindNotice:
-				if purpose = care.ForNotice; found[i].Head().Subject == "" {
-					continue // to a duty number, about a machine
-				}
-			case care.KindPayment, care.KindRefund:
-				purpose = care.ForPayment
-			case care.KindResident, care.KindSame:
-				purpose = care.ForIdentity
-			case "visit-note", "drug-review", "drug-stop", "report", "consult-case", "transfer", "chronic-visit", "service-request":
-				purpose = care.ForCare
-			case care.KindOrganisation, care.KindStaff, care.KindDossier, "regulator-batch":
-				continue // nobody's data who is treated here
+			v := &found[i].Value
+			purpose := cmp.Or(care.PurposeOf(v.About.Kind), care.ForCare)
+			toDutyNumber := v.About.Kind == care.KindNotice && found[i].Head().Subject == ""
+			if purpose == care.ForOperations || v.About.Kind == care.KindStaff || toDutyNumber {
+				continue // no patient's data
 			}
-			out = append(out, care.Share{At: v.At, To: far.title, What: matters[v.About.Kind], Person: found[i].Head().Subject, Purpose: purpose})
+			out = append(out, care.Share{At: v.At, To: far.title, What: care.KindLabelOf(v.About.Kind).Name, Person: found[i].Head().Subject, Purpose: purpose})
 		}
 	}
 	return out, nil

@@ -131,7 +131,7 @@ func messageTable(found []care.Found[Message]) screen.Table {
 		m := &f.Value
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
 			{Text: stamp(m.At), Href: messagePath + string(f.Ref.ID)}, {Text: directions[m.Direction]},
-			{Text: m.Type, Note: matters[m.Matter]}, {Text: m.ControlID}, {Mark: outcomeMarks[m.Outcome]}, {Text: m.Reason},
+			{Text: m.Type, Note: care.KindLabelOf(m.Matter).Name}, {Text: m.ControlID}, {Mark: outcomeMarks[m.Outcome]}, {Text: m.Reason},
 		}})
 	}
 	return t

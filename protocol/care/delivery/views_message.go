@@ -33,7 +33,7 @@ func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
 	}
 	rows := []screen.SummaryRow{
 		{Key: "外部系统", Value: status.Title}, {Key: "时间", Value: stamp(m.At)}, {Key: "收发方向", Value: directions[m.Direction]},
-		{Key: "消息类型", Value: m.Type}, {Key: "事项", Value: matters[m.Matter]}, {Key: "消息编号", Value: m.ControlID},
+		{Key: "消息类型", Value: m.Type}, {Key: "事项", Value: care.KindLabelOf(m.Matter).Name}, {Key: "消息编号", Value: m.ControlID},
 		{Key: "发送应用", Value: m.Sender}, {Key: "映射配置", Value: m.Profile},
 		{Key: "处理结果||message", Mark: outcomeMarks[m.Outcome]}, {Key: "原因", Value: m.Reason}, {Key: "错误详情", Value: m.Detail},
 		{Key: "耗时（毫秒）", Value: fmt.Sprint(m.Millis)}, {Key: "大小（字节）", Value: fmt.Sprint(m.Size)},

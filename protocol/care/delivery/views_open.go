@@ -40,12 +40,6 @@ var open = []struct {
 	{care.DeliveryPending, screen.Mark{Kind: screen.Calm, Text: "等待传送"}, false},
 }
 
-// matters are the words for what deliveries are about.
-var matters = map[protocol.Kind]string{"appointment": "预约||matter", "slot": "号源||matter", care.KindNotice: "通知||matter", "away-visit": "在外县的就诊", "visit-note": "门诊病历", care.KindOrganisation: "机构信息", care.KindStaff: "医生信息", care.KindDossier: "执业证件",
-	care.KindResident: "居民登记||upload", care.KindSame: "档案合并||upload", "drug-review": "处方||upload", "drug-stop": "处方作废||upload",
-	"report": "报告||upload", "consult-case": "会诊记录||upload", "transfer": "转诊记录||upload", "chronic-visit": "随访记录||upload",
-	"regulator-batch": "监管数据||upload", "service-request": "检查申请单", care.KindPayment: "缴费", care.KindRefund: "退款||upload"}
-
 // mostOpen bounds the rows of one far side and state.
 const mostOpen = 200
 
@@ -133,7 +127,7 @@ func row(f *care.Found[care.Delivery], to string, n int, may bool) screen.Row {
 	v, s := &f.Value, &open[n]
 	cells := []screen.Cell{
 		{Text: v.At.In(screen.China).Format("2006-01-02 15:04")}, {Text: to},
-		{Text: matters[v.About.Kind], Note: string(v.About.ID)},
+		{Text: care.KindLabelOf(v.About.Kind).Name, Note: string(v.About.ID)},
 		{Mark: &s.mark}, {Text: v.Reason}, {Text: fmt.Sprint(v.Tries)}, {},
 	}
 	if s.again && may {

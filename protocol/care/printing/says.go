@@ -1,6 +1,11 @@
 package printing
 
-import "xiangyi/protocol/care/screen"
+import (
+	"cmp"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
 
 // Said is a job's state in the words of the person who waits for the paper.
 type Said struct {
@@ -48,16 +53,11 @@ var papers = map[What]string{Slip: "预约凭条", Report: "检查检验报告"}
 
 // called is what a job prints, in words.
 func (j *Job) called() string {
-	if j.About.Kind == "prescription" {
-		return map[What]string{Slip: "取药凭条", Report: "处方"}[j.What]
+	label := care.KindLabelOf(j.About.Kind)
+	if j.What == Slip && label.Slip != "" {
+		return label.Slip
 	}
-	if j.About.Kind == "service-request" {
-		return "检查申请单"
-	}
-	if j.About.Kind == "pay-print" {
-		return "缴费凭证"
-	}
-	return papers[j.What]
+	return cmp.Or(label.Name, papers[j.What])
 }
 
 // says puts a job into words.

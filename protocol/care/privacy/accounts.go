@@ -18,7 +18,7 @@ func accounts(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 	}
 	keeps := care.Account{Name: "retention", Title: "数据保存期限", Columns: []string{"数据", "名称", "负责人", "用途", "存多久"}}
 	for _, h := range care.Holdings() {
-		keeps.Rows = append(keeps.Rows, []string{string(h.Kind), names.Kinds[h.Kind], string(h.Owner), string(h.Purpose), keptName(h.Kept)})
+		keeps.Rows = append(keeps.Rows, []string{string(h.Kind), names().Kinds[h.Kind], string(h.Owner), string(h.Purpose), keptName(h.Kept)})
 	}
 	gone, err := destroyed(r, from, to)
 	if err != nil {

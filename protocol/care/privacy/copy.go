@@ -66,7 +66,7 @@ func (k inventory) copyOf(l *care.Look, person care.ID) (Copy, error) {
 		if len(records) == 0 {
 			continue
 		}
-		p := Part{Kind: kind.Kind, Name: names.Kinds[kind.Kind], Purpose: care.PurposeOf(kind.Kind), Kept: care.Keeps[kind.Retention]}
+		p := Part{Kind: kind.Kind, Name: names().Kinds[kind.Kind], Purpose: care.PurposeOf(kind.Kind), Kept: care.Keeps[kind.Retention]}
 		for _, rec := range records {
 			h := rec.Head()
 			content, err := care.Masked(kind.Kind, h.Value, care.Clearance(care.Resident))

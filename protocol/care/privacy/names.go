@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"strings"
+	"sync"
 
 	"github.com/go-json-experiment/json"
 
@@ -10,7 +11,7 @@ import (
 )
 
 // names puts kinds and fields into words, so that people can read what is held.
-var names = func() (out struct {
+var names = sync.OnceValue(func() (out struct {
 	Kinds  map[protocol.Kind]string `json:"kinds"`
 	Fields map[string]string        `json:"fields"` // by the last part of the path
 }) {
@@ -20,13 +21,13 @@ var names = func() (out struct {
 		}
 	}
 	return out
-}()
+})
 
 // Words end in a second key: 报告 is a page elsewhere, and has another English there.
 const asData = "||data"
 
 func kindName(k protocol.Kind) string {
-	if name := names.Kinds[k]; name != "" {
+	if name := names().Kinds[k]; name != "" {
 		return name + asData
 	}
 	return string(k)
@@ -34,7 +35,7 @@ func kindName(k protocol.Kind) string {
 
 func fieldName(path string) string {
 	leaf := strings.TrimSuffix(path[strings.LastIndexByte(path, '.')+1:], "[]")
-	if name := names.Fields[leaf]; name != "" {
+	if name := names().Fields[leaf]; name != "" {
 		return name + asData
 	}
 	return path

@@ -19,10 +19,10 @@ func TestEveryWordHasItsEnglish(t *testing.T) {
 	// The last ones are of files and paper, which are in Chinese.
 	caretest.SoundScreens(t, screens, os.DirFS("."), "accounts.go", "我的信息-", "个人信息副本", "生成时间", "生成站点", "；")
 	texts := slices.Collect(maps.Values(care.FieldSorts))
-	for _, name := range names.Kinds {
+	for _, name := range names().Kinds {
 		texts = append(texts, name+asData)
 	}
-	for _, name := range names.Fields {
+	for _, name := range names().Fields {
 		texts = append(texts, name+asData)
 	}
 	words := fstest.MapFS{} // a service translates its own names
@@ -46,7 +46,7 @@ func TestEveryKindAboutAPersonHasAName(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, m := range personal.FindAllSubmatch(table, -1) {
-			if names.Kinds[protocol.Kind(m[1])] == "" {
+			if names().Kinds[protocol.Kind(m[1])] == "" {
 				t.Errorf("%s: residents would see the code %s; add it to names.json", file, m[1])
 			}
 		}

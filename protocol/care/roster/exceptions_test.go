@@ -8,9 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roster"
 )
 
 const exceptionsFile = "../access.txt"
@@ -55,8 +53,8 @@ func TestTheTableListsEveryException(t *testing.T) {
 	}
 }
 
-func TestExceptionsNameWhatExists(t *testing.T) {
-	all, kinds := declared(), care.Kinds(roster.Services())
+func TestExceptionsApplyToARoleOfTheirAction(t *testing.T) {
+	all := declared()
 	for _, x := range care.Exceptions() {
 		for _, name := range x.For {
 			applies := func(r row) bool {
@@ -65,11 +63,6 @@ func TestExceptionsNameWhatExists(t *testing.T) {
 			}
 			if !slices.ContainsFunc(all, applies) {
 				t.Errorf("exception %s names %s, which is no action or view of its roles", x.Name, name)
-			}
-		}
-		for _, kind := range x.Kinds {
-			if !slices.ContainsFunc(kinds, func(k protocol.KindSpec) bool { return k.Kind == kind }) {
-				t.Errorf("exception %s names the unknown kind %s", x.Name, kind)
 			}
 		}
 	}

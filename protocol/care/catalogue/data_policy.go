@@ -1,0 +1,19 @@
+package catalogue
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "catalogue", Fields: fieldTable, Labels: kindLabels})
+}
+
+var kindLabels = map[protocol.Kind]care.KindLabel{
+	care.KindOrganisation: {Name: "机构信息"},
+}

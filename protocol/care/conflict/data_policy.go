@@ -1,0 +1,19 @@
+package conflict
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+func init() {
+	care.Register(care.Policy{Service: "conflict", Exceptions: accessExceptions})
+}
+
+var accessExceptions = []care.Exception{
+	// Whoever a kind names as its decider compares two versions of a record.
+	{
+		Name:   "conflict",
+		Waives: care.WaiveConsent | care.WaiveRelationship | care.WaiveOpening,
+		For:    []protocol.ActionName{"conflict.one", "conflict.decide"},
+	},
+}

@@ -1,0 +1,33 @@
+package delivery
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+//go:embed names.json
+var nameTable []byte
+
+func init() {
+	care.Register(care.Policy{
+		Service:    "delivery",
+		Fields:     fieldTable,
+		Names:      nameTable,
+		Exceptions: accessExceptions,
+	})
+}
+
+var accessExceptions = []care.Exception{
+	// Quality control is a legal duty.
+	{
+		Name:   "quality",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Roles:  []care.Role{care.Supervisor},
+		For:    []protocol.ActionName{"delivery.content"},
+	},
+}

@@ -1,0 +1,14 @@
+package equipment
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "equipment", Fields: fieldTable})
+}

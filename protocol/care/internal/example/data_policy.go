@@ -1,0 +1,17 @@
+package example
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+//go:embed names.json
+var nameTable []byte
+
+func init() {
+	care.Register(care.Policy{Service: "example", Fields: fieldTable, Names: nameTable})
+}

@@ -1,0 +1,24 @@
+package medicine
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "medicine", Fields: fieldTable, Protections: protections})
+}
+
+var protections = map[protocol.Kind]care.Protection{
+	care.KindTaking: {
+		Source:   care.PrescriptionSource{Field: "because", Assumed: true},
+		Also:     []string{"name"},
+		Together: true,
+		Removed:  []string{"medicine", "dose", "route", "often", "amount", "times"},
+	},
+}

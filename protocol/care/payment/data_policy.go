@@ -1,0 +1,66 @@
+package payment
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+//go:embed names.json
+var nameTable []byte
+
+func init() {
+	care.Register(care.Policy{
+		Service:     "payment",
+		Fields:      fieldTable,
+		Names:       nameTable,
+		Labels:      kindLabels,
+		Protections: protections,
+		Exceptions:  accessExceptions,
+	})
+}
+
+var kindLabels = map[protocol.Kind]care.KindLabel{
+	care.KindPayment: {Name: "缴费", News: "您有新的缴费消息"},
+	care.KindRefund:  {Name: "退款||upload", News: "您有新的退款消息"},
+	"pay-print":      {Name: "缴费凭证"},
+}
+
+var protections = map[protocol.Kind]care.Protection{
+	"pay-order": {Addressed: true},
+}
+
+var accessExceptions = []care.Exception{
+	// Whoever takes money sees the bill, whose lines come from what was ordered.
+	{
+		Name:   "payment",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Roles:  []care.Role{care.Finance, care.Pharmacist},
+		For: []protocol.ActionName{
+			"payment.confirm-insurance", "payment.self-pay", "payment.order", "payment.orders", "payment.start",
+			"payment.cash", "payment.return-cash", "payment.close-till", "payment.till", "payment.refund",
+			"payment.resolve", "payment.difference", "payment.differences", "payment.debts",
+		},
+	},
+	{
+		Name:   "payment",
+		Waives: care.WaiveConsent,
+		Roles:  []care.Role{care.Doctor},
+		For: []protocol.ActionName{
+			"payment.confirm-insurance", "payment.await-insurance", "payment.self-pay", "payment.order",
+			"payment.person", "payment.start", "payment.print", "payment.cash", "payment.return-cash",
+			"payment.debts",
+		},
+	},
+	{
+		Name:   "payment",
+		Waives: care.WaiveRelationship,
+		Roles:  []care.Role{care.Doctor},
+		Kinds:  []protocol.Kind{"payment", "refund", "pay-debt"},
+		For:    []protocol.ActionName{"payment.till", "payment.close-till"},
+	},
+}

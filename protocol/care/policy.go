@@ -1,0 +1,109 @@
+package care
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+)
+
+// Policy is what a service declares about its data. It is registered for the whole program, because connectors and
+// exports classify records without an engine. Importing package roster registers every service's.
+type Policy struct {
+	Service     string                       // its name; empty for the kit
+	Fields      string                       // the text of fields.txt
+	Names       []byte                       // names.json
+	Labels      map[protocol.Kind]KindLabel  // of its own kinds
+	Protections map[protocol.Kind]Protection // of its own kinds
+	Exceptions  []Exception                  // for its own actions and views
+
+	holdings []Holding
+}
+
+// KindLabel is what other services and connectors call a kind's records, in zh-CN.
+type KindLabel struct {
+	Name string // in lists of deliveries, disclosures and print jobs
+	Slip string // of its printed slip, if that differs
+	News string // the subject of a message to the resident; it names nothing clinical
+}
+
+// KindLabelOf returns a kind's label, which is empty if its service declares none.
+func KindLabelOf(kind protocol.Kind) KindLabel { return registry.labels[kind] }
+
+// registry is written only while packages are initialised, so it needs no lock.
+var registry = struct {
+	policies    []Policy // by service name
+	holdings    map[protocol.Kind]holding
+	labels      map[protocol.Kind]KindLabel
+	protections map[protocol.Kind]Protection
+	screenings  map[protocol.Kind]*screening
+}{
+	holdings:    map[protocol.Kind]holding{},
+	labels:      map[protocol.Kind]KindLabel{},
+	protections: map[protocol.Kind]Protection{},
+	screenings:  map[protocol.Kind]*screening{},
+}
+
+// Register adds a service's policy. Call it from an init function. It panics if the policy names a kind, field or
+// action that is not the service's own: a misspelt path would leave its field unscreened.
+func Register(p Policy) {
+	if err := p.load(); err != nil {
+		panic(fmt.Errorf("policy of service %q: %w", p.Service, err))
+	}
+	for _, h := range p.holdings {
+		registry.holdings[h.Kind] = newHolding(h)
+		registry.labels[h.Kind] = p.Labels[h.Kind]
+		registry.protections[h.Kind] = p.Protections[h.Kind]
+		registry.screenings[h.Kind] = newScreening(h, p.Protections[h.Kind])
+	}
+	registry.policies = append(registry.policies, p)
+	slices.SortStableFunc(registry.policies, func(a, b Policy) int { return cmp.Compare(a.Service, b.Service) })
+}
+
+// load parses the field table, and checks the rest of the policy against it.
+func (p *Policy) load() (err error) {
+	p.holdings, err = readHoldings(p.Fields)
+	if err != nil {
+		return err
+	}
+	own := map[protocol.Kind]*Holding{}
+	for i, h := range p.holdings {
+		if _, taken := registry.holdings[h.Kind]; taken {
+			return fmt.Errorf("kind %s is in another service's fields.txt", h.Kind)
+		}
+		own[h.Kind] = &p.holdings[i]
+	}
+	for kind := range p.Labels {
+		if own[kind] == nil {
+			return fmt.Errorf("label: kind %s is not in fields.txt", kind)
+		}
+	}
+	for kind, protection := range p.Protections {
+		if own[kind] == nil {
+			return fmt.Errorf("protection: kind %s is not in fields.txt", kind)
+		}
+		if err := protection.checkPaths(own[kind]); err != nil {
+			return err
+		}
+	}
+	for _, x := range p.Exceptions {
+		for _, name := range x.For {
+			if !ownName(p.Service, name) {
+				return fmt.Errorf("exception %s: %s belongs to another service", x.Name, name)
+			}
+		}
+	}
+	return nil
+}
+
+func (p *Protection) checkPaths(h *Holding) error {
+	for _, path := range slices.Concat(p.Coded, p.Also, p.Except, p.Removed, []string{p.Filtered, p.Source.Field}) {
+		matches := func(f Field) bool { return f.Path == path || strings.HasPrefix(f.Path, path+"[]") }
+		if path != "" && !slices.ContainsFunc(h.Fields, matches) {
+			return fmt.Errorf("protection: kind %s has no field %s", h.Kind, path)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,139 @@
+package prescription
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+//go:embed names.json
+var nameTable []byte
+
+func init() {
+	care.Register(care.Policy{
+		Service:     "prescription",
+		Fields:      fieldTable,
+		Names:       nameTable,
+		Labels:      kindLabels,
+		Protections: protections,
+		Exceptions:  accessExceptions,
+	})
+}
+
+var kindLabels = map[protocol.Kind]care.KindLabel{
+	"drug-review":  {Name: "处方||upload"},
+	"drug-stop":    {Name: "处方作废||upload"},
+	"prescription": {Name: "处方", Slip: "取药凭条", News: "您的处方有新消息"},
+}
+
+var protections = map[protocol.Kind]care.Protection{
+	"prescription": {Document: true, Coded: []string{"diagnosis", "code"}, Except: []string{"lines[].medicine"}},
+	"hand-out": {
+		Source:  care.PrescriptionSource{Field: "prescription"},
+		Except:  []string{"lines[].medicine", "drawn[].medicine"},
+		Removed: []string{"lines[].batch", "drawn"},
+	},
+	care.KindSale: {
+		Source:  care.PrescriptionSource{Field: "prescription"},
+		Except:  []string{"lines[].code"},
+		Removed: []string{"lines[].lots", "lines[].codes"},
+	},
+	// Another village dispenses from the sheet alone, and cannot open the patient's records.
+	"drug-choice": {Source: care.PrescriptionSource{SameID: true}, Coded: []string{"sheet.diagnosis"}, Except: []string{
+		"sheet.lines[].medicine", "sheet.lines[].name",
+	}},
+	care.KindSkinTest: {Source: care.PrescriptionSource{Field: "prescription"}, Except: []string{"medicine"}},
+	"drug-dose":       {Source: care.PrescriptionSource{Field: "prescription"}, Except: []string{"medicine"}},
+	"drug-review":     {Source: care.PrescriptionSource{SameID: true}},
+	"drug-stop":       {Source: care.PrescriptionSource{SameID: true}},
+}
+
+var accessExceptions = []care.Exception{
+	// An alarm reaches a doctor and is dealt with, whatever the patient agreed to.
+	{
+		Name:   "alarm",
+		Waives: care.WaiveConsent | care.WaiveOpening,
+		Roles:  []care.Role{care.Doctor, care.CountyDoctor},
+		For:    []protocol.ActionName{"prescription.contacted"},
+	},
+	// The author may read what they wrote. The view asks everybody else for consent itself.
+	{
+		Name:   "author",
+		Waives: care.WaiveConsent,
+		Roles:  care.Clinicians,
+		For:    []protocol.ActionName{"prescription.sheet"},
+	},
+	// Care that has begun can be ended or handed on after a withdrawal.
+	{
+		Name:   "ending",
+		Waives: care.WaiveConsent,
+		For:    []protocol.ActionName{"prescription.cancel", "prescription.take-back"},
+	},
+	// The author goes on with a prescription that became protected while they wrote it.
+	{
+		Name:   "draft",
+		Waives: care.WaiveOpening,
+		Kinds:  []protocol.Kind{"prescription"},
+		For: []protocol.ActionName{
+			"prescription.add", "prescription.drop", "prescription.settle", "prescription.compose",
+		},
+	},
+	// A pharmacist reviews every prescription, and whoever dispenses may hold the dispensing sheet alone.
+	{
+		Name:   "pharmacy",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Roles:  []care.Role{care.Pharmacist},
+		For: []protocol.ActionName{
+			"prescription.queue", "prescription.return", "prescription.counter", "prescription.back",
+			"prescription.hand-out", "prescription.take-back", "prescription.shipments", "prescription.track",
+			"prescription.sale", "prescription.sales", "prescription.return-sale",
+		},
+	},
+	{
+		Name:   "pharmacy",
+		Waives: care.WaiveConsent,
+		Roles:  []care.Role{care.Doctor},
+		For: []protocol.ActionName{
+			"prescription.counter", "prescription.back", "prescription.hand-out", "prescription.sale",
+			"prescription.sales", "prescription.return-sale",
+		},
+	},
+	// A visit that was recorded without consent is charged too. Its medicines need the consent.
+	{
+		Name:   "payment",
+		Waives: care.WaiveConsent,
+		Kinds:  []protocol.Kind{care.KindVisitNote, care.KindSale},
+		For:    []protocol.ActionName{"prescription.checkout"},
+	},
+	// These read in order to warn or to count, and show nothing of what they read.
+	{
+		Name:   "safety-check",
+		Waives: care.WaiveInChecks,
+		For: []protocol.ActionName{
+			"prescription.places", "prescription.options", "prescription.read", "prescription.sheet",
+		},
+	},
+	// Quality control is a legal duty.
+	{
+		Name:   "quality",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Kinds:  []protocol.Kind{"drug-appraisal", "prescription", "resident"},
+		For: []protocol.ActionName{
+			"prescription.appraisals", "prescription.appraise", "prescription.findings", "prescription.answer",
+		},
+	},
+	// Whoever holds a printed report or prescription checks it by its code.
+	{
+		Name:   "verification",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Kinds: []protocol.Kind{
+			"report", "report-code", "resident", "prescription", "drug-review", "drug-stop", "drug-offline",
+			"hand-out",
+		},
+		For: []protocol.ActionName{"prescription.check"},
+	},
+}

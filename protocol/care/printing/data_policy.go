@@ -1,0 +1,14 @@
+package printing
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "printing", Fields: fieldTable})
+}

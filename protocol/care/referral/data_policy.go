@@ -1,0 +1,68 @@
+package referral
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{
+		Service:     "referral",
+		Fields:      fieldTable,
+		Labels:      kindLabels,
+		Protections: protections,
+		Exceptions:  accessExceptions,
+	})
+}
+
+var kindLabels = map[protocol.Kind]care.KindLabel{
+	"transfer": {Name: "转诊记录||upload"},
+}
+
+var protections = map[protocol.Kind]care.Protection{
+	"referral":         {Document: true, Coded: []string{"diagnosis"}},
+	"referral-summary": {Document: true, Coded: []string{"diagnosis"}},
+	"transfer-remark":  {Document: true},
+}
+
+var accessExceptions = []care.Exception{
+	// Work that waits for a doctor stays listed, without its clinical content, so that it is finished or declined.
+	{
+		Name:   "worklist",
+		Waives: care.WaiveConsent,
+		Kinds:  []protocol.Kind{"transfer", "transfer-remark", "referral", "referral-summary"},
+		For:    []protocol.ActionName{"referral.list", "referral.sheet"},
+	},
+	{
+		Name:   "worklist",
+		Waives: care.WaiveRelationship,
+		Roles:  []care.Role{care.Doctor, care.CountyDoctor},
+		Kinds:  []protocol.Kind{"transfer", "referral", "resident"},
+		For:    []protocol.ActionName{"referral.list"},
+	},
+	// Care that has begun can be ended or handed on after a withdrawal.
+	{
+		Name:   "ending",
+		Waives: care.WaiveConsent,
+		For:    []protocol.ActionName{"referral.decline", "referral.remark"},
+	},
+	// The hospital's office arranges teleconsultations and referrals, and tells the patient.
+	{
+		Name:   "scheduling",
+		Waives: care.WaiveConsent | care.WaiveRelationship | care.WaiveOpening,
+		Roles:  []care.Role{care.Scheduler},
+		For:    []protocol.ActionName{"referral.list", "referral.sheet", "referral.book", "referral.decline"},
+	},
+	// Quality control is a legal duty.
+	{
+		Name:   "quality",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Roles:  []care.Role{care.Supervisor},
+		For:    []protocol.ActionName{"referral.list", "referral.sheet"},
+	},
+}

@@ -1,0 +1,14 @@
+package signature
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "signature", Fields: fieldTable})
+}

@@ -1,0 +1,14 @@
+package speech
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "speech", Fields: fieldTable})
+}

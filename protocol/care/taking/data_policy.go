@@ -1,0 +1,31 @@
+package taking
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "taking", Fields: fieldTable, Exceptions: accessExceptions})
+}
+
+var accessExceptions = []care.Exception{
+	// An alarm reaches a doctor and is dealt with, whatever the patient agreed to.
+	{
+		Name:   "alarm",
+		Waives: care.WaiveConsent,
+		Kinds:  []protocol.Kind{"taking"},
+		For:    []protocol.ActionName{"taking.recalled"},
+	},
+	// Care that has begun can be ended or handed on after a withdrawal.
+	{
+		Name:   "ending",
+		Waives: care.WaiveConsent,
+		For:    []protocol.ActionName{"taking.stop"},
+	},
+}

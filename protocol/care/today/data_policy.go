@@ -1,0 +1,27 @@
+package today
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+func init() {
+	care.Register(care.Policy{Service: "today", Exceptions: accessExceptions})
+}
+
+var accessExceptions = []care.Exception{
+	// Work that waits for a doctor stays listed, without its clinical content, so that it is finished or declined.
+	{
+		Name:   "worklist",
+		Waives: care.WaiveRelationship,
+		Kinds:  []protocol.Kind{"task", "resident"},
+		For:    []protocol.ActionName{"today.waiting"},
+	},
+	// These read in order to warn or to count, and show nothing of what they read.
+	{
+		Name:   "safety-check",
+		Waives: care.WaiveConsent | care.WaiveRelationship,
+		Unseen: true,
+		For:    []protocol.ActionName{"today.waiting"},
+	},
+}

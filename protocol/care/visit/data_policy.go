@@ -1,0 +1,39 @@
+package visit
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "visit", Fields: fieldTable, Exceptions: accessExceptions})
+}
+
+var accessExceptions = []care.Exception{
+	// The author may read what they wrote. The view asks everybody else for consent itself.
+	{
+		Name:   "author",
+		Waives: care.WaiveConsent,
+		Roles:  care.Clinicians,
+		For:    []protocol.ActionName{"visit.review"},
+	},
+	// A station's outpatient register lists every visit. It shows the content only with consent.
+	{
+		Name:   "register",
+		Waives: care.WaiveConsent,
+		Roles:  []care.Role{care.Doctor},
+		For:    []protocol.ActionName{"visit.register", "visit.register-file"},
+	},
+	// These read in order to warn or to count, and show nothing of what they read.
+	{
+		Name:   "safety-check",
+		Waives: care.WaiveConsent,
+		Unseen: true,
+		For:    []protocol.ActionName{"visit.new", "visit.renew"},
+	},
+}
