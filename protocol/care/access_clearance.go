@@ -77,7 +77,7 @@ func (v *View) clear(r protocol.Reader, who protocol.Actor) cleared {
 
 func (c cleared) may(h *protocol.Head) error {
 	level := LabelOf(h.Class)
-	if Protected(h) {
+	if Protected(h) && screenings()[h.Ref.Kind] != nil {
 		level = 4 // what it would be but for its disease, which protect asks about
 	}
 	switch {

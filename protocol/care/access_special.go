@@ -145,7 +145,11 @@ func released(h *protocol.Head, later []protocol.Head) bool {
 // Protected reports whether a revision has the label of special protection. A document stores it; any other record
 // gets it from a view's reader when that withholds part of it. See IsProtected.
 func Protected(h *protocol.Head) bool {
-	return h.Class == protocol.ClassSensitive && h.Subject != "" && screenings()[h.Ref.Kind] != nil
+	if h.Class != protocol.ClassSensitive || h.Subject == "" {
+		return false
+	}
+	s, registered := screenings()[h.Ref.Kind]
+	return s != nil || !registered // a stored label also holds in a program without the kind's service
 }
 
 const openingPath = "/privacy/special/"

@@ -29,10 +29,10 @@ const (
 func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
 	s := screenings()[h.Ref.Kind]
 	switch {
+	case Protected(h):
+		return wholeRecord, nil
 	case s == nil || h.Subject == "":
 		return unprotected, nil
-	case h.Class == protocol.ClassSensitive:
-		return wholeRecord, nil
 	case h.Ref.Kind == kindPrescription:
 		// It follows its note when it is read: relabelling it would make a revision that nobody signed.
 		if marked, err := revealingPrescription(r, h.Value); err != nil || !marked {

@@ -38,6 +38,7 @@ type resolver struct {
 
 func newResolver(roster []Service) *resolver {
 	r := &resolver{isAction: map[protocol.ActionName]bool{}, isKind: map[protocol.Kind]bool{}}
+	r.isKind["receipts"] = true // screen.LiveReceipts
 	for _, k := range AllKinds(roster) {
 		r.isKind[k.Kind] = true
 	}
