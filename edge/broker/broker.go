@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
@@ -48,6 +49,9 @@ type Broker struct {
 	log   *slog.Logger
 	conn  *nats.Conn // the station's own, inside this process
 	js    jetstream.JetStream
+
+	dir    string // empty unless Open succeeded
+	closed sync.Once
 }
 
 // maxPayload bounds a device's message. A spot check is under 1 KiB.
@@ -59,6 +63,9 @@ const loopback = "127.0.0.1"
 func Open(c Config) (*Broker, error) {
 	if len(c.Key) != 32 {
 		return nil, errors.New("broker: what instruments say does not rest without a key")
+	}
+	if err := checkFiles(c); err != nil {
+		return nil, fmt.Errorf("broker: %w", err)
 	}
 	before := spare{c.Dir, c.Log}
 	err := mend(c.Dir)
@@ -83,6 +90,10 @@ func Open(c Config) (*Broker, error) {
 		b.Close()
 		return nil, fmt.Errorf("broker: %w", err)
 	}
+	if err := b.restoreSubscriptions(); err != nil {
+		c.Log.Error("MQTT subscriptions are not checked; readings do not depend on them", "err", err)
+	}
+	b.dir = c.Dir
 	b.auth.open()
 	b.front.serve(b.addr)
 	return b, nil
@@ -179,6 +190,14 @@ func (b *Broker) Close() {
 	b.srv.Shutdown()
 	b.srv.WaitForShutdown()
 	b.front.close()
+	if b.dir == "" {
+		return
+	}
+	b.closed.Do(func() {
+		if err := saveBlockSizes(b.dir); err != nil {
+			b.log.Warn("the broker's next start checks its files as after a power cut", "err", err)
+		}
+	})
 }
 
 // logger passes the server's own words on.

@@ -25,6 +25,8 @@ type gate struct {
 	mu      sync.Mutex
 	devices map[string]Device
 	refused map[string]int
+
+	connections map[string]Connection // by configured device
 }
 
 // peer is a connection that came through the listener.
@@ -52,7 +54,7 @@ func (g *gate) peerOf(c server.ClientAuthentication) *peer {
 }
 
 func newGate(c Config) *gate {
-	g := &gate{site: c.Site, intake: c.Intake, decided: make(chan struct{})}
+	g := &gate{site: c.Site, intake: c.Intake, decided: make(chan struct{}), connections: map[string]Connection{}}
 	g.decide = sync.OnceFunc(func() { close(g.decided) })
 	g.admit(c.Devices)
 	return g

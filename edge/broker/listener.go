@@ -129,6 +129,8 @@ func (l *listener) relay(ctx context.Context, raw net.Conn, backend string) erro
 		}
 		device, p.certificate = secured, fingerprint(secured.ConnectionState())
 	}
+	device = &observedConn{Conn: device, gate: l.gate}
+	defer device.Close()
 	server, err := new(net.Dialer).DialContext(ctx, "tcp", backend)
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ func mend(dir string) error {
 		if err != nil {
 			return err
 		}
-		if _, err = fs.Stat(root, strings.TrimSuffix(block, ".blk")+".key"); info.Size() > 0 || !errors.Is(err, fs.ErrNotExist) {
+		if _, err = fs.Stat(root, keyFileOf(block)); info.Size() > 0 || !errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err := os.Remove(filepath.Join(dir, block)); err != nil {
@@ -45,7 +45,7 @@ type spare struct {
 	log *slog.Logger
 }
 
-// Unread is where streams lie that a broker could not open, by its folder. Mostly it is not there.
+// Unread is where damaged files that may hold readings are set aside, by the broker's folder.
 func Unread(dir string) string { return dir + ".unread" }
 
 func (s spare) place() string { return s.dir + ".spare" }
@@ -85,10 +85,7 @@ func (s spare) release(opened func(stream string) bool) error {
 		if opened(d.Name()) || strings.HasPrefix(d.Name(), ".") { // those are being deleted
 			continue
 		}
-		if err := os.MkdirAll(Unread(s.dir), 0o700); err != nil {
-			return err
-		}
-		aside, err := os.MkdirTemp(Unread(s.dir), "")
+		aside, err := newAsideFolder(asideFor(s.dir, d.Name()))
 		if err != nil {
 			return err
 		}
@@ -98,7 +95,7 @@ func (s spare) release(opened func(stream string) bool) error {
 		if err := os.RemoveAll(filepath.Join(s.dir, kept, d.Name())); err != nil {
 			return err
 		}
-		s.log.Error("what instruments had said cannot be read, and lies aside; the broker begins anew", "stream", d.Name(), "folder", aside)
+		s.log.Error("a damaged stream of the broker is set aside", "stream", d.Name(), "folder", aside)
 	}
 	return os.RemoveAll(s.place())
 }

@@ -218,7 +218,8 @@ func (in *Intake) Devices() []Device {
 	out := in.fleet.list(in.Now())
 	for name, p := range in.Profiles { // these send no heartbeat
 		d := in.fleet.get(name)
-		d.Model, d.Online = p.Name, p.Silence == 0 || in.Now().Sub(d.Heard) < time.Duration(p.Silence)*time.Second
+		silent := p.Silence > 0 && in.Now().Sub(d.Heard) >= time.Duration(p.Silence)*time.Second
+		d.Model, d.Online = p.Name, !d.Heard.IsZero() && !silent
 		out = append(slices.DeleteFunc(out, func(o Device) bool { return o.Name == name }), d)
 	}
 	slices.SortFunc(out, func(a, b Device) int { return strings.Compare(string(a.Name), string(b.Name)) })
