@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/host/ops"
@@ -156,7 +155,7 @@ func (n *Node) isGone(r *report) (gone bool, err error) {
 
 // report is what this node says of itself.
 func (n *Node) report() report {
-	r := report{Node: n.Node(), Routes: n.Routes, Stations: n.Announce, Program: ops.Program(), Level: ledger.Level,
+	r := report{Node: n.Node(), Routes: n.Routes, Stations: n.Announce, Program: ops.Program(), Level: protocol.CurrentLevel,
 		Belongs: len(n.ledger.Members()) > 0, Learning: n.ledger.Learning(), Whole: n.carry.whole(), Secrets: n.keys.Marks(), Signs: marksOf(n.keys.Signs())}
 	r.Needs, _ = n.ledger.Needs() // none: it closes
 	r.Storage = n.ledger.Health().State

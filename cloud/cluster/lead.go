@@ -47,13 +47,15 @@ func (n *Node) begin(ctx context.Context) func() {
 	n.Log.Info("this node leads", "term", n.ledger.Term())
 	ctx, cancel := context.WithCancel(ctx)
 	var work sync.WaitGroup
+	history := n.historyEnd(ctx) // before stations are served
 	if err := n.gate.Lead(gateway.Leading{Frames: n.enter, Blobs: n.stationBlobs, Deeds: n.deeds, Newcomers: n.newcomer, Calls: n.stationCall}); err != nil {
 		n.Log.Error("cannot serve as leader", "err", err)
 	}
 	if len(n.Seed) > 0 {
 		work.Go(func() { n.seed(ctx) })
 	}
-	work.Go(func() { n.react(ctx) })
+	work.Go(func() { n.react(ctx, history) })
+	work.Go(func() { n.runUpgradePasses(ctx) })
 	work.Go(func() {
 		_ = (&care.Clerk{Engine: n.local, Store: n.ledger, Roster: n.roster, Pause: minute, Log: n.Log}).Run(ctx) // ends with ctx alone
 	})
@@ -132,10 +134,10 @@ func (n *Node) offer(ctx context.Context) {
 
 // react runs the services' reactions; after a failure it begins again from its
 // cursor.
-func (n *Node) react(ctx context.Context) {
+func (n *Node) react(ctx context.Context, history protocol.Cursor) {
 	for ctx.Err() == nil {
-		r := care.Reactor{Engine: n.local, Store: n.ledger, Place: care.InCounty, Name: "county.reactions", Log: n.Log,
-			Reactions: care.Reactions(n.roster, care.InCounty), Pause: backOff}
+		r := care.Reactor{Engine: n.local, Store: n.ledger, Place: care.InCounty, Name: care.CountyReactor, Log: n.Log,
+			Reactions: care.Reactions(n.roster, care.InCounty), Pause: backOff, FeedEnd: history}
 		if err := r.Run(ctx); ctx.Err() == nil {
 			n.Log.Warn("reactions begin again", "err", err)
 			protocol.Pause(ctx, time.Second)

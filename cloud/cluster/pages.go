@@ -114,6 +114,7 @@ func (n *Node) ops() http.Handler {
 	mux.HandleFunc("GET /nodes", n.listNodes)
 	mux.HandleFunc("POST /admin/reset", ownerOnly(n.resetAdministrator))
 	mux.HandleFunc("POST /settings", ownerOnly(n.applySettings))
+	mux.HandleFunc("POST "+FinishUpgradePath, ownerOnly(n.finishUpgrade))
 	mux.HandleFunc("POST /found", ownerOnly(n.found))
 	mux.HandleFunc("POST "+portal.OperatePath+"{action}", here(n.portal.Operate(n.portal.Operation)))
 	return mux
@@ -159,6 +160,7 @@ type Status struct {
 
 	Fleet    *FleetStatus   `json:"fleet,omitempty"`
 	Settings SettingsStatus `json:"settings,omitzero"`
+	Upgrade  UpgradeStatus  `json:"upgrade,omitzero"`
 }
 
 // Stopped is a partner whose contract or assessment does not hold. What is for them waits.
@@ -230,6 +232,9 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 	s.Storage, s.DamagedBlobs = n.ledger.Health(), n.blobs.Damaged()
 	s.PeerStorage = n.hearsay.damaged(n.Now())
 	if s.Secrets, err = n.secretState(); err != nil {
+		return Status{}, err
+	}
+	if s.Upgrade, err = n.upgradeStatus(ctx); err != nil {
 		return Status{}, err
 	}
 	if b := n.bridge.Load(); b != nil {

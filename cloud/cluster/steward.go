@@ -158,6 +158,9 @@ func (s *steward) raise(ctx context.Context, seats []seat) error {
 		return err
 	}
 	common := ledger.Level
+	if level == 0 { // a new county has no upgrade to finish
+		common = protocol.CurrentLevel
+	}
 	for i := range seats {
 		switch w := seats[i].word; {
 		case !seats[i].there:

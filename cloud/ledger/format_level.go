@@ -12,7 +12,8 @@ import (
 
 // Nodes of two releases stand beside each other while a county is upgraded. What the
 // older one cannot follow is not written then: the ledger has a level, a record like any
-// other, which rises when every node of the group knows it.
+// other, which rises only when every node of the group knows it. Up to Level it then rises by itself. Beyond, it
+// waits for the operator (FinishUpgrade), except in a new county.
 //
 //	1  the group's members change, and nodes find each other by its own list
 //	2  lines have secrets of their own, and values rest under the county's alone (protocol/seal/DESIGN.md)
@@ -20,15 +21,16 @@ import (
 //	4  a site says that a journal is not its own, and no more of it is taken
 //	5  the county has several secrets (key_rotation.go)
 //	6  index rows follow from the newest of them (replication/store/index_tokens.go), and the county's signature key changes (key_signing.go)
+//	7  the rules that came after 18ac8cba apply to old records too (care.UpgradePass)
 //
-// A new level is one that the release after this one needs: raise Level, name what came
+// A new level is one that the release after this one needs: raise protocol.CurrentLevel, name what came
 // with it above, and ask Ledger.Level before it is written. A command's byte that the
 // release before does not know belongs here, too: it says no to it, where this one does
 // something, and their states part.
 const Level = 6
 
 func (r Release) orThis() Release {
-	return Release{first(r.Level, Level), first(r.Dictionary, frame.Latest)}
+	return Release{first(r.Level, protocol.CurrentLevel), first(r.Dictionary, frame.Latest)}
 }
 
 // ErrOlder ends a node whose program does not know all that the county writes.

@@ -125,6 +125,7 @@ func diagnose(all []answer) []finding {
 	}
 	out = append(out, ofGroup(all)...)
 	out = append(out, ofMembership(all)...)
+	out = append(out, ofUpgrade(all)...)
 	out = append(out, ofPeerStorage(all)...)
 	out = append(out, ofForks(all)...)
 	out = append(out, ofDoors(all)...)

@@ -21,7 +21,7 @@ const overviewExamples = `  sudo xyctl init --hospital 示例县人民医院
 
 var groups = []struct{ title, commands string }{
 	{"Install", "init token join enrol config settings found sms"},
-	{"Operate", "start stop status doctor admin nodes stations update"},
+	{"Operate", "start stop status doctor admin nodes stations update upgrade"},
 	{"Back up and recover", "backup recover restore"},
 	{"Keys and audit", "certs keys safe sign verify audit"},
 	{"Devices and testing", "devices hl7 triage simulate"},
@@ -42,6 +42,7 @@ var parentSummaries = map[string]string{
 	"sms":      "Prepare an SMS provider's account",
 	"stations": "Disconnect or close a station",
 	"update":   "Pack and verify station updates",
+	"upgrade":  "Preview and finish an upgrade of the county",
 }
 
 func groupOf(word string) string {

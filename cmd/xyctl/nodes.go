@@ -110,6 +110,7 @@ func nodesUpgrade(out io.Writer, args []string) error {
 	_, err = fmt.Fprintf(out, `  1. on %s put the new program in the place of the old one (/usr/bin/xiangyi-cloud)
   2. systemctl restart xiangyi-cloud
   3. ask here again: it says when the next may follow
+Before the first node, run xyctl upgrade check. After the last, run xyctl upgrade finish.
 `, about)
 	return err
 }

@@ -244,6 +244,7 @@ func (s *Station) Run(ctx context.Context) error {
 			}
 		})
 	}
+	history := s.store.Last() // before anything is served
 	run(s.watchDisk)
 	run(s.repairStore)
 	run(s.watchHeads)
@@ -259,7 +260,7 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.printing.Run)
 	run(s.watchEquipment)
 	run(s.update)
-	run(s.react)
+	run(func(ctx context.Context) error { return s.react(ctx, history) })
 	run(s.renew)
 	run(s.rows.Run)
 	run((&care.Clerk{Engine: s.engine, Store: s.store, Roster: s.roster, Pause: minute, Log: s.Log}).Run)
@@ -285,9 +286,9 @@ func (s *Station) watchDisk(ctx context.Context) error {
 }
 
 // react runs the services' reactions that belong to a station.
-func (s *Station) react(ctx context.Context) error {
+func (s *Station) react(ctx context.Context, history protocol.Cursor) error {
 	r := care.Reactor{Engine: s.engine, Store: s.store, Place: care.AtStation, Name: string(s.Site) + ".reactions", Log: s.Log,
-		Reactions: care.Reactions(s.roster, care.AtStation), Pause: backOff}
+		Reactions: care.Reactions(s.roster, care.AtStation), Pause: backOff, FeedEnd: history}
 	return r.Run(ctx)
 }
 

@@ -119,7 +119,7 @@ func (r *Reactor) answer(ctx context.Context, it protocol.Item, unsaved *backlog
 		if !re.Answers(&c) {
 			continue
 		}
-		if it.Cursor <= r.release.After && re.OnHistory != nil {
+		if r.release.follows(&it) && re.OnHistory != nil {
 			re.Do = re.OnHistory
 		}
 		for try := 0; ; try++ {
@@ -228,7 +228,10 @@ func (r *Reactor) load(ctx context.Context) (protocol.Cursor, error) {
 	if r.FeedEnd == 0 {
 		return p.Cursor, nil
 	}
-	return p.Cursor, r.save(ctx, p.Cursor)
+	if err := r.save(ctx, p.Cursor); err != nil { // a station with a full disk must still start
+		r.Log.Warn("the start of this release will be marked with the next save", "err", err)
+	}
+	return p.Cursor, nil
 }
 
 func (r *Reactor) save(ctx context.Context, at protocol.Cursor) error {

@@ -60,6 +60,11 @@ type ReleaseStart struct {
 	At    time.Time       `json:"at"`
 }
 
+// follows reports whether an item is history. The time guards against a repaired store, which numbers its feed anew.
+func (s ReleaseStart) follows(it *protocol.Item) bool {
+	return it.Cursor <= s.After && !it.Change.HLC.Time().After(s.At)
+}
+
 // SkipHistory is the Reaction.OnHistory of a reaction that leaves old Changes alone.
 func SkipHistory(protocol.Reader, protocol.Change) ([]Request, error) { return nil, nil }
 

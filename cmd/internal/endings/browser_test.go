@@ -46,7 +46,12 @@ func TestPagesInABrowser(t *testing.T) {
 		desk.Press(`[action="/do/ending.acknowledge"] button`)
 		c.want("the doctor's tasks", len(tasks(c.v01, care.Doctor, ending.TaskReason)), 0)
 
-		c.suspend("d02", true)
+		officer := sites.Serve(t, first, pagetest.On(care.Portal, lang), security)
+		officer.Open("/identity/staff/d02")
+		officer.Check("account", "停用只禁止登录", "only stops sign-in")
+		officer.Fill("reason", "OK")
+		officer.Press(`button[name="left"]`)
+		officer.Check("left", "已离岗", "Has left")
 		c.Settle()
 		portal := sites.Serve(t, first, pagetest.On(care.Portal, lang), supervisor)
 		portal.Open("/ending")

@@ -7,7 +7,6 @@ import (
 	"syscall"
 	"time"
 
-	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/story"
@@ -49,7 +48,7 @@ func (w *weather) upgrade(ctx context.Context) error {
 			return err
 		}
 	}
-	return w.step("the county writes what all know now", func() (string, error) { return w.level(ctx) })
+	return w.step("the operator finishes the upgrade", func() (string, error) { return w.level(ctx) })
 }
 
 // renew upgrades a node, or if it was another that has not been.
@@ -98,15 +97,16 @@ func (w *weather) yield(ctx context.Context, n *cell.Node) (err error) {
 	return nil
 }
 
-// level waits until the ledger has the newest level.
+// level finishes the upgrade as soon as the leader has heard all nodes, and waits until the ledger has the newest level.
 func (w *weather) level(ctx context.Context) (string, error) {
 	for {
+		_, refused := outsider.Tell[outsider.Told](ctx, w.group.Nodes[0].Door, "/upgrade/finish", nil)
 		list, err := outsider.Ask[struct{ Level int }](ctx, w.group.Nodes[0].Door, "/nodes")
-		if err == nil && list.Level >= ledger.Level {
+		if err == nil && list.Level >= protocol.CurrentLevel {
 			return fmt.Sprintf("level %d", list.Level), nil
 		}
 		if err := protocol.Pause(ctx, 200*time.Millisecond); err != nil {
-			return "", fmt.Errorf("all nodes are upgraded and the level is still %d: %w", list.Level, err)
+			return "", fmt.Errorf("all nodes are upgraded and the level is still %d: %w", list.Level, errors.Join(refused, err))
 		}
 	}
 }

@@ -1,0 +1,166 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// FinishUpgradePath is where a node's ops address takes xyctl upgrade finish.
+const FinishUpgradePath = "/upgrade/finish"
+
+// UpgradeStatus is how far an upgrade is. The zero value means that nothing is left to do.
+type UpgradeStatus struct {
+	Unfinished bool     `json:"unfinished,omitzero"` // it waits for xyctl upgrade finish
+	Passes     []string `json:"passes,omitempty"`    // over old records, still to run after that
+}
+
+// ReadUpgrade reads the UpgradeStatus from the county's records.
+func ReadUpgrade(r protocol.Reader) (UpgradeStatus, error) {
+	finished, err := care.UpgradeFinished(r)
+	if err != nil {
+		return UpgradeStatus{}, err
+	}
+	level, err := care.ReadOrNone[protocol.LedgerLevel](r, protocol.LevelRef)
+	return UpgradeStatus{Unfinished: !finished, Passes: level.Passes}, err
+}
+
+func (n *Node) upgradeStatus(ctx context.Context) (s UpgradeStatus, err error) {
+	err = n.ledger.View(ctx, func(r protocol.Reader) (err error) {
+		s, err = ReadUpgrade(r)
+		return err
+	})
+	return s, err
+}
+
+// historyEnd is the reactor's FeedEnd. Once the upgrade is finished, no earlier release can have led before this node.
+func (n *Node) historyEnd(ctx context.Context) protocol.Cursor {
+	s, err := n.upgradeStatus(ctx)
+	if err != nil {
+		n.Log.Warn("the state of the upgrade cannot be read", "err", err)
+	}
+	if !s.Unfinished {
+		return 0
+	}
+	return n.ledger.Last()
+}
+
+// finishAnswer is the leader's answer to "finish-upgrade".
+type finishAnswer struct {
+	Obstacle string
+	Status   UpgradeStatus
+}
+
+// finishUpgrade passes the request to the leader. Asking again is harmless, and tells how far the passes are.
+func (n *Node) finishUpgrade(w http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), doTime)
+	defer cancel()
+	var answer finishAnswer
+	err := duringElection(ctx, func() error {
+		raw, err := n.gate.Ask(ctx, "finish-upgrade", nil)
+		if err != nil {
+			return err
+		}
+		return json.Unmarshal(raw, &answer)
+	})
+	if err != nil {
+		n.Log.Warn("the leader did not answer the request to finish the upgrade", "err", err)
+		http.Error(w, "no leader of this release answers: see that all nodes run it, and try again", http.StatusServiceUnavailable)
+		return
+	}
+	if answer.Obstacle != "" {
+		http.Error(w, answer.Obstacle, http.StatusConflict)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(answer.Status) // the tool may have gone
+}
+
+// answerFinish runs on the leader.
+func (n *Node) answerFinish(ctx context.Context) ([]byte, error) {
+	status, err := n.upgradeStatus(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if !status.Unfinished {
+		return json.Marshal(finishAnswer{Status: status})
+	}
+	seats, err := n.steward().seats(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if obstacle := finishObstacle(seats); obstacle != "" {
+		return json.Marshal(finishAnswer{Obstacle: obstacle})
+	}
+	var passes []string
+	for _, pass := range care.Contributions[care.UpgradePass](n.roster) {
+		passes = append(passes, pass.Name)
+	}
+	if err := n.ledger.FinishUpgrade(ctx, passes); err != nil {
+		return nil, fmt.Errorf("finish the upgrade: %w", err)
+	}
+	n.Log.Info("the operator finished the upgrade", "level", protocol.CurrentLevel)
+	return json.Marshal(finishAnswer{Status: UpgradeStatus{Passes: passes}})
+}
+
+// finishObstacle names a member that the new level could stop, or is empty.
+func finishObstacle(seats []seat) string {
+	for i := range seats {
+		switch s := &seats[i]; {
+		case !s.there:
+		case s.word == nil:
+			return fmt.Sprintf("node %s does not answer: start it with the new program, or remove it, and try again", s.Name)
+		case s.word.Level < protocol.CurrentLevel:
+			return fmt.Sprintf("node %s still runs an earlier release: replace its program first", s.Name)
+		}
+	}
+	return ""
+}
+
+// runUpgradePasses waits on the leader until the upgrade is finished, and ends when no pass is left.
+func (n *Node) runUpgradePasses(ctx context.Context) {
+	for ctx.Err() == nil {
+		done, err := n.runDuePasses(ctx)
+		if err != nil {
+			n.Log.Warn("a pass over old records will be tried again", "err", err)
+			_ = minute(ctx) // the loop's condition says when to end
+			continue
+		}
+		if done {
+			return
+		}
+		protocol.Pause(ctx, stewardTime)
+	}
+}
+
+// runDuePasses lets no failing pass hold up the others.
+func (n *Node) runDuePasses(ctx context.Context) (done bool, _ error) {
+	status, err := n.upgradeStatus(ctx)
+	if err != nil {
+		return false, err
+	}
+	var failed []error
+	for _, pass := range care.Contributions[care.UpgradePass](n.roster) {
+		if slices.Contains(status.Passes, pass.Name) {
+			failed = append(failed, n.runPass(ctx, pass))
+		}
+	}
+	return !status.Unfinished, errors.Join(failed...)
+}
+
+func (n *Node) runPass(ctx context.Context, pass care.UpgradePass) error {
+	refused, err := n.local.RunUpgradePass(ctx, pass)
+	if err != nil {
+		return err
+	}
+	if len(refused) > 0 {
+		n.Log.Warn("a pass left records as they were; the audit log has the refusals", "pass", pass.Name, "count", len(refused))
+	}
+	return n.ledger.CompletePass(ctx, pass.Name)
+}

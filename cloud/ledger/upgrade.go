@@ -1,0 +1,71 @@
+package ledger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"xiangyi/cloud/archive"
+	"xiangyi/protocol"
+	"xiangyi/replication/store"
+)
+
+// FinishUpgrade raises the ledger to this release's level and, in the same Change, names the passes over old records
+// that are then due. A second call changes nothing. The caller has heard from every node that it knows the level.
+func (l *Ledger) FinishUpgrade(ctx context.Context, passes []string) error {
+	return l.rule(ctx, func(v *protocol.LedgerLevel) {
+		if v.Level < protocol.CurrentLevel {
+			v.Level, v.Passes = protocol.CurrentLevel, passes
+		}
+	})
+}
+
+// CompletePass records that one of those passes has run.
+func (l *Ledger) CompletePass(ctx context.Context, name string) error {
+	return l.rule(ctx, func(v *protocol.LedgerLevel) {
+		v.Passes = slices.DeleteFunc(v.Passes, func(pass string) bool { return pass == name })
+	})
+}
+
+// Preview is a backup to be read as this release would read it after an upgrade.
+type Preview struct {
+	From  archive.Place
+	Chain Chain
+	Trust Trust
+	Kinds []protocol.KindSpec // their new indexes are built first
+	Dir   string              // does not exist yet; the caller removes it
+	Now   time.Time
+}
+
+// View restores the backup into Dir and shows it to look. It writes nowhere else.
+func (p Preview) View(ctx context.Context, look func(protocol.Reader) error) (err error) {
+	restored, _, err := rebuild(ctx, p.From, p.Chain, p.Dir, p.Trust)
+	if err != nil {
+		return err
+	}
+	if err := restored.close(); err != nil {
+		return fmt.Errorf("close the restored records: %w", err)
+	}
+	options := (&Ledger{opts: Options{Keys: p.Trust.Keys, Rand: p.Trust.Rand, Small: true}}).coreOptions(p.Dir)
+	options.Kinds = p.Kinds
+	core, err := store.OpenCore(options)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, core.Close()) }()
+	for done := false; !done; {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		err := core.Update(func(b *store.Batch) (err error) {
+			done, err = b.Reindex(reindexPiece)
+			return err
+		})
+		if err != nil {
+			return fmt.Errorf("build the new indexes: %w", err)
+		}
+	}
+	return core.View(p.Now, protocol.ClockState{}, func(s *store.Snapshot) error { return look(s) })
+}

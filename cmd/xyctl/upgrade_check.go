@@ -1,0 +1,192 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"syscall"
+	"time"
+
+	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/connect/sms"
+	"xiangyi/cloud/ledger"
+	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/internal/install"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/seal"
+)
+
+// upgradeCheck reads a copy of the newest backup, because the running node may be of a release that knows no preview.
+func upgradeCheck(out io.Writer, args []string) (err error) {
+	var config, dir, in, aside string
+	if err := options("upgrade check", args, func(f *flag.FlagSet) {
+		f.StringVar(&config, "config", "", "")
+		f.StringVar(&dir, "dir", "", "")
+		f.StringVar(&in, "in", "", "")
+		f.StringVar(&aside, "aside", "", "")
+	}); err != nil {
+		return err
+	}
+	if config == "" {
+		m, err := install.At(dir)
+		if err != nil {
+			return err
+		}
+		config = m.Config(install.Cloud)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM) // so that the copy is removed
+	defer stop()
+	context.AfterFunc(ctx, stop) // a second signal ends the program at once
+	scratch, err := os.MkdirTemp(aside, "upgrade-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+	report, err := previewUpgrade(ctx, config, in, scratch)
+	if err != nil {
+		return err
+	}
+	if _, err := io.WriteString(out, report.String()); err != nil {
+		return err
+	}
+	if len(report.missing) > 0 {
+		return errIll
+	}
+	return nil
+}
+
+func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeReport, error) {
+	node, err := readNode(config)
+	if err != nil {
+		return nil, err
+	}
+	key, err := node.Safe.Unattended(slog.Default())
+	if err != nil {
+		return nil, err
+	}
+	secrets, err := boot.Secrets(node.Secrets, key)
+	if err != nil {
+		return nil, err
+	}
+	from, chain, err := findChain(ctx, in, config)
+	if err != nil {
+		return nil, fmt.Errorf("%w\n  the check reads a backup: make one with xyctl backup now --whole", err)
+	}
+	from, progress := watchChain(from, chain)
+	services := roster.Services()
+	preview := ledger.Preview{
+		From:  from,
+		Chain: chain,
+		Trust: ledger.Trust{Keys: seal.Derived(secrets), County: secrets.Key.Public(), Rand: rand.Reader},
+		Kinds: care.Kinds(services),
+		Dir:   filepath.Join(scratch, "records"),
+		Now:   time.Now(),
+	}
+	report := &upgradeReport{backup: chain}
+	err = withProgress("reading the backup", progress, func() error {
+		return preview.View(ctx, func(r protocol.Reader) error { return report.read(r, services) })
+	})
+	if err != nil {
+		return nil, toDo(err, &node)
+	}
+	if preview.Now.Sub(chain.Until()) > time.Hour {
+		report.missing = append(report.missing, "A backup of the last hour: run xyctl backup now --whole, and check again.")
+	}
+	report.sections, err = configuredSections(config, node.Dir, &secrets)
+	if err != nil {
+		return nil, err
+	}
+	if err := report.checkTemplates(); err != nil {
+		return nil, err
+	}
+	return report, report.checkSpace(&node, preview.Dir)
+}
+
+// configuredSections returns the node's own configuration, with the shared settings that it does not override.
+func configuredSections(config, dataDir string, secrets *seal.Secrets) (sections map[string]json.RawMessage, _ error) {
+	if err := boot.Look(config, &sections); err != nil {
+		return nil, err
+	}
+	_, working := cluster.StoredSettings(dataDir)
+	if working == "" {
+		return sections, nil
+	}
+	plain, err := working.Open(secrets)
+	if err != nil {
+		return nil, fmt.Errorf("open the shared settings: %w", err)
+	}
+	var shared boot.Shared
+	if err := json.Unmarshal(plain, &shared); err != nil {
+		return nil, fmt.Errorf("read the shared settings: %w", err)
+	}
+	for name, section := range shared.Sections {
+		if sections[name] == nil {
+			sections[name] = section
+		}
+	}
+	return sections, nil
+}
+
+func (u *upgradeReport) checkTemplates() error {
+	if u.sections["sms"] == nil {
+		return nil
+	}
+	var settings sms.Settings
+	if err := json.Unmarshal(u.sections["sms"], &settings); err != nil {
+		return fmt.Errorf("read the sms settings: %w", err)
+	}
+	u.templates = settings.MissingTemplates()
+	return nil
+}
+
+func (u *upgradeReport) checkSpace(node *nodeFile, restored string) error {
+	var records int64
+	err := filepath.Walk(restored, func(_ string, info fs.FileInfo, err error) error {
+		if err == nil {
+			records += info.Size()
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("measure the records: %w", err)
+	}
+	if err := os.RemoveAll(restored); err != nil { // it may lie on a disk that is measured
+		return err
+	}
+	if err := u.needSpace(node.Dir, records, "the test restore of each backup"); err != nil {
+		return err
+	}
+	if node.Backups.Dir == "" { // a bucket does not tell its free space
+		return nil
+	}
+	backup := records // if the one that was read lies elsewhere
+	if info, err := os.Stat(filepath.Join(node.Backups.Dir, u.backup.Whole)); err == nil {
+		backup = info.Size()
+	}
+	if u.from == lastRelease {
+		return u.needSpace(node.Backups.Dir, backup, "the next full backup")
+	}
+	return u.needSpace(node.Backups.Dir, 7*backup, "seven weekly and monthly backups")
+}
+
+func (u *upgradeReport) needSpace(dir string, bytes int64, purpose string) error {
+	var disk syscall.Statfs_t
+	if err := syscall.Statfs(dir, &disk); err != nil {
+		return fmt.Errorf("measure the free space of %s: %w", dir, err)
+	}
+	if free := int64(disk.Bavail) * int64(disk.Bsize); free < bytes {
+		u.missing = append(u.missing, fmt.Sprintf("%s more space in %s, for %s.", megabytes(bytes-free), dir, purpose))
+	}
+	return nil
+}

@@ -1,0 +1,174 @@
+package main
+
+import (
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/cloud/cluster"
+	"xiangyi/cloud/ledger"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/ending"
+	"xiangyi/protocol/care/payment"
+)
+
+const (
+	firstRelease  = "276d2321"
+	secondRelease = "fc61490b"
+	lastRelease   = "18ac8cba"
+)
+
+var releases = []string{firstRelease, secondRelease, lastRelease}
+
+//go:embed upgrade_steps.txt
+var upgradeSteps string
+
+// upgradeReport is what xyctl upgrade check prints.
+type upgradeReport struct {
+	backup    ledger.Chain
+	from      string // release
+	status    cluster.UpgradeStatus
+	sections  map[string]json.RawMessage // of the configuration
+	indexes   []string                   // that existing kinds gain
+	actions   []string                   // of the passes, each with its items
+	reviews   []string                   // likewise, of the items that are only listed
+	templates []string                   // that have no ID
+	missing   []string
+}
+
+func (u *upgradeReport) read(r protocol.Reader, services []care.Service) (err error) {
+	u.status, err = cluster.ReadUpgrade(r)
+	if err != nil {
+		return err
+	}
+	u.from = lastRelease
+	if u.status.Unfinished {
+		if u.from, err = releaseOf(r); err != nil {
+			return err
+		}
+	}
+	if err := u.readIndexes(r, care.Kinds(services)); err != nil {
+		return err
+	}
+	engine, err := care.NewEngine(nil, care.InCounty, nil, services) // without a store it can write nothing
+	if err != nil {
+		return err
+	}
+	for _, pass := range care.Contributions[care.UpgradePass](services) {
+		items, err := pass.Pending(engine.Linked(r))
+		if err != nil {
+			return fmt.Errorf("preview %s: %w", pass.Name, err)
+		}
+		u.addPass(pass, items)
+	}
+	return nil
+}
+
+// releaseOf tells the releases apart by what each writes when it starts, since all have one ledger level.
+func releaseOf(r protocol.Reader) (string, error) {
+	swept, err := ending.Swept(r)
+	if err != nil {
+		return "", err
+	}
+	if swept {
+		return lastRelease, nil
+	}
+	pays, err := care.Exists(r, protocol.Ref{Kind: protocol.KindKind, ID: care.ID(payment.KindMandate)})
+	if pays {
+		return secondRelease, err
+	}
+	return firstRelease, err
+}
+
+func (u *upgradeReport) readIndexes(r protocol.Reader, kinds []protocol.KindSpec) error {
+	for _, kind := range kinds {
+		stored, err := care.ReadOrNone[protocol.KindSpec](r, protocol.Ref{Kind: protocol.KindKind, ID: care.ID(kind.Kind)})
+		if err != nil {
+			return err
+		}
+		for _, index := range kind.Indexes {
+			built := slices.ContainsFunc(stored.Indexes, func(x protocol.Index) bool { return x.Name == index.Name })
+			if stored.Kind != "" && !built {
+				u.indexes = append(u.indexes, fmt.Sprintf("%s by %s", kind.Kind, index.Name))
+			}
+		}
+	}
+	return nil
+}
+
+func (u *upgradeReport) addPass(pass care.UpgradePass, items []care.UpgradeItem) {
+	if len(items) == 0 {
+		return
+	}
+	lines := []string{fmt.Sprintf("%s (%d): %s.", pass.Name, len(items), strings.TrimSuffix(pass.Effect, "."))}
+	acts := false
+	for _, item := range items {
+		acts = acts || item.Request.Name != ""
+		lines = append(lines, strings.TrimSpace(item.About.String()+"  "+item.Note))
+	}
+	switch text := strings.Join(lines, "\n      "); {
+	case !acts:
+		u.reviews = append(u.reviews, text)
+	case u.status.Unfinished, slices.Contains(u.status.Passes, pass.Name):
+		u.actions = append(u.actions, text)
+	}
+}
+
+func (u *upgradeReport) steps() (out []string) {
+	configured := func(section string) bool { return section == "-" || u.sections[section] != nil }
+	for line := range strings.Lines(upgradeSteps) {
+		columns := strings.SplitN(strings.TrimSpace(line), " ", 3)
+		if slices.Index(releases, columns[0]) < slices.Index(releases, u.from) { // also a comment
+			continue
+		}
+		if slices.ContainsFunc(strings.Split(columns[1], ","), configured) {
+			out = append(out, columns[2])
+		}
+	}
+	return out
+}
+
+func (u *upgradeReport) migrations() (out []string) {
+	if len(u.indexes) > 0 {
+		out = append(out, "New indexes are built: "+listOrNone(u.indexes)+".")
+	}
+	if u.from != lastRelease {
+		out = append(out, "Photos move into pack files, which "+u.from+" cannot read. The FHIR index is rebuilt.")
+	}
+	return out
+}
+
+func (u *upgradeReport) String() string {
+	var b strings.Builder
+	section := func(title string, lines []string) {
+		if len(lines) == 0 {
+			fmt.Fprintf(&b, "\n%s: none.\n", title)
+			return
+		}
+		fmt.Fprintf(&b, "\n%s:\n  - %s\n", title, strings.Join(lines, "\n  - "))
+	}
+	until := u.backup.Until().In(care.Zone).Format(time.DateTime)
+	fmt.Fprintf(&b, "Read the backup %s, up to %s China time. Nothing was changed.\n", u.backup.Whole, until)
+	switch {
+	case !u.status.Unfinished:
+		b.WriteString("The county is at this release, and no upgrade waits to be finished.\n")
+	case u.from == lastRelease:
+		fmt.Fprintf(&b, "The county comes from release %s. Until finish, its programs can be put back.\n", u.from)
+	default:
+		fmt.Fprintf(&b, "The county comes from release %s. Going back needs a backup: copy the whole backup location first.\n", u.from)
+	}
+	section("Missing", u.missing)
+	section("SMS templates to register", u.templates)
+	section("Migrations when the programs are replaced", u.migrations())
+	section("Changes to old records at finish", u.actions)
+	section("For review", u.reviews)
+	if u.status.Unfinished {
+		section("Steps that apply", u.steps())
+		b.WriteString("\nNext, replace the programs: nodes first (xyctl nodes upgrade), then stations. Then run xyctl upgrade finish.\n")
+	}
+	return b.String()
+}

@@ -1,0 +1,90 @@
+package main
+
+import (
+	"encoding/json"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"xiangyi/cloud/cluster"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/roster"
+)
+
+// make compat runs both commands on the counties of the released programs.
+
+func TestUpgradeCheckPrintsWhatAppliesToEachRelease(t *testing.T) {
+	for release, phrases := range map[string][]string{
+		firstRelease:  {"needs a backup", "pause the hospital's report feed", "MDM^T11", "!OpenID"},
+		secondRelease: {"needs a backup", "!report feed", "MDM^T11", "pack files", "New indexes", "!insurance bridge"},
+		lastRelease:   {"can be put back", "!MDM^T11", "!pack files"},
+	} {
+		services := roster.Services()
+		w := caretest.New(t, services...)
+		w.County().Seed(care.StaffRef("d01"), "", &care.StaffMember{Login: "zeng", Suspended: true})
+		if release != firstRelease {
+			spec := protocol.KindSpec{Kind: payment.KindMandate}
+			w.County().Seed(protocol.Ref{Kind: protocol.KindKind, ID: care.ID(spec.Kind)}, "", &spec)
+		}
+		if release == lastRelease {
+			w.Chores()
+		}
+		w.BeforeUpgrade(func() {})
+		report := upgradeReport{sections: map[string]json.RawMessage{"hospital": []byte("{}")}}
+		w.County().Look(func(r protocol.Reader) error { return report.read(r, services) })
+		for _, phrase := range append(phrases, "from release "+release, "d01  zeng") {
+			if text, absent := strings.CutPrefix(phrase, "!"); strings.Contains(report.String(), text) == absent {
+				t.Errorf("%s: want %q in\n%s", release, phrase, &report)
+			}
+		}
+	}
+}
+
+func TestUpgradeCheckNamesMissingTemplatesAndSpace(t *testing.T) {
+	settings := `{"provider": "aliyun", "templates": {"notice": "SMS_1"}}`
+	report := upgradeReport{sections: map[string]json.RawMessage{"sms": []byte(settings)}}
+	if err := report.checkTemplates(); err != nil {
+		t.Fatal(err)
+	}
+	if slices.Contains(report.templates, "notice") || !slices.Contains(report.templates, "code-number") {
+		t.Errorf("templates to register: %v", report.templates)
+	}
+	for _, bytes := range []int64{1, math.MaxInt64} {
+		if err := report.needSpace(t.TempDir(), bytes, "a test"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if len(report.missing) != 1 {
+		t.Errorf("missing: %v", report.missing)
+	}
+}
+
+func TestEveryUpgradePassIsDescribedAndHasItsOwnName(t *testing.T) {
+	seen := map[string]bool{"": true}
+	for _, pass := range care.Contributions[care.UpgradePass](roster.Services()) {
+		if seen[pass.Name] || pass.Effect == "" {
+			t.Errorf("pass %q needs a name of its own and an Effect", pass.Name)
+		}
+		seen[pass.Name] = true
+	}
+}
+
+func TestDoctorRemindsOnceOfAnIncompleteUpgrade(t *testing.T) {
+	for want, status := range map[string]cluster.UpgradeStatus{
+		"":                   {},
+		"upgrade-unfinished": {Unfinished: true},
+		"upgrade-passes":     {Passes: []string{"ending.stored"}},
+	} {
+		node, got := answer{node: &cluster.Status{Upgrade: status}}, ""
+		for _, f := range ofUpgrade([]answer{{}, node, node}) {
+			got += f.Code
+		}
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
