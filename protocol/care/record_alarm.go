@@ -1,6 +1,7 @@
 package care
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -78,9 +79,9 @@ func OpenAlarms(r protocol.Reader, person ID) ([]Found[Task], error) {
 	return slices.DeleteFunc(tasks, func(t Found[Task]) bool { return !t.Value.IsAlarm() }), err
 }
 
-// RaiseAlarm stores an alarm, and leaves its person with one open task at the site that OpenEmergency would choose.
-// That task is always a new record, so a clinician who closes the earlier one, here or apart, does not close it.
-// An id that was used before raises nothing.
+// RaiseAlarm stores an alarm, and leaves its person with one open task of its grade at the site that OpenEmergency
+// would choose. That task is always a new record, so a clinician who takes or closes the earlier one, here or apart,
+// does not silence it. The sign is t.Subject, or else the flag's. An id that was used before raises nothing.
 func (t Task) RaiseAlarm(d *Deed, id ID, flag, text string) error {
 	if there, err := Exists(d, taskRef(id)); there || err != nil {
 		return err
@@ -89,11 +90,15 @@ func (t Task) RaiseAlarm(d *Deed, id ID, flag, text string) error {
 		return err
 	}
 	t.Opened, t.Raised = d.Now(), d.Now()
+	t.Alarm = TaskAlarm{At: d.Now(), Since: d.Now()}
+	if !t.IsDoubt() {
+		t.Subject = cmp.Or(t.Subject, SignOf(flag))
+	}
 	earlier, err := OpenAlarms(d, t.Person)
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) { // while the index is built, JoinAlarms follows later
 		return err
 	}
-	if earlier = atSite(earlier, t.Site); len(earlier) > maxJoined {
+	if earlier = joinable(earlier, t.Site, t.IsDoubt()); len(earlier) > maxJoined {
 		earlier = earlier[:maxJoined]
 	}
 	raised := t
@@ -114,27 +119,47 @@ func (t Task) RaiseAlarm(d *Deed, id ID, flag, text string) error {
 
 // JoinAlarms joins the tasks that two sites raised apart for the same station.
 func JoinAlarms(d *Deed, person ID, site protocol.Site) error {
-	tasks, err := OpenAlarms(d, person)
-	if tasks = atSite(tasks, site); err != nil || len(tasks) < 2 {
+	open, err := OpenAlarms(d, person)
+	if err != nil {
 		return err
 	}
+	tasks := joinable(open, site, false)
+	if len(tasks) < 2 {
+		tasks = joinable(open, site, true)
+	}
+	if len(tasks) < 2 {
+		return nil
+	}
 	d.Hurry()
-	return tasks[0].Value.joint().replace(d, d.NewID(), tasks[:min(len(tasks), 3*maxJoined)])
+	tasks = tasks[:min(len(tasks), 3*maxJoined)]
+	// Joining is no new evidence: the joint task is taken if all its parts were, and otherwise shows an untaken one.
+	shown := slices.DeleteFunc(slices.Clone(tasks), func(t Found[Task]) bool { return !t.Value.Untaken() })
+	if len(shown) == 0 {
+		shown = tasks
+	}
+	newest := slices.MaxFunc(shown, func(a, b Found[Task]) int { return a.Value.LastRaised().Compare(b.Value.LastRaised()) })
+	return newest.Value.joint().replace(d, d.NewID(), tasks)
 }
 
-// atSite keeps the tasks of one site. A station never loses its task to another: the patient may be standing there.
-func atSite(tasks []Found[Task], site protocol.Site) []Found[Task] {
-	return slices.DeleteFunc(tasks, func(t Found[Task]) bool { return t.Value.Site != site })
+// joinable lists one site's doubts, or its alarms. A station never loses its task to another: the patient may be
+// standing there.
+func joinable(tasks []Found[Task], site protocol.Site, doubts bool) []Found[Task] {
+	return slices.DeleteFunc(slices.Clone(tasks), func(t Found[Task]) bool {
+		return t.Value.Site != site || t.Value.IsDoubt() != doubts
+	})
 }
 
 // joint has the reason, record and path by which stations of every release list and close it.
 func (t Task) joint() Task {
+	if t.IsDoubt() {
+		return t
+	}
 	t.Reason, t.About, t.Words, t.Path = AlarmReason, ResidentRef(t.Person), jointAlarmWords, AlarmPath(t.Person)
 	return t
 }
 
-// replace opens t in place of earlier tasks. It keeps the oldest Opened, so that repeating an alarm neither sends it
-// to the back of the list nor delays its escalation.
+// replace opens t in place of earlier tasks. It keeps the oldest Opened, from which its page lists the alarms, and the
+// wait of those that nobody took, so that repeating an alarm does not delay its escalation.
 func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 	for _, e := range earlier {
 		if e.Value.Opened.Before(t.Opened) {
@@ -144,6 +169,9 @@ func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 			t.Raised = e.Value.LastRaised()
 		}
 		t.Remote = t.Remote || e.Value.Remote
+		if err := t.inheritWait(d, e.Value); err != nil {
+			return err
+		}
 	}
 	t.State = "open"
 	if _, err := Write(d, t.draft(taskRef(id)), &t); err != nil {
@@ -160,14 +188,6 @@ func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 		}
 	}
 	return nil
-}
-
-// LastRaised is the time of the newest alarm behind a task.
-func (t Task) LastRaised() time.Time {
-	if t.Raised.IsZero() {
-		return t.Opened
-	}
-	return t.Raised
 }
 
 func (t Task) writeJoined(d *Deed, id ID) error {

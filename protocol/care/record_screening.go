@@ -112,6 +112,7 @@ func (s *Screening) Save(d *Deed, id ID, r triage.Result) error {
 		s.State, s.Due = ScreeningAsking, d.Now().Add(ConfirmWithin)
 	case r.Confirm:
 		s.State = ScreeningUnanswered
+		return s.Alert(d, id) // a late answer can turn the call-back into an alarm
 	default:
 		if s.State = ScreeningSettled; r.Urgency == triage.Urgent {
 			s.State = ScreeningToday
@@ -121,7 +122,25 @@ func (s *Screening) Save(d *Deed, id ID, r triage.Result) error {
 			return s.Alert(d, id)
 		}
 	}
-	return s.write(d, id)
+	if err := s.write(d, id); err != nil {
+		return err
+	}
+	if r.Urgency == triage.Emergency {
+		return closeDoubt(d, id)
+	}
+	return nil
+}
+
+// closeDoubt ends a screening's call-back when an alarm takes its place, unless it also stands for earlier doubts.
+func closeDoubt(d *Deed, screening ID) error {
+	t, err := ReadOrNone[Task](d, taskRef("doubt-"+screening))
+	if err != nil {
+		return err
+	}
+	if t.State != "open" || t.Opened.Before(t.Raised) {
+		return nil
+	}
+	return t.writeJoined(d, "doubt-"+screening)
 }
 
 func (s *Screening) show(r triage.Result) {
@@ -154,7 +173,18 @@ func (s *Screening) settleFailedForms(d *Deed) error {
 	return err
 }
 
-const doubtWords = "居民的描述不能排除急症，确认问题没有答完或答不准，请马上联系本人。"
+const (
+	// doubtWords marks a doubt in every release. Its task is urgent too, or an older station could not close it.
+	doubtWords    = "居民的描述不能排除急症，确认问题没有答完或答不准，请马上联系本人。"
+	signLeftWords = "居民提到危险征象后没有答完确认问题，请马上联系本人。"
+)
+
+func gradeOfRedFlag(t Task) TaskGrade {
+	if t.IsDoubt() {
+		return GradeCallBack
+	}
+	return GradeAlarm
+}
 
 // IsDoubt reports whether the task stands for a doubt alone. It closes no service to the resident.
 func (t Task) IsDoubt() bool { return t.Words == doubtWords }
@@ -164,7 +194,8 @@ func AlarmAbout(person ID, words string) Task {
 	return Task{Reason: AlarmReason, About: ResidentRef(person), Person: person, Path: AlarmPath(person), Words: words}
 }
 
-// Alert opens the urgent task of a doubt that the resident did not dispel. It does so once.
+// Alert opens the task of a doubt that the resident did not dispel: an alarm if a sign stands, and otherwise a
+// call-back. It opens each once.
 func (s *Screening) Alert(d *Deed, id ID) error {
 	if s.State == ScreeningAsking {
 		s.State = ScreeningUnanswered
@@ -174,6 +205,19 @@ func (s *Screening) Alert(d *Deed, id ID) error {
 	}
 	if err := s.write(d, id); err != nil {
 		return err
+	}
+	if triage.Default().SignStands(s.Complaint.Case(), s.Flag, s.Question) {
+		if err := closeDoubt(d, id); err != nil {
+			return err
+		}
+		return AlarmAbout(s.Person, signLeftWords).RaiseAlarm(d, "sign-"+id, s.Flag, s.Complaint.Text)
+	}
+	alarmed, err := Exists(d, taskRef("sign-"+id))
+	if err != nil {
+		return err
+	}
+	if alarmed {
+		return nil
 	}
 	return AlarmAbout(s.Person, doubtWords).RaiseAlarm(d, "doubt-"+id, s.Flag, s.Complaint.Text)
 }

@@ -44,6 +44,8 @@ type Task struct {
 	Taken     time.Time `json:"taken_at,omitzero"`
 	Handovers int       `json:"handovers,omitzero"` // times taken or given back; it orders revisions without a clock
 
+	Alarm TaskAlarm `json:"alarm,omitzero"`
+
 	Rest protocol.Rest `json:",unknown"`
 }
 
@@ -78,6 +80,9 @@ func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 		return err
 	}
 	t.Opened, t.State = d.Now(), "open"
+	if t.Now {
+		t.Alarm = TaskAlarm{At: t.Opened, Since: t.Opened}
+	}
 	_, err := Write(d, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: scopes}, &t)
 	return err
 }

@@ -3,14 +3,9 @@ package care
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 )
-
-// urgentWait is how long an urgent task stays with one circle of addressees: the station, then its township, then
-// every county doctor.
-const urgentWait = 15 * time.Minute
 
 // TaskInbox decides which tasks are one member of staff's. It serves one request, and reads each fact once.
 //
@@ -63,14 +58,12 @@ func (in *TaskInbox) Addressed(t Task) (bool, error) {
 	if !in.MayTake(t) {
 		return false, nil
 	}
-	waited := in.r.Now().Sub(t.Opened)
-	if in.backsUp(t) && !t.Remote {
-		if waited -= urgentWait; waited <= 0 {
-			return false, nil
-		}
+	reach, err := in.reachOf(t)
+	if err != nil {
+		return false, err
 	}
-	if t.Now && waited > urgentWait {
-		return true, nil
+	if reach != reachCircle {
+		return reach == reachViewer, nil
 	}
 	place, err := in.organisation(t)
 	if err != nil {

@@ -10,6 +10,7 @@ var AlarmTask = TaskType{
 	For:         Clinicians,
 	Paths:       []string{AnyPage},
 	Grade:       GradeAlarm,
+	Lower:       gradeOfRedFlag,
 	OpensChart:  true, // for the station's doctor; see guard.asked
 	FollowsMove: true,
 }

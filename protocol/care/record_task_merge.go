@@ -21,6 +21,8 @@ func mergeTasks(a, b protocol.Value) (protocol.Value, bool) {
 	switch {
 	case x.Joined() || y.Joined(): // a clinician's result stands; otherwise it stays joined, since its successor is open
 		second = xOpen || !yOpen && !y.Joined()
+	case x.Alarm.Renewals != y.Alarm.Renewals: // whoever took or closed the other had not seen the new evidence
+		second = y.Alarm.Renewals > x.Alarm.Renewals
 	case !xOpen && !yOpen:
 		return nil, false
 	case !x.sameWork(y):

@@ -37,12 +37,16 @@ var joinAlarms = care.Do(care.Action{
 	Purpose: care.ForCare, Lane: protocol.Urgent, Place: care.InCounty,
 }, func(d *care.Deed, in alarmsAt) error { return care.JoinAlarms(d, in.Person, in.Site) })
 
-// alarmChores finds the people with several open alarm tasks for one site.
+// alarmChores finds the people with several open alarm tasks of one grade for one site.
 func alarmChores(r protocol.Reader) (out []care.Request, _ error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	open := map[alarmsAt]int{}
+	type group struct {
+		alarmsAt
+		doubts bool
+	}
+	open := map[group]int{}
 	for _, role := range care.Clinicians {
 		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
 		tasks, err := care.All[care.Task](r, q)
@@ -53,9 +57,9 @@ func alarmChores(r protocol.Reader) (out []care.Request, _ error) {
 			if !t.Value.IsAlarm() {
 				continue
 			}
-			at := alarmsAt{t.Value.Person, t.Value.Site}
+			at := group{alarmsAt{t.Value.Person, t.Value.Site}, t.Value.IsDoubt()}
 			if open[at]++; open[at] == 2 {
-				out = append(out, ask(joinAlarms.Name, at))
+				out = append(out, ask(joinAlarms.Name, at.alarmsAt))
 			}
 		}
 	}

@@ -1,0 +1,31 @@
+package care
+
+import (
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// AlarmChannel is the Contribution by which hosts find the alarms that their pages show.
+type AlarmChannel struct {
+	View  protocol.ActionName // for the system; it gives a []AlarmItem, newest evidence first
+	Kinds []protocol.Kind     // a write of one outdates that list
+	Path  string              // of the page that follows taking an alarm whose own page is on another channel
+}
+
+func (AlarmChannel) contribution() {}
+
+// AlarmItem is an alarm of a site that is open or was lately closed. A host gives each viewer only their own.
+type AlarmItem struct {
+	ID         ID
+	Task       Task
+	Label      string // zh-CN, of its type
+	Sign       string // zh-CN
+	Place      string
+	Since      time.Time // since when it waits
+	People     []ID      // the patient's linked records
+	Clinicians []ID      // for whom it rings in the county; at a station it rings for whoever is at the desk
+	Answerer   string    // name of who took or closed it
+	Escalation Escalation
+	Unrated    bool // Task.By has yet to say whether it was real
+}
