@@ -1,5 +1,5 @@
 // Package broker is the MQTT broker of the building: an embedded nats-server
-// that monitors, readers and printers connect to. A PUBACK from it means that
+// that monitors, readers and printers connect to. A PUBACK or PUBREC means that
 // the message is on this disk (fsynced). It knows devices and their secrets;
 // what they measure is intake's business.
 //
@@ -18,6 +18,8 @@
 //     asking for more is answered with 0x80;
 //   - what a device publishes on any other topic, another device's included, reaches
 //     the station alone, under the sender's own name (reroute.go);
+//   - a device's message of QoS 2 is stored and passed on at PUBREC, as one of QoS 1
+//     is; the intake recognises its copies (qos2.go);
 //   - messages of QoS 0 are not kept for a client that is away;
 //   - of subscriptions that overlap, each gets its own copy of a message;
 //   - what a client does not acknowledge comes again after some seconds, marked as

@@ -67,6 +67,15 @@ func (b *Broker) Read(ctx context.Context, take func(context.Context, Message) e
 	t.work.Go(func() { end(b.each(ctx, t)) })
 	t.work.Go(func() { end(b.unkept(ctx, t)) })
 	t.work.Go(func() {
+		err := b.unreleased(ctx, take)
+		if ctx.Err() != nil {
+			return
+		}
+		if err != nil {
+			b.log.Error("readings of unfinished QoS 2 exchanges stay with the broker until the next start", "err", err)
+		}
+	})
+	t.work.Go(func() {
 		for t.moves(ctx) && protocol.Pause(ctx, forgetPause) == nil {
 			b.forget(ctx, t.dealtUpTo())
 		}

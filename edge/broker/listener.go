@@ -141,15 +141,15 @@ func (l *listener) relay(ctx context.Context, raw net.Conn, backend string) erro
 	defer l.gate.peers.CompareAndDelete(server.LocalAddr().String(), p)
 
 	// Errors from here on are disconnections, or protocol violations that the server logs.
-	closed := make(chan struct{})
+	closed, down := make(chan struct{}), &downstream{client: device}
 	go func() {
 		defer close(closed)
-		if _, err := io.Copy(device, server); err != nil {
+		if err := down.copyFrom(server); !errors.Is(err, io.EOF) {
 			_, _ = io.Copy(io.Discard, server) // what the device sent before it left is still being forwarded
 		}
 		_ = device.Close()
 	}()
-	_ = forward(server, device, p.admitted, closed)
+	_ = forward(server, device, down, p.admitted, closed)
 	_ = server.(*net.TCPConn).CloseWrite()
 	_ = server.SetDeadline(time.Now().Add(drainTimeout))
 	_ = device.SetDeadline(time.Now().Add(drainTimeout))

@@ -76,7 +76,7 @@ func FuzzReroutingKeepsTheMessage(f *testing.F) {
 			t.Fatal(err)
 		}
 		admitted <- prefix
-		_ = forward(out, in, admitted, nil) // ends with the input
+		_ = forward(out, in, &downstream{client: new(bytes.Buffer)}, admitted, nil) // ends with the input
 		out.Next(2)
 		packet, err := packets.ReadPacket(out)
 		if err != nil {

@@ -30,6 +30,20 @@ func OriginalTopic(topic string) (original string, rerouted bool) {
 	return string(raw), rerouted && err == nil
 }
 
+// ResentSession stands in a reading's topic, in place of a session, if the device set the DUP flag. The server does
+// not store that flag, and without a clock it is the only sign of a delay.
+const ResentSession = "-resent"
+
+func markResent(prefix, topic string) string {
+	switch rest := strings.TrimPrefix(topic, prefix); {
+	case rest == "vitals/-":
+		return prefix + "vitals/" + ResentSession
+	case strings.HasPrefix(rest, reroutedLevels):
+		return prefix + "vitals/" + ResentSession + "/" + rest
+	}
+	return topic
+}
+
 // conventional reports whether a topic is one that the station reads under a device's prefix.
 func conventional(prefix, topic string) bool {
 	rest, own := strings.CutPrefix(topic, prefix)
@@ -44,9 +58,9 @@ func conventional(prefix, topic string) bool {
 }
 
 // forward copies a client's packets to the server. After CONNECT it waits for the client's topic prefix.
-func forward(server io.Writer, client io.Reader, admitted <-chan string, closed <-chan struct{}) error {
+func forward(server io.Writer, client io.Reader, down *downstream, admitted <-chan string, closed <-chan struct{}) error {
 	in, out := bufio.NewReader(client), bufio.NewWriter(server)
-	if err := forwardPacket(out, in, ""); err != nil {
+	if err := forwardPacket(out, in, down, ""); err != nil {
 		return err
 	}
 	select {
@@ -54,25 +68,34 @@ func forward(server io.Writer, client io.Reader, admitted <-chan string, closed 
 		return io.EOF
 	case prefix := <-admitted:
 		for {
-			if err := forwardPacket(out, in, prefix); err != nil {
+			if err := forwardPacket(out, in, down, prefix); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-// forwardPacket streams one packet, and leaves its validation to the server. An empty prefix reroutes nothing.
-func forwardPacket(out *bufio.Writer, in *bufio.Reader, prefix string) error {
-	first, err := in.ReadByte()
-	if err != nil {
-		return err
+func readHeader(in *bufio.Reader) (first byte, left uint64, err error) {
+	if first, err = in.ReadByte(); err != nil {
+		return 0, 0, err
 	}
-	left, err := binary.ReadUvarint(in) // MQTT's "remaining length" has the same encoding
-	if err != nil {
-		return err
+	if left, err = binary.ReadUvarint(in); err != nil { // MQTT's "remaining length" has the same encoding
+		return 0, 0, err
 	}
 	if left > 2*maxPayload {
-		return errMalformed
+		return 0, 0, errMalformed
+	}
+	return first, left, nil
+}
+
+// forwardPacket streams one packet, and leaves its validation to the server. An empty prefix changes nothing.
+func forwardPacket(out *bufio.Writer, in *bufio.Reader, down *downstream, prefix string) error {
+	first, left, err := readHeader(in)
+	if err != nil {
+		return err
+	}
+	if first == firstPubrel && prefix != "" {
+		return down.complete(in, left)
 	}
 	var field []byte
 	if first>>4 == packetPublish && prefix != "" {
@@ -84,6 +107,12 @@ func forwardPacket(out *bufio.Writer, in *bufio.Reader, prefix string) error {
 		if !conventional(prefix, topic) {
 			topic = prefix + reroutedLevels + base64.RawURLEncoding.EncodeToString([]byte(topic[:min(len(topic), maxTopic)]))
 			first &^= flagRetain
+		}
+		if first&flagDup != 0 {
+			topic = markResent(prefix, topic)
+		}
+		if first, err = down.downgrade(first, in, left); err != nil {
+			return err
 		}
 		field = append(binary.BigEndian.AppendUint16(nil, uint16(len(topic))), topic...)
 	}
