@@ -23,6 +23,7 @@ type Config struct {
 	Zone     *time.Location // of the instrument's clock; nil: local
 	Silence  time.Duration  // after so long without a byte the port is opened anew; 0: it may be silent for ever
 	Pause    time.Duration  // between two tries to open, at first; 0: one second. It doubles to thirty times as much
+	Clocks   *Clocks        // nil: its own, in memory
 
 	// Tell takes a measurement; it is called from Run, one at a time. What it
 	// returns ends Run.
@@ -36,9 +37,14 @@ type Config struct {
 // any goroutine; Run from one.
 type Driver struct {
 	Config
-	commands chan command
-	seq      uint64
-	told     names
+	commands    chan command
+	connections connections // of a listening port
+
+	// telling is held until a measurement is stored, so that no other connection acknowledges its copy earlier.
+	telling sync.Mutex
+	seq     uint64
+	told    names
+	failed  error // of Tell; nothing is acknowledged after it
 
 	mu     sync.Mutex
 	health Health
@@ -53,6 +59,9 @@ type command struct {
 func New(c Config) *Driver {
 	if c.Open == nil {
 		c.Open = new(port.Opener).Open
+	}
+	if c.Clocks == nil {
+		c.Clocks = new(Clocks)
 	}
 	if c.Zone == nil {
 		c.Zone = time.Local
@@ -86,6 +95,12 @@ func (d *Driver) Command(ctx context.Context, name string) error {
 	}
 	if d.Health().Condition == Unplugged {
 		return fmt.Errorf("command %s: %w", name, ErrNotOpen)
+	}
+	if port.Calls(d.Address) {
+		if err := d.connections.command(ctx, b); err != nil {
+			return fmt.Errorf("command %s: %w", name, err)
+		}
+		return nil
 	}
 	c := command{b, make(chan error, 1)}
 	select {
@@ -125,34 +140,26 @@ func (d *Driver) mark(change func(*Health)) {
 	}
 }
 
-// clock hears how far the instrument's clock is behind. One that tells no seconds seems
-// to be up to a minute further behind than it is, and least so as its minute begins.
-func (d *Driver) clock(offset, within time.Duration) {
-	if known := d.offset(); known != nil && offset > *known && offset-*known < within {
-		return
-	}
-	d.mark(func(h *Health) { h.Offset = &offset })
+func (d *Driver) observeClock(shown, arrived time.Time, resolution time.Duration) {
+	clock := d.Clocks.Observe(d.Device, shown, arrived, resolution)
+	d.mark(func(h *Health) { h.Offset = clock.Offset })
 }
-
-func (d *Driver) offset() *time.Duration { return d.Health().Offset }
 
 // Run opens the port and tells what comes, again and again, until the context
 // ends or Tell fails.
 func (d *Driver) Run(ctx context.Context) error {
-	mode, pause, calls := 0, d.Pause, port.Calls(d.Address)
-	if calls {
-		d.mark(func(h *Health) { h.Condition = Waiting })
+	d.failed = nil
+	if port.Calls(d.Address) {
+		return d.listen(ctx)
 	}
+	mode, pause := 0, d.Pause
 	for {
 		m := d.Modes[mode%len(d.Modes)]
 		p, err := d.Open(ctx, d.Address, m)
-		opened := err == nil
-		if opened {
+		if err == nil {
 			pause = d.Pause
 			d.mark(func(h *Health) {
-				if !calls || h.Condition == Unplugged {
-					h.Condition = Waiting
-				}
+				h.Condition = Waiting
 				h.Mode, h.Counts, h.Pending = m.String(), frame.Counts{}, 0
 				h.Opened++
 			})
@@ -164,8 +171,6 @@ func (d *Driver) Run(ctx context.Context) error {
 			return ctx.Err()
 		case errors.As(err, &stop):
 			return stop.err
-		case opened && calls:
-			continue // it hung up, and calls when it has something to say
 		case errors.Is(err, errOtherMode):
 			d.mark(func(h *Health) { h.Condition = Unreadable })
 			mode++

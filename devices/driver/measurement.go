@@ -26,6 +26,8 @@ type Measurement struct {
 	Readings   []devices.Reading `json:"readings"`
 	Facts      []frame.Fact      `json:"facts,omitempty"`
 	Raw        []byte            `json:"raw"` // the frame
+
+	ClockJump time.Duration `json:"clockJump,omitzero,format:nano"` // see ClockState.Jump
 }
 
 // oldest is how long ago a record may have been made that is told. Older ones stay in
@@ -49,7 +51,7 @@ func (s *session) measure(e *frame.Event, now time.Time) (m Measurement, ok bool
 	}
 	clock, within := devices.Time(e.Clock, d.Zone)
 	if !clock.IsZero() {
-		d.clock(now.Sub(clock), within)
+		d.observeClock(clock, now, within)
 	}
 	if len(e.Readings) == 0 {
 		if e.Clock == "" {
@@ -58,30 +60,47 @@ func (s *session) measure(e *frame.Event, now time.Time) (m Measurement, ok bool
 		return m, false
 	}
 	said, s.before = cmp.Or(said, s.before), ""
-	m = Measurement{Device: d.Device, Model: d.Model, Type: e.Type, Received: now, Offset: d.offset(), Readings: e.Readings, Facts: e.Facts, Raw: e.Raw}
+	m = Measurement{Device: d.Device, Model: d.Model, Type: e.Type, Received: now, Readings: e.Readings, Facts: e.Facts, Raw: e.Raw}
 	m.DeviceTime, m.Within = devices.Time(said, d.Zone)
-	if d.Protocol.Talk.Memory {
-		return s.remember(m, clock)
+	if !d.Protocol.Talk.Memory {
+		d.seq++
+		m.Seq = d.seq
+	} else if !s.remember(&m, clock) {
+		return m, false
 	}
-	d.seq++
-	m.Seq = d.seq
+	state := d.Clocks.State(d.Device)
+	m.Offset, m.ClockJump = state.Offset, state.Jump
+	if clock.IsZero() {
+		return m, !m.expired()
+	}
+	// A message that says when it was sent is no memory dump, and is stored however old it is.
+	if m.DeviceTime.IsZero() {
+		m.DeviceTime, m.Within = clock, within
+	}
 	return m, true
 }
 
+// expired reports whether a stored record is too old, whether or not a jump of its clock is real.
+func (m *Measurement) expired() bool {
+	if !m.Record || m.Offset == nil || m.DeviceTime.IsZero() {
+		return false
+	}
+	return m.Received.Sub(m.DeviceTime)-*m.Offset-max(m.ClockJump, 0) > oldest
+}
+
 // remember makes a record of a measurement, unless all that it says was told before.
-func (s *session) remember(m Measurement, clock time.Time) (_ Measurement, ok bool) {
+func (s *session) remember(m *Measurement, clock time.Time) bool {
 	if m.DeviceTime.IsZero() && len(s.d.Protocol.Talk.Poll) > 0 {
-		return m, false // its time was lost on the line: both will be asked for again
+		return false // its time was lost on the line: both will be asked for again
 	}
 	m.Record, m.Seq = true, name(m.DeviceTime, m.Readings, m.Raw)
-	if !s.d.told.first(m.Seq) || !s.news(&m, clock) {
-		return m, false
+	if !s.d.told.first(m.Seq) || !s.news(m, clock) {
+		return false
 	}
-	if m.Offset == nil && s.looked && !m.DeviceTime.IsZero() {
-		s.d.clock(m.Received.Sub(m.DeviceTime), m.Within) // it was not there a moment ago, so its time is now
-		m.Offset = s.d.offset()
+	if s.looked && !m.DeviceTime.IsZero() { // it was not there at the last poll, so its time is now
+		s.d.observeClock(m.DeviceTime, m.Received, m.Within+s.d.Protocol.Talk.Every)
 	}
-	return m, m.Offset == nil || m.DeviceTime.IsZero() || m.Received.Sub(m.DeviceTime)-*m.Offset <= oldest
+	return true
 }
 
 // news leaves the values of a record that are of the moment, and of the older ones those

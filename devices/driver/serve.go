@@ -166,6 +166,9 @@ func (c *conversation) take(ctx context.Context, b []byte) error {
 
 // tell passes on what was measured, and judges the line.
 func (c *conversation) tell(ctx context.Context, events []frame.Event) error {
+	if c.came == 0 {
+		return nil // an idle connection says nothing about the instrument
+	}
 	now := c.d.Now()
 	for _, e := range events {
 		parts := []frame.Event{e}
@@ -197,12 +200,18 @@ func (c *conversation) event(ctx context.Context, e *frame.Event, now time.Time)
 	if e.Fault != nil && e.Fault.Reason == "range" && !c.d.Protocol.Talk.Memory {
 		c.d.mark(func(h *Health) { h.Fault = "out-of-range" })
 	}
+	c.d.telling.Lock()
+	defer c.d.telling.Unlock()
+	if c.d.failed != nil {
+		return c.d.failed
+	}
 	m, ok := c.measure(e, now)
 	if !ok {
 		return nil
 	}
 	if err := c.d.Tell(ctx, m); err != nil {
-		return &stopped{err}
+		c.d.failed = &stopped{err}
+		return c.d.failed
 	}
 	c.d.mark(func(h *Health) {
 		h.Measured, h.Fault = now, ""

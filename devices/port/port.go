@@ -96,7 +96,7 @@ type Opener struct {
 }
 
 // Open opens an address: tcp:host:port, listen:host:port for an instrument that
-// calls by itself (one at a time; behind commas stand the addresses from which it may,
+// calls by itself (each Open accepts one connection; behind commas stand the addresses from which it may,
 // and nobody else is heard), run:/path/of/program and its arguments for one
 // behind a maker's program, or the path of a serial device, with @ and its speed
 // where that is another than the mode's. A path that is a link is followed anew each

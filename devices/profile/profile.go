@@ -29,6 +29,8 @@ type Profile struct {
 	Measures []Measure `json:"measures"`
 	Silence  int       `json:"silence"`     // seconds without a byte after which it is not well; 0: it may be silent for ever
 	Every    int       `json:"calibration"` // months between two calibrations; 0: none
+	// StreamEvery is the seconds between the messages of a model that sends on a timer; 0: one for each measurement.
+	StreamEvery int `json:"streamEvery"`
 }
 
 // Measure is one quantity and its range, ends included.
@@ -42,6 +44,10 @@ type Measure struct {
 	Field     string `json:"field"`     // path of the value: names and array indexes joined by dots
 	UnitField string `json:"unitField"` // path of a unit that overrides Unit
 	Decimals  int    `json:"decimals"`  // implied decimal places: with 1, 368 means 36.8
+
+	// Values beyond these, in the unit of the range, mean that nobody is there. Each may be empty.
+	NobodyBelow devices.Number `json:"nobodyBelow,omitempty"`
+	NobodyAbove devices.Number `json:"nobodyAbove,omitempty"`
 }
 
 // Codes are the LOINC codes of what it measures, each once.

@@ -98,11 +98,23 @@ func (m *Measure) UnmarshalJSON(b []byte) error {
 		Least, Most      json.Number
 		Field, UnitField string
 		Decimals         int
+
+		NobodyBelow, NobodyAbove json.Number
 	}
 	if err := strict(b, &raw); err != nil {
 		return err
 	}
-	*m = Measure{raw.Code, raw.Unit, devices.Number(raw.Least), devices.Number(raw.Most), raw.Field, raw.UnitField, raw.Decimals}
+	*m = Measure{
+		Code:        raw.Code,
+		Unit:        raw.Unit,
+		Least:       devices.Number(raw.Least),
+		Most:        devices.Number(raw.Most),
+		Field:       raw.Field,
+		UnitField:   raw.UnitField,
+		Decimals:    raw.Decimals,
+		NobodyBelow: devices.Number(raw.NobodyBelow),
+		NobodyAbove: devices.Number(raw.NobodyAbove),
+	}
 	return nil
 }
 
@@ -117,6 +129,9 @@ func (p *Profile) check() error {
 	}
 	if p.Silence < 0 || p.Every < 0 {
 		return errors.New("silence and calibration are numbers from 0 on")
+	}
+	if p.StreamEvery < 0 || p.StreamEvery > 24*60*60 {
+		return errors.New("streamEvery must be 0 to 86400 seconds")
 	}
 	for _, m := range p.Modes {
 		if err := m.Check(); err != nil {
@@ -141,5 +156,5 @@ func (m *Measure) check() error {
 	if least, most := m.Least.Rat(), m.Most.Rat(); least == nil || most == nil || least.Cmp(most) >= 0 {
 		return errors.New("least and most are numbers, in " + devices.Terms[m.Code].Unit + ", and least is below most")
 	}
-	return nil
+	return m.checkNobody()
 }

@@ -33,6 +33,8 @@ type Config struct {
 	Zone  *time.Location // of the instruments' clocks, whatever the machine's is; nil: local
 	Pause time.Duration  // as driver.Config has it
 	Log   *slog.Logger   // nil: none
+
+	Clocks *driver.Clocks // nil: offsets are kept in memory
 }
 
 // Registry holds the drivers of a place.
@@ -78,7 +80,8 @@ func New(c Config) (*Registry, error) {
 		i.stream = protocol.Talk.Stream
 		i.driver = driver.New(driver.Config{Device: p.Device, Model: p.Model, Address: p.Address, Protocol: protocol, Modes: i.profile.Modes,
 			Silence: time.Duration(i.profile.Silence) * time.Second, Pause: c.Pause, Zone: c.Zone, Now: c.Now, Log: c.Log,
-			Tell: func(ctx context.Context, m driver.Measurement) error { return r.take(ctx, i, m) }})
+			Clocks: c.Clocks,
+			Tell:   func(ctx context.Context, m driver.Measurement) error { return r.take(ctx, i, m) }})
 		r.all = append(r.all, i)
 	}
 	return r, nil
@@ -95,11 +98,22 @@ func (r *Registry) named(device string) *instrument {
 
 // take passes a measurement on: of a stream, when it stands.
 func (r *Registry) take(ctx context.Context, i *instrument, m driver.Measurement) error {
-	if i.stream && !i.steady.Take(m) {
+	m.Readings = slices.DeleteFunc(slices.Clone(m.Readings), i.profile.Nobody)
+	if !i.isMeasurement(m) {
 		return nil
 	}
 	m.Readings = i.profile.Judge(m.Readings)
 	return r.Tell(ctx, m)
+}
+
+func (i *instrument) isMeasurement(m driver.Measurement) bool {
+	switch {
+	case i.profile.StreamEvery > 0:
+		return i.steady.TakeEvery(m, time.Duration(i.profile.StreamEvery)*time.Second)
+	case i.stream:
+		return i.steady.Take(m)
+	}
+	return len(m.Readings) > 0
 }
 
 // Run runs all drivers until the context ends or Tell fails.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"xiangyi/devices/driver"
 	"xiangyi/protocol/care"
 )
 
@@ -21,7 +22,7 @@ type Device struct {
 	Boot    uint64        `json:"boot"`
 	Online  bool          `json:"online"`
 	Heard   time.Time     `json:"heard"`               // of the last message of any sort
-	Offset  time.Duration `json:"offset,format:units"` // the station's clock minus the device's, from its last clock
+	Offset  time.Duration `json:"offset,format:units"` // the station's clock minus the device's, as confirmed
 	Clocked bool          `json:"clocked"`             // Offset is known
 	Faults  []string      `json:"faults"`
 	Used    time.Time     `json:"used,omitzero"` // its newest spot check
@@ -60,7 +61,7 @@ func (f *fleet) update(name care.ID, now time.Time, change func(*Device)) {
 
 // hear takes a birth, a status or a heartbeat. A will of an earlier boot is
 // late, and says nothing about this one.
-func (f *fleet) hear(t topic, m said) (b beat, err error) {
+func (f *fleet) hear(t topic, m said, clocks *driver.Clocks) (b beat, err error) {
 	if len(m.Payload) > maxVitals {
 		return b, errSize
 	}
@@ -87,7 +88,7 @@ func (f *fleet) hear(t topic, m said) (b beat, err error) {
 			clock = b.TS.Time
 		}
 		if !clock.IsZero() && !m.Retained { // a retained one tells what time it was
-			d.Offset, d.Clocked = m.At.Sub(clock), true
+			d.Offset, d.Clocked = *clocks.Observe(string(t.device), clock, m.At, 0).Offset, true
 		}
 	})
 	return b, nil

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"xiangyi/devices/driver"
 	"xiangyi/devices/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -33,6 +34,8 @@ type Config struct {
 	Log   *slog.Logger
 	// ClockOffset is how far Now is ahead of the machine's clock, with which the broker stamps messages.
 	ClockOffset time.Duration
+	// Clocks tracks the devices' clocks. With nil, they are forgotten at a restart.
+	Clocks *driver.Clocks
 }
 
 // Intake takes what instruments publish.
@@ -41,6 +44,9 @@ type Intake struct {
 	fleet fleet
 	heard atomic.Pointer[subscriber] // of the last Run; nil before
 	busy  atomic.Int32               // readings on their way into the journal
+
+	ownClocks driver.Clocks // without Config.Clocks
+	streams   streams
 }
 
 // Run takes messages until the context ends. It returns an error only when the
@@ -67,7 +73,7 @@ func (in *Intake) take(ctx context.Context, m said) error {
 		return in.replied(ctx, t, m)
 	}
 	if t.what != "vitals" {
-		b, err := in.fleet.hear(t, m)
+		b, err := in.fleet.hear(t, m, in.clocks())
 		switch {
 		case err != nil:
 			return in.aside(ctx, t, m, err)
@@ -90,13 +96,11 @@ func (in *Intake) spotCheck(ctx context.Context, t topic, m said) error {
 	device := in.fleet.get(t.device)
 	msg.Received, msg.Terminal, msg.Stray = m.At, in.Terminals[t.device], problem != nil
 	if p != nil {
-		device.Model = p.Model
+		device.Model, msg.Readings = p.Model, in.streams.measured(p, &msg)
 	}
 	msg.Model = clip(device.Model, exam.MaxText)
-	if device.Clocked {
-		ms := device.Offset.Milliseconds()
-		msg.OffsetMS = &ms
-	}
+	msg.Resent = t.resent
+	in.addClock(&msg)
 	for msg.Readings = range slices.Chunk(msg.Readings, exam.MaxReadings) {
 		err := in.record(ctx, msg)
 		if refusal, refused := protocol.AsRefusal(err); refused {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json"
@@ -14,6 +15,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/seal"
 )
 
 // Measured brings what instruments at serial ports and on TCP tell into the
@@ -64,11 +66,22 @@ func (in *Measured) commit(ctx context.Context, msg exam.Message, raw []byte) er
 	if err := in.Keep(msg.Device, "measured", msg.Key(), raw); err != nil {
 		return err
 	}
+	key := msg.Key()
+	for msg.Readings = range slices.Chunk(msg.Readings, exam.MaxReadings) {
+		if err := in.record(ctx, msg, key, raw); err != nil {
+			return err
+		}
+		key = "vitals:" + seal.Sum([]byte(key)).String()[:48]
+	}
+	return nil
+}
+
+func (in *Measured) record(ctx context.Context, msg exam.Message, key string, raw []byte) error {
 	input, err := protocol.Encode(msg)
 	if err != nil {
 		return fmt.Errorf("intake: %w", err)
 	}
-	q := care.Request{Actor: care.Machine("intake"), Name: exam.Record, Input: input, Key: msg.Key()}
+	q := care.Request{Actor: care.Machine("intake"), Name: exam.Record, Input: input, Key: key}
 	for {
 		_, err := in.Engine.Do(ctx, q)
 		refusal, refused := protocol.AsRefusal(err)
@@ -105,7 +118,7 @@ func later(ctx context.Context) error {
 func (in *Measured) message(m driver.Measurement) exam.Message {
 	device := care.ID(m.Device)
 	msg := exam.Message{Device: device, Terminal: in.Terminals[device], Session: "-", Model: m.Model, Boot: in.Boot, Seq: m.Seq,
-		DeviceTime: m.DeviceTime, Received: m.Received, Live: !m.Record}
+		DeviceTime: m.DeviceTime, Received: m.Received, Live: !m.Record, ClockJumped: m.ClockJump < 0}
 	if m.Record {
 		msg.Boot = 0
 	}

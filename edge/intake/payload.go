@@ -37,6 +37,7 @@ type topic struct {
 	what     string // birth, status, hb, vitals, reply
 	rest     string // the session of vitals, or the command that is replied to
 	original string // the device's own topic, if the broker rerouted the message
+	resent   bool   // the device marked it as a retransmission
 }
 
 func parseTopic(site protocol.Site, s string) (topic, error) {
@@ -54,6 +55,9 @@ func parseTopic(site protocol.Site, s string) (topic, error) {
 		t.rest = parts[5]
 	} else if len(parts) != 5 {
 		return topic{}, errTopic
+	}
+	if t.what == "vitals" && parts[5] == broker.ResentSession {
+		t.rest, t.resent = "-", true
 	}
 	return t, nil
 }

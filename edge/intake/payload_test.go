@@ -3,6 +3,7 @@ package intake
 import (
 	"testing"
 
+	"xiangyi/devices/driver"
 	"xiangyi/protocol"
 )
 
@@ -20,6 +21,6 @@ func FuzzWhatIsPublished(f *testing.F) {
 			}
 		}
 		var all fleet
-		_, _ = all.hear(where, said{Topic: name, Payload: payload}) // many say nothing
+		_, _ = all.hear(where, said{Topic: name, Payload: payload}, new(driver.Clocks)) // many say nothing
 	})
 }

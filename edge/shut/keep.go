@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/devices/driver"
 	"xiangyi/devices/registry"
 	"xiangyi/edge/broker"
 	"xiangyi/edge/intake"
@@ -51,7 +52,8 @@ func (r *room) listen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	ports, err := registry.New(registry.Config{Profiles: profiles, Placed: r.Instruments, Tell: k.Take, Now: r.Now, Zone: care.Zone, Log: r.Log})
+	ports, err := registry.New(registry.Config{Profiles: profiles, Placed: r.Instruments, Tell: k.Take, Now: r.Now, Zone: care.Zone, Log: r.Log,
+		Clocks: driver.LoadClocks(r.Dir, r.Log)})
 	if err != nil {
 		return err
 	}

@@ -40,7 +40,8 @@ func (s *Station) openMeasured() error {
 		s.measured.Terminals[id] = i.Terminal
 		placed = append(placed, i.Placed)
 	}
-	s.registry, err = registry.New(registry.Config{Profiles: profiles, Placed: placed, Tell: s.measured.Take, Now: s.Now, Zone: care.Zone, Log: s.Log})
+	s.registry, err = registry.New(registry.Config{Profiles: profiles, Placed: placed, Tell: s.measured.Take, Now: s.Now, Zone: care.Zone, Log: s.Log,
+		Clocks: s.intake.Clocks})
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"xiangyi/devices/driver"
 	"xiangyi/devices/registry"
 	"xiangyi/devices/voice"
 	"xiangyi/edge/broker"
@@ -174,7 +175,7 @@ func (s *Station) openInstruments() (err error) {
 		return err
 	}
 	aside := &asideDir{dir: filepath.Join(s.Dir, "aside"), keys: s.keys, rand: s.Rand, now: s.Now}
-	s.intake = &intake.Intake{Config: intake.Config{Line: line, Profiles: profiles,
+	s.intake = &intake.Intake{Config: intake.Config{Line: line, Profiles: profiles, Clocks: driver.LoadClocks(s.Dir, s.Log),
 		Terminals: terminals, Engine: s.engine, Aside: aside.keep, Now: s.Now, ClockOffset: s.ClockOffset, Log: s.Log}}
 	return nil
 }

@@ -149,7 +149,7 @@ func TestAStoredReadingIsHeldAndCanKeepItsTime(t *testing.T) {
 	if held.Kind != KindHeld {
 		t.Fatalf("became a %s", held.Kind)
 	}
-	s.station.Do(doctor, "exam.assign", assignForm{held.ID, uncle, true})
+	s.station.Do(doctor, "exam.assign", assignForm{Reading: held.ID, Person: uncle, UseDeviceTime: true})
 	if o := observation(s.station, held.ID); !o.ObservedAt.Equal(m.DeviceTime) {
 		t.Errorf("recorded at %v", o.ObservedAt)
 	}

@@ -11,7 +11,7 @@ type TimeRule string
 
 // The rules, in the order in which they are tried.
 const (
-	// The instrument's time, mended by the offset that its heartbeat showed.
+	// The instrument's time, mended by the offset that its messages confirmed.
 	// Only so can a reading be older than its arrival: an instrument that kept
 	// it while it had no connection.
 	TimeCorrected TimeRule = "corrected"
@@ -75,6 +75,33 @@ func (m Message) mayBeStored(received time.Time) bool {
 		received = received.Add(-time.Duration(*m.OffsetMS) * time.Millisecond)
 	}
 	return received.Sub(m.DeviceTime).Abs() > closeEnough
+}
+
+// predates says why a reading may be older than a turn that began at started, or returns "". It decides for every
+// transport. The offset also counts while the station doubts its own clock, since the turn is timed by that clock too.
+func (m Message) predates(started time.Time, o *Observation) (why string) {
+	taken := o.Received
+	switch {
+	case o.TimeRule == TimeUnsure:
+		return heldUnsure
+	case m.DeviceTime.IsZero():
+		if m.Resent && !m.namesSession() {
+			return heldResent
+		}
+	case m.OffsetMS != nil && o.TimeRule != TimeOfDevice:
+		taken = earlier(taken, m.DeviceTime.Add(time.Duration(*m.OffsetMS)*time.Millisecond+ahead))
+	case !m.Live:
+		taken = earlier(taken, m.DeviceTime.Add(ahead))
+	}
+	if taken.Before(started) {
+		return heldBefore
+	}
+	return ""
+}
+
+// backdated reports whether a reading is dated well before it arrived. It was late, or the clock was set back.
+func (o *Observation) backdated() bool {
+	return o.TimeRule == TimeCorrected && o.Received.Sub(o.ObservedAt) > closeEnough
 }
 
 // deviceTimeUsable reports whether a doctor may choose the instrument's time for a held reading.

@@ -75,9 +75,10 @@ func (a Assign) Check() error {
 
 // assignForm is Assign with the doctor's decision about a stored reading's time.
 type assignForm struct {
-	Reading       care.ID `json:"reading"`
-	Person        care.ID `json:"person"`
-	UseDeviceTime bool    `json:"useDeviceTime,omitzero"`
+	Reading        care.ID `json:"reading"`
+	Person         care.ID `json:"person"`
+	UseDeviceTime  bool    `json:"useDeviceTime,omitzero"`
+	UseArrivalTime bool    `json:"useArrivalTime,omitzero"`
 }
 
 func (in assignForm) Subject() care.ID { return in.Person }
@@ -102,6 +103,9 @@ func assign() care.Action {
 		o.Values = slices.Clone(o.Values) // the held copy keeps its assessment for nobody
 		if in.UseDeviceTime && o.deviceTimeUsable() {
 			o.ObservedAt, o.TimeRule = o.DeviceTime, TimeOfDevice
+		}
+		if in.UseArrivalTime && o.backdated() {
+			o.ObservedAt, o.TimeRule = o.Received, TimeReceived
 		}
 		o.Person, o.By = in.Person, d.Actor.ID
 		if err := file(d, in.Reading, &o); err != nil {

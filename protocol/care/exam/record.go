@@ -21,12 +21,15 @@ type Message struct {
 	Seq        uint64    `json:"seq,omitzero"`
 	DeviceTime time.Time `json:"deviceTime,omitzero"`
 	Received   time.Time `json:"received,omitzero"`      // by the station's clock; zero is now
-	OffsetMS   *int64    `json:"clockOffsetMs,omitzero"` // station's clock minus the instrument's, from its heartbeat
+	OffsetMS   *int64    `json:"clockOffsetMs,omitzero"` // station's clock minus the instrument's, as confirmed
 	Readings   []Reading `json:"readings"`
 
 	Live    bool         `json:"live,omitzero"`    // known to be measured just now, whatever DeviceTime says
 	Stray   bool         `json:"stray,omitzero"`   // salvaged from a wrong topic or malformed payload: never filed automatically
 	Earlier protocol.Ref `json:"earlier,omitzero"` // the record that was made under the same Key
+
+	Resent      bool `json:"resent,omitzero"`      // the device marked it as a retransmission
+	ClockJumped bool `json:"clockJumped,omitzero"` // the device's clock jumped forward, so OffsetMS may hide a delay
 }
 
 // Limits of one message.
@@ -86,7 +89,7 @@ func record() care.Action {
 			case err != nil:
 				return err
 			case last.IsZero(), why == "" && id == m.Session && session.Started.After(last): // new, or the answer to a new command
-			case why == "" && !o.identified() && session.Started.After(last):
+			case (why == "" || why == heldResent) && !o.identified() && session.Started.After(last):
 				why = heldRepeat // a retransmission, or the next person has the same values
 			default:
 				return ErrRepeat
@@ -118,6 +121,9 @@ func observe(d *care.Deed, m Message) Observation {
 	o.ObservedAt, o.TimeRule, o.OffsetMS = observedAt(m.DeviceTime, received, m.OffsetMS, clock)
 	if o.TimeRule == TimeReceived && m.mayBeStored(received) {
 		o.TimeRule = TimeUnsure
+	}
+	if m.ClockJumped && !m.DeviceTime.IsZero() {
+		o.ObservedAt, o.TimeRule = received, TimeUnsure
 	}
 	for _, r := range m.Readings {
 		o.Values = append(o.Values, valueOf(r))

@@ -136,14 +136,17 @@ const (
 	heldConsent = "no-consent"   // the person withdrew their consent meanwhile
 
 	heldRepeat     = "maybe-repeat" // equals a message from before the turn
+	heldResent     = "resent"       // a retransmission without a time, whose first copy never came
 	heldStray      = "salvaged"     // came on a wrong topic or in a malformed payload
 	heldUnreadable = "unreadable"   // has no reading that could be parsed
 )
 
+func (m Message) namesSession() bool { return m.Session != "" && m.Session != "-" }
+
 // bind finds the session that a message answers; else it says why it must be
 // held. A reading is never given to somebody by guess.
 func bind(d *care.Deed, m Message, o *Observation) (s Session, id care.ID, why string, err error) {
-	if id = m.Session; id == "" || id == "-" {
+	if id = m.Session; !m.namesSession() {
 		t, _, err := care.Read[turn](d, turnRef(d.Site(), m.Terminal))
 		if errors.Is(err, protocol.ErrNotFound) {
 			return s, "", heldNobody, nil
@@ -160,7 +163,7 @@ func bind(d *care.Deed, m Message, o *Observation) (s Session, id care.ID, why s
 	if err != nil {
 		return s, "", "", err
 	}
-	if why, err = unfit(d, &s, id, o); err == nil && why == "" && !s.askedFor(o) {
+	if why, err = unfit(d, &s, id, m, o); err == nil && why == "" && !s.askedFor(o) {
 		why = heldAside
 	}
 	return s, id, why, err
@@ -173,7 +176,7 @@ func (s *Session) askedFor(o *Observation) bool {
 	return len(codes) == 0 || slices.ContainsFunc(o.Values, func(v Value) bool { return slices.Contains(codes, v.Code) })
 }
 
-func unfit(d *care.Deed, s *Session, id care.ID, o *Observation) (string, error) {
+func unfit(d *care.Deed, s *Session, id care.ID, m Message, o *Observation) (string, error) {
 	used, err := care.Exists(d, Ref(id))
 	if err != nil {
 		return "", err
@@ -182,17 +185,11 @@ func unfit(d *care.Deed, s *Session, id care.ID, o *Observation) (string, error)
 	if err != nil {
 		return "", err
 	}
-	taken := o.Received
-	if o.TimeRule == TimeCorrected {
-		taken = o.ObservedAt.Add(ahead)
-	}
-	switch {
+	switch old := m.predates(s.Started, o); {
 	case s.Site != d.Site() || s.Terminal != o.Terminal && o.Terminal != "" || s.Device != "" && s.Device != o.Device:
 		return heldOther, nil
-	case o.TimeRule == TimeUnsure:
-		return heldUnsure, nil
-	case taken.Before(s.Started):
-		return heldBefore, nil
+	case old != "":
+		return old, nil
 	case o.Received.After(s.Until), !s.Ended.IsZero() && o.Received.After(s.Ended):
 		return heldLate, nil
 	case used:

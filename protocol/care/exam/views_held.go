@@ -21,6 +21,7 @@ type HeldRow struct {
 	Href     string
 
 	DeviceTime       time.Time // if it disagrees with At
+	Received         time.Time // if it is long after At
 	Problem, Excerpt string    // of an unreadable message
 }
 
@@ -35,6 +36,7 @@ var heldWhy = map[string]string{
 	heldConsent: "本人没有同意记录健康信息",
 
 	heldRepeat:     "和上一条读数完全相同，可能是仪器重发的",
+	heldResent:     "仪器补发的读数，没有测量时间",
 	heldStray:      "消息的主题或格式不对，读数需要核实",
 	heldUnreadable: "仪器发来的消息读不懂",
 }
@@ -65,6 +67,9 @@ func heldRow(id care.ID, h *Held) HeldRow {
 	}
 	if h.Reading.TimeRule == TimeUnsure {
 		row.DeviceTime = h.Reading.DeviceTime
+	}
+	if h.Reading.backdated() {
+		row.Received = h.Reading.Received
 	}
 	return row
 }
@@ -115,12 +120,7 @@ func assignPage() care.View {
 				Reading: heldRow(in.Reading, &h), Search: searchField(in.Q), Asked: in.Q != "",
 				Reason: screen.Field{Name: "reason", Label: "无法匹配的原因", Type: "text", MaxLength: 200},
 			}
-			if h.Reading.deviceTimeUsable() {
-				out.Time = screen.Choices{Name: "useDeviceTime", Legend: "测量时间", Options: []screen.Option{
-					{Value: "true", Label: "以前测的，按仪器时间记录", Checked: true},
-					{Value: "false", Label: "仪器的钟不准，按收到时间记录"},
-				}}
-			}
+			out.Time = timeChoices(&h.Reading)
 			if h.Why == heldUnreadable {
 				out.Reason.Label = "处置记录"
 			}
@@ -132,6 +132,22 @@ func assignPage() care.View {
 			out.People, err = peopleChoices(l, in.Q)
 			return out, err
 		})
+}
+
+// timeChoices asks whether a reading is old or the device's clock is wrong, where either may be so.
+func timeChoices(o *Observation) screen.Choices {
+	old := screen.Option{Label: "以前测的，按仪器时间记录", Checked: true}
+	fresh := screen.Option{Label: "仪器的钟不准，按收到时间记录"}
+	var name string
+	switch {
+	case o.deviceTimeUsable():
+		name, old.Value, fresh.Value = "useDeviceTime", "true", "false"
+	case o.backdated():
+		name, old.Value, fresh.Value = "useArrivalTime", "false", "true"
+	default:
+		return screen.Choices{}
+	}
+	return screen.Choices{Name: name, Legend: "测量时间", Options: []screen.Option{old, fresh}}
 }
 
 func searchField(q string) screen.Field {

@@ -1,0 +1,303 @@
+package intake_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/exam"
+)
+
+var queueSeeds = flag.String("seeds", "1-20", "the seeds of TestQueueOfPatients, as FIRST-LAST")
+
+const (
+	queueLength     = 10
+	seedsPerStation = 10
+)
+
+// A queue of patients uses one device, whose deliveries are cut, delayed and repeated while its clock is set and the
+// station restarts. Every fifth seed has no faults. A failure prints what happened; repeat it with -seeds N-N.
+func TestQueueOfPatients(t *testing.T) {
+	var first, last int
+	if _, err := fmt.Sscanf(*queueSeeds, "%d-%d", &first, &last); err != nil {
+		t.Fatalf("-seeds: %v", err)
+	}
+	for from := first; from <= last; from += seedsPerStation {
+		t.Run(fmt.Sprint("from-", from), func(t *testing.T) {
+			t.Parallel()
+			var names []care.ID
+			for seed := from; seed <= min(last, from+seedsPerStation-1); seed++ {
+				names = append(names, care.ID(fmt.Sprint("seed-", seed)))
+			}
+			s := openQueueStation(t, names)
+			for i, name := range names {
+				t.Run(string(name), func(t *testing.T) {
+					s.t = t
+					newQueue(s, name, from+i).play()
+				})
+			}
+		})
+	}
+}
+
+// measurement is the truth about one value, which is unique in its queue.
+type measurement struct {
+	patient  care.ID
+	systolic int
+	taken    time.Time
+	clock    time.Time // the device's; zero without one
+	payload  string    // kept for retransmission
+
+	stored         bool // the station acknowledged it
+	mustBeFiled    bool
+	unrecognisable bool // late without any sign of it, as the manual lists
+}
+
+func (m *measurement) stamp(layout string) string {
+	if m.clock.IsZero() {
+		return ""
+	}
+	return m.clock.Format(layout)
+}
+
+type queue struct {
+	*queueStation
+	rand   *rand.Rand
+	name   care.ID
+	faulty bool
+	device queueDevice
+
+	clockless  bool
+	heartbeat  func(clock time.Time) // nil without heartbeats
+	skew       time.Duration         // how far the device's clock is ahead
+	unreported bool                  // the clock shows only in the time of a measurement
+	unsettled  int                   // prompt readings that may still be held after the clock was set
+
+	all      []*measurement
+	backlog  []func() // what arrives when the link is back
+	turnUsed bool     // by an unrecognisable reading
+	events   []string
+}
+
+func newQueue(s *queueStation, name care.ID, seed int) *queue {
+	s.advance(s.now().Truncate(time.Hour).Add(time.Hour).Sub(s.now()))
+	q := &queue{queueStation: s, rand: rand.New(rand.NewPCG(uint64(seed), 0)), name: name, faulty: seed%5 != 0}
+	skews := []time.Duration{0, 0, 90 * time.Second, -90 * time.Second, -25 * time.Minute, 430 * time.Minute, -9000 * time.Hour}
+	q.skew = skews[q.rand.IntN(len(skews))]
+	switch q.rand.IntN(6) {
+	case 0:
+		q.device = newSerialCuff(q)
+	case 1, 2:
+		q.device, q.clockless = newHL7Monitor(q), q.chance(5)
+	default:
+		cuff := &mqttCuff{wire: wire{queue: q}, qos: byte(1 + q.rand.IntN(2)), clean: q.chance(2), boot: 1}
+		q.device = cuff
+		switch q.rand.IntN(3) {
+		case 0:
+			q.clockless = true
+		case 1:
+			q.heartbeat = cuff.heartbeat
+		default:
+			q.unreported, q.skew = true, skews[q.rand.IntN(4)]
+		}
+		q.note("QoS %d, clean session %t, heartbeats %t", cuff.qos, cuff.clean, q.heartbeat != nil)
+	}
+	q.note("%T, clockless %t, clock ahead by %v", q.device, q.clockless, q.skew)
+	return q
+}
+
+func (q *queue) note(format string, args ...any) {
+	q.events = append(q.events, q.now().Format("15:04:05 ")+fmt.Sprintf(format, args...))
+}
+
+func (q *queue) chance(oneIn int) bool { return q.rand.IntN(oneIn) == 0 }
+
+// fault spares the first patient: a device's first message has nothing to be compared with.
+func (q *queue) fault(oneIn int) bool { return q.faulty && len(q.all) > 0 && q.chance(oneIn) }
+
+func (q *queue) wait(least, most int) {
+	q.advance(time.Duration(least*1000+q.rand.IntN((most-least)*1000)) * time.Millisecond)
+}
+
+func (q *queue) play() {
+	defer func() {
+		q.plug()
+		q.device.disconnect()
+		if q.t.Failed() {
+			q.t.Log("\n" + strings.Join(q.events, "\n"))
+		}
+	}()
+	began := q.store.Last()
+	for n := range queueLength {
+		q.betweenPatients(n)
+		q.turn(n)
+	}
+	q.betweenPatients(queueLength)
+	q.flush()
+	q.verify(began)
+}
+
+func (q *queue) betweenPatients(n int) {
+	serial, isSerial := q.device.(*serialCuff)
+	if isSerial {
+		serial.connect()
+		q.wait(120, 121) // the manual's limit for a clock without seconds
+	}
+	q.wait(10, []int{30, 240, 1500}[q.rand.IntN(3)])
+	if q.intakeStopped || q.fault(30) {
+		q.note("the station restarts")
+		q.stop()
+		q.device.disconnect()
+		q.start()
+	}
+	// Steps are hours and all differ: the manual excepts a step that equals a delay.
+	if !q.clockless && q.fault(10) {
+		step := time.Duration(1-2*q.rand.IntN(2)) * 3 * time.Hour << n
+		q.note("the device's clock is set by %v", step)
+		q.skew, q.unsettled = q.skew+step, 3
+	}
+	if monitor, ok := q.device.(*hl7Monitor); ok && q.fault(6) {
+		q.note("a connection is left idle")
+		monitor.abandon()
+	}
+	if q.heartbeat != nil && q.backlog == nil {
+		q.heartbeat(q.now().Add(q.skew))
+	}
+}
+
+func (q *queue) turn(n int) {
+	m := &measurement{patient: patientID(n), systolic: 110 + 10*q.rand.IntN(11) + n}
+	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
+	q.do(who, "exam.start", exam.Start{Person: m.patient, What: exam.Pressure})
+	q.note("%s starts", m.patient)
+	q.turnUsed = false
+	q.wait(1, 10)
+	wasDown := q.backlog != nil
+	if !q.chance(4) {
+		q.flush()
+	}
+	if _, isSerial := q.device.(*serialCuff); !isSerial && q.backlog == nil && q.fault(6) {
+		q.note("an earlier message is sent again")
+		q.device.deliver(q.all[q.rand.IntN(n)])
+	}
+	q.wait(5, 60)
+	m.taken = q.now()
+	if !q.clockless {
+		m.clock = m.taken.Add(q.skew)
+	}
+	q.note("%s measures %d", m.patient, m.systolic)
+	switch {
+	case q.backlog != nil:
+		q.delay(m)
+	case wasDown: // the manual excepts a link that is always equally late
+		q.device.deliver(m)
+	case q.fault(5):
+		q.delay(m)
+	case q.fault(4):
+		if resume := q.device.interrupt(m); resume != nil {
+			q.backlog = append(q.backlog, resume)
+		}
+	case q.fault(40):
+		q.note("the station goes down, its broker last")
+		q.stopIntake()
+		q.intakeStopped = true
+		q.device.deliver(m)
+	default:
+		q.device.deliver(m)
+	}
+	q.all = append(q.all, m)
+}
+
+func (q *queue) delay(m *measurement) {
+	q.note("the link is stalled")
+	q.backlog = append(q.backlog, func() {
+		if q.heartbeat != nil {
+			q.heartbeat(m.clock)
+		}
+		q.device.deliver(m)
+	})
+}
+
+func (q *queue) flush() {
+	for _, send := range q.backlog {
+		send()
+	}
+	q.backlog = nil
+}
+
+// arrived decides, from the truth and the manual alone, what the station owes a measurement.
+func (q *queue) arrived(m *measurement, markedDuplicate bool) {
+	delay := q.now().Sub(m.taken)
+	q.note("%d arrives after %v", m.systolic, delay)
+	switch {
+	case delay == 0:
+		q.unsettled = max(q.unsettled-1, 0)
+		mayBeStored := q.unreported && q.skew.Abs() > 2*time.Minute
+		m.mustBeFiled = q.unsettled == 0 && !mayBeStored && !q.turnUsed
+	case q.unsettled > 0:
+		q.unsettled = 3
+	case q.clockless && !m.stored && !markedDuplicate:
+		m.unrecognisable, q.turnUsed = true, true
+	}
+	m.stored = true
+}
+
+// recorded returns the filed and held readings by systolic value, and those whose Change wrote an urgent task.
+func (q *queue) recorded(after protocol.Cursor) (records map[string][]exam.Observation, alarmed map[string]bool) {
+	items, err := q.store.Next(q.t.Context(), after, 1000, protocol.AllValues)
+	q.must(err)
+	records, alarmed = map[string][]exam.Observation{}, map[string]bool{}
+	for _, item := range items {
+		var held exam.Held
+		var task care.Task
+		for _, w := range item.Change.Writes {
+			switch w.Ref.Kind {
+			case exam.KindObservation:
+				q.must(protocol.Decode(w.Value, &held.Reading))
+			case exam.KindHeld:
+				q.must(protocol.Decode(w.Value, &held))
+			case care.KindTask:
+				q.must(protocol.Decode(w.Value, &task))
+			}
+		}
+		if values := held.Reading.Values; len(values) > 0 {
+			value := values[0].Figure()
+			records[value], alarmed[value] = append(records[value], held.Reading), task.Now
+		}
+	}
+	return records, alarmed
+}
+
+func (q *queue) verify(after protocol.Cursor) {
+	records, alarmed := q.recorded(after)
+	for _, m := range q.all {
+		value := fmt.Sprint(m.systolic)
+		got := records[value]
+		if !m.stored && len(got) == 0 {
+			continue
+		}
+		if len(got) != 1 {
+			q.t.Errorf("%s of %s was acknowledged, and is on record %d times", value, m.patient, len(got))
+			continue
+		}
+		switch o := got[0]; {
+		case m.unrecognisable:
+		case o.Person == "":
+			if m.mustBeFiled || !q.faulty {
+				q.t.Errorf("%s of %s came in time, and was held", value, m.patient)
+			}
+		case o.Person != m.patient:
+			q.t.Errorf("%s of %s was filed for %s", value, m.patient, o.Person)
+		case o.ObservedAt.Sub(m.taken).Abs() > 2*time.Minute && !q.clockless:
+			q.t.Errorf("%s was measured at %v, and is dated %v", value, m.taken, o.ObservedAt)
+		}
+		if m.systolic >= 180 && !alarmed[value] {
+			q.t.Errorf("%s raised no alarm", value)
+		}
+	}
+}

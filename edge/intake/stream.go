@@ -1,0 +1,60 @@
+package intake
+
+import (
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"xiangyi/devices"
+	"xiangyi/devices/driver"
+	"xiangyi/devices/profile"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/clinical"
+)
+
+// streams picks the measurements out of what devices publish whether or not anybody is there.
+type streams struct {
+	mu     sync.Mutex
+	steady map[care.ID]driver.Steady
+}
+
+// measured returns the readings of a message that are to be recorded.
+func (s *streams) measured(p *profile.Profile, msg *exam.Message) (present []exam.Reading) {
+	m := driver.Measurement{Received: msg.Received}
+	for _, r := range msg.Readings {
+		if reading := deviceReading(p, r); !p.Nobody(reading) {
+			present, m.Readings = append(present, r), append(m.Readings, reading)
+		}
+	}
+	hasText := slices.ContainsFunc(present, func(r exam.Reading) bool { return r.Text != "" }) // for a doctor to read
+	if p.StreamEvery == 0 || msg.Stray || hasText {
+		return present
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.steady == nil {
+		s.steady = map[care.ID]driver.Steady{}
+	}
+	steady := s.steady[msg.Device]
+	if !steady.TakeEvery(m, time.Duration(p.StreamEvery)*time.Second) {
+		present = nil
+	}
+	s.steady[msg.Device] = steady
+	return present
+}
+
+func deviceReading(p *profile.Profile, r exam.Reading) devices.Reading {
+	unit, _ := clinical.ParseUnit(r.Unit)
+	out := devices.Reading{Code: devices.Code(r.Code), Unit: string(unit), Comparator: string(r.Comparator)}
+	if x, ok := r.Value.Float(); ok {
+		out.Value = devices.Number(strconv.FormatFloat(x, 'f', 4, 64))
+	}
+	for _, m := range p.Measures {
+		if devices.Terms[m.Code].LOINC == r.Code {
+			out.Code = m.Code
+		}
+	}
+	return out
+}
