@@ -58,6 +58,7 @@ func Consented(r protocol.Reader, person ID, p ConsentPurpose) (bool, error) {
 
 // ConsentOf is the decision that counts for a person. Its Person is the linked record that holds it.
 func ConsentOf(r protocol.Reader, person ID, p ConsentPurpose) (latest Consent, asked bool, err error) {
+	r = Established(r)
 	all, err := Names(r, person)
 	if err != nil {
 		return latest, false, err

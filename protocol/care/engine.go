@@ -151,6 +151,7 @@ func (a *Action) read(raw []byte) (in input) {
 
 // attempt asks all that is asked at the door, and runs the action.
 func (e *Engine) attempt(a *Action, raw protocol.Tx, who protocol.Actor, in input) error {
+	raw = newEstablishedTx(raw, who)
 	filter := e.withoutRetracted(raw, who, a.Purpose, false, in.named)
 	tx := e.oneEach(filteredTx{raw, filter})
 	if err := mayEnter(who, a.Roles, a.Assured); err != nil {
@@ -288,7 +289,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	look := Look{Actor: r.Actor, subject: order.Subject, roster: e.roster}
 	look.reads, _ = ctx.Value(readsKey{}).(*Reads)
 	err = e.store.View(ctx, func(rd protocol.Reader) error {
-		stored := e.recorded(ctx, rd, r.Actor, order.Subject)
+		stored := Established(e.recorded(ctx, rd, r.Actor, order.Subject))
 		filter := e.withoutRetracted(stored, r.Actor, v.Purpose, true, namedIDs(nil, reflect.ValueOf(in)))
 		all := &people{Reader: filter, indexes: e.indexes}
 		look.store = rd

@@ -137,7 +137,7 @@ func linksOf(r protocol.Reader) linkAware {
 // Linked wraps a store's reader as actions and views have it, with linked records as one person. Reactions and chores
 // read through it.
 func (e *Engine) Linked(r protocol.Reader) protocol.Reader {
-	return &people{Reader: r, indexes: e.indexes}
+	return &people{Reader: Established(r), indexes: e.indexes}
 }
 
 // Names lists the linked records of a person, the main one first. It works on any reader.
@@ -148,7 +148,7 @@ func Names(r protocol.Reader, id ID) ([]ID, error) {
 	if aware := linksOf(r); aware != nil {
 		return aware.names(id)
 	}
-	return (&people{Reader: r}).names(id)
+	return (&people{Reader: Established(r)}).names(id)
 }
 
 // SamePerson reports whether two IDs name one record, or linked ones. Use it in place of == on a person's ID.

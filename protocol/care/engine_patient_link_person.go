@@ -18,7 +18,7 @@ const kindStoredResident protocol.Kind = "resident/stored"
 // StoredPerson reads one record without what linked records add. Whoever rewrites a resident starts from it.
 func StoredPerson(r protocol.Reader, id ID) (Person, protocol.Record, error) {
 	if linksOf(r) == nil {
-		return Read[Person](r, ResidentRef(id))
+		return Read[Person](Established(r), ResidentRef(id))
 	}
 	return Read[Person](r, protocol.Ref{Kind: kindStoredResident, ID: id})
 }
@@ -52,7 +52,7 @@ func StoredRecords(r protocol.Reader, person ID) (out []Found[Person], err error
 // PersonOf reads a resident with what linked records add, also from a reader straight from the store, as connectors have.
 func PersonOf(r protocol.Reader, id ID) (Person, error) {
 	if linksOf(r) == nil {
-		r = &people{Reader: r}
+		r = &people{Reader: Established(r)}
 	}
 	p, _, err := Read[Person](r, ResidentRef(id))
 	return p, err

@@ -51,10 +51,15 @@ func (t *tx) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
 func (t *tx) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] { return t.scan(q, t.over) }
 
 func (t *tx) History(ref protocol.Ref) ([]protocol.Head, error) {
-	added := t.over.added(ref)
 	if _, err := t.Get(ref); err != nil {
 		return nil, err
 	}
+	return t.PeekHistory(ref)
+}
+
+// PeekHistory is to History what Peek is to Get.
+func (t *tx) PeekHistory(ref protocol.Ref) ([]protocol.Head, error) {
+	added := t.over.added(ref)
 	stored, err := t.Snapshot.History(ref)
 	if err != nil && (!errors.Is(err, protocol.ErrNotFound) || len(added) == 0) {
 		return nil, err

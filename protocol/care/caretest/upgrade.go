@@ -18,10 +18,13 @@ func (w *World) BeforeUpgrade(history func()) {
 	w.Settle()
 	w.history = false
 	w.Advance(time.Second)
-	w.County().Seed(protocol.Ref{Kind: care.KindCursor, ID: care.CountyReactor}, "", &care.Progress{
-		Follower: care.CountyReactor,
-		Release:  care.ReleaseStart{Level: protocol.CurrentLevel, At: w.now},
-	})
+	for _, s := range w.sites {
+		name := string(s.site) + ".reactions"
+		s.seed(protocol.Draft{Ref: protocol.Ref{Kind: care.KindCursor, ID: care.ID(name)}}, &care.Progress{
+			Follower: name,
+			Release:  care.ReleaseStart{Level: protocol.CurrentLevel, After: s.Last(), At: w.now},
+		})
+	}
 }
 
 // UpgradePreview returns what `xyctl upgrade check` lists for a pass.
