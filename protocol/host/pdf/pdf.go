@@ -80,6 +80,7 @@ func (d *Doc) Bytes() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("pdf: write: %w", err)
 	}
+	fixToUnicode(b)
 	return b, nil
 }
 

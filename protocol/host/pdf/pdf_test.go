@@ -123,15 +123,15 @@ func TestOnlyTheUsedPartOfTheFontIsInside(t *testing.T) {
 }
 
 func TestRareNamesPrintAndWhatTheFontLacksIsSaid(t *testing.T) {
-	for _, name := range []string{"禤", "冼", "邝", "䶮", "㛃", "𬍛", "𬭎"} {
+	for _, name := range []string{"禤", "冼", "邝", "䶮", "㛃", "𬍛", "𬭎", "𬱖"} {
 		d := New(Meta{Title: "报告", Created: written})
 		d.Facts([][2]string{{"姓名", "王" + name}})
 		doc := bytesOf(t, d)
 		if len(d.Missing()) != 0 {
 			t.Errorf("%s is missing from the font", name)
 		}
-		if text := tool(t, doc, "pdftotext", "FILE", "-"); strings.Contains(text, "〓") {
-			t.Errorf("%s printed as 〓", name)
+		if text := tool(t, doc, "pdftotext", "FILE", "-"); !strings.Contains(text, "王"+name) || strings.Contains(text, "〓") {
+			t.Errorf("%s is read as %q", name, text)
 		}
 	}
 	d := New(Meta{Title: "报告", Created: written})
