@@ -22,6 +22,7 @@ const (
 	OutOfPaper   Condition = "out-of-paper"  // nothing is printed until paper is put in
 	NoToner      Condition = "no-toner"      // toner or ink is used up
 	NeedsService Condition = "needs-service" // an error that nobody at a station can clear
+	Paused       Condition = "paused"        // its queue is stopped or rejects jobs until a person resumes it
 	Busy         Condition = "busy"          // takes no job now; ask again
 	Unknown      Condition = "unknown"       // did not say: not the same as ready
 	NearEnd      Condition = "near-end"      // prints, and will run out soon
@@ -29,7 +30,7 @@ const (
 )
 
 // order ranks conditions; a lower rank is shown before a higher one.
-var order = []Condition{Offline, CoverOpen, Jam, OutOfPaper, NoToner, NeedsService, Busy, Unknown, NearEnd, Ready}
+var order = []Condition{Offline, CoverOpen, Jam, OutOfPaper, NoToner, NeedsService, Paused, Busy, Unknown, NearEnd, Ready}
 
 // Worse returns the one of two conditions that a person must see first.
 func Worse(a, b Condition) Condition {

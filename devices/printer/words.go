@@ -19,6 +19,7 @@ var words = map[Condition]Words{
 	Jam:          {"打印机卡纸了，请打开盖子把纸取出", "Paper is stuck in the printer; open the cover and take it out"},
 	NoToner:      {"打印机的墨粉用完了，请更换", "The printer has no toner left; please replace it"},
 	NeedsService: {"打印机出了故障，请联系维护人员", "The printer has a fault; please call maintenance"},
+	Paused:       {"打印已暂停，不会自己恢复，请联系维护人员", "Printing is paused and will not resume by itself; please call maintenance"},
 	Busy:         {"打印机正忙，稍等会自动再试", "The printer is busy; it will be tried again"},
 	Offline:      {"打印机没有开机或没有接好，请检查电源和连线", "The printer is off or not connected; check power and cable"},
 	Unknown:      {"打印机没有回答，请看一眼纸有没有出来", "The printer does not answer; please look whether paper came out"},

@@ -19,9 +19,9 @@ type desk struct {
 	wake chan struct{}
 }
 
-func (d *desk) poke() {
+func poke(wake chan<- struct{}) {
 	select {
-	case d.wake <- struct{}{}:
+	case wake <- struct{}{}:
 	default:
 	}
 }

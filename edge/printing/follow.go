@@ -79,8 +79,9 @@ func (p *Printing) concerns(c *protocol.Change) bool {
 func (p *Printing) answer(ctx context.Context, c *protocol.Change) error {
 	if c.About().Kind == printing.KindJob && c.Site == p.Site {
 		for _, d := range p.desks {
-			d.poke()
+			poke(d.wake)
 		}
+		poke(p.cancels)
 		return p.tellReport(ctx, c)
 	}
 	order, asked, err := p.orderOf(c)
@@ -113,6 +114,22 @@ func (p *Printing) tellReport(ctx context.Context, c *protocol.Change) error {
 		return err
 	}
 	said := report.Printed{Print: j.About.ID, State: copies[j.State], Fault: string(j.Why)}
+	if j.State == printing.Cancelled {
+		var newest care.ID
+		err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
+			newest, _, _, err = printing.NewestAbout(r, j.About)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		if newest != c.About().ID {
+			return nil // its reprint decides what becomes of the copy
+		}
+		if j.Why == printing.CancelPending {
+			said.State = report.PrintInDoubt
+		}
+	}
 	return p.do(ctx, "report.printed", said, "printed:"+c.Position.String())
 }
 

@@ -74,7 +74,7 @@ func (p *Printing) find(ctx context.Context, j *job) (bool, error) {
 	case errors.Is(err, ipp.ErrNoJob):
 		return false, p.doubt(ctx, j, printing.Forgotten)
 	case j.late(p.Patience):
-		return false, p.doubt(ctx, j, printing.Silent)
+		return false, p.doubt(ctx, j, printing.CancelPending)
 	}
 	return p.wait(ctx, j, printer.ConditionOf(err), false)
 }
@@ -93,12 +93,15 @@ func (p *Printing) attend(ctx context.Context, j *job) (bool, error) {
 	case err == nil && at.State.Final():
 		return false, p.fail(ctx, j, printing.Aborted)
 	case j.late(p.Patience):
-		return false, p.doubt(ctx, j, printing.Silent)
+		return false, p.doubt(ctx, j, printing.CancelPending)
 	case err != nil:
 		return p.wait(ctx, j, printer.ConditionOf(err), false)
 	}
 	return p.watch(ctx, j)
 }
+
+// connectTime is how long a CUPS queue may take to reach its printer. It reads as offline meanwhile, for every job.
+const connectTime = 10 * time.Second
 
 // watch shows what a job in the printer waits for.
 func (p *Printing) watch(ctx context.Context, j *job) (bool, error) {
@@ -106,7 +109,12 @@ func (p *Printing) watch(ctx context.Context, j *job) (bool, error) {
 	if ctx.Err() != nil {
 		return false, ctx.Err()
 	}
-	if err != nil || needsPerson(st.Condition) || st.Condition == printer.NeedsService {
+	if err != nil {
+		return p.wait(ctx, j, st.Condition, false)
+	}
+	switchedOff := st.Condition == printer.Offline && j.now.Sub(j.Sent) > connectTime
+	stopped := st.Condition == printer.Paused || st.Condition == printer.NeedsService
+	if switchedOff || stopped || needsPerson(st.Condition) {
 		return p.wait(ctx, j, st.Condition, false)
 	}
 	if j.State != printing.Printing {

@@ -14,6 +14,8 @@
 //     where it can be called off, and goes out when the printer is ready.
 //  5. A job that waited longer than Patience is not printed any more: a report
 //     must not lie on a printer that nobody stands at.
+//  6. A page that expires or is called off inside the printer is cancelled there.
+//     Until the printer confirms that, the job says that it may still come out.
 //
 // It does not know what a slip or a report says, nor who may have one: services
 // decided that when they were asked.
@@ -78,6 +80,8 @@ type Printing struct {
 	desks [2]*desk
 	line  sync.Mutex   // of the slip printer, which hears one at a time
 	stood atomic.Value // its printer.Condition when it was asked last
+
+	cancels chan struct{} // wakes cancelJobs
 }
 
 // Stands asks a printer how it is, for whoever minds the devices. While a slip is on its
@@ -115,7 +119,7 @@ func New(c Config) *Printing {
 	if c.Pause == nil {
 		c.Pause = backOff
 	}
-	p := &Printing{Config: c}
+	p := &Printing{Config: c, cancels: make(chan struct{}, 1)}
 	p.desks = [2]*desk{
 		{what: printing.Slip, step: p.slip, wake: make(chan struct{}, 1)},
 		{what: printing.Report, step: p.page, wake: make(chan struct{}, 1)},
@@ -133,6 +137,7 @@ func (p *Printing) Run(ctx context.Context) error {
 		work.Go(func() { cancel(f(ctx)) })
 	}
 	run(p.follow)
+	run(p.cancelJobs)
 	for _, d := range p.desks {
 		run(func(ctx context.Context) error { return p.serve(ctx, d) })
 	}

@@ -130,9 +130,11 @@ func TestAPrinterIsJudgedByItsKeywords(t *testing.T) {
 		{3, []string{"media-empty"}, false, printer.OutOfPaper},
 		{3, []string{"toner-low"}, false, printer.Ready},
 		{5, []string{"toner-empty-error"}, false, printer.NoToner},
-		{5, []string{"paused"}, false, printer.Busy},
+		{5, []string{"paused"}, false, printer.Paused},
+		{5, []string{"paused", "connecting-to-device"}, false, printer.Paused},
+		{4, []string{"none"}, true, printer.Busy},
 		{5, []string{"com.vendor-mystery"}, false, printer.NeedsService},
-		{3, []string{"none"}, true, printer.Busy},
+		{3, []string{"none"}, true, printer.Paused},
 		{0, nil, false, printer.Unknown},
 	} {
 		client := serve(t, func(m *goipp.Message, _ []byte) *goipp.Message {

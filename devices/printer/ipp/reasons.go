@@ -1,6 +1,7 @@
 package ipp
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/OpenPrinting/goipp"
@@ -22,6 +23,9 @@ func statusOf(attrs goipp.Attributes) printer.Status {
 			st.Condition = printer.Worse(st.Condition, c)
 		}
 	}
+	if st.Condition == printer.Offline && slices.Contains(st.Reasons, "paused") {
+		st.Condition = printer.Paused // a stopped queue does not notice that its printer is back
+	}
 	if !st.CanPrint() {
 		return st
 	}
@@ -30,8 +34,10 @@ func statusOf(attrs goipp.Attributes) printer.Status {
 		st.Condition = printer.Unknown
 	case state == printerStopped:
 		st.Condition = printer.NeedsService // stopped, and no reason that we know
+	case accepts(attrs) == refusesJobs && state == printerProcessing:
+		st.Condition = printer.Busy // it may take one job at a time
 	case accepts(attrs) == refusesJobs:
-		st.Condition = printer.Busy
+		st.Condition = printer.Paused
 	}
 	return st
 }
@@ -69,7 +75,7 @@ var keywords = map[string]printer.Condition{
 	"opc-life-over": printer.NeedsService, "interpreter-resource-unavailable": printer.NeedsService,
 	"output-tray-missing": printer.NeedsService, "output-area-full": printer.NeedsService,
 	"shutdown": printer.Offline, "connecting-to-device": printer.Offline, "timed-out": printer.Offline,
-	"paused": printer.Busy, "moving-to-paused": printer.Busy, "spool-area-full": printer.Busy,
+	"paused": printer.Paused, "moving-to-paused": printer.Paused, "spool-area-full": printer.Busy,
 }
 
 type acceptance int

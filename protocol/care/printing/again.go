@@ -67,7 +67,7 @@ func further(d *care.Deed, id care.ID, j Job) error {
 	if err != nil {
 		return err
 	}
-	old.State, old.By = Cancelled, d.Actor.ID
+	old.cancelBy(d.Actor.ID)
 	return write(d, id, &old)
 }
 
@@ -94,8 +94,7 @@ var confirm = care.Do(care.Action{
 	return write(d, in.Job, &j)
 })
 
-// cancel calls a job off before anything went to the printer, or takes one that
-// did not work out off the list.
+// cancel calls a job off while it waits, or takes one that did not work out off the list.
 var cancel = care.Do(care.Action{
 	Name: "printing.cancel", Title: "不打了", Roles: []care.Role{care.Doctor, care.Resident},
 	Purpose: care.ForPrint, Errand: care.ErrandAny, Lane: protocol.Administrative, Place: care.AtStation,
@@ -107,6 +106,6 @@ var cancel = care.Do(care.Action{
 	if !j.Cancellable() {
 		return protocol.Refuse("at-printer", "已经交给打印机，不能取消。不要的纸请交给村医销毁")
 	}
-	j.State, j.By = Cancelled, d.Actor.ID
+	j.cancelBy(d.Actor.ID)
 	return write(d, in.Job, &j)
 })

@@ -108,10 +108,9 @@ func (j *Job) Retriable() bool {
 	return j.State == InDoubt || j.State == Failed && j.What == Slip && j.Why != NoPrinter
 }
 
-// Cancellable reports whether it can be called off: not while the bytes may be
-// with a printer that will print them.
+// Cancellable reports whether it can be called off: not while it is being printed, nor inside a slip printer.
 func (j *Job) Cancellable() bool {
-	return j.unhappy() || j.State.Open() && j.Sent.IsZero()
+	return j.unhappy() || j.State.Open() && j.Sent.IsZero() || j.State.Waiting() && j.What == Report
 }
 
 func write(d *care.Deed, id care.ID, j *Job) error {

@@ -199,14 +199,14 @@ func TestSomebodyWhoHoldsThePaperEndsTheDoubt(t *testing.T) {
 	s.Refused(Closed, driver, "printing.state", Step{Job: id, State: Failed})
 }
 
-func TestWhatThePrinterHoldsCannotBeCalledOff(t *testing.T) {
+func TestWhatASlipPrinterHoldsCannotBeCalledOff(t *testing.T) {
 	_, s := station(t)
 	waits := ask(s, visit, Slip, 7)
 	s.Do(resident, "printing.cancel", ByJob{waits})
 	s.Do(resident, "printing.cancel", ByJob{waits}) // twice is once
 	s.Refused(Closed, driver, "printing.state", Step{Job: waits, State: Printing, Send: true})
 
-	spooled := ask(s, result, Report, 8)
+	spooled := ask(s, visit, Slip, 8)
 	s.Do(driver, "printing.state", Step{Job: spooled, State: Printing, Send: true, Number: 4})
 	s.Do(driver, "printing.state", Step{Job: spooled, State: WaitingPaper, Why: "out-of-paper"})
 	s.Refused("at-printer", doctor, "printing.cancel", ByJob{spooled})

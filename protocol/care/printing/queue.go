@@ -55,6 +55,8 @@ type Step struct {
 	Number  int32   `json:"number,omitzero"`
 	Send    bool    `json:"send,omitzero"`   // the bytes are about to leave
 	Unsent  bool    `json:"unsent,omitzero"` // none of them left after all
+
+	EndsCancel bool `json:"endsCancel,omitzero"` // State is how a job with CancelPending ended at the printer
 }
 
 // Check implements care.Checked.
@@ -78,6 +80,10 @@ var step = care.Do(care.Action{
 	j, _, err := care.Read[Job](d, JobRef(in.Job))
 	if err != nil {
 		return err
+	}
+	if in.EndsCancel && j.Why == CancelPending && j.State != Printed {
+		j.endCancel(&in)
+		return write(d, in.Job, &j)
 	}
 	if !j.State.Open() {
 		return protocol.Refuse(Closed, "这次打印已经结束")

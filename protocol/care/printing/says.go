@@ -34,6 +34,7 @@ var reasons = map[Why]string{
 	"jam":           "打印机卡纸了，请打开盖子把纸取出",
 	"no-toner":      "打印机的墨粉用完了，请更换",
 	"needs-service": "打印机出了故障，请联系维护人员",
+	"paused":        "打印已暂停，不会自己恢复，请联系维护人员",
 	"busy":          "打印机正忙，稍等会自动再试",
 	"offline":       "打印机没有开机或没有接好，请检查电源和连线",
 	"unknown":       "打印机没有回答，请看一眼纸有没有出来",
@@ -45,6 +46,8 @@ var reasons = map[Why]string{
 	Interrupted:     "打印到一半时机器停过一次",
 	Silent:          "打印机没有说有没有打完",
 	Forgotten:       "打印机已经不记得这份文件",
+	CancelConfirmed: "打印机已确认取消。如果已经出了几页，请交给村医销毁",
+	CancelTooLate:   "没来得及取消，纸已经出来了。不要的纸请交给村医销毁",
 }
 
 const handedOver = "已交给打印机"
@@ -62,6 +65,9 @@ func (j *Job) called() string {
 
 // says puts a job into words.
 func (j *Job) says() Said {
+	if j.mayStillPrint() {
+		return mayStillPrint
+	}
 	s, ok := states[j.State]
 	if !ok {
 		s = states[InDoubt]
@@ -69,6 +75,9 @@ func (j *Job) says() Said {
 	// Of a doubt, what to do is more than why; out of paper says both already.
 	if text := reasons[j.Why]; text != "" && (j.State == WaitingPrinter || j.State == Failed) {
 		s.Text = text
+	}
+	if j.Why == CancelConfirmed || j.Why == CancelTooLate {
+		s.Text = reasons[j.Why]
 	}
 	if j.State == WaitingPrinter && j.Why == "busy" {
 		s.Kind, s.Icon, s.Title = screen.Calm, "hourglass", "打印机正忙"
@@ -87,8 +96,8 @@ var marks = map[State]string{
 
 func (j *Job) mark() screen.Mark {
 	s := j.says()
-	if j.Why == Unconfirmed {
-		return screen.Mark{Kind: s.Kind, Icon: s.Icon, Text: handedOver}
+	if j.Why == Unconfirmed || j.mayStillPrint() {
+		return screen.Mark{Kind: s.Kind, Icon: s.Icon, Text: s.Title}
 	}
 	return screen.Mark{Kind: s.Kind, Icon: s.Icon, Text: marks[j.State]}
 }

@@ -76,7 +76,7 @@ func row(l *care.Look, id care.ID, j *Job) (screen.Row, error) {
 	}
 	return screen.Row{Cells: []screen.Cell{
 		{Text: j.Asked.In(care.Zone).Format("01-02 15:04")}, {Text: j.called(), Note: note}, {Text: name}, {Mark: &m},
-		{Text: reasons[j.Why]}, {Text: count(j.Tries)}, {Buttons: forDoctor(l, j, string(id))},
+		{Text: j.note()}, {Text: count(j.Tries)}, {Buttons: forDoctor(l, j, string(id))},
 	}}, err
 }
 

@@ -86,7 +86,7 @@ func TestEveryConditionIsSeenByTheStationAndNothingIsSentIntoIt(t *testing.T) {
 		{paper.Condition{Paper: paper.Out}, printer.OutOfPaper, printer.OutOfPaper, false, "没纸"},
 		{paper.Condition{Cover: true}, printer.CoverOpen, printer.CoverOpen, false, "合上"},
 		{paper.Condition{Jam: true}, printer.Jam, printer.Jam, false, "卡纸"},
-		{paper.Condition{Offline: true}, printer.Offline, printer.Busy, false, "电源"},
+		{paper.Condition{Offline: true}, printer.Offline, printer.Paused, false, "电源"},
 		{paper.Condition{Off: true}, printer.Offline, printer.Offline, false, "电源"},
 	} {
 		if err := errors.Join(p.SetSlip(c.set), p.SetPage(c.set)); err != nil {
