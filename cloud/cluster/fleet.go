@@ -79,6 +79,7 @@ func (n *Node) machines(r protocol.Reader) ([]fleet.Machine, error) {
 		}
 	}
 	n.board.fill(all)
+	describeDevices(all)
 	return all, err
 }
 
@@ -109,6 +110,8 @@ type FleetStatus struct {
 	Machines int             `json:"machines"`
 	Troubled []fleet.Machine `json:"troubled,omitempty"` // worst first
 	Error    string          `json:"error,omitempty"`    // why it cannot say
+
+	Devices map[string][]fleet.DeviceState `json:"devices,omitempty"` // those not known to work, by station
 }
 
 func (n *Node) fleetStatus(ctx context.Context) *FleetStatus {
@@ -116,9 +119,9 @@ func (n *Node) fleetStatus(ctx context.Context) *FleetStatus {
 	if err != nil {
 		return &FleetStatus{Error: err.Error()}
 	}
-	total := len(all)
+	total, devices := len(all), deviceStates(all)
 	troubled := slices.DeleteFunc(all, func(m fleet.Machine) bool { return m.Severity() == fleet.Normal })
-	return &FleetStatus{Machines: total, Troubled: troubled}
+	return &FleetStatus{Machines: total, Troubled: troubled, Devices: devices}
 }
 
 // health is this node's report. A disk that cannot be measured leaves it unknown.

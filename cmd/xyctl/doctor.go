@@ -286,13 +286,8 @@ func (a *answer) ofStation() []finding {
 	}
 	ofDenied(s.Denied, add)
 	ofMQTT(s.MQTT, s.Devices, add)
-	for _, d := range s.Devices {
-		if !d.Online && !d.Heard.IsZero() {
-			add("instrument", false, fmt.Sprintf("instrument %s is silent since %s", d.Name, d.Heard.Format(time.RFC3339)), "see that it is switched on and plugged in",
-				fmt.Sprintf("仪器 %s 从 %s 起没有信号", d.Name, d.Heard.Format(time.RFC3339)), "检查电源和连接线")
-		}
-	}
-	return out
+	ofBrokerDamage(s.BrokerDamage, add)
+	return append(out, ofEquipment(s)...)
 }
 
 // ofRows speaks of rows on the disk that somebody altered, or that the disk lost: they are mended, and the cause is not.

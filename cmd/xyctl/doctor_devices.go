@@ -2,9 +2,76 @@ package main
 
 import (
 	"fmt"
+	"maps"
+	"slices"
+	"strings"
 
 	"xiangyi/edge/intake"
+	"xiangyi/edge/station"
+	"xiangyi/protocol/care/equipment"
+	"xiangyi/protocol/care/fleet"
 )
+
+// ofEquipment reports each device that the station's desk does not show as normal.
+func ofEquipment(s *station.Status) (out []finding) {
+	if s.Equipment == nil { // an older release, or records that cannot be read
+		for _, d := range s.Devices {
+			if !d.Online {
+				out = append(out, deviceFinding(string(s.Site), string(d.Name), equipment.Offline))
+			}
+		}
+	}
+	for _, d := range s.Equipment {
+		for _, state := range d.States() {
+			explained := state == equipment.Unreadable && slices.ContainsFunc(s.Devices, func(i intake.Device) bool {
+				return i.Name == d.Name && i.Unreadable != ""
+			})
+			if !explained && d.Sort != equipment.Box { // these have findings with the cause or the path
+				out = append(out, deviceFinding(string(s.Site), string(d.Name), state))
+			}
+		}
+	}
+	return out
+}
+
+// ofFleetDevices gives one finding for each state: every morning, most stations have a device that is not yet in use.
+func ofFleetDevices(bySite map[string][]fleet.DeviceState) (out []finding) {
+	names := map[string][]string{}
+	for _, site := range slices.Sorted(maps.Keys(bySite)) {
+		for _, d := range bySite[site] {
+			names[d.Code] = append(names[d.Code], site+"/"+d.Name)
+		}
+	}
+	for _, code := range slices.Sorted(maps.Keys(names)) {
+		out = append(out, deviceFinding("stations", strings.Join(names[code], ", "), equipment.Fault(code)))
+	}
+	return out
+}
+
+func deviceFinding(where, devices string, state equipment.Fault) finding {
+	code := "device-" + string(state)
+	if state == equipment.Offline {
+		code = "instrument" // a released code, which scripts may look for
+	}
+	return finding{
+		Where:  where,
+		Code:   code,
+		What:   devices + ": " + inEnglish(state.Words()),
+		Do:     inEnglish(state.Advice()),
+		WhatZH: devices + "：" + state.Words(),
+		DoZH:   state.Advice(),
+	}
+}
+
+// ofBrokerDamage reports damaged files of the broker that held no reading.
+func ofBrokerDamage(folders []station.Unread, add func(code string, grave bool, what, do, whatZH, doZH string)) {
+	words := equipment.BrokerDamaged.Words()
+	for _, f := range folders {
+		add(string(equipment.BrokerDamaged), false,
+			inEnglish(words), "check the disk, and change it if this recurs; then delete "+f.Path,
+			words, "检查硬盘，再次出现就更换；然后删除 "+f.Path)
+	}
+}
 
 // ofMQTT reports a broker that devices cannot reach, and devices whose messages are not understood.
 func ofMQTT(fault string, devices []intake.Device, add func(code string, grave bool, what, do, whatZH, doZH string)) {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -49,7 +50,9 @@ func ofFleet(all []answer) (out []finding) {
 	if len(unreported) > 0 {
 		out = append(out, fleetFinding(&fleet.Machine{Name: strings.Join(unreported, ", ")}, fleet.Unreported))
 	}
-	return out
+	devices := maps.Clone(source.Fleet.Devices)
+	maps.DeleteFunc(devices, func(site string, _ []fleet.DeviceState) bool { return asked[fmt.Sprint(site, false)] })
+	return append(out, ofFleetDevices(devices)...)
 }
 
 func fleetFinding(m *fleet.Machine, p fleet.Problem) finding {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"xiangyi/cloud/cluster"
+	"xiangyi/protocol/care/equipment"
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/stations"
@@ -39,10 +40,10 @@ func ofDoors(all []answer) (out []finding) {
 }
 
 var doorWords = sync.OnceValues(func() (*screen.Words, error) {
-	return screen.LoadWords(stations.Service().Screens, fleet.Service().Screens)
+	return screen.LoadWords(stations.Service().Screens, fleet.Service().Screens, equipment.Service().Screens)
 })
 
-// inEnglish translates what the county's doors and its fleet survey say.
+// inEnglish translates what the county's doors, its fleet survey and the equipment page say.
 func inEnglish(text string) string {
 	words, err := doorWords()
 	if err != nil {

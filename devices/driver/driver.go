@@ -159,7 +159,9 @@ func (d *Driver) Run(ctx context.Context) error {
 		if err == nil {
 			pause = d.Pause
 			d.mark(func(h *Health) {
-				h.Condition = Waiting
+				if h.Condition != Silent { // that the port opens is no sign of the instrument
+					h.Condition = Waiting
+				}
 				h.Mode, h.Counts, h.Pending = m.String(), frame.Counts{}, 0
 				h.Opened++
 			})

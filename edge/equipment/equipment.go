@@ -65,9 +65,7 @@ func (w *Watch) look(ctx context.Context, devices map[care.ID]*told) {
 			t = &told{}
 			devices[s.Name] = t
 		}
-		t.see(s.Faults, w.Now())
-		settled := w.Now().Sub(w.began) >= settles
-		s.Faults = slices.DeleteFunc(slices.Clone(s.Faults), func(f equipment.Fault) bool { return !t.counts(f, settled, w.Now()) })
+		s.Faults, s.Unconfirmed = t.judge(s, w.Now().Sub(w.began) >= settles, w.Now())
 		if s.Used.IsZero() {
 			s.Used = t.Used // who looks has just started; the record knows
 		}
@@ -95,6 +93,34 @@ const lasts = 10 * time.Second
 // settles is how long after the start no new fault is believed.
 const settles = time.Minute
 
+// judge gives the faults that open a repair or, if there is none, why the device is not known to work. Only a device
+// that was seen working stays normal through a moment's trouble.
+func (t *told) judge(s equipment.Said, settled bool, now time.Time) ([]equipment.Fault, equipment.Fault) {
+	seen, firstLook := s.Faults, t.since == nil
+	if s.Unconfirmed != "" {
+		seen = append([]equipment.Fault{s.Unconfirmed}, seen...)
+	}
+	t.see(seen, now)
+	faults := slices.DeleteFunc(slices.Clone(s.Faults), func(f equipment.Fault) bool { return !t.counts(f, settled, now) })
+	if len(faults) > 0 || len(seen) == 0 {
+		return faults, ""
+	}
+	if firstLook || !t.known || len(t.Faults) > 0 {
+		return nil, seen[0]
+	}
+	for _, f := range seen {
+		if now.Sub(t.since[f]) >= lasts {
+			return nil, f
+		}
+	}
+	return nil, t.Unconfirmed
+}
+
+// answers are the faults of a device that talks, and so has started.
+var answers = []equipment.Fault{
+	equipment.Unreadable, equipment.BadCredentials, equipment.BadVersion, equipment.BadClientID, equipment.Paused,
+}
+
 func (t *told) see(faults []equipment.Fault, now time.Time) {
 	since := map[equipment.Fault]time.Time{}
 	for _, f := range faults {
@@ -111,7 +137,7 @@ func (t *told) counts(f equipment.Fault, settled bool, now time.Time) bool {
 	if slices.Contains(t.Faults, f) || f == equipment.OutOfPaper {
 		return true
 	}
-	settled = settled || f == equipment.Unreadable // a device that talks has started
+	settled = settled || slices.Contains(answers, f)
 	hour := now.In(care.Zone).Hour()
 	return settled && now.Sub(t.since[f]) >= lasts && (f != equipment.Offline || opens <= hour && hour < closes)
 }
@@ -130,7 +156,7 @@ func changed(was, is equipment.Said) bool {
 	was.Used, is.Used = time.Time{}, time.Time{}
 	same := slices.Equal(slices.Sorted(slices.Values(was.Faults)), slices.Sorted(slices.Values(is.Faults)))
 	return used || !same || was.Sort != is.Sort || was.Model != is.Model || was.Firmware != is.Firmware ||
-		was.Terminal != is.Terminal || !was.Due.Equal(is.Due)
+		was.Terminal != is.Terminal || !was.Due.Equal(is.Due) || was.Unconfirmed != is.Unconfirmed
 }
 
 func (w *Watch) tell(ctx context.Context, s equipment.Said) bool {

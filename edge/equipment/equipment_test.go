@@ -98,6 +98,37 @@ func TestWhatIsSwitchedOffAtNightIsNotBroken(t *testing.T) {
 	v.expect(0, []equipment.Fault{equipment.Offline}, 3, cuff(equipment.Offline)) // missed in the day, and in the evening still
 }
 
+func TestADeviceIsNormalOnlyOnEvidence(t *testing.T) {
+	w, v := newVillage(t)
+	w.At(time.Date(2030, 1, 7, 20, 0, 0, 0, care.Zone))
+	unheard := cuff()
+	unheard.Unconfirmed = equipment.NeverHeard
+	for i, c := range []struct {
+		looks   int
+		seen    equipment.Said
+		want    string
+		repairs int
+	}{
+		{1, unheard, "还没有收到信号", 0},
+		{20, unheard, "还没有收到信号", 0},
+		{1, cuff(equipment.BadVersion), "还没有收到信号", 0},
+		{2, cuff(equipment.BadVersion), equipment.BadVersion.Words(), 1},
+		{1, cuff(equipment.BadClientID), equipment.BadClientID.Words(), 0},
+		{1, cuff(), "正常", 0},
+		{3, cuff(equipment.Offline), "没有反应", 0}, // at night
+	} {
+		v.looks(c.looks, c.seen)
+		page := caretest.Show[equipment.ListPage](v.Site, care.Actor{ID: "v11", Role: care.Doctor}, "equipment.list", nil)
+		cells := page.Devices.Rows[0].Cells
+		if got := cells[1].Mark.Text; got != c.want || len(page.Open.Rows) != c.repairs {
+			t.Errorf("step %d: %s with %d repairs, want %s with %d", i, got, len(page.Open.Rows), c.want, c.repairs)
+		}
+		if c.want != "正常" && cells[2].Text == "" {
+			t.Errorf("step %d: no remedy", i)
+		}
+	}
+}
+
 func TestAfterARestartNothingIsToldTwice(t *testing.T) {
 	w, v := newVillage(t)
 	w.At(time.Date(2030, 1, 7, 10, 0, 0, 0, care.Zone))
@@ -131,11 +162,11 @@ func TestAStationThatStartsLooksAtOnce(t *testing.T) {
 	before, looks := v.Last(), 0
 	v.stand = []equipment.Said{cuff(), silent}
 	v.watch.Pause = func(context.Context) error {
-		if looks++; looks == 1 && v.Last() != before+1 {
-			t.Errorf("the first look told %d things, want that the cuff is there", v.Last()-before)
+		if looks++; looks == 1 && v.Last() != before+2 {
+			t.Errorf("the first look told %d things, want that the cuff is there and the scale unconfirmed", v.Last()-before)
 		}
 		w.Advance(5 * time.Second)
-		if looks == 11 && v.Last() != before+1 {
+		if looks == 11 && v.Last() != before+2 {
 			t.Error("a scale that has not called yet is broken")
 		}
 		if looks == 14 {

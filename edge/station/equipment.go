@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/devices/driver"
 	"xiangyi/devices/printer"
+	"xiangyi/edge/broker"
 	watch "xiangyi/edge/equipment"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -46,6 +47,9 @@ func (s *Station) atPorts() (out []equipment.Said) {
 		add(st.Broken(), equipment.Defect)
 		add(st.WrongClock(), equipment.WrongClock)
 		add(!st.Due.IsZero() && s.Now().After(st.Due), equipment.Calibration)
+		if st.Condition == driver.Waiting {
+			said.Unconfirmed = equipment.NeverHeard
+		}
 		out = append(out, said)
 	}
 	return out
@@ -73,12 +77,27 @@ func (s *Station) published() (out []equipment.Said) {
 				said.Faults = append(said.Faults, equipment.WrongClock)
 			}
 		}
-		if !online || s.broker.ListenError() != nil {
+		conn, p := s.broker.Connection(d.Name), s.intake.Profiles[said.Name]
+		mayBeSilent := p != nil && p.Silence == 0
+		switch {
+		case conn.Refusal != "":
+			said.Faults = slices.Insert(said.Faults, 0, refusals[conn.Refusal])
+		case !online && !mayBeSilent, s.broker.ListenError() != nil:
 			said.Faults = append(said.Faults, equipment.Offline)
+		}
+		// A retained birth or a stored reading is heard at every start, and proves nothing without a connection.
+		if heard := conn.Accepted && (online || !mayBeSilent); !heard && conn.Refusal == "" {
+			said.Unconfirmed = equipment.NeverHeard
 		}
 		out = append(out, said)
 	}
 	return out
+}
+
+var refusals = map[broker.Refusal]equipment.Fault{
+	broker.BadCredentials: equipment.BadCredentials,
+	broker.BadVersion:     equipment.BadVersion,
+	broker.BadClientID:    equipment.BadClientID,
 }
 
 // wrongClock is how far an instrument's clock may be off without a word.
@@ -97,6 +116,7 @@ func (s *Station) printers(ctx context.Context) []equipment.Said {
 				return
 			}
 			all[i].Sort, all[i].Terminal = equipment.Printer, s.Terminal
+			all[i].Unconfirmed = printerDoubts[c]
 			if f, bad := printerFaults[c]; bad {
 				all[i].Faults = []equipment.Fault{f}
 			}
@@ -111,16 +131,12 @@ func (s *Station) others(ctx context.Context) (out []equipment.Said) {
 	out = s.printers(ctx)
 	for m, r := range s.traits {
 		said := equipment.Said{Name: care.ID(m), Sort: equipment.Reader, Model: traitModels[m], Terminal: s.Terminal}
-		if r.silent.Load() {
-			said.Faults = []equipment.Fault{equipment.Offline}
-		}
+		said.Faults, said.Unconfirmed = r.state()
 		out = append(out, said)
 	}
 	if s.cards != nil {
 		said := equipment.Said{Name: "cards", Sort: equipment.Reader, Terminal: s.Terminal}
-		if s.cards.silent.Load() {
-			said.Faults = []equipment.Fault{equipment.Offline}
-		}
+		said.Faults, said.Unconfirmed = s.cards.state()
 		out = append(out, said)
 	}
 	return out
@@ -128,9 +144,21 @@ func (s *Station) others(ctx context.Context) (out []equipment.Said) {
 
 var traitModels = map[protocol.Method]string{care.ByFinger: "指纹仪", care.ByFace: "人脸识别仪"}
 
-// printerFaults are the conditions in which a printer needs somebody. One that is
-// busy or does not say is no fault.
+// printerFaults are the conditions in which a printer needs somebody.
 var printerFaults = map[printer.Condition]equipment.Fault{
 	printer.Offline: equipment.Offline, printer.CoverOpen: equipment.CoverOpen, printer.Jam: equipment.Jam,
 	printer.OutOfPaper: equipment.OutOfPaper, printer.NearEnd: equipment.LowPaper, printer.NoToner: equipment.NoToner, printer.NeedsService: equipment.Defect,
+	printer.Paused: equipment.Paused,
+}
+
+// printerDoubts are those that are neither a fault nor evidence that it works.
+var printerDoubts = map[printer.Condition]equipment.Fault{printer.Busy: equipment.Busy, printer.Unknown: equipment.NoStatus}
+
+// recordedEquipment is what the desk shows, for the status and the county's health report.
+func (s *Station) recordedEquipment() (all []equipment.Said, err error) {
+	err = s.store.View(context.Background(), func(r protocol.Reader) error {
+		all, err = equipment.Last(r, s.Site)
+		return err
+	})
+	return all, err
 }

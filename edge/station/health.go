@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/equipment"
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/safe"
@@ -29,6 +30,7 @@ const (
 type reporter struct {
 	checked, sent time.Time
 	problems      []fleet.Problem
+	devices       []fleet.DeviceState
 	backlog       bool      // the last report had Changes that were more than just written
 	receipt       time.Time // the last one seen
 	progress      time.Time // since when Changes have waited in vain
@@ -72,10 +74,11 @@ func (r *reporter) due(h *fleet.Health, receipt, now time.Time) bool {
 		h.Faults = append(h.Faults, fleet.Stuck)
 	}
 	problems, backlog := h.Problems(), h.Waiting > 0 && h.Clock.Sub(h.Oldest) > time.Minute
-	if now.Sub(r.sent) < fleet.ReportInterval && slices.Equal(problems, r.problems) && backlog == r.backlog {
+	unchanged := slices.Equal(problems, r.problems) && slices.Equal(h.DeviceStates, r.devices) && backlog == r.backlog
+	if now.Sub(r.sent) < fleet.ReportInterval && unchanged {
 		return false
 	}
-	r.sent, r.problems, r.backlog = now, problems, backlog
+	r.sent, r.problems, r.devices, r.backlog = now, problems, h.DeviceStates, backlog
 	return true
 }
 
@@ -87,13 +90,8 @@ func healthOf(st *Status) fleet.Health {
 		Certificate: st.Machine.Certificate,
 		Waiting:     st.Waiting,
 		Oldest:      st.Oldest.UTC().Truncate(time.Second),
-		Devices:     len(st.Devices),
 	}
-	for _, d := range st.Devices {
-		if !d.Online && !d.Heard.IsZero() || d.Unreadable != "" || len(d.Faults) > 0 {
-			h.Faulty++
-		}
-	}
+	noteDevices(&h, st.Equipment)
 	note := func(p fleet.Problem, has bool) {
 		if has {
 			h.Faults = append(h.Faults, p)
@@ -105,10 +103,30 @@ func healthOf(st *Status) fleet.Health {
 	note(fleet.ClockWrong, st.Clock.Suspect)
 	note(fleet.Frozen, st.Alarm != "")
 	note(fleet.Differs, st.Compared && !st.Equal)
-	note(fleet.Repaired, st.Storage.State == store.Repaired || st.DamagedBlobs > 0 || !st.Rows.Altered.IsZero())
+	note(fleet.Repaired, st.Storage.State == store.Repaired || st.DamagedBlobs > 0 || !st.Rows.Altered.IsZero() ||
+		len(st.BrokerDamage) > 0)
 	note(fleet.DeviceFault, st.MQTT != "" || len(st.Denied) > 0)
 	note(fleet.Parked, st.Parked > 0)
 	return h
+}
+
+// noteDevices names the faulty ones first, since the report may have no room for all. The host has problems of its own.
+func noteDevices(h *fleet.Health, all []equipment.Said) {
+	all = slices.DeleteFunc(slices.Clone(all), func(d equipment.Said) bool { return d.Sort == equipment.Box })
+	slices.SortStableFunc(all, func(a, b equipment.Said) int { return len(b.Faults) - len(a.Faults) })
+	h.Devices = len(all)
+	for _, d := range all {
+		states := d.States()
+		switch {
+		case len(states) == 0:
+			continue
+		case len(d.Faults) > 0:
+			h.Faulty++
+		default:
+			h.Unconfirmed++
+		}
+		h.NoteDevice(fleet.DeviceState{Name: string(d.Name), Code: string(states[0])})
+	}
 }
 
 // traffic counts the uplink's bytes in a calendar month, across restarts. A restart loses those since the last report.

@@ -2,14 +2,17 @@ package station
 
 import (
 	"encoding/json"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/equipment"
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/host/ops"
+	"xiangyi/replication"
 )
 
 func TestHealthIsRareWhileNothingChangesAndPromptWhenItDoes(t *testing.T) {
@@ -41,6 +44,24 @@ func TestHealthIsRareWhileNothingChangesAndPromptWhenItDoes(t *testing.T) {
 	}
 	if pull(2 * time.Minute); !slices.Contains(r.problems, fleet.Stuck) {
 		t.Error("half an hour without a receipt does not")
+	}
+}
+
+func TestAReportNamesFaultyDevicesFirstAndStaysSmall(t *testing.T) {
+	st := Status{Equipment: []equipment.Said{{Name: "well"}, {Name: "box", Sort: equipment.Box, Unconfirmed: equipment.Spoilt}}}
+	for i := range 100 {
+		st.Equipment = append(st.Equipment, equipment.Said{Name: care.ID(fmt.Sprint("bp-", i)), Unconfirmed: equipment.NeverHeard})
+	}
+	if h := healthOf(&st); slices.Contains(h.Problems(), fleet.DeviceFault) {
+		t.Error("an unknown state is a fault")
+	}
+	st.Equipment = append(st.Equipment, equipment.Said{Name: "pages", Faults: []equipment.Fault{equipment.Paused}})
+	h := healthOf(&st)
+	if h.Devices != 102 || h.Faulty != 1 || h.Unconfirmed != 100 || h.DeviceStates[0].Code != "paused" {
+		t.Errorf("%+v", h)
+	}
+	if raw, _ := json.Marshal(h); len(raw) > replication.MaxHealth*2/3 {
+		t.Errorf("%d bytes leave no room for the other figures", len(raw))
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"xiangyi/devices/port"
+	"xiangyi/protocol/care/equipment"
 )
 
 // plugged is an instrument of the kiosk. Its line is opened when it is needed, and
@@ -21,6 +22,18 @@ type plugged[D interface {
 	broke  func(error) bool // tells a fault of the line from what the instrument says
 	open   D
 	silent atomic.Bool // it did not answer last time; for anybody
+	heard  atomic.Bool // it has answered since the start, or since its last fault
+}
+
+// state may be called from any goroutine.
+func (p *plugged[D]) state() (faults []equipment.Fault, unconfirmed equipment.Fault) {
+	switch {
+	case p.silent.Load():
+		return []equipment.Fault{equipment.Offline}, ""
+	case !p.heard.Load():
+		return nil, equipment.NeverHeard
+	}
+	return nil, ""
 }
 
 // with does something with the open instrument.
@@ -30,6 +43,7 @@ func (p *plugged[D]) with(ctx context.Context, do func(D) error) error {
 		conn, err := port.Open(ctx, addressOf(p.addr), p.mode)
 		if err != nil {
 			p.silent.Store(ctx.Err() == nil)
+			p.heard.Store(false)
 			return err
 		}
 		p.open = p.over(conn)
@@ -37,6 +51,9 @@ func (p *plugged[D]) with(ctx context.Context, do func(D) error) error {
 	err := do(p.open)
 	fault := err != nil && ctx.Err() == nil && p.broke(err)
 	p.silent.Store(fault)
+	if ctx.Err() == nil {
+		p.heard.Store(!fault)
+	}
 	if fault {
 		_ = p.Close() // it is broken
 	}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/devices/voice"
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/equipment"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/link"
@@ -48,6 +49,9 @@ type Status struct {
 
 	Storage      store.Health `json:"storage,omitzero"`
 	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
+
+	Equipment    []equipment.Said `json:"equipment,omitempty"`    // every device's state, as on the desk
+	BrokerDamage []Unread         `json:"brokerDamage,omitempty"` // damaged files of the broker that held no reading
 }
 
 // Clock is how far the station's clock may be trusted.
@@ -143,11 +147,15 @@ func (s *Station) status() (Status, error) {
 			st.Oldest = at.Time()
 		}
 	}
-	st.Unread = s.unread()
+	st.Unread, st.BrokerDamage = s.unread(), s.brokerDamage()
 	parked, err2 := s.store.Parked()
 	st.Parked = len(parked)
 	if err == nil {
 		err = err2
 	}
+	if err != nil {
+		return st, err
+	}
+	st.Equipment, err = s.recordedEquipment()
 	return st, err
 }

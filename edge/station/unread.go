@@ -17,11 +17,19 @@ type Unread struct {
 	At   time.Time `json:"at"` // when that was found
 }
 
-func (s *Station) unread() (out []Unread) {
+func (s *Station) unread() []Unread {
 	folders := []string{broker.Unread(filepath.Join(s.Dir, "mqtt"))}
 	if s.emptied.Load() {
 		folders = append(folders, shut.Folder(s.Dir)) // all that could be read has been taken from there
 	}
+	return setAsideIn(folders...)
+}
+
+func (s *Station) brokerDamage() []Unread {
+	return setAsideIn(broker.Damaged(filepath.Join(s.Dir, "mqtt")))
+}
+
+func setAsideIn(folders ...string) (out []Unread) {
 	for _, folder := range folders {
 		entries, err := os.ReadDir(folder)
 		if err != nil {
@@ -41,6 +49,9 @@ func (s *Station) box() []equipment.Said {
 	var faults []equipment.Fault
 	if len(s.unread()) > 0 {
 		faults = append(faults, equipment.Spoilt)
+	}
+	if len(s.brokerDamage()) > 0 {
+		faults = append(faults, equipment.BrokerDamaged)
 	}
 	health := s.repair.Health()
 	if health.State != "" {

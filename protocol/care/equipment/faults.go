@@ -21,6 +21,12 @@ const (
 	Spoilt      Fault = "spoilt"          // its disk does not give back what it had kept
 	Damaged     Fault = "storage-damaged" // its records failed a checksum; reported for a week after the repair
 	UnsentLost  Fault = "unsent-lost"     // the damage may have taken records that the county never received
+
+	BadCredentials Fault = "refused-credentials" // by the MQTT broker
+	BadVersion     Fault = "refused-version"
+	BadClientID    Fault = "refused-client-id"
+	Paused         Fault = "paused"         // a print queue that waits for a person
+	BrokerDamaged  Fault = "broker-damaged" // files that held no reading; see Spoilt for the others
 )
 
 // rule is what a fault means to people: its name, what to do first, who is asked
@@ -48,6 +54,15 @@ var rules = map[Fault]rule{
 	Spoilt:      {"硬盘上有测量数据读不出来", "请村医看一看那天的测量有没有少，少了就重新量；请县里检查这台主机的硬盘，用 xyctl doctor 查看怎样结束", OfCounty, day},
 	Damaged:     {"硬盘上的记录出现过损坏", "村站联网后会自动从县中心补齐；请县里检查这台主机的硬盘，用 xyctl doctor 查看进度", OfCounty, day},
 	UnsentLost:  {"有未上传的记录可能丢失", "请村医核对断网期间的就诊记录，特别是过敏史和处方，缺少的请补录", OfStation, day},
+
+	BadCredentials: {"连接被拒绝：账号、密码或证书不对", "请县里核对设备上的用户名、密码和证书，要与 station.json 一致", OfCounty, day},
+	BadVersion:     {"连接被拒绝：MQTT 版本不对", "请县里把设备的 MQTT 版本设为 3.1.1", OfCounty, day},
+	BadClientID:    {"连接被拒绝：客户端标识不合规", "请县里修改设备的客户端标识（Client ID），只用字母、数字和短横线", OfCounty, day},
+	Paused:         {"打印队列已停止", "请在打印机面板上恢复打印；用 CUPS 的，请县里运行 cupsenable 和 cupsaccept", OfStation, 4 * time.Hour},
+	BrokerDamaged:  {"仪器接入服务的文件损坏，已重建", "这些文件里没有测量数据；请县里检查这台主机的硬盘，用 xyctl doctor 查看怎样结束", OfCounty, 3 * day},
+	NeverHeard:     {words: "还没有收到信号", advice: "请开机试用一次；仍没有信号，请检查连接线，并请县里核对地址和连接参数"},
+	NoStatus:       {words: "打印机不报告状态", advice: "请试打一张，看有没有出纸"},
+	Busy:           {words: "打印机暂时不接任务", advice: "请稍等；几分钟后仍是这样，请把打印机关机再开机"},
 }
 
 // ruleOf gives a station's newer fault the words of a defect.

@@ -44,6 +44,8 @@ type Device struct {
 	Removed  bool          `json:"removed,omitzero"` // its station has it no more
 	At       time.Time     `json:"at"`
 	Rest     protocol.Rest `json:",unknown"`
+
+	Unconfirmed Fault `json:"unconfirmed,omitempty"` // see Said
 }
 
 // Trouble is a fault that a device has, and the repair that it opened.

@@ -27,6 +27,10 @@ type Said struct {
 	Due      time.Time `json:"due,omitzero"`
 	Faults   []Fault   `json:"faults,omitempty"`
 	Removed  bool      `json:"removed,omitzero"`
+
+	// Unconfirmed is why a device without Faults is not known to work: a state such as NeverHeard, or a fault that
+	// opens no repair yet, such as Offline at night.
+	Unconfirmed Fault `json:"unconfirmed,omitempty"`
 }
 
 // Check implements care.Checked.
@@ -50,7 +54,8 @@ func report() care.Action {
 			return err
 		}
 		v := Device{Site: d.Site(), Name: in.Name, Sort: in.Sort, Model: in.Model, Firmware: in.Firmware, Terminal: in.Terminal,
-			Used: in.Used, Due: in.Due, Repairs: was.Repairs, Removed: in.Removed, At: d.Now(), Rest: was.Rest}
+			Used: in.Used, Due: in.Due, Repairs: was.Repairs, Removed: in.Removed, At: d.Now(), Rest: was.Rest,
+			Unconfirmed: in.Unconfirmed}
 		if in.Removed {
 			in.Faults = nil
 		}
@@ -157,11 +162,7 @@ func Last(r protocol.Reader, site protocol.Site) ([]Said, error) {
 		if v.Removed {
 			continue
 		}
-		s := Said{Name: v.Name, Sort: v.Sort, Model: v.Model, Firmware: v.Firmware, Terminal: v.Terminal, Used: v.Used, Due: v.Due}
-		for _, t := range v.Troubles {
-			s.Faults = append(s.Faults, t.Fault)
-		}
-		out = append(out, s)
+		out = append(out, v.said())
 	}
 	return out, err
 }

@@ -28,7 +28,7 @@ const (
 var watchers = []care.Role{care.Doctor, care.Operator, care.Supervisor}
 
 // list shows a station its own devices; the county those of a station, or of all
-// the ones that have a fault.
+// the ones that are not known to work.
 func list() care.View {
 	return care.Show(care.View{Name: "equipment.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, in Of) (ListPage, error) {
 		if l.Site() != protocol.County {
@@ -37,12 +37,12 @@ func list() care.View {
 		page := ListPage{
 			Open: screen.Table{Caption: "待维修设备", Columns: columns("设备", "故障描述", "当前处理人", "处理期限", "出现时间"),
 				Empty: &screen.Empty{Icon: "check-check", Title: "没有要修的设备", Text: "设备故障自动报修，恢复后自动关闭"}},
-			Devices: screen.Table{Caption: "设备状态", Columns: columns("设备", "状态", "最近使用", "校准到期", "固件版本", "位置"),
+			Devices: screen.Table{Caption: "设备状态", Columns: columns("设备", "状态", "处理办法", "最近使用", "校准到期", "固件版本", "位置"),
 				Empty: &screen.Empty{Icon: "inbox", Title: "还没有设备", Text: "村站的仪器、打印机和读卡器接好后会列在这里"}},
 			Closed: screen.Table{Caption: "已修复设备", Columns: columns("设备", "故障描述", "当前处理人", "修复时间", "出现时间")},
 		}
 		if in.Site == "" {
-			page.Devices.Caption = "有问题的设备"
+			page.Devices.Caption = "有故障或状态不明的设备"
 			page.Devices.Empty = &screen.Empty{Icon: "check-check", Title: "各站的设备都正常"}
 		}
 		var err error
@@ -51,6 +51,9 @@ func list() care.View {
 		}
 		if page.Devices.Rows, err = deviceRows(l, in.Site); err != nil {
 			return page, err
+		}
+		if len(page.Devices.Rows) > mostOpen {
+			page.Devices.Rows, page.Devices.Capped = page.Devices.Rows[:mostOpen], true
 		}
 		page.Closed.Rows, err = closedRows(l, in.Site)
 		return page, err
@@ -113,7 +116,7 @@ func deviceRows(l *care.Look, site protocol.Site) ([]screen.Row, error) {
 		return nil, err
 	}
 	found = slices.DeleteFunc(found, func(f care.Found[Device]) bool {
-		return f.Value.Removed || site == "" && len(f.Value.Troubles) == 0
+		return f.Value.Removed || site == "" && len(f.Value.said().States()) == 0
 	})
 	slices.SortStableFunc(found, func(a, b care.Found[Device]) int {
 		return cmp.Or(cmp.Compare(len(b.Value.Troubles), len(a.Value.Troubles)), cmp.Compare(a.Ref.ID, b.Ref.ID))
@@ -121,22 +124,28 @@ func deviceRows(l *care.Look, site protocol.Site) ([]screen.Row, error) {
 	var out []screen.Row
 	for i := range found {
 		v := &found[i].Value
-		mark := v.mark()
+		mark, advice := v.state()
 		cell := screen.Cell{Text: v.name(), Note: where(l, v.Site, v.Name)}
 		if site == "" {
 			cell.Href = "/equipment?site=" + string(v.Site)
 		}
-		out = append(out, screen.Row{Cells: []screen.Cell{cell, {Mark: &mark}, {Text: minute(v.Used)}, {Text: date(v.Due)}, {Text: v.Firmware}, {Text: care.TerminalLabel(l, v.Terminal)}}})
+		out = append(out, screen.Row{Cells: []screen.Cell{cell, {Mark: &mark}, {Text: advice}, {Text: minute(v.Used)},
+			{Text: date(v.Due)}, {Text: v.Firmware}, {Text: care.TerminalLabel(l, v.Terminal)}}})
 	}
 	return out, nil
 }
 
-// mark says the first trouble; the others stand among the repairs.
-func (v *Device) mark() screen.Mark {
-	if len(v.Troubles) == 0 {
-		return screen.Mark{Kind: screen.Good, Text: "正常"}
+// state says the first trouble, with its remedy; the others stand among the repairs.
+func (v *Device) state() (mark screen.Mark, advice string) {
+	states := v.said().States()
+	if len(states) == 0 {
+		return screen.Mark{Kind: screen.Good, Text: "正常"}, ""
 	}
-	return screen.Mark{Kind: screen.Warn, Text: ruleOf(v.Troubles[0].Fault).words}
+	mark = screen.Mark{Kind: screen.Warn, Text: states[0].Words()}
+	if len(v.Troubles) == 0 {
+		mark.Kind = screen.Info
+	}
+	return mark, states[0].Advice()
 }
 
 // where names a device; a station knows which station it is.

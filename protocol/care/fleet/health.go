@@ -22,6 +22,9 @@ type Health struct {
 	Faulty      int       `json:"faulty,omitzero"`  // of those devices
 	Traffic     uint64    `json:"traffic,omitzero"` // uplink bytes in this calendar month
 	Faults      []Problem `json:"faults,omitempty"` // those that only the machine can know
+
+	Unconfirmed  int           `json:"unconfirmed,omitzero"` // devices that are neither faulty nor known to work
+	DeviceStates []DeviceState `json:"states,omitempty"`     // of those and the faulty ones, as many as fit
 }
 
 // Free is the free share of the disk, from 0 to 1.
@@ -82,6 +85,8 @@ type Machine struct {
 	Contact Contact   `json:"contact,omitzero"`
 	// Problems are sorted, worst first. A Source fills in those that it knows from records.
 	Problems []Problem `json:"problems,omitempty"`
+	// Devices are its report's DeviceStates, which a Source puts into words.
+	Devices []DeviceNote `json:"-"`
 }
 
 // Severity is that of its worst problem.

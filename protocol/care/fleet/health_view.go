@@ -42,6 +42,8 @@ type HealthRow struct {
 	Disk, Clock       string
 	Version, Devices  string
 	Traffic           string
+	DeviceNotes       []DeviceNote
+	UnnamedDevices    int
 }
 
 var severityKinds = [...]screen.Kind{Normal: screen.Good, Unknown: screen.Info, Warning: screen.Warn, Failing: screen.Bad}
@@ -120,7 +122,8 @@ func healthRow(m *Machine) HealthRow {
 	row.Clock = fmt.Sprintf("%+d s", m.Contact.ClockOffset().Round(time.Second)/time.Second)
 	if !m.Node {
 		row.Waiting, row.Oldest = strconv.FormatUint(h.Waiting, 10), screen.Stamp(h.Oldest)
-		row.Devices = fmt.Sprintf("%d/%d", h.Devices-h.Faulty, h.Devices)
+		row.Devices = fmt.Sprintf("%d/%d", h.Devices-h.Faulty-h.Unconfirmed, h.Devices)
+		row.DeviceNotes, row.UnnamedDevices = m.Devices, h.UnnamedDevices()
 		row.Traffic = fmt.Sprintf("%.1f MB", float64(h.Traffic)/1e6)
 	}
 	return row

@@ -37,6 +37,8 @@ func (j *Job) cancelBy(who care.ID) {
 	withPrinter := !j.Sent.IsZero() && j.State != Failed
 	if withPrinter && j.What == Report {
 		j.Why = CancelPending
+	} else if j.State.Waiting() {
+		j.Why = "" // its words promise that printing goes on
 	}
 	j.State, j.By = Cancelled, who
 }

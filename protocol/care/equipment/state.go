@@ -1,0 +1,41 @@
+package equipment
+
+// States of a device that gives no evidence either way. They open no repair.
+const (
+	NeverHeard Fault = "never-heard" // since the station started, or its port was opened
+	NoStatus   Fault = "no-status"   // a printer that is reached and does not say how it is
+	Busy       Fault = "busy"        // a printer that takes no job for now
+)
+
+// Words names a state, in zh-CN.
+func (f Fault) Words() string { return ruleOf(f).words }
+
+// Advice says what to do about it, in zh-CN.
+func (f Fault) Advice() string { return ruleOf(f).advice }
+
+// States lists why a device is not known to work. It is normal only if there is none. Every page and tool that shows a
+// device's state takes it from here.
+func (in Said) States() []Fault {
+	if len(in.Faults) == 0 && in.Unconfirmed != "" {
+		return []Fault{in.Unconfirmed}
+	}
+	return in.Faults
+}
+
+// said is the report that a record stands for.
+func (v *Device) said() Said {
+	s := Said{
+		Name:        v.Name,
+		Sort:        v.Sort,
+		Model:       v.Model,
+		Firmware:    v.Firmware,
+		Terminal:    v.Terminal,
+		Used:        v.Used,
+		Due:         v.Due,
+		Unconfirmed: v.Unconfirmed,
+	}
+	for _, t := range v.Troubles {
+		s.Faults = append(s.Faults, t.Fault)
+	}
+	return s
+}
