@@ -160,8 +160,10 @@ func TestARestartedCounterLosesNoReading(t *testing.T) {
 	}
 	b.world.Advance(time.Hour)
 	b.send("plain", "", "after-restart.json")
-	if got := b.worklist(); got != "121 80; 205 125 !; 205 125 !" {
-		t.Errorf("the same values an hour later: %s", got)
+	doctor := protocol.Actor{ID: "d-1", Role: care.Doctor, Method: care.ByPassword}
+	held := caretest.Show[exam.HeldList](b.site, doctor, "exam.unassigned", nil).Rows
+	if got := b.worklist(); got != "121 80; 205 125 !" || len(held) != 3 {
+		t.Errorf("the same values an hour later share the task: %s, with %d readings", got, len(held))
 	}
 }
 

@@ -46,14 +46,17 @@ func hold(d *care.Deed, h Held) error {
 	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id), Scopes: []protocol.Scope{here}}, &h); err != nil {
 		return err
 	}
-	words := "有一条测量读数没有对上人，请确认是谁的"
-	if o.Flag.Alarming() {
-		words = "有一条危急的测量读数没有对上人，请马上确认是谁的"
-	} else if h.Why == heldUnreadable {
-		words = "仪器发来的消息读不懂，可能有读数没有记录，请查看"
+	t := care.Task{Reason: TaskAssign, For: care.Doctor, Site: d.Site(), About: HeldRef(id), Path: heldPath(id)}
+	switch {
+	case o.Flag.Alarming():
+		t.Words = "有危急的测量读数没有对上人，请马上确认是谁的"
+		return ringHeld(d, t, o)
+	case h.Why == heldUnreadable:
+		t.Words = "仪器发来的消息读不懂，可能有读数没有记录，请查看"
+	default:
+		t.Words = "有一条测量读数没有对上人，请确认是谁的"
 	}
-	return care.Task{Reason: TaskAssign, For: care.Doctor, Site: d.Site(), About: HeldRef(id), Words: words, Path: "/exam/unassigned/" + string(id), Now: o.Flag.Alarming()}.
-		Open(d, assignTask(id), here)
+	return t.Open(d, assignTask(id), here)
 }
 
 // Assign is the input of exam.assign.
@@ -115,7 +118,7 @@ func assign() care.Action {
 		if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Reading)}, &h); err != nil {
 			return err
 		}
-		return care.CloseTask(d, assignTask(in.Reading), "assigned")
+		return closeHeld(d, &h, "assigned", in.Reading)
 	})
 }
 
@@ -129,34 +132,57 @@ type Discard struct {
 // Check asks for a reason.
 func (in Discard) Check() error { return needReason(in.Reason) }
 
+// discardForm is Discard with the critical readings that the doctor saw beside this one.
+type discardForm struct {
+	Reading care.ID `json:"reading"`
+	Reason  string  `json:"reason"`
+	Others  bool    `json:"others,omitempty"`
+	Listed  string  `json:"listed,omitempty"` // IDs, separated by spaces
+}
+
+func (in discardForm) Check() error { return needReason(in.Reason) }
+
+// others returns the readings that go with h.
+func (in discardForm) others(r protocol.Reader, h *Held) ([]care.Found[Held], error) {
+	if in.Others {
+		return alike(r, r.Site(), in.Reading, h)
+	}
+	listed := strings.Fields(in.Listed)
+	if len(listed) == 0 || !h.Reading.Flag.Alarming() {
+		return nil, nil
+	}
+	if len(listed) > maxListed {
+		return nil, protocol.Refuse("bad-input", "没有找到这条读数").Offer("/exam/unassigned")
+	}
+	found, err := otherCritical(r, h, in.Reading)
+	unseen := func(f care.Found[Held]) bool { return !slices.Contains(listed, string(f.Ref.ID)) }
+	return slices.DeleteFunc(found, unseen), err
+}
+
 func discard() care.Action {
 	return care.Do(care.Action{
 		Name: "exam.discard", Title: "读数不属于任何人", Roles: []care.Role{care.Doctor},
 		Purpose: care.ForCare, Lane: protocol.Clinical,
-	}, func(d *care.Deed, in Discard) error {
+	}, func(d *care.Deed, in discardForm) error {
 		h, err := waiting(d, in.Reading)
 		if err != nil {
 			return err
 		}
-		all := []care.Found[Held]{{Record: protocol.Record{Ref: HeldRef(in.Reading)}, Value: h}}
-		if in.Others {
-			others, err := alike(d, d.Site(), in.Reading, &h)
-			if err != nil {
-				return err
-			}
-			all = append(all, others...)
+		others, err := in.others(d, &h)
+		if err != nil {
+			return err
 		}
+		all := append([]care.Found[Held]{{Record: protocol.Record{Ref: HeldRef(in.Reading)}, Value: h}}, others...)
+		var done []care.ID
 		for i := range all {
 			h := &all[i].Value
 			h.State, h.Done, h.By, h.Reason = Discarded, d.Now(), d.Actor.ID, strings.TrimSpace(in.Reason)
 			if _, err := care.Write(d, protocol.Draft{Ref: all[i].Ref}, h); err != nil {
 				return err
 			}
-			if err := care.CloseTask(d, assignTask(all[i].Ref.ID), "discarded"); err != nil {
-				return err
-			}
+			done = append(done, all[i].Ref.ID)
 		}
-		return nil
+		return closeHeld(d, &h, "discarded", done...)
 	})
 }
 
@@ -171,6 +197,9 @@ func alike(r protocol.Reader, site protocol.Site, than care.ID, h *Held) ([]care
 		return f.Ref.ID == than || f.Value.Reading.Device != h.Reading.Device || f.Value.Reading.Flag.Alarming() ||
 			(f.Value.Why == heldUnreadable) != (h.Why == heldUnreadable)
 	})
+	if h.Reading.Flag.Alarming() {
+		return found[:min(len(found), maxListed)], err // its shared task takes a write
+	}
 	return found[:min(len(found), mostAlike)], err
 }
 

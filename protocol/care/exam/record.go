@@ -162,12 +162,25 @@ func store(d *care.Deed, id care.ID, o *Observation) (review bool, err error) {
 	}
 	if o.Flag.Alarming() {
 		t.Reason, t.Words, t.Now = TaskAlarm, "测量值到了危急范围，请马上去看病人", true
-		return false, t.Open(d, alarmTask(id), protocol.SiteScope(t.Site))
+		return false, ringFiled(d, t, o)
 	}
 	if t.Reason, t.Words = TaskReview, o.reviewReason(p); t.Words == "" {
 		return false, nil
 	}
 	return true, t.Open(d, reviewTask(id), protocol.SiteScope(t.Site))
+}
+
+// ringFiled rings for a critical observation, and again if an answer has made another of its values critical.
+func ringFiled(d *care.Deed, t care.Task, o *Observation) error {
+	id, sign := alarmTask(t.About.ID), o.sign()
+	was, err := care.ReadOrNone[care.Task](d, taskRef(id))
+	if err != nil {
+		return err
+	}
+	if was.State != "" && was.Subject == sign {
+		return nil
+	}
+	return t.Ring(d, id, sign, protocol.SiteScope(t.Site))
 }
 
 // personOf reads who somebody is; nil when this site does not know them, as

@@ -2,6 +2,7 @@ package exam
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -62,7 +63,7 @@ func heldAt(r protocol.Reader, site protocol.Site) ([]care.Found[Held], error) {
 func heldRow(id care.ID, h *Held) HeldRow {
 	row := HeldRow{
 		ID: id, At: h.Reading.ObservedAt, Terminal: string(h.Reading.Terminal), Device: string(h.Reading.Device),
-		Why: heldWhy[h.Why], Figures: brief(&h.Reading), Mark: overallMark(&h.Reading), Href: "/exam/unassigned/" + string(id),
+		Why: heldWhy[h.Why], Figures: brief(&h.Reading), Mark: overallMark(&h.Reading), Href: heldPath(id),
 		Problem: h.Problem, Excerpt: h.Excerpt,
 	}
 	if h.Reading.TimeRule == TimeUnsure {
@@ -98,6 +99,31 @@ type AssignPage struct {
 	Reason  screen.Field   // why it is nobody's
 	Others  int            // readings of the same instrument that can go with it
 	Time    screen.Choices // without options unless the instrument's time may be the true one
+
+	Critical     []HeldRow // of a critical reading: the device's others, newest first
+	MoreCritical int       // that did not fit
+}
+
+// Listed is the form value that discards the critical readings on the page, and none that came later.
+func (p AssignPage) Listed() string {
+	var ids []string
+	for i := range p.Critical {
+		ids = append(ids, string(p.Critical[i].ID))
+	}
+	return strings.Join(ids, " ")
+}
+
+func (p *AssignPage) listCritical(l *care.Look, h *Held) error {
+	if !h.Reading.Flag.Alarming() {
+		return nil
+	}
+	found, err := otherCritical(l, h, p.Reading.ID)
+	for i := range min(len(found), maxListed) {
+		p.Critical = append(p.Critical, heldRow(found[i].Ref.ID, &found[i].Value))
+	}
+	p.MoreCritical = len(found) - len(p.Critical)
+	l.Saw("", len(p.Critical))
+	return err
 }
 
 type assignInput struct {
@@ -129,6 +155,9 @@ func assignPage() care.View {
 				return out, err
 			}
 			out.Others = len(others)
+			if err := out.listCritical(l, &h); err != nil {
+				return out, err
+			}
 			out.People, err = peopleChoices(l, in.Q)
 			return out, err
 		})

@@ -1,0 +1,175 @@
+package exam
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// The held critical readings of one device share a task. It has the ID of one that still waits, by which every release
+// closes it, and leads to the newest, whose page lists them all.
+
+const (
+	signSeparator = " | "
+	maxSigns      = 4                // in a task's subject
+	sameAlarmFor  = 10 * time.Minute // a monitor that repeats a value within this time brings no new evidence
+
+	// maxListed is how many other critical readings a page lists and discards. Each may have a task to close.
+	maxListed = protocol.MaxWrites/2 - 2
+)
+
+// sign is the critical values of an observation, for its alarm: "血压 205/125 mmHg".
+func (o *Observation) sign() string {
+	pressure, _, _ := o.summary(Pressure)
+	critical := Observation{Values: slices.DeleteFunc(slices.Clone(o.Values), func(v Value) bool {
+		partOfPair := v.Code == codeSystolic || v.Code == codeDiastolic
+		return !v.Flag.Alarming() && !(partOfPair && v.kept() && pressure.Alarming())
+	})}
+	var parts []string
+	for _, f := range brief(&critical) {
+		parts = append(parts, strings.TrimSpace(f.Name+" "+f.Figure+" "+f.Unit))
+	}
+	return strings.Join(parts, " · ")
+}
+
+// joinSigns takes signs newest first, and marks where it cut.
+func joinSigns(signs []string) string {
+	var distinct []string
+	for _, sign := range signs {
+		if sign == "" || slices.Contains(distinct, sign) {
+			continue
+		}
+		if len(distinct) == maxSigns {
+			distinct = append(distinct, "…")
+			break
+		}
+		distinct = append(distinct, sign)
+	}
+	return strings.Join(distinct, signSeparator)
+}
+
+func heldPath(id care.ID) string { return "/exam/unassigned/" + string(id) }
+
+// sharedAlarm returns a device's open task, or the zero Task. Tasks from before the alarm channel stay single.
+func sharedAlarm(r protocol.Reader, site protocol.Site, device care.ID) (care.Task, error) {
+	q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(care.Doctor), "true", "open"}}
+	urgent, err := care.All[care.Task](r, q)
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return care.Task{}, nil // while it is built, each reading rings by itself
+	}
+	if err != nil {
+		return care.Task{}, err
+	}
+	for _, found := range urgent {
+		t := found.Value
+		if t.Reason != TaskAssign || t.Site != site || t.Alarm.Since.IsZero() {
+			continue
+		}
+		h, err := care.ReadOrNone[Held](r, t.About)
+		if err != nil {
+			return care.Task{}, err
+		}
+		if h.Reading.Device == device {
+			return t, nil
+		}
+	}
+	return care.Task{}, nil
+}
+
+// ringHeld rings for a held critical reading, with t unless its device has a task.
+func ringHeld(d *care.Deed, t care.Task, o *Observation) error {
+	shared, err := sharedAlarm(d, d.Site(), o.Device)
+	if err != nil {
+		return err
+	}
+	if shared.State != "" {
+		repeated, err := repeatsAlarm(d, t.About.ID, o)
+		if err != nil {
+			return err
+		}
+		if repeated {
+			return nil
+		}
+		t.About = shared.About
+	}
+	signs := append([]string{o.sign()}, strings.Split(shared.Subject, signSeparator)...)
+	return t.Ring(d, assignTask(t.About.ID), joinSigns(signs))
+}
+
+func repeatsAlarm(r protocol.Reader, id care.ID, o *Observation) (bool, error) {
+	recent, err := care.Collect[Held](r, protocol.Query{
+		Kind:   KindHeld,
+		Index:  "state",
+		Match:  []string{string(o.Site), string(Waiting)},
+		From:   o.Received.Add(-sameAlarmFor),
+		Latest: true,
+		Limit:  maxRepeatScan,
+	})
+	sign := o.sign()
+	return slices.ContainsFunc(recent, func(f care.Found[Held]) bool {
+		return f.Ref.ID != id && f.Value.Reading.Device == o.Device && f.Value.Reading.sign() == sign
+	}), err
+}
+
+// otherCritical lists the critical readings of h's device that wait, newest first.
+func otherCritical(r protocol.Reader, h *Held, except ...care.ID) ([]care.Found[Held], error) {
+	found, err := heldAt(r, h.Site)
+	return slices.DeleteFunc(found, func(f care.Found[Held]) bool {
+		o := &f.Value.Reading
+		return o.Device != h.Reading.Device || !o.Flag.Alarming() || slices.Contains(except, f.Ref.ID)
+	}), err
+}
+
+// closeHeld closes the tasks of h and of other readings of its device that were dealt with. A shared task goes on,
+// without ringing anew, for the readings that are left.
+func closeHeld(d *care.Deed, h *Held, result string, done ...care.ID) error {
+	if h.Reading.Flag.Alarming() {
+		if err := narrowAlarm(d, h, done); err != nil {
+			return err
+		}
+	}
+	for _, id := range done {
+		if err := care.CloseTask(d, assignTask(id), result); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func narrowAlarm(d *care.Deed, h *Held, done []care.ID) error {
+	t, err := sharedAlarm(d, h.Site, h.Reading.Device)
+	if err != nil {
+		return err
+	}
+	others, err := otherCritical(d, h, done...)
+	if err != nil {
+		return err
+	}
+	var left []care.ID
+	var signs []string
+	for _, f := range others {
+		hasTask, err := care.Exists(d, taskRef(assignTask(f.Ref.ID)))
+		if err != nil {
+			return err
+		}
+		if !hasTask || f.Ref == t.About {
+			left, signs = append(left, f.Ref.ID), append(signs, f.Value.Reading.sign())
+		}
+	}
+	if t.State == "" || len(left) == 0 {
+		return nil
+	}
+	if slices.Contains(done, t.About.ID) {
+		t.About = HeldRef(left[len(left)-1])
+	}
+	t.Path, t.Subject = heldPath(left[0]), joinSigns(signs)
+	t.Alarm.Renewals++ // wins a merge with a revision that still leads to the finished reading
+	d.Hurry()          // the next critical reading builds on this revision, and must not wait for a slower lane
+	draft := protocol.Draft{Ref: taskRef(assignTask(t.About.ID)), Scopes: []protocol.Scope{protocol.SiteScope(h.Site)}}
+	_, err = care.Write(d, draft, &t)
+	return err
+}
