@@ -54,15 +54,16 @@ func (c *Clocks) Observe(device string, sent, arrived time.Time, resolution time
 }
 
 // ObserveMeasured takes the time of a measurement, from a message that does not say when it was sent. That may be a
-// stored reading, so it never establishes an offset above two minutes. Until the device has shown seconds, the
-// returned offset reaches to the end of the minute.
+// stored reading, so it can confirm an offset above two minutes but not propose one. Until the device has shown
+// seconds, the returned offset reaches to the end of the minute.
 func (c *Clocks) ObserveMeasured(device string, measured, arrived time.Time) ClockState {
 	sample, resolution := arrived.Sub(measured), time.Minute
 	s := c.update(device, func(k *clock) {
 		if k.Seconds = k.Seconds || measured.Second() != 0; k.Seconds {
 			resolution = 0
 		}
-		if sample.Abs() <= wrongClock || (sample-k.Known.Offset).Abs() <= jitter {
+		expected := min((sample-k.Known.Offset).Abs(), (sample-k.Pending.Offset).Abs()) <= jitter
+		if expected || sample.Abs() <= wrongClock {
 			k.observe(measured, arrived, resolution)
 		}
 	})

@@ -204,12 +204,19 @@ type hl7Monitor struct {
 }
 
 func newHL7Monitor(q *queue) *hl7Monitor {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	q.must(err)
-	q.must(l.Close())
-	h := &hl7Monitor{wire: wire{queue: q}, addr: l.Addr().String(), timedOBXs: !q.chance(4)}
-	q.plug(registry.Placed{Device: string(q.name), Model: "comen-nc5", Address: "listen:" + h.addr})
+	h := &hl7Monitor{wire: wire{queue: q}, timedOBXs: !q.chance(4)}
+	h.plugIn()
 	return h
+}
+
+// plugIn takes a free port. Another test may take the old one while the station is down.
+func (h *hl7Monitor) plugIn() {
+	h.plug()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	h.must(err)
+	h.addr = l.Addr().String()
+	h.must(l.Close())
+	h.plug(registry.Placed{Device: string(h.name), Model: "comen-nc5", Address: "listen:" + h.addr})
 }
 
 // abandon leaves the connection open and idle, as a converter does.

@@ -143,6 +143,7 @@ func (q *queue) play() {
 }
 
 func (q *queue) betweenPatients(n int) {
+	monitor, isHL7 := q.device.(*hl7Monitor)
 	serial, isSerial := q.device.(*serialCuff)
 	if isSerial {
 		serial.connect()
@@ -154,6 +155,9 @@ func (q *queue) betweenPatients(n int) {
 		q.stop()
 		q.device.disconnect()
 		q.start()
+		if isHL7 {
+			monitor.plugIn()
+		}
 	}
 	// Steps are hours and all differ: the manual excepts a step that equals a delay.
 	if !q.clockless && q.fault(10) {
@@ -161,7 +165,7 @@ func (q *queue) betweenPatients(n int) {
 		q.note("the device's clock is set by %v", step)
 		q.skew, q.unsettled = q.skew+step, 3
 	}
-	if monitor, ok := q.device.(*hl7Monitor); ok && q.fault(6) {
+	if isHL7 && q.fault(6) {
 		q.note("a connection is left idle")
 		monitor.abandon()
 	}
