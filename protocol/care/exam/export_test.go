@@ -1,0 +1,26 @@
+package exam
+
+import (
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+)
+
+// SharedAlarmScene is for the browser test, whose driver imports this package: an offline station that holds three
+// critical temperatures, the last one late. tasks checks the number of open tasks and returns them.
+func SharedAlarmScene(t *testing.T) (
+	w *caretest.World, station *caretest.Site, services []care.Service, tasks func(want int) []care.Found[care.Task],
+) {
+	s := newScene(t)
+	s.station.Cut()
+	s.holdLater(warmthOf("26.4"))
+	s.holdLater(warmthOf("31.4"))
+	s.Advance(time.Hour)
+	s.start(uncle, Temperature)
+	late := s.message(warmthOf("34.2"))
+	late.DeviceTime, late.OffsetMS = s.Now().Add(-25*time.Minute), new(int64)
+	s.send(late)
+	return s.World, s.station, []care.Service{village(), Service()}, s.heldTasks
+}
