@@ -75,6 +75,9 @@ func taskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }
 
 // Open writes the task unless it was opened before. New code uses TaskType.Open.
 func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
+	if t.For == Doctor && t.Site == "" { // of a person without a station: the portal lists it under the county
+		t.Site = protocol.County
+	}
 	ref := taskRef(id)
 	if there, err := Exists(d, ref); there || err != nil {
 		return err

@@ -69,7 +69,7 @@ func (in *TaskInbox) Addressed(t Task) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	for _, c := range []circle{{staff: t.Staff}, {department: t.Department}, {organisation: place}} {
+	for _, c := range []circle{in.assignee(t), {department: t.Department}, {organisation: place}} {
 		if c == (circle{}) {
 			continue
 		}
@@ -87,6 +87,17 @@ func (in *TaskInbox) Addressed(t Task) (bool, error) {
 	return true, nil
 }
 
+// assignee is the one person whom a task names, until it is overdue or they leave its station.
+func (in *TaskInbox) assignee(t Task) circle {
+	switch {
+	case t.Staff == "" || in.types.Overdue(t, in.r.Now()):
+		return circle{}
+	case t.forStation():
+		return circle{staff: t.Staff, organisation: ID(t.Site)}
+	}
+	return circle{staff: t.Staff}
+}
+
 // circle is a part of a role. The zero circle is all of it.
 type circle struct{ staff, department, organisation ID }
 
@@ -96,6 +107,9 @@ func (c circle) includes(id ID, s *StaffMember) bool {
 }
 
 func (in *TaskInbox) organisation(t Task) (ID, error) {
+	if in.who.Role == Doctor {
+		return "", nil // their task is routed by its Site
+	}
 	if t.Organisation != "" || in.who.Role != CountyDoctor {
 		return t.Organisation, nil
 	}

@@ -86,7 +86,7 @@ func (tt TaskType) Close(d *Deed, id ID, result string) error {
 func (tt TaskType) List(r protocol.Reader, site protocol.Site) ([]Found[Task], error) {
 	var out []Found[Task]
 	for _, role := range tt.For {
-		found, err := All[Task](r, openTasksOf(role, site))
+		found, err := All[Task](r, OpenTasksOf(role, site))
 		if err != nil {
 			return nil, err
 		}
@@ -96,7 +96,8 @@ func (tt TaskType) List(r protocol.Reader, site protocol.Site) ([]Found[Task], e
 	return out, nil
 }
 
-func openTasksOf(role Role, site protocol.Site) protocol.Query {
+// OpenTasksOf asks for the open tasks of a role, oldest first. An empty site means every site.
+func OpenTasksOf(role Role, site protocol.Site) protocol.Query {
 	if site == "" {
 		return protocol.Query{Kind: KindTask, Index: "for", Match: []string{string(role), "open"}}
 	}

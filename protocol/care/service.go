@@ -89,7 +89,7 @@ func Check(roster []Service) error {
 			return fmt.Errorf("service %s: %w", roster[i].Name, err)
 		}
 	}
-	return nil
+	return checkTaskTypes(roster)
 }
 
 func (s *Service) check(seen map[string]bool) error {

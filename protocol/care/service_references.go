@@ -26,6 +26,7 @@ func CheckReferences(roster []Service) error {
 		r.actions("exception "+x.Name, x.For)
 		r.kinds("exception "+x.Name, x.Kinds)
 	}
+	r.taskTypes(roster)
 	return errors.Join(r.unresolved...)
 }
 

@@ -26,6 +26,9 @@ type Sample struct {
 	Site      protocol.Site
 	Now       time.Time
 	Revisions []protocol.Head
+
+	// Task is set in the sample of an open task. Request closes it, or is zero if the task has just been opened.
+	Task care.ID
 }
 
 var sampled = struct {
@@ -45,27 +48,30 @@ func firstSample(key, test string) bool {
 	return true
 }
 
-func (s *Site) recordSamples() {
-	dir := os.Getenv(SamplesEnv)
-	if dir == "" {
+// observe is told of each request that succeeded.
+func (s *Site) observe(q care.Request, done care.Answer) {
+	s.watchTasks(q, done)
+	if q.Actor.Role != care.System {
+		s.writeSample(fmt.Sprintf("%s_%s_%s_", q.Name, q.Actor.Role, s.site), Sample{Request: q}, done.Change)
+	}
+}
+
+// writeSample adds the site's records, without those of one Change.
+func (s *Site) writeSample(key string, sample Sample, without protocol.Position) {
+	t, dir := s.world.t, os.Getenv(SamplesEnv)
+	if dir == "" || !firstSample(key, t.Name()) {
 		return
 	}
-	t := s.world.t
-	s.Engine.Trace(func(q care.Request, done care.Answer) {
-		key := fmt.Sprintf("%s_%s_%s_", q.Name, q.Actor.Role, s.site)
-		if q.Actor.Role == care.System || !firstSample(key, t.Name()) {
-			return
-		}
-		f, err := os.CreateTemp(dir, key)
-		if err != nil {
-			t.Error(err)
-			return
-		}
-		defer f.Close()
-		if err := gob.NewEncoder(f).Encode(Sample{q, s.site, s.now(), s.revisionsBut(done.Change)}); err != nil {
-			t.Error(err)
-		}
-	})
+	f, err := os.CreateTemp(dir, key)
+	if err != nil {
+		t.Error(err)
+		return
+	}
+	defer f.Close()
+	sample.Site, sample.Now, sample.Revisions = s.site, s.now(), s.revisionsBut(without)
+	if err := gob.NewEncoder(f).Encode(sample); err != nil {
+		t.Error(err)
+	}
 }
 
 func (m *Model) revisionsBut(change protocol.Position) (out []protocol.Head) {

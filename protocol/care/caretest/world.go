@@ -59,7 +59,7 @@ func (w *World) site(name protocol.Site, place care.Place) *Site {
 		w.t.Fatal(err)
 	}
 	s.Engine = engine
-	s.recordSamples()
+	engine.Trace(s.observe)
 	w.sites = append(w.sites, s)
 	return s
 }

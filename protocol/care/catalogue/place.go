@@ -134,6 +134,8 @@ type OrganisationInput struct {
 	Site    protocol.Site `json:"site,omitzero"`
 	Address string        `json:"address,omitzero"`
 	Phone   string        `json:"phone,omitzero"`
+
+	Township care.ID `json:"township,omitzero"` // of a village; empty keeps the present one, and "-" removes it
 }
 
 // Check implements care.Checked.
@@ -178,6 +180,9 @@ func setOrganisation() care.Action {
 			if len(holder) > 0 {
 				return protocol.Refuse("site-taken", "这个站点编号已经属于另一个机构").OnField("site")
 			}
+		}
+		if err := in.setTownship(d, &o); err != nil {
+			return err
 		}
 		o.Name, o.Type, o.Site = strings.TrimSpace(in.Name), in.Type, in.Site
 		o.Address, o.Phone, o.Code = strings.TrimSpace(in.Address), strings.TrimSpace(in.Phone), ""

@@ -172,7 +172,10 @@ func organisationNew() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.place-new", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in organisationTyped) (FormPage, error) {
-		f := OrganisationInput(in).form()
+		f, err := OrganisationInput(in).form(l)
+		if err != nil {
+			return FormPage{}, err
+		}
 		f.Fields = append([]screen.Field{{Name: "id", Label: "编号", Hint: "小写字母、数字或短横线，以后不能改", Value: string(in.ID), Width: 12, MaxLength: 16}}, f.Fields...)
 		return FormPage{Form: f}, nil
 	})
@@ -185,24 +188,29 @@ func organisationPage() care.View {
 		Name: "catalogue.place", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in Named) (FormPage, error) {
 		o, err := organisation(l, in.ID)
-		f := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone}.form()
+		if err != nil {
+			return FormPage{}, err
+		}
+		f, err := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township}.form(l)
 		f.Hidden = append(f.Hidden, screen.Hidden{Name: "id", Value: string(in.ID)})
 		return FormPage{Title: o.Name, Form: f}, err
 	})
 }
 
-func (in OrganisationInput) form() Form {
+func (in OrganisationInput) form(r protocol.Reader) (Form, error) {
+	township, err := in.townshipField(r)
 	return Form{Action: "/do/catalogue.organisation", Hidden: []screen.Hidden{{Name: "next", Value: "/catalogue/places"}},
 		Fields: []screen.Field{
 			{Name: "name", Label: "名字", Value: in.Name, Width: 20, MaxLength: 40},
 			{Name: "type", Label: "类型", Type: "select", Value: in.Type, Options: options(types, nil, typeWord), Width: 12},
 			{Name: "site", Label: "站点编号", Hint: "只有卫生站填写，登记后不能改", Value: string(in.Site), Optional: true, Width: 12, MaxLength: 16},
+			township,
 			{Name: "code", Label: "统一社会信用代码", Value: in.Code, Optional: true, Width: 20, MaxLength: 20},
 			{Name: "address", Label: "地址", Value: in.Address, Optional: true, MaxLength: 60},
 			{Name: "phone", Label: "电话", Value: in.Phone, Optional: true, Width: 20, MaxLength: 20},
 		},
 		Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
-	}
+	}, err
 }
 
 func typeWord(t string) string {

@@ -119,7 +119,7 @@ func deliverAction() care.Action {
 		}
 		return care.Task{
 			Reason: "consult-late", For: care.CountyDoctor, Site: protocol.County, About: Ref(c.ID),
-			Words: "问诊结束后又收到留言，请接诊医生查看。", Path: c.Path(),
+			Words: "问诊结束后又收到留言，请接诊医生查看。", Path: c.Path(), Staff: c.Doctor, Organisation: c.Organisation,
 		}.Open(d, lateTask(in.Entries[0]))
 	})
 }

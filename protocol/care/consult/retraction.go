@@ -58,6 +58,7 @@ func flagCases(d *care.Deed, t *care.Retraction) error {
 		task := care.Task{
 			Reason: taskRetracted, For: care.CountyDoctor, About: Ref(c.ID), Person: c.Person, Path: "/consult/case/" + string(c.ID),
 			Words: "一次问诊所附的资料录入有误，已经作废。请核对当时的意见，需要时联系居民",
+			Staff: c.Doctor, Organisation: c.Organisation,
 		}
 		if err := task.Open(d, retractedTask(c.ID)); err != nil {
 			return err

@@ -82,7 +82,7 @@ func assignFinding(d *care.Deed, in Assignment) error {
 	}
 	in.Month, in.Title = p.Month, strings.TrimSpace(in.Title)
 	owner, err := care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Owner))
-	_, dateErr := time.Parse(time.DateOnly, in.Due)
+	dueDay, dateErr := time.ParseInLocation(time.DateOnly, in.Due, care.Zone)
 	switch {
 	case in.Title == "" || utf8.RuneCountInString(in.Title) > maxTitle:
 		return protocol.Refuse("title-missing", "请写明问题，最多 %d 字", maxTitle).OnField("title")
@@ -104,6 +104,7 @@ func assignFinding(d *care.Deed, in Assignment) error {
 	task := care.Task{
 		Reason: "finding", For: ownerRole(&owner), Site: cmp.Or(place.Site, protocol.County),
 		About: findingRef(id), Path: findingPath(id), Words: in.Title + " · " + owner.Name + " · " + in.Due,
+		Staff: in.Owner, Due: dueDay.AddDate(0, 0, 1).Add(-time.Second),
 	}
 	if task.Site == protocol.County {
 		return task.Open(d, ownerTask(id))

@@ -239,31 +239,7 @@ func contains[T comparable](list []T, x T) bool {
 
 // RoleWord is what a role is called on screens, zh-CN.
 func RoleWord(r care.Role) string {
-	switch r {
-	case care.Resident:
-		return "居民"
-	case care.Doctor:
-		return "村医"
-	case care.CountyDoctor:
-		return "县乡医生"
-	case care.Scheduler:
-		return "排班员"
-	case care.Pharmacist:
-		return "药师"
-	case care.Finance:
-		return "财务人员"
-	case care.Supervisor:
-		return "质控督导"
-	case care.Operator:
-		return "系统管理员"
-	case care.Security:
-		return "安全管理员"
-	case care.Auditor:
-		return "审计管理员"
-	case care.System:
-		return "系统"
-	}
-	return "访客"
+	return care.RoleLabel(r)
 }
 
 // aboutMe runs what residents see of themselves, or a guardian of a child.

@@ -34,7 +34,12 @@ const hospitalTimeout = time.Hour
 func (s *ServiceRequest) taskID(t topic) care.ID { return "order-" + t.name + "-" + s.ID }
 
 func (s *ServiceRequest) task(t topic) care.Task {
-	return care.Task{Reason: "order", For: t.role, About: Ref(s.ID), Person: s.Person, Words: t.words, Path: s.path()}
+	task := care.Task{Reason: "order", For: t.role, About: Ref(s.ID), Person: s.Person, Words: t.words, Path: s.path()}
+	task.Subject = s.Name
+	if t.role == care.CountyDoctor {
+		task.Department, task.Organisation = s.Department, s.Org
+	}
+	return task
 }
 
 func (s *ServiceRequest) openTask(d *care.Deed, t topic) error { return s.task(t).Open(d, s.taskID(t)) }

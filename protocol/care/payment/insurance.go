@@ -266,7 +266,7 @@ func followUpClaims(d *care.Deed, v *care.Invoice) error {
 			task.Words = "有一笔费用医保没有结算成功，请查看原因，重新提交或改为自费"
 			err = task.Open(d, id, v.Scopes()...)
 		case p == last && v.Insured && v.Payable():
-			task.Words = "有一笔费用医保已经结算，请向居民补收自付部分"
+			task.Words, task.Fen = "有一笔费用医保已经结算，请向居民补收自付部分", v.Due
 			err = task.Open(d, id, v.Scopes()...)
 		default:
 			err = care.CloseTask(d, id, "settled")

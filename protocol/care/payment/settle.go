@@ -129,10 +129,14 @@ func requestCashBack(d *care.Deed, v *care.Invoice) error {
 		case err != nil:
 		case v.Surplus[p.Number] == 0:
 			err = care.CloseTask(d, at.ID, "settled")
+		case task.State == "open" && task.Fen != v.Surplus[p.Number]:
+			task.Fen, task.Opened = v.Surplus[p.Number], d.Now()
+			err = put(d, at, v.Person, &task, v.Scopes()...)
 		case task.State != "open":
 			task = care.Task{
 				Reason: "cash-refund", For: care.Doctor, Site: p.Site, About: ref(care.KindOrder, v.ID), Person: v.Person,
 				Words: "有一笔现金要退还给居民", Path: care.OrderPath(v.ID), Opened: d.Now(), State: "open",
+				Fen: v.Surplus[p.Number],
 			}
 			if p.Site == protocol.County {
 				task.For = care.Finance

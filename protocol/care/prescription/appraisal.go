@@ -233,7 +233,7 @@ func appraise() care.Action {
 		}
 		t := care.Task{
 			Reason: "drug-appraisal", For: care.Doctor, Site: v.Site, About: appraisalRef(in.Prescription), Path: findingsPath,
-			Words: "抽查到的一张处方有问题，请在 5 个工作日内答复",
+			Words: "抽查到的一张处方有问题，请在 5 个工作日内答复", Staff: v.By, Due: v.Due,
 		}
 		return t.Open(d, answerTask(in.Prescription), protocol.SiteScope(v.Site))
 	})

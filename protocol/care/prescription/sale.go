@@ -257,7 +257,7 @@ func flagWithdrawnBill(d *care.Deed, t *care.Retraction) error {
 	}
 	return care.Task{
 		Reason: "bill-withdrawn", For: care.Doctor, Site: bill.Site, About: care.BillRef(t.About.ID), Person: bill.Person,
-		Path: salePath(bill.Sales[0]), Words: "病历已作废，这次就诊的收费还在。请退药退费",
+		Path: salePath(bill.Sales[0]), Words: "病历已作废，这次就诊的收费还在。请退药退费", Fen: bill.Fen,
 	}.Open(d, withdrawnBillTask(t.About.ID))
 }
 

@@ -130,6 +130,7 @@ func judge() care.Action {
 			return err
 		}
 		t := care.Task{Reason: "note-review", For: care.Doctor, Site: v.Site, About: reviewRef(in.Note), Path: "/record/findings", Words: "抽查到的一份病历要补充，请打开“病历抽查”答复"}
+		t.Staff, t.Due = v.By, v.Due
 		return t.Open(d, answerTask(in.Note), protocol.SiteScope(v.Site))
 	})
 }

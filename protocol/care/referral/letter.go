@@ -170,6 +170,7 @@ func (ports Ports) send(d *care.Deed, head *protocol.Head) error {
 		p.Site = cmp.Or(patient.Home, p.Site)
 	}
 	task := p.task(care.Scheduler, protocol.County, "有转诊申请，请接收并预约")
+	task.Organisation = p.Organisation
 	err := cmp.Or(p.save(d), task.Open(d, p.intakeTask()))
 	if err == nil && ports.Sent != nil {
 		err = ports.Sent(d, v.Person, v.Recipient, v.Urgent)

@@ -187,7 +187,7 @@ func cares(r protocol.Reader, actor care.Actor, person care.ID) (bool, error) {
 func (p *Progress) task(role care.Role, site protocol.Site, words string) care.Task {
 	return care.Task{
 		Reason: "referral", For: role, Site: site, About: p.ref(KindProgress), Person: p.Person, Path: p.Path(), Words: words,
-		Now: p.Urgent && p.State != Returned,
+		Now: p.Urgent && p.State != Returned, Subject: p.Recipient,
 	}
 }
 

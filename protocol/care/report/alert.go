@@ -238,6 +238,8 @@ func alert(d *care.Deed, id care.ID, r *Report, since time.Time) error {
 	}
 	if level == AlertCritical {
 		ref, t.Reason, t.Now = taskRef(criticalTask(id, r.Version)), TaskCritical, true
+	} else {
+		t.Subject = r.Title
 	}
 	if home == "" {
 		t.For = care.CountyDoctor

@@ -56,7 +56,8 @@ var Tables = []Table{
 	{Name: "organisations", Title: "机构名册", Role: care.Operator, Action: "catalogue.organisation", Once: [][]string{{"id"}}, Columns: []Column{
 		{Head: "编号", Field: "id", Must: true, Note: "小写字母、数字或短横线，例如 v01"}, {Head: "名称", Field: "name", Must: true},
 		{Head: "类型", Field: "type", Must: true, Note: "县级医院、乡镇卫生院或村卫生站", Words: map[string]string{"县级医院": "county-hospital", "乡镇卫生院": "township", "村卫生站": "village"}},
-		{Head: "站点", Field: "site", Note: "村卫生站的站点编号"}, {Head: "统一社会信用代码", Field: "code"}, {Head: "地址", Field: "address", Prose: true}, {Head: "电话", Field: "phone", Also: phones, Prose: true}}},
+		{Head: "站点", Field: "site", Note: "村卫生站的站点编号"}, {Head: "统一社会信用代码", Field: "code"}, {Head: "地址", Field: "address", Prose: true}, {Head: "电话", Field: "phone", Also: phones, Prose: true},
+		{Head: "所属卫生院", Field: "township", Note: "乡镇卫生院的编号"}}},
 	{Name: "prices", Title: "收费标准", Role: care.Operator, Action: "catalogue.price", Once: [][]string{{"organisation", "code"}}, Columns: []Column{
 		{Head: "收费编码", Field: "code", Must: true, Also: []string{"编码", "项目编码"}}, {Head: "项目名称", Field: "name", Must: true, Also: []string{"项目", "收费项目", "名称"}},
 		{Head: "价格", Field: "price", Must: true, Note: "几元几角几分，例如 12.50", Also: []string{"单价", "金额"}}, {Head: "单位", Field: "unit", Also: []string{"计价单位"}},

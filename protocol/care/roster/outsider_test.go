@@ -28,8 +28,14 @@ var only = flag.String("only", "", "comma-separated actions and views for TestOu
 // samplesRead saves running the services' tests twice.
 var samplesRead []caretest.Sample
 
-// readSamples gives the samples of the services' own tests.
-func readSamples(t *testing.T) (all []caretest.Sample) {
+// readSamples gives the samples of people's requests.
+func readSamples(t *testing.T) []caretest.Sample {
+	t.Helper()
+	return slices.DeleteFunc(slices.Clone(allSamples(t)), func(s caretest.Sample) bool { return s.Task != "" })
+}
+
+// allSamples gives the samples of the services' own tests.
+func allSamples(t *testing.T) (all []caretest.Sample) {
 	t.Helper()
 	if samplesRead != nil {
 		return samplesRead

@@ -125,7 +125,8 @@ func assign(d *care.Deed, in assignInput) error {
 	})
 	id, _ := m.ownerTasks(in.Matter)
 	task := complaintTask(in.Matter, ownerRole(&owner), "有投诉已转办，请负责人在列表中查看")
-	task.Path = "/safety" // the whole role sees the task, and only the owner may open the complaint
+	task.Staff, task.Due = in.Owner, due
+	task.Path = "/safety" // the whole role can list the task, and only the owner may open the complaint
 	return cmp.Or(put(d, in.Matter, &m), before.closeOwnerTasks(d, in.Matter), task.Open(d, id))
 }
 

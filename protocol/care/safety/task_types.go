@@ -11,7 +11,7 @@ var taskTypes = care.TaskTypeList{
 		Reason: "safety",
 		Label:  "安全事件与投诉",
 		For:    care.Roles(ownerRoles, care.Security),
-		Paths:  []string{"/safety/matter/{id}", "/safety/plans"},
+		Paths:  []string{"/safety", "/safety/matter/{id}", "/safety/plans"},
 	},
 	{
 		Reason: "leak",

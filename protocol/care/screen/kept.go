@@ -74,7 +74,7 @@ func (s *Set) parts(p *Page) (err error) {
 	if p.Channel != Desk && p.Channel != Portal {
 		return nil
 	}
-	bar := []string{theme, string(p.Channel), p.Mode.Classes(), p.Place, p.Who, fmt.Sprint(p.Search, p.Account)}
+	bar := []string{theme, string(p.Channel), p.Mode.Classes(), p.Place, p.Who, p.Tasks, fmt.Sprint(p.Search, p.Account)}
 	if d.bar, err = s.part("screen/bar", strings.Join(bar, "\x00"), p); err != nil {
 		return err
 	}

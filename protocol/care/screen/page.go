@@ -30,6 +30,7 @@ type Chrome struct {
 	Nav        []NavItem
 	Account    []NavItem         // personal settings, under the user's name
 	Search     bool              // the header offers patient search
+	Tasks      string            // the header's TaskCount; empty: none is shown
 	Errors     []FieldError      // shown above the body, focused; <title> says 错误
 	Given      map[string]string // what was filled in when Errors came back, but for secrets
 	Unsaved    string            // what was typed into a form that no longer exists

@@ -37,6 +37,7 @@ type Column struct {
 type Row struct {
 	Cells    []Cell
 	Selected bool
+	Finished bool // it needs nothing more, so a page may fold it away
 }
 
 // Cell holds what one place of a table shows: a text, a link, marks, a receipt,

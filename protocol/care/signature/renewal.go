@@ -45,6 +45,7 @@ func remind() care.Action {
 		}
 		t := care.Task{Reason: "signing", For: role, Site: d.Site(), About: KeyRef(in.Key), Path: "/signature/mine",
 			Words: fmt.Sprintf("%s的签名证书到 %s 为止，到期后不能签名。请本人在“电子签名”里重新申请，再找安全管理员当面核准", s.Name, k.Until.In(care.Zone).Format(time.DateOnly))}
+		t.Staff, t.Due = k.Holder, k.Until
 		return t.Open(d, taskOf(in.Key), scopes...)
 	})
 }

@@ -17,6 +17,13 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{"task", "resident"},
 		For:    []protocol.ActionName{"today.waiting"},
 	},
+	// These check for themselves that the task is for the actor, also where its type does not open the chart.
+	{
+		Name:   "worklist",
+		Waives: care.WaiveRelationship,
+		Kinds:  []protocol.Kind{"task"},
+		For:    []protocol.ActionName{"today.count", "today.take", "today.give-back", "today.close"},
+	},
 	// These read in order to warn or to count, and show nothing of what they read.
 	{
 		Name:   "safety-check",

@@ -21,9 +21,10 @@ func Service(roster []care.Service) care.Service {
 			}
 		}
 	}
+	types := care.TaskTypesOf(roster)
 	return care.Service{
-		Name: "today", Title: "今日工作", Screens: screens, Views: []care.View{waiting(roster)},
-		Actions: []care.Action{take(), giveBack()},
+		Name: "today", Title: "今日工作", Screens: screens, Views: []care.View{waiting(roster, types), count(types)},
+		Actions: []care.Action{take(), giveBack(), closeByHand(types)},
 		Pages: []care.Page{
 			{Path: "/", Channels: "desk", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live},
 			// Each look is on record, and a county books all the time: only tasks are followed there, not what is counted beside.

@@ -34,3 +34,20 @@ func giveBack() care.Action {
 		return care.GiveBackTask(d, in.Task)
 	})
 }
+
+// closeByHand is only for types without a closing action of their own, so it cannot pass over a service's checks.
+func closeByHand(types care.TaskTypes) care.Action {
+	return care.Do(taskAction("today.close", "办结待办事项"), func(d *care.Deed, in TaskInput) error {
+		t, err := care.TaskToHandle(d, in.Task)
+		if err != nil {
+			return err
+		}
+		if !types.Of(t).ClosedByHand {
+			return protocol.Refuse("closed-on-its-page", "该事项须在业务页面办理，办完后自动办结").Offer(t.Path)
+		}
+		if t.TakenBy != "" && t.TakenBy != d.Actor.ID {
+			return protocol.Refuse("taken", "该事项已由同事认领")
+		}
+		return care.CloseTask(d, in.Task, "done")
+	})
+}

@@ -1,12 +1,7 @@
 package today
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -70,7 +65,7 @@ func TestTheFirstPageSaysWhatWaits(t *testing.T) {
 	var got []string
 	for _, row := range page.Tasks.Rows {
 		to := row.Cells[2].Text
-		if len(row.Cells[2].Buttons) > 0 {
+		if to == "" {
 			to = row.Cells[2].Buttons[0].Href
 		}
 		got = append(got, row.Cells[0].Text+" "+to)
@@ -85,7 +80,7 @@ func TestTheFirstPageSaysWhatWaits(t *testing.T) {
 	if n := at(); n != 0 {
 		t.Errorf("the county's doctor is called to %d emergencies of the last minutes", n)
 	}
-	w.Advance(leftAlone)
+	w.Advance(15 * time.Minute)
 	if n := at(); n != 2 {
 		t.Errorf("the county's doctor sees %d emergencies that nobody went to, want 2", n)
 	}
@@ -104,41 +99,22 @@ func TestThePageIsSound(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."))
 }
 
-// A task that leads nowhere is work that nobody finds.
-func TestEveryTaskSaysWhereItIsDone(t *testing.T) {
-	literals := 0
-	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
-			return err
+func TestFinishedVisitsAreFoldedBelowTheTasks(t *testing.T) {
+	row := func(text string, finished bool) screen.Row {
+		return screen.Row{Cells: []screen.Cell{{Text: text}}, Finished: finished}
+	}
+	page := &Page{Patients: &screen.Table{Columns: []screen.Column{{Label: "患者"}}}, List: TaskList{Own: 1}}
+	page.Tasks.Rows, page.Patients.Rows = []screen.Row{row("refund", false)}, []screen.Row{row("arrived", false)}
+	for range 22 {
+		page.Patients.Rows = append(page.Patients.Rows, row("treated", true))
+	}
+	html := caretest.PagesOf(t, Service(nil)).Show("today/first", page, screen.Chinese, screen.Mode{})
+	last := 0
+	for _, want := range []string{`href="#tasks"`, "arrived", "refund", `<details id="finished">`, "treated"} {
+		at := strings.Index(html, want)
+		if at < last {
+			t.Errorf("%s is missing or too early", want)
 		}
-		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
-		if err != nil {
-			return err
-		}
-		text, err := os.ReadFile(path)
-		ast.Inspect(file, func(n ast.Node) bool {
-			lit, ok := n.(*ast.CompositeLit)
-			if !ok || len(lit.Elts) == 0 {
-				return true
-			}
-			of, ok := lit.Type.(*ast.SelectorExpr)
-			if !ok || of.Sel.Name != "Task" {
-				return true
-			}
-			literals++
-			for _, e := range lit.Elts {
-				if kv, ok := e.(*ast.KeyValueExpr); ok && kv.Key.(*ast.Ident).Name == "Path" {
-					return true
-				}
-			}
-			if !strings.Contains(string(text), "t.Path") {
-				t.Errorf("%s opens a task without its page", path)
-			}
-			return true
-		})
-		return err
-	})
-	if err != nil || literals < 20 {
-		t.Errorf("%d tasks found, %v", literals, err)
+		last = at
 	}
 }

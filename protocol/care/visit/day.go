@@ -232,16 +232,18 @@ func (ports Ports) dayPatients(l *care.Look) (screen.Table, error) {
 	return t, err
 }
 
+const rankFinished = 3
+
 func (e *Entry) rank() int {
 	switch {
 	case e.Next != "":
 		return 0
 	case e.Note == "":
-		return 2
-	case e.Status.Kind != screen.Good:
 		return 1
+	case e.Status.Kind != screen.Good:
+		return 2
 	}
-	return 3
+	return rankFinished
 }
 
 func (e *Entry) row() screen.Row {
@@ -254,7 +256,7 @@ func (e *Entry) row() screen.Row {
 	case e.Next == "":
 		next.Label, next.Look = "查看", screen.Quiet
 	}
-	return screen.Row{Cells: []screen.Cell{
+	return screen.Row{Finished: e.rank() == rankFinished, Cells: []screen.Cell{
 		{Text: e.At.In(care.Zone).Format("15:04")},
 		{Text: e.Name, Note: strings.TrimSpace(e.Sex + " " + e.Age), Href: "/identity/person/" + string(e.Person)},
 		{Mark: &e.Status}, {Text: care.Abridge(e.Diagnosis), Note: e.Withheld}, {Text: e.Amount()}, {Buttons: []screen.Button{next}},

@@ -71,6 +71,8 @@ type Config struct {
 // Host serves one channel.
 type Host struct {
 	Config
+	taskCounts taskCounts
+
 	mux      *http.ServeMux
 	pages    map[string]servedPage // by pattern path
 	menu     []servedPage          // those with an entry, in order

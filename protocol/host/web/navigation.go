@@ -37,6 +37,7 @@ func (h *Host) navigation(r *http.Request, who Session, c *screen.Chrome) {
 	for _, group := range care.MenuGroups {
 		c.Nav = append(c.Nav, groups[group]...)
 	}
+	c.Tasks = h.taskCount(r, who)
 	c.Account = groups[care.MenuAccount]
 	c.Search = who.First.Page == "" && slices.Contains(h.pages[h.Search].view.Roles, who.Actor.Role)
 }

@@ -1,0 +1,50 @@
+package catalogue
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// noTownship removes a station's township. An empty field keeps it, so that a list without that column changes nothing.
+const noTownship care.ID = "-"
+
+func (in OrganisationInput) setTownship(r protocol.Reader, o *care.Organisation) error {
+	switch {
+	case in.Township == "":
+		return nil
+	case in.Township == noTownship:
+		o.Township = ""
+		return nil
+	case in.Type != TypeVillage:
+		return protocol.Refuse("township-needless", "只有卫生站填写所属卫生院").OnField("township")
+	}
+	township, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(in.Township))
+	if err != nil {
+		return err
+	}
+	if township.Type != TypeTownship {
+		return protocol.Refuse("no-such-township", "所属卫生院须是已登记的乡镇卫生院").OnField("township")
+	}
+	o.Township = in.Township
+	return nil
+}
+
+func (in OrganisationInput) townshipField(r protocol.Reader) (screen.Field, error) {
+	f := screen.Field{
+		Name:     "township",
+		Label:    "所属卫生院",
+		Hint:     "只有卫生站填写。本站交给县乡医生的待办事项先到这家卫生院",
+		Type:     "select",
+		Value:    string(in.Township),
+		Options:  []screen.Option{{Value: string(noTownship), Label: "未指定"}},
+		Optional: true,
+		Width:    20,
+	}
+	q := protocol.Query{Kind: care.KindOrganisation, Index: "type", Match: []string{TypeTownship}}
+	townships, err := care.All[care.Organisation](r, q)
+	for _, t := range townships {
+		f.Options = append(f.Options, screen.Option{Value: string(t.Ref.ID), Label: t.Value.Name})
+	}
+	return f, err
+}

@@ -1,0 +1,109 @@
+package care
+
+import (
+	"cmp"
+	"iter"
+	"math"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// How long a taken task stays off the colleagues' lists.
+const (
+	takenFor       = 24 * time.Hour
+	urgentTakenFor = 30 * time.Minute
+)
+
+// Waiting reports whether a task is on the viewer's own list: they took it, or it is addressed to them and no colleague
+// is seeing to it. A village doctor keeps sight of the station's urgent tasks, whoever took them.
+func (in *TaskInbox) Waiting(t Task) (bool, error) {
+	if t.TakenBy == in.who.ID {
+		return true, nil
+	}
+	addressed, err := in.Addressed(t)
+	if err != nil {
+		return false, err
+	}
+	if !addressed || t.TakenBy == "" || t.Now && in.who.Role == Doctor {
+		return addressed, nil
+	}
+	held := in.r.Now().Sub(t.Taken)
+	if held > takenFor || t.Now && held > urgentTakenFor {
+		return true, nil
+	}
+	taker, err := ReadOrNone[StaffMember](in.r, StaffRef(t.TakenBy))
+	return taker.Suspended, err
+}
+
+// Open yields the open tasks that the viewer may take: every urgent one first, then the others, oldest first.
+func (in *TaskInbox) Open() iter.Seq2[Found[Task], error] {
+	return func(yield func(Found[Task], error) bool) {
+		for _, q := range in.queries() {
+			q.Limit = math.MaxInt
+			for rec, err := range in.r.Scan(q) {
+				f := Found[Task]{Record: rec}
+				if err == nil {
+					err = protocol.Decode(rec.Head().Value, &f.Value)
+				}
+				if err != nil {
+					yield(f, err)
+					return
+				}
+				if f.Value.Now != (q.Index == "now") || !in.MayTake(f.Value) {
+					continue
+				}
+				if !yield(f, nil) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (in *TaskInbox) queries() []protocol.Query {
+	urgent := func(role Role) protocol.Query {
+		return protocol.Query{Kind: KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
+	}
+	role := in.who.Role
+	switch {
+	case role == CountyDoctor:
+		return []protocol.Query{urgent(role), urgent(Doctor), OpenTasksOf(role, "")}
+	case role != Doctor || in.r.Site() != protocol.County:
+		return []protocol.Query{urgent(role), OpenTasksOf(role, "")}
+	case in.station == "":
+		return []protocol.Query{urgent(role), OpenTasksOf(role, protocol.County)}
+	}
+	return []protocol.Query{urgent(role), OpenTasksOf(role, in.station), OpenTasksOf(role, protocol.County)}
+}
+
+// Sort puts alarms first, then other urgent tasks, call-backs, routine work by its deadline, and the rest by age.
+func (types TaskTypes) Sort(tasks []Found[Task]) {
+	slices.SortStableFunc(tasks, func(a, b Found[Task]) int {
+		return cmp.Or(
+			cmp.Compare(types.rank(a.Value), types.rank(b.Value)),
+			cmp.Or(types.Due(a.Value), a.Value.Opened).Compare(cmp.Or(types.Due(b.Value), b.Value.Opened)),
+		)
+	})
+}
+
+func (types TaskTypes) rank(t Task) int {
+	switch grade := types.Grade(t); {
+	case grade == GradeAlarm:
+		return 0
+	case grade == GradeCallBack:
+		return 2
+	case t.Now:
+		return 1
+	case !types.Due(t).IsZero():
+		return 3
+	}
+	return 4
+}
+
+// Overdue reports whether a task's deadline has passed.
+func (types TaskTypes) Overdue(t Task, now time.Time) bool {
+	due := types.Due(t)
+	return !due.IsZero() && now.After(due)
+}

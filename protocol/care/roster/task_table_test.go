@@ -1,0 +1,90 @@
+package roster_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/roster"
+)
+
+const tasksFile = "../tasks.txt"
+
+func taskTable(types care.TaskTypes) string {
+	const line = "%-22s %-15s %-6s %-5s %-7s %-6s %-7s %-32s %s  # %s\n"
+	either := func(is bool, yes, no string) string { return map[bool]string{true: yes, false: no}[is] }
+	text := "# Task types, as the services declare them. See docs/reference/tasks.md.\n" +
+		fmt.Sprintf(line, "# reason", "grade", "within", "chart", "move", "death", "closer", "for", "pages", "label")
+	for _, reason := range slices.Sorted(maps.Keys(types)) {
+		tt := types[reason]
+		text += fmt.Sprintf(line, reason,
+			tt.Grade.String()+either(tt.Lower != nil, "-or-less", ""),
+			either(tt.Within > 0, fmt.Sprintf("%gh", tt.Within.Hours()), "-"),
+			either(tt.OpensChart, "opens", "-"),
+			either(tt.FollowsMove, "follows", "stays"),
+			either(tt.ClosesAtDeath, "closes", "stays"),
+			either(tt.ClosedByHand, "button", "service"),
+			commas(tt.For), cmp.Or(strings.Join(tt.Paths, ","), "-"), tt.Label)
+	}
+	return text
+}
+
+func TestTaskTable(t *testing.T) {
+	want := taskTable(care.TaskTypesOf(roster.Services()))
+	if *update {
+		writeTables(t, "", map[string]string{tasksFile: want})
+	}
+	got, err := os.ReadFile(tasksFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(got) != want {
+		t.Error("tasks.txt differs from the declarations: run go test ./protocol/care/roster -run Table -update")
+	}
+}
+
+func TestWrongTaskTypeStopsTheProgram(t *testing.T) {
+	services := roster.Services()
+	for want, spoil := range map[string]func(*care.TaskType){
+		"<nil>":                            func(*care.TaskType) {},
+		"rebook twice":                     func(tt *care.TaskType) { tt.Reason = "rebook" },
+		"want reason, label and addressee": func(tt *care.TaskType) { tt.For = nil },
+		"want a page":                      func(tt *care.TaskType) { tt.Paths = nil },
+		"/exam/raeding/{id}":               func(tt *care.TaskType) { tt.Paths = []string{"/exam/raeding/{id}"} },
+		"/exam/reading/all":                func(tt *care.TaskType) { tt.Paths = []string{"/exam/reading/all"} },
+		"no page for finance":              func(tt *care.TaskType) { tt.For = append(tt.For, care.Finance) },
+		"no action exam.clsoe":             func(tt *care.TaskType) { tt.CloseAction = "exam.clsoe" },
+	} {
+		tt := care.TaskType{Reason: "probe", Label: "试", For: []care.Role{care.Doctor}, Paths: []string{"/exam/reading/{id}"}}
+		spoil(&tt)
+		all := append(slices.Clip(services), care.Service{Name: "probe", Contributes: []care.Contribution{tt}})
+		err := care.Check(all)
+		if err == nil {
+			err = care.CheckReferences(all)
+		}
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
+
+func TestCaretestRefusesAnUndeclaredTask(t *testing.T) {
+	services := roster.Services()
+	for want, task := range map[string]care.Task{
+		"<nil>":                {Reason: "rebook", For: care.Scheduler, Path: "/appointment/displaced"},
+		"declares the reason":  {Reason: "re-book", For: care.Scheduler, Path: "/appointment/displaced"},
+		"undeclared addressee": {Reason: "rebook", For: care.Finance, Path: "/appointment/displaced"},
+		"undeclared page":      {Reason: "rebook", For: care.Scheduler, Path: "/dossier"},
+		"may not open":         {Reason: "ending", For: care.Finance, Path: "/exam/reading/1"},
+	} {
+		if err := caretest.CheckTask(services, task); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}

@@ -1,0 +1,186 @@
+package today
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// taskRows draws one page of tasks.
+type taskRows struct {
+	*care.Look
+	types care.TaskTypes
+	back  string // where a button returns to
+}
+
+func (r taskRows) table(tasks []care.Found[care.Task]) (screen.Table, error) {
+	t := screen.Table{
+		Columns: []screen.Column{
+			{Label: "事项"}, {Label: "居民"}, {Label: "站点"}, {Label: "金额（元）", Numeric: true},
+			{Label: "创建时间"}, {Label: "办理期限"}, {Label: "认领人"}, {Label: "去处理", Hidden: true},
+		},
+		Empty: &screen.Empty{Icon: "check-check", Title: "暂无待办事项", Text: "新任务会自动显示"},
+	}
+	var named []care.ID
+	for i := range tasks {
+		task := tasks[i].Value
+		shown, err := r.detailsOrNone(task)
+		if err != nil {
+			return t, err
+		}
+		if shown.name != "" {
+			named = append(named, task.Person)
+		}
+		row, err := r.row(tasks[i].Ref.ID, task, shown)
+		if err != nil {
+			return t, err
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	dropEmptyColumns(&t)
+	r.Saw("", len(tasks)-len(named))
+	if len(named) > 0 {
+		r.Listed(named...)
+		if slices.Contains(care.Signers, r.Actor.Role) {
+			r.LogPurpose(care.ForCare)
+		}
+	}
+	return t, nil
+}
+
+func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err error) {
+	var place, taker screen.Cell
+	if r.Site() == protocol.County && t.Site != "" {
+		if place.Text, err = care.PlaceName(r.Look, t.Site); err != nil {
+			return screen.Row{}, err
+		}
+	}
+	if t.TakenBy != "" {
+		taker.Text = care.StaffLabel(r.Look, t.TakenBy)
+	}
+	what := screen.Cell{Text: t.Words, Note: shown.subject}
+	switch {
+	case r.types.Grade(t) == care.GradeCallBack:
+		what.Mark = &screen.Mark{Kind: screen.Warn, Text: "待回访"}
+	case t.Now:
+		what.Mark = &screen.Mark{Kind: screen.Bad, Text: "紧急"}
+	}
+	due := screen.Cell{Text: screen.Stamp(r.types.Due(t))}
+	if r.types.Overdue(t, r.Now()) {
+		due.Mark = &screen.Mark{Kind: screen.Bad, Text: "已逾期"}
+	}
+	raised := screen.Cell{Text: screen.Stamp(t.LastRaised())}
+	cells := []screen.Cell{what, {Text: shown.name}, place, {Text: shown.amount}, raised, due, taker, r.buttons(id, t)}
+	return screen.Row{Cells: cells}, nil
+}
+
+func (r taskRows) leads(t care.Task) bool { return t.Path != "" && r.MayOpen(t.Path) }
+
+func (r taskRows) buttons(id care.ID, t care.Task) (c screen.Cell) {
+	add := func(label string, action protocol.ActionName, fields ...screen.Hidden) {
+		fields = append(fields, screen.Hidden{Name: "task", Value: string(id)}, screen.Hidden{Name: "next", Value: r.back})
+		c.Buttons = append(c.Buttons, screen.Button{Label: label, Action: "/do/" + string(action), Fields: fields, Look: screen.Quiet})
+	}
+	switch {
+	case r.leads(t):
+		c.Buttons = []screen.Button{{Label: "去处理", Href: t.Path}}
+	case t.Path == "":
+	case r.Site() == protocol.County:
+		c.Text = "请到卫生站处理"
+	default:
+		c.Text = "请到县平台上处理"
+	}
+	switch t.TakenBy {
+	case "":
+		add("认领", "today.take")
+	case r.Actor.ID:
+		add("取消认领", "today.give-back")
+	default:
+		add("接手", "today.take", screen.Hidden{Name: "from", Value: string(t.TakenBy)})
+		return c
+	}
+	switch tt := r.types.Of(t); {
+	case tt.CloseAction != "" && r.types.Grade(t) == care.GradeCallBack:
+		add(tt.CloseLabel, tt.CloseAction)
+	case tt.ClosedByHand:
+		add("标记办结", "today.close")
+	}
+	return c
+}
+
+// details is what a row tells only to somebody who may open the task.
+type details struct{ name, subject, amount string }
+
+// detailsOrNone leaves out what is lost or refused, which must not hide the task.
+func (r taskRows) detailsOrNone(t care.Task) (shown details, _ error) {
+	unknown, err := r.Section(func() (err error) {
+		shown, err = r.details(t)
+		return err
+	})
+	if _, refused := protocol.AsRefusal(err); unknown || refused {
+		return details{}, nil
+	}
+	return shown, err
+}
+
+func (r taskRows) details(t care.Task) (shown details, _ error) {
+	if !r.leads(t) || t.Person != "" && slices.Contains(care.Apart, r.Actor.Role) {
+		return shown, nil
+	}
+	if t.Fen != 0 {
+		shown.amount = t.Fen.Yuan()
+	}
+	if t.Person == "" {
+		shown.subject = t.Subject
+		return shown, nil
+	}
+	clinical, signer := care.PurposeOf(t.About.Kind) == care.ForCare, slices.Contains(care.Signers, r.Actor.Role)
+	if clinical && signer && !t.Now { // beside a name, the task's words tell of a result or a treatment
+		consented, err := r.MayShow(t.Person, care.ConsentHealth)
+		if err != nil {
+			return details{}, err
+		}
+		if !consented {
+			return details{}, nil
+		}
+	}
+	p, err := care.ReadOrNone[care.Person](r.Look, care.ResidentRef(t.Person))
+	if err != nil {
+		return details{}, err
+	}
+	shown.name = p.Name
+	switch {
+	case !clinical || t.IsAlarm() || t.Subject == "":
+		shown.subject = t.Subject
+	case signer:
+		shown.subject, err = r.clinicalSubject(t)
+	}
+	return shown, err
+}
+
+// clinicalSubject withholds the subject of a protected record even after an opening, since the list is left on screen.
+func (r taskRows) clinicalSubject(t care.Task) (string, error) {
+	locked, err := care.LockedRef(r.Look, t.About)
+	if err != nil {
+		return "", err
+	}
+	if locked {
+		return "", nil
+	}
+	return t.Subject, nil
+}
+
+// dropEmptyColumns keeps the first column, the buttons, and those between in which some row has a text.
+func dropEmptyColumns(t *screen.Table) {
+	for i := len(t.Columns) - 2; i > 0; i-- {
+		if slices.ContainsFunc(t.Rows, func(row screen.Row) bool { return row.Cells[i].Text != "" }) {
+			continue
+		}
+		t.Columns = slices.Delete(t.Columns, i, i+1)
+		for n := range t.Rows {
+			t.Rows[n].Cells = slices.Delete(t.Rows[n].Cells, i, i+1)
+		}
+	}
+}

@@ -1,0 +1,56 @@
+package web
+
+import (
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const (
+	taskCountView protocol.ActionName = "today.count"
+	// taskCountValidity spares the portal a scan of a whole county's tasks for each page. A desk counts its few anew.
+	taskCountValidity = time.Minute
+)
+
+// taskCounts holds one countedTasks for each member of staff, by ID.
+type taskCounts = sync.Map
+
+type countedTasks struct {
+	role care.Role
+	at   time.Time
+	text string
+}
+
+// taskCount is the number for a staff page's header, or empty. The home page has its own, which is live.
+func (h *Host) taskCount(r *http.Request, who Session) string {
+	view, _ := h.Engine.View(taskCountView)
+	if h.forResidents() || who.First.Page != "" || !slices.Contains(view.Roles, who.Actor.Role) {
+		return ""
+	}
+	if r.URL.Path == "/" {
+		h.forgetTaskCount(who)
+		return ""
+	}
+	if kept, ok := h.taskCounts.Load(who.Actor.ID); ok {
+		if c := kept.(countedTasks); c.role == who.Actor.Role && h.Now().Sub(c.at).Abs() < taskCountValidity {
+			return c.text
+		}
+	}
+	body, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: taskCountView})
+	if err != nil {
+		return "?" // the page itself may be readable, and the home page says what is wrong
+	}
+	text := screen.TaskCount(body.(int))
+	if h.Channel == care.Portal {
+		h.taskCounts.Store(who.Actor.ID, countedTasks{who.Actor.Role, h.Now(), text})
+	}
+	return text
+}
+
+// forgetTaskCount has the next page count again, as after the user's own action.
+func (h *Host) forgetTaskCount(who Session) { h.taskCounts.Delete(who.Actor.ID) }
