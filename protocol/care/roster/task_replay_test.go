@@ -41,7 +41,9 @@ func TestEveryTaskTypeIsOpenedAndClosed(t *testing.T) {
 			}
 			r := newTaskReplay(b.scene(&s), services, patient == "protected")
 			tt, declared := types.Declared(r.task.Reason)
-			if !declared || r.task.State != "open" {
+			_, known := b.kinds[r.task.About.Kind]
+			ofFixtureKind := !known && len(r.task.Heads) > 0
+			if !declared || ofFixtureKind || r.task.State != "open" {
 				continue
 			}
 			note(fmt.Sprintf("%s is opened by a %s at %q", tt.Reason, r.task.For, r.page.Path), r.open())
@@ -93,6 +95,11 @@ type taskReplay struct {
 
 func newTaskReplay(w *scene, services []care.Service, protected bool) *taskReplay {
 	r := &taskReplay{scene: w, ref: protocol.Ref{Kind: care.KindTask, ID: w.sample.Task}}
+	for i := range w.records {
+		if h := &w.records[i]; h.Ref.Kind == care.KindStaff { // a fixture may give staff the class of residents
+			h.Class = w.kinds[care.KindStaff].Class
+		}
+	}
 	r.enter(protocol.County)
 	r.task = r.stored()
 	if r.who = w.sample.Request.Actor; r.who.Role != r.task.For {

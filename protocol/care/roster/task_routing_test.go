@@ -214,7 +214,7 @@ func TestTasksInBrowser(t *testing.T) {
 		c.plant("vacant", care.Task{For: care.Finance})
 		c.station.Cut()
 		sites := pagetest.Sites{Services: roster.Services(), Station: c.station, County: c.county, Now: c.Now}
-		sites.Names = []string{"王样例", "青石村卫生站"}
+		sites.Names = []string{"王样例", "青石村卫生站", "竹溪村卫生站"}
 		for _, channel := range []care.Channel{care.Desk, care.Portal} {
 			b := sites.Serve(t, tab, pagetest.On(channel, lang), c.staff["village1"])
 			header := func(want string) {
