@@ -58,6 +58,9 @@ func late() care.Action {
 		if v.State == Wanting {
 			t.Words = "病历抽查的问题超过期限没有答复，请联系写病历的医生"
 		}
+		if v.State == Wanting && v.Site != protocol.County { // the answer closes it, at the author's station
+			return t.Open(d, lateTask(in.Note, v.State), protocol.SiteScope(v.Site))
+		}
 		return t.Open(d, lateTask(in.Note, v.State))
 	})
 }

@@ -120,6 +120,9 @@ func TestAColleagueOfAnotherPlaceJudgesWithoutNamesAndTheDoctorAnswers(t *testin
 	v01.Refused("not-author", colleague, "record.answer", Reply{Note: note, Words: "已补充"})
 	v01.Do(doctor, "record.answer", Reply{Note: note, Words: "已补充"})
 	w.Settle()
+	if tasked(county, lateTask(note, Wanting)) {
+		t.Error("the answer leaves the supervisor's task open")
+	}
 	if got := reviews(county)[note]; got.State != Answered || got.Answer != "已补充" {
 		t.Errorf("the county has %+v", got)
 	}

@@ -44,5 +44,7 @@ var taskTypes = care.TaskTypeList{
 		Label:  "病历抽查逾期",
 		For:    []care.Role{care.Supervisor},
 		Paths:  []string{"/record/quality"},
+		// An answer given offline, before the task arrives, leaves it open.
+		ClosedByHand: true,
 	},
 }

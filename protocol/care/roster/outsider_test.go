@@ -44,6 +44,7 @@ func allSamples(t *testing.T) (all []caretest.Sample) {
 	if dir == "" {
 		dir = t.TempDir()
 		args := []string{"test", "-short", "-count=1"}
+		args = append(args, taskTestPackages...)
 		for _, s := range roster.Services() {
 			args = append(args, "../"+s.Name)
 		}

@@ -17,6 +17,9 @@ import (
 	"xiangyi/protocol/care/today"
 )
 
+// taskTestPackages are where tasks are closed that need a connector or several services.
+var taskTestPackages = []string{"xiangyi/cloud/connect/hospital", "xiangyi/cloud/connect/payment", "xiangyi/cmd/internal/endings"}
+
 // TestEveryTaskTypeIsOpenedAndClosed replays the tasks of the services' own tests under the whole roster, once as they
 // were and once with the patient's documents protected. Each addressee that the samples show must find the task at home,
 // take it and open its page, and each declared type must then be closed. A fixture may lack what the whole roster needs, so
