@@ -11,11 +11,13 @@ type IdentityRevision struct {
 	protocol.Head
 	Authority Authority
 	Counts    bool // as a whole
+	Screened  bool // it has a Provenance
 	// Earlier marks an outsider's revision that an earlier release let count, by itself or through a merge.
 	Earlier bool
 	// Before and After are the established values without and with it; nil if there is none.
 	Before, After protocol.Value
-	Changed       []Detail // of a resident: the details that it set
+	Replaces      []protocol.Head // all that counted without it; several in a conflict
+	Changed       []Detail        // of a resident: the details that it set
 }
 
 // IdentityHistory judges each revision of an identity record, parents first. It applies no access rule.
@@ -43,12 +45,16 @@ func IdentityHistory(r protocol.Reader, ref protocol.Ref) ([]IdentityRevision, e
 
 func (l *lineage) describe(v *judged) (out IdentityRevision, err error) {
 	out = IdentityRevision{Head: v.Head, Authority: v.authority, Counts: v.counts, Earlier: v.earlier}
+	out.Screened = v.stated.Authority != ""
 	without := v.parents
-	if counting, _ := frontier(without); len(counting) == 0 && v != l.revisions[0] { // its writer did not hold the record
+	if counting, _ := frontier(without); len(counting) == 0 && v.authority != AuthorityHome { // its writer did not hold the record
 		without = slices.DeleteFunc(slices.Clone(l.revisions), func(o *judged) bool { return ancestry([]*judged{o})[v] })
 	}
-	if out.Before, err = l.value(without); err != nil {
+	if out.Replaces, err = l.heads(without); err != nil {
 		return out, err
+	}
+	if len(out.Replaces) > 0 {
+		out.Before = out.Replaces[0].Value
 	}
 	with := []*judged{v}
 	if !v.counts {

@@ -60,12 +60,14 @@ type IdentityChange struct {
 	By       ID            `json:"by,omitempty"`
 	Task     ID            `json:"task"`
 	Earlier  bool          `json:"earlier,omitzero"` // it took effect under an earlier release, and counts until rejected
-	At       time.Time     `json:"at"`
+	Written  time.Time     `json:"written"`
+	At       time.Time     `json:"at"` // when the county listed it
 
-	State   string        `json:"state"` // open, accepted, rejected, replaced
-	Decider ID            `json:"decider,omitempty"`
-	Decided time.Time     `json:"decided,omitzero"`
-	Rest    protocol.Rest `json:",unknown"`
+	ForCounty bool          `json:"for_county,omitzero"` // no station may decide it
+	State     string        `json:"state"`               // open, accepted, rejected, replaced
+	Decider   ID            `json:"decider,omitempty"`
+	Decided   time.Time     `json:"decided,omitzero"`
+	Rest      protocol.Rest `json:",unknown"`
 }
 
 // IdentityChangesOf lists the changes to a person, oldest first.

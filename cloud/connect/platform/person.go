@@ -25,6 +25,9 @@ func (p *Platform) person(r protocol.Reader, it connect.Item, m *message) error 
 	if err != nil || l.superseded {
 		return err
 	}
+	if counts, err := care.Counts(r, l.this.Ref, l.this.Rev); !counts {
+		return err
+	}
 	now, err := p.patient(r, l.this)
 	if err != nil {
 		return err
@@ -54,6 +57,9 @@ func (p *Platform) patient(r protocol.Reader, h *protocol.Head) (*hip.Patient, e
 }
 
 func (p *Platform) link(r protocol.Reader, it connect.Item, m *message) error {
+	if counts, err := care.Counts(r, it.Ref, it.Rev); !counts {
+		return err
+	}
 	l, err := p.lineage(r, it, care.KindSame)
 	same, _, readErr := care.Read[care.Same](r, it.Ref)
 	switch err = cmp.Or(err, readErr); {

@@ -62,8 +62,8 @@ func (h *history) registerResidents() {
 	h.at(h.end.Add(-time.Minute), h.confuseIdentities)
 }
 
-// confuseIdentities leaves the doctors a woman who is registered at both stations, twins who are linked in error, and a
-// record under a sister's number.
+// confuseIdentities leaves the doctors a woman who is registered at both stations, twins who are linked in error, a
+// record under a sister's number, and a visitor whom the second station entered with other details.
 func (h *history) confuseIdentities() {
 	typed := func(s *station, name, birth, phone, number string) care.ID {
 		in := identity.Registration{Name: name, Sex: "2", Birth: birth, Phone: phone, Number: number, Another: true}
@@ -73,6 +73,11 @@ func (h *history) confuseIdentities() {
 		typed(s, "潘示丁", "1957-06-11", "13800002001", "")
 	}
 	s := h.stations[0]
+	visitor := demo.Checked("99010119660815904")
+	typed(s, "邓示戊", "", "13800002004", visitor)
+	h.sync(s)
+	typed(h.stations[1], "邓示午", "", "13800002005", visitor)
+	h.sync(h.stations[1])
 	twins := identity.Two{Person: typed(s, "陆示英", "1949-02-17", "13800002002", ""), Other: typed(s, "陆示华", "1949-02-17", "13800002003", "")}
 	h.do(s.site, s.doctor, "identity.same", twins)
 	card := identity.Card{Name: "岑示妹", Number: demo.Checked("99010119610423902")}

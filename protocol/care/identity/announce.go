@@ -22,6 +22,8 @@ const (
 	changedHome     changeKind = "home"
 	changedDeath    changeKind = "death"
 	changedLink     changeKind = "link"
+	changedSignIn   changeKind = "sign-in" // it does not count, nor does the next
+	changeProposed  changeKind = "proposed"
 )
 
 // announcementTexts are for the resident, and taskTexts for the doctor of their home station.
@@ -30,6 +32,8 @@ var (
 		changedPhone:    "您在乡医登记的手机号改了。不是您本人的意思，请马上找村医。",
 		changedGuardian: "有医生为您登记了监护人或代办人。不是您本人的意思，请马上找村医。",
 		changedHome:     "您的档案迁到了另一个卫生站。不是您本人的意思，请马上找原来的村医。",
+		changedSignIn:   "有人在别的卫生站给您设了密码、指纹或人脸，没有生效。不是您本人的意思，请马上找村医。",
+		changeProposed:  "别的卫生站要改您的登记资料，核实以后才算数。不是您本人的意思，请马上找村医。",
 		changedLink:     "您的档案和另一个卫生站登记的一份档案合成了一份。不是您本人的意思，请马上找村医。",
 	}
 	taskTexts = map[changeKind]string{
@@ -37,6 +41,8 @@ var (
 		changedGuardian: "外站人员为本站居民登记了监护人或代办人，请向本人核实",
 		changedHome:     "外站人员登记了本站居民迁出，请向本人核实",
 		changedDeath:    "外站人员登记了本站居民死亡，请核实",
+		changedSignIn:   "有人在外站未刷身份证就为本站居民设置了登录方式，已作废，请向本人核实",
+		changeProposed:  "外站提交了本站居民的不同资料，尚未生效，请逐项核实（也可在县平台办理）",
 		changedLink:     "外站人员把本站居民和另一份档案关联为同一个人，请向本人核实",
 	}
 )
@@ -62,137 +68,154 @@ type announcement struct {
 
 func announceChanges() care.Reaction {
 	return care.Reaction{
-		Name: "identity.announce", Place: care.InCounty,
-		On: []protocol.ActionName{
-			"identity.edit", "identity.contact", "identity.confirm-phone", "identity.adopt-hospital-update",
-			"identity.move", "identity.death", "identity.relate", "identity.entrust", "conflict.decide", "identity.same",
-		},
-		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-			if c.Action == "identity.same" {
-				return announceLink(r, &c)
+		Name: "identity.announce", Place: care.InCounty, Unread: true, Do: announcementsOf,
+		// The earlier release may not have come to its last Changes. What it never announced is for earlierTakeovers.
+		OnHistory: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+			if c.Actor.Role == care.System || c.Action == "identity.register" {
+				return nil, nil
 			}
-			a, err := announcementOf(r, &c)
-			if err != nil || a.Home == "" && a.Replaced == "" && !a.SignOut {
-				return nil, err
-			}
-			return []care.Request{request(care.Machine("identity"), "identity.announce", &a, "")}, nil
+			return announcementsOf(r, c)
 		},
 	}
 }
 
-// announceLink covers each record of another station that a doctor linked, or whose details they set aside. The link
-// gives the doctor's station that record's history, and may put another phone number in front of its own.
-func announceLink(r protocol.Reader, c *protocol.Change) (out []care.Request, err error) {
-	station, err := stationOf(r, c.Site, c.Actor.ID)
-	if err != nil {
-		return nil, err
+// eventID is the same for every run on one Change. A restored station can repeat a position, but not its time.
+func eventID(change protocol.Position, at protocol.HLC, parts ...string) care.ID {
+	all := [][]byte{[]byte(change.String()), []byte(at.Time().UTC().Format(time.RFC3339Nano))}
+	for _, part := range parts {
+		all = append(all, []byte(part))
 	}
-	var records []care.ID
-	for _, w := range c.Writes {
-		if w.Ref.Kind == care.KindSame || w.Ref.Kind == care.KindSuperseded {
-			records = append(records, w.Subject, w.Ref.ID)
+	return care.ID(seal.Sum(all...).String()[:24])
+}
+
+// announcementsOf compares the established records before and after a Change. What waits for acceptance has changed
+// nothing yet, and is announced by taskFor.
+func announcementsOf(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
+	for n, w := range c.Writes {
+		if !slices.Contains([]protocol.Kind{care.KindResident, care.KindRelation, care.KindSame}, w.Ref.Kind) {
+			continue
 		}
-	}
-	slices.Sort(records)
-	for _, id := range slices.Compact(records) {
-		home, err := homeAt(r, id, c.HLC)
+		v, err := revisionOf(r, w.Ref, c.Rev(n).String())
 		if err != nil {
 			return nil, err
 		}
-		if home == "" || home == station || home == protocol.County {
-			continue
+		changed, err := changesIn(r, &c, &v)
+		if err != nil {
+			return nil, err
 		}
-		event := seal.Sum([]byte(c.Position.String()), []byte(c.HLC.Time().UTC().Format(time.RFC3339Nano)), []byte(id))
-		a := announcement{
-			Person: id, Event: care.ID(event.String()[:24]), What: changedLink, At: c.HLC.Time(), By: c.Actor.ID, Home: home,
+		outside, err := unknownAtHome(r, &c, &v)
+		if err != nil {
+			return nil, err
 		}
-		out = append(out, request(care.Machine("identity"), "identity.announce", &a, ""))
+		for _, a := range changed {
+			a.Event, a.At, a.By = eventID(c.Position, c.HLC), c.HLC.Time(), c.Actor.ID
+			if len(out) > 0 {
+				a.Event = eventID(c.Position, c.HLC, string(a.Person), string(a.What))
+			}
+			if !outside || a.Home == protocol.County || a.Home == c.Site {
+				a.Home = ""
+			}
+			a.SignOut = a.SignOut && !writesKind(&c, care.KindWayIn)
+			if a.Home != "" || a.Replaced != "" || a.SignOut {
+				out = append(out, request(care.Machine("identity"), "identity.announce", &a, ""))
+			}
+		}
 	}
 	return out, nil
 }
 
-func announcementOf(r protocol.Reader, c *protocol.Change) (announcement, error) {
-	if len(c.Writes) == 0 {
-		return announcement{}, nil
-	}
-	w := &c.Writes[0]
-	event := seal.Sum([]byte(c.Position.String()), []byte(c.HLC.Time().UTC().Format(time.RFC3339Nano)))
-	a := announcement{Person: w.Subject, Event: care.ID(event.String()[:24]), At: c.HLC.Time(), By: c.Actor.ID}
-	var err error
-	switch {
-	case w.Ref.Kind == care.KindResident:
-		err = a.compare(r, c, w)
-	case w.Ref.Kind == care.KindRelation && c.Action != "conflict.decide":
-		a.What = changedGuardian
-		a.Home, err = homeAt(r, a.Person, c.HLC)
-	}
-	if err != nil || a.What == "" {
-		return announcement{}, err
-	}
-	if slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == care.KindWayIn }) {
-		a.SignOut = false
-	}
-	station, err := stationOf(r, c.Site, c.Actor.ID)
-	if c.Actor.Role == care.Resident || station == a.Home || a.Home == protocol.County {
-		a.Home = ""
-	}
-	return a, err
+func writesKind(c *protocol.Change, kind protocol.Kind) bool {
+	return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == kind })
 }
 
-// compare finds what a revision of a resident changed.
-func (a *announcement) compare(r protocol.Reader, c *protocol.Change, w *protocol.Write) error {
+// unknownAtHome reports whether staff of another station or of the county made a change that nobody has reviewed.
+func unknownAtHome(r protocol.Reader, c *protocol.Change, v *care.IdentityRevision) (bool, error) {
+	if !slices.Contains(care.Staff, c.Actor.Role) || writesKind(c, care.KindIdentityChange) {
+		return false, nil
+	}
+	station, err := stationOf(r, c.Site, c.Actor.ID)
+	return station == "" || v.Authority == care.AuthorityOutside, err
+}
+
+func changesIn(r protocol.Reader, c *protocol.Change, v *care.IdentityRevision) (out []announcement, _ error) {
+	if v.After == nil || v.Authority == care.AuthorityCorrection {
+		return nil, nil
+	}
+	if v.Ref.Kind == care.KindResident {
+		return residentChanges(r, c, v)
+	}
+	what, err := grantIn(v)
+	if what == "" {
+		return nil, err
+	}
+	for _, person := range care.PeopleConcerned(v.Ref, v.Subject) {
+		p, _, err := care.StoredPerson(r, person)
+		if ignoreMissing(err) != nil {
+			return nil, err
+		}
+		out = append(out, announcement{Person: person, What: what, Home: p.Home})
+	}
+	return out, nil
+}
+
+// grantIn tells whether a revision lets a guardian or a link count.
+func grantIn(v *care.IdentityRevision) (changeKind, error) {
+	if !v.Counts {
+		return "", nil
+	}
+	if v.Ref.Kind == care.KindSame {
+		was, now, err := decodeBoth[care.Same](v)
+		if was.On || !now.On {
+			return "", err
+		}
+		return changedLink, err
+	}
+	_, now, err := decodeBoth[care.Relation](v)
+	if !now.Ended.IsZero() {
+		return "", err
+	}
+	return changedGuardian, err
+}
+
+// residentChanges compares with each value that counted, since a merge has several before it.
+func residentChanges(r protocol.Reader, c *protocol.Change, v *care.IdentityRevision) (out []announcement, _ error) {
 	var now care.Person
-	if err := protocol.Decode(w.Value, &now); err != nil {
-		return err
+	if err := protocol.Decode(v.After, &now); err != nil {
+		return nil, err
 	}
 	linkedPhone, err := replacedPhone(r, c)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	history, err := r.History(w.Ref)
-	if err != nil {
-		return err
-	}
-	for _, h := range history {
-		if !slices.Contains(w.Parents, h.Rev) {
-			continue
-		}
+	for _, h := range v.Replaces {
 		var was care.Person
 		if err := protocol.Decode(h.Value, &was); err != nil {
-			return err
+			return nil, err
 		}
-		if linkedPhone != "" && linkedPhone != now.Phone {
+		if v.Counts && linkedPhone != "" && linkedPhone != now.Phone {
 			was.Phone = linkedPhone
 		}
-		switch {
-		case was.Phone != now.Phone:
-			a.What, a.Home, a.SignOut = changedPhone, was.Home, a.SignOut || was.Phone != ""
-			if was.Phone != "" && now.Phone != "" {
+		add := func(a announcement) {
+			a.Person, a.Home = v.Subject, was.Home
+			if !slices.ContainsFunc(out, func(o announcement) bool { return o.What == a.What }) {
+				out = append(out, a)
+			}
+		}
+		if was.Phone != now.Phone {
+			a := announcement{What: changedPhone, SignOut: was.Phone != ""}
+			if now.Phone != "" {
 				a.Replaced = was.Phone
 			}
-		case was.Died == "" && now.Died != "":
-			a.What, a.Home, a.SignOut = changedDeath, was.Home, true
-		case was.Home != now.Home:
-			a.What, a.Home = changedHome, was.Home
+			add(a)
+		}
+		if was.Died == "" && now.Died != "" {
+			add(announcement{What: changedDeath, SignOut: true})
+		}
+		if was.Home != now.Home {
+			add(announcement{What: changedHome})
 		}
 	}
-	return nil
-}
-
-// homeAt is a resident's station at a past time. The county may already have applied a later move.
-func homeAt(r protocol.Reader, person care.ID, at protocol.HLC) (protocol.Site, error) {
-	history, err := r.History(care.ResidentRef(person))
-	if err != nil {
-		return "", err
-	}
-	var p care.Person
-	for _, h := range slices.Backward(history) {
-		if h.HLC <= at {
-			err = protocol.Decode(h.Value, &p)
-			break
-		}
-	}
-	return p.Home, err
+	return out, nil
 }
 
 // stationOf is the station for which a member of staff acted at a site. It is empty for the county's own staff.
@@ -212,19 +235,21 @@ func announce() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.announce", Title: "通知资料变更", Roles: []care.Role{care.System},
 		Purpose: care.ForIdentity, Lane: protocol.Clinical, Place: care.InCounty,
-	}, func(d *care.Deed, in announcement) error {
-		if in.SignOut {
-			if err := endSessions(d, in.Person); err != nil {
-				return err
-			}
+	}, func(d *care.Deed, in announcement) error { return in.publish(d) })
+}
+
+func (a *announcement) publish(d *care.Deed) error {
+	if a.SignOut {
+		if err := endSessions(d, a.Person); err != nil {
+			return err
 		}
-		if in.Home != "" {
-			if err := in.openTask(d); err != nil {
-				return err
-			}
+	}
+	if a.Home != "" {
+		if err := a.openTask(d); err != nil {
+			return err
 		}
-		return in.tellResident(d)
-	})
+	}
+	return a.tellResident(d)
 }
 
 func (a *announcement) tellResident(d *care.Deed) error {
@@ -267,7 +292,7 @@ func (a *announcement) numbers(r protocol.Reader) ([]string, error) {
 	if a.Home == "" {
 		return slices.DeleteFunc([]string{a.Replaced}, func(number string) bool { return number == "" }), nil
 	}
-	history, err := r.History(care.ResidentRef(a.Person))
+	history, err := care.IdentityHistory(r, care.ResidentRef(a.Person))
 	if err != nil {
 		return nil, err
 	}
@@ -288,7 +313,7 @@ func (a *announcement) numbers(r protocol.Reader) ([]string, error) {
 			continue
 		}
 		var p care.Person
-		if err := protocol.Decode(history[i].Value, &p); err != nil {
+		if err := protocol.Decode(history[i].After, &p); err != nil {
 			return nil, err
 		}
 		if p.Phone != "" && !slices.Contains(numbers, p.Phone) {

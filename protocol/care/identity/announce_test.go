@@ -68,24 +68,22 @@ func TestOutsideChangesAreAnnounced(t *testing.T) {
 	w.Settle()
 
 	told := announced(w.County(), who.ID)
-	for _, number := range []string{ownNumber, otherNumber} {
-		for what, text := range announcementTexts {
-			if what != changedLink && !slices.Contains(told[number], text) {
-				t.Errorf("%s was not told of the %s: %q", number, what, told[number])
-			}
-		}
+	if len(told) != 1 || !slices.Equal(told[ownNumber], []string{announcementTexts[changeProposed]}) {
+		t.Errorf("told %q, want her own number once", told)
 	}
+	expectUndecided(t, v01, who.ID, "home", "phone", "relation")
 	tasks := toCheck(v01, who.ID)
-	if len(tasks) != 3 {
-		t.Fatalf("the home station has %d tasks, want 3", len(tasks))
+	if len(tasks) != 1 {
+		t.Fatalf("the home station has %d tasks, want 1", len(tasks))
 	}
 	for _, task := range tasks {
 		in := changeInput{task.Ref.ID}
 		v02.Refused("no-such-task", outsideDoctor, "identity.review-change", in)
-		if page := caretest.Show[EditPage](v01, doctor, "identity.change", in); page.Form.Note.Title != task.Value.Words {
+		if page := caretest.Show[ChangePage](v01, doctor, "identity.change", in); page.Form.Note.Title != task.Value.Words {
 			t.Errorf("the page says %+v", page.Form.Note)
 		}
-		v01.Do(doctor, "identity.review-change", in)
+		v01.Refused("changes-differ", doctor, "identity.review-change", in)
+		decideAt(v01, doctor, who.ID)
 	}
 	if left := toCheck(v01, who.ID); len(left) != 0 {
 		t.Errorf("%d tasks stay open", len(left))

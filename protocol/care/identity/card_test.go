@@ -113,6 +113,7 @@ func TestTwoStationsThatRegisterSomebodyApartMeetInOneRecord(t *testing.T) {
 	v01.Restore()
 	v02.Restore()
 	w.Settle()
+	acceptAll(w, a.Actor.ID)
 	m := personAt(t, w.County(), a.Actor.ID)
 	if heads := headsOf(t, w.County(), care.ResidentRef(a.Actor.ID)); len(heads) != 1 {
 		t.Errorf("%d heads", len(heads))

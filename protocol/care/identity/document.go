@@ -84,7 +84,8 @@ func putWithDocument(d *care.Deed, person care.ID, p *care.Person, doc care.Docu
 // filed it would overwrite and link another village's resident after one wrong digit.
 func followNumbers() care.Reaction {
 	return care.Reaction{
-		Name: "identity.numbers", Place: care.InCounty, Unread: true, On: []protocol.ActionName{"identity.edit"},
+		Name: "identity.numbers", Place: care.InCounty, Unread: true,
+		On: []protocol.ActionName{"identity.edit", "identity.review-change"},
 		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 			in := care.AboutPerson{Person: c.About().ID}
 			if id, _, err := unfiledNumber(r, in.Person); id == "" {
@@ -149,11 +150,18 @@ func fileUnderNumber() care.Action {
 // announceVacated tells all stations of an ID that no longer belongs to its number, since most do not hold the record.
 func announceVacated() care.Reaction {
 	return care.Reaction{
-		Name: "identity.vacated", Place: care.InCounty, On: []protocol.ActionName{"identity.edit", "identity.check-card"},
-		Do: func(_ protocol.Reader, c protocol.Change) (out []care.Request, err error) {
+		Name: "identity.vacated", Place: care.InCounty, Unread: true,
+		On: []protocol.ActionName{"identity.edit", "identity.check-card", "identity.review-change"},
+		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
 			for _, w := range c.Writes {
-				var p care.Person
-				if w.Ref.Kind == care.KindResident && protocol.Decode(w.Value, &p) == nil && p.WrongNumber {
+				if w.Ref.Kind != care.KindResident {
+					continue
+				}
+				p, _, err := care.StoredPerson(r, w.Ref.ID)
+				if ignoreMissing(err) != nil {
+					return nil, err
+				}
+				if p.WrongNumber {
 					out = append(out, request(care.Machine("identity"), "identity.vacate", &care.AboutPerson{Person: w.Ref.ID}, ""))
 				}
 			}

@@ -156,7 +156,11 @@ func putWithPhone(d *care.Deed, person care.ID, p *care.Person, phone string, do
 	if err := putWithDocument(d, person, p, doc); err != nil {
 		return err
 	}
-	if old == "" || old == p.Phone {
+	counting, err := care.PersonOf(d, person) // another station's number waits for acceptance
+	if err != nil {
+		return err
+	}
+	if old == "" || old == counting.Phone {
 		return nil
 	}
 	return endSessions(d, person)

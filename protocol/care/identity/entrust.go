@@ -119,6 +119,13 @@ func (in Entrusting) grant(d *care.Deed, helper care.ID, known string) error {
 	if err := putRelation(d, &p, rel); err != nil {
 		return err
 	}
+	authority, err := care.AuthorityOver(d, d.Site(), d.Actor, in.Person)
+	if err != nil {
+		return err
+	}
+	if authority == care.AuthorityOutside { // the county tells them that it waits
+		return nil
+	}
 	return care.Notify(d, care.Notice{
 		Person: in.Person,
 		About:  care.RelationRef(rel.Guardian, in.Person),

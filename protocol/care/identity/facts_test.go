@@ -92,6 +92,10 @@ func TestMoveTransfersRecordAndOpenTasks(t *testing.T) {
 		site.Refused("no-such-station", doctor, "identity.move", Move{Person: id, Home: "v99"})
 		site.Do(doctor, "identity.move", Move{Person: id, Home: "v02"})
 		w.Settle()
+		if site == v02 {
+			decideAt(v01, doctor, id, "home")
+			w.Settle()
+		}
 		if personAt(t, v01, id).Home != "v02" || readAt[care.Task](v02, task).Site != "v02" {
 			t.Errorf("%s: the person or their task stays at v01", at)
 		}

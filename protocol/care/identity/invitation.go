@@ -246,11 +246,14 @@ type relationNews struct {
 func followRelations() care.Reaction {
 	return care.Reaction{
 		Name: "identity.tell-relative", Place: care.InCounty,
-		On: []protocol.ActionName{"identity.entrust", "identity.decide-invitation", "identity.end-relation"},
+		On: []protocol.ActionName{"identity.entrust", "identity.decide-invitation", "identity.end-relation", "identity.review-change"},
 		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 			i := slices.IndexFunc(c.Writes, func(w protocol.Write) bool { return w.Ref.Kind == care.KindRelation })
 			if i < 0 || r.Now().Sub(c.HLC.Time()) > invitationValidity { // after an upgrade, old Changes are no news
 				return nil, nil
+			}
+			if counts, err := care.Counts(r, c.Writes[i].Ref, c.Rev(i)); !counts {
+				return nil, err
 			}
 			var rel care.Relation
 			if err := protocol.Decode(c.Writes[i].Value, &rel); err != nil || rel.Guards() {

@@ -140,7 +140,7 @@ func recordsOfBoth(r protocol.Reader, in Two) ([]care.Found[care.Person], error)
 // replacedPhone is the number of a linked record that a Change set aside; empty if there is none.
 func replacedPhone(r protocol.Reader, c *protocol.Change) (string, error) {
 	phone := care.Details[slices.IndexFunc(care.Details, func(d care.Detail) bool { return d.Name == "phone" })]
-	for _, w := range c.Writes {
+	for n, w := range c.Writes {
 		if w.Ref.Kind != care.KindSuperseded {
 			continue
 		}
@@ -157,7 +157,8 @@ func replacedPhone(r protocol.Reader, c *protocol.Change) (string, error) {
 			return "", err
 		}
 		earlier := func(h protocol.Head) bool { return slices.Contains(w.Parents, h.Rev) && lists(h.Value) }
-		if lists(w.Value) && !slices.ContainsFunc(history, earlier) {
+		written := func(h protocol.Head) bool { return h.Rev == c.Rev(n) && lists(h.Value) }
+		if slices.ContainsFunc(history, written) && !slices.ContainsFunc(history, earlier) {
 			return p.Phone, nil
 		}
 	}

@@ -25,15 +25,31 @@ func TestALinkFromAnotherStationNeedsAReasonAndIsAnnounced(t *testing.T) {
 	county.Do(outsideDoctor, "identity.same", pair)
 	w.Settle()
 	tasks := toCheck(v01, own)
-	if len(tasks) != 1 || tasks[0].Value.Site != "v01" || tasks[0].Value.Words != taskTexts[changedLink] {
+	if len(tasks) != 1 || tasks[0].Value.Site != "v01" || tasks[0].Value.Words != taskTexts[changeProposed] {
 		t.Fatalf("the home station is asked %+v", tasks)
 	}
-	if told := announced(w.County(), own); !slices.Contains(told[ownNumber], announcementTexts[changedLink]) {
+	if told := announced(w.County(), own); !slices.Contains(told[ownNumber], announcementTexts[changeProposed]) {
 		t.Errorf("the resident is told %v", told)
 	}
 	task := changeInput{tasks[0].Ref.ID}
 	v02.Refused("no-such-task", outsideDoctor, "identity.review-change", task)
-	v01.Do(doctor, "identity.review-change", task)
+	if p := whole(county, own); p.Phone != ownNumber || whole(county, namesake).Home != "v02" {
+		t.Errorf("the link counts before it is accepted: %+v", p)
+	}
+	v01.Refused("link-needed", doctor, "identity.review-change", reviewOf(v01, own, "phone"))
+	decideAt(v01, doctor, own, string(care.KindSame))
+	w.Settle()
+	if p := whole(v01, namesake); p.Phone != ownNumber || p.Home != "v01" {
+		t.Errorf("the link brought details that were not accepted: %+v", p)
+	}
+	// The home is the person's, whichever of her records is open.
+	v02.Do(outsideDoctor, "identity.contact", Contact{Person: namesake, Phone: "13700137000", Keep: true})
+	w.Settle()
+	v01.Cut()
+	v01.Do(doctor, "identity.contact", Contact{Person: namesake, Phone: whole(v01, own).Phone, Address: "示范县新村8号"})
+	if p := whole(v01, own); p.Phone != ownNumber || p.Address != "示范县新村8号" {
+		t.Errorf("after both stations edited the other record: %+v", p)
+	}
 }
 
 func TestALinkAtTheHomeStationIsNotAnnounced(t *testing.T) {

@@ -161,6 +161,7 @@ func TestTheCountyFindsOnePersonAtTwoStations(t *testing.T) {
 	w.County().StateReason(doctor, second)
 	w.County().Do(doctor, "identity.same", Two{first, second})
 	w.Settle()
+	acceptAll(w, second)
 	if a, b := whole(v02, first), whole(v01, second); a.Home != b.Home || a.Name == "" ||
 		slices.Contains(tasksOf(t, w.County()), possibleDuplicate) {
 		t.Errorf("after linking: %+v and %+v, tasks %v", a, b, tasksOf(t, w.County()))

@@ -23,7 +23,8 @@ func (in Move) Subject() protocol.ID { return in.Person }
 // Check implements care.Checked.
 func (in Move) Check() error { return checkResidence(in.Address, "", "") }
 
-// move makes another station responsible for a resident. Either station may record it, also offline.
+// move makes another station responsible for a resident. Either station may record it, also offline; the new one's
+// entry waits for the home station.
 func move() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.move", Title: "登记迁居", Roles: []care.Role{care.Doctor},
@@ -52,7 +53,10 @@ func move() care.Action {
 		if err := put(d, in.Person, &p); err != nil {
 			return err
 		}
-		return follow(d, in.Person, in.Home)
+		if p, _, err = resident(d, in.Person); err != nil {
+			return err
+		}
+		return follow(d, in.Person, p.Home)
 	})
 }
 
@@ -60,11 +64,15 @@ func move() care.Action {
 func followMoves() care.Reaction {
 	return care.Reaction{
 		Name: "identity.moves", Place: care.InCounty,
-		On: []protocol.ActionName{"identity.move", "conflict.resolve", "conflict.decide"},
-		Do: func(_ protocol.Reader, c protocol.Change) (out []care.Request, err error) {
-			for _, w := range c.Writes {
+		On: []protocol.ActionName{"identity.move", "identity.review-change", "conflict.resolve", "conflict.decide"},
+		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
+			for n, w := range c.Writes {
+				counts, err := care.Counts(r, w.Ref, c.Rev(n))
+				if err != nil {
+					return nil, err
+				}
 				var p care.Person
-				if w.Ref.Kind == care.KindResident && protocol.Decode(w.Value, &p) == nil && !p.Moved.IsZero() {
+				if counts && w.Ref.Kind == care.KindResident && protocol.Decode(w.Value, &p) == nil && !p.Moved.IsZero() {
 					in := care.AboutPerson{Person: w.Ref.ID}
 					out = append(out, request(care.Machine("identity"), "identity.transfer", &in, ""))
 				}
@@ -108,13 +116,13 @@ func transfer() care.Action {
 
 func formerHomes(r protocol.Reader, records []care.Found[care.Person], home protocol.Site) (former []protocol.Site, err error) {
 	for _, f := range records {
-		history, err := r.History(f.Ref)
+		history, err := care.IdentityHistory(r, f.Ref)
 		if err != nil {
 			return nil, err
 		}
 		for i := range history {
 			var was care.Person
-			if err := protocol.Decode(history[i].Value, &was); err != nil {
+			if err := protocol.Decode(history[i].After, &was); err != nil {
 				return nil, err
 			}
 			if was.Home != "" && was.Home != home && !slices.Contains(former, was.Home) {

@@ -56,12 +56,10 @@ func withPhone(s care.Service) care.Service {
 func withAccountSecurity(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds, care.StaffCopyKind, care.Kind{Record: EndedSession{}, Merge: latest("at"),
 		KindSpec: plain(KindEndedSession, protocol.ClassInternal, protocol.RetainOperational)})
-	s.Actions = append(s.Actions, confirmPhone(), announce(), reviewChange(), endSession())
-	s.Views = append(s.Views, changePage(), sessionEnded(), wayIn())
+	s.Actions = append(s.Actions, confirmPhone(), announce(), endSession())
+	s.Views = append(s.Views, sessionEnded(), wayIn())
 	s.Reactions = append(s.Reactions, announceChanges())
-	s.Pages = append(s.Pages, care.Page{Path: outsideChangePath + "{task}", Channels: office, View: "identity.change",
-		Template: "identity/person-form", Title: "核实资料变更"})
-	return s
+	return withOutsideChanges(s)
 }
 
 // phoneHost is the actor of the phone channel's own sign-in steps.

@@ -157,6 +157,13 @@ func phoneForm() care.View {
 			return Form{}, err
 		}
 		out := numberForm(&p, &asked, l.Now())
+		waits, err := ownChangeNotice(l, person)
+		if err != nil {
+			return Form{}, err
+		}
+		if waits != nil {
+			out.Note = waits
+		}
 		if asked.phone != "" && !in.Other {
 			out = numberCodeForm(&asked)
 		}

@@ -73,9 +73,17 @@ func unite() care.Action {
 		if err != nil {
 			return err
 		}
+		authority, err := care.AuthorityOver(d, d.Site(), d.Actor, in.Person, in.Other)
+		if err != nil {
+			return err
+		}
 		switch {
 		case c.linked && len(winners) == 0:
 			return protocol.Refuse("same-already", "这两份已经是同一个人")
+		case c.linked && authority == care.AuthorityOutside:
+			return protocol.Refuse("not-home", "这件事由居民所在卫生站的医生来决定")
+		case authority == care.AuthorityOutside: // the other station decides on the link and on each detail
+			return c.link(d, in.Two)
 		case !c.linked:
 			if err := c.link(d, in.Two); err != nil {
 				return err
@@ -230,11 +238,16 @@ func returnHome(d *care.Deed, in Two) error {
 }
 
 func tellOthers() care.Reaction {
-	return care.Reaction{Name: "same-decided", Place: care.InCounty, On: []protocol.ActionName{"identity.same", "identity.apart"},
-		Do: func(_ protocol.Reader, c protocol.Change) (out []care.Request, err error) {
-			for _, w := range c.Writes {
+	return care.Reaction{Name: "same-decided", Place: care.InCounty,
+		On: []protocol.ActionName{"identity.same", "identity.apart", "identity.complete-review"},
+		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
+			for n, w := range c.Writes {
+				counts, err := care.Counts(r, w.Ref, c.Rev(n))
+				if err != nil {
+					return nil, err
+				}
 				var s care.Same
-				if w.Ref.Kind == care.KindSame && protocol.Decode(w.Value, &s) == nil {
+				if counts && w.Ref.Kind == care.KindSame && protocol.Decode(w.Value, &s) == nil {
 					out = append(out, request(care.Machine("identity"), "identity.decided", &Two{s.Person, s.Other}, ""))
 				}
 			}

@@ -115,7 +115,7 @@ type linkPeriod struct {
 
 func linkPeriodOf(r protocol.Reader, in Two) (p linkPeriod, err error) {
 	for _, pair := range []Two{in, {in.Other, in.Person}} {
-		history, err := r.History(care.SameRef(pair.Other))
+		history, err := care.IdentityHistory(r, care.SameRef(pair.Other))
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return p, err
 		}
@@ -126,6 +126,7 @@ func linkPeriodOf(r protocol.Reader, in Two) (p linkPeriod, err error) {
 				return p, err
 			}
 			switch on := s.On && s.Person == pair.Person; {
+			case !history[i].Counts: // a link that waits for the other station
 			case on && (from == 0 || until != 0):
 				from, until = history[i].HLC, 0
 			case !on && from != 0 && until == 0:
@@ -158,7 +159,9 @@ func (p *linkPeriod) deaths(records []care.Found[care.Person], in Two) []care.Fo
 }
 
 // bookkeeping are the kinds that say nothing of which twin was meant.
-var bookkeeping = []protocol.Kind{care.KindSame, care.KindSuperseded, care.KindTask, KindMatch, KindPortrait}
+var bookkeeping = []protocol.Kind{
+	care.KindSame, care.KindSuperseded, care.KindTask, KindMatch, KindPortrait, care.KindProvenance, care.KindIdentityChange,
+}
 
 // written gives the last revision, without its value, of each lasting record of the two that was written during the link.
 func (p *linkPeriod) written(r protocol.Reader, in Two) (out []protocol.Head, err error) {

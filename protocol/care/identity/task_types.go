@@ -8,14 +8,6 @@ import (
 
 var taskTypes = care.TaskTypeList{
 	{
-		Reason:     outsideChange,
-		Label:      "核实站外修改",
-		For:        []care.Role{care.Doctor},
-		Paths:      []string{outsideChangePath + "{id}"},
-		Within:     3 * 24 * time.Hour,
-		OpensChart: true,
-	},
-	{
 		Reason:      cardDisputed,
 		Label:       "身份证资料不符",
 		For:         []care.Role{care.Doctor},

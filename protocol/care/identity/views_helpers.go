@@ -13,6 +13,7 @@ type Helpers struct {
 	More screen.Button
 
 	Invitations []screen.Button // those that are still open
+	Note        *screen.Notice
 }
 
 // HelperRow is one of them.
@@ -32,6 +33,9 @@ func helpers() care.View {
 		out := Helpers{More: screen.Button{Label: "请一位家人代办", Icon: "user-plus", Look: screen.Primary, Href: "/identity/me/helper"},
 			None: screen.Empty{Icon: "users", Title: "现在只有您自己能办", Text: "可以请子女或别的家人替您预约、看报告、问医生、续药。办哪些事、办多久由您定，随时可以取消。"}}
 		if out.Invitations, err = invitationButtons(l, me); err != nil {
+			return out, err
+		}
+		if out.Note, err = ownChangeNotice(l, me); err != nil {
 			return out, err
 		}
 		all, err := standing(l, "ward", me)

@@ -131,6 +131,9 @@ func compareView() care.View {
 			Submit: screen.Button{Label: "是同一个人", Look: screen.Primary, Icon: "check"},
 		}
 		open, err := differences(l, c.records)
+		if err != nil {
+			return out, err
+		}
 		for _, each := range open {
 			ask := screen.Choices{Name: "keep_" + each.Name, Legend: each.Label, Hint: "两份不同，请问清本人后选一个"}
 			for _, f := range each.records {
@@ -145,6 +148,14 @@ func compareView() care.View {
 			return out, err
 		}
 		out.Link, out.Apart = &link, &Form{Action: "/do/identity.apart", Hidden: hidden, Submit: screen.Button{Label: "是两个人"}}
+		authority, err := care.AuthorityOver(l, l.Site(), l.Actor, idsOf(c.records)...)
+		if err != nil {
+			return out, err
+		}
+		if authority == care.AuthorityOutside {
+			link.Choices, link.Hidden = nil, hidden
+			out.Notes = append(out.Notes, screen.Notice{Kind: screen.Info, Text: "其中有外站居民的档案。提交后由对方卫生站核实并选定不同的资料，关联才生效。"})
+		}
 		if c.remote != nil {
 			note := screen.Notice{Kind: screen.Info, Text: otherUnread}
 			if l.Site() == protocol.County {

@@ -16,6 +16,7 @@ type PersonPage struct {
 	Head      screen.Person
 	Facts     screen.Summary
 	Receipt   screen.Receipt
+	Outside   *screen.Notice
 	Conflict  bool
 	Links     []screen.Tile
 	Consents  screen.Table
@@ -79,6 +80,9 @@ func personView() care.View {
 		}
 		if out.Chart == nil {
 			l.LogPurpose(care.ForIdentity)
+		}
+		if out.Outside, err = outsideNotice(l, in.Person, &p); err != nil {
+			return out, err
 		}
 		if out.Twins, err = twins(l, in.Person, &p); err != nil {
 			return out, err

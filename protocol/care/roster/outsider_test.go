@@ -177,6 +177,7 @@ func TestOutsidersReachNothing(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs the tests of every service")
 	}
+	t.Run("another station's desk, before and after sync", tryAnotherStation)
 	all, b := readSamples(t), newBench(t)
 	by, protected := map[reach][]string{}, 0
 	for _, r := range declared() {
@@ -186,6 +187,7 @@ func TestOutsidersReachNothing(t *testing.T) {
 		best, opened := noSample, false
 		for _, s := range r.samples(all) {
 			best = max(best, b.tryOutsiders(&r, &s))
+			b.tryAnotherDesk(&r, &s)
 			opened = b.tryUnopened(&r, &s) || opened
 		}
 		if !slices.ContainsFunc(outsiders, func(o outsider) bool { return slices.Contains(r.roles, o.role) }) {
