@@ -123,7 +123,7 @@ func TestADeviceIsNormalOnlyOnEvidence(t *testing.T) {
 		if got := cells[1].Mark.Text; got != c.want || len(page.Open.Rows) != c.repairs {
 			t.Errorf("step %d: %s with %d repairs, want %s with %d", i, got, len(page.Open.Rows), c.want, c.repairs)
 		}
-		if c.want != "正常" && cells[2].Text == "" {
+		if c.want != "正常" && len(page.Remedies.Rows) != 1 {
 			t.Errorf("step %d: no remedy", i)
 		}
 	}

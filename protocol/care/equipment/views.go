@@ -11,7 +11,7 @@ import (
 )
 
 // ListPage shows what is broken, how the devices stand, and what was mended.
-type ListPage struct{ Open, Devices, Closed screen.Table }
+type ListPage struct{ Open, Devices, Closed, Remedies screen.Table }
 
 // Of is the input of equipment.list.
 type Of struct {
@@ -37,9 +37,10 @@ func list() care.View {
 		page := ListPage{
 			Open: screen.Table{Caption: "待维修设备", Columns: columns("设备", "故障描述", "当前处理人", "处理期限", "出现时间"),
 				Empty: &screen.Empty{Icon: "check-check", Title: "没有要修的设备", Text: "设备故障自动报修，恢复后自动关闭"}},
-			Devices: screen.Table{Caption: "设备状态", Columns: columns("设备", "状态", "处理办法", "最近使用", "校准到期", "固件版本", "位置"),
+			Devices: screen.Table{Caption: "设备状态", Columns: columns("设备", "状态", "最近使用", "校准到期", "固件版本", "位置"),
 				Empty: &screen.Empty{Icon: "inbox", Title: "还没有设备", Text: "村站的仪器、打印机和读卡器接好后会列在这里"}},
-			Closed: screen.Table{Caption: "已修复设备", Columns: columns("设备", "故障描述", "当前处理人", "修复时间", "出现时间")},
+			Closed:   screen.Table{Caption: "已修复设备", Columns: columns("设备", "故障描述", "当前处理人", "修复时间", "出现时间")},
+			Remedies: screen.Table{Caption: "处理办法", Columns: columns("状态", "处理办法")},
 		}
 		if in.Site == "" {
 			page.Devices.Caption = "有故障或状态不明的设备"
@@ -49,7 +50,7 @@ func list() care.View {
 		if page.Open.Rows, err = openRows(l, in.Site); err != nil {
 			return page, err
 		}
-		if page.Devices.Rows, err = deviceRows(l, in.Site); err != nil {
+		if page.Devices.Rows, page.Remedies.Rows, err = deviceRows(l, in.Site); err != nil {
 			return page, err
 		}
 		if len(page.Devices.Rows) > mostOpen {
@@ -106,14 +107,15 @@ func repairRows(l *care.Look, site protocol.Site, q protocol.Query, most int, wh
 	return out, err
 }
 
-func deviceRows(l *care.Look, site protocol.Site) ([]screen.Row, error) {
+// deviceRows also gives the remedy for each state among them, once.
+func deviceRows(l *care.Look, site protocol.Site) (out, remedies []screen.Row, err error) {
 	q := protocol.Query{Kind: KindDevice, Index: "all", Limit: mostDevices}
 	if site != "" {
 		q.Index, q.Match = "site", []string{string(site)}
 	}
 	found, err := care.Collect[Device](l, q)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	found = slices.DeleteFunc(found, func(f care.Found[Device]) bool {
 		return f.Value.Removed || site == "" && len(f.Value.said().States()) == 0
@@ -121,31 +123,37 @@ func deviceRows(l *care.Look, site protocol.Site) ([]screen.Row, error) {
 	slices.SortStableFunc(found, func(a, b care.Found[Device]) int {
 		return cmp.Or(cmp.Compare(len(b.Value.Troubles), len(a.Value.Troubles)), cmp.Compare(a.Ref.ID, b.Ref.ID))
 	})
-	var out []screen.Row
+	explained := map[Fault]bool{}
 	for i := range found {
 		v := &found[i].Value
-		mark, advice := v.state()
+		for _, state := range v.said().States() {
+			if !explained[state] {
+				explained[state] = true
+				remedies = append(remedies, screen.Row{Cells: []screen.Cell{{Text: state.Words()}, {Text: state.Advice()}}})
+			}
+		}
+		mark := v.mark()
 		cell := screen.Cell{Text: v.name(), Note: where(l, v.Site, v.Name)}
 		if site == "" {
 			cell.Href = "/equipment?site=" + string(v.Site)
 		}
-		out = append(out, screen.Row{Cells: []screen.Cell{cell, {Mark: &mark}, {Text: advice}, {Text: minute(v.Used)},
+		out = append(out, screen.Row{Cells: []screen.Cell{cell, {Mark: &mark}, {Text: minute(v.Used)},
 			{Text: date(v.Due)}, {Text: v.Firmware}, {Text: care.TerminalLabel(l, v.Terminal)}}})
 	}
-	return out, nil
+	return out, remedies, nil
 }
 
-// state says the first trouble, with its remedy; the others stand among the repairs.
-func (v *Device) state() (mark screen.Mark, advice string) {
+// mark says the first trouble; the others stand among the repairs.
+func (v *Device) mark() screen.Mark {
 	states := v.said().States()
 	if len(states) == 0 {
-		return screen.Mark{Kind: screen.Good, Text: "正常"}, ""
+		return screen.Mark{Kind: screen.Good, Text: "正常"}
 	}
-	mark = screen.Mark{Kind: screen.Warn, Text: states[0].Words()}
+	mark := screen.Mark{Kind: screen.Warn, Text: states[0].Words()}
 	if len(v.Troubles) == 0 {
 		mark.Kind = screen.Info
 	}
-	return mark, states[0].Advice()
+	return mark
 }
 
 // where names a device; a station knows which station it is.
