@@ -77,7 +77,7 @@ func (l *Loop) allowed(ctx context.Context) error {
 	if l.Partner == "" {
 		return nil
 	}
-	err := l.Store.View(ctx, func(r protocol.Reader) error { return care.MayGive(r, l.Partner) })
+	err := View(ctx, l.Store, l.Engine, func(r protocol.Reader) error { return care.MayGive(r, l.Partner) })
 	if _, refused := protocol.AsRefusal(err); refused {
 		l.Connector.Close() // nobody listens at a line over which nothing may go
 		return fmt.Errorf("%w: %w", ErrAway, err)
@@ -104,7 +104,7 @@ func settled(s care.DeliveryState) bool {
 
 // look reads how an item stands and writes its letter, both from one view.
 func (l *Loop) look(ctx context.Context, w *work) (state care.DeliveryState, letter Letter, err error) {
-	err = l.Store.View(ctx, func(r protocol.Reader) error {
+	err = View(ctx, l.Store, l.Engine, func(r protocol.Reader) error {
 		d, _, err := care.Read[care.Delivery](r, care.DeliveryRef(l.Connector.Name(), w.Rev))
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err

@@ -48,7 +48,8 @@ type Connector interface {
 	// Wants lists the writes of a Change that may concern the far side.
 	Wants(c *protocol.Change) []int
 	// Letter writes what an item says, from the records as they are now; nil
-	// when there is nothing to say (any more). The letter must not keep r.
+	// when there is nothing to say (any more). The letter must not keep r,
+	// which applies links and withdrawals (View).
 	Letter(r protocol.Reader, it Item) (Letter, error)
 	// Reach makes sure that the far side can be spoken to, before anything is
 	// written down. Its error is taken for ErrAway.

@@ -72,7 +72,7 @@ func RetractionPath(about protocol.Ref) string {
 }
 
 // Retracted reports whether a record was withdrawn. Actions and views need not ask, since the engine hides such
-// records from them. Reactions, chores and connectors read the store directly, and must.
+// records from them. Reactions and chores read the store directly, and must.
 func Retracted(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	_, err := r.Heads(RetractionRef(ref))
 	if errors.Is(err, protocol.ErrNotFound) {

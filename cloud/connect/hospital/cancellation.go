@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
@@ -12,7 +13,7 @@ import (
 
 // cancellation reads SIU^S15, S16 and S17 that name a slot of the county but none of its appointments.
 func (in *Inbox) cancellation(ctx context.Context, m *hl7.Message) (out []deed, err error) {
-	err = in.Store.View(ctx, func(r protocol.Reader) error {
+	err = connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
 		id, err := cancelledBooking(r, m)
 		if err != nil || id == "" {
 			return err

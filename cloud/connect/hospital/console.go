@@ -39,7 +39,7 @@ func (c Console) record(ctx context.Context, r Received, replay bool) error {
 	e := entryOf(&r)
 	e.Replay = replay
 	var old delivery.Message
-	err := c.inbox.Store.View(ctx, func(rd protocol.Reader) (err error) {
+	err := connect.View(ctx, c.inbox.Store, c.inbox.Engine, func(rd protocol.Reader) (err error) {
 		if old, err = care.ReadOrNone[delivery.Message](rd, delivery.MessageRef(e.ID(rd))); err == nil {
 			e.Content.Person, err = residentOf(rd, r.read)
 		}
@@ -120,7 +120,7 @@ func (c Console) Run(ctx context.Context) {
 // replayMarked keeps the order of arrival.
 func (c Console) replayMarked(ctx context.Context) error {
 	var marked []care.Found[delivery.Message]
-	err := c.inbox.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, c.inbox.Store, c.inbox.Engine, func(r protocol.Reader) (err error) {
 		marked, err = care.Collect[delivery.Message](r, delivery.WithOutcome(care.Hospital, delivery.Replaying))
 		return err
 	})
@@ -132,7 +132,7 @@ func (c Console) replayMarked(ctx context.Context) error {
 
 func (c Console) replay(ctx context.Context, id care.ID, m *delivery.Message) error {
 	var content delivery.Content
-	if err := c.inbox.Store.View(ctx, func(r protocol.Reader) (err error) {
+	if err := connect.View(ctx, c.inbox.Store, c.inbox.Engine, func(r protocol.Reader) (err error) {
 		content, err = delivery.ReadContent(r, id, m.Kept)
 		return err
 	}); err != nil {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
@@ -43,6 +44,7 @@ func newCounty(t testing.TB) *county {
 	c := &county{Site: w.County(), world: w}
 	c.Look(func(r protocol.Reader) error { c.person = r.PersonID("01", number); return nil })
 	c.Do(machine, "setup.all", nothing{})
+	splittest.Split(t, c.Model, c.person)
 	c.Do(planner, "appointment.set-department", appointment.DepartmentInput{Org: "c1", Code: "03.04", Name: "心血管内科", Hospital: true})
 	c.session = c.Do(planner, "appointment.open", appointment.OpenInput{Doctor: "d02", Department: cardio, Date: monday,
 		From: "08:30", To: "09:10", Minutes: 10, Places: 1, Fee: "20"}).About.ID

@@ -122,7 +122,7 @@ func (c *county) letter(t *testing.T, h *Hospital, ref protocol.Ref, sent bool) 
 		if err != nil {
 			return err
 		}
-		l, err = h.Letter(r, connect.Item{Rev: rec.Head().Rev, Ref: ref, Subject: rec.Head().Subject, Sent: sent})
+		l, err = h.Letter(c.Engine.ConnectorReader(r), connect.Item{Rev: rec.Head().Rev, Ref: ref, Subject: rec.Head().Subject, Sent: sent})
 		return err
 	})
 	return l
@@ -180,7 +180,7 @@ func TestThereIsNothingToSayOf(t *testing.T) {
 	silent := func(what string, it connect.Item) {
 		t.Helper()
 		c.Look(func(r protocol.Reader) error {
-			l, err := h.Letter(r, it)
+			l, err := h.Letter(c.Engine.ConnectorReader(r), it)
 			if l != nil {
 				t.Errorf("%s: writes %v", what, l.(*booking).event)
 			}
@@ -191,7 +191,7 @@ func TestThereIsNothingToSayOf(t *testing.T) {
 	silent("a booking that was called off before it left", connect.Item{Rev: booked, Ref: ref})
 	sent := connect.Item{Rev: booked, Ref: ref, Sent: true}
 	c.Look(func(r protocol.Reader) error {
-		l, err := h.Letter(r, sent)
+		l, err := h.Letter(c.Engine.ConnectorReader(r), sent)
 		if l == nil {
 			t.Error("a booking that may have been heard must be asked about")
 		}

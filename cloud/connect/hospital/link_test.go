@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/hospital/profile"
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
@@ -87,6 +88,7 @@ func newLink(t *testing.T, replace ...string) *link {
 	v.station.Register(c.person, care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Document: care.Document{Type: "01", Number: wang}},
 		care.ConsentBasic, care.ConsentHealth)
 	v.station.Register("p2", care.Person{Name: "王阿婆", Sex: "2", Birth: "1950-01-01"}, care.ConsentBasic)
+	splittest.Split(t, v.station.Model, c.person)
 	v.station.Seed(protocol.Ref{Kind: protocol.KindFollow, ID: "v01.c1"}, "", &protocol.Follow{Site: "v01", Scope: care.CampusScope("c1")})
 	v.Settle()
 	profiles, err := profile.Parse([]byte(strings.NewReplacer(replace...).Replace(fences(t, "hospital.md", "json")[0])))

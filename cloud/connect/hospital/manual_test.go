@@ -63,7 +63,11 @@ func (l *link) stop(id care.ID) {
 
 // placeOrders sends each kind of order, its cancellation and its query.
 func (l *link) placeOrders() {
-	h, person := New(l.config), stored[care.Person](l.County(), care.ResidentRef(l.county.person))
+	h, person := New(l.config), care.Person{}
+	l.County().Look(func(r protocol.Reader) (err error) {
+		person, err = care.PersonOf(r, l.county.person)
+		return err
+	})
 	for _, category := range []orders.Category{orders.Laboratory, orders.Imaging} {
 		for _, control := range []string{controlNew, controlCancel} {
 			var s orders.ServiceRequest

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	orders "xiangyi/protocol/care/order"
@@ -86,7 +87,7 @@ func (in *Inbox) orderStatus(ctx context.Context, m *hl7.Message) (out []deed, e
 		return nil, wrong(hl7.SegmentSequence, "ORC", 0, "缺少医嘱段 ORC")
 	}
 	var first *fault
-	err = in.Store.View(ctx, func(r protocol.Reader) error {
+	err = connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
 		for _, g := range groups {
 			s, err := orders.ByNumber(r, g.placer())
 			if err != nil {
@@ -126,7 +127,7 @@ func (in *Inbox) compareWithOrders(ctx context.Context, o *order) (out []deed, e
 		if !orders.OwnNumber(g.placer()) || err != nil {
 			continue
 		}
-		err = in.Store.View(ctx, func(r protocol.Reader) error {
+		err = connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
 			s, err := orders.ByNumber(r, g.placer())
 			if s == nil || err != nil {
 				return err

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/report"
@@ -103,7 +104,7 @@ func (in *Inbox) issuer(ctx context.Context, m *hl7.Message) (sender, error) {
 		return sender{self, cmp.Or(msh.At(4, 1, 2, 1), self)}, nil
 	}
 	out := sender{string(in.Organisation), cmp.Or(self, string(in.Organisation))}
-	err := in.Store.View(ctx, func(r protocol.Reader) error {
+	err := connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
 		o, _, err := care.Read[care.Organisation](r, care.OrganisationRef(in.Organisation))
 		if err == nil && o.Name != "" {
 			out.name = o.Name

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -40,7 +41,7 @@ func (in *Inbox) scheduling(ctx context.Context, m *hl7.Message, p *profile.Prof
 	if assumed && m.First("AIG") == nil {
 		return nil, nil
 	}
-	err = in.Store.View(ctx, func(r protocol.Reader) error {
+	err = connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
 		own, ownErr := ownSchedule(r, m, p)
 		id, err := countyBooking(r, m)
 		switch err = cmp.Or(ownErr, err); {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -41,7 +42,7 @@ func PollSchedule(ctx context.Context, c Config) {
 func (h *Hospital) poll(ctx context.Context) error {
 	defer h.Close()
 	var departments []care.Found[appointment.Department]
-	err := h.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, h.Store, h.Engine, func(r protocol.Reader) (err error) {
 		departments, err = care.Collect[appointment.Department](r, protocol.Query{Kind: appointment.KindDepartment, Index: "all"})
 		return err
 	})
@@ -78,7 +79,7 @@ func (h *Hospital) pollDepartment(ctx context.Context, id care.ID, name string) 
 	}
 	// One unusable slot does not hold up the others. What could be read is applied, and the first fault reported.
 	var changes []appointment.ScheduleInput
-	problem := h.Store.View(ctx, func(r protocol.Reader) (err error) {
+	problem := connect.View(ctx, h.Store, h.Engine, func(r protocol.Reader) (err error) {
 		listed, unread := listedSlots(r, answer)
 		changes, err = appointment.ScheduleChanges(r, id, until, listed, unread == nil)
 		return cmp.Or(err, unread)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
@@ -21,7 +22,7 @@ func (in *Inbox) slots(ctx context.Context, m *hl7.Message, event string) ([]dee
 		return nil, wrong(hl7.RequiredFieldMissing, "AIG", 3, "缺少号源编号 AIG-3")
 	}
 	var out []deed
-	err := in.Store.View(ctx, func(r protocol.Reader) error {
+	err := connect.View(ctx, in.Store, in.Engine, func(r protocol.Reader) error {
 		for n, g := range groups {
 			id := care.ID(g.Text(3))
 			if id == "" {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -45,6 +46,7 @@ func newVillage(t *testing.T) *village {
 	v.World = caretest.New(t, people, report.Service())
 	v.station = v.Station("v01")
 	v.station.Do(machine, "setup.all", nothing{})
+	splittest.Split(t, v.station.Model, v.ids[wang])
 	v.Settle()
 	v.inbox = &Inbox{InboxConfig: InboxConfig{
 		Organisation: "c1", Engine: v.County().Engine, Store: v.County().Model, Now: v.Now, Log: slog.New(slog.DiscardHandler),

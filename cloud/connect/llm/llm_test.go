@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/advice"
@@ -30,6 +31,7 @@ func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {
 	county := world.County()
 	county.Seed(care.ItemRef(advice.Item), "", &care.Item{State: care.ItemOnline})
 	who := county.Register("p1", care.Person{Name: "王样例"}, care.ConsentHealth)
+	splittest.Split(t, county.Model, who.ID)
 	config := Config{URL: server.URL + "/v1/", Model: "m", Key: "k", Answers: true}
 	w := Worker{config, county.Engine, county.Model, slog.New(slog.DiscardHandler)}
 	step := func() {

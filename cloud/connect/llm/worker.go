@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/advice"
@@ -46,7 +47,7 @@ func (w *Worker) Step(ctx context.Context) error {
 	settings := advice.Settings{Model: w.Model, Answers: w.Answers, Suggestions: w.Suggestions}
 	var current bool
 	var jobs []advice.Job
-	err := w.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, w.Store, w.Engine, func(r protocol.Reader) (err error) {
 		if current, err = settings.Current(r); err == nil {
 			jobs, err = advice.Jobs(r, concurrency)
 		}

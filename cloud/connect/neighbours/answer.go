@@ -6,6 +6,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/away"
@@ -72,7 +73,7 @@ func (c *Config) judge(ctx context.Context, l *neighbour.Letter, signed neighbou
 // reply writes the answer: sealed for the county if it is trusted, else an open no that names nobody.
 func (c *Config) reply(ctx context.Context, l *neighbour.Letter, question seal.Digest, r *away.Reply) []byte {
 	var n away.Neighbour
-	err := c.Store.View(ctx, func(rd protocol.Reader) (err error) {
+	err := connect.View(ctx, c.Store, c.Engine, func(rd protocol.Reader) (err error) {
 		n, _, err = care.Read[away.Neighbour](rd, away.NeighbourRef(l.From))
 		return err
 	})

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -56,7 +57,7 @@ func send(t *testing.T, c *Connector, from *lands.Land, ref protocol.Ref) (conne
 	from.County.Look(func(r protocol.Reader) error {
 		rec, err := r.Get(ref)
 		if err == nil {
-			l, err = c.Letter(r, connect.Item{Ref: ref, Rev: rec.Head().Rev})
+			l, err = c.Letter(from.County.Engine.ConnectorReader(r), connect.Item{Ref: ref, Rev: rec.Head().Rev})
 		}
 		return err
 	})
@@ -80,6 +81,7 @@ func meet(t *testing.T) (east, west *lands.Land, ask away.Ask) {
 	home := east.Register(lands.Granny)
 	east.Station.Do(lands.Doctor, "exam.enter", exam.Entry{Person: home, Systolic: "162", Diastolic: "95", Technique: "own-device"})
 	east.Settle()
+	splittest.Split(t, east.County.Model, home)
 	west.Register(lands.Granny)
 	return east, west, west.Asks(away.Asking{Number: lands.Granny.Number, County: "east", Why: "头晕", Leave: away.ByWord})
 }

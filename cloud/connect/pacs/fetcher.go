@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/report"
@@ -46,7 +47,7 @@ func (f *Fetcher) Run(ctx context.Context) {
 // Round makes one attempt at each set that is due. Failures of the PACS are recorded, not returned.
 func (f *Fetcher) Round(ctx context.Context) error {
 	var due []care.Found[report.ImageSet]
-	err := f.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, f.Store, f.Engine, func(r protocol.Reader) (err error) {
 		due, err = report.ImagesDue(r, roundSize)
 		return err
 	})
@@ -58,7 +59,10 @@ func (f *Fetcher) Round(ctx context.Context) error {
 
 func (f *Fetcher) attempt(ctx context.Context, id care.ID, set *report.ImageSet) error {
 	p := &patient{id: set.Person, localIDs: set.Study.PatientIDs}
-	err := f.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, f.Store, f.Engine, func(r protocol.Reader) (err error) {
+		if p.linked, err = care.Names(r, set.Person); err != nil {
+			return err
+		}
 		p.Person, err = care.ReadOrNone[care.Person](r, care.ResidentRef(set.Person))
 		return err
 	})

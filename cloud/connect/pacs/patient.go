@@ -15,7 +15,8 @@ import (
 type patient struct {
 	care.Person
 	id       care.ID
-	localIDs []string // the hospital's numbers, from the report
+	linked   []care.ID // the hospital may have been given any of them
+	localIDs []string  // the hospital's numbers, from the report
 }
 
 // owns reports whether a study is the patient's: an identifier matches and nothing contradicts it. A hospital has
@@ -25,7 +26,9 @@ func (p *patient) owns(study dataset) bool {
 	for _, id := range study.patientIDs() {
 		number, err := idnumber.Parse(id)
 		switch {
-		case id == string(p.id), id == p.Document.Number, err == nil && string(number) == p.Document.Number:
+		case id == string(p.id), slices.Contains(p.linked, care.ID(id)):
+			unique = true
+		case id == p.Document.Number, err == nil && string(number) == p.Document.Number:
 			unique = true
 		case err == nil:
 			return false

@@ -56,7 +56,7 @@ func (c *channel) unavailable(w http.ResponseWriter, err error) {
 func (c *channel) checkout(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), callTimeout)
 	defer cancel()
-	p, err := read[care.Payment](ctx, c.Store, ref(care.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
 	if err != nil || !c.awaitsPayer(&p) {
 		render(w, http.StatusGone, page{})
 		return
@@ -98,7 +98,7 @@ func clientIP(r *http.Request) string {
 }
 
 func (c *channel) bindCard(w http.ResponseWriter, r *http.Request) {
-	m, err := read[service.Mandate](r.Context(), c.Store, ref(service.KindMandate, care.ID(r.PathValue("number"))))
+	m, err := read[service.Mandate](r.Context(), c.Config, ref(service.KindMandate, care.ID(r.PathValue("number"))))
 	if err != nil || m.Method != c.method || !m.Waiting() {
 		render(w, http.StatusGone, page{})
 		return
@@ -117,7 +117,7 @@ func (c *channel) bindCard(w http.ResponseWriter, r *http.Request) {
 
 // returned leads the browser back to its order. Whatever the request says about the result is ignored.
 func (c *Connector) returned(w http.ResponseWriter, r *http.Request) {
-	p, err := read[care.Payment](r.Context(), c.config.Store, ref(care.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read[care.Payment](r.Context(), c.config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
 	if err != nil || !p.OnPhone || c.config.ReturnURL == "" {
 		render(w, http.StatusGone, page{})
 		return

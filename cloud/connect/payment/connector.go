@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
@@ -107,7 +108,7 @@ func (c *Connector) offer(ctx context.Context) error {
 	for _, ch := range c.channels {
 		in.Methods = append(in.Methods, ch.method)
 	}
-	settings, err := read[service.Settings](ctx, c.config.Store, service.SettingsRef)
+	settings, err := read[service.Settings](ctx, c.config, service.SettingsRef)
 	if err != nil || slices.Equal(settings.Methods, in.Methods) && settings.National == in.National {
 		return err
 	}
@@ -142,11 +143,11 @@ func (c *Config) do(ctx context.Context, name protocol.ActionName, in any) error
 }
 
 // read returns the zero value for a record that does not exist.
-func read[T any](ctx context.Context, s protocol.Store, at protocol.Ref) (v T, err error) {
+func read[T any](ctx context.Context, c Config, at protocol.Ref) (v T, err error) {
 	if !at.ID.Valid() {
 		return v, nil
 	}
-	err = s.View(ctx, func(r protocol.Reader) (err error) {
+	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
 		v, err = care.ReadOrNone[T](r, at)
 		return err
 	})
@@ -163,7 +164,7 @@ type outcome[T any] interface {
 // booked reports whether this node's books have a result. Any doubt is for the leader to settle: this node may lag.
 func booked[T any](ctx context.Context, c *channel, in outcome[T]) bool {
 	var changed *T
-	err := c.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
 		changed, err = in.News(r)
 		return err
 	})
@@ -188,7 +189,7 @@ func (c *channel) account() care.PayMethod {
 
 // clear resolves a difference that no longer holds.
 func (c *channel) clear(ctx context.Context, t service.DifferenceType, number care.ID) error {
-	d, err := read[service.Difference](ctx, c.Store, service.DifferenceRef(t, number))
+	d, err := read[service.Difference](ctx, c.Config, service.DifferenceRef(t, number))
 	if err != nil || d.Type == "" || !d.Resolved.IsZero() {
 		return err
 	}
@@ -197,7 +198,7 @@ func (c *channel) clear(ctx context.Context, t service.DifferenceType, number ca
 
 // flag puts a difference on the worklist, unless it has been there.
 func (c *channel) flag(ctx context.Context, d service.Difference) error {
-	old, err := read[service.Difference](ctx, c.Store, service.DifferenceRef(d.Type, d.Number))
+	old, err := read[service.Difference](ctx, c.Config, service.DifferenceRef(d.Type, d.Number))
 	if err != nil || old.Type != "" {
 		return err
 	}
@@ -213,7 +214,7 @@ func (c *channel) flagRefusal(ctx context.Context, err error, kind protocol.Kind
 	}
 	d := service.Difference{Type: service.BillOnly, Number: number, Theirs: fen}
 	if refusal.Code == service.CodeWrongAmount {
-		ours, readErr := read[care.Payment](ctx, c.Store, ref(kind, number)) // a refund has the same order and amount
+		ours, readErr := read[care.Payment](ctx, c.Config, ref(kind, number)) // a refund has the same order and amount
 		d.Type, d.Order, d.Ours, err = service.WrongAmount, ours.Order, ours.Fen, errors.Join(err, readErr)
 	}
 	return errors.Join(err, c.flag(ctx, d))

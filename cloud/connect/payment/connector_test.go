@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
@@ -75,6 +76,7 @@ func setUp(t *testing.T, providers func(origin string) []provider.Provider) *fix
 	})
 	mux.Handle("/", f.Handler())
 	f.county.Register(anna.ID, care.Person{Name: "石大妹", Document: care.Document{Type: "01", Number: "990101195001010029"}})
+	splittest.Split(t, f.county.Model, anna.ID)
 	f.county.Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	for _, partner := range []care.ID{service.Insurer, service.Lender} {
 		f.county.Seed(care.UseRef(partner), "", &care.Use{Terms: []care.Term{{Since: w.Now(), Until: "2199-01-01"}}})
@@ -140,7 +142,7 @@ func (f *fixture) await(order care.ID, want care.OrderState, query bool) {
 func (f *fixture) mandate(id care.ID, want service.MandateState) service.Mandate {
 	f.t.Helper()
 	f.step()
-	m, err := read[service.Mandate](f.t.Context(), f.county.Model, ref(service.KindMandate, id))
+	m, err := read[service.Mandate](f.t.Context(), Config{Store: f.county.Model, Engine: f.county.Engine}, ref(service.KindMandate, id))
 	if err != nil || m.State != want {
 		f.t.Fatalf("want %s, have %+v, %v", want, m, err)
 	}

@@ -55,9 +55,6 @@ func visitOf(r protocol.Reader, id care.ID) (care.Visit, error) {
 	if id == "" {
 		return care.Visit{}, nil
 	}
-	if withdrawn, err := care.Retracted(r, care.VisitRef(id)); withdrawn || err != nil {
-		return care.Visit{}, err
-	}
 	return care.ReadOrNone[care.Visit](r, care.VisitRef(id))
 }
 

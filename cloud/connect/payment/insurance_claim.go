@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
@@ -28,7 +29,7 @@ type claimant struct {
 
 func (c *channel) claimantOf(ctx context.Context, payment care.ID) (*claimant, error) {
 	j := &claimant{channel: c}
-	return j, c.Store.View(ctx, func(r protocol.Reader) (err error) {
+	return j, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
 		if j.payment, err = care.ReadOrNone[care.Payment](r, ref(care.KindPayment, payment)); err != nil {
 			return err
 		}
@@ -106,7 +107,7 @@ func (c *channel) advanceClaim(ctx context.Context, at protocol.Ref) error {
 func (j *claimant) proceed(ctx context.Context) error {
 	p := &j.payment
 	o, ready := provider.Order{}, false
-	err := j.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, j.Store, j.Engine, func(r protocol.Reader) (err error) {
 		if ready, err = j.books.MaySettle(r, p); err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/cmd/sandbox/peer/insurer"
@@ -220,6 +221,7 @@ func newClinic(t *testing.T, adjust ...func(*gateway)) *clinic {
 	c.county.Seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
 	c.county.Do(officer, service.ActMapCodes, testCodes)
 	c.patient = c.station.Register(personOf(1), residentOf(1), care.ConsentBasic, care.ConsentHealth)
+	splittest.Split(t, c.station.Model, c.patient.ID)
 	c.Settle()
 	return c
 }

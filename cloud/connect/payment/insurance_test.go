@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cmd/sandbox/peer/insurer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -237,6 +238,7 @@ func TestRefusalReachesTheDoctor(t *testing.T) {
 			p := residentOf(1)
 			p.Name, p.Home = insurer.Uninsured, "v01"
 			c.county.Seed(care.ResidentRef(personOf(1)), personOf(1), &p)
+			splittest.Split(t, c.county.Model, personOf(1))
 		},
 		"接诊医生还没有医保编码": func(c *clinic) {
 			c.county.Do(officer, "payment.map-code", service.OneMapping{Type: service.CodeStaff, Own: "vd01"})

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -20,7 +21,7 @@ type daySums struct {
 
 func (c *channel) sumClaims(ctx context.Context, day time.Time) (map[nhsa.Group]*daySums, error) {
 	groups := map[nhsa.Group]*daySums{}
-	return groups, c.Store.View(ctx, func(r protocol.Reader) error {
+	return groups, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		for _, index := range []string{"settled", "cancelled"} {
 			claims, err := care.Collect[service.Claim](r, protocol.Query{
 				Kind: service.KindClaim, Index: index, From: day, To: day.AddDate(0, 0, 1), Limit: math.MaxInt32,

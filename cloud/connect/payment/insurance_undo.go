@@ -67,7 +67,7 @@ func (j *claimant) reverseSettlement(ctx context.Context) error {
 	if !refused {
 		return err
 	}
-	doubt, err := read[service.Difference](ctx, j.Store, service.DifferenceRef(service.InDoubt, care.ID(message)))
+	doubt, err := read[service.Difference](ctx, j.Config, service.DifferenceRef(service.InDoubt, care.ID(message)))
 	if err != nil || doubt.Note != "" { // finance staff have checked at the platform
 		return err
 	}
@@ -83,7 +83,7 @@ func (j *claimant) reverseSettlement(ctx context.Context) error {
 
 // advanceCancellation cancels the settlement that a refund is of.
 func (c *channel) advanceCancellation(ctx context.Context, at protocol.Ref) error {
-	r, err := read[care.Refund](ctx, c.Store, at)
+	r, err := read[care.Refund](ctx, c.Config, at)
 	if err != nil || !r.Active {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
@@ -40,7 +41,7 @@ var (
 // advanceUpload sends one part. A part that lacks a code or date waits, and holds up no other.
 func (c *channel) advanceUpload(ctx context.Context, at protocol.Ref) error {
 	u := &uploader{channel: c}
-	err := c.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
 		if u.upload, err = care.ReadOrNone[service.Upload](r, at); err != nil || !u.upload.Active {
 			return err
 		}
@@ -188,7 +189,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *care.Sale) (out nhsa.Sale,
 	if s.Visit == "" {
 		written = protocol.Ref{Kind: "prescription", ID: s.Prescription} // it names its author as a note does
 	}
-	note, err := care.ReadOrNone[care.Visit](r, written)
+	note, err := care.ReadStored[care.Visit](r, written) // a sale keeps its prescriber when the note is withdrawn
 	if err != nil {
 		return out, err
 	}

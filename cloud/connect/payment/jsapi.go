@@ -35,7 +35,7 @@ func (c *Connector) JSAPI() Prepay {
 func (c *channel) prepay(ctx context.Context, number care.ID, openID string) (care.Payment, map[string]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	p, err := read[care.Payment](ctx, c.Store, ref(care.KindPayment, number))
+	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, number))
 	if err != nil {
 		return p, nil, err
 	}

@@ -3,6 +3,7 @@ package payment
 import (
 	"context"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -14,7 +15,7 @@ func bindingOf(m *service.Mandate) provider.Binding {
 }
 
 func (c *channel) advanceMandate(ctx context.Context, at protocol.Ref) error {
-	m, err := read[service.Mandate](ctx, c.Store, at)
+	m, err := read[service.Mandate](ctx, c.Config, at)
 	if err != nil || !m.Active {
 		return err
 	}
@@ -53,7 +54,7 @@ func (c *channel) stepCard(ctx context.Context, m *service.Mandate) (none servic
 		}
 		return c.cardResult(card), nil
 	}
-	token, err := read[service.Token](ctx, c.Store, ref(service.KindToken, m.Number))
+	token, err := read[service.Token](ctx, c.Config, ref(service.KindToken, m.Number))
 	if err == nil {
 		err = binder.Unbind(ctx, provider.Binding{Number: "U" + string(m.Number), Created: c.Now()}, token.Token)
 	}
@@ -86,7 +87,7 @@ func (c *channel) stepCredit(ctx context.Context, m *service.Mandate) (service.M
 	case err != nil:
 	case m.State == service.MandateRequested:
 		var payer provider.Payer
-		err = c.Store.View(ctx, func(r protocol.Reader) (err error) {
+		err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
 			payer, err = c.payer(r, m.Person)
 			return err
 		})

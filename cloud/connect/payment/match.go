@@ -7,6 +7,7 @@ import (
 	"math"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -59,17 +60,17 @@ func (m *matcher) bill(ctx context.Context, day time.Time) (*bill, error) {
 
 func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
 	if at.Kind == care.KindPayment {
-		p, err := read[care.Payment](ctx, m.Store, at)
+		p, err := read[care.Payment](ctx, m.Config, at)
 		if p.Method != m.method || p.Direct {
 			return entry{}, err
 		}
 		return entry{p.Order, p.Received(), p.At, p.Settled, func(ctx context.Context) error { return m.queryTrade(ctx, &p) }}, err
 	}
-	r, err := read[care.Refund](ctx, m.Store, at)
+	r, err := read[care.Refund](ctx, m.Config, at)
 	if r.Method != m.method {
 		return entry{}, err
 	}
-	if p, err := read[care.Payment](ctx, m.Store, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read[care.Payment](ctx, m.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
 		return entry{}, err
 	}
 	e := entry{r.Order, 0, r.At, r.Settled, func(ctx context.Context) error { return m.syncRefund(ctx, &r) }}
@@ -145,7 +146,7 @@ func (m *matcher) billedBefore(ctx context.Context, at protocol.Ref, e entry) (b
 // matchBooks finds what the books have for the bill's period and the bill lacks.
 func (m *matcher) matchBooks(ctx context.Context, b *bill) error {
 	var missing []protocol.Ref
-	err := m.Store.View(ctx, func(r protocol.Reader) error {
+	err := connect.View(ctx, m.Store, m.Engine, func(r protocol.Reader) error {
 		q := protocol.Query{Index: "settled", Match: []string{string(m.method)}, From: b.from, To: b.to, Limit: math.MaxInt32, Shut: true}
 		for _, q.Kind = range []protocol.Kind{care.KindPayment, care.KindRefund} {
 			for rec, err := range r.Scan(q) {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	service "xiangyi/protocol/care/payment"
@@ -60,7 +61,7 @@ func (c *channel) poll(ctx context.Context) error {
 
 func (c *channel) due(ctx context.Context, now time.Time) (due []*job, err error) {
 	jobs := map[protocol.Ref]*job{}
-	err = c.Store.View(ctx, func(r protocol.Reader) error {
+	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		for _, kind := range c.kinds {
 			q := protocol.Query{Kind: kind, Index: "active", Match: []string{string(c.method), "true"}, Limit: maxActive, Shut: true}
 			if kind == service.KindUpload {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -51,7 +52,7 @@ func (c *channel) reconcile(ctx context.Context) error {
 // openDays begins with the day of the first attempt to pay by this method.
 func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 	method, today := string(c.method), midnight(c.Now())
-	err = c.Store.View(ctx, func(r protocol.Reader) error {
+	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		first, err := care.Collect[care.Payment](r, protocol.Query{Kind: care.KindPayment, Index: "method", Match: []string{method}, Limit: 1})
 		if err != nil {
 			return err

@@ -18,11 +18,11 @@ var lacksFunds = []string{"NOT_ENOUGH", "ACQ.SELLER_BALANCE_NOT_ENOUGH"}
 const awaitFunds = stalledAfter
 
 func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
-	r, err := read[care.Refund](ctx, c.Store, at)
+	r, err := read[care.Refund](ctx, c.Config, at)
 	if err != nil || !r.Active {
 		return err
 	}
-	if p, err := read[care.Payment](ctx, c.Store, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
 		return err
 	}
 	return errors.Join(c.flagStalled(ctx, r.At, r.Number, r.Order, r.Fen), c.syncRefund(ctx, &r))
@@ -30,7 +30,7 @@ func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
 
 // syncRefund queries a refund, and sends a pending one only if the provider does not know it.
 func (c *channel) syncRefund(ctx context.Context, r *care.Refund) error {
-	p, err := read[care.Payment](ctx, c.Store, ref(care.KindPayment, r.Payment))
+	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment))
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -19,7 +20,7 @@ func tradeOf(p *care.Payment) provider.Trade {
 }
 
 func (c *channel) advanceTrade(ctx context.Context, at protocol.Ref) error {
-	p, err := read[care.Payment](ctx, c.Store, at)
+	p, err := read[care.Payment](ctx, c.Config, at)
 	if err != nil || !p.Active || p.Direct {
 		return err
 	}
@@ -102,7 +103,7 @@ func (c *channel) orderOf(ctx context.Context, p *care.Payment) (provider.Order,
 			o.ReturnURL = c.URL + returnPath + string(p.Number)
 		}
 	}
-	err := c.Store.View(ctx, func(r protocol.Reader) error {
+	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		if p.Mandate != "" {
 			token, err := care.ReadOrNone[service.Token](r, ref(service.KindToken, p.Mandate))
 			if err == nil && token.Token == "" {

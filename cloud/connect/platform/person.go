@@ -38,7 +38,23 @@ func (p *Platform) person(r protocol.Reader, it connect.Item, m *message) error 
 		}
 	}
 	m.subject = now
-	return nil
+	linked, err := care.Names(r, it.Ref.ID)
+	if err != nil {
+		return err
+	}
+	if len(linked) > 1 && linked[0] == it.Ref.ID { // its stored revision would erase what a merge added
+		m.subject, err = p.survivor(r, it.Ref.ID)
+	}
+	return err
+}
+
+// survivor is the main record of a person, with what the linked ones add.
+func (p *Platform) survivor(r protocol.Reader, id care.ID) (*hip.Patient, error) {
+	rec, err := r.Get(care.ResidentRef(id))
+	if err != nil {
+		return nil, err
+	}
+	return p.patient(r, rec.Head())
 }
 
 func (p *Platform) patient(r protocol.Reader, h *protocol.Head) (*hip.Patient, error) {
@@ -68,11 +84,7 @@ func (p *Platform) link(r protocol.Reader, it connect.Item, m *message) error {
 	case !same.On:
 		return errUnmerge
 	}
-	rec, err := r.Get(care.ResidentRef(same.Person))
-	if err != nil {
-		return err
-	}
-	survivor, err := p.patient(r, rec.Head())
+	survivor, err := p.survivor(r, same.Person)
 	m.subject = merge{survivor, string(same.Other)}
 	return err
 }

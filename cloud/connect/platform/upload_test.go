@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect/internal/exampletest"
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
@@ -44,7 +45,11 @@ func TestEveryMessageMatchesItsExample(t *testing.T) {
 		}
 		f.Seed(care.ResidentRef("p2"), "p2", resident(""))
 		synctest.Wait() // two patients have no order
-		f.put(care.KindResident, "p1", resident("13800000000"))
+		main := resident("13800000000")
+		if splittest.Active() { // the examples' IDs count Changes, so p2 serves as the linked record
+			main.Document = care.Document{}
+		}
+		f.put(care.KindResident, "p1", main)
 		f.put(care.KindSame, "p2", &care.Same{Person: "p1", Other: "p2", On: true, At: visitTime})
 		f.note("n1", "p1", "多喝水")
 		f.prescribe()
@@ -77,7 +82,16 @@ func TestEveryMessageMatchesItsExample(t *testing.T) {
 			f.t.Errorf("%d kinds of messages and documents, want 23", len(examples))
 		}
 		for name, body := range examples {
+			if sentBeforeLink := name == "PatientInfoUpdate" || name == "PersonFeed"; sentBeforeLink && splittest.Active() {
+				continue
+			}
 			exampletest.Check(f.t, name, body)
+		}
+		main.Phone = "13800000001"
+		f.put(care.KindResident, "p1", main)
+		update := string(city.Filed()[len(city.Filed())-1].Body)
+		if !strings.Contains(update, main.Phone) || !strings.Contains(update, resident("").Document.Number) {
+			f.t.Errorf("an update after the merge loses the identity: %s", update)
 		}
 		f.put(care.KindSame, "p2", &care.Same{Person: "p1", Other: "p2", At: visitTime})
 		if got := fmt.Sprint(f.receipts(care.KindSame, "p2")); strings.Count(got, "人工拆分") != 2 {

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -65,6 +66,7 @@ func province(t *testing.T, certificate string) *caretest.Site {
 	}); err != nil {
 		t.Fatal(err)
 	}
+	splittest.Split(t, c.Model, "p1")
 	c.Do(care.Actor{ID: "q01", Role: care.Supervisor}, "dossier.add", dossier.Entry{Holder: dossier.Holder{Of: "staff", ID: "d01"}, Sort: care.Qualification, Number: "Q-1", From: "2010-07-01"})
 	author := care.Actor{ID: "d01", Role: care.CountyDoctor, Assurance: 2}
 	c.StateReason(author, "p1")

@@ -16,6 +16,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/connect/sms"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -118,6 +119,7 @@ func (c *county) do(name protocol.ActionName, in any) {
 func (c *county) resident(id, number string, wants bool) {
 	c.t.Helper()
 	c.do("people.set", care.Person{Name: "测试甲", Household: id, Phone: number, Notices: care.NoticeWishes{SMS: wants}})
+	splittest.Split(c.t, c.model, care.ID(id))
 }
 
 func (c *county) lead() (crash func()) {

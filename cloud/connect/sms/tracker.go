@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/delivery"
@@ -47,7 +48,7 @@ func (t *Tracker) Run(ctx context.Context) {
 // message's age, and an hour at most.
 func (t *Tracker) Poll(ctx context.Context) error {
 	var accepted []care.Found[care.Delivery]
-	err := t.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, t.Store, t.Engine, func(r protocol.Reader) (err error) {
 		accepted, err = care.Collect[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "state",
 			Match: []string{string(care.Messenger), string(delivery.Accepted)}, Limit: maxTracked})
 		return err
@@ -90,7 +91,7 @@ func (t *Tracker) update(ctx context.Context, d care.Delivery, person care.ID) e
 func (t *Tracker) lookup(ctx context.Context, d care.Delivery, person care.ID) (report, error) {
 	var p care.Person
 	var n care.Notice
-	err := t.Store.View(ctx, func(r protocol.Reader) (err error) {
+	err := connect.View(ctx, t.Store, t.Engine, func(r protocol.Reader) (err error) {
 		if n, err = care.ReadOrNone[care.Notice](r, d.About); err != nil {
 			return err
 		}

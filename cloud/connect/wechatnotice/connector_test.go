@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect"
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/cloud/mobile/wechat/wechattest"
 	"xiangyi/protocol"
@@ -31,6 +32,7 @@ func setUp(t *testing.T) *fixture {
 	t.Cleanup(server.Close)
 	for _, id := range []care.ID{"anna", "ben"} {
 		w.County().Register(id, care.Person{Name: "示例", Birth: "1950-01-01"})
+		splittest.Split(t, w.County().Model, id)
 	}
 	if err := identity.LinkWeChat(t.Context(), w.County().Engine, "wx1 oAnna", "anna"); err != nil {
 		t.Fatal(err)
@@ -49,7 +51,7 @@ func (f *fixture) notice(person care.ID) connect.Item {
 
 func (f *fixture) letter(it connect.Item) (l connect.Letter) {
 	f.County().Look(func(r protocol.Reader) (err error) {
-		l, err = f.Letter(r, it)
+		l, err = f.Letter(f.County().Engine.ConnectorReader(r), it)
 		return err
 	})
 	return l

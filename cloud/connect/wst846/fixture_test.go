@@ -15,6 +15,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/internal/exampletest"
+	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
@@ -51,6 +52,7 @@ func setUp(t *testing.T) *fixture {
 	f.Look(func(r protocol.Reader) error { f.person = r.PersonID(care.DocumentCard, identityNumber); return nil })
 	f.Register(f.person, care.Person{Name: "石大妹", Sex: "2", Birth: "1950-03-07",
 		Document: care.Document{Type: care.DocumentCard, Number: identityNumber}}, care.ConsentBasic, care.ConsentHealth)
+	splittest.Split(t, f.Model, f.person)
 	f.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院", Type: "county-hospital", Code: "12990101000000019T"})
 	f.Seed(care.StaffRef("d01"), "", &care.StaffMember{Name: "曾内科", Roles: []care.Role{care.CountyDoctor}, Organisation: "c1"})
 	f.Seed(care.ItemRef(appointment.Item), "", &care.Item{Title: "预约挂号", State: care.ItemOnline})
@@ -114,7 +116,7 @@ func (f *fixture) letter(c connect.Connector, ref protocol.Ref) (l connect.Lette
 	f.Look(func(r protocol.Reader) error {
 		rec, err := r.Get(ref)
 		if err == nil {
-			l, err = c.Letter(r, connect.Item{Rev: rec.Head().Rev, Ref: ref, Subject: f.person})
+			l, err = c.Letter(f.Engine.ConnectorReader(r), connect.Item{Rev: rec.Head().Rev, Ref: ref, Subject: f.person})
 		}
 		return err
 	})

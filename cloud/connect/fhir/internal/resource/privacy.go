@@ -99,22 +99,26 @@ func (v *view) isLocked(ref protocol.Ref) bool {
 var longNumber = regexp.MustCompile(
 	`\p{Nd}{6}[ -]\p{Nd}{8}[ -]\p{Nd}{3}[\p{Nd}Xx]|\p{Nd}{11,}[XxＸ]?|[1１]\p{Nd}{2}[ -]\p{Nd}{4}[ -]\p{Nd}{4}|0\d{2,3}-\d{7,8}`)
 
-// redact masks long numbers and the patient's own identifiers in free text.
+// redact masks long numbers and the patient's own identifiers, of all linked records, in free text.
 func (v *view) redact(text string) string {
 	if text == "" {
 		return ""
 	}
-	if v.person == nil {
-		v.person = new(current[care.Person](v, care.ResidentRef(v.Subject)))
+	if v.records == nil {
+		var err error
+		v.records, err = care.StoredRecords(v.Reader, v.Subject)
+		v.fail(err)
 	}
-	p := v.person
-	for _, known := range []string{p.Document.Number, p.Phone, p.Address, p.CardAddress} {
-		if len(known) > 5 {
-			text = strings.ReplaceAll(text, known, "****")
+	for i := range v.records {
+		p := &v.records[i].Value
+		for _, known := range []string{p.Document.Number, p.Phone, p.Address, p.CardAddress} {
+			if len(known) > 5 {
+				text = strings.ReplaceAll(text, known, "****")
+			}
 		}
-	}
-	if p.Name != "" {
-		text = strings.ReplaceAll(text, p.Name, mask.Name(p.Name))
+		if p.Name != "" {
+			text = strings.ReplaceAll(text, p.Name, mask.Name(p.Name))
+		}
 	}
 	if !strings.ContainsFunc(text, unicode.IsDigit) { // far cheaper than the pattern
 		return text

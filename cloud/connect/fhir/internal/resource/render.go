@@ -57,7 +57,7 @@ type view struct {
 	companions []Companion
 	conflicted bool
 	content    *Content
-	person     *care.Person
+	records    []care.Found[care.Person] // of the subject
 	err        error
 }
 

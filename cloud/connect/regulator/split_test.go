@@ -1,0 +1,9 @@
+package regulator_test
+
+import (
+	"testing"
+
+	"xiangyi/cloud/connect/internal/splittest"
+)
+
+func TestMain(m *testing.M) { splittest.Main(m) }

@@ -1,0 +1,9 @@
+package wechatnotice
+
+import (
+	"testing"
+
+	"xiangyi/cloud/connect/internal/splittest"
+)
+
+func TestMain(m *testing.M) { splittest.Main(m) }
