@@ -215,10 +215,10 @@ func (r *Reactor) load(ctx context.Context) (protocol.Cursor, error) {
 	var p Progress
 	err := r.Store.View(ctx, func(rd protocol.Reader) (err error) {
 		r.release = ReleaseStart{Level: protocol.CurrentLevel, After: r.FeedEnd, At: rd.Now()}
-		p, err = ReadOrNone[Progress](rd, r.ref())
+		p, _, err = Read[Progress](rd, r.ref())
 		return err
 	})
-	if err != nil {
+	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return 0, err
 	}
 	if p.Release.Level == protocol.CurrentLevel {

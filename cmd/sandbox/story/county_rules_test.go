@@ -6,7 +6,8 @@ import (
 	"xiangyi/protocol/care/medicine"
 )
 
-// TestAReleasedStationObeysNoCountyRuleAndIsTold approves a rule that a released station does not apply.
+// TestAReleasedStationObeysNoCountyRuleAndIsTold approves a rule that a station of fc61490b does not apply. One of
+// 18ac8cba applies it, and needs no task.
 func TestAReleasedStationObeysNoCountyRuleAndIsTold(t *testing.T) {
 	ctx, s := withReleasedStations(t)
 	noError(t, s.enter(ctx, s.doctor, "pharmacist1"))
@@ -31,5 +32,10 @@ func TestAReleasedStationObeysNoCountyRuleAndIsTold(t *testing.T) {
 	noError(t, err)
 	noError(t, p.OK())
 
+	if isLastRelease() {
+		awaitText(ctx, t, s.atDesk, "/medicine/rules", "版，由药师", "氨氯地平")
+		awaitText(ctx, t, s.atDesk, "/", "!不会按本县修改的用药规则")
+		return
+	}
 	awaitText(ctx, t, s.atDesk, "/", "不会按本县修改的用药规则")
 }

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 )
 
-// TestAReleasedStationObeysEndings runs released stations, which know no move out of the county, with new nodes.
+// TestAReleasedStationObeysEndings runs released stations with new nodes. fc61490b knows no move out of the county.
 func TestAReleasedStationObeysEndings(t *testing.T) {
 	ctx, s := withReleasedStations(t)
 
@@ -46,8 +46,13 @@ func TestAReleasedStationObeysEndings(t *testing.T) {
 	press(s.doctor, "/ending/person/"+s.person(villager), "/do/ending.move-out", nil)
 	await(s.atA, before, "已取消")
 	await(s.atDesk, "/", "本站居民已登记迁出本县")
-	await(s.atA, book(s.offers[1]), "已取消")
-	await(s.atDesk, "/", "本站此后办理的业务已由县平台取消")
+	if isLastRelease() {
+		_, err := s.atA.Press(ctx, slotPath+s.offers[1], "/do/appointment.book", nil)
+		wantText(t, fmt.Sprint(err), "已登记迁出本县")
+	} else {
+		await(s.atA, book(s.offers[1]), "已取消")
+		await(s.atDesk, "/", "本站此后办理的业务已由县平台取消")
+	}
 
 	_, err := s.welcome(ctx, s.a, neighbour)
 	noError(t, err)

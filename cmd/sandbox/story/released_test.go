@@ -11,8 +11,14 @@ import (
 	"xiangyi/cmd/sandbox/county"
 )
 
+func releaseName() string { return filepath.Base(os.Getenv("RELEASED_BIN")) }
+
+// isLastRelease is true of the release that knows endings, withdrawals, skin tests and county rules itself, and to which
+// a county can go back.
+func isLastRelease() bool { return releaseName() == "18ac8cba" }
+
 // obeysNewStates is false for the first release, which must only go on syncing. See docs/compatibility.md.
-func obeysNewStates() bool { return filepath.Base(os.Getenv("RELEASED_BIN")) != "276d2321" }
+func obeysNewStates() bool { return releaseName() != "276d2321" }
 
 // withReleasedStations starts a county of new nodes and released stations, with a resident at the kiosk and a doctor
 // at the desk.
@@ -20,7 +26,7 @@ func withReleasedStations(t *testing.T) (context.Context, *tale) {
 	t.Helper()
 	released := os.Getenv("RELEASED_BIN")
 	if released == "" || !obeysNewStates() {
-		t.Skip("make compat builds the programs of fc61490b and runs this")
+		t.Skip("make compat builds the released programs and runs this")
 	}
 	current, err := programs.Tested(t.Context())
 	noError(t, err)

@@ -8,8 +8,8 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 )
 
-// TestAReleasedStationObeysAPositiveSkinTest has a released station, which knows no skin tests, hold a reviewed
-// prescription. Its doctor gets a task about untested lines, and a positive result in the county stops its counter.
+// TestAReleasedStationObeysAPositiveSkinTest has a released station hold a reviewed prescription. On fc61490b, which
+// knows no skin tests, its doctor gets a task about untested lines. A positive result in the county stops its counter.
 func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
 	ctx, s := withReleasedStations(t)
 	noError(t, s.enter(ctx, s.doctor, "pharmacist1"))
@@ -59,8 +59,13 @@ func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
 	noError(t, err)
 	counter, err := waiting.Link("/prescription/counter?code=")
 	noError(t, err)
-	awaitText(ctx, t, desk, counter.Href, "核对好了，发药")
-	awaitText(ctx, t, desk, "/", "不会拦截没有皮试结果的药")
+	if isLastRelease() {
+		awaitText(ctx, t, desk, counter.Href, "皮试")
+		awaitText(ctx, t, desk, "/", "!不会拦截没有皮试结果的药")
+	} else {
+		awaitText(ctx, t, desk, counter.Href, "核对好了，发药")
+		awaitText(ctx, t, desk, "/", "不会拦截没有皮试结果的药")
+	}
 
 	press(pharmacist, "/prescription/treatment/"+id, "prescription.skin-test", fields{"result": "positive"})
 	awaitText(ctx, t, desk, sheet, "已作废", "皮试阳性")

@@ -1,7 +1,9 @@
 package story
 
 import (
+	"bytes"
 	"context"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,7 +20,8 @@ import (
 func TestMain(m *testing.M) { countytest.Main(m) }
 
 // TestUpgradeFromRelease lets the released programs write a county, then replaces them one at a time. At every stage
-// the old records are readable, and a new one travels from the station to all nodes.
+// the old records are readable, and a new one travels from the station to all nodes. The last release is also put back
+// before the upgrade is finished.
 func TestUpgradeFromRelease(t *testing.T) {
 	released := os.Getenv("RELEASED_BIN")
 	if released == "" {
@@ -27,6 +30,7 @@ func TestUpgradeFromRelease(t *testing.T) {
 	current, err := programs.Tested(t.Context())
 	noError(t, err)
 	u := upgrade{dir: releasedCounty(t, released), xyctl: filepath.Join(current, "xyctl"), records: map[string][]string{}}
+	u.passwords, u.photos = map[string]string{}, map[string][]byte{}
 	backup := filepath.Join(t.TempDir(), "backup")
 
 	var fhir *regulator
@@ -42,18 +46,25 @@ func TestUpgradeFromRelease(t *testing.T) {
 		u.run(t, "backup", "now", "--whole", "--node", string(s.county.Plan.Nodes[0].Ops))
 		noError(t, os.CopyFS(backup, os.DirFS(filepath.Join(u.dir, "backups"))))
 		fhir = newRegulator(t, u.dir, &s.county.Plan) // while the county holds its ports
-	}, nil)
+	}, u.previews)
+	if isLastRelease() {
+		u.stage(t, "new programs on trial", current, current, nil, nil)
+		u.stage(t, "released programs put back", released, released, nil, nil)
+	}
 	u.stage(t, "released station, new county", released, current, nil, func(ctx context.Context, t *testing.T, s *tale) {
 		fhir.readsReleasedData(ctx, t, s)
 		if obeysNewStates() {
 			u.obeysWithdrawals(ctx, t, s)
 		}
+		u.finishes(ctx, t, s)
 	})
+	u.refusesReleasedNode(t, released)
 	u.stage(t, "new station, new county", current, current, nil, func(ctx context.Context, t *testing.T, s *tale) {
 		dropsOldReleaseTasks(ctx, t, s)
 		fhir.survivesFailover(ctx, t, s)
 	})
 
+	clear(u.photos) // the backup is older than they are
 	paper := filepath.Join(t.TempDir(), "restore.json")
 	for _, node := range []string{"n3", "n1", "n2"} {
 		noError(t, os.RemoveAll(filepath.Join(u.dir, node)))
@@ -80,13 +91,17 @@ func releasedCounty(t *testing.T, bin string) string {
 type upgrade struct {
 	dir, xyctl, person string
 	records            map[string][]string // the villager's record pages seen so far, by the list that links to them
+	passwords          map[string]string   // that staff chose at an earlier stage
+	photos             map[string][]byte   // of the stages so far, by ID
 }
 
-func (u *upgrade) run(t *testing.T, args ...string) {
+func (u *upgrade) run(t *testing.T, args ...string) string {
 	t.Helper()
-	if out, err := exec.CommandContext(t.Context(), u.xyctl, args...).CombinedOutput(); err != nil {
+	out, err := exec.CommandContext(t.Context(), u.xyctl, args...).CombinedOutput()
+	if err != nil {
 		t.Fatalf("xyctl %v: %v\n%s", args, err, out)
 	}
+	return string(out)
 }
 
 // stage starts the county with the station and cloud programs of the given folders, and checks it between first and last.
@@ -107,6 +122,8 @@ func (u *upgrade) stage(t *testing.T, name, station, cloud string, first func(*t
 		s, err := newTale(c)
 		noError(t, err)
 		defer s.close()
+		maps.Copy(s.passwords, u.passwords)
+		u.passwords = s.passwords
 		if first != nil {
 			first(t, s)
 		}
@@ -121,6 +138,7 @@ func (u *upgrade) stage(t *testing.T, name, station, cloud string, first func(*t
 		noError(t, s.enter(ctx, s.doctor, "county1"))
 		u.checkRecords(t, s.atDesk)
 		u.checkRecords(t, s.doctor)
+		u.checkPhotos(ctx, t, s)
 		if last != nil {
 			last(ctx, t, s)
 		}
@@ -153,6 +171,19 @@ func (u *upgrade) checkRecords(t *testing.T, b *outsider.Browser) {
 			noError(t, err)
 			noError(t, p.OK())
 		}
+	}
+}
+
+// checkPhotos compares the photo of every stage so far, at the station and in the county.
+func (u *upgrade) checkPhotos(ctx context.Context, t *testing.T, s *tale) {
+	u.photos[s.photo] = s.photoBytes
+	for s.photo, s.photoBytes = range u.photos {
+		atDesk, err := s.photoAt(ctx, s.atDesk, string(s.a.Desk))
+		noError(t, err)
+		if !bytes.Equal(atDesk, s.photoBytes) {
+			t.Errorf("photo %s differs at the station", s.photo)
+		}
+		noError(t, s.photoOn(ctx, s.doctor, string(s.portal)))
 	}
 }
 

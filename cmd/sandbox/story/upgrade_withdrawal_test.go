@@ -30,7 +30,7 @@ func awaitText(ctx context.Context, t *testing.T, b *outsider.Browser, path stri
 }
 
 // obeysWithdrawals has a supervisor withdraw a note with its prescription, and a report, in the county. The released
-// station, which knows nothing of retractions, must stop acting on them and show its doctor a task.
+// station must stop acting on them. One of fc61490b knows nothing of retractions, and shows its doctor a task.
 func (u *upgrade) obeysWithdrawals(ctx context.Context, t *testing.T, s *tale) {
 	press := func(b *outsider.Browser, path, action string, values map[string]string) *outsider.Page {
 		t.Helper()
@@ -59,21 +59,29 @@ func (u *upgrade) obeysWithdrawals(ctx context.Context, t *testing.T, s *tale) {
 	}
 
 	withdraw("visit-note", note)
-	awaitText(ctx, t, s.atDesk, note, "录入有误，已作废")
 	awaitText(ctx, t, s.atDesk, chart, "!"+diagnosis)
-	awaitText(ctx, t, s.atDesk, sheet, "已作废")
-	awaitText(ctx, t, s.atDesk, "/", oldReleaseTask)
-	if _, err := s.atDesk.Press(ctx, note, "/do/prescription.begin", nil); !strings.Contains(fmt.Sprint(err), "处方要有诊断") {
-		t.Errorf("the released station does not refuse to prescribe from a withdrawn note: %v", err)
+	withdrawnReport := "医院已撤回"
+	if isLastRelease() {
+		const hidden = "这条记录录入有误，已经作废"
+		withdrawnReport = hidden
+		awaitText(ctx, t, s.atDesk, note, hidden)
+		awaitText(ctx, t, s.atDesk, sheet, hidden)
+	} else {
+		awaitText(ctx, t, s.atDesk, note, "录入有误，已作废")
+		awaitText(ctx, t, s.atDesk, sheet, "已作废")
+		awaitText(ctx, t, s.atDesk, "/", oldReleaseTask)
+		if _, err := s.atDesk.Press(ctx, note, "/do/prescription.begin", nil); !strings.Contains(fmt.Sprint(err), "处方要有诊断") {
+			t.Errorf("the released station does not refuse to prescribe from a withdrawn note: %v", err)
+		}
 	}
 
 	reports := u.records["/report/person/"]
 	if len(reports) < 2 {
 		t.Fatalf("the story left %d reports, and one must remain for the later stages", len(reports))
 	}
-	awaitText(ctx, t, s.atDesk, reports[0], "!医院已撤回")
+	awaitText(ctx, t, s.atDesk, reports[0], "!"+withdrawnReport)
 	withdraw("report", reports[0])
-	awaitText(ctx, t, s.atDesk, reports[0], "医院已撤回")
+	awaitText(ctx, t, s.atDesk, reports[0], withdrawnReport)
 	u.records["/report/person/"] = slices.Delete(reports, 0, 1)
 }
 
