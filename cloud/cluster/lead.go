@@ -61,6 +61,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	})
 	work.Go(func() { (&warden{ledger: n.ledger, store: n.ledger, engine: n.local, log: n.Log}).run(ctx) })
 	work.Go(func() { (&separator{ledger: n.ledger, log: n.Log}).run(ctx) })
+	work.Go(func() { n.escalateAlarms(ctx) })
 	work.Go(func() { n.offer(ctx) })
 	work.Go(func() { n.offerCalls(ctx) })
 	work.Go(func() { n.fhir.notify(ctx) })

@@ -159,6 +159,7 @@ type Status struct {
 	Forks []protocol.Site `json:"forks,omitempty"` // restored or cloned stations that nobody has checked
 
 	Fleet    *FleetStatus   `json:"fleet,omitempty"`
+	Alarms   AlarmStatus    `json:"alarms,omitzero"`
 	Settings SettingsStatus `json:"settings,omitzero"`
 	Upgrade  UpgradeStatus  `json:"upgrade,omitzero"`
 }
@@ -202,6 +203,7 @@ func (n *Node) Status(ctx context.Context) (Status, error) {
 	seeding := len(n.Seed) > 0 && !n.seeded.Load() // read before Last, which then includes the seeds
 	s, err := n.figures(ctx)
 	s.Seeding, s.Fleet, s.Settings = s.Leader && seeding, n.fleetStatus(ctx), n.settings
+	s.Alarms = n.alarmStatus(ctx)
 	if err != nil || len(s.Stations) == 0 {
 		return s, err
 	}

@@ -180,6 +180,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	}
 	if len(f.Demo) > 0 {
 		c.Seed = slices.Concat(demo.Requests(f.Sites, f.Demo), demo.LectureHall(), f.demoPlatforms())
+		c.Seed = append(c.Seed, demo.AlarmTiming(f.Check))
 		if f.Neighbours.Name != "" {
 			c.Seed = append(c.Seed, demo.Neighbours(f.Neighbours.Name)...)
 		}

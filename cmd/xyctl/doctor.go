@@ -128,6 +128,7 @@ func diagnose(all []answer) []finding {
 	out = append(out, ofUpgrade(all)...)
 	out = append(out, ofPeerStorage(all)...)
 	out = append(out, ofForks(all)...)
+	out = append(out, ofAlarms(all)...)
 	out = append(out, ofDoors(all)...)
 	out = append(out, ofDigests(all)...)
 	return append(out, ofFleet(all)...)

@@ -5,10 +5,8 @@ package desk
 import (
 	"context"
 	"net/http"
-	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/roll"
@@ -35,7 +33,7 @@ type Desk struct {
 // New makes the desk of a station.
 func New(c Config) (*Desk, error) {
 	d := &Desk{config: c}
-	c.Web.Channel, c.Web.SignIn, c.Web.Frame, c.Web.Fresh = care.Desk, "/identity/signin", d.frame, d.fresh
+	c.Web.Channel, c.Web.SignIn, c.Web.Frame, c.Web.Fresh = care.Desk, "/identity/signin", d.frame, c.Fresh
 	c.Web.Search = "/identity/find"
 	host, err := web.New(c.Web)
 	if err != nil {
@@ -48,21 +46,6 @@ func New(c Config) (*Desk, error) {
 	host.Handle("POST /teach", http.HandlerFunc(d.teach))
 	host.Handle("GET /scans", http.HandlerFunc(d.serveScans))
 	return d, nil
-}
-
-// ringEvery is how often the bell is heard until somebody answers.
-const ringEvery = 10 * time.Second
-
-// fresh also says that somebody at a kiosk calls for the doctor, whatever page they work on.
-func (d *Desk) fresh(ctx context.Context) screen.Freshness {
-	f := d.config.Fresh(ctx)
-	r, err := identity.Rings(ctx, d.config.Web.Engine)
-	if err != nil {
-		d.config.Web.Log.Warn("the bell cannot be looked at", "err", err)
-	} else if !r.Since.IsZero() {
-		f.Bell = screen.Bell{At: r.Name, Times: 1 + int(d.config.Web.Now().Sub(r.Since)/ringEvery)}
-	}
-	return f
 }
 
 func (d *Desk) frame(_ *http.Request, _ web.Session, c *screen.Chrome) {

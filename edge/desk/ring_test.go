@@ -16,7 +16,7 @@ func TestTheBellRingsOnWhateverPageTheDoctorWorks(t *testing.T) {
 	tab, at := r.sits()
 	webtest.Open(t, tab, at+"/identity/person/p1")
 	said := func() string {
-		return webtest.Eval[string](t, tab, `document.querySelector('.ringing')?.innerText ?? ''`)
+		return webtest.Eval[string](t, tab, `document.querySelector('.alarm')?.innerText ?? ''`)
 	}
 	if said() != "" {
 		t.Fatalf("nobody called, and the page says %q", said())
@@ -31,10 +31,8 @@ func TestTheBellRingsOnWhateverPageTheDoctorWorks(t *testing.T) {
 		}
 		time.Sleep(25 * time.Millisecond) // the browser has to act; there is nothing to wait on
 	}
-	has(t, "the bell", said(), "kiosk-1：有人呼叫村医")
-	if sounds := webtest.Eval[bool](t, tab, `new Promise((done) => { const a = document.querySelector('.fresh audio'); a.error ? done(false) : a.duration > 0 ? done(true) : (a.onloadedmetadata = () => done(a.duration > 0 && a.duration < 3), a.onerror = () => done(false)); })`); !sounds {
-		t.Error("the bell has no sound")
-	}
+	has(t, "the bell", said(), "有人呼叫村医：kiosk-1")
+	webtest.Await(t, tab, `((d) => d > 0 && d < 3)(document.querySelector('.alarm-banner').bell?.duration)`)
 	fits(t, tab)
 	picture(t, tab, "ringing")
 	has(t, "the calls", leads(t, tab, `document.querySelector('.side a[href="/identity/calls"]').click()`), "正在呼叫", "马上过去")
@@ -64,5 +62,5 @@ func TestTheBellIsHeardBehindAnotherTab(t *testing.T) {
 		}
 		time.Sleep(25 * time.Millisecond) // the browser has to act; there is nothing to wait on
 	}
-	has(t, "the tab's name", webtest.Eval[string](t, tab, `document.title`), "有人呼叫村医")
+	has(t, "the tab's name", webtest.Eval[string](t, tab, `document.title`), "急症警报")
 }

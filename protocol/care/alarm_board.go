@@ -8,7 +8,7 @@ import (
 
 // AlarmChannel is the Contribution by which hosts find the alarms that their pages show.
 type AlarmChannel struct {
-	View  protocol.ActionName // for the system; it gives a []AlarmItem, newest evidence first
+	View  protocol.ActionName // for the system; it gives a []AlarmItem, the most pressing first
 	Kinds []protocol.Kind     // a write of one outdates that list
 	Path  string              // of the page that follows taking an alarm whose own page is on another channel
 }

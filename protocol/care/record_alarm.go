@@ -206,11 +206,6 @@ func (t Task) writeAlarm(d *Deed, id ID, flag, text string) error {
 	return err
 }
 
-// draft is scoped to the task's station, which may not follow the person.
 func (t Task) draft(ref protocol.Ref) protocol.Draft {
-	draft := protocol.Draft{Ref: ref, Subject: t.Person}
-	if t.Site != protocol.County {
-		draft.Scopes = []protocol.Scope{protocol.SiteScope(t.Site)}
-	}
-	return draft
+	return protocol.Draft{Ref: ref, Subject: t.Person, Scopes: t.StationScopes()}
 }

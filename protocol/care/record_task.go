@@ -44,7 +44,8 @@ type Task struct {
 	Taken     time.Time `json:"taken_at,omitzero"`
 	Handovers int       `json:"handovers,omitzero"` // times taken or given back; it orders revisions without a clock
 
-	Alarm TaskAlarm `json:"alarm,omitzero"`
+	Alarm TaskAlarm       `json:"alarm,omitzero"`
+	Also  []protocol.Site `json:"also_at,omitempty"` // stations that the person visits, where an alarm rings too
 
 	Rest protocol.Rest `json:",unknown"`
 }

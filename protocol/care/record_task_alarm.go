@@ -2,6 +2,7 @@ package care
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -20,9 +21,19 @@ type TaskAlarm struct {
 // Ring opens a task of alarm grade, with a sign that names nobody as its Subject. If id exists, this is new evidence:
 // t replaces that task, taken or closed, and rings again. It does not postpone a running escalation.
 func (t Task) Ring(d *Deed, id ID, sign string, scopes ...protocol.Scope) error {
-	was, err := ReadOrNone[Task](d, taskRef(id))
+	return t.RingInstead(d, id, id, sign, scopes...)
+}
+
+// RingInstead is Ring under a new ID, which keeps the earlier task's record. That one is joined to t if it is open.
+func (t Task) RingInstead(d *Deed, id, earlier ID, sign string, scopes ...protocol.Scope) error {
+	was, err := ReadOrNone[Task](d, taskRef(earlier))
 	if err != nil {
 		return err
+	}
+	if earlier != id && was.State == "open" {
+		if err := was.writeJoined(d, earlier); err != nil {
+			return err
+		}
 	}
 	d.Hurry()
 	t.Subject, t.Now, t.State, t.Opened = sign, true, "open", d.Now()
@@ -32,14 +43,14 @@ func (t Task) Ring(d *Deed, id ID, sign string, scopes ...protocol.Scope) error 
 	if was.State != "" {
 		t.Alarm.Renewals = was.Alarm.Renewals + 1
 	}
-	if was.State == "open" {
+	if was.Untaken() {
 		t.Opened = was.Opened
 	}
 	if err := t.inheritWait(d, was); err != nil {
 		return err
 	}
-	if len(scopes) == 0 && t.forStation() {
-		scopes = []protocol.Scope{protocol.SiteScope(t.Site)}
+	if len(scopes) == 0 {
+		scopes = t.StationScopes()
 	}
 	_, err = Write(d, protocol.Draft{Ref: taskRef(id), Subject: t.Person, Scopes: scopes}, &t)
 	return err
@@ -59,6 +70,36 @@ func (t *Task) inheritWait(r protocol.Reader, earlier Task) error {
 		t.Alarm.Since = earlier.waitingSince()
 	}
 	return nil
+}
+
+// Stations lists the stations whose doctors the task is for.
+func (t Task) Stations() []protocol.Site {
+	if !t.forStation() {
+		return nil
+	}
+	others := slices.DeleteFunc(slices.Clone(t.Also), func(site protocol.Site) bool { return site == t.Site })
+	return append([]protocol.Site{t.Site}, others...)
+}
+
+// ListedAt reports whether a village doctor's task is for a station's doctor.
+func (t Task) ListedAt(station protocol.Site) bool {
+	return !t.ForOtherStation(station) || slices.Contains(t.Also, station)
+}
+
+// coveredAsLocum reports whether the viewer is called for an urgent task as a locum. A failed read means no.
+func (in *TaskInbox) coveredAsLocum(t Task) bool {
+	return t.Now && slices.ContainsFunc(t.Stations(), func(site protocol.Site) bool {
+		covers, _ := Covers(in.r, in.who.ID, site)
+		return covers
+	})
+}
+
+// StationScopes brings a record to the task's Stations, which may not follow the person.
+func (t Task) StationScopes() (scopes []protocol.Scope) {
+	for _, site := range t.Stations() {
+		scopes = append(scopes, protocol.SiteScope(site))
+	}
+	return scopes
 }
 
 // Untaken reports whether the task is open and nobody has taken it.

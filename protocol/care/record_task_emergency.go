@@ -3,16 +3,13 @@ package care
 import "xiangyi/protocol"
 
 // OpenEmergency opens an urgent task about t.Person for the village doctor where they are. Raised in the county, as
-// from a phone, it goes to their home station, and the county's doctors see it at once: that station may be offline.
-// What a resident can repeat uses RaiseAlarm instead.
+// from a phone, it goes to their home station and any that they are visiting, and the county's doctors list it at once:
+// a station may be offline. What a resident can repeat uses RaiseAlarm instead.
 func (t Task) OpenEmergency(d *Deed, id ID) error {
 	if err := t.routeEmergency(d); err != nil {
 		return err
 	}
-	if t.Site == protocol.County {
-		return t.Open(d, id)
-	}
-	return t.Open(d, id, protocol.SiteScope(t.Site))
+	return t.Open(d, id, t.StationScopes()...)
 }
 
 func (t *Task) routeEmergency(d *Deed) error {
@@ -21,14 +18,17 @@ func (t *Task) routeEmergency(d *Deed) error {
 	if t.Site != protocol.County {
 		return nil
 	}
-	p, err := ReadOrNone[Person](d, ResidentRef(t.Person))
+	stations, err := UrgentStations(d, t.Person)
 	if err != nil {
 		return err
 	}
-	if p.Home == "" || p.Home == protocol.County {
+	if len(stations) == 0 {
 		t.For = CountyDoctor
-	} else {
-		t.Site, t.Remote = p.Home, true
+		return nil
+	}
+	t.Site, t.Remote = stations[0], true
+	if !t.IsDoubt() {
+		t.Also = stations[1:]
 	}
 	return nil
 }

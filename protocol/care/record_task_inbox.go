@@ -43,9 +43,9 @@ func (in *TaskInbox) MayTake(t Task) bool {
 		return false
 	}
 	if in.r.Site() != protocol.County { // what the county asks came to a station because somebody there is meant
-		return t.Site == "" || t.Site == protocol.County || t.Site == in.station
+		return t.Site == "" || t.Site == protocol.County || t.Site == in.station || slices.Contains(t.Also, in.station)
 	}
-	return !t.ForOtherStation(in.station)
+	return t.ListedAt(in.station) || in.coveredAsLocum(t)
 }
 
 func (in *TaskInbox) backsUp(t Task) bool {

@@ -154,7 +154,12 @@ func TaskTypesOf(roster []Service) TaskTypes {
 
 func declaredTaskTypes(roster []Service) []TaskType {
 	listed := slices.Concat(Contributions[TaskTypeList](roster)...)
-	return slices.Concat(kitTaskTypes(), Contributions[TaskType](roster), listed)
+	own := slices.Concat(Contributions[TaskType](roster), listed)
+	// The kit names no action, so a service redeclares a kit's type to give it its CloseAction.
+	kit := slices.DeleteFunc(kitTaskTypes(), func(k TaskType) bool {
+		return slices.ContainsFunc(own, func(tt TaskType) bool { return tt.Reason == k.Reason && tt.CloseAction != "" })
+	})
+	return append(kit, own...)
 }
 
 // Declared finds the type of a reason.

@@ -68,6 +68,11 @@ func (g *Gateway) wordings(n *care.Notice) (all []wording) {
 	return all
 }
 
+// Registered reports whether the provider has a template, in its full or its short form.
+func (g *Gateway) Registered(name string) bool {
+	return g.templates[name] != "" || g.templates[name+shortSuffix] != ""
+}
+
 type reportState int
 
 const (

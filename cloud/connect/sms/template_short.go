@@ -65,7 +65,7 @@ func shorten(short Template, full []param) (params []param, ok bool) {
 				hour += 12
 			}
 			values["month"], values["day"], values["time"] = m[1], m[2], fmt.Sprintf("%02d:%s", hour, m[5])
-		} else if p.name == "number" {
+		} else if p.name == "number" || p.name == "minutes" {
 			values[p.name] = lastDigits.FindString(p.value)
 		}
 	}

@@ -57,8 +57,8 @@ func TestTemplatesFollowTheServicesWording(t *testing.T) {
 
 func TestShortFormsFitBothProviders(t *testing.T) {
 	fill := strings.NewReplacer("${time}", "11月26日（周二）下午2:05", "${number}", "V01-261226-20417",
-		"${place}", "示范县人民医院", "${fee}", "10.00 元")
-	want := map[string]string{"month": "11", "day": "26", "time": "14:05", "number": "20417"}
+		"${place}", "示范县人民医院", "${fee}", "10.00 元", "${minutes}", "7")
+	want := map[string]string{"month": "11", "day": "26", "time": "14:05", "number": "20417", "minutes": "7"}
 	shortened := 0
 	for i, template := range Recommended() {
 		if regexp.MustCompile(`\}\pP*\$\{`).MatchString(template.Text) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 // World is a county and its stations under one clock that only the test moves.
 type World struct {
 	t      testing.TB
+	clock  sync.Mutex // an open page reads now while the test moves it
 	now    time.Time
 	roster []care.Service
 	sites  []*Site // the county first
@@ -71,13 +73,21 @@ func (w *World) County() *Site { return w.sites[0] }
 func (w *World) Station(name protocol.Site) *Site { return w.site(name, care.AtStation) }
 
 // Now is the world's time.
-func (w *World) Now() time.Time { return w.now }
+func (w *World) Now() time.Time {
+	w.clock.Lock()
+	defer w.clock.Unlock()
+	return w.now
+}
 
 // Advance moves the clock.
-func (w *World) Advance(d time.Duration) { w.now = w.now.Add(d) }
+func (w *World) Advance(d time.Duration) { w.At(w.Now().Add(d)) }
 
 // At sets the clock.
-func (w *World) At(t time.Time) { w.now = t }
+func (w *World) At(t time.Time) {
+	w.clock.Lock()
+	defer w.clock.Unlock()
+	w.now = t
+}
 
 // Cut takes the station's line down; Restore brings it back.
 func (s *Site) Cut() { s.cut = true }

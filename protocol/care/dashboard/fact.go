@@ -37,6 +37,8 @@ const (
 	Complaint    Topic = "complaint"
 	Prescription Topic = "prescription"
 	Repair       Topic = "repair"
+	Alarm        Topic = "alarm"
+	AlarmOutcome Topic = "alarm-outcome"
 
 	Unreadable Topic = "unreadable" // shown as not counted
 )

@@ -110,6 +110,10 @@ var (
 		{"站点有记录天数", func(t *total) figure { return t.count(int64(t.Active)) }},
 		visits,
 		revenue,
+		volume("警报数", Alarm),
+		wait("警报接手用时（分钟）", minutes, Alarm),
+		rate("警报属实率", AlarmOutcome),
+		backlog("未核实警报", AlarmOutcome),
 		volume("无法统计的记录", Unreadable),
 	}
 	allIndicators = slices.Concat(headline, details)

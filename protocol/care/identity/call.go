@@ -18,7 +18,7 @@ type Ring struct {
 func ring() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.call", Title: "呼叫村医", Roles: care.Roles(care.Visitor, care.Resident),
-		Purpose: care.ForCare, Lane: protocol.Administrative, Place: care.AtStation,
+		Purpose: care.ForCare, Lane: protocol.Urgent, Place: care.AtStation,
 	}, func(d *care.Deed, in Ring) error {
 		terminal := d.Actor.Terminal
 		if !terminal.Valid() {
@@ -31,6 +31,7 @@ func ring() care.Action {
 		if b.pending(d.Now()) && b.State != BellRinging {
 			return nil // the doctor is on the way, or here
 		}
+		earlier := b.taskRef()
 		if !b.pending(d.Now()) {
 			b = Bell{Terminal: terminal, Site: d.Site(), Rung: d.Now(), Rest: b.Rest}
 		}
@@ -38,7 +39,10 @@ func ring() care.Action {
 		if d.Actor.Role == care.Resident {
 			b.Person = d.Actor.ID
 		}
-		return putBell(d, b)
+		if err := putBell(d, b); err != nil {
+			return err
+		}
+		return b.raise(d, earlier)
 	})
 }
 
@@ -54,7 +58,7 @@ func pathOnly(p string) string {
 func step(name protocol.ActionName, title string, to BellState, from ...BellState) care.Action {
 	return care.Do(care.Action{
 		Name: name, Title: title, Roles: []care.Role{care.Doctor},
-		Purpose: care.ForCare, Lane: protocol.Administrative, Place: care.AtStation,
+		Purpose: care.ForCare, Lane: protocol.Urgent, Place: care.AtStation,
 	}, func(d *care.Deed, in AtTerminal) error {
 		b, err := bellAt(d, in.Terminal)
 		if err != nil {
@@ -63,7 +67,10 @@ func step(name protocol.ActionName, title string, to BellState, from ...BellStat
 		for _, s := range from {
 			if b.State == s {
 				b.State, b.By = to, d.Actor.ID
-				return putBell(d, b)
+				if err := putBell(d, b); err != nil {
+					return err
+				}
+				return b.settleTask(d)
 			}
 		}
 		return protocol.Refuse("call-over", "这个呼叫已经有人处理，或者已经结束").Offer("/identity/calls")
@@ -110,7 +117,7 @@ type Ringing struct {
 	Since    time.Time // zero: nobody calls
 }
 
-// ringing is looked at by the host of a desk: whatever page the doctor works on, the bell is heard there.
+// ringing serves Rings.
 func ringing() care.View {
 	return care.Show(care.View{
 		Name: "identity.ringing", Roles: []care.Role{care.System}, Purpose: care.ForIdentity, Place: care.AtStation,

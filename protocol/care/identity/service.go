@@ -15,7 +15,7 @@ var screens embed.FS
 func Service() care.Service {
 	return withLinking(withHospitalUpdates(withPhone(care.Service{
 		Name: "identity", Title: "身份与同意", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores,
-		Contributes: []care.Contribution{taskTypes, staffAccounts},
+		Contributes: []care.Contribution{taskTypes, staffAccounts, callTask},
 		Actions: []care.Action{
 			readCard(), signedIn(), failed(), askCode(), tryCode(), offer(), bindAccount(), setPIN(), dropPIN(), setPassword(), unlock(), unlockStaff(), keepStaff(), unused(),
 			register(), edit(), contact(), wishes(), advice(), visit(), lookUp(), reveal(), breakGlass(), reviewEmergency(),
@@ -24,9 +24,10 @@ func Service() care.Service {
 			enrol(), found(), editStaff(), resetPassword(), resetAdministrator(), assignRoles(), suspend(),
 			beginFactor(), confirmFactor(), freeFactor(), requireFactor(), askForFactors(), bindComputer(), endComputer(), again(),
 			sense(), enrolTrait(), traitKept(), dropTrait(), traitGone(), known(),
+			followCall(),
 			recordDeath(), retractDeath(), move(), transfer(), recordPregnancy(),
 		},
-		Reactions: []care.Reaction{settleHome(), alsoHere(), tellOthers(), followMoves()}, Accounts: accounts,
+		Reactions: []care.Reaction{followCallTasks(), settleHome(), alsoHere(), tellOthers(), followMoves()}, Accounts: accounts,
 		Views: []care.View{
 			check(), session(), terminal(), ringing(),
 			ways(), reading(), traitEntry(), myTraits(), traitErrands(), phoneEntry(), codeWish(), codeEntry(), codePeople(), staffEntry(), passwordForm(), factorForm(), computerForm(), calling(),

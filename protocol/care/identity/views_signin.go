@@ -216,7 +216,7 @@ func bellNotice(s BellState) screen.Notice {
 	case BellAssisting:
 		return screen.Notice{Kind: screen.Good, Title: "村医正在协助您", Text: "请看村医怎么做，有不明白的直接问。"}
 	}
-	return screen.Notice{Kind: screen.Calm, Title: "正在呼叫村医", Text: "村医桌上的铃响了，请在这里稍等。"}
+	return screen.Notice{Kind: screen.Calm, Title: "正在呼叫村医", Text: "请在这里稍等。"}
 }
 
 // roleOptions lists the roles of people who work here.

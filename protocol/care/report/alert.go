@@ -238,9 +238,9 @@ func alert(d *care.Deed, id care.ID, r *Report, since time.Time) error {
 	}
 	if level == AlertCritical {
 		ref, t.Reason, t.Now = taskRef(criticalTask(id, r.Version)), TaskCritical, true
-	} else {
-		t.Subject = r.Title
+		t.Alarm = care.TaskAlarm{At: d.Now(), Since: since}
 	}
+	t.Subject = r.Title
 	if home == "" {
 		t.For = care.CountyDoctor
 	}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/advice"
+	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/dashboard"
@@ -36,6 +37,8 @@ func DashboardSources() dashboard.Sources {
 		care.KindVisitNote:          dashboard.FromHistory(visitFact),
 		care.KindSale:               dashboard.FromLatest(saleFact),
 		equipment.KindRepair:        dashboard.FromLatest(repairFact),
+		care.KindTask:               alarmSource(care.TaskTypesOf(Services())),
+		alarm.KindOutcome:           dashboard.FromLatest(alarmOutcomeFact),
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/advice"
+	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/audit"
 	"xiangyi/protocol/care/away"
@@ -107,6 +108,7 @@ var aggregators = []aggregator{
 	conflict.Service,
 	correction.Service,
 	compliance.Service,
+	alarm.Service,
 	today.Service,
 }
 

@@ -47,6 +47,8 @@ type Chrome struct {
 	Shortcuts  []Shortcut
 
 	Browser Browser // on a phone
+
+	Alarms func() Alarms // called only by a page that shows them; nil: this viewer gets none
 }
 
 // Browser is what the phone channel knows of the browser that shows a page.

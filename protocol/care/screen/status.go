@@ -88,7 +88,7 @@ type Freshness struct {
 	AsOf time.Time
 	Old  bool // that was on another day, which the page names
 	Sync Sync
-	Bell Bell // on staff's pages
+	Bell Bell // not shown: a call is one of Chrome.Alarms
 
 	Warning string // zh-CN, at the top of staff's pages: this site's records are incomplete
 }

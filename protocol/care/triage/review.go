@@ -52,7 +52,31 @@ func (s service) alert(d *care.Deed, id care.ID, a *Assessment) error {
 		}
 		return task.RaiseAlarm(d, taskID(id, true), a.Flag, a.Complaint)
 	}
-	return task.Open(d, taskID(id, false), protocol.SiteScope(d.Site()))
+	return openCallBack(d, taskID(id, false), task)
+}
+
+// openCallBack leaves a person with one call-back at a site. Its page lists their earlier descriptions too.
+func openCallBack(d *care.Deed, id care.ID, task care.Task) error {
+	opened, err := care.Exists(d, protocol.Ref{Kind: care.KindTask, ID: id})
+	if err != nil {
+		return err
+	}
+	if opened {
+		return nil
+	}
+	earlier, err := openTasks(d, task.Person)
+	if err != nil {
+		return err
+	}
+	at := slices.IndexFunc(earlier, func(t care.Found[care.Task]) bool {
+		return !t.Value.Now && t.Value.Site == task.Site && t.Value.Untaken()
+	})
+	if at >= 0 {
+		if err := care.CloseTask(d, earlier[at].Ref.ID, "已并入较新的回访"); err != nil {
+			return err
+		}
+	}
+	return task.Open(d, id, protocol.SiteScope(d.Site()))
 }
 
 func openTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {

@@ -32,6 +32,7 @@ func Service(others []care.Service) care.Service {
 		Pages:   pages(),
 		Contributes: []care.Contribution{
 			chartTimeline,
+			reviewTask,
 			care.ChartLink{Label: "导诊记录", Icon: "clipboard-list", Path: staffPath},
 		},
 	}

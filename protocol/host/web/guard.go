@@ -35,6 +35,10 @@ func (h *Host) guard(next http.Handler) http.Handler {
 				http.Error(w, broken, http.StatusInternalServerError)
 			}
 		}()
+		if r.URL.Path == screen.AlarmFeedPath { // it is no activity, and no limit or unfinished sign-in may silence it
+			next.ServeHTTP(w, r)
+			return
+		}
 		if h.Sessions.touch(w, r) {
 			h.Sessions.drop(w)
 			h.forgetLook(w, r)

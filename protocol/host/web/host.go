@@ -82,6 +82,7 @@ type Host struct {
 	usages   usages
 	drafts   *drafts.Store // nil without drafts
 	watches  recentWatches
+	alarms   *alarmBoard // nil without an alarm channel
 }
 
 type servedPage struct {
@@ -140,6 +141,7 @@ func New(c Config) (*Host, error) {
 	h.mux.Handle("POST "+screen.LeavePath, http.HandlerFunc(h.leave))
 	h.mux.HandleFunc("GET "+screen.KeepAlivePath, keepSession)
 	h.mountDrafts()
+	h.mountAlarms()
 	h.mux.Handle("GET "+screen.AssetPrefix, c.Static)
 	if h.Dictation != nil {
 		h.mux.HandleFunc("POST /dictate", h.dictate)
@@ -199,6 +201,7 @@ func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
 	}
 	h.Frame(r, who, &c)
 	h.offerSpeech(&c)
+	c.Alarms = h.alarmsFor(who)
 	c.Speech.Dictation = h.mayDictate(who)
 	return c
 }

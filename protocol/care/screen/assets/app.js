@@ -161,7 +161,7 @@
       this.before = document.activeElement;
       this.said = undefined;
       this.panel.hidden = false;
-      for (const el of document.body.children) if (el !== this) el.inert = true;
+      for (const el of document.body.children) if (el !== this && !el.matches('.alarm-banner')) el.inert = true;
       this.querySelector('[data-stay]').focus();
       this.dispatchEvent(new CustomEvent('idle-warning', { bubbles: true }));
     }
@@ -219,40 +219,6 @@
     });
     stream.addEventListener('htmx:sse:error', (e) => { if (e.detail.status === 429) show(); });
     stream.addEventListener('htmx:sse:after:connection', () => notice.remove());
-  }
-
-  // ---- a call is heard behind other tabs -----------------------------------
-  // A page that nobody sees rests its stream: a browser has six lines to one address, and a desk may have more tabs.
-  // So that a call for the doctor still rings, one of them, whoever has the lock, goes on listening.
-  const desk = document.querySelector('[data-rings]');
-  if (desk && navigator.locks) {
-    const title = document.title;
-    let holds = false, line = null, speaker = null;
-    const ring = (e) => {
-      if (!e.data.includes('"#fresh"')) return;
-      const bell = /<audio [^>]*src="([^"]+)"/.exec(e.data);
-      document.title = bell ? '🔔 ' + desk.dataset.rings : title;
-      if (bell) sound(bell[1]).catch(() => {}); // the title says it too
-    };
-    // Not an <audio>: a browser loads none for a hidden page on which nothing was heard yet.
-    const sound = async (address) => {
-      speaker = speaker || new AudioContext();
-      await speaker.resume();
-      const note = speaker.createBufferSource();
-      note.buffer = await speaker.decodeAudioData(await (await fetch(address)).arrayBuffer());
-      note.connect(speaker.destination);
-      note.start();
-    };
-    const listen = () => {
-      if (line) line.close();
-      line = null;
-      document.title = title;
-      if (!holds || !document.hidden) return;
-      line = new EventSource(desk.getAttribute('hx-sse:connect'));
-      line.onmessage = ring;
-    };
-    document.addEventListener('visibilitychange', listen);
-    navigator.locks.request('rings', () => { holds = true; listen(); return new Promise(() => {}); });
   }
 
   // ---- errors come into view ---------------------------------------------

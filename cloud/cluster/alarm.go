@@ -1,0 +1,45 @@
+package cluster
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/alarm"
+)
+
+const escalationInterval = 5 * time.Second
+
+// escalateAlarms runs the alarm service's chores on their own, so that a step waits for no other service's.
+func (n *Node) escalateAlarms(ctx context.Context) {
+	clerk := care.Clerk{
+		Engine: n.local,
+		Store:  n.ledger,
+		Roster: slices.DeleteFunc(slices.Clone(n.roster), func(s care.Service) bool { return s.Name != "alarm" }),
+		Pause:  func(ctx context.Context) error { return protocol.Pause(ctx, escalationInterval) },
+		Log:    n.Log,
+	}
+	_ = clerk.Run(ctx) // ends with ctx alone
+}
+
+// AlarmStatus is why an untaken alarm would miss a phone.
+type AlarmStatus struct {
+	Gaps       alarm.Gaps `json:"gaps,omitzero"`
+	NoSMS      bool       `json:"noSms,omitzero"`
+	NoTemplate bool       `json:"noTemplate,omitzero"`
+	Error      string     `json:"error,omitempty"` // why Gaps are unknown
+}
+
+func (n *Node) alarmStatus(ctx context.Context) AlarmStatus {
+	s := AlarmStatus{NoSMS: n.SMS == nil && n.SMSDir == "", NoTemplate: n.SMS != nil && !n.SMS.Registered("alarm")}
+	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
+		s.Gaps, err = alarm.ReadGaps(r)
+		return err
+	})
+	if err != nil {
+		s.Error = err.Error()
+	}
+	return s
+}

@@ -1,0 +1,25 @@
+package main
+
+import (
+	"testing"
+
+	"xiangyi/cloud/cluster"
+	"xiangyi/protocol/care/alarm"
+)
+
+func TestDoctorReportsWhyAnAlarmWouldMissAPhone(t *testing.T) {
+	for code, status := range map[string]cluster.AlarmStatus{
+		"alarm-no-sms":      {NoSMS: true},
+		"alarm-no-template": {NoTemplate: true},
+		"alarm-no-duty":     {Gaps: alarm.Gaps{NoDuty: true}},
+		"alarm-no-phone":    {Gaps: alarm.Gaps{NoPhone: 2}},
+		"alarm-no-link":     {Gaps: alarm.Gaps{NoAddress: true}},
+		"alarm-unknown":     {Error: "no index"},
+	} {
+		all := well()
+		all[1].node.Alarms, all[2].node.Alarms = status, status
+		if found := diagnose(all); len(found) != 1 || found[0].Code != code {
+			t.Errorf("%s: %+v", code, found)
+		}
+	}
+}

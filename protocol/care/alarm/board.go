@@ -1,0 +1,144 @@
+package alarm
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const (
+	askFor       = 7 * 24 * time.Hour // for which the closer is asked whether an alarm was real
+	toldAsClosed = time.Hour          // for which the resident reads who dealt with it
+)
+
+// board reads as the system, so that no consent, protection or bulk limit hides an alarm. Hosts show no name from it.
+func (s service) board(l *care.Look, _ struct{}) ([]care.AlarmItem, error) {
+	open, err := s.openAlarms(l)
+	if err != nil {
+		return nil, err
+	}
+	var items []care.AlarmItem
+	for _, t := range open {
+		if l.Site() == protocol.County || t.Value.For == care.Doctor && t.Value.ListedAt(l.Site()) {
+			items = append(items, care.AlarmItem{ID: t.Ref.ID, Task: t.Value})
+		}
+	}
+	// Damaged storage may cost the closed alarms and the details, but not the ringing.
+	_, err = l.Section(func() error {
+		closed, err := latelyClosed(l)
+		items = append(items, closed...)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	for i := range items {
+		if _, err := l.Section(func() error { return s.describe(l, &items[i]) }); err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(items, func(a, b care.AlarmItem) int {
+		return cmp.Or(rank(a.Task)-rank(b.Task), b.Task.LastRaised().Compare(a.Task.LastRaised()))
+	})
+	return items, nil
+}
+
+// rank puts what rings first, and a known danger above a call.
+func rank(t care.Task) int {
+	switch {
+	case !t.Untaken():
+		return 2
+	case t.Reason == care.CallReason:
+		return 1
+	}
+	return 0
+}
+
+func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
+	t := item.Task
+	item.Label, item.Sign, item.Since = s.types.Of(t).Label, t.Sign(), waitingSince(t)
+	if !t.IsAlarm() { // the name of a test can point to a protected condition
+		item.Sign = cmp.Or(care.Nameable(item.Sign), t.Words)
+	}
+	item.Escalation, err = care.ReadOrNone[care.Escalation](r, t.EscalationRef())
+	if err != nil {
+		return err
+	}
+	if r.Site() == protocol.County && t.State == "open" {
+		item.Since = cmp.Or(item.Escalation.Since, item.Since)
+		item.Clinicians, err = s.responsible(r, t, item.Escalation)
+		if err != nil {
+			return err
+		}
+	}
+	item.Place, err = placeOf(r, t)
+	if err != nil {
+		return err
+	}
+	if id := cmp.Or(t.By, t.TakenBy); id != "" {
+		answerer, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+		if err != nil {
+			return err
+		}
+		item.Answerer = cmp.Or(answerer.Name, "医生")
+	}
+	if t.Person == "" {
+		return nil
+	}
+	item.People, err = care.Names(r, t.Person)
+	if err != nil {
+		return err
+	}
+	if t.Subject == "" && t.IsAlarm() {
+		item.Sign, err = reportedSign(r, t)
+	}
+	return err
+}
+
+// reportedSign finds the sign of an older station's task in the report behind it.
+func reportedSign(r protocol.Reader, t care.Task) (string, error) {
+	reports, err := care.Collect[care.Alarm](r, protocol.Query{
+		Kind:   care.KindAlarm,
+		Index:  "person",
+		Match:  []string{string(t.Person)},
+		From:   t.Opened.Truncate(time.Second),
+		Limit:  20,
+		Latest: true,
+	})
+	for _, report := range reports {
+		if doubt := (care.Task{Words: report.Value.Source}).IsDoubt(); !doubt {
+			return cmp.Or(care.SignOf(report.Value.Flag), t.Words), nil
+		}
+	}
+	return t.Words, err
+}
+
+// responsible lists for whom an alarm rings in the portal: the station's doctors, then the duty list, and from its
+// first repeat every county doctor who has the task in their list.
+func (s service) responsible(r protocol.Reader, t care.Task, e care.Escalation) ([]care.ID, error) {
+	if !t.Untaken() && e.Doctor.Rounds == 0 { // nobody was sent a link
+		return nil, nil
+	}
+	doctors, err := villageDoctors(r, t)
+	if err != nil {
+		return nil, err
+	}
+	if len(doctors) > 0 && e.Duty.Rounds == 0 {
+		return doctors, nil
+	}
+	settings, err := care.ReadAlarmSettings(r)
+	if err != nil {
+		return nil, err
+	}
+	county, err := care.CountyAddressees(r, s.types, t)
+	if err != nil {
+		return nil, err
+	}
+	if dutyListAlone := len(doctors) > 0 && e.Duty.Rounds == 1 && e.Duty.Messages > 0; dutyListAlone {
+		county = slices.DeleteFunc(county, func(id care.ID) bool { return !slices.Contains(settings.Duty, id) })
+	}
+	return append(doctors, county...), nil
+}

@@ -1,0 +1,141 @@
+package alarm_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
+)
+
+func (f *fixture) serve(first webtest.Tab, d pagetest.Display, who care.Actor) *pagetest.Browser {
+	sites := pagetest.Sites{
+		Services: roster.Services(),
+		Station:  f.station,
+		County:   f.county,
+		Now:      f.Now,
+		Names:    []string{"示范县人民医院", "青石村卫生站", "竹溪村卫生站", fit},
+	}
+	return sites.Serve(f.t, first, d, who)
+}
+
+func says(selector, text string) string {
+	return fmt.Sprintf("!!document.querySelector(%q)?.innerText.includes(%q)", selector, text)
+}
+
+// countBells stands in for the loudspeaker. Until the page is clicked it refuses, as a browser's autoplay policy does.
+const countBells = `(() => {
+	let allow, state = 'suspended';
+	const allowed = new Promise((resolve) => { allow = resolve; });
+	document.addEventListener('click', () => { state = 'running'; allow(); });
+	Object.defineProperty(BaseAudioContext.prototype, 'state', {get: () => state});
+	AudioContext.prototype.resume = () => allowed;
+	AudioBufferSourceNode.prototype.start = function () { if (this.buffer.duration > 0) window.bells++; };
+	return window.bells = 0;
+})()`
+
+func TestADangerSignRingsAtAnOfflineDesk(t *testing.T) {
+	first, f := webtest.Browser(t, 800, 600), newFixture(t)
+	f.station.Cut()
+	for i := range 5 {
+		f.say(f.station, f.register(care.ID(fmt.Sprint("p", i))), nappyRash)
+	}
+	f.Advance(time.Minute)
+	desk := f.serve(first, pagetest.On(care.Desk, screen.Chinese), doctor)
+	desk.Open("/identity/find")
+	if desk.Has(".alarm") {
+		t.Fatal("a call-back rings")
+	}
+	webtest.Eval[int](t, desk.Tab, countBells)
+	desk.Await(`(document.body.click(), true)`)
+	kiosk := f.serve(first, pagetest.ElderKiosk(), anna)
+	kiosk.Open("/triage/describe")
+	kiosk.Fill("text", fit)
+	kiosk.Press("main button.primary")
+	// The desk's next request must bring it, and it asks more than once a second. This holds on a machine of any speed.
+	desk.Await(`document.querySelector('.alarm-banner').dataset.every < 1000`)
+	if !webtest.Eval[bool](t, desk.Tab, `fetch('/alarm-feed').then((r) => r.text()).then((s) => s.includes('抽搐'))`) {
+		t.Error("the desk's next request does not bring the alarm")
+	}
+	desk.Await(says(".alarm", "抽搐") + " && window.bells > 0")
+	desk.Check("ringing", "", "")
+	kiosk.Check("offline", "还没连上县里，没有通知到医生的手机", "")
+
+	desk.Open("/")
+	desk.Await(says("main tbody tr", "抽搐") + ` && document.querySelectorAll('[action$="called-back"]').length == 5`)
+	desk.Check("home", "已回访", "")
+	desk.Press(".alarm button")
+	if desk.Has(".alarm") {
+		t.Error("it rings after it was taken")
+	}
+	kiosk.Await(says(".alarm-status", "Dr n01已经接手了"))
+	desk.Fill("finding", "热性惊厥，已送医")
+	desk.Press(`[action="/do/triage.review"] button`)
+	f.Settle()
+	desk.Await(says(".alarm-banner", "是否属实"))
+	desk.Check("verdict", "", "")
+	desk.Press("[value=real]")
+	if desk.Has(".alarm-note") {
+		t.Error("the verdict is asked for twice")
+	}
+}
+
+func TestASignedOutDeskRingsAndSaysWhatHindersIt(t *testing.T) {
+	first, f := webtest.Browser(t, 800, 600), newFixture(t)
+	desk := f.serve(first, pagetest.On(care.Desk, screen.Chinese), care.Actor{})
+	webtest.Eval[int](t, desk.Tab, countBells)
+	f.say(f.station, anna, fit)
+	desk.Await(says(".alarm", "请医生登录") + "&&" + says(".alarm-muted", "点一下"))
+	desk.Await(`!/抽搐|anna/.test(document.body.innerHTML)`)
+	desk.Check("muted", "", "")
+	desk.Await(`(document.body.click(), window.bells > 0 && !document.querySelector('.alarm-muted'))`)
+
+	desk.Await(`(window.connected = fetch, window.fetch = () => Promise.reject(), true)`)
+	desk.Await(says(".alarm-lost", "连接已中断") + " && window.bells > 1")
+	f.station.Do(doctor, "today.take", in{"task": f.ringing(f.station, 1).ID})
+	desk.Await(`(window.fetch = window.connected, !document.querySelector('.alarm, .alarm-lost'))`)
+}
+
+func TestTheLinkOpensOnAPhone(t *testing.T) {
+	first, f := webtest.Browser(t, 800, 600), newFixture(t)
+	assessment := f.say(f.county, anna, fit)
+	f.wait(2)
+	f.wait(5)
+	resident := f.serve(first, pagetest.On(care.Phone, screen.English), anna)
+	resident.Open("/triage/case/" + string(assessment))
+	resident.Check("waiting", "", "Nobody has answered yet. No phone has been reached yet.")
+	phone := pagetest.On(care.Portal, screen.English)
+	phone.Width, phone.Height = 360, 740
+	b := f.serve(first, phone, onDuty)
+	b.Open("/alarm")
+	b.Await(says(".alarm", "Seizure") + "&&" + says(".alarm", "7 min"))
+	b.Check("link", "", "top of the page")
+	b.Press(".alarm button")
+	b.Check("handling", "", "")
+	b.Open("/alarm")
+	b.Check("taken", "", "Taken by Dr d01")
+	resident.Await(says(".alarm-status", "Dr d01 has answered"))
+}
+
+func TestSettingsInABrowser(t *testing.T) {
+	first, f := webtest.Browser(t, 800, 600), newFixture(t)
+	b := f.serve(first, pagetest.On(care.Portal, screen.English), supervisor)
+	b.Open("/alarm/settings")
+	b.Check("settings", "", "have no number")
+	b.Press(`[href$="staff=d02"]`)
+	b.Fill("onDuty", "true")
+	b.Press("main button.primary")
+	b.Check("no-number", "", "Enter one mobile number")
+	b.Fill("phone", "13800000902")
+	b.Press("main button.primary")
+	b.Fill("doctor", "1", "duty", "1", "address", "https://county.example/")
+	b.Press("main button.primary")
+	f.say(f.station, anna, fit)
+	f.wait(1)
+	f.wait(1)
+	f.messaged(doctorCell, dutyCell, "13800000902")
+}

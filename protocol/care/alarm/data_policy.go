@@ -1,0 +1,14 @@
+package alarm
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+func init() {
+	care.Register(care.Policy{Service: "alarm", Fields: fieldTable})
+}

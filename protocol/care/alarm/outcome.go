@@ -1,0 +1,146 @@
+package alarm
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// KindOutcome is the kind of the records that say whether an alarm was real. ID: its task.
+const KindOutcome protocol.Kind = "alarm-outcome"
+
+// Verdict is the judgement of the clinician who closed an alarm.
+type Verdict string
+
+// The verdicts.
+const (
+	Unrated Verdict = "unrated"
+	Real    Verdict = "real"
+	False   Verdict = "false"
+)
+
+// Outcome follows the closing of an alarm on any service's page. It names no patient.
+type Outcome struct {
+	Site    protocol.Site `json:"site,omitempty"`
+	Raised  time.Time     `json:"raised"`
+	Closed  time.Time     `json:"closed"`
+	By      care.ID       `json:"by"`
+	Verdict Verdict       `json:"verdict"`
+	Rest    protocol.Rest `json:",unknown"`
+}
+
+func outcomeRef(task care.ID) protocol.Ref { return protocol.Ref{Kind: KindOutcome, ID: task} }
+
+// closed finds the alarms that a clinician closed here. The call button claims no danger, so it is not rated.
+func (s service) closed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+	if c.Site != r.Site() || !slices.Contains(care.Clinicians, c.Actor.Role) {
+		return nil, nil
+	}
+	var tasks []care.ID
+	for _, w := range c.Writes {
+		if w.Ref.Kind != care.KindTask {
+			continue
+		}
+		t, err := readTask(r, w.Ref.ID)
+		if err != nil {
+			return nil, err
+		}
+		closedByActor := t.State == "done" && t.By == c.Actor.ID
+		if closedByActor && s.isAlarm(t) && t.Reason != care.CallReason {
+			tasks = append(tasks, w.Ref.ID)
+		}
+	}
+	return requests("alarm.await-outcome", tasks)
+}
+
+func awaitOutcome(d *care.Deed, in taskInput) error {
+	t, err := readTask(d, in.Task)
+	if err != nil {
+		return err
+	}
+	was, err := care.ReadOrNone[Outcome](d, outcomeRef(in.Task))
+	if err != nil {
+		return err
+	}
+	if t.State != "done" || was.Closed.Equal(t.Closed) {
+		return nil
+	}
+	o := Outcome{Site: t.Site, Raised: t.LastRaised(), Closed: t.Closed, By: t.By, Verdict: Unrated, Rest: was.Rest}
+	_, err = care.Write(d, protocol.Draft{Ref: outcomeRef(in.Task), Scopes: t.StationScopes()}, &o)
+	return err
+}
+
+type rating struct {
+	Task    care.ID `json:"task"`
+	Verdict Verdict `json:"verdict"`
+}
+
+// Check implements care.Checked.
+func (in rating) Check() error {
+	if !in.Task.Valid() || in.Verdict != Real && in.Verdict != False {
+		return protocol.Refuse("bad-verdict", "请选择属实或误报")
+	}
+	return nil
+}
+
+func rate(d *care.Deed, in rating) error {
+	o, err := care.ReadOrNone[Outcome](d, outcomeRef(in.Task))
+	if err != nil {
+		return err
+	}
+	if o.By != d.Actor.ID {
+		return protocol.Refuse("not-your-task", "只能由处理该警报的医生记录是否属实")
+	}
+	o.Verdict = in.Verdict
+	_, err = care.Write(d, protocol.Draft{Ref: outcomeRef(in.Task)}, &o)
+	return err
+}
+
+// latelyClosed lists the closed alarms that a page still mentions.
+func latelyClosed(r protocol.Reader) ([]care.AlarmItem, error) {
+	var items []care.AlarmItem
+	for _, verdict := range []Verdict{Unrated, Real, False} {
+		period := toldAsClosed
+		if verdict == Unrated {
+			period = askFor
+		}
+		outcomes, err := care.All[Outcome](r, protocol.Query{
+			Kind: KindOutcome, Index: "verdict", Match: []string{string(verdict)}, From: r.Now().Add(-period),
+		})
+		if errors.Is(err, protocol.ErrNoIndex) { // just after an upgrade
+			return nil, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range outcomes {
+			t, err := readTask(r, o.Ref.ID)
+			if err != nil {
+				return nil, err
+			}
+			if t.State == "done" {
+				unrated := o.Value.Verdict == Unrated && o.Value.By == t.By
+				items = append(items, care.AlarmItem{ID: o.Ref.ID, Task: t, Unrated: unrated})
+			}
+		}
+	}
+	return items, nil
+}
+
+// mergeOutcomes counts an alarm that was closed at two sites as real if either clinician found it so.
+func mergeOutcomes(a, b protocol.Value) (protocol.Value, bool) {
+	var x, y Outcome
+	if protocol.Decode(a, &x) != nil || protocol.Decode(b, &y) != nil {
+		return nil, false
+	}
+	order := []Verdict{Unrated, False, Real}
+	if cmp.Or(slices.Index(order, x.Verdict)-slices.Index(order, y.Verdict), bytes.Compare(a, b)) < 0 {
+		return b, true
+	}
+	return a, true
+}

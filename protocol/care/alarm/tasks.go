@@ -1,0 +1,96 @@
+package alarm
+
+import (
+	"errors"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+type taskInput struct {
+	Task care.ID `json:"task"`
+}
+
+func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
+	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
+}
+
+// requests runs a system action for each task.
+func requests(name protocol.ActionName, tasks []care.ID) ([]care.Request, error) {
+	var out []care.Request
+	for _, id := range tasks {
+		input, err := protocol.Encode(taskInput{id})
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, care.Request{Actor: care.Machine("alarm"), Name: name, Input: input})
+	}
+	return out, nil
+}
+
+func (s service) isAlarm(t care.Task) bool {
+	return t.Now && slices.Contains(care.Clinicians, t.For) && s.types.Grade(t) == care.GradeAlarm
+}
+
+// openAlarms lists the open tasks on the channel, taken or not.
+func (s service) openAlarms(r protocol.Reader) ([]care.Found[care.Task], error) {
+	var out []care.Found[care.Task]
+	for _, role := range care.Clinicians {
+		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
+		urgent, err := care.All[care.Task](r, q)
+		if err != nil {
+			return nil, err
+		}
+		for _, t := range urgent {
+			if !s.isAlarm(t.Value) {
+				continue
+			}
+			onChannel, err := t.Value.OnAlarmChannel(r)
+			if err != nil {
+				return nil, err
+			}
+			if onChannel {
+				out = append(out, t)
+			}
+		}
+	}
+	return out, nil
+}
+
+// calledBack closes a call-back whose type names this action.
+func calledBack(d *care.Deed, in taskInput) error {
+	t, err := care.TaskToHandle(d, in.Task)
+	if err != nil {
+		return err
+	}
+	types := care.TaskTypesOf(d.Roster())
+	if types.Grade(t) != care.GradeCallBack || types.Of(t).CloseAction != "alarm.called-back" {
+		return protocol.Refuse("not-a-call-back", "该事项不是回访，请在处理页面记录结果").Offer(t.Path)
+	}
+	return care.CloseTask(d, in.Task, "已回访")
+}
+
+// locumCares lets a locum, who otherwise reads a station's records only at its desk, handle its alarm from a phone.
+func (s service) locumCares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
+	if who.Role != care.Doctor {
+		return false, nil
+	}
+	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
+	open, err := care.All[care.Task](r, q)
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	at := slices.IndexFunc(open, func(t care.Found[care.Task]) bool { return s.isAlarm(t.Value) && t.Value.TakenBy == who.ID })
+	if at < 0 {
+		return false, nil
+	}
+	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	if err != nil {
+		return false, err
+	}
+	return care.Covers(r, who.ID, p.Home)
+}

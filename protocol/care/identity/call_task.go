@@ -1,0 +1,109 @@
+package identity
+
+import (
+	"fmt"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// callTask puts the call button on the alarm channel. It is about a terminal, since the caller need not be signed in.
+var callTask = care.TaskType{
+	Reason:       care.CallReason,
+	Label:        "有人呼叫村医",
+	For:          []care.Role{care.Doctor},
+	Paths:        []string{"/identity/calls"},
+	Grade:        care.GradeAlarm,
+	ClosedByHand: true, // the portal has no page of calls
+}
+
+func (b *Bell) taskRef() protocol.Ref {
+	id := fmt.Sprintf("%s-%s-%s-%d", care.CallReason, b.Site, b.Terminal, b.Rung.Unix())
+	return protocol.Ref{Kind: care.KindTask, ID: care.ID(id)}
+}
+
+// raise opens the call's task, or has it ring again. It takes the place of the terminal's earlier call.
+func (b *Bell) raise(d *care.Deed, earlier protocol.Ref) error {
+	terminal, err := care.ReadOrNone[care.Terminal](d, care.TerminalRef(b.Terminal))
+	if err != nil {
+		return err
+	}
+	if terminal.Name == "" {
+		terminal.Name = string(b.Terminal)
+	}
+	task := care.Task{
+		Reason: callTask.Reason,
+		For:    care.Doctor,
+		Site:   b.Site,
+		About:  bellRef(b.Terminal),
+		Words:  "自助机前有人需要帮助，请马上去看。",
+		Path:   callTask.Paths[0],
+	}
+	return task.RingInstead(d, b.taskRef().ID, earlier.ID, terminal.Name)
+}
+
+// settleTask takes or closes the call's task after a step on the page of calls.
+func (b *Bell) settleTask(d *care.Deed) error {
+	if b.State == BellClosed {
+		return care.CloseTask(d, b.taskRef().ID, "answered")
+	}
+	task, err := care.ReadOrNone[care.Task](d, b.taskRef())
+	if err != nil {
+		return err
+	}
+	if task.State != "open" {
+		return nil
+	}
+	return care.TakeTask(d, b.taskRef().ID, task.TakenBy)
+}
+
+// followCallTasks tells the kiosk when a call was taken, given back or closed on another page.
+func followCallTasks() care.Reaction {
+	return care.Reaction{
+		Name:      "identity.follow-call",
+		Place:     care.AtStation,
+		Unread:    true,
+		OnHistory: care.SkipHistory,
+		Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+			ref := c.About()
+			if ref.Kind != care.KindTask || !strings.HasPrefix(string(ref.ID), care.CallReason) {
+				return nil, nil
+			}
+			task, _, err := care.Read[care.Task](r, ref)
+			if err != nil {
+				return nil, err
+			}
+			input, err := protocol.Encode(AtTerminal{Terminal: task.About.ID})
+			return []care.Request{{Actor: care.Machine("alarm"), Name: "identity.follow-call", Input: input}}, err
+		},
+	}
+}
+
+func followCall() care.Action {
+	return care.Do(care.Action{
+		Name: "identity.follow-call", Title: "更新呼叫状态", Roles: []care.Role{care.System},
+		Purpose: care.ForCare, Lane: protocol.Urgent, Place: care.AtStation,
+	}, func(d *care.Deed, in AtTerminal) error {
+		b, err := bellAt(d, in.Terminal)
+		if err != nil {
+			return err
+		}
+		task, record, err := care.Read[care.Task](d, b.taskRef())
+		if err != nil {
+			return err
+		}
+		takenHere := record.Head().Rev.Site == d.Site() // only then is the doctor on the way
+		switch {
+		case task.State != "open":
+			b.State = BellClosed
+		case task.Untaken():
+			b.State, b.By = BellRinging, ""
+		case takenHere && b.State == BellRinging:
+			b.State, b.By = BellAnswered, task.TakenBy
+		default:
+			return nil
+		}
+		return putBell(d, b)
+	})
+}

@@ -1,0 +1,52 @@
+package screen
+
+import (
+	"strings"
+	"time"
+)
+
+// AlarmFeedPath serves the alarm banner or status anew. Asking for it prolongs no session.
+const AlarmFeedPath = "/alarm-feed"
+
+// Alarms is what one viewer is shown of the alarm channel. It names no patient.
+type Alarms struct {
+	Unknown bool // they cannot be read
+
+	Ringing   []Alarm // the most pressing first
+	Anonymous bool    // no doctor is signed in, so Ringing has only times
+	Taken     []Alarm
+	Unrated   *Alarm // the viewer closed it, and is asked whether it was real
+
+	Own *AlarmProgress // for a resident
+}
+
+// Alarm is one alarm as a clinician sees it. Its texts are zh-CN keys.
+type Alarm struct {
+	Task, Label, Sign, Place string
+
+	At       time.Time     // of its newest evidence
+	Waited   time.Duration // in whole minutes
+	Path     string        // where it is dealt with
+	Answerer string
+}
+
+// SignParts splits a sign such as 血氧 82 %, which has a translation only part by part.
+func (a Alarm) SignParts() []string { return strings.Fields(a.Sign) }
+
+// AlarmProgress is who has been called for a resident, and who has answered.
+type AlarmProgress struct {
+	Answerer string
+	Closed   bool
+	Station  string // whose desk is called; empty: the county's doctors are
+	InCounty bool   // the county has the alarm, so it can reach a phone
+
+	DoctorReached, DutyCalled, DutyReached bool // reached means a carrier's receipt
+}
+
+// AlarmState reads the viewer's alarms.
+func (c Chrome) AlarmState() Alarms {
+	if c.Alarms == nil {
+		return Alarms{}
+	}
+	return c.Alarms()
+}

@@ -1,0 +1,141 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/seal"
+)
+
+// A resident is told of an answer only this long, so that it is not mistaken for one to a later emergency.
+const (
+	answerValidity     = time.Hour
+	callAnswerValidity = 5 * time.Minute // the next person at the kiosk did not press the button
+)
+
+func (h *Host) mountAlarms() {
+	if channels := care.Contributions[care.AlarmChannel](h.Roster); len(channels) > 0 {
+		h.alarms = &alarmBoard{AlarmChannel: channels[0]}
+		h.mux.HandleFunc("GET "+screen.AlarmFeedPath, h.alarmFeed)
+	}
+}
+
+// alarmsFor is Chrome.Alarms. It is nil for a viewer who gets none.
+func (h *Host) alarmsFor(who Session) func() screen.Alarms {
+	clinician := slices.Contains(care.Clinicians, who.Actor.Role)
+	if h.alarms == nil || h.Channel == care.Portal && !clinician {
+		return nil
+	}
+	return func() (out screen.Alarms) {
+		items, failed := h.currentAlarms()
+		if screen.Channel(h.Channel).Staff() {
+			out = h.staffAlarms(items, who.Actor.ID, !clinician || who.First.Page != "")
+		} else {
+			out.Own = h.ownAlarm(items, who)
+		}
+		out.Unknown = failed
+		return out
+	}
+}
+
+// staffAlarms rings at a desk whoever is signed in there, and also when nobody is.
+func (h *Host) staffAlarms(items []care.AlarmItem, viewer care.ID, anonymous bool) screen.Alarms {
+	out := screen.Alarms{Anonymous: anonymous}
+	for i := range items {
+		item, t := &items[i], &items[i].Task
+		responsible := h.Channel == care.Desk || t.TakenBy == viewer || slices.Contains(item.Clinicians, viewer)
+		a := screen.Alarm{At: t.LastRaised(), Waited: h.Now().Sub(item.Since).Truncate(time.Minute)}
+		if !anonymous {
+			a.Task, a.Label, a.Sign, a.Place, a.Answerer = string(item.ID), item.Label, item.Sign, item.Place, item.Answerer
+		}
+		switch {
+		case responsible && t.Untaken():
+			a.Path = cmp.Or(h.servedPath(t.Path), h.alarms.Path)
+			out.Ringing = append(out.Ringing, a)
+		case anonymous:
+		case responsible && t.State == "open":
+			a.Path = h.servedPath(t.Path)
+			out.Taken = append(out.Taken, a)
+		case item.Unrated && t.By == viewer && out.Unrated == nil:
+			out.Unrated = &a
+		}
+	}
+	return out
+}
+
+// servedPath is empty for a path that this channel has no page for.
+func (h *Host) servedPath(path string) string {
+	for _, p := range h.pages {
+		if p.Matches(path) {
+			return path
+		}
+	}
+	return ""
+}
+
+// ownAlarm is the progress of the most pressing alarm that the resident, or their kiosk, raised.
+func (h *Host) ownAlarm(items []care.AlarmItem, who Session) *screen.AlarmProgress {
+	at := slices.IndexFunc(items, func(item care.AlarmItem) bool {
+		t := item.Task
+		own, validity := slices.Contains(item.People, care.Self(who.Actor)), answerValidity
+		switch {
+		case h.Channel == care.Phone: // it raises no other, and a hospital's result is the doctor's to tell
+			own = own && t.IsAlarm()
+		case t.Reason == care.CallReason:
+			own, validity = t.About.ID == h.Terminal, callAnswerValidity
+		}
+		return own && (t.Untaken() || h.Now().Sub(cmp.Or(t.Closed, t.Taken)) < validity)
+	})
+	if at < 0 {
+		return nil
+	}
+	item, e := &items[at], &items[at].Escalation
+	p := &screen.AlarmProgress{
+		Answerer:      item.Answerer,
+		Closed:        item.Task.State != "open",
+		InCounty:      h.Channel == care.Phone || !e.Arrived.IsZero(),
+		DoctorReached: e.Doctor.Delivered,
+		DutyCalled:    e.Duty.Rounds > 0,
+		DutyReached:   e.Duty.Delivered,
+	}
+	if item.Task.Site != protocol.County {
+		p.Station = item.Place
+	}
+	return p
+}
+
+// alarmFeed renders the banner or status alone. It asks for no frame: nobody touched the screen.
+func (h *Host) alarmFeed(w http.ResponseWriter, r *http.Request) {
+	_, lang := lookOf(r)
+	c := screen.Chrome{Channel: screen.Channel(h.Channel), Lang: lang, Alarms: h.alarmsFor(h.Sessions.Of(r))}
+	sessionOver := h.Channel == care.Phone && h.Sessions.Stale(r)
+	if c.Alarms == nil || sessionOver { // the page then says that it is cut off
+		w.WriteHeader(http.StatusNoContent)
+		return
+	}
+	template := "screen/alarm-progress"
+	if c.Channel.Staff() {
+		template = "screen/alarms"
+	}
+	var part bytes.Buffer
+	if err := h.Screens.RenderPart(&part, template, screen.Page{Chrome: c}); err != nil {
+		h.Log.Error("alarms cannot be rendered", "err", err)
+		http.Error(w, broken, http.StatusInternalServerError)
+		return
+	}
+	from := "/"
+	if page, err := url.Parse(r.Referer()); err == nil {
+		from = cmp.Or(h.servedPath(page.RequestURI()), from)
+	}
+	version := seal.Sum(part.Bytes())
+	w.Header().Set("Alarm-Version", version.String())
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	_, _ = w.Write(h.keyForms(part.Bytes(), from))
+}
