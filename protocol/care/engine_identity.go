@@ -53,6 +53,8 @@ func innermost(r protocol.Reader) protocol.Reader {
 			r = outer.Reader
 		case deedPeople:
 			r = outer.people
+		case connectorReader:
+			r = outer.people
 		case *people:
 			r = outer.Reader
 		case filteredTx:

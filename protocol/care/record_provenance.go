@@ -122,10 +122,10 @@ func (e *established) visitedStations(record ID) (sites []protocol.Site, _ error
 	if err != nil && !errors.Is(err, protocol.ErrNoIndex) {
 		return nil, err
 	}
-	answered := map[protocol.Site]bool{}
+	answered := map[protocol.Site]time.Time{}
 	for _, c := range changes {
 		if c.Value.State != "open" {
-			answered[c.Value.Station] = true
+			answered[c.Value.Station] = c.Value.Decided
 		} else if c.Value.Other == "" { // a station that asks for a link has not met this person
 			sites = append(sites, c.Value.Station)
 		}
@@ -136,7 +136,7 @@ func (e *established) visitedStations(record ID) (sites []protocol.Site, _ error
 	}
 	for _, v := range l.revisions {
 		recent := e.Now().Sub(v.HLC.Time()) < HomeDecidesWithin
-		if v.authority == AuthorityOutside && recent && !answered[v.Site] {
+		if v.authority == AuthorityOutside && recent && v.HLC.Time().After(answered[v.Site]) {
 			sites = append(sites, v.Site)
 		}
 	}

@@ -46,6 +46,13 @@ var followMoves = care.Reaction{
 		if v.EndReason != "moved" || err != nil {
 			return nil, err
 		}
+		authority, err := care.AuthorityOver(r, c.Site, c.Actor, v.Person)
+		if err != nil {
+			return nil, err
+		}
+		if authority == care.AuthorityOutside { // another station ends the register alone
+			return nil, nil
+		}
 		in, err := protocol.Encode(care.AboutPerson{Person: v.Person})
 		return []care.Request{{Actor: care.Machine("followup"), Name: "ending.move-out", Input: in}}, err
 	},

@@ -23,10 +23,10 @@ func withOutsideChanges(s care.Service) care.Service {
 			KindSpec: plain(care.KindIdentityChange, protocol.ClassPersonal, protocol.RetainClinical,
 				byField("person", "person", "at"), byField("state", "state", "at")),
 		})
-	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier())
+	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier(), shareUrgent())
 	s.Views = append(s.Views, changePage(), changeList())
 	// First, since the other reactions read its verdict.
-	s.Reactions = slices.Concat([]care.Reaction{screenChanges()}, s.Reactions, []care.Reaction{followReviews()})
+	s.Reactions = slices.Concat([]care.Reaction{screenChanges()}, s.Reactions, []care.Reaction{followReviews(), shareUrgentTasks()})
 	s.Pages = append(s.Pages, changePages()...)
 	s.Contributes = append(s.Contributes, outsideChangeTask, earlierTakeovers)
 	sources := []func(protocol.Reader) ([]care.Request, error){s.Chores, unansweredChanges, endedVisitConsents}

@@ -192,8 +192,7 @@ func outsideNotice(l *care.Look, person care.ID, p *care.Person) (*screen.Notice
 		return nil, err
 	}
 	if station != "" && p.Home != "" && station != p.Home {
-		const text = "这是外站居民。在本站改的资料、监护人和迁居，要等原卫生站核实后才生效；在本站签的同意书只用于本次就诊。"
-		return &screen.Notice{Kind: screen.Info, Text: text}, nil
+		return &screen.Notice{Kind: screen.Info, Text: "这是外站居民。在本站改的资料、监护人和迁居，要等原卫生站核实后才生效；在本站签的同意书只用于本次就诊。"}, nil
 	}
 	open, err := undecidedChanges(l, person)
 	if err != nil && !unavailable(err) {

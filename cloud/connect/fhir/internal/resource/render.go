@@ -107,6 +107,9 @@ func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 	v.conflicted = v.conflicted || record.Conflicted()
 	wanted := func(h protocol.Head) bool { return h.Rev.String() == rev }
 	heads, at := record.Heads, slices.IndexFunc(record.Heads, wanted)
+	if at < 0 && care.IsIdentityRecord(ref.Kind) {
+		return v.establishedAt(ref, rev)
+	}
 	if at < 0 {
 		heads, err = v.Reader.History(ref)
 		v.fail(err)
@@ -116,6 +119,18 @@ func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 		return nil
 	}
 	return heads[at].Value
+}
+
+// establishedAt is an identity record as of one revision, without what another station wrote and nobody accepted.
+func (v *view) establishedAt(ref protocol.Ref, rev string) protocol.Value {
+	history, err := care.IdentityHistory(v.Reader, ref)
+	v.fail(err)
+	for i := range history {
+		if history[i].Rev.String() == rev {
+			return history[i].After
+		}
+	}
+	return nil
 }
 
 // companion decodes the source's n-th companion, and gives the zero value if there is none.

@@ -1,0 +1,135 @@
+package identity
+
+import (
+	"fmt"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// shareUrgentTasks brings a visitor's urgent tasks to both stations, whichever service opened them, and also those that
+// were open when the county learned of the visit.
+func shareUrgentTasks() care.Reaction {
+	return care.Reaction{
+		Name: "identity.urgent", Place: care.InCounty, Unread: true, OnHistory: care.SkipHistory,
+		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
+			if c.Action == "identity.share-urgent" {
+				return nil, nil
+			}
+			for i := range c.Writes {
+				tasks, err := tasksTouchedBy(r, &c.Writes[i])
+				if err != nil {
+					return nil, err
+				}
+				for _, t := range tasks {
+					others, err := otherStations(r, &t.Value)
+					if err != nil {
+						return nil, err
+					}
+					if len(others) > 0 {
+						out = append(out, request(care.Machine("identity"), "identity.share-urgent", &changeInput{t.Ref.ID}, ""))
+					}
+				}
+			}
+			return out, nil
+		},
+	}
+}
+
+func tasksTouchedBy(r protocol.Reader, w *protocol.Write) ([]care.Found[care.Task], error) {
+	switch {
+	case w.Ref.Kind == care.KindProvenance:
+		return openTasksAbout(r, w.Subject)
+	case w.Ref.Kind == care.KindTask && w.Subject != "":
+		t, rec, err := care.Read[care.Task](r, w.Ref)
+		return []care.Found[care.Task]{{Record: rec, Value: t}}, ignoreMissing(err)
+	}
+	return nil, nil
+}
+
+func openTasksAbout(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
+	return care.All[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}})
+}
+
+// otherStations lists where a task is or must be listed, beside its own station.
+func otherStations(r protocol.Reader, t *care.Task) ([]protocol.Site, error) {
+	local := t.Reason == care.CallReason || t.Reason == care.TaskOldRelease
+	if !t.Now || local || len(t.Stations()) == 0 {
+		return nil, nil
+	}
+	stations, err := care.UrgentStations(r, t.Person)
+	if err != nil {
+		return nil, err
+	}
+	others := slices.Clone(t.Also)
+	for _, site := range stations {
+		if len(stations) > 1 && site != t.Site && !slices.Contains(others, site) {
+			others = append(others, site)
+		}
+	}
+	return others, nil
+}
+
+// urgentElsewhere is for a station of an earlier release, which lists only its own tasks and may not hold the person.
+const urgentElsewhere = "%s有紧急事项（如危急值），另一个卫生站也已收到。本人在本村的，请马上查看或跨站调档"
+
+func shareUrgent() care.Action {
+	return care.Do(countyAction("identity.share-urgent", "紧急待办同时发给两个站点"), func(d *care.Deed, in changeInput) error {
+		t, rec, err := care.Read[care.Task](d, changeTaskRef(in.Task))
+		if err != nil {
+			return err
+		}
+		if rec.Conflicted() { // the merge brings it here again
+			return nil
+		}
+		if t.State != "open" {
+			return closeUrgentElsewhere(d, rec.Ref, t.Person)
+		}
+		others, err := otherStations(d, &t)
+		if err != nil {
+			return err
+		}
+		d.Hurry()
+		if !slices.Equal(others, t.Also) {
+			t.Also = others
+			if _, err := care.Write(d, protocol.Draft{Ref: rec.Ref, Scopes: t.StationScopes()}, &t); err != nil {
+				return err
+			}
+		}
+		p, err := care.PersonOf(d, t.Person)
+		if err != nil {
+			return err
+		}
+		for _, site := range others {
+			err := care.TellOldStation(d, in.Task, care.Task{
+				Site:   site,
+				About:  rec.Ref,
+				Person: t.Person,
+				Words:  fmt.Sprintf(urgentElsewhere, p.Name),
+				Path:   t.Path,
+				Now:    true,
+			})
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func closeUrgentElsewhere(d *care.Deed, task protocol.Ref, person care.ID) error {
+	open, err := openTasksAbout(d, person)
+	if err != nil {
+		return err
+	}
+	for _, f := range open {
+		if f.Value.Reason != care.TaskOldRelease || f.Value.About != task {
+			continue
+		}
+		if err := care.CloseTask(d, f.Ref.ID, "done"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
