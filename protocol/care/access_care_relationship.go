@@ -8,9 +8,8 @@ import (
 	"xiangyi/protocol"
 )
 
-// Whom somebody cares for. At a station the records themselves answer it: only those of people whom it looks after are
-// there. The county has everybody's, so its door asks: the services know of visits and of who is at home where (Service.Cares), and who
-// looks for another reason says so first. The person reads it.
+// Care relationships in the county, which holds everybody's records. The services know of visits and home stations
+// (Cares); any other clinician states a reason first, which the person reads. For stations see access_station.go.
 
 // Reason is why a clinician sees what would else be shut to them, for how long.
 type Reason struct {
@@ -195,12 +194,12 @@ func (t Task) ForOtherStation(station protocol.Site) bool {
 	return t.forStation() && t.Site != station
 }
 
-// StationOf is the station where a member of staff works, or empty.
+// StationOf is the station where a member of staff works, or empty. See WorkplaceOf.
 func StationOf(r protocol.Reader, staff ID) (protocol.Site, error) {
-	member, err := ReadOrNone[StaffMember](r, StaffRef(staff))
+	workplace, err := WorkplaceOf(r, staff)
 	if err != nil {
 		return "", err
 	}
-	place, err := ReadOrNone[Organisation](r, OrganisationRef(member.Organisation))
+	place, err := ReadOrNone[Organisation](r, OrganisationRef(workplace))
 	return place.Site, err
 }

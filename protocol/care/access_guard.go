@@ -121,7 +121,7 @@ func (g *guard) checkHeads(op operation, heads []protocol.Head) error {
 			return err
 		}
 	}
-	return nil
+	return g.checkAtStation(op, heads)
 }
 
 // forChecks puts a safety check's reader under the rule, unless an exception frees the view's checks from it.
@@ -139,7 +139,7 @@ func (r guarded) Get(ref protocol.Ref) (protocol.Record, error) {
 	if err != nil {
 		return protocol.Record{}, r.first(ref, err)
 	}
-	if err := r.guard.checkHeads(viewing, rec.Heads); err != nil {
+	if err := r.guard.checkHeads(r.operation(), rec.Heads); err != nil {
 		return protocol.Record{}, err
 	}
 	return rec, nil
@@ -158,7 +158,7 @@ func (r guarded) first(ref protocol.Ref, err error) error {
 
 // History is decided by the record's present subject: a reading that was moved belongs to whom it was moved to.
 func (r guarded) History(ref protocol.Ref) ([]protocol.Head, error) {
-	if err := r.guard.checkStored(viewing, ref); err != nil {
+	if err := r.guard.checkStored(r.operation(), ref); err != nil {
 		return nil, err
 	}
 	return r.Reader.History(ref)
@@ -193,7 +193,7 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 		}
 		for rec, err := range r.Reader.Scan(wide) {
 			if err == nil {
-				err = r.guard.checkHeads(viewing, rec.Heads)
+				err = r.guard.checkHeads(r.operation(), rec.Heads)
 				if isRefusal(err) && !r.whole {
 					continue
 				}

@@ -12,6 +12,7 @@ import (
 //   - A clinician or pharmacist needs a care relationship, and for health records the person's consent too. An
 //     emergency opening replaces both, for reading and for what may be written without consent, such as a note.
 //     An open alarm replaces both for the record that raised it. It is no care relationship.
+//     At a station, access_station.go limits what is read of people who belong elsewhere.
 //   - Other staff reach administrative records by their role, and no health records.
 //
 // access_guard.go applies it to every read and write, and each service's Policy lists the departures from it.
@@ -64,6 +65,7 @@ const (
 	viewing operation = iota // a view reads it
 	naming                   // an action reads it by an ID from its input
 	writing
+	checking // a view reads it through Unmasked: as viewing, but a station's checks cover a visitor's whole chart
 )
 
 // guard applies the rule during one request. It asks each question once a person.
@@ -79,6 +81,7 @@ type guard struct {
 	basis      protocol.Purpose     // ForAlarm or ForTask, if a read rested on one
 	refused    error                // the first refused write, which an action cannot swallow
 	written    []protocol.Ref
+	access     map[ID]stationAccess
 }
 
 type question struct {
@@ -121,6 +124,9 @@ func (g *guard) waived(kind protocol.Kind) (w Waiver) {
 
 // check refuses an operation on a record about a subject. ref.ID is empty for all records of the kind.
 func (g *guard) check(op operation, ref protocol.Ref, subject ID) error {
+	if op == checking {
+		op = viewing
+	}
 	if subject == "" || subject == g.who.ID {
 		return nil
 	}

@@ -28,6 +28,9 @@ func inOffice(r protocol.Reader, who protocol.Actor) error {
 		if err := protocol.Decode(h.Value, &s); err != nil {
 			return err
 		}
+		if s.Roles, err = RolesHere(r, who.ID, s.Roles); err != nil {
+			return err
+		}
 		if s.Suspended || !slices.Contains(s.Roles, who.Role) {
 			return protocol.Refuse("out-of-office", "您的账号已停用，或不再有这个身份，请重新登录").Offer("/identity/signin")
 		}

@@ -74,7 +74,7 @@ func walkType(t reflect.Type, path string, visit func(string)) {
 // a roster, each with the type of its records.
 func AllKinds(roster []Service) []Kind {
 	var out []Kind
-	records := map[protocol.Kind]any{protocol.KindKind: protocol.KindSpec{}, protocol.KindFollow: protocol.Follow{}, protocol.KindEnded: protocol.Ended{},
+	records := map[protocol.Kind]any{protocol.KindKind: protocol.KindSpec{}, protocol.KindFollow: Follow{}, protocol.KindEnded: protocol.Ended{},
 		protocol.KindHead: protocol.PublishedHead{}, protocol.KindLevel: protocol.LedgerLevel{}, protocol.KindDestroyed: protocol.Destroyed{}}
 	for _, spec := range protocol.BaseKinds() {
 		out = append(out, Kind{KindSpec: spec, Record: records[spec.Kind]})

@@ -19,6 +19,9 @@ type Head struct {
 	Allergies []Allergy // each once, as of the latest note that says so, newest first; none: nobody wrote anything down
 	Pregnancy PregnancyStatus
 	Withheld  bool // the page masks a specially protected text, which the clinician can open
+
+	VisitOnly      bool // they belong to another station, and this one reads only its own records
+	HistoryUnknown bool // see HistoryUnknown
 }
 
 // Allergy is what a doctor wrote down about somebody's allergies.
@@ -123,6 +126,12 @@ func (l *Look) head(all protocol.Reader, from []Allergies) (*Head, error) {
 		return nil, err
 	}
 	out := &Head{ID: l.subject, Person: p, Withheld: l.withheldTexts()}
+	if err := l.limitHead(out); err != nil {
+		return nil, err
+	}
+	if out.Shut {
+		return out, nil
+	}
 	asks := Look{Reader: all, Actor: l.Actor, guard: l.guard}
 	may, err := asks.MayShow(l.subject, ConsentHealth)
 	if err != nil || !may {

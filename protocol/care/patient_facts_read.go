@@ -52,6 +52,17 @@ func MayShowFact(r protocol.Reader, person ID, source FactSource) (bool, error) 
 	if !source.Protected || !viewing {
 		return !source.Protected, nil
 	}
+	// An opening at a visited station covers only what that station may read.
+	limited := NeedChart(l, person)
+	if isRefusal(limited) && source.Ref.ID != "" {
+		limited = l.mayRead(source.Ref)
+	}
+	if isRefusal(limited) {
+		return false, nil
+	}
+	if limited != nil {
+		return false, limited
+	}
 	return isOpen(l, l.Actor, person)
 }
 

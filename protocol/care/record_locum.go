@@ -1,6 +1,7 @@
 package care
 
 import (
+	"errors"
 	"slices"
 	"time"
 
@@ -14,7 +15,8 @@ const KindLocum protocol.Kind = "locum"
 type Locum struct {
 	Doctor  ID            `json:"doctor"`
 	Site    protocol.Site `json:"site"`
-	Periods []LocumPeriod `json:"periods,omitempty"` // the county removes those that are over
+	Periods []LocumPeriod `json:"periods,omitempty"`
+	SignsIn bool          `json:"signsIn,omitzero"` // the doctor's credential replicates to the station
 	Rest    protocol.Rest `json:",unknown"`
 }
 
@@ -37,6 +39,15 @@ var LocumKind = Kind{Record: Locum{}, Stands: true, Decider: Supervisor, KindSpe
 // LocumRef names the record of a doctor at a station.
 func LocumRef(site protocol.Site, doctor ID) protocol.Ref {
 	return protocol.Ref{Kind: KindLocum, ID: ID(site) + "." + doctor}
+}
+
+// Locums lists the records that this site has.
+func Locums(r protocol.Reader) ([]Found[Locum], error) {
+	all, err := All[Locum](r, protocol.Query{Kind: KindLocum, Index: "all"})
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return nil, nil // the kind is new to this store, which has none yet
+	}
+	return all, err
 }
 
 // Covers reports whether a doctor is a locum at a station today, by this site's clock.
@@ -68,10 +79,10 @@ func DoctorsCovering(r protocol.Reader, site protocol.Site) ([]ID, error) {
 		if err != nil {
 			return nil, err
 		}
-		if station == site && slices.Contains(s.Value.Roles, Doctor) {
-			own = append(own, s.Ref.ID)
-		} else if covers {
+		if covers {
 			locums = append(locums, s.Ref.ID)
+		} else if station == site && slices.Contains(s.Value.Roles, Doctor) {
+			own = append(own, s.Ref.ID)
 		}
 	}
 	return append(own, locums...), nil
@@ -80,4 +91,53 @@ func DoctorsCovering(r protocol.Reader, site protocol.Site) ([]ID, error) {
 // HasClinicianRole reports whether one of the roles is a doctor's.
 func HasClinicianRole(roles []Role) bool {
 	return slices.ContainsFunc(roles, func(role Role) bool { return allowed(Clinicians, role) })
+}
+
+// WorkplaceOf is the organisation for which a member of staff acts here: their employer, or at a station that they
+// cover today, that station.
+func WorkplaceOf(r protocol.Reader, staff ID) (ID, error) {
+	if r.Site() != protocol.County {
+		covers, err := Covers(r, staff, r.Site())
+		if err != nil {
+			return "", err
+		}
+		if covers {
+			return ID(r.Site()), nil
+		}
+	}
+	member, err := ReadOrNone[StaffMember](r, StaffRef(staff))
+	return member.Organisation, err
+}
+
+// RolesHere narrows a member of staff's roles to this site. At a station that knows them only as a locum they are its
+// village doctor on the stated days, and have no role on any other.
+func RolesHere(r protocol.Reader, staff ID, roles []Role) ([]Role, error) {
+	if r.Site() == protocol.County {
+		return roles, nil
+	}
+	locum, err := Exists(r, LocumRef(r.Site(), staff))
+	if err != nil {
+		return nil, err
+	}
+	if !locum {
+		return roles, nil
+	}
+	station, err := StationOf(r, staff)
+	if err != nil {
+		return nil, err
+	}
+	if station != r.Site() {
+		return nil, nil
+	}
+	covers, err := Covers(r, staff, r.Site())
+	if err != nil {
+		return nil, err
+	}
+	if !covers { // employed here by now
+		return roles, nil
+	}
+	if !HasClinicianRole(roles) {
+		return nil, nil
+	}
+	return []Role{Doctor}, nil
 }

@@ -82,6 +82,7 @@ func play(ctx context.Context, c *county.County, now time.Time) (*history, error
 	h.planYear()
 	h.planLectures()
 	h.planToday()
+	h.planVisitors()
 	h.planEndings()
 	for len(h.events) > 0 && ctx.Err() == nil {
 		e := h.events[0]

@@ -17,7 +17,7 @@ var screens embed.FS
 
 // Service watches over the kinds of a roster.
 func Service(roster []care.Service) care.Service {
-	rules := map[protocol.Kind]care.Kind{care.KindTask: care.TaskKind}
+	rules := map[protocol.Kind]care.Kind{care.KindTask: care.TaskKind, protocol.KindFollow: {Merge: care.MergeFollows}}
 	for _, s := range roster {
 		for _, k := range s.Kinds {
 			rules[k.Kind] = k

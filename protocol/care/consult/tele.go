@@ -114,8 +114,7 @@ func labelled(pairs ...string) (out []care.Line) {
 func (c *Case) part(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: c.ID} }
 
 func employerOf(r protocol.Reader, staff care.ID) (care.ID, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(staff))
-	return s.Organisation, err
+	return care.WorkplaceOf(r, staff)
 }
 
 // invitationOf reads a case's request whatever its protection. A view may show only its non-clinical fields.

@@ -88,6 +88,9 @@ func visitTable(l *care.Look, in personInput) (screen.Table, error) {
 		Columns: []screen.Column{{Label: "随访日期"}, {Label: "随访方式"}, {Label: "血压和血糖"}, {Label: "高血压"}, {Label: "2型糖尿病"}},
 		Empty:   &screen.Empty{Icon: "calendar-check", Title: "还没有随访记录"},
 	}
+	if err := care.NeedChart(l, in.Person); err != nil {
+		return t, err
+	}
 	visits, err := care.Collect[Visit](care.Unmasked(l), byPerson(KindVisit, in.Person, 0)) // protection is checked below
 	visits, t.Pager = screen.Window(visits, visitsPerPage, in.Page, func(n int) string {
 		return fmt.Sprintf("%s%s?page=%d", personPath, in.Person, n)

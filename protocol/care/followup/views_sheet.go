@@ -27,6 +27,9 @@ type SheetPage struct {
 }
 
 func sheetPage(l *care.Look, in sheetInput) (SheetPage, error) {
+	if err := care.NeedChart(l, in.Person); err != nil {
+		return SheetPage{}, err
+	}
 	who, _, readErr := care.Read[care.Person](l, care.ResidentRef(in.Person))
 	all, err := care.Collect[Visit](care.Unmasked(l), byPerson(KindVisit, in.Person, 0)) // officialForm checks protection
 	l.Saw(in.Person, max(len(all), 1))

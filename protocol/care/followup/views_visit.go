@@ -72,6 +72,9 @@ func (ports Ports) formPage(l *care.Look, in formInput) (FormPage, error) {
 // offeredDrugs are those of the last visit, updated by what joined or was stopped on the medication list since. Drugs
 // from a specially protected prescription are left out, because the visit is printed and uploaded unprotected.
 func offeredDrugs(l *care.Look, person care.ID, last *Visit) ([]Drug, error) {
+	if err := care.NeedChart(l, person); err != nil {
+		return nil, err
+	}
 	today := dayOf(l.Now())
 	taking, err := care.Collect[care.Taking](care.Unmasked(l), protocol.Query{
 		Kind: care.KindTaking, Index: "person", Match: []string{string(person)},

@@ -95,7 +95,7 @@ func readCard() care.Action {
 		if p, _, err = resident(d, person); err != nil { // a linked record may know of another home
 			return err
 		}
-		return follow(d, person, p.Home)
+		return followAs(d, person, p.Home, care.FollowCard)
 	})
 }
 

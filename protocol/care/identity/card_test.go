@@ -141,7 +141,7 @@ func TestAStationThatAVisitorCameToFollowsThemForAMonth(t *testing.T) {
 	}
 	w.Settle() // the county merges the two records: her home is where she was first
 	first := at()
-	if p := personAt(t, v02, s.Actor.ID); p.Home != "v01" || first.Sub(w.Now()) < 28*24*time.Hour || first.Sub(w.Now()) > visitFor {
+	if p := personAt(t, v02, s.Actor.ID); p.Home != "v01" || first.Sub(w.Now()) < 28*24*time.Hour || first.Sub(w.Now()) > care.VisitPeriod {
 		t.Fatalf("home %q, followed until %v", p.Home, first)
 	}
 	w.Advance(24 * time.Hour)

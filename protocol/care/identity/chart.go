@@ -69,6 +69,9 @@ func chartOf(l *care.Look, in chartInput, living bool) (*Chart, error) {
 		}
 	}
 	err := l.NeedConsent(in.Person, care.ConsentHealth)
+	if err == nil {
+		err = care.NeedChart(l, in.Person)
+	}
 	if no, refused := protocol.AsRefusal(err); refused {
 		c.Closed = &screen.Notice{Kind: screen.Info, Title: "诊疗记录未显示", Text: no.Words}
 		if l.MayOpen(no.Next) {

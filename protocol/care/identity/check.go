@@ -104,7 +104,12 @@ func atWork(r protocol.Reader, v Verdict) (Verdict, error) {
 	if err != nil || s.Suspended || len(s.Roles) == 0 {
 		return Verdict{}, nil
 	}
-	v.Roles = s.Roles
+	if v.Roles, err = care.RolesHere(r, v.Holder, s.Roles); err != nil {
+		return Verdict{}, err
+	}
+	if len(v.Roles) == 0 {
+		return Verdict{}, protocol.Refuse("not-covering", "今天不是您在本站代班的日期，请联系县里的管理人员")
+	}
 	return v, nil
 }
 

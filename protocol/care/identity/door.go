@@ -204,7 +204,11 @@ func session() care.View {
 		out := Facts{Since: s.At}
 		if in.Role != care.Resident {
 			m, _, err := care.Read[care.StaffMember](l, care.StaffRef(in.ID))
-			out.Who, out.Roles, out.Consent = m.Name, m.Roles, true
+			if err != nil {
+				return out, err
+			}
+			out.Who, out.Consent = m.Name, true
+			out.Roles, err = care.RolesHere(l, in.ID, m.Roles)
 			return out, err
 		}
 		p, _, err := care.Read[care.Person](l, care.ResidentRef(in.ID))

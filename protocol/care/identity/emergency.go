@@ -73,7 +73,7 @@ func breakGlass() care.Action {
 			return err
 		}
 		if d.Site() != protocol.County {
-			if _, err := followUntil(d, person, e.Until); err != nil {
+			if err := followUntil(d, Visit{person, d.Site()}, care.FollowEmergency, e.Until); err != nil {
 				return err
 			}
 		}

@@ -237,7 +237,6 @@ func fetchWard() care.Action {
 		if !slices.ContainsFunc(all, func(r care.Relation) bool { return r.Ward == in.Ward }) {
 			return protocol.Refuse("not-guardian", "没有登记您可以替这个人办理").Offer("/identity/wards")
 		}
-		_, err = followUntil(d, in.Ward, d.Now().Add(lookFor).UTC().Truncate(time.Second))
-		return err
+		return followUntil(d, Visit{in.Ward, d.Site()}, care.FollowProxy, d.Now().Add(lookFor).UTC().Truncate(time.Second))
 	})
 }

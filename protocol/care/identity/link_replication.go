@@ -99,9 +99,6 @@ func hold() care.Action {
 		Name: "identity.hold", Title: "村站保存同一个人的两份资料", Roles: []care.Role{care.System}, Place: care.InCounty,
 		Purpose: care.ForIdentity, Lane: protocol.Clinical,
 	}, func(d *care.Deed, in holdingUntil) error {
-		f := protocol.Follow{Site: in.Site, Scope: protocol.PersonScope(in.Person), Until: in.Until}
-		draft := protocol.Draft{Ref: followRef(in.Site, in.Person), Scopes: []protocol.Scope{protocol.SiteScope(in.Site)}}
-		_, err := care.Write(d, draft, &f)
-		return err
+		return followUntil(d, Visit{in.Person, in.Site}, care.FollowLinked, in.Until)
 	})
 }

@@ -2,6 +2,7 @@ package identity
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -56,10 +57,11 @@ func lookUp() care.Action {
 			return err
 		}
 		until := d.Now().Add(lookFor).UTC().Truncate(time.Second)
-		if fresh, err := followUntil(d, person, until); err != nil {
+		if err := needsLookup(d, person, until); err != nil {
 			return err
-		} else if !fresh {
-			return protocol.Refuse("already-here", "这个人的资料本站已经有了，请直接查找").Offer("/identity/find")
+		}
+		if err := followUntil(d, Visit{person, d.Site()}, care.FollowLookup, until); err != nil {
+			return err
 		}
 		l := Lookup{Person: person, Why: strings.TrimSpace(in.Why), By: d.Actor.ID, At: d.Now(), Until: until}
 		_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindLookup, ID: d.NewID()}, Subject: person}, &l)
@@ -67,20 +69,25 @@ func lookUp() care.Action {
 	})
 }
 
-// followUntil follows somebody for a time, and reports whether it had to: they
-// may be followed longer already.
-func followUntil(d *care.Deed, person care.ID, until time.Time) (fresh bool, err error) {
-	ref := followRef(d.Site(), person)
-	f, _, err := care.Read[protocol.Follow](d, ref)
-	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
-		return false, err
+// needsLookup refuses if the station reads the person's chart beyond until anyway.
+func needsLookup(d *care.Deed, person care.ID, until time.Time) error {
+	f, err := care.FollowOf(d, d.Site(), person)
+	if err != nil {
+		return err
 	}
-	if err == nil && !f.Ended && (f.Until.IsZero() || f.Until.After(until)) {
-		return false, nil
+	home, err := care.IsHome(d, d.Site(), person)
+	if err != nil {
+		return err
 	}
-	f.Site, f.Scope, f.Until, f.Ended = d.Site(), protocol.PersonScope(person), until, false
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &f)
-	return true, err
+	unknown, err := care.HistoryUnknown(d, person)
+	if err != nil {
+		return err
+	}
+	opens := func(b care.FollowBasis) bool { return b.Type.OpensChart() && b.Stands(until) }
+	if home && !unknown || slices.ContainsFunc(f.Bases, opens) {
+		return protocol.Refuse("already-here", "这个人的资料本站已经有了，请直接查找").Offer("/identity/find")
+	}
+	return nil
 }
 
 // LookupPage is the form, and what was asked for in the last days.
@@ -126,12 +133,18 @@ type lookupTyped LookupInput
 func lookupRow(l *care.Look, v *Lookup) (screen.Row, error) {
 	who := screen.Cell{}
 	mark := screen.Mark{Kind: screen.Calm, Text: "网络恢复后自动调档；急需接诊可先新建档案"}
+	unknown, err := care.HistoryUnknown(l, v.Person)
+	if err != nil {
+		return screen.Row{}, err
+	}
 	p, _, err := care.Read[care.Person](l, care.ResidentRef(v.Person))
 	switch {
 	case err == nil:
 		l.Saw(v.Person, 1)
 		who = screen.Cell{Text: p.Name, Href: "/identity/person/" + string(v.Person)}
-		mark = screen.Mark{Kind: screen.Good, Text: "已经取到"}
+		if !unknown {
+			mark = screen.Mark{Kind: screen.Good, Text: "已经取到"}
+		}
 	case !errors.Is(err, protocol.ErrNotFound):
 		return screen.Row{}, err
 	case !l.Now().Before(v.Until):

@@ -86,7 +86,7 @@ func TestHomeStationDecidesEachDetailOffline(t *testing.T) {
 	registered(v02, byNumber(otherNumber, "二组8号"), purposes...)
 	w.Settle()
 	expectUndecided(t, v01, id, "address", "phone")
-	v02.Refused("no-such-task", outsideDoctor, "identity.review-change", reviewOf(v01, id, "phone"))
+	v02.Refused("visit-only", outsideDoctor, "identity.review-change", reviewOf(v01, id, "phone"))
 	if rows := caretest.Show[ChangeList](v01, doctor, "identity.changes", nil).Table.Rows; len(rows) != 2 {
 		t.Errorf("the list has %d rows", len(rows))
 	}

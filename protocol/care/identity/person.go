@@ -2,9 +2,7 @@ package identity
 
 import (
 	"errors"
-	"fmt"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"xiangyi/protocol"
@@ -45,50 +43,6 @@ func resident(r protocol.Reader, person care.ID) (care.Person, protocol.Record, 
 	return p, rec, err
 }
 
-// follow makes a station keep what belongs to somebody: for good at their
-// home, for a month where they are on a visit. The county holds everybody and
-// writes it for the home station.
-func follow(d *care.Deed, person care.ID, home protocol.Site) error {
-	site := d.Site()
-	if site == protocol.County {
-		site = home
-	}
-	if site == "" {
-		return nil
-	}
-	ref := followRef(site, person)
-	now, _, err := care.Read[protocol.Follow](d, ref)
-	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
-		return err
-	}
-	there := err == nil
-	want := protocol.Follow{Site: site, Scope: protocol.PersonScope(person), Rest: now.Rest}
-	if site != home {
-		want.Until = d.Now().Add(visitFor).UTC().Truncate(24 * time.Hour)
-	}
-	if there && !now.Ended && lasts(now.Until, want.Until) {
-		return nil
-	}
-	_, err = care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(site)}}, &want)
-	if err != nil {
-		return fmt.Errorf("follow person: %w", err)
-	}
-	return nil
-}
-
-func followRef(site protocol.Site, person care.ID) protocol.Ref {
-	return protocol.Ref{Kind: protocol.KindFollow, ID: care.ID(site) + "." + person}
-}
-
-// lasts tells whether a following need not be written again: both are for good,
-// or it ends at most half a month before the new one would.
-func lasts(until, want time.Time) bool {
-	if until.IsZero() || want.IsZero() {
-		return until.Equal(want)
-	}
-	return want.Sub(until) < visitFor/2
-}
-
 // Visit is a station that took a visitor for one of its own, because it had
 // never seen their record.
 type Visit struct {
@@ -108,20 +62,6 @@ func visit() care.Action {
 		}
 		return limitFollow(d, in)
 	})
-}
-
-// limitFollow gives a station's permanent copy of a record an end.
-func limitFollow(d *care.Deed, in Visit) error {
-	f, _, err := care.Read[protocol.Follow](d, followRef(in.Site, in.Person))
-	if errors.Is(err, protocol.ErrNotFound) || err == nil && !f.Until.IsZero() {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	f.Until = d.Now().Add(visitFor).UTC().Truncate(24 * time.Hour)
-	_, err = care.Write(d, protocol.Draft{Ref: followRef(in.Site, in.Person)}, &f)
-	return err
 }
 
 // settleHome answers a merge of somebody's record: stations that registered

@@ -45,8 +45,7 @@ func StartsElder(p *care.Person, at time.Time) bool { return p.Age(at) >= ElderA
 const (
 	maxWrong    = 5
 	lockFor     = 30 * time.Minute
-	freshSignIn = 10 * time.Minute // how old a sign-in may be to set a password
-	vouchFor    = 5 * time.Minute  // how long a terminal waits to be opened
-	visitFor    = 30 * 24 * time.Hour
+	freshSignIn = 10 * time.Minute    // how old a sign-in may be to set a password
+	vouchFor    = 5 * time.Minute     // how long a terminal waits to be opened
 	passwordFor = 90 * 24 * time.Hour // of who administers
 )

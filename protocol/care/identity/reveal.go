@@ -152,6 +152,9 @@ func looks() care.View {
 		if err := out.taskReads(l, person); err != nil {
 			return out, err
 		}
+		if err := out.stations(l, person); err != nil {
+			return out, err
+		}
 		q.Kind = care.KindOutside
 		outside, err := care.Collect[care.Outside](l, q)
 		out.Table.Capped = out.Table.Capped || len(outside) == rowsShown

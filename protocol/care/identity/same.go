@@ -216,25 +216,16 @@ func decided() care.Action {
 }
 
 func returnHome(d *care.Deed, in Two) error {
-	var homes [2]protocol.Site
-	for i, id := range []care.ID{in.Person, in.Other} {
+	for _, id := range []care.ID{in.Person, in.Other} {
 		p, _, err := resident(d, id)
 		if err != nil {
 			return err
 		}
-		homes[i] = p.Home
-	}
-	for i, id := range []care.ID{in.Person, in.Other} {
-		if err := follow(d, id, homes[i]); err != nil {
+		if err := follow(d, id, p.Home); err != nil {
 			return err
 		}
-		if other := homes[1-i]; other != homes[i] && other != "" {
-			if err := limitFollow(d, Visit{id, other}); err != nil {
-				return err
-			}
-		}
 	}
-	return nil
+	return limitSeparated(d, in)
 }
 
 func tellOthers() care.Reaction {

@@ -78,6 +78,9 @@ func (in *Separation) separate(d *care.Deed, records []care.Found[care.Person]) 
 	if err := closeTwins(d, in.Person, in.Other); err != nil {
 		return err
 	}
+	if err := limitSeparated(d, in.Two); err != nil {
+		return err
+	}
 	return endSessionsOf(d, idsOf(records)...) // one of them may be signed in as the other
 }
 
@@ -223,6 +226,9 @@ func closeSeparation() care.Action {
 		if err != nil {
 			return err
 		}
-		return care.CloseTask(d, period.task(d, in), "decided")
+		if err := care.CloseTask(d, period.task(d, in), "decided"); err != nil {
+			return err
+		}
+		return limitSeparated(d, in)
 	})
 }

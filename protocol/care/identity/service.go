@@ -13,7 +13,7 @@ var screens embed.FS
 
 // Service is who people are.
 func Service() care.Service {
-	return withLinking(withHospitalUpdates(withPhone(care.Service{
+	return withLinking(withHospitalUpdates(withPhone(withLocums(care.Service{
 		Name: "identity", Title: "身份与同意", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores,
 		Contributes: []care.Contribution{taskTypes, staffAccounts, callTask},
 		Actions: []care.Action{
@@ -27,7 +27,7 @@ func Service() care.Service {
 			followCall(),
 			recordDeath(), retractDeath(), move(), transfer(), recordPregnancy(),
 		},
-		Reactions: []care.Reaction{followCallTasks(), settleHome(), alsoHere(), tellOthers(), followMoves()}, Accounts: accounts,
+		Reactions: []care.Reaction{followCallTasks(), settleHome(), alsoHere(), tellOthers(), releaseSeparated(), followMoves()}, Accounts: accounts,
 		Views: []care.View{
 			check(), session(), terminal(), ringing(),
 			ways(), reading(), traitEntry(), myTraits(), traitErrands(), phoneEntry(), codeWish(), codeEntry(), codePeople(), staffEntry(), passwordForm(), factorForm(), computerForm(), calling(),
@@ -36,7 +36,7 @@ func Service() care.Service {
 			staffList(), newStaff(), staffPage(), orphans(), glassForm(), glassList(), glassOne(),
 			deathForm(), moveForm(), pregnancyForm(),
 		},
-	})))
+	}))))
 }
 
 const office care.Channels = "desk,portal"

@@ -59,6 +59,9 @@ func mayActAs(r protocol.Reader, holder care.ID, role care.Role) error {
 	if err != nil {
 		return err
 	}
+	if s.Roles, err = care.RolesHere(r, holder, s.Roles); err != nil {
+		return err
+	}
 	if s.Suspended || !slices.Contains(s.Roles, role) {
 		return protocol.Refuse("not-your-role", "您没有这个身份，请联系管理员")
 	}

@@ -307,8 +307,8 @@ func (t *counter) place(r protocol.Reader, who protocol.Actor) error {
 	if t.choice.Site != r.Site() {
 		return t.right.usable(r)
 	}
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
-	if err == nil && s.Organisation != t.choice.Place {
+	own, err := employer(r, who.ID)
+	if err == nil && own != t.choice.Place {
 		err = protocol.Refuse("elsewhere", "本人选的取药地点不在这里。要在这里取，请本人在自助机上改选，或由医生代选")
 	}
 	return err

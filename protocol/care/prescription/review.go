@@ -45,7 +45,11 @@ type Review struct {
 	Why      string        `json:"why,omitempty"`    // it was returned
 	Code     string        `json:"code,omitempty"`   // on paper
 	Alerts   []string      `json:"alerts,omitempty"` // the serious findings that the pharmacist accepted
-	Rest     protocol.Rest `json:",unknown"`
+
+	// Provisional lists the findings that the prescriber saw, if the station did not have the patient's history.
+	Provisional []string `json:"provisional,omitempty"`
+
+	Rest protocol.Rest `json:",unknown"`
 }
 
 func reviewRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindReview, ID: id} }

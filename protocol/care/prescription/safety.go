@@ -1,7 +1,6 @@
 package prescription
 
 import (
-	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
@@ -34,6 +33,13 @@ func (k *desk) assessWith(r protocol.Reader, c *Case, others []Case) (care.Cours
 	}
 	if err != nil {
 		return course, nil, err
+	}
+	unknown, err := care.HistoryUnknown(r, c.Person)
+	if err != nil {
+		return course, nil, err
+	}
+	if unknown {
+		found = append(found, historyUnknown)
 	}
 	return course, found, withholdProtected(r, c.Person, found)
 }
@@ -142,7 +148,7 @@ func protectedMedicines(r protocol.Reader, person care.ID) (out []care.ID, err e
 func alertKeys(found []care.Finding) (keys []string) {
 	for _, f := range found {
 		if f.Grade == care.Reasoned {
-			keys = append(keys, fmt.Sprintf("%s%v", f.Code, f.Lines))
+			keys = append(keys, findingKey(&f))
 		}
 	}
 	return keys

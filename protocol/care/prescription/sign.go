@@ -83,6 +83,9 @@ func (k *desk) prescribed(d *care.Deed, signed *protocol.Head) error {
 		return err
 	}
 	c.Review = Review{Person: c.Person, By: c.By, Site: c.Site, Revision: signed.String(), Signed: d.Now(), Until: c.Until(), Rest: c.Review.Rest}
+	if err := k.noteUnknownHistory(d, &c); err != nil {
+		return err
+	}
 	if over {
 		return c.write(d, Second)
 	}

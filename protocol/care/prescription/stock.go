@@ -71,8 +71,7 @@ func findPharmacy(r protocol.Reader, id care.ID) (p pharmacy, err error) {
 }
 
 func employer(r protocol.Reader, staff care.ID) (care.ID, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(staff))
-	return s.Organisation, err
+	return care.WorkplaceOf(r, staff)
 }
 
 // addLots nets lots of one batch and expiry, earliest expiry first. A lot leaves the books a year after it expired.

@@ -141,8 +141,8 @@ func partyOf(r protocol.Reader, who care.Actor) (party, error) {
 	if me.Organisation == "" {
 		return party{Actor: who}, readErr
 	}
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(me.Organisation))
-	return party{who, me.Organisation, me.Department, o.Site}, err
+	site, err := care.StationOf(r, who.ID)
+	return party{who, me.Organisation, me.Department, site}, err
 }
 
 func (who party) receives(p *Progress) bool {

@@ -48,6 +48,7 @@ import (
 	"xiangyi/protocol/care/taking"
 	"xiangyi/protocol/care/today"
 	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/visiting"
 )
 
 // Services builds every service. The order of either list below affects only the order of presentation.
@@ -57,6 +58,7 @@ func Services() []care.Service { return assemble(independent(), aggregators) }
 func independent() []care.Service {
 	return []care.Service{
 		identity.Service(),
+		visiting.Service(),
 		catalogue.Service(),
 		dossier.Service(),
 		appointment.Service(),

@@ -220,6 +220,9 @@ type Person struct {
 	Href                 string
 	Allergies            *Allergies // nil: no matter of the reader's
 	Open                 string     // where the page's specially protected text is opened; empty: none is withheld
+
+	VisitOnly      bool // the page shows only this station's records
+	HistoryUnknown bool // the county's record has not arrived
 }
 
 // Allergies is what a clinician must not overlook. "Nobody wrote anything down" is another thing than "there are none".

@@ -62,6 +62,15 @@ func ask() care.Action {
 // workplaces are the stations that hold the key: those that hold its owner's sign-in.
 func workplaces(d *care.Deed, holder care.ID) ([]protocol.Scope, error) {
 	out := []protocol.Scope{protocol.SiteScope(d.Site())}
+	locums, err := care.Locums(d)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range locums {
+		if l.Value.Doctor == holder && l.Value.SignsIn && l.Value.Site != d.Site() {
+			out = append(out, protocol.SiteScope(l.Value.Site))
+		}
+	}
 	s, _, err := care.Read[care.StaffMember](d, care.StaffRef(holder))
 	if err != nil {
 		return nil, err
@@ -215,9 +224,17 @@ func move() care.Action {
 }
 
 func followHolder() care.Reaction {
-	return care.Reaction{Name: "signing-move", Place: care.InCounty, On: []protocol.ActionName{"identity.edit-staff"},
+	return care.Reaction{Name: "signing-move", Place: care.InCounty, On: []protocol.ActionName{"identity.edit-staff", "identity.advance-locum"},
 		Do: func(r protocol.Reader, c protocol.Change) (due []care.Request, err error) {
-			all, err := keysOf(r, c.About().ID)
+			holder := c.About().ID
+			if c.About().Kind == care.KindLocum {
+				locum, _, err := care.Read[care.Locum](r, c.About())
+				if err != nil {
+					return nil, err
+				}
+				holder = locum.Doctor
+			}
+			all, err := keysOf(r, holder)
 			for _, k := range all {
 				if k.Value.State != Ended && err == nil {
 					due, err = requests(due, "signature.move", &Named{k.Ref.ID})

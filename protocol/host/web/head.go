@@ -16,6 +16,7 @@ import (
 func personOf(h *care.Head, now time.Time) *screen.Person {
 	out := &screen.Person{Name: h.Person.Name, Sex: care.SexWord(h.Person.Sex), ID: h.Person.Document.Masked(), Href: "/identity/person/" + string(h.ID),
 		Allergies: &screen.Allergies{Shut: h.Shut}}
+	out.VisitOnly, out.HistoryUnknown = h.VisitOnly, h.HistoryUnknown
 	if age := h.Person.Age(now); age >= 0 {
 		out.Age = strconv.Itoa(age)
 	}
@@ -31,7 +32,7 @@ func personOf(h *care.Head, now time.Time) *screen.Person {
 		!slices.ContainsFunc(h.Allergies, func(a care.Allergy) bool { return !a.None && !a.Unknown })
 	// An allergy stands first, and no denial stands beside it or beside a doubt.
 	shown := slices.Clone(h.Allergies)
-	if slices.ContainsFunc(shown, func(a care.Allergy) bool { return !a.None }) {
+	if h.HistoryUnknown || slices.ContainsFunc(shown, func(a care.Allergy) bool { return !a.None }) {
 		shown = slices.DeleteFunc(shown, func(a care.Allergy) bool { return a.None })
 	}
 	doubt := map[bool]int{true: 1}

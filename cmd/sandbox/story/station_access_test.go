@@ -1,0 +1,110 @@
+package story
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/sandbox/county"
+)
+
+// TestAReleasedStationObeysTheLimitOnVisitors registers another station's resident at a released desk, which shows
+// whatever it holds. The county takes the record away again, until the doctor looks the resident up. A locum, whose
+// cover that release could not end, stays undelivered.
+func TestAReleasedStationObeysTheLimitOnVisitors(t *testing.T) {
+	ctx, s := withReleasedStations(t)
+	type fields = map[string]string
+	card, person := s.cards[villager], s.person(villager)
+	noError(t, s.enter(ctx, s.scheduler, "supervisor"))
+	p, err := s.scheduler.Press(ctx, "/identity/locums", "/do/identity.grant-locum", fields{"site": "v01", "doctor": "v12"})
+	noError(t, err)
+	noError(t, p.OK())
+
+	desk := s.doctor
+	noError(t, s.enterAt(ctx, desk, string(s.b.Desk), "doctor2"))
+	_, err = desk.Press(ctx, "/identity/register", "/do/identity.register", fields{"name": card.Name, "number": card.Number})
+	noError(t, err)
+	awaitText(ctx, t, desk, "/", "档案已从本站移除")
+	retry(ctx, t, func() error {
+		p, err := desk.Open(ctx, "/identity/person/"+person)
+		if err != nil {
+			return err
+		}
+		if p.OK() == nil {
+			return errors.New("the released station still shows the visitor")
+		}
+		return nil
+	})
+	p, err = desk.Press(ctx, "/identity/lookup", "/do/identity.lookup", fields{"number": card.Number, "why": "来本站看病", "agreed": "true"})
+	noError(t, err)
+	noError(t, p.OK())
+	awaitText(ctx, t, desk, "/identity/person/"+person, card.Name)
+
+	awaitText(ctx, t, s.scheduler, "/identity/locums", "站点未收到")
+	if err := s.enterAt(ctx, s.atB, string(s.a.Desk), "doctor2"); err == nil {
+		t.Error("the released station admits the locum")
+	}
+}
+
+// TestAVisitorAndALocumAtRealStations covers what the services' tests only model: the first copy of a scope, and a
+// credential that joins a station's scope later.
+func TestAVisitorAndALocumAtRealStations(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts a county")
+	}
+	bin, err := programs.Tested(t.Context())
+	noError(t, err)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	t.Cleanup(cancel)
+	c, err := county.Open(county.Options{Dir: t.TempDir(), Bin: bin})
+	noError(t, err)
+	t.Cleanup(func() { noError(t, c.Close()) })
+	noError(t, c.Start())
+	noError(t, c.Ready(ctx, func([]county.Name) {}))
+	s, err := newTale(c)
+	noError(t, err)
+	t.Cleanup(s.close)
+	for _, step := range []func(context.Context, *tale) (string, error){schedules, signIn} {
+		_, err := step(ctx, s)
+		noError(t, err)
+	}
+	type fields = map[string]string
+	card, chart := s.cards[villager], "/identity/person/"+s.person(villager)
+	noError(t, s.enterAt(ctx, s.doctor, string(s.b.Desk), "doctor2"))
+	_, err = s.doctor.Press(ctx, "/identity/register", "/do/identity.register", fields{"name": card.Name, "number": card.Number})
+	noError(t, err)
+	retry(ctx, t, func() error {
+		p, err := s.doctor.Open(ctx, chart)
+		if err != nil {
+			return err
+		}
+		if !strings.Contains(p.Text, "仅显示本站记录") || strings.Contains(p.Text, "既往史不详") {
+			return errors.New("the banner does not show a visitor whose record has arrived")
+		}
+		return nil
+	})
+
+	if err := s.enterAt(ctx, s.atDesk, string(s.a.Desk), "doctor2"); err == nil {
+		t.Fatal("the next village's doctor signs in without a grant")
+	}
+	noError(t, s.enter(ctx, s.scheduler, "supervisor"))
+	grant := fields{"site": "v01", "doctor": "v12", "until": time.Now().AddDate(0, 0, 3).Format(time.DateOnly)}
+	for range 2 { // the second time, the station has missed a revision of the credential
+		_, err = s.scheduler.Press(ctx, "/identity/locums", "/do/identity.grant-locum", grant)
+		noError(t, err)
+		awaitText(ctx, t, s.scheduler, "/identity/locums", "站点已收到")
+		noError(t, s.enterAt(ctx, s.atDesk, string(s.a.Desk), "doctor2"))
+		awaitText(ctx, t, s.atDesk, chart, card.Name)
+		_, err = s.scheduler.Press(ctx, "/identity/locums", "/do/identity.end-locum", nil)
+		noError(t, err)
+		awaitText(ctx, t, s.scheduler, "/identity/locums", "没有代班安排")
+		p, err := s.atDesk.Open(ctx, chart)
+		noError(t, err)
+		if strings.Contains(p.Text, card.Name) {
+			t.Error("the session outlives the cover")
+		}
+	}
+}

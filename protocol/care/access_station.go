@@ -1,0 +1,262 @@
+package care
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+)
+
+// Holding a record is no care relationship. A station's clinicians read the whole chart of its own residents, and of
+// others on a basis that opens it (FollowType.OpensChart). Of anybody else they read who the person is and what
+// concerns this station. They may write, and safety checks read everything.
+
+// stationAccess is what a station's bases allow for one person.
+type stationAccess struct {
+	chart     bool          // the whole chart
+	claimed   bool          // the station takes itself for the home, but has not fetched the county's record yet
+	visit     bool          // allergies and pregnancy
+	unfetched bool          // the person's history is not all here
+	links     []FollowBasis // separations that await review
+}
+
+// scopeFetcher is a station's store, which knows whether its first copy of a scope is complete.
+type scopeFetcher interface {
+	Fetched(protocol.Scope) (bool, error)
+}
+
+// limitedAtStation includes a kiosk session that rests only on the doctor's word, since the doctor can use it.
+func (g *guard) limitedAtStation() bool {
+	if g == nil || g.records.Site() == protocol.County {
+		return false
+	}
+	vouched := g.who.Role == Resident && g.who.Method == ByDoctor && g.who.For == ""
+	return vouched || allowed(Signers, g.who.Role)
+}
+
+func (g *guard) stationAccess(person ID) (stationAccess, error) {
+	if !g.limitedAtStation() {
+		return stationAccess{chart: true}, nil
+	}
+	if a, known := g.access[person]; known {
+		return a, nil
+	}
+	a, err := g.readStationAccess(person)
+	if err != nil {
+		return a, err
+	}
+	if g.access == nil {
+		g.access = map[ID]stationAccess{}
+	}
+	g.access[person] = a
+	return a, nil
+}
+
+func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
+	r := g.records
+	names, err := Names(r, person)
+	if err != nil {
+		return a, err
+	}
+	var follows []Follow
+	for _, id := range names {
+		f, err := FollowOf(r, r.Site(), id)
+		if err != nil {
+			return a, err
+		}
+		if f.Site == "" {
+			continue
+		}
+		fetched, err := g.fetched(id, &f)
+		if err != nil {
+			return a, err
+		}
+		follows, a.unfetched = append(follows, f), a.unfetched || !fetched
+		a.add(r, &f)
+	}
+	if len(follows) == 0 { // only what was addressed to the station is here, such as a dispensing sheet
+		a.chart = true
+	}
+	if a.chart {
+		return a, nil
+	}
+	home, err := IsHome(r, r.Site(), person)
+	if err != nil {
+		return a, err
+	}
+	if home {
+		// The county's notes can arrive before the record that names another home.
+		a.visit, a.claimed = true, a.unfetched && len(names) == 1
+		a.chart = !a.claimed
+		return a, nil
+	}
+	p, err := ReadOrNone[Person](r, ResidentRef(person))
+	if err != nil {
+		return a, err
+	}
+	for _, f := range follows {
+		f.Limit(&p, VisitEnd(r)) // as the county is about to
+		a.add(r, &f)
+	}
+	return a, nil
+}
+
+func (a *stationAccess) add(r protocol.Reader, f *Follow) {
+	for _, b := range f.Bases {
+		if !b.Stands(r.Now()) {
+			continue
+		}
+		a.chart = a.chart || b.Type.OpensChart()
+		a.visit = a.visit || b.Type == FollowVisit
+		if b.Type == FollowSeparated {
+			a.links = append(a.links, b)
+		}
+	}
+}
+
+func (g *guard) fetched(person ID, f *Follow) (bool, error) {
+	store, tells := establishedOf(g.records).store.(scopeFetcher)
+	mintedHere := strings.HasPrefix(string(person), string(f.Site)+".") // without a document there is nothing to fetch
+	if !tells || mintedHere || f.Has(FollowEarlier, g.records.Now()) {
+		return true, nil
+	}
+	return store.Fetched(f.Scope)
+}
+
+func (r guarded) operation() operation {
+	if r.whole {
+		return checking
+	}
+	return viewing
+}
+
+// chartPurposes are those of the kinds that tell of a person's care.
+var chartPurposes = []protocol.Purpose{ForCare, ForBooking, ForPayment, ForPrint, ForNotice, ForRights}
+
+// checkAtStation refuses to read a revision that the station holds without a basis for reading it.
+func (g *guard) checkAtStation(op operation, heads []protocol.Head) error {
+	if op == writing || op == checking || !g.limitedAtStation() {
+		return nil
+	}
+	for i := range heads {
+		h := &heads[i]
+		namesOnlyPerson := op == naming && h.Ref.ID == h.Subject
+		if h.Subject == "" || namesOnlyPerson || !slices.Contains(chartPurposes, PurposeOf(h.Ref.Kind)) {
+			continue
+		}
+		readable, err := g.readableAtStation(op, h)
+		if err != nil {
+			return err
+		}
+		if !readable {
+			return visitOnly(g.who)
+		}
+	}
+	return nil
+}
+
+func (g *guard) readableAtStation(op operation, h *protocol.Head) (bool, error) {
+	if concernsStation(h, g.records.Site()) {
+		return true, nil
+	}
+	a, err := g.stationAccess(h.Subject)
+	if err != nil {
+		return false, err
+	}
+	forSafety := h.Ref.Kind == KindPregnancy || h.Ref.Kind == KindSkinTest
+	duringLink := func(b FollowBasis) bool { return b.LinkedFrom < h.HLC && h.HLC < b.LinkedUntil }
+	if a.chart || a.visit && forSafety || slices.ContainsFunc(a.links, duringLink) {
+		return true, nil
+	}
+	open, err := g.openTasks(h.Subject)
+	if err != nil {
+		return false, err
+	}
+	asksHere := func(t Found[Task]) bool { return t.Value.Site == g.records.Site() && t.Value.About == h.Ref }
+	if slices.ContainsFunc(open, asksHere) {
+		return true, nil
+	}
+	return g.overridden(op, h.Ref, h.Subject)
+}
+
+// concernsStation reports whether a revision was written at a station or addressed to it, or continues a record that
+// began there, as a pharmacist's review does. A minted ID begins with its site and a dot.
+func concernsStation(h *protocol.Head, site protocol.Site) bool {
+	addressed := slices.Contains(h.Scopes, protocol.SiteScope(site)) || slices.Contains(h.Scopes, CampusScope(ID(site)))
+	if h.Site == site || addressed {
+		return true
+	}
+	minted, person := string(site)+".", string(h.Subject) // the person's own ID may have been minted there
+	if strings.HasPrefix(strings.TrimPrefix(string(h.Ref.ID), person), minted) {
+		return true
+	}
+	if h.Site != protocol.County {
+		return false
+	}
+	return bytes.Contains(bytes.ReplaceAll(h.Value, []byte(person), nil), []byte(`:"`+minted))
+}
+
+func visitOnly(who protocol.Actor) error {
+	if who.Role == Resident {
+		return protocol.Refuse("visit-only", "要看在别处看病的资料，请刷身份证登录").Offer("/identity/signin")
+	}
+	return protocol.Refuse("visit-only", "这位居民不属于本站。要看其他记录，请本人刷身份证，或征得同意后跨站调档").Offer("/identity/lookup")
+}
+
+// guardOf is the guard of a view or action. It is nil for any other reader.
+func guardOf(r protocol.Reader) *guard {
+	switch run := r.(type) {
+	case *Look:
+		return run.guard
+	case *Deed:
+		tx, _ := run.Tx.(guardedTx)
+		return tx.guard
+	}
+	return nil
+}
+
+// NeedChart refuses a view or action at a station that may not read a person's whole chart. The engine limits ordinary
+// reads itself: this is for a page that shows what it read through Unmasked, or that would mislead if it were partial.
+func NeedChart(r protocol.Reader, person ID) error {
+	g := guardOf(r)
+	a, err := g.stationAccess(person)
+	if err != nil {
+		return err
+	}
+	if a.chart || a.claimed {
+		return nil
+	}
+	if _, isView := r.(*Look); !isView {
+		return visitOnly(g.who)
+	}
+	emergency, err := g.overridden(viewing, protocol.Ref{Kind: KindVisitNote}, person)
+	if err != nil {
+		return err
+	}
+	if !emergency {
+		return visitOnly(g.who)
+	}
+	return nil
+}
+
+// HistoryUnknown reports whether a view or action runs at a station that has not yet fetched what the county holds of a
+// person. Until then the station cannot tell a new resident from a visitor, and no record does not mean no allergy.
+func HistoryUnknown(r protocol.Reader, person ID) (bool, error) {
+	a, err := guardOf(r).stationAccess(person)
+	return a.unfetched, err
+}
+
+// limitHead says in the patient banner what this station does not know or may not read.
+func (l *Look) limitHead(h *Head) error {
+	a, err := l.guard.stationAccess(h.ID)
+	if err != nil {
+		return err
+	}
+	h.HistoryUnknown = a.unfetched
+	if err := NeedChart(l, h.ID); !isRefusal(err) {
+		return err
+	}
+	h.VisitOnly, h.Shut = true, !a.visit
+	return nil
+}

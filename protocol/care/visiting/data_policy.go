@@ -1,0 +1,17 @@
+package visiting
+
+import (
+	_ "embed"
+
+	"xiangyi/protocol/care"
+)
+
+//go:embed fields.txt
+var fieldTable string
+
+//go:embed names.json
+var nameTable []byte
+
+func init() {
+	care.Register(care.Policy{Service: "visiting", Fields: fieldTable, Names: nameTable})
+}

@@ -1,0 +1,100 @@
+package visiting_test
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/identity"
+)
+
+func cover(doctor care.ID) form {
+	return form{"doctor": doctor, "site": "v01", "from": "2030-01-08", "until": "2030-01-09"}
+}
+
+func (w *villages) signIn(doctor care.ID, want protocol.Code) care.Actor {
+	w.t.Helper()
+	s, err := identity.ByPassword(w.t.Context(), w.home.Engine, "desk", string(doctor), password, "")
+	if want == "" {
+		w.must(err)
+	} else if no, refused := protocol.AsRefusal(err); !refused || no.Code != want {
+		w.t.Fatalf("sign-in of %s: %v, want %s", doctor, err, want)
+	}
+	return s.Actor
+}
+
+func TestALocumWorksOfflineOnTheStatedDays(t *testing.T) {
+	for _, doctor := range []care.Actor{hostDoctor, caretest.Staff("d01", care.CountyDoctor)} {
+		w := newVillages(t)
+		w.certify(w.County(), doctor)
+		w.County().Do(supervisor, "identity.grant-locum", cover(doctor.ID))
+		w.shows(w.County(), supervisor, "identity.locums", nil, "站点未收到")
+		w.sync()
+		w.shows(w.County(), supervisor, "identity.locums", nil, "站点已收到")
+		w.home.Cut()
+		w.signIn(doctor.ID, "not-covering")
+
+		w.Advance(2 * day)
+		locum := w.signIn(doctor.ID, "")
+		w.shows(w.home, locum, "identity.person", form{"person": w.person}, history)
+		page, sheet := w.prescribe(w.home, locum, "苯磺酸氨氯地平片")
+		w.sign(w.home, locum, page)
+		w.handOut(w.home, locum, sheet)
+		w.County().Look(func(r protocol.Reader) error {
+			covering, err := care.DoctorsCovering(r, "v01")
+			if !slices.Equal(covering, []care.ID{ownDoctor.ID, doctor.ID}) {
+				t.Errorf("covering: %v", covering)
+			}
+			return err
+		})
+
+		w.Advance(day)
+		w.home.ShowRefused("out-of-office", locum, "identity.person", form{"person": w.person})
+		w.signIn(doctor.ID, "not-covering")
+		w.signIn(ownDoctor.ID, "")
+		w.Chores()
+		w.County().Look(func(r protocol.Reader) error {
+			locum, err := care.ReadOrNone[care.Locum](r, care.LocumRef("v01", doctor.ID))
+			if locum.SignsIn {
+				t.Error("the credential still replicates to the station")
+			}
+			return err
+		})
+	}
+}
+
+func TestALocumIsCheckedAndCanBeEndedEarly(t *testing.T) {
+	w := newVillages(t)
+	w.County().Do(supervisor, "identity.grant-locum", cover("vd02"))
+	for _, c := range []struct {
+		code  protocol.Code
+		wrong form
+	}{
+		{"no-such-station", form{"site": ""}},
+		{"no-such-station", form{"site": "c1"}},
+		{"locum-doctor", form{"doctor": "nobody"}},
+		{"works-there", form{"doctor": "vd01"}},
+		{"locum-days", form{"from": "明天"}},
+		{"locum-days", form{"from": "2030-01-06"}},
+		{"locum-days", form{"until": "2030-01-07"}},
+		{"locum-days", form{"until": "2030-04-08"}},
+		{"locum-overlap", form{"from": "2030-01-09"}},
+	} {
+		in := cover("vd02")
+		maps.Copy(in, c.wrong)
+		w.County().Refused(c.code, supervisor, "identity.grant-locum", in)
+	}
+	w.sync()
+	w.Advance(day)
+	locum := w.signIn("vd02", "")
+	w.County().Do(supervisor, "identity.end-locum", cover("vd02"))
+	w.shows(w.County(), supervisor, "identity.locums", nil, "站点尚未确认")
+	w.sync()
+	w.home.ShowRefused("out-of-office", locum, "identity.find", nil)
+	w.County().Do(supervisor, "identity.grant-locum", cover("vd02"))
+	w.sync()
+	w.signIn("vd02", "")
+}

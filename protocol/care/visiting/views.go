@@ -1,0 +1,99 @@
+package visiting
+
+import (
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+type reviewPage struct {
+	Note  screen.Notice
+	Table screen.Table
+}
+
+var reviewNote = screen.Notice{
+	Kind: screen.Info,
+	Text: "旧版程序保存外站居民的档案时不登记依据。核查之前，该站照常能看全部病历。请先向居民或所属站点核实。",
+}
+
+func view(name protocol.ActionName, personal bool) care.View {
+	return care.View{
+		Name:     name,
+		Roles:    care.Roles(care.Supervisor),
+		Purpose:  care.ForIdentity,
+		Place:    care.InCounty,
+		Personal: personal,
+	}
+}
+
+// stationsView counts nothing, since that would read every resident of the county.
+func stationsView() care.View {
+	return care.Show(view("visiting.stations", false), func(l *care.Look, _ struct{}) (reviewPage, error) {
+		all, err := stations(l)
+		if err != nil {
+			return reviewPage{}, err
+		}
+		t := screen.Table{Columns: []screen.Column{{Label: "存档站点"}}}
+		for _, o := range all {
+			cell := screen.Cell{Text: o.Value.Name, Href: reviewPath + "/" + string(o.Value.Site)}
+			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{cell}})
+		}
+		return reviewPage{reviewNote, t}, nil
+	})
+}
+
+func stationView() care.View {
+	return care.Show(view("visiting.station", true), func(l *care.Look, in siteInput) (reviewPage, error) {
+		all, err := stations(l)
+		if err != nil {
+			return reviewPage{}, err
+		}
+		at := slices.IndexFunc(all, func(o care.Found[care.Organisation]) bool { return o.Value.Site == in.Site })
+		if at < 0 {
+			return reviewPage{}, protocol.Refuse("no-such-station", "请从列表里选择卫生站").Offer(reviewPath)
+		}
+		open, err := unreviewedAt(l, in.Site)
+		if err != nil {
+			return reviewPage{}, err
+		}
+		page := reviewPage{reviewNote, screen.Table{
+			Columns: []screen.Column{{Label: "姓名"}, {Label: "所属站点"}, {Label: "存档期限"}, {Label: "操作", Hidden: true}},
+			Empty:   &screen.Empty{Icon: "circle-check", Title: "没有待核查的存档"},
+		}}
+		page.Note.Title = all[at].Value.Name
+		open, page.Table.Capped = screen.QueueHead(open)
+		for _, u := range open {
+			home, err := care.PlaceName(l, u.Home)
+			if err != nil {
+				return reviewPage{}, err
+			}
+			l.Listed(u.id)
+			page.Table.Rows = append(page.Table.Rows, u.row(in.Site, home))
+		}
+		return page, nil
+	})
+}
+
+func (u unreviewed) row(site protocol.Site, home string) screen.Row {
+	button := func(label, keep string) screen.Button {
+		return screen.Button{Label: label, Action: "/do/" + string(actReview), Fields: []screen.Hidden{
+			{Name: "site", Value: string(site)},
+			{Name: "person", Value: string(u.id)},
+			{Name: "keep", Value: keep},
+			{Name: "next", Value: reviewPath + "/" + string(site)},
+		}}
+	}
+	until := "没有期限"
+	if !u.permanent() {
+		until = u.until.In(care.Zone).Format(time.DateOnly)
+	}
+	return screen.Row{Cells: []screen.Cell{
+		{Text: u.Name, Note: u.Document.Masked()},
+		{Text: home},
+		{Text: until},
+		{Buttons: []screen.Button{button("常在该站就诊，保留一年", "true"), button("停止存档", "false")}},
+	}}
+}
