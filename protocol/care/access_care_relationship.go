@@ -30,7 +30,7 @@ const (
 
 // TieKind and OpeningKind describe them to a store.
 var (
-	TieKind = Kind{Record: Reason{}, KindSpec: protocol.KindSpec{Kind: KindTie, Class: protocol.ClassPersonal, Retention: protocol.RetainAudit,
+	TieKind = Kind{Record: RecordReason{}, KindSpec: protocol.KindSpec{Kind: KindTie, Class: protocol.ClassPersonal, Retention: protocol.RetainAudit,
 		Indexes: []protocol.Index{standingReasons, {Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}}}, Decider: Supervisor}
 	OpeningKind = Kind{Record: Reason{}, KindSpec: protocol.KindSpec{Kind: KindOpening, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical,
 		Indexes: []protocol.Index{standingReasons, {Name: "all", Time: "at"}}}, Decider: Supervisor}

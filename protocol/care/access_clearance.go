@@ -48,6 +48,8 @@ type cleared struct {
 	up     Level
 	care   bool
 	unseen bool
+	shared bool
+	guard  *guard // may be nil
 
 	purpose protocol.Purpose // of the view
 	held    *withholding
@@ -59,7 +61,7 @@ type cleared struct {
 const everybodys Level = 3
 
 // clear is the reader of a view.
-func (v *View) clear(r protocol.Reader, who protocol.Actor) cleared {
+func (v *View) clear(r protocol.Reader, who protocol.Actor, g *guard) cleared {
 	up := max(v.Reads, Clearance(who.Role))
 	if who.Role != Visitor {
 		up = max(up, everybodys)
@@ -70,6 +72,8 @@ func (v *View) clear(r protocol.Reader, who protocol.Actor) cleared {
 		up:      up,
 		care:    v.Reads > everybodys || v.Purpose == ForCare || v.Purpose == ForPrint,
 		unseen:  v.Unseen,
+		shared:  v.Shared && who.Role != Resident,
+		guard:   g,
 		purpose: v.Purpose,
 		held:    new(withholding),
 	}

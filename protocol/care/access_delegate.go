@@ -112,7 +112,7 @@ func (g *guard) needStandingRelation(person ID) error {
 		if self, err := SamePerson(g.records, g.who.ID, person); self || err != nil {
 			return self, err
 		}
-		err := MayActFor(g.records, g.who.ID, g.who.For, ErrandAny)
+		err := mayActFor(g.records, g, g.who.ID, g.who.For, ErrandAny)
 		if isRefusal(err) {
 			return false, nil
 		}
@@ -121,7 +121,7 @@ func (g *guard) needStandingRelation(person ID) error {
 	if standing || err != nil {
 		return err
 	}
-	return MayActFor(g.records, g.who.ID, g.who.For, ErrandAny)
+	return mayActFor(g.records, g, g.who.ID, g.who.For, ErrandAny)
 }
 
 // mayRun reports whether the viewer's errands cover a view. A failed read counts as no.

@@ -11,11 +11,12 @@ type Waiver uint8
 
 // The conditions that an exception can waive.
 const (
-	WaiveConsent      Waiver = 1 << iota
-	WaiveRelationship        // for residents and visitors: that the record is their own
-	WaiveOpening             // for revising a specially protected record; reading one always needs an opening
-	WaiveInChecks            // the whole rule, for what a view reads through Unmasked
-	WaiveDuringAlarm         // the relationship, while the person has an open alarm; the resident sees who read
+	WaiveConsent        Waiver = 1 << iota
+	WaiveRelationship          // for residents and visitors: that the record is their own
+	WaiveOpening               // for acting on a specially protected record; reading one always needs an opening
+	WaiveInChecks              // the whole rule, for what a view reads through Unmasked
+	WaiveDuringAlarm           // the relationship, while the person has an open alarm; the resident sees who read
+	WaiveIfRecordOpened        // the opening of the person, for a record that the actor opened alone: see OpenRecord
 )
 
 // Exception is a named departure from the access rule. The checks that an action or view makes itself still apply.

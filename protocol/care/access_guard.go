@@ -228,6 +228,7 @@ func (t guardedTx) Get(ref protocol.Ref) (protocol.Record, error) {
 	if err := needOpenToDelegate(t.guard.records, t.guard.who, rec.Heads); err != nil {
 		return protocol.Record{}, err
 	}
+	t.guard.choose(rec.Head())
 	return rec, nil
 }
 
@@ -248,6 +249,9 @@ func (g *guard) checkDraft(d *protocol.Draft) error {
 	if err := g.check(writing, d.Ref, d.Subject); err != nil {
 		return err
 	}
+	if err := g.needOpeningToDerive(d); err != nil {
+		return err
+	}
 	rec, err := g.records.Get(d.Ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
@@ -258,10 +262,7 @@ func (g *guard) checkDraft(d *protocol.Draft) error {
 	if err := g.checkHeads(writing, rec.Heads); err != nil {
 		return err
 	}
-	if g.waived(d.Ref.Kind)&WaiveOpening != 0 || slices.Contains(g.written, d.Ref) {
-		return nil
-	}
-	return needOpeningToRevise(g.records, g.who, rec.Head())
+	return g.needOpeningToRevise(rec.Head())
 }
 
 // unnoted reads without adding to a transaction's read set, where the store can. The rule reads much that an action

@@ -38,6 +38,7 @@ type Relation struct {
 	Verified ID            `json:"verified"` // staff who saw it; empty: the person did it themself
 	At       time.Time     `json:"at"`
 	Ended    time.Time     `json:"ended,omitzero"`
+	Cause    EndingCause   `json:"cause,omitempty"`   // of Ended, if an ending revoked it
 	Errands  []Errand      `json:"errands,omitempty"` // for a grown person; none: a child's guardian
 	Until    time.Time     `json:"until,omitzero"`
 	Known    string        `json:"known,omitempty"`  // masked number by which a grown person named them
@@ -71,13 +72,17 @@ func (p *Person) Child(at time.Time) bool {
 
 // MayActFor refuses unless somebody may run an errand for another now.
 func MayActFor(r protocol.Reader, who, ward ID, e Errand) error {
+	return mayActFor(r, guardOf(r), who, ward, e)
+}
+
+func mayActFor(r protocol.Reader, g *guard, who, ward ID, e Errand) error {
 	found, err := relations(r, who, ward)
 	if err != nil {
 		return err
 	}
 	no := error(protocol.Refuse("not-guardian", "没有登记您可以替这个人办理，或者已经到期。请本人在自助机上登记，或找村医登记").Offer("/identity/wards"))
 	for i := range found {
-		if no = lets(r, &found[i], ward, e, no); no == nil {
+		if no = lets(r, g, &found[i], ward, e, no); no == nil {
 			return nil
 		}
 	}
@@ -85,14 +90,18 @@ func MayActFor(r protocol.Reader, who, ward ID, e Errand) error {
 }
 
 // lets asks every head of a relation, so that of several the strictest counts. none is what it says of one that has ended.
-func lets(r protocol.Reader, rec *protocol.Record, ward ID, e Errand, none error) error {
+func lets(r protocol.Reader, g *guard, rec *protocol.Record, ward ID, e Errand, none error) error {
 	for _, h := range rec.Heads {
 		var rel Relation
 		if err := protocol.Decode(h.Value, &rel); err != nil {
 			return err
 		}
+		inForce, err := rel.inForce(r, g)
+		if err != nil {
+			return err
+		}
 		switch {
-		case !rel.Stands(r.Now()):
+		case !inForce:
 			return none
 		case !rel.Guards() && e != ErrandAny && !slices.Contains(rel.Errands, e):
 			return protocol.Refuse("not-asked", "本人没有请您代办这一项，要由本人来办").Offer("/identity/me")

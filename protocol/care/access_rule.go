@@ -22,6 +22,7 @@ type policy struct {
 	cares      []Cares
 	taskTypes  TaskTypes
 	indexes    map[protocol.Kind][]protocol.Index
+	endings    []EndingSource
 	health     map[protocol.Kind]bool
 	exceptions map[protocol.ActionName][]Exception
 }
@@ -31,6 +32,7 @@ func newPolicy(roster []Service, indexes map[protocol.Kind][]protocol.Index) *po
 		cares:      Contributions[Cares](roster),
 		taskTypes:  TaskTypesOf(roster),
 		indexes:    indexes,
+		endings:    Contributions[EndingSource](roster),
 		health:     map[protocol.Kind]bool{},
 		exceptions: map[protocol.ActionName][]Exception{},
 	}
@@ -82,6 +84,7 @@ type guard struct {
 	refused    error                // the first refused write, which an action cannot swallow
 	written    []protocol.Ref
 	access     map[ID]stationAccess
+	chosen     []protocol.Head // see choose
 }
 
 type question struct {

@@ -72,8 +72,17 @@ func signedInStill(r protocol.Reader, who protocol.Actor) error {
 		return nil
 	}
 	mark, err := WayInNow(r, who.ID)
-	if err != nil || mark == who.Under {
+	if err != nil {
 		return err
+	}
+	dead := false
+	if who.Role == Resident { // a death that arrives by a link changes no mark
+		if dead, err = Deceased(r, who.ID); err != nil {
+			return err
+		}
+	}
+	if mark == who.Under && !dead {
+		return nil
 	}
 	return protocol.Refuse("signed-out", "登录密码或登录方式改过了，请重新登录").Offer("/identity/signin")
 }

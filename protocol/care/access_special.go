@@ -72,7 +72,7 @@ func withNeutralWords(v protocol.Value) (protocol.Value, error) {
 	if err := protocol.Decode(v, &t); err != nil {
 		return nil, err
 	}
-	t.Words = "有一项涉及特别保护资料的工作，请打开查看"
+	t.Words = "有一项待办，请打开查看"
 	return protocol.Encode(&t)
 }
 
@@ -159,14 +159,8 @@ func NeedOpening(r protocol.Reader, who protocol.Actor, h *protocol.Head) error 
 	if protected, err := IsProtected(r, h); err != nil || !protected {
 		return err
 	}
-	return needOpeningOf(r, who, h.Subject)
-}
-
-// needOpeningToRevise refuses to change a protected document that the actor has not opened. Other records may change,
-// so that an alarm can be closed and a dispensed medicine can replace an older entry.
-func needOpeningToRevise(r protocol.Reader, who protocol.Actor, h *protocol.Head) error {
-	if !Protected(h) {
-		return nil
+	if g := guardOf(r); g != nil { // the actor's own openings need no right to the person's records
+		r = g.records
 	}
 	return needOpeningOf(r, who, h.Subject)
 }

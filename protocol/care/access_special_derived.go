@@ -1,6 +1,7 @@
 package care
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"iter"
@@ -14,6 +15,9 @@ import (
 
 // Withheld stands in a view for a text that the reader has not opened.
 const Withheld = "（内容受特别保护）"
+
+// NotListed stands in a shared list (View.Shared) for whatever is left out, for any reason.
+const NotListed = "详见病历"
 
 // extent is how much of a record is specially protected.
 type extent uint8
@@ -154,9 +158,12 @@ func (c cleared) protect(h *protocol.Head, listed bool) error {
 	if err != nil || e == unprotected {
 		return err
 	}
-	err = c.needOpening(h.Subject)
-	if _, refused := protocol.AsRefusal(err); !refused || e == wholeRecord && !listed {
-		return err
+	maskable := e != wholeRecord || listed
+	if !c.shared || !maskable {
+		err = c.guard.unlessRecordOpened(h, c.needOpening(h.Subject))
+		if !isRefusal(err) || !maskable {
+			return err
+		}
 	}
 	s := screenings()[h.Ref.Kind]
 	h.Class = protocol.ClassSensitive
@@ -168,11 +175,14 @@ func (c cleared) protect(h *protocol.Head, listed bool) error {
 	if h.Value, err = s.withhold(h.Value, e == allTexts); err != nil {
 		return fmt.Errorf("mask %s: %w", h.Ref.Kind, err)
 	}
+	if c.shared {
+		h.Value = bytes.ReplaceAll(h.Value, []byte(Withheld), []byte(NotListed))
+	}
 	return nil
 }
 
 // withheldTexts reports whether the view has read a text that it may not show.
 func (l *Look) withheldTexts() bool {
 	c, ok := l.Reader.(cleared)
-	return ok && c.held.texts
+	return ok && c.held.texts && !c.shared
 }

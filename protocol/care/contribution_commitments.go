@@ -1,6 +1,9 @@
 package care
 
-import "xiangyi/protocol"
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care/screen"
+)
 
 // SettleAction is the action within which the county runs a Settlement. A reaction that follows a service's own
 // cancellation by name must follow this one too.
@@ -23,14 +26,24 @@ type Commitments struct {
 	Resume func(d *Deed, id ID) error
 	// Tasks is equivalent to TaskType.ClosesAtDeath for these reasons. New services declare that.
 	Tasks []string
+
+	// Authority marks a right to act for a resident. Its endings are those of AuthorityEnding.
+	Authority bool
+	// OfHolder lists the records, open or not, whose Commitment.Holder is the ending's subject; nil: none.
+	OfHolder func(r protocol.Reader, e Ending) ([]ID, error)
+	// Restore is Resume by a doctor's decision: once the ending is taken back, their task offers it. It may refuse.
+	Restore func(d *Deed, id ID) error
+	// Describe tells the owner of a task which record it is, if the record has no page. It may be nil.
+	Describe func(l *Look, id ID) ([]screen.SummaryRow, error)
 }
 
 // Commitment is one open record.
 type Commitment struct {
-	Person ID // either may be empty
+	Person ID // each may be empty
 	Staff  ID
+	Holder ID     // a resident who holds it for Person
 	Path   string // of its page
-	// Settle says what an ending of Person or of Staff means for it. The zero Settlement leaves it alone.
+	// Settle says what an ending of Person, Holder or Staff means for it. The zero Settlement leaves it alone.
 	Settle func(e Ending) Settlement
 }
 

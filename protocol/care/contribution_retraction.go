@@ -24,7 +24,7 @@ type Retractable struct {
 	// AnyClinician lets every treating clinician withdraw it. Otherwise only the staff whom its fields "by"
 	// and "doctor" name may, if there are any.
 	AnyClinician bool
-	// RefilePath, followed by the ID of Cancel's first write, is where a refiled record opens. Empty: it never moves.
+	// RefilePath, followed by the ID of the first write, is where a refiled record opens. Empty: it never moves.
 	RefilePath string
 
 	// Questions lists what a clinician is asked on withdrawing it. It may be nil.
@@ -66,6 +66,8 @@ type Retracting struct {
 	Record  *protocol.Record
 	To      ID                // the patient to refile it under; empty: none
 	Answers map[string]string // the chosen option by Question.About; a question may be left open
+
+	Dependants []protocol.Record // all that is withdrawn with Record; set for a FactReview
 }
 
 // AfterRetraction runs in the county for each withdrawn record, so that a service can flag what cites it. It may run

@@ -304,7 +304,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 		if err != nil {
 			return err
 		}
-		look.Reader = v.clear(look.Reader, r.Actor)
+		look.Reader = v.clear(look.Reader, r.Actor, look.guard)
 		if out.body, err = v.run(&look, in); err != nil {
 			return filter.explain(r.Actor, err)
 		}

@@ -104,6 +104,10 @@ func PatientEnding(r protocol.Reader, person ID, sources []EndingSource) (Ending
 	if m.Out {
 		return Ending{EndedByMove, person, m.At}, nil
 	}
+	return sourcedEnding(r, person, sources)
+}
+
+func sourcedEnding(r protocol.Reader, person ID, sources []EndingSource) (Ending, error) {
 	for _, source := range sources {
 		if e, err := source.Of(r, person); e.Cause != "" || err != nil {
 			return e, err

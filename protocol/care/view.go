@@ -23,6 +23,9 @@ type View struct {
 	Reads Level
 	// Unseen has it compare specially protected records (access_special.go), of which it shows nothing.
 	Unseen bool
+	// Shared marks a list of people that is printed or left open on a desk. It masks protected records even after an
+	// opening, and does not say why: see NotListed.
+	Shared bool
 	// NeverBulk keeps a view that shows urgent tasks open past the bulk limit. Its people still count towards the limit,
 	// and it must bound their number itself.
 	NeverBulk bool

@@ -34,6 +34,7 @@ func (h *history) treatments(among []*resident) []func() {
 		func() { h.infusion(p[1], "") },
 		func() { h.infusion(p[2], care.SkinPositive) },
 		func() { h.herbalFormula(p[3]) },
+		func() { h.do(h.county.site, supervisor, "notifiable.name-filer", form{"staff": township.ID}) },
 		func() { h.visit(p[4], influenza) },
 		func() {
 			h.visit(p[5], influenza)

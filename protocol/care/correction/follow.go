@@ -72,7 +72,7 @@ func (s *service) follow(d *care.Deed, in Target) error {
 	if err != nil || t.Person == "" {
 		return err
 	}
-	if err := s.cascade(d, &t); err != nil {
+	if err := s.cascade(d, &t, s.reviewAndRetract); err != nil {
 		return err
 	}
 	for _, after := range s.after {

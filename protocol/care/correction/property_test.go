@@ -143,12 +143,13 @@ func (c *clinic) withdraw(ref protocol.Ref, who care.Actor, n int) {
 	}
 }
 
-// answerTasks settles the two stated exceptions: the question about each allergy, and the report that is nobody's.
+// answerTasks settles the two stated exceptions: the questions about the history, and the report that is nobody's.
 func (c *clinic) answerTasks() {
 	for _, f := range append(openTasks(c.county, care.Doctor), openTasks(c.county, care.CountyDoctor)...) {
 		switch about := f.Value.About; about.Kind {
 		case record.KindAllergyReview:
-			for _, item := range read[record.AllergyReview](c.county, about).Items {
+			review := read[record.AllergyReview](c.county, about)
+			for _, item := range slices.Concat(review.Items, review.Past) {
 				c.station.Do(doctor, "record.review-allergy", record.AllergyDecision{Note: about.ID, Words: item.Words, Decision: "remove"})
 			}
 		case report.KindHeld:

@@ -24,18 +24,20 @@ const (
 const personPath = "/correction/person/"
 
 type service struct {
-	kinds  []care.Retractable
-	after  []care.AfterRetraction
-	others []care.Service
+	kinds   []care.Retractable
+	after   []care.AfterRetraction
+	reviews []care.FactReview
+	others  []care.Service
 }
 
 // Service builds it from the declarations of all other services.
 func Service(others []care.Service) care.Service {
 	pregnancy := care.Retractable{Kind: care.KindPregnancy, Label: "孕产状态"} // a kind of the kit
 	s := &service{
-		kinds:  append(care.Retractables(others), pregnancy),
-		after:  care.Contributions[care.AfterRetraction](others),
-		others: others,
+		kinds:   append(care.Retractables(others), pregnancy),
+		after:   care.Contributions[care.AfterRetraction](others),
+		reviews: care.Contributions[care.FactReview](others),
+		others:  others,
 	}
 	staff, system := care.Roles(care.Clinicians, care.Supervisor), care.Roles(care.System)
 	action := func(name protocol.ActionName, title string, place care.Place, roles []care.Role) care.Action {
@@ -74,6 +76,7 @@ func Service(others []care.Service) care.Service {
 		Chores: oldReleaseTasks,
 		Contributes: []care.Contribution{
 			pregnancy,
+			upgradePass,
 			care.ChartLink{Label: "作废记录", Icon: "trash-2", Path: personPath},
 			care.Timeline(care.ChartTimeline{Label: "已作废", Icon: "trash-2", Kind: care.KindRetraction}, s.timelineItem),
 		},

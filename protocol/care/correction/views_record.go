@@ -92,15 +92,39 @@ func (s *service) recordPage(l *care.Look, in recordInput) (p RecordPage, err er
 	} else if err != nil {
 		return p, err
 	}
-	dependants, err := s.dependants(l, p.Person, rec.Ref)
+	dependants, err := s.allDependants(l, &rec)
 	if err != nil {
 		return p, err
 	}
 	for _, d := range dependants {
 		p.Related = append(p.Related, Related{Label: s.label(d.Ref.Kind), Mark: screen.Mark{Kind: screen.Warn, Text: "将一并作废"}})
 	}
-	p.Form, err = form(l, k, &rec, in.Q)
+	questions, err := s.questions(l, k, &care.Retracting{Record: &rec, Dependants: dependants})
+	if err != nil {
+		return p, err
+	}
+	p.Form, err = form(l, k, &rec, in.Q, questions)
 	return p, err
+}
+
+// questions are clinical, so a supervisor gets none.
+func (s *service) questions(l *care.Look, k *care.Retractable, w *care.Retracting) (out []care.Question, err error) {
+	if l.Actor.Role == care.Supervisor {
+		return nil, nil
+	}
+	if k.Questions != nil {
+		if out, err = k.Questions(l, w.Record); err != nil {
+			return nil, err
+		}
+	}
+	for _, review := range s.reviews {
+		more, err := review.Questions(l, w)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, more...)
+	}
+	return out, nil
 }
 
 func (p *RecordPage) row(key, value string) {
@@ -124,7 +148,7 @@ func (s *service) describe(l *care.Look, p *RecordPage, person care.ID, authors 
 	return err
 }
 
-func form(l *care.Look, k *care.Retractable, rec *protocol.Record, typed string) (*Form, error) {
+func form(l *care.Look, k *care.Retractable, rec *protocol.Record, typed string, questions []care.Question) (*Form, error) {
 	f := &Form{
 		Reason: screen.Choices{Name: "reason", Legend: "作废原因"},
 		Detail: screen.Field{Name: "detail", Label: "其他原因或说明", MaxLength: maxDetail, Optional: true},
@@ -134,18 +158,12 @@ func form(l *care.Look, k *care.Retractable, rec *protocol.Record, typed string)
 	for _, r := range reasons {
 		f.Reason.Options = append(f.Reason.Options, screen.Option{Value: r.Code, Label: r.Label})
 	}
-	if k.Questions != nil && l.Actor.Role != care.Supervisor {
-		all, err := k.Questions(l, rec)
-		if err != nil {
-			return nil, err
+	for i, q := range questions[:min(len(questions), len(Answers{}.list()))] {
+		c := screen.Choices{Name: "answers." + strconv.Itoa(i), Legend: q.About, Hint: q.Hint}
+		for _, o := range q.Options {
+			c.Options = append(c.Options, screen.Option{Value: o.Code + ":" + q.About, Label: o.Label})
 		}
-		for i, q := range all[:min(len(all), len(Answers{}.list()))] {
-			c := screen.Choices{Name: "answers." + strconv.Itoa(i), Legend: q.About, Hint: q.Hint}
-			for _, o := range q.Options {
-				c.Options = append(c.Options, screen.Option{Value: o.Code + ":" + q.About, Label: o.Label})
-			}
-			f.Questions = append(f.Questions, c)
-		}
+		f.Questions = append(f.Questions, c)
 	}
 	if k.RefilePath == "" {
 		return f, nil

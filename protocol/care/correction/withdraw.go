@@ -31,15 +31,23 @@ type Input struct {
 // Answers holds "OPTION:ABOUT" for each care.Question that was answered. A form has no lists of radio groups, so
 // their number is fixed; further questions stay open.
 type Answers struct {
-	A0 string `json:"0,omitempty"`
-	A1 string `json:"1,omitempty"`
-	A2 string `json:"2,omitempty"`
-	A3 string `json:"3,omitempty"`
-	A4 string `json:"4,omitempty"`
-	A5 string `json:"5,omitempty"`
+	A0  string `json:"0,omitempty"`
+	A1  string `json:"1,omitempty"`
+	A2  string `json:"2,omitempty"`
+	A3  string `json:"3,omitempty"`
+	A4  string `json:"4,omitempty"`
+	A5  string `json:"5,omitempty"`
+	A6  string `json:"6,omitempty"`
+	A7  string `json:"7,omitempty"`
+	A8  string `json:"8,omitempty"`
+	A9  string `json:"9,omitempty"`
+	A10 string `json:"10,omitempty"`
+	A11 string `json:"11,omitempty"`
 }
 
-func (a Answers) list() []string { return []string{a.A0, a.A1, a.A2, a.A3, a.A4, a.A5} }
+func (a Answers) list() []string {
+	return []string{a.A0, a.A1, a.A2, a.A3, a.A4, a.A5, a.A6, a.A7, a.A8, a.A9, a.A10, a.A11}
+}
 
 const maxDetail = 200 // characters
 
@@ -110,10 +118,44 @@ func (s *service) withdraw(d *care.Deed, in Input) error {
 			}
 		}
 	}
-	if err := k.Retract(d, &w); err != nil || k.Mode == care.RetractSelfMarked {
+	return s.reviewAndRetract(d, &w)
+}
+
+// reviewAndRetract first saves the facts that would be lost with a record and its dependants.
+func (s *service) reviewAndRetract(d *care.Deed, w *care.Retracting) (err error) {
+	if w.Dependants, err = s.allDependants(d, w.Record); err != nil {
 		return err
 	}
-	return s.cascade(d, &w.Retraction)
+	for _, review := range s.reviews {
+		if err := review.Save(d, s.others, w); err != nil {
+			return err
+		}
+	}
+	return s.retract(d, w)
+}
+
+func (s *service) retract(d *care.Deed, w *care.Retracting) error {
+	k := s.kind(w.Record.Ref.Kind)
+	if err := k.Retract(d, w); err != nil {
+		return err
+	}
+	if k.Mode == care.RetractSelfMarked {
+		return nil
+	}
+	return s.cascade(d, &w.Retraction, s.retract)
+}
+
+// allDependants also lists the dependants of dependants.
+func (s *service) allDependants(r protocol.Reader, rec *protocol.Record) ([]protocol.Record, error) {
+	all := []protocol.Record{*rec}
+	for i := 0; i < len(all); i++ {
+		more, err := s.dependants(r, rec.Head().Subject, all[i].Ref)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, more...)
+	}
+	return all[1:], nil
 }
 
 func withdrawn(r protocol.Reader, k *care.Retractable, rec *protocol.Record) (bool, error) {
@@ -223,7 +265,7 @@ func sourceOf(k *care.Retractable, rec *protocol.Record) protocol.Ref {
 	return protocol.Ref{Kind: k.DependsOn, ID: care.ID(id)}
 }
 
-func (s *service) cascade(d *care.Deed, t *care.Retraction) error {
+func (s *service) cascade(d *care.Deed, t *care.Retraction, retract func(*care.Deed, *care.Retracting) error) error {
 	if err := s.withdrawDenials(d, t); err != nil {
 		return err
 	}
@@ -233,10 +275,7 @@ func (s *service) cascade(d *care.Deed, t *care.Retraction) error {
 	}
 	for i := range all {
 		w := care.Retracting{Retraction: care.Retraction{Reason: t.Reason, Cause: t.About}, Record: &all[i]}
-		if err := s.kind(all[i].Ref.Kind).Retract(d, &w); err != nil {
-			return err
-		}
-		if err := s.cascade(d, &w.Retraction); err != nil {
+		if err := retract(d, &w); err != nil {
 			return err
 		}
 	}

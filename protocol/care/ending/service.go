@@ -59,7 +59,7 @@ func Service(roster []care.Service) care.Service {
 		Name: "ending", Title: "交接与善后", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: g.chores,
 		Contributes: []care.Contribution{taskTypes},
 		Actions: []care.Action{
-			moveOut(), moveBack(), acknowledge(),
+			moveOut(), moveBack(), acknowledge(), g.restore(),
 			care.Do(county(care.SettleAction, "取消或移交未结事项", care.ForCare), g.settle),
 			care.Do(county(actScanned, "记录未结事项核对进度", care.ForOperations), scanned),
 		},

@@ -26,7 +26,8 @@ const (
 type Step struct {
 	About  protocol.Ref     `json:"about"`
 	Person care.ID          `json:"person,omitempty"`
-	Staff  care.ID          `json:"staff,omitempty"` // set if it is their ending
+	Staff  care.ID          `json:"staff,omitempty"`    // set if it is their ending
+	Holder care.ID          `json:"guardian,omitempty"` // likewise
 	Cause  care.EndingCause `json:"cause"`
 	Since  time.Time        `json:"since,omitzero"` // of the ending
 	State  State            `json:"state"`
@@ -91,11 +92,17 @@ func (g *registry) due(r protocol.Reader, about protocol.Ref) (func(*care.Deed) 
 		}
 		return func(d *care.Deed) error { return step.conclude(d, Noted) }, nil
 	case step.State == Cancelled:
-		endings, err := g.endings(r, kind, step.patient(), step.Staff)
+		endings, err := g.endings(r, kind, step.Staff, step.patient())
 		if len(endings) > 0 || err != nil {
 			return nil, err
 		}
 		return func(d *care.Deed) error { return step.takeBack(d, kind) }, nil
+	case step.State == Lapsed && kind.Restore != nil: // the offer is taken, or the authority was granted anew
+		open, err := kind.Open(r, about.ID)
+		if open == nil {
+			return nil, err
+		}
+		return func(d *care.Deed) error { return step.conclude(d, Resumed) }, nil
 	}
 	return nil, nil
 }
@@ -105,18 +112,28 @@ func (s *Step) patient() care.ID {
 	if s.Staff != "" {
 		return ""
 	}
-	return s.Person
+	return cmp.Or(s.Holder, s.Person)
 }
 
 // endings lists those that stand, the patient's first.
-func (g *registry) endings(r protocol.Reader, kind *care.Commitments, person, staff care.ID) (out []care.Ending, err error) {
+func (g *registry) endings(r protocol.Reader, kind *care.Commitments, staff care.ID, people ...care.ID) (out []care.Ending, err error) {
+	endingOf := care.PatientEnding
+	if kind.Authority {
+		endingOf = care.AuthorityEnding
+	}
 	var e care.Ending
-	if person != "" {
-		if e, err = care.PatientEnding(r, person, g.sources); e.Cause != "" {
+	for _, person := range people {
+		if person == "" {
+			continue
+		}
+		if e, err = endingOf(r, person, g.sources); err != nil {
+			return nil, err
+		}
+		if e.Cause != "" {
 			out = append(out, e)
 		}
 	}
-	if staff != "" && err == nil {
+	if staff != "" {
 		if e, err = care.StaffEnding(r, staff, kind.Roles...); e.Cause != "" {
 			out = append(out, e)
 		}
@@ -133,7 +150,7 @@ func (g *registry) plan(r protocol.Reader, kind *care.Commitments, about protoco
 	if c == nil || err != nil {
 		return Step{}, care.Settlement{}, err
 	}
-	endings, err := g.endings(r, kind, c.Person, c.Staff)
+	endings, err := g.endings(r, kind, c.Staff, c.Person, c.Holder)
 	if err != nil {
 		return Step{}, care.Settlement{}, err
 	}
@@ -145,6 +162,8 @@ func (g *registry) plan(r protocol.Reader, kind *care.Commitments, about protoco
 		step := Step{About: about, Person: c.Person, Cause: e.Cause, Since: e.At.UTC(), Path: c.Path}
 		if !e.OfPatient() {
 			step.Staff = e.Subject
+		} else if e.Subject == c.Holder {
+			step.Holder = c.Holder
 		}
 		if s.Cancel != nil {
 			s, err = guardCancellation(r, about, e, s)
@@ -216,7 +235,7 @@ func (s *Step) takeBack(d *care.Deed, kind *care.Commitments) error {
 		}
 		return s.conclude(d, Resumed)
 	}
-	if s.Staff != "" || d.Now().Sub(s.At) > regretPeriod {
+	if s.Staff != "" || kind.Restore == nil && d.Now().Sub(s.At) > regretPeriod {
 		s.State = Lapsed
 		return s.save(d, care.Settlement{})
 	}
@@ -224,6 +243,9 @@ func (s *Step) takeBack(d *care.Deed, kind *care.Commitments) error {
 		return err
 	}
 	s.State = Lapsed
+	if kind.Restore != nil {
+		return s.save(d, care.Settlement{To: care.Doctor, Words: offerWords})
+	}
 	return s.save(d, care.Settlement{To: care.Doctor, Words: "死亡、迁出或注销已撤销，此前取消的业务不会恢复。请联系居民重新办理"})
 }
 

@@ -49,7 +49,13 @@ func (s *sweep) check(about protocol.Ref) {
 }
 
 func (s *sweep) list(kind protocol.Kind, of func(protocol.Reader, care.Ending) ([]care.ID, error), e care.Ending) {
-	if s.err != nil || of == nil || e.Cause == "" {
+	if e.Cause != "" {
+		s.listAlways(kind, of, e)
+	}
+}
+
+func (s *sweep) listAlways(kind protocol.Kind, of func(protocol.Reader, care.Ending) ([]care.ID, error), e care.Ending) {
+	if s.err != nil || of == nil {
 		return
 	}
 	var ids []care.ID
@@ -84,6 +90,8 @@ func (s *sweep) patient(person care.ID) {
 	for _, e.Subject = range names {
 		for i := range s.commitments {
 			s.list(s.commitments[i].Kind, s.commitments[i].OfPatient, e)
+			// Their steps are filed under another person, and the ending may have been taken back.
+			s.listAlways(s.commitments[i].Kind, s.commitments[i].OfHolder, e)
 		}
 		s.steps("person", string(e.Subject))
 	}

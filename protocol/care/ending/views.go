@@ -31,6 +31,13 @@ func (g *registry) label(s *Step) string {
 	return string(s.About.Kind) // of a newer release
 }
 
+func (s *Step) causeLabel() string {
+	if s.Holder != "" {
+		return "监护人或代办人已死亡或注销"
+	}
+	return s.Cause.Label()
+}
+
 // StepList is one page of steps, newest first.
 type StepList struct {
 	Table   screen.Table
@@ -51,7 +58,7 @@ func (g *registry) list(l *care.Look, index, match, after, path string) (out Ste
 	for i := range steps {
 		s := &steps[i].Value
 		mark := stateMarks[s.State]
-		what, why := screen.Cell{Text: g.label(s)}, screen.Cell{Text: s.Cause.Label()}
+		what, why := screen.Cell{Text: g.label(s)}, screen.Cell{Text: s.causeLabel()}
 		if s.State == Handed && s.For == l.Actor.Role {
 			what.Href = stepPath + string(steps[i].Ref.ID)
 		} else if s.Path != "" && l.MayOpen(s.Path) {
@@ -159,6 +166,8 @@ type StepPage struct {
 	Notice screen.Notice
 	Facts  screen.Summary
 	Note   *screen.Field // nil if the task is closed, or closes by itself
+
+	Restore *screen.Button // nil unless the commitment is offered back
 }
 
 func (g *registry) stepView() care.View {
@@ -173,11 +182,22 @@ func (g *registry) stepView() care.View {
 		p := StepPage{ID: in.Step, Notice: screen.Notice{Kind: screen.Warn, Text: t.Words}}
 		p.Facts.Rows = []screen.SummaryRow{
 			{Key: "事项", Value: g.label(&s), Mark: &mark},
-			{Key: "原因", Value: s.Cause.Label()},
+			{Key: "原因", Value: s.causeLabel()},
 			{Key: "时间", Value: screen.Stamp(s.At)},
 		}
 		if s.Staff != "" {
 			p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "离岗人员", Value: care.StaffLabel(l, s.Staff)})
+		}
+		if g.offered(&s, &t) {
+			fields := []screen.Hidden{{Name: "step", Value: string(in.Step)}, {Name: "next", Value: s.Path}}
+			p.Restore = &screen.Button{Label: "恢复授权", Icon: "undo-2", Action: "/do/ending.restore", Fields: fields}
+		}
+		if kind := g.byKind[s.About.Kind]; kind != nil && kind.Describe != nil {
+			rows, err := kind.Describe(l, s.About.ID)
+			if err != nil {
+				return p, err
+			}
+			p.Facts.Rows = append(p.Facts.Rows, rows...)
 		}
 		target := t.Path
 		if in.closedByNote(&t) {

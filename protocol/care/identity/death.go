@@ -72,7 +72,7 @@ func (in checkedDeath) askIfSeenLater(d *care.Deed, day string) error {
 	return protocol.Refuse("seen-later", question, dayOf(at)).OnField("checked")
 }
 
-// refuseDeceased keeps a dead person's PIN, finger, face and phone accounts from signing in. Relatives and the doctor
+// refuseDeceased keeps a dead person's PIN, finger, face and phone accounts from signing in. The doctor
 // can still act for them.
 func refuseDeceased(r protocol.Reader, s *care.SignIn) error {
 	dead, err := care.Deceased(r, s.Holder)

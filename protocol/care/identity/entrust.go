@@ -213,6 +213,9 @@ func (in Entrusting) until(now time.Time) time.Time {
 
 // putRelation writes a relation where either of the two is at home.
 func putRelation(d *care.Deed, ward *care.Person, r care.Relation) error {
+	if err := care.NeedNoDeath(d, r.Ward); err != nil {
+		return err
+	}
 	r.At, r.Called = d.Now(), mask.Call(ward.Name)
 	if d.Actor.Role != care.Resident {
 		r.Verified = d.Actor.ID

@@ -52,7 +52,7 @@ func withInvitations(s care.Service) care.Service {
 	s.Actions = append(s.Actions, invite(), answerInvitation(), decideInvitation(), tellRelative())
 	s.Views = append(s.Views, invitationView(), invitedView(), familyView())
 	s.Reactions = append(s.Reactions, followRelations())
-	s.Contributes = append(s.Contributes, care.ToDoList(invitationToDos))
+	s.Contributes = append(s.Contributes, care.ToDoList(invitationToDos), relationAuthority, invitationAuthority)
 	s.Pages = append(s.Pages,
 		care.Page{Path: invitationPath + "{invitation}", Channels: "kiosk", View: "identity.invitation",
 			Template: "identity/invitation", Title: "请一位家人代办", Back: helpersPath, Live: []protocol.Kind{KindInvitation}},
@@ -269,14 +269,16 @@ func followRelations() care.Reaction {
 }
 
 func tellRelative() care.Action {
-	return care.Do(phoneAction("identity.tell-relative", "通知代办人"), func(d *care.Deed, in relationNews) error {
-		text := "有家人请您代办看病的事，请在手机上查看。"
-		if in.Ended {
-			text = "有家人不再请您代办看病的事。"
-		}
-		return care.Notify(d, care.Notice{
-			Person: in.Guardian, About: care.ResidentRef(in.Guardian), Reason: "proxy-" + in.Event,
-			Text: text, Path: "/identity/wards", Routine: true,
-		})
+	return care.Do(phoneAction("identity.tell-relative", "通知代办人"), notifyRelative)
+}
+
+func notifyRelative(d *care.Deed, in relationNews) error {
+	text := "有家人请您代办看病的事，请在手机上查看。"
+	if in.Ended {
+		text = "有家人不再请您代办看病的事。"
+	}
+	return care.Notify(d, care.Notice{
+		Person: in.Guardian, About: care.ResidentRef(in.Guardian), Reason: "proxy-" + in.Event,
+		Text: text, Path: "/identity/wards", Routine: true,
 	})
 }

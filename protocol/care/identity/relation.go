@@ -68,6 +68,9 @@ func relate() care.Action {
 		if err != nil {
 			return err
 		}
+		if g.Died != "" {
+			return protocol.Refuse("deceased", "这位监护人已登记死亡").OnField("guardian")
+		}
 		if g.Age(d.Now()) < 18 {
 			return protocol.Refuse("guardian-young", "监护人要年满 18 岁").OnField("guardian")
 		}
@@ -185,7 +188,10 @@ func errandsOf(r protocol.Reader, who, ward care.ID) ([]care.Errand, error) {
 func allStand(r protocol.Reader, rec *protocol.Record) (bool, error) {
 	for _, h := range rec.Heads {
 		var rel care.Relation
-		if err := protocol.Decode(h.Value, &rel); err != nil || !rel.Stands(r.Now()) {
+		if err := protocol.Decode(h.Value, &rel); err != nil {
+			return false, err
+		}
+		if inForce, err := rel.InForce(r); !inForce {
 			return false, err
 		}
 	}

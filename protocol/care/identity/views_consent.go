@@ -140,6 +140,7 @@ type ConsentPage struct {
 	Spoken  bool          // a doctor records what the person said
 	Guarded bool          // for a child: the guardian says it
 
+	Effects   []string       // of a withdrawal, on what is under way
 	Emergency *screen.Button // at the desk: it cannot be asked for now
 }
 
@@ -195,6 +196,9 @@ func consentPage() care.View {
 			return out, err
 		}
 		out.Fresh = out.Now.Given && out.Now.Version == out.Form.Version
+		if out.Effects, err = l.ConsentEffects(out.Person, in.Purpose); err != nil {
+			return out, err
+		}
 		next, err := in.next(l, out.Person, out.Spoken)
 		if err != nil {
 			return out, err

@@ -85,6 +85,10 @@ type report struct {
 	diseases  []disease // of the note as it stands, without those that an earlier card covers
 	card      Card
 	filing    Filing
+	withdrawn bool           // the note
+	protected *protocol.Head // see protectedPart
+	filers    []care.ID      // known in the county only
+	opened    bool           // by the filer who asks
 }
 
 // diagnosisOf reads a note's diseases. A withdrawn note has no diagnosis, but keeps its code.
@@ -114,11 +118,20 @@ func load(r protocol.Reader, id care.ID) (p report, changed time.Time, err error
 	if p.filing, err = care.ReadOrNone[Filing](r, protocol.Ref{Kind: KindFiling, ID: id}); err != nil {
 		return p, changed, err
 	}
-	if p.person == "" {
+	if p.withdrawn = v.Person == ""; p.withdrawn {
 		p.person, p.site, p.doctor, p.diagnosed = p.card.Person, p.card.Site, p.card.By, p.card.Diagnosed
 	}
-	if len(found) > 0 {
-		err = p.dropRepeats(care.Unmasked(r))
+	if len(found) == 0 && p.card.At.IsZero() {
+		return p, changed, nil
+	}
+	if err := p.dropRepeats(care.Unmasked(r)); err != nil {
+		return p, changed, err
+	}
+	if p.protected, err = protectedPart(care.Unmasked(r), id); err != nil {
+		return p, changed, err
+	}
+	if r.Site() == protocol.County {
+		p.filers, err = filersFor(r, p.site)
 	}
 	return p, changed, err
 }
@@ -162,6 +175,8 @@ func (p *report) deadline() time.Duration {
 	return shortest
 }
 
+func (p *report) urgent() bool { return p.deadline() < 24*time.Hour }
+
 func (p *report) completed() bool {
 	return len(p.diseases) > 0 && slices.Equal(p.card.Diseases, namesOf(p.diseases))
 }
@@ -176,21 +191,6 @@ func (p *report) amends() bool { return p.filing.Outcome == reported && !p.filed
 
 func (p *report) awaitsTownship() bool { return p.amends() || len(p.diseases) > 0 && !p.filed() }
 func (p *report) awaitsDoctor() bool   { return len(p.diseases) > 0 && !p.completed() && !p.filed() }
-
-// openTo narrows the access exception: a county doctor sees a card while it waits, or if they wrote or filed it.
-func (p *report) openTo(who care.Actor) bool {
-	return who.Role != care.CountyDoctor || p.awaitsTownship() || who.ID == p.doctor || who.ID == p.filing.By
-}
-
-func find(r protocol.Reader, who care.Actor, id care.ID) (p report, err error) {
-	if id.Valid() {
-		p, _, err = load(r, id)
-	}
-	if err == nil && (len(p.diseases) == 0 && p.card.At.IsZero() || !p.openTo(who)) {
-		err = protocol.Refuse("not-notifiable", "这份病历没有要您处理的传染病报告卡").Offer(listPath)
-	}
-	return p, err
-}
 
 // CardInput is the input of notifiable.complete.
 type CardInput struct {

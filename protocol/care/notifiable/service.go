@@ -31,21 +31,35 @@ func Service() care.Service {
 	view := func(name protocol.ActionName) care.View {
 		return care.View{Name: name, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	}
+	list := view("notifiable.list")
+	list.Shared = true
+	filer := kind(KindFiler, Filer{}, protocol.Index{Name: "all", Time: "at"})
+	filer.Class, filer.Decider = protocol.ClassInternal, care.Supervisor
+	naming := action("notifiable.name-filer", "指定直报员", care.InCounty, care.Supervisor)
+	naming.Purpose, naming.Lane = care.ForOperations, protocol.Administrative
+	filers := care.View{Name: "notifiable.filers", Roles: naming.Roles, Place: care.InCounty, Purpose: care.ForOperations}
+	opening := action("notifiable.open", "写明原因打开传染病报告卡", care.InCounty, care.CountyDoctor)
+	opening.Assured = 2
 	return care.Service{
 		Name: "notifiable", Title: "传染病报告", Screens: screens,
 		Kinds: []care.Kind{
 			kind(KindCard, Card{}, protocol.Index{Name: "person", Fields: []string{"person"}, Time: "diagnosed"},
 				protocol.Index{Name: "all", Time: "diagnosed"}),
 			kind(KindFiling, Filing{}),
+			filer,
 		},
 		Actions: []care.Action{
 			care.Do(action("notifiable.complete", "填写传染病报告卡", care.Everywhere, care.Clinicians...), complete),
 			care.Do(action("notifiable.file", "登记传染病报告结果", care.InCounty, care.CountyDoctor), file),
 			care.Do(action(actFollow, "安排传染病报告待办", care.Everywhere, care.System), follow),
+			care.Do(action(actRoute, "把传染病报告卡交给直报员", care.InCounty, care.System), route),
+			care.Do(naming, nameFiler),
+			care.Do(opening, openCard),
 		},
-		Views:       []care.View{care.Show(view("notifiable.card"), cardView), care.Show(view("notifiable.list"), listView)},
-		Reactions:   []care.Reaction{withinDeadline(follower())},
-		Contributes: []care.Contribution{unreportedNotes},
+		Views:       []care.View{care.Show(view("notifiable.card"), cardView), care.Show(list, listView), care.Show(filers, filersView)},
+		Reactions:   []care.Reaction{withinDeadline(follower()), router},
+		Chores:      routingDue,
+		Contributes: []care.Contribution{unreportedNotes, cardTask, noFilerTask},
 		Pages: []care.Page{{
 			Path: listPath, Channels: "desk,portal", View: "notifiable.list", Template: "notifiable/list", Title: "传染病报告",
 			Live:  []protocol.Kind{KindCard, KindFiling},
@@ -53,6 +67,9 @@ func Service() care.Service {
 		}, {
 			Path: cardPath + "{note}", Channels: "desk,portal", View: "notifiable.card", Template: "notifiable/card",
 			Title: "传染病报告卡", Back: listPath,
+		}, {
+			Path: filersPath, Channels: "portal", View: filers.Name, Template: "notifiable/filers", Title: "传染病直报员",
+			Entry: &care.Entry{Group: care.MenuQuality, Icon: "users", Label: "传染病直报员", Order: 69},
 		}},
 	}
 }

@@ -1,6 +1,7 @@
 package notifiable
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -29,7 +30,7 @@ type noteInput struct {
 func (p *report) wantedTask(r protocol.Reader) *care.Task {
 	t := &care.Task{
 		Reason: taskReason, For: care.CountyDoctor, Site: p.site, Path: cardPath + string(p.id),
-		About: protocol.Ref{Kind: KindCard, ID: p.id}, Now: p.deadline() < 24*time.Hour,
+		About: protocol.Ref{Kind: KindCard, ID: p.id}, Now: p.urgent(), Staff: cmp.Or(p.filers...),
 	}
 	county := r.Site() == protocol.County
 	switch {
@@ -41,14 +42,19 @@ func (p *report) wantedTask(r protocol.Reader) *care.Task {
 		t.Words = "有传染病须在诊断后 24 小时内网络直报"
 	case r.Site() != p.site || county || !p.awaitsDoctor():
 		return nil
+	case p.protected != nil: // the home page would show the name beside it
+		t.For, t.Words = care.Doctor, p.doctorsWords()
 	default:
 		t.For, t.Person, t.Words = care.Doctor, p.person, p.doctorsWords()
+	}
+	if !p.amends() && !t.Now {
+		t.Due = p.diagnosed.Add(p.deadline())
 	}
 	return t
 }
 
 func (p *report) doctorsWords() string {
-	if p.deadline() < 24*time.Hour {
+	if p.urgent() {
 		return "请马上电话报告乡镇卫生院，并填写传染病报告卡：须在诊断后 2 小时内报出"
 	}
 	return "请填写传染病报告卡：须在诊断后 24 小时内报出"
@@ -77,7 +83,7 @@ func taskChanges(r protocol.Reader, note care.ID) (open *care.Task, id care.ID, 
 			}
 			return open, id, stale, nil
 		case t.State != "open":
-		case open != nil && open.Words == t.Words:
+		case open != nil && open.Words == t.Words && open.Person == t.Person:
 			open = nil
 		case t.Site == r.Site() || role == care.CountyDoctor:
 			stale = append(stale, id)
@@ -93,7 +99,7 @@ func follow(d *care.Deed, in noteInput) error {
 	if err != nil || open == nil {
 		return err
 	}
-	return open.Open(d, id)
+	return cardTask.Open(d, id, *open)
 }
 
 // affected lists a note and, if it has a card, the person's later notes, for which that card may have stood.

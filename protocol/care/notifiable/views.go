@@ -20,6 +20,7 @@ type CardPage struct {
 	Fields       []screen.Field // of the card; none once the note has no such disease
 	Filing       []screen.Field // for the township
 	Version      string
+	Reason       *screen.Field // by which a filer opens the card. Until then a protected one shows nothing else
 }
 
 func (p *report) mark(now time.Time) screen.Mark {
@@ -73,8 +74,20 @@ func minute(t time.Time) string {
 }
 
 func cardView(l *care.Look, in noteInput) (out CardPage, _ error) {
-	p, err := find(l, l.Actor, in.Note)
+	p, err := locate(l, l.Actor, in.Note)
 	if err != nil {
+		return out, err
+	}
+	out = CardPage{Note: p.id, Mark: p.mark(l.Now())}
+	if p.isFiler(l.Actor) && !p.opened {
+		out.Reason = &screen.Field{
+			Name: "reason", Label: "调阅原因", Hint: "只打开这一张报告卡和完整证件号，一小时有效。居民本人能看到您写的话", MaxLength: maxText,
+		}
+		if p.protected != nil {
+			return out, nil
+		}
+	}
+	if err := p.needOpening(l, l.Actor); err != nil {
 		return out, err
 	}
 	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.person))
@@ -82,7 +95,9 @@ func cardView(l *care.Look, in noteInput) (out CardPage, _ error) {
 		return out, err
 	}
 	l.Offers(p.person) // no patient banner: the card is all that its reader needs
-	out = CardPage{Note: p.id, Person: p.person, Mark: p.mark(l.Now()), Version: p.version()}
+	if out.Version = p.version(); !p.isFiler(l.Actor) {
+		out.Person = p.person // whose chart has the full ID number
+	}
 	if out.Facts, err = p.facts(l, &who); err != nil {
 		return out, err
 	}
@@ -114,7 +129,7 @@ func (p *report) advice(l *care.Look) (*screen.Notice, error) {
 		return nil, nil
 	}
 	n := &screen.Notice{Kind: screen.Warn, Title: "本系统不向疾控上传", Text: "请乡镇卫生院在报告时限内录入国家传染病直报系统，再回到本页登记。"}
-	if p.deadline() < 24*time.Hour {
+	if p.urgent() {
 		n.Kind, n.Text = screen.Bad, "这种病须在 2 小时内报出。请马上电话报告乡镇卫生院和县疾控中心。"
 		return n, nil
 	}
@@ -135,6 +150,10 @@ func (p *report) advice(l *care.Look) (*screen.Notice, error) {
 
 func (p *report) facts(r protocol.Reader, who *care.Person) (screen.Summary, error) {
 	place, err := care.PlaceName(r, p.site)
+	number := who.Document.Masked()
+	if p.opened {
+		number = who.Document.Number
+	}
 	rows := []screen.SummaryRow{
 		{Key: "疾病名称", Value: p.diseaseNames()},
 		{Key: "诊断时间", Value: minute(p.diagnosed)},
@@ -142,7 +161,7 @@ func (p *report) facts(r protocol.Reader, who *care.Person) (screen.Summary, err
 		{Key: "姓名", Value: who.Name},
 		{Key: "性别", Value: care.SexWord(who.Sex)},
 		{Key: "出生日期", Value: cmp.Or(who.BirthEstimate, who.Birth)},
-		{Key: "证件号", Value: who.Document.Masked()},
+		{Key: "证件号", Value: number},
 		{Key: "死亡日期", Value: who.Died},
 		{Key: "报告单位", Value: place},
 		{Key: "填卡医生", Value: care.StaffLabel(r, cmp.Or(p.card.By, p.doctor))},
@@ -216,15 +235,13 @@ func listView(l *care.Look, _ struct{}) (ListPage, error) {
 		Empty:   &screen.Empty{Icon: "clipboard-list", Title: "没有传染病报告卡", Text: "诊断为法定传染病时自动生成"},
 	}}
 	var notes []care.ID
-	for _, role := range care.Clinicians {
-		tasks, err := care.All[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(role), "open"}})
-		if err != nil {
-			return out, err
-		}
-		for i := range tasks {
-			if t := &tasks[i].Value; t.Reason == taskReason && !slices.Contains(notes, t.About.ID) {
-				notes = append(notes, t.About.ID)
-			}
+	tasks, err := cardTask.List(l, "")
+	if err != nil {
+		return out, err
+	}
+	for i := range tasks {
+		if id := tasks[i].Value.About.ID; !slices.Contains(notes, id) {
+			notes = append(notes, id)
 		}
 	}
 	cards, older, err := care.List[Card](l, protocol.Query{Kind: KindCard, Index: "all", Latest: true}, mostListed, "")
@@ -241,30 +258,30 @@ func listView(l *care.Look, _ struct{}) (ListPage, error) {
 }
 
 func (page *ListPage) add(l *care.Look, note care.ID) error {
-	p, _, err := load(care.Unmasked(l), note)
-	if _, hidden := protocol.AsRefusal(err); hidden || err == nil && (p.person == "" || !p.openTo(l.Actor)) {
+	p, err := locate(l, l.Actor, note)
+	if _, hidden := protocol.AsRefusal(err); hidden {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	names := care.Withheld
-	shown, _, err := load(l, note)
-	if _, protected := protocol.AsRefusal(err); err != nil && !protected {
-		return err
-	} else if !protected {
-		names = shown.diseaseNames()
+	mark, due := p.mark(l.Now()), p.diagnosed.Add(p.deadline())
+	// In this list a name alone would tell. So would the minute, beside the outpatient register.
+	cells := []screen.Cell{
+		{Text: "传染病报告卡", Href: cardPath + string(note)}, {}, {}, {Text: due.In(care.Zone).Format(time.DateOnly)}, {Mark: &mark},
 	}
-	who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.person))
-	if err != nil {
-		return err
+	if p.protected == nil {
+		who, err := care.ReadOrNone[care.Person](l, care.ResidentRef(p.person))
+		if err != nil {
+			return err
+		}
+		place, err := care.PlaceName(l, p.site)
+		if err != nil {
+			return err
+		}
+		l.Offers(p.person)
+		cells[0].Text, cells[1].Text, cells[2].Text, cells[3].Text = who.Name, p.diseaseNames(), place, minute(due)
 	}
-	place, err := care.PlaceName(l, p.site)
-	mark := p.mark(l.Now())
-	l.Offers(p.person)
-	page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: []screen.Cell{
-		{Text: who.Name, Href: cardPath + string(note)}, {Text: names}, {Text: place},
-		{Text: minute(p.diagnosed.Add(p.deadline()))}, {Mark: &mark},
-	}})
-	return err
+	page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: cells})
+	return nil
 }

@@ -28,6 +28,13 @@ var kindLabels = map[protocol.Kind]care.KindLabel{
 }
 
 var accessExceptions = []care.Exception{
+	// Whoever matches a result to its order need not treat the patient, and so cannot open their records.
+	{
+		Name:   "incoming",
+		Waives: care.WaiveOpening,
+		For:    []protocol.ActionName{"order.link"},
+	},
+
 	// Work that waits for a doctor stays listed, without its clinical content, so that it is finished or declined.
 	{
 		Name:   "worklist",

@@ -157,6 +157,7 @@ func (p Ports) views() []care.View {
 	mine, person := browse("order.mine"), personal("order.person", care.Clinicians)
 	sheet := personal("order.sheet", care.Roles(care.Resident, care.Clinicians, care.Supervisor))
 	work, match := personal("order.work", countyDoctor), personal("order.matching", countyDoctor)
+	work.Shared = true
 	sheet.Errand, person.Consent = care.ErrandBooking, care.ConsentHealth
 	work.Place, match.Place = care.InCounty, care.InCounty
 	restored := care.View{Name: "order.reconciliation", Roles: reconcilers, Purpose: care.ForCare, Place: care.InCounty}

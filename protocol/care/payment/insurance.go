@@ -44,6 +44,13 @@ func MaySend(r protocol.Reader, p *care.Payment) error {
 	if err := needNational(r); err != nil {
 		return err
 	}
+	withdrawn, err := consentWithdrawn(r, p)
+	if err != nil {
+		return err
+	}
+	if withdrawn {
+		return protocol.Refuse("no-consent", withdrawnWords)
+	}
 	return care.MayGive(r, Insurer)
 }
 
@@ -232,10 +239,17 @@ func claimEnded(d *care.Deed, v *care.Invoice, p *care.Payment, isLast bool) (st
 	if withdrawn, err := instructed(d, p, instructSelfPay); withdrawn || err != nil {
 		return causeSelfPay, err
 	}
+	withdrawn, err := consentWithdrawn(d, p)
+	if err != nil {
+		return "", err
+	}
+	if withdrawn && isLast { // a superseded one would be authorised again
+		return CauseUnavailable, nil
+	}
 	if !isLast || !v.Claimable() || p.Fen != v.Owed {
 		return causeSuperseded, nil
 	}
-	err := MaySend(d, p)
+	err = MaySend(d, p)
 	if _, unavailable := protocol.AsRefusal(err); unavailable {
 		return CauseUnavailable, nil
 	}

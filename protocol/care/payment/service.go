@@ -49,6 +49,7 @@ func Service(roster []care.Service) care.Service {
 		Kinds: kinds(), Actions: b.actions(), Views: b.views(), Pages: pages(), Chores: expired,
 		Reactions: []care.Reaction{{Name: "payment", Place: care.InCounty, Unread: true, Do: b.react}},
 		Contributes: []care.Contribution{
+			care.ConsentEffect(waitingSettlements),
 			taskTypes,
 			ordersToday, mandates, tills,
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},

@@ -79,10 +79,16 @@ func (p *OrderPage) showAuthorised(l *care.Look, v *care.Invoice, last *care.Pay
 	if err != nil || withdrawn {
 		return err
 	}
+	stopped, err := consentWithdrawn(l, last)
+	if err != nil {
+		return err
+	}
 	refused, err := claimRefused(l, v, last)
 	switch {
 	case err != nil:
 		return err
+	case stopped && (refused || last.Open()):
+		p.Status = screen.Notice{Kind: screen.Warn, Title: "医保没有结算成功", Text: withdrawnWords}
 	case refused:
 		p.Status = screen.Notice{Kind: screen.Warn, Title: "医保没有结算成功", Text: "请村医查明原因后重新提交，或者改为自费。"}
 	case v.AwaitsInsurance():

@@ -68,8 +68,9 @@ func (in DoseEntry) Check() error {
 type regimen struct {
 	lines     []Line
 	hold      Hold
-	dispensed time.Time // zero: not all of its lines are in hand
-	ended     bool      // a line was returned, or stopped on the medication list
+	dispensed time.Time        // zero: not all of its lines are in hand
+	ended     bool             // a line was returned, or stopped on the medication list
+	left      care.EndingCause // the patient has died or left the county
 	tests     []care.Found[care.SkinTest]
 	doses     []care.Found[Administration]
 }
@@ -102,6 +103,11 @@ func (g *regimen) has(medicine care.ID) bool {
 }
 
 func (g *regimen) gather(r protocol.Reader, c *Case) (err error) {
+	ending, err := care.PatientEnding(r, c.Person, nil)
+	if err != nil {
+		return err
+	}
+	g.left = ending.Cause
 	if g.tests, err = care.SkinTestsOf(r, c.Person); err != nil {
 		return err
 	}
@@ -155,7 +161,13 @@ func (g *regimen) ends() time.Time {
 
 // running reports whether a dose is still to be given.
 func (g *regimen) running(c *Case, now time.Time) bool {
-	return c.Stop.At.IsZero() && g.hold != HoldPositive && !g.ended && !g.dispensed.IsZero() && g.next() > 0 && now.Before(g.ends())
+	stopped := !c.Stop.At.IsZero() || g.hold == HoldPositive || g.ended || g.left != ""
+	return !stopped && !g.dispensed.IsZero() && g.next() > 0 && now.Before(g.ends())
+}
+
+// awaitsTest reports whether a skin test is still to be read.
+func (g *regimen) awaitsTest(c *Case) bool {
+	return g.hold == HoldUntested && c.awaitsHandout() && g.left == ""
 }
 
 // last is the latest dose that entered the patient, or the zero value.

@@ -53,6 +53,26 @@ var protections = map[protocol.Kind]care.Protection{
 }
 
 var accessExceptions = []care.Exception{
+	// Returns and deliveries outlast the pharmacist's relationship, without which there is no opening.
+	{
+		Name:   "pharmacy",
+		Waives: care.WaiveOpening,
+		Roles:  []care.Role{care.Pharmacist},
+		For:    []protocol.ActionName{"prescription.take-back", "prescription.return-sale", "prescription.track"},
+	},
+
+	// An allergy can always be recorded. Without consent the pages show only a test's form, and only a positive result is taken.
+	{
+		Name:   "allergy",
+		Waives: care.WaiveConsent,
+		For:    []protocol.ActionName{"prescription.treatment", "prescription.injections"},
+	},
+	{
+		Name:   "allergy",
+		Waives: care.WaiveConsent | care.WaiveOpening,
+		For:    []protocol.ActionName{actSkinTest},
+	},
+
 	// An alarm reaches a doctor and is dealt with, whatever the patient agreed to.
 	{
 		Name:   "alarm",
@@ -77,9 +97,9 @@ var accessExceptions = []care.Exception{
 	{
 		Name:   "draft",
 		Waives: care.WaiveOpening,
-		Kinds:  []protocol.Kind{"prescription"},
+		Kinds:  []protocol.Kind{"prescription", KindReview},
 		For: []protocol.ActionName{
-			"prescription.add", "prescription.drop", "prescription.settle", "prescription.compose",
+			"prescription.begin", "prescription.add", "prescription.drop", "prescription.settle", "prescription.compose",
 		},
 	},
 	// A pharmacist reviews every prescription, and whoever dispenses may hold the dispensing sheet alone.

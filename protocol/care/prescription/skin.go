@@ -57,12 +57,21 @@ func tooLong(field string, most int) error {
 	return protocol.Refuse("text-long", "这一项最多写 %d 个字", most).OnField(field)
 }
 
-// recordSkinTest accepts a prescription in any state, since an allergy must never go unrecorded.
+// recordSkinTest accepts a prescription in any state, and a positive result without consent, since an allergy must never
+// go unrecorded.
 func recordSkinTest() care.Action {
 	return care.Do(act(actSkinTest, "录皮试结果", care.Signers...), func(d *care.Deed, in SkinReading) error {
 		c, err := read(d, in.Prescription)
 		if err != nil {
 			return err
+		}
+		if in.Result != care.SkinPositive {
+			if err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth); err != nil {
+				return err
+			}
+			if err := care.NeedOpening(d, d.Actor, c.Rec.Head()); err != nil {
+				return err
+			}
 		}
 		t, err := c.skinTest(d, &in)
 		if err != nil {

@@ -28,7 +28,7 @@ func withTreatment(s care.Service) care.Service {
 		View: "prescription.herbal-form", Template: "prescription/herbal",
 	})
 	s.Contributes = append(s.Contributes,
-		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true},
+		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: Kind, DependsBy: "prescription"},
 		care.Retractable{Kind: KindDose, Label: "给药记录"},
 		care.Timeline(care.ChartTimeline{Label: "皮试", Icon: "syringe", Kind: care.KindSkinTest}, skinTestItem),
 		care.Timeline(care.ChartTimeline{Label: "给药记录", Icon: "syringe", Kind: KindDose}, doseItem))

@@ -67,7 +67,7 @@ type pageInput struct {
 
 // written is what the looker prescribed.
 func written() care.View {
-	return care.Show(care.View{Name: "prescription.written", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
+	return care.Show(care.View{Name: "prescription.written", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
 		func(l *care.Look, in pageInput) (ListPage, error) {
 			out := ListPage{Table: table("已开处方")}
 			return out, list(l, &out.Table, "by", l.Actor.ID, in.Page, "/prescription")

@@ -23,6 +23,7 @@ var factPages = map[protocol.Kind]struct {
 	ofPerson    bool
 }{
 	care.KindVisitNote: {"门诊病历", "/record/note/", false},
+	"allergy-review":   {"既往史", "/record/allergies/", false},
 	"report":           {"检查报告", "/report/staff/", false},
 	"observation":      {"测量", "/exam/person/", true},
 	care.KindPregnancy: {"孕产状态", "/identity/person/", true},

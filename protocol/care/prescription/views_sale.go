@@ -92,7 +92,7 @@ type salesPage struct {
 
 // salesView lists a patient's sales at the user's own place, to find the one that they bring back.
 func salesView() care.View {
-	v := care.View{Name: "prescription.sales", Roles: counters, Purpose: care.ForCare, Personal: true}
+	v := care.View{Name: "prescription.sales", Roles: counters, Purpose: care.ForCare, Personal: true, Shared: true}
 	return care.Show(v, func(l *care.Look, in salesInput) (p salesPage, err error) {
 		p.Table = screen.Table{
 			Caption: "收费发药记录", Columns: columns("时间", "项目", "支付方式", "金额（元）"),

@@ -91,7 +91,7 @@ func TreatmentStep(r protocol.Reader, person, note care.ID) (string, error) {
 			return "", err
 		}
 		for _, g := range all {
-			if g.hold == HoldUntested && c.awaitsHandout() {
+			if g.awaitsTest(c) {
 				return "录皮试结果", nil
 			}
 			if g.running(c, r.Now()) && r.Now().Sub(g.last().Started) >= g.interval()/3 {
@@ -111,8 +111,33 @@ func treatmentView() care.View {
 		}
 		l.Saw(c.Person, 1)
 		t := &Treatment{Next: treatmentPath(c.ID), back: sheetPath(c.ID)}
-		return t, t.add(l, &c)
+		consented, err := l.MayShow(c.Person, care.ConsentHealth)
+		if err != nil {
+			return nil, err
+		}
+		if err := t.add(l, &c); err != nil {
+			return nil, err
+		}
+		if consented {
+			return t, nil
+		}
+		if t.keepSkinTests(); len(t.Orders) == 0 || !l.Now().Before(c.Until().Add(skinTestValidity)) {
+			return nil, l.NeedConsent(c.Person, care.ConsentHealth)
+		}
+		return t, nil
 	})
+}
+
+// keepSkinTests leaves what it takes to record an allergy without consent: the form of each test, and then its outcome.
+func (t *Treatment) keepSkinTests() {
+	var kept []TreatmentOrder
+	for _, o := range t.Orders {
+		forms := slices.DeleteFunc(o.Forms, func(f TreatmentForm) bool { return f.Action != string(actSkinTest) })
+		if len(forms) > 0 || o.Mark.Text == HoldPositive.Words() {
+			kept = append(kept, TreatmentOrder{Prescription: o.Prescription, Mark: o.Mark, Forms: forms})
+		}
+	}
+	t.Orders, t.back = kept, "/"
 }
 
 func (t *Treatment) add(l *care.Look, c *Case) error {
@@ -153,6 +178,8 @@ func (g *regimen) mark(c *Case, r protocol.Reader) screen.Mark {
 		return marks[Handed]
 	case g.next() == 0:
 		return screen.Mark{Kind: screen.Good, Text: "各次给药已记录"}
+	case g.left != "":
+		return screen.Mark{Kind: screen.Info, Text: g.left.Label()}
 	case g.ended:
 		return screen.Mark{Kind: screen.Info, Text: "已退药或停用"}
 	case !g.running(c, r.Now()):
@@ -276,6 +303,7 @@ func (p *SheetPage) showHolds(r protocol.Reader, c *Case) error {
 func injectionList() care.View {
 	v := care.View{
 		Name: "prescription.injections", Place: care.AtStation, Roles: care.Roles(care.Doctor), Purpose: care.ForCare, Personal: true,
+		Shared: true,
 	}
 	return care.Show(v, func(l *care.Look, _ struct{}) (ListPage, error) {
 		out := ListPage{Table: screen.Table{
@@ -306,13 +334,17 @@ func (c *Case) listRegimens(l *care.Look, to *screen.Table) error {
 	if err != nil {
 		return err
 	}
+	consented, err := l.MayShow(whole.Person, care.ConsentHealth)
+	if err != nil {
+		return err
+	}
 	all, err := whole.regimens(care.Unmasked(l))
 	if err != nil {
 		return err
 	}
 	for i := range all {
 		g := &all[i]
-		if !g.running(&whole, l.Now()) && (g.hold != HoldUntested || !whole.awaitsHandout()) {
+		if due := g.awaitsTest(&whole) || consented && g.running(&whole, l.Now()); !due {
 			continue
 		}
 		name, err := nameOf(l, whole.Person)
@@ -321,8 +353,8 @@ func (c *Case) listRegimens(l *care.Look, to *screen.Table) error {
 		}
 		mark := g.mark(&whole, l)
 		cells := []screen.Cell{{Text: name, Href: treatmentPath(c.ID)}, {Text: namesOf(g.lines)}, {}, {}, {Mark: &mark}}
-		if locked {
-			cells[1].Text = care.Withheld
+		if locked || !consented {
+			cells[1].Text = care.NotListed
 		}
 		if g.lines[0].givenByStaff() {
 			cells[2].Text = itoa(len(g.doses)) + "/" + itoa(g.lines[0].doseCount())

@@ -4,16 +4,12 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
-
-// openFor is how long somebody's specially protected records stay open to who gave a reason.
-const openFor = time.Hour
 
 // Reason is the input of privacy.open-special.
 type Reason struct {
@@ -25,12 +21,7 @@ type Reason struct {
 func (in Reason) Subject() protocol.ID { return in.Person }
 
 // Check implements care.Checked.
-func (in Reason) Check() error {
-	if n := utf8.RuneCountInString(strings.TrimSpace(in.Why)); n < 4 || n > 200 {
-		return protocol.Refuse("why-missing", "请用 4 到 200 个字写明为什么要看").OnField("why")
-	}
-	return nil
-}
+func (in Reason) Check() error { return care.CheckReason(in.Why, "why") }
 
 // keep writes the reason down, for as long as it counts.
 func (in Reason) keep(d *care.Deed, kind protocol.Kind, lasts time.Duration) error {
@@ -84,7 +75,7 @@ func openSpecial(roster []care.Service) care.Action {
 		} else if !theirs {
 			return protocol.Refuse("not-attending", "这类资料只给正在看这位居民的医生打开。情况紧急，请用“紧急查阅”").Offer("/identity/emergency?person=" + string(in.Person))
 		}
-		return in.keep(d, care.KindOpening, openFor)
+		return in.keep(d, care.KindOpening, care.OpeningValidity)
 	})
 }
 
@@ -117,13 +108,16 @@ func openings() care.View {
 			out := TablePage{Table: screen.Table{Caption: "敏感档案访问", Columns: []screen.Column{{Label: "时间"}, {Label: "调阅人"}, {Label: "居民编号"}, {Label: "原因"}},
 				Empty: &screen.Empty{Icon: "eye", Title: "还没有人打开过", Text: "艾滋病、性病、精神疾病、结核病等资料，打开前要写明原因"}}}
 			for kind, note := range map[protocol.Kind]string{care.KindOpening: "", care.KindTie: "没有约过"} {
-				all, next, err := care.List[care.Reason](l, protocol.Query{Kind: kind, Index: "all", Latest: true}, 200, "")
+				all, next, err := care.List[care.RecordReason](l, protocol.Query{Kind: kind, Index: "all", Latest: true}, 200, "")
 				out.Table.Capped = out.Table.Capped || next != ""
 				if err != nil {
 					return out, err
 				}
 				for _, f := range all {
-					o := &f.Value
+					o, note := &f.Value, note
+					if o.About != "" {
+						note = "只打开一份记录"
+					}
 					out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(o.At)}, {Text: care.StaffLabel(l, o.By), Note: roleNames[o.Role]}, {Text: string(o.Person)}, {Text: o.Why, Note: note}}})
 				}
 			}

@@ -12,17 +12,20 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// KindAllergyReview is the kind of AllergyReview records. ID: the withdrawn note.
+// KindAllergyReview is the kind of AllergyReview records. ID: the withdrawn record or, for the right patient of a
+// refile, their draft.
 const KindAllergyReview protocol.Kind = "allergy-review"
 
-// AllergyReview holds the allergies that a withdrawn note introduced. Each counts until a doctor says that it is not
-// the patient's; then it is also taken out of the notes that were written between the two.
+// AllergyReview holds the allergies and past illnesses that a withdrawn record and its dependants introduced. Each counts
+// until a doctor says that it is not the patient's; then it is also taken out of the notes written between the two.
 type AllergyReview struct {
-	Person care.ID           `json:"person"`
-	Note   care.ID           `json:"note"`
-	At     time.Time         `json:"at"` // of the visit
-	Items  []ReviewedAllergy `json:"items,omitempty"`
-	Rest   protocol.Rest     `json:",unknown"`
+	Person    care.ID           `json:"person"`
+	Note      care.ID           `json:"note"`
+	At        time.Time         `json:"at"` // of the visit
+	Items     []ReviewedAllergy `json:"items,omitempty"`
+	Past      []ReviewedAllergy `json:"illnesses,omitempty"` // apart, since released stations take each of Items for an allergy
+	Protected bool              `json:"protected,omitzero"`  // Past is from a specially protected note
+	Rest      protocol.Rest     `json:",unknown"`
 }
 
 // ReviewedAllergy is one of them.
@@ -53,15 +56,42 @@ func allergyReviewTask(note care.ID) care.ID { return "allergy-review-" + note }
 
 // absorb takes in answers that were given apart. An answer beats none, and keeping beats removing.
 func (v *AllergyReview) absorb(other *AllergyReview) {
+	v.Items, v.Past = mergeItems(v.Items, other.Items), mergeItems(v.Past, other.Past)
+	v.Protected = v.Protected || other.Protected
+}
+
+func mergeItems(items, others []ReviewedAllergy) []ReviewedAllergy {
 	rank := map[string]int{AllergyRemove: 1, AllergyKeep: 2}
-	for _, item := range other.Items {
-		switch i := slices.IndexFunc(v.Items, func(x ReviewedAllergy) bool { return x.Words == item.Words }); {
+	for _, item := range others {
+		switch i := slices.IndexFunc(items, func(x ReviewedAllergy) bool { return x.Words == item.Words }); {
 		case i < 0:
-			v.Items = append(v.Items, item)
-		case rank[item.Decision] > rank[v.Items[i].Decision]:
-			v.Items[i] = item
+			items = append(items, item)
+		case rank[item.Decision] > rank[items[i].Decision]:
+			items[i] = item
 		}
 	}
+	return items
+}
+
+// decide notes an answer, and reports whether there is such a question and such an answer.
+func (v *AllergyReview) decide(d *care.Deed, words, decision string) (ok bool) {
+	for _, items := range [][]ReviewedAllergy{v.Items, v.Past} {
+		for i := range items {
+			if items[i].Words == words && care.CodedLabel(allergyDecisions, decision) != "" {
+				items[i], ok = ReviewedAllergy{Words: words, Decision: decision, By: d.Actor.ID, At: d.Now()}, true
+			}
+		}
+	}
+	return ok
+}
+
+func wordsExcept(items []ReviewedAllergy, decision string) (out []string) {
+	for _, item := range items {
+		if item.Decision != decision {
+			out = append(out, item.Words)
+		}
+	}
+	return out
 }
 
 func mergeAllergyReviews(a, b protocol.Value) (protocol.Value, bool) {
@@ -91,7 +121,7 @@ func decodeAllergyReview(rec *protocol.Record) (v AllergyReview, err error) {
 	return v, nil
 }
 
-// allergyReviews are a person's: one for each withdrawn note.
+// allergyReviews are a person's. Each withdrawn note has one.
 type allergyReviews []AllergyReview
 
 func allergyReviewsOf(r protocol.Reader, person care.ID) (out allergyReviews, err error) {
@@ -111,10 +141,15 @@ func allergyReviewsOf(r protocol.Reader, person care.ID) (out allergyReviews, er
 // refuted lists the allergens that a statement of this time can only have copied from a withdrawn note.
 func (all allergyReviews) refuted(at time.Time) (out []string) {
 	for _, v := range all {
-		for _, item := range v.Items {
-			if item.Decision == AllergyRemove && !at.Before(v.At) && !at.After(item.At) {
-				out = append(out, item.Words)
-			}
+		out = append(out, v.refutedAmong(v.Items, at)...)
+	}
+	return out
+}
+
+func (v *AllergyReview) refutedAmong(items []ReviewedAllergy, at time.Time) (out []string) {
+	for _, item := range items {
+		if item.Decision == AllergyRemove && !at.Before(v.At) && !at.After(item.At) {
+			out = append(out, item.Words)
 		}
 	}
 	return out
@@ -139,59 +174,33 @@ func (all allergyReviews) standing() (out []Said) {
 	return out
 }
 
-// introduced lists the allergies of a note that nothing older records.
-func introduced(r protocol.Reader, id care.ID, n *Note) (out []string, err error) {
-	reviews, err := allergyReviewsOf(r, n.Person)
-	if err != nil {
-		return nil, err
-	}
-	notes, err := notesOf(r, n.Person)
-	var older []string
-	for _, f := range notes {
-		if f.Ref.ID != id && f.Value.At.Before(n.At) {
-			older = append(older, allergensIn(reviews.said(&f.Value).Words)...)
-		}
-	}
-	for _, s := range reviews.standing() {
-		if s.At.Before(n.At) {
-			older = append(older, s.Words)
-		}
-	}
-	return slices.DeleteFunc(allergensIn(reviews.said(n).Words), func(a string) bool { return containsAllergen(older, a) }), err
-}
-
-func allergyQuestions(r protocol.Reader, rec *protocol.Record) (out []care.Question, err error) {
-	var n Note
-	if err := protocol.Decode(rec.Head().Value, &n); err != nil {
-		return nil, err
-	}
-	all, err := introduced(care.Unmasked(r), rec.Ref.ID, &n)
-	for _, words := range all {
-		out = append(out, care.Question{About: words, Hint: allergyHint, Options: allergyDecisions})
-	}
-	return out, err
-}
-
 const allergyHint = "这条过敏史是这位居民的吗？删去时，后来的病历照抄的也不再算；不回答则继续提示过敏。"
 
-// save writes the review and the person's allergies, and keeps a task open while an answer is missing.
-func (v *AllergyReview) save(d *care.Deed) error {
+const pastHint = "这条既往史是这位居民的吗？删去时，后来的病历照抄的也不再算；不回答则继续参与用药核对。"
+
+// save writes the review, and the person's allergies as they follow from it and from the remaining records.
+func (v *AllergyReview) save(d *care.Deed, remaining protocol.Reader) error {
 	reviews, err := allergyReviewsOf(d, v.Person)
 	if err != nil {
 		return err
 	}
 	reviews = append(slices.DeleteFunc(reviews, func(o AllergyReview) bool { return o.Note == v.Note }), *v)
-	all, err := reviews.gather(d, v.Person, v.Note)
+	all, err := reviews.gather(remaining, v.Person, "")
 	if err != nil {
 		return err
 	}
+	if err := v.write(d); err != nil {
+		return err
+	}
+	return all.save(d)
+}
+
+// write keeps a task open while an answer is missing.
+func (v *AllergyReview) write(d *care.Deed) error {
 	if _, err := care.Write(d, protocol.Draft{Ref: allergyReviewRef(v.Note), Subject: v.Person}, v); err != nil {
 		return err
 	}
-	if err := all.save(d); err != nil {
-		return err
-	}
-	if !slices.ContainsFunc(v.Items, func(x ReviewedAllergy) bool { return x.Decision == "" }) {
+	if !slices.ContainsFunc(slices.Concat(v.Items, v.Past), func(x ReviewedAllergy) bool { return x.Decision == "" }) {
 		return care.CloseTask(d, allergyReviewTask(v.Note), "answered")
 	}
 	t, err := doctorsTask(d, v.Person)
@@ -200,6 +209,9 @@ func (v *AllergyReview) save(d *care.Deed) error {
 	}
 	t.Reason, t.About, t.Path = "allergy-review", allergyReviewRef(v.Note), allergyReviewPath+string(v.Note)
 	t.Words = "一份已作废的病历记有过敏史，请核实是不是这位居民的"
+	if len(v.Past) > 0 {
+		t.Words = "一份已作废的病历记有既往史或过敏史，请核实是不是这位居民的"
+	}
 	return t.Open(d, allergyReviewTask(v.Note))
 }
 
@@ -220,10 +232,15 @@ func findAllergyReview(r protocol.Reader, who care.Actor, note care.ID) (Allergy
 	if err != nil {
 		return AllergyReview{}, err
 	}
-	if err := care.NeedOpening(r, who, rec.Head()); err != nil {
-		return AllergyReview{}, err
+	v, err := decodeAllergyReview(&rec)
+	if err != nil {
+		return v, err
 	}
-	return decodeAllergyReview(&rec)
+	head := *rec.Head()
+	if v.Protected {
+		head.Class = protocol.ClassSensitive
+	}
+	return v, care.NeedOpening(r, who, &head)
 }
 
 // AllergyDecision is the input of record.review-allergy.
@@ -238,19 +255,20 @@ func reviewAllergy(d *care.Deed, in AllergyDecision) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(v.Items, func(x ReviewedAllergy) bool { return x.Words == in.Words })
-	if i < 0 || care.CodedLabel(allergyDecisions, in.Decision) == "" {
+	if !v.decide(d, in.Words, in.Decision) {
 		return protocol.Refuse("no-allergy", "没有这条过敏史，请重新打开页面").Offer(allergyReviewPath + string(in.Note))
 	}
-	v.Items[i] = ReviewedAllergy{Words: in.Words, Decision: in.Decision, By: d.Actor.ID, At: d.Now()}
-	return v.save(d)
+	return v.save(d, d)
 }
 
-// AllergyReviewPage asks about each allergy of a withdrawn note. An answer can be changed.
+// AllergyReviewPage asks about each allergy and past illness of a withdrawn record. An answer can be changed.
 type AllergyReviewPage struct {
 	Person care.ID
 	Hint   string
 	Rows   []ProblemRow
+
+	PastHint string
+	Past     []ProblemRow
 }
 
 // Frame leads back to the chart.
@@ -262,8 +280,11 @@ func allergyReviewPage(l *care.Look, in noteInput) (AllergyReviewPage, error) {
 		return AllergyReviewPage{}, err
 	}
 	l.Saw(v.Person, 1)
-	p := AllergyReviewPage{Person: v.Person, Hint: allergyHint}
-	for _, item := range v.Items {
+	return AllergyReviewPage{Person: v.Person, Hint: allergyHint, Rows: v.rows(v.Items), PastHint: pastHint, Past: v.rows(v.Past)}, nil
+}
+
+func (v *AllergyReview) rows(items []ReviewedAllergy) (out []ProblemRow) {
+	for _, item := range items {
 		row := ProblemRow{Name: item.Words, Status: "待核实"}
 		for _, o := range allergyDecisions {
 			if o.Code == item.Decision {
@@ -274,29 +295,46 @@ func allergyReviewPage(l *care.Look, in noteInput) (AllergyReviewPage, error) {
 				{Name: "next", Value: allergyReviewPath + string(v.Note)},
 			}})
 		}
-		p.Rows = append(p.Rows, row)
+		out = append(out, row)
 	}
-	return p, nil
+	return out
 }
 
-// copiedAllergy warns on a note that repeats an allergy of a withdrawn one, unless a doctor confirmed it.
-func copiedAllergy(r protocol.Reader, n *Note) (*screen.Notice, error) {
+// copiedHistory warns on a note that repeats an allergy or past illness of a withdrawn one, unless a doctor confirmed it.
+// forResident is the title in plain words.
+func copiedHistory(r protocol.Reader, n *Note) (warning *screen.Notice, forResident string, err error) {
 	reviews, err := allergyReviewsOf(r, n.Person)
-	own := allergensIn(n.Allergies)
+	if err != nil {
+		return nil, "", err
+	}
 	for _, v := range reviews {
-		var copied []string
-		for _, item := range v.Items {
-			anew := item.Decision == AllergyRemove && n.At.After(item.At)
-			if item.Decision != AllergyKeep && !anew && !n.At.Before(v.At) && containsAllergen(own, item.Words) {
-				copied = append(copied, item.Words)
-			}
-		}
-		if len(copied) > 0 {
-			return &screen.Notice{
-				Kind: screen.Warn, Title: "这份病历的过敏史可能抄自一份已作废的病历", Text: strings.Join(copied, "；"),
-				Action: &screen.Button{Label: "核实过敏史", Href: allergyReviewPath + string(v.Note)},
-			}, err
+		if warning = v.copied(n, v.Items, allergensIn(n.Allergies)); warning != nil {
+			warning.Title = "这份病历的过敏史可能抄自一份已作废的病历"
+			return warning, "这里写的过敏可能记错了，请问村医", nil
 		}
 	}
-	return nil, err
+	for _, v := range reviews {
+		if warning = v.copied(n, v.Past, statementsIn(n.Past)); warning != nil {
+			warning.Title = "这份病历的既往史可能抄自一份已作废的病历"
+			return warning, "这里写的以前的病可能记错了，请问村医", nil
+		}
+	}
+	return nil, "", nil
+}
+
+func (v *AllergyReview) copied(n *Note, items []ReviewedAllergy, stated []string) *screen.Notice {
+	var copied []string
+	for _, item := range items {
+		anew := item.Decision == AllergyRemove && n.At.After(item.At)
+		if item.Decision != AllergyKeep && !anew && !n.At.Before(v.At) && containsAllergen(stated, item.Words) {
+			copied = append(copied, item.Words)
+		}
+	}
+	if len(copied) == 0 {
+		return nil
+	}
+	return &screen.Notice{
+		Kind: screen.Warn, Text: strings.Join(copied, "；"),
+		Action: &screen.Button{Label: "核实过敏史和既往史", Href: allergyReviewPath + string(v.Note)},
+	}
 }

@@ -32,27 +32,25 @@ const draftPath = "/record/draft/"
 func draftRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindDraft, ID: id} }
 func draftTask(id care.ID) care.ID     { return "note-draft-" + id }
 
-// refile leaves out what the form had carried over from the wrong patient's earlier notes, and the allergies that the
-// doctor found to be theirs.
-func refile(d *care.Deed, w *care.Retracting, n Note, review *AllergyReview) error {
-	notes, err := notesOf(d, n.Person)
+// saveDraft leaves out what the form had carried over from the wrong patient's earlier notes, and what the doctor found
+// to be theirs.
+func (w *withdrawal) saveDraft(d *care.Deed, id care.ID, review *AllergyReview) error {
+	var n Note
+	if err := protocol.Decode(w.note.Head().Value, &n); err != nil {
+		return err
+	}
+	theirs, err := pastStatements(care.Filtered(d, w.independent), w.person)
 	if err != nil {
 		return err
 	}
-	for _, f := range notes {
-		if f.Value.At.Before(n.At) && f.Value.Past != "" {
-			n.Past = strings.Trim(strings.Replace(n.Past, f.Value.Past, "", 1), "；;，,。 \n")
+	for _, s := range statementsIn(n.Past) {
+		if statesIllness(s) && !slices.Contains(wordsExcept(review.Past, AllergyKeep), s) {
+			theirs = append(theirs, s)
 		}
 	}
-	var allergens []string
-	for _, item := range review.Items {
-		if item.Decision != AllergyKeep {
-			allergens = append(allergens, item.Words)
-		}
-	}
-	n.Allergies = strings.Join(allergens, "；")
+	n.Past = withoutStatements(n.Past, theirs)
+	n.Allergies = strings.Join(wordsExcept(review.Items, AllergyKeep), "；")
 
-	id := d.NewID()
 	draft := Draft{Person: w.To, At: n.At, Words: n.Words, Protected: care.Locked(w.Record)}
 	t, err := doctorsTask(d, w.To)
 	if err != nil {
@@ -128,9 +126,7 @@ func draftPage(l *care.Look, in draftInput) (p DraftPage, err error) {
 	if err != nil {
 		return p, err
 	}
-	if own.Past != "" && !strings.Contains(v.Past, own.Past) {
-		v.Past = strings.TrimSuffix(own.Past+"；"+v.Past, "；")
-	}
+	v.Past = withStatements(own.Past, statementsIn(v.Past))
 	v.Allergies = withAllergens(own.Allergies, allergensIn(v.Allergies))
 	p.Draft, p.At, p.Person, p.Fields, p.First = in.Draft, v.At, v.Person, fields(&v.Words), firstVisitChoice()
 	p.First.Options[0].Checked = v.First

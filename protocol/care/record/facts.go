@@ -31,11 +31,16 @@ func facts(r protocol.Reader, person care.ID, f *care.PatientFacts) error {
 	if err != nil {
 		return err
 	}
+	reviews, err := allergyReviewsOf(r, person)
+	if err != nil {
+		return err
+	}
 	var protected []care.Problem // listed last, so that an alert names a record that its reader can see if there is one
 	seen, resolved := map[care.Problem]bool{}, map[string]bool{}
 	undecided := who.MayBePregnant(r.Now())
 	for i := range notes {
 		n, id := &notes[i].Value, notes[i].Ref.ID
+		n.Past = reviews.past(n)
 		source := care.FactSource{Ref: notes[i].Ref, At: n.At, Protected: care.Locked(&notes[i].Record)}
 		problems, marked := n.factProblems(func(name string) string { return marks.status(r, id, name) }, resolved)
 		if undecided && n.At.AddDate(0, 0, 7*termWeeks).After(r.Now()) {
@@ -58,6 +63,13 @@ func facts(r protocol.Reader, person care.ID, f *care.PatientFacts) error {
 			} else {
 				f.Problems = append(f.Problems, p)
 			}
+		}
+	}
+	for _, p := range reviews.standingPast() {
+		if p.Source.Protected {
+			protected = append(protected, p)
+		} else {
+			f.Problems = append(f.Problems, p)
 		}
 	}
 	f.Problems = append(f.Problems, protected...)

@@ -50,11 +50,12 @@ func read() care.View {
 		}
 		l.Saw(n.Person, 1)
 		out := ReadPage{Plan: n.Plan, What: n.Diagnosis}
-		if out.Warning, err = copiedAllergy(l, &n); err != nil {
+		var plain string
+		if out.Warning, plain, err = copiedHistory(l, &n); err != nil {
 			return out, err
 		}
 		if out.Warning != nil {
-			out.Warning.Title, out.Warning.Action = "这里写的过敏可能记错了，请问村医", nil
+			out.Warning.Title, out.Warning.Action = plain, nil
 		}
 		n.Plan, n.Diagnosis, n.Code = "", "", ""
 		out.Rest, err = summary(l, &n, n.At)

@@ -29,15 +29,15 @@ func withRetraction(s care.Service) care.Service {
 		care.Do(action("record.discard-draft", "放弃病历草稿"), discardDraft))
 	s.Views = append(s.Views, care.Show(view("record.allergy-review"), allergyReviewPage), care.Show(view("record.draft"), draftPage))
 	s.Pages = append(s.Pages, care.Page{
-		Path: allergyReviewPath + "{note}", Channels: "desk,portal", Title: "核实过敏史",
+		Path: allergyReviewPath + "{note}", Channels: "desk,portal", Title: "核实过敏史和既往史",
 		View: "record.allergy-review", Template: "record/allergy-review",
 	}, care.Page{
 		Path: draftPath + "{draft}", Channels: "desk,portal", Title: "病历草稿", View: "record.draft", Template: "record/draft",
 	})
 	s.Contributes = append([]care.Contribution{care.Retractable{
 		Kind: Kind, Label: "门诊病历", Parts: []protocol.Kind{KindReview, "visit-survey"}, RefilePath: draftPath,
-		DependsOn: "consult-case", Questions: allergyQuestions, Cancel: retractNote,
-	}}, s.Contributes...)
+		DependsOn: "consult-case", Cancel: retractNote,
+	}, factReview}, s.Contributes...)
 	return s
 }
 
@@ -53,30 +53,9 @@ func retractNote(d *care.Deed, w *care.Retracting) error {
 	if err := protocol.Decode(w.Record.Head().Value, &n); err != nil {
 		return err
 	}
-	id := w.Record.Ref.ID
-	allergens, err := introduced(d, id, &n)
-	if err != nil {
-		return err
-	}
-	review := AllergyReview{Person: n.Person, Note: id, At: n.At}
-	for _, words := range allergens {
-		item := ReviewedAllergy{Words: words}
-		if answer := w.Answers[words]; care.CodedLabel(allergyDecisions, answer) != "" {
-			item.Decision, item.By, item.At = answer, d.Actor.ID, d.Now()
-		}
-		review.Items = append(review.Items, item)
-	}
-	if w.To != "" {
-		if err := refile(d, w, n, &review); err != nil {
-			return err
-		}
-	}
-	if err := review.save(d); err != nil {
-		return err
-	}
 	n.Words = Words{Complaint: retractedText, Illness: retractedText, Allergies: "不详", Code: n.Code, Plan: "这份病历写错了，请不要照着做"}
 	n.Changed, n.Why = d.Now(), retractedText
-	_, err = care.Write(d, protocol.Draft{Ref: Ref(id), Subject: n.Person}, &n)
+	_, err := care.Write(d, protocol.Draft{Ref: w.Record.Ref, Subject: n.Person}, &n)
 	return err
 }
 

@@ -103,12 +103,17 @@ func standing(l *care.Look, person care.ID) (out Words, err error) {
 		n := &notes[i].Value
 		n.Allergies = reviews.said(n).Words
 		if out.Past == "" {
-			out.Past = n.Past
+			out.Past = reviews.past(n)
 		}
 		if !allergic && n.Allergies != out.Allergies {
 			if allergic = codeAllergy(n.Allergies).Status == AllergyPresent; allergic || out.Allergies == "" {
 				out.Allergies = n.Allergies
 			}
+		}
+	}
+	for _, p := range reviews.standingPast() {
+		if !p.Source.Protected && p.Text != care.Withheld {
+			out.Past = withStatements(out.Past, []string{p.Text})
 		}
 	}
 	for _, s := range reviews.standing() {
@@ -193,7 +198,7 @@ func notePage(l *care.Look, in noteInput) (NotePage, error) {
 	if out.Name, err = nameOf(l, n.Person); err != nil {
 		return out, err
 	}
-	if out.Copied, err = copiedAllergy(l, &n); err != nil {
+	if out.Copied, _, err = copiedHistory(l, &n); err != nil {
 		return out, err
 	}
 	if out.Withheld = care.Protected(rec.Head()); !out.Withheld {

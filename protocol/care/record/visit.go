@@ -99,7 +99,8 @@ func NoteWarning(l *care.Look, id care.ID) (*screen.Notice, error) {
 	if err != nil {
 		return nil, err
 	}
-	return copiedAllergy(l, &n)
+	warning, _, err := copiedHistory(l, &n)
+	return warning, err
 }
 
 func firstVisitChoice() screen.Choices {

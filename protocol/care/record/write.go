@@ -65,6 +65,9 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 		return err
 	}
 	if in.Draft != "" {
+		if err := adoptMoved(d, in.Draft, &n); err != nil {
+			return err
+		}
 		if err := draft.close(d, in.Draft, "saved"); err != nil {
 			return err
 		}

@@ -26,7 +26,7 @@ type deskInput struct {
 }
 
 func desk() care.View {
-	return care.Show(care.View{Name: "report.desk", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
+	return care.Show(care.View{Name: "report.desk", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
 		func(l *care.Look, in deskInput) (Desk, error) {
 			var out Desk
 			q := protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true}

@@ -18,7 +18,7 @@ func exceptionsTable() string {
 	var rows []string
 	for _, x := range care.Exceptions() {
 		var waives []string
-		for bit, word := range []string{"consent", "relationship", "opening", "checks", "relationship-in-alarm"} {
+		for bit, word := range []string{"consent", "relationship", "opening", "checks", "relationship-in-alarm", "one-record"} {
 			if x.Waives&(1<<bit) != 0 {
 				waives = append(waives, word)
 			}

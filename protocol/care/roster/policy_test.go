@@ -35,6 +35,8 @@ type policyFile struct {
 	ComposedNotices map[string]string `json:"composedNotices"`
 	// Kinds with a state that declare no care.Commitments, with why an ending leaves nothing of them without an owner.
 	NoCommitment map[protocol.Kind]string `json:"noCommitment"`
+	// Kinds that refer to a note or prescription and are not withdrawn with it, with what a refile does to them.
+	OnRefile map[protocol.Kind]string `json:"onRefile"`
 	// Inputs that name one of Anna's records, and such records.
 	StrangerInputs  map[protocol.ActionName]in                       `json:"strangerInputs"`
 	StrangerRecords map[protocol.Kind]map[protocol.ID]jsontext.Value `json:"strangerRecords"`

@@ -95,6 +95,7 @@ type input struct {
 func waiting(roster []care.Service, types care.TaskTypes) care.View {
 	view := care.View{
 		Name: "today.waiting", Reads: 4, Roles: care.Staff, Purpose: care.ForOperations, Personal: true, NeverBulk: true,
+		Shared: true,
 	}
 	return care.Show(view,
 		func(l *care.Look, in input) (*Page, error) {

@@ -24,7 +24,8 @@ type Entry struct {
 
 	Complaint, Diagnosis, Code string
 	Medicines                  string
-	Withheld                   string // zh-CN: why the four fields above are empty
+	Withheld                   string // care.NotListed if the four fields above are left out
+	noConsent                  bool
 
 	Charged bool
 	Fen     care.Fen // net of returns
@@ -87,9 +88,17 @@ func (ports Ports) entry(l *care.Look, note *care.Found[encounter]) (Entry, erro
 		return e, err
 	}
 	e.Doctor, e.Charged, e.Fen = cmp.Or(doctor.Name, string(n.By)), len(bill.Sales) > 0, bill.Fen
-	if e.Withheld, err = withheld(l, note); err != nil || e.Withheld != "" {
-		e.Status = screen.Mark{Kind: screen.Calm, Text: "已接诊"}
+	locked, err := care.LockedRef(l, note.Ref)
+	if err != nil {
 		return e, err
+	}
+	consented, err := l.MayShow(e.Person, care.ConsentHealth)
+	if err != nil {
+		return e, err
+	}
+	if locked || !consented { // the two look alike, since lists are printed and left open
+		e.Withheld, e.noConsent, e.Status = care.NotListed, !consented, screen.Mark{Kind: screen.Calm, Text: "已接诊"}
+		return e, nil
 	}
 	e.Complaint, e.Diagnosis, e.Code = n.Complaint, n.Diagnosis, n.Code
 	err = ports.nextStep(l, &e, note, doctor.Title)
@@ -113,20 +122,6 @@ func (e *Entry) identify(l *care.Look) error {
 	}
 	l.Listed(e.Person)
 	return err
-}
-
-const noConsent = "未同意使用健康信息"
-
-// withheld says why a note's content is not listed. A protected one never is, since lists are printed and left open.
-func withheld(l *care.Look, note *care.Found[encounter]) (string, error) {
-	if locked, err := care.LockedRef(l, note.Ref); locked || err != nil {
-		return "受特别保护", err
-	}
-	may, err := l.MayShow(note.Head().Subject, care.ConsentHealth)
-	if may || err != nil {
-		return "", err
-	}
-	return noConsent, nil
 }
 
 func (ports Ports) nextStep(l *care.Look, e *Entry, note *care.Found[encounter], title string) error {
@@ -251,7 +246,7 @@ func (e *Entry) row() screen.Row {
 	switch {
 	case e.Note == "":
 		next = screen.Button{Label: "接诊", Href: "/visit/new/" + string(e.Person)}
-	case e.Withheld == noConsent: // the note would be refused, and consent is given on the resident's page
+	case e.noConsent: // the note would be refused, and consent is given on the resident's page
 		next = screen.Button{Label: "查看", Look: screen.Quiet, Href: "/identity/person/" + string(e.Person)}
 	case e.Next == "":
 		next.Label, next.Look = "查看", screen.Quiet

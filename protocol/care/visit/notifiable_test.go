@@ -113,7 +113,7 @@ func TestReportTasksFollowTheDiagnosis(t *testing.T) {
 
 	note = c.diagnose("p1", "肺结核", "A16.2")
 	c.wantReportTasks(c.County(), care.CountyDoctor, "24 小时")
-	shows(t, c.get(care.Portal, township, "/notifiable"), "王样例", "!结核")
+	shows(t, c.get(care.Portal, township, "/notifiable"), "/notifiable/card/", "!王样例", "!结核")
 	c.County().ShowRefused("no-tie", township, "record.person", care.AboutPerson{Person: "p1"})
 	c.County().ShowRefused("special", township, "notifiable.card", map[string]any{"note": note})
 }

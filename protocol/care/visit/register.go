@@ -58,7 +58,9 @@ func (ports Ports) register(l *care.Look, in registerInput) (Register, error) {
 }
 
 func registerView(name protocol.ActionName) care.View {
-	return care.View{Name: name, Roles: care.Roles(care.Doctor), Place: care.AtStation, Purpose: care.ForCare, Personal: true}
+	return care.View{
+		Name: name, Roles: care.Roles(care.Doctor), Place: care.AtStation, Purpose: care.ForCare, Personal: true, Shared: true,
+	}
 }
 
 func (ports Ports) registerFile(l *care.Look, in registerInput) (care.File, error) {

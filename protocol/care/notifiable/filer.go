@@ -1,0 +1,166 @@
+package notifiable
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// KindFiler is the kind of Filer. ID: the organisation.
+const KindFiler protocol.Kind = "disease-filer"
+
+// Filer names the doctor who files report cards (直报员): a township's for its stations, a county hospital's for all.
+type Filer struct {
+	Staff care.ID       `json:"staff,omitempty"` // empty: nobody
+	By    care.ID       `json:"by"`
+	At    time.Time     `json:"at"`
+	Rest  protocol.Rest `json:",unknown"`
+}
+
+const filersPath = "/notifiable/filers"
+
+func filerRef(organisation care.ID) protocol.Ref {
+	return protocol.Ref{Kind: KindFiler, ID: organisation}
+}
+
+func mayFile(s *care.StaffMember) bool {
+	return !s.Suspended && slices.Contains(s.Roles, care.CountyDoctor)
+}
+
+// filerOf is empty if an organisation's filer is not named, is suspended, or works elsewhere now.
+func filerOf(r protocol.Reader, organisation care.ID) (care.ID, error) {
+	f, err := care.ReadOrNone[Filer](r, filerRef(organisation))
+	if err != nil {
+		return "", err
+	}
+	if f.Staff == "" {
+		return "", nil
+	}
+	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(f.Staff))
+	if err != nil {
+		return "", err
+	}
+	if !mayFile(&member) || member.Organisation != organisation {
+		return "", nil
+	}
+	return f.Staff, nil
+}
+
+// filersFor lists who files the cards of a site, its township's filer first. A site without a township has them all.
+func filersFor(r protocol.Reader, site protocol.Site) ([]care.ID, error) {
+	township, err := care.TownshipOf(r, site)
+	if err != nil {
+		return nil, err
+	}
+	places, err := care.IDs(r, protocol.Query{Kind: KindFiler, Index: "all"})
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return nil, nil // the kind is new to this store, which has none yet
+	}
+	if err != nil {
+		return nil, err
+	}
+	var own, county, others []care.ID
+	for _, id := range places {
+		filer, err := filerOf(r, id)
+		if err != nil {
+			return nil, err
+		}
+		place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+		if err != nil {
+			return nil, err
+		}
+		switch {
+		case filer == "":
+		case id == township:
+			own = append(own, filer)
+		case place.Type == "county-hospital":
+			county = append(county, filer)
+		case township == "":
+			others = append(others, filer)
+		}
+	}
+	return slices.Concat(own, county, others), nil
+}
+
+// FilerInput is the input of notifiable.name-filer. The doctor replaces the filer of their organisation.
+type FilerInput struct {
+	Staff  care.ID `json:"staff"`
+	Remove bool    `json:"remove,omitzero"`
+}
+
+func nameFiler(d *care.Deed, in FilerInput) (err error) {
+	var member care.StaffMember
+	if in.Staff.Valid() {
+		if member, err = care.ReadOrNone[care.StaffMember](d, care.StaffRef(in.Staff)); err != nil {
+			return err
+		}
+	}
+	if !mayFile(&member) || !member.Organisation.Valid() {
+		return protocol.Refuse("not-a-filer", "请选择一位在岗的卫生院或县医院医生").OnField("staff")
+	}
+	f, err := care.ReadOrNone[Filer](d, filerRef(member.Organisation))
+	if err != nil {
+		return err
+	}
+	switch {
+	case !in.Remove:
+		f.Staff = in.Staff
+	case f.Staff == in.Staff:
+		f.Staff = ""
+	}
+	f.By, f.At = d.Actor.ID, d.Now()
+	_, err = care.Write(d, protocol.Draft{Ref: filerRef(member.Organisation)}, &f)
+	return err
+}
+
+// FilersPage lists and names the filers.
+type FilersPage struct {
+	Table  screen.Table
+	Doctor screen.Field
+}
+
+func filersView(l *care.Look, _ struct{}) (p FilersPage, err error) {
+	p.Doctor = screen.Field{Name: "staff", Label: "医生", Type: "select", Options: []screen.Option{{}}}
+	p.Table = screen.Table{
+		Caption: "传染病直报员",
+		Columns: []screen.Column{{Label: "机构"}, {Label: "医生"}, {Label: "操作", Hidden: true}},
+		Empty:   &screen.Empty{Icon: "users", Title: "还没有指定直报员"},
+	}
+	staff, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
+	if err != nil {
+		return p, err
+	}
+	rows := map[care.ID]int{}
+	for i := range staff {
+		id, member := staff[i].Ref.ID, &staff[i].Value
+		if !mayFile(member) || !member.Organisation.Valid() {
+			continue
+		}
+		place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(member.Organisation))
+		if err != nil {
+			return p, err
+		}
+		filer, err := filerOf(l, member.Organisation)
+		if err != nil {
+			return p, err
+		}
+		p.Doctor.Options = append(p.Doctor.Options, screen.Option{Value: string(id), Label: place.Name + " · " + member.Name})
+		if _, listed := rows[member.Organisation]; !listed {
+			rows[member.Organisation] = len(p.Table.Rows)
+			none := screen.Mark{Kind: screen.Warn, Text: "还没有指定直报员"}
+			p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: place.Name}, {Mark: &none}, {}}})
+		}
+		if cells := p.Table.Rows[rows[member.Organisation]].Cells; filer == id {
+			fields := []screen.Hidden{{Name: "staff", Value: string(id)}, {Name: "remove", Value: "true"}, {Name: "next", Value: filersPath}}
+			cells[1] = screen.Cell{Text: member.Name}
+			cells[2].Buttons = []screen.Button{{Label: "取消指定", Look: screen.Quiet, Action: "/do/notifiable.name-filer", Fields: fields}}
+		}
+	}
+	slices.SortFunc(p.Doctor.Options, func(a, b screen.Option) int { return strings.Compare(a.Label, b.Label) })
+	return p, nil
+}

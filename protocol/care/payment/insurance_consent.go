@@ -1,0 +1,35 @@
+package payment
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const withdrawnWords = "健康信息的同意已经撤回，医保结算停下了。可以请村医重新登记授权，或者改为自费。"
+
+// consentWithdrawn reports whether the resident withdrew health consent after authorising a later settlement, which
+// would send their diagnosis. An authorisation that they give afterwards counts.
+func consentWithdrawn(r protocol.Reader, p *care.Payment) (bool, error) {
+	if !p.Standing {
+		return false, nil
+	}
+	c, asked, err := care.ConsentOf(r, p.Person, care.ConsentHealth)
+	return asked && !c.Given && !c.At.Before(p.At), err
+}
+
+// waitingSettlements is a care.ConsentEffect.
+func waitingSettlements(l *care.Look, person care.ID, purpose care.ConsentPurpose) (string, error) {
+	if purpose != care.ConsentHealth {
+		return "", nil
+	}
+	all, err := care.All[care.Payment](l, protocol.Query{Kind: care.KindPayment, Index: "person", Match: []string{string(person)}})
+	if err != nil {
+		return "", err
+	}
+	if !slices.ContainsFunc(all, func(f care.Found[care.Payment]) bool { return f.Value.Standing && f.Value.Open() }) {
+		return "", nil
+	}
+	return "还有费用等着医保结算，现在就撤回吗？撤回后诊断不再交给医保，这笔钱要自己付，或者找村医重新授权。", nil
+}

@@ -1,0 +1,229 @@
+package record
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+var factReview = care.FactReview{Questions: factQuestions, Save: saveFactReview}
+
+// withdrawal is a record that is being withdrawn, with its dependants.
+type withdrawal struct {
+	*care.Retracting
+	roster []care.Service
+	person care.ID
+	note   *protocol.Record // among them; may be nil
+	at     time.Time        // of that note, or else of the record
+}
+
+func newWithdrawal(roster []care.Service, of *care.Retracting) *withdrawal {
+	w := &withdrawal{Retracting: of, roster: roster, person: of.Record.Head().Subject, at: recordedAt(of.Record)}
+	for _, rec := range append([]protocol.Record{*of.Record}, of.Dependants...) {
+		if rec.Ref.Kind == Kind {
+			w.note, w.at = &rec, recordedAt(&rec)
+		}
+	}
+	return w
+}
+
+// recordedAt is a record's field "at" or, for a kind without one, when it was stored.
+func recordedAt(rec *protocol.Record) time.Time {
+	var v struct {
+		At time.Time `json:"at"`
+	}
+	if protocol.Decode(rec.Head().Value, &v) != nil || v.At.IsZero() {
+		return rec.Head().HLC.Time()
+	}
+	return v.At
+}
+
+func (w *withdrawal) includes(rec *protocol.Record) bool {
+	return rec.Ref == w.Record.Ref || slices.ContainsFunc(w.Dependants, func(d protocol.Record) bool { return d.Ref == rec.Ref })
+}
+
+// independent reports whether a record stays, and cannot have its facts from the withdrawn ones. The summary is derived,
+// and the form of a later note was filled in from them.
+func (w *withdrawal) independent(rec *protocol.Record) bool {
+	switch rec.Ref.Kind {
+	case KindAllergies:
+		return false
+	case Kind, KindAllergyReview:
+		return recordedAt(rec).Before(w.at)
+	}
+	return !w.includes(rec)
+}
+
+// allergens derives the person's allergens, from every service, out of the records that keep accepts.
+func (w *withdrawal) allergens(r protocol.Reader, keep func(*protocol.Record) bool) (out []string, err error) {
+	all, err := care.UnmaskedAllergies(care.Filtered(r, keep), w.roster, w.person)
+	if err != nil {
+		return nil, fmt.Errorf("derive allergies: %w", err)
+	}
+	for _, a := range all {
+		for _, words := range allergensIn(a.Words) {
+			if !containsAllergen(out, words) {
+				out = append(out, words)
+			}
+		}
+	}
+	return out, nil
+}
+
+// compare lists, undecided, the allergies and past illnesses that the person has with the records and lacks without.
+func (w *withdrawal) compare(r protocol.Reader) (AllergyReview, error) {
+	v := AllergyReview{Person: w.person, Note: w.Record.Ref.ID, At: w.at}
+	with := func(rec *protocol.Record) bool { return w.includes(rec) || w.independent(rec) }
+	before, err := w.allergens(r, with)
+	if err != nil {
+		return v, err
+	}
+	after, err := w.allergens(r, w.independent)
+	if err != nil {
+		return v, err
+	}
+	v.Items = undecided(slices.DeleteFunc(before, func(a string) bool { return containsAllergen(after, a) }))
+	if w.note == nil {
+		return v, nil // only notes have a past history
+	}
+	if before, err = pastStatements(care.Filtered(r, with), w.person); err != nil {
+		return v, err
+	}
+	if after, err = pastStatements(care.Filtered(r, w.independent), w.person); err != nil {
+		return v, err
+	}
+	v.Past = undecided(slices.DeleteFunc(before, func(s string) bool { return slices.Contains(after, s) || !statesIllness(s) }))
+	v.Protected = len(v.Past) > 0 && care.Locked(w.note)
+	return v, nil
+}
+
+func undecided(all []string) (out []ReviewedAllergy) {
+	for _, words := range all {
+		out = append(out, ReviewedAllergy{Words: words})
+	}
+	return out
+}
+
+// answersItself reports whether a clinician withdraws a skin test alone, and so says that its result is wrong.
+func (w *withdrawal) answersItself(who care.Actor) bool {
+	return w.Record.Ref.Kind == care.KindSkinTest && slices.Contains(care.Clinicians, who.Role)
+}
+
+func factQuestions(l *care.Look, of *care.Retracting) (out []care.Question, err error) {
+	w := newWithdrawal(l.Roster(), of)
+	if w.answersItself(l.Actor) {
+		return nil, nil
+	}
+	if w.note != nil {
+		if err := care.NeedOpening(l, l.Actor, w.note.Head()); err != nil {
+			return nil, err
+		}
+	}
+	v, err := w.compare(care.Unmasked(l))
+	if err != nil {
+		return nil, err
+	}
+	for _, item := range v.Items {
+		out = append(out, care.Question{About: item.Words, Hint: allergyHint, Options: allergyDecisions})
+	}
+	for _, item := range v.Past {
+		if !slices.Contains(v.Items, item) { // one answer serves both
+			out = append(out, care.Question{About: item.Words, Hint: pastHint, Options: allergyDecisions})
+		}
+	}
+	return out, nil
+}
+
+func saveFactReview(d *care.Deed, roster []care.Service, of *care.Retracting) error {
+	w := newWithdrawal(roster, of)
+	v, err := w.compare(d)
+	if err != nil {
+		return err
+	}
+	for _, item := range slices.Concat(v.Items, v.Past) {
+		answer := w.Answers[item.Words]
+		if w.answersItself(d.Actor) {
+			answer = AllergyRemove
+		}
+		v.decide(d, item.Words, answer)
+	}
+	if err := w.refile(d, &v); err != nil {
+		return err
+	}
+	if w.note == nil && len(v.Items) == 0 {
+		return nil
+	}
+	return v.save(d, care.Filtered(d, func(rec *protocol.Record) bool { return !w.includes(rec) }))
+}
+
+// refile gives the right patient the note as a draft. What was observed under it, such as a positive skin test, warns
+// on their chart at once, since a draft counts nowhere.
+func (w *withdrawal) refile(d *care.Deed, v *AllergyReview) (err error) {
+	moved := AllergyReview{Note: d.NewID(), At: w.at}
+	if w.note != nil && w.To != "" {
+		moved.Person, err = w.To, w.saveDraft(d, moved.Note, v)
+	} else {
+		moved.Person, err = refiledTo(d, w.Cause)
+	}
+	if err != nil {
+		return err
+	}
+	if moved.Person == "" {
+		return nil
+	}
+	observed, err := w.allergens(d, func(rec *protocol.Record) bool { return w.includes(rec) && rec.Ref.Kind != Kind })
+	if err != nil {
+		return err
+	}
+	moved.Items = undecided(slices.DeleteFunc(observed, func(a string) bool { return w.Answers[a] == AllergyKeep }))
+	if len(moved.Items) == 0 {
+		return nil
+	}
+	return moved.save(d, d)
+}
+
+// refiledTo finds the right patient for a dependant that a withdrawal missed, or nobody. A retraction must not name
+// them, but the first write of its Change is their draft.
+func refiledTo(r protocol.Reader, cause protocol.Ref) (care.ID, error) {
+	if cause.IsZero() {
+		return "", nil
+	}
+	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(cause))
+	if err != nil {
+		return "", err
+	}
+	if !t.Refiled {
+		return refiledTo(r, t.Cause)
+	}
+	history, err := r.History(care.RetractionRef(cause))
+	if err != nil {
+		return "", fmt.Errorf("find the refiled note: %w", err)
+	}
+	for _, h := range history {
+		draft, err := care.ReadOrNone[Draft](r, draftRef(protocol.Rev{Position: h.Position}.ID()))
+		if err != nil {
+			return "", err
+		}
+		if draft.Person != "" {
+			return draft.Person, nil
+		}
+	}
+	return "", nil
+}
+
+// adoptMoved drops from a draft's review the allergies that the saved note now states.
+func adoptMoved(d *care.Deed, draft care.ID, n *Note) error {
+	v, err := care.ReadOrNone[AllergyReview](d, allergyReviewRef(draft))
+	if err != nil {
+		return err
+	}
+	if len(v.Items) == 0 {
+		return nil
+	}
+	stated := allergensIn(n.Allergies)
+	v.Items = slices.DeleteFunc(v.Items, func(x ReviewedAllergy) bool { return containsAllergen(stated, x.Words) })
+	return v.write(d)
+}

@@ -1,0 +1,153 @@
+package visit_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/correction"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/codec/pinyin"
+)
+
+const (
+	skinAllergy = "注射用青霉素钠过敏（皮试阳性）"
+	reviewTask  = "请核实是不是这位居民的"
+)
+
+// wrongInfusion is a visit of p2 that was written on p1.
+func wrongInfusion(t *testing.T) (c *clinic, refile correction.Input, positive prescription.SkinReading) {
+	c = treatmentClinic(t)
+	right := care.Person{Name: "李样例", Sex: "2", Birth: "1957-06-01", Keys: pinyin.Index("李样例")}
+	c.station.Register("p2", right, care.ConsentBasic, care.ConsentHealth)
+	in := noteOf("急性扁桃体炎", "J03.9")
+	in["person"], in["past"] = "p1", "支气管哮喘；否认糖尿病"
+	note := c.station.Do(doctor, "record.write", in).About
+	positive = prescription.SkinReading{Prescription: c.signedInfusion(note.ID), Medicine: "penicillin", Result: care.SkinPositive}
+	c.Settle()
+	c.Advance(time.Minute)
+	return c, correction.Input{Target: correction.Target{Kind: note.Kind, ID: note.ID}, To: "p2"}, positive
+}
+
+// checkedFacts is what the station's prescribing checks are given.
+func (c *clinic) checkedFacts(person care.ID) (text string) {
+	c.station.Look(func(r protocol.Reader) error {
+		f, err := care.FactsOf(r, c.services, person)
+		text = fmt.Sprint(f.Allergies, f.Problems)
+		return err
+	})
+	return text
+}
+
+func TestRefileAsksAboutAPositiveSkinTest(t *testing.T) {
+	for answer, want := range map[string][2]string{
+		"remove": {"!" + skinAllergy, skinAllergy},
+		"keep":   {skinAllergy, "!" + skinAllergy},
+		"none":   {skinAllergy, skinAllergy},
+	} {
+		t.Run(answer, func(t *testing.T) {
+			c, in, positive := wrongInfusion(t)
+			c.station.Do(doctor, "prescription.skin-test", positive)
+			c.Settle()
+			c.station.Cut()
+			shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(in.ID))), "remove:"+skinAllergy)
+			in.Answers.A0 = answer + ":" + skinAllergy
+			draft := c.station.Do(doctor, correction.Withdraw, in).About.ID
+			for range 2 { // offline, then after sync
+				shows(t, c.checkedFacts("p1"), want[0])
+				shows(t, c.checkedFacts("p2"), want[1])
+				c.station.Restore()
+				c.Settle()
+			}
+			saved := noteOf("急性扁桃体炎", "J03.9")
+			saved["person"], saved["draft"], saved["allergies"] = "p2", draft, skinAllergy
+			c.station.Do(doctor, "record.write", saved)
+			shows(t, c.get(care.Desk, doctor, "/identity/person/p2"), skinAllergy, "!"+reviewTask)
+		})
+	}
+}
+
+func TestRefileReachesASkinTestThatArrivesLater(t *testing.T) {
+	c, in, positive := wrongInfusion(t)
+	c.station.Cut()
+	c.County().Do(inspector, correction.Withdraw, in)
+	c.station.Do(doctor, "prescription.skin-test", positive)
+	c.station.Restore()
+	c.Settle()
+	for _, person := range []string{"p1", "p2"} {
+		shows(t, c.get(care.Desk, doctor, "/identity/person/"+person), skinAllergy, reviewTask)
+	}
+	next := c.station.Do(doctor, "prescription.begin", prescription.FromNote{Note: c.diagnose("p2", "咽炎", "")}).About.ID
+	c.station.Do(doctor, "prescription.add", prescription.Entry{
+		Prescription: next, Dosage: care.Dosage{Medicine: "amoxicillin", Dose: "250", Route: "1", Often: "qd", Days: 2},
+	})
+	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(next)), "对这种药或同类药过敏")
+}
+
+func TestWithdrawingOnlyThePrescriptionOrTestBlindKeepsTheAllergy(t *testing.T) {
+	for _, kind := range []protocol.Kind{prescription.Kind, care.KindSkinTest} {
+		c, _, positive := wrongInfusion(t)
+		target := correction.Target{Kind: kind, ID: c.station.Do(doctor, "prescription.skin-test", positive).About.ID}
+		if kind == prescription.Kind {
+			target.ID = positive.Prescription
+		}
+		c.Settle()
+		c.County().Do(inspector, correction.Withdraw, correction.Input{Target: target, Reason: "duplicate"})
+		c.Settle()
+		shows(t, c.get(care.Desk, doctor, chartPath), skinAllergy, reviewTask)
+	}
+}
+
+func TestWithdrawalAsksAboutPastHistoryAndItsCopies(t *testing.T) {
+	const asthma = "支气管哮喘"
+	for _, tc := range []struct{ answer, later, want string }{
+		{"remove", asthma + "、胆囊切除；否认糖尿病", "!" + asthma},
+		{"keep", "胆囊切除", asthma},
+		{"none", "胆囊切除", asthma},
+	} {
+		c, in, _ := wrongInfusion(t)
+		later := noteOf("咽炎", "")
+		later["person"], later["past"] = "p1", tc.later
+		c.station.Do(doctor, "record.write", later)
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(in.ID))), "remove:"+asthma, "!remove:否认")
+		in.Answers.A0 = tc.answer + ":" + asthma
+		c.station.Do(doctor, correction.Withdraw, in)
+		shows(t, c.checkedFacts("p1"), tc.want, "胆囊切除")
+		shows(t, c.get(care.Desk, doctor, "/record/new/p1"), tc.want, "胆囊切除")
+		if tc.answer == "none" {
+			shows(t, c.get(care.Desk, doctor, chartPath), reviewTask)
+			c.station.Do(doctor, "record.review-allergy", map[string]any{"note": in.ID, "words": asthma, "decision": "remove"})
+			shows(t, c.get(care.Desk, doctor, chartPath)+c.checkedFacts("p1"), "!"+reviewTask, "!"+asthma)
+		}
+	}
+}
+
+func TestAPositiveSkinTestNeedsNoConsent(t *testing.T) {
+	c, _, positive := wrongInfusion(t)
+	c.station.Do(doctor, "identity.withdraw", map[string]any{"person": "p1", "purpose": care.ConsentHealth})
+	page := "/prescription/treatment/" + string(positive.Prescription)
+	shows(t, c.get(care.Desk, doctor, "/prescription/injections"), page, "!青霉素")
+	shows(t, c.get(care.Desk, doctor, page), "/do/prescription.skin-test", "!氯化钠")
+	negative := positive
+	negative.Result = care.SkinNegative
+	c.station.Refused("no-consent", doctor, "prescription.skin-test", negative)
+	c.station.Do(doctor, "prescription.skin-test", positive)
+	shows(t, c.checkedFacts("p1"), skinAllergy)
+	shows(t, c.get(care.Desk, doctor, page), "皮试阳性，已停用")
+}
+
+func TestADeathEndsAnInfusionCourse(t *testing.T) {
+	c, _, test := wrongInfusion(t)
+	c.station.Cut()
+	c.Advance(10 * time.Minute)
+	test.Result = care.SkinNegative
+	c.station.Do(doctor, "prescription.skin-test", test)
+	c.station.Do(doctor, "prescription.hand-out-offline", beforeReview(test.Prescription, "8", "4"))
+	c.die("p1")
+	shows(t, c.get(care.Desk, doctor, "/prescription/injections"), "!给药中")
+	shows(t, c.get(care.Desk, doctor, "/prescription/treatment/"+string(test.Prescription)), "居民已登记死亡", "!给药中")
+	c.station.Do(doctor, "identity.retract-death", care.AboutPerson{Person: "p1"})
+	shows(t, c.get(care.Desk, doctor, "/prescription/injections"), "给药中")
+}
