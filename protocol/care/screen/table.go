@@ -50,7 +50,12 @@ type Cell struct {
 	Receipt *Receipt
 	Buttons []Button
 	Key     string // shortcut of the link
+
+	NoteIsSign bool // the Note is an alarm's sign, and is translated like one
 }
+
+// NoteAlarm is the Note as ui/alarm-sign takes it.
+func (c Cell) NoteAlarm() Alarm { return Alarm{Sign: c.Note} }
 
 // bare is a cell that holds a text alone, as most do. A wide table has thousands: drawn by templates they took twice as long.
 func bare(columns []Column, i int, c Cell, say func(string) string) template.HTML {

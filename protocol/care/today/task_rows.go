@@ -60,7 +60,7 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 	if t.TakenBy != "" {
 		taker.Text = care.StaffLabel(r.Look, t.TakenBy)
 	}
-	what := screen.Cell{Text: t.Words, Note: shown.subject}
+	what := screen.Cell{Text: t.Words, Note: shown.subject, NoteIsSign: t.Now}
 	switch {
 	case r.types.Grade(t) == care.GradeCallBack:
 		what.Mark = &screen.Mark{Kind: screen.Warn, Text: "待回访"}
