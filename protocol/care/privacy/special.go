@@ -63,17 +63,15 @@ func called(l *care.Look, person care.ID) (string, error) {
 
 // openSpecial asks again before somebody's records of a special disease are seen. Who looks through the
 // list of openings asks what a reason was worth.
-// A stated reason or an open alarm is not enough: it takes a care relationship, or emergency access.
+// A stated reason or an open alarm is not enough: it takes a care relationship, a taken task, or emergency access.
 func openSpecial(roster []care.Service) care.Action {
 	return care.Do(care.Action{Name: "privacy.open-special", Title: "打开受特别保护的资料", Roles: care.Signers, Purpose: care.ForCare,
 		Lane: protocol.Clinical, Assured: 2}, func(d *care.Deed, in Reason) error {
 		if _, _, err := care.Read[care.Person](d, care.ResidentRef(in.Person)); err != nil {
 			return notHere(err)
 		}
-		if theirs, err := care.LooksAfter(d, roster, d.Actor, in.Person); err != nil {
+		if err := needAttendingOrTaker(d, roster, in.Person); err != nil {
 			return err
-		} else if !theirs {
-			return protocol.Refuse("not-attending", "这类资料只给正在看这位居民的医生打开。情况紧急，请用“紧急查阅”").Offer("/identity/emergency?person=" + string(in.Person))
 		}
 		return in.keep(d, care.KindOpening, care.OpeningValidity)
 	})

@@ -128,6 +128,20 @@ func TestTaskIsTakenByOnePerson(t *testing.T) {
 	c.waitsFor("town1 town2")
 }
 
+func TestTaskOpensProtectedRecordsOnlyToItsTaker(t *testing.T) {
+	for reason, opens := range map[string]bool{"order": true, "consult-late": false, care.AlarmReason: false} {
+		c := newTaskCounty(t)
+		task := c.plant("t1", care.Task{Reason: reason, For: care.CountyDoctor, Person: "p1", Now: reason == care.AlarmReason})
+		c.county.Do(c.staff["town1"], "today.take", task)
+		for who, want := range map[care.ID]bool{"town1": opens, "town2": false} {
+			_, err := c.county.Try(c.staff[who], "privacy.open-special", map[string]string{"person": "p1", "why": "核对报告归属"})
+			if (err == nil) != want {
+				t.Errorf("%s, %s: %v", reason, who, err)
+			}
+		}
+	}
+}
+
 func TestTaskChangedApartNeedsNoDecision(t *testing.T) {
 	for _, x := range []struct {
 		offline, later protocol.ActionName
