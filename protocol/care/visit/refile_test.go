@@ -151,3 +151,20 @@ func TestADeathEndsAnInfusionCourse(t *testing.T) {
 	c.station.Do(doctor, "identity.retract-death", care.AboutPerson{Person: "p1"})
 	shows(t, c.get(care.Desk, doctor, "/prescription/injections"), "给药中")
 }
+
+func TestTheUpgradeAsksAboutASkinTestUnderAWithdrawnPrescription(t *testing.T) {
+	c, _, positive := wrongInfusion(t)
+	c.station.Do(doctor, "prescription.skin-test", positive)
+	c.Settle()
+	rx := prescription.Ref(positive.Prescription)
+	c.County().Seed(care.RetractionRef(rx), "p1", &care.Retraction{Person: "p1", About: rx, Site: "v01", At: c.Now()})
+	items := c.UpgradePreview("correction.skin-tests")
+	if len(items) != 1 {
+		t.Fatalf("the pass lists %v", items)
+	}
+	c.County().Run(items[0].Request)
+	shows(t, c.get(care.Portal, doctor, chartPath), skinAllergy, reviewTask)
+	if items = c.UpgradePreview("correction.skin-tests"); len(items) > 0 {
+		t.Errorf("afterwards it lists %v", items)
+	}
+}
