@@ -81,6 +81,7 @@ func play(ctx context.Context, c *county.County, now time.Time) (*history, error
 	}
 	h.planYear()
 	h.planLectures()
+	h.planAlarms()
 	h.planToday()
 	h.planVisitors()
 	h.planEndings()
