@@ -58,8 +58,9 @@ func (s *Site) watchTasks(q care.Request, done care.Answer) {
 			continue
 		}
 		key := fmt.Sprintf("task_%s_%s_%s_%s_", t.Reason, t.For, t.State, q.Name)
+		reassigned := t.Staff != "" && q.Actor.Role == care.System
 		switch opened := len(w.Parents) == 0; {
-		case opened && t.State == "open":
+		case (opened || reassigned) && t.State == "open":
 			if err := CheckTask(s.world.roster, t); err != nil {
 				s.world.t.Errorf("%s: %v", q.Name, err)
 			}

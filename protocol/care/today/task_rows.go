@@ -61,10 +61,10 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 		taker.Text = care.StaffLabel(r.Look, t.TakenBy)
 	}
 	what := screen.Cell{Text: t.Words, Note: shown.subject, NoteIsSign: t.Now}
-	switch {
-	case r.types.Grade(t) == care.GradeCallBack:
+	switch callBack := r.types.Grade(t) == care.GradeCallBack; {
+	case t.IsDoubt(), callBack && !t.Now && t.Person != "":
 		what.Mark = &screen.Mark{Kind: screen.Warn, Text: "待回访"}
-	case t.Now:
+	case t.Now, callBack:
 		what.Mark = &screen.Mark{Kind: screen.Bad, Text: "紧急"}
 	}
 	due := screen.Cell{Text: screen.Stamp(r.types.Due(t))}
