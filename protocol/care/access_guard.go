@@ -168,7 +168,11 @@ func (r guarded) AllAbout(person ID) ([]protocol.Head, error) {
 	if err := r.guard.check(viewing, protocol.Ref{Kind: KindResident}, person); err != nil {
 		return nil, err
 	}
-	return r.Reader.AllAbout(person)
+	all, err := r.Reader.AllAbout(person)
+	if err != nil {
+		return nil, err
+	}
+	return r.guard.listedAtStation(r.operation(), all)
 }
 
 // personOf is whose records a query asks for; empty if it asks across people.

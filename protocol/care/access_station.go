@@ -156,6 +156,22 @@ func (g *guard) checkAtStation(op operation, heads []protocol.Head) error {
 	return nil
 }
 
+// listedAtStation leaves out the revisions that checkAtStation refuses. A person's copy is refused instead, since it
+// must be whole.
+func (g *guard) listedAtStation(op operation, all []protocol.Head) (out []protocol.Head, _ error) {
+	for i := range all {
+		err := g.checkAtStation(op, all[i:i+1])
+		if isRefusal(err) && g.purpose != ForRights {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, all[i])
+	}
+	return out, nil
+}
+
 func (g *guard) readableAtStation(op operation, h *protocol.Head) (bool, error) {
 	if concernsStation(h, g.records.Site()) {
 		return true, nil

@@ -83,7 +83,7 @@ func play(ctx context.Context, c *county.County, now time.Time) (*history, error
 	h.planLectures()
 	h.planAlarms()
 	h.planToday()
-	h.planVisitors()
+	h.planLocum()
 	h.planEndings()
 	for len(h.events) > 0 && ctx.Err() == nil {
 		e := h.events[0]

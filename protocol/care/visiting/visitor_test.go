@@ -35,6 +35,8 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 	w.shows(w.host, hostDoctor, "prescription.sheet", sheet, "受特别保护", "!利福平", "!rifampicin")
 	w.sync()
 	w.hostReads(page.Note, true)
+	w.shows(w.host, hostDoctor, "correction.person", form{"person": w.person}, string(page.Note), "!"+string(w.note))
+	w.shows(w.host, hostDoctor, "correction.record", form{"kind": care.KindVisitNote, "id": page.Note}, "!"+history)
 	w.shows(w.home, ownDoctor, "record.note", form{"note": page.Note})
 
 	resident := caretest.Resident(w.person)
