@@ -53,7 +53,7 @@ func TestReviewOfOutsideChangesInABrowser(t *testing.T) {
 		b.Open("/identity/changes")
 		b.Check("outside-list", "尚未生效", "Not in effect")
 		b.Press("main a[href*='/identity/change/']")
-		b.Check("outside-review", "13800000002", "Guardian or proxy")
+		b.Check("outside-review", "13800000002", "Guardian or delegate")
 		webtest.Eval[bool](t, b.Tab, "document.querySelector('main li:last-child [name=accept]').click(), true")
 		b.Press("form[action='/do/identity.review-change'] button")
 		b.Open("/identity/changes")
