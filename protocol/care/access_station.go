@@ -26,13 +26,15 @@ type scopeFetcher interface {
 	Fetched(protocol.Scope) (bool, error)
 }
 
-// limitedAtStation includes a kiosk session that rests only on the doctor's word, since the doctor can use it.
+// limitedAtStation includes a kiosk session that rests only on the doctor's word, since the doctor can use it. So
+// it does one by PIN, finger or face, which the doctor can set up before the station has fetched the record.
 func (g *guard) limitedAtStation() bool {
 	if g == nil || g.records.Site() == protocol.County {
 		return false
 	}
-	vouched := g.who.Role == Resident && g.who.Method == ByDoctor && g.who.For == ""
-	return vouched || allowed(Signers, g.who.Role)
+	unproven := slices.Contains([]protocol.Method{ByDoctor, ByPassword, ByFinger, ByFace}, g.who.Method)
+	ownSession := g.who.Role == Resident && g.who.For == ""
+	return ownSession && unproven || allowed(Signers, g.who.Role)
 }
 
 func (g *guard) stationAccess(person ID) (stationAccess, error) {

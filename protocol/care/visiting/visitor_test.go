@@ -52,8 +52,9 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 		return err
 	})
 	w.shows(w.host, resident, "record.mine", nil, string(w.note))
-	resident.Method = care.ByDoctor
-	w.shows(w.host, resident, "record.mine", nil, "!"+string(w.note))
+	for _, resident.Method = range []protocol.Method{care.ByDoctor, care.ByPassword, care.ByFinger, care.ByFace} {
+		w.shows(w.host, resident, "record.mine", nil, "!"+string(w.note))
+	}
 	if f := w.hostFollow(); f.Permanent() {
 		t.Errorf("the host keeps her for good: %+v", f)
 	}
