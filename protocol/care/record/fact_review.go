@@ -178,6 +178,15 @@ func (w *withdrawal) refile(d *care.Deed, v *AllergyReview) (err error) {
 	if err != nil {
 		return err
 	}
+	earlier, err := w.withdrawnEarlier(d)
+	if err != nil {
+		return err
+	}
+	for _, words := range earlier {
+		if !containsAllergen(observed, words) {
+			observed = append(observed, words)
+		}
+	}
 	moved.Items = undecided(slices.DeleteFunc(observed, func(a string) bool { return w.Answers[a] == AllergyKeep }))
 	if len(moved.Items) == 0 {
 		return nil

@@ -69,6 +69,34 @@ func TestRefileAsksAboutAPositiveSkinTest(t *testing.T) {
 	}
 }
 
+func TestRefileCarriesASkinTestThatWasWithdrawnFirst(t *testing.T) {
+	for name, tc := range map[string]struct {
+		first        protocol.Kind
+		answer, want string
+		otherVisit   bool
+	}{
+		"the prescription":         {prescription.Kind, "remove", skinAllergy, false},
+		"the test":                 {care.KindSkinTest, "remove", skinAllergy, false},
+		"kept for this patient":    {prescription.Kind, "keep", "!" + skinAllergy, false},
+		"another visit is refiled": {prescription.Kind, "remove", "!" + skinAllergy, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, refile, positive := wrongInfusion(t)
+			first := correction.Input{Reason: "wrong-patient", Answers: correction.Answers{A0: tc.answer + ":" + skinAllergy}}
+			first.Kind, first.ID = tc.first, c.station.Do(doctor, "prescription.skin-test", positive).About.ID
+			if tc.first == prescription.Kind {
+				first.ID = positive.Prescription
+			}
+			c.station.Do(doctor, correction.Withdraw, first)
+			if tc.otherVisit {
+				refile.ID = c.diagnose("p1", "咽炎", "")
+			}
+			c.station.Do(doctor, correction.Withdraw, refile)
+			shows(t, c.checkedFacts("p2"), tc.want)
+		})
+	}
+}
+
 func TestRefileReachesASkinTestThatArrivesLater(t *testing.T) {
 	c, in, positive := wrongInfusion(t)
 	c.station.Cut()
