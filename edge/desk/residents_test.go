@@ -75,7 +75,7 @@ func TestDoctorReleasesAWithheldNote(t *testing.T) {
 	text := sendAction(t, tab, "record.write", "complaint", "咳嗽", "illness", "在结核病医院食堂工作", "allergies", "无",
 		"findings", "咽红", "diagnosis", "感冒", "plan", "多喝水")
 	has(t, "saved", text, "病历已保存，暂不上传")
-	has(t, "the work list", leads(t, tab, `location.href = '/'`), "请确认或解除")
+	has(t, "the work list", leads(t, tab, `location.href = '/'`), "有一项待办，请打开查看")
 	followChecked(t, tab, "withheld", "awaiting review")
 	followChecked(t, tab, "protection", "withheld")
 	has(t, "opened", sendAction(t, tab, "privacy.open-special", "why", "复核是否误判"), "词或代码：结核")

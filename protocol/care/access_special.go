@@ -72,7 +72,7 @@ func withNeutralWords(v protocol.Value) (protocol.Value, error) {
 	if err := protocol.Decode(v, &t); err != nil {
 		return nil, err
 	}
-	t.Words = "有一项待办，请打开查看"
+	t.Words = NeutralTaskWords
 	return protocol.Encode(&t)
 }
 

@@ -120,9 +120,9 @@ func discreetPlace(r protocol.Reader, org ID) (string, error) {
 	return Discreet(o.Name), err
 }
 
-// Nameable returns the name of a medicine or test, or "" if it points to a specially protected condition.
+// Nameable returns the name of a medicine, test or department, or "" if it points to a specially protected condition.
 func Nameable(name string) string {
-	if clinical.ProtectedMedicine(name) || len(clinical.ProtectedTerms(name, false)) > 0 {
+	if clinical.ProtectedMedicine(name) || clinical.ProtectedService(name) || len(clinical.ProtectedTerms(name, false)) > 0 {
 		return ""
 	}
 	return name

@@ -13,15 +13,21 @@ var (
 	textProtectedTable string
 	//go:embed data/text_protected_codes.txt
 	textProtectedCodeTable string
+	//go:embed data/text_protected_services.txt
+	textProtectedServiceTable string
 
-	textProtected      = embeddedVocabulary(textProtectedTable)
-	textProtectedCodes = sync.OnceValue(func() [][]string { return dataRows(textProtectedCodeTable, 3) })
+	textProtected         = embeddedVocabulary(textProtectedTable)
+	textProtectedServices = embeddedVocabulary(textProtectedServiceTable)
+	textProtectedCodes    = sync.OnceValue(func() [][]string { return dataRows(textProtectedCodeTable, 3) })
 
 	// Groups: a label, the category, a subcategory, and a word which shows that this is no diagnosis code.
 	textICD = regexp.MustCompile(`((?:诊断|编码|代码|icd-?10|icd)[为: (]*)?\b([a-z]\d\d)\d*(\.[\dx]+)?\b( ?[床号室区次导尿胃])?`)
 )
 
 const protectedMedicine = "medicine" // the concept
+
+// ProtectedService reports whether a text names a test or department that points to a specially protected disease.
+func ProtectedService(text string) bool { return len(textProtectedServices().Find(text)) > 0 }
 
 // ProtectedMedicine reports whether a text names a medicine that by itself points to a specially protected disease.
 func ProtectedMedicine(text string) bool {

@@ -139,7 +139,7 @@ func (in DayInput) day(r protocol.Reader) (time.Time, error) {
 }
 
 var todayPage = care.Show(care.View{
-	Name: "appointment.today", Roles: []care.Role{care.Doctor}, Purpose: care.ForBooking, Personal: true,
+	Name: "appointment.today", Roles: []care.Role{care.Doctor}, Purpose: care.ForBooking, Personal: true, Shared: true,
 }, func(l *care.Look, in DayInput) (TodayPage, error) {
 	at, err := in.day(l)
 	if err != nil {
@@ -156,6 +156,11 @@ var todayPage = care.Show(care.View{
 		return out, err
 	}
 	listed(l, found)
+	for i := range visits {
+		if v := &visits[i]; l.Listable(v.Org+" "+v.Department) == care.NotListed {
+			v.Org, v.Department, v.Doctor = "", care.NotListed, ""
+		}
+	}
 	out.Visits = visitTable("本站约的就诊", visits, true)
 	all, err := todays(l)
 	for _, s := range all {

@@ -42,6 +42,8 @@ func (p *report) wantedTask(r protocol.Reader) *care.Task {
 		t.Words = "有传染病须在诊断后 24 小时内网络直报"
 	case r.Site() != p.site || county || !p.awaitsDoctor():
 		return nil
+	case p.protected != nil && !t.Now: // the home page also lists the visit, with the same minute
+		t.For, t.Words = care.Doctor, care.NeutralTaskWords
 	case p.protected != nil: // the home page would show the name beside it
 		t.For, t.Words = care.Doctor, p.doctorsWords()
 	default:

@@ -45,7 +45,7 @@ func orderTable(l *care.Look, caption string, all []care.Found[ServiceRequest]) 
 		}
 		mark := s.Mark()
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: cmp.Or(s.Name, "检查申请"), Href: s.path()}, {Text: patient.Name}, {Text: screen.Stamp(s.Start)},
+			{Text: cmp.Or(l.Listable(s.Name), "检查申请"), Href: s.path()}, {Text: patient.Name}, {Text: screen.Stamp(s.Start)},
 			{Text: s.Number}, {Mark: &mark},
 		}})
 	}

@@ -36,7 +36,7 @@ func listOf(l *care.Look, all []*Progress) (page ListPage, err error) {
 			who.Mark = &screen.Mark{Kind: screen.Bad, Text: urgencies[true]}
 		}
 		page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: []screen.Cell{
-			who, {Text: p.Recipient}, {Text: screen.Stamp(p.At)}, {Mark: &status},
+			who, {Text: l.Listable(p.Recipient)}, {Text: screen.Stamp(p.At)}, {Mark: &status},
 		}})
 	}
 	return page, nil
@@ -58,7 +58,9 @@ func (who party) work(r protocol.Reader, state string, limit int) ([]*Progress, 
 }
 
 func listView() care.View {
-	return care.Show(view("referral.list", staff), func(l *care.Look, _ struct{}) (ListPage, error) {
+	v := view("referral.list", staff)
+	v.Shared = true
+	return care.Show(v, func(l *care.Look, _ struct{}) (ListPage, error) {
 		who, err := partyOf(l, l.Actor)
 		if err != nil {
 			return ListPage{}, err

@@ -99,12 +99,14 @@ func (p MatchPage) PageTitle() string {
 }
 
 func heldList() care.View {
-	return care.Show(care.View{Name: "report.held", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
+	return care.Show(care.View{Name: "report.held", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
 		func(l *care.Look, _ struct{}) (HeldList, error) {
 			found, err := heldHere(l)
 			var out HeldList
 			for i := range found {
-				out.Rows = append(out.Rows, heldRow(found[i].Ref.ID, &found[i].Value))
+				row := heldRow(found[i].Ref.ID, &found[i].Value)
+				row.Title, row.Issuer = l.Listable(row.Title), l.Listable(row.Issuer)
+				out.Rows = append(out.Rows, row)
 			}
 			rank := map[bool]int{true: -1}
 			slices.SortStableFunc(out.Rows, func(a, b HeldRow) int { return rank[a.Critical] - rank[b.Critical] })
@@ -217,7 +219,7 @@ func printRows(l *care.Look, copies []care.Found[Print]) ([]PrintRow, error) {
 			row.Medium = "电子"
 		}
 		if r, err := version(l, p.Report, p.Version); err == nil {
-			row.Title = r.Title
+			row.Title = l.Listable(r.Title)
 		}
 		for _, reason := range Reasons {
 			if reason.Code == p.Reason {
@@ -237,7 +239,8 @@ type Prints struct {
 }
 
 func prints() care.View {
-	return care.Show(care.View{Name: "report.prints", Roles: care.Roles(care.Clinicians, care.Supervisor), Purpose: care.ForOperations, Personal: true},
+	return care.Show(care.View{Name: "report.prints", Roles: care.Roles(care.Clinicians, care.Supervisor), Purpose: care.ForOperations,
+		Personal: true, Shared: true},
 		func(l *care.Look, in deskInput) (Prints, error) {
 			var out Prints
 			q := protocol.Query{Kind: KindPrint, Index: "all", To: in.Before, Latest: true}

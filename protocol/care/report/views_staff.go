@@ -93,12 +93,16 @@ func staffRows(l *care.Look, found []care.Found[Report]) ([]Row, error) {
 		if err != nil {
 			return nil, err
 		}
-		if care.Protected(found[i].Head()) {
+		switch protected := care.Protected(found[i].Head()); {
+		case protected && l.Shared():
+			r.Title = care.NotListed
+		case protected:
 			marks = append(marks, screen.Mark{Kind: screen.Warn, Text: "特别保护"})
 		}
 		out = append(out, Row{
-			ID: found[i].Ref.ID, Person: r.Person, Name: name, Title: r.Title, Category: categories[r.Category], Issuer: r.Issuer,
-			Issued: r.Issued, Marks: marks, Receipt: screen.Receipt{Level: screen.Level(level) + 1}, Href: "/report/staff/" + string(found[i].Ref.ID),
+			ID: found[i].Ref.ID, Person: r.Person, Name: name, Title: l.Listable(r.Title), Category: categories[r.Category],
+			Issuer: l.Listable(r.Issuer), Issued: r.Issued,
+			Marks: marks, Receipt: screen.Receipt{Level: screen.Level(level) + 1}, Href: "/report/staff/" + string(found[i].Ref.ID),
 		})
 		l.Saw(r.Person, 1)
 	}

@@ -86,7 +86,8 @@ type medicineInput struct {
 }
 
 func recallPage() care.View {
-	return care.Show(care.View{Name: "taking.recalled", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation, Personal: true}, func(l *care.Look, in medicineInput) (RecallPage, error) {
+	return care.Show(care.View{Name: "taking.recalled", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation,
+		Personal: true, Shared: true}, func(l *care.Look, in medicineInput) (RecallPage, error) {
 		out := RecallPage{Table: screen.Table{Caption: "在用患者", Columns: []screen.Column{{Label: "居民"}, {Label: "用法"}}, Empty: &screen.Empty{Icon: "circle-check", Title: "没有人在用这种药了"}}}
 		m, found, err := care.FindMedicine(l, in.Medicine)
 		if err != nil || !found {
@@ -99,6 +100,9 @@ func recallPage() care.View {
 			t := &takes[i].Value
 			var p care.Person
 			p, err = care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
+			if care.Nameable(m.Generic) == "" { // the heading would tell everybody's condition
+				p.Name = "居民"
+			}
 			people = append(people, t.Person)
 			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: p.Name, Href: "/taking/person/" + string(t.Person)}, {Text: t.Amount, Note: oftenOf(t)}}})
 		}

@@ -2,6 +2,7 @@ package today
 
 import (
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -60,7 +61,7 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 	if t.TakenBy != "" {
 		taker.Text = care.StaffLabel(r.Look, t.TakenBy)
 	}
-	what := screen.Cell{Text: t.Words, Note: shown.subject, NoteIsSign: t.Now}
+	what := screen.Cell{Text: listedWords(t), Note: care.Nameable(shown.subject), NoteIsSign: t.Now}
 	switch callBack := r.types.Grade(t) == care.GradeCallBack; {
 	case t.IsDoubt(), callBack && !t.Now && t.Person != "":
 		what.Mark = &screen.Mark{Kind: screen.Warn, Text: "待回访"}
@@ -74,6 +75,16 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 	raised := screen.Cell{Text: screen.Stamp(t.LastRaised())}
 	cells := []screen.Cell{what, {Text: shown.name}, place, {Text: shown.amount}, raised, due, taker, r.buttons(id, t)}
 	return screen.Row{Cells: cells}, nil
+}
+
+// listedWords does not say that a patient has a protected record. It goes by the stored words, which older releases
+// write too.
+func listedWords(t care.Task) string {
+	telling := strings.Contains(t.Words, "特别保护") || care.Nameable(t.Words) != t.Words
+	if t.Person != "" && telling {
+		return care.NeutralTaskWords
+	}
+	return t.Words
 }
 
 func (r taskRows) leads(t care.Task) bool { return t.Path != "" && r.MayOpen(t.Path) }

@@ -129,6 +129,8 @@ func TestNoListRevealsWhoHasAProtectedCondition(t *testing.T) {
 	c := treatmentClinic(t)
 	c.signedInfusion(c.tuberculosisCard())
 	c.diagnose("p1", "梅毒", "A53.9")
+	c.protectedWork()
+	telling := []string{"结核", "梅毒", "A16.2", "特别保护", "抑郁", "精神科", "CD4"}
 	for range 2 { // during the opening, and after it
 		naming := 0
 		for _, channel := range []care.Channel{care.Desk, care.Portal} {
@@ -150,8 +152,8 @@ func TestNoListRevealsWhoHasAProtectedCondition(t *testing.T) {
 				}
 				naming++
 				tells := func(word string) bool { return strings.Contains(main, word) }
-				if path == "/notifiable" || slices.ContainsFunc([]string{"结核", "梅毒", "A16.2", "特别保护"}, tells) {
-					t.Errorf("%s on the %s gives the patient away: set View.Shared", path, channel)
+				if path == "/notifiable" || slices.ContainsFunc(telling, tells) {
+					t.Errorf("%s on the %s gives the patient away: set View.Shared, and use Look.Listable", path, channel)
 				}
 			}
 		}
