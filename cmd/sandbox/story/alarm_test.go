@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/cmd/sandbox/outsider"
 )
@@ -13,6 +14,9 @@ import (
 // TestAReleasedStationObeysTheAlarmChannel has released stations raise a doubt and then an emergency. Only the
 // emergency rings in the portal and reaches the doctor's phone, although the leader and the station restart meanwhile.
 func TestAReleasedStationObeysTheAlarmChannel(t *testing.T) {
+	if !isLastRelease() {
+		t.Skip("make compat runs this with the last release: earlier ones store no doubts")
+	}
 	ctx, s := withReleasedStations(t)
 	portal := s.doctor
 	noError(t, s.enter(ctx, portal, "doctor1"))
@@ -43,6 +47,8 @@ func TestAReleasedStationObeysTheAlarmChannel(t *testing.T) {
 	}
 	noError(t, s.county.Process(leader).Restart())
 	noError(t, s.county.Process(s.a.Site).Restart())
+	deadline, _ := ctx.Deadline()
+	t.Logf("waiting for the first step of one minute, with %v left", time.Until(deadline).Round(time.Second))
 	retry(ctx, t, func() error {
 		if messages() == 0 {
 			return errors.New("no message to the doctor")
