@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/outsider"
 )
 
 // TestAReleasedStationObeysTheLimitOnVisitors registers another station's resident at a released desk, which shows
@@ -23,8 +24,7 @@ func TestAReleasedStationObeysTheLimitOnVisitors(t *testing.T) {
 	noError(t, err)
 	noError(t, p.OK())
 
-	desk := s.doctor
-	noError(t, s.enterAt(ctx, desk, string(s.b.Desk), "doctor2"))
+	desk := secondDesk(ctx, t, s)
 	_, err = desk.Press(ctx, "/identity/register", "/do/identity.register", fields{"name": card.Name, "number": card.Number})
 	noError(t, err)
 	awaitText(ctx, t, desk, "/", "档案已从本站移除")
@@ -73,11 +73,11 @@ func TestAVisitorAndALocumAtRealStations(t *testing.T) {
 	}
 	type fields = map[string]string
 	card, chart := s.cards[villager], "/identity/person/"+s.person(villager)
-	noError(t, s.enterAt(ctx, s.doctor, string(s.b.Desk), "doctor2"))
-	_, err = s.doctor.Press(ctx, "/identity/register", "/do/identity.register", fields{"name": card.Name, "number": card.Number})
+	desk := secondDesk(ctx, t, s)
+	_, err = desk.Press(ctx, "/identity/register", "/do/identity.register", fields{"name": card.Name, "number": card.Number})
 	noError(t, err)
 	retry(ctx, t, func() error {
-		p, err := s.doctor.Open(ctx, chart)
+		p, err := desk.Open(ctx, chart)
 		if err != nil {
 			return err
 		}
@@ -107,4 +107,14 @@ func TestAVisitorAndALocumAtRealStations(t *testing.T) {
 			t.Error("the session outlives the cover")
 		}
 	}
+}
+
+// secondDesk signs the second station's doctor in there.
+func secondDesk(ctx context.Context, t *testing.T, s *tale) *outsider.Browser {
+	t.Helper()
+	desk, err := outsider.NewBrowser(string(s.b.Desk))
+	noError(t, err)
+	t.Cleanup(func() { desk.Close() })
+	noError(t, s.enterAt(ctx, desk, string(s.b.Desk), "doctor2"))
+	return desk
 }
