@@ -44,14 +44,15 @@ type clock struct {
 	Seconds bool     `json:"seconds,omitzero"` // see Clocks.ObserveMeasured
 }
 
-func (c *clock) observe(shown, arrived time.Time, resolution time.Duration) {
+// observe takes a sample. One that may be of a stored reading always needs confirmation, even as the first.
+func (c *clock) observe(shown, arrived time.Time, resolution time.Duration, mayBeStored bool) {
 	sample, tolerance := arrived.Sub(shown), jitter+resolution
 	fresh := estimate{Offset: sample, First: arrived, Last: arrived, Samples: 1}
 	setRight := sample < c.Known.Offset && sample >= -jitter && sample <= tolerance // the station's clock confirms it
 	switch {
 	case c.Known.add(sample, arrived, maxCorrection+resolution, tolerance):
 		c.Pending = estimate{}
-	case c.Known.Samples == 0, setRight, unset(shown, arrived):
+	case !mayBeStored && (c.Known.Samples == 0 || setRight || unset(shown, arrived)):
 		c.Known, c.Pending = fresh, estimate{}
 	case !c.Pending.add(sample, arrived, tolerance+c.Pending.ceiling(arrived)-c.Pending.Offset, tolerance):
 		c.Pending = fresh

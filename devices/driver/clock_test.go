@@ -58,11 +58,18 @@ func TestAClockThatWasNeverSetHoldsNothingBack(t *testing.T) {
 	}
 }
 
-func TestMeasurementTimesEstablishOnlySmallOffsets(t *testing.T) {
+func TestMeasurementTimesEstablishALargeOffsetOnlyByAgreeing(t *testing.T) {
 	var clocks driver.Clocks
 	for i := range 5 {
 		now := morning.Add(time.Duration(i) * 71 * time.Second)
-		if got := clocks.ObserveMeasured("stored", now.Add(-time.Hour), now); got.Offset != nil {
+		if got := clocks.ObserveMeasured("slow", now.Add(time.Second-time.Hour), now); (got.Offset != nil) != (i >= 2) {
+			t.Errorf("reading %d of a steadily wrong clock: %+v", i, got)
+		}
+		if got := clocks.ObserveMeasured("coarse", now.Add(-time.Hour).Truncate(time.Minute), now); got.Offset != nil {
+			t.Errorf("times without seconds gave the offset %v", *got.Offset)
+		}
+		stored := now.Add(-time.Hour + time.Duration(i)*10*time.Second)
+		if got := clocks.ObserveMeasured("stored", stored, now); got.Offset != nil {
 			t.Errorf("stored readings gave the offset %v", *got.Offset)
 		}
 		shown := now.Truncate(time.Minute)

@@ -50,12 +50,12 @@ func (c *Clocks) State(device string) ClockState { return c.update(device, func(
 // Observe takes the time at which a device says that it sent a message. resolution is a minute for a clock without
 // seconds, else zero.
 func (c *Clocks) Observe(device string, sent, arrived time.Time, resolution time.Duration) ClockState {
-	return c.update(device, func(k *clock) { k.observe(sent, arrived, resolution) })
+	return c.update(device, func(k *clock) { k.observe(sent, arrived, resolution, false) })
 }
 
 // ObserveMeasured takes the time of a measurement, from a message that does not say when it was sent. That may be a
-// stored reading, so it can confirm an offset above two minutes but not propose one. Until the device has shown
-// seconds, the returned offset reaches to the end of the minute.
+// stored reading, so an offset above two minutes counts only once several agree on it to the second. Until the device
+// has shown seconds, the returned offset reaches to the end of the minute.
 func (c *Clocks) ObserveMeasured(device string, measured, arrived time.Time) ClockState {
 	sample, resolution := arrived.Sub(measured), time.Minute
 	s := c.update(device, func(k *clock) {
@@ -63,8 +63,9 @@ func (c *Clocks) ObserveMeasured(device string, measured, arrived time.Time) Clo
 			resolution = 0
 		}
 		expected := min((sample-k.Known.Offset).Abs(), (sample-k.Pending.Offset).Abs()) <= jitter
-		if expected || sample.Abs() <= wrongClock {
-			k.observe(measured, arrived, resolution)
+		mayBeStored := sample.Abs() > wrongClock
+		if expected || k.Seconds || !mayBeStored {
+			k.observe(measured, arrived, resolution, mayBeStored)
 		}
 	})
 	if s.Offset != nil && sample > *s.Offset {

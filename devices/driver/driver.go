@@ -125,7 +125,13 @@ func (d *Driver) Start(ctx context.Context) error {
 func (d *Driver) Health() Health {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.health
+	h := d.health
+	// A listening port may have no connection whose timer would notice the silence.
+	watched := d.Silence > 0 && port.Calls(d.Address) && h.Condition == Ready
+	if deadline := h.Heard.Add(d.Silence); watched && !d.Now().Before(deadline) {
+		h.Condition, h.Since = Silent, deadline
+	}
+	return h
 }
 
 // mark records a change of health.

@@ -184,12 +184,24 @@ func (c *conversation) tell(ctx context.Context, events []frame.Event) error {
 		}
 	}
 	c.d.mark(func(h *Health) {
-		h.Heard, h.Counts, h.Pending = now, c.decoder.Counts, c.decoder.Waiting()
 		h.Bytes += c.came - c.counted
+		if h.Condition == Ready && c.inconclusive() {
+			return
+		}
+		h.Heard, h.Counts, h.Pending = now, c.decoder.Counts, c.decoder.Waiting()
 		h.Condition = judge(c.decoder.Counts, c.came)
 	})
 	c.counted = c.came
 	return c.understood(now)
+}
+
+// inconclusive reports whether a connection to a listening port has brought too little, or nothing new, to overturn
+// what another one showed.
+func (c *conversation) inconclusive() bool {
+	if !port.Calls(c.d.Address) || c.decoder.Counts.Frames > 0 {
+		return false
+	}
+	return c.came == c.counted || judge(c.decoder.Counts, c.came) == Waiting
 }
 
 func (c *conversation) event(ctx context.Context, e *frame.Event, now time.Time) error {

@@ -59,8 +59,9 @@ func (s *Steady) Take(m Measurement) (ok bool) {
 }
 
 // TakeEvery is Take for a stream that a profile declares, with a message each interval. Values that settle anew are a
-// new measurement, since such a device may never report that somebody left.
-func (s *Steady) TakeEvery(m Measurement, interval time.Duration) (ok bool) {
+// new measurement, since such a device may never report that somebody left. So is a value that becomes critical, however
+// small the step. critical may be nil.
+func (s *Steady) TakeEvery(m Measurement, interval time.Duration, critical func(devices.Reading) bool) (ok bool) {
 	gap := m.Received.Sub(s.heard)
 	offScale := slices.ContainsFunc(m.Readings, func(r devices.Reading) bool { return r.Comparator != "" })
 	if empty(m.Readings) && !offScale {
@@ -77,13 +78,29 @@ func (s *Steady) TakeEvery(m Measurement, interval time.Duration) (ok bool) {
 		}
 		s.first, s.told = m, false
 	}
-	if s.told {
+	if s.told && !becameCritical(s.first.Readings, m.Readings, critical) {
 		return false
 	}
 	unordered := gap < 0 // a backlog: whether the values stood cannot be told
 	stood := interval >= steadyFor || m.Received.Sub(s.first.Received) >= steadyFor
-	s.told = stood || unordered || m.Received.Sub(s.unsteady) >= maxUnsteady
+	s.told = s.told || stood || unordered || m.Received.Sub(s.unsteady) >= maxUnsteady
+	if s.told {
+		s.first = m
+	}
 	return s.told
+}
+
+// becameCritical compares two lists that are near each other.
+func becameCritical(was, is []devices.Reading, critical func(devices.Reading) bool) bool {
+	if critical == nil {
+		return false
+	}
+	for i := range is {
+		if critical(is[i]) && !critical(was[i]) {
+			return true
+		}
+	}
+	return false
 }
 
 // empty reports that nobody is there.

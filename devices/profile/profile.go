@@ -27,7 +27,7 @@ type Profile struct {
 	// Measures are the quantities that it tells, each with the range that it can
 	// show, in the unit in which the quantity is kept.
 	Measures []Measure `json:"measures"`
-	Silence  int       `json:"silence"`     // seconds without a byte after which it is not well; 0: it may be silent for ever
+	Silence  int       `json:"silence"`     // seconds without a byte after which it is not well; 0: see MaxSilence
 	Every    int       `json:"calibration"` // months between two calibrations; 0: none
 	// StreamEvery is the seconds between the messages of a model that sends on a timer; 0: one for each measurement.
 	StreamEvery int `json:"streamEvery"`
@@ -48,6 +48,15 @@ type Measure struct {
 	// Values beyond these, in the unit of the range, mean that nobody is there. Each may be empty.
 	NobodyBelow devices.Number `json:"nobodyBelow,omitempty"`
 	NobodyAbove devices.Number `json:"nobodyAbove,omitempty"`
+}
+
+// MaxSilence is how long the model may send nothing before it counts as offline; zero for ever. Unless Silence is set,
+// a stream may miss two messages, or pause for half a minute.
+func (p *Profile) MaxSilence() time.Duration {
+	if p.Silence == 0 && p.StreamEvery > 0 {
+		return time.Duration(max(3*p.StreamEvery, 30)) * time.Second
+	}
+	return time.Duration(p.Silence) * time.Second
 }
 
 // Codes are the LOINC codes of what it measures, each once.

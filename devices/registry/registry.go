@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"xiangyi/devices"
 	"xiangyi/devices/driver"
 	"xiangyi/devices/profile"
 )
@@ -35,6 +36,8 @@ type Config struct {
 	Log   *slog.Logger   // nil: none
 
 	Clocks *driver.Clocks // nil: offsets are kept in memory
+	// Critical reports whether a value meets an alarm limit, so that a stream does not skip it. It may be nil.
+	Critical func(devices.Reading) bool
 }
 
 // Registry holds the drivers of a place.
@@ -79,7 +82,7 @@ func New(c Config) (*Registry, error) {
 		}
 		i.stream = protocol.Talk.Stream
 		i.driver = driver.New(driver.Config{Device: p.Device, Model: p.Model, Address: p.Address, Protocol: protocol, Modes: i.profile.Modes,
-			Silence: time.Duration(i.profile.Silence) * time.Second, Pause: c.Pause, Zone: c.Zone, Now: c.Now, Log: c.Log,
+			Silence: i.profile.MaxSilence(), Pause: c.Pause, Zone: c.Zone, Now: c.Now, Log: c.Log,
 			Clocks: c.Clocks,
 			Tell:   func(ctx context.Context, m driver.Measurement) error { return r.take(ctx, i, m) }})
 		r.all = append(r.all, i)
@@ -99,17 +102,17 @@ func (r *Registry) named(device string) *instrument {
 // take passes a measurement on: of a stream, when it stands.
 func (r *Registry) take(ctx context.Context, i *instrument, m driver.Measurement) error {
 	m.Readings = slices.DeleteFunc(slices.Clone(m.Readings), i.profile.Nobody)
-	if !i.isMeasurement(m) {
+	if !i.isMeasurement(m, r.Critical) {
 		return nil
 	}
 	m.Readings = i.profile.Judge(m.Readings)
 	return r.Tell(ctx, m)
 }
 
-func (i *instrument) isMeasurement(m driver.Measurement) bool {
+func (i *instrument) isMeasurement(m driver.Measurement, critical func(devices.Reading) bool) bool {
 	switch {
 	case i.profile.StreamEvery > 0:
-		return i.steady.TakeEvery(m, time.Duration(i.profile.StreamEvery)*time.Second)
+		return i.steady.TakeEvery(m, time.Duration(i.profile.StreamEvery)*time.Second, critical)
 	case i.stream:
 		return i.steady.Take(m)
 	}

@@ -222,7 +222,7 @@ func (in *Intake) Devices() []Device {
 	out := in.fleet.list(in.Now())
 	for name, p := range in.Profiles { // these send no heartbeat
 		d := in.fleet.get(name)
-		silent := p.Silence > 0 && in.Now().Sub(d.Heard) >= time.Duration(p.Silence)*time.Second
+		silent := p.MaxSilence() > 0 && in.Now().Sub(d.Heard) >= p.MaxSilence()
 		d.Model, d.Online = p.Name, !d.Heard.IsZero() && !silent
 		out = append(slices.DeleteFunc(out, func(o Device) bool { return o.Name == name }), d)
 	}

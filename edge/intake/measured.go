@@ -9,6 +9,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
+	"xiangyi/devices"
 	"xiangyi/devices/driver"
 	"xiangyi/devices/registry"
 	"xiangyi/protocol"
@@ -126,12 +127,22 @@ func (in *Measured) message(m driver.Measurement) exam.Message {
 		msg.DeviceTime, msg.OffsetMS = moment(m)
 	}
 	for _, r := range m.Readings {
-		if code := r.LOINC(); code != "" {
-			msg.Readings = append(msg.Readings, exam.Reading{Code: code, Value: protocol.Decimal(r.Value), Unit: r.Unit,
-				Absent: string(r.Absent), Quality: exam.Quality(r.Quality), Comparator: clinical.Comparator(r.Comparator)})
+		if r.LOINC() != "" {
+			msg.Readings = append(msg.Readings, examReading(r))
 		}
 	}
 	return msg
+}
+
+func examReading(r devices.Reading) exam.Reading {
+	return exam.Reading{
+		Code:       r.LOINC(),
+		Value:      protocol.Decimal(r.Value),
+		Unit:       r.Unit,
+		Absent:     string(r.Absent),
+		Quality:    exam.Quality(r.Quality),
+		Comparator: clinical.Comparator(r.Comparator),
+	}
 }
 
 // moment is when something was measured by the instrument's clock, and how far that is

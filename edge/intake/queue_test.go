@@ -72,11 +72,10 @@ type queue struct {
 	faulty bool
 	device queueDevice
 
-	clockless  bool
-	heartbeat  func(clock time.Time) // nil without heartbeats
-	skew       time.Duration         // how far the device's clock is ahead
-	unreported bool                  // the clock shows only in the time of a measurement
-	unsettled  int                   // prompt readings that may still be held after the clock was set
+	clockless bool
+	heartbeat func(clock time.Time) // nil without heartbeats
+	skew      time.Duration         // how far the device's clock is ahead
+	unsettled int                   // prompt readings that may still be held after the clock was set
 
 	all      []*measurement
 	backlog  []func() // what arrives when the link is back
@@ -103,7 +102,7 @@ func newQueue(s *queueStation, name care.ID, seed int) *queue {
 		case 1:
 			q.heartbeat = cuff.heartbeat
 		default:
-			q.unreported, q.skew = true, skews[q.rand.IntN(4)]
+			q.skew = skews[q.rand.IntN(4)] // a larger one holds the first two readings; clock steps cover that
 		}
 		q.note("QoS %d, clean session %t, heartbeats %t", cuff.qos, cuff.clean, q.heartbeat != nil)
 	}
@@ -241,8 +240,7 @@ func (q *queue) arrived(m *measurement, markedDuplicate bool) {
 	switch {
 	case delay == 0:
 		q.unsettled = max(q.unsettled-1, 0)
-		mayBeStored := q.unreported && q.skew.Abs() > 2*time.Minute
-		m.mustBeFiled = q.unsettled == 0 && !mayBeStored && !q.turnUsed
+		m.mustBeFiled = q.unsettled == 0 && !q.turnUsed
 	case q.unsettled > 0:
 		q.unsettled = 3
 	case q.clockless && !m.stored && !markedDuplicate:

@@ -38,12 +38,15 @@ func (s *streams) measured(p *profile.Profile, msg *exam.Message) (present []exa
 		s.steady = map[care.ID]driver.Steady{}
 	}
 	steady := s.steady[msg.Device]
-	if !steady.TakeEvery(m, time.Duration(p.StreamEvery)*time.Second) {
+	if !steady.TakeEvery(m, time.Duration(p.StreamEvery)*time.Second, Critical) {
 		present = nil
 	}
 	s.steady[msg.Device] = steady
 	return present
 }
+
+// Critical reports whether a device's value would raise an alarm if it were held.
+func Critical(r devices.Reading) bool { return examReading(r).Critical() }
 
 func deviceReading(p *profile.Profile, r exam.Reading) devices.Reading {
 	unit, _ := clinical.ParseUnit(r.Unit)

@@ -20,6 +20,8 @@ func TestAStreamRecordsPeopleAndNotTheRoom(t *testing.T) {
 		"one who stays":      {10, "36.5 36.6 36.4", "36.5"},
 		"one after another":  {10, "36.5 22 36.6", "36.5; 36.6"},
 		"a rising value":     {10, "36.5 40.1", "36.5; 40.1 !"},
+		"just over a limit":  {10, "39.4 39.5 39.4 39.6", "39.4; 39.5 !"},
+		"just under a limit": {1, strings.Repeat("35.1 ", 8) + "34.9 35.0 34.9", "34.9 !; 35.1"},
 		"off the scale":      {10, `"HI" "HI"`, "HI !"},
 		"stepping up":        {1, "22 33 35 " + strings.Repeat("36.6 ", 20) + "34 22", "36.6"},
 		"never steady":       {1, strings.Repeat("40 41 ", 20), "40 !"},

@@ -61,12 +61,13 @@ func (s *Station) published() (out []equipment.Said) {
 	known := s.intake.Devices()
 	for _, d := range s.Devices {
 		said := equipment.Said{Name: care.ID(d.Name), Sort: equipment.Instrument, Terminal: d.Terminal}
-		online := false
+		online, fellSilent := false, false
 		for _, k := range known {
 			if k.Name != said.Name {
 				continue
 			}
 			online, said.Model, said.Firmware, said.Used = k.Online, k.Model, k.FW, k.Used
+			fellSilent = !k.Online && !k.Heard.IsZero()
 			if k.Unreadable != "" {
 				said.Faults = append(said.Faults, equipment.Unreadable)
 			}
@@ -78,7 +79,7 @@ func (s *Station) published() (out []equipment.Said) {
 			}
 		}
 		conn, p := s.broker.Connection(d.Name), s.intake.Profiles[said.Name]
-		mayBeSilent := p != nil && p.Silence == 0
+		mayBeSilent := p != nil && p.Silence == 0 && !fellSilent
 		switch {
 		case conn.Refusal != "":
 			said.Faults = slices.Insert(said.Faults, 0, refusals[conn.Refusal])

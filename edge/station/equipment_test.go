@@ -65,6 +65,8 @@ func TestDevicesThatCannotWorkAreNotNormal(t *testing.T) {
 	}
 	awaitStates(t, c, hurry, "working []", "mistyped [refused-credentials]", "dotted [refused-client-id]",
 		"absent [never-heard]", "unplugged [offline]", "monitor [never-heard]")
+	ahead.Add(int64(15 * time.Minute)) // three periods of its stream
+	awaitStates(t, c, hurry, "working [offline]")
 }
 
 func TestDeskAndKioskOpenDespiteADamagedBroker(t *testing.T) {

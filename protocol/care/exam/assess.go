@@ -49,6 +49,13 @@ func (o *Observation) assess(p *care.Person) {
 	o.Code = codeOf(o.Values)
 }
 
+// Critical reports whether a reading meets an alarm limit for an unknown person.
+func (r Reading) Critical() bool {
+	v := valueOf(r)
+	v.assess(clinical.Patient{})
+	return v.Flag.Alarming()
+}
+
 // patient gathers what the limits for a code depend on.
 func (o *Observation) patient(p *care.Person, code string) clinical.Patient {
 	out := clinical.Patient{Fasting: fastingStates[o.Meal]}

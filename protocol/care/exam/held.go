@@ -114,6 +114,9 @@ func assign() care.Action {
 		if err := file(d, in.Reading, &o); err != nil {
 			return err
 		}
+		if err := keepTaken(d, &h, in.Reading); err != nil {
+			return err
+		}
 		h.State, h.Done, h.By = Assigned, d.Now(), d.Actor.ID
 		if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Reading)}, &h); err != nil {
 			return err

@@ -124,6 +124,27 @@ func otherCritical(r protocol.Reader, h *Held, except ...care.ID) ([]care.Found[
 	}), err
 }
 
+// keepTaken gives an assigned reading's alarm to the doctor who took it while it was held. It rings again only if the
+// person's own limits make other values critical.
+func keepTaken(d *care.Deed, h *Held, id care.ID) error {
+	shared, err := sharedAlarm(d, h.Site, h.Reading.Device)
+	if err != nil {
+		return err
+	}
+	ref := taskRef(alarmTask(id))
+	t, err := care.ReadOrNone[care.Task](d, ref)
+	if err != nil {
+		return err
+	}
+	sameEvidence := t.Untaken() && t.Subject == h.Reading.sign()
+	if !sameEvidence || shared.TakenBy != d.Actor.ID {
+		return nil
+	}
+	t.TakenBy, t.Taken = d.Actor.ID, d.Now()
+	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: t.Person, Scopes: t.StationScopes()}, &t)
+	return err
+}
+
 // closeHeld closes the tasks of h and of other readings of its device that were dealt with. A shared task goes on,
 // without ringing anew, for the readings that are left.
 func closeHeld(d *care.Deed, h *Held, result string, done ...care.ID) error {

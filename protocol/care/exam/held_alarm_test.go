@@ -117,3 +117,27 @@ func TestALateReadingIsHeldWhileTheStationDoubtsItsClock(t *testing.T) {
 		t.Errorf("became a %s", got.Kind)
 	}
 }
+
+func TestAssigningATakenAlarmDoesNotRingAgain(t *testing.T) {
+	for taker, want := range map[care.ID]care.ID{doctor.ID: doctor.ID, "d-other": "", "": ""} {
+		s := newScene(t)
+		id := s.holdLater(warmthOf("33.5"))
+		held := s.heldTasks(1)[0]
+		held.Value.TakenBy = taker
+		s.station.Seed(held.Ref, "", &held.Value)
+		s.station.Do(doctor, "exam.assign", Assign{id, grandma})
+		if got := task(s.station, alarmTask(id)); got.State != "open" || got.TakenBy != want {
+			t.Errorf("taken by %q while held: %+v", taker, got)
+		}
+	}
+}
+
+func TestAResidentWithoutATemperatureIsWarnedOfHypothermia(t *testing.T) {
+	for what, want := range map[What]bool{Temperature: true, Pressure: false} {
+		s := newScene(t)
+		page := caretest.Show[Wait](s.station, resident(grandma), Waits, sessionInput{s.start(grandma, what)})
+		if got := page.NoResult() != nil; got != want {
+			t.Errorf("%s: warned %t", what, got)
+		}
+	}
+}

@@ -69,6 +69,19 @@ func (Wait) Late() screen.Notice {
 	return screen.Notice{Kind: screen.Warn, Title: "没有等到读数", Text: "时间到了。请检查仪器有没有开，再测一次；还不行请按“呼叫村医”。"}
 }
 
+// NoResult is advice for a thermometer that reports nothing. One that streams takes a very cold person for the empty
+// room, and does not measure again until the person has stepped away.
+func (w Wait) NoResult() *screen.Notice {
+	if w.What != Temperature || w.Result != nil {
+		return nil
+	}
+	return &screen.Notice{
+		Kind:  screen.Warn,
+		Title: "量完了还不出结果？",
+		Text:  "身上冰凉、很怕冷或者犯迷糊，可能是体温太低，请马上按“呼叫村医”。没有这些情况，先离开体温计，过半分钟再量。",
+	}
+}
+
 // Gone says that a result no longer counts.
 func (Result) Gone() screen.Notice {
 	return screen.Notice{Kind: screen.Warn, Title: "这条记录已作废", Text: "它不再算您的测量结果。"}

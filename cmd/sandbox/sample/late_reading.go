@@ -1,0 +1,26 @@
+package sample
+
+import (
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/exam"
+)
+
+// holdLateReading leaves the first station's doctor a blood pressure that arrived 25 minutes late, in a resident's turn.
+func (h *history) holdLateReading() {
+	p := h.residents[0]
+	turn := h.do(p.home.site, p.Actor, "exam.start", exam.Start{Person: p.ID, What: exam.Pressure})
+	h.do(p.home.site, care.Machine("intake"), exam.Record, exam.Message{
+		Device:     "bp-01",
+		Terminal:   p.Terminal,
+		DeviceTime: h.now.Add(-25 * time.Minute),
+		OffsetMS:   new(int64),
+		Readings: []exam.Reading{
+			{Code: "8480-6", Value: "146", Unit: "mm[Hg]"},
+			{Code: "8462-4", Value: "88", Unit: "mm[Hg]"},
+		},
+	})
+	h.do(p.home.site, p.Actor, "exam.stop", exam.Stop{Session: turn})
+	h.sync(p.home)
+}
