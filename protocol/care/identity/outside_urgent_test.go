@@ -18,6 +18,10 @@ func TestUrgentTasksReachBothStationsUntilTheDecision(t *testing.T) {
 	raise("before", "v01")
 	registered(v02, byNumber(otherNumber, ""))
 	w.Settle()
+	if slices.Contains(tasksOf(t, v02), urgentCopyTask.Reason) {
+		t.Error("a station of this release lists the task twice")
+	}
+	v02.Cut() // it now dismisses nothing, like an earlier release
 	raise("meanwhile", "v01")
 	raise("at-the-visit", "v02")
 	decideAt(v01, doctor, id)
@@ -29,9 +33,9 @@ func TestUrgentTasksReachBothStationsUntilTheDecision(t *testing.T) {
 		}
 		runAs(t, v01, doctor, func(d *care.Deed) error { return care.CloseTask(d, name, "done") })
 	}
-	told := slices.Contains(tasksOf(t, v02), care.TaskOldRelease)
+	told := slices.Contains(tasksOf(t, w.County()), urgentCopyTask.Reason)
 	w.Settle()
-	if !told || slices.Contains(tasksOf(t, v02), care.TaskOldRelease) {
-		t.Errorf("an earlier release was told: %v; it is left with %v", told, tasksOf(t, v02))
+	if !told || slices.Contains(tasksOf(t, w.County()), urgentCopyTask.Reason) {
+		t.Errorf("an earlier release was told: %v; it is left with %v", told, tasksOf(t, w.County()))
 	}
 }
