@@ -169,11 +169,15 @@ func (g *guard) openTasks(person ID) ([]Found[Task], error) {
 
 // asked reports whether a task that opens the chart waits for the actor's role. A station's task, urgent or not, is no reason
 // for the doctors of other villages, whose lists do not show it. An alarm gives the county's doctors only what its
-// exception lists.
+// exception lists, until OpensChartToTaker.
 func (g *guard) asked(person ID) (bool, error) {
 	open, err := g.openTasks(person)
 	if err != nil || len(open) == 0 {
 		return false, err
+	}
+	if slices.ContainsFunc(open, func(f Found[Task]) bool { return g.taskTypes.OpensChartToTaker(f.Value, g.who) }) {
+		g.basis = ForAlarm
+		return true, nil
 	}
 	station, err := StationOf(g.records, g.who.ID)
 	county := g.who.Role == CountyDoctor

@@ -11,6 +11,14 @@ type AlarmChannel struct {
 	View  protocol.ActionName // for the system; it gives a []AlarmItem, the most pressing first
 	Kinds []protocol.Kind     // a write of one outdates that list
 	Path  string              // of the page that follows taking an alarm whose own page is on another channel
+
+	AtKiosk protocol.ActionName // for the system, with a KioskDanger
+}
+
+// KioskDanger is a danger sign that somebody described at a kiosk without signing in.
+type KioskDanger struct {
+	Terminal ID     `json:"terminal"`
+	Flag     string `json:"flag"`
 }
 
 func (AlarmChannel) contribution() {}
@@ -22,6 +30,8 @@ type AlarmItem struct {
 	Label      string // zh-CN, of its type
 	Sign       string // zh-CN
 	Place      string
+	Phone      string    // of the station
+	ByHand     bool      // its type is ClosedByHand
 	Since      time.Time // since when it waits
 	People     []ID      // the patient's linked records
 	Clinicians []ID      // for whom it rings in the county; at a station it rings for whoever is at the desk

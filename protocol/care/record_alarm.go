@@ -63,8 +63,11 @@ func AlarmText(text string) string {
 
 // IsAlarm reports whether the task was raised by RaiseAlarm, or by a station that does not join alarms.
 func (t Task) IsAlarm() bool {
-	return t.Now && (!t.Raised.IsZero() || t.Reason == AlarmReason || t.Reason == "triage")
+	return t.Now && (!t.Raised.IsZero() || t.IsRedFlag())
 }
+
+// IsRedFlag reports whether the task is about a resident's own report. Its page needs no chart.
+func (t Task) IsRedFlag() bool { return t.Reason == AlarmReason || t.Reason == "triage" }
 
 // IsJoint reports whether the task stands for alarms of several sources.
 func (t Task) IsJoint() bool { return t.Words == jointAlarmWords }

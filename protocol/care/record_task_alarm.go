@@ -94,6 +94,18 @@ func (in *TaskInbox) coveredAsLocum(t Task) bool {
 	})
 }
 
+// OpensChartToTaker reports whether a clinician reads the chart because they took this alarm, as the duty list, a locum
+// or the doctor of a visited station must. A county doctor handles a red flag without the chart.
+func (types TaskTypes) OpensChartToTaker(t Task, who Actor) bool {
+	if t.TakenBy != who.ID || !allowed(Clinicians, who.Role) {
+		return false
+	}
+	if who.Role == CountyDoctor && t.IsRedFlag() {
+		return false
+	}
+	return types.Of(t).OpensChart && types.Grade(t) == GradeAlarm
+}
+
 // StationScopes brings a record to the task's Stations, which may not follow the person.
 func (t Task) StationScopes() (scopes []protocol.Scope) {
 	for _, site := range t.Stations() {

@@ -60,7 +60,8 @@ func rank(t care.Task) int {
 func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 	t := item.Task
 	item.Label, item.Sign, item.Since = s.types.Of(t).Label, t.Sign(), waitingSince(t)
-	if !t.IsAlarm() { // the name of a test can point to a protected condition
+	item.ByHand = s.types.Of(t).ClosedByHand
+	if !t.IsAlarm() && t.Reason != kioskTask.Reason { // the name of a test can point to a protected condition
 		item.Sign = cmp.Or(care.Nameable(item.Sign), t.Words)
 	}
 	item.Escalation, err = care.ReadOrNone[care.Escalation](r, t.EscalationRef())
@@ -77,6 +78,13 @@ func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 	item.Place, err = placeOf(r, t)
 	if err != nil {
 		return err
+	}
+	if len(t.Stations()) > 0 {
+		station, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(care.ID(t.Site)))
+		if err != nil {
+			return err
+		}
+		item.Phone = station.Phone
 	}
 	if id := cmp.Or(t.By, t.TakenBy); id != "" {
 		answerer, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))

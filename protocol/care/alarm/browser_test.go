@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -19,6 +20,9 @@ func (f *fixture) serve(first webtest.Tab, d pagetest.Display, who care.Actor) *
 		County:   f.county,
 		Now:      f.Now,
 		Names:    []string{"示范县人民医院", "青石村卫生站", "竹溪村卫生站", fit},
+	}
+	if d.Channel == care.Kiosk {
+		sites.Mount = func(h *web.Host) { h.Terminal = "kiosk" }
 	}
 	return sites.Serve(f.t, first, d, who)
 }

@@ -28,6 +28,7 @@ type service struct{ types care.TaskTypes }
 // Service builds the channel for the task types of the other services.
 func Service(others []care.Service) care.Service {
 	s := service{care.TaskTypesOf(others)}
+	s.types[kioskTask.Reason] = kioskTask
 	redFlag := care.AlarmTask
 	redFlag.CloseAction, redFlag.CloseLabel = "alarm.called-back", "已回访"
 	return care.Service{
@@ -37,6 +38,7 @@ func Service(others []care.Service) care.Service {
 		Kinds:   kinds(),
 		Actions: []care.Action{
 			care.Do(careAction("alarm.escalate", "警报升级通知", system, care.InCounty), s.escalate),
+			care.Do(careAction("alarm.at-kiosk", "自助机前疑似急症", system, care.AtStation), atKiosk),
 			care.Do(careAction("alarm.await-outcome", "警报待核实", system, care.Everywhere), awaitOutcome),
 			care.Do(careAction("alarm.rate", "记录警报是否属实", care.Clinicians, care.Everywhere), rate),
 			care.Do(careAction("alarm.called-back", "完成回访", care.Clinicians, care.Everywhere), calledBack),
@@ -66,10 +68,11 @@ func Service(others []care.Service) care.Service {
 			{Name: "alarm.closed", Place: care.Everywhere, Unread: true, Do: s.closed, OnHistory: care.SkipHistory},
 		},
 		Chores: s.dueSteps,
-		Contributes: []care.Contribution{redFlag, care.Cares(s.locumCares), care.AlarmChannel{
-			View:  "alarm.board",
-			Kinds: []protocol.Kind{care.KindTask, care.KindEscalation, KindOutcome},
-			Path:  Path,
+		Contributes: []care.Contribution{redFlag, kioskTask, care.AlarmChannel{
+			View:    "alarm.board",
+			Kinds:   []protocol.Kind{care.KindTask, care.KindEscalation, KindOutcome},
+			Path:    Path,
+			AtKiosk: "alarm.at-kiosk",
 		}},
 	}
 }

@@ -1,7 +1,6 @@
 package alarm
 
 import (
-	"errors"
 	"slices"
 
 	"xiangyi/protocol"
@@ -33,12 +32,16 @@ func (s service) isAlarm(t care.Task) bool {
 	return t.Now && slices.Contains(care.Clinicians, t.For) && s.types.Grade(t) == care.GradeAlarm
 }
 
+func urgentTasks(r protocol.Reader, role care.Role) ([]care.Found[care.Task], error) {
+	q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
+	return care.All[care.Task](r, q)
+}
+
 // openAlarms lists the open tasks on the channel, taken or not.
 func (s service) openAlarms(r protocol.Reader) ([]care.Found[care.Task], error) {
 	var out []care.Found[care.Task]
 	for _, role := range care.Clinicians {
-		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-		urgent, err := care.All[care.Task](r, q)
+		urgent, err := urgentTasks(r, role)
 		if err != nil {
 			return nil, err
 		}
@@ -69,28 +72,4 @@ func calledBack(d *care.Deed, in taskInput) error {
 		return protocol.Refuse("not-a-call-back", "该事项不是回访，请在处理页面记录结果").Offer(t.Path)
 	}
 	return care.CloseTask(d, in.Task, "已回访")
-}
-
-// locumCares lets a locum, who otherwise reads a station's records only at its desk, handle its alarm from a phone.
-func (s service) locumCares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
-	if who.Role != care.Doctor {
-		return false, nil
-	}
-	q := protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}}
-	open, err := care.All[care.Task](r, q)
-	if errors.Is(err, protocol.ErrNoIndex) {
-		return false, nil
-	}
-	if err != nil {
-		return false, err
-	}
-	at := slices.IndexFunc(open, func(t care.Found[care.Task]) bool { return s.isAlarm(t.Value) && t.Value.TakenBy == who.ID })
-	if at < 0 {
-		return false, nil
-	}
-	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
-	if err != nil {
-		return false, err
-	}
-	return care.Covers(r, who.ID, p.Home)
 }

@@ -80,6 +80,9 @@ func (in ClearInput) Check() error {
 func alarmTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
 	tasks, err := care.OpenAlarms(r, person)
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
+		if t.Value.Path == care.AlarmPath(t.Value.Person) {
+			return false
+		}
 		return t.Value.About != alarmRef(t.Value.Person) && t.Value.About != care.ResidentRef(t.Value.Person)
 	}), err
 }

@@ -14,7 +14,7 @@ type Ring struct {
 }
 
 // ring calls the doctor to the actor's terminal. Pressing again is the same
-// call. Nobody needs to be signed in to ask for help.
+// call until it is answered. Nobody needs to be signed in to ask for help.
 func ring() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.call", Title: "呼叫村医", Roles: care.Roles(care.Visitor, care.Resident),
@@ -28,17 +28,19 @@ func ring() care.Action {
 		if err != nil {
 			return err
 		}
-		if b.pending(d.Now()) && b.State != BellRinging {
-			return nil // the doctor is on the way, or here
+		var caller care.ID
+		if d.Actor.Role == care.Resident {
+			caller = d.Actor.ID
+		}
+		answered := b.pending(d.Now()) && b.State != BellRinging
+		if answered && caller == b.Person && d.Now().Sub(b.At) < walkTime {
+			return nil
 		}
 		earlier := b.taskRef()
-		if !b.pending(d.Now()) {
+		if answered || !b.pending(d.Now()) {
 			b = Bell{Terminal: terminal, Site: d.Site(), Rung: d.Now(), Rest: b.Rest}
 		}
-		b.State, b.Person, b.Path = BellRinging, "", pathOnly(in.Path)
-		if d.Actor.Role == care.Resident {
-			b.Person = d.Actor.ID
-		}
+		b.State, b.Person, b.Path = BellRinging, caller, pathOnly(in.Path)
 		if err := putBell(d, b); err != nil {
 			return err
 		}
@@ -94,9 +96,17 @@ func closeCall() care.Action {
 // before it must not wait for an answer to the last one.
 const ringsFor = 15 * time.Minute
 
+const (
+	walkTime    = 30 * time.Second // after an answer, in which the same caller's press does not ring again
+	answeredFor = 5 * time.Minute  // for which a kiosk says that the doctor is on the way
+)
+
 // pending tells whether the terminal still waits for the doctor or has them.
 func (b *Bell) pending(now time.Time) bool {
 	age := now.Sub(b.At)
+	if b.State == BellAnswered && age >= answeredFor {
+		return false
+	}
 	return b.State != "" && b.State != BellClosed && age >= 0 && age <= ringsFor
 }
 

@@ -94,11 +94,11 @@ func post() care.Action {
 
 func alertTask(post care.ID) care.ID { return "lecture-alert-" + post }
 
-// alert asks a clinician to contact the writer. Moderating the post closes the task, unless it has joined another.
+// alert asks a clinician to contact the writer. Moderating the post also closes the task, unless it has joined another.
 func alert(d *care.Deed, post, person care.ID, flag string) error {
 	t := care.Task{
 		Reason: care.AlarmReason, Person: person, About: ref(kindPost, post),
-		Words: "有居民在讲堂留言里写的话像是急症，请马上联系本人", Path: "/identity/person/" + string(person),
+		Words: "有居民在讲堂留言里写的话像是急症，请马上联系本人", Path: care.AlarmPath(person),
 	}
 	return t.RaiseAlarm(d, alertTask(post), flag, "")
 }

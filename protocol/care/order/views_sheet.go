@@ -25,6 +25,7 @@ type Sheet struct {
 	Question    string
 	Asked       int  // questions before it
 	Questions   int  // in all
+	Emergency   bool // an answer raised an alarm
 	Confirming  bool // the last step of the form
 	Picture     string
 	Clashes     []care.Pending
@@ -199,6 +200,7 @@ func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest) (err error) {
 	notice := s.notice()
 	if p.Notice, p.Reason = &notice, s.Reason; s.Cause == causeEmergency {
+		p.Emergency = true
 		return nil
 	}
 	if s.cancellable() {

@@ -50,7 +50,8 @@ func chartTasks(d *care.Deed, person care.ID) (out []care.Task, _ error) {
 	for i := range open {
 		t := open[i].Value
 		addressed := t.For == d.Actor.Role && !t.ForOtherStation(station)
-		if addressed && types.Of(t).OpensChart && !t.IsAlarm() {
+		opens := addressed && types.Of(t).OpensChart || types.OpensChartToTaker(t, d.Actor)
+		if opens && !t.IsAlarm() {
 			out = append(out, t)
 		}
 	}

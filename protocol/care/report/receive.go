@@ -194,7 +194,7 @@ func replace(d *care.Deed, r, was *Report, rec *protocol.Record, revised bool) e
 		return err
 	}
 	since := d.Now()
-	if task.State == "open" {
+	if task.Untaken() {
 		since = task.Opened
 	}
 	r.inherit(was, handled, revised)

@@ -28,6 +28,11 @@ type Alarm struct {
 	Waited   time.Duration // in whole minutes
 	Path     string        // where it is dealt with
 	Answerer string
+
+	// For whoever took it.
+	Person string // whose number they may ask for, unless the alarm's own page offers that
+	Phone  string // the station's, in the portal
+	Closes bool   // with one button
 }
 
 // SignParts splits a sign such as 血氧 82 %, which has a translation only part by part.

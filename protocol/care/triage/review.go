@@ -76,6 +76,16 @@ func openCallBack(d *care.Deed, id care.ID, task care.Task) error {
 			return err
 		}
 	}
+	if task.For == care.CountyDoctor {
+		p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(task.Person))
+		if err != nil {
+			return err
+		}
+		task.Organisation, err = care.TownshipOf(d, p.Home)
+		if err != nil {
+			return err
+		}
+	}
 	return task.Open(d, id, protocol.SiteScope(d.Site()))
 }
 

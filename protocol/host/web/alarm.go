@@ -62,12 +62,25 @@ func (h *Host) staffAlarms(items []care.AlarmItem, viewer care.ID, anonymous boo
 		case anonymous:
 		case responsible && t.State == "open":
 			a.Path = h.servedPath(t.Path)
+			if t.TakenBy == viewer {
+				h.offerToTaker(&a, item)
+			}
 			out.Taken = append(out.Taken, a)
 		case item.Unrated && t.By == viewer && out.Unrated == nil:
 			out.Unrated = &a
 		}
 	}
 	return out
+}
+
+func (h *Host) offerToTaker(a *screen.Alarm, item *care.AlarmItem) {
+	a.Closes = item.ByHand
+	if !item.Task.IsRedFlag() {
+		a.Person = string(item.Task.Person)
+	}
+	if h.Channel == care.Portal {
+		a.Phone = item.Phone
+	}
 }
 
 // servedPath is empty for a path that this channel has no page for.
@@ -88,7 +101,7 @@ func (h *Host) ownAlarm(items []care.AlarmItem, who Session) *screen.AlarmProgre
 		switch {
 		case h.Channel == care.Phone: // it raises no other, and a hospital's result is the doctor's to tell
 			own = own && t.IsAlarm()
-		case t.Reason == care.CallReason:
+		case t.Reason == care.CallReason, t.About.Kind == care.KindTerminal:
 			own, validity = t.About.ID == h.Terminal, callAnswerValidity
 		}
 		return own && (t.Untaken() || h.Now().Sub(cmp.Or(t.Closed, t.Taken)) < validity)

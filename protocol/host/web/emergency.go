@@ -87,8 +87,10 @@ func (h *Host) adviseEmergency(w http.ResponseWriter, r *http.Request, who Sessi
 	switch {
 	case who.IsVisitor():
 		h.Tire(r)
+		page.Stored = h.alarmAtKiosk(d.flag)
 	case endsSession(refusal):
 		h.signOut(w, r)
+		page.Stored = h.alarmAtKiosk(d.flag)
 	default:
 		page.Stored = h.raiseAlarm(r, who, action, d)
 	}

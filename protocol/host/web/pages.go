@@ -145,7 +145,7 @@ const broken = "页面暂时打不开，请按“呼叫村医”，或稍后再�
 const fromField = "_from"
 
 // ownFields are the host's in every form: no action takes an input of that name.
-var ownFields = []string{"key", "next", fromField, draftField}
+var ownFields = []string{"key", "next", fromField, draftField, healthQuestionField}
 
 // keyForms puts an idempotency key and the form's own page into every form, so
 // that a double click is one deed and a refusal finds its way back. No template

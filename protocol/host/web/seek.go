@@ -27,6 +27,7 @@ func (h *Host) seek(w http.ResponseWriter, r *http.Request) {
 		h.missing(w, r)
 		return
 	}
+	h.screenQuestion(r)
 	typed := url.Values{}
 	for name, v := range r.PostForm {
 		if v[0] != "" {

@@ -1,0 +1,51 @@
+package alarm
+
+import (
+	"cmp"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// kioskTask is the alarm of somebody who is not signed in. It holds the terminal and the sign, and not what was typed.
+var kioskTask = care.TaskType{
+	Reason:       "kiosk-danger",
+	Label:        "自助机前疑似急症",
+	For:          []care.Role{care.Doctor},
+	Paths:        []string{Path},
+	Grade:        care.GradeAlarm,
+	ClosedByHand: true,
+}
+
+// atKiosk leaves a terminal with one such alarm, which shows the newest sign.
+func atKiosk(d *care.Deed, in care.KioskDanger) error {
+	if !in.Terminal.Valid() {
+		return protocol.Refuse("no-terminal", "这里不能呼叫村医，请直接到村医桌前")
+	}
+	task := care.Task{
+		Reason: kioskTask.Reason,
+		For:    care.Doctor,
+		Site:   d.Site(),
+		About:  care.TerminalRef(in.Terminal),
+		Words:  "有人在自助机上描述了危险征象，没有登录，请马上去看。",
+		Path:   Path,
+	}
+	terminal, err := care.ReadOrNone[care.Terminal](d, task.About)
+	if err != nil {
+		return err
+	}
+	urgent, err := urgentTasks(d, care.Doctor)
+	if err != nil {
+		return err
+	}
+	id := d.NewID()
+	earlier := id
+	for _, t := range urgent {
+		if t.Value.Reason == task.Reason && t.Value.About == task.About {
+			earlier = t.Ref.ID
+		}
+	}
+	sign := care.SignOf(in.Flag) + " " + cmp.Or(terminal.Name, string(in.Terminal))
+	return task.RingInstead(d, id, earlier, strings.TrimSpace(sign))
+}

@@ -1,0 +1,153 @@
+package alarm_test
+
+import (
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
+)
+
+func (f *fixture) criticalResult(version int64) {
+	f.county.Do(care.Machine("hospital"), report.Receive, report.Incoming{
+		Person: anna.ID,
+		Name:   "Ms anna",
+		Content: report.Content{
+			Source: "c1", Number: "1", Version: version, Category: report.Lab, Title: "电解质", Issued: f.Now(),
+			Issuer: "县医院", Reviewer: "d77", Status: report.Final,
+			Items: []report.Item{{Code: "2823-3", Name: "钾", Value: "7.1", Unit: "mmol/L", Flag: "HH"}},
+		},
+	})
+	f.Settle()
+}
+
+func (f *fixture) criticalReading() {
+	f.station.Do(doctor, "exam.enter", exam.Entry{Person: anna.ID, Systolic: "225", Diastolic: "130", Technique: "auscultation"})
+	f.Settle()
+}
+
+func TestTakingACriticalValueOpensItsPageToTheTakerAlone(t *testing.T) {
+	for _, source := range []struct {
+		raise func(*fixture)
+		view  protocol.ActionName
+		field string
+	}{
+		{(*fixture).criticalReading, "exam.reading", "observation"},
+		{func(f *fixture) { f.criticalResult(1) }, "report.staff", "report"},
+	} {
+		for _, taker := range []care.Actor{onDuty, neighbour} {
+			f := newFixture(t)
+			source.raise(f)
+			item := f.ringing(f.county, 1)
+			item.Task.Also = []protocol.Site{"v02"}
+			f.county.Seed(protocol.Ref{Kind: care.KindTask, ID: item.ID}, "", item.Task)
+			input, err := protocol.Encode(in{source.field: item.Task.About.ID})
+			if err != nil {
+				t.Fatal(err)
+			}
+			opens := func(who care.Actor, want bool) {
+				t.Helper()
+				_, err := f.county.Engine.Show(t.Context(), care.Request{Actor: who, Name: source.view, Input: input})
+				if opened := err == nil; opened != want {
+					t.Errorf("%s as %s: %v, want it open: %t", source.view, who.ID, err, want)
+				}
+			}
+			f.county.Do(taker, "today.take", in{"task": item.ID})
+			opens(taker, true)
+			opens(offDuty, false)
+			f.county.Do(taker, "identity.reveal", in{"person": anna.ID, "why": "call"})
+			f.county.Do(taker, "today.give-back", in{"task": item.ID})
+			opens(taker, false)
+		}
+	}
+}
+
+func TestANewVersionOfATakenResultWaitsAnew(t *testing.T) {
+	f := newFixture(t)
+	f.criticalResult(1)
+	f.county.Do(doctor, "today.take", in{"task": f.ringing(f.county, 1).ID})
+	f.wait(90)
+	f.criticalResult(2)
+	if since := f.ringing(f.station, 1).Since; !since.Equal(f.Now()) {
+		t.Errorf("it has waited %v", f.Now().Sub(since))
+	}
+}
+
+func TestAnAnsweredCallDoesNotSilenceTheNext(t *testing.T) {
+	f := newFixture(t)
+	caller := care.Actor{Role: care.Visitor, Terminal: "kiosk"}
+	for range 2 {
+		f.station.Do(caller, "identity.call", nil)
+		f.station.Do(doctor, "today.take", in{"task": f.ringing(f.station, 1).ID})
+		f.Settle()
+		f.Advance(time.Minute)
+	}
+}
+
+func TestAKioskHasOneAnonymousAlarm(t *testing.T) {
+	f := newFixture(t)
+	for _, flag := range []string{"RF01", "RF12"} {
+		f.station.Do(care.Machine("alarm"), "alarm.at-kiosk", care.KioskDanger{Terminal: "kiosk", Flag: flag})
+		f.Settle()
+		f.wait(1)
+	}
+	f.messaged(doctorCell)
+	task := f.ringing(f.station, 1).ID
+	f.station.Do(doctor, "today.close", in{"task": task})
+	f.Settle()
+	f.station.Do(doctor, "alarm.rate", in{"task": task, "verdict": "real"})
+}
+
+func TestACallBackFromAPhoneGoesToTheTownship(t *testing.T) {
+	f := newFixture(t)
+	f.county.Seed(care.OrganisationRef("v01"), "", care.Organisation{Type: "village", Site: "v01", Township: "c2"})
+	f.county.Seed(care.StaffRef(onDuty.ID), "", care.StaffMember{Roles: []care.Role{onDuty.Role}, Organisation: "c2"})
+	f.say(f.county, anna, "降压药快吃完了")
+	for want, who := range []care.Actor{offDuty, onDuty} {
+		if got := caretest.Show[int](f.county, who, "today.count", nil); got != want {
+			t.Errorf("%s has %d tasks, want %d", who.ID, got, want)
+		}
+	}
+}
+
+func TestADangerSignRingsWithoutASignIn(t *testing.T) {
+	first, f := webtest.Browser(t, 800, 600), newFixture(t)
+	f.county.Seed(care.OrganisationRef("v01"), "", care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-1234567"})
+	ask := func(d pagetest.Display, who care.Actor, text string) *pagetest.Browser {
+		b := f.serve(first, d, who)
+		b.Open("/advice")
+		b.Fill("q", text)
+		b.Press("#ask")
+		f.Settle()
+		return b
+	}
+	ask(pagetest.ElderKiosk(), care.Actor{}, nappyRash)
+	f.ringing(f.station, 0)
+	ask(pagetest.ElderKiosk(), care.Actor{}, fit).Check("anonymous", "正在呼叫青石村卫生站的医生", "")
+
+	phone := pagetest.On(care.Portal, screen.English)
+	phone.Width, phone.Height = 360, 740
+	b := f.serve(first, phone, doctor)
+	b.Press(".alarm button")
+	b.Check("taken", "", "Call the station on 0000-1234567")
+	b.Press(`[action="/do/today.close"] button`)
+
+	f.criticalReading()
+	b.Open("/alarm")
+	b.Press(".alarm button")
+	b.Await(says("main", "Show telephone and address"))
+	b.Pictured("reading")
+
+	withoutConsent := f.station.Register("ben", care.Person{Name: "Ben"}, care.ConsentBasic)
+	f.Settle()
+	ask(pagetest.On(care.Phone, screen.Chinese), withoutConsent, fit)
+	if got := f.ringing(f.station, 1).Task.Person; got != withoutConsent.ID {
+		t.Errorf("it rings for %q", got)
+	}
+}
