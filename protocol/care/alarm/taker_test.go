@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/triage"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -68,6 +69,19 @@ func TestTakingACriticalValueOpensItsPageToTheTakerAlone(t *testing.T) {
 	}
 }
 
+// A lecture's post is such a record, and only the county moderates it.
+func TestAnAlarmAboutAnotherRecordClosesOnThePageThatItLeadsTo(t *testing.T) {
+	f := newFixture(t)
+	f.storeAsReleased("post", f.Now())
+	task := f.openTasks()[0]
+	task.Value.About = protocol.Ref{Kind: "lecture-post", ID: "1"}
+	f.station.Seed(task.Ref, anna.ID, task.Value)
+	f.station.Do(doctor, "appointment.clear-alarm", in{"person": anna.ID, "finding": "已电话联系"})
+	if open := f.openTasks(); len(open) > 0 {
+		t.Errorf("still open: %+v", open)
+	}
+}
+
 func TestANewVersionOfATakenResultWaitsAnew(t *testing.T) {
 	f := newFixture(t)
 	f.criticalResult(1)
@@ -108,7 +122,14 @@ func TestACallBackFromAPhoneGoesToTheTownship(t *testing.T) {
 	f := newFixture(t)
 	f.county.Seed(care.OrganisationRef("v01"), "", care.Organisation{Type: "village", Site: "v01", Township: "c2"})
 	f.county.Seed(care.StaffRef(onDuty.ID), "", care.StaffMember{Roles: []care.Role{onDuty.Role}, Organisation: "c2"})
-	f.say(f.county, anna, "降压药快吃完了")
+	id := f.say(f.county, anna, "降压药快吃完了")
+	for {
+		question := caretest.Show[triage.AssessmentPage](f.county, anna, "triage.assessment", in{"id": id}).Pending.Question
+		if question == "" {
+			break
+		}
+		f.county.Do(anna, "triage.answer", in{"id": id, "question": question, "value": "no"})
+	}
 	for want, who := range []care.Actor{offDuty, onDuty} {
 		if got := caretest.Show[int](f.county, who, "today.count", nil); got != want {
 			t.Errorf("%s has %d tasks, want %d", who.ID, got, want)
@@ -118,7 +139,9 @@ func TestACallBackFromAPhoneGoesToTheTownship(t *testing.T) {
 
 func TestADangerSignRingsWithoutASignIn(t *testing.T) {
 	first, f := webtest.Browser(t, 800, 600), newFixture(t)
+	f.county.Seed(care.ItemRef("advice"), "", care.Item{State: care.ItemOnline})
 	f.county.Seed(care.OrganisationRef("v01"), "", care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-1234567"})
+	f.Settle()
 	ask := func(d pagetest.Display, who care.Actor, text string) *pagetest.Browser {
 		b := f.serve(first, d, who)
 		b.Open("/advice")
@@ -138,11 +161,16 @@ func TestADangerSignRingsWithoutASignIn(t *testing.T) {
 	b.Check("taken", "", "Call the station on 0000-1234567")
 	b.Press(`[action="/do/today.close"] button`)
 
-	f.criticalReading()
-	b.Open("/alarm")
+	f.criticalResult(1)
+	f.wait(2)
+	f.wait(5)
+	phone.Lang = screen.Chinese
+	b = f.serve(first, phone, onDuty)
 	b.Press(".alarm button")
-	b.Await(says("main", "Show telephone and address"))
-	b.Pictured("reading")
+	b.Check("result", "查看电话和住址", "")
+	b.Fill("note", "已电话联系")
+	b.Press(`[action="/do/report.handle"] button`)
+	b.Await(`location.pathname == '/alarm'`)
 
 	withoutConsent := f.station.Register("ben", care.Person{Name: "Ben"}, care.ConsentBasic)
 	f.Settle()

@@ -83,6 +83,18 @@ func (h *Host) offerToTaker(a *screen.Alarm, item *care.AlarmItem) {
 	}
 }
 
+// holdsAlarmAt reports whether a portal user has taken an open alarm with this page. Closing it may end their access
+// to the page, so that the closing form must not lead back there.
+func (h *Host) holdsAlarmAt(who Session, path string) bool {
+	if h.alarms == nil || h.Channel != care.Portal || !slices.Contains(care.Clinicians, who.Actor.Role) {
+		return false
+	}
+	items, _ := h.currentAlarms() // an outdated list costs only the redirect
+	return slices.ContainsFunc(items, func(item care.AlarmItem) bool {
+		return item.Task.State == "open" && item.Task.TakenBy == who.Actor.ID && item.Task.Path == path
+	})
+}
+
 // servedPath is empty for a path that this channel has no page for.
 func (h *Host) servedPath(path string) string {
 	for _, p := range h.pages {

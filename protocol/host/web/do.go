@@ -40,6 +40,8 @@ func (h *Host) do(w http.ResponseWriter, r *http.Request) {
 	defer h.forgetTaskCount(who)
 	files, err := h.readForm(w, r, who, &action, budget)
 	danger := h.screenForm(who, &action, r.PostForm)
+	next := r.PostForm.Get("next")
+	returnsToAlarm := h.holdsAlarmAt(who, next)
 	var answer care.Answer
 	if err == nil {
 		ctx := r.Context()
@@ -58,6 +60,8 @@ func (h *Host) do(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case err == nil && answer.Asks != "":
 		h.askAbout(w, r, answer.Asks)
+	case err == nil && returnsToAlarm && !h.holdsAlarmAt(who, next):
+		http.Redirect(w, r, h.alarms.Path, http.StatusSeeOther)
 	case err == nil:
 		http.Redirect(w, r, h.next(r, answer), http.StatusSeeOther)
 	case danger.flag != "":
