@@ -169,7 +169,7 @@ func (g *guard) openTasks(person ID) ([]Found[Task], error) {
 
 // asked reports whether a task that opens the chart waits for the actor's role. A station's task, urgent or not, is no reason
 // for the doctors of other villages, whose lists do not show it. An alarm gives the county's doctors only what its
-// exception lists, until OpensChartToTaker.
+// exception lists, until OpensChartToTaker. A visitor's task must be urgent, and the read is listed for them.
 func (g *guard) asked(person ID) (bool, error) {
 	open, err := g.openTasks(person)
 	if err != nil || len(open) == 0 {
@@ -179,15 +179,19 @@ func (g *guard) asked(person ID) (bool, error) {
 		g.basis = ForAlarm
 		return true, nil
 	}
+	visitor, err := OnlyVisitorOf(g.records, g.who, person)
+	if err != nil {
+		return false, err
+	}
 	station, err := StationOf(g.records, g.who.ID)
 	county := g.who.Role == CountyDoctor
 	yes := slices.ContainsFunc(open, func(f Found[Task]) bool {
-		if !g.taskTypes.Of(f.Value).OpensChart {
+		if !g.taskTypes.Of(f.Value).OpensChart || visitor && !f.Value.Now {
 			return false
 		}
 		return f.Value.For == g.who.Role && !f.Value.ForOtherStation(station) && !(county && f.Value.IsAlarm())
 	})
-	if yes && county {
+	if yes && (county || visitor) {
 		g.basis = ForTask
 	}
 	return yes, err

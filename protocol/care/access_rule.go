@@ -166,7 +166,7 @@ func (g *guard) rule(op operation, kind protocol.Kind, person ID) error {
 		return tooHigh()
 	}
 	if health && waived&WaiveConsent == 0 {
-		yes, err := g.once("consent", person, func() (bool, error) { return Consented(g.records, person, ConsentHealth) })
+		yes, err := g.once("consent", person, func() (bool, error) { return consentedFor(g.records, g.who, person, ConsentHealth) })
 		if err != nil {
 			return err
 		}

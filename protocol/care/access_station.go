@@ -2,6 +2,7 @@ package care
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 	"strings"
 
@@ -14,11 +15,12 @@ import (
 
 // stationAccess is what a station's bases allow for one person.
 type stationAccess struct {
-	chart     bool          // the whole chart
-	claimed   bool          // the station takes itself for the home, but has not fetched the county's record yet
-	visit     bool          // allergies and pregnancy
-	unfetched bool          // the person's history is not all here
-	links     []FollowBasis // separations that await review
+	chart     bool           // the whole chart
+	claimed   bool           // the station takes itself for the home, but has not fetched the county's record yet
+	visit     bool           // allergies and pregnancy
+	unfetched bool           // the person's history is not all here
+	links     []FollowBasis  // separations that await review
+	handled   []protocol.Ref // of a visitor: the records of this station's closed urgent tasks
 }
 
 // scopeFetcher is a station's store, which knows whether its first copy of a scope is complete.
@@ -33,13 +35,22 @@ func (g *guard) limitedAtStation() bool {
 		return false
 	}
 	unproven := slices.Contains([]protocol.Method{ByDoctor, ByPassword, ByFinger, ByFace}, g.who.Method)
-	ownSession := g.who.Role == Resident && g.who.For == ""
-	return ownSession && unproven || allowed(Signers, g.who.Role)
+	return g.who.Role == Resident && unproven || allowed(Signers, g.who.Role)
 }
 
 func (g *guard) stationAccess(person ID) (stationAccess, error) {
 	if !g.limitedAtStation() {
 		return stationAccess{chart: true}, nil
+	}
+	// A relative's PIN, finger or face is as good for their ward as it is for themself.
+	if actsForAnother(g.who) && g.who.Method != ByDoctor && person != g.who.ID {
+		relative, err := g.stationAccess(g.who.ID)
+		if err != nil {
+			return stationAccess{}, err
+		}
+		if relative.chart {
+			return stationAccess{chart: true}, nil
+		}
 	}
 	if a, known := g.access[person]; known {
 		return a, nil
@@ -101,7 +112,27 @@ func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
 		f.Limit(&p, VisitEnd(r)) // as the county is about to
 		a.add(r, &f)
 	}
-	return a, nil
+	if a.visit {
+		a.handled, err = handledHere(r, person)
+	}
+	return a, err
+}
+
+// handledHere keeps a critical result open to the doctor who has just dealt with it.
+func handledHere(r protocol.Reader, person ID) (records []protocol.Ref, _ error) {
+	done, err := All[Task](r, protocol.Query{Kind: KindTask, Index: "person", Match: []string{string(person), "done"}})
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return nil, nil // it is being built
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range done {
+		if t.Value.Now && slices.Contains(t.Value.Stations(), r.Site()) {
+			records = append(records, t.Value.About)
+		}
+	}
+	return records, nil
 }
 
 func (a *stationAccess) add(r protocol.Reader, f *Follow) {
@@ -185,6 +216,9 @@ func (g *guard) readableAtStation(op operation, h *protocol.Head) (bool, error) 
 	forSafety := h.Ref.Kind == KindPregnancy || h.Ref.Kind == KindSkinTest
 	duringLink := func(b FollowBasis) bool { return b.LinkedFrom < h.HLC && h.HLC < b.LinkedUntil }
 	if a.chart || a.visit && forSafety || slices.ContainsFunc(a.links, duringLink) {
+		return true, nil
+	}
+	if allowed(Clinicians, g.who.Role) && slices.Contains(a.handled, h.Ref) {
 		return true, nil
 	}
 	open, err := g.openTasks(h.Subject)

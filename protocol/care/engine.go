@@ -219,7 +219,7 @@ func agreed(r protocol.Reader, actor protocol.Actor, subject ID, need ConsentPur
 	if err != nil {
 		return err
 	}
-	ok, err := Consented(r, subject, need)
+	ok, err := consentedFor(r, actor, subject, need)
 	if err == nil && !ok {
 		return noConsent(actor, subject, need)
 	}

@@ -91,13 +91,18 @@ func MayPractise(r protocol.Reader, doctor, org ID, subject string, at time.Time
 	return InForce(r, org, subject, at)
 }
 
-// Qualified refuses when a doctor's own papers do not hold at an organisation on a day.
+// Qualified refuses when a doctor's own papers do not hold at an organisation on a day. At a station that they cover,
+// those for their employer count.
 func Qualified(r protocol.Reader, doctor, org ID, at time.Time) error {
+	registeredAt, err := placeOfRegistration(r, doctor, org)
+	if err != nil {
+		return err
+	}
 	staff, err := ReadOrNone[Dossier](r, StaffDossier(doctor))
 	if err != nil {
 		return err
 	}
-	here := func(p *Paper) bool { return p.Organisation == org }
+	here := func(p *Paper) bool { return p.Organisation == org || p.Organisation == registeredAt }
 	return hold(r, staff.Papers, at, []need{
 		{[]PaperSort{Qualification}, anyPaper, "no-qualification", "这位医生没有有效的医师资格"},
 		{[]PaperSort{Registration, Filing}, here, "not-registered", "这位医生在这家机构没有有效的执业注册或备案"},

@@ -141,3 +141,19 @@ func RolesHere(r protocol.Reader, staff ID, roles []Role) ([]Role, error) {
 	}
 	return []Role{Doctor}, nil
 }
+
+// placeOfRegistration is the employer of a locum who acts for this station, and otherwise org.
+func placeOfRegistration(r protocol.Reader, doctor, org ID) (ID, error) {
+	if org != ID(r.Site()) {
+		return org, nil
+	}
+	covers, err := Covers(r, doctor, r.Site())
+	if err != nil {
+		return "", err
+	}
+	if !covers {
+		return org, nil
+	}
+	member, err := ReadOrNone[StaffMember](r, StaffRef(doctor))
+	return member.Organisation, err
+}

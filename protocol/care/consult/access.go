@@ -76,9 +76,14 @@ func viewCase(l *care.Look, id care.ID) (*Case, error) {
 
 // cares makes a case a care relationship. One that was never accepted gives none once it is closed.
 func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
+	visitor, err := care.OnlyVisitorOf(r, who, person)
+	if err != nil {
+		return false, err
+	}
 	cases, err := casesOf(r, person)
 	return slices.ContainsFunc(cases, func(c *Case) bool {
 		recent := !c.Accepted.IsZero() && r.Now().Before(c.Closed.Add(followUpPeriod))
-		return c.includes(who.ID) && (c.State != Closed || recent)
+		ownInvitation := visitor && c.Type == Teleconsult
+		return c.includes(who.ID) && !ownInvitation && (c.State != Closed || recent)
 	}), err
 }

@@ -164,6 +164,9 @@ func moveForm() care.View {
 		}
 		f.Action, f.Submit.Label = "/do/identity.move", "登记迁居"
 		f.Note = &screen.Notice{Kind: screen.Info, Text: "联网后，档案、用药提醒和危急值转由迁入站点负责。原站点还能查看一个月。"}
+		if home.Value != "" && p.Home != "" {
+			f.Note.Text = "原卫生站核实后，迁居才生效。在这之前，危急值两个站都会收到。"
+		}
 		f.Fields = []screen.Field{home, {Name: "address", Label: "新住址", Optional: true, MaxLength: 100}}
 		return err
 	})

@@ -58,8 +58,7 @@ func charge(r protocol.Reader, id care.ID) (care.Charge, error) {
 	}
 	var right Right
 	if c.Review.Code != "" {
-		right, _, err = rightOf(r, c.Review.Code)
-		if _, missing := protocol.AsRefusal(err); err != nil && !missing {
+		if right, err = c.knownRight(r); err != nil {
 			return out, err
 		}
 	}

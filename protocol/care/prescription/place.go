@@ -10,7 +10,7 @@ import (
 func (c *Case) place(r protocol.Reader) (care.ID, error) {
 	handout := c.Offline.Handout
 	if c.State == Handed && !c.Offline.stands() {
-		right, _, err := rightOf(r, c.Review.Code)
+		right, err := c.knownRight(r)
 		if err != nil {
 			return "", err
 		}

@@ -108,8 +108,8 @@ func (c *Case) gather(r protocol.Reader) (err error) {
 		c.State = Draft // whoever signed, signed something else
 	}
 	if c.Review.Code != "" && (c.State == Good || c.State == Stopped) {
-		right, _, err := rightOf(r, c.Review.Code)
-		if _, none := protocol.AsRefusal(err); err != nil && !none {
+		right, err := c.knownRight(r)
+		if err != nil {
 			return err
 		}
 		if right.Used == "yes" {

@@ -72,6 +72,34 @@ func rightOf(r protocol.Reader, code string) (out Right, rec protocol.Record, er
 	return out, rec, nil
 }
 
+// knownRight is the right as far as this site can tell, for reading only. A right replicates only to its holders, so
+// any other station learns of its use from the patient's hand-outs.
+func (c *Case) knownRight(r protocol.Reader) (Right, error) {
+	right, _, err := rightOf(r, c.Review.Code)
+	if _, missing := protocol.AsRefusal(err); err != nil && !missing {
+		return right, err
+	}
+	if right.Used == "yes" || r.Site() == protocol.County || right.Holder == r.Site() {
+		return right, nil
+	}
+	given, err := care.All[Handout](r, protocol.Query{
+		Kind:  KindHandout,
+		Index: "person",
+		Match: []string{string(c.Person)},
+		From:  c.At.AddDate(0, 0, -1), // the other site's clock may differ
+		To:    c.Until().AddDate(0, 0, 1),
+	})
+	if _, unreadable := protocol.AsRefusal(err); unreadable {
+		return right, nil
+	}
+	for _, h := range given {
+		if h.Value.Code == c.Review.Code && h.Value.Back.IsZero() {
+			right.Used, right.Handout = "yes", h.Ref.ID
+		}
+	}
+	return right, err
+}
+
 // usable refuses what may not be handed out here and now.
 func (t *Right) usable(r protocol.Reader) error {
 	if t.Used == "yes" {

@@ -74,6 +74,8 @@ func (c *Case) pending(r protocol.Reader) (out []Case, err error) {
 	return out, err
 }
 
+const protectedConflictWords = "与受特别保护的处方上的药可能有冲突，请打开那张处方核对"
+
 func (k *desk) check(r protocol.Reader, c *Case, course care.Course, others []Case) ([]care.Finding, error) {
 	protected, err := protectedMedicines(r, c.Person) // checked, but not named
 	if err != nil {
@@ -102,7 +104,7 @@ func (k *desk) check(r protocol.Reader, c *Case, course care.Course, others []Ca
 		if f := &found[i]; slices.ContainsFunc(f.With, func(id care.ID) bool { return slices.Contains(protected, id) }) {
 			*f = care.Finding{
 				Code: f.Code, Grade: f.Grade, Lines: f.Lines, Unchecked: f.Unchecked,
-				Words: "与受特别保护的处方上的药可能有冲突，请打开那张处方核对",
+				Words: protectedConflictWords,
 			}
 		}
 	}

@@ -32,6 +32,9 @@ var factPages = map[protocol.Kind]struct {
 
 func basisOf(r protocol.Reader, person care.ID, s care.FactSource) (b Basis, ok bool) {
 	if s.Protected && s.At.IsZero() { // withheld
+		if lookup, needed := lookupFirst(r, person); needed {
+			return lookup, true
+		}
 		return Basis{Label: "打开受特别保护的资料", Path: "/privacy/special/" + string(person)}, true
 	}
 	page, known := factPages[s.Ref.Kind]
@@ -42,6 +45,15 @@ func basisOf(r protocol.Reader, person care.ID, s care.FactSource) (b Basis, ok 
 		}
 	}
 	return b, known
+}
+
+// lookupFirst leads to the lookup of a visitor, without which an opening would show nothing.
+func lookupFirst(r protocol.Reader, person care.ID) (b Basis, needed bool) {
+	no, needed := protocol.AsRefusal(care.NeedChart(r, person))
+	if !needed {
+		return b, false
+	}
+	return Basis{Label: "外站居民须先跨站调档", Path: no.Next}, true
 }
 
 var tones = map[care.Grade]screen.Kind{care.Forbidden: screen.Bad, care.Reasoned: screen.Bad, care.Mentioned: screen.Info}
@@ -73,6 +85,11 @@ func (c *Case) said(r protocol.Reader, f *care.Finding, nameLines bool) (Said, e
 		}
 		if b, ok := basisOf(r, c.Person, source); ok && !slices.Contains(out.Basis, b) {
 			out.Basis = append(out.Basis, b)
+		}
+	}
+	if f.Words == protectedConflictWords {
+		if lookup, needed := lookupFirst(r, c.Person); needed {
+			out.Basis = append(out.Basis, lookup)
 		}
 	}
 	out.With = strings.Join(names, " + ")

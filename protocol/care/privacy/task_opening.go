@@ -18,6 +18,13 @@ func needAttendingOrTaker(d *care.Deed, roster []care.Service, person care.ID) e
 	if attends {
 		return nil
 	}
+	visitor, err := care.OnlyVisitorOf(d, d.Actor, person)
+	if err != nil {
+		return err
+	}
+	if visitor {
+		return notAttending(person)
+	}
 	tasks, err := chartTasks(d, person)
 	if err != nil {
 		return err
@@ -28,6 +35,10 @@ func needAttendingOrTaker(d *care.Deed, roster []care.Service, person care.ID) e
 	if len(tasks) > 0 {
 		return protocol.Refuse("not-attending", "请先在首页认领这位居民的待办事项，再打开受特别保护的资料").Offer("/")
 	}
+	return notAttending(person)
+}
+
+func notAttending(person care.ID) error {
 	return protocol.Refuse("not-attending", "这类资料只给正在看这位居民的医生打开。情况紧急，请用“紧急查阅”").
 		Offer("/identity/emergency?person=" + string(person))
 }

@@ -130,3 +130,21 @@ func pastStatements(r protocol.Reader, person care.ID) ([]string, error) {
 	}
 	return out, nil
 }
+
+// carriedPast collects the past history for a new note, from the newest note back. A visited station writes one without
+// seeing the chart, so its latest adds to the earlier history and does not replace it.
+type carriedPast struct {
+	home     protocol.Site
+	text     string
+	visited  []protocol.Site
+	complete bool
+}
+
+func (p *carriedPast) addOlder(site protocol.Site, history string) {
+	if history == "" || p.complete || slices.Contains(p.visited, site) {
+		return
+	}
+	p.text = withStatements(history, statementsIn(p.text))
+	p.visited = append(p.visited, site)
+	p.complete = p.home == "" || site == p.home || site == protocol.County
+}

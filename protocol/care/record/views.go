@@ -97,20 +97,23 @@ func standing(l *care.Look, person care.ID) (out Words, err error) {
 	if err != nil {
 		return out, err
 	}
+	patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(person))
+	if err != nil {
+		return out, err
+	}
 	reviews, err := allergyReviewsOf(l, person)
-	allergic := false
+	allergic, past := false, carriedPast{home: patient.Home}
 	for i := 0; i < len(notes) && !care.Protected(notes[i].Head()); i++ {
 		n := &notes[i].Value
 		n.Allergies = reviews.said(n).Words
-		if out.Past == "" {
-			out.Past = reviews.past(n)
-		}
+		past.addOlder(n.Site, reviews.past(n))
 		if !allergic && n.Allergies != out.Allergies {
 			if allergic = codeAllergy(n.Allergies).Status == AllergyPresent; allergic || out.Allergies == "" {
 				out.Allergies = n.Allergies
 			}
 		}
 	}
+	out.Past = past.text
 	for _, p := range reviews.standingPast() {
 		if !p.Source.Protected && p.Text != care.Withheld {
 			out.Past = withStatements(out.Past, []string{p.Text})

@@ -98,3 +98,21 @@ func TestALocumIsCheckedAndCanBeEndedEarly(t *testing.T) {
 	w.sync()
 	w.signIn("vd02", "")
 }
+
+func TestALocumPractisesOnTheirOwnRegistration(t *testing.T) {
+	w := newVillages(t)
+	w.County().Do(supervisor, "identity.grant-locum", cover("vd02"))
+	w.sync()
+	w.home.Seed(care.StaffDossier("vd02"), "", &care.Dossier{Papers: []care.Paper{
+		{Sort: care.Qualification}, {Sort: care.Training}, {Sort: care.Registration, Organisation: "v02"},
+	}})
+	for n, want := range []bool{false, true, true, false} {
+		w.home.Look(func(r protocol.Reader) error {
+			if err := care.Qualified(r, "vd02", "v01", r.Now()); (err == nil) != want {
+				t.Errorf("day %d: %v, want qualified %v", n, err, want)
+			}
+			return nil
+		})
+		w.Advance(day)
+	}
+}

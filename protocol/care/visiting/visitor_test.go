@@ -32,7 +32,7 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 	w.shows(w.host, hostDoctor, "prescription.sheet", sheet, "对这种药或同类药过敏", "!既往史不详")
 	w.host.Do(hostDoctor, "privacy.open-special", form{"person": w.person, "why": "核对用药"})
 	_, sheet = w.prescribe(w.host, hostDoctor, "华法林钠片")
-	w.shows(w.host, hostDoctor, "prescription.sheet", sheet, "受特别保护", "!利福平", "!rifampicin")
+	w.shows(w.host, hostDoctor, "prescription.sheet", sheet, "受特别保护", "须先跨站调档", "!利福平", "!rifampicin")
 	w.sync()
 	w.hostReads(page.Note, true)
 	w.shows(w.host, hostDoctor, "correction.person", form{"person": w.person}, string(page.Note), "!"+string(w.note))
