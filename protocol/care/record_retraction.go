@@ -114,8 +114,14 @@ func protectedWhenWithdrawn(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	return len(history) > 0 && Protected(&history[len(history)-1]), err
 }
 
-// TaskOldRelease is the reason of the tasks that TellOldStation opens.
-const TaskOldRelease = "old-release"
+// The reasons of the tasks that TellOldStation opens. A station closes those that it knows, so each release needs its own.
+const (
+	TaskOldRelease   = "old-release"   // shown by stations before 18ac8cba; the default
+	TaskBeforeLevel7 = "old-release-7" // also shown by 18ac8cba
+)
+
+// ForOldStation reports whether only a station of an earlier release needs the task.
+func (t Task) ForOldStation() bool { return t.Reason == TaskOldRelease || t.Reason == TaskBeforeLevel7 }
 
 // TellOldStation opens a task for the doctor of t.Site about a state that released programs ignore. A station that
 // runs this release closes it on arrival, so only an older one shows it.
@@ -123,7 +129,10 @@ func TellOldStation(d *Deed, id ID, t Task) error {
 	if t.Site == "" || t.Site == protocol.County || t.Site == d.Site() {
 		return nil
 	}
-	t.Reason, t.For = TaskOldRelease, Doctor
+	if !t.ForOldStation() {
+		t.Reason = TaskOldRelease
+	}
+	t.For = Doctor
 	name := seal.Sum([]byte(id), []byte{0}, []byte(t.Site)).String()[:32]
 	return t.Open(d, TaskOldRelease+"-"+ID(name), protocol.SiteScope(t.Site))
 }

@@ -16,15 +16,13 @@ var AlarmTask = TaskType{
 }
 
 // oldReleaseTask concerns what one station's program shows, so it stays there.
-var oldReleaseTask = TaskType{
-	Reason:     TaskOldRelease,
-	Label:      "站点程序较旧",
-	For:        []Role{Doctor},
-	Paths:      []string{AnyPage},
-	OpensChart: true,
+func oldReleaseTask(reason string) TaskType {
+	return TaskType{Reason: reason, Label: "站点程序较旧", For: []Role{Doctor}, Paths: []string{AnyPage}, OpensChart: true}
 }
 
 var parkedTask = TaskType{Reason: "reaction", Label: "后台处理失败", For: []Role{Operator}, ClosedByHand: true}
 
 // kitTaskTypes lists the types of the tasks that the kit itself opens.
-func kitTaskTypes() []TaskType { return []TaskType{AlarmTask, oldReleaseTask, parkedTask} }
+func kitTaskTypes() []TaskType {
+	return []TaskType{AlarmTask, oldReleaseTask(TaskOldRelease), oldReleaseTask(TaskBeforeLevel7), parkedTask}
+}

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/identity"
+	_ "xiangyi/protocol/care/prescription" // registers its labels
 )
 
 type fixture struct {

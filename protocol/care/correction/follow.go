@@ -136,7 +136,7 @@ func oldReleaseTasks(r protocol.Reader) (out []care.Request, err error) {
 		return nil, nil
 	}
 	for _, f := range open {
-		if f.Value.Reason != care.TaskOldRelease {
+		if !f.Value.ForOldStation() {
 			continue
 		}
 		q, err := request(actDismiss, f.Ref)
@@ -150,7 +150,7 @@ func oldReleaseTasks(r protocol.Reader) (out []care.Request, err error) {
 
 func dismiss(d *care.Deed, in Target) error {
 	t, err := care.ReadOrNone[care.Task](d, protocol.Ref{Kind: care.KindTask, ID: in.ID})
-	if err != nil || t.Reason != care.TaskOldRelease {
+	if err != nil || !t.ForOldStation() {
 		return err
 	}
 	return care.CloseTask(d, in.ID, "not-needed")

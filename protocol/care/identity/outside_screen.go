@@ -23,14 +23,12 @@ func withOutsideChanges(s care.Service) care.Service {
 			KindSpec: plain(care.KindIdentityChange, protocol.ClassPersonal, protocol.RetainClinical,
 				byField("person", "person", "at"), byField("state", "state", "at")),
 		})
-	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier())
-	s.Actions = append(s.Actions, shareUrgent(), dismissCopy())
+	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier(), shareUrgent())
 	s.Views = append(s.Views, changePage(), changeList())
 	// First, since the other reactions read its verdict.
-	s.Reactions = slices.Insert(s.Reactions, 0, screenChanges())
-	s.Reactions = append(s.Reactions, followReviews(), shareUrgentTasks(), dismissUrgentCopies())
+	s.Reactions = slices.Concat([]care.Reaction{screenChanges()}, s.Reactions, []care.Reaction{followReviews(), shareUrgentTasks()})
 	s.Pages = append(s.Pages, changePages()...)
-	s.Contributes = append(s.Contributes, outsideChangeTask, urgentCopyTask, earlierTakeovers)
+	s.Contributes = append(s.Contributes, outsideChangeTask, earlierTakeovers)
 	sources := []func(protocol.Reader) ([]care.Request, error){s.Chores, unansweredChanges, endedVisitConsents}
 	s.Chores = func(r protocol.Reader) (out []care.Request, _ error) {
 		for _, due := range sources {

@@ -1,7 +1,6 @@
 package identity
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -55,7 +54,7 @@ func openTasksAbout(r protocol.Reader, person care.ID) ([]care.Found[care.Task],
 
 // otherStations lists where a task is or must be listed, beside its own station.
 func otherStations(r protocol.Reader, t *care.Task) ([]protocol.Site, error) {
-	local := t.Reason == care.CallReason || t.Reason == care.TaskOldRelease || t.Reason == urgentCopyTask.Reason
+	local := t.Reason == care.CallReason || t.ForOldStation()
 	if !t.Now || local || len(t.Stations()) == 0 {
 		return nil, nil
 	}
@@ -72,15 +71,7 @@ func otherStations(r protocol.Reader, t *care.Task) ([]protocol.Site, error) {
 	return others, nil
 }
 
-// urgentCopyTask is for a station of an earlier release, which lists only its own tasks and may not hold the person.
-// care.TellOldStation would not do: the last release dismisses those tasks too.
-var urgentCopyTask = care.TaskType{
-	Reason: "visitor-urgent",
-	Label:  "另一站点的紧急待办",
-	For:    []care.Role{care.Doctor},
-	Paths:  []string{care.AnyPage},
-}
-
+// urgentElsewhere is for a station of an earlier release, which lists only its own tasks and may not hold the person.
 const urgentElsewhere = "%s有紧急事项（如危急值），另一个卫生站也已收到。本人在本村的，请马上查看或跨站调档"
 
 func shareUrgent() care.Action {
@@ -111,13 +102,13 @@ func shareUrgent() care.Action {
 			return err
 		}
 		for _, site := range others {
-			id := "urgent-" + d.PersonID("urgent-copy", fmt.Sprint(in.Task, " ", site))
-			err := urgentCopyTask.Open(d, id, care.Task{
+			err := care.TellOldStation(d, in.Task, care.Task{
+				Reason: care.TaskBeforeLevel7,
 				Site:   site,
 				About:  rec.Ref,
 				Person: t.Person,
 				Words:  fmt.Sprintf(urgentElsewhere, p.Name),
-				Path:   cmp.Or(t.Path, "/identity/lookup"),
+				Path:   t.Path,
 				Now:    true,
 			})
 			if err != nil {
@@ -134,7 +125,7 @@ func closeUrgentElsewhere(d *care.Deed, task protocol.Ref, person care.ID) error
 		return err
 	}
 	for _, f := range open {
-		if f.Value.Reason != urgentCopyTask.Reason || f.Value.About != task {
+		if !f.Value.ForOldStation() || f.Value.About != task {
 			continue
 		}
 		if err := care.CloseTask(d, f.Ref.ID, "done"); err != nil {
@@ -142,25 +133,4 @@ func closeUrgentElsewhere(d *care.Deed, task protocol.Ref, person care.ID) error
 		}
 	}
 	return nil
-}
-
-// dismissUrgentCopies closes a copy on arrival, since this release lists the task itself.
-func dismissUrgentCopies() care.Reaction {
-	return care.Reaction{
-		Name: "identity.copies", Place: care.AtStation, Unread: true, On: []protocol.ActionName{"identity.share-urgent"},
-		Do: func(r protocol.Reader, _ protocol.Change) (out []care.Request, _ error) {
-			open, err := urgentCopyTask.List(r, r.Site())
-			for _, t := range open {
-				in := changeInput{t.Ref.ID}
-				out = append(out, request(care.Machine("identity"), "identity.dismiss-copy", &in, "dismiss:"+string(in.Task)))
-			}
-			return out, err
-		},
-	}
-}
-
-func dismissCopy() care.Action {
-	a := countyAction("identity.dismiss-copy", "关闭给旧版程序的提示")
-	a.Place = care.AtStation
-	return care.Do(a, func(d *care.Deed, in changeInput) error { return urgentCopyTask.Close(d, in.Task, "not-needed") })
 }

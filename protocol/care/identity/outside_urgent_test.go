@@ -18,10 +18,6 @@ func TestUrgentTasksReachBothStationsUntilTheDecision(t *testing.T) {
 	raise("before", "v01")
 	registered(v02, byNumber(otherNumber, ""))
 	w.Settle()
-	if slices.Contains(tasksOf(t, v02), urgentCopyTask.Reason) {
-		t.Error("a station of this release lists the task twice")
-	}
-	v02.Cut() // it now dismisses nothing, like an earlier release
 	raise("meanwhile", "v01")
 	raise("at-the-visit", "v02")
 	decideAt(v01, doctor, id)
@@ -33,9 +29,9 @@ func TestUrgentTasksReachBothStationsUntilTheDecision(t *testing.T) {
 		}
 		runAs(t, v01, doctor, func(d *care.Deed) error { return care.CloseTask(d, name, "done") })
 	}
-	told := slices.Contains(tasksOf(t, w.County()), urgentCopyTask.Reason)
+	told := slices.Contains(tasksOf(t, v02), care.TaskBeforeLevel7)
 	w.Settle()
-	if !told || slices.Contains(tasksOf(t, w.County()), urgentCopyTask.Reason) {
-		t.Errorf("an earlier release was told: %v; it is left with %v", told, tasksOf(t, w.County()))
+	if !told || slices.Contains(tasksOf(t, v02), care.TaskBeforeLevel7) {
+		t.Errorf("an earlier release was told: %v; it is left with %v", told, tasksOf(t, v02))
 	}
 }

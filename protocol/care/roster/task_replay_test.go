@@ -162,7 +162,7 @@ func (r *taskReplay) open() error {
 		return err
 	}
 	// Only an older program follows the link of its task: this release closes it on arrival.
-	if r.task.Path == "" || r.task.Reason == care.TaskOldRelease {
+	if r.task.Path == "" || r.task.ForOldStation() {
 		return nil
 	}
 	if r.page.Path == "" {
