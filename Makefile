@@ -11,7 +11,7 @@ FORMATS ?= tar deb rpm
 # Packages under test at once: many wait for a county of theirs, and leave a processor to others.
 AT_ONCE := -timeout 30m -p $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
-.PHONY: demo help test quick check lint race walk scenarios long race-long compat bench soak e2e build story install dist interop
+.PHONY: demo help test quick replay check lint race walk scenarios long race-long compat bench soak e2e build story install dist interop
 
 demo: ## a county on your desk: prints addresses and test accounts
 	$(GO) run ./cmd/sandbox --sample-data
@@ -40,7 +40,10 @@ quick: ## short tests of the packages changed since BASE (main), and the checks 
 	changed=$$(.ci/changed $(BASE)) && \
 		$(GO) test -short -vet=off $(AT_ONCE) $$changed ./protocol/care/roster ./cmd/internal/layout
 
-check: test lint race walk compat story ## the Go steps of the gate; .ci/run also installs tools and lints scripts
+replay: ## the services' test requests again: as outsiders, on linked records, and as each task's addressee
+	$(GO) test -vet=off -count=1 -timeout 30m $(call listed,replay) -samples "$(SAMPLES)"
+
+check: test replay lint race walk compat story ## the Go steps of the gate; .ci/run also installs tools and lints scripts
 
 lint: ## gofmt, vet and staticcheck
 	status=0; out=$$(gofmt -l $$(git ls-files '*.go')) || status=1; \

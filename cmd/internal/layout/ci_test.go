@@ -11,7 +11,7 @@ import (
 
 // ciModes are the modes that the Makefile reads from each list.
 var ciModes = map[string][]string{
-	".ci/gate.txt": {"race-short", "walk"},
+	".ci/gate.txt": {"race-short", "replay", "walk"},
 	".ci/full.txt": {"long", "race-long", "race-alone"},
 }
 

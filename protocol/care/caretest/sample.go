@@ -4,6 +4,7 @@ import (
 	"encoding/gob"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
@@ -62,6 +63,11 @@ func (s *Site) writeSample(key string, sample Sample, without protocol.Position)
 	if dir == "" || !firstSample(key, t.Name()) {
 		return
 	}
+	dir = SamplesDir(t, dir, ".")
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		t.Error(err)
+		return
+	}
 	f, err := os.CreateTemp(dir, key)
 	if err != nil {
 		t.Error(err)
@@ -84,6 +90,15 @@ func (m *Model) revisionsBut(change protocol.Position) (out []protocol.Head) {
 	}
 	slices.SortFunc(out, byAge)
 	return out
+}
+
+// SamplesDir is the folder below root with the samples of the package in a source directory.
+func SamplesDir(t testing.TB, root, source string) string {
+	source, err := filepath.Abs(source)
+	if err != nil {
+		t.Error(err)
+	}
+	return filepath.Join(root, source)
 }
 
 // ReadSample reads a file that a World wrote.

@@ -40,26 +40,30 @@ func allSamples(t *testing.T) (all []caretest.Sample) {
 	if samplesRead != nil {
 		return samplesRead
 	}
-	dir := *samplesDir
+	dir, packages := *samplesDir, slices.Clone(taskTestPackages)
+	for _, s := range roster.Services() {
+		packages = append(packages, "../"+s.Name)
+	}
 	if dir == "" {
 		dir = t.TempDir()
-		args := []string{"test", "-short", "-count=1"}
-		args = append(args, taskTestPackages...)
-		for _, s := range roster.Services() {
-			args = append(args, "../"+s.Name)
-		}
+		args := append([]string{"test", "-short", "-count=1"}, packages...)
 		cmd := exec.CommandContext(t.Context(), "go", args...)
 		cmd.Env = append(os.Environ(), caretest.SamplesEnv+"="+dir)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("the services' tests: %v\n%s", err, out)
 		}
 	}
-	entries, err := os.ReadDir(dir)
-	if err != nil {
-		t.Fatal(err)
+	for _, source := range packages {
+		files, err := filepath.Glob(filepath.Join(caretest.SamplesDir(t, dir, source), "*_*"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range files {
+			all = append(all, caretest.ReadSample(t, file))
+		}
 	}
-	for _, e := range entries {
-		all = append(all, caretest.ReadSample(t, filepath.Join(dir, e.Name())))
+	if len(all) == 0 {
+		t.Fatalf("no samples in %s", dir)
 	}
 	samplesRead = all
 	return all
