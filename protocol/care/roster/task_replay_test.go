@@ -18,7 +18,9 @@ import (
 )
 
 // taskTestPackages are where tasks are closed that need a connector or several services.
-var taskTestPackages = []string{"xiangyi/cloud/connect/hospital", "xiangyi/cloud/connect/payment", "xiangyi/cmd/internal/endings"}
+var taskTestPackages = []string{
+	"../../../cloud/connect/hospital", "../../../cloud/connect/payment", "../../../cmd/internal/endings",
+}
 
 // TestEveryTaskTypeIsOpenedAndClosed replays the tasks of the services' own tests under the whole roster, once as they
 // were and once with the patient's documents protected. Each addressee that the samples show must find the task at home,
