@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/correction"
 	"xiangyi/protocol/care/dashboard"
@@ -92,6 +93,9 @@ type step struct {
 func (c *clinic) play(steps []step, withWrong bool) (right, withdrawn []protocol.Ref) {
 	var later []func()
 	totals := dashboard.Aggregator{Store: c.county.Model, Sources: roster.DashboardSources()}
+	// An alarm rang and was answered, even if its record is withdrawn later.
+	delete(totals.Sources, care.KindTask)
+	delete(totals.Sources, alarm.KindOutcome)
 	for n, s := range steps {
 		c.Advance(time.Minute)
 		if withWrong || !s.wrong {

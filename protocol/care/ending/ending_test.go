@@ -12,7 +12,9 @@ import (
 
 // The scenarios need the other services, and are in cmd/internal/endings.
 
-func TestScreensAreSound(t *testing.T) { caretest.SoundScreens(t, screens, os.DirFS(".")) }
+func TestScreensAreSound(t *testing.T) {
+	caretest.SoundScreens(t, screens, os.DirFS("."), "upgrade.go") // English for xyctl, which quotes buttons
+}
 
 func TestAMoveIsRecordedOfflineAndTakenBack(t *testing.T) {
 	w := caretest.New(t, caretest.People(), Service(nil))
