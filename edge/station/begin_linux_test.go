@@ -11,6 +11,7 @@ import (
 	"xiangyi/devices/driver"
 	"xiangyi/devices/port"
 	"xiangyi/devices/registry"
+	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/exam"
@@ -19,6 +20,7 @@ import (
 func TestACuffBeginsAtTheTerminalWhereSomebodyAsked(t *testing.T) {
 	var lines [2]*port.Pty
 	s := &Station{Config: Config{Dir: t.TempDir(), Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}}
+	s.intake = &intake.Intake{}
 	for i, stands := range []care.ID{"kiosk-1", "desk-1"} {
 		var err error
 		if lines[i], err = port.OpenPty(); err != nil {

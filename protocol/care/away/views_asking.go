@@ -135,8 +135,11 @@ func askTable(l *care.Look) (screen.Table, error) {
 
 // answerTo gives what a question brought; it has no name when it is not here, or not any more.
 func answerTo(r protocol.Reader, a *Ask) (Answer, error) {
+	if !r.Now().Before(a.Until) {
+		return Answer{}, nil
+	}
 	out, _, err := care.Read[Answer](r, AnswerRef(a.Ask))
-	if errors.Is(err, protocol.ErrNotFound) || err == nil && !r.Now().Before(a.Until) {
+	if errors.Is(err, protocol.ErrNotFound) {
 		return Answer{}, nil
 	}
 	return out, err

@@ -39,7 +39,8 @@ func locumForm(r protocol.Reader, in locumInput) (Form, error) {
 	doctors := []screen.Option{{Label: "请选择"}}
 	for _, s := range staff {
 		if mayBeLocum(&s.Value) {
-			doctors = append(doctors, screen.Option{Value: string(s.Ref.ID), Label: s.Value.Name + " " + string(s.Ref.ID)})
+			label := s.Value.Name + " · " + care.SiteLabel(r, protocol.Site(s.Value.Organisation))
+			doctors = append(doctors, screen.Option{Value: string(s.Ref.ID), Label: label})
 		}
 	}
 	today := chartDay(r.Now())
