@@ -65,6 +65,9 @@ func recordSkinTest() care.Action {
 		if err != nil {
 			return err
 		}
+		if err := c.needNotRefiled(d); err != nil {
+			return err
+		}
 		if in.Result != care.SkinPositive {
 			if err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth); err != nil {
 				return err
@@ -95,6 +98,18 @@ func recordSkinTest() care.Action {
 		}
 		return endTaking(d, c.Person, t.Medicine)
 	})
+}
+
+// needNotRefiled refuses a form that stayed open while its visit was moved to another patient.
+func (c *Case) needNotRefiled(r protocol.Reader) error {
+	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(care.VisitRef(c.Note)))
+	if err != nil {
+		return err
+	}
+	if t.Refiled {
+		return protocol.Refuse("visit-refiled", "这次就诊已改到另一位居民名下，皮试结果没有保存。阳性结果请马上写进那位居民病历的过敏史")
+	}
+	return nil
 }
 
 func (c *Case) skinTest(d *care.Deed, in *SkinReading) (t care.SkinTest, err error) {

@@ -126,8 +126,21 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 
 // disputed reports whether a conflicting or refused message for the report waits for staff.
 func disputed(rd protocol.Reader, r *Report) (bool, error) {
-	held, err := care.Collect[Held](rd, protocol.Query{Kind: KindHeld, Index: "wanted", Match: []string{string(r.Person), string(Waiting)}})
-	return slices.ContainsFunc(held, func(h care.Found[Held]) bool { return h.Value.Paper.Number == r.Number }), err
+	records, err := care.Names(rd, r.Person)
+	if err != nil {
+		return false, err
+	}
+	for _, id := range records {
+		q := protocol.Query{Kind: KindHeld, Index: "wanted", Match: []string{string(id), string(Waiting)}}
+		held, err := care.Collect[Held](rd, q)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(held, func(h care.Found[Held]) bool { return h.Value.Paper.Number == r.Number }) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // Paragraphs splits the hospital's text at its line breaks.

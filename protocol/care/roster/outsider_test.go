@@ -242,11 +242,15 @@ func (b *bench) tryOutsiders(r *row, s *caretest.Sample) reach {
 	if control.err != nil {
 		return notRepeatable
 	}
+	uninvolved := marked.clone()
+	uninvolved.closeTasks()
 	for _, o := range outsiders {
-		w := marked.clone()
-		w.closeTasks()
+		if !slices.Contains(r.roles, o.role) {
+			continue
+		}
+		w := uninvolved.clone()
 		who := o.enter(w, w.inRole(o.role))
-		if !slices.Contains(r.roles, o.role) || !r.offeredAt(w.site) {
+		if !r.offeredAt(w.site) {
 			continue
 		}
 		got := b.run(r, w, who)

@@ -97,6 +97,14 @@ func TestRefileCarriesASkinTestThatWasWithdrawnFirst(t *testing.T) {
 	}
 }
 
+func TestASkinTestIsNotSavedOnAChartKnownToBeWrong(t *testing.T) {
+	c, in, positive := wrongInfusion(t)
+	c.station.Cut()
+	c.station.Do(doctor, correction.Withdraw, in)
+	c.station.Refused("visit-refiled", doctor, "prescription.skin-test", positive)
+	shows(t, c.checkedFacts("p1"), "!"+skinAllergy)
+}
+
 func TestRefileReachesASkinTestThatArrivesLater(t *testing.T) {
 	c, in, positive := wrongInfusion(t)
 	c.station.Cut()
