@@ -321,6 +321,7 @@ func TestEarlierConflictGoesToTheHomeStation(t *testing.T) {
 		registered(v02, byNumber("", "一组一号"))
 		w.County().Seed(changeTaskRef("conflict-1"), id, &care.Task{
 			Reason: "conflict", For: care.Doctor, Site: "v02", About: care.ResidentRef(id), Person: id, State: "open",
+			Words: "两处登记的资料有出入", Opened: w.Now(),
 		})
 	})
 	if p := whole(w.County(), id); p.Home != "v01" || p.Phone != ownNumber {

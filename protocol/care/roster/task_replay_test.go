@@ -121,14 +121,24 @@ func newTaskReplay(w *scene, services []care.Service, protected bool) *taskRepla
 		}
 	}
 	r.putIfMissing(care.StaffRef(r.who.ID), &member)
+	if person := r.task.Person; person != "" && !r.task.Now { // routine work may need what a connector's fixture leaves out
+		ref := care.ConsentRef(person, care.ConsentHealth)
+		if !w.holds(ref) {
+			w.put(ref, person, &care.Consent{Person: person, Purpose: care.ConsentHealth, Given: true, Version: "9999"})
+		}
+	}
 	if protected {
 		w.protect(false)
 	}
 	return r
 }
 
+func (w *scene) holds(ref protocol.Ref) bool {
+	return slices.ContainsFunc(w.records, func(h protocol.Head) bool { return h.Ref == ref })
+}
+
 func (r *taskReplay) putIfMissing(ref protocol.Ref, record any) {
-	if !slices.ContainsFunc(r.records, func(h protocol.Head) bool { return h.Ref == ref }) {
+	if !r.holds(ref) {
 		r.put(ref, "", record)
 	}
 }

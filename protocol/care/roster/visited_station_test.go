@@ -49,6 +49,9 @@ func (w *scene) chartShown(r *row, basis care.FollowType) [][]protocol.Kind {
 		if w.records[i].Ref.Kind == care.KindVisitNote { // allergies are meant to show
 			w.edit(&w.records[i], func(members map[string]any) { members["allergies"] = "青霉素" })
 		}
+		if w.records[i].Ref.Kind == "allergy-review" { // its past illnesses keep their markers
+			w.edit(&w.records[i], func(members map[string]any) { delete(members, "items") })
+		}
 	}
 	until := w.sample.Now.Add(time.Hour)
 	for _, p := range w.patients {
