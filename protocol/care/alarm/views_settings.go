@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/mask"
 )
 
 const rowsPerPage = 50
@@ -105,8 +106,15 @@ func clinicianTable(l *care.Look, all []clinician, page int) (screen.Table, erro
 		}
 		edit := screen.Button{Label: "修改", Href: settingsPath + "?staff=" + string(c.Staff)}
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: c.Name}, {Text: place.Name}, {Text: c.Phone}, {Mark: c.mark()}, {Buttons: []screen.Button{edit}},
+			{Text: c.Name}, {Text: place.Name}, {Text: c.maskedPhone()}, {Mark: c.mark()}, {Buttons: []screen.Button{edit}},
 		}})
 	}
 	return t, nil
+}
+
+func (c clinician) maskedPhone() string {
+	if c.Phone == "" {
+		return ""
+	}
+	return mask.Phone(c.Phone)
 }
