@@ -80,7 +80,7 @@ func (in ClearInput) Check() error {
 func alarmTasks(r protocol.Reader, person care.ID) ([]care.Found[care.Task], error) {
 	tasks, err := care.OpenAlarms(r, person)
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
-		if t.Value.Path == care.AlarmPath(t.Value.Person) {
+		if strings.HasPrefix(t.Value.Path, care.AlarmPath("")) { // it may name any of the linked records
 			return false
 		}
 		return t.Value.About != alarmRef(t.Value.Person) && t.Value.About != care.ResidentRef(t.Value.Person)
