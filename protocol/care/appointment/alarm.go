@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
