@@ -71,10 +71,18 @@ func (w *scene) moveToLinkedRecords() (moved bool) {
 		if at < 0 || protocol.Decode(w.records[at].Value, &person) != nil {
 			continue
 		}
+		// A visit's consent is judged by the history of the record that it was given on, so it cannot be renamed.
+		visitConsent := slices.ContainsFunc(w.records, func(h protocol.Head) bool {
+			elsewhere := person.Home != "" && h.Site != person.Home && h.Site != protocol.County
+			return h.Subject == p && h.Ref.Kind == care.KindConsent && elsewhere
+		})
 		second := p + secondRecord
 		for i := range w.records {
 			h := &w.records[i]
 			if h.Subject != p || slices.Contains(ofTheRecord, h.Ref.Kind) || h.Ref.Kind == care.KindRelation {
+				continue
+			}
+			if visitConsent && (h.Ref.Kind == care.KindConsent || h.Ref.Kind == care.KindProvenance) {
 				continue
 			}
 			if h.Ref.ID == p || strings.HasPrefix(string(h.Ref.ID), string(p)+".") {
