@@ -84,8 +84,8 @@ func withLocums(s care.Service) care.Service {
 type locumInput struct {
 	Doctor care.ID       `json:"doctor,omitzero"`
 	Site   protocol.Site `json:"site,omitzero"`
-	From   string        `json:"from,omitzero"`
-	Until  string        `json:"until,omitzero"`
+	From   string        `json:"from,omitzero" form:"day"`
+	Until  string        `json:"until,omitzero" form:"day"`
 }
 
 func (in locumInput) ref() protocol.Ref { return care.LocumRef(in.Site, in.Doctor) }
