@@ -34,10 +34,12 @@ type ToDo struct {
 	Fen     Fen    // to pay
 }
 
-// WorkCounts adds counters to the staff home page.
+// WorkCounts adds counters to the staff home page, and to the service's daily entries of the menu.
 type WorkCounts struct {
 	Count func(*Look) ([]Count, error)
 	Live  []protocol.Kind // a write to one of these kinds refreshes the page
+
+	HomeOnly bool // Count gives only statistics, or counts for no daily entry, so the menu does not run it
 }
 
 // RegulatorData gives rows of the regulator's data classes (Classes) for a period.

@@ -8,7 +8,7 @@ import (
 
 // HomeFigure puts the number of records that a query finds on the home page of the roles that may open path.
 func HomeFigure(label, icon, path string, query func(*Look) protocol.Query) WorkCounts {
-	return WorkCounts{Count: func(l *Look) ([]Count, error) {
+	return WorkCounts{HomeOnly: true, Count: func(l *Look) ([]Count, error) {
 		if !l.MayOpen(path) {
 			return nil, nil
 		}

@@ -5,7 +5,7 @@ import "xiangyi/protocol"
 // MenuGroup is a heading of the staff menu, in zh-CN.
 type MenuGroup string
 
-// The set is closed, so no role's side bar has more than seven groups.
+// The set is closed, so no role has more than seven groups under 更多.
 const (
 	MenuClinical   MenuGroup = "诊疗服务" // queues, visits, consultations, orders, results, referrals
 	MenuPatients   MenuGroup = "居民健康" // registers, follow-up, health education

@@ -162,7 +162,7 @@ type Entry struct {
 	Icon   string
 	Label  string // zh-CN
 	Detail string // one line of plain words, may be empty
-	Order  int
+	Order  int    // within its group; package menu orders the staff's daily entries
 	Roles  []Role // who sees it; nil: everybody whom the view allows
 	Item   string // service item of the catalogue that can take it offline; empty: always there
 

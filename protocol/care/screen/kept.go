@@ -86,7 +86,8 @@ func (s *Set) parts(p *Page) (err error) {
 func (p *Page) navigation() string {
 	var key strings.Builder
 	for _, n := range p.Nav {
-		fmt.Fprintf(&key, "%s\x00%s\x00%s\x00%s\x00%s\x00%t%d\x00", n.Group, n.Label, n.Href, n.Icon, n.Key, n.Current, n.Count)
+		fmt.Fprintf(&key, "%s\x00%s\x00%s\x00%s\x00%s\x00%t%d%t\x00",
+			n.Group, n.Label, n.Href, n.Icon, n.Key, n.Current, n.Count, n.CountUnknown)
 	}
 	for _, k := range p.Shortcuts {
 		fmt.Fprintf(&key, "\x01%s\x00%s\x00%s\x00", k.Key, k.Label, k.Href)

@@ -5,8 +5,8 @@ import "slices"
 // SearchPath takes the header's patient search.
 const SearchPath = "/search"
 
-// maxUnfolded is how many items fit a 768-pixel screen with all their groups open.
-const maxUnfolded = 9
+// MenuPath finds a page of the staff menu by its name.
+const MenuPath = "/menu"
 
 // NavGroup is a collapsible section of the side bar, or top-level items if it has no label.
 type NavGroup struct {
@@ -15,7 +15,7 @@ type NavGroup struct {
 	Open  bool
 }
 
-// Menu groups Nav. A long menu opens only the current page's group, or else the first groups that fit.
+// Menu groups Nav. Only the current page's group is open.
 func (p Page) Menu() (groups []NavGroup) {
 	for _, item := range p.Nav {
 		if len(groups) == 0 || groups[len(groups)-1].Label != item.Group {
@@ -23,17 +23,22 @@ func (p Page) Menu() (groups []NavGroup) {
 		}
 		g := &groups[len(groups)-1]
 		g.Items = append(g.Items, item)
-		g.Open = g.Open || g.Label != "" && (item.Current || len(p.Nav) <= maxUnfolded)
-	}
-	if slices.ContainsFunc(groups, func(g NavGroup) bool { return g.Open }) {
-		return groups
-	}
-	shown := 0
-	for i, g := range groups {
-		if g.Label != "" {
-			groups[i].Open = shown == 0 || shown+len(g.Items) <= maxUnfolded
-			shown += len(g.Items)
-		}
+		g.Open = g.Open || g.Label != "" && item.Current
 	}
 	return groups
 }
+
+// MoreMenu is the part of the side bar under 更多.
+type MoreMenu struct {
+	Groups []NavGroup
+	Open   bool // it holds the current page
+}
+
+// MoreMenu is the labelled groups of Menu.
+func (p Page) MoreMenu() MoreMenu {
+	groups := slices.DeleteFunc(p.Menu(), func(g NavGroup) bool { return g.Label == "" })
+	return MoreMenu{Groups: groups, Open: slices.ContainsFunc(groups, func(g NavGroup) bool { return g.Open })}
+}
+
+// CountText is Count, capped as the header's count of tasks is.
+func (n NavItem) CountText() string { return TaskCount(n.Count) }

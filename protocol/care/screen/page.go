@@ -69,6 +69,8 @@ type NavItem struct {
 	Key     string // keyboard shortcut, shown and bound
 	Current bool
 	Count   int // waiting things; 0 shows none
+
+	CountUnknown bool // they could not be counted
 }
 
 // FieldError is one thing to mend in a form. Field is the field's Name.
