@@ -154,7 +154,7 @@ func (b *tab) aim(t testing.TB, pick string) spot {
 	t.Helper()
 	s := see[spot](t, b, `(() => {
 	document.querySelectorAll('.side details').forEach((group) => { group.open = true; });
-	const settings = document.querySelector('.settings'); // of a resident's page: opened for what it holds
+	const settings = document.querySelector('.settings,.account'); // a resident's settings or the user's menu: opened for what it holds
 	if (settings) settings.open = true;
 	const shown = (el) => el.getClientRects().length > 0 && getComputedStyle(el).visibility === 'visible' && !el.closest('[inert]');
 	const all = [...document.querySelectorAll('a[href],button,label,summary,input,select,textarea')].filter(shown);

@@ -58,6 +58,7 @@ func (u *user) click(selector string) {
 	u.Helper()
 	u.until(fmt.Sprintf("document.querySelector(%q)", selector))
 	at := webtest.Eval[[]float64](u, u.tab, fmt.Sprintf(`{ const e = document.querySelector(%q); window.old = true;
+		e.closest('.account')?.setAttribute('open', ''); // the display switches are in the user's menu
 		e.scrollIntoView({block: 'center'}); const r = e.getBoundingClientRect(); [r.x + r.width/2, r.y + r.height/2] }`, selector))
 	if err := chromedp.Do(u.tab, chromedp.MouseClickXY(at[0], at[1])); err != nil {
 		u.Fatal(err)
@@ -152,8 +153,7 @@ func (u *user) checkFold(name string) {
 		"#chart-medicines": {"二甲双胍", "茶碱"}, "#chart-vitals": {"158/84"}, "#chart-vitals .spark": nil, "#chart-due": {"氨氯地平"},
 	} {
 		shows(u.T, u.text(selector), want...)
-		if below := webtest.Eval[float64](u, u.tab, fmt.Sprintf(`document.querySelector(%q).getBoundingClientRect().bottom -
-			Math.min(768, document.querySelector('.foot').getBoundingClientRect().top)`, selector)); below > 0 {
+		if below := webtest.Eval[float64](u, u.tab, fmt.Sprintf(`document.querySelector(%q).getBoundingClientRect().bottom - 768`, selector)); below > 0 {
 			u.Errorf("%s: %s ends %.0f px below the fold", name, selector, below)
 		}
 	}

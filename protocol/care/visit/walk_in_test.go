@@ -126,9 +126,8 @@ func (d *desk) renewal() {
 	d.untilText(".visit-bar", d.renewalTotal())
 	d.inspect("visit-renewal")
 	if d.cut { // a long status text, on a form that is longer than the window
-		d.until(`document.querySelector('.foot').style.height = '90px', document.querySelector('.visit-order').style.minHeight = '900px', true`)
-		d.until(`scrollTo(0, 0), document.querySelector('.visit-bar').getBoundingClientRect().bottom <=
-			document.querySelector('.foot').getBoundingClientRect().top + 1`)
+		d.until(`document.querySelector('.rail-status').style.height = '90px', document.querySelector('.visit-order').style.minHeight = '900px', true`)
+		d.until(`scrollTo(0, 0), document.querySelector('.visit-bar').getBoundingClientRect().bottom <= innerHeight`)
 	}
 	d.follow(saveButton)
 }

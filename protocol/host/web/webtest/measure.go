@@ -19,6 +19,8 @@ type Measures struct {
 	Highest  float64 // top of the highest target, of the window's height: 0 top, 1 bottom
 	Top      string  // which
 	Overflow float64 // CSS pixels by which the page is wider than the window
+
+	Compact bool // a staff page used with a mouse, in neither elder nor high-contrast mode
 }
 
 // Limits are what the contract of a mode asks; zero asks nothing.
@@ -33,10 +35,16 @@ var (
 	Elder    = Limits{TargetMM: 24, TargetPx: 60, GapMM: 8, FontMM: 10}
 )
 
+// compactTargetPx is the minimum of WCAG 2.2 AA (2.5.8). It replaces Limits.TargetPx on a compact page.
+const compactTargetPx = 24
+
 // Against lists where the measures break the limits. A tenth of a millimetre is
 // forgiven: browsers round to pixels.
 func (m Measures) Against(l Limits) []string {
 	const slack = 0.1
+	if m.Compact {
+		l.TargetPx = min(l.TargetPx, compactTargetPx)
+	}
 	var out []string
 	say := func(bad bool, format string, args ...any) {
 		if bad {
@@ -75,7 +83,8 @@ const measuring = `(() => {
     if (shown(el) && !targets.includes(el)) targets.push(el);
   }
   const out = {Targets: targets.length, TargetPx: 1e9, Smallest: '', GapMM: 1e9, Closest: '', FontPx: 1e9, Font: '', Highest: 1, Top: '',
-    Overflow: document.documentElement.scrollWidth - window.innerWidth};
+    Overflow: document.documentElement.scrollWidth - window.innerWidth,
+    Compact: document.documentElement.matches(':is(.desk,.portal):not(.elder,.contrast)') && !matchMedia('(pointer:coarse)').matches};
   const box = targets.map((el) => el.getBoundingClientRect());
   targets.forEach((el, i) => {
     const side = Math.min(box[i].width, box[i].height);
