@@ -62,7 +62,7 @@
       if (this.status.textContent !== text) this.status.textContent = text;
       this.status.className = ok ? 'hint' : 'notice bad';
       // A failure stays in view while the user types further up.
-      Object.assign(this.status.style, { position: ok ? '' : 'sticky', bottom: '3rem' });
+      Object.assign(this.status.style, { position: ok ? '' : 'sticky', bottom: '4rem' });
     }
   }
 
