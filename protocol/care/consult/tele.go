@@ -65,7 +65,7 @@ func teleconsults(chart Chart) care.Service {
 		Pages: telePages(),
 		Contributes: []care.Contribution{
 			care.ChartLink{Label: "申请会诊", Icon: "users", Path: "/consult/invite/"},
-			care.WorkCounts{Count: teleCount, Live: []protocol.Kind{KindCase}},
+			care.WorkCounts{Count: teleCount, Live: []protocol.Kind{KindCase}, HomeOnly: true},
 			care.Cares(mayStillRefer),
 		},
 	}

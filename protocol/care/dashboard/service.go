@@ -27,7 +27,7 @@ var supervisors = []care.Role{care.Supervisor}
 func Service() care.Service {
 	return care.Service{
 		Name: "dashboard", Title: "运营看板", Screens: screens, Chores: overdueFindings,
-		Contributes: []care.Contribution{taskTypes},
+		Contributes: []care.Contribution{taskTypes, homeSummary, care.WorkCounts{Count: openFindings}},
 		Kinds: []care.Kind{
 			kind(kindTotal, total{}, protocol.Index{Name: "month", Fields: []string{"month"}}),
 			kind(kindEntry, entry{}),

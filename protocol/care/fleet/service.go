@@ -19,7 +19,7 @@ func Service() care.Service {
 func WithSource(source Source) care.Service {
 	return care.Service{
 		Name: "fleet", Title: "程序升级", Screens: screens, Kinds: kinds(),
-		Contributes: []care.Contribution{taskTypes},
+		Contributes: []care.Contribution{taskTypes, healthSummary(source)},
 		Actions: []care.Action{
 			publish(), approve(), start(), next(), pause(), resume(), stop(), halt(), report(),
 			setAlerting(), raise(), resolve(), notifyDuty(),

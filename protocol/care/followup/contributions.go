@@ -17,7 +17,8 @@ func contributions() []care.Contribution {
 		care.ChartSummary{Panel: care.ChartProblems, Items: problems},
 		care.ChartTimeline{Label: "慢病随访", Icon: "calendar-check", Kind: KindVisit, Item: timelineItem},
 		care.SignOfLife{Last: lastMet, Question: "这位居民 %s 还有面对面随访。请核对姓名和日期；确实无误，请勾选后再登记"},
-		care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindEnrolment, KindVisit, KindCall}},
+		// It reads every enrolled patient, which is too slow for the menu of each page.
+		care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindEnrolment, KindVisit, KindCall}, HomeOnly: true},
 	}
 }
 

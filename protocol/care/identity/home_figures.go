@@ -11,3 +11,13 @@ var (
 		return protocol.Query{Kind: care.KindStaff, Index: "all"}
 	})
 )
+
+// uncheckedEmergencies counts the emergency accesses that nobody has reviewed.
+func uncheckedEmergencies(l *care.Look) ([]care.Count, error) {
+	const path = "/identity/emergencies"
+	if !l.MayOpen(path) {
+		return nil, nil
+	}
+	n, err := care.Tally(l, protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{"open"}})
+	return []care.Count{{Label: "紧急查阅核查", Icon: "eye", Path: path, Count: n}}, err
+}

@@ -15,7 +15,7 @@ var screens embed.FS
 func Service() care.Service {
 	return withLinking(withHospitalUpdates(withPhone(withLocums(care.Service{
 		Name: "identity", Title: "身份与同意", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores,
-		Contributes: []care.Contribution{taskTypes, staffAccounts, callTask},
+		Contributes: []care.Contribution{taskTypes, staffAccounts, callTask, care.WorkCounts{Count: uncheckedEmergencies}},
 		Actions: []care.Action{
 			readCard(), signedIn(), failed(), askCode(), tryCode(), offer(), bindAccount(), setPIN(), dropPIN(), setPassword(), unlock(), unlockStaff(), keepStaff(), unused(),
 			register(), edit(), contact(), wishes(), advice(), visit(), lookUp(), reveal(), breakGlass(), reviewEmergency(),

@@ -27,7 +27,7 @@ func Service() care.Service {
 			rulesPage(), rulesFile(), uploadPage(), readWorkbook(), rulesDraftPage(), safetyPage(),
 		},
 		Chores:      warnOfSafetyChecks,
-		Contributes: []care.Contribution{care.RuleSetStatus(ruleSetStatus), care.WorkCounts{Count: looseEntryCount}},
+		Contributes: []care.Contribution{care.RuleSetStatus(ruleSetStatus), care.WorkCounts{Count: looseEntryCount, HomeOnly: true}},
 	}
 }
 

@@ -18,7 +18,7 @@ func contributions() []care.Contribution {
 		commitments,
 		care.Cares(cares),
 		care.WorkCounts{Count: unsignedCount, Live: []protocol.Kind{KindRequest}},
-		care.WorkCounts{Count: reconcileCount},
+		care.WorkCounts{Count: reconcileCount, HomeOnly: true},
 		care.ChartLink{Label: "检查申请", Icon: "flask-conical", Path: "/order/person/"},
 		care.ChartSummary{Panel: care.ChartDue, Items: chartDue},
 		care.Timeline(timeline, func(_ protocol.Reader, _ care.ID, s *ServiceRequest) (care.ChartItem, error) {

@@ -56,15 +56,28 @@ func claimsPage(l *care.Look, in claimsInput) (ClaimsPage, error) {
 	if !to.After(l.Now()) {
 		p.Months = append(p.Months, screen.Button{Label: "下个月", Href: claimsPath + "?month=" + to.Format(monthLayout)})
 	}
-	sums := claimSums{}
-	if err := sums.addClaims(l, from, to); err != nil {
-		return p, err
-	}
-	if err := sums.addTerminals(l, from, to); err != nil {
+	sums, err := sumClaims(l, from, to)
+	if err != nil {
 		return p, err
 	}
 	p.Table = sums.table()
 	return p, nil
+}
+
+func sumClaims(r protocol.Reader, from, to time.Time) (claimSums, error) {
+	sums := claimSums{}
+	if err := sums.addClaims(r, from, to); err != nil {
+		return nil, err
+	}
+	return sums, sums.addTerminals(r, from, to)
+}
+
+func (s claimSums) total() *claimSum {
+	var all claimSum
+	for _, sum := range s {
+		all = claimSum{all.Plus(sum.Balance), all.settled + sum.settled, all.cancelled + sum.cancelled}
+	}
+	return &all
 }
 
 // addClaims counts a cancellation in the month in which it is made, as the platform's totals do.
@@ -90,16 +103,15 @@ func (s claimSums) addClaims(r protocol.Reader, from, to time.Time) error {
 
 func (s claimSums) addTerminals(r protocol.Reader, from, to time.Time) error {
 	bySite := map[protocol.Site]care.Fen{}
-	q := protocol.Query{Kind: care.KindPayment, Index: "settled", Match: []string{string(care.PayTerminal)}, From: from, To: to}
-	err := each(r, q, func(_ care.ID, p *care.Payment) error {
+	payments, refunds := settledIn(care.PayTerminal, from, to)
+	err := each(r, payments, func(_ care.ID, p *care.Payment) error {
 		bySite[p.Site] += p.Fen
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	q.Kind = care.KindRefund
-	err = each(r, q, func(_ care.ID, refund *care.Refund) error {
+	err = each(r, refunds, func(_ care.ID, refund *care.Refund) error {
 		p, err := care.ReadOrNone[care.Payment](r, ref(care.KindPayment, refund.Payment))
 		bySite[cmp.Or(p.Site, protocol.County)] -= refund.Fen
 		return err
@@ -131,14 +143,12 @@ func (s claimSums) table() screen.Table {
 		addRow(&t, c.name, strconv.Itoa(sum.settled), strconv.Itoa(sum.cancelled),
 			yuan(sum.Fund), yuan(sum.Personal), yuan(sum.Terminal), yuan(sum.Sum()))[0].Note = c.code
 	}
-	var all claimSum
 	byCode := func(a, b claimant) int { return cmp.Or(cmp.Compare(a.code, b.code), cmp.Compare(a.name, b.name)) }
 	for _, c := range slices.SortedFunc(maps.Keys(s), byCode) {
 		row(c, s[c])
-		all = claimSum{all.Plus(s[c].Balance), all.settled + s[c].settled, all.cancelled + s[c].cancelled}
 	}
 	if len(s) > 0 {
-		row(claimant{name: "合计"}, &all)
+		row(claimant{name: "合计"}, s.total())
 	}
 	return t
 }

@@ -10,7 +10,7 @@ var (
 	prescribedToday = care.HomeFigure("今日处方", "pill", "/prescription", func(l *care.Look) protocol.Query {
 		return care.QueryToday(l, Kind, "by", string(l.Actor.ID))
 	})
-	dispensedToday = care.WorkCounts{Count: countDispensed}
+	dispensedToday = care.WorkCounts{Count: countDispensed, HomeOnly: true}
 )
 
 // countDispensed counts what the counter page lists: a station's dispensings, or the user's own in the county.

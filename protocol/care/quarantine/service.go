@@ -14,9 +14,10 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "quarantine", Title: "同步异常", Screens: screens,
-		Kinds:   []care.Kind{parkedKind, differenceKind},
-		Actions: []care.Action{note(), again(), aside(), differ()},
-		Views:   []care.View{open(), one()},
+		Kinds:       []care.Kind{parkedKind, differenceKind},
+		Actions:     []care.Action{note(), again(), aside(), differ()},
+		Views:       []care.View{open(), one()},
+		Contributes: []care.Contribution{care.WorkCounts{Count: stuckCount}},
 		Pages: []care.Page{
 			{Path: "/quarantine", Channels: "portal", View: "quarantine.open", Template: "quarantine/open",
 				Title: "同步异常", Live: []protocol.Kind{KindParked, KindDifference},

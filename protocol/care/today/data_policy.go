@@ -29,6 +29,6 @@ var accessExceptions = []care.Exception{
 		Name:   "safety-check",
 		Waives: care.WaiveConsent | care.WaiveRelationship,
 		Unseen: true,
-		For:    []protocol.ActionName{"today.waiting"},
+		For:    []protocol.ActionName{"today.waiting", "today.menu"},
 	},
 }

@@ -23,7 +23,8 @@ func Service(roster []care.Service) care.Service {
 	}
 	types := care.TaskTypesOf(roster)
 	return care.Service{
-		Name: "today", Title: "今日工作", Screens: screens, Views: []care.View{waiting(roster, types), count(types)},
+		Name: "today", Title: "今日工作", Screens: screens,
+		Views:   []care.View{waiting(roster, types), count(types), menu(roster)},
 		Actions: []care.Action{take(), giveBack(), closeByHand(types)},
 		Pages: []care.Page{
 			{Path: "/", Channels: "desk", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live},

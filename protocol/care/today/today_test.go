@@ -91,11 +91,6 @@ func TestTheFirstPageSaysWhatWaits(t *testing.T) {
 }
 
 func TestThePageIsSound(t *testing.T) {
-	page := &Page{Counts: screen.Tiles{Label: "在等的", Items: []screen.Tile{{Label: "x", Href: "/x", Count: 2}}}}
-	page.Frame(&screen.Chrome{Nav: []screen.NavItem{{Label: "y", Href: "/y", Detail: "z"}, {Label: "首页", Href: "/"}}})
-	if len(page.All.Items) != 1 || page.All.Items[0].Note != "z" {
-		t.Errorf("all else: %+v", page.All.Items)
-	}
 	caretest.SoundScreens(t, screens, os.DirFS("."))
 }
 

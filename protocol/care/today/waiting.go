@@ -1,7 +1,6 @@
 package today
 
 import (
-	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
@@ -14,7 +13,12 @@ type Page struct {
 	Counts  screen.Tiles // queues that hold work
 	Tasks   screen.Table // in the order of care.TaskTypes.Sort
 	Figures screen.Tiles // today's statistics; empty queues fill the first row
-	All     screen.Tiles // shortcuts: the first entry of the leading menu groups
+
+	// Deprecated: All is empty. The menu lists the daily pages.
+	All screen.Tiles
+
+	Summaries []Summary // what the role decides on
+	menu      menuCounts
 
 	List      TaskList
 	Vacancies screen.Table // tasks that no active account can see
@@ -70,19 +74,39 @@ func (p *Page) addPatients(l *care.Look, list care.DayPatients) error {
 	return err
 }
 
-// Frame takes the shortcuts from the side bar, which the host knows.
-func (p *Page) Frame(c *screen.Chrome) {
-	p.All = screen.Tiles{Label: "快捷入口"}
-	for _, group := range (screen.Page{Chrome: *c}).Menu() {
-		if n := group.Items[0]; n.Href != "/" && len(p.All.Items) < maxShortcuts {
-			p.All.Items = append(p.All.Items, screen.Tile{Label: n.Label, Note: n.Detail, Icon: n.Icon, Href: n.Href})
+// Frame gives the menu this page's counts.
+func (p *Page) Frame(c *screen.Chrome) { p.menu.Frame(c) }
+
+// addCounts sorts the services' counts into waiting work and statistics.
+func (p *Page) addCounts(l *care.Look, roster []care.Service) error {
+	var idle []screen.Tile
+	for i := range roster {
+		for _, source := range care.Contributions[care.WorkCounts](roster[i : i+1]) {
+			counts, unknown, err := p.menu.count(l, &roster[i], source)
+			if err != nil {
+				return err
+			}
+			p.Incomplete = p.Incomplete || unknown
+			for _, c := range counts {
+				tile := screen.Tile{Label: c.Label, Icon: c.Icon, Href: c.Path, Count: c.Count}
+				switch {
+				case c.Figure:
+					p.Figures.Items = append(p.Figures.Items, tile)
+				case c.Count == 0:
+					idle = append(idle, tile)
+				default:
+					p.Counts.Items = append(p.Counts.Items, tile)
+				}
+			}
 		}
 	}
+	room := max(0, figuresPerRow-len(p.Figures.Items))
+	p.Figures.Items = append(p.Figures.Items, idle[:min(room, len(idle))]...)
+	return nil
 }
 
 const (
 	figuresPerRow = 5
-	maxShortcuts  = 4
 	// maxFinishedInline finished visits stay in the list of patients. More are folded away below the tasks.
 	maxFinishedInline = 3
 )
@@ -99,37 +123,15 @@ func waiting(roster []care.Service, types care.TaskTypes) care.View {
 	}
 	return care.Show(view,
 		func(l *care.Look, in input) (*Page, error) {
-			leads := func(path string) bool { return path != "" && l.MayOpen(path) }
-			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}}
-			var idle []screen.Tile
-			for _, source := range care.Contributions[care.WorkCounts](roster) {
-				var counts []care.Count
-				unknown, err := l.Section(func() (err error) {
-					counts, err = source.Count(l)
-					return err
-				})
-				if err != nil {
-					return nil, fmt.Errorf("count waiting work: %w", err)
-				}
-				if unknown {
-					out.Incomplete = true
-					continue
-				}
-				for _, c := range counts {
-					tile := screen.Tile{Label: c.Label, Icon: c.Icon, Href: c.Path, Count: c.Count}
-					switch {
-					case !leads(c.Path):
-					case c.Figure:
-						out.Figures.Items = append(out.Figures.Items, tile)
-					case c.Count == 0:
-						idle = append(idle, tile)
-					default:
-						out.Counts.Items = append(out.Counts.Items, tile)
-					}
-				}
+			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}, menu: menuCounts{}}
+			err := out.addCounts(l, roster)
+			if err != nil {
+				return nil, err
 			}
-			room := max(0, figuresPerRow-len(out.Figures.Items))
-			out.Figures.Items = append(out.Figures.Items, idle[:min(room, len(idle))]...)
+			out.Summaries, err = summaries(l)
+			if err != nil {
+				return nil, err
+			}
 			unknown, err := l.Section(func() (err error) {
 				if err := out.addTasks(l, types, in); err != nil {
 					return err

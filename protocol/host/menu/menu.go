@@ -23,7 +23,6 @@ func Posts() (posts []Post) {
 // Item is one entry of a menu.
 type Item struct {
 	Label string // zh-CN
-	Title string // of its page, zh-CN
 	Icon  string
 	Path  string
 	Group care.MenuGroup
@@ -60,6 +59,14 @@ func For(roster []care.Service, role care.Role, channel care.Channel) (m Menu) {
 
 // All lists the daily entries, then the others, then those of the account.
 func (m Menu) All() []Item { return slices.Concat(m.Daily, m.More, m.Account) }
+
+// Without leaves out the entries of the service items that are offline.
+func (m Menu) Without(offline map[string]bool) Menu {
+	keep := func(items []Item) []Item {
+		return slices.DeleteFunc(slices.Clone(items), func(i Item) bool { return i.ServiceItem != "" && offline[i.ServiceItem] })
+	}
+	return Menu{Daily: keep(m.Daily), More: keep(m.More), Account: keep(m.Account)}
+}
 
 // offered lists a post's entries by Entry.Order.
 func offered(roster []care.Service, role care.Role, channel care.Channel) (items []Item) {
@@ -100,5 +107,5 @@ func itemOf(p *care.Page, view *care.View) Item {
 	if group != care.MenuAccount && !slices.Contains(care.MenuGroups, group) {
 		group = care.MenuGroupFor(view.Purpose)
 	}
-	return Item{Label: e.Label, Title: p.Title, Icon: e.Icon, Path: p.Path, Group: group, ServiceItem: e.Item}
+	return Item{Label: e.Label, Icon: e.Icon, Path: p.Path, Group: group, ServiceItem: e.Item}
 }

@@ -37,7 +37,7 @@ func (h *Host) do(w http.ResponseWriter, r *http.Request) {
 	action, _ := h.Engine.Action(name)
 	budget := newReservation(r, who, h.filesOf(name))
 	defer budget.release()
-	defer h.forgetTaskCount(who)
+	defer h.forgetCounts(who)
 	files, err := h.readForm(w, r, who, &action, budget)
 	danger := h.screenForm(who, &action, r.PostForm)
 	next := r.PostForm.Get("next")

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/drafts"
+	"xiangyi/protocol/host/menu"
 )
 
 // Config is what one channel of one host is made of.
@@ -73,6 +75,8 @@ type Config struct {
 type Host struct {
 	Config
 	taskCounts taskCounts
+	menuCounts sync.Map                // a countedMenu for each member of staff, by ID
+	menus      map[care.Role]menu.Menu // of desk and portal
 
 	mux      *http.ServeMux
 	pages    map[string]servedPage // by pattern path
@@ -143,6 +147,7 @@ func New(c Config) (*Host, error) {
 	h.mux.HandleFunc("POST "+screen.SearchPath, h.searchPatients)
 	h.mux.Handle("POST "+screen.LeavePath, http.HandlerFunc(h.leave))
 	h.mux.HandleFunc("GET "+screen.KeepAlivePath, keepSession)
+	h.mountMenu()
 	h.mountDrafts()
 	h.mountAlarms()
 	h.mux.Handle("GET "+screen.AssetPrefix, c.Static)

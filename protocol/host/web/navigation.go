@@ -6,10 +6,11 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
-	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/menu"
 )
 
 // navigation fills in the side bar, account menu and patient search of a staff page.
@@ -17,33 +18,50 @@ func (h *Host) navigation(r *http.Request, who Session, c *screen.Chrome) {
 	if h.forResidents() || who.IsVisitor() {
 		return
 	}
-	entries := h.entries(r, who)
+	m := h.menuOf(r, who)
+	entries := m.All()
 	current := currentEntry(entries, r.URL.Path)
 	if p, ok := h.pageAt(r.URL.Path); ok && current != r.URL.Path {
 		current = cmp.Or(currentEntry(entries, p.Back), current)
 	}
-	groups := map[care.MenuGroup][]screen.NavItem{}
-	for _, p := range entries {
-		group := p.Entry.Group
-		if group != care.MenuAccount && !slices.Contains(care.MenuGroups, group) {
-			group = care.MenuGroupFor(p.view.Purpose)
-		}
-		groups[group] = append(groups[group], screen.NavItem{
-			Label: p.Entry.Label, Detail: p.Entry.Detail, Icon: p.Entry.Icon,
-			Group: string(group), Href: p.Path, Current: p.Path == current,
-		})
-	}
 	c.Nav = []screen.NavItem{{Label: "首页", Href: "/", Icon: "house", Current: r.URL.Path == "/"}}
-	for _, group := range care.MenuGroups {
-		c.Nav = append(c.Nav, groups[group]...)
+	for i, item := range m.Daily {
+		n := navItem(item, current)
+		n.Group, n.Key = "", strconv.Itoa(i+1)
+		c.Nav = append(c.Nav, n)
 	}
+	for _, item := range m.More {
+		c.Nav = append(c.Nav, navItem(item, current))
+	}
+	for _, item := range m.Account {
+		c.Account = append(c.Account, navItem(item, current))
+	}
+	h.countMenu(r, who, m.Daily, c)
 	c.Tasks = h.taskCount(r, who)
-	c.Account = groups[care.MenuAccount]
 	c.Search = who.First.Page == "" && slices.Contains(h.pages[h.Search].view.Roles, who.Actor.Role)
 }
 
+// menuOf is the role's menu without the service items that are offline here.
+func (h *Host) menuOf(r *http.Request, who Session) menu.Menu {
+	m := h.menus[who.Actor.Role]
+	if h.Closed == nil {
+		return m
+	}
+	return m.Without(h.Closed(r.Context()))
+}
+
+func navItem(item menu.Item, current string) screen.NavItem {
+	return screen.NavItem{
+		Label:   item.Label,
+		Icon:    item.Icon,
+		Group:   string(item.Group),
+		Href:    item.Path,
+		Current: item.Path == current,
+	}
+}
+
 // currentEntry is the path of the deepest menu entry at or above path.
-func currentEntry(entries []servedPage, path string) (best string) {
+func currentEntry(entries []menu.Item, path string) (best string) {
 	for i := range entries {
 		if p := entries[i].Path; len(p) > len(best) && strings.HasPrefix(path+"/", p+"/") {
 			best = p

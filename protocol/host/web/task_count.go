@@ -33,7 +33,7 @@ func (h *Host) taskCount(r *http.Request, who Session) string {
 		return ""
 	}
 	if r.URL.Path == "/" {
-		h.forgetTaskCount(who)
+		h.forgetCounts(who)
 		return ""
 	}
 	if kept, ok := h.taskCounts.Load(who.Actor.ID); ok {
@@ -52,5 +52,8 @@ func (h *Host) taskCount(r *http.Request, who Session) string {
 	return text
 }
 
-// forgetTaskCount has the next page count again, as after the user's own action.
-func (h *Host) forgetTaskCount(who Session) { h.taskCounts.Delete(who.Actor.ID) }
+// forgetCounts has the next page count the tasks and the menu again, as after the user's own action.
+func (h *Host) forgetCounts(who Session) {
+	h.taskCounts.Delete(who.Actor.ID)
+	h.menuCounts.Delete(who.Actor.ID)
+}

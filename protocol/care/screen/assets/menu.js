@@ -1,0 +1,53 @@
+// @ts-check
+// Filters the staff menu as its search box is typed into. Enter opens the first match, or else asks the server.
+(() => {
+  'use strict';
+
+  const menu = document.querySelector('.side .menu');
+  const box = /** @type {HTMLInputElement | null} */ (document.querySelector('.menu-find input'));
+  const none = /** @type {HTMLElement | null} */ (document.querySelector('.menu-none'));
+  if (!menu || !box || !none) return;
+
+  const groups = [...menu.querySelectorAll('details')];
+  /** @type {boolean[] | null} Which groups were open before the search. */
+  let wasOpen = null;
+
+  /** @param {Element | null | undefined} entry a link or a summary */
+  const nameOf = (entry) => entry?.querySelector('span')?.textContent?.toLowerCase() ?? '';
+  const matches = () => [.../** @type {NodeListOf<HTMLElement>} */ (menu.querySelectorAll('li:not([hidden]) a'))];
+
+  const filter = () => {
+    const typed = box.value.trim().toLowerCase();
+    if (typed) wasOpen ??= groups.map((group) => group.open);
+    for (const item of menu.querySelectorAll('li')) {
+      const heading = item.closest('details')?.querySelector('summary');
+      item.hidden = !nameOf(item).includes(typed) && !nameOf(heading).includes(typed);
+    }
+    groups.forEach((group, i) => { group.open = !!typed || (wasOpen?.[i] ?? group.open); });
+    if (!typed) wasOpen = null;
+    menu.classList.toggle('finding', !!typed);
+    none.textContent = matches().length ? '' : none.dataset.text ?? '';
+  };
+
+  // An input method's unfinished pinyin would match nothing.
+  box.addEventListener('input', (e) => { if (!(/** @type {InputEvent} */ (e).isComposing)) filter(); });
+  box.addEventListener('compositionend', filter);
+
+  menu.addEventListener('keydown', (event) => {
+    const e = /** @type {KeyboardEvent} */ (event);
+    if (e.isComposing || !box.value.trim()) return;
+    const stops = [box, ...matches()];
+    if (e.key === 'Enter' && e.target === box && stops.length > 1) {
+      stops[1].click();
+    } else if (e.key === 'ArrowDown' || e.key === 'ArrowUp') {
+      stops[stops.indexOf(/** @type {HTMLElement} */ (e.target)) + (e.key === 'ArrowDown' ? 1 : -1)]?.focus();
+    } else if (e.key === 'Escape') {
+      box.value = '';
+      filter();
+      box.focus();
+    } else {
+      return;
+    }
+    e.preventDefault();
+  });
+})();

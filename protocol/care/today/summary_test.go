@@ -1,0 +1,34 @@
+package today
+
+import (
+	"strings"
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
+)
+
+func TestHomeShowsTheRolesSummariesAndSaysWhatIsUnknown(t *testing.T) {
+	summary := func(role care.Role, title, path string, err error) care.HomeSummary {
+		read := func(*care.Look) (care.KeyFigures, error) {
+			return care.KeyFigures{Items: []care.KeyFigure{{Label: title + "-known", Value: "17"}, {Label: "empty"}}}, err
+		}
+		return care.HomeSummary{Role: role, Title: title, Link: "open", Path: path, Read: read}
+	}
+	services := []care.Service{counting("page", care.Doctor,
+		summary(care.Doctor, "own", "/page", nil),
+		summary(care.Doctor, "lost", "/page", errLost),
+		summary(care.Doctor, "forbidden", "/elsewhere", nil),
+		summary(care.Finance, "colleague", "/page", nil),
+	)}
+	page := showDamaged(t, services, "today.waiting", "{}")
+	html := caretest.PagesOf(t, Service(nil)).Show("today/first", page, screen.Chinese, screen.Mode{})
+	for text, want := range map[string]int{
+		"own-known": 1, "暂无数据": 1, "这些数字暂时无法读取": 1, "lost-known": 0, "forbidden": 0, "colleague": 0,
+	} {
+		if got := strings.Count(html, text); got != want {
+			t.Errorf("%s is shown %d times, want %d", text, got, want)
+		}
+	}
+}

@@ -1,0 +1,66 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/menu"
+)
+
+const (
+	menuCountView protocol.ActionName = "today.menu"
+	// menuCountValidity is how long the portal reuses one user's counts. A desk counts its few records for each page.
+	menuCountValidity = 15 * time.Second
+)
+
+type countedMenu struct {
+	role   care.Role
+	at     time.Time
+	counts Framed
+}
+
+// countMenu puts the waiting work on the daily entries. The home page brings its own counts.
+func (h *Host) countMenu(r *http.Request, who Session, daily []menu.Item, c *screen.Chrome) {
+	_, served := h.Engine.View(menuCountView)
+	if !served || len(daily) == 0 || who.First.Page != "" || r.URL.Path == "/" {
+		return
+	}
+	counts, err := h.menuCountsOf(r, who, daily)
+	if err == nil {
+		counts.Frame(c)
+		return
+	}
+	// The page itself may be readable, and the home page says what is wrong.
+	for i := range c.Nav {
+		c.Nav[i].CountUnknown = c.Nav[i].Group == "" && c.Nav[i].Href != "/"
+	}
+}
+
+func (h *Host) menuCountsOf(r *http.Request, who Session, daily []menu.Item) (Framed, error) {
+	if kept, ok := h.menuCounts.Load(who.Actor.ID); ok {
+		if m := kept.(countedMenu); m.role == who.Actor.Role && h.Now().Sub(m.at).Abs() < menuCountValidity {
+			return m.counts, nil
+		}
+	}
+	var paths []string
+	for _, item := range daily {
+		paths = append(paths, item.Path)
+	}
+	input, err := protocol.Encode(map[string][]string{"paths": paths})
+	if err != nil {
+		return nil, fmt.Errorf("encode the menu's paths: %w", err)
+	}
+	body, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: menuCountView, Input: input})
+	if err != nil {
+		return nil, fmt.Errorf("count the menu: %w", err)
+	}
+	counts := body.(Framed)
+	if h.Channel == care.Portal {
+		h.menuCounts.Store(who.Actor.ID, countedMenu{who.Actor.Role, h.Now(), counts})
+	}
+	return counts, nil
+}
