@@ -87,7 +87,7 @@ func TestMenuIsFilteredByTyping(t *testing.T) {
 	webtest.Open(t, tab, server.URL)
 	press := func(keys string) {
 		t.Helper()
-		if err := chromedp.Run(tab, chromedp.SendKeys(".menu-find input", keys, chromedp.ByQuery)); err != nil {
+		if err := chromedp.Do(tab, chromedp.KeyEvent(keys)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -95,10 +95,17 @@ func TestMenuIsFilteredByTyping(t *testing.T) {
 		return webtest.Eval[[]string](t, tab,
 			`[...document.querySelectorAll('.side a')].filter((a) => a.checkVisibility()).map((a) => a.pathname)`)
 	}
+	alt := func(digit string) {
+		t.Helper()
+		webtest.Eval[bool](t, tab,
+			`document.dispatchEvent(new KeyboardEvent('keydown', {code: 'Digit`+digit+`', altKey: true}))`)
+	}
 	before := shown()
 	if len(before) != 1+menu.MaxDaily {
 		t.Errorf("the menu shows %v", before)
 	}
+	press("1") // as a barcode scanner types it; the page must stay
+	alt("0")
 	press("满意")
 	if got := shown(); !slices.Equal(got, []string{"/feedback/figures"}) {
 		t.Errorf("the search shows %v", got)
@@ -108,7 +115,12 @@ func TestMenuIsFilteredByTyping(t *testing.T) {
 	if got := shown(); !slices.Equal(got, before) {
 		t.Errorf("after Escape the menu shows %v", got)
 	}
+	if path := webtest.Eval[string](t, tab, `location.pathname`); path != "/" {
+		t.Errorf("a digit led to %s", path)
+	}
 	press("满意" + kb.Enter)
 	webtest.Await(t, tab, `location.pathname === '/feedback/figures' &&
-		!!document.querySelector('.side [aria-current]')?.checkVisibility()`)
+		!!document.querySelector('.side [aria-current]')?.checkVisibility() && document.readyState === 'complete'`)
+	alt("1")
+	webtest.Await(t, tab, `location.pathname === '/dashboard'`)
 }

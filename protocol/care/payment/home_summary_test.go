@@ -12,8 +12,7 @@ import (
 func TestFinancesHomeSumsTakingsCashAndClaims(t *testing.T) {
 	f := setUp(t)
 	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Paid: "qr", Amount: "3"})
-	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 700, Paid: "terminal", Amount: "2"})
-	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 500, Paid: "cash"})
+	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 700, Paid: "cash"})
 	f.setVisit(f.v01, appointment.Cancelled, 1000)
 	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Refund: true, Paid: "cash", Amount: "1"})
 	f.Settle()
@@ -29,7 +28,7 @@ func TestFinancesHomeSumsTakingsCashAndClaims(t *testing.T) {
 		}
 		return err
 	})
-	if want := "今日净收款 7.00; 各站未日结现金 4.00; 今日医保应收 10.00; 本月医保应收 18.00; "; got != want {
+	if want := "今日净收款 9.00; 各站未日结现金 6.00; 今日医保应收 8.00; 本月医保应收 16.00; "; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

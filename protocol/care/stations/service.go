@@ -14,10 +14,9 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "stations", Title: "站点管理", Screens: screens, Kinds: []care.Kind{admissionKind, authorityKind},
-		Contributes: []care.Contribution{registeredStations},
-		Actions:     []care.Action{invite(), replace(), admit(), renew(), revoke(), retire(), clearFollows(), found()},
-		Views:       []care.View{list(), one()},
-		Chores:      chores,
+		Actions: []care.Action{invite(), replace(), admit(), renew(), revoke(), retire(), clearFollows(), found()},
+		Views:   []care.View{list(), one()},
+		Chores:  chores,
 		Pages: []care.Page{
 			{Path: "/stations", Channels: "portal", View: "stations.list", Template: "stations/list", Title: "站点管理",
 				Live:  []protocol.Kind{care.KindAdmission},
