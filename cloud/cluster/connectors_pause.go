@@ -106,20 +106,10 @@ func (n *Node) resumeConnectors(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, errRehearsal.Error()+": its connectors never run", http.StatusConflict)
 		return
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), doTime)
-	defer cancel()
-	var answer []byte
-	err := duringElection(ctx, func() (err error) {
-		answer, err = n.gate.Ask(ctx, "resume-connectors", []byte(n.Node()))
-		return err
-	})
-	if err != nil {
-		n.Log.Warn("the leader did not answer the request to resume connectors", "err", err)
-		http.Error(w, "no leader of this release answers: see that most nodes run, and try again", http.StatusServiceUnavailable)
-		return
+	var answer Resumed
+	if n.askLeader(w, r, "resume-connectors", []byte(n.Node()), &answer) {
+		replyToConsole(w, "", answer)
 	}
-	w.Header().Set("Content-Type", "application/json")
-	_, _ = w.Write(answer) // the tool may have gone
 }
 
 // answerResume runs on the leader. The audit log names the node on which the operator asked.

@@ -95,27 +95,10 @@ type beginAnswer struct {
 
 // beginRestore passes the operator's word to the leader.
 func (n *Node) beginRestore(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), doTime)
-	defer cancel()
 	var answer beginAnswer
-	err := duringElection(ctx, func() error {
-		raw, err := n.gate.Ask(ctx, "begin-restore", nil)
-		if err != nil {
-			return err
-		}
-		return json.Unmarshal(raw, &answer)
-	})
-	if err != nil {
-		n.Log.Warn("the leader did not answer the request to begin a restore", "err", err)
-		http.Error(w, "no leader of this release answers: see that all nodes run it, and try again", http.StatusServiceUnavailable)
-		return
+	if n.askLeader(w, r, "begin-restore", nil, &answer) {
+		replyToConsole(w, answer.Obstacle, answer.Comeback)
 	}
-	if answer.Obstacle != "" {
-		http.Error(w, answer.Obstacle, http.StatusConflict)
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(answer.Comeback) // the tool may have gone
 }
 
 // answerBeginRestore runs on the leader.

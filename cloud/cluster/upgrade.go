@@ -59,27 +59,10 @@ type finishAnswer struct {
 
 // finishUpgrade passes the request to the leader. Asking again is harmless, and tells how far the passes are.
 func (n *Node) finishUpgrade(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), doTime)
-	defer cancel()
 	var answer finishAnswer
-	err := duringElection(ctx, func() error {
-		raw, err := n.gate.Ask(ctx, "finish-upgrade", nil)
-		if err != nil {
-			return err
-		}
-		return json.Unmarshal(raw, &answer)
-	})
-	if err != nil {
-		n.Log.Warn("the leader did not answer the request to finish the upgrade", "err", err)
-		http.Error(w, "no leader of this release answers: see that all nodes run it, and try again", http.StatusServiceUnavailable)
-		return
+	if n.askLeader(w, r, "finish-upgrade", nil, &answer) {
+		replyToConsole(w, answer.Obstacle, answer.Status)
 	}
-	if answer.Obstacle != "" {
-		http.Error(w, answer.Obstacle, http.StatusConflict)
-		return
-	}
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(answer.Status) // the tool may have gone
 }
 
 // answerFinish runs on the leader.
