@@ -1,4 +1,4 @@
-# Prometheus alert rules. docs/monitoring.md has the scrape configuration that they expect.
+# Prometheus alert rules. docs/runbook/daily.md has the scrape configuration that they expect.
 groups:
   - name: xiangyi
     rules:

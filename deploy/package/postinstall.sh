@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates the accounts. It starts and restarts nothing: nodes are upgraded one at a time (docs/operations.md).
+# Creates the accounts. It starts and restarts nothing: nodes are upgraded one at a time (docs/runbook/upgrade.md).
 set -e
 for group in dialout video lp audio; do
   groupadd --system --force "$group"
@@ -16,5 +16,5 @@ fi
 if [ -e /etc/xiangyi/cloud.json ] || [ -e /etc/xiangyi/station.json ]; then
   echo "Nothing was restarted. To run this version, one node at a time: sudo xyctl stop && sudo xyctl start"
 else
-  echo "Next: sudo xyctl init, or sudo xyctl join. See /usr/share/doc/xiangyi/manual/installation.md"
+  echo "Next: sudo xyctl init, or sudo xyctl join. See /usr/share/doc/xiangyi/manual/runbook/installation.md"
 fi
