@@ -140,7 +140,7 @@ func TestABackupOfARunningNodeIsProven(t *testing.T) {
 	if code, said, text := ctl("backup", "prove", "--in", torn, "--secrets", secrets, "--key", public); code != 1 || said["ok"] != false || !strings.Contains(text, "whole") {
 		t.Errorf("a torn one: %d %s", code, text)
 	}
-	if code, _, text := ctl("backup", "now", "--node", "127.0.0.1:1"); code == 0 || !strings.Contains(text, "does not answer") {
+	if code, _, text := ctl("backup", "now", "--node", unanswering(t)); code == 0 || !strings.Contains(text, "does not answer") {
 		t.Errorf("nobody there: %d %s", code, text)
 	}
 }

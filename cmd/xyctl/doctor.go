@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -49,6 +48,15 @@ func doctor(out io.Writer, args []string) error {
 	if err := tell(out, found, len(addrs), asJSON, language == "zh"); err != nil {
 		return err
 	}
+	if len(found) > 0 && !asJSON {
+		words := "The runbook is in %s, or in docs of the tarball.\n"
+		if language == "zh" {
+			words = "运维手册（runbook）在 %s，或压缩包的 docs 目录。\n"
+		}
+		if _, err := fmt.Fprintf(out, words, packagedManual); err != nil {
+			return err
+		}
+	}
 	if slices.ContainsFunc(found, func(f finding) bool { return f.Grave }) {
 		return errIll
 	}
@@ -58,7 +66,11 @@ func doctor(out io.Writer, args []string) error {
 func tell(out io.Writer, found []finding, asked int, asJSON, zh bool) error {
 	if asJSON {
 		for _, f := range found {
-			if err := line(out, f); err != nil {
+			withSection := struct {
+				finding
+				Runbook string `json:"runbook"`
+			}{f, runbookSection(f.Code)}
+			if err := line(out, withSection); err != nil {
 				return err
 			}
 		}
@@ -77,11 +89,13 @@ func tell(out io.Writer, found []finding, asked int, asJSON, zh bool) error {
 		if f.Grave {
 			mark = "!!"
 		}
-		what, do := f.What, f.Do
+		what, do, see := f.What, f.Do, "see"
 		if zh {
-			what, do = f.WhatZH, f.DoZH
+			what, do, see = f.WhatZH, f.DoZH, "见"
 		}
-		if _, err := fmt.Fprintf(out, "%s %s: %s\n   → %s\n", mark, f.Where, what, do); err != nil {
+		_, err := fmt.Fprintf(out, "%s %s: %s\n   → %s\n   [%s] %s %s\n",
+			mark, f.Where, what, do, f.Code, see, runbookSection(f.Code))
+		if err != nil {
 			return err
 		}
 	}
@@ -121,19 +135,21 @@ func diagnose(all []answer) []finding {
 			out = append(out, a.ofStation()...)
 		}
 	}
+	// A rehearsal contacts no station and no provider, so it gets no advice about them.
+	live := slices.DeleteFunc(slices.Clone(all), func(a answer) bool { return a.node != nil && a.node.Rehearsal })
 	out = append(out, ofGroup(all)...)
 	out = append(out, ofMembership(all)...)
 	out = append(out, ofAddresses(all)...)
 	out = append(out, ofMissing(all)...)
 	out = append(out, ofUpgrade(all)...)
-	out = append(out, ofUpdateSigner(all)...)
+	out = append(out, ofUpdateSigner(live)...)
 	out = append(out, ofRecoveredCopy(all)...)
 	out = append(out, ofPeerStorage(all)...)
-	out = append(out, ofForks(all)...)
-	out = append(out, ofAlarms(all)...)
+	out = append(out, ofForks(live)...)
+	out = append(out, ofAlarms(live)...)
 	out = append(out, ofDoors(all)...)
 	out = append(out, ofDigests(all)...)
-	return append(out, ofFleet(all)...)
+	return append(out, ofFleet(live)...)
 }
 
 // ofMachine is what any machine may suffer from.
@@ -174,9 +190,9 @@ func (a *answer) ofNode() []finding {
 	case n.LeaderID == "":
 		add("no-leader", true, "it knows no leader: nothing can be written in the county",
 			"start the stopped nodes and check their raft addresses; if most nodes are lost for good, run xyctl backup now "+
-				"--allow-stale on a survivor and recover from its backups (docs/recovery.md, Most nodes are lost)",
+				"--allow-stale on a survivor and recover from its backups",
 			"不知道谁是主节点：县里现在不能写入",
-			"启动已停止的节点并检查节点间网络；如果多数节点已永久损坏，在幸存节点运行 xyctl backup now --allow-stale，再用它的备份恢复（见 docs/runbook/recovery.md）")
+			"启动已停止的节点并检查节点间网络；如果多数节点已永久损坏，在幸存节点运行 xyctl backup now --allow-stale，再用它的备份恢复")
 	case time.Duration(n.Contact*float64(time.Second)) > farBehind:
 		add("cut-off", true, fmt.Sprintf("it has not heard the leader for %.0f s: its pages are that old", n.Contact), "look at the network between the nodes",
 			fmt.Sprintf("已经 %.0f 秒没有听到主节点，页面内容停在那时", n.Contact), "检查节点之间的网络")
@@ -193,14 +209,17 @@ func (a *answer) ofNode() []finding {
 	a.ofBackups(add)
 	a.ofPhotos(add)
 	a.ofSecrets(add)
+	if n.Rehearsal { // the rest concerns stations and external systems
+		return out
+	}
 	if c := n.Comeback; n.Leader && c != nil {
 		add("awaited", false, fmt.Sprintf("the county is back from a backup and waits for %s: until then it sells no slots of its own", c.Awaited),
 			"give them a line; of one that will not come back, say so: xyctl restore give-up",
 			fmt.Sprintf("县里刚从备份恢复，还在等 %s；在此之前县里手上的号不能约出", c.Awaited), "让这些村站联网；确定回不来的，用 xyctl restore give-up 说明")
 	}
 	if n.Leader && n.Quarantine > 0 {
-		add("quarantine", false, fmt.Sprintf("%d changes are parked", n.Quarantine), "open 待处理 in the portal: each says why, and can be tried again or set aside",
-			fmt.Sprintf("有 %d 条记录被搁置", n.Quarantine), "打开门户的隔离区：每条都写了原因，可以重试或搁置")
+		add("quarantine", false, fmt.Sprintf("%d changes are parked", n.Quarantine), "open 同步异常 in the portal: each says why, and can be tried again or set aside",
+			fmt.Sprintf("有 %d 条记录被搁置", n.Quarantine), "打开门户的“同步异常”：每条都写了原因，可以重试或搁置")
 	}
 	if len(n.Clear) > 0 {
 		at := strings.Join(n.Clear, ", ")
@@ -239,7 +258,6 @@ func (a *answer) ofStation() []finding {
 	if s.Refused != "" {
 		add("refused", true, "the county takes nothing from it ("+string(s.Refused)+")", inEnglish(s.Words), "县里不接收它的记录", s.Words)
 	}
-	now := s.Machine.Now
 	out = append(out, a.ofStationClock()...)
 	if s.Alarm != "" {
 		add("frozen", true, "custody is frozen: "+s.Alarm, "give it a line: it thaws by itself when its records equal the county's; until then it sells no slots",
@@ -249,14 +267,7 @@ func (a *answer) ofStation() []finding {
 		add("differs", true, "its records differ from the county's", "it repairs itself while the line is there; look again in ten minutes",
 			"记录和县里不一致", "联网时会自动修复，十分钟后再看")
 	}
-	quiet := s.Heard
-	if quiet.IsZero() {
-		quiet = s.Machine.Started
-	}
-	if !s.Line && now.Sub(quiet) > lineQuiet {
-		add("line", true, fmt.Sprintf("no line for %v (%s); %d changes wait here", now.Sub(quiet).Round(time.Hour), cmp.Or(s.LineFault, "cause unknown"), s.Waiting), "look at the station's modem and cable; nothing is lost as long as the box is well",
-			fmt.Sprintf("断网 %v，有 %d 条记录等待上传", now.Sub(quiet).Round(time.Hour), s.Waiting), cmp.Or(s.LineWords, "检查村站的网络设备")+"；只要盒子完好，记录不会丢")
-	}
+	out = append(out, ofUplink(s)...)
 	out = append(out, ofLanes(s)...)
 	if s.Head.Broken != "" {
 		add("past", true, "the county's proof log does not continue the one that it knows: "+s.Head.Broken, "keep every disk as it is; audit the nodes against this station's last head (xyctl audit verify)",

@@ -61,7 +61,7 @@ func (a *answer) ofNodeClock() []finding {
 		What:   fmt.Sprintf("its clock is in doubt: %s. It shows %s and the node uses %s (China time)", why[0], machine, used),
 		Do:     "if the clock is wrong, set it; if it is right and this stays, run on that node: " + confirm,
 		WhatZH: fmt.Sprintf("时钟存疑：%s。时钟显示 %s，节点使用 %s（北京时间）", why[1], machine, used),
-		DoZH:   "时钟不对就校准；时钟是对的而提示不消失，请在该节点运行 " + confirm + "（见 docs/runbook/clock.md）",
+		DoZH:   "时钟不对就校准；时钟是对的而提示不消失，请在该节点运行 " + confirm,
 	}
 	switch s.Doubt {
 	case sitetime.Outvoted:

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -39,6 +40,27 @@ func (a *answer) ofDeliveries(add func(code string, grave bool, what, do, whatZH
 	}
 }
 
+// ofUplink reports a station without an uplink. That is a warning at first, since a station is built to work offline.
+func ofUplink(s *station.Status) []finding {
+	if s.Line {
+		return nil
+	}
+	down := s.Machine.Now.Sub(cmp.Or(s.Heard, s.Machine.Started)).Round(time.Second)
+	f := finding{
+		Where:  string(s.Site),
+		Code:   string(fleet.Offline),
+		What:   fmt.Sprintf("no uplink for %v (%s); %d changes wait here", down, cmp.Or(s.LineFault, "cause unknown"), s.Waiting),
+		Do:     "check the station's router and cable; it works offline, and uploads when the uplink is back",
+		WhatZH: fmt.Sprintf("断网 %v，有 %d 条记录等待上传", down, s.Waiting),
+		DoZH:   cmp.Or(s.LineWords, "检查村站的网络设备") + "；卫生站照常工作，联网后自动上传",
+	}
+	if down > lineQuiet {
+		f.Code = "line"
+		f.Grave = true
+	}
+	return []finding{f}
+}
+
 // oldWaiting stands in for Status.Stuck at a station of an earlier release.
 const oldWaiting = time.Hour
 
@@ -48,8 +70,8 @@ func ofLanes(s *station.Status) []finding {
 		Where: string(s.Site),
 		Code:  string(fleet.Stuck),
 		Grave: true,
-		Do:    "run xyctl doctor on the county's nodes first; then read this station's log (docs/runbook/lost-records.md)",
-		DoZH:  "先在县中心节点上运行 xyctl doctor，再看该站的日志（见 docs/runbook/lost-records.md）",
+		Do:    "run xyctl doctor on the county's nodes first; then read this station's log",
+		DoZH:  "先在县中心节点上运行 xyctl doctor，再看该站的日志",
 	}
 	waitedLong := !s.Clock.Suspect && !s.Oldest.IsZero() && s.Machine.Now.Sub(s.Oldest) > oldWaiting
 	switch {

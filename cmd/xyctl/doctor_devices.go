@@ -84,9 +84,9 @@ func ofMQTT(fault string, devices []intake.Device, add func(code string, grave b
 		if d.Unreadable != "" {
 			add("instrument-unreadable", true,
 				fmt.Sprintf("messages of instrument %s are not understood: %s", d.Name, d.Unreadable),
-				"read them at the desk (/exam/unassigned), and give the device a model that maps them (docs/devices.md)",
+				"read them at the desk (/exam/unassigned), and give the device a model that maps them",
 				fmt.Sprintf("仪器 %s 的消息读不懂：%s", d.Name, d.Unreadable),
-				"在村医工作台的“体征监测”里查看原文，并为这台仪器配置型号文件（docs/devices.md）")
+				"在村医工作台的“体征监测”里查看原文，并为这台仪器配置型号文件")
 		}
 	}
 }

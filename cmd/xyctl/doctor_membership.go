@@ -48,9 +48,9 @@ func ofAddresses(all []answer) (out []finding) {
 				Grave: all[i].node.LeaderID == "",
 				What:  fmt.Sprintf("it is configured at %s, but the stored membership has it at %s", a.Configured, a.Stored),
 				Do: "stop it and run xyctl nodes move there, with --peer for each other node that has moved. After that command " +
-					"this ends when a leader is elected" + seeMachines,
+					"this ends when a leader is elected",
 				WhatZH: fmt.Sprintf("配置的地址是 %s，集群里登记的却是 %s", a.Configured, a.Stored),
-				DoZH:   "停止它，在它的机器上运行 xyctl nodes move；别的节点也换了地址时加上 --peer。运行之后，选出主节点这一条就结束" + seeMachinesZH,
+				DoZH:   "停止它，在它的机器上运行 xyctl nodes move；别的节点也换了地址时加上 --peer。运行之后，选出主节点这一条就结束",
 			})
 		}
 	}

@@ -8,11 +8,6 @@ import (
 	"xiangyi/edge/station"
 )
 
-const (
-	seeMachines   = " (docs/runbook/machines.md)"
-	seeMachinesZH = "（见 docs/runbook/machines.md）"
-)
-
 // ofMissing reports a data or backup directory that a machine once had and does not find.
 func ofMissing(all []answer) (out []finding) {
 	for _, a := range all {
@@ -48,15 +43,15 @@ func ofMissingAtStation(s *station.Status) (out []finding) {
 		Grave: true,
 		What:  fmt.Sprintf("its data directory was missing or empty on %s; what it had not uploaded is not here, allergies included", since),
 		Do: "stop it, rename the present data directory, mount the disk and start it. If the disk is lost, have the doctor " +
-			"enter the offline visits again, and run xyctl disk accept" + seeMachines,
+			"enter the offline visits again, and run xyctl disk accept",
 		WhatZH: fmt.Sprintf("%s 启动时数据目录不存在或是空的，此前未上传的记录（含过敏史）不在本机", since),
-		DoZH:   "停止村站，给现在的数据目录改名，挂好数据盘再启动；找不回时，请村医补录断网期间的就诊，再运行 xyctl disk accept" + seeMachinesZH,
+		DoZH:   "停止村站，给现在的数据目录改名，挂好数据盘再启动；找不回时，请村医补录断网期间的就诊，再运行 xyctl disk accept",
 	}
 	if s.Storage.Returned {
 		f.What = fmt.Sprintf("its data directory is back since %s, but what was written without it is in another directory", since)
-		f.Do = "run xyctl disk import --in DIRECTORY; if that directory is lost, run xyctl disk accept" + seeMachines
+		f.Do = "run xyctl disk import --in DIRECTORY; if that directory is lost, run xyctl disk accept"
 		f.WhatZH = fmt.Sprintf("数据目录已于 %s 恢复，但缺盘期间写的记录还在另一个目录里", since)
-		f.DoZH = "运行 xyctl disk import --in 那个目录；那个目录找不回时运行 xyctl disk accept" + seeMachinesZH
+		f.DoZH = "运行 xyctl disk import --in 那个目录；那个目录找不回时运行 xyctl disk accept"
 	}
 	if why := s.Import.Refused; why != "" {
 		f.What += "; the last import failed: " + why
@@ -74,9 +69,9 @@ func ofMissingAtNode(n *cluster.Status) (out []finding) {
 			Grave: n.Learning,
 			What:  fmt.Sprintf("its data directory was missing or empty on %s, and only other nodes can refill it", at),
 			Do: "see that its data disk is mounted; without other nodes it needs that disk, or xyctl recover. " +
-				"Then run xyctl disk accept" + seeMachines,
+				"Then run xyctl disk accept",
 			WhatZH: fmt.Sprintf("%s 启动时数据目录不存在或是空的，只能由其他节点补齐", at),
-			DoZH:   "检查数据盘是否挂载；没有其他节点时，需要挂回原盘或运行 xyctl recover。然后运行 xyctl disk accept" + seeMachinesZH,
+			DoZH:   "检查数据盘是否挂载；没有其他节点时，需要挂回原盘或运行 xyctl recover。然后运行 xyctl disk accept",
 		})
 	}
 	if dir := n.MissingBackupDir; dir != "" {
@@ -85,9 +80,9 @@ func ofMissingAtNode(n *cluster.Status) (out []finding) {
 			Code:   "backup-dir-missing",
 			Grave:  true,
 			What:   "its backup directory " + dir + " does not exist, so no backup is made",
-			Do:     "mount the backup disk, or create the directory for the service's user if the disk is new" + seeMachines,
+			Do:     "mount the backup disk, or create the directory for the service's user if the disk is new",
 			WhatZH: "备份目录 " + dir + " 不存在，现在没有备份",
-			DoZH:   "挂载备份盘；换了新盘时，为服务账号建好这个目录" + seeMachinesZH,
+			DoZH:   "挂载备份盘；换了新盘时，为服务账号建好这个目录",
 		})
 	}
 	return out
@@ -100,8 +95,8 @@ func ofMissingLoneNode(n *cluster.Status, recovery finding) finding {
 		Code:   "storage-missing",
 		Grave:  true,
 		What:   "it serves nothing: " + n.Storage.Detail,
-		Do:     "stop it, mount its data disk and start it" + seeMachines + ". Only if the disk is lost: " + recovery.Do,
+		Do:     "stop it, mount its data disk and start it. Only if the disk is lost: " + recovery.Do,
 		WhatZH: "数据目录不存在或是空的，节点已暂停服务（" + n.Storage.Detail + "）",
-		DoZH:   "停止节点，挂好数据盘再启动" + seeMachinesZH + "。只有数据盘确实丢失时：" + recovery.DoZH,
+		DoZH:   "停止节点，挂好数据盘再启动。只有数据盘确实丢失时：" + recovery.DoZH,
 	}
 }

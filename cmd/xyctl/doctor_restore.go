@@ -60,11 +60,11 @@ func ofLoss(n *cluster.Status) (out []finding) {
 			Code:  "rolled-back",
 			What: fmt.Sprintf("it went back to an older state, and began to recover at %s. What only the county knew after %s "+
 				"may be gone; known gaps that no station gave back: %d", at, kept, len(c.Missing)),
-			Do: "list them with xyctl restore report, and have portal users check their work since then " +
-				"(docs/runbook/lost-records.md); this notice ends after a week",
+			Do: "list them with xyctl restore report, and have portal users check their work since then; " +
+				"this notice ends after a week",
 			WhatZH: fmt.Sprintf("县中心曾退回到较早的状态，%s 开始恢复。%s 之后只存在县中心的记录可能已丢失；已知有 %d 处缺口没有卫生站能交回",
 				at, kept, len(c.Missing)),
-			DoZH: "用 xyctl restore report 查看缺口，并请门户用户核对此后的操作（见 docs/runbook/lost-records.md）；本提示一周后消失",
+			DoZH: "用 xyctl restore report 查看缺口，并请门户用户核对此后的操作；本提示一周后消失",
 		})
 	}
 	return out
@@ -76,9 +76,9 @@ func suspectedLoss(l *ledger.SuspectedLoss) finding {
 		Code:   "county-lost-records",
 		Grave:  true,
 		What:   fmt.Sprintf("it lacks records that %s once saw here, as after a return to an older disk image", l.Sites),
-		Do:     "run xyctl restore begin on a node; the stations then give back what they hold (docs/runbook/lost-records.md)",
+		Do:     "run xyctl restore begin on a node; the stations then give back what they hold",
 		WhatZH: fmt.Sprintf("县中心缺少 %s 曾在这里见过的记录，可能退回了较早的磁盘镜像", l.Sites),
-		DoZH:   "在任一节点上运行 xyctl restore begin，卫生站会交回它们保存的记录（见 docs/runbook/lost-records.md）",
+		DoZH:   "在任一节点上运行 xyctl restore begin，卫生站会交回它们保存的记录",
 	}
 	if l.Obstacle != "" {
 		f.What += "; it cannot recover by itself: " + l.Obstacle

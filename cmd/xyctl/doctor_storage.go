@@ -27,14 +27,13 @@ func ofStorage(where string, h store.Health, damagedBlobs int) (out []finding) {
 		})
 	case store.Refilling:
 		out = append(out, finding{
-			Where: where,
-			Code:  "storage-refilling",
-			Grave: true,
-			What:  fmt.Sprintf("it is being refilled since %s (%s); the damaged store is in %s", since, h.Detail, h.Kept),
-			Do: "keep it connected, and stop no other node until this ends. It needs a majority of healthy nodes; " +
-				"without one, see docs/storage-damage.md",
+			Where:  where,
+			Code:   "storage-refilling",
+			Grave:  true,
+			What:   fmt.Sprintf("it is being refilled since %s (%s); the damaged store is in %s", since, h.Detail, h.Kept),
+			Do:     "keep it connected, and stop no other node until this ends. It needs a majority of healthy nodes",
 			WhatZH: fmt.Sprintf("从 %s 起正在补齐记录（%s），损坏的数据保留在 %s", since, h.Detail, h.Kept),
-			DoZH:   "保持联网，结束之前不要停别的节点。补齐需要过半节点完好，否则见 docs/storage-damage.md",
+			DoZH:   "保持联网，结束之前不要停别的节点。补齐需要过半节点完好",
 		})
 	case store.Repaired:
 		out = append(out, finding{
@@ -118,18 +117,18 @@ func ofRecovery(n *cluster.Status) finding {
 	if r := n.Recovery; r.Backup != "" {
 		command := "xyctl recover --kit NEW.kit --in " + r.Backup
 		until := r.Until.Format(time.RFC3339)
-		f.Do = fmt.Sprintf("run xyctl backup kit --out NEW.kit, stop it, rename its data directory and cloud.json, and run %s "+
-			"(see docs/storage-damage.md). That backup reaches %s. Stations resend their later work; later work at the "+
+		f.Do = fmt.Sprintf("run xyctl backup kit --out NEW.kit, stop it, rename its data directory and cloud.json, and run %s. "+
+			"That backup reaches %s. Stations resend their later work; later work at the "+
 			"county is lost", command, until)
 		f.DoZH = fmt.Sprintf("运行 xyctl backup kit --out NEW.kit，停止节点，给它的数据目录和 cloud.json 改名，然后运行 %s"+
-			"（见 docs/storage-damage.md）。这份备份到 %s 为止；之后村站的记录会补传，在县中心办理的会丢失", command, until)
+			"。这份备份到 %s 为止；之后村站的记录会补传，在县中心办理的会丢失", command, until)
 	}
 	if !n.Storage.Missing.IsZero() {
 		return ofMissingLoneNode(n, f)
 	}
 	if n.Recovery.BadCurrent {
-		f.Do = "write the file CURRENT again, which loses nothing" + seeMachines + ". Only if that fails: " + f.Do
-		f.DoZH = "先重写 CURRENT 文件，这样不会丢记录" + seeMachinesZH + "。不行时才用备份：" + f.DoZH
+		f.Do = "write the file CURRENT again, which loses nothing. Only if that fails: " + f.Do
+		f.DoZH = "先重写 CURRENT 文件，这样不会丢记录。不行时才用备份：" + f.DoZH
 	}
 	return f
 }
@@ -149,9 +148,9 @@ func ofForks(all []answer) (out []finding) {
 			Code:  "station-forked",
 			What:  "it was restored from an older copy or lost records, or a second machine uses its identity",
 			Do: "if nobody restored it, replace its machine under 站点管理. Then have the security officer close the " +
-				"task (docs/station-restore.md)",
+				"task",
 			WhatZH: "它曾从旧的副本还原、丢失过记录，或者另有一台机器在使用它的身份",
-			DoZH:   "如果没有人还原过，请在“站点管理”里更换机器；然后请安全管理员关闭待办（见 docs/runbook/station-restore.md）",
+			DoZH:   "如果没有人还原过，请在“站点管理”里更换机器；然后请安全管理员关闭待办",
 		})
 	}
 	return out

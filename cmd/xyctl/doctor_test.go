@@ -106,6 +106,8 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		}},
 		{"differs", true, func(all []answer) { all[3].station.Equal = false }},
 		{"digest", true, func(all []answer) { all[3].station.Digest = "d2" }},
+		{"offline", false, func(all []answer) { all[3].station.Line, all[3].station.Heard = false, noon.Add(-10*time.Second) }},
+		{"offline", false, func(all []answer) { all[3].station.Line, all[3].station.Heard = false, noon.Add(-23*time.Hour) }},
 		{"line", true, func(all []answer) { all[3].station.Line, all[3].station.Heard = false, noon.Add(-25*time.Hour) }},
 		{"stuck", true, func(all []answer) { all[3].station.Waiting, all[3].station.Oldest = 1, noon.Add(-2*time.Hour) }},
 		{"stuck", true, func(all []answer) { all[3].station.Stuck = []int{0} }},
@@ -137,10 +139,9 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 	// What is under way is no fault.
 	all := well()
 	all[3].station.Digest, all[3].station.Waiting = "d2", 1
-	all[3].station.Line, all[3].station.Heard = false, noon.Add(-23*time.Hour)
 	all[1].node.Applied, all[1].node.State = 80, "cc"
 	if found := diagnose(all); len(found) != 0 {
-		t.Errorf("offline for a day, and a node some commands behind: %+v", found)
+		t.Errorf("a station that uploads, and a node some commands behind: %+v", found)
 	}
 }
 
@@ -151,6 +152,13 @@ func served(t *testing.T, status any) string {
 			t.Error(err)
 		}
 	}))
+	t.Cleanup(s.Close)
+	return strings.TrimPrefix(s.URL, "http://")
+}
+
+// unanswering is the address of a server that closes every connection without a reply.
+func unanswering(t *testing.T) string {
+	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
 	t.Cleanup(s.Close)
 	return strings.TrimPrefix(s.URL, "http://")
 }
@@ -173,7 +181,7 @@ func TestStatusAndDoctorAskAtDoors(t *testing.T) {
 	}
 	out.Reset()
 	stranger := served(t, map[string]string{"hello": "world"})
-	if code := run(&out, &complaints, []string{"doctor", "--lang", "zh", addrs[0], "127.0.0.1:1", stranger}); code != 1 || strings.Count(out.String(), "没有应答") != 2 {
+	if code := run(&out, &complaints, []string{"doctor", "--lang", "zh", addrs[0], unanswering(t), stranger}); code != 1 || strings.Count(out.String(), ": 没有应答") != 2 {
 		t.Errorf("doctor of nobody and a stranger: %d, %s", code, out.String())
 	}
 	if code := run(&out, &complaints, []string{"status"}); code != 2 {

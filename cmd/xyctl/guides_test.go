@@ -12,23 +12,33 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 )
 
-// guideCommands lists the lines of the shell blocks in the installation and recovery guides.
-func guideCommands(t *testing.T, folder string) (lines []string) {
-	for _, name := range []string{"installation", "recovery"} {
-		text, err := os.ReadFile("../../" + folder + "/" + name + ".md")
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)\n```").FindAllSubmatch(text, -1) {
-			lines = append(lines, strings.Split(string(block[1]), "\n")...)
+// guideCommands lists the lines of the shell blocks in the runbook's pages that followGuides works through.
+func guideCommands(t *testing.T) (lines []string) {
+	for _, name := range []string{"installation", "backups", "certificates", "recovery"} {
+		for _, block := range captures(t, "docs/runbook/"+name+".md", "(?s)```sh\n(.*?)\n *```") {
+			lines = append(lines, strings.Split(block, "\n")...)
 		}
 	}
 	return lines
 }
 
-func TestGuidesGiveTheSameCommandsInBothLanguages(t *testing.T) {
-	if en, zh := guideCommands(t, "docs"), guideCommands(t, "docs/runbook"); len(en) == 0 || !slices.Equal(en, zh) {
-		t.Errorf("English:\n%s\nChinese:\n%s", strings.Join(en, "\n"), strings.Join(zh, "\n"))
+func TestTheRunbookNamesRealCommandsAndFlags(t *testing.T) {
+	flags := regexp.MustCompile(`--[a-z-]+`)
+	for _, line := range captures(t, "docs/runbook/*.md", "xyctl ([a-z][^`)\n]*)") {
+		var named command
+		for _, c := range commands {
+			if strings.HasPrefix(line+" ", c.words+" ") && len(c.words) > len(named.words) {
+				named = c
+			}
+		}
+		if named.words == "" && !strings.HasPrefix(line, "completion ") {
+			t.Errorf("no such command: xyctl %s", line)
+		}
+		for _, flag := range flags.FindAllString(line, -1) {
+			if !slices.Contains(flags.FindAllString(named.args, -1), flag) {
+				t.Errorf("xyctl %s has no %s: %s", named.words, flag, line)
+			}
+		}
 	}
 }
 
@@ -142,7 +152,7 @@ func (p *patient) measure() {
 func followGuides(t *testing.T, bin string) {
 	in := &installation{T: t, bin: bin, root: t.TempDir(), ports: map[string]int{}}
 	g := &guide{installation: in, ran: map[string]bool{}}
-	for _, line := range guideCommands(t, "docs") {
+	for _, line := range guideCommands(t) {
 		if _, args, ok := strings.Cut(line, "xyctl "); ok && !strings.Contains(line, "--dir") {
 			g.ran[args] = false
 		}

@@ -121,6 +121,7 @@ var flagHelp = map[string]string{
 	"days":                "validity in days",
 	"dir":                 "use this directory and the current user, without systemd",
 	"disk import in":      "the station's other data directory",
+	"backup kit from":     "the earlier kit, whose update key is copied",
 	"peer":                "another node that moves, as NAME=HOST; repeat it for each",
 	"drop":                "inject dropped connections",
 	"audit-first":         "audit every entry before serving, not in the background",

@@ -191,7 +191,7 @@ func toDo(err error, f *nodeFile) error {
 	advice := ""
 	switch {
 	case errors.Is(err, store.ErrSecret):
-		advice = "use the recovery kit, or name in \"secrets\" the file, that the county had when that backup was made: a later one may lack what was retired since (docs/security.md, \"Changing the county's secret\")"
+		advice = "use the recovery kit, or name in \"secrets\" the file, that the county had when that backup was made: a later one may lack what was retired since (runbook/keys.md#更换县密钥)"
 	case errors.Is(err, ledger.ErrLiving):
 		advice = "a county lives there: a node that lost its disk joins it again, with an empty directory and \"join\": true in its configuration. If all are to begin from the backup, stop every node first"
 	case errors.Is(err, ledger.ErrNotEmpty):

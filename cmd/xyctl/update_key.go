@@ -68,7 +68,7 @@ func signerCertificate(node, kit, certFile string, replace bool) (seal.Certifica
 	}
 	if !status.NoUpdateSigner && !replace {
 		return a.Cert, fmt.Errorf("%s holds no update key, and the county has one already or this node runs an earlier release: "+
-			"use the kit that holds it; if that is lost, see --replace in docs/runbook/upgrade.md", kit)
+			"use the kit that holds it; if that is lost, see --replace in runbook/upgrade.md#升级密钥", kit)
 	}
 	if a, err = install.NewUpdateKey(time.Now()); err != nil {
 		return a.Cert, err

@@ -16,10 +16,11 @@ import (
 	"xiangyi/protocol/care/payment"
 )
 
+// docs/compatibility.md has the commit of each release.
 const (
-	firstRelease  = "276d2321"
-	secondRelease = "fc61490b"
-	lastRelease   = "18ac8cba"
+	firstRelease  = "0.1"
+	secondRelease = "0.2"
+	lastRelease   = "0.3"
 )
 
 var releases = []string{firstRelease, secondRelease, lastRelease}
@@ -137,7 +138,7 @@ func (u *upgradeReport) migrations() (out []string) {
 		out = append(out, "New indexes are built: "+listOrNone(u.indexes)+".")
 	}
 	if u.from != lastRelease {
-		out = append(out, "Photos move into pack files, which "+u.from+" cannot read. The FHIR index is rebuilt.")
+		out = append(out, "Photos move into pack files, which release "+u.from+" cannot read. The FHIR index is rebuilt.")
 	}
 	return out
 }

@@ -17,6 +17,9 @@ func releaseName() string { return filepath.Base(os.Getenv("RELEASED_BIN")) }
 // a county can go back.
 func isLastRelease() bool { return releaseName() == "18ac8cba" }
 
+// releaseNumbers maps each released commit to the number that xyctl prints.
+var releaseNumbers = map[string]string{"276d2321": "0.1", "fc61490b": "0.2", "18ac8cba": "0.3"}
+
 // obeysNewStates is false for the first release, which must only go on syncing. See docs/compatibility.md.
 func obeysNewStates() bool { return releaseName() != "276d2321" }
 

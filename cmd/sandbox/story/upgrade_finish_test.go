@@ -54,7 +54,8 @@ func (u *upgrade) previews(ctx context.Context, t *testing.T, s *tale) {
 	}
 	report := u.check(t, s)
 	t.Log(report)
-	wantText(t, report, append(want, "from release "+releaseName(), suspendedDoctor+"  county2", "!ending.stored")...)
+	want = append(want, "from release "+releaseNumbers[releaseName()]+".")
+	wantText(t, report, append(want, suspendedDoctor+"  county2", "!ending.stored")...)
 	wantText(t, u.output(ctx, "upgrade", "finish", "--node", string(s.county.Plan.Nodes[0].Ops)), "still runs an earlier release")
 }
 

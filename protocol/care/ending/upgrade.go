@@ -81,7 +81,7 @@ func (g *registry) upgradePasses() []care.Contribution {
 		},
 		care.UpgradePass{
 			Name: "ending.cancelled",
-			Effect: "Release 18ac8cba took a suspension for a departure, and cancelled these. If the holder still works here, " +
+			Effect: "Release 0.3 took a suspension for a departure, and cancelled these. If the holder still works here, " +
 				"恢复账号 restores schedules and sessions; the rest must be made again (离岗交接)",
 			Pending: g.cancelledForSuspensions,
 		},
