@@ -20,7 +20,7 @@
   if (side && current) side.scrollTop = current.getBoundingClientRect().bottom - side.clientHeight * 0.8;
 
   const menu = document.querySelector('.side .menu');
-  const box = /** @type {HTMLInputElement | null} */ (document.querySelector('.menu-find input'));
+  const box = /** @type {HTMLInputElement | null} */ (document.querySelector('.menu-find [name=entry]'));
   const none = /** @type {HTMLElement | null} */ (document.querySelector('.menu-none'));
   if (!menu || !box || !none) return;
 
