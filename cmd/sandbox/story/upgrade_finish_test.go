@@ -83,10 +83,14 @@ func (u *upgrade) finishes(ctx context.Context, t *testing.T, s *tale) {
 	}
 }
 
+// releasedConfig is n1's configuration before keys were added that the oldest release refuses.
+const releasedConfig = "n1-released.json"
+
 func (u *upgrade) refusesReleasedNode(t *testing.T, released string) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	out, err := exec.CommandContext(ctx, filepath.Join(released, "cloud"), "-config", filepath.Join(u.dir, "n1.json")).CombinedOutput()
+	config := filepath.Join(u.dir, releasedConfig)
+	out, err := exec.CommandContext(ctx, filepath.Join(released, "cloud"), "-config", config).CombinedOutput()
 	noError(t, ctx.Err())
 	if err == nil {
 		t.Error("a released node exits with 0 after finish")

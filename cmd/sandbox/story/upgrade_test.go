@@ -45,6 +45,9 @@ func TestUpgradeFromRelease(t *testing.T) {
 		u.person = f.Get("person")
 		u.run(t, "backup", "now", "--whole", "--node", string(s.county.Plan.Nodes[0].Ops))
 		noError(t, os.CopyFS(backup, os.DirFS(filepath.Join(u.dir, "backups"))))
+		config, err := os.ReadFile(filepath.Join(u.dir, "n1.json"))
+		noError(t, err)
+		noError(t, os.WriteFile(filepath.Join(u.dir, releasedConfig), config, 0o600))
 		fhir = newRegulator(t, u.dir, &s.county.Plan) // while the county holds its ports
 	}, u.previews)
 	if isLastRelease() {
