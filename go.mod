@@ -43,6 +43,7 @@ require (
 	github.com/tjfoc/gmsm v1.4.1
 	github.com/wechatpay-apiv3/wechatpay-go v0.2.20
 	github.com/xuri/excelize/v2 v2.11.1
+	github.com/yuin/goldmark v1.8.8
 	go.bug.st/serial v1.8.0
 	go.etcd.io/bbolt v1.4.0
 	golang.org/x/crypto v0.58.0

@@ -7,10 +7,12 @@ import (
 	"net/http"
 
 	"xiangyi/cloud/portal/openid"
+	"xiangyi/docs"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/compliance"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/door"
+	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
@@ -57,6 +59,7 @@ func New(c Config) (*Portal, error) {
 	}
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
+	help.Mount(host, docs.Chinese)
 	roll.MountStations(host, c.Reach)
 	host.Handle("POST "+codePath, http.HandlerFunc(p.showCode))
 	host.Handle("GET /compliance/file", http.HandlerFunc(p.saveCompliance))

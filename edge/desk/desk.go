@@ -6,9 +6,11 @@ import (
 	"context"
 	"net/http"
 
+	"xiangyi/docs"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/door"
+	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
@@ -43,6 +45,7 @@ func New(c Config) (*Desk, error) {
 	(&door.Door{Host: host, Staff: true}).Mount()
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
+	help.Mount(host, docs.Chinese)
 	host.Handle("POST /teach", http.HandlerFunc(d.teach))
 	host.Handle("GET /scans", http.HandlerFunc(d.serveScans))
 	return d, nil

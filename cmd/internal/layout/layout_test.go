@@ -154,6 +154,7 @@ func rules() []rule {
 			own, ok := strings.CutPrefix(p, module)
 			return ok && !below(own, "devices", "protocol/codec")
 		}, "devices import nothing of ours but protocol/codec: a driver is useful without the rest"},
+		{from("docs"), func(p string) bool { return p != "embed" }, "docs only embeds the manual"},
 		{from("edge"), ours("cloud", "cmd"), "a station does not know how the county is built"},
 		{from("edge"), func(p string) bool { return strings.HasPrefix(p, "github.com/hashicorp/raft") }, "a station is no member of the county's group"},
 		{from("cloud"), ours("edge", "devices", "cmd"), "the county does not know how a station is built"},
@@ -234,6 +235,7 @@ var homes = map[string][]string{
 	"golang.org/x/net/netutil":             {"cloud/relay"},
 	"github.com/pion":                      {"cloud/relay"},
 	"golang.org/x/net/html":                {"cmd/sandbox", "protocol/codec/aloud", "protocol/codec/htmlform"},
+	"github.com/yuin/goldmark":             {"protocol/host/help"},
 	"github.com/xuri/excelize":             {"protocol/codec/table"},
 	"github.com/wechatpay-apiv3":           {"cloud/connect/payment"},
 	"github.com/smartwalle":                {"cloud/connect/payment"},

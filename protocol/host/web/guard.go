@@ -66,8 +66,14 @@ func (h *Host) guard(next http.Handler) http.Handler {
 	}))
 }
 
-// lets reports whether a path is open before the deed is done: what leads to it, and out.
+// HelpPath is where a staff channel serves the manual.
+const HelpPath = "/help"
+
+// lets reports whether a path is open before the deed is done: what leads to it, explains it, and leads out.
 func (f *First) lets(path string) bool {
+	if strings.HasPrefix(path+"/", HelpPath+"/") {
+		return true
+	}
 	page, _, _ := strings.Cut(f.Page, "?")
 	return path == page || path == "/do/"+string(f.Deed) || path == screen.LookPath || path == screen.LeavePath || strings.HasPrefix(path, screen.AssetPrefix) ||
 		slices.Contains(f.Open, path)
