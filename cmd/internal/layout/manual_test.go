@@ -83,6 +83,18 @@ func TestBrokenLinksAreFound(t *testing.T) {
 // brokenLinks lists the relative inline links that lead to no file or heading.
 func brokenLinks(t *testing.T, dir fs.FS) (broken []string) {
 	t.Helper()
+	for _, name := range markdownFiles(t, dir) {
+		for _, link := range links(t, dir, name) {
+			if target, err := url.Parse(link); err != nil || !target.IsAbs() && !resolves(t, dir, name, target) {
+				broken = append(broken, name+": "+link)
+			}
+		}
+	}
+	return broken
+}
+
+func markdownFiles(t *testing.T, dir fs.FS) (names []string) {
+	t.Helper()
 	err := fs.WalkDir(dir, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -91,20 +103,24 @@ func brokenLinks(t *testing.T, dir fs.FS) (broken []string) {
 			return fs.SkipDir
 		case entry.IsDir() && slices.Contains(buildOutput, name):
 			return fs.SkipDir
-		case path.Ext(name) != ".md":
-			return nil
-		}
-		for _, link := range inlineLink.FindAllStringSubmatch(codeSpan.ReplaceAllString(prose(t, dir, name), ""), -1) {
-			if target, err := url.Parse(link[1]); err != nil || !target.IsAbs() && !resolves(t, dir, name, target) {
-				broken = append(broken, name+": "+link[1])
-			}
+		case path.Ext(name) == ".md":
+			names = append(names, name)
 		}
 		return nil
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return broken
+	return names
+}
+
+// links lists the destinations of a page's inline links and pictures.
+func links(t *testing.T, dir fs.FS, name string) (destinations []string) {
+	t.Helper()
+	for _, link := range inlineLink.FindAllStringSubmatch(codeSpan.ReplaceAllString(prose(t, dir, name), ""), -1) {
+		destinations = append(destinations, link[1])
+	}
+	return destinations
 }
 
 func resolves(t *testing.T, dir fs.FS, page string, target *url.URL) bool {
