@@ -191,7 +191,7 @@ func (k *walk) through(t *testing.T, limits webtest.Limits, who string, also ...
 		}
 		for _, l := range found {
 			queue = append(queue, l.To)
-			if k.pattern(l.To) == "" && !download(l.To) {
+			if k.pattern(l.To) == "" && !download(l.To) && l.To != "/help" { // package help tests its own pages
 				t.Errorf("%s: %q leads to %s, where no page is", address, l.Words, l.To)
 			}
 		}
