@@ -8,7 +8,8 @@ import "embed"
 // by name, because every station downloads them with each update.
 //
 //go:embed guides/*.md runbook/*.md examples/*.csv
-//go:embed images/chart.png images/dashboard.png images/follow-up-list.png images/home-doctor.png
-//go:embed images/kiosk-renewal.png images/kiosk-steps.png images/kiosk.png images/outside-review.png
-//go:embed images/residents-compare.png images/visit-pay.png images/visit.png
+//go:embed images/chart.png images/dashboard.png images/fleet-health.png images/follow-up-list.png
+//go:embed images/home-doctor.png images/kiosk-renewal.png images/kiosk-steps.png images/kiosk.png
+//go:embed images/outside-review.png images/residents-compare.png images/setup.png images/visit-pay.png
+//go:embed images/visit.png
 var Chinese embed.FS

@@ -74,6 +74,9 @@ func TestTheArchitectureNamesEveryService(t *testing.T) {
 // hexWord has the length of a short or a full commit hash.
 var hexWord = regexp.MustCompile(`\b(?:[0-9a-f]{7,12}|[0-9a-f]{40})\b`)
 
+// foreignCommits pin a source in another project, which has no release number.
+var foreignCommits = []string{"164c3f6", "52b9c75"}
+
 func TestReleasesAreNamedByNumber(t *testing.T) {
 	dir := os.DirFS(root(t))
 	for _, name := range markdownFiles(t, dir) {
@@ -81,7 +84,8 @@ func TestReleasesAreNamedByNumber(t *testing.T) {
 			continue
 		}
 		for _, word := range hexWord.FindAllString(prose(t, dir, name), -1) {
-			if strings.ContainsAny(word, "abcdef") && strings.ContainsAny(word, "0123456789") {
+			isHash := strings.ContainsAny(word, "abcdef") && strings.ContainsAny(word, "0123456789")
+			if isHash && !slices.Contains(foreignCommits, word) {
 				t.Errorf("%s has the commit hash %s; docs/compatibility.md gives each release's number", name, word)
 			}
 		}
