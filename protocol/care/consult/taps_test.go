@@ -36,17 +36,7 @@ func (b *tapper) at(page, text string) {
 	b.T.Helper()
 	b.Await(fmt.Sprintf("document.readyState === 'complete' && document.querySelector('main').innerText.includes(%q)", text))
 	b.Check(page, text, "")
-	if b.Channel != care.Kiosk {
-		return
-	}
-	if over := webtest.Eval[int](b.T, b.Tab, "document.documentElement.scrollHeight - innerHeight"); over > 1 {
-		b.T.Errorf("%s scrolls by %d px", page, over)
-	}
-	const empty = `(document.querySelector('.dock').getBoundingClientRect().top -
-		Math.max(...[...document.querySelectorAll('main > *')].map((e) => e.getBoundingClientRect().bottom))) / innerHeight`
-	if part := webtest.Eval[float64](b.T, b.Tab, empty); b.Has("[rel=next]") && part >= 1.0/3 {
-		b.T.Errorf("%s pages while %.0f%% of the screen is empty", page, 100*part)
-	}
+	b.Filled(page)
 }
 
 func (b *tapper) took(task string, most int) {
@@ -66,7 +56,12 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 	landscape, phone := pagetest.ElderKiosk(), pagetest.On(care.Phone, screen.Chinese)
 	landscape.Width, landscape.Height, landscape.Metric = 1920, 1080, screen.Metric{WidthPx: 1920, WidthMM: 476}
 	phone.Elder = true
-	for name, display := range map[string]pagetest.Display{"portrait": pagetest.ElderKiosk(), "landscape": landscape, "phone": phone} {
+	for name, display := range map[string]pagetest.Display{
+		"portrait":  pagetest.ElderKiosk(),
+		"standard":  pagetest.On(care.Kiosk, screen.Chinese),
+		"landscape": landscape,
+		"phone":     phone,
+	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRegular(t)
 			r.reading("o1", patient.ID)
@@ -100,7 +95,9 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 			b.tap("确认预约", "booked", "预约成功")
 			b.took("booking the last doctor", 4)
 			webtest.Eval[bool](t, b.Tab, "!!setTimeout(() => history.back())")
-			b.at("back", "已经办好了")
+			b.Await("document.readyState === 'complete' && document.querySelector('h1').innerText === '已经办好了'")
+			b.Check("back", "已经办好了", "")
+			b.Fits("back") // a one-line message, not a step
 
 			b.Open("/appointment/mine")
 			b.at("list", "我的预约")

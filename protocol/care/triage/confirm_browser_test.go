@@ -17,14 +17,11 @@ import (
 
 func answer(choice string) string { return fmt.Sprintf("[data-answer=%q] button", choice) }
 
-// fits is Check for a page that a kiosk shows without scrolling.
+// fits is Check for a page that a kiosk fills without scrolling.
 func (b *browser) fits(name, zh, en string) {
 	b.T.Helper()
 	b.Check(name, zh, en)
-	over := webtest.Eval[int](b.T, b.Tab, "document.documentElement.scrollHeight - innerHeight")
-	if b.Channel == care.Kiosk && over > 1 {
-		b.T.Errorf("%s scrolls by %d px", name, over)
-	}
+	b.Filled(name)
 }
 
 func (v *village) openAdvice() {

@@ -19,6 +19,16 @@ var standardHome = []string{
 	"/payment", "/order", "/checkup", "/advice", "/lecture", moreGroup,
 }
 
+// plainNames are what residents call the first six functions. The standard's term stands below each.
+var plainNames = map[string]string{
+	"/consult/renewal": "续药||home",
+	"/consult":         "问医生||home",
+	"/appointment":     "挂号||home",
+	"/exam":            "量一量||home",
+	"/report":          "看报告||home",
+	"/triage":          "看哪科||home",
+}
+
 const (
 	moreGroup  = "more"
 	otherGroup = "other" // also takes every entry that no group names
@@ -92,7 +102,11 @@ func (m homeMenu) groupTile(name string, inside []screen.Tile) screen.Tile {
 }
 
 func entryTile(p servedPage) screen.Tile {
-	return screen.Tile{Label: p.Entry.Label, Note: p.Entry.Detail, Icon: p.Entry.Icon, Href: p.Path}
+	tile := screen.Tile{Label: p.Entry.Label, Note: p.Entry.Detail, Icon: p.Entry.Icon, Href: p.Path}
+	if name, ok := plainNames[p.Path]; ok {
+		tile.Label, tile.Note = name, p.Entry.Label
+	}
+	return tile
 }
 
 func placedOnHome(path string) bool {

@@ -5,6 +5,7 @@
 //   data-step="NAME"   on a button or radio button: go to that step. "back" returns from a side step
 //   data-ticked="NAME" shows how many boxes of that name are ticked, in place of {n} in its data-text
 //   data-chosen="NAME" shows the label of the chosen radio button
+//   data-progress      on a step: the percentage that the progress mark shows
 (() => {
   'use strict';
 
@@ -13,6 +14,7 @@
   if (!form) return;
   const named = (/** @type {string | undefined} */ name) => steps.find((s) => s.dataset.name === name);
   const title = /** @type {HTMLElement} */ (document.querySelector('h1'));
+  const mark = /** @type {HTMLProgressElement | null} */ (form.querySelector('.step-mark'));
   let current = steps[0];
 
   function summarise() {
@@ -32,8 +34,10 @@
     current = step;
     for (const s of steps) s.hidden = s !== step;
     title.textContent = step.querySelector('.question')?.textContent ?? '';
+    if (mark && step.dataset.progress) mark.value = Number(step.dataset.progress);
     summarise();
     if (!changed) return;
+    document.dispatchEvent(new Event('step-shown'));
     title.focus();
     scrollTo(0, 0);
     const sound = /** @type {HTMLAudioElement | null} */ (document.querySelector('#voice audio'));

@@ -210,6 +210,36 @@ func (b *Browser) Check(name, zh, en string) {
 	}
 }
 
+// Fits checks that a kiosk's page does not scroll, and that its dock is one row.
+func (b *Browser) Fits(name string) {
+	b.T.Helper()
+	if b.Channel != care.Kiosk {
+		return
+	}
+	if over := webtest.Eval[int](b.T, b.Tab, "document.documentElement.scrollHeight - innerHeight"); over > 1 {
+		b.T.Errorf("%s scrolls by %d px", name, over)
+	}
+	const rows = `new Set([...document.querySelectorAll('.dock :is(a, button, summary):not(details div *)')]
+		.filter((e) => e.checkVisibility()).map((e) => Math.round(e.getBoundingClientRect().top))).size`
+	if n := webtest.Eval[int](b.T, b.Tab, rows); n != 1 {
+		b.T.Errorf("%s: the dock has %d rows", name, n)
+	}
+}
+
+// Filled checks that a kiosk's step fits, and that it uses a portrait panel.
+func (b *Browser) Filled(name string) {
+	b.T.Helper()
+	b.Fits(name)
+	if b.Channel != care.Kiosk || b.Width > b.Height {
+		return
+	}
+	empty := webtest.Empty(b.T, b.Tab, b.Metric.PxPerMM())
+	b.T.Logf("%s leaves %.0f%% empty", name, 100*empty)
+	if empty > webtest.MostEmpty {
+		b.T.Errorf("%s leaves more than %.0f%% of the panel empty", name, 100*webtest.MostEmpty)
+	}
+}
+
 // Pictured checks that the page draws the named picture, large enough to make out, beside some text.
 func (b *Browser) Pictured(name string) {
 	b.T.Helper()
