@@ -224,7 +224,7 @@ func (p *person) wander(pages, forms int) {
 			if from, rare := seldom[f.Action]; rare && p.day < from {
 				continue
 			}
-			if p.pressed[sort] >= 2 || strings.Contains(f.Action, "call") && p.dice.IntN(40) > 0 || strings.Contains(f.Action, "leave") || strings.HasSuffix(f.Action, "set-password") && p.world.told["identity.set-password"] > 0 || f.Action == identity.EnterPath || strings.HasPrefix(f.Action, "/look") || f.Action == "/do/identity.contact" && p.name == pinHolder.Name {
+			if p.pressed[sort] >= 2 || strings.Contains(f.Action, "call") && p.dice.IntN(40) > 0 || strings.Contains(f.Action, "leave") || strings.HasSuffix(f.Action, "set-password") && p.world.told["identity.set-password"] > 0 || f.Action == identity.EnterPath || strings.HasPrefix(f.Action, "/look") || f.Action == "/menu" || f.Action == "/do/identity.contact" && p.name == pinHolder.Name {
 				continue
 			}
 			p.pressed[sort]++

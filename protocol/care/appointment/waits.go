@@ -19,10 +19,25 @@ func waits(l *care.Look) ([]care.Count, error) {
 		sessions, err := sessionsBy(l, "doctor", string(l.Actor.ID), from, from.AddDate(0, 0, 1))
 		return inQueues(l, sessions, "/appointment/my-day", err)
 	case care.Scheduler:
-		asked, err := care.Tally(l, protocol.Query{Kind: KindAppointment, Index: "state", Match: []string{string(Requested)}, From: l.Now().Add(-shownBack)})
-		return []care.Count{{Label: "预约申请审核", Icon: "inbox", Path: "/appointment/requests", Count: asked}}, err
+		return schedulerCounts(l)
 	}
 	return nil, nil
+}
+
+func schedulerCounts(l *care.Look) ([]care.Count, error) {
+	counts := []care.Count{
+		{Label: "预约申请审核", Icon: "inbox", Path: "/appointment/requests"},
+		{Label: "需要改约", Icon: "calendar-x", Path: "/appointment/displaced"},
+	}
+	for i, state := range []State{Requested, Displaced} {
+		q := protocol.Query{Kind: KindAppointment, Index: "state", Match: []string{string(state)}, From: l.Now().Add(-shownBack)}
+		n, err := care.Tally(l, q)
+		if err != nil {
+			return nil, err
+		}
+		counts[i].Count = n
+	}
+	return counts, nil
 }
 
 func inQueues(r protocol.Reader, sessions []care.Found[Session], path string, err error) ([]care.Count, error) {

@@ -10,7 +10,4 @@ var (
 	ordersToday = care.HomeFigure("今日缴费订单", "receipt", "/payment/orders", func(l *care.Look) protocol.Query {
 		return care.QueryToday(l, care.KindOrder, "all")
 	})
-	claimsToday = care.HomeFigure("今日医保结算", "shield-check", claimsPath, func(l *care.Look) protocol.Query {
-		return care.QueryToday(l, KindClaim, "settled")
-	})
 )

@@ -53,7 +53,7 @@ func Service(roster []care.Service) care.Service {
 		Contributes: []care.Contribution{
 			care.ConsentEffect(waitingSettlements),
 			taskTypes,
-			homeSummary, ordersToday, claimsToday, mandates, tills,
+			homeSummary, ordersToday, mandates, tills,
 			b.reviewOldOrders(),
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},
 			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, care.KindTill}},

@@ -37,7 +37,7 @@ var daily = map[Post][]string{
 	},
 	{care.Security, care.Portal}: {
 		"/audit", "/identity/emergencies", "/privacy/openings", "/audit/bulk",
-		"/identity/staff", "/signature/keys", "/privacy/tables",
+		"/identity/staff", "/signature/keys", "/privacy/tables", "/safety",
 	},
 	{care.Auditor, care.Portal}: {
 		"/audit", "/identity/emergencies", "/privacy/openings", "/privacy/shares", "/compliance", "/checklist",
