@@ -49,13 +49,19 @@
   box.addEventListener('input', (e) => { if (!(/** @type {InputEvent} */ (e).isComposing)) filter(); });
   box.addEventListener('compositionend', filter);
 
+  box.form?.addEventListener('submit', (e) => {
+    const [first] = matches();
+    if (!first || !box.value.trim()) return;
+    e.preventDefault();
+    e.stopPropagation(); // the page's own listeners would lock a form that is not sent
+    first.click();
+  });
+
   menu.addEventListener('keydown', (event) => {
     const e = /** @type {KeyboardEvent} */ (event);
     if (e.isComposing || !box.value.trim()) return;
     const stops = [box, ...matches()];
-    if (e.key === 'Enter' && e.target === box && stops.length > 1) {
-      stops[1].click();
-    } else if (e.key === 'ArrowDown' || e.key === 'ArrowUp') {
+    if (e.key === 'ArrowDown' || e.key === 'ArrowUp') {
       stops[stops.indexOf(/** @type {HTMLElement} */ (e.target)) + (e.key === 'ArrowDown' ? 1 : -1)]?.focus();
     } else if (e.key === 'Escape') {
       box.value = '';
