@@ -70,3 +70,41 @@ func endHypertensionCode(c *clinic, _ string) {
 	ended := service.DiagnosisCategory{Category: "I10", Ended: []string{"I10.x09"}}
 	c.county.Do(officer, service.ActMapCodes, service.Mappings{Diagnoses: []service.DiagnosisCategory{ended}})
 }
+
+func TestDifferenceWithholdsInsurersTextOnProtectedCare(t *testing.T) {
+	for _, tc := range []struct {
+		name, text       string
+		protected, shown bool
+	}{
+		{name: "ordinary", text: "追溯码重复", shown: true},
+		{name: "protected term", text: "诊断精神分裂症与备案不符"},
+		{name: "protected charge", text: "追溯码重复", protected: true},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			c := newClinic(t)
+			if tc.protected {
+				c.sale.Sale.Lines[1].Name = "艾滋病抗体检测"
+			}
+			c.plan(map[string][]mishap{"3505": {busy}})
+			c.busyWords = tc.text
+			c.sellAuthorised()
+			upload := c.difference(service.UploadFailed)
+			batch, _, _ := strings.Cut(upload.Value.Detail, " ")
+
+			paid := caretest.Show[service.OrderPage](c.county, officer, "payment.order", service.ByOrder{Order: upload.Value.Order})
+			payment := care.ID(paid.Entries.Rows[0].Cells[1].Note)
+			c.county.Do(care.Machine("payment"), service.ActFlag, service.Finding{Difference: service.Difference{
+				Type: service.TotalsDiffer, Number: "totals", Entries: []service.DifferingEntry{{Memo: tc.text, Payment: payment}},
+			}})
+
+			for id, kept := range map[care.ID]string{upload.Ref.ID: batch, c.difference(service.TotalsDiffer).Ref.ID: string(payment)} {
+				page := caretest.Show[service.DifferencePage](c.county, officer, "payment.difference", map[string]any{"difference": id})
+				got := fmt.Sprint(page.Summary, page.Entries)
+				if strings.Contains(got, tc.text) != tc.shown || strings.Contains(got, care.Withheld) == tc.shown {
+					t.Errorf("finance staff read %s", got)
+				}
+				says(t, got, kept)
+			}
+		})
+	}
+}

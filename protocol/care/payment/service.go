@@ -145,7 +145,7 @@ func (b Books) views() []care.View {
 		care.Show(priced("payment.orders", officer), b.ordersPage),
 		care.Show(view("payment.statements", officer), statementsPage),
 		care.Show(view("payment.differences", officer), differencesPage),
-		care.Show(view("payment.difference", officer), differencePage),
+		care.Show(priced("payment.difference", officer), b.differencePage),
 		care.Show(view("payment.filings", coder), filingsPage),
 		care.Show(view("payment.filing", coder), filingPage),
 		care.Show(view("payment.closes", officer), closesPage),

@@ -148,8 +148,14 @@ func differingEntries(entries []DifferingEntry) screen.Table {
 	return t
 }
 
-func differencePage(l *care.Look, in differenceInput) (DifferencePage, error) {
+func (b Books) differencePage(l *care.Look, in differenceInput) (DifferencePage, error) {
 	f, err := find[Difference](l, KindDifference, in.Difference)
+	if err != nil {
+		return DifferencePage{}, err
+	}
+	if err := b.withholdInsurerText(l, &f); err != nil {
+		return DifferencePage{}, err
+	}
 	p := DifferencePage{
 		ID: in.Difference, Advice: differenceTexts[f.Type],
 		Note: screen.Field{Name: "note", Label: "核实和处理情况", Type: "textarea", MaxLength: maxNote},
