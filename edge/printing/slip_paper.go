@@ -3,6 +3,7 @@ package printing
 import (
 	"context"
 	"strconv"
+	"time"
 
 	"xiangyi/devices/printer/escpos"
 	"xiangyi/protocol"
@@ -13,9 +14,31 @@ import (
 	"xiangyi/protocol/care/prescription"
 )
 
+// awaitCounty holds back the slip of a direct request for the few seconds in which it becomes a booking.
+func (p *Printing) awaitCounty(ctx context.Context, id care.ID) error {
+	for {
+		var due bool
+		err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
+			due, err = appointment.AnswerDue(r, id)
+			return err
+		})
+		if err != nil || !due {
+			return err
+		}
+		if err := protocol.Pause(ctx, 100*time.Millisecond); err != nil {
+			return err
+		}
+	}
+}
+
 // slipPaper makes a slip as things stand now: a level of receipt that was
 // reached while it waited for paper is on it.
 func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
+	if j.About.Kind == appointment.KindAppointment {
+		if err := p.awaitCounty(ctx, j.About.ID); err != nil {
+			return nil, err
+		}
+	}
 	var slip care.Slip
 	err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
 		if j.About.Kind == prescription.Kind {

@@ -54,7 +54,7 @@ func (p payer) check(t *testing.T, b *tab, name string) {
 func (p payer) book(t *testing.T, b *tab) (order string) {
 	t.Helper()
 	b.open(t, "/appointment/session/"+p.session)
-	b.find(t, "现在可以约")
+	b.pickLocalSlot(t)
 	b.says(t, "挂号费")
 	b.press(t, doing("appointment.book"))
 	p.check(t, b, "booked")

@@ -136,7 +136,7 @@ func phoneBooking(t *testing.T, w *world) {
 	p.at(t, "/appointment/mine")
 
 	p.open(t, "/appointment/session/"+w.sessions[0].ID)
-	p.press(t, `(all, text) => all.find((el) => el.matches('a[href^="/appointment/slot/"]') && !text(el).includes('申请'))`)
+	p.press(t, localSlot)
 	p.press(t, doing("appointment.book"))
 	p.at(t, "/appointment/done/")
 	fitsPhone(t, p, "booked")

@@ -142,14 +142,15 @@ func links(t testing.TB, b *outsider.Browser, page, prefix string) []string {
 
 func (w *world) slots(t testing.TB, s *session) {
 	t.Helper()
-	all, err := w.atKiosk.All(t.Context(), "/appointment/session/"+s.ID, "/appointment/slot/")
+	all, err := w.atKiosk.All(t.Context(), "/appointment/session/"+s.ID, "/appointment/")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, l := range all {
-		if strings.Contains(l.Text, "申请") {
+		switch slot := strings.HasPrefix(l.Href, "/appointment/slot/"); {
+		case strings.HasPrefix(l.Href, "/appointment/request/"), slot && strings.Contains(l.Text, "申请"):
 			s.There = append(s.There, l.Href)
-		} else {
+		case slot:
 			s.Here = append(s.Here, l.Href)
 		}
 	}
@@ -186,7 +187,7 @@ func (w *world) visits(t testing.TB) {
 	done := w.note(care.Kiosk, submit(t, w.atKiosk, at(t, w.atKiosk, s.Here[0]), "/do/appointment.book", nil))
 	w.booking = strings.TrimPrefix(done.URL.Path, "/appointment/done/")
 	ask := w.takeIn(t, "c1-") // the township centre says yes by itself
-	submit(t, w.atKiosk, at(t, w.atKiosk, ask.There[0]), "/do/appointment.request", nil)
+	submit(t, w.atKiosk, at(t, w.atKiosk, ask.There[0]), "/do/appointment.request", map[string]string{"direct": "false"})
 	stop := w.take(t)
 	w.note(care.Kiosk, submit(t, w.atKiosk, at(t, w.atKiosk, stop.Here[0]), "/do/appointment.book", nil))
 	scheduler := w.enter(t, "scheduler")

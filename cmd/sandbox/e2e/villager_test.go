@@ -81,6 +81,18 @@ func (w *world) arrives(t *testing.T, who int, byHand bool) {
 	}
 }
 
+// localSlot picks a time that this site sells itself.
+const localSlot = `(all, text) => all.find((el) => el.matches('a[href^="/appointment/slot/"]') && !text(el).includes('申请'))`
+
+// pickLocalSlot pages through the times until it finds one.
+func (b *tab) pickLocalSlot(t *testing.T) {
+	t.Helper()
+	for !see[bool](t, b, "!!("+localSlot+")([...document.links], (el) => el.textContent)") {
+		b.press(t, next)
+	}
+	b.press(t, localSlot)
+}
+
 // chooseTime goes from a list of days to a time that can be booked, and gives the page of the offer.
 func (w *world) chooseTime(t *testing.T) {
 	k := w.kiosk
@@ -91,7 +103,7 @@ func (w *world) chooseTime(t *testing.T) {
 		k.press(t, "(all) => all.filter((el) => el.closest('main') && el.classList.contains('tile') && el.textContent.includes('还剩')).at(-1)")
 	}
 	k.at(t, "/appointment/session/")
-	k.find(t, "现在可以约")
+	k.pickLocalSlot(t)
 	k.at(t, "/appointment/slot/")
 	k.says(t, "就诊时间", "挂号费", "打 120")
 }

@@ -3,6 +3,7 @@ package story
 import (
 	"context"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -121,19 +122,20 @@ func sessionsOf(ctx context.Context, b *outsider.Browser, place string) ([]strin
 	return out, nil
 }
 
-// slotsAt lists the slots of a session by what A can do with them: what can only be asked for says so.
+// slotsAt lists the slots of a session by whether A sells them itself.
 func (t *tale) slotsAt(ctx context.Context, session string) (here, there []string, err error) {
 	return slotsOn(ctx, t.atA, sessionPath+session)
 }
 
 // slotsOn lists the slots of a page, and of those that it goes on to.
 func slotsOn(ctx context.Context, b *outsider.Browser, page string) (here, there []string, err error) {
-	all, err := b.All(ctx, page, slotPath)
+	all, err := b.All(ctx, page, "/appointment/")
 	for _, l := range all {
-		id, _, _ := strings.Cut(strings.TrimPrefix(l.Href, slotPath), "?")
-		if strings.Contains(l.Text, askWords) {
+		address, _, _ := strings.Cut(l.Href, "?")
+		switch dir, id := path.Split(address); {
+		case dir == requestPath, dir == slotPath && strings.Contains(l.Text, askWords):
 			there = append(there, id)
-		} else {
+		case dir == slotPath:
 			here = append(here, id)
 		}
 	}

@@ -112,11 +112,13 @@ func (p *person) booksAt(session outsider.Link) (booking string) {
 func (p *person) asks() {
 	p.t.Helper()
 	for _, session := range p.sessions() {
-		if !strings.Contains(session.Text, "可提交申请") {
-			continue
+		times := p.open(session.Href)
+		slots := times.LinksTo("/appointment/request/") // the county's, while the station is online
+		if strings.Contains(session.Text, "可提交申请") {
+			slots = times.LinksTo("/appointment/slot/")
 		}
-		for _, slot := range p.open(session.Href).LinksTo("/appointment/slot/") {
-			page := p.open("/appointment/request/" + strings.TrimPrefix(slot.Href, "/appointment/slot/"))
+		for _, slot := range slots {
+			page := p.open(strings.Replace(slot.Href, "/slot/", "/request/", 1))
 			for _, l := range page.LinksTo("/appointment/emergency/") {
 				p.open(l.Href)
 			}

@@ -21,7 +21,7 @@ var accept = care.Do(care.Action{
 	}
 	s, session, err := chosen(d, "", in.Slot)
 	if err != nil {
-		return err
+		return declineIfGone(d, in.Appointment, &a, err)
 	}
 	before := a
 	a.takes(in.Slot, &s, &session)
@@ -42,6 +42,9 @@ var accept = care.Do(care.Action{
 	}
 	if err := fill(d, in.Slot, &s, in.Appointment); err != nil {
 		return err
+	}
+	if a.Direct && d.Actor.Role == care.System {
+		return tell(d, in.Appointment, &a, "booked")
 	}
 	return tell(d, in.Appointment, &a, "accepted")
 })
@@ -68,15 +71,19 @@ var decline = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
-	a.become(d, Declined, in.Reason)
-	if err := writeAppointment(d, in.Appointment, &a); err != nil {
-		return err
-	}
-	if err := unclaim(d, &a, in.Appointment); err != nil {
-		return err
-	}
-	return tell(d, in.Appointment, &a, "declined")
+	return turnDown(d, in.Appointment, &a, in.Reason)
 })
+
+func turnDown(d *care.Deed, id care.ID, a *Appointment, reason string) error {
+	a.become(d, Declined, reason)
+	if err := writeAppointment(d, id, a); err != nil {
+		return err
+	}
+	if err := unclaim(d, a, id); err != nil {
+		return err
+	}
+	return tell(d, id, a, "declined")
+}
 
 func requested(d *care.Deed, id care.ID) (Appointment, error) {
 	a, _, err := readAppointment(d, d.Actor, id)

@@ -54,6 +54,7 @@ type Appointment struct {
 	SeenBy     care.ID       `json:"seenBy,omitempty"`   // who took the person in
 	Previous   care.ID       `json:"previous,omitempty"` // rescheduled from
 	Next       care.ID       `json:"next,omitempty"`     // rescheduled to
+	Direct     bool          `json:"direct,omitzero"`    // of a request: the county answers it without a scheduler
 	Rest       protocol.Rest `json:",unknown"`
 }
 

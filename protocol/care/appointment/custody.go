@@ -22,7 +22,7 @@ func sellable(r protocol.Reader, id care.ID, s *Slot, session *Session) error {
 	}
 	switch {
 	case s.State == SlotBooked || s.State == SlotWithdrawn:
-		return protocol.Refuse("slot-gone", "这个号刚刚被别人约走了，请选择其他时间").Offer("/appointment/session/" + string(s.Session))
+		return protocol.Refuse("slot-gone", slotGoneWords).Offer("/appointment/session/" + string(s.Session))
 	case !r.Now().Before(s.Start):
 		return protocol.Refuse("slot-past", "这个时间已经过去了，请选择其他时间").Offer("/appointment/session/" + string(s.Session))
 	case s.State == SlotBlocking:
@@ -30,7 +30,7 @@ func sellable(r protocol.Reader, id care.ID, s *Slot, session *Session) error {
 	}
 	switch s.Use(r, s.Start) {
 	case custody.Elsewhere:
-		return toAsk(id, "slot-elsewhere", "这个号不在本站，可以先提交申请，由医院确认")
+		return toAsk(id, "slot-elsewhere", "这个号要医院确认，可以先提交申请")
 	case custody.Frozen:
 		return toAsk(id, "custody-frozen", "县里刚从备份恢复，正在和各村站核对号源，可以先提交申请")
 	case custody.ClockSuspect:
@@ -51,7 +51,7 @@ func thawed(d *care.Deed) error {
 }
 
 func toAsk(slot care.ID, code protocol.Code, words string) *protocol.Refusal {
-	return protocol.Refuse(code, words).Offer("/appointment/request/" + string(slot))
+	return protocol.Refuse(code, words).Offer(requestPath + string(slot))
 }
 
 func stopped(session care.ID) *protocol.Refusal {

@@ -26,7 +26,8 @@
 //
 // A slot of a hospital that sells by its own system is blocked until the
 // hospital confirmed that it keeps it for us (hospital.go). What cannot be sold
-// here can be asked for (request.go); such a slip says requested.
+// here can be asked for (request.go); such a slip says requested. The county
+// answers an online station's request for one of its free slots at once (direct.go).
 //
 // # What else must hold
 //

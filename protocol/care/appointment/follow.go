@@ -191,10 +191,13 @@ func doubled(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
 }
 
 // acceptPromptly answers a request for a free slot of the county at once, where
-// the department wants it so.
+// the department wants it so or the request is direct.
 func acceptPromptly(r protocol.Reader, id care.ID, a *Appointment) ([]care.Request, error) {
 	if a.State != Requested || a.Slot == "" {
 		return nil, nil
+	}
+	if a.Direct { // the action looks at the slot, so that the loser of a race is answered too
+		return []care.Request{ask("appointment.accept", AcceptInput{id, a.Slot})}, nil
 	}
 	dep, err := readDepartment(r, a.Department)
 	if err != nil || !dep.Prompt {

@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -38,6 +39,12 @@ func (l List[T]) CutTo(on screen.Page, size int) Part[T] {
 	items, pager := screen.Window(l.Items, size, l.At, func(page int) string {
 		return addQuery(l.Path, "page", strconv.Itoa(page))
 	})
+	items = slices.Clone(items)
+	for i := range items {
+		if row, ok := any(items[i]).(onlineRow[T]); ok && online(&on.Chrome) {
+			items[i] = row.whenOnline()
+		}
+	}
 	return Part[T]{items, pager}
 }
 

@@ -11,6 +11,7 @@ type RequestInput struct {
 	Person  care.ID `json:"person,omitempty"`
 	Slot    care.ID `json:"slot,omitempty"`
 	Session care.ID `json:"session,omitempty"`
+	Direct  bool    `json:"direct,omitzero"` // the page offered the slot as a booking; see direct.go
 }
 
 // Subject implements care.Subjected.
@@ -40,7 +41,7 @@ var request = care.Do(care.Action{
 		return err
 	}
 	id, err := enter(d, &a)
-	if err != nil {
+	if err != nil || a.Direct { // the county's answer is the first notice
 		return err
 	}
 	return tell(d, id, &a, "requested")
@@ -80,6 +81,7 @@ func (a *Appointment) wish(d *care.Deed, in RequestInput) error {
 		err = protocol.Refuse("book-instead", "这个号现在就可以直接约").Offer("/appointment/slot/" + string(in.Slot))
 	}
 	a.takes(in.Slot, &s, &session)
+	a.Direct = in.Direct && s.Holder == protocol.County && !s.AsksHospital()
 	a.Turn = 0 // nobody has a place in the queue before the county said yes
 	return err
 }

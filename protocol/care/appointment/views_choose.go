@@ -111,6 +111,8 @@ type DayRow struct {
 	Ask     int // can be asked for
 	Doctors []string
 	Href    string
+
+	direct int // of Ask: booked directly while the station is online
 }
 
 // Days is the list of days of a department.
@@ -194,7 +196,7 @@ func dayRow(r protocol.Reader, day []care.Found[Session], path string, w way) (D
 		row.Href = w.to("/appointment/session/" + string(day[0].Ref.ID))
 	}
 	for _, s := range day {
-		free, ask, err := counts(r, s.Ref.ID, &s.Value, w)
+		free, ask, direct, err := counts(r, s.Ref.ID, &s.Value, w)
 		if err != nil {
 			return row, err
 		}
@@ -202,7 +204,7 @@ func dayRow(r protocol.Reader, day []care.Found[Session], path string, w way) (D
 		if err != nil {
 			return row, err
 		}
-		row.Free, row.Ask = row.Free+free, row.Ask+ask
+		row.Free, row.Ask, row.direct = row.Free+free, row.Ask+ask, row.direct+direct
 		if !slices.Contains(row.Doctors, n.Doctor) {
 			row.Doctors = append(row.Doctors, n.Doctor)
 		}
@@ -214,8 +216,8 @@ func dayRow(r protocol.Reader, day []care.Found[Session], path string, w way) (D
 func (d DayRow) Doctor() string { return strings.Join(d.Doctors, "、") }
 
 // counts is how many slots and walk-in numbers of a session can be had here and
-// now, and how many slots can be asked for.
-func counts(r protocol.Reader, id care.ID, s *Session, w way) (free, ask int, err error) {
+// now, how many slots can be asked for, and how many of those the county sells at once.
+func counts(r protocol.Reader, id care.ID, s *Session, w way) (free, ask, direct int, err error) {
 	all, err := slotsOf(r, id)
 	for i := range all {
 		switch w.takes(offerOf(r, &all[i], s)) {
@@ -223,6 +225,9 @@ func counts(r protocol.Reader, id care.ID, s *Session, w way) (free, ask int, er
 			free++
 		case OfferAsk:
 			ask++
+			if all[i].Value.countySells(r) {
+				direct++
+			}
 		}
 	}
 	if err == nil && w.Move == "" {
@@ -230,7 +235,7 @@ func counts(r protocol.Reader, id care.ID, s *Session, w way) (free, ask int, er
 		walk, err = walkable(r, id, s)
 		free += walk
 	}
-	return free, ask, err
+	return free, ask, direct, err
 }
 
 // Offer is what can be done with a slot here and now.
@@ -257,5 +262,5 @@ func offerOf(r protocol.Reader, s *care.Found[Slot], session *Session) Offer {
 // be asked for.
 func isToAsk(err error) bool {
 	r, ok := protocol.AsRefusal(err)
-	return ok && strings.HasPrefix(r.Next, "/appointment/request/")
+	return ok && strings.HasPrefix(r.Next, requestPath)
 }

@@ -238,11 +238,15 @@ type Done struct {
 	Pay      *care.PayPrompt
 	Previous string // the number that counts no more
 	Form     bool   // there are questions to answer before the visit
+	Direct   bool   // the county answers within moments, so the whole page is live
+	Others   string // the session's other times
 }
 
 // Frame says what happened, and never more than is true.
 func (p Done) Frame(c *screen.Chrome) {
 	switch {
+	case p.State == Requested && p.Direct:
+		c.Title = "预约结果" // the title is not repainted
 	case p.State == Requested:
 		c.Title = "申请已提交"
 	case p.State != Booked:
@@ -264,7 +268,7 @@ var done = care.Show(care.View{
 	if err != nil {
 		return Done{}, err
 	}
-	out := Done{Visit: v}
+	out := Done{Visit: v, Direct: a.Direct, Others: wayOf(l.Actor, a.Person).to("/appointment/session/" + string(a.Session))}
 	if out.Pay, err = payPrompt(l, in.Appointment); err != nil {
 		return out, err
 	}

@@ -32,6 +32,7 @@ type OfferPage struct {
 	Head   *screen.Person // when staff act for somebody
 
 	clashes *[]care.Pending // a pointer keeps the released type comparable
+	direct  bool
 }
 
 // Clashes are the person's other bookings that leave too little time for this one.
@@ -48,6 +49,8 @@ func (p OfferPage) Frame(c *screen.Chrome) {
 	switch {
 	case p.Move != "":
 		c.Title = "请核对改约信息"
+	case p.direct && online(c):
+		c.Title = "请核对预约信息"
 	case p.Offer == OfferAsk:
 		c.Title = "提交预约申请"
 	}
@@ -108,7 +111,8 @@ func (p *OfferPage) decide(l *care.Look, s *Slot, session *Session) error {
 	case isToAsk(err) && p.Move == "":
 		refusal, _ := protocol.AsRefusal(err)
 		p.Offer, p.Why = OfferAsk, &screen.Notice{Kind: screen.Calm, Text: refusal.Words}
-		if refusal.Code == "slot-elsewhere" && l.Actor.Role == care.Resident {
+		p.direct = s.countySells(l)
+		if l.Actor.Role == care.Resident { // custody, clocks and cut-offs are not their concern
 			p.Why.Text = "这个时间要医院确认，确认后会通知您。"
 		}
 	case isToAsk(err):

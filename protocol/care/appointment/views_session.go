@@ -18,6 +18,8 @@ type SessionRow struct {
 	Fee                            *care.Fen
 	Free, Ask                      int
 	Href                           string
+
+	direct int // of Ask: booked directly while the station is online
 }
 
 // HalfWords is the half day in words.
@@ -70,7 +72,7 @@ func sessionRows(r protocol.Reader, all []care.Found[Session], w way) ([]Session
 		} else if !offered {
 			continue
 		}
-		free, ask, err := counts(r, s.Ref.ID, &s.Value, w)
+		free, ask, direct, err := counts(r, s.Ref.ID, &s.Value, w)
 		if err != nil {
 			return nil, err
 		}
@@ -81,7 +83,7 @@ func sessionRows(r protocol.Reader, all []care.Found[Session], w way) ([]Session
 		if err != nil {
 			return nil, err
 		}
-		row.Free, row.Ask = free, ask
+		row.Free, row.Ask, row.direct = free, ask, direct
 		out = append(out, row)
 	}
 	return out, nil
@@ -102,6 +104,8 @@ type SlotRow struct {
 	Start, End time.Time
 	Offer      Offer
 	Href       string
+
+	direct bool // booked directly while the station is online
 }
 
 // Times is the page of one session: its times, or, when it was stopped, why,
@@ -144,7 +148,13 @@ var chooseSlot = care.Show(care.View{
 		return out, err
 	}
 	for i := range all {
-		row := SlotRow{all[i].Value.Start, all[i].Value.End, in.way().takes(offerOf(l, &all[i], &s)), in.way().to("/appointment/slot/" + string(all[i].Ref.ID))}
+		row := SlotRow{
+			Start:  all[i].Value.Start,
+			End:    all[i].Value.End,
+			Offer:  in.way().takes(offerOf(l, &all[i], &s)),
+			Href:   in.way().to(slotPath + string(all[i].Ref.ID)),
+			direct: all[i].Value.countySells(l),
+		}
 		if row.Offer != OfferNone {
 			out.List.Items = append(out.List.Items, row)
 		}
