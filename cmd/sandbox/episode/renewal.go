@@ -177,7 +177,7 @@ func (r *renewal) correct(ctx context.Context, e *episode) (string, error) {
 		func() error { return e.do(ctx, internist, sheet, "prescription.drop", nil) },
 		func() error { return e.prescribeLongTerm(ctx, r.rx, "amlodipine-5", "5") },
 		func() error { return e.sign(ctx, pharmacist, "prescription", r.rx) },
-		func() error { return e.sees(ctx, kiosk, "/prescription/read/"+r.rx, "可以取药了", "20.40") },
+		func() error { return e.sees(ctx, kiosk, "/prescription/read/"+r.rx, "请选取药地点", "20.40") },
 	)
 }
 

@@ -116,7 +116,7 @@ func TestBookPayAndReadByKeyboardAndSpeech(t *testing.T) {
 			b := &typist{Browser: sites.Serve(t, browser, display, patient)}
 			r.station.Cut()
 
-			b.hears("home", "可以取药了")
+			b.hears("home", "请缴药费，再取药")
 			b.choose("预约挂号", "booking")
 			b.choose("再约 曾内科", "times", "选择时间", "挂号费")
 			b.choose("现在可以约", "offer", "就诊时间", "曾内科", "示范县人民医院")

@@ -97,7 +97,7 @@ func TestDeliveryInBrowser(t *testing.T) {
 	kiosk.follow("送药上门")
 	kiosk.judge("deliver")
 	kiosk.submitWith("同意，请送药", "address", "12 <b>Brook</b> Lane", "phone", "13800000001")
-	kiosk.says("联网后才能送到药房")
+	kiosk.says("还没送到药房")
 	kiosk.judge("requested")
 	r.station.Restore()
 	r.do(r.station, villageDoctor, "payment.cash", form{"order": care.OrderID(prescription.Ref(r.rx)), "shown": 500})

@@ -74,7 +74,7 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 			b := &tapper{Browser: sites.Serve(t, browser, display, patient)}
 			r.station.Cut()
 
-			b.at("home", "可以取药了")
+			b.at("home", "请缴药费，再取药")
 			if code := r.waiting(patient)[0].Code; !strings.Contains(b.Text(), code) {
 				t.Errorf("the home page lacks the pick-up code %s: %s", code, b.Text())
 			}
@@ -105,7 +105,7 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 			b.at("home-full", "看全部")
 			if display.Channel == care.Kiosk {
 				webtest.Eval[bool](t, b.Tab, "document.querySelector('.settings').open = true")
-				b.Check("settings", "可以取药了", "")
+				b.Check("settings", "请缴药费，再取药", "")
 			}
 			b.Open("/consult/ask/d2")
 			b.at("ask", "想问医生什么")

@@ -23,24 +23,10 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		if c.State != Good && c.State != Handed {
 			continue
 		}
-		choice, err := care.ReadOrNone[Choice](r, choiceRef(c.ID))
-		if err != nil {
+		step := care.CareStep{Stage: care.StagePharmacy, Done: c.State == Handed, At: c.At, About: Ref(c.ID)}
+		step.Path, step.Due = readPath(c.ID), c.Until().Add(-time.Minute)
+		if err := c.describe(r, &step); err != nil {
 			return nil, err
-		}
-		step := care.CareStep{Stage: care.StagePharmacy, Done: c.State == Handed, At: c.At, About: Ref(c.ID), Org: choice.Place}
-		step.Label, step.Icon, step.Path = "可以取药了", "pill", "/prescription/read/"+string(c.ID)
-		step.Due = c.Until().Add(-time.Minute)
-		if step.Code = PickupNumber(c.Review.Code); choice.Shipment != "" {
-			step.Label, step.Code = "看送药进度", ""
-		}
-		if c.State == Good {
-			untested, err := c.hasUntestedLine(r)
-			if _, unreadable := protocol.AsRefusal(err); err != nil && !unreadable {
-				return nil, err
-			}
-			if untested {
-				step.Label = plainSkinTest
-			}
 		}
 		if step.Subject, step.Count, err = c.headline(r); err != nil {
 			return nil, err
@@ -48,4 +34,20 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		out = append(out, step)
 	}
 	return out, err
+}
+
+// describe fills in the place and what is to be done there.
+func (c *Case) describe(r protocol.Reader, step *care.CareStep) error {
+	if c.State == Handed {
+		choice, err := care.ReadOrNone[Choice](r, choiceRef(c.ID))
+		step.Label, step.Icon, step.Org = mineWords[Handed].Title, "pill", choice.Place
+		return err
+	}
+	state, err := c.pickupState(r)
+	if err != nil {
+		return err
+	}
+	next := state.next()
+	step.Label, step.Icon, step.Code, step.Fen, step.Org = next.Title, next.icon, next.number, next.fen, state.choice.Place
+	return nil
 }

@@ -47,7 +47,14 @@ func mine() care.View {
 					continue // the doctor is still at it
 				}
 				row := MineRow{At: c.At, Mark: screen.Mark{Kind: c.residentNotice().Kind, Text: c.residentNotice().Title}}
-				if l.Now().Before(c.At.AddDate(0, 0, remainderDays+mostValid)) { // older ones say it on their own page
+				if c.State == Good {
+					state, err := c.pickupState(l)
+					if err != nil {
+						return out, err
+					}
+					next := state.next()
+					row.Mark = screen.Mark{Kind: next.Kind, Text: next.Title}
+				} else if l.Now().Before(c.At.AddDate(0, 0, remainderDays+mostValid)) { // older ones say it on their own page
 					state, err := c.residentState(l)
 					if err != nil {
 						return out, err
@@ -65,10 +72,9 @@ func mine() care.View {
 		})
 }
 
-// mineWords say a state to the person.
+// mineWords say a state to the person. For Good, see nextStep.
 var mineWords = map[State]screen.Notice{
 	Sent:    {Kind: screen.Calm, Title: "等药师审核", Text: "医生已经写好。审核好了会通知您，现在还不能取药。"},
-	Good:    {Kind: screen.Good, Title: "可以取药了", Text: "请选择到哪里取。在哪里取都可以，由您自己定。"},
 	Handed:  {Kind: screen.Info, Title: "已取药", Text: "请按说明用药。不舒服时先问医生，不要自己加量。", Action: &screen.Button{Label: "添加用药提醒", Icon: "bell-ring", Href: "/taking"}},
 	Stopped: {Kind: screen.Warn, Title: "已作废", Text: "医生收回了这张处方，请不要再用它取药。有疑问请问医生。"},
 	Void:    {Kind: screen.Warn, Title: "已过有效期", Text: "还要用药，请再找医生看一看。"},
@@ -88,6 +94,9 @@ type ReadPage struct {
 	Pay    *care.PayPrompt
 	Choose bool
 	Papers []screen.Button
+
+	Next *screen.Button // of the next step
+	Due  care.Fen       // payable before the medicine is collected
 
 	Visit    *VisitState // nil: nothing else is open
 	Formula  *Formula
@@ -137,10 +146,16 @@ func readMine() care.View {
 			if out.Visit != nil && out.Visit.Order != "" && c.State == Handed {
 				out.Pay = nil
 			}
-			err = errors.Join(out.collect(l, &c), out.showShipment(l, &c))
-			if c.State == Good && slices.Contains(holds, HoldUntested) {
-				out.State, out.Visit = screen.Notice{Kind: screen.Warn, Title: plainSkinTest}, nil
+			switch c.State {
+			case Sent:
+				err = out.noteUnsent(l, &c)
+			case Good:
+				err = out.collect(l, &c)
 			}
+			if err != nil {
+				return out, err
+			}
+			err = out.showShipment(l, &c)
 			return out, err
 		})
 }
@@ -150,36 +165,49 @@ func printed(id care.ID, label, on, next string) screen.Button {
 	return screen.Button{Label: label, Icon: "printer", Action: "/do/" + string(Ask), Fields: []screen.Hidden{{Name: "prescription", Value: string(id)}, {Name: "on", Value: on}, {Name: "next", Value: next}}}
 }
 
-// collect says where, and since when it can be.
+// collect shows the next step with a reviewed prescription, and the place if one is chosen.
 func (p *ReadPage) collect(l *care.Look, c *Case) error {
-	if c.State == Sent {
-		level, err := care.LevelOf(l, &c.Rec)
-		if level == protocol.SavedHere {
-			p.State.Text = "医生已经写好，还没有送到县里审核。要等网络恢复；急着用药，请告诉村医。"
-		}
+	state, err := c.pickupState(l)
+	if err != nil {
 		return err
 	}
-	if c.State != Good {
+	next, want := state.next(), &state.choice
+	p.State, p.Next, p.Due, p.Shipment = next.Notice, next.Action, next.fen, state.shipment
+	p.State.Action = nil // it stands below the amount
+	if state.untested {
+		p.Visit = nil // it says the same
+	}
+	if p.Shipment != "" {
 		return nil
 	}
 	here := "/printing/prescription/" + string(c.ID)
 	p.Papers = append(p.Papers, printed(c.ID, "打印处方", Page, here))
-	want, err := care.ReadOrNone[Choice](l, choiceRef(c.ID))
-	if err != nil || want.Code != c.Review.Code {
-		return err
-	}
-	right, _, err := rightOf(l, want.Code)
-	if _, none := protocol.AsRefusal(err); err != nil && !none {
-		return err
+	if want.Place == "" {
+		return nil
 	}
 	place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(want.Place))
-	p.Place, p.Code, p.Moving = place.Name, care.ShowPaperCode(want.Code), right.Holder != want.Site
-	p.Number = PickupNumber(want.Code)
-	p.State.Title, p.State.Text = "可以取药了", "请带上凭条或取药码去取。要换地方，可以重新选。"
+	if err != nil {
+		return err
+	}
+	p.Place, p.Code, p.Number, p.Moving = place.Name, care.ShowPaperCode(want.Code), next.number, state.moving
 	p.Papers = append(p.Papers, printed(c.ID, "再打一张凭条", OnSlip, here))
-	stock, stockErr := c.availabilityAt(l, pharmacy{id: want.Place, site: want.Site})
+	stock, err := c.availabilityAt(l, pharmacy{id: want.Place, site: want.Site})
 	p.Address, p.Short = place.Address, stock == outOfStock || stock == wasShort
-	return cmp.Or(err, stockErr)
+	return err
+}
+
+// Offers reports whether the next step leads below a path, so that the page does not offer it twice.
+func (p ReadPage) Offers(path string) bool {
+	return p.Next != nil && strings.HasPrefix(p.Next.Href, path)
+}
+
+// noteUnsent says so if the county has not received the prescription yet.
+func (p *ReadPage) noteUnsent(l *care.Look, c *Case) error {
+	level, err := care.LevelOf(l, &c.Rec)
+	if level == protocol.SavedHere {
+		p.State.Text = "医生已经写好，还没有送到县里审核。急着用药，请告诉村医。"
+	}
+	return err
 }
 
 type placesInput struct {

@@ -88,27 +88,25 @@ func (c *Case) currentShipment(r protocol.Reader) (out *care.Found[Shipment], er
 	return out, cmp.Or(err, scanErr)
 }
 
-// showShipment replaces the pick-up instructions with the state of the delivery.
+// showShipment adds the state of the delivery.
 func (p *ReadPage) showShipment(l *care.Look, c *Case) error {
 	s, err := c.currentShipment(l)
 	if s == nil || err != nil {
 		return err
 	}
 	p.Place, p.Papers, p.Shipment = "", nil, s.Ref.ID
-	if c.State != Good && c.State != Handed {
-		return nil
-	}
 	level, err := care.LevelOf(l, &s.Record)
-	p.State.Title = care.WordOf(shipmentStates, s.Value.State)
 	switch state := s.Value.State; {
+	case c.State == Handed:
+		p.State.Title = care.WordOf(shipmentStates, state)
+		if state != shipDelivered {
+			p.State.Text, p.State.Action = "请留意配送员的电话。", nil
+		}
+	case c.State != Good:
 	case state == shipRequested && level == protocol.SavedHere:
-		p.State.Kind, p.State.Text = screen.Calm, "申请存在本站，联网后才能送到药房。急用请换个地方取药。"
-	case state == shipRequested:
-		p.State.Kind, p.State.Text = screen.Calm, "缴清药费后药房才寄出。寄出前还可以改成自己取。"
-	case c.State == Good:
+		p.State.Text = "申请已存好，还没送到药房。急用请换个地方取药。"
+	case state != shipRequested && !slices.Contains(underWay, state):
 		p.State.Kind, p.State.Text = screen.Warn, "药没有送到，请重新选择取药方式。处方过期还没取，药费会退回。"
-	case state != shipDelivered:
-		p.State.Text, p.State.Action = "请留意配送员的电话。", nil
 	}
 	return err
 }

@@ -128,9 +128,27 @@ func (p ToDoPage) Shown(size int) ToDoPage {
 	return p
 }
 
+// toDosOf lists a prescription once: its own step names the money due, so the cashier's copy of that step is left out.
+func toDosOf(l *care.Look, person care.ID) ([]care.Pending, error) {
+	steps, err := care.ToDosOf(l, person)
+	if err != nil {
+		return nil, err
+	}
+	var out []care.Pending
+	for _, step := range steps {
+		namesIt := func(o care.Pending) bool {
+			return o.Stage == care.StagePharmacy && o.Fen == step.Fen && o.At.Equal(step.At)
+		}
+		if step.Stage != care.StageCashier || !slices.ContainsFunc(steps, namesIt) {
+			out = append(out, step)
+		}
+	}
+	return out, nil
+}
+
 func (s service) toDoPage(l *care.Look, in pageInput) (out ToDoPage, err error) {
 	person := care.Self(l.Actor)
-	steps, err := care.ToDosOf(l, person)
+	steps, err := toDosOf(l, person)
 	if err != nil {
 		return out, err
 	}
@@ -152,7 +170,7 @@ func (s service) toDoPage(l *care.Look, in pageInput) (out ToDoPage, err error) 
 // waiting is the to-do list as the home page shows it: medicine, then today's bookings, then the rest by date.
 func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 	person := care.Self(l.Actor)
-	out.Steps, err = care.ToDosOf(l, person)
+	out.Steps, err = toDosOf(l, person)
 	l.Saw(person, len(out.Steps))
 	today := l.Now().In(care.Zone).Format(time.DateOnly)
 	rank := func(p care.Pending) int {

@@ -1,0 +1,74 @@
+package prescription
+
+import (
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+)
+
+func TestNextStepOfEachState(t *testing.T) {
+	chosen := Choice{Place: "v01", Code: "0123456789ABCDEF"}
+	for _, tc := range []struct {
+		name        string
+		state       pickupState
+		title, href string
+		code        bool
+	}{
+		{"skin test first", pickupState{untested: true, due: 100}, plainSkinTest, "", false},
+		{"no place", pickupState{}, "药开好了，请选取药地点", "/prescription/places/rx", false},
+		{"no place, unpaid", pickupState{due: 100}, "药开好了，请选取药地点", "/prescription/places/rx", false},
+		{"unpaid", pickupState{choice: chosen, due: 100}, "请缴药费，再取药", care.OrderPath("o"), true},
+		{"unpaid, place not told", pickupState{choice: chosen, due: 100, moving: true}, "请缴药费，再取药", care.OrderPath("o"), true},
+		{"place not told", pickupState{choice: chosen, moving: true}, "正在通知取药地点", "", true},
+		{"ready", pickupState{choice: chosen}, "可以取药了", "", true},
+		{"delivery, unpaid", pickupState{choice: chosen, shipment: "s", due: 100}, "请缴药费，缴了才寄出", care.OrderPath("o"), false},
+		{"delivery", pickupState{choice: chosen, shipment: "s"}, "等药送上门", "/prescription/shipment/s", false},
+	} {
+		tc.state.id, tc.state.order = "rx", "o"
+		next, href := tc.state.next(), ""
+		if next.Action != nil {
+			href = next.Action.Href
+		}
+		if next.Title != tc.title || href != tc.href || (next.number != "") != tc.code || next.fen != tc.state.due {
+			t.Errorf("%s: %+v, leading to %q", tc.name, next, href)
+		}
+	}
+}
+
+func TestCardListAndPageShowTheSameNextStep(t *testing.T) {
+	v, id := payable(t)
+	expect := func(title, button string, due care.Fen, code bool) {
+		t.Helper()
+		var cards []care.CareStep
+		v.v01.Look(func(r protocol.Reader) (err error) { cards, err = careSteps(r, herself.ID, time.Time{}); return err })
+		row := caretest.Show[MinePage](v.v01, herself, "prescription.mine", pageInput{}).Rows[0]
+		page := caretest.Show[ReadPage](v.v01, herself, "prescription.read", oneInput{id})
+		card := cards[0]
+		if card.Label != title || row.Mark.Text != title || page.State.Title != title {
+			t.Errorf("card %q, list %q, page %q; want %q", card.Label, row.Mark.Text, page.State.Title, title)
+		}
+		if card.Fen != due || page.Due != due {
+			t.Errorf("%s: the card asks for %d fen and the page for %d, want %d", title, card.Fen, page.Due, due)
+		}
+		if card.Code != page.Number || (card.Code != "") != code {
+			t.Errorf("%s: the card has the code %q and the page %q", title, card.Code, page.Number)
+		}
+		if (page.Next != nil) != (button != "") || page.Next != nil && page.Next.Label != button {
+			t.Errorf("%s: the button is %+v, want %q", title, page.Next, button)
+		}
+	}
+	expect("药开好了，请选取药地点", "选择到哪里取药", 760, false)
+	v.v01.Do(herself, Choose, Wanted{id, "v01"})
+	v.Settle()
+	expect("请缴药费，再取药", "去缴费", 760, true)
+	v.prepay(id)
+	v.Settle()
+	expect("可以取药了", "", 0, true)
+	v.v01.Cut()
+	v.v01.Do(herself, Choose, Wanted{id, "v02"})
+	v.v01.Do(herself, Choose, Wanted{id, "v01"})
+	expect("正在通知取药地点", "", 0, true)
+}
