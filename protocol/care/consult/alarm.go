@@ -55,7 +55,7 @@ func needNoAlarm(r protocol.Reader, person care.ID) error {
 	tasks, err := care.OpenAlarms(r, person)
 	for _, t := range tasks {
 		if t.Value.Reason == care.AlarmReason && !t.Value.IsDoubt() && r.Now().Sub(t.Value.LastRaised()) < alarmPeriod {
-			return protocol.Refuse("red-flag", lockWords).Offer("/consult")
+			return protocol.Refuse("red-flag", lockWords).Offer("/appointment/emergency/RF00")
 		}
 	}
 	return err

@@ -13,6 +13,7 @@ import (
 // screen stands in a waiting room.
 type Me struct {
 	Facts    screen.Summary
+	Links    []screen.Button // to pages that show or manage something, where a row's 改 would be untrue
 	Receipt  screen.Receipt
 	Children *screen.Button // to act for a child, when one is known
 	Myself   *screen.Tile   // back from a child
@@ -36,11 +37,13 @@ func me() care.View {
 			{Key: "证件号码", Value: documentMasked(&p)},
 			{Key: "手机号", Value: orNone(mask.Phone(p.Phone)), Href: "/identity/me/phone"},
 			{Key: "接收消息", Value: wishWord(p.Notices), Href: "/identity/me/wishes"},
-			{Key: "同意书", Value: "查看或撤回", Href: "/identity/consent"},
-			{Key: "谁看过我的资料", Value: "查看记录", Href: "/identity/me/looks"},
-			{Key: "谁可以替我办事", Value: "查看或登记", Href: "/identity/me/helpers"},
-			{Key: "在手机上办事", Value: "打开或退出", Href: myMobilePath},
-			{Key: "在外县的就诊", Value: "查看记录", Href: "/away/mine"},
+		}
+		out.Links = []screen.Button{
+			{Label: "同意书", Icon: "file-text", Href: "/identity/consent"},
+			{Label: "谁看过我的资料", Icon: "eye", Href: "/identity/me/looks"},
+			{Label: "谁可以替我办事", Icon: "users", Href: "/identity/me/helpers"},
+			{Label: "在手机上办事", Icon: "smartphone", Href: myMobilePath},
+			{Label: "在外县的就诊", Icon: "hospital", Href: "/away/mine"},
 		}
 		if l.Actor.For != "" && l.Actor.For != l.Actor.ID {
 			decides, err := l.Decides()
@@ -48,7 +51,7 @@ func me() care.View {
 				return out, err
 			}
 			if !decides {
-				out.Facts.Rows = out.Facts.Rows[:1] // the rest is not theirs to see
+				out.Facts.Rows, out.Links = out.Facts.Rows[:1], nil // the rest is not theirs to see
 			}
 			out.Myself = &screen.Tile{Label: "回到我自己", Icon: "user-round", Action: ActForPath, Fields: hiddenBack("/identity/me")}
 			return out, nil
@@ -63,7 +66,7 @@ func me() care.View {
 			return out, err
 		}
 		if len(senses) > 0 {
-			out.Facts.Rows = append(out.Facts.Rows, screen.SummaryRow{Key: "指纹和刷脸登录", Value: "录入或删除", Href: "/identity/me/traits"})
+			out.Links = append(out.Links, screen.Button{Label: "指纹和刷脸登录", Icon: "user-round", Href: "/identity/me/traits"})
 		}
 		wards, err := standing(l, "guardian", person)
 		if len(wards) > 0 {

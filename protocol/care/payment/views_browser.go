@@ -23,11 +23,15 @@ func worksIn(b screen.Browser, m care.PayMethod) bool {
 type BrowserOrder struct {
 	OrderPage
 	Elsewhere bool // a way to pay was left out that works outside WeChat
+	Offline   bool // the station has no uplink, which every online method needs
 }
 
-// In adapts the page to a browser. On other channels than the phone it changes nothing.
+// In adapts the page to the uplink, and on a phone to the browser.
 func (p OrderPage) In(c screen.Chrome) BrowserOrder {
-	out := BrowserOrder{OrderPage: p}
+	out := BrowserOrder{OrderPage: p, Offline: c.Freshness.Sync.State == screen.SyncWaiting}
+	if out.Offline {
+		out.methods = nil
+	}
 	if c.Channel != screen.Phone {
 		return out
 	}

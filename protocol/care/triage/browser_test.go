@@ -76,7 +76,7 @@ func residentJourney(v *village, b *browser) {
 	b.Open("/triage/todo")
 	b.Check("todo", "带身份证", "Bring ID")
 	b.Open("/triage/mine")
-	b.Check("mine", "就医流程", "Care path")
+	b.Check("mine", "导诊记录", "Triage history")
 	b.Open("/triage/checks")
 	b.Check("checks", "糖尿病", "Diabetes")
 	b.Press("form:has([value=diabetes]) button")

@@ -2,7 +2,6 @@ package triage
 
 import (
 	"strconv"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -162,26 +161,4 @@ func (p *AssessmentPage) offerDepartments(r protocol.Reader) error {
 		p.Choices.Items = append(p.Choices.Items, tile)
 	}
 	return err
-}
-
-// minePage lists assessments by time alone, since others can see the screen.
-func minePage(l *care.Look, in pageInput) (screen.Pick, error) {
-	out := screen.Pick{Path: "/triage/mine", Page: in.Page, None: screen.Empty{Title: "还没有导诊记录"}}
-	found, err := care.Collect[Assessment](l, recent(care.Self(l.Actor), time.Time{}))
-	for i := range found {
-		a, id := &found[i].Value, string(found[i].Ref.ID)
-		err := a.openTo(l, l.Actor)
-		if _, refused := protocol.AsRefusal(err); refused {
-			continue
-		} else if err != nil {
-			return out, err
-		}
-		tile := screen.Tile{Label: screen.Stamp(a.At), Note: "导诊建议", Icon: "clipboard-list", Href: casePath + id}
-		if a.Department != "" {
-			tile.Note, tile.Icon, tile.Href = "就医流程", "map-pin", carePathPath+id
-		}
-		out.All = append(out.All, tile)
-	}
-	l.Saw(care.Self(l.Actor), len(out.All))
-	return out, err
 }
