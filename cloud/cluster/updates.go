@@ -52,7 +52,7 @@ func (n *Node) storePackage(ctx context.Context, field string, raw []byte) error
 		return err
 	}
 	if !blobs.SaysHeld((&blobs.Keeper{Store: n.blobs, Peers: n.peers()}).Answer(ctx, blobs.AskHeld(ref))) {
-		return protocol.Refuse("not-held", "县中心的多数节点还没有存好升级包，请稍后再发布一次").OnField(field)
+		return protocol.Refuse("not-held", "县中心的多数节点尚未存好升级包，请稍后再发布一次").OnField(field)
 	}
 	return nil
 }

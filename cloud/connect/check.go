@@ -42,7 +42,7 @@ func Failing(provider string, err error) Check {
 		c.WhatZH, c.DoZH = "对方的 TLS 证书不受信任", "检查地址、本机时间和根证书"
 	case dial || name || errors.Is(err, context.DeadlineExceeded):
 		c.What, c.Do = "it cannot be reached from this node", "check the address, DNS and the firewall"
-		c.WhatZH, c.DoZH = "本节点连不上对方", "检查地址、域名解析和防火墙"
+		c.WhatZH, c.DoZH = "本节点无法连接对方", "检查地址、域名解析和防火墙"
 	default:
 		c.What, c.Do = "its answer was not accepted", "check the address, the keys and this machine's clock"
 		c.WhatZH, c.DoZH = "对方的应答无效", "检查地址、密钥和本机时间"

@@ -193,7 +193,7 @@ func TestAfterAPowerCutReadingsWaitForTheDoctorAndNothingIsLost(t *testing.T) {
 	began := time.Now()
 	b.measures("1", "187")
 	b.sees(b.at.Desk, "已经收好 1 条")
-	if page := b.types(phrase + "!"); !strings.Contains(page, "口令不对") {
+	if page := b.types(phrase + "!"); !strings.Contains(page, "口令有误") {
 		t.Errorf("a wrong passphrase is answered with\n%s", page)
 	}
 	b.measures("2", "128")

@@ -135,7 +135,7 @@ func TestStaffSignInWithThePINOfTheComputer(t *testing.T) {
 	with := func(pin string) string {
 		return `type('f-login', 'vd01'); document.getElementById('f-login').dispatchEvent(new Event('input')); type('f-password', '` + password + `'); type('f-code', '` + pin + `'); ` + enter
 	}
-	has(t, "a wrong PIN", leads(t, tab, with("314159")), "本机口令不对")
+	has(t, "a wrong PIN", leads(t, tab, with("314159")), "本机口令有误")
 	picture(t, tab, "signin-wrong")
 	has(t, "the right one", leads(t, tab, with("271828")), "今日预约")
 	err := r.store.View(t.Context(), func(rd protocol.Reader) error {
@@ -174,7 +174,7 @@ func TestADoctorTakesEachPatientInWithThePINOfTheComputer(t *testing.T) {
 	webtest.Open(t, tab, queue)
 	fits(t, tab)
 	picture(t, tab, "queue")
-	has(t, "a wrong PIN", leads(t, tab, `type('f-again.code', '314159'); `+call), "本机口令不对")
+	has(t, "a wrong PIN", leads(t, tab, `type('f-again.code', '314159'); `+call), "本机口令有误")
 	picture(t, tab, "queue-wrong")
 	has(t, "the right one", leads(t, tab, `type('f-again.code', '271828'); `+call), "王样例", "正在看")
 	picture(t, tab, "queue-called")

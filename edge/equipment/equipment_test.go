@@ -109,9 +109,9 @@ func TestADeviceIsNormalOnlyOnEvidence(t *testing.T) {
 		want    string
 		repairs int
 	}{
-		{1, unheard, "还没有收到信号", 0},
-		{20, unheard, "还没有收到信号", 0},
-		{1, cuff(equipment.BadVersion), "还没有收到信号", 0},
+		{1, unheard, "尚未收到信号", 0},
+		{20, unheard, "尚未收到信号", 0},
+		{1, cuff(equipment.BadVersion), "尚未收到信号", 0},
 		{2, cuff(equipment.BadVersion), equipment.BadVersion.Words(), 1},
 		{1, cuff(equipment.BadClientID), equipment.BadClientID.Words(), 0},
 		{1, cuff(), "正常", 0},

@@ -121,5 +121,5 @@ func (r *room) try(text string) *protocol.Refusal {
 		r.tries.until = now.Add(min(firstWait<<min(r.tries.wrong-freeTries, 8), mostWait))
 	}
 	r.Log.Warn("a wrong passphrase", "count", r.tries.wrong)
-	return protocol.Refuse("wrong", "口令不对。请看看大小写和输入法，再输一次；忘了口令，请联系县里的运维人员")
+	return protocol.Refuse("wrong", "口令有误。请看看大小写和输入法，再输一次；忘了口令，请联系县里的运维人员")
 }

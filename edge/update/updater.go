@@ -213,7 +213,7 @@ func (u *Updater) objection(o *fleet.Order) string {
 	u.Log.Warn("an update is refused", "version", string(r.Version), "err", err)
 	for known, words := range map[error]string{
 		release.ErrSigner:    "签名者不在本站信任的名单里，请由受信任的机构签名",
-		release.ErrSignerNow: "签名证书已过期或还没有生效，请重新签名；也请核对本站时钟",
+		release.ErrSignerNow: "签名证书已过期或尚未生效，请重新签名；也请核对本站时钟",
 		release.ErrTarget:    "升级包不适用于这台机器，请换对应机型的升级包",
 		release.ErrOlder:     "升级包不比现在的版本新，要退回旧程序请用新版本号打包",
 		release.ErrSkew:      "跨了不止一个版本，请先升到中间的版本",

@@ -288,5 +288,5 @@ func TestCatalogueUploadFollowsChangedCodes(t *testing.T) {
 		}
 	}
 	c.county.Do(officer, "payment.map-code", service.OneMapping{Type: service.CodeInstitution, Own: "v01", Code: "H99010100009"})
-	says(t, mark(), "还没有上传")
+	says(t, mark(), "尚未上传")
 }

@@ -91,7 +91,7 @@ func TestInsurersAnswersAndUploadsInABrowser(t *testing.T) {
 
 		c.stockCatalogue(3)
 		portal.Open("/payment/filings")
-		portal.Check("filings", "还没有上传到医保", "Not uploaded")
+		portal.Check("filings", "尚未上传到医保", "Not uploaded")
 		portal.Press(`table a[href^="/payment/filings/"]`)
 		portal.Press(`form[action="/do/payment.file-catalogue"] button`)
 		portal.Fill("head", "区村医")

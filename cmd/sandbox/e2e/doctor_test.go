@@ -31,7 +31,7 @@ func (w *world) registers(t *testing.T) {
 	d.at(t, "/identity/register")
 	d.fill(t, "name", "钱无卡")
 	d.press(t, doing("identity.register"))
-	d.says(t, "有几处需要改一下", "请选择性别")
+	d.says(t, "请更正", "请选择性别")
 	if name := see[string](t, d, "document.querySelector('[name=name]').value"); name != "钱无卡" {
 		t.Errorf("what was typed is gone: %q", name)
 	}
@@ -259,7 +259,7 @@ func (w *world) tellsOfTheLeak(t *testing.T) {
 		p.fill(t, name, text)
 	}
 	p.press(t, doing("safety.describe-leak"))
-	p.says(t, "可能接到诈骗电话", "还没有列出受影响的人")
+	p.says(t, "可能接到诈骗电话", "尚未列出受影响的人")
 	see[bool](t, p, unfold)
 	p.fill(t, "people", w.people[granny]+" "+w.people[neighbor])
 	p.press(t, doing("safety.reach"))

@@ -206,7 +206,7 @@ func (p payer) finance(t *testing.T, order string) {
 	b.fill(t, "reason", "减免")
 	b.fill(t, "amount", "999")
 	b.say(t, "确认退款")
-	b.says(t, "有几处需要改一下")
+	b.says(t, "请更正")
 	b.fill(t, "amount", "1.50")
 	b.say(t, "确认退款")
 	p.check(t, b, "order")

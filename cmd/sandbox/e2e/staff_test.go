@@ -80,7 +80,7 @@ func (w *world) stops(t *testing.T) {
 
 	p.open(t, "/appointment/sessions/"+s.ID)
 	p.say(t, "停诊")
-	p.says(t, "约好的人会收到通知")
+	p.says(t, "已预约的患者会收到通知")
 	p.press(t, doing("appointment.stop"))
 	p.says(t, "请写明停诊原因")
 	p.fill(t, "reason", "停电检修")

@@ -103,7 +103,7 @@ func byAccount(t *testing.T, l *land, hospital *accounts.Provider, reasons *reas
 	l.staff(t, "county1") // has chosen a password
 	operator, security := l.staff(t, "operator"), l.staff(t, "security")
 	b, way := l.visitor(t)
-	if p := l.comes(t, b, "hz-0017"); !p.Says("还没有绑定") || !p.Says("hz-0017") {
+	if p := l.comes(t, b, "hz-0017"); !p.Says("尚未绑定") || !p.Says("hz-0017") {
 		t.Errorf("an account that is nobody's: %s", p.Short())
 	}
 	l.press(operator, "/identity/staff/d01", "/do/identity.bind-account", map[string]string{"subject": "hz-0017"})
@@ -111,7 +111,7 @@ func byAccount(t *testing.T, l *land, hospital *accounts.Provider, reasons *reas
 		t.Fatalf("the doctor is not let in: %s", p.Short())
 	}
 	l.replays(t, way.back)
-	if p := l.comes(t, b, "hz-0099"); !p.Says("还没有绑定") {
+	if p := l.comes(t, b, "hz-0099"); !p.Says("尚未绑定") {
 		t.Errorf("another account: %s", p.Short())
 	}
 	for why, f := range map[string]accounts.Faults{
@@ -129,7 +129,7 @@ func byAccount(t *testing.T, l *land, hospital *accounts.Provider, reasons *reas
 	hospital.Spoil(accounts.Faults{})
 	l.press(security, "/identity/staff/d01", "/do/identity.suspend-staff", map[string]string{"reason": "休假"})
 	fresh, _ := l.visitor(t)
-	if p := l.comes(t, fresh, "hz-0017"); !p.Says("还没有绑定可以使用的") {
+	if p := l.comes(t, fresh, "hz-0017"); !p.Says("尚未绑定可以使用的") {
 		t.Errorf("a suspended doctor: %s", p.Short())
 	}
 	l.press(security, "/identity/staff/d01", "/do/identity.suspend-staff", map[string]string{"reason": "回来上班"})
@@ -137,7 +137,7 @@ func byAccount(t *testing.T, l *land, hospital *accounts.Provider, reasons *reas
 		t.Fatal(err)
 	}
 	p, err := fresh.Open(l.ctx, "/identity/outside")
-	if err != nil || !p.Says("现在连不上") {
+	if err != nil || !p.Says("暂时无法连接") {
 		t.Errorf("with the provider away: %s, %v", p.Short(), err)
 	}
 	if _, err := fresh.Press(l.ctx, "/identity/signin", "/identity/enter", map[string]string{"login": "county1", "password": chosen}); err != nil {

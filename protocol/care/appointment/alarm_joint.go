@@ -11,7 +11,7 @@ import (
 
 // raiseReported stores the alarm of a form that was refused or failed. It asks for no consent and has no limit.
 var raiseReported = care.Do(care.Action{
-	Name: care.RaiseAlarmAction, Title: "记下急症提示", Roles: []care.Role{care.System},
+	Name: care.RaiseAlarmAction, Title: "记录急症提示", Roles: []care.Role{care.System},
 	Purpose: care.ForCare, Lane: protocol.Urgent, Always: true,
 }, func(d *care.Deed, in care.AlarmReport) error {
 	if !in.Person.Valid() {

@@ -123,7 +123,7 @@ var end = care.Do(care.Action{
 	case session.State != SessionOpen:
 		return protocol.Refuse("not-open", "这次出诊已经停诊或结束")
 	case d.Now().Before(session.To):
-		return protocol.Refuse("not-over", "出诊时间还没有到，不能结束")
+		return protocol.Refuse("not-over", "出诊时间尚未到，不能结束")
 	case len(q.Waiting()) > 0:
 		return protocol.Refuse("still-waiting", "还有 %d 人在等候，不能结束", len(q.Waiting()))
 	}

@@ -91,7 +91,7 @@ var rebooked = care.Do(care.Action{
 		return err
 	}
 	if a.State == Displaced {
-		return protocol.Refuse("still-displaced", "这个预约还没有改约，也没有取消")
+		return protocol.Refuse("still-displaced", "这个预约尚未改约，也没有取消")
 	}
 	t.State, t.Closed, t.By, t.Result = "done", d.Now(), d.Actor.ID, string(a.State)
 	_, err = care.Write(d, protocol.Draft{Ref: ref}, &t)

@@ -30,7 +30,7 @@ func typedFee(d protocol.Decimal) (*care.Fen, error) {
 	if fen, ok := care.ParseYuan(string(d)); ok && fen <= maxFee {
 		return &fen, nil
 	}
-	return nil, protocol.Refuse("fee-wrong", "挂号费填写得不对，请填写 0 到 1000 元，最多两位小数").OnField("fee")
+	return nil, protocol.Refuse("fee-wrong", "挂号费有误，请填写 0 到 1000 元，最多两位小数").OnField("fee")
 }
 
 // maxFee bounds a typing error: no visit costs more.

@@ -196,7 +196,7 @@ var myDay = care.Show(care.View{
 		}
 		listed(l, found)
 		out.Sessions = append(out.Sessions, row)
-		out.Tables = append(out.Tables, visitTable("我的病人", visits, true))
+		out.Tables = append(out.Tables, visitTable("我的患者", visits, true))
 	}
 	return out, nil
 })

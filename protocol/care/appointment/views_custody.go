@@ -146,7 +146,7 @@ func sessionForms(l *care.Look, id care.ID, s *Session) ([]FormPart, error) {
 		screen.Field{Name: "reserve", Label: "县级最少保留号数", Type: "number", Value: "2", Width: 4},
 		screen.Field{Name: "before", Label: "开诊前截止（分钟）", Type: "number", Value: fmt.Sprint(usualCutoff), Width: 5}).with("session", id)
 	stopForm := form("appointment.stop", here, "停诊", screen.Field{Name: "reason", Label: "停诊原因", Hint: "群众会看到", Width: 20, MaxLength: 60}).with("session", id)
-	stopForm.Submit.Look, stopForm.Note = screen.Danger, "约好的人会收到通知，可以改约"
+	stopForm.Submit.Look, stopForm.Note = screen.Danger, "已预约的患者会收到通知，可以改约"
 	moveForm := form("appointment.move", "/appointment/sessions/{about}", "移到其他院区", screen.Field{Name: "department", Label: "转入科室", Type: "select", Options: departments},
 		screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: "2", Width: 4}).with("session", id)
 	numbers, err := numbersForms(l, id, s, stations)

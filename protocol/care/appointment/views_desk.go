@@ -133,7 +133,7 @@ func (in DayInput) day(r protocol.Reader) (time.Time, error) {
 	}
 	at, err := onDay(in.Date, "00:00")
 	if err != nil {
-		return at, protocol.Refuse("date-wrong", "日期填写得不对").OnField("date")
+		return at, protocol.Refuse("date-wrong", "日期有误").OnField("date")
 	}
 	return at, nil
 }

@@ -19,7 +19,7 @@ var templatePage = care.Show(care.View{
 }, func(l *care.Look, _ nobody) (TablePage, error) {
 	here := "/appointment/templates"
 	out := TablePage{Table: screen.Table{Caption: "每周排班", Columns: []screen.Column{{Label: "星期"}, {Label: "时间"}, {Label: "院区"}, {Label: "科室"}, {Label: "医生"},
-		{Label: "每号分钟", Numeric: true}, {Label: "每段人数", Numeric: true}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Title: "还没有排班"}}}
+		{Label: "每号分钟", Numeric: true}, {Label: "每段人数", Numeric: true}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Title: "暂无排班"}}}
 	all, err := templates(l)
 	if err != nil {
 		return out, err
@@ -71,7 +71,7 @@ var holidayPage = care.Show(care.View{
 	add := form("appointment.holiday", here, "保存放假安排",
 		screen.Field{Name: "name", Label: "放假名称", Width: 16, MaxLength: 40}, screen.Field{Name: "from", Label: "第一天", Type: "date", Width: 12}, screen.Field{Name: "to", Label: "最后一天", Type: "date", Width: 12},
 		screen.Field{Name: "org", Label: "院区", Type: "select", Options: append([]screen.Option{{Label: "全部院区"}}, campuses...)})
-	add.Note = "已经开放的出诊会停诊，约好的人会收到通知"
+	add.Note = "已经开放的出诊会停诊，已预约的患者会收到通知"
 	out.Forms = []FormPart{add}
 	return out, err
 })
@@ -91,7 +91,7 @@ var allotmentPage = care.Show(care.View{
 }, func(l *care.Look, _ nobody) (TablePage, error) {
 	here := "/appointment/allotments"
 	out := TablePage{Table: screen.Table{Caption: "村站固定份额", Columns: []screen.Column{{Label: "科室"}, {Label: "院区"}, {Label: "村站"}, {Label: "份额 %", Numeric: true},
-		{Label: "县里保留", Numeric: true}, {Label: "截止（开始前分钟）", Numeric: true}}, Empty: &screen.Empty{Title: "还没有固定份额", Text: "每次出诊开放时，按份额把号分给村站"}}}
+		{Label: "县里保留", Numeric: true}, {Label: "截止（开始前分钟）", Numeric: true}}, Empty: &screen.Empty{Title: "暂无固定份额", Text: "每次出诊开放时，按份额把号分给村站"}}}
 	all, err := care.All[Allotment](l, protocol.Query{Kind: KindAllotment, Index: "all"})
 	if err != nil {
 		return out, err

@@ -30,7 +30,7 @@ func (in Asking) Check() error {
 		return protocol.Refuse("people-wrong", "请填写一天最多看多少人").OnField("most")
 	}
 	if _, err := time.Parse(time.DateOnly, in.Until); err != nil {
-		return protocol.Refuse("day-wrong", "日期不对").OnField("until")
+		return protocol.Refuse("day-wrong", "日期有误").OnField("until")
 	}
 	return nil
 }
@@ -163,7 +163,7 @@ type Limit struct {
 // Check implements care.Checked.
 func (in Limit) Check() error {
 	if in.Most < 20 || in.Most > mostPeople {
-		return protocol.Refuse("people-wrong", "至少 20 人，否则平常看病也会被拦下").OnField("most")
+		return protocol.Refuse("people-wrong", "至少 20 人，否则日常接诊也会被拦截").OnField("most")
 	}
 	return nil
 }

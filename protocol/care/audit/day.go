@@ -116,7 +116,7 @@ func act(name protocol.ActionName, title string, roles ...care.Role) care.Action
 // note writes days and the keeper's place in one Change: nothing is counted twice, wherever the keeper is stopped. Where days have grown so long
 // that not all fit, the place says how many stand.
 func note() care.Action {
-	return care.Do(act("audit.note", "记下谁看过、办过什么", care.System), func(d *care.Deed, in Noted) error {
+	return care.Do(act("audit.note", "记录查阅和操作", care.System), func(d *care.Deed, in Noted) error {
 		at, err := place(d)
 		if err != nil {
 			return err

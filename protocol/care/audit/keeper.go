@@ -28,7 +28,7 @@ func (k *Keeper) Run(ctx context.Context) {
 		err := k.follow(ctx, func() { try = 0 }) // until something fails
 		if ctx.Err() == nil {
 			k.Log.Warn("the audit's pages are written later", "err", err)
-			if err := care.Stands(ctx, k.Store, "audit", try, err, "“谁看过记录”停在了一处，后来的查看还没有记上去，也不会提醒异常查看。一条都没有丢，但要尽快查看日志"); err != nil {
+			if err := care.Stands(ctx, k.Store, "audit", try, err, "“谁看过记录”已停止更新，后来的查看尚未写入，也不会提醒异常查看。记录没有丢失，但要尽快查看日志"); err != nil {
 				k.Log.Warn("no operator was told", "err", err)
 			}
 			_ = k.Pause(ctx, try) // the loop's condition says when to end

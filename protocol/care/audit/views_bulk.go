@@ -44,7 +44,7 @@ var bulkMarks = map[care.BulkState]screen.Mark{
 // bulkPage: who decides or audits sees all requests, everybody else their own.
 func bulkPage() care.View {
 	return care.Show(care.View{Name: "audit.bulk", Roles: care.Roles(care.Askers, care.Security, care.Auditor), Purpose: care.ForOperations}, func(l *care.Look, in bulkInput) (BulkPage, error) {
-		page := BulkPage{Table: screen.Table{Caption: "批量调阅申请", Empty: &screen.Empty{Icon: "inbox", Title: "还没有申请"},
+		page := BulkPage{Table: screen.Table{Caption: "批量调阅申请", Empty: &screen.Empty{Icon: "inbox", Title: "暂无申请"},
 			Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "用途"}, {Label: "人数上限", Numeric: true}, {Label: "截止日期"}, {Label: "结果"}}}}
 		var err error
 		if page.Most, err = care.BulkMost(l); err != nil {

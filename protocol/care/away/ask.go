@@ -58,7 +58,7 @@ func ask() care.Action {
 			return err
 		}
 		if n.Standing != Trusted {
-			return protocol.Refuse("no-neighbour", "本县和这个县还没有互通，请打电话给对方的卫生站或医院").OnField("county")
+			return protocol.Refuse("no-neighbour", "本县和这个县尚未互通，请打电话给对方的卫生站或医院").OnField("county")
 		}
 		a := Ask{County: in.County, Site: d.Site(), State: Open}
 		if a.Document, err = in.document(d); err != nil {
@@ -133,7 +133,7 @@ func (in Asking) leave(d *care.Deed, person care.ID) (Leave, error) {
 func whoAsks(d *care.Deed) (doctor, place string, err error) {
 	s, _, err := care.Read[care.StaffMember](d, care.StaffRef(d.Actor.ID))
 	if errors.Is(err, protocol.ErrNotFound) || err == nil && (s.Suspended || s.Name == "") {
-		return "", "", protocol.Refuse("no-account", "本站还没有您的工作人员资料，外县不会回答。请等线路通了再试")
+		return "", "", protocol.Refuse("no-account", "本站尚无您的工作人员资料，外县不会回答。请等线路通了再试")
 	}
 	if err != nil {
 		return "", "", err

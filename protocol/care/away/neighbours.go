@@ -100,7 +100,7 @@ func introduce() care.Action {
 			return err
 		}
 		if !slices.ContainsFunc(all, func(n Neighbour) bool { return n.Standing == Own }) {
-			return protocol.Refuse("no-line", "本县还没有接通邻县网络：请先在节点的配置里填写 neighbours").Offer("/away/neighbours")
+			return protocol.Refuse("no-line", "本县尚未接通邻县网络：请先在节点的配置里填写 neighbours").Offer("/away/neighbours")
 		}
 		was, err := readNeighbour(d, card.Name)
 		if err != nil {

@@ -42,7 +42,7 @@ func answerPage() care.View {
 			return AnswerPage{}, err
 		}
 		if r.Name == "" {
-			return AnswerPage{}, protocol.Refuse("not-here", "资料还没有到，或者时间到了已经清除").Offer("/away")
+			return AnswerPage{}, protocol.Refuse("not-here", "资料尚未到，或者时间到了已经清除").Offer("/away")
 		}
 		n, err := readNeighbour(l, a.County)
 		if err != nil {

@@ -81,7 +81,7 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 		}
 	}
 	if len(where) == 1 {
-		out.Nobody = &screen.Notice{Kind: screen.Info, Title: "本县还没有和别的县互通", Text: "外县患者请先新建档案；如需既往病历，请电话联系其原就诊机构。"}
+		out.Nobody = &screen.Notice{Kind: screen.Info, Title: "本县尚未和别的县互通", Text: "外县患者请先新建档案；如需既往病历，请电话联系其原就诊机构。"}
 	}
 	if !out.Known {
 		var documents []screen.Option
@@ -106,7 +106,7 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 // askTable lists what was asked from here, the newest on top. It names nobody whose record did not come.
 func askTable(l *care.Look) (screen.Table, error) {
 	t := screen.Table{Caption: "跨县调阅记录", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "档案所在县"}, {Label: "调阅原因"}, {Label: "状态"}},
-		Empty: &screen.Empty{Icon: "search", Title: "还没有查过", Text: "调阅资料保留一天，到期自动清除"}}
+		Empty: &screen.Empty{Icon: "search", Title: "尚未查过", Text: "调阅资料保留一天，到期自动清除"}}
 	asks, err := care.Collect[Ask](l, protocol.Query{Kind: KindAsk, Index: "all", Latest: true, Limit: rowsRead})
 	for i := 0; i < len(asks) && len(t.Rows) < rowsShown && err == nil; i++ {
 		a := &asks[i].Value

@@ -29,7 +29,7 @@ func neighboursPage() care.View {
 		Name: "away.neighbours", Roles: officials, Purpose: care.ForOperations, Place: care.InCounty,
 	}, func(l *care.Look, _ struct{}) (NeighboursPage, error) {
 		out := NeighboursPage{Table: screen.Table{Caption: "县际互联", Columns: []screen.Column{{Label: "县"}, {Label: "简称"}, {Label: "电话"}, {Label: "状态"}},
-			Empty: &screen.Empty{Icon: "map-pin", Title: "还没有登记邻县", Text: "把本县的介绍信交给对方，再粘贴他们的"}}}
+			Empty: &screen.Empty{Icon: "map-pin", Title: "尚未登记邻县", Text: "把本县的介绍信交给对方，再粘贴他们的"}}}
 		all, err := Neighbours(l)
 		for i := range all {
 			n := &all[i]

@@ -36,7 +36,7 @@ func TestEveryPageRenders(t *testing.T) {
 		"catalogue/terminals": {
 			caretest.Show[Terminals](c, writes, "catalogue.terminals", nil),
 			caretest.Show[Terminals](v01, doctor, "catalogue.terminals", nil),
-			Terminals{None: screen.Empty{Title: "还没有终端"}},
+			Terminals{None: screen.Empty{Title: "暂无终端"}},
 		},
 		"catalogue/places": {caretest.Show[List](c, writes, "catalogue.places", nil)},
 		"catalogue/prices": {caretest.Show[Prices](c, writes, "catalogue.prices", nil), caretest.Show[Prices](v01, doctor, "catalogue.prices", PriceSearch{Text: "挂号"})},

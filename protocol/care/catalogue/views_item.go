@@ -32,7 +32,7 @@ func items() care.View {
 		}
 		t := screen.Table{Caption: "服务事项", Columns: []screen.Column{{Label: "顺序", Numeric: true}, {Label: "名字"}, {Label: "状态"},
 			{Label: "版本号", Numeric: true}, {Label: "最近操作"}, {Label: "经手人"}},
-			Empty: &screen.Empty{Icon: "list-checks", Title: "还没有服务事项", Text: "请先起草。"}}
+			Empty: &screen.Empty{Icon: "list-checks", Title: "暂无服务事项", Text: "请先起草。"}}
 		for _, f := range sorted(found) {
 			i := &f.Value
 			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{

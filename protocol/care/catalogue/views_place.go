@@ -40,7 +40,7 @@ func terminals() care.View {
 		}
 		found, err := care.All[care.Terminal](l, q)
 		out := Terminals{Add: addTo(l, "登记终端", "/catalogue/terminals/new"),
-			None: screen.Empty{Icon: "tv", Title: "还没有终端", Text: "请县里的管理员登记。"}}
+			None: screen.Empty{Icon: "tv", Title: "暂无终端", Text: "请县里的管理员登记。"}}
 		for _, f := range found {
 			t := &f.Value
 			row := TerminalRow{ID: f.Ref.ID, Name: t.Name, Room: t.Room, Site: t.Site, Place: care.SiteLabel(l, t.Site), Owner: ownerWord(t.Owner),
@@ -155,7 +155,7 @@ func organisations() care.View {
 	}, func(l *care.Look, _ struct{}) (List, error) {
 		found, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		t := screen.Table{Caption: "机构", Columns: []screen.Column{{Label: "编号"}, {Label: "名字"}, {Label: "类型"}, {Label: "站点"}, {Label: "统一社会信用代码"}, {Label: "地址"}, {Label: "电话"}},
-			Empty: &screen.Empty{Icon: "hospital", Title: "还没有机构", Text: "请先登记。"}}
+			Empty: &screen.Empty{Icon: "hospital", Title: "暂无机构", Text: "请先登记。"}}
 		for _, f := range found {
 			o := &f.Value
 			row := screen.Row{Cells: []screen.Cell{{Text: string(f.Ref.ID)}, {Text: o.Name}, {Text: typeWord(o.Type)}, {Text: string(o.Site)}, {Text: o.Code}, {Text: o.Address}, {Text: o.Phone}}}

@@ -76,7 +76,7 @@ var statuses = []struct {
 	{Tested, screen.Mark{Kind: screen.Good, Text: "有测试"}},
 	{Paper, screen.Mark{Kind: screen.Good, Text: "有部署文件"}},
 	{Partly, screen.Mark{Kind: screen.Warn, Text: "做了一部分"}},
-	{Open, screen.Mark{Kind: screen.Bad, Text: "还没有做"}},
+	{Open, screen.Mark{Kind: screen.Bad, Text: "未完成"}},
 }
 
 func markOf(s Status) screen.Mark {

@@ -37,7 +37,7 @@ func TestAnAuditorReadsEveryRowWithItsProof(t *testing.T) {
 		t.Errorf("L3-06 reads %+v", c)
 	}
 	sum := caretest.Show[Page](w.County(), auditor, "checklist.page", nil).Counts.Rows
-	if len(sum) != 4 || sum[3].Key != "还没有做" || sum[3].Value == "0" {
+	if len(sum) != 4 || sum[3].Key != "未完成" || sum[3].Value == "0" {
 		t.Errorf("the count is %+v", sum)
 	}
 	w.County().ShowRefused("role", protocol.Actor{ID: "d", Role: care.Doctor}, "checklist.page", nil)

@@ -89,10 +89,10 @@ func (in Filing) Check() error {
 func span(first, last string) (from, to time.Time, err error) {
 	from, err = time.ParseInLocation(time.DateOnly, first, care.Zone)
 	if err != nil {
-		return from, to, protocol.Refuse("day-wrong", "日期不对").OnField("from")
+		return from, to, protocol.Refuse("day-wrong", "日期有误").OnField("from")
 	}
 	if to, err = time.ParseInLocation(time.DateOnly, last, care.Zone); err != nil || to.Before(from) {
-		return from, to, protocol.Refuse("day-wrong", "日期不对").OnField("to")
+		return from, to, protocol.Refuse("day-wrong", "日期有误").OnField("to")
 	}
 	return from, to.AddDate(0, 0, 1), nil
 }
@@ -105,7 +105,7 @@ func file() care.Action {
 			return err
 		}
 		if _, to, err := span(in.From, in.To); err != nil || to.After(d.Now().AddDate(0, 0, 1)) {
-			return protocol.Refuse("day-wrong", "日期不对").OnField("to")
+			return protocol.Refuse("day-wrong", "日期有误").OnField("to")
 		}
 		if a.Begun.IsZero() {
 			a.Begun = d.Now()

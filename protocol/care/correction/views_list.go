@@ -123,7 +123,7 @@ func (s *service) recentPage(l *care.Look, in recentInput) (p RecentPage, err er
 	p.Table = screen.Table{
 		Caption: "作废的记录",
 		Columns: []screen.Column{{Label: "作废时间"}, {Label: "记录类型"}, {Label: "作废人"}, {Label: "作废原因"}},
-		Empty:   &screen.Empty{Title: "还没有作废过记录"},
+		Empty:   &screen.Empty{Title: "尚未作废过记录"},
 	}
 	q := protocol.Query{Kind: care.KindRetraction, Index: "all", Latest: true}
 	found, next, err := care.ListWhere(l, q, pageSize, in.After, func(t *care.Retraction) bool { return !t.Part })

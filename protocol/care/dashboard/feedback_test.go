@@ -50,7 +50,7 @@ func TestComplaintFromOfflineKioskToVendorAndBack(t *testing.T) {
 	photo := care.Blob{Ref: strings.Repeat("ab", 32), Type: "image/jpeg", Size: 9}
 	f.station.Refused("no-file", resident, "safety.complain", safety.Grievance{Title: "其他", Photo: care.Blob{Ref: "x"}})
 	id := f.station.Do(resident, "safety.complain", safety.Grievance{Title: "机器不好用", Photo: photo}).About.ID
-	status("已记下，还没有传到县里")
+	status("已记录，待上传")
 	f.station.Look(func(r protocol.Reader) error {
 		n, err := care.Tally(r, protocol.Query{Kind: media.KindUpload, Index: "site", Match: []string{"v01", "waiting"}})
 		if n != 1 {

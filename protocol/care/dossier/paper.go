@@ -100,7 +100,7 @@ func (in Entry) Check() error {
 	case err1 != nil:
 		return protocol.Refuse("from-missing", "请填写从哪天起有效").OnField("from")
 	case in.Until != "" && (err2 != nil || until.Before(from)):
-		return protocol.Refuse("until-wrong", "到期的日期不对").OnField("until")
+		return protocol.Refuse("until-wrong", "到期的日期有误").OnField("until")
 	case in.Until == "" && (in.Sort == care.Training || in.Sort == care.Licence || in.Sort == care.Verification):
 		return protocol.Refuse("until-missing", "这种证件有期限，请填写到期的日期").OnField("until")
 	}
@@ -136,7 +136,7 @@ func add() care.Action {
 			return err
 		}
 		if in.Sort == care.Online && !seasoned(held.Papers, in.From) {
-			return protocol.Refuse("too-early", "独立临床工作满 3 年才能在网上看病，从第一次执业注册算起").OnField("from")
+			return protocol.Refuse("too-early", "独立临床工作满 3 年才能开展互联网诊疗，从第一次执业注册算起").OnField("from")
 		}
 		earlier := held.Papers
 		held.Papers = append(slices.Clip(earlier), p)

@@ -77,7 +77,7 @@ func list() care.View {
 			return page, err
 		}
 		page.From.Value = policy.From
-		page.Strict = screen.Notice{Kind: screen.Info, Title: "已到期的资质不能排班", Text: "还没有登记过资质的，暂时可以排班"}
+		page.Strict = screen.Notice{Kind: screen.Info, Title: "已到期的资质不能排班", Text: "尚未登记过资质的，暂时可以排班"}
 		if policy.From != "" {
 			page.Strict = screen.Notice{Kind: screen.Good, Title: "资质不全不能排班", Text: policy.From}
 		}
@@ -158,7 +158,7 @@ type filled Entry
 
 func one() care.View {
 	return care.Show(care.View{Name: "dossier.one", Roles: readers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in filled) (OnePage, error) {
-		page := OnePage{Holder: in.Holder, Papers: screen.Table{Caption: "证件", Empty: &screen.Empty{Icon: "file-text", Title: "还没有登记证件"},
+		page := OnePage{Holder: in.Holder, Papers: screen.Table{Caption: "证件", Empty: &screen.Empty{Icon: "file-text", Title: "尚未登记证件"},
 			Columns: []screen.Column{{Label: "证件"}, {Label: "编号"}, {Label: "范围"}, {Label: "起止日期"}, {Label: "状态"}, {Label: "操作", Hidden: true}}}}
 		name, err := in.known(l)
 		if err != nil {
@@ -209,7 +209,7 @@ func paperMark(p *care.Paper, now time.Time) screen.Mark {
 	case p.Holds(today):
 		return screen.Mark{Kind: screen.Good, Text: "有效"}
 	case today < p.From:
-		return screen.Mark{Kind: screen.Calm, Text: "还没有生效"}
+		return screen.Mark{Kind: screen.Calm, Text: "尚未生效"}
 	}
 	return screen.Mark{Kind: screen.Bad, Text: "已到期"}
 }

@@ -44,7 +44,7 @@ func TestDeviceStatesAndACancelledJobInABrowser(t *testing.T) {
 	for i, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		desk := sites.Serve(t, first, pagetest.On(care.Desk, lang), care.Actor{ID: "v11", Role: care.Doctor})
 		desk.Open("/equipment")
-		desk.Check("devices", "还没有收到信号", "Not heard yet")
+		desk.Check("devices", "尚未收到信号", "Not heard yet")
 
 		portal := sites.Serve(t, first, pagetest.On(care.Portal, lang), care.Actor{ID: "o01", Role: care.Operator})
 		portal.Open(fleet.HealthPath)

@@ -38,7 +38,7 @@ func list() care.View {
 			Open: screen.Table{Caption: "待维修设备", Columns: columns("设备", "故障描述", "当前处理人", "处理期限", "出现时间"),
 				Empty: &screen.Empty{Icon: "check-check", Title: "没有要修的设备", Text: "设备故障自动报修，恢复后自动关闭"}},
 			Devices: screen.Table{Caption: "设备状态", Columns: columns("设备", "状态", "最近使用", "校准到期", "固件版本", "位置"),
-				Empty: &screen.Empty{Icon: "inbox", Title: "还没有设备", Text: "村站的仪器、打印机和读卡器接好后会列在这里"}},
+				Empty: &screen.Empty{Icon: "inbox", Title: "暂无设备", Text: "村站的仪器、打印机和读卡器接好后会列在这里"}},
 			Closed:   screen.Table{Caption: "已修复设备", Columns: columns("设备", "故障描述", "当前处理人", "修复时间", "出现时间")},
 			Remedies: screen.Table{Caption: "处理办法", Columns: columns("状态", "处理办法")},
 		}

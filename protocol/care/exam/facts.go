@@ -14,7 +14,7 @@ func isNotFound(err error) bool { return errors.Is(err, protocol.ErrNotFound) }
 var timeRules = map[TimeRule]string{
 	TimeCorrected: "仪器时间，已按钟差修正",
 	TimeOfDevice:  "仪器时间",
-	TimeUnsure:    "收到时间（仪器说的时间对不上）",
+	TimeUnsure:    "接收时间（与设备时间不符）",
 	TimeReceived:  "收到时间（仪器的钟不准或没有钟）",
 	TimeStated:    "录入人填写",
 }

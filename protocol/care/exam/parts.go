@@ -24,7 +24,7 @@ func (History) None() screen.Empty {
 
 // None stands where the list is empty.
 func (Readings) None() screen.Empty {
-	return screen.Empty{Icon: "heart-pulse", Title: "还没有测量读数"}
+	return screen.Empty{Icon: "heart-pulse", Title: "暂无测量读数"}
 }
 
 // Filter is the portal's choice of a station.
@@ -35,7 +35,7 @@ func (r Readings) Filter() screen.Field {
 
 // None stands where the person was not measured yet.
 func (PersonPage) None() screen.Empty {
-	return screen.Empty{Icon: "heart-pulse", Title: "还没有测量记录"}
+	return screen.Empty{Icon: "heart-pulse", Title: "暂无测量记录"}
 }
 
 // None stands where every reading has its person.

@@ -161,7 +161,7 @@ func store(d *care.Deed, id care.ID, o *Observation) (review bool, err error) {
 		t.Site = o.Site // where the person is, even if a county doctor answers a question
 	}
 	if o.Flag.Alarming() {
-		t.Reason, t.Words, t.Now = TaskAlarm, "测量值到了危急范围，请马上去看病人", true
+		t.Reason, t.Words, t.Now = TaskAlarm, "测量值达到危急范围，请立即查看患者", true
 		return false, ringFiled(d, t, o)
 	}
 	if t.Reason, t.Words = TaskReview, o.reviewReason(p); t.Words == "" {

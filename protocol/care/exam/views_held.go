@@ -33,12 +33,12 @@ var heldWhy = map[string]string{
 	heldOther:   "是另一台仪器的读数",
 	heldAside:   "不是这次要测的项目",
 	heldBefore:  "读数早于“开始测量”",
-	heldUnsure:  "仪器说的时间对不上，可能是以前的读数",
+	heldUnsure:  "设备时间不符，可能是以前的读数",
 	heldConsent: "本人没有同意记录健康信息",
 
 	heldRepeat:     "和上一条读数完全相同，可能是仪器重发的",
 	heldResent:     "仪器补发的读数，没有测量时间",
-	heldStray:      "消息的主题或格式不对，读数需要核实",
+	heldStray:      "消息的主题或格式有误，读数需要核实",
 	heldUnreadable: "仪器发来的消息读不懂",
 }
 

@@ -75,7 +75,7 @@ type Visit struct {
 
 func open() care.Action {
 	return care.Do(care.Action{
-		Name: "feedback.open", Title: "请居民评价一次看病", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative,
+		Name: "feedback.open", Title: "请居民评价一次就诊", Roles: []care.Role{care.System}, Purpose: care.ForOperations, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Visit) error {
 		if there, err := care.Exists(d, surveyRef(in.Note)); there || err != nil {
 			return err

@@ -106,7 +106,7 @@ type tally struct {
 
 func figures() care.View {
 	return care.Show(care.View{Name: "feedback.figures", Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, _ struct{}) (Figures, error) {
-		out := Figures{screen.Table{Caption: "最近三个月", Empty: &screen.Empty{Icon: "star", Title: "还没有人评价", Text: "医生写好病历以后，居民在自助机上评价"},
+		out := Figures{screen.Table{Caption: "最近三个月", Empty: &screen.Empty{Icon: "star", Title: "暂无评价", Text: "医生写好病历以后，居民在自助机上评价"},
 			Columns: []screen.Column{{Label: "地点"}, {Label: "就诊人次", Numeric: true}, {Label: "评价数", Numeric: true}, {Label: "不满意", Numeric: true}, {Label: "没听明白", Numeric: true}, {Label: "等得太长", Numeric: true}}}}
 		by, err := tallies(l, l.Now().AddDate(0, -3, 0), time.Time{}, func(s *Survey) string { return string(s.Site) })
 		if err != nil {

@@ -13,7 +13,7 @@ import (
 
 // watched counts answers by place and month, for those who watch over the county.
 func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
-	out := care.Account{Name: "satisfaction", Columns: []string{"站点", "月份", "看病人次", "评价人次", "满意", "一般", "不满意"}}
+	out := care.Account{Name: "satisfaction", Columns: []string{"站点", "月份", "就诊人次", "评价人次", "满意", "一般", "不满意"}}
 	by, err := tallies(r, from, to, func(s *Survey) string { return string(s.Site) + " " + s.At.In(care.Zone).Format("2006-01") })
 	for _, key := range slices.Sorted(maps.Keys(by)) {
 		site, month, _ := strings.Cut(key, " ")

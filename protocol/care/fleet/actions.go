@@ -49,7 +49,7 @@ func publish() care.Action {
 			return errNoPackage()
 		}
 		if err := h.Signer.GoodAt(d.Now()); err != nil {
-			return protocol.Refuse("signer", "签名证书已过期或还没有生效，请用有效的证书重新签名").OnField("package")
+			return protocol.Refuse("signer", "签名证书已过期或尚未生效，请用有效的证书重新签名").OnField("package")
 		}
 		there, err := care.Exists(d, releaseRef(h.About.Version))
 		if err != nil {

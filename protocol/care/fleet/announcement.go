@@ -199,7 +199,7 @@ func announcements() care.View {
 	return care.Show(view, func(l *care.Look, _ struct{}) (screen.Table, error) {
 		table := screen.Table{
 			Caption: "管理员通告",
-			Empty:   &screen.Empty{Icon: "list-checks", Title: "还没有通告", Text: "新的管理员和升级包会列在这里"},
+			Empty:   &screen.Empty{Icon: "list-checks", Title: "暂无通告", Text: "新的管理员和升级包会列在这里"},
 			Columns: []screen.Column{{Label: "时间"}, {Label: "事项"}, {Label: "操作人"}, {Label: "处理", Hidden: true}},
 		}
 		q := protocol.Query{Kind: KindAnnouncement, Index: "all", Latest: true}

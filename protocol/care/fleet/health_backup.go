@@ -24,7 +24,7 @@ func backupAge(c *Contact, now time.Time) BackupAge {
 	case !b.Kept:
 		return BackupAge{Text: "本节点不做备份"}
 	case b.Proven.IsZero():
-		return BackupAge{Text: "还没有通过校验的备份"}
+		return BackupAge{Text: "暂无通过校验的备份"}
 	}
 	switch age := c.Health.Clock.Sub(b.Proven) + now.Sub(c.Reported); {
 	case age < -maxClockOffset: // it was made under a wrong clock

@@ -17,7 +17,7 @@ func TestANodesRowGivesTheAgeOfItsProvenBackup(t *testing.T) {
 	}{
 		{nil, "不明", 0},
 		{&BackupReport{}, "不做备份", 0},
-		{&BackupReport{Kept: true}, "还没有", 0},
+		{&BackupReport{Kept: true}, "暂无", 0},
 		{before(3 * time.Minute), "分钟前", 4},
 		{before(5 * time.Hour), "小时前", 5},
 		{before(72 * time.Hour), "天前", 3},

@@ -69,7 +69,7 @@ var problems = []problem{
 	{SettingsLocal, Warning, "本机配置盖过了统一下发的对接配置", "用 xyctl settings show 查看，并从 cloud.json 删去这些部分"},
 	{Unrecognised, Warning, "报告了本节点不认识的故障", "在该机器上运行 xyctl doctor"},
 	{Unreported, Unknown, "没有上报运行状况", "旧版程序不上报，请升级；在此之前请在该机器上运行 xyctl doctor"},
-	{NotInstalled, Unknown, "还没有主机接入", "在“站点管理”里生成登记码"},
+	{NotInstalled, Unknown, "尚无主机接入", "在“站点管理”里生成登记码"},
 }
 
 // ranks spares a search in every comparison of a survey's sort.

@@ -51,7 +51,7 @@ func who() care.View {
 func (p *WhoPage) stations(l *care.Look) error {
 	p.Stations = screen.Table{
 		Caption: "站点版本",
-		Empty:   &screen.Empty{Icon: "house", Title: "还没有站点", Text: "登记了站点的机构会列在这里"},
+		Empty:   &screen.Empty{Icon: "house", Title: "暂无站点", Text: "登记了站点的机构会列在这里"},
 		Columns: []screen.Column{{Label: "站点"}, {Label: "运行版本"}, {Label: "启用时间"}, {Label: "目标版本"}, {Label: "状态"}, {Label: "上报时间"}},
 	}
 	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
@@ -102,7 +102,7 @@ func (p *WhoPage) stations(l *care.Look) error {
 func stationRow(site protocol.Site, name string, s Software, wanted string) screen.Row {
 	if s.Site == "" {
 		return screen.Row{Cells: []screen.Cell{{Text: string(site), Note: name}, {Text: "—"}, {}, {Text: wanted},
-			{Mark: &screen.Mark{Kind: screen.Calm, Text: "还没有报告版本"}}, {}}}
+			{Mark: &screen.Mark{Kind: screen.Calm, Text: "尚未报告版本"}}, {}}}
 	}
 	mark := markOf(&s, wanted)
 	note := s.Reason
@@ -155,7 +155,7 @@ var failedMark = screen.Mark{Kind: screen.Bad, Text: "有站点升级失败，�
 func (p *WhoPage) rollouts(l *care.Look) error {
 	p.Rollouts = screen.Table{
 		Caption: "分批升级",
-		Empty:   &screen.Empty{Icon: "list-checks", Title: "还没有分批升级", Text: "发布升级包后，从少数站点开始"},
+		Empty:   &screen.Empty{Icon: "list-checks", Title: "暂无分批升级", Text: "发布升级包后，从少数站点开始"},
 		Columns: []screen.Column{{Label: "开始时间"}, {Label: "程序版本"}, {Label: "批次"}, {Label: "已开始", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 	}
 	found, err := newest(l)
@@ -210,7 +210,7 @@ func wavesText(waves []Wave) string {
 func (p *WhoPage) releases(l *care.Look) error {
 	p.Releases = screen.Table{
 		Caption: "升级包",
-		Empty:   &screen.Empty{Icon: "list-checks", Title: "还没有升级包", Text: "用 xyctl update pack 打包并签名，再发布"},
+		Empty:   &screen.Empty{Icon: "list-checks", Title: "暂无升级包", Text: "用 xyctl update pack 打包并签名，再发布"},
 		Columns: []screen.Column{{Label: "发布时间"}, {Label: "程序版本"}, {Label: "起始版本"}, {Label: "适用机器"}, {Label: "下载大小", Numeric: true}, {Label: "签名者"}, {Label: "核准升级包"}},
 	}
 	found, next, err := care.List[Release](l, protocol.Query{Kind: KindRelease, Index: "all", Latest: true}, 50, "")

@@ -86,7 +86,7 @@ func choices(field, legend string, checked []string) screen.Choices {
 func visitTable(l *care.Look, in personInput) (screen.Table, error) {
 	t := screen.Table{
 		Columns: []screen.Column{{Label: "随访日期"}, {Label: "随访方式"}, {Label: "血压和血糖"}, {Label: "高血压"}, {Label: "2型糖尿病"}},
-		Empty:   &screen.Empty{Icon: "calendar-check", Title: "还没有随访记录"},
+		Empty:   &screen.Empty{Icon: "calendar-check", Title: "暂无随访记录"},
 	}
 	if err := care.NeedChart(l, in.Person); err != nil {
 		return t, err

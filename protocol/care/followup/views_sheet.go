@@ -66,7 +66,7 @@ func sheetFile(l *care.Look, in sheetInput) (care.File, error) {
 		return care.File{}, err
 	}
 	if len(page.Forms) == 0 {
-		return care.File{}, protocol.Refuse("no-visits", "还没有随访记录")
+		return care.File{}, protocol.Refuse("no-visits", "暂无随访记录")
 	}
 	var sheets []table.Sheet
 	for n, form := range page.Forms {

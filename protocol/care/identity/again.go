@@ -82,7 +82,7 @@ func (in *Here) prove(d *care.Deed, c *Credential, a *Attempts) (protocol.Method
 		if p, ok := c.Factor.signed(in.Signed, in.Holder, in.For, d.Now(), a.Signed); ok {
 			return care.ByPINKey, p, nil
 		}
-		return "", proof{}, protocol.Refuse("pin-wrong", "本机口令不对，请再输入一次").OnField(againField)
+		return "", proof{}, protocol.Refuse("pin-wrong", "本机口令有误，请再输入一次").OnField(againField)
 	case !c.Factor.on() && len(c.Factor.computers()) == 0:
 		return "", proof{}, protocol.Refuse("nothing-set", "接诊前要核对是您本人。请先在这台电脑上设一个 6 位口令，只要一分钟").Offer("/identity/computer")
 	case in.Code == "" || !c.Factor.on():

@@ -47,7 +47,7 @@ var chartPanels = []Panel{
 	{Name: care.ChartAlerts, Title: "待处理危急情况", Empty: "没有未处理的危急值"},
 	{Name: care.ChartProblems, Title: "诊断与问题", Empty: "未记录诊断"},
 	{Name: care.ChartMedicines, Title: "当前用药", Empty: "未记录用药，请当面核实"},
-	{Name: care.ChartVitals, Title: "生命体征", Empty: "还没有测量记录"},
+	{Name: care.ChartVitals, Title: "生命体征", Empty: "暂无测量记录"},
 	{Name: care.ChartDue, Title: "到期与待办", Empty: "没有到期事项"},
 }
 

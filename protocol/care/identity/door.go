@@ -150,11 +150,11 @@ func try(ctx context.Context, door Door, terminal care.ID, claim Claim) (Verdict
 		return v, lacks
 	}
 	if claim.Account.given() {
-		return v, protocol.Refuse("not-bound", "这个医院账号还没有绑定可以使用的工作人员账号。请把账号编号 %s 告诉系统管理员，或用登录名和密码登录",
+		return v, protocol.Refuse("not-bound", "这个医院账号尚未绑定可以使用的工作人员账号。请把账号编号 %s 告诉系统管理员，或用登录名和密码登录",
 			claim.Account.Subject).Offer("/identity/signin")
 	}
 	if claim.Staff {
-		return v, protocol.Refuse("wrong-password", "登录名或密码不对，请再试一次").OnField("password")
+		return v, protocol.Refuse("wrong-password", "登录名或密码有误，请再试一次").OnField("password")
 	}
 	return v, protocol.Refuse("wrong-password", "手机号或密码不对，请再试一次；忘了密码可以刷身份证，或请村医帮忙").OnField("pin")
 }

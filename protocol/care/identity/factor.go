@@ -138,15 +138,15 @@ const (
 func (v *Verdict) refusal() (r *protocol.Refusal, counts bool) {
 	switch {
 	case v.Lacks == LacksPIN && v.Given:
-		return protocol.Refuse("pin-wrong", "本机口令不对，请再输入一次").OnField("code"), true
+		return protocol.Refuse("pin-wrong", "本机口令有误，请再输入一次").OnField("code"), true
 	case v.Lacks == LacksPIN:
 		return protocol.Refuse("pin-missing", "请在设过本机口令的电脑上登录，并输入本机口令；都不在了请找安全管理员").OnField("code"), false
 	case v.Lacks == LacksFactor:
-		return protocol.Refuse("factor-missing", "县里要求用动态口令登录，您还没有开通。请找安全管理员，开通后一天内登录并设置"), false
+		return protocol.Refuse("factor-missing", "县里要求用动态口令登录，您尚未开通。请找安全管理员，开通后一天内登录并设置"), false
 	case v.Lacks == LacksCode && v.Doubt:
 		return protocol.Refuse("code-clock", "本站的时间不准，手机上的动态口令现在不能用，请输入纸上的备用口令").OnField("code"), v.Given
 	case v.Lacks == LacksCode && v.Given:
-		return protocol.Refuse("code-wrong", "动态口令不对，请看手机上现在显示的 6 位数字；用过的不能再用").OnField("code"), true
+		return protocol.Refuse("code-wrong", "动态口令有误，请看手机上现在显示的 6 位数字；用过的不能再用").OnField("code"), true
 	case v.Lacks == LacksCode:
 		return protocol.Refuse("code-missing", "请再输入手机上的动态口令").OnField("code"), false
 	}
@@ -156,10 +156,10 @@ func (v *Verdict) refusal() (r *protocol.Refusal, counts bool) {
 // use writes down that a code was used, so that it never is again. Two sign-ins at
 // once with one code are one too many.
 func use(d *care.Deed, ref protocol.Ref, a *Attempts, p proof) error {
-	used := protocol.Refuse("code-wrong", "动态口令不对，请看手机上现在显示的 6 位数字；用过的不能再用").OnField("code")
+	used := protocol.Refuse("code-wrong", "动态口令有误，请看手机上现在显示的 6 位数字；用过的不能再用").OnField("code")
 	if p.Signed != 0 {
 		if at := time.UnixMilli(p.Signed); at.Equal(a.Signed) {
-			return protocol.Refuse("pin-wrong", "本机口令不对，请再输入一次").OnField("code")
+			return protocol.Refuse("pin-wrong", "本机口令有误，请再输入一次").OnField("code")
 		}
 		a.Signed = time.UnixMilli(p.Signed).UTC()
 		return nil

@@ -61,7 +61,7 @@ func confirmFactor() care.Action {
 		}
 		p, ok := next.proven(in.Code, d.Now(), timedCodesRefused(d), a.Step)
 		if !ok {
-			return protocol.Refuse("code-differs", "口令不对。请看手机上现在显示的 6 位数字，并核对手机的时间").OnField("code")
+			return protocol.Refuse("code-differs", "口令有误。请看手机上现在显示的 6 位数字，并核对手机的时间").OnField("code")
 		}
 		if p.Paper > 0 {
 			next.Used = []int{p.Paper}

@@ -111,7 +111,7 @@ func lookupPage() care.View {
 					Options: []screen.Option{{Value: "true", Label: "当面问过，同意", Checked: in.Agreed}}}}},
 			Table: screen.Table{Caption: "跨站调档记录",
 				Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "调阅原因"}, {Label: "状态"}},
-				Empty:   &screen.Empty{Icon: "search", Title: "还没有查过", Text: "资料在本站保留一天，到时自动清除"}},
+				Empty:   &screen.Empty{Icon: "search", Title: "尚未查过", Text: "资料在本站保留一天，到时自动清除"}},
 		}
 		found, next, err := care.List[Lookup](l, protocol.Query{Kind: KindLookup, Index: "all", Latest: true}, rowsShown, "")
 		out.Table.Capped = next != ""

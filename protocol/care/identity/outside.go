@@ -136,7 +136,7 @@ func AsksMore(ctx context.Context, door Door, terminal care.ID, n OutsideName) (
 
 // ProviderAway is what to say when the hospital's provider does not answer.
 func ProviderAway() *protocol.Refusal {
-	return protocol.Refuse("provider-away", "医院的账号系统现在连不上。请用登录名和密码登录").Offer("/identity/signin")
+	return protocol.Refuse("provider-away", "暂时无法连接医院的账号系统。请用登录名和密码登录").Offer("/identity/signin")
 }
 
 // NotProven is what to say when what came back from it does not prove anybody.

@@ -151,7 +151,7 @@ func sourceOf(r protocol.Reader, c *care.IdentityChange) (care.IdentityRevision,
 		return v, err
 	}
 	if v.Value == nil {
-		return v, protocol.Refuse("not-synced", "这项资料还没有同步到本站，请联网后再试")
+		return v, protocol.Refuse("not-synced", "这项资料尚未同步到本站，请联网后再试")
 	}
 	return v, nil
 }

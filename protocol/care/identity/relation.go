@@ -63,7 +63,7 @@ func relate() care.Action {
 		}
 		g, _, err := care.Read[care.Person](d, care.ResidentRef(id))
 		if errors.Is(err, protocol.ErrNotFound) {
-			return protocol.Refuse("guardian-unknown", "监护人还没有登记，请先给监护人登记或刷身份证").OnField("guardian").Offer("/identity/register")
+			return protocol.Refuse("guardian-unknown", "监护人尚未登记，请先给监护人登记或刷身份证").OnField("guardian").Offer("/identity/register")
 		}
 		if err != nil {
 			return err

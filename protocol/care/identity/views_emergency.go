@@ -56,7 +56,7 @@ func glassForm() care.View {
 		}
 		out.Table, err = glassTable(l, found, func(id care.ID, e *care.Emergency) string { return "/identity/person/" + string(e.Person) })
 		out.Table.Caption, out.Table.Capped = "我的紧急查阅", next != ""
-		out.Table.Empty = &screen.Empty{Icon: "shield-check", Title: "还没有用过"}
+		out.Table.Empty = &screen.Empty{Icon: "shield-check", Title: "尚未用过"}
 		return out, err
 	})
 }

@@ -39,7 +39,7 @@ func factorForm() care.View {
 		}
 		next := in.to("/identity/factor")
 		out := FactorPage{
-			Notice: screen.Notice{Kind: screen.Info, Title: "还没有开通动态口令",
+			Notice: screen.Notice{Kind: screen.Info, Title: "尚未开通动态口令",
 				Text: "开通后，登录时除了密码，还要输入手机上每 30 秒换一次的 6 位数字。别人知道了密码也进不来。手机不用联网。"},
 			Begin: screen.Button{Label: "开通动态口令", Action: "/do/identity.begin-factor", Look: screen.Primary, Icon: "smartphone",
 				Fields: []screen.Hidden{{Name: "seed", Value: "-"}, {Name: "next", Value: next}}},

@@ -259,6 +259,6 @@ func recordColumn(l *care.Look, f *care.Found[care.Person], linked bool) (map[st
 	for _, a := range allergies {
 		words = append(words, a.Words)
 	}
-	out["过敏史"] = cmp.Or(strings.Join(words, "；"), "没有记过")
+	out["过敏史"] = cmp.Or(strings.Join(words, "；"), "未采集")
 	return out, err
 }

@@ -28,7 +28,7 @@ func staffList() care.View {
 		page, pager := screen.Window(found, rowsShown, in.Page, pagePath("/identity/staff"))
 		t := screen.Table{Caption: "工作人员", Pager: pager, Columns: []screen.Column{
 			{Label: "工号"}, {Label: "姓名"}, {Label: "身份"}, {Label: "机构"}, {Label: "职称"}, {Label: "登录名"}, {Label: "账号"}},
-			Empty: &screen.Empty{Icon: "users", Title: "还没有工作人员", Text: "请先新增。"}}
+			Empty: &screen.Empty{Icon: "users", Title: "暂无工作人员", Text: "请先新增。"}}
 		for _, f := range page {
 			s := &f.Value
 			place, err := placeName(l, s.Organisation)

@@ -34,7 +34,7 @@ var stateMarks = map[string]*screen.Mark{
 }
 
 func table(caption string, pager screen.Pager, columns ...string) screen.Table {
-	t := screen.Table{Caption: caption, Pager: pager, Empty: &screen.Empty{Icon: "tv", Title: "还没有讲座"}}
+	t := screen.Table{Caption: caption, Pager: pager, Empty: &screen.Empty{Icon: "tv", Title: "暂无讲座"}}
 	for _, label := range columns {
 		t.Columns = append(t.Columns, screen.Column{Label: label})
 	}

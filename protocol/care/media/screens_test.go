@@ -27,7 +27,7 @@ func TestThePagesSayWhereThePhotoIs(t *testing.T) {
 		body     any
 		zh, en   string
 	}{
-		{"media/person", PersonPage{}, "还没有照片", "No photos yet"},
+		{"media/person", PersonPage{}, "暂无照片", "No photos yet"},
 		{"media/person", person(), "照片在站里，等待上传", "waiting to be sent"},
 		{"media/item", item(), "/media/picture/" + string(id), "Withdraw this photo"},
 		{"media/item", func() ItemPage {

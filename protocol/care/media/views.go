@@ -26,7 +26,7 @@ func (p PersonPage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + str
 
 // None stands where there is no photo yet.
 func (PersonPage) None() screen.Empty {
-	return screen.Empty{Icon: "image", Title: "还没有照片", Text: "可拍摄伤口、皮疹或外院单据并归档。"}
+	return screen.Empty{Icon: "image", Title: "暂无照片", Text: "可拍摄伤口、皮疹或外院单据并归档。"}
 }
 
 // Row is one photo in a list.

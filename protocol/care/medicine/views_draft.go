@@ -86,7 +86,7 @@ func (in Entry) form() *Form {
 			text("ingredients", "有效成分", "几种之间用顿号隔开，例如 对乙酰氨基酚、金刚烷胺", in.Ingredients, 0), maybe(text("group", "ATC 编码", "系统认识成分时可以不填", in.Group, 12)),
 			maybe(choose("special", "特殊管理", in.Special, care.SpecialMedicines)), maybe(choose("antibiotic", "抗菌药级别", in.Antibiotic, care.AntibioticLevels)),
 			number("usual", "平常一次用多少", "大人的量，按剂量单位", string(in.Usual)), choose("often", "多久一次", in.Often, times), maybe(number("most", "一天最多用多少", "大人的量，按剂量单位", string(in.Most))),
-			text("price", "价格（元）", "一盒多少钱；饮片写 16/kg 或 0.16/10g，不写单位是每克", in.Price, 12),
+			text("price", "价格（元）", "每盒单价；饮片写 16/kg 或 0.16/10g，不写单位是每克", in.Price, 12),
 			maybe(split), maybe(choose("handling", "特殊煎法", in.Handling, handlingChoices)),
 			maybe(text("counted", "按个数开方时的重量", "只有饮片填写，例如 3g/片", in.Counted, 12)),
 			maybe(text("loosened", "放宽理由", "皮试、特殊管理、饮片上限和煎法按成分自动从严；确需放宽才填写", in.Loosened, 0)),

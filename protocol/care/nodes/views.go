@@ -23,7 +23,7 @@ func who() care.View {
 		page := WhoPage{May: l.Actor.Role == care.Operator,
 			Name: screen.Field{Name: "node", Label: "节点名称", Hint: "和它证书里的名称一致，例如 n4", Value: string(in.Node), MaxLength: 32},
 			Raft: screen.Field{Name: "raft", Label: "集群通信地址", Hint: "例如 10.0.0.4:7400；它已经在申请加入时可以不填", Value: in.Raft, Optional: true, MaxLength: 255},
-			Nodes: screen.Table{Caption: "县中心节点", Empty: &screen.Empty{Icon: "server", Title: "还没有节点报告状态", Text: "节点运行几秒后会列在这里"},
+			Nodes: screen.Table{Caption: "县中心节点", Empty: &screen.Empty{Icon: "server", Title: "尚无节点报告状态", Text: "节点运行几秒后会列在这里"},
 				Columns: []screen.Column{{Label: "节点"}, {Label: "状态"}, {Label: "程序"}, {Label: "集群通信地址"}, {Label: "站点接入地址"}, {Label: "从何时起"}, {Label: "处理", Hidden: true}}},
 		}
 		all, err := All(l)

@@ -129,7 +129,7 @@ func filersView(l *care.Look, _ struct{}) (p FilersPage, err error) {
 	p.Table = screen.Table{
 		Caption: "传染病直报员",
 		Columns: []screen.Column{{Label: "机构"}, {Label: "医生"}, {Label: "操作", Hidden: true}},
-		Empty:   &screen.Empty{Icon: "users", Title: "还没有指定直报员"},
+		Empty:   &screen.Empty{Icon: "users", Title: "尚未指定直报员"},
 	}
 	staff, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	if err != nil {
@@ -152,7 +152,7 @@ func filersView(l *care.Look, _ struct{}) (p FilersPage, err error) {
 		p.Doctor.Options = append(p.Doctor.Options, screen.Option{Value: string(id), Label: place.Name + " · " + member.Name})
 		if _, listed := rows[member.Organisation]; !listed {
 			rows[member.Organisation] = len(p.Table.Rows)
-			none := screen.Mark{Kind: screen.Warn, Text: "还没有指定直报员"}
+			none := screen.Mark{Kind: screen.Warn, Text: "尚未指定直报员"}
 			p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: place.Name}, {Mark: &none}, {}}})
 		}
 		if cells := p.Table.Rows[rows[member.Organisation]].Cells; filer == id {

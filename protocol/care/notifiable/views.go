@@ -30,7 +30,7 @@ func (p *report) mark(now time.Time) screen.Mark {
 	case p.amends():
 		return screen.Mark{Kind: screen.Warn, Text: "待订正"}
 	case !p.exists():
-		return screen.Mark{Kind: screen.Calm, Text: "还没有报告卡"}
+		return screen.Mark{Kind: screen.Calm, Text: "暂无报告卡"}
 	case p.leftover:
 		return screen.Mark{Kind: screen.Warn, Text: "诊断不再提示传染病，请核实后排除"}
 	case len(p.diseases) == 0 && p.card.Certainty == notACase:
@@ -165,9 +165,9 @@ func (p *report) advice(l *care.Look) (*screen.Notice, error) {
 	switch {
 	case level != protocol.SavedHere:
 	case p.urgent():
-		n.Text = "这张卡还没有传到县里。这种病须在 2 小时内报出，请马上电话报告乡镇卫生院和县疾控中心。"
+		n.Text = "这张卡尚未传到县里。这种病须在 2 小时内报出，请马上电话报告乡镇卫生院和县疾控中心。"
 	default:
-		n.Text = "这张卡还没有传到县里。断网时请在报告时限内电话报告乡镇卫生院，或打印后送去。"
+		n.Text = "这张卡尚未传到县里。断网时请在报告时限内电话报告乡镇卫生院，或打印后送去。"
 	}
 	return n, err
 }

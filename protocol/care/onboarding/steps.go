@@ -174,7 +174,7 @@ func (c *Call) notInForce(now time.Time) *protocol.Refusal {
 	case paper.Holds(today):
 		return nil
 	case paper.From > today:
-		return protocol.Refuse("paper-early", "这份证件还没有生效").OnField("from")
+		return protocol.Refuse("paper-early", "这份证件尚未生效").OnField("from")
 	}
 	return protocol.Refuse("paper-expired", "这份证件已到期").OnField("until")
 }

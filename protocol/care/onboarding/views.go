@@ -22,7 +22,7 @@ func list() care.View {
 		page := ListPage{May: l.Actor.Role == care.Operator, Columns: Columns, Batches: screen.Table{
 			Caption: "已提交的开站名册",
 			Columns: []screen.Column{{Label: "提交时间"}, {Label: "卫生站数", Numeric: true}, {Label: "经手人"}},
-			Empty:   &screen.Empty{Icon: "building-2", Title: "还没有开站名册", Text: "系统管理员提交后，各角色在这里审批"},
+			Empty:   &screen.Empty{Icon: "building-2", Title: "暂无开站名册", Text: "系统管理员提交后，各角色在这里审批"},
 		}}
 		found, err := care.All[Batch](l, protocol.Query{Kind: KindBatch, Index: "all", Latest: true})
 		for _, f := range found {

@@ -94,7 +94,7 @@ func (p *planner) mismatch(row *Row) (*protocol.Refusal, error) {
 	otherRole := slices.ContainsFunc(s.Roles, func(r care.Role) bool { return string(r) != row.Cells["role"] })
 	switch {
 	case s.Name == "":
-		return protocol.Refuse("no-account", "账号还没有建立，请等系统管理员办完"), err
+		return protocol.Refuse("no-account", "账号尚未建立，请等系统管理员办完"), err
 	case string(s.Organisation) != row.Cells["site"] || s.Login != row.Cells["login"] || otherRole ||
 		squeezed(s.Name) != squeezed(row.Cells["doctor"]):
 		return protocol.Refuse("account-differs", "账号与名册不符，请取消勾选，单独办理"), err

@@ -31,7 +31,7 @@ func cataloguePage(l *care.Look, _ struct{}) (p Office, err error) {
 				}},
 			}})
 		}
-		list := table("可申请的项目", "还没有项目", "检查项目", "项目编码", "项目类别", "金额（元）", "状态")
+		list := table("可申请的项目", "暂无项目", "检查项目", "项目编码", "项目类别", "金额（元）", "状态")
 		for _, f := range all {
 			if o := &f.Value; o.Org == org {
 				list.Rows = append(list.Rows, screen.Row{Cells: []screen.Cell{

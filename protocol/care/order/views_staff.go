@@ -114,7 +114,7 @@ func personPage(l *care.Look, in personInput) (p Office, err error) {
 	}
 	places, readErr := hospitals(l)
 	all, err := offerings(l)
-	t = table("可申请的项目", "还没有项目", "检查项目", "医院", "金额（元）", "操作")
+	t = table("可申请的项目", "暂无项目", "检查项目", "医院", "金额（元）", "操作")
 	for _, f := range all {
 		if o := &f.Value; !o.Stopped {
 			start := startButton("开检查单", StartInput{in.AboutPerson, f.Ref.ID, in.Decision})

@@ -28,7 +28,7 @@ var mandates = care.Commitments{
 
 // tills hands over the cash of a cashier who left before their daily close. Only their site may write the till.
 var tills = care.Commitments{
-	Kind: care.KindTill, Label: "未日结的现金", Roles: care.Cashiers,
+	Kind: care.KindTill, Label: "未日结笔数", Roles: care.Cashiers,
 	OfStaff: func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
 		ids, err := care.IDs(r, protocol.Query{Kind: care.KindTill, Index: "open"})
 		return slices.DeleteFunc(ids, func(id care.ID) bool { return !strings.HasSuffix(string(id), "."+string(e.Subject)) }), err

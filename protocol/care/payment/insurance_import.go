@@ -103,7 +103,7 @@ func unreadableList(err error) error {
 	why := protocol.Refuse("file-format", "读不懂这个文件，请另存为 xlsx 或 csv 再试")
 	switch {
 	case errors.As(err, &quote):
-		why = protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删掉", quote.Line)
+		why = protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删除", quote.Line)
 	case errors.Is(err, sheet.ErrUnpacked):
 		why = protocol.Refuse("file-too-large", "这个 xlsx 解压后超过 %d MB。请另存为 csv，或删去不用的列和工作表",
 			codeListLimits.Unpacked>>20)

@@ -233,7 +233,7 @@ func (e *entryMatch) consider(r *listRow, strength evidence, f *finding) {
 	case rowActive:
 		e.offer(strength, f)
 	case rowPending:
-		e.excluded = r.finding("目录里的编码还没有生效，生效后请再导入一次", r.code)
+		e.excluded = r.finding("目录里的编码尚未生效，生效后请再导入一次", r.code)
 	default:
 		e.excluded = r.finding("目录里的编码已停用或即将停用", r.code)
 	}

@@ -103,7 +103,7 @@ func (l *listReader) read(r *listRow, h *listHeader, cells *sheet.Row) (why, at 
 	cell := func(column int) string { return cells.Cell(h.Column(column)) }
 	for _, other := range h.Columns[columnCode][1:] {
 		if cells.Cell(other) != cell(columnCode) {
-			return "有两列都是医保编码，内容不同。请删掉不用的一列", cell(columnCode) + " / " + cells.Cell(other)
+			return "有两列都是医保编码，内容不同。请删除不用的一列", cell(columnCode) + " / " + cells.Cell(other)
 		}
 	}
 	if why := r.readCode(h, cell(columnCode)); why != "" {

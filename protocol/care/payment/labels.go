@@ -82,14 +82,14 @@ var mandateMarks = map[MandateState]screen.Mark{
 var differenceTexts = map[DifferenceType]screen.Notice{
 	BillOnly:       {Title: "渠道有，本方无", Text: "请到商户平台按单号查明这笔交易；不该收的在那里退回。"},
 	BooksOnly:      {Title: "本方有，渠道无", Text: "跨日的交易出现在次日账单后会自动核销；否则请向渠道查询。"},
-	WrongAmount:    {Title: "金额不一致", Text: "请向渠道查询，并记下调账结果。"},
-	Duplicate:      {Title: "渠道重复入账", Text: "请向渠道查询，并记下调账结果。"},
-	NoBill:         {Title: "没有取到账单", Text: "这一天还没有对账。系统会继续重试，请系统管理员检查渠道配置。"},
+	WrongAmount:    {Title: "金额不一致", Text: "请向渠道查询，并记录调账结果。"},
+	Duplicate:      {Title: "渠道重复入账", Text: "请向渠道查询，并记录调账结果。"},
+	NoBill:         {Title: "没有取到账单", Text: "这一天尚未对账。系统会继续重试，请系统管理员检查渠道配置。"},
 	Stalled:        {Title: "长时间没有结果", Text: "系统会继续查询。请到商户平台核实，不要另行退款。"},
 	NoFunds:        {Title: "商户余额不足，退款未退出", Text: "请向商户账户充值或暂停自动提现。系统会在三天内自动重试，不要另行退款。"},
-	RefundFailed:   {Title: "退款失败", Text: "居民还没有收到钱。排除原因后重新退款，或另行退还。"},
+	RefundFailed:   {Title: "退款失败", Text: "居民尚未收到钱。排除原因后重新退款，或另行退还。"},
 	RefundedTwice:  {Title: "可能重复退款", Text: "人工处理以后，渠道又报告原退款成功。请核实居民收到了几次。"},
-	CashCount:      {Title: "现金长短款", Text: "请与收款人核实，并记下调账结果。"},
+	CashCount:      {Title: "现金长短款", Text: "请与收款人核实，并记录调账结果。"},
 	Underpaid:      {Title: "已服务，未缴清", Text: "请联系居民补缴；缴清后自动核销。"},
 	InDoubt:        {Title: "医保结算结果不明", Text: "结算没有应答，冲正也未获确认。请按报文号到医保平台核实；如已结算，先请医保撤销。确认后系统才会继续。"},
 	LeftRegistered: {Title: "医保挂号结果不明", Text: "挂号没有应答，不涉及资金。医保平台如有这个门诊号的未结算挂号，请撤销。"},
@@ -99,7 +99,7 @@ var differenceTexts = map[DifferenceType]screen.Notice{
 
 	RefundedWithoutReturn: {
 		Title: "升级前的退款未冲减收入",
-		Text:  "账面是日结和月报里的收入，核对数是退款后的金额。同一项目如果又退过药，就是重复退款。请核实并记下调账结果；系统不会自动追收或退款。",
+		Text:  "账面是日结和月报里的收入，核对数是退款后的金额。同一项目如果又退过药，就是重复退款。请核实并记录调账结果；系统不会自动追收或退款。",
 	},
 	StillOwed: {Title: "升级前核销的差异仍有欠款", Text: "卫生站仍在收这笔欠款。如果不再收取，请在缴费记录里核销欠款。"},
 }

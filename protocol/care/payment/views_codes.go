@@ -180,7 +180,7 @@ func codesPage(l *care.Look, in CodesInput) (p CodesPage, err error) {
 	p.Shows, p.Unmapped, p.Mapped = in, len(shown), len(p.Entries)-len(shown)
 	p.Table = table("未对码", "全部已经对码", "类别", "名称", "本地编码", "医保编码")
 	if in.Mapped {
-		p.Unmapped, p.Mapped, p.Table.Caption, p.Table.Empty.Title = p.Mapped, p.Unmapped, "已对码", "还没有对码"
+		p.Unmapped, p.Mapped, p.Table.Caption, p.Table.Empty.Title = p.Mapped, p.Unmapped, "已对码", "尚未对码"
 	}
 	shown, p.Table.Pager = screen.Window(shown, pageRows, in.Page, func(n int) string {
 		return fmt.Sprintf("%s?mapped=%t&page=%d", CodesPath, in.Mapped, n)

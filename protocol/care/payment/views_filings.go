@@ -31,7 +31,7 @@ func currentFiling(r protocol.Reader, place care.ID, t FilingType) (Filing, erro
 func (f *Filing) mark(mapped []CatalogueEntry) *screen.Mark {
 	switch {
 	case f.Step == 0:
-		return &screen.Mark{Kind: screen.Info, Text: "还没有上传到医保"}
+		return &screen.Mark{Kind: screen.Info, Text: "尚未上传到医保"}
 	case f.Active:
 		return &screen.Mark{Kind: screen.Calm, Text: "等医保平台答复"}
 	case f.Refused > 0:
@@ -46,7 +46,7 @@ func (f *Filing) mark(mapped []CatalogueEntry) *screen.Mark {
 
 // filingsPage lists the places that have an institution code.
 func filingsPage(l *care.Look, _ struct{}) (Tables, error) {
-	t := table("目录对照和科室信息", "还没有机构对上医保编码", "机构", "目录对照", "科室信息")
+	t := table("目录对照和科室信息", "尚无机构完成医保对码", "机构", "目录对照", "科室信息")
 	places := protocol.Query{Kind: care.KindOrganisation, Index: "all"}
 	medicines, err := mappedMedicines(l)
 	if err != nil {

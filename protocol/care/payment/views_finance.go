@@ -78,7 +78,7 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 }
 
 func statementsPage(l *care.Look, in pageInput) (ListPage, error) {
-	t := table("每日对账", "还没有对账结果，渠道账单次日才有", "账单日", "支付方式",
+	t := table("每日对账", "暂无对账结果，渠道账单次日才有", "账单日", "支付方式",
 		"本方收款（元）", "渠道收款（元）", "本方退款（元）", "渠道退款（元）", "状态")
 	q := protocol.Query{Kind: KindStatement, Index: "all", Latest: true}
 	found, pager, err := onePage[Statement](l, q, in.Page, "/payment/statements")

@@ -223,7 +223,7 @@ func (g *regimen) mayGive(c *Case, a *Administration) error {
 	case c.Review.State == Returned:
 		return protocol.Refuse("review-failed", "补审未通过，不能再给药，请另开处方")
 	case g.short:
-		return protocol.Refuse("not-drawn", "这一次的药还没有发，请先收费发药")
+		return protocol.Refuse("not-drawn", "这一次的药尚未发，请先收费发药")
 	case g.testLapsed(a.Started):
 		return protocol.Refuse("skin-test-lapsed", testLapsedWords).OnField("started")
 	case a.Remark != "":
@@ -257,7 +257,7 @@ func administer() care.Action {
 		}
 		switch {
 		case g.dispensed.IsZero():
-			return protocol.Refuse("not-dispensed", "这组药还没有发出，不能记录给药")
+			return protocol.Refuse("not-dispensed", "这组药尚未发出，不能记录给药")
 		case g.next() == 0:
 			return protocol.Refuse("course-complete", "处方上的次数已经用完")
 		case in.Number != g.next():

@@ -174,7 +174,7 @@ func (h *Handout) order(d *care.Deed, sale *care.Sale) (*care.Invoice, error) {
 	covered := paid > 0 && h.Fen <= paid
 	switch {
 	case covered && h.Paid != prepaid:
-		return nil, protocol.Refuse("already-paid", "药费已经缴过，请不要再收钱，并选“已在系统缴费”").OnField("paid")
+		return nil, protocol.Refuse("already-paid", "药费已缴，请勿重复收费，并选“已在系统缴费”").OnField("paid")
 	case !covered && h.Paid == prepaid:
 		return nil, notPaid()
 	}
@@ -222,5 +222,5 @@ func (h *Handout) sale(d *care.Deed, id care.ID) (*care.Sale, error) {
 }
 
 func notPaid() error {
-	return protocol.Refuse("not-paid", "这里还没有查到缴清药费的记录，请先收费").OnField("paid")
+	return protocol.Refuse("not-paid", "这里尚未查到缴清药费的记录，请先收费").OnField("paid")
 }

@@ -53,7 +53,7 @@ func compose() care.Action {
 	a.ListsErrors = true
 	return care.Do(a, func(d *care.Deed, in composeInput) error {
 		if in.Order.empty() {
-			return protocol.Refuse("no-lines", "处方上还没有药")
+			return protocol.Refuse("no-lines", "处方上暂无药品")
 		}
 		if in.Prescription == "" {
 			return Prescribe(d, in.Note, in.Order)

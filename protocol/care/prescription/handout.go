@@ -266,7 +266,7 @@ func atCounter(r protocol.Reader, who protocol.Actor, typed string) (t counter, 
 		return t, err
 	}
 	if t.choice, _, err = care.Read[Choice](r, choiceRef(t.right.Prescription)); errors.Is(err, protocol.ErrNotFound) {
-		return t, protocol.Refuse("not-chosen", "本人还没有选择到哪里取药，请在自助机上选，或由医生代选")
+		return t, protocol.Refuse("not-chosen", "本人尚未选择到哪里取药，请在自助机上选，或由医生代选")
 	}
 	if err != nil {
 		return t, err

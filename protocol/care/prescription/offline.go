@@ -61,11 +61,11 @@ func (k *desk) mayIssueOffline(r protocol.Reader, who care.Actor, c *Case) (days
 func (k *desk) needPolicy(r protocol.Reader, who care.Actor, c *Case, policy OfflinePolicy) error {
 	switch {
 	case !policy.Enabled:
-		return protocol.Refuse("offline-off", "县里没有允许断网发药，要等药师审核")
+		return protocol.Refuse("offline-off", "县里没有允许断网发药，须待药师审核")
 	case c.By != who.ID || c.Site != r.Site():
 		return protocol.Refuse("not-prescriber", "只有开方医生能在开方的卫生站先发药")
 	case c.State == Draft || c.State == Second || c.State == Returned:
-		return protocol.Refuse("not-signed", "处方还没有签好名")
+		return protocol.Refuse("not-signed", "处方未签名")
 	case c.State != Sent:
 		return c.standsFast()
 	case c.Where != Here:
@@ -144,7 +144,7 @@ func (c *Case) needNoOfflineSupply(r protocol.Reader) error {
 			given := slices.ContainsFunc(h.Lines, func(g Given) bool { return g.Medicine == l.Medicine && g.Packs > 0 })
 			again := slices.ContainsFunc(c.Lines, func(own Line) bool { return own.Medicine == l.Medicine })
 			if given && again && dayOf(r.Now()) < dayOf(h.At.AddDate(0, 0, min(l.Days, cmp.Or(h.Days, l.Days)))) {
-				return protocol.Refuse("offline-repeat", "上次先发的%s还没有用完", l.Name)
+				return protocol.Refuse("offline-repeat", "上次先发的%s尚未用完", l.Name)
 			}
 		}
 	}

@@ -95,7 +95,7 @@ func (c *Case) remainderPickup(r protocol.Reader) (*pickup, error) {
 		return nil, nil
 	}
 	if !open {
-		p.blocked = protocol.Refuse("remainder-unreviewed", "已先发 %d 天的药，余药等药师审核后再发", b.first.Days)
+		p.blocked = protocol.Refuse("remainder-unreviewed", "已先发 %d 天的药，余药待审核后再发", b.first.Days)
 	}
 	return p, nil
 }

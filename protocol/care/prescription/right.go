@@ -54,7 +54,7 @@ func (t *Right) lend(to protocol.Site) {
 func rightOf(r protocol.Reader, code string) (out Right, rec protocol.Record, err error) {
 	rec, err = r.Get(rightRef(code))
 	if errors.Is(err, protocol.ErrNotFound) {
-		return out, rec, protocol.Refuse("no-right", "这里没有这个取药码。请看看有没有输错；刚审核的处方可能还没有传到这里")
+		return out, rec, protocol.Refuse("no-right", "这里没有这个取药码。请看看有没有输错；刚审核的处方可能尚未传到这里")
 	}
 	if err != nil {
 		return out, rec, err

@@ -41,7 +41,7 @@ func (p *Prescription) over(found []care.Finding) bool {
 // reasonMissing says what needs the reason. The pharmacist reads it too, if a fact arrived after the doctor signed.
 func (p *Prescription) reasonMissing(found []care.Finding) error {
 	if slices.ContainsFunc(found, func(f care.Finding) bool { return f.Grade == care.Reasoned }) {
-		return protocol.Refuse("reason-missing", "有严重的用药提示，开方医生须写明原因。审核时请退回给医生").OnField("why")
+		return protocol.Refuse("reason-missing", "有严重的用药提示，须由开方医生写明原因").OnField("why")
 	}
 	return protocol.Refuse("reason-missing", "用药超过 %d 天，请写明原因", p.limit()).OnField("why")
 }
@@ -77,7 +77,7 @@ func (c *Case) complete() error {
 	case c.Diagnosis == "":
 		return protocol.Refuse("no-diagnosis", "处方要有诊断，请先在病历里写明")
 	case len(c.Lines) == 0:
-		return protocol.Refuse("no-lines", "处方上还没有药")
+		return protocol.Refuse("no-lines", "处方上暂无药品")
 	case len(c.Lines) > mostLines && c.Formula == nil:
 		return tooMany()
 	case c.Where == "":
@@ -104,14 +104,14 @@ func (c *Case) small(r protocol.Reader) error {
 		return nil
 	}
 	if c.Guardian == "" {
-		return protocol.Refuse("guardian-missing", "不满 6 岁的孩子在线上看病，要有监护人陪着，请写明是谁").OnField("guardian")
+		return protocol.Refuse("guardian-missing", "不满 6 岁的患儿线上就诊须有监护人陪同，请写明陪同人").OnField("guardian")
 	}
 	with, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(c.With))
 	if err != nil {
 		return err
 	}
 	if c.With == "" || !slices.ContainsFunc(with.Roles, func(role care.Role) bool { return slices.Contains(care.Clinicians, role) }) {
-		return protocol.Refuse("children-doctor", "不满 6 岁的孩子在线上看病，要有儿科医生一起，请写明工号").OnField("with")
+		return protocol.Refuse("children-doctor", "不满 6 岁的患儿线上就诊须有儿科医生参与，请写明工号").OnField("with")
 	}
 	return care.MayPractise(r, c.With, with.Organisation, children, r.Now())
 }

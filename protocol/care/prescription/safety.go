@@ -109,7 +109,7 @@ func (k *desk) check(r protocol.Reader, c *Case, course care.Course, others []Ca
 	for i := range c.Lines {
 		if slices.ContainsFunc(others[:waiting], func(o Case) bool { return o.lineOf(c.Lines[i].Medicine) >= 0 }) {
 			found = append(found, care.Finding{
-				Code: "prescribed-twice", Grade: care.Mentioned, Lines: []int{i}, Words: "另一张还没有取药的处方上也有这种药",
+				Code: "prescribed-twice", Grade: care.Mentioned, Lines: []int{i}, Words: "另一张尚未取药的处方上也有这种药",
 			})
 		}
 	}

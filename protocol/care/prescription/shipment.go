@@ -205,7 +205,7 @@ func track() care.Action {
 		case err != nil:
 			return err
 		case !slices.Contains(underWay, s.State):
-			return protocol.Refuse("not-under-way", "这次配送还没有寄出，或已经结束")
+			return protocol.Refuse("not-under-way", "这次配送尚未寄出，或已经结束")
 		case !slices.ContainsFunc(trackedStates, func(c care.Coded) bool { return c.Code == in.State }):
 			return protocol.Refuse("state-missing", "请选择配送进度").OnField("state")
 		case Reason{Why: in.Words}.Check() != nil:

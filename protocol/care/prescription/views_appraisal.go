@@ -119,7 +119,7 @@ func (p *AppraisalsPage) figures(l *care.Look) error {
 	}
 	p.Doctors = screen.Table{
 		Caption: "近 13 周的点评", Columns: columns("医生", "处方数", "抽查数", "已点评", "合理处方", "平均分"),
-		Empty: &screen.Empty{Icon: "clipboard-check", Title: "还没有抽到处方", Text: "每周一抽查两周前的处方"},
+		Empty: &screen.Empty{Icon: "clipboard-check", Title: "尚未抽到处方", Text: "每周一抽查两周前的处方"},
 	}
 	for _, id := range slices.Sorted(maps.Keys(by)) {
 		t, mean := by[id], "–"

@@ -164,7 +164,7 @@ func salesView() care.View {
 	return care.Show(v, func(l *care.Look, in salesInput) (p salesPage, err error) {
 		p.Table = screen.Table{
 			Caption: "收费发药记录", Columns: columns("时间", "项目", "支付方式", "金额（元）"),
-			Empty: &screen.Empty{Icon: "receipt", Title: "这里还没有收费发药记录"},
+			Empty: &screen.Empty{Icon: "receipt", Title: "这里暂无收费发药记录"},
 		}
 		own, err := employer(l, l.Actor.ID)
 		if err != nil {

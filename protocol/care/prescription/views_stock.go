@@ -106,7 +106,7 @@ func stockView() care.View {
 func (out *stockPage) list(l *care.Look, p pharmacy, linked bool) error {
 	out.Place, out.Name = p.id, p.name
 	out.Table = screen.Table{Caption: p.name, Columns: columns("药品", "批号", "有效期到", "盒数", "状态"),
-		Empty: &screen.Empty{Icon: "pill", Title: "还没有登记库存", Text: "入库以后，发药时自动核对批号并扣减"}}
+		Empty: &screen.Empty{Icon: "pill", Title: "尚未登记库存", Text: "入库以后，发药时自动核对批号并扣减"}}
 	records, err := care.Collect[Stock](l, protocol.Query{
 		Kind: KindStock, Index: "place", Match: []string{string(p.id)}, Limit: maxStockRows,
 	})

@@ -290,7 +290,7 @@ func TestEveryStateAndReasonHasWordsAndIsShown(t *testing.T) {
 	if err := set.RenderPart(&b, "printing/jobs", screen.Page{Chrome: screen.Chrome{Channel: screen.Desk}, Body: jobs}); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(b.String(), "欧阳*兰") || !strings.Contains(b.String(), "还没有打印过") {
+	if !strings.Contains(b.String(), "欧阳*兰") || !strings.Contains(b.String(), "尚未打印过") {
 		t.Error(b.String())
 	}
 }

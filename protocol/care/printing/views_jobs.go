@@ -33,7 +33,7 @@ func jobs() care.View {
 		done, err := rows(l, mostDone, Printed, Cancelled)
 		page := Jobs{Due: table("打印队列", due), Done: table("最近打印", done)}
 		page.Due.Empty = &screen.Empty{Icon: "printer", Title: "暂无打印任务", Text: "缺纸、打印失败和状态不明的任务在此显示"}
-		page.Done.Empty = &screen.Empty{Icon: "inbox", Title: "还没有打印过"}
+		page.Done.Empty = &screen.Empty{Icon: "inbox", Title: "尚未打印过"}
 		return page, err
 	})
 }

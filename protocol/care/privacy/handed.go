@@ -54,7 +54,7 @@ func (in Handing) Check() error {
 		return protocol.Refuse("ground-missing", "请选择凭什么可以用这些信息").OnField("ground")
 	}
 	if _, err := time.Parse(time.DateOnly, in.On); err != nil {
-		return protocol.Refuse("day-wrong", "日期不对").OnField("on")
+		return protocol.Refuse("day-wrong", "日期有误").OnField("on")
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (in Handing) Check() error {
 func handOver() care.Action {
 	return care.Do(deed("privacy.hand-over", "登记交给别人的信息", 0, care.Supervisor), func(d *care.Deed, in Handing) error {
 		if in.On > d.Now().In(care.Zone).Format(time.DateOnly) {
-			return protocol.Refuse("day-wrong", "日期不对").OnField("on")
+			return protocol.Refuse("day-wrong", "日期有误").OnField("on")
 		}
 		h := Handed{On: in.On, To: in.To, What: in.What, People: in.People, Why: in.Why, Ground: in.Ground, By: d.Actor.ID, At: d.Now()}
 		_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindHanded, ID: d.NewID()}}, &h)

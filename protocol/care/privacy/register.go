@@ -181,7 +181,7 @@ func admit() care.Action {
 		t := u.Newest()
 		switch {
 		case t.Assessed.IsZero() || !t.Withdrawn.IsZero():
-			return protocol.Refuse("not-assessed", "还没有做影响评估，不能开始").Offer("/privacy/register")
+			return protocol.Refuse("not-assessed", "尚未做影响评估，不能开始").Offer("/privacy/register")
 		case t.Assessor == d.Actor.ID || u.Owner == d.Actor.ID:
 			return protocol.Refuse("two-people", "登记、评估和批准不能是同一个人")
 		case t.Until > d.Now().In(care.Zone).AddDate(longestTerm, 0, 0).Format(time.DateOnly):

@@ -75,7 +75,7 @@ func projectOf(r protocol.Reader, id care.ID) (care.Use, error) {
 		return u, notHere(err)
 	}
 	if u.InForce(r.Now()) == nil {
-		err = protocol.Refuse("no-project", "这个用途还没有批准，或者已经停止。请先登记、评估并批准").Offer("/privacy/register")
+		err = protocol.Refuse("no-project", "这个用途尚未批准，或者已经停止。请先登记、评估并批准").Offer("/privacy/register")
 	}
 	return u, err
 }
@@ -129,7 +129,7 @@ func approveExtract() care.Action {
 func (e *Extract) takeable(r protocol.Reader) error {
 	switch {
 	case e.Approved.IsZero():
-		return protocol.Refuse("not-approved", "安全管理员还没有批准").Offer("/privacy/research")
+		return protocol.Refuse("not-approved", "安全管理员尚未批准").Offer("/privacy/research")
 	case r.Now().Sub(e.Approved) > takenWithin:
 		return protocol.Refuse("approval-over", "批准已经超过 30 天，请重新申请").Offer("/privacy/research")
 	}

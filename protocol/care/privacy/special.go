@@ -104,7 +104,7 @@ func openings() care.View {
 	return care.Show(care.View{Name: "privacy.openings", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
 			out := TablePage{Table: screen.Table{Caption: "敏感档案访问", Columns: []screen.Column{{Label: "时间"}, {Label: "调阅人"}, {Label: "居民编号"}, {Label: "原因"}},
-				Empty: &screen.Empty{Icon: "eye", Title: "还没有人打开过", Text: "艾滋病、性病、精神疾病、结核病等资料，打开前要写明原因"}}}
+				Empty: &screen.Empty{Icon: "eye", Title: "暂无打开记录", Text: "艾滋病、性病、精神疾病、结核病等资料，打开前要写明原因"}}}
 			for kind, note := range map[protocol.Kind]string{care.KindOpening: "", care.KindTie: "没有约过"} {
 				all, next, err := care.List[care.RecordReason](l, protocol.Query{Kind: kind, Index: "all", Latest: true}, 200, "")
 				out.Table.Capped = out.Table.Capped || next != ""

@@ -45,7 +45,7 @@ type Digest struct {
 // Check implements care.Checked.
 func (in Digest) Check() error {
 	if len(in.Digest) != 64 || !care.ID(in.Digest).Valid() {
-		return protocol.Refuse("bad-digest", "校验码不对")
+		return protocol.Refuse("bad-digest", "校验码有误")
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func tablesPage() care.View {
 	return care.Show(care.View{Name: "privacy.tables-page", Roles: care.Roles(care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Reads: 4},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
 			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "运行站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
-				Empty: &screen.Empty{Icon: "shield-check", Title: "还没有核对过", Text: "程序启动时会自动核对"}}}
+				Empty: &screen.Empty{Icon: "shield-check", Title: "尚未核对过", Text: "程序启动时会自动核对"}}}
 			waiting, err := care.All[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
 			if err != nil {
 				return out, err

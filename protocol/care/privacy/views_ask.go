@@ -103,7 +103,7 @@ func requests() care.View {
 			out.Waiting.Caption, out.Waiting.Columns = "等待答复", columns
 			out.Waiting.Empty = &screen.Empty{Icon: "circle-check", Title: "没有等待答复的请求", Text: "居民在自助机上提出，或您在居民资料页代为登记"}
 			out.Answered.Caption, out.Answered.Columns = "已经答复", columns
-			out.Answered.Empty = &screen.Empty{Icon: "inbox", Title: "还没有答复过", Text: "答复过的请求会列在这里"}
+			out.Answered.Empty = &screen.Empty{Icon: "inbox", Title: "尚未答复过", Text: "答复过的请求会列在这里"}
 			return out, nil
 		})
 }

@@ -21,7 +21,7 @@ func count(n int) string { return strconv.Itoa(n) }
 func keptName(kept string) string {
 	switch kept {
 	case "15-years":
-		return "最后一次看病起 15 年"
+		return "最后一次就诊起 15 年"
 	case "always":
 		return "一直保存"
 	}
@@ -57,7 +57,7 @@ type kindInput struct {
 	Kind protocol.Kind `json:"kind"`
 }
 
-var levelNames = map[care.Level]string{1: "1 级：可以公开", 2: "2 级：工作人员可看", 3: "3 级：有关的工作人员可看", 4: "4 级：本人和给他看病的人可看", 5: "5 级：谁也看不到原文"}
+var levelNames = map[care.Level]string{1: "1 级：可以公开", 2: "2 级：工作人员可看", 3: "3 级：有关的工作人员可看", 4: "4 级：本人和接诊人员可看", 5: "5 级：谁也看不到原文"}
 
 // ledgerOf is the rows of one kind: level, category, and what others see of a field.
 func (k kept) ledgerOf() care.View {

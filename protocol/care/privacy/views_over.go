@@ -33,15 +33,15 @@ func (k inventory) over() care.View {
 		func(l *care.Look, in overInput) (OverPage, error) {
 			out := OverPage{
 				Due: screen.Table{Caption: "待销毁记录", Columns: []screen.Column{{Label: "居民编号"}, {Label: "末次就诊"}, {Label: "几条", Numeric: true}, {Label: "处理", Hidden: true}},
-					Empty: &screen.Empty{Icon: "circle-check", Title: "没有期满的记录", Text: "看病的记录从最后一次看病起保存 15 年"}},
+					Empty: &screen.Empty{Icon: "circle-check", Title: "没有期满的记录", Text: "诊疗记录从最后一次就诊起保存 15 年"}},
 				Done: screen.Table{Caption: "销毁清单", Columns: []screen.Column{{Label: "提出日期"}, {Label: "居民编号"}, {Label: "几条", Numeric: true}, {Label: "状态"}, {Label: "校验码"}, {Label: "处理", Hidden: true}},
-					Empty: &screen.Empty{Icon: "inbox", Title: "还没有销毁过", Text: "每次销毁都留下清单，一直保存"}},
+					Empty: &screen.Empty{Icon: "inbox", Title: "尚未销毁过", Text: "每次销毁都留下清单，一直保存"}},
 			}
 			s, err := care.ReadOrNone[Sweep](l, sweepRef)
 			if err != nil {
 				return out, err
 			}
-			out.Served = screen.Summary{Title: "办事的记录满 3 年自动销毁", Rows: []screen.SummaryRow{{Key: "这一轮开始", Value: "还没有到期的"}}}
+			out.Served = screen.Summary{Title: "办事的记录满 3 年自动销毁", Rows: []screen.SummaryRow{{Key: "这一轮开始", Value: "暂无到期记录"}}}
 			if !s.Began.IsZero() {
 				out.Served.Rows = []screen.SummaryRow{{Key: "这一轮开始", Value: day(s.Began)}, {Key: "销毁了几条", Value: count(s.Gone)}}
 			}
@@ -62,7 +62,7 @@ func (k inventory) over() care.View {
 					mark = screen.Mark{Kind: screen.Warn, Text: "正在销毁"}
 					row.Cells[2].Note = count(c.Gone) + "/" + count(c.Revisions) // with what was written in them before
 				case Stopped:
-					mark = screen.Mark{Kind: screen.Calm, Text: "本人又来看病，已停止"}
+					mark = screen.Mark{Kind: screen.Calm, Text: "本人再次就诊，已停止"}
 					row.Cells[2].Note = count(c.Gone) + "/" + count(c.Revisions)
 				case Proposed:
 					mark = screen.Mark{Kind: screen.Warn, Text: "等安全管理员批准"}

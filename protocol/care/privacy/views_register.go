@@ -43,7 +43,7 @@ func registerPage(roster []care.Service) care.View {
 	return care.Show(care.View{Name: "privacy.uses", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in typed) (RegisterPage, error) {
 			out := RegisterPage{Table: screen.Table{Caption: "新用途和合作方", Columns: []screen.Column{{Label: "登记事项"}, {Label: "用到的信息"}, {Label: "法律依据"}, {Label: "到哪天"}, {Label: "状态"}, {Label: "风险与措施"}, {Label: "处理", Hidden: true}},
-				Empty: &screen.Empty{Icon: "clipboard-list", Title: "还没有登记", Text: "随系统提供的用途不用登记；新增用途、交给别人处理之前要登记和评估"}}}
+				Empty: &screen.Empty{Icon: "clipboard-list", Title: "尚未登记", Text: "随系统提供的用途不用登记；新增用途、交给别人处理之前要登记和评估"}}}
 			partners, err := care.PartnersOf(l, roster)
 			if err != nil {
 				return out, err

@@ -30,7 +30,7 @@ func researchPage() care.View {
 	return care.Show(care.View{Name: "privacy.research", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in wished) (ResearchPage, error) {
 			out := ResearchPage{Table: screen.Table{Caption: "研究用的去标识化数据", Columns: []screen.Column{{Label: "申请日期"}, {Label: "用途"}, {Label: "数据类型"}, {Label: "时间段"}, {Label: "每组至少", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
-				Empty: &screen.Empty{Icon: "chart-line", Title: "还没有申请过", Text: "先在“新用途和合作方”里登记研究项目，批准后在这里申请"}}}
+				Empty: &screen.Empty{Icon: "chart-line", Title: "尚未申请过", Text: "先在“新用途和合作方”里登记研究项目，批准后在这里申请"}}}
 			all, err := care.All[Extract](l, protocol.Query{Kind: KindExtract, Index: "all", Latest: true})
 			for _, f := range all {
 				e := &f.Value

@@ -100,7 +100,7 @@ const (
 // note writes how an entry stands.
 func note() care.Action {
 	return care.Do(care.Action{
-		Name: Noted, Title: "记下收到但放不进去的记录", Roles: []care.Role{care.System},
+		Name: Noted, Title: "记录已收到但无法入库的数据", Roles: []care.Role{care.System},
 		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 	}, func(d *care.Deed, in Note) error {
 		p, err := protocol.ParsePosition(in.Position)

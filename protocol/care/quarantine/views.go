@@ -24,7 +24,7 @@ var states = []struct {
 }
 
 var causeWords = map[Cause]string{
-	CauseWaits:   "它所依据的记录还没有到，到了会自动继续",
+	CauseWaits:   "它所依据的记录尚未到，到了会自动继续",
 	CauseContent: "里面有县里存不进去的内容，升级后可以再试",
 	CauseFrame:   "整包读不出来，升级后可以再试",
 }

@@ -22,7 +22,7 @@ const quarter = 13 * week
 func figures() care.View {
 	return care.Show(care.View{Name: "record.quality", Roles: []care.Role{care.Supervisor}, Purpose: care.ForCare, Place: care.InCounty}, func(l *care.Look, _ struct{}) (QualityPage, error) {
 		out := QualityPage{
-			Doctors: screen.Table{Caption: "每位医生", Empty: &screen.Empty{Icon: "clipboard-list", Title: "还没有抽查", Text: "每周一抽查两周前的病历"},
+			Doctors: screen.Table{Caption: "每位医生", Empty: &screen.Empty{Icon: "clipboard-list", Title: "尚未抽查", Text: "每周一抽查两周前的病历"},
 				Columns: []screen.Column{{Label: "医生"}, {Label: "病历数", Numeric: true}, {Label: "抽查数", Numeric: true}, {Label: "待评审", Numeric: true},
 					{Label: "都做到了", Numeric: true}, {Label: "要补充", Numeric: true}, {Label: "超期没答复", Numeric: true}}},
 			Points: screen.Table{Caption: "常见缺陷", Columns: []screen.Column{{Label: "要求"}, {Label: "缺陷病历数", Numeric: true}}},

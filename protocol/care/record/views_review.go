@@ -66,7 +66,7 @@ func findings() care.View {
 			l.Offers(v.Person)
 		}
 		if len(out.Open)+len(out.Done.Rows) == 0 {
-			out.None = &screen.Empty{Icon: "clipboard-list", Title: "还没有抽到您的病历", Text: "每周抽查各医生的部分病历，由其他科室医生评审"}
+			out.None = &screen.Empty{Icon: "clipboard-list", Title: "尚未抽到您的病历", Text: "每周抽查各医生的部分病历，由其他科室医生评审"}
 		}
 		return out, err
 	})

@@ -128,9 +128,9 @@ func remind() care.Action {
 		if err != nil || p.Due.IsZero() || d.Now().Before(p.Due) {
 			return err
 		}
-		words := "医院还没有答复转诊，请电话联系"
+		words := "医院尚未答复转诊，请电话联系"
 		if p.Due = (time.Time{}); p.State == Accepted {
-			words = "还没有收到回转小结，请确认居民是否已就诊"
+			words = "尚未收到回转小结，请确认居民是否已就诊"
 		}
 		return cmp.Or(p.save(d), p.tellStation(d, words))
 	})

@@ -25,7 +25,7 @@ const (
 )
 
 var stateMarks = map[State]screen.Mark{
-	Draft:     {Kind: screen.Warn, Text: "尚未签名，还没有生效"},
+	Draft:     {Kind: screen.Warn, Text: "尚未签名，未生效"},
 	Sent:      {Kind: screen.Calm, Text: "等待医院接收"},
 	Accepted:  {Kind: screen.Good, Text: "医院已接收"},
 	Returned:  {Kind: screen.Good, Text: "已转回卫生站"},

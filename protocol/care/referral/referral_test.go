@@ -215,7 +215,7 @@ func TestStalledReferralReachesTheStation(t *testing.T) {
 	f := setUp(t).sent(form{"illness": "现在胸口疼得厉害"})
 	wait := func(d time.Duration) { f.Advance(d); f.Chores(); f.Settle() }
 	wait(time.Hour)
-	f.expect(referral.Sent, "还没有答复")
+	f.expect(referral.Sent, "尚未答复")
 	f.must(f.book(internist, ""))
 	wait(8 * 24 * time.Hour)
 	f.expect(referral.Accepted, "是否已就诊")

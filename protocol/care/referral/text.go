@@ -15,7 +15,7 @@ func checkFields(fields ...screen.Field) error {
 	for _, f := range fields {
 		switch {
 		case normal.Text(f.Value) == "":
-			return protocol.Refuse("text-missing", "这一项还没有写").OnField(f.Name)
+			return protocol.Refuse("text-missing", "此项未填写").OnField(f.Name)
 		case len([]rune(f.Value)) > maxTextLength:
 			return protocol.Refuse("words-long", "请写在 2000 字以内").OnField(f.Name)
 		}

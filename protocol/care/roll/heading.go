@@ -105,11 +105,11 @@ func (t *Table) resolve(h *Heading, found table.Header, heads []string, body []t
 		}
 	}
 	if clashes != nil {
-		return protocol.Refuse("columns-twice", "这些列的意思相同，不知道该读哪一列：%s。请删掉不用的列或改列名；左右并排的名单请改成一行一条",
+		return protocol.Refuse("columns-twice", "这些列的意思相同，不知道该读哪一列：%s。请删除不用的列或改列名；左右并排的名单请改成一行一条",
 			strings.Join(clashes, "、"))
 	}
 	if at := t.place(h, "number"); at > 0 && at < t.place(h, "name") && aboutOther(heads[at-1]) {
-		return protocol.Refuse("column-unclear", "%s 紧跟在 %s 后面，看不出是谁的。是本人的，请把它移到姓名后面；不是，请删掉这一列",
+		return protocol.Refuse("column-unclear", "%s 紧跟在 %s 后面，看不出是谁的。是本人的，请把它移到姓名后面；不是，请删除这一列",
 			name(at), name(at-1))
 	}
 	return nil

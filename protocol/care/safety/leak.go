@@ -162,7 +162,7 @@ func ready(r protocol.Reader, matter care.ID, step string) error {
 	}
 	page := "/safety/leak/" + string(matter)
 	if l.Telling.IsZero() {
-		return protocol.Refuse("people-untold", "还没有通知受影响的人。请先列出名单，再通知他们").Offer(page)
+		return protocol.Refuse("people-untold", "尚未通知受影响的人。请先列出名单，再通知他们").Offer(page)
 	}
 	left, err := untold(r, matter)
 	if err == nil && left > 0 {

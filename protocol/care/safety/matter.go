@@ -87,9 +87,9 @@ func (in Report) Check() error {
 	case in.Severity != "" && !slices.Contains([]Severity{Minor, Major, Extreme}, in.Severity):
 		return protocol.Refuse("severity-missing", "请选择严重程度").OnField("severity")
 	case in.Happened != "" && day != nil:
-		return protocol.Refuse("day-wrong", "日期不对").OnField("happened")
+		return protocol.Refuse("day-wrong", "日期有误").OnField("happened")
 	case in.People < 0:
-		return protocol.Refuse("people-wrong", "人数不对").OnField("people")
+		return protocol.Refuse("people-wrong", "人数有误").OnField("people")
 	}
 	return nil
 }

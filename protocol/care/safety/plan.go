@@ -83,7 +83,7 @@ type Drilled struct {
 // Check implements care.Checked.
 func (in Drilled) Check() error {
 	if _, err := time.Parse(time.DateOnly, in.On); err != nil {
-		return protocol.Refuse("day-wrong", "日期不对").OnField("on")
+		return protocol.Refuse("day-wrong", "日期有误").OnField("on")
 	}
 	if len([]rune(strings.TrimSpace(in.Words))) < 5 {
 		return protocol.Refuse("words-missing", "请写明谁参加了、结果怎样、要改什么").OnField("words")
@@ -101,7 +101,7 @@ func drill() care.Action {
 		}
 		on, err := time.ParseInLocation(time.DateOnly, in.On, care.Zone)
 		if err != nil || on.After(d.Now()) {
-			return protocol.Refuse("day-wrong", "日期不对").OnField("on")
+			return protocol.Refuse("day-wrong", "日期有误").OnField("on")
 		}
 		late := p.due()
 		p.Drills = append(p.Drills, Drill{in.On, strings.TrimSpace(in.Words), d.Actor.ID, d.Now()})

@@ -141,7 +141,7 @@ type Piece struct {
 }
 
 func listReached() care.Action {
-	return care.Do(act("safety.list-reached", "记下受影响的人", care.InCounty, care.System), func(d *care.Deed, in Piece) error {
+	return care.Do(act("safety.list-reached", "记录受影响的人", care.InCounty, care.System), func(d *care.Deed, in Piece) error {
 		if len(in.People) > 0 {
 			return enlist(d, in.Leak, in.People)
 		}

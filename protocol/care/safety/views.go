@@ -51,7 +51,7 @@ func mine() care.View {
 			}
 			a := Answered{Title: m.Value.Title, At: m.Value.At, Mark: m.Value.progress(), Photo: m.Value.Photo.Ref != ""}
 			if m.Head().Level == protocol.SavedHere && l.Site() != protocol.County {
-				a.Mark.Text = "已记下，还没有传到县里"
+				a.Mark.Text = "已记录，待上传"
 			}
 			if m.Value.State == "done" {
 				a.Mark, a.Reply = screen.Mark{Kind: screen.Good, Text: "已答复"}, m.Value.Steps[len(m.Value.Steps)-1].Words

@@ -54,7 +54,7 @@ func (f *Facts) summary(title string) screen.Summary {
 	return out
 }
 
-var toldMarks = map[Told]screen.Mark{Listed: {Kind: screen.Calm, Text: "还没有通知"}, Sent: {Kind: screen.Good, Text: "发了短信"},
+var toldMarks = map[Told]screen.Mark{Listed: {Kind: screen.Calm, Text: "尚未通知"}, Sent: {Kind: screen.Good, Text: "发了短信"},
 	Waiting: {Kind: screen.Warn, Text: "等村医当面告知"}, Knows: {Kind: screen.Good, Text: "本人知道了"}}
 
 const shownPeople = 50
@@ -91,7 +91,7 @@ func leakPage() care.View {
 func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) error {
 	p.Counts.Title = "通知了几个人"
 	p.People = screen.Table{Caption: "受影响的人", Columns: []screen.Column{{Label: "姓名"}, {Label: "站点"}, {Label: "告知"}, {Label: "时间"}},
-		Empty: &screen.Empty{Icon: "users", Title: "还没有列出受影响的人"}}
+		Empty: &screen.Empty{Icon: "users", Title: "尚未列出受影响的人"}}
 	var all []care.Found[Reached]
 	for _, state := range []Told{Waiting, Listed, Sent, Knows} {
 		some, err := care.Collect[Reached](l, protocol.Query{Kind: KindReached, Index: "leak", Match: []string{string(in.Matter), string(state)}, Limit: mostReached})

@@ -42,7 +42,7 @@ func taught() care.View {
 				Command: screen.Field{Name: "command", Label: "对应功能", Type: "select"},
 				Words:   screen.Field{Name: "words", Label: "指令文本", Hint: "例如：我想睇医生", MaxLength: 20, Width: 20},
 				Table: screen.Table{Caption: "已录入指令", Columns: []screen.Column{{Label: "指令文本"}, {Label: "对应功能"}, {Label: "时间"}, {Label: "处理", Hidden: true}},
-					Empty: &screen.Empty{Icon: "mic", Title: "还没有教过", Text: "屏幕本来就听得懂普通话和粤语的常用说法。口音重或讲客家话、潮汕话，请在这里各录两三遍。"}},
+					Empty: &screen.Empty{Icon: "mic", Title: "暂无已教的说法", Text: "屏幕本来就听得懂普通话和粤语的常用说法。口音重或讲客家话、潮汕话，请在这里各录两三遍。"}},
 			}
 			for _, c := range Commands {
 				out.Command.Options = append(out.Command.Options, screen.Option{Value: c.Name, Label: c.Label})

@@ -89,7 +89,7 @@ func teach() care.Action {
 				return err
 			}
 			if len(known) >= mostPhrases {
-				return protocol.Refuse("too-many", "已经教了 %d 句，请先删掉不用的", mostPhrases)
+				return protocol.Refuse("too-many", "已经教了 %d 句，请先删除不用的", mostPhrases)
 			}
 			ref := protocol.Ref{Kind: KindPhrase, ID: d.NewID()}
 			_, err = care.Write(d, protocol.Draft{Ref: ref}, &Phrase{Command: in.Command, Words: in.Words, Sound: in.Sound, State: Known, By: d.Actor.ID, At: d.Now()})

@@ -88,7 +88,7 @@ func replace() care.Action {
 			return err
 		}
 		if a.Standing != care.Admitted {
-			return protocol.Refuse("no-box", "这个站点还没有登记机器，请用“登记机器”").OnField("site")
+			return protocol.Refuse("no-box", "这个站点尚未登记机器，请用“登记机器”").OnField("site")
 		}
 		return open(d, a, in)
 	})

@@ -40,7 +40,7 @@ func verdict(a *care.Admission, c Claim) error {
 	case a.Box != "" && a.Box != c.Box:
 		return protocol.Refuse("box-unknown", "县里登记的不是这台机器，请运维人员核对指纹，或重新生成登记码")
 	case a.Standing == care.Invited && !c.Listed:
-		return protocol.Refuse("site-invited", "这个站点还没有机器登记，请在本机输入登记码")
+		return protocol.Refuse("site-invited", "这个站点尚未登记机器，请在本机输入登记码")
 	}
 	return nil
 }
@@ -63,7 +63,7 @@ func Open(r protocol.Reader, site protocol.Site) error {
 }
 
 func errClosed() error {
-	return protocol.Refuse("site-retired", "这个站点已停用。还没有送出的记录会继续送出，请不要再用本机办理新业务")
+	return protocol.Refuse("site-retired", "这个站点已停用。尚未送出的记录会继续送出，请不要再用本机办理新业务")
 }
 
 // Holder finds the site whose machine has a key.

@@ -32,7 +32,7 @@ func list() care.View {
 	return care.Show(care.View{Name: "stations.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, _ struct{}) (ListPage, error) {
 		page := ListPage{screen.Table{
 			Caption: "站点主机",
-			Empty:   &screen.Empty{Icon: "house", Title: "还没有站点", Text: "先在“机构”里登记村站，并写上站点编号"},
+			Empty:   &screen.Empty{Icon: "house", Title: "暂无站点", Text: "先在“机构”里登记村站，并写上站点编号"},
 			Columns: []screen.Column{{Label: "站点"}, {Label: "状态"}, {Label: "机器指纹"}, {Label: "登记时间"}, {Label: "证书到期"}},
 		}}
 		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})

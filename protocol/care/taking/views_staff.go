@@ -30,7 +30,7 @@ func ofPerson() care.View {
 	return care.Show(care.View{Name: "taking.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth}, func(l *care.Look, in care.AboutPerson) (PersonPage, error) {
 		out := PersonPage{Person: in.Person, Fields: fields(),
 			Now: screen.Table{Caption: "正在用的药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "提醒"}, {Label: "近 14 天"}, {Label: "操作", Hidden: true}},
-				Empty: &screen.Empty{Icon: "pill", Title: "没有记下正在用的药", Text: "请同时登记外院用药，开方时一并审查"}},
+				Empty: &screen.Empty{Icon: "pill", Title: "暂无在用药品记录", Text: "请同时登记外院用药，开方时一并审查"}},
 			Before: screen.Table{Caption: "既往用药", Columns: []screen.Column{{Label: "药名"}, {Label: "用法"}, {Label: "到哪天"}, {Label: "停药原因"}}}}
 		all, err := care.Collect[care.Taking](l, protocol.Query{Kind: care.KindTaking, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {

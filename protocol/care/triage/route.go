@@ -109,7 +109,7 @@ func routesPage(l *care.Look, _ struct{}) (out []screen.Summary, err error) {
 			}
 			if s.hasPlace() {
 				summary.Rows = append(summary.Rows, screen.SummaryRow{
-					Key: s.name, Value: cmp.Or(route.Route, "还没有填路线"), Href: "/triage/routes/" + string(org) + "/" + string(s.id),
+					Key: s.name, Value: cmp.Or(route.Route, "尚未填写路线"), Href: "/triage/routes/" + string(org) + "/" + string(s.id),
 				})
 			}
 		}

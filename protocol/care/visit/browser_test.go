@@ -208,7 +208,7 @@ func (u *user) newVisit() {
 	u.search("atft")
 	u.keys("\r")
 	u.follow(`[action="/do/prescription.compose"] .primary`)
-	shows(u.T, u.text("main"), "!阿莫西林", "另一张还没有取药")
+	shows(u.T, u.text("main"), "!阿莫西林", "另一张尚未取药")
 	u.keys("wrong")
 	u.follow(signButton)
 	shows(u.T, u.text("main"), "签名密码不对", "开方签名 + 病历签名")

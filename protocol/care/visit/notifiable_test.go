@@ -64,7 +64,7 @@ func TestAReportCardGoesFromTheStationToTheTownship(t *testing.T) {
 	note := c.diagnose("p2", "流行性感冒", "J11.1")
 	due := c.Now().Add(day).In(care.Zone).Format("2006-01-02 15:04")
 	c.wantReportTasks(c.station, care.Doctor, "24 小时")
-	shows(t, c.get(care.Desk, doctor, "/notifiable/card/"+string(note)), "陈测一", "丙类", due, "还没有传到县里", "不向疾控上传")
+	shows(t, c.get(care.Desk, doctor, "/notifiable/card/"+string(note)), "陈测一", "丙类", due, "尚未传到县里", "不向疾控上传")
 	for code, change := range map[protocol.Code]func(*notifiable.Details){
 		"onset-wrong":       func(d *notifiable.Details) { d.Onset = "2099-01-01" },
 		"workplace-missing": func(d *notifiable.Details) { d.Occupation = "教师" },

@@ -45,7 +45,7 @@ func TestADoctorReportsWhatNoWordSuggests(t *testing.T) {
 			c.station.Cut()
 			note := c.diagnose("p1", "发热", "R50.9")
 			shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(note)), "报传染病", cardPage(note), "!确认或排除")
-			shows(t, c.get(care.Desk, doctor, cardPage(note)), "还没有报告卡")
+			shows(t, c.get(care.Desk, doctor, cardPage(note)), "暂无报告卡")
 			shows(t, c.get(care.Desk, doctor, "/notifiable"), "!王样例")
 			in := c.cardOf(note, tt.diseases...)
 			in.Remark = "一组五人"

@@ -86,7 +86,7 @@ func TestTheCardSaysWhatTheTownshipHasToDo(t *testing.T) {
 		c.station.Cut()
 		note := c.diagnose("p1", "发热", "")
 		c.station.Do(doctor, "notifiable.complete", c.cardOf(note, "不明原因肺炎"))
-		shows(t, c.get(care.Desk, doctor, cardPage(note)), "还没有传到县里", "2 小时内报出")
+		shows(t, c.get(care.Desk, doctor, cardPage(note)), "尚未传到县里", "2 小时内报出")
 		c.station.Restore()
 		c.Settle()
 		c.County().Do(township, "notifiable.file", notifiable.FilingInput{Note: note, Outcome: "reported", Number: "K-1"})

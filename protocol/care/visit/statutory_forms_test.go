@@ -259,7 +259,7 @@ func TestStatutoryFormsInBrowser(t *testing.T) {
 		const save = `form[action="/do/notifiable.complete"] .buttons button`
 		desk.Open("/visit/note/" + string(note))
 		desk.Press(`a[href^="/notifiable/card/"]`)
-		desk.Check("card-blank", "还没有报告卡", "No card yet")
+		desk.Check("card-blank", "暂无报告卡", "No card yet")
 		desk.Fill("diseases", "细菌性和阿米巴性痢疾", "certainty", "临床诊断病例", "workplace", "School 1", "phone", "none")
 		webtest.Eval[string](t, desk.Tab, `document.getElementById('f-diseases-1').value = '聚集性疫情'`)
 		desk.Press(save)

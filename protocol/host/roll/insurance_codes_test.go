@@ -80,7 +80,7 @@ func TestInsuranceCodesInABrowser(t *testing.T) {
 		sites.Names = strings.Split(codeList+"示范县人民医院石坝镇卫生青石竹溪村站", "") // a file's own words stay Chinese
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Finance))
 		b.Open(payment.CodesPath)
-		b.Check("codes", "还没有导入医保版诊断目录", "not imported yet")
+		b.Check("codes", "尚未导入医保版诊断目录", "not imported yet")
 		webtest.Eval[bool](t, b.Tab, fmt.Sprintf(`{ const d = new DataTransfer(); d.items.add(new File([%q], "a.csv"));
 			document.querySelector("#f-list").files = d.files; true }`, codeList))
 		b.Press("[action='/payment/codes'] .primary")

@@ -154,7 +154,7 @@ func readSheets(raw []byte) ([]table.Sheet, error) {
 	var quote *table.QuoteError
 	switch {
 	case errors.As(err, &quote):
-		return nil, protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删掉", quote.Line).OnField("list")
+		return nil, protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删除", quote.Line).OnField("list")
 	case errors.Is(err, table.ErrNamed):
 		return nil, protocol.Refuse("file-old", "这是旧版的、加了密码的或者改了名的文件。请用 WPS 或 Excel 打开它，另存为 xlsx，再选新的文件").OnField("list")
 	case errors.Is(err, table.ErrUnpacked):

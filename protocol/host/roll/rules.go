@@ -124,7 +124,7 @@ func (u *ruleUpload) addSheet(s table.Sheet) {
 		}
 	}
 	if problem == nil && len(best.head.Unread) > 0 {
-		problem = protocol.Refuse("columns-unread", "系统不认识这些列：%s。请删掉，或改回导出时的列名", strings.Join(best.head.Unread, "、"))
+		problem = protocol.Refuse("columns-unread", "系统不认识这些列：%s。请删除，或改回导出时的列名", strings.Join(best.head.Unread, "、"))
 	}
 	if refusal, refused := protocol.AsRefusal(problem); refused {
 		u.faults = append(u.faults, medicine.UploadFault{Sheet: s.Name, Message: u.text(refusal.Words, refusal.Args...)})

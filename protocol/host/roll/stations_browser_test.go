@@ -35,7 +35,7 @@ func TestRolloutInABrowser(t *testing.T) {
 			b.Press("[action='/roll/stations'] .primary")
 		}
 		b.Open("/onboarding")
-		b.Check("list", "还没有开站名册", "No workbook yet")
+		b.Check("list", "暂无开站名册", "No workbook yet")
 		upload("站点编号,卫生站名称,工号,姓名\nv01,A,a1,B\n")
 		b.Check("faults", "已经登记过", "registered already")
 		upload(exampleWorkbook(t))

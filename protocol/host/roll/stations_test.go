@@ -226,7 +226,7 @@ func TestCredentialsThatAreNotInForceAreNamedInThePreviewAndToTheSupervisor(t *t
 	batch := token.FindStringSubmatch(preview)[1]
 	o.says(o.post(care.Operator, "/roll/stations/open", url.Values{"token": {batch}}), "已办好 3 项")
 	form := o.send(care.Supervisor, http.MethodGet, "/onboarding/"+batch, "", "")
-	for _, words := range []string{"这份证件已到期", "这份证件还没有生效"} {
+	for _, words := range []string{"这份证件已到期", "这份证件尚未生效"} {
 		if strings.Count(preview, words) != 1 || strings.Count(form, words) != 1 {
 			t.Errorf("%q is not once in both the preview and the supervisor's form", words)
 		}

@@ -271,7 +271,7 @@ func TestARefusalShowsThePageAgainWithItsReason(t *testing.T) {
 func TestWhoIsAskedForConsentComesBackToThePage(t *testing.T) {
 	d := open(t)
 	d.post("/enter", nil)
-	if code, body, _ := d.post("/do/notebook.lend", d.form()); code != http.StatusForbidden || !strings.Contains(body, `"/consent?ask=1&amp;back=%2Fnotebook"`) || strings.Contains(body, "现在办不了") {
+	if code, body, _ := d.post("/do/notebook.lend", d.form()); code != http.StatusForbidden || !strings.Contains(body, `"/consent?ask=1&amp;back=%2Fnotebook"`) || strings.Contains(body, "暂不可办理") {
 		t.Fatalf("got %d:\n%s", code, body)
 	}
 }

@@ -212,6 +212,9 @@ func (h *Host) say(r *http.Request, refusal *protocol.Refusal) string {
 
 func (h *Host) refuse(w http.ResponseWriter, r *http.Request, refusal *protocol.Refusal) {
 	next, title := returningOpening(refusal.Next, r), "现在办不了"
+	if screen.Channel(h.Channel).Staff() {
+		title = "暂不可办理"
+	}
 	if endsSession(refusal) {
 		h.signOut(w, r) // else the way to the sign-in were refused too
 	}

@@ -62,7 +62,7 @@ func list(l *care.Look, person care.ID, path, after string) (history, error) {
 	l.Saw(person, len(doses))
 	page := history{Person: person, Table: screen.Table{
 		Columns: []screen.Column{{Label: "时间"}, {Label: "疫苗名称"}, {Label: "医生"}},
-		Empty:   &screen.Empty{Icon: "syringe", Title: "还没有接种记录"},
+		Empty:   &screen.Empty{Icon: "syringe", Title: "暂无接种记录"},
 	}}
 	for _, dose := range doses {
 		page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: []screen.Cell{
