@@ -52,7 +52,7 @@ func newRegular(t *testing.T) *regular {
 
 	r.county.Seed(protocol.Ref{Kind: protocol.KindFollow, ID: "v01.c1"}, "", &protocol.Follow{Site: "v01", Scope: care.CampusScope("c1")})
 	scheduler := caretest.Staff("s1", care.Scheduler)
-	r.do(r.county, scheduler, "appointment.allot", appointment.AllotInput{Department: "c1-03", Site: "v01", Share: 100, Before: 60})
+	r.do(r.county, scheduler, "appointment.allot", appointment.AllotInput{Department: "c1-03", Site: "v01", Share: 80, Before: 60})
 	for _, days := range []int{3, 5} {
 		r.sessions = append(r.sessions, r.do(r.county, scheduler, "appointment.open", appointment.OpenInput{
 			Doctor: doctor.ID, Department: "c1-03", Date: r.day(days).Format(time.DateOnly),
