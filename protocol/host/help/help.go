@@ -60,10 +60,7 @@ func (s server) serve(w http.ResponseWriter, r *http.Request) {
 		s.host.Fail(w, r, err)
 		return
 	}
-	s.host.Answer(w, r, http.StatusOK, "web/help", page, func(c *screen.Chrome) {
-		c.Title = "帮助"
-		c.Live = "" // help stays open in a tab of its own, and must not hold one of the browser's six connections
-	})
+	s.host.Answer(w, r, http.StatusOK, "web/help", page, func(c *screen.Chrome) { c.Title = "帮助" })
 }
 
 func isFile(manual fs.FS, name string) bool {
