@@ -209,7 +209,6 @@ func (n *newcomer) seePatient() {
 	n.as("pharmacist1")
 	n.menu("审核处方")
 	n.follow(`[href^="/prescription/sheet/"]`)
-	n.menu("审核通过并签名")
 	n.send("/do/signature.sign", "password.text="+signingPassword)
 
 	n.as(villageDoctor)

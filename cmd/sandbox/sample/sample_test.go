@@ -73,7 +73,7 @@ func TestSampleCountyInAFreshBrowser(t *testing.T) {
 	}
 	for _, step := range []struct{ login, links, secret, result string }{
 		{"county1", "/consult/workbench /consult/case/", county.PIN, "接诊"},
-		{"pharmacist1", "/prescription/queue /prescription/sheet/ /signature/of/", county.SigningPassword, "晏药师"},
+		{"pharmacist1", "/prescription/queue /prescription/sheet/", county.SigningPassword, "上一项已办理"},
 	} {
 		webtest.Open(t, tab, "http://"+string(c.Plan.Control))
 		webtest.Clean(t, tab)
@@ -83,7 +83,8 @@ func TestSampleCountyInAFreshBrowser(t *testing.T) {
 		}
 		const field = `document.querySelector('main input[type=password]')`
 		await("!!" + field)
-		webtest.Eval[bool](t, tab, fmt.Sprintf(`{const f = %s; f.value = %q; f.form.requestSubmit(); true}`, field, step.secret))
-		await(fmt.Sprintf(`!%s && document.querySelector('main').innerText.includes(%q)`, field, step.result))
+		webtest.Eval[bool](t, tab, fmt.Sprintf(`{const f = %s; f.value = %q; window.sent = true; f.form.requestSubmit(); true}`, field, step.secret))
+		await(fmt.Sprintf(`!window.sent && !document.querySelector('.errors') &&
+			document.querySelector('main').innerText.includes(%q)`, step.result))
 	}
 }

@@ -21,7 +21,7 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 		Reactions: []care.Reaction{follows(), afterwards()},
 
 		Contributes: []care.Contribution{taskTypes, retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines, prescribedToday, dispensedToday, billing, care.CareSteps(careSteps),
-			commitments, shipments},
+			commitments, shipments, k.signedInQueue()},
 	}))))
 }
 
@@ -38,7 +38,7 @@ func pages() []care.Page {
 		{Path: "/prescription/options", Channels: office, View: "prescription.options", Title: "药品"},
 		{Path: "/prescription/line/{prescription}/{medicine}", Channels: office, View: "prescription.line", Template: "prescription/line", Title: "用法用量"},
 		{Path: "/prescription/earlier/{prescription}", Channels: office, View: "prescription.earlier", Template: "prescription/earlier", Title: "历史处方"},
-		{Path: "/prescription/queue", Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),
+		{Path: queuePath, Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "clipboard-check", Label: "审核处方", Order: 43}},
 		{Path: "/prescription/counter", Channels: office, View: "prescription.counter", Template: "prescription/counter", Title: "发药", Live: checkoutKinds,
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "发药", Order: 46}},

@@ -1,9 +1,6 @@
 package prescription
 
 import (
-	"slices"
-	"time"
-
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -107,74 +104,6 @@ func list(l *care.Look, to *screen.Table, index string, match care.ID, page int,
 		l.Saw(c.Person, 1)
 	}
 	return nil
-}
-
-// Waiting is one prescription in the pharmacists' queue.
-type Waiting struct {
-	ID    care.ID
-	Name  string
-	Drugs int
-	Place string
-	Waits time.Duration
-	Own   bool // the looker wrote it: somebody else reviews it
-
-	Dispensed bool // offline, before review
-}
-
-// QueuePage is what waits for a pharmacist, who has waited longest first.
-type QueuePage struct {
-	Rows   []Waiting
-	Capped bool
-}
-
-// None stands where nobody waits.
-func (QueuePage) None() screen.Empty {
-	return screen.Empty{Icon: "check-check", Title: "没有等审核的处方", Text: "医生签名后的处方按提交时间排列"}
-}
-
-func queue() care.View {
-	return care.Show(care.View{Name: "prescription.queue", Roles: []care.Role{care.Pharmacist}, Purpose: care.ForCare, Personal: true},
-		func(l *care.Look, _ struct{}) (out QueuePage, err error) {
-			waiting, err := sent(l)
-			waiting, out.Capped = screen.QueueHead(waiting)
-			for i := 0; i < len(waiting) && err == nil; i++ {
-				c := &waiting[i]
-				row := Waiting{ID: c.ID, Drugs: len(c.Lines), Waits: l.Now().Sub(c.Review.At), Own: c.By == l.Actor.ID, Dispensed: c.unreviewed()}
-				if row.Name, err = nameOf(l, c.Person); err == nil {
-					row.Place, err = care.PlaceName(l, c.Site)
-				}
-				out.Rows = append(out.Rows, row)
-				l.Saw(c.Person, 1)
-			}
-			return out, err
-		})
-}
-
-// sent are the prescriptions that wait for a pharmacist. Only those dispensed offline outlast their validity.
-func sent(l *care.Look) (out []Case, err error) {
-	found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid-1)})
-	if err != nil {
-		return nil, err
-	}
-	ids, err := awaitingReview(l)
-	for i := range found {
-		if !slices.Contains(ids, found[i].Ref.ID) {
-			ids = append(ids, found[i].Ref.ID)
-		}
-	}
-	for i := 0; i < len(ids) && err == nil; i++ {
-		c := Case{ID: ids[i]}
-		if c.Rec, err = l.Glance(Ref(c.ID)); err != nil {
-			return out, err
-		}
-		if err = protocol.Decode(c.Rec.Head().Value, &c.Prescription); err == nil {
-			err = c.gather(l)
-		}
-		if err == nil && (c.State == Sent || c.unreviewed()) {
-			out = append(out, c)
-		}
-	}
-	return out, err
 }
 
 // waits counts what somebody has to see to.

@@ -84,6 +84,8 @@ type SheetPage struct {
 
 	Formula   *Formula
 	Treatment string // the page of its skin tests and doses; empty: it has none
+
+	Review *ReviewPage // for a pharmacist who did not write it
 }
 
 // Edit is what its writer fills in.
@@ -104,7 +106,9 @@ type Edit struct {
 func (p SheetPage) Frame(c *screen.Chrome) { c.Back = p.Back }
 
 func (k *desk) sheet() care.View {
-	return care.Show(care.View{Name: "prescription.sheet", Roles: care.Signers, Purpose: care.ForCare, Personal: true}, k.sheetOf)
+	// Level 5 is for the salt of the reviewer's signing key.
+	view := care.View{Name: "prescription.sheet", Reads: 5, Roles: care.Signers, Purpose: care.ForCare, Personal: true}
+	return care.Show(view, k.sheetOf)
 }
 
 func (k *desk) sheetOf(l *care.Look, in oneInput) (SheetPage, error) {
@@ -152,11 +156,16 @@ func (k *desk) sheetOf(l *care.Look, in oneInput) (SheetPage, error) {
 		return page, err
 	}
 	if l.Actor.Role == care.Pharmacist {
-		page.Back = "/prescription/queue"
+		page.Back = queuePath
 	}
 	page.offers(l, &c, level)
 	if err := page.closeIfEnded(l, &c); err != nil {
 		return page, err
+	}
+	if l.Actor.Role == care.Pharmacist && c.By != l.Actor.ID {
+		if err := page.addReview(l, &c, found); err != nil {
+			return page, err
+		}
 	}
 	if page.Edit != nil {
 		page.Edit.Expects, err = pregnancyChoices(l, &c)
@@ -243,6 +252,8 @@ func (c *Case) facts(r protocol.Reader) (screen.Summary, error) {
 	}
 	rows = append(rows, screen.SummaryRow{Key: "超量或特殊用药的原因", Value: c.Why})
 	rows = append(rows, screen.SummaryRow{Key: "体重（kg）", Value: string(c.Weight)})
+	rows = append(rows, screen.SummaryRow{Key: "陪同的监护人", Value: c.Guardian})
+	rows = append(rows, screen.SummaryRow{Key: "陪同的儿科医生", Value: string(c.With)})
 	at, failed := c.place(r)
 	if failed == nil && at != "" {
 		var place care.Organisation

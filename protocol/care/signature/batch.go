@@ -15,6 +15,8 @@ const maxBatch = 2
 type signInput struct {
 	Signed
 	Also []string `json:"also,omitempty"` // further records, each "kind id revision sense"
+
+	Queue bool `json:"queue,omitzero"` // sent by a queue's form, which one key submits
 }
 
 // records refuses two signatures under one record: a second signature is a separate act.

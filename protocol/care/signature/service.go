@@ -19,7 +19,7 @@ func Service(services []care.Service) care.Service {
 		Views:     []care.View{mine(), lockView(), keys(), oneKey(), t.record(), t.file()},
 		Reactions: []care.Reaction{count(), leave(), followHolder()}, Chores: renewals,
 
-		Contributes: []care.Contribution{taskTypes, unsignedNotes},
+		Contributes: []care.Contribution{taskTypes, unsignedNotes, queueSigner},
 	}
 }
 

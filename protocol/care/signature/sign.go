@@ -74,13 +74,13 @@ func (t desk) signWith(password func(signer care.ID, typed Password) Password) c
 			return &key, err
 		})
 		for i := 0; i < len(records) && err == nil; i++ {
-			err = t.signOne(d, &records[i], open)
+			err = t.signOne(d, &records[i], in.Queue, open)
 		}
 		return err
 	})
 }
 
-func (t desk) signOne(d *care.Deed, in *Signed, open func() (*pen, error)) error {
+func (t desk) signOne(d *care.Deed, in *Signed, inQueue bool, open func() (*pen, error)) error {
 	sense, err := t.sense(in.Kind, in.As)
 	if err != nil {
 		return err
@@ -103,6 +103,11 @@ func (t desk) signOne(d *care.Deed, in *Signed, open func() (*pen, error)) error
 	}
 	if err := sense.Allows(d, d.Actor, &head); err != nil {
 		return err
+	}
+	if inQueue {
+		if err := mayFinishInQueue(d, in); err != nil {
+			return err
+		}
 	}
 	key, err := open()
 	if err != nil {

@@ -167,7 +167,7 @@ func (s *scene) ask(who protocol.Actor, password string) care.ID {
 
 func (s *scene) page(at *caretest.Site, who protocol.Actor) RecordPage {
 	s.t.Helper()
-	return caretest.Show[RecordPage](at, who, "signature.record", recordInput{note.Kind, note.ID})
+	return caretest.Show[RecordPage](at, who, "signature.record", recordInput{Kind: note.Kind, ID: note.ID})
 }
 
 // form is what the page's form sends.

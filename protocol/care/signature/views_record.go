@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screen/workqueue"
 )
 
 // RecordPage is what a record says, who signed it, and the form to sign it.
@@ -20,6 +21,7 @@ type RecordPage struct {
 	None     *screen.Notice
 	Password screen.Field
 	Back     string // the record's own page
+	Next     string // where signing leads; empty: back here
 }
 
 // Frame leads back to the record.
@@ -44,6 +46,8 @@ var passwordField = screen.Field{Name: "password.text", Label: "签名密码", T
 type recordInput struct {
 	Kind protocol.Kind `json:"kind"`
 	ID   care.ID       `json:"id"`
+
+	FromQueue bool `json:"from-queue,omitzero"` // signing opens the queue's next item
 }
 
 func (t desk) record() care.View {
@@ -63,6 +67,9 @@ func (t desk) record() care.View {
 		l.Saw(head.Subject, 1)
 		if own := t[in.Kind][0].Page; own != "" {
 			page.Back = own + string(in.ID)
+		}
+		if q, ok := queueOf(l.Roster(), in.Kind); ok && in.FromQueue {
+			page.Next = workqueue.DonePath(q.Path)
 		}
 		page.Revision = head.String()
 		lines, err := t[in.Kind][0].Lines(head.Value)

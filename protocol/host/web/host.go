@@ -96,6 +96,7 @@ type servedPage struct {
 	care.Page
 	view  care.View
 	reads *care.Reads // of one showing of a live page: where its view records them
+	queue *queueWatch // likewise, for the list beside a queue's item
 }
 
 // New makes a host. A page whose template or view is missing is an error here,

@@ -222,7 +222,12 @@ func (h *Host) picture(r *http.Request, p servedPage) (html []byte, refusal *pro
 	c := h.chrome(r, who)
 	c.Now = time.Time{} // the clock alone is no news
 	var b bytes.Buffer
-	if err := h.Screens.RenderLive(&b, "live", p.Template+"-live", screen.Page{Chrome: c, Body: s.body}); err != nil {
+	page := screen.Page{Chrome: c, Body: s.body}
+	err = h.Screens.RenderLive(&b, "live", p.Template+"-live", page)
+	if err == nil && paneOf(s.body) != nil {
+		err = h.Screens.RenderLive(&b, "queue-list", "queue/list", page)
+	}
+	if err != nil {
 		h.Log.Error("live region cannot be rendered", "template", p.Template, "err", err)
 		return nil, nil
 	}

@@ -13,6 +13,7 @@ import (
 type pageWatch struct {
 	watcher protocol.Watcher
 	reads   *care.Reads // nil: unknown, so any write may matter
+	queue   *queueWatch
 	at      time.Time
 }
 
@@ -21,7 +22,8 @@ func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
 	if len(p.Live) > 0 && !p.LiveOnly {
 		p.reads = &care.Reads{}
 	}
-	return p, pageWatch{watcher: protocol.NewWatcher(h.Store), reads: p.reads, at: time.Now()}
+	p.queue = &queueWatch{}
+	return p, pageWatch{watcher: protocol.NewWatcher(h.Store), reads: p.reads, queue: p.queue, at: time.Now()}
 }
 
 // wait closes changed when the page may look different.
@@ -40,7 +42,7 @@ func (w pageWatch) wait(ctx context.Context, p *servedPage, changed chan<- struc
 		if reads == nil {
 			return len(c.Writes) > 0
 		}
-		return reads.Touched(c, p.Live)
+		return reads.Touched(c, p.Live) || w.queue.touched(c)
 	})
 	if err == nil || timed.Err() != nil && ctx.Err() == nil {
 		close(changed)

@@ -22,8 +22,18 @@ func (h *Host) page(p servedPage) http.Handler {
 		p, watch := h.watchPage(p)
 		who, at := h.Sessions.Of(r), watch.watcher.Cursor()
 		var drawn sheet
-		if err := h.ask(r, who, p, h.values(p.Path, r), func(s seen) { drawn = h.withDrafts(r, who, h.draw(r, p, who, at, s, nil)) }); err != nil {
+		var next string
+		err := h.ask(r, who, p, h.values(p.Path, r), func(s seen) {
+			if next = nextInQueue(r, s.body); next == "" {
+				drawn = h.withDrafts(r, who, h.draw(r, p, who, at, s, nil))
+			}
+		})
+		if err != nil {
 			h.fail(w, r, who, err)
+			return
+		}
+		if next != "" {
+			http.Redirect(w, r, next, http.StatusSeeOther)
 			return
 		}
 		if len(p.Live) > 0 {
@@ -49,7 +59,10 @@ func (h *Host) ask(r *http.Request, who Session, p servedPage, form url.Values, 
 		if p.reads != nil {
 			ctx = care.WithReads(ctx, p.reads)
 		}
-		err = h.Engine.ShowWhile(ctx, care.Request{Actor: h.Actor(who), Name: p.View, Input: input}, func(body any, head *care.Head) { then(seen{body, head}) })
+		q := care.Request{Actor: h.Actor(who), Name: p.View, Input: input}
+		err = h.Engine.ShowWhile(ctx, q, func(body any, head *care.Head) {
+			then(h.withQueue(r.Context(), who, seen{body, head}, p.queue))
+		})
 	}
 	if _, refused := protocol.AsRefusal(err); refused {
 		h.Tire(r)

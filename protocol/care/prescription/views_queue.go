@@ -1,0 +1,141 @@
+package prescription
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screen/workqueue"
+)
+
+const queuePath = "/prescription/queue"
+
+// Waiting is one prescription in the pharmacists' queue.
+type Waiting struct {
+	ID    care.ID
+	Name  string
+	Drugs int
+	Place string
+	Waits time.Duration
+	Own   bool // the looker wrote it: somebody else reviews it
+
+	Dispensed bool // offline, before review
+
+	OverLimit bool // the doctor signed twice, for a long course or a serious alert
+	Closed    bool // its sheet needs a consent or an opening first
+}
+
+// QueuePage is what waits for a pharmacist, who has waited longest first.
+type QueuePage struct {
+	Rows   []Waiting
+	Capped bool
+}
+
+// None stands where nobody waits.
+func (QueuePage) None() screen.Empty {
+	return screen.Empty{Icon: "check-check", Title: "暂无待审核处方", Text: "医生签名后的处方按提交时间排列"}
+}
+
+// QueuePane implements workqueue.Page.
+func (p QueuePage) QueuePane() *workqueue.Pane {
+	var items []workqueue.Item
+	for _, row := range p.Rows {
+		items = append(items, row.item())
+	}
+	list := workqueue.List{Label: "待审核处方", Groups: []workqueue.Group{{Items: items}}, Empty: p.None(), Capped: p.Capped}
+	return &workqueue.Pane{Path: queuePath, List: &list}
+}
+
+func (w Waiting) item() workqueue.Item {
+	item := workqueue.Item{
+		Href:   sheetPath(w.ID),
+		Title:  cmp.Or(w.Name, "未同步的居民"),
+		Notes:  []string{cmp.Or(w.Place, "县里")},
+		Waited: w.Waits,
+		Skip:   w.Own || w.Closed,
+	}
+	if w.Dispensed {
+		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Warn, Text: "已发药，未经药师审核"})
+	}
+	if w.OverLimit {
+		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Warn, Text: "超量或有警示"})
+	}
+	if w.Own {
+		item.Notes = append(item.Notes, "自己开的处方要由别人审核")
+	}
+	return item
+}
+
+func queue() care.View {
+	view := care.View{Name: "prescription.queue", Roles: []care.Role{care.Pharmacist}, Purpose: care.ForCare, Personal: true}
+	return care.Show(view, func(l *care.Look, _ struct{}) (out QueuePage, _ error) {
+		waiting, err := sent(l)
+		if err != nil {
+			return out, fmt.Errorf("list prescriptions: %w", err)
+		}
+		waiting, out.Capped = screen.QueueHead(waiting)
+		for i := range waiting {
+			row, err := waitingRow(l, &waiting[i])
+			if err != nil {
+				return out, err
+			}
+			out.Rows = append(out.Rows, row)
+			l.Saw(waiting[i].Person, 1)
+		}
+		return out, nil
+	})
+}
+
+func waitingRow(l *care.Look, c *Case) (row Waiting, err error) {
+	row = Waiting{
+		ID:        c.ID,
+		Drugs:     len(c.Lines),
+		Waits:     l.Now().Sub(c.Review.At),
+		Own:       c.By == l.Actor.ID,
+		Dispensed: c.unreviewed(),
+		OverLimit: !c.Review.Again.IsZero(),
+	}
+	if row.Name, err = nameOf(l, c.Person); err != nil {
+		return row, fmt.Errorf("read patient: %w", err)
+	}
+	if row.Place, err = care.PlaceName(l, c.Site); err != nil {
+		return row, fmt.Errorf("read station: %w", err)
+	}
+	consented, err := l.MayShow(c.Person, care.ConsentHealth)
+	if err != nil {
+		return row, fmt.Errorf("read consent: %w", err)
+	}
+	row.Closed = !consented || care.Locked(&c.Rec)
+	return row, nil
+}
+
+// sent are the prescriptions that wait for a pharmacist. Only those dispensed offline outlast their validity.
+func sent(l *care.Look) (out []Case, err error) {
+	found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid-1)})
+	if err != nil {
+		return nil, err
+	}
+	ids, err := awaitingReview(l)
+	for i := range found {
+		if !slices.Contains(ids, found[i].Ref.ID) {
+			ids = append(ids, found[i].Ref.ID)
+		}
+	}
+	for i := 0; i < len(ids) && err == nil; i++ {
+		c := Case{ID: ids[i]}
+		if c.Rec, err = l.Glance(Ref(c.ID)); err != nil {
+			return out, err
+		}
+		if err = protocol.Decode(c.Rec.Head().Value, &c.Prescription); err == nil {
+			err = c.gather(l)
+		}
+		if err == nil && (c.State == Sent || c.unreviewed()) {
+			out = append(out, c)
+		}
+	}
+	return out, err
+}

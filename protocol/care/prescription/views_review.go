@@ -1,0 +1,169 @@
+package prescription
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen/workqueue"
+)
+
+// ReviewPage is what a pharmacist's sheet has beyond a colleague's.
+type ReviewPage struct {
+	Pane      workqueue.Pane
+	Patient   []PatientRow
+	Dispensed bool   // offline, before review
+	Reviewer  string // who approved or returned it
+	Serious   bool   // it is signed on the signature page
+	Form      workqueue.SignatureForm
+}
+
+// QueuePane implements workqueue.Page.
+func (p SheetPage) QueuePane() *workqueue.Pane {
+	if p.Review == nil {
+		return nil
+	}
+	return &p.Review.Pane
+}
+
+// Refused says why the viewer cannot sign.
+func (p *ReviewPage) Refused() Said {
+	return Said{Words: p.Form.Blocked.Words, Args: p.Form.Blocked.Args}
+}
+
+func anySerious(found []care.Finding) bool {
+	return slices.ContainsFunc(found, func(f care.Finding) bool {
+		return f.Grade == care.Reasoned || f.Grade == care.Forbidden
+	})
+}
+
+// signedInQueue keeps the queue's key from passing a serious alert, also one that arose after the sheet was shown.
+func (k *desk) signedInQueue() workqueue.SignedKind {
+	mayFinish := func(r protocol.Reader, id care.ID) error {
+		c, err := read(r, id)
+		if err != nil {
+			return err
+		}
+		found, err := k.findings(r, &c)
+		if err != nil {
+			return fmt.Errorf("check medicines: %w", err)
+		}
+		if anySerious(found) {
+			return protocol.Refuse("serious-alert", "这张处方有严重警示，尚未签名。请核对警示，再到签名页签名")
+		}
+		return nil
+	}
+	return workqueue.SignedKind{Kind: Kind, Path: queuePath, MayFinish: mayFinish}
+}
+
+func (p *SheetPage) addReview(l *care.Look, c *Case, found []care.Finding) (err error) {
+	p.Back = ""
+	p.Review = &ReviewPage{Pane: workqueue.Pane{Path: queuePath, Current: sheetPath(c.ID)}, Serious: anySerious(found)}
+	if p.Review.Patient, err = p.patientRows(l, c); err != nil {
+		return fmt.Errorf("read patient facts: %w", err)
+	}
+	p.Review.Dispensed = c.unreviewed()
+	if c.Review.Reviewer != "" {
+		p.Review.Reviewer = care.StaffLabel(l, c.Review.Reviewer)
+	}
+	if !p.Return {
+		return nil
+	}
+	p.Review.Form, err = signatureForm(l, c)
+	return err
+}
+
+func signatureForm(l *care.Look, c *Case) (workqueue.SignatureForm, error) {
+	err := care.NeedOpening(l, l.Actor, c.Rec.Head()) // nobody signs a masked text
+	if no, refused := protocol.AsRefusal(err); refused {
+		return workqueue.SignatureForm{Blocked: no}, nil
+	}
+	if err != nil {
+		return workqueue.SignatureForm{}, err
+	}
+	signers := care.Contributions[workqueue.Signer](l.Roster())
+	if len(signers) == 0 {
+		return workqueue.SignatureForm{}, nil
+	}
+	return signers[0].Form(l, Ref(c.ID))
+}
+
+// PatientRow is a fact that a reviewer needs beside the patient banner.
+type PatientRow struct {
+	Label  string // zh-CN
+	Values []care.ToldLine
+	None   string // zh-CN; shown if there are no values
+}
+
+// patientRows gives each fact its row, known or not.
+func (p *SheetPage) patientRows(l *care.Look, c *Case) (rows []PatientRow, _ error) {
+	for _, fact := range []struct {
+		label, none string
+		read        func(*care.Look) ([]care.ToldLine, error)
+	}{
+		{"主诉", "未记录", c.complaint},
+		{"体征", "开方前 24 小时内未测量", c.readings},
+		{"eGFR", "不详", p.eGFR},
+		{"在用药品", "未记录", c.currentMedicines},
+	} {
+		values, err := fact.read(l)
+		if _, refused := protocol.AsRefusal(err); refused {
+			values, fact.none = nil, "不详（无权查看）"
+		} else if err != nil {
+			return nil, err
+		}
+		rows = append(rows, PatientRow{Label: fact.label, Values: values, None: fact.none})
+	}
+	return rows, nil
+}
+
+func (c *Case) complaint(l *care.Look) ([]care.ToldLine, error) {
+	note, err := care.ReadOrNone[care.NoteText](l, care.VisitRef(c.Note))
+	if note.Complaint == "" {
+		return nil, err
+	}
+	return []care.ToldLine{{Value: note.Complaint}}, err
+}
+
+// measuredTitle is the title under which the examination service summarises a station's measurements.
+const measuredTitle = "测量"
+
+// readings are the latest value of each kind, from 24 hours before the prescription on.
+func (c *Case) readings(l *care.Look) (out []care.ToldLine, _ error) {
+	told, err := care.ToldOf(l, l.Roster(), c.Person)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range told {
+		if t.Title != measuredTitle || c.At.Sub(t.At) > 24*time.Hour {
+			continue
+		}
+		for _, line := range t.Lines {
+			if !slices.ContainsFunc(out, func(newer care.ToldLine) bool { return newer.Name == line.Name }) {
+				out = append(out, line)
+			}
+		}
+	}
+	return out, nil
+}
+
+func (p *SheetPage) eGFR(*care.Look) ([]care.ToldLine, error) {
+	for _, known := range p.Known {
+		if known.Name == "eGFR" {
+			return []care.ToldLine{{Value: known.Value + " (" + known.Basis.Day + ")"}}, nil
+		}
+	}
+	return nil, nil
+}
+
+func (c *Case) currentMedicines(l *care.Look) (out []care.ToldLine, _ error) {
+	takes, err := care.Takes(care.WithoutProtected(l), c.Person)
+	for i := range takes {
+		if t := &takes[i].Value; t.Ended == "" && t.Because != Ref(c.ID) {
+			out = append(out, care.ToldLine{Value: t.Name})
+		}
+	}
+	return out, err
+}

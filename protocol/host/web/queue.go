@@ -1,0 +1,84 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen/workqueue"
+)
+
+// queueWatch is what makes the list beside a live item look different. Its zero value watches nothing.
+type queueWatch struct {
+	reads care.Reads
+	live  []protocol.Kind
+}
+
+func (w *queueWatch) touched(c *protocol.Change) bool { return w != nil && w.reads.Touched(c, w.live) }
+
+func paneOf(body any) *workqueue.Pane {
+	if page, ok := body.(workqueue.Page); ok {
+		return page.QueuePane()
+	}
+	return nil
+}
+
+// withQueue completes a page in the queue layout. A list has no patient banner, even if it names one patient. An item
+// gets its list from the list's own view: one view for both would audit the item as a read of nobody in particular.
+func (h *Host) withQueue(ctx context.Context, who Session, s seen, watch *queueWatch) seen {
+	pane := paneOf(s.body)
+	if pane == nil {
+		return s
+	}
+	if pane.Current == "" {
+		return seen{body: s.body}
+	}
+	list, err := h.readQueue(ctx, who, pane.Path, watch)
+	_, refused := protocol.AsRefusal(err)
+	if err != nil && !refused && ctx.Err() == nil {
+		h.Log.Error("queue cannot be read", "path", pane.Path, "err", err)
+	}
+	pane.List = list
+	return s
+}
+
+func (h *Host) readQueue(ctx context.Context, who Session, address string, watch *queueWatch) (*workqueue.List, error) {
+	at, err := url.Parse(address)
+	if err != nil {
+		return nil, err
+	}
+	p, served := h.pages[at.Path]
+	if !served {
+		return nil, gone
+	}
+	input, err := p.view.FromForm(at.Query())
+	if err != nil {
+		return nil, err
+	}
+	if watch != nil {
+		watch.live = p.Live
+		if !p.LiveOnly {
+			ctx = care.WithReads(ctx, &watch.reads)
+		}
+	}
+	body, err := h.Engine.Show(ctx, care.Request{Actor: h.Actor(who), Name: p.View, Input: input})
+	if err != nil {
+		return nil, err
+	}
+	pane := paneOf(body)
+	if pane == nil {
+		return nil, gone
+	}
+	return pane.List, nil
+}
+
+// nextInQueue is the item that a request for a list asks to open, or "".
+func nextInQueue(r *http.Request, body any) string {
+	pane := paneOf(body)
+	if pane == nil || pane.Current != "" || !r.URL.Query().Has(workqueue.NextParam) {
+		return ""
+	}
+	return pane.List.Next()
+}
