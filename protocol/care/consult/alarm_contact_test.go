@@ -80,7 +80,7 @@ func TestDoubtReachesDoctorsInBrowser(t *testing.T) {
 		portal := sites.Serve(t, tab, pagetest.On(care.Portal, lang), doctor)
 		portal.Open("/consult/workbench")
 		portal.Check("today-queue", "需今日就医", "Needs a doctor today")
-		portal.Press("main .cell-link")
+		portal.Press("#queue-list a")
 		portal.Check("today-case", "？ 没有，不是", "? No")
 	}
 }

@@ -2,6 +2,7 @@ package consult
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -59,11 +60,32 @@ func noteAction(chart Chart) care.Action {
 	})
 }
 
+type closeInput struct {
+	Conclusion
+	Queue bool `json:"queue,omitzero"` // sent by the queue's form, which one key submits
+}
+
+func (c *Case) mayCloseByKey(r protocol.Reader) error {
+	alarms, err := c.alarms(r)
+	if err != nil {
+		return fmt.Errorf("read alarms: %w", err)
+	}
+	if len(alarms) > 0 {
+		return protocol.Refuse("serious-alert", "这次问诊有未处理的急症提示，不能用快捷键结束。请先处理急症提示")
+	}
+	return nil
+}
+
 func closeAction(chart Chart) care.Action {
-	return care.Do(careAction("consult.close", "结束问诊", care.InCounty, countyDoctor), func(d *care.Deed, in Conclusion) error {
+	return care.Do(careAction("consult.close", "结束问诊", care.InCounty, countyDoctor), func(d *care.Deed, in closeInput) error {
 		c, err := doctorsCase(d, d.Actor, in.Case, Active)
 		if err != nil {
 			return err
+		}
+		if in.Queue {
+			if err := c.mayCloseByKey(d); err != nil {
+				return err
+			}
 		}
 		noted, err := care.Exists(d, care.VisitRef(c.ID))
 		if err := cmp.Or(err, c.check(d, c.rules().MayComplete)); err != nil {

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/triage"
 )
 
@@ -35,6 +36,8 @@ type CasePage struct {
 
 	Screenings []screeningPane // for clinicians
 	WhoIsIll   triage.Text     // unless it is the case's own person
+
+	Pane *workqueue.Pane // for a county doctor
 }
 
 // replyWait is added to the idle limit while a resident waits for the doctor's next message.
@@ -49,7 +52,7 @@ func (p CasePage) Frame(c *screen.Chrome) {
 			c.Rest = replyWait
 		}
 	case care.CountyDoctor:
-		c.Back = "/consult/workbench"
+		c.Back = workbenchPath
 	default:
 		c.Back = "/consult/list"
 	}
@@ -75,7 +78,7 @@ func caseView(chart Chart) care.View {
 		if p.Items, err = c.timeline(l, chart); err != nil {
 			return p, err
 		}
-		p.Viewer = l.Actor.Role
+		p.Viewer, p.Pane = l.Actor.Role, workbenchPane(l, c)
 		requester := p.Viewer == care.Resident || p.Viewer == care.Doctor
 		p.MayCancel = requester && (c.State == Unpaid || c.State == Queued)
 		if p.MayCancel || c.State == Active && p.Viewer != care.Supervisor {

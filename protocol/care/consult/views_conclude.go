@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screen/workqueue"
 	"xiangyi/protocol/triage"
 )
 
@@ -22,6 +23,8 @@ type concludePage struct {
 	caseForm
 	Fields   []screen.Field // none if no note is due
 	KeepOpen bool           // the note comes first, so that the doctor can prescribe
+	Alarmed  bool           // an emergency alert is open, so the queue's key does not close the case
+	Pane     *workqueue.Pane
 }
 
 func concludeView(chart Chart) care.View {
@@ -34,6 +37,11 @@ func concludeView(chart Chart) care.View {
 		if p.Case = c; err != nil {
 			return p, err
 		}
+		alarms, err := c.alarms(l)
+		if err != nil {
+			return p, err
+		}
+		p.Alarmed, p.Pane = len(alarms) > 0, workbenchPane(l, c)
 		if _, err = l.Heads(care.VisitRef(c.ID)); c.rules().StaffOnly || err == nil {
 			return p, c.check(l, c.rules().MayComplete)
 		} else if !errors.Is(err, protocol.ErrNotFound) {

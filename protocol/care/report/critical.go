@@ -65,11 +65,16 @@ type Handle struct {
 // Check asks for words.
 func (in Handle) Check() error { return needWords("note", in.Note) }
 
+type handleInput struct {
+	Handle
+	Queue bool `json:"queue,omitzero"` // sent by the queue's form, which one key submits
+}
+
 func handle() care.Action {
 	return care.Do(care.Action{
 		Name: "report.handle", Title: "处理危急值", Roles: care.Clinicians,
 		Purpose: care.ForCare, Lane: protocol.Clinical,
-	}, func(d *care.Deed, in Handle) error {
+	}, func(d *care.Deed, in handleInput) error {
 		r, err := version(d, in.Report, in.Version)
 		if isNotFound(err) {
 			return noReport()
@@ -86,6 +91,10 @@ func handle() care.Action {
 		}
 		if done {
 			return protocol.Refuse("already-handled", "这份报告的危急值已经有人处理了").Offer("/report/staff/" + string(in.Report))
+		}
+		serious := len(r.Critical) > 0 || highest(r.Alerts) >= AlertSerious
+		if in.Queue && serious {
+			return protocol.Refuse("serious-alert", "这份报告有危急值或重要异常，不能用快捷键处理。请核对后点击按钮")
 		}
 		h := Handled{Report: in.Report, Version: in.Version, By: d.Actor.ID, At: d.Now(), Note: strings.TrimSpace(in.Note)}
 		if _, err := care.Write(d, protocol.Draft{Ref: handledRef(in.Report, in.Version), Subject: r.Person}, &h); err != nil {

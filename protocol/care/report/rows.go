@@ -24,6 +24,9 @@ type Row struct {
 	Marks      []screen.Mark
 	Receipt    screen.Receipt
 	Href       string
+
+	pending AlertLevel // for staff: what no doctor has handled yet
+	locked  bool       // for staff: opening it needs a reason
 }
 
 var categories = map[Category]string{Lab: "检验", Imaging: "检查", Exam: "体检"}

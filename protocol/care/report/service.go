@@ -55,7 +55,8 @@ func pages() []care.Page {
 
 		{Path: "/report", Channels: office, View: "report.desk", Template: "report/desk", Title: "检查报告", Live: coming, Entry: staff},
 		{Path: "/report/person/{person}", Channels: office, View: "report.person", Template: "report/person", Title: "患者报告", Back: "/report"},
-		{Path: "/report/staff/{report}", Channels: office, View: "report.staff", Template: "report/staff", Title: "检查报告", Back: "/report"},
+		{Path: "/report/staff/{report}", Channels: office, View: "report.staff", Template: "report/staff", Title: "检查报告", Back: "/report",
+			Live: []protocol.Kind{KindHandled}},
 		{Path: "/report/held", Channels: office, View: "report.held", Template: "report/held", Title: "没有对上人的报告、被拒收的消息", Back: "/report"},
 		{Path: "/report/held/{held}", Channels: office, View: "report.matching", Template: "report/match", Title: "匹配患者", Back: "/report/held"},
 		{Path: "/report/prints", Channels: "portal", View: "report.prints", Template: "report/prints", Title: "打印记录", Entry: copies, Back: "/report"},

@@ -16,6 +16,9 @@ type Desk struct {
 	HeldCritical int // of both
 	Rows         []Row
 	Older        string
+
+	Review []Row // wait for a reading, serious findings first
+	Capped bool  // of Review
 }
 
 const rowsShown = 50
@@ -23,26 +26,23 @@ const rowsShown = 50
 type deskInput struct {
 	Before time.Time `json:"before,omitzero"`
 	After  string    `json:"after,omitempty"`
+	Beside bool      `json:"beside,omitzero"` // see workqueue.BesideParam
 }
 
 func desk() care.View {
 	return care.Show(care.View{Name: "report.desk", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
 		func(l *care.Look, in deskInput) (Desk, error) {
 			var out Desk
-			q := protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true}
 			var err error
-			if q.From, err = l.SearchEnd(q); err != nil {
-				return out, err
-			}
-			found, next, err := care.List[Report](l, q, rowsShown, in.After)
-			if err != nil {
-				return out, err
-			}
-			out.Older = olderReports(&q, next)
-			if out.Rows, err = staffRows(l, found); err != nil {
-				return out, err
+			if !in.Beside {
+				if err := out.addRecent(l, in); err != nil {
+					return out, err
+				}
 			}
 			if out.Critical, err = criticalRows(l); err != nil {
+				return out, err
+			}
+			if err := out.addReview(l); err != nil {
 				return out, err
 			}
 			held, err := heldHere(l)
@@ -60,6 +60,20 @@ func desk() care.View {
 		})
 }
 
+func (d *Desk) addRecent(l *care.Look, in deskInput) (err error) {
+	q := protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true}
+	if q.From, err = l.SearchEnd(q); err != nil {
+		return err
+	}
+	found, next, err := care.List[Report](l, q, rowsShown, in.After)
+	if err != nil {
+		return err
+	}
+	d.Older = olderReports(&q, next)
+	d.Rows, err = staffRows(l, found)
+	return err
+}
+
 // olderReports links to the rest of the period that q covers, and then to the period before it.
 func olderReports(q *protocol.Query, next string) string {
 	switch {
@@ -75,6 +89,15 @@ func olderReports(q *protocol.Query, next string) string {
 
 // staffRows tells reports in whatever state they are. It names no result.
 func staffRows(l *care.Look, found []care.Found[Report]) ([]Row, error) {
+	rows, err := unauditedRows(l, found)
+	for i := range rows {
+		l.Saw(rows[i].Person, 1)
+	}
+	return rows, err
+}
+
+// unauditedRows leaves it to the caller to tell the audit which of them are shown.
+func unauditedRows(l *care.Look, found []care.Found[Report]) ([]Row, error) {
 	var out []Row
 	for i := range found {
 		r, err := newest(&found[i].Record)
@@ -93,6 +116,10 @@ func staffRows(l *care.Look, found []care.Found[Report]) ([]Row, error) {
 		if err != nil {
 			return nil, err
 		}
+		waits, err := pending(l, found[i].Ref.ID, &r)
+		if err != nil {
+			return nil, err
+		}
 		switch protected := care.Protected(found[i].Head()); {
 		case protected && l.Shared():
 			r.Title = care.NotListed
@@ -103,8 +130,8 @@ func staffRows(l *care.Look, found []care.Found[Report]) ([]Row, error) {
 			ID: found[i].Ref.ID, Person: r.Person, Name: name, Title: l.Listable(r.Title), Category: categories[r.Category],
 			Issuer: l.Listable(r.Issuer), Issued: r.Issued,
 			Marks: marks, Receipt: screen.Receipt{Level: screen.Level(level) + 1}, Href: "/report/staff/" + string(found[i].Ref.ID),
+			pending: waits, locked: care.Locked(&found[i].Record),
 		})
-		l.Saw(r.Person, 1)
 	}
 	return out, nil
 }
@@ -137,7 +164,10 @@ func stateMarks(rd protocol.Reader, id care.ID, r *Report) ([]screen.Mark, error
 	if r.Status.changed() {
 		out = append(out, screen.Mark{Kind: screen.Warn, Text: "已更正"})
 	}
-	if level > 0 && level < AlertCritical {
+	switch level {
+	case AlertSerious:
+		out = append(out, screen.Mark{Kind: screen.Bad, Text: "重要异常"})
+	case AlertUnassessed:
 		out = append(out, screen.Mark{Kind: screen.Warn, Text: "待医生查看"})
 	}
 	return out, nil

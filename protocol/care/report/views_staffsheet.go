@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screen/workqueue"
 )
 
 // StaffSheet is one report for staff: its newest version, whether or not the
@@ -29,6 +30,9 @@ type StaffSheet struct {
 	Withheld    bool // from its person, until it is handled
 	WasCritical bool
 	Alerts      []string
+
+	Serious bool // Review is for a serious finding, which the queue's key may not pass
+	Pane    *workqueue.Pane
 }
 
 // VersionRow is one version of a report.
@@ -83,6 +87,8 @@ func tellStaff(l *care.Look, rec *protocol.Record, r *Report) (StaffSheet, error
 		return out, err
 	}
 	out.Critical, out.Review = level == AlertCritical, level > 0 && level < AlertCritical
+	out.Serious = level == AlertSerious
+	out.Pane = &workqueue.Pane{Path: queuePath, Current: "/report/staff/" + string(id)}
 	out.Withheld, out.Alerts = len(r.Critical) > 0, alertTexts(r.alerts())
 	out.WasCritical = out.Withheld || max(highest(r.Alerts), highest(r.Settled)) == AlertCritical
 	if out.Review {

@@ -238,6 +238,8 @@ func TestTasksInBrowser(t *testing.T) {
 			header("2")
 			b.Check("header", "", "")
 			b.Press(".task-count")
+			b.Check("queue", "2 项待办理", "Waiting: 2")
+			b.Open("/")
 			b.Press(`[action="/do/today.take"] button`)
 			b.Check("taken", "王样例", "1.84")
 			b.Press(`[action="/do/today.give-back"] button`)

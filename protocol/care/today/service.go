@@ -30,6 +30,10 @@ func Service(roster []care.Service) care.Service {
 			{Path: "/", Channels: "desk", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live},
 			// Each look is on record, and a county books all the time: only tasks are followed there, not what is counted beside.
 			{Path: "/", Channels: "portal", View: "today.waiting", Template: "today/first", Title: "今日工作", Live: live[:1], LiveOnly: true},
+			{Path: queuePrefix + "{queue}", Channels: "desk,portal", View: "today.waiting", Template: "today/queue",
+				Title: "待办事项", Live: live[:1], LiveOnly: true},
+			{Path: queuePrefix + "{queue}/{task}", Channels: "desk,portal", View: "today.waiting", Template: "today/task",
+				Title: "待办事项", Live: live[:1], LiveOnly: true},
 		},
 	}
 }

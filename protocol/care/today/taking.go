@@ -35,15 +35,23 @@ func giveBack() care.Action {
 	})
 }
 
+type closeInput struct {
+	TaskInput
+	Queue bool `json:"queue,omitzero"` // sent by the queue's form, which one key submits
+}
+
 // closeByHand is only for types without a closing action of their own, so it cannot pass over a service's checks.
 func closeByHand(types care.TaskTypes) care.Action {
-	return care.Do(taskAction("today.close", "办结待办事项"), func(d *care.Deed, in TaskInput) error {
+	return care.Do(taskAction("today.close", "办结待办事项"), func(d *care.Deed, in closeInput) error {
 		t, err := care.TaskToHandle(d, in.Task)
 		if err != nil {
 			return err
 		}
 		if !types.Of(t).ClosedByHand {
 			return protocol.Refuse("closed-on-its-page", "该事项须在业务页面办理，办完后自动办结").Offer(t.Path)
+		}
+		if in.Queue && !keyMayClose(types, t) {
+			return protocol.Refuse("serious-alert", "紧急事项不能用快捷键办结，请核对后点击按钮")
 		}
 		if t.TakenBy != "" && t.TakenBy != d.Actor.ID {
 			return protocol.Refuse("taken", "该事项已由同事认领")

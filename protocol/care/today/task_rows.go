@@ -16,13 +16,31 @@ type taskRows struct {
 	back  string // where a button returns to
 }
 
+// Positions in taskColumns.
+const (
+	whatColumn   = 0
+	nameColumn   = 1
+	buttonColumn = 7
+)
+
+func taskColumns() []screen.Column {
+	return []screen.Column{
+		{Label: "事项"}, {Label: "居民"}, {Label: "站点"}, {Label: "金额（元）", Numeric: true},
+		{Label: "创建时间"}, {Label: "办理期限"}, {Label: "认领人"}, {Label: "去处理", Hidden: true},
+	}
+}
+
 func (r taskRows) table(tasks []care.Found[care.Task]) (screen.Table, error) {
+	t, err := r.fullTable(tasks)
+	dropEmptyColumns(&t)
+	return t, err
+}
+
+// fullTable has all of taskColumns.
+func (r taskRows) fullTable(tasks []care.Found[care.Task]) (screen.Table, error) {
 	t := screen.Table{
-		Columns: []screen.Column{
-			{Label: "事项"}, {Label: "居民"}, {Label: "站点"}, {Label: "金额（元）", Numeric: true},
-			{Label: "创建时间"}, {Label: "办理期限"}, {Label: "认领人"}, {Label: "去处理", Hidden: true},
-		},
-		Empty: &screen.Empty{Icon: "check-check", Title: "暂无待办事项", Text: "新任务会自动显示"},
+		Columns: taskColumns(),
+		Empty:   &screen.Empty{Icon: "check-check", Title: "暂无待办事项", Text: "新任务会自动显示"},
 	}
 	var named []care.ID
 	for i := range tasks {
@@ -40,15 +58,19 @@ func (r taskRows) table(tasks []care.Found[care.Task]) (screen.Table, error) {
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	dropEmptyColumns(&t)
 	r.Saw("", len(tasks)-len(named))
 	if len(named) > 0 {
 		r.Listed(named...)
-		if slices.Contains(care.Signers, r.Actor.Role) {
-			r.LogPurpose(care.ForCare)
-		}
+		r.logCarePurpose()
 	}
 	return t, nil
+}
+
+// logCarePurpose audits a clinician's read of a patient's name as one for care.
+func (r taskRows) logCarePurpose() {
+	if slices.Contains(care.Signers, r.Actor.Role) {
+		r.LogPurpose(care.ForCare)
+	}
 }
 
 func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err error) {

@@ -26,6 +26,8 @@ type Page struct {
 	Incomplete bool // storage damage hides some counts, the tasks or the patients
 
 	Patients *screen.Table // of the day, for a doctor at a station; without columns if they cannot be read
+
+	Queue *TaskQueue // in place of all the rest, on the pages of the task queue
 }
 
 // Urgent reports whether the first task stands above routine work.
@@ -75,7 +77,11 @@ func (p *Page) addPatients(l *care.Look, list care.DayPatients) error {
 }
 
 // Frame gives the menu this page's counts.
-func (p *Page) Frame(c *screen.Chrome) { p.menu.Frame(c) }
+func (p *Page) Frame(c *screen.Chrome) {
+	if p.Queue == nil { // the task queue counts nothing for the menu
+		p.menu.Frame(c)
+	}
+}
 
 // addCounts sorts the services' counts into waiting work and statistics.
 func (p *Page) addCounts(l *care.Look, roster []care.Service) error {
@@ -114,6 +120,9 @@ const (
 type input struct {
 	Page   int  `json:"page,omitzero"`
 	Others bool `json:"others,omitzero"` // list the colleagues' tasks
+
+	Queue string  `json:"queue,omitempty"` // of the task queue's pages: ownQueue or othersQueue
+	Task  care.ID `json:"task,omitempty"`  // that is open there
 }
 
 func waiting(roster []care.Service, types care.TaskTypes) care.View {
@@ -123,6 +132,9 @@ func waiting(roster []care.Service, types care.TaskTypes) care.View {
 	}
 	return care.Show(view,
 		func(l *care.Look, in input) (*Page, error) {
+			if in.Queue != "" {
+				return queuePage(l, types, in)
+			}
 			out := &Page{Counts: screen.Tiles{Label: "待办事项"}, Figures: screen.Tiles{Label: "今日概况"}, menu: menuCounts{}}
 			err := out.addCounts(l, roster)
 			if err != nil {

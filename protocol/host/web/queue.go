@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -49,11 +50,12 @@ func (h *Host) readQueue(ctx context.Context, who Session, address string, watch
 	if err != nil {
 		return nil, err
 	}
-	p, served := h.pages[at.Path]
+	p, query, served := h.pageAndInputAt(at)
 	if !served {
 		return nil, gone
 	}
-	input, err := p.view.FromForm(at.Query())
+	query.Set(workqueue.BesideParam, "true")
+	input, err := p.view.FromForm(query)
 	if err != nil {
 		return nil, err
 	}
@@ -72,6 +74,20 @@ func (h *Host) readQueue(ctx context.Context, who Session, address string, watch
 		return nil, gone
 	}
 	return pane.List, nil
+}
+
+// pageAndInputAt finds the page at an address, and the values of its query and path.
+func (h *Host) pageAndInputAt(at *url.URL) (_ servedPage, input url.Values, served bool) {
+	_, pattern := h.mux.Handler(&http.Request{Method: http.MethodGet, URL: at})
+	p, served := h.pages[strings.TrimPrefix(pattern, "GET ")]
+	input = at.Query()
+	segments := strings.Split(at.Path, "/")
+	for i, part := range strings.Split(p.Path, "/") {
+		if strings.HasPrefix(part, "{") && i < len(segments) {
+			input.Set(strings.Trim(part, "{}"), segments[i])
+		}
+	}
+	return p, input, served
 }
 
 // nextInQueue is the item that a request for a list asks to open, or "".

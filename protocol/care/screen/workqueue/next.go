@@ -6,6 +6,10 @@ import "strings"
 // been handled, so it passes over what colleagues have finished meanwhile.
 const NextParam = "open-next"
 
+// BesideParam is "true" in the input of a list's view that runs for an item's page. The view can then leave out what
+// only its own page shows.
+const BesideParam = "beside"
+
 // NextPath is the address that opens the next item of the list at path, or else shows the list.
 func NextPath(path string) string {
 	if strings.Contains(path, "?") {

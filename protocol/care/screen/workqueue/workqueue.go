@@ -27,11 +27,12 @@ type Pane struct {
 
 // List is what waits, most urgent first.
 type List struct {
-	Label  string // zh-CN
-	Groups []Group
-	Empty  screen.Empty // shown when no item waits
-	Capped bool
-	Links  []screen.Button // to the rest of the list and to related pages
+	Label    string // zh-CN
+	Groups   []Group
+	Empty    screen.Empty    // shown when no item waits
+	Capped   bool            // more wait than were counted
+	Unlisted int             // wait behind the listed items
+	Links    []screen.Button // to the rest of the list and to related pages
 }
 
 // Group is a run of items under one heading.
@@ -47,6 +48,7 @@ type Item struct {
 	Title  string   // a patient's name, or zh-CN
 	Notes  []string // translated where they have a translation
 	Marks  []screen.Mark
+	Unread int           // messages
 	Waited time.Duration // shown if At is zero
 	At     time.Time
 	Skip   bool // the viewer cannot finish it, or must first give a reason to open it: it never opens by itself
@@ -59,7 +61,7 @@ func (l *List) Waiting() (n int) {
 			n += len(g.Items)
 		}
 	}
-	return n
+	return n + l.Unlisted
 }
 
 // Next is the address of the item to work on next, or "" if there is none.

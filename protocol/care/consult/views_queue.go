@@ -1,0 +1,68 @@
+package consult
+
+import (
+	"cmp"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screen/workqueue"
+)
+
+const workbenchPath = "/consult/workbench"
+
+// QueuePane implements workqueue.Page.
+func (w Workbench) QueuePane() *workqueue.Pane {
+	return &workqueue.Pane{Path: workbenchPath, List: &workqueue.List{
+		Label: "待办理的问诊",
+		Groups: []workqueue.Group{
+			{Label: "待接诊的问诊", Items: queueItems(w.Queue)},
+			{Label: "进行中的问诊", Items: queueItems(w.Active)},
+			{Label: "最近结束的问诊", Items: queueItems(w.Closed), History: true},
+		},
+		Empty: screen.Empty{Icon: "check-check", Title: "暂无待办理的问诊"},
+	}}
+}
+
+// QueuePane implements workqueue.Page.
+func (p CasePage) QueuePane() *workqueue.Pane { return p.Pane }
+
+// QueuePane implements workqueue.Page.
+func (p concludePage) QueuePane() *workqueue.Pane { return p.Pane }
+
+// workbenchPane is nil for a viewer who has no workbench.
+func workbenchPane(l *care.Look, c *Case) *workqueue.Pane {
+	if l.Actor.Role != care.CountyDoctor || l.Site() != protocol.County {
+		return nil
+	}
+	return &workqueue.Pane{Path: workbenchPath, Current: c.Path()}
+}
+
+func queueItems(rows []CaseRow) (out []workqueue.Item) {
+	for i := range rows {
+		out = append(out, rows[i].queueItem())
+	}
+	return out
+}
+
+func (row *CaseRow) queueItem() workqueue.Item {
+	item := workqueue.Item{
+		Href:   row.Path(),
+		Title:  cmp.Or(row.Patient, "居民"),
+		Notes:  []string{row.Title},
+		Unread: row.Unread,
+		Waited: row.Waited,
+		Skip:   row.Href == "",
+	}
+	if row.State != Queued {
+		item.At = row.At
+	}
+	if row.Urgent && row.State != Closed {
+		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Bad, Text: "优先处理"})
+	}
+	if row.Rating != "" {
+		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Warn, Text: row.Rating})
+	}
+	item.Marks = append(item.Marks, row.Status)
+	return item
+}
