@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -102,6 +103,13 @@ func (r *run) arrive(n int, d dice) {
 	if kind < 80 {
 		prescribe(f, d)
 	}
+	if herbal && d.chance("herbs on the visit page", 70) { // otherwise on the formula's own page
+		f.set("rx.herbal.herbs", oneOf(d, "formula", formulas...), "rx.herbal.doses", "3", "rx.herbal.pattern", filler)
+		herbal = false
+	}
+	if d.chance("treatment", 10) {
+		f.set("rx.treatment.1.code", "HY")
+	}
 	r.arriving = v
 	if refusal := r.press(f, d); refusal != nil {
 		r.fail("dead-end/arrival", v, "the note is refused: %s %s", refusal.Field, refusal.Words)
@@ -123,8 +131,18 @@ func prescribe(f *form, d dice) {
 	if d.chance("infusion", 25) {
 		lines, days = infusion, 2+d.below("days", 2)
 	}
+	for _, c := range f.fields { // a saved bag is replaced like any other line
+		if strings.HasPrefix(c.name, "rx.bag") && c.kind == "text" {
+			c.value = ""
+		}
+	}
+	prefix := "rx."
+	if lines[0].perDose > 0 && f.action == "record.write" && d.chance("bag", 70) { // otherwise rows with a group number
+		prefix = "rx.bag1."
+		f.set(prefix+"often", lines[0].often, prefix+"days", strconv.Itoa(days), prefix+"rate", "50")
+	}
 	for i, p := range lines {
-		enterLine(f, fmt.Sprintf("rx.%d.", i+1), p, days)
+		enterLine(f, fmt.Sprintf("%s%d.", prefix, i+1), p, days)
 	}
 	answerPregnancy(f)
 }

@@ -165,7 +165,7 @@ func (d *day) skinTest(ctx context.Context) (string, error) {
 		diagnosis: "急性扁桃体炎", drugs: []drug{paracetamol, penicillin, saline}, extra: "ps", extraFee: skinTestFee, paid: care.SoldCash,
 	}
 	return "nothing went out before the result; then only the tablets did", d.visit(ctx, v, func(note, rx string) error {
-		p, err := d.page(ctx, villageDoctor, notePath(note), "要等皮试阴性后才能发药")
+		p, err := d.page(ctx, villageDoctor, notePath(note), "等皮试结果，暂不能发药")
 		if err != nil {
 			return err
 		}

@@ -28,14 +28,17 @@ func (h *history) treatments(among []*resident) []func() {
 		h.stockTreatmentRoom,
 		func() {
 			rx := h.infusion(p[0], care.SkinNegative)
-			h.checkout(p[0], p[0].lastNote)
+			h.checkout(p[0], p[0].lastNote, item{"ZS-IV", "6"}, item{"CL-SYQ", "6"}, item{"PS", "1"})
 			h.do(p[0].home.site, p[0].home.doctor, "prescription.administer", form{
 				"prescription": rx, "medicine": "penicillin-g", "number": 1, "outcome": "given", "remark": "左手背，观察30分钟无不适",
 			})
 		},
 		func() { h.infusion(p[1], "") },
 		func() { h.infusion(p[2], care.SkinPositive) },
-		func() { h.herbalFormula(p[3]) },
+		func() {
+			h.herbalFormula(p[3])
+			h.busyMorning(p[7:])
+		},
 		func() { h.do(h.county.site, supervisor, "notifiable.name-filer", form{"staff": township.ID}) },
 		func() { h.visit(p[4], influenza) },
 		func() {
@@ -107,4 +110,13 @@ func (h *history) herbalFormula(p *resident) {
 	}))
 	h.sign(p.home.site, p.home.doctor, signed{prescription.Kind, rx, prescription.AsPrescriber})
 	h.review(p, rx)
+	h.do(p.home.site, p.home.doctor, "visit.save-set", form{"note": p.lastNote, "name": "健脾和胃方"})
+}
+
+// busyMorning fills the doctor's list and the pharmacist's queue with four more prescriptions.
+func (h *history) busyMorning(patients []*resident) {
+	for i, c := range acuteCases[:4] {
+		h.visit(patients[i], c)
+	}
+	h.sync(h.stations[0])
 }

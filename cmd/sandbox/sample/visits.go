@@ -151,9 +151,16 @@ func (h *history) review(p *resident, rx care.ID) {
 	h.do(p.home.site, p.Actor, prescription.Choose, form{"prescription": rx, "place": p.home.name})
 }
 
+// item is a treatment or material of the price list.
+type item struct{ code, count string }
+
 // checkout charges a visit and hands its medicines over. Only the last week's bills are left as debts.
-func (h *history) checkout(p *resident, note care.ID) {
-	in := form{"note": note, "paid": care.SoldCash}
+func (h *history) checkout(p *resident, note care.ID, items ...item) {
+	var codes, counts []string
+	for _, it := range items {
+		codes, counts = append(codes, it.code), append(counts, it.count)
+	}
+	in := form{"note": note, "paid": care.SoldCash, "extra": codes, "count": counts}
 	switch minute := h.now.Minute(); {
 	case minute%3 == 0:
 		in["paid"], in["cash"], in["settlement"] = care.SoldTerminal, "3", "JS"+h.now.Format("0601021504")

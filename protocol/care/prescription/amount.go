@@ -2,6 +2,7 @@ package prescription
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -22,6 +23,17 @@ func packsFor(m *care.Medicine, d *care.Dosage) (packs int, ok bool) {
 	}
 	const dust = 1e-9 // of what decimals are in a float
 	return int(math.Ceil(doses*dose/each/float64(m.Pack) - dust)), true
+}
+
+// packUnit is what a medicine's packs are counted in: a single vial, bag or bottle by its own name.
+func packUnit(m *care.Medicine) string {
+	switch {
+	case m.Herb():
+		return "克"
+	case m.Pack == 1 && slices.Contains([]string{"支", "袋", "瓶"}, m.Piece):
+		return m.Piece
+	}
+	return "盒"
 }
 
 // tests are the values of Line.Test. Only earlier releases wrote the last.

@@ -191,9 +191,11 @@ func (b *draft) amounts() (medicines, paid, others care.Fen) {
 }
 
 // total is what is due for the draft as it is proposed.
-func (b *draft) total() care.Fen {
+func (b *draft) total() care.Fen { return max(b.balance(), 0) }
+
+func (b *draft) balance() care.Fen {
 	medicines, paid, others := b.amounts()
-	return max(max(medicines-paid, 0)+others-b.credit, 0)
+	return max(medicines-paid, 0) + others - b.credit
 }
 
 // basis has all that a page's script adds up. An equal total is not enough: a credit may have brought it to zero.

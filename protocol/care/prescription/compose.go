@@ -10,7 +10,8 @@ import (
 // orderField is the prefix of an Order's fields in a form.
 const orderField = "rx."
 
-// Order is a whole prescription, as the visit page submits it. It becomes a draft; signing runs the safety checks.
+// Order is what the visit page's order area submits. Medicines and bags become one draft, and herbs another (R-28).
+// Signing runs the safety checks.
 type Order struct {
 	Renew []string `json:"renew,omitempty"` // earlier lines that the doctor ticked one by one (R-20)
 	Days  int      `json:"days,omitzero"`   // of those lines; zero: as before
@@ -19,24 +20,65 @@ type Order struct {
 	Line3 Entry    `json:"3,omitzero"`
 	Line4 Entry    `json:"4,omitzero"`
 	Line5 Entry    `json:"5,omitzero"`
+	Bag1  Bag      `json:"bag1,omitzero"`
+	Bag2  Bag      `json:"bag2,omitzero"`
+	Bag3  Bag      `json:"bag3,omitzero"`
+
+	Herbal     OrderedFormula    `json:"herbal,omitzero"`
+	Treatments OrderedTreatments `json:"treatment,omitzero"`
 	Terms
 }
 
-// Prescribe drafts a prescription from the actor's note, unless the order names no medicine.
+// Prescribe drafts what an order names from the actor's note: a prescription, a herbal formula, and treatments.
 func Prescribe(d *care.Deed, note care.ID, o Order) error {
-	if o.empty() {
-		return nil
+	return o.place(d, note, savedDraft{})
+}
+
+// savedDraft names the prescription that a form changes. The zero value asks for a new one.
+type savedDraft struct {
+	id       care.ID
+	revision string // that the doctor saw
+}
+
+// write drafts a prescription from the note, or replaces the saved one. It returns what that said before.
+func (s savedDraft) write(d *care.Deed, note care.ID, fill func(*Prescription) error) (Prescription, error) {
+	if s.id == "" {
+		before, err := draftFrom(d, note)
+		if err != nil {
+			return before, err
+		}
+		p := before
+		if err := fill(&p); err != nil {
+			return before, err
+		}
+		return before, save(d, d.NewID(), &p)
 	}
-	p, err := draftFrom(d, note)
+	before, rec, err := find(d, s.id)
 	if err != nil {
-		return err
+		return before, err
 	}
-	before := p
-	if err := o.apply(d, &p); err != nil {
+	if rec.Head().String() != s.revision {
+		return before, protocol.Refuse("changed", "处方刚刚在别处改过，请核对后再保存")
+	}
+	return before, change(d, s.id, fill)
+}
+
+// place saves each part of the order, and reports the errors of all.
+func (o *Order) place(d *care.Deed, note care.ID, medicines savedDraft) error {
+	var before Prescription
+	var medicinesErr, formulaErr error
+	if o.Herbal.wanted() {
+		before, formulaErr = o.Herbal.write(d, note, o.Terms)
+	}
+	if o.hasMedicines() || medicines.id != "" {
+		before, medicinesErr = medicines.write(d, note, func(p *Prescription) error { return o.apply(d, p) })
+	}
+	treatmentsErr := care.InField(treatmentField, o.Treatments.save(d, note))
+	if err := care.JoinRefusals(medicinesErr, formulaErr, treatmentsErr); err != nil {
 		return care.InField(orderField, err)
 	}
-	if err := save(d, d.NewID(), &p); err != nil {
-		return err
+	if before.Person == "" {
+		return nil
 	}
 	return care.InField(orderField, recordPregnancy(d, &before, o.Expects))
 }
@@ -52,25 +94,19 @@ func compose() care.Action {
 	a := act("prescription.compose", "保存处方", care.Clinicians...)
 	a.ListsErrors = true
 	return care.Do(a, func(d *care.Deed, in composeInput) error {
-		if in.Order.empty() {
-			return protocol.Refuse("no-lines", "处方上暂无药品")
-		}
-		if in.Prescription == "" {
-			return Prescribe(d, in.Note, in.Order)
-		}
-		before, rec, err := find(d, in.Prescription)
+		o := &in.Order
+		treats, err := o.Treatments.differs(d, in.Note)
 		if err != nil {
 			return err
 		}
-		if rec.Head().String() != in.Revision {
-			return protocol.Refuse("changed", "处方刚刚在别处改过，请核对后再保存")
+		if !o.hasMedicines() && !o.Herbal.wanted() && !treats {
+			return protocol.Refuse("no-lines", "处方上暂无药品")
 		}
-		if err = change(d, in.Prescription, func(p *Prescription) error { return in.Order.apply(d, p) }); err == nil {
-			err = recordPregnancy(d, &before, in.Order.Expects)
-		}
-		return care.InField(orderField, err)
+		return o.place(d, in.Note, savedDraft{in.Prescription, in.Revision})
 	})
 }
+
+func (o *Order) bags() [maxBags]Bag { return [...]Bag{o.Bag1, o.Bag2, o.Bag3} }
 
 func (o *Order) entries() [mostLines]Entry {
 	return [...]Entry{o.Line1, o.Line2, o.Line3, o.Line4, o.Line5}
@@ -79,9 +115,12 @@ func (o *Order) entries() [mostLines]Entry {
 // blank entries are skipped. One with a dose but no medicine is a mistake.
 func (in *Entry) blank() bool { return in.Medicine == "" && in.Dose == "" }
 
-func (o *Order) empty() bool {
-	entries := o.entries()
-	return len(o.Renew) == 0 && !slices.ContainsFunc(entries[:], func(e Entry) bool { return !e.blank() })
+// hasMedicines reports whether the order has lines other than herbs.
+func (o *Order) hasMedicines() bool {
+	entries, bags := o.entries(), o.bags()
+	return len(o.Renew) > 0 ||
+		slices.ContainsFunc(entries[:], func(e Entry) bool { return !e.blank() }) ||
+		slices.ContainsFunc(bags[:], func(b Bag) bool { return !b.empty() })
 }
 
 // apply replaces lines and terms, under the rules of prescription.add and prescription.settle. It reports every field
@@ -95,6 +134,7 @@ func (o *Order) apply(d *care.Deed, p *Prescription) error {
 			errs = append(errs, care.InField(itoa(i+1)+".", p.addEntry(d, e, old)))
 		}
 	}
+	errs = append(errs, o.addBags(d, p, old))
 	terms := Settled{Terms: o.Terms}.Check()
 	if terms == nil {
 		terms = p.setTerms(d, &o.Terms)

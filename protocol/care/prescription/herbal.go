@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
 )
@@ -63,42 +64,61 @@ func (in HerbalOrder) Check() error {
 // writeHerbal drafts a whole formula. It is then signed, reviewed and dispensed like any other prescription.
 func writeHerbal() care.Action {
 	return care.Do(act("prescription.herbal", "开中药饮片", care.Clinicians...), func(d *care.Deed, in HerbalOrder) error {
-		if in.Prescription != "" {
-			return in.replace(d)
-		}
-		p, err := draftFrom(d, in.Note)
+		before, err := in.write(d)
 		if err != nil {
-			return err
-		}
-		before := p
-		if err := in.apply(d, &p); err != nil {
-			return err
-		}
-		if err := save(d, d.NewID(), &p); err != nil {
 			return err
 		}
 		return recordPregnancy(d, &before, in.Expects)
 	})
 }
 
-func (in *HerbalOrder) replace(d *care.Deed) error {
-	before, rec, err := find(d, in.Prescription)
-	switch {
-	case err != nil:
-		return err
-	case before.Formula == nil:
-		return herbsApart()
-	case rec.Head().String() != in.Revision:
-		return protocol.Refuse("changed", "处方刚刚在别处改过，请核对后再保存")
+// write returns what the prescription said before.
+func (in *HerbalOrder) write(d *care.Deed) (Prescription, error) {
+	return savedDraft{in.Prescription, in.Revision}.write(d, in.Note, func(p *Prescription) error {
+		if in.Prescription != "" && p.Formula == nil {
+			return herbsApart()
+		}
+		return in.apply(d, p)
+	})
+}
+
+// herbalField is the prefix of an OrderedFormula's fields within an Order.
+const herbalField = "herbal."
+
+// OrderedFormula is the herbal part of an Order, whose Terms it shares. Its fields are those of a HerbalOrder.
+type OrderedFormula struct {
+	Prescription care.ID `json:"prescription,omitempty"`
+	Revision     string  `json:"revision,omitempty"`
+	Herbs        string  `json:"herbs,omitempty"`
+	Formula
+}
+
+// wanted is also true for a pattern or a number of 剂 without herbs, which is a mistake and must not be dropped.
+func (o *OrderedFormula) wanted() bool {
+	return strings.TrimSpace(o.Herbs+o.Pattern) != "" || o.Doses != 0 || o.Prescription != ""
+}
+
+// write applies the rules of prescription.herbal.
+func (o *OrderedFormula) write(d *care.Deed, note care.ID, terms Terms) (before Prescription, _ error) {
+	if terms.Why == longTermReason { // it was filled in for renewed lines
+		terms.Why = ""
 	}
-	if err := change(d, in.Prescription, func(p *Prescription) error { return in.apply(d, p) }); err != nil {
-		return err
+	in := HerbalOrder{note, o.Prescription, o.Revision, o.Herbs, o.Formula, terms}
+	err := in.Check()
+	if err == nil {
+		before, err = in.write(d)
 	}
-	return recordPregnancy(d, &before, in.Expects)
+	own := herbalFields(&Case{Prescription: Prescription{Formula: &o.Formula}})
+	for _, no := range care.Refusals(err) {
+		if slices.ContainsFunc(own, func(f screen.Field) bool { return f.Name == no.Field }) {
+			no.Field = herbalField + no.Field
+		}
+	}
+	return before, err
 }
 
 func herbsApart() *protocol.Refusal {
-	return protocol.Refuse("herbs-apart", "中药饮片要单独开一张处方，请用“开中药饮片”") // R-28
+	return protocol.Refuse("herbs-apart", "中药饮片要单独开一张处方，请在接诊页的“中药”里开") // R-28
 }
 
 func (in *HerbalOrder) apply(d *care.Deed, p *Prescription) (err error) {

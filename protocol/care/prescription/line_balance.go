@@ -72,7 +72,7 @@ func (b *lineBalance) billed(pieces int) care.BillLine {
 		Type:     care.LineMedicine,
 		Code:     string(b.Medicine),
 		Name:     b.Name,
-		Unit:     "盒",
+		Unit:     packUnit(&b.entry),
 		Price:    b.Fen,
 		PerKg:    b.PerKg,
 		Quantity: pieces / b.PerPack,
@@ -81,7 +81,7 @@ func (b *lineBalance) billed(pieces int) care.BillLine {
 		Piece:    b.entry.Piece,
 	}
 	if b.entry.Herb() {
-		l.Type, l.Unit = care.LineHerb, "克"
+		l.Type = care.LineHerb
 	}
 	l.Fen = l.Cost(l.Quantity, l.Pieces)
 	return l

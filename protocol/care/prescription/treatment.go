@@ -14,6 +14,7 @@ func withTreatment(s care.Service) care.Service {
 		}}
 	}
 	s.Kinds = append(s.Kinds, kind(care.KindSkinTest, care.SkinTest{}), kind(KindDose, Administration{}))
+	s.Kinds = append(s.Kinds, kind(kindTreatmentPlan, treatmentPlan{}))
 	s.Actions = append(s.Actions, recordSkinTest(), administer(), writeHerbal(), endAllergic(), checkDoses())
 	s.Reactions = append(s.Reactions, allergicPlans(), excessDoses())
 	s.Views = append(s.Views, treatmentView(), injectionList(), herbalForm())
@@ -31,6 +32,7 @@ func withTreatment(s care.Service) care.Service {
 	s.Contributes = append(s.Contributes, doseExcessTask,
 		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: Kind, DependsBy: "prescription"},
 		care.Retractable{Kind: KindDose, Label: "给药记录"},
+		care.Retractable{Kind: kindTreatmentPlan, Label: "治疗项目", DependsOn: care.KindVisitNote},
 		care.Timeline(care.ChartTimeline{Label: "皮试", Icon: "syringe", Kind: care.KindSkinTest}, skinTestItem),
 		care.Timeline(care.ChartTimeline{Label: "给药记录", Icon: "syringe", Kind: KindDose}, doseItem))
 	return s

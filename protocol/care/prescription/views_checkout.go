@@ -2,7 +2,6 @@ package prescription
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -57,7 +56,8 @@ type Checkout struct {
 	Extras      []care.BillLine
 	Waive, Only bool
 
-	onBill bool
+	onBill  bool
+	balance care.Fen // Total, but negative if the credit is larger
 }
 
 // CheckoutLine is a prescribed medicine with what the form proposes.
@@ -87,7 +87,9 @@ type ChargedSale struct {
 }
 
 // Open reports whether there is something to charge now.
-func (c *Checkout) Open() bool { return len(c.Others)+len(c.Medicines) > 0 || c.Estimate != nil }
+func (c *Checkout) Open() bool {
+	return len(c.Others)+len(c.Medicines)+len(c.Extras) > 0 || c.Estimate != nil
+}
 
 // Ready reports whether the medicines can be handed over now.
 func (c *Checkout) Ready() bool { return len(c.Medicines) > 0 && c.Waiting == nil }
@@ -103,8 +105,39 @@ func (c *Checkout) Partial() bool {
 // Say words the reason for waiting in the page's language.
 func (c *Checkout) Say(page screen.Page) string { return page.T(c.Waiting.Words, c.Waiting.Args...) }
 
-// ExtraRows numbers the form's rows for treatments and materials.
-func (c *Checkout) ExtraRows() []int { return []int{1, 2, 3} }
+// AwaitsTest reports whether the medicines wait for a skin test whose form is on the same page.
+func (c *Checkout) AwaitsTest() bool {
+	return c.Waiting != nil && c.Waiting.Code == "skin-test-pending" && !c.AtCounter
+}
+
+// ExtraRows numbers the form's blank rows for treatments and materials, which follow those of Extras.
+func (c *Checkout) ExtraRows() (rows []int) {
+	for n := len(c.Extras) + 1; n <= min(len(c.Extras)+3, maxExtras); n++ {
+		rows = append(rows, n)
+	}
+	return rows
+}
+
+// FilledRows numbers the rows of Extras.
+func (c *Checkout) FilledRows() (rows []int) {
+	for i := range c.Extras {
+		rows = append(rows, i+1)
+	}
+	return rows
+}
+
+// ExtraRow is a row of the form for the template "prescription/extra".
+type ExtraRow struct {
+	care.BillLine
+	Number int
+	Prices []care.Price
+}
+
+// Row is the row of a number, from 1.
+func (c *Checkout) Row(n int) ExtraRow { return ExtraRow{c.Extra(n), n, c.Prices} }
+
+// Due is Total with the Extras, which the form sends as its own fields.
+func (c *Checkout) Due() care.Fen { return max(c.balance+(&care.Sale{Lines: c.Extras}).Total(), 0) }
 
 // CheckoutForm builds the bill of a visit. It is nil anywhere but at the station where the visit took place.
 func CheckoutForm(l *care.Look, judge care.JudgeMedicines, _, note care.ID) (*Checkout, error) {
@@ -136,6 +169,7 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 		AtCounter: action != actCheckout,
 		Account:   accountOf(l, b.account, next),
 		onBill:    b.onBill(),
+		balance:   b.balance(),
 	}
 	if len(b.lines) > 0 && b.lines[0].Key == feeKey {
 		p.Fee = b.lines[0].Fen
@@ -160,6 +194,11 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 	if err := p.addPrices(l, b); err != nil {
 		return nil, err
 	}
+	extras, err := b.proposeExtras(l, p.Prices)
+	if err != nil {
+		return nil, err
+	}
+	p.Extras = extras
 	debts, err := care.DebtsOf(l, l.Roster(), b.visit.Person)
 	if err != nil {
 		return nil, err
@@ -233,15 +272,8 @@ func (p *Checkout) addPrices(r protocol.Reader, b *draft) error {
 	if p.AllPrepaid() {
 		return nil
 	}
-	found, err := care.All[care.Price](r, protocol.Query{Kind: care.KindPrice, Index: "place", Match: []string{string(b.place.id)}})
-	if errors.Is(err, protocol.ErrNoIndex) { // a roster without price lists
-		return nil
-	}
-	for i := range found {
-		if price := found[i].Value; !price.Stopped && (p.Fee == 0 || price.Code != b.lines[0].Code) {
-			p.Prices = append(p.Prices, price)
-		}
-	}
+	prices, err := placePrices(r, b.place.id)
+	p.Prices = slices.DeleteFunc(prices, func(price care.Price) bool { return p.Fee != 0 && price.Code == b.lines[0].Code })
 	return err
 }
 

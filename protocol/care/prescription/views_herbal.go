@@ -78,18 +78,25 @@ func herbalDraft(l *care.Look, in herbalInput) (Case, error) {
 	}); i >= 0 {
 		return cases[i], err
 	}
-	p := Prescription{Person: v.Person, Note: in.Note, Diagnosis: v.Diagnosis, Formula: &Formula{Portions: 2, Decoction: "水煎", Use: "内服"}}
+	p := Prescription{Person: v.Person, Note: in.Note, Diagnosis: v.Diagnosis, Formula: newFormula()}
 	if l.Site() != protocol.County {
 		p.Where = Here
 	}
 	return Case{Prescription: p}, err
 }
 
-func herbalFields(c *Case) []screen.Field {
+func newFormula() *Formula { return &Formula{Portions: 2, Decoction: "水煎", Use: "内服"} }
+
+// herbsText writes a formula's lines so that readHerbs reads them back.
+func herbsText(lines []Line) string {
 	var herbs []string
-	for _, l := range c.Lines {
+	for _, l := range lines {
 		herbs = append(herbs, strings.TrimSuffix(herbName(l.Name)+" "+string(l.Dose)+"g（"+l.Prepare+"）", "（）"))
 	}
+	return strings.Join(herbs, "，")
+}
+
+func herbalFields(c *Case) []screen.Field {
 	choose := func(name, label, value string, words ...string) screen.Field {
 		f := screen.Field{Name: name, Label: label, Type: "select", Value: value, Width: 12}
 		for _, w := range words {
@@ -102,7 +109,7 @@ func herbalFields(c *Case) []screen.Field {
 		{Name: "pattern", Label: "中医病名和证型", Value: f.Pattern, MaxLength: mostHeed},
 		{Name: "principle", Label: "治法", Value: f.Principle, MaxLength: mostHeed, Optional: true},
 		{
-			Name: "herbs", Label: "药味和每剂克数", Type: "textarea", Value: strings.Join(herbs, "，"), MaxLength: maxHerbText,
+			Name: "herbs", Label: "药味和每剂克数", Type: "textarea", Value: herbsText(c.Lines), MaxLength: maxHerbText,
 			Hint: "例如：白术、茯苓各10g，制附子（先煎30分钟）6g，砂仁6g（打碎后下），生姜3片",
 		},
 		{Name: "doses", Label: "剂数", Hint: "每天 1 剂", Type: "number", Value: countText(f.Doses), Width: 4},

@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"fmt"
 	"net/url"
 	"strings"
 
@@ -30,8 +31,12 @@ func stockHere(r protocol.Reader, medicine care.ID, days int) (text string, pack
 
 // medicineSuggestions answers the visit page's search field, with stock, the price of a pack and an adult's usual dose.
 func medicineSuggestions() care.View {
+	type input struct {
+		care.SearchText
+		Herbs bool `json:"herbs,omitzero"` // in place of all other medicines
+	}
 	v := care.View{Name: "prescription.options", Roles: care.Clinicians, Purpose: care.ForCare}
-	return care.Show(v, func(l *care.Look, in care.SearchText) (care.File, error) {
+	return care.Show(v, func(l *care.Look, in input) (care.File, error) {
 		found, err := care.MatchMedicines(l, in.Q)
 		if err != nil {
 			return care.File{}, err
@@ -39,11 +44,17 @@ func medicineSuggestions() care.View {
 		var out []care.Suggestion
 		for i := range found {
 			m := &found[i].Value
-			if m.Herb() {
+			if m.Herb() != in.Herbs {
 				continue
 			}
 			label := labelAmong(&found[i], found)
-			values := map[string]string{"medicine": label, "dose": string(m.Usual), "often": m.Often, "price": m.Fen.Yuan()}
+			values := map[string]string{"medicine": label, "dose": string(m.Usual), "often": m.Often, "price": m.UnitPrice()}
+			if m.Herb() {
+				label, values["medicine"] = m.Generic, herbName(m.Generic)
+			}
+			if m.Form == infusionBag {
+				values["fluid"] = "true" // an additive's frequency takes precedence
+			}
 			if len(m.Routes) > 0 {
 				values["route"] = m.Routes[0]
 			}
@@ -63,6 +74,9 @@ type quoteInput struct {
 	Days     int              `json:"days,omitzero"`
 	Packs    int              `json:"packs,omitzero"`
 	Weight   protocol.Decimal `json:"weight,omitempty"` // of a child, in kg
+	Route    string           `json:"route,omitempty"`  // a code, routeDrip or routePush
+
+	Herbs string `json:"herbs,omitempty"` // a whole formula, for Days 剂, in place of Medicine
 }
 
 // quote is what the visit page shows beside a line that is being typed. Packs is zero while it cannot be priced.
@@ -75,6 +89,27 @@ type quote struct {
 	SkinTest bool     `json:"skinTest"`
 	SelfPaid bool     `json:"selfPaid,omitzero"` // it has no national insurance code
 	Amounts  string   `json:"amounts"`           // 7 ml · 10 mg/kg
+
+	PackUnit string      `json:"packUnit,omitempty"` // zh-CN
+	Fees     []quotedFee `json:"fees,omitempty"`     // that the line's route and skin test bring, for the whole course
+
+	Herbs   []quotedHerb `json:"herbs,omitempty"`
+	Problem string       `json:"problem,omitempty"` // zh-CN: why the formula cannot be read
+}
+
+type quotedFee struct {
+	Code     string `json:"code"`
+	Count    int    `json:"count"`
+	Occasion string `json:"occasion"`
+}
+
+type quotedHerb struct {
+	Name    string           `json:"name"`
+	Grams   protocol.Decimal `json:"grams"`
+	Prepare string           `json:"prepare"`
+	Stock   string           `json:"stock"`
+	Short   bool             `json:"short"`
+	Fen     care.Fen         `json:"fen"`
 }
 
 // QuoteView prices one line of the visit page, by the arithmetic that saving it uses. It reads no patient's record.
@@ -91,6 +126,9 @@ func QuoteView(name protocol.ActionName) care.View {
 }
 
 func (in *quoteInput) quote(r session) (q quote, _ error) {
+	if in.Herbs != "" {
+		return in.quoteFormula(r)
+	}
 	id, err := medicineNamed(r, in.Medicine)
 	if err != nil {
 		return q, err
@@ -100,6 +138,7 @@ func (in *quoteInput) quote(r session) (q quote, _ error) {
 		return q, err
 	}
 	q.Unit, q.SkinTest, m.SkinTest = m.Unit, m.Controlled().SkinTest, false
+	q.PackUnit = packUnit(&m)
 	priced := care.BillLine{Type: care.LineMedicine, Code: string(id), Quantity: 1, Fen: m.Fen}
 	claim, err := care.CheckClaim(r, r.Roster(), care.ClaimDraft{Place: care.ID(r.Site()), Lines: []care.BillLine{priced}})
 	if err != nil {
@@ -119,10 +158,65 @@ func (in *quoteInput) quote(r session) (q quote, _ error) {
 	if rows[0].PerKg != "" {
 		q.Amounts = strings.TrimPrefix(q.Amounts+" · "+rows[0].PerKg+" mg/kg", " · ")
 	}
-	if err == nil {
-		q.Packs, q.Fen, q.Short = line.Packs, line.Fee(), q.Stock != "" && stock < line.Packs
+	if err != nil {
+		return q, err
 	}
+	q.Packs, q.Fen, q.Short = line.Packs, line.Fee(), q.Stock != "" && stock < line.Packs
+	line.Route = routeCode(in.Route)
+	q.Fees, err = quoteFees(r, &line, in.Route, q.SkinTest)
 	return q, err
+}
+
+func quoteFees(r protocol.Reader, l *Line, route string, skinTest bool) (out []quotedFee, _ error) {
+	times := map[string]int{}
+	if l.givenByStaff() {
+		times[route] = l.doseCount()
+	}
+	if skinTest {
+		times[occasionSkinTest] = 1
+	}
+	if len(times) == 0 {
+		return nil, nil
+	}
+	prices, err := stationPrices(r)
+	if err != nil {
+		return nil, err
+	}
+	for _, fee := range routeFees(prices) {
+		if n := times[fee.occasion]; n > 0 {
+			out = append(out, quotedFee{fee.Code, n, fee.occasion})
+		}
+	}
+	return out, nil
+}
+
+// quoteFormula prices one 剂 until the form says how many.
+func (in *quoteInput) quoteFormula(r protocol.Reader) (q quote, _ error) {
+	if len([]rune(in.Herbs)) > maxHerbText {
+		return q, nil
+	}
+	f := newFormula()
+	f.Doses = min(max(in.Days, 1), mostDoses)
+	lines, err := f.readHerbs(r, in.Herbs)
+	if no, refused := protocol.AsRefusal(err); refused {
+		q.Problem = fmt.Sprintf(no.Words, no.Args...)
+	}
+	if err != nil {
+		return q, err
+	}
+	for _, l := range lines {
+		text, stock, err := stockHere(r, l.Medicine, f.Doses)
+		if err != nil {
+			return q, err
+		}
+		short := text != "" && stock < l.Packs
+		q.Herbs = append(q.Herbs, quotedHerb{herbName(l.Name), l.Dose, l.Prepare, text, short, l.Fee()})
+		q.Fen += l.Fee()
+	}
+	if in.Days == f.Doses {
+		q.Packs = f.Doses
+	}
+	return q, nil
 }
 
 // Proposal is a line that the doctor can take over, with its values for the visit page's fields.

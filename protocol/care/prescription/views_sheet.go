@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -37,6 +38,7 @@ type Row struct {
 	Amount     string // a dose in the person's own words, 1 片, where they read it
 	Tested     string
 	Total      string
+	PackUnit   string // zh-CN; set on a SheetPage
 	Said       []Said
 
 	Equivalent, DailyLimit string // a liquid's dose in its other unit; the most in a day, if taken when needed
@@ -267,7 +269,14 @@ func (c *Case) facts(r protocol.Reader) (screen.Summary, error) {
 // lines are the medicines, with what the judge says beside each.
 func (p *SheetPage) lines(r protocol.Reader, c *Case, found []care.Finding) error {
 	for i := range c.Lines {
-		p.Rows = append(p.Rows, rowOf(&c.Lines[i]))
+		m, _, err := care.FindMedicine(r, c.Lines[i].Medicine)
+		if err != nil {
+			return err
+		}
+		row := rowOf(&c.Lines[i])
+		m.Pack = cmp.Or(row.PerPack, m.Pack) // as it was prescribed
+		row.PackUnit = packUnit(&m)
+		p.Rows = append(p.Rows, row)
 	}
 	for _, f := range found {
 		onLine := len(f.Lines) == 1 && !f.Unchecked

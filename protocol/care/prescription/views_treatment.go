@@ -11,13 +11,18 @@ import (
 // Treatment is the skin tests and doses of a visit, or of one prescription.
 type Treatment struct {
 	Orders []TreatmentOrder
-	Herbal string // where a herbal formula is written; empty: not by this viewer
+	Herbal string // stays empty: formulas are written in the visit's order area
 	Next   string // the page that its forms return to
 	back   string
 }
 
 // Frame leads back to the prescription.
 func (t *Treatment) Frame(c *screen.Chrome) { c.Back = t.back }
+
+// AwaitsTest reports whether a skin test has yet to be read.
+func (t *Treatment) AwaitsTest() bool {
+	return slices.ContainsFunc(t.Orders, func(o TreatmentOrder) bool { return o.Mark.Text == HoldUntested.Words() })
+}
 
 // TreatmentOrder is one injection, infusion group or tested medicine.
 type TreatmentOrder struct {
@@ -63,17 +68,6 @@ func refill(page screen.Page, c screen.Choices) screen.Choices {
 // TreatmentOf is the treatment section of a visit's page.
 func TreatmentOf(l *care.Look, person, note care.ID) (*Treatment, error) {
 	t := &Treatment{Next: "/visit/note/" + string(note)}
-	v, err := care.ReadOrNone[care.Visit](l, care.VisitRef(note))
-	if err != nil {
-		return nil, err
-	}
-	ending, err := care.PatientEnding(l, person, nil)
-	if err != nil {
-		return nil, err
-	}
-	if ending.Cause == "" && v.By == l.Actor.ID && l.Now().Sub(v.At) <= noteLasts {
-		t.Herbal = herbalPath + string(note)
-	}
 	cases, err := ofNote(l, person, note)
 	for i := 0; i < len(cases) && err == nil; i++ {
 		err = t.add(l, &cases[i])
@@ -275,6 +269,18 @@ func (g *regimen) forms(l *care.Look, c *Case) (out []TreatmentForm, err error) 
 	return out, nil
 }
 
+var markAwaitsTest = warn("已审核，待皮试")
+
+// hideTestWait is for a page that has the skin test's form, which says it.
+func (p *SheetPage) hideTestWait() {
+	for i := range p.Rows {
+		p.Rows[i].Said = slices.DeleteFunc(p.Rows[i].Said, func(s Said) bool { return s.Words == HoldUntested.Words() })
+	}
+	if p.Mark == markAwaitsTest {
+		p.Mark = calm("审核通过")
+	}
+}
+
 // showHolds marks the held rows of a sheet, and offers the treatment page if the prescription has one.
 func (p *SheetPage) showHolds(r protocol.Reader, c *Case) error {
 	holds, err := c.holds(r)
@@ -285,7 +291,7 @@ func (p *SheetPage) showHolds(r protocol.Reader, c *Case) error {
 			p.Rows[i].Said = append(p.Rows[i].Said, Said{Kind: screen.Warn, Words: hold.Words()})
 		}
 		if hold == HoldUntested && c.State == Good {
-			p.Mark = warn("已审核，待皮试")
+			p.Mark = markAwaitsTest
 		}
 		if l := &c.Lines[i]; hold != NoHold || l.Test != "" || l.givenByStaff() {
 			p.Treatment = treatmentPath(c.ID)

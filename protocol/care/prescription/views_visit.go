@@ -17,8 +17,12 @@ type OrderForm struct {
 	Renew    []Renewable
 	Days     screen.Field
 	Lines    [mostLines][]screen.Field
+	Bags     [maxBags]BagForm
 	Choices  []screen.Choices
 	Fields   []screen.Field
+
+	Herbal     FormulaForm
+	Treatments TreatmentsForm
 
 	RareChoices []screen.Choices // folded away
 	RareFields  []screen.Field
@@ -27,6 +31,20 @@ type OrderForm struct {
 
 	Outlook *Outlook // nil in the county, and once the visit is saved
 	Closed  bool     // the patient has died or left the county
+}
+
+// BagForm submits a Bag.
+type BagForm struct {
+	Fields []screen.Field
+	Lines  [maxBagLines][]screen.Field
+}
+
+// FormulaForm submits an OrderedFormula.
+type FormulaForm struct {
+	ID       care.ID // the draft that it changes; empty: it makes a new one
+	Revision string
+	Herbs    screen.Field
+	Fields   []screen.Field
 }
 
 // Records lists the saved prescriptions that can still be signed.
@@ -70,11 +88,13 @@ func VisitForm(l *care.Look, judge care.JudgeMedicines, person, note care.ID) (*
 	if l.Site() != protocol.County {
 		current.Where = Here
 	}
+	formula := Case{Prescription: Prescription{Formula: newFormula()}}
 	if note != "" {
-		if err := f.addSaved(l, &desk{judge, l.Roster()}, note, &current); err != nil {
+		if err := f.addSaved(l, &desk{judge, l.Roster()}, note, &current, &formula); err != nil {
 			return nil, err
 		}
 	}
+	f.addFormula(&formula)
 	consented, err := l.MayShow(person, care.ConsentHealth)
 	if consented {
 		f.Renew, err = renewable(l, person)
@@ -99,6 +119,13 @@ func VisitForm(l *care.Look, judge care.JudgeMedicines, person, note care.ID) (*
 	if err := f.addLines(l, current.Lines); err != nil {
 		return nil, err
 	}
+	if f.Treatments, err = treatmentsForm(l, note); err != nil {
+		return nil, err
+	}
+	if current.ID == "" && formula.ID != "" { // the two drafts share the form's terms
+		current.Terms = formula.Terms
+	}
+	current.Why = cmp.Or(current.Why, formula.Why)
 	return f, f.addTerms(l, &current, consented)
 }
 
@@ -115,51 +142,129 @@ func (f *OrderForm) addQuotes(r protocol.Reader) error {
 	return nil
 }
 
-// addSaved makes the newest prescription that still needs a signature the current one.
-func (f *OrderForm) addSaved(l *care.Look, k *desk, note care.ID, current *Case) error {
+// addSaved finds the newest prescription and the newest formula that still need a signature. The form changes those.
+func (f *OrderForm) addSaved(l *care.Look, k *desk, note care.ID, current, formula *Case) error {
 	cases, err := ofNote(l, current.Person, note)
-	for i := 0; i < len(cases) && err == nil; i++ {
-		var sheet SheetPage
-		if sheet, err = k.sheetOf(l, oneInput{cases[i].ID}); sheet.Sign != "" && f.ID == "" && cases[i].Formula == nil {
-			*current, f.ID, f.Revision = cases[i], sheet.ID, cases[i].Rec.Head().String()
+	if err != nil {
+		return err
+	}
+	for _, c := range cases {
+		sheet, err := k.sheetOf(l, oneInput{c.ID})
+		if err != nil {
+			return err
+		}
+		switch {
+		case sheet.Sign == "":
+		case c.Formula == nil && f.ID == "":
+			*current, f.ID, f.Revision = c, c.ID, c.Rec.Head().String()
+		case c.Formula != nil && formula.ID == "":
+			*formula = c
 		}
 		if sheet.Edit = nil; sheet.Next != nil {
 			sheet.Next.Action = nil // the checkout is on the same page
 		}
+		sheet.hideTestWait()
 		f.Saved = append(f.Saved, sheet)
 	}
-	return err
+	return nil
 }
 
-var orderLabels = map[string]string{"dose": "单次剂量", "route": "给药途径", "often": "频次", "days": "天数", "packs": "盒数", "heed": "用药嘱托"}
+func (f *OrderForm) addFormula(c *Case) {
+	if c.ID != "" {
+		f.Herbal.ID, f.Herbal.Revision = c.ID, c.Rec.Head().String()
+	}
+	for _, field := range herbalFields(c) {
+		isHerbs := field.Name == "herbs"
+		field.Name, field.Optional = orderField+herbalField+field.Name, true // a visit needs no formula
+		if isHerbs {
+			f.Herbal.Herbs = field
+		} else {
+			f.Herbal.Fields = append(f.Herbal.Fields, field)
+		}
+	}
+}
+
+var orderLabels = map[string]string{
+	"dose": "单次剂量", "route": "给药途径", "often": "频次", "days": "天数", "packs": "数量", "heed": "用药嘱托",
+}
 
 func (f *OrderForm) addLines(r protocol.Reader, lines []Line) error {
+	single, bags := splitBags(lines)
 	for i := range f.Lines {
-		name, line := screen.Field{Name: "medicine", Label: "药品"}, Line{}
-		if i < len(lines) {
-			line = lines[i]
-			label, m, err := medicineLabel(r, line.Medicine)
-			if err != nil {
-				return err
-			}
-			name.Value = label
-			if needs, _ := packsFor(&m, &line.Dosage); needs == line.Packs {
-				line.Packs = 0 // so that it follows a changed dose
-			}
+		fields, err := rowFields(r, single, i)
+		if err != nil {
+			return err
 		}
-		for _, field := range append([]screen.Field{name}, lineFields(&care.Medicine{SkinTest: true}, &line)...) {
-			if field.Name == "test" {
-				field.Optional = true
-			}
-			if field.Type == "select" && field.Options[0].Value != "" {
-				field.Options = slices.Insert(field.Options, 0, screen.Option{})
-			}
-			field.Label, field.Hint, field.Width = cmp.Or(orderLabels[field.Name], field.Label), "", 0
-			field.Name = orderField + itoa(i+1) + "." + field.Name
-			f.Lines[i] = append(f.Lines[i], field)
+		f.Lines[i] = prefixed(orderField+itoa(i+1)+".", fields)
+	}
+	bags = append(bags, make([][]Line, maxBags)...)
+	for i := range f.Bags {
+		if err := f.Bags[i].fill(r, orderField+bagPrefix(i), bags[i]); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+func (f *BagForm) fill(r protocol.Reader, prefix string, lines []Line) error {
+	for i := range f.Lines {
+		fields, err := rowFields(r, lines, i)
+		if err != nil {
+			return err
+		}
+		f.Lines[i] = prefixed(prefix+itoa(i+1)+".", pickFields(fields, "medicine", "dose", "packs", "heed"))
+		if i == 0 {
+			f.Fields = prefixed(prefix, pickFields(fields, bagFields...))
+		}
+	}
+	route := &f.Fields[0]
+	route.Options, route.Value = codedOptions(bagRoutes)[1:], routeDrip
+	if len(lines) > 0 {
+		route.Value = lines[0].routeChoice()
+	}
+	return nil
+}
+
+// rowFields are the fields of lines[i], or of a blank row if there are fewer lines.
+func rowFields(r protocol.Reader, lines []Line, i int) ([]screen.Field, error) {
+	name, line := screen.Field{Name: "medicine", Label: "药品"}, Line{}
+	if i < len(lines) {
+		line = lines[i]
+		label, m, err := medicineLabel(r, line.Medicine)
+		if err != nil {
+			return nil, err
+		}
+		name.Value = label
+		if needs, _ := packsFor(&m, &line.Dosage); needs == line.Packs {
+			line.Packs = 0 // so that it follows a changed dose
+		}
+	}
+	fields := append([]screen.Field{name}, lineFields(&care.Medicine{SkinTest: true}, &line)...)
+	for i := range fields {
+		field := &fields[i]
+		if field.Name == "test" {
+			field.Optional = true
+		}
+		if field.Type == "select" && field.Options[0].Value != "" {
+			field.Options = slices.Insert(field.Options, 0, screen.Option{})
+		}
+		field.Label, field.Hint, field.Width = cmp.Or(orderLabels[field.Name], field.Label), "", 0
+	}
+	return fields, nil
+}
+
+func pickFields(all []screen.Field, names ...string) (out []screen.Field) {
+	for _, name := range names {
+		out = append(out, all[slices.IndexFunc(all, func(f screen.Field) bool { return f.Name == name })])
+	}
+	return out
+}
+
+func prefixed(prefix string, fields []screen.Field) []screen.Field {
+	for i := range fields {
+		fields[i].Name = prefix + fields[i].Name
+	}
+	return fields
 }
 
 // addTerms reuses the sheet's fields, and folds away those that rarely apply to this patient. The save button answers

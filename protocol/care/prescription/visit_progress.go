@@ -52,6 +52,33 @@ func ProgressOf(r protocol.Reader, person, note care.ID) (p Progress, _ error) {
 	return p, nil
 }
 
+// SavedFormula is a formula without its patient: what an order set keeps.
+type SavedFormula struct {
+	Herbs     string `json:"herbs"` // as typed into the form
+	Doses     int    `json:"doses"`
+	Portions  int    `json:"portions"`
+	Decoction string `json:"decoction"`
+	Use       string `json:"use"`
+}
+
+// FormulaOf reads a visit's newest formula that is neither cancelled nor protected; nil if it has none.
+func FormulaOf(r protocol.Reader, person, note care.ID) (*SavedFormula, error) {
+	cases, err := ofNote(r, person, note)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range cases {
+		locked, err := care.LockedRef(r, Ref(c.ID))
+		if err != nil {
+			return nil, err
+		}
+		if f := c.Formula; f != nil && !locked && c.State != Stopped {
+			return &SavedFormula{herbsText(c.Lines), f.Doses, f.Portions, f.Decoction, f.Use}, nil
+		}
+	}
+	return nil, nil
+}
+
 // DispensableUnreviewed reports whether the viewer may hand over one of a visit's prescriptions before its review.
 func DispensableUnreviewed(l *care.Look, judge care.JudgeMedicines, person, note care.ID) (bool, error) {
 	cases, err := ofNote(l, person, note)

@@ -108,7 +108,17 @@ func (s *VisitState) addAccount(l *care.Look, note care.ID) error {
 	if estimate != nil {
 		s.add(rankMoney, VisitState{Mark: warn("待确认医保"), Next: "收费"})
 	}
-	if l.Actor.Role == care.Resident || slices.ContainsFunc(account.Sales, func(s care.NetSale) bool { return s.OnBill() }) {
+	if l.Actor.Role == care.Resident {
+		return nil
+	}
+	plan, err := treatmentPlanOf(r, note)
+	if err != nil {
+		return err
+	}
+	if len(plan.uncharged(account)) > 0 {
+		s.add(rankFee, VisitState{Mark: warn("未收费"), Next: "收费"})
+	}
+	if slices.ContainsFunc(account.Sales, func(s care.NetSale) bool { return s.OnBill() }) {
 		return nil
 	}
 	visit, err := care.ReadOrNone[care.Visit](r, care.VisitRef(note))

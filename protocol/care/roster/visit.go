@@ -36,6 +36,10 @@ func visits() care.Service {
 			return prescription.Propose(r, l.Dosage, l.Unit, l.Group, l.Rate)
 		},
 		SharedSets: sharedSets,
+		SetFormula: func(r protocol.Reader, person, note care.ID) (*visit.SetFormula, error) {
+			f, err := prescription.FormulaOf(r, person, note)
+			return (*visit.SetFormula)(f), err
+		},
 	})
 }
 

@@ -140,11 +140,11 @@ func TestVitalSignsGoWithTheNote(t *testing.T) {
 	c := newClinic(t)
 	note, err := c.write("vitals.systolic=214/128&vitals.weight=61.5")
 	c.must(err)
-	shows(t, c.get(care.Desk, doctor, "/"), "测量值到了危急范围")
+	shows(t, c.get(care.Desk, doctor, "/"), "测量值达到危急范围")
 	shows(t, c.get(care.Desk, doctor, "/record/note/"+string(note)), "血压 214/128 mmHg，体重 61.5 kg。神清")
 	shows(t, c.get(care.Desk, doctor, chartPath), "61.5")
 	c.withdraw(note)
-	shows(t, c.get(care.Desk, doctor, "/"), "!测量值到了危急范围", "!原发性高血压")
+	shows(t, c.get(care.Desk, doctor, "/"), "!测量值达到危急范围", "!原发性高血压")
 	shows(t, c.get(care.Desk, doctor, chartPath), "!61.5")
 }
 

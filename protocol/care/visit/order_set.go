@@ -1,7 +1,9 @@
 package visit
 
 import (
+	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"xiangyi/protocol"
@@ -20,11 +22,12 @@ const (
 // OrderSet is a doctor's usual combination of medicines. It names no patient, and prescribes nothing by itself: the
 // doctor takes each line over singly (R-20). Each site keeps its own, so two sites never write one.
 type OrderSet struct {
-	Name   string        `json:"name"`
-	Doctor care.ID       `json:"doctor"`
-	Site   protocol.Site `json:"site"`
-	Lines  []SetLine     `json:"lines,omitempty"` // none: it was deleted
-	Rest   protocol.Rest `json:",unknown"`
+	Name    string        `json:"name"`
+	Doctor  care.ID       `json:"doctor"`
+	Site    protocol.Site `json:"site"`
+	Lines   []SetLine     `json:"lines,omitempty"` // none, and no formula: it was deleted
+	Formula *SetFormula   `json:"formula,omitempty"`
+	Rest    protocol.Rest `json:",unknown"`
 }
 
 // SetLine is one medicine of a set.
@@ -36,10 +39,28 @@ type SetLine struct {
 	Strength    string `json:"strength,omitempty"` // that the dose was written for; earlier releases saved none
 }
 
+// SetFormula is a herbal formula of a set, without its pattern. It is taken over as one line.
+type SetFormula struct {
+	Herbs     string `json:"herbs"` // as typed into the form, which checks them against the catalogue again
+	Doses     int    `json:"doses"`
+	Portions  int    `json:"portions"`
+	Decoction string `json:"decoction"`
+	Use       string `json:"use"`
+}
+
+// Values is the formula by form field, encoded as a query.
+func (f *SetFormula) Values() string {
+	return url.Values{
+		"herbs": {f.Herbs}, "doses": {strconv.Itoa(f.Doses)}, "portions": {strconv.Itoa(f.Portions)},
+		"decoction": {f.Decoction}, "use": {f.Use},
+	}.Encode()
+}
+
 // SetOffer is a set on the visit page.
 type SetOffer struct {
-	Name  string
-	Lines []any // each a prescription.Proposal
+	Name    string
+	Lines   []any // each a prescription.Proposal
+	Formula *SetFormula
 
 	Shared  bool     // by the county's pharmacist; otherwise it is the doctor's own
 	Missing []string // medicines of a shared set that the catalogue lacks
@@ -52,6 +73,8 @@ type SharedSet struct {
 	Missing []string
 }
 
+func (s *OrderSet) empty() bool { return len(s.Lines) == 0 && s.Formula == nil }
+
 func setKind() care.Kind {
 	return care.Kind{Record: OrderSet{}, Decider: care.Doctor, Stands: true, KindSpec: protocol.KindSpec{
 		Kind: kindSet, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
@@ -61,7 +84,7 @@ func setKind() care.Kind {
 
 func setsOf(r protocol.Reader, doctor care.ID) ([]care.Found[OrderSet], error) {
 	all, err := care.All[OrderSet](r, protocol.Query{Kind: kindSet, Index: "doctor", Match: []string{string(doctor), string(r.Site())}})
-	all = slices.DeleteFunc(all, func(f care.Found[OrderSet]) bool { return len(f.Value.Lines) == 0 })
+	all = slices.DeleteFunc(all, func(f care.Found[OrderSet]) bool { return f.Value.empty() })
 	slices.SortFunc(all, func(a, b care.Found[OrderSet]) int { return strings.Compare(a.Value.Name, b.Value.Name) })
 	return all, err
 }
@@ -73,7 +96,7 @@ func (ports Ports) offerSets(l *care.Look) (out []SetOffer, _ error) {
 		return nil, err
 	}
 	for i := range own {
-		offer := SetOffer{Name: own[i].Value.Name}
+		offer := SetOffer{Name: own[i].Value.Name, Formula: own[i].Value.Formula}
 		for _, line := range own[i].Value.Lines {
 			if err := ports.offerSaved(l, &offer, line); err != nil {
 				return nil, err
@@ -157,9 +180,9 @@ func (p Page) OwnSets() []SetOffer {
 // OffersSharedSets is false for a child, since the county's sets are for adults.
 func (p Page) OffersSharedSets() bool { return !p.Child && len(p.OwnSets()) < len(p.Sets) }
 
-func putSet(d *care.Deed, name string, lines []SetLine) error {
+func putSet(d *care.Deed, name string, set OrderSet) error {
 	ref := protocol.Ref{Kind: kindSet, ID: care.ID(digestOf(string(d.Site()) + "\n" + string(d.Actor.ID) + "\n" + name))}
-	set := OrderSet{Name: name, Doctor: d.Actor.ID, Site: d.Site(), Lines: lines}
+	set.Name, set.Doctor, set.Site = name, d.Actor.ID, d.Site()
 	_, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: []protocol.Scope{protocol.SiteScope(d.Site())}}, &set)
 	return err
 }
@@ -184,7 +207,7 @@ func (in setInput) Check() error {
 // saveSet replaces the doctor's set of the same name.
 func (ports Ports) saveSet() care.Action {
 	return care.Do(setAction("visit.save-set", "保存组套"), func(d *care.Deed, in setInput) error {
-		lines, err := ports.linesForSet(d, in.Note)
+		set, err := ports.setFrom(d, in.Note)
 		if err != nil {
 			return err
 		}
@@ -196,33 +219,42 @@ func (ports Ports) saveSet() care.Action {
 		if len(sets) >= maxSets && !slices.ContainsFunc(sets, func(f care.Found[OrderSet]) bool { return f.Value.Name == name }) {
 			return protocol.Refuse("sets-many", "最多保存 20 个组套，请先删去不用的").OnField("name")
 		}
-		return putSet(d, name, lines)
+		return putSet(d, name, set)
 	})
 }
 
-func (ports Ports) linesForSet(d *care.Deed, note care.ID) ([]SetLine, error) {
+// setFrom takes no dose from a child's prescription, and so no formula.
+func (ports Ports) setFrom(d *care.Deed, note care.ID) (set OrderSet, err error) {
 	var v care.Visit
-	var err error
 	if note.Valid() {
 		if v, err = care.ReadOrNone[care.Visit](d, care.VisitRef(note)); err != nil {
-			return nil, err
+			return set, err
 		}
 	}
 	if v.By != d.Actor.ID {
-		return nil, protocol.Refuse("not-author", "只能把自己开的处方存为组套")
+		return set, protocol.Refuse("not-author", "只能把自己开的处方存为组套")
 	}
-	lines, err := ports.SetLines(d, v.Person, note)
-	if err != nil {
-		return nil, err
-	}
-	if len(lines) == 0 || len(lines) > maxSetLines {
-		return nil, protocol.Refuse("no-lines", "组套要有 1 到 10 种药；受特别保护的处方和饮片不能存为组套").OnField("name")
+	if set.Lines, err = ports.SetLines(d, v.Person, note); err != nil {
+		return set, err
 	}
 	who, err := care.ReadOrNone[care.Person](d, care.ResidentRef(v.Person))
-	for i := 0; i < len(lines) && who.Age(d.Now()) < adultAge; i++ {
-		lines[i].Dose, lines[i].Rate = "", 0
+	if err != nil {
+		return set, err
 	}
-	return lines, err
+	if who.Age(d.Now()) < adultAge {
+		for i := range set.Lines {
+			set.Lines[i].Dose, set.Lines[i].Rate = "", 0
+		}
+	} else if ports.SetFormula != nil {
+		if set.Formula, err = ports.SetFormula(d, v.Person, note); err != nil {
+			return set, err
+		}
+	}
+	if set.empty() || len(set.Lines) > maxSetLines {
+		const words = "组套要有 1 到 10 种药或一张饮片方；受特别保护的处方和儿童的饮片方不能存为组套"
+		return set, protocol.Refuse("no-lines", words).OnField("name")
+	}
+	return set, nil
 }
 
 func deleteSet() care.Action {
@@ -234,6 +266,6 @@ func deleteSet() care.Action {
 		if !slices.ContainsFunc(sets, func(f care.Found[OrderSet]) bool { return f.Value.Name == in.Name }) {
 			return protocol.Refuse("not-found", "没有这个组套，可能已经删除")
 		}
-		return putSet(d, in.Name, nil)
+		return putSet(d, in.Name, OrderSet{})
 	})
 }

@@ -33,7 +33,8 @@ type Ports struct {
 	SetLines func(r protocol.Reader, person, note care.ID) ([]SetLine, error)
 	Propose  func(r protocol.Reader, line SetLine) (any, error) // a prescription.Proposal
 
-	SharedSets func(r protocol.Reader) ([]SharedSet, error) // optional
+	SharedSets func(r protocol.Reader) ([]SharedSet, error)                       // optional
+	SetFormula func(r protocol.Reader, person, note care.ID) (*SetFormula, error) // optional
 }
 
 // Sections are the parts of a saved visit that follow its prescription. Each may be nil.

@@ -125,7 +125,7 @@ func TestTheVisitPageOffersTheSkinTestTheFormulaAndTheReportCard(t *testing.T) {
 	note := c.diagnose("p1", "猩红热", "A38")
 	c.signedInfusion(note)
 	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(note)),
-		"/do/prescription.skin-test", "/prescription/herbal/"+string(note), "/notifiable/card/"+string(note))
+		"/do/prescription.skin-test", "rx.herbal.herbs", "/notifiable/card/"+string(note))
 	shows(t, c.get(care.Desk, doctor, "/"), "录皮试结果", "请填写传染病报告卡")
 }
 

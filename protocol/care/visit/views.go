@@ -32,6 +32,7 @@ type Page struct {
 	Sets      []SetOffer
 	Sections  Sections
 	Progress  Progress
+	History   *History
 
 	Fee   string // 一般诊疗费 in yuan; empty: none is charged here
 	Child bool   // or of unknown age: no usual dose is filled in
@@ -45,7 +46,23 @@ var inline = []string{"medicine", "dose", "often", "days", "packs", "route", "he
 
 // Columns are the headings of the rows.
 func (Page) Columns() []string {
-	return []string{"药品", "单次剂量", "频次", "天数", "盒数", "给药途径", "用药嘱托", "库存 / 金额"}
+	return []string{"药品", "单次剂量", "频次", "天数", "数量", "给药途径", "用药嘱托", "库存 / 金额"}
+}
+
+// BagColumns are the headings of a bag's rows.
+func (Page) BagColumns() []string {
+	return []string{"药品", "单次剂量", "数量", "用药嘱托", "库存 / 金额"}
+}
+
+// Row is the body of the template "visit/line".
+type Row struct {
+	Number        int
+	Inline, Below []screen.Field
+}
+
+// Row returns the page with the line of an index as its body.
+func (p Page) Row(page screen.Page, i int, line []screen.Field) screen.Page {
+	return p.Embed(page, Row{i + 1, p.Inline(line), p.Below(line)})
 }
 
 func columnOf(f screen.Field) int { return slices.Index(inline, path.Ext(f.Name)[1:]) }
@@ -108,8 +125,16 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 			p.Attest = l.Site() == protocol.County
 		}
 		consented, err := l.MayShow(in.Person, care.ConsentHealth)
+		if err != nil {
+			return p, err
+		}
 		if consented {
-			values["findings"], err = ports.Readings(l, in.Person)
+			if values["findings"], err = ports.Readings(l, in.Person); err != nil {
+				return p, err
+			}
+			if p.History, err = historyOf(l, in.Person); err != nil {
+				return p, err
+			}
 		} else if l.Actor.Role == care.Doctor {
 			p.NoConsent = &screen.Notice{
 				Kind: screen.Warn, Text: "还没有同意使用健康信息。可以写病历；签名发药前要先登记同意。",
@@ -124,8 +149,8 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 		for _, c := range choices {
 			p.Choices[c.Name] = c
 		}
-		if err != nil || renewal {
-			return p, err
+		if renewal {
+			return p, nil
 		}
 		return p, p.markFirstVisit(l)
 	})
@@ -137,7 +162,7 @@ var (
 
 	labels = map[string]string{"past": "既往史", "results": "辅助检查", "code": "ICD-10", "plan": "医嘱"}
 	hints  = map[string]string{
-		"onset":     "年-月-日，可不填",
+		"onset":     "年-月-日",
 		"past":      "初诊必填；无特殊填“无”",
 		"allergies": "没有就写“无”",
 		"findings":  "上面的体征会自动写入",

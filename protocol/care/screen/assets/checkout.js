@@ -81,10 +81,16 @@
   new MutationObserver(adopt).observe(document.body, { childList: true, characterData: true, subtree: true, attributeFilter: ['open'] });
   // A repaint reuses the fields. What was entered for one sale must not fill the lines of the next.
   const saleOnPage = () => all(document, 'form[data-checkout]')[0]?.dataset.sale;
-  let sale = saleOnPage();
+  const extrasOnPage = () => all(document, 'form[data-checkout]')[0]?.dataset.extras;
+  let sale = saleOnPage(), extras = extrasOnPage();
   document.addEventListener('htmx:after:swap', () => {
     if (sale !== saleOnPage()) all(document, 'form[data-checkout]').forEach((form) => form.reset());
-    sale = saleOnPage();
+    // Nor may the rows' earlier contents replace the fees that a review has just made due.
+    for (const row of extras === extrasOnPage() ? [] : all(document, '[data-extra]')) {
+      row.querySelector('select').value = row.querySelector('option[selected]')?.value ?? '';
+      row.querySelector('input').value = row.querySelector('input').defaultValue;
+    }
+    [sale, extras] = [saleOnPage(), extrasOnPage()];
     adopt();
   });
   adopt();
@@ -115,6 +121,11 @@
     row.querySelector('[name=packs]').value = Math.floor(pieces / per);
     row.querySelector('[name=pieces]').value = pieces % per || '';
     changed(row.querySelector('[name=pieces]'));
+  });
+
+  document.addEventListener('click', ({ target }) => {
+    const select = target instanceof Element && target.closest('[data-drop]')?.parentElement?.querySelector('select');
+    if (select) changed(Object.assign(select, { value: '' }));
   });
 
   // ---- scanning -----------------------------------------------------------

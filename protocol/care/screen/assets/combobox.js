@@ -19,6 +19,8 @@
       this.input = input;
       this.source = source;
       this.choose = choose;
+      /** @type {Record<string, string>} sent with every search */
+      this.filter = {};
       this.timer = 0;
       this.active = 0;
       this.list = Object.assign(document.createElement('ul'), { id: `${input.id}-list`, role: 'listbox', tabIndex: -1 });
@@ -50,7 +52,7 @@
       const typed = this.input.value;
       const q = typed.split(/[;；]/).at(-1)?.trim();
       if (!q) return;
-      const found = await Combobox.ask(this.source, { q });
+      const found = await Combobox.ask(this.source, { ...this.filter, q });
       if (this.input.value !== typed || document.activeElement !== this.input) return;
       this.show(found ?? []);
       this.status.textContent = (found ? (found.length ? '' : words.none) : words.failed) ?? '';

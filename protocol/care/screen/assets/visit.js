@@ -1,14 +1,12 @@
 // @ts-check
-// The visit page: note templates, search as you type, medicine rows with their prices, and order sets. The form also works
-// without it.
+// The visit page's note: templates, the diagnosis search, quoting an earlier visit, and the form's keys. It also has
+// the helpers of visit-lines.js, visit-herbs.js and visit-orders.js. The form works without any of them.
 (() => {
   'use strict';
 
   const { Combobox } = /** @type {any} */ (window);
   const words = document.currentScript?.dataset ?? {};
   const blank = '【待填】';
-  const pauseMs = 150;
-  const defaultDays = '3';
   const [form] = /** @type {HTMLFormElement[]} */ ([...document.querySelectorAll('.visit-form')]);
   const child = 'child' in form.dataset;
 
@@ -41,8 +39,13 @@
     const [name, code] = [field('diagnosis'), field('code')];
     const names = () => name.value.split(/[;；]/).map((n) => n.trim());
     const codes = () => code.value.split(/[,，]/).map((c) => c.trim()).filter(Boolean);
-    const paired = names().length === codes().length;
-    const owners = new Map(codes().map((c, i) => [c, paired ? names()[i] : name.value]));
+    const owners = new Map();
+    const adopt = () => {
+      const paired = names().length === codes().length;
+      codes().forEach((c, i) => owners.set(c, paired ? names()[i] : name.value));
+    };
+    adopt();
+    form.addEventListener('quoted', adopt);
     /** @param {string} text */
     const codesFor = (text) => codes().filter((c) => text.includes(owners.get(c) ?? ''));
     name.addEventListener('change', () => set(code, codesFor(name.value).join(',')));
@@ -103,148 +106,36 @@
     }
   }
 
-  /** What the server says a line costs. The saved prescription, not this, is what is charged. */
-  class Price {
-    /**
-     * @param {HTMLElement} holder @param {() => boolean} ordered @param {() => Record<string, string>} values
-     * @param {(quote: any) => void} shown
-     */
-    constructor(holder, ordered, values, shown = () => {}) {
-      this.ordered = ordered;
-      this.values = values;
-      this.shown = shown;
-      this.cell = all('.visit-price', holder)[0];
-      this.asked = '';
-      this.quote = null;
-    }
-
-    async refresh() {
-      const values = this.values();
-      const asked = JSON.stringify(values);
-      if (asked === this.asked) return;
-      this.asked = asked;
-      const quote = values.medicine ? await Combobox.ask('/visit/quote', values) : null;
-      if (asked !== this.asked) return;
-      this.quote = quote;
-      this.cell.replaceChildren(...(quote?.unit ? [
-        span(quote.short ? 'short' : 'hint', `${stockText(quote.stock)}${quote.short ? ` ${words.short}` : ''}`),
-        span('', `${quote.packs ? yuan(quote.fen) : '—'}${quote.selfPaid ? ` ${words.own}` : ''}`),
-      ] : []));
-      this.shown(quote);
-    }
-  }
-
-  /** One medicine. Until it is named, only its search field shows. */
-  class Row {
-    /** @param {HTMLElement} line @param {number} index */
-    constructor(line, index) {
-      this.line = line;
-      this.field = (/** @type {string} */ name) => field(`rx.${index + 1}.${name}`);
-      this.skinTest = false;
-      const unit = span('unit', '');
-      this.field('dose').after(unit);
-      this.price = new Price(line, () => !this.blank(), () => this.values(), (quote) => {
-        unit.textContent = quote?.unit ?? '';
-        this.skinTest = !!quote?.skinTest;
-        if (this.skinTest) this.field('test').value ||= 'before';
-        this.field('packs').placeholder = quote?.packs || '';
-        all('.visit-amounts', line)[0].textContent = quote?.amounts ?? '';
-        this.arrange();
-      });
-      enable(all('[data-remove]', line)[0], () => {
-        this.fill({});
-        rows.find((row) => row.blank())?.field('medicine').focus();
-      });
-      const render = (/** @type {any} */ { label, values }) => [span('', label), span('hint', stockText(values.stock)), span('', `¥${values.price}`)];
-      this.search = new Combobox(this.field('medicine'), '/prescription/options', (/** @type {any} */ values) => {
-        this.fill({ days: rows[index - 1]?.field('days').value || defaultDays, ...values });
-        this.field('dose').select();
-        this.field('dose').focus();
-      }, render);
-    }
-
-    blank() { return !this.field('medicine').value && !this.field('dose').value; }
-
-    values() {
-      const weight = child ? field('rx.weight').value || field('vitals.weight')?.value : '';
-      const typed = ['medicine', 'dose', 'often', 'days', 'packs'].map((name) => [name, this.field(name).value]);
-      return { ...Object.fromEntries(typed), weight: weight ?? '' };
-    }
-
-    /** Nothing of the medicine before stays, and a child never gets an adult's dose. @param {Record<string, string>} values */
-    fill(values) {
-      for (const input of all('input, select', this.line)) {
-        const name = input.name.split('.')[2];
-        set(input, child && (name === 'dose' || name === 'rate') ? '' : values[name] ?? '');
-      }
-    }
-
-    arrange() {
-      this.line.toggleAttribute('data-blank', this.blank() && !this.line.querySelector('.wrong'));
-      for (const more of all('.visit-more>.field', this.line)) {
-        const needed = more.dataset.field?.endsWith('.test') ? this.skinTest
-          : this.field('route').value.startsWith('4') || !!all('input, select', more)[0].value; // 4: injections
-        more.hidden = !needed && !more.matches('.wrong');
-      }
-    }
-  }
-
-  const rows = all('fieldset.visit-line').map((line, i) => new Row(line, i));
-  const prices = [...rows.map((row) => row.price), ...all('[data-quote]').map((box) => new Price(
-    /** @type {HTMLElement} */ (box.parentElement),
-    () => box.checked,
-    () => {
-      const [was, days] = [Object.fromEntries(new URLSearchParams(box.dataset.quote)), field('rx.days').value];
-      return days ? { ...was, days, packs: '' } : was;
-    },
-  ))];
-
-  async function showTotal() {
-    await Promise.all(prices.map((price) => price.refresh()));
-    const ordered = prices.filter((price) => price.ordered());
-    const medicines = ordered.reduce((sum, price) => sum + (price.quote?.fen ?? 0), 0);
-    all('[data-medicines]', form)[0].textContent = yuan(medicines);
-    all('[data-total]', form)[0].textContent = yuan(medicines + Math.round(Number(form.dataset.fee ?? 0) * 100));
-    const warning = ordered.length > rows.length ? words.full : ordered.some((price) => !price.quote?.packs) ? words.unpriced : '';
-    Object.assign(all('[data-warning]', form)[0], { textContent: warning, hidden: !warning });
-  }
-
-  let timer = 0;
-  function changed() {
-    const next = rows.find((row) => row.blank());
-    for (const row of rows) {
-      row.arrange();
-      row.line.hidden = row !== next && row.line.hasAttribute('data-blank') && !row.line.matches(':focus-within');
-    }
-    const named = rows.map((row) => row.field('medicine').value);
-    for (const button of all('[data-line]', form)) {
-      const medicine = new URLSearchParams(button.dataset.line).get('medicine');
-      button.ariaDisabled = String(!medicine || !next || named.includes(medicine));
-    }
-    timer ||= window.setTimeout(() => { timer = 0; showTotal(); }, pauseMs);
-  }
-
-  /** A set only offers its lines. Each is taken over by a press of its own (R-20). */
-  function orderSets() {
-    for (const button of all('[data-set]')) {
-      const panel = /** @type {HTMLElement} */ (document.getElementById(button.getAttribute('aria-controls') ?? ''));
+  /** 引用 fills the fields that the doctor has not written, and replaces an earlier quote. */
+  function earlierVisits() {
+    let quoted = new URLSearchParams();
+    /** @param {string} name */
+    const free = (name) => ['', quoted.get(name)].includes(field(name).value);
+    for (const button of all('[data-earlier]')) {
       enable(button, () => {
-        button.ariaExpanded = String(panel.hidden);
-        panel.hidden = !panel.hidden;
-        all('[data-line]:enabled', panel)[0]?.focus();
+        const values = new URLSearchParams(button.dataset.earlier);
+        const names = [...values.keys()].filter((name) => free(name) && (name !== 'code' || free('diagnosis')));
+        names.forEach((name) => set(field(name), values.get(name) ?? ''));
+        quoted = new URLSearchParams(names.map((name) => [name, field(name).value]));
+        if (names.includes('code')) form.dispatchEvent(new Event('quoted'));
+        field('complaint').focus();
       });
-      for (const line of all('[data-line]', panel)) {
-        line.addEventListener('click', () => {
-          const row = rows.find((r) => r.blank());
-          if (!row || line.ariaDisabled === 'true') return;
-          row.fill(Object.fromEntries(new URLSearchParams(line.dataset.line)));
-          const left = all('[data-line][aria-disabled=false]', panel);
-          if (!left.length) [panel.hidden, button.ariaExpanded] = [true, 'false'];
-          (row.field('dose').value && left[0] || row.field('dose')).focus();
-        });
-      }
     }
   }
+
+  /** A line's stock and amount. @param {{stock: string, short: boolean}} quote @param {string} amount */
+  const priceCell = (quote, amount) => [
+    span(quote.short ? 'short' : 'hint', `${stockText(quote.stock)}${quote.short ? ` ${words.short}` : ''}`),
+    span('', amount),
+  ];
+  /** @param {{label: string, values: Record<string, string>}} found */
+  const medicineOption = ({ label, values }) => [
+    span('', label), span('hint', stockText(values.stock)), span('', `¥${values.price}`),
+  ];
+
+  Object.assign(window, {
+    Visit: { form, words, child, field, all, set, enable, span, yuan, priceCell, medicineOption },
+  });
 
   /** Says that the patient is present, as the button's label states, and saves. @param {HTMLInputElement} button */
   function attestAndSave(button) {
@@ -258,16 +149,6 @@
   }
 
   all('[data-attest]').forEach(attestAndSave);
-  orderSets();
-  all('[data-totals]', form)[0].hidden = false;
-  form.addEventListener('input', changed);
-  changed();
-  showTotal();
-
-  // The status bar grows in an outage, and must not cover the total and the button.
-  for (const foot of all('.foot')) {
-    new ResizeObserver(() => { all('.visit-bar', form)[0].style.bottom = `max(2.2rem, ${foot.offsetHeight}px)`; }).observe(foot);
-  }
 
   // Enter goes to the next field, as in hospital software. It must not save half a visit.
   /** @type {EventTarget | null} */
@@ -288,6 +169,7 @@
   if ('preset' in form.dataset) {
     noteTemplates();
     diagnosisSearch();
+    earlierVisits();
   }
   const [first] = all('.visit-vitals input, .visit [type=password]');
   if (!document.querySelector('.errors')) first?.focus({ preventScroll: true });

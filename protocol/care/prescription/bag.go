@@ -1,0 +1,154 @@
+package prescription
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+const (
+	maxBags     = 3
+	maxBagLines = 4
+)
+
+// CV06.00.102 has one code for a drip and a push. A stored line is a drip if it has a rate.
+const (
+	routeDrip     = "drip"
+	routePush     = "push"
+	intramuscular = "403"
+)
+
+var bagRoutes = []care.Coded{
+	{Code: routeDrip, Label: "静脉滴注"},
+	{Code: routePush, Label: "静脉推注"},
+	{Code: intramuscular, Label: "肌肉注射"},
+}
+
+// Bag is medicines that are mixed and given together. Each takes the bag's route, frequency, days and rate.
+type Bag struct {
+	Route string  `json:"route,omitempty"` // one of bagRoutes
+	Often string  `json:"often,omitempty"`
+	Days  int     `json:"days,omitzero"`
+	Rate  int     `json:"rate,omitzero"` // drops a minute
+	Line1 BagLine `json:"1,omitzero"`
+	Line2 BagLine `json:"2,omitzero"`
+	Line3 BagLine `json:"3,omitzero"`
+	Line4 BagLine `json:"4,omitzero"`
+}
+
+// BagLine is one medicine of a Bag.
+type BagLine struct {
+	Medicine string           `json:"medicine,omitempty"` // a medicineLabel, or a unique name
+	Dose     protocol.Decimal `json:"dose,omitempty"`
+	Packs    int              `json:"packs,omitzero"` // none: as many as the course takes
+	Heed     string           `json:"heed,omitempty"`
+}
+
+// bagFields are the fields of an Entry that a Bag states for all its lines.
+var bagFields = []string{"route", "often", "days", "rate"}
+
+func bagPrefix(i int) string { return "bag" + itoa(i+1) + "." }
+
+func (b *Bag) lines() [maxBagLines]BagLine { return [...]BagLine{b.Line1, b.Line2, b.Line3, b.Line4} }
+
+func (l BagLine) filled() bool { return l.Medicine != "" || l.Dose != "" }
+
+func (b *Bag) empty() bool {
+	lines := b.lines()
+	return !slices.ContainsFunc(lines[:], BagLine.filled)
+}
+
+// routeCode is the stored route of a form's choice.
+func routeCode(choice string) string {
+	if choice == routeDrip || choice == routePush {
+		return intravenous
+	}
+	return choice
+}
+
+// routeChoice is the opposite of routeCode.
+func (l *Line) routeChoice() string {
+	switch {
+	case l.Route != intravenous:
+		return l.Route
+	case l.Rate > 0:
+		return routeDrip
+	}
+	return routePush
+}
+
+func (b *Bag) checkRate() error {
+	switch {
+	case b.Route == routeDrip && b.Rate == 0:
+		return protocol.Refuse("rate-wrong", "滴速请写每分钟 1 到 120 滴").OnField("rate")
+	case b.Route != routeDrip && b.Rate != 0:
+		return protocol.Refuse("rate-wrong", "只有静脉滴注才写滴速").OnField("rate")
+	}
+	return nil
+}
+
+// addBag adds a bag's lines as one group. old are the lines that the order replaces.
+func (p *Prescription) addBag(r protocol.Reader, b *Bag, group int, old []Line) error {
+	errs := []error{b.checkRate()}
+	for i, l := range b.lines() {
+		if !l.filled() {
+			continue
+		}
+		dosage := care.Dosage{
+			Medicine: care.ID(l.Medicine), Dose: l.Dose, Route: routeCode(b.Route), Often: b.Often, Days: b.Days,
+		}
+		err := p.addEntry(r, Entry{Dosage: dosage, Packs: l.Packs, Heed: l.Heed, Group: group, Rate: b.Rate}, old)
+		for _, no := range care.Refusals(err) {
+			switch {
+			case no.Field == "group": // the route is no injection
+				no.Field = "route"
+			case no.Field != "" && !slices.Contains(bagFields, no.Field):
+				no.Field = itoa(i+1) + "." + no.Field
+			}
+		}
+		errs = append(errs, err)
+	}
+	return care.JoinRefusals(errs...)
+}
+
+// addBags numbers the bags with the group numbers that no single line uses, so that nothing joins a bag by accident.
+func (o *Order) addBags(r protocol.Reader, p *Prescription, old []Line) error {
+	entries, group := o.entries(), 0
+	taken := func(e Entry) bool { return !e.blank() && e.Group == group }
+	var errs []error
+	for i, b := range o.bags() {
+		if b.empty() {
+			continue
+		}
+		for group++; slices.ContainsFunc(entries[:], taken); {
+			group++
+		}
+		errs = append(errs, care.InField(bagPrefix(i), p.addBag(r, &b, min(group, mostLines), old)))
+	}
+	return care.JoinRefusals(errs...)
+}
+
+// splitBags sorts saved lines into the form's bags and single rows. A group that fits no bag stays in the rows, with
+// its group number.
+func splitBags(lines []Line) (single []Line, bags [][]Line) {
+	p := Prescription{Lines: lines}
+	for i := range lines {
+		together := p.together(i)
+		if together[0] != i {
+			continue
+		}
+		var group []Line
+		for _, j := range together {
+			group = append(group, lines[j])
+		}
+		first := &lines[i]
+		mixed := first.Route == intravenous || first.Route == intramuscular && first.Group > 0
+		if mixed && len(group) <= maxBagLines && len(bags) < maxBags {
+			bags = append(bags, group)
+		} else {
+			single = append(single, group...)
+		}
+	}
+	return single, bags
+}

@@ -1,0 +1,217 @@
+package prescription
+
+import (
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const (
+	kindTreatmentPlan protocol.Kind = "treatment-plan"
+
+	treatmentField = "treatment." // the prefix of OrderedTreatments' fields within an Order
+	maxTreatments  = 4
+)
+
+// treatmentPlan is what the doctor ordered from the price list, and which route fees are not to be charged. It books
+// nothing: the checkout proposes it. Only the visit's station writes it. ID: the note's.
+type treatmentPlan struct {
+	Person care.ID       `json:"person"`
+	Items  []plannedItem `json:"items,omitempty"`
+	Waived []string      `json:"waived,omitempty"` // codes of route fees
+	Sales  int           `json:"sales,omitzero"`   // that the bill had when Items last changed
+	By     care.ID       `json:"by"`
+	Site   protocol.Site `json:"site"`
+	At     time.Time     `json:"at"`
+	Rest   protocol.Rest `json:",unknown"`
+}
+
+type plannedItem struct {
+	Code  string `json:"code"`
+	Count int    `json:"count"`
+}
+
+func treatmentPlanRef(note care.ID) protocol.Ref {
+	return protocol.Ref{Kind: kindTreatmentPlan, ID: note}
+}
+
+// treatmentPlanOf is empty for a visit without one.
+func treatmentPlanOf(r protocol.Reader, note care.ID) (treatmentPlan, error) {
+	if !note.Valid() {
+		return treatmentPlan{}, nil
+	}
+	return care.ReadOrNone[treatmentPlan](r, treatmentPlanRef(note))
+}
+
+func (p *treatmentPlan) counts() map[string]int {
+	out := map[string]int{}
+	for _, item := range p.Items {
+		out[item.Code] += item.Count
+	}
+	return out
+}
+
+// uncharged counts the items that are still to be charged, by code. The first checkout after the order decides on all
+// of them, so one that was removed there is not proposed again.
+func (p *treatmentPlan) uncharged(a *care.VisitAccount) map[string]int {
+	out, charged := map[string]int{}, chargedItems(a)
+	for code, n := range p.counts() {
+		if len(a.Sales) <= p.Sales && n > charged[code] {
+			out[code] = n - charged[code]
+		}
+	}
+	return out
+}
+
+// OrderedTreatments is the part of an Order that comes from the station's price list.
+type OrderedTreatments struct {
+	Shown  bool           `json:"shown,omitzero"` // the form had these fields, so that blank ones clear the saved plan
+	Line1  OrderedService `json:"1,omitzero"`
+	Line2  OrderedService `json:"2,omitzero"`
+	Line3  OrderedService `json:"3,omitzero"`
+	Line4  OrderedService `json:"4,omitzero"`
+	Waived []string       `json:"waive,omitempty"` // codes of route fees
+}
+
+// OrderedService is one treatment or material.
+type OrderedService struct {
+	Code  string `json:"code,omitempty"`
+	Count int    `json:"count,omitzero"` // none: one
+}
+
+func (o *OrderedTreatments) lines() [maxTreatments]OrderedService {
+	return [...]OrderedService{o.Line1, o.Line2, o.Line3, o.Line4}
+}
+
+func (o *OrderedTreatments) items() (out []plannedItem) {
+	for _, l := range o.lines() {
+		if l.Code != "" {
+			out = append(out, plannedItem{l.Code, max(l.Count, 1)})
+		}
+	}
+	return out
+}
+
+// differs reports whether saving would change the visit's plan.
+func (o *OrderedTreatments) differs(r protocol.Reader, note care.ID) (bool, error) {
+	if !o.Shown && len(o.items())+len(o.Waived) == 0 {
+		return false, nil
+	}
+	saved, err := treatmentPlanOf(r, note)
+	return !slices.Equal(saved.Items, o.items()) || !slices.Equal(saved.Waived, o.Waived), err
+}
+
+func (o *OrderedTreatments) check(prices []care.Price) error {
+	var errs []error
+	for i, l := range o.lines() {
+		at := slices.IndexFunc(prices, func(p care.Price) bool { return p.Code == l.Code })
+		switch row := itoa(i + 1); {
+		case l.Code == "":
+		case at < 0:
+			errs = append(errs, protocol.Refuse("price-missing", "本站的收费标准里没有这一项").OnField(row+".code"))
+		case l.Count < 0 || l.Count > maxCount:
+			errs = append(errs, protocol.Refuse("count-wrong", "%s：数量请写 1 到 999", prices[at].Name).OnField(row+".count"))
+		}
+	}
+	for _, code := range o.Waived {
+		if !slices.ContainsFunc(routeFees(prices), func(f routeFee) bool { return f.Code == code }) {
+			errs = append(errs, protocol.Refuse("price-missing", "本站的收费标准里没有这一项").OnField("waive"))
+		}
+	}
+	return care.JoinRefusals(errs...)
+}
+
+// save replaces the visit's plan, so that saving a form twice orders nothing twice.
+func (o *OrderedTreatments) save(d *care.Deed, note care.ID) error {
+	changed, err := o.differs(d, note)
+	if err != nil {
+		return err
+	}
+	if !changed {
+		return nil
+	}
+	prices, err := orderablePrices(d)
+	if err != nil {
+		return err
+	}
+	if err := o.check(prices); err != nil {
+		return err
+	}
+	b, err := openDraft(d, note)
+	switch {
+	case err != nil:
+		return err
+	case b.note == "":
+		return protocol.Refuse("visit-elsewhere", "本站没有这次就诊，不能在这里收费")
+	case b.visit.By != d.Actor.ID:
+		return notYours()
+	}
+	plan, err := treatmentPlanOf(d, note)
+	if err != nil {
+		return err
+	}
+	if !slices.Equal(plan.Items, o.items()) {
+		plan.Items, plan.Sales = o.items(), len(b.account.Sales)
+	}
+	plan.Person, plan.Waived, plan.By, plan.Site, plan.At = b.visit.Person, o.Waived, d.Actor.ID, d.Site(), d.Now()
+	_, err = care.Write(d, protocol.Draft{Ref: treatmentPlanRef(note), Subject: plan.Person}, &plan)
+	return err
+}
+
+// orderablePrices is the station's price list without its visit fees.
+func orderablePrices(r protocol.Reader) ([]care.Price, error) {
+	prices, err := stationPrices(r)
+	if err != nil || len(prices) == 0 {
+		return nil, err
+	}
+	station, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(care.ID(r.Site())))
+	return slices.DeleteFunc(prices, func(p care.Price) bool {
+		return slices.ContainsFunc(station.Visits, func(v care.VisitPrice) bool { return v.Code == p.Code })
+	}), err
+}
+
+// TreatmentsForm submits OrderedTreatments. It has no Prices in the county, or at a station without a price list.
+type TreatmentsForm struct {
+	Prices []care.Price
+	Rows   []TreatmentRow
+	Fees   []FeeChoice // every route fee of the price list; the page's script shows those that the order brings
+}
+
+// TreatmentRow has the fields of an OrderedService.
+type TreatmentRow struct{ Code, Count screen.Field }
+
+// FeeChoice is a route fee that can be waived.
+type FeeChoice struct {
+	care.Price
+	Waived bool
+}
+
+func treatmentsForm(r protocol.Reader, note care.ID) (f TreatmentsForm, err error) {
+	if f.Prices, err = orderablePrices(r); err != nil || len(f.Prices) == 0 {
+		return f, err
+	}
+	plan, err := treatmentPlanOf(r, note)
+	if err != nil {
+		return f, err
+	}
+	options := []screen.Option{{}}
+	for _, p := range f.Prices {
+		options = append(options, screen.Option{Value: p.Code, Label: p.Name})
+	}
+	for i, item := range append(plan.Items, make([]plannedItem, maxTreatments)...)[:maxTreatments] {
+		prefix := orderField + treatmentField + itoa(i+1)
+		f.Rows = append(f.Rows, TreatmentRow{
+			screen.Field{Name: prefix + ".code", Label: "治疗或材料", Type: "select", Value: item.Code, Options: options},
+			screen.Field{Name: prefix + ".count", Label: "数量", Type: "number", Value: countText(item.Count), Hint: "1", Optional: true},
+		})
+	}
+	for _, fee := range routeFees(f.Prices) {
+		if !slices.ContainsFunc(f.Fees, func(c FeeChoice) bool { return c.Code == fee.Code }) {
+			f.Fees = append(f.Fees, FeeChoice{fee.Price, slices.Contains(plan.Waived, fee.Code)})
+		}
+	}
+	return f, nil
+}

@@ -1,0 +1,223 @@
+// @ts-check
+// The visit page's medicine rows and infusion bags, with their prices.
+(() => {
+  'use strict';
+
+  const { Combobox, Visit } = /** @type {any} */ (window);
+  const { words, child, field, all, set, enable, span, yuan, priceCell, medicineOption } = Visit;
+  const defaultDays = '3';
+  const intravenous = '404';
+  const packUnits = new URLSearchParams(words.units);
+
+  /** @typedef {Record<string, string>} Values */
+
+  /** What the server says a line costs. The saved prescription, not this, is what is charged. */
+  class Price {
+    /**
+     * @param {HTMLElement} holder @param {() => boolean} ordered @param {() => Values} values
+     * @param {(quote: any) => void} shown
+     */
+    constructor(holder, ordered, values, shown = () => {}) {
+      this.ordered = ordered;
+      this.values = values;
+      this.shown = shown;
+      this.cell = all('.visit-price', holder)[0];
+      this.asked = '';
+      /** @type {any} */
+      this.quote = null;
+    }
+
+    async refresh() {
+      const values = this.values();
+      const asked = JSON.stringify(values);
+      if (asked === this.asked) return;
+      this.asked = asked;
+      const quote = values.medicine ? await Combobox.ask('/visit/quote', values) : null;
+      if (asked !== this.asked) return;
+      this.quote = quote;
+      const amount = `${quote?.packs ? yuan(quote.fen) : '—'}${quote?.selfPaid ? ` ${words.own}` : ''}`;
+      this.cell.replaceChildren(...(quote?.unit ? priceCell(quote, amount) : []));
+      this.shown(quote);
+    }
+  }
+
+  /** One medicine. Until it is named, only its search field shows. */
+  class Row {
+    /** @param {HTMLElement} line @param {Bag | null} bag @param {(row: Row, values: Values) => void} chosen */
+    constructor(line, bag, chosen) {
+      this.line = line;
+      this.bag = bag;
+      this.prefix = all('input', line)[0].name.replace(/medicine$/, '');
+      this.skinTest = false;
+      const [unit, packUnit] = [span('unit', ''), span('unit', '')];
+      this.field('dose').after(unit);
+      this.field('packs').after(packUnit);
+      this.price = new Price(line, () => !this.blank(), () => this.values(), (quote) => {
+        unit.textContent = quote?.unit ?? '';
+        packUnit.textContent = packUnits.get(quote?.packUnit) ?? '';
+        this.skinTest = !!quote?.skinTest;
+        if (this.skinTest && !bag) this.field('test').value ||= 'before';
+        this.field('packs').placeholder = quote?.packs || '';
+        const notes = [quote?.amounts, bag && this.skinTest && words.test];
+        all('.visit-amounts', line)[0].textContent = notes.filter(Boolean).join(' · ');
+        this.arrange();
+      });
+      enable(all('[data-remove]', line)[0], () => {
+        this.fill({});
+        (bag?.rows ?? rows).find((row) => row.blank())?.field('medicine').focus();
+      });
+      const choose = (/** @type {Values} */ values) => chosen(this, values);
+      this.search = new Combobox(this.field('medicine'), '/prescription/options', choose, medicineOption);
+    }
+
+    /** The row's own field, or else its bag's. @param {string} name @returns {HTMLInputElement} */
+    field(name) { return field(this.prefix + name) ?? this.bag?.field(name); }
+
+    blank() { return !this.field('medicine').value && !this.field('dose').value; }
+
+    values() {
+      const weight = child ? field('rx.weight').value || field('vitals.weight')?.value : '';
+      const names = ['medicine', 'dose', 'often', 'days', 'packs', 'route'];
+      const typed = Object.fromEntries(names.map((name) => [name, this.field(name).value]));
+      if (typed.route === intravenous) typed.route = this.field('rate').value ? 'drip' : 'push';
+      return { ...typed, weight: weight ?? '' };
+    }
+
+    /** Nothing of the medicine before stays, and a child never gets an adult's dose. @param {Values} values */
+    fill(values) {
+      for (const input of all('input, select', this.line)) {
+        const name = input.name.slice(this.prefix.length);
+        set(input, child && (name === 'dose' || name === 'rate') ? '' : values[name] ?? '');
+      }
+    }
+
+    focusDose() {
+      this.line.dispatchEvent(new Event('reveal', { bubbles: true }));
+      this.field('dose').select();
+      this.field('dose').focus();
+    }
+
+    arrange() {
+      this.line.toggleAttribute('data-blank', this.blank() && !this.line.querySelector('.wrong'));
+      for (const more of all('.visit-more>.field', this.line)) {
+        const needed = more.dataset.field.endsWith('.test') ? this.skinTest
+          : this.field('route').value === intravenous || !!all('input, select', more)[0].value;
+        more.hidden = !needed && !more.matches('.wrong');
+      }
+    }
+  }
+
+  /** Medicines that are given together, with one route, frequency, length and rate. */
+  class Bag {
+    /** @param {HTMLElement} holder @param {number} index */
+    constructor(holder, index) {
+      this.holder = holder;
+      /** @type {(name: string) => HTMLInputElement} */
+      this.field = (name) => field(`rx.bag${index + 1}.${name}`);
+      this.source = ''; // the set and group whose lines it holds
+      this.provisional = false; // the frequency is only the fluid's usual one
+      /** @type {Row[]} */
+      this.rows = all('fieldset.visit-line', holder).map((/** @type {HTMLElement} */ line) => (
+        new Row(line, this, (row, values) => this.add(row, values).focusDose())
+      ));
+      this.field('often').addEventListener('change', () => { this.provisional = false; });
+      this.field('route').addEventListener('change', () => set(this.field('rate'), ''));
+    }
+
+    blank() { return this.rows.every((row) => row.blank()); }
+
+    /** @param {Row} row @param {Values} values */
+    add(row, values) {
+      const first = this.rows.every((other) => other === row || other.blank());
+      if (first) this.source = '';
+      if (values.often && (!this.field('often').value || this.provisional && (first || !values.fluid))) {
+        set(this.field('often'), values.often);
+        this.provisional = !!values.fluid;
+      }
+      set(this.field('days'), this.field('days').value || defaultDays);
+      row.fill(values);
+      return row;
+    }
+
+    /** Begins an empty bag with the usage of a saved line. @param {Values} values */
+    use(values) {
+      const saved = values.rate ? 'drip' : 'push';
+      set(this.field('route'), values.route === intravenous ? saved : values.route);
+      for (const name of ['often', 'days', 'rate']) set(this.field(name), child && name === 'rate' ? '' : values[name] ?? '');
+      this.provisional = false;
+    }
+
+    arrange() {
+      const rate = /** @type {HTMLElement} */ (this.field('rate').closest('.field'));
+      rate.hidden = this.field('route').value !== 'drip' && !this.field('rate').value;
+      this.holder.toggleAttribute('data-blank', this.blank() && !this.holder.querySelector('.wrong'));
+      arrangeRows(this.rows);
+    }
+  }
+
+  /** Shows the first blank row, and hides the other blank ones. @param {Row[]} list */
+  function arrangeRows(list) {
+    const next = list.find((row) => row.blank());
+    for (const row of list) {
+      row.arrange();
+      row.line.hidden = row !== next && row.line.hasAttribute('data-blank') && !row.line.matches(':focus-within');
+    }
+  }
+
+  /** An intravenous medicine begins a bag, wherever it was searched for. @param {Row} row @param {Values} values */
+  function chooseSingle(row, values) {
+    const bag = values.route === intravenous && bags.find((b) => b.blank());
+    if (bag) {
+      row.fill({});
+      bag.add(bag.rows[0], values).focusDose();
+      return;
+    }
+    row.fill({ days: rows[rows.indexOf(row) - 1]?.field('days').value || defaultDays, ...values });
+    row.focusDose();
+  }
+
+  /** Takes over a line of a set. Lines share a bag only if they did in that set.
+   * @param {Values} values @param {string} setName @returns {Row | undefined} */
+  function takeLine(values, setName) {
+    if (values.route !== intravenous && !(values.group && values.route === '403')) {
+      const row = rows.find((r) => r.blank());
+      row?.fill(values);
+      return row;
+    }
+    const source = `${setName} ${values.group ?? values.medicine}`;
+    const bag = bags.find((b) => b.source === source && !b.blank()) ?? bags.find((b) => b.blank());
+    if (!bag) return undefined;
+    if (bag.blank()) bag.use(values);
+    bag.source = source;
+    const row = bag.rows.find((r) => r.blank());
+    row?.fill(values);
+    return row;
+  }
+
+  function arrange() {
+    arrangeRows(rows);
+    const next = bags.find((bag) => bag.blank());
+    for (const bag of bags) {
+      bag.arrange();
+      bag.holder.hidden = bag !== next && bag.holder.hasAttribute('data-blank') && !bag.holder.matches(':focus-within');
+    }
+  }
+
+  /** @type {Row[]} */
+  const rows = all('#order-medicines fieldset.visit-line').map((/** @type {HTMLElement} */ line) => (
+    new Row(line, null, chooseSingle)
+  ));
+  /** @type {Bag[]} */
+  const bags = all('.visit-bag').map((/** @type {HTMLElement} */ holder, /** @type {number} */ i) => new Bag(holder, i));
+  /** @type {Price[]} */
+  const renewals = all('[data-quote]').map((/** @type {HTMLInputElement} */ box) => new Price(
+    /** @type {HTMLElement} */ (box.parentElement),
+    () => box.checked,
+    () => {
+      const [was, days] = [Object.fromEntries(new URLSearchParams(box.dataset.quote)), field('rx.days').value];
+      return days ? { ...was, days, packs: '' } : was;
+    },
+  ));
+
+  Visit.lines = { rows, bags, renewals, takeLine, arrange };
+})();

@@ -1,0 +1,110 @@
+package visit
+
+import (
+	"errors"
+	"net/url"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+const (
+	kindReport protocol.Kind = "report"
+
+	historyVisits  = 4
+	historyReports = 3
+)
+
+// History is the panel beside a new visit.
+type History struct {
+	Visits, Reports []HistoryItem
+}
+
+// HistoryItem is a record as the chart's timeline words it.
+type HistoryItem struct {
+	care.ChartItem
+	Values string // of a visit: the fields that 引用 fills in, encoded as a query
+}
+
+// Day is the item's date.
+func (h HistoryItem) Day() string { return h.At.In(care.Zone).Format(time.DateOnly) }
+
+// Mark is the item's status, in the colour of its level.
+func (h HistoryItem) Mark() screen.Mark {
+	kinds := [...]screen.Kind{screen.Calm, screen.Warn, screen.Bad}
+	return screen.Mark{Kind: kinds[min(h.Level, care.ChartCritical)], Text: h.Status}
+}
+
+// historyOf is nil if there is nothing to show, or the viewer may not read the chart. The caller checks consent.
+func historyOf(l *care.Look, person care.ID) (*History, error) {
+	err := care.NeedChart(l, person)
+	if _, refused := protocol.AsRefusal(err); refused {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var h History
+	if h.Visits, err = latestItems(l, person, care.KindVisitNote, historyVisits); err != nil {
+		return nil, err
+	}
+	if h.Reports, err = latestItems(l, person, kindReport, historyReports); err != nil {
+		return nil, err
+	}
+	shown := len(h.Visits) + len(h.Reports)
+	if shown == 0 {
+		return nil, nil
+	}
+	l.Saw(person, shown)
+	return &h, nil
+}
+
+func latestItems(l *care.Look, person care.ID, kind protocol.Kind, limit int) (out []HistoryItem, _ error) {
+	sources := care.Contributions[care.ChartTimeline](l.Roster())
+	at := slices.IndexFunc(sources, func(s care.ChartTimeline) bool { return s.Kind == kind })
+	if at < 0 {
+		return nil, nil
+	}
+	q := protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true, Limit: limit}
+	for rec, err := range l.Scan(q) {
+		if errors.Is(err, protocol.ErrNoIndex) { // it is being built, and the visit can be written meanwhile
+			return nil, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		item, err := historyItem(l, &sources[at], &rec)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, item)
+	}
+	return out, nil
+}
+
+// historyItem keeps a protected record locked after an opening too, as the chart does.
+func historyItem(l *care.Look, source *care.ChartTimeline, rec *protocol.Record) (HistoryItem, error) {
+	item, err := source.Item(l, rec)
+	if err != nil {
+		return HistoryItem{}, err
+	}
+	if item.Locked || care.Locked(rec) {
+		return HistoryItem{ChartItem: care.ChartItem{At: item.At, Path: item.Path, Title: "受特别保护的记录", Locked: true}}, nil
+	}
+	if rec.Ref.Kind != care.KindVisitNote {
+		return HistoryItem{ChartItem: item}, nil
+	}
+	var note care.NoteText
+	if err := protocol.Decode(rec.Head().Value, &note); err != nil {
+		return HistoryItem{}, err
+	}
+	// Findings and results are today's own, and medicines are renewed one by one.
+	values := url.Values{
+		"complaint": {note.Complaint}, "illness": {note.Illness}, "diagnosis": {note.Diagnosis}, "code": {note.Code},
+		"plan": {note.Plan},
+	}
+	return HistoryItem{item, values.Encode()}, nil
+}

@@ -1,0 +1,263 @@
+package visit_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/codec/pinyin"
+)
+
+const (
+	// A day is two doses: 4 vials at 1.20 and 2 bags at 3.50.
+	penicillinBag = "&rx.bag1.route=drip&rx.bag1.often=bid&rx.bag1.days=2&rx.bag1.rate=50" +
+		"&rx.bag1.1.medicine=氯化钠注射液&rx.bag1.1.dose=250&rx.bag1.2.medicine=注射用青霉素钠&rx.bag1.2.dose=0.96"
+	formulaTerms = "&rx.herbal.pattern=脾胃气虚证&rx.herbal.doses=5&rx.herbal.portions=2&rx.herbal.decoction=水煎&rx.herbal.use=内服"
+	// Five 剂 cost 5 × (15 × 0.16 + 6 × 0.05 + 6 × 0.35) = 24.00.
+	formula   = "&rx.herbal.herbs=党参 15g，甘草 6g，砂仁 6g 后下" + formulaTerms
+	dressings = "&rx.treatment.shown=true&rx.treatment.1.code=HY&rx.treatment.1.count=2"
+	noAllergy = "allergies=无"
+)
+
+// addTreatmentRoom stocks an infusion and herbs, and prices what goes with them.
+func (c *clinic) addTreatmentRoom() {
+	medicines := map[care.ID]care.Medicine{
+		"penicillin": {
+			Generic: "注射用青霉素钠", Strength: "0.48g", Form: "15", Unit: "g", Piece: "支", Each: "0.48", Usual: "0.96", Often: "bid",
+			Fen: 120, Ingredients: []string{"青霉素"}, Routes: []string{"404"}, SkinTest: true,
+		},
+		"saline": {
+			Generic: "氯化钠注射液", Strength: "250ml", Form: "18", Unit: "ml", Piece: "袋", Each: "250", Usual: "250", Often: "qd",
+			Fen: 350, Ingredients: []string{"氯化钠"}, Routes: []string{"404"},
+		},
+	}
+	for name, fen := range map[string]care.Fen{"党参": 16, "甘草": 5, "砂仁": 35, "海藻": 5} {
+		medicines[care.ID(fmt.Sprintf("herb-%x", name))] = care.Medicine{
+			Generic: name, Form: care.FormHerb, Unit: "g", Piece: "g", Each: "1", Usual: "6", Often: "qd", Fen: fen,
+			Ingredients: []string{name}, Routes: []string{"1"},
+		}
+	}
+	for id, m := range medicines {
+		m.Pack, m.Most, m.Keys = 1, "2000", pinyin.Index(m.Generic)
+		c.County().Seed(care.MedicineRef(id), "", &m)
+	}
+	for _, p := range []care.Price{
+		{Code: "IV", Name: "静脉输液", Unit: "次", Fen: 600}, {Code: "SET", Name: "一次性输液器", Unit: "套", Fen: 150},
+		{Code: "PS", Name: "皮试", Unit: "次", Fen: 200}, {Code: "HY", Name: "换药", Unit: "次", Fen: 800},
+	} {
+		p.Organisation = "v01"
+		c.County().Seed(care.PriceRef("v01", p.Code), "", &p)
+	}
+	c.Settle()
+	for id := range medicines {
+		c.station.Do(doctor, "prescription.stock-in", map[string]any{
+			"place": "v01", "medicine": id, "batch": "B1", "packs": 500, "expires": c.Now().AddDate(2, 0, 0).Format(time.DateOnly),
+		})
+	}
+}
+
+func orderClinic(t *testing.T) *clinic {
+	c := stockedClinic(t)
+	c.addTreatmentRoom()
+	c.certify()
+	return c
+}
+
+func orderForm(p visit.Page) *prescription.OrderForm { return p.Orders.(*prescription.OrderForm) }
+
+// approvedBag has the penicillin bag signed and reviewed, and its skin test read.
+func (c *clinic) approvedBag(fields, result string) (note, rx care.ID) {
+	page := c.review(noAllergy + penicillinBag + fields)
+	note, rx = page.Note, orderForm(page).ID
+	c.signVisit(note)
+	c.pharmacistApproves(note)
+	c.station.Do(doctor, "prescription.skin-test", prescription.SkinReading{Prescription: rx, Medicine: "penicillin", Result: result})
+	return note, rx
+}
+
+// expectProposed compares the checkout's filled rows and its total.
+func (c *clinic) expectProposed(note care.ID, want string) {
+	c.t.Helper()
+	checkout := c.visitPage(note).Sections.Checkout.(*prescription.Checkout)
+	var got []string
+	for _, l := range checkout.Extras {
+		got = append(got, fmt.Sprint(l.Code, "×", l.Quantity))
+	}
+	slices.Sort(got)
+	if text := strings.Join(append(got, checkout.Due().Yuan()), " "); text != want {
+		c.t.Errorf("the checkout proposes %q, want %q", text, want)
+	}
+}
+
+func (c *clinic) payCash(note care.ID, fields string) {
+	c.t.Helper()
+	_, err := c.submit("prescription.checkout", "paid=cash&note="+string(note)+fields)
+	c.must(err)
+}
+
+const dayOfBags = "&packs=2&packs=4"
+
+func (c *clinic) giveFirstDay(rx care.ID) {
+	for n := 1; n <= 2; n++ {
+		c.station.Do(doctor, "prescription.administer", prescription.DoseEntry{Prescription: rx, Medicine: "saline", Number: n, Outcome: "given"})
+		c.Advance(12 * time.Hour)
+	}
+}
+
+func TestEveryLineOfABagTakesItsUsage(t *testing.T) {
+	c := orderClinic(t)
+	form := orderForm(c.review(noAllergy + penicillinBag + line(1, "盐酸氨溴索片", 30, 3)))
+	var got []string
+	for _, r := range form.Saved[0].Rows {
+		got = append(got, fmt.Sprintln(r.Medicine, r.Group, r.How, r.Dosage.Often, r.Days, r.Rate, r.Packs, r.PackUnit))
+	}
+	want := "ambroxol 0 口服 qd 3 0 1 盒\nsaline 1 静脉滴注 bid 2 50 4 袋\npenicillin 1 静脉滴注 bid 2 50 8 支\n"
+	if text := strings.Join(got, ""); text != want {
+		t.Errorf("lines:\n%swant:\n%s", text, want)
+	}
+	if bag := form.Bags[0]; bag.Fields[0].Value != "drip" || bag.Lines[1][1].Value != "0.96" || form.Lines[1][0].Value != "" {
+		t.Errorf("the saved bag is not shown as one: %+v", bag)
+	}
+
+	// A row of a released form names its own group, which the bag must not join.
+	single := "&rx.1.medicine=盐酸氨溴索片&rx.1.dose=30&rx.1.route=404&rx.1.often=bid&rx.1.days=2&rx.1.group=1"
+	if rows := orderForm(c.review(noAllergy + penicillinBag + single)).Saved[0].Rows; rows[0].Group != 1 || rows[1].Group != 2 {
+		t.Errorf("groups %d and %d", rows[0].Group, rows[1].Group)
+	}
+}
+
+func TestOrderErrorsStandAtTheirFields(t *testing.T) {
+	c := orderClinic(t)
+	for fields, want := range map[string]string{
+		"rx.bag1.rate=" + penicillinBag:                     "rx.bag1.rate",
+		"rx.bag1.route=push" + penicillinBag:                "rx.bag1.rate",
+		"rx.bag1.often=" + penicillinBag:                    "rx.bag1.often",
+		"rx.bag1.2.dose=" + penicillinBag:                   "rx.bag1.2.dose",
+		"rx.herbal.herbs=人参 3g" + formula:                   "rx.herbal.herbs",
+		"rx.herbal.herbs=" + formula:                        "rx.herbal.herbs",
+		"rx.herbal.doses=14" + formula:                      "rx.why",
+		"rx.why=慢性病长期用药，续开原处方&rx.herbal.doses=14" + formula: "rx.why",
+		"rx.asked=" + formula:                               "rx.asked",
+		"rx.treatment.1.code=fee" + dressings:               "rx.treatment.1.code",
+		"rx.treatment.1.count=1000" + dressings:             "rx.treatment.1.count",
+	} {
+		_, err := c.write(fields)
+		if no, refused := protocol.AsRefusal(err); !refused || no.Field != want {
+			t.Errorf("%.40s: %+v, want a refusal at %s", fields, no, want)
+		}
+	}
+}
+
+func TestRouteFeesFollowTheDosesThatGoOut(t *testing.T) {
+	c := orderClinic(t)
+	note, rx := c.approvedBag("", care.SkinNegative)
+	c.expectProposed(note, "IV×2 PS×1 SET×2 38.80") // 10.00 + 11.80 + 12.00 + 2.00 + 3.00
+	c.payCash(note, dayOfBags+"&extra=IV&count=2&extra=PS&count=1&extra=SET&count=2")
+	c.expectProposed(note, "0.00")
+	c.giveFirstDay(rx)
+	c.expectProposed(note, "IV×2 SET×2 26.80")
+}
+
+func TestAFeeIsNotProposedAgainOnceChargedOrRemoved(t *testing.T) {
+	c := orderClinic(t)
+	note, rx := c.approvedBag("", care.SkinNegative)
+	c.payCash(note, "&only=true&extra=IV&count=4") // the whole course, beforehand
+	c.expectProposed(note, "PS×1 SET×2 16.80")
+	c.payCash(note, dayOfBags) // both rows are removed
+	c.giveFirstDay(rx)
+	c.expectProposed(note, "SET×2 14.80")
+}
+
+func TestAWaivedFeeIsLeftOutAndAPositiveTestIsCharged(t *testing.T) {
+	c := orderClinic(t)
+	note, _ := c.approvedBag("&rx.treatment.shown=true&rx.treatment.waive=SET", care.SkinNegative)
+	c.expectProposed(note, "IV×2 PS×1 35.80")
+
+	c = orderClinic(t)
+	note, _ = c.approvedBag("", care.SkinPositive)
+	c.expectProposed(note, "PS×1 12.00")
+}
+
+func TestSavingAgainReplacesEachPartOfTheOrder(t *testing.T) {
+	c := orderClinic(t)
+	page := c.review(noAllergy + penicillinBag + formula + dressings)
+	for range 2 {
+		f := orderForm(page)
+		_, err := c.submit("prescription.compose", fmt.Sprintf(
+			"note=%s&prescription=%s&revision=%s&rx.herbal.prescription=%s&rx.herbal.revision=%s&rx.where=here&rx.asked=true&rx.valid=1",
+			page.Note, f.ID, f.Revision, f.Herbal.ID, f.Herbal.Revision)+penicillinBag+formula+dressings)
+		c.must(err)
+		page = c.visitPage(page.Note)
+	}
+	if saved := orderForm(page).Saved; len(saved) != 2 {
+		t.Fatalf("%d prescriptions", len(saved))
+	}
+	extras := page.Sections.Checkout.(*prescription.Checkout).Extras
+	if len(extras) != 1 || extras[0].Fen != 1600 {
+		t.Errorf("treatments: %+v", extras)
+	}
+}
+
+func TestATreatmentKeepsTheVisitOpenUntilItIsCharged(t *testing.T) {
+	c := orderClinic(t)
+	c.station.Register("p2", care.Person{Name: "陈测一", Sex: "1", Birth: "1980-03-07"}, care.ConsentBasic)
+	c.expectProposed(c.review("person=p2"+dressings).Note, "HY×2 26.00") // needs no health consent
+
+	note := c.review(dressings).Note
+	c.signVisit(note)
+	c.payCash(note, "&extra=HY&count=2")
+	expectState := func(want string) {
+		t.Helper()
+		if got := c.visitPage(note).Progress.Status.Text; got != want {
+			t.Errorf("the visit is %s, want %s", got, want)
+		}
+	}
+	expectState("已完成")
+	_, err := c.submit("prescription.compose", "rx.treatment.1.count=3&note="+string(note)+dressings)
+	c.must(err)
+	expectState("未收费")
+	c.expectProposed(note, "HY×1 8.00")
+	c.payCash(note, "&extra=HY")
+	expectState("已完成")
+}
+
+func TestAFormulaOnTheVisitPageIsCheckedAndSavedAsASet(t *testing.T) {
+	c := orderClinic(t)
+	opposed := c.review("rx.herbal.herbs=甘草 6g，海藻 6g" + formulaTerms).Note
+	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(opposed)), "十八反", "还不能签名", "!签名密码")
+	c.Advance(time.Minute)
+	allergic := c.review("allergies=甘草过敏" + formula).Note
+	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(allergic)), "同类药过敏", "还不能签名")
+
+	c.station.Do(doctor, "visit.save-set", map[string]any{"note": allergic, "name": "健脾"})
+	set := caretest.Show[visit.Page](c.station, doctor, "visit.new", care.AboutPerson{Person: "p1"}).Sets[0]
+	want := visit.SetFormula{Herbs: "党参 15g，甘草 6g，砂仁 6g（后下）", Doses: 5, Portions: 2, Decoction: "水煎", Use: "内服"}
+	if set.Formula == nil || *set.Formula != want {
+		t.Errorf("the set has %+v", set.Formula)
+	}
+
+	c.station.Register("p3", care.Person{Name: "陈小测", Sex: "1", Birth: c.born(8)}, care.ConsentBasic, care.ConsentHealth)
+	shows(t, c.get(care.Desk, doctor, "/visit/new/p3"), "成人用量，不用于儿童")
+	c.station.Refused("no-lines", doctor, "visit.save-set", map[string]any{"note": c.review("person=p3" + formula).Note, "name": "小儿"})
+}
+
+func TestThePanelQuotesNoProtectedVisit(t *testing.T) {
+	c := newClinic(t)
+	c.review("diagnosis=腰肌劳损")
+	c.Advance(day)
+	_, err := c.write("diagnosis=焦虑状态&protected=true")
+	c.must(err)
+	c.criticalReport("电解质")
+	h := caretest.Show[visit.Page](c.station, doctor, "visit.new", care.AboutPerson{Person: "p1"}).History
+	shows(t, fmt.Sprintf("%+v", h), "腰肌劳损", "受特别保护的记录", "钾 6.8", "!焦虑")
+	if h.Visits[0].Values != "" || h.Visits[1].Values == "" {
+		t.Errorf("quotes: %+v", h.Visits)
+	}
+}
