@@ -214,7 +214,7 @@ func (w *world) signs(t *testing.T) {
 	d.at(t, "/signature/of/observation/")
 	d.fill(t, "password.text", "wrong-2026")
 	d.press(t, doing("signature.sign"))
-	d.says(t, "签名密码不对，没有签名")
+	d.says(t, "签名密码有误，未签名")
 	d.fill(t, "password.text", "qianming2026")
 	d.press(t, doing("signature.sign"))
 	d.until(t, "签名有效")

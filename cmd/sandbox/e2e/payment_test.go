@@ -217,7 +217,7 @@ func (p payer) finance(t *testing.T, order string) {
 	b.say(t, "每日对账")
 	b.fill(t, "day", time.Now().In(care.Zone).Format(time.DateOnly))
 	b.say(t, "现在对账")
-	eventually(t, "all six bills match", func() bool { return strings.Count(b.text(t), "账平") >= 6 })
+	eventually(t, "all six bills match", func() bool { return strings.Count(b.text(t), "账实相符") >= 6 })
 	p.check(t, b, "statements")
 	b.say(t, "医保月度应收")
 	p.check(t, b, "claims")

@@ -114,7 +114,7 @@ func (d *day) checkClose(ctx context.Context) (string, error) {
 			return d.do(ctx, villageDoctor, "/payment/till", "payment.close-till", fields{"counted": d.drawer.Yuan()})
 		},
 		func() error {
-			return d.sees(ctx, "finance", "/payment/closes", "账平", d.drawer.Yuan(), d.revenue().Yuan())
+			return d.sees(ctx, "finance", "/payment/closes", "账实相符", d.drawer.Yuan(), d.revenue().Yuan())
 		},
 	)
 }

@@ -44,5 +44,5 @@ func releasedStationBalancesItsDay(ctx context.Context, t *testing.T, s *tale) {
 	awaitText(ctx, t, finance, debt, "现金（元） 6.00", "收款码（元） 1.00", "已核销（元） 3.00", "!未缴（元）")
 
 	press(desk, "/payment/till", "payment.close-till", fields{"counted": "16"}) // refused unless the drawer agrees
-	awaitText(ctx, t, finance, "/payment/closes", "账平", "现金 14.00", "收款码 10.00", "记账 6.00", "收入合计 30.00")
+	awaitText(ctx, t, finance, "/payment/closes", "账实相符", "现金 14.00", "收款码 10.00", "记账 6.00", "收入合计 30.00")
 }

@@ -179,7 +179,7 @@ func closesTable(r protocol.Reader, closes []care.Found[Close]) screen.Table {
 
 func balanceMark(balanced bool) *screen.Mark {
 	if balanced {
-		return &screen.Mark{Kind: screen.Good, Text: "账平"}
+		return &screen.Mark{Kind: screen.Good, Text: "账实相符"}
 	}
 	return &screen.Mark{Kind: screen.Warn, Text: "有差异"}
 }

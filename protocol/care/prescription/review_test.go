@@ -16,14 +16,14 @@ func TestItCountsWhenAPharmacistHasSignedIt(t *testing.T) {
 	v.v01.Cut()
 	id := v.signed(v.v01)
 	page := caretest.Show[SheetPage](v.v01, doctor, "prescription.sheet", oneInput{id})
-	if page.Mark.Text != "等药师审核" || page.Next == nil || page.Next.Title != "写在本站，还没有审核" {
+	if page.Mark.Text != "待药师审核" || page.Next == nil || page.Next.Title != "已在本站保存，尚未审核" {
 		t.Errorf("without a line it says %+v, %+v", page.Mark, page.Next)
 	}
 	v.v01.Restore()
 	v.Advance(20 * time.Minute)
 	second := v.signed(v.v01)
 	v.Settle()
-	if page := caretest.Show[SheetPage](v.v01, doctor, "prescription.sheet", oneInput{id}); page.Next.Title != "已送到，等药师审核" {
+	if page := caretest.Show[SheetPage](v.v01, doctor, "prescription.sheet", oneInput{id}); page.Next.Title != "已送达，待药师审核" {
 		t.Errorf("with a line it says %+v", page.Next)
 	}
 	v.Advance(10 * time.Minute)

@@ -8,9 +8,9 @@ import (
 
 // marks say a state to staff.
 var marks = map[State]screen.Mark{
-	Draft:    {Kind: screen.Calm, Text: "还没有签名", Icon: "pencil"},
+	Draft:    {Kind: screen.Calm, Text: "未签名", Icon: "pencil"},
 	Second:   {Kind: screen.Warn, Text: "超量，要再次签名"},
-	Sent:     {Kind: screen.Calm, Text: "等药师审核"},
+	Sent:     {Kind: screen.Calm, Text: "待药师审核"},
 	Returned: {Kind: screen.Warn, Text: "药师退回"},
 	Good:     {Kind: screen.Good, Text: "已审核，可以取药"},
 	Stopped:  {Kind: screen.Bad, Text: "已作废"},

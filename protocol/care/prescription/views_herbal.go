@@ -131,7 +131,7 @@ func countText(n int) string {
 func herbTable(r protocol.Reader) (screen.Table, error) {
 	t := screen.Table{
 		Caption: "饮片目录", Columns: columns("药名", "常用量（克）", "每天最多（克）", "每克（元）"),
-		Empty: &screen.Empty{Icon: "pill", Title: "目录里还没有饮片", Text: "请药师在药品目录中录入，剂型选中药饮片"},
+		Empty: &screen.Empty{Icon: "pill", Title: "目录中暂无饮片", Text: "请药师在药品目录中录入，剂型选中药饮片"},
 	}
 	herbs, err := usableHerbs(r)
 	for i := range herbs {

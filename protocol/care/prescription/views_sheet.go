@@ -226,9 +226,9 @@ func (c *Case) next(level protocol.Level) *screen.Notice {
 		return &screen.Notice{Kind: screen.Warn, Title: "还要再次签名", Text: "处方超量或有用药警示。请核对原因，再次签名后提交审核。"}
 	case Sent:
 		if level == protocol.SavedHere {
-			return &screen.Notice{Kind: screen.Calm, Title: "写在本站，还没有审核", Text: "联网后自动提交药师审核，通过前不得发药。急需用药请电话联系县医院药房，或安排患者到医院就诊。"}
+			return &screen.Notice{Kind: screen.Calm, Title: "已在本站保存，尚未审核", Text: "联网后自动提交药师审核，通过前不得发药。急需用药请电话联系县医院药房，或安排患者到医院就诊。"}
 		}
-		return &screen.Notice{Kind: screen.Calm, Title: "已送到，等药师审核", Text: "审核通过前不得发药，审核结果自动更新。"}
+		return &screen.Notice{Kind: screen.Calm, Title: "已送达，待药师审核", Text: "审核通过前不得发药，审核结果自动更新。"}
 	case Returned:
 		return &screen.Notice{Kind: screen.Warn, Title: "药师退回了这张处方", Text: c.Review.Why}
 	case Stopped:

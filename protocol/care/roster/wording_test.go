@@ -24,19 +24,13 @@ var forResidents = []string{
 	"另一个卫生站登记了您", "看病记录", "评价看病", "您的健康档案在另一个县", "我可以不同意", "看病的记录法律规定", "%s有紧急呼叫",
 }
 
-// notConverted are the beginnings of staff texts that still break the glossary. Add none.
-var notConverted = []string{
-	"今天还没有患者", "第 %d 行的引号", "还没有同意使用健康信息", "签名密码不对", "您还没有签名证书", "还没有签名证书", "还没有人签名",
-	"县里没有允许断网发药，要等", "本站的收费标准里还没有", "核对好了，发药", "这段录制还没有", "还没有问诊", "报告原件还没有",
-}
-
 // TestStaffPagesFollowTheGlossary checks the titles and templates of pages that only staff open, and
 // all text of services without a page for residents. It cannot tell who reads a Go string of any other service.
 func TestStaffPagesFollowTheGlossary(t *testing.T) {
 	rejected, services := rejectedPhrases(t), roster.Services()
 	check := func(where, text string) {
 		begins := func(known string) bool { return strings.HasPrefix(text, `"`+known) }
-		if slices.ContainsFunc(forResidents, begins) || slices.ContainsFunc(notConverted, begins) {
+		if slices.ContainsFunc(forResidents, begins) {
 			return
 		}
 		for _, phrase := range rejected {

@@ -179,7 +179,7 @@ func own(d *care.Deed, given Password) (pen, error) {
 		return out, protocol.Refuse("certificate-ended", "您的签名证书已到期，请重新申请").Offer("/signature/mine")
 	}
 	if out.private, err = unlock(given.opens, &k); err != nil {
-		return out, protocol.Refuse(wrongPassword, "签名密码不对，没有签名。请重新输入").OnField("password.text")
+		return out, protocol.Refuse(wrongPassword, "签名密码有误，未签名。请重新输入").OnField("password.text")
 	}
 	return out, nil
 }
@@ -199,7 +199,7 @@ func current(r protocol.Reader, holder care.ID) (care.ID, Key, error) {
 		}
 	}
 	if err == nil {
-		err = protocol.Refuse("no-certificate", "您还没有签名证书，请先申请").Offer("/signature/mine")
+		err = protocol.Refuse("no-certificate", "您尚无签名证书，请先申请").Offer("/signature/mine")
 	}
 	return "", Key{}, err
 }

@@ -27,7 +27,7 @@ func mine() care.View {
 				{Name: "secret.text", Label: "签名密码", Hint: "至少 8 位，要有字母和数字；不要和登录密码相同", Type: "password", Autocomplete: "new-password", MaxLength: mostPassword},
 				{Name: "secret.again", Label: "再输入一遍", Type: "password", Autocomplete: "new-password", MaxLength: mostPassword},
 			},
-			Notice: screen.Notice{Kind: screen.Info, Title: "您还没有签名证书", Text: "设置签名密码并申请。安全管理员当面核准后就能签名，没有网络时也能签"}}
+			Notice: screen.Notice{Kind: screen.Info, Title: "您尚无签名证书", Text: "设置签名密码并申请。安全管理员当面核准后就能签名，没有网络时也能签"}}
 		for _, k := range all {
 			switch k.Value.State {
 			case Good:
@@ -60,7 +60,7 @@ func reason() screen.Field { return screen.Field{Name: "reason", Label: "原因"
 
 func keyTable(caption string, all []care.Found[Key], names map[care.ID]string, now time.Time) screen.Table {
 	t := screen.Table{Caption: caption, Columns: []screen.Column{{Label: "申请时间"}, {Label: "状态"}, {Label: "有效期到"}, {Label: "停用时间"}},
-		Empty: &screen.Empty{Icon: "pencil", Title: "还没有签名证书", Text: "申请后显示在这里"}}
+		Empty: &screen.Empty{Icon: "pencil", Title: "暂无签名证书", Text: "申请后显示在这里"}}
 	if names != nil {
 		t.Columns = slices.Insert(t.Columns, 0, screen.Column{Label: "姓名"})
 	}

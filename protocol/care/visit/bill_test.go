@@ -100,7 +100,7 @@ func TestBillInBrowser(t *testing.T) {
 	d.click("#f-counted")
 	d.keys("18")
 	d.follow(`[action="/do/payment.close-till"] .primary`)
-	shows(t, d.text("main"), "账平", "18.00")
+	shows(t, d.text("main"), "账实相符", "18.00")
 	d.inspect("bill-closed")
 }
 

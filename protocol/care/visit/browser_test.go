@@ -174,7 +174,7 @@ func (u *user) renew(site *caretest.Site) {
 		u.keys(password)
 		u.follow(signButton)
 	}
-	shows(u.T, u.text("main"), "本次接诊已签名", "等药师审核", "血压 158/84", "E11.9", "阿托伐他汀")
+	shows(u.T, u.text("main"), "本次接诊已签名", "待药师审核", "血压 158/84", "E11.9", "阿托伐他汀")
 	if u.clicks > 7 { // leaves the eighth for a fourth medicine
 		u.Errorf("a renewal takes %d clicks", u.clicks)
 	}
@@ -211,5 +211,5 @@ func (u *user) newVisit() {
 	shows(u.T, u.text("main"), "!阿莫西林", "另一张尚未取药")
 	u.keys("wrong")
 	u.follow(signButton)
-	shows(u.T, u.text("main"), "签名密码不对", "开方签名 + 病历签名")
+	shows(u.T, u.text("main"), "签名密码有误", "开方签名 + 病历签名")
 }

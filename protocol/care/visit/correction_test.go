@@ -24,7 +24,7 @@ func TestWrongPatientIsCorrectedInBrowser(t *testing.T) {
 	u.open("/visit/note/" + string(note))
 	u.keys(password)
 	u.follow(signButton)
-	shows(t, u.text("main"), "本次接诊已签名", "等药师审核")
+	shows(t, u.text("main"), "本次接诊已签名", "待药师审核")
 
 	u.clicks = 0
 	u.follow(`[href^="/correction/record/"]`)

@@ -197,7 +197,7 @@ func (ports Ports) dayPatients(l *care.Look) (screen.Table, error) {
 		Columns: []screen.Column{
 			{Label: "时间"}, {Label: "患者"}, {Label: "状态"}, {Label: "诊断"}, {Label: "金额（元）", Numeric: true}, {Label: "下一步"},
 		},
-		Empty: &screen.Empty{Icon: "stethoscope", Title: "今天还没有患者", Text: "检索到患者即可接诊；没有档案的按“新患者”"},
+		Empty: &screen.Empty{Icon: "stethoscope", Title: "今日暂无患者", Text: "检索到患者即可接诊；没有档案的按“新患者”"},
 	}
 	today := care.QueryToday(l, care.KindVisitNote, "all")
 	seen, err := ports.entries(l, today.From, today.To)

@@ -91,7 +91,7 @@ func (r *listReader) read(raw []byte) (string, List, error) {
 	case errors.Is(err, table.ErrSize):
 		return "", List{}, ListTooLarge()
 	case errors.As(err, &quote):
-		return "", List{}, protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删掉", quote.Line).OnField("list")
+		return "", List{}, protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删除", quote.Line).OnField("list")
 	case err != nil && !errors.Is(err, table.ErrEmpty):
 		return "", List{}, protocol.Refuse("file-format", "读不懂这个文件，请另存为 xlsx 或 csv 再试").OnField("list")
 	}

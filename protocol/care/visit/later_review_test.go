@@ -26,7 +26,7 @@ func TestHomeOffersTheHandOverWhenNoPharmacistAnswers(t *testing.T) {
 	c.must(err)
 	c.Settle()
 	for _, next := range []string{"查看", "收费发药"} {
-		if got := c.home(); !strings.HasSuffix(got, "等药师审核|原发性高血压|"+next) {
+		if got := c.home(); !strings.HasSuffix(got, "待药师审核|原发性高血压|"+next) {
 			t.Errorf("home is %q, want the step %s", got, next)
 		}
 		c.Advance(10 * time.Minute)

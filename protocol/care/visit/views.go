@@ -137,7 +137,7 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 			}
 		} else if l.Actor.Role == care.Doctor {
 			p.NoConsent = &screen.Notice{
-				Kind: screen.Warn, Text: "还没有同意使用健康信息。可以写病历；签名发药前要先登记同意。",
+				Kind: screen.Warn, Text: "尚未同意使用健康信息。可以写病历；签名发药前要先登记同意。",
 				Action: &screen.Button{Label: "登记同意", Href: "/identity/person/" + string(in.Person) + "/consent/health"},
 			}
 		}

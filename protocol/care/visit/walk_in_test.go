@@ -197,7 +197,7 @@ func (d *desk) signAndPay(name, total string, press func(button string)) {
 		press(signButton)
 	}
 	if !d.cut {
-		if shows(d.T, d.text("main"), "等药师审核"); !d.policy && d.text(payButton) != "" {
+		if shows(d.T, d.text("main"), "待药师审核"); !d.policy && d.text(payButton) != "" {
 			d.Error("medicine is offered before review")
 		}
 		d.pharmacistApproves(care.ID(d.text(`[name=note]`)))
