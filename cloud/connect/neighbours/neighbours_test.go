@@ -100,7 +100,7 @@ func TestAQuestionIsAnsweredHoweverTheLineIs(t *testing.T) {
 		c    *Connector
 		says string
 	}{
-		{"there is no line", none, "没有接通"},
+		{"there is no line", none, "尚未接通"},
 		{"nobody answers", of(west, wire(func([]byte) [][]byte { return nil })), "没有应答"},
 		{"somebody else answers", of(west, wire(func(letter []byte) [][]byte { first = letter; return [][]byte{letter, []byte("XYL1o{}"), nil} })), "不是对方县写的"},
 	} {

@@ -3,7 +3,7 @@ package visit_test
 import (
 	"net/http"
 	"net/http/httptest"
-	"slices"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -130,7 +130,8 @@ func TestNoListRevealsWhoHasAProtectedCondition(t *testing.T) {
 	c.signedInfusion(c.tuberculosisCard())
 	c.diagnose("p1", "梅毒", "A53.9")
 	c.protectedWork()
-	telling := []string{"结核", "梅毒", "A16.2", "特别保护", "抑郁", "精神科", "CD4"}
+	// Random form keys can contain CD4.
+	telling := regexp.MustCompile(`结核|梅毒|A16\.2|特别保护|抑郁|精神科|\bCD4\b`)
 	for range 2 { // during the opening, and after it
 		naming := 0
 		for _, channel := range []care.Channel{care.Desk, care.Portal} {
@@ -151,9 +152,8 @@ func TestNoListRevealsWhoHasAProtectedCondition(t *testing.T) {
 					continue
 				}
 				naming++
-				tells := func(word string) bool { return strings.Contains(main, word) }
-				if path == "/notifiable" || slices.ContainsFunc(telling, tells) {
-					t.Errorf("%s on the %s gives the patient away: set View.Shared, and use Look.Listable", path, channel)
+				if found := telling.FindString(main); found != "" || path == "/notifiable" {
+					t.Errorf("%s on the %s gives the patient away (%q): set View.Shared, and use Look.Listable", path, channel, found)
 				}
 			}
 		}
