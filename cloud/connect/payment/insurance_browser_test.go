@@ -102,6 +102,6 @@ func TestInsurersAnswersAndUploadsInABrowser(t *testing.T) {
 		portal.Press(`form[action="/do/payment.file-department"] .primary`)
 		c.run()
 		portal.Open("/payment/filings/v01")
-		portal.Check("filing", "其中 1 项医保平台还没有", "the platform lacks 1")
+		portal.Check("filing", "其中 1 项医保平台尚未确认接收", "the platform has not confirmed 1")
 	}
 }
