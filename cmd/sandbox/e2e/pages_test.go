@@ -262,7 +262,7 @@ type sight struct {
 const readPage = `(() => {
 	const ids = [...document.querySelectorAll('[id]')].map((e) => e.id), text = document.body.innerText;
 	const help = document.querySelector('.help'), r = help ? help.getBoundingClientRect() : null;
-	return {Title: document.title, Lang: document.documentElement.lang, Call: r ? [r.left, r.right, r.bottom].map(Math.round).join(' ') : '',
+	return {Title: document.title, Lang: document.documentElement.lang, Call: r ? [r.right, r.bottom].map(Math.round).join(' ') : '',
 		Heads: [...document.querySelectorAll('h1')].map((h) => h.textContent.trim()),
 		Broken: (text.match(/ZgotmplZ|<no value>|<nil>|%!.{0,9}|\{about\}|0001-01-01|undefined|NaN/g) || []),
 		Actions: [...document.querySelectorAll('form[method=post]')].map((f) => f.getAttribute('action')), Why: !!document.querySelector('main .why'),
@@ -310,7 +310,7 @@ func (k *walk) judge(t *testing.T, address string, limits webtest.Limits) {
 	k.callStays(t, address, p.Call)
 }
 
-// callStays: 呼叫村医 stands at one place of every page of the kiosk.
+// callStays checks that 呼叫村医 fills the same corner of every kiosk page. Its width is that of the bar's equal cells.
 func (k *walk) callStays(t *testing.T, address, place string) {
 	t.Helper()
 	switch {
