@@ -284,7 +284,7 @@ func (w *world) byWord(c identity.Card) {
 }
 
 // inDoubt is an afternoon with a wrong clock: nothing in the station's custody is
-// sold, which the page says, and what is called off comes free afterwards.
+// sold, the page offers a request instead, and what is called off comes free afterwards.
 func (w *world) inDoubt(off time.Duration, c identity.Card, booking string) {
 	w.t.Helper()
 	slot := w.forSale(off + 3*time.Hour)
@@ -292,7 +292,7 @@ func (w *world) inDoubt(off time.Duration, c identity.Card, booking string) {
 	sold := w.told["appointment.book"]
 	w.byCard(c, func(p *person) {
 		page := p.open("/appointment/slot/" + string(slot))
-		if !page.Says("时钟需要核对") {
+		if !page.Says("要医院确认") {
 			w.t.Errorf("the clock is %v wrong, and the page says: %s", off, page.Short())
 		}
 		p.books()
@@ -305,9 +305,10 @@ func (w *world) inDoubt(off time.Duration, c identity.Card, booking string) {
 	}
 	w.offset.Store(0)
 	w.byCard(c, func(p *person) {
-		if page := p.open("/appointment/slot/" + string(slot)); page.Says("时钟需要核对") {
+		if page := p.open("/appointment/slot/" + string(slot)); page.Says("要医院确认") {
 			w.t.Errorf("the clock is right again, and the page says: %s", page.Short())
 		}
+		p.do(p.open("/appointment/notices"), "appointment.read", nil) // of the request
 	})
 }
 
