@@ -50,22 +50,20 @@ func queueItems(rows []Row) (out []workqueue.Item) {
 // addReview lists the reports that wait for a reading and are no emergency: those that the viewer's role has a task
 // for, and those among the recent ones. Serious findings come first, and then the oldest.
 func (d *Desk) addReview(l *care.Look) error {
-	tasks, err := care.TaskType{Reason: TaskReview, For: []care.Role{l.Actor.Role}}.List(l, "")
+	refs, err := reportsToReview(l)
 	if err != nil {
-		return fmt.Errorf("list review tasks: %w", err)
+		return err
 	}
 	var found []care.Found[Report]
-	for i := range tasks {
-		if t := &tasks[i].Value; l.Actor.Role != care.Doctor || t.Site == l.Site() {
-			rec, err := l.Glance(t.About)
-			if _, refused := protocol.AsRefusal(err); refused || isNotFound(err) {
-				continue // the task list still shows it
-			}
-			if err != nil {
-				return fmt.Errorf("read report: %w", err)
-			}
-			found = append(found, care.Found[Report]{Record: rec})
+	for _, ref := range refs {
+		rec, err := l.Glance(ref)
+		if _, refused := protocol.AsRefusal(err); refused || isNotFound(err) {
+			continue // the task list still shows it
 		}
+		if err != nil {
+			return fmt.Errorf("read report: %w", err)
+		}
+		found = append(found, care.Found[Report]{Record: rec})
 	}
 	rows, err := unauditedRows(l, found)
 	if err != nil {

@@ -184,21 +184,13 @@ func nameOf(rd protocol.Reader, person care.ID) (string, error) {
 // criticalRows lists reports whose critical values nobody dealt with, oldest
 // first.
 func criticalRows(l *care.Look) ([]Row, error) {
-	var tasks []care.Found[care.Task]
-	for _, role := range []care.Role{care.Doctor, care.CountyDoctor} {
-		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
-		some, err := care.All[care.Task](l, q)
-		if err != nil {
-			return nil, err
-		}
-		tasks = append(tasks, some...)
+	refs, err := criticalReports(l)
+	if err != nil {
+		return nil, err
 	}
 	var found []care.Found[Report]
-	for _, t := range tasks {
-		if t.Value.Reason != TaskCritical || t.Value.Site != "" && l.Actor.Role == care.Doctor && t.Value.Site != l.Site() {
-			continue
-		}
-		rec, err := l.Glance(t.Value.About)
+	for _, ref := range refs {
+		rec, err := l.Glance(ref)
 		if isNotFound(err) {
 			continue // the task came before its report
 		}

@@ -1,17 +1,76 @@
 package report
 
 import (
+	"fmt"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
-// waits counts what came back for the people of a village in the last day.
+// waits counts the reports in the viewer's queue and, at a station, those that came in the last day.
 func waits(l *care.Look) ([]care.Count, error) {
-	if l.Actor.Role != care.Doctor || l.Site() == protocol.County {
+	if !slices.Contains(care.Clinicians, l.Actor.Role) {
 		return nil, nil
 	}
-	back, err := care.Tally(l, protocol.Query{Kind: KindReport, Index: "all", From: l.Now().Add(-24 * time.Hour), Limit: 100})
-	return []care.Count{{Label: "新到报告", Icon: "file-text", Path: "/report", Count: back}}, err
+	critical, err := criticalReports(l)
+	if err != nil {
+		return nil, err
+	}
+	others, err := reportsToReview(l)
+	if err != nil {
+		return nil, err
+	}
+	waiting := len(distinct(slices.Concat(critical, others)))
+	out := []care.Count{{Label: "待查看报告", Icon: "file-text", Path: queuePath, Count: waiting}}
+	if l.Actor.Role != care.Doctor || l.Site() == protocol.County {
+		return out, nil
+	}
+	q := protocol.Query{Kind: KindReport, Index: "all", From: l.Now().Add(-24 * time.Hour), Limit: 100}
+	arrived, err := care.Tally(l, q)
+	return append(out, care.Count{Label: "新到报告", Icon: "file-text", Path: queuePath, Count: arrived, Figure: true}), err
+}
+
+// criticalReports have an open critical value. A village doctor gets those of the station and those of no station.
+func criticalReports(l *care.Look) (out []protocol.Ref, _ error) {
+	for _, role := range []care.Role{care.Doctor, care.CountyDoctor} {
+		q := protocol.Query{Kind: care.KindTask, Index: "now", Match: []string{string(role), "true", "open"}}
+		tasks, err := care.All[care.Task](l, q)
+		if err != nil {
+			return nil, fmt.Errorf("list urgent tasks: %w", err)
+		}
+		for i := range tasks {
+			t := &tasks[i].Value
+			elsewhere := l.Actor.Role == care.Doctor && t.Site != "" && t.Site != l.Site()
+			if t.Reason == TaskCritical && !elsewhere {
+				out = append(out, t.About)
+			}
+		}
+	}
+	return distinct(out), nil
+}
+
+// reportsToReview are those that the viewer's role has a review task for.
+func reportsToReview(l *care.Look) (out []protocol.Ref, _ error) {
+	tasks, err := care.TaskType{Reason: TaskReview, For: []care.Role{l.Actor.Role}}.List(l, "")
+	if err != nil {
+		return nil, fmt.Errorf("list review tasks: %w", err)
+	}
+	for i := range tasks {
+		if t := &tasks[i].Value; l.Actor.Role != care.Doctor || t.Site == l.Site() {
+			out = append(out, t.About)
+		}
+	}
+	return out, nil
+}
+
+// distinct keeps the order. A report can have a task for each of its versions.
+func distinct(refs []protocol.Ref) []protocol.Ref {
+	seen := map[protocol.Ref]bool{}
+	return slices.DeleteFunc(refs, func(ref protocol.Ref) bool {
+		repeated := seen[ref]
+		seen[ref] = true
+		return repeated
+	})
 }

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
 
@@ -85,4 +86,27 @@ func TestReportsComeByUrgencyAndTheKeyPassesOnlyRoutineOnes(t *testing.T) {
 	u.Open(reportPath(routine))
 	u.Check("narrow", "", "Next item")
 	u.hasItemAboveList()
+}
+
+func TestTheMenuCountsTheReportsInTheQueue(t *testing.T) {
+	f := setUp(t)
+	expectCount := func(want int) {
+		t.Helper()
+		frame := screen.Chrome{Nav: []screen.NavItem{{Href: "/report"}}}
+		input := map[string]any{"paths": []string{"/report"}}
+		caretest.Show[web.Framed](f.station, doctor, "today.menu", input).Frame(&frame)
+		listed := caretest.Show[report.Desk](f.station, doctor, "report.desk", nil).QueuePane().List.Waiting()
+		if frame.Nav[0].Count != want || listed != want {
+			t.Errorf("the menu counts %d and the queue %d, want %d", frame.Nav[0].Count, listed, want)
+		}
+	}
+	routine := f.receive("p1", routineFinding)
+	potassium := report.Item{Code: "2823-3", Name: "K", Value: "6.8", Unit: "mmol/L", Range: "3.5-5.3", Flag: report.VeryHigh}
+	f.receive("p3", "", potassium)
+	expectCount(2)
+	_, err := f.submit(f.station, doctor, "report.handle", fmt.Sprintf("report=%s&version=1&note=Seen", routine))
+	f.must(err)
+	expectCount(1)
+	f.Advance(48 * time.Hour)
+	expectCount(1)
 }
