@@ -14,6 +14,7 @@ import (
 type ReviewPage struct {
 	Pane      workqueue.Pane
 	Patient   []PatientRow
+	Revision  string
 	Dispensed bool   // offline, before review
 	Reviewer  string // who approved or returned it
 	Serious   bool   // it is signed on the signature page
@@ -64,7 +65,7 @@ func (p *SheetPage) addReview(l *care.Look, c *Case, found []care.Finding) (err 
 	if p.Review.Patient, err = p.patientRows(l, c); err != nil {
 		return fmt.Errorf("read patient facts: %w", err)
 	}
-	p.Review.Dispensed = c.unreviewed()
+	p.Review.Revision, p.Review.Dispensed = c.Rec.Head().String(), c.unreviewed()
 	if c.Review.Reviewer != "" {
 		p.Review.Reviewer = care.StaffLabel(l, c.Review.Reviewer)
 	}

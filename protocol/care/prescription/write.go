@@ -263,9 +263,14 @@ func (in Reason) Check() error {
 	return nil
 }
 
+type returnInput struct {
+	Reason
+	Revision string `json:"revision,omitempty"` // that the pharmacist saw; released forms name none
+}
+
 // giveBack returns it to its writer, who changes it and signs again.
 func giveBack() care.Action {
-	return care.Do(act("prescription.return", "退回处方", care.Pharmacist), func(d *care.Deed, in Reason) error {
+	return care.Do(act("prescription.return", "退回处方", care.Pharmacist), func(d *care.Deed, in returnInput) error {
 		c, err := read(d, in.Prescription)
 		if err != nil {
 			return err
@@ -275,6 +280,9 @@ func giveBack() care.Action {
 		}
 		if err := c.reviewable(d, d.Actor); err != nil {
 			return err
+		}
+		if in.Revision != "" && in.Revision != c.Rec.Head().String() {
+			return protocol.Refuse("changed", "医生刚刚修改了这张处方，请重新审核")
 		}
 		c.Review.Reviewer, c.Review.Why = d.Actor.ID, strings.TrimSpace(in.Why)
 		return c.write(d, Returned)

@@ -46,6 +46,18 @@
     focusField(fold.open ? fold : document.querySelector('.queue-finish'));
   }, true);
 
+  // What the user reads is never replaced. A newer revision is announced, and hides the finishing button.
+  const changeNotice = () => /** @type {HTMLElement | null} */ (document.querySelector('#live [data-revision]'));
+  /** @type {string | undefined} */
+  let shownRevision;
+  document.addEventListener('DOMContentLoaded', () => { shownRevision = changeNotice()?.dataset.revision; });
+  document.addEventListener('htmx:after:swap', () => {
+    const notice = changeNotice();
+    if (!notice) return;
+    notice.hidden = notice.dataset.revision === shownRevision;
+    notice.classList.toggle('queue-finished', !notice.hidden);
+  });
+
   // The browser moves the focus to a fragment's target until the page has loaded.
   window.addEventListener('pageshow', () => {
     const list = document.getElementById('queue-list');

@@ -122,7 +122,13 @@ func (f *fixture) prescribe(person care.ID, fields string, lines ...int) care.ID
 		line := fmt.Sprintf("&_medicine=%s&_dose=%s&_days=5&_route=1&_often=qd", medicines[n].name, medicines[n].mg)
 		fields += strings.ReplaceAll(line, "_", fmt.Sprintf("rx.%d.", i+1))
 	}
-	note := map[string]any{"note": f.note(person, fields+"&rx.where=here&rx.asked=true&rx.valid=1")}
+	return f.signVisit(f.note(person, fields+"&rx.where=here&rx.asked=true&rx.valid=1"))
+}
+
+// signVisit gives every signature that is due, and returns the visit's prescription.
+func (f *fixture) signVisit(visitID care.ID) care.ID {
+	f.t.Helper()
+	note := map[string]any{"note": visitID}
 	review := func() visit.Page { return caretest.Show[visit.Page](f.station, doctor, "visit.review", note) }
 	id := review().Orders.Records()[0].ID
 	for {

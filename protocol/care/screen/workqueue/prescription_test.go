@@ -3,6 +3,7 @@ package workqueue_test
 import (
 	"fmt"
 	"net/url"
+	"strings"
 	"testing"
 	"time"
 
@@ -119,6 +120,38 @@ func TestReviewStaysPutWhileTheQueueChanges(t *testing.T) {
 	u.isAt(sheetPath(first))
 	u.Press(".queue-finished a")
 	u.isAt(sheetPath(second))
+}
+
+func TestAPrescriptionThatChangesWhileShownCannotBeFinished(t *testing.T) {
+	tab, f := browser(t), setUp(t)
+	f.certify()
+	id := f.prescribe("p1", "", 0)
+	seen := f.sheet(pharmacist, id).Review.Revision
+	u := f.sit(tab, pagetest.On(care.Portal, screen.Chinese), pharmacist)
+	u.Open(sheetPath(id))
+	u.types(password)
+	f.prescribe("p2", "", 3)
+	u.awaits("陈测一")
+	if strings.Contains(u.Text(), "内容已更新") {
+		t.Error("a change of the list is announced as one of the item")
+	}
+
+	added := "prescription=%s&medicine=loratadine&dose=10&route=1&often=qd&days=5"
+	_, err := f.submit(f.station, doctor, "prescription.add", fmt.Sprintf(added, id))
+	f.must(err)
+	var written prescription.Prescription
+	f.county.Look(func(r protocol.Reader) error {
+		written, _, err = care.Read[prescription.Prescription](r, prescription.Ref(id))
+		return err
+	})
+	f.signVisit(written.Note)
+	u.awaits("内容已更新")
+	u.ignores("the key on an old revision", func() { u.key("F2", false) })
+	_, err = f.submit(f.county, pharmacist, "prescription.return", fmt.Sprintf("prescription=%s&why=剂量&revision=%s", id, seen))
+	wantRefusal(t, err, "changed")
+
+	u.Press(".queue-finished a")
+	u.shows("氯雷他定片", "通过并签名")
 }
 
 func TestReviewInEnglishOnAPhoneAndWithoutScript(t *testing.T) {
