@@ -25,6 +25,7 @@ type draft struct {
 	noFee   bool            // the station's price list names none
 
 	next *pickup   // the prescription that is dispensed here next, now or once it may be
+	open int       // prescriptions with something left to dispense here, next among them
 	away []care.ID // prescriptions that the patient collects elsewhere
 	only care.ID   // the one prescription that was considered, if not all
 }
@@ -121,6 +122,9 @@ func (k *desk) consider(r protocol.Reader, who care.Actor, b *draft, c *Case) er
 	p, err := k.pickupOf(r, who, c)
 	if err != nil {
 		return err
+	}
+	if p != nil {
+		b.open++
 	}
 	if p.rank() > b.next.rank() {
 		b.next = p

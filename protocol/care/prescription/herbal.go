@@ -100,6 +100,10 @@ func (o *OrderedFormula) wanted() bool {
 
 // write applies the rules of prescription.herbal.
 func (o *OrderedFormula) write(d *care.Deed, note care.ID, terms Terms) (before Prescription, _ error) {
+	if o.Prescription != "" && strings.TrimSpace(o.Herbs) == "" {
+		no := protocol.Refuse("herbs-count", "已保存的饮片方不能清空。不再需要的，请在这张处方的“打印或作废”里作废")
+		return before, no.OnField(herbalField + "herbs")
+	}
 	if terms.Why == longTermReason { // it was filled in for renewed lines
 		terms.Why = ""
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -103,7 +104,7 @@ func (b *draft) occasions(r protocol.Reader) (now, all map[string]int, _ error) 
 	if err != nil {
 		return nil, nil, err
 	}
-	tested := map[care.ID]bool{}
+	tested := map[care.ID]care.SkinTest{}
 	for i := range cases {
 		if err := cases[i].countOccasions(r, all, tested); err != nil {
 			return nil, nil, err
@@ -112,8 +113,11 @@ func (b *draft) occasions(r protocol.Reader) (now, all map[string]int, _ error) 
 	all[occasionSkinTest] = len(tested)
 	p := b.next
 	ready := p != nil && p.waiting() == nil
-	if len(b.account.Sales) == 0 || ready && !p.continues() {
-		now[occasionSkinTest] = len(tested)
+	for _, test := range tested {
+		firstHandout := ready && !p.continues() && test.Prescription == p.right.Prescription
+		if firstHandout || !b.soldSince(test.At) {
+			now[occasionSkinTest]++
+		}
 	}
 	if !ready {
 		return now, all, nil
@@ -126,8 +130,13 @@ func (b *draft) occasions(r protocol.Reader) (now, all map[string]int, _ error) 
 	return now, all, nil
 }
 
-// countOccasions adds the doses that were handed out, and the medicines whose skin test was read.
-func (c *Case) countOccasions(r protocol.Reader, doses map[string]int, tested map[care.ID]bool) error {
+// soldSince reports whether a checkout of the visit has had the chance to charge what was done at a time.
+func (b *draft) soldSince(t time.Time) bool {
+	return slices.ContainsFunc(b.account.Sales, func(s care.NetSale) bool { return !s.At.Before(t) })
+}
+
+// countOccasions adds the doses that were handed out, and the skin tests that were read, by medicine.
+func (c *Case) countOccasions(r protocol.Reader, doses map[string]int, tested map[care.ID]care.SkinTest) error {
 	regimens, err := c.regimens(r)
 	if err != nil || len(regimens) == 0 {
 		return err
@@ -135,7 +144,7 @@ func (c *Case) countOccasions(r protocol.Reader, doses map[string]int, tested ma
 	for i := range regimens {
 		for _, test := range regimens[i].tests {
 			if test.Value.Prescription == c.ID {
-				tested[test.Value.Medicine] = true
+				tested[test.Value.Medicine] = test.Value
 			}
 		}
 	}

@@ -42,6 +42,7 @@ type Checkout struct {
 	Sending    bool // it was just signed, and with an uplink the county's receipt will withdraw the offer
 	Days       int  // the supply that goes out before review, if that is not all
 	Remainder  bool // an earlier hand-out gave the first part
+	Further    bool // the visit has another prescription, which takes a checkout of its own
 	MostDoses  int  // 剂 of a formula
 
 	Account  Account
@@ -163,6 +164,7 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 		Total:     b.total(),
 		NoFee:     b.noFee,
 		Away:      b.away,
+		Further:   b.open > 1,
 		Action:    action,
 		Here:      next,
 		Next:      next,

@@ -91,6 +91,7 @@ type quote struct {
 	Amounts  string   `json:"amounts"`           // 7 ml · 10 mg/kg
 
 	PackUnit string      `json:"packUnit,omitempty"` // zh-CN
+	Fluid    bool        `json:"fluid,omitzero"`     // what a bag's other medicines are added to
 	Fees     []quotedFee `json:"fees,omitempty"`     // that the line's route and skin test bring, for the whole course
 
 	Herbs   []quotedHerb `json:"herbs,omitempty"`
@@ -138,7 +139,7 @@ func (in *quoteInput) quote(r session) (q quote, _ error) {
 		return q, err
 	}
 	q.Unit, q.SkinTest, m.SkinTest = m.Unit, m.Controlled().SkinTest, false
-	q.PackUnit = packUnit(&m)
+	q.PackUnit, q.Fluid = packUnit(&m), m.Form == infusionBag
 	priced := care.BillLine{Type: care.LineMedicine, Code: string(id), Quantity: 1, Fen: m.Fen}
 	claim, err := care.CheckClaim(r, r.Roster(), care.ClaimDraft{Place: care.ID(r.Site()), Lines: []care.BillLine{priced}})
 	if err != nil {

@@ -135,3 +135,40 @@ func TestOrderTabsInBrowser(t *testing.T) {
 	d.follow(saveButton)
 	shows(t, d.text(".visit-orders"), "每分钟 40 滴", "党参", "后下", "药费合计 9.00 元")
 }
+
+func TestABagKeepsNoUsageOfARemovedMedicineInBrowser(t *testing.T) {
+	d := openOrderDesk(t)
+	expectUsage := func(want string) {
+		t.Helper()
+		const values = `[...document.querySelector('.visit-usage').querySelectorAll('[name]')].map((f) => f.value).join()`
+		if got := webtest.Eval[string](t, d.tab, values); got != want {
+			t.Errorf("route, frequency, days and rate are %q, want %q", got, want)
+		}
+	}
+	d.open("/visit/new/p1")
+	d.click("#order-bags-tab")
+	d.pick("rx.bag1.1.medicine", "青霉素")
+	d.set(`[name="rx.bag1.route"]`, "403")
+	d.set(`[name="rx.bag1.days"]`, "5")
+	expectUsage("403,bid,5,")
+	d.click(".visit-bag [data-remove]")
+	d.pick("rx.bag1.1.medicine", "氯化钠")
+	expectUsage("drip,qd,3,")
+
+	// The fluid stays, and a second additive brings its own frequency.
+	d.pick("rx.bag1.2.medicine", "青霉素")
+	d.set(`[name="rx.bag1.often"]`, "tid")
+	d.click(`.visit-line:has([name="rx.bag1.2.medicine"]) [data-remove]`)
+	d.pick("rx.bag1.2.medicine", "青霉素")
+	expectUsage("drip,bid,3,")
+}
+
+func TestChangedQuantitiesAskToCheckTheFeesInBrowser(t *testing.T) {
+	d := openOrderDesk(t)
+	d.station.Register("p2", care.Person{Name: "陈测一", Sex: "1", Birth: "1980-03-07"}, care.ConsentBasic, care.ConsentHealth)
+	note, _ := d.approvedBag("&person=p2", care.SkinNegative)
+	d.open("/visit/note/" + string(note))
+	shows(t, d.text(".checkout"), "!实发数量已改")
+	d.set("[name=packs]", "4")
+	d.untilText(".checkout", "实发数量已改")
+}

@@ -185,6 +185,46 @@ func TestAWaivedFeeIsLeftOutAndAPositiveTestIsCharged(t *testing.T) {
 	c.expectProposed(note, "PS×1 12.00")
 }
 
+func TestASkinTestIsChargedAfterAnEarlierSale(t *testing.T) {
+	c := orderClinic(t)
+	page := c.review(noAllergy + penicillinBag)
+	c.signVisit(page.Note)
+	c.pharmacistApproves(page.Note)
+	c.payCash(page.Note, "&only=true") // the visit fee, while the test develops
+	c.Advance(20 * time.Minute)
+	c.station.Do(doctor, "prescription.skin-test", prescription.SkinReading{
+		Prescription: orderForm(page).ID, Medicine: "penicillin", Result: care.SkinPositive,
+	})
+	c.expectProposed(page.Note, "PS×1 2.00")
+	c.payCash(page.Note, "&only=true&extra=PS")
+	c.expectProposed(page.Note, "0.00")
+}
+
+func TestTheCheckoutNamesWhichOfTwoPrescriptionsGoesOut(t *testing.T) {
+	c := orderClinic(t)
+	page := c.review(noAllergy + line(1, "盐酸氨溴索片", 30, 3) + formula)
+	c.signVisit(page.Note)
+	c.signVisit(page.Note)
+	c.pharmacistApproves(page.Note)
+	path := "/visit/note/" + string(page.Note)
+	shows(t, c.get(care.Desk, doctor, path), "本次发", "另有处方未发")
+	c.payCash(page.Note, "")
+	shows(t, c.get(care.Desk, doctor, path), "!另有处方未发")
+}
+
+func TestEmptyingASavedFormulaPointsToItsCancellation(t *testing.T) {
+	c := orderClinic(t)
+	page := c.review(noAllergy + formula)
+	f := orderForm(page).Herbal
+	_, err := c.submit("prescription.compose", fmt.Sprintf(
+		"note=%s&rx.herbal.prescription=%s&rx.herbal.revision=%s&rx.where=here&rx.asked=true&rx.valid=1",
+		page.Note, f.ID, f.Revision))
+	no, refused := protocol.AsRefusal(err)
+	if !refused || no.Field != "rx.herbal.herbs" || !strings.Contains(no.Words, "作废") {
+		t.Errorf("got %+v", no)
+	}
+}
+
 func TestSavingAgainReplacesEachPartOfTheOrder(t *testing.T) {
 	c := orderClinic(t)
 	page := c.review(noAllergy + penicillinBag + formula + dressings)

@@ -54,6 +54,7 @@
     form.toggleAttribute('data-outdated', !!estimate && Number(estimate.dataset.estimate) !== sum + Number(form.dataset.credit) + medicines);
     const altered = all(form, '[name=packs], [name=pieces], [name=doses]').some((field) => field.value !== field.defaultValue);
     for (const proposal of all(form, '[data-proposal]')) proposal.style.display = altered ? 'none' : '';
+    for (const reminder of all(form, '[data-recount]')) reminder.hidden = !altered;
   };
 
   // Enter would press the first button, and so choose cash.

@@ -49,6 +49,8 @@
       this.bag = bag;
       this.prefix = all('input', line)[0].name.replace(/medicine$/, '');
       this.skinTest = false;
+      this.medicine = this.field('medicine').value; // as last chosen; the field may hold a search by now
+      this.fluid = false;
       const [unit, packUnit] = [span('unit', ''), span('unit', '')];
       this.field('dose').after(unit);
       this.field('packs').after(packUnit);
@@ -56,6 +58,7 @@
         unit.textContent = quote?.unit ?? '';
         packUnit.textContent = packUnits.get(quote?.packUnit) ?? '';
         this.skinTest = !!quote?.skinTest;
+        if (quote?.unit) this.fluid = !!quote.fluid;
         if (this.skinTest && !bag) this.field('test').value ||= 'before';
         this.field('packs').placeholder = quote?.packs || '';
         const notes = [quote?.amounts, bag && this.skinTest && words.test];
@@ -63,7 +66,8 @@
         this.arrange();
       });
       enable(all('[data-remove]', line)[0], () => {
-        this.fill({});
+        if (bag) bag.drop(this);
+        else this.fill({});
         (bag?.rows ?? rows).find((row) => row.blank())?.field('medicine').focus();
       });
       const choose = (/** @type {Values} */ values) => chosen(this, values);
@@ -85,6 +89,8 @@
 
     /** Nothing of the medicine before stays, and a child never gets an adult's dose. @param {Values} values */
     fill(values) {
+      this.medicine = values.medicine ?? '';
+      this.fluid = !!values.fluid;
       for (const input of all('input, select', this.line)) {
         const name = input.name.slice(this.prefix.length);
         set(input, child && (name === 'dose' || name === 'rate') ? '' : values[name] ?? '');
@@ -130,6 +136,8 @@
     add(row, values) {
       const first = this.rows.every((other) => other === row || other.blank());
       if (first) this.source = '';
+      const replaces = !!row.medicine && row.medicine !== values.medicine;
+      if (replaces) this.drop(row);
       if (values.often && (!this.field('often').value || this.provisional && (first || !values.fluid))) {
         set(this.field('often'), values.often);
         this.provisional = !!values.fluid;
@@ -137,6 +145,14 @@
       set(this.field('days'), this.field('days').value || defaultDays);
       row.fill(values);
       return row;
+    }
+
+    /** Takes a medicine out. A frequency that may be its own does not pass to the next, nor an empty bag's usage.
+     * @param {Row} row */
+    drop(row) {
+      row.fill({});
+      if (this.blank()) this.use({ route: 'drip' });
+      else if (this.rows.every((other) => other.blank() || other.fluid)) this.provisional = true;
     }
 
     /** Begins an empty bag with the usage of a saved line. @param {Values} values */
@@ -169,6 +185,7 @@
     const bag = values.route === intravenous && bags.find((b) => b.blank());
     if (bag) {
       row.fill({});
+      bag.use({ route: 'drip' });
       bag.add(bag.rows[0], values).focusDose();
       return;
     }
