@@ -28,7 +28,15 @@ func (s *Station) watchEquipment(ctx context.Context) error {
 
 // equipment is how all devices stand now.
 func (s *Station) equipment(ctx context.Context) []equipment.Said {
-	return slices.Concat(s.atPorts(), s.published(), s.others(ctx), s.box())
+	return slices.Concat(s.atPorts(), s.published(), s.others(ctx), s.box(), s.speech())
+}
+
+// speech lists the speech program only while it is missing. Residents' pages just leave out their speech buttons.
+func (s *Station) speech() []equipment.Said {
+	if s.speaker.Works() == nil {
+		return nil
+	}
+	return []equipment.Said{{Name: "speech", Sort: equipment.Box, Model: "朗读程序", Unconfirmed: equipment.NoSpeech}}
 }
 
 // atPorts are the instruments at serial ports and on TCP.

@@ -86,3 +86,12 @@ func TestDeskAndKioskOpenDespiteADamagedBroker(t *testing.T) {
 	}
 	awaitStates(t, c, func() {}, "box [broker-damaged]")
 }
+
+func TestMissingSpeechProgramIsListedWithTheDevices(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	c := config(t, t.TempDir())
+	var ahead atomic.Int64
+	c.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+	run(t, c)
+	awaitStates(t, c, func() { ahead.Add(int64(time.Second)) }, "speech [no-speech]")
+}

@@ -65,6 +65,7 @@ var rules = map[Fault]rule{
 	NeverHeard:     {words: "尚未收到信号", advice: "请开机试用一次；仍没有信号，请检查连接线，并请县里核对地址和连接参数"},
 	NoStatus:       {words: "打印机不报告状态", advice: "请试打一张，看有没有出纸"},
 	Busy:           {words: "打印机暂时不接任务", advice: "请稍等；几分钟后仍是这样，请把打印机关机再开机"},
+	NoSpeech:       {words: "未安装，自助机不能朗读", advice: "请县里在这台主机上安装 espeak-ng，不用重启"},
 }
 
 // ruleOf gives a station's newer fault the words of a defect.

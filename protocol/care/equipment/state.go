@@ -5,6 +5,7 @@ const (
 	NeverHeard Fault = "never-heard" // since the station started, or its port was opened
 	NoStatus   Fault = "no-status"   // a printer that is reached and does not say how it is
 	Busy       Fault = "busy"        // a printer that takes no job for now
+	NoSpeech   Fault = "no-speech"   // the speech program is not installed
 )
 
 // Words names a state, in zh-CN.
