@@ -86,9 +86,11 @@ func (s *Station) offline(ctx context.Context, terminal care.ID) (map[string]boo
 func (s *Station) fresh(context.Context) screen.Freshness {
 	line := s.uplink.State()
 	f := knownUntil(s.onSiteTime(line.Fresh.Heard), s.heads.state().At, s.Now())
+	// An empty outbox says nothing of the uplink, so residents' pages need this too. They do not show the advice.
+	f.Sync.Network = screen.NetworkAdvice(string(line.Fault))
 	waiting, err := s.store.Waiting()
 	if err != nil {
-		f.Sync = screen.Sync{State: screen.SyncAttention, Stuck: 1}
+		f.Sync.State, f.Sync.Stuck = screen.SyncAttention, 1
 		return f
 	}
 	for _, n := range waiting.Count {
@@ -142,7 +144,6 @@ func (s *Station) freshForStaff(ctx context.Context) screen.Freshness {
 		f.Warning = web.Incomplete().Words
 	}
 	line := s.uplink.State()
-	f.Sync.Network = screen.NetworkAdvice(string(line.Fault))
 	f.Sync.Reason = cmp.Or(f.Sync.Reason, f.Warning)
 	if slices.Contains(line.Stuck[:], true) {
 		f.Sync.Reason = cmp.Or(f.Sync.Reason, fleet.Stuck.Words())

@@ -29,8 +29,8 @@ func (s *Slot) countySells(r protocol.Reader) bool {
 // online reports whether a station's uplink worked when the page was drawn. Views read only the store, so templates
 // apply this afterwards.
 func online(c *screen.Chrome) bool {
-	state := c.Freshness.Sync.State
-	return state == screen.SyncDelivered || state == screen.SyncSending
+	sync := &c.Freshness.Sync
+	return sync.Network == "" && (sync.State == screen.SyncDelivered || sync.State == screen.SyncSending)
 }
 
 // onlineRow is a row of a List that offers more while the station is online.

@@ -83,3 +83,29 @@ func TestOtherRequestsStillWaitForAScheduler(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEmptyOutboxDoesNotMakeACutOffStationOnline(t *testing.T) {
+	c, session, _ := withoutPromptAnswers(t)
+	var on screen.Page
+	on.Freshness.Sync = screen.Sync{State: screen.SyncDelivered, Network: screen.NetworkAdvice("silent")}
+	if caretest.Show[OfferPage](c.v01, resident(1), offer.Name, OfferInput{Slot: slotAt(session, "0830")}).Direct(on) {
+		t.Error("the county's slot is offered as a booking")
+	}
+}
+
+func TestResultPageGivesNoDirectionsForAVisitThatIsOff(t *testing.T) {
+	c, session, _ := withoutPromptAnswers(t)
+	cancelled := c.v01.Do(resident(1), request.Name, RequestInput{Slot: slotAt(session, "0830"), Direct: true}).About.ID
+	declined := c.v01.Do(resident(2), request.Name, RequestInput{Session: session}).About.ID
+	c.Settle()
+	c.v01.Do(resident(1), "appointment.cancel", CancelInput{Appointment: cancelled})
+	c.office.Do(planner, decline.Name, DeclineInput{declined, "号已约满"})
+	c.Settle()
+	b := newBrowser(t)
+	for who, id := range map[int]care.ID{1: cancelled, 2: declined} {
+		page := b.open(c.v01, care.Kiosk, resident(who), "/appointment/done/{appointment}", ByAppointment{id})
+		if strings.Contains(page, "提前 15 分钟") {
+			t.Errorf("a %s appointment says when to check in", visit(c.v01, id).State)
+		}
+	}
+}

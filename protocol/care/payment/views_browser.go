@@ -28,7 +28,8 @@ type BrowserOrder struct {
 
 // In adapts the page to the uplink, and on a phone to the browser.
 func (p OrderPage) In(c screen.Chrome) BrowserOrder {
-	out := BrowserOrder{OrderPage: p, Offline: c.Freshness.Sync.State == screen.SyncWaiting}
+	sync := &c.Freshness.Sync
+	out := BrowserOrder{OrderPage: p, Offline: sync.State == screen.SyncWaiting || sync.Network != ""}
 	if out.Offline {
 		out.methods = nil
 	}
