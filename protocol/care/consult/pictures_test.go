@@ -19,7 +19,7 @@ func TestExplanationsHavePicturesInBrowser(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRegular(t)
-			booking := r.do(r.county, patient, "appointment.book", form{"slot": r.sessions[0] + ".0800.1"})
+			booking := r.do(r.station, patient, "appointment.book", form{"slot": r.sessions[0] + ".0800.1"})
 			b := r.sites().Serve(t, browser, display, patient)
 			r.station.Cut()
 			shows := func(picture string) {
