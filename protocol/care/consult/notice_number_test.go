@@ -12,8 +12,8 @@ import (
 
 func TestBookingNoticeIsShortOnScreenAndWholeInSMS(t *testing.T) {
 	r := newRegular(t)
-	id := r.do(r.county, patient, "appointment.book", form{"slot": r.sessions[0] + ".0800.1"})
-	r.do(r.county, patient, "appointment.cancel", form{"appointment": id})
+	id := r.do(r.station, patient, "appointment.book", form{"slot": r.sessions[0] + ".0800.1"})
+	r.do(r.station, patient, "appointment.cancel", form{"appointment": id})
 	ref := appointment.AppointmentRef(id)
 	var booking appointment.Appointment
 	var sms care.Notice

@@ -196,7 +196,7 @@ func closesPage(l *care.Look, in closesInput) (Tables, error) {
 	if err != nil {
 		return nil, err
 	}
-	open := table("未日结的现金", "没有未日结的现金", "首笔时间", "收款人", "笔数", "账面（元）")
+	open := table("待日结现金", "暂无待日结现金", "首笔时间", "收款人", "笔数", "账面（元）")
 	for _, f := range tills {
 		t := f.Value
 		addRow(&open, screen.Stamp(t.Since), cashierName(l, t.Site, t.By), strconv.Itoa(t.Entries), yuan(t.In-t.Out))
@@ -209,7 +209,7 @@ func workCounts(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	till, err := care.ReadOrNone[care.Till](l, care.TillRef(l.Site(), l.Actor.ID))
-	out := []care.Count{{Label: "未日结的现金", Icon: "wallet", Path: "/payment/till", Count: till.Entries}}
+	out := []care.Count{{Label: "未日结笔数", Icon: "wallet", Path: "/payment/till", Count: till.Entries}}
 	if err != nil || l.Actor.Role != care.Finance {
 		return out, err
 	}
