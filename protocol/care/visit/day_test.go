@@ -180,7 +180,7 @@ func TestHomeAndRegisterListEveryVisitAndKeepConfidences(t *testing.T) {
 		c.Advance(time.Minute)
 	}
 	c.station.Do(doctor, "exam.enter", exam.Entry{Person: "p3", Technique: "counted", Pulse: "72"})
-	want := "王样例|还没有签名|原发性高血压|签名\n周样例|已到站，未接诊||接诊\n=吴样例|已接诊|详见病历|查看\n李样例|已接诊|详见病历|查看"
+	want := "王样例|未签名|原发性高血压|签名\n周样例|已到站，未接诊||接诊\n=吴样例|已接诊|详见病历|查看\n李样例|已接诊|详见病历|查看"
 	if got := c.home(); got != want {
 		t.Errorf("home:\n%s\nwant:\n%s", got, want)
 	}
