@@ -233,7 +233,8 @@ type Violation struct {
 }
 
 // Axe runs the rules of WCAG 2.2 up to AAA, with enhanced contrast and target
-// size, and lists what the page breaks.
+// size, and lists what the page breaks. A target that is too small is judged again in the middle of the window, because
+// a sticky bar partly covers whatever is scrolled to its edge.
 func Axe(t testing.TB, tab Tab) []Violation {
 	t.Helper()
 	out := Eval[string](t, tab, `window.axe || __axe(), axe.run(document, {
@@ -241,7 +242,20 @@ func Axe(t testing.TB, tab Tab) []Violation {
 		preload: { assets: ['cssom'] }, // a sound that nobody made is waited for, for ten seconds a page
 		runOnly: {type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'wcag2aaa']},
 		rules: {'target-size': {enabled: true}, 'color-contrast-enhanced': {enabled: true}},
-	}).then((r) => JSON.stringify(r.violations.map((v) => ({ID: v.id, Help: v.help, Places: v.nodes.map((n) => n.target.join(' '))}))))`)
+	}).then(async (r) => {
+		const [x, y] = [scrollX, scrollY], out = [];
+		for (const v of r.violations) {
+			const places = [];
+			for (const n of v.nodes) {
+				const el = v.id === 'target-size' && document.querySelector(n.target[0]);
+				if (el) el.scrollIntoView({block: 'center', behavior: 'instant'});
+				if (!el || (await axe.run(el, {runOnly: [v.id], preload: false})).violations.length) places.push(n.target.join(' '));
+			}
+			if (places.length) out.push({ID: v.id, Help: v.help, Places: places});
+		}
+		scrollTo({left: x, top: y, behavior: 'instant'});
+		return JSON.stringify(out);
+	})`)
 	var found []Violation
 	if err := json.Unmarshal([]byte(out), &found); err != nil {
 		t.Fatalf("webtest: read axe's answer: %v", err)
