@@ -43,6 +43,8 @@ type Node struct {
 	Program string // which it runs from its next start on
 	Gone    bool   // it does not belong any more
 
+	Env []string // further environment variables, from its next start on
+
 	config, log string
 	cmd         *exec.Cmd
 	ended       chan struct{}
@@ -221,6 +223,7 @@ func (n *Node) Start() error {
 	}
 	defer log.Close()
 	n.cmd = exec.Command(n.Program, "-config", n.config)
+	n.cmd.Env = append(os.Environ(), n.Env...)
 	n.cmd.Stderr = log
 	n.cmd.SysProcAttr = apart()
 	if err := n.cmd.Start(); err != nil {

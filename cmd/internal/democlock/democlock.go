@@ -35,6 +35,9 @@ func Set(at time.Time) error {
 	return os.Setenv(variable, offset.String())
 }
 
+// Env is the environment variable that puts one process's clock so far ahead.
+func Env(ahead time.Duration) string { return variable + "=" + ahead.String() }
+
 // Offset is how far the county's clock is ahead of the machine's.
 func Offset() time.Duration { return offset }
 

@@ -82,8 +82,7 @@ func (r *run) arrive(n int, d dice) {
 	for i := 0; i < population && r.dead[v.patient]; i++ {
 		v.patient = &r.patients[i]
 	}
-	doctor, kind := r.doctorOf(v), d.below("case", 100)
-	herbal := kind >= 85
+	doctor := r.doctorOf(v)
 	p := r.open(doctor, "/visit/new/"+string(v.patient.id))
 	offers := p.offering("record.write")
 	if offers == nil {
@@ -91,6 +90,22 @@ func (r *run) arrive(n int, d dice) {
 		return
 	}
 	f := offers[0].open()
+	herbsApart := fillNote(f, d)
+	r.arriving = v
+	if refusal := r.press(f, d); refusal != nil {
+		r.fail("dead-end/arrival", v, "the note is refused: %s %s", refusal.Field, refusal.Words)
+	}
+	r.arriving = nil
+	if herbsApart && v.note != "" {
+		r.pressOn(r.open(doctor, "/prescription/herbal/"+v.note), "prescription.herbal", d)
+	}
+}
+
+// fillNote draws a case and enters it on the visit page. It reports whether a formula is still to be written on the
+// formula's own page.
+func fillNote(f *form, d dice) (herbsApart bool) {
+	kind := d.below("case", 100)
+	herbsApart = kind >= 85
 	f.set("complaint", "咳嗽", "illness", "三天", "allergies", "无", "findings", "咽红", "plan", "休息", "diagnosis", "急性支气管炎")
 	f.set("past", "无")
 	answerPregnancy(f)
@@ -103,21 +118,14 @@ func (r *run) arrive(n int, d dice) {
 	if kind < 80 {
 		prescribe(f, d)
 	}
-	if herbal && d.chance("herbs on the visit page", 70) { // otherwise on the formula's own page
+	if herbsApart && d.chance("herbs on the visit page", 70) {
 		f.set("rx.herbal.herbs", oneOf(d, "formula", formulas...), "rx.herbal.doses", "3", "rx.herbal.pattern", filler)
-		herbal = false
+		herbsApart = false
 	}
 	if d.chance("treatment", 10) {
 		f.set("rx.treatment.1.code", "HY")
 	}
-	r.arriving = v
-	if refusal := r.press(f, d); refusal != nil {
-		r.fail("dead-end/arrival", v, "the note is refused: %s %s", refusal.Field, refusal.Words)
-	}
-	r.arriving = nil
-	if herbal && v.note != "" {
-		r.pressOn(r.open(doctor, "/prescription/herbal/"+v.note), "prescription.herbal", d)
-	}
+	return herbsApart
 }
 
 // prescribe fills in the lines of the visit page.

@@ -1,0 +1,138 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"time"
+
+	"xiangyi/cmd/bench/workday"
+	"xiangyi/protocol"
+)
+
+const (
+	workingDay = 8 * time.Hour
+	opensAt    = 8 // o'clock
+	// visitsLeftWaiting fill the queues while pages are timed.
+	visitsLeftWaiting = 10
+)
+
+// countyWorkday plays the clinic simulator's cases against three nodes. PART is day or growth, and STATIONS replaces the
+// number of stations.
+func countyWorkday(r *run) error {
+	program, err := r.cloudProgram()
+	if err != nil {
+		return err
+	}
+	var failures []error
+	for _, part := range []struct {
+		name     string
+		stations int
+		run      func(*run, workday.Options) error
+	}{{"day", sized(r, 2, 200, 200), countyDay}, {"growth", sized(r, 2, 20, 20), countyGrowth}} {
+		if only := os.Getenv("PART"); only != "" && only != part.name {
+			continue
+		}
+		o := workday.Options{Program: program, Stations: part.stations}
+		if n := os.Getenv("STATIONS"); n != "" {
+			if o.Stations, err = strconv.Atoi(n); err != nil {
+				return fmt.Errorf("STATIONS: %w", err)
+			}
+		}
+		if err := part.run(r, o); err != nil {
+			failures = append(failures, fmt.Errorf("%s: %w", part.name, err))
+		}
+	}
+	return errors.Join(failures...)
+}
+
+// visitsADay is a station's.
+func (r *run) visitsADay() int { return sized(r, 5, 30, 30) }
+
+func (r *run) openWorkday(o workday.Options) (c *workday.County, err error) {
+	if o.Dir, err = os.MkdirTemp(r.dir, "county"); err != nil {
+		return nil, err
+	}
+	return workday.Open(r.ctx, o)
+}
+
+// countyDay takes one day in at full speed, and then times pages and reviews in a peak hour.
+func countyDay(r *run, o workday.Options) error {
+	o.Residents = r.visitsADay()
+	began := time.Now()
+	c, err := r.openWorkday(o)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	r.emit(Figure{Bench: "county.day", Metric: "setup_s", Value: time.Since(began).Seconds(), Unit: "s"})
+	before, err := c.Audit()
+	if err != nil {
+		return err
+	}
+	if err := c.Start(r.ctx, 1, opensAt); err != nil {
+		return err
+	}
+	figures, err := r.takeDayIn(c)
+	if err != nil {
+		return err
+	}
+	if err := c.Stop(); err != nil {
+		return err
+	}
+	after, err := c.Audit()
+	if err != nil {
+		return err
+	}
+	for _, f := range slices.Concat(figures, ledgerFigures(before, after, c.Work().Visits)) {
+		f.Bench = "county.day"
+		r.emit(f)
+	}
+	return r.peakHour(c, o.Stations*r.visitsADay())
+}
+
+func (r *run) takeDayIn(c *workday.County) ([]Figure, error) {
+	nodes, leader, driver, link := nodesCPU(c.Nodes), cpuOf(c.Leader.PID()), cpuOf(os.Getpid()), c.LinkBytes()
+	took, err := c.PlayDay(r.ctx, r.visitsADay(), sized(r, workday.ShortRest, workday.LongRest, workday.LongRest))
+	if err != nil {
+		return nil, err
+	}
+	_, memory, err := residentMB(c.Leader.PID())
+	if err != nil {
+		return nil, err
+	}
+	work := c.Work()
+	visits := float64(work.Visits)
+	perVisit := func(ticks int) float64 { return float64(ticks) * 10 / visits }
+	return []Figure{
+		{Metric: "speedup", Value: workingDay.Seconds() / took.Seconds()},
+		{Metric: "seconds", Value: took.Seconds(), Unit: "s"},
+		{Metric: "visits", Value: visits},
+		{Metric: "reviews", Value: float64(work.Reviews)},
+		{Metric: "settlements", Value: float64(work.Insured)},
+		{Metric: "consultations", Value: float64(work.Consultations)},
+		{Metric: "nodes_cpu_per_visit_ms", Value: perVisit(nodesCPU(c.Nodes) - nodes), Unit: "ms"},
+		{Metric: "leader_cpu_per_visit_ms", Value: perVisit(cpuOf(c.Leader.PID()) - leader), Unit: "ms"},
+		{Metric: "driver_cpu_per_visit_ms", Value: perVisit(cpuOf(os.Getpid()) - driver), Unit: "ms"},
+		{Metric: "uplink_per_visit_kb", Value: float64(c.LinkBytes()-link) / 1024 / visits, Unit: "KB"},
+		{Metric: "leader_memory_mb", Value: memory, Unit: "MB"},
+	}, nil
+}
+
+// ledgerFigures say what a visit adds to a node, and which actions write most of its Changes.
+func ledgerFigures(before, after workday.Ledger, visits int) []Figure {
+	perVisit := func(n int) float64 { return float64(n) / float64(visits) }
+	added := func(name protocol.ActionName) int { return after.Changes[name] - before.Changes[name] }
+	figures := []Figure{
+		{Metric: "disk_per_visit_kb", Value: perVisit(int(after.Bytes-before.Bytes)) / 1024, Unit: "KB"},
+		{Metric: "changes_per_visit", Value: perVisit(after.Total - before.Total)},
+	}
+	actions := slices.SortedFunc(maps.Keys(after.Changes), func(a, b protocol.ActionName) int { return added(b) - added(a) })
+	for _, name := range actions[:min(len(actions), 12)] {
+		figures = append(figures, Figure{Metric: string(name) + " per_visit", Value: perVisit(added(name))})
+	}
+	return figures
+}

@@ -1,0 +1,193 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"html"
+	"net/http"
+	"regexp"
+	"slices"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"xiangyi/cmd/bench/workday"
+	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/host/menu"
+)
+
+// peakShare is the part of a day's visits that falls into its busiest hour.
+const peakShare = 0.15
+
+// dailyPage is a page in one role's portal session.
+type dailyPage struct {
+	name    string
+	browser *outsider.Browser
+	path    string
+	rows    int // of tables and lists, when it was first opened
+	times   []time.Duration
+}
+
+// filledPages must have rows after a day of visits. Others may be empty: the day has no booking, parcel or incident.
+var filledPages = []string{
+	"pharmacist /prescription/queue",
+	"pharmacist /prescription/queue item",
+	"county-doctor /consult/workbench",
+	"county-doctor /consult/workbench item",
+	"doctor /exam",
+	"doctor /prescription",
+	"finance /payment/closes",
+	"finance /payment/orders",
+	"supervisor /dashboard",
+	"operator /fleet/health",
+}
+
+var (
+	queueItem = regexp.MustCompile(`(?s)id="queue-list".*?<li.*?href="([^"]+)"`)
+	pageRow   = regexp.MustCompile(`<tr[ >]|<li[ >]`)
+)
+
+// dailyPages lists each role's home page and daily menu entries, with the first item of each work queue.
+func dailyPages(ctx context.Context, c *workday.County) (pages []*dailyPage, err error) {
+	for _, role := range care.Staff {
+		b, err := c.SignIn(ctx, role)
+		if err != nil {
+			return nil, err
+		}
+		for _, entry := range slices.Concat([]menu.Item{{Path: "/"}}, menu.For(roster.Services(), role, care.Portal).Daily) {
+			p := &dailyPage{name: string(role) + " " + entry.Path, browser: b, path: entry.Path}
+			main, err := p.inspect(ctx)
+			if err != nil {
+				return nil, err
+			}
+			pages = append(pages, p)
+			if link := queueItem.FindSubmatch(main); link != nil {
+				item := &dailyPage{name: p.name + " item", browser: b, path: html.UnescapeString(string(link[1]))}
+				if _, err := item.inspect(ctx); err != nil {
+					return nil, err
+				}
+				pages = append(pages, item)
+			}
+		}
+	}
+	for _, name := range filledPages {
+		if !slices.ContainsFunc(pages, func(p *dailyPage) bool { return p.name == name && p.rows > 0 }) {
+			return nil, fmt.Errorf("%s shows no data", name)
+		}
+	}
+	return pages, nil
+}
+
+// inspect opens the page untimed, counts its rows and returns its main part.
+func (p *dailyPage) inspect(ctx context.Context) ([]byte, error) {
+	page, err := p.browser.Open(ctx, p.path)
+	if err != nil {
+		return nil, err
+	}
+	if err := page.OK(); err != nil {
+		return nil, fmt.Errorf("%s: %w", p.name, err)
+	}
+	if page.URL.Path == "/identity/signin" {
+		return nil, fmt.Errorf("%s leads to the sign-in page", p.name)
+	}
+	_, main, _ := bytes.Cut(page.Body, []byte("<main"))
+	main, _, _ = bytes.Cut(main, []byte("</main>"))
+	p.rows = len(pageRow.FindAllIndex(main, -1))
+	return main, nil
+}
+
+// sample opens the page once more, and reads it to its end.
+func (p *dailyPage) sample(ctx context.Context) error {
+	began := time.Now()
+	status, _, _, err := p.browser.Bytes(ctx, p.path)
+	if err != nil {
+		return err
+	}
+	p.times = append(p.times, time.Since(began))
+	if status != http.StatusOK {
+		return fmt.Errorf("%s answers %d", p.name, status)
+	}
+	return nil
+}
+
+// peakHour plays some minutes of the busiest hour in real time. Meanwhile one client opens the daily pages in turn.
+func (r *run) peakHour(c *workday.County, visitsADay int) error {
+	if err := c.Start(r.ctx, 1, opensAt+2); err != nil {
+		return err
+	}
+	if err := c.LeaveWaiting(r.ctx, visitsLeftWaiting); err != nil {
+		return err
+	}
+	pages, err := dailyPages(r.ctx, c)
+	if err != nil {
+		return err
+	}
+	queue, err := c.OpenQueue(r.ctx)
+	if err != nil {
+		return err
+	}
+	defer queue.Close()
+	length := sized(r, 2*time.Second, 2*time.Minute, 10*time.Minute)
+	interval := min(time.Duration(float64(time.Hour)/(peakShare*float64(visitsADay))), length/4)
+	var delays []time.Duration
+	group, ctx := errgroup.WithContext(r.ctx)
+	group.Go(func() (err error) {
+		delays, err = c.PlayPeak(ctx, queue, int(length/interval), interval)
+		return err
+	})
+	group.Go(func() error { return sampleInTurn(ctx, pages, length) })
+	if err := group.Wait(); err != nil {
+		return err
+	}
+	if _, err := c.AwaitDeliveries(r.ctx, workday.ShortRest); err != nil {
+		return err
+	}
+	r.emitPages(pages)
+	r.emit(Figure{Bench: "county.review", Metric: "samples", Value: float64(len(delays))})
+	r.emit(Figure{Bench: "county.review", Metric: "p50_s", Value: percentile(delays, 0.5) / 1000, Unit: "s"})
+	r.emit(Figure{Bench: "county.review", Metric: "p95_s", Value: percentile(delays, 0.95) / 1000, Unit: "s"})
+	return nil
+}
+
+// sampleInTurn opens all pages, round after round. Its pause leaves some dozen pages a second, which is more than a
+// county's staff open.
+func sampleInTurn(ctx context.Context, pages []*dailyPage, length time.Duration) error {
+	for began := time.Now(); time.Since(began) < length; {
+		for _, p := range pages {
+			if err := p.sample(ctx); err != nil {
+				return err
+			}
+			if err := protocol.Pause(ctx, 10*time.Millisecond); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (r *run) emitPages(pages []*dailyPage) {
+	worst, empty := 0.0, 0
+	for _, p := range pages {
+		p95 := percentile(p.times, 0.95)
+		worst = max(worst, p95)
+		if p.rows == 0 {
+			empty++
+		}
+		r.emit(Figure{
+			Bench:   "county.page",
+			Metric:  p.name + " p95_ms",
+			Value:   p95,
+			Unit:    "ms",
+			Ratio:   p95 / percentile(p.times, 0.5),
+			RatioTo: fmt.Sprintf("its median, with %d rows", p.rows),
+		})
+	}
+	r.emit(Figure{Bench: "county.page", Metric: "pages", Value: float64(len(pages))})
+	r.emit(Figure{Bench: "county.page", Metric: "pages_without_rows", Value: float64(empty)})
+	r.emit(Figure{Bench: "county.page", Metric: "samples_a_page", Value: float64(len(pages[0].times))})
+	r.emit(Figure{Bench: "county.page", Metric: "worst_p95_ms", Value: worst, Unit: "ms"})
+}

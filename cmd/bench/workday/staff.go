@@ -1,0 +1,157 @@
+package workday
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/protocol/care"
+)
+
+// pharmacists review the county's prescriptions between them.
+const pharmacists = 8
+
+func reviewers() (ids []care.ID) {
+	for n := range pharmacists {
+		ids = append(ids, care.ID(fmt.Sprintf("y%d", 11+n)))
+	}
+	return ids
+}
+
+// consultants are the sample county's doctors who take questions online.
+var consultants = []care.ID{"d01", "d02", "d05"}
+
+// staff are the portal sessions of those who work on what stations send. A session is taken from its channel for one
+// piece of work.
+type staff struct {
+	pharmacists chan *outsider.Browser
+	consultants map[care.ID]chan *outsider.Browser
+	all         []*outsider.Browser
+}
+
+func signIn(ctx context.Context, portal, login string) (*outsider.Browser, error) {
+	b, err := outsider.NewBrowser(portal)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := b.Press(ctx, "/identity/signin", "/identity/enter", map[string]string{"login": login, "password": password}); err != nil {
+		b.Close()
+		return nil, fmt.Errorf("sign %s in: %w", login, err)
+	}
+	return b, nil
+}
+
+func signInStaff(ctx context.Context, portal string) (*staff, error) {
+	s := &staff{pharmacists: make(chan *outsider.Browser, pharmacists), consultants: map[care.ID]chan *outsider.Browser{}}
+	add := func(login string, to chan *outsider.Browser) error {
+		b, err := signIn(ctx, portal, login)
+		if err != nil {
+			s.close()
+			return err
+		}
+		s.all = append(s.all, b)
+		to <- b
+		return nil
+	}
+	for _, id := range reviewers() {
+		if err := add(string(id), s.pharmacists); err != nil {
+			return nil, err
+		}
+	}
+	for _, p := range demo.People() {
+		if !slices.Contains(consultants, p.ID) {
+			continue
+		}
+		s.consultants[p.ID] = make(chan *outsider.Browser, 1)
+		if err := add(p.Login, s.consultants[p.ID]); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+func (s *staff) close() {
+	for _, b := range s.all {
+		b.Close()
+	}
+}
+
+// SignIn opens a portal session for a role, at the leader. It ends when the county stops.
+func (c *County) SignIn(ctx context.Context, role care.Role) (*outsider.Browser, error) {
+	login := string(c.stations[0].Doctor.ID)
+	if role != care.Doctor {
+		people := demo.People()
+		i := slices.IndexFunc(people, func(p demo.Person) bool { return p.Roles[0] == string(role) })
+		if i < 0 {
+			return nil, fmt.Errorf("the sample county has no %s", role)
+		}
+		login = people[i].Login
+	}
+	b, err := signIn(ctx, c.Leader.Portal, login)
+	if err != nil {
+		return nil, err
+	}
+	c.staff.all = append(c.staff.all, b)
+	return b, nil
+}
+
+const sheetPath = "/prescription/sheet/"
+
+// review has the next free pharmacist open a prescription and pass it.
+func (s *staff) review(ctx context.Context, prescription care.ID) error {
+	b := <-s.pharmacists
+	defer func() { s.pharmacists <- b }()
+	values := map[string]string{"password.text": signingPassword}
+	if _, err := b.Press(ctx, sheetPath+string(prescription), "/do/signature.sign", values); err != nil {
+		return fmt.Errorf("review a prescription: %w", err)
+	}
+	return nil
+}
+
+// answer has a county doctor accept a consultation, reply, close it and sign its note.
+func (s *staff) answer(ctx context.Context, doctor, id care.ID) error {
+	b := <-s.consultants[doctor]
+	defer func() { s.consultants[doctor] <- b }()
+	const advice = "每天盐不超过5克，咸菜腊肉少吃，多吃新鲜蔬菜。"
+	path := "/consult/case/" + string(id)
+	if err := accept(ctx, b, path); err != nil {
+		return fmt.Errorf("accept a consultation: %w", err)
+	}
+	for _, step := range []struct{ page, action, field, value string }{
+		{path, "consult.send", "text", advice},
+		{"/consult/conclude/" + string(id), "consult.close", "plan", advice},
+		{"/signature/of/" + string(care.KindVisitNote) + "/" + string(id), "signature.sign", "password.text", signingPassword},
+	} {
+		if _, err := b.Press(ctx, step.page, "/do/"+step.action, map[string]string{step.field: step.value}); err != nil {
+			return fmt.Errorf("answer a consultation: %w", err)
+		}
+	}
+	return nil
+}
+
+// accept passes the real-name check by certificate. A paid case can be accepted once the county has reacted to its fee.
+func accept(ctx context.Context, b *outsider.Browser, path string) error {
+	const field = "again.password"
+	return poll(ctx, 250*time.Millisecond, func() (bool, error) {
+		p, err := b.Open(ctx, path)
+		if err != nil {
+			return false, err
+		}
+		if err := p.OK(); err != nil {
+			return false, err
+		}
+		for _, f := range p.Forms {
+			if !slices.ContainsFunc(f.Fields, func(x outsider.Field) bool { return x.Name == field }) {
+				continue
+			}
+			if p, err = b.Submit(ctx, f, map[string]string{field: signingPassword}); err != nil {
+				return false, err
+			}
+			return true, p.OK()
+		}
+		return false, nil
+	})
+}
