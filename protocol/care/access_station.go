@@ -73,6 +73,7 @@ func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
 		return a, err
 	}
 	var follows []Follow
+	var unfetched []ID
 	for _, id := range names {
 		f, err := FollowOf(r, r.Site(), id)
 		if err != nil {
@@ -85,7 +86,10 @@ func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
 		if err != nil {
 			return a, err
 		}
-		follows, a.unfetched = append(follows, f), a.unfetched || !fetched
+		follows = append(follows, f)
+		if !fetched {
+			unfetched, a.unfetched = append(unfetched, id), true
+		}
 		a.add(r, &f)
 	}
 	if len(follows) == 0 { // only what was addressed to the station is here, such as a dispensing sheet
@@ -100,9 +104,9 @@ func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
 	}
 	if home {
 		// The county's notes can arrive before the record that names another home.
-		a.visit, a.claimed = true, a.unfetched && len(names) == 1
-		a.chart = !a.claimed
-		return a, nil
+		a.chart, err = homeConfirmed(r, person, unfetched)
+		a.visit, a.claimed = true, !a.chart
+		return a, err
 	}
 	p, err := ReadOrNone[Person](r, ResidentRef(person))
 	if err != nil {
@@ -116,6 +120,17 @@ func (g *guard) readStationAccess(person ID) (a stationAccess, _ error) {
 		a.handled, err = handledHere(r, person)
 	}
 	return a, err
+}
+
+// homeConfirmed reports whether a record that makes this station the person's home has been fetched from the county.
+// Their other linked records need not be.
+func homeConfirmed(r protocol.Reader, person ID, unfetched []ID) (bool, error) {
+	if len(unfetched) == 0 {
+		return true, nil
+	}
+	records, err := StoredRecords(r, person)
+	confirms := func(f Found[Person]) bool { return f.Value.Home == r.Site() && !slices.Contains(unfetched, f.Ref.ID) }
+	return slices.ContainsFunc(records, confirms), err
 }
 
 // handledHere keeps a critical result open to the doctor who has just dealt with it.
