@@ -101,14 +101,14 @@ func (w *world) slotGone(t *testing.T) {
 	k.until(t, "编号 slot-gone")
 	k.picture(t, "slot-gone")
 	k.holds(t, webtest.Standard)
-	k.say(t, "继续办理")
+	k.say(t, "另选时间")
 	k.at(t, "/appointment/session/"+s.ID)
 
 	d := w.desk // the doctor, too late for somebody else, stays with that person
 	w.staffIn(t, d, "doctor1")
 	d.open(t, s.Here[0]+"?person="+w.people[neighbor])
 	d.says(t, "这个号刚刚被别人约走了")
-	d.say(t, "继续办理")
+	d.say(t, "另选时间")
 	d.at(t, "/appointment/session/"+s.ID+"?person="+w.people[neighbor])
 }
 
