@@ -129,6 +129,9 @@ func cellRush(r *run, program string) error {
 	defer g.Close()
 	ctx, cancel := context.WithTimeout(r.ctx, 10*time.Minute)
 	defer cancel()
+	if err := awaitSeeds(ctx, g); err != nil { // accounts are written first, and the departments last
+		return err
+	}
 	first, err := openFirst(ctx, g.Nodes[0].Portal, login)
 	if err != nil {
 		return err
@@ -141,11 +144,12 @@ func cellRush(r *run, program string) error {
 		}
 		counters = append(counters, c)
 	}
-	people, err := welcome(ctx, g, rushSlots)
+	// Slots come before people, so that no slow step hides a county that is not ready for them.
+	slots, err := counters[0].openSlots(ctx, cell.Sites(1)[0])
 	if err != nil {
 		return err
 	}
-	slots, err := counters[0].openSlots(ctx, cell.Sites(1)[0])
+	people, err := welcome(ctx, g, rushSlots)
 	if err != nil {
 		return err
 	}
