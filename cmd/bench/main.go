@@ -3,6 +3,7 @@
 //
 //	{"bench":"edge.save","metric":"p95_ms","value":2.1,"unit":"ms","ratio":3.4,"ratio_to":"fsync p50"}
 //
+// It ends with a table of figures against their targets, on standard error.
 // Absolute figures of a shared machine are worth little; a ratio compares with
 // something measured in the same run. -family edge measures one family, -family
 // long the long forms of all, -family cell-long that of one. -family small and
@@ -44,7 +45,8 @@ type run struct {
 	ctx         context.Context
 	dir         string // of its own, removed afterwards
 	long, small bool
-	invalid     error // figures that could not be printed
+	invalid     error    // figures that could not be printed
+	results     *results // may be nil
 }
 
 // sized chooses a count or duration for the size of the run.
@@ -67,6 +69,9 @@ func (r *run) emit(f Figure) {
 		return
 	}
 	fmt.Println(string(b))
+	if r.results != nil {
+		r.results.add(f)
+	}
 }
 
 type family struct {
@@ -168,7 +173,11 @@ func main() {
 	}
 	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel()
-	switch err := measureAll(ctx, families, *selection, os.Stderr); {
+	judged := targets
+	if os.Getenv(parentNamespace) != "" { // the parent process judges this one's figures
+		judged = nil
+	}
+	switch err := measureAll(ctx, families, judged, *selection, os.Stderr); {
 	case errors.Is(err, errNoFamily):
 		fmt.Fprintf(os.Stderr, "bench: %v\n", err)
 		os.Exit(2)

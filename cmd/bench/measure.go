@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 )
@@ -24,10 +25,16 @@ func selected(selection, name string) bool {
 }
 
 // measureAll runs the selected families, and goes on after one that fails. The error names all that failed.
-func measureAll(ctx context.Context, all []family, selection string, log io.Writer) error {
-	size := run{ctx: ctx, long: strings.HasSuffix(selection, "long"), small: strings.HasSuffix(selection, "small")}
-	var failed []string
-	known := false
+// A missed target is no error, since it depends on the machine.
+func measureAll(ctx context.Context, all []family, targets map[string][]target, selection string, log io.Writer) error {
+	size := run{
+		ctx:     ctx,
+		long:    strings.HasSuffix(selection, "long"),
+		small:   strings.HasSuffix(selection, "small"),
+		results: &results{},
+	}
+	var ran, failed []string
+	var due []target
 	for _, f := range all {
 		if !selected(selection, f.name) {
 			continue
@@ -35,7 +42,9 @@ func measureAll(ctx context.Context, all []family, selection string, log io.Writ
 		if err := ctx.Err(); err != nil {
 			return fmt.Errorf("stopped before %s: %w", f.name, err)
 		}
-		known = true
+		if !slices.Contains(ran, f.name) {
+			ran, due = append(ran, f.name), append(due, targets[f.name]...)
+		}
 		began := time.Now()
 		if err := measure(size, f.measure); err != nil {
 			fmt.Fprintf(log, "bench %s: %v\n", f.name, err)
@@ -43,11 +52,25 @@ func measureAll(ctx context.Context, all []family, selection string, log io.Writ
 		}
 		fmt.Fprintf(log, "bench %s took %v\n", f.name, time.Since(began).Round(time.Second))
 	}
-	if !known {
+	if len(ran) == 0 {
 		return fmt.Errorf("%w: %q", errNoFamily, selection)
+	}
+	missing := size.results.missing(due)
+	if os.Getenv("PART") != "" {
+		due = slices.DeleteFunc(due, func(t target) bool { return slices.Contains(missing, t) })
+		missing = nil
+	}
+	if err := size.results.writeTable(log, due); err != nil {
+		return fmt.Errorf("write the table of targets: %w", err)
 	}
 	if len(failed) > 0 {
 		return fmt.Errorf("failed: %s", strings.Join(failed, ", "))
+	}
+	for _, t := range missing {
+		leftOut := size.small && t.bench == "network" // the small size runs only its shortest part
+		if !leftOut {
+			return fmt.Errorf("%s %s has a target and was not measured", t.bench, t.metric)
+		}
 	}
 	return nil
 }

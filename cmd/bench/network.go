@@ -1,9 +1,11 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"slices"
@@ -80,11 +82,12 @@ func (r *run) inNamespace(part, namespace string) error {
 	cmd := exec.CommandContext(r.ctx, "unshare", args...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.Env = append(os.Environ(), "PART="+part, parentNamespace+"="+namespace)
-	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	var printed bytes.Buffer
+	cmd.Stdout, cmd.Stderr = io.MultiWriter(os.Stdout, &printed), os.Stderr
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("%s (it needs unshare, ip, nft and /dev/net/tun): %w", part, err)
 	}
-	return nil
+	return r.results.read(&printed)
 }
 
 // trials sends alarms, each after a fault, and reports the slowest.

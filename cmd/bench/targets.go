@@ -1,0 +1,114 @@
+package main
+
+// target bounds one figure.
+type target struct {
+	bench, metric string
+	limit
+}
+
+// limit is an upper or lower bound on a figure's value, or on its ratio.
+type limit struct {
+	bound        float64
+	lower, ratio bool
+}
+
+func atMost(v float64) limit       { return limit{bound: v} }
+func atLeast(v float64) limit      { return limit{bound: v, lower: true} }
+func ratioAtMost(v float64) limit  { return limit{bound: v, ratio: true} }
+func ratioAtLeast(v float64) limit { return limit{bound: v, lower: true, ratio: true} }
+
+// targets are by family.
+var targets = map[string][]target{
+	"edge": {
+		{"station.start", "seconds", atMost(1)},
+		{"station.rss", "loaded_mb", atMost(256)},
+		{"edge.save", "writers_64", ratioAtLeast(5)},
+		{"edge.page", "p95_ms", atMost(10)},
+		{"edge.chart", "p95_ms", atMost(30)},
+	},
+	"counter": {
+		{"counter.close", "p50_ms", ratioAtMost(1.5)},
+		{"counter.stock", "p50_ms", ratioAtMost(1.5)},
+		{"counter.ledger", "p50_ms", ratioAtMost(1.5)},
+		{"counter.home", "p50_ms", ratioAtMost(1.5)},
+	},
+	"dashboard": {
+		{"dashboard", "p95_ms", atMost(200)},
+		{"dashboard.x10", "p95_ms", atMost(200)},
+	},
+	"sync": {
+		{"sync.bytes_per_op", "bytes", atMost(45)},
+		{"sync.nothing_new", "bytes", atMost(200)},
+		{"sync.catchup", "ops_s", atLeast(20_000)},
+		{"sync.thin", "share_64k", atLeast(0.95)},
+		{"sync.thin", "share_256k", atLeast(0.95)},
+		{"sync.thin", "share_64k_resets", atLeast(0.7)},
+		{"sync.thin", "share_256k_resets", atLeast(0.7)},
+		{"sync.urgent", "p95_s", atMost(5)},
+		{"sync.urgent", "s_behind_500_people", atMost(2)},
+		{"sync.bootstrap", "seconds", atMost(2)},
+	},
+	"consult": {
+		{"consult.message", "p95_s", atMost(2)},
+	},
+	"peers": {
+		{"peers.jetstream", "ops_64_single", ratioAtLeast(0.5)},
+		{"peers.jetstream", "ops_64", ratioAtLeast(0.5)},
+	},
+	"network": {
+		{"network", "nat_s", atMost(10)},
+		{"network", "outage_s", atMost(10)},
+		{"network", "loss30_s", atMost(30)},
+		{"network", "mtu1280_s", atMost(30)},
+		{"network", "slow_reconnects", atMost(0)},
+		{"network", "idle_mb_month", atMost(120)},
+	},
+	"scale": {
+		{"station.scale", "start_1m", ratioAtMost(1.5)},
+		{"station.scale", "home_1m", ratioAtMost(1.5)},
+		{"station.scale", "readings_1m", ratioAtMost(1.5)},
+		{"station.scale", "chart_1m", ratioAtMost(1.5)},
+		{"station.scale", "save_1m", ratioAtMost(1.5)},
+		{"station.scale", "private_1m", ratioAtMost(1.5)},
+	},
+	"triage": {
+		{"triage.assess", "p95_ms", atMost(20)},
+		{"triage.assess.10x", "p95_ms", atMost(20)},
+	},
+	"mqtt": {
+		{"mqtt.ingest", "readings_s", ratioAtLeast(0.9)},
+		{"mqtt.ingest", "lost", atMost(0)},
+		{"mqtt.ingest", "twice", atMost(0)},
+	},
+	"cell": {
+		{"cell.failover", "p95_s", atMost(1.5)},
+		{"cell.failover", "portal_p95_s", atMost(2)},
+		{"cell.failover", "portal_paused_p95_s", atMost(2)},
+		{"cell.failover", "silent_p95_s", atMost(2.5)},
+		{"cell.failover", "false_elections", atMost(0)},
+		{"cell.storm", "p99_ms", atMost(250)},
+		{"cell.restore", "records_whole", atLeast(50_000)},
+		{"cell.portal", "p95_ms", atMost(50)},
+	},
+	"advice": {
+		{"advice.search", "p95_ms", atMost(20)},
+		{"advice.search", "p95_ms_10x", atMost(20)},
+	},
+	"phone": {
+		{"phone.page", "first_load_kb", atMost(150)},
+		{"phone.page", "p95_ms", atMost(20)},
+	},
+	"fhir": {
+		{"fhir.export", "resources_s_10x", atLeast(10_000)},
+		{"fhir.search", "p95_ms", atMost(50)},
+	},
+	"platform": {
+		{"platform.upload", "items_s", ratioAtLeast(10)},
+	},
+	"county": {
+		{"county.day", "speedup", atLeast(50)},
+		{"county.page", "worst_p95_ms", atMost(100)},
+		{"county.page", "growth", atMost(1.5)},
+		{"county.review", "p95_s", atMost(1)},
+	},
+}
