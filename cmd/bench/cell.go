@@ -88,6 +88,8 @@ type volley struct {
 	stations, frames, each int // frames a station, Changes a frame
 }
 
+func (v volley) records() int { return v.stations * v.frames * v.each }
+
 // cellCommit measures Changes of 1 KB with receipts. Their frames are made before
 // the clock runs.
 func cellCommit(r *run, program string) error {
@@ -155,7 +157,7 @@ func (v volley) measure(r *run, g *cell.Group, b *bareGroup, stations []*cell.St
 		return err
 	}
 	flushed, worked = flushes()-flushed, nodesCPU(g)-worked
-	changes := float64(v.stations * v.frames * v.each)
+	changes := float64(v.records())
 	rate := changes / took.Seconds()
 	bytes := len(frames[0][0].Bytes)
 	floor, err := b.commit(bare.Order{Clients: v.stations, Bytes: bytes, For: 4 * time.Second})

@@ -143,6 +143,19 @@ func (j *jetCluster) cpu() (ticks int) {
 	return ticks
 }
 
+// round publishes as many records as the frames hold, and waits for both followers.
+func (j *jetCluster) round(v volley, _ [][]cell.Packed) (round, error) {
+	before := j.cpu()
+	took, err := j.fire(v)
+	if err != nil {
+		return round{}, err
+	}
+	if _, err := j.leader(); err != nil {
+		return round{}, err
+	}
+	return round{took: took, ticks: j.cpu() - before}, nil
+}
+
 // fire is volley.fire, with a window of asynchronous publishes for each frame.
 func (j *jetCluster) fire(v volley) (time.Duration, error) {
 	failed := make([]error, v.stations)

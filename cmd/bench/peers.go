@@ -9,23 +9,23 @@ import (
 	"slices"
 )
 
-// comparePeers runs the uplink beside PouchDB and the county beside JetStream. Every ratio is ours over the peer's.
+// comparePeers runs the uplink beside PouchDB, and the county beside JetStream and PostgreSQL. Every ratio is ours over
+// the peer's.
 func comparePeers(r *run) error {
 	only := os.Getenv("PART")
-	if !slices.Contains([]string{"", "pouchdb", "jetstream"}, only) {
-		return fmt.Errorf("PART=%s: the parts are pouchdb and jetstream", only)
+	if !slices.Contains([]string{"", "pouchdb", "jetstream", "postgres"}, only) {
+		return fmt.Errorf("PART=%s: the parts are pouchdb, jetstream and postgres", only)
 	}
-	if only != "jetstream" {
+	chosen := func(part string) bool { return only == "" || only == part }
+	if chosen("pouchdb") {
 		if err := comparePouchDB(r); err != nil {
 			return fmt.Errorf("PouchDB: %w", err)
 		}
 	}
-	if only != "pouchdb" {
-		if err := compareJetStream(r); err != nil {
-			return fmt.Errorf("JetStream: %w", err)
-		}
+	if only == "pouchdb" {
+		return nil
 	}
-	return nil
+	return compareCounty(r, chosen("jetstream"), chosen("postgres"))
 }
 
 // emitBeside prints our figure with its ratio, and then the peer's. There is no ratio to zero.

@@ -204,6 +204,7 @@ var homes = map[string][]string{
 	"github.com/nats-io/nats-server":       {"edge/broker", "cloud/gateway", "cmd/bench"},
 	"github.com/nats-io/nats.go":           {"replication/link", "cloud/gateway", "edge/broker", "cmd/bench"},
 	"github.com/eclipse/paho.mqtt.golang":  {"edge/intake", "cmd/bench"},
+	"github.com/lib/pq":                    {"cmd/bench"},
 	"go.bug.st/serial":                     {"devices/port"},
 	"github.com/emmansun/gmsm":             {"protocol/seal"},
 	"github.com/tjfoc/gmsm":                {"replication/gmline"},
