@@ -1,6 +1,7 @@
 package care
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -84,6 +85,18 @@ func collectPage[T any](r protocol.Reader, q protocol.Query, size int, keep func
 	return rows, false, nil
 }
 
+// IndexedOr returns q, or wider while the index of q is being built after an upgrade. wider must find all that q finds,
+// and the caller must filter what either yields.
+func IndexedOr(r protocol.Reader, q, wider protocol.Query) (protocol.Query, error) {
+	probe := q
+	probe.Limit = 1
+	_, err := Tally(r, probe)
+	if errors.Is(err, protocol.ErrNoIndex) {
+		return wider, nil
+	}
+	return q, err
+}
+
 // finishedShown is how much finished work a page lists beside the open.
 const finishedShown = 100
 
@@ -100,23 +113,4 @@ func Worklist[T any](
 		rows = slices.DeleteFunc(rows, func(f Found[T]) bool { return !keep(&f.Value) })
 	}
 	return rows, false, err
-}
-
-// maxSearched bounds the records that one page examines in the county, where a doctor may read few of everybody's.
-const maxSearched = 1000
-
-// SearchEnd is the From that bounds a newest-first list across people: the time of the oldest record that one page
-// examines, or zero if it examines all. The page then links to what lies before.
-func (l *Look) SearchEnd(q protocol.Query) (time.Time, error) {
-	if l.Site() != protocol.County {
-		return time.Time{}, nil
-	}
-	q.Shut, q.Limit = true, maxSearched
-	n := 0
-	for rec, err := range l.Scan(q) {
-		if n++; err != nil || n == maxSearched {
-			return rec.Indexed, err
-		}
-	}
-	return time.Time{}, nil
 }

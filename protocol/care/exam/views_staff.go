@@ -68,14 +68,15 @@ func readings() care.View {
 			if in.Site != "" {
 				q.Index, q.Match = "site", []string{string(in.Site)}
 			}
-			var err error
-			if q.From, err = l.SearchEnd(q); err != nil {
-				return out, err
-			}
-			found, next, err := pageOf(l, q, rowsShown, in.After)
+			stored, next, before, err := care.Search[struct{}](l, q, rowsShown, in.After)
 			if err != nil {
 				return out, err
 			}
+			found, err := observationsIn(stored)
+			if err != nil {
+				return out, err
+			}
+			q.From = before
 			out.Older = older(in.Site, &q, next)
 			if out.Rows, err = rows(l, newestFirst(found)); err != nil {
 				return out, err
@@ -123,15 +124,20 @@ func pageOf(r protocol.Reader, q protocol.Query, size int, after string) (page [
 	if err != nil {
 		return nil, "", err
 	}
-	page = make([]past, 0, len(found))
+	page, err = observationsIn(found)
+	return page, next, err
+}
+
+func observationsIn(found []care.Found[struct{}]) ([]past, error) {
+	out := make([]past, 0, len(found))
 	for i := range found {
 		o, err := current(&found[i].Record)
 		if err != nil {
-			return nil, "", err
+			return nil, err
 		}
-		page = append(page, past{found[i].Ref.ID, o, found[i].Record})
+		out = append(out, past{found[i].Ref.ID, o, found[i].Record})
 	}
-	return page, next, nil
+	return out, nil
 }
 
 // rows tells observations to staff, and puts on record that they were seen.

@@ -62,13 +62,11 @@ func desk() care.View {
 
 func (d *Desk) addRecent(l *care.Look, in deskInput) (err error) {
 	q := protocol.Query{Kind: KindReport, Index: "all", To: in.Before, Latest: true}
-	if q.From, err = l.SearchEnd(q); err != nil {
-		return err
-	}
-	found, next, err := care.List[Report](l, q, rowsShown, in.After)
+	found, next, before, err := care.Search[Report](l, q, rowsShown, in.After)
 	if err != nil {
 		return err
 	}
+	q.From = before
 	d.Older = olderReports(&q, next)
 	d.Rows, err = staffRows(l, found)
 	return err

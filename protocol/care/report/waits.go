@@ -53,14 +53,16 @@ func criticalReports(l *care.Look) (out []protocol.Ref, _ error) {
 
 // reportsToReview are those that the viewer's role has a review task for.
 func reportsToReview(l *care.Look) (out []protocol.Ref, _ error) {
-	tasks, err := care.TaskType{Reason: TaskReview, For: []care.Role{l.Actor.Role}}.List(l, "")
+	var site protocol.Site
+	if l.Actor.Role == care.Doctor {
+		site = l.Site()
+	}
+	tasks, err := care.TaskType{Reason: TaskReview, For: []care.Role{l.Actor.Role}}.List(l, site)
 	if err != nil {
 		return nil, fmt.Errorf("list review tasks: %w", err)
 	}
 	for i := range tasks {
-		if t := &tasks[i].Value; l.Actor.Role != care.Doctor || t.Site == l.Site() {
-			out = append(out, t.About)
-		}
+		out = append(out, tasks[i].Value.About)
 	}
 	return out, nil
 }

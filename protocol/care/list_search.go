@@ -1,0 +1,73 @@
+package care
+
+import (
+	"iter"
+	"time"
+
+	"xiangyi/protocol"
+)
+
+// In the county a doctor may read few of everybody's records, and the access rule asks every service about each person.
+// These bound what one page examines.
+const (
+	maxSearched       = 1000
+	maxSearchedPeople = 200
+)
+
+// Search is List for a newest-first list across people. In the county it can end before the page is full: before is then
+// the To of the next page's query. At most one of next and before is set.
+func Search[T any](l *Look, q protocol.Query, size int, after string) (rows []Found[T], next string, before time.Time, err error) {
+	if l.Site() != protocol.County || l.guard == nil {
+		rows, next, err = List[T](l, q, size, after)
+		return rows, next, before, err
+	}
+	window := &searchWindow{Reader: l.Reader}
+	rows, next, err = List[T](guarded{Reader: window, guard: l.guard}, q, size, after)
+	return rows, next, window.before, err
+}
+
+// searchWindow ends a scan beneath the access rule. It never ends among the records of one instant.
+type searchWindow struct {
+	protocol.Reader
+	before time.Time // set if older records were left
+}
+
+func (w *searchWindow) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	return func(yield func(protocol.Record, error) bool) {
+		var last time.Time
+		records, people := 0, map[ID]bool{}
+		for rec, err := range w.Reader.Scan(q) {
+			if err != nil {
+				yield(rec, err)
+				return
+			}
+			spent := records >= maxSearched || len(people) >= maxSearchedPeople
+			if spent && rec.Indexed.Before(last) {
+				w.before = last
+				return
+			}
+			records, last, people[rec.Head().Subject] = records+1, rec.Indexed, true
+			if !yield(rec, nil) {
+				return
+			}
+		}
+	}
+}
+
+// SearchEnd is the From that bounds a newest-first list across people: the time of the oldest record that one page
+// examines, or zero if it examines all. The page then links to what lies before.
+//
+// Deprecated: Search reads no further than its page needs.
+func (l *Look) SearchEnd(q protocol.Query) (time.Time, error) {
+	if l.Site() != protocol.County {
+		return time.Time{}, nil
+	}
+	q.Shut, q.Limit = true, maxSearched
+	n := 0
+	for rec, err := range l.Scan(q) {
+		if n++; err != nil || n == maxSearched {
+			return rec.Indexed, err
+		}
+	}
+	return time.Time{}, nil
+}
