@@ -20,6 +20,9 @@ type Table struct {
 // maxQueueRows keeps one page of a queue well below the bulk access limit of 500 people.
 const maxQueueRows = 200
 
+// QueueFull reports whether a queue that is read in its order has enough for QueueHead.
+func QueueFull[T any](queue []T) bool { return len(queue) > maxQueueRows }
+
 // QueueHead cuts a sorted queue to what one page shows. The rest moves up as work is done. capped is for
 // Table.Capped, or the part ui/capped.
 func QueueHead[T any](queue []T) (head []T, capped bool) {
@@ -90,6 +93,7 @@ func (c Cell) Dated() bool {
 type Pager struct {
 	Page, Pages int // Page counts from 1
 	Prev, Next  string
+	Uncounted   bool // there may be more than Pages
 }
 
 // Needed tells whether there is anywhere to go.
@@ -126,4 +130,17 @@ func Window[T any](items []T, size, page int, href func(page int) string) ([]T, 
 		p.Next = href(page + 1)
 	}
 	return items[(page-1)*size : min(page*size, len(items))], p
+}
+
+// maxPage bounds what a page number in an address can make a list read.
+const maxPage = 3000
+
+// ItemsThrough is how many items WindowOfPrefix needs: those up to a page's end, and one to tell whether more follow.
+func ItemsThrough(size, page int) int { return min(max(page, 1), maxPage)*max(size, 1) + 1 }
+
+// WindowOfPrefix is Window for a history of which only the first ItemsThrough were read.
+func WindowOfPrefix[T any](items []T, size, page int, href func(page int) string) ([]T, Pager) {
+	shown, p := Window(items, size, min(page, maxPage), href)
+	p.Uncounted = p.Next != ""
+	return shown, p
 }
