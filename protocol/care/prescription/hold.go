@@ -42,7 +42,10 @@ const (
 )
 
 // injected reports whether the route is an injection or infusion (CV06.00.102).
-func injected(route string) bool { return strings.HasPrefix(route, "4") }
+func injected(route string) bool { return strings.HasPrefix(route, injectionRoutes) }
+
+// injectionRoutes begins the code of every route by injection.
+const injectionRoutes = "4"
 
 // needsSkinTest also asks the catalogue, which may have been corrected since the line was written.
 func (l *Line) needsSkinTest(r protocol.Reader) (bool, error) {

@@ -1,6 +1,8 @@
 package prescription
 
 import (
+	"math"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -19,13 +21,7 @@ func countDispensed(l *care.Look) ([]care.Count, error) {
 	if !l.MayOpen(out.Path) {
 		return nil, nil
 	}
-	q := care.QueryToday(l, KindHandout, "all")
-	q.Latest, q.Limit = true, mostHere
-	found, err := care.Collect[Handout](l, q)
-	for i := range found {
-		if h := &found[i].Value; h.Site == l.Site() && (h.Site != protocol.County || h.By == l.Actor.ID) {
-			out.Count++
-		}
-	}
+	found, _, err := dispensedHere(l, math.MaxInt)
+	out.Count = len(found)
 	return []care.Count{out}, err
 }

@@ -40,19 +40,6 @@ func (c *Case) followOffline(d *care.Deed) error {
 	})
 }
 
-// awaitingReview lists what was dispensed offline and is not reviewed yet, oldest first.
-func awaitingReview(r protocol.Reader) (ids []care.ID, err error) {
-	tasks, err := care.All[care.Task](r, protocol.Query{
-		Kind: care.KindTask, Index: "for", Match: []string{string(care.Pharmacist), "open"},
-	})
-	for i := range tasks {
-		if tasks[i].Value.Reason == offlineReviewReason {
-			ids = append(ids, tasks[i].Value.About.ID)
-		}
-	}
-	return ids, err
-}
-
 func contacted() care.Action {
 	return care.Do(act("prescription.contacted", "记录联系本人的结果", care.Clinicians...), func(d *care.Deed, in Reason) error {
 		c, err := read(d, in.Prescription)

@@ -52,7 +52,7 @@ func (b *balance) remainderOf(l *lineBalance, now time.Time) int {
 	y, m, d := b.first.At.In(care.Zone).Date()
 	wanted := 0
 	switch {
-	case !now.Before(startOf(y, m, d+l.Days+1)):
+	case l.courseOver(b.first.At, now):
 	case l.givenByStaff() && l.recorded < l.doseCount():
 		wanted = l.dispensable(l.forDoses(l.given + l.doseCount() - l.recorded))
 	case l.givenByStaff() || l.renewed || !now.Before(startOf(y, m, d+remainderDays+1)):
@@ -60,6 +60,12 @@ func (b *balance) remainderOf(l *lineBalance, now time.Time) int {
 		wanted = l.prescribed()
 	}
 	return max(min(wanted, l.prescribed())-l.handed, 0)
+}
+
+// courseOver reports whether the days of a line have passed since its first hand-out.
+func (l *Line) courseOver(dispensed, now time.Time) bool {
+	y, m, d := dispensed.In(care.Zone).Date()
+	return !now.Before(startOf(y, m, d+l.Days+1))
 }
 
 func anyPositive(all []int) bool { return slices.ContainsFunc(all, func(n int) bool { return n > 0 }) }
@@ -126,11 +132,18 @@ func remaindersDue(l *care.Look, q protocol.Query) (out []Handout, _ error) {
 		if h.Days == 0 || h.Site != l.Site() || !h.Back.IsZero() {
 			continue
 		}
-		c, err := read(care.Unmasked(l), h.Prescription)
+		rx, rec, err := find(care.Unmasked(l), h.Prescription)
 		if _, gone := protocol.AsRefusal(err); gone {
 			continue
 		}
 		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(rx.Lines, func(line Line) bool { return !line.courseOver(h.At, l.Now()) }) {
+			continue
+		}
+		c := Case{ID: h.Prescription, Prescription: rx, Rec: rec}
+		if err := c.gather(care.Unmasked(l)); err != nil {
 			return nil, err
 		}
 		p, err := c.remainderPickup(l)

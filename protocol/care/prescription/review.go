@@ -150,13 +150,16 @@ func kinds(k *desk) []care.Kind {
 		return protocol.KindSpec{Kind: k, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: by}
 	}
 	person := protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"}
+	by := protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"}
+	all := protocol.Index{Name: "all", Time: "at"}
+	route := protocol.Index{Name: "route", Fields: []string{"lines[].route"}, Time: "at", Prefix: true}
 	// No rule merges what a doctor, a pharmacist or whoever handed out has written: a person decides.
 	return []care.Kind{
-		{Record: Prescription{}, KindSpec: spec(Kind, person, protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"}, protocol.Index{Name: "all", Time: "at"}), Decider: care.Doctor, Signs: k.signs()},
-		{Record: Review{}, KindSpec: spec(KindReview, person, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"}, protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"}, protocol.Index{Name: "all", Time: "at"}), Decider: care.Pharmacist},
+		{Record: Prescription{}, KindSpec: spec(Kind, person, by, all, route), Decider: care.Doctor, Signs: k.signs()},
+		{Record: Review{}, KindSpec: spec(KindReview, person, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"}, protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"}, all), Decider: care.Pharmacist},
 		{Record: Stop{}, KindSpec: spec(KindStop), Merge: firstStop, Decider: care.Doctor},
 		{Record: Choice{}, KindSpec: spec(KindChoice), Merge: lastWord, Decider: care.Doctor},
-		{Record: Handout{}, KindSpec: spec(KindHandout, person, protocol.Index{Name: "all", Time: "at"}), Decider: care.Pharmacist},
+		{Record: Handout{}, KindSpec: spec(KindHandout, person, all, by), Decider: care.Pharmacist},
 		{Record: Print{}, KindSpec: protocol.KindSpec{Kind: KindPrint, Class: protocol.ClassPersonal, Retention: protocol.RetainOperational}, Merge: morePrints, Decider: care.Doctor},
 		{Record: Right{}, KindSpec: protocol.KindSpec{Kind: KindRight, Class: protocol.ClassInternal, Retention: protocol.RetainClinical, Custody: true,
 			Indexes: []protocol.Index{{Name: "holder", Fields: []string{"holder", "used"}, Time: "until"}}}, Decider: care.Pharmacist},

@@ -30,10 +30,7 @@ type oneInput struct {
 	Prescription care.ID `json:"prescription"`
 }
 
-const (
-	rowsShown  = 25
-	mostListed = 200 // the newest: a doctor writes tens of thousands
-)
+const rowsShown = 25
 
 // ListPage is a list of prescriptions.
 type ListPage struct {
@@ -74,12 +71,12 @@ func written() care.View {
 // list fills a table from an index, the newest first. Diagnoses stand in it for who wrote or may read them.
 func list(l *care.Look, to *screen.Table, index string, match care.ID, page int, path string) error {
 	q := protocol.Query{Kind: Kind, Index: index, Match: []string{string(match)}, Latest: true}
-	found, older, err := care.List[Prescription](l, q, mostListed, "")
-	to.Capped = older != ""
+	q.Limit = screen.ItemsThrough(rowsShown, page)
+	found, err := care.Collect[Prescription](l, q)
 	if err != nil {
 		return err
 	}
-	found, to.Pager = screen.Window(found, rowsShown, page, func(n int) string { return path + "?page=" + itoa(n) })
+	found, to.Pager = screen.WindowOfPrefix(found, rowsShown, page, func(n int) string { return path + "?page=" + itoa(n) })
 	for i := range found {
 		c := Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
 		if err := c.gather(l); err != nil {

@@ -3,6 +3,7 @@ package prescription
 import (
 	"errors"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -141,19 +142,29 @@ func (p *CounterPage) waiting(l *care.Look, number string) error {
 	return nil
 }
 
+// dispensedHere lists today's dispensings, newest first: a station's, or in the county the user's own.
+func dispensedHere(l *care.Look, most int) (found []care.Found[Handout], capped bool, err error) {
+	q, inCounty := care.QueryToday(l, KindHandout, "all"), l.Site() == protocol.County
+	if inCounty {
+		q, err = care.IndexedOr(l, care.QueryToday(l, KindHandout, "by", string(l.Actor.ID)), q)
+		if err != nil {
+			return nil, false, err
+		}
+	}
+	q.To, q.Latest = time.Time{}, true
+	found, next, err := care.ListWhere(l, q, most, "", func(h *Handout) bool {
+		return h.Site == l.Site() && (!inCounty || h.By == l.Actor.ID)
+	})
+	return found, next != "", err
+}
+
 // done lists what was handed out here today.
 func (p *CounterPage) done(l *care.Look) error {
 	p.Done = screen.Table{Caption: "今日发药", Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "金额（元）", Numeric: true}, {Label: "状态"}, {Label: "操作", Hidden: true}}}
-	y, m, d := l.Now().In(care.Zone).Date()
-	found, err := care.All[Handout](l, protocol.Query{Kind: KindHandout, Index: "all", From: startOf(y, m, d), Latest: true})
+	found, capped, err := dispensedHere(l, mostHere)
+	p.Done.Capped = capped
 	for i := 0; i < len(found) && err == nil; i++ {
 		h := &found[i].Value
-		if h.Site != l.Site() || l.Site() == protocol.County && h.By != l.Actor.ID {
-			continue
-		}
-		if p.Done.Capped = len(p.Done.Rows) == mostHere; p.Done.Capped {
-			break
-		}
 		var name string
 		if name, err = nameOf(l, h.Person); name == "" {
 			if c, none := care.ReadOrNone[Choice](l, choiceRef(h.Prescription)); none == nil && c.Sheet != nil {

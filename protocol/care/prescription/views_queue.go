@@ -3,7 +3,7 @@ package prescription
 import (
 	"cmp"
 	"fmt"
-	"slices"
+	"math"
 	"time"
 
 	"xiangyi/protocol"
@@ -113,29 +113,64 @@ func waitingRow(l *care.Look, c *Case) (row Waiting, err error) {
 	return row, nil
 }
 
-// sent are the prescriptions that wait for a pharmacist. Only those dispensed offline outlast their validity.
-func sent(l *care.Look) (out []Case, err error) {
-	found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid-1)})
-	if err != nil {
-		return nil, err
-	}
-	ids, err := awaitingReview(l)
-	for i := range found {
-		if !slices.Contains(ids, found[i].Ref.ID) {
-			ids = append(ids, found[i].Ref.ID)
+// sent lists the prescriptions that wait for a pharmacist, as far as the queue shows them. Those dispensed offline come
+// first, and only they outlast their validity.
+func sent(l *care.Look) (out []Case, _ error) {
+	reviews := protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid-1)}
+	seen := map[care.ID]bool{}
+	for _, q := range []protocol.Query{care.OpenTasksOf(care.Pharmacist, ""), reviews} {
+		q.Limit = math.MaxInt
+		for rec, err := range l.Scan(q) {
+			if err != nil {
+				return nil, err
+			}
+			id, err := toReview(&rec)
+			if err != nil {
+				return nil, err
+			}
+			if id == "" || seen[id] {
+				continue
+			}
+			seen[id] = true
+			c, err := glance(l, id)
+			if err != nil {
+				return nil, err
+			}
+			if c.State == Sent || c.unreviewed() {
+				out = append(out, c)
+			}
+			if screen.QueueFull(out) {
+				return out, nil
+			}
 		}
 	}
-	for i := 0; i < len(ids) && err == nil; i++ {
-		c := Case{ID: ids[i]}
-		if c.Rec, err = l.Glance(Ref(c.ID)); err != nil {
-			return out, err
-		}
-		if err = protocol.Decode(c.Rec.Head().Value, &c.Prescription); err == nil {
-			err = c.gather(l)
-		}
-		if err == nil && (c.State == Sent || c.unreviewed()) {
-			out = append(out, c)
-		}
+	return out, nil
+}
+
+// toReview names the prescription of a Review, or of a task to review it. It is empty for any other task.
+func toReview(rec *protocol.Record) (care.ID, error) {
+	if rec.Ref.Kind == KindReview {
+		return rec.Ref.ID, nil
 	}
-	return out, err
+	var task care.Task
+	if err := protocol.Decode(rec.Head().Value, &task); err != nil {
+		return "", err
+	}
+	if task.Reason != offlineReviewReason {
+		return "", nil
+	}
+	return task.About.ID, nil
+}
+
+// glance reads a prescription for a list.
+func glance(l *care.Look, id care.ID) (c Case, err error) {
+	c.ID = id
+	if c.Rec, err = l.Glance(Ref(id)); err != nil {
+		return c, err
+	}
+	if err := protocol.Decode(c.Rec.Head().Value, &c.Prescription); err != nil {
+		return c, err
+	}
+	err = c.gather(l)
+	return c, err
 }

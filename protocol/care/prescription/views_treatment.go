@@ -311,8 +311,7 @@ func injectionList() care.View {
 			Caption: "皮试和注射输液", Columns: columns("居民", "药品", "已记录次数", "上次给药", "状态"),
 			Empty: &screen.Empty{Icon: "syringe", Title: "没有待做的皮试或注射输液"},
 		}}
-		q := protocol.Query{Kind: Kind, Index: "all", From: l.Now().AddDate(0, 0, -mostDays-mostValid-1), Latest: true}
-		found, err := care.All[Prescription](l, q)
+		found, err := mayNeedTreatment(l)
 		for i := 0; i < len(found) && err == nil; i++ {
 			c := Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
 			running := func(line Line) bool {
@@ -324,6 +323,26 @@ func injectionList() care.View {
 		}
 		return out, err
 	})
+}
+
+// mayNeedTreatment lists, newest first, the prescriptions that can still be valid, and the older ones with an injection
+// whose course can still be running.
+func mayNeedTreatment(l *care.Look) ([]care.Found[Prescription], error) {
+	y, m, d := l.Now().In(care.Zone).Date()
+	validSince := startOf(y, m, d+1-mostValid)
+	valid, err := care.All[Prescription](l, protocol.Query{Kind: Kind, Index: "all", From: validSince, Latest: true})
+	if err != nil {
+		return nil, err
+	}
+	older := protocol.Query{Kind: Kind, Index: "all", From: l.Now().AddDate(0, 0, -mostDays-mostValid-1), To: validSince, Latest: true}
+	injections := older
+	injections.Index, injections.Match = "route", []string{injectionRoutes}
+	q, err := care.IndexedOr(l, injections, older)
+	if err != nil {
+		return nil, err
+	}
+	courses, err := care.All[Prescription](l, q)
+	return append(valid, courses...), err
 }
 
 func (c *Case) listRegimens(l *care.Look, to *screen.Table) error {
