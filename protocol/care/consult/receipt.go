@@ -69,6 +69,9 @@ func (c *Case) unread(r protocol.Reader, who care.Actor) (ids []care.ID, err err
 	if err != nil {
 		return nil, err
 	}
+	if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.unreadBy(who, nil) }) {
+		return nil, nil
+	}
 	receipts, err := c.receipts(r)
 	for _, e := range entries {
 		if e.Value.unreadBy(who, receipts[e.Ref.ID]) {

@@ -80,7 +80,8 @@ func coreKinds() []care.Kind {
 	stop.Merge = mergeStops
 	return []care.Kind{
 		healthKind(KindCase, Case{}, indexBy("person", "person"), indexBy("doctor", "doctor", "state"),
-			indexBy("member", "members[]"), indexBy("type", "type", "state"), indexBy("all"),
+			indexBy("member", "members[]"), indexBy("member-state", "members[]", "state"),
+			indexBy("type", "type", "state"), indexBy("all"),
 			protocol.Index{Name: "due", Time: "due"}),
 		healthKind(KindEntry, Entry{}, indexBy("case", "case")),
 		healthKind(KindReceipt, Receipt{}, indexBy("case", "case")),

@@ -23,40 +23,72 @@ type CentrePage struct {
 	MayInvite bool
 }
 
-// centreRow has no Href if the case does not concern the viewer.
-func centreRow(l *care.Look, c *Case, employer care.ID) (row CentreRow, err error) {
-	v, readErr := invitationOf(l, c)
-	s, scheduleErr := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
-	row.CaseRow, err = caseRow(l, c)
-	row.Station, row.Start = v.Inviting, s.Start
-	switch {
-	case l.Actor.Role == care.Scheduler && employer == c.Organisation:
-		row.Href = "/consult/schedule/" + string(c.ID)
-	case row.Href == "" && slices.Contains(s.Experts, l.Actor.ID):
-		row.Href = "/consult/attend/" + string(c.ID)
+// centrePath is the viewer's page of a teleconsultation, or empty if it does not concern them.
+func centrePath(l *care.Look, c *Case, employer care.ID) (string, error) {
+	if l.Actor.Role == care.Scheduler && employer == c.Organisation {
+		return "/consult/schedule/" + string(c.ID), nil
 	}
-	return row, cmp.Or(readErr, scheduleErr, err)
+	if c.admits(l, l.Actor) == nil {
+		return c.Path(), nil
+	}
+	s, err := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
+	if slices.Contains(s.Experts, l.Actor.ID) {
+		return "/consult/attend/" + string(c.ID), err
+	}
+	return "", err
 }
 
-func centreRows(l *care.Look) (out []CentreRow, err error) {
+// listedTeleconsult is an open teleconsultation that concerns the viewer.
+type listedTeleconsult struct {
+	*Case
+	path string
+}
+
+func centreCases(l *care.Look) (out []listedTeleconsult, _ error) {
 	employer, err := employerOf(l, l.Actor.ID)
+	if err != nil {
+		return nil, err
+	}
 	for _, state := range []State{Queued, Active} {
 		cases, err := findCases(l, protocol.Query{Index: "type", Match: []string{string(Teleconsult), string(state)}})
 		if err != nil {
 			return nil, err
 		}
 		for _, c := range cases {
-			row, err := centreRow(l, c, employer)
+			path, err := centrePath(l, c, employer)
 			if err != nil {
 				return nil, err
 			}
-			if row.Href != "" && c.State != Closed {
-				out = append(out, row)
+			if path != "" && c.State != Closed {
+				out = append(out, listedTeleconsult{c, path})
 			}
 		}
 	}
+	return out, nil
+}
+
+func centreRow(l *care.Look, c listedTeleconsult) (row CentreRow, err error) {
+	v, readErr := invitationOf(l, c.Case)
+	s, scheduleErr := care.ReadOrNone[Schedule](l, c.part(KindSchedule))
+	row.CaseRow, err = caseRow(l, c.Case)
+	row.Station, row.Start, row.Href = v.Inviting, s.Start, c.path
+	return row, cmp.Or(readErr, scheduleErr, err)
+}
+
+func centreRows(l *care.Look) (out []CentreRow, _ error) {
+	cases, err := centreCases(l)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range cases {
+		row, err := centreRow(l, c)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, row)
+	}
 	slices.SortStableFunc(out, func(a, b CentreRow) int { return cmp.Or(trueFirst(a.Urgent, b.Urgent), a.Start.Compare(b.Start)) })
-	return out, err
+	return out, nil
 }
 
 func mayInvite(l *care.Look) (bool, error) {
@@ -88,12 +120,12 @@ func teleCount(l *care.Look) ([]care.Count, error) {
 	if !slices.Contains(care.Clinicians, l.Actor.Role) {
 		return nil, nil
 	}
-	rows, readErr := centreRows(l)
+	cases, readErr := centreCases(l)
 	enabled, err := mayInvite(l)
-	if err := cmp.Or(readErr, err); err != nil || len(rows) == 0 && !enabled {
+	if err := cmp.Or(readErr, err); err != nil || len(cases) == 0 && !enabled {
 		return nil, err
 	}
-	return []care.Count{{Label: "基层医院会诊", Icon: "users", Path: "/consult/centre", Count: len(rows)}}, nil
+	return []care.Count{{Label: "基层医院会诊", Icon: "users", Path: "/consult/centre", Count: len(cases)}}, nil
 }
 
 type centreForm struct {

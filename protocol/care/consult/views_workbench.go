@@ -105,9 +105,6 @@ type Workbench struct {
 
 const closedOnWorkbench = 10
 
-// memberCases is how far back the workbench looks for open cases in which a doctor takes part. They end within days.
-const memberCases = 1000
-
 func doctorQuery(doctor care.ID, state State, limit int) protocol.Query {
 	return protocol.Query{Kind: KindCase, Index: "doctor", Match: []string{string(doctor), string(state)}, Latest: true, Limit: limit}
 }
@@ -140,19 +137,18 @@ func workbenchView() care.View {
 func (w *Workbench) addCases(l *care.Look) error {
 	me := l.Actor.ID
 	var cases []*Case
-	for _, q := range []protocol.Query{
-		doctorQuery(me, Queued, 0), doctorQuery(me, Active, 0), doctorQuery(me, Closed, closedOnWorkbench),
-		{Index: "member", Match: []string{string(me)}, Latest: true, Limit: memberCases},
-	} {
+	for _, q := range []protocol.Query{doctorQuery(me, Queued, 0), doctorQuery(me, Active, 0), doctorQuery(me, Closed, closedOnWorkbench)} {
 		found, err := findCases(l, q)
 		if err != nil {
 			return err
 		}
-		cases = append(cases, slices.DeleteFunc(found, func(c *Case) bool {
-			asMember := q.Index == "member"
-			return asMember && c.Doctor == me || c.State == Closed && (asMember || c.Accepted.IsZero())
-		})...)
+		cases = append(cases, slices.DeleteFunc(found, func(c *Case) bool { return c.State == Closed && c.Accepted.IsZero() })...)
 	}
+	joined, err := joinedCases(l, me)
+	if err != nil {
+		return err
+	}
+	cases = append(cases, joined...)
 	rows, err := listedRows(l, cases)
 	for _, row := range rows {
 		switch {
@@ -170,6 +166,29 @@ func (w *Workbench) addCases(l *care.Look) error {
 	slices.SortStableFunc(w.Queue, priority)
 	slices.SortStableFunc(w.Active, func(a, b CaseRow) int { return cmp.Or(trueFirst(a.Unread > 0, b.Unread > 0), priority(a, b)) })
 	return err
+}
+
+// joinedCases lists the open cases in which a doctor takes part without being responsible, newest first.
+func joinedCases(r protocol.Reader, doctor care.ID) (out []*Case, _ error) {
+	anyState := protocol.Query{Kind: KindCase, Index: "member", Match: []string{string(doctor)}}
+	for _, state := range []State{Unpaid, Queued, Active} {
+		inState := protocol.Query{Kind: KindCase, Index: "member-state", Match: []string{string(doctor), string(state)}}
+		q, err := care.IndexedOr(r, inState, anyState)
+		if err != nil {
+			return nil, err
+		}
+		found, err := care.All[Case](r, q)
+		if err != nil {
+			return nil, err
+		}
+		cases, err := withStops(r, found)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, slices.DeleteFunc(cases, func(c *Case) bool { return c.State != state || c.Doctor == doctor })...)
+	}
+	slices.SortFunc(out, func(a, b *Case) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
+	return out, nil
 }
 
 func queueCount(l *care.Look) ([]care.Count, error) {
