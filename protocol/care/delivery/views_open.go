@@ -98,11 +98,11 @@ func undelivered() care.View {
 		may := mayRetry(l.Actor.Role)
 		for n := range open {
 			for _, to := range all {
-				found, err := care.Collect[care.Delivery](l, protocol.Query{Kind: care.KindDelivery, Index: "state",
-					Match: []string{string(to.name), string(open[n].state)}, Limit: mostOpen})
+				found, next, err := care.List[care.Delivery](l, inState(to.name, open[n].state, 0), mostOpen, "")
 				if err != nil {
 					return OpenPage{}, err
 				}
+				page.Table.Capped = page.Table.Capped || next != ""
 				for i := range found {
 					page.Table.Rows = append(page.Table.Rows, row(&found[i], to.title, n, may))
 				}
