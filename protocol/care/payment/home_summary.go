@@ -8,7 +8,8 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// maxSummed is how many records the home page decodes for one figure. It shows no partial sum of more.
+// maxSummed is how many records the home page decodes for one figure, beside the days' totals. It shows no partial
+// sum of more.
 const maxSummed = 5000
 
 var homeSummary = care.HomeSummary{
@@ -24,7 +25,7 @@ var takenMethods = []care.PayMethod{
 	care.PayCash, care.PayQR, care.PayWeChat, care.PayAlipay, care.PayUnionPay, care.PayECNY, care.PayCredit,
 }
 
-// moneyFigure is a sum over the records that its queries find.
+// moneyFigure is a sum. Its queries find the records that it decodes.
 type moneyFigure struct {
 	label, note, path string
 	queries           []protocol.Query
@@ -32,14 +33,22 @@ type moneyFigure struct {
 }
 
 func keyFigures(l *care.Look) (out care.KeyFigures, _ error) {
-	year, month, day := l.Now().In(care.Zone).Date()
-	today := time.Date(year, month, day, 0, 0, 0, 0, care.Zone)
-	first := today.AddDate(0, 0, 1-day)
+	today, err := settlementsIn(l, dayAround(l.Now()))
+	if err != nil {
+		return out, err
+	}
+	month, err := settlementsIn(l, monthAround(l.Now()))
+	if err != nil {
+		return out, err
+	}
+	if len(month.totals) > 0 {
+		out.Caveat = lateUploadsNote
+	}
 	for _, f := range []moneyFigure{
-		takings(l, today, today.AddDate(0, 0, 1)),
+		takings(l, today),
 		unclosedCash(l),
-		receivable(l, "今日医保应收", today, today.AddDate(0, 0, 1)),
-		receivable(l, "本月医保应收", first, first.AddDate(0, 1, 0)),
+		receivable(l, "今日医保应收", today),
+		receivable(l, "本月医保应收", month),
 	} {
 		item, err := f.read(l)
 		if err != nil {
@@ -52,17 +61,13 @@ func keyFigures(l *care.Look) (out care.KeyFigures, _ error) {
 
 func (f *moneyFigure) read(r protocol.Reader) (care.KeyFigure, error) {
 	item := care.KeyFigure{Label: f.label, Unit: "元", Note: f.note, Path: f.path}
-	records := 0
-	for _, q := range f.queries {
-		q.Limit = maxSummed + 1
-		n, err := care.Tally(r, q)
-		if err != nil {
-			return item, err
-		}
-		if records += n; records > maxSummed {
-			item.Note = "笔数较多，请点开查看"
-			return item, nil
-		}
+	records, err := countUpTo(r, maxSummed+1, f.queries)
+	if err != nil {
+		return item, err
+	}
+	if records > maxSummed {
+		item.Note = "笔数较多，请点开查看"
+		return item, nil
 	}
 	fen, err := f.sum()
 	item.Value = yuan(fen)
@@ -77,33 +82,43 @@ func settledIn(method care.PayMethod, from, to time.Time) (payments, refunds pro
 	return payments, refunds
 }
 
-func takings(r protocol.Reader, from, to time.Time) moneyFigure {
-	f := moneyFigure{label: "今日净收款", note: "已减退款，不含医保", path: "/payment/orders"}
+func takingsQueries(p period) (out []protocol.Query) {
 	for _, method := range takenMethods {
-		payments, refunds := settledIn(method, from, to)
-		f.queries = append(f.queries, payments, refunds)
+		payments, refunds := settledIn(method, p.from, p.to)
+		out = append(out, payments, refunds)
 	}
-	f.sum = func() (net care.Fen, _ error) {
-		for _, method := range takenMethods {
-			payments, refunds := settledIn(method, from, to)
-			err := each(r, payments, func(_ care.ID, p *care.Payment) error {
-				net += p.Received()
-				return nil
-			})
-			if err != nil {
-				return 0, err
-			}
-			err = each(r, refunds, func(_ care.ID, refund *care.Refund) error {
-				net -= refund.Fen
-				return nil
-			})
-			if err != nil {
-				return 0, err
-			}
+	return out
+}
+
+func sumTakings(r protocol.Reader, in period) (net care.Fen, _ error) {
+	for _, method := range takenMethods {
+		payments, refunds := settledIn(method, in.from, in.to)
+		err := each(r, payments, func(_ care.ID, p *care.Payment) error {
+			net += p.Received()
+			return nil
+		})
+		if err != nil {
+			return 0, err
 		}
-		return net, nil
+		err = each(r, refunds, func(_ care.ID, refund *care.Refund) error {
+			net -= refund.Fen
+			return nil
+		})
+		if err != nil {
+			return 0, err
+		}
 	}
-	return f
+	return net, nil
+}
+
+func takings(r protocol.Reader, s settlements) moneyFigure {
+	return moneyFigure{
+		label:   "今日净收款",
+		note:    "已减退款，不含医保",
+		path:    "/payment/orders",
+		queries: s.unsummed(takingsQueries),
+		sum:     func() (care.Fen, error) { return s.takings(r) },
+	}
 }
 
 func unclosedCash(r protocol.Reader) moneyFigure {
@@ -118,16 +133,10 @@ func unclosedCash(r protocol.Reader) moneyFigure {
 	return moneyFigure{label: "各站未日结现金", path: "/payment/closes", queries: []protocol.Query{open}, sum: sum}
 }
 
-func receivable(r protocol.Reader, label string, from, to time.Time) moneyFigure {
-	payments, refunds := settledIn(care.PayTerminal, from, to)
-	queries := []protocol.Query{
-		{Kind: KindClaim, Index: "settled", From: from, To: to},
-		{Kind: KindClaim, Index: "cancelled", From: from, To: to},
-		payments, refunds,
-	}
+func receivable(r protocol.Reader, label string, s settlements) moneyFigure {
 	sum := func() (care.Fen, error) {
-		sums, err := sumClaims(r, from, to)
+		sums, err := s.claims(r)
 		return sums.total().Sum(), err
 	}
-	return moneyFigure{label: label, note: "统筹、个人账户和医保终端", queries: queries, sum: sum}
+	return moneyFigure{label: label, note: "统筹、个人账户和医保终端", queries: s.unsummed(claimQueries), sum: sum}
 }

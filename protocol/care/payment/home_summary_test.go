@@ -37,7 +37,7 @@ func TestFinancesHomeShowsNoPartialSum(t *testing.T) {
 	f := setUp(t)
 	f.county.Seed(ClaimRef("P1"), anna.ID, &Claim{Settlement: Settlement{Fund: 500}, Settled: f.Now()})
 	f.county.Look(func(r protocol.Reader) error {
-		figure := receivable(r, "", f.Now().AddDate(0, 0, -1), f.Now().AddDate(0, 0, 1))
+		figure := receivable(r, "", settlements{rest: []period{dayAround(f.Now())}})
 		for len(figure.queries) <= maxSummed+4 { // each finds the one claim
 			figure.queries = append(figure.queries, figure.queries[0])
 		}

@@ -69,6 +69,7 @@ func kinds() []care.Kind {
 		kind(KindToken, Token{}, protocol.ClassSensitive),
 		kind(KindInstruction, Instruction{}, personal),
 		kind(KindStatement, Statement{}, internal, by("all", "day"), by("again", "day", "method", "again")),
+		kind(kindDayTotal, dayTotal{}, internal),
 		kind(KindDifference, Difference{}, personal, by("state", "at", "state")),
 		kind(KindPrint, Print{}, personal),
 		kind(KindClaim, Claim{}, personal, by("settled", "settled"), by("cancelled", "cancelled")),

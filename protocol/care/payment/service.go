@@ -2,6 +2,7 @@ package payment
 
 import (
 	"embed"
+	"errors"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -48,7 +49,7 @@ func Service(roster []care.Service) care.Service {
 	b := BooksOf(roster)
 	return care.Service{
 		Name: "payment", Title: "便捷支付", Screens: screens,
-		Kinds: kinds(), Actions: b.actions(), Views: b.views(), Pages: pages(), Chores: expired,
+		Kinds: kinds(), Actions: b.actions(), Views: b.views(), Pages: pages(), Chores: chores,
 		Reactions: []care.Reaction{{Name: "payment", Place: care.InCounty, Unread: true, Do: b.react}, b.followOrders()},
 		Contributes: []care.Contribution{
 			care.ConsentEffect(waitingSettlements),
@@ -63,6 +64,12 @@ func Service(roster []care.Service) care.Service {
 			care.Disclosures(disclosures),
 		},
 	}
+}
+
+func chores(r protocol.Reader) ([]care.Request, error) {
+	orders, ordersErr := expired(r)
+	totals, err := dueTotals(r)
+	return append(orders, totals...), errors.Join(ordersErr, err)
 }
 
 func (b Books) actions() []care.Action {
@@ -106,6 +113,7 @@ func (b Books) actions() []care.Action {
 		care.Do(officer("payment.refund", "办理退款"), b.refund),
 		care.Do(officer("payment.resolve", "处理对账差异"), b.resolve),
 		care.Do(officer("payment.reconcile", "现在对账"), reconcile),
+		care.Do(system(actTotalDay, "汇总当日收款和医保应收"), storeDayTotal),
 		care.Do(system(actSettle, "核算订单"), b.settleOrder),
 		care.Do(system(actApply, "转交支付指令"), b.applyInstruction),
 		care.Do(system(actCheckClose, "核对现金日结"), checkClose),

@@ -22,6 +22,7 @@ type ClaimsPage struct {
 	Month  string
 	Months []screen.Button
 	Table  screen.Table
+	Caveat string // zh-CN; may be empty
 }
 
 type claimsInput struct {
@@ -35,6 +36,10 @@ type claimSum struct {
 
 // claimant is a row of the page. Places may share a code, and in different townships a name.
 type claimant struct{ name, code string }
+
+func byCode(a, b claimant) int {
+	return cmp.Or(cmp.Compare(a.code, b.code), cmp.Compare(a.name, b.name))
+}
 
 type claimSums map[claimant]*claimSum
 
@@ -56,7 +61,14 @@ func claimsPage(l *care.Look, in claimsInput) (ClaimsPage, error) {
 	if !to.After(l.Now()) {
 		p.Months = append(p.Months, screen.Button{Label: "下个月", Href: claimsPath + "?month=" + to.Format(monthLayout)})
 	}
-	sums, err := sumClaims(l, from, to)
+	month, err := settlementsIn(l, period{from, to})
+	if err != nil {
+		return p, err
+	}
+	if len(month.totals) > 0 {
+		p.Caveat = lateUploadsNote
+	}
+	sums, err := month.claims(l)
 	if err != nil {
 		return p, err
 	}
@@ -64,12 +76,21 @@ func claimsPage(l *care.Look, in claimsInput) (ClaimsPage, error) {
 	return p, nil
 }
 
-func sumClaims(r protocol.Reader, from, to time.Time) (claimSums, error) {
-	sums := claimSums{}
-	if err := sums.addClaims(r, from, to); err != nil {
-		return nil, err
+// claimQueries finds the records that claimSums.add reads.
+func claimQueries(p period) []protocol.Query {
+	payments, refunds := settledIn(care.PayTerminal, p.from, p.to)
+	return []protocol.Query{
+		{Kind: KindClaim, Index: "settled", From: p.from, To: p.to},
+		{Kind: KindClaim, Index: "cancelled", From: p.from, To: p.to},
+		payments, refunds,
 	}
-	return sums, sums.addTerminals(r, from, to)
+}
+
+func (s claimSums) add(r protocol.Reader, p period) error {
+	if err := s.addClaims(r, p.from, p.to); err != nil {
+		return err
+	}
+	return s.addTerminals(r, p.from, p.to)
 }
 
 func (s claimSums) total() *claimSum {
@@ -143,7 +164,6 @@ func (s claimSums) table() screen.Table {
 		addRow(&t, c.name, strconv.Itoa(sum.settled), strconv.Itoa(sum.cancelled),
 			yuan(sum.Fund), yuan(sum.Personal), yuan(sum.Terminal), yuan(sum.Sum()))[0].Note = c.code
 	}
-	byCode := func(a, b claimant) int { return cmp.Or(cmp.Compare(a.code, b.code), cmp.Compare(a.name, b.name)) }
 	for _, c := range slices.SortedFunc(maps.Keys(s), byCode) {
 		row(c, s[c])
 	}

@@ -10,14 +10,11 @@ import (
 	"xiangyi/protocol/codec/normal"
 )
 
-const (
-	pageRows = 30
-	maxRows  = 3000 // that a list pages through
-)
+const pageRows = 30
 
 // onePage decodes one page of a query's records.
 func onePage[T any](r protocol.Reader, q protocol.Query, page int, path string) ([]care.Found[T], screen.Pager, error) {
-	q.Shut, q.Limit = true, maxRows
+	q.Shut, q.Limit = true, screen.ItemsThrough(pageRows, page)
 	var all []care.Found[T]
 	for rec, err := range r.Scan(q) {
 		if err != nil {
@@ -25,7 +22,7 @@ func onePage[T any](r protocol.Reader, q protocol.Query, page int, path string) 
 		}
 		all = append(all, care.Found[T]{Record: rec})
 	}
-	rows, pager := screen.Window(all, pageRows, page, pageLink(path))
+	rows, pager := screen.WindowOfPrefix(all, pageRows, page, pageLink(path))
 	var err error
 	for i := 0; i < len(rows) && err == nil; i++ {
 		rows[i].Value, _, err = care.Read[T](r, rows[i].Ref)
