@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cloud/ledger"
-	"xiangyi/protocol"
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/seal"
 )
@@ -50,27 +48,6 @@ func TestBoardsConvergeInPiecesAndSurviveARestart(t *testing.T) {
 		c := contactOf(restarted, site)
 		if got := fmt.Sprint(c.At.Sub(now), c.Health != nil && c.Health.Waiting == 7); got != want {
 			t.Errorf("%s: %s, want %s", site, got, want)
-		}
-	}
-}
-
-func TestAStatusReadsLanesOnlyAsLongAsItMay(t *testing.T) {
-	var totals stationTotals
-	reads := 0
-	lanes := func(site protocol.Site) ([]ledger.SiteLane, error) {
-		reads++
-		return []ledger.SiteLane{{Site: site, Held: ledger.Lane{Seq: 2}}, {Site: site, Held: ledger.Lane{Seq: 3}}}, nil
-	}
-	for call := 1; call <= 3; call++ {
-		all, err := totals.read([]protocol.Site{"v1", "v2", "v3"}, lanes, 0)
-		counted := 0
-		for _, s := range all {
-			if !s.Uncounted && s.HighWater[0] == 5 {
-				counted++
-			}
-		}
-		if err != nil || len(all) != 3 || reads != call || counted != call {
-			t.Errorf("call %d: %d reads, %+v, %v", call, reads, all, err)
 		}
 	}
 }

@@ -149,9 +149,9 @@ func (n *Node) issue(asked *x509.CertificateRequest, site protocol.Site) (*x509.
 
 // heardOf reports whether the county holds anything of a site.
 func (n *Node) heardOf(site protocol.Site) (bool, error) {
-	held, err := n.ledger.Sites()
+	held, err := n.ledger.LanesOf(site)
 	for _, l := range held {
-		if l.Site == site && l.Held.Seq > 0 {
+		if l.Held.Seq > 0 {
 			return true, err
 		}
 	}

@@ -68,11 +68,11 @@ func (n *Node) openPortal() (*portal.Portal, error) {
 // fresh says how old what this node shows may be: one that has not heard the leader
 // for a while knows nothing newer.
 func (n *Node) fresh(*http.Request) screen.Freshness {
-	s, err := n.ledger.Status()
-	if err != nil || s.Contact < time.Second {
+	silence := n.ledger.Contact()
+	if silence < time.Second {
 		return screen.Freshness{AsOf: n.Now()}
 	}
-	return screen.Freshness{AsOf: n.Now().Add(-s.Contact)}
+	return screen.Freshness{AsOf: n.Now().Add(-silence)}
 }
 
 // offline lists the service items that are not offered now. What a terminal can
@@ -298,7 +298,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 	if err != nil {
 		return Status{}, err
 	}
-	s.Stations, err = n.totals.read(sites, n.ledger.LanesOf, totalsTime)
+	s.Stations, err = n.totals.of(ctx, n.ledger, sites)
 	return s, err
 }
 

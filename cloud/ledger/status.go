@@ -72,13 +72,19 @@ type Status struct {
 	Violations int           // writes against custody
 }
 
+// Contact is Status.Contact, and reads no rows.
+func (l *Ledger) Contact() time.Duration {
+	at := l.node.LastContact()
+	if l.IsLeader() || at.IsZero() {
+		return 0
+	}
+	return time.Since(at)
+}
+
 // Status reads it from this node alone.
 func (l *Ledger) Status() (Status, error) {
 	leader, _ := l.Leader()
-	s := Status{Node: l.opts.Node, Leader: leader, Serving: l.IsLeader(), Term: l.Term()}
-	if at := l.node.LastContact(); !s.Serving && !at.IsZero() {
-		s.Contact = time.Since(at)
-	}
+	s := Status{Node: l.opts.Node, Leader: leader, Serving: l.IsLeader(), Term: l.Term(), Contact: l.Contact()}
 	err := l.shelf.view(func(look *store.Snapshot) error {
 		a, err := readApplied(look)
 		if err != nil {
