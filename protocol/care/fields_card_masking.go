@@ -2,7 +2,6 @@ package care
 
 import (
 	"bytes"
-	"regexp"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/internal/jsontree"
@@ -12,11 +11,8 @@ import (
 // Texts that people write, or that come from elsewhere, may hold the number of a bank card or an insurance card. Nothing
 // here needs one, so none is kept whole: of the fields that the data ledger shows as "text" the last four digits stay.
 
-// anyCard is a quick look: most values have nothing like a card in them.
-var anyCard = regexp.MustCompile(`[0-9](?:[ -]?[0-9]){6}`)
-
 func withoutCards(kind protocol.Kind, v protocol.Value) (protocol.Value, error) {
-	if !holdings()[kind].texts || !anyCard.Match(v) {
+	if !holdings()[kind].texts || !mask.MayHoldCards(v) {
 		return v, nil
 	}
 	tree, err := jsontree.Parse(v)

@@ -1,6 +1,11 @@
 package mask
 
-import "testing"
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
 
 func TestNumbersOfCardsInATextKeepTheirLastFour(t *testing.T) {
 	for text, want := range map[string]string{
@@ -21,5 +26,30 @@ func TestNumbersOfCardsInATextKeepTheirLastFour(t *testing.T) {
 		if again := Cards(Cards(text)); again != want {
 			t.Errorf("masked twice %q becomes %q", text, again)
 		}
+	}
+}
+
+func TestMayHoldCardsMissesNothingThatCardsMasks(t *testing.T) {
+	// The words come from the pattern, so that one added there alone fails here.
+	words := regexp.MustCompile(`\p{Han}+`).FindAllString(insured.String(), -1)
+	masked := 0
+	for _, word := range append(words, "") {
+		for _, number := range []string{"123456", "1234567", "1-2 3-4 5-6 7", "378282246310005", "3782 822463 10005"} {
+			text := word + number
+			if Cards(text) == text {
+				continue
+			}
+			masked++
+			if !MayHoldCards([]byte(text)) {
+				t.Errorf("%q is masked, but fails the quick check", text)
+			}
+		}
+	}
+	if masked == 0 {
+		t.Fatal("no text was masked")
+	}
+	ordinary := []string{`{"at":"2030-01-07T08:00:15.123Z","phone":"13800138000"}`, "医保报了 200 元", strings.Repeat("1,", 20)}
+	if i := slices.IndexFunc(ordinary, func(s string) bool { return MayHoldCards([]byte(s)) }); i >= 0 {
+		t.Errorf("%q passes the quick check", ordinary[i])
 	}
 }
