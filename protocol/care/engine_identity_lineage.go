@@ -55,14 +55,25 @@ func (e *established) lineage(ref protocol.Ref) (*lineage, error) {
 	return l, nil
 }
 
-func (e *established) readLineage(ref protocol.Ref) (*lineage, error) {
-	read := e.Reader.History
+// history gives all revisions of a record. One that was never rewritten has only its head, which the store caches.
+func (e *established) history(ref protocol.Ref) ([]protocol.Head, error) {
+	rec, err := unnoted{e.Reader}.Get(ref)
+	if err != nil {
+		return nil, err
+	}
+	if len(rec.Heads) == 1 && len(rec.Heads[0].Parents) == 0 {
+		return rec.Heads, nil
+	}
 	if tx, ok := e.store.(interface {
 		PeekHistory(protocol.Ref) ([]protocol.Head, error)
 	}); ok {
-		read = tx.PeekHistory
+		return tx.PeekHistory(ref)
 	}
-	history, err := read(ref)
+	return e.Reader.History(ref)
+}
+
+func (e *established) readLineage(ref protocol.Ref) (*lineage, error) {
+	history, err := e.history(ref)
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return nil, err
 	}
