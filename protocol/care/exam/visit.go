@@ -1,6 +1,10 @@
 package exam
 
 import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -114,14 +118,32 @@ func (VisitVitals) Void(d *care.Deed, note care.ID, reason string) error {
 	return spoil(d, note, &o, reason, "")
 }
 
-// MeasuredToday lists this station's usable readings of the day, the first of each person.
-func MeasuredToday(r protocol.Reader) (out []Observation, _ error) {
-	found, err := care.All[Observation](r, care.QueryToday(r, KindObservation, "site", string(r.Site())))
-	for i := range found {
-		o := &found[i].Value
-		if o.Person != "" && o.Counts() && !slices.ContainsFunc(out, func(p Observation) bool { return p.Person == o.Person }) {
-			out = append(out, *o)
+// maxMeasuredPeople bounds the scan of a day's readings. The home page shows the latest 50 who have no note yet.
+const maxMeasuredPeople = 500
+
+// MeasuredToday lists this station's usable readings of the day, the first of each person, oldest first. It goes back
+// only as far as the latest 500 people were measured.
+func MeasuredToday(r protocol.Reader) ([]Observation, error) {
+	q := care.QueryToday(r, KindObservation, "site", string(r.Site()))
+	q.Latest, q.Limit = true, math.MaxInt
+	first := map[care.ID]Observation{}
+	for rec, err := range r.Scan(q) {
+		if err != nil {
+			return nil, fmt.Errorf("list today's readings: %w", err)
 		}
+		o, err := current(&rec)
+		if err != nil {
+			return nil, err
+		}
+		if o.Person == "" || !o.Counts() {
+			continue
+		}
+		if _, listed := first[o.Person]; !listed && len(first) == maxMeasuredPeople {
+			break
+		}
+		first[o.Person] = o
 	}
-	return out, err
+	return slices.SortedFunc(maps.Values(first), func(a, b Observation) int {
+		return cmp.Or(a.ObservedAt.Compare(b.ObservedAt), cmp.Compare(a.Person, b.Person))
+	}), nil
 }
