@@ -17,8 +17,8 @@ func (l *Look) MayOpen(path string) bool {
 	staff := slices.Contains(Staff, l.Actor.Role)
 	for i := range l.roster {
 		s := &l.roster[i]
-		for _, p := range s.Pages {
-			if p.Matches(path) && (!staff || p.Channels.Has(office)) && slices.ContainsFunc(s.Views, func(v View) bool {
+		for n := range s.Pages {
+			if p := &s.Pages[n]; p.Matches(path) && (!staff || p.Channels.Has(office)) && slices.ContainsFunc(s.Views, func(v View) bool {
 				return v.Name == p.View && allowed(v.Roles, l.Actor.Role) && l.mayRun(&v)
 			}) {
 				return true
@@ -30,6 +30,10 @@ func (l *Look) MayOpen(path string) bool {
 
 // Matches reports whether path, which may have a query, is an address of the page.
 func (p *Page) Matches(path string) bool {
+	// MayOpen asks every page about every link, and nearly all differ in their first letter.
+	if p.startsWithLiteral() && !strings.HasPrefix(path, p.Path[:2]) {
+		return false
+	}
 	path, _, _ = strings.Cut(path, "?")
 	for pattern := p.Path; pattern != "" || path != ""; {
 		var want, got string
@@ -40,4 +44,8 @@ func (p *Page) Matches(path string) bool {
 		}
 	}
 	return true
+}
+
+func (p *Page) startsWithLiteral() bool {
+	return len(p.Path) > 1 && p.Path[0] == '/' && p.Path[1] >= 'a' && p.Path[1] <= 'z'
 }

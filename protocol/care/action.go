@@ -149,10 +149,16 @@ func Read[T any](r protocol.Reader, ref protocol.Ref) (T, protocol.Record, error
 
 // ReadOrNone is Read of a record that need not be there: then it gives an empty one.
 func ReadOrNone[T any](r protocol.Reader, ref protocol.Ref) (T, error) {
-	v, _, err := Read[T](r, ref)
-	if errors.Is(err, protocol.ErrNotFound) {
-		err = nil
+	var none T
+	rec, err := r.Get(ref)
+	if errors.Is(err, protocol.ErrNotFound) { // the usual case, for which Read would allocate a T and an error
+		return none, nil
 	}
+	if err != nil {
+		return none, fmt.Errorf("read %s: %w", ref.Kind, err)
+	}
+	var v T
+	err = protocol.Decode(rec.Head().Value, &v)
 	return v, err
 }
 

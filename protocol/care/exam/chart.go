@@ -41,8 +41,9 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (care.ChartItem, erro
 // vitalsSince gives the latest usable value of each vital sign, with its trend.
 func vitalsSince(since time.Time) func(protocol.Reader, care.ID) ([]care.ChartItem, error) {
 	return func(r protocol.Reader, person care.ID) (out []care.ChartItem, err error) {
+		decoded := decodedReadings{}
 		for _, w := range Whats() {
-			readings, err := recentReadings(r, person, w, since)
+			readings, err := decoded.recent(r, person, w, since)
 			if err != nil {
 				return nil, err
 			}
@@ -54,27 +55,53 @@ func vitalsSince(since time.Time) func(protocol.Reader, care.ID) ([]care.ChartIt
 	}
 }
 
-// recentReadings lists the last usable readings, oldest first. Unlike series, it includes linked patient records.
-func recentReadings(r protocol.Reader, person care.ID, w What, since time.Time) (out []past, err error) {
+// decodedReadings holds the observations of one request: a spot check is found once for each of its values.
+type decodedReadings map[care.ID]*past
+
+func (d decodedReadings) of(rec *protocol.Record) (*past, error) {
+	if p, ok := d[rec.Ref.ID]; ok {
+		return p, nil
+	}
+	o, err := current(rec)
+	if err != nil {
+		return nil, err
+	}
+	p := &past{rec.Ref.ID, o, *rec}
+	d[p.ID] = p
+	return p, nil
+}
+
+// recent lists the last usable readings, oldest first. Unlike series, it includes linked patient records.
+func (d decodedReadings) recent(r protocol.Reader, person care.ID, w What, since time.Time) ([]*past, error) {
+	var out []*past
 	for _, code := range w.Codes() {
-		found, err := scan(r, protocol.Query{
-			Index: "code", Match: []string{string(person), code}, From: since, Latest: true, Limit: 2 * trendEnough,
-		})
-		if err != nil {
-			return nil, err
+		q := protocol.Query{
+			Kind:   KindObservation,
+			Index:  "code",
+			Match:  []string{string(person), code},
+			From:   since,
+			Latest: true,
+			Limit:  2 * trendEnough,
 		}
-		for _, p := range found {
-			listed := slices.ContainsFunc(out, func(q past) bool { return q.ID == p.ID })
-			if !listed && p.Obs.Counts() && valueFor(&p.Obs, w.Codes()) != nil {
+		for rec, err := range r.Scan(q) {
+			if err != nil {
+				return nil, err
+			}
+			p, err := d.of(&rec)
+			if err != nil {
+				return nil, err
+			}
+			usable := p.Obs.Counts() && valueFor(&p.Obs, w.Codes()) != nil
+			if usable && !slices.Contains(out, p) {
 				out = append(out, p)
 			}
 		}
 	}
-	sortByTime(out)
+	slices.SortStableFunc(out, comparePast)
 	return out[max(0, len(out)-trendEnough):], nil
 }
 
-func vitalItem(person care.ID, w What, readings []past) care.ChartItem {
+func vitalItem(person care.ID, w What, readings []*past) care.ChartItem {
 	last := &readings[len(readings)-1].Obs
 	figure, unit := figureOf(last, w)
 	item := care.ChartItem{

@@ -51,7 +51,7 @@ func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error
 // is left out of that note and the earlier ones.
 func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
-	notes, err := care.Collect[care.Visit](r, q)
+	notes, err := care.Collect[noteDiagnosis](r, q)
 	marks, marksErr := problemMarksOf(r, person)
 	var chronic, locked, other []care.ChartItem
 	seen, closed := map[string]bool{}, map[string]bool{}
@@ -62,7 +62,7 @@ func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 			locked = append(locked, item)
 			continue
 		}
-		for _, d := range diagnoses(n) {
+		for _, d := range diagnoses(&care.Visit{Diagnosis: n.Diagnosis, Code: n.Code}) {
 			if seen[d.Name] || contactOnly.MatchString(d.Code) {
 				continue
 			}
@@ -79,6 +79,13 @@ func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 		}
 	}
 	return slices.Concat(chronic, locked[:min(len(locked), 1)], other), cmp.Or(err, marksErr)
+}
+
+// noteDiagnosis is what the problem list reads of each of a patient's notes. It has no Rest, which would copy the text.
+type noteDiagnosis struct {
+	At        time.Time `json:"at"`
+	Diagnosis string    `json:"diagnosis"`
+	Code      string    `json:"code"`
 }
 
 // diagnoses splits a note's diagnosis at semicolons. Codes are paired with names only if there are as many of each.
