@@ -56,7 +56,7 @@ func (m *machine) pin(h *holding) (meta *raft.SnapshotMeta, txn *badger.Txn, err
 	if err != nil {
 		return nil, nil, err
 	}
-	return meta, h.Badger().NewTransaction(false), nil
+	return meta, h.BeginCopy(), nil
 }
 
 func (s *sending) rows(emit func(key, value []byte) error) error {

@@ -12,6 +12,7 @@ type badgerEngine struct {
 	db    *badger.DB
 	guard *lsm.Guard
 	check lsm.Report
+	reads sharedReads
 }
 
 func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
@@ -33,17 +34,33 @@ func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
 	return &badgerEngine{db: db, guard: lsm.NewGuard(db, check.Partial, o.Log, failed), check: check}, nil
 }
 
-// Badger is the database below, for whoever copies all of it from one read transaction to another machine; nil in
-// memory. Its iterators skip damaged rows, so call Verify after reading. Write through Update only.
+// Badger is the database below; nil in memory. Views no longer share read transactions afterwards, since the caller
+// may write.
 func (c *Core) Badger() *badger.DB {
-	if e, ok := c.db.(*badgerEngine); ok {
-		return e.db
+	e, ok := c.db.(*badgerEngine)
+	if !ok {
+		return nil
 	}
-	return nil
+	e.reads.disable()
+	return e.db
+}
+
+// BeginCopy opens a read transaction for whoever copies all rows to another machine; nil in memory. Its iterators skip
+// damaged rows, so call Verify after reading.
+func (c *Core) BeginCopy() *badger.Txn {
+	e, ok := c.db.(*badgerEngine)
+	if !ok {
+		return nil
+	}
+	return e.db.NewTransaction(false)
 }
 
 func (e *badgerEngine) begin(write bool) transaction {
-	return &badgerRows{engine: e, txn: e.db.NewTransaction(write)}
+	if write {
+		return &badgerRows{engine: e, txn: e.db.NewTransaction(true)}
+	}
+	shared := e.reads.acquire(e.db)
+	return &badgerRows{engine: e, txn: shared.txn, shared: shared}
 }
 
 func (e *badgerEngine) room() (bytes, rows int) {
@@ -51,6 +68,7 @@ func (e *badgerEngine) room() (bytes, rows int) {
 }
 
 func (e *badgerEngine) close() error {
+	e.reads.disable()
 	e.guard.Close()
 	return e.db.Close()
 }
@@ -58,6 +76,8 @@ func (e *badgerEngine) close() error {
 type badgerRows struct {
 	engine  *badgerEngine
 	txn     *badger.Txn
+	shared  *sharedRead // of txn; nil if it may write
+	ended   bool
 	damaged error
 }
 
@@ -72,6 +92,9 @@ func (r *badgerRows) fail(err error) error {
 }
 
 func (r *badgerRows) get(key []byte) ([]byte, error) {
+	if r.ended { // a shared transaction may still be open
+		return nil, badger.ErrDiscardedTxn
+	}
 	trips := lsm.Trips()
 	item, err := r.txn.Get(key)
 	if lsm.Trips() != trips {
@@ -100,8 +123,23 @@ func (r *badgerRows) set(key, val []byte) error {
 }
 
 func (r *badgerRows) delete(key []byte) error { return tooBig(r.txn.Delete(key)) }
-func (r *badgerRows) commit() error           { return r.txn.Commit() }
-func (r *badgerRows) discard()                { r.txn.Discard() }
+
+func (r *badgerRows) commit() error {
+	defer r.engine.reads.expire()
+	return r.txn.Commit()
+}
+
+func (r *badgerRows) discard() {
+	if r.ended {
+		return
+	}
+	r.ended = true
+	if r.shared != nil {
+		r.shared.release()
+		return
+	}
+	r.txn.Discard()
+}
 
 func tooBig(err error) error {
 	if errors.Is(err, badger.ErrTxnTooBig) {
