@@ -18,6 +18,10 @@ type ahead struct {
 // mostEarly is how many bytes of entries are opened ahead: frames hold ten times as much, unpacked.
 const mostEarly = 1 << 20
 
+// More than rushingEntries between the log and the records are a rush, as more than rushing Changes are. An entry stays
+// there for milliseconds, so it takes hundreds of frames a second.
+const rushingEntries = 8
+
 // early is an entry on its way. Who comes first opens it; nil is one that is not.
 type early struct {
 	log   *raft.Log
@@ -39,6 +43,7 @@ func (m *machine) begin(logs []*raft.Log) {
 	var begun []*early
 	a := &m.ahead
 	a.mu.Lock()
+	hurry := len(a.entries)+len(logs) > rushingEntries
 	for _, l := range logs {
 		if l.Type != raft.LogCommand || a.bytes+len(l.Data) > mostEarly {
 			continue
@@ -49,7 +54,7 @@ func (m *machine) begin(logs []*raft.Log) {
 		if old := a.entries[l.Index]; old != nil { // another leader's, in its place
 			a.bytes -= len(old.log.Data)
 		}
-		e := &early{log: l, hurry: len(a.entries) > rushing}
+		e := &early{log: l, hurry: hurry}
 		a.entries[l.Index], a.bytes = e, a.bytes+len(l.Data)
 		begun = append(begun, e)
 	}
