@@ -1,10 +1,11 @@
 package cluster
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
+	"iter"
 	"strconv"
 	"time"
 
@@ -103,8 +104,21 @@ func (n *Node) recordsPending(ctx context.Context) (bool, error) {
 	return len(back.Awaited) > 0 || len(parked) > 0, err
 }
 
-// blobRef finds refs in a record's value, whatever its kind, so that no service has to declare them.
-var blobRef = regexp.MustCompile(`"[0-9a-f]{64}"`)
+// blobRefs finds refs in a record's value, whatever its kind, so that no service has to declare them: 64 lower-case
+// hexadecimal digits between quotes. Every node passes every value through it, and a regexp costs as much as to decrypt it.
+func blobRefs(value []byte) iter.Seq[string] {
+	const digits = 64
+	return func(yield func(string) bool) {
+		_, rest, _ := bytes.Cut(value, []byte{'"'})
+		for text := range bytes.SplitAfterSeq(rest, []byte{'"'}) {
+			ref, quoted := bytes.CutSuffix(text, []byte{'"'})
+			isRef := quoted && len(ref) == digits && len(bytes.TrimLeft(ref, "0123456789abcdef")) == 0
+			if isRef && !yield(string(ref)) {
+				return
+			}
+		}
+	}
+}
 
 // arrivesLater reports whether a node may learn of such a record before it has the blobs. In other kinds a digest is
 // taken for a ref only if its blob is here.
@@ -153,8 +167,8 @@ func (n *Node) claimBlobs(ctx context.Context) error {
 
 func (n *Node) claimFor(c *protocol.Change) error {
 	for i, w := range c.Writes {
-		for _, quoted := range blobRef.FindAll(w.Value, -1) {
-			ref, err := blobs.ParseRef(string(quoted[1 : len(quoted)-1]))
+		for text := range blobRefs(w.Value) {
+			ref, err := blobs.ParseRef(text)
 			if err == nil && !arrivesLater(w.Ref.Kind) {
 				_, err = n.blobs.Manifest(ref)
 			}
