@@ -48,7 +48,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	ctx, cancel := context.WithCancel(ctx)
 	var work sync.WaitGroup
 	history := n.historyEnd(ctx) // before stations are served
-	if err := n.gate.Lead(gateway.Leading{Frames: n.enter, Blobs: n.stationBlobs, Deeds: n.deeds, Newcomers: n.newcomer, Calls: n.stationCall}); err != nil {
+	if err := n.gate.Lead(n.leading()); err != nil {
 		n.Log.Error("cannot serve as leader", "err", err)
 	}
 	if len(n.Seed) > 0 {
@@ -81,6 +81,19 @@ func (n *Node) begin(ctx context.Context) func() {
 		n.gate.Follow()
 		cancel()
 		work.Wait()
+	}
+}
+
+// leading is what the gateway serves for one term.
+func (n *Node) leading() gateway.Leading {
+	intake := n.ledger.NewIntake()
+	return gateway.Leading{
+		Frames:    func(site string, frame []byte) (gateway.Wait, error) { return n.enter(intake, site, frame) },
+		Flush:     intake.Flush,
+		Blobs:     n.stationBlobs,
+		Deeds:     n.deeds,
+		Newcomers: n.newcomer,
+		Calls:     n.stationCall,
 	}
 }
 

@@ -339,7 +339,7 @@ func (n *Node) Close() error {
 
 // enter hands a station's frame to the ledger, and gives what waits for the
 // receipt.
-func (n *Node) enter(site string, frame []byte) (gateway.Wait, error) {
+func (n *Node) enter(intake *ledger.Intake, site string, frame []byte) (gateway.Wait, error) {
 	refuse := func(code protocol.Code, err error) error {
 		n.keeper.refused.note(protocol.Site(site), "its line", stations.Bar(code))
 		return err
@@ -354,7 +354,7 @@ func (n *Node) enter(site string, frame []byte) (gateway.Wait, error) {
 	if later := n.postponed(&f); later != nil {
 		return later, nil
 	}
-	wait, err := n.ledger.Enter(frame)
+	wait, err := intake.Enter(frame)
 	if err != nil {
 		return nil, err
 	}

@@ -215,6 +215,7 @@ const questions = 20
 // Leading is what only the leader serves.
 type Leading struct {
 	Frames    Entrance
+	Flush     func()  // follows each group of Frames, in their goroutine; may be nil
 	Blobs     Handler // of the stations
 	Deeds     Handler // of the other nodes' pages
 	Newcomers Handler // boxes without a certificate, and those that ask for their next one
@@ -226,6 +227,7 @@ func (g *Gateway) Lead(l Leading) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.turns, g.stop = newTurns(), make(chan struct{})
+	g.turns.flush = l.Flush
 	go g.turns.run(g.stop)
 	each := func(most time.Duration, h Handler) nats.MsgHandler {
 		return func(m *nats.Msg) {
@@ -240,7 +242,7 @@ func (g *Gateway) Lead(l Leading) error {
 		return l.Newcomers(ctx, what, request)
 	}
 	handlers := map[string]nats.MsgHandler{
-		"u.*": g.frame(g.turns, l.Frames), "b.*": each(blobTime, l.Blobs), "n.*": each(deedTime, l.Deeds), "e.*": each(deedTime, newcomers),
+		"u.*": g.frame(g.turns, newWorkers(g.stop), l.Frames), "b.*": each(blobTime, l.Blobs), "n.*": each(deedTime, l.Deeds), "e.*": each(deedTime, newcomers),
 	}
 	if l.Calls != nil {
 		handlers["c.*"] = each(deedTime, l.Calls)
@@ -274,17 +276,17 @@ func (g *Gateway) Follow() {
 
 // frame lets a station's frames wait for their turn. What is no frame enters all the
 // same, and is refused there.
-func (g *Gateway) frame(t *turns, frames Entrance) nats.MsgHandler {
+func (g *Gateway) frame(t *turns, replies workers, frames Entrance) nats.MsgHandler {
 	return func(m *nats.Msg) {
 		a := arrival{site: m.Subject[2:], lane: protocol.Lanes - 1, size: len(m.Data) + 1, enter: func(done func()) {
 			wait, err := frames(m.Subject[2:], m.Data)
 			if err != nil {
 				wait = func(context.Context) ([]byte, error) { return nil, err }
 			}
-			go func() {
+			replies.run(func() {
 				defer done()
 				g.reply(m, deedTime, wait)
-			}()
+			})
 		}}
 		if f, err := protocol.DecodeFrame(m.Data); err == nil {
 			a.lane = f.Lane

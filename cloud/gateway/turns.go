@@ -59,6 +59,7 @@ type turns struct {
 	bytes   int    // on their way through the ledger
 	frames  int
 	wake    chan struct{}
+	flush   func() // Leading.Flush
 }
 
 func newTurns() *turns { return &turns{queues: map[string]*queue{}, wake: make(chan struct{}, 1)} }
@@ -147,18 +148,27 @@ func (t *turns) run(stop <-chan struct{}) {
 			return
 		case <-t.wake:
 		}
-		entered := false
-		for a, ok := t.next(); ok; a, ok = t.next() {
-			entered = true
-			a.enter(func() { t.done(a.size) })
-			if stopped(stop) {
-				return
-			}
-		}
-		if entered {
+		if t.enterGroup(stop) {
 			t.gather()
 		}
 	}
+}
+
+// enterGroup lets in the frames whose turn it is, and reports whether there were any. The count is bounded because
+// refused frames make room at once, and a stream of them must not put off the flush.
+func (t *turns) enterGroup(stop <-chan struct{}) (entered bool) {
+	for n := 0; n < doorwayFrames && !stopped(stop); n++ {
+		a, ok := t.next()
+		if !ok {
+			break
+		}
+		entered = true
+		a.enter(func() { t.done(a.size) })
+	}
+	if t.flush != nil {
+		t.flush()
+	}
+	return entered
 }
 
 // gather is group commit: frames that arrive while several small ones are in flight enter together after them, and

@@ -32,3 +32,26 @@ func TestFramesWaitOnlyBrieflyForSmallOnesInFlight(t *testing.T) {
 		})
 	}
 }
+
+// Refused frames leave the doorway at once, so it does not bound a group.
+func TestEveryFrameIsFlushedInABoundedGroup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const frames = 3*doorwayFrames + 1
+		turns := newTurns()
+		var unflushed, flushed int
+		turns.flush = func() {
+			if unflushed > doorwayFrames {
+				t.Errorf("a group of %d frames", unflushed)
+			}
+			flushed, unflushed = flushed+unflushed, 0
+		}
+		for range frames {
+			turns.put(arrival{site: "v01", size: 200, enter: func(done func()) { unflushed++; done() }})
+		}
+		go turns.run(t.Context().Done())
+		synctest.Wait()
+		if flushed != frames {
+			t.Errorf("%d of %d frames were flushed", flushed, frames)
+		}
+	})
+}

@@ -31,6 +31,13 @@ func (l *Ledger) Submit(ctx context.Context, raw []byte) (protocol.Receipt, erro
 // the other, and waits for them elsewhere, keeps several under way without a gap;
 // the log folds what is under way into few writes.
 func (l *Ledger) Enter(raw []byte) (wait func(context.Context) (protocol.Receipt, error), err error) {
+	return l.enterFrame(raw, func(command []byte) func(context.Context) (verdict, error) { return l.apply(command).within })
+}
+
+// proposer takes a command for the log, and returns what waits for its verdict.
+type proposer func(command []byte) func(context.Context) (verdict, error)
+
+func (l *Ledger) enterFrame(raw []byte, propose proposer) (wait func(context.Context) (protocol.Receipt, error), err error) {
 	if !l.IsLeader() {
 		return nil, protocol.ErrNotLeader
 	}
@@ -65,9 +72,9 @@ func (l *Ledger) Enter(raw []byte) (wait func(context.Context) (protocol.Receipt
 			return func(context.Context) (protocol.Receipt, error) { return l.receipt(id, protocol.OK, lane) }, nil
 		}
 	}
-	entered := l.apply(command(frameCommand, raw))
+	outcome := propose(command(frameCommand, raw))
 	return func(ctx context.Context) (protocol.Receipt, error) {
-		v, err := entered.within(ctx)
+		v, err := outcome(ctx)
 		if err != nil {
 			return protocol.Receipt{}, err
 		}
