@@ -27,8 +27,9 @@ const (
 	leastCredit = 64 << 10
 	mostCredit  = 1 << 20
 
-	// New frames wait up to gatherTime for at least gatherFrames small ones that are in flight.
-	gatherTime   = 20 * time.Millisecond
+	// New frames wait up to gatherTime for at least gatherFrames small ones that are in flight. They could not overtake
+	// those anyway. A limit below a loaded node's commit time makes its groups small just when it has no CPU to spare.
+	gatherTime   = 250 * time.Millisecond
 	gatherFrames = 2
 	smallFrame   = 2 << 10 // bytes, on average
 )
