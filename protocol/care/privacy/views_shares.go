@@ -1,7 +1,6 @@
 package privacy
 
 import (
-	"slices"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -39,27 +38,14 @@ func sharing(services []care.Service) care.View {
 				now := l.Now().In(care.Zone)
 				from = time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, care.Zone)
 			}
-			all, err := researched(l, from, from.AddDate(0, 1, 0))
+			found, err := newestShares(l, services, from, screen.ItemsThrough(sharesShown, in.Page))
 			if err != nil {
 				return SharesPage{}, err
 			}
-			others, err := handed(l, from, from.AddDate(0, 1, 0))
-			if err != nil {
-				return SharesPage{}, err
-			}
-			capped := max(len(all), len(others)) >= care.MostShares
-			all = append(all, others...)
-			for _, source := range care.Contributions[care.Disclosures](services) {
-				some, err := source(l, from, from.AddDate(0, 1, 0))
-				if err != nil {
-					return SharesPage{}, err
-				}
-				all, capped = append(all, some...), capped || len(some) >= care.MostShares
-			}
-			slices.SortStableFunc(all, func(a, b care.Share) int { return b.At.Compare(a.At) })
 			month := func(t time.Time) string { return "/privacy/shares?month=" + t.Format("2006-01") }
-			shown, pager := screen.Window(all, sharesShown, in.Page, func(n int) string { return month(from) + "&page=" + count(n) })
-			out := SharesPage{Before: month(from.AddDate(0, -1, 0)), Table: screen.Table{Caption: "共享明细", Pager: pager, Capped: capped,
+			shown, pager := screen.Window(found.shares, sharesShown, in.Page, func(n int) string { return month(from) + "&page=" + count(n) })
+			pager.Uncounted = found.more
+			out := SharesPage{Before: month(from.AddDate(0, -1, 0)), Table: screen.Table{Caption: "共享明细", Pager: pager, Capped: found.capped,
 				Columns: []screen.Column{{Label: "时间"}, {Label: "接收方"}, {Label: "内容"}, {Label: "居民编号"}, {Label: "几人", Numeric: true}, {Label: "用来做什么"}, {Label: "经手人"}},
 				Empty:   &screen.Empty{Icon: "circle-check", Title: "这个月没有", Text: "送到医院、短信公司的，打印和存成文件的，都会列在这里"}}}
 			l.Saw("", len(shown))

@@ -1,0 +1,90 @@
+package privacy
+
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// monthShares is a month's disclosures, or the newest of them, newest first.
+type monthShares struct {
+	shares []care.Share
+	more   bool // older ones can be read
+	capped bool // some cannot: a source has more than care.MostShares
+}
+
+// newestShares reads at least wanted disclosures, if the month has so many. A source leaves out some of the records that
+// it reads, so the depth is raised until enough remain.
+func newestShares(l *care.Look, services []care.Service, month time.Time, wanted int) (monthShares, error) {
+	for depth := wanted; ; depth *= 4 {
+		r := &newestFirst{Reader: l, depth: min(depth, care.MostShares)}
+		found, err := readShares(l, r, services, month)
+		if err != nil {
+			return found, err
+		}
+		if r.horizon.IsZero() {
+			return found, nil
+		}
+		if r.depth == care.MostShares {
+			found.capped = true
+			return found, nil
+		}
+		found.shares = slices.DeleteFunc(found.shares, func(s care.Share) bool { return !s.At.Truncate(time.Microsecond).After(r.horizon) })
+		if len(found.shares) >= wanted {
+			found.more = true
+			return found, nil
+		}
+	}
+}
+
+func readShares(l *care.Look, r protocol.Reader, services []care.Service, from time.Time) (out monthShares, _ error) {
+	to := from.AddDate(0, 1, 0)
+	extracts, err := researched(l, from, to)
+	if err != nil {
+		return out, err
+	}
+	byHand, err := handed(l, from, to)
+	if err != nil {
+		return out, err
+	}
+	out.shares, out.capped = append(extracts, byHand...), max(len(extracts), len(byHand)) >= care.MostShares
+	for _, source := range care.Contributions[care.Disclosures](services) {
+		some, err := source(r, from, to)
+		if err != nil {
+			return out, err
+		}
+		out.shares, out.capped = append(out.shares, some...), out.capped || len(some) >= care.MostShares
+	}
+	slices.SortStableFunc(out.shares, func(a, b care.Share) int { return b.At.Compare(a.At) })
+	return out, nil
+}
+
+// newestFirst gives a source only the newest deliveries and payments of its period. Every visit has several of those,
+// and their index time is that of the disclosure.
+type newestFirst struct {
+	protocol.Reader
+	depth   int
+	horizon time.Time // records of this time or older may have been left out; zero if none was
+}
+
+func (r *newestFirst) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	frequent := q.Kind == care.KindDelivery || q.Kind == care.KindPayment
+	if !frequent || q.Limit != care.MostShares {
+		return r.Reader.Scan(q)
+	}
+	q.Latest, q.Limit = true, r.depth
+	return func(yield func(protocol.Record, error) bool) {
+		n := 0
+		for rec, err := range r.Reader.Scan(q) {
+			if n++; n == r.depth && rec.Indexed.After(r.horizon) {
+				r.horizon = rec.Indexed
+			}
+			if !yield(rec, err) {
+				return
+			}
+		}
+	}
+}
