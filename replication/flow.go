@@ -238,8 +238,12 @@ func (f *flow) asking() bool {
 	return f.fails > 0 && n > 0 && !f.flights[n-1].at.Before(f.broke)
 }
 
+// stallGrowth is how many times the silence so far the next frame waits. Any answer or time-out ends the wait.
+const stallGrowth = 4
+
 // overdue is how long the next frame waits for others to share it, when an answer is overdue and a frame left
-// a moment ago. On a line that was fast and stands still each Change would leave in a frame of its own.
+// a moment ago. On a line that was fast and stands still each Change would leave in a frame of its own. The wait grows
+// with the silence, so that a stall collects few frames: they cost more bytes than large ones, and go first.
 func (f *flow) overdue(now time.Time) time.Duration {
 	n, trip := len(f.flights), f.trip()
 	if n == 0 || trip == 0 {
@@ -249,7 +253,9 @@ func (f *flow) overdue(now time.Time) time.Duration {
 	if now.Sub(f.flights[0].at) < due || now.Sub(f.heard) < due {
 		return 0
 	}
-	return max(0, due-now.Sub(f.flights[n-1].at))
+	last := f.flights[n-1].at
+	silence := min(last.Sub(f.flights[0].at), last.Sub(f.heard)) // when the last frame left
+	return max(0, max(due, stallGrowth*silence)-now.Sub(last))
 }
 
 // busy takes a frame out that the county put off.

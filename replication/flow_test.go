@@ -222,3 +222,22 @@ func TestWhatWaitsForAnOverdueAnswerLeavesTogether(t *testing.T) {
 		t.Errorf("%d frames in a second in which nothing was answered", frames)
 	}
 }
+
+func TestStalledLinkCollectsFewFrames(t *testing.T) {
+	f := &flow{}
+	f.landed(f.left(lane, 1, 1, 64<<10, noon), noon.Add(10*time.Millisecond))
+	now, seq := noon.Add(time.Second), protocol.Seq(1)
+	for end := now.Add(5 * time.Second); now.Before(end); now = now.Add(150 * time.Millisecond) {
+		if f.room(now, true) {
+			seq++
+			f.left(lane, seq, seq, 300, now)
+		}
+	}
+	if n := len(f.flights); n > 4 {
+		t.Errorf("%d frames left in five seconds without an answer", n)
+	}
+	f.landed(f.flights[0], now)
+	if !f.room(now, true) {
+		t.Error("an answer does not end the wait")
+	}
+}
