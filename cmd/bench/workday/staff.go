@@ -3,6 +3,7 @@ package workday
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
@@ -32,8 +33,23 @@ type staff struct {
 	all         []*outsider.Browser
 }
 
+// stayAfterSigning does not follow the redirect after a signature. That leads to the queue's next item, and whoever
+// takes that item up opens it.
+type stayAfterSigning struct{ http.Transport }
+
+func (t *stayAfterSigning) RoundTrip(r *http.Request) (*http.Response, error) {
+	answer, err := t.Transport.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	if r.URL.Path == signPath && answer.StatusCode == http.StatusSeeOther {
+		answer.StatusCode = http.StatusOK
+	}
+	return answer, nil
+}
+
 func signIn(ctx context.Context, portal, login string) (*outsider.Browser, error) {
-	b, err := outsider.NewBrowser(portal)
+	b, err := outsider.NewBrowserBy(portal, &stayAfterSigning{http.Transport{DisableCompression: true}})
 	if err != nil {
 		return nil, err
 	}
@@ -98,14 +114,17 @@ func (c *County) SignIn(ctx context.Context, role care.Role) (*outsider.Browser,
 	return b, nil
 }
 
-const sheetPath = "/prescription/sheet/"
+const (
+	sheetPath = "/prescription/sheet/"
+	signPath  = "/do/signature.sign"
+)
 
 // review has the next free pharmacist open a prescription and pass it.
 func (s *staff) review(ctx context.Context, prescription care.ID) error {
 	b := <-s.pharmacists
 	defer func() { s.pharmacists <- b }()
 	values := map[string]string{"password.text": signingPassword}
-	if _, err := b.Press(ctx, sheetPath+string(prescription), "/do/signature.sign", values); err != nil {
+	if _, err := b.Press(ctx, sheetPath+string(prescription), signPath, values); err != nil {
 		return fmt.Errorf("review a prescription: %w", err)
 	}
 	return nil
@@ -132,15 +151,19 @@ func (s *staff) answer(ctx context.Context, doctor, id care.ID) error {
 	return nil
 }
 
-// accept passes the real-name check by certificate. A paid case can be accepted once the county has reacted to its fee.
+// accept waits until the workbench lists a case, which takes the county's reactions, and passes the real-name check by
+// certificate.
 func accept(ctx context.Context, b *outsider.Browser, path string) error {
 	const field = "again.password"
-	return poll(ctx, 250*time.Millisecond, func() (bool, error) {
-		p, err := b.Open(ctx, path)
+	return poll(ctx, 500*time.Millisecond, func() (bool, error) {
+		p, err := b.Open(ctx, "/consult/workbench")
 		if err != nil {
 			return false, err
 		}
-		if err := p.OK(); err != nil {
+		if len(p.LinksTo(path)) == 0 {
+			return false, p.OK()
+		}
+		if p, err = b.Open(ctx, path); err != nil {
 			return false, err
 		}
 		for _, f := range p.Forms {
