@@ -3,6 +3,7 @@
 package traffic
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ const (
 
 	excerptBytes = 8 << 10 // kept of any other message, and of a response
 	maxPending   = 1024    // entries that wait to be stored
+	maxBatch     = 64      // entries that are stored at once
 	maxRecent    = 10_000
 	repeatWindow = 10 * time.Minute
 	maxRetries   = 20 // failed retries logged for one system in a repeatWindow
@@ -160,15 +162,45 @@ func (r *Recorder) Run(ctx context.Context) error {
 		case <-ctx.Done():
 			return ctx.Err()
 		case e := <-r.pending:
-			err := r.write(ctx, &e)
-			for try := 0; try < 10 && errors.Is(err, protocol.ErrNotLeader) && protocol.Pause(ctx, time.Second) == nil; try++ {
-				err = r.write(ctx, &e)
+			batch := []Entry{e}
+			for len(batch) < maxBatch && len(r.pending) > 0 {
+				batch = append(batch, <-r.pending)
 			}
+			err := r.writeBatch(ctx, batch)
 			if dropped := r.dropped.Swap(0); (err != nil || dropped > 0) && ctx.Err() == nil {
 				r.log.Warn("the message log is incomplete", "dropped", dropped, "err", err)
 			}
 		}
 	}
+}
+
+// writeBatch stores entries side by side, so that they share commits as the connectors' own writes do. Copies of one
+// message stay in order.
+func (r *Recorder) writeBatch(ctx context.Context, batch []Entry) error {
+	copies := map[string][]int{}
+	for i := range batch {
+		key := string(batch[i].System) + " " + batch[i].Key
+		copies[key] = append(copies[key], i)
+	}
+	failures := make([]error, len(batch))
+	var writers sync.WaitGroup
+	for _, entries := range copies {
+		writers.Go(func() {
+			for _, i := range entries {
+				failures[i] = r.writeAcrossElection(ctx, &batch[i])
+			}
+		})
+	}
+	writers.Wait()
+	return cmp.Or(failures...)
+}
+
+func (r *Recorder) writeAcrossElection(ctx context.Context, e *Entry) error {
+	err := r.write(ctx, e)
+	for try := 0; try < 10 && errors.Is(err, protocol.ErrNotLeader) && protocol.Pause(ctx, time.Second) == nil; try++ {
+		err = r.write(ctx, e)
+	}
+	return err
 }
 
 func (r *Recorder) write(ctx context.Context, e *Entry) error {
