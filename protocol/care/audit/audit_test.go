@@ -148,6 +148,13 @@ func TestWhoLooksAtManyInAnHourIsAsked(t *testing.T) {
 	if got := s.raised(); len(got) != 1 || got[0] != ruleWords[Bulk] {
 		t.Fatalf("too many in an hour raise %v", got)
 	}
+	s.county.Look(func(r protocol.Reader) error {
+		due, err := bulkAlerts{}.of(r, office.ID)
+		if due != nil {
+			t.Error("the looks are counted again in the hour of their alert")
+		}
+		return err
+	})
 	id := caretest.Show[AlertsPage](s.county, supervisor, "audit.alerts", nil).Open[0].ID
 	s.county.Refused("note-missing", supervisor, "audit.review", Verdict{id, care.Justified, ""})
 	s.county.Do(supervisor, "audit.review", Verdict{id, care.Justified, "体检日，已核实"})

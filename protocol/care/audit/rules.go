@@ -73,7 +73,7 @@ func large(c *protocol.Change) bool {
 func judge() care.Reaction {
 	return care.Reaction{Name: "audit-rules", Place: care.InCounty, On: []protocol.ActionName{"audit.note"},
 		Do: func(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
-			asked, known := map[string]bool{}, looks{}
+			asked, known := map[string]bool{}, bulkAlerts{}
 			for _, w := range c.Writes {
 				if w.Ref.Kind != KindDay {
 					continue
@@ -104,7 +104,7 @@ func judge() care.Reaction {
 }
 
 // findings holds the looks of the last hour against the rules.
-func (d *Day) findings(r protocol.Reader, known looks) (out []Raised, err error) {
+func (d *Day) findings(r protocol.Reader, known bulkAlerts) (out []Raised, err error) {
 	watched, err := watchOf(r, d.Person)
 	if err != nil {
 		return nil, err
@@ -120,12 +120,12 @@ func (d *Day) findings(r protocol.Reader, known looks) (out []Raised, err error)
 		if e.nightly() {
 			out = append(out, Raised{Night, e.Actor, 1, e.Last})
 		}
-		n, at, err := known.many(r, e.Actor)
+		bulk, err := known.of(r, e.Actor)
 		if err != nil {
 			return nil, err
 		}
-		if n > mostAnHour {
-			out = append(out, Raised{Bulk, e.Actor, n, at})
+		if bulk != nil {
+			out = append(out, *bulk)
 		}
 	}
 	return out, nil
@@ -137,8 +137,48 @@ func (e *Entry) nightly() bool {
 	return (h >= 23 || h < 5) && e.Role != care.Doctor && e.Purpose != care.ForEmergency
 }
 
-// looks is whom each member of staff looked at of late, in order of time: read once for a piece, however often it names them.
-type looks map[care.ID][]look
+// bulkAlerts holds, for each member of staff whom a piece names, the alert that is due about many looks, or nil.
+type bulkAlerts map[care.ID]*Raised
+
+func (k bulkAlerts) of(r protocol.Reader, actor care.ID) (*Raised, error) {
+	if due, known := k[actor]; known {
+		return due, nil
+	}
+	k[actor] = nil
+	// A pharmacist sees thousands of people a day. Counting them for each piece would hold up every other reaction.
+	alerted, err := alertedThisHour(r, actor)
+	if err != nil {
+		return nil, err
+	}
+	if alerted {
+		return nil, nil
+	}
+	n, at, err := many(r, actor)
+	if err != nil {
+		return nil, err
+	}
+	if n > mostAnHour {
+		k[actor] = &Raised{Bulk, actor, n, at}
+	}
+	return k[actor], nil
+}
+
+// alertedThisHour reports whether the hour's one alert about somebody's many looks has been raised.
+func alertedThisHour(r protocol.Reader, actor care.ID) (bool, error) {
+	hour := r.Now().Truncate(time.Hour)
+	isTheirs := func(a care.Found[Alert]) bool { return a.Value.Rule == Bulk && a.Value.Actor == actor }
+	for _, state := range []string{"open", "reviewed"} {
+		q := protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}, From: hour, To: hour.Add(time.Hour)}
+		alerts, err := care.All[Alert](r, q)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(alerts, isTheirs) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
 
 type look struct {
 	person care.ID
@@ -147,13 +187,10 @@ type look struct {
 
 // many counts the people whom somebody looked at in an hour, of the last hour in which it was too many. The order in which days
 // are written does not matter: whoever is judged with the last piece has all of them on record.
-func (k looks) many(r protocol.Reader, actor care.ID) (most int, at time.Time, err error) {
-	all, read := k[actor]
-	if !read {
-		if all, err = looksOf(r, actor); err != nil {
-			return 0, at, err
-		}
-		k[actor] = all
+func many(r protocol.Reader, actor care.ID) (most int, at time.Time, err error) {
+	all, err := looksOf(r, actor)
+	if err != nil {
+		return 0, at, err
 	}
 	within, from := map[care.ID]int{}, 0
 	for _, l := range all {
