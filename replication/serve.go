@@ -43,7 +43,7 @@ func Serve(s *store.Snapshot, ledger Ledger, p Pull) (Answer, error) {
 	if err != nil {
 		return Answer{}, fmt.Errorf("serve: %w", err)
 	}
-	a := Answer{Position: p.Position, AsOf: s.Last(), Dictionary: frame.Offered}
+	a := Answer{Position: p.Position, AsOf: s.Last(), Dictionary: frame.Offered, Scopes: scopes}
 	if a.Held, err = ledger.held(s, p); err != nil {
 		return Answer{}, fmt.Errorf("serve: %w", err)
 	}
@@ -157,7 +157,7 @@ func (l Ledger) held(s *store.Snapshot, p Pull) ([]store.Mark, error) {
 // read takes from the feed what concerns the station and did not come from it.
 func (a *Answer) read(s *store.Snapshot, p Pull, scopes []protocol.Scope, budget int) error {
 	read := 0
-	return s.EachFeed(p.Position, func(at protocol.Cursor, c protocol.Change) (bool, error) {
+	return s.EachRecent(p.Position, func(at protocol.Cursor, c protocol.Change) (bool, error) {
 		if read == readMost || budget <= 0 || len(a.Changes) == protocol.MaxFrameCount {
 			a.More = true
 			return false, nil
@@ -178,21 +178,44 @@ func (a *Answer) read(s *store.Snapshot, p Pull, scopes []protocol.Scope, budget
 // within keeps the writes of a Change that are in scope, and gives about how
 // many bytes that is; 0 when none is.
 func within(c protocol.Change, scopes []protocol.Scope) (protocol.Change, int) {
-	kept := c
-	kept.Writes = make([]protocol.Write, len(c.Writes))
-	size := 0
+	kept, size := c, 0
+	kept.Writes = nil
 	for i := range c.Writes {
 		w := &c.Writes[i]
-		hit := slices.ContainsFunc(w.AllScopes(), func(sc protocol.Scope) bool {
-			_, in := slices.BinarySearch(scopes, sc)
-			return in
-		})
-		if hit {
-			kept.Writes[i] = *w
-			size += 150 + len(w.Value)
+		if !inScopes(w, scopes) {
+			continue
 		}
+		if kept.Writes == nil {
+			kept.Writes = make([]protocol.Write, len(c.Writes))
+		}
+		kept.Writes[i] = *w
+		size += 150 + len(w.Value)
 	}
 	return kept, size
+}
+
+// inScopes reports whether a write is in one of the sorted scopes.
+func inScopes(w *protocol.Write, scopes []protocol.Scope) bool {
+	return slices.ContainsFunc(w.AllScopes(), func(scope protocol.Scope) bool {
+		_, in := slices.BinarySearch(scopes, scope)
+		return in
+	})
+}
+
+// Concerns reports whether a Change can add to the answer to a pull, given the scopes that the station followed before
+// it. It needs no values. The station's own Changes count only if they alter what it follows.
+func (p *Pull) Concerns(c *protocol.Change, scopes []protocol.Scope) bool {
+	own := p.has(c.Position)
+	for i := range c.Writes {
+		w := &c.Writes[i]
+		if own && w.Ref.Kind != protocol.KindFollow {
+			continue
+		}
+		if inScopes(w, scopes) {
+			return true
+		}
+	}
+	return false
 }
 
 // Following lists the scopes of a station, sorted: the catalogue, its own, and

@@ -78,6 +78,8 @@ type Answer struct {
 	Changes    []protocol.Change   // of other sites; writes out of scope are empty (Ref zero)
 	Later      []byte              // fields of a release after this one, which passes over them
 	Anew       protocol.Cursor     // not 0: the ledger went on there from a backup, and Position is how far it is the one that the station heard
+
+	Scopes []protocol.Scope // that the station follows, sorted, for the node that serves; they do not travel
 }
 
 const (

@@ -69,6 +69,33 @@ func (n *Node) pull(ctx context.Context, site protocol.Site, request []byte) ([]
 			return nil, ctx.Err()
 		}
 		protocol.Pause(waiting, breath)
+		if onlyFeed := len(p.Walks) == 0 && !p.WantsTime && p.Position >= p.AsOf && a.AsOf >= p.Position; onlyFeed {
+			skipping, stop := context.WithTimeout(waiting, levelTime-n.Now().Sub(began))
+			awaitConcern(skipping, n.ledger, &p, &a)
+			stop()
+		}
+	}
+}
+
+// awaitConcern returns when the feed behind an empty answer has a Change for the station, or fails. In a busy county
+// nearly all Changes are other stations', and serving the pull again for them would read its scopes and their digests
+// ten times a second.
+func awaitConcern(ctx context.Context, feed protocol.Feed, p *replication.Pull, empty *replication.Answer) {
+	const batch = 256
+	for after := empty.Position; ctx.Err() == nil; {
+		items, err := feed.Next(ctx, after, batch, nil)
+		if err != nil {
+			return
+		}
+		for i := range items {
+			if p.Concerns(&items[i].Change, empty.Scopes) {
+				return
+			}
+			after = items[i].Cursor
+		}
+		if len(items) < batch {
+			protocol.Pause(ctx, breath)
+		}
 	}
 }
 

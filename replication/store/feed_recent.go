@@ -1,0 +1,30 @@
+package store
+
+import "xiangyi/protocol"
+
+// EachRecent is EachFeed for a reader that is usually close behind. It takes the Changes that are still in memory from
+// there, so visit must not modify what they point to.
+func (s *Snapshot) EachRecent(after protocol.Cursor, visit func(protocol.Cursor, protocol.Change) (more bool, err error)) error {
+	const batch = 256
+	last := s.Last()
+	for s.batch == nil && after < last {
+		items, _ := s.core.fresh.after(after, last, batch, protocol.AllValues)
+		if len(items) == 0 { // too old, or stored and not cached yet
+			break
+		}
+		for i := range items {
+			more, err := visit(items[i].Cursor, items[i].Change)
+			if err != nil {
+				return err
+			}
+			if !more {
+				return nil
+			}
+		}
+		after = items[len(items)-1].Cursor
+	}
+	if after >= last {
+		return nil
+	}
+	return s.EachFeed(after, visit)
+}
