@@ -14,7 +14,7 @@ const namedGrowth = 1.25
 // countyGrowth compares the daily pages of two counties with the same residents, after one day and after ten. Requests
 // alternate between them, so that other load on the machine affects both alike.
 func countyGrowth(r *run, o workday.Options) error {
-	o.Residents = 3 * r.visitsADay()
+	o.Residents = sized(r, 1, 3, 3) * r.visitsADay() // who come back after so many days
 	var counties []*workday.County
 	days := []int{1, sized(r, 2, 10, 10)}
 	for _, last := range days {
