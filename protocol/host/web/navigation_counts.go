@@ -13,13 +13,12 @@ import (
 
 const (
 	menuCountView protocol.ActionName = "today.menu"
-	// menuCountValidity is how long the portal reuses one user's counts. A desk counts its few records for each page.
+	// menuCountValidity is how long one user's counts are reused at most; see countIsValid.
 	menuCountValidity = 15 * time.Second
 )
 
 type countedMenu struct {
-	role   care.Role
-	at     time.Time
+	stamp  countStamp
 	counts Framed
 }
 
@@ -42,7 +41,7 @@ func (h *Host) countMenu(r *http.Request, who Session, daily []menu.Item, c *scr
 
 func (h *Host) menuCountsOf(r *http.Request, who Session, daily []menu.Item) (Framed, error) {
 	if kept, ok := h.menuCounts.Load(who.Actor.ID); ok {
-		if m := kept.(countedMenu); m.role == who.Actor.Role && h.Now().Sub(m.at).Abs() < menuCountValidity {
+		if m := kept.(countedMenu); h.countIsValid(r.Context(), who, m.stamp, menuCountValidity) {
 			return m.counts, nil
 		}
 	}
@@ -54,13 +53,12 @@ func (h *Host) menuCountsOf(r *http.Request, who Session, daily []menu.Item) (Fr
 	if err != nil {
 		return nil, fmt.Errorf("encode the menu's paths: %w", err)
 	}
+	stamp := h.stampCount(who)
 	body, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: menuCountView, Input: input})
 	if err != nil {
 		return nil, fmt.Errorf("count the menu: %w", err)
 	}
 	counts := body.(Framed)
-	if h.Channel == care.Portal {
-		h.menuCounts.Store(who.Actor.ID, countedMenu{who.Actor.Role, h.Now(), counts})
-	}
+	h.menuCounts.Store(who.Actor.ID, countedMenu{stamp, counts})
 	return counts, nil
 }

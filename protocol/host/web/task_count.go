@@ -13,7 +13,7 @@ import (
 
 const (
 	taskCountView protocol.ActionName = "today.count"
-	// taskCountValidity spares the portal a scan of a whole county's tasks for each page. A desk counts its few anew.
+	// taskCountValidity spares a scan of the open tasks for each page; see countIsValid.
 	taskCountValidity = time.Minute
 )
 
@@ -21,9 +21,8 @@ const (
 type taskCounts = sync.Map
 
 type countedTasks struct {
-	role care.Role
-	at   time.Time
-	text string
+	stamp countStamp
+	text  string
 }
 
 // taskCount is the number for a staff page's header, or empty. The home page has its own, which is live.
@@ -37,18 +36,17 @@ func (h *Host) taskCount(r *http.Request, who Session) string {
 		return ""
 	}
 	if kept, ok := h.taskCounts.Load(who.Actor.ID); ok {
-		if c := kept.(countedTasks); c.role == who.Actor.Role && h.Now().Sub(c.at).Abs() < taskCountValidity {
+		if c := kept.(countedTasks); h.countIsValid(r.Context(), who, c.stamp, taskCountValidity) {
 			return c.text
 		}
 	}
+	stamp := h.stampCount(who)
 	body, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: taskCountView})
 	if err != nil {
 		return "?" // the page itself may be readable, and the home page says what is wrong
 	}
 	text := screen.TaskCount(body.(int))
-	if h.Channel == care.Portal {
-		h.taskCounts.Store(who.Actor.ID, countedTasks{who.Actor.Role, h.Now(), text})
-	}
+	h.taskCounts.Store(who.Actor.ID, countedTasks{stamp, text})
 	return text
 }
 
