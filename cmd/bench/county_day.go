@@ -41,6 +41,7 @@ func countyWorkday(r *run) error {
 			if o.Stations, err = strconv.Atoi(n); err != nil {
 				return fmt.Errorf("STATIONS: %w", err)
 			}
+			r.resized = true
 		}
 		if err := part.run(r, o); err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", part.name, err))

@@ -45,6 +45,7 @@ type run struct {
 	ctx         context.Context
 	dir         string // of its own, removed afterwards
 	long, small bool
+	resized     bool     // by the environment, so that the targets do not apply
 	invalid     error    // figures that could not be printed
 	results     *results // may be nil
 }
@@ -62,7 +63,7 @@ func sized[T any](r *run, small, usual, long T) T {
 
 // emit prints a figure. One that is not a number fails its family.
 func (r *run) emit(f Figure) {
-	f.Small = r.small
+	f.Small = r.small || r.resized
 	b, err := json.Marshal(f)
 	if err != nil {
 		r.invalid = errors.Join(r.invalid, fmt.Errorf("%s %s: %w", f.Bench, f.Metric, err))
