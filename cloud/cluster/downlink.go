@@ -16,6 +16,9 @@ const (
 	newsTime = 25 * time.Second
 	// levelTime is how long a station may be behind in position alone.
 	levelTime = 2 * time.Second
+	// levelSpacing lengthens that where many pulls wait. An answer without news still sums the digest of every resident
+	// of its station, so a node gives about one in this time.
+	levelSpacing = 200 * time.Millisecond
 	// breath bounds how often one waiting pull looks again in a busy county.
 	breath = 100 * time.Millisecond
 )
@@ -39,7 +42,8 @@ func (n *Node) pull(ctx context.Context, site protocol.Site, request []byte) ([]
 	n.hearClock(&p)
 	n.reportLoss(ctx, ledger.LossReportOf(&p))
 	p.Budget = min(max(p.Budget, minBudget), maxBudget)
-	began := n.Now()
+	began, lag := n.Now(), allowedLag(int(n.pulls.Add(1)))
+	defer n.pulls.Add(-1)
 	waiting, cancel := context.WithTimeout(ctx, newsTime)
 	defer cancel()
 	for {
@@ -53,7 +57,10 @@ func (n *Node) pull(ctx context.Context, site protocol.Site, request []byte) ([]
 		// That the ledger went on without the station is news too, but patient. So is a node that stays behind the
 		// station: the county may have gone back.
 		apart := a.Position > p.Position || a.AsOf < p.Position
-		stale := apart && n.Now().Sub(began) >= levelTime
+		if a.AsOf < p.Position {
+			lag = levelTime
+		}
+		stale := apart && n.Now().Sub(began) >= lag
 		now := n.timeFor(&p)
 		if news || stale || waiting.Err() != nil || p.WantsTime && !now.IsZero() {
 			a.SetTime(now)
@@ -70,11 +77,16 @@ func (n *Node) pull(ctx context.Context, site protocol.Site, request []byte) ([]
 		}
 		protocol.Pause(waiting, breath)
 		if onlyFeed := len(p.Walks) == 0 && !p.WantsTime && p.Position >= p.AsOf && a.AsOf >= p.Position; onlyFeed {
-			skipping, stop := context.WithTimeout(waiting, levelTime-n.Now().Sub(began))
+			skipping, stop := context.WithTimeout(waiting, lag-n.Now().Sub(began))
 			awaitConcern(skipping, n.ledger, &p, &a)
 			stop()
 		}
 	}
+}
+
+// allowedLag is how long a station may be behind in position alone, while so many pulls wait at this node.
+func allowedLag(pulls int) time.Duration {
+	return min(max(levelTime, time.Duration(pulls)*levelSpacing), newsTime)
 }
 
 // awaitConcern returns when the feed behind an empty answer has a Change for the station, or fails. In a busy county

@@ -53,3 +53,17 @@ func TestWaitingPullWakesOnlyForItsStation(t *testing.T) {
 		})
 	}
 }
+
+func TestAnswersWithoutNewsDoNotGrowWithTheFleet(t *testing.T) {
+	if lag := allowedLag(2); lag != levelTime {
+		t.Errorf("a small county lets a station lag %v", lag)
+	}
+	for _, pulls := range []int{10, 67, 125} {
+		if rate := float64(pulls) / allowedLag(pulls).Seconds(); rate > 5.01 {
+			t.Errorf("%d waiting pulls get %.1f answers a second", pulls, rate)
+		}
+	}
+	if lag := allowedLag(1000); lag > newsTime {
+		t.Errorf("a lag of %v outlasts the pull", lag)
+	}
+}
