@@ -168,7 +168,7 @@ func main() {
 		}
 		return
 	}
-	most := time.Hour
+	most := 3 * time.Hour
 	if os.Getenv("KEEP") != "" { // a county of a million people is filled beside other work
 		most = 12 * time.Hour
 	}

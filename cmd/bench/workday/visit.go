@@ -19,6 +19,9 @@ const (
 	visitsPerQuestion = 20
 	// patience bounds any wait for the county.
 	patience = 3 * time.Minute
+	// questionPatience bounds a visit with a consultation, which waits for the county's reactions. At full speed those
+	// fall behind until such visits fill atOnce, and that paces the day.
+	questionPatience = 5 * patience
 )
 
 // Work is what people have done in a county so far.
@@ -58,7 +61,11 @@ func (c *County) begin(ctx context.Context, s *station) (v visit, err error) {
 
 // finish has the county review and answer, and the station dispense.
 func (c *County) finish(ctx context.Context, v visit) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	limit := patience
+	if v.question != "" {
+		limit = questionPatience
+	}
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	if v.Prescription != "" || v.question != "" {
 		if err := v.station.awaitHeld(ctx); err != nil {
