@@ -89,7 +89,7 @@ func (c *counter) post(ctx context.Context, path string, v url.Values) (status i
 func (c *counter) openSlots(ctx context.Context, site protocol.Site) (slots []care.ID, err error) {
 	for _, department := range []string{"c2-02", "c2-50"} { // nothing is lent to stations
 		if status, _, err := c.post(ctx, "/do/appointment.allot", url.Values{"department": {department}, "site": {string(site)}, "share": {"0"}}); err != nil || status != http.StatusSeeOther {
-			return nil, fmt.Errorf("take the stations' share back: %d %w", status, err)
+			return nil, errors.Join(fmt.Errorf("take the stations' share back: status %d", status), err)
 		}
 	}
 	for day := 1; day < 14; day++ {
