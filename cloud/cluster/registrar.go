@@ -2,7 +2,11 @@ package cluster
 
 import (
 	"context"
+	"errors"
+	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -41,15 +45,30 @@ func (n *Node) certifyOnce(ctx context.Context, registrar signature.Registrar) (
 		due, err = registrar.Due(r)
 		return err
 	})
-	done := false
-	for _, q := range due {
-		_, err := n.local.Do(ctx, q)
-		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
-			return done, err
-		}
-		done = done || err == nil
+	if err != nil {
+		return false, err
 	}
-	return done, err
+	var done atomic.Bool
+	do := func(q care.Request) error {
+		_, err := n.local.Do(ctx, q)
+		if _, refused := protocol.AsRefusal(err); refused {
+			return nil
+		}
+		if err == nil {
+			done.Store(true)
+		}
+		return err
+	}
+	var stamps errgroup.Group // independent of each other, so they can share a raft round
+	for _, q := range due {
+		if q.Name == signature.Stamp {
+			stamps.Go(func() error { return do(q) })
+		} else if err = do(q); err != nil {
+			break
+		}
+	}
+	err = errors.Join(err, stamps.Wait())
+	return done.Load(), err
 }
 
 // signReport makes the county's file of an auditor's report, with the certificate of its key once there is one.

@@ -234,7 +234,7 @@ var homes = map[string][]string{
 	"github.com/hashicorp/go-hclog":        {"cloud/ledger"},
 	"golang.org/x/time":                    {"cloud/connect/fhir", "cloud/gateway", "cloud/mobile", "cloud/relay", "protocol/host/dictation"},
 	"golang.org/x/net/netutil":             {"cloud/relay"},
-	"golang.org/x/sync":                    {"cmd/bench"},
+	"golang.org/x/sync":                    {"cloud/cluster", "cmd/bench"},
 	"github.com/pion":                      {"cloud/relay"},
 	"golang.org/x/net/html":                {"cmd/sandbox", "protocol/codec/aloud", "protocol/codec/htmlform"},
 	"github.com/yuin/goldmark":             {"protocol/host/help"},

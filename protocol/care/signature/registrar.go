@@ -14,6 +14,7 @@ const (
 	issuerYears = 20
 	keyYears    = 3
 	listDays    = 30 // a list of ended certificates says when the next is due; a new one comes four times as often
+	maxStamps   = 64 // in one call of Due, so that a revocation or a new certificate does not wait for a backlog
 )
 
 // Registrar is the county's hand in this service: it certifies keys that were approved, puts the
@@ -23,7 +24,7 @@ type Registrar struct {
 	Rand io.Reader
 }
 
-// Due lists what is to be done now. What must come first comes alone.
+// Due lists what is to be done now. What must come first comes alone. Call it until nothing is due.
 func (g Registrar) Due(r protocol.Reader) ([]care.Request, error) {
 	by, err := ReadIssuer(r)
 	if err != nil {
@@ -115,7 +116,8 @@ func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []ca
 }
 
 func (g Registrar) stamps(r protocol.Reader, due []care.Request) ([]care.Request, error) {
-	found, err := care.Collect[Signature](r, protocol.Query{Kind: KindSignature, Index: "untimed", Match: []string{"yes"}})
+	oldest := protocol.Query{Kind: KindSignature, Index: "untimed", Match: []string{"yes"}, Limit: maxStamps}
+	found, err := care.Collect[Signature](r, oldest)
 	for _, s := range found {
 		t, err := NewTime(g.Key, s.Value.Signature, r.Now())
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -198,6 +199,26 @@ func TestADoctorSignsWithoutALineAndTheCountySaysWhen(t *testing.T) {
 		if row := s.page(at, doctor).Rows[0]; row.Verdict.Text != "签名有效" || row.Counted == "" {
 			t.Errorf("after the line came back the signature is %+v", row)
 		}
+	}
+}
+
+func TestABacklogOfSignaturesIsStampedInBatches(t *testing.T) {
+	s := newScene(t)
+	const backlog = 2*maxStamps + 1
+	for i := range backlog {
+		ref := protocol.Ref{Kind: KindSignature, ID: care.ID(strconv.Itoa(i))}
+		s.county.Seed(ref, "", &Signature{At: s.Now(), Signature: []byte{byte(i)}, Untimed: "yes"})
+	}
+	for _, want := range []int{maxStamps, maxStamps, 1, 0} {
+		var due []care.Request
+		s.county.Look(func(r protocol.Reader) (err error) {
+			due, err = s.registrar.Due(r)
+			return err
+		})
+		if len(due) != want {
+			t.Fatalf("%d stamps are due, want %d", len(due), want)
+		}
+		s.county.Run(due...)
 	}
 }
 
