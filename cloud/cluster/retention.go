@@ -130,6 +130,12 @@ func arrivesLater(kind protocol.Kind) bool {
 	return false
 }
 
+// A pass decrypts a day's Changes, or at first the whole ledger, and may fall into the peak hour.
+const (
+	claimBatch = 256 // Changes
+	claimRest  = 9   // times as long as a batch took
+)
+
 // claimBlobs reads the feed to its end, from where it last stopped, and claims each blob for the revisions that name it.
 func (n *Node) claimBlobs(ctx context.Context) error {
 	mark := fmt.Sprintf("claimed-%d", n.ledger.Epoch()) // a restored ledger reuses positions
@@ -142,9 +148,10 @@ func (n *Node) claimBlobs(ctx context.Context) error {
 		after = 0
 	}
 	for {
+		began := time.Now()
 		var items []protocol.Item
 		err := n.ledger.Snapshot(ctx, func(s *store.Snapshot) (err error) {
-			items, err = s.FeedAfter(protocol.Cursor(after), 1024, protocol.AllValues)
+			items, err = s.FeedAfter(protocol.Cursor(after), claimBatch, protocol.AllValues)
 			return err
 		})
 		if err != nil || len(items) == 0 {
@@ -159,7 +166,7 @@ func (n *Node) claimBlobs(ctx context.Context) error {
 		if err := n.blobs.SetMark(mark, strconv.FormatUint(after, 10)); err != nil {
 			return err
 		}
-		if err := protocol.Pause(ctx, 10*time.Millisecond); err != nil { // the first pass reads the whole ledger
+		if err := protocol.Pause(ctx, min(claimRest*time.Since(began), time.Second)); err != nil {
 			return err
 		}
 	}

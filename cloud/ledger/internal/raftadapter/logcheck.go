@@ -145,6 +145,10 @@ func readUsed(path string) (data []byte, err error) {
 		return nil, err
 	}
 	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
 	for piece := make([]byte, 1<<20); ; {
 		n, err := io.ReadFull(f, piece)
 		if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
@@ -152,6 +156,9 @@ func readUsed(path string) (data []byte, err error) {
 		}
 		if bytes.Count(piece[:n], []byte{0}) == n {
 			return data, nil
+		}
+		if len(data) == 4*len(piece) { // probably a full segment, which append would copy five times over
+			data = slices.Grow(data, max(0, int(info.Size())-len(data)))
 		}
 		data = append(data, piece[:n]...)
 	}
