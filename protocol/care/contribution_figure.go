@@ -6,13 +6,18 @@ import (
 	"xiangyi/protocol"
 )
 
+// maxHomeFigure ends a count, which the home page then shows as "1000+". Each record costs a read.
+const maxHomeFigure = 1000
+
 // HomeFigure puts the number of records that a query finds on the home page of the roles that may open path.
 func HomeFigure(label, icon, path string, query func(*Look) protocol.Query) WorkCounts {
 	return WorkCounts{HomeOnly: true, Count: func(l *Look) ([]Count, error) {
 		if !l.MayOpen(path) {
 			return nil, nil
 		}
-		n, err := Tally(l, query(l))
+		q := query(l)
+		q.Limit = maxHomeFigure
+		n, err := Tally(l, q)
 		return []Count{{Label: label, Icon: icon, Path: path, Count: n, Figure: true}}, err
 	}}
 }

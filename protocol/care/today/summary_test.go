@@ -1,9 +1,11 @@
 package today
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
@@ -29,6 +31,24 @@ func TestHomeShowsTheRolesSummariesAndSaysWhatIsUnknown(t *testing.T) {
 	} {
 		if got := strings.Count(html, text); got != want {
 			t.Errorf("%s is shown %d times, want %d", text, got, want)
+		}
+	}
+}
+
+func TestAHomeFigureThatStopsCountingSaysSo(t *testing.T) {
+	all := func(*care.Look) protocol.Query { return protocol.Query{Kind: "thing", Index: "all"} }
+	things := counting("things", care.Doctor, care.HomeFigure("今日测量", "heart-pulse", "/things", all))
+	things.Kinds = []care.Kind{plain("thing")}
+	things.Kinds[0].Indexes = []protocol.Index{{Name: "all"}}
+	for count, want := range map[int]string{999: "<b>999</b>", 1001: "<b>1000+</b>"} {
+		station := caretest.New(t, works(), things, Service([]care.Service{things})).Station("v02")
+		for n := range count {
+			station.Seed(protocol.Ref{Kind: "thing", ID: care.ID(strconv.Itoa(n))}, "", struct{}{})
+		}
+		page := caretest.Show[*Page](station, doctor, "today.waiting", nil)
+		html := caretest.PagesOf(t, Service(nil)).Show("today/first", page, screen.Chinese, screen.Mode{})
+		if !strings.Contains(html, want) {
+			t.Errorf("%d records are not shown as %s", count, want)
 		}
 	}
 }
