@@ -45,37 +45,45 @@ func (f *Filing) mark(mapped []CatalogueEntry) *screen.Mark {
 }
 
 // filingsPage lists the places that have an institution code.
-func filingsPage(l *care.Look, _ struct{}) (Tables, error) {
-	t := table("目录对照和科室信息", "尚无机构完成医保对码", "机构", "目录对照", "科室信息")
-	places := protocol.Query{Kind: care.KindOrganisation, Index: "all"}
+func filingsPage(l *care.Look, in pageInput) (Tables, error) {
+	var places []CodeEntry
+	err := each(l, protocol.Query{Kind: care.KindOrganisation, Index: "all"}, func(id care.ID, o *care.Organisation) error {
+		code, err := NationalCode(l, CodeInstitution, string(id))
+		if code != "" {
+			places = append(places, CodeEntry{Own: string(id), Name: o.Name, Code: code})
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
 	medicines, err := mappedMedicines(l)
 	if err != nil {
 		return nil, err
 	}
-	err = each(l, places, func(place care.ID, o *care.Organisation) error {
-		code, err := NationalCode(l, CodeInstitution, string(place))
-		if err != nil || code == "" {
-			return err
-		}
-		prices, err := mappedPrices(l, place)
+	t := table("目录对照和科室信息", "尚无机构完成医保对码", "机构", "目录对照", "科室信息")
+	places, t.Pager = screen.Window(places, pageRows, in.Page, func(n int) string {
+		return filingsPath + "?page=" + strconv.Itoa(n)
+	})
+	for _, place := range places {
+		prices, err := mappedPrices(l, care.ID(place.Own))
 		if err != nil {
-			return err
+			return nil, err
 		}
 		mapped := append(prices, medicines...)
-		cells := addRow(&t, o.Name)
-		cells[0].Note, cells[0].Href = code, filingsPath+"/"+string(place)
+		cells := addRow(&t, place.Name)
+		cells[0].Note, cells[0].Href = place.Code, filingsPath+"/"+place.Own
 		for i, what := range []FilingType{FilingCatalogue, FilingDepartment} {
-			f, err := currentFiling(l, place, what)
+			f, err := currentFiling(l, care.ID(place.Own), what)
 			if err != nil {
-				return err
+				return nil, err
 			}
 			if cells[i+1].Mark = f.mark(mapped); f.Step > 0 {
 				cells[i+1].Note = screen.Stamp(f.At)
 			}
 		}
-		return nil
-	})
-	return Tables{t}, err
+	}
+	return Tables{t}, nil
 }
 
 // FilingPage has a place's two uploads.
