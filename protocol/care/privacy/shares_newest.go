@@ -71,7 +71,7 @@ type newestFirst struct {
 }
 
 func (r *newestFirst) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	frequent := q.Kind == care.KindDelivery || q.Kind == care.KindPayment
+	frequent := q.Kind == care.KindDelivery || q.Kind == care.KindPayment || q.Kind == "fhir-disclosure"
 	if !frequent || q.Limit != care.MostShares {
 		return r.Reader.Scan(q)
 	}
