@@ -92,7 +92,10 @@ func countyDay(r *run, o workday.Options) error {
 		f.Bench = "county.day"
 		r.emit(f)
 	}
-	return r.peakHour(c, o.Stations*r.visitsADay())
+	if err := r.peakHour(c, o.Stations*r.visitsADay()); err != nil {
+		return err
+	}
+	return c.CheckLogs()
 }
 
 func (r *run) takeDayIn(c *workday.County) ([]Figure, error) {

@@ -41,7 +41,10 @@ func countyGrowth(r *run, o workday.Options) error {
 			return err
 		}
 	}
-	return r.comparePages(pages[0], pages[1])
+	if err := r.comparePages(pages[0], pages[1]); err != nil {
+		return err
+	}
+	return counties[1].CheckLogs()
 }
 
 // playDays leaves the county stopped.
@@ -77,11 +80,14 @@ func (r *run) comparePages(young, old []*dailyPage) error {
 			}
 		}
 	}
-	worst := 0.0
+	worst, slowest := 0.0, Figure{Bench: "county.page", Unit: "ms"}
 	for _, pair := range pairs {
 		median := percentile(pair[1].times, 0.5)
 		growth := median / percentile(pair[0].times, 0.5)
 		worst = max(worst, growth)
+		if p95 := percentile(pair[1].times, 0.95); p95 > slowest.Value {
+			slowest.Metric, slowest.Value = pair[1].name+" slowest_p95_ms", p95
+		}
 		if growth >= namedGrowth {
 			r.emit(Figure{
 				Bench:   "county.page",
@@ -93,6 +99,7 @@ func (r *run) comparePages(young, old []*dailyPage) error {
 			})
 		}
 	}
+	r.emit(slowest)
 	r.emit(Figure{Bench: "county.page", Metric: "growth", Value: worst})
 	return nil
 }

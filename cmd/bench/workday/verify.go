@@ -29,7 +29,8 @@ func (c *County) settle(ctx context.Context, rest time.Duration) (last time.Time
 	defer cancel()
 	var applied uint64
 	var requests int64
-	err = poll(ctx, 250*time.Millisecond, func() (bool, error) {
+	every := max(250*time.Millisecond, rest/10) // a status sums the digests of all residents, which loads the leader
+	err = poll(ctx, every, func() (bool, error) {
 		status, err := c.Leader.Status(ctx)
 		if err != nil {
 			return false, err
@@ -120,6 +121,22 @@ func (c *County) Audit() (Ledger, error) {
 		return l, fmt.Errorf("the ledger holds %+v of %+v", got, want)
 	}
 	return l, nil
+}
+
+// CheckLogs fails if a node has read only a part of what it asked for, which shows only at a real county's size.
+func (c *County) CheckLogs() error {
+	for _, n := range c.Nodes.Nodes {
+		log, err := os.ReadFile(n.Log())
+		if err != nil {
+			return err
+		}
+		for line := range strings.Lines(string(log)) {
+			if strings.Contains(line, "scan cut at the default limit") {
+				return fmt.Errorf("%s logged: %s", n.Name, strings.TrimSpace(line))
+			}
+		}
+	}
+	return nil
 }
 
 func isUndelivered(w protocol.Write) bool {
