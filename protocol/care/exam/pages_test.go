@@ -171,3 +171,9 @@ func TestAWaitThatRanOutSaysSo(t *testing.T) {
 		t.Error("the page leads nowhere")
 	}
 }
+
+func TestAnEmptyPageLeadsToEarlierReadings(t *testing.T) {
+	caretest.PagesOf(t, Service()).Says("exam/readings", "", Readings{Older: "/exam?before=2030"},
+		[]string{"这一页没有您可查看的读数", `href="/exam?before=2030"`},
+		[]string{"no readings that you may read", "Earlier readings"})
+}
