@@ -65,3 +65,27 @@ func TestAFullQueueShowsTheOldestAndSaysThatMoreWait(t *testing.T) {
 		t.Errorf("%d rows, capped %t", len(queue.Rows), queue.Capped)
 	}
 }
+
+func TestAVisitorsPrescriptionsAreListedBehindWithheldOnes(t *testing.T) {
+	v := newVillage(t)
+	visitor := v.v01.Register("visitor", care.Person{Name: "示例"}, care.ConsentHealth).ID
+	until := v.Now().Add(day)
+	v.v02.Seed(care.FollowRef("v02", visitor), "", &care.Follow{
+		Site:  "v02",
+		Scope: protocol.PersonScope(visitor),
+		Until: until,
+		Bases: []care.FollowBasis{{Type: care.FollowVisit, Until: until}},
+	})
+	for n := range rowsShown + 2 {
+		v.v02.Seed(Ref(care.ID(fmt.Sprint("here", n))), visitor, &Prescription{Person: visitor, At: v.Now()})
+		v.v01.Seed(Ref(care.ID(fmt.Sprint("home", n))), visitor, &Prescription{Person: visitor, At: v.Now()})
+		v.Advance(time.Second)
+	}
+	v.Settle()
+	for page, want := range map[int]int{1: rowsShown, 2: 2} {
+		got := caretest.Show[ListPage](v.v02, doctor, "prescription.person", personInput{Person: visitor, Page: page}).Table
+		if len(got.Rows) != want || !got.Pager.Needed() {
+			t.Errorf("page %d has %d rows, want %d; pager %+v", page, len(got.Rows), want, got.Pager)
+		}
+	}
+}
