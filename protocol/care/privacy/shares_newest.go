@@ -25,6 +25,7 @@ func newestShares(l *care.Look, services []care.Service, month time.Time, wanted
 		if err != nil {
 			return found, err
 		}
+		found.capped = found.capped || r.capped
 		if r.horizon.IsZero() {
 			return found, nil
 		}
@@ -62,24 +63,30 @@ func readShares(l *care.Look, r protocol.Reader, services []care.Service, from t
 	return out, nil
 }
 
-// newestFirst gives a source only the newest deliveries and payments of its period. Every visit has several of those,
-// and their index time is that of the disclosure.
+// newestFirst gives a source the newest records of its period, and of the frequent kinds only depth. Every visit has
+// several of those, and their index time is that of the disclosure.
 type newestFirst struct {
 	protocol.Reader
 	depth   int
 	horizon time.Time // records of this time or older may have been left out; zero if none was
+	capped  bool      // a scan reached care.MostShares, which a source that filters its records does not show
 }
 
 func (r *newestFirst) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	frequent := q.Kind == care.KindDelivery || q.Kind == care.KindPayment || q.Kind == "fhir-disclosure"
-	if !frequent || q.Limit != care.MostShares {
+	if q.Limit != care.MostShares {
 		return r.Reader.Scan(q)
 	}
-	q.Latest, q.Limit = true, r.depth
+	q.Latest = true
+	frequent := q.Kind == care.KindDelivery || q.Kind == care.KindPayment || q.Kind == "fhir-disclosure"
+	if frequent {
+		q.Limit = r.depth
+	}
 	return func(yield func(protocol.Record, error) bool) {
 		n := 0
 		for rec, err := range r.Reader.Scan(q) {
-			if n++; n == r.depth && rec.Indexed.After(r.horizon) {
+			n++
+			r.capped = r.capped || n == care.MostShares
+			if frequent && n == r.depth && rec.Indexed.After(r.horizon) {
 				r.horizon = rec.Indexed
 			}
 			if !yield(rec, err) {

@@ -62,3 +62,46 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 		return err
 	})
 }
+
+func TestASourceBeyondItsLimitKeepsTheNewestAndIsMarkedAsCut(t *testing.T) {
+	type printout struct {
+		At     time.Time `json:"at"`
+		Number int       `json:"number"`
+	}
+	const kind protocol.Kind = "printout"
+	const last = care.MostShares + 10
+	service := care.Service{Name: "printer"}
+	for _, k := range []protocol.Kind{kind, KindExtract, KindHanded} {
+		service.Kinds = append(service.Kinds, care.Kind{KindSpec: protocol.KindSpec{
+			Kind:      k,
+			Class:     protocol.ClassInternal,
+			Retention: protocol.RetainAudit,
+			Indexes:   []protocol.Index{{Name: "all", Time: "at"}},
+		}})
+	}
+	service.Shares = func(r protocol.Reader, from, to time.Time) (out []care.Share, _ error) {
+		found, err := care.Collect[printout](r, protocol.Query{Kind: kind, Index: "all", From: from, To: to, Limit: care.MostShares})
+		for _, f := range found {
+			if f.Value.Number != last/2 { // one failed to print
+				out = append(out, care.Share{At: f.Value.At, People: f.Value.Number})
+			}
+		}
+		return out, err
+	}
+	w := caretest.New(t, service)
+	month := w.Now().AddDate(0, 0, -1)
+	for n := range last + 1 {
+		p := printout{At: month.Add(time.Duration(n) * time.Second), Number: n}
+		w.County().Seed(protocol.Ref{Kind: kind, ID: care.ID(fmt.Sprint("P", n))}, "", &p)
+	}
+	w.County().Look(func(r protocol.Reader) error {
+		found, err := newestShares(&care.Look{Reader: r}, []care.Service{service}, month, 10)
+		if err != nil {
+			return err
+		}
+		if newest := found.shares[0].People; newest != last || !found.capped {
+			t.Errorf("the newest is number %d, capped %t; want %d, true", newest, found.capped, last)
+		}
+		return nil
+	})
+}
