@@ -229,10 +229,11 @@ func dueTotal(r protocol.Reader, day period) (*dayTotal, error) {
 			return &total, err
 		}
 	}
-	// A station that was offline sends payments of a period that has its total. The chore runs every minute, and each
-	// day of the month has its minute of the hour to be summed again.
-	const longestMonth = 31
-	if !exists || r.Now().Minute()%longestMonth != day.from.Day()-1 {
+	// A station that was offline sends payments of a period that has its total. Each day is summed again in at least
+	// two minutes of the hour, since the chores pause a minute between passes and so skip some. The cycle is prime, so that
+	// a regular skip does not hit both.
+	const cycle = 29
+	if !exists || r.Now().Minute()%cycle != (day.from.Day()-1)%cycle {
 		return nil, nil
 	}
 	return correctedTotal(r, day.from)

@@ -105,3 +105,21 @@ func TestAnEarlierMonthIsSummedFromItsRecords(t *testing.T) {
 		t.Errorf("the month's sum is %s %s, want 808.00", sum, page.Caveat)
 	}
 }
+
+func TestLatePaymentsAreCountedWhenSlowChoresSkipMinutes(t *testing.T) {
+	f := setUp(t)
+	f.At(time.Date(2031, 1, 30, 9, 28, 59, 0, care.Zone))
+	morning := f.Now().Add(-time.Hour)
+	f.settle("in-time", minTotalled/2, morning)
+	f.total()
+	f.settle("late", 1, morning)
+	const pass = 75 * time.Second // skips every fifth minute
+	for range time.Hour / pass {
+		f.Advance(pass)
+		f.total()
+	}
+	want := "101.00 0.00 808.00 808.00 " + lateUploadsNote
+	if got := f.homeFigures(); got != want {
+		t.Errorf("the home page has %s, want %s", got, want)
+	}
+}
