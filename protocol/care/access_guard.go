@@ -191,24 +191,35 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 			yield(protocol.Record{}, err)
 			return
 		}
-		wide, shown := q, 0
+		// Withheld records do not count. One person's scan tries its Limit first, since linked records are merged in
+		// memory and few readers have any withheld.
+		next, shown := q, 0
 		if q.Limit > 0 && person == "" {
-			wide.Limit = math.MaxInt // withheld records do not count
+			next.Limit = math.MaxInt
 		}
-		for rec, err := range r.Reader.Scan(wide) {
-			if err == nil {
-				err = r.guard.checkHeads(r.operation(), rec.Heads)
-				if isRefusal(err) && !r.whole {
-					continue
+		for {
+			seen := 0
+			for rec, err := range r.Reader.Scan(next) {
+				if err == nil {
+					seen++
+					next.After = protocol.IndexKey{Time: rec.Indexed, ID: rec.Ref.ID}
+					err = r.guard.checkHeads(r.operation(), rec.Heads)
+					if isRefusal(err) && !r.whole {
+						continue
+					}
+				}
+				if err != nil {
+					yield(protocol.Record{}, err)
+					return
+				}
+				if shown++; !yield(rec, nil) || shown == q.Limit {
+					return
 				}
 			}
-			if err != nil {
-				yield(protocol.Record{}, err)
+			if q.Limit <= 0 || seen < next.Limit {
 				return
 			}
-			if shown++; !yield(rec, nil) || shown == q.Limit {
-				return
-			}
+			next.Limit = math.MaxInt
 		}
 	}
 }

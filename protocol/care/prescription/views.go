@@ -71,8 +71,8 @@ func written() care.View {
 // list fills a table from an index, the newest first. Diagnoses stand in it for who wrote or may read them.
 func list(l *care.Look, to *screen.Table, index string, match care.ID, page int, path string) error {
 	q := protocol.Query{Kind: Kind, Index: index, Match: []string{string(match)}, Latest: true}
-	// A Limit would also count a visitor's prescriptions from elsewhere, which the station may not read.
-	found, _, err := care.List[Prescription](l, q, screen.ItemsThrough(rowsShown, page), "")
+	q.Limit = screen.ItemsThrough(rowsShown, page)
+	found, err := care.Collect[Prescription](l, q)
 	if err != nil {
 		return err
 	}
