@@ -14,12 +14,19 @@ func (r *run) complete(o offer, d dice) bool {
 	f := o.open()
 	r.fillPlainly(f, d)
 	r.vary(f, d)
-	if r.press(f, d) == nil {
+	refusal := r.press(f, d)
+	if refusal != nil && refusal.Code == "fee-doses" { // no script recounts them here, so the doctor removes them
+		for _, c := range f.named("extra") {
+			c.value = ""
+		}
+		refusal = r.press(f, d)
+	}
+	if refusal == nil {
 		return true
 	}
 	f = o.open()
 	r.fillPlainly(f, d)
-	refusal := r.press(f, d)
+	refusal = r.press(f, d)
 	for refusal != nil && f.supply(refusal.Field, d) {
 		refusal = r.press(f, d)
 	}

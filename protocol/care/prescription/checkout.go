@@ -120,6 +120,11 @@ func (k *desk) complete(d *care.Deed, b *draft, in *Slip) error {
 	if sale.Lines, err = b.others(d, id, in); err != nil {
 		return err
 	}
+	if in.Only {
+		if err := b.checkDoseFees(d, in, sale.Lines, noPieces); err != nil {
+			return err
+		}
+	}
 	onlyWaived := len(sale.Lines) == 0 && len(b.lines) > 0 && b.next == nil
 	claims := in.Insure == insureAsk || tender.Estimate != "" && tender.Paid != care.SoldFree
 	switch {
@@ -151,6 +156,10 @@ func (k *desk) dispense(d *care.Deed, b *draft, others *care.Sale, in *Slip, ten
 	p := b.next
 	h, err := p.handout(d, in)
 	if err != nil {
+		return err
+	}
+	handed := func(line int) int { return p.portions[line].piecesOf(&h.picked.lines[line]) }
+	if err := b.checkDoseFees(d, in, others.Lines, handed); err != nil {
 		return err
 	}
 	id := d.NewID()

@@ -271,8 +271,10 @@ func (b *draft) others(r protocol.Reader, sale care.ID, in *Slip) ([]care.BillLi
 			return nil, err
 		case p.Code == "" || b.note == "":
 			return nil, protocol.Refuse("price-missing", "本站的收费标准里没有这一项").OnField("extra")
-		case !ok || given && (n < 1 || n > maxCount):
+		case !ok || n > maxCount:
 			return nil, protocol.Refuse("count-wrong", "%s：数量请写 1 到 999", p.Name).OnField("count")
+		case given && n == 0: // a route fee whose doses all stay behind
+			continue
 		}
 		out = append(out, pricedLine("x."+string(sale)+"."+itoa(i), p.LineType(), &p, max(n, 1)))
 	}

@@ -3,6 +3,7 @@ package prescription
 import (
 	_ "embed"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -62,38 +63,61 @@ func stationPrices(r protocol.Reader) ([]care.Price, error) {
 	return placePrices(r, care.ID(r.Site()))
 }
 
-// dosesIn counts the doses that so many pieces of each line are enough for, by occasion. The bags of a prescription
-// run through one puncture and giving set, so drips count once.
-func dosesIn(b *balance, pieces func(i int) int) map[string]int {
+// doseGroup is the lines that staff give together.
+type doseGroup struct {
+	Occasion string        `json:"occasion"`
+	Shared   bool          `json:"shared"` // the bags of a prescription run through one puncture and giving set
+	Needs    map[int][]int `json:"needs"`  // by line: the pieces that are yet to go out for one dose, two, and so on
+}
+
+func (b *balance) doseGroups() (out []doseGroup) {
 	var p Prescription
 	for i := range b.lines {
 		p.Lines = append(p.Lines, b.lines[i].Line)
 	}
-	out := map[string]int{}
 	for i := range p.Lines {
-		group := p.together(i)
-		if group[0] != i || !p.Lines[i].givenByStaff() {
+		l, group := &p.Lines[i], p.together(i)
+		if group[0] != i || !l.givenByStaff() {
 			continue
 		}
-		doses := p.Lines[i].doseCount()
+		g := doseGroup{l.routeChoice(), l.routeChoice() == routeDrip, map[int][]int{}}
 		for _, j := range group {
-			for doses > 0 && b.lines[j].forDoses(doses) > pieces(j) {
-				doses--
+			g.Needs[j] = make([]int, l.doseCount())
+			for n := range g.Needs[j] {
+				g.Needs[j][n] = b.lines[j].forDoses(n+1) - b.kept(j)
 			}
 		}
-		if occasion := p.Lines[i].routeChoice(); occasion == routeDrip {
-			out[occasion] = max(out[occasion], doses)
+		out = append(out, g)
+	}
+	return out
+}
+
+// dosesIn counts by occasion the doses that are out once so many more pieces of each line are. checkout.js does the same.
+func dosesIn(groups []doseGroup, pieces func(line int) int) map[string]int {
+	out := map[string]int{}
+	for _, g := range groups {
+		doses := math.MaxInt
+		for line, needs := range g.Needs {
+			covered, _ := slices.BinarySearch(needs, pieces(line)+1)
+			doses = min(doses, covered)
+		}
+		if g.Shared {
+			out[g.Occasion] = max(out[g.Occasion], doses)
 		} else {
-			out[occasion] += doses
+			out[g.Occasion] += doses
 		}
 	}
 	return out
 }
 
+func noPieces(int) int { return 0 }
+
+func (p *pickup) proposedPieces(line int) int { return p.portions[line].proposed }
+
 // kept is the pieces of a line that were handed out and not returned.
 func (b *balance) kept(i int) int { return b.lines[i].handed - b.lines[i].returned }
 
-// occasions counts the visit's doses and skin tests: those that this checkout brings, and all of them with those.
+// occasions counts the skin tests that this checkout is to charge, and all of the visit's tests and doses so far.
 func (b *draft) occasions(r protocol.Reader) (now, all map[string]int, _ error) {
 	now, all = map[string]int{}, map[string]int{}
 	consented, err := care.Consented(r, b.visit.Person, care.ConsentHealth)
@@ -118,14 +142,6 @@ func (b *draft) occasions(r protocol.Reader) (now, all map[string]int, _ error) 
 		if firstHandout || !b.soldSince(test.At) {
 			now[occasionSkinTest]++
 		}
-	}
-	if !ready {
-		return now, all, nil
-	}
-	before := dosesIn(p.balance, p.balance.kept)
-	for occasion, n := range dosesIn(p.balance, func(i int) int { return p.balance.kept(i) + p.portions[i].proposed }) {
-		now[occasion] = n - before[occasion]
-		all[occasion] += now[occasion]
 	}
 	return now, all, nil
 }
@@ -152,7 +168,7 @@ func (c *Case) countOccasions(r protocol.Reader, doses map[string]int, tested ma
 	if err != nil {
 		return err
 	}
-	for occasion, n := range dosesIn(b, b.kept) {
+	for occasion, n := range dosesIn(b.doseGroups(), noPieces) {
 		doses[occasion] += n
 	}
 	return nil
@@ -171,33 +187,95 @@ func chargedItems(a *care.VisitAccount) map[string]int {
 	return out
 }
 
-// proposeExtras fills the checkout's rows with the ordered treatments, and the fees of the doses that go out now. It
-// never proposes more than the whole visit needs beyond what its bill has, so nothing is charged twice. The rows are
-// only a proposal: the checkout charges what the form sends.
-func (b *draft) proposeExtras(r protocol.Reader, prices []care.Price) (out []care.BillLine, _ error) {
+// feeRule gives the counts of treatments and materials for any quantities of the next prescription. The page carries it,
+// so that its script can recount.
+type feeRule struct {
+	Groups    []doseGroup         `json:"groups"`
+	Occasions map[string][]string `json:"occasions"` // by code: those of Groups whose doses each add one
+	Base      map[string]int      `json:"base"`      // by code: the count before that; negative for doses already settled
+}
+
+// feeRule counts the ordered treatments, and the fees of the doses that go out now. It never gives more than the whole
+// visit needs beyond what its bill has, so nothing is charged twice.
+func (b *draft) feeRule(r protocol.Reader, prices []care.Price) (*feeRule, error) {
 	plan, err := treatmentPlanOf(r, b.note)
 	if err != nil {
 		return nil, err
 	}
+	rule := &feeRule{Occasions: map[string][]string{}, Base: map[string]int{}}
 	wanted, needed := plan.uncharged(b.account), plan.counts()
 	if fees := routeFees(prices); len(fees) > 0 {
 		now, all, err := b.occasions(r)
 		if err != nil {
 			return nil, err
 		}
+		if consented := all != nil; consented && b.next != nil && b.next.waiting() == nil {
+			rule.Groups = b.next.balance.doseGroups()
+		}
+		before := dosesIn(rule.Groups, noPieces)
 		for _, fee := range fees {
-			if !slices.Contains(plan.Waived, fee.Code) {
-				wanted[fee.Code] += now[fee.occasion]
-				needed[fee.Code] += all[fee.occasion]
+			if slices.Contains(plan.Waived, fee.Code) {
+				continue
+			}
+			wanted[fee.Code] += now[fee.occasion]
+			needed[fee.Code] += all[fee.occasion]
+			if doses, prescribed := before[fee.occasion]; prescribed {
+				rule.Occasions[fee.Code] = append(rule.Occasions[fee.Code], fee.occasion)
+				rule.Base[fee.Code] -= doses
 			}
 		}
 	}
 	charged := chargedItems(b.account)
+	for code, n := range wanted {
+		rule.Base[code] += min(n, needed[code]-charged[code])
+	}
+	return rule, nil
+}
+
+// count is how often an item is due if so many pieces of each line go out.
+func (f *feeRule) count(code string, pieces func(line int) int) int {
+	n := f.Base[code]
+	for _, occasion := range f.Occasions[code] {
+		n += dosesIn(f.Groups, pieces)[occasion]
+	}
+	return max(n, 0)
+}
+
+// propose fills the checkout's rows. They are only a proposal: the checkout charges what the form sends.
+func (f *feeRule) propose(prices []care.Price, pieces func(line int) int) (out []care.BillLine) {
 	for i := range prices {
 		p := &prices[i]
-		if n := min(wanted[p.Code], needed[p.Code]-charged[p.Code]); n > 0 {
+		if n := f.count(p.Code, pieces); n > 0 {
 			out = append(out, pricedLine("", p.LineType(), p, n))
 		}
 	}
-	return out, nil
+	return out
+}
+
+// checkDoseFees refuses the fees of proposed doses that stay behind. Lowering them here would book a total that the
+// doctor has not seen.
+func (b *draft) checkDoseFees(r protocol.Reader, in *Slip, sold []care.BillLine, pieces func(line int) int) error {
+	released := in.Basis == "" // such a form proposes no fees, so its rows are the doctor's own
+	if released || b.note == "" || b.next == nil || len(b.next.balance.doseGroups()) == 0 {
+		return nil
+	}
+	prices, err := placePrices(r, b.place.id)
+	if err != nil {
+		return err
+	}
+	rule, err := b.feeRule(r, prices)
+	if err != nil {
+		return err
+	}
+	sent := map[string]int{}
+	for _, l := range sold {
+		sent[l.Code] += l.Quantity
+	}
+	var errs []error
+	for _, proposed := range rule.propose(prices, b.next.proposedPieces) {
+		if due := rule.count(proposed.Code, pieces); due < min(proposed.Quantity, sent[proposed.Code]) {
+			errs = append(errs, protocol.Refuse("fee-doses", "%s：按实发的药，数量最多是 %d", proposed.Name, due).OnField("extra"))
+		}
+	}
+	return care.JoinRefusals(errs...)
 }

@@ -2,6 +2,8 @@ package prescription
 
 import (
 	"cmp"
+	"encoding/json"
+	"fmt"
 	"slices"
 	"time"
 
@@ -33,6 +35,8 @@ type Checkout struct {
 
 	Paid   screen.Field // stays empty: the methods are the buttons of Tender
 	Prices []care.Price
+
+	FeeRule string // JSON for checkout.js; empty if no fee depends on the quantities
 
 	Action     protocol.ActionName
 	Hidden     []screen.Hidden
@@ -196,11 +200,18 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 	if err := p.addPrices(l, b); err != nil {
 		return nil, err
 	}
-	extras, err := b.proposeExtras(l, p.Prices)
+	rule, err := b.feeRule(l, p.Prices)
 	if err != nil {
 		return nil, err
 	}
-	p.Extras = extras
+	p.Extras = rule.propose(p.Prices, b.next.proposedPieces)
+	if len(rule.Occasions) > 0 {
+		text, err := json.Marshal(rule)
+		if err != nil {
+			return nil, fmt.Errorf("encode the fee rule: %w", err)
+		}
+		p.FeeRule = string(text)
+	}
 	debts, err := care.DebtsOf(l, l.Roster(), b.visit.Person)
 	if err != nil {
 		return nil, err

@@ -163,12 +163,31 @@ func TestABagKeepsNoUsageOfARemovedMedicineInBrowser(t *testing.T) {
 	expectUsage("drip,bid,3,")
 }
 
-func TestChangedQuantitiesAskToCheckTheFeesInBrowser(t *testing.T) {
+func TestChangedQuantitiesRecountTheFeesInBrowser(t *testing.T) {
 	d := openOrderDesk(t)
 	d.station.Register("p2", care.Person{Name: "陈测一", Sex: "1", Birth: "1980-03-07"}, care.ConsentBasic, care.ConsentHealth)
 	note, _ := d.approvedBag("&person=p2", care.SkinNegative)
 	d.open("/visit/note/" + string(note))
 	shows(t, d.text(".checkout"), "!实发数量已改")
-	d.set("[name=packs]", "4")
+	d.click(".checkout-more summary")
+	// The visit and the skin test cost 12.00. A dose is 5.90 in medicines and 7.50 in fees.
+	handOut := func(bags, vials, total string) {
+		t.Helper()
+		d.set("[data-medicine=saline] [name=packs]", bags)
+		d.set("[data-medicine=penicillin] [name=packs]", vials)
+		d.untilText(".checkout-total", total)
+	}
+	handOut("4", "8", "65.60")
 	d.untilText(".checkout", "实发数量已改")
+	handOut("2", "3", "30.10") // one dose
+	handOut("", "", "12.00")
+	handOut("2", "4", "38.80")
+	for _, total := range []string{"12.00", "38.80"} {
+		d.click("[name=only]")
+		d.untilText(".checkout-total", total)
+	}
+	d.click("[data-extra]:has([value=SET][selected]) [data-drop]")
+	handOut("1", "2", "23.90")
+	d.follow(payButton)
+	shows(t, d.text("main"), "已收费 23.90", "已发药")
 }

@@ -165,6 +165,54 @@ func TestRouteFeesFollowTheDosesThatGoOut(t *testing.T) {
 	c.expectProposed(note, "IV×2 SET×2 26.80")
 }
 
+func TestNoFeeIsChargedForADoseThatStaysBehind(t *testing.T) {
+	const oneDose = "&packs=1&packs=2"
+	for _, tc := range []struct {
+		name, fields        string
+		secondDay, released bool
+		want                string // the sale's total, or the refusal
+	}{
+		{name: "as proposed", fields: dayOfBags + "&count=2", want: "33.80"},
+		{name: "the course", fields: "&packs=4&packs=8&count=4", want: "57.60"},
+		{name: "one dose", fields: oneDose + "&count=1", want: "21.90"},
+		{name: "one dose, two fees", fields: oneDose + "&count=2", want: "fee-doses"},
+		{name: "in two rows", fields: oneDose + "&count=1&extra=IV&count=1", want: "fee-doses"},
+		{name: "a vial short", fields: "&packs=2&packs=3&count=2", want: "fee-doses"},
+		{name: "an estimate", fields: oneDose + "&count=2&insure=ask", want: "fee-doses"},
+		{name: "no medicine", fields: "&only=true&count=0", want: "10.00"},
+		{name: "no medicine, two fees", fields: "&only=true&count=2", want: "fee-doses"},
+		{name: "second day", fields: oneDose + "&count=1", secondDay: true, want: "11.90"},
+		{name: "second day, two fees", fields: oneDose + "&count=2", secondDay: true, want: "fee-doses"},
+		{name: "released form", fields: oneDose + "&count=2", released: true, want: "27.90"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			c := orderClinic(t)
+			note, rx := c.approvedBag("", care.SkinNegative)
+			if tc.secondDay {
+				c.payCash(note, dayOfBags+"&extra=IV&count=2")
+				c.giveFirstDay(rx)
+			}
+			checkout := func() *prescription.Checkout { return c.visitPage(note).Sections.Checkout.(*prescription.Checkout) }
+			form := "paid=cash&why=患者要求&extra=IV" + tc.fields
+			for _, h := range checkout().Hidden {
+				if h.Name != "basis" || !tc.released {
+					form += "&" + h.Name + "=" + h.Value
+				}
+			}
+			_, err := c.submit("prescription.checkout", form)
+			got := fmt.Sprint(err)
+			if no, refused := protocol.AsRefusal(err); refused {
+				got = string(no.Code)
+			} else if sales := checkout().Charged; len(sales) > 0 {
+				got = sales[len(sales)-1].Fen.Yuan()
+			}
+			if got != tc.want {
+				t.Errorf("got %s, want %s", got, tc.want)
+			}
+		})
+	}
+}
+
 func TestAFeeIsNotProposedAgainOnceChargedOrRemoved(t *testing.T) {
 	c := orderClinic(t)
 	note, rx := c.approvedBag("", care.SkinNegative)

@@ -45,7 +45,8 @@
       if (line.dataset.keyOf !== 'fee' || !form.elements.waive?.checked) sum += Number(line.dataset.fen);
     }
     for (const row of all(form, '[data-extra]')) {
-      sum += Number(row.querySelector('select').selectedOptions[0].dataset.price ?? 0) * (count(row.querySelector('input')) || 1);
+      const times = row.querySelector('input');
+      sum += Number(row.querySelector('select').selectedOptions[0].dataset.price ?? 0) * (times.value.trim() ? count(times) : 1);
     }
     show(shown, yuan(medicines));
     show(form.querySelector('[data-others]'), yuan(Math.max(sum, 0)));
@@ -56,6 +57,33 @@
     for (const proposal of all(form, '[data-proposal]')) proposal.style.display = altered ? 'none' : '';
     for (const reminder of all(form, '[data-recount]')) reminder.hidden = !altered;
   };
+
+  // recount sets the route fees that depend on a changed field, by prescription.feeRule. A removed fee stays removed.
+  /** @type {(field: Field) => void} */
+  const recount = (field) => {
+    const { form } = field, rule = all(form, '[data-recount]')[0]?.dataset.recount;
+    if (!rule || !['packs', 'pieces', 'only'].includes(field.name)) return;
+    const { groups, occasions, base } = JSON.parse(rule), rows = all(form, 'tr[data-price]');
+    const pieces = rows.map((row) => (form.elements.only?.checked ? 0
+      : count(row.querySelector('[name=packs]')) * row.dataset.per + count(row.querySelector('[name=pieces]'))));
+    const doses = new Map(), affected = new Set();
+    for (const { occasion, shared, needs } of groups) {
+      const covered = Object.keys(needs).map((line) => [...needs[line]].filter((need) => need <= pieces[Number(line)]).length);
+      const own = Math.min(...covered), others = doses.get(occasion) ?? 0;
+      doses.set(occasion, shared ? Math.max(own, others) : own + others);
+      if (field.name === 'only' || rows.indexOf(field.closest('tr')) in needs) affected.add(occasion);
+    }
+    for (const code of Object.keys(occasions)) {
+      const own = [...occasions[code]], row = all(form, '[data-extra]').find((r) => r.querySelector('select').value === code);
+      if (!row || !own.some((occasion) => affected.has(occasion))) continue;
+      row.querySelector('input').value = Math.max(own.reduce((n, occasion) => n + doses.get(occasion), base[code]), 0);
+    }
+  };
+  // While capturing, so that the autosaved draft has the new counts.
+  document.addEventListener('input', (event) => {
+    const field = /** @type {Field} */ (event.target);
+    if (field.form?.dataset.checkout) recount(field);
+  }, true);
 
   // Enter would press the first button, and so choose cash.
   document.addEventListener('keydown', (event) => {
