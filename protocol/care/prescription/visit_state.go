@@ -66,7 +66,49 @@ func StateOf(l *care.Look, judge care.JudgeMedicines, person, note care.ID, sign
 			return s, err
 		}
 	}
-	return s, nil
+	if s.rank >= rankFee || len(cases) == 0 || l.Actor.Role == care.Resident {
+		return s, nil
+	}
+	due, err := skinTestFeeDue(l, note, cases)
+	if due {
+		s.add(rankFee, VisitState{Mark: warn("未收费"), Next: "收费"})
+	}
+	return s, err
+}
+
+// skinTestFeeDue asks the checkout's own rule. A skin test is the one route fee that is due without a hand-out.
+func skinTestFeeDue(l *care.Look, note care.ID, cases []Case) (bool, error) {
+	r := care.Unmasked(l)
+	tests, err := care.SkinTestsOf(r, cases[0].Person)
+	if err != nil {
+		return false, err
+	}
+	ofVisit := func(t care.Found[care.SkinTest]) bool {
+		return slices.ContainsFunc(cases, func(c Case) bool { return c.ID == t.Value.Prescription })
+	}
+	if !slices.ContainsFunc(tests, ofVisit) { // spares most rows of a list the reads below
+		return false, nil
+	}
+	visit, err := care.ReadOrNone[care.Visit](r, care.VisitRef(note))
+	if err != nil {
+		return false, err
+	}
+	if visit.Site == "" || visit.Site == protocol.County { // it has no checkout
+		return false, nil
+	}
+	account, err := care.ReadAccount(r, l.Roster(), note)
+	if err != nil {
+		return false, err
+	}
+	prices, err := placePrices(r, care.ID(visit.Site))
+	if err != nil {
+		return false, err
+	}
+	rule, err := (&draft{note: note, visit: visit, account: account}).feeRule(r, prices)
+	if err != nil {
+		return false, err
+	}
+	return (&care.Sale{Lines: rule.propose(prices, noPieces)}).Total() > 0, nil
 }
 
 const plainSkinTest = "要先找医生做皮试，才能取药"

@@ -244,8 +244,11 @@ func TestASkinTestIsChargedAfterAnEarlierSale(t *testing.T) {
 		Prescription: orderForm(page).ID, Medicine: "penicillin", Result: care.SkinPositive,
 	})
 	c.expectProposed(page.Note, "PS×1 2.00")
+	shows(t, c.visitPage(page.Note).Progress.Status.Text, "未收费")
+	shows(t, c.home(), "未收费")
 	c.payCash(page.Note, "&only=true&extra=PS")
 	c.expectProposed(page.Note, "0.00")
+	shows(t, c.visitPage(page.Note).Progress.Status.Text, "已完成")
 }
 
 func TestTheCheckoutNamesWhichOfTwoPrescriptionsGoesOut(t *testing.T) {
