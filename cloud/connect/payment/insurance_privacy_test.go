@@ -71,14 +71,17 @@ func endHypertensionCode(c *clinic, _ string) {
 	c.county.Do(officer, service.ActMapCodes, service.Mappings{Diagnoses: []service.DiagnosisCategory{ended}})
 }
 
-func TestDifferenceWithholdsInsurersTextOnProtectedCare(t *testing.T) {
+func TestDifferenceWithholdsInsurersTextOnMedicinesAndProtectedCare(t *testing.T) {
 	for _, tc := range []struct {
-		name, text       string
-		protected, shown bool
+		name, text, want string
+		protected        bool
 	}{
-		{name: "ordinary", text: "追溯码重复", shown: true},
-		{name: "protected term", text: "诊断精神分裂症与备案不符"},
-		{name: "protected charge", text: "追溯码重复", protected: true},
+		{name: "ordinary", text: "追溯码重复", want: "追溯码重复"},
+		{name: "medicine", text: "盐酸二甲双胍片追溯码重复", want: "***追溯码重复"},
+		{name: "substance", text: "药品[二甲双胍]已停用", want: "药品[***]已停用"},
+		{name: "codes", text: "metformin未对照XA10BAE021A001010100001", want: "***未对照***"},
+		{name: "protected term", text: "诊断精神分裂症与备案不符", want: care.Withheld},
+		{name: "protected charge", text: "追溯码重复", protected: true, want: care.Withheld},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			c := newClinic(t)
@@ -100,10 +103,10 @@ func TestDifferenceWithholdsInsurersTextOnProtectedCare(t *testing.T) {
 			for id, kept := range map[care.ID]string{upload.Ref.ID: batch, c.difference(service.TotalsDiffer).Ref.ID: string(payment)} {
 				page := caretest.Show[service.DifferencePage](c.county, officer, "payment.difference", map[string]any{"difference": id})
 				got := fmt.Sprint(page.Summary, page.Entries)
-				if strings.Contains(got, tc.text) != tc.shown || strings.Contains(got, care.Withheld) == tc.shown {
+				if tc.want != tc.text && strings.Contains(got, tc.text) {
 					t.Errorf("finance staff read %s", got)
 				}
-				says(t, got, kept)
+				says(t, got, kept, tc.want)
 			}
 		})
 	}
