@@ -182,7 +182,8 @@ type Status struct {
 	Settings SettingsStatus `json:"settings,omitzero"`
 	Upgrade  UpgradeStatus  `json:"upgrade,omitzero"`
 
-	NoUpdateSigner bool `json:"noUpdateSigner,omitzero"` // xyctl update key has not been run
+	NoUpdateSigner bool   `json:"noUpdateSigner,omitzero"` // xyctl update key has not been run
+	UpdateSigner   string `json:"updateSigner,omitempty"`  // the digest of its certificate
 }
 
 // Stopped is a partner whose contract or assessment does not hold. What is for them waits.
@@ -265,7 +266,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 	if s.Secrets, err = n.secretState(); err != nil {
 		return Status{}, err
 	}
-	s.NoUpdateSigner = n.lacksUpdateSigner(ctx)
+	s.UpdateSigner, s.NoUpdateSigner = n.updateSignerDigest(ctx)
 	if s.Upgrade, err = n.upgradeStatus(ctx); err != nil {
 		return Status{}, err
 	}

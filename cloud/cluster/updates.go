@@ -57,12 +57,15 @@ func (n *Node) storePackage(ctx context.Context, field string, raw []byte) error
 	return nil
 }
 
-// lacksUpdateSigner is also true of a signer that cannot be read: registering it again is the remedy for both.
-func (n *Node) lacksUpdateSigner(ctx context.Context) (lacks bool) {
+// updateSignerDigest counts an unreadable signer as lacking: registering it again is the remedy for both.
+func (n *Node) updateSignerDigest(ctx context.Context) (digest string, lacks bool) {
 	_ = n.ledger.View(ctx, func(r protocol.Reader) error { // the status reports a ledger that cannot be read
 		signer, err := fleet.ReadSigner(r)
 		lacks = err != nil || len(signer) == 0
+		if !lacks {
+			digest = signer[0].Digest().String()
+		}
 		return nil
 	})
-	return lacks
+	return digest, lacks
 }

@@ -113,6 +113,9 @@ func backupKit(out io.Writer, args []string) error {
 		if updateKey, err = kitUpdateKey(old); err != nil {
 			return fmt.Errorf("--from: %w\n  name the kit that holds it; leave --from out only if the county has no update key yet", err)
 		}
+		if err := checkCurrentKey(out, n.Ops, old, updateKey.Cert); err != nil {
+			return err
+		}
 	}
 	if err := install.ExportKit(n.path, n.key, to); err != nil {
 		return err

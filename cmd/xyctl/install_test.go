@@ -180,3 +180,20 @@ func TestInstallJoinAndRecoverWithoutWritingAFile(t *testing.T) {
 	in.xyctl("n3", 0, "n3 has joined", "join", token(printed), "--small", in.base("n3")) // the lost n2 does not block it
 	in.ticked(operator, 5)                                                               // the station has resent the resident registered after the backup
 }
+
+func TestAKitIsNotRenewedFromAReplacedUpdateKey(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs a county of processes")
+	}
+	in := &installation{T: t, root: t.TempDir(), ports: map[string]int{}}
+	var err error
+	in.bin, err = programs.Tested(t.Context())
+	in.check(err)
+	in.xyctl("n1", 0, "/setup", "init", "--hospital", "示例县人民医院", "--small", "--backups", "offsite", in.base("n1"))
+	in.xyctl("n1", 0, "no update key", "backup", "kit", "--out", "second")
+	in.xyctl("", 0, "Only packages", "update", "key", "--node", in.address("n1", 1), "--kit", "second", "--replace")
+	in.xyctl("n1", 2, "was replaced", "backup", "kit", "--from", "n1/recovery.kit", "--out", "third")
+	in.xyctl("n1", 0, "off-site", "backup", "kit", "--from", "second", "--out", "third")
+	in.xyctl("n1", 0, "stopped", "stop")
+	in.xyctl("n1", 0, "not compared", "backup", "kit", "--from", "third", "--out", "fourth")
+}

@@ -88,6 +88,22 @@ func kitUpdateKey(path string) (seal.Authority, error) {
 	return a, nil
 }
 
+// checkCurrentKey refuses a kit whose update key the county does not use. It only warns if the node cannot tell, since
+// a stopped node must still be able to export its keys.
+func checkCurrentKey(out io.Writer, node, kit string, cert seal.Certificate) error {
+	var status cluster.Status
+	switch err := ask(node, "/status", &status); {
+	case err != nil:
+		fmt.Fprintf(out, "Warning: the update key in %s was not compared with the county's: %v\n", kit, err)
+	case status.UpdateSigner == "":
+		fmt.Fprintf(out, "Warning: the update key in %s was not compared with the county's: this node names none\n", kit)
+	case status.UpdateSigner != cert.Digest().String():
+		return fmt.Errorf("--from: the update key in %s was replaced, or is another county's\n"+
+			"  name the kit that holds the current key; leave --from out if that is lost or was registered with --cert", kit)
+	}
+	return nil
+}
+
 // ofUpdateSigner reminds once of a county in which two portal accounts can still run any program on the stations.
 func ofUpdateSigner(all []answer) []finding {
 	for i := range all {
