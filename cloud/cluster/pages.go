@@ -181,6 +181,7 @@ type Status struct {
 	Alarms   AlarmStatus    `json:"alarms,omitzero"`
 	Settings SettingsStatus `json:"settings,omitzero"`
 	Upgrade  UpgradeStatus  `json:"upgrade,omitzero"`
+	Level    int            `json:"level,omitzero"` // the newest ledger level that this program knows
 
 	NoUpdateSigner bool   `json:"noUpdateSigner,omitzero"` // xyctl update key has not been run
 	UpdateSigner   string `json:"updateSigner,omitempty"`  // the digest of its certificate
@@ -267,6 +268,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		return Status{}, err
 	}
 	s.UpdateSigner, s.NoUpdateSigner = n.updateSignerDigest(ctx)
+	s.Level = protocol.CurrentLevel
 	if s.Upgrade, err = n.upgradeStatus(ctx); err != nil {
 		return Status{}, err
 	}

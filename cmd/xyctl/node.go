@@ -10,6 +10,7 @@ type nodeFile struct {
 	Node  string `json:"node"`
 	Dir   string `json:"dir" is:"file"`
 	Raft  string `json:"raft"`
+	Ops   string `json:"ops"`
 	Peers []struct {
 		ID   string `json:"id"`
 		Raft string `json:"raft"`

@@ -93,7 +93,7 @@ func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeRe
 		Dir:   filepath.Join(scratch, "records"),
 		Now:   time.Now(),
 	}
-	report := &upgradeReport{backup: chain}
+	report := &upgradeReport{backup: chain, finished: finishedUpgrade(node.Ops)}
 	err = withProgress("reading the backup", progress, func() error {
 		return preview.View(ctx, func(r protocol.Reader) error { return report.read(r, services) })
 	})
@@ -111,6 +111,19 @@ func previewUpgrade(ctx context.Context, config, in, scratch string) (*upgradeRe
 		return nil, err
 	}
 	return report, report.checkSpace(&node, preview.Dir)
+}
+
+// finishedUpgrade asks the running node, since the backup may predate xyctl upgrade finish. It is nil if the upgrade is
+// unfinished, or the node cannot tell.
+func finishedUpgrade(node string) *cluster.UpgradeStatus {
+	var status cluster.Status
+	if err := ask(node, "/status", &status); err != nil {
+		return nil
+	}
+	if status.Level < protocol.CurrentLevel || status.Upgrade.Unfinished { // an earlier release reports no upgrade
+		return nil
+	}
+	return &status.Upgrade
 }
 
 // configuredSections returns the node's own configuration, with the shared settings that it does not override.

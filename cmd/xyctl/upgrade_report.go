@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/ending"
+	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/payment"
 )
 
@@ -33,6 +34,7 @@ type upgradeReport struct {
 	backup    ledger.Chain
 	from      string // release
 	status    cluster.UpgradeStatus
+	finished  *cluster.UpgradeStatus     // as the running node reports it
 	sections  map[string]json.RawMessage // of the configuration
 	indexes   []string                   // that existing kinds gain
 	actions   []string                   // of the passes, each with its items
@@ -45,6 +47,9 @@ func (u *upgradeReport) read(r protocol.Reader, services []care.Service) (err er
 	u.status, err = cluster.ReadUpgrade(r)
 	if err != nil {
 		return err
+	}
+	if u.finished != nil {
+		u.status = *u.finished
 	}
 	u.from = lastRelease
 	if u.status.Unfinished {
@@ -75,14 +80,20 @@ func releaseOf(r protocol.Reader) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if swept {
+	published := map[protocol.Kind]bool{}
+	for _, kind := range []protocol.Kind{payment.KindMandate, ending.KindStep, fleet.KindSigner} {
+		if published[kind], err = care.Exists(r, protocol.Ref{Kind: protocol.KindKind, ID: care.ID(kind)}); err != nil {
+			return "", err
+		}
+	}
+	replaced := published[fleet.KindSigner] // this release has led, and published the kinds of all
+	switch {
+	case swept, published[ending.KindStep] && !replaced: // a new county's first backup precedes its first sweep
 		return lastRelease, nil
+	case published[payment.KindMandate]:
+		return secondRelease, nil
 	}
-	pays, err := care.Exists(r, protocol.Ref{Kind: protocol.KindKind, ID: care.ID(payment.KindMandate)})
-	if pays {
-		return secondRelease, err
-	}
-	return firstRelease, err
+	return firstRelease, nil
 }
 
 func (u *upgradeReport) readIndexes(r protocol.Reader, kinds []protocol.KindSpec) error {
@@ -134,7 +145,7 @@ func (u *upgradeReport) steps() (out []string) {
 }
 
 func (u *upgradeReport) migrations() (out []string) {
-	if len(u.indexes) > 0 {
+	if len(u.indexes) > 0 && u.finished == nil {
 		out = append(out, "New indexes are built: "+listOrNone(u.indexes)+".")
 	}
 	if u.from != lastRelease {
@@ -158,7 +169,7 @@ func (u *upgradeReport) String() string {
 	case !u.status.Unfinished:
 		b.WriteString("The county is at this release, and no upgrade waits to be finished.\n")
 	case u.from == lastRelease:
-		fmt.Fprintf(&b, "The county comes from release %s. Until finish, its programs can be put back.\n", u.from)
+		fmt.Fprintf(&b, "The county comes from release %s. Its programs can be put back, unless finish has run since this backup.\n", u.from)
 	default:
 		fmt.Fprintf(&b, "The county comes from release %s. Going back needs a backup: copy the whole backup location first.\n", u.from)
 	}

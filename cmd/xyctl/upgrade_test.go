@@ -3,6 +3,8 @@ package main
 import (
 	"encoding/json"
 	"math"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +13,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/ending"
+	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/roster"
 )
@@ -40,6 +44,52 @@ func TestUpgradeCheckPrintsWhatAppliesToEachRelease(t *testing.T) {
 			if text, absent := strings.CutPrefix(phrase, "!"); strings.Contains(report.String(), text) == absent {
 				t.Errorf("%s: want %q in\n%s", release, phrase, &report)
 			}
+		}
+	}
+}
+
+func TestReleaseOfACountyThatHasNotSweptYet(t *testing.T) {
+	county := caretest.New(t, roster.Services()...).County()
+	for _, step := range []struct {
+		published protocol.Kind
+		want      string
+	}{
+		{payment.KindMandate, secondRelease},
+		{ending.KindStep, lastRelease},
+		{fleet.KindSigner, secondRelease}, // this release may have published both, so going back is not promised
+	} {
+		county.Seed(protocol.Ref{Kind: protocol.KindKind, ID: care.ID(step.published)}, "", &protocol.KindSpec{Kind: step.published})
+		county.Look(func(r protocol.Reader) error {
+			got, err := releaseOf(r)
+			if got != step.want {
+				t.Errorf("with %s: release %s, want %s", step.published, got, step.want)
+			}
+			return err
+		})
+	}
+}
+
+func TestUpgradeCheckKnowsOfAFinishAfterTheBackup(t *testing.T) {
+	services := roster.Services()
+	w := caretest.New(t, services...)
+	w.County().Seed(protocol.Ref{Kind: protocol.KindKind, ID: care.ID(ending.KindStep)}, "", &protocol.KindSpec{Kind: ending.KindStep})
+	w.BeforeUpgrade(func() {})
+	answering := func(status any) string {
+		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(status) }))
+		t.Cleanup(s.Close)
+		return s.URL
+	}
+	unfinished := cluster.Status{Level: protocol.CurrentLevel, Upgrade: cluster.UpgradeStatus{Unfinished: true}}
+	for name, tc := range map[string]struct{ node, want string }{
+		"released":   {answering(struct{}{}), "can be put back"},
+		"unreadable": {answering("busy"), "unless finish has run since"},
+		"unfinished": {answering(unfinished), "can be put back"},
+		"finished":   {county(t, func(*cluster.Config) {}).Ops, "no upgrade waits"},
+	} {
+		report := upgradeReport{finished: finishedUpgrade(tc.node)}
+		w.County().Look(func(r protocol.Reader) error { return report.read(r, services) })
+		if !strings.Contains(report.String(), tc.want) {
+			t.Errorf("%s: want %q in\n%s", name, tc.want, &report)
 		}
 	}
 }
