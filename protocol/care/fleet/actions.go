@@ -119,12 +119,15 @@ func start() care.Action {
 		if in.Version.Check() != nil {
 			return errNoRelease()
 		}
-		there, err := care.Exists(d, releaseRef(in.Version))
+		target, err := care.ReadOrNone[Release](d, releaseRef(in.Version))
 		if err != nil {
 			return err
 		}
-		if !there {
+		if target.Version == "" {
 			return errNoRelease()
+		}
+		if err := checkMinimum(d, &target, waves[0].Sites); err != nil {
+			return err
 		}
 		for _, s := range []State{Running, Paused} {
 			open, err := care.Collect[Rollout](d, protocol.Query{Kind: KindRollout, Index: "state", Match: []string{string(s)}, Limit: mostRollouts})
@@ -141,6 +144,39 @@ func start() care.Action {
 			Version: in.Version, Waves: waves, Open: 1, State: Running, By: d.Actor.ID, Begun: d.Now(), At: d.Now()})
 		return err
 	})
+}
+
+// checkMinimum refuses a rollout that names a station below the release's minimum version, or finds only such stations
+// left to update. A share may include some, since the minimum is also the way to leave old stations out.
+func checkMinimum(r protocol.Reader, v *Release, named []protocol.Site) error {
+	reports, err := care.All[Software](r, protocol.Query{Kind: KindSoftware, Index: "all"})
+	if err != nil {
+		return err
+	}
+	var tooOld *protocol.Refusal
+	updatable := false
+	for i := range reports {
+		s := &reports[i].Value
+		closed, err := care.Closed(r, s.Site)
+		if err != nil {
+			return err
+		}
+		switch {
+		case closed:
+		case s.Version.Compare(v.After) < 0:
+			const words = "%s 的运行版本 %s 低于升级包的起始版本 %s。请先升级到起始版本，或改正 --after 重新打包"
+			tooOld = protocol.Refuse("below-minimum", words, string(s.Site), string(s.Version), string(v.After))
+			if slices.Contains(named, s.Site) {
+				return tooOld.OnField("sites")
+			}
+		case s.Version.Compare(v.Version) < 0:
+			updatable = true
+		}
+	}
+	if tooOld != nil && !updatable && len(named) == 0 {
+		return tooOld.OnField("version")
+	}
+	return nil
 }
 
 func errNoRelease() error {

@@ -118,6 +118,19 @@ func TestAReleaseReachesStationsWaveByWave(t *testing.T) {
 	}
 }
 
+func TestNoRolloutStartsForStationsBelowTheMinimumVersion(t *testing.T) {
+	w := caretest.New(t, identity.Service(), Service(), catalogue.Service())
+	c, one, two := w.County(), w.Station("v01"), w.Station("v02")
+	c.Do(operator, Publish, published15(t, w.Now(), "1.5.0"))
+	one.Do(machine, Report, Said{Version: "0.9.0", Step: Level})
+	w.Settle()
+	c.Refused("below-minimum", operator, "fleet.start", Plan{Version: "1.5.0", Shares: "100"})
+	two.Do(machine, Report, Said{Version: "1.0.0", Step: Level})
+	w.Settle()
+	c.Refused("below-minimum", operator, "fleet.start", Plan{Version: "1.5.0", Sites: "v02 v01"})
+	c.Do(operator, "fleet.start", Plan{Version: "1.5.0", Shares: "100"}) // one old station holds up no other
+}
+
 func TestARolloutPausesWhenAStationGoesBack(t *testing.T) {
 	w := caretest.New(t, identity.Service(), Service(), catalogue.Service())
 	c, one, two := w.County(), w.Station("v01"), w.Station("v02")
