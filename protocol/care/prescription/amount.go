@@ -25,8 +25,8 @@ func packsFor(m *care.Medicine, d *care.Dosage) (packs int, ok bool) {
 	return int(math.Ceil(doses*dose/each/float64(m.Pack) - dust)), true
 }
 
-// packUnit is what a medicine's packs are counted in: a single vial, bag or bottle by its own name.
-func packUnit(m *care.Medicine) string {
+// PackUnit is what a medicine's packs are counted in: a single vial, bag or bottle by its own name.
+func PackUnit(m *care.Medicine) string {
 	switch {
 	case m.Herb():
 		return "克"

@@ -72,7 +72,7 @@ func (b *lineBalance) billed(pieces int) care.BillLine {
 		Type:     care.LineMedicine,
 		Code:     string(b.Medicine),
 		Name:     b.Name,
-		Unit:     packUnit(&b.entry),
+		Unit:     PackUnit(&b.entry),
 		Price:    b.Fen,
 		PerKg:    b.PerKg,
 		Quantity: pieces / b.PerPack,

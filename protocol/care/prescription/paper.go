@@ -172,7 +172,7 @@ func (c *Case) page(r *care.Look) (out care.Sheet, err error) {
 	code := care.ShowPaperCode(c.Review.Code)
 	out = care.Sheet{Title: "处方笺", Organisation: place, Number: code, Code: code, QR: checkPath(c.Review.Code), Created: c.Review.At, FileName: "prescription-" + code + ".pdf",
 		Facts:   [][2]string{{"姓名", who.Name}, {"性别", care.SexWord(who.Sex)}, {"年龄", c.Age}, {"证件号", who.Document.Masked()}, {"日期", dayOf(c.At)}, {"有效期到", dayOf(c.Until().AddDate(0, 0, -1))}, {"诊断", c.Diagnosis}},
-		Columns: []care.SheetColumn{{Label: "药品", Width: 3.4}, {Label: "用法", Width: 4.4}, {Label: "盒数", Width: 0.8, Right: true}, {Label: "金额（元）", Width: 1.2, Right: true}},
+		Columns: []care.SheetColumn{{Label: "药品", Width: 3.4}, {Label: "用法", Width: 4.2}, {Label: "数量", Width: 1, Right: true}, {Label: "金额（元）", Width: 1.2, Right: true}},
 		QRLines: []string{"扫码或在村卫生站输入取药码，核对真伪", "取药码 " + code, "只能用一次"}, Footer: "用药有疑问，请问医生或药师"}
 	if c.Weight != "" {
 		out.Facts = append(out.Facts, [2]string{"体重", string(c.Weight) + " kg"})
@@ -189,7 +189,11 @@ func (c *Case) page(r *care.Look) (out care.Sheet, err error) {
 				use += "；" + more
 			}
 		}
-		out.Rows = append(out.Rows, []string{l.Name + " " + l.Strength, use, fmt.Sprint(l.Packs), l.Fee().Yuan()})
+		m, _, err := care.FindMedicine(r, l.Medicine)
+		if err != nil {
+			return out, err
+		}
+		out.Rows = append(out.Rows, []string{l.Name + " " + l.Strength, use, itoa(l.Packs) + " " + PackUnit(&m), l.Fee().Yuan()})
 	}
 	signed := "医生 " + doctor + "（电子签名 " + c.Review.Signed.In(care.Zone).Format("2006-01-02 15:04") + "）；"
 	if c.Review.State == Good {

@@ -139,7 +139,7 @@ func (in *quoteInput) quote(r session) (q quote, _ error) {
 		return q, err
 	}
 	q.Unit, q.SkinTest, m.SkinTest = m.Unit, m.Controlled().SkinTest, false
-	q.PackUnit, q.Fluid = packUnit(&m), m.Form == infusionBag
+	q.PackUnit, q.Fluid = PackUnit(&m), m.Form == infusionBag
 	priced := care.BillLine{Type: care.LineMedicine, Code: string(id), Quantity: 1, Fen: m.Fen}
 	claim, err := care.CheckClaim(r, r.Roster(), care.ClaimDraft{Place: care.ID(r.Site()), Lines: []care.BillLine{priced}})
 	if err != nil {

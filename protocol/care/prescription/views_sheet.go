@@ -275,7 +275,7 @@ func (p *SheetPage) lines(r protocol.Reader, c *Case, found []care.Finding) erro
 		}
 		row := rowOf(&c.Lines[i])
 		m.Pack = cmp.Or(row.PerPack, m.Pack) // as it was prescribed
-		row.PackUnit = packUnit(&m)
+		row.PackUnit = PackUnit(&m)
 		p.Rows = append(p.Rows, row)
 	}
 	for _, f := range found {

@@ -133,6 +133,13 @@ func TestEveryLineOfABagTakesItsUsage(t *testing.T) {
 	}
 }
 
+func TestThePaperCountsVialsAndBags(t *testing.T) {
+	c := orderClinic(t)
+	_, rx := c.approvedBag(line(1, "盐酸氨溴索片", 30, 3), care.SkinNegative)
+	paper := caretest.Show[care.Sheet](c.station, care.Machine("printing"), prescription.File, map[string]any{"prescription": rx})
+	shows(t, fmt.Sprint(paper.Columns, paper.Rows), "1 盒", "4 袋", "8 支", "!盒数")
+}
+
 func TestOrderErrorsStandAtTheirFields(t *testing.T) {
 	c := orderClinic(t)
 	for fields, want := range map[string]string{

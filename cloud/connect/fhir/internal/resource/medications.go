@@ -34,6 +34,8 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 	if drugs {
 		drug = concept(local+"CodeSystem/medicine", string(line.Medicine), line.Name+" "+line.Strength)
 	}
+	m, _, err := care.FindMedicine(v.Reader, line.Medicine)
+	v.fail(err)
 	return Object{
 		"extension", List{extension("prescription-review", "extension", List{
 			subExtension("state", "valueCode", string(review.State)),
@@ -51,18 +53,20 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 		"requester", v.clinician(p.By),
 		"groupIdentifier", identifier("prescription", v.IDs.Of("", prescription.Kind, v.Record, 0).String()),
 		"dosageInstruction", List{When(drugs, dosage(v, line))},
-		"dispenseRequest", Object{"validityPeriod", period(p.At, review.Until), "quantity", When(drugs, packs(line.Packs))},
+		"dispenseRequest", Object{"validityPeriod", period(p.At, review.Until), "quantity", When(drugs, packs(line.Packs, &m))},
 	}
 }
 
-func packs(n int) Object { return Object{"value", n, "unit", "盒"} }
+func packs(n int, m *care.Medicine) Object {
+	return Object{"value", n, "unit", prescription.PackUnit(m)}
+}
 
 // dispensed gives a split pack as a fraction.
-func dispensed(h *prescription.Handout, line int) Object {
+func dispensed(h *prescription.Handout, line int, m *care.Medicine) Object {
 	if n := h.Quantity(line); n != float64(h.Lines[line].Packs) {
-		return Object{"value", protocol.Decimal(strconv.FormatFloat(n, 'f', 4, 64)), "unit", "盒"}
+		return Object{"value", protocol.Decimal(strconv.FormatFloat(n, 'f', 4, 64)), "unit", prescription.PackUnit(m)}
 	}
-	return packs(h.Lines[line].Packs)
+	return packs(h.Lines[line].Packs, m)
 }
 
 func dosage(v *view, line *prescription.Line) Object {
@@ -95,7 +99,7 @@ func medicationDispense(v *view, h *prescription.Handout) Object {
 	return Object{
 		"status", cmp.Or(When(!h.Back.IsZero(), "entered-in-error"), "completed"),
 		"medicationCodeableConcept", concept(local+"CodeSystem/medicine", string(line.Medicine), m.Generic+" "+m.Strength),
-		"quantity", dispensed(h, v.Part),
+		"quantity", dispensed(h, v.Part, &m),
 		"whenHandedOver", h.At.In(care.Zone).Format(time.DateOnly),
 	}
 }
