@@ -28,7 +28,7 @@ func withOutsideChanges(s care.Service) care.Service {
 	// First, since the other reactions read its verdict.
 	s.Reactions = slices.Concat([]care.Reaction{screenChanges()}, s.Reactions, []care.Reaction{followReviews(), shareUrgentTasks()})
 	s.Pages = append(s.Pages, changePages()...)
-	s.Contributes = append(s.Contributes, outsideChangeTask, earlierTakeovers, outdatedForms)
+	s.Contributes = append(s.Contributes, outsideChangeTask, misnamedGuardianTask, earlierTakeovers, outdatedForms)
 	sources := []func(protocol.Reader) ([]care.Request, error){s.Chores, unansweredChanges, endedVisitConsents}
 	s.Chores = func(r protocol.Reader) (out []care.Request, _ error) {
 		for _, due := range sources {
@@ -142,6 +142,9 @@ func (in arrival) judge(d *care.Deed, v *care.IdentityRevision) error {
 		return reportSignInSetUp(d, v, in.Author)
 	case care.KindResident:
 		if err := limitVisit(d, Visit{v.Subject, station}); err != nil {
+			return err
+		}
+		if err := endMisnamedGuardianships(d, v, station); err != nil {
 			return err
 		}
 	}

@@ -106,3 +106,56 @@ func (in *guardianEntry) save(d *care.Deed, m *guardianMatch, ward care.ID, chil
 	}
 	return putRelation(d, child, care.Relation{Guardian: m.id, Ward: ward, Relation: in.Relation, Basis: in.Basis})
 }
+
+var misnamedGuardianTask = care.TaskType{
+	Reason:       "guardian-misnamed",
+	Label:        "核对监护人",
+	For:          []care.Role{care.Doctor},
+	Paths:        []string{"/identity/person/{id}"},
+	Within:       care.HomeDecidesWithin,
+	FollowsMove:  true,
+	ClosedByHand: true,
+}
+
+// endMisnamedGuardianships makes the name check of match in the county, for a station that lacked the number's record
+// and so registered it again. The number's holder may be a stranger to the child.
+func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station protocol.Site) error {
+	_, typed, err := decodeBoth[care.Person](v)
+	if err != nil {
+		return err
+	}
+	holder, err := care.PersonOf(d, v.Subject)
+	if err != nil {
+		return err
+	}
+	misnamed := len(v.Parents) == 0 && !typed.SeenOnCard() && typed.Name != holder.Name
+	if !misnamed {
+		return nil
+	}
+	found, err := care.All[care.Relation](d, protocol.Query{Kind: care.KindRelation, Index: "guardian", Match: []string{string(v.Subject)}})
+	if err != nil {
+		return err
+	}
+	for i := range found {
+		rel, head := &found[i].Value, found[i].Head()
+		restsOnIt := head.Rev.Site == v.Site && !head.HLC.Time().Before(v.HLC.Time())
+		if !restsOnIt || !rel.Guards() || !rel.Stands(d.Now()) {
+			continue
+		}
+		rel.Ended = d.Now()
+		if _, err := care.Write(d, protocol.Draft{Ref: found[i].Ref}, rel); err != nil {
+			return err
+		}
+		err := misnamedGuardianTask.Open(d, "guardian-"+eventID(v.Position, v.HLC, string(rel.Ward)), care.Task{
+			Site:   station,
+			About:  care.ResidentRef(rel.Ward),
+			Person: rel.Ward,
+			Words:  "监护人的身份证号登记的是另一个姓名，监护关系已结束。请核对证件，重新登记监护人",
+			Path:   "/identity/person/" + string(rel.Ward),
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

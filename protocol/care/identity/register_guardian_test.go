@@ -2,6 +2,7 @@ package identity
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -74,5 +75,37 @@ func TestChildIsRegisteredWithGuardianAndConsents(t *testing.T) {
 	page := caretest.Show[ConsentPage](station, doctor, "identity.consent-page", consentInput{Purpose: care.ConsentHealth, Person: alone})
 	if page.Agree.Action != "" || !strings.HasSuffix(page.Agree.Href, "/guardian") {
 		t.Errorf("without a guardian the page offers %+v", page.Agree)
+	}
+}
+
+// A station can compare a guardian's name only with a record that it holds.
+func TestTheCountyEndsAGuardianshipUnderAWrongName(t *testing.T) {
+	for typed, stands := range map[string]bool{movingCard.Name: true, "林测二": false} {
+		w, v01, v02, holder := atHome(t)
+		child := func(name, guardian string) admission {
+			return admission{
+				Registration: Registration{Name: name, Sex: "1", Birth: w.Now().AddDate(-3, 0, 0).Format("2006")},
+				Guardian:     guardianEntry{Name: guardian, Number: movingCard.Number, Relation: "97", Basis: "household"},
+			}
+		}
+		expectGuardian := func(s *caretest.Site, ward care.ID, want bool) {
+			s.Look(func(r protocol.Reader) error {
+				if err := care.MayActFor(r, holder, ward, care.ErrandAny); (err == nil) != want {
+					t.Errorf("typed as %s, at %s: %v, want allowed: %v", typed, r.Site(), err, want)
+				}
+				return nil
+			})
+		}
+		ward := v02.Do(doctor, "identity.register", child("陈小测", typed)).About.ID
+		own := v01.Do(doctor, "identity.register", child("吴三", movingCard.Name)).About.ID
+		w.Settle()
+		for _, s := range []*caretest.Site{v01, v02, w.County()} {
+			expectGuardian(s, ward, stands)
+		}
+		expectGuardian(v01, own, true)
+		if tasks := tasksOf(t, v02); slices.Contains(tasks, misnamedGuardianTask.Reason) == stands {
+			t.Errorf("typed as %s: the tasks are %v", typed, tasks)
+		}
+		v02.Refused("number-contradicts", doctor, "identity.register", child("周二测", "林测二"))
 	}
 }
