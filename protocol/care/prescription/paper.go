@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -193,6 +194,7 @@ func (c *Case) page(r *care.Look) (out care.Sheet, err error) {
 		if err != nil {
 			return out, err
 		}
+		m.Pack = cmp.Or(l.PerPack, m.Pack) // as it was prescribed
 		out.Rows = append(out.Rows, []string{l.Name + " " + l.Strength, use, itoa(l.Packs) + " " + PackUnit(&m), l.Fee().Yuan()})
 	}
 	signed := "医生 " + doctor + "（电子签名 " + c.Review.Signed.In(care.Zone).Format("2006-01-02 15:04") + "）；"

@@ -36,6 +36,7 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 	}
 	m, _, err := care.FindMedicine(v.Reader, line.Medicine)
 	v.fail(err)
+	m.Pack = cmp.Or(line.PerPack, m.Pack) // as it was prescribed
 	return Object{
 		"extension", List{extension("prescription-review", "extension", List{
 			subExtension("state", "valueCode", string(review.State)),
