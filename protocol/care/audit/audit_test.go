@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -149,7 +150,7 @@ func TestWhoLooksAtManyInAnHourIsAsked(t *testing.T) {
 		t.Fatalf("too many in an hour raise %v", got)
 	}
 	s.county.Look(func(r protocol.Reader) error {
-		due, err := bulkAlerts{}.of(r, office.ID)
+		due, err := bulkAlerts{}.of(r, office.ID, r.Now())
 		if due != nil {
 			t.Error("the looks are counted again in the hour of their alert")
 		}
@@ -188,6 +189,27 @@ func TestANightsLookAWatchedPersonAndAnExportAreAskedAbout(t *testing.T) {
 	s.keep()
 	if got := strings.Join(s.raised(), " "); !strings.Contains(got, ruleWords[Watched]) || !strings.Contains(got, ruleWords[Export]) {
 		t.Errorf("a watched person and 900 records at once raise %q", got)
+	}
+}
+
+func TestReadsThatAreRecordedLateRaiseTheSameAlerts(t *testing.T) {
+	for _, delay := range []time.Duration{0, 2 * time.Hour, 5 * 24 * time.Hour} {
+		s := newScene(t)
+		s.At(time.Date(2027, 3, 6, 2, 0, 0, 0, care.Zone))
+		s.county.Do(supervisor, "audit.watch", Marking{granny.ID, true, "工作人员的家人"})
+		caretest.Show[whose](s.county, office, "notes.read", whose{granny.ID})
+		for i := range mostAnHour {
+			caretest.Show[whose](s.county, office, "notes.read", whose{care.ID(fmt.Sprint("other", i))})
+		}
+		s.Advance(delay)
+		s.keep()
+		want := []string{ruleWords[Bulk], ruleWords[Night], ruleWords[Watched]}
+		got := s.raised()
+		slices.Sort(want)
+		slices.Sort(got)
+		if !slices.Equal(got, want) {
+			t.Errorf("%v late: %v, want %v", delay, got, want)
+		}
 	}
 }
 

@@ -92,6 +92,13 @@ func judge() care.Reaction {
 						continue
 					}
 					asked[key] = true
+					done, err := alerted(r, f.Rule, f.Actor, f.At)
+					if err != nil {
+						return nil, err
+					}
+					if done {
+						continue
+					}
 					in, err := protocol.Encode(&f)
 					if err != nil {
 						return nil, err
@@ -103,7 +110,7 @@ func judge() care.Reaction {
 		}}
 }
 
-// findings holds the looks of the last hour against the rules.
+// findings judges each read by its own time, since a station that was offline reports it days later.
 func (d *Day) findings(r protocol.Reader, known bulkAlerts) (out []Raised, err error) {
 	watched, err := watchOf(r, d.Person)
 	if err != nil {
@@ -111,16 +118,16 @@ func (d *Day) findings(r protocol.Reader, known bulkAlerts) (out []Raised, err e
 	}
 	for i := range d.Entries {
 		e := &d.Entries[i]
-		if e.How != "seen" || r.Now().Sub(e.Last) > time.Hour {
+		if e.How != "seen" {
 			continue
 		}
-		if watched.On {
+		if watched.On && watched.At.Sub(e.Last) <= time.Hour {
 			out = append(out, Raised{Watched, e.Actor, 1, e.Last})
 		}
 		if e.nightly() {
 			out = append(out, Raised{Night, e.Actor, 1, e.Last})
 		}
-		bulk, err := known.of(r, e.Actor)
+		bulk, err := known.of(r, e.Actor, e.Last)
 		if err != nil {
 			return nil, err
 		}
@@ -137,36 +144,43 @@ func (e *Entry) nightly() bool {
 	return (h >= 23 || h < 5) && e.Role != care.Doctor && e.Purpose != care.ForEmergency
 }
 
-// bulkAlerts holds, for each member of staff whom a piece names, the alert that is due about many looks, or nil.
-type bulkAlerts map[care.ID]*Raised
+// bulkAlerts holds, for each member of staff and hour that a piece names, the bulk alert that is due, or nil.
+type bulkAlerts map[actorHour]*Raised
 
-func (k bulkAlerts) of(r protocol.Reader, actor care.ID) (*Raised, error) {
-	if due, known := k[actor]; known {
+type actorHour struct {
+	actor care.ID
+	hour  int64 // Unix time of its start
+}
+
+func (k bulkAlerts) of(r protocol.Reader, actor care.ID, read time.Time) (*Raised, error) {
+	hour := read.Truncate(time.Hour)
+	key := actorHour{actor, hour.Unix()}
+	if due, known := k[key]; known {
 		return due, nil
 	}
-	k[actor] = nil
+	k[key] = nil
 	// A pharmacist sees thousands of people a day. Counting them for each piece would hold up every other reaction.
-	alerted, err := alertedThisHour(r, actor)
+	done, err := alerted(r, Bulk, actor, hour)
 	if err != nil {
 		return nil, err
 	}
-	if alerted {
+	if done {
 		return nil, nil
 	}
-	n, at, err := many(r, actor)
+	n, at, err := many(r, actor, hour)
 	if err != nil {
 		return nil, err
 	}
 	if n > mostAnHour {
-		k[actor] = &Raised{Bulk, actor, n, at}
+		k[key] = &Raised{Bulk, actor, n, at}
 	}
-	return k[actor], nil
+	return k[key], nil
 }
 
-// alertedThisHour reports whether the hour's one alert about somebody's many looks has been raised.
-func alertedThisHour(r protocol.Reader, actor care.ID) (bool, error) {
-	hour := r.Now().Truncate(time.Hour)
-	isTheirs := func(a care.Found[Alert]) bool { return a.Value.Rule == Bulk && a.Value.Actor == actor }
+// alerted reports whether the one alert of a rule, actor and hour has been raised.
+func alerted(r protocol.Reader, rule Rule, actor care.ID, at time.Time) (bool, error) {
+	hour := at.Truncate(time.Hour)
+	isTheirs := func(a care.Found[Alert]) bool { return a.Value.Rule == rule && a.Value.Actor == actor }
 	for _, state := range []string{"open", "reviewed"} {
 		q := protocol.Query{Kind: KindAlert, Index: "state", Match: []string{state}, From: hour, To: hour.Add(time.Hour)}
 		alerts, err := care.All[Alert](r, q)
@@ -185,10 +199,10 @@ type look struct {
 	at     time.Time
 }
 
-// many counts the people whom somebody looked at in an hour, of the last hour in which it was too many. The order in which days
-// are written does not matter: whoever is judged with the last piece has all of them on record.
-func many(r protocol.Reader, actor care.ID) (most int, at time.Time, err error) {
-	all, err := looksOf(r, actor)
+// many counts the people whom somebody read in 60 minutes, for the last such window that overlaps the hour and holds too
+// many. The order in which days are written does not matter: the last piece is judged with all of them on record.
+func many(r protocol.Reader, actor care.ID, hour time.Time) (most int, at time.Time, err error) {
+	all, err := looksOf(r, actor, hour.Add(-time.Hour), hour.Add(2*time.Hour))
 	if err != nil {
 		return 0, at, err
 	}
@@ -199,18 +213,19 @@ func many(r protocol.Reader, actor care.ID) (most int, at time.Time, err error) 
 				delete(within, all[from].person)
 			}
 		}
-		if len(within) > mostAnHour && r.Now().Sub(l.at) <= time.Hour {
+		if len(within) > mostAnHour && !l.at.Before(hour) {
 			most, at = len(within), l.at
 		}
 	}
 	return most, at, nil
 }
 
-func looksOf(r protocol.Reader, actor care.ID) (out []look, err error) {
-	days, err := care.All[Day](r, protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: midnight(r.Now().Add(-2 * time.Hour))})
+func looksOf(r protocol.Reader, actor care.ID, from, to time.Time) (out []look, err error) {
+	q := protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: midnight(from), To: to}
+	days, err := care.All[Day](r, q)
 	for _, d := range days {
 		for _, e := range d.Value.Entries {
-			if e.Actor == actor && e.How == "seen" {
+			if e.Actor == actor && e.How == "seen" && e.Last.Before(to) {
 				out = append(out, look{d.Value.Person, e.Last})
 			}
 		}
