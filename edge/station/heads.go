@@ -124,7 +124,8 @@ func (s *Station) lookAtHead(ctx context.Context) error {
 	}
 	err = s.store.View(ctx, func(r protocol.Reader) (err error) {
 		p, _, err = care.Read[protocol.PublishedHead](r, protocol.HeadRef(epoch))
-		if errors.Is(err, protocol.ErrNotFound) { // the county just came back from a backup
+		// A restored county may not have published yet. Its first log's head cannot continue a later one.
+		if errors.Is(err, protocol.ErrNotFound) && s.heads.state().Size == 0 {
 			p, _, err = care.Read[protocol.PublishedHead](r, protocol.HeadRef(0))
 		}
 		return err
