@@ -5,11 +5,23 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/klauspost/compress/zstd"
 	"github.com/signintech/gopdf"
 )
 
-//go:embed fonts/NotoSansSC-Regular.ttf
-var notoSansSC []byte
+// Zstandard packs the font 1.4 MB smaller than an update package's deflate does. That keeps the package within the
+// 32 MiB that stations of the first release accept.
+//
+//go:embed fonts/NotoSansSC-Regular.ttf.zst
+var packedFont []byte
+
+var notoSansSC = sync.OnceValue(func() []byte {
+	font, err := zstd.DecodeTo(nil, packedFont)
+	if err != nil {
+		panic(fmt.Errorf("pdf: unpack the embedded font: %w", err))
+	}
+	return font
+})
 
 // FontLicence is the licence text of the embedded font.
 //
@@ -18,14 +30,14 @@ var FontLicence string
 
 // Font is the embedded TrueType font, so that a host can serve the same file to
 // panels that have no Chinese font. The bytes must not be changed.
-func Font() []byte { return notoSansSC }
+func Font() []byte { return notoSansSC() }
 
 const family = "XYAAAA+NotoSansSC-Regular" // six letters and a plus: PDF's mark of a subset (ISO 32000-1, 9.6.4)
 
 // fonts is parsed once: a document then costs about ten milliseconds.
 var fonts = sync.OnceValues(func() (*gopdf.FontContainer, error) {
 	c := &gopdf.FontContainer{}
-	if err := c.AddTTFFontData(family, notoSansSC); err != nil {
+	if err := c.AddTTFFontData(family, Font()); err != nil {
 		return nil, fmt.Errorf("pdf: parse font: %w", err)
 	}
 	return c, nil
