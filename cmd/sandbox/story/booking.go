@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
+	"regexp"
 
 	"xiangyi/cmd/sandbox/outsider"
 )
@@ -44,20 +44,18 @@ const (
 	confirmedWords = "医院已确认"
 )
 
-// bookingNumber is the longest word of the page that the slip shows too and that holds digits: what people are told to
-// keep.
-func bookingNumber(p *outsider.Page, slip string) string {
-	best := ""
-	for _, w := range strings.Fields(p.Text) {
-		if len(w) > len(best) && strings.ContainsAny(w, "0123456789") && isNumber(w) && strings.Contains(slip, w) {
-			best = w
-		}
-	}
-	return best
-}
+var (
+	numberOnPage = regexp.MustCompile(`尾号\s*(\d+)`)
+	numberOnSlip = regexp.MustCompile(`\w+-\d{6}-(\d+)`)
+)
 
-func isNumber(w string) bool {
-	return strings.Trim(w, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-") == "" && len(w) >= 4
+// bookingNumber is the last part of the slip's booking number, or empty if the page shows another.
+func bookingNumber(p *outsider.Page, slip string) string {
+	shown, printed := numberOnPage.FindStringSubmatch(p.Text), numberOnSlip.FindStringSubmatch(slip)
+	if shown == nil || printed == nil || shown[1] != printed[1] {
+		return ""
+	}
+	return shown[1]
 }
 
 // sellMeanwhile sells in the portal what the county holds, and finds that what A holds cannot be sold there.
