@@ -15,10 +15,10 @@ import (
 )
 
 // Each profile's first seeds hold every promise in the program as it is delivered: it lives
-// through sixteen in the time that three of them take under the race detector, which sees those again.
+// through 32 of them, and the slower race detector sees the first three again.
 // A seed that failed must fail again: both are alike to the last byte that the county's nodes agreed on.
 func TestSeedsOfEachProfileHold(t *testing.T) {
-	for name, lived := range delivered(t, "0-15") {
+	for name, lived := range delivered(t, "0-31") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p, _ := simulate.Named(name)

@@ -178,6 +178,9 @@ func (n *newcomer) setUpBilling(gateway, codes string) {
 	n.press(fmt.Sprintf(`[action="/do/privacy.admit"]:has([value=%q]) button`, use), "")
 	n.step("pharmacist1", "医保对码")
 	n.upload(codes)
+	// The list gives no pack sizes or workplaces, so medicines and staff need a tick.
+	n.need(`(document.querySelectorAll('[name=confirm]').forEach((box) => box.click()), true)`)
+	n.send("/run", "")
 }
 
 func (n *newcomer) openServices() {
