@@ -16,7 +16,13 @@ import (
 var packedFont []byte
 
 var notoSansSC = sync.OnceValue(func() []byte {
-	font, err := zstd.DecodeTo(nil, packedFont)
+	// Not zstd.DecodeTo: its finalizer closes a channel, which is fatal under synctest.
+	decoder, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1))
+	if err != nil {
+		panic(fmt.Errorf("pdf: make a decoder: %w", err))
+	}
+	defer decoder.Close()
+	font, err := decoder.DecodeAll(packedFont, nil)
 	if err != nil {
 		panic(fmt.Errorf("pdf: unpack the embedded font: %w", err))
 	}
