@@ -78,11 +78,11 @@ func TestWhatIsMissingOnPaperIsNamed(t *testing.T) {
 }
 
 func TestTheNumberToKeepIsTheOneOnPageAndSlip(t *testing.T) {
-	p := &outsider.Page{Text: "预约号 V01-0007 本站 ✓ 2030-01-07 内科 8:30"}
-	if got := bookingNumber(p, "预约凭条\nV01-0007\n2030年1月7日"); got != "V01-0007" {
+	p := &outsider.Page{Text: "预约号 尾号 007 本站 ✓ 2030-01-07 内科 8:30"}
+	if got := bookingNumber(p, "预约凭条\nV01-300107-007\n2030年1月7日"); got != "007" {
 		t.Errorf("got %q", got)
 	}
-	if got := bookingNumber(p, "预约凭条 V01-0008"); got != "" {
+	if got := bookingNumber(p, "预约凭条 V01-300107-1007"); got != "" {
 		t.Errorf("another number was taken: %q", got)
 	}
 }
