@@ -30,6 +30,7 @@ func (h *Host) mayDictate(who Session) bool {
 func (h *Host) dictate(w http.ResponseWriter, r *http.Request) {
 	status, body := h.transcribe(w, r)
 	if r.Context().Err() != nil {
+		w.WriteHeader(http.StatusServiceUnavailable)
 		return // cancelled: keep no read-back for somebody who has left
 	}
 	if status == http.StatusTooManyRequests {

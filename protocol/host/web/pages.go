@@ -199,8 +199,8 @@ func (h *Host) fail(w http.ResponseWriter, r *http.Request, who Session, err err
 		h.refuse(w, r, refusal)
 	case errors.Is(err, protocol.ErrNotFound):
 		h.missing(w, r)
-	case r.Context().Err() != nil:
-		return
+	case r.Context().Err() != nil: // the reader has left, or still waits while the host stops
+		http.Error(w, h.say(r, h.troubleOf(err)), http.StatusServiceUnavailable)
 	default:
 		h.Log.Error("page failed", "path", r.URL.Path, "err", err)
 		h.trouble(w, r, err)
