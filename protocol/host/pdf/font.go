@@ -1,28 +1,24 @@
 package pdf
 
 import (
+	"bytes"
+	"compress/bzip2"
 	_ "embed"
 	"fmt"
+	"io"
 	"sync"
 
-	"github.com/klauspost/compress/zstd"
 	"github.com/signintech/gopdf"
 )
 
-// Zstandard packs the font 1.4 MB smaller than an update package's deflate does. That keeps the package within the
+// bzip2 packs the font 0.8 MB smaller than an update package's deflate does. That keeps the package within the
 // 32 MiB that stations of the first release accept.
 //
-//go:embed fonts/NotoSansSC-Regular.ttf.zst
+//go:embed fonts/NotoSansSC-Regular.ttf.bz2
 var packedFont []byte
 
 var notoSansSC = sync.OnceValue(func() []byte {
-	// Not zstd.DecodeTo: its finalizer closes a channel, which is fatal under synctest.
-	decoder, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1))
-	if err != nil {
-		panic(fmt.Errorf("pdf: make a decoder: %w", err))
-	}
-	defer decoder.Close()
-	font, err := decoder.DecodeAll(packedFont, nil)
+	font, err := io.ReadAll(bzip2.NewReader(bytes.NewReader(packedFont)))
 	if err != nil {
 		panic(fmt.Errorf("pdf: unpack the embedded font: %w", err))
 	}
