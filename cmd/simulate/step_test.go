@@ -14,8 +14,8 @@ import (
 	"xiangyi/replication/simulate"
 )
 
-// Each profile's first seeds hold every promise in the program as it is delivered: it lives
-// through 32 of them, and the slower race detector sees the first three again.
+// The first 32 seeds of each profile hold every invariant in the built program.
+// The first three run again in this process, where the race detector sees them.
 // A seed that failed must fail again: both are alike to the last byte that the county's nodes agreed on.
 func TestSeedsOfEachProfileHold(t *testing.T) {
 	for name, lived := range delivered(t, "0-31") {
