@@ -19,6 +19,7 @@ contents:
   - {src: bin/cloud, dst: /usr/bin/xiangyi-cloud}
   - {src: bin/xyctl, dst: /usr/bin/xyctl}
   - {src: deploy/systemd/*.service, dst: /usr/lib/systemd/system/}
+  - {src: deploy/package/sysctl.conf, dst: /usr/lib/sysctl.d/50-xiangyi.conf}
   - {src: deploy/package/chromium-policy.json, dst: /etc/chromium/policies/managed/xiangyi.json, type: config|noreplace}
   - {src: deploy/monitoring, dst: /usr/share/xiangyi/monitoring, type: tree}
   - {src: docs, dst: /usr/share/doc/xiangyi/manual, type: tree}

@@ -12,6 +12,8 @@ done
 usermod --append --groups dialout,video,lp xiangyi
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
+  # This fails in a container, whose host sets the limit. `xyctl doctor` reports one that is too low.
+  /lib/systemd/systemd-sysctl --prefix=vm.max_map_count || true
 fi
 if [ -e /etc/xiangyi/cloud.json ] || [ -e /etc/xiangyi/station.json ]; then
   echo "Nothing was restarted. To run this version, one node at a time: sudo xyctl stop && sudo xyctl start"

@@ -13,6 +13,7 @@ type badgerEngine struct {
 	guard *lsm.Guard
 	check lsm.Report
 	reads sharedReads
+	log   *memtableLog
 }
 
 func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
@@ -31,7 +32,12 @@ func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &badgerEngine{db: db, guard: lsm.NewGuard(db, check.Partial, o.Log, failed), check: check}, nil
+	return &badgerEngine{
+		db:    db,
+		guard: lsm.NewGuard(db, check.Partial, o.Log, failed),
+		check: check,
+		log:   watchMemtableLog(o.Dir, o.Log),
+	}, nil
 }
 
 // Badger is the database below; nil in memory. Views no longer share read transactions afterwards, since the caller
@@ -126,7 +132,11 @@ func (r *badgerRows) delete(key []byte) error { return tooBig(r.txn.Delete(key))
 
 func (r *badgerRows) commit() error {
 	defer r.engine.reads.expire()
-	return r.txn.Commit()
+	if err := r.txn.Commit(); err != nil {
+		return err
+	}
+	r.engine.log.committed()
+	return nil
 }
 
 func (r *badgerRows) discard() {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"math"
 	"os"
 	"path/filepath"
 
@@ -26,9 +27,6 @@ func badgerOptions(o CoreOptions) badger.Options {
 		// A block is checked whenever it is read. Badger's own check at the start would map all tables into
 		// memory; lsm.Check streams them.
 		WithChecksumVerificationMode(options.OnBlockRead)
-	// Values are sealed and do not shrink; what does is the keys, which are half of a table. Snappy leaves a tenth more than
-	// ZSTD, and a tenth of the processor.
-	b = b.WithCompression(options.Snappy)
 	// Tables of one size: by itself Badger doubles it from level to level, and merging tables of 128 MB at once took 1.5 GB in a county
 	// of a million people.
 	b.TableSizeMultiplier = 1
@@ -37,26 +35,51 @@ func badgerOptions(o CoreOptions) badger.Options {
 		// third of the disk's time while much came in, and who saved something waited for it.
 		// Tables are small because merging fills up to thirteen at once, each takes six times its size in memory until it is on the
 		// disk, and eight such buffers are kept seconds longer. Files are mapped, so few blocks need to be kept beside them.
-		return b.WithMemTableSize(8 << 20).WithNumMemtables(2).WithNumLevelZeroTablesStall(10).
-			WithBlockCacheSize(4 << 20).WithIndexCacheSize(16 << 20).
+		return b.WithCompression(options.Snappy).WithMemTableSize(8 << 20).WithNumMemtables(2).
+			WithNumLevelZeroTablesStall(10).WithBlockCacheSize(4 << 20).WithIndexCacheSize(16 << 20).
 			WithValueLogFileSize(16 << 20).WithBaseTableSize(smallTable(o.Dir)).WithNumGoroutines(2)
 	}
-	return b.WithMemTableSize(largestTable).WithNumMemtables(3).WithBlockCacheSize(128 << 20).
-		WithIndexCacheSize(64 << 20).WithValueLogFileSize(64 << 20).WithBaseTableSize(16 << 20)
+	memtable := max(scaledFile(largestTable), 8<<20) // a transaction must have room for the largest value
+	return withNodeTables(b, tableBytes(o.Dir)).WithMemTableSize(memtable).WithNumMemtables(3).
+		WithBlockCacheSize(128 << 20).WithIndexCacheSize(64 << 20).WithValueLogFileSize(64 << 20)
+}
+
+// BulkLoadOptions is how Badger is run while a new directory is filled with sorted rows. Their number is not known
+// beforehand, so it writes the largest tables that a node has, and keeps little else in memory.
+func BulkLoadOptions(dir string) badger.Options {
+	b := badger.DefaultOptions(dir).WithLogger(nil).WithMetricsEnabled(false).WithDetectConflicts(false).
+		WithMemTableSize(16 << 20).WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20)
+	b.TableSizeMultiplier = 1 // else it builds tables 32 times that size, in memory
+	return withNodeTables(b, math.MaxInt64)
+}
+
+// withNodeTables sets the format of a node's new tables, for a store of total bytes. Each table takes a descriptor
+// and a mapping, so they grow from 16 MB to 64 MB as the store goes from 8 GB to 32 GB.
+//
+// Values are encrypted and do not shrink, but keys and envelopes do. Against Snappy in blocks of 4 KB, this format
+// saves 14 % of the disk and half of the index that is read at each start. A read that misses the cache costs 35 µs more.
+func withNodeTables(b badger.Options, total int64) badger.Options {
+	const few, least, largest = 500, 16 << 20, 64 << 20
+	size := min(max(total/few, scaledFile(least)), scaledFile(largest))
+	return b.WithBaseTableSize(size).WithCompression(options.ZSTD).WithBlockSize(16 << 10)
 }
 
 // smallTable is how large a station's tables are: small while they are few, since memory goes by their size. Each is an open and mapped
 // file, of which a machine has some tens of thousands, so after years they are larger, from the next start on.
 func smallTable(dir string) int64 {
 	const few, least, largest = 2000, 1 << 19, 2 << 20
+	return min(max(tableBytes(dir)/few, least), largest)
+}
+
+// tableBytes is the size of all tables in a directory.
+func tableBytes(dir string) (total int64) {
 	tables, _ := filepath.Glob(filepath.Join(dir, "*.sst")) // the pattern is sound
-	total := int64(0)
 	for _, name := range tables {
 		if f, err := os.Stat(name); err == nil {
 			total += f.Size()
 		}
 	}
-	return min(max(total/few, least), largest)
+	return total
 }
 
 // logged passes on what Badger complains of, and keeps its chatter for debugging.

@@ -31,3 +31,24 @@ func TestTablesGrowWithAStationsRecords(t *testing.T) {
 		}
 	}
 }
+
+// Each table takes a descriptor and a mapping, so a large county needs large ones: in a running
+// store and in one that is loaded from a dump.
+func TestTablesGrowWithANodesRecords(t *testing.T) {
+	for total, want := range map[int64]int64{0: 16 << 20, 500 * 20 << 20: 20 << 20, 3 << 40: 64 << 20} {
+		dir := t.TempDir()
+		name := filepath.Join(dir, "000001.sst")
+		if err := os.WriteFile(name, nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.Truncate(name, total); err != nil { // takes no room
+			t.Skipf("no sparse file of %d bytes: %v", total, err)
+		}
+		if got := badgerOptions(quiet(CoreOptions{Dir: dir})).BaseTableSize; got != want {
+			t.Errorf("a store of %d bytes has tables of %d, want %d", total, got, want)
+		}
+	}
+	if got := BulkLoadOptions(t.TempDir()).BaseTableSize; got != 64<<20 {
+		t.Errorf("a dump is loaded into tables of %d bytes", got)
+	}
+}

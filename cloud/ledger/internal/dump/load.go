@@ -11,8 +11,9 @@ import (
 	"sync"
 
 	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/options"
 	"github.com/dgraph-io/ristretto/v2/z"
+
+	"xiangyi/replication/store"
 )
 
 // Load fills a new directory from an image and closes it. When it fails
@@ -24,7 +25,7 @@ func (r *Reader) Load(dir string) (err error) {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}
-	db, err := badger.Open(loading(dir))
+	db, err := badger.Open(store.BulkLoadOptions(dir))
 	if err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}
@@ -41,16 +42,6 @@ func (r *Reader) Load(dir string) (err error) {
 		return fmt.Errorf("load image: %w", err)
 	}
 	return nil
-}
-
-// loading is how the database is opened while it fills: tables are written
-// directly, so memory stays small. Who opens it later chooses for itself.
-func loading(dir string) badger.Options {
-	o := badger.DefaultOptions(dir).WithLogger(nil).WithMetricsEnabled(false).WithDetectConflicts(false).
-		WithCompression(options.Snappy).WithMemTableSize(16 << 20).WithValueThreshold(1 << 20).
-		WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20).WithBaseTableSize(8 << 20)
-	o.TableSizeMultiplier = 1 // else it builds tables 32 times that size, in memory
-	return o
 }
 
 const loadPiece = 512 << 10

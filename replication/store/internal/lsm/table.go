@@ -23,7 +23,7 @@ import (
 //	compressed blocks  index  length:4  checksum  length:4
 //	block: entries  offset:4 (native order) × n  n:4  checksum  length:4
 
-// maxBlock bounds what a damaged length can make us allocate. A block is 4 KB and one value of at most 1 MB.
+// maxBlock bounds what a damaged length can make us allocate. A block is 16 KB and one value of at most 1 MB.
 const maxBlock = 4 << 20
 
 // tableError says where a table is damaged.

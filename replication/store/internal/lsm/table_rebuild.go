@@ -10,6 +10,7 @@ import (
 	"github.com/dgraph-io/badger/v4/options"
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
+	"github.com/klauspost/compress/zstd"
 )
 
 // rebuilder copies the intact blocks of a damaged table into a new one.
@@ -75,7 +76,7 @@ func (r *rebuilder) copyIndexed(data []byte, index *fb.TableIndex, next []byte) 
 // copySequential finds the blocks without the index, and reports whether only index and footer follow the last.
 func (r *rebuilder) copySequential(data []byte) bool {
 	for {
-		n := snappyLength(data)
+		n := blockLength(data)
 		if n == 0 || !r.copyBlock(data[:n]) {
 			break
 		}
@@ -120,6 +121,42 @@ func (r *rebuilder) copyBlock(raw []byte) bool {
 		r.to.Add(r.last, value, 0)
 	}
 	return true
+}
+
+// blockLength is the length of the compressed block at the start of b, or 0 if there is none.
+func blockLength(b []byte) int {
+	if bytes.HasPrefix(b, zstdMagic) {
+		return zstdLength(b)
+	}
+	return snappyLength(b)
+}
+
+// zstdLength walks the block headers of one frame (RFC 8878, 3.1.1.2).
+func zstdLength(b []byte) int {
+	const headerBytes, runLength, checksumBytes = 3, 1, 4
+	var frame zstd.Header
+	if frame.Decode(b) != nil {
+		return 0
+	}
+	at := frame.HeaderSize
+	for last := false; !last; {
+		if at+headerBytes > len(b) {
+			return 0
+		}
+		header := int(b[at]) | int(b[at+1])<<8 | int(b[at+2])<<16
+		size := header >> 3
+		if header>>1&3 == runLength {
+			size = 1
+		}
+		at, last = at+headerBytes+size, header&1 == 1
+	}
+	if frame.HasCheckSum {
+		at += checksumBytes
+	}
+	if at > len(b) {
+		return 0
+	}
+	return at
 }
 
 // snappyLength is the length of the Snappy block at the start of b, or 0 if there is none.
