@@ -1,76 +1,25 @@
 package cluster
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
-	"sync"
-	"sync/atomic"
+	"net/http"
 	"time"
 
 	"github.com/go-json-experiment/json"
 
 	"xiangyi/cloud/archive"
+	"xiangyi/cloud/cluster/internal/backup"
 	"xiangyi/cloud/ledger"
-	"xiangyi/protocol"
 	"xiangyi/replication/store"
 )
 
-// backups is what a node knows of its own. A proof can take hours, so increments continue the previous chain meanwhile.
-type backups struct {
-	to      archive.Place // nil: it keeps none
-	full    sync.Mutex    // held while a full backup is written and proven
-	writing sync.Mutex    // held while a file is written, and to change last; taken after full
-	made    chan struct{} // says that one was made, or tried
-	meter   archive.Meter // of the full backup in progress
-	proving atomic.Bool
-	looking sync.Mutex // held while a status request lists the place
-
-	mu        sync.Mutex
-	last      backupMade
-	broken    bool   // increments cannot continue the chain
-	fullFault string // why the newest full backup does not count; empty: it does
-	linkFault string // the same of the newest increment
-	copyFault string // and of photos
-	unrotated bool   // the newest rotation failed
-	stale     string // why the newest backup may lack acknowledged writes
-
-	presence
-	unscrubbed bool // the newest scrub of the photos' copies failed
-}
-
-// backupMade is the current chain, as the node notes it in its directory to continue it after a restart.
-type backupMade struct {
-	At     time.Time     `json:"at"`    // everything acknowledged before it is in a proven chain
-	Whole  time.Time     `json:"whole"` // when the chain's full backup was made
-	Size   int64         `json:"size"`  // of that one
-	Made   ledger.Backup `json:"made"`
-	Proven string        `json:"proven,omitempty"` // name of the newest proven full backup
-	Failed bool          `json:"failed,omitzero"`  // the chain's full backup failed its proof
-}
-
-func (m *backupMade) isProven() bool { return m.Proven != "" && m.Proven == m.Made.Whole }
-
-const backupNote = "BACKUP"
-
-// openBackups finds the place and the current chain. Without the note, the next backup is full.
-func (n *Node) openBackups() (err error) {
-	n.backups.made = make(chan struct{}, 1)
-	if !n.Backups.To.Configured() {
-		return nil
-	}
-	if n.backups.to, err = archive.Open(n.Backups.To); err != nil {
-		return err
-	}
-	raw, err := os.ReadFile(filepath.Join(n.Dir, backupNote))
-	if err != nil || json.Unmarshal(raw, &n.backups.last) != nil {
-		n.backups.last = backupMade{}
-	}
-	return nil
-}
+// Values of BackupState.Fault that have their own remedy.
+const (
+	BackupUnsound   = backup.FaultUnsound
+	BackupUnrotated = backup.FaultUnrotated
+	BackupMissing   = backup.FaultMissing
+)
 
 // BackupState is how a node's backups stand.
 type BackupState struct {
@@ -88,256 +37,119 @@ type BackupState struct {
 }
 
 func (n *Node) backupState() BackupState {
-	b := &n.backups
-	b.mu.Lock()
-	defer b.mu.Unlock()
+	if n.backups == nil {
+		return BackupState{}
+	}
+	b := n.backups.State()
 	s := BackupState{
-		At:     b.last.At,
-		Whole:  b.last.Whole,
-		Path:   b.last.Made.Path,
-		Size:   b.last.Made.Size,
-		Proven: b.last.Proven,
-		Fault:  cmp.Or(b.fullFault, b.linkFault),
-		Stale:  b.stale,
+		Every:  n.Backups.Every.String(),
+		At:     b.At,
+		Whole:  b.Whole,
+		Path:   b.Path,
+		Size:   b.Size,
+		Proven: b.Proven,
+		Fault:  b.Fault,
+		Stale:  b.Stale,
+		Photos: n.copyState(),
 	}
-	if b.chainGone {
-		s.Path, s.Size, s.Whole, s.Fault = "", 0, time.Time{}, cmp.Or(b.fullFault, BackupMissing)
-	}
-	if b.provenGone {
-		s.At, s.Proven = time.Time{}, ""
-	}
-	if s.Fault == "" && b.unrotated {
-		s.Fault = BackupUnrotated
-	}
-	if b.to != nil {
-		s.Photos = CopyState{n.copies.Missing(), b.copyFault, n.copies.Damage()}
-		if s.Photos.Fault == "" && b.unscrubbed {
-			s.Photos.Fault = "their copies could not be verified: the log says why"
-		}
-		s.Every = n.Backups.Every.String()
-	}
-	if b.to != nil && n.Backups.Since > 0 {
+	if n.Backups.Since > 0 {
 		s.Since = n.Backups.Since.String()
 	}
 	return s
 }
 
-func (b *backups) chain() backupMade {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.last
-}
-
-// backupStart is the moment from which a backup must hold everything acknowledged.
-type backupStart struct {
-	at    time.Time
-	stale error // why this node may lack some of it
-}
-
-// startBackup waits up to most for this node to catch up.
-func (n *Node) startBackup(ctx context.Context, most time.Duration) backupStart {
-	s := backupStart{at: n.Now()}
-	s.stale = n.awaitAcknowledged(ctx, most)
-	if ctx.Err() == nil {
-		n.backups.mu.Lock()
-		defer n.backups.mu.Unlock()
-		if n.backups.stale = ""; s.stale != nil {
-			n.backups.stale = s.stale.Error()
-		}
+// openBackups needs the ledger.
+func (n *Node) openBackups() error {
+	if !n.Backups.To.Configured() {
+		return nil
 	}
-	return s
-}
-
-// incrementalBackup continues the chain. ledger.ErrWhole: that needs a full backup.
-func (n *Node) incrementalBackup(ctx context.Context, start backupStart) (ledger.Backup, error) {
-	if n.Backups.Since <= 0 {
-		return ledger.Backup{}, ledger.ErrWhole
-	}
-	b := &n.backups
-	b.writing.Lock()
-	defer b.writing.Unlock()
-	next := b.chain()
-	made, err := n.ledger.BackupSince(ctx, b.to, next.Made, n.Now())
-	if errors.Is(err, ledger.ErrWhole) {
-		b.mu.Lock()
-		defer b.mu.Unlock()
-		b.broken = true
-		return made, err
-	}
-	if err == nil {
-		next.Made = made
-		err = n.noteBackup(next, start)
-	}
-	n.noteFault(ctx, &b.linkFault, err)
-	return made, err
-}
-
-// fullBackup writes and proves one, and then rotates. The caller holds backups.full.
-func (n *Node) fullBackup(ctx context.Context, start backupStart) (made ledger.Backup, err error) {
-	b := &n.backups
-	defer func() { n.noteFault(ctx, &b.fullFault, err) }()
-	b.writing.Lock()
-	made, err = n.ledger.WriteBackup(ctx, b.meter.Watch(b.to), n.Now())
-	b.writing.Unlock()
-	if err != nil {
-		_, _ = n.incrementalBackup(ctx, start) // a place too full for all records may have room for this
-		return made, err
-	}
-	unproven := n.prove(ctx, made.Name, made.Size)
-	if ctx.Err() != nil {
-		return made, ctx.Err()
-	}
-	damaged := errors.Is(unproven, ledger.ErrUnsound)
-	if old := b.chain(); damaged && old.isProven() {
-		// Increments copy the raft log, so they are sound even if this node's tables are not.
-		if _, err := n.incrementalBackup(ctx, start); err == nil {
-			return made, errors.Join(unproven, ledger.DiscardBackup(ctx, b.to, made.Name))
-		}
-	}
-	// Without a proven chain to continue, a doubtful backup is better than none.
-	b.writing.Lock()
-	next := b.chain()
-	next.Made, next.Whole, next.Size, next.Failed = made, start.at, made.Size, damaged
-	if unproven == nil {
-		next.Proven = made.Name
-	}
-	err = n.noteBackup(next, start)
-	b.writing.Unlock()
-	if err != nil || unproven != nil {
-		return made, errors.Join(unproven, err)
-	}
-	n.rotateBackups(ctx, start)
-	return made, nil
-}
-
-// proveChain proves the current chain's full backup: one that an older release wrote, or that could not be tested
-// before. The caller holds backups.full.
-func (n *Node) proveChain(ctx context.Context, start backupStart) (err error) {
-	b := &n.backups
-	defer func() { n.noteFault(ctx, &b.fullFault, err) }()
-	chain := b.chain()
-	unproven := n.prove(ctx, chain.Made.Whole, chain.Size)
-	b.writing.Lock()
-	next := b.chain()
-	if next.Failed = errors.Is(unproven, ledger.ErrUnsound); unproven == nil {
-		next.Proven = next.Made.Whole
-	}
-	err = n.noteBackup(next, backupStart{at: next.At}) // the proof adds nothing to the chain
-	b.writing.Unlock()
-	if err != nil || unproven != nil {
-		return errors.Join(unproven, err)
-	}
-	n.rotateBackups(ctx, start)
-	return nil
-}
-
-var errBackupMissing = errors.New(BackupMissing)
-
-var errNoScratch = errors.New("the node's own disk has no room for the test restore of its full backup")
-
-// prove leaves enough of the node's disk free for routine writes.
-func (n *Node) prove(ctx context.Context, whole string, size int64) error {
-	free, _, err := store.FreeSpace(n.Dir)
+	to, err := archive.Open(n.Backups.To)
 	if err != nil {
 		return err
 	}
-	_, total, err := n.host.Disk()
-	if err != nil {
-		return err
-	}
-	if total > 1 && float64(free) < 1.25*float64(size)+diskFull*float64(total) { // 1: this system does not tell
-		return errNoScratch
-	}
-	n.backups.proving.Store(true)
-	defer n.backups.proving.Store(false)
-	return n.ledger.ProveBackup(ctx, n.backups.to, whole)
-}
-
-// rotateBackups first brings the new chain up to date, since the old one's increments went on during the proof. Its
-// failure is not the backup's: another full one would only fill the place faster.
-func (n *Node) rotateBackups(ctx context.Context, start backupStart) {
-	if start.stale != nil {
-		return
-	}
-	if n.Backups.Since > 0 {
-		if _, err := n.incrementalBackup(ctx, start); err != nil {
-			return // it is in the state
-		}
-	}
-	keep := ledger.Retention{Keep: n.Backups.Keep, Weekly: n.Backups.Weekly, Monthly: n.Backups.Monthly}
-	keep.Current = n.backups.chain().Made.Whole
-	err := n.ledger.RotateBackups(ctx, n.backups.to, keep)
-	if ctx.Err() != nil {
-		return
-	}
-	if err != nil {
-		n.Log.Error(BackupUnrotated, "err", err)
-	}
-	n.backups.mu.Lock()
-	defer n.backups.mu.Unlock()
-	n.backups.unrotated = err != nil
-}
-
-// noteBackup makes m the current chain. A torn note only makes the next backup full. The caller holds backups.writing.
-func (n *Node) noteBackup(m backupMade, start backupStart) error {
-	if start.stale == nil && m.isProven() {
-		m.At = start.at
-	}
-	if !m.isProven() && n.backups.isProvenGone() {
-		m.At, m.Proven = time.Time{}, ""
-	}
-	raw, err := json.Marshal(m)
-	if err == nil {
-		err = os.WriteFile(filepath.Join(n.Dir, backupNote), raw, 0o600)
-	}
-	if err != nil {
-		return fmt.Errorf("note the backup: %w", err)
-	}
-	b := &n.backups
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if m.Made.Whole != b.last.Made.Whole {
-		b.broken, b.linkFault = false, ""
-	}
-	if m.Made.Name != b.last.Made.Name { // it has just been written
-		b.presence = presence{}
-	}
-	b.last = m
+	n.backups = backup.Open(backup.Config{
+		To:      to,
+		Every:   n.Backups.Every,
+		Since:   n.Backups.Since,
+		Keep:    n.Backups.Keep,
+		Weekly:  n.Backups.Weekly,
+		Monthly: n.Backups.Monthly,
+		Dir:     n.Dir,
+		Ledger:  n.ledger,
+		Node:    backupNode{n},
+		Now:     n.Now,
+		Log:     n.Log,
+	})
 	return nil
 }
 
-// noteFault records an attempt's outcome for doctor and the metrics. One that was interrupted has none.
-func (n *Node) noteFault(ctx context.Context, fault *string, err error) {
-	if ctx.Err() != nil {
+// backupNode implements backup.Node.
+type backupNode struct{ n *Node }
+
+func (b backupNode) AwaitAcknowledged(ctx context.Context, most time.Duration) error {
+	return b.n.awaitAcknowledged(ctx, most)
+}
+
+func (b backupNode) HasRoom(size int64) (bool, error) {
+	free, _, err := store.FreeSpace(b.n.Dir)
+	if err != nil {
+		return false, err
+	}
+	_, total, err := b.n.host.Disk()
+	unknown := total <= 1 // this system does not tell
+	return unknown || float64(free) >= float64(size)+diskFull*float64(total), err
+}
+
+// BackupAnswer is what an operator hears who asked for a backup.
+type BackupAnswer struct {
+	ledger.Backup
+	Photos CopyState `json:"photos"`
+	Stale  string    `json:"stale,omitempty"` // why it may lack acknowledged writes; only if that was allowed
+}
+
+// backupNow serves xyctl backup now.
+func (n *Node) backupNow(w http.ResponseWriter, r *http.Request) {
+	if n.rehearsal != nil {
+		http.Error(w, errRehearsal.Error()+": it makes no backups", http.StatusConflict)
+		return
+	}
+	if n.backups == nil {
+		http.Error(w, "this node keeps no backups: name a folder or a store in its configuration (backups)", http.StatusConflict)
+		return
+	}
+	whole, allowStale := r.FormValue("whole") != "", r.FormValue("stale") != ""
+	made, stale, err := n.backups.Request(r.Context(), whole, allowStale)
+	if errors.Is(err, backup.ErrStale) {
+		text := "no backup was made: " + stale + ". Try again, or run this on the leader. If most nodes are lost, add --allow-stale"
+		http.Error(w, text, http.StatusServiceUnavailable)
 		return
 	}
 	if err != nil {
-		n.Log.Error("no backup was made", "err", err)
+		http.Error(w, "no backup was made: "+backup.Fault(err), http.StatusInternalServerError)
+		return
 	}
-	n.backups.mu.Lock()
-	defer n.backups.mu.Unlock()
-	*fault = backupFault(err)
+	verify := n.copies.VerifyNew
+	if whole {
+		verify = n.copies.VerifyAll
+	}
+	_ = n.copyRound(r.Context(), verify) // what it says is in the state
+	answer := BackupAnswer{Backup: made, Photos: n.copyState(), Stale: stale}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.MarshalWrite(w, answer) // the reader may have gone
 }
 
-// Values of BackupState.Fault that have their own remedy.
-const (
-	BackupUnsound   = "the full backup failed its test restore"
-	BackupUnrotated = "old backups could not be deleted"
-	BackupMissing   = "files of its current backup are missing, or their location cannot be read"
-)
-
-func backupFault(err error) string {
-	switch {
-	case err == nil:
-		return ""
-	case errors.Is(err, ledger.ErrUnsound):
-		return BackupUnsound
-	case errors.Is(err, errBackupMissing):
-		return BackupMissing
-	case errors.Is(err, errNoScratch):
-		return errNoScratch.Error()
-	case errors.Is(err, protocol.ErrSpace):
-		return "the disk of the backups is full"
+// backupProgress tells xyctl how far the running backup is.
+func (n *Node) backupProgress(w http.ResponseWriter, _ *http.Request) {
+	var p backup.Progress
+	if n.backups != nil {
+		p = n.backups.Progress()
 	}
-	return "it could not be written or read back: the log says why"
+	state := map[string]any{
+		"bytes":         p.Bytes,
+		"total":         p.Total,
+		"proving":       p.Proving,
+		"photosMissing": n.copyState().Missing,
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.MarshalWrite(w, state) // the reader may have gone
 }

@@ -162,7 +162,7 @@ func (n *Node) health() json.RawMessage {
 	m, _ := n.host.Machine()
 	h := fleet.Health{Clock: m.Now, Version: ops.Program(), DiskFree: m.DiskFree, DiskTotal: m.DiskTotal, Certificate: m.FirstExpiry()}
 	h.Version = strings.TrimSpace(n.Release + " " + h.Version)
-	h.Backup = &fleet.BackupReport{Kept: n.backups.to != nil, Proven: n.onMachineClock(n.backupState().At)}
+	h.Backup = &fleet.BackupReport{Kept: n.backups != nil, Proven: n.onMachineClock(n.backupState().At)}
 	storage := n.ledger.Health().State
 	for problem, has := range map[fleet.Problem]bool{
 		fleet.Damaged:        storage == store.Damaged || storage == store.Refilling,

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/archive/copies"
+	"xiangyi/cloud/cluster/internal/backup"
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/cloud/connect/traffic"
@@ -64,7 +65,7 @@ type Node struct {
 	board     *board
 	totals    stationTotals
 	carry     *couriers
-	backups   backups
+	backups   *backup.Manager               // nil: it keeps none
 	rehearsal *rehearsal                    // nil: this is the real county
 	copies    *copies.Copies                // of blobs, beside the backups; nil: it keeps none
 	bridge    atomic.Pointer[bridge.Bridge] // to other counties, while this node leads
@@ -79,6 +80,8 @@ type Node struct {
 	odd       chan error    // why this node must stop
 
 	documents atomic.Pointer[tls.Certificate] // signs PDF files; nil: none was needed yet
+
+	copyFaults copyFaults
 
 	mark atomic.Pointer[store.MachineMark] // nil: it keeps none
 
@@ -127,10 +130,10 @@ func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 		return nil, err
 	}
 	n.openFleet()
-	if err = n.openBackups(); err != nil {
+	if err = n.openLedger(); err != nil {
 		return nil, err
 	}
-	if err = n.openLedger(); err != nil {
+	if err = n.openBackups(); err != nil {
 		return nil, err
 	}
 	if n.gate, err = gateway.Open(n.gatewayConfig()); err != nil {
@@ -267,7 +270,9 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.carry.recordings)
 	run(n.retainBlobs)
 	run(n.rows.Run)
-	run(n.backUp)
+	if n.backups != nil {
+		run(n.backups.Run)
+	}
 	n.watchMachines(run)
 	run(n.copyPhotos)
 	if n.Admin == "" {

@@ -224,7 +224,9 @@ const digestTime = time.Second
 // Status gathers it from this node's own records, with digests as far as there is time for them.
 func (n *Node) Status(ctx context.Context) (Status, error) {
 	seeding := len(n.Seed) > 0 && !n.seeded.Load() // read before Last, which then includes the seeds
-	n.refreshPresence(ctx)
+	if n.backups != nil {
+		n.backups.Refresh(ctx)
+	}
 	s, err := n.figures(ctx)
 	s.Rehearsal, s.ConnectorsPaused = n.rehearsal != nil, n.showsPaused(ctx)
 	s.Seeding, s.Fleet, s.Settings = s.Leader && seeding, n.fleetStatus(ctx), n.settings

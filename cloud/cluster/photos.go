@@ -17,12 +17,32 @@ type CopyState struct {
 	copies.Damage
 }
 
+// copyFaults is the outcome of the newest work on the copies.
+type copyFaults struct {
+	mu         sync.Mutex
+	round      string // why the newest round failed; empty: it did not
+	unscrubbed bool   // the newest scrub failed
+}
+
+func (n *Node) copyState() CopyState {
+	if n.copies == nil {
+		return CopyState{}
+	}
+	n.copyFaults.mu.Lock()
+	defer n.copyFaults.mu.Unlock()
+	s := CopyState{n.copies.Missing(), n.copyFaults.round, n.copies.Damage()}
+	if s.Fault == "" && n.copyFaults.unscrubbed {
+		s.Fault = "their copies could not be verified: the log says why"
+	}
+	return s
+}
+
 // copiesOf finds the place of copies; it needs the node's blobs.
 func (n *Node) copiesOf() *copies.Copies {
-	if n.backups.to == nil {
+	if n.backups == nil {
 		return nil
 	}
-	return &copies.Copies{To: n.backups.to, Blobs: n.blobs, Keys: n.keys, Now: n.Now, Log: n.Log}
+	return &copies.Copies{To: n.backups.To, Blobs: n.blobs, Keys: n.keys, Now: n.Now, Log: n.Log}
 }
 
 // copyPhotos makes the copies that are missing, behind each backup of the records: what those say of
@@ -39,18 +59,15 @@ func (n *Node) copyPhotos(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-n.backups.made:
+		case <-n.backups.Tried():
 			_ = n.copyRound(ctx, n.copies.VerifyNew) // it is in the status, and in the log
 		}
 	}
 }
 
-// roomForRecords is how many bytes photos leave free at the backup location.
-func (n *Node) roomForRecords() int64 { return int64(n.Backups.Keep+1) * n.backups.chain().Size }
-
 // copyRound makes the missing copies, and offers the newest blobs to verify.
 func (n *Node) copyRound(ctx context.Context, verify func(context.Context, copies.Refs, int64) error) error {
-	b, leave := &n.backups, n.roomForRecords()
+	b, leave := &n.copyFaults, n.backups.Reserve()
 	err := n.copies.Round(ctx, leave)
 	if err == nil || errors.Is(err, copies.ErrUnread) {
 		err = errors.Join(err, verify(ctx, n.newestBlobs(ctx), leave))
@@ -62,13 +79,13 @@ func (n *Node) copyRound(ctx context.Context, verify func(context.Context, copie
 	defer b.mu.Unlock()
 	switch {
 	case err == nil:
-		b.copyFault = ""
+		b.round = ""
 	case errors.Is(err, protocol.ErrSpace):
-		b.copyFault = "the disk of the backups has no room for them"
+		b.round = "the disk of the backups has no room for them"
 	case errors.Is(err, copies.ErrUnread):
-		b.copyFault = "this node cannot read them"
+		b.round = "this node cannot read them"
 	default:
-		b.copyFault = "they could not be written or read back: the log says why"
+		b.round = "they could not be written or read back: the log says why"
 	}
 	if err != nil {
 		n.Log.Error("photos are not in the backup", "missing", n.copies.Missing(), "err", err)

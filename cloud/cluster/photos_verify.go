@@ -104,7 +104,7 @@ func (n *Node) scrubCopies(ctx context.Context) {
 		if today == done {
 			continue
 		}
-		err := n.copies.Scrub(ctx, n.allBlobs(ctx), n.roomForRecords())
+		err := n.copies.Scrub(ctx, n.allBlobs(ctx), n.backups.Reserve())
 		if ctx.Err() != nil {
 			return
 		}
@@ -113,8 +113,8 @@ func (n *Node) scrubCopies(ctx context.Context) {
 		} else {
 			done = today
 		}
-		n.backups.mu.Lock()
-		n.backups.unscrubbed = err != nil
-		n.backups.mu.Unlock()
+		n.copyFaults.mu.Lock()
+		n.copyFaults.unscrubbed = err != nil
+		n.copyFaults.mu.Unlock()
 	}
 }

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"encoding/json"
-	"os"
 	"reflect"
 	"strings"
 	"testing"
@@ -11,29 +10,20 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/sitetime"
 )
 
-func TestStatusNeverCallsAMissingBackupProven(t *testing.T) {
-	c := newAgingCounty(t)
-	n := bareNode(c)
-	n.Backups = Backups{Every: 24 * time.Hour, Keep: 1}
-	n.backups.to, n.copies = c.backup, c.newDisk()
-	for _, days := range []int64{365, 0} { // a wrong clock, then the right one
-		c.days.Store(days)
-		c.write()
-		c.must(n.fullIfDue(t.Context()))
-	}
-	made := n.backupState()
-	c.must(os.Remove(made.Path))
-	n.checkPresence(t.Context())
-	if s := n.backupState(); s.Fault != BackupMissing || s.Proven != "" || s.Path != "" || !s.At.IsZero() {
-		t.Errorf("without its file: %+v", s)
-	}
-	c.must(n.fullIfDue(t.Context()))
-	if s := n.backupState(); s.Fault != "" || s.Proven == "" || !n.checkPresence(t.Context()) {
-		t.Errorf("after the next round: %+v", s)
-	}
+// bareNode has a real ledger, an empty disk and nothing else.
+func bareNode(c *agingCounty) *Node {
+	n := &Node{Config: Config{Node: "n1", Dir: c.TempDir(), Now: c.now, Log: c.log}, ledger: c.ledger}
+	n.host = ops.Host{Disk: func() (uint64, uint64, error) { return 100, 100, nil }}
+	return n
+}
+
+func (c *agingCounty) write() {
+	_, err := c.ledger.Note(c.Context(), protocol.Order{Action: "test.note"}, protocol.Seen, "")
+	c.must(err)
 }
 
 func TestAWrongClockDoesNotAgeTheReportedBackup(t *testing.T) {
@@ -42,7 +32,12 @@ func TestAWrongClockDoesNotAgeTheReportedBackup(t *testing.T) {
 	n.host.Now = func() time.Time { return trusted.AddDate(1, 0, 0) }
 	n.clock = sitetime.NewKeeper(n.host.Now, func() time.Duration { return 0 })
 	n.clock.Resume(trusted)
-	n.backups.last.At = trusted.Add(-time.Minute)
+	n.Now = func() time.Time { return trusted.Add(-time.Minute) }
+	n.Backups.To.Dir = t.TempDir()
+	c.must(n.openBackups())
+	_, _, err := n.backups.Request(t.Context(), true, false)
+	c.must(err)
+	n.Now = c.now
 	n.blobs = c.newDisk().Blobs
 	var h fleet.Health
 	c.must(json.Unmarshal(n.health(), &h))

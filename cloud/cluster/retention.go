@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"xiangyi/cloud/cluster/internal/backup"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/fleet"
@@ -51,7 +52,7 @@ func (n *Node) freeBlobs(ctx context.Context) error {
 		return nil
 	}
 	// A node that returns after weeks knows its leader long before it has the records that name its blobs.
-	if err := n.awaitAcknowledged(ctx, catchUpTime); err != nil {
+	if err := n.awaitAcknowledged(ctx, backup.CatchUpTime); err != nil {
 		return err
 	}
 	if err := n.claimBlobs(ctx); err != nil {

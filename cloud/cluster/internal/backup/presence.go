@@ -1,4 +1,4 @@
-package cluster
+package backup
 
 import (
 	"context"
@@ -17,47 +17,45 @@ type presence struct {
 	provenGone bool // a file of the newest proven one
 }
 
-func (b *backups) isProvenGone() bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.provenGone
+func (m *Manager) isProvenGone() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.provenGone
 }
 
 // checkPresence lists the backup location, and reports whether the current chain is there. A missing file makes the
 // next backup full; a location that cannot be listed does not, but confirms nothing either.
-func (n *Node) checkPresence(ctx context.Context) bool {
-	b := &n.backups
-	chain := b.chain()
+func (m *Manager) checkPresence(ctx context.Context) bool {
+	chain := m.current()
 	if chain.Made.Name == "" {
 		return false
 	}
-	err := ledger.CheckBackup(ctx, b.to, chain.Made)
+	err := ledger.CheckBackup(ctx, m.To, chain.Made)
 	found := presence{chainGone: err != nil, provenGone: err != nil}
 	if chain.Proven != "" && !chain.isProven() {
-		found.provenGone = ledger.CheckBackup(ctx, b.to, ledger.Backup{Name: chain.Proven, Whole: chain.Proven}) != nil
+		found.provenGone = ledger.CheckBackup(ctx, m.To, ledger.Backup{Name: chain.Proven, Whole: chain.Proven}) != nil
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if ctx.Err() == nil && b.last.Made.Whole == chain.Made.Whole { // otherwise it may have been rotated meanwhile
-		b.presence = found
-		b.broken = b.broken || errors.Is(err, ledger.ErrWhole)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if ctx.Err() == nil && m.last.Made.Whole == chain.Made.Whole { // otherwise it may have been rotated meanwhile
+		m.presence = found
+		m.broken = m.broken || errors.Is(err, ledger.ErrWhole)
 	}
 	return err == nil
 }
 
-// refreshPresence is checkPresence for a status request. One look runs at a time.
-func (n *Node) refreshPresence(ctx context.Context) {
-	b := &n.backups
-	if b.to == nil || !b.looking.TryLock() {
+// Refresh is checkPresence for a status request. One look runs at a time.
+func (m *Manager) Refresh(ctx context.Context) {
+	if !m.looking.TryLock() {
 		return
 	}
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		defer b.looking.Unlock()
+		defer m.looking.Unlock()
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 		defer cancel()
-		n.checkPresence(ctx)
+		m.checkPresence(ctx)
 	}()
 	select {
 	case <-done:
