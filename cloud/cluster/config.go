@@ -23,6 +23,7 @@ import (
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/gmline"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -78,6 +79,7 @@ type Config struct {
 	Small      bool           // the machine has little memory to give: a desk, a test
 	Disk       store.DiskSize // of which photos leave the records their part
 	Check      string         // where anybody can check a paper's code: "https://health.example"; empty: the code says only its path
+	Checks     scrub.Budget   // of the background checks, a day
 	Seed       []care.Request // what a new county begins with; each has a key and is done once
 
 	Now  func() time.Time

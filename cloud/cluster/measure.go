@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"xiangyi/protocol/host/ops"
+	"xiangyi/replication/scrub"
 )
 
 // measure writes this node's figures.
@@ -14,6 +15,7 @@ func (n *Node) measure(ctx context.Context, m *ops.Metrics) error {
 	}
 	m.Machine(s.Machine)
 	s.Storage.Measure(m.Gauge)
+	scrub.Measure(s.Checks, m.Gauge)
 	m.Counter("xiangyi_blobs_damaged_total", "Blob files that failed verification.", float64(s.DamagedBlobs))
 	m.Gauge("xiangyi_node_leader", "This node leads and serves.", ops.Bool(s.Leader))
 	m.Gauge("xiangyi_node_term", "Term of the group.", float64(s.Term))

@@ -59,7 +59,6 @@ type Node struct {
 	inbox     *hospital.Inbox // nil: no hospital
 	host      ops.Host
 	census    *census
-	rows      store.RowWatch
 	keeper    *gatekeeper
 	hearsay   hearsay
 	board     *board
@@ -183,7 +182,6 @@ func (n *Node) openLedger() (err error) {
 		return err
 	}
 	n.resumeClock()
-	n.rows.Check, n.rows.Now, n.rows.Log = n.ledger.CheckRows, n.Now, n.Log
 	n.keeper = newGatekeeper(&n.Config, n.ledger)
 	n.keeper.now = n.admissionTime
 	return nil
@@ -213,7 +211,7 @@ func (n *Node) listen() error {
 
 func (n *Node) ledgerOptions() ledger.Options {
 	o := ledger.Options{Node: n.Node(), Dir: n.Dir, Bind: n.Raft, TLS: nodesOnly(n.TLS), Keys: n.keys, Kinds: care.Kinds(n.roster),
-		Rand: n.Rand, Now: n.Now, Log: n.Log, Small: n.Small, Via: n.Via, Rejoin: n.Join}
+		Rand: n.Rand, Now: n.Now, Log: n.Log, Small: n.Small, Via: n.Via, Rejoin: n.Join, Checks: n.Checks}
 	if n.clock != nil {
 		o.Clock, o.Outvoted = n.clock.State, n.clockOutvoted
 	}
@@ -269,7 +267,6 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.carry.older)
 	run(n.carry.recordings)
 	run(n.retainBlobs)
-	run(n.rows.Run)
 	if n.backups != nil {
 		run(n.backups.Run)
 	}

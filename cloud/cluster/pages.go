@@ -30,6 +30,7 @@ import (
 	"xiangyi/protocol/seal"
 	"xiangyi/protocol/sitetime"
 	"xiangyi/replication"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -168,6 +169,8 @@ type Status struct {
 	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
 	Recovery     *Recovery    `json:"recovery,omitempty"`     // on a lone node that is damaged
 
+	Checks []scrub.Status `json:"checks,omitempty"` // the background checks
+
 	Addresses        []AddressMismatch `json:"addresses,omitempty"`
 	MissingBackupDir string            `json:"missingBackupDir,omitempty"`
 
@@ -256,10 +259,11 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		return Status{}, err
 	}
 	s := Status{Node: n.Node(), Leader: l.Serving, LeaderID: l.Leader, Term: l.Term, Applied: l.Command, State: l.Hash.String(),
-		Backup: n.backupState(), Rows: n.rows.State(), Last: n.ledger.Last(), Connected: n.gate.Connected(), Quarantine: l.Quarantine,
+		Backup: n.backupState(), Rows: n.ledger.Rows(), Last: n.ledger.Last(), Connected: n.gate.Connected(), Quarantine: l.Quarantine,
 		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(),
 		RestoreAudit: n.ledger.RestoreAudit()}
 	s.Storage, s.DamagedBlobs = n.storage(), n.blobs.Damaged()
+	s.Checks = n.ledger.Checks().Status()
 	s.Addresses, s.MissingBackupDir = n.addressMismatches(), n.missingBackupDir()
 	s.PeerStorage = n.hearsay.damaged(n.Now())
 	s.Comeback, s.Rollback = n.comeback(ctx)

@@ -187,7 +187,7 @@ func (a *auditor) tree(head *proof.Head) error {
 		a.next = a.size
 		return a.fault(fmt.Sprintf("the log ends before it; the head that was kept speaks of %d entries", head.Size))
 	}
-	if err := a.nodes(); err != nil || head == nil {
+	if err := a.nodes(0, a.size); err != nil || head == nil {
 		return err
 	}
 	root, err := rootOf(a.s, head.Size)
@@ -218,7 +218,8 @@ type auditor struct {
 	next uint64
 	tile []leafAt
 
-	papers map[protocol.Rev]seal.Digest // what returned revisions are, by the papers so far
+	papers  map[protocol.Rev]seal.Digest // what returned revisions are, by the papers so far
+	partial bool                         // the walk began after the first entry, so papers may lack earlier ones
 
 	newest
 }
@@ -289,10 +290,10 @@ func (a *auditor) leaf() (out leafAt, err error) {
 	return a.tile[n], nil
 }
 
-// nodes compares the roots of complete trees with what is below them.
-func (a *auditor) nodes() error {
+// nodes compares the roots of complete trees with what is below them, for the trees that the entries from..to complete.
+func (a *auditor) nodes(from, to uint64) error {
 	for height, span := byte(tileHeight), uint64(tileSize); span <= a.size; height, span = height+tileHeight, span*tileSize {
-		for index := range a.size / span {
+		for index := from / span; index < to/span; index++ {
 			stored, err := readNode(a.s, height, index)
 			if err != nil {
 				return err

@@ -209,7 +209,7 @@ func (l *Ledger) Health() store.Health {
 		return health
 	}
 	defer h.give()
-	return h.Health(health, l.opts.Now())
+	return h.Health(health, l.opts.Now()).CheckedBy(l.checks)
 }
 
 // Incomplete reports whether this node is being refilled after damage, and may lack any record.

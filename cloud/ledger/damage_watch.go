@@ -3,7 +3,6 @@ package ledger
 import (
 	"context"
 	"errors"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -11,12 +10,7 @@ import (
 	"xiangyi/protocol"
 )
 
-const (
-	watchEvery    = 250 * time.Millisecond
-	firstLogScrub = time.Minute
-	logScrubEvery = 6 * time.Hour
-	segmentPause  = 4 * time.Second // 16 MB a second, as for tables
-)
+const watchEvery = 250 * time.Millisecond
 
 // watchStorage stops the node when a reader or the scrub has found its records damaged. An idle follower would
 // otherwise go on voting. It also keeps the marker that says whether a refill is possible.
@@ -54,23 +48,6 @@ func (l *Ledger) votersMarker() (now, other string) {
 		return loneName, sharedName
 	}
 	return "", ""
-}
-
-// scrubLog also covers entries of older releases, which have no checksum of their own.
-func (l *Ledger) scrubLog(ctx context.Context) {
-	for wait := firstLogScrub; protocol.Pause(ctx, wait) == nil; wait = logScrubEvery {
-		segments, err := raftadapter.Segments(filepath.Join(l.opts.Dir, logName))
-		for i := 0; err == nil && i < len(segments); i++ {
-			if err = raftadapter.CheckSegment(segments[i]); err == nil && protocol.Pause(ctx, segmentPause) != nil {
-				return
-			}
-		}
-		if errors.Is(err, raftadapter.ErrLogDamaged) {
-			l.machine.stop(err)
-		} else if err != nil {
-			l.log.Error("the log cannot be verified", "error", err)
-		}
-	}
 }
 
 // noteLogDamage has the next start replace the log, although its check reads only the newest files.

@@ -15,7 +15,7 @@
 //	datadir, snapshot_*             the data directory and state transfer
 //	backup*, restore*               backups, and recovery of a whole county
 //	county_incarnation              positions that do not repeat after a return to an older disk image
-//	proof_*, audit*, index_check    the Merkle log and integrity checks
+//	proof_*, audit*, *check*        the Merkle log and integrity checks
 //	key_*, format_level             key rotation and erasure; rolling upgrades
 //	simulation_*, offline_access    the state machine without raft, for the simulator and benchmarks
 //	internal/dump                   the stream format of snapshots and backups

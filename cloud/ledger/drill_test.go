@@ -306,6 +306,7 @@ func TestACountyComesBackFromItsBackup(t *testing.T) {
 		t.Error(err)
 	}
 	for id, m := range c.members {
+		expectSoundInPieces(t, m.Ledger)
 		if err := m.Audit(t.Context(), &paper.Statement.From, c.public); err != nil {
 			t.Errorf("%s: %v", id, err)
 		}
@@ -419,6 +420,7 @@ func TestABurntStationIsGivenUpAndWhatItToldOthersStays(t *testing.T) {
 	c.once([]protocol.Position{told})
 	b.sync() // it was found under the ashes
 	c.once([]protocol.Position{told})
+	expectSoundInPieces(t, c.leader().Ledger)
 	if err := c.leader().Audit(t.Context(), nil, c.public); err != nil {
 		t.Error(err)
 	}

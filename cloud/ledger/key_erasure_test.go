@@ -107,6 +107,7 @@ func TestAnOlderBackupBringsNobodyBackWhoWasDestroyed(t *testing.T) {
 	}); err != nil {
 		t.Error(err)
 	}
+	expectSoundInPieces(t, leader.Ledger)
 	if err := leader.Audit(t.Context(), nil, c.public); err != nil {
 		t.Errorf("the audit: %v", err)
 	}

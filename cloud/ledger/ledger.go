@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 
 	"xiangyi/protocol"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -40,6 +41,9 @@ type Ledger struct {
 	losses       losses
 	restoreAudit atomic.Pointer[RestoreAudit]
 	health       atomic.Pointer[store.Health]
+
+	checks *scrub.Runner
+	rows   store.RowWatch
 
 	left    sync.Once
 	removed chan struct{} // closed when this node does not belong any more
@@ -72,6 +76,7 @@ func Open(o Options) (*Ledger, error) {
 	}
 	l := &Ledger{opts: o, log: o.Log.With("node", o.Node), orders: make(chan *order, mostOrders),
 		halted: make(chan struct{}), stopped: make(chan struct{}), fresh: make(chan struct{}, 1), removed: make(chan struct{})}
+	l.openChecks()
 	if err := l.openOrRefill(); err != nil {
 		return nil, err
 	}
@@ -155,7 +160,7 @@ func (l *Ledger) Run(ctx context.Context) error {
 	work.Go(func() { l.learn(ctx) })
 	work.Go(func() { l.auditRestored(ctx) })
 	work.Go(func() { l.watchStorage(ctx) })
-	work.Go(func() { l.scrubLog(ctx) })
+	work.Go(func() { _ = l.checks.Run(ctx) }) // it ends only with the context
 	var err error
 	select {
 	case <-ctx.Done():

@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
+	"xiangyi/replication/scrub"
 )
 
 // Options opens one node of a county. Node, Dir, Peers, Keys, Rand and Now are
@@ -39,6 +40,7 @@ type Options struct {
 	Outvoted func() bool
 
 	Timeouts  Timeouts
+	Checks    scrub.Budget   // of the background checks, a day
 	Log       *slog.Logger   // nil: slog.Default
 	Small     bool           // a machine with little memory: a desk, a test
 	Rejoin    bool           // this node lost its disk: see DESIGN.md, "Membership"

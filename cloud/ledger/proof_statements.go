@@ -109,7 +109,9 @@ func (a *auditor) returned(at protocol.Cursor, want leafAt, c *protocol.Change) 
 		if w.Ref.IsZero() {
 			continue
 		}
-		if a.papers[c.Rev(n)] != markOf(c, n) || w.Value != nil && !a.s.Committed(c.Rev(n), w) {
+		mark, seen := a.papers[c.Rev(n)]
+		differs := mark != markOf(c, n) && (seen || !a.partial)
+		if differs || w.Value != nil && !a.s.Committed(c.Rev(n), w) {
 			return &Fault{a.next, c.Position.String(), "is not what a station gave back"}
 		}
 	}

@@ -175,6 +175,7 @@ func TestAnEpochNeedsAQuorumAndBeginsOnce(t *testing.T) {
 			t.Errorf("%s is doubtful: %v, %v", p, doubt, err)
 		}
 	}
+	expectSoundInPieces(t, leader.Ledger)
 	r.check(leader.Audit(t.Context(), nil, r.public))
 	statement, err := leader.ProveRestored(t.Context(), 0)
 	r.check(err)
@@ -203,6 +204,7 @@ func TestOnlyASignedReceiptMovesAnEpochAheadOfTheClock(t *testing.T) {
 	if leader.Epoch() <= report.Epoch {
 		t.Error("the epoch is not beyond a signed receipt")
 	}
+	expectSoundInPieces(t, leader.Ledger)
 	r.check(leader.Audit(t.Context(), nil, r.public))
 }
 

@@ -23,6 +23,7 @@ import (
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
+	"xiangyi/replication/scrub"
 )
 
 // doTime is how long a page waits for its deed: the disk is here.
@@ -179,6 +180,7 @@ func (s *Station) measure(_ context.Context, m *ops.Metrics) error {
 	}
 	m.Machine(st.Machine)
 	st.Storage.Measure(m.Gauge)
+	scrub.Measure(st.Checks, m.Gauge)
 	m.Counter("xiangyi_blobs_damaged_total", "Blob files that failed verification.", float64(st.DamagedBlobs))
 	m.Gauge("xiangyi_line_up", "The line to the county stands.", ops.Bool(st.Line))
 	m.Gauge("xiangyi_waiting", "Changes that the county does not hold.", float64(st.Waiting))

@@ -28,6 +28,7 @@ import (
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -59,6 +60,7 @@ type Station struct {
 	heads     heads
 	reporter  reporter
 	rows      store.RowWatch
+	checks    *scrub.Runner
 	standing  atomic.Pointer[protocol.Refusal] // why the county takes nothing from here; nil: as far as is known it does
 	stranded  atomic.Bool                      // not level since the start or an outage: see awaitLevel
 
@@ -99,7 +101,8 @@ func open(c Config) (_ *Station, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	s.rows.Check, s.rows.Now, s.rows.Log = s.store.CheckRows, s.Now, c.Log
+	s.rows.Now, s.rows.Log = s.Now, c.Log
+	s.checks = scrub.Open(filepath.Join(c.Dir, "CHECKS"), s.Now, c.Log, s.store.Jobs(&s.rows, scrub.StationBudget)...)
 	if err = s.keepSecrets(); err != nil {
 		return nil, err
 	}
@@ -269,7 +272,7 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.update)
 	run(func(ctx context.Context) error { return s.react(ctx, history) })
 	run(s.renew)
-	run(s.rows.Run)
+	run(s.checks.Run)
 	run((&care.Clerk{Engine: s.engine, Store: s.store, Roster: s.roster, Pause: minute, Log: s.Log}).Run)
 	run(web.Serve(s.listeners[0], s.Panel.Only(s.unlessEmpty(s.kiosk), elsewhere, s.Log), grace))
 	run(web.Serve(s.listeners[1], s.unlessEmpty(s.desk), grace))

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/link"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -51,6 +52,8 @@ type Status struct {
 	Storage      store.Health `json:"storage,omitzero"`
 	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
 	Import       Import       `json:"import,omitzero"`
+
+	Checks []scrub.Status `json:"checks,omitempty"` // the background checks
 
 	Equipment    []equipment.Said `json:"equipment,omitempty"`    // every device's state, as on the desk
 	BrokerDamage []Unread         `json:"brokerDamage,omitempty"` // damaged files of the broker that held no reading
@@ -93,7 +96,8 @@ func (s *Station) verify(w http.ResponseWriter, r *http.Request) {
 // Status gathers it. Of a damaged store it gives what can be read.
 func (s *Station) Status() (Status, error) {
 	st, err := s.status()
-	st.Storage, st.DamagedBlobs = s.repair.Health(), s.blobs.Damaged()
+	st.Storage, st.DamagedBlobs = s.repair.Health().CheckedBy(s.checks), s.blobs.Damaged()
+	st.Checks = s.checks.Status()
 	st.Import = importState(s.Dir)
 	if errors.Is(err, store.ErrDamaged) && st.Storage.State == store.Damaged {
 		return st, nil

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store/internal/lsm"
 )
 
@@ -31,7 +32,7 @@ type Health struct {
 	Kept     string      `json:"kept,omitempty"`    // directory of the damaged store
 	Unsent   bool        `json:"unsent,omitempty"`  // Changes that the county never received may be lost in it
 	Empty    bool        `json:"empty,omitempty"`   // the replacement began empty, so a missing record proves nothing
-	Scrubbed time.Time   `json:"scrubbed,omitzero"` // when all tables were last found sound
+	Scrubbed time.Time   `json:"scrubbed,omitzero"` // every table was found sound, or written, since
 
 	Missing  time.Time `json:"missing,omitzero"`   // since when a data directory that held records is absent; see MachineMark
 	Returned bool      `json:"returned,omitempty"` // it is back, and the one that stood in for it is absent
@@ -68,6 +69,14 @@ func (h Health) At(now time.Time) Health {
 	}
 	if h.Kept == "" && now.Sub(h.Since) > lsm.KeptFor {
 		return Health{Scrubbed: h.Scrubbed}
+	}
+	return h
+}
+
+// CheckedBy takes into account how far a runner of Jobs has verified the tables.
+func (h Health) CheckedBy(r *scrub.Runner) Health {
+	if oldest := r.Oldest(tablesJob); oldest.After(h.Scrubbed) {
+		h.Scrubbed = oldest
 	}
 	return h
 }

@@ -147,7 +147,7 @@ func (c *rowCheck) records(visit func(ref protocol.Ref, key string, value []byte
 					return err
 				}
 				for key, value := range rows {
-					if c.counts(key[0]) {
+					if c.judged(key[0]) {
 						visit(ref, key, value)
 					}
 				}
@@ -164,16 +164,16 @@ func (c *rowCheck) records(visit func(ref protocol.Ref, key string, value []byte
 	return c.ctx.Err()
 }
 
-// counts reports whether a sort of rows is judged: not one that is being made, or taken away.
-func (c *rowCheck) counts(row byte) bool {
-	f := &c.specs.finding
+// judged reports whether a sort of rows is judged: not one that is being made, or taken away.
+func (s *Snapshot) judged(row byte) bool {
+	f := &s.specs.finding
 	return row != other(f.by.row) || f.next == nil && f.gone == nil
 }
 
 // stored visits every row that is there.
 func (c *rowCheck) stored(visit func(key, value []byte) error) error {
 	for _, kind := range []byte{rowIndex, rowOther, rowFollow} {
-		if !c.counts(kind) {
+		if !c.judged(kind) {
 			continue
 		}
 		n := 0

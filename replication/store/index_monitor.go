@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 )
 
-// RowWatch has a host's index rows checked each day, and remembers what was wrong with them.
+// RowWatch remembers what was wrong with a host's index rows. Hosts check them with Jobs; Check is for Run.
 type RowWatch struct {
 	Check func(ctx context.Context, pause time.Duration) ([]RowFault, error) // DB.CheckRows, or the ledger's
 	Now   func() time.Time
@@ -22,7 +22,7 @@ type RowWatch struct {
 
 // RowState is what is known since the start.
 type RowState struct {
-	Checked time.Time `json:"checked,omitzero"` // when all rows were looked at last
+	Checked time.Time `json:"checked,omitzero"` // when a pass over all rows last ended
 	Altered time.Time `json:"altered,omitzero"` // when some were found last that differ from their records
 	Rows    int       `json:"rows,omitzero"`    // how many; more may have been beside them, and are mended too
 	First   string    `json:"first,omitzero"`   // kind, index and record
@@ -34,7 +34,7 @@ const (
 	rowsPause = 20 * time.Millisecond
 )
 
-// Run works until the context ends.
+// Run checks all rows each day, whatever their number, until the context ends.
 func (w *RowWatch) Run(ctx context.Context) error {
 	for wait := firstRows; ; wait = nextRows {
 		if err := protocol.Pause(ctx, wait); err != nil {
@@ -49,17 +49,18 @@ func (w *RowWatch) Run(ctx context.Context) error {
 				w.Log.Error("index rows cannot be checked", "error", err)
 			}
 		}
-		for _, f := range found[:min(len(found), 20)] {
-			w.Log.Error("an index row was altered on the disk, and is put right", "kind", string(f.Ref.Kind), "index", f.Index, "record", string(f.Ref.ID))
-		}
-		w.note(found, err)
+		w.note(found, err == nil)
 	}
 }
 
-func (w *RowWatch) note(found []RowFault, err error) {
+// note logs what was mended. ended says that all rows have had their turn.
+func (w *RowWatch) note(found []RowFault, ended bool) {
+	for _, f := range found[:min(len(found), 20)] {
+		w.Log.Error("an index row was altered on the disk, and is put right", "kind", string(f.Ref.Kind), "index", f.Index, "record", string(f.Ref.ID))
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if err == nil {
+	if ended {
 		w.state.Checked = w.Now()
 	}
 	if len(found) > 0 {

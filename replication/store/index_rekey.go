@@ -143,8 +143,8 @@ func (b *Batch) spare(fresh []rowSet) error {
 }
 
 // rowsAfter lists the keys of a sort of rows behind one.
-func (b *Batch) rowsAfter(sort byte, after []byte, most int) (keys [][]byte) {
-	it := b.txn.walk(walk{prefix: []byte{sort}})
+func (s *Snapshot) rowsAfter(sort byte, after []byte, most int) (keys [][]byte) {
+	it := s.txn.walk(walk{prefix: []byte{sort}})
 	defer it.close()
 	from := []byte{sort}
 	if len(after) > 0 {

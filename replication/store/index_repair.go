@@ -16,17 +16,20 @@ func (d *DB) CheckRows(ctx context.Context, pause time.Duration) (faults []RowFa
 		err = d.Snapshot(ctx, func(s *Snapshot) error { found, err = s.CheckRows(ctx, pause); return err })
 		return found, err
 	}
-	step := func(work func(*Batch) (bool, error)) (done bool, err error) {
-		_, err = d.submit(ctx, &job{alone: true, work: func(*round) (protocol.Change, error) {
-			return protocol.Change{}, d.core.Update(func(b *Batch) (err error) { done, err = work(b); return err })
-		}})
-		return done, err
-	}
+	step := func(work func(*Batch) (bool, error)) (bool, error) { return d.between(ctx, work) }
 	faults, err = MendAll(ctx, look, step)
 	if err != nil && !errors.Is(err, ErrReindexing) {
 		return faults, fmt.Errorf("check index rows: %w", err)
 	}
 	return faults, err
+}
+
+// between does a piece of work in a transaction of its own, between two commits.
+func (d *DB) between(ctx context.Context, work func(*Batch) (bool, error)) (done bool, err error) {
+	_, err = d.submit(ctx, &job{alone: true, work: func(*round) (protocol.Change, error) {
+		return protocol.Change{}, d.core.Update(func(b *Batch) (err error) { done, err = work(b); return err })
+	}})
+	return done, err
 }
 
 // MendAll looks and mends until nothing differs, or what was mended differs again: then more than a row is wrong. step does

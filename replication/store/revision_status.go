@@ -17,6 +17,16 @@ func (s *Snapshot) Standing(rev protocol.Rev, ref protocol.Ref) (part, newest bo
 	return err == nil, slices.Contains(record.heads, rev), err
 }
 
+// HasHeads reports whether a revision's record has any newest revision.
+func (s *Snapshot) HasHeads(rev protocol.Rev) (bool, error) {
+	row, err := s.revision(rev)
+	if err != nil {
+		return false, err
+	}
+	record, err := s.record(row.write.Ref)
+	return len(record.heads) > 0, err
+}
+
 // Destroyed reports whether this store has applied a revision's destruction. An unknown revision is not destroyed.
 func (s *Snapshot) Destroyed(rev protocol.Rev) (bool, error) {
 	row, _, err := s.part(rev)

@@ -19,7 +19,7 @@ import (
 	"github.com/dgraph-io/ristretto/v2/z"
 )
 
-// startBudget is how many bytes of tables are verified whole before Badger opens. The first scrub reads the others.
+// startBudget is how many bytes of tables are verified whole before Badger opens. The others wait for their turn.
 const startBudget = 128 << 20
 
 // KeptFor is how long the original of a repaired file stays.

@@ -20,14 +20,9 @@ import (
 	"xiangyi/protocol"
 )
 
-const (
-	settleEvery = time.Second
-	firstScrub  = time.Hour // a station may be switched off each evening
-	scrubEvery  = 6 * time.Hour
-	scrubRate   = 16 << 20 // bytes a second
-)
+const settleEvery = time.Second
 
-// Guard verifies the tables of an open database: all of them in a paced scrub, and each one that compaction consumed.
+// Guard verifies the tables of an open database: each one that compaction consumed, and others on request.
 type Guard struct {
 	db     *badger.DB
 	dir    string
@@ -53,13 +48,11 @@ type pin struct {
 }
 
 // NewGuard starts guarding. failed is called once, with the first damage found; the database should then be closed and
-// opened again after Check. With scrubNow the first scrub does not wait.
-func NewGuard(db *badger.DB, scrubNow bool, log *slog.Logger, failed func(error)) *Guard {
+// opened again after Check. partial says that Check has not read every table.
+func NewGuard(db *badger.DB, partial bool, log *slog.Logger, failed func(error)) *Guard {
 	g := &Guard{db: db, dir: db.Opts().Dir, log: log, failed: failed}
 	g.pin = g.newPin()
-	wait := time.Duration(0)
-	if !scrubNow {
-		wait = firstScrub
+	if !partial {
 		g.scrubbed.Store(time.Now().Unix())
 	}
 	ctx, stop := context.WithCancel(context.Background())
@@ -67,11 +60,6 @@ func NewGuard(db *badger.DB, scrubNow bool, log *slog.Logger, failed func(error)
 	g.work.Go(func() {
 		for protocol.Pause(ctx, settleEvery) == nil {
 			g.note(ctx, g.settle())
-		}
-	})
-	g.work.Go(func() {
-		for ; protocol.Pause(ctx, wait) == nil; wait = scrubEvery {
-			g.note(ctx, g.verifyAll(ctx, true))
 		}
 	})
 	return g
@@ -100,8 +88,26 @@ func (g *Guard) Scrubbed() time.Time {
 	return time.Time{}
 }
 
-// Verify reads every table at full speed. If it succeeds, no read that ended before it began has skipped a row.
-func (g *Guard) Verify(ctx context.Context) error { return g.verifyAll(ctx, false) }
+// VerifyNext verifies the first table whose ID is above after. It returns ID 0 if there is none.
+func (g *Guard) VerifyNext(after uint64) (id uint64, size int64, err error) {
+	for _, t := range g.db.Tables() {
+		if t.ID > after && (id == 0 || t.ID < id) {
+			id, size = t.ID, int64(t.OnDiskSize)
+		}
+	}
+	if id == 0 {
+		return 0, 0, nil
+	}
+	return id, size, g.verifyLive(id)
+}
+
+// Newest is the highest ID of a table.
+func (g *Guard) Newest() (newest uint64) {
+	for id := range g.live() {
+		newest = max(newest, id)
+	}
+	return newest
+}
 
 // Confirm verifies the tables that hold keys with a prefix.
 func (g *Guard) Confirm(prefix []byte) error {
@@ -117,18 +123,14 @@ func (g *Guard) Confirm(prefix []byte) error {
 	return g.settle()
 }
 
-func (g *Guard) verifyAll(ctx context.Context, paced bool) error {
+// Verify reads every table at full speed. If it succeeds, no read that ended before it began has skipped a row.
+func (g *Guard) Verify(ctx context.Context) error {
 	for _, t := range g.db.Tables() {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		if err := g.verifyLive(t.ID); err != nil {
 			return err
-		}
-		if paced {
-			if err := protocol.Pause(ctx, time.Duration(t.OnDiskSize)*time.Second/scrubRate); err != nil {
-				return err
-			}
 		}
 	}
 	if err := g.settle(); err != nil {
