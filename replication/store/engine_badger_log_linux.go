@@ -37,6 +37,9 @@ func watchMemtableLog(dir string, log *slog.Logger) *memtableLog {
 
 // committed advises the next log, if Badger has begun it.
 func (m *memtableLog) committed() {
+	if m == nil { // the records are read-only
+		return
+	}
 	name := fmt.Sprintf("%05d.mem", m.number+1)
 	var file unix.Stat_t
 	if unix.Stat(filepath.Join(m.dir, name), &file) != nil {
