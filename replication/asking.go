@@ -224,9 +224,10 @@ func (d *Downlink) learn(q *question, err error) {
 	}
 }
 
-// follows names what the station follows now.
+// follows names what the station follows now. It hashes the list only when that has changed.
 func (d *Downlink) follows() [8]byte {
-	scopes := slices.Clone(d.Shelf.Scopes())
-	slices.Sort(scopes)
-	return SumScopes(scopes)
+	if scopes := d.Shelf.Scopes(); !slices.Equal(scopes, d.named) {
+		d.named, d.name = scopes, SumScopes(slices.Sorted(slices.Values(scopes)))
+	}
+	return d.name
 }

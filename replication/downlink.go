@@ -73,6 +73,8 @@ type Downlink struct {
 	apart      time.Time        // since when the county sees another following; zero: it does not
 	patience   time.Duration    // before that has every scope walked again
 	looked     time.Time        // when a difference was last looked for; zero since digests were equal
+	named      []protocol.Scope // what follows last saw
+	name       [8]byte          // and its SumScopes
 
 	suspicion   suspicion
 	unconfirmed [protocol.Lanes]bool // under mu

@@ -39,10 +39,11 @@ type Account struct {
 
 // Serve answers a pull from one look at the county's records.
 func Serve(s *store.Snapshot, ledger Ledger, p Pull) (Answer, error) {
-	scopes, err := Following(s, p.Site)
+	set, err := s.FollowSet(p.Site)
 	if err != nil {
 		return Answer{}, fmt.Errorf("serve: %w", err)
 	}
+	scopes := set.Scopes
 	a := Answer{Position: p.Position, AsOf: s.Last(), Dictionary: frame.Offered, Scopes: scopes}
 	if a.Held, err = ledger.held(s, p); err != nil {
 		return Answer{}, fmt.Errorf("serve: %w", err)
@@ -84,11 +85,8 @@ func Serve(s *store.Snapshot, ledger Ledger, p Pull) (Answer, error) {
 		return Answer{}, fmt.Errorf("serve: feed: %w", err)
 	}
 	// A node that is behind the station has nothing to compare.
-	if !a.More && !standing.Owes && len(a.Waits) < mostWaits && SumScopes(scopes) == p.Follows && s.Last() >= p.Position {
-		a.Compared = true
-		if a.Digest, err = s.Digest(scopes); err != nil {
-			return Answer{}, fmt.Errorf("serve: %w", err)
-		}
+	if !a.More && !standing.Owes && len(a.Waits) < mostWaits && set.Name == p.Follows && s.Last() >= p.Position {
+		a.Compared, a.Digest = true, set.Digest
 	}
 	return a, nil
 }
@@ -157,7 +155,8 @@ func (l Ledger) held(s *store.Snapshot, p Pull) ([]store.Mark, error) {
 // read takes from the feed what concerns the station and did not come from it.
 func (a *Answer) read(s *store.Snapshot, p Pull, scopes []protocol.Scope, budget int) error {
 	read := 0
-	return s.EachRecent(p.Position, func(at protocol.Cursor, c protocol.Change) (bool, error) {
+	wanted := func(c *protocol.Change) bool { return !p.has(c.Position) && p.Concerns(c, scopes) }
+	return s.EachRecentOpening(p.Position, wanted, func(at protocol.Cursor, c protocol.Change) (bool, error) {
 		if read == readMost || budget <= 0 || len(a.Changes) == protocol.MaxFrameCount {
 			a.More = true
 			return false, nil
@@ -221,11 +220,6 @@ func (p *Pull) Concerns(c *protocol.Change, scopes []protocol.Scope) bool {
 // Following lists the scopes of a station, sorted: the catalogue, its own, and
 // what its Follow records say.
 func Following(s *store.Snapshot, site protocol.Site) ([]protocol.Scope, error) {
-	scopes, err := s.Following(site)
-	if err != nil {
-		return nil, err
-	}
-	scopes = append(slices.Clone(scopes), protocol.CatalogueScope, protocol.SiteScope(site))
-	slices.Sort(scopes)
-	return slices.Compact(scopes), nil
+	set, err := s.FollowSet(site)
+	return slices.Clone(set.Scopes), err
 }

@@ -98,14 +98,7 @@ const (
 var errWire = errors.New("message cut short or of another version")
 
 // SumScopes names a set of scopes in 8 bytes; the list must be sorted.
-func SumScopes(scopes []protocol.Scope) [8]byte {
-	h := seal.NewDigest()
-	for _, s := range scopes {
-		_, _ = io.WriteString(h, string(s)) // a hash does not fail
-		_, _ = h.Write([]byte{0})
-	}
-	return [8]byte(h.Sum(nil)[:8])
-}
+func SumScopes(scopes []protocol.Scope) [8]byte { return store.SumScopes(scopes) }
 
 // AppendPull appends the request as it travels.
 func AppendPull(b []byte, p *Pull) []byte {

@@ -21,6 +21,7 @@ type Batch struct {
 	bytes, rows int
 	made        *Overlay // of the round that this batch stores: index rows made already
 	changed     []string // keys of those rows that looks remember, up to mostChanged
+	scopeWrites []scopeWrite
 	fed         []protocol.Item
 	rewrote     bool                      // something that the feed told is another thing now, or gone
 	summed      map[protocol.Scope]uint64 // digest rows that this batch wrote
@@ -55,6 +56,9 @@ func (b *Batch) delete(key []byte) error {
 func (b *Batch) remembered(key []byte) {
 	if (key[0] == rowRecord || key[0] == rowRevision) && len(b.changed) < mostChanged {
 		b.changed = append(b.changed, string(key))
+	}
+	if w, ok := scopeWriteOf(key); ok {
+		b.scopeWrites = append(b.scopeWrites, w)
 	}
 }
 

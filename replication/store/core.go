@@ -49,6 +49,7 @@ type Core struct {
 	opened  opened
 	recent  recent
 	sums    sums
+	follows followCache
 
 	writing sync.Mutex // one Update at a time
 	specs   atomic.Pointer[specSet]
@@ -203,6 +204,7 @@ func (c *Core) Update(change func(*Batch) error) error {
 		c.respecs.Add(1)
 	}
 	c.recent.change(b.changed)
+	c.follows.announce(c.recent.begin()+1, b.scopeWrites)
 	if err := txn.commit(); err != nil {
 		return c.fail(fmt.Errorf("commit: %w: %w", ErrDisk, err))
 	}

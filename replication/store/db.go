@@ -59,6 +59,9 @@ type DB struct {
 	last  atomic.Uint64 // cursor of the newest feed item
 	state atomic.Pointer[condition]
 
+	heard         atomic.Uint64 // the downlink's position, which its row may trail; 0: read the row
+	positionSaved time.Time     // when that row was last written; theirs who may store
+
 	watch struct {
 		sync.Mutex
 		changed chan struct{}

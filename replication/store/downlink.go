@@ -31,37 +31,11 @@ type Mark struct {
 	Seq         protocol.Seq
 }
 
-// Position is the place in the county's ledger up to which this station heard.
-func (d *DB) Position() (at protocol.Cursor, err error) {
-	err = d.look(func(s *Snapshot) (err error) { at, err = s.position(); return err })
-	return at, err
-}
-
-// AsOf is the place in the county's ledger, at or behind Position, as of which
-// walks and marks came.
-func (d *DB) AsOf() (at protocol.Cursor, err error) {
-	err = d.look(func(s *Snapshot) (err error) { at, err = s.asOf(); return err })
-	return at, err
-}
-
-func (s *Snapshot) asOf() (protocol.Cursor, error) {
-	at, err := s.position()
-	if err != nil {
-		return 0, err
-	}
-	n, err := s.number(MetaKey(metaAsOf))
-	return max(at, protocol.Cursor(n)), err
-}
-
-func (s *Snapshot) position() (protocol.Cursor, error) {
-	n, err := s.number(MetaKey(metaPosition))
-	return protocol.Cursor(n), err
-}
-
 // Absorb stores an answer with its new position. A large one takes several
 // transactions, the position moving in the last; a repeat after a crash between
 // them changes nothing. A Change that cannot be applied parks, see Parked, and
-// what follows goes on.
+// what follows goes on. An answer that only moves the position is stored at most
+// once a positionInterval.
 //
 // Errors: ErrGap for an answer that continues another position; ErrFork when the
 // county holds Changes under our present incarnation that we never wrote;
@@ -93,7 +67,7 @@ func (d *DB) Walked() <-chan struct{} {
 // absorb stores by itself; the round that it stands in stays empty.
 func (r *round) absorb(a *Arrival) error {
 	d := r.db
-	at, err := r.s.position()
+	at, err := d.position(r.s)
 	if err != nil {
 		return err
 	}
@@ -121,6 +95,9 @@ func (r *round) absorb(a *Arrival) error {
 			if err := d.witness.write(in.end.testimony()); err != nil {
 				return d.core.fail(err)
 			}
+		}
+		if in.finished {
+			d.heard.Store(uint64(a.Position))
 		}
 		d.end = in.end
 		d.last.Store(uint64(d.end.cursor))

@@ -40,8 +40,10 @@ func (in *intake) part(b *Batch) error {
 	if err := in.mark(b, finished); err != nil {
 		return err
 	}
-	if err := in.end.save(b); err != nil {
-		return err
+	if in.end.hlc != in.db.end.hlc {
+		if err := in.end.save(b); err != nil {
+			return err
+		}
 	}
 	strays, err := in.strays(b, a.Walked[in.walked:walked], a.Changes[in.changes:changes])
 	if err != nil {
@@ -102,7 +104,7 @@ func (in *intake) mark(b *Batch, last bool) error {
 	if err := in.walks(b); err != nil {
 		return err
 	}
-	if asOf, err := b.asOf(); err != nil {
+	if asOf, err := in.db.asOf(b.Snapshot); err != nil {
 		return err
 	} else if to := in.arrival.AsOf; to > asOf && to > in.arrival.Position {
 		if err := b.SetMeta(metaAsOf, number(uint64(to))); err != nil {
@@ -116,7 +118,7 @@ func (in *intake) mark(b *Batch, last bool) error {
 			return err
 		}
 	}
-	return b.SetMeta(metaPosition, number(uint64(in.arrival.Position)))
+	return in.savePosition(b)
 }
 
 // walks notes how far they came. The list of what is followed is read once: each

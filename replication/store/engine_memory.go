@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/tidwall/btree"
 )
@@ -15,6 +16,7 @@ type Disk struct {
 	// Fault, when set, is asked before each write what becomes of it.
 	Fault func(Write) Outcome
 
+	reads   atomic.Int64
 	mu      sync.Mutex
 	now     *btree.Map[string, []byte]
 	past    []*btree.Map[string, []byte] // what earlier transactions left, the newest last
@@ -51,6 +53,9 @@ func NewDisk() *Disk {
 	d.witness.disk = d
 	return d
 }
+
+// Reads counts the point reads, seeks and iterator steps so far.
+func (d *Disk) Reads() int64 { return d.reads.Load() }
 
 // Copy clones the disk, as whoever copies a data directory does.
 func (d *Disk) Copy() *Disk {
@@ -113,6 +118,7 @@ type diskRows struct {
 }
 
 func (r *diskRows) get(key []byte) ([]byte, error) {
+	r.disk.reads.Add(1)
 	v, ok := r.tree.Get(string(key))
 	if !ok {
 		return nil, nil
@@ -169,10 +175,11 @@ func (r *diskRows) walk(w walk) walker {
 	if r.write {
 		tree = tree.Copy() // what is written meanwhile would move the walker
 	}
-	return &diskWalker{it: tree.Iter(), prefix: string(w.prefix), reverse: w.reverse}
+	return &diskWalker{disk: r.disk, it: tree.Iter(), prefix: string(w.prefix), reverse: w.reverse}
 }
 
 type diskWalker struct {
+	disk    *Disk
 	it      btree.MapIter[string, []byte]
 	prefix  string
 	reverse bool
@@ -180,6 +187,7 @@ type diskWalker struct {
 }
 
 func (w *diskWalker) seek(key []byte) {
+	w.disk.reads.Add(1)
 	to := string(key)
 	w.at = w.it.Seek(to)
 	switch {
@@ -194,6 +202,7 @@ func (w *diskWalker) seek(key []byte) {
 func (w *diskWalker) valid() bool { return w.at && strings.HasPrefix(w.it.Key(), w.prefix) }
 
 func (w *diskWalker) next() {
+	w.disk.reads.Add(1)
 	if w.reverse {
 		w.at = w.it.Prev()
 	} else {

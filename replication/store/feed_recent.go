@@ -5,10 +5,17 @@ import "xiangyi/protocol"
 // EachRecent is EachFeed for a reader that is usually close behind. It takes the Changes that are still in memory from
 // there, so visit must not modify what they point to.
 func (s *Snapshot) EachRecent(after protocol.Cursor, visit func(protocol.Cursor, protocol.Change) (more bool, err error)) error {
+	return s.EachRecentOpening(after, protocol.AllValues, visit)
+}
+
+// EachRecentOpening is EachRecent with values only in the Changes that open selects. The others are not decrypted.
+func (s *Snapshot) EachRecentOpening(after protocol.Cursor, open func(*protocol.Change) bool,
+	visit func(protocol.Cursor, protocol.Change) (more bool, err error),
+) error {
 	const batch = 256
 	last := s.Last()
 	for s.batch == nil && after < last {
-		items, _ := s.core.fresh.after(after, last, batch, protocol.AllValues)
+		items, _ := s.core.fresh.after(after, last, batch, open)
 		if len(items) == 0 { // too old, or stored and not cached yet
 			break
 		}
@@ -26,5 +33,5 @@ func (s *Snapshot) EachRecent(after protocol.Cursor, visit func(protocol.Cursor,
 	if after >= last {
 		return nil
 	}
-	return s.EachFeed(after, visit)
+	return s.eachFeed(after, open, visit)
 }

@@ -33,3 +33,27 @@ func TestEachRecentReadsWhatItsSnapshotHolds(t *testing.T) {
 		return nil
 	}))
 }
+
+func TestEachRecentOpeningLeavesOtherValuesSealed(t *testing.T) {
+	d := openDB(t, stationOptions(""))
+	for i := range 3 * maxRound {
+		do(t, d, keyedOrder("", i), putVisit(protocol.ID(fmt.Sprint("r", i%50)), "east"))
+	}
+	wanted := func(c *protocol.Change) bool { return c.About().ID == "r7" }
+	must(t, d.look(func(s *Snapshot) error {
+		for _, after := range []protocol.Cursor{0, s.Last() - 100} { // from the disk, and from memory
+			seen := after
+			must(t, s.EachRecentOpening(after, wanted, func(at protocol.Cursor, c protocol.Change) (bool, error) {
+				if opened := c.Writes[0].Value != nil; opened != wanted(&c) {
+					t.Errorf("%s at %d: opened %v", c.About(), at, opened)
+				}
+				seen++
+				return true, nil
+			}))
+			if seen != s.Last() {
+				t.Errorf("read up to %d of %d", seen, s.Last())
+			}
+		}
+		return nil
+	}))
+}

@@ -45,6 +45,7 @@ func (d *DB) Epoch() (at protocol.Cursor, err error) {
 // only here again, and leaves once more. Nothing of any record changes.
 func (d *DB) BeginAnew(ctx context.Context, a Anew) error {
 	_, err := d.submit(ctx, &job{alone: true, work: func(*round) (protocol.Change, error) {
+		d.heard.Store(0) // it is a position in the lost ledger
 		return protocol.Change{}, d.core.Update(func(b *Batch) error { return b.beginAnew(&a) })
 	}})
 	if err != nil {

@@ -75,16 +75,21 @@ func (s *Snapshot) following(site protocol.Site) (out []followed, err error) {
 // Follows reports whether a station follows a scope at the time of this look:
 // its own, the catalogue, or one of Following.
 func (s *Snapshot) Follows(site protocol.Site, scope protocol.Scope) (bool, error) {
+	until, err := s.followEnd(site, scope)
+	return until > sortable(s.now), err
+}
+
+// followEnd is the sortable time until which a station follows a scope; 0 if it has no Follow.
+func (s *Snapshot) followEnd(site protocol.Site, scope protocol.Scope) (end uint64, err error) {
 	if scope == protocol.CatalogueScope || scope == protocol.SiteScope(site) {
-		return true, nil
+		return ^uint64(0), nil
 	}
-	follows := false
-	err := s.each(appendName(followPrefix(site), scope), func(_, value []byte) error {
+	err = s.each(appendName(followPrefix(site), scope), func(_, value []byte) error {
 		until, err := number8(value)
-		follows = follows || until > sortable(s.now)
+		end = max(end, until)
 		return damaged("follow row of "+string(site), err)
 	})
-	return follows, err
+	return end, err
 }
 
 // WalkScope gives the revisions of a scope in a fixed order, after a place that

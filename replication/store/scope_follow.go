@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"sync"
@@ -60,12 +61,9 @@ func (f *following) update(b *Batch, l *leaving) (stored func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	among := func(list []followed, scope protocol.Scope, after uint64) bool {
-		return slices.ContainsFunc(list, func(f followed) bool { return f.scope == scope && f.until > after })
-	}
 	var ended, begun []protocol.Scope
 	for _, was := range old {
-		if !among(scopes, was.scope, now) {
+		if endIn(scopes, was.scope) <= now {
 			ended = append(ended, was.scope)
 			if err := b.set(walkKey(was.scope), []byte{walkLeaving}); err != nil {
 				return nil, err
@@ -73,12 +71,13 @@ func (f *following) update(b *Batch, l *leaving) (stored func(), err error) {
 		}
 	}
 	for _, is := range scopes {
-		if i := slices.IndexFunc(old, func(was followed) bool { return was.scope == is.scope }); i >= 0 && is.until > old[i].until {
-			if err := b.extended(is.scope, old[i].until); err != nil {
+		oldEnd := endIn(old, is.scope)
+		if oldEnd != 0 && is.until > oldEnd {
+			if err := b.extended(is.scope, oldEnd); err != nil {
 				return nil, err
 			}
 		}
-		if !among(old, is.scope, now) {
+		if oldEnd <= now {
 			begun = append(begun, is.scope)
 			if err := b.delete(walkKey(is.scope)); err != nil {
 				return nil, err
@@ -94,6 +93,15 @@ func (f *following) update(b *Batch, l *leaving) (stored func(), err error) {
 			l.stop(scope)
 		}
 	}, nil
+}
+
+// endIn is when a scope of a sorted list ends; 0 if it is not listed.
+func endIn(list []followed, scope protocol.Scope) uint64 {
+	i, found := slices.BinarySearchFunc(list, scope, func(f followed, s protocol.Scope) int { return cmp.Compare(f.scope, s) })
+	if !found {
+		return 0
+	}
+	return list[i].until
 }
 
 // Scopes lists what this station follows now: the catalogue, its own scope, and
@@ -129,6 +137,16 @@ func (d *DB) Walks() (walks []Walk, err error) {
 func (d *DB) NextWalks(again bool, most int) (next []Walk, err error) {
 	scopes := d.Scopes()
 	err = d.look(func(s *Snapshot) error {
+		if !again && !d.core.lossy() { // a lost digest row must not stop the walks
+			set, err := s.FollowSet(s.Site())
+			if err != nil {
+				return err
+			}
+			scopes = slices.DeleteFunc(scopes, func(scope protocol.Scope) bool {
+				_, unwalked := slices.BinarySearch(set.unwalked, scope)
+				return !unwalked
+			})
+		}
 		walks, err := s.walks(scopes)
 		if err != nil {
 			return err
@@ -186,8 +204,9 @@ func (b *Batch) setWalk(w Walk) error {
 // node that has not come so far.
 func (d *DB) Digest() (sum protocol.Digest, whole bool, err error) {
 	scopes := d.Scopes()
+	slices.Sort(scopes)
 	err = d.look(func(s *Snapshot) error {
-		walks, err := s.walks(scopes)
+		set, err := s.FollowSet(s.Site())
 		if err != nil {
 			return err
 		}
@@ -195,20 +214,17 @@ func (d *DB) Digest() (sum protocol.Digest, whole bool, err error) {
 		if err != nil {
 			return err
 		}
-		at, err := s.position()
+		at, err := d.position(s)
 		if err != nil {
 			return err
 		}
-		asOf, err := s.asOf()
+		asOf, err := d.asOf(s)
 		if err != nil {
 			return err
 		}
-		whole = cut == nil && at == asOf
-		for _, w := range walks {
-			whole = whole && w.Done
-		}
-		sum, err = s.Digest(scopes)
-		return err
+		settled := len(set.unwalked) == 0 && slices.Equal(set.Scopes, scopes) // Scopes trails a commit for a moment
+		sum, whole = set.Digest, settled && cut == nil && at == asOf
+		return nil
 	})
 	return sum, whole && err == nil, err
 }
