@@ -16,8 +16,8 @@ const (
 	newsTime = 25 * time.Second
 	// levelTime is how long a station may be behind in position alone.
 	levelTime = 2 * time.Second
-	// levelSpacing lengthens that where many pulls wait. An answer without news still sums the digest of every resident
-	// of its station, so a node gives about one in this time.
+	// levelSpacing lengthens that where many pulls wait. An answer without news still costs both ends a
+	// message, so a node gives about one in this time.
 	levelSpacing = 200 * time.Millisecond
 	// breath bounds how often one waiting pull looks again in a busy county.
 	breath = 100 * time.Millisecond
@@ -39,6 +39,7 @@ func (n *Node) pull(ctx context.Context, site protocol.Site, request []byte) ([]
 	}
 	p.Site = site // the connection says who asks, not the message
 	n.board.hear(machineID{Name: string(site)}, p.Health, n.Now())
+	n.board.hearRenews(string(site), !p.Clock.IsZero(), n.Now()) // 0.4 added both the clock and the renewal
 	n.hearClock(&p)
 	n.reportLoss(ctx, ledger.LossReportOf(&p))
 	p.Budget = min(max(p.Budget, minBudget), maxBudget)
@@ -90,7 +91,7 @@ func allowedLag(pulls int) time.Duration {
 }
 
 // awaitConcern returns when the feed behind an empty answer has a Change for the station, or fails. In a busy county
-// nearly all Changes are other stations', and serving the pull again for them would read its scopes and their digests
+// nearly all Changes are other stations', and serving the pull again for them would open a snapshot
 // ten times a second.
 func awaitConcern(ctx context.Context, feed protocol.Feed, p *replication.Pull, empty *replication.Answer) {
 	const batch = 256

@@ -26,6 +26,9 @@ const (
 // openFleet gives the roster's fleet service this node's board. It runs before the engines are made.
 func (n *Node) openFleet() {
 	n.board = newBoard(n.Now())
+	if n.Tunnel != nil {
+		n.Tunnel.CannotRenew = n.board.cannotRenew
+	}
 	if err := n.board.load(n.boardPath(), n.Now()); err != nil {
 		n.Log.Warn("the stations' last contacts cannot be read, and are collected anew", "err", err)
 	}

@@ -35,7 +35,7 @@ func TestUnsyncedNamesStationsBehindThePeriodsEnd(t *testing.T) {
 	n, now := bareNode(c), c.now()
 	n.Sites, n.board = []protocol.Site{"current", "hour-ago", "week-ago", "never"}, newBoard(now)
 	for site, at := range map[string]time.Time{"current": now, "hour-ago": now.Add(-time.Hour), "week-ago": now.AddDate(0, 0, -7)} {
-		n.board.put(machineID{Name: site}, fleet.Contact{At: at, Reported: at, Health: &fleet.Health{Clock: at}})
+		n.board.put(machineID{Name: site}, boardEntry{Contact: fleet.Contact{At: at, Reported: at, Health: &fleet.Health{Clock: at}}})
 	}
 	daysAgo := func(days int) subscribers.Wanted {
 		day := now.In(care.Zone).AddDate(0, 0, -days).Format(time.DateOnly)

@@ -13,7 +13,7 @@ import (
 )
 
 // renewing opens a county whose node's certificates end after so long, and whose authority lasts ten years.
-func renewing(t *testing.T, life time.Duration, withKey bool) *county {
+func renewing(t *testing.T, life time.Duration, withKey bool, adjust ...func(*Door)) *county {
 	c := &county{T: t, Authority: authority(t)}
 	var err error
 	c.Authority, err = seal.Self(c.Key, c.Rand, seal.Holder{Name: "lines", From: now.AddDate(-1, 0, 0), To: now.AddDate(10, 0, 0)})
@@ -26,6 +26,9 @@ func renewing(t *testing.T, life time.Duration, withKey bool) *county {
 	d.Exchange, _ = c.pair(c.Authority, Node, life, true)
 	if withKey {
 		d.Authority = &c.Authority
+	}
+	for _, f := range adjust {
+		f(d)
 	}
 	c.addr = serve(t, d)
 	return c
@@ -133,9 +136,24 @@ func TestASlowClockUndoesNoRevocation(t *testing.T) {
 	}
 }
 
-func TestAnExpiredCertificateIsAdmittedOnlyIfItWouldBeRenewed(t *testing.T) {
-	for _, k := range []struct{ caKey, revoked, admitted bool }{{true, false, true}, {true, true, false}, {false, false, false}} {
-		c := renewing(t, 1000*time.Hour, k.caKey)
+func TestAnExpiredCertificateGetsNoTunnelUnlessItsStationCannotRenew(t *testing.T) {
+	for _, k := range []struct {
+		name           string
+		exempt         string
+		caKey, revoked bool
+		admitted       bool
+	}{
+		{name: "no exemptions", caKey: true},
+		{name: "another station cannot renew", exempt: "v02", caKey: true},
+		{name: "it cannot renew", exempt: "v01", caKey: true, admitted: true},
+		{name: "it cannot renew, and is revoked", exempt: "v01", caKey: true, revoked: true},
+		{name: "neither end can renew", exempt: "v01"},
+	} {
+		c := renewing(t, 1000*time.Hour, k.caKey, func(d *Door) {
+			if k.exempt != "" {
+				d.CannotRenew = func(name string) bool { return name == k.exempt }
+			}
+		})
 		own, cert := c.pair(c.Authority, Station, -time.Hour, false)
 		if k.revoked {
 			c.list = must(c.Revoke(now, now.Add(time.Hour), 2, seal.Revocation{Certificate: cert, Since: now}))
@@ -143,8 +161,50 @@ func TestAnExpiredCertificateIsAdmittedOnlyIfItWouldBeRenewed(t *testing.T) {
 		r := Road{Trust: c.trust(), Own: own}
 		raw := must(net.Dial("tcp", c.addr))
 		if _, err := r.open(raw); (err == nil) != k.admitted { // without asking for a renewal, like release 0.3
-			t.Errorf("%+v: %v", k, err)
+			t.Errorf("%s: %v", k.name, err)
 		}
 		raw.Close()
 	}
+}
+
+func TestARenewalConnectionCarriesNoTraffic(t *testing.T) {
+	c := renewing(t, 1000*time.Hour, true, func(d *Door) {
+		d.Into = func() (net.Conn, error) {
+			t.Error("a renewal opened a tunnel")
+			return nil, net.ErrClosed
+		}
+	})
+	r := Road{Trust: c.trust()}
+	r.Own, _ = c.pair(c.Authority, Station, -time.Hour, false)
+	cert, err := r.askRenewal(must(net.Dial("tcp", c.addr))) // it reads until the node closes
+	if _, renewed := r.Own.Renewed(cert); err != nil || !renewed {
+		t.Errorf("renewed %v, %v", renewed, err)
+	}
+}
+
+// The station believes its certificate valid for 300 more days. One dial renews it and carries traffic.
+func TestAStationRenewsWhenTheNodesTimeIsLater(t *testing.T) {
+	ahead := func() time.Time { return time.Now().AddDate(2, 0, 0) }
+	c := renewing(t, 1000*time.Hour, true, func(d *Door) { d.Now = ahead })
+	r := Road{Trust: c.trust(), Port: must(net.ResolveTCPAddr("tcp", c.addr)).Port}
+	r.Own, _ = c.pair(c.Authority, Station, 300*24*time.Hour, false)
+	conn, err := r.Dial("tcp", c.addr)
+	c.must(err)
+	defer conn.Close()
+	must(conn.Write([]byte("alarm")))
+	if echo := must(io.ReadAll(io.LimitReader(conn, 5))); string(echo) != "alarm" || !r.Pair().Ends().After(ahead()) {
+		t.Errorf("heard %q, with a certificate until %v", echo, r.Pair().Ends())
+	}
+}
+
+func TestANodeClockThatJumpedAheadExpiresNoCertificate(t *testing.T) {
+	c := renewing(t, 1000*time.Hour, true, func(d *Door) {
+		d.Now = func() time.Time { return time.Now().AddDate(2, 0, 0) }
+		d.ExpireBy(time.Now)
+	})
+	r := Road{Trust: c.trust()}
+	r.Own, _ = c.pair(c.Authority, Station, 300*24*time.Hour, false)
+	conn, err := r.open(must(net.Dial("tcp", c.addr)))
+	c.must(err)
+	conn.Close()
 }

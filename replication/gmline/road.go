@@ -29,6 +29,9 @@ type Road struct {
 
 const dialTime = 10 * time.Second
 
+// errRefused is a handshake that failed after the node was verified. The node's alert may be lost in its reset.
+var errRefused = errors.New("the node did not take this station's certificate")
+
 // Dial opens a connection.
 func (r *Road) Dial(network, address string) (net.Conn, error) {
 	return r.DialOver((&net.Dialer{Timeout: dialTime}).Dial, network, address)
@@ -46,7 +49,14 @@ func (r *Road) DialOver(below func(network, address string) (net.Conn, error), n
 		return nil, err
 	}
 	if !r.renewalDue() {
-		return r.open(raw)
+		conn, err := r.open(raw)
+		if !errors.Is(err, errRefused) {
+			return conn, err
+		}
+		// The certificate may have expired by the node's time, which this station learns only through the tunnel.
+		if raw, err = dial(); err != nil {
+			return nil, err
+		}
 	}
 	if err := r.renew(raw); err != nil {
 		return nil, err
@@ -72,9 +82,11 @@ func (r *Road) open(raw net.Conn) (net.Conn, error) {
 		return nil, errors.Join(err, raw.Close())
 	}
 	var refused error
+	verified := false
 	c.InsecureSkipVerify = true // by the library; this is what verifies
 	c.VerifyPeerCertificate = func(chain [][]byte, _ [][]*x509.Certificate) error {
 		refused = r.judge(Node, chain, 2, false)
+		verified = refused == nil
 		return refused
 	}
 	conn, err := shake(raw, gmtls.Client(raw, c))
@@ -85,6 +97,8 @@ func (r *Road) open(raw net.Conn) (net.Conn, error) {
 		return nil, fmt.Errorf("%w: %w", link.ErrPeerExpired, err)
 	case refused == nil && own.Ends().Before(r.expiryTime()):
 		return nil, fmt.Errorf("%w: %w", link.ErrOwnExpired, err)
+	case verified:
+		return nil, fmt.Errorf("%w: %w", errRefused, err)
 	}
 	return nil, err
 }
