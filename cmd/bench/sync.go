@@ -24,7 +24,10 @@ func synchronise(r *run) error {
 	for _, part := range []struct {
 		name string
 		run  func(*run) error
-	}{{"bytes", lineBytes}, {"catch-up", catchUp}, {"thin", thinLines}, {"urgent", urgentFirst}, {"documents", documents}, {"bootstrap", bootstrap}, {"idle", silent}} {
+	}{
+		{"bytes", lineBytes}, {"catch-up", catchUp}, {"thin", thinLines}, {"urgent", urgentFirst},
+		{"documents", documents}, {"bootstrap", bootstrap}, {"idle", silent}, {"reads", pullReads},
+	} {
 		if only := os.Getenv("PART"); only != "" && only != part.name {
 			continue
 		}

@@ -80,25 +80,27 @@ func urgentFirst(r *run) error {
 	took = append(took, more...)
 	r.emit(Figure{Bench: "sync.urgent", Metric: "p50_s", Value: percentile(took, 0.5) / 1000, Unit: "s"})
 	r.emit(Figure{Bench: "sync.urgent", Metric: "p95_s", Value: percentile(took, 0.95) / 1000, Unit: "s"})
-	behind, err := c.crowd(ctx, thin)
-	if err != nil {
-		return err
+	for _, people := range []int{50, 500} {
+		behind, err := c.crowd(ctx, thin, people)
+		if err != nil {
+			return err
+		}
+		r.emit(Figure{Bench: "sync.urgent", Metric: fmt.Sprintf("s_behind_%d_people", people), Value: behind.Seconds(), Unit: "s"})
 	}
-	r.emit(Figure{Bench: "sync.urgent", Metric: "s_behind_500_people", Value: behind.Seconds(), Unit: "s"})
 	return nil
 }
 
-// crowd measures the alarm of the last of 500 people who were registered while there
-// was no line: all of them go before it, since who somebody is hurries too.
-func (c *clinic) crowd(ctx context.Context, l line.Settings) (time.Duration, error) {
+// crowd measures the alarm of the last of so many people who were registered offline. Registrations are urgent too, so
+// all of them go before it.
+func (c *clinic) crowd(ctx context.Context, l line.Settings, people int) (time.Duration, error) {
 	c.line.Set(line.Settings{})
 	if err := c.drain(ctx); err != nil {
 		return 0, err
 	}
 	c.line.Set(line.Settings{Stall: true})
-	all := make([]care.ID, 500)
+	all := make([]care.ID, people)
 	err := spread(len(all), func(i int) error {
-		who, err := demo.Villager(ctx, c.engine, 100+i)
+		who, err := demo.Villager(ctx, c.engine, people+i) // each crowd has numbers of its own
 		all[i] = who.ID
 		return err
 	})

@@ -1,0 +1,20 @@
+package main
+
+import "testing"
+
+func TestPullReadsDoNotGrowWithTheVillage(t *testing.T) {
+	small, err := countPulls(t.Context(), 30)
+	if err != nil {
+		t.Fatal(err)
+	}
+	large, err := countPulls(t.Context(), 1500)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, metric := range []string{"node_idle", "station_idle", "node_news", "station_news"} {
+		t.Logf("%s: %.1f reads with 30 residents, %.1f with 1,500", metric, small[metric], large[metric])
+		if small[metric] == 0 || large[metric] > 1.5*small[metric] {
+			t.Errorf("%s grows with the village", metric)
+		}
+	}
+}
