@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"crypto/tls"
 	"io"
 	"log/slog"
@@ -58,6 +59,9 @@ type Config struct {
 
 	// JoinCredentials gives what a node admitted by token receives; nil: tokens are refused.
 	JoinCredentials func() ([]byte, error)
+
+	// TestRestore runs ledger.TestRestore in a child process; nil: full backups are proven in this one.
+	TestRestore func(ctx context.Context, backup io.Reader, dir string) error
 
 	Phone      PhoneConfig
 	Lectures   LectureConfig

@@ -15,6 +15,7 @@ import (
 	"xiangyi/cloud/archive"
 	"xiangyi/protocol"
 	"xiangyi/protocol/proof"
+	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
 
@@ -54,17 +55,21 @@ func (l *Ledger) ProveBackup(ctx context.Context, p archive.Place, whole string)
 		return fmt.Errorf("prove %s: %w", whole, err)
 	}
 	source := &watchedPlace{Place: p}
-	verdict := l.testRestore(ctx, source, whole, scratch)
+	verdict := reading(ctx, source, whole, nil, func(r io.Reader) error {
+		if l.opts.TestRestore != nil {
+			return l.opts.TestRestore(ctx, r, scratch)
+		}
+		return TestRestore(ctx, r, scratch, l.opts.Keys, l.opts.Rand)
+	})
 	if err := errors.Join(ctx.Err(), source.err, os.RemoveAll(scratch)); err != nil {
 		return fmt.Errorf("prove %s: %w", whole, err)
 	}
-	if errors.Is(verdict, syscall.ENOSPC) || errors.Is(verdict, protocol.ErrSpace) {
+	if verdict != nil && !errors.Is(verdict, ErrUnsound) {
 		return fmt.Errorf("prove %s: %w", whole, verdict)
 	}
 	mark, outdated := provenEnd, failedEnd
 	if verdict != nil {
 		mark, outdated = failedEnd, provenEnd
-		verdict = fmt.Errorf("%w: %s: %w", ErrUnsound, whole, verdict)
 	}
 	old, err := p.Names(ctx, markerName(whole, outdated))
 	if err != nil {
@@ -79,14 +84,35 @@ func (l *Ledger) ProveBackup(ctx context.Context, p archive.Place, whole string)
 	}))
 }
 
-func (l *Ledger) testRestore(ctx context.Context, from archive.Place, whole, dir string) (err error) {
-	t := Trust{Keys: l.opts.Keys, County: l.opts.Keys.Signs()[0], Rand: l.opts.Rand}
-	a, head, err := rebuild(ctx, from, Chain{Whole: whole}, dir, t)
+// TestRestore restores a full backup into a new directory, which it leaves, and audits it. It returns ErrUnsound unless
+// the failure is this machine's.
+func TestRestore(ctx context.Context, backup io.Reader, dir string, keys seal.Keyring, rand io.Reader) error {
+	err := restoreAndAudit(ctx, backup, dir, Trust{Keys: keys, County: keys.Signs()[0], Rand: rand})
+	if err == nil || ctx.Err() != nil || isExhaustion(err) {
+		return err
+	}
+	return fmt.Errorf("%w: %w", ErrUnsound, err)
+}
+
+// isExhaustion compares texts, because Badger flattens the errors that it wraps.
+func isExhaustion(err error) bool {
+	causes := []error{protocol.ErrSpace, syscall.ENOSPC, syscall.EDQUOT, syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM}
+	return slices.ContainsFunc(causes, func(cause error) bool {
+		return errors.Is(err, cause) || strings.Contains(err.Error(), cause.Error())
+	})
+}
+
+func restoreAndAudit(ctx context.Context, backup io.Reader, dir string, t Trust) (err error) {
+	head, _, err := readWhole(backup, dir, t)
+	if err != nil {
+		return err
+	}
+	a, err := openAside(dir, t)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, a.close()) }()
-	return a.shelf.view(func(s *store.Snapshot) error { return auditUntilDone(ctx, s, &head, t) })
+	return a.shelf.view(func(s *store.Snapshot) error { return auditUntilDone(ctx, s, &head.Head, t) })
 }
 
 // auditUntilDone is audit for a node that must be able to stop meanwhile.

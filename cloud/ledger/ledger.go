@@ -38,6 +38,7 @@ type Ledger struct {
 	minted       bool // this process gave the county an incarnation; only the goroutine that takes over uses it
 	submitted    submitted
 	refusals     refusals
+	holds        logHolds
 	losses       losses
 	restoreAudit atomic.Pointer[RestoreAudit]
 	health       atomic.Pointer[store.Health]
@@ -107,7 +108,7 @@ func (l *Ledger) open() (err error) {
 	if err := l.checkLog(); err != nil {
 		return errors.Join(err, l.shelf.close())
 	}
-	snaps := &snapshots{shelf: l.shelf, machine: l.machine}
+	snaps := &snapshots{shelf: l.shelf, machine: l.machine, holds: &l.holds}
 	if l.node, err = start(&l.opts, l.machine, snaps); err != nil {
 		return errors.Join(err, l.shelf.close())
 	}

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -39,6 +40,9 @@ type Options struct {
 	// other can (leader_clock.go). Nil: never.
 	Outvoted func() bool
 
+	// TestRestore runs the function TestRestore elsewhere, such as in a child process. Nil: in this process.
+	TestRestore func(ctx context.Context, backup io.Reader, dir string) error
+
 	Timeouts  Timeouts
 	Checks    scrub.Budget   // of the background checks, a day
 	Log       *slog.Logger   // nil: slog.Default
@@ -71,7 +75,9 @@ type Timeouts struct {
 	IO        time.Duration // one exchange with a peer
 	Apply     time.Duration // how long a command may wait to enter the log
 
-	TrailingLogs      uint64        // entries kept behind the newest, for nodes that were away
+	// TrailingLogs is how many entries are kept behind the newest, for nodes that were away. With the default, those of
+	// the last week are kept too. Backups and dumps keep what they need in any case (log_retention.go).
+	TrailingLogs      uint64
 	SnapshotInterval  time.Duration // how often the log is looked at for trimming
 	SnapshotThreshold uint64        // entries that make trimming worth it
 }

@@ -100,7 +100,7 @@ func (n *node) begin(o *Options, m *machine, snaps *snapshots) error {
 			return fmt.Errorf("ledger: found the group: %w", err)
 		}
 	}
-	cached, err := raft.NewLogCache(logCached, n.log)
+	cached, err := raft.NewLogCache(logCached, retainedLog{n.log, o, snaps.holds})
 	if err != nil {
 		return fmt.Errorf("ledger: open log: %w", err)
 	}

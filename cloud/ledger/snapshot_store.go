@@ -21,6 +21,7 @@ import (
 type snapshots struct {
 	shelf   *shelf
 	machine *machine
+	holds   *logHolds
 
 	mu     sync.Mutex
 	staged map[string]*staged // received whole, not yet counting
@@ -71,7 +72,7 @@ func (s *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	if id != liveID {
 		return nil, nil, fmt.Errorf("ledger: no snapshot %q", id)
 	}
-	return s.send()
+	return s.sendHeld()
 }
 
 // receiving is the sink for a snapshot: a directory that fills.

@@ -23,6 +23,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/internal/install"
+	"xiangyi/cmd/internal/prover"
 	"xiangyi/cmd/internal/version"
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/callers"
@@ -98,6 +99,7 @@ type file struct {
 }
 
 func main() {
+	prover.Main()
 	exitIfChecking := boot.CheckFlag(check)
 	boot.Main("cloud", func(ctx context.Context, path string, log *slog.Logger) error {
 		exitIfChecking(path)
@@ -234,6 +236,7 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	}
 	c.Calls, c.JoinCredentials = f.Calls, f.joinCredentials(key)
 	c.Secrets, err = boot.Secrets(f.Secrets, key)
+	c.TestRestore = prover.InChild(c.Secrets)
 	return c, err
 }
 

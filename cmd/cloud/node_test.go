@@ -10,8 +10,14 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/internal/prover"
 	"xiangyi/protocol"
 )
+
+func TestMain(m *testing.M) {
+	prover.Main()
+	m.Run()
+}
 
 func must(t *testing.T, err error) {
 	t.Helper()

@@ -196,7 +196,7 @@ func Main(name string, run func(ctx context.Context, config string, log *slog.Lo
 		level = slog.LevelDebug
 	}
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: level}))
-	if err := noDumps(); err != nil {
+	if err := NoDumps(); err != nil {
 		log.Warn("a crash may leave this program's memory on the disk: set LimitCORE=0", "err", err)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -16,7 +16,7 @@ func TestACrashLeavesNoMemoryOnTheDisk(t *testing.T) {
 	if dumpable() == 0 {
 		t.Fatal("it is so already: this proves nothing")
 	}
-	if err := noDumps(); err != nil {
+	if err := NoDumps(); err != nil {
 		t.Fatal(err)
 	}
 	var most syscall.Rlimit

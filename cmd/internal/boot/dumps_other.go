@@ -2,4 +2,4 @@
 
 package boot
 
-func noDumps() error { return nil }
+func NoDumps() error { return nil }

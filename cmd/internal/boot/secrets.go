@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"time"
@@ -48,43 +49,11 @@ func Secrets(path string, k *safe.Key) (seal.Secrets, error) {
 	if err := load(k, path, &f); err != nil {
 		return seal.Secrets{}, fmt.Errorf("secrets: %w", err)
 	}
-	var s seal.Secrets
-	parts := map[*[32]byte]string{&s.County: f.County, &s.Site: f.Site}
-	if f.Line != "" {
-		s.Line.Box = 1 // a machine that was set up by hand is a site's first
-		parts[&s.Line.Secret] = f.Line
-	}
-	s.Later = make([]seal.Later, len(f.Later))
-	for i, l := range f.Later {
-		if s.Later[i].Number = l.Number; l.Number <= seal.First || i > 0 && l.Number <= f.Later[i-1].Number {
-			return s, fmt.Errorf("secrets %s: later secrets must stand in order", path)
-		}
-		parts[&s.Later[i].Lines] = l.Lines
-		if l.Values != "" {
-			parts[&s.Later[i].Values] = l.Values
-		}
-	}
-	for into, text := range parts {
-		b, err := hex.DecodeString(text)
-		if err != nil || len(b) != 32 {
-			return s, fmt.Errorf("secrets %s: want 64 hexadecimal digits", path)
-		}
-		*into = [32]byte(b)
-	}
-	if s.Key, err = seal.ParsePrivateKey([]byte(f.Key)); err != nil {
+	s, err := f.parse()
+	if err != nil {
 		return s, fmt.Errorf("secrets %s: %w", path, err)
 	}
-	for _, n := range f.Next {
-		key, err := seal.ParsePrivateKey([]byte(n.Key))
-		if err != nil {
-			return s, fmt.Errorf("secrets %s: next key: %w", path, err)
-		}
-		s.Next = append(s.Next, seal.NextKey{Key: key, From: n.From})
-	}
-	if f.Persons != nil {
-		if s.Persons, err = seal.ParsePersons(f.Persons); err != nil {
-			return s, fmt.Errorf("secrets %s: %w", path, err)
-		}
+	if s.Persons != nil {
 		s.Persons.Save = func(tree []byte) error {
 			now := secretsFile{} // somebody may have changed it meanwhile
 			if err := load(k, path, &now); err != nil {
@@ -95,6 +64,54 @@ func Secrets(path string, k *safe.Key) (seal.Secrets, error) {
 		}
 	}
 	return s, nil
+}
+
+// UnmarshalSecrets reverses MarshalSecrets. An erasure in the result is not saved.
+func UnmarshalSecrets(raw []byte) (seal.Secrets, error) {
+	var f secretsFile
+	if json.Unmarshal(raw, &f) != nil {
+		return seal.Secrets{}, errors.New("secrets: malformed") // the decoder's error would quote them
+	}
+	return f.parse()
+}
+
+func (f *secretsFile) parse() (s seal.Secrets, err error) {
+	parts := map[*[32]byte]string{&s.County: f.County, &s.Site: f.Site}
+	if f.Line != "" {
+		s.Line.Box = 1 // a machine that was set up by hand is a site's first
+		parts[&s.Line.Secret] = f.Line
+	}
+	s.Later = make([]seal.Later, len(f.Later))
+	for i, l := range f.Later {
+		if s.Later[i].Number = l.Number; l.Number <= seal.First || i > 0 && l.Number <= f.Later[i-1].Number {
+			return s, errors.New("later secrets must stand in order")
+		}
+		parts[&s.Later[i].Lines] = l.Lines
+		if l.Values != "" {
+			parts[&s.Later[i].Values] = l.Values
+		}
+	}
+	for into, text := range parts {
+		b, err := hex.DecodeString(text)
+		if err != nil || len(b) != 32 {
+			return s, errors.New("want 64 hexadecimal digits")
+		}
+		*into = [32]byte(b)
+	}
+	if s.Key, err = seal.ParsePrivateKey([]byte(f.Key)); err != nil {
+		return s, err
+	}
+	for _, n := range f.Next {
+		key, err := seal.ParsePrivateKey([]byte(n.Key))
+		if err != nil {
+			return s, fmt.Errorf("next key: %w", err)
+		}
+		s.Next = append(s.Next, seal.NextKey{Key: key, From: n.From})
+	}
+	if f.Persons != nil {
+		s.Persons, err = seal.ParsePersons(f.Persons)
+	}
+	return s, err
 }
 
 // write puts the file in place of the one before, whole or not at all.

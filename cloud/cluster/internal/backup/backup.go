@@ -3,36 +3,12 @@ package backup
 import (
 	"context"
 	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
+	"sync"
 	"time"
 
-	"github.com/go-json-experiment/json"
-
+	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
-	"xiangyi/protocol"
 )
-
-// chain is the current chain, as the node notes it in its directory to continue it after a restart.
-type chain struct {
-	At     time.Time     `json:"at"`    // everything acknowledged before it is in a proven chain
-	Whole  time.Time     `json:"whole"` // when the chain's full backup was made
-	Size   int64         `json:"size"`  // of that one
-	Made   ledger.Backup `json:"made"`
-	Proven string        `json:"proven,omitempty"` // name of the newest proven full backup
-	Failed bool          `json:"failed,omitzero"`  // the chain's full backup failed its proof
-}
-
-func (c *chain) isProven() bool { return c.Proven != "" && c.Proven == c.Made.Whole }
-
-const noteName = "BACKUP"
-
-func (m *Manager) current() chain {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.last
-}
 
 // barrier is the moment from which a backup must hold everything acknowledged.
 type barrier struct {
@@ -47,96 +23,123 @@ func (m *Manager) startBackup(ctx context.Context, most time.Duration) barrier {
 	if ctx.Err() == nil {
 		m.mu.Lock()
 		defer m.mu.Unlock()
-		if m.stale = ""; s.stale != nil {
+		if s.stale != nil {
 			m.stale = s.stale.Error()
+		} else {
+			m.stale, m.confirmed = "", s.at
 		}
 	}
 	return s
 }
 
-// incrementalBackup continues the chain. ledger.ErrWhole: that needs a full backup.
-func (m *Manager) incrementalBackup(ctx context.Context, start barrier) (ledger.Backup, error) {
+func (m *Manager) lastConfirmed() time.Time {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.confirmed
+}
+
+// incrementalBackup continues the current chain. ledger.ErrWhole: that needs a full backup.
+func (m *Manager) incrementalBackup(ctx context.Context) (ledger.Backup, error) {
 	if m.Since <= 0 {
 		return ledger.Backup{}, ledger.ErrWhole
 	}
 	m.writing.Lock()
 	defer m.writing.Unlock()
 	next := m.current()
-	made, err := m.Ledger.BackupSince(ctx, m.To, next.Made, m.Now())
+	err := m.extend(ctx, &next)
 	if errors.Is(err, ledger.ErrWhole) {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		m.broken = true
-		return made, err
+		return next.Made, err
 	}
 	if err == nil {
-		next.Made = made
-		err = m.noteBackup(next, start)
+		err = m.note(next)
 	}
 	m.noteFault(ctx, &m.linkFault, err)
-	return made, err
+	return next.Made, err
+}
+
+// guardedSweep keeps a full backup's sweep of unfinished files away from an increment that is being written.
+type guardedSweep struct {
+	archive.Place
+	writing *sync.Mutex
+}
+
+func (p guardedSweep) Sweep(ctx context.Context, prefix string) error {
+	p.writing.Lock()
+	defer p.writing.Unlock()
+	return p.Place.Sweep(ctx, prefix)
 }
 
 // fullBackup writes and proves one, and then rotates. The caller holds m.full.
 func (m *Manager) fullBackup(ctx context.Context, start barrier) (made ledger.Backup, err error) {
 	defer func() { m.noteFault(ctx, &m.fullFault, err) }()
-	m.writing.Lock()
-	made, err = m.Ledger.WriteBackup(ctx, m.meter.Watch(m.To), m.Now())
-	m.writing.Unlock()
+	command, _ := m.Ledger.State()
+	release := m.Ledger.KeepLog(command)
+	defer release()
+	next := chain{Whole: start.at, Through: m.lastConfirmed()}
+	made, err = m.Ledger.WriteBackup(ctx, guardedSweep{m.meter.Watch(m.To), &m.writing}, m.Now())
 	if err != nil {
-		_, _ = m.incrementalBackup(ctx, start) // a place too full for all records may have room for this
+		_, _ = m.incrementalBackup(ctx) // a place too full for all records may have room for this
 		return made, err
 	}
-	unproven := m.prove(ctx, made.Name, made.Size)
-	if ctx.Err() != nil {
-		return made, ctx.Err()
+	next.Made, next.Size = made, made.Size
+	if !m.lacksChain() {
+		return made, m.proveAndSwitch(ctx, start, next)
 	}
-	damaged := errors.Is(unproven, ledger.ErrUnsound)
-	if old := m.current(); damaged && old.isProven() {
+	if err := m.switchTo(ctx, next); err != nil { // at once, or there would be no increments during the proof
+		return made, err
+	}
+	return made, m.proveCurrent(ctx, start)
+}
+
+// proveAndSwitch leaves the increments on the current chain until the new one is tested and has caught up.
+func (m *Manager) proveAndSwitch(ctx context.Context, start barrier, next chain) error {
+	whole := next.Made.Whole
+	fault := m.prove(ctx, whole, next.Size)
+	if fault == nil {
+		next.Proven = whole
+	}
+	next.Failed = errors.Is(fault, ledger.ErrUnsound)
+	if !next.Failed && errors.Is(m.extend(ctx, &next), ledger.ErrWhole) { // later increments retry other failures
+		fault = errOvertaken
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	unfit := next.Failed || errors.Is(fault, errOvertaken)
+	if old := m.current(); unfit && old.isProven() {
 		// Increments copy the raft log, so they are sound even if this node's tables are not.
-		if _, err := m.incrementalBackup(ctx, start); err == nil {
-			return made, errors.Join(unproven, ledger.DiscardBackup(ctx, m.To, made.Name))
+		if _, err := m.incrementalBackup(ctx); err == nil {
+			return errors.Join(fault, ledger.DiscardBackup(ctx, m.To, whole))
 		}
 	}
 	// Without a proven chain to continue, a doubtful backup is better than none.
-	m.writing.Lock()
-	next := m.current()
-	next.Made, next.Whole, next.Size, next.Failed = made, start.at, made.Size, damaged
-	if unproven == nil {
-		next.Proven = made.Name
-	}
-	err = m.noteBackup(next, start)
-	m.writing.Unlock()
-	if err != nil || unproven != nil {
-		return made, errors.Join(unproven, err)
-	}
-	m.rotateBackups(ctx, start)
-	return made, nil
-}
-
-// proveChain proves the current chain's full backup: one that an older release wrote, or that could not be tested
-// before. The caller holds m.full.
-func (m *Manager) proveChain(ctx context.Context, start barrier) (err error) {
-	defer func() { m.noteFault(ctx, &m.fullFault, err) }()
-	chain := m.current()
-	unproven := m.prove(ctx, chain.Made.Whole, chain.Size)
-	m.writing.Lock()
-	next := m.current()
-	if next.Failed = errors.Is(unproven, ledger.ErrUnsound); unproven == nil {
-		next.Proven = next.Made.Whole
-	}
-	err = m.noteBackup(next, barrier{at: next.At}) // the proof adds nothing to the chain
-	m.writing.Unlock()
-	if err != nil || unproven != nil {
-		return errors.Join(unproven, err)
+	if err := errors.Join(fault, m.switchTo(ctx, next)); err != nil {
+		return err
 	}
 	m.rotateBackups(ctx, start)
 	return nil
 }
 
-var errMissing = errors.New(FaultMissing)
-
-var errNoScratch = errors.New("the node's own disk has no room for the test restore of its full backup")
+// proveCurrent proves the current chain's full backup, and then rotates. The caller holds m.full.
+func (m *Manager) proveCurrent(ctx context.Context, start barrier) error {
+	c := m.current()
+	fault := m.prove(ctx, c.Made.Whole, c.Size)
+	m.writing.Lock()
+	c = m.current()
+	if c.Failed = errors.Is(fault, ledger.ErrUnsound); fault == nil {
+		c.Proven = c.Made.Whole
+	}
+	err := errors.Join(fault, m.note(c))
+	m.writing.Unlock()
+	if err != nil {
+		return err
+	}
+	m.rotateBackups(ctx, start)
+	return nil
+}
 
 // prove needs room for the restored records, which can be a quarter larger than their backup.
 func (m *Manager) prove(ctx context.Context, whole string, size int64) error {
@@ -149,17 +152,21 @@ func (m *Manager) prove(ctx context.Context, whole string, size int64) error {
 	}
 	m.proving.Store(true)
 	defer m.proving.Store(false)
-	return m.Ledger.ProveBackup(ctx, m.To, whole)
+	err = m.Ledger.ProveBackup(ctx, m.To, whole)
+	if err != nil && !errors.Is(err, ledger.ErrUnsound) {
+		return errors.Join(errUntested, err)
+	}
+	return err
 }
 
-// rotateBackups first brings the new chain up to date, since the old one's increments went on during the proof. Its
-// failure is not the backup's: another full one would only fill the place faster.
+// rotateBackups deletes nothing unless the current chain can be continued. Its failure is not the backup's: another
+// full one would only fill the place faster.
 func (m *Manager) rotateBackups(ctx context.Context, start barrier) {
 	if start.stale != nil {
 		return
 	}
 	if m.Since > 0 {
-		if _, err := m.incrementalBackup(ctx, start); err != nil {
+		if _, err := m.incrementalBackup(ctx); err != nil {
 			return // it is in the state
 		}
 	}
@@ -175,68 +182,4 @@ func (m *Manager) rotateBackups(ctx context.Context, start barrier) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.unrotated = err != nil
-}
-
-// noteBackup makes c the current chain. A torn note only makes the next backup full. The caller holds m.writing.
-func (m *Manager) noteBackup(c chain, start barrier) error {
-	if start.stale == nil && c.isProven() {
-		c.At = start.at
-	}
-	if !c.isProven() && m.isProvenGone() {
-		c.At, c.Proven = time.Time{}, ""
-	}
-	raw, err := json.Marshal(c)
-	if err == nil {
-		err = os.WriteFile(filepath.Join(m.Dir, noteName), raw, 0o600)
-	}
-	if err != nil {
-		return fmt.Errorf("note the backup: %w", err)
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if c.Made.Whole != m.last.Made.Whole {
-		m.broken, m.linkFault = false, ""
-	}
-	if c.Made.Name != m.last.Made.Name { // it has just been written
-		m.presence = presence{}
-	}
-	m.last = c
-	return nil
-}
-
-// noteFault records an attempt's outcome for doctor and the metrics. One that was interrupted has none.
-func (m *Manager) noteFault(ctx context.Context, fault *string, err error) {
-	if ctx.Err() != nil {
-		return
-	}
-	if err != nil {
-		m.Log.Error("no backup was made", "err", err)
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	*fault = Fault(err)
-}
-
-// Values of State.Fault that have their own remedy.
-const (
-	FaultUnsound   = "the full backup failed its test restore"
-	FaultUnrotated = "old backups could not be deleted"
-	FaultMissing   = "files of its current backup are missing, or their location cannot be read"
-)
-
-// Fault describes an error for an operator, without paths or names.
-func Fault(err error) string {
-	switch {
-	case err == nil:
-		return ""
-	case errors.Is(err, ledger.ErrUnsound):
-		return FaultUnsound
-	case errors.Is(err, errMissing):
-		return FaultMissing
-	case errors.Is(err, errNoScratch):
-		return errNoScratch.Error()
-	case errors.Is(err, protocol.ErrSpace):
-		return "the disk of the backups is full"
-	}
-	return "it could not be written or read back: the log says why"
 }

@@ -39,17 +39,21 @@ type Config struct {
 	Log    *slog.Logger
 }
 
-// Manager makes a node's backups. A proof can take hours, so increments continue the previous chain meanwhile.
+// Manager makes a node's backups. A full backup and its proof can take days, so increments continue the previous
+// chain meanwhile.
 type Manager struct {
 	Config
 	full    sync.Mutex    // held while a full backup is written and proven
-	writing sync.Mutex    // held while a file is written, and to change last; taken after full
+	writing sync.Mutex    // held while the current chain is extended or changed; taken after full
 	made    chan struct{} // says that one was made, or tried
 	meter   archive.Meter // of the full backup in progress
 	proving atomic.Bool
 	looking sync.Mutex // held while a status request lists the place
 
+	releaseLog func() // ends the current chain's hold on the raft log; guarded by writing
+
 	mu        sync.Mutex
+	confirmed time.Time // the node holds everything acknowledged before it
 	last      chain
 	broken    bool   // increments cannot continue the chain
 	fullFault string // why the newest full backup does not count; empty: it does
@@ -61,11 +65,12 @@ type Manager struct {
 
 // Open finds the current chain. Without the node's note of it, the next backup is full.
 func Open(c Config) *Manager {
-	m := &Manager{Config: c, made: make(chan struct{}, 1)}
+	m := &Manager{Config: c, made: make(chan struct{}, 1), releaseLog: func() {}}
 	raw, err := os.ReadFile(filepath.Join(c.Dir, noteName))
 	if err != nil || json.Unmarshal(raw, &m.last) != nil {
 		m.last = chain{}
 	}
+	m.keepLogFor(m.last)
 	return m
 }
 

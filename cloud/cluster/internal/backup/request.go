@@ -43,7 +43,7 @@ func (m *Manager) requestedBackup(ctx context.Context, start barrier, whole bool
 		if whole {
 			return ledger.Backup{}, ledger.ErrWhole
 		}
-		made, err := m.incrementalBackup(ctx, start)
+		made, err := m.incrementalBackup(ctx)
 		if err == nil && made.Whole != m.current().Proven {
 			err = ledger.ErrWhole
 		}

@@ -33,11 +33,13 @@ func (m *Manager) Run(ctx context.Context) error {
 
 func (m *Manager) scheduleIncrements(ctx context.Context) {
 	for ctx.Err() == nil {
+		began := time.Now()
 		if m.current().Made.Name != "" {
-			_, _ = m.incrementalBackup(ctx, m.startBackup(ctx, CatchUpTime)) // the outcome is in the state
+			m.startBackup(ctx, CatchUpTime)
+			_, _ = m.incrementalBackup(ctx) // the outcome is in the state
 			m.tried()
 		}
-		protocol.Pause(ctx, m.Since)
+		protocol.Pause(ctx, max(m.Since-time.Since(began), m.Since/2))
 	}
 }
 
@@ -64,8 +66,8 @@ func (m *Manager) fullIfDue(ctx context.Context) error {
 	m.full.Lock()
 	defer m.full.Unlock()
 	m.checkPresence(ctx)
+	chain, missing := m.current(), m.lacksChain()
 	m.mu.Lock()
-	chain, missing := m.last, m.broken || m.last.Made.Name == ""
 	retry := chain.Failed || chain.isProven() && m.fullFault != ""
 	m.mu.Unlock()
 	due := missing || retry || m.Now().Sub(chain.Whole).Abs() >= m.Every
@@ -74,8 +76,9 @@ func (m *Manager) fullIfDue(ctx context.Context) error {
 	}
 	defer m.tried()
 	start := m.startBackup(ctx, CatchUpTime)
-	if !due {
-		err := m.proveChain(ctx, start)
+	if !due { // an older release wrote it, or it could not be tested before
+		err := m.proveCurrent(ctx, start)
+		m.noteFault(ctx, &m.fullFault, err)
 		if !errors.Is(err, ledger.ErrUnsound) {
 			return err
 		}
