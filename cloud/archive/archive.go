@@ -31,6 +31,17 @@ type Place interface {
 	String() string
 }
 
+// Sizes lists the files whose names begin so, with their sizes. It returns nil for a place that does not tell them.
+func Sizes(ctx context.Context, p Place, prefix string) (map[string]int64, error) {
+	sized, ok := p.(interface {
+		sizes(ctx context.Context, prefix string) (map[string]int64, error)
+	})
+	if !ok {
+		return nil, nil
+	}
+	return sized.sizes(ctx, prefix)
+}
+
 // Config names a place: a folder or a store.
 type Config struct {
 	Dir string

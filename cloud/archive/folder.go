@@ -76,6 +76,22 @@ func (f Folder) Names(_ context.Context, prefix string) (names []string, err err
 	return names, err
 }
 
+func (f Folder) sizes(ctx context.Context, prefix string) (map[string]int64, error) {
+	names, err := f.Names(ctx, prefix)
+	if err != nil {
+		return nil, err
+	}
+	sizes := map[string]int64{}
+	for _, name := range names {
+		info, err := os.Stat(filepath.Join(string(f), name))
+		if err != nil {
+			return nil, fmt.Errorf("archive: %w", err)
+		}
+		sizes[name] = info.Size()
+	}
+	return sizes, nil
+}
+
 func (f Folder) all(prefix string) (names []string, err error) {
 	entries, err := os.ReadDir(string(f))
 	if err != nil {

@@ -9,9 +9,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
@@ -33,12 +35,17 @@ type S3 struct {
 // bucket is a Place in a store.
 type bucket struct {
 	S3
-	client *minio.Client
+	client    *minio.Client
+	inner     bool         // made by Within
+	announced atomic.Int64 // the size that Room was last asked for
 }
 
-// partSize is how much of a file is in memory, and sent in one request: a store takes
-// 10,000 parts, so a file has at most 80 GB.
-const partSize = 8 << 20
+const (
+	// partSize is how much of a file is in memory, and sent in one request, unless it needs larger parts.
+	partSize = 8 << 20
+	// maxParts stays under the 10,000 that a store takes.
+	maxParts = 9000
+)
 
 // lookup chooses the address style. The library recognises Alibaba OSS and Amazon, but not Tencent COS.
 func (s S3) lookup() (minio.BucketLookupType, error) {
@@ -75,11 +82,17 @@ func (s S3) open() (Place, error) {
 	if err != nil {
 		return nil, fmt.Errorf("archive: %w", err)
 	}
-	return &bucket{s, client}, nil
+	return &bucket{S3: s, client: client}, nil
 }
 
-// Room implements Place: a store does not say.
-func (b *bucket) Room(int64) error { return nil }
+// Room implements Place: a store does not say. A file of over 80 GB must be announced here before its first byte, so
+// that its parts are large enough.
+func (b *bucket) Room(size int64) error {
+	if !b.inner { // photos ask for the records' reserve too
+		b.announced.Store(size)
+	}
+	return nil
+}
 
 // Put implements Place. A file that is not written to its end is never one in the store.
 func (b *bucket) Put(ctx context.Context, name string, write func(io.Writer) error) error {
@@ -101,11 +114,12 @@ func (b *bucket) Put(ctx context.Context, name string, write func(io.Writer) err
 // send uploads what it reads: in one request when it is small, as photos are.
 func (b *bucket) send(ctx context.Context, key string, in io.Reader) error {
 	// Buckets with Object Lock refuse uploads without a digest.
-	o := minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream", SendContentMd5: true}
+	o := minio.PutObjectOptions{ContentType: "application/octet-stream", SendContentMd5: true}
 	start, err := io.ReadAll(io.LimitReader(in, partSize))
 	if err != nil {
 		return err
 	}
+	o.PartSize = uint64(max(partSize, b.announced.Load()/maxParts))
 	in, size := io.MultiReader(bytes.NewReader(start), in), int64(-1)
 	if len(start) < partSize {
 		in, size = bytes.NewReader(start), int64(len(start))
@@ -143,19 +157,24 @@ func (b *bucket) Open(ctx context.Context, name string) (io.ReadCloser, error) {
 }
 
 // Names implements Place.
-func (b *bucket) Names(ctx context.Context, prefix string) (names []string, err error) {
+func (b *bucket) Names(ctx context.Context, prefix string) ([]string, error) {
+	sizes, err := b.sizes(ctx, prefix)
+	return slices.Sorted(maps.Keys(sizes)), err
+}
+
+func (b *bucket) sizes(ctx context.Context, prefix string) (map[string]int64, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	sizes := map[string]int64{}
 	for o := range b.client.ListObjects(ctx, b.Bucket, minio.ListObjectsOptions{Prefix: b.Prefix + prefix}) {
 		if o.Err != nil {
 			return nil, b.failed("list", o.Err)
 		}
 		if name := strings.TrimPrefix(o.Key, b.Prefix); !strings.Contains(name, "/") {
-			names = append(names, name)
+			sizes[name] = o.Size
 		}
 	}
-	slices.Sort(names)
-	return names, nil
+	return sizes, nil
 }
 
 // Remove implements Place.
@@ -181,9 +200,9 @@ func (b *bucket) Sweep(ctx context.Context, prefix string) error {
 
 // Within implements Place.
 func (b *bucket) Within(name string) Place {
-	inner := *b
+	inner := &bucket{S3: b.S3, client: b.client, inner: true}
 	inner.Prefix += name + "/"
-	return &inner
+	return inner
 }
 
 func (b *bucket) String() string { return "s3://" + b.Endpoint + "/" + b.Bucket + "/" + b.Prefix }

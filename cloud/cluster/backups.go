@@ -18,6 +18,7 @@ import (
 const (
 	BackupUnsound   = backup.FaultUnsound
 	BackupUnrotated = backup.FaultUnrotated
+	BackupTruncated = backup.FaultTruncated
 	BackupMissing   = backup.FaultMissing
 )
 
@@ -33,7 +34,31 @@ type BackupState struct {
 	Fault  string    `json:"fault,omitempty"`
 	Stale  string    `json:"stale,omitempty"` // why the newest may lack acknowledged writes
 
+	TruncatedAt time.Time `json:"truncatedAt,omitzero"` // when this process last saw a truncated file
+
 	Photos CopyState `json:"photos"`
+}
+
+// KitState is how the recovery kit stands that was last exported on a node.
+type KitState struct {
+	At      time.Time `json:"at"`
+	Changed []string  `json:"changed,omitempty"` // since then, of "keys", "erasures", "ca", "addresses" and "settings"
+}
+
+// kitState is nil if no export is known.
+func (n *Node) kitState() *KitState {
+	if n.Kit == nil {
+		return nil
+	}
+	s, err := n.Kit()
+	if err != nil {
+		n.Log.Warn("the recovery kit cannot be compared with this node's files", "err", err)
+		return nil
+	}
+	if s.At.IsZero() {
+		return nil
+	}
+	return &s
 }
 
 func (n *Node) backupState() BackupState {
@@ -51,6 +76,8 @@ func (n *Node) backupState() BackupState {
 		Fault:  b.Fault,
 		Stale:  b.Stale,
 		Photos: n.copyState(),
+
+		TruncatedAt: b.TruncatedAt,
 	}
 	if n.Backups.Since > 0 {
 		s.Since = n.Backups.Since.String()
@@ -74,6 +101,7 @@ func (n *Node) openBackups() error {
 		Keep:    n.Backups.Keep,
 		Weekly:  n.Backups.Weekly,
 		Monthly: n.Backups.Monthly,
+		Large:   n.Backups.Large,
 		Dir:     n.Dir,
 		Ledger:  n.ledger,
 		Node:    backupNode{n},

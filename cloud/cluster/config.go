@@ -63,6 +63,9 @@ type Config struct {
 	// TestRestore runs ledger.TestRestore in a child process; nil: full backups are proven in this one.
 	TestRestore func(ctx context.Context, backup io.Reader, dir string) error
 
+	// Kit compares this node's files with the recovery kit that was last exported here; nil: unknown.
+	Kit func() (KitState, error)
+
 	Phone      PhoneConfig
 	Lectures   LectureConfig
 	Hospital   HospitalConfig
@@ -94,11 +97,14 @@ type Config struct {
 // Backups say where a node keeps backups of its records, and how often.
 type Backups struct {
 	To    archive.Config // names none: there are no backups
-	Every time.Duration  // between two of all records
+	Every time.Duration  // the shortest time between two of all records
 	Since time.Duration  // between two of what came since; 0: none of those
 	Keep  int            // of this node: the newest whole ones, with what came since each
 
 	Weekly, Monthly int // weeks and months of which the first full backup is kept too
+
+	// Large is the size of a full backup from which they are spaced by size, up to 28 days; 0: 8 GiB.
+	Large int64
 }
 
 // Peer is one node.

@@ -151,6 +151,7 @@ type Status struct {
 	Learning   bool             `json:"learning"`          // it is new, or lost its disk, and does not vote yet
 	Secrets    SecretState      `json:"secrets"`
 	Backup     BackupState      `json:"backup"`
+	Kit        *KitState        `json:"kit,omitempty"`
 	Rows       store.RowState   `json:"rows"`               // by which records are found
 	Comeback   *ledger.Comeback `json:"comeback,omitempty"` // while a county that came back from a backup waits for stations
 	Machine    ops.Machine      `json:"machine"`
@@ -233,7 +234,7 @@ func (n *Node) Status(ctx context.Context) (Status, error) {
 	s, err := n.figures(ctx)
 	s.Rehearsal, s.ConnectorsPaused = n.rehearsal != nil, n.showsPaused(ctx)
 	s.Seeding, s.Fleet, s.Settings = s.Leader && seeding, n.fleetStatus(ctx), n.settings
-	s.Alarms = n.alarmStatus(ctx)
+	s.Alarms, s.Kit = n.alarmStatus(ctx), n.kitState()
 	s.Clock = n.clock.Status()
 	if err != nil || len(s.Stations) == 0 {
 		return s, err

@@ -30,7 +30,19 @@ func wholeName(node string, at time.Time) string {
 }
 
 func linkName(whole string, number int, at time.Time) string {
-	return fmt.Sprintf("%s-%04d-%s%s", strings.TrimSuffix(whole, wholeEnd), number, at.UTC().Format(stampStyle), linkEnd)
+	return linkStem(whole, number) + "-" + at.UTC().Format(stampStyle) + linkEnd
+}
+
+// shortChain is the most links that release 0.4 reads. Higher numbers are written as x010000, so that names still sort
+// in order.
+const shortChain = 9999
+
+func linkStem(whole string, number int) string {
+	format := "%s-%04d"
+	if number > shortChain {
+		format = "%s-x%06d"
+	}
+	return fmt.Sprintf(format, strings.TrimSuffix(whole, wholeEnd), number)
 }
 
 func pathOf(p archive.Place, name string) string {
@@ -98,7 +110,8 @@ func listChains(ctx context.Context, p archive.Place, of string) ([]Chain, error
 func (c *Chain) gapless() (out []string, err error) {
 	for _, name := range c.Links {
 		number := 0
-		if _, err := fmt.Sscanf(strings.TrimPrefix(name, strings.TrimSuffix(c.Whole, wholeEnd)), "-%d-", &number); err != nil {
+		digits := strings.TrimPrefix(strings.TrimPrefix(name, strings.TrimSuffix(c.Whole, wholeEnd)+"-"), "x")
+		if _, err := fmt.Sscanf(digits, "%d-", &number); err != nil {
 			return out, fmt.Errorf("%w: %s is no name of ours", ErrLink, name)
 		}
 		switch {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -53,8 +54,12 @@ const (
 	entryMembers = 2
 )
 
-// mostLinks is how many a chain has at most: their numbers have four digits, so that names stand in order.
-const mostLinks = 9999
+const (
+	// mostLinks is how many a chain has at most: their numbers have six digits.
+	mostLinks = 999_999
+	// listedLinks is how long a chain may be for each increment to list all of it: a day's.
+	listedLinks = 1440
+)
 
 // ErrWhole: the log does not reach back to the last backup, or there is none. All records
 // have to be kept again.
@@ -130,11 +135,33 @@ func linksAfter(ctx context.Context, p archive.Place, last Backup) ([]string, er
 	return nil, ErrWhole
 }
 
+// linksRightAfter is linksAfter for a long chain. It lists only names near last's, which include the next two numbers,
+// and leaves earlier files to CheckBackup.
+func linksRightAfter(ctx context.Context, p archive.Place, last Backup) ([]string, error) {
+	prefix := linkStem(last.Whole, last.Number+2)
+	for !strings.HasPrefix(linkStem(last.Whole, last.Number), prefix) {
+		prefix = prefix[:len(prefix)-1]
+	}
+	names, err := p.Names(ctx, prefix)
+	if err != nil {
+		return nil, fmt.Errorf("backup: %w", err)
+	}
+	at := slices.Index(names, last.Name)
+	if at < 0 {
+		return nil, ErrWhole
+	}
+	return names[at+1:], nil
+}
+
 // checkContinuable returns ErrWhole unless the next increment would extend the chain without harm. A crash can leave
 // one increment that the node has not noted, which the next supersedes. A node that went back to an older disk image
 // finds more, or ones with entries that it lacks, and must leave that chain alone.
 func (l *Ledger) checkContinuable(ctx context.Context, p archive.Place, last Backup) (unnoted string, _ error) {
-	later, err := linksAfter(ctx, p, last)
+	list := linksAfter
+	if last.Number > listedLinks {
+		list = linksRightAfter
+	}
+	later, err := list(ctx, p, last)
 	if err != nil || len(later) == 0 {
 		return "", err
 	}

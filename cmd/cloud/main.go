@@ -235,6 +235,10 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 		return c, err
 	}
 	c.Calls, c.JoinCredentials = f.Calls, f.joinCredentials(key)
+	c.Kit = func() (s cluster.KitState, err error) {
+		s.At, s.Changed, err = install.KitChanges(f.path, key)
+		return s, err
+	}
 	c.Secrets, err = boot.Secrets(f.Secrets, key)
 	c.TestRestore = prover.InChild(c.Secrets)
 	return c, err

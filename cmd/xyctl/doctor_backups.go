@@ -26,6 +26,10 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 	case b.Fault == cluster.BackupMissing:
 		add("backup-missing", true, b.Fault, "see that the backup disk is mounted and that nothing else deletes there, then run xyctl backup now --whole",
 			"当前备份的文件不见了，或备份位置读不出来", "确认备份磁盘已挂载、没有别的程序删除其中的文件，再运行 xyctl backup now --whole")
+	case b.Fault == cluster.BackupTruncated:
+		add("backup-truncated", true, b.Fault,
+			"check the backup disk and whatever else writes there, run xyctl backup now --whole, and renew the off-site copy",
+			"当前备份中有文件的大小与写入时不符", "检查备份磁盘，以及是否有别的程序改动它；运行 xyctl backup now --whole，再重新同步异地副本")
 	case b.Fault == cluster.BackupUnrotated:
 		add("backup-rotation", false, b.Fault, "let the node delete files in the place of its backups, before that fills up",
 			"旧备份删除失败", "请允许节点删除备份位置中的文件，以免空间耗尽")
@@ -44,6 +48,10 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 		add("backup-gap", false, fmt.Sprintf("nothing of the last %s is in a backup; it should be %s at most", age.Round(time.Minute), since),
 			"see its log; if all nodes burnt now, the county would begin from there",
 			fmt.Sprintf("最近 %.0f 分钟的记录还没有备份，正常不超过 %.0f 分钟", age.Minutes(), since.Minutes()), "查看节点日志；如果现在所有节点都损坏，只能从那时恢复")
+	case now.Sub(b.TruncatedAt) < rewrittenNews:
+		add("backup-truncated", false, "a file of its backups was truncated, and a new full backup has replaced that chain",
+			"check the backup disk and whatever else writes there, and run xyctl backup prove on the off-site copy",
+			"有备份文件曾被截断，节点已重做全量备份", "检查备份磁盘，以及是否有别的程序改动它；再用 xyctl backup prove 验证异地副本")
 	}
 }
 
@@ -71,7 +79,7 @@ func (a *answer) ofPhotos(add func(code string, grave bool, what, do, whatZH, do
 	}
 }
 
-// rewrittenNews is how long doctor mentions a rewritten copy.
+// rewrittenNews is how long doctor mentions a rewritten copy, or a truncated backup that was replaced.
 const rewrittenNews = 7 * 24 * time.Hour
 
 // backupSlack is how long one backup may take.

@@ -14,9 +14,10 @@ var runbookSections = map[string][]string{
 		"alarm-no-sms", "alarm-no-template", "alarm-no-duty", "alarm-no-phone", "alarm-no-link", "alarm-unknown",
 	},
 	"backups.md#备份失败": {
-		"backup", "backup-failed", "backup-missing", "backup-rotation", "backup-stale", "backup-gap",
+		"backup", "backup-failed", "backup-missing", "backup-rotation", "backup-stale", "backup-gap", "backup-truncated",
 		"backup-photos", "backup-photos-damaged", "backup-photos-rewritten",
 	},
+	"backups.md#更新恢复包":            {"kit-stale"},
 	"certificates.md#续期":          {"certificate"},
 	"clock.md#时钟不准":               {"clock"},
 	"clock.md#节点的时钟存疑":            {"clock-doubt"},

@@ -85,6 +85,12 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"backup-photos", true, func(all []answer) {
 			all[1].node.Backup.Photos = cluster.CopyState{Missing: 7, Fault: "the disk of the backups has no room for them"}
 		}},
+		{"backup-truncated", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupTruncated }},
+		{"backup-truncated", false, func(all []answer) {
+			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", At: noon, Whole: noon, TruncatedAt: noon.Add(-time.Hour)}
+		}},
+		{"kit-stale", true, func(all []answer) { all[1].node.Kit = &cluster.KitState{At: noon, Changed: []string{"keys"}} }},
+		{"kit-stale", false, func(all []answer) { all[1].node.Kit = &cluster.KitState{At: noon, Changed: []string{"settings"}} }},
 		{"backup-photos", false, func(all []answer) { all[1].node.Backup.Photos = cluster.CopyState{Missing: 7} }},
 		{"backup-gap", false, func(all []answer) {
 			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", Since: "15m0s", At: noon.Add(-time.Hour), Whole: noon.Add(-9 * time.Hour)}

@@ -36,21 +36,34 @@ type Kit struct {
 const machineKeys = "node dir raft routes stations announce portal ops peers join via secrets caKey tls safe"
 
 // ExportKit writes the kit of the node with that configuration.
-func ExportKit(config string, key *safe.Key, to string) (err error) {
-	k := Kit{Format: kitFormat, Files: map[string][]byte{}}
-	if k.Credentials, err = ReadCredentials(config, key); err != nil {
+func ExportKit(config string, key *safe.Key, to string) error {
+	k, err := assembleKit(config, key)
+	if err != nil {
 		return err
 	}
-	if err := errors.Join(boot.Look(config, &k.Node), boot.Look(config, &k.Settings)); err != nil {
+	k.Checksum = k.sum()
+	if err := writeJSON(to, k); err != nil {
 		return err
+	}
+	_ = noteKit(config, k) // a node whose disk is full or read-only must still export its keys
+	return nil
+}
+
+func assembleKit(config string, key *safe.Key) (k Kit, err error) {
+	k = Kit{Format: kitFormat, Files: map[string][]byte{}}
+	if k.Credentials, err = ReadCredentials(config, key); err != nil {
+		return k, err
+	}
+	if err := errors.Join(boot.Look(config, &k.Node), boot.Look(config, &k.Settings)); err != nil {
+		return k, err
 	}
 	var node NodeConfig
 	if err := boot.Look(config, &node); err != nil {
-		return err
+		return k, err
 	}
 	cert, err := ReadCertificate(node.TLS.Cert)
 	if err != nil {
-		return err
+		return k, err
 	}
 	k.Files[hostsFile] = []byte(strings.Join(Hosts(cert), " "))
 	for name := range strings.FieldsSeq(machineKeys) {
@@ -67,11 +80,7 @@ func ExportKit(config string, key *safe.Key, to string) (err error) {
 		}
 		return name
 	})
-	if err != nil {
-		return err
-	}
-	k.Checksum = k.sum()
-	return writeJSON(to, k)
+	return k, err
 }
 
 // isAttachment reports whether a setting names a key, certificate or profile rather than a directory or program.

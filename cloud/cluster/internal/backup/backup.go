@@ -78,7 +78,7 @@ func (m *Manager) fullBackup(ctx context.Context, start barrier) (made ledger.Ba
 	command, _ := m.Ledger.State()
 	release := m.Ledger.KeepLog(command)
 	defer release()
-	next := chain{Whole: start.at, Through: m.lastConfirmed()}
+	next := chain{Whole: start.at, Through: m.lastConfirmed(), Spacing: m.spacingAfter(m.current(), start.at)}
 	made, err = m.Ledger.WriteBackup(ctx, guardedSweep{m.meter.Watch(m.To), &m.writing}, m.Now())
 	if err != nil {
 		_, _ = m.incrementalBackup(ctx) // a place too full for all records may have room for this
@@ -170,9 +170,7 @@ func (m *Manager) rotateBackups(ctx context.Context, start barrier) {
 			return // it is in the state
 		}
 	}
-	keep := ledger.Retention{Keep: m.Keep, Weekly: m.Weekly, Monthly: m.Monthly}
-	keep.Current = m.current().Made.Whole
-	err := m.Ledger.RotateBackups(ctx, m.To, keep)
+	err := m.Ledger.RotateBackups(ctx, m.To, m.retention(m.current()))
 	if ctx.Err() != nil {
 		return
 	}

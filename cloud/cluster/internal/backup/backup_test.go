@@ -94,12 +94,12 @@ func TestStatusNeverCallsAMissingBackupProven(t *testing.T) {
 	}
 	made := m.State()
 	c.must(os.Remove(made.Path))
-	m.checkPresence(t.Context())
+	m.checkPresenceIfDue(t.Context())
 	if s := m.State(); s.Fault != FaultMissing || s.Proven != "" || s.Path != "" || !s.At.IsZero() {
 		t.Errorf("without its file: %+v", s)
 	}
 	c.must(m.fullIfDue(t.Context()))
-	if s := m.State(); s.Fault != "" || s.Proven == "" || !m.checkPresence(t.Context()) {
+	if s := m.State(); s.Fault != "" || s.Proven == "" || m.checkPresence(t.Context()) != nil {
 		t.Errorf("after the next round: %+v", s)
 	}
 }

@@ -22,6 +22,9 @@ type chain struct {
 	Made    ledger.Backup `json:"made"`             // its newest file
 	Proven  string        `json:"proven,omitempty"` // name of the newest proven full backup
 	Failed  bool          `json:"failed,omitzero"`  // the chain's full backup failed its proof
+
+	Grown   int64         `json:"grown,omitzero"`               // size of its increments, but for those that release 0.4 wrote
+	Spacing time.Duration `json:"spacing,omitzero,format:nano"` // since the previous full backup, if that was spaced by size
 }
 
 func (c *chain) isProven() bool { return c.Proven != "" && c.Proven == c.Made.Whole }
@@ -51,7 +54,9 @@ func (m *Manager) extend(ctx context.Context, c *chain) error {
 	if err != nil {
 		return err
 	}
-	c.Made = made
+	if made.Name != c.Made.Name {
+		c.Made, c.Grown = made, c.Grown+made.Size
+	}
 	if !through.IsZero() {
 		c.Through = through
 	}
@@ -92,7 +97,7 @@ func (m *Manager) note(c chain) error {
 	if c.Made.Whole != m.last.Made.Whole {
 		m.broken, m.linkFault = false, ""
 	}
-	if c.Made.Name != m.last.Made.Name { // it has just been written
+	if c.Made.Name != m.last.Made.Name && !m.broken { // it has just been written
 		m.presence = presence{}
 	}
 	m.last = c

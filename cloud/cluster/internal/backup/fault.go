@@ -10,6 +10,8 @@ import (
 
 var errUntested = errors.New("its full backup could not be tested: the log says why")
 
+var errTruncated = errors.New(FaultTruncated)
+
 var errMissing = errors.New(FaultMissing)
 
 var errOvertaken = errors.New("the raft log no longer reaches back to the new full backup")
@@ -33,6 +35,7 @@ func (m *Manager) noteFault(ctx context.Context, fault *string, err error) {
 const (
 	FaultUnsound   = "the full backup failed its test restore"
 	FaultUnrotated = "old backups could not be deleted"
+	FaultTruncated = "a file of its current backup does not have the size that was written"
 	FaultMissing   = "files of its current backup are missing, or their location cannot be read"
 )
 
@@ -43,6 +46,8 @@ func Fault(err error) string {
 		return ""
 	case errors.Is(err, ledger.ErrUnsound):
 		return FaultUnsound
+	case errors.Is(err, errTruncated):
+		return FaultTruncated
 	case errors.Is(err, errMissing):
 		return FaultMissing
 	case errors.Is(err, errNoScratch):

@@ -31,6 +31,7 @@ type Config struct {
 	To                    archive.Place
 	Every, Since          time.Duration
 	Keep, Weekly, Monthly int
+	Large                 int64
 
 	Dir    string // the node's
 	Ledger *ledger.Ledger
@@ -61,6 +62,8 @@ type Manager struct {
 	unrotated bool   // the newest rotation failed
 	stale     string // why the newest backup may lack acknowledged writes
 	presence
+	checkedAt   time.Time // when the place was last listed
+	truncatedAt time.Time // when a truncated file was last seen
 }
 
 // Open finds the current chain. Without the node's note of it, the next backup is full.
@@ -77,6 +80,7 @@ func Open(c Config) *Manager {
 // State is how the backups stand. cluster.BackupState describes the fields.
 type State struct {
 	At, Whole    time.Time
+	TruncatedAt  time.Time
 	Path, Proven string
 	Size         int64
 	Fault, Stale string
@@ -94,9 +98,11 @@ func (m *Manager) State() State {
 		Proven: m.last.Proven,
 		Fault:  cmp.Or(m.fullFault, m.linkFault),
 		Stale:  m.stale,
+
+		TruncatedAt: m.truncatedAt,
 	}
-	if m.chainGone {
-		s.Path, s.Size, s.Whole, s.Fault = "", 0, time.Time{}, cmp.Or(m.fullFault, FaultMissing)
+	if m.chainFault != "" {
+		s.Path, s.Size, s.Whole, s.Fault = "", 0, time.Time{}, cmp.Or(m.fullFault, m.chainFault)
 	}
 	if m.provenGone {
 		s.At, s.Proven = time.Time{}, ""
@@ -120,4 +126,7 @@ func (m *Manager) Progress() Progress { return Progress{m.meter.Progress(), m.pr
 func (m *Manager) Tried() <-chan struct{} { return m.made }
 
 // Reserve is how many bytes others must leave free at the backup location.
-func (m *Manager) Reserve() int64 { return int64(m.Keep+1) * m.current().Size }
+func (m *Manager) Reserve() int64 {
+	c := m.current()
+	return int64(m.retention(c).Keep+1) * c.Size
+}

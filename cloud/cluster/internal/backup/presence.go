@@ -3,18 +3,26 @@ package backup
 import (
 	"context"
 	"errors"
+	"maps"
+	"path"
+	"slices"
+	"strings"
 	"time"
 
+	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
 )
 
 // presenceWait is how long a status waits for the backup location, which may be a hung mount.
 const presenceWait = time.Second
 
+// filesPerMinute is how many files are listed a minute on average: a day's increments.
+const filesPerMinute = 1440
+
 // presence is whether the files that the node's note names were there at the last look.
 type presence struct {
-	chainGone  bool // a file of the current chain
-	provenGone bool // a file of the newest proven one
+	chainFault string // what is wrong with the current chain's files
+	provenGone bool   // the newest proven one is not whole
 }
 
 func (m *Manager) isProvenGone() bool {
@@ -23,25 +31,74 @@ func (m *Manager) isProvenGone() bool {
 	return m.provenGone
 }
 
-// checkPresence lists the backup location, and reports whether the current chain is there. A missing file makes the
-// next backup full; a location that cannot be listed does not, but confirms nothing either.
-func (m *Manager) checkPresence(ctx context.Context) bool {
-	chain := m.current()
-	if chain.Made.Name == "" {
-		return false
+// checkPresence lists the backup location, and returns errMissing or errTruncated unless the current chain is there.
+// A missing or truncated file makes the next backup full; a location that cannot be listed does not, but confirms
+// nothing either.
+func (m *Manager) checkPresence(ctx context.Context) error {
+	c := m.current()
+	if c.Made.Name == "" {
+		return errMissing
 	}
-	err := ledger.CheckBackup(ctx, m.To, chain.Made)
-	found := presence{chainGone: err != nil, provenGone: err != nil}
-	if chain.Proven != "" && !chain.isProven() {
-		found.provenGone = ledger.CheckBackup(ctx, m.To, ledger.Backup{Name: chain.Proven, Whole: chain.Proven}) != nil
+	err := ledger.CheckBackup(ctx, m.To, c.Made)
+	if err == nil {
+		err = m.checkSizes(ctx, c)
 	}
+	truncated := errors.Is(err, errTruncated)
+	if err != nil && !truncated {
+		err = errors.Join(errMissing, err)
+	}
+	found := presence{chainFault: Fault(err), provenGone: err != nil}
+	if c.Proven != "" && !c.isProven() {
+		found.provenGone = ledger.CheckBackup(ctx, m.To, ledger.Backup{Name: c.Proven, Whole: c.Proven}) != nil
+	}
+	now := m.Now()
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if ctx.Err() == nil && m.last.Made.Whole == chain.Made.Whole { // otherwise it may have been rotated meanwhile
-		m.presence = found
-		m.broken = m.broken || errors.Is(err, ledger.ErrWhole)
+	if ctx.Err() != nil || m.last.Made.Whole != c.Made.Whole { // it may have been rotated meanwhile
+		return err
 	}
-	return err == nil
+	m.presence, m.checkedAt = found, now
+	m.broken = m.broken || truncated || errors.Is(err, ledger.ErrWhole)
+	if truncated {
+		m.truncatedAt = now
+	}
+	return err
+}
+
+// checkSizes compares the chain's files with what was written: the full backup, and the increments in total.
+func (m *Manager) checkSizes(ctx context.Context, c chain) error {
+	stem := strings.TrimSuffix(c.Made.Whole, path.Ext(c.Made.Whole))
+	sizes, err := archive.Sizes(ctx, m.To, stem)
+	if err != nil || sizes == nil {
+		return err
+	}
+	byNumber := map[string]int64{} // a crash can leave two increments with one number, of which the later counts
+	for _, name := range slices.Sorted(maps.Keys(sizes)) {
+		if rest, isIncrement := strings.CutPrefix(name, stem+"-"); isIncrement {
+			number, _, _ := strings.Cut(rest, "-")
+			byNumber[number] = sizes[name]
+		}
+	}
+	var grown int64
+	for _, size := range byNumber {
+		grown += size
+	}
+	if sizes[c.Made.Whole] != c.Size || grown < c.Grown {
+		return errTruncated
+	}
+	return nil
+}
+
+// checkPresenceIfDue lists a long chain less often, so that the work of a day does not grow with it.
+func (m *Manager) checkPresenceIfDue(ctx context.Context) {
+	now := m.Now()
+	m.mu.Lock()
+	pause := time.Duration(m.last.Made.Number/filesPerMinute) * time.Minute
+	due := m.chainFault != "" || now.Sub(m.checkedAt).Abs() >= pause
+	m.mu.Unlock()
+	if due {
+		_ = m.checkPresence(ctx) // the outcome is in the state
+	}
 }
 
 // Refresh is checkPresence for a status request. One look runs at a time.
@@ -55,7 +112,7 @@ func (m *Manager) Refresh(ctx context.Context) {
 		defer m.looking.Unlock()
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 		defer cancel()
-		m.checkPresence(ctx)
+		m.checkPresenceIfDue(ctx)
 	}()
 	select {
 	case <-done:

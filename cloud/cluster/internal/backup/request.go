@@ -31,8 +31,8 @@ func (m *Manager) Request(ctx context.Context, whole, allowStale bool) (made led
 		return made, stale, ErrStale
 	}
 	made, err = m.requestedBackup(ctx, start, whole)
-	if err == nil && !m.checkPresence(ctx) {
-		err = errMissing
+	if err == nil {
+		err = m.checkPresence(ctx)
 	}
 	return made, stale, err
 }

@@ -65,12 +65,12 @@ func (m *Manager) scheduleFull(ctx context.Context) {
 func (m *Manager) fullIfDue(ctx context.Context) error {
 	m.full.Lock()
 	defer m.full.Unlock()
-	m.checkPresence(ctx)
+	m.checkPresenceIfDue(ctx)
 	chain, missing := m.current(), m.lacksChain()
 	m.mu.Lock()
 	retry := chain.Failed || chain.isProven() && m.fullFault != ""
 	m.mu.Unlock()
-	due := missing || retry || m.Now().Sub(chain.Whole).Abs() >= m.Every
+	due := missing || retry || m.isDue(chain)
 	if !due && chain.isProven() {
 		return nil
 	}

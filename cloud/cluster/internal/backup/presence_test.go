@@ -1,0 +1,56 @@
+package backup
+
+import (
+	"os"
+	"testing"
+
+	"xiangyi/cloud/archive"
+	"xiangyi/cloud/archive/archivetest"
+)
+
+func TestATruncatedFileIsReportedAndItsChainReplaced(t *testing.T) {
+	c := newCounty(t)
+	m := c.manager(c.place)
+	c.write()
+	c.must(m.fullIfDue(t.Context()))
+	for _, victim := range []int{0, 1} { // the full backup, then an increment that is not the last
+		var paths []string
+		for range 3 {
+			paths = append(paths, m.State().Path)
+			c.write()
+			c.increment(m)
+		}
+		c.must(m.checkPresence(t.Context()))
+		info, err := os.Stat(paths[victim])
+		c.must(err)
+		c.must(os.Truncate(paths[victim], info.Size()-1))
+		m.checkPresenceIfDue(t.Context())
+		c.write()
+		c.increment(m)
+		if s := m.State(); s.Fault != FaultTruncated || s.Proven != "" || !s.At.IsZero() {
+			t.Errorf("file %d: %+v", victim, s)
+		}
+		c.must(m.fullIfDue(t.Context()))
+		if s := m.State(); s.Fault != "" || s.Proven == "" || s.TruncatedAt.IsZero() {
+			t.Errorf("file %d, replaced: %+v", victim, s)
+		}
+		c.expectRestorable()
+	}
+}
+
+func TestSizesAreComparedInABucketToo(t *testing.T) {
+	c := newCounty(t)
+	bucket, err := archive.Open(archive.Config{S3: archivetest.New(t).S3})
+	c.must(err)
+	m := c.manager(bucket)
+	c.write()
+	c.must(m.fullIfDue(t.Context()))
+	c.write()
+	c.increment(m)
+	written := m.current()
+	c.must(m.checkSizes(t.Context(), written))
+	written.Grown++
+	if err := m.checkSizes(t.Context(), written); err != errTruncated {
+		t.Error(err)
+	}
+}
