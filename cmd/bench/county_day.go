@@ -21,34 +21,44 @@ const (
 	visitsLeftWaiting = 10
 )
 
-// countyWorkday plays the clinic simulator's cases against three nodes. PART is day or growth, and STATIONS replaces the
-// number of stations.
+// countyWorkday plays the clinic simulator's cases against three nodes. PART is day or growth. STATIONS, RESIDENTS and
+// VISITS replace the size of both.
 func countyWorkday(r *run) error {
 	program, err := r.cloudProgram()
 	if err != nil {
 		return err
 	}
-	if n := os.Getenv("VISITS"); n != "" {
-		if r.visits, err = strconv.Atoi(n); err != nil {
-			return fmt.Errorf("VISITS: %w", err)
+	stations, residents := 0, sized(r, 20, 1500, 1500)
+	for name, size := range map[string]*int{"STATIONS": &stations, "RESIDENTS": &residents, "VISITS": &r.visits} {
+		text := os.Getenv(name)
+		if text == "" {
+			continue
+		}
+		if *size, err = strconv.Atoi(text); err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		if *size < 1 {
+			return fmt.Errorf("%s must be at least 1", name)
 		}
 		r.resized = true
 	}
+	began := time.Now()
 	var failures []error
 	for _, part := range []struct {
 		name     string
 		stations int
 		run      func(*run, workday.Options) error
-	}{{"day", sized(r, 2, 200, 200), countyDay}, {"growth", sized(r, 2, 20, 20), countyGrowth}} {
+	}{{"day", sized(r, 2, 20, 200), countyDay}, {"growth", sized(r, 2, 2, 20), countyGrowth}} {
 		if only := os.Getenv("PART"); only != "" && only != part.name {
 			continue
 		}
-		o := workday.Options{Program: program, Stations: part.stations}
-		if n := os.Getenv("STATIONS"); n != "" {
-			if o.Stations, err = strconv.Atoi(n); err != nil {
-				return fmt.Errorf("STATIONS: %w", err)
-			}
-			r.resized = true
+		o := workday.Options{
+			Program:   program,
+			Stations:  cmp.Or(stations, part.stations),
+			Residents: residents,
+			Progress: func(step string) {
+				fmt.Fprintf(os.Stderr, "%6v county %s: %s\n", time.Since(began).Round(time.Second), part.name, step)
+			},
 		}
 		if err := part.run(r, o); err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", part.name, err))
@@ -60,18 +70,19 @@ func countyWorkday(r *run) error {
 // visitsADay is a station's.
 func (r *run) visitsADay() int { return cmp.Or(r.visits, sized(r, 5, 30, 30)) }
 
-func (r *run) openWorkday(o workday.Options) (c *workday.County, err error) {
+// openWorkday sets up a county whose patients come back after so many days.
+func (r *run) openWorkday(o workday.Options, returnAfter int) (c *workday.County, err error) {
 	if o.Dir, err = os.MkdirTemp(r.dir, "county"); err != nil {
 		return nil, err
 	}
+	o.Patients = min(returnAfter*r.visitsADay(), o.Residents)
 	return workday.Open(r.ctx, o)
 }
 
-// countyDay takes one day in at full speed, and then times pages and reviews in a peak hour.
+// countyDay takes one day in at full speed, and then measures writes, pages and reviews at a real pace.
 func countyDay(r *run, o workday.Options) error {
-	o.Residents = r.visitsADay()
 	began := time.Now()
-	c, err := r.openWorkday(o)
+	c, err := r.openWorkday(o, 1)
 	if err != nil {
 		return err
 	}
@@ -84,10 +95,12 @@ func countyDay(r *run, o workday.Options) error {
 	if err := c.Start(r.ctx, 1, opensAt); err != nil {
 		return err
 	}
+	o.Progress("the day begins")
 	figures, err := r.takeDayIn(c)
 	if err != nil {
 		return err
 	}
+	o.Progress("the day is delivered")
 	if err := c.Stop(); err != nil {
 		return err
 	}
@@ -99,7 +112,7 @@ func countyDay(r *run, o workday.Options) error {
 		f.Bench = "county.day"
 		r.emit(f)
 	}
-	if err := r.peakHour(c, o.Stations*r.visitsADay()); err != nil {
+	if err := r.peakHour(c, o.Progress); err != nil {
 		return err
 	}
 	return c.CheckLogs()
@@ -137,8 +150,10 @@ func (r *run) takeDayIn(c *workday.County) ([]Figure, error) {
 func ledgerFigures(before, after workday.Ledger, visits int) []Figure {
 	perVisit := func(n int) float64 { return float64(n) / float64(visits) }
 	added := func(name protocol.ActionName) int { return after.Changes[name] - before.Changes[name] }
+	records, index := perVisit(int(after.Bytes-before.Bytes))/1024, perVisit(int(after.IndexBytes-before.IndexBytes))/1024
 	figures := []Figure{
-		{Metric: "disk_per_visit_kb", Value: perVisit(int(after.Bytes-before.Bytes)) / 1024, Unit: "KB"},
+		{Metric: "disk_per_visit_kb", Value: records + index, Unit: "KB"},
+		{Metric: "fhir_index_per_visit_kb", Value: index, Unit: "KB"},
 		{Metric: "changes_per_visit", Value: perVisit(after.Total - before.Total)},
 	}
 	actions := slices.SortedFunc(maps.Keys(after.Changes), func(a, b protocol.ActionName) int { return added(b) - added(a) })

@@ -11,14 +11,16 @@ import (
 // medians that are taken side by side.
 const namedGrowth = 1.25
 
+// maxPageRows is more than any page of a list has, with its tabs and pager.
+const maxPageRows = 250
+
 // countyGrowth compares the daily pages of two counties with the same residents, after one day and after ten. Requests
 // alternate between them, so that other load on the machine affects both alike.
 func countyGrowth(r *run, o workday.Options) error {
-	o.Residents = sized(r, 1, 3, 3) * r.visitsADay() // who come back after so many days
 	var counties []*workday.County
 	days := []int{1, sized(r, 2, 10, 10)}
 	for _, last := range days {
-		c, err := r.openWorkday(o)
+		c, err := r.openWorkday(o, sized(r, 1, 3, 3))
 		if err != nil {
 			return err
 		}
@@ -26,6 +28,7 @@ func countyGrowth(r *run, o workday.Options) error {
 		if err := r.playDays(c, last); err != nil {
 			return err
 		}
+		o.Progress(fmt.Sprintf("day %d is played", last))
 		counties = append(counties, c)
 	}
 	var pages [2][]*dailyPage
@@ -64,13 +67,30 @@ func (r *run) playDays(c *workday.County, days int) error {
 	return err
 }
 
-func (r *run) comparePages(young, old []*dailyPage) error {
-	var pairs [][2]*dailyPage
+// stillFilling reports whether a list has gained more than a tenth and two rows, without outgrowing a page.
+func stillFilling(young, old *dailyPage) bool {
+	return old.rows > young.rows+young.rows/10+2 && old.rows <= maxPageRows
+}
+
+// fullPages pairs the pages that can be compared, and names the others.
+func (r *run) fullPages(young, old []*dailyPage) (pairs [][2]*dailyPage) {
 	for _, p := range old {
-		if i := slices.IndexFunc(young, func(y *dailyPage) bool { return y.name == p.name }); i >= 0 {
+		i := slices.IndexFunc(young, func(y *dailyPage) bool { return y.name == p.name })
+		switch {
+		case i < 0:
+		case stillFilling(young[i], p):
+			r.emit(Figure{Bench: "county.page", Metric: p.name + " rows_gained", Value: float64(p.rows - young[i].rows)})
+		default:
 			pairs = append(pairs, [2]*dailyPage{young[i], p})
 		}
 	}
+	r.emit(Figure{Bench: "county.page", Metric: "pages_compared", Value: float64(len(pairs))})
+	r.emit(Figure{Bench: "county.page", Metric: "pages_not_compared", Value: float64(len(old) - len(pairs))})
+	return pairs
+}
+
+func (r *run) comparePages(young, old []*dailyPage) error {
+	pairs := r.fullPages(young, old)
 	for round := range sized(r, 1, 31, 101) {
 		for _, pair := range pairs {
 			for turn := range pair {

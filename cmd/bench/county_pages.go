@@ -10,8 +10,6 @@ import (
 	"slices"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"xiangyi/cmd/bench/workday"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
@@ -19,9 +17,6 @@ import (
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/host/menu"
 )
-
-// peakShare is the part of a day's visits that falls into its busiest hour.
-const peakShare = 0.15
 
 // dailyPage is a page in one role's portal session.
 type dailyPage struct {
@@ -32,11 +27,15 @@ type dailyPage struct {
 	times   []time.Duration
 }
 
-// filledPages must have rows after a day of visits. Others may be empty: the day has no booking, parcel or incident.
+// filledPages must have rows after a day of visits. Others may be empty: the day has no parcel or incident.
 var filledPages = []string{
 	"pharmacist /prescription/queue",
 	"pharmacist /prescription/queue item",
 	"county-doctor /consult/workbench",
+	"county-doctor /appointment/my-day",
+	"county-doctor /identity/find",
+	"scheduler /appointment/bookings",
+	"scheduler /appointment/requests",
 	"doctor /exam",
 	"doctor /prescription",
 	"finance /payment/closes",
@@ -59,15 +58,19 @@ var (
 
 // dailyPages lists each role's home page and daily menu entries, with the first item of each work queue.
 func dailyPages(ctx context.Context, c *workday.County) (pages []*dailyPage, err error) {
-	// These open on a week, or on a month that may be empty.
-	wholeMonth := map[string]string{"/appointment/schedules": "?span=month", "/payment/month": "?month=" + c.Month()}
+	// Without a query these show a week, a month that may be empty, or nobody.
+	queries := map[string]string{
+		"/appointment/schedules": "?span=month",
+		"/payment/month":         "?month=" + c.Month(),
+		"/identity/find":         "?q=wang",
+	}
 	for _, role := range care.Staff {
 		b, err := c.SignIn(ctx, role)
 		if err != nil {
 			return nil, err
 		}
 		for _, entry := range slices.Concat([]menu.Item{{Path: "/"}}, menu.For(roster.Services(), role, care.Portal).Daily) {
-			p := &dailyPage{name: string(role) + " " + entry.Path, browser: b, path: entry.Path + wholeMonth[entry.Path]}
+			p := &dailyPage{name: string(role) + " " + entry.Path, browser: b, path: entry.Path + queries[entry.Path]}
 			main, err := p.inspect(ctx)
 			if err != nil {
 				return nil, err
@@ -119,45 +122,6 @@ func (p *dailyPage) sample(ctx context.Context) error {
 	if status != http.StatusOK {
 		return fmt.Errorf("%s answers %d", p.name, status)
 	}
-	return nil
-}
-
-// peakHour plays some minutes of the busiest hour in real time. Meanwhile one client opens the daily pages in turn.
-func (r *run) peakHour(c *workday.County, visitsADay int) error {
-	if err := c.Start(r.ctx, 1, opensAt+2); err != nil {
-		return err
-	}
-	if err := c.LeaveWaiting(r.ctx, visitsLeftWaiting); err != nil {
-		return err
-	}
-	pages, err := dailyPages(r.ctx, c)
-	if err != nil {
-		return err
-	}
-	queue, err := c.OpenQueue(r.ctx)
-	if err != nil {
-		return err
-	}
-	defer queue.Close()
-	length := sized(r, 2*time.Second, 2*time.Minute, 10*time.Minute)
-	interval := min(time.Duration(float64(time.Hour)/(peakShare*float64(visitsADay))), length/4)
-	var delays []time.Duration
-	group, ctx := errgroup.WithContext(r.ctx)
-	group.Go(func() (err error) {
-		delays, err = c.PlayPeak(ctx, queue, int(length/interval), interval)
-		return err
-	})
-	group.Go(func() error { return sampleInTurn(ctx, pages, length) })
-	if err := group.Wait(); err != nil {
-		return err
-	}
-	if _, err := c.AwaitDeliveries(r.ctx, workday.ShortRest); err != nil {
-		return err
-	}
-	r.emitPages(pages)
-	r.emit(Figure{Bench: "county.review", Metric: "samples", Value: float64(len(delays))})
-	r.emit(Figure{Bench: "county.review", Metric: "p50_s", Value: percentile(delays, 0.5) / 1000, Unit: "s"})
-	r.emit(Figure{Bench: "county.review", Metric: "p95_s", Value: percentile(delays, 0.95) / 1000, Unit: "s"})
 	return nil
 }
 

@@ -115,7 +115,9 @@ var targets = map[string][]target{
 		{"platform.upload", "items_s", ratioAtLeast(10)},
 	},
 	"county": {
-		{"county.day", "speedup", atLeast(50)},
+		{"county.day", "disk_per_visit_kb", atMost(35)},
+		{"county.day", "changes_per_visit", atMost(35)},
+		{"county.day", "written_per_visit_kb", atMost(1000)},
 		{"county.page", "worst_p95_ms", atMost(100)},
 		{"county.page", "monthly_worst_p95_ms", atMost(100)},
 		{"county.page", "growth", atMost(1.5)},

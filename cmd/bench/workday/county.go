@@ -33,6 +33,9 @@ type Options struct {
 	Program   string // the shipped program cloud
 	Stations  int
 	Residents int // of each station
+	Patients  int // the residents of each station who come, in turn; they register by card and consent
+
+	Progress func(step string) // is told of each finished step of the set-up
 }
 
 // County is its nodes, stations, staff and external systems. Its owner starts and stops it from one goroutine.
@@ -47,9 +50,12 @@ type County struct {
 	founded  time.Time
 	work     tally
 	waiting  int // visits that are signed and will not be finished
+
+	day         int // of the last start
+	bookedToday atomic.Int64
 }
 
-// Open founds a county, lets its stations register their residents and stock their shelves, and stops it.
+// Open founds a county with its residents, lets its stations load them and stock their shelves, and stops it.
 func Open(ctx context.Context, o Options) (*County, error) {
 	c := &County{founded: time.Now().In(care.Zone)}
 	if err := c.open(ctx, o); err != nil {
@@ -67,9 +73,10 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 		return err
 	}
 	passwords := map[care.ID]signature.Password{}
-	if err := found(ctx, c.Nodes, sites, c.peers.agreements(), passwords); err != nil {
+	if err := c.found(ctx, sites, o.Residents-o.Patients, passwords); err != nil {
 		return err
 	}
+	o.Progress("residents imported")
 	services := demo.WithSigningPasswords(passwords)
 	pages, err := clinic.NewPages(services)
 	if err != nil {
@@ -85,16 +92,18 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 	if err := c.startNodes(ctx); err != nil {
 		return err
 	}
+	if _, err := c.settle(ctx, setupRest); err != nil { // certificates, schedules and the search for duplicates
+		return err
+	}
 	if err := c.peers.subscribe(ctx); err != nil {
 		return err
 	}
-	if _, err := c.settle(ctx, ShortRest); err != nil { // the signers' certificates
+	o.Progress("the county has reacted to the import")
+	if err := c.eachStation(ctx, func(ctx context.Context, s *station) error { return s.prepare(ctx, o.Patients) }); err != nil {
 		return err
 	}
-	if err := c.eachStation(ctx, func(ctx context.Context, s *station) error { return s.prepare(ctx, o.Residents) }); err != nil {
-		return err
-	}
-	if _, err := c.settle(ctx, ShortRest); err != nil {
+	o.Progress("stations loaded")
+	if _, err := c.settle(ctx, setupRest); err != nil {
 		return err
 	}
 	return c.Stop()
@@ -119,6 +128,10 @@ func (c *County) eachStation(ctx context.Context, do func(context.Context, *stat
 func (c *County) Start(ctx context.Context, day, hour int) error {
 	at := time.Date(c.founded.Year(), c.founded.Month(), c.founded.Day()+day, hour, 0, 0, 0, care.Zone)
 	c.ahead.Store(int64(time.Until(at)))
+	if day != c.day {
+		c.day = day
+		c.bookedToday.Store(0)
+	}
 	if err := c.startNodes(ctx); err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"xiangyi/cloud/ledger"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -61,12 +60,12 @@ func (f *founder) Propose(command []byte) (any, error) {
 	return f.replica.Apply(f.index, 1, command)
 }
 
-// found gives each node the sample county with further stations and pharmacists, and adds the village doctors' signing
-// passwords to passwords.
-func found(
-	ctx context.Context, g *cell.Group, sites []protocol.Site, more []care.Request, passwords map[care.ID]signature.Password,
+// found gives each node the sample county with further stations and pharmacists, and so many listed residents for each
+// station. It adds the village doctors' signing passwords to passwords.
+func (c *County) found(
+	ctx context.Context, sites []protocol.Site, listed int, passwords map[care.ID]signature.Password,
 ) (err error) {
-	f, disk, services := &founder{ctx: ctx}, store.NewDisk(), roster.Services()
+	g, f, disk, services := c.Nodes, &founder{ctx: ctx}, store.NewDisk(), roster.Services()
 	o := ledger.Options{Keys: seal.Derived(g.Secrets()), Kinds: care.Kinds(services), Rand: rand.Reader, Now: time.Now, Log: quiet}
 	if f.replica, err = ledger.OpenReplica(o, disk, f); err != nil {
 		return err
@@ -80,7 +79,13 @@ func found(
 	if f.engine, err = care.NewEngine(f.replica.Store(), care.InCounty, nil, services); err != nil {
 		return err
 	}
-	if err := f.write(sites, more); err != nil {
+	if err := f.write(sites, c.peers.agreements()); err != nil {
+		return err
+	}
+	if err := f.openSessions(c.founded); err != nil {
+		return err
+	}
+	if err := f.importResidents(sites, listed); err != nil {
 		return err
 	}
 	var hashed signature.Password

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -94,7 +95,7 @@ func (p *peers) settings(node int) map[string]any {
 			"url":      p.server.URL,
 			"sender":   "XIANGYI",
 			"receiver": platformName,
-			"send":     []string{"person", "note"},
+			"send":     []string{"note"}, // uploading the whole register first would outlast the day
 		}},
 	}
 }
@@ -105,8 +106,20 @@ func (p *peers) agreements() []care.Request {
 	return slices.Concat(demo.Platform(config.Partner()), demo.FHIRClient(p.fhirPublic, p.server.URL+"/regulator"))
 }
 
-// subscribe has the regulator ask for every signed note.
+// subscribe has the regulator ask for every signed note. The node refuses until its FHIR index holds all residents.
 func (p *peers) subscribe(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*patience)
+	defer cancel()
+	return poll(ctx, time.Second, func() (bool, error) {
+		err := p.trySubscribe(ctx)
+		if err != nil && strings.Contains(err.Error(), "HTTP 503") {
+			return false, nil
+		}
+		return true, err
+	})
+}
+
+func (p *peers) trySubscribe(ctx context.Context) error {
 	client := &fhirclient.Client{Origin: "http://" + p.fhir[0], ID: demo.FHIRClientID, Key: p.fhirKey}
 	if err := client.SignIn(ctx); err != nil {
 		return fmt.Errorf("sign the regulator in: %w", err)

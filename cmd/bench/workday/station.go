@@ -116,16 +116,16 @@ func (s *station) disconnect() error {
 	return fmt.Errorf("run %s: %w", s.Site, err)
 }
 
-// prepare makes the station's first load, and registers its residents and its stock.
-func (s *station) prepare(ctx context.Context, residents int) error {
+// prepare makes the station's first load, and registers its patients and its stock.
+func (s *station) prepare(ctx context.Context, patients int) error {
 	if err := s.connect(ctx); err != nil {
 		return err
 	}
 	if err := s.awaitLevel(ctx); err != nil {
 		return err
 	}
-	for n := range residents {
-		p, err := s.Register(ctx, s.number*residents+n)
+	for n := range patients {
+		p, err := s.Register(ctx, s.number*patients+n)
 		if err != nil {
 			return err
 		}
@@ -137,11 +137,20 @@ func (s *station) prepare(ctx context.Context, residents int) error {
 	return s.awaitHeld(ctx)
 }
 
-// awaitLevel returns when the county has answered that it has nothing more for the station.
+// level reports whether the station holds all its scopes. The last answer alone does not tell: a node that lags behind
+// the one that answered before has nothing more to give, although walks remain.
+func (s *station) level() (bool, error) {
+	if !s.uplink.State().Fresh.Level {
+		return false, nil
+	}
+	walks, err := s.db.NextWalks(false, 1)
+	return len(walks) == 0, err
+}
+
 func (s *station) awaitLevel(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, 5*patience)
 	defer cancel()
-	if err := poll(ctx, 50*time.Millisecond, func() (bool, error) { return s.uplink.State().Fresh.Level, nil }); err != nil {
+	if err := poll(ctx, 50*time.Millisecond, s.level); err != nil {
 		return fmt.Errorf("%s does not catch up: %w", s.Site, err)
 	}
 	return nil

@@ -19,6 +19,7 @@ import (
 // How long nothing may happen before the county counts as idle.
 const (
 	ShortRest = 600 * time.Millisecond // between steps that are not timed
+	setupRest = 3 * time.Second        // outlasts a batch of reactions or of the FHIR index
 	LongRest  = 11 * time.Second       // outlasts the insurance poll and the dashboard's interval
 )
 
@@ -27,19 +28,19 @@ const (
 func (c *County) settle(ctx context.Context, rest time.Duration) (last time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*patience)
 	defer cancel()
-	var applied uint64
+	var applied float64
 	var requests int64
-	every := max(250*time.Millisecond, rest/10) // a status sums the digests of all residents, which loads the leader
+	every := max(250*time.Millisecond, rest/10)
 	err = poll(ctx, every, func() (bool, error) {
-		status, err := c.Leader.Status(ctx)
+		newest, quarantined, err := c.leaderGauges(ctx)
 		if err != nil {
 			return false, err
 		}
-		if status.Quarantine > 0 {
-			return false, fmt.Errorf("%d Changes are in quarantine", status.Quarantine)
+		if quarantined > 0 {
+			return false, fmt.Errorf("%v Changes are in quarantine", quarantined)
 		}
-		active := status.Applied != applied || c.peers.requests.Load() != requests
-		applied, requests = status.Applied, c.peers.requests.Load()
+		active := newest != applied || c.peers.requests.Load() != requests
+		applied, requests = newest, c.peers.requests.Load()
 		for _, s := range c.stations {
 			held, err := s.held()
 			if err != nil {
@@ -81,17 +82,21 @@ func (c *County) AwaitDeliveries(ctx context.Context, rest time.Duration) (time.
 
 // Ledger is what a stopped node holds.
 type Ledger struct {
-	Changes map[protocol.ActionName]int
-	Total   int   // of Changes
-	Bytes   int64 // allocated to the records
+	Changes    map[protocol.ActionName]int
+	Total      int   // of Changes
+	Bytes      int64 // allocated to the records
+	IndexBytes int64 // allocated to the FHIR index
 }
 
 // Audit reads a stopped county's ledger, and fails if it lacks a visit or review, or if anything was parked.
 func (c *County) Audit() (Ledger, error) {
-	l, node := Ledger{Changes: map[protocol.ActionName]int{}}, c.Leader
+	l, node := Ledger{Changes: map[protocol.ActionName]int{}}, c.Nodes.Nodes[0] // the leader varies, and so do sizes
 	var err error
 	if l.Bytes, err = recordBytes(node.Dir); err != nil {
 		return l, fmt.Errorf("measure the records: %w", err)
+	}
+	if l.IndexBytes, err = allocatedBytes(filepath.Join(node.Dir, "fhir")); err != nil {
+		return l, fmt.Errorf("measure the FHIR index: %w", err)
 	}
 	var got Work
 	err = c.Nodes.Feed(node, func(_ protocol.Cursor, change *protocol.Change) error {
@@ -152,12 +157,16 @@ func isUndelivered(w protocol.Write) bool {
 
 // recordBytes counts allocated blocks, after a clean shutdown has flushed Badger's memtable and truncated its
 // preallocated logs. It leaves out the raft log, which snapshots bound.
-func recordBytes(nodeDir string) (total int64, err error) {
+func recordBytes(nodeDir string) (int64, error) {
 	current, err := os.ReadFile(filepath.Join(nodeDir, "CURRENT"))
 	if err != nil {
 		return 0, err
 	}
-	err = filepath.WalkDir(filepath.Join(nodeDir, strings.TrimSpace(string(current))), func(_ string, e fs.DirEntry, err error) error {
+	return allocatedBytes(filepath.Join(nodeDir, strings.TrimSpace(string(current))))
+}
+
+func allocatedBytes(dir string) (total int64, err error) {
+	err = filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/cmd/sandbox/clinic"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/appointment"
 )
 
 const (
@@ -42,14 +43,20 @@ type visit struct {
 	question, consultant care.ID // empty if the patient asked none
 }
 
-// begin plays a station's next visit up to the signature. Its residents come in turn.
+// begin plays a station's next visit up to the signature. Its patients come in turn.
 func (c *County) begin(ctx context.Context, s *station) (v visit, err error) {
 	s.busy.Lock()
 	defer s.busy.Unlock()
 	patient, seed := s.patients[s.visits%len(s.patients)], uint64(s.number)<<32|uint64(s.visits)
 	s.visits++
 	v.station = s
-	if n := int(c.work.begun.Add(1)) - 1; n%visitsPerQuestion == 0 {
+	n := int(c.work.begun.Add(1)) - 1
+	if n%visitsPerBooking == 1 { // not with the question
+		if err := c.book(ctx, s, patient); err != nil {
+			return v, err
+		}
+	}
+	if n%visitsPerQuestion == 0 {
 		v.consultant = consultants[n/visitsPerQuestion%len(consultants)]
 		if v.question, err = s.Ask(ctx, patient, v.consultant); err != nil {
 			return v, err
@@ -124,7 +131,8 @@ func (c *County) PlayDay(ctx context.Context, visits int, rest time.Duration) (t
 	return ended.Sub(began), err
 }
 
-// LeaveWaiting begins so many visits and leaves them, so that the county's queues have something to show.
+// LeaveWaiting begins so many visits and leaves them, with a request for an appointment, so that
+// the county's queues have something to show.
 func (c *County) LeaveWaiting(ctx context.Context, visits int) error {
 	c.work.begun.Store(0) // the first has a question for the first consultant, whose pages are timed
 	for n := range visits {
@@ -132,6 +140,11 @@ func (c *County) LeaveWaiting(ctx context.Context, visits int) error {
 			return err
 		}
 		c.waiting++
+	}
+	s := c.stations[0]
+	anyTimeTomorrow := appointment.RequestInput{Person: s.patients[0].ID, Session: sessionOn(c.now().AddDate(0, 0, 1))}
+	if err := s.request(ctx, anyTimeTomorrow); err != nil {
+		return err
 	}
 	_, err := c.settle(ctx, ShortRest)
 	return err

@@ -1,0 +1,48 @@
+package workday
+
+import (
+	"fmt"
+	"time"
+
+	"xiangyi/cmd/internal/demo"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care/identity"
+)
+
+// The characters of fictional names. A search for the commonest surname finds a tenth of the county.
+var (
+	surnames   = []rune("王王王李李李张张刘刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢")
+	givenNames = []rune("示例村民甲乙丙丁春夏秋冬东南西北金木水火土石山川云雨梅兰竹菊松柏桂荷英华明")
+)
+
+// lifeDays spreads births over 87 years from 1935. It is prime, so that so many residents all have different birthdays.
+const lifeDays = 31_991
+
+// listedResident is the county's n-th row of the residents' register. Its region differs from that of demo.Card.
+func listedResident(n int, home protocol.Site) identity.Registration {
+	born := time.Date(1935, 1, 1+n*7919%lifeDays, 0, 0, 0, 0, time.UTC)
+	name := []rune{surnames[n%len(surnames)], givenNames[n%len(givenNames)], givenNames[n/31%len(givenNames)]}
+	return identity.Registration{
+		Name:      string(name),
+		Number:    demo.Checked(fmt.Sprintf("990102%s%03d", born.Format("20060102"), n%1000)),
+		Phone:     fmt.Sprintf("199%08d", n*31),
+		Household: fmt.Sprintf("%06d", n/4),
+		Group:     fmt.Sprint(1+n/100%15, "组"),
+		Address:   "示范县青石村",
+		Home:      home,
+		Listed:    true,
+	}
+}
+
+// importResidents runs the action of the portal's import for each station's register. Like that import, it records no
+// consent and no password.
+func (f *founder) importResidents(sites []protocol.Site, each int) error {
+	for i, site := range sites {
+		for n := range each {
+			if _, err := f.do(doctorOf(site), "identity.register", listedResident(i*each+n, site)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
