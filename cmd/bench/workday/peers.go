@@ -95,7 +95,7 @@ func (p *peers) settings(node int) map[string]any {
 			"url":      p.server.URL,
 			"sender":   "XIANGYI",
 			"receiver": platformName,
-			"send":     []string{"note"}, // uploading the whole register first would outlast the day
+			"send":     []string{"person", "note"},
 		}},
 	}
 }

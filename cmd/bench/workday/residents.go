@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"time"
 
+	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/identity"
 )
 
@@ -43,6 +45,27 @@ func (f *founder) importResidents(sites []protocol.Site, each int) error {
 				return err
 			}
 		}
+	}
+	return f.skipPlatformUpload()
+}
+
+// skipPlatformUpload starts the platform's connector behind the import, as if the platform had the register already.
+// Uploading it would take longer than the day. BENCH=platform measures that.
+func (f *founder) skipPlatformUpload() error {
+	follower := "connect." + platform.Config{ID: platformName}.Partner()
+	progress := care.Progress{Follower: string(follower), Cursor: f.replica.Store().Last(), At: time.Now()}
+	order := protocol.Order{
+		Actor:   care.Machine("setup"),
+		Action:  "engine.progress",
+		Purpose: care.ForOperations,
+		Lane:    protocol.Administrative,
+	}
+	_, err := f.replica.Do(f.ctx, order, func(tx protocol.Tx) error {
+		_, err := care.Write(tx, protocol.Draft{Ref: protocol.Ref{Kind: care.KindCursor, ID: follower}}, &progress)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("move the platform's cursor: %w", err)
 	}
 	return nil
 }
