@@ -28,7 +28,7 @@ func countyWorkday(r *run) error {
 	if err != nil {
 		return err
 	}
-	stations, residents := 0, sized(r, 20, 1500, 1500)
+	var stations, residents int
 	for name, size := range map[string]*int{"STATIONS": &stations, "RESIDENTS": &residents, "VISITS": &r.visits} {
 		text := os.Getenv(name)
 		if text == "" {
@@ -45,17 +45,20 @@ func countyWorkday(r *run) error {
 	began := time.Now()
 	var failures []error
 	for _, part := range []struct {
-		name     string
-		stations int
-		run      func(*run, workday.Options) error
-	}{{"day", sized(r, 2, 20, 200), countyDay}, {"growth", sized(r, 2, 2, 20), countyGrowth}} {
+		name                string
+		stations, residents int
+		run                 func(*run, workday.Options) error
+	}{
+		{"day", sized(r, 2, 20, 200), sized(r, 20, 1500, 150), countyDay},
+		{"growth", sized(r, 2, 2, 20), sized(r, 20, 300, 1500), countyGrowth},
+	} {
 		if only := os.Getenv("PART"); only != "" && only != part.name {
 			continue
 		}
 		o := workday.Options{
 			Program:   program,
 			Stations:  cmp.Or(stations, part.stations),
-			Residents: residents,
+			Residents: cmp.Or(residents, part.residents),
 			Progress: func(step string) {
 				fmt.Fprintf(os.Stderr, "%6v county %s: %s\n", time.Since(began).Round(time.Second), part.name, step)
 			},

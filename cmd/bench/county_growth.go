@@ -25,10 +25,9 @@ func countyGrowth(r *run, o workday.Options) error {
 			return err
 		}
 		defer c.Close()
-		if err := r.playDays(c, last); err != nil {
+		if err := r.playDays(c, last, o.Progress); err != nil {
 			return err
 		}
-		o.Progress(fmt.Sprintf("day %d is played", last))
 		counties = append(counties, c)
 	}
 	var pages [2][]*dailyPage
@@ -51,7 +50,7 @@ func countyGrowth(r *run, o workday.Options) error {
 }
 
 // playDays leaves the county stopped.
-func (r *run) playDays(c *workday.County, days int) error {
+func (r *run) playDays(c *workday.County, days int, progress func(string)) error {
 	for day := 1; day <= days; day++ {
 		if err := c.Start(r.ctx, day, opensAt); err != nil {
 			return fmt.Errorf("start day %d: %w", day, err)
@@ -62,6 +61,7 @@ func (r *run) playDays(c *workday.County, days int) error {
 		if err := c.Stop(); err != nil {
 			return err
 		}
+		progress(fmt.Sprintf("day %d of %d is delivered", day, days))
 	}
 	_, err := c.Audit()
 	return err

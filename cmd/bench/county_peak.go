@@ -32,7 +32,7 @@ func (r *run) peakHour(c *workday.County, progress func(string)) error {
 		return err
 	}
 	defer queue.Close()
-	visits, interval := sized(r, 4, 20, 140), sized(r, peakInterval/8, peakInterval, peakInterval)
+	visits, interval := sized(r, 4, 15, 150), sized(r, peakInterval/8, peakInterval, peakInterval)
 	if r.resized {
 		visits = min(visits, 2*r.visitsADay())
 	}

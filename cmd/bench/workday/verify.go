@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"time"
 
+	bolt "go.etcd.io/bbolt"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/signature"
@@ -85,7 +87,7 @@ type Ledger struct {
 	Changes    map[protocol.ActionName]int
 	Total      int   // of Changes
 	Bytes      int64 // allocated to the records
-	IndexBytes int64 // allocated to the FHIR index
+	IndexBytes int64 // that the FHIR index uses
 }
 
 // Audit reads a stopped county's ledger, and fails if it lacks a visit or review, or if anything was parked.
@@ -95,7 +97,7 @@ func (c *County) Audit() (Ledger, error) {
 	if l.Bytes, err = recordBytes(node.Dir); err != nil {
 		return l, fmt.Errorf("measure the records: %w", err)
 	}
-	if l.IndexBytes, err = allocatedBytes(filepath.Join(node.Dir, "fhir")); err != nil {
+	if l.IndexBytes, err = indexBytes(node.Dir); err != nil {
 		return l, fmt.Errorf("measure the FHIR index: %w", err)
 	}
 	var got Work
@@ -157,16 +159,12 @@ func isUndelivered(w protocol.Write) bool {
 
 // recordBytes counts allocated blocks, after a clean shutdown has flushed Badger's memtable and truncated its
 // preallocated logs. It leaves out the raft log, which snapshots bound.
-func recordBytes(nodeDir string) (int64, error) {
+func recordBytes(nodeDir string) (total int64, err error) {
 	current, err := os.ReadFile(filepath.Join(nodeDir, "CURRENT"))
 	if err != nil {
 		return 0, err
 	}
-	return allocatedBytes(filepath.Join(nodeDir, strings.TrimSpace(string(current))))
-}
-
-func allocatedBytes(dir string) (total int64, err error) {
-	err = filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
+	err = filepath.WalkDir(filepath.Join(nodeDir, strings.TrimSpace(string(current))), func(_ string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -175,6 +173,21 @@ func allocatedBytes(dir string) (total int64, err error) {
 			return err
 		}
 		total += 512 * info.Sys().(*syscall.Stat_t).Blocks
+		return nil
+	})
+	return total, err
+}
+
+// indexBytes counts the FHIR index's pages in use. The import leaves more free pages in the file than a day fills.
+func indexBytes(nodeDir string) (total int64, err error) {
+	options := &bolt.Options{ReadOnly: true, PreLoadFreelist: true, Timeout: time.Second}
+	db, err := bolt.Open(filepath.Join(nodeDir, "fhir", "index.db"), 0, options)
+	if err != nil {
+		return 0, err
+	}
+	defer db.Close()
+	err = db.View(func(tx *bolt.Tx) error {
+		total = tx.Size() - int64(db.Stats().FreePageN*db.Info().PageSize)
 		return nil
 	})
 	return total, err
