@@ -57,6 +57,7 @@ func kinds() []care.Kind {
 	all, person, order := by("all", "at"), by("person", "at", "person"), by("order", "at", "order")
 	active, settled := by("active", "at", "method", "active"), by("settled", "settled", "method")
 	shift, method := by("shift", "at", "shift"), by("method", "at", "method")
+	undated := protocol.Index{Name: "undated", Fields: []string{"active", "undated"}, Prefix: true}
 	return []care.Kind{
 		kind(care.KindOrder, care.Order{}, personal, all, by("number", "", "number"), by("review", "review")),
 		kind(care.KindPayment, care.Payment{}, personal, person, order, active, settled, shift, method),
@@ -81,7 +82,7 @@ func kinds() []care.Kind {
 		kind(care.KindClaimAnswer, care.ClaimAnswer{}, protocol.ClassHealth, by("queried", "queried", "person")),
 		kind(KindRestriction, Restriction{}, protocol.ClassPublic),
 		kind(KindFiling, Filing{}, internal, by("active", "at", "active")),
-		kind(KindUpload, Upload{}, personal, by("active", "at", "active")),
+		kind(KindUpload, Upload{}, personal, by("active", "at", "active"), undated),
 		kind(care.KindEstimate, care.EstimateRequest{}, protocol.ClassHealth),
 		kind(KindMapping, Mapping{}, protocol.ClassPublic),
 		kind(KindDiagnoses, DiagnosisCategory{}, protocol.ClassPublic, by("all", "")),

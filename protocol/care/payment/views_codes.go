@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -51,7 +52,7 @@ func codeEntries(r protocol.Reader) (out []CodeEntry, err error) {
 			return nil, err
 		}
 		workplaces[o.Ref.ID], townships[o.Ref.ID] = Workplace{o.Value.Name, code}, o.Value.Township
-		out = append(out, CodeEntry{Type: CodeInstitution, Own: string(o.Ref.ID), Name: o.Value.Name, Match: o.Value.Name})
+		out = append(out, CodeEntry{Type: CodeInstitution, Own: string(o.Ref.ID), Name: o.Value.Name, Match: o.Value.Name, Code: code})
 	}
 	staff, err := care.All[care.StaffMember](r, all(care.KindStaff))
 	if err != nil {
@@ -72,35 +73,80 @@ func codeEntries(r protocol.Reader) (out []CodeEntry, err error) {
 			})
 		}
 	}
-	uploads, err := care.All[Upload](r, protocol.Query{Kind: KindUpload, Index: "active", Match: []string{"true"}})
+	lots, err := undatedLots(r)
 	if err != nil {
 		return nil, err
 	}
-	seen := map[string]bool{"": true}
-	for _, u := range uploads {
-		if lot := u.Value.Undated; !seen[lot] {
-			seen[lot], out = true, append(out, CodeEntry{Type: CodeLot, Own: lot, Name: lot})
+	services, err := serviceEntries(r)
+	if err != nil {
+		return nil, err
+	}
+	medicines, err := medicineEntries(r)
+	if err != nil {
+		return nil, err
+	}
+	out = slices.Concat(out, lots, services, medicines)
+	for i := len(places); i < len(out); i++ { // the institutions have their codes
+		if out[i].Code, err = NationalCode(r, out[i].Type, out[i].Own); err != nil {
+			return nil, err
 		}
 	}
-	goods, err := pricedEntries(r)
-	out = append(out, goods...)
-	for i := 0; i < len(out) && err == nil; i++ {
-		out[i].Code, err = NationalCode(r, out[i].Type, out[i].Own)
-	}
-	return out, err
+	return out, nil
 }
 
-func pricedEntries(r protocol.Reader) (out []CodeEntry, err error) {
-	prices, err := care.All[care.Price](r, protocol.Query{Kind: care.KindPrice, Index: "all"})
+// undatedLots lists the lots for whose production date an upload waits. An index cannot match "any text", so it asks
+// for each character with which a medicine's ID can begin.
+func undatedLots(r protocol.Reader) (out []CodeEntry, err error) {
+	active := protocol.Query{Kind: KindUpload, Index: "active", Match: []string{"true"}}
+	seen := map[string]bool{"": true}
+	for initial := range rune(unicode.MaxASCII) {
+		if !care.ID(initial).Valid() {
+			continue
+		}
+		q, err := care.IndexedOr(r, protocol.Query{Kind: KindUpload, Index: "undated", Match: []string{"true", string(initial)}}, active)
+		if err != nil {
+			return nil, err
+		}
+		err = each(r, q, func(_ care.ID, u *Upload) error {
+			if lot := u.Undated; !seen[lot] {
+				seen[lot], out = true, append(out, CodeEntry{Type: CodeLot, Own: lot, Name: lot})
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		if q.Index == active.Index {
+			break
+		}
+	}
+	return out, nil
+}
+
+// serviceEntries opens one price of each code, since every station's list repeats the same codes.
+func serviceEntries(r protocol.Reader) (out []CodeEntry, err error) {
+	ids, err := care.IDs(r, protocol.Query{Kind: care.KindPrice, Index: "all"})
 	if err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
-	for _, found := range prices {
-		if p, key := found.Value, strings.ToLower(found.Value.Code); !p.Stopped && !seen[key] {
+	for _, id := range ids {
+		_, code, _ := strings.Cut(string(id), ".")
+		if seen[code] {
+			continue
+		}
+		p, _, err := care.Read[care.Price](r, ref(care.KindPrice, id))
+		if err != nil {
+			return nil, err
+		}
+		if key := strings.ToLower(p.Code); !p.Stopped && !seen[key] {
 			seen[key], out = true, append(out, CodeEntry{Type: CodeService, Own: p.Code, Name: p.Name, Match: p.Name})
 		}
 	}
+	return out, nil
+}
+
+func medicineEntries(r protocol.Reader) (out []CodeEntry, err error) {
 	medicines, err := care.All[care.Medicine](r, protocol.Query{Kind: care.KindMedicine, Index: "all"})
 	for _, found := range medicines {
 		m := &found.Value
