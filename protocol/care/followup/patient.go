@@ -2,6 +2,7 @@ package followup
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -105,7 +106,28 @@ func loadVillage(r protocol.Reader, site protocol.Site) (v village, err error) {
 	return v, nil
 }
 
+// everEnrolled opens no record and scans no index, since most residents of a village are on no register.
+func everEnrolled(r protocol.Reader, person care.ID) (bool, error) {
+	names, err := care.Names(r, person)
+	if err != nil {
+		return false, err
+	}
+	for _, name := range names {
+		for _, condition := range valueSets["condition"] {
+			_, err := r.Heads(enrolmentRef(name, condition.Value))
+			if !errors.Is(err, protocol.ErrNotFound) {
+				return err == nil, err
+			}
+		}
+	}
+	return false, nil
+}
+
 func (v *village) add(r protocol.Reader, site protocol.Site, id care.ID) error {
+	enrolled, err := everEnrolled(r, id)
+	if !enrolled {
+		return err
+	}
 	p, err := loadPatient(r, id, dayOf(r.Now()))
 	if err != nil || len(p.enrolments) == 0 || p.Home != site {
 		return err
