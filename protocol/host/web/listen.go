@@ -26,7 +26,7 @@ func Listen(addr string, own *tls.Config, most Crowd) (net.Listener, error) {
 	if own == nil {
 		return l, nil
 	}
-	return &guarded{l, &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+	return &guarded{l, &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"h2", "http/1.1"}, GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 		newest, err := ownCertificate(own)
 		if err != nil {
 			return nil, err

@@ -15,6 +15,14 @@ func Serve(l net.Listener, h http.Handler, grace time.Duration) func(context.Con
 		s := &http.Server{
 			Handler: h, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 30 * time.Second, IdleTimeout: 2 * time.Minute,
 			MaxHeaderBytes: 32 << 10, BaseContext: func(net.Listener) context.Context { return ctx },
+			// Crowd bounds connections, so what one connection may hold is bounded too.
+			HTTP2: &http.HTTP2Config{
+				MaxConcurrentStreams:          32,
+				MaxReadFrameSize:              16 << 10,
+				MaxReceiveBufferPerStream:     128 << 10,
+				MaxReceiveBufferPerConnection: 256 << 10,
+				WriteByteTimeout:              time.Minute,
+			},
 		}
 		stop := context.AfterFunc(ctx, func() {
 			last, cancel := context.WithTimeout(context.Background(), grace)
