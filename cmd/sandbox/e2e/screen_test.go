@@ -153,7 +153,7 @@ func (w *world) forgets(t *testing.T) {
 	}
 }
 
-// listens opens a page whose extension for live updates is slow to come, as on the first day of a new version: the page
+// listens opens a page whose worker for live updates is slow to come, as on the first day of a new version: the page
 // must go live all the same. The delay is put between browser and station, under the kiosk's own host name.
 func (w *world) listens(t *testing.T) {
 	target, err := url.Parse("http://" + string(w.a.Kiosk))
@@ -162,7 +162,7 @@ func (w *world) listens(t *testing.T) {
 	}
 	pass := httputil.NewSingleHostReverseProxy(target)
 	slow := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if strings.Contains(r.URL.Path, "hx-sse") {
+		if strings.Contains(r.URL.Path, "live-worker") {
 			time.Sleep(300 * time.Millisecond) // the delay is what is tested
 		}
 		pass.ServeHTTP(rw, r)
@@ -171,7 +171,7 @@ func (w *world) listens(t *testing.T) {
 	k := &tab{ctx: w.kiosk.ctx, base: base("kiosk-"+w.a.Site, county.Address(slow.Listener.Addr().String())), mm: w.kiosk.mm}
 	k.open(t, "/")
 	eventually(t, "the page listens", func() bool {
-		live, err := ask[bool](k, "[...document.querySelectorAll('div')].some((e) => e._htmx && e._htmx.sse && e._htmx.sse.status === 200)")
+		live, err := ask[bool](k, "document.getElementById('stream').dataset.current === 'true'")
 		return err == nil && live
 	})
 	k.open(t, "/no-such-page") // its stream must not hold up the end of the server

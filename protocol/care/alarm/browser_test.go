@@ -2,6 +2,11 @@ package alarm_test
 
 import (
 	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,6 +30,35 @@ func (f *fixture) serve(first webtest.Tab, d pagetest.Display, who care.Actor) *
 		sites.Mount = func(h *web.Host) { h.Terminal = "kiosk" }
 	}
 	return sites.Serve(f.t, first, d, who)
+}
+
+// line is a proxy in front of a page's host. It answers 502 while it is down.
+type line struct {
+	server *httptest.Server
+	down   atomic.Bool
+}
+
+func openThroughLine(t *testing.T, b *pagetest.Browser) *line {
+	host, err := url.Parse(webtest.Eval[string](t, b.Tab, "location.origin"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, proxy := &line{}, httputil.NewSingleHostReverseProxy(host)
+	l.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if l.down.Load() {
+			w.WriteHeader(http.StatusBadGateway)
+			return
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	t.Cleanup(func() { l.cut(); l.server.Close() })
+	webtest.Open(t, b.Tab, l.server.URL+webtest.Eval[string](t, b.Tab, "location.pathname"))
+	return l
+}
+
+func (l *line) cut() {
+	l.down.Store(true)
+	l.server.CloseClientConnections()
 }
 
 func says(selector, text string) string {
@@ -60,8 +94,6 @@ func TestADangerSignRingsAtAnOfflineDesk(t *testing.T) {
 	kiosk.Open("/triage/describe")
 	kiosk.Fill("text", fit)
 	kiosk.Press("main button.primary")
-	// The desk's next request must bring it, and it asks more than once a second. This holds on a machine of any speed.
-	desk.Await(`document.querySelector('.alarm-banner').dataset.every < 1000`)
 	if !webtest.Eval[bool](t, desk.Tab, `fetch('/alarm-feed').then((r) => r.text()).then((s) => s.includes('抽搐'))`) {
 		t.Error("the desk's next request does not bring the alarm")
 	}
@@ -92,6 +124,7 @@ func TestADangerSignRingsAtAnOfflineDesk(t *testing.T) {
 func TestASignedOutDeskRingsAndSaysWhatHindersIt(t *testing.T) {
 	first, f := webtest.Browser(t, 800, 600), newFixture(t)
 	desk := f.serve(first, pagetest.On(care.Desk, screen.Chinese), care.Actor{})
+	line := openThroughLine(t, desk)
 	webtest.Eval[int](t, desk.Tab, countBells)
 	f.say(f.station, anna, fit)
 	desk.Await(says(".alarm", "请医生登录") + "&&" + says(".alarm-muted", "点一下"))
@@ -99,10 +132,11 @@ func TestASignedOutDeskRingsAndSaysWhatHindersIt(t *testing.T) {
 	desk.Check("muted", "", "")
 	desk.Await(`(document.body.click(), window.bells > 0 && !document.querySelector('.alarm-muted'))`)
 
-	desk.Await(`(window.connected = fetch, window.fetch = () => Promise.reject(), true)`)
+	line.cut()
 	desk.Await(says(".alarm-lost", "连接已中断") + " && window.bells > 1")
 	f.station.Do(doctor, "today.take", in{"task": f.ringing(f.station, 1).ID})
-	desk.Await(`(window.fetch = window.connected, !document.querySelector('.alarm, .alarm-lost'))`)
+	line.down.Store(false)
+	desk.Await(`(!document.querySelector('.alarm, .alarm-lost'))`)
 }
 
 func TestTheLinkOpensOnAPhone(t *testing.T) {

@@ -63,7 +63,7 @@ func (s *Set) parts(p *Page) (err error) {
 	if d.links, err = s.part("screen/links", fmt.Sprint(theme, "\x00", p.Metric), p); err != nil {
 		return err
 	}
-	if d.scripts, err = s.part("screen/scripts", fmt.Sprint(p.Live != "", p.Speech.Source != "", p.Channel), p); err != nil {
+	if d.scripts, err = s.part("screen/scripts", fmt.Sprint(p.Speech.Source != "", p.Channel), p); err != nil {
 		return err
 	}
 	if p.IdleLogout {

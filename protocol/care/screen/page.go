@@ -44,6 +44,7 @@ type Chrome struct {
 	IdleLimit  time.Duration // when a staff session times out; zero is 15 minutes
 	Rest       time.Duration // added to the idle time on a page that asks the user to wait
 	Live       string        // address of this page's event stream, or ""
+	Viewer     string        // an opaque name of whom the page is for; empty: the host has no shared stream
 	Shortcuts  []Shortcut
 
 	Browser Browser // on a phone

@@ -3,6 +3,7 @@ package web
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -142,14 +143,14 @@ func (h *Host) ownAlarm(r *http.Request, items []care.AlarmItem, who Session) *s
 	return p
 }
 
-// alarmFeed renders the banner or status alone. It asks for no frame: nobody touched the screen.
-func (h *Host) alarmFeed(w http.ResponseWriter, r *http.Request) {
+// renderAlarms renders the banner or status alone. It asks for no frame: nobody touched the screen. The version is
+// empty if the viewer gets no alarms, and the page then says that it is cut off.
+func (h *Host) renderAlarms(r *http.Request, who Session) (html []byte, version string, err error) {
 	_, lang := lookOf(r)
-	c := screen.Chrome{Channel: screen.Channel(h.Channel), Lang: lang, Alarms: h.alarmsFor(r, h.Sessions.Of(r))}
+	c := screen.Chrome{Channel: screen.Channel(h.Channel), Lang: lang, Alarms: h.alarmsFor(r, who)}
 	sessionOver := h.Channel == care.Phone && h.Sessions.Stale(r)
-	if c.Alarms == nil || sessionOver { // the page then says that it is cut off
-		w.WriteHeader(http.StatusNoContent)
-		return
+	if c.Alarms == nil || sessionOver {
+		return nil, "", nil
 	}
 	template := "screen/alarm-progress"
 	if c.Channel.Staff() {
@@ -157,16 +158,30 @@ func (h *Host) alarmFeed(w http.ResponseWriter, r *http.Request) {
 	}
 	var part bytes.Buffer
 	if err := h.Screens.RenderPart(&part, template, screen.Page{Chrome: c}); err != nil {
+		return nil, "", fmt.Errorf("render alarms: %w", err)
+	}
+	return part.Bytes(), seal.Sum(part.Bytes()).String(), nil
+}
+
+// alarmFeed answers a browser that has no working stream.
+func (h *Host) alarmFeed(w http.ResponseWriter, r *http.Request) {
+	who := h.Sessions.Of(r)
+	h.nameViewer(w, r, who)
+	html, version, err := h.renderAlarms(r, who)
+	if err != nil {
 		h.Log.Error("alarms cannot be rendered", "err", err)
 		http.Error(w, broken, http.StatusInternalServerError)
+		return
+	}
+	if version == "" {
+		w.WriteHeader(http.StatusNoContent)
 		return
 	}
 	from := "/"
 	if page, err := url.Parse(r.Referer()); err == nil {
 		from = cmp.Or(h.servedPath(page.RequestURI()), from)
 	}
-	version := seal.Sum(part.Bytes())
-	w.Header().Set("Alarm-Version", version.String())
+	w.Header().Set("Alarm-Version", version)
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, _ = w.Write(h.keyForms(part.Bytes(), from))
+	_, _ = w.Write(h.keyForms(html, from))
 }

@@ -29,12 +29,7 @@ func (h *Host) guard(next http.Handler) http.Handler {
 		if r.TLS != nil {
 			head.Set(strict, "max-age=31536000")
 		}
-		defer func() {
-			if v := recover(); v != nil && v != http.ErrAbortHandler {
-				h.Log.Error("page panicked", "path", r.URL.Path, "panic", v, "stack", string(debug.Stack()))
-				http.Error(w, broken, http.StatusInternalServerError)
-			}
-		}()
+		defer h.recoverPanic(w, r)
 		if r.URL.Path == screen.AlarmFeedPath { // it is no activity, and no limit or unfinished sign-in may silence it
 			next.ServeHTTP(w, r)
 			return
@@ -71,6 +66,14 @@ func (h *Host) guard(next http.Handler) http.Handler {
 	}))
 }
 
+// recoverPanic must be deferred directly.
+func (h *Host) recoverPanic(w http.ResponseWriter, r *http.Request) {
+	if v := recover(); v != nil && v != http.ErrAbortHandler {
+		h.Log.Error("page panicked", "path", r.URL.Path, "panic", v, "stack", string(debug.Stack()))
+		http.Error(w, broken, http.StatusInternalServerError)
+	}
+}
+
 // leftByTimeout reports a timed-out session as a sign-out. The page's countdown ends just after the session does.
 func (h *Host) leftByTimeout(r *http.Request) {
 	if who := h.Sessions.lastHolder(r); !who.IsVisitor() && h.Left != nil {
@@ -84,7 +87,7 @@ const HelpPath = "/help"
 
 // lets reports whether a path is open before the deed is done: what leads to it, explains it, and leads out.
 func (f *First) lets(path string) bool {
-	if strings.HasPrefix(path+"/", HelpPath+"/") {
+	if strings.HasPrefix(path+"/", HelpPath+"/") || path == sharedStreamPath { // which then carries only alarms
 		return true
 	}
 	page, _, _ := strings.Cut(f.Page, "?")

@@ -78,6 +78,8 @@ type Host struct {
 	menuCounts sync.Map                // a countedMenu for each member of staff, by ID
 	menus      map[care.Role]menu.Menu // of desk and portal
 
+	heartbeat time.Duration // of shared streams
+
 	mux      *http.ServeMux
 	pages    map[string]servedPage // by pattern path
 	menu     []servedPage          // those with an entry, in order
@@ -105,6 +107,7 @@ type servedPage struct {
 // not in front of a patient.
 func New(c Config) (*Host, error) {
 	h := &Host{Config: c, mux: http.NewServeMux(), pages: map[string]servedPage{}, stop: make(chan struct{}), patience: patienceOf(c.Channel)}
+	h.heartbeat = sharedHeartbeat
 	for _, s := range c.Roster {
 		for i := range s.Actions {
 			if slices.Equal(s.Actions[i].Roles, []care.Role{care.System}) {
@@ -144,6 +147,7 @@ func New(c Config) (*Host, error) {
 	}
 	slices.SortStableFunc(h.menu, func(a, b servedPage) int { return a.Entry.Order - b.Entry.Order })
 	h.mux.Handle("GET /live/", h.live(nil))
+	h.mux.HandleFunc("POST "+exact(sharedStreamPath), h.sharedStream)
 	h.mux.Handle("POST /do/{action}", http.HandlerFunc(h.do))
 	h.mux.Handle("POST "+screen.LookPath, http.HandlerFunc(h.look))
 	h.mux.Handle("POST "+screen.SeekPath, http.HandlerFunc(h.seek))
@@ -204,7 +208,7 @@ func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
 	if who.Elder && !hasLook(r) {
 		c.Mode.Elder = true
 	}
-	c.IdleLimit, c.Drafts = who.Idle, h.unfinished(r, who)
+	c.IdleLimit, c.Drafts, c.Viewer = who.Idle, h.unfinished(r, who), h.viewerAlias(who)
 	h.navigation(r, who, &c)
 	if h.Fresh != nil {
 		c.Freshness = h.Fresh(r.Context())

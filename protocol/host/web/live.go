@@ -84,6 +84,8 @@ type stream struct {
 	settled bool             // the last repaint showed no pending receipt
 	refused bool             // the page is no longer theirs: asking again would put a refusal on record at every change
 
+	alarmVersion string // what a shared stream sent last
+
 	changed <-chan struct{} // closed when the page may look different
 	unwatch context.CancelFunc
 }
@@ -225,7 +227,7 @@ func (s *stream) event(e Event) error {
 }
 
 // picture is the live region as it looks now, or nil when it cannot be shown
-// (the session ended: the page's own timer deals with that).
+// (the session ended: the shared stream deals with that).
 func (h *Host) picture(r *http.Request, p servedPage) (html []byte, refusal *protocol.Refusal) {
 	who := h.Sessions.Of(r)
 	s, err := h.show(r, who, p, h.values(p.Path, r))

@@ -6,7 +6,7 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// Limits of open live streams. A browser holds one for each open page.
+// Limits of open live streams. Each visible page counts as one, also inside a browser's shared stream.
 const (
 	streamsPerPerson = 32
 

@@ -1,18 +1,15 @@
 // @ts-check
-// Keeps the alarm banner and a resident's alarm status current, and rings the bell. It polls, because a live stream
-// rests in a hidden tab, can be refused, and does not tell when it has silently dropped.
+// Keeps the alarm banner and a resident's alarm status current, and rings the bell. It needs no timer, which a hidden
+// tab would throttle: live.js reports the alarms twice a second, also while the host cannot be reached.
 (() => {
   'use strict';
 
-  const ringEvery = 5000; // milliseconds, as are the next two
-  const timeout = 5000;
-  const lostAfter = 10000;
+  const ringEvery = 5000; // milliseconds
 
-  /** Refills its first child from the host, every data-every milliseconds. With data-bell it rings. */
+  /** Refills its first child with what the host sent. With data-bell it rings. */
   class AlarmFeed extends HTMLElement {
     constructor() {
       super();
-      this.heard = 0; // when the host last answered
       this.rang = 0;
       this.evidence = '';
       this.pageTitle = document.title;
@@ -20,41 +17,32 @@
       this.speaker = null;
       /** @type {AudioBuffer | null} */
       this.bell = null;
+      /** @type {Promise<AudioBuffer> | null} */
+      this.loading = null;
     }
 
     connectedCallback() {
-      if (this.heard) return;
-      this.heard = Date.now();
-      if (this.dataset.bell) {
-        // Chromium does not freeze a background tab that holds a lock.
-        navigator.locks?.request('alarms', {mode: 'shared'}, () => new Promise(() => {})).catch(() => {});
-        for (const name of ['click', 'keydown']) document.addEventListener(name, () => this.speaker?.resume(), true);
-      }
-      this.run();
+      if (!this.dataset.bell) return;
+      // Chromium does not freeze a background tab that holds a lock.
+      navigator.locks?.request('alarms', {mode: 'shared'}, () => new Promise(() => {})).catch(() => {});
+      for (const name of ['click', 'keydown']) document.addEventListener(name, () => this.speaker?.resume(), true);
+      this.update({lost: false});
     }
 
-    /** Follows the host while the element is on the page. A ringing alarm goes on ringing without the host. */
-    async run() {
-      while (this.isConnected) {
-        if (this.dataset.bell) this.ring(this.dataset.bell).catch(() => { this.rang = 0; });
-        await new Promise((wake) => { setTimeout(wake, Number(this.dataset.every)); });
-        await this.refill().catch(() => {});
-        this.note('lost', Date.now() - this.heard > lostAfter);
+    /**
+     * Replaces the content only if it changed, so that a finger keeps the button that it is about to press.
+     * @param {{version?: string, html?: string, lost: boolean}} alarms
+     */
+    update({version, html = '', lost}) {
+      if (version && version !== this.dataset.version && this.firstElementChild) {
+        this.dataset.version = version;
+        this.firstElementChild.innerHTML = html;
+        // All tabs get the same forms, but each must lead back to its own page.
+        const page = document.querySelector('[action="/leave"] [name=_from]')?.getAttribute('value') ?? '/';
+        for (const from of this.querySelectorAll('[name=_from]')) from.setAttribute('value', page);
       }
-    }
-
-    /** Replaces the content only if it changed, so that a finger keeps the button that it is about to press. */
-    async refill() {
-      const request = new AbortController();
-      setTimeout(() => request.abort(), timeout);
-      const response = await fetch('/alarm-feed', {signal: request.signal});
-      const html = await response.text();
-      const version = response.headers.get('Alarm-Version');
-      if (!response.ok || !version) return;
-      this.heard = Date.now();
-      if (version === this.dataset.version || !this.firstElementChild) return;
-      this.dataset.version = version;
-      this.firstElementChild.innerHTML = html;
+      this.note('lost', lost);
+      if (this.dataset.bell) this.ring(this.dataset.bell).catch(() => { this.loading = null; });
     }
 
     /**
@@ -71,8 +59,9 @@
       this.note('muted', Boolean(evidence && this.bell) && this.speaker?.state !== 'running');
       if (!evidence) return;
       // Not an <audio>: a browser loads none for a hidden page on which nothing was heard yet.
-      this.speaker = this.speaker || new AudioContext();
-      this.bell = this.bell || await this.speaker.decodeAudioData(await (await fetch(sound)).arrayBuffer());
+      this.speaker = this.speaker || new (window.AudioContext || /** @type {any} */ (window).webkitAudioContext)();
+      this.loading = this.loading || load(this.speaker, sound);
+      this.bell = await this.loading;
       await this.speaker.resume(); // waits for a touch where autoplay is blocked
       if (!this.evidence || Math.abs(Date.now() - this.rang) < ringEvery) return;
       this.rang = Date.now();
@@ -91,9 +80,23 @@
       const old = this.querySelector(`.alarm-${name}`);
       if (!shown) old?.remove();
       if (!shown || old) return;
-      const note = {className: `alarm-note alarm-${name}`, role: 'alert', textContent: this.dataset[name]};
-      this.append(Object.assign(document.createElement('p'), note));
+      const note = Object.assign(document.createElement('p'), {className: `alarm-note alarm-${name}`});
+      note.setAttribute('role', 'alert');
+      note.textContent = this.dataset[name] ?? '';
+      this.append(note);
     }
   }
+
+  /** @type {(speaker: AudioContext, sound: string) => Promise<AudioBuffer>} */
+  const load = async (speaker, sound) => {
+    const bytes = await (await fetch(sound)).arrayBuffer();
+    return new Promise((resolve, reject) => { speaker.decodeAudioData(bytes, resolve, reject); }); // Safari 14.0's form
+  };
+
   customElements.define('alarm-feed', AlarmFeed);
+  document.addEventListener('live:alarms', (event) => {
+    for (const feed of document.querySelectorAll('alarm-feed')) {
+      if (feed instanceof AlarmFeed) feed.update(/** @type {CustomEvent} */ (event).detail);
+    }
+  });
 })();

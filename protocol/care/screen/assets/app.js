@@ -93,6 +93,50 @@
   }
   customElements.define('number-pad', NumberPad);
 
+  // ---- other tabs ----------------------------------------------------------
+  // Storage events reach every tab, also on iOS 14, which has no BroadcastChannel. Nothing stays stored.
+  const tellTabs = (topic, text) => {
+    try {
+      localStorage.setItem(topic, text);
+      localStorage.removeItem(topic);
+    } catch { /* storage is switched off */ }
+  };
+  const onTabs = (topic, hear) => window.addEventListener('storage', (e) => {
+    if (e.key === topic && e.newValue) hear(e.newValue);
+  });
+
+  // ---- the session ends ----------------------------------------------------
+  // A page is cleared once the browser's session is not the one that it was rendered for. The host says so through
+  // live.js, and other tabs do when they sign out or open somebody else's page.
+  const visitor = 'visitor';
+  const stream = document.getElementById('stream');
+  let leavingUntil = 0; // a page that is being left, perhaps by signing out, must not abort its own navigation
+  const leaving = () => { leavingUntil = Date.now() + 8000; };
+  const signOut = () => { leaving(); tellTabs('viewer', visitor); };
+  window.addEventListener('beforeunload', leaving);
+  document.addEventListener('submit', (e) => (e.target.getAttribute('action') === '/leave' ? signOut() : leaving()));
+
+  const clear = (exit) => {
+    const phone = document.documentElement.matches('.phone');
+    const firstAid = phone && document.querySelector('section.emergency');
+    if (firstAid) { document.querySelector('main').replaceChildren(firstAid); return; }
+    const back = phone && exit !== '/' && document.querySelector('[action="/leave"] [name=_from]')?.value;
+    document.title = '';
+    document.body.replaceChildren();
+    // The pause lets the other tab's sign-out reach the host first.
+    setTimeout(() => location.replace(back ? `${exit}?back=${encodeURIComponent(back)}` : exit), 1000);
+  };
+  const sessionIs = ({ viewer, exit }) => {
+    if (!stream.isConnected || !stream.dataset.viewer || viewer === stream.dataset.viewer) return;
+    if (stream.dataset.viewer === visitor) { stream.dataset.viewer = viewer; return; } // it now gets that user's updates
+    stream.remove();
+    if (leavingUntil > Date.now()) setTimeout(() => clear(exit), leavingUntil - Date.now());
+    else clear(exit);
+  };
+  document.addEventListener('live:session', (e) => sessionIs(e.detail));
+  onTabs('viewer', (viewer) => sessionIs({ viewer, exit: '/' }));
+  if (stream.dataset.viewer !== visitor) tellTabs('viewer', stream.dataset.viewer);
+
   // ---- nobody there -------------------------------------------------------
   // After data-warn seconds without a touch the page covers itself and counts
   // data-grace seconds; 继续 starts over, as often as one likes. The end is a
@@ -111,11 +155,10 @@
       this.onkey = (e) => this.key(e);
       document.addEventListener('keydown', this.onkey, true);
       // Tabs share one session, so a forgotten tab must not sign out the one in use.
-      this.tabs = new BroadcastChannel('activity');
-      this.tabs.onmessage = () => {
+      onTabs('activity', () => {
         this.since = this.reported = Date.now();
         if (!this.panel.hidden) this.uncover();
-      };
+      });
       // A late answer must not overwrite the cookie that a submitted form brings.
       document.addEventListener('submit', () => { this.request?.abort(); this.reported = Date.now(); });
       this.start();
@@ -125,14 +168,15 @@
 
     disconnectedCallback() {
       clearInterval(this.timer);
-      this.tabs.close();
       for (const n of this.events) document.removeEventListener(n, this.touch, { capture: true });
       document.removeEventListener('keydown', this.onkey, true);
     }
 
     start() {
       this.since = Date.now();
-      this.tabs.postMessage(null);
+      if (Math.abs(this.since - this.told) < 1000) return; // writing to storage blocks the page
+      this.told = this.since;
+      tellTabs('activity', 'touched');
     }
 
     // The host counts too, and does not see typing.
@@ -145,7 +189,7 @@
     tick() {
       // Whoever calls 120 or gives first aid reads the screen without touching it, for up to ten minutes.
       if (this.panel.hidden && document.querySelector('section.emergency')) {
-        this.firstAidUntil ||= Date.now() + 10 * 60 * 1000;
+        this.firstAidUntil = this.firstAidUntil || Date.now() + 10 * 60 * 1000;
         if (Date.now() < this.firstAidUntil) this.start();
       }
       const idle = Date.now() - this.since;
@@ -193,6 +237,7 @@
     leave() {
       clearInterval(this.timer);
       document.querySelectorAll('main input, main textarea').forEach((f) => { f.value = ''; });
+      signOut();
       this.form.submit();
     }
   }
@@ -207,24 +252,6 @@
   };
   const observer = new MutationObserver(lead);
   observer.observe(document.body, { childList: true, subtree: true });
-
-  // ---- a page that is refused its stream says so ---------------------------
-  // The extension retries a stream that was once open, but not a first request that failed.
-  const stream = document.querySelector('[data-paused]');
-  if (stream) {
-    const notice = Object.assign(document.createElement('p'), {id: 'paused', className: 'notice warn', role: 'alert'});
-    notice.textContent = stream.dataset.paused;
-    const show = () => { if (!notice.isConnected) document.querySelector('main').prepend(notice); };
-    stream.addEventListener('htmx:response:error', (e) => {
-      const {status, headers} = e.detail.ctx.response;
-      if (status !== 429) return;
-      show();
-      const retry = () => htmx.ajax('GET', stream.getAttribute('hx-sse:connect'), {source: stream});
-      setTimeout(retry, 1000 * (Number(headers.get('Retry-After')) || 30));
-    });
-    stream.addEventListener('htmx:sse:error', (e) => { if (e.detail.status === 429) show(); });
-    stream.addEventListener('htmx:sse:after:connection', () => notice.remove());
-  }
 
   // ---- errors come into view ---------------------------------------------
   const errors = document.querySelector('.errors');

@@ -140,7 +140,7 @@
   const saleOnPage = () => all(document, 'form[data-checkout]')[0]?.dataset.sale;
   const extrasOnPage = () => all(document, 'form[data-checkout]')[0]?.dataset.extras;
   let sale = saleOnPage(), extras = extrasOnPage();
-  document.addEventListener('htmx:after:swap', () => {
+  document.addEventListener('live:after-swap', () => {
     if (sale !== saleOnPage()) all(document, 'form[data-checkout]').forEach((form) => form.reset());
     // Nor may the rows' earlier contents replace the fees that a review has just made due.
     for (const row of extras === extrasOnPage() ? [] : all(document, '[data-extra]')) {
@@ -185,7 +185,7 @@
     sessionStorage.repeatedEstimate = estimate;
     form.querySelector('[name=insure][value=ask]')?.click();
   };
-  document.addEventListener('htmx:after:swap', repeatEstimate);
+  document.addEventListener('live:after-swap', repeatEstimate);
   repeatEstimate();
 
   document.addEventListener('click', ({ target }) => {

@@ -112,7 +112,7 @@
 
   /** @type {Map<string, {states: Map<string, any>, focus?: string, ticket?: Node}>} */
   const kept = new Map();
-  document.addEventListener('htmx:before:swap', () => {
+  document.addEventListener('live:before-swap', () => {
     kept.clear();
     for (const form of moneyForms()) {
       const controls = [...controlsOf(form)];
@@ -123,7 +123,7 @@
       });
     }
   });
-  document.addEventListener('htmx:after:swap', () => {
+  document.addEventListener('live:after-swap', () => {
     for (const form of moneyForms()) {
       const before = kept.get(billOf(form));
       if (!before) continue;

@@ -51,7 +51,7 @@
   /** @type {string | undefined} */
   let shownRevision;
   document.addEventListener('DOMContentLoaded', () => { shownRevision = changeNotice()?.dataset.revision; });
-  document.addEventListener('htmx:after:swap', () => {
+  document.addEventListener('live:after-swap', () => {
     const notice = changeNotice();
     if (!notice) return;
     notice.hidden = notice.dataset.revision === shownRevision;

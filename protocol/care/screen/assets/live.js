@@ -1,0 +1,99 @@
+// @ts-check
+// Connects a page to live-worker.js, and says when the page is not current. What arrives goes to the other scripts as
+// events on the document: live:html to morph.js, live:alarms to alarm.js and live:session to app.js.
+(() => {
+  'use strict';
+
+  const workerTimeoutMs = 10000; // it ticks twice a second
+
+  const link = /** @type {HTMLElement} */ (document.getElementById('stream')); // app.js removes it when the session ends
+  const stream = link.getAttribute('hx-sse:connect') ?? '';
+  const hasAlarms = () => Boolean(document.querySelector('alarm-feed'));
+  if (!stream && !hasAlarms()) return;
+
+  const notice = Object.assign(document.createElement('div'), { id: 'not-current', className: 'notice warn' });
+  notice.setAttribute('role', 'status');
+  notice.append(Object.assign(document.createElement('p'), { textContent: link.dataset.notCurrent }));
+
+  /** @param {boolean} current */
+  function mark(current) {
+    link.dataset.current = String(current);
+    if (current) notice.remove();
+    else if (stream && !notice.isConnected) document.querySelector('main')?.prepend(notice);
+  }
+
+  /** @type {(name: string, detail: unknown) => void} */
+  const emit = (name, detail) => { document.dispatchEvent(new CustomEvent(name, { detail })); };
+
+  /** @type {MessagePort | Worker | undefined} */
+  let port;
+  let heard = 0;
+  let answered = false; // by the present worker
+
+  function report() {
+    const interest = { stream, viewer: link.dataset.viewer, visible: !document.hidden, alarms: hasAlarms() };
+    port?.postMessage(link.isConnected ? interest : null);
+  }
+
+  /** @param {MessageEvent} message */
+  function receive({ data }) {
+    if (!link.isConnected) return;
+    heard = performance.now();
+    answered = true;
+    if (data.session) emit('live:session', data.session);
+    if (data.html) emit('live:html', data.html);
+    if (data.alarms) emit('live:alarms', data.alarms);
+    if (!document.hidden && (data.current || data.failed)) mark(data.current);
+    report();
+  }
+
+  function stop() {
+    port?.postMessage(null);
+    if (port instanceof Worker) port.terminate(); // frozen in the back-forward cache, it would keep its connection
+    else port?.close();
+    port = undefined;
+  }
+
+  /** @param {boolean} shared */
+  function start(shared) {
+    stop();
+    heard = performance.now();
+    answered = false;
+    const script = link.dataset.worker ?? '';
+    port = (shared && sharedPort(script)) || new Worker(script);
+    port.onmessage = receive;
+    report();
+  }
+
+  /** @param {string} script */
+  function sharedPort(script) {
+    try {
+      const worker = new SharedWorker(script);
+      worker.onerror = () => start(false);
+      return worker.port;
+    } catch {
+      return null; // the browser has none, or its privacy settings forbid one
+    }
+  }
+
+  function visibilityChanged() {
+    if (document.hidden && document.getElementById('live')) mark(false);
+    report();
+  }
+
+  const mayShare = Boolean(link.dataset.viewer);
+  start(mayShare);
+  visibilityChanged();
+  document.addEventListener('visibilitychange', visibilityChanged);
+  window.addEventListener('pagehide', stop);
+  window.addEventListener('pageshow', (event) => { if (event.persisted) start(mayShare); });
+
+  // A worker can fail to load, or die with the process of another tab.
+  setInterval(() => {
+    if (performance.now() - heard < workerTimeoutMs) return;
+    emit('live:alarms', { lost: true });
+    if (!link.isConnected) return;
+    mark(false);
+    start(mayShare && answered);
+  }, 1000);
+})();
