@@ -111,5 +111,8 @@ soak: ## seeds of all profiles of the simulator, for SOAK (10m)
 clinic: ## random clinic days beside an independent count of money and goods, for SEEDS (1-20) of VISITS (30)
 	@$(GO) run ./cmd/sandbox/clinic/run -seeds "$(or $(SEEDS),1-20)" -visits "$(or $(VISITS),30)"
 
+# BENCH=aged scales tables, log and budgets down by SCALE, unless GB= asks for a store of real tables.
+SCALED = $(if $(filter aged,$(BENCH)),$(if $(GB),,-ldflags=-X=xiangyi/replication/store.scaleDown=$(or $(SCALE),2048)))
+
 bench: ## one JSON object a line; BENCH=edge for one family, BENCH=long for the long forms, BENCH=small as a test
-	$(GO) run ./cmd/bench -family "$(BENCH)"
+	$(GO) run $(SCALED) ./cmd/bench -family "$(BENCH)"

@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/scrub"
+	"xiangyi/replication/store"
 )
 
 // Options opens one node of a county. Node, Dir, Peers, Keys, Rand and Now are
@@ -91,9 +92,9 @@ var DefaultTimeouts = Timeouts{
 	Commit:            20 * time.Millisecond,
 	IO:                5 * time.Second,
 	Apply:             5 * time.Second,
-	TrailingLogs:      100_000,
-	SnapshotInterval:  2 * time.Minute,
-	SnapshotThreshold: 8192,
+	TrailingLogs:      uint64(store.ScaledDown(100_000)),
+	SnapshotInterval:  store.ScaledInterval(2 * time.Minute),
+	SnapshotThreshold: uint64(store.ScaledDown(8192)),
 }
 
 func (t Timeouts) orDefaults() Timeouts {

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft-wal/metadb"
 
 	"xiangyi/cloud/ledger/internal/raftadapter"
+	"xiangyi/replication/store"
 )
 
 // walSegment is how much of the log one file holds. Files are allocated whole.
@@ -43,7 +44,7 @@ func start(o *Options, m *machine, snaps *snapshots) (*node, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("ledger: make log: %w", err)
 	}
-	segment := first(o.segment, walSegment)
+	segment := first(o.segment, int(max(store.ScaledDown(walSegment), 1<<20)))
 	if o.Small {
 		segment = first(o.segment, walSegmentSmall)
 	}

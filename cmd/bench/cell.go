@@ -222,7 +222,8 @@ func (r *run) cloudProgram() (string, error) {
 	program := os.Getenv("CLOUD") // one that was built before: to compare two, or to leave the measured time alone
 	if program == "" {
 		program = filepath.Join(r.dir, "cloud")
-		build := exec.CommandContext(r.ctx, "go", "build", "-o", program, "xiangyi/cmd/cloud")
+		scaled := fmt.Sprintf("-ldflags=-X=xiangyi/replication/store.scaleDown=%d", scale())
+		build := exec.CommandContext(r.ctx, "go", "build", scaled, "-o", program, "xiangyi/cmd/cloud")
 		build.Stderr = os.Stderr
 		if err := build.Run(); err != nil {
 			return "", fmt.Errorf("build the county's program: %w", err)

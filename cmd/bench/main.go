@@ -107,10 +107,13 @@ var families = []family{
 	{"blobs", blobScale},
 	{"platform", platformUpload},
 	{"county", countyWorkday},
+	{"aged", agedYearsOfACounty},
 }
 
 // namedOnly are families that take minutes or need Node.js, and run only when asked for or at the small size.
-var namedOnly = map[string]bool{"blobs": true, "county": true, "fleet": true, "peers": true, "network": true, "scale": true}
+var namedOnly = map[string]bool{
+	"aged": true, "blobs": true, "county": true, "fleet": true, "peers": true, "network": true, "scale": true,
+}
 
 // train writes a dictionary into the folder of those that are shipped. One that
 // was ever shipped is never trained anew: its number is in frames.

@@ -95,6 +95,12 @@ var targets = map[string][]target{
 		{"cell.restore", "records_whole", atLeast(50_000)},
 		{"cell.portal", "p95_ms", atMost(50)},
 	},
+	"aged": {
+		{"aged.backup", "gap_ratio", atMost(2)},
+		{"aged.daily", "growth", atMost(2)},
+		{"aged.replace", "equal_digests", atLeast(1)},
+		{"aged.restore", "equal_digests", atLeast(1)},
+	},
 	"advice": {
 		{"advice.search", "p95_ms", atMost(20)},
 		{"advice.search", "p95_ms_10x", atMost(20)},

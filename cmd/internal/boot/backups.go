@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/archive"
+	"xiangyi/replication/store"
 )
 
 // Backups says where a node of the county keeps its backups, and how often: in a folder, or
@@ -73,5 +74,6 @@ func (b *Backups) Pace() (every, since time.Duration, err error) {
 	if b.Hours < 0 || b.Keep < 0 {
 		return 0, 0, errors.New("configuration: backups.hours and backups.keep are numbers above zero")
 	}
-	return time.Duration(cmp.Or(b.Hours, 24)) * time.Hour, max(0, time.Duration(cmp.Or(b.Minutes, 1))*time.Minute), nil
+	since = max(0, time.Duration(cmp.Or(b.Minutes, 1))*time.Minute)
+	return time.Duration(cmp.Or(b.Hours, 24)) * time.Hour, store.ScaledInterval(since), nil
 }

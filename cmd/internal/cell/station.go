@@ -25,6 +25,7 @@ import (
 type Station struct {
 	Site     protocol.Site
 	Patience time.Duration // how long an answer may take before a frame goes again
+	Padding  int           // further random bytes in each spot check
 
 	inc      protocol.Incarnation
 	keys     seal.Keyring
@@ -151,6 +152,11 @@ func (s *Station) Journal(n int, fill func(i int, c *protocol.Change) error) (Pa
 	return p, nil
 }
 
+// First is the position of the station's first Change.
+func (s *Station) First() protocol.Position {
+	return protocol.Position{Site: s.Site, Incarnation: s.inc, Lane: lane, Seq: 1}
+}
+
 // begin gives a Change its place in the journal, and its doctor.
 func (s *Station) begin(c *protocol.Change) {
 	c.Position = protocol.Position{Site: s.Site, Incarnation: s.inc, Lane: lane, Seq: s.next}
@@ -167,10 +173,10 @@ func (s *Station) check(c *protocol.Change) error {
 	now := time.Now().UTC()
 	person := care.ID("p-" + string(s.Site))
 	c.Action, c.Subject = "exam.enter", person
-	var drawn [480]byte
-	_, _ = rand.Read(drawn[:]) // does not fail
+	drawn := make([]byte, 480+s.Padding)
+	_, _ = rand.Read(drawn) // does not fail
 	value, err := protocol.Encode(exam.Observation{Person: person, Site: s.Site, Method: "typed", Code: "85354-9", ObservedAt: now, Received: now, TimeRule: "station", Quality: "ok", Status: "final",
-		Values: []exam.Value{{Code: "8480-6", Value: "128", Unit: "mm[Hg]", Quality: "ok"}, {Code: "8462-4", Value: "82", Unit: "mm[Hg]", Quality: "ok", Doubt: base64.StdEncoding.EncodeToString(drawn[:])}}})
+		Values: []exam.Value{{Code: "8480-6", Value: "128", Unit: "mm[Hg]", Quality: "ok"}, {Code: "8462-4", Value: "82", Unit: "mm[Hg]", Quality: "ok", Doubt: base64.StdEncoding.EncodeToString(drawn)}}})
 	if err != nil {
 		return err
 	}
