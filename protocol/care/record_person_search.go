@@ -56,8 +56,10 @@ func PeopleQueries(typed string) []protocol.Query {
 		}
 	}
 	if key := NameKey(typed); key != "" {
-		by("keys", key)
-		by(ByGiven, key)
+		for _, form := range slices.Compact([]string{key, normal.ToPrivateUse(key)}) {
+			by("keys", form)
+			by(ByGiven, form)
+		}
 	}
 	return out
 }

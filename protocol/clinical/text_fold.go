@@ -5,6 +5,8 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+
+	"xiangyi/protocol/codec/normal"
 )
 
 //go:embed data/text_traditional.txt
@@ -38,5 +40,5 @@ func FoldText(text string) string {
 			return -1
 		}
 		return unicode.ToLower(r)
-	}, text)
+	}, normal.FromPrivateUse(text))
 }

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/idnumber"
+	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/codec/pinyin"
 )
 
@@ -54,7 +55,8 @@ func (p *patient) owns(study dataset) bool {
 // isCalled compares a DICOM name, in characters or pinyin, with the family name first or last.
 func (p *patient) isCalled(name string) bool {
 	words := func(s string) []string {
-		return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) })
+		s = strings.ToLower(normal.FromPrivateUse(s))
+		return strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) })
 	}
 	umlaut := strings.NewReplacer("lyu", "lu", "nyu", "nu", "ü", "u", "v", "u")
 	joined := func(parts []string) string { return umlaut.Replace(strings.Join(parts, "")) }

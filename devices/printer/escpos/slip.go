@@ -179,7 +179,7 @@ func clean(text string) string {
 			return -1
 		}
 		return r
-	}, normal.PlainScripts(text, nil))
+	}, normal.PlainScripts(normal.FromPrivateUse(text), nil))
 }
 
 // columns counts the half-width places that a text takes.

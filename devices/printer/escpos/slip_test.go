@@ -65,7 +65,8 @@ func TestACharacterThatThePrinterLacksIsNeverPrintedWrong(t *testing.T) {
 		{GB18030, "𬭎镕喆", "", ""}, // four bytes each or two: the codec's affair
 		{GBK, "𠮷€镕", "𠮷€", "A1FEA1FEE946"},
 		{GB2312, "镕张喆", "镕喆", "A1FED5C5A1FE"},
-		{GB18030, "\ue816张", "\ue816", "A1FED5C5"}, // private: another glyph in every font
+		{GBK, "马\ue863", "", "C2EDFE9F"},
+		{GB18030, "\ue016张", "\ue016", "A1FED5C5"}, // private: another glyph in every font
 	} {
 		s := New(Profile{Charset: c.set}).Line(c.text).Line(c.text)
 		if got := string(s.Missing()); got != c.missing {

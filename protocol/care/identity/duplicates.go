@@ -16,9 +16,11 @@ const maxYearError = 2 // of a remembered year of birth; 虚岁 is up to two yea
 
 // duplicates finds the records that may be of the same person as p, including p's own.
 func duplicates(r protocol.Reader, p *care.Person) (out []care.Found[care.Person], err error) {
-	for _, by := range [][2]string{
-		{"keys", pinyin.Normal(p.Name)}, {"keys", nameSound(p.Name)}, {"phone", p.Phone}, {"household", p.Household},
-	} {
+	key := pinyin.Normal(p.Name)
+	for _, by := range slices.Compact([][2]string{
+		{"keys", key}, {"keys", normal.ToPrivateUse(key)}, {"keys", nameSound(p.Name)},
+		{"phone", p.Phone}, {"household", p.Household},
+	}) {
 		if by[1] == "" {
 			continue
 		}
@@ -38,7 +40,7 @@ func duplicates(r protocol.Reader, p *care.Person) (out []care.Found[care.Person
 }
 
 func sameNameAndBirth(p, q *care.Person) bool {
-	return p.Name == q.Name && p.KnownBirth() == q.KnownBirth()
+	return name(p.Name) == name(q.Name) && p.KnownBirth() == q.KnownBirth()
 }
 
 // mayBeSame allows for a miswritten name, a lunar or estimated birth date, and a baby registered before it had a name.

@@ -90,7 +90,7 @@ func edit() care.Action {
 		if err != nil {
 			return err
 		}
-		if p.SeenOnCard() && (name(in.Name) != p.Name || sex != p.Sex || birth != p.Birth || estimate != "") {
+		if p.SeenOnCard() && (name(in.Name) != name(p.Name) || sex != p.Sex || birth != p.Birth || estimate != "") {
 			return protocol.Refuse("from-card", "姓名、性别和出生日期取自身份证，如需更正请重新读卡").OnField("name")
 		}
 		p.Name, p.Sex = name(in.Name), sex

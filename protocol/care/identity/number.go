@@ -23,6 +23,7 @@ func phoneNumber(text, field string) (string, error) {
 
 // name tidies a name: no space around it, none doubled within, and none between Chinese characters, which lists set apart to fill a column.
 func name(text string) string {
+	text = normal.FromPrivateUse(text)
 	between := ""
 	if strings.ContainsFunc(text, func(r rune) bool { return !unicode.Is(unicode.Han, r) && !unicode.IsSpace(r) }) {
 		between = " "

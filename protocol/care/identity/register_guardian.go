@@ -51,7 +51,7 @@ func (in *guardianEntry) match(r protocol.Reader, by care.ID, home protocol.Site
 		if err != nil {
 			return m, err
 		}
-		if known.Name != "" && known.Name != m.person.Name {
+		if known.Name != "" && name(known.Name) != m.person.Name {
 			return m, protocol.Refuse("number-contradicts", "这个身份证号登记的不是这个姓名，请核对").OnField("number")
 		}
 		if known.Name != "" {
@@ -129,7 +129,7 @@ func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station pr
 	if err != nil {
 		return err
 	}
-	misnamed := len(v.Parents) == 0 && !typed.SeenOnCard() && typed.Name != holder.Name
+	misnamed := len(v.Parents) == 0 && !typed.SeenOnCard() && name(typed.Name) != name(holder.Name)
 	if !misnamed {
 		return nil
 	}

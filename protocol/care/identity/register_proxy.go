@@ -41,7 +41,7 @@ func (in entrustInput) registerProxy(d *care.Deed) error {
 	}
 	switch {
 	case known.Name == "":
-	case known.Name != p.Name:
+	case name(known.Name) != p.Name:
 		return protocol.Refuse("number-contradicts", "这个身份证号登记的不是这个姓名，请核对").OnField("number")
 	case p.Phone != "" && p.Phone != known.Phone:
 		return protocol.Refuse("already-registered", "代办人已有档案，手机号要在他自己的档案里更正。这里请留空").OnField("phone")

@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/simplifiedchinese"
+
+	"xiangyi/protocol/codec/normal"
 )
 
 // Charset is one of the national character sets.
@@ -86,6 +88,7 @@ func (c Charset) one(encoder *encoding.Encoder, text string, r rune) ([]byte, bo
 	if b, ok := userDefined(r); ok {
 		return b, true
 	}
+	r, _ = utf8.DecodeRuneInString(normal.FromPrivateUse(string(r)))
 	encoder.Reset()
 	b, err := encoder.Bytes([]byte(string(r)))
 	if err != nil {

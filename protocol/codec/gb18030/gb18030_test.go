@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	"xiangyi/protocol/codec/normal"
 )
 
 func TestKnownBytes(t *testing.T) {
@@ -74,10 +76,11 @@ func TestAllOfUnicodeGoesThere(t *testing.T) {
 			continue
 		}
 		b, lost := Encode(string(r))
-		if lost != nil && (r >= 0xe766 && r <= 0xe864 || r == takenPlace) {
+		want := normal.FromPrivateUse(string(r))
+		if lost != nil && want == string(r) && (r >= 0xe766 && r <= 0xe864 || r == takenPlace) {
 			continue // places that national editions filled later: refused, never mistaken
 		}
-		if text, bad := Decode(b); lost != nil || bad != 0 || text != string(r) {
+		if text, bad := Decode(b); lost != nil || bad != 0 || text != want {
 			t.Fatalf("%U went as % x and came back as %q (lost %v)", r, b, text, lost)
 		}
 		for i, c := range b {
@@ -94,7 +97,7 @@ func TestTextsComeBack(t *testing.T) {
 		for _, c := range []Charset{GB18030, GBK} {
 			b, lost := c.Encode(text)
 			back, bad := c.Decode(b)
-			if len(lost) == 0 && (back != text || bad != bytes.Count([]byte(text), []byte("\ufffd"))) {
+			if len(lost) == 0 && (back != normal.FromPrivateUse(text) || bad != bytes.Count([]byte(text), []byte("\ufffd"))) {
 				t.Fatalf("%v: %q came back as %q (%d bad)", c, text, back, bad)
 			}
 			if again, _ := c.Encode(back); !bytes.Equal(again, b) {

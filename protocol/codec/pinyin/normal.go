@@ -4,6 +4,7 @@ import (
 	"strings"
 	"unicode"
 
+	codes "xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/codec/surname"
 )
 
@@ -55,7 +56,7 @@ func plain(s string) string {
 			return r
 		}
 		return -1
-	}, s)
+	}, codes.FromPrivateUse(s))
 }
 
 // untoned gives the letter under each mark. ü is v, as people type it; fold makes it u.

@@ -135,8 +135,11 @@ func TestRareNamesPrintAndWhatTheFontLacksIsSaid(t *testing.T) {
 		}
 	}
 	d := New(Meta{Title: "报告", Created: written})
-	d.Facts([][2]string{{"姓名", "陈𠮷𡌶𠮷"}})
+	d.Facts([][2]string{{"姓名", "陈𠮷𡌶𠮷"}, {"家属", "马\ue863"}})
 	text := tool(t, bytesOf(t, d), "pdftotext", "FILE", "-")
+	if !strings.Contains(text, "马䶮") {
+		t.Errorf("GBK's private-use code for 䶮 is not printed as that character:\n%s", text)
+	}
 	if got := string(d.Missing()); got != "𠮷𡌶" {
 		t.Errorf("Missing is %q, want each lacking character once", got)
 	}

@@ -28,7 +28,7 @@ const geta = '〓'
 // lacks becomes 〓, control and format characters go, a tab is a space. Line breaks stay.
 func (s *sheet) clean(text string) string {
 	var b strings.Builder
-	for _, r := range normal.PlainScripts(text, s.has) {
+	for _, r := range normal.PlainScripts(normal.FromPrivateUse(text), s.has) {
 		switch {
 		case r == '\n':
 			b.WriteRune(r)
