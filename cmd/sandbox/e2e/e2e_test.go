@@ -28,6 +28,7 @@ func TestACountyInABrowser(t *testing.T) {
 		{"payment", payments},
 		{"every page", everyPage},
 		{"drafts", staffDrafts},
+		{"an old browser", oldBrowser},
 		{"every form", everyForm},
 	} {
 		if !t.Run(part.name, func(t *testing.T) { part.play(t, w) }) && w.down() {

@@ -235,6 +235,9 @@ func (k *walk) visit(t *testing.T, address, pattern string, limits webtest.Limit
 	k.judged[pattern], k.opened[pattern] = true, address
 	k.judge(t, address, limits)
 	k.tab.picture(t, strings.Join([]string{string(k.channel), who, strings.Trim(pattern, "/{}$")}, "-"))
+	if k.channel != care.Kiosk && slices.Contains(dailyPages, pattern) {
+		k.tab.checkScaledLayout(t, address)
+	}
 	return see[[]link](t, k.tab, "("+linksOf+")(document)")
 }
 
@@ -299,6 +302,7 @@ func (k *walk) judge(t *testing.T, address string, limits webtest.Limits) {
 	for _, broken := range webtest.Measure(t, k.tab.ctx, k.tab.mm).Against(limits) {
 		t.Errorf("%s: %s", address, broken)
 	}
+	k.tab.checkLayout(t, address)
 	p := see[sight](t, k.tab, readPage)
 	if p.Title == "" || len(p.Heads) != 1 || p.Heads[0] == "" || p.Lang != "zh-CN" {
 		t.Errorf("%s: title %q, headings %q, language %q", address, p.Title, p.Heads, p.Lang)

@@ -110,6 +110,7 @@ func fitsPhone(t testing.TB, p *tab, name string) {
 	if width := see[int](t, p, "document.documentElement.scrollWidth"); width > phoneWidth {
 		t.Errorf("%s is %d px wide", p.path(t), width)
 	}
+	p.checkLayout(t, p.path(t))
 	for _, figure := range see[[]string](t, p, `[...document.querySelectorAll('.ticket-number')]
 		.filter((e) => e.offsetHeight > 2 * parseFloat(getComputedStyle(e).fontSize)).map((e) => e.innerText)`) {
 		t.Errorf("%s breaks the figure %s across lines", p.path(t), figure)
