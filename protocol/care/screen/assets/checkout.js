@@ -273,7 +273,7 @@
     event.preventDefault();
     if (field.value.endsWith('\n') || !field.value.trim()) return;
     field.value = field.value.trim() + '\n';
-    scan(field.form, lines(field).at(-1) ?? '');
+    scan(field.form, lines(field).pop() ?? '');
   });
 
   // The station's serial scanner is asked for what it read since this page opened.

@@ -50,7 +50,7 @@
 
     async search() {
       const typed = this.input.value;
-      const q = typed.split(/[;；]/).at(-1)?.trim();
+      const q = typed.split(/[;；]/).pop()?.trim();
       if (!q) return;
       const found = await Combobox.ask(this.source, { ...this.filter, q });
       if (this.input.value !== typed || document.activeElement !== this.input) return;

@@ -5,8 +5,8 @@
 
   /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
   const MAX_MS = 29500, PAUSE_MS = 3000, TIMEOUT_MS = 60000;
-  const FIELDS = 'main .box > :is(textarea, [type=text], [type=search])[id]' +
-    ':not([readonly], [disabled], [inputmode], [data-format], [data-digits])';
+  const FIELDS = 'main .box > textarea[id], main .box > [type=text][id], main .box > [type=search][id]';
+  const NOT_PROSE = '[readonly], [disabled], [inputmode], [data-format], [data-digits]';
   const IDENTIFIERS = /number|code|secret|proof|phone/i; // not to be said or read aloud in a waiting room
 
   const { Recording } = /** @type {any} */ (customElements.get('page-speech'));
@@ -22,7 +22,7 @@
   function addButtons() {
     for (const field of /** @type {NodeListOf<Field>} */ (document.querySelectorAll(FIELDS))) {
       const box = /** @type {HTMLElement} */ (field.parentElement);
-      if (IDENTIFIERS.test(field.name) || box.querySelector('[data-dictate]')) continue;
+      if (field.matches(NOT_PROSE) || IDENTIFIERS.test(field.name) || box.querySelector('[data-dictate]')) continue;
       const button = /** @type {HTMLElement} */ (template.content.children[0].cloneNode(true));
       button.setAttribute('aria-label', `${button.textContent}: ${field.labels?.[0]?.textContent ?? ''}`);
       button.addEventListener('click', () => {

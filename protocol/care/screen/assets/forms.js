@@ -52,8 +52,8 @@
       const body = this.unsaved;
       if (!body) return;
       const keepalive = body.toString().length < maxKeepaliveBytes;
-      const request = { method: 'POST', body, keepalive, signal: AbortSignal.timeout(timeoutMs) };
-      const code = await fetch('/drafts', request).then((answer) => answer.status, () => 0);
+      const post = async () => fetch('/drafts', { method: 'POST', body, keepalive, signal: AbortSignal.timeout(timeoutMs) });
+      const code = await post().then((answer) => answer.status, () => 0); // whatever fails is shown, and ends the wait
       const ok = code === 204;
       if (ok && this.unsaved === body) this.unsaved = null;
       if (!ok) this.schedule(maxDelayMs);
@@ -75,14 +75,15 @@
   }
   window.addEventListener('beforeunload', () => drafts.forEach((draft) => draft.send()));
 
-  // Signing out, switching language or discarding waits for the last save.
+  // Signing out, switching language or discarding waits for the last save, but not longer than one request may take.
   let flushed = false;
   document.addEventListener('submit', (event) => {
     const form = event.target;
     if (flushed || !(form instanceof HTMLFormElement) || form.matches('[action^="/do/"]')) return;
     if (!drafts.some((draft) => draft.unsaved)) return;
     event.preventDefault();
-    Promise.all(drafts.map((draft) => draft.flush())).then(() => {
+    const saved = Promise.all(drafts.map((draft) => draft.flush()));
+    Promise.race([saved, new Promise((resolve) => setTimeout(resolve, timeoutMs))]).then(() => {
       flushed = true;
       form.requestSubmit(event.submitter);
     });

@@ -70,7 +70,7 @@
       if (!go) return;
       const wait = new AbortController();
       const act = () => { if (!wait.signal.aborted && go.isConnected) { wait.abort(); go.click(); } };
-      for (const touch of ['pointerdown', 'keydown']) document.addEventListener(touch, () => wait.abort(), { capture: true, signal: wait.signal });
+      for (const touch of ['pointerdown', 'keydown']) document.addEventListener(touch, () => wait.abort(), { capture: true, once: true });
       const sound = heard.querySelector('audio');
       sound?.addEventListener('ended', act);
       setTimeout(act, sound ? 6000 : 1800); // a loudspeaker that fails holds up nobody

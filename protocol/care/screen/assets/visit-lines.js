@@ -215,7 +215,7 @@
       return;
     }
     const courses = rows.slice(0, rows.indexOf(row)).filter((r) => r.field('often').value !== singleDose);
-    row.fill({ days: courses.at(-1)?.field('days').value || defaultDays, ...values });
+    row.fill({ days: courses[courses.length - 1]?.field('days').value || defaultDays, ...values });
     row.focusDose();
   }
 

@@ -9,7 +9,7 @@
 
   /** @param {HTMLSelectElement} select */
   function makeTypable(select) {
-    const list = select.name.split('.').at(-1) ?? '';
+    const list = select.name.split('.').pop() ?? '';
     const input = Object.assign(document.createElement('input'), { type: 'text', size: 14, autocomplete: 'off' });
     const problem = Object.assign(document.createElement('p'), { className: 'error', role: 'alert', textContent: words[list] });
     input.ariaLabel = select.labels[0].textContent;
@@ -58,5 +58,5 @@
     show();
   }
 
-  all('.visit-order select:is([name$=".often"], [name$=".route"])').forEach(makeTypable);
+  all('.visit-order select[name$=".often"], .visit-order select[name$=".route"]').forEach(makeTypable);
 })();

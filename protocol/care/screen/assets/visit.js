@@ -89,7 +89,7 @@
       if (field('collector').value.trim()) applied.delete('findings');
       applied.forEach((text, name) => set(field(name), `${field(name).value} ${text}`.trim()));
     };
-    const [buttons, inputs] = [all('[data-template]'), all('.visit-note :is(textarea, [type=text])')];
+    const [buttons, inputs] = [all('[data-template]'), all('.visit-note textarea, .visit-note [type=text]')];
     for (const button of buttons) {
       enable(button, () => {
         apply(button);
