@@ -163,6 +163,8 @@ type faulty struct {
 	mu   sync.Mutex
 	fail func(protocol.Order) error
 	next error // of the next Next
+
+	reading func([]protocol.Item) // runs before Next returns a batch
 }
 
 func (f *faulty) failing(fn func(protocol.Order) error) {
@@ -191,7 +193,11 @@ func (f *faulty) Next(ctx context.Context, after protocol.Cursor, most int, open
 	if err != nil {
 		return nil, err
 	}
-	return f.Store.Next(ctx, after, most, open)
+	items, err := f.Store.Next(ctx, after, most, open)
+	if f.reading != nil && err == nil {
+		f.reading(items)
+	}
+	return items, err
 }
 
 // farSide acts on whatever it hears, also twice: that each visit is held once

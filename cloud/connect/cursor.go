@@ -5,14 +5,43 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
-// save writes down how far everything is settled, now and then. Reading again
-// after a restart is harmless: what was settled is found so.
+// save stores the cursor now and then. Reading again after a crash is harmless: a settled item has its receipt.
 func (l *Loop) save(ctx context.Context) error {
+	low := l.settledThrough()
+	if low < l.saved+cmp.Or(l.SaveEvery, ledgerSaves) {
+		return nil
+	}
+	if l.SaveEvery == 0 && l.Now().Sub(l.savedAt).Abs() < care.CursorInterval {
+		return nil
+	}
+	if err := saveCursor(ctx, l.Store, l.cursorID(), low); err != nil {
+		return err
+	}
+	l.saved, l.savedAt = low, l.Now()
+	return nil
+}
+
+// saveAtShutdown spares the next leader the rereading. It fails if this node no longer leads.
+func (l *Loop) saveAtShutdown(ctx context.Context) {
+	low := l.settledThrough()
+	if low <= l.saved {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	if err := saveCursor(ctx, l.Store, l.cursorID(), low); err != nil {
+		l.Log.Debug("the cursor was not saved at shutdown", "err", err)
+	}
+}
+
+// settledThrough is the cursor that may be saved. It is zero for a loop that sends only urgent items.
+func (l *Loop) settledThrough() protocol.Cursor {
 	low := l.cursor
 	for _, w := range l.waiting {
 		low = min(low, w.Cursor-1)
@@ -24,16 +53,9 @@ func (l *Loop) save(ctx context.Context) error {
 		low = min(low, protocol.Cursor(q.urgentSettled.Load()))
 	}
 	if l.only != nil {
-		return nil
+		return 0
 	}
-	if low < l.saved+cmp.Or(l.SaveEvery, ledgerSaves) {
-		return nil
-	}
-	if err := saveCursor(ctx, l.Store, l.cursorID(), low); err != nil {
-		return err
-	}
-	l.saved = low
-	return nil
+	return low
 }
 
 func (l *Loop) cursorID() care.ID { return care.ID("connect." + l.Connector.Name()) }

@@ -30,13 +30,14 @@ type Loop struct {
 	// waits as if the far side were away. Empty: the connector has several, and asks for each.
 	Partner care.ID
 	// SaveEvery is how far the cursor moves between two saves; zero is about
-	// 200 entries of the ledger. A save is an entry itself: never as little as
-	// one.
+	// 200 entries of the ledger, at most once a minute. A save is an entry
+	// itself: never as little as one.
 	SaveEvery protocol.Cursor
 
 	only    Urgent          // nil: all items are sent
 	cursor  protocol.Cursor // read up to here
 	saved   protocol.Cursor
+	savedAt time.Time
 	waiting []*work
 	away    pause
 
@@ -194,20 +195,15 @@ func (l *Loop) read(ctx context.Context, due time.Time) error {
 		return ctx.Err()
 	}
 	items, err := l.Store.Next(until, l.cursor, batch, protocol.AllValues)
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
-	if err != nil && until.Err() != nil {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
+	// A landing delivery ends the context at any moment. Dropping the batch then would decrypt it again and again.
 	for i := range items {
 		l.cursor = items[i].Cursor
 		l.take(&items[i])
 	}
-	return nil
+	if until.Err() != nil {
+		return ctx.Err()
+	}
+	return err
 }
 
 func (l *Loop) take(it *protocol.Item) {

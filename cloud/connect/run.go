@@ -27,6 +27,7 @@ func Run(ctx context.Context, log *slog.Logger, loops ...*Loop) error {
 const steady = time.Minute
 
 func (l *Loop) keep(ctx context.Context, log *slog.Logger) {
+	defer l.saveAtShutdown(ctx)
 	var p pause
 	for {
 		began := time.Now()

@@ -29,6 +29,9 @@ type Progress struct {
 	ReconcileFrom protocol.Cursor `json:"reconcileFrom,omitzero"`
 }
 
+// CursorInterval is the time between two saves of a follower's cursor in the county. Each save is a Change.
+const CursorInterval = time.Minute
+
 const (
 	reactBatch = 256
 	// saveEvery bounds what a restart reads again. Reading again is harmless:
@@ -53,6 +56,7 @@ type Reactor struct {
 
 	release       ReleaseStart
 	reconcileFrom protocol.Cursor
+	savedAt       time.Time
 }
 
 // Reactions lists those of a roster that run at a place, in its order.
@@ -76,6 +80,11 @@ func (r *Reactor) Run(ctx context.Context) error {
 	}
 	saved := cursor
 	var unsaved backlogSinceSave
+	defer func() {
+		if r.Place == InCounty && unsaved.acted && cursor > saved && ctx.Err() != nil {
+			r.saveAtShutdown(ctx, cursor)
+		}
+	}()
 	for {
 		items, err := r.Store.Next(ctx, cursor, reactBatch, r.wants)
 		if err != nil {
@@ -87,10 +96,15 @@ func (r *Reactor) Run(ctx context.Context) error {
 			}
 			cursor = it.Cursor
 		}
+		if len(items) == 0 {
+			continue
+		}
 		unsaved.changes += len(items)
+		last := &items[len(items)-1].Change
+		overdue := unsaved.acted && last.HLC.Time().Sub(r.savedAt) >= CursorInterval
 		// County cursors advance by 65,536 a raft entry, so their distance alone would add a commit to every frame.
-		due := cursor-saved >= saveEvery && (unsaved.acted || unsaved.changes >= saveEvery)
-		if n := len(items); n > 0 && due && items[n-1].Change.Action != "engine.progress" {
+		due := cursor-saved >= saveEvery && (overdue || unsaved.changes >= saveEvery)
+		if due && last.Action != "engine.progress" {
 			if err := r.save(ctx, cursor); err != nil {
 				return err
 			}
@@ -244,12 +258,24 @@ func (r *Reactor) load(ctx context.Context) (protocol.Cursor, error) {
 
 func (r *Reactor) save(ctx context.Context, at protocol.Cursor) error {
 	order := protocol.Order{Actor: Machine("reactions"), Action: "engine.progress", Purpose: ForOperations, Lane: protocol.Administrative}
-	_, err := r.Store.Do(ctx, order, func(tx protocol.Tx) error {
+	change, err := r.Store.Do(ctx, order, func(tx protocol.Tx) error {
 		p := Progress{Follower: r.Name, Cursor: at, At: tx.Now(), Release: r.release, ReconcileFrom: r.reconcileFrom}
 		_, err := Write(tx, protocol.Draft{Ref: r.ref()}, &p)
 		return err
 	})
+	if err == nil {
+		r.savedAt = change.HLC.Time()
+	}
 	return err
+}
+
+// saveAtShutdown spares the next leader the rereading. It fails if this node no longer leads.
+func (r *Reactor) saveAtShutdown(ctx context.Context, at protocol.Cursor) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	if err := r.save(ctx, at); err != nil {
+		r.Log.Debug("the cursor was not saved at shutdown", "err", err)
+	}
 }
 
 // BaseKinds are the kinds that the kit itself keeps.
