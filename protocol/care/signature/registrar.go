@@ -115,19 +115,33 @@ func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []ca
 	return due, err
 }
 
+// stamps puts a patient's signatures into one Change: a doctor signs note and prescription together.
 func (g Registrar) stamps(r protocol.Reader, due []care.Request) ([]care.Request, error) {
 	oldest := protocol.Query{Kind: KindSignature, Index: "untimed", Match: []string{"yes"}}
 	found, _, err := care.First[Signature](r, oldest, maxStamps) // the next run takes the rest
+	if err != nil {
+		return nil, err
+	}
+	var all []*Timed
+	byPatient := map[care.ID]*Timed{}
 	for _, s := range found {
-		t, err := NewTime(g.Key, s.Value.Signature, r.Now())
-		if err != nil {
+		one := Timed{Signature: s.Ref.ID}
+		if one.Time, err = NewTime(g.Key, s.Value.Signature, r.Now()); err != nil {
 			return nil, err
 		}
-		if due, err = requests(due, Stamp, &Timed{s.Ref.ID, t}); err != nil {
+		patient := s.Head().Subject
+		if first := byPatient[patient]; first != nil && patient != "" {
+			first.More = append(first.More, one)
+			continue
+		}
+		all, byPatient[patient] = append(all, &one), &one
+	}
+	for _, in := range all {
+		if due, err = requests(due, Stamp, in); err != nil {
 			return nil, err
 		}
 	}
-	return due, err
+	return due, nil
 }
 
 func requests(due []care.Request, name protocol.ActionName, in any) ([]care.Request, error) {

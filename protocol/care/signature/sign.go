@@ -285,21 +285,30 @@ func count() care.Reaction {
 type Timed struct {
 	Signature care.ID `json:"signature"`
 	Time      Time    `json:"time"`
+	More      []Timed `json:"more,omitempty"` // further signatures about the same patient
 }
 
 // stamp is the leader's: the county saw the signature at a time.
 func stamp() care.Action {
 	return care.Do(act(Stamp, "加盖县里的时间", care.InCounty, care.System), func(d *care.Deed, in Timed) error {
-		ref := protocol.Ref{Kind: KindSignature, ID: in.Signature}
-		s, _, err := care.Read[Signature](d, ref)
-		if err != nil {
-			return err
+		stamped := false
+		for _, one := range append([]Timed{in}, in.More...) {
+			ref := protocol.Ref{Kind: KindSignature, ID: one.Signature}
+			s, _, err := care.Read[Signature](d, ref)
+			if err != nil {
+				return err
+			}
+			if s.Time != nil {
+				continue
+			}
+			s.Time, s.Untimed, stamped = &one.Time, "", true
+			if _, err := care.Write(d, protocol.Draft{Ref: ref}, &s); err != nil {
+				return err
+			}
 		}
-		if s.Time != nil {
+		if !stamped {
 			return protocol.Refuse("done-already", "已经有了")
 		}
-		s.Time, s.Untimed = &in.Time, ""
-		_, err = care.Write(d, protocol.Draft{Ref: ref}, &s)
-		return err
+		return nil
 	})
 }

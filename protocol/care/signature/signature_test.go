@@ -217,6 +217,34 @@ func TestABacklogOfSignaturesIsStampedInBatches(t *testing.T) {
 	}
 }
 
+func TestAPatientsSignaturesAreStampedInOneChange(t *testing.T) {
+	s := newScene(t)
+	ref := func(i int) protocol.Ref { return protocol.Ref{Kind: KindSignature, ID: care.ID(strconv.Itoa(i))} }
+	patients := []care.ID{"p1", "p2", "p1", "p1"}
+	for i, patient := range patients {
+		s.county.Seed(ref(i), patient, &Signature{At: s.Now(), Signature: []byte{byte(i)}, Untimed: "yes"})
+	}
+	before := s.county.Model.Last()
+	s.settle()
+	if got := s.county.Model.Last() - before; got != 2 {
+		t.Errorf("%d Changes for two patients", got)
+	}
+	s.county.Look(func(r protocol.Reader) error {
+		by, err := ReadIssuer(r)
+		if err != nil {
+			return err
+		}
+		roots, err := by.roots()
+		for i := range patients {
+			got, _ := care.ReadOrNone[Signature](r, ref(i))
+			if got.Time == nil || !got.Time.holds(got.Signature, roots) {
+				t.Errorf("signature %d has no valid time", i)
+			}
+		}
+		return err
+	})
+}
+
 func TestOnlyTheHoldersPasswordSignsAndGuessingEnds(t *testing.T) {
 	s := newScene(t)
 	s.certified(doctor, "kuaile2026")
