@@ -87,7 +87,8 @@ func (x *Index) step(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer tx.Rollback() // has no effect after Commit
+	defer tx.Rollback()                                                  // has no effect after Commit
+	tx.Bucket(versions).FillPercent, tx.Bucket(times).FillPercent = 1, 1 // their keys only grow
 	w := writer{tx: tx, ids: x.ids, restores: restores, progress: x.progress}
 	for i := range items {
 		w.apply(&items[i])
@@ -180,8 +181,9 @@ func recordKey(source int, id care.ID) []byte {
 func (w *writer) load(source int, id care.ID) *tracked {
 	slots := 1 + len(resource.Sources[source].Companions)
 	t := &tracked{Record: id, Revs: make([]string, slots), Clocks: make([]protocol.HLC, slots)}
-	if stored := w.tx.Bucket(records).Get(recordKey(source, id)); stored != nil {
-		w.err = cmp.Or(w.err, json.Unmarshal(stored, t))
+	key := recordKey(source, id)
+	if stored := w.tx.Bucket(records).Get(key); stored != nil {
+		w.err = cmp.Or(w.err, t.decode(key, stored))
 	}
 	return t
 }
@@ -199,7 +201,7 @@ func (w *writer) revise(u use, h *protocol.Head) {
 			t.describe(&resource.Sources[u.source], h)
 		}
 	}
-	w.put(revisions, []byte(h.Rev.String()), []byte(h.Ref.String()))
+	w.put(revisions, []byte(h.Rev.String()), appendNames(nil, h.Rev.String(), string(h.Ref.Kind), string(h.Ref.ID)))
 	for _, parent := range resource.Parents(&h.Write) {
 		w.put(children, append([]byte(parent.String()+" "), recordKey(u.source, t.Record)...), nil)
 	}
@@ -300,7 +302,8 @@ func (w *writer) publish(source int, t *tracked) {
 		w.Undated = w.Cursor
 	}
 	t.Cursor = w.Cursor
-	w.putJSON(records, recordKey(source, t.Record), t)
+	key := recordKey(source, t.Record)
+	w.put(records, key, t.encode(key))
 }
 
 // restrict republishes a person's resources, so that incremental clients learn what they lost or regained.
@@ -353,7 +356,11 @@ func (w *writer) erase(value protocol.Value) {
 		return // the store destroys nothing either
 	}
 	for _, rev := range d.Revisions {
-		kind, id, _ := strings.Cut(string(w.tx.Bucket(revisions).Get([]byte(rev))), "/")
+		names := parseNames(w.tx.Bucket(revisions).Get([]byte(rev)), rev)
+		if len(names) != 2 {
+			continue // of a kind that is not served
+		}
+		kind, id := names[0], names[1]
 		for _, u := range uses[protocol.Kind(kind)] {
 			if t := w.load(u.source, care.ID(strings.TrimPrefix(id, u.prefix))); t.Revs[u.slot] == rev {
 				w.publish(u.source, t)

@@ -14,7 +14,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
@@ -24,7 +23,7 @@ import (
 	"xiangyi/protocol"
 )
 
-const format = 5
+const format = 6
 
 // The buckets. A position is a cursor and a resource id.
 var (
@@ -113,7 +112,7 @@ func (x *Index) Close() error { return x.db.Close() }
 func (x *Index) layout() string {
 	out := fmt.Sprint(format, x.ids.Patient(""))
 	for _, s := range resource.Sources {
-		out += fmt.Sprint(";", s.Type, s.Kind, s.Date, s.Companions)
+		out += fmt.Sprint(";", s.Type, typePrefix(s.Type), s.Kind, s.Date, s.Companions)
 	}
 	return out
 }
@@ -138,34 +137,3 @@ func (x *Index) reset() error {
 }
 
 func number[N ~uint64 | ~int64](n N) []byte { return binary.BigEndian.AppendUint64(nil, uint64(n)) }
-
-func typePrefix(typ string) []byte { return []byte(typ + "/") }
-
-// row is a stored version: the cursor that superseded it (8 bytes), its clinical date in Unix milliseconds (8), part
-// (2), source (1), whether it is the first (1), and then record, subject and revisions, separated by spaces.
-type row []byte
-
-func newRow(source, part int, first bool, t *tracked) row {
-	r := binary.BigEndian.AppendUint16(append(make([]byte, 8), number(t.Date)...), uint16(part))
-	if r = append(r, byte(source), 0); first {
-		r[19] = 1
-	}
-	return fmt.Appendf(r, "%s %s %s", t.Record, t.Subject, strings.Join(t.Revs, " "))
-}
-
-func (r row) superseded() protocol.Cursor { return protocol.Cursor(binary.BigEndian.Uint64(r)) }
-func (r row) date() time.Time             { return time.UnixMilli(int64(binary.BigEndian.Uint64(r[8:]))) }
-
-func (r row) version(p Position) resource.Version {
-	names := strings.Split(string(r[20:]), " ")
-	return resource.Version{
-		ID:      resource.ID(p[8:]),
-		Cursor:  p.cursor(),
-		Part:    int(binary.BigEndian.Uint16(r[16:])),
-		Source:  int(r[18]),
-		First:   r[19] == 1,
-		Record:  protocol.ID(names[0]),
-		Subject: protocol.ID(names[1]),
-		Revs:    names[2:],
-	}
-}

@@ -1,0 +1,107 @@
+package index
+
+import (
+	"encoding/binary"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/protocol"
+)
+
+// A visit adds about fifteen versions and seven records, so rows are packed.
+
+func typePrefix(typ string) []byte {
+	return []byte{byte(slices.IndexFunc(resource.Types, func(t resource.Type) bool { return t.Name == typ }))}
+}
+
+// appendNames stores each name as the length that it shares with base, and the rest up to a zero byte. A record's ID
+// and its revisions mostly begin with the same site and incarnation.
+func appendNames(b []byte, base string, names ...string) []byte {
+	for _, name := range names {
+		n := 0
+		for n < min(len(base), len(name), 255) && base[n] == name[n] {
+			n++
+		}
+		b = append(append(append(b, byte(n)), name[n:]...), 0)
+	}
+	return b
+}
+
+func parseNames(b []byte, base string) (names []string) {
+	for text := string(b); text != ""; {
+		shared := base[:min(int(text[0]), len(base))]
+		own, rest, _ := strings.Cut(text[1:], "\x00")
+		names, text = append(names, shared+own), rest
+	}
+	return names
+}
+
+// row is a stored version: the cursor that superseded it (8 bytes), its clinical date in Unix milliseconds (8), part
+// (2), source (1), whether it is the first (1), the record up to a zero byte, and then subject and revisions as names.
+type row []byte
+
+func newRow(source, part int, first bool, t *tracked) row {
+	r := binary.BigEndian.AppendUint16(append(make([]byte, 8), number(t.Date)...), uint16(part))
+	r = append(r, byte(source), flag(first))
+	r = append(append(r, t.Record...), 0)
+	return appendNames(appendNames(r, "", string(t.Subject)), string(t.Record), t.Revs...)
+}
+
+func flag(set bool) byte {
+	if set {
+		return 1
+	}
+	return 0
+}
+
+func (r row) superseded() protocol.Cursor { return protocol.Cursor(binary.BigEndian.Uint64(r)) }
+func (r row) date() time.Time             { return time.UnixMilli(int64(binary.BigEndian.Uint64(r[8:]))) }
+
+func (r row) version(p Position) resource.Version {
+	end := 20 + slices.Index(r[20:], 0)
+	record := string(r[20:end])
+	names := parseNames(r[end+1:], record)
+	return resource.Version{
+		ID:      resource.ID(p[8:]),
+		Cursor:  p.cursor(),
+		Part:    int(binary.BigEndian.Uint16(r[16:])),
+		Source:  int(r[18]),
+		First:   r[19] == 1,
+		Record:  protocol.ID(record),
+		Subject: protocol.ID(names[0]),
+		Revs:    names[1:],
+	}
+}
+
+// encode gives date, parts, cursor, lock and clocks as varints, and then the names. key is the record's in its bucket.
+func (t *tracked) encode(key []byte) (b []byte) {
+	for _, n := range []int64{t.Date, int64(t.Parts), int64(t.Cursor), int64(flag(t.Locked))} {
+		b = binary.AppendVarint(b, n)
+	}
+	for _, clock := range t.Clocks {
+		b = binary.AppendVarint(b, int64(clock))
+	}
+	return appendNames(b, string(key[1:]), append([]string{string(t.Record), string(t.Subject)}, t.Revs...)...)
+}
+
+// decode needs a tracked that has its source's slots.
+func (t *tracked) decode(key, b []byte) error {
+	next := func() int64 {
+		v, n := binary.Varint(b)
+		b = b[max(n, 0):]
+		return v
+	}
+	t.Date, t.Parts, t.Cursor, t.Locked = next(), int(next()), protocol.Cursor(next()), next() == 1
+	for i := range t.Clocks {
+		t.Clocks[i] = protocol.HLC(next())
+	}
+	names := parseNames(b, string(key[1:]))
+	if len(names) != 2+len(t.Revs) {
+		return errors.New("damaged record row")
+	}
+	t.Record, t.Subject, t.Revs = protocol.ID(names[0]), protocol.ID(names[1]), names[2:]
+	return nil
+}
