@@ -22,7 +22,8 @@ import (
 //	5  the county has several secrets (key_rotation.go)
 //	6  index rows follow from the newest of them (replication/store/index_tokens.go), and the county's signature key changes (key_signing.go)
 //	7  the rules that came after 18ac8cba apply to old records too (care.UpgradePass), and a county that went back
-//	   to an older disk image recovers while it runs (county_incarnation.go, restore_epoch.go)
+//	   to an older disk image recovers while it runs (county_incarnation.go, restore_epoch.go); values are
+//	   compressed with a dictionary (seal.Cipher.SealRecord)
 //
 // A new level is one that the release after this one needs: raise protocol.CurrentLevel, name what came
 // with it above, and ask Ledger.Level before it is written. A command's byte that the
@@ -139,6 +140,9 @@ const sharedRows = 3
 
 // ownTokens is the level from which on records are found by rows that follow from the newest secret.
 const ownTokens = 6
+
+// dictionaryLevel is the level from which on values are compressed with a dictionary.
+const dictionaryLevel = 7
 
 func tooOld(theirs, ours int) error {
 	return fmt.Errorf("%w (the county writes at level %d, this program knows %d)", ErrOlder, theirs, ours)

@@ -151,6 +151,9 @@ func (t *turn) fill(b *store.Batch, state applied) (applied, error) {
 	if t.writes.Load() >= sharedRows {
 		b.Stretch()
 	}
+	if t.writes.Load() >= dictionaryLevel {
+		b.UseDictionary()
+	}
 	for !t.finished() && !b.Full() {
 		next, done, err := t.entry(state)
 		if err != nil {

@@ -24,6 +24,7 @@ var ErrTooLarge = errors.New("seal: value over 4 MiB")
 const (
 	storedRaw     byte = 0
 	storedDeflate byte = 1
+	storedRecord  byte = 2 // value_dictionary.go
 )
 
 // worthDeflating is the length under which Deflate is not worth its price: of a reading of 160 bytes it takes 35, which is a
@@ -152,6 +153,8 @@ func unpack(packed []byte) ([]byte, error) {
 		return body, nil
 	case storedDeflate:
 		return inflate(body)
+	case storedRecord:
+		return unpackRecord(body)
 	default:
 		return nil, fmt.Errorf("%w: unknown flag %d", ErrOpen, packed[0])
 	}

@@ -45,6 +45,8 @@ type Core struct {
 
 	mark atomic.Pointer[MachineMark] // of a station; nil: it keeps none
 
+	dictionary atomic.Bool // see Batch.UseDictionary
+
 	ciphers seal.Ciphers
 	opened  opened
 	recent  recent

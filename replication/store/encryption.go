@@ -19,9 +19,17 @@ func valueContext(rev protocol.Rev, ref protocol.Ref) []byte {
 
 // seal asks for the key each time: it may have been destroyed a moment ago.
 func (c *Core) seal(rev protocol.Rev, w *protocol.Write) ([]byte, error) {
-	sealed, err := c.ciphers.Of(c.keyOf(w, c.under.Load())).SealValue(c.opts.Rand, w.Value, valueContext(rev, w.Ref))
+	cipher := c.ciphers.Of(c.keyOf(w, c.under.Load()))
+	sealValue := cipher.SealValue
+	if c.dictionary.Load() {
+		sealValue = cipher.SealRecord
+	}
+	sealed, err := sealValue(c.opts.Rand, w.Value, valueContext(rev, w.Ref))
 	return sealed, unsealed(rev, err)
 }
+
+// UseDictionary has the store compress values with seal's dictionary until it is closed. Release 0.4 cannot read them.
+func (b *Batch) UseDictionary() { b.core.dictionary.Store(true) }
 
 func unsealed(rev protocol.Rev, err error) error {
 	if err == nil {
