@@ -2,11 +2,118 @@ package cluster
 
 import (
 	"context"
+	"errors"
+	"path/filepath"
+	"slices"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/traffic"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/delivery"
 )
+
+// consoleState implements delivery.Node: what the integration console shows from outside the ledger.
+type consoleState struct {
+	node     *Node
+	recorder *traffic.Recorder
+	heard    atomic.Pointer[[]delivery.Queue] // from the leader, on a follower
+}
+
+// openConsole needs the engines, which share the roster's slice.
+func (n *Node) openConsole() {
+	n.console.node, n.console.recorder = n, traffic.New(n.engine, n.ledger, n.Now, n.Log)
+	n.console.recorder.Bodies = &traffic.Bodies{
+		Dir:  filepath.Join(n.Dir, "messages"),
+		Node: n.Node(),
+		Keys: n.keys,
+		Rand: n.Rand,
+	}
+	first := &n.roster[0]
+	first.Contributes = append(slices.Clip(first.Contributes), care.HostState[delivery.Node]{Value: &n.console})
+}
+
+func (c *consoleState) Gauges() []delivery.Queue {
+	if c.node.ledger.IsLeader() {
+		return c.recorder.Gauges()
+	}
+	if heard := c.heard.Load(); heard != nil {
+		return *heard
+	}
+	return nil
+}
+
+// gaugesAnswer is the leader's answer to "gauges".
+type gaugesAnswer struct{ Queues []delivery.Queue }
+
+// followGauges asks the leader in the background, so that no page waits for it.
+func (c *consoleState) followGauges(ctx context.Context) error {
+	for protocol.Pause(ctx, censusTime) == nil {
+		var answer gaugesAnswer
+		if !c.node.ledger.IsLeader() && c.ask(ctx, "gauges", nil, &answer) == nil {
+			c.heard.Store(&answer.Queues)
+		} else {
+			c.heard.Store(nil)
+		}
+	}
+	return ctx.Err()
+}
+
+func (c *consoleState) ask(ctx context.Context, what string, request []byte, answer any) error {
+	ctx, cancel := context.WithTimeout(ctx, censusTime)
+	defer cancel()
+	raw, err := c.node.gate.Ask(ctx, what, request)
+	if err != nil {
+		return err
+	}
+	return protocol.Decode(raw, answer)
+}
+
+// Body can ask only the leader, which has what was sent since its election.
+func (c *consoleState) Body(node string, id care.ID) (content delivery.Content, err error) {
+	if node == c.node.Node() {
+		return c.recorder.Bodies.Read(id)
+	}
+	leader, _ := c.node.ledger.Leader()
+	if node != leader || c.ask(context.Background(), "message-body", []byte(id), &content) != nil {
+		return content, delivery.ErrOtherNode
+	}
+	if len(content.Data) == 0 {
+		return content, protocol.ErrNotFound
+	}
+	return content, nil
+}
+
+// answerBody runs on the leader. Content that is gone is answered as empty.
+func (c *consoleState) answerBody(id care.ID) ([]byte, error) {
+	content, err := c.recorder.Bodies.Read(id)
+	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+		return nil, err
+	}
+	return protocol.Encode(&content)
+}
+
+// sweepBodies deletes expired and erased content, a minute after the start and then hourly.
+func (c *consoleState) sweepBodies(ctx context.Context) error {
+	erasedAt := func(person care.ID) (time.Time, error) {
+		input, err := protocol.Encode(care.AboutPerson{Person: person})
+		if err != nil {
+			return time.Time{}, err
+		}
+		shown, err := c.node.engine.Show(ctx, care.Request{Actor: care.Machine("connect"), Name: care.ErasedView, Input: input})
+		at, _ := shown.(time.Time)
+		return at, err
+	}
+	for pause := time.Minute; protocol.Pause(ctx, pause) == nil; pause = time.Hour {
+		if err := c.recorder.Bodies.Sweep(c.node.Now(), erasedAt); err != nil && ctx.Err() == nil {
+			c.node.Log.Warn("old message content could not be deleted", "err", err)
+		}
+	}
+	return ctx.Err()
+}
 
 // runConsole does the leader's work for the integration console.
 func (n *Node) runConsole(ctx context.Context) {

@@ -61,6 +61,7 @@ type Node struct {
 	census    *census
 	keeper    *gatekeeper
 	hearsay   hearsay
+	console   consoleState
 	board     *board
 	totals    stationTotals
 	carry     *couriers
@@ -146,6 +147,7 @@ func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 	if n.engine, err = care.NewEngine(wholeStore{guarded}, care.InCounty, remote{n.leader, n.ledger}, n.roster); err != nil {
 		return nil, err
 	}
+	n.openConsole()
 	n.menu.Feed, n.menu.Read, n.menu.Now = n.ledger, n.readOffline, n.Now
 	if err = n.openBlobs(); err != nil {
 		return nil, err
@@ -256,14 +258,24 @@ func (n *Node) Run(ctx context.Context) error {
 			}
 		})
 	}
-	recorder := traffic.New(n.engine, n.ledger, n.Now, n.Log)
-	ctx = traffic.With(ctx, recorder)
-	run(recorder.Run)
-	run(n.ledger.Run)
+	ctx = traffic.With(ctx, n.console.recorder)
+	// The ledger stops after the jobs that save their cursors and log entries at shutdown.
+	ledgerCtx, stopLedger := context.WithCancel(context.WithoutCancel(ctx))
+	defer stopLedger()
+	var savers sync.WaitGroup
+	for _, job := range []func(context.Context) error{n.console.recorder.Run, n.lead} {
+		savers.Add(1)
+		run(func(ctx context.Context) error {
+			defer savers.Done()
+			return job(ctx)
+		})
+	}
+	run(func(context.Context) error { return n.ledger.Run(ledgerCtx) })
+	run(n.console.followGauges)
+	run(n.console.sweepBodies)
 	run(n.compare)
 	run(n.finishRefill)
 	run(n.watchAdmissions)
-	run(n.lead)
 	run(n.carry.newest)
 	run(n.carry.older)
 	run(n.carry.recordings)
@@ -305,6 +317,10 @@ func (n *Node) Run(ctx context.Context) error {
 	err := <-ended
 	cancel()
 	n.portal.Close()
+	deadline := time.AfterFunc(grace, stopLedger)
+	savers.Wait()
+	deadline.Stop()
+	stopLedger()
 	work.Wait()
 	return err
 }

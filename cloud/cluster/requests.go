@@ -125,6 +125,10 @@ func (n *Node) deeds(ctx context.Context, what string, request []byte) ([]byte, 
 		return n.answerAcknowledged(ctx)
 	case "fleet":
 		return n.answerFleet(request)
+	case "gauges":
+		return protocol.Encode(&gaugesAnswer{n.console.recorder.Gauges()})
+	case "message-body":
+		return n.console.answerBody(care.ID(request))
 	case "disk":
 		return n.answerDisk(request)
 	case "nodes":

@@ -10,6 +10,11 @@ import (
 // contributions in Service.Contributes; the owner collects those of one type with Contributions.
 type Contribution interface{ contribution() }
 
+// HostState is the one contribution that a host makes: it gives views what the host keeps outside the records.
+type HostState[T any] struct{ Value T }
+
+func (HostState[T]) contribution() {}
+
 // ChartLink adds a link to the patient chart. It is shown to the roles that may open its page.
 type ChartLink struct {
 	Label string // zh-CN

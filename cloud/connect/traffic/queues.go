@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -34,7 +35,15 @@ func Forget(ctx context.Context, id care.ID) {
 	}
 }
 
-// PublishQueues stores changed queues every second while this node leads. Its engine must not forward.
+// Gauges lists the queues as they were last reported. It is never nil.
+func (r *Recorder) Gauges() []delivery.Queue {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.AppendSeq([]delivery.Queue{}, maps.Values(r.queues))
+}
+
+// PublishQueues stores new queues, and failures as they begin and end, while this node leads. Counts change with every
+// delivery, so they stay in memory (Gauges). Its engine must not forward.
 func (r *Recorder) PublishQueues(ctx context.Context, engine *care.Engine) {
 	for protocol.Pause(ctx, time.Second) == nil {
 		if err := r.publish(ctx, engine); err != nil && ctx.Err() == nil {
@@ -65,11 +74,15 @@ func (r *Recorder) publish(ctx context.Context, engine *care.Engine) error {
 		}
 		// An error's text can name a local port, and so differ at each retry.
 		same := q.Reason == old.Reason && (q.Detail == old.Detail || q.Waiting > 0)
-		if same && q.Waiting == old.Waiting && q.More == old.More && q.Oldest.Equal(old.Oldest) {
+		staleCount := old.Reason == "" && old.Waiting > 0 // release 0.4 stored every count
+		if same && !staleCount {
 			delete(changed, q.ID)
 		}
 	}
 	for _, q := range changed {
+		if q.Reason == "" {
+			q.Waiting, q.More, q.Oldest = 0, false, time.Time{}
+		}
 		if err := do(ctx, engine, delivery.ReportQueue, q); err != nil {
 			return err
 		}

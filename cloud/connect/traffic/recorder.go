@@ -32,11 +32,15 @@ const (
 
 // Recorder writes one node's part of the message log. It is safe for concurrent use.
 type Recorder struct {
+	// Bodies takes the content of successful exchanges; nil leaves it in the ledger. Set it before Run.
+	Bodies *Bodies
+
 	engine  *care.Engine
 	store   protocol.Store
 	now     func() time.Time
 	log     *slog.Logger
 	pending chan Entry
+	routine chan Entry // successful exchanges, whose entries share Changes
 	dropped atomic.Int64
 
 	mu     sync.Mutex
@@ -52,7 +56,8 @@ type Recorder struct {
 // New needs an engine that forwards to the leader.
 func New(engine *care.Engine, store protocol.Store, now func() time.Time, log *slog.Logger) *Recorder {
 	return &Recorder{
-		engine: engine, store: store, now: now, log: log, pending: make(chan Entry, maxPending),
+		engine: engine, store: store, now: now, log: log,
+		pending: make(chan Entry, maxPending), routine: make(chan Entry, maxPending),
 		recent: map[string]time.Time{}, queues: map[care.ID]delivery.Queue{},
 	}
 }
@@ -105,8 +110,12 @@ func clip(s string, runes int) string {
 // Add logs an entry in the background. It drops the entry rather than delay a delivery.
 func (r *Recorder) Add(e Entry) {
 	e.trim(r.now())
+	queue := r.pending
+	if r.Bodies != nil && (e.Outcome == delivery.Succeeded || e.Outcome == delivery.Ignored) {
+		queue = r.routine
+	}
 	select {
-	case r.pending <- e:
+	case queue <- e:
 	default:
 		r.dropped.Add(1)
 	}
@@ -157,6 +166,9 @@ func (r *Recorder) Commit(ctx context.Context, e Entry) error {
 
 // Run stores added entries until the context ends.
 func (r *Recorder) Run(ctx context.Context) error {
+	var successes sync.WaitGroup
+	defer successes.Wait()
+	successes.Go(func() { r.logSuccesses(ctx) })
 	for {
 		select {
 		case <-ctx.Done():
@@ -166,11 +178,14 @@ func (r *Recorder) Run(ctx context.Context) error {
 			for len(batch) < maxBatch && len(r.pending) > 0 {
 				batch = append(batch, <-r.pending)
 			}
-			err := r.writeBatch(ctx, batch)
-			if dropped := r.dropped.Swap(0); (err != nil || dropped > 0) && ctx.Err() == nil {
-				r.log.Warn("the message log is incomplete", "dropped", dropped, "err", err)
-			}
+			r.warnIfIncomplete(ctx, r.writeBatch(ctx, batch))
 		}
+	}
+}
+
+func (r *Recorder) warnIfIncomplete(ctx context.Context, err error) {
+	if dropped := r.dropped.Swap(0); (err != nil || dropped > 0) && ctx.Err() == nil {
+		r.log.Warn("the message log is incomplete", "dropped", dropped, "err", err)
 	}
 }
 
@@ -187,7 +202,7 @@ func (r *Recorder) writeBatch(ctx context.Context, batch []Entry) error {
 	for _, entries := range copies {
 		writers.Go(func() {
 			for _, i := range entries {
-				failures[i] = r.writeAcrossElection(ctx, &batch[i])
+				failures[i] = acrossElection(ctx, func() error { return r.write(ctx, &batch[i]) })
 			}
 		})
 	}
@@ -195,10 +210,10 @@ func (r *Recorder) writeBatch(ctx context.Context, batch []Entry) error {
 	return cmp.Or(failures...)
 }
 
-func (r *Recorder) writeAcrossElection(ctx context.Context, e *Entry) error {
-	err := r.write(ctx, e)
+func acrossElection(ctx context.Context, write func() error) error {
+	err := write()
 	for try := 0; try < 10 && errors.Is(err, protocol.ErrNotLeader) && protocol.Pause(ctx, time.Second) == nil; try++ {
-		err = r.write(ctx, e)
+		err = write()
 	}
 	return err
 }

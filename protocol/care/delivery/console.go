@@ -41,6 +41,7 @@ func withConsole(s care.Service) care.Service {
 	}
 	s.Actions = append(s.Actions,
 		care.Do(action(LogMessage, "记录接口消息", care.System), logMessage),
+		care.Do(action(LogBatch, "记录接口消息", care.System), logBatch),
 		care.Do(action(StoreContent, "保存消息原文", care.System), storeContent),
 		care.Do(action(ReportQueue, "记录接口积压", care.System), reportQueue),
 		care.Do(action(Replay, "重放消息", integrators...), replay),

@@ -20,6 +20,7 @@ const (
 // The actions by which connectors write the message log.
 const (
 	LogMessage   protocol.ActionName = "delivery.log"
+	LogBatch     protocol.ActionName = "delivery.log-batch"
 	StoreContent protocol.ActionName = "delivery.store-content"
 )
 
@@ -63,8 +64,9 @@ type Message struct {
 	Outline   string        `json:"outline,omitempty"` // the message with its values masked
 	At        time.Time     `json:"at"`                // of the first copy
 	Millis    int64         `json:"millis,omitzero"`
-	Size      int           `json:"size,omitzero"` // in bytes
-	Kept      int           `json:"kept,omitzero"` // bytes of Size that are stored
+	Size      int           `json:"size,omitzero"`  // in bytes
+	Kept      int           `json:"kept,omitzero"`  // bytes of Size that are stored
+	Node      string        `json:"node,omitempty"` // keeps the content for BodyRetention, if the ledger has none
 	Copies    int           `json:"copies,omitzero"`
 	Replays   int           `json:"replays,omitzero"`
 	Held      []care.ID     `json:"held,omitempty"` // the clinicians' worklist entries that its refusal opened
@@ -86,6 +88,11 @@ type LogInput struct {
 	Message Message `json:"message"`
 	First   Content `json:"first"`
 	Replay  bool    `json:"replay,omitzero"` // the result of a replay, not another copy
+}
+
+// BatchInput is the input of LogBatch.
+type BatchInput struct {
+	Entries []LogInput `json:"entries"`
 }
 
 // ChunkInput is the input of StoreContent.
@@ -131,6 +138,15 @@ func logMessage(d *care.Deed, in LogInput) error {
 	}
 	_, err = care.Write(d, protocol.Draft{Ref: contentRef(in.ID, 0)}, &in.First)
 	return err
+}
+
+func logBatch(d *care.Deed, in BatchInput) error {
+	for _, entry := range in.Entries {
+		if err := logMessage(d, entry); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func storeContent(d *care.Deed, in ChunkInput) error {

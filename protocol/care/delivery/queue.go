@@ -10,7 +10,7 @@ import (
 // KindQueue is the kind of Queue.
 const KindQueue protocol.Kind = "interface-queue"
 
-// ReportQueue is the action by which the leader stores a Queue that has changed.
+// ReportQueue is the action by which the leader stores a Queue that is new, or whose Reason has changed.
 const ReportQueue protocol.ActionName = "delivery.report-queue"
 
 // Queue is the state of one of the leader's jobs for an external system. It shows what has no receipt yet.

@@ -39,7 +39,7 @@ func statuses(l *care.Look) (out []Status, err error) {
 			known = append(known, system{p.Name, p.Title})
 		}
 	}
-	queues, err := Queues(l)
+	queues, err := currentQueues(l)
 	if err != nil {
 		return nil, err
 	}

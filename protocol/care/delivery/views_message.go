@@ -20,6 +20,7 @@ type MessagePage struct {
 	Message Message
 	Facts   screen.Summary
 	Actions []screen.Button
+	Expired bool // a node kept its content, for BodyRetention
 }
 
 func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
@@ -40,14 +41,15 @@ func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
 		{Key: "收到次数", Value: fmt.Sprint(m.Copies)}, {Key: "重放次数", Value: fmt.Sprint(m.Replays)},
 	}
 	rows = slices.DeleteFunc(rows, func(r screen.SummaryRow) bool { return r.Mark == nil && (r.Value == "" || r.Value == "0") })
-	page := MessagePage{Message: m, Facts: screen.Summary{Rows: rows}}
+	page := MessagePage{Message: m, Facts: screen.Summary{Rows: rows}, Expired: m.bodyExpired(l.Now())}
 	if m.replayable() {
 		page.Actions = append(page.Actions, actionButton("重放消息", "refresh-cw", Replay, "message", in.Message))
 	}
 	if m.Outcome == Refused || m.Outcome == Replaying {
 		page.Actions = append(page.Actions, actionButton("不再重放", "x", Dismiss, "message", in.Message))
 	}
-	if href := contentPath + string(in.Message); m.Kept > 0 && l.MayOpen(href) {
+	hasContent := m.Kept > 0 || m.Node != "" && !page.Expired
+	if href := contentPath + string(in.Message); hasContent && l.MayOpen(href) {
 		page.Actions = append(page.Actions, screen.Button{Label: "消息原文", Icon: "shield-check", Href: href})
 	}
 	page.Actions = append(page.Actions, screen.Button{Label: "消息日志", Icon: "inbox", Href: systemPath + string(m.System)})
@@ -67,10 +69,7 @@ func showContent(l *care.Look, in MessageInput) (ContentPage, error) {
 	if err != nil {
 		return ContentPage{}, err
 	}
-	if m.Kept == 0 {
-		return ContentPage{}, protocol.Refuse("no-content", "这条消息没有保存原文").Offer(messagePath + string(in.Message))
-	}
-	c, err := ReadContent(l, in.Message, min(m.Kept, maxShown))
+	c, err := contentOf(l, in.Message, &m)
 	if err == nil {
 		err = checkSource(l, &c)
 	}

@@ -1,0 +1,164 @@
+package traffic
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/seal"
+)
+
+const (
+	maxDayBytes = 256 << 20 // of bodies; with eight days on the disk, 2 GiB
+	diskBlock   = 4 << 10
+)
+
+// Bodies keeps the content of successful exchanges on one node's disk, outside the ledger and its backups. Each is a
+// file DAY/ID@PERSON, with the number of the node's secret and then the content, sealed under that person's key.
+// Files are not synced: they are diagnostics, and a torn one fails to open.
+type Bodies struct {
+	Dir  string
+	Node string
+	Keys seal.Keyring
+	Rand io.Reader
+
+	day  string // only the Recorder's goroutine uses these two
+	used int64  // bytes of that day
+}
+
+func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
+
+func (b *Bodies) key(secret uint32, person string) seal.Key {
+	return b.Keys.Renewed(secret, person, uint8(protocol.ClassHealth))
+}
+
+func bodyContext(id care.ID) []byte { return []byte("xiangyi/message-body/1\x00" + id) }
+
+func onDisk(size int64) int64 { return (size + diskBlock - 1) / diskBlock * diskBlock }
+
+// put reports false once the day's quota is used.
+func (b *Bodies) put(id care.ID, c *delivery.Content, now time.Time) (kept bool, err error) {
+	if c.Person != "" && !c.Person.Valid() {
+		return false, errors.New("keep message content: invalid patient ID")
+	}
+	if err := b.openDay(dayOf(now)); err != nil {
+		return false, fmt.Errorf("keep message content: %w", err)
+	}
+	if b.used >= maxDayBytes {
+		return false, nil
+	}
+	plain, err := protocol.Encode(c)
+	if err != nil {
+		return false, err
+	}
+	secret := b.Keys.Marks()[0].Number
+	sealed, err := seal.SealValue(b.key(secret, string(c.Person)), b.Rand, plain, bodyContext(id))
+	if err != nil {
+		return false, err
+	}
+	file := append(binary.BigEndian.AppendUint32(nil, secret), sealed...)
+	b.used += onDisk(int64(len(file)))
+	if err := os.WriteFile(filepath.Join(b.Dir, b.day, string(id+"@"+c.Person)), file, 0o600); err != nil {
+		return false, fmt.Errorf("keep message content: %w", errors.Unwrap(err)) // the path names the patient
+	}
+	return true, nil
+}
+
+// openDay counts what an earlier run has stored on that day.
+func (b *Bodies) openDay(day string) error {
+	dir := filepath.Join(b.Dir, day)
+	if err := os.MkdirAll(dir, 0o700); err != nil || day == b.day {
+		return err
+	}
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		return err
+	}
+	b.day, b.used = day, 0
+	for _, f := range files {
+		if info, err := f.Info(); err == nil {
+			b.used += onDisk(info.Size())
+		}
+	}
+	return nil
+}
+
+// Read returns protocol.ErrNotFound for content that was deleted, or whose key was destroyed.
+func (b *Bodies) Read(id care.ID) (c delivery.Content, err error) {
+	if !id.Valid() { // it becomes part of a pattern
+		return c, protocol.ErrNotFound
+	}
+	paths, err := fs.Glob(os.DirFS(b.Dir), "*/"+string(id)+"@*")
+	if err != nil {
+		return c, fmt.Errorf("find message content: %w", err)
+	}
+	for _, path := range paths {
+		file, err := os.ReadFile(filepath.Join(b.Dir, path))
+		if err != nil || len(file) < 4 {
+			continue
+		}
+		_, person, _ := strings.Cut(path, "@")
+		plain, err := seal.OpenValue(b.key(binary.BigEndian.Uint32(file), person), file[4:], bodyContext(id))
+		if err == nil {
+			err = protocol.Decode(plain, &c)
+			return c, err
+		}
+	}
+	return c, protocol.ErrNotFound
+}
+
+// Sweep deletes the days that have expired, and each person's files up to the day of their erasure. erasedAt is zero
+// for somebody who was never erased.
+func (b *Bodies) Sweep(now time.Time, erasedAt func(person care.ID) (time.Time, error)) error {
+	days, err := os.ReadDir(b.Dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	failures := []error{err}
+	first, last := dayOf(now.Add(-delivery.BodyRetention)), dayOf(now.AddDate(0, 0, 1))
+	for _, day := range days {
+		if dir := filepath.Join(b.Dir, day.Name()); day.Name() < first || day.Name() > last {
+			failures = append(failures, os.RemoveAll(dir))
+		} else {
+			failures = append(failures, removeErased(dir, erasedAt))
+		}
+	}
+	return errors.Join(failures...)
+}
+
+func removeErased(dir string, erasedAt func(care.ID) (time.Time, error)) error {
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		return err
+	}
+	names := map[string][]string{}
+	for _, f := range files {
+		if _, person, _ := strings.Cut(f.Name(), "@"); person != "" {
+			names[person] = append(names[person], f.Name())
+		}
+	}
+	for person, own := range names {
+		at, err := erasedAt(care.ID(person))
+		if err != nil {
+			return err
+		}
+		if dayOf(at) < filepath.Base(dir) {
+			continue
+		}
+		for _, name := range own {
+			if err := os.Remove(filepath.Join(dir, name)); err != nil {
+				return fmt.Errorf("delete message content: %w", errors.Unwrap(err)) // the path names the patient
+			}
+		}
+	}
+	return nil
+}
