@@ -26,6 +26,8 @@ const (
 	notifyTimeout  = 10 * time.Second
 	notifyBatch    = 20
 	maxBackoff     = 30 * time.Second
+	// stampDelay is how long a station's Change waits to be dated by any county Change, before one is made for it.
+	stampDelay = 3 * time.Second
 )
 
 // sender is the state of one subscription on the leader. Its lock is held while it delivers.
@@ -42,10 +44,19 @@ func (s *Server) Notify(ctx context.Context) {
 	var work sync.WaitGroup
 	defer work.Wait()
 	senders := map[care.ID]*sender{}
+	var dated protocol.Cursor
+	waitingSince := time.Now()
 	for protocol.Pause(ctx, notifyInterval) == nil {
-		head, err := s.head(ctx)
+		head, undated, err := s.index.CatchUp(ctx)
 		if err != nil {
 			continue // Run reports it
+		}
+		if !undated || head.Cursor != dated {
+			dated, waitingSince = head.Cursor, time.Now()
+		} else if time.Since(waitingSince) >= stampDelay {
+			if head, err = s.head(ctx); err != nil {
+				continue
+			}
 		}
 		all, err := s.subscriptions(ctx, "")
 		if err != nil {
