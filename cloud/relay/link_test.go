@@ -14,13 +14,17 @@ import (
 
 // slowLink stands between one browser and the TURN server. It counts IP and UDP headers, and queues for 300 ms.
 type slowLink struct {
-	t    *testing.T
-	rate atomic.Int64 // bit/s each way; zero: cut
+	t      *testing.T
+	rate   atomic.Int64 // bit/s each way; zero: cut
+	silent bool         // during a cut, signalling waits as TCP would, instead of failing
 }
 
 // carry makes a browser's media take the link. Signalling is cut with it, but not slowed.
 func (l *slowLink) carry(relay call.Transport) call.Transport {
 	return func(ctx context.Context, request []byte) ([]byte, error) {
+		for l.silent && l.rate.Load() == 0 && l.t.Context().Err() == nil {
+			time.Sleep(50 * time.Millisecond)
+		}
 		if l.rate.Load() == 0 {
 			return nil, errors.New("link cut")
 		}

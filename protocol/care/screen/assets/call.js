@@ -110,6 +110,11 @@
     party = '';
     lost = received = poorSamples = 0;
     const pc = connection = new RTCPeerConnection({ iceTransportPolicy: 'relay', bundlePolicy: 'max-bundle' });
+    pc.oniceconnectionstatechange = () => { // on a dead line the heartbeat takes much longer to fail
+      if (over || pc.iceConnectionState !== 'disconnected') return;
+      state = 'reconnecting';
+      render();
+    };
     for (let slot = 0; slot < SLOTS; slot++) {
       addSlot(pc, 'audio', slot);
       if (room.dataset.video === 'true') addSlot(pc, 'video', slot);
