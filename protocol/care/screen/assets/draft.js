@@ -1,6 +1,7 @@
 // @ts-check
-// Keeps half-written text on a resident's own phone: through a reload, another page, a lost signal or a closed WeChat.
-// It stays in this browser, belongs to one person, and goes when it was sent, at sign-out, or after a day.
+// Keeps half-written text on a resident's own phone: through a reload, another page, a lost signal, a closed WeChat
+// or the session's end. It stays in this browser, belongs to one person, and goes when it was sent, at sign-out, when
+// somebody else signs in, or after a day.
 (() => {
   'use strict';
 
@@ -34,6 +35,8 @@
     const action = form.getAttribute('action') ?? '';
     if (action === '/leave') form.addEventListener('submit', () => localStorage.removeItem(storageKey));
     if (!action.startsWith('/do/') || !form.querySelector('textarea')) continue;
+    // The host names only the action, so a draft that was submitted earlier and refused must not go with this one.
+    form.addEventListener('submit', () => update((drafts) => Object.values(drafts).forEach((d) => { d.sending = false; })));
     // A new question follows its writer from one doctor's form to another's.
     const page = action.startsWith('/do/consult.') && !form.querySelector('[name=case]') ? '' : location.pathname;
     const fields = /** @type {NodeListOf<HTMLTextAreaElement>} */ (form.querySelectorAll('textarea, input[type=text]'));

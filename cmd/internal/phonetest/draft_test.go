@@ -1,0 +1,78 @@
+package phonetest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
+)
+
+const askPath = "/consult/ask/d1"
+
+func (p *phone) holdsText(want string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`document.querySelector('main textarea[name=text]').value === %q`, want))
+}
+
+func (p *phone) endSession() { p.Advance(identity.PhonePolicy.Warn + time.Hour) }
+
+// agree goes to the last step of a question, and sends it.
+func (p *phone) agree() {
+	p.t.Helper()
+	for p.value(`document.querySelector('[name=agreed]').getClientRects().length`) == "0" {
+		p.tap("下一步")
+	}
+	p.value(`setTimeout(() => document.querySelector('[name=agreed]').click())`)
+}
+
+func (p *phone) actForMother() {
+	p.t.Helper()
+	p.open("/identity/wards")
+	p.press(`document.querySelector('main [name=ward]').form.querySelector('button')`)
+}
+
+func TestDraftOutlivesTheSessionForItsWriterOnly(t *testing.T) {
+	const own, mothers = "我自己最近睡不好", "妈妈最近胃口不好"
+	tab := webtest.Browser(t, width, height)
+	p := &phone{county: newCounty(t), Engine: webtest.Chromium{Tab: tab}}
+	p.entrust()
+	p.open(askPath)
+	p.signIn(p.son)
+	p.write("text", own)
+	p.actForMother()
+	p.open(askPath)
+	p.holdsText("")
+	p.write("text", mothers)
+
+	p.endSession()
+	p.agree()
+	p.signIn(p.son)
+	p.holdsText(own)
+	p.agree()
+	p.says("是谁不舒服")
+	p.actForMother()
+	p.open(askPath)
+	p.holdsText(mothers) // sending his own question has not dropped hers
+
+	p.endSession()
+	p.open(askPath)
+	p.signIn(p.mother)
+	p.holdsText("")
+	if kept := p.value(`JSON.stringify(localStorage)`); strings.Contains(kept, mothers) {
+		t.Errorf("after another resident signed in, the phone keeps %s", kept)
+	}
+
+	kiosk := p.pages().Serve(t, tab, pagetest.ElderKiosk(), p.mother.Actor)
+	p.Engine = webtest.Chromium{Tab: kiosk.Tab}
+	kiosk.Open(askPath)
+	p.write("text", own)
+	if kept := p.value(`JSON.stringify([localStorage, sessionStorage])`); strings.Contains(kept, own) {
+		t.Errorf("the kiosk keeps %s", kept)
+	}
+	kiosk.Open(askPath)
+	p.holdsText("")
+}
