@@ -1,8 +1,11 @@
 package screen
 
 import (
+	"fmt"
 	"html/template"
 	"time"
+
+	"xiangyi/protocol/codec/picture"
 )
 
 // functions are what every template may call besides the methods of its dot.
@@ -17,6 +20,7 @@ import (
 //	column .Columns 2      what a cell of a table has of its column
 //	bare .Columns 2 .      the whole cell, if it is a text alone
 //	clock, day, stamp      times, as the methods of Page
+//	photoLimits            attributes with the size and quality at which photos are stored
 func (s *compiled) functions(b binding) template.FuncMap {
 	c := Chrome{Lang: b.lang}
 	say := func(zh string) string { return s.words.Text(b.lang, zh) }
@@ -41,7 +45,14 @@ func (s *compiled) functions(b binding) template.FuncMap {
 		"describe":  func(t Trend) string { return t.Describe(translate) },
 		"monthday":  monthDay,
 		"add":       func(a, b int) int { return a + b },
+
+		"photoLimits": photoLimits,
 	}
+}
+
+func photoLimits() template.HTMLAttr {
+	const attributes = `data-side="%d" data-min-short-side="%d" data-quality="%d"`
+	return template.HTMLAttr(fmt.Sprintf(attributes, picture.Side, picture.MinShortSide, picture.Quality))
 }
 
 // monthDay is the short day below a chart, the same in every language: 11/3.

@@ -24,10 +24,12 @@ const (
 	// Side is the longest side of what Normal makes, in pixels: a page of A4
 	// photographed whole stays readable. Long screenshots stay longer.
 	Side = 1600
+	// MinShortSide keeps the text of a long screenshot legible.
+	MinShortSide = 720
+	// Quality of what Normal makes, on libjpeg's scale.
+	Quality = 82
 	// MediaType of what Normal makes.
 	MediaType = "image/jpeg"
-
-	quality = 82
 )
 
 // Normal decodes a JPEG, PNG or WebP photo, turns it upright, scales it down,
@@ -46,7 +48,7 @@ func Normal(data []byte) ([]byte, error) {
 		return nil, fmt.Errorf("%w: %w", ErrFormat, err)
 	}
 	var out bytes.Buffer
-	if err := jpeg.Encode(&out, upright(shrink(src), orientation(data)), &jpeg.Options{Quality: quality}); err != nil {
+	if err := jpeg.Encode(&out, upright(shrink(src), orientation(data)), &jpeg.Options{Quality: Quality}); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrFormat, err)
 	}
 	return out.Bytes(), nil

@@ -5,15 +5,12 @@ import (
 	"image/draw"
 )
 
-const (
-	minShortSide = 720   // keeps the text of a long screenshot legible
-	maxLongSide  = 16000 // bounds the result at 46 MB of pixels
-)
+const maxLongSide = 16000 // bounds the result at 46 MB of pixels
 
 // targetSize fits a picture into Side, unless that would make its short side too small to read. It never enlarges.
 func targetSize(w, h int) (int, int) {
 	long, short := max(w, h, 1), max(min(w, h), 1)
-	to := min(long, max(Side, long*minShortSide/short), maxLongSide)
+	to := min(long, max(Side, long*MinShortSide/short), maxLongSide)
 	return max(1, w*to/long), max(1, h*to/long)
 }
 

@@ -34,7 +34,7 @@ type Files struct {
 	Keep func(ctx context.Context, field string, raw []byte) (map[string]string, error)
 	// Store, if set, stores the file that Keep has only checked and named. It does not run for a refused form.
 	Store func(ctx context.Context, field string, raw []byte) error
-	// Timeout replaces the server's 30 seconds for receiving the form. Such uploads run one at a time.
+	// Timeout replaces the usual five minutes for receiving the form. Such uploads run one at a time.
 	Timeout time.Duration
 }
 

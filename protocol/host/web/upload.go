@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -16,7 +17,8 @@ import (
 
 const (
 	stallTimeout = time.Minute
-	maxFraming   = 32 << 10 // of a multipart form: boundaries, part headers and the parser's read-ahead
+	photoTimeout = 5 * time.Minute // a minute of voice takes four at 16 kbit/s
+	maxFraming   = 32 << 10        // of a multipart form: boundaries, part headers and the parser's read-ahead
 	uploadChunk  = 32 << 10
 )
 
@@ -55,11 +57,11 @@ func (h *Host) readText(w http.ResponseWriter, r *http.Request) error {
 // it stops at the first file. After an error r.PostForm holds what arrived, perhaps cut off.
 func (f Files) receive(w http.ResponseWriter, r *http.Request, maxText int64, budget *reservation) (map[string][][]byte, error) {
 	r.PostForm = url.Values{}
-	if f.Timeout > 0 {
-		if r.ContentLength > f.Most+maxText {
-			return nil, f.Long
-		}
-		ctx, cancel := context.WithTimeout(r.Context(), f.Timeout)
+	if f.Timeout > 0 && r.ContentLength > f.Most+maxText {
+		return nil, f.Long
+	}
+	if budget != nil {
+		ctx, cancel := context.WithTimeout(r.Context(), cmp.Or(f.Timeout, photoTimeout))
 		defer cancel()
 		r.Body = SlowBody(ctx, w, r.Body)
 	}
@@ -77,7 +79,7 @@ func (f Files) receive(w http.ResponseWriter, r *http.Request, maxText int64, bu
 	if err == nil {
 		err = m.read(parts)
 	}
-	if err == nil && f.Timeout > 0 {
+	if err == nil && budget != nil {
 		_, err = io.Copy(io.Discard, m.body) // SlowBody lifts its deadline at the end of the body
 	}
 	switch _, refused := protocol.AsRefusal(err); {

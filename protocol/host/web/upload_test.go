@@ -67,7 +67,8 @@ func TestSlowUploadLastsWhileBytesArrive(t *testing.T) {
 		{"slow package", time.Hour, 7 * time.Second, true},
 		{"stalled package", time.Hour, 61 * time.Second, false},
 		{"endless package", time.Minute, 7 * time.Second, false},
-		{"slow photo", 0, 7 * time.Second, false},
+		{"slow photo", 0, 3 * time.Second, true},
+		{"endless photo", 0, 7 * time.Second, false},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			err := trickle(t.Context(), Files{Most: 100, Long: tooBig(), Timeout: tt.timeout}, tt.pause)

@@ -60,5 +60,10 @@
     }
   }
 
+  try {
+    new DataTransfer(); // Safari before 14.1 cannot put a photo into a field
+  } catch {
+    return;
+  }
   customElements.define('photo-field', PhotoField);
 })();

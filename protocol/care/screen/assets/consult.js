@@ -9,17 +9,9 @@
   /** @param {ParentNode} root @param {string} selector */
   const find = (root, selector) => /** @type {HTMLElement} */ (root.querySelector(selector));
 
-  // A refused form loses its files, so one with files is held back until the terms are ticked. One without goes to
-  // the server regardless, which answers an emergency before it asks for consent.
-  const agreed = /** @type {HTMLInputElement | null} */ (document.querySelector('[name=agreed]'));
-  agreed?.form?.addEventListener('submit', (event) => {
-    agreed.required = [...document.querySelectorAll('input')].some((input) => input.files?.length);
-    if (!agreed.reportValidity()) event.preventDefault();
-  });
-
   const text = /** @type {HTMLTextAreaElement | null} */ (document.querySelector('#compose textarea'));
   text?.addEventListener('keydown', (event) => {
-    if (event.key === 'Enter' && event.ctrlKey && !event.isComposing) text.form?.requestSubmit();
+    if (event.key === 'Enter' && event.ctrlKey && !event.isComposing) find(document, '#compose .send button').click();
   });
   for (const phrase of document.querySelectorAll('[data-phrase]')) {
     phrase.parentElement?.removeAttribute('hidden');
@@ -68,7 +60,8 @@
     if (shown === position()) return;
     shown = position();
     const timeline = find(document, '#timeline');
-    const next = find(timeline, '.unread:not(:has(audio))') ?? find(timeline, '.entry:last-child');
+    const unread = /** @type {HTMLElement[]} */ ([...timeline.querySelectorAll('.unread')]);
+    const next = unread.find((entry) => !entry.querySelector('audio')) ?? find(timeline, '.entry:last-child');
     if (staff) timeline.scrollTop = next?.offsetTop ?? 0;
     else if (!shown.startsWith('closed') && document.activeElement === text && text?.value) return;
     else if (shown.startsWith('closed') || next?.matches('.event')) window.scrollTo(0, 0);
@@ -103,15 +96,17 @@
   }
 
   // The enlarged photo is a copy outside the live region, so that a new message leaves it open.
-  const viewer = document.body.appendChild(Object.assign(document.createElement('dialog'), { className: 'enlarged' }));
+  const viewer = Object.assign(document.createElement('dialog'), { className: 'enlarged', tabIndex: 0 });
   live.addEventListener('click', ({ target }) => {
     const photo = target instanceof Element && target.closest('.enlarge')?.querySelector('img');
     if (!photo) return;
+    if (!viewer.showModal) return void window.open(photo.src); // Safari before 15.4
+    document.body.append(viewer);
     viewer.replaceChildren(photo.cloneNode());
     viewer.ariaLabel = photo.alt;
     viewer.showModal();
   });
   viewer.addEventListener('click', () => viewer.close());
   viewer.addEventListener('keydown', (event) => event.stopPropagation()); // Escape closes the photo, not the case
-  document.addEventListener('idle-warning', () => viewer.close());
+  document.addEventListener('idle-warning', () => viewer.close?.());
 })();

@@ -72,9 +72,13 @@
   });
 
   // A refused form opens at the field that is wrong, or else at its last step.
-  const errors = document.querySelector('.errors');
-  const wrong = document.getElementById(errors?.querySelector('a')?.hash.slice(1) ?? '')?.closest('form-step');
-  const first = /** @type {HTMLElement} */ (wrong ?? (errors ? steps[steps.length - 1] : steps[0]));
+  function startingStep() {
+    const errors = document.querySelector('.errors');
+    const wrong = document.getElementById(errors?.querySelector('a')?.hash.slice(1) ?? '')?.closest('form-step');
+    return /** @type {HTMLElement} */ (wrong ?? (errors ? steps[steps.length - 1] : current));
+  }
+  form.addEventListener('refused', () => go(startingStep().dataset.name ?? '')); // by upload.js, without a new page
+  const first = startingStep();
   if (first !== steps[0]) {
     history.replaceState({ step: steps[0].dataset.name }, '');
     history.pushState({ step: first.dataset.name, depth: 1 }, '');

@@ -46,8 +46,6 @@
     let recorder = null;
     let starting = false;
     let sending = false;
-    /** @type {HTMLElement | null} */
-    let submitter = null;
     const stop = () => { if (recorder?.state === 'recording') recorder.stop(); };
 
     const show = (text = initial, hint = '') => {
@@ -74,7 +72,7 @@
         input.files = files.files;
         recorder = null;
         show(field.dataset.again, input.files?.length ? field.dataset.done : '');
-        if (sending) input.form?.requestSubmit(submitter);
+        if (sending && input.form) find(input.form, 'button:not([type=button])').click();
         sending = false;
       });
       recorder.start();
@@ -93,7 +91,6 @@
       if (!recorder) return;
       event.preventDefault();
       sending = true;
-      submitter = event.submitter;
       stop();
     });
     find(field, 'label').hidden = true;
@@ -101,5 +98,10 @@
   }
 
   const voice = find(document, 'voice-field');
+  try {
+    new DataTransfer(); // Safari before 14.1 cannot put a recording into a field
+  } catch {
+    return;
+  }
   if (voice && 'mediaDevices' in navigator && 'MediaRecorder' in window) voiceField(voice);
 })();
