@@ -13,9 +13,8 @@ import (
 	"xiangyi/cmd/sandbox/stand"
 )
 
-// consultMessages measures text from a kiosk to the doctor's open page in a sandbox county, at 64 kbit/s with 300 ms
-// each way, while a photo uploads.
-func consultMessages(r *run) (err error) {
+// inSandbox runs a measurement in a new sandbox county.
+func (r *run) inSandbox(limit time.Duration, measure func(context.Context, *sandbox.County) error) (err error) {
 	bin, err := programs.Tested(r.ctx)
 	if err != nil {
 		return err
@@ -25,8 +24,7 @@ func consultMessages(r *run) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	n := sized(r, 3, 21, 100)
-	ctx, cancel := context.WithTimeout(r.ctx, 2*time.Minute+time.Duration(n)*6*time.Second)
+	ctx, cancel := context.WithTimeout(r.ctx, limit)
 	defer cancel()
 	if err := c.Start(); err != nil {
 		return err
@@ -37,13 +35,22 @@ func consultMessages(r *run) (err error) {
 	if err := c.Seeded(ctx); err != nil {
 		return err
 	}
-	took, err := episode.MessageLatency(ctx, c, line.Settings{Rate: 64_000, Delay: 300 * time.Millisecond}, n)
-	if err != nil {
-		return err
-	}
-	r.emit(Figure{Bench: "consult.message", Metric: "p50_s", Value: percentile(took, 0.5) / 1000, Unit: "s"})
-	r.emit(Figure{Bench: "consult.message", Metric: "p95_s", Value: percentile(took, 0.95) / 1000, Unit: "s"})
-	return nil
+	return measure(ctx, c)
+}
+
+// consultMessages measures text from a kiosk to the doctor's open page, at 64 kbit/s with 300 ms each way, while a
+// photo uploads.
+func consultMessages(r *run) error {
+	n := sized(r, 3, 21, 100)
+	return r.inSandbox(2*time.Minute+time.Duration(n)*6*time.Second, func(ctx context.Context, c *sandbox.County) error {
+		took, err := episode.MessageLatency(ctx, c, line.Settings{Rate: 64_000, Delay: 300 * time.Millisecond}, n)
+		if err != nil {
+			return err
+		}
+		r.emit(Figure{Bench: "consult.message", Metric: "p50_s", Value: percentile(took, 0.5) / 1000, Unit: "s"})
+		r.emit(Figure{Bench: "consult.message", Metric: "p95_s", Value: percentile(took, 0.95) / 1000, Unit: "s"})
+		return nil
+	})
 }
 
 // runPeer is the main function of a simulator, which a sandbox county starts as a copy of this program.

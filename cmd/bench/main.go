@@ -99,6 +99,7 @@ var families = []family{
 	{"mqtt", ingest},
 	{"cell", county},
 	{"consult", consultMessages},
+	{"consult", consultPhoto},
 	{"advice", adviceSearch},
 	{"phone", phonePages},
 	{"fhir", fhirInterface},

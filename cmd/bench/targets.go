@@ -55,6 +55,7 @@ var targets = map[string][]target{
 	},
 	"consult": {
 		{"consult.message", "p95_s", atMost(2)},
+		{"consult.photo", "seconds", atMost(15)},
 	},
 	"peers": {
 		{"peers.jetstream", "ops_64_single", ratioAtLeast(0.5)},

@@ -219,7 +219,7 @@ var homes = map[string][]string{
 	"github.com/spf13/cobra":               {"cmd/xyctl"},
 	"golang.org/x/term":                    {"cmd/xyctl"},
 	"golang.org/x/text":                    {"protocol/codec", "protocol/host/safe", "devices/printer/escpos", "cmd/sandbox", "cmd/internal/boot"},
-	"github.com/chromedp":                  {"protocol/host/web/webtest"},
+	"github.com/chromedp":                  {"protocol/host/web/webtest", "cmd/bench"},
 	"github.com/minio/highwayhash":         {"edge/broker"},
 	"golang.org/x/crypto/chacha20":         {"edge/broker"},
 	"golang.org/x/crypto/chacha20poly1305": {"edge/broker"},

@@ -11,6 +11,7 @@ import (
 	"image"
 	"image/jpeg"
 	"io"
+	"net/http"
 	"strings"
 	"time"
 
@@ -29,6 +30,44 @@ func noisePhoto(side int) ([]byte, error) {
 	return b.Bytes(), err
 }
 
+// freeDoctor charges no fee.
+const freeDoctor = "county5"
+
+// openFreeCase registers the villager, whose question freeDoctor then accepts.
+func (e *episode) openFreeCase(ctx context.Context) error {
+	return inOrder(
+		func() error { _, err := register(ctx, e); return err },
+		func() error {
+			return e.request(ctx, kiosk, "/consult/ask/d05", "consult.ask", fields{"text": complaint})
+		},
+		func() error { return e.accept(ctx, freeDoctor, e.current()) },
+		func() error { _, err := e.Converged(ctx); return err },
+	)
+}
+
+// PhotoLatency times a photo from a phone until the doctor has loaded it. send gets the case's path and the phone's
+// cookies, and returns once it has pressed Send. It needs a new county that is ready.
+func PhotoLatency(ctx context.Context, c *county.County, send func(path string, cookies []*http.Cookie) error) (time.Duration, error) {
+	e, err := newEpisode(c)
+	if err != nil {
+		return 0, err
+	}
+	defer e.close()
+	if err := e.openFreeCase(ctx); err != nil {
+		return 0, err
+	}
+	b, _, err := e.form(ctx, phone, casePath(e.current()), "consult.send")
+	if err != nil {
+		return 0, err
+	}
+	if err := send(casePath(e.current()), b.Cookies()); err != nil {
+		return 0, err
+	}
+	began := time.Now()
+	err = e.receivesFiles(ctx, freeDoctor, "image/jpeg")
+	return time.Since(began), err
+}
+
 // MessageLatency times n text messages from pressing Send at a kiosk until the doctor's open page receives them,
 // over an uplink that carries a photo all the while. It needs a new county that is ready.
 func MessageLatency(ctx context.Context, c *county.County, uplink line.Settings, n int) (took []time.Duration, err error) {
@@ -37,16 +76,11 @@ func MessageLatency(ctx context.Context, c *county.County, uplink line.Settings,
 		return nil, err
 	}
 	defer e.close()
-	const doctor, uploading = "county5", "还在从卫生站上传"
-	if err := inOrder(
-		func() error { _, err := register(ctx, e); return err },
-		func() error {
-			return e.request(ctx, kiosk, "/consult/ask/d05", "consult.ask", fields{"text": complaint})
-		},
-		func() error { return e.accept(ctx, doctor, e.current()) },
-		func() error { _, err := e.Converged(ctx); return err },
-		func() error { return e.SetLine(ctx, uplink) },
-	); err != nil {
+	const doctor, uploading = freeDoctor, "还在从卫生站上传"
+	if err := e.openFreeCase(ctx); err != nil {
+		return nil, err
+	}
+	if err := e.SetLine(ctx, uplink); err != nil {
 		return nil, err
 	}
 	for range 1 + n/20 {
