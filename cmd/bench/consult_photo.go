@@ -37,8 +37,8 @@ func consultPhoto(r *run) error {
 			return err
 		}
 		defer uplink.Close()
-		ctx, stop := chromedp.NewExecAllocator(ctx, chromedp.ExecPath(os.Getenv("CHROMIUM")), chromedp.Headless, chromedp.NoSandbox,
-			chromedp.Flag("disable-background-networking", true))
+		ctx, stop := chromedp.NewExecAllocator(ctx, chromedp.ExecPath(os.Getenv("CHROMIUM")),
+			chromedp.Headless, chromedp.NoSandbox, chromedp.Flag("disable-background-networking", true))
 		defer stop()
 		tab, closeTab := chromedp.NewContext(ctx)
 		defer closeTab()

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -224,7 +225,10 @@ func (c *county) code(who resident) (code string) {
 }
 
 // blobs implements web.Blobs.
-type blobs struct{ sync.Map }
+type blobs struct {
+	sync.Map
+	full atomic.Bool
+}
 
 type blob struct {
 	mediaType string
@@ -232,6 +236,9 @@ type blob struct {
 }
 
 func (b *blobs) Put(mediaType string, data []byte) (string, error) {
+	if b.full.Load() {
+		return "", protocol.ErrSpace
+	}
 	ref := seal.Sum(data).String()
 	b.Store(ref, blob{mediaType, data})
 	return ref, nil

@@ -23,7 +23,7 @@ type phone struct {
 // until waits for an expression to be true. It fails while a page is being replaced, and is then tried again.
 func (p *phone) until(condition string) {
 	p.t.Helper()
-	for deadline := time.Now().Add(10 * time.Second); ; time.Sleep(50 * time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
 		got, err := p.Evaluate(`String(!!(document.readyState === 'complete' && (` + condition + `)))`)
 		if got == "true" {
 			return

@@ -172,20 +172,24 @@ func TestUploadSurvivesABadLineWithoutADuplicate(t *testing.T) {
 		t.Error("the original photo was sent")
 	}
 
-	u.value(`((real) => { window.setTimeout = (f, ms) => real(f, ms / 50); })(setTimeout)`)
+	u.value(`window.realTimeout = setTimeout, window.setTimeout = (f, ms) => realTimeout(f, ms / 10)`)
 	u.value(`document.querySelector('[data-retry]').click()`)
 	u.awaitState("slow")
 	u.line.set(cut) // the stalled request stays open
 	u.awaitState("cut")
 	u.says("都还在")
+	u.value(`window.setTimeout = realTimeout`)
 	u.line.set(loseAnswer)
-	for len(u.line.seen()) < 2 {
-		u.awaitState("cut")
-	}
+	u.value(`document.querySelector('[data-retry]').click()`)
+	u.awaitState("cut")
 	u.tap("先不发了")
 	u.awaitState("cancelled")
 	u.judge("upload-cancelled")
 	u.line.set(none)
+	u.blobs.full.Store(true) // this refusal must not renew the key of a form that has arrived
+	u.agree()
+	u.says("存储空间不够")
+	u.blobs.full.Store(false)
 	u.agree()
 	u.says("是谁不舒服")
 

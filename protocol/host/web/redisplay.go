@@ -100,7 +100,7 @@ func (h *Host) redisplay(
 		render()
 	}
 	if form != nil {
-		h.restore(r, form, drawn.frame, failed)
+		h.restore(r, form, drawn.frame, failed || slices.Contains(uploadRefusals, why.Code))
 	}
 	if h.drafts != nil && !who.IsVisitor() {
 		h.attachDrafts(get, who, drawn.frame, page, form)
@@ -130,10 +130,13 @@ func (h *Host) nameFields(
 	return named
 }
 
-func (h *Host) restore(r *http.Request, form *htmlform.Form, c screen.Chrome, failed bool) {
+// uploadRefusals come before the idempotency key is looked up, so an earlier attempt may have been accepted.
+var uploadRefusals = []protocol.Code{"uploads-busy", "upload-quota", "no-space"}
+
+func (h *Host) restore(r *http.Request, form *htmlform.Form, c screen.Chrome, mayBeApplied bool) {
 	form.Restore(userFields(r.PostForm))
 	form.SetHidden(stampField, r.PostForm.Get(stampField)) // what these values rest on
-	if failed {                                            // the action may have been applied, so a retry needs the same idempotency key
+	if mayBeApplied {                                      // a retry needs the same idempotency key
 		form.SetHidden("key", r.PostForm.Get("key"))
 	}
 	if _, ok := h.openTicket(r); ok {

@@ -49,7 +49,8 @@
   const converted = new WeakMap();
   /** @param {File} file */
   function convert(file) {
-    const blob = converted.get(file) ?? (/^(audio|video)\//.test(file.type) ? Promise.resolve(file) : shrink(file).catch(() => file));
+    if (/^(audio|video)\//.test(file.type)) return file;
+    const blob = converted.get(file) ?? shrink(file).catch(() => file);
     converted.set(file, blob);
     return blob;
   }
