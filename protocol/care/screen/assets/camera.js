@@ -60,10 +60,5 @@
     }
   }
 
-  try {
-    new DataTransfer(); // Safari before 14.1 cannot put a photo into a field
-  } catch {
-    return;
-  }
   customElements.define('photo-field', PhotoField);
 })();

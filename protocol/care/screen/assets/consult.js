@@ -11,7 +11,7 @@
 
   const text = /** @type {HTMLTextAreaElement | null} */ (document.querySelector('#compose textarea'));
   text?.addEventListener('keydown', (event) => {
-    if (event.key === 'Enter' && event.ctrlKey && !event.isComposing) find(document, '#compose .send button').click();
+    if (event.key === 'Enter' && event.ctrlKey && !event.isComposing) text.form?.requestSubmit();
   });
   for (const phrase of document.querySelectorAll('[data-phrase]')) {
     phrase.parentElement?.removeAttribute('hidden');

@@ -61,8 +61,6 @@
   let request;
   /** @type {Element[]} */
   let locked = [];
-  /** @type {HTMLButtonElement | null} Safari 14 has no SubmitEvent.submitter */
-  let submitter = null;
   /** @type {number[]} */
   let timers = [];
   let failures = 0;
@@ -172,7 +170,6 @@
     failures = stalls = 0;
     show('preparing');
     panel.focus();
-    if (submitter?.name) data.append(submitter.name, submitter.value);
     for (const [name, file] of files) { // last, so that the server can screen the text of an interrupted form
       data.delete(name);
       data.append(name, await convert(file), 'file');
@@ -186,7 +183,6 @@
   });
   form.addEventListener('click', ({ target }) => {
     const button = /** @type {Element} */ (target).closest('button');
-    if (button?.type === 'submit') submitter = button;
     if (button?.matches('[data-retry]')) send();
     if (button?.matches('[data-cancel]')) unlock('cancelled');
   });
@@ -194,6 +190,8 @@
   document.addEventListener('submit', (event) => {
     if (event.target !== form || event.defaultPrevented) return;
     const data = new FormData(form);
+    const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
+    if (button?.name) data.append(button.name, button.value);
     const files = /** @type {[string, File][]} */ ([...data].filter(([, value]) => value instanceof File && value.size));
     if (files.length || locked.length) event.preventDefault();
     if (files.length) start(data, files); // a locked form has none

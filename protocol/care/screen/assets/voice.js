@@ -46,6 +46,8 @@
     let recorder = null;
     let starting = false;
     let sending = false;
+    /** @type {HTMLElement | null} */
+    let submitter = null;
     const stop = () => { if (recorder?.state === 'recording') recorder.stop(); };
 
     const show = (text = initial, hint = '') => {
@@ -72,7 +74,7 @@
         input.files = files.files;
         recorder = null;
         show(field.dataset.again, input.files?.length ? field.dataset.done : '');
-        if (sending && input.form) find(input.form, 'button:not([type=button])').click();
+        if (sending) input.form?.requestSubmit(submitter);
         sending = false;
       });
       recorder.start();
@@ -91,6 +93,7 @@
       if (!recorder) return;
       event.preventDefault();
       sending = true;
+      submitter = event.submitter;
       stop();
     });
     find(field, 'label').hidden = true;
@@ -98,10 +101,5 @@
   }
 
   const voice = find(document, 'voice-field');
-  try {
-    new DataTransfer(); // Safari before 14.1 cannot put a recording into a field
-  } catch {
-    return;
-  }
   if (voice && 'mediaDevices' in navigator && 'MediaRecorder' in window) voiceField(voice);
 })();
