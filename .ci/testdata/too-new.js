@@ -1,0 +1,13 @@
+[1].at(-1);
+(untyped) => untyped.findLast(Boolean);
+Object.hasOwn({}, 'a');
+structuredClone(1);
+new BroadcastChannel('a');
+crypto.randomUUID();
+document.body.checkVisibility();
+document.querySelector('p:has(a)');
+document.querySelector('p:not(.a, .b)');
+Object.assign(document.body, { inert: true });
+addEventListener('click', () => {}, { signal: undefined });
+/(?<=a)b/.test('');
+(class { #hidden() {} });
