@@ -2,12 +2,11 @@ package store
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"testing"
 	"time"
-
-	"pgregory.net/rapid"
 
 	"xiangyi/protocol"
 )
@@ -36,43 +35,35 @@ func checkFollowSet(s *Snapshot, site protocol.Site) error {
 
 // Snapshots of different ages and times share the cache, in any order.
 func TestFollowSetEqualsTheRowsOfItsSnapshot(t *testing.T) {
-	rapid.Check(t, func(r *rapid.T) {
-		f := newFollower(openCounty(t))
-		person := rapid.SampledFrom([]protocol.ID{"p-1", "p-10", "p-2"})
-		at := rapid.Map(rapid.IntRange(0, 3), func(h int) time.Time { return noon.Add(time.Duration(h) * time.Hour) })
-		var open []*Snapshot
-		defer func() {
-			for _, s := range open {
-				s.close()
-			}
-		}()
-		r.Repeat(map[string]func(*rapid.T){
-			"begin": func(r *rapid.T) { f.begin(protocol.PersonScope(person.Draw(r, "person"))) },
-			"end":   func(r *rapid.T) { f.end(protocol.PersonScope(person.Draw(r, "person"))) },
-			"until": func(r *rapid.T) {
-				scope := protocol.PersonScope(person.Draw(r, "person"))
-				f.says(scope, fmt.Sprintf(`{"scope":%q,"site":"v01","until":%q}`, scope, at.Draw(r, "end").Format(time.RFC3339)))
-			},
-			"other station": func(r *rapid.T) { f.follow("v011", protocol.PersonScope(person.Draw(r, "person"))) },
-			"write": func(r *rapid.T) {
-				f.write(about(person.Draw(r, "person"), protocol.ID(fmt.Sprint("r", f.cursor)), nil))
-			},
-			"open": func(r *rapid.T) {
-				s, err := f.open(nil, at.Draw(r, "now"), protocol.ClockState{})
-				must(t, err)
-				open = append(open, s)
-			},
-			"read": func(r *rapid.T) {
-				if len(open) == 0 {
-					r.Skip()
-				}
-				s := open[rapid.IntRange(0, len(open)-1).Draw(r, "snapshot")]
-				if err := checkFollowSet(s, rapid.SampledFrom([]protocol.Site{"v01", "v011"}).Draw(r, "site")); err != nil {
-					r.Fatal(err)
-				}
-			},
-		})
-	})
+	f, r := newFollower(openCounty(t)), rand.New(rand.NewPCG(1, 2))
+	hour := func() time.Time { return noon.Add(time.Duration(r.IntN(4)) * time.Hour) }
+	var open [4]*Snapshot
+	for i := range open {
+		open[i] = must2(f.open(nil, hour(), protocol.ClockState{}))
+		defer func() { open[i].close() }()
+	}
+	for step := range 2000 {
+		person, i := []protocol.ID{"p-1", "p-10", "p-2"}[r.IntN(3)], r.IntN(len(open))
+		scope := protocol.PersonScope(person)
+		switch r.IntN(8) {
+		case 0:
+			f.begin(scope)
+		case 1:
+			f.end(scope)
+		case 2:
+			f.says(scope, fmt.Sprintf(`{"scope":%q,"site":"v01","until":%q}`, scope, hour().Format(time.RFC3339)))
+		case 3:
+			f.follow("v011", scope)
+		case 4:
+			f.write(about(person, protocol.ID(fmt.Sprint("r", step)), nil))
+		default:
+			open[i].close()
+			open[i] = must2(f.open(nil, hour(), protocol.ClockState{}))
+		}
+		if err := checkFollowSet(open[r.IntN(len(open))], []protocol.Site{"v01", "v011"}[r.IntN(2)]); err != nil {
+			t.Fatalf("step %d: %v", step, err)
+		}
+	}
 }
 
 func TestFollowSetIsExactDuringCommits(t *testing.T) {
