@@ -19,6 +19,8 @@ const (
 	BackupUnsound   = backup.FaultUnsound
 	BackupUnrotated = backup.FaultUnrotated
 	BackupTruncated = backup.FaultTruncated
+	BackupUntested  = backup.FaultUntested
+	BackupOverdue   = backup.FaultOverdue
 	BackupMissing   = backup.FaultMissing
 )
 

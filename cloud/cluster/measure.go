@@ -29,7 +29,7 @@ func (n *Node) measure(ctx context.Context, m *ops.Metrics) error {
 		m.Gauge("xiangyi_node_backup_seconds", "Time of this node's newest backup.", float64(s.Backup.At.Unix()))
 	}
 	m.Gauge("xiangyi_node_backup_photos_missing", "Photos that are not in this node's backup yet.", float64(s.Backup.Photos.Missing))
-	m.Gauge("xiangyi_node_backup_failed", "The newest backup failed.", ops.Bool(s.Backup.Fault != ""))
+	m.Gauge("xiangyi_node_backup_failed", "The newest backup failed, or the next full one is overdue.", ops.Bool(s.Backup.Fault != ""))
 	m.Gauge("xiangyi_node_restore_audit_failed", "Restored data failed its audit.",
 		ops.Bool(s.RestoreAudit != nil && s.RestoreAudit.Fault != ""))
 	m.Gauge("xiangyi_node_deliveries_late", "Something is overdue at an external system.", ops.Bool(len(s.Late) > 0))

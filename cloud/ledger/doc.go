@@ -11,6 +11,7 @@
 //	fsm*, decoder                   the state machine and its rows
 //	quarantine*, repair, journal_*  Changes that cannot be applied; lost or disowned journal tails
 //	raft, transport*, leader, hlc   consensus, its connections, and the leader's duties
+//	log_retention                   how much of the raft log is kept
 //	membership, rejoin, failover    adding, replacing and losing nodes
 //	datadir, snapshot_*             the data directory and state transfer
 //	backup*, restore*               backups, and recovery of a whole county

@@ -30,6 +30,13 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 		add("backup-truncated", true, b.Fault,
 			"check the backup disk and whatever else writes there, run xyctl backup now --whole, and renew the off-site copy",
 			"当前备份中有文件的大小与写入时不符", "检查备份磁盘，以及是否有别的程序改动它；运行 xyctl backup now --whole，再重新同步异地副本")
+	case b.Fault == cluster.BackupUntested:
+		add("backup", true, b.Fault+", so no older one is deleted",
+			"see in its log whether the test restore ran out of memory, open files or disk space, or could not read the backup; it tries again by itself",
+			"全量备份未能试恢复，旧备份不会删除", "查看节点日志：试恢复是否缺少内存、文件句柄或磁盘空间，或读不出备份；节点会自动重试")
+	case b.Fault == cluster.BackupOverdue:
+		add("backup", true, b.Fault, "check the backup disk and the node's log, restart the node, and run xyctl backup now --whole",
+			"下一次全量备份已逾期两周以上", "检查备份磁盘和节点日志，重启节点，再运行 xyctl backup now --whole")
 	case b.Fault == cluster.BackupUnrotated:
 		add("backup-rotation", false, b.Fault, "let the node delete files in the place of its backups, before that fills up",
 			"旧备份删除失败", "请允许节点删除备份位置中的文件，以免空间耗尽")

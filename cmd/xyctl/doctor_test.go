@@ -85,6 +85,8 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		{"backup-photos", true, func(all []answer) {
 			all[1].node.Backup.Photos = cluster.CopyState{Missing: 7, Fault: "the disk of the backups has no room for them"}
 		}},
+		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupUntested }},
+		{"backup", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupOverdue }},
 		{"backup-truncated", true, func(all []answer) { all[1].node.Backup.Fault = cluster.BackupTruncated }},
 		{"backup-truncated", false, func(all []answer) {
 			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", At: noon, Whole: noon, TruncatedAt: noon.Add(-time.Hour)}

@@ -8,7 +8,7 @@ import (
 	"xiangyi/protocol"
 )
 
-var errUntested = errors.New("its full backup could not be tested: the log says why")
+var errUntested = errors.New(FaultUntested)
 
 var errTruncated = errors.New(FaultTruncated)
 
@@ -36,6 +36,8 @@ const (
 	FaultUnsound   = "the full backup failed its test restore"
 	FaultUnrotated = "old backups could not be deleted"
 	FaultTruncated = "a file of its current backup does not have the size that was written"
+	FaultUntested  = "its full backup could not be tested"
+	FaultOverdue   = "its next full backup is over two weeks late"
 	FaultMissing   = "files of its current backup are missing, or their location cannot be read"
 )
 
@@ -55,7 +57,7 @@ func Fault(err error) string {
 	case errors.Is(err, errOvertaken):
 		return errOvertaken.Error()
 	case errors.Is(err, errUntested):
-		return errUntested.Error()
+		return FaultUntested
 	case errors.Is(err, protocol.ErrSpace):
 		return "the disk of the backups is full"
 	}

@@ -88,6 +88,7 @@ type State struct {
 
 // State reads no file.
 func (m *Manager) State() State {
+	now := m.Now()
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	s := State{
@@ -106,6 +107,9 @@ func (m *Manager) State() State {
 	}
 	if m.provenGone {
 		s.At, s.Proven = time.Time{}, ""
+	}
+	if s.Fault == "" && m.isOverdue(m.last, now) {
+		s.Fault = FaultOverdue
 	}
 	if s.Fault == "" && m.unrotated {
 		s.Fault = FaultUnrotated

@@ -25,16 +25,24 @@ func (m *Manager) isSpaced(c chain) bool {
 	return m.Since > 0 && c.Size >= cmp.Or(m.Large, defaultLarge)
 }
 
-// longest is the longest spacing. It shrinks with an Every of less than a day.
-func (m *Manager) longest() time.Duration { return max(m.Every, longestDays*min(m.Every, day)) }
+// longest is the longest wait for the chain's successor. It shrinks with an Every of less than a day.
+func (m *Manager) longest(c chain) time.Duration {
+	if !m.isSpaced(c) {
+		return m.Every
+	}
+	return max(m.Every, longestDays*min(m.Every, day))
+}
+
+// isOverdue finds a full backup that hangs, which nothing else shows while increments go on. The largest take days.
+func (m *Manager) isOverdue(c chain, now time.Time) bool {
+	return !c.Whole.IsZero() && now.Sub(c.Whole) > m.longest(c)+2*week
+}
 
 // isDue reports whether a sound chain needs a successor.
 func (m *Manager) isDue(c chain) bool {
 	age := m.Now().Sub(c.Whole).Abs()
-	if age < m.Every {
-		return false
-	}
-	return !m.isSpaced(c) || c.Grown >= c.Size/growthDivisor || age >= m.longest()
+	hasGrown := c.Grown >= c.Size/growthDivisor
+	return age >= m.longest(c) || age >= m.Every && hasGrown
 }
 
 // spacingAfter is chain.Spacing for the successor of c.
@@ -42,7 +50,7 @@ func (m *Manager) spacingAfter(c chain, now time.Time) time.Duration {
 	if !m.isSpaced(c) {
 		return 0
 	}
-	return min(now.Sub(c.Whole), m.longest())
+	return min(now.Sub(c.Whole), m.longest(c))
 }
 
 // retention keeps fewer full backups when they are further apart, so that they reach back about as far as they would

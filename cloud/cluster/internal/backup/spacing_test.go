@@ -68,3 +68,18 @@ func TestSpacedBackupsAreKeptForUnderFourMonths(t *testing.T) {
 		t.Error("none was made when the increments had grown")
 	}
 }
+
+func TestAFullBackupThatNeverEndsIsReportedAlthoughIncrementsGoOn(t *testing.T) {
+	c := newCounty(t)
+	m := c.manager(c.place)
+	m.Large = 1
+	c.write()
+	c.must(m.fullIfDue(t.Context()))
+	for days, want := range map[int64]string{41: "", 43: FaultOverdue} {
+		c.days.Store(days)
+		c.increment(m)
+		if got := m.State().Fault; got != want {
+			t.Errorf("after %d days: %q", days, got)
+		}
+	}
+}
