@@ -152,6 +152,16 @@ func TestTheChildRunsAtLowPriorityAndItsCrashIsNoVerdict(t *testing.T) {
 		if err != nil || bytes.Contains(args, []byte(hex.EncodeToString(secrets.County[:4]))) {
 			t.Errorf("arguments %q: %v", args, err)
 		}
+		for end := time.Now().Add(time.Minute); ; time.Sleep(5 * time.Millisecond) {
+			score, err := os.ReadFile(fmt.Sprintf("/proc/%d/oom_score_adj", pid))
+			if string(score) == "1000\n" {
+				break
+			}
+			if err != nil || time.Now().After(end) {
+				t.Errorf("OOM score %q: %v", score, err)
+				break
+			}
+		}
 		must(t, syscall.Kill(pid, syscall.SIGKILL))
 	}), scratch(t))
 	if err == nil || errors.Is(err, ledger.ErrUnsound) {
