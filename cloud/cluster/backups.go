@@ -113,6 +113,13 @@ func (n *Node) openBackups() error {
 	return nil
 }
 
+func (n *Node) startBackups(run func(func(context.Context) error)) {
+	if n.backups != nil {
+		run(n.backups.Run)
+		run(n.copyPhotos)
+	}
+}
+
 // backupNode implements backup.Node.
 type backupNode struct{ n *Node }
 

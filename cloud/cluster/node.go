@@ -280,11 +280,8 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.carry.older)
 	run(n.carry.recordings)
 	run(n.retainBlobs)
-	if n.backups != nil {
-		run(n.backups.Run)
-	}
+	n.startBackups(run)
 	n.watchMachines(run)
-	run(n.copyPhotos)
 	if n.Admin == "" {
 		run(web.Serve(n.listeners[0], n.portal, grace))
 	} else {

@@ -79,6 +79,9 @@ func TestPullsObeyFollowsAcrossFailoverSnapshotAndRestore(t *testing.T) {
 				continue
 			}
 			c.reach(m, c.leader().machine.now().Command)
+			m.holds.mu.Lock()
+			clear(m.holds.all) // the previous snapshot's hold on the log lasts 15 s
+			m.holds.mu.Unlock()
 			if err := m.node.Snapshot().Error(); err != nil {
 				t.Fatal(err)
 			}

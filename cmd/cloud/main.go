@@ -234,14 +234,21 @@ func (f *file) config(log *slog.Logger) (cluster.Config, error) {
 	if err = f.connectors(&c, key); err != nil {
 		return c, err
 	}
-	c.Calls, c.JoinCredentials = f.Calls, f.joinCredentials(key)
+	c.Calls = f.Calls
+	err = f.secrets(&c, key)
+	return c, err
+}
+
+// secrets adds them to c, with the functions that read or pass them on.
+func (f *file) secrets(c *cluster.Config, key *safe.Key) (err error) {
+	c.JoinCredentials = f.joinCredentials(key)
 	c.Kit = func() (s cluster.KitState, err error) {
 		s.At, s.Changed, err = install.KitChanges(f.path, key)
 		return s, err
 	}
 	c.Secrets, err = boot.Secrets(f.Secrets, key)
 	c.TestRestore = prover.InChild(c.Secrets)
-	return c, err
+	return err
 }
 
 // connectors adds the external systems to c.
