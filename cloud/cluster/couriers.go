@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -27,9 +26,6 @@ type couriers struct {
 	through atomic.Bool // it looked for all photos that there ever were
 
 	recordingsBehind atomic.Bool
-
-	scrubDay atomic.Int64
-	scrubbed sync.Map // of blobs.Ref, on that day
 }
 
 // whole reports whether this node has what another one may rely on.
@@ -100,49 +96,54 @@ func (c *couriers) older(ctx context.Context) error {
 			return ctx.Err()
 		}
 		c.through.Store(true)
-		protocol.Pause(ctx, lookAgain(missed))
+		if !missed {
+			<-ctx.Done() // damage ends this wait; otherwise the background checks take over
+		}
+		protocol.Pause(ctx, lookAgain)
 		missed = false
 		return ctx.Err()
 	})
 }
 
-// dueForScrub picks a 32nd of the blobs each day, each once.
-func (c *couriers) dueForScrub(ref blobs.Ref) bool {
-	const days = 32
-	today := c.now().Unix() / 86400
-	if int64(ref[0]%days) != today%days {
-		return false
+// lookAgain is the pause between two walks over all blobs, while some could not be fetched.
+const lookAgain = 10 * time.Minute
+
+var errOneRound = errors.New("the courier has made its round")
+
+// complete fetches the blobs that are not whole here. With read it verifies those that seem to be.
+func (c *couriers) complete(ctx context.Context, refs []blobs.Ref, read bool) error {
+	errands := make([]blobs.Errand, len(refs))
+	for i, ref := range refs {
+		errands[i].Ref = ref.String()
 	}
-	if c.scrubDay.Swap(today) != today {
-		c.scrubbed.Clear()
+	courier := c.courier()
+	courier.Look = func(ctx context.Context) ([]blobs.Errand, error) { return errands, ctx.Err() }
+	courier.Scrub = func(blobs.Ref) bool { return read && ctx.Err() == nil }
+	courier.Wait = func(context.Context, int) error { return errOneRound }
+	if err := courier.Run(ctx); !errors.Is(err, errOneRound) {
+		return err
 	}
-	_, done := c.scrubbed.LoadOrStore(ref, true)
-	return !done
+	return ctx.Err()
 }
 
-// lookAgain is how long it takes until all photos are looked through again.
-func lookAgain(missed bool) time.Duration {
-	if missed {
-		return 10 * time.Minute
-	}
-	return 24 * time.Hour
+func (c *couriers) courier() blobs.Courier {
+	mover := blobs.Mover{Store: c.blobs, Line: others(c.peers), Quiet: func(ctx context.Context) error { return ctx.Err() }}
+	return blobs.Courier{Mover: mover, Spare: c.spare, Log: c.log}
 }
 
 // fetch runs a courier between the nodes.
 func (c *couriers) fetch(ctx context.Context, list func(protocol.Reader) ([]media.Errand, error), wait func(context.Context, int) error) error {
-	courier := blobs.Courier{
-		Mover: blobs.Mover{Store: c.blobs, Line: others(c.peers), Quiet: func(ctx context.Context) error { return ctx.Err() }},
-		Look: func(ctx context.Context) (out []blobs.Errand, err error) {
-			err = c.store.View(ctx, func(r protocol.Reader) error {
-				errands, err := list(r)
-				for _, e := range errands {
-					out = append(out, blobs.Errand(e))
-				}
-				return err
-			})
-			return out, err
-		},
-		Scrub: c.dueForScrub, Spare: c.spare, Wait: wait, Log: c.log,
+	courier := c.courier()
+	courier.Wait = wait
+	courier.Look = func(ctx context.Context) (out []blobs.Errand, err error) {
+		err = c.store.View(ctx, func(r protocol.Reader) error {
+			errands, err := list(r)
+			for _, e := range errands {
+				out = append(out, blobs.Errand(e))
+			}
+			return err
+		})
+		return out, err
 	}
 	for {
 		// A node that is new, or behind, does not know the index of photos yet.

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/host/ops"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -166,10 +167,15 @@ func (n *Node) health() json.RawMessage {
 	h := fleet.Health{Clock: m.Now, Version: ops.Program(), DiskFree: m.DiskFree, DiskTotal: m.DiskTotal, Certificate: m.FirstExpiry()}
 	h.Version = strings.TrimSpace(n.Release + " " + h.Version)
 	h.Backup = &fleet.BackupReport{Kept: n.backups != nil, Proven: n.onMachineClock(n.backupState().At)}
-	storage := n.ledger.Health().State
+	if r := m.FirstToRunOut(); r.Known {
+		h.Runway = &fleet.Runway{Resource: r.Name, Days: r.Days}
+	}
+	storage, checks := n.ledger.Health().State, n.checkStatus()
 	for problem, has := range map[fleet.Problem]bool{
 		fleet.Damaged:        storage == store.Damaged || storage == store.Refilling,
 		fleet.Repaired:       storage == store.Repaired || n.blobs.Damaged() > 0,
+		fleet.CheckFailed:    slices.ContainsFunc(checks, scrub.Status.Failed),
+		fleet.CheckLate:      slices.ContainsFunc(checks, scrub.Status.Late),
 		fleet.BackupFailed:   n.backupState().Fault != "",
 		fleet.SettingsFailed: n.settings.Fault != "",
 		fleet.SettingsLocal:  len(n.settings.Overridden) > 0,

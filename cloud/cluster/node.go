@@ -33,6 +33,7 @@ import (
 	"xiangyi/protocol/seal"
 	"xiangyi/protocol/sitetime"
 	"xiangyi/replication/blobs"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -85,6 +86,8 @@ type Node struct {
 
 	mark atomic.Pointer[store.MachineMark] // nil: it keeps none
 
+	blobChecks *scrub.Runner
+
 	settings      SettingsStatus
 	checkSettings func([]byte) error // nil: it ignores shared settings
 
@@ -111,6 +114,7 @@ func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 		census: newCensus(), odd: make(chan error, 1),
 		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Expiries: c.Expiries,
 			Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}
+	n.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
 	n.openClock()
 	if err := care.CheckReferences(n.roster); err != nil {
 		return nil, err
@@ -154,6 +158,7 @@ func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 	}
 	n.copies = n.copiesOf()
 	n.carry = n.couriers()
+	n.openBlobChecks()
 	if n.portal, err = n.openPortal(); err != nil {
 		return nil, err
 	}
@@ -279,7 +284,8 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.carry.newest)
 	run(n.carry.older)
 	run(n.carry.recordings)
-	run(n.retainBlobs)
+	run(n.checkBlobs)
+	run(n.host.Forecast.Run)
 	n.startBackups(run)
 	n.watchMachines(run)
 	if n.Admin == "" {

@@ -264,7 +264,7 @@ func (n *Node) figures(ctx context.Context) (Status, error) {
 		Violations: l.Violations, Contact: l.Contact.Seconds(), Learning: n.ledger.Learning(), Clear: n.Hospital.Clear(),
 		RestoreAudit: n.ledger.RestoreAudit()}
 	s.Storage, s.DamagedBlobs = n.storage(), n.blobs.Damaged()
-	s.Checks = n.ledger.Checks().Status()
+	s.Checks = n.checkStatus()
 	s.Addresses, s.MissingBackupDir = n.addressMismatches(), n.missingBackupDir()
 	s.PeerStorage = n.hearsay.damaged(n.Now())
 	s.Comeback, s.Rollback = n.comeback(ctx)

@@ -48,9 +48,6 @@ func (n *Node) copiesOf() *copies.Copies {
 // copyPhotos makes the copies that are missing, behind each backup of the records: what those say of
 // photos is true then. The first round of a county may take hours, in which records are kept all the same.
 func (n *Node) copyPhotos(ctx context.Context) error {
-	var scrub sync.WaitGroup
-	defer scrub.Wait()
-	scrub.Go(func() { n.scrubCopies(ctx) })
 	for {
 		select {
 		case <-ctx.Done():

@@ -1,16 +1,18 @@
 package cluster
 
 import (
+	"bytes"
+	"context"
 	"fmt"
 	"testing"
 	"time"
 
-	"xiangyi/cloud/archive/copies"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/media"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
+	"xiangyi/replication/scrub"
 )
 
 func TestTheScrubIsOfferedEveryPageOfPhotosAndRecordings(t *testing.T) {
@@ -32,13 +34,35 @@ func TestTheScrubIsOfferedEveryPageOfPhotosAndRecordings(t *testing.T) {
 		})
 		c.must(err)
 	}
-	count := func(refs copies.Refs) int {
-		seen := map[blobs.Ref]bool{}
-		c.must(refs(func(ref blobs.Ref) error { seen[ref] = true; return nil }))
-		return len(seen)
+	n, seen := c.node(disk), map[blobs.Ref]bool{}
+	note := func(_ context.Context, refs []blobs.Ref) error {
+		for _, ref := range refs {
+			seen[ref] = true
+		}
+		return nil
 	}
-	n := c.node(disk)
-	if all, newest := count(n.allBlobs(t.Context())), count(n.newestBlobs(t.Context())); all != photos+1 || newest != 501 {
-		t.Errorf("%d blobs in all, %d of them newest", all, newest)
+	for piece := (scrub.Piece{}); !piece.End; {
+		after := piece.Next
+		var err error
+		piece, err = n.nextBlobs(note)(t.Context(), after, 1)
+		c.must(err)
+		if bytes.Compare(piece.Next, after) <= 0 || piece.Cost > 500 {
+			t.Fatalf("after %x comes %+v", after, piece)
+		}
+	}
+	if len(seen) != photos+1 {
+		t.Errorf("a pass has %d blobs", len(seen))
+	}
+	for away, want := range map[time.Duration]int{scrub.Day: 501, 30 * scrub.Day: photos + 1} {
+		clear(seen)
+		_, err := n.newBlobs(note)(t.Context(), scrub.Position(uint64(c.now().Add(-away).Unix())), 1000)
+		if c.must(err); len(seen) != want {
+			t.Errorf("%d blobs are new after %v, want %d", len(seen), away, want)
+		}
+	}
+	clear(seen)
+	c.must(n.newestBlobs(t.Context())(func(ref blobs.Ref) error { seen[ref] = true; return nil }))
+	if len(seen) != 501 {
+		t.Errorf("%d blobs are the newest", len(seen))
 	}
 }

@@ -35,7 +35,7 @@ func (c *couriers) recordings(ctx context.Context) error {
 			return ctx.Err()
 		}
 		c.recordingsBehind.Store(false)
-		if c.now().Sub(began) > lookAgain(missed) {
+		if missed && c.now().Sub(began) > lookAgain {
 			since, began, missed = time.Time{}, c.now(), false
 		}
 		return protocol.Pause(ctx, 2*time.Second)

@@ -16,38 +16,29 @@ import (
 	"xiangyi/protocol/care/media"
 	reports "xiangyi/protocol/care/report"
 	"xiangyi/replication/blobs"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
-// retainBlobs migrates this node's blob store, and then frees space in it once a day.
-func (n *Node) retainBlobs(ctx context.Context) error {
-	var freed time.Time
-	for pause := time.Minute; ; pause = time.Hour {
-		err := n.blobs.Maintain(ctx)
-		if err == nil {
-			err = protocol.Pause(ctx, pause)
-		}
-		if err == nil {
-			err = n.awaitTrustedTime(ctx)
-		}
-		if err == nil && n.Now().Sub(freed).Abs() >= 24*time.Hour {
-			if err = n.freeBlobs(ctx); err == nil {
-				freed = n.Now()
-			}
-		}
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if err != nil {
-			n.Log.Warn("blobs could not be migrated or freed", "err", err)
-			protocol.Pause(ctx, time.Minute)
-		}
+const freePiece = 5000 // blobs
+
+// freeNextBlobs frees the blobs of the shards after one.
+func (n *Node) freeNextBlobs(ctx context.Context, after []byte, left int64) (scrub.Piece, error) {
+	waiting, cancel := context.WithTimeout(ctx, time.Minute) // the other checks of blobs wait meanwhile
+	defer cancel()
+	if err := n.awaitTrustedTime(waiting); err != nil {
+		return scrub.Piece{}, fmt.Errorf("wait for a trusted clock: %w", err)
 	}
+	span, err := n.blobs.SpanAfter(string(after), min(left, freePiece))
+	if err != nil {
+		return scrub.Piece{}, err
+	}
+	return scrub.Piece{Next: []byte(span.Through), Cost: span.Blobs, End: span.Through == ""}, n.freeBlobs(ctx, span)
 }
 
 // freeBlobs deletes the blobs whose records this node's ledger shows as destroyed, those that nothing names, and later
 // their backup copies. The store of records decides what may be destroyed, so its periods and legal holds apply.
-func (n *Node) freeBlobs(ctx context.Context) error {
+func (n *Node) freeBlobs(ctx context.Context, span blobs.Span) error {
 	if n.ledger.Learning() {
 		return nil
 	}
@@ -58,7 +49,7 @@ func (n *Node) freeBlobs(ctx context.Context) error {
 	if err := n.claimBlobs(ctx); err != nil {
 		return fmt.Errorf("claim blobs: %w", err)
 	}
-	freed, err := n.blobs.Release(func(owner string) (destroyed bool, err error) {
+	freed, err := span.Release(func(owner string) (destroyed bool, err error) {
 		rev, err := protocol.ParseRev(owner)
 		if err != nil {
 			return false, nil // an unreadable claim keeps its blob
@@ -78,13 +69,13 @@ func (n *Node) freeBlobs(ctx context.Context) error {
 	if pending, err := n.recordsPending(ctx); pending || err != nil {
 		return err
 	}
-	if freed, err = n.blobs.Sweep(ctx); freed > 0 {
+	if freed, err = span.Sweep(ctx); freed > 0 {
 		n.Log.Info("blobs that no record names were deleted", "bytes", freed)
 	}
 	if err != nil {
 		return err
 	}
-	return n.blobs.ForgetDeleted(ctx, func(name string) error {
+	return span.ForgetDeleted(ctx, func(name string) error {
 		if n.copies == nil {
 			return nil
 		}

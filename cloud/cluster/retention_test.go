@@ -179,7 +179,7 @@ func (c *agingCounty) expectMedia(disk *copies.Copies, missing ...care.ID) {
 	stop := c.background(carry.recordings)
 	c.until("a pass over the recordings", func() bool { return !carry.recordingsBehind.Load() })
 	stop()
-	c.must(c.node(disk).freeBlobs(c.Context()))
+	c.must(freeAll(c.Context(), c.node(disk)))
 	for id, ref := range c.media {
 		if here := disk.Blobs.Whole(ref); here == slices.Contains(missing, id) {
 			c.Errorf("the recording of %s is on disk: %t", id, here)
@@ -266,14 +266,14 @@ func TestBlobsLeaveNodesAndBackupsOnlyWhenNoRecordNamesThem(t *testing.T) {
 	late, err := blobs.MakeManifest("image/jpeg", []byte("arrives after its record"))
 	c.must(err)
 	c.put(media.Kind, "late", media.Media{Person: "late", Blob: care.Blob{Ref: late.Ref().String()}, At: c.now(), State: media.Waiting})
-	c.must(c.node(disk).freeBlobs(t.Context()))
+	c.must(freeAll(t.Context(), c.node(disk)))
 	store("arrives after its record")
 	c.must(disk.Round(t.Context(), 0))
 
 	after := func(days int64, offNode, offBackup []blobs.Ref) {
 		t.Helper()
 		c.days.Add(days)
-		c.must(c.node(disk).freeBlobs(t.Context()))
+		c.must(freeAll(t.Context(), c.node(disk)))
 		for i, ref := range []blobs.Ref{orphan, c.media["expired"], otherKind, late.Ref()} {
 			here, copied := disk.Blobs.Whole(ref), copies.Prove(t.Context(), c.backup, c.trust.Keys, ref) == nil
 			if here == slices.Contains(offNode, ref) || copied == slices.Contains(offBackup, ref) {
@@ -310,7 +310,20 @@ func TestANodeThatIsBehindFreesNoBlobs(t *testing.T) {
 	n.ledger, n.leader = follower, &forwarder{gate: &leaderFarAhead{}, term: follower.Term}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
-	if err := n.freeBlobs(ctx); err == nil || !strings.Contains(err.Error(), "behind the leader") {
+	if err := freeAll(ctx, n); err == nil || !strings.Contains(err.Error(), "behind the leader") {
 		t.Errorf("it went on without the leader's records: %v", err)
+	}
+}
+
+// freeAll makes one pass over a node's blobs, a shard at a time.
+func freeAll(ctx context.Context, n *Node) error {
+	for after := ""; ; {
+		span, err := n.blobs.SpanAfter(after, 1)
+		if err == nil {
+			err = n.freeBlobs(ctx, span)
+		}
+		if after = span.Through; after == "" || err != nil {
+			return err
+		}
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/store"
 )
 
@@ -44,9 +43,15 @@ func doctor(out io.Writer, args []string) error {
 	if providers {
 		return checkProviders(out, addrs, asJSON, language == "zh")
 	}
-	found := graveFirst(diagnose(survey(context.Background(), addrs)))
+	all := survey(context.Background(), addrs)
+	found := graveFirst(diagnose(all))
 	if err := tell(out, found, len(addrs), asJSON, language == "zh"); err != nil {
 		return err
+	}
+	if !asJSON {
+		if err := tellOutlook(out, all, language == "zh"); err != nil {
+			return err
+		}
 	}
 	if len(found) > 0 && !asJSON {
 		words := "The runbook is in %s, or in docs of the tarball.\n"
@@ -155,12 +160,7 @@ func diagnose(all []answer) []finding {
 
 // ofMachine is what any machine may suffer from.
 func (a *answer) ofMachine() (out []finding) {
-	var m ops.Machine
-	if a.station != nil {
-		m = a.station.Machine
-	} else {
-		m = a.node.Machine
-	}
+	m, _ := a.machineAndChecks()
 	add := func(code string, grave bool, what, do, whatZH, doZH string) {
 		out = append(out, finding{a.name(), code, grave, what, do, whatZH, doZH})
 	}
@@ -179,6 +179,7 @@ func (a *answer) ofMachine() (out []finding) {
 			fmt.Sprintf("它的时钟和这里差 %v", off.Round(time.Second)), "核对哪一台不准并校正；临近截止的号源要靠时钟")
 	}
 	ofExpiries(m.AllExpiries(), a.asked, add)
+	a.ofChecksAndCapacity(add)
 	return out
 }
 

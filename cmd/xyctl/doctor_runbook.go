@@ -46,6 +46,8 @@ var runbookSections = map[string][]string{
 	"recovery.md#恢复演练":            {"rehearsal"},
 	"station-restore.md#安全管理员的待办": {"station-forked"},
 	"storage.md#磁盘空间不足":           {"disk-low", "disk-full"},
+	"storage.md#容量预测":             {"capacity", "limit-low"},
+	"storage.md#后台校验":             {"check-failed", "check-late"},
 	"storage.md#存储损坏":             {"storage-damaged", "storage-refilling", "storage-repaired", "blobs-damaged"},
 	"storage.md#未上传的记录可能丢失":       {"storage-unsent", "records-lost"},
 	"upgrade.md#第二步更换程序":          {"versions"},

@@ -31,7 +31,7 @@ func TestMetricsAreDocumentedAndAlertsNameRealOnes(t *testing.T) {
 	metric := regexp.MustCompile(`xiangyi_\w+`)
 	source := repositoryText(t, "cloud/cluster/measure.go", "cloud/cluster/fleet.go",
 		"edge/station/pages.go", "protocol/host/ops/metrics.go",
-		"protocol/host/ops/latency.go", "replication/store/health.go")
+		"protocol/host/ops/latency.go", "replication/store/health.go", "replication/scrub/status.go")
 	manual := repositoryText(t, "docs/reference/monitoring.md")
 	for _, name := range metric.FindAllString(source, -1) {
 		if !strings.Contains(manual, "`"+strings.TrimPrefix(name, "xiangyi_")+"`") {

@@ -42,11 +42,22 @@ groups:
         annotations:
           summary: Damaged files were found and replaced. Check the disk.
       - alert: XiangyiScrubOld
-        expr: time() - xiangyi_storage_scrubbed_seconds > 48 * 3600
+        expr: xiangyi_check_late == 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: The tables have not been verified for two days. Read the program's log.
+          summary: A background check is overdue or has stalled. Run xyctl doctor.
+      - alert: XiangyiCheckFailed
+        expr: xiangyi_check_failed == 1
+        labels: {severity: critical}
+        annotations:
+          summary: A stored entry differs from the proof log. Keep every disk as it is, and run xyctl doctor.
+      - alert: XiangyiCapacity
+        expr: xiangyi_capacity_days <= 180
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The disk or a system limit runs out within six months. Run xyctl doctor.
       - alert: XiangyiChangesParked
         expr: xiangyi_node_quarantine > 0 or xiangyi_parked > 0
         for: 15m

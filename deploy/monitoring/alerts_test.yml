@@ -12,7 +12,9 @@ tests:
       - {series: 'xiangyi_node_restore_audit_failed', values: '0x300'}
       - {series: 'xiangyi_storage_state{state="damaged"}', values: '0x300'}
       - {series: 'xiangyi_storage_state{state="repaired"}', values: '0x300'}
-      - {series: 'xiangyi_storage_scrubbed_seconds', values: '0x300'}
+      - {series: 'xiangyi_check_late', values: '0x300'}
+      - {series: 'xiangyi_check_failed', values: '0x300'}
+      - {series: 'xiangyi_capacity_days', values: '900x300'}
       - {series: 'xiangyi_node_quarantine', values: '0x300'}
       - {series: 'xiangyi_node_custody_violations', values: '3x300'}
       - {series: 'xiangyi_node_deliveries_late', values: '0x300'}
@@ -44,7 +46,9 @@ tests:
       - {series: 'xiangyi_node_restore_audit_failed', values: '1x300'}
       - {series: 'xiangyi_storage_state{state="damaged"}', values: '1x300'}
       - {series: 'xiangyi_storage_state{state="repaired"}', values: '1x300'}
-      - {series: 'xiangyi_storage_scrubbed_seconds', values: '-300000x300'}
+      - {series: 'xiangyi_check_late', values: '1x300'}
+      - {series: 'xiangyi_check_failed', values: '1x300'}
+      - {series: 'xiangyi_capacity_days', values: '90x300'}
       - {series: 'xiangyi_node_quarantine', values: '2x300'}
       - {series: 'xiangyi_node_custody_violations', values: '0+1x300'}
       - {series: 'xiangyi_node_deliveries_late', values: '1x300'}
@@ -64,4 +68,4 @@ tests:
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"})) or vector(0)
         eval_time: 2h
-        exp_samples: [{labels: '{}', value: 20}]
+        exp_samples: [{labels: '{}', value: 22}]

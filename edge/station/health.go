@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/safe"
+	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"
 )
 
@@ -94,6 +95,10 @@ func healthOf(st *Status) fleet.Health {
 		len(st.BrokerDamage) > 0)
 	note(fleet.DeviceFault, st.MQTT != "" || len(st.Denied) > 0)
 	note(fleet.Parked, st.Parked > 0)
+	note(fleet.CheckLate, slices.ContainsFunc(st.Checks, scrub.Status.Late))
+	if r := st.Machine.FirstToRunOut(); r.Known {
+		h.Runway = &fleet.Runway{Resource: r.Name, Days: r.Days}
+	}
 	return h
 }
 

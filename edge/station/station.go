@@ -77,6 +77,7 @@ func open(c Config) (_ *Station, err error) {
 	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(),
 		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Expiries: c.Expiries,
 			Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}
+	s.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
 	if err := care.CheckReferences(s.roster); err != nil {
 		return nil, err
 	}
@@ -273,6 +274,7 @@ func (s *Station) Run(ctx context.Context) error {
 	run(func(ctx context.Context) error { return s.react(ctx, history) })
 	run(s.renew)
 	run(s.checks.Run)
+	run(s.host.Forecast.Run)
 	run((&care.Clerk{Engine: s.engine, Store: s.store, Roster: s.roster, Pause: minute, Log: s.Log}).Run)
 	run(web.Serve(s.listeners[0], s.Panel.Only(s.unlessEmpty(s.kiosk), elsewhere, s.Log), grace))
 	run(web.Serve(s.listeners[1], s.unlessEmpty(s.desk), grace))

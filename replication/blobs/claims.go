@@ -65,7 +65,13 @@ func (s *Store) Claim(ref Ref, owner string) error {
 // Release deletes the claimed blobs whose owners are all destroyed, and gives the bytes freed. The caller has claimed
 // for every owner that exists. Blobs that are pinned or were read in the last day stay.
 func (s *Store) Release(destroyed func(owner string) (bool, error)) (freed int64, err error) {
-	err = s.eachName(context.Background(), owners, func(name string) error {
+	return Span{store: s}.Release(destroyed)
+}
+
+// Release is Store.Release within the span.
+func (span Span) Release(destroyed func(owner string) (bool, error)) (freed int64, err error) {
+	s := span.store
+	err = span.eachName(context.Background(), owners, func(name string) error {
 		var c claims
 		err := s.locked(func() (err error) { c, err = s.claimsOf(name); return err })
 		if err != nil || len(c.Owners) == 0 {
@@ -93,7 +99,13 @@ func (s *Store) Release(destroyed func(owner string) (bool, error)) (freed int64
 // Sweep deletes the blobs that have had no owner at any sweep for SweepAfter, and were not used in that time. The caller
 // has claimed for every owner that exists, and knows of no record that is still to come.
 func (s *Store) Sweep(ctx context.Context) (freed int64, err error) {
-	err = s.eachName(ctx, heads, func(name string) error {
+	return Span{store: s}.Sweep(ctx)
+}
+
+// Sweep is Store.Sweep within the span.
+func (span Span) Sweep(ctx context.Context) (freed int64, err error) {
+	s := span.store
+	err = span.eachName(ctx, heads, func(name string) error {
 		return s.locked(func() error {
 			c, err := s.claimsOf(name)
 			switch {
@@ -119,7 +131,7 @@ func (s *Store) SweepUnsent(ctx context.Context, named func() ([]Ref, error)) (f
 		e, err := s.entry(name)
 		return err == nil && e.flags == flagOwn && s.opts.Now().Sub(e.used) >= SweepAfter
 	}
-	err = s.eachName(ctx, heads, func(name string) error {
+	err = Span{store: s}.eachName(ctx, heads, func(name string) error {
 		s.mu.Lock()
 		candidate := stale(name)
 		s.mu.Unlock()
@@ -174,6 +186,12 @@ func (s *Store) delete(name string, grace time.Duration, freed *int64) error {
 
 // ForgetDeleted calls removeCopy for each blob that was deleted SweepAfter ago and has not come back, then forgets it.
 func (s *Store) ForgetDeleted(ctx context.Context, removeCopy func(name string) error) error {
+	return Span{store: s}.ForgetDeleted(ctx, removeCopy)
+}
+
+// ForgetDeleted is Store.ForgetDeleted within the span.
+func (span Span) ForgetDeleted(ctx context.Context, removeCopy func(name string) error) error {
+	s := span.store
 	due := func(name string) (bool, error) {
 		c, err := s.claimsOf(name)
 		if err != nil || c.Deleted.IsZero() || s.opts.Now().Sub(c.Deleted) < SweepAfter {
@@ -184,7 +202,7 @@ func (s *Store) ForgetDeleted(ctx context.Context, removeCopy func(name string) 
 		}
 		return false, err
 	}
-	return s.eachName(ctx, owners, func(name string) error {
+	return span.eachName(ctx, owners, func(name string) error {
 		s.mu.Lock()
 		gone, err := due(name)
 		s.mu.Unlock()

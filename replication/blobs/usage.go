@@ -74,9 +74,43 @@ func (s *Store) eachShard(ctx context.Context, folder string, visit func(shard s
 	return err
 }
 
+// Span is a range of shards, for work that takes a part of the store each day.
+type Span struct {
+	store   *Store
+	after   string
+	Through string // its last shard; empty: it reaches the end
+	Blobs   int64
+}
+
+// SpanAfter takes the shards after one, until they hold at least so many blobs.
+func (s *Store) SpanAfter(after string, blobs int64) (Span, error) {
+	span := Span{store: s, after: after}
+	err := s.eachShard(context.Background(), heads, func(shard string) error {
+		if !span.holds(shard) {
+			return nil
+		}
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		names, err := s.names(heads, shard)
+		if span.Blobs += int64(len(names)); span.Blobs >= blobs {
+			span.Through = shard
+		}
+		return err
+	})
+	return span, err
+}
+
+func (span Span) holds(shard string) bool {
+	return shard > span.after && (span.Through == "" || shard <= span.Through)
+}
+
 // eachName visits the blobs of a folder without holding mu, which visit takes if it needs it.
-func (s *Store) eachName(ctx context.Context, folder string, visit func(name string) error) error {
+func (span Span) eachName(ctx context.Context, folder string, visit func(name string) error) error {
+	s := span.store
 	return s.eachShard(ctx, folder, func(shard string) error {
+		if !span.holds(shard) {
+			return nil
+		}
 		s.mu.Lock()
 		names, err := s.names(folder, shard)
 		s.mu.Unlock()

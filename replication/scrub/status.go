@@ -24,6 +24,12 @@ type Status struct {
 	Seconds float64   `json:"seconds"` // of the current day, without pauses
 }
 
+// Late reports whether the job is overdue or stalled.
+func (s Status) Late() bool { return s.Overdue || s.Stalled }
+
+// Failed reports whether the job has found damage that stays.
+func (s Status) Failed() bool { return s.Fault != "" }
+
 // Status lists the jobs in their order.
 func (r *Runner) Status() []Status {
 	out, now := make([]Status, len(r.jobs)), r.now()
@@ -56,7 +62,7 @@ func Measure(all []Status, gauge func(name, help string, value float64, labels .
 		if !s.Oldest.IsZero() {
 			gauge("xiangyi_check_oldest_seconds", "When the oldest part was checked.", float64(s.Oldest.Unix()), "check", s.Name)
 		}
-		gauge("xiangyi_check_late", "A background check is overdue or stalled.", one[s.Overdue || s.Stalled], "check", s.Name)
-		gauge("xiangyi_check_failed", "A background check has found damage.", one[s.Fault != ""], "check", s.Name)
+		gauge("xiangyi_check_late", "A background check is overdue or stalled.", one[s.Late()], "check", s.Name)
+		gauge("xiangyi_check_failed", "A background check has found damage.", one[s.Failed()], "check", s.Name)
 	}
 }

@@ -8,6 +8,7 @@
 //	validate, apply*, kind_specs     storing a Change
 //	row_*, engine*, cache_*          row formats, Badger and its in-memory twin, read caches
 //	health, internal/lsm             detection of damaged files, and what is reported about them
+//	checks, index_check*             background and complete checks of tables and index rows
 //	index*, feed*                    secondary indexes and the ordered feed
 //	encryption, key_*, retention     encryption at rest, key rotation, lawful destruction
 //

@@ -1,6 +1,10 @@
 package store
 
-import "xiangyi/replication/store/internal/disk"
+import (
+	"cmp"
+
+	"xiangyi/replication/store/internal/disk"
+)
 
 // DiskSize is how much of a disk its rules look at, in bytes: what records need until somebody comes does not grow with
 // the disk, and 15 % of two terabytes would be years of photos. 0 is 64 GiB.
@@ -15,6 +19,13 @@ func (d DiskSize) Room(dir string) (free, total uint64, err error) {
 	}
 	free, total, err = FreeSpace(dir)
 	return min(free, uint64(d)), min(total, uint64(d)), err
+}
+
+// Usage is how much of a directory's disk is used, and the use at which routine orders are refused.
+func (d DiskSize) Usage(dir string) (used, limit uint64, err error) {
+	free, total, err := FreeSpace(dir)
+	counted := min(total, uint64(cmp.Or(d, usualSize)))
+	return total - free, total - uint64(disk.RefuseOrders*float64(counted)), err
 }
 
 // FreeSpace is the room on a directory's file system, and its size, in bytes. Outside Linux it reports an empty disk.

@@ -11,6 +11,7 @@ package copies
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,11 +37,12 @@ type Copies struct {
 	Now   func() time.Time
 	Log   *slog.Logger
 
-	making sync.Mutex // one round at a time
-	looked time.Time
-	due    [4096]bool // the shards that may lack a copy
-	left   atomic.Int64
-	checks verification
+	making  sync.Mutex // one round at a time
+	looked  time.Time
+	listing int        // tests lower dailyListing
+	due     [4096]bool // the shards that may lack a copy
+	left    atomic.Int64
+	checks  verification
 }
 
 // Missing says how many copies are still to be made, while a round is under way too.
@@ -54,6 +56,8 @@ const (
 	// lookAgain is how long this node believes that a copy is where it was put: somebody may
 	// have exchanged the disk, or emptied it.
 	lookAgain = 24 * time.Hour
+	// dailyListing is about how many copies are listed a day, apart from the shards that changed.
+	dailyListing = 500_000
 )
 
 // of is the folder of a name or a shard. 4,096 folders hold 40 million copies at 10,000 each.
@@ -78,14 +82,32 @@ func (c *Copies) lacking(ctx context.Context, shard string) ([]string, error) {
 	return names, err
 }
 
-// look counts the missing copies: in all shards once a day, otherwise in those that changed.
+// inTurn gives the shards to list today, and about how many blobs each has. The first listing takes all, since it is
+// not known which changed before the start.
+func (c *Copies) inTurn() (shards []string, each int, err error) {
+	if shards, err = c.Blobs.Shards(); err != nil || len(shards) == 0 || c.looked.IsZero() {
+		return shards, 0, err
+	}
+	names, err := c.Blobs.WholeIn(shards[0]) // names are hashes, so shards are of a size
+	days := 1 + len(names)*len(shards)/cmp.Or(c.listing, dailyListing)
+	if days == 1 {
+		return shards, 0, err
+	}
+	today := int(c.Now().Unix()/86400) % days
+	return shards[today*len(shards)/days : (today+1)*len(shards)/days], len(names), err
+}
+
+// look counts the missing copies: in the shards that changed, and once a day in those whose turn it is.
 func (c *Copies) look(ctx context.Context) (err error) {
 	shards := c.Blobs.Changed()
 	all := c.looked.IsZero() || c.Now().Sub(c.looked) >= lookAgain
+	each, emptied := 0, false
 	if all {
-		if shards, err = c.Blobs.Shards(); err != nil {
+		var turn []string
+		if turn, each, err = c.inTurn(); err != nil {
 			return err
 		}
+		shards = append(shards, turn...)
 	}
 	for _, shard := range shards {
 		if i, err := strconv.ParseUint(shard, 16, 12); err == nil {
@@ -102,6 +124,7 @@ func (c *Copies) look(ctx context.Context) (err error) {
 		if err == nil {
 			names, err = c.lacking(ctx, shard)
 			c.due[i] = err != nil || len(names) > 0
+			emptied = emptied || each > 0 && len(names) > each/2
 		} else { // the place is not asked again for each shard
 			names, _ = c.Blobs.WholeIn(shard)
 		}
@@ -114,6 +137,9 @@ func (c *Copies) look(ctx context.Context) (err error) {
 	c.left.Store(int64(left))
 	if all && err == nil {
 		c.looked = c.Now()
+	}
+	if emptied { // the disk was exchanged, so no shard can wait for its turn
+		c.looked = time.Time{}
 	}
 	return err
 }

@@ -128,3 +128,38 @@ func TestAFailingMigrationDoesNotStopCopiesOfNewPhotos(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestALargeStoreListsItsCopiesInTurn(t *testing.T) {
+	dir, now := t.TempDir(), time.Date(2030, 5, 6, 4, 0, 0, 0, time.UTC)
+	to := archive.Folder(dir)
+	c := node(t, to, func() time.Time { return now })
+	c.SetDailyListing(10)
+	var refs []blobs.Ref
+	for i := range 30 {
+		refs = append(refs, put(t, c, string(rune('a'+i))))
+	}
+	round := func() (there int) {
+		if err := c.Round(t.Context(), 0); err != nil {
+			t.Fatal(err)
+		}
+		for _, ref := range refs {
+			if copies.Prove(t.Context(), to, keys, ref) == nil {
+				there++
+			}
+		}
+		return there
+	}
+	if there := round(); there != len(refs) {
+		t.Fatalf("the first round made %d copies", there)
+	}
+	if err := os.RemoveAll(filepath.Join(dir, "photos")); err != nil {
+		t.Fatal(err)
+	}
+	now = now.Add(25 * time.Hour)
+	if there := round(); there == 0 || there > 10 {
+		t.Errorf("a day's listing has found %d missing copies", there)
+	}
+	if there := round(); there != len(refs) {
+		t.Errorf("the round after an emptied disk was noticed leaves %d copies", there)
+	}
+}

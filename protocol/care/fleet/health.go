@@ -27,6 +27,7 @@ type Health struct {
 	DeviceStates []DeviceState `json:"states,omitempty"`     // of those and the faulty ones, as many as fit
 
 	Backup *BackupReport `json:"backup,omitempty"` // a node's; nil: its release does not say
+	Runway *Runway       `json:"runway,omitempty"` // nil: not known yet
 }
 
 // Free is the free share of the disk, from 0 to 1.
@@ -58,6 +59,9 @@ func (h *Health) Problems() []Problem {
 		out = append(out, DiskFull)
 	case h.Free() < diskLow:
 		out = append(out, DiskLow)
+	}
+	if h.Runway != nil && h.Runway.Days <= ShortRunway {
+		out = append(out, Capacity)
 	}
 	if h.Faulty > 0 {
 		out = append(out, DeviceFault)

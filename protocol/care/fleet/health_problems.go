@@ -20,6 +20,7 @@ const (
 	Damaged         Problem = "storage-damaged"
 	RecordsLost     Problem = "records-lost"
 	ProofBroken     Problem = "proof-broken"
+	CheckFailed     Problem = "check-failed"
 	DiskFull        Problem = "disk-full"
 	Silent          Problem = "silent"
 	Stuck           Problem = "stuck"
@@ -28,6 +29,8 @@ const (
 	SettingsFailed  Problem = "settings-failed"
 	Offline         Problem = "offline"
 	DiskLow         Problem = "disk-low"
+	Capacity        Problem = "capacity"
+	CheckLate       Problem = "check-late"
 	Frozen          Problem = "frozen"
 	Differs         Problem = "differs"
 	Repaired        Problem = "storage-repaired"
@@ -52,6 +55,7 @@ var problems = []problem{
 	{Damaged, Failing, "存储损坏，部分记录读不出来", "保持联网，让它自动补齐；不要删除文件，并检查硬盘"},
 	{RecordsLost, Failing, "有未上传的记录可能丢失", "请村医核对并补录；在该机器上运行 xyctl doctor 查看时间"},
 	{ProofBroken, Failing, "县中心的存证日志与该站留存的不符", "保留所有磁盘原样，用 xyctl audit verify 核对各节点"},
+	{CheckFailed, Failing, "后台校验发现记录与存证日志不符", "保留所有磁盘原样，用 xyctl audit verify 核对各节点"},
 	{DiskFull, Failing, "磁盘已满，只能办理紧急业务", "腾出空间或更换硬盘；不要删除本系统的文件"},
 	{Silent, Failing, "卫生站长时间失联", "联系村医，检查电源和网络，并看屏幕是否在等口令"},
 	{Stuck, Failing, "网络是通的，但记录传不上来", "先检查县中心节点，再看该站的日志"},
@@ -60,6 +64,8 @@ var problems = []problem{
 	{SettingsFailed, Failing, "无法启用新的对接配置", "用 xyctl settings show 查看原因，改正后重新下发"},
 	{Offline, Warning, "暂时离线", "卫生站照常工作，联网后自动上传"},
 	{DiskLow, Warning, "磁盘空间不足，不再接收照片", "腾出空间或更换硬盘；不要删除本系统的文件"},
+	{Capacity, Warning, "磁盘或系统限额将在半年内用完", "在该机器上运行 xyctl doctor，按提示扩容或调高限额"},
+	{CheckLate, Warning, "后台校验逾期或停滞", "在该机器上运行 xyctl doctor"},
 	{Frozen, Warning, "号源已冻结", "保持联网，它会自动核对并恢复"},
 	{Differs, Warning, "记录与县中心不一致", "保持联网，它会自动核对并恢复"},
 	{Repaired, Warning, "硬盘出现过损坏", "检查硬盘，再次出现就更换"},

@@ -45,6 +45,9 @@ type HealthRow struct {
 	DeviceNotes       []DeviceNote
 	UnnamedDevices    int
 	Backup            BackupAge // of a node
+	Runway            string    // a format, which takes RunwayDays if RunwayCounted
+	RunwayDays        int
+	RunwayCounted     bool
 }
 
 var severityKinds = [...]screen.Kind{Normal: screen.Good, Unknown: screen.Info, Warning: screen.Warn, Failing: screen.Bad}
@@ -123,6 +126,7 @@ func healthRow(m *Machine, now time.Time) HealthRow {
 	}
 	row.Reported, row.Version = screen.Stamp(m.Contact.Reported), h.Version
 	row.Disk = fmt.Sprintf("%.0f%%", 100*h.Free())
+	row.Runway, row.RunwayDays, row.RunwayCounted = runwayText(h.Runway)
 	row.Clock = fmt.Sprintf("%+d s", m.Contact.ClockOffset().Round(time.Second)/time.Second)
 	if m.Node {
 		row.Backup = backupAge(&m.Contact, now)

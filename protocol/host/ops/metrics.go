@@ -84,6 +84,11 @@ func (m *Metrics) Machine(h Machine) {
 	m.Gauge("xiangyi_clock_seconds", "This machine's own clock.", seconds(h.Now))
 	m.Gauge("xiangyi_disk_free_bytes", "Room on the disk of the records.", float64(h.DiskFree))
 	m.Gauge("xiangyi_disk_total_bytes", "Size of the disk of the records.", float64(h.DiskTotal))
+	for _, r := range h.Resources() {
+		if r.Known {
+			m.Gauge("xiangyi_capacity_days", "Until a resource runs out at the present rate.", float64(r.Days), "resource", r.Name)
+		}
+	}
 	if !h.Certificate.IsZero() {
 		m.Gauge("xiangyi_certificate_expiry_seconds", "When the first of this machine's certificates ends.", seconds(h.FirstExpiry()))
 	}

@@ -82,6 +82,8 @@ type Machine struct {
 
 	// Expiries is read with AllExpiries. It is a pointer so that Machine stays comparable.
 	Expiries *[]Expiry `json:"expiries,omitempty"`
+	// Capacity is read with Resources.
+	Capacity *[]Resource `json:"capacity,omitempty"`
 }
 
 // Free is the free part of the disk, 0 to 1.
@@ -99,6 +101,7 @@ type Host struct {
 	Disk     func() (free, total uint64, err error)
 	TLS      *tls.Config     // with the machine's own certificate first; nil: none
 	Expiries func() []Expiry // of the certificates in its configuration; nil: none
+	Forecast *Forecast       // nil: none
 }
 
 // Machine says how it stands now.
@@ -106,6 +109,9 @@ func (h Host) Machine() (Machine, error) {
 	m := Machine{Now: h.Now().UTC(), Started: h.Started.UTC(), Revision: revision(), Certificate: expiry(h.TLS)}
 	if all := h.expiries(m.Certificate); len(all) > 0 {
 		m.Expiries = &all
+	}
+	if h.Forecast != nil {
+		m.Capacity = h.Forecast.newest.Load()
 	}
 	var err error
 	m.DiskFree, m.DiskTotal, err = h.Disk()

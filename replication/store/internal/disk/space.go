@@ -19,7 +19,7 @@ import (
 // are given back when room gets short.
 const (
 	refuseMedia  = 0.15
-	refuseOrders = 0.07
+	RefuseOrders = 0.07
 	ballastSize  = 64 << 20
 )
 
@@ -62,7 +62,7 @@ func (s *Space) look() float64 {
 	part := float64(free) / float64(total)
 	switch {
 	case s.ballast == "":
-	case part < refuseOrders:
+	case part < RefuseOrders:
 		s.release()
 	case part > refuseMedia && free > 2*uint64(s.size):
 		s.take()
@@ -101,7 +101,7 @@ func (s *Space) Admit(lane protocol.Lane) error {
 		return nil
 	}
 	part := s.look()
-	if part < refuseOrders || part < refuseMedia && lane == protocol.Media {
+	if part < RefuseOrders || part < refuseMedia && lane == protocol.Media {
 		return fmt.Errorf("%.0f%% of the disk free: %w", part*100, protocol.ErrSpace)
 	}
 	return nil
