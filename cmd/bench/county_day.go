@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"xiangyi/cmd/bench/workday"
@@ -64,11 +67,31 @@ func countyWorkday(r *run) error {
 			},
 		}
 		if err := part.run(r, o); err != nil {
-			failures = append(failures, fmt.Errorf("%s: %w", part.name, err))
+			failures = append(failures, fmt.Errorf("%s: %w", part.name, err), printNodeWarnings(r.dir))
 		}
 	}
 	return errors.Join(failures...)
 }
+
+// printNodeWarnings prints the last warnings and errors of each node, whose log is removed with the run's directory.
+func printNodeWarnings(dir string) error {
+	const shown = 10
+	logs, err := filepath.Glob(filepath.Join(dir, "county*", "*.log"))
+	if err != nil {
+		return err
+	}
+	for _, path := range logs {
+		log, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		lines := logWarning.FindAllString(string(log), -1)
+		fmt.Fprintf(os.Stderr, "%s:\n%s", path, strings.Join(lines[max(len(lines)-shown, 0):], ""))
+	}
+	return nil
+}
+
+var logWarning = regexp.MustCompile(`.* level=(WARN|ERROR) .*\n`)
 
 // visitsADay is a station's.
 func (r *run) visitsADay() int { return cmp.Or(r.visits, sized(r, 5, 30, 30)) }
