@@ -6,8 +6,8 @@ import (
 )
 
 const (
-	// MaxAge is the age from which a check is overdue. With the default budgets, the longest pass over fifteen years of
-	// 6,000 visits a day takes less than a year.
+	// MaxAge is the age from which a check is overdue. With the default budgets it covers fifteen years of 6,000 visits
+	// a day, at up to 73 Changes, 73 records and 146 index rows a visit.
 	MaxAge = 400 * Day
 	// MaxStall is how long a pass that is due may stand still.
 	MaxStall = 7 * Day
