@@ -229,7 +229,7 @@ var homes = map[string][]string{
 	"github.com/minio/minio-go":            {"cloud/archive"},
 	"github.com/coreos/go-oidc":            {"cloud/portal/openid"},
 	"github.com/go-jose/go-jose":           {"cloud/mobile/hostapp", "cloud/connect/fhir", "protocol/codec/jwks", "cmd/internal/fhirclient"},
-	"go.etcd.io/bbolt":                     {"cloud/connect/fhir/internal/index"},
+	"go.etcd.io/bbolt":                     {"cloud/connect/fhir/internal/index", "cmd/bench/workday"},
 	"golang.org/x/oauth2":                  {"cloud/portal/openid"},
 	"github.com/hashicorp/go-hclog":        {"cloud/ledger"},
 	"golang.org/x/time":                    {"cloud/connect/fhir", "cloud/gateway", "cloud/mobile", "cloud/relay", "protocol/host/dictation"},
