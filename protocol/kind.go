@@ -125,8 +125,11 @@ func (d *Destroyed) Revs() (out []Rev) {
 // KindLevel is the kind of the record that says what the county's nodes may write.
 const KindLevel Kind = "ledger-level"
 
-// CurrentLevel is the ledger level of this release. cloud/ledger/format_level.go lists the levels.
+// CurrentLevel is the ledger level from which this release's rules apply to old records too.
 const CurrentLevel = 7
+
+// NewestLevel is the highest ledger level that this release writes. cloud/ledger/format_level.go lists the levels.
+const NewestLevel = 8
 
 // LevelRef names that record.
 var LevelRef = Ref{Kind: KindLevel, ID: "county"}

@@ -19,6 +19,10 @@ const FinishUpgradePath = "/upgrade/finish"
 type UpgradeStatus struct {
 	Unfinished bool     `json:"unfinished,omitzero"` // it waits for xyctl upgrade finish
 	Passes     []string `json:"passes,omitempty"`    // over old records, still to run after that
+
+	// OlderFormat is set in a county of release 0.4. It has no passes to run, but writes values without the
+	// dictionary until xyctl upgrade finish, so that its programs can be put back.
+	OlderFormat bool `json:"olderFormat,omitzero"`
 }
 
 // ReadUpgrade reads the UpgradeStatus from the county's records.
@@ -28,7 +32,8 @@ func ReadUpgrade(r protocol.Reader) (UpgradeStatus, error) {
 		return UpgradeStatus{}, err
 	}
 	level, err := care.ReadOrNone[protocol.LedgerLevel](r, protocol.LevelRef)
-	return UpgradeStatus{Unfinished: !finished, Passes: level.Passes}, err
+	olderFormat := finished && level.Level > 0 && level.Level < protocol.NewestLevel
+	return UpgradeStatus{Unfinished: !finished, Passes: level.Passes, OlderFormat: olderFormat}, err
 }
 
 func (n *Node) upgradeStatus(ctx context.Context) (s UpgradeStatus, err error) {
@@ -55,7 +60,7 @@ func (n *Node) historyEnd(ctx context.Context) protocol.Cursor {
 	return n.ledger.Last()
 }
 
-// ledByEarlierRelease is true until an upgrade is finished. Release 0.4 leaves none to finish, and is known by a cursor
+// ledByEarlierRelease is true until an upgrade is finished. Release 0.4 leaves no passes to run, and is known by a cursor
 // without ReconcileFrom.
 func ledByEarlierRelease(r protocol.Reader) (bool, error) {
 	finished, err := care.UpgradeFinished(r)
@@ -90,7 +95,7 @@ func (n *Node) answerFinish(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !status.Unfinished {
+	if !status.Unfinished && !status.OlderFormat {
 		return json.Marshal(finishAnswer{Status: status})
 	}
 	seats, err := n.steward().seats(ctx)
@@ -100,14 +105,17 @@ func (n *Node) answerFinish(ctx context.Context) ([]byte, error) {
 	if obstacle := finishObstacle(seats); obstacle != "" {
 		return json.Marshal(finishAnswer{Obstacle: obstacle})
 	}
-	var passes []string
-	for _, pass := range care.Contributions[care.UpgradePass](n.roster) {
-		passes = append(passes, pass.Name)
+	passes := status.Passes
+	if status.Unfinished {
+		passes = nil
+		for _, pass := range care.Contributions[care.UpgradePass](n.roster) {
+			passes = append(passes, pass.Name)
+		}
 	}
 	if err := n.ledger.FinishUpgrade(ctx, passes); err != nil {
 		return nil, fmt.Errorf("finish the upgrade: %w", err)
 	}
-	n.Log.Info("the operator finished the upgrade", "level", protocol.CurrentLevel)
+	n.Log.Info("the operator finished the upgrade", "level", protocol.NewestLevel)
 	return json.Marshal(finishAnswer{Status: UpgradeStatus{Passes: passes}})
 }
 
@@ -118,7 +126,7 @@ func finishObstacle(seats []seat) string {
 		case !s.there:
 		case s.word == nil:
 			return fmt.Sprintf("node %s does not answer: start it with the new program, or remove it, and try again", s.Name)
-		case s.word.Level < protocol.CurrentLevel:
+		case s.word.Level < protocol.NewestLevel:
 			return fmt.Sprintf("node %s still runs an earlier release: replace its program first", s.Name)
 		}
 	}

@@ -24,9 +24,9 @@ func upgraded(layout string, old protocol.ID) []seat {
 		switch s := &seats[i]; {
 		case s.word == nil:
 		case s.Name == old:
-			s.word.Level = ledger.Level
-		default:
 			s.word.Level = protocol.CurrentLevel
+		default:
+			s.word.Level = protocol.NewestLevel
 		}
 	}
 	return seats
@@ -34,10 +34,11 @@ func upgraded(layout string, old protocol.ID) []seat {
 
 func TestOnlyANewCountyReachesTheCurrentLevelByItself(t *testing.T) {
 	for from, want := range map[int]int{
-		0:                     protocol.CurrentLevel,
+		0:                     protocol.NewestLevel,
 		ledger.Level - 1:      ledger.Level,
 		ledger.Level:          ledger.Level,
-		protocol.CurrentLevel: protocol.CurrentLevel,
+		protocol.CurrentLevel: protocol.CurrentLevel, // release 0.4 can be put back
+		protocol.NewestLevel:  protocol.NewestLevel,
 	} {
 		g := &risingGroup{turns{level: from}}
 		s := steward{group: g, log: slog.New(slog.DiscardHandler)}

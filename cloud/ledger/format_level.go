@@ -22,17 +22,17 @@ import (
 //	5  the county has several secrets (key_rotation.go)
 //	6  index rows follow from the newest of them (replication/store/index_tokens.go), and the county's signature key changes (key_signing.go)
 //	7  the rules that came after 18ac8cba apply to old records too (care.UpgradePass), and a county that went back
-//	   to an older disk image recovers while it runs (county_incarnation.go, restore_epoch.go); values are
-//	   compressed with a dictionary (seal.Cipher.SealRecord)
+//	   to an older disk image recovers while it runs (county_incarnation.go, restore_epoch.go)
+//	8  values are compressed with a dictionary (seal.Cipher.SealRecord)
 //
-// A new level is one that the release after this one needs: raise protocol.CurrentLevel, name what came
+// A new level is one that the release after this one needs: raise protocol.NewestLevel, name what came
 // with it above, and ask Ledger.Level before it is written. A command's byte that the
 // release before does not know belongs here, too: it says no to it, where this one does
 // something, and their states part.
 const Level = 6
 
 func (r Release) orThis() Release {
-	return Release{first(r.Level, protocol.CurrentLevel), first(r.Dictionary, frame.Latest)}
+	return Release{first(r.Level, protocol.NewestLevel), first(r.Dictionary, frame.Latest)}
 }
 
 // ErrOlder ends a node whose program does not know all that the county writes.
@@ -142,7 +142,7 @@ const sharedRows = 3
 const ownTokens = 6
 
 // dictionaryLevel is the level from which on values are compressed with a dictionary.
-const dictionaryLevel = 7
+const dictionaryLevel = 8
 
 func tooOld(theirs, ours int) error {
 	return fmt.Errorf("%w (the county writes at level %d, this program knows %d)", ErrOlder, theirs, ours)

@@ -17,8 +17,9 @@ import (
 func (l *Ledger) FinishUpgrade(ctx context.Context, passes []string) error {
 	return l.rule(ctx, func(v *protocol.LedgerLevel) {
 		if v.Level < protocol.CurrentLevel {
-			v.Level, v.Passes = protocol.CurrentLevel, passes
+			v.Passes = passes
 		}
+		v.Level = max(v.Level, protocol.NewestLevel)
 	})
 }
 

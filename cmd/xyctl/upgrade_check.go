@@ -120,7 +120,7 @@ func finishedUpgrade(node string) *cluster.UpgradeStatus {
 	if err := ask(node, "/status", &status); err != nil {
 		return nil
 	}
-	if status.Level < protocol.CurrentLevel || status.Upgrade.Unfinished { // an earlier release reports no upgrade
+	if status.Level < protocol.NewestLevel || status.Upgrade.Unfinished { // an earlier release reports no upgrade
 		return nil
 	}
 	return &status.Upgrade

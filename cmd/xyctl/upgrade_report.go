@@ -21,9 +21,9 @@ import (
 const (
 	firstRelease  = "0.1"
 	secondRelease = "0.2"
-	lastRelease   = "0.3" // the last one whose upgrade has to be finished
+	lastRelease   = "0.3" // the last one whose upgrade runs passes over old records
 
-	sameLevelRelease = "0.4" // it has this release's ledger level
+	sameLevelRelease = "0.4" // its rules already apply to old records
 )
 
 var releases = []string{firstRelease, secondRelease, lastRelease, sameLevelRelease}
@@ -168,8 +168,10 @@ func (u *upgradeReport) String() string {
 	until := u.backup.Until().In(care.Zone).Format(time.DateTime)
 	fmt.Fprintf(&b, "Read the backup %s, up to %s China time. Nothing was changed.\n", u.backup.Whole, until)
 	switch {
+	case u.status.OlderFormat:
+		fmt.Fprintf(&b, "The county comes from release %s. Its programs can be put back, unless finish has run since this backup.\n", sameLevelRelease)
 	case !u.status.Unfinished:
-		fmt.Fprintf(&b, "The county is at release %s or later, and no upgrade waits to be finished.\n", sameLevelRelease)
+		fmt.Fprintf(&b, "The county is past release %s, and no upgrade waits to be finished.\n", sameLevelRelease)
 	case u.from == lastRelease:
 		fmt.Fprintf(&b, "The county comes from release %s. Its programs can be put back, unless finish has run since this backup.\n", u.from)
 	default:
@@ -182,9 +184,11 @@ func (u *upgradeReport) String() string {
 	section("For review", u.reviews)
 	if u.status.Unfinished {
 		section("Steps that apply", u.steps(u.from))
-		b.WriteString("\nNext, replace the programs: nodes first (xyctl nodes upgrade), then stations. Then run xyctl upgrade finish.\n")
 	} else {
 		section("Steps, if the county comes from release "+sameLevelRelease, u.steps(sameLevelRelease))
+	}
+	if u.status.Unfinished || u.status.OlderFormat {
+		b.WriteString("\nNext, replace the programs: nodes first (xyctl nodes upgrade), then stations. Then run xyctl upgrade finish.\n")
 	}
 	return b.String()
 }

@@ -79,7 +79,7 @@ func TestUpgradeCheckKnowsOfAFinishAfterTheBackup(t *testing.T) {
 		t.Cleanup(s.Close)
 		return s.URL
 	}
-	unfinished := cluster.Status{Level: protocol.CurrentLevel, Upgrade: cluster.UpgradeStatus{Unfinished: true}}
+	unfinished := cluster.Status{Level: protocol.NewestLevel, Upgrade: cluster.UpgradeStatus{Unfinished: true}}
 	for name, tc := range map[string]struct{ node, want string }{
 		"released":   {answering(struct{}{}), "can be put back"},
 		"unreadable": {answering("busy"), "unless finish has run since"},
@@ -136,5 +136,8 @@ func TestDoctorRemindsOnceOfAnIncompleteUpgrade(t *testing.T) {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+	if got := ofUpgrade([]answer{{node: &cluster.Status{Upgrade: cluster.UpgradeStatus{OlderFormat: true}}}}); len(got) != 1 {
+		t.Errorf("a county of release 0.4 gets %v", got)
 	}
 }

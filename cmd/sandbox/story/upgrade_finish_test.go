@@ -42,7 +42,8 @@ func (u *upgrade) check(t *testing.T, s *tale) string {
 // previews suspends a doctor who lost her phone, and checks the county while the released programs still run.
 func (u *upgrade) previews(ctx context.Context, t *testing.T, s *tale) {
 	if releasedSince("0.4") {
-		wantText(t, u.check(t, s), "no upgrade waits")
+		wantText(t, u.check(t, s), "from release 0.4. Its programs can be put back", "at finish: none")
+		wantText(t, u.output(ctx, "upgrade", "finish", "--node", string(s.county.Plan.Nodes[0].Ops)), "still runs an earlier release")
 		return
 	}
 	if releasedSince("0.3") { // its story changed the first password
@@ -72,9 +73,7 @@ func (u *upgrade) output(ctx context.Context, args ...string) string {
 // finishes ends the upgrade, which must cost the suspended doctor no clinic.
 func (u *upgrade) finishes(ctx context.Context, t *testing.T, s *tale) {
 	node := string(s.county.Plan.Nodes[0].Ops)
-	if !releasedSince("0.4") {
-		wantText(t, u.output(ctx, "doctor", "--json", node), "upgrade-unfinished")
-	}
+	wantText(t, u.output(ctx, "doctor", "--json", node), "upgrade-unfinished")
 	for range 2 {
 		wantText(t, u.run(t, "upgrade", "finish", "--node", node), "is finished")
 	}

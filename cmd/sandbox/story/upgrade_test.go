@@ -69,9 +69,8 @@ func TestUpgradeFromRelease(t *testing.T) {
 	})
 	if releasedSince("0.4") {
 		u.stage(t, "one station of each release", mixedStations(t, released, current), current, nil, u.mergesAcrossReleases)
-	} else {
-		u.refusesReleasedNode(t, released)
 	}
+	u.refusesReleasedNode(t, released)
 	u.stage(t, "new station, new county", current, current, nil, func(ctx context.Context, t *testing.T, s *tale) {
 		dropsOldReleaseTasks(ctx, t, s)
 		fhir.survivesFailover(ctx, t, s)
