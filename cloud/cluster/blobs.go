@@ -20,7 +20,13 @@ func (n *Node) openBlobs() (err error) {
 	dir := filepath.Join(n.Dir, "blobs")
 	n.blobs, err = blobs.Open(blobs.Options{Dir: dir, Keys: n.keys, Rand: n.Rand, Now: n.Now, Log: n.Log, Keeps: true,
 		Free: func() (uint64, uint64, error) { return n.Disk.Room(n.Dir) }})
-	return err
+	if err != nil {
+		return err
+	}
+	n.copies = n.copiesOf()
+	n.carry = n.couriers()
+	n.openBlobChecks()
+	return nil
 }
 
 // peers are the lines to the other nodes that vote: what a majority of them holds is

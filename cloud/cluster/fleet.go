@@ -40,6 +40,7 @@ func (n *Node) openFleet() {
 // watchMachines starts what keeps track of disks, stations, nodes and their settings.
 func (n *Node) watchMachines(run func(func(context.Context) error)) {
 	run(n.watchDisks)
+	run(n.host.Forecast.Run)
 	run(n.keepMark)
 	run(n.compareClocks)
 	run(n.saveTime)

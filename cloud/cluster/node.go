@@ -156,9 +156,6 @@ func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 	if err = n.openBlobs(); err != nil {
 		return nil, err
 	}
-	n.copies = n.copiesOf()
-	n.carry = n.couriers()
-	n.openBlobChecks()
 	if n.portal, err = n.openPortal(); err != nil {
 		return nil, err
 	}
@@ -285,7 +282,6 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.carry.older)
 	run(n.carry.recordings)
 	run(n.checkBlobs)
-	run(n.host.Forecast.Run)
 	n.startBackups(run)
 	n.watchMachines(run)
 	if n.Admin == "" {

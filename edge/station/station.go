@@ -77,7 +77,6 @@ func open(c Config) (_ *Station, err error) {
 	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(),
 		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Expiries: c.Expiries,
 			Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}
-	s.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
 	if err := care.CheckReferences(s.roster); err != nil {
 		return nil, err
 	}
@@ -102,8 +101,7 @@ func open(c Config) (_ *Station, err error) {
 	}); err != nil {
 		return nil, err
 	}
-	s.rows.Now, s.rows.Log = s.Now, c.Log
-	s.checks = scrub.Open(filepath.Join(c.Dir, "CHECKS"), s.Now, c.Log, s.store.Jobs(&s.rows, scrub.StationBudget)...)
+	s.openChecks(&c)
 	if err = s.keepSecrets(); err != nil {
 		return nil, err
 	}
@@ -327,4 +325,11 @@ func (s *Station) Close() error {
 		}
 	})
 	return s.closed
+}
+
+// openChecks prepares the background checks of the store, and the capacity forecast.
+func (s *Station) openChecks(c *Config) {
+	s.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
+	s.rows.Now, s.rows.Log = s.Now, c.Log
+	s.checks = scrub.Open(filepath.Join(c.Dir, "CHECKS"), s.Now, c.Log, s.store.Jobs(&s.rows, scrub.StationBudget)...)
 }
