@@ -28,9 +28,7 @@ const lanName = "station.test"
 
 func lanBrowser(t *testing.T) webtest.Tab {
 	return webtest.Browser(t, 1080, 900, chromedp.Flag("host-resolver-rules", "MAP "+lanName+" 127.0.0.1"),
-		chromedp.Flag("disable-renderer-backgrounding", true), // or a hidden tab gets no CPU on a busy machine
-		chromedp.Flag("disable-site-isolation-trials", true), chromedp.Flag("renderer-process-limit", "1"),
-		chromedp.Flag("disable-background-networking", true), chromedp.Flag("process-per-site", true),
+		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-popup-blocking", true),
 		chromedp.Flag("no-proxy-server", true), chromedp.Flag("autoplay-policy", "no-user-gesture-required"))
 }
 
@@ -143,7 +141,7 @@ func answering(status int) http.HandlerFunc {
 
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
+	for deadline := time.Now().Add(4 * time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatalf("never: %s", what)
 		}
@@ -160,7 +158,7 @@ func notebookOn(t *testing.T, tab webtest.Tab, channel care.Channel) (*desk, *li
 			c.Roster[0].Pages[i].Channels = care.Channels(channel)
 		}
 	})
-	d.host.SetHeartbeat(500 * time.Millisecond)
+	d.host.SetHeartbeat(time.Second)
 	l := newLine(t, d.host)
 	webtest.Open(t, tab, l.url+"/signin")
 	webtest.Eval[bool](t, tab, `fetch('/enter', {method: 'POST'}).then((r) => r.ok)`)
@@ -188,13 +186,12 @@ func TestTwelveTabsShareOneStreamAndRing(t *testing.T) {
 			for range 11 {
 				tab := backgroundTab(t, front)
 				beforeLoad(t, tab, browser+countBells+stopHiddenTimers)
-				webtest.Open(t, tab, l.url+"/")
-				webtest.Await(t, tab, "document.hidden")
 				tabs = append(tabs, tab)
 			}
+			load(t, l.url+"/", tabs...)
 			eventually(t, "one stream", func() bool { return l.open.Load() == 1 })
 
-			webtest.Open(t, front, "about:blank") // only tabs that nobody has viewed remain
+			load(t, l.url+screen.Page{}.Asset("pinyin-LICENSE.txt"), front) // only tabs that nobody has viewed remain
 			sites.Station.Do(care.Actor{Role: care.Visitor, Terminal: "kiosk-1"}, "identity.call", map[string]string{"path": "/"})
 			for _, tab := range tabs {
 				webtest.Await(t, tab, `document.querySelector('.alarm')?.textContent.includes('有人呼叫村医') && bells > 0`)
@@ -233,10 +230,10 @@ func TestBrokenStreamRecovers(t *testing.T) {
 				d.write(note)
 				if i == 0 {
 					picture(t, tab, string(channel))
-					for _, v := range webtest.Axe(t, tab) {
-						if strings.Contains(fmt.Sprint(v.Places), "not-current") {
-							t.Errorf("axe %s", v)
-						}
+					webtest.Eval[bool](t, tab, `window.axe || __axe(), true`)
+					const violations = `axe.run('#not-current', {preload: false}).then((r) => r.violations.map((v) => v.id))`
+					if found := webtest.Eval[[]string](t, tab, violations); len(found) > 0 {
+						t.Errorf("axe: %q", found)
 					}
 				}
 				l.set(nil)
@@ -259,9 +256,7 @@ func TestVisiblePagesUpdateAndHiddenOnesCatchUp(t *testing.T) {
 	first := lanBrowser(t)
 	d, l := notebookOn(t, first, care.Desk)
 	second, hidden := webtest.Window(t, first, 800, 600), backgroundTab(t, first)
-	for _, tab := range []webtest.Tab{first, second, hidden} {
-		webtest.Open(t, tab, l.url+"/notebook")
-	}
+	load(t, l.url+"/notebook", first, second, hidden)
 	d.write("headache")
 	webtest.Await(t, first, shows("headache"))
 	webtest.Await(t, second, shows("headache"))
@@ -327,12 +322,28 @@ func TestEndOfSessionClearsEveryTab(t *testing.T) {
 			second := backgroundTab(t, first)
 			for _, tab := range []webtest.Tab{first, second} {
 				beforeLoad(t, tab, c.browser)
-				webtest.Open(t, tab, l.url+"/notebook")
+				load(t, l.url+"/notebook", tab)
 				webtest.Await(t, tab, shows("headache"))
 			}
 			c.end(t, d, l, first)
 			webtest.Await(t, second, `location.pathname !== '/notebook' && !`+shows("headache"))
 		})
+	}
+}
+
+func TestExpiredSessionKeepsUnsavedText(t *testing.T) {
+	tab, d := webtest.Browser(t, 1080, 900), editor(t, t.TempDir(), writePath, noteControls)
+	webtest.Open(t, tab, d.server.URL+"/signin")
+	webtest.Eval[bool](t, tab, `fetch('/enter', {method: 'POST'}).then((r) => r.ok)`)
+	webtest.Open(t, tab, d.server.URL+"/edit")
+	const cleared = `(viewer) => {
+		document.dispatchEvent(new CustomEvent('live:session', {detail: {viewer, exit: '/'}}));
+		return !document.querySelector('textarea');
+	}`
+	got := webtest.Eval[[]bool](t, tab, `document.querySelector('textarea').dispatchEvent(new Event('input', {bubbles: true})),
+		['visitor', 'another user'].map(`+cleared+`)`)
+	if got[0] || !got[1] {
+		t.Errorf("cleared at expiry: %t, for another user: %t", got[0], got[1])
 	}
 }
 

@@ -75,6 +75,13 @@
   }
   window.addEventListener('beforeunload', () => drafts.forEach((draft) => draft.send()));
 
+  // An expired session must not take text that the host does not have. The page stays until its idle timer ends, and
+  // the status line says how to sign in again. A sign-out or another user still clears it.
+  window.addEventListener('live:session', (event) => {
+    const expired = /** @type {CustomEvent} */ (event).detail.viewer === 'visitor';
+    if (expired && drafts.some((draft) => draft.unsaved)) event.stopPropagation();
+  }, true);
+
   // Signing out, switching language or discarding waits for the last save, but not longer than one request may take.
   let flushed = false;
   document.addEventListener('submit', (event) => {

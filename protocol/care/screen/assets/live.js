@@ -5,6 +5,7 @@
   'use strict';
 
   const workerTimeoutMs = 10000; // it ticks twice a second
+  const startChecks = 20; // further seconds for a worker that is still loading
 
   const link = /** @type {HTMLElement} */ (document.getElementById('stream')); // app.js removes it when the session ends
   const stream = link.getAttribute('hx-sse:connect') ?? '';
@@ -89,11 +90,13 @@
   window.addEventListener('pageshow', (event) => { if (event.persisted) start(mayShare); });
 
   // A worker can fail to load, or die with the process of another tab.
+  let overdue = 0;
   setInterval(() => {
-    if (performance.now() - heard < workerTimeoutMs) return;
+    overdue = performance.now() - heard < workerTimeoutMs ? 0 : overdue + 1;
+    if (overdue < 2) return; // the page itself may have been blocked, as by a print dialog
     emit('live:alarms', { lost: true });
     if (!link.isConnected) return;
     mark(false);
-    start(mayShare && answered);
+    if (answered || overdue > startChecks) start(mayShare && answered);
   }, 1000);
 })();
