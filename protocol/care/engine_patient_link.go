@@ -37,10 +37,11 @@ var SameKind = Kind{Record: Same{}, KindSpec: protocol.KindSpec{Kind: KindSame, 
 type people struct {
 	protocol.Reader
 	indexes map[protocol.Kind][]protocol.Index
-	some    *bool // whether anybody has two records here
 	known   map[ID][]ID
-	roster  []Service // of an action; see LastSignOfLife
-	engine  *Engine   // of a reaction; see Derivation.differs
+	linked  map[ID]bool // every record that has a link; nil until all links were read
+	listAt  int         // the size of known at which to try that again
+	roster  []Service   // of an action; see LastSignOfLife
+	engine  *Engine     // of a reaction; see Derivation.differs
 }
 
 // deedPeople is the same for a transaction.
@@ -74,14 +75,10 @@ func (p *people) AllAbout(person ID) (out []protocol.Head, err error) {
 // names lists the records of the person of a record, the main one first. Sites that link while apart can leave a chain
 // or a cycle, so it follows links in both directions.
 func (p *people) names(id ID) ([]ID, error) {
-	if p.some == nil {
-		linked, err := Any(p.Reader, protocol.Query{Kind: KindSame, Index: "all"})
-		if err != nil {
-			return nil, err
-		}
-		p.some = &linked
+	if err := p.listLinked(); err != nil {
+		return nil, err
 	}
-	if !*p.some {
+	if p.linked != nil && !p.linked[id] {
 		return []ID{id}, nil
 	}
 	if all, there := p.known[id]; there {
@@ -110,6 +107,25 @@ func (p *people) names(id ID) ([]ID, error) {
 		p.known[each] = slices.Clip(all)
 	}
 	return p.known[id], nil
+}
+
+// listLinked reads all links once they are no more than the people asked about so far, each of whom costs two scans.
+// It tries at the first person, at the 16th and at each fourfold, so a page about a few people opens no foreign link.
+func (p *people) listLinked() error {
+	if p.linked != nil || len(p.known) < p.listAt {
+		return nil
+	}
+	p.listAt = max(16, 4*len(p.known))
+	q := protocol.Query{Kind: KindSame, Index: "all", Shut: len(p.known) == 0}
+	links, more, err := First[Same](p.Reader, q, len(p.known))
+	if more || err != nil {
+		return err
+	}
+	p.linked = map[ID]bool{}
+	for _, link := range links {
+		p.linked[link.Value.Person], p.linked[link.Value.Other] = true, true
+	}
+	return nil
 }
 
 func appendNew(ids []ID, id ID) []ID {
