@@ -284,6 +284,20 @@ func (n *Node) Run(ctx context.Context) error {
 	run(n.checkBlobs)
 	n.startBackups(run)
 	n.watchMachines(run)
+	n.startServers(run)
+	err := <-ended
+	cancel()
+	n.portal.Close()
+	deadline := time.AfterFunc(grace, stopLedger)
+	savers.Wait()
+	deadline.Stop()
+	stopLedger()
+	work.Wait()
+	return err
+}
+
+// startServers serves the pages, and each interface that is configured.
+func (n *Node) startServers(run func(func(context.Context) error)) {
 	if n.Admin == "" {
 		run(web.Serve(n.listeners[0], n.portal, grace))
 	} else {
@@ -313,15 +327,6 @@ func (n *Node) Run(ctx context.Context) error {
 		run(n.regulator.Run)
 	}
 	n.fhir.start(run)
-	err := <-ended
-	cancel()
-	n.portal.Close()
-	deadline := time.AfterFunc(grace, stopLedger)
-	savers.Wait()
-	deadline.Stop()
-	stopLedger()
-	work.Wait()
-	return err
 }
 
 // Close frees everything. It may be called twice, and after a failed Open.

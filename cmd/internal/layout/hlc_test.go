@@ -31,6 +31,7 @@ var hlcTimes = map[string]int{
 	"protocol/care/engine_identity.go":            1,
 	"protocol/care/engine_identity_lineage.go":    5,
 	"protocol/care/engine_identity_resident.go":   2,
+	"protocol/care/engine_reactor.go":             2,
 	"protocol/care/identity/announce.go":          1,
 	"protocol/care/identity/register_guardian.go": 2,
 	"protocol/care/record_provenance.go":          1,
