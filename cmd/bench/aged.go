@@ -40,18 +40,18 @@ type agedCounty struct {
 	backups  string
 	total    int64 // bytes of tables in the last year
 	inFrame  int   // Changes
+	padding  int   // bytes in each Change of the fill
 	watch    backupWatch
 }
 
 // agedYearsOfACounty plays backups, daily checks, a new node and a restore. GB= sets the final size of the store.
 func agedYearsOfACounty(r *run) (err error) {
 	a := &agedCounty{run: r, backups: filepath.Join(r.dir, "backups"), inFrame: 64}
-	padding := 0
 	switch gb, _ := strconv.Atoi(os.Getenv("GB")); {
 	case r.small:
 		a.total = 0
-	case gb > 0: // records of 16 KB reach the size in minutes instead of hours
-		a.total, a.inFrame, padding = int64(gb)<<30, 4, 12<<10
+	case gb > 0: // Changes of 45 KB reach the size in minutes instead of hours
+		a.total, a.inFrame, a.padding = int64(gb)<<30, 1, 45<<10
 	case scale() == 1:
 		return errors.New("run it as `make bench BENCH=aged`, or set GB=")
 	default:
@@ -70,9 +70,6 @@ func agedYearsOfACounty(r *run) (err error) {
 	defer hangUp(a.stations)
 	if err != nil {
 		return err
-	}
-	for _, s := range a.stations {
-		s.Padding = padding
 	}
 	return a.play()
 }
@@ -185,13 +182,14 @@ func (a *agedCounty) tables() (count int, bytes int64) {
 
 // send has each station send frames until done. With a pause between them, a frame holds one Change.
 func (a *agedCounty) send(ctx context.Context, pause time.Duration, done func() bool) error {
-	changes, frames := a.inFrame, 4
+	changes, frames, padding := a.inFrame, max(4, 32/a.inFrame), a.padding
 	if pause > 0 {
-		changes, frames = 1, 1
+		changes, frames, padding = 1, 1, 0
 	}
 	for more := true; more; more = !done() {
 		var round errgroup.Group
 		for _, s := range a.stations {
+			s.Padding = padding
 			round.Go(func() error {
 				for range frames {
 					frame, err := s.Pack(changes)
@@ -209,8 +207,12 @@ func (a *agedCounty) send(ctx context.Context, pause time.Duration, done func() 
 		if err := round.Wait(); err != nil {
 			return err
 		}
-		if !a.node.Running() {
-			return errors.New("the node has ended")
+		status, err := a.node.Status(ctx)
+		if err != nil {
+			return err
+		}
+		if status.Quarantine > 0 { // a parked Change gets a receipt too
+			return fmt.Errorf("%d Changes are parked", status.Quarantine)
 		}
 	}
 	return nil

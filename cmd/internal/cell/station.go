@@ -25,7 +25,7 @@ import (
 type Station struct {
 	Site     protocol.Site
 	Patience time.Duration // how long an answer may take before a frame goes again
-	Padding  int           // further random bytes in each spot check
+	Padding  int           // random bytes beside each spot check, in a record that no service reads
 
 	inc      protocol.Incarnation
 	keys     seal.Keyring
@@ -173,15 +173,23 @@ func (s *Station) check(c *protocol.Change) error {
 	now := time.Now().UTC()
 	person := care.ID("p-" + string(s.Site))
 	c.Action, c.Subject = "exam.enter", person
-	drawn := make([]byte, 480+s.Padding)
-	_, _ = rand.Read(drawn) // does not fail
+	var drawn [480]byte
+	_, _ = rand.Read(drawn[:]) // does not fail
 	value, err := protocol.Encode(exam.Observation{Person: person, Site: s.Site, Method: "typed", Code: "85354-9", ObservedAt: now, Received: now, TimeRule: "station", Quality: "ok", Status: "final",
-		Values: []exam.Value{{Code: "8480-6", Value: "128", Unit: "mm[Hg]", Quality: "ok"}, {Code: "8462-4", Value: "82", Unit: "mm[Hg]", Quality: "ok", Doubt: base64.StdEncoding.EncodeToString(drawn)}}})
+		Values: []exam.Value{{Code: "8480-6", Value: "128", Unit: "mm[Hg]", Quality: "ok"}, {Code: "8462-4", Value: "82", Unit: "mm[Hg]", Quality: "ok", Doubt: base64.StdEncoding.EncodeToString(drawn[:])}}})
 	if err != nil {
 		return err
 	}
 	c.Writes = []protocol.Write{{Ref: protocol.Ref{Kind: exam.KindObservation, ID: c.Rev(0).ID()}, Subject: person,
 		Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Value: value}}
+	if s.Padding > 0 {
+		random := make([]byte, s.Padding)
+		_, _ = rand.Read(random) // does not fail
+		padding := c.Writes[0]
+		padding.Ref = protocol.Ref{Kind: "padding", ID: c.Rev(1).ID()}
+		padding.Value = append(base64.StdEncoding.AppendEncode([]byte(`{"random":"`), random), `"}`...)
+		c.Writes = append(c.Writes, padding)
+	}
 	return nil
 }
 
