@@ -112,7 +112,7 @@ clinic: ## random clinic days beside an independent count of money and goods, fo
 	@$(GO) run ./cmd/sandbox/clinic/run -seeds "$(or $(SEEDS),1-20)" -visits "$(or $(VISITS),30)"
 
 # BENCH=aged scales tables, log and budgets down by SCALE, unless GB= asks for a store of real tables.
-SCALED = $(if $(filter aged,$(BENCH)),$(if $(GB),,-ldflags=-X=xiangyi/replication/store.scaleDown=$(or $(SCALE),2048)))
+SCALED = $(if $(filter aged,$(BENCH)),$(if $(GB),,-ldflags=-X=xiangyi/replication/store.scaleDown=$(or $(SCALE),4096)))
 
 bench: ## one JSON object a line; BENCH=edge for one family, BENCH=long for the long forms, BENCH=small as a test
 	$(GO) run $(SCALED) ./cmd/bench -family "$(BENCH)"
