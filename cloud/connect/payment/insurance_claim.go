@@ -270,6 +270,9 @@ func (j *claimant) estimate(ctx context.Context, o *provider.Order) error {
 	if err != nil {
 		return errors.Join(err, j.save(ctx, c.Stage, c.Message, step))
 	}
+	if j.payment.EstimateOf != "" {
+		step.Payment = new(j.draftResult())
+	}
 	return j.save(ctx, service.ClaimEstimated, "", step)
 }
 

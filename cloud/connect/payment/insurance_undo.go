@@ -35,7 +35,11 @@ func (j *claimant) undo(ctx context.Context) error {
 	default:
 		return nil
 	}
-	return j.reach(ctx, service.ClaimClear)
+	var step service.ClaimStep
+	if p := &j.payment; p.EstimateOf != "" && !p.Open() { // nothing else is left to do, so one Change ends both
+		step.Payment = &service.Result{Number: p.Number, Method: p.Method, State: care.PaymentClosed}
+	}
+	return j.save(ctx, service.ClaimClear, "", step)
 }
 
 // withdraw takes back the fee lines and the registration. Both name what they cancel, so a repeat is at worst refused.

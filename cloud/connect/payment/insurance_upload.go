@@ -37,7 +37,7 @@ var (
 	errUndated  = protocol.Refuse("lot-undated", "有药品批号缺少生产日期，追溯码暂未上传。请在“医保对码”里补上")
 )
 
-// advanceUpload sends one part. A part that lacks a code or date waits, and holds up no other.
+// advanceUpload sends the next parts. A part that lacks a code or date waits, and holds up no other.
 func (c *channel) advanceUpload(ctx context.Context, at protocol.Ref) error {
 	u := &uploader{channel: c}
 	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
@@ -57,9 +57,9 @@ func (c *channel) advanceUpload(ctx context.Context, at protocol.Ref) error {
 	for i, part := range u.parts {
 		switch {
 		case slices.Contains(u.upload.Parts, i):
-		case part.NationalCode == "" || part.DispenserNumber == "" || u.caller.Institution == "":
+		case u.unmapped(&part):
 			lack = errUnmapped
-		case part.Made == "" && part.Lot != "":
+		case lacksDate(&part):
 			lack, undated = errUndated, service.LotKey(part.Code, part.Lot)
 		default:
 			u.upload.Part = i
@@ -72,6 +72,12 @@ func (c *channel) advanceUpload(ctx context.Context, at protocol.Ref) error {
 	u.upload.Undated, u.upload.Done = undated, lack == nil
 	return u.save(ctx, "")
 }
+
+func (u *uploader) unmapped(part *nhsa.Sale) bool {
+	return part.NationalCode == "" || part.DispenserNumber == "" || u.caller.Institution == ""
+}
+
+func lacksDate(part *nhsa.Sale) bool { return part.Made == "" && part.Lot != "" }
 
 // sendPart deletes a part whose reply was lost before it sends it again.
 func (u *uploader) sendPart(ctx context.Context, part nhsa.Sale) error {
@@ -88,11 +94,16 @@ func (u *uploader) sendPart(ctx context.Context, part nhsa.Sale) error {
 	if err != nil {
 		return err
 	}
+	return u.send(ctx, part, request)
+}
+
+// send stores a call's message ID, makes the call and stores its outcome.
+func (u *uploader) send(ctx context.Context, part nhsa.Sale, request *nhsa.Request[struct{}]) error {
 	u.upload.Message = request.ID
 	if err := u.save(ctx, ""); err != nil {
 		return err
 	}
-	_, err = request.Send(ctx)
+	_, err := request.Send(ctx)
 	u.upload.Message = ""
 	switch words, final := finalAnswer(err); {
 	case final:
@@ -104,7 +115,23 @@ func (u *uploader) sendPart(ctx context.Context, part nhsa.Sale) error {
 	}
 	u.upload.Parts, u.upload.Undated = append(u.upload.Parts, u.upload.Part), ""
 	u.upload.Done = len(u.upload.Parts) == len(u.parts)
-	return u.save(ctx, "")
+	next := u.upload.Part + 1
+	if !u.sendable(next) {
+		return u.save(ctx, "")
+	}
+	// The step that announces the next part also records this one, which saves a Change.
+	if request, err = u.National.ReportSale(ctx, u.caller, u.parts[next]); err != nil {
+		return errors.Join(err, u.save(ctx, ""))
+	}
+	u.upload.Part = next
+	return u.send(ctx, u.parts[next], request)
+}
+
+func (u *uploader) sendable(i int) bool {
+	if i >= len(u.parts) || slices.Contains(u.upload.Parts, i) {
+		return false
+	}
+	return !u.unmapped(&u.parts[i]) && !lacksDate(&u.parts[i])
 }
 
 // describe fills in the parts, unless the upload has to wait.
