@@ -111,7 +111,7 @@ func (b browser) await(condition string) {
 	b.t.Helper()
 	defer func() {
 		if b.t.Failed() {
-			b.t.Log(webtest.Eval[string](b.t, b.tab, `document.querySelector('main').innerText`))
+			b.t.Log(webtest.Eval[string](b.t, b.tab, `[location, window.pc?.iceConnectionState, __blocked, document.body.innerText].join('\n')`))
 		}
 	}()
 	eventually(b.t, condition, func() bool { return b.number(condition) != 0 })

@@ -43,22 +43,27 @@ func TestCallRecoversFromADropOfEitherSide(t *testing.T) {
 		// Neither page may wait for a request or a heartbeat to time out, which takes longer than the drop.
 		c.dropped.number(`AbortController.prototype.abort = () => {}`)
 		links[c.dropped].rate.Store(0)
-		over := time.After(10 * time.Second)
+		cut := time.Now()
 		c.dropped.shows("reconnecting")
+		t.Logf("the dropped side was told after %.1f s", time.Since(cut).Seconds())
 		c.other.shows("left")
+		t.Logf("both were told after %.1f s", time.Since(cut).Seconds())
 		if f.finishedStreams() > 0 && c.dropped == mobile {
 			t.Error("the other side was told only when the relay had given up")
 		}
-		<-over
+		time.Sleep(10*time.Second - time.Since(cut))
 		links[c.dropped].rate.Store(10e6)
+		restored := time.Now()
 		talk()
+		t.Logf("they talked again %.1f s after the drop", time.Since(restored).Seconds())
 	}
 
 	f.relay.Close()
+	id := f.segments()[0].Call
 	var streams []consult.CallStream
 	lengths := map[care.ID]int64{}
 	f.county.Look(func(r protocol.Reader) (err error) {
-		streams, err = consult.CallStreams(r, f.segments()[0].Call)
+		streams, err = consult.CallStreams(r, id)
 		return err
 	})
 	for _, s := range streams {

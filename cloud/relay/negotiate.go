@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/pion/ice/v4"
 	"github.com/pion/interceptor"
@@ -27,6 +28,9 @@ const (
 const (
 	socketBuffer  = 4 << 20
 	resendPackets = 256 // of each video track: several seconds
+
+	// Even a muted browser sends a connectivity check every 2.5 s. pion's default for an ICE-lite agent is 10 s.
+	disconnectedAfter = 5 * time.Second
 )
 
 var (
@@ -56,6 +60,7 @@ func (r *Relay) listenMedia(ip net.IP) error {
 
 	settings := webrtc.SettingEngine{LoggerFactory: noLogs}
 	settings.SetLite(true)
+	settings.SetICETimeouts(disconnectedAfter, 25*time.Second, time.Second) // then until it fails; how often it is checked
 	settings.SetICEUDPMux(mux)
 	settings.SetNetworkTypes([]webrtc.NetworkType{webrtc.NetworkTypeUDP4})
 	settings.SetIncludeLoopbackCandidate(ip.IsLoopback())

@@ -78,7 +78,7 @@ func (p *party) stateChanged(state webrtc.PeerConnectionState) {
 	case webrtc.PeerConnectionStateConnected:
 		p.connected.Store(true)
 		p.relay.startRecording(p.room)
-	case webrtc.PeerConnectionStateDisconnected: // silent for five seconds: the others are told, and it keeps its seat
+	case webrtc.PeerConnectionStateDisconnected: // the others are told, and it keeps its seat
 		p.connected.Store(false)
 	case webrtc.PeerConnectionStateFailed, webrtc.PeerConnectionStateClosed:
 		p.leave()
