@@ -25,13 +25,14 @@ func (s *Server) browser(r *http.Request, who web.Session) screen.Browser {
 	return b
 }
 
-// sentCookie tells draft.js which action was accepted, so that it drops the draft only then.
-const sentCookie = "xiangyi-sent"
+// sentCookiePrefix and an action's name make the cookie that tells draft.js to drop that action's submitted draft.
+// Each action has its own, because a page can post a read receipt before the next page has loaded.
+const sentCookiePrefix = "xiangyi-sent-"
 
 func (s *Server) notingAcceptance(w http.ResponseWriter, action string) http.ResponseWriter {
 	return &interceptor{ResponseWriter: w, inspect: func(status int) bool {
 		if status == http.StatusSeeOther && !strings.HasPrefix(w.Header().Get("Location"), signInPath) {
-			http.SetCookie(w, &http.Cookie{Name: sentCookie, Value: action, Path: "/",
+			http.SetCookie(w, &http.Cookie{Name: sentCookiePrefix + action, Value: "1", Path: "/",
 				Secure: s.Sessions.Secure, SameSite: http.SameSiteLaxMode})
 		}
 		return true

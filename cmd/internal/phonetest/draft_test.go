@@ -76,3 +76,34 @@ func TestDraftOutlivesTheSessionForItsWriterOnly(t *testing.T) {
 	kiosk.Open(askPath)
 	p.holdsText("")
 }
+
+// On a slow line the page that was sent stays open for seconds, and may report a message as read meanwhile.
+func TestDraftGoesWhenSentAlthoughAReadReceiptFollows(t *testing.T) {
+	tab := webtest.Browser(t, width, height)
+	p := &phone{county: newCounty(t), Engine: webtest.Chromium{Tab: tab}}
+	p.open(askPath)
+	p.signIn(p.mother)
+	p.write("text", "最近睡不好")
+	p.agree()
+	p.says("是谁不舒服")
+	p.open("/consult/mine")
+	p.tap("图文问诊")
+
+	p.write("text", "已经三天了")
+	accepted := webtest.Eval[bool](t, tab, `(async () => {
+		const form = document.getElementById('compose'), { key, case: id } = form.elements;
+		const post = async (url, body) => (await fetch(url, { method: 'POST', body, redirect: 'manual' })).type === 'opaqueredirect';
+		const entries = document.querySelector('[id^=entry-]').id.slice('entry-'.length);
+		form.dispatchEvent(new Event('submit'));
+		return await post(form.action, new FormData(form)) &&
+			await post('/do/consult.read', new URLSearchParams({ key: key.value, case: id.value, entries }));
+	})()`)
+	if !accepted {
+		t.Fatal("the message or the receipt was refused")
+	}
+	p.open(p.value("location.pathname"))
+	p.says("已经三天了")
+	if text := p.value(`document.querySelector('#compose textarea').value`); text != "" {
+		t.Errorf("the box still holds %q", text)
+	}
+}

@@ -98,7 +98,9 @@ func newUploader(t *testing.T) uploader {
 	proxy := httputil.NewSingleHostReverseProxy(origin)
 	proxy.ErrorHandler = func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) }
 	u := uploader{p, tab, &badLine{county: proxy}}
-	server := httptest.NewServer(u.line)
+	server := httptest.NewUnstartedServer(u.line)
+	server.Config.SetKeepAlivesEnabled(false) // after a reset, Chromium repeats a form on each of its idle connections
+	server.Start()
 	t.Cleanup(func() { server.CloseClientConnections(); server.Close() })
 	p.origin = server.URL
 	p.open(askPath)

@@ -8,7 +8,7 @@
   const { owner, restored } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
   const [account, person] = (owner ?? '').split('.');
   const storageKey = 'xiangyi-drafts';
-  const sentCookie = 'xiangyi-sent'; // the host names the action that it last accepted
+  const sentCookiePrefix = 'xiangyi-sent-'; // followed by an action that the host has accepted
   const lifetimeMs = 24 * 3600 * 1000;
 
   /** @typedef {{account: string, action: string, text: string, at: number, sending?: boolean}} Draft */
@@ -23,11 +23,12 @@
     } catch { /* the form works without it */ }
   }
 
-  const sent = document.cookie.split('; ').find((c) => c.startsWith(`${sentCookie}=`))?.split('=')[1];
-  if (sent) document.cookie = `${sentCookie}=; path=/; max-age=0`;
+  const sent = document.cookie.split('; ').map((c) => c.split('=')[0]).filter((c) => c.startsWith(sentCookiePrefix));
+  for (const name of sent) document.cookie = `${name}=; path=/; max-age=0`;
   update((drafts) => {
     for (const [key, d] of Object.entries(drafts)) {
-      if (d.account !== account || Date.now() - d.at > lifetimeMs || (d.sending && d.action === `/do/${sent}`)) delete drafts[key];
+      const accepted = d.sending && sent.includes(d.action.replace('/do/', sentCookiePrefix));
+      if (accepted || d.account !== account || Date.now() - d.at > lifetimeMs) delete drafts[key];
     }
   });
 
