@@ -21,10 +21,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/picture"
 	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
 )
 
 // fault is what the line does to a form.
@@ -272,4 +275,28 @@ func TestUploadKeepsItsFilesThroughARefusalAndASignIn(t *testing.T) {
 	u.send()
 	u.until(`document.querySelector('section.emergency')`)
 	u.judge("upload-emergency")
+}
+
+func TestUploadOnTheDeskAndInThePortal(t *testing.T) {
+	tab, c := webtest.Browser(t, width, height), newCounty(t)
+	const id = "case1"
+	villageDoctor := caretest.Staff("vd1", care.Doctor)
+	c.centre.Seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "林村医", Roles: []care.Role{care.Doctor}})
+	c.centre.Seed(consult.Ref(id), c.mother.ID, &consult.Case{
+		ID: id, Type: consult.Question, Person: c.mother.ID, Site: "v01", Terms: "1", Doctor: doctor.ID,
+		State: consult.Active, At: c.Now(), Queued: c.Now(), Accepted: c.Now(), Answered: c.Now(),
+	})
+	c.Settle()
+	sites := c.pages()
+	sites.Blobs = c.blobs
+	for channel, who := range map[care.Channel]care.Actor{care.Desk: villageDoctor, care.Portal: doctor} {
+		b := sites.Serve(t, tab, pagetest.On(channel, screen.Chinese), who)
+		b.Open("/consult/case/" + id)
+		u := uploader{phone: &phone{county: c, Engine: webtest.Chromium{Tab: b.Tab}}, tab: b.Tab}
+		u.write("text", "请看这张照片")
+		u.choose("report.jpg", sidewaysPhoto(t))
+		webtest.Follow(t, b.Tab, `document.querySelector('#compose .send button').click()`)
+		u.until(`document.querySelector('#timeline img')?.naturalHeight === 1600`)
+		u.holdsText("")
+	}
 }
