@@ -34,12 +34,16 @@ import (
 
 var panel = screen.Metric{WidthPx: 1080, WidthMM: 398}
 
-// spy lets the test read the page's connection, and move its clock forward.
+// spy lets the test read the page's connection, and move its clock forward. inbound sums a counter over all of the
+// page's connections, since a busy machine can make it reconnect.
 const spy = `window.RTCPeerConnection = class extends RTCPeerConnection { constructor(c) { super(c); window.pc = this; } };
 	window.skew = 0; const realNow = performance.now.bind(performance); performance.now = () => realNow() + skew;
 	window.stats = async (type) => [...(await pc.getStats()).values()].filter((s) => s.type.endsWith(type));
-	window.inbound = async (kind, key) =>
-		(await stats('inbound-rtp')).reduce((n, s) => n + (s.type === 'inbound-rtp' && s.kind === kind && s[key] || 0), 0);`
+	const latest = new Map();
+	window.inbound = async (kind, key) => {
+		for (const s of await stats('inbound-rtp')) if (s.type === 'inbound-rtp') latest.set(s.ssrc, s);
+		return [...latest.values()].reduce((n, s) => n + (s.kind === kind && s[key] || 0), 0);
+	};`
 
 // serve starts one channel with a user signed in.
 func (f *fixture) serve(channel care.Channel, who care.Actor, transport call.Transport, adjust func(*screen.Chrome)) string {
@@ -122,6 +126,22 @@ func (b browser) shows(state string) {
 	b.await(`document.querySelector('[data-when="` + state + `"]').checkVisibility()`)
 }
 
+// exchangeVideo waits until each browser has decoded ten more frames. A busy machine looks like a slow line, so it turns
+// video on again wherever the page has stopped it.
+func exchangeVideo(t *testing.T, browsers ...browser) {
+	t.Helper()
+	const frames = `await inbound('video', 'framesDecoded')`
+	for _, viewer := range browsers {
+		before := viewer.number(frames)
+		eventually(t, "video", func() bool {
+			for _, b := range browsers {
+				b.number(`document.querySelector('[data-when="video-off"]').hidden || document.getElementById('call-video').click()`)
+			}
+			return viewer.number(frames) > before+10
+		})
+	}
+}
+
 // submit posts the page's form as its first button would, and opens the page that follows.
 func (b browser) submit() {
 	webtest.Open(b.t, b.tab, webtest.Eval[string](b.t, b.tab, `(async () => {
@@ -166,12 +186,13 @@ func TestBrowsersHoldARecordedCall(t *testing.T) {
 	f.enter(portal, f.serve(care.Portal, doctor, f.from(protocol.County), nil), "portal", webtest.Limits{})
 	for _, b := range []browser{kiosk, portal} {
 		b.shows("talking")
-		b.await(`await inbound('video', 'framesDecoded') > 10 && await inbound('audio', 'totalAudioEnergy') > 0`)
+		b.await(`await inbound('audio', 'totalAudioEnergy') > 0`)
 		b.await(`(await stats('-candidate')).every((c) => c.address === '127.0.0.1')`)
 	}
 	kiosk.check("kiosk-call", webtest.Elder)
 	portal.check("portal-call", webtest.Limits{})
 
+	exchangeVideo(t, kiosk, portal)
 	link.rate.Store(100_000)
 	slowed := time.Now()
 	kiosk.shows("slow")
@@ -191,11 +212,7 @@ func TestBrowsersHoldARecordedCall(t *testing.T) {
 	}
 
 	link.rate.Store(10e6)
-	kiosk.number(`document.getElementById('call-video').click()`)
-	for _, b := range []browser{kiosk, portal} {
-		const frames = `await inbound('video', 'framesDecoded')`
-		b.await(fmt.Sprint(frames, " > ", b.number(frames)+10))
-	}
+	exchangeVideo(t, kiosk, portal)
 
 	link.rate.Store(0)
 	kiosk.shows("reconnecting")
