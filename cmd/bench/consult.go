@@ -13,18 +13,21 @@ import (
 	"xiangyi/cmd/sandbox/stand"
 )
 
-// inSandbox runs a measurement in a new sandbox county.
+// startLimit is for starting and seeding a county, which in CI shares two cores with other steps.
+const startLimit = 10 * time.Minute
+
+// inSandbox runs a measurement, for at most limit, in a new sandbox county.
 func (r *run) inSandbox(limit time.Duration, measure func(context.Context, *sandbox.County) error) (err error) {
 	bin, err := programs.Tested(r.ctx)
 	if err != nil {
 		return err
 	}
-	c, err := sandbox.Open(sandbox.Options{Dir: filepath.Join(r.dir, "county"), Bin: bin})
+	c, err := sandbox.Open(sandbox.Options{Dir: filepath.Join(r.dir, "county"), Bin: bin, Nodes: sized(r, 1, 3, 3)})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	ctx, cancel := context.WithTimeout(r.ctx, limit)
+	ctx, cancel := context.WithTimeout(r.ctx, startLimit)
 	defer cancel()
 	if err := c.Start(); err != nil {
 		return err
@@ -35,6 +38,8 @@ func (r *run) inSandbox(limit time.Duration, measure func(context.Context, *sand
 	if err := c.Seeded(ctx); err != nil {
 		return err
 	}
+	ctx, stop := context.WithTimeout(r.ctx, limit)
+	defer stop()
 	return measure(ctx, c)
 }
 

@@ -30,6 +30,14 @@ const pressSend = `.then((photo) => {
 // consultPhoto measures a 12-megapixel photo of a report from the phone's page in Chromium to the doctor, at 256 kbit/s
 // with 100 ms each way.
 func consultPhoto(r *run) error {
+	browser, stop := chromedp.NewExecAllocator(r.ctx, chromedp.ExecPath(os.Getenv("CHROMIUM")),
+		chromedp.Headless, chromedp.NoSandbox, chromedp.Flag("disable-background-networking", true))
+	defer stop()
+	tab, closeTab := chromedp.NewContext(browser)
+	defer closeTab()
+	if err := chromedp.Do(tab); err != nil {
+		return fmt.Errorf("start Chromium (install the package chromium, or name one in CHROMIUM): %w", err)
+	}
 	return r.inSandbox(4*time.Minute, func(ctx context.Context, c *sandbox.County) error {
 		county := func() []string { return []string{string(c.Plan.Nodes[0].Phone)} }
 		uplink, err := line.Open("127.0.0.1:0", county, line.Settings{Rate: 256_000, Delay: 100 * time.Millisecond})
@@ -37,11 +45,7 @@ func consultPhoto(r *run) error {
 			return err
 		}
 		defer uplink.Close()
-		ctx, stop := chromedp.NewExecAllocator(ctx, chromedp.ExecPath(os.Getenv("CHROMIUM")),
-			chromedp.Headless, chromedp.NoSandbox, chromedp.Flag("disable-background-networking", true))
-		defer stop()
-		tab, closeTab := chromedp.NewContext(ctx)
-		defer closeTab()
+		defer context.AfterFunc(ctx, closeTab)()
 		var size float64
 		var before int64
 		took, err := episode.PhotoLatency(ctx, c, func(path string, cookies []*http.Cookie) (err error) {

@@ -24,6 +24,16 @@ func selected(selection, name string) bool {
 	return strings.HasPrefix(selection, name)
 }
 
+// asPart skips a measurement if PART names another one.
+func asPart(name string, measure func(*run) error) func(*run) error {
+	return func(r *run) error {
+		if only := os.Getenv("PART"); only != "" && only != name {
+			return nil
+		}
+		return measure(r)
+	}
+}
+
 // measureAll runs the selected families, and goes on after one that fails. The error names all that failed.
 // A missed target is no error, since it depends on the machine.
 func measureAll(ctx context.Context, all []family, targets map[string][]target, selection string, log io.Writer) error {
