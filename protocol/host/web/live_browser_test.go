@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"fmt"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -23,13 +24,18 @@ import (
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
 
-// lanName stands for a LAN address. Unlike 127.0.0.1, it is not a secure context.
-const lanName = "station.test"
-
+// lanBrowser resolves every name under .test to the loopback address. Like a LAN address, and unlike 127.0.0.1, such a
+// name is not a secure context.
 func lanBrowser(t *testing.T) webtest.Tab {
-	return webtest.Browser(t, 1080, 900, chromedp.Flag("host-resolver-rules", "MAP "+lanName+" 127.0.0.1"),
-		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-popup-blocking", true),
-		chromedp.Flag("no-proxy-server", true), chromedp.Flag("autoplay-policy", "no-user-gesture-required"))
+	return webtest.Browser(t, 1080, 900,
+		chromedp.Flag("host-resolver-rules", "MAP *.test 127.0.0.1"),
+		chromedp.Flag("no-proxy-server", true),
+		chromedp.Flag("disable-background-networking", true),
+		chromedp.Flag("disable-extensions", true),
+		chromedp.Flag("autoplay-policy", "no-user-gesture-required"),
+		// Hidden tabs keep their CPU priority and share processes. Their timers are still throttled.
+		chromedp.Flag("disable-renderer-backgrounding", true),
+		chromedp.Flag("renderer-process-limit", "2"))
 }
 
 // Scripts that run before a page's own.
@@ -39,6 +45,9 @@ const (
 		AudioBufferSourceNode.prototype.start = () => { window.bells++; };`
 	stopHiddenTimers = `if (document.hidden) window.setTimeout = window.setInterval = () => 0;`
 )
+
+// stopIdleTimer keeps a page from signing out after the notebook's minute, which it counts on the real clock.
+const stopIdleTimer = `(document.querySelector('idle-timer')?.remove(), true)`
 
 const notCurrent = `document.querySelector('#not-current')`
 
@@ -64,7 +73,8 @@ func newLine(t *testing.T, host *web.Host) *line {
 		host.ServeHTTP(w, r)
 	}))
 	t.Cleanup(func() { host.Close(); server.CloseClientConnections(); server.Close() })
-	l.url = strings.Replace(server.URL, "127.0.0.1", lanName, 1)
+	port := server.Listener.Addr().(*net.TCPAddr).Port
+	l.url = fmt.Sprintf("http://station-%d.test:%d", port, port) // ports of one name would share their cookies
 	return l
 }
 
@@ -139,9 +149,12 @@ func answering(status int) http.HandlerFunc {
 	}
 }
 
+// patience is how long one step may take on a busy machine.
+const patience = time.Minute
+
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(4 * time.Minute); !holds(); time.Sleep(10 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); !holds(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatalf("never: %s", what)
 		}
@@ -194,9 +207,9 @@ func TestTwelveTabsShareOneStreamAndRing(t *testing.T) {
 			load(t, l.url+screen.Page{}.Asset("pinyin-LICENSE.txt"), front) // only tabs that nobody has viewed remain
 			sites.Station.Do(care.Actor{Role: care.Visitor, Terminal: "kiosk-1"}, "identity.call", map[string]string{"path": "/"})
 			for _, tab := range tabs {
-				webtest.Await(t, tab, `document.querySelector('.alarm')?.textContent.includes('有人呼叫村医') && bells > 0`)
+				awaitParsed(t, tab, `document.querySelector('.alarm')?.textContent.includes('有人呼叫村医') && bells > 0`)
 			}
-			webtest.Await(t, tabs[0], "bells > 1")
+			awaitParsed(t, tabs[0], "bells > 1")
 			if n := l.open.Load(); n > 1 {
 				t.Errorf("%d streams are open", n)
 			}
@@ -206,42 +219,68 @@ func TestTwelveTabsShareOneStreamAndRing(t *testing.T) {
 
 func TestBrokenStreamRecovers(t *testing.T) {
 	browser := lanBrowser(t)
+	var running sync.WaitGroup // the channels mostly wait for retries, so more of them run at once than -parallel allows
+	defer running.Wait()
 	for _, channel := range []care.Channel{care.Desk, care.Portal, care.Kiosk, care.Phone} {
-		t.Run(string(channel), func(t *testing.T) {
-			tab := webtest.Window(t, browser, 1080, 900)
-			if channel == care.Phone {
-				beforeLoad(t, tab, likeIOS14)
+		running.Go(func() { t.Run(string(channel), func(t *testing.T) { recoverFromFaults(t, browser, channel) }) })
+	}
+}
+
+func recoverFromFaults(t *testing.T, browser webtest.Tab, channel care.Channel) {
+	tab := webtest.Window(t, browser, 1080, 900)
+	if channel == care.Phone {
+		beforeLoad(t, tab, likeIOS14)
+	}
+	d, l := notebookOn(t, tab, channel)
+	l.set(reset) // the page's first request fails
+	webtest.Open(t, tab, l.url+"/notebook")
+	webtest.Eval[bool](t, tab, stopIdleTimer)
+	for i, fault := range []http.HandlerFunc{
+		reset,
+		silent,
+		answering(http.StatusTooManyRequests),
+		answering(http.StatusBadGateway),
+		answering(http.StatusOK), // a captive portal
+	} {
+		before, note := l.failed.Load(), fmt.Sprint("note ", i)
+		l.mute.Store(i == 1)
+		l.set(fault)
+		webtest.Await(t, tab, notCurrent)
+		eventually(t, "a retry", func() bool { return l.failed.Load() > before })
+		d.write(note)
+		if i == 0 {
+			picture(t, tab, string(channel))
+			webtest.Eval[bool](t, tab, `window.axe || __axe(), true`)
+			const violations = `axe.run('#not-current', {preload: false}).then((r) => r.violations.map((v) => v.id))`
+			if found := webtest.Eval[[]string](t, tab, violations); len(found) > 0 {
+				t.Errorf("axe: %q", found)
 			}
-			d, l := notebookOn(t, tab, channel)
-			l.set(reset) // the page's first request fails
-			webtest.Open(t, tab, l.url+"/notebook")
-			for i, fault := range []http.HandlerFunc{
-				reset,
-				silent,
-				answering(http.StatusTooManyRequests),
-				answering(http.StatusBadGateway),
-				answering(http.StatusOK), // a captive portal
-			} {
-				before, note := l.failed.Load(), fmt.Sprint("note ", i)
-				l.mute.Store(i == 1)
-				l.set(fault)
-				webtest.Await(t, tab, notCurrent)
-				eventually(t, "a retry", func() bool { return l.failed.Load() > before })
-				d.write(note)
-				if i == 0 {
-					picture(t, tab, string(channel))
-					webtest.Eval[bool](t, tab, `window.axe || __axe(), true`)
-					const violations = `axe.run('#not-current', {preload: false}).then((r) => r.violations.map((v) => v.id))`
-					if found := webtest.Eval[[]string](t, tab, violations); len(found) > 0 {
-						t.Errorf("axe: %q", found)
-					}
-				}
-				l.set(nil)
-				webtest.Await(t, tab, shows(note)+" && !"+notCurrent)
+		}
+		l.set(nil)
+		webtest.Await(t, tab, shows(note)+" && !"+notCurrent)
+	}
+	if blocked := webtest.Blocked(t, tab); len(blocked) > 0 {
+		t.Errorf("blocked: %q", blocked)
+	}
+}
+
+func TestNavigationLeavesNoStreamOpen(t *testing.T) {
+	browser := lanBrowser(t)
+	for name, script := range map[string]string{"shared worker": "", "no shared worker": likeIOS14} {
+		t.Run(name, func(t *testing.T) {
+			tab := webtest.Window(t, browser, 800, 600)
+			beforeLoad(t, tab, script)
+			_, l := notebookOn(t, tab, care.Desk)
+			const current = `document.getElementById('stream').dataset.current === 'true'`
+			for i := range 7 { // one more than the browser has connections
+				load(t, fmt.Sprint(l.url, "/notebook?n=", i), tab)
+				webtest.Await(t, tab, current)
+				eventually(t, "one stream", func() bool { return l.open.Load() == 1 })
 			}
-			if blocked := webtest.Blocked(t, tab); len(blocked) > 0 {
-				t.Errorf("blocked: %q", blocked)
-			}
+			webtest.Eval[bool](t, tab, `history.back(), true`)
+			webtest.Await(t, tab, `location.search === '?n=5' && `+current)
+			webtest.Open(t, tab, "about:blank")
+			eventually(t, "no stream", func() bool { return l.open.Load() == 0 })
 		})
 	}
 }
@@ -257,13 +296,16 @@ func TestVisiblePagesUpdateAndHiddenOnesCatchUp(t *testing.T) {
 	d, l := notebookOn(t, first, care.Desk)
 	second, hidden := webtest.Window(t, first, 800, 600), backgroundTab(t, first)
 	load(t, l.url+"/notebook", first, second, hidden)
+	for _, tab := range []webtest.Tab{first, second, hidden} {
+		webtest.Eval[bool](t, tab, stopIdleTimer)
+	}
 	d.write("headache")
 	webtest.Await(t, first, shows("headache"))
 	webtest.Await(t, second, shows("headache"))
 	eventually(t, "one stream", func() bool { return l.open.Load() == 1 })
-	webtest.Await(t, hidden, notCurrent+" && !"+shows("headache"))
+	awaitParsed(t, hidden, notCurrent+" && !"+shows("headache"))
 	bringToFront(t, hidden)
-	webtest.Await(t, hidden, shows("headache")+" && !"+notCurrent)
+	awaitParsed(t, hidden, shows("headache")+" && !"+notCurrent)
 }
 
 func TestRepaintKeepsTextFocusAndScroll(t *testing.T) {
@@ -323,10 +365,11 @@ func TestEndOfSessionClearsEveryTab(t *testing.T) {
 			for _, tab := range []webtest.Tab{first, second} {
 				beforeLoad(t, tab, c.browser)
 				load(t, l.url+"/notebook", tab)
-				webtest.Await(t, tab, shows("headache"))
+				awaitParsed(t, tab, shows("headache"))
 			}
+			webtest.Eval[bool](t, second, stopIdleTimer)
 			c.end(t, d, l, first)
-			webtest.Await(t, second, `location.pathname !== '/notebook' && !`+shows("headache"))
+			awaitParsed(t, second, `location.pathname !== '/notebook' && !`+shows("headache"))
 		})
 	}
 }

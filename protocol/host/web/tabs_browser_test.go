@@ -1,10 +1,9 @@
 package web_test
 
 import (
-	"crypto/rand"
+	"context"
 	"fmt"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
@@ -14,48 +13,44 @@ import (
 	"xiangyi/protocol/host/web/webtest"
 )
 
-// backgroundTab opens an empty tab behind another, so that its page is born hidden, as after a middle click. It needs
-// the full Chromium. The tab shares its opener's process: a hidden tab's own would get no CPU on a busy machine.
+// backgroundTab opens an empty tab behind the others, so that its page is born hidden, as after a middle click. It needs
+// the full Chromium.
 func backgroundTab(t *testing.T, of webtest.Tab) webtest.Tab {
 	t.Helper()
-	address := "about:blank#" + rand.Text()
-	webtest.Eval[bool](t, of, fmt.Sprintf("!!window.open(%q)", address))
-	var id target.ID
-	eventually(t, "the tab opens", func() bool {
-		all, err := chromedp.Targets(of)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, info := range all {
-			if info.URL == address {
-				id = info.TargetID
-			}
-		}
-		return id != ""
-	})
-	tab, end := chromedp.NewContext(of, chromedp.WithTargetID(id))
+	params := target.CreateTargetParams{URL: "about:blank", Background: new(true)}
+	created, err := cdp.Call(of, chromedp.FromContext(of).Browser, target.CreateTarget, params)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tab, end := chromedp.NewContext(of, chromedp.WithTargetID(created.TargetID))
 	t.Cleanup(end)
 	if err := chromedp.Do(tab); err != nil {
 		t.Fatal(err)
 	}
-	bringToFront(t, of)
 	webtest.Await(t, tab, "document.hidden")
 	return tab
 }
 
-// load opens an address from within the tabs, which keeps them in their process. Hidden pages load slowly.
+// load opens an address in the tabs at once, and waits until their scripts have run.
 func load(t *testing.T, url string, tabs ...webtest.Tab) {
 	t.Helper()
 	for _, tab := range tabs {
-		webtest.Eval[bool](t, tab, fmt.Sprintf("(window.left = true, location.assign(%q), true)", url))
+		webtest.Eval[bool](t, tab, fmt.Sprintf("(document.left = true, location.assign(%q), true)", url))
 	}
-	for i, tab := range tabs {
-		eventually(t, fmt.Sprintf("tab %d loads", i+1), func() bool {
-			time.Sleep(100 * time.Millisecond)
-			loaded, err := chromedp.Run(tab, chromedp.Evaluate[bool](`!window.left && document.readyState === 'complete'`))
-			return err == nil && loaded // evaluation fails during a navigation
-		})
+	for _, tab := range tabs {
+		awaitParsed(t, tab, `!document.left && performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd`)
 	}
+}
+
+// awaitParsed is webtest.Await for a tab that nobody has viewed, whose load event may not come before it is shown.
+func awaitParsed(t *testing.T, tab webtest.Tab, condition string) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(tab, patience)
+	defer cancel()
+	eventually(t, condition, func() bool {
+		holds, err := chromedp.Run(ctx, chromedp.Evaluate[bool]("!!("+condition+")"))
+		return err == nil && holds // evaluation fails during a navigation
+	})
 }
 
 func bringToFront(t *testing.T, tab webtest.Tab) {
