@@ -28,7 +28,7 @@
 
   /** @type {MessagePort | Worker | undefined} */
   let port;
-  let heard = 0;
+  let watchdog = 0;
   let answered = false; // by the present worker
 
   function report() {
@@ -39,13 +39,28 @@
   /** @param {MessageEvent} message */
   function receive({ data }) {
     if (!link.isConnected) return;
-    heard = performance.now();
+    watch();
     answered = true;
     if (data.session) emit('live:session', data.session);
     if (data.html) emit('live:html', data.html);
     if (data.alarms) emit('live:alarms', data.alarms);
     if (!document.hidden && (data.current || data.failed)) mark(data.current);
     report();
+  }
+
+  /** Replaces a worker that fails to load, or dies with the process of another tab. The timers start anew with each
+   * message, because Chromium runs a hidden tab's repeating timer only once a minute after its fifth run. */
+  function watch() {
+    let overdue = 0;
+    const check = () => {
+      emit('live:alarms', { lost: true });
+      if (!link.isConnected) return;
+      mark(false);
+      if (answered || ++overdue > startChecks) start(mayShare && answered);
+    };
+    clearInterval(watchdog); // also clears a timeout
+    // The further second lets queued messages arrive if the page itself was blocked, as by a print dialog.
+    watchdog = window.setTimeout(() => { watchdog = window.setInterval(check, 1000); }, workerTimeoutMs);
   }
 
   function stop() {
@@ -58,7 +73,7 @@
   /** @param {boolean} shared */
   function start(shared) {
     stop();
-    heard = performance.now();
+    watch();
     answered = false;
     const script = link.dataset.worker ?? '';
     port = (shared && sharedPort(script)) || new Worker(script);
@@ -88,15 +103,4 @@
   document.addEventListener('visibilitychange', visibilityChanged);
   window.addEventListener('pagehide', stop);
   window.addEventListener('pageshow', (event) => { if (event.persisted) start(mayShare); });
-
-  // A worker can fail to load, or die with the process of another tab.
-  let overdue = 0;
-  setInterval(() => {
-    overdue = performance.now() - heard < workerTimeoutMs ? 0 : overdue + 1;
-    if (overdue < 2) return; // the page itself may have been blocked, as by a print dialog
-    emit('live:alarms', { lost: true });
-    if (!link.isConnected) return;
-    mark(false);
-    if (answered || overdue > startChecks) start(mayShare && answered);
-  }, 1000);
 })();
