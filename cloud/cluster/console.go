@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -72,28 +71,12 @@ func (c *consoleState) ask(ctx context.Context, what string, request []byte, ans
 	return protocol.Decode(raw, answer)
 }
 
-// Body can ask only the leader, which has what was sent since its election.
-func (c *consoleState) Body(node string, id care.ID) (content delivery.Content, err error) {
-	if node == c.node.Node() {
-		return c.recorder.Bodies.Read(id)
+// Body reads only this node's disk, since a page never waits for the network.
+func (c *consoleState) Body(node string, id care.ID) (delivery.Content, error) {
+	if node != c.node.Node() {
+		return delivery.Content{}, delivery.ErrOtherNode
 	}
-	leader, _ := c.node.ledger.Leader()
-	if node != leader || c.ask(context.Background(), "message-body", []byte(id), &content) != nil {
-		return content, delivery.ErrOtherNode
-	}
-	if len(content.Data) == 0 {
-		return content, protocol.ErrNotFound
-	}
-	return content, nil
-}
-
-// answerBody runs on the leader. Content that is gone is answered as empty.
-func (c *consoleState) answerBody(id care.ID) ([]byte, error) {
-	content, err := c.recorder.Bodies.Read(id)
-	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
-		return nil, err
-	}
-	return protocol.Encode(&content)
+	return c.recorder.Bodies.Read(id)
 }
 
 // sweepBodies deletes expired and erased content, a minute after the start and then hourly.

@@ -127,8 +127,6 @@ func (n *Node) deeds(ctx context.Context, what string, request []byte) ([]byte, 
 		return n.answerFleet(request)
 	case "gauges":
 		return protocol.Encode(&gaugesAnswer{n.console.recorder.Gauges()})
-	case "message-body":
-		return n.console.answerBody(care.ID(request))
 	case "disk":
 		return n.answerDisk(request)
 	case "nodes":

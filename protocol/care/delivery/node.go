@@ -17,7 +17,7 @@ type Node interface {
 	// Gauges returns the leader's queues as last heard, without I/O. It is nil if they are unknown.
 	Gauges() []Queue
 	// Body returns the content that a node keeps of a message. The error is protocol.ErrNotFound if it is gone, and
-	// ErrOtherNode if that node cannot be asked from here.
+	// ErrOtherNode if that is another node.
 	Body(node string, id care.ID) (Content, error)
 }
 
