@@ -67,21 +67,29 @@ func (l *Ledger) ProveBackup(ctx context.Context, p archive.Place, whole string)
 	if verdict != nil && !errors.Is(verdict, ErrUnsound) {
 		return fmt.Errorf("prove %s: %w", whole, verdict)
 	}
-	mark, outdated := provenEnd, failedEnd
 	if verdict != nil {
-		mark, outdated = failedEnd, provenEnd
+		return errors.Join(verdict, l.MarkFailed(ctx, p, whole))
 	}
+	return l.markBackup(ctx, p, whole, provenEnd, failedEnd)
+}
+
+// MarkFailed marks a full backup as unsound, so that rotation and recovery prefer any other.
+func (l *Ledger) MarkFailed(ctx context.Context, p archive.Place, whole string) error {
+	return l.markBackup(ctx, p, whole, failedEnd, provenEnd)
+}
+
+func (l *Ledger) markBackup(ctx context.Context, p archive.Place, whole, end, outdated string) error {
 	old, err := p.Names(ctx, markerName(whole, outdated))
 	if err != nil {
-		return errors.Join(verdict, err)
+		return err
 	}
 	if err := removeAll(ctx, p, old); err != nil {
-		return errors.Join(verdict, err)
+		return err
 	}
-	return errors.Join(verdict, p.Put(ctx, markerName(whole, mark), func(w io.Writer) error {
+	return p.Put(ctx, markerName(whole, end), func(w io.Writer) error {
 		_, err := fmt.Fprintln(w, l.opts.Now().UTC().Format(time.RFC3339))
 		return err
-	}))
+	})
 }
 
 // TestRestore restores a full backup into a new directory, which it leaves, and audits it. It returns ErrUnsound unless

@@ -203,7 +203,7 @@ func toDo(err error, f *nodeFile) error {
 	case errors.Is(err, ledger.ErrDiverged):
 		advice = "a copy of the county wrote to this place, or the county once went on from an older backup. Decide by the node names and dates which history is the real one, and name its full backup: --in NAME.xyb"
 	case errors.Is(err, ledger.ErrLink), errors.Is(err, ledger.ErrBackup):
-		advice = "name another backup (--in), of another node or an older one, or the last whole one of this chain; xyctl backup prove says which are whole"
+		advice = "name the file before the damaged one, or an older full backup, or another node's (--in NAME); xyctl backup prove --in NAME tests one first"
 	case errors.Is(err, proof.ErrHead), errors.Is(err, ledger.ErrSecrets):
 		advice = "check \"secrets\" in the configuration, and that the backup is this county's"
 	default:

@@ -83,7 +83,10 @@ func (m *Manager) checkSizes(ctx context.Context, c chain) error {
 	for _, size := range byNumber {
 		grown += size
 	}
-	if sizes[c.Made.Whole] != c.Size || grown < c.Grown {
+	if sizes[c.Made.Whole] != c.Size { // with its .proven marker it would outlast a sound backup
+		return errors.Join(errTruncated, m.Ledger.MarkFailed(ctx, m.To, c.Made.Whole))
+	}
+	if grown < c.Grown {
 		return errTruncated
 	}
 	return nil

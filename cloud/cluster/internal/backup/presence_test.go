@@ -54,3 +54,25 @@ func TestSizesAreComparedInABucketToo(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestRotationKeepsASoundBackupInPlaceOfATruncatedOne(t *testing.T) {
+	c := newCounty(t)
+	m := c.manager(c.place)
+	m.Keep, m.Weekly, m.Monthly = 2, 0, 0
+	full := func() string {
+		c.write()
+		made, _, err := m.Request(t.Context(), true, false)
+		c.must(err)
+		return made.Path
+	}
+	sound, truncated := full(), full()
+	c.must(os.Truncate(truncated, 1000))
+	m.checkPresenceIfDue(t.Context())
+	full()
+	if _, err := os.Stat(sound); err != nil {
+		t.Errorf("the sound backup is gone: %v", err)
+	}
+	if _, err := os.Stat(truncated); err == nil {
+		t.Error("the truncated backup is kept")
+	}
+}
