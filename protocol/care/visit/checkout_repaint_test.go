@@ -115,3 +115,24 @@ func TestAReviewAfterTheEstimateBringsTheWholeBillInBrowser(t *testing.T) {
 	d.follow(payButton)
 	shows(t, d.text("main"), "25.60", "已发药")
 }
+
+func TestTheTotalReturnsAfterAFailedQuoteInBrowser(t *testing.T) {
+	d := openDesk(t, webtest.Browser(t, 1366, 768), true, false)
+	d.open("/")
+	d.adultWithCold()
+	d.keys(password)
+	d.follow(signButton)
+	const total = `document.querySelector('.checkout [data-total]').textContent`
+	d.until(`document.querySelector('[name=quote]').value`)
+	want := webtest.Eval[string](t, d.tab, total)
+	webtest.Eval[bool](t, d.tab, `window.online = fetch, window.fetch = () => Promise.reject(new Error('offline')), true`)
+	d.pharmacistApproves(care.ID(d.text(`[name=note]`)))
+	d.untilText("main", "已审核")
+	webtest.Eval[bool](t, d.tab, `document.querySelector('form[data-checkout]').dataset.sale += ' ',
+		document.querySelector('[name=amount]').dispatchEvent(new Event('input', {bubbles: true}))`)
+	d.until(total + ` === '—'`)
+
+	webtest.Eval[bool](t, d.tab, `window.fetch = window.online, true`)
+
+	d.until(total + ` === '` + want + `' && document.querySelector('[name=quote]').value`)
+}

@@ -12,6 +12,7 @@
 
   const pollMs = 400;
   const timeoutMs = 5000;
+  const retryMs = 2000;
   /** @type {(root: ParentNode, selector: string) => any[]} */
   const all = (root, selector) => [...root.querySelectorAll(selector)];
   /** @type {(input?: HTMLInputElement) => number} */
@@ -77,8 +78,11 @@
         recount: String(bill.recount),
       });
       const request = { method: 'POST', body, signal: AbortSignal.timeout(timeoutMs) };
-      const quote = await fetch('/seek', request).then((answer) => answer.json()).catch(() => null);
+      const answer = await fetch('/seek', request).catch(() => null);
+      const quote = await answer?.json().catch(() => null);
       if (question !== questionOf(form)) continue;
+      const unanswered = !answer || answer.status === 429 || answer.status >= 500;
+      if (unanswered) setTimeout(askAgain, retryMs, form);
       if (quote?.digest) {
         all(form, '[name=count]').forEach((field, i) => {
           if (!bill.recount || quote.counts[i] === undefined || field.value === quote.counts[i]) return;
@@ -102,6 +106,14 @@
       form.ariaBusy = null;
       showQuote(form);
     });
+  };
+
+  /** @type {(form: Form) => void} */
+  const askAgain = (form) => {
+    const bill = billOf(form);
+    if (bill.quote || !form.isConnected) return;
+    bill.asked = 'unanswered';
+    total(form);
   };
 
   // A button waits for the quote, which may recount a fee.
