@@ -62,15 +62,23 @@ func countyWorkday(r *run) error {
 			Program:   program,
 			Stations:  cmp.Or(stations, part.stations),
 			Residents: cmp.Or(residents, part.residents),
-			Progress: func(step string) {
-				fmt.Fprintf(os.Stderr, "%6v county %s: %s\n", time.Since(began).Round(time.Second), part.name, step)
-			},
+			Progress:  countyProgress{part.name, began},
 		}
 		if err := part.run(r, o); err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", part.name, err), printNodeWarnings(r.dir))
 		}
 	}
 	return errors.Join(failures...)
+}
+
+// countyProgress prints each step of a part with the elapsed time.
+type countyProgress struct {
+	part  string
+	began time.Time
+}
+
+func (p countyProgress) Finished(step string) {
+	fmt.Fprintf(os.Stderr, "%6v county %s: %s\n", time.Since(p.began).Round(time.Second), p.part, step)
 }
 
 // printNodeWarnings prints the last warnings and errors of each node, whose log is removed with the run's directory.
@@ -121,12 +129,12 @@ func countyDay(r *run, o workday.Options) error {
 	if err := c.Start(r.ctx, 1, opensAt); err != nil {
 		return err
 	}
-	o.Progress("the day begins")
+	o.Progress.Finished("the day begins")
 	figures, err := r.takeDayIn(c)
 	if err != nil {
 		return err
 	}
-	o.Progress("the day is delivered")
+	o.Progress.Finished("the day is delivered")
 	if err := c.Stop(); err != nil {
 		return err
 	}
@@ -138,7 +146,7 @@ func countyDay(r *run, o workday.Options) error {
 		f.Bench = "county.day"
 		r.emit(f)
 	}
-	if err := r.peakHour(c, o.Progress); err != nil {
+	if err := r.peakHour(c, o.Progress.Finished); err != nil {
 		return err
 	}
 	return c.CheckLogs()

@@ -25,7 +25,7 @@ func countyGrowth(r *run, o workday.Options) error {
 			return err
 		}
 		defer c.Close()
-		if err := r.playDays(c, last, o.Progress); err != nil {
+		if err := r.playDays(c, last, o.Progress.Finished); err != nil {
 			return err
 		}
 		counties = append(counties, c)

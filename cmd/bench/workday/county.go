@@ -7,6 +7,7 @@
 package workday
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,9 +34,15 @@ type Options struct {
 	Program   string // the shipped program cloud
 	Stations  int
 	Residents int // of each station
-	Patients  int // the residents of each station who come, in turn; they register by card and consent
+	Patients  int // the residents of each station who come, in turn, and register by card and consent; 0: all
 
-	Progress func(step string) // is told of each finished step of the set-up
+	Progress interface{ Finished(step string) } // is told of each step of the set-up; may be nil
+}
+
+func (o Options) finished(step string) {
+	if o.Progress != nil {
+		o.Progress.Finished(step)
+	}
 }
 
 // County is its nodes, stations, staff and external systems. Its owner starts and stops it from one goroutine.
@@ -57,6 +64,7 @@ type County struct {
 
 // Open founds a county with its residents, lets its stations load them and stock their shelves, and stops it.
 func Open(ctx context.Context, o Options) (*County, error) {
+	o.Patients = cmp.Or(o.Patients, o.Residents)
 	c := &County{founded: time.Now().In(care.Zone)}
 	if err := c.open(ctx, o); err != nil {
 		return nil, errors.Join(fmt.Errorf("set the county up: %w", err), c.Close())
@@ -76,7 +84,7 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 	if err := c.found(ctx, sites, o.Residents-o.Patients, passwords); err != nil {
 		return err
 	}
-	o.Progress("residents imported")
+	o.finished("residents imported")
 	services := demo.WithSigningPasswords(passwords)
 	pages, err := clinic.NewPages(services)
 	if err != nil {
@@ -98,11 +106,11 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 	if err := c.peers.subscribe(ctx); err != nil {
 		return err
 	}
-	o.Progress("the county has reacted to the import")
+	o.finished("the county has reacted to the import")
 	if err := c.eachStation(ctx, func(ctx context.Context, s *station) error { return s.prepare(ctx, o.Patients) }); err != nil {
 		return err
 	}
-	o.Progress("stations loaded")
+	o.finished("stations loaded")
 	if _, err := c.settle(ctx, setupRest); err != nil {
 		return err
 	}
