@@ -71,7 +71,10 @@ func agedYearsOfACounty(r *run) (err error) {
 	if err != nil {
 		return err
 	}
-	return a.play()
+	if err := a.play(); err != nil {
+		return errors.Join(err, printNodeWarnings(r.dir))
+	}
+	return nil
 }
 
 func (a *agedCounty) open() error {

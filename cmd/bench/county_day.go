@@ -84,7 +84,7 @@ func (p countyProgress) Finished(step string) {
 // printNodeWarnings prints the last warnings and errors of each node, whose log is removed with the run's directory.
 func printNodeWarnings(dir string) error {
 	const shown = 10
-	logs, err := filepath.Glob(filepath.Join(dir, "county*", "*.log"))
+	logs, err := filepath.Glob(filepath.Join(dir, "*", "*.log"))
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func printNodeWarnings(dir string) error {
 	return nil
 }
 
-var logWarning = regexp.MustCompile(`.* level=(WARN|ERROR) .*\n`)
+var logWarning = regexp.MustCompile(`(.* level=(WARN|ERROR) |panic: ).*\n`)
 
 // visitsADay is a station's.
 func (r *run) visitsADay() int { return cmp.Or(r.visits, sized(r, 5, 30, 30)) }

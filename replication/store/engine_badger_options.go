@@ -60,8 +60,11 @@ func BulkLoadOptions(dir string) badger.Options {
 // saves 14 % of the disk and half of the index that is read at each start. A read that misses the cache costs 35 µs more.
 func withNodeTables(b badger.Options, total int64) badger.Options {
 	const few, least, largest = 500, 16 << 20, 64 << 20
-	size := min(max(total/few, scaledFile(least)), scaledFile(largest))
-	return b.WithBaseTableSize(size).WithCompression(options.ZSTD).WithBlockSize(16 << 10)
+	size := int64(largest)
+	if total < ScaledDown(few*largest) {
+		size = max(total/few, least)
+	}
+	return b.WithBaseTableSize(scaledFile(size)).WithCompression(options.ZSTD).WithBlockSize(16 << 10)
 }
 
 // smallTable is how large a station's tables are: small while they are few, since memory goes by their size. Each is an open and mapped

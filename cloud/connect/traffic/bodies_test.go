@@ -200,7 +200,10 @@ func TestConsoleSaysWhyABodyCannotBeShown(t *testing.T) {
 	if page := caretest.Show[delivery.ContentPage](w.County(), supervisor, "delivery.content", here); page.Text+page.Response != "MSHMSA" {
 		t.Errorf("shown: %+v", page)
 	}
-	refused(logged("n2"), "content-elsewhere")
+	there := caretest.Show[delivery.ContentPage](w.County(), supervisor, "delivery.content", logged("n2"))
+	if there != (delivery.ContentPage{Elsewhere: "n2"}) {
+		t.Errorf("content on another node: %+v", there)
+	}
 	must(t, os.RemoveAll(r.Bodies.Dir))
 	refused(here, "content-gone")
 	w.Advance(delivery.BodyRetention + time.Minute)

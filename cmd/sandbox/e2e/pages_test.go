@@ -198,7 +198,8 @@ func (k *walk) through(t *testing.T, limits webtest.Limits, who string, also ...
 		}
 		for _, l := range found {
 			queue = append(queue, l.To)
-			if k.pattern(l.To) == "" && !download(l.To) && l.To != "/help" { // package help tests its own pages
+			hostsOwn := l.To == "/help" || k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
+			if k.pattern(l.To) == "" && !download(l.To) && !hostsOwn {
 				t.Errorf("%s: %q leads to %s, where no page is", address, l.Words, l.To)
 			}
 		}
@@ -235,7 +236,7 @@ func (k *walk) visit(t *testing.T, address, pattern string, limits webtest.Limit
 	k.judged[pattern], k.opened[pattern] = true, address
 	k.judge(t, address, limits)
 	k.tab.picture(t, strings.Join([]string{string(k.channel), who, strings.Trim(pattern, "/{}$")}, "-"))
-	if k.channel != care.Kiosk && slices.Contains(dailyPages, pattern) {
+	if (k.channel == care.Desk || k.channel == care.Portal) && slices.Contains(dailyPages, pattern) {
 		k.tab.checkScaledLayout(t, address)
 	}
 	return see[[]link](t, k.tab, "("+linksOf+")(document)")

@@ -69,9 +69,6 @@ func contentOf(l *care.Look, id care.ID, m *Message) (Content, error) {
 		return Content{}, protocol.Refuse("content-expired", "成功消息的原文只保存 7 天，这一条已过期。").Offer(back)
 	}
 	c, err := node.Body(m.Node, id)
-	if errors.Is(err, ErrOtherNode) {
-		return c, protocol.Refuse("content-elsewhere", "原文保存在节点 %s 上，请从该节点的地址登录后查看。", m.Node).Offer(back)
-	}
 	if errors.Is(err, protocol.ErrNotFound) {
 		return c, protocol.Refuse("content-gone", "原文已不在节点 %s 上：已随患者资料删除，或该节点已重装。", m.Node).Offer(back)
 	}

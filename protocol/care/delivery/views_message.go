@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -60,6 +61,7 @@ func showMessage(l *care.Look, in MessageInput) (MessagePage, error) {
 type ContentPage struct {
 	Text, Response string
 	Partial        bool
+	Elsewhere      string // the node that has the content, if it is another
 }
 
 const maxShown = 4 * ChunkBytes
@@ -70,6 +72,9 @@ func showContent(l *care.Look, in MessageInput) (ContentPage, error) {
 		return ContentPage{}, err
 	}
 	c, err := contentOf(l, in.Message, &m)
+	if errors.Is(err, ErrOtherNode) {
+		return ContentPage{Elsewhere: m.Node}, nil
+	}
 	if err == nil {
 		err = checkSource(l, &c)
 	}

@@ -92,7 +92,8 @@
     const saved = Promise.all(drafts.map((draft) => draft.flush()));
     Promise.race([saved, new Promise((resolve) => setTimeout(resolve, timeoutMs))]).then(() => {
       flushed = true;
-      form.requestSubmit(event.submitter);
+      // A save that fails at once ends within this event, where the browser ignores another submission.
+      setTimeout(() => form.requestSubmit(event.submitter));
     });
   }, true);
 
