@@ -2,7 +2,6 @@ package offlinevisit_test
 
 import (
 	"bufio"
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,8 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
 	"xiangyi/cmd/internal/programs"
@@ -45,12 +42,16 @@ var wordings = []wording{{
 
 // TestStartPageFollowsAnOfflineVisit presses the four buttons in the demo county. SHOTS names a folder for screenshots.
 func TestStartPageFollowsAnOfflineVisit(t *testing.T) {
-	tab := webtest.Browser(t, 1366, 768) // first, since it skips in short mode
+	// The browsers come first, since they skip in short mode. A language that is emulated for a page does not reach the
+	// worker that holds its live stream.
+	tabs := map[string]webtest.Tab{}
+	for _, w := range wordings {
+		tabs[w.lang] = webtest.Browser(t, 1366, 768, chromedp.Flag("accept-lang", w.browser))
+	}
 	startPage := startDemo(t)
 	for _, w := range wordings {
 		passed := t.Run(w.lang, func(t *testing.T) {
-			r := reader{t, tab, w, startPage}
-			r.setBrowserLanguage()
+			r := reader{t, tabs[w.lang], w, startPage}
 			began := time.Now()
 			r.visitOffline()
 			t.Logf("the visit was delivered %.1f s after the start page was opened", time.Since(began).Seconds())
@@ -63,7 +64,8 @@ func TestStartPageFollowsAnOfflineVisit(t *testing.T) {
 		}
 	}
 	t.Run("roles use the printed secrets", func(t *testing.T) {
-		reader{t, tab, wordings[len(wordings)-1], startPage}.finishWaitingWork()
+		last := wordings[len(wordings)-1]
+		reader{t, tabs[last.lang], last, startPage}.finishWaitingWork()
 	})
 }
 
@@ -197,17 +199,6 @@ func (r reader) stopLeader() {
 	webtest.Open(r, r.tab, r.startPage)
 	r.press(r.start)
 	webtest.Await(r, r.tab, `document.querySelectorAll('#county .tier-parts :is(.good, .info)').length === 3`)
-}
-
-func (r reader) setBrowserLanguage() {
-	override := func(ctx context.Context, target *chromedp.Target) (chromedp.Void, error) {
-		params := emulation.SetUserAgentOverrideParams{UserAgent: "Mozilla/5.0", AcceptLanguage: r.browser}
-		_, err := cdp.Call(ctx, target, emulation.SetUserAgentOverride, params)
-		return chromedp.Void{}, err
-	}
-	if err := chromedp.Do(r.tab, override); err != nil {
-		r.Fatal(err)
-	}
 }
 
 func (r reader) press(label string) {
