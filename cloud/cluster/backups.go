@@ -103,7 +103,6 @@ func (n *Node) openBackups() error {
 		Keep:    n.Backups.Keep,
 		Weekly:  n.Backups.Weekly,
 		Monthly: n.Backups.Monthly,
-		Large:   n.Backups.Large,
 		Dir:     n.Dir,
 		Ledger:  n.ledger,
 		Node:    backupNode{n},

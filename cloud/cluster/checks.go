@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"slices"
 	"time"
@@ -55,13 +54,6 @@ func (n *Node) checkBlobs(ctx context.Context) error {
 
 func (n *Node) checkStatus() []scrub.Status {
 	return slices.Concat(n.ledger.Checks().Status(), n.blobChecks.Status())
-}
-
-// CheckDay does the next day's background checks now and without pauses, and says what each cost. It is for benchmarks.
-func (n *Node) CheckDay(ctx context.Context) ([]scrub.Status, error) {
-	_, ofLedger := n.ledger.Checks().RunDay(ctx)
-	_, ofBlobs := n.blobChecks.RunDay(ctx)
-	return n.checkStatus(), errors.Join(ofLedger, ofBlobs)
 }
 
 // blobCheck checks some of the blobs that the records name.

@@ -102,9 +102,6 @@ type Backups struct {
 	Keep  int            // of this node: the newest whole ones, with what came since each
 
 	Weekly, Monthly int // weeks and months of which the first full backup is kept too
-
-	// Large is the size of a full backup from which they are spaced by size, up to 28 days; 0: 8 GiB.
-	Large int64
 }
 
 // Peer is one node.
