@@ -78,7 +78,7 @@ func evaluate(cases []labelled, report func(labelled, Result)) map[string]int {
 	return count
 }
 
-// TestHeldOutAccuracy gives the score in docs/triage.md. It names no case, so that nobody tunes on them.
+// TestHeldOutAccuracy gives the score in docs/reference/triage.md. It names no case, so that nobody tunes on them.
 func TestHeldOutAccuracy(t *testing.T) {
 	for _, name := range []string{"testdata/heldout_first_run.txt", "testdata/heldout.txt"} {
 		cases := readCases(t, name)

@@ -72,7 +72,7 @@ func TestEnglishNoBreathingIsAnArrest(t *testing.T) {
 	}
 }
 
-// TestBuriedEmergencies gives the score in docs/triage.md.
+// TestBuriedEmergencies gives the score in docs/reference/triage.md.
 func TestBuriedEmergencies(t *testing.T) {
 	questions := readLines(t, "testdata/enquiries.txt")
 	var cases []Case

@@ -31,7 +31,7 @@ func exceptionsTable() string {
 		}
 	}
 	slices.Sort(rows)
-	return "# Exceptions to the access rule. See docs/adding-a-service.md.\n" +
+	return "# Exceptions to the access rule. See docs/development/adding-a-service.md.\n" +
 		fmt.Sprintf(line, "#", "exception", "waives", "roles", "kinds") + strings.Join(rows, "")
 }
 

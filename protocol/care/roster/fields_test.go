@@ -35,7 +35,7 @@ func listed() []care.Holding {
 	return out
 }
 
-const fieldsHead = `# Field table: the classification of each stored field. See docs/adding-a-service.md.
+const fieldsHead = `# Field table: the classification of each stored field. See docs/development/adding-a-service.md.
 # kind owner kept purpose
 #   field                      level category shown to those who are not cleared for the whole
 `

@@ -129,7 +129,7 @@ func (r *row) subject(person care.ID) care.ID {
 }
 
 const (
-	head  = "# Access table: who may run each action and view. See docs/adding-a-service.md.\n"
+	head  = "# Access table: who may run each action and view. See docs/development/adding-a-service.md.\n"
 	names = "%-34s %-4s %-7s"
 	tail  = " %-6s %-14s %-7s %-7v %s\n"
 )

@@ -51,7 +51,7 @@ func evaluate(x *Index, file string) (n tally) {
 	return n
 }
 
-// TestAccuracy gives the figures in docs/advice.md. The weights are fitted on tuning.txt, but not on held-out.txt.
+// TestAccuracy gives the figures in docs/reference/advice.md. The weights are fitted on tuning.txt, but not on held-out.txt.
 func TestAccuracy(t *testing.T) {
 	const maxWrong = 4
 	for file, minRight := range map[string]int{"tuning.txt": 100, "held-out.txt": 90} {
