@@ -9,7 +9,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 )
 
-// fhirInterface is the "fhir" section of the configuration, see docs/fhir.md.
+// fhirInterface is the "fhir" section of the configuration, see docs/reference/fhir.md.
 type fhirInterface struct {
 	Listen  string   `json:"listen"`
 	Address string   `json:"address"`

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol/host/safe"
 )
 
-// lectureHall is the "lectures" section of the configuration, see docs/lectures.md.
+// lectureHall is the "lectures" section of the configuration, see docs/reference/lectures.md.
 type lectureHall struct {
 	FFmpeg  string `json:"ffmpeg"`
 	Samples bool   `json:"samples"`

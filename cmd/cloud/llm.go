@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol/host/safe"
 )
 
-// languageModel is the "llm" section of the configuration, see docs/advice.md.
+// languageModel is the "llm" section of the configuration, see docs/reference/advice.md.
 type languageModel struct {
 	URL         string `json:"url"`
 	Model       string `json:"model"`

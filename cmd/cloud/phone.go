@@ -21,7 +21,7 @@ import (
 	"xiangyi/protocol/host/safe"
 )
 
-// phoneChannel is the "phone" section of the configuration, see docs/phone.md.
+// phoneChannel is the "phone" section of the configuration, see docs/reference/phone.md.
 type phoneChannel struct {
 	Listen  string           `json:"listen"`
 	Address string           `json:"address"`

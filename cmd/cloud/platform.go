@@ -17,7 +17,7 @@ import (
 	"xiangyi/protocol/host/safe"
 )
 
-// province is one regional platform. docs/platforms.md describes the keys.
+// province is one regional platform. docs/reference/platforms.md describes the keys.
 type province struct {
 	Name     string `json:"name"`
 	Title    string `json:"title"`

@@ -14,7 +14,7 @@ import (
 	"xiangyi/protocol/host/safe"
 )
 
-// oversight is the "regulator" section of the configuration, see docs/province.md.
+// oversight is the "regulator" section of the configuration, see docs/reference/province.md.
 type oversight struct {
 	Pseudonym struct {
 		Key     string   `json:"key" is:"file"`

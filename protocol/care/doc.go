@@ -1,6 +1,6 @@
 // Package care is the kit that services are built from. Its Engine is the only access to records, and enforces roles,
 // consent, purposes and idempotency. It knows no particular service: those are the folders beside this file.
-// DESIGN.md has the rules, and docs/adding-a-service.md the steps.
+// DESIGN.md has the rules, and docs/development/adding-a-service.md the steps.
 //
 // Files, by job:
 //

@@ -1,4 +1,4 @@
-// Package fhir serves the county's records as FHIR R4 to registered backend clients; see docs/fhir.md. Any node answers
+// Package fhir serves the county's records as FHIR R4 to registered backend clients; see docs/reference/fhir.md. Any node answers
 // any request: tokens and links are sealed under a county key, and jobs and subscriptions are ledger records.
 package fhir
 

@@ -21,7 +21,7 @@ const (
 	WST846 = "wst846"
 )
 
-// Mapping is what differs between platforms. docs/platforms.md describes each setting.
+// Mapping is what differs between platforms. docs/reference/platforms.md describes each setting.
 type Mapping struct {
 	Standard  string                       `json:"standard"` // empty: WS/T 846, and by default only basicClasses
 	Send      []string                     `json:"send"`

@@ -1,5 +1,5 @@
 // Package hostapp verifies the signed tokens (JWT, RFC 7519) by which a host app, such as a government services app,
-// hands over a user whose real name it has verified. docs/phone.md has the contract.
+// hands over a user whose real name it has verified. docs/reference/phone.md has the contract.
 package hostapp
 
 import (

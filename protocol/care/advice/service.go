@@ -1,6 +1,6 @@
 // Package advice answers residents' health questions from a reviewed knowledge base (F7.9). Answers are retrieved
 // articles, adapted by a profile that the resident controls. Emergencies, distress and unanswered questions lead to a
-// doctor. An optional language model adds labelled text and changes nothing else. See docs/advice.md.
+// doctor. An optional language model adds labelled text and changes nothing else. See docs/reference/advice.md.
 package advice
 
 import (

@@ -2,5 +2,5 @@
 // conclude. A caseType supplies what differs.
 //
 // Any site opens a Case, and from then on only the county changes it. Stations append Entries and may write a Stop,
-// so a conversation continues offline and never conflicts. See docs/consultation.md.
+// so a conversation continues offline and never conflicts. See docs/reference/consultation.md.
 package consult

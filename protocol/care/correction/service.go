@@ -1,5 +1,5 @@
 // Package correction withdraws clinical records that were entered in error, for every service of the roster. The
-// services say what that undoes (care.Retractable), and the engine hides the records. See docs/corrections.md.
+// services say what that undoes (care.Retractable), and the engine hides the records. See docs/reference/corrections.md.
 package correction
 
 import (

@@ -19,7 +19,7 @@ import (
 	"xiangyi/protocol/care/triage"
 )
 
-// DashboardSources says what the services' records count for. docs/dashboard.md states the same definitions.
+// DashboardSources says what the services' records count for. docs/reference/dashboard.md states the same definitions.
 func DashboardSources() dashboard.Sources {
 	return dashboard.Sources{
 		triage.KindAssessment:       dashboard.FromLatest(triageFact),

@@ -1,5 +1,5 @@
 // Package profile translates between the HL7 v2 dialect of one hospital system and the default dialect, which is the
-// only one that the connector reads and writes. A nil *Profile is the default dialect. See docs/hospital.md.
+// only one that the connector reads and writes. A nil *Profile is the default dialect. See docs/reference/hospital.md.
 package profile
 
 import (

@@ -8,7 +8,7 @@ import (
 )
 
 // The weighted sum of evidence at which the best article answers. A brief question has no room to repeat its subject.
-// Unlike the weights, these two are chosen with public questions in view; see docs/advice.md.
+// Unlike the weights, these two are chosen with public questions in view; see docs/reference/advice.md.
 const minConfidence, minBriefConfidence = 0.6, 0.4
 
 // minSideConfidence applies to an article about a symptom that only accompanies the main one, whose cause may differ.

@@ -1,4 +1,4 @@
-// Package example is a small, complete service that docs/adding-a-service.md explains: a village doctor records a
+// Package example is a small, complete service that docs/development/adding-a-service.md explains: a village doctor records a
 // vaccination, and the resident is told and can look it up. It is tested, but it is not on the roster.
 package example
 
