@@ -335,6 +335,9 @@ func TestTheTopLevelIsTheAgreedOne(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(root(t), ".git")); err != nil {
 		t.Skip("not a git checkout")
 	}
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("git is not installed")
+	}
 	out, err := exec.CommandContext(t.Context(), "git", "-C", root(t), "ls-files", "-z").Output()
 	if err != nil {
 		t.Fatalf("git ls-files: %v", err)
