@@ -32,7 +32,7 @@ var words, formRows = func() (map[string][]string, map[string]int) {
 }()
 
 var (
-	variantPattern = regexp.MustCompile(`[(\[【][^)\]】]*[)\]】]|[ⅠⅡⅢ]`)
+	variantPattern = regexp.MustCompile(`[(\[【][^)\]】]*[)\]】]|[ⅠⅡⅢ]|\b(?i:i{1,3})\b`)
 	percentPattern = regexp.MustCompile(`[\d.]+ ?%`)
 	numerals       = strings.NewReplacer("ⅰ", "i", "ⅱ", "ii", "ⅲ", "iii", "ⅳ", "iv", "ⅴ", "v", "ⅵ", "vi")
 )

@@ -57,6 +57,7 @@ func Parse(text string) *Query {
 // Match is how well a product answers a Query.
 type Match struct {
 	*entry
+	text             string // of the term that matched
 	kind, preference int
 	misfit           int // 1 for another form, salt, variant, concentration or strength than the text asks for
 }
@@ -78,7 +79,7 @@ func (q *Query) Match(p Product, indexed bool) Match {
 		best.kind = related
 	}
 	consider := func(t *term, kind int, fits bool) {
-		m := Match{entry: e, kind: kind, preference: t.preference}
+		m := Match{entry: e, text: t.text, kind: kind, preference: t.preference}
 		if !t.own && kind > exactStem {
 			m.preference += aliasPenalty
 		}
@@ -132,6 +133,8 @@ func (q *Query) kindOf(t *term) int {
 		return unmatched
 	case spelled(func(a, b string) bool { return a == b }):
 		return exactSound
+	case strings.HasSuffix(text, "i") && (extendsNumeral(t.text, text) || spelled(extendsNumeral)): // Ⅰ does not begin Ⅱ
+		return contains
 	case strings.HasPrefix(t.text, text) || spelled(strings.HasPrefix):
 		return begins
 	case t.own && len(text) > 1 && (strings.Contains(t.text, text) || spelled(strings.Contains)):
@@ -140,6 +143,19 @@ func (q *Query) kindOf(t *term) int {
 		return soundsLike
 	}
 	return unmatched
+}
+
+func extendsNumeral(spelling, typed string) bool { return strings.HasPrefix(spelling, typed+"i") }
+
+// needsConcentration reports whether the matched name stands for several concentrations, as GS does.
+func (m Match) needsConcentration() bool {
+	percents := map[float64]bool{}
+	for _, t := range m.terms {
+		if t.text == m.text && t.means.percent > 0 {
+			percents[t.means.percent] = true
+		}
+	}
+	return len(percents) > 1
 }
 
 // Certain reports whether the first of the ranked results may be preselected. It may not if the text fits another
@@ -151,7 +167,8 @@ func (q *Query) Certain(results []Product, herbs bool) bool {
 	}
 	first := q.Match(results[0], false)
 	tooShort := first.kind == begins && len(q.whole.text) < len("abcd") // a character, or three letters
-	if first.kind > begins || first.misfit > 0 || tooShort {
+	unstated := q.percent == 0 && first.needsConcentration()
+	if first.kind > begins || first.misfit > 0 || tooShort || unstated {
 		return false
 	}
 	rival := func(p Product, within int) bool {
@@ -163,7 +180,13 @@ func (q *Query) Certain(results []Product, herbs bool) bool {
 	if within == exactSound { // initials may as well be a beginning
 		within = begins
 	}
-	if slices.ContainsFunc(results, func(p Product) bool { return rival(p, within) }) {
+	otherVariant := func(p Product) bool { // (Ⅰ) and (Ⅱ), or 30R and 50R, fit equally
+		m := q.Match(p, false)
+		tied := m.kind == first.kind && m.misfit == 0 && m.text == first.text && m.form == first.form
+		lacks := func(v string) bool { return !slices.Contains(m.qualifiers, v) && !slices.Contains(words["prefix"], v) }
+		return tied && slices.ContainsFunc(first.qualifiers, lacks)
+	}
+	if slices.ContainsFunc(results, func(p Product) bool { return rival(p, within) || otherVariant(p) }) {
 		return false
 	}
 	return herbs || !slices.ContainsFunc(aliases().generics, func(g string) bool { return rival(Product{Generic: g}, first.kind) })
