@@ -42,16 +42,28 @@ func (h *hearing) allergies(r protocol.Reader) error {
 		if d.line < 0 {
 			continue
 		}
-		switch match := h.MatchAllergy(slices.Concat(allergens, severe), d.substances); {
-		case match == clinical.AllergyDirect:
-			h.say(care.Reasoned, "allergy", "病历上写着对这种药或同类药过敏", d.line)
-		case h.MatchAllergy(severe, d.substances) == clinical.AllergyRelated:
-			h.say(care.Reasoned, "allergy-near", "对相近的药有过休克等严重过敏反应，交叉过敏可能致命，应换用其他类别", d.line)
-		case match == clinical.AllergyRelated:
-			h.say(care.Mentioned, "allergy-near", "病历上写着对相近的药过敏，少数人两种都过敏，请先问清楚", d.line)
+		all := slices.Concat(allergens, severe)
+		if names := h.allergenNames(all, d, clinical.AllergyDirect); names != "" {
+			h.say(care.Reasoned, "allergy", "病历上写着对这种药或同类药过敏：%s", d.line, names)
+		} else if names := h.allergenNames(severe, d, clinical.AllergyRelated); names != "" {
+			h.say(care.Reasoned, "allergy-near", "对相近的药（%s）有过休克等严重过敏反应，交叉过敏可能致命，应换用其他类别", d.line, names)
+		} else if names := h.allergenNames(all, d, clinical.AllergyRelated); names != "" {
+			h.say(care.Mentioned, "allergy-near", "病历上写着对相近的药（%s）过敏，少数人两种都过敏，请先问清楚", d.line, names)
 		}
 	}
 	return nil
+}
+
+// allergenNames lists the allergens that match a drug in the given way.
+func (h *hearing) allergenNames(allergens []string, d *drug, match clinical.AllergyMatch) string {
+	var names []string
+	for _, code := range allergens {
+		if h.MatchAllergy([]string{code}, d.substances) == match {
+			names = append(names, h.Name(code))
+		}
+	}
+	slices.Sort(names)
+	return strings.Join(slices.Compact(names), "、")
 }
 
 // catalogueNames includes withdrawn medicines: an allergy outlasts a product.

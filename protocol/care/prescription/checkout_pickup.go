@@ -20,6 +20,7 @@ type pickup struct {
 	days     int      // the policy's limit, if that holds a part back until the review
 	paid     care.Fen // on its own order
 	check    Recheck
+	allergic []care.ID         // medicines whose skin test is not priced in advance
 	blocked  *protocol.Refusal // why not now
 	earlyFor time.Time         // when the next dose is due, if drawing it now would be early
 }
@@ -82,6 +83,9 @@ func (k *desk) pickupOf(r protocol.Reader, who care.Actor, c *Case) (p *pickup, 
 		return nil, nil
 	}
 	if p.sheet, err = c.sheet(r); err != nil {
+		return nil, err
+	}
+	if p.allergic, err = k.allergicTo(r, c); err != nil {
 		return nil, err
 	}
 	return p, k.prepare(r, p, c.Site == r.Site())

@@ -55,7 +55,8 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 		if err != nil {
 			return err
 		}
-		if tested && part.hold == HoldUntested && pieces[i] > 0 {
+		awaitsTest := tested && part.hold == HoldUntested && pieces[i] > 0
+		if awaitsTest && !slices.Contains(p.allergic, part.Medicine) {
 			in.Events = append(in.Events, quote.SkinTest(part.Medicine, r.Now(), false))
 		}
 	}

@@ -56,6 +56,21 @@ func (l *Line) needsSkinTest(r protocol.Reader) (bool, error) {
 	return m.Controlled().SkinTest, err
 }
 
+// allergicTo lists the medicines with a serious allergy alert. No page or paper asks for their skin test, since the test
+// itself can cause anaphylaxis.
+func (k *desk) allergicTo(r protocol.Reader, c *Case) (medicines []care.ID, _ error) {
+	if k.judge == nil || !slices.ContainsFunc(c.Lines, func(l Line) bool { return l.Test == testBefore }) {
+		return nil, nil
+	}
+	found, err := k.findings(r, c)
+	for _, f := range found {
+		if f.SeriousAllergy() {
+			medicines = append(medicines, c.Lines[f.Lines[0]].Medicine)
+		}
+	}
+	return medicines, err
+}
+
 // holds gives each line's hold.
 func (c *Case) holds(r protocol.Reader) ([]Hold, error) {
 	out, err := untested(r, c.Lines)

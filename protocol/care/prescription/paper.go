@@ -156,7 +156,7 @@ func ageOn(birth string, at time.Time) string {
 func checkPath(code string) string { return "/prescription/check?code=" + code }
 
 // page is the prescription on A4, with the parts that 处方管理办法 asks for.
-func (c *Case) page(r *care.Look) (out care.Sheet, err error) {
+func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
 	if err != nil {
 		return out, err
@@ -181,8 +181,15 @@ func (c *Case) page(r *care.Look) (out care.Sheet, err error) {
 	if err != nil {
 		return out, err
 	}
+	allergic, err := k.allergicTo(r, c)
+	if err != nil {
+		return out, err
+	}
 	for i := range c.Lines {
-		l := &c.Lines[i]
+		l := new(c.Lines[i])
+		if slices.Contains(allergic, l.Medicine) {
+			l.Test = ""
+		}
 		m, _, err := care.FindMedicine(r, l.Medicine)
 		if err != nil {
 			return out, err

@@ -103,7 +103,7 @@ func (c *Case) printable() error {
 // File is the view from which hosts make paper.
 const File protocol.ActionName = "prescription.file"
 
-func file() care.View {
+func (k *desk) file() care.View {
 	return care.Show(care.View{Name: File, Roles: care.Roles(care.System), Purpose: care.ForPrint, Personal: true}, func(l *care.Look, in oneInput) (care.Sheet, error) {
 		c, err := read(l, in.Prescription)
 		if err != nil {
@@ -113,14 +113,14 @@ func file() care.View {
 			return care.Sheet{}, err
 		}
 		l.Saw(c.Person, 1)
-		return c.page(l)
+		return c.page(l, k)
 	})
 }
 
 // BrowserFile is the view from which a host makes the PDF of a copy that the doctor's browser prints.
 const BrowserFile protocol.ActionName = "prescription.browser-file"
 
-func browserFile() care.View {
+func (k *desk) browserFile() care.View {
 	v := care.View{Name: BrowserFile, Roles: care.Roles(care.Doctor), Place: care.AtStation, Purpose: care.ForPrint, Personal: true}
 	return care.Show(v, func(l *care.Look, in oneInput) (care.Sheet, error) {
 		c, err := readForPrint(l, l.Actor, in.Prescription)
@@ -135,7 +135,7 @@ func browserFile() care.View {
 			return care.Sheet{}, err
 		}
 		l.Saw(c.Person, 1)
-		out, err := c.page(l)
+		out, err := c.page(l, k)
 		out.MarkCopy(p.Copy())
 		return out, err
 	})

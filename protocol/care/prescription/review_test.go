@@ -182,7 +182,7 @@ func TestFindingsStandBesideTheLines(t *testing.T) {
 	id := v.begins(v.v01, doctor, granny)
 	v.v01.Do(doctor, "prescription.add", withTest(takes(id, "amoxicillin", "0.5", "tid", 5), "negative"))
 	page := caretest.Show[SheetPage](v.v01, doctor, "prescription.sheet", oneInput{id})
-	if said := page.Rows[0].Said; len(said) == 0 || said[0].Kind != screen.Bad || !said[0].Serious || said[0].Words != "病历上写着对这种药或同类药过敏" {
+	if said := page.Rows[0].Said; len(said) == 0 || said[0].Kind != screen.Bad || !said[0].Serious || said[0].Words != "病历上写着对这种药或同类药过敏：%s" {
 		t.Errorf("beside the line: %+v", said)
 	}
 }

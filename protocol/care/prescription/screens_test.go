@@ -71,7 +71,7 @@ func TestAVisitsMoneyStateHasEnglish(t *testing.T) {
 // own are words that no language changes, names and what the fixtures say, and those of the medicine service, which has their English.
 var own = func() string {
 	out := []string{"石大妹", "石医生", "王医生", "余药师", "清溪村卫生站", "示范县医院", "竹溪村卫生站", `71 岁`, "2型糖尿病", "盐酸二甲双胍片", "阿莫西林胶囊", `value="没有"`,
-		"病历上写着对这种药或同类药过敏", "第一次用之前要做皮试，结果写在处方上",
+		"病历上写着对这种药或同类药过敏：青霉素类", "第一次用之前要做皮试，结果写在处方上",
 		"没有一年内的肌酐或 eGFR 结果，肾功能禁忌未核对", "用药规则为程序内置，未经临床医师或药师审定。"}
 	for _, c := range care.Routes {
 		out = append(out, c.Label)

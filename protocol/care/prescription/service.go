@@ -17,7 +17,7 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 	return withAppraisal(k.withTreatment(k.withPharmacy(k.withHistoryCheck(care.Service{
 		Name: "prescription", Title: "处方", Screens: screens, Kinds: kinds(k), Pages: pages(), Waits: waits, Moves: []protocol.Kind{KindReview}, Cares: cares, Tell: outward, Watched: watched,
 		Actions:   []care.Action{begin(), add(), drop(), settle(), giveBack(), stop(), choose(), pass(), k.handOut(), takeBack(), carry(), ask(), compose(), remind()},
-		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), file(), browserFile(), medicineSuggestions(), k.preview()},
+		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), k.file(), k.browserFile(), medicineSuggestions(), k.preview()},
 		Reactions: []care.Reaction{follows(), afterwards()},
 
 		Contributes: []care.Contribution{editForms, taskTypes, retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines, prescribedToday, dispensedToday, billing, care.CareSteps(careSteps),

@@ -33,6 +33,7 @@ func (in previewInput) Subject() care.ID { return in.Person }
 type orderPreview struct {
 	Recheck
 	NeedsReason bool
+	Allergic    []string // generic names, for quoteInput.Allergic
 }
 
 func (k *desk) preview() care.View {
@@ -174,6 +175,9 @@ func (p *orderPreview) addAlerts(l *care.Look, k *desk, c *Case, in *previewInpu
 		}
 		p.Alerts = append(p.Alerts, said)
 		p.NeedsReason = p.NeedsReason || said.Serious
+		if f.SeriousAllergy() {
+			p.Allergic = append(p.Allergic, c.Lines[f.Lines[0]].Name)
+		}
 	}
 	return nil
 }

@@ -43,6 +43,7 @@ type quoteInput struct {
 	Weight   protocol.Decimal `json:"weight,omitempty"`   // of a child, in kg
 	Route    string           `json:"route,omitempty"`    // a code, routeDrip or routePush
 	Group    int              `json:"group,omitzero"`     // lines of one group are given together
+	Allergic bool             `json:"allergic,omitzero"`  // a serious allergy alert rules its skin test out
 
 	DoseText string `json:"doseText,omitempty" form:"words=dose"` // as in Entry
 
@@ -123,7 +124,7 @@ func (in *quoteInput) quote(r session) (q lineQuote, _ error) {
 	if err != nil {
 		return q, err
 	}
-	q.Unit, q.SkinTest = m.Unit, m.Controlled().SkinTest
+	q.Unit, q.SkinTest = m.Unit, m.Controlled().SkinTest && !in.Allergic
 	q.PackUnit, q.Fluid = PackUnit(&m), m.Form == infusionBag
 	priced := care.BillLine{Type: care.LineMedicine, Code: string(id), Quantity: 1, Fen: m.Fen}
 	place, _, err := care.OrganisationAt(r, r.Site())

@@ -101,7 +101,7 @@ func (in *quoteInput) addMedicines(r protocol.Reader, order *quote.Input) (unpri
 		if err != nil {
 			return false, err
 		}
-		if line.Test == testBefore {
+		if line.Test == testBefore && !typed.Allergic {
 			order.Events = append(order.Events, quote.SkinTest(care.ID(itoa(i)), r.Now(), false))
 		}
 		lines = append(lines, line)

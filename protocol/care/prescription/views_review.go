@@ -3,6 +3,7 @@ package prescription
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -120,12 +121,19 @@ func (p *SheetPage) patientRows(l *care.Look, c *Case) (rows []PatientRow, _ err
 	return rows, nil
 }
 
+// collectorLabel precedes, in a note's examination, who came for an absent patient.
+const collectorLabel = "代取药人"
+
 func (c *Case) complaint(l *care.Look) ([]care.ToldLine, error) {
 	note, err := care.ReadOrNone[care.NoteText](l, care.VisitRef(c.Note))
 	if note.Complaint == "" {
 		return nil, err
 	}
-	return []care.ToldLine{{Value: note.Complaint}}, err
+	lines := []care.ToldLine{{Value: note.Complaint}}
+	if strings.Contains(note.Findings, collectorLabel) {
+		lines = append(lines, care.ToldLine{Value: note.Findings})
+	}
+	return lines, err
 }
 
 // measuredTitle is the title under which the examination service summarises a station's measurements.

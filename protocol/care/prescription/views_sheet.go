@@ -368,15 +368,12 @@ func edit(c *Case) *Edit {
 	}
 	out := &Edit{
 		Form:   c.formPath(c.ID),
-		Where:  screen.Choices{Name: "where", Legend: "接诊方式", Options: []screen.Option{choice("where", Here, "当面接诊", c.Where), choice("where", Online, "线上接诊", c.Where)}},
-		Asked:  screen.Choices{Name: "asked", Legend: "过敏史", Many: true, Options: []screen.Option{{Value: "true", Label: "今天当面问过了", Checked: c.Asked}}},
+		Where:  screen.Choices{Name: "where", Legend: "接诊方式", Options: []screen.Option{choice("where", Here, "线下接诊", c.Where), choice("where", Online, "线上接诊", c.Where)}},
+		Asked:  screen.Choices{Name: "asked", Legend: "过敏史", Many: true, Options: []screen.Option{{Value: "true", Label: "今天问过了", Checked: c.Asked}}},
 		Urgent: screen.Choices{Name: "urgent", Legend: "急诊", Many: true, Options: []screen.Option{{Value: "true", Label: "急诊处方，一般不超过 3 天", Checked: c.Urgent}}},
 		Valid:  screen.Field{Name: "valid", Label: "处方有效期", Hint: "一般当天，最多 3 天", Type: "select", Value: strconv.Itoa(max(c.Valid, 1)), Options: []screen.Option{{Value: "1", Label: "当天"}, {Value: "2", Label: "2 天"}, {Value: "3", Label: "3 天"}}},
 		More: []screen.Field{text("why", "超量或特殊用药的原因", "疗程超过 7 天（急诊 3 天）或有严重用药警示时必填", c.Terms.Why),
 			text("guardian", "陪同的监护人", "未满 6 岁患儿线上就诊时必填", c.Guardian), text("with", "陪同的儿科医生", "填写工号；未满 6 岁患儿线上就诊时必填", string(c.With))}}
-	if c.Where == Online {
-		out.Asked.Options[0].Label = "今天向本人问过了"
-	}
 	out.More = slices.Insert(out.More, 0, screen.Field{
 		Name: "weight", Label: "体重（kg）", Hint: "用于核对儿童剂量；留空则取最近一次测量值", Type: "number",
 		Value: string(c.Weight), Width: 6, Optional: true,

@@ -131,8 +131,10 @@ func TestTheTotalReturnsAfterAFailedQuoteInBrowser(t *testing.T) {
 	webtest.Eval[bool](t, d.tab, `document.querySelector('form[data-checkout]').dataset.sale += ' ',
 		document.querySelector('[name=amount]').dispatchEvent(new Event('input', {bubbles: true}))`)
 	d.until(total + ` === '—'`)
+	d.untilText(".checkout", "暂时取不到合计")
 
 	webtest.Eval[bool](t, d.tab, `window.fetch = window.online, true`)
 
 	d.until(total + ` === '` + want + `' && document.querySelector('[name=quote]').value`)
+	shows(t, d.text(".checkout"), "!暂时取不到合计")
 }

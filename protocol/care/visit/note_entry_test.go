@@ -84,3 +84,12 @@ func TestGlucoseOfAVisitIsJudgedLikeAnyOther(t *testing.T) {
 		t.Errorf("after the correction: %s, flag %v as before", after.Meal, after.Flag)
 	}
 }
+
+func TestTheReviewerSeesWhoCollects(t *testing.T) {
+	c := treatmentClinic(t)
+	page := c.review("collector=王小样，儿子&findings=" + line(1, "苯磺酸氨氯地平片", 5, 7))
+	c.signVisit(page.Note)
+	c.Settle()
+	sheet := c.get(care.Portal, caretest.Staff("ph01", care.Pharmacist), "/prescription/sheet/"+string(orderForm(page).ID))
+	shows(t, sheet, "代取药人", "王小样，儿子", "!当面")
+}

@@ -44,6 +44,12 @@ func TestInfusionBudgetInBrowser(t *testing.T) {
 		d.tabTo(`[name="rx.bag1.rate"]`, "50")
 		// Three days, twice a day: 10.00 + 6 × 3.50 + 12 × 1.20 + 6 × (6.00 + 1.50) + 2.00.
 		d.untilText(".visit-bar", "92.40")
+		d.set("#f-allergies", "青霉素")
+		d.untilText("[data-alerts]", "同类药过敏：青霉素类")
+		d.untilText(".visit-bar", "90.40")
+		shows(t, d.text(".visit-order"), "!需皮试")
+		d.set("#f-allergies", "无")
+		d.untilText(".visit-bar", "92.40")
 		shows(t, d.text(".visit-order"), "袋", "支", "需皮试", "静脉输液 × 6 = 36.00", "!盒")
 		shows(t, d.text("#order-bags-tab"), "2")
 		d.inspectNarrowToo("orders-infusion")

@@ -163,7 +163,7 @@ func TestTheSigningPageAsksForAllThatIsMissing(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, path), "请说明本人是不是在面前", `name="where"`, `name="asked"`, `name="why"`, "!不用再次签名")
 	_, err = c.submit("prescription.settle", formOf(c.signaturePage(id).Completion.Hidden).Encode()+"&where=here&asked=true")
 	c.must(err)
-	shows(t, c.get(care.Desk, doctor, path), "用药超过 7 天，请写明原因", "!今天当面问过了", "!签名密码")
+	shows(t, c.get(care.Desk, doctor, path), "用药超过 7 天，请写明原因", "!今天问过了", "!签名密码")
 	_, err = c.submit("prescription.settle", formOf(c.signaturePage(id).Completion.Hidden).Encode()+"&why=病情稳定")
 	c.must(err)
 	shows(t, c.get(care.Desk, doctor, path), "签名密码", "用药 84 天，超过 7 天", `name="next" value="/prescription/sheet/`)

@@ -1,10 +1,12 @@
 package visit_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/prescription"
 )
 
@@ -24,11 +26,20 @@ func TestNoSkinTestIsInvitedAgainstAnAllergy(t *testing.T) {
 	c := orderClinic(t)
 	plain := c.review(noAllergy + penicillinBag).Note
 	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(plain)), "录皮试结果", "要做皮试")
+	withTest := c.visitPage(plain).Sections.Checkout.(*prescription.Checkout).Due()
 
 	c = orderClinic(t)
-	note := c.review("allergies=青霉素" + penicillinBag + "&rx.why=已核实").Note
+	saved := c.review("allergies=青霉素" + penicillinBag + "&rx.why=已核实")
+	note := saved.Note
 	page := "/visit/note/" + string(note)
-	shows(t, c.get(care.Desk, doctor, page), "同类药过敏", "!录皮试结果", "!要做皮试", "!等皮试结果", "!· 用药前做皮试")
+	shows(t, c.get(care.Desk, doctor, page), "同类药过敏：青霉素类", "!录皮试结果", "!要做皮试", "!等皮试结果", "!· 用药前做皮试")
+	if due := saved.Sections.Checkout.(*prescription.Checkout).Due(); due != withTest-200 {
+		t.Errorf("the total is %s, and %s with a skin test of 2.00", due.Yuan(), withTest.Yuan())
+	}
 	c.signVisit(note)
 	shows(t, c.get(care.Desk, doctor, page), "<details><summary>录皮试结果", "等皮试结果", "!要做皮试")
+	c.pharmacistApproves(note)
+	rx := map[string]any{"prescription": orderForm(saved).ID}
+	paper := caretest.Show[care.Sheet](c.station, care.Machine("printing"), prescription.File, rx)
+	shows(t, fmt.Sprint(paper.Rows), "青霉素", "!皮试")
 }

@@ -58,6 +58,7 @@
     show(form.querySelector('[data-whole]'), quote?.whole || '—');
     show(form.querySelector('[data-others]'), quote?.fees || '—');
     all(form, '[data-grams]').forEach((herb, i) => show(herb, String(quote?.packs[i] ?? '—')));
+    for (const reason of all(form, '[data-unquoted]')) reason.hidden = !!quote;
     form.elements.quote.value = quote?.digest ?? '';
     form.toggleAttribute('data-outdated', !!form.querySelector('[data-estimate]') && (!quote?.digest || quote.outdated));
     const altered = all(form, '[name=packs], [name=pieces], [name=doses]').some((field) => field.value !== field.defaultValue);

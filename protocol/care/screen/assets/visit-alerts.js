@@ -69,6 +69,8 @@
     if (required && reason.value === region.dataset.stockReason) reason.value = '';
     if (preview) dropStaleReason(required);
     arrangeReason();
+    form.dataset.allergic = preview?.dataset.allergic ?? '';
+    form.dispatchEvent(new Event('checked'));
   }
 
   async function refresh() {

@@ -4,13 +4,16 @@
   'use strict';
 
   const { Combobox, Visit } = /** @type {any} */ (window);
-  const { words, child, field, all, set, moveTo, enable, span, yuan, priceCell, medicineOption } = Visit;
+  const { form, words, child, field, all, set, moveTo, enable, span, yuan, priceCell, medicineOption } = Visit;
   const defaultDays = '3';
   const intravenous = '404';
   const singleDose = 'st';
   const packUnits = new URLSearchParams(words.units);
   /** @param {string} word */
   const unitName = (word) => packUnits.get(word) ?? word;
+  /** As visit-alerts.js last heard. @param {string} label */
+  const allergicTo = (label) => (form.dataset.allergic ?? '').split('|')
+    .some((/** @type {string} */ name) => name && `${label} `.startsWith(`${name} `));
 
   /** @typedef {Record<string, string>} Values */
 
@@ -22,7 +25,7 @@
      */
     constructor(holder, ordered, values, shown = () => {}) {
       this.ordered = ordered;
-      this.values = values;
+      this.values = () => ({ ...values(), allergic: String(allergicTo(values().medicine)) });
       this.shown = shown;
       this.cell = all('.visit-price', holder)[0];
       this.asked = '';

@@ -116,7 +116,8 @@
     all('[data-total]', form)[0].textContent = quote?.total || '—';
     const ordered = prices.filter((price) => price.ordered());
     const unpriced = quote?.unpriced ? words.unpriced : '';
-    const warning = ordered.length > rows.length ? words.full : unpriced;
+    const incomplete = quote ? unpriced : words.unquoted;
+    const warning = ordered.length > rows.length ? words.full : incomplete;
     Object.assign(all('[data-warning]', form)[0], { textContent: warning, hidden: !warning });
     showCounts();
   }
@@ -175,6 +176,7 @@
   all('[data-set]').forEach(orderSet);
   all('[data-totals]', form)[0].hidden = false;
   form.addEventListener('input', changed);
+  form.addEventListener('checked', showTotal); // an allergy takes a skin test off the order
   changed();
   showFees({});
   showTotal();
