@@ -30,7 +30,7 @@ const (
 // writeNote files the case's visit note. Only a revisit may diagnose.
 func (c *Case) writeNote(d *care.Deed, chart Chart, text NoteText) error {
 	_, err := eligibleDoctor(d, c.Doctor)
-	if err := cmp.Or(err, c.check(d, c.rules().MayNote), c.checkDiagnosis(d, text.Code)); err != nil {
+	if err := cmp.Or(err, c.check(d, c.rules().MayNote)); err != nil {
 		return err
 	}
 	if err := c.needPresence(d); err != nil {
@@ -48,10 +48,18 @@ func (c *Case) writeNote(d *care.Deed, chart Chart, text NoteText) error {
 	if err != nil {
 		return err
 	}
+	write := chart.WriteNote
 	if protected && chart.WriteProtectedNote != nil { // it quotes the attachment, in words that need not name the disease
-		return chart.WriteProtectedNote(d, c.ID, c.Person, text)
+		write = chart.WriteProtectedNote
 	}
-	return chart.WriteNote(d, c.ID, c.Person, text)
+	if err := write(d, c.ID, c.Person, text); err != nil {
+		return err
+	}
+	filed, err := care.ReadOrNone[care.Visit](care.Unmasked(d), care.VisitRef(c.ID)) // filing codes an uncoded diagnosis
+	if err != nil {
+		return err
+	}
+	return c.checkDiagnosis(d, filed.Code)
 }
 
 func (c *Case) hasProtectedAttachment(r protocol.Reader) (bool, error) {

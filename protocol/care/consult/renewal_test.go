@@ -254,3 +254,13 @@ func TestProtectedDocumentStaysLocked(t *testing.T) {
 		t.Errorf("the doctor sees %+v", x)
 	}
 }
+
+func TestAnUncodedRevisitIsCheckedByItsDiagnosis(t *testing.T) {
+	for diagnosis, accepted := range map[string]bool{"高血压3级": true, "高血压待查": false, "急性支气管炎": false} {
+		r := newRenewal(t, renewalEligible)
+		err := r.try(doctor, "consult.note", conclusion(r.id), form{"diagnosis": diagnosis})
+		if (err == nil) != accepted {
+			t.Errorf("%s: %v", diagnosis, err)
+		}
+	}
+}

@@ -47,7 +47,7 @@ func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error
 	return item, err
 }
 
-// problems lists each diagnosis of the last 1,000 notes once, the chronic ones first. One that a doctor closed
+// problems lists each diagnosis of the person's notes once, the chronic ones first. One that a doctor closed
 // is left out of that note and the earlier ones.
 func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}

@@ -42,4 +42,26 @@ func TestNoteEntryInBrowser(t *testing.T) {
 		d.inspect("register-age" + lang)
 		d.follow(`[name=lang]`)
 	}
+	d.checkCodeFollowsDiagnosis()
+}
+
+func (d *desk) checkCodeFollowsDiagnosis() {
+	d.open("/visit/new/p1")
+	d.click("#f-diagnosis")
+	d.search("原发性高血压")
+	d.click("[role=option]")
+	for _, step := range [][2]string{{"", "I10"}, {"待查", ""}, {"\b\b", "I10"}, {"；某病", "I10"}} {
+		d.keys(step[0])
+		if code := d.text("#f-code"); code != step[1] {
+			d.Errorf("%s has the code %q", d.text("#f-diagnosis"), code)
+		}
+	}
+	d.click("#f-code")
+	d.keys(",Q21.0")
+	d.click("#f-diagnosis")
+	d.until(`document.activeElement.select(), true`)
+	d.keys("某病")
+	if code := d.text("#f-code"); code != "Q21.0" {
+		d.Errorf("the code is %q, want only the typed one", code)
+	}
 }

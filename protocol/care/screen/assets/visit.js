@@ -49,27 +49,32 @@
   /** @param {string} packs */
   const stockText = (packs) => (packs ? `${words.stock} ${packs}` : words.untracked ?? '');
 
-  /** A code goes when the name that it came with is deleted. Typed codes stay. */
-  function diagnosisSearch() {
+  /** A code that the doctor did not type stays only while the statements that it came with are unchanged. Saving codes
+   * the others. Returns what takes a search result. */
+  function followDiagnosis() {
     const [name, code] = [field('diagnosis'), field('code')];
-    const names = () => name.value.split(/[;；]/).map((n) => n.trim());
-    const codes = () => code.value.split(/[,，]/).map((c) => c.trim()).filter(Boolean);
-    const owners = new Map();
+    const names = () => name.value.split(/[;；]/).map((n) => n.trim()).filter(Boolean);
+    const codes = () => code.value.split(/[,，\s]/).filter(Boolean);
+    const typed = new Set();
+    /** @type {Map<string, string[]>} each code's statements */
+    let owners = new Map();
     const adopt = () => {
       const paired = names().length === codes().length;
-      codes().forEach((c, i) => owners.set(c, paired ? names()[i] : name.value));
+      owners = new Map(codes().map((c, i) => [c, typed.has(c) ? [] : names().filter((_, j) => !paired || i === j)]));
+    };
+    const follow = () => {
+      const kept = [...owners].filter(([, statements]) => statements.every((s) => names().includes(s)));
+      set(code, kept.map(([c]) => c).join(','));
     };
     adopt();
-    form.addEventListener('quoted', adopt);
-    /** @param {string} text */
-    const codesFor = (text) => codes().filter((c) => text.includes(owners.get(c) ?? ''));
-    name.addEventListener('change', () => set(code, codesFor(name.value).join(',')));
-    return new Combobox(name, '/visit/diagnoses', (/** @type {Record<string, string>} */ values) => {
-      const before = names().slice(0, -1);
-      set(code, [...new Set([...codesFor(before.join('；')), values.code])].join(','));
-      set(name, [...before, values.diagnosis].join('；'));
-      owners.set(values.code, values.diagnosis);
-    });
+    for (const input of [name, code]) input.addEventListener('focus', adopt); // a draft, quote or renewal may have filled them
+    code.addEventListener('change', () => codes().filter((c) => !owners.has(c)).forEach((c) => typed.add(c)));
+    name.addEventListener('input', (event) => event.isTrusted && follow()); // F2 saves without a change event
+    return (/** @type {Record<string, string>} */ values) => {
+      put(name, [...names().slice(0, -1), values.diagnosis].join('；'));
+      owners.set(values.code, [values.diagnosis]);
+      follow();
+    };
   }
 
   /** Selects the next blank of a template. @param {HTMLInputElement} input @param {number} from */
@@ -140,7 +145,6 @@
         const names = [...values.keys()].filter((name) => free(name) && (name !== 'code' || free('diagnosis')));
         names.forEach((name) => set(field(name), values.get(name) ?? ''));
         quoted = new URLSearchParams(names.map((name) => [name, field(name).value]));
-        if (names.includes('code')) form.dispatchEvent(new Event('quoted'));
         field('complaint').focus();
       });
     }
@@ -209,9 +213,10 @@
     for (const button of all('[action="/do/signature.sign"] button, [data-completion] button')) button.disabled = true;
   });
 
+  const takeDiagnosis = field('diagnosis') && field('code') && followDiagnosis(); // also in a consultation
   if ('preset' in form.dataset) {
     noteTemplates();
-    diagnosisSearch();
+    new Combobox(field('diagnosis'), '/visit/diagnoses', takeDiagnosis);
     earlierVisits();
   }
   const [first] = all('.visit-vitals input, .visit [type=password], [data-completion] [type=text]');
