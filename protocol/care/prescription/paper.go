@@ -177,31 +177,8 @@ func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 	if c.Weight != "" {
 		out.Facts = append(out.Facts, [2]string{"体重", string(c.Weight) + " kg"})
 	}
-	skinTests, err := care.SkinTestsOf(r, c.Person)
-	if err != nil {
+	if out.Rows, err = c.paperRows(r, k); err != nil {
 		return out, err
-	}
-	allergic, err := k.allergicTo(r, c)
-	if err != nil {
-		return out, err
-	}
-	for i := range c.Lines {
-		l := new(c.Lines[i])
-		if slices.Contains(allergic, l.Medicine) {
-			l.Test = ""
-		}
-		m, _, err := care.FindMedicine(r, l.Medicine)
-		if err != nil {
-			return out, err
-		}
-		use := l.usage(&m)
-		for _, more := range []string{c.skinTestWords(skinTests, l), l.ownHeed()} {
-			if more != "" {
-				use += "；" + more
-			}
-		}
-		counted := l.withUnits(&m)
-		out.Rows = append(out.Rows, []string{l.Name + " " + l.Strength, use, counted.quantityWords(), l.Fee().Yuan()})
 	}
 	signed := "医生 " + doctor + "（电子签名 " + c.Review.Signed.In(care.Zone).Format("2006-01-02 15:04") + "）；"
 	if c.Review.State == Good {
@@ -228,6 +205,37 @@ func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 		c.layOutHerbs(&out)
 	}
 	return out, nil
+}
+
+// paperRows gives each line's medicine, usage, quantity and price.
+func (c *Case) paperRows(r *care.Look, k *desk) (rows [][]string, _ error) {
+	skinTests, err := care.SkinTestsOf(r, c.Person)
+	if err != nil {
+		return nil, err
+	}
+	allergic, err := k.allergicTo(r, c)
+	if err != nil {
+		return nil, err
+	}
+	for i := range c.Lines {
+		l := new(c.Lines[i])
+		if slices.Contains(allergic, l.Medicine) {
+			l.Test = ""
+		}
+		m, _, err := care.FindMedicine(r, l.Medicine)
+		if err != nil {
+			return nil, err
+		}
+		use := l.usage(&m)
+		for _, more := range []string{c.skinTestWords(skinTests, l), l.ownHeed()} {
+			if more != "" {
+				use += "；" + more
+			}
+		}
+		counted := l.withUnits(&m)
+		rows = append(rows, []string{l.Name + " " + l.Strength, use, counted.quantityWords(), l.Fee().Yuan()})
+	}
+	return rows, nil
 }
 
 // SlipOf makes the slip with which the medicine is collected, as things stand now. It does not say what for.
