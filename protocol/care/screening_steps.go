@@ -25,6 +25,7 @@ var (
 
 	// As a clinician reads an answer without a choice.
 	otherPersonWording = triage.Text{ZH: "是替别人问的吗？", EN: "Is it about somebody else?"}
+	assumedWording     = triage.Text{ZH: "是替别人问的吗？（未询问，按表单的就诊人）", EN: "Is it about somebody else? (not asked: as in the form)"}
 	noSignsWording     = triage.Text{ZH: "有（其他）危险征象吗？", EN: "Any (other) danger sign?"}
 	recalledWording    = triage.Text{ZH: "有（其他）危险征象吗？（沿用此前的回答）", EN: "Any (other) danger sign? (answered earlier)"}
 )

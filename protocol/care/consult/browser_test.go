@@ -47,7 +47,6 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.press("下一步")
 	kiosk.press("下一步")
 	kiosk.follow("提交问诊")
-	kiosk.follow("我自己")
 	kiosk.follow("都没有")
 	kiosk.says("Cough for <b>three</b> days")
 	return kiosk.caseID()

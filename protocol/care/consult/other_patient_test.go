@@ -90,3 +90,42 @@ func TestAnAcceptedQuestionIsNotWithdrawn(t *testing.T) {
 	f.station.Refused("wrong-type", patient, "triage.confirm", refiled(asked.Asks))
 	f.expect(id, consult.Active, "")
 }
+
+func TestWhoIsIllIsAskedOnlyInDoubt(t *testing.T) {
+	const old, fertile = "1955-03-07", "2000-01-01"
+	for name, c := range map[string]struct {
+		birth             string
+		in                form
+		proxy, askedOther bool
+		want              string
+	}{
+		"own complaint":      {birth: old, in: form{"text": "我咳嗽三天"}, want: care.SignsQuestion},
+		"a statin":           {birth: old, in: form{"history": "阿托伐他汀钙片、替米沙坦片"}, want: care.SignsQuestion},
+		"a relative":         {birth: old, in: form{"text": "我爹咳嗽三天"}, want: care.WhoQuestion},
+		"a child":            {birth: old, in: form{"text": "孩子咳嗽三天"}, want: care.WhoQuestion},
+		"an age":             {birth: old, in: form{"text": "三岁，咳嗽三天"}, want: care.WhoQuestion},
+		"in the history":     {birth: old, in: form{"history": "他有哮喘"}, want: care.WhoQuestion},
+		"no symptom":         {birth: old, in: form{"text": "请看看这张照片", "photo": photo}, want: care.WhoQuestion},
+		"may be pregnant":    {birth: fertile, in: form{}, want: care.WhoQuestion},
+		"written by a proxy": {birth: old, in: form{}, proxy: true, want: care.WhoQuestion},
+		"after another's":    {birth: old, in: form{}, askedOther: true, want: care.WhoQuestion},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := setUp(t)
+			writer := f.register("berta", c.birth)
+			c.in["person"] = writer.ID
+			if c.proxy {
+				writer = f.station.MayActFor(patient.ID, writer.ID)
+			}
+			if c.askedOther {
+				earlier := f.channels()["triage"](writer, "拉肚子").Asks
+				f.station.Do(writer, "triage.confirm", form{"id": earlier, "question": "who", "value": "yes", "choice": "other"})
+			}
+			asked := f.station.Do(writer, "consult.ask", request(c.in))
+			page := caretest.Show[triage.ConfirmPage](f.station, writer, "triage.question", form{"id": asked.Asks})
+			if page.Question != c.want {
+				t.Errorf("the first question is %q, want %q", page.Question, c.want)
+			}
+		})
+	}
+}
