@@ -95,12 +95,13 @@ func TestANewVersionOfATakenResultWaitsAnew(t *testing.T) {
 
 func TestAnAnsweredCallDoesNotSilenceTheNext(t *testing.T) {
 	f := newFixture(t)
-	caller := care.Actor{Role: care.Visitor, Terminal: "kiosk"}
-	for range 2 {
+	visitor, resident := care.Actor{Role: care.Visitor, Terminal: "kiosk"}, anna
+	resident.Terminal = visitor.Terminal
+	for _, caller := range []care.Actor{visitor, visitor, resident, visitor} {
 		f.station.Do(caller, "identity.call", nil)
 		f.station.Do(doctor, "today.take", in{"task": f.ringing(f.station, 1).ID})
 		f.Settle()
-		f.Advance(time.Minute)
+		f.Advance(5 * time.Second)
 	}
 }
 

@@ -33,7 +33,8 @@ func ring() care.Action {
 			caller = d.Actor.ID
 		}
 		answered := b.pending(d.Now()) && b.State != BellRinging
-		if answered && caller == b.Person && d.Now().Sub(b.At) < walkTime {
+		sameCaller := caller != "" && caller == b.Person // two visitors cannot be told apart
+		if answered && sameCaller && d.Now().Sub(b.At) < walkTime {
 			return nil
 		}
 		earlier := b.taskRef()
