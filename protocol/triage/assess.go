@@ -128,6 +128,11 @@ func (e *Engine) assess(m message, c Case, group Group, tiles []*Tile) *assessme
 		a.Conditions = slices.DeleteFunc(a.Conditions, func(x *Condition) bool { return x.urgency != a.Urgency })
 	}
 	a.Conditions = a.Conditions[:min(len(a.Conditions), maxConditions)]
+	for i, condition := range a.Conditions {
+		if a.holds["infant"] && condition.forInfant != nil {
+			a.Conditions[i] = condition.forInfant
+		}
+	}
 	a.Reasons = a.reasons()
 	if a.Urgency == Emergency {
 		a.Task = Alarm
@@ -279,7 +284,7 @@ func byUrgency(x, y *Symptom) int { return y.urgency.Rank() - x.urgency.Rank() }
 
 func (a *assessment) reasons() (out []Text) {
 	if names := a.symptomNames(); names.ZH != "" {
-		out = append(out, Text{"您的情况：" + names.ZH, "Findings: " + names.EN})
+		out = append(out, Text{"主要情况：" + names.ZH, "Findings: " + names.EN})
 	}
 	if len(a.Conditions) > 0 {
 		name := a.Conditions[0].Name

@@ -54,10 +54,11 @@ var Default = sync.OnceValue(func() *Engine {
 
 // entry is a row of a table with the indented lines below it.
 type entry struct {
-	cells  []string
-	when   rule
-	words  []string
-	advice Text
+	cells []string
+	when  rule
+	words []string
+
+	advice, infantAdvice Text
 }
 
 // loader collects what Load needs beyond the engine itself.
@@ -165,6 +166,10 @@ func parseEntry(lines []string, columns int) (e entry, err error) {
 			e.advice.ZH, e.advice.EN, _ = strings.Cut(advice, " | ")
 			continue
 		}
+		if advice, ok := strings.CutPrefix(line, ">infant "); ok {
+			e.infantAdvice.ZH, e.infantAdvice.EN, _ = strings.Cut(advice, " | ")
+			continue
+		}
 		for _, field := range strings.Fields(line) {
 			if len(field) == utf8.RuneCountInString(field) && !strings.ContainsAny(field, "({") {
 				terms = append(terms, field)
@@ -243,7 +248,11 @@ func (l *loader) addSymptom(e entry) (err error) {
 
 func (l *loader) addCondition(e entry) error {
 	d, err := l.disposition(e)
-	l.Conditions = append(l.Conditions, &Condition{Code: e.cells[0], Name: e.name(), Advice: e.advice, disposition: d})
+	c := &Condition{Code: e.cells[0], Name: e.name(), Advice: e.advice, disposition: d}
+	if e.infantAdvice.ZH != "" {
+		c.forInfant = &Condition{Code: c.Code, Name: c.Name, Advice: e.infantAdvice, disposition: d}
+	}
+	l.Conditions = append(l.Conditions, c)
 	if len(e.words) > 0 {
 		fmt.Fprintln(&l.conditionNames, e.cells[0], "|", strings.Join(e.words, " "))
 	}

@@ -114,6 +114,8 @@ type Condition struct {
 	Name   Text
 	Advice Text
 	disposition
+
+	forInfant *Condition // with the advice for a child under one year, if that differs
 }
 
 // Question is answered with yes, no or unsure. Its ID is the fact that yes establishes.

@@ -47,7 +47,7 @@ func TestAnotherPersonsTriageIsNotTheAskers(t *testing.T) {
 			t.Errorf("%s: departments %v, other patient %q, specialty %q", who, p.Choices.Items, p.OtherPatient, p.Ideal.ZH)
 		}
 		own := slices.ContainsFunc(p.Buttons, func(b screen.Button) bool { return b.Label == "不参考我的档案" })
-		if own == other || strings.HasPrefix(p.Reasons[0].ZH, "您的情况") == other {
+		if own == other || strings.Contains(p.Reasons[0].ZH, "您") {
 			t.Errorf("%s: buttons %v, reasons %v", who, p.Buttons, p.Reasons)
 		}
 		inChart := len(caretest.Show[[]triage.StaffEntry](v.Site, doctor, "triage.person", in{"person": anna.ID})) > 0

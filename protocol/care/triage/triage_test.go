@@ -226,7 +226,7 @@ func TestCarePathFollowsEvents(t *testing.T) {
 }
 
 func TestScreensHaveEnglish(t *testing.T) {
-	caretest.SoundScreens(t, triage.Service(nil).Screens, os.DirFS("."), "您的情况", "病人的情况")
+	caretest.SoundScreens(t, triage.Service(nil).Screens, os.DirFS("."))
 }
 
 func TestExportsCarryTheAILabels(t *testing.T) {

@@ -2,7 +2,6 @@ package triage
 
 import (
 	"strconv"
-	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -95,11 +94,7 @@ func assessmentPage(l *care.Look, in caseInput) (AssessmentPage, error) {
 	if p.OtherPatient, err = care.OtherPatient(l, a.Person, assessmentRef(in.ID)); err != nil {
 		return p, err
 	}
-	if p.OtherPatient != "" {
-		for i, reason := range p.Reasons {
-			p.Reasons[i].ZH = strings.Replace(reason.ZH, "您的情况", "病人的情况", 1)
-		}
-	} else if described {
+	if p.OtherPatient == "" && described {
 		label := "不参考我的档案"
 		if a.NoRecords {
 			label = "参考我的档案"
