@@ -13,7 +13,7 @@ import (
 func TestAnswersAreCitedAndPersonal(t *testing.T) {
 	w := newWorld(t)
 	w.says(w.ask(w.old, "感冒了"), "急性上呼吸道感染基层诊疗指南", "还没有经过医生审核", "选无糖的", "肺炎可以不发烧", "!伪麻黄碱")
-	w.says(w.ask(w.young, "感冒了"), "急性上呼吸道感染基层诊疗指南", "!按您的情况")
+	w.says(w.ask(w.young, "感冒了"), "急性上呼吸道感染基层诊疗指南", "!按这个情况")
 	w.says(w.ask(w.old, "我孙子牙痛"), "乳牙", "!高血糖")
 	w.says(w.ask(w.young, "怀孕了感冒"), "先问产科医生")
 	today := day(w.Now())
@@ -30,7 +30,7 @@ func TestProfileCanBeEditedAndSwitchedOff(t *testing.T) {
 	w.County().Do(w.old, "advice.personalise", Personalise{about(w.old), true})
 	w.station.Do(w.old, "advice.edit-profile", edit) // concurrent, and later
 	w.sync()
-	w.says(w.ask(w.old, "感冒了"), "!按您的情况")
+	w.says(w.ask(w.old, "感冒了"), "!按这个情况")
 	w.says(w.ask(w.old, "出冷汗"), "可能是急症") // in a diabetic
 }
 
@@ -197,5 +197,18 @@ func TestScreensAreTranslated(t *testing.T) {
 	caretest.HasEnglish(t, screens, knowledge.Categories...)
 	for _, trait := range knowledge.Traits() {
 		caretest.HasEnglish(t, screens, trait.Label)
+	}
+}
+
+func TestOnlyAGuardianAsksInAnotherPersonsName(t *testing.T) {
+	for errand, want := range map[care.Errand]care.ID{care.ErrandBooking: "", care.ErrandConsult: "", care.ErrandWhole: "p1"} {
+		w := newWorld(t)
+		relative := w.station.MayActFor(w.young.ID, w.old.ID, errand)
+		if p := caretest.Show[answerPage](w.station, relative, "advice.search", Search{}); p.Asker != want {
+			t.Errorf("%s: the form asks for %q, want %q", errand, p.Asker, want)
+		}
+		if p := caretest.Show[answerPage](w.station, relative, "advice.search", Search{Q: "血压高要注意什么"}); p.Shown == nil {
+			t.Errorf("%s: an anonymous question gets no article", errand)
+		}
 	}
 }

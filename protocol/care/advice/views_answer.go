@@ -63,11 +63,16 @@ func (p answerPage) Choosing() bool {
 	return p.Flag == "" && !p.Asking() && p.Shown == nil && p.Reply == "" && len(p.Links) > 0
 }
 
-// questionForm asks in the resident's name if they consented, and anonymously otherwise.
+// questionForm asks in the resident's name if they consented, and anonymously otherwise. No errand covers advice, so
+// only a guardian asks in another person's name.
 func questionForm(l *care.Look) (p answerPage, err error) {
 	p.Field = screen.Field{Name: "q", Label: "您想问什么？", Type: "textarea"}
 	if l.Actor.Role != care.Resident {
 		return p, nil
+	}
+	decides, err := l.Decides()
+	if err != nil || !decides {
+		return p, err
 	}
 	consented, err := l.MayShow(care.Self(l.Actor), care.ConsentHealth)
 	if consented {
