@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -81,6 +82,7 @@ type stream struct {
 	out     *http.ResponseController
 	last    []byte           // what was sent, nil before
 	fresh   screen.Freshness // what the page says below, but for the time; the zero value before it was told
+	minute  time.Time        // what a kiosk's clock was last set to
 	settled bool             // the last repaint showed no pending receipt
 	refused bool             // the page is no longer theirs: asking again would put a refusal on record at every change
 
@@ -118,7 +120,9 @@ func (s *stream) run(ctx context.Context) {
 		case <-beat.C:
 			err = s.send(": still here\n\n")
 		case <-look.C:
-			err = s.refresh(ctx)
+			if err = s.refresh(ctx); err == nil {
+				err = s.setClock()
+			}
 		case e := <-events:
 			err = s.event(e)
 		case <-s.changed:
@@ -202,6 +206,18 @@ func (s *stream) refresh(ctx context.Context) error {
 	_, lang := lookOf(s.request)
 	chrome := &screen.Chrome{Channel: screen.Channel(s.host.Channel), Lang: lang, Freshness: now}
 	return s.event(Event{ID: "fresh", Template: "screen/freshness", Chrome: chrome})
+}
+
+// setClock keeps the time in a kiosk's header current.
+func (s *stream) setClock() error {
+	minute := s.host.Now().Truncate(time.Minute)
+	if s.host.Channel != care.Kiosk || minute.Equal(s.minute) {
+		return nil
+	}
+	s.minute = minute
+	_, lang := lookOf(s.request)
+	chrome := &screen.Chrome{Channel: screen.Channel(s.host.Channel), Lang: lang, Now: minute}
+	return s.event(Event{ID: "bar-now", Template: "screen/now", Chrome: chrome})
 }
 
 // receiptDue reports whether a receipt on the page may have advanced. Each repaint is audited and so lengthens the

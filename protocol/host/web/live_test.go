@@ -61,6 +61,34 @@ func TestAnOpenPageSaysThatEverythingWasSent(t *testing.T) {
 	})
 }
 
+func TestAKiosksClockFollowsTheMinute(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := build(t, func(c *web.Config) { c.Fresh = func(context.Context) screen.Freshness { return screen.Freshness{} } })
+		page := httptest.NewRecorder()
+		d.host.ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/", nil))
+		if !strings.Contains(page.Body.String(), `id="bar-now"`) {
+			t.Fatalf("the page has no clock: %s", page.Body)
+		}
+
+		ctx, leave := context.WithCancel(t.Context())
+		stream, gone := httptest.NewRecorder(), make(chan struct{})
+		go func() {
+			defer close(gone)
+			d.host.ServeHTTP(stream, httptest.NewRequest(http.MethodGet, "/live/0/", nil).WithContext(ctx))
+		}()
+		time.Sleep(9 * time.Second)
+		d.advance(time.Minute)
+		time.Sleep(10 * time.Second)
+		leave()
+		<-gone
+
+		said, want := stream.Body.String(), screen.Chrome{}.Clock(start.Add(time.Minute))
+		if n := strings.Count(said, `hx-target="#bar-now"`); n != 2 || !strings.Contains(said, want) {
+			t.Errorf("the clock was set %d times, want once at first and once to %s: %s", n, want, said)
+		}
+	})
+}
+
 func TestLivePageOutlastsItsFirstCookie(t *testing.T) {
 	d := open(t)
 	d.client.Timeout = time.Minute
