@@ -218,16 +218,17 @@ func (c *Case) paperRows(r *care.Look, k *desk) (rows [][]string, _ error) {
 		return nil, err
 	}
 	for i := range c.Lines {
-		l := new(c.Lines[i])
-		if slices.Contains(allergic, l.Medicine) {
-			l.Test = ""
+		l := &c.Lines[i]
+		skinTest := c.skinTestWords(skinTests, l)
+		if slices.Contains(allergic, l.Medicine) && c.decisiveTest(skinTests, l.Medicine).Result == "" {
+			skinTest = "有过敏史，未经医师确认不得使用"
 		}
 		m, _, err := care.FindMedicine(r, l.Medicine)
 		if err != nil {
 			return nil, err
 		}
 		use := l.usage(&m)
-		for _, more := range []string{c.skinTestWords(skinTests, l), l.ownHeed()} {
+		for _, more := range []string{skinTest, l.ownHeed()} {
 			if more != "" {
 				use += "；" + more
 			}

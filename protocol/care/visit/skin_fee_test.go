@@ -41,5 +41,5 @@ func TestNoSkinTestIsInvitedAgainstAnAllergy(t *testing.T) {
 	c.pharmacistApproves(note)
 	rx := map[string]any{"prescription": orderForm(saved).ID}
 	paper := caretest.Show[care.Sheet](c.station, care.Machine("printing"), prescription.File, rx)
-	shows(t, fmt.Sprint(paper.Rows), "青霉素", "!皮试")
+	shows(t, fmt.Sprint(paper.Rows), "青霉素", "有过敏史", "!皮试")
 }
