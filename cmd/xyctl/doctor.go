@@ -158,20 +158,23 @@ func diagnose(all []answer) []finding {
 	return append(out, ofFleet(live)...)
 }
 
+// inGiB formats free space. Its percentage would disagree with df, since it is of at most 64 GiB.
+func inGiB(bytes uint64) string { return fmt.Sprintf("%.1f GiB", float64(bytes)/(1<<30)) }
+
 // ofMachine is what any machine may suffer from.
 func (a *answer) ofMachine() (out []finding) {
 	m, _ := a.machineAndChecks()
 	add := func(code string, grave bool, what, do, whatZH, doZH string) {
 		out = append(out, finding{a.name(), code, grave, what, do, whatZH, doZH})
 	}
-	switch free := m.Free(); {
+	switch free, space := m.Free(), inGiB(m.DiskFree); {
 	case free < diskFull:
-		add("disk-full", true, fmt.Sprintf("%.0f%% of its disk is free: only urgent things are still taken", 100*free),
+		add("disk-full", true, space+" of its disk is free: only urgent work is accepted",
 			"make room: move what is not ours off this disk, or give it a larger one; nothing of ours may be deleted by hand",
-			fmt.Sprintf("磁盘只剩 %.0f%%，只接收紧急记录", 100*free), "腾出空间：把别的文件移走，或换大一点的盘；不要手工删除本系统的文件")
+			"磁盘只剩 "+space+"，只接收紧急记录", "腾出空间：把别的文件移走，或换大一点的盘；不要手工删除本系统的文件")
 	case free < diskLow:
-		add("disk-low", false, fmt.Sprintf("%.0f%% of its disk is free: photos are refused", 100*free), "make room before it is 7%",
-			fmt.Sprintf("磁盘只剩 %.0f%%，不再接收照片", 100*free), "在降到 7% 之前腾出空间")
+		add("disk-low", false, space+" of its disk is free: photos are refused", "make room before routine work is refused too",
+			"磁盘只剩 "+space+"，不再接收照片", "尽快腾出空间，否则日常业务也会停止")
 	}
 	if off := m.Now.Sub(a.asked); off.Abs() > clockOff {
 		add("clock", true, fmt.Sprintf("its clock is %v off from the one here", off.Round(time.Second)),

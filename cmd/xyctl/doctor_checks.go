@@ -84,9 +84,7 @@ func tellOutlook(out io.Writer, all []answer, zh bool) error {
 			parts[0] = say("oldest check: %d days ago (%s)", "最旧的校验：%d 天前（%s）", days(m.Now.Sub(c.Oldest)), c.Name)
 		}
 		switch r := m.FirstToRunOut(); {
-		case !r.Known:
-			parts = append(parts, say("how long disk and limits last: not known yet, it takes %d daily samples",
-				"磁盘和系统限额还能用多久：尚不清楚，需要 %d 天的数据", ops.MinSamples))
+		case !r.Known: // a new machine has too few samples, and there is nothing to do about that
 		case r.Days >= fleet.LongRunway:
 			parts = append(parts, say("disk and limits last over ten years at the present rate", "按目前的速度，磁盘和系统限额十年内够用"))
 		default:

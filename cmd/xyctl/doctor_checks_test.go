@@ -52,11 +52,11 @@ func TestTheDoctorSaysWhatIsNotKnownYet(t *testing.T) {
 	all[3].station.Machine.Capacity = &[]ops.Resource{disk}
 	for zh, want := range map[bool]string{
 		false: `- n1: oldest check: 41 days ago (proof-log); at the present rate it first runs out of memory mappings, in about 700 days
-- n2: oldest check: not known yet, a first pass has not ended; how long disk and limits last: not known yet, it takes 7 daily samples
+- n2: oldest check: not known yet, a first pass has not ended
 - v01: oldest check: not known yet, a first pass has not ended; disk and limits last over ten years at the present rate
 `,
 		true: `- n1: 最旧的校验：41 天前（proof-log）；按目前的速度，最先用完的是内存映射数，约 700 天后
-- n2: 最旧的校验：尚不清楚，第一轮还没有查完；磁盘和系统限额还能用多久：尚不清楚，需要 7 天的数据
+- n2: 最旧的校验：尚不清楚，第一轮还没有查完
 - v01: 最旧的校验：尚不清楚，第一轮还没有查完；按目前的速度，磁盘和系统限额十年内够用
 `,
 	} {

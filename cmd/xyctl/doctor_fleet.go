@@ -65,7 +65,7 @@ func fleetFinding(m *fleet.Machine, p fleet.Problem) finding {
 		}
 	case h == nil:
 	case p == fleet.DiskFull || p == fleet.DiskLow:
-		en, zh = fmt.Sprintf(" (%.0f%% free)", 100*h.Free()), fmt.Sprintf("（剩余 %.0f%%）", 100*h.Free())
+		en, zh = " ("+inGiB(h.DiskFree)+" free)", "（剩余 "+inGiB(h.DiskFree)+"）"
 	case p == fleet.Stuck:
 		en, zh = fmt.Sprintf(" (%d changes wait)", h.Waiting), fmt.Sprintf("（%d 条等待上传）", h.Waiting)
 	case p == fleet.ClockWrong:

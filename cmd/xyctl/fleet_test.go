@@ -30,7 +30,7 @@ func TestDoctorOnOneNodeNamesTheOthersInTrouble(t *testing.T) {
 	var out, complaints bytes.Buffer
 	code := run(&out, &complaints, []string{"doctor", served(t, node)})
 	rest := out.String()
-	for _, want := range []string{"!! n3: A county node does not answer", "!! v01: The disk is full", "(3% free)", "! v02, v03: Health not"} {
+	for _, want := range []string{"!! n3: A county node does not answer", "!! v01: The disk is full", "(3.0 GiB free)", "! v02, v03: Health not"} {
 		_, after, found := strings.Cut(rest, want)
 		if rest = after; !found || code != 1 || strings.Contains(out.String(), "v04") {
 			t.Fatalf("exit %d, and no %q in its place: %s", code, want, &out)

@@ -19,7 +19,7 @@ var runwayFormats = map[string]string{
 	"mappings":    "按目前的速度，内存映射数约 %d 天后用完",
 }
 
-// runwayText gives a format, and whether it takes the days.
+// runwayText gives a format, and whether it takes the days. The format is empty while there is no forecast.
 func runwayText(r *Runway) (text string, days int, counted bool) {
 	switch {
 	case r != nil && r.Days >= LongRunway:
@@ -27,5 +27,5 @@ func runwayText(r *Runway) (text string, days int, counted bool) {
 	case r != nil && runwayFormats[r.Resource] != "":
 		return runwayFormats[r.Resource], r.Days, true
 	}
-	return "磁盘和系统限额还能用多久：尚不清楚，需要一周的数据", 0, false
+	return "", 0, false
 }

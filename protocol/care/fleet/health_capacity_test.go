@@ -14,8 +14,8 @@ func TestAMachinesRowSaysWhatRunsOutFirst(t *testing.T) {
 		days    int
 		problem bool
 	}{
-		{nil, "尚不清楚", 0, false},
-		{&Runway{"inodes", 400}, "尚不清楚", 0, false},
+		{nil, "", 0, false},
+		{&Runway{"inodes", 400}, "", 0, false},
 		{&Runway{"disk", 36500}, "十年内够用", 0, false},
 		{&Runway{"disk", 181}, "磁盘约", 181, false},
 		{&Runway{"descriptors", 180}, "文件描述符", 180, true},
@@ -25,6 +25,9 @@ func TestAMachinesRowSaysWhatRunsOutFirst(t *testing.T) {
 		row := healthRow(&Machine{Contact: Contact{Health: h}}, time.Time{})
 		if !strings.Contains(row.Runway, c.text) || row.RunwayDays != c.days || row.RunwayCounted != strings.Contains(row.Runway, "%d") {
 			t.Errorf("%+v: %q, %d", c.runway, row.Runway, row.RunwayDays)
+		}
+		if (row.Runway == "") != (c.text == "") {
+			t.Errorf("%+v: forecast %q", c.runway, row.Runway)
 		}
 		if slices.Contains(h.Problems(), Capacity) != c.problem {
 			t.Errorf("%+v: problems %v", c.runway, h.Problems())

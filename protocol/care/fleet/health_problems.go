@@ -62,7 +62,7 @@ var problems = []problem{
 	{ClockWrong, Failing, "时钟不准", "校准时钟；在此之前卫生站不能直接约号"},
 	{BackupFailed, Failing, "最近一次备份失败", "在该节点上运行 xyctl doctor 查看原因"},
 	{SettingsFailed, Failing, "无法启用新的对接配置", "用 xyctl settings show 查看原因，改正后重新下发"},
-	{Offline, Warning, "暂时离线", "卫生站照常工作，联网后自动上传"},
+	{Offline, Warning, "暂时离线", "联系不上该站；持续离线时，请村医检查电源和网络"},
 	{DiskLow, Warning, "磁盘空间不足，不再接收照片", "腾出空间或更换硬盘；不要删除本系统的文件"},
 	{Capacity, Warning, "磁盘或系统限额将在半年内用完", "在该机器上运行 xyctl doctor，按提示扩容或调高限额"},
 	{CheckLate, Warning, "后台校验逾期或停滞", "在该机器上运行 xyctl doctor"},

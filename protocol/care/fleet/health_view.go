@@ -29,6 +29,7 @@ type HealthPage struct {
 	NoPhones, NoSMS bool
 	Search          screen.Field
 	Phones, Minutes screen.Field
+	Interfaces      []care.Count // what does not reach external systems
 }
 
 // HealthRow is one machine. Without Reported, its figures are unknown.
@@ -80,8 +81,25 @@ func health(source Source) care.View {
 		for i := range all {
 			page.Rows = append(page.Rows, healthRow(&all[i], l.Now()))
 		}
+		if page.Interfaces, err = interfaceFaults(l); err != nil {
+			return page, err
+		}
 		return page, page.alerting(l)
 	})
+}
+
+// interfaceFaults are the delivery service's counters that are not zero. A failing interface is no machine's fault,
+// but this page is where an operator looks first.
+func interfaceFaults(l *care.Look) (out []care.Count, err error) {
+	delivery := slices.DeleteFunc(slices.Clone(l.Roster()), func(s care.Service) bool { return s.Name != "delivery" })
+	for _, counter := range care.Contributions[care.WorkCounts](delivery) {
+		counts, err := counter.Count(l)
+		if err != nil {
+			return nil, fmt.Errorf("count interface faults: %w", err)
+		}
+		out = append(out, counts...)
+	}
+	return slices.DeleteFunc(out, func(c care.Count) bool { return c.Count == 0 }), nil
 }
 
 func (p *HealthPage) alerting(r protocol.Reader) error {
@@ -125,14 +143,21 @@ func healthRow(m *Machine, now time.Time) HealthRow {
 		return row
 	}
 	row.Reported, row.Version = screen.Stamp(m.Contact.Reported), h.Version
-	row.Disk = fmt.Sprintf("%.0f%%", 100*h.Free())
+	row.Disk = fmt.Sprintf("%.1f GiB", float64(h.DiskFree)/(1<<30))
+	if h.DiskTotal == 0 {
+		row.Disk = "—"
+	} else if h.DiskFree == h.DiskTotal { // both are capped at the size that the free-space rules count
+		row.Disk = "≥ " + row.Disk
+	}
 	row.Runway, row.RunwayDays, row.RunwayCounted = runwayText(h.Runway)
 	row.Clock = fmt.Sprintf("%+d s", m.Contact.ClockOffset().Round(time.Second)/time.Second)
 	if m.Node {
 		row.Backup = backupAge(&m.Contact, now)
 	} else {
 		row.Waiting, row.Oldest = strconv.FormatUint(h.Waiting, 10), screen.Stamp(h.Oldest)
-		row.Devices = fmt.Sprintf("%d/%d", h.Devices-h.Faulty-h.Unconfirmed, h.Devices)
+		if h.Devices > 0 {
+			row.Devices = fmt.Sprintf("%d/%d", h.Devices-h.Faulty-h.Unconfirmed, h.Devices)
+		}
 		row.DeviceNotes, row.UnnamedDevices = m.Devices, h.UnnamedDevices()
 		row.Traffic = fmt.Sprintf("%.1f MB", float64(h.Traffic)/1e6)
 	}
