@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -17,7 +18,7 @@ type TerminalInput struct {
 	ID           care.ID       `json:"id"`
 	Name         string        `json:"name"`
 	Site         protocol.Site `json:"site"`
-	Organisation care.ID       `json:"organisation"`
+	Organisation care.ID       `json:"organisation"` // empty: the one that has the site
 	Room         string        `json:"room,omitzero"`
 	Owner        string        `json:"owner"`
 	Capabilities []string      `json:"capabilities,omitzero"`
@@ -53,6 +54,11 @@ func checkOwner(owner string, capabilities []string) error {
 
 func setTerminal() care.Action {
 	return care.Do(step("catalogue.terminal", "登记或修改终端", operators), func(d *care.Deed, in TerminalInput) error {
+		own, _, err := care.OrganisationAt(d, in.Site)
+		if err != nil {
+			return err
+		}
+		in.Organisation = cmp.Or(in.Organisation, own)
 		if err := needOrganisation(d, in.Organisation); err != nil {
 			return err
 		}
@@ -136,11 +142,18 @@ type OrganisationInput struct {
 	Name    string        `json:"name"`
 	Type    string        `json:"type"`
 	Code    string        `json:"code,omitzero"`
-	Site    protocol.Site `json:"site,omitzero"`
+	Site    protocol.Site `json:"site,omitzero"` // of a village; empty: its ID
 	Address string        `json:"address,omitzero"`
 	Phone   string        `json:"phone,omitzero"`
 
 	Township care.ID `json:"township,omitzero"` // of a village; empty keeps the present one, and "-" removes it
+}
+
+func (in OrganisationInput) site() protocol.Site {
+	if in.Type == TypeVillage && in.Site == "" {
+		return protocol.Site(in.ID)
+	}
+	return in.Site
 }
 
 // Check implements care.Checked.
@@ -152,7 +165,7 @@ func (in OrganisationInput) Check() error {
 		return protocol.Refuse("title-missing", "请填写名字").OnField("name")
 	case !slices.Contains(types, in.Type):
 		return protocol.Refuse("type-missing", "请选择机构类型").OnField("type")
-	case in.Type == TypeVillage && !in.Site.Valid():
+	case in.Type == TypeVillage && !in.site().Valid():
 		return protocol.Refuse("site-missing", "卫生站要填写站点编号").OnField("site")
 	case in.Type != TypeVillage && in.Site != "":
 		return protocol.Refuse("site-needless", "只有卫生站有站点编号").OnField("site")
@@ -170,6 +183,7 @@ func (in OrganisationInput) Check() error {
 // another organisation: journals and scopes are named after it.
 func setOrganisation() care.Action {
 	return care.Do(step("catalogue.organisation", "登记或修改机构", operators), func(d *care.Deed, in OrganisationInput) error {
+		in.Site = in.site()
 		o, _, err := care.Read[care.Organisation](d, care.OrganisationRef(in.ID))
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err

@@ -8,6 +8,11 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
+const (
+	placesPath    = "/catalogue/places"
+	terminalsPath = "/catalogue/terminals"
+)
+
 // Terminals is the list of screens: all of them in the portal, this station's
 // at its desk.
 type Terminals struct {
@@ -78,7 +83,19 @@ func terminalNew() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.terminal-new", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in terminalTyped) (FormPage, error) {
-		f, err := TerminalInput(in).form(l)
+		next := terminalsPath
+		if in.Site.Valid() && in.ID == "" { // linked from the page of a station that has no terminal yet
+			next = "/stations/" + string(in.Site)
+			id := care.ID(in.Site + "-kiosk")
+			taken, err := care.Exists(l, care.TerminalRef(id))
+			if err != nil {
+				return FormPage{}, err
+			}
+			if plainID(id) && !taken { // saving an existing ID would change that terminal
+				in.ID, in.Name = id, "自助终端"
+			}
+		}
+		f, err := TerminalInput(in).form(l, next)
 		f.Fields = append([]screen.Field{{Name: "id", Label: "编号", Hint: "小写字母、数字或短横线，以后不能改", Value: string(in.ID), Width: 12, MaxLength: 16}}, f.Fields...)
 		return FormPage{Form: f}, err
 	})
@@ -96,20 +113,20 @@ func terminalPage() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
-		f, err := TerminalInput{in.ID, t.Name, t.Site, t.Organisation, t.Room, t.Owner, t.Capabilities, t.Theme, t.Disabled}.form(l)
+		f, err := TerminalInput{in.ID, t.Name, t.Site, t.Organisation, t.Room, t.Owner, t.Capabilities, t.Theme, t.Disabled}.form(l, terminalsPath)
 		f.Hidden = append(f.Hidden, screen.Hidden{Name: "id", Value: string(in.ID)})
 		to, label := "true", "停用终端"
 		if t.Retired {
 			to, label = "false", "恢复使用"
 		}
 		return FormPage{Title: t.Name, Form: f, Steps: []screen.Button{{Label: label, Action: "/do/catalogue.retire", Look: screen.Quiet,
-			Fields: []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "retired", Value: to}, {Name: "next", Value: "/catalogue/terminals"}}}}}, err
+			Fields: []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "retired", Value: to}, {Name: "next", Value: terminalsPath}}}}}, err
 	})
 }
 
-func (in TerminalInput) form(r protocol.Reader) (Form, error) {
+func (in TerminalInput) form(r protocol.Reader, next string) (Form, error) {
 	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
-	places, sites := []screen.Option{{Label: "请选择"}}, []screen.Option{{Label: "请选择"}}
+	places, sites := []screen.Option{{Label: "同所属站点"}}, []screen.Option{{Label: "请选择"}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
 		if o.Value.Site != "" {
@@ -125,11 +142,11 @@ func (in TerminalInput) form(r protocol.Reader) (Form, error) {
 		id := string(i.Ref.ID)
 		off.Options = append(off.Options, screen.Option{Value: id, Label: i.Value.Title, Checked: slices.Contains(in.Disabled, id)})
 	}
-	return Form{Action: "/do/catalogue.terminal", Hidden: []screen.Hidden{{Name: "next", Value: "/catalogue/terminals"}},
+	return Form{Action: "/do/catalogue.terminal", Hidden: []screen.Hidden{{Name: "next", Value: next}},
 		Fields: []screen.Field{
 			{Name: "name", Label: "名字", Value: in.Name, Width: 20, MaxLength: 20},
 			{Name: "site", Label: "所属站点", Type: "select", Value: string(in.Site), Options: sites, Width: 20},
-			{Name: "organisation", Label: "所在机构", Type: "select", Value: string(in.Organisation), Options: places, Width: 20},
+			{Name: "organisation", Label: "所在机构", Type: "select", Value: string(in.Organisation), Options: places, Optional: true, Width: 20},
 			{Name: "room", Label: "安装位置", Value: in.Room, Optional: true, Width: 20, MaxLength: 20},
 			{Name: "owner", Label: "归属", Type: "select", Value: in.Owner, Options: options(care.Owners, nil, ownerWord), Width: 12},
 			{Name: "theme", Label: "界面风格", Type: "select", Value: in.Theme, Options: options(themes(), nil, themeWord), Width: 12},
@@ -172,7 +189,11 @@ func organisationNew() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.place-new", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in organisationTyped) (FormPage, error) {
-		f, err := OrganisationInput(in).form(l)
+		next := placesPath
+		if in.Type == TypeVillage { // its host is enrolled there
+			next = "/stations"
+		}
+		f, err := OrganisationInput(in).form(l, next)
 		if err != nil {
 			return FormPage{}, err
 		}
@@ -191,21 +212,21 @@ func organisationPage() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
-		f, err := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township}.form(l)
+		f, err := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township}.form(l, placesPath)
 		f.Hidden = append(f.Hidden, screen.Hidden{Name: "id", Value: string(in.ID)})
 		return FormPage{Title: o.Name, Form: f}, err
 	})
 }
 
-func (in OrganisationInput) form(r protocol.Reader) (Form, error) {
+func (in OrganisationInput) form(r protocol.Reader, next string) (Form, error) {
 	township, err := in.townshipField(r)
-	return Form{Action: "/do/catalogue.organisation", Hidden: []screen.Hidden{{Name: "next", Value: "/catalogue/places"}},
+	return Form{Action: "/do/catalogue.organisation", Hidden: []screen.Hidden{{Name: "next", Value: next}},
 		Fields: []screen.Field{
 			{Name: "name", Label: "名字", Value: in.Name, Width: 20, MaxLength: 40},
 			{Name: "type", Label: "类型", Type: "select", Value: in.Type, Options: options(types, nil, typeWord), Width: 12},
-			{Name: "site", Label: "站点编号", Hint: "只有卫生站填写，登记后不能改", Value: string(in.Site), Optional: true, Width: 12, MaxLength: 16},
+			{Name: "site", Label: "站点编号", Hint: "只有卫生站需要，不填则与编号相同。登记后不能改", Value: string(in.Site), Optional: true, Width: 12, MaxLength: 16},
 			township,
-			{Name: "code", Label: "统一社会信用代码", Value: in.Code, Optional: true, Width: 20, MaxLength: 20},
+			{Name: "code", Label: "统一社会信用代码", Hint: "对接区域平台必须填写，否则本机构和人员不能上传", Value: in.Code, Optional: true, Width: 20, MaxLength: 20},
 			{Name: "address", Label: "地址", Value: in.Address, Optional: true, MaxLength: 60},
 			{Name: "phone", Label: "电话", Value: in.Phone, Optional: true, Width: 20, MaxLength: 20},
 		},

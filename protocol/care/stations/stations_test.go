@@ -29,7 +29,16 @@ func desk(t *testing.T) (*caretest.World, *caretest.Site) {
 	c := w.County()
 	c.Do(operator, "catalogue.organisation", catalogue.OrganisationInput{ID: "v01", Name: "示范村卫生站", Type: catalogue.TypeVillage, Site: "v01"})
 	c.Refused("no-screen", operator, Invite, Invitation{Site: "v01", Code: code(t)})
+	offered := func(who care.Actor) bool {
+		return caretest.Show[OnePage](c, who, "stations.one", OneForm{Site: "v01"}).AddTerminal != nil
+	}
+	if !offered(operator) || offered(supervisor) {
+		t.Error("the missing terminal is not offered to the operator alone")
+	}
 	c.Do(operator, "catalogue.terminal", catalogue.TerminalInput{ID: "v01-kiosk", Name: "一号", Site: "v01", Organisation: "v01", Owner: care.OwnerPrimaryCare, Theme: "xiangyi"})
+	if offered(operator) {
+		t.Error("a second terminal is asked for")
+	}
 	w.Settle()
 	return w, c
 }

@@ -26,13 +26,16 @@ func Machine(box string) string {
 }
 
 // ListPage shows how all sites stand.
-type ListPage struct{ Stations screen.Table }
+type ListPage struct {
+	Stations screen.Table
+	May      bool // an operator looks
+}
 
 func list() care.View {
 	return care.Show(care.View{Name: "stations.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, _ struct{}) (ListPage, error) {
-		page := ListPage{screen.Table{
+		page := ListPage{May: l.Actor.Role == care.Operator, Stations: screen.Table{
 			Caption: "站点主机",
-			Empty:   &screen.Empty{Icon: "house", Title: "暂无站点", Text: "先在“机构”里登记村站，并写上站点编号"},
+			Empty:   &screen.Empty{Icon: "house", Title: "暂无站点", Text: "请系统管理员登记卫生站"},
 			Columns: []screen.Column{{Label: "站点"}, {Label: "状态"}, {Label: "机器指纹"}, {Label: "登记时间"}, {Label: "证书到期"}},
 		}}
 		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
@@ -85,6 +88,7 @@ type OnePage struct {
 	Compare                     string // fingerprint to compare with the machine's screen
 	Invite, Replace, Shut, Ends bool
 	Hours, Reason, Why          screen.Field // Why a site is retired, beside the Reason to shut its machine out
+	AddTerminal *screen.Button // while it has none, which an enrolment needs
 }
 
 // OneForm takes what was typed, so that it is still there after a refusal.
@@ -104,7 +108,7 @@ func one() care.View {
 		if err != nil {
 			return page, err
 		}
-		where, _, err := place(l, in.Site)
+		where, terminal, err := place(l, in.Site)
 		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
 			return page, err
 		}
@@ -125,6 +129,9 @@ func one() care.View {
 		if l.Actor.Role == care.Operator {
 			page.Ends, page.Replace = a.Standing != care.Retired, a.Standing == care.Admitted
 			page.Invite, page.Shut = page.Ends && !page.Replace, a.Standing != care.Revoked && !a.Shut
+		}
+		if lacksTerminal := where.Site != "" && terminal.Ref.ID == ""; lacksTerminal && page.Invite {
+			page.AddTerminal = &screen.Button{Label: "先登记本站终端", Look: screen.Primary, Href: "/catalogue/terminals/new?site=" + string(in.Site)}
 		}
 		page.Hours = screen.Field{Name: "hours", Label: "登记码有效期（小时）", Hint: "1 到 72，不填是 2", Value: in.Hours, Optional: true, Width: 4, MaxLength: 2, Type: "number"}
 		page.Reason = screen.Field{Name: "reason", Label: "原因", Value: in.Reason, MaxLength: 200}
