@@ -15,6 +15,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/democlock"
+	"xiangyi/cmd/internal/version"
 	"xiangyi/devices/registry"
 	"xiangyi/edge/printing"
 	"xiangyi/edge/station"
@@ -186,6 +187,7 @@ func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logg
 	if c.Check, err = boot.Origin(f.Check); err != nil {
 		return c, err
 	}
+	c.Release = version.Release
 	if c.Updates, err = f.Updates.config(f.Dir); err != nil {
 		return c, err
 	}

@@ -68,6 +68,7 @@ type Config struct {
 	Dictation *dictation.Client // the kiosk's transcription server; nil: none
 
 	Updates Updates
+	Release string // that this program was built as; empty: none
 
 	BlobBudget int64 // bytes of photos kept here; 0 for 8 GiB
 

@@ -49,12 +49,21 @@ func (s *Station) health(lost bool) []byte {
 	if !r.due(&h, now) {
 		return nil
 	}
-	h.Version = cmp.Or(string(s.Updates.Version), ops.Program())
+	h.Version = versionLabel(cmp.Or(string(s.Updates.Version), ops.Program()), s.Release)
 	if h.Traffic, err = r.traffic.add(filepath.Join(s.Dir, "traffic.json"), s.uplink.Bytes(), s.Now()); err != nil {
 		s.Log.Warn("the month's traffic is not saved", "err", err)
 	}
 	raw, _ := json.Marshal(h) // nil is no report
 	return raw
+}
+
+// versionLabel adds the build's release where it differs from the version that updates go by. That is whatever its
+// package was numbered, and 0.0.0 for an installed build whose release is no valid version.
+func versionLabel(version, release string) string {
+	if release == "" || release == version {
+		return version
+	}
+	return version + " (" + release + ")"
 }
 
 // due says whether to send a report.

@@ -79,3 +79,15 @@ func TestTrafficAddsUpAcrossRestartsWithinAMonth(t *testing.T) {
 		}
 	}
 }
+
+func TestReportNamesTheBuildWhereItDiffersFromThePackage(t *testing.T) {
+	for _, c := range [][3]string{
+		{"0.5.0", "0.5.0", "0.5.0"},
+		{"0.0.0", "", "0.0.0"},
+		{"0.0.0", "0.20261231.130839", "0.0.0 (0.20261231.130839)"},
+	} {
+		if got := versionLabel(c[0], c[1]); got != c[2] {
+			t.Errorf("%q built as %q is reported as %q", c[0], c[1], got)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -108,6 +109,9 @@ func stationRow(site protocol.Site, name string, s Software, wanted string) scre
 	note := s.Reason
 	if s.Step == Fetching && string(s.Wanted) == wanted {
 		note = strconv.Itoa(s.Percent) + "%"
+	}
+	if s.Step == Trying {
+		note = cmp.Or(note, "默认连续正常运行 10 分钟后结束")
 	}
 	return screen.Row{Cells: []screen.Cell{{Text: string(site), Note: name}, {Text: string(s.Version)}, {Text: stamp(s.Since)}, {Text: wanted},
 		{Mark: &mark, Note: note}, {Text: stamp(s.At)}}}
