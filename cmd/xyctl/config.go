@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -21,6 +22,7 @@ func configCheck(out io.Writer, args []string) error {
 		return err
 	}
 	check := func(p install.Program, path string) error {
+		warnOfPlainFHIR(os.Stderr, path)
 		err := runCheck(out, p, path)
 		if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 			return fmt.Errorf("%s: %w", path, errInvalid)
@@ -34,6 +36,17 @@ func configCheck(out io.Writer, args []string) error {
 		err = errors.Join(err, check(programOf(path), path))
 	}
 	return err
+}
+
+// warnOfPlainFHIR reads a node's configuration, or shared settings.
+func warnOfPlainFHIR(out io.Writer, path string) {
+	var f struct {
+		FHIR struct{ Listen, Address string }
+	}
+	_ = boot.Look(path, &f) // the caller reports a file that cannot be parsed
+	if warning := boot.FHIRWarning(f.FHIR.Listen, f.FHIR.Address); warning != "" {
+		fmt.Fprintln(out, "warning:", warning)
+	}
 }
 
 // runCheck runs it as the service's user, since root can open any file.

@@ -11,6 +11,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -36,6 +37,7 @@ func settingsApply(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
+	warnOfPlainFHIR(os.Stderr, files[0])
 	body, err := json.Marshal(shared)
 	if err != nil {
 		return err
