@@ -92,10 +92,16 @@ func (l *Loop) allowed(ctx context.Context) error {
 	err := View(ctx, l.Store, l.Engine, func(r protocol.Reader) error { return care.MayGive(r, l.Partner) })
 	if _, refused := protocol.AsRefusal(err); refused {
 		l.Connector.Close() // nobody listens at a line over which nothing may go
-		return fmt.Errorf("%w: %w", ErrAway, err)
+		return unapproved{err}
 	}
 	return err
 }
+
+// unapproved is the county's own refusal to share. It waits like ErrAway, but does not blame the external system.
+type unapproved struct{ refusal error }
+
+func (u unapproved) Error() string   { return "the recipient is not approved: " + u.refusal.Error() }
+func (u unapproved) Unwrap() []error { return []error{ErrAway, u.refusal} }
 
 // doubt reports whether a county that was lost may have sent this letter.
 func (l *Loop) doubt(ctx context.Context, w *work, letter Letter) (bool, error) {
@@ -142,7 +148,7 @@ func (l *Loop) unfit(ctx context.Context, w *work, why error) (done bool, err er
 	if ctx.Err() != nil || w.unfit < unfitTries {
 		return false, why
 	}
-	l.Log.Error("delivery is parked: no letter can be made of it", "to", l.Connector.Name(), "rev", w.Rev.String(), "err", why)
+	l.Log.Error("delivery is parked: no message can be built from the record", "to", l.Connector.Name(), "rev", w.Rev.String(), "err", why)
 	return true, l.mark(ctx, w, delivery.Mark{State: care.DeliveryParked, Reason: unfitWords})
 }
 

@@ -34,13 +34,13 @@ func (a Answer) Accepted() bool { return a.Refusal == "" }
 // Errors of a Connector and its letters.
 var (
 	// ErrAway: the far side cannot be reached, and was not sent anything.
-	ErrAway = errors.New("far side is away")
+	ErrAway = errors.New("external system is unavailable")
 	// ErrLater: it heard, did nothing, and asks for patience.
-	ErrLater = errors.New("far side asks to try later")
+	ErrLater = errors.New("external system asks to try later")
 	// ErrLost: it may have acted, and we did not hear of it.
-	ErrLost = errors.New("no answer from the far side")
+	ErrLost = errors.New("no answer from the external system")
 	// ErrCannotAsk: it has no way to tell what became of an earlier letter.
-	ErrCannotAsk = errors.New("far side cannot be asked")
+	ErrCannotAsk = errors.New("external system cannot be queried")
 )
 
 // Connector joins one far side. Its methods are called by one goroutine, unless it is Parallel.

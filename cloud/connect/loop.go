@@ -174,7 +174,7 @@ func (l *Loop) try(ctx context.Context, w *work) (done bool, err error) {
 		if w.reached { // it may be unavailable for this item only, so let another go first
 			w.fail(l.away.next)
 		}
-		l.Log.Info("far side is away", "to", l.Connector.Name(), "fails", l.away.fails, "err", err)
+		l.Log.Info("delivery is waiting", "to", l.Connector.Name(), "fails", l.away.fails, "err", err)
 	default:
 		w.fail(l.Now())
 		l.Log.Info("delivery will be tried again", "to", l.Connector.Name(), "rev", w.Rev.String(), "fails", w.fails, "err", err)

@@ -84,7 +84,7 @@ type file struct {
 
 func main() {
 	watch := flag.Bool("supervise", false, "run the right version of the station, and change it when the county wants another")
-	code := flag.String("enrol", "", "enrol this box, and end: the one-time code, and where the county is (\"K7Q2-M9TD-4HRX-0WEB n1.county.example:4222\")")
+	code := flag.String("enrol", "", "enrol this station, and exit: the one-time code, and where the county is (\"K7Q2-M9TD-4HRX-0WEB n1.county.example:4222\")")
 	exitIfChecking := boot.CheckFlag(check)
 	boot.Main("station", func(ctx context.Context, path string, log *slog.Logger) error {
 		exitIfChecking(path)

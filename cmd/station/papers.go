@@ -47,7 +47,7 @@ func begin(path string) error {
 
 func openPapers(f *file, k *safe.Key, road link.Road, log *slog.Logger) (*papers.Papers, error) {
 	if f.Papers == "" {
-		return nil, errors.New(`configuration: to enrol this box, name its "papers", a file that will be made`)
+		return nil, errors.New(`configuration: to enrol this station, name its "papers", a file that will be made`)
 	}
 	c := papers.Config{Path: f.Papers, Key: k, Road: road, Now: time.Now, Rand: rand.Reader, Log: log}
 	if f.Secrets != "" {
@@ -100,10 +100,10 @@ func join(ctx context.Context, path, text string, log *slog.Logger) error {
 		switch {
 		case err == nil:
 			w, _ := p.Welcome()
-			log.Info("this box is in: compare its fingerprint with the portal's, and start it", "site", string(w.Site), "fingerprint", p.Fingerprint())
+			log.Info("station enrolled: compare its fingerprint with the portal's, and start it", "site", string(w.Site), "fingerprint", p.Fingerprint())
 			return nil
 		case refused:
-			return fmt.Errorf("the county does not let this box in (%s): %s", refusal.Code, refusal.Words)
+			return fmt.Errorf("the county refused the enrolment (%s): %s", refusal.Code, refusal.Words)
 		case errors.Is(err, papers.ErrNoCounty), errors.Is(err, enrol.ErrForged), try == joinTries:
 			return err
 		}
@@ -131,7 +131,7 @@ func (f *file) admitted(ctx context.Context, c *station.Config, log *slog.Logger
 		w, _ = p.Welcome()
 	}
 	if f.Site != "" && f.Site != w.Site {
-		return fmt.Errorf("configuration: site is %s, and this box was enrolled as %s: take one of them away", f.Site, w.Site)
+		return fmt.Errorf("configuration: site is %s, and this host was enrolled as %s: remove one of them", f.Site, w.Site)
 	}
 	f.handLock(c.Opened, w.Own.Escrow, log)
 	c.Papers, c.Site, c.Refill = p, w.Site, w.Refill
@@ -156,7 +156,7 @@ func (f *file) ask(ctx context.Context, p *papers.Papers, log *slog.Logger) erro
 	if err != nil {
 		return err
 	}
-	log.Info("this box waits for its code", "kiosk", f.Kiosk, "desk", f.Desk, "fingerprint", p.Fingerprint())
+	log.Info("waiting for the enrolment code", "kiosk", f.Kiosk, "desk", f.Desk, "fingerprint", p.Fingerprint())
 	status := func() any { return map[string]string{"waits": "for a code", "fingerprint": p.Fingerprint()} }
 	doors := lobby.Doors{Kiosk: f.Kiosk, Desk: f.Desk, Ops: f.Ops, NotReady: errors.New("not enrolled")}
 	return doors.Serve(ctx, page, page, status, page.Done(), log)

@@ -234,7 +234,7 @@ func (a *answer) ofNode() []finding {
 			"问医院的接口是否支持 TLS，支持就在 cloud.json 里填写 hospital.tls；不支持就把两台机器放在单独的网络里，或在中间建立加密隧道")
 	}
 	for _, county := range n.Away {
-		add("county-away", false, "there is no line to the county "+string(county)+": questions about people of there wait",
+		add("county-away", false, "there is no connection to the county "+string(county)+": questions about people of there wait",
 			"ask their office whether its nodes run; see that both counties reach each other's addresses for neighbours (县际互联 in the portal has them)",
 			"连不上邻县 "+string(county)+"：向那里查询的资料在等待", "问对方县的节点是否在运行，并检查两县互通的地址和端口（门户的县际互联页面里有）")
 	}
@@ -244,8 +244,8 @@ func (a *answer) ofNode() []finding {
 	for _, p := range n.Stopped {
 		if n.Leader {
 			add("partner", true, fmt.Sprintf("nothing is given to %s: its contract or impact assessment does not hold (%s)", p.Partner, p.Code),
-				"have a supervisor renew and assess it, and a security officer approve it (新用途和合作方 in the portal); what waits goes out by itself then",
-				fmt.Sprintf("已暂停向 %s 传送：合同或影响评估无效（%s）", p.Partner, p.Code), "请质控督导续签并评估，安全管理员批准（门户的“新用途和合作方”）；之后等待的内容自动送出")
+				"have a supervisor register or renew it, and assess it, and a security officer approve it (新用途和合作方 in the portal); what waits goes out by itself then",
+				fmt.Sprintf("已暂停向 %s 传送：合同或影响评估无效（%s）", p.Partner, p.Code), "请质控督导登记合作方（已登记的续签）并评估，安全管理员批准（门户的“新用途和合作方”）；之后等待的内容自动送出")
 		}
 	}
 	if n.Leader && n.Violations > 0 {

@@ -65,7 +65,7 @@ func (p *Papers) Join(ctx context.Context, i enrol.Invitation) error {
 	if err := p.fits(w.Certificate); err != nil {
 		return err
 	}
-	p.Log.Info("the county let this box in", "site", string(w.Site), "fingerprint", p.Fingerprint())
+	p.Log.Info("the county accepted the enrolment", "site", string(w.Site), "fingerprint", p.Fingerprint())
 	return p.change(func(h *held) { h.Welcome, h.Dialled = w, nodes })
 }
 
@@ -96,7 +96,7 @@ func ask(ctx context.Context, conn *link.Stranger, what string, request []byte) 
 func (p *Papers) fits(der []byte) error {
 	c, err := x509.ParseCertificate(der)
 	if err != nil || !p.box.PublicKey.Equal(c.PublicKey) {
-		return errors.New("the county's certificate is not for this box: enrol it anew")
+		return errors.New("the county's certificate is not for this host: enrol it again")
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func (e *Entry) take(w http.ResponseWriter, r *http.Request) {
 	}
 	if _, in := e.papers.Welcome(); !in {
 		if err := e.papers.Join(r.Context(), invitation); err != nil {
-			e.papers.Log.Warn("the county did not let this box in", "err", err)
+			e.papers.Log.Warn("enrolment failed", "err", err)
 			e.show(w, r, http.StatusConflict, typed, inWords(err))
 			return
 		}

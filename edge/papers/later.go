@@ -78,7 +78,7 @@ func (p *Papers) Keep(needs []uint32) error {
 func (h *held) later() (out []seal.Later, err error) {
 	for _, l := range h.Later {
 		if len(l.Secret) != 32 {
-			return nil, errors.New("papers: a secret is damaged: enrol this box anew")
+			return nil, errors.New("papers: a secret is damaged: enrol this station again")
 		}
 		out = append(out, seal.Later{Number: l.Number, Values: [32]byte(l.Secret)})
 	}

@@ -109,11 +109,11 @@ func (p *Papers) draw() error {
 func (p *Papers) keys() error {
 	box, err := x509.ParsePKCS8PrivateKey(p.held.Box)
 	if err != nil {
-		return errors.New("its key is damaged: remove the file and enrol this box anew")
+		return errors.New("its key is damaged: remove the file and enrol this station again")
 	}
 	var ok bool
 	if p.box, ok = box.(*ecdsa.PrivateKey); !ok || len(p.held.Secret) != 32 {
-		return errors.New("it is damaged: remove the file and enrol this box anew")
+		return errors.New("it is damaged: remove the file and enrol this station again")
 	}
 	p.signing, err = seal.ParsePrivateKey([]byte(p.held.Signing))
 	return err
@@ -178,11 +178,11 @@ func (p *Papers) Fingerprint() string {
 func (p *Papers) Secrets() (s seal.Secrets, county seal.PublicKey, err error) {
 	h := p.now()
 	if len(h.Welcome.Secret) != 32 {
-		return s, county, errors.New("papers: the county's secret is damaged: enrol this box anew")
+		return s, county, errors.New("papers: the county's secret is damaged: enrol this station again")
 	}
 	line, err := h.Welcome.Own.Secret()
 	if err != nil {
-		return s, county, fmt.Errorf("papers: %w: enrol this box anew", err)
+		return s, county, fmt.Errorf("papers: %w: enrol this station again", err)
 	}
 	s = seal.Secrets{County: [32]byte(h.Welcome.Secret), Site: [32]byte(h.Secret), Key: p.signing, Line: line}
 	if s.Later, err = h.later(); err != nil {
@@ -197,7 +197,7 @@ func (p *Papers) Secrets() (s seal.Secrets, county seal.PublicKey, err error) {
 func (p *Papers) TLS() (*tls.Config, error) {
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(p.now().Welcome.Roots) {
-		return nil, errors.New("papers: there is no root of the county's nodes: enrol this box anew")
+		return nil, errors.New("papers: there is no root of the county's nodes: enrol this station again")
 	}
 	return &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS13, GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
 		return &tls.Certificate{Certificate: [][]byte{p.now().Welcome.Certificate}, PrivateKey: p.box}, nil

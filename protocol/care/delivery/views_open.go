@@ -33,7 +33,7 @@ var open = []struct {
 	mark  screen.Mark
 	again bool // a person may let it be tried once more
 }{
-	{care.DeliveryParked, screen.Mark{Kind: screen.Warn, Text: "对方没有接受"}, true},
+	{care.DeliveryParked, screen.Mark{Kind: screen.Warn, Text: "传送失败"}, true}, // refused there, or never sent
 	{care.DeliveryInDoubt, screen.Mark{Kind: screen.Warn, Text: "不确定对方是否收到"}, true},
 	{care.DeliverySent, screen.Mark{Kind: screen.Calm, Text: "已发出，等回执"}, false},
 	{Accepted, screen.Mark{Kind: screen.Calm, Text: "短信平台已受理，等送达报告"}, false},
@@ -81,7 +81,7 @@ func undelivered() care.View {
 		}
 		page := OpenPage{Stopped: stopped, Table: screen.Table{
 			Caption: "未送达消息",
-			Empty:   &screen.Empty{Icon: "check-check", Title: "都送到了", Text: "对方没有接受或没有回音的会出现在这里"},
+			Empty:   &screen.Empty{Icon: "check-check", Title: "都送到了", Text: "传送失败或未确认送达的消息列在这里"},
 			Columns: []screen.Column{{Label: "时间"}, {Label: "接收系统"}, {Label: "事项"}, {Label: "传送状态"}, {Label: "原因"},
 				{Label: "次数", Numeric: true}, {Label: "重发", Hidden: true}},
 		}}

@@ -42,7 +42,7 @@ type typed struct {
 func registerPage(roster []care.Service) care.View {
 	return care.Show(care.View{Name: "privacy.uses", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in typed) (RegisterPage, error) {
-			out := RegisterPage{Table: screen.Table{Caption: "新用途和合作方", Columns: []screen.Column{{Label: "登记事项"}, {Label: "用到的信息"}, {Label: "法律依据"}, {Label: "到哪天"}, {Label: "状态"}, {Label: "风险与措施"}, {Label: "处理", Hidden: true}},
+			out := RegisterPage{Table: screen.Table{Caption: "新用途和合作方", Columns: []screen.Column{{Label: "登记事项"}, {Label: "用到的信息"}, {Label: "法律依据"}, {Label: "有效期至"}, {Label: "状态"}, {Label: "风险与措施"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "clipboard-list", Title: "尚未登记", Text: "随系统提供的用途不用登记；新增用途、交给别人处理之前要登记和评估"}}}
 			partners, err := care.PartnersOf(l, roster)
 			if err != nil {
@@ -55,7 +55,7 @@ func registerPage(roster []care.Service) care.View {
 			if err != nil {
 				return out, err
 			}
-			which := screen.Field{Name: "use", Label: "哪一项", Type: "select"}
+			which := screen.Field{Name: "use", Label: "登记事项", Type: "select"}
 			for i := range found {
 				id, u := found[i].Ref.ID, &found[i].Value
 				if u.Newest().Ended.IsZero() {
@@ -87,10 +87,10 @@ func apart(f screen.Field, from string) screen.Field {
 
 // partnersTable says whom the system gives data by itself, and why somebody gets nothing now.
 func partnersTable(r protocol.Reader, all []care.Partner) (screen.Table, error) {
-	out := screen.Table{Caption: "自动共享的接收方", Columns: []screen.Column{{Label: "合作方"}, {Label: "状态"}, {Label: "到哪天"}},
-		Empty: &screen.Empty{Icon: "circle-check", Title: "没有接通外面的系统"}}
+	out := screen.Table{Caption: "自动共享的接收方", Columns: []screen.Column{{Label: "合作方"}, {Label: "状态"}, {Label: "有效期至"}},
+		Empty: &screen.Empty{Icon: "circle-check", Title: "尚未连接外部系统"}}
 	for _, p := range all {
-		state, until := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "可以给出"}}, ""
+		state, until := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "允许共享"}}, ""
 		why := care.MayGive(r, p.Name)
 		if refusal, refused := protocol.AsRefusal(why); refused {
 			state = screen.Cell{Mark: &screen.Mark{Kind: screen.Bad, Text: "已暂停"}, Note: refusal.Words}
@@ -137,7 +137,7 @@ func termMark(t *care.Term, now time.Time) screen.Mark {
 
 func (p *RegisterPage) forms(in *typed, running screen.Field, partners []care.Partner) {
 	p.Kind = screen.Choices{Name: "partner", Legend: "登记类型", Options: []screen.Option{{Value: "false", Label: "本县新的用途", Checked: true}, {Value: "true", Label: "委托处理"}}}
-	to := screen.Field{Name: "to", Label: "自动共享的接收方", Type: "select", Value: in.To, Options: []screen.Option{{Label: "不自动给出"}}}
+	to := screen.Field{Name: "to", Label: "自动共享的接收方", Type: "select", Value: in.To, Options: []screen.Option{{Label: "不自动共享"}}}
 	for _, one := range partners {
 		to.Options = append(to.Options, screen.Option{Value: string(one.Name), Label: one.Title})
 	}
@@ -146,7 +146,7 @@ func (p *RegisterPage) forms(in *typed, running screen.Field, partners []care.Pa
 		by.Options = append(by.Options, screen.Option{Value: string(g.ground), Label: g.name})
 	}
 	p.New = []screen.Field{to, {Name: "title", Label: "用途或合作方", MaxLength: 100, Value: in.Title}, {Name: "data", Label: "用到的信息", Hint: "只写必需的", MaxLength: mostLine, Value: in.Data},
-		{Name: "why", Label: "必要性说明", MaxLength: mostLine, Value: in.Why}, by, {Name: "contract", Label: "合同编号", MaxLength: 60, Optional: true, Value: in.Contract}, {Name: "until", Label: "到哪天", Type: "date", Value: in.Until}}
+		{Name: "why", Label: "必要性说明", MaxLength: mostLine, Value: in.Why}, by, {Name: "contract", Label: "合同编号", MaxLength: 60, Optional: true, Value: in.Contract}, {Name: "until", Label: "有效期至", Type: "date", Value: in.Until}}
 	again := apart(by, "-renewed")
 	again.Optional, again.Options = true, append([]screen.Option{{Label: "和以前一样"}}, by.Options...)
 	p.Assess = []screen.Field{running, {Name: "risk", Label: "个人权益影响", Type: "textarea", MaxLength: mostWords, Value: in.Risk}, {Name: "measures", Label: "保护措施", Type: "textarea", MaxLength: mostWords, Value: in.Measures},
