@@ -19,7 +19,7 @@ import (
 func TestDoctorOnOneNodeNamesTheOthersInTrouble(t *testing.T) {
 	node := well()[0].node
 	node.Machine.Now, node.Machine.Certificate = time.Now(), time.Time{}
-	full := fleet.Contact{Health: &fleet.Health{DiskFree: 3, DiskTotal: 100}}
+	full := fleet.Contact{Health: &fleet.Health{DiskFree: 3 << 30, DiskTotal: 64 << 30}}
 	node.Fleet = &cluster.FleetStatus{Troubled: []fleet.Machine{
 		{Name: "n3", Node: true, Problems: []fleet.Problem{fleet.NodeDown}},
 		{Name: "v01", Contact: full, Problems: []fleet.Problem{fleet.DiskFull}},

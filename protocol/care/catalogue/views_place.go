@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"slices"
 
 	"xiangyi/protocol"
@@ -92,7 +93,7 @@ func terminalNew() care.View {
 				return FormPage{}, err
 			}
 			if plainID(id) && !taken { // saving an existing ID would change that terminal
-				in.ID, in.Name = id, "自助终端"
+				in.ID, in.Name = id, cmp.Or(in.Name, "自助终端")
 			}
 		}
 		f, err := TerminalInput(in).form(l, next)
