@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/demo"
 )
 
@@ -34,9 +33,6 @@ func (f *file) fhir(c *cluster.Config) error {
 		return errors.New("configuration: fhir.rate: want 1 to 100000 requests a second")
 	case len(f.Demo) > 0 && s.Demo.Keys != "":
 		c.Seed = append(c.Seed, demo.FHIRClient(s.Demo.Keys, s.Demo.Endpoint)...)
-	}
-	if warning := boot.FHIRWarning(s.Listen, s.Address); warning != "" {
-		c.Log.Warn(warning)
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 
@@ -38,14 +39,19 @@ func configCheck(out io.Writer, args []string) error {
 	return err
 }
 
-// warnOfPlainFHIR reads a node's configuration, or shared settings.
+var loopbackAddress = regexp.MustCompile(`^(localhost|127\.[\d.]+|\[::1\])(:|/|$)`)
+
+// warnOfPlainFHIR reads a node's configuration, or shared settings. Loopback connections get no TLS, and that is no
+// error, since a TLS proxy on the same machine needs it.
 func warnOfPlainFHIR(out io.Writer, path string) {
 	var f struct {
 		FHIR struct{ Listen, Address string }
 	}
 	_ = boot.Look(path, &f) // the caller reports a file that cannot be parsed
-	if warning := boot.FHIRWarning(f.FHIR.Listen, f.FHIR.Address); warning != "" {
-		fmt.Fprintln(out, "warning:", warning)
+	origin, https := strings.CutPrefix(f.FHIR.Address, "https://")
+	if https && (loopbackAddress.MatchString(origin) || loopbackAddress.MatchString(f.FHIR.Listen)) {
+		fmt.Fprintln(out, "warning: fhir.address is https, but connections from the node's own machine get plain HTTP: "+
+			"put a TLS proxy in front, or use an http:// address for a local trial")
 	}
 }
 

@@ -1,23 +1,34 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 )
 
-func TestSettingsWithHTTPSOnLoopbackGiveAWarning(t *testing.T) {
-	for scheme, warns := range map[string]bool{"https": true, "http": false} {
+func TestHTTPSAddressOnLoopbackGivesAWarning(t *testing.T) {
+	for _, c := range []struct {
+		listen, address string
+		warns           bool
+	}{
+		{"127.0.0.1:9710", "https://127.0.0.1:9710", true},
+		{"[::1]:9710", "https://fhir.county.example", true},
+		{":443", "https://localhost", true},
+		{"127.0.0.1:9710", "http://127.0.0.1:9710", false},
+		{"0.0.0.0:7443", "https://localhost.county.example:7443", false},
+		{"", "", false},
+	} {
 		path := filepath.Join(t.TempDir(), "settings.json")
-		settings := `{"tv": {}, "fhir": {"listen": "127.0.0.1:9710", "address": "` + scheme + `://127.0.0.1:9710", "rate": 5}}`
+		settings := fmt.Sprintf(`{"tv": {}, "fhir": {"listen": %q, "address": %q, "rate": 5}}`, c.listen, c.address)
 		if err := os.WriteFile(path, []byte(settings), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		var out strings.Builder
 		warnOfPlainFHIR(&out, path)
-		if strings.Contains(out.String(), "plain HTTP") != warns {
-			t.Errorf("%s: %q", scheme, &out)
+		if strings.Contains(out.String(), "plain HTTP") != c.warns {
+			t.Errorf("%+v: %q", c, &out)
 		}
 	}
 }

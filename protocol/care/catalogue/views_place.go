@@ -9,11 +9,6 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-const (
-	placesPath    = "/catalogue/places"
-	terminalsPath = "/catalogue/terminals"
-)
-
 // Terminals is the list of screens: all of them in the portal, this station's
 // at its desk.
 type Terminals struct {
@@ -84,7 +79,7 @@ func terminalNew() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.terminal-new", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in terminalTyped) (FormPage, error) {
-		next := terminalsPath
+		next := "/catalogue/terminals"
 		if in.Site.Valid() && in.ID == "" { // linked from the page of a station that has no terminal yet
 			next = "/stations/" + string(in.Site)
 			id := care.ID(in.Site + "-kiosk")
@@ -114,14 +109,14 @@ func terminalPage() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
-		f, err := TerminalInput{in.ID, t.Name, t.Site, t.Organisation, t.Room, t.Owner, t.Capabilities, t.Theme, t.Disabled}.form(l, terminalsPath)
+		f, err := TerminalInput{in.ID, t.Name, t.Site, t.Organisation, t.Room, t.Owner, t.Capabilities, t.Theme, t.Disabled}.form(l, "/catalogue/terminals")
 		f.Hidden = append(f.Hidden, screen.Hidden{Name: "id", Value: string(in.ID)})
 		to, label := "true", "停用终端"
 		if t.Retired {
 			to, label = "false", "恢复使用"
 		}
 		return FormPage{Title: t.Name, Form: f, Steps: []screen.Button{{Label: label, Action: "/do/catalogue.retire", Look: screen.Quiet,
-			Fields: []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "retired", Value: to}, {Name: "next", Value: terminalsPath}}}}}, err
+			Fields: []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "retired", Value: to}, {Name: "next", Value: "/catalogue/terminals"}}}}}, err
 	})
 }
 
@@ -190,7 +185,7 @@ func organisationNew() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.place-new", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in organisationTyped) (FormPage, error) {
-		next := placesPath
+		next := "/catalogue/places"
 		if in.Type == TypeVillage { // its host is enrolled there
 			next = "/stations"
 		}
@@ -213,7 +208,7 @@ func organisationPage() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
-		f, err := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township}.form(l, placesPath)
+		f, err := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township}.form(l, "/catalogue/places")
 		f.Hidden = append(f.Hidden, screen.Hidden{Name: "id", Value: string(in.ID)})
 		return FormPage{Title: o.Name, Form: f}, err
 	})

@@ -87,8 +87,8 @@ type OnePage struct {
 	Summary                     screen.Summary
 	Compare                     string // fingerprint to compare with the machine's screen
 	Invite, Replace, Shut, Ends bool
-	Hours, Reason, Why          screen.Field // Why a site is retired, beside the Reason to shut its machine out
-	AddTerminal *screen.Button // while it has none, which an enrolment needs
+	Hours, Reason, Why          screen.Field   // Why a site is retired, beside the Reason to shut its machine out
+	AddTerminal                 *screen.Button // while it has none, which an enrolment needs
 }
 
 // OneForm takes what was typed, so that it is still there after a refusal.
