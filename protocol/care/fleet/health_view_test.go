@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/delivery"
@@ -28,7 +29,8 @@ func TestRowShowsFreeSpaceAndOnlyExistingDevices(t *testing.T) {
 }
 
 func TestHealthPageLinksToAFailingInterface(t *testing.T) {
-	c := caretest.New(t, identity.Service(), delivery.Service(), Service()).County()
+	noMachines := func(protocol.Reader) ([]Machine, error) { return nil, nil }
+	c := caretest.New(t, identity.Service(), delivery.Service(), WithSource(noMachines)).County()
 	failing := []care.Count{{Label: "接口异常", Icon: "triangle-alert", Path: "/delivery/console", Count: 1}}
 	for _, step := range []struct {
 		reason string
