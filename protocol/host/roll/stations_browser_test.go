@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
@@ -75,7 +76,7 @@ func TestFleetHealthInABrowser(t *testing.T) {
 			heard := func(ago time.Duration, free uint64) fleet.Contact {
 				at := r.Now().Add(-ago)
 				h := fleet.Health{
-					Clock: at, Version: "1.4.0", DiskFree: free, DiskTotal: 100, Devices: 3, Waiting: 41, Oldest: at, Traffic: 35e6,
+					Clock: at, Version: "1.4.0", DiskFree: free << 29, DiskTotal: 100 << 29, Devices: 3, Waiting: 41, Oldest: at, Traffic: 35e6,
 				}
 				return fleet.Contact{At: at, Reported: at, Health: &h}
 			}
@@ -91,7 +92,10 @@ func TestFleetHealthInABrowser(t *testing.T) {
 		w := caretest.New(t, services...)
 		sites := pagetest.Sites{Services: services, County: w.County(), Now: w.Now, Names: []string{"青石村卫生站"}}
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Operator))
+		failing := delivery.Queue{ID: "p", System: care.Platform, Reason: "连不上对方"}
+		w.County().Do(care.Machine("connect"), delivery.ReportQueue, failing)
 		b.Open(fleet.HealthPath)
+		b.Check("interfaces", "接口异常 · 1", "Interface failing · 1")
 		b.Check("health", "故障 3 台", "3 failing")
 		b.Fill("phones", "138")
 		b.Press("[action='/do/fleet.set-alerting'] .primary")
@@ -102,6 +106,29 @@ func TestFleetHealthInABrowser(t *testing.T) {
 		b.Check("found", "各项数字不明", "Figures unknown")
 		if b.Has("[href='/stations/v01']") {
 			t.Error("the search shows another station")
+		}
+	}
+}
+
+func TestOpeningOneStationInABrowser(t *testing.T) {
+	first, services := webtest.Browser(t, 800, 600), roster.Services()
+	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
+		w := caretest.New(t, services...)
+		sites := pagetest.Sites{Services: services, County: w.County(), Now: w.Now, Names: []string{"青石村卫生站"}}
+		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Operator))
+		b.Open("/stations")
+		b.Press("[href='/catalogue/places/new?type=village']")
+		b.Check("place", "对接区域平台必须填写", "A regional platform requires it")
+		b.Fill("id", "v09", "name", "青石村卫生站")
+		b.Press("[action='/do/catalogue.organisation'] .primary")
+		b.Press("[href='/stations/v09']")
+		b.Check("station", "先登记本站终端", "Add its terminal first")
+		const addTerminal = "[href='/catalogue/terminals/new?site=v09']"
+		b.Press(addTerminal)
+		b.Check("terminal", "所在机构", "Same as the station")
+		b.Press("[action='/do/catalogue.terminal'] .primary")
+		if b.Has(addTerminal) || !b.Has("[action='/stations/code']") {
+			t.Errorf("the station is not ready for its enrolment code:\n%s", b.Text())
 		}
 	}
 }
