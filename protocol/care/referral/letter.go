@@ -19,6 +19,8 @@ type Request struct {
 	Illness    string  `json:"illness"`
 	Treatment  string  `json:"treatment"`
 	Reason     string  `json:"reason"`
+	Allergies  string  `json:"allergies,omitempty"`
+	Medicines  string  `json:"medicines,omitempty"`
 	Agreed     bool    `json:"agreed,omitzero"` // by the patient or guardian, as the doctor attests
 }
 
@@ -42,6 +44,8 @@ func (in Request) fields() []screen.Field {
 		{Name: "illness", Label: "病情描述", Value: in.Illness, Type: "textarea"},
 		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea"},
 		{Name: "reason", Label: "转诊原因和目的", Value: in.Reason, Type: "textarea"},
+		{Name: "allergies", Label: "过敏史", Value: in.Allergies, Optional: true},
+		{Name: "medicines", Label: "当前用药", Hint: "受特别保护的用药不自动带入", Value: in.Medicines, Type: "textarea", Optional: true},
 	}
 }
 
@@ -214,10 +218,16 @@ func (ports Ports) formView() care.View {
 				to.Options = append(to.Options, screen.Option{Value: string(f.Ref.ID), Label: name})
 			}
 		}
+		if err := cmp.Or(originErr, err); err != nil {
+			return FormPage{}, err
+		}
+		if len(to.Options) == 1 {
+			to.Hint = "还没有科室，请县里的排班员先在“科室设置”里建立"
+		}
 		urgency := screen.Field{Name: "urgent", Label: "紧急程度", Type: "select", Options: []screen.Option{
 			{Value: "false", Label: urgencies[false]}, {Value: "true", Label: urgencies[true], Checked: o.Urgent},
 		}}
-		text := Request{Diagnosis: o.Diagnosis, Illness: o.Illness, Treatment: o.Treatment, Reason: o.Reason}
-		return FormPage{in.Person, in.Case, append([]screen.Field{to, urgency}, text.fields()...)}, cmp.Or(originErr, err)
+		text, err := prefill(l, in.Person, o)
+		return FormPage{in.Person, in.Case, append([]screen.Field{to, urgency}, text.fields()...)}, err
 	})
 }

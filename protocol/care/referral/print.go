@@ -145,8 +145,8 @@ func (ports Ports) paper(l *care.Look, p *Progress) (care.Sheet, error) {
 	if booking.Stands {
 		out.Facts = append(out.Facts, [2]string{"就诊时间", screen.Stamp(booking.Start)})
 	}
-	for _, f := range letter.fields() {
-		out.Sections = append(out.Sections, [2]string{f.Label, f.Value})
+	for _, line := range linesOf(letter.fields()) {
+		out.Sections = append(out.Sections, [2]string{line.Label, line.Value})
 	}
 	out.Sections = append(out.Sections, [2]string{"电子签名", letter.Sender})
 	return out, nil

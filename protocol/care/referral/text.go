@@ -14,7 +14,7 @@ const maxTextLength = 2000 // characters
 func checkFields(fields ...screen.Field) error {
 	for _, f := range fields {
 		switch {
-		case normal.Text(f.Value) == "":
+		case normal.Text(f.Value) == "" && !f.Optional:
 			return protocol.Refuse("text-missing", "此项未填写").OnField(f.Name)
 		case len([]rune(f.Value)) > maxTextLength:
 			return protocol.Refuse("words-long", "请写在 2000 字以内").OnField(f.Name)
@@ -23,8 +23,12 @@ func checkFields(fields ...screen.Field) error {
 	return nil
 }
 
+// linesOf shows a blank text as unknown, so that no reader takes it for "none".
 func linesOf(fields []screen.Field) (out []care.Line) {
 	for _, f := range fields {
+		if normal.Text(f.Value) == "" {
+			f.Value = "不详，请当面核实"
+		}
 		out = append(out, care.Line{Label: f.Label, Value: f.Value})
 	}
 	return out

@@ -1,0 +1,90 @@
+package referral
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// prefill proposes a letter's texts. It copies nothing that is specially protected: schedulers read the letter.
+func prefill(l *care.Look, person care.ID, o Origin) (Request, error) {
+	y, m, d := l.Now().In(care.Zone).Date()
+	today := time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
+	notes, err := care.All[care.NoteText](care.WithoutProtected(l), protocol.Query{
+		Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)},
+		From: today, To: today.AddDate(0, 0, 1), Latest: true,
+	})
+	if err != nil {
+		return Request{}, fmt.Errorf("read today's notes: %w", err)
+	}
+	var note care.NoteText
+	if len(notes) > 0 {
+		note = notes[0].Value
+	}
+	in := Request{
+		Diagnosis: cmp.Or(o.Diagnosis, note.Diagnosis),
+		Illness:   cmp.Or(o.Illness, joinTexts("；", note.Complaint, note.Illness, note.Findings, note.Results)),
+		Treatment: o.Treatment,
+		Reason:    o.Reason,
+	}
+	err = care.NeedChart(l, person)
+	if _, visitOnly := protocol.AsRefusal(err); visitOnly {
+		return in, nil // this station's notes alone could deny a charted allergy
+	}
+	if err != nil {
+		return in, err
+	}
+	if in.Allergies, err = allergyText(l, person); err != nil {
+		return in, fmt.Errorf("read the allergies: %w", err)
+	}
+	in.Medicines, err = medicineText(l, person)
+	return in, err
+}
+
+// allergyText gives a denial only if the chart has nothing else, and says if this site lacks a part of the chart.
+func allergyText(l *care.Look, person care.ID) (string, error) {
+	known, err := care.KnownAllergies(l, l.Roster(), person)
+	if err != nil {
+		return "", err
+	}
+	var texts []string
+	for _, a := range known {
+		if !a.None || len(known) == 1 {
+			texts = append(texts, a.Words)
+		}
+	}
+	unfetched, err := care.HistoryUnknown(l, person)
+	if unfetched || care.RecordsMissing(l) {
+		texts = append(texts, "既往记录不全，过敏和用药请当面核实")
+	}
+	return joinTexts("；", texts...), err
+}
+
+// medicineText lists the chart's panel of current medicines.
+func medicineText(l *care.Look, person care.ID) (string, error) {
+	var texts []string
+	for _, source := range care.Contributions[care.ChartSummary](l.Roster()) {
+		if source.Panel != care.ChartMedicines {
+			continue
+		}
+		items, err := source.Items(l, person)
+		if err != nil {
+			return "", fmt.Errorf("read the current medicines: %w", err)
+		}
+		for _, item := range items {
+			if !item.Locked {
+				texts = append(texts, joinTexts(" ", item.Title, strings.Join(item.Terms, " "), item.Status))
+			}
+		}
+	}
+	return joinTexts("；", texts...), nil
+}
+
+func joinTexts(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
+}

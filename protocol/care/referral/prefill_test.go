@@ -1,0 +1,67 @@
+package referral_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/referral"
+)
+
+func (f *fixture) prefilled() form {
+	out := form{}
+	for _, field := range caretest.Show[referral.FormPage](f.station, referrer, "referral.form", form{"person": patient.ID}).Fields {
+		if field.Value != "" {
+			out[field.Name] = field.Value
+		}
+	}
+	return out
+}
+
+func (f *fixture) note(diagnosis, allergies string) {
+	f.station.Do(referrer, "record.write", form{
+		"person": patient.ID, "complaint": "头晕两天", "illness": "晨起加重", "past": "无", "allergies": allergies,
+		"findings": "神清", "diagnosis": diagnosis, "plan": "休息",
+	})
+	f.Advance(time.Minute)
+}
+
+func (f *fixture) paper() string {
+	return fmt.Sprint(caretest.Show[care.Sheet](f.station, care.Machine("printing"), referral.File, form{"referral": f.id}))
+}
+
+func TestTheLetterCarriesAllergiesAndMedicinesButNothingProtected(t *testing.T) {
+	f := setUp(t)
+	f.note("上感", "青霉素过敏")
+	f.note("高血压", "无")
+	f.note("艾滋病", "无")
+	for id, name := range map[care.ID]string{"t1": "氨氯地平片", "t2": "利培酮片"} {
+		f.station.Seed(care.TakingRef(id), patient.ID, &care.Taking{Person: patient.ID, Name: name, Amount: "1 片", Until: "2199-12-31"})
+	}
+	texts := f.prefilled()
+	paper := f.sent(texts).paper()
+	for _, want := range []string{"[初步印象 高血压]", "头晕两天；晨起加重；神清", "[过敏史 青霉素过敏]", "[当前用药 氨氯地平片 1 片"} {
+		if !strings.Contains(paper, want) {
+			t.Errorf("the paper lacks %q: %s", want, paper)
+		}
+	}
+	if strings.Contains(paper, "利培酮") || strings.Contains(paper, "艾滋") {
+		t.Errorf("the paper discloses protected care: %s", paper)
+	}
+
+	f.Advance(24 * time.Hour)
+	if texts := f.prefilled(); texts["diagnosis"] != nil || texts["allergies"] != "青霉素过敏" {
+		t.Errorf("the next day's form has %v", texts)
+	}
+}
+
+func TestBlankAllergiesAndMedicinesPrintAsUnknown(t *testing.T) {
+	f := setUp(t)
+	paper := f.sent(f.prefilled()).paper()
+	if !strings.Contains(paper, "[过敏史 不详") || !strings.Contains(paper, "[当前用药 不详") {
+		t.Errorf("the paper is %s", paper)
+	}
+}
