@@ -2,6 +2,7 @@ package identity
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -118,5 +119,21 @@ func TestASignInGoesWhereItsHolderWorks(t *testing.T) {
 	w.County().Do(chief, "identity.edit-staff", Employment{ID: "vd01", Name: "黄春梅", Organisation: "v02"})
 	if got := held(); !slices.Equal(got, []protocol.Scope{"s/v02"}) {
 		t.Errorf("after the move it lies at %v", got)
+	}
+}
+
+func TestTheDepartmentIsChosenFromAListThatKeepsAnUnknownValue(t *testing.T) {
+	w, _, _ := countyWith(t)
+	c := w.County()
+	c.Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", map[string]string{"org": "c1", "name": "内科"})
+	for stored, want := range map[care.ID]struct {
+		options int
+		hint    string
+	}{"": {2, "出诊的医生"}, "c1-03": {2, "出诊的医生"}, "03": {3, "没有这个科室"}} {
+		c.Do(chief, "identity.edit-staff", Employment{ID: "d01", Name: "陈文彬", Organisation: "c1", Department: stored})
+		f := caretest.Show[StaffPage](c, chief, "identity.staff-page", staffID{"d01"}).Work.Fields[2]
+		if len(f.Options) != want.options || f.Options[1].Label != "示范县人民医院 内科" || !strings.HasPrefix(f.Hint, want.hint) {
+			t.Errorf("with %q the field is %+v", stored, f)
+		}
 	}
 }

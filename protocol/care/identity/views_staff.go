@@ -148,19 +148,45 @@ func newStaff() care.View {
 
 func (in staffInput) fields(r protocol.Reader) ([]screen.Field, error) {
 	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	if err != nil {
+		return nil, err
+	}
 	places := []screen.Option{{Label: "请选择"}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
 	}
+	department, err := departmentField(r, in.Department)
 	return []screen.Field{
 		{Name: "name", Label: "姓名", Value: in.Name, Width: 20, MaxLength: 50},
 		{Name: "organisation", Label: "所在机构", Type: "select", Value: string(in.Organisation), Options: places, Width: 20},
-		{Name: "department", Label: "科室编号", Hint: "出诊的医生要填，和排班里的科室编号一致", Value: string(in.Department), Optional: true, Width: 12, MaxLength: 40},
+		department,
 		{Name: "title", Label: "职称", Type: "select", Value: in.Title, Options: append([]screen.Option{{Label: "请选择"}}, optionsOf(care.Titles)...), Optional: true, Width: 12},
 		{Name: "since", Label: "执业起始年份", Type: "number", Value: in.Since, Optional: true, Width: 8, MaxLength: 4},
 		{Name: "expertise", Label: "擅长", Value: in.Expertise, Optional: true, MaxLength: 100},
 		{Name: "profile", Label: "简介", Type: "textarea", Value: in.Profile, Optional: true, MaxLength: 500},
 	}, err
+}
+
+// departmentField lists the appointment service's departments. A stored value that names none stays selected, so that
+// saving another field does not clear it.
+func departmentField(r protocol.Reader, current care.ID) (screen.Field, error) {
+	f := screen.Field{Name: "department", Label: "科室", Type: "select", Value: string(current), Optional: true, Width: 20}
+	f.Hint, f.Options = "出诊的医生要选。科室由排班员在“科室设置”里建立", []screen.Option{{Label: "请选择"}}
+	found, err := care.All[struct {
+		Org  care.ID `json:"org"`
+		Name string  `json:"name"`
+	}](r, protocol.Query{Kind: "department", Index: "all"})
+	for _, d := range found {
+		place, err := placeName(r, d.Value.Org)
+		if err != nil {
+			return f, err
+		}
+		f.Options = append(f.Options, screen.Option{Value: string(d.Ref.ID), Label: place + " " + d.Value.Name})
+	}
+	if !slices.ContainsFunc(f.Options, func(o screen.Option) bool { return o.Value == f.Value }) {
+		f.Hint, f.Options = "没有这个科室，请重新选择", append(f.Options, screen.Option{Value: f.Value, Label: f.Value})
+	}
+	return f, err
 }
 
 func roleChoices(have []care.Role) []screen.Choices {

@@ -22,6 +22,7 @@ func placesOf() care.Service {
 		Name: "places",
 		Kinds: []care.Kind{
 			{KindSpec: plain(care.KindOrganisation, protocol.ClassPublic, protocol.RetainOperational, all...)},
+			{KindSpec: plain("department", protocol.ClassPublic, protocol.RetainOperational, protocol.Index{Name: "all"})},
 			{KindSpec: plain(care.KindTerminal, protocol.ClassInternal, protocol.RetainOperational, bySite...)},
 		},
 		Actions: []care.Action{
