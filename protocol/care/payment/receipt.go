@@ -79,10 +79,11 @@ func printLines(r protocol.Reader, who care.Actor, v *care.Invoice) (out []Print
 		return nil, err
 	}
 	for _, row := range summary.Rows {
-		if row.Key != numberLabel {
+		repeatsItem := row.Key == visitFeeLabel && len(items) > 0
+		if row.Key != numberLabel && !repeatsItem {
 			out = append(out, PrintLine{Label: row.Key, Value: row.Value})
 		}
-		if row.Key == timeLabel {
+		if row.Key == chargedLabel {
 			out = append(out, items...)
 		}
 	}
@@ -171,8 +172,9 @@ func (p *Print) slip(r protocol.Reader) (care.Slip, error) {
 }
 
 const (
-	numberLabel = "订单号"
-	timeLabel   = "就诊时间"
+	numberLabel   = "订单号"
+	chargedLabel  = "收费时间" // a bill's time is that of its first sale
+	visitFeeLabel = "一般诊疗费（元）"
 )
 
 // receipt lists the facts of an order, for the screen and for paper.
@@ -191,13 +193,15 @@ func receipt(r protocol.Reader, v *care.Invoice) (out screen.Summary, err error)
 		}
 		add("收费单位", payee.Name)
 	}
-	add(timeLabel, screen.Stamp(v.At))
-	if v.About.Kind == care.KindBill {
+	if v.About.Kind != care.KindBill {
+		add("就诊时间", screen.Stamp(v.At))
+	} else {
+		add(chargedLabel, screen.Stamp(v.At))
 		byType := map[care.LineType]care.Fen{}
 		for _, item := range v.Items {
 			byType[item.Type] += item.Fen
 		}
-		amount("一般诊疗费（元）", byType[care.LineVisitFee])
+		amount(visitFeeLabel, byType[care.LineVisitFee])
 		amount("药费（元）", byType[care.LineMedicine]+byType[care.LineHerb])
 		amount("治疗费（元）", byType[care.LineTreatment])
 		amount("材料费（元）", byType[care.LineMaterial])

@@ -200,8 +200,9 @@ func (k *desk) offlineForm() care.View {
 		if err != nil {
 			return out, err
 		}
-		if slices.ContainsFunc(c.Lines, func(l Line) bool { return l.givenByStaff() }) {
-			out.Treatment = treatmentPath(c.ID)
+		out.Treatment = &Treatment{Next: checkoutPath(c.ID)}
+		if err := out.Treatment.add(l, k, &c); err != nil {
+			return out, err
 		}
 		if err := out.show(l, b, action, checkoutPath(c.ID)); err != nil {
 			return out, err

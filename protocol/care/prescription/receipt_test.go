@@ -39,6 +39,9 @@ func TestTheReceiptNamesThePatientAndTheLines(t *testing.T) {
 				t.Errorf("the %s's receipt lacks %s: %s", who.Role, want, facts)
 			}
 		}
+		if strings.Count(facts, "一般诊疗费") != 1 || !strings.Contains(facts, "[收费时间 ") {
+			t.Errorf("the receipt repeats the visit fee, or misnames its time: %s", facts)
+		}
 		if strings.Contains(facts, "氯雷他定") {
 			t.Errorf("the receipt lists a returned medicine: %s", facts)
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -34,4 +35,15 @@ func TestTheNextDayOfACourseIsNotOfferedBeforeThatDay(t *testing.T) {
 	expect(true, "给药中|0|")
 	v.mustSubmit(actCheckout, v.formOf(note)) // early, on purpose
 	v.expectTill(2200, care.Takings{Cash: 1000 + 3*400})
+}
+
+func TestTheCheckoutOfALaterDayRecordsItsDose(t *testing.T) {
+	v := clinic(t)
+	note, id := v.injections(3)
+	v.mustSubmit(actCheckout, v.formOf(note))
+	v.giveDose(id, "ampoule", 1)
+	v.Advance(day)
+	v.mustSubmit(actCheckout, v.formOf(note))
+	page := caretest.Show[CounterPage](v.v01, doctor, "prescription.offline", oneInput{id})
+	v.expectPage("prescription/offline", page, "<details open><summary>记录给药 · 第 2 次，共 3 次")
 }

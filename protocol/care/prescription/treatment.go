@@ -21,7 +21,7 @@ func (k *desk) withTreatment(s care.Service) care.Service {
 	s.Views = append(s.Views, k.treatmentView(), injectionList(), herbalForm())
 	s.Pages = append(s.Pages, care.Page{
 		Path: treatmentPath("{prescription}"), Channels: "desk,portal", Title: "皮试和给药记录",
-		View: "prescription.treatment", Template: "prescription/treatment",
+		View: "prescription.treatment", Template: "prescription/treatment", Back: "/prescription/injections",
 	}, care.Page{
 		Path: "/prescription/injections", Channels: "desk", Title: "皮试和注射输液",
 		View: "prescription.injections", Template: "prescription/list", Live: []protocol.Kind{care.KindSkinTest, KindDose},

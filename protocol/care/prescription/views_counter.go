@@ -31,7 +31,7 @@ type CounterPage struct {
 	Parcel       *Shipment // that is to be sent
 	Waybill      screen.Field
 	Checkout     *Checkout // the form; Fee, Paid and Why stay empty
-	Treatment    string    // the page of its doses; empty: it has none
+	Treatment    *Treatment // of Prescription
 }
 
 const mostHere = 100
@@ -95,6 +95,12 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 // Embed returns the page with the checkout as its body.
 func (p CounterPage) Embed(page screen.Page) screen.Page {
 	page.Body = p.Checkout
+	return page
+}
+
+// EmbedTreatment is the page for the template "prescription/treatment-section".
+func (p CounterPage) EmbedTreatment(page screen.Page) screen.Page {
+	page.Body = p.Treatment
 	return page
 }
 

@@ -162,6 +162,8 @@ func (c *Checkout) Tender(page screen.Page) *care.TenderForm {
 		return &care.TenderForm{Hidden: f.Hidden, Buttons: []screen.Button{again}}
 	case c.Estimated():
 		insure("重新试算", insureAsk)
+	case c.Note != "" && !c.Claim.Offered: // only a terminal or the bridge can settle it, on the order's page
+		f.MoreButtons = append(f.MoreButtons, screen.Button{Label: "医保（待结算）", Name: "insure", Value: insureOrder})
 	case down:
 		insure("医保（待结算）", insureLater)
 	case !c.Claim.Offered || !c.onBill:

@@ -19,7 +19,7 @@ type Treatment struct {
 // Frame leads back to the prescription.
 func (t *Treatment) Frame(c *screen.Chrome) { c.Back = t.back }
 
-// OnVisit reports whether it is a part of the visit page, which lists the orders itself.
+// OnVisit reports whether it is a part of the visit page or of a checkout, which list the orders themselves.
 func (t *Treatment) OnVisit() bool { return t.back == "" }
 
 // AwaitsTest reports whether a skin test has yet to be read.

@@ -138,3 +138,31 @@ func TestTheTotalReturnsAfterAFailedQuoteInBrowser(t *testing.T) {
 	d.until(total + ` === '` + want + `' && document.querySelector('[name=quote]').value`)
 	shows(t, d.text(".checkout"), "!暂时取不到合计")
 }
+
+func TestChangeFollowsWhatIsDueInBrowser(t *testing.T) {
+	d := openDesk(t, webtest.Browser(t, 1366, 768), false, false)
+	d.insure()
+	d.open("/")
+	d.newAdult("陈测一", sampleNumber)
+	d.keys(password)
+	d.follow(signButton)
+	note := care.ID(d.text(`[name=note]`))
+	d.pharmacistApproves(note)
+	d.untilText("main", "已审核")
+	d.typeIn(".tendered", "50")
+	d.untilText("[data-change]", "24.40")
+
+	d.follow(`[name=insure][value=ask]`)
+	d.insurerEstimates(note)
+	d.untilText(".checkout-pay", "待收自付 13.60 元")
+	d.typeIn(".tendered", "10")
+	d.untilText("[data-change]", "—")
+	d.typeIn(".tendered", "５０")
+	d.untilText("[data-change]", "36.40")
+	d.inspectBoth("checkout-change")
+	d.typeIn(".tendered", "50")
+	d.click("[name=selfPay]")
+	d.untilText("[data-change]", "24.40")
+	d.typeIn("[name=amount]", "20")
+	d.untilText("[data-change]", "30.00")
+}

@@ -81,6 +81,7 @@ func TestABagPaysForOneSkinTestAndLaterDaysNameTheirRemainder(t *testing.T) {
 
 	page = c.review(noAllergy + "&rx.bag1.route=drip&rx.bag1.often=qd&rx.bag1.days=3&rx.bag1.rate=50" +
 		"&rx.bag1.1.medicine=氯化钠注射液&rx.bag1.1.dose=250&rx.why=补液")
+	shows(t, c.shown("/visit/note/"+string(page.Note)), "全部发完合计")
 	c.signVisit(page.Note)
 	c.pharmacistApproves(page.Note)
 	c.station.Do(doctor, "prescription.checkout", map[string]any{"note": page.Note, "paid": "cash", "packs": []string{"1"}})
@@ -133,4 +134,12 @@ func TestWithdrawingAMedicinePreselectsNoAnswer(t *testing.T) {
 	for _, answer := range answers {
 		shows(t, answer, "required", "!checked")
 	}
+}
+
+func TestWithoutAnInsurerTheInsuranceButtonIsFoldedAway(t *testing.T) {
+	c := stockedClinic(t)
+	c.certify()
+	note := c.review("").Note
+	c.signVisit(note)
+	shows(t, c.shown("/visit/note/"+string(note)), "现金", "!按医保按钮")
 }

@@ -48,6 +48,19 @@
   /** @type {(form: Form) => string} */
   const questionOf = (form) => `${form.dataset.sale} ${form.dataset.counted} ${form.elements.estimate?.value} ${entriesOf(form)}`;
 
+  // The cash tendered has no name, so it is neither posted nor saved. Too little, or an unknown total, gives no change.
+  /** @type {(form: Form) => void} */
+  const showChange = (form) => {
+    const [tendered] = all(form, '.tendered');
+    if (!tendered) return;
+    const fen = (/** @type {string} */ yuan) => Math.round(Number(yuan.normalize('NFKC').replace('。', '.') || NaN) * 100);
+    const { ownShare } = tendered.dataset, insured = ownShare && !form.elements.selfPay?.checked;
+    const sum = (form.querySelector('[data-others]') ?? form.querySelector('[data-total]'))?.textContent ?? '';
+    const due = insured ? (form.hasAttribute('data-outdated') ? '' : ownShare) : sum;
+    const change = fen(tendered.value) - fen(form.elements.amount.value.trim() || due);
+    show(form.querySelector('[data-change]'), change >= 0 ? (change / 100).toFixed(2) : '—');
+  };
+
   // Entries that have no quote show no amount. Submitting them gives the reason.
   /** @type {(form: Form) => void} */
   const showQuote = (form) => {
@@ -64,6 +77,7 @@
     const altered = all(form, '[name=packs], [name=pieces], [name=doses]').some((field) => field.value !== field.defaultValue);
     for (const proposal of all(form, '[data-proposal]')) proposal.style.display = altered ? 'none' : '';
     for (const reminder of all(form, '[data-recount]')) reminder.hidden = !altered || !recounted;
+    showChange(form);
   };
 
   // One request runs at a time. An answer for entries that have changed meanwhile is dropped.
@@ -98,6 +112,7 @@
 
   /** @type {(form: Form) => void} */
   const total = (form) => {
+    showChange(form);
     const bill = billOf(form);
     const chosen = all(form, '[name=extra]').some((row) => row.value) || form.elements.waive?.checked;
     if (bill.pending || !bill.asked && !chosen && !form.querySelector('[data-medicine]')) return;
