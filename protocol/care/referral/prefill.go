@@ -3,7 +3,6 @@ package referral
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -13,24 +12,16 @@ import (
 
 // prefill proposes a letter's texts. It copies nothing that is specially protected: schedulers read the letter.
 func prefill(l *care.Look, person care.ID, o Origin) (Request, error) {
-	y, m, d := l.Now().In(care.Zone).Date()
-	today := time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
+	in := Request{Diagnosis: o.Diagnosis, Illness: o.Illness, Treatment: o.Treatment, Reason: o.Reason}
 	notes, err := care.All[care.NoteText](care.WithoutProtected(l), protocol.Query{
-		Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)},
-		From: today, To: today.AddDate(0, 0, 1), Latest: true,
+		Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, From: l.Now().Add(-12 * time.Hour), Latest: true,
 	})
 	if err != nil {
-		return Request{}, fmt.Errorf("read today's notes: %w", err)
+		return in, fmt.Errorf("read today's notes: %w", err)
 	}
-	var note care.NoteText
 	if len(notes) > 0 {
-		note = notes[0].Value
-	}
-	in := Request{
-		Diagnosis: cmp.Or(o.Diagnosis, note.Diagnosis),
-		Illness:   cmp.Or(o.Illness, joinTexts("；", note.Complaint, note.Illness, note.Findings, note.Results)),
-		Treatment: o.Treatment,
-		Reason:    o.Reason,
+		n := notes[0].Value
+		in.Diagnosis, in.Illness = cmp.Or(in.Diagnosis, n.Diagnosis), cmp.Or(in.Illness, n.Complaint+"；"+n.Illness+"；"+n.Findings)
 	}
 	err = care.NeedChart(l, person)
 	if _, visitOnly := protocol.AsRefusal(err); visitOnly {
@@ -62,7 +53,7 @@ func allergyText(l *care.Look, person care.ID) (string, error) {
 	if unfetched || care.RecordsMissing(l) {
 		texts = append(texts, "既往记录不全，过敏和用药请当面核实")
 	}
-	return joinTexts("；", texts...), err
+	return strings.Join(texts, "；"), err
 }
 
 // medicineText lists the chart's panel of current medicines.
@@ -78,13 +69,9 @@ func medicineText(l *care.Look, person care.ID) (string, error) {
 		}
 		for _, item := range items {
 			if !item.Locked {
-				texts = append(texts, joinTexts(" ", item.Title, strings.Join(item.Terms, " "), item.Status))
+				texts = append(texts, strings.TrimSpace(item.Title+" "+strings.Join(item.Terms, " ")+" "+item.Status))
 			}
 		}
 	}
-	return joinTexts("；", texts...), nil
-}
-
-func joinTexts(separator string, texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
+	return strings.Join(texts, "；"), nil
 }
