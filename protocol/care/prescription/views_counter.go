@@ -30,7 +30,7 @@ type CounterPage struct {
 	Prescription care.ID   // that is dispensed offline
 	Parcel       *Shipment // that is to be sent
 	Waybill      screen.Field
-	Checkout     *Checkout // the form; Fee, Paid and Why stay empty
+	Checkout     *Checkout  // the form; Fee, Paid and Why stay empty
 	Treatment    *Treatment // of Prescription
 }
 
