@@ -35,7 +35,7 @@ const (
 // all but the Places, and the further parts have only those.
 type dayTotal struct {
 	Through time.Time     `json:"through,omitzero"`
-	Takings care.Fen      `json:"takings,omitzero"`
+	Takings care.Fen      `json:"takings,omitzero"` // for the home page of a node that still runs 0.4
 	Parts   int           `json:"parts,omitzero"`
 	Places  claimSums     `json:"places,omitempty"`
 	Rest    protocol.Rest `json:",unknown"`
@@ -57,7 +57,7 @@ func monthAround(t time.Time) period {
 }
 
 func dayTotalRef(day time.Time, part int) protocol.Ref {
-	return ref(kindDayTotal, care.ID(day.In(care.Zone).Format(time.DateOnly)+"."+strconv.Itoa(part)))
+	return ref(kindDayTotal, care.ID(dayOf(day)+"."+strconv.Itoa(part)))
 }
 
 // readDayTotal joins a day's parts. Through is zero if the day has no total.
@@ -110,20 +110,6 @@ func (s *settlements) unsummed(queriesOf func(period) []protocol.Query) (out []p
 		out = append(out, queriesOf(p)...)
 	}
 	return out
-}
-
-func (s *settlements) takings(r protocol.Reader) (net care.Fen, _ error) {
-	for i := range s.totals {
-		net += s.totals[i].Takings
-	}
-	for _, p := range s.rest {
-		fen, err := sumTakings(r, p)
-		if err != nil {
-			return 0, err
-		}
-		net += fen
-	}
-	return net, nil
 }
 
 func (s *settlements) claims(r protocol.Reader) (sums claimSums, _ error) {

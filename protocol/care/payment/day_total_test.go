@@ -36,7 +36,7 @@ func (f *fixture) total() int {
 func (f *fixture) homeFigures() (text string) {
 	f.county.Look(func(r protocol.Reader) error {
 		figures, err := keyFigures(&care.Look{Reader: r})
-		for _, item := range figures.Items {
+		for _, item := range figures.Items[1:] { // the takings have their own totals
 			text += item.Value + " "
 		}
 		text += figures.Caveat
@@ -62,7 +62,7 @@ func TestDayTotalsGiveTheSumsOfTheirRecords(t *testing.T) {
 	if got := f.claimsOf(""); !reflect.DeepEqual(got.Table, fromRecords.Table) || got.Caveat == "" || fromRecords.Caveat != "" {
 		t.Errorf("from totals:\n%+v\nfrom records:\n%+v", got, fromRecords)
 	}
-	want := "101.00 0.00 808.00 2432.00 " + lateUploadsNote
+	want := "0.00 808.00 2432.00 " + lateUploadsNote
 	if got := f.homeFigures(); got != want {
 		t.Errorf("the home page has %s, want %s", got, want)
 	}
@@ -87,7 +87,7 @@ func TestLatePaymentsEnterADayTotalWithinAnHour(t *testing.T) {
 		f.Advance(time.Minute)
 		stored += f.total()
 	}
-	want := "101.00 0.00 808.00 808.00 " + lateUploadsNote
+	want := "0.00 808.00 808.00 " + lateUploadsNote
 	if got := f.homeFigures(); got != want || stored != 1 {
 		t.Errorf("after %d more totals the home page has %s, want %s", stored, got, want)
 	}
@@ -118,7 +118,7 @@ func TestLatePaymentsAreCountedWhenSlowChoresSkipMinutes(t *testing.T) {
 		f.Advance(pass)
 		f.total()
 	}
-	want := "101.00 0.00 808.00 808.00 " + lateUploadsNote
+	want := "0.00 808.00 808.00 " + lateUploadsNote
 	if got := f.homeFigures(); got != want {
 		t.Errorf("the home page has %s, want %s", got, want)
 	}

@@ -48,8 +48,12 @@ func keyFigures(l *care.Look) (out care.KeyFigures, _ error) {
 	if len(month.totals) > 0 {
 		out.Caveat = lateUploadsNote
 	}
+	net, err := takingsToday(l)
+	if err != nil {
+		return out, fmt.Errorf("read the day's takings: %w", err)
+	}
+	out.Items = []care.KeyFigure{net}
 	for _, f := range []moneyFigure{
-		takings(l, today),
 		unclosedCash(l),
 		receivable(l, "今日医保应收", today),
 		receivable(l, "本月医保应收", month),
@@ -115,14 +119,20 @@ func sumTakings(r protocol.Reader, in period) (net care.Fen, _ error) {
 	return net, nil
 }
 
-func takings(r protocol.Reader, s settlements) moneyFigure {
-	return moneyFigure{
-		label:   "今日净收款",
-		note:    "已减退款，不含医保",
-		path:    "/payment/orders",
-		queries: s.unsummed(takingsQueries),
-		sum:     func() (care.Fen, error) { return s.takings(r) },
+// takingsToday is the county's figure in the day's table, which it opens.
+func takingsToday(r protocol.Reader) (care.KeyFigure, error) {
+	net := monthFigure{Month: dayOf(r.Now()), Measure: netTaken}
+	item := care.KeyFigure{Label: "今日净收款", Unit: "元", Path: monthFigure{Month: net.Month}.link(monthPath)}
+	m, err := readMonth(r, net.Month)
+	if err != nil {
+		return item, err
 	}
+	if m.partial {
+		item.Note = stillCounting
+		return item, nil
+	}
+	item.Value, item.Note = yuan(net.sum(m.lines[""])), "已减退款，不含医保；每分钟更新"
+	return item, nil
 }
 
 func unclosedCash(r protocol.Reader) moneyFigure {

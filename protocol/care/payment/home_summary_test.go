@@ -3,6 +3,7 @@ package payment
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -19,6 +20,10 @@ func TestFinancesHomeSumsTakingsCashAndClaims(t *testing.T) {
 	for id, daysAgo := range map[care.ID]int{"today": 0, "yesterday": 1, "last-month": 40} {
 		claim := Claim{Settlement: Settlement{Fund: 500, Account: 300}, Settled: f.Now().AddDate(0, 0, -daysAgo)}
 		f.county.Seed(ClaimRef(id), anna.ID, &claim)
+	}
+	noStations := func(protocol.Reader) (map[protocol.Site]time.Time, error) { return nil, nil }
+	if err := (&Aggregator{Store: f.county.Model, Synced: noStations}).CatchUp(t.Context()); err != nil {
+		t.Fatal(err)
 	}
 	got := ""
 	f.county.Look(func(r protocol.Reader) error {

@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -39,7 +40,7 @@ type monthEntry struct {
 	Rest  protocol.Rest `json:",unknown"`
 }
 
-// monthTotal sums the entries of one month and site.
+// monthTotal sums one site's entries of a month, or of a day. Month then holds the date, also in the lines.
 type monthTotal struct {
 	Month string        `json:"month"`
 	Lines monthLines    `json:"lines,omitempty"`
@@ -85,7 +86,7 @@ func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) {
 	}
 }
 
-// CatchUp counts what the feed holds now. With nothing to count, it writes only at the turn of a month.
+// CatchUp counts what the feed holds now. With nothing to count, it writes only at the turn of a day.
 func (a *Aggregator) CatchUp(ctx context.Context) error {
 	var at monthCheckpoint
 	var now time.Time
@@ -110,7 +111,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) error {
 		if at.Behind = at.Cursor < end; !at.Behind {
 			steps, at.Through = append(steps, synced...), now
 		}
-		if len(steps) > 0 || at.Behind || saved.Behind || monthOf(saved.Through) != monthOf(at.Through) {
+		if len(steps) > 0 || at.Behind || saved.Behind || dayOf(saved.Through) != dayOf(at.Through) {
 			err = a.commit(ctx, steps, &at)
 		}
 		if err != nil || !at.Behind {
@@ -203,7 +204,11 @@ func (a *Aggregator) commit(ctx context.Context, steps []monthStep, at *monthChe
 		_, err := a.Store.Do(ctx, order, func(tx protocol.Tx) error {
 			u := monthUpdate{tx: tx}
 			for done = 0; done < min(len(steps), maxSteps) && u.writes+reservedWrites < protocol.MaxWrites; done++ {
-				if err := steps[done](&u); err != nil {
+				err := steps[done](&u)
+				if errors.Is(err, errChangeFull) {
+					break
+				}
+				if err != nil {
 					return err
 				}
 			}
@@ -215,6 +220,9 @@ func (a *Aggregator) commit(ctx context.Context, steps []monthStep, at *monthChe
 	}
 	return nil
 }
+
+// errChangeFull puts off to the next Change an order whose payments spread over many days.
+var errChangeFull = errors.New("no room in this Change")
 
 // monthStep is idempotent.
 type monthStep func(*monthUpdate) error
@@ -254,13 +262,23 @@ func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time
 	if len(changes) == 0 && len(entry.Sales) == known {
 		return nil
 	}
-	totals := map[protocol.Ref]*monthTotal{}
+	var added monthLines
 	for _, l := range changes {
 		if l.Counted = u.tx.Now(); monthOf(arrived) > l.Month {
 			l.Late = l.Fen
 		}
 		entry.Lines.add(l)
 		entry.At = cmp.Or(entry.At, l.At)
+		day := l.day()
+		l.At, l.Counted = time.Time{}, time.Time{}
+		added.add(l)
+		if day != "" {
+			l.Month, l.Late = day, 0
+			added.add(l)
+		}
+	}
+	totals := map[protocol.Ref]*monthTotal{}
+	for _, l := range added {
 		at := ref(kindMonthTotal, care.ID(l.Month+"."+string(l.Site)))
 		if totals[at] == nil {
 			total, err := care.ReadOrNone[monthTotal](u.tx, at)
@@ -269,8 +287,10 @@ func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time
 			}
 			total.Month, totals[at] = l.Month, &total
 		}
-		l.At, l.Counted = time.Time{}, time.Time{}
 		totals[at].Lines.add(l)
+	}
+	if u.writes > 0 && u.writes+len(totals) >= protocol.MaxWrites {
+		return errChangeFull
 	}
 	for at, total := range totals {
 		if err := u.write(at, total); err != nil {

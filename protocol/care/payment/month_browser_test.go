@@ -95,8 +95,13 @@ func TestFinanceExportsTheMonthInTwoClicks(t *testing.T) {
 	b.Press("[name=lang]")
 	b.Lang = screen.English
 	b.Check("rows", "", "49382.00")
-	webtest.Follow(t, b.Tab, clickOn("Back to the month"))
+	webtest.Follow(t, b.Tab, clickOn("Back to the table"))
 	b.Check("month", "", "have not synced")
 	webtest.Follow(t, b.Tab, clickOn("Show only late arrivals"))
 	b.Check("late", "", "West")
+	webtest.Follow(t, b.Tab, `document.querySelector(".month-tools form > button").click()`)
+	b.Check("empty-day", "", "Daily takings")
+	webtest.Follow(t, b.Tab, `document.querySelector("#f-month").value = "2030-01-07",
+		document.querySelector(".month-tools form > button").click()`)
+	b.Check("day", "", "49382.00")
 }

@@ -23,6 +23,8 @@ const (
 	overOrShort measure = "over-short"
 )
 
+func (m measure) monthly() bool { return m == debtAdded || m == debtCleared }
+
 // Methods that only the month's table has.
 const (
 	byFund     care.PayMethod = "fund"
@@ -42,12 +44,20 @@ type monthLine struct {
 	Counted time.Time      `json:"counted,omitzero"` // when it last changed; likewise
 }
 
-// monthLines has one line for each month, site, method and measure, and none that is zero.
+// day is empty in a total, and for a debt, which is measured only at the month's end.
+func (l *monthLine) day() string {
+	if l.At.IsZero() || l.Measure.monthly() {
+		return ""
+	}
+	return dayOf(l.At)
+}
+
+// monthLines has one line for each month, day, site, method and measure, and none that is zero.
 type monthLines []monthLine
 
 func (lines *monthLines) add(l monthLine) {
 	i := slices.IndexFunc(*lines, func(o monthLine) bool {
-		return o.Month == l.Month && o.Site == l.Site && o.Method == l.Method && o.Measure == l.Measure
+		return o.Month == l.Month && o.Site == l.Site && o.Method == l.Method && o.Measure == l.Measure && o.day() == l.day()
 	})
 	if i >= 0 {
 		old := (*lines)[i]
@@ -67,6 +77,8 @@ func (lines *monthLines) book(at time.Time, site protocol.Site, method care.PayM
 }
 
 func monthOf(t time.Time) string { return t.In(care.Zone).Format(monthLayout) }
+
+func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 
 // linesOf derives the lines of a daily close, or of an order with these sales. It reads no prescription, so that one
 // which is withdrawn or dispensed again leaves earlier months as they were.

@@ -16,6 +16,8 @@ import (
 // closingDays is how long into a month finance staff are taken to work on the one before.
 const closingDays = 15
 
+const stillCounting = "正在统计已有记录，数字还不完整"
+
 var (
 	measures     = []measure{taken, refunded, netTaken, claimed, debtAdded, debtCleared, writtenOff, overOrShort}
 	measureNames = map[measure]string{
@@ -27,12 +29,14 @@ var (
 
 // monthFigure selects the lines that one figure adds up. An empty Site or Method selects all.
 type monthFigure struct {
-	Month   string         `json:"month,omitempty"`
+	Month   string         `json:"month,omitempty"` // or a date, for one day
 	Site    protocol.Site  `json:"site,omitempty"`
 	Method  care.PayMethod `json:"method,omitempty"`
 	Measure measure        `json:"measure,omitempty"`
 	Late    bool           `json:"late,omitzero"` // only what reached the county after the month's end
 }
+
+func isDay(month string) bool { return len(month) == len(time.DateOnly) }
 
 // share is what a line adds to the figure.
 func (f monthFigure) share(l *monthLine) care.Fen {
@@ -40,8 +44,9 @@ func (f monthFigure) share(l *monthLine) care.Fen {
 	if f.Late {
 		fen = l.Late
 	}
+	inPeriod := l.Month == f.Month || l.day() == f.Month
 	switch {
-	case l.Month != f.Month, f.Site != "" && l.Site != f.Site, f.Method != "" && l.Method != f.Method:
+	case !inPeriod, f.Site != "" && l.Site != f.Site, f.Method != "" && l.Method != f.Method:
 		return 0
 	case l.Measure == f.Measure, f.Measure == netTaken && l.Measure == taken:
 		return fen
@@ -61,6 +66,8 @@ func (f monthFigure) sum(lines monthLines) (fen care.Fen) {
 // key finds the figure's entries among few others. Each combination in the index would cost a row for every visit.
 func (f monthFigure) key() string {
 	switch {
+	case isDay(f.Month):
+		return f.Month
 	case f.Late:
 		return f.Month + ".late"
 	case f.Site != "":
@@ -71,6 +78,9 @@ func (f monthFigure) key() string {
 
 func figureKeys(lines monthLines) (keys []string) {
 	for _, l := range lines {
+		if day := l.day(); day != "" {
+			keys = append(keys, day)
+		}
 		for _, m := range []measure{l.Measure, netTaken} {
 			for _, f := range []monthFigure{{}, {Site: l.Site}, {Method: l.Method}, {Late: true}} {
 				if f.Month, f.Measure = l.Month, m; f.share(&l) != 0 {
@@ -94,19 +104,24 @@ func (f monthFigure) link(path string) string {
 	return path + "?" + q.Encode()
 }
 
-// monthReport is what the page and the workbook of a month show.
+// monthReport is what the page and the workbook of a month or day show.
 type monthReport struct {
 	month    string
 	period   period
 	lines    map[protocol.Site]monthLines // "" has those of all sites
 	sites    []protocol.Site              // the county first
+	measures []measure
 	through  time.Time
+	partial  bool // stored records are still being counted
 	warnings []screen.Notice
 }
 
 func readMonth(r protocol.Reader, month string) (m monthReport, err error) {
 	m.month = cmp.Or(month, monthOf(r.Now().In(care.Zone).AddDate(0, 0, -closingDays)))
-	if m.period, err = parseMonth(m.month, monthPath); err != nil {
+	m.measures = measures
+	if day, err := time.ParseInLocation(time.DateOnly, m.month, care.Zone); err == nil {
+		m.period, m.measures = dayAround(day), slices.DeleteFunc(slices.Clone(measures), measure.monthly)
+	} else if m.period, err = parseMonth(m.month, monthPath); err != nil {
 		return m, err
 	}
 	totals, err := care.All[monthTotal](r, protocol.Query{Kind: kindMonthTotal, Index: "month", Match: []string{m.month}})
@@ -137,12 +152,16 @@ func (m *monthReport) readWarnings(r protocol.Reader) error {
 	}
 	m.through = at.Through
 	running := r.Now().Before(m.period.to)
-	if at.Behind || at.Through.IsZero() || !running && at.Through.Before(m.period.to) {
-		m.warn(screen.Warn, "正在统计已有记录，数字还不完整", nil)
+	m.partial = at.Behind || at.Through.IsZero() || !running && at.Through.Before(m.period.to)
+	if m.partial {
+		m.warn(screen.Warn, stillCounting, nil)
 	}
 	title := "以下卫生站月末以后尚未同步，数字可能不全"
-	if running {
+	monthRunning := r.Now().Before(monthAround(m.period.from).to)
+	if monthRunning {
 		title = "以下卫生站目前没有同步，数字可能不全"
+	}
+	if running && !isDay(m.month) {
 		m.warn(screen.Info, "这个月尚未结束，数字还会变化", nil)
 	}
 	stations, err := care.All[stationSync](r, protocol.Query{Kind: kindStationSync, Index: "all"})
@@ -152,7 +171,7 @@ func (m *monthReport) readWarnings(r protocol.Reader) error {
 	var unsynced []string
 	for i := range stations {
 		s := &stations[i].Value
-		if synced := s.Before > m.month || running && !s.Stale; synced {
+		if synced := s.Before > monthOf(m.period.from) || monthRunning && !s.Stale; synced {
 			continue
 		}
 		site := protocol.Site(stations[i].Ref.ID)

@@ -114,7 +114,11 @@ func (f *monthFixture) open(href string) monthPage {
 func (f *monthFixture) expect(query, want string) {
 	f.t.Helper()
 	var got []string
-	for _, row := range f.open(monthPath + "?month=" + query).Table.Rows {
+	page, measures := f.open(monthPath+"?month="+query), slices.Clone(measures)
+	if page.Daily() {
+		measures = slices.DeleteFunc(measures, measure.monthly)
+	}
+	for _, row := range page.Table.Rows {
 		place := row.Cells[0].Text + row.Cells[0].Note
 		for i, c := range row.Cells[2:] {
 			if c.Href == "" {

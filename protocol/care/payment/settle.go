@@ -141,6 +141,9 @@ func requestCashBack(d *care.Deed, v *care.Invoice) error {
 				Words: "有一笔现金要退还给居民", Path: care.OrderPath(v.ID), Opened: d.Now(), State: "open",
 				Fen: v.Surplus[p.Number],
 			}
+			if p.Method != care.PayCash {
+				task.Words = "有一笔费用要按原支付方式退还给居民"
+			}
 			if p.Site == protocol.County {
 				task.For = care.Finance
 			}

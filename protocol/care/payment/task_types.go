@@ -10,7 +10,7 @@ import (
 var taskTypes = care.TaskTypeList{
 	{
 		Reason:     "cash-refund",
-		Label:      "现金待退",
+		Label:      "待退款",
 		For:        []care.Role{care.Doctor, care.Finance},
 		Paths:      []string{care.OrderPath("{id}")},
 		Within:     3 * 24 * time.Hour,

@@ -76,6 +76,8 @@ func tillPage(l *care.Look, in pageInput) (TillPage, error) {
 	return p, nil
 }
 
+const adjustmentLabel = "代收、预缴等调整（元）"
+
 // payerRows add up to a shift's revenue. So they subtract what is still to be handed back, and the money that paid for
 // no sale of this site, such as a booking fee.
 func payerRows(b care.Balance) []screen.SummaryRow {
@@ -83,7 +85,7 @@ func payerRows(b care.Balance) []screen.SummaryRow {
 	b.ToRefund = -b.ToRefund
 	rows := b.Rows()
 	if other != 0 {
-		rows = append(rows, screen.SummaryRow{Key: "代收、预缴等调整（元）", Value: yuan(other)})
+		rows = append(rows, screen.SummaryRow{Key: adjustmentLabel, Value: yuan(other)})
 	}
 	return rows
 }
@@ -114,7 +116,10 @@ func revenueTable(c *Close) screen.Table {
 		t = table("收入（按支付方式）", "", "支付方式", "金额（元）")
 	}
 	for _, row := range signedRows(c) {
-		addRow(&t, row.Key, row.Value)
+		cells := addRow(&t, row.Key, row.Value)
+		if row.Key == adjustmentLabel {
+			cells[0].Note = "代收的挂号费、问诊费、检查费和预缴款等，不计入本站收入"
+		}
 	}
 	if len(t.Rows) > 0 || c.Entries > 0 {
 		addRow(&t, "收入合计", yuan(c.Takings.Revenue()))

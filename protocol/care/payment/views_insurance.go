@@ -59,7 +59,8 @@ func (p *OrderPage) addInsurance(l *care.Look, v *care.Invoice) error {
 			return err
 		}
 	}
-	if l.Actor.Role == care.Doctor && !v.AwaitsInsurance() {
+	refundDue := v.Step().State == care.MoneyRefund
+	if l.Actor.Role == care.Doctor && !v.AwaitsInsurance() && !refundDue {
 		p.Insurance.Deferral = deferralForm(v)
 	}
 	if v.Due > 0 || p.Insurance.underWay {

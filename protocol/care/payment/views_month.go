@@ -17,9 +17,11 @@ const (
 	monthPath       = "/payment/month"
 	monthRowsPath   = "/payment/month/rows"
 	monthExportPath = "/payment/month/export"
+
+	dayTitle = "收费日报"
 )
 
-// monthPage is the month's table, or the rows of one of its figures.
+// monthPage is the table of a month or day, or the rows of one of its figures.
 type monthPage struct {
 	Month    string
 	Through  time.Time
@@ -27,7 +29,14 @@ type monthPage struct {
 	Warnings []screen.Notice
 	Summary  screen.Summary
 	Table    screen.Table
+	Day      *screen.Field // opens a day's table
 }
+
+// Daily reports that Month is a date.
+func (p monthPage) Daily() bool { return isDay(p.Month) }
+
+// PageTitle is empty for a month, which keeps the page's own title.
+func (p monthPage) PageTitle() string { return map[bool]string{true: dayTitle}[p.Daily()] }
 
 type monthInput struct {
 	monthFigure
@@ -35,10 +44,10 @@ type monthInput struct {
 	After string `json:"after,omitempty"` // where a page of rows begins
 }
 
-func monthHeadings() []string {
+func (m *monthReport) headings() []string {
 	headings := []string{"机构", "支付方式"}
-	for _, m := range measures {
-		headings = append(headings, measureNames[m])
+	for _, measure := range m.measures {
+		headings = append(headings, measureNames[measure])
 	}
 	return headings
 }
@@ -52,7 +61,15 @@ func showMonth(l *care.Look, in monthInput) (monthPage, error) {
 	}
 	whole, late := monthFigure{Month: m.month}, monthFigure{Month: m.month, Late: true}
 	p := monthPage{Month: m.month, Through: m.through, Warnings: m.warnings, Buttons: monthButtons(l, m.period, monthPath)}
-	p.Table = table("各机构收费汇总（元）", "这个月没有收费记录", monthHeadings()...)
+	p.Table = table("各机构收费汇总（元）", "没有收费记录", m.headings()...)
+	p.Day = &screen.Field{Name: "month", Label: "按日查看", Type: "date", Value: dayOf(l.Now()), Width: 12}
+	if p.Daily() {
+		p.Day.Value = m.month
+		p.Buttons = []screen.Button{
+			{Label: "前一天", Href: monthFigure{Month: dayOf(m.period.from.AddDate(0, 0, -1))}.link(monthPath)},
+			{Label: "查看全月", Href: monthFigure{Month: monthOf(m.period.from)}.link(monthPath)},
+		}
+	}
 	shown := whole
 	if in.Late {
 		shown, p.Table.Caption = late, "月末以后到达的部分（元）"
@@ -64,7 +81,7 @@ func showMonth(l *care.Look, in monthInput) (monthPage, error) {
 	p.Buttons = append(p.Buttons, screen.Button{
 		Label: "导出 Excel", Icon: "download", Look: screen.Primary, Href: whole.link(monthExportPath),
 	})
-	for i := range measures {
+	for i := range m.measures {
 		p.Table.Columns[2+i].Numeric = true
 	}
 	m.sites, p.Table.Pager = screen.Window(m.sites, pageRows, in.Page, func(page int) string {
@@ -90,7 +107,7 @@ func (m *monthReport) addRow(t *screen.Table, name string, f monthFigure) {
 	if f.Method == "" && !f.Late && m.hasLate(f.Site) {
 		cells[0].Mark = &screen.Mark{Kind: screen.Info, Text: "有补传"}
 	}
-	for i, measure := range measures {
+	for i, measure := range m.measures {
 		f.Measure = measure
 		hasRows := slices.ContainsFunc(m.lines[f.Site], func(l monthLine) bool { return f.share(&l) != 0 })
 		if hasRows || f.Method == "" {
@@ -117,8 +134,8 @@ func showMonthRows(l *care.Look, in monthInput) (monthPage, error) {
 		return monthPage{}, err
 	}
 	p := monthPage{Month: m.month, Through: m.through}
-	p.Buttons = []screen.Button{{Label: "返回月报", Href: monthFigure{Month: f.Month, Late: f.Late}.link(monthPath)}}
-	p.Table = table(measureNames[f.Measure], "这个月没有收费记录",
+	p.Buttons = []screen.Button{{Label: "返回汇总表", Href: monthFigure{Month: f.Month, Late: f.Late}.link(monthPath)}}
+	p.Table = table(measureNames[f.Measure], "没有收费记录",
 		"时间", "单据号", "费用类别", "机构", "支付方式", "金额（元）", "补传计入时间")
 	q := protocol.Query{Kind: kindMonthEntry, Index: "keys", Match: []string{f.key()}}
 	entries, next, err := care.ListWhere(l, q, pageRows, in.After, func(e *monthEntry) bool {
@@ -186,13 +203,19 @@ func exportMonth(l *care.Look, in claimsInput) (care.File, error) {
 		return care.File{}, err
 	}
 	sheets := []sheet.TypedSheet{{Name: "收费月报"}, {Name: "月末以后到达"}}
-	for i, late := range []bool{false, true} {
+	label := "月份"
+	if isDay(m.month) {
+		sheets, label = []sheet.TypedSheet{{Name: dayTitle}}, "日期"
+	}
+	name := sheets[0].Name + "-" + m.month + ".xlsx"
+	for i := range sheets {
+		late := i > 0
 		if sheets[i].Rows, err = m.sheetRows(l, late); err != nil {
 			return care.File{}, err
 		}
 	}
 	notes := sheet.TypedSheet{Name: "说明", Rows: [][]any{
-		{"月份", m.month},
+		{label, m.month},
 		{"金额单位", "元"},
 		{"导出时间", l.Now().In(care.Zone).Format(time.DateTime)},
 	}}
@@ -204,12 +227,12 @@ func exportMonth(l *care.Look, in claimsInput) (care.File, error) {
 		}
 	}
 	data, err := sheet.EncodeTyped(slices.Insert(sheets, position, notes)...)
-	return care.File{Name: "收费月报-" + m.month + ".xlsx", Type: sheet.Type, Data: data}, err
+	return care.File{Name: name, Type: sheet.Type, Data: data}, err
 }
 
 func (m *monthReport) sheetRows(r protocol.Reader, late bool) ([][]any, error) {
 	rows := [][]any{nil}
-	for _, label := range monthHeadings() {
+	for _, label := range m.headings() {
 		label, _, _ = strings.Cut(label, "||")
 		rows[0] = append(rows[0], label)
 	}
@@ -220,7 +243,7 @@ func (m *monthReport) sheetRows(r protocol.Reader, late bool) ([][]any, error) {
 		}
 		for _, f := range m.rows(site, late) {
 			cells := []any{name, methodName(f.Method)}
-			for _, f.Measure = range measures {
+			for _, f.Measure = range m.measures {
 				cells = append(cells, float64(f.sum(m.lines[site]))/100)
 			}
 			rows = append(rows, cells)

@@ -179,7 +179,7 @@ func status(v *care.Invoice) screen.Notice {
 	case reclaimable(v):
 		out.Text = cmp.Or(causeTexts[v.Payments[n-1].Cause], reclaimAdvice)
 	case slices.ContainsFunc(v.Payments, cashBack):
-		out.Text = "现金要到交钱的地方退"
+		out.Text = "这笔钱要到交钱的地方退"
 	case v.Payable() && n > 0:
 		out.Text = causeTexts[v.Payments[n-1].Cause]
 	case v.Refunding > 0:
