@@ -269,6 +269,13 @@ func TestFinanceAndTheCounterRefundALineOnce(t *testing.T) {
 		if !apart {
 			v.expectPlans(2)
 			v.expectState(note, "待退|980|去退款")
+			got := caretest.Show[SalePage](v.county, finance, "prescription.sale", saleInput{sale}).Account.Refunders
+			if len(got) != 1 || got[0].Place == "" || got[0].Method != "现金" {
+				t.Errorf("finance is told that %v refunds", got)
+			}
+			if got := caretest.Show[SalePage](v.v01, doctor, "prescription.sale", saleInput{sale}).Account.Refunders; got != nil {
+				t.Errorf("the counter is sent to %v", got)
+			}
 			v.v01.Do(doctor, "payment.tender", map[string]any{"order": billOrder(note), "shown": 980, "refund": true, "paid": "cash"})
 		}
 		back.Seen = 1

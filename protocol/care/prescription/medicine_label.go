@@ -16,11 +16,15 @@ import (
 func labelsOf(f *care.Found[care.Medicine]) []string {
 	m := &f.Value
 	short := m.Generic + " " + m.Strength
-	packed := strings.TrimSpace(short + " ×" + itoa(m.Pack) + m.Piece + " " + m.Maker)
+	packed := packLabel(m)
 	return []string{
 		short, packed, strings.Join(strings.Fields(packed+" "+m.Trade+" "+m.Approval+" ¥"+m.Fen.Yuan()), " "),
 		short + " [" + m.Unit + "] #" + string(f.Ref.ID),
 	}
+}
+
+func packLabel(m *care.Medicine) string {
+	return strings.TrimSpace(m.Generic + " " + m.Strength + " ×" + itoa(m.Pack) + m.Piece + " " + m.Maker)
 }
 
 // namedBy lists the medicines that a text names.

@@ -39,7 +39,7 @@ func recordOptions[T any](r protocol.Reader, kind protocol.Kind, label func(*T) 
 
 func medicineOptions(r protocol.Reader, keep func(*care.Medicine) bool) ([]screen.Option, error) {
 	return recordOptions(r, care.KindMedicine, func(m *care.Medicine) (string, bool) {
-		return m.Generic + " " + m.Strength, m.Usable(r.Now()) && keep(m)
+		return packLabel(m), m.Usable(r.Now()) && keep(m)
 	})
 }
 

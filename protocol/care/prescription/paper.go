@@ -21,8 +21,11 @@ func lines(v protocol.Value) ([]care.Line, error) {
 	}
 	out := []care.Line{{Label: "开具日期", Value: p.At.In(care.Zone).Format(time.DateOnly)}, {Label: "医生", Value: string(p.By)},
 		{Label: "年龄", Value: p.Age}, {Label: "诊断", Value: p.Diagnosis}, {Label: "诊断代码（ICD-10）", Value: p.Code}}
-	for i := range p.Lines {
-		out = append(out, care.Line{Label: fmt.Sprint(i + 1), Value: p.Lines[i].whole()})
+	for i, l := range p.Lines {
+		if l.PerPack > 1 && l.Piece != "" && !l.Herb { // the signer checks the quantity against the pack size
+			l.Strength += fmt.Sprintf("（%d %s装）", l.PerPack, l.Piece)
+		}
+		out = append(out, care.Line{Label: fmt.Sprint(i + 1), Value: l.whole()})
 	}
 	if p.Formula != nil {
 		for _, part := range p.Formula.parts() {

@@ -191,7 +191,7 @@ func (g *generatedVisit) order() {
 	own := caretest.Show[ReadPage](g.v01, herself, "prescription.read", oneInput{g.id})
 	for i, l := range g.lines {
 		want := []string{l.words(l.pieces()), l.cost(l.pieces()).Yuan()}
-		g.expectText("the signed content", signed, l.name+" 10mg × "+want[0]+"；")
+		g.expectText("the signed content", signed, fmt.Sprintf("%s 10mg（%d %s装） × %s；", l.name, l.perPack, l.piece, want[0]))
 		g.expect("the paper", paper.Rows[i][2:], want)
 		g.expect("the sheet", []string{quote.Words(&sheet.Rows[i].Ordered), sheet.Rows[i].Total}, want)
 		g.expect("the resident's page", []string{quote.Words(&own.Rows[i].Ordered), own.Rows[i].Total}, want)

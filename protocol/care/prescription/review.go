@@ -43,7 +43,7 @@ type Review struct {
 	Reviewer care.ID       `json:"reviewer,omitempty"`
 	At       time.Time     `json:"at"` // since when it stands so
 	Until    time.Time     `json:"until"`
-	Why      string        `json:"why,omitempty"`    // it was returned
+	Why      string        `json:"why,omitempty"`    // it was last returned; approval clears it
 	Code     string        `json:"code,omitempty"`   // on paper
 	Alerts   []string      `json:"alerts,omitempty"` // the serious findings that the pharmacist accepted
 

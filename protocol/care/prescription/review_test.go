@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -64,12 +65,23 @@ func TestAReturnedPrescriptionIsChangedAndSignedAgain(t *testing.T) {
 	if page.Next == nil || page.Next.Text != "肾功能没有写" || page.Edit == nil || page.Sign == "" {
 		t.Errorf("the doctor sees %+v", page)
 	}
+	v.signed(v.v01)
+	returned := caretest.Show[ListPage](v.v01, doctor, "prescription.written", writtenInput{Returned: true}).Table.Rows
+	if len(returned) != 1 || returned[0].Cells[0].Href != sheetPath(id) {
+		t.Errorf("the returned prescriptions are %+v", returned)
+	}
 	v.v01.Do(doctor, "prescription.drop", Removal{id, "metformin"})
 	v.v01.Do(doctor, "prescription.add", takes(id, "metformin", "0.25", "bid", 7))
 	v.Settle()
 	v.county.Refused("not-waiting", pharmacist, "people.sign", seals{id, AsReviewer})
 	v.v01.Do(doctor, "people.sign", seals{id, AsPrescriber})
 	v.Settle()
+	if got := caretest.Show[SheetPage](v.county, pharmacist, "prescription.sheet", oneInput{id}).Review.Returned; got != "肾功能没有写" {
+		t.Errorf("the reviewer reads %q as the reason of the return", got)
+	}
+	if text := v.signedText(id); !strings.Contains(text, "片装） × ") {
+		t.Errorf("the signing page lacks the pack size: %s", text)
+	}
 	v.county.Do(pharmacist, "people.sign", seals{id, AsReviewer})
 }
 

@@ -103,7 +103,10 @@ func (k *desk) prescribed(d *care.Deed, signed *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	c.Review = Review{Person: c.Person, By: c.By, Site: c.Site, Revision: signed.String(), Signed: d.Now(), Until: c.Until(), Rest: c.Review.Rest}
+	c.Review = Review{
+		Person: c.Person, By: c.By, Site: c.Site, Revision: signed.String(), Signed: d.Now(), Until: c.Until(),
+		Why: c.Review.Why, Rest: c.Review.Rest,
+	}
 	if err := k.noteUnknownHistory(d, &c); err != nil {
 		return err
 	}

@@ -51,7 +51,8 @@ func ofPerson() care.View {
 	return care.Show(care.View{Name: "prescription.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth},
 		func(l *care.Look, in personInput) (ListPage, error) {
 			out := ListPage{Back: "/identity/person/" + string(in.Person), Table: table("处方")}
-			return out, list(l, &out.Table, "person", in.Person, in.Page, "/prescription/person/"+string(in.Person))
+			q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}}
+			return out, list(l, &out.Table, q, in.Page, "/prescription/person/"+string(in.Person)+"?")
 		})
 }
 
@@ -59,26 +60,46 @@ type pageInput struct {
 	Page int `json:"page,omitzero"`
 }
 
+type writtenInput struct {
+	Page     int  `json:"page,omitzero"`
+	Returned bool `json:"returned,omitzero"`
+}
+
+const returnedPath = "/prescription?returned=true"
+
+// returnedTo finds the reviews that went back to the viewer.
+func returnedTo(l *care.Look) protocol.Query {
+	match := []string{string(l.Actor.ID), string(Returned)}
+	return protocol.Query{Kind: KindReview, Index: "by", Match: match, From: l.Now().AddDate(0, 0, -mostValid)}
+}
+
 // written is what the looker prescribed.
 func written() care.View {
 	return care.Show(care.View{Name: "prescription.written", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Shared: true},
-		func(l *care.Look, in pageInput) (ListPage, error) {
+		func(l *care.Look, in writtenInput) (ListPage, error) {
+			if in.Returned {
+				out := ListPage{Table: table("药师退回的处方")}
+				out.Table.Empty = &screen.Empty{Icon: "check-check", Title: "暂无退回的处方"}
+				return out, list(l, &out.Table, returnedTo(l), in.Page, returnedPath+"&")
+			}
 			out := ListPage{Table: table("已开处方")}
-			return out, list(l, &out.Table, "by", l.Actor.ID, in.Page, "/prescription")
+			q := protocol.Query{Kind: Kind, Index: "by", Match: []string{string(l.Actor.ID)}}
+			return out, list(l, &out.Table, q, in.Page, "/prescription?")
 		})
 }
 
-// list fills a table from an index, the newest first. Diagnoses stand in it for who wrote or may read them.
-func list(l *care.Look, to *screen.Table, index string, match care.ID, page int, path string) error {
-	q := protocol.Query{Kind: Kind, Index: index, Match: []string{string(match)}, Latest: true}
-	found, _, err := care.First[Prescription](l, q, screen.ItemsThrough(rowsShown, page)) // the pager leads on
+// list fills a table from an index of prescriptions or reviews, the newest first. Diagnoses stand in it for who wrote or
+// may read them. The page number is appended to path.
+func list(l *care.Look, to *screen.Table, q protocol.Query, page int, path string) error {
+	q.Latest = true
+	found, _, err := care.First[struct{}](l, q, screen.ItemsThrough(rowsShown, page)) // the pager leads on
 	if err != nil {
 		return err
 	}
-	found, to.Pager = screen.WindowOfPrefix(found, rowsShown, page, func(n int) string { return path + "?page=" + itoa(n) })
+	found, to.Pager = screen.WindowOfPrefix(found, rowsShown, page, func(n int) string { return path + "page=" + itoa(n) })
 	for i := range found {
-		c := Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
-		if err := c.gather(l); err != nil {
+		c, err := read(l, found[i].Ref.ID)
+		if err != nil {
 			return err
 		}
 		name, err := nameOf(l, c.Person)
@@ -112,8 +133,8 @@ func waits(l *care.Look) ([]care.Count, error) {
 		n, err := care.Tally(l, protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -mostValid)})
 		return []care.Count{{Label: "待审核处方", Icon: "pill", Path: "/prescription/queue", Count: n}}, err
 	case care.Doctor, care.CountyDoctor:
-		n, err := care.Tally(l, protocol.Query{Kind: KindReview, Index: "by", Match: []string{string(l.Actor.ID), string(Returned)}, From: l.Now().AddDate(0, 0, -mostValid)})
-		return []care.Count{{Label: "药师退回的处方", Icon: "pill", Path: "/prescription", Count: n}}, err
+		n, err := care.Tally(l, returnedTo(l))
+		return []care.Count{{Label: "药师退回的处方", Icon: "pill", Path: returnedPath, Count: n}}, err
 	}
 	return nil, nil
 }

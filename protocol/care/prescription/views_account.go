@@ -1,8 +1,11 @@
 package prescription
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 )
@@ -11,12 +14,37 @@ import (
 type Account struct {
 	Payers []screen.SummaryRow
 	Open   []OpenOrder
+
+	Refunders []refunder // of a single order: the other sites that have to pay its refund out
 }
 
 // OpenOrder has money open either way.
 type OpenOrder struct {
 	Step care.MoneyStep
 	Form *care.TenderForm // nil: it is settled on the order's page
+}
+
+// refunder is a site that holds a surplus, and how that was paid. Method is zh-CN.
+type refunder struct{ Place, Method string }
+
+var counterMethods = map[care.PayMethod]string{care.PayCash: "现金", care.PayQR: "收款码", care.PayTerminal: "医保终端"}
+
+// refundersOf is empty if the reader's own site has something to pay out.
+func refundersOf(r protocol.Reader, v *care.Invoice) (out []refunder, _ error) {
+	if v.SurplusAt(r.Site()) > 0 {
+		return nil, nil
+	}
+	for _, p := range v.Payments {
+		if !p.Method.AtCounter() || v.Surplus[p.Number] == 0 {
+			continue
+		}
+		place, err := care.PlaceName(r, p.Site)
+		if err != nil {
+			return nil, fmt.Errorf("name the refunding site: %w", err)
+		}
+		out = append(out, refunder{cmp.Or(place, "县级收款"), counterMethods[p.Method]})
+	}
+	return slices.Compact(out), nil
 }
 
 func accountOf(l *care.Look, a *care.VisitAccount, next string) Account {

@@ -11,14 +11,16 @@ type optionsInput struct {
 	care.SearchText
 	Herbs bool `json:"herbs,omitzero"` // in place of all other medicines
 	Bag   bool `json:"bag,omitzero"`   // only what can be injected
+	Stock bool `json:"stock,omitzero"` // for a delivery: herbs too, and with each medicine's ID
 
 	List string `json:"list,omitempty"` // "often" or "route": the text is read as a value of that list
 	Was  string `json:"was,omitempty"`  // the list's value before
 }
 
-// medicineSuggestions answers the visit page's search field, with stock, the price of a pack and an adult's usual dose.
+// medicineSuggestions answers the search fields of the visit and stock pages, with stock, the price of a pack and an
+// adult's usual dose.
 func medicineSuggestions() care.View {
-	v := care.View{Name: "prescription.options", Roles: care.Clinicians, Purpose: care.ForCare}
+	v := care.View{Name: "prescription.options", Roles: care.Signers, Purpose: care.ForCare}
 	return care.Show(v, func(l *care.Look, in optionsInput) (care.File, error) {
 		if in.List != "" {
 			return care.Suggestions([]care.Suggestion{{Values: map[string]string{in.List: typedChoice(in.List, in.Q, in.Was)}}})
@@ -28,7 +30,7 @@ func medicineSuggestions() care.View {
 			return care.File{}, err
 		}
 		shown := slices.DeleteFunc(slices.Clone(found), func(f care.Found[care.Medicine]) bool {
-			return f.Value.Herb() != in.Herbs || in.Bag && !f.Value.Injectable()
+			return !in.Stock && f.Value.Herb() != in.Herbs || in.Bag && !f.Value.Injectable()
 		})
 		var out []care.Suggestion
 		var products []drugsearch.Product
@@ -38,6 +40,9 @@ func medicineSuggestions() care.View {
 			values := map[string]string{"medicine": label, "dose": string(m.Usual), "often": m.Often, "price": m.UnitPrice()}
 			if m.Herb() {
 				label, values["medicine"] = m.Generic, herbName(m.Generic)
+			}
+			if in.Stock {
+				label, values["id"] = packLabel(m), string(shown[i].Ref.ID)
 			}
 			if m.Form == infusionBag {
 				values["fluid"] = "true" // an additive's frequency takes precedence

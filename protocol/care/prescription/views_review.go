@@ -18,6 +18,7 @@ type ReviewPage struct {
 	Revision  string
 	Dispensed bool   // offline, before review
 	Reviewer  string // who approved or returned it
+	Returned  string // why an earlier version was returned
 	Serious   bool   // it is signed on the signature page
 	Form      workqueue.SignatureForm
 }
@@ -73,6 +74,7 @@ func (p *SheetPage) addReview(l *care.Look, c *Case, found []care.Finding) (err 
 	if !p.Return {
 		return nil
 	}
+	p.Review.Returned = c.Review.Why
 	p.Review.Form, err = signatureForm(l, c)
 	return err
 }

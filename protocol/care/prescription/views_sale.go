@@ -63,6 +63,9 @@ func saleView() care.View {
 			return p, err
 		}
 		p.Account = accountOf(l, &care.VisitAccount{Orders: []*care.Invoice{order}}, salePath(s.ID))
+		if p.Account.Refunders, err = refundersOf(l, order); err != nil {
+			return p, err
+		}
 		p.Facts.Rows = []screen.SummaryRow{{Key: "时间", Value: screen.Stamp(s.At)}}
 		if payers := p.Account.Payers; len(payers) != 1 || payers[0].Value != s.Total().Yuan() { // or it is shown there
 			p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "金额（元）", Value: s.Total().Yuan()})

@@ -44,7 +44,12 @@ func TestBillInBrowser(t *testing.T) {
 	d.scan(packCode(1, 2), "新的药品")
 	d.scan(packCode(2, 1), "已经入过库")
 	d.scan("6901234567892", "不是药品追溯码")
-	d.set("[name=medicine]", "amlodipine")
+	d.click("#f-find")
+	d.keys("氨氯地平")
+	d.untilText("[role=listbox]", "苯磺酸氨氯地平片")
+	d.inspect("bill-receipt-search")
+	d.keys("\r")
+	d.until(`document.querySelector('[name=medicine]').value == 'amlodipine'`)
 	for field, text := range map[string]string{"batch": "A7", "expires": "2032-06", "supplier": "示例医药公司", "cost": "4.10"} {
 		d.click("#f-" + field)
 		d.keys(text)
