@@ -120,3 +120,21 @@ func (f *fixture) must(err error) {
 		f.t.Fatal(err)
 	}
 }
+
+func TestWithoutASecondFactorTheCertificateFormIsOpenInBrowser(t *testing.T) {
+	f, browser := setUpBrowser(t)
+	f.certify(doctor)
+	id := f.pay(f.ask(nil))
+	passwordOnly := doctor
+	passwordOnly.Terminal = "ward" // serve gives only doctor itself a second factor
+	portal := f.serve(browser, f.county, care.Portal, passwordOnly)
+	portal.open("/consult/case/" + string(id))
+	portal.inspect("accept-by-certificate")
+	const shown = `return [...document.querySelectorAll('[name^="again."]')].filter((e) => e.checkVisibility()).map((e) => e.name).join()`
+	if got := portal.run(shown); got != "again.password" {
+		t.Errorf("the page asks for %q", got)
+	}
+	portal.fill("again-password", signingPassword)
+	portal.follow("证书签名，开始问诊")
+	portal.says("医生已实名认证并接诊")
+}

@@ -60,6 +60,9 @@ const wrongCode = "000000"
 
 // serve hosts a channel and opens a window on it. Its real-name check passes everything but wrongCode.
 func (f *fixture) serve(browser webtest.Tab, at *caretest.Site, channel care.Channel, who care.Actor) *userScreen {
+	if who == doctor {
+		who.Assurance = 3 // signed in with a second factor
+	}
 	services, theme := roster.Services(), screen.ThemeNamed("xiangyi")
 	look, err := web.LoadLook(roster.Screens(services), []screen.Theme{theme}, []screen.Metric{kioskPanel})
 	if err != nil {

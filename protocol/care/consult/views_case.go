@@ -241,7 +241,13 @@ type doctorTools struct {
 	Phrases   []string
 	Colleague screen.Field
 	Causes    screen.Choices
+
+	// PasswordOnly says that the doctor signed in without a second factor, and so has no code or PIN to accept with.
+	PasswordOnly bool
 }
+
+// secondFactor is the assurance of a sign-in with a PIN or code.
+const secondFactor = 3
 
 // Reason is the text field of one of the forms.
 func (doctorTools) Reason(form string) screen.Field {
@@ -272,9 +278,12 @@ func (p *CasePage) addTools(l *care.Look) error {
 		Colleague: screen.Field{Name: "doctor", Label: "转交给", Type: "select", Options: []screen.Option{{Label: "请选择"}}},
 		Causes:    screen.Choices{Name: "cause", Legend: "请选择终止的原因"},
 	}
+	if p.Type == Teleconsult {
+		p.Tools.Phrases = duty.Phrases // the defaults address a resident
+	}
 	if p.State == Queued {
 		again := screen.AskAgain(string(p.Doctor), "consult.accept", l.Now())
-		p.Tools.Accept = &again
+		p.Tools.Accept, p.Tools.PasswordOnly = &again, l.Actor.Assurance < secondFactor
 	}
 	for _, cause := range terminationCauses {
 		p.Tools.Causes.Options = append(p.Tools.Causes.Options, screen.Option{Value: cause.Code, Label: cause.Label})

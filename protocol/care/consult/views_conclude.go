@@ -167,6 +167,9 @@ func adviceIn(message string) string {
 	return strings.TrimSpace(question.ReplaceAllString(message, ""))
 }
 
+// notAsked is the allergy history of a note whose doctor did not ask. It answers no later note's question.
+const notAsked = "不详"
+
 const renewalAdvice = "按处方用药，不要自行停药或改量。药用完前复诊，有不舒服随时就诊。"
 
 // addDefaults fills in what the request does not say. An allergy history that nobody has given is unknown, not negative.
@@ -177,12 +180,14 @@ func (c *Case) addDefaults(l *care.Look, chart Chart, text *NoteText) (err error
 			return err
 		}
 	}
-	text.Allergies = cmp.Or(text.Allergies, known.Allergies)
+	if known.Allergies != notAsked {
+		text.Allergies = cmp.Or(text.Allergies, known.Allergies)
+	}
 	if c.Type == Renewal { // a prescriber must ask about allergies
 		text.Past, text.Plan = cmp.Or(text.Past, known.Past), cmp.Or(text.Plan, renewalAdvice)
 		return nil
 	}
-	text.Allergies = cmp.Or(text.Allergies, "不详")
+	text.Allergies = cmp.Or(text.Allergies, notAsked)
 	if c.Type == Interpretation {
 		text.Complaint, text.Illness = cmp.Or(text.Complaint, "报告解读"), cmp.Or(text.Illness, "申请解读所附报告。")
 	}

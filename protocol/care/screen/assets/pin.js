@@ -34,6 +34,7 @@
       this.swap.addEventListener('click', () => { this.byCode = !this.byCode; this.look(); this.field.focus(); });
       this.form.addEventListener('submit', () => this.sign());
       this.look();
+      if (this.pin) this.closest('details')?.setAttribute('open', ''); // the PIN was set after signing in
       if (this.pin && !document.querySelector('.errors')) this.field.focus(); // the next patient waits
     }
 
