@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 )
 
 // rostered is a county in which d05 has an undated schedule for Tuesday and Wednesday mornings, open until 21 January.
@@ -290,5 +291,15 @@ func TestStaffPagesOfAStoppedSession(t *testing.T) {
 				t.Errorf("%q is shown", unwanted)
 			}
 		}
+	}
+}
+
+func TestThePreviewCountsEachSessionsSlots(t *testing.T) {
+	c := rostered(t)
+	in := mornings("2030-03-01", "2030-03-31", "1")
+	in.Minutes, in.Places = "15", "3" // two whole slots fit 40 minutes
+	sixSlots := func(row screen.Row) bool { return row.Cells[5].Text == "6" }
+	if got := c.preview(in).Table.Rows; !slices.ContainsFunc(got, sixSlots) {
+		t.Errorf("no session has six slots: %+v", got)
 	}
 }

@@ -134,18 +134,21 @@ func (page *patternPage) preview(r protocol.Reader, in patternInput) error {
 		}
 	}
 	page.Table = screen.Table{
-		Columns: []screen.Column{{Label: "日期"}, {Label: "时间"}, {Label: "变动"}, {Label: "受影响的预约"}, {Label: "放号日期"}},
-		Empty:   &screen.Empty{Icon: "calendar-days", Title: "这段时间的出诊没有变动"},
+		Columns: []screen.Column{
+			{Label: "日期"}, {Label: "时间"}, {Label: "变动"}, {Label: "受影响的预约"}, {Label: "放号日期"}, {Label: "号源数"},
+		},
+		Empty: &screen.Empty{Icon: "calendar-days", Title: "这段时间的出诊没有变动"},
 	}
 	for _, c := range diff.changes {
 		cells := []screen.Cell{
 			{Text: c.Date, Note: weekWords[weekday(c.From)-1]}, {Text: clock(c.From) + "–" + clock(c.To)},
-			{Mark: &c.effect, Note: c.holiday}, {}, {},
+			{Mark: &c.effect, Note: c.holiday}, {}, {}, {},
 		}
 		switch c.effect {
 		case cancels:
 			cells[3] = figure(c.bookings)
 		case opens, alters:
+			cells[5] = figure(Hours{clock(c.From), clock(c.To), c.Minutes, c.places}.Count())
 			cells[4].Text = day(later(c.bookableFrom(), r.Now()))
 			if cells[4].Note, err = c.obstacle(r); err != nil {
 				return err

@@ -181,7 +181,7 @@ func (p *ItemPage) choose(role care.Role, i *care.Item) {
 
 func history(r protocol.Reader, id care.ID) (screen.Table, error) {
 	heads, err := r.History(care.ItemRef(string(id)))
-	t := screen.Table{Caption: "经过", Columns: []screen.Column{{Label: "时间"}, {Label: "版本号", Numeric: true}, {Label: "状态"}, {Label: "理由"}, {Label: "经手人"}}}
+	t := screen.Table{Caption: "变更记录", Columns: []screen.Column{{Label: "时间"}, {Label: "版本号", Numeric: true}, {Label: "状态"}, {Label: "理由"}, {Label: "经手人"}}}
 	for n := len(heads) - 1; n >= 0; n-- {
 		var i care.Item
 		if err := protocol.Decode(heads[n].Value, &i); err != nil {

@@ -85,9 +85,9 @@ func (in Entry) Check() error {
 	case len(in.Routes) == 0 || slices.ContainsFunc(in.Routes, func(r string) bool { return !known(care.Routes, r) }):
 		return protocol.Refuse("route-unknown", "请选择怎么给药").OnField("routes")
 	case !positive(in.Usual) || !often:
-		return protocol.Refuse("usual-missing", "请填写平常一次用多少、多久一次").OnField("usual")
+		return protocol.Refuse("usual-missing", "请填写常用单次剂量和用药频次").OnField("usual")
 	case in.Most != "" && !positive(in.Most):
-		return protocol.Refuse("most-form", "一天最多用多少，请填一个数").OnField("most")
+		return protocol.Refuse("most-form", "每日最大剂量请填一个数").OnField("most")
 	case in.Special != "" && !known(care.SpecialMedicines, in.Special):
 		return protocol.Refuse("special-unknown", "没有这种特殊管理类别").OnField("special")
 	case in.Antibiotic != "" && !known(care.AntibioticLevels, in.Antibiotic):

@@ -88,9 +88,9 @@ var facts = []fact{
 		}
 		return strings.Join(ways, "、")
 	}},
-	{"平常一次用", func(m *care.Medicine) string { return string(m.Usual) + " " + m.Unit }},
-	{"多久一次", func(m *care.Medicine) string { return often(m.Often) }},
-	{"一天最多", func(m *care.Medicine) string {
+	{"常用单次剂量", func(m *care.Medicine) string { return string(m.Usual) + " " + m.Unit }},
+	{"用药频次", func(m *care.Medicine) string { return often(m.Often) }},
+	{"每日最大剂量", func(m *care.Medicine) string {
 		if m.Most == "" {
 			return ""
 		}
@@ -109,9 +109,9 @@ var facts = []fact{
 		return "不能拆零"
 	}},
 	{"价格（元）", price},
-	{"治什么", func(m *care.Medicine) string { return m.Leaflet.For }},
-	{"怎么用", func(m *care.Medicine) string { return m.Leaflet.How }},
-	{"要注意", func(m *care.Medicine) string { return m.Leaflet.Heed }},
+	{"适应证", func(m *care.Medicine) string { return m.Leaflet.For }},
+	{"用法说明", func(m *care.Medicine) string { return m.Leaflet.How }},
+	{"注意事项", func(m *care.Medicine) string { return m.Leaflet.Heed }},
 	{"停用", func(m *care.Medicine) string {
 		if m.Withdrawn == nil {
 			return ""

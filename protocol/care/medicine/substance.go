@@ -32,7 +32,7 @@ func looserThanSubstance(m *care.Medicine) (out []screen.SummaryRow) {
 	}
 	add(strict.SkinTest != m.SkinTest, "皮试", "要做")
 	add(strict.Special != m.Special, "特殊管理", care.WordOf(care.SpecialMedicines, strict.Special))
-	add(strict.Most != m.Most, "一天最多", string(strict.Most)+" g")
+	add(strict.Most != m.Most, "每日最大剂量", string(strict.Most)+" g")
 	add(strict.Handling != m.Handling && m.Handling != "", "煎服要求", strict.Handling)
 	return out
 }

@@ -152,7 +152,7 @@ func withdrawal(id care.ID) *Form {
 
 // history lists the versions, the newest first.
 func history(l *care.Look, id care.ID) (screen.Table, error) {
-	t := screen.Table{Caption: "经过", Columns: []screen.Column{{Label: "时间"}, {Label: "版本号", Numeric: true}, {Label: "状态"}, {Label: "理由"}, {Label: "经手人"}}}
+	t := screen.Table{Caption: "变更记录", Columns: []screen.Column{{Label: "时间"}, {Label: "版本号", Numeric: true}, {Label: "状态"}, {Label: "理由"}, {Label: "经手人"}}}
 	heads, err := l.History(care.MedicineRef(id))
 	for n := len(heads) - 1; n >= 0 && err == nil; n-- {
 		var m care.Medicine

@@ -75,22 +75,22 @@ func (in Entry) form() *Form {
 		times = append(times, care.Coded{Code: f.Code, Label: f.Label})
 	}
 	form := choose("form", "剂型", in.Form, care.Forms)
-	form.Hint = "中药饮片按克计，只需再填常用量、价格和治什么"
+	form.Hint = "中药饮片按克计，只需再填常用量、价格和适应证"
 	split := choose("split", "能否拆零", in.Split, splitChoices)
 	split.Hint = "不选则按剂型：片、粒、袋、安瓿可以拆零，吸入剂、滴剂、软膏和瓶装液体不能"
 	return &Form{Action: "/do/medicine.enter", Hidden: []screen.Hidden{{Name: "next", Value: "/medicine/draft/{about}"}}, Submit: screen.Button{Label: "提交审核", Look: screen.Primary, Icon: "send", Key: "F2"},
 		Fields: []screen.Field{
 			maybe(text("id", "编号", "写已有的编号就是更正它；新药品、新规格或新包装请留空", string(in.ID), 24)), text("generic", "通用名", "带剂型，例如 盐酸二甲双胍片", in.Generic, 0), maybe(text("trade", "商品名", "", in.Trade, 20)),
-			form, text("strength", "规格", "照包装写，例如 0.5g", in.Strength, 12), number("pack", "一盒有几片（粒、袋）", "", pieces), text("piece", "服用的单位", "例如 片、粒、袋、ml", in.Piece, 8),
-			number("each", "每片（粒、袋）含多少", "", string(in.Each)), text("unit", "剂量单位", "例如 mg、g、ml", in.Unit, 8), maybe(text("approval", "批准文号", "例如 国药准字H12345678", in.Approval, 20)), maybe(text("maker", "生产企业", "", in.Maker, 0)),
+			form, text("strength", "规格", "照包装写，例如 0.5g", in.Strength, 12), number("pack", "包装数量", "每盒的片（粒、袋）数", pieces), text("piece", "服用的单位", "例如 片、粒、袋、ml", in.Piece, 8),
+			number("each", "单位含量", "每片（粒、袋）的含量，按剂量单位", string(in.Each)), text("unit", "剂量单位", "例如 mg、g、ml", in.Unit, 8), maybe(text("approval", "批准文号", "例如 国药准字H12345678", in.Approval, 20)), maybe(text("maker", "生产企业", "", in.Maker, 0)),
 			text("ingredients", "有效成分", "几种之间用顿号隔开，例如 对乙酰氨基酚、金刚烷胺", in.Ingredients, 0), maybe(text("group", "ATC 编码", "系统认识成分时可以不填", in.Group, 12)),
 			maybe(choose("special", "特殊管理", in.Special, care.SpecialMedicines)), maybe(choose("antibiotic", "抗菌药级别", in.Antibiotic, care.AntibioticLevels)),
-			number("usual", "平常一次用多少", "大人的量，按剂量单位", string(in.Usual)), choose("often", "多久一次", in.Often, times), maybe(number("most", "一天最多用多少", "大人的量，按剂量单位", string(in.Most))),
+			number("usual", "常用单次剂量", "成人剂量，按剂量单位", string(in.Usual)), choose("often", "用药频次", in.Often, times), maybe(number("most", "每日最大剂量", "成人剂量，按剂量单位", string(in.Most))),
 			text("price", "价格（元）", "每盒单价；饮片写 16/kg 或 0.16/10g，不写单位是每克", in.Price, 12),
 			maybe(split), maybe(choose("handling", "特殊煎法", in.Handling, handlingChoices)),
 			maybe(text("counted", "按个数开方时的重量", "只有饮片填写，例如 3g/片", in.Counted, 12)),
 			maybe(text("loosened", "放宽理由", "皮试、特殊管理、饮片上限和煎法按成分自动从严；确需放宽才填写", in.Loosened, 0)),
-			words("for", "治什么", "一两句大白话，本人会读到", in.For), words("how", "怎么用", "饭前还是饭后，忘了一次怎么办", in.How), words("heed", "要注意", "哪些不舒服要马上找医生", in.Heed),
+			words("for", "适应证", "一两句大白话，本人会读到", in.For), words("how", "用法说明", "饭前还是饭后，忘了一次怎么办", in.How), words("heed", "注意事项", "哪些不舒服要马上找医生", in.Heed),
 		},
 		Choices: []screen.Choices{{Name: "routes", Legend: "给药途径", Many: true, Options: options(care.Routes, in.Routes...)},
 			{Name: "skinTest", Legend: "皮试", Options: []screen.Option{{Value: "false", Label: "不用做", Checked: !in.SkinTest}, {Value: "true", Label: "用之前要做皮试", Checked: in.SkinTest}}}}}
