@@ -30,9 +30,6 @@
     text.focus();
   });
 
-  // The note's form already says that entries are saved.
-  if (document.getElementById('sign-off')) document.querySelector('#compose [data-draft-status]')?.replaceChildren();
-
   const live = document.getElementById('live');
   if (!live) return;
   const staff = !!live.closest('.office');
