@@ -15,13 +15,16 @@ import (
 //go:embed renewal_conditions.txt
 var renewalConditionsText string
 
-var renewalConditions = func() (out []care.Coded) {
+// renewalConditions are coded by ICD-10 category. noteCodes gives each category the code that a note starts with.
+var renewalConditions, noteCodes = func() (out []care.Coded, codes map[string]string) {
+	codes = map[string]string{}
 	for line := range strings.Lines(renewalConditionsText) {
 		if code, name, ok := strings.Cut(strings.TrimSpace(line), " "); ok && code != "#" {
-			out = append(out, care.Coded{Code: code, Label: name})
+			out = append(out, care.Coded{Code: code[:3], Label: name})
+			codes[code[:3]] = code
 		}
 	}
-	return out
+	return out, codes
 }()
 
 // KindEligibility is the kind of Eligibility. ID: the case. The prescription service reads it.
@@ -66,7 +69,7 @@ func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, er
 	conditions, err := c.rules().Conditions(r, c)
 	var names, codes []string
 	for _, condition := range conditions {
-		names, codes = append(names, condition.Label), append(codes, condition.Code)
+		names, codes = append(names, condition.Label), append(codes, noteCodes[condition.Code])
 	}
 	return strings.Join(names, "、"), strings.Join(codes, " "), err
 }
@@ -75,7 +78,7 @@ func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, er
 func (c *Case) checkDiagnosis(r protocol.Reader, code string) error {
 	_, allowed, err := c.confirmedDiagnosis(r)
 	codes, _ := clinical.ParseICD10(code)
-	other := func(code string) bool { return !slices.Contains(strings.Fields(allowed), code[:3]) }
+	other := func(code string) bool { return !slices.Contains(strings.Fields(allowed), noteCodes[code[:3]]) }
 	if err == nil && allowed != "" && (len(codes) == 0 || slices.ContainsFunc(codes, other)) {
 		err = protocol.Refuse("not-eligible", "诊断代码须属于已确认的复诊病种（%s），新的病请转线下", allowed).OnField("code")
 	}

@@ -1,6 +1,8 @@
 package payment
 
 import (
+	"cmp"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/clinical"
@@ -55,6 +57,25 @@ func checkClaim(r protocol.Reader, draft care.ClaimDraft) (out care.ClaimFinding
 	head.UnmappedDiagnosis = len(unmapped) > 0
 	out.Problems = append(head.Problems(), nameableCodes(unmapped)...) // after the problem that they explain
 	return out, nil
+}
+
+// claimIncomplete reports that the connector would refuse an order's claim without asking the insurer. It is false
+// while the visit's note is not at this site.
+func claimIncomplete(r protocol.Reader, v *care.Invoice) (bool, error) {
+	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
+	if err != nil || note.By == "" {
+		return false, err
+	}
+	station, _, err := care.OrganisationAt(r, note.Site)
+	if err != nil {
+		return false, err
+	}
+	draft := care.ClaimDraft{Person: v.Person, Place: cmp.Or(v.Payee, station), Doctor: note.By, Code: note.Code}
+	for _, item := range v.Items {
+		draft.Lines = append(draft.Lines, care.BillLine{Type: item.Type, Code: item.Code})
+	}
+	found, err := checkClaim(r, draft)
+	return len(found.Problems) > 0 || len(found.SelfPaid) == len(v.Items), err
 }
 
 // ClaimHeader is what the platform needs beside the lines.

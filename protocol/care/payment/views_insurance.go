@@ -20,7 +20,8 @@ type Insurance struct {
 
 	Correction *CoverForm
 
-	underWay bool // no other payment is offered
+	underWay   bool // no other payment is offered
+	incomplete bool // a resident is not offered the national interface; staff are, since its refusal says what to correct
 }
 
 // SelfPaidLine has no national code. Its name is empty for a viewer who may not read what was prescribed.
@@ -58,6 +59,11 @@ func (p *OrderPage) addInsurance(l *care.Look, v *care.Invoice) error {
 		if p.Insurance.Refusal, err = claimRefusal(l, v); err != nil {
 			return err
 		}
+	case l.Actor.Role == care.Resident && !v.AwaitsInsurance():
+		if p.Insurance.incomplete, err = claimIncomplete(l, v); err != nil {
+			return err
+		}
+		p.adviseResident(v, slices.Contains(settings.Methods, care.PayInsurance))
 	}
 	refundDue := v.Step().State == care.MoneyRefund
 	if l.Actor.Role == care.Doctor && !v.AwaitsInsurance() && !refundDue {
@@ -67,6 +73,19 @@ func (p *OrderPage) addInsurance(l *care.Look, v *care.Invoice) error {
 		p.Insurance.SelfPaid, err = selfPaidLines(l, v)
 	}
 	return err
+}
+
+// adviseResident says what to do about a claim that was refused, or that cannot be made.
+func (p *OrderPage) adviseResident(v *care.Invoice, bridge bool) {
+	last := newestClaim(v)
+	refused := last != nil && !last.Standing && last.Cause == CauseDeclined
+	switch {
+	case !v.Payable():
+	case refused && bridge:
+		p.Status.Text = "医保没有结算成功，请改用医保码再办一次。还不行，先不要自己付，找村医查原因。"
+	case refused, p.Insurance.incomplete && !bridge:
+		p.Status.Text = "这笔费用现在用不了医保。想用医保，先不要自己付，找村医查原因。"
+	}
 }
 
 func (p *OrderPage) showAwaiting(v *care.Invoice) {
@@ -177,25 +196,25 @@ func deferralForm(v *care.Invoice) *DeferralForm {
 }
 
 // insuranceTiles offer the national interface, the bridge, or both.
-func insuranceTiles(l *care.Look, v *care.Invoice, settings *Settings) (out []screen.Tile, err error) {
+func (p *OrderPage) insuranceTiles(l *care.Look, v *care.Invoice, settings *Settings) (out []screen.Tile, err error) {
 	direct, err := goesDirect(l, l.Actor, v)
 	if err != nil || amountFor(v, care.PayInsurance) == 0 {
 		return nil, err
 	}
-	add := func(label string, bridge bool) {
+	add := func(label, note string, bridge bool) {
 		out = append(out, screen.Tile{
-			Label: label, Icon: "shield-check", Note: "姓名、证件号、诊断和费用明细会交给医保", Action: "/do/payment.start",
+			Label: label, Icon: "shield-check", Note: note, Action: "/do/payment.start",
 			Fields: hidden("order", string(v.ID), "shown", fmt.Sprint(int64(v.Due)), "method", string(care.PayInsurance),
 				"bridge", fmt.Sprint(bridge), "next", care.OrderPath(v.ID)),
 		})
 	}
-	label := methodNames[care.PayInsurance]
-	if direct {
-		add(label, false)
-		label = "医保码或社保卡"
+	label, note := methodNames[care.PayInsurance], "姓名、证件号、诊断和费用明细会交给医保"
+	if direct && !p.Insurance.incomplete {
+		add(label, "不用手机。姓名、证件号、诊断和费用明细会交给医保", false)
+		label, note = "医保码或社保卡", "用手机扫码。姓名、证件号、诊断和费用明细会交给医保"
 	}
 	if slices.Contains(settings.Methods, care.PayInsurance) {
-		add(label, true)
+		add(label, note, true)
 	}
 	return out, nil
 }

@@ -64,7 +64,7 @@ type OrderPage struct {
 	CashBack   []CashEntry
 	Refundable care.Fen // for finance staff
 	Buttons    []screen.Button
-	Back       *screen.Button // to the consultation that was paid for
+	Back       *screen.Button // to the consultation or prescription that was paid for
 	Printed    *screen.Notice // the latest receipt at the station's printer
 
 	methods []screen.Tile
@@ -89,6 +89,9 @@ func (p OrderPage) Frame(c *screen.Chrome) {
 
 // onlineCase is paid for from afar: there is no counter at which to show the receipt.
 const onlineCase protocol.Kind = "consult-case"
+
+// prescriptionKind is collected with the code on its own page.
+const prescriptionKind protocol.Kind = "prescription"
 
 const phoneTime = 2 * time.Minute
 
@@ -130,6 +133,8 @@ func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
 		err = p.addStaff(l, v)
 	} else if v.About.Kind == onlineCase && v.Paid > 0 && v.Due == 0 {
 		p.Back = &screen.Button{Label: "回到问诊", Icon: "message-circle", Href: v.Path, Look: screen.Primary}
+	} else if v.About.Kind == prescriptionKind && v.Paid > 0 && v.Due == 0 && !v.Closed && !v.Expired {
+		p.Back = &screen.Button{Label: "下一步：取药", Icon: "pill", Href: v.Path, Look: screen.Primary}
 	} else if v.Path != "" {
 		p.Buttons = append(p.Buttons, screen.Button{Label: "看这笔费用的详情", Icon: "file-text", Href: v.Path})
 	}
@@ -159,7 +164,7 @@ func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
 	if attempt := current(v, l.Now()); attempt != nil && in.Page == 0 {
 		p.Attempt, err = attemptOf(l, attempt)
 	} else {
-		p.methods, err = methodTiles(l, v)
+		p.methods, err = p.methodTiles(l, v)
 	}
 	return p, err
 }
@@ -283,7 +288,7 @@ func attemptOf(r protocol.Reader, p *care.Payment) (*Attempt, error) {
 	return out, err
 }
 
-func methodTiles(l *care.Look, v *care.Invoice) (out []screen.Tile, err error) {
+func (p *OrderPage) methodTiles(l *care.Look, v *care.Invoice) (out []screen.Tile, err error) {
 	settings, err := care.ReadOrNone[Settings](l, SettingsRef)
 	if err != nil {
 		return nil, err
@@ -296,7 +301,7 @@ func methodTiles(l *care.Look, v *care.Invoice) (out []screen.Tile, err error) {
 			)})
 		}
 	}
-	if out, err = insuranceTiles(l, v, &settings); err != nil {
+	if out, err = p.insuranceTiles(l, v, &settings); err != nil {
 		return nil, err
 	}
 	for _, method := range []care.PayMethod{care.PayCredit, care.PayUnionPay} {
