@@ -1,5 +1,5 @@
 // @ts-check
-// Remote control: arrows move the focus, OK presses, Back stops the video or goes up a page. ES5, for set-top boxes.
+// Remote control: arrows move the focus, OK presses, Back goes up a page. ES5, for set-top boxes.
 (function () {
   'use strict';
 
@@ -43,7 +43,7 @@
     } else if (OK.indexOf(code) >= 0) {
       if (!e.repeat) active.click();
     } else if (BACK.indexOf(code) >= 0 || e.key === 'GoBack' || e.key === 'BrowserBack') {
-      var back = /** @type {HTMLElement} */ (document.querySelector('.playing [data-play]') || document.getElementById('back'));
+      var back = /** @type {HTMLElement} */ (document.getElementById('back'));
       if (!back) return; // on the first page, the box leaves the channel
       if (!e.repeat) back.click();
     } else {
@@ -63,4 +63,12 @@
   var forward = /** @type {HTMLElement} */ (document.querySelector('.lecture-text ~ .pager [rel=next]'));
   (opened[0] || forward || targets()[0]).focus();
   window.scrollTo(0, 0);
+
+  // A lecture that was opened from a list plays at once, and Back returns to that list, also after its quiz.
+  var LIST = /\/lecture(\/category\/[^/]+|\?[^/]*)?$/;
+  var play = /** @type {HTMLElement} */ (document.querySelector('[data-play]'));
+  if (play && LIST.test(document.referrer)) play.click();
+  if (LIST.test(location.href)) sessionStorage.setItem('list', location.href);
+  var list = play && sessionStorage.getItem('list');
+  if (list) /** @type {HTMLAnchorElement} */ (document.getElementById('back')).href = list;
 })();
