@@ -55,8 +55,8 @@ var furtherPeople = regexp.MustCompile(`(?i)[孩娃宝婴儿仔崽囡妞爹娘�
 var notPeople = strings.NewReplacer("他汀", "", "其他", "")
 
 // AssumePatient answers WhoQuestion for a resident who has sent a form that named them as its patient. It leaves the
-// question open if the form's text may speak of another person, if the resident has lately asked about somebody else,
-// and for a woman of fertile age, whose answer also tells of a pregnancy.
+// question open if the form's text may speak of another person, or if the resident has lately asked about somebody else.
+// For a woman of fertile age it stays open as a question about pregnancy.
 func (d *Deed) AssumePatient(person ID, c *Complaint, formText string) error {
 	text := notPeople.Replace(formText)
 	mentionsAnother := otherPeople.MatchString(text) || furtherPeople.MatchString(text)
@@ -72,7 +72,11 @@ func (d *Deed) AssumePatient(person ID, c *Complaint, formText string) error {
 		return err
 	}
 	aboutAnother := func(s Found[Screening]) bool { return s.Value.Complaint.who().Value == triage.Yes }
-	if !mayBeOneOf(triage.Maternal, patient) && !slices.ContainsFunc(recent, aboutAnother) {
+	switch {
+	case slices.ContainsFunc(recent, aboutAnother):
+	case mayBeOneOf(triage.Maternal, patient):
+		c.Own = true
+	default:
 		c.Answers = append(c.Answers, Reply{Question: WhoQuestion, Value: triage.No, Wording: assumedWording})
 	}
 	return nil

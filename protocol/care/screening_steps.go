@@ -19,6 +19,7 @@ const (
 
 var (
 	whoWording       = triage.Text{ZH: "是谁不舒服？", EN: "Who is ill?"}
+	maternalWording  = triage.Text{ZH: "您怀孕了，或者生完孩子不到 6 周吗？", EN: "Are you pregnant, or within 6 weeks of giving birth?"}
 	groupWording     = triage.Text{ZH: "不舒服的人是哪一种？", EN: "Which of these is the person who is ill?"}
 	signsWording     = triage.Text{ZH: "有没有下面的情况？", EN: "Is any of these happening?"}
 	moreSignsWording = triage.Text{ZH: "还有别的情况吗？", EN: "Is any other of these happening?"}
@@ -109,6 +110,8 @@ func (c Complaint) Open(r triage.Result) Reply {
 	switch {
 	case r.Urgency == triage.Emergency, !c.Screen, asked.Question == triage.NowQuestion:
 		return asked
+	case c.last(WhoQuestion) < 0 && c.Own:
+		return Reply{Question: WhoQuestion, Wording: maternalWording}
 	case c.last(WhoQuestion) < 0:
 		return Reply{Question: WhoQuestion, Wording: whoWording}
 	case c.who().Question == otherAnswer:
@@ -139,6 +142,7 @@ func (c *Complaint) Add(r Reply, choice string, tiles []*triage.Tile) bool {
 		if choice != "" || answerTexts[r.Value].ZH == "" {
 			return false
 		}
+	case choice == "" && r.Value == triage.No && r.Wording == maternalWording:
 	case choice == "" && answerTexts[r.Value].ZH != "":
 		if r.Wording = noSignsWording; r.Question == WhoQuestion {
 			r.Wording = otherPersonWording

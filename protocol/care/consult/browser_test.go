@@ -151,3 +151,28 @@ func TestInterpretationAndAlarmInBrowser(t *testing.T) {
 	desk.follow("已处理")
 	mobile.says("Sent to hospital")
 }
+
+func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
+	f, browser := setUpBrowser(t)
+	phone := f.serve(browser, f.county, care.Phone, f.register("berta", "2000-01-01"))
+	for _, c := range []struct {
+		text string
+		asks bool
+	}{{"咳嗽", true}, {"咳嗽，药一天三次", true}, {"咳了半个多月", false}, {"昨晚开始咳嗽", false}, {"这两天咳嗽", false}} {
+		phone.open("/consult/ask/d1")
+		phone.fill("text", c.text)
+		phone.press("下一步")
+		phone.says("对什么过敏")
+		if asks := webtest.Eval[bool](t, phone.tab, "document.body.innerText.includes('有多久了')"); asks != c.asks {
+			t.Errorf("after %s the form asks how long: %t", c.text, asks)
+		}
+	}
+	phone.press("下一步")
+	phone.follow("提交问诊")
+	phone.says("您怀孕了")
+	phone.judge("pregnancy")
+	phone.follow("没有，不是")
+	phone.follow("都没有")
+	phone.says("这两天咳嗽")
+	phone.until("!document.body.innerText.includes('未读')") // it is unpaid
+}

@@ -1,6 +1,7 @@
 package consult_test
 
 import (
+	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -127,5 +128,26 @@ func TestWhoIsIllIsAskedOnlyInDoubt(t *testing.T) {
 				t.Errorf("the first question is %q, want %q", page.Question, c.want)
 			}
 		})
+	}
+}
+
+func TestAWomanWhoWritesForHerselfIsAskedOnlyAboutPregnancy(t *testing.T) {
+	for answer, want := range []string{"产后", "怀孕了"} {
+		f := setUp(t)
+		writer := f.register("berta", "2000-01-01")
+		asked := f.station.Do(writer, "consult.ask", request(form{"person": writer.ID}))
+		question := func() triage.ConfirmPage {
+			return caretest.Show[triage.ConfirmPage](f.station, writer, "triage.question", form{"id": asked.Asks})
+		}
+		p := question().Prompt
+		if p.AsksWho() || len(p.Options) != 2 || !strings.Contains(p.Wording.ZH, "怀孕") {
+			t.Fatalf("she is asked %+v", p)
+		}
+		o := p.Options[answer]
+		f.station.Do(writer, "triage.confirm", form{"id": asked.Asks, "question": p.Question, "value": o.Value, "choice": o.Choice})
+		next := question()
+		if next.Question != care.SignsQuestion || !strings.Contains(next.Complaint.Answers[0].Wording.ZH, want) {
+			t.Errorf("after %s: %q, with %+v on record", o.Label.ZH, next.Question, next.Complaint.Answers)
+		}
 	}
 }

@@ -23,6 +23,7 @@ type UsualMedicine struct {
 	Amount, Often string // zh-CN
 	Left          int    // days that it lasts; zero if it has run out, negative if it has no end
 	LongTerm      bool
+	Renewed       bool // an open renewal or a recent prescription has it
 }
 
 // usualMedicines lists what a person takes, and long-term medicines that ran out lately. It leaves out those that were

@@ -9,7 +9,8 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// These checks read the patient's renewals whoever opened them, and so say nothing of their content.
+// These checks read the patient's renewals whoever opened them, and so say nothing of their content but which of
+// the usual medicines were renewed.
 
 // repeatWindow is how long a prescription can wait to be collected.
 const repeatWindow = 3 * 24 * time.Hour
@@ -87,25 +88,34 @@ func (c *Case) repeatWarning(l *care.Look) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	rivals, err := c.prescribedSince(l, c.At.Add(-repeatWindow))
+	rivals, err := c.rivals(l)
 	if err != nil {
 		return "", err
-	}
-	others, err := c.otherRenewals(l)
-	if err != nil {
-		return "", err
-	}
-	for _, other := range others {
-		asked, err := other.ticked(l)
-		if err != nil {
-			return "", err
-		}
-		rivals = append(rivals, asked)
 	}
 	if slices.ContainsFunc(rivals, wanted.mayOverlap) {
 		return words, nil
 	}
 	return "", nil
+}
+
+// rivals lists the medicines of the patient's recent prescriptions and other open renewals.
+func (c *Case) rivals(l *care.Look) ([]medicineNames, error) {
+	rivals, err := c.prescribedSince(l, c.At.Add(-repeatWindow))
+	if err != nil {
+		return nil, err
+	}
+	others, err := c.otherRenewals(l)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range others {
+		asked, err := other.ticked(l)
+		if err != nil {
+			return nil, err
+		}
+		rivals = append(rivals, asked)
+	}
+	return rivals, nil
 }
 
 // prescribedSince lists the medicines of the signed, uncancelled prescriptions of other visits.

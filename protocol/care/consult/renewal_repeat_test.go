@@ -1,12 +1,14 @@
 package consult_test
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/visit"
 )
@@ -76,4 +78,28 @@ func TestTheDoctorSeesThatARequestedMedicineWasStopped(t *testing.T) {
 	if !warned() {
 		t.Error("not warned of a stopped medicine")
 	}
+}
+
+func TestTheFormMarksWhatWasJustRenewed(t *testing.T) {
+	r := newRegular(t) // a prescription for t1 waits to be collected
+	son := r.son(care.ErrandConsult, care.ErrandResults)
+	expect := func(who care.Actor, want string) {
+		t.Helper()
+		body := caretest.Show[any](r.county, who, "consult.renew-form", form{"doctor": doctor.ID})
+		got := ""
+		for _, m := range reflect.ValueOf(body).FieldByName("Medicines").Interface().([]consult.UsualMedicine) {
+			if m.Renewed {
+				got += string(m.ID)
+			}
+		}
+		if got != want {
+			t.Errorf("marked as renewed: %q, want %q", got, want)
+		}
+	}
+	expect(son, "t1")
+	hers := r.do(r.station, patient, "consult.renew", r.renewing("t2"))
+	expect(son, "t2t1")
+	r.do(r.station, patient, "consult.cancel", form{"case": hers})
+	r.Advance(4 * 24 * time.Hour)
+	expect(patient, "")
 }

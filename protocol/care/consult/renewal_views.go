@@ -156,6 +156,13 @@ func renewForm(l *care.Look, chart Chart, doctor care.ID) (p renewPage, err erro
 	if p.Medicines, err = usualMedicines(l, p.Person); err != nil {
 		return p, err
 	}
+	rivals, err := (&Case{Person: p.Person, At: l.Now()}).rivals(l)
+	if err != nil {
+		return p, err
+	}
+	for i, m := range p.Medicines {
+		p.Medicines[i].Renewed = slices.ContainsFunc(rivals, medicineNames{m.Name}.overlap)
+	}
 	p.Text.Optional = len(p.Medicines) > 0
 	if p.Evidence, err = offerEvidence(l, p.Person, nil); err != nil {
 		return p, err

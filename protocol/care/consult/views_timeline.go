@@ -120,6 +120,9 @@ func (c *Case) receiptMark(r protocol.Reader, level protocol.Level, from care.Ro
 	if level == protocol.SavedHere && r.Site() != protocol.County {
 		return &notSentYet
 	}
+	if c.State == Unpaid { // no doctor can read it yet, as the case's status says
+		return nil
+	}
 	if from == care.CountyDoctor {
 		return &screen.Mark{Kind: screen.Info, Text: "对方未读", Icon: "check"}
 	}

@@ -35,7 +35,10 @@ func (Sheet) TakenBack() screen.Notice {
 }
 
 // Explain says who explains a report.
-func (Sheet) Explain() screen.Notice {
+func (s Sheet) Explain() screen.Notice {
+	if s.Items == 0 { // a report in words has no reference ranges
+		return screen.Notice{Kind: screen.Info, Title: "请咨询医生", Text: "结果请让医生解释，不要自己用药。"}
+	}
 	return screen.Notice{
 		Kind: screen.Info, Title: "请咨询医生", Text: "参考范围是化验室给的，不等于有病或没病。结果请让医生解释，不要自己用药。",
 	}

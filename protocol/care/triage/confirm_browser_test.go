@@ -2,6 +2,7 @@ package triage_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -171,5 +172,23 @@ func TestLiftingTheCardAfterATickAlarms(t *testing.T) {
 	}
 	if got := len(v.alarms(t)); got != 1 {
 		t.Errorf("%d alarms", got)
+	}
+}
+
+func TestTodayLeadsToTheVillageDoctorInABrowser(t *testing.T) {
+	first := webtest.Browser(t, 800, 600)
+	for _, channel := range []care.Channel{care.Kiosk, care.Phone} {
+		b := newVillage(t).serve(t, first, pagetest.On(channel, screen.Chinese), anna)
+		b.Open("/triage/describe")
+		b.submit("text", swollenCalf)
+		b.answerNo()
+		b.Check("today", "请今天就看医生", "")
+		calls := webtest.Eval[bool](t, b.Tab, `document.querySelector('main .primary')?.form?.getAttribute('action') === '/call'`)
+		if calls != (channel == care.Kiosk) || b.Has("main .tile.main") {
+			t.Errorf("%s: the main button calls the village doctor: %t; it books: %t", channel, calls, b.Has("main .tile.main"))
+		}
+		if n := strings.Count(b.Text(), "需要考虑"); n != webtest.Eval[int](t, b.Tab, `document.querySelectorAll('main .card:not(#places)').length`) {
+			t.Errorf("%s: a condition is named twice, or bare: %s", channel, b.Text())
+		}
 	}
 }

@@ -160,7 +160,7 @@ func (p *AssessmentPage) offerDepartments(r protocol.Reader) error {
 		tile := screen.Tile{
 			Label:  local[i].Value.Name,
 			Note:   org.Name,
-			Main:   i == 0,
+			Main:   i == 0 && p.Urgency != rules.Urgent, // a booking may be for another day
 			Action: "/do/triage.choose",
 			Fields: hidden("id", string(p.ID), "department", string(local[i].Ref.ID), "next", carePathPath+string(p.ID)),
 		}

@@ -30,6 +30,14 @@
     text.focus();
   });
 
+  // A request does not ask how long it has lasted if the complaint already says so.
+  const saysHowLong = /[\d一二两三四五六七八九十半几][个来多]*(分钟|小时|钟头|天|周|星期|礼拜|月|年)(?![一两三\d][次回片])|[昨前今][天晚早]/;
+  const duration = /** @type {HTMLInputElement | null} */ (document.querySelector('form-step #f-duration'));
+  document.addEventListener('step-shown', () => {
+    const complaint = /** @type {HTMLTextAreaElement} */ (document.getElementById('f-text'));
+    duration?.closest('.field')?.toggleAttribute('hidden', !duration.value && saysHowLong.test(complaint.value));
+  });
+
   const live = document.getElementById('live');
   if (!live) return;
   const staff = !!live.closest('.office');
