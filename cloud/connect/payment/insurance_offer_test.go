@@ -47,9 +47,11 @@ func TestAResidentIsOfferedOnlyInsuranceThatCanWork(t *testing.T) {
 			c := newClinic(t)
 			c.sell(c.sale)
 			row.spoil(c)
+			settings := service.Settings{National: true}
 			if row.bridge {
-				c.county.Seed(service.SettingsRef, "", &service.Settings{National: true, Methods: []care.PayMethod{care.PayInsurance}})
+				settings.Methods = []care.PayMethod{care.PayInsurance}
 			}
+			c.county.Seed(service.SettingsRef, "", &settings)
 			c.Settle()
 			p := c.page(c.patient)
 			var tiles []string
