@@ -154,7 +154,9 @@ func TestInterpretationAndAlarmInBrowser(t *testing.T) {
 
 func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 	f, browser := setUpBrowser(t)
-	phone := f.serve(browser, f.county, care.Phone, f.register("berta", "2000-01-01"))
+	writer := f.register("berta", "2000-01-01")
+	f.Settle()
+	phone := f.serve(browser, f.county, care.Phone, writer)
 	for _, c := range []struct {
 		text string
 		asks bool
