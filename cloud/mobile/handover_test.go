@@ -104,7 +104,7 @@ func TestHandoverKeepsActingForTheWard(t *testing.T) {
 	c := newCounty(t, mobile.Options{})
 	proxy := c.station.MayActFor(c.son.ID, c.mother.ID, care.ErrandResults)
 	p := c.phone()
-	p.post(c.scan(proxy, "/report", false), "proof", c.son.proof()).at("/report").says("替 王*")
+	p.post(c.scan(proxy, "/report", false), "proof", c.son.proof()).at("/report").says("替 王样例 办")
 	p.get("/appointment/mine").says("not-asked")
 }
 

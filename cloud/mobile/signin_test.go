@@ -80,7 +80,7 @@ func TestProxyIsHeldToTheErrand(t *testing.T) {
 	p := c.phone().signIn(c.son)
 	p.post(identity.ActForPath, "ward", string(c.mother.ID)).says("not-guardian")
 	c.County().MayActFor(c.son.ID, c.mother.ID, care.ErrandBooking)
-	home := p.post(identity.ActForPath, "ward", string(c.mother.ID)).at("/").says("替 王*")
+	home := p.post(identity.ActForPath, "ward", string(c.mother.ID)).at("/").says("替 王样例 办")
 	if strings.Contains(home.html, `href="/report"`) {
 		t.Error("the home page offers reports")
 	}

@@ -98,7 +98,7 @@ func list(l *care.Look, to *screen.Table, q protocol.Query, page int, path strin
 	}
 	found, to.Pager = screen.WindowOfPrefix(found, rowsShown, page, func(n int) string { return path + "page=" + itoa(n) })
 	for i := range found {
-		c, err := read(l, found[i].Ref.ID)
+		c, err := glance(l, found[i].Ref.ID)
 		if err != nil {
 			return err
 		}
