@@ -200,8 +200,11 @@ func (k *desk) offlineForm() care.View {
 		if err != nil {
 			return out, err
 		}
-		out.Treatment = &Treatment{Next: checkoutPath(c.ID)}
-		if err := out.Treatment.add(l, k, &c); err != nil {
+		if slices.ContainsFunc(c.Lines, func(l Line) bool { return l.givenByStaff() }) {
+			out.Treatment = treatmentPath(c.ID)
+		}
+		out.Doses = &Treatment{Next: checkoutPath(c.ID)}
+		if err := out.Doses.add(l, k, &c); err != nil {
 			return out, err
 		}
 		if err := out.show(l, b, action, checkoutPath(c.ID)); err != nil {

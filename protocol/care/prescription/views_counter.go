@@ -31,7 +31,8 @@ type CounterPage struct {
 	Parcel       *Shipment // that is to be sent
 	Waybill      screen.Field
 	Checkout     *Checkout  // the form; Fee, Paid and Why stay empty
-	Treatment    *Treatment // of Prescription
+	Treatment    string     // the page of its doses; empty: it has none
+	Doses        *Treatment // of Prescription
 }
 
 const mostHere = 100
@@ -100,7 +101,7 @@ func (p CounterPage) Embed(page screen.Page) screen.Page {
 
 // EmbedTreatment is the page for the template "prescription/treatment-section".
 func (p CounterPage) EmbedTreatment(page screen.Page) screen.Page {
-	page.Body = p.Treatment
+	page.Body = p.Doses
 	return page
 }
 

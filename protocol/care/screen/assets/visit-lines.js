@@ -25,6 +25,7 @@
      */
     constructor(holder, ordered, values, shown = () => {}) {
       this.ordered = ordered;
+      /** @type {() => Values} */
       this.values = () => ({ ...values(), allergic: String(allergicTo(values().medicine)) });
       this.shown = shown;
       this.cell = all('.visit-price', holder)[0];
