@@ -9,7 +9,7 @@ import (
 
 // Issued returns the visit that a changed record belongs to, and the visit's prescriptions that count as prescribing:
 // those handed out, and those signed and neither cancelled nor sent back. A line that was stopped before any of it
-// went out is left out. The visit is empty for an unrelated record.
+// went out is left out, as is a prescription of only such lines. The visit is empty for an unrelated record.
 func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Prescription, err error) {
 	if visit, err = visitBehind(r, changed); visit == "" || err != nil {
 		return "", nil, err
@@ -46,7 +46,9 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Pr
 				c.Lines = append(c.Lines, l.Line)
 			}
 		}
-		issued = append(issued, c.Prescription)
+		if len(c.Lines) > 0 {
+			issued = append(issued, c.Prescription)
+		}
 	}
 	return visit, issued, nil
 }

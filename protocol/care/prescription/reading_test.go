@@ -48,6 +48,23 @@ func TestReadingFollowsAPositiveSkinTest(t *testing.T) {
 	})
 }
 
+func TestPrescriptionOfOnlyStoppedLinesIsNotIssued(t *testing.T) {
+	v := treatmentRoom(t)
+	id := v.approveAndChoose(v.infusion())
+	v.v01.Do(doctor, actSkinTest, reading(id, care.SkinNegative))
+	wrong := v.v01.Do(doctor, "prescription.hand-out", slipOf(v.code(id), "4", "4")).About.ID
+	v.v01.Do(doctor, actSkinTest, reading(id, care.SkinPositive))
+	v.v01.Do(doctor, "prescription.take-back", Mistake{wrong, "拿错了"})
+	v.Settle()
+	v.county.Look(func(r protocol.Reader) error {
+		_, issued, err := Issued(r, Ref(id))
+		if len(issued) != 0 {
+			t.Errorf("the prescribing indicators count %+v, want none", issued)
+		}
+		return err
+	})
+}
+
 func TestOnlyARunningCourseIsStoppedByALaterTest(t *testing.T) {
 	v := treatmentRoom(t)
 	given := func() care.ID {
