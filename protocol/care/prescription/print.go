@@ -1,6 +1,8 @@
 package prescription
 
 import (
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -143,7 +145,7 @@ func (k *desk) browserFile() care.View {
 
 // addPrinting completes a page that offers the station's printer with the browser's, and with the latest job's state.
 func (p *SheetPage) addPrinting(l *care.Look) (err error) {
-	if len(p.Papers) == 0 {
+	if !slices.ContainsFunc(p.Papers, func(b screen.Button) bool { return b.Action == "/do/"+string(Ask) }) {
 		return nil
 	}
 	fields := []screen.Hidden{{Name: "prescription", Value: string(p.ID)}, {Name: "on", Value: Page}}

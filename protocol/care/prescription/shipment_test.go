@@ -62,6 +62,15 @@ func TestDeliveryIsRequestedOfflineAndTraced(t *testing.T) {
 	})
 }
 
+func TestLinkToAShipmentBringsNoPrintButtons(t *testing.T) {
+	v, request, _ := deliverable(t)
+	v.county.Do(herself, actDeliver, request)
+	sheet := caretest.Show[SheetPage](v.county, pharmacist, "prescription.sheet", oneInput{request.Prescription})
+	if len(sheet.Papers) != 1 || len(sheet.BrowserPapers) != 0 {
+		t.Errorf("the pharmacist is offered %+v and %+v, want only the shipment", sheet.Papers, sheet.BrowserPapers)
+	}
+}
+
 func TestLostParcelIsRefundedAndNotRestocked(t *testing.T) {
 	v, request, slip := deliverable(t)
 	shipment := v.county.Do(herself, actDeliver, request).About.ID // by phone: the station passes the right on
