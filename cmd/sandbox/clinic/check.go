@@ -149,8 +149,7 @@ func (r *run) checkAllergy(e *event, rx string) {
 	}
 }
 
-// noteUnheardTests stops the penicillin of a hand-over whose site has yet to hear of a positive skin test. A test stops
-// its own prescription, and those written before it.
+// noteUnheardTests stops the penicillin of a hand-over whose site has yet to hear of a positive skin test.
 func (r *run) noteUnheardTests(e *event) {
 	for _, s := range e.visit.sales {
 		isSale := func(w protocol.Write) bool { return w.Ref == care.SaleRef(care.ID(s.id)) }
@@ -158,16 +157,22 @@ func (r *run) noteUnheardTests(e *event) {
 			continue
 		}
 		for id, test := range r.allergic {
-			if test.visit.patient != e.visit.patient || r.holds(e.user.site, care.KindSkinTest, id) {
-				continue
-			}
-			var paper prescription.Prescription
-			var reading care.SkinTest
-			r.read(r.doctorOf(e.visit).site, prescription.Ref(care.ID(s.rx.id)), &paper)
-			r.read(test.user.site, test.change.About(), &reading)
-			s.stopped = s.stopped || test.get("prescription") == s.rx.id || !reading.At.Before(paper.At)
+			unheard := !r.holds(e.user.site, care.KindSkinTest, id)
+			s.stopped = s.stopped || unheard && r.testStops(test, e.visit, s.rx)
 		}
 	}
+}
+
+// testStops reports whether a positive skin test is of this prescription, or of its patient since it was written.
+func (r *run) testStops(test *event, v *visit, rx *request) bool {
+	if test.visit.patient != v.patient {
+		return false
+	}
+	var paper prescription.Prescription
+	var reading care.SkinTest
+	r.read(r.doctorOf(v).site, prescription.Ref(care.ID(rx.id)), &paper)
+	r.read(test.user.site, test.change.About(), &reading)
+	return test.get("prescription") == rx.id || !reading.At.Before(paper.At)
 }
 
 // noteAlerts remembers that somebody pressed a button on a page that warned of an allergy.

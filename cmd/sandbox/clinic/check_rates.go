@@ -10,11 +10,11 @@ import (
 	"xiangyi/protocol/care/prescription"
 )
 
-// countIssue follows whether a prescription stands. Its writes come in the order in which the action made them.
+// countIssue follows whether a prescription is signed. Its writes come in the order in which the action made them.
 func countIssue(e *event) {
 	for _, w := range e.change.Writes {
 		switch w.Ref.Kind {
-		case prescription.Kind, prescription.KindStop:
+		case prescription.Kind:
 			e.visit.prescription(string(w.Ref.ID)).issued = false
 		case prescription.KindReview:
 			var review struct{ State prescription.State }
@@ -28,15 +28,38 @@ func countIssue(e *event) {
 // prescribing is the model's count for the monthly report. Its shelves hold one antibiotic and no steroid.
 type prescribing struct{ visits, antibiotic, injected, prescriptions, medicines int }
 
-func (p *prescribing) add(v *visit) {
+// countedLines are the lines of a prescription that count in the indicators, by docs/reference/dashboard.md.
+func (r *run) countedLines(v *visit, rx *request) (lines []line) {
+	handed := slices.ContainsFunc(v.sales, func(s *sale) bool { return s.rx == rx && !s.undone })
+	stands := rx.issued && !rx.cancelled
+	if !handed && !stands {
+		return nil
+	}
+	positive := false
+	for _, test := range r.allergic {
+		positive = positive || r.testStops(test, v, rx)
+	}
+	for _, l := range rx.lines {
+		stopped := positive && rx.withPenicillin(l) && v.handed(rx, l.id) == 0
+		if !stopped && !l.herb() {
+			lines = append(lines, l)
+		}
+	}
+	return lines
+}
+
+// withPenicillin reports whether a line is penicillin, or in one bag with it.
+func (rx *request) withPenicillin(l line) bool {
+	inBag := func(o line) bool { return o.id == penicillin && o.group != 0 && o.group == l.group }
+	return l.id == penicillin || slices.ContainsFunc(rx.lines, inBag)
+}
+
+func (r *run) addPrescribing(p *prescribing, v *visit) {
 	var lines []line
 	for _, rx := range v.prescriptions {
-		handed := slices.ContainsFunc(v.sales, func(s *sale) bool { return s.rx == rx && !s.undone })
-		if len(rx.lines) == 0 || rx.lines[0].herb() || !rx.issued && !handed {
-			continue
-		}
-		p.prescriptions++
-		lines = append(lines, rx.lines...)
+		counted := r.countedLines(v, rx)
+		p.prescriptions += min(len(counted), 1)
+		lines = append(lines, counted...)
 	}
 	p.visits++
 	p.medicines += len(lines)
@@ -60,7 +83,7 @@ func (r *run) checkRates() {
 		if counts[at] == nil {
 			counts[at] = new(prescribing)
 		}
-		counts[at].add(v)
+		r.addPrescribing(counts[at], v)
 	}
 	for at, p := range counts {
 		page := r.open(user{supervisor, r.county()}, "/dashboard?month="+at.month+"&site="+at.station)

@@ -95,7 +95,11 @@ func (r *run) countMoney(e *event) {
 const writeOff = "write-off"
 
 func (r *run) tender(e *event, method string, amount fen) {
-	r.bookTender(e, method, amount)
+	r.tenderOn(e, r.orderPaidBy(e), method, amount)
+}
+
+func (r *run) tenderOn(e *event, order, method string, amount fen) {
+	r.bookTender(e, order, method, amount)
 	if method == writeOff {
 		e.visit.forgiven += amount
 		return
@@ -194,6 +198,7 @@ type slip struct {
 	id                      string
 	Of, Order, Prescription string
 	Lines                   []struct {
+		Key      string
 		Code     string
 		Quantity int
 		Lots     []slipLot

@@ -54,14 +54,19 @@ func (r *run) book(at *site, method, column string, amount fen) {
 
 func (r *run) month() string { return r.now.Format("2006-01") }
 
-// bookTender books what crossed a counter or was forgiven there.
-func (r *run) bookTender(e *event, method string, amount fen) {
+// orderPaidBy is the order of a form's last payment or refund.
+func (r *run) orderPaidBy(e *event) string {
 	order := e.get("order")
 	for _, w := range e.change.Writes {
 		if w.Ref.Kind == care.KindPayment || w.Ref.Kind == care.KindRefund {
 			order = r.months.orderOf[string(w.Ref.ID)]
 		}
 	}
+	return order
+}
+
+// bookTender books what crossed a counter or was forgiven there.
+func (r *run) bookTender(e *event, order, method string, amount fen) {
 	seller, _ := r.priceOf(order)
 	switch {
 	case e.action == "payment.refund" && seller == nil: // a discount on a prepayment, which the hand-out writes off

@@ -16,6 +16,7 @@ type storedLine struct {
 	Dose     json.Number
 	Often    string
 	Days     int
+	Group    int
 	Fen      fen // only tells whether a line that was saved again kept its earlier price
 }
 
@@ -31,7 +32,7 @@ func (r *run) countOrder(e *event) {
 		earlier := rx.lines
 		rx.lines, rx.writtenAt = nil, e.user.site
 		for _, s := range stored.Lines {
-			l := line{product: r.prices.at(e.user.site, s.Medicine), days: s.Days}
+			l := line{product: r.prices.at(e.user.site, s.Medicine), days: s.Days, group: s.Group}
 			if i := slices.IndexFunc(earlier, func(o line) bool { return o.id == l.id }); i >= 0 && l.price != s.Fen {
 				l.listing = earlier[i].listing
 			}

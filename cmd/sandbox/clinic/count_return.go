@@ -61,7 +61,7 @@ func (r *run) countReturn(e *event) {
 			r.countReturnedItem(e, it, back)
 			r.checkReturnedBatch(e, n, it)
 			if e.get("doseFees") != "" && packs[n].value == "" {
-				r.countDoseFeeRefund(e, sold, it)
+				r.countDoseFeeRefund(e, sold, n)
 			}
 		}
 	}
@@ -99,9 +99,10 @@ func (r *run) countReturnedItem(e *event, it *item, back quantity) {
 
 // countDoseFeeRefund books a fee that goes back with its medicine. The model does not follow which doses a changed
 // count paid for, so it takes the number from the slip, and holds it to the doses whose medicine has come back.
-func (r *run) countDoseFeeRefund(e *event, sold *sale, it *item) {
+func (r *run) countDoseFeeRefund(e *event, sold *sale, row int) {
+	it := sold.items[row]
 	for _, line := range r.slipsOf(e)[0].Lines {
-		if line.Code != it.id || it.perPack > 0 {
+		if line.Key != sold.keys[row] || it.perPack > 0 {
 			continue
 		}
 		back := map[string]int{}

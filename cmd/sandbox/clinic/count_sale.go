@@ -22,7 +22,11 @@ func (r *run) countSale(e *event) {
 	}
 	var sold []*sale // two if the medicines were paid beforehand, on an order of their own
 	for _, s := range slips {
-		sold = append(sold, &sale{id: s.id, order: s.Order, seller: e.user, at: r.now, free: e.get("paid") == "free"})
+		next := &sale{id: s.id, order: s.Order, seller: e.user, at: r.now, free: e.get("paid") == "free"}
+		for _, line := range s.Lines {
+			next.keys = append(next.keys, line.Key)
+		}
+		sold = append(sold, next)
 	}
 	first, last := sold[0], sold[len(sold)-1]
 	if e.get("only") == "" {
@@ -37,8 +41,12 @@ func (r *run) countSale(e *event) {
 	if cost := (&sale{items: first.items}).price(); cost > 0 && prepaid >= cost {
 		first.free = false // 免费 waives what is still due
 	}
-	due := max(first.price()-prepaid, 0)
-	for _, fee := range r.fees(e) {
+	due, fees := max(first.price()-prepaid, 0), r.fees(e)
+	if method := e.get("paid"); first != last && len(fees) > 0 && (method == cash || method == qr) {
+		r.tenderOn(e, first.order, method, due) // the rest of a prepayment goes to its own order
+		due = 0
+	}
+	for _, fee := range fees {
 		last.items = append(last.items, fee)
 		due += fee.amount
 	}

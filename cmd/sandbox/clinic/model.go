@@ -92,7 +92,8 @@ type request struct {
 	lines     []line
 	writtenAt *site // of its latest revision
 	reviewed  bool
-	issued    bool // signed, and since then neither changed, cancelled nor sent back
+	issued    bool // signed, and since then neither changed nor sent back
+	cancelled bool // also without a form of its own, as after a death
 	signed    bool // and not yet taken up by the pharmacist
 	alerted   bool // of an allergy to penicillin
 	overdrawn bool // two sites gave and took back the same vials while apart
@@ -111,6 +112,7 @@ type sale struct {
 	rx      *request
 	free    bool
 	items   []*item
+	keys    []string // by which a return's slip names the items, since two fees can have one code
 }
 
 // item is a medicine or a fee.
@@ -265,6 +267,9 @@ func (r *run) file(c *protocol.Change) {
 		}
 		if w.Ref.Kind == prescription.Kind && v.prescription(id) == nil {
 			v.prescriptions = append(v.prescriptions, &request{id: id, doses: map[string]bool{}})
+		}
+		if w.Ref.Kind == prescription.KindStop {
+			v.prescription(id).cancelled = true
 		}
 	}
 }

@@ -65,6 +65,7 @@ type line struct {
 	product
 	days  int // or 剂
 	grams int // of a herb in one 剂
+	group int // the same for the lines of one bag; zero outside a bag
 }
 
 func (l line) doses() int { return l.days * dosesADay[l.often] }
