@@ -27,6 +27,7 @@ type reporter struct {
 	problems      []fleet.Problem
 	devices       []fleet.DeviceState
 	backlog       bool // the last report had Changes that were more than just written
+	waiting       bool // it had any, however new
 	traffic       traffic
 }
 
@@ -71,10 +72,12 @@ func (r *reporter) due(h *fleet.Health, now time.Time) bool {
 	r.checked = now
 	problems, backlog := h.Problems(), h.Waiting > 0 && h.Clock.Sub(h.Oldest) > time.Minute
 	unchanged := slices.Equal(problems, r.problems) && slices.Equal(h.DeviceStates, r.devices) && backlog == r.backlog
-	if now.Sub(r.sent) < fleet.ReportInterval && unchanged {
+	drained := r.waiting && h.Waiting == 0 // new Changes prompt no report, so this at most doubles the reports
+	if now.Sub(r.sent) < fleet.ReportInterval && unchanged && !drained {
 		return false
 	}
-	r.sent, r.problems, r.devices, r.backlog = now, problems, h.DeviceStates, backlog
+	r.sent, r.problems, r.devices = now, problems, h.DeviceStates
+	r.backlog, r.waiting = backlog, h.Waiting > 0
 	return true
 }
 

@@ -48,6 +48,21 @@ func TestHealthIsRareWhileNothingChangesAndPromptWhenItDoes(t *testing.T) {
 	}
 }
 
+func TestOneReportFollowsADrainedBacklog(t *testing.T) {
+	var r reporter
+	now := time.Now()
+	for i, step := range []struct {
+		waiting uint64
+		due     bool
+	}{{2, true}, {1, false}, {0, true}, {0, false}, {3, false}, {0, false}} {
+		now = now.Add(25 * time.Second)
+		h := fleet.Health{Clock: now, Waiting: step.waiting, Oldest: now}
+		if due := r.due(&h, now); due != step.due {
+			t.Errorf("pull %d with %d waiting: due is %t", i, step.waiting, due)
+		}
+	}
+}
+
 func TestAReportNamesFaultyDevicesFirstAndStaysSmall(t *testing.T) {
 	st := Status{Equipment: []equipment.Said{{Name: "well"}, {Name: "box", Sort: equipment.Box, Unconfirmed: equipment.Spoilt}}}
 	for i := range 100 {

@@ -18,6 +18,9 @@ const HealthPath = "/fleet/health"
 
 const healthPageSize = 100
 
+// minClockOffset hides an offset that a report's delay explains.
+const minClockOffset = 5 * time.Second
+
 // HealthPage lists the machines, worst first.
 type HealthPage struct {
 	Counts          []screen.Mark // Text is a format for the number in Totals
@@ -150,7 +153,9 @@ func healthRow(m *Machine, now time.Time) HealthRow {
 		row.Disk = "≥ " + row.Disk
 	}
 	row.Runway, row.RunwayDays, row.RunwayCounted = runwayText(h.Runway)
-	row.Clock = fmt.Sprintf("%+d s", m.Contact.ClockOffset().Round(time.Second)/time.Second)
+	if offset := m.Contact.ClockOffset().Round(time.Second); offset.Abs() >= minClockOffset {
+		row.Clock = fmt.Sprintf("%+d s", offset/time.Second)
+	}
 	if m.Node {
 		row.Backup = backupAge(&m.Contact, now)
 	} else {

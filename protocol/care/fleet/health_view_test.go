@@ -28,6 +28,16 @@ func TestRowShowsFreeSpaceAndOnlyExistingDevices(t *testing.T) {
 	}
 }
 
+func TestRowShowsOnlyANoticeableClockOffset(t *testing.T) {
+	now := time.Now()
+	for offset, want := range map[time.Duration]string{0: "", -2 * time.Second: "", time.Minute: "+60 s", -time.Minute: "-60 s"} {
+		row := healthRow(&Machine{Contact: Contact{Reported: now, Health: &Health{Clock: now.Add(offset)}}}, now)
+		if row.Clock != want {
+			t.Errorf("an offset of %v shows as %q", offset, row.Clock)
+		}
+	}
+}
+
 func TestHealthPageLinksToAFailingInterface(t *testing.T) {
 	noMachines := func(protocol.Reader) ([]Machine, error) { return nil, nil }
 	c := caretest.New(t, identity.Service(), delivery.Service(), WithSource(noMachines)).County()
