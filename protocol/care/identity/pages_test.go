@@ -66,7 +66,7 @@ func filled(t *testing.T) []shownPage {
 		deskPage("identity/calls", caretest.Show[Calls](v01, doctor, "identity.calls", nil)),
 		deskPage("identity/staff", caretest.Show[StaffList](w.County(), chief, "identity.staff", nil)),
 		deskPage("identity/staff-page", caretest.Show[StaffPage](w.County(), chief, "identity.staff-new", nil)),
-		deskPage("identity/staff-page", caretest.Show[StaffPage](w.County(), chief, "identity.staff-page", staffID{"d01"})),
+		deskPage("identity/staff-page", caretest.Show[StaffPage](w.County(), chief, "identity.staff-page", staffPageInput{ID: "d01", Reset: true})),
 		deskPage("identity/staff-page", caretest.Show[StaffPage](w.County(), guard, "identity.staff-page", staffID{"o01"})),
 		deskPage("identity/emergency", caretest.Show[GlassPage](v01, doctor, "identity.emergency-form", glassTyped{Person: child.Actor.ID})),
 		deskPage("identity/emergency", caretest.Show[GlassPage](v01, doctor, "identity.emergency-form", nil)),

@@ -25,6 +25,10 @@ func staffList() care.View {
 		if err != nil {
 			return StaffList{}, err
 		}
+		if l.Actor.Role == care.Security { // the home page's count leads here
+			first := slices.DeleteFunc(slices.Clone(found), func(f care.Found[care.StaffMember]) bool { return !awaitsRole(f) })
+			found = append(first, slices.DeleteFunc(found, awaitsRole)...)
+		}
 		page, pager := screen.Window(found, rowsShown, in.Page, pagePath("/identity/staff"))
 		t := screen.Table{Caption: "工作人员", Pager: pager, Columns: []screen.Column{
 			{Label: "工号"}, {Label: "姓名"}, {Label: "身份"}, {Label: "机构"}, {Label: "职称"}, {Label: "登录名"}, {Label: "账号"}},
@@ -71,6 +75,11 @@ func withRoles(row []screen.Cell, roles []care.Role) []screen.Cell {
 	return row
 }
 
+// awaitsRole leaves out a suspended account, so that one made by mistake can be taken off the count.
+func awaitsRole(f care.Found[care.StaffMember]) bool {
+	return len(f.Value.Roles) == 0 && !f.Value.Suspended
+}
+
 func accountMark(s *care.StaffMember) *screen.Mark {
 	if len(s.Roles) == 0 {
 		return &screen.Mark{Kind: screen.Calm, Text: "待分配角色"}
@@ -107,6 +116,9 @@ type StaffPage struct {
 	Reset   *Form
 	Outside *Form // the operator's, where the hospital has accounts of its own
 	Buttons []screen.Button
+
+	Login         string
+	PasswordReset bool // the page follows a reset
 }
 
 // Forms are those of them that the looker has.
@@ -197,10 +209,15 @@ type staffID struct {
 	ID care.ID `json:"id"`
 }
 
+type staffPageInput struct {
+	ID    care.ID `json:"id"`
+	Reset bool    `json:"reset,omitzero"`
+}
+
 func staffPage() care.View {
 	return care.Show(care.View{
 		Name: "identity.staff-page", Roles: care.Roles(care.Operator, care.Security), Purpose: care.ForOperations,
-	}, func(l *care.Look, in staffID) (StaffPage, error) {
+	}, func(l *care.Look, in staffPageInput) (StaffPage, error) {
 		s, _, err := care.Read[care.StaffMember](l, care.StaffRef(in.ID))
 		if errors.Is(err, protocol.ErrNotFound) {
 			return StaffPage{}, protocol.Refuse("no-such-staff", "没有这位工作人员").Offer("/identity/staff")
@@ -208,7 +225,7 @@ func staffPage() care.View {
 		if err != nil {
 			return StaffPage{}, err
 		}
-		out := StaffPage{ID: in.ID, Name: s.Name, Mark: accountMark(&s), Left: s.Departed()}
+		out := StaffPage{ID: in.ID, Name: s.Name, Mark: accountMark(&s), Left: s.Departed(), Login: s.Login, PasswordReset: in.Reset}
 		here := []screen.Hidden{{Name: "id", Value: string(in.ID)}, {Name: "next", Value: "/identity/staff/" + string(in.ID)}}
 		if l.Actor.Role == care.Security {
 			out.rights(&s, here)
@@ -228,7 +245,9 @@ func (p *StaffPage) work(r protocol.Reader, s *care.StaffMember, here []screen.H
 	fields, err := typed.fields(r)
 	p.Work = &Form{Action: "/do/identity.edit-staff", Hidden: here, Fields: fields,
 		Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"}}
-	p.Reset = &Form{Action: "/do/identity.reset-password", Hidden: here, Fields: passwordFields("新的初始密码"), Submit: screen.Button{Label: "重设密码"}}
+	confirm := []screen.Hidden{here[0], {Name: "next", Value: "/identity/staff/" + string(p.ID) + "?reset=true"}}
+	p.Reset = &Form{Action: "/do/identity.reset-password", Hidden: confirm, Fields: passwordFields("新的初始密码"),
+		Submit: screen.Button{Label: "重设密码"}}
 	if apart(s.Roles) {
 		p.Reset.Note = &screen.Notice{Kind: screen.Info, Text: "管理员的密码重设以后，账号先停用，由安全管理员核对本人后恢复。"}
 	}
