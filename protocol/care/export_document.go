@@ -19,7 +19,10 @@ func SharedDocument(r protocol.Reader, person, author ID, keepers ...ID) (out cd
 	if who.Document.Type == DocumentCard {
 		out.Patient.Number = who.Document.Number
 	}
-	if born, err := time.ParseInLocation(time.DateOnly, who.KnownBirth(), Zone); err == nil {
+	born, _ := time.ParseInLocation(time.DateOnly, who.Birth, Zone) // zero if there is none
+	if who.BirthEstimated() {
+		out.Patient.EstimatedBirth = born
+	} else {
 		out.Patient.Birth = born
 	}
 	if out.Author, err = SharedPerson(r, author); err != nil {

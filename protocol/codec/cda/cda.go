@@ -77,6 +77,8 @@ type Patient struct {
 	Birth  time.Time
 	ID     string // the county's patient ID
 	Phone  string
+
+	EstimatedBirth time.Time // gives the age if Birth is zero; it is never written as a date
 }
 
 // Person is somebody who writes or signs.

@@ -44,13 +44,17 @@ func (d *Document) patient() *markup.Element {
 	p := &d.Patient
 	who := entity("patient", "PSN").Add(id("1.3", p.Number), markup.Say("name", p.Name),
 		coded("administrativeGenderCode", SexTable, cmp.Or(p.Sex, "0"), ""))
-	if !p.Birth.IsZero() {
-		if d.Type != Prescription && !d.isReport() {
-			who.Add(markup.New("birthTime", "value", p.Birth.Format("20060102")))
-		}
-		n, unit := age(p.Birth, d.Visit)
+	if !p.Birth.IsZero() && d.Type != Prescription && !d.isReport() {
+		who.Add(markup.New("birthTime", "value", p.Birth.Format("20060102")))
+	}
+	born := p.Birth
+	if born.IsZero() {
+		born = p.EstimatedBirth
+	}
+	if !born.IsZero() {
+		n, unit := age(born, d.Visit)
 		if unit == "月" && d.isReport() { // their templates have no months
-			n, unit = int(d.Visit.Sub(p.Birth).Hours()/24), "天"
+			n, unit = int(d.Visit.Sub(born).Hours()/24), "天"
 		}
 		who.Add(markup.New("age", "value", strconv.Itoa(n), "unit", unit))
 	}
