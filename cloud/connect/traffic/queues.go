@@ -21,6 +21,9 @@ func Report(ctx context.Context, q delivery.Queue, problem error) {
 	if q.ID = cmp.Or(q.ID, q.System); problem != nil {
 		q.Reason, q.Detail = clip(Explain(problem), 200), clip(problem.Error(), 300)
 	}
+	if refusal, refused := protocol.AsRefusal(problem); refused && refusal.Words != "" {
+		q.Detail = "" // Reason has its words, and its code adds nothing
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.queues[q.ID] = q

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"testing"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/delivery"
@@ -39,6 +40,14 @@ func TestBacklogShowsWithoutReceiptsAndIsWrittenOnlyOnChange(t *testing.T) {
 	}
 	if Forget(ctx, care.Hospital); len(failing()) != 0 {
 		t.Error("a job that ended still fails")
+	}
+}
+
+func TestARefusalIsShownWithoutItsCode(t *testing.T) {
+	ctx, r, _ := recording(t)
+	Report(ctx, delivery.Queue{System: care.Platform}, fmt.Errorf("send: %w", protocol.Refuse("partner-not-approved", "还没有批准")))
+	if q := r.Gauges()[0]; q.Reason != "还没有批准" || q.Detail != "" {
+		t.Errorf("the queue is %+v", q)
 	}
 }
 

@@ -75,9 +75,37 @@ func mark() care.Action {
 		}
 		rec.State, rec.Foreign, rec.Reason, rec.At = in.State, in.Foreign, in.Reason, d.Now()
 		rec.Queried = rec.Queried || in.Queried
-		_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &rec)
-		return err
+		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &rec); err != nil {
+			return err
+		}
+		if in.State == care.DeliveryAcknowledged && slices.Contains(sentWhole, in.About.Kind) {
+			return overtakeParked(d, in)
+		}
+		return nil
 	})
+}
+
+// sentWhole are the kinds whose messages describe the record as it is when they are sent.
+var sentWhole = []protocol.Kind{care.KindOrganisation, care.KindStaff, care.KindDossier}
+
+// overtakeParked closes the parked deliveries of a record that the receiver has now accepted.
+func overtakeParked(d *care.Deed, accepted Mark) error {
+	q := protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{string(accepted.About.ID)}}
+	all, err := care.All[care.Delivery](d, q)
+	if err != nil {
+		return err
+	}
+	for _, f := range all {
+		rec := f.Value
+		if rec.To != accepted.To || rec.About != accepted.About || rec.State != care.DeliveryParked {
+			continue
+		}
+		rec.State, rec.Reason, rec.At = Overtaken, "", d.Now()
+		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &rec); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Which is the input of delivery.retry.
