@@ -188,7 +188,8 @@ func (u *upgradeReport) String() string {
 		section("Steps, if the county comes from release "+sameLevelRelease, u.steps(sameLevelRelease))
 	}
 	if u.status.Unfinished || u.status.OlderFormat {
-		b.WriteString("\nNext, replace the programs: nodes first (xyctl nodes upgrade), then stations. Then run xyctl upgrade finish.\n")
+		b.WriteString("\nReplace any program that is still old: nodes first (xyctl nodes upgrade), then stations. " +
+			"Then run xyctl upgrade finish.\n")
 	}
 	return b.String()
 }

@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -131,20 +132,62 @@ func tablesPage() care.View {
 			if err != nil {
 				return out, err
 			}
-			for _, f := range waiting {
-				if f.Value.Reason != "tables" {
-					continue
-				}
-				row := screen.Row{Cells: []screen.Cell{{Text: day(f.Value.Opened)}, {Text: string(f.Value.About.ID)[:16]}, {Text: care.SiteLabel(l, f.Value.Site)}, {Mark: &screen.Mark{Kind: screen.Bad, Text: "没有批准过"}}, {}}}
-				if l.Actor.Role == care.Security {
-					row.Cells[4].Buttons = []screen.Button{{Label: "批准", Action: "/do/privacy.approve-tables", Fields: []screen.Hidden{{Name: "digest", Value: string(f.Value.About.ID)}, {Name: "next", Value: "/privacy/tables"}}}}
-				}
-				out.Table.Rows = append(out.Table.Rows, row)
+			running := care.AccessDigest(l.Roster())
+			for _, tasks := range byDigest(waiting) {
+				out.Table.Rows = append(out.Table.Rows, unapprovedRow(l, tasks, running))
 			}
 			t, err := care.ReadOrNone[Tables](l, tablesRef)
 			for _, a := range slices.Backward(t.Approved) {
-				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: day(a.At)}, {Text: a.Digest[:16]}, {}, {Mark: &screen.Mark{Kind: screen.Good, Text: "已批准"}, Note: care.StaffLabel(l, a.By)}, {}}})
+				state := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "已批准"}, Note: care.StaffLabel(l, a.By)}
+				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
+					{Text: day(a.At)}, digestCell(a.Digest, running), {}, state, {},
+				}})
 			}
 			return out, err
 		})
+}
+
+// byDigest groups the sites' tasks, since one approval closes all that have its digest.
+func byDigest(open []care.Found[care.Task]) (groups [][]care.Task) {
+	for _, f := range open {
+		if f.Value.Reason != "tables" {
+			continue
+		}
+		i := slices.IndexFunc(groups, func(g []care.Task) bool { return g[0].About == f.Value.About })
+		if i < 0 {
+			i, groups = len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], f.Value)
+	}
+	return groups
+}
+
+func unapprovedRow(l *care.Look, tasks []care.Task, running string) screen.Row {
+	slices.SortStableFunc(tasks, func(a, b care.Task) int { return a.Opened.Compare(b.Opened) })
+	var sites screen.Cell
+	var stations []string
+	for i := range tasks {
+		if site := tasks[i].Site; site == protocol.County {
+			sites.Text = care.SiteLabel(l, site) // apart from the names, so that it is translated
+		} else {
+			stations = append(stations, care.SiteLabel(l, site))
+		}
+	}
+	sites.Note = strings.Join(stations, ", ")
+	digest := string(tasks[0].About.ID)
+	row := screen.Row{Cells: []screen.Cell{
+		{Text: day(tasks[0].Opened)}, digestCell(digest, running), sites, {Mark: &screen.Mark{Kind: screen.Bad, Text: "没有批准过"}}, {},
+	}}
+	if l.Actor.Role == care.Security {
+		fields := []screen.Hidden{{Name: "digest", Value: digest}, {Name: "next", Value: "/privacy/tables"}}
+		row.Cells[4].Buttons = []screen.Button{{Label: "批准", Action: "/do/privacy.approve-tables", Fields: fields}}
+	}
+	return row
+}
+
+func digestCell(digest, running string) screen.Cell {
+	if digest == running {
+		return screen.Cell{Text: digest[:16], Note: "本节点当前程序的权限表"}
+	}
+	return screen.Cell{Text: digest[:16], Note: "其他程序的权限表"}
 }

@@ -82,3 +82,23 @@ func TestBaselineClearsOnlyAlarmsAboutTheFoundingTables(t *testing.T) {
 	w.County().Run(privacy.Baseline(services[1:]))
 	expect(1)
 }
+
+func TestOneRowNamesAChecksumsProgramAndSites(t *testing.T) {
+	services := roster.Services()
+	w := caretest.New(t, services...)
+	start := func(s *caretest.Site, as []care.Service) {
+		s.Do(care.Machine("privacy"), "privacy.tables", privacy.Digest{Digest: care.AccessDigest(as)})
+		w.Settle()
+	}
+	start(w.County(), services)
+	start(w.Station("v01"), services)
+	start(w.Station("v02"), services[1:])
+	var got []string
+	for _, row := range caretest.Show[privacy.TablePage](w.County(), guard, "privacy.tables-page", nil).Table.Rows {
+		got = append(got, row.Cells[1].Note+"|"+row.Cells[2].Text+"|"+row.Cells[2].Note)
+	}
+	slices.Sort(got)
+	if want := []string{"其他程序的权限表||v02", "本节点当前程序的权限表|县中心|v01"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
