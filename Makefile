@@ -16,7 +16,7 @@ AT_ONCE := -timeout 30m -p $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 # Tests spend about a sixth of their time collecting garbage at the default of 100. Benchmarks keep the default.
 test test-all quick replay walk: export GOGC ?= 300
 
-.PHONY: api test-all
+.PHONY: api pictures test-all
 .PHONY: demo help test quick replay check lint race walk scenarios long race-long compat bench soak clinic e2e build story install dist interop
 
 demo: ## a county on your desk: prints addresses and test accounts; NODES=1 for a lighter one
@@ -87,6 +87,10 @@ race-roster: ## the same for the packages that link every service
 
 walk: ## every page of a running county, in a browser
 	$(GO) test -vet=off -count=1 -timeout 40m $(call listed,walk)
+
+pictures: ## take the manual's pictures again, into docs/images (needs Chromium); ONLY=name for some
+	PICTURES=1 REQUIRE_BROWSER=1 $(GO) test -v -vet=off -count=1 -timeout 30m -run 'TestMakePictures/$(ONLY)' \
+		./cmd/sandbox/internal/offlinevisit
 
 scenarios: walk race-roster long race-long ## all long tests
 

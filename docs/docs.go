@@ -9,7 +9,6 @@ import "embed"
 //
 //go:embed guides/*.md runbook/*.md examples/*.csv
 //go:embed images/chart.png images/dashboard.png images/fleet-health.png images/follow-up-list.png
-//go:embed images/home-doctor.png images/kiosk-renewal.png images/kiosk-steps.png images/kiosk.png
-//go:embed images/outside-review.png images/residents-compare.png images/review-queue.png images/setup.png
-//go:embed images/visit-pay.png images/visit.png
+//go:embed images/home-doctor.png images/kiosk-renewal.png images/kiosk.png images/review-queue.png
+//go:embed images/setup.png images/visit-pay.png images/visit.png
 var Chinese embed.FS
