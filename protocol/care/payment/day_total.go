@@ -104,14 +104,6 @@ func settlementsIn(r protocol.Reader, days period) (s settlements, _ error) {
 	return s, nil
 }
 
-// unsummed lists the queries for the records that the totals do not cover.
-func (s *settlements) unsummed(queriesOf func(period) []protocol.Query) (out []protocol.Query) {
-	for _, p := range s.rest {
-		out = append(out, queriesOf(p)...)
-	}
-	return out
-}
-
 func (s *settlements) claims(r protocol.Reader) (sums claimSums, _ error) {
 	for i := range s.totals {
 		for _, p := range s.totals[i].Places {

@@ -33,16 +33,9 @@ func (f *fixture) total() int {
 	return len(due)
 }
 
-func (f *fixture) homeFigures() (text string) {
-	f.county.Look(func(r protocol.Reader) error {
-		figures, err := keyFigures(&care.Look{Reader: r})
-		for _, item := range figures.Items[1:] { // the takings have their own totals
-			text += item.Value + " "
-		}
-		text += figures.Caveat
-		return err
-	})
-	return text
+func (f *fixture) claimed() string {
+	page := f.claimsOf("")
+	return page.Table.Rows[len(page.Table.Rows)-1].Cells[6].Text + " " + page.Caveat
 }
 
 func (f *fixture) claimsOf(month string) ClaimsPage {
@@ -62,9 +55,9 @@ func TestDayTotalsGiveTheSumsOfTheirRecords(t *testing.T) {
 	if got := f.claimsOf(""); !reflect.DeepEqual(got.Table, fromRecords.Table) || got.Caveat == "" || fromRecords.Caveat != "" {
 		t.Errorf("from totals:\n%+v\nfrom records:\n%+v", got, fromRecords)
 	}
-	want := "0.00 808.00 2432.00 " + lateUploadsNote
-	if got := f.homeFigures(); got != want {
-		t.Errorf("the home page has %s, want %s", got, want)
+	want := "2432.00 " + lateUploadsNote
+	if got := f.claimed(); got != want {
+		t.Errorf("the claims page has %s, want %s", got, want)
 	}
 
 	f.Advance(24 * time.Hour)
@@ -87,9 +80,9 @@ func TestLatePaymentsEnterADayTotalWithinAnHour(t *testing.T) {
 		f.Advance(time.Minute)
 		stored += f.total()
 	}
-	want := "0.00 808.00 808.00 " + lateUploadsNote
-	if got := f.homeFigures(); got != want || stored != 1 {
-		t.Errorf("after %d more totals the home page has %s, want %s", stored, got, want)
+	want := "808.00 " + lateUploadsNote
+	if got := f.claimed(); got != want || stored != 1 {
+		t.Errorf("after %d more totals the claims page has %s, want %s", stored, got, want)
 	}
 }
 
@@ -118,8 +111,8 @@ func TestLatePaymentsAreCountedWhenSlowChoresSkipMinutes(t *testing.T) {
 		f.Advance(pass)
 		f.total()
 	}
-	want := "0.00 808.00 808.00 " + lateUploadsNote
-	if got := f.homeFigures(); got != want {
-		t.Errorf("the home page has %s, want %s", got, want)
+	want := "808.00 " + lateUploadsNote
+	if got := f.claimed(); got != want {
+		t.Errorf("the claims page has %s, want %s", got, want)
 	}
 }

@@ -2,25 +2,24 @@ package payment
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 )
 
-func TestFinancesHomeSumsTakingsCashAndClaims(t *testing.T) {
+func TestFinancesHomeSumsTakingsAndCash(t *testing.T) {
 	f := setUp(t)
 	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Paid: "qr", Amount: "3"})
 	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 700, Paid: "cash"})
 	f.setVisit(f.v01, appointment.Cancelled, 1000)
 	f.v01.Do(doctor, "payment.tender", TenderInput{Order: order, Shown: 1000, Refund: true, Paid: "cash", Amount: "1"})
 	f.Settle()
-	for id, daysAgo := range map[care.ID]int{"today": 0, "yesterday": 1, "last-month": 40} {
-		claim := Claim{Settlement: Settlement{Fund: 500, Account: 300}, Settled: f.Now().AddDate(0, 0, -daysAgo)}
-		f.county.Seed(ClaimRef(id), anna.ID, &claim)
-	}
 	noStations := func(protocol.Reader) (map[protocol.Site]time.Time, error) { return nil, nil }
 	if err := (&Aggregator{Store: f.county.Model, Synced: noStations}).CatchUp(t.Context()); err != nil {
 		t.Fatal(err)
@@ -33,25 +32,65 @@ func TestFinancesHomeSumsTakingsCashAndClaims(t *testing.T) {
 		}
 		return err
 	})
-	if want := "今日净收款 9.00; 各站未日结现金 6.00; 今日医保应收 8.00; 本月医保应收 16.00; "; got != want {
+	if want := "今日净收款 9.00; 各站未日结现金 6.00; 今日医保应收 0.00; 本月医保应收 0.00; "; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
 
-func TestFinancesHomeShowsNoPartialSum(t *testing.T) {
-	f := setUp(t)
-	f.county.Seed(ClaimRef("P1"), anna.ID, &Claim{Settlement: Settlement{Fund: 500}, Settled: f.Now()})
+func (f *monthFixture) home() (items []care.KeyFigure) {
 	f.county.Look(func(r protocol.Reader) error {
-		figure := receivable(r, "", settlements{rest: []period{dayAround(f.Now())}})
-		for len(figure.queries) <= maxSummed+4 { // each finds the one claim
-			figure.queries = append(figure.queries, figure.queries[0])
-		}
-		item, err := figure.read(r)
-		if item.Value != "" {
-			t.Errorf("beyond the limit the figure is %s", item.Value)
-		}
+		figures, err := keyFigures(&care.Look{Reader: r})
+		items = figures.Items
 		return err
 	})
+	return items
+}
+
+func TestFinancesHomeShowsNoPartialSum(t *testing.T) {
+	f := setUpMonth(t)
+	f.pay("a", care.PayTerminal, 400)
+	f.Settle()
+	if item := f.home()[2]; item.Value != "" || item.Note != stillCounting {
+		t.Errorf("before the first count the figure is %+v", item)
+	}
+}
+
+func TestHomeReportsAndClaimsPageShowTheSameAmounts(t *testing.T) {
+	f := setUpMonth(t)
+	reversed := f.pay("a", care.PayInsurance, 2000) // through the bridge; the insurer's share is 70%
+	f.pay("b", care.PayTerminal, 4000)
+	f.on(time.January, 21)
+	f.refund(reversed, care.RefundDone, 1400)
+	f.pay("c", care.PayInsurance, 3000)
+	f.pay("c", care.PayCash, 900)
+	direct := f.pay("d", care.PayInsurance, 1000)
+	direct.Direct = true
+	f.v01.Seed(ref(care.KindPayment, direct.Number), anna.ID, &direct)
+	f.county.Seed(ClaimRef(direct.Number), anna.ID, &Claim{Settlement: Settlement{Fund: 500, Account: 200}, Settled: f.Now()})
+	f.count()
+
+	home := f.home()
+	for i, want := range map[int]struct{ column, amount string }{
+		0: {"净收款", "9.00"}, 2: {"医保应收", "14.00"}, 3: {"医保应收", "68.00"},
+	} {
+		table := f.open(home[i].Path).Table
+		column := slices.IndexFunc(table.Columns, func(c screen.Column) bool { return c.Label == want.column })
+		if total := table.Rows[0].Cells[column].Text; home[i].Value != want.amount || total != want.amount {
+			t.Errorf("%s is %s and opens a total of %s, want %s", home[i].Label, home[i].Value, total, want.amount)
+		}
+	}
+	rows := caretest.Show[ClaimsPage](f.county, officer, "payment.claims", claimsInput{january}).Table.Rows
+	if total := rows[len(rows)-1].Cells[6].Text; total != home[3].Value {
+		t.Errorf("the claims page totals %s, and the home page %s", total, home[3].Value)
+	}
+}
+
+func TestStaffDoNotReadAdviceForThePayer(t *testing.T) {
+	paid := &care.Invoice{}
+	paid.Paid = 800
+	if resident, finance := status(paid, care.Resident), status(paid, care.Finance); resident.Text == "" || finance.Text != "" {
+		t.Errorf("the resident reads %q, and finance %q", resident.Text, finance.Text)
+	}
 }
 
 func TestFinancesOwnTillIsLabelledAsSuch(t *testing.T) {

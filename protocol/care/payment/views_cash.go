@@ -197,7 +197,7 @@ func closesPage(l *care.Look, in closesInput) (Tables, error) {
 	if in.Close != "" {
 		return closed, nil
 	}
-	tills, err := care.All[care.Till](l, protocol.Query{Kind: care.KindTill, Index: "open"})
+	tills, err := care.All[care.Till](l, openTills)
 	if err != nil {
 		return nil, err
 	}

@@ -103,10 +103,11 @@ func claimsPage(l *care.Look, in claimsInput) (ClaimsPage, error) {
 // claimQueries finds the records that claimSums.add reads.
 func claimQueries(p period) []protocol.Query {
 	payments, refunds := settledIn(care.PayTerminal, p.from, p.to)
+	insured, reversed := settledIn(care.PayInsurance, p.from, p.to)
 	return []protocol.Query{
 		{Kind: KindClaim, Index: "settled", From: p.from, To: p.to},
 		{Kind: KindClaim, Index: "cancelled", From: p.from, To: p.to},
-		payments, refunds,
+		payments, refunds, insured, reversed,
 	}
 }
 
@@ -136,7 +137,35 @@ func (s *claimSums) add(r protocol.Reader, p period) error {
 			return err
 		}
 	}
+	if err := s.addBridge(r, p); err != nil {
+		return err
+	}
 	return s.addTerminals(r, p.from, p.to)
+}
+
+// addBridge gives settlements through the bridge one row. They have no Claim, and so name no institution.
+func (s *claimSums) addBridge(r protocol.Reader, in period) error {
+	const row = "医保码和社保卡结算"
+	payments, refunds := settledIn(care.PayInsurance, in.from, in.to)
+	err := each(r, payments, func(_ care.ID, p *care.Payment) error {
+		if !p.Direct {
+			s.of(row, "").add(&claimSum{Settled: 1, Fund: p.Fund, Personal: p.Personal})
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return each(r, refunds, func(_ care.ID, refund *care.Refund) error {
+		p, err := care.ReadOrNone[care.Payment](r, ref(care.KindPayment, refund.Payment))
+		if err != nil {
+			return err
+		}
+		if !p.Direct { // a settlement is reversed only as a whole
+			s.of(row, "").add(&claimSum{Cancelled: 1, Fund: -p.Fund, Personal: -p.Personal})
+		}
+		return nil
+	})
 }
 
 func (s *claimSums) addTerminals(r protocol.Reader, from, to time.Time) error {

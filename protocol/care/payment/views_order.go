@@ -122,7 +122,7 @@ func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
 		return OrderPage{}, err
 	}
 	l.Saw(v.Person, 1)
-	p := OrderPage{ID: v.ID, Href: care.OrderPath(v.ID), Status: status(v), Entries: entries(v, l.Actor.Role), page: in.Page}
+	p := OrderPage{ID: v.ID, Href: care.OrderPath(v.ID), Status: status(v, l.Actor.Role), Entries: entries(v, l.Actor.Role), page: in.Page}
 	if p.Summary, err = receipt(l, v); err != nil {
 		return p, err
 	}
@@ -176,7 +176,7 @@ func hidden(pairs ...string) (out []screen.Hidden) {
 	return out
 }
 
-func status(v *care.Invoice) screen.Notice {
+func status(v *care.Invoice, viewer care.Role) screen.Notice {
 	mark := orderMark(v)
 	out := screen.Notice{Kind: mark.Kind, Title: mark.Text}
 	cashBack := func(p care.Payment) bool { return p.Method.AtCounter() && v.Surplus[p.Number] > 0 }
@@ -187,6 +187,7 @@ func status(v *care.Invoice) screen.Notice {
 		out.Text = "这笔钱要到交钱的地方退"
 	case v.Payable() && n > 0:
 		out.Text = causeTexts[v.Payments[n-1].Cause]
+	case viewer != care.Resident: // the remaining texts address the payer
 	case v.Refunding > 0:
 		out.Text = "该退的钱会原路退回，退好了会通知您。"
 	case v.Paid > 0 && v.Due == 0 && !v.Delivered && !v.Expired && v.About.Kind == onlineCase:
