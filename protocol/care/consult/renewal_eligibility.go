@@ -71,7 +71,7 @@ func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, er
 	for _, condition := range conditions {
 		names, codes = append(names, condition.Label), append(codes, noteCodes[condition.Code])
 	}
-	return strings.Join(names, "、"), strings.Join(codes, " "), err
+	return strings.Join(names, "；"), strings.Join(codes, " "), err
 }
 
 // checkDiagnosis refuses a note that diagnoses anything else.

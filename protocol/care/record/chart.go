@@ -62,13 +62,14 @@ func problems(r protocol.Reader, person care.ID) ([]care.ChartItem, error) {
 			locked = append(locked, item)
 			continue
 		}
-		for _, d := range diagnoses(&care.Visit{Diagnosis: n.Diagnosis, Code: n.Code}) {
+		isClosed := func(name string) bool { return marks.status(r, notes[i].Ref.ID, name) != problemActive }
+		for _, d := range n.entries(isClosed) {
 			if seen[d.Name] || contactOnly.MatchString(d.Code) {
 				continue
 			}
 			seen[d.Name], item.Title, item.Detail = true, d.Name, d.Code
 			name := diagnosis.Canonical(d.Name)
-			closed[name] = closed[name] || marks.status(r, notes[i].Ref.ID, d.Name) != problemActive
+			closed[name] = closed[name] || isClosed(d.Name)
 			switch course := diagnosis.CourseOf(d); {
 			case closed[name]:
 			case course == diagnosis.Chronic:
@@ -86,6 +87,23 @@ type noteDiagnosis struct {
 	At        time.Time `json:"at"`
 	Diagnosis string    `json:"diagnosis"`
 	Code      string    `json:"code"`
+}
+
+// entries also splits a list of known names that each have a code, such as 高血压、糖尿病. A list that a doctor closed
+// stays whole, so that closing it as a duplicate does not close the same diagnoses of earlier notes.
+func (n *noteDiagnosis) entries(isClosed func(name string) bool) []diagnosis.Entry {
+	stated := diagnoses(&care.Visit{Diagnosis: n.Diagnosis, Code: n.Code})
+	if strings.Count(n.Code, ",") < len(stated) { // no more codes than statements
+		return stated
+	}
+	listed := diagnosis.Split(n.Diagnosis, n.Code)
+	known := len(diagnosis.Starter().Code(n.Diagnosis)) == len(listed)
+	unnamed := slices.ContainsFunc(listed, func(e diagnosis.Entry) bool { return e.Name == "" })
+	closed := slices.ContainsFunc(stated, func(e diagnosis.Entry) bool { return isClosed(e.Name) })
+	if !known || unnamed || closed {
+		return stated
+	}
+	return listed
 }
 
 // diagnoses splits a note's diagnosis at semicolons. Codes are paired with names only if there are as many of each.

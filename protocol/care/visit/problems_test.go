@@ -36,6 +36,20 @@ func TestProblemsCanBeClosedAndRecur(t *testing.T) {
 	shows(t, c.problems(), "[哮喘 甲病 乙病]")
 }
 
+func TestAListOfDiagnosesUpdatesOneProblemEach(t *testing.T) {
+	c := newClinic(t)
+	c.review("diagnosis=原发性高血压；2型糖尿病")
+	c.Advance(day)
+	const list = "原发性高血压、2型糖尿病"
+	note := c.station.Do(doctor, "record.write", map[string]any{
+		"person": "p1", "complaint": "续方", "illness": "平稳", "allergies": "无", "findings": "未见异常", "plan": "按时服药",
+		"diagnosis": list, "code": "I10,E11.9",
+	}).About.ID
+	shows(t, c.problems(), "[原发性高血压 2型糖尿病]")
+	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": list, "status": "entered-in-error"})
+	shows(t, c.problems(), "[原发性高血压 2型糖尿病]")
+}
+
 func TestReasonsForAVisitAreNotProblems(t *testing.T) {
 	c := newClinic(t)
 	c.review("diagnosis=网上咨询，未作诊断；体检；支架术后&code=Z71.9,Z00.0,Z95.5")
