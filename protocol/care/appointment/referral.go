@@ -45,3 +45,17 @@ func Current(r protocol.Reader, id care.ID) (care.ID, Appointment, error) {
 		id = a.Next
 	}
 }
+
+// RecordAttendance marks a patient as seen who came on the appointment's day (yyyy-mm-dd) without checking in. Somebody
+// who has checked in is left to the queue.
+func RecordAttendance(d *care.Deed, id care.ID, visited string) error {
+	id, a, err := Current(d, id)
+	if err != nil {
+		return err
+	}
+	if a.State != Booked || day(a.Start) != visited {
+		return nil
+	}
+	a.become(d, Seen, "")
+	return writeAppointment(d, id, &a)
+}

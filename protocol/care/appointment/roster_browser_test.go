@@ -91,6 +91,7 @@ func TestNextMonthsRosterInABrowser(t *testing.T) {
 	u, january := serve(screen.Chinese), openSessions(w, time.January)
 	u.follow("排班与号源")
 	u.Check("week", "已放号至 2030-02-07", "")
+	u.follow("按月")
 	u.follow("曾内科")
 	u.tick("上午", "周一") // given up
 	u.tick("上午", "周二")

@@ -303,3 +303,21 @@ func TestThePreviewCountsEachSessionsSlots(t *testing.T) {
 		t.Errorf("no session has six slots: %+v", got)
 	}
 }
+
+func TestThePatternFormStartsFromTheWeekOnScreen(t *testing.T) {
+	w := newCounty(t)
+	w.At(time.Date(2030, 1, 16, 9, 0, 0, 0, care.Zone)) // a Wednesday
+	for shown, want := range map[[2]string]string{
+		{"week", "2030-01-23"}:  "2030-01-21 2030-01-27",
+		{"week", "2030-01-14"}:  "2030-01-16 2030-01-20",
+		{"week", "2030-01-08"}:  "2030-02-01 2030-02-28",
+		{"month", "2030-03-05"}: "2030-03-01 2030-03-31",
+	} {
+		in := patternQuery{Span: shown[0], Date: shown[1]}
+		in.Doctor = "d01"
+		w.County().Look(in.prefill)
+		if got := in.First + " " + in.Last; got != want {
+			t.Errorf("%v offers %s, want %s", shown, got, want)
+		}
+	}
+}

@@ -103,6 +103,8 @@ type One struct {
 	Flags      []string       // red flags of the answers
 	Alarm      *Alarm         // that stands, for clinicians
 	Who        care.ID        // whose visit it is, for staff
+
+	CheckInFrom time.Time // zero once check-in is open
 }
 
 // PageTitle says how the visit stands.
@@ -169,6 +171,9 @@ func (p *One) onTheDay(l *care.Look, id care.ID, a *Appointment) error {
 		}
 	}
 	p.CanCheckIn = (a.State == Booked || a.State == Missed) && day(l.Now()) == session.Date && session.State == SessionOpen && !l.Now().Before(session.From.Add(-earliest))
+	if opens := session.From.Add(-earliest); a.State == Booked && l.Now().Before(opens) {
+		p.CheckInFrom = opens
+	}
 	if a.State != CheckedIn {
 		return nil
 	}

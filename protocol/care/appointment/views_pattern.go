@@ -34,6 +34,7 @@ func (p patternPage) Refused(page screen.Page) screen.Page {
 type patternQuery struct {
 	patternInput
 	Date    string `json:"date"` // a day of the month to offer, if that is after the present one
+	Span    string `json:"span"` // "week": the week of Date is offered instead, unless it is over
 	Preview bool   `json:"preview"`
 }
 
@@ -58,14 +59,18 @@ var templatePage = care.Show(care.View{
 	return out, err
 })
 
-// prefill offers next month with the doctor's latest week, so that a half day is cancelled only by unticking it.
+// prefill offers a period with the doctor's latest week, so that a half day is cancelled only by unticking it.
 func (in *patternQuery) prefill(r protocol.Reader) error {
 	at, err := DayInput{Date: in.Date}.day(r)
 	if err != nil {
 		return err
 	}
 	first := later(monthStart(at), monthStart(r.Now()).AddDate(0, 1, 0))
-	in.First, in.Last, in.Minutes, in.Places = day(first), day(first.AddDate(0, 1, -1)), "10", "1"
+	last := first.AddDate(0, 1, -1)
+	if sunday := at.AddDate(0, 0, 7-weekday(at)); in.Span == "week" && day(sunday) >= day(r.Now()) {
+		first, last = later(sunday.AddDate(0, 0, -6), r.Now()), sunday
+	}
+	in.First, in.Last, in.Minutes, in.Places = day(first), day(last), "10", "1"
 	in.AM, in.PM = shifts{From: "08:00", To: "11:30"}, shifts{From: "14:00", To: "17:00"}
 	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(in.Doctor))
 	if err != nil {

@@ -174,6 +174,7 @@ func (p *gridPage) addRow(l *care.Look, doctor, department care.ID, entries []ro
 	row := gridRow{Doctor: n.Doctor, Department: n.Department, Cells: make([][]gridSession, len(p.Days))}
 	if l.Actor.Role == care.Scheduler {
 		query := url.Values{"doctor": {string(doctor)}, "department": {string(department)}, "date": {p.Query.Date}}
+		query.Set("span", cmp.Or(p.Query.Span, "week"))
 		row.Href = "/appointment/templates?" + query.Encode()
 	}
 	obstacles, err := obstaclesOf(l, entries)

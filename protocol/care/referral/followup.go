@@ -51,14 +51,18 @@ func (ports Ports) remark() care.Action {
 		if err := cmp.Or(err, p.addRemark(d, in)); err != nil {
 			return err
 		}
-		tasks, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(p.ID)}})
-		for _, t := range tasks {
-			if t.Value.For == d.Actor.Role && err == nil {
-				err = care.CloseTask(d, t.Ref.ID, "followed-up")
-			}
-		}
-		return err
+		return p.closeTasks(d, d.Actor.Role, "followed-up")
 	})
+}
+
+func (p *Progress) closeTasks(d *care.Deed, role care.Role, outcome string) error {
+	tasks, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "about", Match: []string{string(p.ID)}})
+	for _, t := range tasks {
+		if t.Value.For == role && err == nil {
+			err = care.CloseTask(d, t.Ref.ID, outcome)
+		}
+	}
+	return err
 }
 
 func (ports Ports) mayWithdraw(r protocol.Reader, p *Progress) error {

@@ -145,9 +145,21 @@ func maySignSummary(r protocol.Reader, who care.Actor, head *protocol.Head) erro
 	return err
 }
 
-func returnPatient(d *care.Deed, head *protocol.Head) error {
+func (ports Ports) returnPatient(d *care.Deed, head *protocol.Head) error {
 	p, err := load(d, head.Ref.ID)
 	if err != nil {
+		return err
+	}
+	var s Summary
+	if err := protocol.Decode(head.Value, &s); err != nil {
+		return err
+	}
+	if p.Appointment != "" && ports.Attended != nil {
+		if err := ports.Attended(d, p.Appointment, s.Day); err != nil {
+			return err
+		}
+	}
+	if err := p.closeTasks(d, care.Doctor, string(Returned)); err != nil {
 		return err
 	}
 	return cmp.Or(p.become(d, Returned, time.Time{}), p.tellPatient(d), p.tellStation(d, "收到回转小结，请随访并记录"))

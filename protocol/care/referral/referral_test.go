@@ -137,10 +137,7 @@ func (f *fixture) read() referral.ReadPage {
 	return caretest.Show[referral.ReadPage](f.station, patient, "referral.read", form{"referral": f.id})
 }
 
-// expect checks the state at the station, and that an open task has some words or, without words, that none is open.
-func (f *fixture) expect(state referral.State, words string) {
-	f.t.Helper()
-	var open string
+func (f *fixture) openTasks() (open string) {
 	f.station.Look(func(r protocol.Reader) error {
 		tasks, err := care.Collect[care.Task](r, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{"anna", "open"}})
 		for _, task := range tasks {
@@ -148,6 +145,13 @@ func (f *fixture) expect(state referral.State, words string) {
 		}
 		return err
 	})
+	return open
+}
+
+// expect checks the state at the station, and that an open task has some words or, without words, that none is open.
+func (f *fixture) expect(state referral.State, words string) {
+	f.t.Helper()
+	open := f.openTasks()
 	if got := f.sheet(referrer).State; got != state || !strings.Contains(open, words) || words == "" && open != "" {
 		f.t.Fatalf("%s with tasks %q, want %s with %q", got, open, state, words)
 	}
@@ -183,6 +187,22 @@ func TestOfflineReferralIsBookedAndReturned(t *testing.T) {
 		t.Error("the summary did not reach the station")
 	}
 	f.must(f.try(referrer, "remark", form{"text": "已上门随访"})).expect(referral.Returned, "")
+}
+
+func TestSummaryClosesTheAcceptanceTaskAndTheBookingOfItsDay(t *testing.T) {
+	for onTheDay, want := range map[bool]string{true: "已就诊", false: "已预约"} {
+		f := setUp(t).booked()
+		if onTheDay {
+			f.At(f.sheet(referrer).Booking.Start)
+		}
+		f.must(f.summarise(internist, 0)).must(f.sign(internist, referral.KindSummary))
+		if got := f.sheet(referrer).Booking.Status.Text; got != want {
+			t.Errorf("seen on the booked day: %v; the booking is %s, want %s", onTheDay, got, want)
+		}
+		if tasks := f.openTasks(); tasks != "收到回转小结，请随访并记录" {
+			t.Errorf("open tasks: %s", tasks)
+		}
+	}
 }
 
 func (f *fixture) bookingID() care.ID { return f.sheet(scheduler).Booking.ID }

@@ -33,6 +33,8 @@ type Ports struct {
 	Book func(d *care.Deed, person, slot care.ID) (care.ID, error)
 	// Booking reads an appointment, or the one that it was rescheduled to.
 	Booking func(r protocol.Reader, appointment care.ID) (Booking, error)
+	// Attended records that the patient came on a day (yyyy-mm-dd), if the appointment still expects them then. It may be nil.
+	Attended func(d *care.Deed, appointment care.ID, day string) error
 	// Pending gives the text for a letter that a follow-up visit called for, if any. It may be nil.
 	Pending func(r protocol.Reader, person care.ID) (Origin, error)
 	// Sent is told of each signed letter. It may be nil.
@@ -102,7 +104,7 @@ func (ports Ports) kinds() []care.Kind {
 	}}
 	summary.Signs = []care.Signing{{
 		As: "author", Title: "回转小结", Roles: countyDoctor, Page: sheetPath,
-		Lines: signedLines[Summary], May: maySignSummary, Then: returnPatient,
+		Lines: signedLines[Summary], May: maySignSummary, Then: ports.returnPatient,
 		Next: func(care.Actor, *protocol.Head) (string, error) { return "/referral/list", nil },
 	}}
 	printed := kind(KindPrint, Print{})

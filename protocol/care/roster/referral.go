@@ -19,7 +19,8 @@ func referrals() care.Service {
 			draft, err := consult.DraftReferral(r, who, id)
 			return referral.Origin(draft), err
 		},
-		Sent: followup.Referred,
+		Attended: appointment.RecordAttendance,
+		Sent:     followup.Referred,
 		Pending: func(r protocol.Reader, person care.ID) (referral.Origin, error) {
 			draft, err := followup.DraftReferral(r, person)
 			return referral.Origin(draft), err
