@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/dashboard"
+	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/codec/table"
 )
 
@@ -89,6 +90,15 @@ func TestInterruptedCountResumesWithoutDoubling(t *testing.T) {
 	if f.expect(p.Months, "2030-01 60", "2029-12 60"); p.Sites.Pager.Pages != 2 {
 		t.Errorf("pager: %+v", p.Sites.Pager)
 	}
+}
+
+func TestReferralsAreCountedByStation(t *testing.T) {
+	f := setUp(t)
+	step := func(state string) object { return object{"site": "v01", "at": f.Now(), "state": state} }
+	f.put(referral.KindProgress, "waiting", step("sent"))
+	f.put(referral.KindProgress, "back", step("sent"), step("accepted"), step("returned"))
+	f.put(referral.KindProgress, "withdrawn", step("sent"), step("withdrawn"))
+	f.expect(f.overview("2030-01", "").Outpatients, "East 0 0 2 1")
 }
 
 func TestUnreadableRecordsAreShown(t *testing.T) {

@@ -29,6 +29,8 @@ const (
 const (
 	Visit Topic = "visit"
 	Sale  Topic = "sale" // and returns
+
+	Referral Topic = "referral" // a success has come back with its summary
 )
 
 // The topics of quality and station health.

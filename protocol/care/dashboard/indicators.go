@@ -96,7 +96,9 @@ var (
 	revenue = indicator{"门诊收入（元）", func(t *total) figure {
 		return figure{value: float64(t.sum(Sale).Fen) / 100, known: t.Month != ""}
 	}}
-	details = []indicator{
+	referred     = volume("转出人次", Referral)
+	referredBack = indicator{"其中已转回", func(t *total) figure { return t.count(t.sum(Referral).Success) }}
+	details      = []indicator{
 		volume("评价数", Rating),
 		backlog("未答复投诉", Complaint),
 		rate("投诉按时答复率", Complaint),
@@ -115,6 +117,8 @@ var (
 		rate("警报属实率", AlarmOutcome),
 		backlog("未核实警报", AlarmOutcome),
 		rate("筛查漏判率", ScreeningMiss),
+		referred,
+		referredBack,
 		volume("无法统计的记录", Unreadable),
 	}
 	allIndicators = slices.Concat(headline, details)

@@ -60,7 +60,7 @@ func showOverview(l *care.Look, in Selection) (Overview, error) {
 	if err != nil {
 		return Overview{}, err
 	}
-	outpatients, err := p.bySite(l, "各站诊疗人次和收入", sites, []indicator{visits, revenue})
+	outpatients, err := p.bySite(l, "各站诊疗人次和收入", sites, []indicator{visits, revenue, referred, referredBack})
 	if err != nil {
 		return Overview{}, err
 	}

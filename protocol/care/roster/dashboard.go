@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/feedback"
 	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/safety"
 	"xiangyi/protocol/care/triage"
@@ -36,6 +37,7 @@ func DashboardSources() dashboard.Sources {
 		prescription.KindReview:     dashboard.FromHistory(reviewFact),
 		care.KindVisitNote:          dashboard.FromHistory(visitFact),
 		care.KindSale:               dashboard.FromLatest(saleFact),
+		referral.KindProgress:       dashboard.FromHistory(referralFact),
 		equipment.KindRepair:        dashboard.FromLatest(repairFact),
 		care.KindTask:               alarmSource(care.TaskTypesOf(Services())),
 		alarm.KindOutcome:           dashboard.FromLatest(alarmOutcomeFact),
@@ -81,6 +83,15 @@ func visitFact(history []care.Visit) fact {
 // saleFact counts a return against the month in which it is made, as the daily close does.
 func saleFact(s *care.Sale) fact {
 	return fact{Topic: dashboard.Sale, Site: s.Site, At: s.At, Success: true, Fen: int64(s.Takings.Revenue())}
+}
+
+// referralFact counts for the station that follows the patient up, in the month of signing.
+func referralFact(history []referral.Progress) fact {
+	last := &history[len(history)-1]
+	if last.State == referral.Withdrawn {
+		return fact{}
+	}
+	return fact{Topic: dashboard.Referral, Site: last.Site, At: history[0].At, Success: last.State == referral.Returned}
 }
 
 func paymentFact(p *care.Payment) fact {
