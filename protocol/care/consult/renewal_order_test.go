@@ -19,6 +19,7 @@ import (
 	"xiangyi/protocol/care/signature"
 	"xiangyi/protocol/care/visit"
 	"xiangyi/protocol/codec/pinyin"
+	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
 )
 
@@ -133,6 +134,31 @@ func TestOnlineRenewalTakesEightClicksInBrowser(t *testing.T) {
 	}
 	r.rx = written[0].Ref.ID
 	r.must(r.sign(r.county, dispenser, prescription.AsReviewer))
+}
+
+func TestChangingARenewedLineInBrowser(t *testing.T) {
+	r, browser := renewalInBrowser(t, renewalDocumented)
+	r.requestRefill()
+	r.certify(doctor)
+	portal := r.serve(browser, r.county, care.Portal, doctor)
+	portal.open("/consult/case/" + string(r.id))
+	for _, label := range []string{"实名认证并接诊", "判断是否符合复诊条件", "符合复诊条件，去开处方"} {
+		portal.follow(label)
+	}
+	r.must(chromedp.Do(portal.tab, chromedp.SendKeys(`[name="rx.days"]`, "6")))
+	portal.says("· 6 天")
+	portal.inspect("renewal-days")
+	if text := webtest.Eval[string](t, portal.tab, `document.querySelector('.visit-order').innerText`); strings.Contains(text, "未记库存") || strings.Contains(text, "输液") {
+		t.Errorf("an online order shows %s", text)
+	}
+	webtest.Eval[bool](t, portal.tab, `document.querySelector('[data-change]').click(), true`)
+	webtest.Eval[string](t, portal.tab, `document.querySelector('[name="rx.1.often"]').value = 'bid'`)
+	portal.inspect("renewal-changed")
+	portal.follow("保存并核对")
+	lines := r.prescriptionsOfCase()[0].Value.Lines
+	if len(lines) != 1 || lines[0].Dose != "5" || lines[0].Often != "bid" || lines[0].Days != 6 {
+		t.Errorf("prescribed %+v", lines)
+	}
 }
 
 func TestRequestedMedicinesWithoutAPrescriptionFillRows(t *testing.T) {

@@ -197,9 +197,9 @@ func TestCounterSalesOnInsuranceOrAccountStayInTheBooks(t *testing.T) {
 		v := clinic(t)
 		note, id := v.visit()
 		v.v01.Do(herself, Choose, Wanted{id, "v01"})
-		for number, rows := range map[string]int{PickupNumber(v.code(id)): 1, "none": 0} {
-			if got := caretest.Show[CounterPage](v.v01, doctor, "prescription.counter", Question{number}).Wait.Rows; len(got) != rows {
-				t.Errorf("the pick-up number %s finds %v", number, got)
+		for number, code := range map[string]string{PickupNumber(v.code(id)): v.code(id), "none": "", "": ""} {
+			if got := caretest.Show[CounterPage](v.v01, doctor, "prescription.counter", Question{number}).Code; got != code {
+				t.Errorf("the pick-up number %q opens %q", number, got)
 			}
 		}
 		slip := Slip{Code: v.code(id), Batch: []string{"A", "B"}, Packs: []string{"2", "1"}, Paid: how, Shown: 2360}

@@ -22,9 +22,7 @@ func lines(v protocol.Value) ([]care.Line, error) {
 	out := []care.Line{{Label: "开具日期", Value: p.At.In(care.Zone).Format(time.DateOnly)}, {Label: "医生", Value: string(p.By)},
 		{Label: "年龄", Value: p.Age}, {Label: "诊断", Value: p.Diagnosis}, {Label: "诊断代码（ICD-10）", Value: p.Code}}
 	for i, l := range p.Lines {
-		if l.PerPack > 1 && l.Piece != "" && !l.Herb { // the signer checks the quantity against the pack size
-			l.Strength += fmt.Sprintf("（%d %s装）", l.PerPack, l.Piece)
-		}
+		l.Strength += l.packSize() // the signer checks the quantity against it
 		out = append(out, care.Line{Label: fmt.Sprint(i + 1), Value: l.whole()})
 	}
 	if p.Formula != nil {
@@ -166,7 +164,7 @@ func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 	}
 	doctor, err1 := staffName(r, c.By)
 	pharmacist, err2 := staffName(r, c.Review.Reviewer)
-	place, err3 := care.PlaceName(r, c.Site)
+	place, err3 := c.institution(r)
 	for _, err := range []error{err1, err2, err3} {
 		if err != nil {
 			return out, err
@@ -210,6 +208,27 @@ func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 	return out, nil
 }
 
+// institution is where the prescription was written. The county's site serves several, so there it is the prescriber's.
+func (c *Case) institution(r protocol.Reader) (string, error) {
+	if c.Site != protocol.County {
+		return care.PlaceName(r, c.Site)
+	}
+	id, err := employer(r, c.By)
+	if err != nil {
+		return "", err
+	}
+	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
+	return place.Name, err
+}
+
+// packSize is empty for a herb and for a pack of one piece.
+func (l *Line) packSize() string {
+	if l.PerPack <= 1 || l.Piece == "" || l.Herb {
+		return ""
+	}
+	return fmt.Sprintf("（%d %s装）", l.PerPack, l.Piece)
+}
+
 // paperRows gives each line's medicine, usage, quantity and price.
 func (c *Case) paperRows(r *care.Look, k *desk) (rows [][]string, _ error) {
 	skinTests, err := care.SkinTestsOf(r, c.Person)
@@ -237,7 +256,7 @@ func (c *Case) paperRows(r *care.Look, k *desk) (rows [][]string, _ error) {
 			}
 		}
 		counted := l.withUnits(&m)
-		rows = append(rows, []string{l.Name + " " + l.Strength, use, counted.quantityWords(), l.Fee().Yuan()})
+		rows = append(rows, []string{l.Name + " " + l.Strength + counted.packSize(), use, counted.quantityWords(), l.Fee().Yuan()})
 	}
 	return rows, nil
 }

@@ -1,8 +1,6 @@
 package prescription
 
 import (
-	"slices"
-
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -56,8 +54,15 @@ func (in Paper) Check() error {
 const Ask protocol.ActionName = "prescription.print"
 
 func ask() care.Action {
-	return care.Do(care.Action{Name: Ask, Title: "打印处方", Roles: []care.Role{care.Resident, care.Doctor}, Purpose: care.ForPrint, Errand: care.ErrandResults,
-		Lane: protocol.Administrative, Place: care.AtStation}, func(d *care.Deed, in Paper) error {
+	a := care.Action{
+		Name: Ask, Title: "打印处方", Roles: care.Roles(care.Resident, care.Signers), Purpose: care.ForPrint,
+		Errand: care.ErrandResults, Lane: protocol.Administrative,
+	}
+	return care.Do(a, func(d *care.Deed, in Paper) error {
+		staffBrowser := in.Browser && d.Actor.Role != care.Resident
+		if d.Site() == protocol.County && !staffBrowser {
+			return protocol.Refuse("no-printer", "请到村卫生站打印")
+		}
 		c, err := readForPrint(d, d.Actor, in.Prescription)
 		if err != nil {
 			return err
@@ -91,6 +96,12 @@ func readForPrint(r protocol.Reader, who care.Actor, id care.ID) (Case, error) {
 	if err := care.NeedConsent(r, who, c.Person, care.ConsentHealth); err != nil {
 		return c, err
 	}
+	stationCare := r.Site() != protocol.County && (who.Role == care.Doctor || who.Role == care.Resident)
+	if !stationCare {
+		if err := care.NeedOpening(r, who, c.Rec.Head()); err != nil {
+			return c, err
+		}
+	}
 	return c, c.printable()
 }
 
@@ -119,11 +130,11 @@ func (k *desk) file() care.View {
 	})
 }
 
-// BrowserFile is the view from which a host makes the PDF of a copy that the doctor's browser prints.
+// BrowserFile is the view from which a host makes the PDF of a copy that a doctor's or pharmacist's browser prints.
 const BrowserFile protocol.ActionName = "prescription.browser-file"
 
 func (k *desk) browserFile() care.View {
-	v := care.View{Name: BrowserFile, Roles: care.Roles(care.Doctor), Place: care.AtStation, Purpose: care.ForPrint, Personal: true}
+	v := care.View{Name: BrowserFile, Roles: care.Signers, Purpose: care.ForPrint, Personal: true}
 	return care.Show(v, func(l *care.Look, in oneInput) (care.Sheet, error) {
 		c, err := readForPrint(l, l.Actor, in.Prescription)
 		if err != nil {
@@ -143,9 +154,10 @@ func (k *desk) browserFile() care.View {
 	})
 }
 
-// addPrinting completes a page that offers the station's printer with the browser's, and with the latest job's state.
-func (p *SheetPage) addPrinting(l *care.Look) (err error) {
-	if !slices.ContainsFunc(p.Papers, func(b screen.Button) bool { return b.Action == "/do/"+string(Ask) }) {
+// addPrinting offers the browser's printer once the prescription is valid, and gives the state of the station's latest job.
+func (p *SheetPage) addPrinting(l *care.Look, c *Case) (err error) {
+	valid := c.State == Good || c.State == Handed
+	if !valid || p.Return { // the reviewer decides first
 		return nil
 	}
 	fields := []screen.Hidden{{Name: "prescription", Value: string(p.ID)}, {Name: "on", Value: Page}}

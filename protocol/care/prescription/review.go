@@ -152,13 +152,14 @@ func kinds(k *desk) []care.Kind {
 	}
 	person := protocol.Index{Name: "person", Fields: []string{"person"}, Time: "at"}
 	by := protocol.Index{Name: "by", Fields: []string{"by"}, Time: "at"}
+	reviewer := protocol.Index{Name: "reviewer", Fields: []string{"reviewer"}, Time: "at"}
 	all := protocol.Index{Name: "all", Time: "at"}
 	route := protocol.Index{Name: "route", Fields: []string{"lines[].route"}, Time: "at", Prefix: true}
 	// No rule merges what a doctor, a pharmacist or whoever handed out has written: a person decides.
 	return []care.Kind{
 		{Record: Prescription{}, KindSpec: spec(Kind, person, by, all, route), Decider: care.Doctor, Signs: k.signs()},
 		{Record: Review{}, Edits: care.MergeRules{Whole: true},
-			KindSpec: spec(KindReview, person, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"}, protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"}, all), Decider: care.Pharmacist},
+			KindSpec: spec(KindReview, person, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "at"}, protocol.Index{Name: "by", Fields: []string{"by", "state"}, Time: "at"}, all, reviewer), Decider: care.Pharmacist},
 		{Record: Stop{}, KindSpec: spec(KindStop), Merge: merge.Earliest("at"), Decider: care.Doctor},
 		{Record: Choice{}, KindSpec: spec(KindChoice), Merge: lastWord, Decider: care.Doctor},
 		{Record: reminder{}, KindSpec: spec(kindReminder), Decider: care.Doctor},

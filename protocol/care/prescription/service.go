@@ -17,7 +17,7 @@ func Service(judge care.JudgeMedicines, roster []care.Service) care.Service {
 	return withAppraisal(k.withTreatment(k.withPharmacy(k.withHistoryCheck(care.Service{
 		Name: "prescription", Title: "处方", Screens: screens, Kinds: kinds(k), Pages: pages(), Waits: waits, Moves: []protocol.Kind{KindReview}, Cares: cares, Tell: outward, Watched: watched,
 		Actions:   []care.Action{begin(), add(), drop(), settle(), giveBack(), stop(), choose(), pass(), k.handOut(), takeBack(), carry(), ask(), compose(), remind()},
-		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), k.file(), k.browserFile(), medicineSuggestions(), k.preview()},
+		Views:     []care.View{written(), ofPerson(), k.sheet(), search(), line(), earlier(), queue(), reviewedByViewer(), mine(), readMine(), k.places(), check(), k.atDesk(), backForm(), k.file(), k.browserFile(), medicineSuggestions(), k.preview()},
 		Reactions: []care.Reaction{follows(), afterwards()},
 
 		Contributes: []care.Contribution{editForms, taskTypes, retractable, care.AfterRetraction(tellWithdrawn), chartTimeline, chartMedicines, prescribedToday, dispensedToday, billing, care.CareSteps(careSteps),
@@ -42,6 +42,8 @@ func pages() []care.Page {
 		{Path: "/prescription/earlier/{prescription}", Channels: office, View: "prescription.earlier", Template: "prescription/earlier", Title: "历史处方"},
 		{Path: queuePath, Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "clipboard-check", Label: "审核处方", Order: 43}},
+		{Path: reviewedPath, Channels: "portal", View: "prescription.reviewed", Template: "prescription/list", Title: "处方查询",
+			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "printer", Label: "处方查询", Order: 44}},
 		{Path: "/prescription/counter", Channels: office, View: "prescription.counter", Template: "prescription/counter", Title: "发药", Live: checkoutKinds,
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "pill", Label: "发药", Order: 46}},
 		{Path: "/prescription/back/{handout}", Channels: office, View: "prescription.back", Template: "prescription/back", Title: "发药差错退回", Back: "/prescription/counter"},

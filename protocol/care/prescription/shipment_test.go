@@ -62,12 +62,12 @@ func TestDeliveryIsRequestedOfflineAndTraced(t *testing.T) {
 	})
 }
 
-func TestLinkToAShipmentBringsNoPrintButtons(t *testing.T) {
+func TestAPharmacistIsOfferedNoStationPrinterBesideAShipment(t *testing.T) {
 	v, request, _ := deliverable(t)
 	v.county.Do(herself, actDeliver, request)
 	sheet := caretest.Show[SheetPage](v.county, pharmacist, "prescription.sheet", oneInput{request.Prescription})
-	if len(sheet.Papers) != 1 || len(sheet.BrowserPapers) != 0 {
-		t.Errorf("the pharmacist is offered %+v and %+v, want only the shipment", sheet.Papers, sheet.BrowserPapers)
+	if len(sheet.Papers) != 1 || len(sheet.BrowserPapers) != 2 {
+		t.Errorf("the pharmacist is offered %+v and %+v, want the shipment and the browser's printer", sheet.Papers, sheet.BrowserPapers)
 	}
 }
 

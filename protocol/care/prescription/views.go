@@ -88,6 +88,23 @@ func written() care.View {
 		})
 }
 
+const reviewedPath = "/prescription/reviewed"
+
+// reviewedByViewer reaches as far back as a pharmacist's care relationship; see cares.
+func reviewedByViewer() care.View {
+	v := care.View{
+		Name: "prescription.reviewed", Roles: care.Roles(care.Pharmacist), Place: care.InCounty, Purpose: care.ForCare,
+		Personal: true, Shared: true,
+	}
+	return care.Show(v, func(l *care.Look, in pageInput) (ListPage, error) {
+		out := ListPage{Back: queuePath, Table: table("近 4 天本人审核的处方")}
+		out.Table.Empty = &screen.Empty{Icon: "pill", Title: "还没有处方"}
+		q := protocol.Query{Kind: KindReview, Index: "reviewer", Match: []string{string(l.Actor.ID)}}
+		q.From = l.Now().AddDate(0, 0, -mostValid-1)
+		return out, list(l, &out.Table, q, in.Page, reviewedPath+"?")
+	})
+}
+
 // list fills a table from an index of prescriptions or reviews, the newest first. Diagnoses stand in it for who wrote or
 // may read them. The page number is appended to path.
 func list(l *care.Look, to *screen.Table, q protocol.Query, page int, path string) error {

@@ -41,13 +41,14 @@ func (k *desk) atDesk() care.View {
 	return care.Show(care.View{Name: "prescription.counter", Roles: counters, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in Question) (CounterPage, error) {
 		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫描或输入凭条上的取药码", Value: in.Code, MaxLength: 120, Width: 24}}
 		if number := strings.TrimSpace(normal.Text(in.Code)); len(number) == 0 || len(number) == len(PickupNumber("-")) {
-			if err := out.waiting(l, number); err != nil {
+			codes, err := out.waiting(l, number)
+			if err != nil {
 				return out, err
 			}
-			if err := out.remainders(l, number); err != nil {
-				return out, err
+			if number == "" || len(codes) != 1 {
+				return out, errors.Join(out.remainders(l, number), out.done(l))
 			}
-			return out, out.done(l)
+			in.Code = codes[0]
 		}
 		b, err := k.counterDraft(l, l.Actor, in.Code)
 		if err != nil {
@@ -123,12 +124,12 @@ func (p *CounterPage) remainders(l *care.Look, number string) error {
 	return err
 }
 
-// waiting lists who chose this place and has not come yet: all, or those with a pick-up number.
-func (p *CounterPage) waiting(l *care.Look, number string) error {
+// waiting lists who chose this place and has not come yet: all, or those with a pick-up number. It returns their codes.
+func (p *CounterPage) waiting(l *care.Look, number string) (codes []string, _ error) {
 	p.Wait = screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"}}
 	held, err := care.All[Right](l, protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(l.Site()), "no"}, From: l.Now()})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for i := range held {
 		if number != "" && PickupNumber(string(held[i].Ref.ID)) != number {
@@ -139,15 +140,16 @@ func (p *CounterPage) waiting(l *care.Look, number string) error {
 			continue // another house's, or taken back
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if p.Wait.Capped = len(p.Wait.Rows) == mostHere; p.Wait.Capped {
 			break
 		}
 		l.Offers(t.choice.Person)
+		codes = append(codes, t.code)
 		p.Wait.Rows = append(p.Wait.Rows, screen.Row{Cells: []screen.Cell{{Text: t.sheet.Name, Note: PickupNumber(t.code)}, {Text: dayOf(t.sheet.Until.AddDate(0, 0, -1))}, {Buttons: []screen.Button{{Label: "发药", Icon: "pill", Href: "/prescription/counter?code=" + t.code}}}}})
 	}
-	return nil
+	return codes, nil
 }
 
 // dispensedHere lists today's dispensings, newest first: a station's, or in the county the user's own.
@@ -181,6 +183,9 @@ func (p *CounterPage) done(l *care.Look) error {
 		}
 		l.Offers(h.Person)
 		row := screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(h.At)}, {Text: name}, {Text: h.Fen.Yuan()}, {Text: care.WordOf(payments, h.Paid)}, {}}}
+		if l.Site() == protocol.County { // a station may hold only the dispensing sheet
+			row.Cells[0].Href = sheetPath(h.Prescription)
+		}
 		if h.Back.IsZero() {
 			row.Cells[4].Buttons = []screen.Button{{Label: "发药差错", Icon: "undo-2", Look: screen.Quiet, Href: "/prescription/back/" + string(found[i].Ref.ID)}}
 			sale, err := care.ReadSale(care.Unmasked(l), found[i].Ref.ID)

@@ -10,7 +10,7 @@ import (
 // RenewalForm is the order form of an online renewal whose note is not saved yet. wanted are the entries of the
 // medication list that the patient asked for. One that was prescribed here is ticked, and any other fills a row.
 func RenewalForm(l *care.Look, person care.ID, wanted []care.Taking) (*OrderForm, error) {
-	f := &OrderForm{}
+	f := &OrderForm{Remote: true}
 	current := Case{Prescription: Prescription{Person: person, Terms: onlineTerms}}
 	if err := f.fill(l, &current, &Case{Prescription: Prescription{Formula: newFormula()}}); err != nil {
 		return nil, err

@@ -171,10 +171,23 @@ func (p *SheetPage) eGFR(*care.Look) ([]care.ToldLine, error) {
 
 func (c *Case) currentMedicines(l *care.Look) (out []care.ToldLine, _ error) {
 	takes, err := care.Takes(care.WithoutProtected(l), c.Person)
-	for i := range takes {
-		if t := &takes[i].Value; t.Ended == "" && t.Because != Ref(c.ID) {
-			out = append(out, care.ToldLine{Value: t.Name})
-		}
+	if err != nil {
+		return nil, err
 	}
-	return out, err
+	for i := range takes {
+		t := &takes[i].Value
+		if t.Ended != "" || t.Because == Ref(c.ID) {
+			continue
+		}
+		m, _, err := care.FindMedicine(l, t.Medicine)
+		if err != nil {
+			return nil, err
+		}
+		dose := t.Amount
+		if t.Dose != "" && m.Unit != "" { // in the unit of the prescription's lines
+			dose = string(t.Dose) + m.Unit
+		}
+		out = append(out, care.ToldLine{Name: t.Name, Value: strings.ReplaceAll(dose, " ", "") + " " + t.FrequencyLabel()})
+	}
+	return out, nil
 }

@@ -185,7 +185,7 @@ func (k *desk) sheetOf(l *care.Look, in oneInput) (SheetPage, error) {
 	if page.Edit != nil {
 		page.Edit.Expects, err = pregnancyChoices(l, &c)
 	}
-	err = errors.Join(err, k.offerOffline(l, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c), page.addPrinting(l))
+	err = errors.Join(err, k.offerOffline(l, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c), page.addPrinting(l, &c))
 	return page, err
 }
 

@@ -33,6 +33,7 @@ type OrderForm struct {
 	Outlook *Outlook // nil in the county, and once the visit is saved
 	Closed  bool     // the patient has died or left the county
 	Checked bool     // alerts are shown while the order is typed, which needs the patient's consent
+	Remote  bool     // an online consultation, which offers no infusion
 }
 
 // FormStart says what the form opens with, where that is not the visit's unsigned drafts.
@@ -115,7 +116,7 @@ func FormFrom(l *care.Look, judge care.JudgeMedicines, person, note care.ID, sta
 	current := Case{Prescription: Prescription{Person: person, Note: note}}
 	switch {
 	case visit.Type != "":
-		current.Terms = onlineTerms
+		current.Terms, f.Remote = onlineTerms, true
 	case l.Site() != protocol.County:
 		current.Where = Here
 	}
@@ -283,6 +284,7 @@ var orderLabels = map[string]string{
 
 func (f *OrderForm) addLines(r protocol.Reader, lines []Line) error {
 	single, bags := splitBags(lines)
+	f.Remote = f.Remote && len(bags) == 0 // a bag that is already ordered stays in the form
 	for i := range f.Lines {
 		fields, err := rowFields(r, single, i)
 		if err != nil {

@@ -21,7 +21,7 @@ var daily = map[Post][]string{
 	},
 	{care.Pharmacist, care.Portal}: {
 		"/prescription/queue", "/prescription/counter", "/prescription/shipments", "/prescription/stock",
-		"/medicine", "/payment/till",
+		"/medicine", "/payment/till", "/prescription/reviewed",
 	},
 	{care.Finance, care.Portal}: {
 		"/payment/statements", "/payment/differences", "/payment/closes", "/payment/orders",

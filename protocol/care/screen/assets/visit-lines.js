@@ -266,5 +266,24 @@
     },
   ));
 
+  all('.visit-renew li').forEach((/** @type {HTMLElement} */ item) => {
+    const [box, usage, change] = ['[data-quote]', '[data-days]', '[data-change]'].map((part) => all(part, item)[0]);
+    const was = Object.fromEntries(new URLSearchParams(box.dataset.quote));
+    const days = () => (was.often !== singleDose && field('rx.days').value) || was.days;
+    const [text, label] = [usage.textContent, ` · ${usage.dataset.days}`];
+    const showDays = () => {
+      usage.textContent = box.checked ? text.replace(label, () => label.replace(was.days, days)) : text;
+    };
+    form.addEventListener('input', showDays);
+    showDays();
+    if (!change) return;
+    enable(change, () => { // a renewed line cannot be edited, so it moves to a row
+      const values = { ...was, days: days(), heed: change.dataset.change, packs: '', quantity: '' };
+      const row = rows.find((r) => r.field('medicine').value === was.medicine) ?? takeLine(values, '');
+      if (row && box.checked) box.click();
+      row?.focusDose();
+    });
+  });
+
   Visit.lines = { rows, bags, renewals, takeLine, arrange };
 })();
