@@ -152,8 +152,8 @@ func TestChangingARenewedLineInBrowser(t *testing.T) {
 		t.Errorf("an online order shows %s", text)
 	}
 	webtest.Eval[bool](t, portal.tab, `document.querySelector('[data-change]').click(), true`)
-	webtest.Eval[string](t, portal.tab, `document.querySelector('[name="rx.1.often"]').value = 'bid'`)
 	portal.inspect("renewal-changed")
+	webtest.Eval[string](t, portal.tab, `document.querySelector('[name="rx.1.often"]').value = 'bid'`)
 	portal.follow("保存并核对")
 	lines := r.prescriptionsOfCase()[0].Value.Lines
 	if len(lines) != 1 || lines[0].Dose != "5" || lines[0].Often != "bid" || lines[0].Days != 6 {
