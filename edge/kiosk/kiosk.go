@@ -164,19 +164,6 @@ func (k *Kiosk) frame(r *http.Request, who web.Session, c *screen.Chrome) {
 	if who.IsVisitor() && r.URL.Path != "/" { // a visitor's question or phone number is private too
 		c.IdleLogout, c.Rest = true, visitorWaits[r.URL.Path]
 	}
-	if s, err := identity.State(r.Context(), k.Engine, k.Web.Terminal); err == nil {
-		c.Call = callOf(s)
-	}
-}
-
-func callOf(s identity.TerminalState) screen.CallState {
-	switch s.Call {
-	case identity.BellRinging:
-		return screen.Ringing
-	case identity.BellAnswered, identity.BellAssisting:
-		return screen.Answered
-	}
-	return ""
 }
 
 // admit lets somebody in who was recognised by card or by the doctor.
@@ -297,8 +284,7 @@ func (k *Kiosk) endCurrent() {
 
 const cardPagePath = "/identity/signin/card"
 
-// events tells the open page that somebody was recognised, that the card is
-// gone, or how far the call came.
+// events tells the open page that somebody was recognised, or that the card is gone.
 func (k *Kiosk) events(ctx context.Context, page *http.Request, who web.Session) <-chan web.Event {
 	wanted := url.QueryEscape(screen.SafeBack(page.URL.Query().Get("back")))
 	// Somebody who is asked for their card again lifts it first, which ends their session. They keep their destination.
@@ -309,10 +295,9 @@ func (k *Kiosk) events(ctx context.Context, page *http.Request, who web.Session)
 	left := k.Web.Sessions.Stale(page) // somebody's page, from before this program started
 	out := make(chan web.Event)
 	go func() {
-		call := unseen
 		for {
 			news := k.hear()
-			e, ok := k.next(ctx, who, left, wanted, exit, &call)
+			e, ok := k.next(who, left, wanted, exit)
 			if ok {
 				select {
 				case out <- e:
@@ -330,7 +315,7 @@ func (k *Kiosk) events(ctx context.Context, page *http.Request, who web.Session)
 	return out
 }
 
-func (k *Kiosk) next(ctx context.Context, who web.Session, left bool, wanted, exit string, call *screen.CallState) (web.Event, bool) {
+func (k *Kiosk) next(who web.Session, left bool, wanted, exit string) (web.Event, bool) {
 	k.mu.Lock()
 	waiting := k.arrived != nil && !k.Web.Now().After(k.until)
 	over := left || !who.IsVisitor() && k.Web.Sessions.Over(who)
@@ -346,18 +331,5 @@ func (k *Kiosk) next(ctx context.Context, who web.Session, left bool, wanted, ex
 	case over:
 		return web.Event{ID: "main", Template: "web/lead", Body: k.AfterTurn(exit)}, true
 	}
-	if now, ok := k.call(ctx); ok && now != *call {
-		*call = now
-		return web.Event{ID: "call", Template: "screen/calling"}, true
-	}
 	return web.Event{}, false
-}
-
-// unseen is no state of a call: a page that begins to listen is told the state
-// once, since it may have changed after the page was read.
-const unseen screen.CallState = "unseen"
-
-func (k *Kiosk) call(ctx context.Context) (screen.CallState, bool) {
-	s, err := identity.State(ctx, k.Engine, k.Web.Terminal)
-	return callOf(s), err == nil
 }

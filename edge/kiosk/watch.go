@@ -112,7 +112,7 @@ func (k *Kiosk) watchDoctor(ctx context.Context) error {
 
 func touchesScreen(c *protocol.Change) bool {
 	return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool {
-		return slices.Contains([]protocol.Kind{identity.KindKiosk, identity.KindBell, identity.KindTrait, care.KindConsent}, w.Ref.Kind)
+		return slices.Contains([]protocol.Kind{identity.KindKiosk, identity.KindTrait, care.KindConsent}, w.Ref.Kind)
 	})
 }
 

@@ -79,22 +79,18 @@ func (w *world) answers(t *testing.T) {
 	k.open(t, "/appointment")
 	k.say(t, "呼叫村医")
 	k.at(t, "/identity/calling")
-	k.says(t, "正在呼叫村医", "马上打 120")
+	k.says(t, "还没有人应答", "马上打 120")
 	k.picture(t, "calling")
 	k.holds(t, webtest.Standard)
 	d.until(t, "一号自助机")
 	d.picture(t, "call")
 	d.holds(t, officeLimits)
 	d.press(t, doing("identity.answer"))
-	k.until(t, "马上就来")
-	if button := see[string](t, k, "document.querySelector('.help').innerText"); !strings.Contains(button, "村医马上就来") {
-		t.Errorf("the call button says %q", button)
-	}
+	k.until(t, "已经接手了")
 	d.press(t, doing("identity.take-over"))
-	k.until(t, "正在协助")
 	d.press(t, doing("identity.close-call"))
 	d.says(t, "没有")
-	k.until(t, "还没有呼叫")
+	k.until(t, "已经处理了")
 }
 
 func (w *world) entersReading(t *testing.T) {

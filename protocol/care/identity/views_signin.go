@@ -181,22 +181,35 @@ func passwordFields(label string) []screen.Field {
 
 // Calling is what the kiosk shows after 呼叫村医.
 type Calling struct {
-	Notice screen.Notice
-	Next   screen.Next
+	Notice   screen.Notice
+	Next     screen.Next
+	InDanger screen.Next // in place of Next while the caller has an open alarm
+	Phone    string      // the station's
 }
 
 func calling() care.View {
 	return care.Show(care.View{
 		Name: "identity.calling", Reads: 4, Roles: care.Roles(care.Visitor, care.Resident), Purpose: care.ForCare,
 	}, func(l *care.Look, in Return) (Calling, error) {
+		emergency := screen.Step{Text: "胸口痛、喘不上气、半边身子动不了、流血不止：马上打 120"}
 		out := Calling{
 			Notice: screen.Notice{Kind: screen.Info, Title: "还没有呼叫", Text: "请按“呼叫村医”。"},
 			Next: screen.Next{Title: "如果一直没人来", Steps: []screen.Step{
-				{Text: "胸口痛、喘不上气、半边身子动不了、流血不止：马上打 120"},
-				{Text: "请到村医桌前，或门口看值班电话"},
+				emergency,
+				{Text: "请到村医桌前看看，或给卫生站打电话"},
 				{Text: "不急的话，可以先回首页办别的事"},
 			}},
+			InDanger: screen.Next{Title: "等医生的时候", Steps: []screen.Step{
+				{Text: "请坐下，不要走动"},
+				{Text: "请身边的人去找村医，或给卫生站打电话"},
+				emergency,
+			}},
 		}
+		_, station, err := care.OrganisationAt(l, l.Site())
+		if err != nil {
+			return out, err
+		}
+		out.Phone = station.Phone
 		if !l.Actor.Terminal.Valid() {
 			return out, nil
 		}

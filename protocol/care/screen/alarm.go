@@ -46,6 +46,8 @@ type AlarmProgress struct {
 	Closed   bool
 	Station  string // whose desk is called; empty: the county's doctors are
 	InCounty bool   // the county has the alarm, so it can reach a phone
+	Danger   bool   // an alarm other than the call button's is open
+	Phone    string // the station's
 
 	DoctorReached, DutyCalled, DutyReached bool // reached means a carrier's receipt
 }

@@ -93,7 +93,7 @@ type Shortcut struct {
 	Href  string
 }
 
-// CallState is how far a call for the village doctor has come.
+// CallState is how far a call for the village doctor has come. Only Unheard changes a page.
 type CallState string
 
 // Without a call the state is empty.

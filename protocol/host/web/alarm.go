@@ -18,7 +18,7 @@ import (
 // A resident is told of an answer only this long, so that it is not mistaken for one to a later emergency.
 const (
 	answerValidity     = time.Hour
-	callAnswerValidity = 5 * time.Minute // the next person at the kiosk did not press the button
+	callAnswerValidity = 5 * time.Minute // a visitor may walk away from the page
 )
 
 func (h *Host) mountAlarms() {
@@ -107,9 +107,17 @@ func (h *Host) servedPath(path string) string {
 	return ""
 }
 
-// ownAlarm is the progress of the most pressing alarm that the resident, or their kiosk, raised.
-func (h *Host) ownAlarm(r *http.Request, items []care.AlarmItem, who Session) *screen.AlarmProgress {
-	at := slices.IndexFunc(items, func(item care.AlarmItem) bool {
+// turnStart is when the viewer came to the kiosk, to the second. A visitor's turn starts at the home page.
+func (h *Host) turnStart(who Session) time.Time {
+	if who.IsVisitor() {
+		return time.Unix(h.homeShown.Load(), 0)
+	}
+	return who.Since.Truncate(time.Second)
+}
+
+// ownItems lists the alarms of the resident, and those that their kiosk raised in their turn, the most pressing first.
+func (h *Host) ownItems(r *http.Request, items []care.AlarmItem, who Session) (out []care.AlarmItem) {
+	for _, item := range items {
 		t := item.Task
 		own, validity := slices.Contains(item.People, care.Self(who.Actor)), answerValidity
 		if own && care.Self(who.Actor) != who.Actor.ID { // the proxy may have been withdrawn since the switch
@@ -121,18 +129,36 @@ func (h *Host) ownAlarm(r *http.Request, items []care.AlarmItem, who Session) *s
 		case h.Channel == care.Phone: // it raises no other, and a hospital's result is the doctor's to tell
 			own = own && t.IsAlarm()
 		case t.Reason == care.CallReason, t.About.Kind == care.KindTerminal:
-			own, validity = t.About.ID == h.Terminal, callAnswerValidity
+			own, validity = t.About.ID == h.Terminal && !t.LastRaised().Before(h.turnStart(who)), callAnswerValidity
 		}
-		return own && (t.Untaken() || h.Now().Sub(cmp.Or(t.Closed, t.Taken)) < validity)
-	})
-	if at < 0 {
+		if own && (t.Untaken() || h.Now().Sub(cmp.Or(t.Closed, t.Taken)) < validity) {
+			out = append(out, item)
+		}
+	}
+	return out
+}
+
+// ownAlarm is the one status of the viewer's alarms and calls. Taking their alarm also answers an earlier call, but
+// taking their call does not answer an alarm, whose sign the doctor has not seen.
+func (h *Host) ownAlarm(r *http.Request, items []care.AlarmItem, who Session) *screen.AlarmProgress {
+	own := h.ownItems(r, items, who)
+	if len(own) == 0 {
 		return nil
 	}
-	item, e := &items[at], &items[at].Escalation
+	item := &own[0]
+	danger := slices.IndexFunc(own, func(item care.AlarmItem) bool {
+		return item.Task.State == "open" && item.Task.Reason != care.CallReason
+	})
+	if danger > 0 && own[danger].Task.Taken.After(item.Task.LastRaised()) {
+		item = &own[danger]
+	}
+	e := &item.Escalation
 	p := &screen.AlarmProgress{
 		Answerer:      item.Answerer,
 		Closed:        item.Task.State != "open",
 		InCounty:      h.Channel == care.Phone || !e.Arrived.IsZero(),
+		Danger:        danger >= 0,
+		Phone:         item.Phone,
 		DoctorReached: e.Doctor.Delivered,
 		DutyCalled:    e.Duty.Rounds > 0,
 		DutyReached:   e.Duty.Delivered,

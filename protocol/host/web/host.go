@@ -94,6 +94,8 @@ type Host struct {
 	turn     atomic.Value                    // a random string, renewed at a kiosk's welcome page
 	asked    atomic.Pointer[care.Unanswered] // the latest timed question of a kiosk
 	firstAid atomic.Pointer[shownFirstAid]   // on a kiosk's open page
+
+	homeShown atomic.Int64 // Unix seconds
 }
 
 type servedPage struct {

@@ -30,10 +30,8 @@ func kioskSamples() []Sample {
 	number.Errors = []screen.FieldError{{Field: "phone", Text: "手机号应是 11 位数字"}}
 	sending := kiosk("预约好了", "")
 	sending.Freshness.Sync = screen.Sync{State: screen.SyncSending, Left: 12, Sent: 25, Remain: 2 * time.Minute}
-	sending.Call = screen.Ringing
 	fine := kiosk("我的血压", "")
 	fine.Freshness.Sync = screen.Sync{State: screen.SyncDelivered}
-	fine.Call = screen.Answered
 	stuck := kiosk("候诊", "")
 	stuck.Freshness.Sync = screen.Sync{State: screen.SyncAttention, Stuck: 1}
 	return []Sample{
