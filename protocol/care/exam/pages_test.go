@@ -54,7 +54,7 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		{"exam/wait", "-done", caretest.Show[Wait](s.station, gran, Waits, sessionInput{fine}), []string{"您的血压是 128/78，在正常范围。"}, []string{"Blood pressure: 128/78, in the normal range."}},
 		{"exam/result", "-fine", see(fine), []string{"128/78", "36.6 ℃", "已存好"}, []string{"In the normal range this time"}},
 		{"exam/result", "-fever", see(fever), []string{"您的体温是 38.20，比正常高。", "多喝水"}, []string{"Drink water"}},
-		{"exam/urgent", "-1", see(alarming), []string{"血压太高，请马上找医生", `action="/call"`, "120"}, []string{"call 120 at once"}},
+		{"exam/urgent", "-1", see(alarming), []string{"血压太高，请马上找医生", "请坐下", "120"}, []string{"call 120 at once"}},
 		{"exam/result", "-gone", see(wrong), []string{"这条记录已作废"}, []string{"This record was withdrawn"}},
 		{"exam/mine", "-1", caretest.Show[Mine](s.station, gran, "exam.mine", nil), []string{"128/78", "36.6"}, []string{"Temperature"}},
 		{"exam/history", "-1", caretest.Show[History](s.station, gran, "exam.history", whatInput{What: Pressure}), []string{"最近 5 次平均", "186", "最近一次的说明", `href="/exam/result/`}, []string{"Average of the last 5", "About the newest one"}},

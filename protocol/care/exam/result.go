@@ -46,7 +46,7 @@ type Figure struct {
 // Alarm is what to do now.
 type Alarm struct {
 	Advice
-	Call screen.Button // rings the village doctor
+	Call screen.Button // rings the village doctor, for a page whose frame has no such button
 }
 
 // verdicts end the sentence of a result.

@@ -54,3 +54,32 @@ func TestATreatedPatientsReadingIsHeldAgainstTheirTarget(t *testing.T) {
 		s.Advance(time.Hour)
 	}
 }
+
+func TestTheListAndTheChartUseTheTarget(t *testing.T) {
+	targets := func(*care.Look, care.ID, time.Time) (map[clinical.Vital]float64, error) {
+		return map[clinical.Vital]float64{clinical.VitalGlucose: 7}, nil
+	}
+	s, her := newScene(t, care.ControlTargets(targets)), resident(grandma)
+	id := s.took(grandma, Reading{Code: codeSugar, Value: "6.6", Unit: "mmol/L"})
+	s.station.Do(her, "exam.answer", Answer{Observation: id, Meal: Fasting})
+	if got := caretest.Show[Mine](s.station, her, "exam.mine", nil).Latest[0].Mark.Text; got != "在目标内" {
+		t.Errorf("the list marks it %s", got)
+	}
+	if got := caretest.Show[History](s.station, her, "exam.history", whatInput{What: Sugar}).Target; got != "7" {
+		t.Errorf("the chart names the target %q", got)
+	}
+}
+
+func TestNothingIsMeasuredWithoutItsDevice(t *testing.T) {
+	s, her, pages := newScene(t), resident(grandma), caretest.PagesOf(t, Service())
+	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Codes: []string{codeSystolic, codeDiastolic}})
+	for what, want := range map[What]bool{Pressure: true, Sugar: false} {
+		if again := caretest.Show[History](s.station, her, "exam.history", whatInput{What: what}).Again; (again != "") != want {
+			t.Errorf("%s: 再测一次 leads to %q", what, again)
+		}
+		page := caretest.Show[Instructions](s.station, her, "exam.instructions", whatInput{What: what})
+		if html := pages.Show("exam/measure", page, screen.Chinese, screen.Mode{}); strings.Contains(html, "exam.start") != want {
+			t.Errorf("%s: the page offers to start = %v", what, !want)
+		}
+	}
+}

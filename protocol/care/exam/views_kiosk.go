@@ -1,6 +1,7 @@
 package exam
 
 import (
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -50,6 +51,8 @@ type Instructions struct {
 	Person care.ID
 	Name   string
 	Steps  []Picture
+
+	NoDevice bool // the menu does not offer it
 }
 
 // PageTitle names what is measured.
@@ -114,7 +117,10 @@ func (in whatInput) Check() error {
 func instructions() care.View {
 	return care.Show(care.View{Name: "exam.instructions", Roles: []care.Role{care.Resident}, Purpose: care.ForCare},
 		func(l *care.Look, in whatInput) (Instructions, error) {
-			return Instructions{What: in.What, Person: care.Self(l.Actor), Name: tileLabel(in.What), Steps: pictures[in.What]}, nil
+			p := Instructions{What: in.What, Person: care.Self(l.Actor), Name: tileLabel(in.What), Steps: pictures[in.What]}
+			here, err := offered(l, l.Actor.Terminal)
+			p.NoDevice = !slices.Contains(here, in.What)
+			return p, err
 		})
 }
 

@@ -1,7 +1,9 @@
 package exam
 
 import (
+	"cmp"
 	"errors"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -27,22 +29,40 @@ func resultFor(l *care.Look, id care.ID) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	r := result(id, &o, level)
+	r, err := interpret(l, id, &o, level)
+	if err != nil {
+		return r, err
+	}
+	r.Trends, err = trendsFor(l, past{id, o, rec}, r.What)
+	l.Saw(o.Person, 1)
+	return r, err
+}
+
+// interpret is result with the person's own questions, advice and target.
+func interpret(l *care.Look, id care.ID, o *Observation, level protocol.Level) (Result, error) {
+	r := result(id, o, level)
 	p, err := personOf(l, o.Person)
 	if err != nil {
 		return r, err
 	}
 	r.Questions = o.questions(p, l.Now())
-	if p != nil {
-		r.adviseFor(p, &o)
+	if p == nil {
+		return r, nil
 	}
-	if p != nil && r.hasTargetRule(p, &o) {
-		if err := r.compareWithTarget(l, &o); err != nil {
-			return r, err
-		}
+	r.adviseFor(p, o)
+	if r.hasTargetRule(p, o) {
+		err = r.compareWithTarget(l, o)
 	}
-	r.Trends, err = trendsFor(l, past{id, o, rec}, r.What)
-	l.Saw(o.Person, 1)
+	return r, err
+}
+
+// byTarget is the result of the newest reading, or zero unless the patient's target for w judges it.
+func byTarget(l *care.Look, w What, readings []past) (Result, error) {
+	newest := &readings[len(readings)-1]
+	r, err := interpret(l, newest.ID, &newest.Obs, protocol.SavedHere)
+	if r.What != w || r.Target == "" {
+		return Result{}, err
+	}
 	return r, err
 }
 
@@ -89,9 +109,16 @@ func mine() care.View {
 				if err != nil {
 					return m, err
 				}
-				if line, ok := latest(w, readings); ok {
-					m.Latest = append(m.Latest, line)
+				line, ok := latest(w, readings)
+				if !ok {
+					continue
 				}
+				r, err := byTarget(l, w, readings)
+				if err != nil {
+					return m, err
+				}
+				line.Mark = cmp.Or(r.Mark, line.Mark)
+				m.Latest = append(m.Latest, line)
 			}
 			l.Saw(care.Self(l.Actor), len(m.Latest))
 			return m, nil
@@ -121,7 +148,8 @@ type History struct {
 	Over    int // how many readings went into Average
 	Unit    string
 	Newest  string // the page about the newest reading: what it means, and what to do
-	Again   string
+	Again   string // empty: the terminal cannot measure it
+	Target  string // see Result.Target
 }
 
 // PageTitle names what was measured.
@@ -138,7 +166,14 @@ func pathOf(r past) string {
 func history() care.View {
 	return care.Show(care.View{Name: "exam.history", Roles: []care.Role{care.Resident}, Purpose: care.ForCare, Errand: care.ErrandResults, Personal: true},
 		func(l *care.Look, in whatInput) (History, error) {
-			h := History{What: in.What, Name: in.What.Name(), Again: "/exam/measure/" + string(in.What)}
+			h := History{What: in.What, Name: in.What.Name()}
+			here, err := offered(l, l.Actor.Terminal)
+			if err != nil {
+				return h, err
+			}
+			if slices.Contains(here, in.What) {
+				h.Again = "/exam/measure/" + string(in.What)
+			}
 			readings, err := series(l, care.Self(l.Actor), in.What, time.Time{})
 			if err != nil {
 				return h, err
@@ -147,6 +182,11 @@ func history() care.View {
 				h.Trend, h.Unit = &t, t.Unit
 				h.Average, h.Over = average(in.What, readings)
 				h.Newest = pathOf(readings[len(readings)-1])
+				r, err := byTarget(l, in.What, readings)
+				if err != nil {
+					return h, err
+				}
+				h.Target = r.Target
 			}
 			l.Saw(care.Self(l.Actor), len(readings))
 			return h, nil
