@@ -202,7 +202,7 @@ func TestACancellationThatComesTooLateIsTold(t *testing.T) {
 	})
 }
 
-// every place stands in the list in the same way, in the order of names.
+// every place stands in the list in the same way.
 func TestNoPlaceIsChosenBeforehand(t *testing.T) {
 	v := newVillage(t)
 	id := v.reviewed()

@@ -17,6 +17,7 @@ type pickupState struct {
 	shipment care.ID  // requested or under way
 	due      care.Fen // payable now
 	order    care.ID
+	visitFee care.Fen // that the station's checkout has yet to charge
 }
 
 // nextStep is the one thing that a resident does next. The home card, the list and the prescription's page all show it.
@@ -37,6 +38,9 @@ func (c *Case) pickupState(r protocol.Reader) (s pickupState, err error) {
 	if s.order, s.due, err = amountDue(r, c.ID); err != nil {
 		return s, err
 	}
+	if s.visitFee, err = c.unbilledVisitFee(r); err != nil {
+		return s, err
+	}
 	choice, err := readChoice(r, c.ID)
 	if err != nil || choice.Code != c.Review.Code {
 		return s, err
@@ -54,6 +58,31 @@ func (c *Case) pickupState(r protocol.Reader) (s pickupState, err error) {
 	right, err := c.knownRight(r)
 	s.choice, s.moving = choice, right.Holder != choice.Site
 	return s, err
+}
+
+// unbilledVisitFee is the listed fee of a village visit that has no bill yet. A prescription's order does not hold it.
+func (c *Case) unbilledVisitFee(r protocol.Reader) (care.Fen, error) {
+	r = care.Unmasked(r) // it gives only a price
+	visit, err := care.ReadOrNone[care.Visit](r, care.VisitRef(c.Note))
+	if err != nil {
+		return 0, err
+	}
+	if visit.Site == "" || visit.Site == protocol.County { // it has no checkout
+		return 0, nil
+	}
+	sales, err := care.SalesOf(r, c.Note)
+	if err != nil {
+		return 0, err
+	}
+	if slices.ContainsFunc(sales, func(s care.NetSale) bool { return s.OnBill() }) {
+		return 0, nil
+	}
+	place, err := pharmacyAt(r, visit.Site)
+	if err != nil {
+		return 0, err
+	}
+	fee, err := (&draft{visit: visit, place: place}).listedFee(r)
+	return fee.Fen, err
 }
 
 // amountDue gives a prescription's order and what can be paid on it now.
@@ -99,6 +128,8 @@ func (s *pickupState) next() nextStep {
 		offer("配送进度", "send", "/prescription/shipment/"+string(s.shipment))
 	case s.moving:
 		say(screen.Calm, "正在通知取药地点", "那里收到通知才能发药，去之前请问村医。急用可以换个地方。")
+	case s.visitFee > 0:
+		say(screen.Info, "去取药，诊疗费还没交", "请带上凭条或取药码去取。要换地方，可以重新选。")
 	default:
 		say(screen.Good, "可以取药了", "请带上凭条或取药码去取。要换地方，可以重新选。")
 	}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 )
 
 func TestNextStepOfEachState(t *testing.T) {
@@ -24,6 +25,7 @@ func TestNextStepOfEachState(t *testing.T) {
 		{"unpaid, place not told", pickupState{choice: chosen, due: 100, moving: true}, "请缴药费，再取药", care.OrderPath("o"), true},
 		{"place not told", pickupState{choice: chosen, moving: true}, "正在通知取药地点", "", true},
 		{"ready", pickupState{choice: chosen}, "可以取药了", "", true},
+		{"visit fee unpaid", pickupState{choice: chosen, visitFee: 1000}, "去取药，诊疗费还没交", "", true},
 		{"delivery, unpaid", pickupState{choice: chosen, shipment: "s", due: 100}, "请缴药费，缴了才寄出", care.OrderPath("o"), false},
 		{"delivery", pickupState{choice: chosen, shipment: "s"}, "等药送上门", "/prescription/shipment/s", false},
 	} {
@@ -71,4 +73,33 @@ func TestCardListAndPageShowTheSameNextStep(t *testing.T) {
 	v.v01.Do(herself, Choose, Wanted{id, "v02"})
 	v.v01.Do(herself, Choose, Wanted{id, "v01"})
 	expect("正在通知取药地点", "", 0, true)
+}
+
+func TestAResidentIsToldOfTheVisitFeeUntilItIsBilled(t *testing.T) {
+	v, note, id := prepaidVisit(t)
+	v.v01.Do(herself, Choose, Wanted{id, "v01"})
+	v.Settle()
+	for _, at := range []*caretest.Site{v.v01, v.county} {
+		page := caretest.Show[ReadPage](at, herself, "prescription.read", oneInput{id})
+		if page.VisitFee != 1000 || page.State.Title != "去取药，诊疗费还没交" {
+			t.Errorf("the page says %q, and names a fee of %d", page.State.Title, page.VisitFee)
+		}
+	}
+	v.v01.Do(doctor, actCheckout, pay(note, "cash"))
+	if page := caretest.Show[ReadPage](v.v01, herself, "prescription.read", oneInput{id}); page.VisitFee != 0 {
+		t.Errorf("after the checkout the page names a fee of %d", page.VisitFee)
+	}
+}
+
+func TestTheStationWhereSheStandsIsListedFirst(t *testing.T) {
+	v := newVillage(t)
+	id := v.reviewed()
+	v.county.Seed(care.OrganisationRef("p1"), "", &care.Organisation{Name: "一心药店"})
+	v.Settle()
+	for at, want := range map[*caretest.Site]string{v.v01: "清溪村卫生站", v.county: "一心药店"} {
+		tiles := caretest.Show[screen.Pick](at, herself, "prescription.places", placesInput{Prescription: id}).All
+		if tiles[0].Label != want || tiles[0].Main {
+			t.Errorf("the first place is %+v, want %s", tiles[0], want)
+		}
+	}
 }

@@ -105,6 +105,8 @@ type ReadPage struct {
 	Next *screen.Button // of the next step
 	Due  care.Fen       // payable before the medicine is collected
 
+	VisitFee care.Fen // payable at the desk, beside Due
+
 	HandedFee string // of Rows[i].Handed
 
 	Visit    *VisitState // nil: nothing else is open
@@ -189,6 +191,7 @@ func (p *ReadPage) collect(l *care.Look, c *Case) error {
 	}
 	next, want := state.next(), &state.choice
 	p.State, p.Next, p.Due, p.Shipment = next.Notice, next.Action, next.fen, state.shipment
+	p.VisitFee = state.visitFee
 	p.State.Action = nil // it stands below the amount
 	if state.untested {
 		p.Visit = nil // it says the same
@@ -237,7 +240,8 @@ type placesInput struct {
 	Page         int     `json:"page,omitzero"`
 }
 
-// places are all where it can be collected. They stand in the order of their names, and none is chosen beforehand (R-34).
+// places are all where it can be collected. The station where the viewer stands is first, the others are in the order
+// of their names, and none is chosen beforehand (R-34).
 func (k *desk) places() care.View {
 	return care.Show(care.View{Name: "prescription.places", Roles: []care.Role{care.Resident, care.Doctor}, Purpose: care.ForCare, Errand: care.ErrandResults, Personal: true},
 		func(l *care.Look, in placesInput) (screen.Pick, error) {
@@ -269,6 +273,9 @@ func (k *desk) places() care.View {
 			slices.SortFunc(all, func(a, b care.Found[care.Organisation]) int {
 				return cmp.Or(strings.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 			})
+			if i := slices.IndexFunc(all, func(o care.Found[care.Organisation]) bool { return o.Value.Site == l.Site() }); i > 0 {
+				all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+			}
 			for i := range all {
 				o := &all[i].Value
 				if away := o.Site != "" && o.Site != near; away != in.Villages {
