@@ -167,6 +167,29 @@ func availableAmong(r protocol.Reader, q protocol.Query) (out []Practitioner, er
 	return out, nil
 }
 
+// Codes in the national list of subjects. A subdivision's code starts with its subject's.
+const (
+	womensHealth = "05"
+	paediatrics  = "07"
+)
+
+const (
+	adultAge = 18
+	male     = "1" // GB/T 2261.1
+)
+
+// renewingFor leaves out the departments that do not treat a patient of this age or sex.
+func renewingFor(r protocol.Reader, person care.ID, doctors []Practitioner) ([]Practitioner, error) {
+	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+	return slices.DeleteFunc(doctors, func(d Practitioner) bool {
+		subject, _, _ := strings.Cut(d.Subject, ".")
+		if subject == paediatrics {
+			return patient.Age(r.Now()) >= adultAge
+		}
+		return subject == womensHealth && patient.Sex == male
+	}), err
+}
+
 func isRefusal(err error) bool {
 	_, refused := protocol.AsRefusal(err)
 	return refused

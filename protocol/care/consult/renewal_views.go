@@ -33,6 +33,13 @@ func renewalStartView(chart Chart) care.View {
 		}
 		l.Saw(care.Self(l.Actor), len(cases))
 		open := slices.DeleteFunc(slices.Clone(cases), func(c *Case) bool { return c.Type != Renewal || c.State == Closed })
+		if len(open) > 0 { // a case can stay open after its medicines were collected
+			collected, err := collectedNotes(care.Unmasked(l), care.Self(l.Actor), open[len(open)-1].At)
+			if err != nil {
+				return p, err
+			}
+			open = slices.DeleteFunc(open, func(c *Case) bool { return slices.Contains(collected, c.ID) })
+		}
 		if len(open) > 0 {
 			p.Open, err = caseRows(l, open)
 			return p, err
@@ -45,6 +52,29 @@ func renewalStartView(chart Chart) care.View {
 		}
 		return p, err
 	})
+}
+
+// collectedNotes lists the visits whose medicines were handed out since a time, and not taken back.
+func collectedNotes(r protocol.Reader, person care.ID, since time.Time) (notes []care.ID, _ error) {
+	handouts, err := care.All[struct {
+		Prescription care.ID   `json:"prescription"`
+		Back         time.Time `json:"back"`
+	}](r, protocol.Query{Kind: "hand-out", Index: "person", Match: []string{string(person)}, From: since})
+	if err != nil {
+		return nil, err
+	}
+	for _, h := range handouts {
+		prescribed, err := care.ReadOrNone[struct {
+			Note care.ID `json:"note"`
+		}](r, protocol.Ref{Kind: "prescription", ID: h.Value.Prescription})
+		if err != nil {
+			return nil, err
+		}
+		if h.Value.Back.IsZero() {
+			notes = append(notes, prescribed.Note)
+		}
+	}
+	return notes, nil
 }
 
 // evidenceForm is the fields of Evidence.

@@ -201,6 +201,11 @@ func doctorsPage(l *care.Look, in doctorsInput) (p DoctorsPage, err error) {
 		return p, err
 	}
 	last := slices.IndexFunc(cases, func(c *Case) bool { return c.Type == in.Type && c.Outcome == Completed })
+	if in.Type == Renewal {
+		if doctors, err = renewingFor(l, care.Self(l.Actor), doctors); err != nil {
+			return p, err
+		}
+	}
 	p.Filters = []screen.NavItem{{Label: "全部科室", Href: in.link(here, "", 1), Current: in.Subject == ""}}
 	for i := range doctors {
 		d := &doctors[i]
@@ -214,6 +219,9 @@ func doctorsPage(l *care.Look, in doctorsInput) (p DoctorsPage, err error) {
 				return p, err
 			}
 			card.Href, card.Last = in.link(form+"/"+string(d.ID), "", 1), last >= 0 && cases[last].Doctor == d.ID
+			if d.Status == dutyAway { // the usual state tells no doctor from another
+				card.Status = ""
+			}
 			p.Doctors = append(p.Doctors, card)
 		}
 	}

@@ -192,3 +192,15 @@ func TestTodayLeadsToTheVillageDoctorInABrowser(t *testing.T) {
 		}
 	}
 }
+
+func TestARoutineResultOffersTheVillageDoctor(t *testing.T) {
+	v := newVillage(t)
+	b := v.serve(t, webtest.Browser(t, 800, 600), pagetest.On(care.Kiosk, screen.Chinese), anna)
+	b.Open("/triage/describe")
+	b.submit("text", "咳嗽、嗓子疼三天")
+	b.answerNo()
+	b.Check("result", "病了三天还不见好", "")
+	if !b.Has("main [form=call-form]") {
+		t.Error("the result does not lead to the village doctor")
+	}
+}

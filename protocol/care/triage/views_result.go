@@ -37,7 +37,7 @@ func (a Assessment) Verdict() screen.Notice {
 	case a.SelfCheck != "":
 		return screen.Notice{Kind: screen.Good, Title: "这次查到的风险不多", Text: "自查不能排除疾病，不舒服请看医生。"}
 	}
-	return screen.Notice{Kind: screen.Good, Title: "可以先在家调养", Text: "三天不见好、加重或不放心，请看医生。"}
+	return screen.Notice{Kind: screen.Good, Title: "可以先在家调养", Text: "病了三天还不见好、加重或不放心，请看村医。"}
 }
 
 type caseInput struct {
