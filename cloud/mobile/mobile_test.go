@@ -27,7 +27,7 @@ func TestPhoneServesOnlyResidentsPages(t *testing.T) {
 	}
 	p.get("/exam/measure/pressure").says("station-only")
 	p.post("/do/report.print").says("station-only")
-	p.post(screen.CallPath).at("/identity/calling").says("tel:120")
+	p.post(screen.CallPath).at("/identity/calling").says("tel:120").says("0000-5550301")
 	for _, path := range []string{"/identity/find", "/identity/staff", "/status", "/h/short"} {
 		if status := p.get(path).StatusCode; status != http.StatusNotFound {
 			t.Errorf("%s: status %d", path, status)

@@ -80,6 +80,9 @@ func TestNobodyIsMadeToGiveEverythingAway(t *testing.T) {
 	all.Basis = "court"
 	v01.Do(doctor, "identity.entrust", all)
 	daughter := byCard(t, v01, SampleCards()[3])
+	if row := caretest.Show[Helpers](v01, mother.Actor, "identity.helpers", nil).Rows[0].Facts.Rows[0]; row.Value != daughter.Who {
+		t.Errorf("the helper is named %+v, want %s", row, daughter.Who)
+	}
 	acting, err := ActFor(t.Context(), v01.Engine, daughter.Actor, mother.Actor.ID)
 	if err != nil {
 		t.Fatal(err)

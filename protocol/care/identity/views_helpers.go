@@ -1,9 +1,12 @@
 package identity
 
 import (
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/mask"
 )
 
 // Helpers is who may act for a resident.
@@ -43,6 +46,15 @@ func helpers() care.View {
 			r := &all[i]
 			row := HelperRow{Facts: screen.Summary{Title: kinWord(r), Rows: []screen.SummaryRow{
 				{Key: "身份证", Value: orNone(r.Known)}, {Key: "可以代办的事", Value: orWhole(errandWord(r))}, {Key: "到哪一天", Value: lastDay(r)}}}}
+			if r.Verified != "" { // otherwise typing a stranger's ID number would reveal their name
+				helper, err := care.ReadOrNone[care.Person](l, care.ResidentRef(r.Guardian))
+				if err != nil {
+					return out, err
+				}
+				if helper.Name != "" {
+					row.Facts.Rows = slices.Insert(row.Facts.Rows, 0, screen.SummaryRow{Key: "姓名", Value: mask.Call(helper.Name)})
+				}
+			}
 			if !r.Guards() {
 				row.End = &screen.Button{Label: "不再请他代办", Icon: "x", Action: "/do/identity.end-relation", Fields: []screen.Hidden{
 					{Name: "guardian", Value: string(r.Guardian)}, {Name: "ward", Value: string(r.Ward)}, {Name: "next", Value: "/identity/me/helpers"}}}

@@ -3,6 +3,7 @@ package identity
 import (
 	"encoding/base64"
 	"html/template"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -97,6 +98,8 @@ func myMobile() care.View {
 type StationContact struct {
 	Name, Address string
 	Phone         string // digits
+	Number        string // Phone as it is written
+	Doctors       string // who covers the station today
 }
 
 func stationContact() care.View {
@@ -108,12 +111,15 @@ func stationContact() care.View {
 		if err != nil || p.Home == "" {
 			return StationContact{}, err
 		}
-		all, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
-		for _, o := range all {
-			if o.Value.Site == p.Home {
-				return StationContact{o.Value.Name, o.Value.Address, digits(o.Value.Phone)}, nil
-			}
+		_, station, err := care.OrganisationAt(l, p.Home)
+		if err != nil {
+			return StationContact{}, err
 		}
-		return StationContact{}, err
+		doctors, err := care.DoctorsCovering(l, p.Home)
+		var names []string
+		for _, id := range doctors {
+			names = append(names, care.StaffLabel(l, id))
+		}
+		return StationContact{station.Name, station.Address, digits(station.Phone), station.Phone, strings.Join(names, " · ")}, err
 	})
 }

@@ -211,7 +211,10 @@ func (p *OrderPage) insuranceTiles(l *care.Look, v *care.Invoice, settings *Sett
 	label, note := methodNames[care.PayInsurance], "姓名、证件号、诊断和费用明细会交给医保"
 	if direct && !p.Insurance.incomplete {
 		add(label, "不用手机。姓名、证件号、诊断和费用明细会交给医保", false)
-		label, note = "医保码或社保卡", "用手机扫码。姓名、证件号、诊断和费用明细会交给医保"
+		label = "医保码或社保卡"
+	}
+	if l.Actor.Terminal != care.PhoneTerminal {
+		note = "用手机扫码。姓名、证件号、诊断和费用明细会交给医保"
 	}
 	if slices.Contains(settings.Methods, care.PayInsurance) {
 		add(label, note, true)
