@@ -11,9 +11,17 @@ import (
 	"time"
 
 	"xiangyi/cloud/mobile"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
 )
+
+func TestTheContactPageNamesTheDoctorAndTheNumber(t *testing.T) {
+	c := newCounty(t, mobile.Options{})
+	c.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: "v01", Phone: "0000-5550301"})
+	c.County().Seed(care.StaffRef("n9"), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
+	c.phone().signIn(c.mother).get("/identity/calling").says("区村医").says("0000-5550301").says("tel:00005550301")
+}
 
 func TestPhoneServesOnlyResidentsPages(t *testing.T) {
 	c := newCounty(t, mobile.Options{})
@@ -27,7 +35,7 @@ func TestPhoneServesOnlyResidentsPages(t *testing.T) {
 	}
 	p.get("/exam/measure/pressure").says("station-only")
 	p.post("/do/report.print").says("station-only")
-	p.post(screen.CallPath).at("/identity/calling").says("tel:120").says("0000-5550301")
+	p.post(screen.CallPath).at("/identity/calling").says("tel:120")
 	for _, path := range []string{"/identity/find", "/identity/staff", "/status", "/h/short"} {
 		if status := p.get(path).StatusCode; status != http.StatusNotFound {
 			t.Errorf("%s: status %d", path, status)
