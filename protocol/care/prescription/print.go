@@ -96,11 +96,9 @@ func readForPrint(r protocol.Reader, who care.Actor, id care.ID) (Case, error) {
 	if err := care.NeedConsent(r, who, c.Person, care.ConsentHealth); err != nil {
 		return c, err
 	}
-	stationCare := r.Site() != protocol.County && (who.Role == care.Doctor || who.Role == care.Resident)
-	if !stationCare {
-		if err := care.NeedOpening(r, who, c.Rec.Head()); err != nil {
-			return c, err
-		}
+	// The station's printer is fed by the system's own view, which masks nothing.
+	if err := care.NeedOpening(r, who, c.Rec.Head()); err != nil {
+		return c, err
 	}
 	return c, c.printable()
 }

@@ -60,6 +60,16 @@ func TestPrintingInTheCountyNeedsConsentAndAnOpening(t *testing.T) {
 	}
 }
 
+func TestAStationPrintsAProtectedPrescriptionOnlyForThoseWhoMayReadIt(t *testing.T) {
+	v := newVillage(t)
+	paper := Paper{Prescription: v.risperidone(), On: Page}
+	v.v01.Do(doctor, Ask, paper)
+	v.v01.Do(herself, Ask, paper)
+	v.Advance(2 * time.Hour) // the doctor's opening ends
+	v.v01.ShowRefused("special", doctor, "prescription.sheet", oneInput{paper.Prescription})
+	v.v01.Refused("special", doctor, Ask, paper)
+}
+
 func TestACountyPrescriptionNamesItsPrescribersHospital(t *testing.T) {
 	v := newVillage(t)
 	v.county.Seed(care.OrganisationRef("h9"), "", &care.Organisation{Name: "清溪县中医院"})

@@ -36,7 +36,7 @@ func printRef(r protocol.Reader, id care.ID) protocol.Ref {
 	return protocol.Ref{Kind: KindPrint, ID: id + "." + care.ID(r.Site())}
 }
 
-// loadForPrint loads an open referral for its author's side. Reading the letter applies its special protection.
+// loadForPrint loads an open referral for its author's side. An action's reader masks nothing, so the opening is checked here.
 func loadForPrint(r protocol.Reader, who care.Actor, id care.ID) (*Progress, error) {
 	p, err := loadFor(r, who, id, party.refers, Sent, Accepted)
 	if err != nil {
@@ -45,8 +45,11 @@ func loadForPrint(r protocol.Reader, who care.Actor, id care.ID) (*Progress, err
 	if err := care.NeedConsent(r, who, p.Person, care.ConsentHealth); err != nil {
 		return nil, err
 	}
-	_, _, err = care.Read[Letter](r, p.ref(KindLetter))
-	return p, err
+	_, letter, err := care.Read[Letter](r, p.ref(KindLetter))
+	if err != nil {
+		return nil, err
+	}
+	return p, care.NeedOpening(r, who, letter.Head())
 }
 
 func printLetter() care.Action {

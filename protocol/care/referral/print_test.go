@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/referral"
@@ -42,4 +44,15 @@ func TestASignedLetterPrintsOfflineAndItsCopiesAreCounted(t *testing.T) {
 	f.county.Refused("no-tie", surgeon, referral.ActPrint, inBrowser)
 	f.must(f.withdraw())
 	f.station.ShowRefused("referral-withdrawn", referrer, referral.BrowserFile, letter)
+}
+
+func TestAProtectedLetterPrintsOnlyWhileItIsOpened(t *testing.T) {
+	f := setUp(t)
+	opening := &care.Reason{Person: patient.ID, By: referrer.ID, At: f.Now(), Until: f.Now().Add(time.Hour)}
+	f.station.Seed(protocol.Ref{Kind: care.KindOpening, ID: "opening"}, patient.ID, opening)
+	f.must(f.write(referrer, form{"diagnosis": "艾滋病"}))
+	f.must(f.sign(referrer, referral.KindLetter))
+	f.station.Do(referrer, referral.ActPrint, form{"referral": f.id})
+	f.Advance(2 * time.Hour)
+	f.station.Refused("special", referrer, referral.ActPrint, form{"referral": f.id})
 }
