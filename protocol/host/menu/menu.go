@@ -28,6 +28,7 @@ type Item struct {
 	Group care.MenuGroup
 
 	ServiceItem string // of the catalogue, which can take it offline; may be empty
+	Detail      string // zh-CN, searched and shown by the menu's search; may be empty
 }
 
 // Menu holds each entry that a post is offered, once.
@@ -107,5 +108,5 @@ func itemOf(p *care.Page, view *care.View) Item {
 	if group != care.MenuAccount && !slices.Contains(care.MenuGroups, group) {
 		group = care.MenuGroupFor(view.Purpose)
 	}
-	return Item{Label: e.Label, Icon: e.Icon, Path: p.Path, Group: group, ServiceItem: e.Item}
+	return Item{Label: e.Label, Icon: e.Icon, Path: p.Path, Group: group, ServiceItem: e.Item, Detail: e.Detail}
 }

@@ -53,6 +53,7 @@ func (h *Host) menuOf(r *http.Request, who Session) menu.Menu {
 func navItem(item menu.Item, current string) screen.NavItem {
 	return screen.NavItem{
 		Label:   item.Label,
+		Detail:  item.Detail,
 		Icon:    item.Icon,
 		Group:   string(item.Group),
 		Href:    item.Path,

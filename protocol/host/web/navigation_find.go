@@ -41,7 +41,7 @@ func (h *Host) sealEntrySearch(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, screen.MenuPath+"?"+query, http.StatusSeeOther)
 }
 
-// findEntries matches as menu.js does: any part of an entry's name or of its group's, in the page's language.
+// findEntries matches as menu.js does: any part of an entry's name, detail or group, in the page's language.
 func (h *Host) findEntries(w http.ResponseWriter, r *http.Request) {
 	who := h.Sessions.Of(r)
 	if who.IsVisitor() {
@@ -57,7 +57,7 @@ func (h *Host) findEntries(w http.ResponseWriter, r *http.Request) {
 	for _, group := range append(slices.Clip(care.MenuGroups), care.MenuAccount) {
 		found := screen.NavGroup{Label: string(group)}
 		for _, item := range entries {
-			if item.Group == group && (matches(item.Label) || matches(found.Label)) {
+			if item.Group == group && (matches(item.Label) || matches(item.Detail) || matches(found.Label)) {
 				found.Items = append(found.Items, navItem(item, ""))
 			}
 		}

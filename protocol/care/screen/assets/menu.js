@@ -37,7 +37,8 @@
     if (typed) wasOpen ??= groups.map((group) => group.open);
     for (const item of menu.querySelectorAll('li')) {
       const heading = item.closest('details')?.querySelector('summary');
-      item.hidden = !nameOf(item).includes(typed) && !nameOf(heading).includes(typed);
+      const detail = item.querySelector('.hint')?.textContent?.toLowerCase() ?? '';
+      item.hidden = ![nameOf(item), nameOf(heading), detail].some((text) => text.includes(typed));
     }
     groups.forEach((group, i) => { group.open = !!typed || (wasOpen?.[i] ?? group.open); });
     if (!typed) wasOpen = null;
