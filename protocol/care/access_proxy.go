@@ -56,6 +56,15 @@ func (rel *Relation) Stands(now time.Time) bool {
 	return rel.Ended.IsZero() && (rel.Until.IsZero() || now.Before(rel.Until))
 }
 
+// BasisUndocumented is the Basis of a guardian who showed no document. The relation is stored with an Until long past,
+// so that no release grants access by it.
+const BasisUndocumented = "undocumented"
+
+// OnRecord reports whether a relation stands, or names an undocumented guardian: a contact who consents in person.
+func (rel *Relation) OnRecord(now time.Time) bool {
+	return rel.Stands(now) || rel.Basis == BasisUndocumented && rel.Ended.IsZero()
+}
+
 // Guards reports whether it is a guardian's, who decides everything.
 func (rel *Relation) Guards() bool {
 	return len(rel.Errands) == 0 || slices.Contains(rel.Errands, ErrandWhole)

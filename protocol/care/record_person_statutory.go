@@ -32,7 +32,7 @@ func GuardianAt(r protocol.Reader, child ID, at time.Time) (Person, error) {
 	if err != nil {
 		return Person{}, fmt.Errorf("list guardians: %w", err)
 	}
-	found = slices.DeleteFunc(found, func(f Found[Relation]) bool { return !f.Value.Stands(at) || !f.Value.Guards() })
+	found = slices.DeleteFunc(found, func(f Found[Relation]) bool { return !f.Value.OnRecord(at) || !f.Value.Guards() })
 	for i := range found {
 		parent, err := ReadOrNone[Person](r, ResidentRef(found[i].Value.Guardian))
 		if !isRefusal(err) {

@@ -220,6 +220,9 @@ func putRelation(d *care.Deed, ward *care.Person, r care.Relation) error {
 		return err
 	}
 	r.At, r.Called = d.Now(), mask.Call(ward.Name)
+	if r.Basis == care.BasisUndocumented {
+		r.Until = time.Unix(0, 0).UTC() // past by any site's clock
+	}
 	if d.Actor.Role != care.Resident {
 		r.Verified = d.Actor.ID
 	}

@@ -98,7 +98,7 @@ const (
 )
 
 func relationSummary(rel *care.Relation, guardian *care.Person, now time.Time) string {
-	if rel.Guardian == "" || !rel.Stands(now) {
+	if rel.Guardian == "" || !rel.OnRecord(now) {
 		return noValue
 	}
 	parts := []string{
@@ -107,12 +107,12 @@ func relationSummary(rel *care.Relation, guardian *care.Person, now time.Time) s
 		cmp.Or(care.CodedLabel(kinship, rel.Relation), care.CodedLabel(relations, rel.Relation)),
 	}
 	if rel.Guards() {
-		parts = append(parts, guarded.Label)
+		parts = append(parts, orWhole(errandWord(rel)))
 	}
 	for _, e := range rel.Errands {
 		parts = append(parts, care.CodedLabel(append(slices.Clip(errands), consulting), string(e)))
 	}
-	if !rel.Until.IsZero() {
+	if rel.Until.After(now) {
 		parts = append(parts, "→ "+dayOf(rel.Until.Add(-time.Second)))
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), partSeparator)

@@ -141,7 +141,7 @@ func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station pr
 		rel, head := &found[i].Value, found[i].Head()
 		restsOnIt := head.Rev.Site == v.Site && !head.HLC.Time().Before(v.HLC.Time())
 		byDoctor := rel.Guards() || rel.Verified != ""
-		if !restsOnIt || !byDoctor || !rel.Stands(d.Now()) {
+		if !restsOnIt || !byDoctor || !rel.OnRecord(d.Now()) {
 			continue
 		}
 		rel.Ended = d.Now()

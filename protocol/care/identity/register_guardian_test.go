@@ -109,3 +109,42 @@ func TestTheCountyEndsAGuardianshipUnderAWrongName(t *testing.T) {
 		v02.Refused("number-contradicts", doctor, "identity.register", child("周二测", "林测二"))
 	}
 }
+
+func TestAnUndocumentedGuardianConsentsButHasNoAccess(t *testing.T) {
+	w, station, _, mother := atHome(t)
+	ward := station.Do(doctor, "identity.register", admission{
+		Registration: Registration{Name: "陈小测", Sex: "1", Birth: "4岁"},
+		Guardian:     guardianEntry{Name: movingCard.Name, Number: movingCard.Number, Relation: "97", Basis: care.BasisUndocumented},
+		Chosen:       []string{"basic@" + shipped[care.ConsentBasic].Version},
+	}).About.ID
+	expect := func(named, access bool) {
+		t.Helper()
+		w.Settle()
+		for _, s := range []*caretest.Site{station, w.County()} {
+			s.Look(func(r protocol.Reader) error {
+				parent, err := care.GuardianAt(r, ward, r.Now())
+				rel, _ := care.ReadOrNone[care.Relation](r, care.RelationRef(mother, ward))
+				wards, _ := standing(r, "guardian", mother)
+				mayAct := care.MayActFor(r, mother, ward, care.ErrandAny) == nil
+				released := rel.Stands(r.Now().AddDate(-10, 0, 0)) // all that release 0.4 asks, here with a slow clock
+				if (parent.Name != "") != named || mayAct != access || released != access || (len(wards) > 0) != access {
+					t.Errorf("at %s: parent %q, may act %t, stands %t, wards %v", r.Site(), parent.Name, mayAct, released, wards)
+				}
+				return err
+			})
+		}
+	}
+	consent := Agreement{Person: ward, Purpose: care.ConsentHealth, Version: shipped[care.ConsentHealth].Version}
+	relate := func(basis string) Guardianship { return Guardianship{ward, string(mother), "97", basis} }
+
+	expect(true, false)
+	station.Do(doctor, "identity.consent", consent)
+	station.Do(doctor, "identity.end-relation", Pair{mother, ward})
+	expect(false, false)
+	station.Refused("guardian-needed", doctor, "identity.consent", consent)
+	station.Do(doctor, "identity.relate", relate(care.BasisUndocumented))
+	expect(true, false)
+	station.Do(doctor, "identity.relate", relate("household"))
+	station.Refused("already-proven", doctor, "identity.relate", relate(care.BasisUndocumented))
+	expect(true, true)
+}

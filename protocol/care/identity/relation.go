@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -15,9 +16,10 @@ var relations = []care.Coded{
 	{"71", "兄"}, {"75", "姐"}, {"97", "其他亲属"}, {"99", "非亲属（指定监护人）"},
 }
 
-// bases are the papers that prove a guardian.
+// bases are the documents that prove a guardian, and the choice for having seen none.
 var bases = []care.Coded{
 	{"household", "户口簿"}, {"birth", "出生医学证明"}, {"court", "监护证明或判决书"},
+	{care.BasisUndocumented, "未带证明，我认识监护人"},
 }
 
 // Guardianship is what the doctor saw on paper.
@@ -74,6 +76,9 @@ func relate() care.Action {
 		if g.Age(d.Now()) < 18 {
 			return protocol.Refuse("guardian-young", "监护人要年满 18 岁").OnField("guardian")
 		}
+		if in.Basis == care.BasisUndocumented && care.MayActFor(d, id, in.Ward, care.ErrandAny) == nil {
+			return protocol.Refuse("already-proven", "这位监护人已经凭证明登记过").OnField("basis")
+		}
 		if err := putRelation(d, &ward, care.Relation{Guardian: id, Ward: in.Ward, Relation: in.Relation, Basis: in.Basis}); err != nil {
 			return err
 		}
@@ -109,7 +114,7 @@ func endRelation() care.Action {
 		Purpose: care.ForIdentity, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Pair) error {
 		r, _, err := care.Read[care.Relation](d, care.RelationRef(in.Guardian, in.Ward))
-		if errors.Is(err, protocol.ErrNotFound) || err == nil && !r.Stands(d.Now()) {
+		if errors.Is(err, protocol.ErrNotFound) || err == nil && !r.OnRecord(d.Now()) {
 			return protocol.Refuse("no-relation", "没有登记过，或已经结束").Offer(personPage(d, in.Ward))
 		}
 		if err != nil {
@@ -128,7 +133,7 @@ func endRelation() care.Action {
 
 // endLinkedRelations ends what stands between the same two people under their other records, so that one decision counts.
 func endLinkedRelations(d *care.Deed, but Pair) error {
-	all, err := standing(d, "ward", but.Ward)
+	all, err := guardians(d, but.Ward)
 	if err != nil {
 		return err
 	}
@@ -145,19 +150,23 @@ func endLinkedRelations(d *care.Deed, but Pair) error {
 	return nil
 }
 
-// guardians lists who decides for a child now.
+// guardians lists who decides for a child now. It includes undocumented guardians, so it must not grant access.
 func guardians(r protocol.Reader, ward care.ID) ([]care.Relation, error) {
-	return standing(r, "ward", ward)
+	return listRelations(r, "ward", ward, true)
 }
 
 // standing lists the relations that last, of whichever record of somebody.
-func standing(r protocol.Reader, index string, of care.ID) (out []care.Relation, err error) {
+func standing(r protocol.Reader, index string, of care.ID) ([]care.Relation, error) {
+	return listRelations(r, index, of, false)
+}
+
+func listRelations(r protocol.Reader, index string, of care.ID, undocumented bool) (out []care.Relation, err error) {
 	names, err := care.Names(r, of)
 	for i := 0; i < len(names) && err == nil; i++ {
 		var found []care.Found[care.Relation]
 		found, err = care.All[care.Relation](r, protocol.Query{Kind: care.KindRelation, Index: index, Match: []string{string(names[i])}})
 		for _, f := range found {
-			if lasts, bad := allStand(r, &f.Record); bad != nil || lasts {
+			if lasts, bad := allStand(r, &f.Record, undocumented); bad != nil || lasts {
 				err = errors.Join(err, bad)
 				out = append(out, f.Value)
 			}
@@ -185,11 +194,14 @@ func errandsOf(r protocol.Reader, who, ward care.ID) ([]care.Errand, error) {
 }
 
 // allStand reads a relation cautiously: with several heads an ending wins.
-func allStand(r protocol.Reader, rec *protocol.Record) (bool, error) {
+func allStand(r protocol.Reader, rec *protocol.Record, undocumented bool) (bool, error) {
 	for _, h := range rec.Heads {
 		var rel care.Relation
 		if err := protocol.Decode(h.Value, &rel); err != nil {
 			return false, err
+		}
+		if undocumented && rel.Basis == care.BasisUndocumented {
+			rel.Until = time.Time{}
 		}
 		if inForce, err := rel.InForce(r); !inForce {
 			return false, err

@@ -81,7 +81,7 @@ func orWhole(word string) string {
 
 // lastDay is the last day of a relation, which ends when the day does.
 func lastDay(r *care.Relation) string {
-	if r.Until.IsZero() {
+	if r.Until.IsZero() || r.Basis == care.BasisUndocumented {
 		return "没有期限"
 	}
 	return r.Until.In(care.Zone).AddDate(0, 0, -1).Format("2006-01-02")

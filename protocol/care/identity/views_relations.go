@@ -15,7 +15,7 @@ func actorsTable(l *care.Look, person care.ID, child, doctor bool) (screen.Table
 	if child {
 		t.Caption = "监护人"
 	}
-	all, err := standing(l, "ward", person)
+	all, err := guardians(l, person)
 	for i := 0; i < len(all) && err == nil; i++ {
 		r := &all[i]
 		var who screen.Cell

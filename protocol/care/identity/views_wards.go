@@ -71,6 +71,8 @@ func awayTile(l *care.Look, r *care.Relation) (screen.Tile, error) {
 // errandWord says what somebody may see to. For a child it is everything, and needs no word.
 func errandWord(r *care.Relation) string {
 	switch {
+	case r.Basis == care.BasisUndocumented:
+		return "只能当面同意；看过证明后才能代办"
 	case len(r.Errands) == 0:
 		return ""
 	case r.Guards():
