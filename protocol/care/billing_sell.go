@@ -66,10 +66,11 @@ func (t Tender) takings(r protocol.Reader, s *Sale, v *Invoice) (out Takings, er
 	if deposit := t.Cover != "" && t.Estimate == ""; deposit || t.Paid == SoldOnAccount || t.Paid == SoldPrepaid {
 		usual = 0
 	}
-	if t.Cover == SoldTerminal && t.Amount == "" {
-		return out, wrongAmount(most)
-	}
 	taken, err := t.amount(usual, most)
+	missing, malformed := t.Cover == SoldTerminal && t.Amount == "", t.Copay && err != nil
+	if missing || malformed {
+		return out, protocol.Refuse("cash-wrong", "请填写居民自付的金额，没有填 0，最多 %s 元", most.Yuan()).OnField("copay")
+	}
 	if err != nil {
 		return out, err
 	}

@@ -21,6 +21,7 @@ type Tender struct {
 	Authorised bool   `json:"authorised,omitzero"` // the resident consents to what the insurer is told
 	Later      bool   `json:"later,omitzero"`      // and to a settlement without a further confirmation
 	Estimate   ID     `json:"estimate,omitempty"`  // that the resident accepts; it implies the three above
+	Copay      bool   `json:"copay,omitzero"`      // Amount was entered as the co-payment of a terminal settlement
 }
 
 // soldByPhone is a payment that may be the order's own, not yet known here, or one outside the system.

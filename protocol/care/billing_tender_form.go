@@ -90,7 +90,12 @@ func SaleTender(e *Estimate) *TenderForm {
 		f.hide("estimate", string(e.ID))
 		return f
 	}
-	f.addTerminal("金额填居民自付的部分，没有填 0")
+	f.addTerminal("")
+	copay, method := f.field("copay", "自付金额（元）", 8, 12), f.field("copayQR", "自付方式", 0, 0)
+	copay.Type, copay.Optional = "number", true
+	method.Type, method.Optional = "select", true
+	method.Options = []screen.Option{{Label: "现金"}, {Value: "true", Label: "收款码"}}
+	f.More = append(f.More, copay, method)
 	f.MoreButtons = append(f.MoreButtons, tenderButton("免费", "hand-heart", SoldFree))
 	return f
 }
@@ -117,7 +122,7 @@ func (v *Invoice) TenderForm(site protocol.Site, next string) *TenderForm {
 		f.addAmount("实收（元）")
 		f.addCashAndCode("现金", "收款码")
 		if v.mayUseTerminal() {
-			f.addTerminal("金额填医保支付的部分")
+			f.addTerminal("医保支付的金额填在上面的“实收”里")
 		}
 		if v.mayWriteOff() {
 			f.addMore(f.field("reason", "核销原因", 0, maxWriteOffReason), tenderButton("核销欠款", "pencil", string(PayWriteOff)))

@@ -43,6 +43,9 @@ type CheckoutOptions struct {
 	Reason   string  `json:"reason,omitempty"`
 	Estimate care.ID `json:"estimate,omitempty"`
 
+	Copay   string `json:"copay,omitempty"`  // yuan that the resident pays of a terminal settlement
+	CopayQR bool   `json:"copayQR,omitzero"` // by the payment QR code, not in cash
+
 	Insure  string `json:"insure,omitempty"`           // the insurance button, whose press attests the resident's consent
 	SelfPay bool   `json:"selfPay,omitzero"`           // the resident declines the estimate
 	Doses   string `json:"doses,omitempty" form:"int"` // 剂 of a formula, in place of its herbs' grams

@@ -48,12 +48,29 @@ func (in *Slip) tender() (care.Tender, error) {
 	if in.SelfPay {
 		t.Estimate = ""
 	}
+	atTerminal := in.Paid == care.SoldTerminal
 	switch {
+	case in.Copay != "" && !atTerminal:
+		return t, protocol.Refuse("method-unclear", "请点“医保终端已结算”，或先清空自付金额").OnField("copay")
+	case atTerminal && (in.Copay != "" || in.CopayQR):
+		return in.withCopay(t)
 	case in.Insure == insureAsk:
 	case in.Insure == insureLater || in.Insure == insureOrder:
 		t = care.Tender{Paid: care.SoldInsurance, Amount: t.Amount, Authorised: true, Later: in.Insure == insureLater}
 	case in.Insure != "" || care.CodedLabel(payments, t.Paid) == "":
 		return t, protocol.Refuse("paid-missing", "请写明怎么付的钱").OnField("paid")
+	}
+	return t, nil
+}
+
+// withCopay takes the resident's share of a terminal settlement from its own fields. Released forms put it in Amount.
+func (in *Slip) withCopay(t care.Tender) (care.Tender, error) {
+	if t.Amount != "" {
+		return t, protocol.Refuse("method-unclear", "请清空这一项，把居民付的钱填在“自付金额”里").OnField("amount")
+	}
+	t.Amount, t.Copay = in.Copay, true
+	if in.CopayQR {
+		t.Paid, t.Cover = care.SoldQR, care.SoldTerminal
 	}
 	return t, nil
 }

@@ -57,7 +57,7 @@
     const { ownShare } = tendered.dataset, insured = ownShare && !form.elements.selfPay?.checked;
     const sum = (form.querySelector('[data-others]') ?? form.querySelector('[data-total]'))?.textContent ?? '';
     const due = insured ? (form.hasAttribute('data-outdated') ? '' : ownShare) : sum;
-    const change = fen(tendered.value) - fen(form.elements.amount.value.trim() || due);
+    const change = fen(tendered.value) - fen(form.elements.copay?.value.trim() || form.elements.amount.value.trim() || due);
     show(form.querySelector('[data-change]'), change >= 0 ? (change / 100).toFixed(2) : '—');
   };
 
