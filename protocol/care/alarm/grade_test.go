@@ -138,3 +138,18 @@ func TestTheDashboardShowsTimeToTakeAndTheRealShare(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestOnlyAnotherCloserRatesATypedReading(t *testing.T) {
+	for closer, asked := range map[care.Actor]bool{doctor: false, onDuty: true} {
+		f := newFixture(t)
+		f.criticalReading()
+		site := map[care.Actor]*caretest.Site{doctor: f.station, onDuty: f.county}[closer]
+		item := f.ringing(site, 1)
+		site.Do(closer, "today.take", in{"task": item.ID})
+		site.Do(closer, "exam.attend", in{"observation": item.Task.About.ID, "note": "已转诊"})
+		f.Settle()
+		if items := board(site); (len(items) == 1 && items[0].Unrated) != asked {
+			t.Errorf("closed by %s, the board has %+v", closer.ID, items)
+		}
+	}
+}

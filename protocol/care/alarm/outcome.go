@@ -51,11 +51,30 @@ func (s service) closed(r protocol.Reader, c protocol.Change) ([]care.Request, e
 			return nil, err
 		}
 		closedByActor := t.State == "done" && t.By == c.Actor.ID
-		if closedByActor && s.isAlarm(t) && t.Reason != care.CallReason {
+		if !closedByActor || !s.isAlarm(t) || t.Reason == care.CallReason {
+			continue
+		}
+		own, err := typedByCloser(r, t)
+		if err != nil {
+			return nil, err
+		}
+		if !own {
 			tasks = append(tasks, w.Ref.ID)
 		}
 	}
 	return requests("alarm.await-outcome", tasks)
+}
+
+// typedByCloser reports whether the alarm is about a reading that its closer typed in, which needs no verdict.
+func typedByCloser(r protocol.Reader, t care.Task) (bool, error) {
+	if t.About.Kind != "observation" {
+		return false, nil
+	}
+	o, err := care.ReadOrNone[struct {
+		Method string  `json:"method"`
+		By     care.ID `json:"by"`
+	}](r, t.About)
+	return o.By == t.By && o.Method != "instrument", err
 }
 
 func awaitOutcome(d *care.Deed, in taskInput) error {

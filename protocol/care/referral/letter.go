@@ -224,8 +224,12 @@ func (ports Ports) formView() care.View {
 		if len(to.Options) == 1 {
 			to.Hint = "还没有科室，请县里的排班员先在“科室设置”里建立"
 		}
+		alarmed, err := hasOpenAlarm(l, in.Person)
+		if err != nil {
+			return FormPage{}, err
+		}
 		urgency := screen.Field{Name: "urgent", Label: "紧急程度", Type: "select", Options: []screen.Option{
-			{Value: "false", Label: urgencies[false]}, {Value: "true", Label: urgencies[true], Checked: o.Urgent},
+			{Value: "false", Label: urgencies[false]}, {Value: "true", Label: urgencies[true], Checked: o.Urgent || alarmed},
 		}}
 		text, err := prefill(l, in.Person, o)
 		return FormPage{in.Person, in.Case, append([]screen.Field{to, urgency}, text.fields()...)}, err

@@ -65,3 +65,20 @@ func TestBlankAllergiesAndMedicinesPrintAsUnknown(t *testing.T) {
 		t.Errorf("the paper is %s", paper)
 	}
 }
+
+func TestAnOpenCriticalValueProposesAnUrgentReferral(t *testing.T) {
+	f := setUp(t)
+	expectUrgent := func(want bool) {
+		t.Helper()
+		urgency := caretest.Show[referral.FormPage](f.station, referrer, "referral.form", form{"person": patient.ID}).Fields[1]
+		if got := urgency.Options[1].Checked; got != want {
+			t.Errorf("urgent is proposed: %t, want %t", got, want)
+		}
+	}
+	expectUrgent(false)
+	entry := form{"person": patient.ID, "systolic": 185, "diastolic": 110, "technique": "auscultation"}
+	reading := f.station.Do(referrer, "exam.enter", entry).About.ID
+	expectUrgent(true)
+	f.station.Do(referrer, "exam.attend", form{"observation": reading, "note": "复测正常"})
+	expectUrgent(false)
+}
