@@ -79,7 +79,10 @@ func printLines(r protocol.Reader, who care.Actor, v *care.Invoice) (out []Print
 		return nil, err
 	}
 	for _, row := range summary.Rows {
-		repeatsItem := row.Key == visitFeeLabel && len(items) > 0
+		sumOfOne := row.Key == treatmentsLabel && slices.ContainsFunc(v.Items, func(i care.ChargeItem) bool {
+			return i.Type == care.LineTreatment && i.Fen.Yuan() == row.Value
+		})
+		repeatsItem := (row.Key == visitFeeLabel || sumOfOne) && len(items) > 0
 		if row.Key != numberLabel && !repeatsItem {
 			out = append(out, PrintLine{Label: row.Key, Value: row.Value})
 		}
@@ -172,9 +175,10 @@ func (p *Print) slip(r protocol.Reader) (care.Slip, error) {
 }
 
 const (
-	numberLabel   = "订单号"
-	chargedLabel  = "收费时间" // a bill's time is that of its first sale
-	visitFeeLabel = "一般诊疗费（元）"
+	numberLabel     = "订单号"
+	chargedLabel    = "收费时间" // a bill's time is that of its first sale
+	visitFeeLabel   = "一般诊疗费（元）"
+	treatmentsLabel = "治疗费（元）"
 )
 
 // receipt lists the facts of an order, for the screen and for paper.
@@ -203,7 +207,7 @@ func receipt(r protocol.Reader, v *care.Invoice) (out screen.Summary, err error)
 		}
 		amount(visitFeeLabel, byType[care.LineVisitFee])
 		amount("药费（元）", byType[care.LineMedicine]+byType[care.LineHerb])
-		amount("治疗费（元）", byType[care.LineTreatment])
+		amount(treatmentsLabel, byType[care.LineTreatment])
 		amount("材料费（元）", byType[care.LineMaterial])
 	}
 	amount("金额（元）", v.Total())

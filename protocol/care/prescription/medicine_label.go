@@ -17,10 +17,14 @@ func labelsOf(f *care.Found[care.Medicine]) []string {
 	m := &f.Value
 	short := m.Generic + " " + m.Strength
 	packed := packLabel(m)
-	return []string{
+	labels := []string{
 		short, packed, strings.Join(strings.Fields(packed+" "+m.Trade+" "+m.Approval+" ¥"+m.Fen.Yuan()), " "),
 		short + " [" + m.Unit + "] #" + string(f.Ref.ID),
 	}
+	if m.Strength == "复方" { // it stands for a missing strength
+		return slices.Insert(labels, 0, m.Generic)
+	}
+	return labels
 }
 
 func packLabel(m *care.Medicine) string {

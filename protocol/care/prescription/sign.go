@@ -28,7 +28,7 @@ func (k *desk) signs() []care.Signing {
 		},
 		{
 			As:     AsOver,
-			Title:  "超量再次签名",
+			Title:  "再次签名",
 			Roles:  care.Clinicians,
 			Lines:  lines,
 			May:    k.maySignAgain,

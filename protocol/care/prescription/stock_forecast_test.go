@@ -21,6 +21,9 @@ func (v *village) expectForecast(days, status, order string) {
 	if got := strings.TrimSpace(cells[5].Text + " " + cells[5].Note); got != days || cells[4].Mark.Text != status {
 		v.t.Errorf("the page says %q and %q, want %q and %q", got, cells[4].Mark.Text, days, status)
 	}
+	if page.TooNew != (days == "—") {
+		v.t.Errorf("with %q days, the page explains the dash: %t", days, page.TooNew)
+	}
 	var got string
 	file := caretest.Show[care.File](v.v01, doctor, "prescription.order-list", nil)
 	err := sheet.Scan(file.Data, sheet.Limits{Rows: 9, Columns: 9, Unpacked: sheet.MaxUnpacked}, func(_ string, r sheet.Row) {
@@ -45,7 +48,7 @@ func TestDaysOfSupplyFollowNetUseAndUsableBatches(t *testing.T) {
 	first, second, third := v.tablets(10, ""), v.tablets(10, ""), v.tablets(10, "")
 	v.v01.Cut()
 	v.book(v.v01, doctor, actCheckout, first)
-	v.expectForecast("记录不足 7 天", "有药", "")
+	v.expectForecast("—", "有药", "")
 	v.book(v.v01, doctor, actCheckout, second)
 	sale := v.book(v.v01, doctor, actCheckout, third)
 	v.book(v.v01, doctor, "prescription.return-sale", SaleReturn{Sale: sale, Pieces: []string{"5"}, Why: "不用了"})
@@ -72,7 +75,7 @@ func TestAnEmptyShelfIsOrderedAtTheRateBeforeItRanOut(t *testing.T) {
 	v.v01.Cut()
 	v.book(v.v01, doctor, actCheckout, first)
 	v.book(v.v01, doctor, actCheckout, second)
-	v.expectForecast("记录不足 7 天", "缺货", "[ 盒 0 0 20 片]")
+	v.expectForecast("—", "缺货", "[ 盒 0 0 20 片]")
 	v.advanceDays(25) // 20 tablets in the least period of 7 days
 	v.expectForecast("0 发药次数少，仅供参考", "缺货", "[5 盒 0 0 20 片]")
 	v.advanceDays(6)

@@ -122,6 +122,12 @@ func TestTypedNames(t *testing.T) {
 			if found := c.options(t, optionsInput{SearchText: care.SearchText{Q: typed}}); len(found) > 0 {
 				first, sure = found[0].Label, found[0].Values["doubtful"] == ""
 			}
+			if strings.HasSuffix(first, " 复方") {
+				t.Errorf("the label %q shows the placeholder for a strength", first)
+			}
+			if _, compound := byLabel[first+" 复方"]; compound {
+				first += " 复方"
+			}
 			isRight := slices.Contains(wanted, first)
 			if sure && !isRight && !consistsOf(byLabel[first], substances) {
 				t.Errorf("%s preselects another substance: %s, want %s", typed, first, row[1])

@@ -9,7 +9,7 @@ import (
 // marks say a state to staff.
 var marks = map[State]screen.Mark{
 	Draft:    {Kind: screen.Calm, Text: "未签名", Icon: "pencil"},
-	Second:   {Kind: screen.Warn, Text: "超量，要再次签名"},
+	Second:   {Kind: screen.Warn, Text: "还要再次签名"},
 	Sent:     {Kind: screen.Calm, Text: "待药师审核"},
 	Returned: {Kind: screen.Warn, Text: "药师退回"},
 	Good:     {Kind: screen.Good, Text: "已审核，可以取药"},

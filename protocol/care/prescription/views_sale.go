@@ -1,6 +1,8 @@
 package prescription
 
 import (
+	"strings"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -210,8 +212,14 @@ func salesView() care.View {
 		})
 		for i := range found {
 			s := &found[i].Value
+			names := []string{s.Lines[0].Name}
+			for _, line := range s.Lines[1:] {
+				if line.Type == care.LineMedicine {
+					names = append(names, line.Name)
+				}
+			}
 			p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: screen.Stamp(s.At)}, {Text: s.Lines[0].Name, Href: salePath(found[i].Ref.ID)},
+				{Text: screen.Stamp(s.At)}, {Text: strings.Join(names, " · "), Href: salePath(found[i].Ref.ID)},
 				{Text: care.WordOf(payments, s.Paid)}, {Text: s.Total().Yuan()},
 			}})
 		}

@@ -28,6 +28,7 @@ type stockPage struct {
 	Table  screen.Table
 	Fields []screen.Field // to book in
 
+	TooNew    bool // a medicine has too few days of records for a forecast
 	Shortages screen.Table
 	Receipts  screen.Table
 	After     string // continues the receipts
@@ -116,6 +117,7 @@ func (out *stockPage) list(l *care.Look, p pharmacy, linked bool) error {
 	out.listShortages(all)
 	for _, f := range all {
 		s := f.stock
+		out.TooNew = out.TooNew || f.observed == 0
 		for _, book := range s.books {
 			if p.site != l.Site() && book.At.After(out.AsOf) {
 				out.AsOf = book.At

@@ -54,6 +54,9 @@ func (f *forecast) caveat() string {
 }
 
 func (f *forecast) daysCell() screen.Cell {
+	if f.observed == 0 { // the page explains it once
+		return screen.Cell{Text: "—"}
+	}
 	if !f.hasRate() {
 		return screen.Cell{Note: f.caveat()}
 	}

@@ -87,14 +87,14 @@ func TestAlertsAppearWhileTypingInBrowser(t *testing.T) {
 	shows(t, d.text("[data-further]"), "用药 14 天，超过 7 天", "同类药过敏")
 	d.inspectBoth("excess")
 	d.keys(password)
-	d.follow(d.labelled("开方签名 + 病历签名 + 超量再次签名"))
+	d.follow(d.labelled("开方签名 + 病历签名 + 再次签名"))
 	shows(t, d.text("main"), "本次接诊已签名", "待药师审核")
 
 	d.open("/visit/note/" + string(d.review(line(1, "布洛芬混悬液", 400, 10)).Note))
 	d.inspectBoth("reason-missing")
 	d.keys("行动不便")
 	d.follow(d.labelled("保存，去签名"))
-	d.untilText(signButton, "超量再次签名")
+	d.untilText(signButton, "再次签名")
 }
 
 func TestANoteIsOneFoldedLineInBrowser(t *testing.T) {
@@ -113,7 +113,7 @@ func TestANoteIsOneFoldedLineInBrowser(t *testing.T) {
 	shows(t, d.text("[data-notes]"), "布洛芬", "规则 age-high.nsaid")
 	d.inspect("order-note-open")
 	d.follow(saveButton)
-	shows(t, d.text("main"), "条 · ", "!超量再次签名")
+	shows(t, d.text("main"), "条 · ", "!+ 再次签名")
 	d.inspectBoth("saved-note")
 }
 
