@@ -13,7 +13,7 @@ const maxDaysBeforeReview = 7
 // quantities and fees. A form that repeats an estimate holds the cashier's earlier changes, and a stale one is old news.
 func (r *run) checkProposal(e *event, rx *request) {
 	v := e.visit
-	if v.askedInsurer || e.stale {
+	if slices.Contains(v.askedInsurer, e.user.site) || e.stale {
 		return
 	}
 	proposed := map[string]int{}

@@ -2,6 +2,7 @@ package clinic
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 )
 
@@ -13,9 +14,11 @@ func (r *run) countSale(e *event) {
 	}
 	r.checkProposal(e, v.offeredBy(e.form))
 	v.estimated = e.get("insure") == "ask"
-	if v.askedInsurer = v.estimated; v.estimated {
+	if v.estimated {
+		v.askedInsurer = append(v.askedInsurer, e.user.site)
 		return
 	}
+	v.askedInsurer = slices.DeleteFunc(v.askedInsurer, func(s *site) bool { return s == e.user.site })
 	if len(slips) == 0 {
 		r.fail("money/no-sale", v, "the checkout was accepted, and recorded no sale")
 		return

@@ -76,7 +76,7 @@ type visit struct {
 	tendered      map[string]fen // at counters by method, less what was handed back
 	forgiven      fen            // written off or waived
 	estimated     bool           // the latest press at the checkout asked for an estimate
-	askedInsurer  bool           // for an estimate, since the last sale
+	askedInsurer  []*site        // for an estimate, since their own last sale
 	dressing      bool           // the doctor has ordered one
 	skinTests     int
 	compared      bool // station and county, since its money last changed
