@@ -159,7 +159,9 @@ func orderToJoin(r protocol.Reader, s *Sale) (*Invoice, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !last.totalIsFixed() {
+	// An order with money from the insurer's terminal cannot be claimed, so its pending part would become a debt.
+	endsClaim := s.Paid == SoldTerminal && last.ByPayer().Unclaimed > 0
+	if !last.totalIsFixed() && !endsClaim {
 		return last, nil
 	}
 	return ReadInvoice(r, next.emptyCharge(s.Visit+".b"+ID(strconv.Itoa(len(sales)+1))))

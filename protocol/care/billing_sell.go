@@ -30,6 +30,9 @@ func Sell(d *Deed, id ID, s *Sale, v *Invoice, t Tender) (err error) {
 	if s.Takings, err = t.takings(d, s, v); err != nil {
 		return err
 	}
+	if s.Takings.Insurance > 0 && v.ByPayer().Terminal > 0 { // such an order cannot be claimed
+		return protocol.Refuse("terminal-surplus", "这次就诊还有医保终端的钱没有退。请先办完退款，再记为待医保结算").OnField("paid")
+	}
 	if keepsBooks(d.Roster()) && t.Paid != soldByPhone {
 		if err := v.takeAll(d, s.Takings, t.Settlement); err != nil {
 			return err

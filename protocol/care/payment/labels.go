@@ -50,18 +50,23 @@ func orderMark(v *care.Invoice) *screen.Mark {
 		return &screen.Mark{Kind: screen.Calm, Text: step.Words}
 	case step.State == "" && v.WrittenOff > 0:
 		return &screen.Mark{Kind: screen.Info, Text: "欠的钱不用再交了"}
-	case v.State() == care.OrderPartRefunded && onlyResettled(v):
+	case v.State() == care.OrderPartRefunded && onlyCorrected(v):
 		return orderMarks[care.OrderPaid]
 	}
 	return orderMarks[v.State()]
 }
 
-// onlyResettled reports whether each refund of an order cancels a settlement of the total that is still charged, as a
-// corrected cover does. The patient then got nothing back.
-func onlyResettled(v *care.Invoice) bool {
+// onlyCorrected reports whether the patient got nothing back by an order's refunds. Each then cancels a settlement of
+// the total that is still charged, as a corrected cover does, or reverses a counter's entry that was then made again.
+func onlyCorrected(v *care.Invoice) bool {
 	for _, r := range v.Refunds {
-		ofSameTotal := func(p care.Payment) bool { return p.Number == r.Payment && p.Fen == v.Total()-v.Waived() }
-		if r.Method != care.PayInsurance || !slices.ContainsFunc(v.Payments, ofSameTotal) {
+		resettled := func(p care.Payment) bool {
+			return r.Method == care.PayInsurance && p.Number == r.Payment && p.Fen == v.Total()-v.Waived()
+		}
+		reversed := func(p care.Payment) bool { return p.Number == r.Payment && p.Fen == r.Fen && enteredAt(&p, p.Site) }
+		paidSince := func(p care.Payment) bool { return v.Held(&p) > 0 && !p.Settled.Before(r.At) }
+		reentered := slices.ContainsFunc(v.Payments, reversed) && slices.ContainsFunc(v.Payments, paidSince)
+		if !reentered && !slices.ContainsFunc(v.Payments, resettled) {
 			return false
 		}
 	}

@@ -1,0 +1,158 @@
+package prescription
+
+import (
+	"net/url"
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/payment"
+)
+
+// The buttons of a checkout, with what the cashier types for them.
+const (
+	leavePending = "insure=order"
+	terminalCash = "paid=terminal&settlement=JS0001&copay=1"
+	terminalQR   = terminalCash + "&copayQR=true"
+)
+
+func (v *village) pressed(note care.ID, button string) url.Values {
+	v.t.Helper()
+	entries, err := url.ParseQuery(button)
+	if err != nil {
+		v.t.Fatal(err)
+	}
+	form := v.formOf(note)
+	form.Del("paid")
+	for name := range entries {
+		form[name] = entries[name]
+	}
+	return form
+}
+
+// expectBalance compares a visit's account at the station and at the county.
+func (v *village) expectBalance(note care.ID, want care.Balance) {
+	v.t.Helper()
+	v.Settle()
+	want.Charged = want.Sum()
+	roster := []care.Service{Service(nil, nil)}
+	for _, site := range []*caretest.Site{v.v01, v.county} {
+		site.Look(func(r protocol.Reader) error {
+			account, err := care.ReadAccount(r, roster, note)
+			if err != nil {
+				return err
+			}
+			if got := account.ByPayer(); got != want {
+				v.t.Errorf("the balance is %+v, want %+v", got, want)
+			}
+			return nil
+		})
+	}
+}
+
+// The first day costs 14.00, and the second 4.00.
+func TestAnotherSaleLeavesAPendingClaimPending(t *testing.T) {
+	for _, tc := range []struct {
+		first, second string
+		want          care.Balance
+	}{
+		{leavePending, "paid=cash", care.Balance{Unclaimed: 1400, Cash: 400}},
+		{leavePending, "paid=qr", care.Balance{Unclaimed: 1400, QR: 400}},
+		{leavePending, "paid=account", care.Balance{Unclaimed: 1800}},
+		{leavePending, "paid=free", care.Balance{Unclaimed: 1400}},
+		{leavePending, leavePending, care.Balance{Unclaimed: 1800}},
+		{leavePending, terminalCash, care.Balance{Unclaimed: 1400, Terminal: 300, Cash: 100}},
+		{leavePending, terminalQR, care.Balance{Unclaimed: 1400, Terminal: 300, QR: 100}},
+		{leavePending + "&amount=5", terminalCash, care.Balance{Unclaimed: 900, Terminal: 300, Cash: 600}},
+		{"paid=cash", leavePending, care.Balance{Unclaimed: 400, Cash: 1400}},
+		{"paid=qr", leavePending, care.Balance{Unclaimed: 400, QR: 1400}},
+		{"paid=account", leavePending, care.Balance{Unclaimed: 1800}},
+		{"paid=free", leavePending, care.Balance{Unclaimed: 400}},
+		{terminalCash, leavePending, care.Balance{Unclaimed: 400, Terminal: 1300, Cash: 100}},
+		{terminalQR, leavePending, care.Balance{Unclaimed: 400, Terminal: 1300, QR: 100}},
+	} {
+		t.Run(tc.first+" then "+tc.second, func(t *testing.T) {
+			v := clinic(t)
+			note := v.sellTwoDays(tc.first, tc.second)
+			v.expectBalance(note, tc.want)
+			till := caretest.Show[payment.TillPage](v.v01, doctor, "payment.till", nil).Payers
+			if tc.want.Charged = tc.want.Sum(); till != tc.want {
+				t.Errorf("the close has %+v", till)
+			}
+		})
+	}
+}
+
+func (v *village) sellTwoDays(first, second string) (note care.ID) {
+	v.t.Helper()
+	note, id := v.injections(2)
+	v.mustSubmit(actCheckout, v.pressed(note, first))
+	v.giveDose(id, "ampoule", 1)
+	v.Advance(day)
+	v.mustSubmit(actCheckout, v.pressed(note, second))
+	return note
+}
+
+func TestATerminalSaleLeavesANationalClaimOpen(t *testing.T) {
+	v := insuredClinic(t)
+	note := v.sellTwoDays("insure=later", terminalCash)
+	till := caretest.Show[payment.TillPage](v.v01, doctor, "payment.till", nil).Payers
+	if till != (care.Balance{Charged: 1800, Awaiting: 1400, Terminal: 300, Cash: 100}) {
+		t.Errorf("the close has %+v", till)
+	}
+	// This county cannot send a claim, and says so after the sync.
+	v.expectBalance(note, care.Balance{Unclaimed: 1400, Terminal: 300, Cash: 100})
+}
+
+func TestALaterSaleKeepsARefusedClaim(t *testing.T) {
+	for _, second := range []string{terminalCash, "insure=ask"} {
+		t.Run(second, func(t *testing.T) {
+			v := insuredClinic(t)
+			note, id := v.injections(2)
+			v.mustSubmit(actCheckout, v.pressed(note, "insure=later"))
+			v.expectBalance(note, care.Balance{Unclaimed: 1400})
+			v.giveDose(id, "ampoule", 1)
+			v.Advance(day)
+			v.mustSubmit(actCheckout, v.pressed(note, second))
+			if second == terminalCash {
+				v.expectBalance(note, care.Balance{Unclaimed: 1400, Terminal: 300, Cash: 100})
+				return
+			}
+			if total := v.bill(note).Estimate.Total; total != 1800 {
+				t.Errorf("the estimate is for %d, and not for both days", total)
+			}
+			v.expectBalance(note, care.Balance{Unclaimed: 1400})
+		})
+	}
+}
+
+func TestNothingIsLeftPendingOnAnOrderWithTheTerminalsMoney(t *testing.T) {
+	v := clinic(t)
+	note, _ := v.injections(2)
+	wrong := v.mustSubmit(actCheckout, v.pressed(note, "paid=terminal&settlement=JS0001&copay=0"))
+	v.v01.Do(doctor, "prescription.take-back", Mistake{wrong, "拿错了"})
+	both := leavePending + "&packs=0&pieces=2"
+	_, err := v.submit(actCheckout, v.pressed(note, both))
+	if no, refused := protocol.AsRefusal(err); !refused || no.Code != "terminal-surplus" {
+		t.Fatalf("the sale gives %v", err)
+	}
+	back := payment.TenderInput{Order: billOrder(note), Shown: 150, Refund: true, Paid: care.SoldTerminal}
+	v.v01.Do(doctor, "payment.tender", back)
+	v.mustSubmit(actCheckout, v.pressed(note, both))
+	v.expectBalance(note, care.Balance{Terminal: 1250, Unclaimed: 300})
+}
+
+func TestAReversedEntryIsNoRefund(t *testing.T) {
+	v := clinic(t)
+	note := v.note()
+	v.mustSubmit(actCheckout, v.pressed(note, "paid=account&only=true"))
+	all := payment.Cash{Order: billOrder(note), Shown: 1000}
+	mistake := v.v01.Do(doctor, "payment.cash", all).About.ID
+	v.v01.Do(doctor, "payment.return-cash", payment.CashBack{Order: all.Order, Payment: mistake, Shown: 1000, Void: true})
+	v.v01.Do(doctor, "payment.cash", all)
+	page := caretest.Show[payment.OrderPage](v.v01, doctor, "payment.order", payment.ByOrder{Order: all.Order})
+	if got := page.Status.Title; got != "缴费成功" {
+		t.Errorf("the bill says %s", got)
+	}
+}
