@@ -40,3 +40,19 @@ func TestALecturePlaysAtOnceAndBackReturnsToItsList(t *testing.T) {
 		press(kb.Escape, returned)
 	}
 }
+
+func TestHomePageFitsAndPointsToThePhoneAndKiosk(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs a browser")
+	}
+	server := httptest.NewServer(newChannel(t))
+	t.Cleanup(server.Close)
+	tab := webtest.Browser(t, 1280, 720)
+	for lang, want := range map[string]string{"zh-CN": "请用手机或卫生站的自助机", "en": "use your phone"} {
+		webtest.Open(t, tab, server.URL+"/lang/"+lang)
+		webtest.Await(t, tab, fmt.Sprintf("document.body.innerText.includes(%q)", want))
+		if height := webtest.Eval[int](t, tab, "document.documentElement.scrollHeight"); height > 720 {
+			t.Errorf("the %s page is %d px high", lang, height)
+		}
+	}
+}

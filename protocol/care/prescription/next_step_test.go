@@ -96,7 +96,7 @@ func TestTheStationWhereSheStandsIsListedFirst(t *testing.T) {
 	id := v.reviewed()
 	v.county.Seed(care.OrganisationRef("p1"), "", &care.Organisation{Name: "一心药店"})
 	v.Settle()
-	for at, want := range map[*caretest.Site]string{v.v01: "清溪村卫生站", v.county: "一心药店"} {
+	for at, want := range map[*caretest.Site]string{v.v01: "清溪村卫生站", v.county: "清溪村卫生站"} {
 		tiles := caretest.Show[screen.Pick](at, herself, "prescription.places", placesInput{Prescription: id}).All
 		if tiles[0].Label != want || tiles[0].Main {
 			t.Errorf("the first place is %+v, want %s", tiles[0], want)

@@ -273,7 +273,7 @@ func (k *desk) places() care.View {
 			slices.SortFunc(all, func(a, b care.Found[care.Organisation]) int {
 				return cmp.Or(strings.Compare(a.Value.Name, b.Value.Name), cmp.Compare(a.Ref.ID, b.Ref.ID))
 			})
-			if i := slices.IndexFunc(all, func(o care.Found[care.Organisation]) bool { return o.Value.Site == l.Site() }); i > 0 {
+			if i := slices.IndexFunc(all, func(o care.Found[care.Organisation]) bool { return o.Value.Site == near }); i > 0 {
 				all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 			}
 			for i := range all {

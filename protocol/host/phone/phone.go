@@ -19,7 +19,7 @@ var equipment = []string{
 	"/identity/signin/card",
 	"/exam", "/exam/measure/{what}", "/exam/wait/{session}",
 	"/report/reprint/{report}", "/report/print/{print}", "/printing/{kind}/{id}",
-	"/do/appointment.reprint",
+	"/do/appointment.reprint", "/do/prescription.print",
 }
 
 // signIn lists the kiosk's pages in whose place the phone's host serves its own.
