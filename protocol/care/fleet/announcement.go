@@ -134,6 +134,23 @@ func acknowledge(role care.Role) care.Action {
 	})
 }
 
+// acknowledgePackage closes the actor's own task about a package. The other administrators keep theirs.
+func acknowledgePackage(d *care.Deed, version string) error {
+	all, err := care.All[Announcement](d, protocol.Query{Kind: KindAnnouncement, Index: "all"})
+	if err != nil {
+		return err
+	}
+	for _, a := range all {
+		if a.Value.Event != newPackage || a.Value.Subject != version {
+			continue
+		}
+		if err := announcementTask.Close(d, announcementTaskID(a.Ref.ID, d.Actor.ID), "acknowledged"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 type takenTask struct {
 	Task care.ID `json:"task"`
 }

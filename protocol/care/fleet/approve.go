@@ -33,8 +33,10 @@ func approve() care.Action {
 			return err
 		}
 		r.Approver = d.Actor.ID
-		_, err = care.Write(d, protocol.Draft{Ref: rec.Ref, Scopes: published}, &r)
-		return err
+		if _, err := care.Write(d, protocol.Draft{Ref: rec.Ref, Scopes: published}, &r); err != nil {
+			return err
+		}
+		return acknowledgePackage(d, string(in.Version))
 	})
 }
 

@@ -83,6 +83,10 @@ func TestEachAdministratorAcknowledgesAPackageAlone(t *testing.T) {
 	if got := untold(); !slices.Equal(got, []care.ID{"e02", "o02"}) {
 		t.Errorf("after one acknowledged, tasks for %v", got)
 	}
+	c.Do(care.Actor{ID: "e02", Role: care.Security, Assurance: 2}, "fleet.approve", Approval{"1.5.0"})
+	if got := untold(); !slices.Equal(got, []care.ID{"o02"}) {
+		t.Errorf("after the approval, tasks for %v", got)
+	}
 }
 
 func TestANewAdministratorIsAnnounced(t *testing.T) {

@@ -18,8 +18,9 @@ func Service(roster []care.Service) care.Service {
 		Name: "privacy", Title: "个人信息保护", Screens: screens, Kinds: kinds(), Pages: pages(), Chores: chores(all, roster), Start: atStart, Accounts: accounts,
 		Actions: []care.Action{all.ask(), answer(), makeCopy(), overdue(), all.leave(), hold(), all.propose(), all.destroy(), all.carryOn(), sweep(), openSpecial(roster), tie(), extract(), approveExtract(),
 			handOver(), register(), assess(), admit(), withdraw(), endUse(), partnerDue(), setOfficer(), compareTables(), approveTables(), recordBaseline()},
-		Reactions:   []care.Reaction{stopAll(), keepClosed(), recheckTables()},
-		Contributes: []care.Contribution{editForms, taskTypes, closures, care.WorkCounts{Count: openRequests}},
+		Reactions: []care.Reaction{stopAll(), keepClosed(), recheckTables()},
+		Contributes: []care.Contribution{editForms, taskTypes, closures, care.WorkCounts{Count: openRequests},
+			care.WorkCounts{Count: usesAwaitingApproval, HomeOnly: true}},
 	}
 	s.Views = []care.View{notice(), children(), automatic(), mine(), all.askForm(), all.copyPage(), all.copyFile(), all.copyPaper(), requests(), requestPage(), all.ledger(), all.ledgerOf(), all.over(),
 		registerPage(roster), purposesPage(), sharing(roster), tablesPage(), specialForm(), tieForm(), openings(), researchPage(), extractPage(), extractFile(),

@@ -111,12 +111,16 @@ func useRows(id care.ID, u *care.Use, now time.Time, decides bool) (out []screen
 	by, _ := groundName(u.Ground)
 	for i, t := range slices.Backward(u.Terms) {
 		mark, button := termMark(&t, now), []screen.Button(nil)
-		if newest := i == len(u.Terms)-1; newest && decides && !t.Assessed.IsZero() && t.Since.IsZero() && t.Ended.IsZero() {
+		if newest := i == len(u.Terms)-1; newest && decides && awaitsApproval(&t) {
 			button = []screen.Button{{Label: "批准", Action: "/do/privacy.admit", Fields: []screen.Hidden{{Name: "use", Value: string(id)}, {Name: "next", Value: "/privacy/register"}}}}
 		}
 		out = append(out, screen.Row{Cells: []screen.Cell{{Text: u.Title, Note: t.Contract}, {Text: u.Data, Note: u.Why}, {Text: by}, {Text: t.Until}, {Mark: &mark, Note: t.Words}, {Text: t.Risk, Note: t.Measures}, {Buttons: button}}})
 	}
 	return out
+}
+
+func awaitsApproval(t *care.Term) bool {
+	return !t.Assessed.IsZero() && t.Since.IsZero() && t.Ended.IsZero()
 }
 
 func termMark(t *care.Term, now time.Time) screen.Mark {
