@@ -29,7 +29,7 @@ func TestAVillagerFindsTheirWayFromTheFirstPageToASlip(t *testing.T) {
 	wants(t, "days", days, "1月14日", "何样本", "还剩 2 个号", "/appointment/session/"+string(session))
 	wants(t, "sessions", b.open(c.v01, k, visitor, "/appointment/departments/{department}/{date}", ChooseInput{Department: medicine, Date: monday}), "副主任医师", "挂号费 5.00 元")
 	times := b.open(c.v01, k, visitor, "/appointment/session/{session}", ChooseInput{Session: session})
-	wants(t, "times", times, "上午 8:40", "现在可以约", "要医院确认", "/appointment/slot/"+string(mine))
+	wants(t, "times", times, "上午 8:40", "现在可以约", "申请后确认", "/appointment/slot/"+string(mine))
 
 	c.v01.ShowRefused("role", visitor, "appointment.offer", OfferInput{Slot: mine}) // the host sends them to sign in
 	check := b.open(c.v01, k, me, "/appointment/slot/{slot}", OfferInput{Slot: mine})
