@@ -41,14 +41,17 @@ func (k *desk) atDesk() care.View {
 	return care.Show(care.View{Name: "prescription.counter", Roles: counters, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in Question) (CounterPage, error) {
 		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫描或输入凭条上的取药码", Value: in.Code, MaxLength: 120, Width: 24}}
 		if number := strings.TrimSpace(normal.Text(in.Code)); len(number) == 0 || len(number) == len(PickupNumber("-")) {
-			codes, err := out.waiting(l, number)
+			waiting, err := out.waiting(l, number)
 			if err != nil {
 				return out, err
 			}
-			if number == "" || len(codes) != 1 {
+			if number == "" || len(waiting) != 1 {
+				for i := range waiting { // only a list offers people: an opened prescription needs its patient banner
+					l.Offers(waiting[i].choice.Person)
+				}
 				return out, errors.Join(out.remainders(l, number), out.done(l))
 			}
-			in.Code = codes[0]
+			in.Code, out.Wait = waiting[0].code, screen.Table{}
 		}
 		b, err := k.counterDraft(l, l.Actor, in.Code)
 		if err != nil {
@@ -124,8 +127,8 @@ func (p *CounterPage) remainders(l *care.Look, number string) error {
 	return err
 }
 
-// waiting lists who chose this place and has not come yet: all, or those with a pick-up number. It returns their codes.
-func (p *CounterPage) waiting(l *care.Look, number string) (codes []string, _ error) {
+// waiting lists who chose this place and has not come yet: all, or those with a pick-up number.
+func (p *CounterPage) waiting(l *care.Look, number string) (listed []counter, _ error) {
 	p.Wait = screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"}}
 	held, err := care.All[Right](l, protocol.Query{Kind: KindRight, Index: "holder", Match: []string{string(l.Site()), "no"}, From: l.Now()})
 	if err != nil {
@@ -145,11 +148,10 @@ func (p *CounterPage) waiting(l *care.Look, number string) (codes []string, _ er
 		if p.Wait.Capped = len(p.Wait.Rows) == mostHere; p.Wait.Capped {
 			break
 		}
-		l.Offers(t.choice.Person)
-		codes = append(codes, t.code)
+		listed = append(listed, t)
 		p.Wait.Rows = append(p.Wait.Rows, screen.Row{Cells: []screen.Cell{{Text: t.sheet.Name, Note: PickupNumber(t.code)}, {Text: dayOf(t.sheet.Until.AddDate(0, 0, -1))}, {Buttons: []screen.Button{{Label: "发药", Icon: "pill", Href: "/prescription/counter?code=" + t.code}}}}})
 	}
-	return codes, nil
+	return listed, nil
 }
 
 // dispensedHere lists today's dispensings, newest first: a station's, or in the county the user's own.
