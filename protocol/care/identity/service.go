@@ -74,7 +74,7 @@ func kioskPages() []care.Page {
 
 func officePages() []care.Page {
 	search := &care.Entry{Group: care.MenuPatients, Icon: "search", Label: "居民档案", Order: 10}
-	search.Detail = "健康档案。老年人年度体检：在居民档案的“检查申请”里开单"
+	search.Detail = "健康档案。检查和老年人年度体检：村医在居民档案的“检查申请”里开单，县级医生在本院系统开单"
 	word := &care.Entry{Group: care.MenuAccount, Icon: "key-round", Label: "修改密码", Order: 95}
 	factor := &care.Entry{Group: care.MenuAccount, Icon: "smartphone", Label: "动态口令", Order: 96}
 	computer := &care.Entry{Group: care.MenuAccount, Icon: "shield-check", Label: "本机口令", Order: 97}
