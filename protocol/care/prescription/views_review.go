@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
 )
 
@@ -190,4 +191,15 @@ func (c *Case) currentMedicines(l *care.Look) (out []care.ToldLine, _ error) {
 		out = append(out, care.ToldLine{Name: t.Name, Value: strings.ReplaceAll(dose, " ", "") + " " + t.FrequencyLabel()})
 	}
 	return out, nil
+}
+
+// Returned gives the pharmacist's reason for each returned prescription that the form changes.
+func (f *OrderForm) Returned() []screen.Notice { return f.returned }
+
+func (f *OrderForm) addReturned(edited ...*Case) {
+	for _, c := range edited {
+		if c.State == Returned {
+			f.returned = append(f.returned, *c.next(protocol.HeldBy))
+		}
+	}
 }

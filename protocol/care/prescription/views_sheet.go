@@ -191,7 +191,7 @@ func (k *desk) sheetOf(l *care.Look, in oneInput) (SheetPage, error) {
 
 // showDaysLeft tells prescriber and reviewer how long the last supply of each medicine lasts.
 func (p *SheetPage) showDaysLeft(l *care.Look, c *Case) error {
-	if c.State != Draft && c.State != Second && c.State != Sent {
+	if c.State != Draft && c.State != Second && c.State != Sent && c.State != Returned {
 		return nil
 	}
 	consented, err := l.MayShow(c.Person, care.ConsentHealth)

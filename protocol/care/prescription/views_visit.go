@@ -34,6 +34,8 @@ type OrderForm struct {
 	Closed  bool     // the patient has died or left the county
 	Checked bool     // alerts are shown while the order is typed, which needs the patient's consent
 	Remote  bool     // an online consultation, which offers no infusion
+
+	returned []screen.Notice
 }
 
 // FormStart says what the form opens with, where that is not the visit's unsigned drafts.
@@ -257,6 +259,7 @@ func (f *OrderForm) addSaved(l *care.Look, k *desk, wanted care.ID, current, for
 		sheet.hideTestWait()
 		f.Saved = append(f.Saved, sheet)
 	}
+	f.addReturned(current, formula)
 	if current.ID != "" {
 		f.ID, f.Revision = current.ID, current.Rec.Head().String()
 	}

@@ -3,6 +3,7 @@ package visit_test
 import (
 	"fmt"
 	"net/url"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -194,4 +195,39 @@ func TestARenewedDripKeepsItsGroupAndRate(t *testing.T) {
 		got = append(got, fmt.Sprintf("%s %d %d", row.Medicine, row.Group, row.Rate))
 	}
 	shows(t, fmt.Sprint(got), "[saline 1 50 ambroxol-iv 1 50 penicillin 2 0]")
+}
+
+func TestCorrectingAReturnedPrescriptionShowsTheReasonAndWhatIsLeft(t *testing.T) {
+	const reason, left = "剂量偏小请核对", "上次的药还够 3 天"
+	c := newClinic(t)
+	c.longTerm()
+	c.certify()
+	page := c.review("rx.renew=" + url.QueryEscape(c.renewable()[0].Key))
+	id, path := orderForm(page).ID, "/visit/note/"+string(page.Note)
+	c.signVisit(page.Note)
+	c.Settle()
+	reviewer := care.Actor{ID: "reviewer", Role: care.Pharmacist}
+	c.employ(reviewer, "c1", false)
+	c.County().Do(reviewer, "prescription.return", map[string]any{"prescription": id, "why": reason})
+	c.Settle()
+	shows(t, c.get(care.Desk, doctor, path), reason, `href="#edit"`, "!还不能签名")
+	above, below, _ := strings.Cut(c.get(care.Desk, doctor, path+"?open=true&edit="+string(id)), `name="rx.1.medicine"`)
+	shows(t, above, reason)
+	shows(t, below, left, "!还不能签名")
+
+	draft := url.Values{"note": {string(page.Note)}, "prescription": {string(id)}, "rx.asked": {"true"}, "rx.where": {"here"}}
+	draft.Set("rx.valid", "1")
+	draft.Set("rx.why", "血压未达标，加量")
+	draft.Set("revision", orderForm(c.visitPage(page.Note)).Revision)
+	_, err := c.submit("prescription.compose", draft.Encode()+line(1, "苯磺酸氨氯地平片", 10, 7))
+	c.must(err)
+	if no := batchOf(c.visitPage(page.Note)).Blocked; no != nil {
+		t.Fatalf("the corrected version cannot be signed: %+v", *no)
+	}
+	shows(t, c.get(care.Desk, doctor, path), left, "签名密码", "!"+reason)
+	c.signVisit(page.Note)
+	c.Settle()
+	shows(t, c.get(care.Desk, doctor, path), left)
+	sheet := caretest.Show[prescription.SheetPage](c.County(), reviewer, "prescription.sheet", map[string]any{"prescription": id})
+	shows(t, fmt.Sprint(sheet.Rows[0].Said), "上次的药还够")
 }

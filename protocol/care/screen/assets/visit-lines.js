@@ -262,7 +262,7 @@
     () => box.checked,
     () => {
       const [was, days] = [Object.fromEntries(new URLSearchParams(box.dataset.quote)), field('rx.days').value];
-      return days && days !== was.days ? { ...was, days, packs: '', quantity: '' } : was;
+      return box.checked && days && days !== was.days ? { ...was, days, packs: '', quantity: '' } : was;
     },
   ));
 
