@@ -63,6 +63,7 @@ type OrderPage struct {
 	Tender     *care.TenderForm
 	CashBack   []CashEntry
 	Refundable care.Fen // for finance staff
+	RefundNote string   // zh-CN: what the refund leaves as it is
 	Buttons    []screen.Button
 	Back       *screen.Button // to the consultation or prescription that was paid for
 	Printed    *screen.Notice // the latest receipt at the station's printer
@@ -265,6 +266,9 @@ func (p *OrderPage) addLinks(l *care.Look, v *care.Invoice) {
 		}
 	case officer:
 		p.Refundable = v.Paid
+		if underWay := !v.Closed && !v.Delivered; v.About.Kind == onlineCase && underWay {
+			p.RefundNote = "退款不会结束问诊，它仍在医生的队列里。患者不想再问的，请申请人在问诊页取消，费用会自动退回。"
+		}
 	case l.Actor.Role == care.Doctor && v.About.Kind == care.KindBill && v.SoldAt == l.Site():
 		p.Buttons = append(p.Buttons,
 			screen.Button{Label: "返回就诊", Icon: "file-text", Href: "/visit/note/" + string(v.Visit)},
