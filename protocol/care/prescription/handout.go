@@ -291,7 +291,7 @@ func atCounter(r protocol.Reader, who protocol.Actor, typed string) (t counter, 
 		return t, err
 	}
 	if t.choice, _, err = care.Read[Choice](r, choiceRef(t.right.Prescription)); errors.Is(err, protocol.ErrNotFound) {
-		return t, protocol.Refuse("not-chosen", "本人尚未选择到哪里取药，请在自助机上选，或由医生代选")
+		return t, protocol.Refuse("not-chosen", "本人尚未选择到哪里取药。请本人在手机或自助机上选，或请村医在处方页代选")
 	}
 	if err != nil {
 		return t, err
@@ -331,7 +331,7 @@ func (t *counter) place(r protocol.Reader, who protocol.Actor) error {
 	}
 	own, err := employer(r, who.ID)
 	if err == nil && own != t.choice.Place {
-		err = protocol.Refuse("elsewhere", "本人选的取药地点不在这里。要在这里取，请本人在自助机上改选，或由医生代选")
+		err = protocol.Refuse("elsewhere", "本人选的取药地点不在这里。要在这里取，请本人在手机或自助机上改选，或请村医代选")
 	}
 	return err
 }

@@ -107,7 +107,7 @@ func (t *Right) usable(r protocol.Reader) error {
 	}
 	switch t.Use(r, t.Until) {
 	case custody.Elsewhere:
-		return protocol.Refuse("elsewhere", "本人选的取药地点不在这里。要在这里取，请本人在自助机上改选，或由医生代选")
+		return protocol.Refuse("elsewhere", "本人选的取药地点不在这里。要在这里取，请本人在手机或自助机上改选，或请村医代选")
 	case custody.Frozen:
 		return protocol.Refuse("custody-frozen", "县里刚从备份恢复，正在和各村站核对，请稍后再试")
 	case custody.ClockSuspect:
