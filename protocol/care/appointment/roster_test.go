@@ -321,3 +321,14 @@ func TestThePatternFormStartsFromTheWeekOnScreen(t *testing.T) {
 		}
 	}
 }
+
+func TestSavingAPatternReturnsToTheSpanThatItCameFrom(t *testing.T) {
+	c := rostered(t)
+	for sent, want := range map[string]string{"week": "week", "month": "month", "": "month"} {
+		q := patternQuery{patternInput: mornings("2030-02-04", "2030-02-10", "1"), Span: sent, Preview: true}
+		p := caretest.Show[patternPage](c.office, planner, "appointment.templates", q)
+		if p.Form.Next != rosterPath+"?span="+want+"&date=2030-02-04" || !strings.Contains(p.Edit, "span="+want) {
+			t.Errorf("from %q, saving leads to %s and editing to %s", sent, p.Form.Next, p.Edit)
+		}
+	}
+}

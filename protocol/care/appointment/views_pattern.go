@@ -20,6 +20,7 @@ type patternPage struct {
 	Diff    *patternDiff
 	Doctor  names
 	Edit    string // the form again, as it was sent
+	Span    string // of the roster that saving returns to
 	refusal *protocol.Refusal
 }
 
@@ -41,6 +42,7 @@ type patternQuery struct {
 var templatePage = care.Show(care.View{
 	Name: "appointment.templates", Roles: schedulers, Purpose: care.ForOperations,
 }, func(l *care.Look, in patternQuery) (out patternPage, err error) {
+	out.Span = either(in.Span == "week", "week", "month")
 	if in.First == "" && !in.Preview {
 		if err := in.prefill(l); err != nil {
 			return out, err
@@ -130,8 +132,8 @@ func (page *patternPage) preview(r protocol.Reader, in patternInput) error {
 	for _, f := range page.Form.Fields {
 		values.Set(f.Name, f.Value)
 	}
-	page.Diff, page.Edit = &diff, "/appointment/templates?"+values.Encode()
-	page.Form = FormPart{Next: "/appointment/schedules?span=month&date=" + p.First}
+	page.Diff, page.Edit = &diff, "/appointment/templates?span="+page.Span+"&"+values.Encode()
+	page.Form = FormPart{Next: rosterPath + "?span=" + page.Span + "&date=" + p.First}
 	values.Set("affected", strconv.Itoa(diff.Cancels+diff.Bookings))
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		for _, value := range values[name] {
