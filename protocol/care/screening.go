@@ -19,7 +19,6 @@ type Complaint struct {
 	NoRecords bool     `json:"noRecords,omitzero"` // diagnoses, medicines and readings are not used
 	Screen    bool     `json:"screen,omitzero"`    // the danger screen comes before the result
 	Worse     bool     `json:"worse,omitzero"`     // marked so in a form, so earlier answers do not hold
-	Own       bool     `json:"own,omitzero"`       // taken as the writer's own, so WhoQuestion asks only about pregnancy
 	Answers   []Reply  `json:"answers,omitempty"`
 }
 

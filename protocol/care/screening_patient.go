@@ -1,9 +1,7 @@
 package care
 
 import (
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -44,42 +42,6 @@ func (c Complaint) AboutAnother(r protocol.Reader, person ID, at time.Time) (boo
 func patientAt(r protocol.Reader, person ID, at time.Time) (clinical.Patient, error) {
 	p, err := ReadOrNone[Person](r, ResidentRef(person))
 	return clinical.Patient{Age: clinical.AgeAt(p.Birth, at.In(Zone)), Sex: clinical.ParseSex(p.Sex)}, err
-}
-
-// furtherPeople completes otherPeople with children, ages and asking on somebody's behalf. A false match only asks.
-var furtherPeople = regexp.MustCompile(`(?i)[孩娃宝婴儿仔崽囡妞爹娘姥婆婶甥嫲岁孕]|细[路佬]|丫头|闺女|小子|学生|外公|阿公|对象|亲[戚人属]|家属|` +
-	`老[人头太汉]|[病别有]人|患者|[替帮代给].{0,4}(问|咨询)|[月天周]大|满月|出生|尿布|` +
-	`\b(bb|baby|child|kid|boy|girl|toddler|grand\w+|partner|his|her|old)\b`)
-
-// notPeople removes the common words in which 他 is no pronoun.
-var notPeople = strings.NewReplacer("他汀", "", "其他", "")
-
-// AssumePatient answers WhoQuestion for a resident who has sent a form that named them as its patient. It leaves the
-// question open if the form's text may speak of another person, or if the resident has lately asked about somebody else.
-// For a woman of fertile age it stays open as a question about pregnancy.
-func (d *Deed) AssumePatient(person ID, c *Complaint, formText string) error {
-	text := notPeople.Replace(formText)
-	mentionsAnother := otherPeople.MatchString(text) || furtherPeople.MatchString(text)
-	if mentionsAnother || d.Actor.ID != person {
-		return nil
-	}
-	patient, err := patientAt(d, person, d.Now())
-	if err != nil {
-		return err
-	}
-	recent, err := RecentScreenings(d, person)
-	if err != nil {
-		return err
-	}
-	aboutAnother := func(s Found[Screening]) bool { return s.Value.Complaint.who().Value == triage.Yes }
-	switch {
-	case slices.ContainsFunc(recent, aboutAnother):
-	case mayBeOneOf(triage.Maternal, patient):
-		c.Own = true
-	default:
-		c.Answers = append(c.Answers, Reply{Question: WhoQuestion, Value: triage.No, Wording: assumedWording})
-	}
-	return nil
 }
 
 // OtherPatient gives the screening that says that one of a person's records is about somebody else, or "".

@@ -33,9 +33,6 @@ type Prompt struct {
 	OfSession bool // the complaint is stored under the session's patient
 }
 
-// AsksWho reports whether the answers are people.
-func (p *Prompt) AsksWho() bool { return p.Question == WhoQuestion && p.Wording != maternalWording }
-
 // PromptOption is one answer.
 type PromptOption struct {
 	Picture string
@@ -63,11 +60,6 @@ func signTiles(tiles []*triage.Tile) (out []SignTile) {
 func (c Complaint) Prompt(open Reply, tiles []SignTile, action string, fields ...screen.Hidden) *Prompt {
 	p := &Prompt{Question: open.Question, Wording: open.Wording, Action: action}
 	switch {
-	case open.Wording == maternalWording:
-		p.Options = []PromptOption{
-			{Picture: "maternal", Label: answerTexts[triage.Yes], Value: triage.Yes, Choice: string(triage.Maternal)},
-			{Picture: "no", Label: answerTexts[triage.No], Value: triage.No},
-		}
 	case open.Question == WhoQuestion && c.who().Question == otherAnswer:
 		p.Options = groupOptions()
 	case open.Question == WhoQuestion:
@@ -109,7 +101,7 @@ func groupOptions() (out []PromptOption) {
 // say that she is pregnant, since few pregnancies are in the chart.
 func (s *Screening) Prompt(l *Look, id ID, open Reply, action string, fields ...screen.Hidden) (*Prompt, error) {
 	p := s.Complaint.Prompt(open, s.Tiles, action, fields...)
-	if !p.AsksWho() || s.Complaint.unregistered() {
+	if open.Question != WhoQuestion || s.Complaint.unregistered() {
 		return p, nil
 	}
 	patient, err := patientAt(l, s.Person, l.Now())

@@ -19,14 +19,12 @@ const (
 
 var (
 	whoWording       = triage.Text{ZH: "是谁不舒服？", EN: "Who is ill?"}
-	maternalWording  = triage.Text{ZH: "您怀孕了，或者生完孩子不到 6 周吗？", EN: "Are you pregnant, or within 6 weeks of giving birth?"}
 	groupWording     = triage.Text{ZH: "不舒服的人是哪一种？", EN: "Which of these is the person who is ill?"}
 	signsWording     = triage.Text{ZH: "有没有下面的情况？", EN: "Is any of these happening?"}
 	moreSignsWording = triage.Text{ZH: "还有别的情况吗？", EN: "Is any other of these happening?"}
 
 	// As a clinician reads an answer without a choice.
 	otherPersonWording = triage.Text{ZH: "是替别人问的吗？", EN: "Is it about somebody else?"}
-	assumedWording     = triage.Text{ZH: "是替别人问的吗？（未询问，按表单的就诊人）", EN: "Is it about somebody else? (not asked: as in the form)"}
 	noSignsWording     = triage.Text{ZH: "有（其他）危险征象吗？", EN: "Any (other) danger sign?"}
 	recalledWording    = triage.Text{ZH: "有（其他）危险征象吗？（沿用此前的回答）", EN: "Any (other) danger sign? (answered earlier)"}
 )
@@ -110,8 +108,6 @@ func (c Complaint) Open(r triage.Result) Reply {
 	switch {
 	case r.Urgency == triage.Emergency, !c.Screen, asked.Question == triage.NowQuestion:
 		return asked
-	case c.last(WhoQuestion) < 0 && c.Own:
-		return Reply{Question: WhoQuestion, Wording: maternalWording}
 	case c.last(WhoQuestion) < 0:
 		return Reply{Question: WhoQuestion, Wording: whoWording}
 	case c.who().Question == otherAnswer:
@@ -142,7 +138,6 @@ func (c *Complaint) Add(r Reply, choice string, tiles []*triage.Tile) bool {
 		if choice != "" || answerTexts[r.Value].ZH == "" {
 			return false
 		}
-	case choice == "" && r.Value == triage.No && r.Wording == maternalWording:
 	case choice == "" && answerTexts[r.Value].ZH != "":
 		if r.Wording = noSignsWording; r.Question == WhoQuestion {
 			r.Wording = otherPersonWording

@@ -47,6 +47,7 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.press("下一步")
 	kiosk.press("下一步")
 	kiosk.follow("提交问诊")
+	kiosk.follow("我自己")
 	kiosk.follow("都没有")
 	kiosk.says("Cough for <b>three</b> days")
 	return kiosk.caseID()
@@ -171,9 +172,7 @@ func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 	}
 	phone.press("下一步")
 	phone.follow("提交问诊")
-	phone.says("您怀孕了")
-	phone.judge("pregnancy")
-	phone.follow("没有，不是")
+	phone.follow("我自己")
 	phone.follow("都没有")
 	phone.says("这两天咳嗽")
 	phone.until("!document.body.innerText.includes('未读')") // it is unpaid

@@ -65,9 +65,7 @@ func (c *Case) open(d *care.Deed, entries ...Entry) error {
 	if err := c.save(d); err != nil {
 		return err
 	}
-	var text strings.Builder
 	for _, e := range entries {
-		text.WriteString(e.Text + "\n")
 		if err := c.post(d, e); err != nil {
 			return err
 		}
@@ -77,11 +75,6 @@ func (c *Case) open(d *care.Deed, entries ...Entry) error {
 	}
 	u.complaint.Screen = d.Actor.Role == care.Resident && (c.Type == Question || c.Type == Renewal && c.Urgent)
 	u.complaint.Worse = c.Urgent
-	if len(u.Symptoms) > 0 || c.Type == Renewal { // a recording or a photo alone may be anybody's
-		if err := d.AssumePatient(c.Person, &u.complaint, text.String()); err != nil {
-			return err
-		}
-	}
 	return u.store(d, c)
 }
 

@@ -1,7 +1,6 @@
 package consult_test
 
 import (
-	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -92,62 +91,16 @@ func TestAnAcceptedQuestionIsNotWithdrawn(t *testing.T) {
 	f.expect(id, consult.Active, "")
 }
 
-func TestWhoIsIllIsAskedOnlyInDoubt(t *testing.T) {
-	const old, fertile = "1955-03-07", "2000-01-01"
-	for name, c := range map[string]struct {
-		birth             string
-		in                form
-		proxy, askedOther bool
-		want              string
-	}{
-		"own complaint":      {birth: old, in: form{"text": "我咳嗽三天"}, want: care.SignsQuestion},
-		"a statin":           {birth: old, in: form{"history": "阿托伐他汀钙片、替米沙坦片"}, want: care.SignsQuestion},
-		"a relative":         {birth: old, in: form{"text": "我爹咳嗽三天"}, want: care.WhoQuestion},
-		"a child":            {birth: old, in: form{"text": "孩子咳嗽三天"}, want: care.WhoQuestion},
-		"an age":             {birth: old, in: form{"text": "三岁，咳嗽三天"}, want: care.WhoQuestion},
-		"in the history":     {birth: old, in: form{"history": "他有哮喘"}, want: care.WhoQuestion},
-		"no symptom":         {birth: old, in: form{"text": "请看看这张照片", "photo": photo}, want: care.WhoQuestion},
-		"may be pregnant":    {birth: fertile, in: form{}, want: care.WhoQuestion},
-		"written by a proxy": {birth: old, in: form{}, proxy: true, want: care.WhoQuestion},
-		"after another's":    {birth: old, in: form{}, askedOther: true, want: care.WhoQuestion},
-	} {
+// A carer's text need not mention the person who is ill.
+func TestEveryChannelAsksWhoIsIllOfATextThatNamesNobody(t *testing.T) {
+	for name := range setUp(t).channels() {
 		t.Run(name, func(t *testing.T) {
 			f := setUp(t)
-			writer := f.register("berta", c.birth)
-			c.in["person"] = writer.ID
-			if c.proxy {
-				writer = f.station.MayActFor(patient.ID, writer.ID)
-			}
-			if c.askedOther {
-				earlier := f.channels()["triage"](writer, "拉肚子").Asks
-				f.station.Do(writer, "triage.confirm", form{"id": earlier, "question": "who", "value": "yes", "choice": "other"})
-			}
-			asked := f.station.Do(writer, "consult.ask", request(c.in))
-			page := caretest.Show[triage.ConfirmPage](f.station, writer, "triage.question", form{"id": asked.Asks})
-			if page.Question != c.want {
-				t.Errorf("the first question is %q, want %q", page.Question, c.want)
+			asked := f.channels()[name](patient, "发烧两天")
+			page := caretest.Show[triage.ConfirmPage](f.station, patient, "triage.question", form{"id": asked.Asks})
+			if page.Question != care.WhoQuestion {
+				t.Errorf("the first question is %q", page.Question)
 			}
 		})
-	}
-}
-
-func TestAWomanWhoWritesForHerselfIsAskedOnlyAboutPregnancy(t *testing.T) {
-	for answer, want := range []string{"产后", "怀孕了"} {
-		f := setUp(t)
-		writer := f.register("berta", "2000-01-01")
-		asked := f.station.Do(writer, "consult.ask", request(form{"person": writer.ID}))
-		question := func() triage.ConfirmPage {
-			return caretest.Show[triage.ConfirmPage](f.station, writer, "triage.question", form{"id": asked.Asks})
-		}
-		p := question().Prompt
-		if p.AsksWho() || len(p.Options) != 2 || !strings.Contains(p.Wording.ZH, "怀孕") {
-			t.Fatalf("she is asked %+v", p)
-		}
-		o := p.Options[answer]
-		f.station.Do(writer, "triage.confirm", form{"id": asked.Asks, "question": p.Question, "value": o.Value, "choice": o.Choice})
-		next := question()
-		if next.Question != care.SignsQuestion || !strings.Contains(next.Complaint.Answers[0].Wording.ZH, want) {
-			t.Errorf("after %s: %q, with %+v on record", o.Label.ZH, next.Question, next.Complaint.Answers)
-		}
 	}
 }

@@ -52,9 +52,6 @@ func (f *fixture) outcome(who care.Actor, answer care.Answer, yes int) (out stri
 	for n := 0; answer.Asks != ""; n++ {
 		id, value, choice := answer.Asks, "no", ""
 		question := caretest.Show[triage.ConfirmPage](f.station, who, "triage.question", form{"id": id}).Question
-		if n == 0 && question == care.SignsQuestion { // a consultation assumed the first answer, which is given anew
-			question = care.WhoQuestion
-		}
 		if out += question + " "; n == yes {
 			value, choice = "yes", map[string]string{care.WhoQuestion: "child", care.SignsQuestion: "exposure"}[question]
 		}
