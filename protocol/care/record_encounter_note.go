@@ -1,5 +1,12 @@
 package care
 
+import (
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/clinical"
+)
+
 // NoteText is what a doctor writes in a visit note. Each text has a row in NoteSections.
 type NoteText struct {
 	First     bool   `json:"first,omitzero"`             // 初诊: the past history is required
@@ -149,4 +156,21 @@ func (t *NoteText) Lines() (out []Line) {
 		}
 	}
 	return out
+}
+
+// CheckAllergies refuses a drug allergy that the other sections, or the patient's own words, state and the allergy
+// history omits. The banner and the prescribing checks read only that history.
+func (t *NoteText) CheckAllergies(said ...string) error {
+	for _, s := range NoteSections {
+		if s.Safety == ReadAsNarrative || s.Safety == ReadAsProblems {
+			said = append(said, *s.Text(t))
+		}
+	}
+	omitted := clinical.Drugs().OmittedAllergens(strings.Join(said, "。"), t.Allergies)
+	if len(omitted) == 0 {
+		return nil
+	}
+	const words = "病历或对话里提到%s过敏，过敏史里却没有。请补上；核实后不属实的，在过敏史里加写“否认%s过敏”"
+	names := strings.Join(omitted, "、")
+	return protocol.Refuse("allergy-omitted", words, names, names).OnField("allergies")
 }

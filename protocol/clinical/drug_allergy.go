@@ -50,12 +50,8 @@ func (f *Formulary) ReadAllergies(text string, products *ProductNames) AllergyHi
 	if products != nil {
 		extra = &products.lexicon
 	}
-	words := f.history.scan(allergyEllipsis.ReplaceAllString(text, "青霉素、$1"), extra)
-	roles := make([]byte, len(words))
-	for i, w := range words {
-		roles[i] = w.role
-	}
-	joined := allergyListComma.ReplaceAllLiteralString(string(roles), "NDCKG")
+	words := f.scanAllergies(text, extra)
+	joined := allergyListComma.ReplaceAllLiteralString(rolesOf(words), "NDCKG")
 	clauses := strings.Split(joined, string(roleBreak))
 	for i := len(clauses) - 1; i >= 0; i-- {
 		if !strings.Contains(clauses[i], "A") || !allergyContradicted(clauses[i+1:]) {
@@ -65,10 +61,7 @@ func (f *Formulary) ReadAllergies(text string, products *ProductNames) AllergyHi
 	var h AllergyHistory
 	left := strings.Join(clauses, string(roleBreak))
 	for i, w := range words {
-		// In 头孢类抗生素 the second word only describes the first.
-		describes := i > 0 && left[i-1] == roleAllergen && slices.ContainsFunc(w.codes, f.isAllergyGroup) &&
-			f.narrows(words[i-1].codes, w.codes[0])
-		if left[i] == roleAllergen && !describes {
+		if left[i] == roleAllergen && !f.describesPrevious(words, left, i) {
 			h.Allergens = append(h.Allergens, w.codes...)
 		}
 	}
@@ -82,6 +75,24 @@ func (f *Formulary) ReadAllergies(text string, products *ProductNames) AllergyHi
 		h.Allergic = Unknown
 	}
 	return h
+}
+
+func (f *Formulary) scanAllergies(text string, extra *drugLexicon) []drugWord {
+	return f.history.scan(allergyEllipsis.ReplaceAllString(text, "青霉素、$1"), extra)
+}
+
+func rolesOf(words []drugWord) string {
+	roles := make([]byte, len(words))
+	for i, w := range words {
+		roles[i] = w.role
+	}
+	return string(roles)
+}
+
+// describesPrevious reports whether word i only describes the allergen before it, as in 头孢类抗生素.
+func (f *Formulary) describesPrevious(words []drugWord, roles string, i int) bool {
+	return i > 0 && roles[i-1] == roleAllergen && slices.ContainsFunc(words[i].codes, f.isAllergyGroup) &&
+		f.narrows(words[i-1].codes, words[i].codes[0])
 }
 
 // allergySevere gives each severe reaction to the nearest list of allergens before it or, without one, to all.

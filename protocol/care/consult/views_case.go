@@ -3,14 +3,12 @@ package consult
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screen/workqueue"
-	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/triage"
 )
 
@@ -42,7 +40,7 @@ type CasePage struct {
 	Screenings []screeningPane // for clinicians
 	WhoIsIll   triage.Text     // unless it is the case's own person
 
-	UnchartedAllergy string // what the request reports and the chart lacks; for clinicians
+	UnchartedAllergy string // what the resident reports and the chart lacks; for clinicians
 
 	Pane *workqueue.Pane // for a county doctor
 }
@@ -210,27 +208,6 @@ func (p *CasePage) addRecord(l *care.Look) error {
 		} else if !attached && len(p.Record.Recent) < recordPaneLength {
 			p.Record.Recent = append(p.Record.Recent, told)
 		}
-	}
-	return err
-}
-
-// addUnchartedAllergy looks for an allergy in the request that the patient banner does not show.
-func (p *CasePage) addUnchartedAllergy(l *care.Look) error {
-	at := slices.IndexFunc(p.Items, func(e TimelineItem) bool { return e.Label == labelAllergies })
-	if at < 0 || p.Record == nil || p.State == Closed {
-		return nil
-	}
-	text := p.Items[at].Text
-	reported := clinical.Drugs().ReadAllergies(text, nil)
-	uncoded := reported.Allergic == clinical.Yes && (reported.Unread || len(reported.Allergens) == 0) // such as a food
-	known, err := care.KnownAllergies(l, l.Roster(), p.Person)
-	for _, a := range known {
-		charted := append(strings.Fields(a.Codes), clinical.Drugs().ReadAllergies(a.Words, nil).Allergens...)
-		reported.Allergens = slices.DeleteFunc(reported.Allergens, func(code string) bool { return slices.Contains(charted, code) })
-		uncoded = uncoded && (a.None || !strings.Contains(a.Words, text))
-	}
-	if len(reported.Allergens) > 0 || uncoded {
-		p.UnchartedAllergy = text
 	}
 	return err
 }

@@ -109,7 +109,7 @@ func concludeView(chart Chart) care.View {
 	})
 }
 
-// draftNote copies what the patient and the doctor wrote, for the doctor to edit. It infers nothing.
+// draftNote copies what the patient and the doctor wrote, for the doctor to edit.
 func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteText, error) {
 	said := map[string]string{}
 	var results, illness, advice []string
@@ -141,6 +141,9 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 	}
 	err := c.addDefaults(l, chart, &text)
 	if err != nil {
+		return text, err
+	}
+	if text.Allergies, err = c.withReportedAllergies(l, text.Allergies); err != nil {
 		return text, err
 	}
 	if text.Diagnosis, text.Code, err = c.confirmedDiagnosis(l); err != nil {

@@ -60,6 +60,9 @@ func (w Words) Check() error {
 	if _, err := normal.Day(w.Onset); err != nil && !normal.Blank(w.Onset) {
 		errs = append(errs, badOnset())
 	}
+	if err := w.Text().CheckAllergies(); err != nil {
+		errs = append(errs, err)
+	}
 	return errors.Join(errs...)
 }
 

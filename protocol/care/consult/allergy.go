@@ -1,0 +1,78 @@
+package consult
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/clinical"
+)
+
+// residentsWords joins what the resident wrote outside the request's allergy field.
+func (c *Case) residentsWords(r protocol.Reader) (string, error) {
+	entries, err := c.entries(r)
+	if err != nil {
+		return "", err
+	}
+	var said []string
+	asked := ""
+	for i := range entries {
+		switch e := &entries[i].Value; {
+		case e.Event, e.Text == "", e.Label == labelAllergies:
+		case e.Role != care.Resident:
+			asked = e.Text
+			if questions := question.FindAllString(e.Text, -1); len(questions) > 0 {
+				asked = questions[len(questions)-1]
+			}
+		default:
+			said, asked = append(said, clinical.CompleteAllergyAnswer(asked, e.Text)), ""
+		}
+	}
+	return strings.Join(said, "。"), nil
+}
+
+// withReportedAllergies adds the drug allergies of the conversation to the proposed allergy history.
+func (c *Case) withReportedAllergies(r protocol.Reader, history string) (string, error) {
+	said, err := c.residentsWords(r)
+	if err != nil {
+		return "", err
+	}
+	if clinical.Drugs().OmittedAllergens(said, history) == nil {
+		return history, nil
+	}
+	if clinical.Drugs().ReadAllergies(history, nil).Allergic != clinical.Yes {
+		return strings.Join(clinical.Drugs().OmittedAllergens(said, ""), "、"), nil
+	}
+	return history + "；" + strings.Join(clinical.Drugs().OmittedAllergens(said, history), "、"), nil
+}
+
+// addUnchartedAllergy looks for an allergy in the request or the conversation that the patient banner does not show.
+func (p *CasePage) addUnchartedAllergy(l *care.Look) error {
+	if p.Record == nil || p.State == Closed {
+		return nil
+	}
+	requested := ""
+	if at := slices.IndexFunc(p.Items, func(e TimelineItem) bool { return e.Label == labelAllergies }); at >= 0 {
+		requested = p.Items[at].Text
+	}
+	text, err := p.withReportedAllergies(l, requested)
+	if err != nil {
+		return err
+	}
+	if text == "" {
+		return nil
+	}
+	reported := clinical.Drugs().ReadAllergies(text, nil)
+	uncoded := reported.Allergic == clinical.Yes && (reported.Unread || len(reported.Allergens) == 0) // such as a food
+	known, err := care.KnownAllergies(l, l.Roster(), p.Person)
+	for _, a := range known {
+		charted := append(strings.Fields(a.Codes), clinical.Drugs().ReadAllergies(a.Words, nil).Allergens...)
+		reported.Allergens = slices.DeleteFunc(reported.Allergens, func(code string) bool { return slices.Contains(charted, code) })
+		uncoded = uncoded && (a.None || !strings.Contains(a.Words, text))
+	}
+	if len(reported.Allergens) > 0 || uncoded {
+		p.UnchartedAllergy = text
+	}
+	return err
+}

@@ -1,0 +1,31 @@
+package consult_test
+
+import "testing"
+
+func TestAnAllergyInAMessageReachesTheWarningAndTheNote(t *testing.T) {
+	for reply, want := range map[string]string{
+		"没有胸闷，青霉素过敏": "青霉素类",
+		"有，青霉素。":     "青霉素类",
+		"没有，在吃氨氯地平":  "",
+		"青霉素不过敏":     "",
+	} {
+		t.Run(reply, func(t *testing.T) {
+			f := setUp(t)
+			f.certify(doctor)
+			id := f.active()
+			f.do(f.county, doctor, "consult.send", form{"case": id, "text": "有没有胸闷？药物过敏吗？"})
+			note := f.offeredNote(id, form{"allergies": "无"})
+			f.do(f.station, patient, "consult.send", form{"case": id, "text": reply})
+			if got := f.page(f.county, doctor, id).UnchartedAllergy; got != want {
+				t.Errorf("the warning is %q, want %q", got, want)
+			}
+			if want != "" {
+				f.county.Refused("allergy-omitted", doctor, "consult.close", note)
+				if note = f.offeredNote(id, nil); note["allergies"] != want {
+					t.Errorf("the note proposes %q, want %q", note["allergies"], want)
+				}
+			}
+			f.do(f.county, doctor, "consult.close", note)
+		})
+	}
+}
