@@ -49,6 +49,8 @@ func (h *lectureHall) television(t *testing.T) {
 	webtest.Clean(t, tv.ctx)
 	tv.remote(t, "↓", "返回")
 	tv.waitFor(t, `scrollY > 300`)
+	tv.remote(t, "⌫", "")
+	tv.waitFor(t, `location.pathname.startsWith('/advice/topic/')`)
 	tv.open(t, "/")
 	tv.remote(t, "↓↓→→→", "日常保健")
 	tv.remote(t, "⏎", "老人在家防跌倒")

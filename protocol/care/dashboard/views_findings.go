@@ -52,7 +52,7 @@ func showFindings(l *care.Look, in Selection) (FindingList, error) {
 		owner,
 		{Name: "due", Label: "期限", Type: "date", Value: dateOf(l.Now().AddDate(0, 0, 14))},
 	}, Table: screen.Table{
-		Caption: "未完成的任务和当月已完成的任务", Empty: &screen.Empty{Icon: "list-checks", Title: "暂无整改任务"},
+		Caption: "所选月份的任务，和其他未完成的任务", Empty: &screen.Empty{Icon: "list-checks", Title: "暂无整改任务"},
 		Columns: []screen.Column{{Label: "发现的问题"}, {Label: "月份"}, {Label: "站点"}, {Label: "负责人"}, {Label: "期限"}, {Label: "状态"}},
 	}}
 	found, err := p.findings(l)
