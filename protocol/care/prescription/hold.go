@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
 )
 
 // Hold says why a line may not be dispensed or given. Lines of one infusion group share the gravest.
@@ -46,6 +47,11 @@ func injected(route string) bool { return strings.HasPrefix(route, injectionRout
 
 // injectionRoutes begins the code of every route by injection.
 const injectionRoutes = "4"
+
+// ordersSkinTest reports whether an injection's instructions ask for a test, which its medicine need not require.
+func ordersSkinTest(route, instructions string) bool {
+	return injected(route) && clinical.AsksForSkinTest(instructions)
+}
 
 // needsSkinTest also asks the catalogue, which may have been corrected since the line was written.
 func (l *Line) needsSkinTest(r protocol.Reader) (bool, error) {

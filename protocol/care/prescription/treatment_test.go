@@ -72,6 +72,26 @@ func reading(id care.ID, result string) SkinReading {
 	return SkinReading{Prescription: id, Medicine: antitoxin, Result: result}
 }
 
+func TestInstructionsOrderASkinTestThatTheMedicineDoesNotRequire(t *testing.T) {
+	for heed, held := range map[string]bool{"皮试": true, "皮试阴性后用": true, "Skin test": true, "免皮试": false, "不需要做皮试": false} {
+		t.Run(heed, func(t *testing.T) {
+			v := treatmentRoom(t)
+			id := v.begins(v.v01, doctor, granny)
+			line := drip(id, saline, 1, 40)
+			line.Heed = heed
+			v.v01.Do(doctor, "prescription.add", line)
+			v.v01.Do(doctor, "prescription.settle", here(id))
+			v.v01.Do(doctor, "people.sign", seals{id, AsPrescriber})
+			slip := slipOf(v.code(v.approveAndChoose(id)), "4")
+			if held {
+				v.v01.Refused("skin-test-pending", doctor, "prescription.hand-out", slip)
+				v.v01.Do(doctor, actSkinTest, SkinReading{Prescription: id, Medicine: saline, Result: care.SkinNegative})
+			}
+			v.v01.Do(doctor, "prescription.hand-out", slip)
+		})
+	}
+}
+
 func TestEveryDispensingPathWaitsForTheSkinTest(t *testing.T) {
 	v := treatmentRoom(t)
 	id := v.approveAndChoose(v.infusion())

@@ -43,6 +43,7 @@ type quoteInput struct {
 	Weight   protocol.Decimal `json:"weight,omitempty"`   // of a child, in kg
 	Route    string           `json:"route,omitempty"`    // a code, routeDrip or routePush
 	Group    int              `json:"group,omitzero"`     // lines of one group are given together
+	Heed     string           `json:"heed,omitempty"`     // as in Entry
 	Allergic bool             `json:"allergic,omitzero"`  // a serious allergy alert rules its skin test out
 
 	DoseText string `json:"doseText,omitempty" form:"words=dose"` // as in Entry
@@ -60,6 +61,7 @@ type lineQuote struct {
 	Stock    string   `json:"stock"`
 	Short    bool     `json:"short"`
 	SkinTest bool     `json:"skinTest"`
+	MayTest  bool     `json:"mayTest,omitzero"`  // the page says how to order a skin test
 	SelfPaid bool     `json:"selfPaid,omitzero"` // it has no national insurance code
 	Amounts  string   `json:"amounts"`           // 7 ml · 10 mg/kg
 
@@ -104,7 +106,7 @@ func QuoteView(name protocol.ActionName) care.View {
 
 // line is the line that saving the typed values would write.
 func (in *quoteInput) line(id care.ID, m care.Medicine) (Line, error) {
-	e := Entry{Packs: max(in.Packs, 0), Quantity: in.Quantity, Group: in.Group, DoseText: in.DoseText}
+	e := Entry{Packs: max(in.Packs, 0), Quantity: in.Quantity, Group: in.Group, DoseText: in.DoseText, Heed: in.Heed}
 	e.Dosage = care.Dosage{Medicine: id, Dose: in.Dose, Route: routeCode(in.Route), Often: in.Often, Days: min(in.Days, mostDays)}
 	if in.Route == routeDrip {
 		e.Rate = anyRate
@@ -124,7 +126,10 @@ func (in *quoteInput) quote(r session) (q lineQuote, _ error) {
 	if err != nil {
 		return q, err
 	}
-	q.Unit, q.SkinTest = m.Unit, m.Controlled().SkinTest && !in.Allergic
+	route := routeCode(in.Route)
+	tested := m.Controlled().SkinTest || ordersSkinTest(route, in.Heed)
+	q.Unit, q.SkinTest = m.Unit, tested && !in.Allergic
+	q.MayTest = !tested && !in.Allergic && injected(route) && m.Controlled().Antibiotic != ""
 	q.PackUnit, q.Fluid = PackUnit(&m), m.Form == infusionBag
 	priced := care.BillLine{Type: care.LineMedicine, Code: string(id), Quantity: 1, Fen: m.Fen}
 	place, _, err := care.OrganisationAt(r, r.Site())

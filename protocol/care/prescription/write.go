@@ -160,7 +160,7 @@ func (in *Entry) line(m *care.Medicine) (Line, error) {
 	}
 	l.markSplit()
 	switch {
-	case !m.Controlled().SkinTest:
+	case !m.Controlled().SkinTest && !ordersSkinTest(in.Route, in.Heed):
 	case in.Test != "" && care.CodedLabel(tests, in.Test) == "":
 		return l, protocol.Refuse("test-missing", "这种药要做皮试，请写明结果").OnField("test")
 	case in.Test == testSpared && injected(in.Route):

@@ -79,6 +79,7 @@
         if (quote?.unit) this.fluid = !!quote.fluid;
         if (this.skinTest && !bag) this.field('test').value ||= 'before';
         this.field('quantity').placeholder = quote?.count ?? '';
+        this.field('heed').placeholder = quote?.mayTest ? words.mayTest ?? '' : '';
         const split = quote?.split?.split(' ').map(unitName).join(' ');
         const notes = [quote?.amounts, split, bag && this.skinTest && words.test];
         all('.visit-amounts', line)[0].textContent = notes.filter(Boolean).join(' · ');
@@ -93,7 +94,7 @@
       line.addEventListener('change', (event) => {
         const free = event instanceof CustomEvent && event.detail === 'drip' && bags.find((b) => b.blank());
         if (!free) return;
-        const values = { ...this.values(), route: 'drip', heed: this.field('heed').value };
+        const values = { ...this.values(), route: 'drip' };
         this.fill({});
         free.use(values);
         free.add(free.rows[0], values).focusDose();
@@ -110,7 +111,7 @@
 
     values() {
       const weight = child ? field('rx.weight').value || field('vitals.weight')?.value : '';
-      const names = ['medicine', 'dose', 'often', 'days', 'quantity', 'route'];
+      const names = ['medicine', 'dose', 'often', 'days', 'quantity', 'route', 'heed'];
       const typed = Object.fromEntries(names.map((name) => [name, this.field(name).value]));
       if (typed.route === intravenous) typed.route = this.field('rate').value ? 'drip' : 'push';
       return { ...typed, weight: weight ?? '' };
