@@ -72,7 +72,7 @@ func (t Tender) takings(r protocol.Reader, s *Sale, v *Invoice) (out Takings, er
 	taken, err := t.amount(usual, most)
 	missing, malformed := t.Cover == SoldTerminal && t.Amount == "", t.Copay && err != nil
 	if missing || malformed {
-		return out, protocol.Refuse("cash-wrong", "请填写居民自付的金额，没有填 0，最多 %s 元", most.Yuan()).OnField("copay")
+		return out, wrongCopay(most)
 	}
 	if err != nil {
 		return out, err

@@ -141,6 +141,37 @@ func (v *Invoice) Collect(d *Deed, t Tender) error {
 	return methodMissing()
 }
 
+// CollectWithCopay takes all that is due: the resident's share in yuan, and the rest from the insurer's terminal.
+func (v *Invoice) CollectWithCopay(d *Deed, t Tender, copay string, byQR bool) error {
+	t = t.trimmed()
+	if !v.mayUseTerminal() {
+		return methodMissing()
+	}
+	if err := t.checkSettlement(); err != nil {
+		return err
+	}
+	whole, err := t.part(v.Due)
+	if err != nil {
+		return err
+	}
+	if whole != v.Due {
+		return protocol.Refuse("method-unclear", "请改回 %s，把居民付的钱填在“自付金额”里", v.Due.Yuan()).OnField("amount")
+	}
+	own, ok := ParseYuan(copay)
+	if !ok || own < 0 || own > whole {
+		return wrongCopay(whole)
+	}
+	takings := Takings{Terminal: whole - own, Cash: own}
+	if byQR {
+		takings.Cash, takings.QR = 0, own
+	}
+	return v.takeAll(d, takings, t.Settlement)
+}
+
+func wrongCopay(most Fen) error {
+	return protocol.Refuse("cash-wrong", "请填写居民自付的金额，没有填 0，最多 %s 元", most.Yuan()).OnField("copay")
+}
+
 func (v *Invoice) mayUseTerminal() bool { return v.Sold && !v.Insured && !v.AwaitsInsurance() }
 
 func (v *Invoice) mayWriteOff() bool { return v.Delivered && !v.Step().Waits }

@@ -76,6 +76,11 @@ func (f *TenderForm) addTerminal(hint string) {
 	field := f.field("settlement", "医保终端的结算单号", 20, 40)
 	field.Hint = hint
 	f.addMore(field, tenderButton("医保终端已结算", "shield-check", SoldTerminal))
+	copay, method := f.field("copay", "自付金额（元）", 8, 12), f.field("copayQR", "自付方式", 0, 0)
+	copay.Type, copay.Optional = "number", true
+	method.Type, method.Optional = "select", true
+	method.Options = []screen.Option{{Label: "现金"}, {Value: "true", Label: "收款码"}}
+	f.More = append(f.More, copay, method)
 }
 
 // SaleTender is the part of a checkout's form that takes the money. e may be nil.
@@ -91,11 +96,6 @@ func SaleTender(e *Estimate) *TenderForm {
 		return f
 	}
 	f.addTerminal("")
-	copay, method := f.field("copay", "自付金额（元）", 8, 12), f.field("copayQR", "自付方式", 0, 0)
-	copay.Type, copay.Optional = "number", true
-	method.Type, method.Optional = "select", true
-	method.Options = []screen.Option{{Label: "现金"}, {Value: "true", Label: "收款码"}}
-	f.More = append(f.More, copay, method)
 	f.MoreButtons = append(f.MoreButtons, tenderButton("免费", "hand-heart", SoldFree))
 	return f
 }
@@ -122,7 +122,7 @@ func (v *Invoice) TenderForm(site protocol.Site, next string) *TenderForm {
 		f.addAmount("实收（元）")
 		f.addCashAndCode("现金", "收款码")
 		if v.mayUseTerminal() {
-			f.addTerminal("医保支付的金额填在上面的“实收”里")
+			f.addTerminal("上面的“实收”不用改")
 		}
 		if v.mayWriteOff() {
 			f.addMore(f.field("reason", "核销原因", 0, maxWriteOffReason), tenderButton("核销欠款", "pencil", string(PayWriteOff)))

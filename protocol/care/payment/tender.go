@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// TenderInput is the input of payment.tender. Its last four fields are those of a care.Tender.
+// TenderInput is the input of payment.tender. Paid to Reason are the fields of a care.Tender.
 type TenderInput struct {
 	Order      care.ID  `json:"order"`
 	Shown      care.Fen `json:"shown"` // what the page said was due, either way; only compared
@@ -16,11 +16,17 @@ type TenderInput struct {
 	Amount     string   `json:"amount,omitempty"`
 	Settlement string   `json:"settlement,omitempty"`
 	Reason     string   `json:"reason,omitempty"`
+
+	// The resident's share of a terminal settlement, as at the checkout. Without it, Amount is the insurer's share.
+	Copay   string `json:"copay,omitempty"`
+	CopayQR bool   `json:"copayQR,omitzero"`
 }
 
 // Check implements care.Checked. Enter in the field of a rarer method presses the first button, which must not book cash.
 func (in TenderInput) Check() error {
 	switch {
+	case in.Copay != "" && in.Paid != care.SoldTerminal:
+		return protocol.Refuse("method-unclear", "请点“医保终端已结算”，或先清空自付金额").OnField("copay")
 	case in.Paid != care.SoldCash && in.Paid != care.SoldQR:
 	case in.Reason != "":
 		return protocol.Refuse("method-unclear", "核销请点“核销欠款”；收款请先清空核销原因").OnField("reason")
@@ -36,6 +42,9 @@ func (b Books) tender(d *care.Deed, in TenderInput) error {
 		v, err := b.payable(d, in.Order, in.Shown, care.PayCash)
 		if err != nil {
 			return err
+		}
+		if hasCopay := in.Copay != "" || in.CopayQR; hasCopay && in.Paid == care.SoldTerminal {
+			return atCounter(d, v, func() error { return v.CollectWithCopay(d, t, in.Copay, in.CopayQR) })
 		}
 		return atCounter(d, v, func() error { return v.Collect(d, t) })
 	}

@@ -156,3 +156,35 @@ func TestAReversedEntryIsNoRefund(t *testing.T) {
 		t.Errorf("the bill says %s", got)
 	}
 }
+
+func TestADeferredTerminalSettlementTakesTheCopayAsTheCheckoutDoes(t *testing.T) {
+	for _, tc := range []struct {
+		typed string
+		wrong string // the refused field
+		want  care.Balance
+	}{
+		{terminalCash + "&amount=14.00", "", care.Balance{Terminal: 1300, Cash: 100}},
+		{terminalQR, "", care.Balance{Terminal: 1300, QR: 100}},
+		{"paid=terminal&settlement=JS0001&amount=14.00", "", care.Balance{Terminal: 1400}},
+		{terminalCash + "&amount=13", "amount", care.Balance{Unclaimed: 1400}},
+		{"paid=terminal&settlement=JS0001&copay=15", "copay", care.Balance{Unclaimed: 1400}},
+		{"paid=terminal&settlement=JS0001&copayQR=true", "copay", care.Balance{Unclaimed: 1400}},
+		{"paid=cash&copay=1", "copay", care.Balance{Unclaimed: 1400}},
+	} {
+		t.Run(tc.typed, func(t *testing.T) {
+			v := clinic(t)
+			note, _ := v.injections(2)
+			v.mustSubmit(actCheckout, v.pressed(note, leavePending))
+			form, err := url.ParseQuery(tc.typed + "&shown=1400")
+			if err != nil {
+				t.Fatal(err)
+			}
+			form.Set("order", string(care.OrderID(protocol.Ref{Kind: care.KindBill, ID: note})))
+			_, err = v.submit("payment.tender", form)
+			if no, refused := protocol.AsRefusal(err); refused != (tc.wrong != "") || refused && no.Field != tc.wrong {
+				t.Errorf("the answer is %v", err)
+			}
+			v.expectBalance(note, tc.want)
+		})
+	}
+}
