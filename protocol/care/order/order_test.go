@@ -234,3 +234,15 @@ func TestCheckupWithoutAnInterface(t *testing.T) {
 		t.Errorf("sections: %+v", s)
 	}
 }
+
+func TestDenyingAChartedDiabetesMedicineNeedsADoctor(t *testing.T) {
+	for name, reviewed := range map[string]bool{"盐酸二甲双胍片": true, "甘精胰岛素注射液": true, "苯磺酸氨氯地平片": false} {
+		f := setUp(t)
+		f.station.Seed(care.TakingRef("t1"), bo.ID, &care.Taking{Person: bo.ID, Name: name, From: "2020-01-01", Until: "2099-01-01"})
+		id := f.order(f.station, bo, glucose)
+		f.Settle()
+		if got := f.get(id); (got.Status == order.InReview) != reviewed {
+			t.Errorf("with %s the order is %s: %v", name, got.Status, got.Concerns)
+		}
+	}
+}

@@ -7,19 +7,25 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/clinical"
 )
 
 const (
 	askEmergency = "emergency"
 	askPregnancy = "pregnancy"
+	askFasting   = "fasting"
+	askBleeding  = "bleeding"
 )
+
+// askedMedicines are the ATC groups that a question asks about: antidiabetics, and anticoagulants.
+var askedMedicines = map[string]clinical.DrugSet{askFasting: {"A10"}, askBleeding: {"B01AA", "B01AB", "B01AE", "B01AF"}}
 
 // questions are worded so that only "no" needs no doctor. They are recalled general practice, not clinician-reviewed.
 var questions = coded(
 	askEmergency, "现在有没有胸痛、喘不上气、大出血，或者突然手脚没力、说话不清？",
 	askPregnancy, "有没有怀孕、可能怀孕，或者正准备怀孕？",
-	"fasting", "有没有在用胰岛素或降糖药，或者一饿就心慌、头晕？",
-	"bleeding", "有没有在吃抗凝药，或者出血不容易止住？",
+	askFasting, "有没有在用胰岛素或降糖药，或者一饿就心慌、头晕？",
+	askBleeding, "有没有在吃抗凝药，或者出血不容易止住？",
 	"implant", "身体里有没有起搏器或其他金属？",
 	"contrast", "有没有对造影剂过敏，或者得过肾病？",
 )
@@ -32,6 +38,7 @@ type screening struct {
 	age       int
 	sex       string
 	pregnant  bool
+	medicines []clinical.Substance // taken now
 	questions []string
 	earlier   []care.Found[ServiceRequest] // of the same test, not cancelled
 	forms     []care.Found[Application]    // of the last week, submitted or not
@@ -59,7 +66,16 @@ func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening
 			s.questions = append(s.questions, q.Code)
 		}
 	}
-	return s, cmp.Or(personErr, pregnancyErr, formsErr, err)
+	if err := cmp.Or(personErr, pregnancyErr, formsErr, err); err != nil {
+		return s, err
+	}
+	takes, err := care.Takes(care.WithoutProtected(r), person)
+	for i := range takes {
+		if t := &takes[i].Value; t.Ended == "" {
+			s.medicines = append(s.medicines, clinical.Drugs().Mentioned(t.Name)...)
+		}
+	}
+	return s, err
 }
 
 func (t *Test) radiates() bool {
@@ -102,6 +118,9 @@ func (s *screening) concerns(a *Application) (out []string) {
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "yes" }), "问卷提示可能不适宜")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "unknown" }), "问卷有不清楚的回答")
 	add(slices.ContainsFunc(s.forms, a.retracts), "一周内对同一问题有过不同回答")
+	add(slices.ContainsFunc(s.questions, func(q string) bool {
+		return a.reply(q) == "no" && askedMedicines[q].Contains(s.medicines...)
+	}), "问卷回答与在用药品不符")
 	add(s.pregnant && slices.Contains(s.questions, askPregnancy), concernPregnant)
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")
