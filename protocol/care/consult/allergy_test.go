@@ -14,14 +14,14 @@ func TestAnAllergyInAMessageReachesTheWarningAndTheNote(t *testing.T) {
 			f.certify(doctor)
 			id := f.active()
 			f.do(f.county, doctor, "consult.send", form{"case": id, "text": "有没有胸闷？药物过敏吗？"})
-			note := f.offeredNote(id, form{"allergies": "无"})
+			note := f.offeredNote(id, form{"allergies": "无", "plan": "多喝水"})
 			f.do(f.station, patient, "consult.send", form{"case": id, "text": reply})
 			if got := f.page(f.county, doctor, id).UnchartedAllergy; got != want {
 				t.Errorf("the warning is %q, want %q", got, want)
 			}
 			if want != "" {
 				f.county.Refused("allergy-omitted", doctor, "consult.close", note)
-				if note = f.offeredNote(id, nil); note["allergies"] != want {
+				if note = f.offeredNote(id, form{"plan": "多喝水"}); note["allergies"] != want {
 					t.Errorf("the note proposes %q, want %q", note["allergies"], want)
 				}
 			}

@@ -76,7 +76,7 @@ func TestQuestionWrittenOffline(t *testing.T) {
 	f.do(f.county, doctor, "consult.close", conclusion(id))
 	f.expect(id, consult.Closed, consult.Completed)
 	p := f.page(f.station, patient, id)
-	if p.Advice != "多喝水" || !offers(p, "/feedback/visit/") || p.Pay.Paid != questionFee || len(p.ToRead) != 1 {
+	if p.Advice != "多喝水" || !offers(p, "/feedback/visit/") || p.Pay.Paid != questionFee || len(p.ToRead) != 2 { // reply and advice
 		t.Errorf("the patient sees %+v", p)
 	}
 	if review := f.page(f.county, supervisor, id); len(review.Items) != len(p.Items) || review.Items[0].Change == "" {

@@ -59,8 +59,11 @@ func (c *Case) receipts(r protocol.Reader) (map[care.ID][]*Receipt, error) {
 	return out, err
 }
 
-func (e *Entry) unreadBy(who care.Actor, receipts []*Receipt) bool {
-	return !e.Event && e.By != who.ID && !slices.ContainsFunc(receipts, func(r *Receipt) bool { return r.By == who.ID })
+// isUnread counts messages and, for a resident, the event with which a doctor's advice arrives. A renewal's result is
+// its prescription, which has a reminder of its own.
+func (c *Case) isUnread(e *Entry, who care.Actor, receipts []*Receipt) bool {
+	advice := e.Label == outcomes[Completed].label && who.Role == care.Resident && (c.Type == Question || c.Type == Interpretation)
+	return (!e.Event || advice) && e.By != who.ID && !slices.ContainsFunc(receipts, func(r *Receipt) bool { return r.By == who.ID })
 }
 
 // unread lists the messages of others that somebody has not read.
@@ -69,12 +72,12 @@ func (c *Case) unread(r protocol.Reader, who care.Actor) (ids []care.ID, err err
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.unreadBy(who, nil) }) {
+	if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return c.isUnread(&e.Value, who, nil) }) {
 		return nil, nil
 	}
 	receipts, err := c.receipts(r)
 	for _, e := range entries {
-		if e.Value.unreadBy(who, receipts[e.Ref.ID]) {
+		if c.isUnread(&e.Value, who, receipts[e.Ref.ID]) {
 			ids = append(ids, e.Ref.ID)
 		}
 	}

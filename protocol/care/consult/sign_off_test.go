@@ -313,3 +313,24 @@ func TestAdviceOnlyConsultationTakesFiveClicksInBrowser(t *testing.T) {
 		return err
 	})
 }
+
+func TestAdviceGivenOnlyInTheNoteIsAToDoUntilItIsRead(t *testing.T) {
+	f := setUp(t)
+	f.certify(doctor)
+	id := f.active()
+	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "多喝水"}))
+	toDos := func() (list []care.ToDo) {
+		f.station.Look(func(r protocol.Reader) (err error) {
+			list, err = care.Contributions[care.ToDoList]([]care.Service{consult.Service(consult.Chart{})})[0](r, patient.ID)
+			return err
+		})
+		return list
+	}
+	if got := toDos(); len(got) != 1 || got[0].Label != "看医生的回复" {
+		t.Fatalf("before reading: %+v", got)
+	}
+	f.do(f.station, patient, "consult.read", form{"case": id, "entries": f.page(f.station, patient, id).ToRead})
+	if got := toDos(); len(got) != 0 {
+		t.Errorf("after reading: %+v", got)
+	}
+}

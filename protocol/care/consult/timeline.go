@@ -19,7 +19,7 @@ type Entry struct {
 	Role   care.Role `json:"role"`
 	At     time.Time `json:"at"`
 
-	Event bool          `json:"event,omitzero"`  // something that happened; it has no read receipt
+	Event bool          `json:"event,omitzero"`  // something that happened; see isUnread
 	Label string        `json:"label,omitempty"` // fixed zh-CN heading, translated for display
 	Text  string        `json:"text,omitempty"`
 	Past  bool          `json:"past,omitzero"`   // medical history, see redFlag

@@ -62,7 +62,7 @@ func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 		if c.rules().StaffOnly || c.State == Closed && r.Now().Sub(c.Closed) > followUpPeriod {
 			continue
 		}
-		unread, err := c.unread(r, care.Actor{ID: c.By})
+		unread, err := c.unread(r, care.Actor{ID: c.By, Role: care.Resident})
 		sentElsewhere, sinceEnd := c.Outcome == Referred || c.Outcome == Declined, r.Now().Sub(c.Closed)
 		switch {
 		case err != nil:

@@ -66,7 +66,7 @@ func (c *Case) timeline(l *care.Look, chart Chart) (out []TimelineItem, err erro
 		if l.Actor.Role == care.Supervisor {
 			item.Change = e.Head().Position.String()
 		} else {
-			item.Unread = (item.Absent == "" || item.Absent == withdrawnRecord) && item.unreadBy(l.Actor, receipts[item.ID])
+			item.Unread = (item.Absent == "" || item.Absent == withdrawnRecord) && c.isUnread(&item.Entry, l.Actor, receipts[item.ID])
 		}
 		out = append(out, item)
 	}
