@@ -2,6 +2,7 @@ package identity
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -91,6 +92,22 @@ func takeOver() care.Action {
 
 func closeCall() care.Action {
 	return step("identity.close-call", "结束呼叫", BellClosed, BellRinging, BellAnswered, BellAssisting)
+}
+
+// closeSignInCall ends a call from a sign-in page, which opening the kiosk has answered. Any other call may be an emergency.
+func closeSignInCall(d *care.Deed, terminal care.ID) error {
+	b, err := bellAt(d, terminal)
+	if err != nil {
+		return err
+	}
+	if !b.pending(d.Now()) || !strings.HasPrefix(b.Path, "/identity/signin") {
+		return nil
+	}
+	b.State, b.By = BellClosed, d.Actor.ID
+	if err := putBell(d, b); err != nil {
+		return err
+	}
+	return b.settleTask(d)
 }
 
 // ringsFor is how long a kiosk goes on saying that it rings: the next person

@@ -159,3 +159,15 @@ func TestAKioskThatACrashLeftOpenServesAgainAfterItsLifetime(t *testing.T) {
 		t.Error("a wish that was taken back opens it")
 	}
 }
+
+func TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn(t *testing.T) {
+	for path, want := range map[string]BellState{"/identity/signin": BellClosed, "/triage": BellRinging} {
+		_, v01, _ := countyWith(t)
+		id := v01.Do(doctor, "identity.register", Registration{Name: "韦阿婆", Sex: "2", Birth: "1940-01-02"}).About.ID
+		v01.Do(visitor, "identity.call", Ring{path})
+		v01.Do(doctor, "identity.vouch", Vouching{id, kiosk})
+		if got := bell(t, v01).State; got != want {
+			t.Errorf("a call from %s is %s, want %s", path, got, want)
+		}
+	}
+}

@@ -179,5 +179,8 @@ func pageWord(path string) string {
 			return p.word
 		}
 	}
+	if path != "/" {
+		return "其他页面"
+	}
 	return "首页"
 }

@@ -46,6 +46,9 @@ func vouch() care.Action {
 			State: KioskRequested, Asked: d.Now(), Rest: was.Rest}); err != nil {
 			return err
 		}
+		if err := closeSignInCall(d, in.Terminal); err != nil {
+			return err
+		}
 		p, _, err := resident(d, in.Person)
 		if err != nil {
 			return err

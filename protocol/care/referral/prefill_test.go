@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/referral"
 )
 
@@ -81,4 +82,17 @@ func TestAnOpenCriticalValueProposesAnUrgentReferral(t *testing.T) {
 	expectUrgent(true)
 	f.station.Do(referrer, "exam.attend", form{"observation": reading, "note": "复测正常"})
 	expectUrgent(false)
+}
+
+func TestAnUrgentReferralStartsTheRecordOfItsCriticalValue(t *testing.T) {
+	for urgent, want := range map[bool]string{true: "已开紧急转诊单。", false: ""} {
+		f := setUp(t)
+		entry := form{"person": patient.ID, "systolic": 185, "diastolic": 110, "technique": "auscultation"}
+		reading := f.station.Do(referrer, "exam.enter", entry).About.ID
+		f.sent(form{"urgent": urgent})
+		page := caretest.Show[exam.ReadingPage](f.station, referrer, "exam.reading", form{"observation": reading})
+		if !page.Alarmed || page.Attend.Value != want {
+			t.Errorf("urgent %t: alarmed %t, with the record %q", urgent, page.Alarmed, page.Attend.Value)
+		}
+	}
 }

@@ -200,7 +200,8 @@ func TestARoutineResultOffersTheVillageDoctor(t *testing.T) {
 	b.submit("text", "咳嗽、嗓子疼三天")
 	b.answerNo()
 	b.Check("result", "病了三天还不见好", "")
-	if !b.Has("main [form=call-form]") {
-		t.Error("the result does not lead to the village doctor")
+	b.Check("result", "直接到村医桌前", "")
+	if b.Has("main [form=call-form]") {
+		t.Error("a routine result offers to raise an alarm")
 	}
 }
