@@ -98,3 +98,17 @@ func TestAnUnlistedHerbIsFlaggedAndANoteIsFolded(t *testing.T) {
 		t.Errorf("the note is not folded: %s", html)
 	}
 }
+
+func TestTheFormAsksForNoReasonThatCodingTheDiagnosisWillGive(t *testing.T) {
+	v := newWard(t)
+	m := shelf["amlodipine"]
+	m.Routes, m.Keys = []string{"1"}, pinyin.Index(m.Generic)
+	v.county.Seed(care.MedicineRef("amlodipine"), "", &m)
+	v.Settle()
+	for typed, want := range map[string]bool{"高血压": false, "高血压，糖尿病": false, "感冒": true} {
+		in := previewInput{Person: granny, Diagnosis: typed, Order: Order{Line1: takes("", care.ID(m.Generic), "5", "qd", 28)}}
+		if got := caretest.Show[orderPreview](v.v01, doctor, "prescription.preview", in); got.NeedsReason != want {
+			t.Errorf("%s: %+v", typed, got)
+		}
+	}
+}

@@ -314,3 +314,20 @@ func TestAPartialReturnGoesToTheBatchOnThePack(t *testing.T) {
 	v.v01.Do(doctor, actReturnSale, in)
 	v.expectShelf("B:3+0")
 }
+
+func TestTheNextReceiptKeepsTheSupplierAndTheDeliveryNote(t *testing.T) {
+	v := clinic(t)
+	in := metforminDelivery("A", "2033-01", 1, "")
+	in.Supplier, in.Document = "示例医药", "SH01"
+	v.v01.Do(doctor, actStockIn, in)
+	for booked, want := range map[bool]string{true: "示例医药SH01", false: ""} {
+		page := caretest.Show[stockPage](v.v01, doctor, "prescription.stock", stockInput{Booked: booked})
+		kept := ""
+		for _, f := range page.Fields {
+			kept += f.Value
+		}
+		if kept != want || (len(page.Booked.Rows) == 1) != booked {
+			t.Errorf("booked %t: the form keeps %q below %d rows", booked, kept, len(page.Booked.Rows))
+		}
+	}
+}

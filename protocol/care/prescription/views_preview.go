@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
 )
 
 // previewInput is the order form as it stands. The note's fields are given until the note is saved.
@@ -125,7 +126,15 @@ func unlessRefusal(err error) error {
 // saved gives the visit's diagnosis, and the lines that the order replaces. Records of another patient do not count.
 func (in *previewInput) saved(l *care.Look) (Case, error) {
 	c := Case{Prescription: Prescription{Person: in.Person, At: l.Now(), Diagnosis: in.Diagnosis, Code: in.Code}}
-	if in.Note == "" {
+	if in.Note == "" { // saving will code it
+		index, err := care.DiagnosisIndex(l, l.Roster())
+		if err != nil {
+			return c, err
+		}
+		codes, _ := clinical.ParseICD10(in.Code) // saving reports a wrong one
+		typed := care.NoteText{Diagnosis: in.Diagnosis, Code: strings.Join(codes, ",")}
+		typed.AddCodes(index)
+		c.Diagnosis, c.Code = typed.Diagnosis, typed.Code
 		return c, nil
 	}
 	note, err := care.ReadOrNone[care.Visit](l, care.VisitRef(in.Note))

@@ -17,6 +17,8 @@ type stockInput struct {
 	Place care.ID `json:"place,omitempty"`
 	Page  int     `json:"page,omitzero"`
 	After string  `json:"after,omitempty"`
+
+	Booked bool `json:"booked,omitzero"` // the page follows a receipt
 }
 
 type stockPage struct {
@@ -27,6 +29,7 @@ type stockPage struct {
 	Places *screen.Field // in the county
 	Table  screen.Table
 	Fields []screen.Field // to book in
+	Booked screen.Table   // the receipt before
 
 	TooNew    bool // a medicine has too few days of records for a forecast
 	Shortages screen.Table
@@ -83,15 +86,21 @@ func stockView() care.View {
 			return "/prescription/stock?place=" + string(p.id) + "&page=" + itoa(n)
 		})
 		if receive && dispenses {
+			var last Receipt
+			if in.Booked {
+				if last, err = out.showBooked(l, p); err != nil {
+					return out, err
+				}
+			}
 			out.Fields = []screen.Field{
 				{Name: "medicine", Label: "药品", Type: "select"},
 				{Name: "batch", Label: "批号", Width: 20, MaxLength: maxBatchLength},
 				{Name: "expires", Label: "有效期到", Hint: "请照药盒写有效期，写到月或日", Width: 20, MaxLength: 20},
 				{Name: "packs", Label: "盒数", Hint: "饮片写克数", Type: "number", Width: 8},
 				{Name: "made", Label: "生产日期", Type: "date", Width: 20, Optional: true},
-				{Name: "supplier", Label: "供货单位", MaxLength: maxSupplier, Optional: true},
+				{Name: "supplier", Label: "供货单位", Value: last.Supplier, MaxLength: maxSupplier, Optional: true},
 				{Name: "cost", Label: "每盒进价（元）", Hint: "饮片写每克的进价，或写成 38/kg", Width: 12, Optional: true},
-				{Name: "document", Label: "送货单号", Width: 20, MaxLength: maxSupplier, Optional: true},
+				{Name: "document", Label: "送货单号", Value: last.Document, Width: 20, MaxLength: maxSupplier, Optional: true},
 			}
 			if p.site == l.Site() {
 				loose := screen.Field{Name: "pieces", Label: "拆零数量", Type: "number", Width: 8, Optional: true}
@@ -103,6 +112,24 @@ func stockView() care.View {
 		}
 		return out, nil
 	})
+}
+
+// showBooked confirms the viewer's latest receipt of the last hour, and returns it for the next line of its delivery note.
+func (out *stockPage) showBooked(l *care.Look, p pharmacy) (Receipt, error) {
+	q := p.receiptQuery("place")
+	q.From = l.Now().Add(-time.Hour)
+	for f, err := range care.Each[Receipt](l, q) {
+		if err != nil {
+			return Receipt{}, err
+		}
+		if f.Value.By == l.Actor.ID {
+			row, err := f.Value.row(l, f.Ref.ID, true)
+			out.Booked = receiptTable("刚才已入库")
+			out.Booked.Rows = []screen.Row{row}
+			return f.Value, err
+		}
+	}
+	return Receipt{}, nil
 }
 
 // list has a row for each batch, with those that need attention first.

@@ -1,24 +1,12 @@
 package record
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/clinical/diagnosis"
 )
-
-// diagnosisIndex is the county's list of diagnoses, or the starter list without one.
-func diagnosisIndex(d *care.Deed) (index *diagnosis.Index, err error) {
-	index = diagnosis.Starter()
-	for _, list := range care.Contributions[care.DiagnosisList](d.Roster()) {
-		if index, err = list(d); err != nil {
-			return nil, fmt.Errorf("read the list of diagnoses: %w", err)
-		}
-	}
-	return index, nil
-}
 
 // recode makes the codes follow a corrected diagnosis, unless the doctor edited them too. A statement that the index
 // does not know is left uncoded.
@@ -33,7 +21,7 @@ func (w *Words) recode(d *care.Deed, before *Words) error {
 	if unpaired && !removed { // whichever statement such a code belongs to is still there
 		return nil
 	}
-	index, err := diagnosisIndex(d)
+	index, err := care.DiagnosisIndex(d, d.Roster())
 	if err != nil {
 		return err
 	}

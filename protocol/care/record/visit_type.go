@@ -50,40 +50,18 @@ func (in writeInput) complete(d *care.Deed, n *Note) (err error) {
 	if in.VisitType == "" {
 		return nil
 	}
-	index, err := diagnosisIndex(d)
+	index, err := care.DiagnosisIndex(d, d.Roster())
 	if err != nil {
 		return err
 	}
 	if !in.AsTyped {
-		n.addCodes(index)
+		n.Text().AddCodes(index)
 	}
 	if in.VisitType != visitAuto || n.First {
 		return nil
 	}
 	n.First, err = n.hasNewIllness(d, index, in.Collector != "" || strings.Contains(n.Complaint, "复诊"))
 	return err
-}
-
-// addCodes keeps every code that the doctor gave. If one of those belongs to no known name, it may be meant for any of
-// the diagnoses, so nothing is added.
-func (w *Words) addCodes(index *diagnosis.Index) {
-	given := strings.FieldsFunc(w.Code, func(r rune) bool { return r == ',' })
-	var names, codes []string
-	for _, e := range index.Code(w.Diagnosis) {
-		if names = append(names, e.Name); e.Code == "" {
-			continue
-		}
-		if at := slices.IndexFunc(given, func(code string) bool { return code[:3] == e.Code[:3] }); at >= 0 {
-			e.Code = given[at]
-			given = slices.Delete(given, at, at+1)
-		}
-		if !slices.Contains(codes, e.Code) {
-			codes = append(codes, e.Code)
-		}
-	}
-	if len(given) == 0 && len(codes) > 0 {
-		w.Diagnosis, w.Code = strings.Join(names, "；"), strings.Join(codes, ",")
-	}
 }
 
 // codedDiagnoses prefers the note's own codes. Names whose codes are missing or cannot be paired are looked up.

@@ -14,4 +14,10 @@
     if (event.key === 'Enter') event.preventDefault(); // it would book the delivery
   });
   search.closest('.field').hidden = false;
+
+  // After a receipt, go on with the delivery note's next line.
+  if (document.getElementById('booked') && !document.querySelector('.wrong')) {
+    search.scrollIntoView({ block: 'end' });
+    search.focus();
+  }
 })();
