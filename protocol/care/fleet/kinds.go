@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )
@@ -107,10 +108,12 @@ func kinds() []care.Kind {
 		whole := care.MergeRules{Whole: true} // an update is approved as a whole
 		return care.Kind{Record: record, Edits: whole, KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassInternal, Retention: protocol.RetainAudit, Indexes: indexes}, Decider: care.Operator}
 	}
+	software := internal(KindSoftware, Software{}, protocol.Index{Name: "all", Time: "at"})
+	software.Merge = merge.Latest("at") // a replacement host reports before it has fetched its predecessor's report
 	return []care.Kind{
 		internal(KindRelease, Release{}, protocol.Index{Name: "all", Time: "at"}, protocol.Index{Name: "ref", Fields: []string{"blob.ref"}}),
 		internal(KindRollout, Rollout{}, protocol.Index{Name: "all", Time: "begun"}, protocol.Index{Name: "state", Fields: []string{"state"}, Time: "begun"}),
-		internal(KindSoftware, Software{}, protocol.Index{Name: "all", Time: "at"}),
+		software,
 		internal(KindAlerting, Alerting{}),
 		internal(KindSigner, Signer{}),
 		internal(KindAnnouncement, Announcement{}, protocol.Index{Name: "all", Time: "at"}),
