@@ -28,6 +28,11 @@ func (h *history) placeOrder(p *resident, offering string) (id care.ID, slot tim
 	}
 	h.do(at, p.Actor, "order.submit", form{"id": id, "start": slot})
 	h.sync(p.home)
+	if read[order.ServiceRequest](h, at, order.KindRequest, id).Status == order.InReview { // they take a diabetes medicine
+		h.do(h.county.site, internist, "order.assess", form{"id": id, "text": "当天抽血后再吃早饭和降糖药。"})
+		h.sign(h.county.site, internist, signed{order.KindApplication, id, "countersigner"})
+		h.sync(p.home)
+	}
 	h.pay(p, order.Ref(id), read[order.ServiceRequest](h, at, order.KindRequest, id).Fen)
 	return id, slot
 }
@@ -36,7 +41,9 @@ func (h *history) completedOrder(p *resident, offering string) {
 	id, slot := h.placeOrder(p, offering)
 	county := h.county.site
 	h.do(county, hospital, order.ActEvent, form{"id": id, "event": order.EventAccepted})
-	h.after(20, 180, func() { h.sign(county, internist, signed{order.KindApplication, id, "countersigner"}) })
+	if len(read[order.ServiceRequest](h, county, order.KindRequest, id).Concerns) == 0 { // otherwise it is signed
+		h.after(20, 180, func() { h.sign(county, internist, signed{order.KindApplication, id, "countersigner"}) })
+	}
 	h.at(slot, func() { h.do(county, hospital, order.ActEvent, form{"id": id, "event": order.EventCollected}) })
 	h.at(slot.Add(5*time.Hour), func() {
 		request := read[order.ServiceRequest](h, county, order.KindRequest, id)

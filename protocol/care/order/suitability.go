@@ -17,8 +17,11 @@ const (
 	askBleeding  = "bleeding"
 )
 
-// askedMedicines are the ATC groups that a question asks about: antidiabetics, and anticoagulants.
-var askedMedicines = map[string]clinical.DrugSet{askFasting: {"A10"}, askBleeding: {"B01AA", "B01AB", "B01AE", "B01AF"}}
+// The ATC groups that those questions ask about.
+var (
+	antidiabetics  = clinical.DrugSet{"A10"}
+	anticoagulants = clinical.DrugSet{"B01AA", "B01AB", "B01AE", "B01AF"}
+)
 
 // questions are worded so that only "no" needs no doctor. They are recalled general practice, not clinician-reviewed.
 var questions = coded(
@@ -118,9 +121,8 @@ func (s *screening) concerns(a *Application) (out []string) {
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "yes" }), "问卷提示可能不适宜")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "unknown" }), "问卷有不清楚的回答")
 	add(slices.ContainsFunc(s.forms, a.retracts), "一周内对同一问题有过不同回答")
-	add(slices.ContainsFunc(s.questions, func(q string) bool {
-		return a.reply(q) == "no" && askedMedicines[q].Contains(s.medicines...)
-	}), "问卷回答与在用药品不符")
+	add(a.reply(askFasting) == "no" && antidiabetics.Contains(s.medicines...), "档案里在用降糖药，问卷却答没有")
+	add(a.reply(askBleeding) == "no" && anticoagulants.Contains(s.medicines...), "档案里在用抗凝药，问卷却答没有")
 	add(s.pregnant && slices.Contains(s.questions, askPregnancy), concernPregnant)
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")
