@@ -1,6 +1,10 @@
 package consult_test
 
-import "testing"
+import (
+	"testing"
+
+	"xiangyi/protocol/care"
+)
 
 func TestAnAllergyInAMessageReachesTheWarningAndTheNote(t *testing.T) {
 	for reply, want := range map[string]string{
@@ -27,5 +31,19 @@ func TestAnAllergyInAMessageReachesTheWarningAndTheNote(t *testing.T) {
 			}
 			f.do(f.county, doctor, "consult.close", note)
 		})
+	}
+}
+
+func TestAReplyReachesTheUneditedSectionsOfAnOpenNoteInBrowser(t *testing.T) {
+	f, browser := setUpBrowser(t)
+	f.certify(doctor)
+	id := f.active()
+	portal := f.serve(browser, f.county, care.Portal, doctor)
+	portal.open("/consult/case/" + string(id))
+	portal.fill("illness", "医生改写的病史")
+	f.do(f.station, patient, "consult.send", form{"case": id, "text": "没有胸闷，青霉素过敏"})
+	portal.until("document.getElementById('f-allergies').value === '青霉素类'")
+	if got := portal.run("return document.getElementById('f-illness').value"); got != "医生改写的病史" {
+		t.Errorf("the edited section is now %q", got)
 	}
 }

@@ -73,7 +73,21 @@
     else if (shown.startsWith('active')) next?.scrollIntoView({ block: 'center' });
   }
 
-  const update = () => { follow(); reportRead(); };
+  /** @type {Map<string, string>} */
+  const proposed = new Map();
+  /** Brings new messages into the sections of the note that the doctor has not edited. */
+  function updateNote() {
+    for (const proposal of document.querySelectorAll('[data-proposes]')) {
+      const name = proposal.getAttribute('data-proposes') ?? '';
+      const value = proposal.getAttribute('data-text') ?? '';
+      const section = document.querySelector(`#sign-off [name="${name}"]`);
+      if (section instanceof HTMLTextAreaElement && section.value === proposed.get(name)) section.value = value;
+      proposed.set(name, value);
+    }
+  }
+  updateNote();
+
+  const update = () => { follow(); reportRead(); updateNote(); };
   new MutationObserver(update).observe(live, { childList: true, subtree: true, attributeFilter: ['value', 'data-state'] });
   document.addEventListener('visibilitychange', reportRead);
   live.addEventListener('ended', reportRead, true);
