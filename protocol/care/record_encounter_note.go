@@ -170,7 +170,7 @@ func (t *NoteText) CheckAllergies(said ...string) error {
 	if len(omitted) == 0 {
 		return nil
 	}
-	const words = "病历或对话里提到%s过敏，过敏史里却没有。请补上；核实后不属实的，在过敏史里加写“否认%s过敏”"
+	const words = "病历或对话里提到%s过敏，过敏史里却没有。请补上；核实后不属实的，在过敏史末尾加写“%s”"
 	names := strings.Join(omitted, "、")
-	return protocol.Refuse("allergy-omitted", words, names, names).OnField("allergies")
+	return protocol.Refuse("allergy-omitted", words, names, clinical.AllergyDenial(names)).OnField("allergies")
 }

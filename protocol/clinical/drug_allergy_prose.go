@@ -6,18 +6,31 @@ import (
 	"strings"
 )
 
-var (
-	// allergyStated matches the roles of 青霉素、头孢都过敏. It captures the list, and a denial or doubt that follows.
-	allergyStated = regexp.MustCompile(`(A[AODKCL]*)G([NUZ]?)`)
-	// notAnAllergy matches words that state an allergy only in an allergy history, and 过敏 as the illness being treated.
-	notAnAllergy = regexp.MustCompile(`敏感|药敏|不良反应|过敏(性[^休反]|症状|好|就好|缓解|药|吗)`)
-	// supposition matches words after which a clause asserts nothing.
-	supposition = regexp.MustCompile(`会不会|不是|如果|若|怕|担心`)
-)
+// allergyStated matches the roles of 青霉素、头孢都过敏. It captures the list, and a denial or doubt that follows.
+var allergyStated = regexp.MustCompile(`(A[AODKCL]*)G([NUZ]?)`)
+
+// allergyRewrites bring prose into that one form, in this order.
+var allergyRewrites = []struct {
+	from *regexp.Regexp
+	to   string
+}{
+	// Words that state an allergy only in an allergy history, and 过敏 as the illness being treated.
+	{regexp.MustCompile(`敏感|药敏|不良反应|过敏(性[^休反]|症状|好|就好|缓解|药([^物]|$)|吗)`), "#"},
+	// After these a clause asserts nothing.
+	{regexp.MustCompile(`会不会|不是|如果|若|怕|担心`), "是否"},
+	// A positive skin test, anaphylaxis, or a rash that appeared. Other symptoms may be those of the illness.
+	{regexp.MustCompile(`(皮试|过敏试验)(结果)?[为呈是(（:：]?([强弱]?阳性|[+＋])`), "过敏"},
+	{regexp.MustCompile(`休克|喉头?水肿|药疹|(引起|导致|出现|[起出长致])[了过]?(全身)?([皮红]?疹|荨麻疹|风团)`), "过敏"},
+	// Adverbs between the medicine and 过敏.
+	{regexp.MustCompile(`(有一?[点些]儿?|可能|好像|比较|一直|[以之]后|[全浑]身|身上|[会就也很即有了])+过敏`), "过敏"},
+	// The medicine as an exception, or after a heading.
+	{regexp.MustCompile(`除了?([^，,。；;]+?)[以之]?外[，,]?[^，,。；;]*过敏`), "，${1}过敏"},
+	{regexp.MustCompile(`过敏(?:史|原|药物)?[:：]([^，,。；;\n]+)`), "${0}，${1}过敏"},
+}
 
 // OmittedAllergens names the medicines to which prose, such as a present illness or a message, states an allergy
 // that an allergy history neither records nor denies by name. Prose also names medicines that are merely taken, so
-// only those directly before 过敏 count.
+// only those directly before 过敏 or an allergic reaction count.
 func (f *Formulary) OmittedAllergens(prose, history string) (names []string) {
 	for _, w := range f.statedAllergens(prose) {
 		sameAllergen := func(named drugWord) bool { return f.covers(named.codes, w.codes) || f.covers(w.codes, named.codes) }
@@ -33,10 +46,12 @@ func (f *Formulary) OmittedAllergens(prose, history string) (names []string) {
 }
 
 func (f *Formulary) statedAllergens(prose string) (out []drugWord) {
+	for _, rewrite := range allergyRewrites {
+		prose = rewrite.from.ReplaceAllString(prose, rewrite.to)
+	}
 	if !strings.Contains(prose, "过敏") {
 		return nil
 	}
-	prose = supposition.ReplaceAllString(notAnAllergy.ReplaceAllString(prose, "#"), "是否")
 	words := f.scanAllergies(prose, nil)
 	roles := rolesOf(words)
 	for _, m := range allergyStated.FindAllStringSubmatchIndex(roles, -1) {
@@ -69,3 +84,6 @@ func CompleteAllergyAnswer(question, answer string) string {
 	}
 	return strings.TrimRight(answer, "。. ") + "过敏"
 }
+
+// AllergyDenial is a clause that denies these allergens when it is appended to any allergy history.
+func AllergyDenial(names string) string { return "；否认" + names + "过敏" }

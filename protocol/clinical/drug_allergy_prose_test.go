@@ -12,6 +12,20 @@ func TestAllergensThatProseStatesAndTheHistoryOmits(t *testing.T) {
 		{"无发热\n有青霉素过敏史", "磺胺", "青霉素类"},
 		{"10年前青霉素过敏性休克", "不详", "青霉素类"},
 		{"阿司匹林、海鲜和青霉素都过敏", "青霉素", "阿司匹林"},
+		{"青霉素皮试阳性", "无", "青霉素类"},
+		{"青霉素皮试（+）", "无", "青霉素类"},
+		{"对青霉素有点过敏", "无", "青霉素类"},
+		{"打青霉素休克过", "无", "青霉素类"},
+		{"除青霉素外无其他药物过敏", "无", "青霉素类"},
+		{"药物过敏：青霉素", "无", "青霉素类"},
+		{"打了青霉素以后身上就起疹子", "无", "青霉素类"},
+		{"吃阿莫西林后起皮疹", "无", "阿莫西林"},
+		{"打青霉素没有过敏", "无", ""},
+		{"打青霉素不会过敏", "无", ""},
+		{"服氯雷他定后皮疹消退", "无", ""},
+		{"服阿莫西林后未出现皮疹", "无", ""},
+		{"服氨氯地平后头晕", "无", ""},
+		{"除服氨氯地平外无其他用药，否认药物过敏", "无", ""},
 		{"头孢类抗生素过敏", "头孢曲松", ""},
 		{"阿莫西林过敏", "青霉素类", ""},
 		{"其母青霉素过敏", "无；否认青霉素过敏", ""},
@@ -29,5 +43,11 @@ func TestAllergensThatProseStatesAndTheHistoryOmits(t *testing.T) {
 		if got := strings.Join(Drugs().OmittedAllergens(c.prose, c.history), " "); got != c.want {
 			t.Errorf("%q beside %q omits %q, want %q", c.prose, c.history, got, c.want)
 		}
+	}
+}
+
+func TestAnAppendedDenialAssertsNoAllergy(t *testing.T) {
+	if got := Drugs().ReadAllergies("无"+AllergyDenial("青霉素类、阿司匹林"), nil); got.Allergic != No {
+		t.Errorf("it reads as %+v", got)
 	}
 }
