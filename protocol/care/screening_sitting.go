@@ -53,8 +53,8 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 // samePatient reports whether a complaint in another record can be taken for the same patient's. A group does not tell
 // two children apart, so its answers only follow the complaint into another service.
 func (s *Screening) samePatient(later Complaint, about protocol.Ref) bool {
-	if s.Complaint.who().Value != triage.Yes {
-		return true
+	if s.Complaint.who().Value != triage.Yes { // a second enquiry may be about the next ill member of the family
+		return s.About.Kind != about.Kind || later.who().Question != ""
 	}
 	if s.About.Kind == about.Kind {
 		return false

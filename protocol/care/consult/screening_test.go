@@ -100,6 +100,10 @@ func TestMarkingAComplaintWorseShowsTheScreenAgain(t *testing.T) {
 		}
 		f.station.Do(patient, "consult.cancel", form{"case": first.About.ID})
 		again := f.station.Do(patient, "consult.ask", request(form{"worsening": worsening}))
+		if again.Asks == "" {
+			t.Fatal("a second consultation does not ask who is ill")
+		}
+		again = f.station.Do(patient, "triage.confirm", form{"id": again.Asks, "question": care.WhoQuestion, "value": "no"})
 		if asked := again.Asks != ""; asked != worsening {
 			t.Errorf("worsening %v: screen %v", worsening, asked)
 		}
