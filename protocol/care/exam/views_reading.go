@@ -68,7 +68,7 @@ func readingPage() care.View {
 				Reason: screen.Field{Name: "reason", Label: "原因", Type: "text", MaxLength: 200},
 			}
 			if alarmed {
-				if err := out.proposeReferral(l, rec.Head().HLC.Time()); err != nil {
+				if err := out.proposeReferral(l, o.Received); err != nil {
 					return out, err
 				}
 			}

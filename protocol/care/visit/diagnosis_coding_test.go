@@ -63,7 +63,11 @@ func typedDiagnoses(t *testing.T, file string) {
 		total++
 		labels, _, _ = strings.Cut(labels, "\t")
 		unacceptable := func(code string) bool { return !slices.Contains(strings.Split(labels, "|"), code[:3]) }
-		code, offered := c.savedNote("diagnosis="+url.QueryEscape(typed)).Code, c.firstSuggestion(typed)["code"]
+		entries := url.Values{"diagnosis": {typed}}
+		if strings.Contains(typed, "药过敏") { // the allergy history must have it too
+			entries.Set("allergies", typed)
+		}
+		code, offered := c.savedNote(entries.Encode()).Code, c.firstSuggestion(typed)["code"]
 		staysUncoded, isPinyin := strings.Contains(labels, "-") || labels == "", regexp.MustCompile(`^[a-zA-Z0-9 ]+$`).MatchString(typed)
 		switch {
 		case code != "" && slices.ContainsFunc(strings.Split(code, ","), unacceptable):
