@@ -38,11 +38,14 @@ func ring() care.Action {
 		if answered && sameCaller && d.Now().Sub(b.At) < walkTime {
 			return nil
 		}
-		earlier := b.taskRef()
+		earlier, path := b.taskRef(), pathOnly(in.Path)
+		if b.State == BellRinging && isSignIn(path) { // closeSignInCall must not end the call that this one joins
+			path = b.Path
+		}
 		if answered || !b.pending(d.Now()) {
 			b = Bell{Terminal: terminal, Site: d.Site(), Rung: d.Now(), Rest: b.Rest}
 		}
-		b.State, b.Person, b.Path = BellRinging, caller, pathOnly(in.Path)
+		b.State, b.Person, b.Path = BellRinging, caller, path
 		if err := putBell(d, b); err != nil {
 			return err
 		}
@@ -94,13 +97,15 @@ func closeCall() care.Action {
 	return step("identity.close-call", "结束呼叫", BellClosed, BellRinging, BellAnswered, BellAssisting)
 }
 
+func isSignIn(path string) bool { return strings.HasPrefix(path, "/identity/signin") }
+
 // closeSignInCall ends a call from a sign-in page, which opening the kiosk has answered. Any other call may be an emergency.
 func closeSignInCall(d *care.Deed, terminal care.ID) error {
 	b, err := bellAt(d, terminal)
 	if err != nil {
 		return err
 	}
-	if !b.pending(d.Now()) || !strings.HasPrefix(b.Path, "/identity/signin") {
+	if !b.pending(d.Now()) || !isSignIn(b.Path) {
 		return nil
 	}
 	b.State, b.By = BellClosed, d.Actor.ID

@@ -165,6 +165,7 @@ func TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn(t *testing.T) {
 		_, v01, _ := countyWith(t)
 		id := v01.Do(doctor, "identity.register", Registration{Name: "韦阿婆", Sex: "2", Birth: "1940-01-02"}).About.ID
 		v01.Do(visitor, "identity.call", Ring{path})
+		v01.Do(visitor, "identity.call", Ring{"/identity/signin"})
 		v01.Do(doctor, "identity.vouch", Vouching{id, kiosk})
 		if got := bell(t, v01).State; got != want {
 			t.Errorf("a call from %s is %s, want %s", path, got, want)
