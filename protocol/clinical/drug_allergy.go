@@ -14,6 +14,9 @@ type AllergyHistory struct {
 	Severe    []string // those of Allergens whose reaction was anaphylaxis or a severe skin reaction
 }
 
+// SevereReaction, after an allergen in a history, puts it into AllergyHistory.Severe.
+const SevereReaction = "（严重过敏反应）"
+
 // ProductNames are a catalogue's generic and trade names. The zero value is empty.
 type ProductNames struct {
 	lexicon drugLexicon

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// allergyStated matches the roles of 青霉素、头孢都过敏. It captures the list, and a denial or doubt that follows.
-var allergyStated = regexp.MustCompile(`(A[AODKCL]*)G([NUZ]?)`)
+// allergyStated matches the roles of 青霉素、头孢都过敏. It captures the list, and a denial or doubt that ends the clause.
+var allergyStated = regexp.MustCompile(`(A[AODKCL]*)G([NUZ](?:,|$))?`)
 
 // allergyRewrites bring prose into that one form, in this order.
 var allergyRewrites = []struct {
@@ -15,7 +15,7 @@ var allergyRewrites = []struct {
 	to   string
 }{
 	// Words that state an allergy only in an allergy history, and 过敏 as the illness being treated.
-	{regexp.MustCompile(`敏感|药敏|不良反应|过敏(性[^休反]|症状|好|就好|缓解|药([^物]|$)|吗)`), "#"},
+	{regexp.MustCompile(`敏感|药敏|不良反应|过敏(性[^休反]|症状|好[转了些点]|好多了|就好|缓解|药([^物]|$)|吗)`), "#"},
 	// After these a clause asserts nothing.
 	{regexp.MustCompile(`会不会|不是|如果|若|怕|担心`), "是否"},
 	// A positive skin test, anaphylaxis, or a rash that appeared. Other symptoms may be those of the illness.
@@ -43,6 +43,30 @@ func (f *Formulary) OmittedAllergens(prose, history string) (names []string) {
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
+}
+
+// WithOmittedAllergens adds OmittedAllergens to a history, in place of one that asserts no allergy. It keeps a severe
+// reaction that the same sentence states.
+func (f *Formulary) WithOmittedAllergens(prose, history string) string {
+	if f.OmittedAllergens(prose, history) == nil {
+		return history
+	}
+	var parts, severe []string
+	if f.ReadAllergies(history, nil).Allergic == Yes {
+		parts = []string{history}
+	}
+	for sentence := range strings.SplitSeq(prose, "。") {
+		for _, code := range f.ReadAllergies(sentence, nil).Severe {
+			severe = append(severe, f.Name(code))
+		}
+	}
+	for _, name := range f.OmittedAllergens(prose, strings.Join(parts, "")) {
+		if slices.Contains(severe, name) {
+			name += SevereReaction
+		}
+		parts = append(parts, name)
+	}
+	return strings.Join(parts, "；")
 }
 
 func (f *Formulary) statedAllergens(prose string) (out []drugWord) {
@@ -79,7 +103,7 @@ func (f *Formulary) covers(allergens, codes []string) bool {
 // OmittedAllergens reads. Any other answer is returned as it is.
 func CompleteAllergyAnswer(question, answer string) string {
 	mayNameWhatIsTaken := strings.ContainsAny(answer, "吃服用")
-	if mayNameWhatIsTaken || !strings.Contains(question, "过敏") {
+	if mayNameWhatIsTaken || !strings.Contains(strings.ReplaceAll(question, "过敏性", ""), "过敏") {
 		return answer
 	}
 	return strings.TrimRight(answer, "。. ") + "过敏"

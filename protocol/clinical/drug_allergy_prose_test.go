@@ -26,6 +26,9 @@ func TestAllergensThatProseStatesAndTheHistoryOmits(t *testing.T) {
 		{"服阿莫西林后未出现皮疹", "无", ""},
 		{"服氨氯地平后头晕", "无", ""},
 		{"除服氨氯地平外无其他用药，否认药物过敏", "无", ""},
+		{"青霉素过敏好多年了", "无", "青霉素类"},
+		{"青霉素过敏能用头孢吗", "无", "青霉素类"},
+		{"青霉素过敏没有别的", "无", "青霉素类"},
 		{"头孢类抗生素过敏", "头孢曲松", ""},
 		{"阿莫西林过敏", "青霉素类", ""},
 		{"其母青霉素过敏", "无；否认青霉素过敏", ""},
@@ -49,5 +52,13 @@ func TestAllergensThatProseStatesAndTheHistoryOmits(t *testing.T) {
 func TestAnAppendedDenialAssertsNoAllergy(t *testing.T) {
 	if got := Drugs().ReadAllergies("无"+AllergyDenial("青霉素类、阿司匹林"), nil); got.Allergic != No {
 		t.Errorf("it reads as %+v", got)
+	}
+}
+
+func TestOnlyAnAnswerAboutAllergiesIsCompleted(t *testing.T) {
+	for question, want := range map[string]string{"对什么药过敏？": "氯雷他定过敏", "过敏性鼻炎备了什么药？": "氯雷他定", "": "氯雷他定"} {
+		if got := CompleteAllergyAnswer(question, "氯雷他定"); got != want {
+			t.Errorf("after %q the answer is %q", question, got)
+		}
 	}
 }

@@ -21,7 +21,7 @@ func (c *Case) residentsWords(r protocol.Reader) (string, error) {
 		switch e := &entries[i].Value; {
 		case e.Event, e.Text == "", e.Label == labelAllergies:
 		case e.Role != care.Resident:
-			asked = e.Text
+			asked = ""
 			if questions := question.FindAllString(e.Text, -1); len(questions) > 0 {
 				asked = questions[len(questions)-1]
 			}
@@ -38,13 +38,7 @@ func (c *Case) withReportedAllergies(r protocol.Reader, history string) (string,
 	if err != nil {
 		return "", err
 	}
-	if clinical.Drugs().OmittedAllergens(said, history) == nil {
-		return history, nil
-	}
-	if clinical.Drugs().ReadAllergies(history, nil).Allergic != clinical.Yes {
-		return strings.Join(clinical.Drugs().OmittedAllergens(said, ""), "、"), nil
-	}
-	return history + "；" + strings.Join(clinical.Drugs().OmittedAllergens(said, history), "、"), nil
+	return clinical.Drugs().WithOmittedAllergens(said, history), nil
 }
 
 // addUnchartedAllergy looks for an allergy in the request or the conversation that the patient banner does not show.

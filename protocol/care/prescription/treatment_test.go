@@ -73,7 +73,10 @@ func reading(id care.ID, result string) SkinReading {
 }
 
 func TestInstructionsOrderASkinTestThatTheMedicineDoesNotRequire(t *testing.T) {
-	for heed, held := range map[string]bool{"皮试": true, "皮试阴性后用": true, "Skin test": true, "免皮试": false, "不需要做皮试": false} {
+	for heed, held := range map[string]bool{
+		"皮试": true, "皮试阴性后用": true, "Skin test": true, "不做皮试不能用": true,
+		"免皮试": false, "不需要做皮试": false, "无需进行皮试，慢滴": false,
+	} {
 		t.Run(heed, func(t *testing.T) {
 			v := treatmentRoom(t)
 			id := v.begins(v.v01, doctor, granny)

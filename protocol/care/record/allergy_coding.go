@@ -71,7 +71,7 @@ type AllergyAnswer struct {
 // answerSevere is AllergyPresent with a severe reaction. Like the allergens, that is kept in the history's words.
 const answerSevere AllergyStatus = "severe"
 
-const severeWords = "（严重过敏反应）"
+const severeWords = clinical.SevereReaction
 
 // apply writes the answer into the note's allergy history, which signatures, hospitals and older stations read.
 func (in AllergyAnswer) apply(w *Words) error {
