@@ -122,7 +122,7 @@ func (v *Invoice) TenderForm(site protocol.Site, next string) *TenderForm {
 		f.addAmount("实收（元）")
 		f.addCashAndCode("现金", "收款码")
 		if v.mayUseTerminal() {
-			f.addTerminal("上面的“实收”不用改")
+			f.addTerminal("请填写下面的自付金额；不填，“实收”就全部记为医保支付")
 		}
 		if v.mayWriteOff() {
 			f.addMore(f.field("reason", "核销原因", 0, maxWriteOffReason), tenderButton("核销欠款", "pencil", string(PayWriteOff)))
