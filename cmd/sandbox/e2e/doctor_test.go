@@ -90,7 +90,7 @@ func (w *world) answers(t *testing.T) {
 	d.press(t, doing("identity.take-over"))
 	d.press(t, doing("identity.close-call"))
 	d.says(t, "没有")
-	k.until(t, "已经处理了")
+	k.until(t, "现在没有在呼叫医生")
 }
 
 func (w *world) entersReading(t *testing.T) {
