@@ -36,7 +36,7 @@ func (b *Balance) shares() []payerShare {
 		{"医保统筹（元）", &b.Fund},
 		{"医保个人账户（元）", &b.Personal},
 		{"医疗机构承担（元）", &b.Borne},
-		{"医保刷卡结算（元）", &b.Terminal},
+		{"医保终端（元）", &b.Terminal},
 		{"线上或别处缴费（元）", &b.Online},
 		{"待医保结算（元）", &b.Awaiting},
 		{"医保未确认或未通过（元）", &b.Unclaimed},

@@ -13,7 +13,7 @@ func (r *run) checkDrawer(u user) {
 		r.fail("money/drawer", nil, "%s has %s in cash, and the close expects %s", u, d.byMethod[cash], shown)
 	}
 	for _, m := range methods {
-		if shown := amountIn(p.value(m.share + "（元）")); shown != d.byMethod[m.code] {
+		if shown := amountIn(p.value(m.label + "（元）")); shown != d.byMethod[m.code] {
 			r.fail("money/close", nil, "%s took %s by %s, and the close says %s", u, d.byMethod[m.code], m.code, shown)
 		}
 	}
@@ -89,7 +89,7 @@ func (r *run) checkAccount(v *visit) {
 		}
 	}
 	for _, m := range methods {
-		compare(m.code, v.tendered[m.code], shown[m.share])
+		compare(m.code, v.tendered[m.code], shown[m.label])
 	}
 	compare("price", v.price(), price)
 	compare("insurer", h.insurer, shown["医保统筹"]+shown["医保个人账户"])

@@ -20,13 +20,10 @@ const (
 	terminal = "terminal"
 )
 
-// counterMethod has its label on buttons and in the month's table, and that of its share on a receipt or a close.
-type counterMethod struct{ code, label, share string }
-
-var methods = []counterMethod{{cash, "现金", "现金"}, {qr, "收款码", "收款码"}, {terminal, "医保终端", "医保刷卡结算"}}
+var methods = []struct{ code, label string }{{cash, "现金"}, {qr, "收款码"}, {terminal, "医保终端"}}
 
 func methodLabel(code string) string {
-	return methods[slices.IndexFunc(methods, func(m counterMethod) bool { return m.code == code })].label
+	return methods[slices.IndexFunc(methods, func(m struct{ code, label string }) bool { return m.code == code })].label
 }
 
 // model is what somebody who watched every counter would have counted.

@@ -96,7 +96,7 @@ var payerLabels = map[string]string{
 	"收款码":     "收款码（元）",
 	"记账":      "未缴（元）",
 	"医保（待结算）": "医保未确认或未通过（元）",
-	"医保终端":    "医保刷卡结算（元）",
+	"医保终端":    "医保终端（元）",
 }
 
 // checkClose closes with the day's own count and no reason for a difference, which the station accepts only if it agrees.
