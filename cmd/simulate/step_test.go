@@ -139,6 +139,7 @@ func TestSimulateSaysWhatItSaw(t *testing.T) {
 		{"--seeds 29-30 --profile burn", "every promise held", ""},  // a collision whose first position the county lost
 		{"--seeds 129 --profile burn", "every promise held", ""},    // behind a Change that was set aside
 		{"--seeds 137 --profile burn", "every promise held", ""},    // both records were journaled again twice
+		{"--seeds 28 --profile disk", "every promise held", ""},     // two clones mint one ID at one instant
 		{"--seeds 2-1", "", `seeds "2-1": want A-B`},
 		{"--profile stormy", "", `no profile "stormy"`},
 	} {

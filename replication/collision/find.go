@@ -163,7 +163,9 @@ func (j *journal) rename(c *protocol.Change, n int, other *protocol.Head) (colli
 		// If this Change minted the record, so did any other root of the site. That decides when a restored county has
 		// lost the original position, and the other root was journaled again more than once.
 		mints := id == string(w.Ref.ID) && c.Was == rev.Position && int(rev.N) == n
-		if reused || mints && other.Site == j.site && other.N == rev.N && other.HLC != at {
+		// Two clones can mint at one instant. The root at the position itself is foreign by its content.
+		anotherMint := other.Rev == rev || other.Site == j.site && other.N == rev.N && other.HLC != at
+		if reused || mints && anotherMint {
 			j.renamed[id], collides = newID(rev, at), true
 		}
 	}
