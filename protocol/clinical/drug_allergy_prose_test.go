@@ -62,3 +62,10 @@ func TestOnlyAnAnswerAboutAllergiesIsCompleted(t *testing.T) {
 		}
 	}
 }
+
+func TestAProposedHistoryKeepsASevereReactionWithItsAllergen(t *testing.T) {
+	history := Drugs().WithOmittedAllergens("打青霉素休克过。阿司匹林过敏", "磺胺")
+	if got := Drugs().ReadAllergies(history, nil); len(got.Allergens) != 3 || len(got.Severe) != 1 {
+		t.Errorf("%s reads as %+v", history, got)
+	}
+}

@@ -11,7 +11,6 @@ func TestAnAllergyInAMessageReachesTheWarningAndTheNote(t *testing.T) {
 		"没有胸闷，青霉素过敏": "青霉素类",
 		"有，青霉素。":     "青霉素类",
 		"没有，在吃氨氯地平":  "",
-		"打青霉素休克过":    "青霉素类（严重过敏反应）",
 		"青霉素不过敏":     "",
 	} {
 		t.Run(reply, func(t *testing.T) {
