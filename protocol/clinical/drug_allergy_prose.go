@@ -45,14 +45,15 @@ func (f *Formulary) OmittedAllergens(prose, history string) (names []string) {
 	return slices.Compact(names)
 }
 
-// WithOmittedAllergens adds OmittedAllergens to a history, in place of one that asserts no allergy. It keeps a severe
-// reaction that the same sentence states.
+// WithOmittedAllergens adds OmittedAllergens to a history, in place of one that only says "none" or "unknown". It keeps
+// a severe reaction that the same sentence states.
 func (f *Formulary) WithOmittedAllergens(prose, history string) string {
 	if f.OmittedAllergens(prose, history) == nil {
 		return history
 	}
 	var parts, severe []string
-	if f.ReadAllergies(history, nil).Allergic == Yes {
+	read := f.ReadAllergies(history, nil)
+	if notUnderstood := read.Unread && history != ""; read.Allergic == Yes || notUnderstood {
 		parts = []string{history}
 	}
 	for sentence := range strings.SplitSeq(prose, "。") {

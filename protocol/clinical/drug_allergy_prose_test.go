@@ -69,3 +69,11 @@ func TestAProposedHistoryKeepsASevereReactionWithItsAllergen(t *testing.T) {
 		t.Errorf("%s reads as %+v", history, got)
 	}
 }
+
+func TestAProposedHistoryKeepsWhatWasNotUnderstood(t *testing.T) {
+	for history, kept := range map[string]string{"": "", "无": "", "不详": "", "一种黄色药丸不记得名字": "一种黄色药丸不记得名字；"} {
+		if got := Drugs().WithOmittedAllergens("青霉素过敏", history); got != kept+"青霉素类" {
+			t.Errorf("%q becomes %q", history, got)
+		}
+	}
+}
