@@ -34,7 +34,7 @@ func (u *uploader) save(ctx context.Context, problem string) error {
 
 var (
 	errUnmapped = protocol.Refuse("unmapped", "有药品、发药人或机构尚无医保编码，追溯码暂未上传。请财务在“医保对码”里补上")
-	errUndated  = protocol.Refuse("lot-undated", "有药品批号缺少生产日期，追溯码暂未上传。请在“医保对码”里补上")
+	errUndated  = protocol.Refuse("lot-undated", "有药品批号缺少生产日期，追溯码暂未上传。请财务在“医保对码”里补上")
 )
 
 // advanceUpload sends the next parts. A part that lacks a code or date waits, and holds up no other.
