@@ -50,16 +50,14 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 	return nil
 }
 
-// samePatient reports whether a complaint in another record can be taken for the same patient's. A group does not tell
-// two children apart, so its answers only follow the complaint into another service.
+// samePatient reports whether a complaint in another record can be taken for the same patient's. A family shares its
+// symptoms, so only the very same words take the patient into another service unasked.
 func (s *Screening) samePatient(later Complaint, about protocol.Ref) bool {
-	if s.Complaint.who().Value != triage.Yes { // a second enquiry may be about the next ill member of the family
-		return s.About.Kind != about.Kind || later.who().Question != ""
+	answered := later.who().Question != ""
+	if s.About.Kind == about.Kind { // a group does not tell two children apart
+		return answered && s.Complaint.who().Value != triage.Yes
 	}
-	if s.About.Kind == about.Kind {
-		return false
-	}
-	return later.who().Question != "" || s.Complaint.sameWords(later)
+	return answered || s.Complaint.sameWords(later)
 }
 
 // covers reports whether a later complaint adds nothing to c. Recalled answers cover none, or a sitting would not end.

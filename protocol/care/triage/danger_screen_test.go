@@ -101,7 +101,7 @@ func TestTheScreenIsShownOnceInASitting(t *testing.T) {
 	}
 	v.world.Advance(care.Sitting - time.Minute)
 	for text, want := range map[string]bool{
-		cough: false, "咳嗽怎么办": false, "怎么预防登革热": false, "咳嗽更厉害了": true, "孩子咳嗽": true, "咳嗽，头痛": true,
+		cough: false, "怎么预防登革热": false, "咳嗽更厉害了": true, "孩子咳嗽": true, "咳嗽，头痛": true,
 	} {
 		asks(text, want)
 	}
@@ -226,7 +226,7 @@ func TestAnotherPersonGetsTheirOwnScreen(t *testing.T) {
 		first, who, later string
 		asked             bool
 	}{
-		{cough, "no", "咳嗽怎么办", false},
+		{cough, "no", cough, false},
 		{cough, "no", "我老公也咳嗽", true},
 		{cough, "no", "我妈咳嗽", true},
 		{cough, "no", "邻居咳嗽", true},
@@ -240,6 +240,21 @@ func TestAnotherPersonGetsTheirOwnScreen(t *testing.T) {
 		v.tap(v.Do(anna, "triage.describe", in{"text": c.first}).Asks, c.who, "no")
 		if got := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": c.later}).Asks != ""; got != c.asked {
 			t.Errorf("%s (%s), then %s: screen %v", c.first, c.who, c.later, got)
+		}
+	}
+}
+
+func TestNewWordsAskWhoIsIllButRepeatNoSigns(t *testing.T) {
+	for who, want := range map[string]string{"no": "", "adult": care.SignsQuestion, "child": care.SignsQuestion} {
+		v := newVillage(t)
+		v.openAdvice()
+		v.tap(v.Do(anna, "triage.describe", in{"text": cough}).Asks, "no", "no")
+		asked := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": "咳嗽怎么办"}).Asks
+		if got := v.screening(asked).Question; got != care.WhoQuestion {
+			t.Fatalf("the first question is %q", got)
+		}
+		if got := v.tap(asked, who).Question; got != want {
+			t.Errorf("after %s the question is %q, want %q", who, got, want)
 		}
 	}
 }
