@@ -18,7 +18,12 @@ var allergyRewrites = []struct {
 	{regexp.MustCompile(`敏感|药敏|不良反应|过敏(性[^休反]|症状|好[转了些点]|好多了|就好|缓解|药([^物]|$)|吗)`), "#"},
 	// After these a clause asserts nothing.
 	{regexp.MustCompile(`会不会|不是|如果|若|怕|担心`), "是否"},
-	// A positive skin test, anaphylaxis, or a rash that appeared. Other symptoms may be those of the illness.
+	// 不能吃布洛芬，一吃就脸肿: the first clause denies nothing, and the second continues it.
+	{regexp.MustCompile(`不[能敢][吃服用打输]|[吃服用打输]不[了得]`), ""},
+	{regexp.MustCompile(`[，, ]?(一[吃服用打输]|(上次|每次)?[吃服用打输][了完后])(就|会|[以之]?后)`), "就"},
+	{regexp.MustCompile(`后[，, ]([全浑]身|身上|出现|起|脸|面部|嘴|口唇)`), "后${1}"},
+	// A positive skin test, anaphylaxis, a swollen face or a rash that appeared. Other symptoms may be the illness's.
+	{regexp.MustCompile(`(出现)?(脸|颜?面部|嘴[唇巴]?|口唇|眼[皮睑睛])[就都会]?[水红发]?肿(胀|起来)?[了过]?([，,。；;、\s]|$)`), "过敏，"},
 	{regexp.MustCompile(`(皮试|过敏试验)(结果)?[为呈是(（:：]?([强弱]?阳性|[+＋])`), "过敏"},
 	{regexp.MustCompile(`休克|喉头?水肿|药疹|(引起|导致|出现|[起出长致])[了过]?(全身)?([皮红]?疹|荨麻疹|风团)`), "过敏"},
 	// Adverbs between the medicine and 过敏.
