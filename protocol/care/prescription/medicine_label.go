@@ -27,8 +27,11 @@ func labelsOf(f *care.Found[care.Medicine]) []string {
 	return labels
 }
 
-func packLabel(m *care.Medicine) string {
-	return strings.TrimSpace(m.Generic + " " + m.Strength + " ×" + itoa(m.Pack) + m.Piece + " " + m.Maker)
+func packLabel(m *care.Medicine) string { return packLabelIn(m, m.Piece) }
+
+// packLabelIn needs no translation if piece is empty.
+func packLabelIn(m *care.Medicine, piece string) string {
+	return strings.TrimSpace(m.Generic + " " + m.Strength + " ×" + itoa(m.Pack) + piece + " " + m.Maker)
 }
 
 // namedBy lists the medicines that a text names.
