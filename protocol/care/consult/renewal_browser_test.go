@@ -152,7 +152,7 @@ func TestStockAndOfflineDispensingInBrowser(t *testing.T) {
 	desk.says("有效期到 2030-02-28，8 盒")
 	desk.follow("断网时先发药")
 	desk.judge("offline")
-	desk.follow("现金")
+	desk.follow("F8") // the cash button
 	desk.says("已发药，未经药师审核")
 	desk.open("/prescription/stock")
 	desk.until(`/\s7\s+近效期/.test(document.body.innerText)`)

@@ -17,7 +17,7 @@ func TestStockLedgerInBrowser(t *testing.T) {
 	desk.submitWith("药品入库", "medicine", "amlodipine", "codes", code)
 	desk.says("2032-06-30")
 	desk.follow("amlodipine")
-	desk.submitWith("停售这一批", "why-stop", "<b>Recall</b>")
+	desk.submitWith("停售这一批", "batch", "L5", "why-stop", "<b>Recall</b>")
 	desk.says("批号 L5 已停售")
 	desk.says("<b>Recall</b>")
 	desk.judge("stopped")

@@ -1,6 +1,7 @@
 package order_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -83,8 +84,12 @@ func TestOrderInShortStepsInBrowser(t *testing.T) {
 			} {
 				b.Open(c.list)
 				b.Press("[href$='" + c.offering + "']")
-				step(c.picture+"-item", "注意事项")
-				b.Pictured(c.picture)
+				if c.offering == xray { // tests are ticked in their list
+					step("ticked", "已选 1 项")
+				} else {
+					step(c.picture+"-item", "注意事项")
+					b.Pictured(c.picture)
+				}
 				b.do("start")
 				step(c.picture+"-question", "第 1 题")
 				for b.Has("[name=reply]") {
@@ -93,6 +98,9 @@ func TestOrderInShortStepsInBrowser(t *testing.T) {
 				step(c.picture+"-days", "约最早的")
 				b.Press(".soonest a")
 				step(c.picture+"-confirm", "最后一步")
+				if !strings.Contains(b.Text(), "注意事项") {
+					t.Errorf("%s is confirmed without its preparation", c.offering)
+				}
 				b.Pictured(c.picture)
 				b.do("submit")
 				step(c.picture+"-sent", "申请单号")

@@ -183,6 +183,9 @@ func TestTreatmentsInBrowser(t *testing.T) {
 		portal.Check("filing", "卫生院处理", "Township")
 		submit(portal, "notifiable.file")
 
+		// The windows share cookies, and a session that expires in one resets the language of all.
+		webtest.Open(t, desk.Tab, "about:blank")
+		webtest.Open(t, portal.Tab, "about:blank")
 		c.Advance(15 * day)
 		c.Chores()
 		portal = sites.Serve(t, tab, pagetest.On(care.Portal, lang), inspector)
