@@ -13,6 +13,8 @@ type PatientFacts struct {
 	Allergies []Allergy // unmasked
 	Outside   []OutsideMedicine
 
+	Narratives []Narrative // newest first
+
 	Established []Dosage // what was handed out in the last half year, newest first
 	Continuing  []Dosage // of those, each medicine's newest, unless it ran out over two weeks ago
 
@@ -40,6 +42,13 @@ type Problem struct {
 	Current bool   // it is a diagnosis of the visit that is being prescribed for
 	Past    bool   // it is a note's past history (既往史), or a diagnosis that a doctor marked as resolved
 	Source  FactSource
+}
+
+// Narrative is a note's prose, which can tell of a reaction to a medicine that no allergy history has.
+type Narrative struct {
+	Text      string
+	Allergies string // the same note's allergy history
+	Source    FactSource
 }
 
 // PregnancyFact is the pregnancy status that statements and notes lead to.

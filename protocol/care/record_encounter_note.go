@@ -44,7 +44,7 @@ type NoteSafety uint8
 
 // The zero value is the narrative, so that a new section is read unless its row says otherwise.
 const (
-	ReadAsNarrative NoteSafety = iota // about the patient now; searched for a pregnancy
+	ReadAsNarrative NoteSafety = iota // about the patient now; searched for a pregnancy and drug reactions
 	ReadAsProblems
 	ReadAsAllergies
 	NotRead // states no finding

@@ -38,8 +38,7 @@ var allergyRewrites = []struct {
 // only those directly before 过敏 or an allergic reaction count.
 func (f *Formulary) OmittedAllergens(prose, history string) (names []string) {
 	for _, w := range f.statedAllergens(prose) {
-		sameAllergen := func(named drugWord) bool { return f.covers(named.codes, w.codes) || f.covers(w.codes, named.codes) }
-		if slices.ContainsFunc(f.scanAllergies(history, nil), sameAllergen) {
+		if f.historyNames(history, w) {
 			continue
 		}
 		for _, code := range w.codes {
@@ -96,6 +95,13 @@ func (f *Formulary) statedAllergens(prose string) (out []drugWord) {
 		}
 	}
 	return out
+}
+
+// historyNames reports whether an allergy history records or denies a medicine or its class.
+func (f *Formulary) historyNames(history string, w drugWord) bool {
+	return slices.ContainsFunc(f.scanAllergies(history, nil), func(named drugWord) bool {
+		return f.covers(named.codes, w.codes) || f.covers(w.codes, named.codes)
+	})
 }
 
 // covers reports whether an allergy to the allergens includes one of the codes.

@@ -37,6 +37,7 @@ func (h *hearing) allergies(r protocol.Reader) error {
 			h.unchecked("allergy-unchecked", "过敏史中有系统不能识别的内容，未能核对，请对照过敏史逐条确认", nil)
 		}
 	}
+	suspicions := h.suspicions()
 	for i := range h.drugs {
 		d := &h.drugs[i]
 		if d.line < 0 {
@@ -50,8 +51,49 @@ func (h *hearing) allergies(r protocol.Reader) error {
 		} else if names := h.allergenNames(all, d, clinical.AllergyRelated); names != "" {
 			h.say(care.Mentioned, "allergy-near", "病历上写着对相近的药（%s）过敏，少数人两种都过敏，请先问清楚", d.line, names)
 		}
+		if h.MatchAllergy(all, d.substances) != clinical.AllergyDirect {
+			h.quoteSuspicion(suspicions, d)
+		}
 	}
 	return nil
+}
+
+type suspicion struct {
+	clinical.SuspectedReaction
+	source care.FactSource
+}
+
+// suspicions are the possible reactions in the notes, newest first. An allergy history that names the medicine answers
+// those of its own note and of earlier ones.
+func (h *hearing) suspicions() (out []suspicion) {
+	var histories []string
+	for _, n := range h.Facts.Narratives {
+		if !slices.Contains(histories, n.Allergies) {
+			histories = append(histories, n.Allergies)
+		}
+		// Of a sentence with several cues, the last passage is the longest.
+		for _, s := range slices.Backward(h.SuspectedReactions(n.Text, strings.Join(histories, "；"))) {
+			out = append(out, suspicion{s, n.Source})
+		}
+	}
+	return out
+}
+
+// quoteSuspicion leaves the judgement to the reader, since the symptom may be the illness's own.
+func (h *hearing) quoteSuspicion(all []suspicion, d *drug) {
+	for _, s := range all {
+		if h.MatchAllergy(s.Allergens, d.substances) == clinical.AllergyDirect {
+			h.report(care.Finding{
+				Code:  "allergy-suspected",
+				Grade: care.Mentioned,
+				Lines: []int{d.line},
+				Words: "病历里写着“%s”，请先问清是否对这种药过敏，并写进过敏史",
+				Args:  []any{s.Passage},
+				Basis: []care.FactSource{s.source},
+			})
+			return
+		}
+	}
 }
 
 // allergenNames lists the allergens that match a drug in the given way.

@@ -62,6 +62,9 @@ var tones = map[care.Grade]screen.Kind{care.Forbidden: screen.Bad, care.Reasoned
 func (c *Case) said(r protocol.Reader, f *care.Finding, nameLines bool) (Said, error) {
 	out := Said{Kind: tones[f.Grade], Words: f.Words, Args: f.Args, Rule: f.Rule, Citation: f.Citation}
 	out.Serious = f.Grade == care.Reasoned
+	if f.Code == "allergy-suspected" {
+		out.Kind = screen.Warn
+	}
 	l, viewing := r.(*care.Look)
 	reviewing := viewing && l.Actor.Role == care.Pharmacist
 	out.Note = f.Grade == care.Mentioned && f.Rule != "" && !f.Unchecked && !reviewing

@@ -20,6 +20,8 @@ type previewInput struct {
 
 	Diagnosis string           `json:"diagnosis,omitempty"`
 	Code      string           `json:"code,omitempty"`
+	Complaint string           `json:"complaint,omitempty"`
+	Illness   string           `json:"illness,omitempty"`
 	Past      string           `json:"past,omitempty"`
 	Allergies string           `json:"allergies,omitempty"`
 	Allergens []string         `json:"allergens,omitempty"`
@@ -209,6 +211,8 @@ func (p *orderPreview) addUnlistedHerbs(r protocol.Reader, k *desk, text string)
 }
 
 func (in *previewInput) addTypedHistory(course *care.Course) {
+	typed := care.Narrative{Text: in.Complaint + "。" + in.Illness + "。" + in.Past, Allergies: in.Allergies}
+	course.Facts.Narratives = append([]care.Narrative{typed}, course.Facts.Narratives...)
 	course.Allergens = append(course.Allergens, in.Allergens...)
 	if in.Allergies != "" {
 		course.Allergies = append(course.Allergies, in.Allergies)

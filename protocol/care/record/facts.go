@@ -12,7 +12,7 @@ import (
 
 const termWeeks = 42 // a pregnancy in a note counts until it would have lasted this long
 
-// facts is care.ChartFacts: the problems of all notes, and a pregnancy that they show.
+// facts is care.ChartFacts: the problems and prose of all notes, and a pregnancy that they show.
 func facts(r protocol.Reader, person care.ID, f *care.PatientFacts) error {
 	notes, err := care.All[Note](r, protocol.Query{
 		Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true,
@@ -39,6 +39,8 @@ func facts(r protocol.Reader, person care.ID, f *care.PatientFacts) error {
 		n, id := &notes[i].Value, notes[i].Ref.ID
 		n.Past = reviews.past(n)
 		source := care.FactSource{Ref: notes[i].Ref, At: n.At, Protected: care.Locked(&notes[i].Record)}
+		prose := strings.Join(append(n.narrative(), n.Past), "。")
+		f.Narratives = append(f.Narratives, care.Narrative{Text: prose, Allergies: n.Allergies, Source: source})
 		problems, marked := n.factProblems(func(name string) string { return marks.status(r, id, name) }, resolved)
 		if undecided && n.At.AddDate(0, 0, 7*termWeeks).After(r.Now()) {
 			narrative := strings.Join(append(n.narrative(), newlyPregnant(notes[i:])), "。")

@@ -72,6 +72,8 @@ func TestAlertsAppearWhileTypingInBrowser(t *testing.T) {
 	d.untilText("[data-alerts]", "用药 14 天，超过 7 天")
 	d.pick("rx.2.medicine", "乙酰")
 	d.set(`[name="rx.2.days"]`, "3")
+	d.set("#f-illness", "扑热息痛一吃身上就痒")
+	d.untilText("[data-alerts]", "病历里写着“扑热息痛一吃身上就痒”")
 	d.set("#f-allergies", "对乙酰氨基酚") // not saved yet
 	d.untilText("[data-alerts]", "严重 · 病历上写着对这种药或同类药过敏")
 	d.pick("rx.3.medicine", "aldp")
