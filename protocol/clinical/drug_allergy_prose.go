@@ -38,7 +38,7 @@ var allergyRewrites = []struct {
 // only those directly before 过敏 or an allergic reaction count.
 func (f *Formulary) OmittedAllergens(prose, history string) (names []string) {
 	for _, w := range f.statedAllergens(prose) {
-		if f.historyNames(history, w) {
+		if f.HistoryNames(history, w.codes) {
 			continue
 		}
 		for _, code := range w.codes {
@@ -97,10 +97,10 @@ func (f *Formulary) statedAllergens(prose string) (out []drugWord) {
 	return out
 }
 
-// historyNames reports whether an allergy history records or denies a medicine or its class.
-func (f *Formulary) historyNames(history string, w drugWord) bool {
+// HistoryNames reports whether an allergy history records or denies a medicine or its class.
+func (f *Formulary) HistoryNames(history string, codes []string) bool {
 	return slices.ContainsFunc(f.scanAllergies(history, nil), func(named drugWord) bool {
-		return f.covers(named.codes, w.codes) || f.covers(w.codes, named.codes)
+		return f.covers(named.codes, codes) || f.covers(codes, named.codes)
 	})
 }
 

@@ -11,6 +11,7 @@ func TestSuspectedReactions(t *testing.T) {
 		"咳嗽3天，用不了头孢，上回输液喘不上气":    "用不了头孢|用不了头孢，上回输液喘不上气",
 		"小时候打青霉素晕过去了。咽部红肿":       "小时候打青霉素晕过去了",
 		"服氨氯地平，阿莫西林一吃身上就痒":       "阿莫西林一吃身上就痒",
+		"老人对阿莫西林敏感":              "老人对阿莫西林敏感",
 		"对阿司匹林有反应":               "对阿司匹林有反应",
 		"输头孢没多久就憋气":              "输头孢没多久就憋气",
 		"牙痛脸肿2天，自服布洛芬无效":         "",
@@ -20,19 +21,11 @@ func TestSuspectedReactions(t *testing.T) {
 		"规律服氨氯地平，血压平稳，无头晕、水肿等不适": "",
 	} {
 		var got []string
-		for _, s := range Drugs().SuspectedReactions(prose, "无") {
+		for _, s := range Drugs().SuspectedReactions(prose) {
 			got = append(got, s.Passage)
 		}
 		if strings.Join(got, "|") != want {
 			t.Errorf("%s gives %q, want %q", prose, got, want)
-		}
-	}
-}
-
-func TestAHistoryThatNamesTheMedicineEndsTheSuspicion(t *testing.T) {
-	for history, want := range map[string]int{"磺胺": 1, "头孢": 0, "无；否认头孢过敏": 0} {
-		if got := Drugs().SuspectedReactions("用不了头孢", history); len(got) != want {
-			t.Errorf("beside %s: %v", history, got)
 		}
 	}
 }

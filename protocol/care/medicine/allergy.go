@@ -63,32 +63,47 @@ type suspicion struct {
 	source care.FactSource
 }
 
-// suspicions are the possible reactions in the notes, newest first. An allergy history that names the medicine answers
-// those of its own note and of earlier ones.
-func (h *hearing) suspicions() (out []suspicion) {
-	var histories []string
-	for _, n := range h.Facts.Narratives {
-		if !slices.Contains(histories, n.Allergies) {
-			histories = append(histories, n.Allergies)
+// suspicions are the unanswered possible reactions in the notes, oldest first. Forms carry the allergy history over,
+// so a clause of it answers only the passages that were there when it was written.
+func (h *hearing) suspicions() (open []suspicion) {
+	var answered []suspicion
+	var previous string
+	for _, n := range slices.Backward(h.Facts.Narratives) {
+		for _, s := range h.SuspectedReactions(n.Text) {
+			same := func(a suspicion) bool { return a.Passage == s.Passage && slices.Equal(a.Allergens, s.Allergens) }
+			if !slices.ContainsFunc(answered, same) {
+				open = append(slices.DeleteFunc(open, same), suspicion{s, n.Source})
+			}
 		}
-		// Of a sentence with several cues, the last passage is the longest.
-		for _, s := range slices.Backward(h.SuspectedReactions(n.Text, strings.Join(histories, "；"))) {
-			out = append(out, suspicion{s, n.Source})
+		added := addedClauses(previous, n.Allergies)
+		var left []suspicion
+		for _, s := range open {
+			if h.HistoryNames(added, s.Allergens) {
+				answered = append(answered, s)
+			} else {
+				left = append(left, s)
+			}
 		}
+		open, previous = left, n.Allergies
 	}
-	return out
+	return open
+}
+
+func addedClauses(before, after string) string {
+	clauses := strings.FieldsFunc(after, func(r rune) bool { return strings.ContainsRune("；;，,。", r) })
+	return strings.Join(slices.DeleteFunc(clauses, func(c string) bool { return strings.Contains(before, c) }), "；")
 }
 
 // quoteSuspicion leaves the judgement to the reader, since the symptom may be the illness's own.
 func (h *hearing) quoteSuspicion(all []suspicion, d *drug) {
-	for _, s := range all {
-		if h.MatchAllergy(s.Allergens, d.substances) == clinical.AllergyDirect {
+	for _, s := range slices.Backward(all) {
+		if names := h.allergenNames(s.Allergens, d, clinical.AllergyDirect); names != "" {
 			h.report(care.Finding{
 				Code:  "allergy-suspected",
 				Grade: care.Mentioned,
 				Lines: []int{d.line},
-				Words: "病历里写着“%s”，请先问清是否对这种药过敏，并写进过敏史",
-				Args:  []any{s.Passage},
+				Words: "病历里写着“%s”，请先问清是否对这种药过敏。属实的写进过敏史，不属实的在过敏史末尾加写“%s”",
+				Args:  []any{s.Passage, clinical.AllergyDenial(names)},
 				Basis: []care.FactSource{s.source},
 			})
 			return

@@ -6,10 +6,14 @@ import (
 	"xiangyi/protocol/care"
 )
 
-const breathlessOnCephalosporin = "用不了头孢，上回输液喘不上气"
+const (
+	breathlessOnCephalosporin = "用不了头孢，上回输液喘不上气"
+	cephalosporinDenied       = "allergies=无；否认头孢过敏"
+)
 
 func (c *clinic) cefalexinSheet(fields string) string {
 	p := c.sheet(fields + "&allergies=无&rx.1.often=tid" + line(1, "头孢氨苄胶囊", 250, 3))
+	c.Advance(day)
 	return c.get(care.Desk, doctor, "/prescription/sheet/"+string(p.ID))
 }
 
@@ -22,10 +26,8 @@ func TestAReactionInAnyEarlierProseIsQuotedUntilItIsAnswered(t *testing.T) {
 			c := pharmacyClinic(t)
 			c.note("allergies=无&" + s.Name + "=" + breathlessOnCephalosporin)
 			shows(t, c.cefalexinSheet(""), "病历里写着“"+breathlessOnCephalosporin)
-			c.note("allergies=无；否认头孢过敏")
-			shows(t, c.cefalexinSheet(""), "!病历里写着")
-			c.Advance(day)
-			shows(t, c.cefalexinSheet("illness=头孢一吃身上就痒"), "病历里写着“头孢一吃身上就痒")
+			c.note(cephalosporinDenied)
+			shows(t, c.cefalexinSheet(cephalosporinDenied+"&past="+breathlessOnCephalosporin), "!病历里写着")
 		})
 	}
 }
@@ -34,4 +36,12 @@ func TestAProtectedNotesReactionIsNotQuoted(t *testing.T) {
 	c := pharmacyClinic(t)
 	c.note("allergies=无&diagnosis=艾滋病&code=B24&illness=" + breathlessOnCephalosporin)
 	shows(t, c.cefalexinSheet(""), "依据受特别保护的资料", "!喘不上气")
+}
+
+func TestACarriedOverDenialDoesNotAnswerANewReaction(t *testing.T) {
+	const reaction = "昨天吃头孢后全身起风团，喘不上气"
+	c := pharmacyClinic(t)
+	c.note(cephalosporinDenied)
+	shows(t, c.cefalexinSheet(cephalosporinDenied+"&illness="+reaction), "病历里写着“"+reaction)
+	shows(t, c.cefalexinSheet(cephalosporinDenied+"；海鲜过敏"), "病历里写着“"+reaction)
 }
