@@ -214,11 +214,11 @@ func (b *balance) planOf(line int) care.ID {
 
 func (b *balance) addPlans(r protocol.Reader) error {
 	for i := range b.lines {
-		t, err := care.ReadOrNone[care.Taking](r, care.TakingRef(b.planOf(i)))
+		why, err := whyEnded(r, care.TakingRef(b.planOf(i)))
 		if err != nil {
 			return err
 		}
-		b.lines[i].ended = t.Ended
+		b.lines[i].ended = why
 	}
 	return nil
 }

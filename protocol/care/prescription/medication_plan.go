@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
@@ -16,6 +17,24 @@ const (
 )
 
 func stopsLine(ended string) bool { return ended != "" && ended != planRenewed }
+
+// whyEnded is an entry's Ended. A positive skin test outranks a return by a site that had not heard of it.
+func whyEnded(r protocol.Reader, plan protocol.Ref) (string, error) {
+	t, err := care.ReadOrNone[care.Taking](r, plan)
+	if err != nil || t.Ended != planReturned {
+		return t.Ended, err
+	}
+	history, err := r.History(plan)
+	if err != nil {
+		return "", fmt.Errorf("read a medication entry: %w", err)
+	}
+	for _, h := range history {
+		if why, _ := h.Value.Text("ended"); why == planAllergic {
+			return why, nil
+		}
+	}
+	return t.Ended, nil
+}
 
 // endPlans takes off the medication list what a return has left none of. A formula stays while any herb is left.
 func (b *balance) endPlans(d *care.Deed) error {
