@@ -102,9 +102,7 @@ func offlinePolicyForm() care.View {
 			Medicines: screen.Choices{Name: "medicines", Legend: "允许先发的药品", Hint: notListable, Many: true},
 		}
 		out.Days.Value = itoa(cmp.Or(policy.Days, urgentDays))
-		options, listErr := recordOptions(l, care.KindMedicine, func(m *care.Medicine) (string, bool) {
-			return packLabelIn(m, ""), m.Usable(l.Now()) && listable(m)
-		})
+		options, listErr := medicineOptions(l, listable)
 		for _, o := range options {
 			o.Checked = slices.Contains(policy.Medicines, care.ID(o.Value))
 			out.Medicines.Options = append(out.Medicines.Options, o)

@@ -37,9 +37,9 @@ func recordOptions[T any](r protocol.Reader, kind protocol.Kind, label func(*T) 
 	return out, err
 }
 
-func medicineOptions(r protocol.Reader) ([]screen.Option, error) {
+func medicineOptions(r protocol.Reader, keep func(*care.Medicine) bool) ([]screen.Option, error) {
 	return recordOptions(r, care.KindMedicine, func(m *care.Medicine) (string, bool) {
-		return packLabel(m), m.Usable(r.Now())
+		return packLabelIn(m, ""), m.Usable(r.Now()) && keep(m)
 	})
 }
 

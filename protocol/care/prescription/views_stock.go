@@ -106,7 +106,7 @@ func stockView() care.View {
 				loose := screen.Field{Name: "pieces", Label: "拆零数量", Type: "number", Width: 8, Optional: true}
 				out.Fields = slices.Insert(out.Fields, 4, loose)
 			}
-			options, err := medicineOptions(l)
+			options, err := medicineOptions(l, func(*care.Medicine) bool { return true })
 			out.Fields[0].Options = append([]screen.Option{{}}, options...)
 			return out, err
 		}
