@@ -110,7 +110,7 @@ func TestFeedbackInABrowser(t *testing.T) {
 	} {
 		b := f.serve(first, d, resident)
 		b.Open("/feedback/visit/" + string(d.Channel))
-		b.Check("comment", "还有想说的吗", "Anything else")
+		b.Check("comment", "还有别的意见吗", "Anything else")
 		b.Fill("words", "From the "+string(d.Channel))
 		b.do("feedback.comment")
 		b.Open("/safety/mine")
