@@ -21,7 +21,7 @@ func (v *village) serve(t *testing.T, first webtest.Tab, d pagetest.Display, who
 		Services: roster.Services(), Station: v.Site, County: v.world.County(), Now: v.world.Now,
 		Mount: func(h *web.Host) { h.Terminal = "kiosk" },
 		Names: []string{"示范县人民医院", "石坝镇卫生院", "青石村卫生站", "示范县石坝镇青石村", "示范县城关镇健康路1号", swollenCalf,
-			"有黄痰，一个月了"},
+			"有黄痰，一个月了", "王*例"},
 	}
 	return &browser{sites.Serve(t, first, d, who)}
 }
