@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol/codec/drugspec"
 )
 
-// maxDraftsAtOnce is what the page of drafts offers to medicine.accept.
+// maxDraftsAtOnce fit one medicine.accept, however long their names are.
 const maxDraftsAtOnce = 12
 
 // planFormulary has the county adopt the starter formulary a month ago, and stock the stations for its order sets.

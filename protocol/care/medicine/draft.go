@@ -94,12 +94,8 @@ type Reviewed struct {
 	Drafts []string `json:"drafts"`
 }
 
-const (
-	// mostAtOnce is how many may be accepted together. Each takes two writes, of up to 5 KB, in one Change.
-	mostAtOnce = 25
-	// draftsOffered always fit a Change's index rows, although a compound's names take up to mostKeys of them.
-	draftsOffered = 12
-)
+// mostAtOnce is how many may be accepted together. Each takes two writes, of up to 5 KB, in one Change.
+const mostAtOnce = 25
 
 // Check implements care.Checked.
 func (in Reviewed) Check() error {

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 )
 
 func TestACompoundImportsFromASuppliersColumnsWithItsIngredients(t *testing.T) {
@@ -63,15 +64,26 @@ func TestAnUnknownPatentMedicineImportsAsUnknown(t *testing.T) {
 	})
 }
 
-func TestAPageOfTheLongestNamesIsAcceptedAtOnce(t *testing.T) {
-	w, _ := starterCounty(t)
-	var page Reviewed
-	for i := range draftsOffered {
-		row := Product{Name: "复方利血平氨苯蝶啶片", Specification: "30片", Price: "9", Maker: "示例药业" + strconv.Itoa(i)}
-		page.Drafts = append(page.Drafts, string(w.County().Do(writes, "medicine.import-product", row).About.ID)+"/1")
-	}
-	w.County().Do(reviews, "medicine.accept", page)
-	if got := found(t, w.County(), "复方利血平"); len(got) != draftsOffered {
-		t.Errorf("%d of %d are in use", len(got), draftsOffered)
+func TestAPageOfDraftsIsShorterOnlyForLongNames(t *testing.T) {
+	for _, c := range []struct {
+		name, specification string
+		pages               int
+	}{{"复方利血平氨苯蝶啶片", "30片", 2}, {"替硝唑片", "0.5g*8片", 1}} {
+		w, _ := starterCounty(t)
+		for i := range mostAtOnce {
+			row := Product{Name: c.name, Specification: c.specification, Price: "9", Maker: "示例药业" + strconv.Itoa(i)}
+			w.County().Do(writes, "medicine.import-product", row)
+		}
+		for left := c.pages; left > 0; left-- {
+			page := caretest.Show[DraftsPage](w.County(), reviews, "medicine.drafts", nil)
+			if page.Table.Pager.Pages != left {
+				t.Fatalf("%s has %d pages, want %d", c.name, page.Table.Pager.Pages, left)
+			}
+			var all Reviewed
+			for _, o := range page.Form.Choices[0].Options {
+				all.Drafts = append(all.Drafts, o.Value)
+			}
+			w.County().Do(reviews, "medicine.accept", all)
+		}
 	}
 }

@@ -116,7 +116,12 @@ func drafts() care.View {
 			return out, err
 		}
 		found = append(found, slices.DeleteFunc(back, func(f care.Found[Draft]) bool { return f.Value.By != l.Actor.ID })...)
-		found, out.Table.Pager = screen.Window(found, draftsOffered, in.Page, func(n int) string { return fmt.Sprintf("/medicine/drafts?page=%d", n) })
+		pages, err := draftPages(found)
+		if err != nil {
+			return out, err
+		}
+		pages, out.Table.Pager = screen.Window(pages, 1, in.Page, func(n int) string { return fmt.Sprintf("/medicine/drafts?page=%d", n) })
+		found = pages[0]
 		ready := screen.Choices{Name: "drafts", Legend: "一起启用", Hint: "请先查看药品详情，再勾选", Many: true}
 		var plain []screen.Hidden
 		for i := range found {
