@@ -133,7 +133,8 @@ func (c *clinic) playMorning(n int) {
 	if n < longHistory {
 		at(10, func() { c.bookClinic(n + 1) })
 	}
-	c.runUntil(c.today.Add(12*time.Hour + 30*time.Minute))
+	// Payment's chore sums one day of the month again each minute. At this one it is the 20th, which no history reaches.
+	c.runUntil(c.today.Add(12*time.Hour + 48*time.Minute))
 }
 
 // wholeVisit begins on the hour, for which checkout chooses the insurance terminal.
