@@ -166,11 +166,7 @@ func (x *expectation) end(rx *request, l line, why string) {
 
 // endReturned stops the lines of which all has come back, except for doses already given. A formula stops as a whole.
 func (x *expectation) endReturned(v *visit, rx *request) {
-	given := len(rx.doses)
-	if x.soldInAnotherVillage(v, rx) { // that counter has no chart, and so knows of no dose
-		given = 0
-	}
-	inHand := func(l line) bool { return v.kept(rx, l.id) > given*l.perDose() }
+	inHand := func(l line) bool { return v.kept(rx, l.id) > len(rx.doses)*l.perDose() }
 	for _, l := range rx.lines {
 		if v.handed(rx, l.id) == v.kept(rx, l.id) {
 			continue
