@@ -85,5 +85,13 @@ func TestAPageOfDraftsIsShorterOnlyForLongNames(t *testing.T) {
 			}
 			w.County().Do(reviews, "medicine.accept", all)
 		}
+		w.County().Look(func(r protocol.Reader) error {
+			inUse, err := care.All[care.Medicine](r, protocol.Query{Kind: care.KindMedicine, Index: "all"})
+			inUse = slices.DeleteFunc(inUse, func(m care.Found[care.Medicine]) bool { return m.Value.Generic != c.name })
+			if len(inUse) != mostAtOnce {
+				t.Errorf("%d of %d are in use", len(inUse), mostAtOnce)
+			}
+			return err
+		})
 	}
 }
