@@ -21,6 +21,8 @@ type lineBalance struct {
 	handed, returned int
 	given, recorded  int    // doses that entered the patient, and those with any outcome
 	ended            string // Taking.Ended of its entry on the medication list
+
+	givenAt, returnedAt time.Time // when the latest of each was recorded
 }
 
 // prescribed is the signed quantity. It is rounded up if the catalogue has since forbidden splitting the pack.
@@ -165,7 +167,7 @@ func (b *balance) addHandout(r protocol.Reader, id care.ID, h *Handout) error {
 	}
 	for _, back := range s.Returns {
 		if !back.NoGoods {
-			b.addReturn(id, back.Lines)
+			b.addReturn(id, back.Lines, back.At)
 		}
 	}
 	return err
@@ -183,10 +185,11 @@ func (b *balance) lineOf(handout care.ID, sold *care.BillLine) *lineBalance {
 
 func (b *lineBalance) piecesOf(sold *care.BillLine) int { return sold.Quantity*b.PerPack + sold.Pieces }
 
-func (b *balance) addReturn(handout care.ID, lines []care.BillLine) {
+func (b *balance) addReturn(handout care.ID, lines []care.BillLine, at time.Time) {
 	for i := range lines {
 		if l := b.lineOf(handout, &lines[i]); l != nil {
 			l.returned += l.piecesOf(&lines[i])
+			l.returnedAt = laterOf(l.returnedAt, at)
 		}
 	}
 }
@@ -243,6 +246,7 @@ func (b *balance) countDoses(doses []care.Found[Administration]) {
 			}
 			if l.recorded++; dose.Value.Outcome != doseOmitted {
 				l.given++
+				l.givenAt = laterOf(l.givenAt, dose.Value.At)
 			}
 		}
 	}

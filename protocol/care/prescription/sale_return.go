@@ -135,7 +135,7 @@ func (in *SaleReturn) apply(d *care.Deed, s *care.NetSale, b *balance) error {
 	if err := b.needInHand(s.Handout, lines); err != nil {
 		return err
 	}
-	b.addReturn(s.Handout, lines)
+	b.addReturn(s.Handout, lines, d.Now())
 	if in.DoseFees {
 		lines = in.withDoseFees(s, b, lines)
 	}

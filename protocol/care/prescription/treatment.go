@@ -16,8 +16,8 @@ func (k *desk) withTreatment(s care.Service) care.Service {
 	}
 	s.Kinds = append(s.Kinds, kind(care.KindSkinTest, care.SkinTest{}), kind(KindDose, Administration{}))
 	s.Kinds = append(s.Kinds, kind(kindTreatmentPlan, treatmentPlan{}))
-	s.Actions = append(s.Actions, recordSkinTest(), k.administer(), writeHerbal(), checkDoses())
-	s.Reactions = append(s.Reactions, excessDoses())
+	s.Actions = append(s.Actions, recordSkinTest(), k.administer(), writeHerbal(), checkDoses(), endReturned())
+	s.Reactions = append(s.Reactions, excessDoses(), returnedCourses())
 	s.Views = append(s.Views, k.treatmentView(), injectionList(), herbalForm())
 	s.Pages = append(s.Pages, care.Page{
 		Path: treatmentPath("{prescription}"), Channels: "desk,portal", Title: "皮试和给药记录",
