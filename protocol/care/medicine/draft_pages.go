@@ -1,6 +1,7 @@
 package medicine
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -23,14 +24,17 @@ func draftPages(drafts []care.Found[Draft]) (pages [][]care.Found[Draft], _ erro
 			return nil, fmt.Errorf("encode a draft: %w", err)
 		}
 		entries, err := spec.Entries(value)
-		if err != nil {
+		size := len(entries)
+		if errors.Is(err, protocol.ErrTooLarge) {
+			size = maxPageIndexRows // a page of its own, where it can be corrected or discarded
+		} else if err != nil {
 			return nil, err
 		}
-		if i-start == mostAtOnce || rows+len(entries) > maxPageIndexRows {
+		if i-start == mostAtOnce || rows+size > maxPageIndexRows {
 			pages = append(pages, drafts[start:i])
 			start, rows = i, 0
 		}
-		rows += len(entries)
+		rows += size
 	}
 	return append(pages, drafts[start:]), nil
 }
