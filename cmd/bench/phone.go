@@ -52,7 +52,8 @@ func phonePages(r *run) error {
 		return err
 	}
 	defer b.Close()
-	if err := r.settle(g); err != nil { // the demonstration's records are being written
+	// The sample records are being written. Raft's heartbeats keep a node of three from ever resting as a lone one does.
+	if err := awaitIdle(r.ctx, 8, func() int { return nodesCPU(g) / len(g.Nodes) }); err != nil {
 		return err
 	}
 	if err := r.phoneSignIn(b); err != nil {
