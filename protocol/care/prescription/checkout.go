@@ -226,7 +226,7 @@ func (b *draft) sellTogether(d *care.Deed, h *Handout, sale *care.Sale, t care.T
 func (b *draft) sellApart(d *care.Deed, h *Handout, sale, others *care.Sale, t care.Tender) error {
 	own, wholeAtOnce := t, t.Amount == "" && slices.Contains([]string{care.SoldCash, care.SoldQR, unbooked, prepaid}, h.Paid)
 	switch {
-	case b.next.paid >= h.Fen && (len(others.Lines) > 0 || b.next.known != nil):
+	case b.next.paid >= h.Fen && (len(others.Lines)+len(sale.Waived) > 0 || b.next.known != nil):
 		h.Paid, own = prepaid, care.Tender{Paid: prepaid}
 		if len(others.Lines) == 0 {
 			own.Amount = t.Amount // Sell refuses it, since no bill would take the money

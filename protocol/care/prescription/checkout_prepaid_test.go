@@ -130,3 +130,34 @@ func TestACheckoutIsRefusedAfterATreatmentIsRepriced(t *testing.T) {
 	v.v01.Do(doctor, actCheckout, in)
 	v.expectTill(1500, care.Takings{Cash: 1500})
 }
+
+func TestPrepaidInjectionsProposeTheFeesOfTheirDoses(t *testing.T) {
+	for count, fees := range map[string]care.Fen{"4": 2400, "0": 0} {
+		t.Run(count, func(t *testing.T) {
+			v := treatmentRoom(t)
+			v.county.Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
+			v.county.Seed(care.PriceRef("v01", "iv"), "", &care.Price{Organisation: "v01", Code: "iv", Name: "静脉输液", Unit: "次", Fen: 600})
+			id := v.approveAndChoose(v.infusion())
+			var c Case
+			v.v01.Look(func(r protocol.Reader) (err error) {
+				c, err = read(r, id)
+				return err
+			})
+			v.v01.Do(doctor, "payment.cash", payment.Cash{Order: care.OrderID(Ref(id)), Shown: 3400})
+			visitFee := pay(c.Note, "cash")
+			visitFee.Only = true
+			v.v01.Do(doctor, actCheckout, visitFee)
+			v.v01.Do(doctor, actSkinTest, reading(id, care.SkinNegative))
+
+			form := caretest.Show[CounterPage](v.v01, doctor, "prescription.counter", Question{v.code(id)}).Checkout
+			if form.AllPrepaid() || form.Due() != 2400 {
+				t.Fatalf("the form asks for %d, want four drips at 600", form.Due())
+			}
+			slip := slipOf(v.code(id), "4", "4")
+			slip.Extra, slip.Count, slip.Basis = []string{"iv"}, []string{count}, form.hidden("basis")
+			v.v01.Do(doctor, actHandOut, slip)
+			v.expectOrder(billOrder(c.Note), 1000+fees, 0, 0)
+			v.expectOrder(care.OrderID(Ref(id)), 3400, 0, 0)
+		})
+	}
+}

@@ -66,6 +66,7 @@ type Checkout struct {
 	Waive, Only bool
 
 	onBill, outdated     bool
+	itemsDue             bool     // treatments or materials, which Total leaves out
 	superseded           bool     // the visit's estimate was asked for another proposal
 	due, medicines, fees care.Fen // of the form as it is filled; fees: what is due without the medicines
 }
@@ -105,7 +106,9 @@ func (c *Checkout) Open() bool {
 func (c *Checkout) Ready() bool { return len(c.Medicines) > 0 && c.Waiting == nil }
 
 // AllPrepaid reports whether the medicines can go out, and nothing is left to pay. The form then has no way to pay.
-func (c *Checkout) AllPrepaid() bool { return c.Ready() && c.Total == 0 && c.Prepaid > 0 }
+func (c *Checkout) AllPrepaid() bool {
+	return c.Ready() && c.Total == 0 && c.Prepaid > 0 && !c.itemsDue
+}
 
 // Partial reports whether the form proposes other quantities than the prescription states.
 func (c *Checkout) Partial() bool {
@@ -273,9 +276,12 @@ func (p *Checkout) addTotals(r protocol.Reader, b *draft, in *quote.Input) (err 
 // addBill adds what only the visit's own station knows: its account, the fees that are due, and the insurance.
 func (p *Checkout) addBill(l *care.Look, b *draft, in *quote.Input) error {
 	p.addCharged(b.account)
+	due := in.Propose(in.ProposedPieces())
+	parcel := b.next != nil && b.next.choice.Shipment != "" // nobody is there to pay
+	p.itemsDue = len(due) > 0 && !parcel
 	p.addPrices(b)
 	if len(p.Prices) > 0 {
-		for _, row := range in.Propose(in.ProposedPieces()) {
+		for _, row := range due {
 			p.Extras = append(p.Extras, row.Line())
 		}
 	}
