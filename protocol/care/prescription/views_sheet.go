@@ -38,7 +38,7 @@ type Row struct {
 	Amount     string // a dose in the person's own words, 1 片, where they read it
 	Tested     string
 	Total      string
-	PackUnit   string // zh-CN; set on a SheetPage
+	PackUnit   string // zh-CN; set on a SheetPage, and with Lots
 	Said       []Said
 
 	Ordered  care.BillLine  // the signed quantity

@@ -96,7 +96,7 @@ func stockView() care.View {
 				{Name: "medicine", Label: "药品", Type: "select"},
 				{Name: "batch", Label: "批号", Width: 20, MaxLength: maxBatchLength},
 				{Name: "expires", Label: "有效期到", Hint: "请照药盒写有效期，写到月或日", Width: 20, MaxLength: 20},
-				{Name: "packs", Label: "盒数", Hint: "饮片写克数", Type: "number", Width: 8},
+				{Name: "packs", Label: "盒数", Hint: "×1 的针剂和输液写支数、袋数或瓶数，饮片写克数", Type: "number", Width: 8},
 				{Name: "made", Label: "生产日期", Type: "date", Width: 20, Optional: true},
 				{Name: "supplier", Label: "供货单位", Value: last.Supplier, MaxLength: maxSupplier, Optional: true},
 				{Name: "cost", Label: "每盒进价（元）", Hint: "饮片写每克的进价，或写成 38/kg", Width: 12, Optional: true},
@@ -199,6 +199,8 @@ func (l *shelfLot) cell(m *care.Medicine) screen.Cell {
 	switch {
 	case m.Herb():
 		packs.Note = "g"
+	case singleVial(m) && l.PerPack == 1:
+		packs.Note = PackUnit(m)
 	case l.Pieces > 0:
 		packs.Note = "+ " + itoa(l.Pieces) + "/" + itoa(l.PerPack)
 	}
@@ -239,6 +241,7 @@ func (p pharmacy) showStock(r protocol.Reader, rows []Row) error {
 		if err != nil {
 			return err
 		}
+		row.PackUnit = PackUnit(&s.medicine)
 		picked, _ := pickLots(r.Now(), lots, row.Packs, row.Days)
 		var batches []string
 		for _, l := range picked {

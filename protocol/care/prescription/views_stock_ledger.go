@@ -35,6 +35,7 @@ type lotsPage struct {
 	Place, Medicine care.ID
 	Name, Pharmacy  string
 	Path            string
+	PackUnit        string // zh-CN
 	Herb, Split     bool
 	Lots            []shelfLot
 	MayCount        bool
@@ -95,6 +96,7 @@ func lotsView() care.View {
 			Name:     s.medicine.Generic + " " + s.medicine.Strength,
 			Pharmacy: p.name,
 			Path:     p.lotsPath(l, s.id),
+			PackUnit: PackUnit(&s.medicine),
 			Herb:     s.medicine.Herb(),
 			Split:    s.medicine.Splittable(),
 			Lots:     s.lots,
