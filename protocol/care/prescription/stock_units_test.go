@@ -14,9 +14,11 @@ func TestSingleBagsAreNotCountedAsBoxes(t *testing.T) {
 	})
 	id := v.approveAndChoose(v.infusion())
 	v.v01.Do(doctor, actSkinTest, reading(id, care.SkinNegative))
-	units := map[string]string{
-		"stocktake": caretest.Show[lotsPage](v.v01, doctor, "prescription.lots", ledgerInput{Medicine: saline}).PackUnit,
+	lots := caretest.Show[lotsPage](v.v01, doctor, "prescription.lots", ledgerInput{Medicine: saline})
+	if label := lots.CountFields(0)[0].Label; label != "实有袋数" {
+		t.Errorf("the stocktake asks for %s", label)
 	}
+	units := map[string]string{"stocktake": lots.PackUnit}
 	for _, row := range caretest.Show[CounterPage](v.v01, doctor, "prescription.counter", Question{v.code(id)}).Rows {
 		if row.Medicine == saline {
 			units["counter"] = row.PackUnit

@@ -99,7 +99,7 @@ func stockView() care.View {
 				{Name: "packs", Label: "盒数", Hint: "×1 的针剂和输液写支数、袋数或瓶数，饮片写克数", Type: "number", Width: 8},
 				{Name: "made", Label: "生产日期", Type: "date", Width: 20, Optional: true},
 				{Name: "supplier", Label: "供货单位", Value: last.Supplier, MaxLength: maxSupplier, Optional: true},
-				{Name: "cost", Label: "每盒进价（元）", Hint: "饮片写每克的进价，或写成 38/kg", Width: 12, Optional: true},
+				{Name: "cost", Label: "每盒进价（元）", Hint: "×1 的药写每支、每袋或每瓶的进价。饮片写每克的进价，或写成 38/kg", Width: 12, Optional: true},
 				{Name: "document", Label: "送货单号", Value: last.Document, Width: 20, MaxLength: maxSupplier, Optional: true},
 			}
 			if p.site == l.Site() {

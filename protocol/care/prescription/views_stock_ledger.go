@@ -56,12 +56,11 @@ func whyField(apart string) screen.Field {
 	return screen.Field{Name: "why", Apart: apart, Label: "原因", MaxLength: 200}
 }
 
+var countLabels = map[string]string{"盒": "实有盒数", "克": "实有克数", "支": "实有支数", "袋": "实有袋数", "瓶": "实有瓶数"}
+
 // CountFields are those of the nth lot's stocktake.
 func (p lotsPage) CountFields(n int) []screen.Field {
-	packs := screen.Field{Name: "counted", Apart: itoa(n), Label: "实有盒数", Hint: "整批报损写 0", Type: "number", Width: 8}
-	if p.Herb {
-		packs.Label = "实有克数"
-	}
+	packs := screen.Field{Name: "counted", Apart: itoa(n), Label: countLabels[p.PackUnit], Hint: "整批报损写 0", Type: "number", Width: 8}
 	if p.Lots[n].Pieces == 0 && !p.Split {
 		return []screen.Field{packs, whyField(itoa(n))}
 	}
