@@ -254,7 +254,7 @@ func (b *draft) sellApart(d *care.Deed, h *Handout, sale, others *care.Sale, t c
 	if t.Paid == prepaid || t.Paid == unbooked { // a released form says this of the medicines alone
 		t = care.Tender{Paid: care.SoldOnAccount}
 	}
-	return b.sell(d, sale.Handout+".bill", others, t)
+	return b.sell(d, sale.Handout+feeSaleSuffix, others, t)
 }
 
 // spend records the patient's choice of this station, and that the prescription is dispensed.

@@ -155,9 +155,32 @@ func TestPrepaidInjectionsProposeTheFeesOfTheirDoses(t *testing.T) {
 			}
 			slip := slipOf(v.code(id), "4", "4")
 			slip.Extra, slip.Count, slip.Basis = []string{"iv"}, []string{count}, form.hidden("basis")
-			v.v01.Do(doctor, actHandOut, slip)
+			sale := v.v01.Do(doctor, actHandOut, slip).About.ID
 			v.expectOrder(billOrder(c.Note), 1000+fees, 0, 0)
 			v.expectOrder(care.OrderID(Ref(id)), 3400, 0, 0)
+			if fees > 0 {
+				v.expectFeesFollowAReturn(sale)
+			}
 		})
+	}
+}
+
+// expectFeesFollowAReturn returns two of a prepaid infusion's doses, and then the fees that its pages propose.
+func (v *village) expectFeesFollowAReturn(sale care.ID) {
+	v.t.Helper()
+	page := func(id care.ID) SalePage {
+		return caretest.Show[SalePage](v.v01, doctor, "prescription.sale", saleInput{id})
+	}
+	if page(sale).FeeSale != "" {
+		v.t.Error("a refund of fees is proposed before any return")
+	}
+	v.v01.Do(doctor, actReturnSale, SaleReturn{Sale: sale, Packs: []string{"2", "2"}, Why: "不打了"})
+	fees := page(sale).FeeSale
+	if n := page(fees).Lines[0].Proposed; n != 2 {
+		v.t.Errorf("%d drips are proposed for a refund, want 2", n)
+	}
+	v.v01.Do(doctor, actReturnSale, SaleReturn{Sale: fees, Packs: []string{"2"}, Why: "不打了"})
+	if page(sale).FeeSale != "" {
+		v.t.Error("the refunded fees are proposed again")
 	}
 }

@@ -1,8 +1,10 @@
 package prescription
 
 import (
+	"errors"
 	"slices"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/quote"
 )
@@ -56,4 +58,27 @@ func (in *SaleReturn) withDoseFees(s *care.NetSale, b *balance, lines []care.Bil
 		}
 	}
 	return lines
+}
+
+// feeSaleSuffix follows a hand-out's ID in that of the sale which has its fees, if the medicines are on their own order.
+const feeSaleSuffix = ".bill"
+
+// unrefundedFeeSale names such a sale while it still charges for doses whose medicine has come back.
+func (b *balance) unrefundedFeeSale(r protocol.Reader, medicines *care.Sale) (care.ID, error) {
+	if medicines.Handout == "" {
+		return "", nil
+	}
+	fees, err := care.ReadSale(r, medicines.Handout+feeSaleSuffix)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	for i := range fees.Lines {
+		if _, due := b.ungivenFees(medicines.Prescription, &fees.Lines[i], &fees.Kept[i]); due > 0 {
+			return fees.ID, nil
+		}
+	}
+	return "", nil
 }

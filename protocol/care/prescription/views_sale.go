@@ -23,7 +23,8 @@ type SalePage struct {
 	Account    Account
 	Doses      int // 剂 of a formula that can be returned
 	HasFormula bool
-	DoseFees   bool // a fee was charged for doses whose medicine can still come back
+	DoseFees   bool    // a fee was charged for doses whose medicine can still come back
+	FeeSale    care.ID // another sale, which still charges for doses whose medicine has come back
 	FormulaFen care.Fen
 	Finance    bool     // the viewer refunds without goods, and reads no medicine's name
 	Pending    care.Fen // refunded by finance, and not booked by the selling site yet
@@ -98,15 +99,27 @@ func (p *SalePage) addCounter(l *care.Look, s *care.NetSale) error {
 }
 
 func (p *SalePage) addLines(r protocol.Reader, s *care.NetSale) error {
-	h, err := handoutOf(r, &s.Sale)
+	supply := s.Sale
+	id, feesOnly := strings.CutSuffix(string(s.ID), feeSaleSuffix)
+	if feesOnly {
+		supply.Handout = care.ID(id)
+	}
+	h, err := handoutOf(r, &supply)
 	if err != nil {
 		return err
 	}
-	b, err := h.balance(r, s.Handout)
+	b, err := h.balance(r, supply.Handout)
 	if err != nil {
 		return err
 	}
-	p.Doses = b.keptDoses(s)
+	if !feesOnly {
+		p.Doses = b.keptDoses(s)
+	}
+	if !p.Finance {
+		if p.FeeSale, err = b.unrefundedFeeSale(r, &s.Sale); err != nil {
+			return err
+		}
+	}
 	for i := range s.Lines {
 		row := SaleLine{Sold: s.Lines[i], Left: unreturned(s, i)}
 		if row.Split, err = splittable(r, &row.Sold); err != nil {
@@ -118,9 +131,9 @@ func (p *SalePage) addLines(r protocol.Reader, s *care.NetSale) error {
 			}
 		}
 		if !p.Finance {
-			row.Ungiven, row.Proposed = b.ungivenFees(s.Prescription, &row.Sold, &row.Left)
+			row.Ungiven, row.Proposed = b.ungivenFees(h.Prescription, &row.Sold, &row.Left)
 		}
-		p.DoseFees = p.DoseFees || row.Ungiven > row.Proposed
+		p.DoseFees = p.DoseFees || !feesOnly && row.Ungiven > row.Proposed
 		if row.Herb {
 			p.HasFormula, p.FormulaFen = true, p.FormulaFen+row.Sold.Fen
 		}
