@@ -44,6 +44,16 @@ func warm(t *testing.T) {
 	w.stations[0].write()
 	w.stations[0].crash()
 	w.end()
+
+	// That county ends before it reaches the ledger level at which records are compressed.
+	cipher := seal.Key{1}.Prepare()
+	sealed, err := cipher.SealRecord(rand.Reader, make([]byte, 1024), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := cipher.OpenValue(sealed, nil); err != nil {
+		t.Fatal(err)
+	}
 }
 
 type whole struct {
