@@ -18,7 +18,11 @@ func TestSingleBagsAreNotCountedAsBoxes(t *testing.T) {
 	if label := lots.CountFields(0)[0].Label; label != "实有袋数" {
 		t.Errorf("the stocktake asks for %s", label)
 	}
-	units := map[string]string{"stocktake": lots.PackUnit}
+	units := map[string]string{"stocktake": lots.UnitOf(0)}
+	lots.Lots[0].PerPack = 10
+	if label := lots.CountFields(0)[0].Label; label != "实有盒数" {
+		t.Errorf("the stocktake of a lot in boxes of ten asks for %s", label)
+	}
 	for _, row := range caretest.Show[CounterPage](v.v01, doctor, "prescription.counter", Question{v.code(id)}).Rows {
 		if row.Medicine == saline {
 			units["counter"] = row.PackUnit

@@ -58,9 +58,17 @@ func whyField(apart string) screen.Field {
 
 var countLabels = map[string]string{"盒": "实有盒数", "克": "实有克数", "支": "实有支数", "袋": "实有袋数", "瓶": "实有瓶数"}
 
+// UnitOf is what the nth lot is counted in. A lot keeps its boxes when the catalogue changes to single vials.
+func (p lotsPage) UnitOf(n int) string {
+	if !p.Herb && p.Lots[n].PerPack > 1 {
+		return "盒"
+	}
+	return p.PackUnit
+}
+
 // CountFields are those of the nth lot's stocktake.
 func (p lotsPage) CountFields(n int) []screen.Field {
-	packs := screen.Field{Name: "counted", Apart: itoa(n), Label: countLabels[p.PackUnit], Hint: "整批报损写 0", Type: "number", Width: 8}
+	packs := screen.Field{Name: "counted", Apart: itoa(n), Label: countLabels[p.UnitOf(n)], Hint: "整批报损写 0", Type: "number", Width: 8}
 	if p.Lots[n].Pieces == 0 && !p.Split {
 		return []screen.Field{packs, whyField(itoa(n))}
 	}
