@@ -41,7 +41,7 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 		if s.Urgency == triage.Emergency || !s.Alerted.IsZero() {
 			return nil
 		}
-		samePatient := s.About == about || s.samePatient(*c, about)
+		samePatient := s.About == about || s.samePatient(*c)
 		if s.Question == "" && samePatient && s.Complaint.covers(*c) {
 			c.takeAnswers(s.Complaint)
 			return nil
@@ -51,13 +51,9 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 }
 
 // samePatient reports whether a complaint in another record can be taken for the same patient's. A family shares its
-// symptoms, so only the very same words take the patient into another service unasked.
-func (s *Screening) samePatient(later Complaint, about protocol.Ref) bool {
-	answered := later.who().Question != ""
-	if s.About.Kind == about.Kind { // a group does not tell two children apart
-		return answered && s.Complaint.who().Value != triage.Yes
-	}
-	return answered || s.Complaint.sameWords(later)
+// symptoms and its words for them, so the writer must say who is ill. An age group does not tell two children apart.
+func (s *Screening) samePatient(later Complaint) bool {
+	return later.who().Question != "" && s.Complaint.who().Value != triage.Yes
 }
 
 // covers reports whether a later complaint adds nothing to c. Recalled answers cover none, or a sitting would not end.

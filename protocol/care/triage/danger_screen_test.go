@@ -88,6 +88,12 @@ func TestTheScreenFitsWhoIsIll(t *testing.T) {
 	}
 }
 
+// adviceShowsSigns asks the advice service, says who is ill, and reports whether the danger signs follow.
+func (v *village) adviceShowsSigns(text, who string) bool {
+	asked := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks
+	return asked != "" && v.tap(asked, who).Question == care.SignsQuestion
+}
+
 func TestTheScreenIsShownOnceInASitting(t *testing.T) {
 	v := newVillage(t)
 	v.openAdvice()
@@ -95,7 +101,7 @@ func TestTheScreenIsShownOnceInASitting(t *testing.T) {
 	v.tap(first.Asks, "no", "no")
 	asks := func(text string, want bool) {
 		t.Helper()
-		if got := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks != ""; got != want {
+		if got := v.adviceShowsSigns(text, "no"); got != want {
 			t.Errorf("%s: screen %v", text, got)
 		}
 	}
@@ -230,31 +236,33 @@ func TestAnotherPersonGetsTheirOwnScreen(t *testing.T) {
 		{cough, "no", "我老公也咳嗽", true},
 		{cough, "no", "我妈咳嗽", true},
 		{cough, "no", "邻居咳嗽", true},
-		{cough, "child", cough, false},
+		{cough, "child", cough, true},
 		{cough, "child", "我自己也咳嗽", true},
-		{"我妈咳嗽", "adult", "我妈咳嗽", false},
+		{"我妈咳嗽", "adult", "我妈咳嗽", true},
 		{"我妈咳嗽", "adult", "我爸咳嗽", true},
 	} {
 		v := newVillage(t)
 		v.openAdvice()
 		v.tap(v.Do(anna, "triage.describe", in{"text": c.first}).Asks, c.who, "no")
-		if got := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": c.later}).Asks != ""; got != c.asked {
+		if got := v.adviceShowsSigns(c.later, c.who); got != c.asked {
 			t.Errorf("%s (%s), then %s: screen %v", c.first, c.who, c.later, got)
 		}
 	}
 }
 
-func TestNewWordsAskWhoIsIllButRepeatNoSigns(t *testing.T) {
-	for who, want := range map[string]string{"no": "", "adult": care.SignsQuestion, "child": care.SignsQuestion} {
-		v := newVillage(t)
-		v.openAdvice()
-		v.tap(v.Do(anna, "triage.describe", in{"text": cough}).Asks, "no", "no")
-		asked := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": "咳嗽怎么办"}).Asks
-		if got := v.screening(asked).Question; got != care.WhoQuestion {
-			t.Fatalf("the first question is %q", got)
-		}
-		if got := v.tap(asked, who).Question; got != want {
-			t.Errorf("after %s the question is %q, want %q", who, got, want)
+func TestAnotherServiceAsksWhoIsIllButRepeatsNoSigns(t *testing.T) {
+	for _, text := range []string{cough, "咳嗽怎么办"} {
+		for who, want := range map[string]string{"no": "", "adult": care.SignsQuestion, "child": care.SignsQuestion} {
+			v := newVillage(t)
+			v.openAdvice()
+			v.tap(v.Do(anna, "triage.describe", in{"text": cough}).Asks, "no", "no")
+			asked := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks
+			if asked == "" || v.screening(asked).Question != care.WhoQuestion {
+				t.Fatalf("%s does not ask who is ill", text)
+			}
+			if got := v.tap(asked, who).Question; got != want {
+				t.Errorf("%s: after %s the question is %q, want %q", text, who, got, want)
+			}
 		}
 	}
 }
