@@ -1,6 +1,7 @@
 package visit_test
 
 import (
+	"regexp"
 	"testing"
 
 	"xiangyi/protocol"
@@ -9,6 +10,9 @@ import (
 	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/care/report"
 )
+
+// formKey matches a form's idempotency key, whose random base32 text can spell "CD4".
+var formKey = regexp.MustCompile(`name="key" value="[A-Z2-7]{24}"`)
 
 // protectedWork gives p1 tasks, reports, a referral and a booking that each point to a protected condition.
 func (c *clinic) protectedWork() {
@@ -30,11 +34,12 @@ func TestSharedListsKeepTheRowsOfProtectedWork(t *testing.T) {
 	c := newClinic(t)
 	note := c.diagnose("p1", "肺结核", "A16.2")
 	c.protectedWork()
-	shows(t, c.get(care.Desk, doctor, "/"), "/record/protection/", "/notifiable/card/"+string(note), "危急值", "!报告卡", "!CD4")
+	home := formKey.ReplaceAllString(c.get(care.Desk, doctor, "/"), "")
+	shows(t, home, "/record/protection/", "/notifiable/card/"+string(note), "危急值", "!报告卡", "!CD4")
 	for _, path := range []string{"/report", "/referral/list", "/appointment/today"} {
 		shows(t, c.get(care.Desk, doctor, path), "王样例", care.NotListed)
 	}
-	shows(t, c.get(care.Desk, doctor, "/report/person/p1"), "特别保护", "CD4")
+	shows(t, c.get(care.Desk, doctor, "/report/person/p1"), "特别保护", "CD4细胞计数")
 }
 
 func TestTheListOfUnmatchedReportsNamesNoProtectedTest(t *testing.T) {
