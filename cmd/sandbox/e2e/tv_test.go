@@ -13,6 +13,9 @@ var remoteKeys = map[rune]string{
 	'←': kb.ArrowLeft, '→': kb.ArrowRight, '↑': kb.ArrowUp, '↓': kb.ArrowDown, '⏎': kb.Enter, '⌫': kb.Backspace,
 }
 
+// videoPaused holds once the player has left the full screen. Waiting for 播放 is not enough, since 暂停播放 contains it.
+const videoPaused = `document.querySelector('video').paused && !document.querySelector('.playing')`
+
 // remote presses keys, and waits until the focus is on a control with these words.
 func (b *tab) remote(t *testing.T, keys, focused string) {
 	t.Helper()
@@ -60,7 +63,7 @@ func (h *lectureHall) television(t *testing.T) {
 	tv.waitFor(t, `(v => v.played.length === 2)(document.querySelector('video'))`)
 	check("playing")
 	tv.remote(t, "←←⏎", "播放")
-	tv.waitFor(t, `document.querySelector('video').paused && !document.querySelector('.playing')`)
+	tv.waitFor(t, videoPaused)
 	check("watch", "未经医生审核")
 	tv.remote(t, "⌫", "老人在家防跌倒")
 	tv.remote(t, "⌫", "日常保健")
@@ -68,6 +71,7 @@ func (h *lectureHall) television(t *testing.T) {
 	tv.remote(t, "←←←⏎", "减盐")
 	tv.remote(t, "⏎", "暂停")
 	tv.remote(t, "⏎", "播放")
+	tv.waitFor(t, videoPaused)
 	tv.remote(t, "→→→⏎", "返回")
 	check("discussion", "要一起减")
 	tv.remote(t, "⌫", "播放")
