@@ -11,6 +11,17 @@ type AcceptInput struct {
 	Slot        care.ID `json:"slot"`
 }
 
+// A request that gets another time or doctor says so in its Reason, and in the reason of its notice.
+const (
+	changedWords    = "医院另排了时间或医生，请核对"
+	acceptedChanged = "accepted.changed"
+)
+
+// askedFor reports whether a slot is in the request's session and, if the request names a time, at that time.
+func (a *Appointment) askedFor(s *Slot) bool {
+	return s.Session == a.Session && (a.Slot == "" || s.Start.Equal(a.Start))
+}
+
 var accept = care.Do(care.Action{
 	Name: "appointment.accept", Title: "同意预约申请", Roles: []care.Role{care.Scheduler, care.CountyDoctor, care.System},
 	Purpose: care.ForBooking, Lane: protocol.Administrative, Place: care.InCounty,
@@ -18,6 +29,9 @@ var accept = care.Do(care.Action{
 	a, err := requested(d, in.Appointment)
 	if err != nil {
 		return err
+	}
+	if in.Slot == "" {
+		return protocol.Refuse("no-slot", "请选择预约时段").OnField("slot")
 	}
 	s, session, err := chosen(d, "", in.Slot)
 	if err != nil {
@@ -28,7 +42,8 @@ var accept = care.Do(care.Action{
 	if err := a.priced(d, &session); err != nil {
 		return err
 	}
-	a.become(d, Booked, "")
+	changed := !before.askedFor(&s)
+	a.become(d, Booked, either(changed, changedWords, ""))
 	if err := writeAppointment(d, in.Appointment, &a); err != nil {
 		return err
 	}
@@ -46,7 +61,7 @@ var accept = care.Do(care.Action{
 	if a.Direct && d.Actor.Role == care.System {
 		return tell(d, in.Appointment, &a, "booked")
 	}
-	return tell(d, in.Appointment, &a, "accepted")
+	return tell(d, in.Appointment, &a, either(changed, acceptedChanged, "accepted"))
 })
 
 // DeclineInput turns a request down, with what the person should know.

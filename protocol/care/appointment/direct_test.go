@@ -31,7 +31,8 @@ func TestOnlyAnOnlineStationOffersTheCountysSlotsForBooking(t *testing.T) {
 		{c.v01, screen.SyncWaiting, slotAt(session, "0830"), OfferAsk, false},
 		{c.v01, screen.SyncAttention, slotAt(session, "0830"), OfferAsk, false},
 		{c.v01, screen.SyncDelivered, lent, OfferBook, false},
-		{c.v02, screen.SyncDelivered, lent, OfferAsk, false},
+		{c.v02, screen.SyncDelivered, lent, OfferNone, false},
+		{c.office, screen.SyncDelivered, lent, OfferNone, false},
 	} {
 		var on screen.Page
 		on.Freshness.Sync.State = tc.state

@@ -122,12 +122,12 @@ var requestPage = care.Show(care.View{
 	if out.Head, err = headOf(l, a.Person); err != nil || a.State != Requested {
 		return out, err
 	}
-	free, err := freeOptions(l, &a)
+	slots, err := slotField(l, &a)
 	if err != nil {
 		return out, err
 	}
-	if len(free) > 0 {
-		yes := form("appointment.accept", "/appointment/requests", "同意并约号", screen.Field{Name: "slot", Label: "预约时段", Type: "select", Options: free}).with("appointment", in.Appointment)
+	if len(slots.Options) > 0 {
+		yes := form("appointment.accept", "/appointment/requests", "同意并约号", slots).with("appointment", in.Appointment)
 		yes.Submit.Look = screen.Primary
 		out.Forms = append(out.Forms, yes)
 	}
@@ -135,34 +135,6 @@ var requestPage = care.Show(care.View{
 	out.Forms = append(out.Forms, no)
 	return out, nil
 })
-
-// freeOptions are the slots of the department that can be booked here, the one
-// wished for first.
-func freeOptions(l *care.Look, a *Appointment) ([]screen.Option, error) {
-	sessions, err := sessionsBy(l, "department", string(a.Department), l.Now().AddDate(0, 0, -1), time.Time{})
-	if err != nil {
-		return nil, err
-	}
-	var first, rest []screen.Option
-	for _, s := range sessions {
-		all, err := slotsOf(l, s.Ref.ID)
-		if err != nil {
-			return nil, err
-		}
-		for i := range all {
-			if offerOf(l, &all[i], &s.Value) != OfferBook {
-				continue
-			}
-			o := screen.Option{Value: string(all[i].Ref.ID), Label: screen.Stamp(all[i].Value.Start)}
-			if all[i].Ref.ID == a.Slot || a.Slot == "" && s.Ref.ID == a.Session {
-				first = append(first, o)
-			} else {
-				rest = append(rest, o)
-			}
-		}
-	}
-	return append(first, rest...), nil
-}
 
 // MyDay is a county doctor's own day.
 type MyDay struct {

@@ -249,6 +249,9 @@ const (
 )
 
 func offerOf(r protocol.Reader, s *care.Found[Slot], session *Session) Offer {
+	if s.Value.Holder != protocol.County && s.Value.Holder != r.Site() {
+		return OfferNone // only its station sells it, so the county could not grant a request for it
+	}
 	switch err := sellable(r, s.Ref.ID, &s.Value, session); {
 	case err == nil:
 		return OfferBook

@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -30,6 +31,7 @@ type Notices struct {
 var noticeTitles = map[string]string{
 	"booked": "预约成功", "requested": "申请已收到", "accepted": "申请已同意", "declined": "申请未能安排", "cancelled": "预约已取消",
 	"rescheduled": "改约成功", "displaced": "请改约其他时间", "new-doctor": "就诊医生有变动", "dearer": "挂号费有调整",
+	acceptedChanged: changedWords,
 }
 
 // onScreen drops from an SMS text where to look, since the reader is there.
@@ -57,8 +59,9 @@ var noticeList = care.Show(care.View{
 			continue // it was for the telephone alone, or its hour is over
 		}
 		reason, _, _ := strings.Cut(n.Value.Reason, ".")
+		title := cmp.Or(noticeTitles[n.Value.Reason], noticeTitles[reason])
 		row := NoticeRow{
-			ID: n.Ref.ID, Title: noticeTitles[reason], Text: shortenNumber(onScreen.Replace(n.Value.Text)),
+			ID: n.Ref.ID, Title: title, Text: shortenNumber(onScreen.Replace(n.Value.Text)),
 			At: n.Value.At, Read: !n.Value.Read.IsZero(), Href: n.Value.Path,
 		}
 		if row.Title == "" && len(out.List.Items) < noticesNamed {

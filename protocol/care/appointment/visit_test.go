@@ -260,7 +260,7 @@ func TestARequestIsAnsweredWithABookingOrARefusal(t *testing.T) {
 	if a := visit(c.v01, any); a.State != Declined || a.Reason != "本周已满" {
 		t.Errorf("declined %+v", a)
 	}
-	if got := notices(c.v01, "p01"); got["requested"] != 1 || got["accepted"] != 1 {
+	if got := notices(c.v01, "p01"); got["requested"] != 1 || got[acceptedChanged] != 1 {
 		t.Errorf("notices %v", got)
 	}
 	c.v01.Do(resident(2), "appointment.request", RequestInput{Session: session}) // may ask again
