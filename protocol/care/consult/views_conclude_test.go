@@ -20,3 +20,30 @@ func TestARenewalCarriesOverOnlyAnAnsweredAllergyHistory(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviceLeavesOutQuestionsOnly(t *testing.T) {
+	for _, question := range []string{
+		"有没有发烧", "有没有发烧。", "您最近是不是受凉了", "咳嗽多久了", "几天了", "发烧吗 ", "发烧吗！", "有没有按时吃药",
+		"请问有无药物过敏", "您好，咳嗽几天了，有没有痰", "发烧吗 痰是什么颜色", "肚子疼不疼", "吃药了没有", "体温多少度",
+		"哪里不舒服", "什么时候开始的", "吃过什么药", "睡眠怎么样", "体温有没有到38.5", "先问一下，发烧吗？",
+	} {
+		if got := adviceIn(question); got != "" {
+			t.Errorf("%q leaves the advice %q", question, got)
+		}
+	}
+	for _, advice := range []string{
+		"注意看有没有发烧", "观察是否有皮疹", "明天查一下是不是肺炎", "有没有发烧都要复查", "有没有发烧，都来一趟",
+		"是不是肺炎拍片才知道", "有没有发烧，有的话吃退烧药", "注意观察：\n有没有发烧\n有没有皮疹", "多休息几天",
+		"记下每天血压多少", "不用吃什么药", "能吃多少吃多少", "按一按肚子疼不疼", "停用吗啡", "有没有好转明天告诉我",
+		"每天量体温，有没有发烧", "是否手术由外科决定", "哪里痒涂哪里",
+	} {
+		if got := adviceIn(advice); got != advice {
+			t.Errorf("%q is cut to %q", advice, got)
+		}
+	}
+	for _, mixed := range []string{"有没有发烧\n多喝水", "几天了。多喝水", "多喝水\n有没有发烧", "多喝水，还发烧吗？"} {
+		if got := adviceIn(mixed); got != "多喝水" {
+			t.Errorf("%q leaves the advice %q", mixed, got)
+		}
+	}
+}
