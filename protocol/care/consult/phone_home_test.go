@@ -15,7 +15,7 @@ import (
 func TestPhonesFirstScreenHoldsTheMainServices(t *testing.T) {
 	browser := webtest.Browser(t, 800, 600)
 	r := newRegular(t)
-	son := r.son(care.ErrandConsult, care.ErrandResults)
+	son := r.son(care.ErrandConsult, care.ErrandResults, care.ErrandBooking)
 	son.For = ""
 	for i := range 4 {
 		for _, who := range []care.ID{patient.ID, son.ID} {
@@ -41,6 +41,10 @@ func TestPhonesFirstScreenHoldsTheMainServices(t *testing.T) {
 					b.Check("home", "看全部", "")
 					if !b.Has(".home > .waiting:first-child .todo") || name == "relative" && !b.Has(".home .family button") {
 						t.Errorf("what is waiting does not come first: %s", b.Text())
+					}
+					const otherErrands = `/替家人办别的事|Do something else/.test(document.querySelector('form.family').innerText)`
+					if name == "relative" && !webtest.Eval[bool](t, b.Tab, otherErrands) {
+						t.Errorf("a relative with many to-dos has no button for other errands: %s", b.Text())
 					}
 					if over := webtest.Eval[float64](t, b.Tab, belowTheFold); over > 0 {
 						t.Errorf("the six main services end %.0f px below the first screen", over)
