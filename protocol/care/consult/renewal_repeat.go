@@ -18,6 +18,7 @@ const repeatWindow = 3 * 24 * time.Hour
 const (
 	repeatMark       = "可能重复续药"
 	repeatForPatient = "本人或家人已经申请过续药，或医生刚开过药，可能重复了。请先问清楚再缴费；不需要的可以取消。"
+	repeatOnForm     = "本人或家人已经申请过续药，或医生刚开过药，可能重复了。请先问清楚。"
 	repeatForDoctor  = "疑似重复续方：患者另有续方申请，或近 3 天已有处方，药品可能相同。请核对后再开药。"
 )
 

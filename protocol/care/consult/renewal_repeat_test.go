@@ -103,3 +103,27 @@ func TestTheFormMarksWhatWasJustRenewed(t *testing.T) {
 	r.Advance(4 * 24 * time.Hour)
 	expect(patient, "")
 }
+
+func TestTheFormWarnsOfARenewalInFreeWords(t *testing.T) {
+	for name, r := range map[string]*renewal{"list": newRegular(t).renewal, "no list": newRenewal(t, renewalDocumented)} {
+		son := r.son(care.ErrandConsult, care.ErrandResults)
+		expect := func(who care.Actor, want bool) {
+			t.Helper()
+			page := r.shown(who, "consult.renew-form", form{"doctor": doctor.ID})
+			if got := strings.Contains(page, "可能重复了"); got != want {
+				t.Errorf("%s: %s is warned: %t, want %t", name, who.ID, got, want)
+			}
+		}
+		expect(son, false)
+		hers := r.do(r.station, patient, "consult.renew", r.basedOn("consult-document/"+r.document))
+		expect(son, true)
+		r.station.Seed(care.RelationRef("bert", patient.ID), patient.ID, &care.Relation{
+			Guardian: "bert", Ward: patient.ID, Errands: []care.Errand{care.ErrandBooking},
+		})
+		booker := r.register("bert", "1950-01-01")
+		booker.For = patient.ID
+		r.station.ShowRefused("not-asked", booker, "consult.renew-form", form{"doctor": doctor.ID})
+		r.do(r.station, patient, "consult.cancel", form{"case": hers})
+		expect(son, false)
+	}
+}

@@ -165,6 +165,7 @@ func offerEvidence(l *care.Look, person care.ID, attached []Exhibit) (*evidenceF
 type renewPage struct {
 	RequestForm
 	Medicines       []UsualMedicine
+	Repeat          string // warns of a possible repeat that no mark on Medicines shows
 	Text, Allergies screen.Field
 	Evidence        *evidenceForm
 	Documented      bool // a document is ticked, so its step is skipped
@@ -192,6 +193,11 @@ func renewForm(l *care.Look, chart Chart, doctor care.ID) (p renewPage, err erro
 	}
 	for i, m := range p.Medicines {
 		p.Medicines[i].Renewed = slices.ContainsFunc(rivals, medicineNames{m.Name}.overlap)
+	}
+	for _, names := range rivals {
+		if names == nil || len(p.Medicines) == 0 { // one of the two is in free words, so repeatWarning is sure to follow
+			p.Repeat = repeatOnForm
+		}
 	}
 	p.Text.Optional = len(p.Medicines) > 0
 	if p.Evidence, err = offerEvidence(l, p.Person, nil); err != nil {

@@ -126,3 +126,25 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 		})
 	}
 }
+
+func TestTheRepeatWarningFitsTheFirstStepInBrowser(t *testing.T) {
+	browser := webtest.Browser(t, 800, 600)
+	landscape := pagetest.ElderKiosk()
+	landscape.Width, landscape.Height, landscape.Metric = 1920, 1080, screen.Metric{WidthPx: 1920, WidthMM: 476}
+	for step, r := range map[string]*renewal{"medicines": newRegular(t).renewal, "describe": newRenewal(t, renewalDocumented)} {
+		r.do(r.station, patient, "consult.renew", r.basedOn("consult-document/"+r.document))
+		sites := pagetest.Sites{Services: roster.Services(), Station: r.station, County: r.county, Now: r.Now, Blobs: &testBlobs}
+		for name, display := range map[string]pagetest.Display{
+			"portrait":  pagetest.ElderKiosk(),
+			"standard":  pagetest.On(care.Kiosk, screen.Chinese),
+			"landscape": landscape,
+		} {
+			t.Run(step+"-"+name, func(t *testing.T) {
+				display.Equipped = true
+				b := &tapper{Browser: sites.Serve(t, browser, display, patient)}
+				b.Open("/consult/renew/d2")
+				b.at(step, "可能重复了")
+			})
+		}
+	}
+}
