@@ -30,6 +30,7 @@ func startView() care.View {
 		}
 		todo, err := caseToDos(l, care.Self(l.Actor))
 		l.Saw(care.Self(l.Actor), len(todo))
+		todo = slices.DeleteFunc(todo, func(t care.ToDo) bool { return t.Label == renewalPending }) // not a reply
 		for _, offer := range []struct {
 			of         Type
 			icon, note string
@@ -55,7 +56,10 @@ func startView() care.View {
 // endingShown is how long the home page says that a doctor sent the patient elsewhere.
 const endingShown = 3 * 24 * time.Hour
 
-// caseToDos lists a resident's cases that wait for payment, have unread replies, or were lately ended by a doctor.
+const renewalPending = "续方正在办"
+
+// caseToDos lists a resident's cases that wait for payment, have unread replies, or were lately ended by a doctor,
+// and renewals that wait for the doctor.
 func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
@@ -79,6 +83,14 @@ func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 				return nil, err
 			}
 			out = append(out, care.ToDo{Label: "看医生的回复", Icon: "message-circle", Path: c.Path(), Subject: doctor})
+		case c.Type == Renewal && c.State != Closed:
+			served, err := c.served(r)
+			if err != nil {
+				return nil, err
+			}
+			if !served { // afterwards the prescription has its own step
+				out = append(out, care.ToDo{Label: renewalPending, Icon: "pill", Path: c.Path()})
+			}
 		}
 	}
 	return out, err

@@ -195,3 +195,19 @@ func TestADoctorsEndingReachesPatientAndRelativeAtHome(t *testing.T) {
 		}
 	}
 }
+
+func TestHomeShowsARenewalThatWaitsForTheDoctor(t *testing.T) {
+	expect := func(r *renewal, who care.Actor, want bool) {
+		t.Helper()
+		if got := strings.Contains(r.shown(who, care.WaitingView, nil), "续方正在办"); got != want {
+			t.Errorf("%s sees the renewal: %t, want %t", who.ID, got, want)
+		}
+	}
+	r := newRenewal(t, renewalDocumented)
+	id := r.pay(r.do(r.station, patient, "consult.renew", r.basedOn("consult-document/"+r.document)))
+	expect(r, patient, true)
+	expect(r, r.son(care.ErrandConsult, care.ErrandResults), false)
+	r.accept(id)
+	expect(r, patient, true)
+	expect(newRenewal(t, renewalReviewed), patient, false)
+}
