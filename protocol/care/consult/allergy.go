@@ -21,10 +21,7 @@ func (c *Case) residentsWords(r protocol.Reader) (string, error) {
 		switch e := &entries[i].Value; {
 		case e.Event, e.Text == "", e.Label == labelAllergies:
 		case e.Role != care.Resident:
-			asked = ""
-			if questions := question.FindAllString(e.Text, -1); len(questions) > 0 {
-				asked = questions[len(questions)-1]
-			}
+			asked = lastQuestion(e.Text)
 		default:
 			said, asked = append(said, clinical.CompleteAllergyAnswer(asked, e.Text)), ""
 		}

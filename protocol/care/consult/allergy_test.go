@@ -47,3 +47,26 @@ func TestAReplyReachesTheUneditedSectionsOfAnOpenNoteInBrowser(t *testing.T) {
 		t.Errorf("the edited section is now %q", got)
 	}
 }
+
+func TestAnAllergyQuestionNeedsNoQuestionMark(t *testing.T) {
+	for message, want := range map[string]string{
+		"有没有药物过敏":           "青霉素类",
+		"对什么药过敏":            "青霉素类",
+		"有无过敏史。":            "青霉素类",
+		"药物过敏有没有":           "青霉素类",
+		"以前打针过敏过没":          "青霉素类",
+		"吃药过不过敏":            "青霉素类",
+		"药物过敏吗？有什么不舒服及时告诉我": "青霉素类",
+		"有没有过敏。上次打的什么针？":    "",
+		"过敏性鼻炎备了什么药":        "",
+		"这不像过敏":             "",
+	} {
+		f := setUp(t)
+		id := f.active()
+		f.do(f.county, doctor, "consult.send", form{"case": id, "text": message})
+		f.do(f.station, patient, "consult.send", form{"case": id, "text": "青霉素"})
+		if got := f.page(f.county, doctor, id).UnchartedAllergy; got != want {
+			t.Errorf("after %s the warning is %q, want %q", message, got, want)
+		}
+	}
+}
