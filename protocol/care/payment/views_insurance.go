@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -21,6 +22,7 @@ type Insurance struct {
 	Correction *CoverForm
 
 	underWay   bool // no other payment is offered
+	atTerminal bool // sold for the insurer in a county without a direct link
 	incomplete bool // a resident is not offered the national interface; staff are, since its refusal says what to correct
 }
 
@@ -39,8 +41,16 @@ type DeferralForm struct {
 
 func (p *OrderPage) addInsurance(l *care.Look, v *care.Invoice) error {
 	settings, err := care.ReadOrNone[Settings](l, SettingsRef)
-	if err != nil || !settings.National || !v.Claimable() {
+	if err != nil || !v.Claimable() {
 		return err
+	}
+	if !settings.National {
+		if step := v.Step(); p.Cashier && step.State == care.MoneyUnconfirmed {
+			const advice = "医保还没有结算。在医保终端上结算后，请在下面填写结算单号和自付金额；不用医保的，直接收款。"
+			p.Status = screen.Notice{Kind: screen.Warn, Title: step.Words, Text: cmp.Or(p.Status.Text, advice)}
+			p.Insurance.atTerminal = true
+		}
+		return nil
 	}
 	attempt, last := current(v, l.Now()), v.LastClaim()
 	if last != nil && last.Standing {

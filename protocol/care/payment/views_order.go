@@ -162,6 +162,9 @@ func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
 	if p.Due = v.Due; p.Cashier && p.Due > 0 {
 		p.Tender = v.TenderForm(l.Site(), p.Href)
 	}
+	if p.Tender != nil {
+		p.Tender.Open = p.Insurance.atTerminal
+	}
 	if attempt := current(v, l.Now()); attempt != nil && in.Page == 0 {
 		p.Attempt, err = attemptOf(l, attempt)
 	} else {

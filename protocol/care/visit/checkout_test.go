@@ -195,3 +195,26 @@ func TestEntriesDoNotOutliveTheirPrescriptionInBrowser(t *testing.T) {
 	d.untilText(".checkout-total", "10.00")
 	d.until(`document.querySelector('[name=amount]').value === ''`)
 }
+
+func TestPendingInsuranceWithoutADirectLinkOpensTheTerminalForm(t *testing.T) {
+	const open, pending = `class="tender-more" open`, "医保还没有结算"
+	for paid, want := range map[string][]string{
+		"insurance&authorised=true":            {open, pending},
+		"insurance&authorised=true&later=true": {open, pending},
+		"account":                              {"!" + open, "!" + pending},
+	} {
+		c := stockedClinic(t)
+		c.certify()
+		note := c.saved("")
+		c.signVisit(note)
+		_, err := c.submit("prescription.checkout", "note="+string(note)+"&paid="+paid)
+		c.must(err)
+		c.Settle()
+		var account *care.VisitAccount
+		c.station.Look(func(r protocol.Reader) (err error) {
+			account, err = care.ReadAccount(r, c.services, note)
+			return err
+		})
+		shows(t, c.get(care.Desk, doctor, care.OrderPath(account.Orders[0].ID)), want...)
+	}
+}
