@@ -177,6 +177,15 @@ func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 		QRLines: []string{"扫码或在村卫生站输入取药码，核对真伪", "取药码 " + code, "只能用一次"}, Footer: "用药有疑问，请问医生或药师"}
 	if c.Weight != "" {
 		out.Facts = append(out.Facts, [2]string{"体重", string(c.Weight) + " kg"})
+	} else if who.Age(c.At) < 18 {
+		// The visit's vital signs have the ID of its note. A later weight did not decide these doses.
+		facts, err := care.FactsOf(r, k.roster, c.Person)
+		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
+			return out, err
+		}
+		if weight := facts.Weight; weight.Known() && weight.Source.Ref.ID == c.Note {
+			out.Facts = append(out.Facts, [2]string{"体重", fmt.Sprintf("%g kg", weight.Value)})
+		}
 	}
 	if out.Rows, err = c.paperRows(r, k); err != nil {
 		return out, err

@@ -1,13 +1,16 @@
 package visit_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/correction"
 	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/record"
 )
 
@@ -100,4 +103,32 @@ func TestRefileWithoutConsentLosesNoReading(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, "/"), vitalsAlarm)
 	c.station.Do(doctor, "exam.entered-in-error", map[string]any{"observation": note, "reason": "写错了人"})
 	c.station.Do(doctor, correction.Withdraw, refile)
+}
+
+func TestAChildsPrescriptionPrintsTheWeightOfItsVisit(t *testing.T) {
+	c := stockedClinic(t)
+	c.certify()
+	child := "person=" + string(c.pupil())
+	prescribe := func(fields string) care.ID {
+		note := c.saved(fields)
+		id := c.visitPage(note).Orders.Records()[0].ID
+		c.signVisit(note)
+		c.pharmacistApproves(note)
+		return id
+	}
+	printed := func(id care.ID) string {
+		in := map[string]any{"prescription": id}
+		return fmt.Sprint(caretest.Show[care.Sheet](c.station, care.Machine("printing"), prescription.File, in).Facts)
+	}
+	id := prescribe(child + "&vitals.weight=26.5" + line(1, "布洛芬混悬液", 200, 3))
+	shows(t, printed(id), "体重 26.5 kg")
+	in := map[string]any{"prescription": id, "on": prescription.Page, "browser": true}
+	c.station.Do(doctor, prescription.Ask, in)
+	paper := caretest.Show[care.Sheet](c.station, doctor, prescription.BrowserFile, map[string]any{"prescription": id})
+	shows(t, fmt.Sprint(paper.Facts), "体重 26.5 kg")
+
+	c.saved(child + "&vitals.weight=28")
+	shows(t, printed(id), "!28 kg")
+	adult := prescribe("vitals.weight=60" + line(1, "盐酸氨溴索片", 30, 3))
+	shows(t, printed(adult), "!体重")
 }
