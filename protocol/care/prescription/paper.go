@@ -204,6 +204,17 @@ func (c *Case) page(r *care.Look, k *desk) (out care.Sheet, err error) {
 	}
 	if c.State == Handed && c.Review.State == Good {
 		out.QRLines = []string{"已发药，不能再凭此取药", "扫码可以核对真伪"}
+		b, err := c.balance(r)
+		if err != nil {
+			return out, err
+		}
+		rest, err := c.remainder(care.Unmasked(r), b)
+		if err != nil {
+			return out, err
+		}
+		if rest != nil {
+			out.QRLines[0] = "已发部分药品，余药只在开方的卫生站发"
+		}
 	}
 	if c.Why != "" {
 		out.Sections = append(out.Sections, [2]string{"超量或特殊用药的原因", c.Why})

@@ -47,3 +47,17 @@ func TestTheCheckoutOfALaterDayRecordsItsDose(t *testing.T) {
 	page := caretest.Show[CounterPage](v.v01, doctor, "prescription.offline", oneInput{id})
 	v.expectPage("prescription/offline", page, "<details open><summary>记录给药 · 第 2 次，共 3 次")
 }
+
+func TestThePaperSaysThatACourseIsPartlyDispensed(t *testing.T) {
+	v := clinic(t)
+	note, id := v.injections(2)
+	for i, want := range []string{"已发部分药品，余药只在开方的卫生站发", "已发药，不能再凭此取药"} {
+		v.mustSubmit(actCheckout, v.formOf(note))
+		paper := caretest.Show[care.Sheet](v.v01, care.Machine("printing"), File, oneInput{Prescription: id})
+		if paper.QRLines[0] != want {
+			t.Errorf("on day %d the paper says %q", i+1, paper.QRLines)
+		}
+		v.giveDose(id, "ampoule", i+1)
+		v.Advance(day)
+	}
+}
