@@ -14,7 +14,7 @@ type Progress struct {
 	Lines []Line // of those that are neither cancelled nor protected
 	Herbs int    // how many of Lines, at their end, are of a herbal formula
 
-	Signed []Line // those of Lines that the prescriber signed and no pharmacist returned
+	Signed []Line // those of Lines that the prescriber signed and no pharmacist returned, unless brought back in full
 }
 
 // behind orders the states by how much is still to be done.
@@ -40,7 +40,15 @@ func ProgressOf(r protocol.Reader, person, note care.ID) (p Progress, _ error) {
 			continue
 		}
 		if c.State != Draft && c.State != Returned {
-			p.Signed = append(p.Signed, c.Lines...)
+			b, err := c.balance(care.Unmasked(r))
+			if err != nil {
+				return p, err
+			}
+			for j := range b.lines {
+				if l := &b.lines[j]; l.returned == 0 || l.returned < l.handed || l.given > 0 {
+					p.Signed = append(p.Signed, c.Lines[j])
+				}
+			}
 		}
 		if c.Formula != nil {
 			herbs = append(herbs, c.Lines...)

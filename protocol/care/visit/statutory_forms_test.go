@@ -123,6 +123,23 @@ func TestRegisterListsOnlySignedMedicines(t *testing.T) {
 	}
 }
 
+func TestRegisterOmitsAMedicineThatWasReturnedInFull(t *testing.T) {
+	for returned, want := range map[string]string{"2": "!氨溴索", "1": "氨溴索", "2&noGoods=true": "氨溴索"} {
+		c := stockedClinic(t)
+		c.certify()
+		note := c.saved("rx.1.often=tid" + line(1, "盐酸氨溴索片", 30, 7) + line(2, "对乙酰氨基酚片", 500, 3))
+		c.signVisit(note)
+		c.pharmacistApproves(note)
+		sale, err := c.submit("prescription.checkout", "paid=cash&note="+string(note))
+		c.must(err)
+		_, err = c.submit("prescription.return-sale", "why=开错了&sale="+string(sale)+"&packs="+returned)
+		c.must(err)
+		for _, text := range c.registers() {
+			shows(t, text, want, "对乙酰氨基酚")
+		}
+	}
+}
+
 func TestRegisterFindsAVisitByItsRecordNumber(t *testing.T) {
 	c := newClinic(t)
 	note, protected, withdrawn := c.saved("diagnosis=腰痛"), c.saved("diagnosis=梅毒"), c.saved("")
