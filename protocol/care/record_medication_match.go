@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/codec/pinyin"
@@ -24,6 +25,7 @@ func MatchMedicines(r protocol.Reader, text string) ([]Found[Medicine], error) {
 		Generic   string             `json:"generic"`
 		Trade     string             `json:"trade"`
 		Strength  string             `json:"strength"`
+		Form      string             `json:"form"`
 		Withdrawn *MedicineWithdrawn `json:"withdrawn"`
 	}
 	all, err := All[names](r, protocol.Query{Kind: KindMedicine, Index: "all"})
@@ -31,9 +33,13 @@ func MatchMedicines(r protocol.Reader, text string) ([]Found[Medicine], error) {
 		return nil, err
 	}
 	query, matches := drugsearch.Parse(text), map[ID]drugsearch.Match{}
+	wantsPlaster := slices.Contains([]string{"膏药", "gaoyao"}, pinyin.Normal(text))
 	all = slices.DeleteFunc(all, func(f Found[names]) bool {
+		// 膏 alone may be an ointment or a syrup, and the form alone a transdermal patch.
+		const patch = "65" // CV08.50.002
+		plaster := wantsPlaster && f.Value.Form == patch && strings.Contains(f.Value.Generic, "膏")
 		product := drugsearch.Product{Generic: f.Value.Generic, Trade: f.Value.Trade, Strength: f.Value.Strength}
-		matches[f.Ref.ID] = query.Match(product, slices.Contains(indexed, f.Ref.ID))
+		matches[f.Ref.ID] = query.Match(product, plaster || slices.Contains(indexed, f.Ref.ID))
 		return !matches[f.Ref.ID].Found() || !(&Medicine{Withdrawn: f.Value.Withdrawn}).Usable(r.Now())
 	})
 	slices.SortFunc(all, func(a, b Found[names]) int {

@@ -187,3 +187,18 @@ func TestSearchNeverPreselectsWhatOnlyContainsTheName(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWordForPlasterListsPlastersAndPreselectsNone(t *testing.T) {
+	c := newStarterCatalogue(t)
+	for _, typed := range []string{"膏药", "gaoyao"} {
+		found := c.options(t, optionsInput{SearchText: care.SearchText{Q: typed}})
+		for name, want := range map[string]bool{"麝香壮骨膏": true, "消痛贴膏": true, "软膏": false, "枇杷膏": false, "脐贴": false} {
+			if strings.Contains(fmt.Sprint(found), name) != want {
+				t.Fatalf("%s should list %s: %v; got %v", typed, name, want, found)
+			}
+		}
+		if found[0].Values["doubtful"] == "" {
+			t.Errorf("%s preselects %s", typed, found[0].Label)
+		}
+	}
+}
