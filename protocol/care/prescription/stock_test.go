@@ -126,3 +126,10 @@ func TestNobodyIsSentToAnEmptyShelf(t *testing.T) {
 	v.v01.Do(doctor, "prescription.cancel", Reason{first, "不用了"})
 	expect(second, false, inStock)
 }
+
+func TestTheStockPageLinksToItsReceiptForm(t *testing.T) {
+	v := newVillage(t)
+	page := caretest.Show[stockPage](v.v01, doctor, "prescription.stock", nil)
+	v.expectPage("prescription/stock", page, `href="#stock-in"`)
+	v.expectPage("prescription/stock", page, `id="stock-in"`)
+}
