@@ -19,6 +19,7 @@ type SalePage struct {
 	Fields    []screen.Field
 	More      []screen.Field // folded away
 	Earlier   string         // the patient's other sales
+	Visit     care.ID        // empty unless the viewer is a doctor at the visit's station
 
 	Account    Account
 	Doses      int // 剂 of a formula that can be returned
@@ -64,6 +65,9 @@ func saleView() care.View {
 		order, err := care.InvoiceOf(care.Unmasked(l), l.Roster(), s.Order)
 		if err != nil {
 			return p, err
+		}
+		if l.Actor.Role == care.Doctor && order.About.Kind == care.KindBill {
+			p.Visit = order.Visit
 		}
 		p.Account = accountOf(l, &care.VisitAccount{Orders: []*care.Invoice{order}}, salePath(s.ID))
 		if p.Account.Refunders, err = refundersOf(l, order); err != nil {

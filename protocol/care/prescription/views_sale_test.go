@@ -18,3 +18,12 @@ func TestTheReturnPageCountsAmpoulesAndShowsItsTotalOnce(t *testing.T) {
 	v.v01.Do(doctor, actReturnSale, SaleReturn{Sale: sale, Packs: []string{"0"}, Pieces: []string{"1"}, Why: "不打了"})
 	v.expectPage("prescription/sale", show(), `"可退">0 支<`)
 }
+
+func TestTheReturnPageLeadsBackToItsVisit(t *testing.T) {
+	v := clinic(t)
+	note, _ := v.injections(1)
+	sale := v.mustSubmit(actCheckout, v.formOf(note))
+	v.v01.Do(doctor, actReturnSale, SaleReturn{Sale: sale, Packs: []string{"0"}, Pieces: []string{"1"}, Why: "开错了"})
+	page := caretest.Show[SalePage](v.v01, doctor, "prescription.sale", saleInput{sale})
+	v.expectPage("prescription/sale", page, `href="/visit/note/`+string(note)+`"`)
+}
