@@ -227,7 +227,7 @@ func (h *Handout) add(p *pickup, in *Slip, i int, sold care.BillLine) error {
 	case pieces > 0 && part.incomplete != nil:
 		return part.incomplete
 	case pieces > 0 && g.Batch == "" && !in.defaults, len([]rune(g.Batch)) > maxBatchesLength:
-		return protocol.Refuse("batch-missing", "请照药盒写批号").OnField("batch")
+		return protocol.Refuse("batch-missing", "%s：请照药盒写批号", part.Name).OnField("batch")
 	case pieces < part.enough && part.withheld == "" && strings.TrimSpace(in.Why) == "":
 		return protocol.Refuse("reason-missing", "比处方少发了，请写明原因").OnField("why")
 	}

@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -249,5 +250,17 @@ func TestAnybodyChecksAPaper(t *testing.T) {
 	v.v01.Do(doctor, "prescription.cancel", Reason{id, "写错了"})
 	if got := ask(code); got != "处方是真的，但已经作废" {
 		t.Errorf("a cancelled one: %q", got)
+	}
+}
+
+func TestAMissingBatchNamesItsMedicine(t *testing.T) {
+	v := newVillage(t)
+	id := v.reviewed()
+	v.v01.Do(herself, Choose, Wanted{id, "v01"})
+	in := v.slip(id)
+	in.Batch = []string{""}
+	refusal := v.v01.Refused("batch-missing", doctor, "prescription.hand-out", in)
+	if said := fmt.Sprintf(refusal.Words, refusal.Args...); !strings.Contains(said, "二甲双胍") {
+		t.Errorf("the refusal says %s", said)
 	}
 }
