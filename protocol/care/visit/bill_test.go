@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -48,13 +50,14 @@ func TestBillInBrowser(t *testing.T) {
 	d.keys("氨氯地平")
 	d.untilText("[role=listbox]", "苯磺酸氨氯地平片")
 	d.inspect("bill-receipt-search")
-	d.keys("\r")
+	d.must(chromedp.Do(d.tab, chromedp.KeyEvent("\r", asTyped)))
 	d.until(`document.querySelector('[name=medicine]').value == 'amlodipine'`)
 	for field, text := range map[string]string{"batch": "A7", "expires": "2032-06", "supplier": "示例医药公司", "cost": "4.10"} {
 		d.click("#f-" + field)
 		d.keys(text)
 	}
 	d.inspect("bill-receipt")
+	shows(t, d.text("main"), "!请更正") // Enter in the search has not submitted the form
 	d.follow(`[action="/do/prescription.stock-in"] .primary`)
 	shows(t, d.text("main"), "示例医药公司", "4.10")
 
