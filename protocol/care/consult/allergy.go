@@ -16,17 +16,27 @@ func (c *Case) residentsWords(r protocol.Reader) (string, error) {
 		return "", err
 	}
 	var said []string
-	asked := ""
+	asked, open := "", ""
 	for i := range entries {
 		switch e := &entries[i].Value; {
 		case e.Event, e.Text == "", e.Label == labelAllergies:
 		case e.Role != care.Resident:
-			asked = lastQuestion(e.Text)
+			asked, open = lastQuestion(e.Text), openAllergyQuestion(open, e.Text)
 		default:
+			if open != "" && onlyNamesDrugs(e.Text) {
+				asked = open
+			} else if medicineTopic.MatchString(e.Text) {
+				open = ""
+			}
 			said, asked = append(said, clinical.CompleteAllergyAnswer(asked, e.Text)), ""
 		}
 	}
 	return strings.Join(said, "。"), nil
+}
+
+func onlyNamesDrugs(text string) bool {
+	read := clinical.Drugs().ReadAllergies(text, nil)
+	return len(read.Allergens) > 0 && !read.Unread && !markedQuestion.MatchString(text)
 }
 
 // withReportedAllergies adds the drug allergies of the conversation to the proposed allergy history.

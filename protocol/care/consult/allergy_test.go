@@ -1,6 +1,7 @@
 package consult_test
 
 import (
+	"strings"
 	"testing"
 
 	"xiangyi/protocol/care"
@@ -67,6 +68,33 @@ func TestAnAllergyQuestionNeedsNoQuestionMark(t *testing.T) {
 		f.do(f.station, patient, "consult.send", form{"case": id, "text": "青霉素"})
 		if got := f.page(f.county, doctor, id).UnchartedAllergy; got != want {
 			t.Errorf("after %s the warning is %q, want %q", message, got, want)
+		}
+	}
+}
+
+func TestAnAllergyQuestionStaysOpenUntilTheTalkTurnsToMedicines(t *testing.T) {
+	for talk, want := range map[string]string{ // ">" marks the doctor's messages
+		">有没有药物过敏 有 头孢":           "头孢菌素类",
+		">药物过敏吗？ 有 >什么药？ 头孢":      "头孢菌素类",
+		">还有没有别的药物过敏 >有没有咳痰 头孢":   "头孢菌素类",
+		">药物过敏吗？发烧吗？ 不烧 头孢":       "头孢菌素类",
+		">有没有药物过敏 没有 >在吃什么药 氨氯地平": "",
+		">有没有药物过敏 没有 想开点药 阿莫西林":   "",
+		">有没有药物过敏 没有 阿莫西林可以吗":     "",
+		">有没有药物过敏 没有 家里还剩阿莫西林":    "",
+		">有没有咳痰 有 头孢":             "",
+	} {
+		f := setUp(t)
+		id := f.active()
+		for _, message := range strings.Fields(talk) {
+			if text, byDoctor := strings.CutPrefix(message, ">"); byDoctor {
+				f.do(f.county, doctor, "consult.send", form{"case": id, "text": text})
+			} else {
+				f.do(f.station, patient, "consult.send", form{"case": id, "text": text})
+			}
+		}
+		if got := f.page(f.county, doctor, id).UnchartedAllergy; got != want {
+			t.Errorf("after %s the warning is %q, want %q", talk, got, want)
 		}
 	}
 }

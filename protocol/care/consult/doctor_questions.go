@@ -14,6 +14,10 @@ var (
 	adviceCueText string
 	//go:embed allergy_question.txt
 	allergyQuestionText string
+	//go:embed medicine_topic.txt
+	medicineTopicText string
+	//go:embed which_medicine.txt
+	whichMedicineText string
 )
 
 var (
@@ -22,10 +26,16 @@ var (
 	clausePattern   = regexp.MustCompile(`[^\s\p{Z}，,；;。！!]+`)
 	// markedQuestion matches a sentence that ends in a question mark, 吗 or 呢. It captures all but the last clause.
 	markedQuestion  = regexp.MustCompile(`^(?:(.*)[，,；;])?.*(?:[?？][！!]*|[\x{5417}\x{5462}])。?$`)
-	questionClause  = regexp.MustCompile(strings.Join(strings.Fields(questionClauseText), ""))
-	adviceCue       = regexp.MustCompile(strings.Join(strings.Fields(adviceCueText), ""))
-	allergyQuestion = regexp.MustCompile(strings.Join(strings.Fields(allergyQuestionText), ""))
+	questionClause  = compileSpaced(questionClauseText)
+	adviceCue       = compileSpaced(adviceCueText)
+	allergyQuestion = compileSpaced(allergyQuestionText)
+	medicineTopic   = compileSpaced(medicineTopicText)
+	whichMedicine   = compileSpaced(whichMedicineText)
 )
+
+func compileSpaced(text string) *regexp.Regexp {
+	return regexp.MustCompile(strings.Join(strings.Fields(text), ""))
+}
 
 // adviceIn is a doctor's message without its questions, the greeting and the request for another photo. An unmarked
 // sentence is left out only if each of its clauses asks: a stray question does less harm than lost advice.
@@ -61,4 +71,18 @@ func lastQuestion(message string) string {
 		}
 	}
 	return last
+}
+
+// openAllergyQuestion is the question about allergies that is open after a doctor's message. It stays open through
+// other questions and the follow-up 什么药, until the talk turns to medicines.
+func openAllergyQuestion(open, message string) string {
+	for _, sentence := range sentencePattern.FindAllString(message, -1) {
+		switch {
+		case allergyQuestion.MatchString(sentence):
+			open = sentence
+		case medicineTopic.MatchString(sentence) && !whichMedicine.MatchString(sentence):
+			open = ""
+		}
+	}
+	return open
 }
