@@ -17,6 +17,8 @@ const (
 	acceptedChanged = "accepted.changed"
 )
 
+func (a *Appointment) reassigned() bool { return a.State == Booked && a.Reason == changedWords }
+
 // askedFor reports whether a slot is in the request's session and, if the request names a time, at that time.
 func (a *Appointment) askedFor(s *Slot) bool {
 	return s.Session == a.Session && (a.Slot == "" || s.Start.Equal(a.Start))

@@ -40,7 +40,7 @@ func visitOf(r protocol.Reader, id care.ID, a *Appointment, rec *protocol.Record
 	v := Visit{Facts: f, ID: id, Number: a.Number, State: a.State, Reason: a.Reason,
 		Receipt: screen.Receipt{Level: screen.Level(level) + 1, To: "医院"}, Level: LevelText(level, a.State == Requested),
 		Href: "/appointment/mine/" + string(id)}
-	if a.State == Booked && a.Reason == changedWords {
+	if a.reassigned() {
 		v.Level = changedWords
 	}
 	v.PastYear = a.Start.In(care.Zone).Year() < r.Now().In(care.Zone).Year()
