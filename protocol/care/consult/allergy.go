@@ -16,13 +16,19 @@ func (c *Case) residentsWords(r protocol.Reader) (string, error) {
 		return "", err
 	}
 	var said []string
-	asked, open := "", ""
+	asked := ""     // the question that the next reply answers
+	open := ""      // the allergy question that a later bare drug name still answers
+	denied := false // the last reply said no to it, which the resident may correct until the doctor goes on
 	for i := range entries {
 		switch e := &entries[i].Value; {
 		case e.Event, e.Text == "", e.Label == labelAllergies:
 		case e.Role != care.Resident:
+			if denied {
+				open, denied = "", false
+			}
 			asked, open = lastQuestion(e.Text), openAllergyQuestion(open, e.Text)
 		default:
+			denied = open != "" && asked == open && clinical.Drugs().ReadAllergies(e.Text, nil).Allergic == clinical.No
 			if open != "" && onlyNamesDrugs(e.Text) {
 				asked = open
 			} else if medicineTopic.MatchString(e.Text) {
