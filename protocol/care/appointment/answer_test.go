@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
@@ -72,5 +74,12 @@ func TestTheApplicantIsToldOfAnotherTime(t *testing.T) {
 		if slices.ContainsFunc(rows, func(n NoticeRow) bool { return n.Title == changedWords }) != changed {
 			t.Errorf("asked for %s and got 0850: the notices are %+v", wished, rows)
 		}
+		c.v01.Look(func(r protocol.Reader) error {
+			steps, err := careSteps(r, care.ID(resident(1).ID), time.Time{})
+			if slices.ContainsFunc(steps, func(s care.CareStep) bool { return s.Label == changedWords }) != changed {
+				t.Errorf("asked for %s and got 0850: the home page's steps are %+v", wished, steps)
+			}
+			return err
+		})
 	}
 }
