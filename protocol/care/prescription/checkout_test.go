@@ -253,6 +253,14 @@ func TestCounterSettlesWithoutAnEstimateOnlyIfAskedTo(t *testing.T) {
 		if got := buttons[len(buttons)-1].Href; got != care.OrderPath(billOrder(note)) {
 			t.Errorf("the counter leads to %s, not to the order", got)
 		}
+		if later {
+			continue
+		}
+		v.v01.Do(doctor, "payment.cash", payment.Cash{Order: billOrder(note), Shown: 2360})
+		cells := caretest.Show[CounterPage](v.v01, doctor, "prescription.counter", Question{}).Done.Rows[0].Cells
+		if len(cells[4].Buttons) != len(buttons)-1 || strings.Contains(cells[3].Text, "待结算") {
+			t.Errorf("a settled order still looks open: %+v", cells[3:])
+		}
 	}
 }
 

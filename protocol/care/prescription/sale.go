@@ -25,7 +25,7 @@ const unbooked = "telephone"
 var payments = []care.Coded{
 	{Code: care.SoldCash, Label: "现金"},
 	{Code: care.SoldQR, Label: "收款码"},
-	{Code: care.SoldInsurance, Label: "医保（待结算）"},
+	{Code: care.SoldInsurance, Label: "医保"},
 	{Code: care.SoldTerminal, Label: "医保终端已结算"},
 	{Code: care.SoldOnAccount, Label: "记账"},
 	{Code: care.SoldFree, Label: "免费"},

@@ -76,9 +76,6 @@ func (p *Checkout) addCharged(a *care.VisitAccount) {
 		c := ChargedSale{
 			ID: s.ID, Order: s.Order, Method: care.WordOf(payments, s.Paid), Dispensed: s.Handout != "", Returned: len(s.Returns) > 0,
 		}
-		if s.Paid == care.SoldInsurance {
-			c.Method = "医保"
-		}
 		for _, item := range s.Items() {
 			c.Fen += item.Fen
 		}

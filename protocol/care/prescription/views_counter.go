@@ -205,8 +205,11 @@ func (p *CounterPage) done(l *care.Look) error {
 				row.Cells[4].Buttons = append(row.Cells[4].Buttons, back)
 			}
 			if sale.Paid == care.SoldInsurance {
-				settle := screen.Button{Label: "办医保结算", Icon: "shield-check", Href: care.OrderPath(sale.Order)}
-				row.Cells[4].Buttons = append(row.Cells[4].Buttons, settle)
+				next, err := nextMoneyStep(l, sale.Order)
+				if err != nil {
+					return err
+				}
+				row.Cells[4].Buttons = append(row.Cells[4].Buttons, next...)
 			}
 		} else {
 			row.Cells[3] = screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "已收回"}, Note: h.Wrong}
@@ -214,6 +217,21 @@ func (p *CounterPage) done(l *care.Look) error {
 		p.Done.Rows = append(p.Done.Rows, row)
 	}
 	return err
+}
+
+// nextMoneyStep is the button for what is still open on an insured order. A settled order has none.
+func nextMoneyStep(l *care.Look, order care.ID) ([]screen.Button, error) {
+	label := "看缴费记录"
+	invoice, err := care.InvoiceOf(care.Unmasked(l), l.Roster(), order)
+	if err == nil {
+		label = invoice.Step().Button
+	} else if !errors.Is(err, protocol.ErrNotFound) { // a station may hold only the dispensing sheet
+		return nil, err
+	}
+	if label == "" {
+		return nil, nil
+	}
+	return []screen.Button{{Label: label, Icon: "shield-check", Href: care.OrderPath(order)}}, nil
 }
 
 // BackPage asks what was wrong with a hand-out.
