@@ -33,6 +33,7 @@ type ToDo struct {
 	Due   time.Time // zero: no deadline
 
 	Urgent  bool   // an emergency: Due only orders it
+	Changed bool   // it is not what the person asked for, so it is listed ahead of its date
 	Booked  bool   // Due is not a deadline but the time at which the person is expected
 	Subject string // the doctor, test or first medicine; never one that points to a protected condition
 	Count   int    // of the things that Subject is the first of; zero for one

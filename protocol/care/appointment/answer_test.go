@@ -76,7 +76,7 @@ func TestTheApplicantIsToldOfAnotherTime(t *testing.T) {
 		}
 		c.v01.Look(func(r protocol.Reader) error {
 			steps, err := careSteps(r, care.ID(resident(1).ID), time.Time{})
-			if slices.ContainsFunc(steps, func(s care.CareStep) bool { return s.Label == changedWords }) != changed {
+			if slices.ContainsFunc(steps, func(s care.CareStep) bool { return s.Changed && s.Label == changedWords }) != changed {
 				t.Errorf("asked for %s and got 0850: the home page's steps are %+v", wished, steps)
 			}
 			return err

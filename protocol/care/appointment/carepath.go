@@ -33,7 +33,7 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 			step.Stage, step.Done, step.About = care.StageClinic, a.State == Seen, found[i].Ref
 			step.Label, step.Icon, step.Due = "按预约去看病", "stethoscope", a.Start
 			if a.reassigned() {
-				step.Label = changedWords
+				step.Label, step.Changed = changedWords, true
 			}
 			out = append(out, step)
 		}

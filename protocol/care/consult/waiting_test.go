@@ -125,6 +125,19 @@ func TestHomeLeadsWithMedicineAndNeverNamesAProtectedOne(t *testing.T) {
 	}
 }
 
+func TestHomeLeadsWithABookingThatTheHospitalChanged(t *testing.T) {
+	r := newRegular(t)
+	r.visited("sooner", appointment.Booked, "c1", doctor.ID, r.day(2))
+	r.station.Seed(appointment.AppointmentRef("moved"), patient.ID, &appointment.Appointment{
+		Person: patient.ID, State: appointment.Booked, Org: "c1", Department: "c1-03", Doctor: doctor.ID, Session: "other",
+		Start: r.day(5), End: r.day(5), Reason: "医院另排了时间或医生，请核对",
+	})
+	r.Settle()
+	if steps := r.waiting(patient); len(steps) < 3 || steps[0].Path != "/appointment/mine/moved" {
+		t.Errorf("home lists %+v", steps)
+	}
+}
+
 func TestHomeShowsARelativeOnlyTheirErrands(t *testing.T) {
 	r := newRegular(t)
 	r.visited("next", appointment.Booked, "c1", doctor.ID, r.day(2).Add(8*time.Hour))

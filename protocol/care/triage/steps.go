@@ -182,7 +182,8 @@ func (s service) toDoPage(l *care.Look, in pageInput) (out ToDoPage, err error) 
 	return out, nil
 }
 
-// waiting is the to-do list as the home page shows it: an emergency, medicine, today's bookings, then the rest by date.
+// waiting is the to-do list as the home page shows it: an emergency, a changed booking, medicine, today's bookings,
+// then the rest by date.
 func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 	person := care.Self(l.Actor)
 	out.Steps, err = toDosOf(l, person)
@@ -191,6 +192,8 @@ func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 	rank := func(p care.Pending) int {
 		switch {
 		case p.Urgent:
+			return -2
+		case p.Changed:
 			return -1
 		case p.Booked && p.Due.In(care.Zone).Format(time.DateOnly) == today:
 			return 1
