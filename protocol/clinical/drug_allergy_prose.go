@@ -111,14 +111,35 @@ func (f *Formulary) covers(allergens, codes []string) bool {
 	})
 }
 
+var takenOrWanted = regexp.MustCompile(`[吃服用]|(在|[今昨]天|能不能)[打输]|家里`)
+
 // CompleteAllergyAnswer turns a bare answer to a question about allergies, such as 有，青霉素, into a statement that
 // OmittedAllergens reads. Any other answer is returned as it is.
 func CompleteAllergyAnswer(question, answer string) string {
-	mayNameWhatIsTaken := strings.ContainsAny(answer, "吃服用")
-	if mayNameWhatIsTaken || !strings.Contains(strings.ReplaceAll(question, "过敏性", ""), "过敏") {
+	mayNameWhatIsTaken := takenOrWanted.MatchString(answer)
+	if mayNameWhatIsTaken || !asksAboutAllergy(question) {
 		return answer
 	}
 	return strings.TrimRight(answer, "。. ") + "过敏"
+}
+
+func asksAboutAllergy(question string) bool {
+	return strings.Contains(strings.ReplaceAll(question, "过敏性", ""), "过敏")
+}
+
+var spokenDenials = strings.NewReplacer("没事", "不过敏", "没问题", "不过敏")
+
+// AllergiesInAnswer reads an answer to a question about allergies as an allergy history. For each drug that it names
+// and does not deny, it gives a statement that OmittedAllergens reads.
+func (f *Formulary) AllergiesInAnswer(question, answer string) (statements []string) {
+	if !asksAboutAllergy(question) {
+		return nil
+	}
+	read := f.ReadAllergies(spokenDenials.Replace(answer), nil)
+	for _, code := range read.Allergens {
+		statements = append(statements, f.Name(code)+"过敏")
+	}
+	return statements
 }
 
 // AllergyDenial is a clause that denies these allergens when it is appended to any allergy history.

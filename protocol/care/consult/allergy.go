@@ -17,7 +17,7 @@ func (c *Case) residentsWords(r protocol.Reader) (string, error) {
 	}
 	var said []string
 	asked := ""     // the question that the next reply answers
-	open := ""      // the allergy question that a later bare drug name still answers
+	open := ""      // the allergy question that a drug in a later message still answers
 	denied := false // the last reply said no to it, which the resident may correct until the doctor goes on
 	for i := range entries {
 		switch e := &entries[i].Value; {
@@ -29,20 +29,26 @@ func (c *Case) residentsWords(r protocol.Reader) (string, error) {
 			asked, open = lastQuestion(e.Text), openAllergyQuestion(open, e.Text)
 		default:
 			denied = open != "" && asked == open && clinical.Drugs().ReadAllergies(e.Text, nil).Allergic == clinical.No
-			if open != "" && onlyNamesDrugs(e.Text) {
-				asked = open
-			} else if medicineTopic.MatchString(e.Text) {
-				open = ""
-			}
 			said, asked = append(said, clinical.CompleteAllergyAnswer(asked, e.Text)), ""
+			switch {
+			case open == "":
+			case turnsToMedicines(e.Text):
+				if clinical.Drugs().OmittedAllergens(e.Text, "") == nil {
+					open = ""
+				}
+			case !markedQuestion.MatchString(e.Text):
+				said = append(said, clinical.Drugs().AllergiesInAnswer(open, e.Text)...)
+			}
 		}
 	}
 	return strings.Join(said, "。"), nil
 }
 
-func onlyNamesDrugs(text string) bool {
-	read := clinical.Drugs().ReadAllergies(text, nil)
-	return len(read.Allergens) > 0 && !read.Unread && !markedQuestion.MatchString(text)
+// turnsToMedicines reports whether a resident's message is about medicines that are taken, kept or wanted.
+func turnsToMedicines(message string) bool {
+	read := clinical.Drugs().ReadAllergies(message, nil)
+	onlyNamesDrugs := len(read.Allergens) > 0 && !read.Unread
+	return !onlyNamesDrugs && medicineTopic.MatchString(allergyDetail.ReplaceAllString(message, ""))
 }
 
 // withReportedAllergies adds the drug allergies of the conversation to the proposed allergy history.

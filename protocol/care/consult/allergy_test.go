@@ -89,17 +89,39 @@ func TestAnAllergyQuestionStaysOpenUntilTheTalkTurnsToMedicines(t *testing.T) {
 		">药物过敏吗？ 没有 有 >什么药？ 头孢":   "头孢菌素类",
 		">有没有咳痰 有 头孢":             "",
 	} {
-		f := setUp(t)
-		id := f.active()
-		for _, message := range strings.Fields(talk) {
-			if text, byDoctor := strings.CutPrefix(message, ">"); byDoctor {
-				f.do(f.county, doctor, "consult.send", form{"case": id, "text": text})
-			} else {
-				f.do(f.station, patient, "consult.send", form{"case": id, "text": text})
-			}
-		}
-		if got := f.page(f.county, doctor, id).UnchartedAllergy; got != want {
+		if got := warningAfter(t, talk); got != want {
 			t.Errorf("after %s the warning is %q, want %q", talk, got, want)
 		}
 	}
+}
+
+func TestEveryWordingOfAnAllergyCountsAtEveryPointOfTheAnswer(t *testing.T) {
+	openings := []string{"", "有", "我想想", "有 >什么药", ">发烧吗 不烧", "磺胺", "磺胺 >还有吗", "有，一种消炎药", "吃磺胺过敏", "吃了起疹子"}
+	for reply, allergic := range map[string]bool{
+		"好像是青霉素": true, "还有青霉素": true, "青霉素吧": true, "青霉素也不行": true, "应该是青霉素，记不清了": true,
+		"青霉素，吃了起疹子": true, "青霉素，打了身上痒": true, "不能打青霉素": true, "小时候打青霉素有反应": true, "青霉素类的药": true,
+		"青霉素不过敏": false, "青霉素没事": false, "昨天打了青霉素": false, "能不能打青霉素": false, "头孢过敏，在打青霉素": false,
+		"家里有青霉素能用吗": false,
+	} {
+		for _, opening := range openings {
+			talk := ">有没有药物过敏 " + opening + " " + reply
+			if got := warningAfter(t, talk); strings.Contains(got, "青霉素") != allergic {
+				t.Errorf("after %s the warning is %q", talk, got)
+			}
+		}
+	}
+}
+
+// warningAfter plays messages that are separated by spaces, and returns the doctor's warning.
+func warningAfter(t *testing.T, talk string) string {
+	f := setUp(t)
+	id := f.active()
+	for _, message := range strings.Fields(talk) {
+		if text, byDoctor := strings.CutPrefix(message, ">"); byDoctor {
+			f.do(f.county, doctor, "consult.send", form{"case": id, "text": text})
+		} else {
+			f.do(f.station, patient, "consult.send", form{"case": id, "text": text})
+		}
+	}
+	return f.page(f.county, doctor, id).UnchartedAllergy
 }

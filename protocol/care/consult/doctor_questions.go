@@ -14,6 +14,8 @@ var (
 	adviceCueText string
 	//go:embed allergy_question.txt
 	allergyQuestionText string
+	//go:embed allergy_detail.txt
+	allergyDetailText string
 	//go:embed medicine_topic.txt
 	medicineTopicText string
 	//go:embed which_medicine.txt
@@ -31,6 +33,8 @@ var (
 	allergyQuestion = compileSpaced(allergyQuestionText)
 	medicineTopic   = compileSpaced(medicineTopicText)
 	whichMedicine   = compileSpaced(whichMedicineText)
+	// allergyDetail matches words of medicineTopic where they describe an allergy, as in 吃了起疹子.
+	allergyDetail = compileSpaced(allergyDetailText)
 )
 
 func compileSpaced(text string) *regexp.Regexp {
@@ -51,7 +55,8 @@ func adviceIn(message string) string {
 			return ""
 		}
 		for _, clause := range clausePattern.FindAllString(sentence, -1) {
-			if adviceCue.MatchString(clause) || !questionClause.MatchString(clause) {
+			asks := questionClause.MatchString(clause) || whichMedicine.MatchString(clause)
+			if adviceCue.MatchString(clause) || !asks {
 				return sentence
 			}
 		}
