@@ -60,32 +60,55 @@ func (c *Case) withReportedAllergies(r protocol.Reader, history string) (string,
 	return clinical.Drugs().WithOmittedAllergens(said, history), nil
 }
 
-// addUnchartedAllergy looks for an allergy in the request or the conversation that the patient banner does not show.
-func (p *CasePage) addUnchartedAllergy(l *care.Look) error {
-	if p.Record == nil || p.State == Closed {
-		return nil
+func (p *CasePage) addUnchartedAllergy(l *care.Look) (err error) {
+	if p.Record != nil {
+		p.UnchartedAllergy, err = p.unchartedAllergy(l, l)
+	}
+	return err
+}
+
+// ReportedAllergy is a case's uncharted allergy for a referral letter, which takes nothing specially protected. The
+// caller has passed DraftReferral.
+func ReportedAllergy(l *care.Look, id care.ID) (string, error) {
+	c, err := Load(l, id)
+	if err != nil {
+		return "", err
+	}
+	return c.unchartedAllergy(l, care.WithoutProtected(l))
+}
+
+// unchartedAllergy looks for an allergy in the request or the conversation that the patient banner does not show. It
+// matters while the case is open, and after an end that sends the patient on without a note.
+func (c *Case) unchartedAllergy(l *care.Look, messages protocol.Reader) (string, error) {
+	if c.State == Closed && c.Outcome != RedFlag && c.Outcome != Referred {
+		return "", nil
+	}
+	entries, err := c.entries(messages)
+	if err != nil {
+		return "", err
 	}
 	requested := ""
-	if at := slices.IndexFunc(p.Items, func(e TimelineItem) bool { return e.Label == labelAllergies }); at >= 0 {
-		requested = p.Items[at].Text
+	at := slices.IndexFunc(entries, func(e care.Found[Entry]) bool { return e.Value.Label == labelAllergies })
+	if at >= 0 && care.NeedOpening(l, l.Actor, entries[at].Head()) == nil {
+		requested = entries[at].Value.Text
 	}
-	text, err := p.withReportedAllergies(l, requested)
-	if err != nil {
-		return err
-	}
-	if text == "" {
-		return nil
+	text, err := c.withReportedAllergies(messages, requested)
+	if err != nil || text == "" {
+		return "", err
 	}
 	reported := clinical.Drugs().ReadAllergies(text, nil)
 	uncoded := reported.Allergic == clinical.Yes && (reported.Unread || len(reported.Allergens) == 0) // such as a food
-	known, err := care.KnownAllergies(l, l.Roster(), p.Person)
+	known, err := care.KnownAllergies(l, l.Roster(), c.Person)
+	if err != nil && !isRefusal(err) { // the doctor of an ended case may have lost access to the chart
+		return "", err
+	}
 	for _, a := range known {
 		charted := append(strings.Fields(a.Codes), clinical.Drugs().ReadAllergies(a.Words, nil).Allergens...)
 		reported.Allergens = slices.DeleteFunc(reported.Allergens, func(code string) bool { return slices.Contains(charted, code) })
 		uncoded = uncoded && (a.None || !strings.Contains(a.Words, text))
 	}
 	if len(reported.Allergens) > 0 || uncoded {
-		p.UnchartedAllergy = text
+		return text, nil
 	}
-	return err
+	return "", nil
 }

@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/referral"
 )
 
 func TestAnAllergyInAMessageReachesTheWarningAndTheNote(t *testing.T) {
@@ -108,6 +111,27 @@ func TestEveryWordingOfAnAllergyCountsAtEveryPointOfTheAnswer(t *testing.T) {
 			if got := warningAfter(t, talk); strings.Contains(got, "青霉素") != allergic {
 				t.Errorf("after %s the warning is %q", talk, got)
 			}
+		}
+	}
+}
+
+func TestAnAllergyInAStoppedCaseReachesTheWarningAndTheReferral(t *testing.T) {
+	for charted, want := range map[string]string{"无": "庆大霉素", "磺胺": "磺胺；庆大霉素"} {
+		f := setUp(t)
+		f.certify(doctor)
+		f.do(f.county, doctor, "consult.close", f.offeredNote(f.active(), form{"allergies": charted, "plan": "多喝水"}))
+		id := f.active()
+		f.do(f.county, doctor, "consult.send", form{"case": id, "text": "有没有药物过敏"})
+		f.do(f.station, patient, "consult.send", form{"case": id, "text": "庆大霉素，打了喘不上气"})
+		if p := f.page(f.county, doctor, id); p.Outcome != consult.RedFlag || p.UnchartedAllergy != "庆大霉素" {
+			t.Errorf("the outcome is %q and the warning %q", p.Outcome, p.UnchartedAllergy)
+		}
+		proposed := map[string]string{}
+		for _, field := range caretest.Show[referral.FormPage](f.county, doctor, "referral.form", form{"person": patient.ID, "case": id}).Fields {
+			proposed[field.Name] = field.Value
+		}
+		if proposed["allergies"] != want {
+			t.Errorf("the referral proposes %q, want %q", proposed["allergies"], want)
 		}
 	}
 }

@@ -231,7 +231,13 @@ func (ports Ports) formView() care.View {
 		urgency := screen.Field{Name: "urgent", Label: "紧急程度", Type: "select", Options: []screen.Option{
 			{Value: "false", Label: urgencies[false]}, {Value: "true", Label: urgencies[true], Checked: o.Urgent || alarmed},
 		}}
-		text, err := prefill(l, in.Person, o)
+		reported := ""
+		if in.Case != "" && ports.Reported != nil {
+			if reported, err = ports.Reported(l, in.Case); err != nil {
+				return FormPage{}, err
+			}
+		}
+		text, err := prefill(l, in.Person, o, reported)
 		return FormPage{in.Person, in.Case, append([]screen.Field{to, urgency}, text.fields()...)}, err
 	})
 }

@@ -12,8 +12,8 @@ import (
 )
 
 // prefill proposes a letter's texts. It copies nothing that is specially protected: schedulers read the letter.
-func prefill(l *care.Look, person care.ID, o Origin) (Request, error) {
-	in := Request{Diagnosis: o.Diagnosis, Illness: o.Illness, Treatment: o.Treatment, Reason: o.Reason}
+func prefill(l *care.Look, person care.ID, o Origin, reportedAllergy string) (Request, error) {
+	in := Request{Diagnosis: o.Diagnosis, Illness: o.Illness, Treatment: o.Treatment, Reason: o.Reason, Allergies: reportedAllergy}
 	notes, err := care.All[care.NoteText](care.WithoutProtected(l), protocol.Query{
 		Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, From: l.Now().Add(-12 * time.Hour), Latest: true,
 	})
@@ -31,7 +31,7 @@ func prefill(l *care.Look, person care.ID, o Origin) (Request, error) {
 	if err != nil {
 		return in, err
 	}
-	if in.Allergies, err = allergyText(l, person); err != nil {
+	if in.Allergies, err = allergyText(l, person, reportedAllergy); err != nil {
 		return in, fmt.Errorf("read the allergies: %w", err)
 	}
 	in.Medicines, err = medicineText(l, person)
@@ -48,17 +48,20 @@ func hasOpenAlarm(l *care.Look, person care.ID) (bool, error) {
 	return slices.ContainsFunc(open, func(t care.Found[care.Task]) bool { return types.Grade(t.Value) == care.GradeAlarm }), nil
 }
 
-// allergyText gives a denial only if the chart has nothing else, and says if this site lacks a part of the chart.
-func allergyText(l *care.Look, person care.ID) (string, error) {
+// allergyText gives a denial only if nothing else is charted or reported, and says if this site lacks a part of the chart.
+func allergyText(l *care.Look, person care.ID, reported string) (string, error) {
 	known, err := care.KnownAllergies(l, l.Roster(), person)
 	if err != nil {
 		return "", err
 	}
 	var texts []string
 	for _, a := range known {
-		if !a.None || len(known) == 1 {
+		if !a.None || len(known) == 1 && reported == "" {
 			texts = append(texts, a.Words)
 		}
+	}
+	if reported != "" {
+		texts = append(texts, reported)
 	}
 	unfetched, err := care.HistoryUnknown(l, person)
 	if unfetched || care.RecordsMissing(l) {

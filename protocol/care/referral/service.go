@@ -39,6 +39,9 @@ type Ports struct {
 	Pending func(r protocol.Reader, person care.ID) (Origin, error)
 	// Sent is told of each signed letter. It may be nil.
 	Sent func(d *care.Deed, person care.ID, recipient string, urgent bool) error
+
+	// Reported gives the allergies that the patient named in a consultation and the chart lacks. Optional.
+	Reported func(l *care.Look, consultation care.ID) (string, error)
 }
 
 // Origin is the consultation that a referral comes from.

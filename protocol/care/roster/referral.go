@@ -19,6 +19,7 @@ func referrals() care.Service {
 			draft, err := consult.DraftReferral(r, who, id)
 			return referral.Origin(draft), err
 		},
+		Reported: consult.ReportedAllergy,
 		Attended: appointment.RecordAttendance,
 		Sent:     followup.Referred,
 		Pending: func(r protocol.Reader, person care.ID) (referral.Origin, error) {
