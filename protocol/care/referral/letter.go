@@ -44,7 +44,7 @@ func (in Request) fields() []screen.Field {
 		{Name: "illness", Label: "病情描述", Value: in.Illness, Type: "textarea"},
 		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea"},
 		{Name: "reason", Label: "转诊原因和目的", Value: in.Reason, Type: "textarea"},
-		{Name: "allergies", Label: "过敏史", Value: in.Allergies, Optional: true},
+		{Name: "allergies", Label: labelAllergies, Value: in.Allergies, Optional: true},
 		{Name: "medicines", Label: "当前用药", Hint: "受特别保护的用药不自动带入", Value: in.Medicines, Type: "textarea", Optional: true},
 	}
 }

@@ -96,3 +96,14 @@ func TestAnUrgentReferralStartsTheRecordOfItsCriticalValue(t *testing.T) {
 		}
 	}
 }
+
+func TestThePageWarnsOfAnAllergyThatOnlyTheLetterStates(t *testing.T) {
+	for written, want := range map[string]string{"庆大霉素": "庆大霉素", "无": "", "": ""} {
+		f := setUp(t)
+		f.note("上感", "无")
+		id := f.sent(form{"allergies": written}).id
+		if got := caretest.Show[referral.Sheet](f.station, referrer, "referral.sheet", form{"referral": id}).Allergies(); got != want {
+			t.Errorf("a letter with %q warns of %q", written, got)
+		}
+	}
+}

@@ -7,7 +7,11 @@ import (
 	"xiangyi/protocol/codec/normal"
 )
 
-const maxTextLength = 2000 // characters
+const (
+	maxTextLength  = 2000 // characters
+	unknownText    = "不详，请当面核实"
+	labelAllergies = "过敏史"
+)
 
 // A document lists its texts once, as form fields, for the form, the check and the signed lines.
 
@@ -27,7 +31,7 @@ func checkFields(fields ...screen.Field) error {
 func linesOf(fields []screen.Field) (out []care.Line) {
 	for _, f := range fields {
 		if normal.Text(f.Value) == "" {
-			f.Value = "不详，请当面核实"
+			f.Value = unknownText
 		}
 		out = append(out, care.Line{Label: f.Label, Value: f.Value})
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
 )
 
 // Sheet is a referral for staff. Printed, it is the letter that the patient carries.
@@ -26,6 +27,19 @@ type Sheet struct {
 	Printed     *screen.Notice // the latest job at the station's printer
 
 	denied error // why a party sees no clinical text; they can still decline or withdraw
+}
+
+// Allergies is the letter's allergy history if it asserts an allergy. The banner shows only the chart's.
+func (s Sheet) Allergies() string {
+	for _, doc := range s.Documents {
+		for _, line := range doc.Lines {
+			shown := doc.Withheld == nil && line.Label == labelAllergies && line.Value != unknownText
+			if shown && clinical.Drugs().ReadAllergies(line.Value, nil).Allergic == clinical.Yes {
+				return line.Value
+			}
+		}
+	}
+	return ""
 }
 
 // Document is the letter or the summary.
