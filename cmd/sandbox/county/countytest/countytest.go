@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"os/signal"
@@ -71,7 +72,26 @@ func Open(t testing.TB) *county.County {
 	if err := c.Ready(ctx, func([]county.Name) {}); err != nil {
 		t.Fatal(err)
 	}
+	for _, s := range c.Plan.Stations { // dummies can be ready before the printers, which open this port last
+		awaitListener(ctx, t, s.Paper.Admin)
+	}
 	return c
+}
+
+func awaitListener(ctx context.Context, t testing.TB, address county.Address) {
+	t.Helper()
+	for {
+		conn, err := net.Dial("tcp", string(address))
+		if err == nil {
+			_ = conn.Close()
+			return
+		}
+		select {
+		case <-ctx.Done():
+			t.Fatalf("a stand-in does not listen: %v", err)
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
 }
 
 // dummy serves the operators' door of a station or node.
