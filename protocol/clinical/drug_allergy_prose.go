@@ -111,7 +111,7 @@ func (f *Formulary) covers(allergens, codes []string) bool {
 	})
 }
 
-var takenOrWanted = regexp.MustCompile(`[吃服用]|(在|[今昨]天|能不能)[打输]|家里`)
+var takenOrWanted = regexp.MustCompile(`[吃服用]|(在|[今昨]天|能不能)[打输]|家里还?有`)
 
 // CompleteAllergyAnswer turns a bare answer to a question about allergies, such as 有，青霉素, into a statement that
 // OmittedAllergens reads. Any other answer is returned as it is.

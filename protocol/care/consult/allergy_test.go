@@ -104,7 +104,7 @@ func TestEveryWordingOfAnAllergyCountsAtEveryPointOfTheAnswer(t *testing.T) {
 		"好像是青霉素": true, "还有青霉素": true, "青霉素吧": true, "青霉素也不行": true, "应该是青霉素，记不清了": true,
 		"青霉素，吃了起疹子": true, "青霉素，打了身上痒": true, "不能打青霉素": true, "小时候打青霉素有反应": true, "青霉素类的药": true,
 		"青霉素不过敏": false, "青霉素没事": false, "昨天打了青霉素": false, "能不能打青霉素": false, "头孢过敏，在打青霉素": false,
-		"家里有青霉素能用吗": false,
+		"家里有青霉素能用吗": false, "家里人说是青霉素": true,
 	} {
 		for _, opening := range openings {
 			talk := ">有没有药物过敏 " + opening + " " + reply
