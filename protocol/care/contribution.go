@@ -41,6 +41,9 @@ type ToDo struct {
 	Fen     Fen    // to pay
 
 	Recorded bool `json:",omitzero"` // Subject is what somebody wrote, and is not translated
+
+	// Instruction is the doctor's own words for this step. It precedes all general advice. Lists show PublicInstruction.
+	Instruction string `json:",omitempty"`
 }
 
 // WorkCounts adds counters to the staff home page, and to the service's daily entries of the menu.

@@ -1,0 +1,43 @@
+package care
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+)
+
+// NextStep is the ending of an errand: the open step whose page is path, or nil if nothing is left to do. Result
+// pages, receipts and notices show it with ui/next-step, so they cannot disagree with the to-do list.
+func NextStep(l *Look, person ID, path string) (*Pending, error) {
+	if l.Actor.Role != Resident {
+		return nil, nil
+	}
+	steps, err := ToDosOf(l, person)
+	if _, refused := protocol.AsRefusal(err); refused { // somebody who may only pay gets a plain receipt
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if at := slices.IndexFunc(steps, func(p Pending) bool { return p.Path == path }); at >= 0 {
+		return &steps[at], nil
+	}
+	return nil, nil
+}
+
+// Notes is the step's preparation, one item a line.
+func (s CareStep) Notes() []string {
+	return strings.FieldsFunc(s.Note, func(r rune) bool { return r == '\n' })
+}
+
+// SlipNotes is the step's advice on paper, with the doctor's instruction first.
+func (s CareStep) SlipNotes() []string {
+	if s.Instruction == "" {
+		return s.Notes()
+	}
+	return append([]string{"医生交代：" + s.Instruction}, s.Notes()...)
+}
+
+// PublicInstruction is the instruction if a bystander may read it, and otherwise "".
+func (t ToDo) PublicInstruction() string { return Nameable(t.Instruction) }
