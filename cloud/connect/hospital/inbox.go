@@ -151,10 +151,10 @@ func (in *Inbox) serve(ctx context.Context, conn net.Conn) {
 	if !in.certified(ctx, conn) {
 		return
 	}
-	frames := hl7.NewScanner(conn)
+	frames, split := hl7.NewScanner(conn), hl7.NewSplitter()
 	var oversized []byte // what was read of a frame that is too large
 	frames.Split(func(data []byte, atEOF bool) (int, []byte, error) {
-		advance, token, err := hl7.SplitMLLP(data, atEOF)
+		advance, token, err := split(data, atEOF)
 		if err != nil {
 			_, oversized, _ = bytes.Cut(data, []byte("\v"))
 		}

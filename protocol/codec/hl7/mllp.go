@@ -50,11 +50,30 @@ func SplitMLLP(data []byte, atEOF bool) (advance int, token []byte, err error) {
 	return end + 1, data[start+1 : end], nil
 }
 
+// NewSplitter returns SplitMLLP for one stream. It remembers how much of an unfinished frame it has searched, so the
+// time to read a frame is linear in its size, however many reads it takes.
+func NewSplitter() bufio.SplitFunc {
+	searched := 0
+	return func(data []byte, atEOF bool) (int, []byte, error) {
+		mayGrow := searched > 0 && !atEOF && len(data)-1 <= MaxMessage
+		if mayGrow && bytes.IndexByte(data[searched:], endBlock) < 0 {
+			searched = len(data)
+			return 0, nil, nil
+		}
+		advance, token, err := SplitMLLP(data, atEOF)
+		searched = 0
+		if token == nil {
+			searched = len(data) - advance
+		}
+		return advance, token, err
+	}
+}
+
 // NewScanner returns a scanner over the messages of r that holds frames up to MaxMessage. Its tokens are valid until the next
 // Scan.
 func NewScanner(r io.Reader) *bufio.Scanner {
 	s := bufio.NewScanner(r)
 	s.Buffer(make([]byte, 0, 4<<10), MaxMessage+4)
-	s.Split(SplitMLLP)
+	s.Split(NewSplitter())
 	return s
 }

@@ -123,3 +123,13 @@ func FuzzSplitMLLP(f *testing.F) {
 		}
 	})
 }
+
+func TestASplitterDoesNotSearchTheSameBytesAgain(t *testing.T) {
+	split, frame := NewSplitter(), []byte("\vMSH|one")
+	for _, size := range []int{4, len(frame)} {
+		if advance, token, err := split(frame[:size], false); advance != 0 || token != nil || err != nil {
+			t.Fatalf("%d bytes: %d, %q, %v", size, advance, token, err)
+		}
+		frame[2] = endBlock // only a second search would find it
+	}
+}
