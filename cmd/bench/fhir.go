@@ -158,7 +158,7 @@ func (s *ndjsonSink) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// fhirExport exports twice: for the rate, and for the heap, whose sampling forces collections.
+// fhirExport exports for the rate with the manifest's counts and without, and for the heap, whose sampling forces collections.
 func (r *run) fhirExport(c *fhirclient.Client, want int, suffix string) error {
 	emit := func(metric, unit string, v float64) {
 		r.emit(Figure{Bench: "fhir.export", Metric: metric + suffix, Value: v, Unit: unit})
@@ -173,7 +173,12 @@ func (r *run) fhirExport(c *fhirclient.Client, want int, suffix string) error {
 		}
 	}
 	emit("index_s", "s", time.Since(began).Seconds())
-	for _, sink := range []*ndjsonSink{{}, {every: want / 10}} {
+	for _, metric := range []string{"resources_s", "uncounted_resources_s", "heap_mb"} {
+		sink := &ndjsonSink{}
+		if metric == "heap_mb" {
+			sink.every = want / 10
+		}
+		c.NoCounts = metric == "uncounted_resources_s"
 		before, began := liveHeapMB(), time.Now()
 		if _, err := c.Export(r.ctx, "$export", sink); err != nil {
 			return err
@@ -182,9 +187,9 @@ func (r *run) fhirExport(c *fhirclient.Client, want int, suffix string) error {
 			return fmt.Errorf("exported %d resources, want %d", sink.lines, want)
 		}
 		if sink.every == 0 {
-			emit("resources_s", "1/s", float64(want)/time.Since(began).Seconds())
+			emit(metric, "1/s", float64(want)/time.Since(began).Seconds())
 		} else {
-			emit("heap_mb", "MB", sink.peakMB-before)
+			emit(metric, "MB", sink.peakMB-before)
 		}
 	}
 	return nil

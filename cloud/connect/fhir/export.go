@@ -125,7 +125,13 @@ func (s *Server) job(r *request) (job subscribers.Export, q index.Query, err err
 	return job, q, cmp.Or(err, r.only())
 }
 
+// manifest lists a job's files. With counts=false it renders one resource of each, and not all.
 func (s *Server) manifest(r *request) error {
+	budget, size := countChunks, chunkSize
+	if r.params.Get("counts") == "false" {
+		budget, size = 0, 1
+		delete(r.params, "counts")
+	}
 	job, all, err := s.job(r)
 	if err != nil {
 		return err
@@ -137,7 +143,7 @@ func (s *Server) manifest(r *request) error {
 	} else if lines != nil {
 		warnings = append(warnings, map[string]string{"type": "OperationOutcome", "url": folder + warningsFile + ".ndjson"})
 	}
-	files, budget := job.Types, countChunks
+	files := job.Types
 	if !job.Since.IsZero() {
 		files = append(slices.Clone(files), deletedFile)
 	}
@@ -146,7 +152,7 @@ func (s *Server) manifest(r *request) error {
 		if file != deletedFile {
 			entry["type"], q.Types, into = file, []string{file}, &output
 		}
-		count, more, err := s.count(r, q, file, &budget)
+		count, more, err := s.count(r, q, file, size, &budget)
 		if err != nil {
 			return err
 		}
@@ -166,9 +172,9 @@ func (s *Server) manifest(r *request) error {
 }
 
 // count renders a file, since only that tells what is withheld. more reports that the budget of chunks ended first.
-func (s *Server) count(r *request, q index.Query, file string, budget *int) (count int, more bool, err error) {
+func (s *Server) count(r *request, q index.Query, file string, size int, budget *int) (count int, more bool, err error) {
 	for lines := []byte(nil); ; *budget-- {
-		lines, more, err = s.chunk(r, &q, file, lines[:0], tally{})
+		lines, more, err = s.chunk(r, &q, file, size, lines[:0], tally{})
 		if count += bytes.Count(lines, []byte{'\n'}); !more || *budget == 0 {
 			return count, more, err
 		}
@@ -221,7 +227,7 @@ func (s *Server) download(r *request) error {
 	var lines []byte
 	for n, more := 0, true; more; n++ {
 		sent := tally{}
-		if lines, more, err = s.chunk(r, &q, file, lines[:0], sent); err == nil {
+		if lines, more, err = s.chunk(r, &q, file, chunkSize, lines[:0], sent); err == nil {
 			_, err = s.audit(r.Context(), r.client, "export "+file, "", sent)
 		}
 		if err != nil && n == 0 {
@@ -239,7 +245,7 @@ func (s *Server) download(r *request) error {
 }
 
 // chunk appends the next lines of a file, and counts them in sent.
-func (s *Server) chunk(r *request, q *index.Query, file string, lines []byte, sent tally) ([]byte, bool, error) {
+func (s *Server) chunk(r *request, q *index.Query, file string, size int, lines []byte, sent tally) ([]byte, bool, error) {
 	ctx := r.Context()
 	if c, err := s.loadClient(ctx, r.client.Name); err != nil || c.Serial != r.client.Serial {
 		return nil, false, cmp.Or(err, errLogin)
@@ -247,7 +253,7 @@ func (s *Server) chunk(r *request, q *index.Query, file string, lines []byte, se
 	if _, _, err := s.index.CatchUp(ctx); err != nil { // for withdrawals during a long download
 		return nil, false, err
 	}
-	found, more, err := s.index.Scan(q, chunkSize)
+	found, more, err := s.index.Scan(q, size)
 	if err != nil {
 		return nil, false, err
 	}

@@ -44,6 +44,8 @@ type Client struct {
 	Key    string // from NewKey
 	Scope  string // empty: everything that is granted
 	Token  string // set by SignIn, and good for five minutes
+
+	NoCounts bool // Export asks for a manifest without counts
 }
 
 // Claims are those of a fresh client assertion.
@@ -135,7 +137,11 @@ func (c *Client) Export(ctx context.Context, target string, to io.Writer) (trans
 		TransactionTime        string
 		Output, Deleted, Error []struct{ URL string }
 	}
-	_, err = c.JSON(ctx, http.MethodGet, header.Get("Content-Location"), "", &manifest)
+	status := header.Get("Content-Location")
+	if c.NoCounts {
+		status += "?counts=false"
+	}
+	_, err = c.JSON(ctx, http.MethodGet, status, "", &manifest)
 	for _, file := range slices.Concat(manifest.Output, manifest.Deleted, manifest.Error) {
 		if _, err := c.Copy(ctx, http.MethodGet, file.URL, "", to); err != nil {
 			return "", err

@@ -241,6 +241,17 @@ func (f *fixture) checkCounts(c *fhirclient.Client, target string) {
 	if len(files) == 0 {
 		f.t.Errorf("%s has no file", target)
 	}
+	uncounted, total := *c, 0
+	uncounted.NoCounts = true
+	var all strings.Builder
+	_, err = uncounted.Export(f.t.Context(), target, &all)
+	f.must(err)
+	for _, file := range files {
+		total += file.Count
+	}
+	if lines := strings.Count(all.String(), "\n"); lines != total {
+		f.t.Errorf("%s has %d lines without counts, and %d with them", target, lines, total)
+	}
 	for _, file := range files {
 		if lines := strings.Count(f.expect(c, 200, file.URL), "\n"); lines != file.Count || lines == 0 {
 			f.t.Errorf("%s has %d lines, and the count %d", file.URL, lines, file.Count)
