@@ -16,6 +16,8 @@ type Enquiry struct {
 	Resubmit func(r protocol.Reader, id, patient ID) (Resubmission, error)
 	// Cancel ends a record that needs a registered patient, in place of the engine's refusal. It may be nil.
 	Cancel func(d *Deed, id ID) error
+	// Unconfirmed says that the resident sends the text without confirming a patient, so who is ill has its own page.
+	Unconfirmed bool
 }
 
 func (Enquiry) contribution() {}

@@ -73,7 +73,7 @@ type Screening struct {
 	Advice    triage.Text      `json:"advice,omitzero"`
 	Question  string           `json:"question,omitempty"` // the open one
 	Wording   triage.Text      `json:"wording,omitzero"`
-	Tiles     []SignTile       `json:"tiles,omitempty"` // while the danger signs are the open question
+	Tiles     []SignTile       `json:"tiles,omitempty"` // while the danger signs can be answered
 	Task      triage.Task      `json:"task,omitempty"`  // what stopping here opens
 	Outcome   ScreeningOutcome `json:"outcome,omitzero"`
 	State     string           `json:"state"`
@@ -144,6 +144,9 @@ func (s *Screening) Save(d *Deed, id ID, r triage.Result) error {
 		}
 	}
 	s.show(r)
+	if s.Question == WhoQuestion && d.formNamedPatient(s.Complaint, s.About) {
+		s.Tiles = signTiles(r.Tiles)
+	}
 	s.Due = time.Time{}
 	if err := s.cancelUnregistered(d); err != nil {
 		return err

@@ -1,7 +1,9 @@
 package care
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -66,3 +68,23 @@ func OtherPatientRefusal() error {
 	return protocol.Refuse("patient-unregistered", "这次问的是别人，不能用您的名字办。请带上病人的身份证或户口簿，找村医登记并关联到您").
 		Offer("/identity/wards")
 }
+
+// formNamedPatient reports whether the resident has confirmed the patient in a form, and the text points to nobody else.
+func (d *Deed) formNamedPatient(c Complaint, about protocol.Ref) bool {
+	enquiry, _ := (&Screening{About: about}).Enquiry(d.Roster())
+	if enquiry.Unconfirmed || c.last(WhoQuestion) >= 0 {
+		return false
+	}
+	if actsForAnother(d.Actor) { // a carer calls the patient 我妈 or 孩子
+		return true
+	}
+	if otherPeople.MatchString(c.Text) || statedAge.MatchString(c.Text) {
+		return false
+	}
+	return !slices.ContainsFunc(triage.Default().Facts(c.Case()), namesGroup)
+}
+
+func namesGroup(fact string) bool { return strings.HasPrefix(fact, "says-") }
+
+// statedAge matches an age, which a resident seldom gives for themselves in a form that already names them.
+var statedAge = regexp.MustCompile(`(?i)岁|[月天]大|\b(year|month|week)s?[ -]old`)

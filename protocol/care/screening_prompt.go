@@ -31,6 +31,9 @@ type Prompt struct {
 
 	Screening ID   // set if the resident's relatives are among the answers
 	OfSession bool // the complaint is stored under the session's patient
+
+	// Others is set where an answer about the signs also confirms the patient. It leads to WhoQuestion.
+	Others *screen.Button `json:",omitempty"`
 }
 
 // PromptOption is one answer.
@@ -117,6 +120,20 @@ func (s *Screening) Prompt(l *Look, id ID, open Reply, action string, fields ...
 	}
 	p.OfSession, err = SamePerson(l, s.Person, Self(l.Actor))
 	return p, err
+}
+
+// SignsPrompt turns the prompt for who is ill into the danger signs of the patient whom the form named, if it named one.
+func (s *Screening) SignsPrompt(id ID, who *Prompt, fields ...screen.Hidden) *Prompt {
+	if s.Question != WhoQuestion || len(s.Tiles) == 0 || !who.OfSession {
+		return who
+	}
+	fields = append(fields, screen.Hidden{Name: "named", Value: "true"})
+	p := s.Complaint.Prompt(Reply{Question: SignsQuestion, Wording: signsWording}, s.Tiles, who.Action, fields...)
+	p.Others = &screen.Button{Label: "不是这位", Icon: "users", Href: ConfirmPath(id) + "?who=true"}
+	if slices.ContainsFunc(who.Options, func(o PromptOption) bool { return o.Choice == string(triage.Maternal) }) {
+		p.Others.Label = "怀孕、刚生完，或不是这位"
+	}
+	return p
 }
 
 func (c Complaint) signOptions(tiles []SignTile) (out []PromptOption) {

@@ -31,6 +31,7 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 	if err != nil {
 		return err
 	}
+	onlyAsks, named, anotherAppeared := c.onlyAsks(), d.formNamedPatient(*c, about), false
 	for i := range all {
 		s := &all[i].Value
 		sameConversation := c.Reply && s.About == about
@@ -41,7 +42,10 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 		if s.Urgency == triage.Emergency || !s.Alerted.IsZero() {
 			return nil
 		}
-		samePatient := s.About == about || s.samePatient(*c)
+		anotherAppeared = anotherAppeared || s.Complaint.who().Value == triage.Yes
+		goesOn := named && s.About.Kind != about.Kind // a second request of one kind may be for a second patient
+		patientKnown := (onlyAsks || goesOn) && !anotherAppeared
+		samePatient := s.About == about || patientKnown || s.samePatient(*c)
 		if s.Question == "" && samePatient && s.Complaint.covers(*c) {
 			c.takeAnswers(s.Complaint)
 			return nil
@@ -76,11 +80,19 @@ func (c Complaint) covers(later Complaint) bool {
 	engine := triage.Default()
 	before, after := triage.Case{Text: c.Text, Chosen: c.Symptoms}, triage.Case{Text: later.Text, Chosen: later.Symptoms}
 	was, is := engine.Assess(before), engine.Assess(after)
-	if is.Unclear || is.Confirm || is.Urgency.Rank() > max(was.Urgency.Rank(), triage.Routine.Rank()) {
+	if is.Unclear && !later.onlyAsks() || is.Confirm || is.Urgency.Rank() > max(was.Urgency.Rank(), triage.Routine.Rank()) {
 		return false
 	}
 	changes := slices.DeleteFunc(engine.Facts(after), func(fact string) bool { return !slices.Contains(changingFacts, fact) })
 	return allAmong(is.Symptoms, was.Symptoms) && allAmong(is.Tiles, was.Tiles) && allAmong(changes, engine.Facts(before))
+}
+
+// mayI matches one short clause that asks whether something is allowed, such as 那还能喝点米酒不.
+var mayI = regexp.MustCompile(`^[那我还也就平时]{0,4}(能|可以)[^\pP\s了]{1,8}[吗不么嘛][\pP\s]*$`)
+
+// onlyAsks reports a question that brings no complaint. Any other text may tell of one in words that no table has.
+func (c Complaint) onlyAsks() bool {
+	return mayI.MatchString(c.Text) && len(triage.Default().Assess(c.Case()).Symptoms) == 0
 }
 
 func allAmong[T comparable](some, all []T) bool {

@@ -54,7 +54,7 @@ func Service(others []care.Service) care.Service {
 			editForms,
 			taskTypes,
 			care.Retractable{Kind: KindInquiry, Label: "健康咨询", Parts: []protocol.Kind{KindGeneration}},
-			care.Enquiry{Kind: KindInquiry, Resubmit: resubmit},
+			care.Enquiry{Kind: KindInquiry, Resubmit: resubmit, Unconfirmed: true},
 			onEmergency, care.Cares(cares), care.Recipients(recipients), care.Disclosures(disclosures),
 			care.WorkCounts{Count: reviewCount, Live: []protocol.Kind{KindDraft}},
 			care.ChartLink{Label: "健康咨询", Icon: "book-open", Path: "/advice/person/"},

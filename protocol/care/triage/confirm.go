@@ -145,7 +145,12 @@ type ConfirmPage struct {
 // Frame makes the question the title, so that it is read aloud.
 func (p ConfirmPage) Frame(c *screen.Chrome) { p.Prompt.Frame(c) }
 
-func confirmPage(l *care.Look, in caseInput) (ConfirmPage, error) {
+type confirmInput struct {
+	caseInput
+	Who bool `json:"who,omitzero"` // ask who is ill, although the form named the patient
+}
+
+func confirmPage(l *care.Look, in confirmInput) (ConfirmPage, error) {
 	sc, err := findScreening(l, l.Actor, in.ID)
 	if err != nil {
 		return ConfirmPage{}, err
@@ -155,9 +160,13 @@ func confirmPage(l *care.Look, in caseInput) (ConfirmPage, error) {
 		return ConfirmPage{Screening: sc}, nil
 	}
 	open := care.Reply{Question: sc.Question, Wording: sc.Wording}
-	p, err := sc.Prompt(l, in.ID, open, "/do/triage.confirm", hidden("id", string(in.ID), "next", sc.Path)...)
+	fields := hidden("id", string(in.ID), "next", sc.Path)
+	p, err := sc.Prompt(l, in.ID, open, "/do/triage.confirm", fields...)
 	if err != nil {
 		return ConfirmPage{}, err
+	}
+	if !in.Who {
+		p = sc.SignsPrompt(in.ID, p, fields...)
 	}
 	p.Timed, p.Alerted = sc.State == care.ScreeningAsking, !sc.Alerted.IsZero()
 	return ConfirmPage{Screening: sc, Prompt: p}, nil

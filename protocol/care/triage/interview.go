@@ -126,6 +126,7 @@ type Answer struct {
 	Question string       `json:"question"`
 	Value    rules.Answer `json:"value,omitempty"`
 	Choice   string       `json:"choice,omitempty"` // with yes: who is ill, or the danger sign
+	Named    bool         `json:"named,omitzero"`   // the page named the patient, whom the answer confirms
 }
 
 func (s service) answer(d *care.Deed, in Answer) error {
@@ -138,6 +139,10 @@ func (s service) answer(d *care.Deed, in Answer) error {
 
 // apply puts the answer into a complaint about a record.
 func (in Answer) apply(d *care.Deed, person care.ID, about protocol.Ref, c *care.Complaint, open care.Reply) error {
+	if in.Named && in.Question == care.SignsQuestion && open.Question == care.WhoQuestion {
+		c.Add(care.Reply{Question: care.WhoQuestion, Value: rules.No}, "", nil)
+		open = care.Reply{Question: care.SignsQuestion}
+	}
 	if in.Question != open.Question {
 		open = c.Reopen(in.Question)
 	}

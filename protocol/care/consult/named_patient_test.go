@@ -1,0 +1,36 @@
+package consult_test
+
+import (
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/triage"
+)
+
+func TestTheSignsFollowAFormThatNamedThePatient(t *testing.T) {
+	for text, want := range map[string]string{
+		"咳嗽三天": care.SignsQuestion, "我妈咳嗽三天": care.WhoQuestion, "小孩咳嗽三天": care.WhoQuestion, "三岁，咳嗽": care.WhoQuestion,
+	} {
+		f := setUp(t)
+		id := f.station.Do(patient, "consult.ask", request(form{"text": text})).Asks
+		for who, want := range map[bool]string{false: want, true: care.WhoQuestion} {
+			p := caretest.Show[triage.ConfirmPage](f.station, patient, "triage.question", form{"id": id, "who": who}).Prompt
+			if p.Question != want || (p.Others != nil) != (want == care.SignsQuestion) {
+				t.Errorf("%s, who %t: asks %q, with the way out %v", text, who, p.Question, p.Others)
+			}
+		}
+	}
+}
+
+func TestOneTapAnswersForTheNamedPatient(t *testing.T) {
+	for choice, value := range map[string]string{"": "no", "exposure": "yes"} {
+		f := setUp(t)
+		id := f.station.Do(patient, "consult.ask", request(nil)).Asks
+		f.station.Do(patient, "triage.confirm", form{"id": id, "named": true, "question": "signs", "value": value, "choice": choice})
+		p := caretest.Show[triage.ConfirmPage](f.station, patient, "triage.question", form{"id": id})
+		if p.Question != "" || (p.Urgency == "emergency") != (value == "yes") {
+			t.Errorf("%q ends as %s, and asks %q", choice, p.Urgency, p.Question)
+		}
+	}
+}
