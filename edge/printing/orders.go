@@ -4,6 +4,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
@@ -27,6 +28,7 @@ var orders = map[protocol.ActionName]func(c *protocol.Change) (printing.Order, e
 	referral.ActPrint:        referralOrder,
 	order.ActPrint:           preparationOrder,
 	taking.ActPrint:          medicationListOrder,
+	exam.ActPrint:            slipOrder,
 }
 
 func slipOrder(c *protocol.Change) (printing.Order, error) {

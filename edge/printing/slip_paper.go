@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
@@ -42,6 +43,10 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 	if j.About.Kind == prescription.KindPrint {
 		labels, err := show[[]care.Slip](ctx, p.Engine, prescription.LabelFile, "print", j.About.ID)
 		return p.encodeSlips(j, labels...), err
+	}
+	if j.About.Kind == exam.KindPrint {
+		slip, err := show[care.Slip](ctx, p.Engine, exam.SlipFile, "observation", j.About.ID)
+		return p.encodeSlips(j, slip), err
 	}
 	var slip care.Slip
 	err := p.Store.View(ctx, func(r protocol.Reader) (err error) {

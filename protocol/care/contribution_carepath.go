@@ -41,6 +41,9 @@ type CareSteps func(r protocol.Reader, person ID, since time.Time) ([]CareStep, 
 // LatestVitals gives the latest usable value of each vital sign since a time, in the units of clinical.AssessVital.
 type LatestVitals func(r protocol.Reader, person ID, since time.Time) (map[clinical.Vital]clinical.Quantity, error)
 
+// TargetFedGlucose is the key of ControlTargets for glucose after a meal. clinical.VitalGlucose is the fasting one.
+const TargetFedGlucose clinical.Vital = "glucose-fed"
+
 // ControlTargets gives the values below which a person with hypertension or diabetes is controlled at a time, in the
 // units of clinical.AssessVital. Glucose is fasting. A vital sign without a target is absent.
 type ControlTargets func(l *Look, person ID, at time.Time) (map[clinical.Vital]float64, error)

@@ -168,5 +168,8 @@ func (h *history) measure(p *resident) form {
 		in["pregnancy"] = "no"
 	}
 	h.do(p.home.site, p.home.doctor, "exam.enter", in)
+	if p.hypertension && p == h.residents[0] {
+		h.do(p.home.site, p.Actor, "exam.report-home", form{"person": p.ID, "systolic": 124 + h.now.Day()/2, "diastolic": 82})
+	}
 	return in
 }

@@ -105,7 +105,11 @@ func counting(r protocol.Reader, id care.ID) (Observation, error) {
 
 // find reads an observation by the head to go by.
 func find(r protocol.Reader, id care.ID) (Observation, protocol.Record, error) {
-	rec, err := r.Get(Ref(id))
+	return findRef(r, Ref(id))
+}
+
+func findRef(r protocol.Reader, ref protocol.Ref) (Observation, protocol.Record, error) {
+	rec, err := r.Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
 		return Observation{}, rec, protocol.Refuse("no-reading", "没有找到这条读数").Offer("/exam")
 	}

@@ -10,8 +10,14 @@ import (
 //go:embed fields.txt
 var fieldTable string
 
+//go:embed names.json
+var names []byte
+
 func init() {
-	care.Register(care.Policy{Service: "exam", Fields: fieldTable, Exceptions: accessExceptions})
+	care.Register(care.Policy{
+		Service: "exam", Fields: fieldTable, Names: names, Exceptions: accessExceptions,
+		Labels: map[protocol.Kind]care.KindLabel{KindPrint: {Name: "测量结果"}},
+	})
 }
 
 var accessExceptions = []care.Exception{

@@ -39,6 +39,15 @@ var Techniques = []struct{ Code, Label string }{
 	{"told", "居民自测后告知"},
 }
 
+func techniqueLabel(code string) string {
+	for _, t := range Techniques {
+		if t.Code == code {
+			return t.Label
+		}
+	}
+	return ""
+}
+
 // Subject is who was measured.
 func (e Entry) Subject() care.ID { return e.Person }
 
@@ -48,11 +57,7 @@ func (e Entry) Check() error {
 	if !e.Person.Valid() {
 		return protocol.Refuse("no-person", "请先选择这是谁的读数").OnField("person")
 	}
-	ok := false
-	for _, t := range Techniques {
-		ok = ok || t.Code == e.Technique
-	}
-	if !ok {
+	if techniqueLabel(e.Technique) == "" {
 		return protocol.Refuse("no-technique", "请选择是怎么测的").OnField("technique")
 	}
 	if err := (Answer{Pregnancy: e.Pregnancy, Meal: e.Meal}).Check(); err != nil {

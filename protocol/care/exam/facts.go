@@ -47,11 +47,7 @@ func facts(o *Observation) []screen.SummaryRow {
 	row("终端", string(o.Terminal))
 	if o.Method == ByHand {
 		row("来源", "手工录入")
-		for _, t := range Techniques {
-			if t.Code == o.Technique {
-				row("测量方式", t.Label)
-			}
-		}
+		row("测量方式", techniqueLabel(o.Technique))
 	} else {
 		row("仪器", string(o.Device))
 		row("型号", o.Model)

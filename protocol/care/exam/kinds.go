@@ -62,6 +62,7 @@ func kinds() []care.Kind {
 			},
 			Decider: care.Operator,
 		},
+		homeKind, printKind,
 	}
 }
 

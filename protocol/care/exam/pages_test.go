@@ -14,6 +14,7 @@ import (
 
 func TestEveryPageRendersEmpty(t *testing.T) {
 	caretest.PagesOf(t, Service()).Empty(map[string]any{
+		"exam/home": homePage{}, "exam/home-result": homePage{},
 		"exam/menu": Menu{}, "exam/measure": Instructions{}, "exam/wait": Wait{}, "exam/result": Result{}, "exam/urgent": Result{},
 		"exam/mine": Mine{}, "exam/history": History{}, "exam/readings": Readings{}, "exam/person": PersonPage{}, "exam/enter": EnterPage{},
 		"exam/reading": ReadingPage{}, "exam/unassigned": HeldList{}, "exam/assign": AssignPage{},
@@ -51,9 +52,9 @@ func TestThePagesSayWhatHappened(t *testing.T) {
 		{"exam/menu", "-1", caretest.Show[Menu](s.station, gran, "exam.menu", nil), []string{"血压和脉搏", "我的测量记录"}, []string{"Blood pressure and pulse"}},
 		{"exam/measure", "-1", caretest.Show[Instructions](s.station, gran, "exam.instructions", whatInput{What: Pressure}), []string{"休息 5 分钟", `name="person" value="p-grandma"`, "/exam/wait/{about}"}, []string{"Start measuring"}},
 		{"exam/wait", "-open", waiting, []string{"正在等仪器的读数", `id="live"`}, []string{"Waiting for the device"}},
-		{"exam/wait", "-done", caretest.Show[Wait](s.station, gran, Waits, sessionInput{fine}), []string{"您的血压是 128/78，在正常范围。"}, []string{"Blood pressure: 128/78, in the normal range."}},
-		{"exam/result", "-fine", see(fine), []string{"128/78", "36.6 ℃", "已存好"}, []string{"In the normal range this time"}},
-		{"exam/result", "-fever", see(fever), []string{"您的体温是 38.20，比正常高。", "多喝水"}, []string{"Drink water"}},
+		{"exam/wait", "-done", caretest.Show[Wait](s.station, gran, Waits, sessionInput{fine}), []string{"您的血压是", ">128/78</b>", "在正常范围"}, []string{"Blood pressure:", "in the normal range"}},
+		{"exam/result", "-fine", see(fine), []string{"128/78", "36.6 ℃", "已存好"}, []string{"in the normal range"}},
+		{"exam/result", "-fever", see(fever), []string{"您的体温是", ">38.20</b>", "比正常高", "多喝水"}, []string{"Drink water"}},
 		{"exam/urgent", "-1", see(alarming), []string{"血压太高，请马上找医生", "请坐下", "120"}, []string{"call 120 at once"}},
 		{"exam/result", "-gone", see(wrong), []string{"这条记录已作废"}, []string{"This record was withdrawn"}},
 		{"exam/mine", "-1", caretest.Show[Mine](s.station, gran, "exam.mine", nil), []string{"128/78", "36.6"}, []string{"Temperature"}},

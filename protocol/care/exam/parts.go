@@ -1,6 +1,7 @@
 package exam
 
 import (
+	"slices"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -85,6 +86,14 @@ func (w Wait) NoResult() *screen.Notice {
 // Gone says that a result no longer counts.
 func (Result) Gone() screen.Notice {
 	return screen.Notice{Kind: screen.Warn, Title: "这条记录已作废", Text: "它不再算您的测量结果。"}
+}
+
+// AdviceTitle is empty where it would only repeat the verdict.
+func (r Result) AdviceTitle() string {
+	if slices.Contains([]string{fine.Title, noted.Title, onTarget.Title, high[r.What].Title, low[r.What].Title}, r.Advice.Title) {
+		return ""
+	}
+	return r.Advice.Title
 }
 
 // Rows tells whether the values are worth a table beside the big figure.

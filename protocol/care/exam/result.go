@@ -34,6 +34,8 @@ type Result struct {
 	Target      string // 140/90: what the patient should stay below, if the verdict is by that
 	AboveTarget bool
 	Others      []Figure // measured with the one in the sentence
+	Meal        string   // zh-CN, of a glucose
+	Printable   bool
 }
 
 // Figure is one quantity of a Result.
@@ -193,6 +195,9 @@ func result(id care.ID, o *Observation, level protocol.Level) Result {
 		if measures[v.Code].What != w {
 			r.Others = append(r.Others, r.Figures[i])
 		}
+	}
+	if w == Sugar {
+		r.Meal = labelOf(mealOptions, o.Meal)
 	}
 	r.Again = "/exam/measure/" + string(w)
 	r.Advice = adviceFor(o, w, flag, quality)

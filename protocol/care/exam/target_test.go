@@ -1,6 +1,7 @@
 package exam
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -29,7 +30,7 @@ func TestATreatedPatientsReadingIsHeldAgainstTheirTarget(t *testing.T) {
 		meal     Meal
 		want     []string // ! marks what must be absent
 	}{
-		"above":         {grandma, pressure("156", "94", "76"), "", []string{"高于您的目标", "低于 150/90", `name="back" value="/exam/result/`, "!不等于高血压"}},
+		"above":         {grandma, pressure("156", "94", "76"), "", []string{"高于您的目标", "低于 150/90", "请这几天找村医", "!不等于高血压"}},
 		"at the limit":  {grandma, pressure("138", "90", "76"), "", []string{"高于您的目标"}},
 		"within":        {grandma, pressure("146", "84", "76"), "", []string{"在您的目标内", "!找村医"}},
 		"low diastolic": {grandma, pressure("146", "54", "76"), "", []string{"!您的目标"}},
@@ -80,6 +81,25 @@ func TestNothingIsMeasuredWithoutItsDevice(t *testing.T) {
 		page := caretest.Show[Instructions](s.station, her, "exam.instructions", whatInput{What: what})
 		if html := pages.Show("exam/measure", page, screen.Chinese, screen.Mode{}); strings.Contains(html, "exam.start") != want {
 			t.Errorf("%s: the page offers to start = %v", what, !want)
+		}
+	}
+}
+
+func TestTrendMarksFollowTheTarget(t *testing.T) {
+	targets := func(*care.Look, care.ID, time.Time) (map[clinical.Vital]float64, error) {
+		return map[clinical.Vital]float64{clinical.VitalGlucose: 7, care.TargetFedGlucose: 10}, nil
+	}
+	s, her := newScene(t, care.ControlTargets(targets)), resident(grandma)
+	for i, c := range []struct {
+		value protocol.Decimal
+		meal  Meal
+		mark  string
+	}{{"6.6", Fasting, ""}, {"7.0", Fasting, "偏高"}, {"9.9", Fed, ""}, {"10", Fed, "偏高"}, {"2.5", Fed, "过低，危急"}} {
+		s.Advance(time.Hour)
+		s.station.Do(doctor, "exam.enter", Entry{Person: grandma, Technique: "own-device", Sugar: c.value, Meal: c.meal})
+		point := caretest.Show[History](s.station, her, "exam.history", whatInput{What: Sugar}).Trend.Series[0].Points[i]
+		if got := cmp.Or(point.Mark, &screen.Mark{}).Text; got != c.mark {
+			t.Errorf("%+v is marked %q", c, got)
 		}
 	}
 }

@@ -39,6 +39,10 @@ func scan(r protocol.Reader, q protocol.Query, n int) (out []past, _ error) {
 // series lists a person's latest readings of a thing that count, oldest first:
 // those before a time, or all when it is zero.
 func series(r protocol.Reader, person care.ID, w What, before time.Time) ([]past, error) {
+	return seriesIn(r, KindObservation, person, w, before)
+}
+
+func seriesIn(r protocol.Reader, kind protocol.Kind, person care.ID, w What, before time.Time) ([]past, error) {
 	records, err := care.Names(r, person)
 	if err != nil {
 		return nil, err
@@ -47,7 +51,7 @@ func series(r protocol.Reader, person care.ID, w What, before time.Time) ([]past
 	seen := map[care.ID]bool{}
 	for _, code := range w.Codes() {
 		good := 0
-		q := protocol.Query{Kind: KindObservation, Index: "code", Match: []string{string(person), code}, To: before, Latest: true}
+		q := protocol.Query{Kind: kind, Index: "code", Match: []string{string(person), code}, To: before, Latest: true}
 		for rec, err := range care.Every(r, q) {
 			if err != nil {
 				return nil, err
@@ -220,13 +224,14 @@ func drawnMark(w What, v *Value) *screen.Mark {
 }
 
 // trendsFor draws what a person's reading belongs to, up to that reading.
-func trendsFor(r protocol.Reader, upTo past, w What) ([]screen.Trend, error) {
-	readings, err := series(r, upTo.Obs.Person, w, upTo.Obs.ObservedAt.Add(ahead+time.Second))
+func trendsFor(l *care.Look, upTo past, w What) ([]screen.Trend, error) {
+	readings, err := series(l, upTo.Obs.Person, w, upTo.Obs.ObservedAt.Add(ahead+time.Second))
 	readings = slices.DeleteFunc(readings, func(p past) bool { return compareTime(p, upTo) > 0 })
 	if err != nil || len(readings) < 2 {
 		return nil, err
 	}
-	return []screen.Trend{trendOf(w, readings)}, nil
+	t, err := trendFor(l, w, readings)
+	return []screen.Trend{t}, err
 }
 
 // averageOver is how many readings an average is made of.

@@ -34,6 +34,7 @@ func resultFor(l *care.Look, id care.ID) (Result, error) {
 		return r, err
 	}
 	r.Trends, err = trendsFor(l, past{id, o, rec}, r.What)
+	r.Printable = l.Site() != protocol.County && r.Name != "" && !r.Withdrawn
 	l.Saw(o.Person, 1)
 	return r, err
 }
@@ -50,9 +51,11 @@ func interpret(l *care.Look, id care.ID, o *Observation, level protocol.Level) (
 		return r, nil
 	}
 	r.adviseFor(p, o)
-	if r.hasTargetRule(p, o) {
-		err = r.compareWithTarget(l, o)
+	if !r.hasTargetRule(p, o) {
+		return r, nil
 	}
+	targets, err := targetsOf(l, o)
+	r.applyTargets(new(*o), targets)
 	return r, err
 }
 
@@ -74,8 +77,9 @@ func one(name protocol.ActionName) care.View {
 
 // Mine is what a person had measured: the latest of each thing.
 type Mine struct {
-	Latest []Latest
-	Page   int
+	Latest    []Latest
+	Page      int
+	MayReport bool // home readings
 }
 
 // Latest is one line of Mine.
@@ -103,7 +107,7 @@ func (m Mine) Shown(most int) Lines {
 func mine() care.View {
 	return care.Show(care.View{Name: "exam.mine", Roles: []care.Role{care.Resident}, Purpose: care.ForCare, Errand: care.ErrandResults, Personal: true},
 		func(l *care.Look, in menuInput) (Mine, error) {
-			m := Mine{Page: in.Page}
+			m := Mine{Page: in.Page, MayReport: l.MayOpen("/exam/home/pressure")}
 			for _, w := range Whats() {
 				readings, err := series(l, care.Self(l.Actor), w, time.Time{})
 				if err != nil {
@@ -150,6 +154,7 @@ type History struct {
 	Newest  string // the page about the newest reading: what it means, and what to do
 	Again   string // empty: the terminal cannot measure it
 	Target  string // see Result.Target
+	Meal    string // see Result.Meal
 }
 
 // PageTitle names what was measured.
@@ -178,7 +183,11 @@ func history() care.View {
 			if err != nil {
 				return h, err
 			}
-			if t := trendOf(in.What, readings); len(t.Series) > 0 {
+			t, err := trendFor(l, in.What, readings)
+			if err != nil {
+				return h, err
+			}
+			if len(t.Series) > 0 {
 				h.Trend, h.Unit = &t, t.Unit
 				h.Average, h.Over = average(in.What, readings)
 				h.Newest = pathOf(readings[len(readings)-1])
@@ -186,7 +195,7 @@ func history() care.View {
 				if err != nil {
 					return h, err
 				}
-				h.Target = r.Target
+				h.Target, h.Meal = r.Target, r.Meal
 			}
 			l.Saw(care.Self(l.Actor), len(readings))
 			return h, nil

@@ -68,6 +68,13 @@ func personPage() care.View {
 				out.Means = append(out.Means, Figure{Name: w.Name(), Figure: figure, Unit: measures[w.Codes()[0]].Shown})
 			}
 		}
+		for _, w := range []What{Pressure, Sugar} {
+			_, trends, err := homeSeries(l, in.Person, w)
+			if err != nil {
+				return out, err
+			}
+			out.Trends = append(out.Trends, trends...)
+		}
 		return out, nil
 	})
 }
@@ -97,8 +104,9 @@ func enterPage() care.View {
 		}
 		l.Saw(in.Person, 1)
 		field := func(name, code string) screen.Field {
-			m := measures[code]
-			return screen.Field{Name: name, Label: m.Name, Unit: m.Shown, Type: "number", Width: 8, MaxLength: 12, Optional: true}
+			f := numberField(name, code)
+			f.Optional = true
+			return f
 		}
 		technique := screen.Field{Name: "technique", Label: "测量方式", Type: "select"}
 		for _, t := range Techniques {
@@ -117,7 +125,7 @@ func enterPage() care.View {
 		}
 		out.Fields[0].Hint = "也可以一起填，例如 120/80"
 		out.Fields = append(out.Fields,
-			optionalSelect("sugarOffScale", "血糖仪超出量程", []screen.Option{{Value: "HI", Label: "HI"}, {Value: "LO", Label: "LO"}}),
+			optionalSelect("sugarOffScale", "血糖仪超出量程", offScaleOptions),
 			optionalSelect("meal", "测血糖时是否空腹", mealOptions))
 		if p.MayBePregnant(l.Now()) {
 			f := optionalSelect("pregnancy", "妊娠或哺乳情况", pregnancyOptions)
@@ -126,6 +134,14 @@ func enterPage() care.View {
 		}
 		return out, nil
 	})
+}
+
+var offScaleOptions = []screen.Option{{Value: "HI", Label: "HI"}, {Value: "LO", Label: "LO"}}
+
+// numberField is optional for glucose, where HI or LO can stand in its place.
+func numberField(name, code string) screen.Field {
+	m := measures[code]
+	return screen.Field{Name: name, Label: m.Name, Unit: m.Shown, Type: "number", Width: 8, MaxLength: 12, Optional: code == codeSugar}
 }
 
 func optionalSelect(name, label string, options []screen.Option) screen.Field {

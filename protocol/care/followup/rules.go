@@ -20,7 +20,7 @@ var rulesFile []byte
 var rules = func() (r struct {
 	Version                                                   string
 	MinAge, ElderlyAge                                        int
-	Systolic, ElderlySystolic, Diastolic, Glucose             float64
+	Systolic, ElderlySystolic, Diastolic, Glucose, FedGlucose float64
 	DangerSystolic, DangerDiastolic, LowSystolic              float64
 	DangerGlucose, LowGlucose, DangerPulse, DangerTemperature float64
 	DangerSymptoms                                            []string

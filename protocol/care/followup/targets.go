@@ -45,7 +45,7 @@ func controlTargets(l *care.Look, person care.ID, at time.Time) (map[clinical.Vi
 		targets[clinical.VitalSystolic], targets[clinical.VitalDiastolic] = p.systolicTarget(p.today), rules.Diastolic
 	}
 	if p.has(Diabetes) {
-		targets[clinical.VitalGlucose] = rules.Glucose
+		targets[clinical.VitalGlucose], targets[care.TargetFedGlucose] = rules.Glucose, rules.FedGlucose
 	}
 	return targets, nil
 }

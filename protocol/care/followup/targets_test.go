@@ -2,6 +2,9 @@ package followup
 
 import (
 	"cmp"
+	"fmt"
+	"os"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol/care"
@@ -29,6 +32,23 @@ func TestADiagnosisImpliesATarget(t *testing.T) {
 		}
 		if got != c.systolic {
 			t.Errorf("%s: target %g, want %g", name, got, c.systolic)
+		}
+	}
+}
+
+func TestArticlesQuoteTheTargets(t *testing.T) {
+	articles, err := os.ReadFile("../advice/knowledge/data/articles/2-chronic.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{
+		fmt.Sprintf("糖尿病：随访目标是 %g/%g 以下", rules.Systolic, rules.Diastolic),
+		fmt.Sprintf("高血压：随访目标是 %g/%g 以下", rules.Systolic, rules.Diastolic),
+		fmt.Sprintf("满 %d 岁、没有糖尿病和肾病的，随访目标是 %g/%g 以下", rules.ElderlyAge, rules.ElderlySystolic, rules.Diastolic),
+		fmt.Sprintf("到 %.1f，饭后低于 %.1f", rules.Glucose, rules.FedGlucose),
+	} {
+		if !strings.Contains(string(articles), want) {
+			t.Errorf("no article says %s", want)
 		}
 	}
 }

@@ -12,6 +12,20 @@ type LeafletPage struct {
 	care.Leaflet
 	Usual  string // how it is usually taken; the prescription counts
 	Insert string // the maker's whole text; empty until a pharmacist imports it
+
+	back string
+}
+
+// Frame returns to the page that linked here.
+func (p LeafletPage) Frame(c *screen.Chrome) {
+	if p.back != "" {
+		c.Back = screen.SafeBack(p.back)
+	}
+}
+
+type leafletInput struct {
+	Named
+	Back string `json:"back,omitempty"`
 }
 
 // PageTitle implements the host's wish for a better title.
@@ -20,7 +34,7 @@ func (p LeafletPage) PageTitle() string { return p.Generic }
 func leafletPath(id care.ID) string { return "/medicine/leaflet/" + string(id) }
 
 func leaflet() care.View {
-	return care.Show(care.View{Name: "medicine.leaflet", Roles: care.Roles(care.Visitor, care.Resident, readers), Purpose: care.ForCare}, func(l *care.Look, in Named) (LeafletPage, error) {
+	return care.Show(care.View{Name: "medicine.leaflet", Roles: care.Roles(care.Visitor, care.Resident, readers), Purpose: care.ForCare}, func(l *care.Look, in leafletInput) (LeafletPage, error) {
 		m, found, err := care.FindMedicine(l, in.Medicine)
 		if err == nil && !found {
 			err = noMedicine()
@@ -29,7 +43,7 @@ func leaflet() care.View {
 			return LeafletPage{}, err
 		}
 		whole, err := care.ReadOrNone[wholeInsert](l, insertRef(in.Medicine))
-		out := LeafletPage{Generic: m.Generic, Trade: m.Trade, Leaflet: m.Leaflet, Insert: whole.Text}
+		out := LeafletPage{Generic: m.Generic, Trade: m.Trade, Leaflet: m.Leaflet, Insert: whole.Text, back: in.Back}
 		if m.Withdrawn != nil && !m.Usable(l.Now()) {
 			out.Stopped = &screen.Notice{Kind: screen.Warn, Title: "这种药停用了", Text: "家里还有的话，先不要扔，问村医换什么"}
 			if m.Withdrawn.Recall {

@@ -3,6 +3,7 @@ package prescription
 import (
 	"slices"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/counter"
 	"xiangyi/protocol/care/prescription/internal/paths"
@@ -16,6 +17,9 @@ func (p *ReadPage) offerReminder(l *care.Look, c *Case) error {
 		return nil
 	}
 	wanted, err := care.Exists(l, counter.ReminderRef(c.ID))
+	if err != nil {
+		return err
+	}
 	p.Reminder = &screen.Notice{Kind: screen.Good, Title: "已添加用药提醒", Text: "发药以后，按处方上的次数提醒您。"}
 	if !wanted {
 		p.Reminder.Kind, p.Reminder.Title = screen.Info, "用药提醒"
@@ -23,6 +27,21 @@ func (p *ReadPage) offerReminder(l *care.Look, c *Case) error {
 			Label: "添加用药提醒", Icon: "bell-ring", Action: "/do/prescription.remind",
 			Fields: []screen.Hidden{{Name: "prescription", Value: string(c.ID)}, {Name: "next", Value: paths.Resident(c.ID)}},
 		}
+		return nil
+	}
+	if p.SMS, err = l.OfferSMS(c.Person, paths.Resident(c.ID)); p.SMS != nil && p.Next != nil {
+		p.SMS.Button.Look = screen.Secondary
 	}
 	return err
+}
+
+// dosesButton leads from a dispensed prescription to the medication list and its paper. Unlike the prescription, the
+// list follows later stops and changes of dose.
+func dosesButton(l *care.Look, c *Case) *screen.Button {
+	b := listButton(l)
+	if b == nil || c.State != Handed || c.Formula != nil || l.Site() == protocol.County {
+		return nil
+	}
+	b.Label, b.Icon = "打印用法用量", "printer"
+	return b
 }

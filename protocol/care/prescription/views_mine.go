@@ -114,6 +114,9 @@ type ReadPage struct {
 	Address  string         // of Place, or of the delivery
 	Reminder *screen.Notice // once it is paid, until the hand-out
 	Short    bool           // the chosen place lacks some of it
+
+	SMS   *care.SMSOffer
+	Doses *screen.Button
 }
 
 func readMine() care.View {
@@ -135,7 +138,7 @@ func readMine() care.View {
 				return out, err
 			}
 			out = ReadPage{ID: c.ID, State: step.Notice, Fee: c.Fee().Yuan(), Last: c.Until().AddDate(0, 0, -1), Choose: c.State == Good}
-			out.Formula = c.Formula
+			out.Formula, out.Doses = c.Formula, dosesButton(l, &c)
 			holds, err := rx.ReadHolds(l, &c)
 			if err != nil {
 				return out, err

@@ -44,6 +44,7 @@ func annas(t *testing.T, s *caretest.Site) {
 			exam.SessionRef("m1"):             &exam.Session{Person: anna, Site: "v01", Terminal: "t1", Started: now, Until: now.Add(time.Minute)},
 			{Kind: exam.KindObservation, ID: "o1"}: &exam.Observation{Person: anna, Site: "v01", Status: exam.Final, ObservedAt: now, Received: now,
 				Values: []exam.Value{{Code: "8867-4", Value: "72", Unit: "/min", Quality: exam.OK}}},
+			{Kind: "home-reading", ID: "home1"}: &exam.Observation{Person: anna, Status: exam.Final, ObservedAt: now},
 			report.Ref("r1"): &report.Report{Person: anna, Received: now, Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64), Content: report.Content{Source: "c1", Number: "1", Version: 1,
 				Category: report.Lab, Issued: now, Reviewer: "d1", Status: report.Final, Items: []report.Item{{Code: "x", Name: "x", Value: "1"}}}},
 			{Kind: feedback.KindSurvey, ID: "f1"}: &feedback.Survey{Person: anna, Site: "v01", Doctor: "d1", At: now},

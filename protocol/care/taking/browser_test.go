@@ -103,3 +103,43 @@ func TestEditingTheSummaryInABrowser(t *testing.T) {
 		}
 	}
 }
+
+func TestDosesAndSMSInABrowser(t *testing.T) {
+	first := webtest.Browser(t, 1366, 768)
+	for channel, lang := range map[care.Channel]screen.Lang{care.Kiosk: screen.Chinese, care.Phone: screen.English} {
+		c := newClinic(t)
+		c.dispense("amlodipine", 5)
+		c.home.Cut()
+		at := map[care.Channel]site{care.Kiosk: c.home, care.Phone: c.county}[channel]
+		her := care.Person{Name: "王样例", Sex: "2", Birth: "1995-03-07", Home: "v01"}
+		at.Seed(care.ResidentRef("p1"), "p1", &her)
+		names := []string{"苯磺酸氨氯地平片", "片"}
+		sites := pagetest.Sites{Services: roster.Services(), Station: c.home.Site, County: c.county.Site, Now: c.Now, Names: names}
+		b := sites.Serve(t, first, pagetest.On(channel, lang), patient)
+		viaLeaflet := func(page string) {
+			b.Press(`main [href^="/medicine/leaflet/"]`)
+			b.Press(`a[href^="` + page + `"]`)
+		}
+		b.Open("/prescription")
+		b.Press(`main [href^="/prescription/read/"]`)
+		if viaLeaflet("/prescription/read/"); channel == care.Kiosk {
+			b.Check("dispensed", "打印用法用量", "")
+			b.Press(`main [href="/taking/list"]`)
+			b.Press(`[action="/do/taking.print"] button`)
+		}
+		b.Open("/taking")
+		b.Press(`main [href^="/taking/one/"]`)
+		b.Press(`[action="/do/taking.remind"] button`)
+		b.Check("no-number", "登记手机号", "Add a mobile number")
+		her.Phone = "13800138000"
+		at.Seed(care.ResidentRef("p1"), "p1", &her)
+		viaLeaflet("/taking/one/")
+		b.Check("offer", "发送记录保存 3 年", "kept for 3 years")
+		b.Press(`[action="/do/identity.consent"] .primary`)
+		b.Check("on", "短信已经开了", "Text messages are on")
+		at.Do(patient, "identity.wishes", form{"person": "p1"})
+		viaLeaflet("/taking/one/")
+		b.Press(`[action="/do/identity.wishes"] .primary`) // it needs the recorded consent
+		b.Check("on-again", "短信已经开了", "Text messages are on")
+	}
+}

@@ -2,6 +2,7 @@ package taking
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -135,6 +136,7 @@ type OnePage struct {
 	Tiles screen.Tiles
 	Texts bool // reminders go to their telephone
 	On    bool // there are reminders
+	SMS   *care.SMSOffer
 }
 
 // PageTitle names the medicine.
@@ -163,16 +165,23 @@ func one() care.View {
 			return out, err
 		}
 		p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
+		if err != nil {
+			return out, err
+		}
 		out.Texts = texted(&p)
 		wish := func(label, note, icon, shift string) screen.Tile {
 			return screen.Tile{Label: label, Note: note, Icon: icon, Action: "/do/taking.remind", Fields: []screen.Hidden{{Name: "taking", Value: string(in.Taking)}, {Name: "shift", Value: shift}, {Name: "next", Value: path(in.Taking)}}}
 		}
 		if t.Medicine != "" {
-			out.Tiles.Items = append(out.Tiles.Items, screen.Tile{Label: "用药说明", Icon: "book-open", Href: "/medicine/leaflet/" + string(t.Medicine)})
+			leaflet := "/medicine/leaflet/" + string(t.Medicine) + "?back=" + url.QueryEscape(path(in.Taking))
+			out.Tiles.Items = append(out.Tiles.Items, screen.Tile{Label: "用药说明", Icon: "book-open", Href: leaflet})
 		}
 		switch {
 		case out.On:
 			out.Tiles.Items = append(out.Tiles.Items, wish("不用再提醒", "", "x", ""))
+			if !over(l.Now(), &t) {
+				out.SMS, err = l.OfferSMS(t.Person, path(in.Taking))
+			}
 		case scheduled(&t) && !over(l.Now(), &t):
 			for _, s := range shifts {
 				out.Tiles.Items = append(out.Tiles.Items, wish(s.label, strings.Join(t.DoseTimes(s.by), " "), s.icon, s.name))
