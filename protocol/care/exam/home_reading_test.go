@@ -109,43 +109,47 @@ func TestCriticalHomeReadingPassesTheQuotaAndIsNoMeasurement(t *testing.T) {
 func TestHomeReadingsInABrowser(t *testing.T) {
 	first := webtest.Browser(t, 1366, 768)
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
-		w, sites := household(t)
-		relative := daughter
-		relative.For = "p2"
-		b := sites.Serve(t, first, pagetest.On(care.Phone, lang), relative)
-		enter := func(what string, values ...string) {
-			w.Advance(time.Minute)
-			b.Open("/exam/mine")
-			b.Press(`[href="/exam/home/` + what + `"]`)
-			b.Fill(values...)
-			b.Press("main .primary")
-		}
+		t.Run(string(lang), func(t *testing.T) { homeReadingsIn(t, first, lang) })
+	}
+}
+
+func homeReadingsIn(t *testing.T, first webtest.Tab, lang screen.Lang) {
+	w, sites := household(t)
+	relative := daughter
+	relative.For = "p2"
+	b := sites.Serve(t, first, pagetest.On(care.Phone, lang), relative)
+	enter := func(what string, values ...string) {
+		w.Advance(time.Minute)
 		b.Open("/exam/mine")
-		b.Check("mine", "自测血糖", "Self-reported glucose")
-		enter("sugar", "sugar", "5.5", "meal", "fasting")
-		b.Check("glucose", "石大妹", "石大妹")
-		enter("sugar", "sugar", "65")
-		b.Check("mistyped", "0.5 到 35", "0.5 to 35")
-		enter("pressure", "systolic", "128", "diastolic", "78")
-		enter("pressure", "systolic", "196", "diastolic", "112")
-		b.Check("critical", "请马上找医生", "call 120")
-		b.Press(`[action="/do/exam.withdraw-home"] button`)
-		b.Check("withdrawn", "还会联系您", "still contact you")
+		b.Press(`[href="/exam/home/` + what + `"]`)
+		b.Fill(values...)
 		b.Press("main .primary")
-		if b.Check("form", "128", "128"); strings.Contains(b.Text(), "196") {
-			t.Error("the withdrawn value is in the trend")
-		}
-		w.Settle()
-		sites.Station.Cut()
-		b = sites.Serve(t, first, pagetest.On(care.Desk, lang), villageDoctor)
-		b.Open("/exam/person/p2")
-		b.Check("trend", "自测血压", "Self-reported blood pressure")
-		if lang == screen.Chinese {
-			b.Open("/identity/person/p2")
-			b.Check("chart", "已撤回", "")
-			b.Open(care.AlarmPath("p2"))
-			b.Check("alarm", "居民自测 · 血压 196/112", "")
-		}
+	}
+	b.Open("/exam/mine")
+	b.Check("mine", "自测血糖", "Self-reported glucose")
+	enter("sugar", "sugar", "5.5", "meal", "fasting")
+	b.Check("glucose", "石大妹", "石大妹")
+	enter("sugar", "sugar", "65")
+	b.Check("mistyped", "0.5 到 35", "0.5 to 35")
+	enter("pressure", "systolic", "128", "diastolic", "78")
+	enter("pressure", "systolic", "196", "diastolic", "112")
+	b.Check("critical", "请马上找医生", "call 120")
+	b.Press(`[action="/do/exam.withdraw-home"] button`)
+	b.Check("withdrawn", "还会联系您", "still contact you")
+	b.Press("main .primary")
+	if b.Check("form", "128", "128"); strings.Contains(b.Text(), "196") {
+		t.Error("the withdrawn value is in the trend")
+	}
+	w.Settle()
+	sites.Station.Cut()
+	b = sites.Serve(t, first, pagetest.On(care.Desk, lang), villageDoctor)
+	b.Open("/exam/person/p2")
+	b.Check("trend", "自测血压", "Self-reported blood pressure")
+	if lang == screen.Chinese {
+		b.Open("/identity/person/p2")
+		b.Check("chart", "已撤回", "")
+		b.Open(care.AlarmPath("p2"))
+		b.Check("alarm", "居民自测 · 血压 196/112", "")
 	}
 }
 

@@ -50,6 +50,9 @@ func homeForm(l *care.Look, in whatInput) (homePage, error) {
 	if p.MayBePregnant(l.Now()) {
 		out.Fields = append(out.Fields, optionalSelect("pregnancy", "现在怀孕或者在喂奶吗？", pregnancyOptions))
 	}
+	for i := range out.Fields {
+		out.Fields[i].Optional = out.Fields[i].Name == "sugarOffScale"
+	}
 	readings, trends, err := homeSeries(l, out.Person, in.What)
 	for _, r := range slices.Backward(readings) {
 		out.Results = append(out.Results, result(r.ID, &r.Obs, protocol.SavedHere))

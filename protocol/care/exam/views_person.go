@@ -138,10 +138,9 @@ func enterPage() care.View {
 
 var offScaleOptions = []screen.Option{{Value: "HI", Label: "HI"}, {Value: "LO", Label: "LO"}}
 
-// numberField is optional for glucose, where HI or LO can stand in its place.
 func numberField(name, code string) screen.Field {
 	m := measures[code]
-	return screen.Field{Name: name, Label: m.Name, Unit: m.Shown, Type: "number", Width: 8, MaxLength: 12, Optional: code == codeSugar}
+	return screen.Field{Name: name, Label: m.Name, Unit: m.Shown, Type: "number", Width: 8, MaxLength: 12}
 }
 
 func optionalSelect(name, label string, options []screen.Option) screen.Field {
