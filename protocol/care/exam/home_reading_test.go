@@ -87,6 +87,8 @@ func TestCriticalHomeReadingPassesTheQuotaAndIsNoMeasurement(t *testing.T) {
 		if code != "" {
 			t.Fatalf("%s: %s", in, code)
 		}
+		caretest.Show[any](w.County(), daughter, "exam.home", fields{"what": "sugar"})
+		caretest.Show[any](w.County(), daughter, "exam.home-result", fields{"observation": id})
 		w.County().Do(daughter, "exam.withdraw-home", fields{"observation": id})
 		w.Settle()
 		sites.Station.Look(func(r protocol.Reader) error {
@@ -128,7 +130,8 @@ func homeReadingsIn(t *testing.T, first webtest.Tab, lang screen.Lang) {
 	b.Open("/exam/mine")
 	b.Check("mine", "自测血糖", "Self-reported glucose")
 	enter("sugar", "sugar", "5.5", "meal", "fasting")
-	b.Check("glucose", "石大妹", "石大妹")
+	b.Check("glucose", "5.5", "5.5")
+	b.Await(`document.body.innerText.includes("石大妹")`)
 	enter("sugar", "sugar", "65")
 	b.Check("mistyped", "0.5 到 35", "0.5 to 35")
 	enter("pressure", "systolic", "128", "diastolic", "78")

@@ -51,8 +51,10 @@ func pages() []care.Page {
 		{Path: "/exam/urgent/{observation}", Channels: "kiosk", View: "exam.urgent", Template: "exam/urgent", Title: "请马上找医生", Live: receipts, Back: "/exam/mine"},
 		{Path: "/exam/mine", Channels: "kiosk", View: "exam.mine", Template: "exam/mine", Title: "我的测量记录", Back: "/exam"},
 		{Path: "/exam/mine/{what}", Channels: "kiosk", View: "exam.history", Template: "exam/history", Title: "最近几次", Back: "/exam/mine"},
-		{Path: "/exam/home/{what}", Channels: "phone", View: "exam.home", Template: "exam/home", Title: selfReported, Back: "/exam/mine"},
-		{Path: "/exam/home-result/{observation}", Channels: "phone", View: "exam.home-result", Template: "exam/home-result", Title: selfReported, Back: "/exam/mine"},
+		{Path: "/exam/home/{what}", Channels: "phone", View: "exam.home", Template: "exam/home",
+			Title: selfReported, NamesPatient: true, Back: "/exam/mine"},
+		{Path: "/exam/home-result/{observation}", Channels: "phone", View: "exam.home-result", Template: "exam/home-result",
+			Title: selfReported, NamesPatient: true, Back: "/exam/mine"},
 
 		{Path: "/exam", Channels: office, View: "exam.readings", Template: "exam/readings", Title: "体征监测", Live: waiting, Entry: staff},
 		{Path: "/exam/person/{person}", Channels: office, View: "exam.person", Template: "exam/person", Title: "体征记录", Live: receipts, Back: "/exam"},

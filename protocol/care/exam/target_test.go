@@ -2,6 +2,7 @@ package exam
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -46,6 +47,11 @@ func TestATreatedPatientsReadingIsHeldAgainstTheirTarget(t *testing.T) {
 			s.station.Do(resident(c.who), "exam.answer", Answer{Observation: id, Meal: c.meal})
 		}
 		result := caretest.Show[Result](s.station, resident(c.who), "exam.result", observationInput{id})
+		s.station.Do(resident(c.who), ActPrint, observationInput{id})
+		slip := caretest.Show[care.Slip](s.station, care.Machine("printing"), SlipFile, observationInput{id})
+		if slip.Number != result.Figure || !slices.Contains(slip.Facts, [2]string{"结果", result.Verdict}) {
+			t.Errorf("%s: the slip differs from the page: %+v", name, slip)
+		}
 		html := pages.Show("exam/result", result, screen.Chinese, screen.Mode{})
 		for _, text := range c.want {
 			if text, absent := strings.CutPrefix(text, "!"); strings.Contains(html, text) == absent {

@@ -14,7 +14,6 @@ var homeTitles = map[What]string{Pressure: "自测血压", Sugar: "自测血糖"
 // homePage is the form for a home reading with the latest ones, or one result.
 type homePage struct {
 	Person  care.ID
-	Name    string
 	What    What
 	Fields  []screen.Field
 	Most    int
@@ -38,7 +37,6 @@ func homeForm(l *care.Look, in whatInput) (homePage, error) {
 	if err != nil {
 		return out, err
 	}
-	out.Name = p.Name
 	out.Fields = []screen.Field{numberField("systolic", codeSystolic), numberField("diastolic", codeDiastolic)}
 	if in.What == Sugar {
 		out.Fields = []screen.Field{
@@ -85,13 +83,9 @@ func homeResult(l *care.Look, in observationInput) (homePage, error) {
 		return homePage{}, err
 	}
 	l.Saw(o.Person, 1)
-	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(o.Person))
-	if err != nil {
-		return homePage{}, err
-	}
 	r, err := interpret(l, in.Observation, &o, protocol.SavedHere)
 	r.Questions = nil // the form asks them
-	return homePage{Name: p.Name, What: r.What, Results: []Result{r}}, err
+	return homePage{What: r.What, Results: []Result{r}}, err
 }
 
 // homeTimeline keeps a withdrawn critical value, since it explains an alarm.

@@ -27,14 +27,14 @@ const (
 var errandSteps = map[errandStep]string{
 	commits: `appointment.book appointment.walk-in appointment.request appointment.reschedule appointment.cancel
 		consult.ask consult.interpret consult.renew order.start order.submit payment.start payment.confirm-insurance
-		payment.self-pay prescription.choose prescription.deliver visit.check-in`,
+		payment.self-pay prescription.choose prescription.deliver visit.check-in exam.report-home`,
 	enquires:  `triage.describe triage.leave-voice advice.ask`,
 	continues: `triage.answer triage.confirm triage.personalise advice.escalate advice.rephrase`,
 	other: `triage.choose advice.edit-profile advice.personalise appointment.answer appointment.checkin
 		consult.answer-allergies
 		consult.call-join consult.send consult.read consult.cancel consult.add-evidence exam.start exam.stop exam.answer
 		identity.call order.answer order.print order.cancel payment.print payment.code payment.bind payment.end-mandate
-		prescription.remind report.open taking.remind taking.say`,
+		prescription.remind report.open taking.remind taking.say exam.withdraw-home`,
 }
 
 func errandStepOf(name protocol.ActionName) errandStep {
