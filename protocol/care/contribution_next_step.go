@@ -41,3 +41,11 @@ func (s CareStep) SlipNotes() []string {
 
 // PublicInstruction is the instruction if a bystander may read it, and otherwise "".
 func (t ToDo) PublicInstruction() string { return Nameable(t.Instruction) }
+
+// Answered rewords general advice that sends the resident to a doctor, once the doctor has given an instruction.
+func (t ToDo) Answered(advice string) string {
+	if t.Instruction == "" {
+		return advice
+	}
+	return strings.ReplaceAll(advice, "，先问医生。", "，照医生交代的办，没交代的再问。")
+}

@@ -45,7 +45,7 @@ func (w *world) pressedTwice(t *testing.T) {
 	k.open(t, s.Here[0])
 	k.pressTimes(t, worded("确认预约"), 2)
 	k.at(t, "/appointment/done/")
-	number := see[string](t, k, "document.querySelector('.reference b').textContent")
+	number := see[string](t, k, "document.querySelector('#number').textContent")
 	k.open(t, "/appointment/mine")
 	if n := strings.Count(w.allVisits(t), "尾号 "+number); n != 1 {
 		t.Errorf("%s stands in the list %d times", number, n)

@@ -76,7 +76,7 @@ func (w *world) stops(t *testing.T) {
 	k.open(t, s.Here[0])
 	k.say(t, "确认预约")
 	k.at(t, "/appointment/done/")
-	number := see[string](t, k, "document.querySelector('.reference b').textContent")
+	number := see[string](t, k, "document.querySelector('#number').textContent")
 
 	p.open(t, "/appointment/sessions/"+s.ID)
 	p.say(t, "停诊")

@@ -118,7 +118,7 @@ func (w *world) booksByDepartment(t *testing.T) {
 	k.say(t, "确认预约")
 	k.at(t, "/appointment/done/")
 	k.says(t, "预约成功", "预约号", "接下来")
-	number := see[string](t, k, "document.querySelector('.reference b').textContent")
+	number := see[string](t, k, "document.querySelector('#number').textContent")
 	eventually(t, "a slip with the number is printed", func() bool {
 		all := w.slips(t)
 		return len(all) > before && strings.Contains(all[len(all)-1].Text, number)
@@ -150,24 +150,23 @@ func (w *world) booksByDoctor(t *testing.T, who int) {
 	k.say(t, "W") // 尉迟中医
 	k.says(t, "正在找：w", "尉迟中医")
 	k.say(t, "尉迟中医")
+	k.press(t, leading("/appointment/doctor/"))
 	k.says(t, "职称", "什么时候看诊")
 	k.press(t, leading("/appointment/session/"))
 	w.chooseTime(t)
 	k.say(t, "确认预约")
 	k.say(t, "回答就诊前问题")
-	k.says(t, "第 1 题，共")
-	k.choose(t, "没有")
-	k.say(t, "下一题")
-	k.says(t, "第 2 题，共")
+	k.says(t, "有哪样就点哪样")
 	if who != neighbor {
+		k.say(t, "都没有")
+		k.says(t, "这次主要")
 		return
 	}
-	k.choose(t, "有")
-	k.say(t, "下一题")
+	k.press(t, doing("appointment.answer"))
 	k.says(t, "120", "现在请这样做")
 	k.picture(t, "emergency")
 	k.say(t, "我知道了，继续回答")
-	k.says(t, "第 3 题，共")
+	k.says(t, "有哪样就点哪样")
 }
 
 // isMeasured presses start, is measured by the cuff, and reads the result: by itself within a second, or by pressing.

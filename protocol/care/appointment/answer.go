@@ -46,6 +46,9 @@ var accept = care.Do(care.Action{
 	}
 	changed := !before.askedFor(&s)
 	a.become(d, Booked, either(changed, changedWords, ""))
+	if a.Replaces != "" {
+		return a.takeOver(d, in.Appointment, &s)
+	}
 	if err := writeAppointment(d, in.Appointment, &a); err != nil {
 		return err
 	}

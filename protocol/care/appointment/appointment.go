@@ -55,6 +55,7 @@ type Appointment struct {
 	Previous   care.ID       `json:"previous,omitempty"` // rescheduled from
 	Next       care.ID       `json:"next,omitempty"`     // rescheduled to
 	Direct     bool          `json:"direct,omitzero"`    // of a request: the county answers it without a scheduler
+	Replaces   care.ID       `json:"replaces,omitempty"` // of a request: the booking that ends once this one is granted
 	Rest       protocol.Rest `json:",unknown"`
 }
 

@@ -106,6 +106,9 @@ func enter(d *care.Deed, a *Appointment) (care.ID, error) {
 	if err := writeAppointment(d, id, a); err != nil {
 		return "", err
 	}
+	if a.Replaces != "" { // the old booking may hold the place; takeOver claims it
+		return id, n.use(d)
+	}
 	if err := claim(d, a.Person, a.Session, id); err != nil {
 		return "", err
 	}

@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -28,6 +29,7 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 			}
 			step.Subject, step.Due, step.Booked = n.Doctor, a.Start, true
 		}
+		step.Note = strings.Join(a.notes(), "\n")
 		out = append(out, step)
 		if a.Holding() {
 			step.Stage, step.Done, step.About = care.StageClinic, a.State == Seen, found[i].Ref

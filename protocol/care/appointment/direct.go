@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -85,4 +86,13 @@ func AnswerDue(r protocol.Reader, id care.ID) (bool, error) {
 		return false, err
 	}
 	return a.Direct && a.State == Requested && r.Now().Sub(a.Changed).Abs() < answerTime, nil
+}
+
+// SureFirst lists the times that this site sells before the others, while the station is offline.
+func (p Times) SureFirst(on screen.Page) List[SlotRow] {
+	if !online(&on.Chrome) {
+		rank := map[Offer]int{OfferAsk: 1}
+		p.List.Items = slices.SortedStableFunc(slices.Values(p.List.Items), func(a, b SlotRow) int { return rank[a.Offer] - rank[b.Offer] })
+	}
+	return p.List
 }

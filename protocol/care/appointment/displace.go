@@ -57,6 +57,9 @@ func displaceAppointment(d *care.Deed, in DisplaceInput) error {
 	if a.State != Requested && a.State != Booked && a.State != CheckedIn {
 		return protocol.Refuse("not-open", "这个预约不用再安排")
 	}
+	if a.State == Requested && a.Replaces != "" { // the old booking stands, so there is nothing to rebook
+		return turnDown(d, in.Appointment, &a, apologies[in.Cause])
+	}
 	a.become(d, Displaced, apologies[in.Cause])
 	a.Cause = in.Cause
 	if err := writeAppointment(d, in.Appointment, &a); err != nil {

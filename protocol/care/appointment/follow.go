@@ -18,7 +18,7 @@ var booked = []protocol.ActionName{"appointment.book", "appointment.request", "a
 
 // calledOff are those after which something may have to be given up.
 var calledOff = []protocol.ActionName{"appointment.cancel", "appointment.reschedule", "appointment.accept", "appointment.book",
-	"appointment.displace", "appointment.decline", "conflict.resolve", "conflict.decide", care.SettleAction}
+	"appointment.displace", "appointment.decline", "conflict.resolve", "conflict.decide", care.SettleAction, HospitalAccept}
 
 func reactions() []care.Reaction {
 	county, both := care.InCounty, care.Everywhere
@@ -199,6 +199,9 @@ func doubled(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
 		return false, nil
 	}
 	other, _, err := settled(r, c.Appointment)
+	if a.State == Requested && a.Replaces != "" {
+		return false, err
+	}
 	movedTwice := a.Previous != "" && a.Previous == other.Previous // cancelSurplus ends one of them
 	return !movedTwice, err
 }

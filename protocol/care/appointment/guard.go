@@ -24,23 +24,33 @@ func guardRef(person, session care.ID) protocol.Ref {
 // claim takes the person's place in a session for an appointment, or refuses
 // because they have one there.
 func claim(d *care.Deed, person, session, appointment care.ID) error {
-	records, err := care.Names(d, person)
+	if err := needUnclaimed(d, person, session); err != nil {
+		return err
+	}
+	own, err := claimed(d, person, session)
 	if err != nil {
 		return err
 	}
-	var own Claim
+	own.Appointment = appointment
+	_, err = care.Write(d, protocol.Draft{Ref: guardRef(person, session), Subject: person}, &own)
+	return err
+}
+
+// needUnclaimed refuses a person who has a place in the session under any of their records.
+func needUnclaimed(r protocol.Reader, person, session care.ID) error {
+	records, err := care.Names(r, person)
+	if err != nil {
+		return err
+	}
 	for _, id := range records {
-		held, err := claimed(d, id, session)
+		held, err := claimed(r, id, session)
 		if err != nil {
 			return err
-		}
-		if id == person {
-			own = held
 		}
 		if held.Appointment == "" {
 			continue
 		}
-		other, ok, err := settled(d, held.Appointment)
+		other, ok, err := settled(r, held.Appointment)
 		if err != nil {
 			return err
 		}
@@ -49,9 +59,7 @@ func claim(d *care.Deed, person, session, appointment care.ID) error {
 				Offer("/appointment/mine/" + string(held.Appointment))
 		}
 	}
-	own.Appointment = appointment
-	_, err = care.Write(d, protocol.Draft{Ref: guardRef(person, session), Subject: person}, &own)
-	return err
+	return nil
 }
 
 // unclaim gives the place up, if it is this appointment's.

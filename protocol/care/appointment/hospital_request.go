@@ -57,10 +57,13 @@ var hospitalAccept = care.Do(care.Action{
 	}
 	a.takes(a.Slot, &s, &session)
 	a.become(d, Booked, "")
+	s.RequestOnly = s.State == SlotBlocking
+	if a.Replaces != "" {
+		return a.takeOver(d, in.Appointment, &s)
+	}
 	if err := writeAppointment(d, in.Appointment, &a); err != nil {
 		return err
 	}
-	s.RequestOnly = s.State == SlotBlocking
 	if err := fill(d, a.Slot, &s, in.Appointment); err != nil {
 		return err
 	}

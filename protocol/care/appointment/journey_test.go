@@ -29,7 +29,7 @@ func TestAVillagerFindsTheirWayFromTheFirstPageToASlip(t *testing.T) {
 	wants(t, "days", days, "1月14日", "何样本", "还剩 2 个号", "/appointment/session/"+string(session))
 	wants(t, "sessions", b.open(c.v01, k, visitor, "/appointment/departments/{department}/{date}", ChooseInput{Department: medicine, Date: monday}), "副主任医师", "挂号费 5.00 元")
 	times := b.open(c.v01, k, visitor, "/appointment/session/{session}", ChooseInput{Session: session})
-	wants(t, "times", times, "上午 8:40", "现在可以约", "申请后确认", "/appointment/slot/"+string(mine))
+	wants(t, "times", times, "上午 8:40", "申请后确认", "/appointment/slot/"+string(mine))
 
 	c.v01.ShowRefused("role", visitor, "appointment.offer", OfferInput{Slot: mine}) // the host sends them to sign in
 	check := b.open(c.v01, k, me, "/appointment/slot/{slot}", OfferInput{Slot: mine})
@@ -38,7 +38,7 @@ func TestAVillagerFindsTheirWayFromTheFirstPageToASlip(t *testing.T) {
 	wants(t, "ask", asks, `action="/do/appointment.request"`, "要医院确认", "提交申请")
 
 	id := c.v01.Do(me, "appointment.book", Booking{Slot: mine}).About.ID
-	wants(t, "done", b.open(c.v01, k, me, "/appointment/done/{appointment}", ByAppointment{id}), "<b>001</b>", "已保存在本站", "/appointment/previsit/"+string(id), `action="/do/appointment.reprint"`, "提前 15 分钟")
+	wants(t, "done", b.open(c.v01, k, me, "/appointment/done/{appointment}", ByAppointment{id}), `<b id="number">001</b>`, "已保存在本站", "/appointment/previsit/"+string(id), `action="/do/appointment.reprint"`, "提前 15 分钟")
 	if got := caretest.Show[Days](c.v01, visitor, "appointment.days", ChooseInput{Department: medicine}); got.List.Items[0].Free != 1 {
 		t.Errorf("%d left after the booking, want one fewer", got.List.Items[0].Free)
 	}
@@ -59,7 +59,8 @@ func TestAVillagerFindsTheirWayFromTheFirstPageToASlip(t *testing.T) {
 	moving := ChooseInput{Department: medicine, Move: id}
 	wants(t, "days of a move", b.open(c.v01, k, me, "/appointment/departments/{department}", moving), "原来的预约一直保留", "move="+string(id))
 	wants(t, "check of a move", b.open(c.v01, k, me, "/appointment/slot/{slot}", OfferInput{Slot: slotAt(session, "0900"), Move: id}), `action="/do/appointment.reschedule"`, "原来的预约", "确认改约")
-	c.v01.ShowRefused("move-elsewhere", me, "appointment.offer", OfferInput{Slot: slotAt(session, "0830"), Move: id})
+	asked := b.open(c.v01, k, me, "/appointment/slot/{slot}", OfferInput{Slot: slotAt(session, "0830"), Move: id})
+	wants(t, "a move to the county's slot", asked, `action="/do/appointment.request"`, `name="appointment"`)
 	wants(t, "cancel", b.open(c.v01, k, me, "/appointment/cancel/{appointment}", ByAppointment{id}), `action="/do/appointment.cancel"`, "不取消，返回")
 }
 
@@ -148,7 +149,7 @@ func TestQuestionsComeOneByOneAndAnEmergencyFirst(t *testing.T) {
 	b, k, me := newBrowser(t), care.Kiosk, resident(1)
 	id := c.v01.Do(me, "appointment.book", Booking{Slot: mine}).About.ID
 	at := FormPageInput{Appointment: id}
-	wants(t, "first question", b.open(c.v01, k, me, "/appointment/previsit/{appointment}", at), "第 1 题，共 10 题", "胸口疼", `value="no"`)
+	wants(t, "first question", b.open(c.v01, k, me, "/appointment/previsit/{appointment}", at), "胸口疼", "嘴歪", "都没有")
 	for _, q := range Forms()[0].Form.Questions {
 		value := ""
 		switch {
@@ -165,7 +166,7 @@ func TestQuestionsComeOneByOneAndAnEmergencyFirst(t *testing.T) {
 	wants(t, "answers", b.open(c.v01, k, me, "/appointment/previsit/{appointment}", FormPageInput{Appointment: id, On: "RF03"}), "都回答好了", "急症提示", "2026-11-01")
 	c.v01.Do(me, "appointment.answer", AnswerInput{id, "chest", "yes"})
 	wants(t, "another emergency", b.open(c.v01, k, me, "/appointment/previsit/{appointment}", FormPageInput{Appointment: id, On: "RF03"}), "心脏急症", "RF03%2c")
-	wants(t, "one answer again", b.open(c.v01, k, me, "/appointment/previsit/{appointment}", FormPageInput{Appointment: id, Q: "temperature"}), "第 6 题", "number-pad", "跳过这一题")
+	wants(t, "one answer again", b.open(c.v01, k, me, "/appointment/previsit/{appointment}", FormPageInput{Appointment: id, Q: "temperature"}), "最高体温", "number-pad", "跳过这一题")
 	wants(t, "unknown flag", b.open(c.v01, k, care.Actor{Role: care.Visitor}, "/appointment/emergency/{flag}", EmergencyInput{"RF00"}), "120", "可能有急症")
 	for _, flag := range strings.Fields("RF01 RF02 RF03 RF04 RF05 RF06 RF07 RF08 RF09 RF10 RF11 RF12 RF13 RF14 RF15 RF16") {
 		b.open(c.v01, k, care.Actor{Role: care.Visitor}, "/appointment/emergency/{flag}", EmergencyInput{flag})

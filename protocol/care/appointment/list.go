@@ -71,15 +71,6 @@ func wayOf(a protocol.Actor, person care.ID) way {
 	return way{Person: person}
 }
 
-// takes leaves out what cannot be chosen on this way: a visit is not moved to a
-// time that has to be asked for.
-func (w way) takes(o Offer) Offer {
-	if w.Move != "" && o == OfferAsk {
-		return OfferNone
-	}
-	return o
-}
-
 // start is where choosing begins: at the kiosk the first page of booking, in an
 // office the person or the visit that it is about.
 func (w way) start(c *screen.Chrome) string {

@@ -46,12 +46,17 @@ type AnswerInput struct {
 	Value       string  `json:"value"`
 }
 
+type answerInput struct {
+	AnswerInput
+	Also []string `json:"also,omitempty"` // questions of the same screen that the button denies, confirms or skips
+}
+
 // answer saves one answer. One that points to an emergency raises the alarm in
 // the same Change: the page that follows says what to do now.
 var answer = care.Do(care.Action{
 	Name: "appointment.answer", Title: "填写就诊前问答", Roles: bookers,
 	Purpose: care.ForCare, Errand: care.ErrandBooking, Lane: protocol.Clinical, Asks: care.AsksHealth, Triaged: true,
-}, func(d *care.Deed, in AnswerInput) error {
+}, func(d *care.Deed, in answerInput) error {
 	a, _, err := readAppointment(d, d.Actor, in.Appointment)
 	if err != nil {
 		return err
@@ -63,6 +68,26 @@ var answer = care.Do(care.Action{
 	if err != nil {
 		return err
 	}
+	p, _, err := readPrevisit(d, in.Appointment)
+	if err != nil {
+		return err
+	}
+	p.Appointment, p.Form, p.Version = in.Appointment, formID, form.Version
+	if err := p.putDefaults(&form, in.Also, d.Now()); err != nil {
+		return err
+	}
+	if in.Question != "" || len(in.Also) == 0 {
+		return p.answer(d, &a, &form, in.AnswerInput)
+	}
+	if err := care.NotWithdrawn(d, d.Actor, a.Person, care.ConsentHealth); err != nil {
+		return err
+	}
+	_, err = care.Write(d, protocol.Draft{Ref: previsitRef(in.Appointment), Subject: a.Person}, &p)
+	return err
+})
+
+// answer checks, screens and writes the answer to one question.
+func (p *Previsit) answer(d *care.Deed, a *Appointment, form *Form, in AnswerInput) error {
 	i := slices.IndexFunc(form.Questions, func(q Question) bool { return q.ID == in.Question })
 	if i < 0 {
 		return protocol.Refuse("no-question", "没有找到这个问题").Offer("/appointment/previsit/" + string(in.Appointment))
@@ -91,20 +116,15 @@ var answer = care.Do(care.Action{
 			return err
 		}
 	}
-	p, _, err := optional[Previsit](d, previsitRef(in.Appointment))
-	if err != nil {
-		return err
-	}
-	p.Appointment, p.Form, p.Version = in.Appointment, formID, form.Version
 	p.put(Answer{in.Question, in.Value, flag, d.Now()})
-	if _, err := care.Write(d, protocol.Draft{Ref: previsitRef(in.Appointment), Subject: a.Person}, &p); err != nil {
+	if _, err := care.Write(d, protocol.Draft{Ref: previsitRef(in.Appointment), Subject: a.Person}, p); err != nil {
 		return err
 	}
 	if flag != "" {
 		return raise(d, a.Person, flag, said.Text)
 	}
 	return d.Screen(a.Person, said, urgency, previsitRef(in.Appointment), "/appointment/previsit/"+string(in.Appointment))
-})
+}
 
 // onEmergency flags the answer whose doubt was confirmed.
 var onEmergency = care.OnEmergency{Kind: KindPrevisit, Raise: func(d *care.Deed, id care.ID, flag, text string) error {

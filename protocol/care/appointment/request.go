@@ -25,20 +25,30 @@ func (in RequestInput) Check() error {
 	return nil
 }
 
+type requestInput struct {
+	RequestInput
+	Appointment care.ID `json:"appointment,omitempty"` // to be moved
+}
+
 // request is an appointment that somebody has still to confirm. It works
 // without the line, without custody and with a clock that nobody trusts: the
 // slip says requested, and promises nothing.
 var request = care.Do(care.Action{
 	Name: "appointment.request", Title: "申请预约", Roles: bookers,
 	Purpose: care.ForBooking, Errand: care.ErrandBooking, Lane: protocol.Administrative, Consent: care.ConsentBasic,
-}, func(d *care.Deed, in RequestInput) error {
+}, func(d *care.Deed, in requestInput) error {
 	person, err := mayBook(d, in.Person)
 	if err != nil {
 		return err
 	}
 	a := newAppointment(d, person, Requested)
-	if err := a.wish(d, in); err != nil {
+	if err := a.wish(d, in.RequestInput); err != nil {
 		return err
+	}
+	if a.Replaces = in.Appointment; a.Replaces != "" {
+		if err := a.mayReplace(d); err != nil {
+			return err
+		}
 	}
 	id, err := enter(d, &a)
 	if err != nil || a.Direct { // the county's answer is the first notice

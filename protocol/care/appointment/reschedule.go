@@ -18,12 +18,9 @@ var reschedule = care.Do(care.Action{
 	Name: "appointment.reschedule", Title: "改约", Roles: bookers,
 	Purpose: care.ForBooking, Errand: care.ErrandBooking, Lane: protocol.Administrative,
 }, func(d *care.Deed, in RescheduleInput) error {
-	old, err := changeable(d, d.Actor, in.Appointment)
+	old, err := toMove(d, in.Appointment)
 	if err != nil {
 		return err
-	}
-	if old.State == Requested {
-		return protocol.Refuse("still-requested", "申请还没有答复，请先取消申请再约别的时间").Offer("/appointment/mine/" + string(in.Appointment))
 	}
 	if err := dailyBookings.Check(d, old.Person); err != nil {
 		return err
@@ -37,15 +34,19 @@ var reschedule = care.Do(care.Action{
 	if err := a.priced(d, &session); err != nil {
 		return err
 	}
-	a.Previous = in.Appointment
-	id, err := replace(d, &a, &old)
+	n, err := nextNumber(d)
 	if err != nil {
 		return err
 	}
-	if err := fill(d, in.Slot, &s, id); err != nil {
+	id := d.NewID()
+	a.Previous, a.Number = in.Appointment, n.text
+	if err := replace(d, id, &a, &old); err != nil {
 		return err
 	}
-	if err := carry(d, id, &a); err != nil {
+	if err := n.use(d); err != nil {
+		return err
+	}
+	if err := fill(d, in.Slot, &s, id); err != nil {
 		return err
 	}
 	return tell(d, id, &a, "rescheduled")
@@ -60,6 +61,9 @@ func carry(d *care.Deed, id care.ID, a *Appointment) error {
 	if dep, err := readDepartment(d, a.Department); err != nil || dep.Form != given.Form {
 		return err // another department asks other things
 	}
+	if answered, err := care.Exists(d, previsitRef(id)); err != nil || answered {
+		return err
+	}
 	given.Appointment = id
 	_, err = care.Write(d, protocol.Draft{Ref: previsitRef(id), Subject: a.Person}, &given)
 	return err
@@ -68,26 +72,68 @@ func carry(d *care.Deed, id care.ID, a *Appointment) error {
 // replace writes the new appointment first, since the Change is about it, then
 // gives up what the old one took. Within one session the person's place passes
 // from one to the other.
-func replace(d *care.Deed, a, old *Appointment) (care.ID, error) {
-	n, err := nextNumber(d)
-	if err != nil {
-		return "", err
-	}
-	a.Number = n.text
-	id := d.NewID()
+func replace(d *care.Deed, id care.ID, a, old *Appointment) error {
 	if err := writeAppointment(d, id, a); err != nil {
-		return "", err
+		return err
 	}
 	if err := leave(d, old, a.Previous); err != nil {
-		return "", err
+		return err
 	}
 	if err := claim(d, a.Person, a.Session, id); err != nil {
-		return "", err
+		return err
 	}
 	old.become(d, Rescheduled, "")
 	old.Next = id
 	if err := writeAppointment(d, a.Previous, old); err != nil {
-		return "", err
+		return err
 	}
-	return id, n.use(d)
+	return carry(d, id, a)
+}
+
+// toMove reads a booking that may be rescheduled.
+func toMove(d *care.Deed, id care.ID) (Appointment, error) {
+	old, err := changeable(d, d.Actor, id)
+	if err == nil && old.State == Requested {
+		err = protocol.Refuse("still-requested", "申请还没有答复，请先取消申请再约别的时间").Offer("/appointment/mine/" + string(id))
+	}
+	return old, err
+}
+
+// mayReplace checks a request to move a booking, when it is made and again when it is granted.
+func (a *Appointment) mayReplace(d *care.Deed) error {
+	old, err := toMove(d, a.Replaces)
+	if err != nil {
+		return err
+	}
+	if err := care.OwnLinked(d, care.Actor{ID: a.Person, Role: care.Resident}, old.Person); err != nil {
+		return err
+	}
+	if old.Session == a.Session {
+		return nil
+	}
+	return needUnclaimed(d, a.Person, a.Session)
+}
+
+// takeOver writes a granted request in place of the booking that it moves. Previous is set only now, since the fee
+// follows it. The request is declined if that booking has been cancelled, moved or used meanwhile.
+func (a *Appointment) takeOver(d *care.Deed, id care.ID, s *Slot) error {
+	err := a.mayReplace(d)
+	if _, refused := protocol.AsRefusal(err); refused {
+		return turnDown(d, id, a, "您的预约已有变动，这次没有改约")
+	}
+	if err != nil {
+		return err
+	}
+	old, err := toMove(d, a.Replaces)
+	if err != nil {
+		return err
+	}
+	a.Previous = a.Replaces
+	if err := replace(d, id, a, &old); err != nil {
+		return err
+	}
+	if err := fill(d, a.Slot, s, id); err != nil {
+		return err
+	}
+	return tell(d, id, a, "rescheduled")
 }

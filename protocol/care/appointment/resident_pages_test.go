@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 )
 
 func TestLiveRegionNamesACancellation(t *testing.T) {
@@ -35,4 +36,41 @@ func TestDelegateCannotMarkANoticeRead(t *testing.T) {
 	notice := ReadInput{caretest.Show[Notices](c.v01, son, "appointment.notices", Paged{}).List.Items[0].ID}
 	c.v01.Refused("not-asked", son, "appointment.read", notice)
 	c.v01.Do(guardian, "appointment.read", notice)
+}
+
+func TestACancelledBookingDoesNotReadAsConfirmed(t *testing.T) {
+	c, _, free := lentOut(t)
+	id := c.v01.Do(resident(1), book.Name, Booking{Slot: free}).About.ID
+	c.v01.Do(resident(1), cancel.Name, CancelInput{Appointment: id})
+	c.Settle()
+	c.office.Do(machine, "setup.delivery", ByAppointment{id})
+	if page := caretest.Show[One](c.office, resident(1), one.Name, ByAppointment{id}); page.Level != "医院已知道这个号不用了" {
+		t.Error(page.Level)
+	}
+}
+
+func TestTheProposalIsTheEarliestSureTime(t *testing.T) {
+	c, session, _ := withoutPromptAnswers(t)
+	page := caretest.Show[OfferPage](c.v01, resident(1), offer.Name, proposalInput{Department: medicine})
+	var on screen.Chrome
+	on.Freshness.Sync.State = screen.SyncWaiting
+	if got := page.On(on); got.Offer != OfferBook {
+		t.Errorf("offline: %+v", got)
+	}
+	on.Freshness.Sync.State = screen.SyncDelivered
+	if got := page.On(on).Slot; got != slotAt(session, "0830") {
+		t.Errorf("online: %s", got)
+	}
+	c.v01.ShowRefused("no-proposal", resident(1), offer.Name, proposalInput{Doctor: "d01"})
+}
+
+func TestNoneOfTheseKeepsAnEarlierYesAndSkipsNothingRequired(t *testing.T) {
+	c, _, free := lentOut(t)
+	id := c.v01.Do(resident(1), book.Name, Booking{Slot: free}).About.ID
+	c.v01.Do(resident(1), answer.Name, AnswerInput{id, "chest", "yes"})
+	c.v01.Do(resident(1), answer.Name, answerInput{AnswerInput{Appointment: id}, []string{"chest", "breath"}})
+	c.v01.Refused("answer-wrong", resident(1), answer.Name, answerInput{AnswerInput{Appointment: id}, []string{"main"}})
+	if caretest.Show[FormPage](c.v01, resident(1), formPage.Name, FormPageInput{Appointment: id}).Emergency == nil {
+		t.Error("the emergency is gone")
+	}
 }

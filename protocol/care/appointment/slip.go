@@ -52,7 +52,7 @@ func SlipOf(r protocol.Reader, id care.ID) (Slip, error) {
 	if n.Route != "" {
 		s.Facts = slices.Insert(s.Facts, 4, [2]string{"位置", n.Route})
 	}
-	s.Turn, s.Level, s.Notes = turnText(&a), LevelText(level, a.State == Requested), a.notes()
+	s.Turn, s.Level, s.Notes = turnText(&a), a.levelText(level), a.notes()
 	return s, err
 }
 
@@ -70,6 +70,14 @@ func LevelText(level protocol.Level, requested bool) string {
 		return "县里已收到"
 	}
 	return "医院已确认"
+}
+
+// levelText is LevelText, but a booking that is off does not read as confirmed.
+func (a *Appointment) levelText(level protocol.Level) string {
+	if level == protocol.Delivered && !a.Live() && !a.Holding() {
+		return "医院已知道这个号不用了"
+	}
+	return LevelText(level, a.State == Requested)
 }
 
 // feeWords are what paper and messages say of a fee, which promise no more than is known.
@@ -98,7 +106,10 @@ func turnText(a *Appointment) string {
 func (a *Appointment) notes() []string {
 	switch a.State {
 	case Requested:
-		return []string{"这不是预约凭条，请等医院确认", "确认后在村站屏幕上可以看到，也会通知您"}
+		if a.Replaces != "" {
+			return []string{"改约还没有确认，原来的预约先保留", "有结果会通知您，去之前请再看一次"}
+		}
+		return []string{"还没有约上，医院确认以前请不要前往", "确认后会通知您，也可以在“我的预约”里看"}
 	case Booked:
 		if a.Numbers != "" {
 			return []string{"到了请先报到，按号候诊，排在已预约的人后面", "不能来请取消，把号留给别人"}
@@ -107,6 +118,9 @@ func (a *Appointment) notes() []string {
 	case Displaced:
 		return []string{"非常抱歉，请改约其他时间", "可以请村医帮忙"}
 	case Declined:
+		if a.Replaces != "" {
+			return []string{"没有改成，这次申请不影响原来的预约"}
+		}
 		return []string{"请另选时间，或请村医帮忙"}
 	}
 	return nil

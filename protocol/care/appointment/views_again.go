@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"time"
 
@@ -48,6 +49,9 @@ func bookAgain(l *care.Look) (*Again, error) {
 	rows, err := sessionRows(l, all, way{})
 	if len(rows) == 0 {
 		return nil, err
+	}
+	for i := range rows {
+		rows[i].Href = addQuery(earliestPath, "session", path.Base(rows[i].Href))
 	}
 	return &Again{rows[:min(len(rows), againSessions)], "/appointment/doctor/" + string(doctor)}, err
 }

@@ -121,6 +121,7 @@ type Days struct {
 	Moving                 bool
 	List                   List[DayRow]
 	Today                  *care.Guidance // the viewer was told to see a doctor today, and there is no slot today
+	Earliest               string         // the page that proposes a time
 	back                   string
 }
 
@@ -144,6 +145,9 @@ var chooseDay = care.Show(care.View{
 	path := "/appointment/departments/" + string(in.Department)
 	out := Days{Department: n.Department, Org: n.Org, Route: n.Route, Moving: in.Move != "",
 		List: List[DayRow]{At: in.Page, Path: in.way().to(path)}, back: in.backFromDays()}
+	if l.Actor.Role == care.Resident && in.Move == "" {
+		out.Earliest = addQuery(earliestPath, "department", string(in.Department))
+	}
 	sessions, err := sessionsBy(l, "department", string(in.Department), l.Now(), time.Time{})
 	if err != nil {
 		return out, err
@@ -220,7 +224,7 @@ func (d DayRow) Doctor() string { return strings.Join(d.Doctors, "、") }
 func counts(r protocol.Reader, id care.ID, s *Session, w way) (free, ask, direct int, err error) {
 	all, err := slotsOf(r, id)
 	for i := range all {
-		switch w.takes(offerOf(r, &all[i], s)) {
+		switch offerOf(r, &all[i], s) {
 		case OfferBook:
 			free++
 		case OfferAsk:

@@ -74,6 +74,9 @@ var chooseDoctor = care.Show(care.View{
 			continue
 		}
 		d.row.Href = in.way().to("/appointment/doctor/" + string(d.id))
+		if l.Actor.Role == care.Resident && in.Move == "" {
+			d.row.Href = addQuery(earliestPath, "doctor", string(d.id))
+		}
 		out.List.Items = append(out.List.Items, d.row)
 	}
 	for _, next := range slices.Sorted(keys(letters)) {

@@ -79,6 +79,9 @@ type FormPage struct {
 	Answers   screen.Summary
 	Source    string
 	Reviewed  string
+
+	Signs []Question // the danger screen
+	Also  []string   // the questions that the main button answers together
 }
 
 // PageTitle is the form's, or what the emergency may be.
@@ -131,13 +134,18 @@ var formPage = care.Show(care.View{
 	if out.Today, err = care.GuidanceFor(l, previsitRef(in.Appointment)); err != nil {
 		return FormPage{}, err
 	}
-	if i := nextQuestion(&form, &given, in.Q); i >= 0 {
+	if i := nextQuestion(&form, &given, in.Q); i >= 0 && in.Q != "" {
 		out.ask(&form.Questions[i], i, &given)
 		return out, nil
 	}
+	if nextQuestion(&form, &given, "") >= 0 {
+		chart, err := chartedNames(l, a.Person)
+		out.askNext(&form, &given, chart)
+		return out, err
+	}
 	out.Answers = summary(&form, &given)
 	for i := range out.Answers.Rows {
-		out.Answers.Rows[i].Href = addQuery(addQuery("/appointment/previsit/"+string(in.Appointment), "on", in.On), "q", form.Questions[i].ID)
+		out.Answers.Rows[i].Href = out.changeHref(form.Questions[i].ID)
 	}
 	return out, nil
 })

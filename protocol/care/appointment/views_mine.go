@@ -21,11 +21,16 @@ type Visit struct {
 	Level   string // the receipt in words
 	Href    string
 
-	PastYear bool // a list then names the year
+	Moving   bool   // a request to move a booking, not yet answered
+	Note     string // what to do next, a sentence a line
+	PastYear bool   // a list then names the year
 }
 
 // Short is the end of the number, which is enough to say at a counter. Messages use it too.
 func (v Visit) Short() string { return v.Number[strings.LastIndexByte(v.Number, '-')+1:] }
+
+// Notes is Note as a list.
+func (v Visit) Notes() []string { return care.CareStep{Note: v.Note}.Notes() }
 
 // Changed reports whether more has happened than Level says. A live region then names the state, since the page's title
 // is not repainted.
@@ -38,11 +43,12 @@ func visitOf(r protocol.Reader, id care.ID, a *Appointment, rec *protocol.Record
 	}
 	level, err := levelOf(r, rec)
 	v := Visit{Facts: f, ID: id, Number: a.Number, State: a.State, Reason: a.Reason,
-		Receipt: screen.Receipt{Level: screen.Level(level) + 1, To: "医院"}, Level: LevelText(level, a.State == Requested),
+		Receipt: screen.Receipt{Level: screen.Level(level) + 1, To: "医院"}, Level: a.levelText(level),
 		Href: "/appointment/mine/" + string(id)}
 	if a.reassigned() {
 		v.Level = changedWords
 	}
+	v.Note, v.Moving = strings.Join(a.notes(), "\n"), a.State == Requested && a.Replaces != ""
 	v.PastYear = a.Start.In(care.Zone).Year() < r.Now().In(care.Zone).Year()
 	return v, err
 }
@@ -273,7 +279,9 @@ var done = care.Show(care.View{
 	if err != nil {
 		return Done{}, err
 	}
-	out := Done{Visit: v, Direct: a.Direct, Others: wayOf(l.Actor, a.Person).to("/appointment/session/" + string(a.Session))}
+	w := wayOf(l.Actor, a.Person)
+	w.Move = a.Replaces
+	out := Done{Visit: v, Direct: a.Direct, Others: w.to("/appointment/session/" + string(a.Session))}
 	if out.Pay, err = payPrompt(l, in.Appointment); err != nil {
 		return out, err
 	}

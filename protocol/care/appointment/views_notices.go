@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +19,10 @@ type NoticeRow struct {
 	Read  bool
 	Href  string
 	About care.Topic
+
+	Next     *care.Pending // how the errand stands now; only on its newest notice
+	Ward     care.ID       // whose it is, if not the reader's
+	WardName string
 }
 
 // Notices is a person's list of messages, newest first.
@@ -44,16 +49,43 @@ var noticeList = care.Show(care.View{
 	Name: "appointment.notices", Roles: []care.Role{care.Resident}, Purpose: care.ForNotice, Errand: care.ErrandBooking, Personal: true,
 	Reads: 4, // the name of the medicine or test
 }, func(l *care.Look, in Paged) (Notices, error) {
+	rows, err := noticeRows(l)
+	if err != nil {
+		return Notices{}, err
+	}
+	err = l.ForWards("appointment.notices", func(ward *care.Look) error {
+		more, err := noticeRows(ward)
+		if err != nil {
+			return err
+		}
+		person, err := care.ReadOrNone[care.Person](ward, care.ResidentRef(ward.Actor.For))
+		for _, row := range more {
+			row.Ward, row.WardName = ward.Actor.For, person.Name
+			rows = append(rows, row)
+		}
+		return err
+	})
+	if err != nil {
+		return Notices{}, err
+	}
+	slices.SortStableFunc(rows, func(a, b NoticeRow) int { return b.At.Compare(a.At) })
+	mayMark, err := l.Decides()
+	return Notices{List[NoticeRow]{rows, in.Page, "/appointment/notices"}, mayMark}, err
+})
+
+// noticeRows lists the notices of the person for whom the viewer acts.
+func noticeRows(l *care.Look) (rows []NoticeRow, _ error) {
 	person := care.Self(l.Actor)
 	all, err := care.All[care.Notice](l, protocol.Query{Kind: care.KindNotice, Index: "person",
 		Match: []string{string(person)}, From: l.Now().Add(-shownBack), Latest: true})
 	if err != nil {
-		return Notices{}, err
+		return nil, err
 	}
-	out := Notices{List: List[NoticeRow]{At: in.Page, Path: "/appointment/notices"}}
-	if out.MayMark, err = l.Decides(); err != nil {
-		return out, err
+	steps, err := care.ToDosOf(l, person)
+	if unlessRefused(err) != nil {
+		return nil, err
 	}
+	ended := map[string]bool{}
 	for _, n := range all {
 		if !n.Value.Until.IsZero() || !n.Value.Stale.IsZero() && !l.Now().Before(n.Value.Stale) {
 			continue // it was for the telephone alone, or its hour is over
@@ -64,13 +96,20 @@ var noticeList = care.Show(care.View{
 			ID: n.Ref.ID, Title: title, Text: shortenNumber(onScreen.Replace(n.Value.Text)),
 			At: n.Value.At, Read: !n.Value.Read.IsZero(), Href: n.Value.Path,
 		}
-		if row.Title == "" && len(out.List.Items) < noticesNamed {
+		if row.Title == "" && len(rows) < noticesNamed {
 			if row.About, err = care.TopicOf(l, n.Value.About); err != nil {
-				return out, err
+				return nil, err
 			}
 		}
-		out.List.Items = append(out.List.Items, row)
+		if at := slices.IndexFunc(steps, func(s care.Pending) bool { return s.Path == row.Href }); at >= 0 && !ended[row.Href] {
+			row.Next, ended[row.Href] = &steps[at], true
+		}
+		row.Title = cmp.Or(row.Title, row.About.Title, care.KindLabelOf(n.Value.About.Kind).Name, "通知")
+		if !l.MayOpen(row.Href) {
+			row.Href = ""
+		}
+		rows = append(rows, row)
 	}
 	l.Saw(person, len(all))
-	return out, err
-})
+	return rows, nil
+}

@@ -31,6 +31,10 @@ type OfferPage struct {
 	Others string         // where to choose another time
 	Head   *screen.Person // when staff act for somebody
 
+	Doctors string // where to choose another day or doctor
+	Profile string // the doctor's page
+
+	sooner  *OfferPage      // proposed in its place while the station is online
 	clashes *[]care.Pending // a pointer keeps the released type comparable
 	direct  bool
 }
@@ -45,6 +49,7 @@ func (p OfferPage) Clashes() []care.Pending {
 
 // Frame names what is asked.
 func (p OfferPage) Frame(c *screen.Chrome) {
+	p = p.On(*c)
 	c.Back, c.Person = p.Others, p.Head
 	switch {
 	case p.Move != "":
@@ -70,7 +75,9 @@ type OfferInput struct {
 var offer = care.Show(care.View{
 	Name: "appointment.offer", Roles: bookers, Purpose: care.ForBooking, Errand: care.ErrandBooking, Personal: true,
 	Reads: 4, // the times of booked tests
-}, func(l *care.Look, in OfferInput) (OfferPage, error) {
+}, propose)
+
+func offerPage(l *care.Look, in OfferInput) (OfferPage, error) {
 	if l.Actor.Role == care.Resident && in.Move == "" { // before the form, not after it
 		if err := needNoAlarm(l, care.Self(l.Actor)); err != nil {
 			return OfferPage{}, err
@@ -82,6 +89,8 @@ var offer = care.Show(care.View{
 	}
 	w := way{in.Move, in.Person}
 	out := OfferPage{Slot: in.Slot, Person: in.Person, Move: in.Move, Others: w.to("/appointment/session/" + string(s.Session))}
+	out.Doctors = w.to("/appointment/departments/" + string(session.Department))
+	out.Profile = w.to("/appointment/doctor/" + string(session.Doctor))
 	if out.Facts, err = session.facts(l, s.Start, s.End); err != nil {
 		return out, err
 	}
@@ -104,22 +113,20 @@ var offer = care.Show(care.View{
 	clashes, err := care.Clashes(l, person, session.Org, s.Start, "/appointment/mine/"+string(in.Move))
 	out.clashes = &clashes
 	return out, err
-})
+}
 
 func (p *OfferPage) decide(l *care.Look, s *Slot, session *Session) error {
 	err := sellable(l, p.Slot, s, session)
 	switch {
 	case err == nil:
 		p.Offer = OfferBook
-	case isToAsk(err) && p.Move == "":
+	case isToAsk(err):
 		refusal, _ := protocol.AsRefusal(err)
 		p.Offer, p.Why = OfferAsk, &screen.Notice{Kind: screen.Calm, Text: refusal.Words}
 		p.direct = s.countySells(l)
 		if l.Actor.Role == care.Resident { // custody, clocks and cut-offs are not their concern
 			p.Why.Text = "这个时间要医院确认，确认后会通知您。"
 		}
-	case isToAsk(err):
-		return protocol.Refuse("move-elsewhere", "这个号要医院确认，不能直接改约过去。请选择可以直接约的时间，或先取消再申请").Offer(p.Others)
 	default:
 		return way{p.Move, p.Person}.stays(err)
 	}

@@ -151,7 +151,7 @@ var chooseSlot = care.Show(care.View{
 		row := SlotRow{
 			Start:  all[i].Value.Start,
 			End:    all[i].Value.End,
-			Offer:  in.way().takes(offerOf(l, &all[i], &s)),
+			Offer:  offerOf(l, &all[i], &s),
 			Href:   in.way().to(slotPath + string(all[i].Ref.ID)),
 			direct: all[i].Value.countySells(l),
 		}

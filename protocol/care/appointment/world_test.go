@@ -136,7 +136,7 @@ func setup() care.Service {
 		Name: "setup",
 		Kinds: []care.Kind{
 			kind(care.KindResident, protocol.ClassPersonal), kind(care.KindStaff, protocol.ClassPublic, all("all")...),
-			kind(care.KindOrganisation, protocol.ClassPublic, all("all")...), kind(care.KindItem, protocol.ClassPublic), kind(care.KindPrice, protocol.ClassPublic), kind(care.KindDossier, protocol.ClassInternal), kind(care.KindConsent, protocol.ClassPersonal), kind(care.KindRelation, protocol.ClassPersonal, by("ward", "", "ward")),
+			kind(care.KindOrganisation, protocol.ClassPublic, all("all")...), kind(care.KindItem, protocol.ClassPublic), kind(care.KindPrice, protocol.ClassPublic), kind(care.KindDossier, protocol.ClassInternal), kind(care.KindConsent, protocol.ClassPersonal), kind(care.KindRelation, protocol.ClassPersonal, by("ward", "", "ward"), by("guardian", "", "guardian")),
 		},
 		Actions: []care.Action{
 			care.Do(care.Action{Name: "setup.all", Roles: []care.Role{care.System}, Purpose: care.ForOperations}, settlers),

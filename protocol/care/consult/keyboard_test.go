@@ -118,8 +118,7 @@ func TestBookPayAndReadByKeyboardAndSpeech(t *testing.T) {
 
 			b.hears("home", "请缴药费，再取药")
 			b.choose("预约挂号", "booking")
-			b.choose("再约 曾内科", "times", "选择时间", "挂号费")
-			b.choose("现在可以约", "offer", "就诊时间", "曾内科", "示范县人民医院")
+			b.choose("再约 曾内科", "offer", "挂号费", "就诊时间", "曾内科", "示范县人民医院")
 			b.choose("确认预约", "booked", "预约成功", "尾号", "待缴费")
 			b.choose("去缴费", "payment", "请选择支付方式", "现金")
 			b.choose("微信", "paying", "正在联系支付平台")

@@ -106,6 +106,9 @@ func askView(chart Chart) care.View {
 			return p, err
 		}
 		p.Text = screen.Field{Name: "text", Label: labelComplaint, Hint: "不方便打字，可以在下面录音", Type: "textarea"}
+		if p.Text.Value, err = triagedComplaint(l, p.Person); err != nil {
+			return p, err
+		}
 		p.Details = []screen.Field{
 			{Name: "duration", Label: labelDuration, Optional: true},
 			{Name: "history", Label: "得过什么病", Optional: true},

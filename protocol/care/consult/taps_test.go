@@ -91,8 +91,7 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 
 			b.home()
 			b.tap("预约挂号", "booking", "再约 曾内科")
-			b.tap("再约 曾内科", "times", "选择时间")
-			b.tap("现在可以约", "offer", "和别的预约太近")
+			b.tap("再约 曾内科", "offer", "就诊时间")
 			b.tap("确认预约", "booked", "预约成功")
 			b.took("booking the last doctor", 4)
 			webtest.Eval[bool](t, b.Tab, "!!setTimeout(() => history.back())")

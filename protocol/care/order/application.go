@@ -165,7 +165,12 @@ func draft(d *care.Deed, id care.ID) (*Application, error) {
 	return a, err
 }
 
-func answer(d *care.Deed, in AnswerInput) error {
+type answerInput struct {
+	AnswerInput
+	Denied []string `json:"denied,omitempty"` // further questions of the screen; an earlier reply to one stays
+}
+
+func answer(d *care.Deed, in answerInput) error {
 	a, err := draft(d, in.ID)
 	if err := cmp.Or(err, needCode("reply", replies, in.Reply)); err != nil {
 		return err
@@ -173,6 +178,14 @@ func answer(d *care.Deed, in AnswerInput) error {
 	i := slices.IndexFunc(a.Answers, func(q Answer) bool { return q.Question == in.Question })
 	if i < 0 {
 		return protocol.Refuse("bad-choice", "请从列出的选项里选择")
+	}
+	if len(in.Denied) > 0 && a.Answers[i].Reply != "" { // 都没有 on a stale page
+		in.Answer = a.Answers[i]
+	}
+	for n, q := range a.Answers {
+		if q.Reply == "" && slices.Contains(in.Denied, q.Question) {
+			a.Answers[n].Reply = "no"
+		}
 	}
 	if a.Answers[i] = in.Answer; in.Question != askEmergency || in.Reply != "yes" {
 		return put(d, ref(KindApplication, in.ID), a.Person, a.Site, a)

@@ -34,12 +34,15 @@ func (b *browser) book(check func(name, zh, en string)) care.ID {
 	b.do("start")
 	check("question", "胸痛", "chest pain")
 	for b.Has("[name=reply]") {
-		b.do("answer")
+		b.Press("form:has([name=reply][value=no]) button")
+	}
+	if b.Has(".change") {
+		b.Press(".change [href$='page=1']")
 	}
 	check("days", "哪天去", "Which day")
 	b.Press("main a.tile")
 	b.Press("main a.tile")
-	check("confirm", "2030-01-15 08:00", "2030-01-15 08:00")
+	check("confirm", "1月15日 星期二 上午 8:00", "Tue 15 Jan 8:00 am")
 	b.do("submit")
 	return webtest.Eval[care.ID](b.T, b.Tab, "location.pathname.split('/').pop()")
 }
@@ -151,7 +154,7 @@ func (b *browser) tap(taps *int, zh, en string) {
 	*taps++
 }
 
-func TestTwoBloodTestsInFourteenTaps(t *testing.T) {
+func TestTwoBloodTestsInNineTaps(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs a browser")
 	}
@@ -177,6 +180,7 @@ func (f *fixture) orderTwoAndPay(b *browser) {
 	b.Open("/")
 	if b.Channel == care.Kiosk {
 		b.Open("/order")
+		taps++
 	} else {
 		b.tap(&taps, "自助开单", "Order a test")
 	}
@@ -184,9 +188,8 @@ func (f *fixture) orderTwoAndPay(b *browser) {
 	b.tap(&taps, "肝功能", "Liver")
 	b.Check("ticked", "已选 2 项，共 63.00 元", "2 chosen, ¥63.00")
 	b.tap(&taps, "选好了", "Continue")
-	b.tap(&taps, "没有", "No")
-	b.tap(&taps, "没有", "No")
-	b.tap(&taps, "约最早的", "Book the earliest")
+	b.Check("questions", "降糖药", "insulin")
+	b.tap(&taps, "都没有", "None")
 	b.Check("confirm", "63.00", "63.00")
 	b.tap(&taps, "提交", "Submit")
 	id := webtest.Eval[care.ID](b.T, b.Tab, "location.pathname.split('/').pop()")
@@ -198,10 +201,10 @@ func (f *fixture) orderTwoAndPay(b *browser) {
 	p := f.invoice(id).Payments[0]
 	f.county.Do(provider, payment.ActResult, payment.Result{Number: p.Number, Method: p.Method, State: care.PaymentPaid, Fen: 6300})
 	f.expectMoney(id, 0, 6300, 0)
-	const atProvider = 2 // the link to the provider, and its own confirmation
-	b.T.Log("taps:", taps+atProvider)
-	if b.Channel == care.Phone && taps+atProvider > 14 {
-		b.T.Errorf("%d taps", taps+atProvider)
+	const slip = 1 // its button is on the payment result
+	b.T.Log("taps:", taps+slip)
+	if b.Channel == care.Phone && taps+slip > 9 {
+		b.T.Errorf("%d taps", taps+slip)
 	}
 
 	b.Open("/order/sheet/" + string(id))

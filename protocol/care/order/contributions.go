@@ -14,8 +14,8 @@ func contributions() []care.Contribution {
 	return []care.Contribution{
 		care.Billing{Kind: KindRequest, Charge: charge, Recent: unpaid},
 		care.Billing{Kind: KindApplication, Charge: charge, Recent: unpaid},
-		care.CareSteps(careSteps),
-		care.Bookings(careSteps),
+		stepsBy(nextStep),
+		care.Bookings(stepsBy(bookedStep)),
 		commitments,
 		care.Cares(cares),
 		care.WorkCounts{Count: unsignedCount, Live: []protocol.Kind{KindRequest}},
@@ -91,36 +91,6 @@ func unpaid(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 		}
 	}
 	return ids, err
-}
-
-func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.CareStep, err error) {
-	all, err := care.All[ServiceRequest](r, personSince(KindRequest, person, since))
-	if err != nil {
-		return nil, err
-	}
-	orders, err := requisitions(r, all)
-	for _, members := range orders {
-		s, tests := leading(members), ahead(members)
-		if s.is(Cancelled, Cancelling) || !s.delivered() && dateOf(r.Now()) > dateOf(s.Start) {
-			continue
-		}
-		step := care.CareStep{
-			ToDo:  care.ToDo{Label: "按时去做检查", Icon: "flask-conical", Path: s.path(), Due: s.Start},
-			Stage: care.StageImaging, Done: s.delivered(), At: s.Start, About: Ref(s.ID), Org: s.Org, Note: preparation(tests),
-		}
-		step.Subject, step.Booked = care.Nameable(s.Name), true
-		if len(tests) > 1 && step.Subject != "" {
-			step.Count = len(tests)
-		}
-		if s.Category == Laboratory || s.Category == Checkup {
-			step.Stage = care.StageLaboratory
-		}
-		if s.is(Requested, InReview, Unpaid) || s.unconfirmed() || s.held() {
-			step.Label = "检查还没约好"
-		}
-		out = append(out, step)
-	}
-	return out, err
 }
 
 // showWithdrawal displays an order as cancelling while its withdrawal is on the way to the county.

@@ -61,6 +61,13 @@ var statusAdvice = map[Status]string{
 	Completed:  "医生核对后，报告就能在这里看。",
 }
 
+// freeAdvice replaces statusAdvice for an order that costs nothing.
+var freeAdvice = map[Status]string{
+	Requested: "申请已保存。要等县里确认时间，确认前请不要去医院。",
+	InReview:  "时间先给您留着。医生看过能不能做，再通知您。",
+	Active:    "请带身份证，按时到医院。不能去请提前取消。",
+}
+
 // Causes of a cancellation.
 const (
 	causeWithdrawn = "withdrawn"

@@ -50,9 +50,15 @@ func SlipOf(r protocol.Reader, id care.ID) (care.Slip, error) {
 	}
 	s = leading(members)
 	facts, err := s.facts(r, members)
-	n := s.notice()
-	slip := care.Slip{Title: "检查申请单", Level: n.Title, QR: s.Number, Notes: []string{n.Text}}
-	slip.Notes = append(slip.Notes, splitAt(preparation(ahead(members)), "\n")...)
+	if err != nil {
+		return care.Slip{}, err
+	}
+	status, err := s.billedNotice(r)
+	if err != nil {
+		return care.Slip{}, err
+	}
+	step, err := nextStep(r, members)
+	slip := care.Slip{Title: "检查申请单", Level: status.Title, QR: s.Number, Notes: step.SlipNotes()}
 	slip.Facts = header.SlipFacts()
 	for _, row := range facts.Rows {
 		if row.Mark != nil {

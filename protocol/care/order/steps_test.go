@@ -60,7 +60,7 @@ func TestSoonestSlotAvoidsOtherBookings(t *testing.T) {
 	}
 }
 
-// From the list, an order takes four taps and one for each question. No step scrolls at the kiosk.
+// From the list, an order takes four taps. No step scrolls at the kiosk.
 func TestOrderInShortStepsInBrowser(t *testing.T) {
 	first := webtest.Browser(t, 800, 600)
 	for name, d := range map[string]pagetest.Display{
@@ -91,12 +91,8 @@ func TestOrderInShortStepsInBrowser(t *testing.T) {
 					b.Pictured(c.picture)
 				}
 				b.do("start")
-				step(c.picture+"-question", "第 1 题")
-				for b.Has("[name=reply]") {
-					b.do("answer")
-				}
-				step(c.picture+"-days", "约最早的")
-				b.Press(".soonest a")
+				step(c.picture+"-question", "都没有")
+				b.Press("main button.primary")
 				step(c.picture+"-confirm", "最后一步")
 				if !strings.Contains(b.Text(), "注意事项") {
 					t.Errorf("%s is confirmed without its preparation", c.offering)

@@ -40,6 +40,7 @@ type Browse struct {
 	Ticked         []screen.Button // each opens a test's description
 	Total          care.Fen
 	Start          screen.Button
+	prices         []care.Fen // of Tiles
 	path           string
 	query          url.Values
 	page           int
@@ -124,7 +125,8 @@ func browse(l *care.Look, in browseInput, c Category, filters ...filter) (Browse
 	}
 	slices.SortStableFunc(all, func(x, y care.Found[Offering]) int { return done[y.Ref.ID].Compare(done[x.Ref.ID]) })
 	for _, f := range all {
-		note := "¥" + f.Value.Fen.Yuan() + " " + care.CodedLabel(places, string(f.Value.Org))
+		b.prices = append(b.prices, f.Value.Fen)
+		note := care.CodedLabel(places, string(f.Value.Org))
 		b.Tiles = append(b.Tiles, screen.Tile{Label: f.Value.Name, Note: note, Href: "/order/item/" + string(f.Ref.ID)})
 		if !done[f.Ref.ID].IsZero() {
 			b.Tiles[len(b.Tiles)-1].Icon = "history"
@@ -211,9 +213,9 @@ func facts(r protocol.Reader, tests []Test, start time.Time) (screen.Summary, er
 	var rows []string
 	var total care.Fen
 	for _, t := range tests {
-		rows, total = append(rows, "检查项目", t.Name), total+t.Fen
+		rows, total = append(rows, factTest, t.Name), total+t.Fen
 	}
-	return summaryOf(append(rows, "预约时间", screen.Stamp(start), "医院", org.Name, "金额（元）", total.Yuan())...), err
+	return summaryOf(append(rows, factTime, screen.Stamp(start), "医院", org.Name, factPrice, total.Yuan())...), err
 }
 
 // post is a button that runs an action with pairs of field name and value, then opens next.

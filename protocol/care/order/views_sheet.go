@@ -40,7 +40,11 @@ type Sheet struct {
 	Review      screen.Summary  // for staff
 	Answers     []care.Line
 	Forms       []Form
+	Open        []OpenQuestion // a resident gets them on one screen
+	Instruction string         // the doctor's
 	back        string
+	start       time.Time
+	change      map[string]string // the target of 改, by the key of a fact
 	staff       bool
 	insured     bool // a settlement stands
 }
@@ -138,6 +142,10 @@ func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 	}
 	if i := a.unanswered(); i >= 0 {
 		p.Question, p.Asked, p.Questions = care.WordOf(questions, a.Answers[i].Question), i, len(a.Answers)
+		if !p.staff {
+			p.askTogether(a, id)
+			return nil
+		}
 		for _, r := range replies {
 			b := post(r.Label, "answer", path, "id", id, "question", a.Answers[i].Question, "reply", r.Code)
 			p.Replies.Items = append(p.Replies.Items, screen.Tile{Label: b.Label, Action: b.Action, Fields: b.Fields})
@@ -156,36 +164,45 @@ func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 	if err != nil {
 		return err
 	}
-	if start := time.Unix(in.Slot, 0).In(care.Zone); slices.ContainsFunc(free, start.Equal) {
-		submit := post("提交检查申请", "submit", path, "id", id, "start", start.Format(time.RFC3339))
-		submit.Look, p.Confirming = screen.Primary, true
-		p.Buttons, p.Preparation, p.back = []screen.Button{submit}, preparation(a.tests()), path
-		if p.Clashes, err = care.Clashes(l, a.Person, a.Org, start, path); err != nil {
+	start := time.Unix(in.Slot, 0).In(care.Zone)
+	if !slices.ContainsFunc(free, start.Equal) {
+		if p.Slots, err = a.slotChoice(l, free, in); err != nil {
 			return err
 		}
-		p.Facts, err = facts(l, a.tests(), start)
+		choosing := in.Day != "" || in.Page > 0 || in.Slot != 0
+		if choosing {
+			p.back = path
+		}
+		if start = p.Slots.Soonest; choosing || p.staff || start.IsZero() {
+			return nil
+		}
+	} else {
+		p.back = path + "?page=1"
+	}
+	submit := post("提交检查申请", "submit", path, "id", id, "start", start.Format(time.RFC3339))
+	submit.Look, p.Confirming = screen.Primary, true
+	p.Buttons, p.Preparation = []screen.Button{submit}, preparation(a.tests())
+	if p.Clashes, err = care.Clashes(l, a.Person, a.Org, start, path); err != nil {
 		return err
 	}
-	p.Slots = &SlotChoice{path: path, page: in.Page}
-	if slices.ContainsFunc(free, func(t time.Time) bool { return dateOf(t) == in.Day }) {
-		p.Slots.Starts = slices.DeleteFunc(free, func(t time.Time) bool { return dateOf(t) != in.Day })
-		p.Slots.Day, p.back = in.Day, path
-	} else {
-		p.Slots.Soonest, err = a.soonest(l, free, path)
-		p.Slots.Starts = slices.CompactFunc(free, func(a, b time.Time) bool { return dateOf(a) == dateOf(b) })
-	}
+	p.Facts, err = facts(l, a.tests(), start)
+	p.start, p.change = start, map[string]string{factTime: path + "?page=1", factTest: a.Category.home()}
 	return err
 }
 
 func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*ServiceRequest) (err error) {
-	notice := s.notice()
+	notice, err := s.billedNotice(l)
+	if err != nil {
+		return err
+	}
 	if p.Notice, p.Reason = &notice, s.Reason; s.Cause == causeEmergency {
 		p.Emergency = true
 		return nil
 	}
-	p.Preparation = preparation(ahead(members))
-	if s.cancellable() && (!s.Signed.IsZero() || slices.Contains(s.Concerns, concernPregnantSince)) {
-		p.Reason = s.Assessment
+	p.start, p.Instruction = s.Start, instruction(members)
+	p.Preparation = care.ToDo{Instruction: p.Instruction}.Answered(preparation(ahead(members)))
+	if p.Instruction != "" {
+		p.Reason = p.Instruction
 	}
 	c, err := s.charge(l)
 	if err != nil {
@@ -196,9 +213,6 @@ func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*Service
 	}
 	if p.Pay, err = l.PayPrompt(c); p.Pay == nil && s.Status == Active && c.Total() > 0 {
 		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: "缴费", Value: "检查当天到医院窗口交"})
-	}
-	if s.Status == Unpaid && !s.held() && p.Pay != nil && p.Pay.State == care.OrderPaid { // the county has not heard of it yet
-		p.Notice = &screen.Notice{Kind: screen.Calm, Title: "等医院接收", Text: awaitHospital}
 	}
 	if p.Pay == nil {
 		return err

@@ -3,6 +3,7 @@ package order
 import (
 	"fmt"
 	"net/url"
+	"slices"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -52,4 +53,16 @@ func (a *Application) soonest(l *care.Look, free []time.Time, path string) (time
 		}
 	}
 	return time.Time{}, nil
+}
+
+// slotChoice offers the times of the chosen day, or else the days.
+func (a *Application) slotChoice(l *care.Look, free []time.Time, in sheetInput) (c *SlotChoice, err error) {
+	c = &SlotChoice{path: sheetPath + string(in.ID), page: in.Page}
+	if slices.ContainsFunc(free, func(t time.Time) bool { return dateOf(t) == in.Day }) {
+		c.Day, c.Starts = in.Day, slices.DeleteFunc(free, func(t time.Time) bool { return dateOf(t) != in.Day })
+		return c, nil
+	}
+	c.Soonest, err = a.soonest(l, free, c.path)
+	c.Starts = slices.CompactFunc(free, func(a, b time.Time) bool { return dateOf(a) == dateOf(b) })
+	return c, err
 }

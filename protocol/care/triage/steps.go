@@ -46,7 +46,7 @@ func withGuidance(r protocol.Reader, step care.CareStep) (Step, error) {
 		}
 		out.Route = nonEmpty(org.Name, route.Route, clinic.Route)
 	}
-	out.Notes = nonEmpty(append(strings.Split(step.Note, "\n"), cmp.Or(route.Note, stageOf(step.Stage).note))...)
+	out.Notes = nonEmpty(append(strings.Split(step.Note, "\n"), step.Answered(cmp.Or(route.Note, stageOf(step.Stage).note)))...)
 	return out, nil
 }
 

@@ -11,6 +11,8 @@ import (
 
 const (
 	casePath     = "/triage/case/"
+	consultPath  = "/consult/doctors/consult"
+	earliestPath = "/appointment/earliest?department="
 	carePathPath = "/triage/path/"
 )
 
@@ -53,7 +55,8 @@ type AssessmentPage struct {
 	Service *screen.Button // that an errand asks for
 	Choices screen.Tiles   // departments
 	Buttons []screen.Button
-	Today   *care.Guidance // of an urgent result
+	Ways    []screen.Button // to a doctor: the earliest booking, and a consultation
+	Today   *care.Guidance  // of an urgent result
 
 	OtherPatient care.ID // the screening, if the patient is not the asker
 }
@@ -147,7 +150,14 @@ func (p *AssessmentPage) offerServices(l *care.Look) (err error) {
 			return err
 		}
 	}
-	return p.offerDepartments(l)
+	if err := p.offerDepartments(l); err != nil {
+		return err
+	}
+	open, err := care.ItemOpen(l, "consult")
+	if open && p.Urgency != rules.Urgent && l.MayOpen(consultPath) {
+		p.Ways = append(p.Ways, screen.Button{Label: "在网上问医生", Icon: "message-circle", Href: consultPath})
+	}
+	return err
 }
 
 func (p *AssessmentPage) offerDepartments(r protocol.Reader) error {
@@ -166,6 +176,11 @@ func (p *AssessmentPage) offerDepartments(r protocol.Reader) error {
 		}
 		if p.ID == "" { // a visitor has no care path
 			tile.Action, tile.Href = "", stageOf(care.StageBooking).path+string(local[i].Ref.ID)
+		} else if tile.Main {
+			id := string(local[i].Ref.ID)
+			fields := hidden("id", string(p.ID), "department", id, "next", earliestPath+id)
+			p.Ways = []screen.Button{{Label: "约最早的号", Icon: "calendar-plus", Look: screen.Primary, Action: tile.Action, Fields: fields}}
+			tile.Main = false
 		}
 		p.Choices.Items = append(p.Choices.Items, tile)
 	}

@@ -1,0 +1,35 @@
+package care
+
+import "xiangyi/protocol"
+
+// ForWards runs read once for each person on whose behalf a resident could open a view, with the rights and masking
+// that they would have after switching to that person. It does nothing while they already act for somebody.
+func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) error {
+	if l.Actor.Role != Resident || actsForAnother(l.Actor) {
+		return nil
+	}
+	related, err := All[Relation](l, protocol.Query{Kind: KindRelation, Index: "guardian", Match: []string{string(l.Actor.ID)}})
+	if err != nil {
+		return err
+	}
+	e, v := l.engine, l.engine.views[view]
+	for _, rel := range related {
+		ward := Look{Actor: l.Actor, store: l.store, roster: l.roster, decoded: l.decoded, engine: e}
+		ward.Actor.For = rel.Value.Ward
+		stored := e.established(l.store)
+		all := &people{Reader: e.withoutRetracted(stored, ward.Actor, v.Purpose, true, nil), indexes: e.indexes}
+		ward.guard = e.policy.guard(&people{Reader: stored, indexes: e.indexes}, ward.Actor, v.Name, v.Purpose)
+		ward.Reader = v.clear(all, ward.Actor, ward.guard)
+		err := v.admits(all, ward.Actor)
+		if err == nil {
+			err = read(&ward)
+		}
+		if err != nil && !isRefusal(err) {
+			return err
+		}
+		if ward.count > 0 {
+			l.Saw(ward.Actor.For, int(ward.count))
+		}
+	}
+	return nil
+}

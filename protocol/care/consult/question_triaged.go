@@ -1,0 +1,33 @@
+package consult
+
+import (
+	"strings"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/triage"
+)
+
+// triagedComplaint is what the viewer told triage about the patient in this sitting, or "".
+func triagedComplaint(l *care.Look, person care.ID) (string, error) {
+	all, err := care.RecentScreenings(l, person)
+	if len(all) == 0 {
+		return "", err
+	}
+	s := &all[0].Value
+	if s.About.Kind != "triage" || s.By != l.Actor.ID || l.Now().Sub(s.At) > care.Sitting {
+		return "", nil
+	}
+	if other, err := s.Complaint.AboutAnother(l, person, s.At); other || err != nil {
+		return "", err
+	}
+	var parts []string
+	for _, id := range s.Complaint.Symptoms {
+		if symptom := triage.Default().Symptom(id); symptom != nil {
+			parts = append(parts, symptom.Name.ZH)
+		}
+	}
+	if text := s.Complaint.Text; text != "" && text != care.Withheld {
+		parts = append(parts, text)
+	}
+	return strings.Join(parts, "，"), nil
+}
