@@ -78,6 +78,14 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{"previsit"},
 		For:    []protocol.ActionName{"appointment.form"},
 	},
+	// A resident's notices include their wards'. The relation is about the ward.
+	{
+		Name:   "proxy",
+		Waives: care.WaiveRelationship,
+		Roles:  []care.Role{care.Resident},
+		Kinds:  []protocol.Kind{care.KindRelation},
+		For:    []protocol.ActionName{"appointment.notices"},
+	},
 	// Whoever runs a queue sees who waits in it. The public board, and another department's queue, mask names.
 	{
 		Name:   "queue",

@@ -23,6 +23,7 @@ func TestBookingErrandsInFewTapsInBrowser(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRegular(t)
+			r.visited("other", appointment.Booked, "c2", colleague.ID, r.day(5).Add(8*time.Hour))
 			r.withPrevisitForm()
 			sites := pagetest.Sites{Services: roster.Services(), Station: r.station, County: r.county, Now: r.Now, Blobs: &testBlobs}
 			b := &tapper{Browser: sites.Serve(t, browser, display, patient)}
@@ -45,7 +46,6 @@ func TestBookingErrandsInFewTapsInBrowser(t *testing.T) {
 			b.step("确认预约", "doctor-booked", "预约成功")
 			b.took("booking a known doctor", 4)
 
-			r.visited("other", appointment.Booked, "c2", colleague.ID, r.day(5).Add(8*time.Hour))
 			b.Open("/appointment/session/" + string(r.sessions[1]))
 			b.step("上午", "clash", "和别的预约太近")
 		})

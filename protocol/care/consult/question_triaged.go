@@ -1,6 +1,7 @@
 package consult
 
 import (
+	"slices"
 	"strings"
 
 	"xiangyi/protocol/care"
@@ -10,11 +11,12 @@ import (
 // triagedComplaint is what the viewer told triage about the patient in this sitting, or "".
 func triagedComplaint(l *care.Look, person care.ID) (string, error) {
 	all, err := care.RecentScreenings(l, person)
-	if len(all) == 0 {
+	at := slices.IndexFunc(all, func(s care.Found[care.Screening]) bool { return s.Value.About.Kind == "triage" })
+	if at < 0 {
 		return "", err
 	}
-	s := &all[0].Value
-	if s.About.Kind != "triage" || s.By != l.Actor.ID || l.Now().Sub(s.At) > care.Sitting {
+	s := &all[at].Value
+	if s.By != l.Actor.ID || l.Now().Sub(s.At) > care.Sitting {
 		return "", nil
 	}
 	if other, err := s.Complaint.AboutAnother(l, person, s.At); other || err != nil {

@@ -46,7 +46,7 @@ func TestOfflineOrderToResult(t *testing.T) {
 	toDo := func() []triage.Step {
 		return caretest.Show[triage.ToDoPage](f.station, anna, "triage.todo", form{}).Steps
 	}
-	if s := toDo(); len(s) != 1 || s[0].Stage != care.StageLaboratory || !strings.Contains(s[0].Notes[0], "空腹 8") {
+	if s := toDo(); len(s) != 1 || s[0].Stage != care.StageLaboratory || !strings.Contains(s[0].Notes[1], "空腹 8") {
 		t.Errorf("to-do list: %+v", s)
 	}
 	f.must(f.sign(doctor, id))
