@@ -104,7 +104,11 @@ func (g *Generation) request(d *care.Deed, id care.ID) error {
 // rephrasable keeps the model away from emergencies, distress and questions without a current article.
 func (q *Inquiry) rephrasable(lib *library) bool {
 	p := lib.byID[q.Article]
-	return q.Flag == "" && !q.Distress && p.visible() && p.Version == q.Version && !protectedText(q.Text) &&
+	if !p.visible() {
+		return false
+	}
+	_, instead := p.Article.For(q.Traits) // the model would repeat what is withheld
+	return q.Flag == "" && !q.Distress && instead == nil && p.Version == q.Version && !protectedText(q.Text) &&
 		q.warning(lib) == nil
 }
 

@@ -67,13 +67,18 @@ func chartedGroup(r protocol.Reader, person care.ID, traits []string) (triage.Gr
 	return triage.Adult, err
 }
 
+// aboutPatient is the question, with the one before if it continues that.
+func (q *Inquiry) aboutPatient() string {
+	if cues := knowledge.ReadCues(q.Text); cues.FollowUp && !cues.Other {
+		return q.Text + "。" + q.Earlier
+	}
+	return q.Text
+}
+
 // patientGroup is the group that articles must be written for, or "" if it is unknown. The screen's answer comes first,
 // then the text, then the chart unless the question is about somebody else.
 func (q *Inquiry) patientGroup(said care.Complaint) triage.Group {
-	text := q.Text
-	if cues := knowledge.ReadCues(text); cues.FollowUp && !cues.Other {
-		text += "。" + q.Earlier
-	}
+	text := q.aboutPatient()
 	chosen, named := q.whoIsIll(said), knowledge.GroupIn(text)
 	switch {
 	case chosen == triage.Adult && named == triage.Maternal, chosen == triage.Child && named == triage.Infant:
@@ -112,7 +117,7 @@ func (lib *library) answerFor(q *Inquiry, said care.Complaint) {
 	if chosen := q.whoIsIll(said); chosen == triage.Maternal {
 		q.Traits = union(q.Traits, []string{knowledge.Breastfeeding})
 	} else if chosen != "" {
-		q.Traits = slices.DeleteFunc(knowledge.ReadCues(q.Text).Traits, isGroupTrait)
+		q.Traits = slices.DeleteFunc(knowledge.ReadCues(q.aboutPatient()).Traits, isGroupTrait)
 	}
 	q.Traits = union(q.Traits, groupTraits[group])
 	changed := group != q.patientGroup(care.Complaint{}) || !slices.Equal(before, q.Traits)

@@ -73,7 +73,7 @@ func TestAdviceFitsThePatient(t *testing.T) {
 	w.says(w.ask(w.old, "宝宝8个月拉肚子怎么办"), "孩子脱水很快", "!"+noArticle)
 	w.says(w.ask(w.old, "辅食怎么加"), "含铁米粉")
 	w.says(w.ask(w.old, "孩子咳嗽"), "孩子感冒咳嗽", "!咳嗽、有痰怎么办")
-	w.says(w.ask(register("p3", ""), "便秘"), adultCare, "适合", "大人或 12 岁以上")
+	w.says(w.ask(register("p3", ""), "便秘"), adultCare, "写给谁：大人", "!也适合", "!12 岁以上")
 
 	child := register("p4", day(w.Now().AddDate(-12, 0, 0)))
 	w.station.Do(child, "advice.personalise", Personalise{about(child), true})

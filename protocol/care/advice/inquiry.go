@@ -151,7 +151,11 @@ func (s *service) ask(d *care.Deed, in Ask) error {
 			return err
 		}
 	}
-	lib.answer(&q, profile.traits(recorded), previous)
+	traits := profile.traits(recorded)
+	if recorded[knowledge.Teen] != "" { // age counts whatever the profile says
+		traits = append(traits, knowledge.Teen)
+	}
+	lib.answer(&q, traits, previous)
 	id := d.NewID()
 	if err := put(d, ref(KindInquiry, id), q.Person, &q); err != nil {
 		return err

@@ -13,7 +13,7 @@ import (
 	"xiangyi/protocol/internal/merge"
 )
 
-const elderlyAge = 65
+const adultAge, elderlyAge = 18, 65
 
 // Profile holds a resident's corrections to the traits that their record implies. ID: the person.
 type Profile struct {
@@ -105,6 +105,7 @@ func (s *service) recorded(r protocol.Reader, person care.ID) (origins, error) {
 	}
 	age, known := clinical.AgeAt(who.Birth, care.Today(r)).Years()
 	set(known && age < care.ChildAge, knowledge.Child, "来自出生日期")
+	set(known && age >= care.ChildAge && age < adultAge, knowledge.Teen, "来自出生日期")
 	set(known && age >= elderlyAge, knowledge.Elderly, "来自出生日期")
 	set(chart.Pregnancy.Holds(), knowledge.Pregnant, "来自孕产登记")
 	set(chart.Pregnancy.Reporter == summary.ByProse, knowledge.Pregnant, "来自病历")

@@ -175,16 +175,13 @@ func (p *answerPage) fillAI(r protocol.Reader) error {
 // fill shows the article as it stands now: advice that was corrected or withdrawn is not repeated.
 func (p *answerPage) fill(l *care.Look, lib *library) (err error) {
 	if a := lib.byID[p.Article]; a.visible() {
-		p.Shown = show(*a)
-		p.Shown.Personal, p.Shown.Passage = true, lib.index().Passage(&a.Article, p.Text)
-		p.Shown.Notes, p.Shown.Cautions = a.Article.NotesFor(p.Traits)
-		p.Shown.Steps = slices.DeleteFunc(p.Shown.Steps, func(step string) bool { return step == p.Shown.Passage })
+		p.Shown = lib.showFor(*a, &p.Inquiry)
 	}
 	if a := lib.byID[p.Unfit]; a.visible() {
 		p.Instead, _ = a.Article.NotesFor(slices.DeleteFunc(slices.Clone(p.Traits), func(t string) bool { return !isGroupTrait(t) }))
 	}
 	if p.Warning = p.warning(lib); p.Warning != nil || p.hidesEmergency() {
-		p.Shown.dropSelfCare()
+		p.Shown.dropSelfCare(p.Warning)
 	}
 	p.Changed = p.Article != "" && (p.Shown == nil || p.Shown.Version != p.Version)
 	for _, id := range p.Related {

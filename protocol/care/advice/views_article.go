@@ -3,6 +3,8 @@ package advice
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -17,14 +19,50 @@ type shownArticle struct {
 	Notes, Cautions          []knowledge.Note
 	Passage                  string
 	Personal                 bool // Notes are a selection
+
+	Lead         []knowledge.Note // replace the general answer
+	Prohibitions []string         // what remains of home care beside a warning
+	Unreviewed   bool             // some of the text is a starter's
 }
 
 func show(p Published) *shownArticle {
 	a := &p.Article
 	return &shownArticle{
-		Published: p, Notes: a.TraitNotes(),
+		Published: p, Notes: a.TraitNotes(), Unreviewed: p.Version == 0,
 		Steps: knowledge.Lines(a.Steps), Warnings: knowledge.Lines(a.Warnings), Sources: knowledge.Lines(a.Sources),
 	}
+}
+
+// FirstAid articles are never folded or reordered.
+func (s *shownArticle) FirstAid() bool { return s.Article.Category == knowledge.FirstAid }
+
+// showFor arranges an article as the answer to a question. If the summary or the step that answers is withheld from the
+// patient, their note leads in its place.
+func (lib *library) showFor(p Published, q *Inquiry) *shownArticle {
+	whole := p.Article
+	var instead []knowledge.Note
+	p.Article, instead = whole.For(q.Traits)
+	s := show(p)
+	s.Personal = true
+	s.Notes, s.Cautions = whole.NotesFor(q.Traits)
+	for _, n := range instead {
+		if !slices.Contains(whole.TraitNotes(), n) {
+			s.Notes, s.Unreviewed = append(s.Notes, n), true
+		}
+	}
+	if s.FirstAid() {
+		return s
+	}
+	whole.Steps = whole.Summary + "\n" + whole.Steps // a step leads only if it answers better than the summary
+	passage := lib.index().Passage(&whole, q.Text)
+	if p.Article.Summary != whole.Summary || !strings.Contains(p.Article.Summary+p.Article.Steps, passage) {
+		s.Lead = instead
+		s.Notes = slices.DeleteFunc(s.Notes, func(n knowledge.Note) bool { return slices.Contains(instead, n) })
+	}
+	if at := slices.Index(s.Steps, passage); at >= 0 {
+		s.Passage, s.Steps = passage, slices.Delete(s.Steps, at, at+1)
+	}
+	return s
 }
 
 func day(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }

@@ -2,6 +2,7 @@ package advice
 
 import (
 	"cmp"
+	"slices"
 
 	"xiangyi/protocol/care/advice/knowledge"
 )
@@ -25,11 +26,14 @@ func (q *Inquiry) warning(lib *library) *knowledge.Warning {
 	return lib.index().Warn(q.Text, answer, offered)
 }
 
-// dropSelfCare leaves an article's warnings and sources. First aid stays whole, since it is what to do until help comes.
-func (s *shownArticle) dropSelfCare() {
-	if s == nil || s.Article.Category == knowledge.FirstAid {
+// dropSelfCare leaves an article's prohibitions, personal notes, sources and the warnings other than the matched one,
+// which may be nil. First aid stays whole, since it is what to do until help comes.
+func (s *shownArticle) dropSelfCare(matched *knowledge.Warning) {
+	if s == nil || s.FirstAid() {
 		return
 	}
+	s.Prohibitions = s.Article.Prohibitions()
+	s.Warnings = slices.DeleteFunc(s.Warnings, func(line string) bool { return matched != nil && line == matched.Line })
 	s.Article.Summary, s.Article.EnglishSummary = "", ""
-	s.Passage, s.Steps, s.Notes, s.Cautions = "", nil, nil, nil
+	s.Passage, s.Steps = "", nil
 }

@@ -6,7 +6,7 @@ func TestAWarningSignComesWithoutSelfCare(t *testing.T) {
 	w := newWorld(t)
 	w.enableModel()
 	p := w.ask(w.old, "湿疹抓破流脓了")
-	w.says(p, "您说的情况，要请医生看", "什么时候要看医生", "!可以这样做", "!按这个情况", "!请 AI 换个说法")
+	w.says(p, "您说的情况，要请医生看", "什么时候要看医生", "!可以这样做", "!润肤霜", "不用盐水、草药水烫洗", "!请 AI 换个说法")
 	if !p.NeedsPerson() || p.Shown.Article.Summary != "" {
 		t.Errorf("person first: %t, summary %q", p.NeedsPerson(), p.Shown.Article.Summary)
 	}

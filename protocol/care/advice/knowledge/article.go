@@ -32,8 +32,9 @@ type Article struct {
 	Keywords       string `json:"keywords"`           // separated by spaces; a+b needs both
 	Summary        string `json:"summary"`
 	Steps          string `json:"steps"`
-	Warnings       string `json:"warnings"`        // when to see a doctor
-	Notes          string `json:"notes,omitempty"` // "糖尿病：…", by trait label
+	Warnings       string `json:"warnings"`           // when to see a doctor
+	Notes          string `json:"notes,omitempty"`    // "糖尿病：…", by trait label
+	Withheld       string `json:"withheld,omitempty"` // "孕妇：白酒", by trait label: see For
 	Sources        string `json:"sources"`
 	EnglishTitle   string `json:"english_title,omitempty"`
 	EnglishSummary string `json:"english_summary,omitempty"`
@@ -63,6 +64,7 @@ func (a *Article) Columns() []Column {
 		{"english_title", "英文标题", &a.EnglishTitle, 100, true},
 		{"english_summary", "英文摘要", &a.EnglishSummary, 800, true},
 		{"groups", "写给谁", &a.Groups, 20, true},
+		{"withheld", "分人群不显示的话", &a.Withheld, 600, true},
 	}
 }
 
@@ -80,8 +82,10 @@ func Lines(text string) (out []string) {
 type Note struct{ Label, Text string }
 
 // TraitNotes parses Notes.
-func (a *Article) TraitNotes() (out []Note) {
-	for _, line := range Lines(a.Notes) {
+func (a *Article) TraitNotes() []Note { return parseNotes(a.Notes) }
+
+func parseNotes(text string) (out []Note) {
+	for _, line := range Lines(text) {
 		n := Note{Label: line}
 		if i := strings.IndexAny(line, ":："); i >= 0 {
 			n = Note{strings.TrimSpace(line[:i]), strings.TrimLeft(line[i:], ":： ")}
@@ -131,6 +135,16 @@ func (a *Article) Normalize() *protocol.Refusal {
 	for _, n := range a.TraitNotes() {
 		if n.Text == "" || n.Label == "" || TraitOf(n.Label).Label != n.Label {
 			return bad("notes", "每行以人群名称和冒号开头，如“糖尿病：”")
+		}
+	}
+	for _, rule := range parseNotes(a.Withheld) {
+		if a.note(rule.Label) == "" {
+			return bad("withheld", "请先在分人群提醒里写上“%s”该怎么做", rule.Label)
+		}
+		for _, word := range strings.Fields(rule.Text) {
+			if !strings.Contains(a.Summary+a.Steps, word) {
+				return bad("withheld", "简要回答和做法里没有“%s”", word)
+			}
 		}
 	}
 	return nil

@@ -24,7 +24,7 @@ func unknownGroup(label string) bool {
 func (a *Article) WrittenFor() []triage.Group {
 	labels := a.Groups
 	if labels == "" {
-		labels = a.starterGroups()
+		labels = a.starter().Groups
 	}
 	switch audience := TraitOf(a.Audience).Code; {
 	case labels != "":
@@ -37,13 +37,14 @@ func (a *Article) WrittenFor() []triage.Group {
 	return []triage.Group{triage.Adult}
 }
 
-func (a *Article) starterGroups() string {
+// starter is the starter article with the same ID and steps, or the zero value.
+func (a *Article) starter() Article {
 	for _, s := range Starters() {
 		if s.ID == a.ID && s.Steps == a.Steps {
-			return s.Groups
+			return s
 		}
 	}
-	return ""
+	return Article{}
 }
 
 // Fits reports whether the article may be offered for a patient of the group. For an unknown group it may, beside

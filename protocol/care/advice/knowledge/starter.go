@@ -54,7 +54,7 @@ func parseStarter(category string, lines []string) (Article, error) {
 	a := Article{ID: head[0], Title: head[1], Audience: head[2], Category: category}
 	fields := map[string]*string{
 		"?": &a.Keywords, ">": &a.Summary, "-": &a.Steps, "!": &a.Warnings, "@": &a.Notes, "=": &a.Sources,
-		"en": &a.EnglishSummary, "for": &a.Groups,
+		"en": &a.EnglishSummary, "for": &a.Groups, "not": &a.Withheld,
 	}
 	for _, line := range lines[1:] {
 		mark, text, _ := strings.Cut(line, " ")

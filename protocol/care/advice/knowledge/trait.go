@@ -11,6 +11,7 @@ import (
 // Codes of the traits that do not follow from a diagnosis or a medicine.
 const (
 	Child         = "child"
+	Teen          = "teen" // 12 to 17, whom the danger screen counts as adults
 	Elderly       = "elderly"
 	Pregnant      = "pregnant"
 	Breastfeeding = "breastfeeding"
@@ -43,19 +44,19 @@ func TraitOf(name string) Trait {
 	return Trait{}
 }
 
-// NotesFor gives the article's notes for the traits, and general cautions where it has none. Mothers always
-// get one or the other, since a medicine can harm the baby.
+// NotesFor gives the article's notes for the traits, and general cautions where it has none. Mothers and
+// teenagers always get one or the other, since an adult's medicine can harm them or the baby.
 func (a *Article) NotesFor(traits []string) (own, general []Note) {
 	own = slices.DeleteFunc(a.TraitNotes(), func(n Note) bool { return !slices.Contains(traits, TraitOf(n.Label).Code) })
 	for _, code := range traits {
 		t := TraitOf(code)
 		covered := a.Audience == t.Label || slices.ContainsFunc(own, func(n Note) bool { return n.Label == t.Label })
-		vulnerable := code == Pregnant || code == Breastfeeding
+		vulnerable := code == Pregnant || code == Breastfeeding || code == Teen
 		if !covered && t.Caution != "" && (vulnerable || len(own) == 0) {
 			general = append(general, Note{t.Label, t.Caution})
 		}
 	}
-	return own, general
+	return slices.CompactFunc(own, func(a, b Note) bool { return a.Text == b.Text }), general
 }
 
 // Cues is what a question says apart from its subject.
@@ -67,7 +68,7 @@ type Cues struct {
 	FollowUp bool // it refers to the previous answer
 }
 
-var cueWords = vocabulary("cues.txt")
+var cueWords, teenWords = vocabulary("cues.txt"), vocabulary("teen.txt")
 
 // ReadCues reads a question.
 func ReadCues(text string) (c Cues) {
@@ -87,6 +88,9 @@ func ReadCues(text string) (c Cues) {
 		case !m.Hypothetical && !slices.Contains(c.Traits, m.Concept):
 			c.Traits = append(c.Traits, m.Concept)
 		}
+	}
+	if len(concepts(teenWords(), clinical.FoldText(text))) > 0 {
+		c.Traits = append(c.Traits, Teen)
 	}
 	return c
 }

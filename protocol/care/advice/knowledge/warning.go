@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"xiangyi/protocol/clinical"
 )
@@ -14,6 +15,7 @@ type sign struct {
 	concepts []string // of its sites, signs and qualifiers
 	numbers  []string // such as a temperature
 	rest     []rune   // its other characters
+	needs    []string // words of signs.txt, one of which the question must have
 	days     float64  // that the complaint must have outlasted
 }
 
@@ -29,13 +31,28 @@ var (
 
 const highFeverWord = "发烧烫手"
 
+// partialSigns is signs.txt, by sign.key.
+var partialSigns = sync.OnceValue(func() map[string][]string {
+	out := map[string][]string{}
+	for _, row := range dataRows("signs.txt") {
+		for _, text := range strings.Fields(row[0]) {
+			out[readSign(canonical(text), nil).key()] = strings.Fields(canonical(row[1]))
+		}
+	}
+	return out
+})
+
+func (s sign) key() string { return string(s.rest) + strings.Join(s.concepts, "") }
+
 // readSigns splits warnings into signs, leaving out what they advise.
 func readSigns(a *Article, subject []string) (out []sign) {
 	for _, line := range Lines(a.Warnings) {
 		folded := highFever.ReplaceAllString(strings.ReplaceAll(line, " ", ""), highFeverWord)
 		for _, text := range signSeparators.Split(signAdvice.ReplaceAllString(canonical(folded), ""), -1) {
-			if s := readSign(text, subject); s.specific(subject) {
-				s.line = line
+			s := readSign(text, subject)
+			needs, partial := partialSigns()[s.key()]
+			if s.specific(subject) && (!partial || len(needs) > 0) {
+				s.line, s.needs = line, needs
 				out = append(out, s)
 			}
 		}
@@ -87,6 +104,9 @@ func allIn(concepts, subject []string) bool {
 // shows reports whether one clause of the complaint has all of a sign's concepts and nearly all of its other words.
 func (c *complaint) shows(s sign) bool {
 	if s.days >= 1 && duration(c.text) < s.days { // hours are seldom counted
+		return false
+	}
+	if len(s.needs) > 0 && !containsAny(c.text, s.needs) {
 		return false
 	}
 	spare := len(s.rest) / 4
