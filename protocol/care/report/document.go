@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
 )
 
 // Paper is a report as texts, and Column one column of its table.
@@ -146,4 +147,22 @@ func footerOf(copy *Print) string {
 		kind = "电子"
 	}
 	return fmt.Sprintf("%s 第 %d 份 · 站点 %s · %s", kind, copy.Copy, copy.Site, copy.Asked.In(care.Zone).Format("2006-01-02 15:04"))
+}
+
+// interpretations are the sections for a copy's signed interpretations. Specially protected ones are left out: the
+// printer reads as the system, whoever collects the paper.
+func interpretations(l *care.Look, p *Print) (out [][2]string, err error) {
+	unprotected := *l
+	unprotected.Reader = care.WithoutProtected(l)
+	all, err := addenda(&unprotected, p.Report, p.Version)
+	for _, source := range all {
+		for _, a := range source.Signed {
+			title := "医生的解读"
+			if a.Outdated {
+				title += "（针对这份报告的另一个版本，请再问医生）"
+			}
+			out = append(out, [2]string{title, a.Text + "\n" + a.Doctor + " 已电子签名 " + screen.Stamp(a.At)})
+		}
+	}
+	return out, err
 }

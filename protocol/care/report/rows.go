@@ -20,6 +20,7 @@ type Row struct {
 	Issued     time.Time
 	Out        int  // items that are not as they should be
 	Unassessed bool // some of it needs a doctor's reading
+	Written    bool // it has a conclusion in words, which is never called normal
 	Unread     bool
 	Marks      []screen.Mark
 	Receipt    screen.Receipt
@@ -61,7 +62,8 @@ func openRow(rd protocol.Reader, rec *protocol.Record, r *Report, sight Sight) (
 		return row, err
 	}
 	counted := tally(r.results())
-	row.Out, row.Unassessed = counted.Abnormal, counted.NotAssessed > 0 || r.Conclusion != ""
+	row.Out, row.Written = counted.Abnormal, r.Conclusion != ""
+	row.Unassessed = counted.NotAssessed > 0 || row.Written && highest(r.ownAlerts()) > AlertUnassessed
 	seen, err := care.Exists(rd, readRef(rec.Ref.ID, r.Version))
 	if err != nil {
 		return row, err

@@ -146,6 +146,12 @@ func paper() care.View {
 		}
 		l.Saw(p.Person, 1)
 		past, err := printablePast(l, &r)
-		return document(&person, &r, &p, past), err
+		if err != nil {
+			return Paper{}, err
+		}
+		out := document(&person, &r, &p, past)
+		signed, err := interpretations(l, &p)
+		out.Sections = append(out.Sections, signed...)
+		return out, err
 	})
 }

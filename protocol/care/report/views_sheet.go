@@ -35,6 +35,7 @@ type Sheet struct {
 
 	Tally       Tally
 	AllNormal   bool // every item is known to be in range, and the report says nothing beyond them
+	OnlyWritten bool // as AllNormal, but with a conclusion in which no serious finding is recognised
 	Outdated    bool // a newer version exists that the person may not see yet
 	Disputed    bool // more came under its number, which could not be filed
 	Urgent      bool // it holds a danger that no doctor has handled
@@ -117,8 +118,9 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 		}
 	}
 	s.Outdated, s.Urgent = sight == Renewing, level == AlertCritical && sight == Open
-	s.AllNormal = s.Items > 0 && s.Tally.Normal == s.Items && r.Status.issued() && !s.Outdated && !s.Disputed &&
-		level == 0 && len(r.ownAlerts()) == 0
+	inRange := s.Items > 0 && s.Tally.Normal == s.Items && r.Status.issued() && !s.Outdated && !s.Disputed
+	s.AllNormal = inRange && level == 0 && len(r.ownAlerts()) == 0
+	s.OnlyWritten = inRange && r.Conclusion != "" && max(level, highest(r.ownAlerts())) <= AlertUnassessed
 	if s.Gallery, err = gallery(l, s.ID, r); err != nil {
 		return err
 	}
