@@ -124,6 +124,8 @@ func TestFeedbackInABrowser(t *testing.T) {
 		b.Check("complaint", "拍好了", "Photo")
 		b.do("safety.complain")
 		b.Check("complained", "附有照片", "2030")
+		b.Check("confirmation", "5 个工作日内答复", "within 5 working days")
+		b.Await("!document.querySelector('form.complaint')")
 		f.Advance(time.Minute)
 	}
 	f.station.Restore()

@@ -52,6 +52,7 @@ func pages() []care.Page {
 	return []care.Page{
 		{Path: "/safety/mine", Channels: "kiosk", View: "safety.mine", Template: "safety/mine", Title: "投诉和建议", Live: matters,
 			Entry: &care.Entry{Icon: "message-circle", Label: "投诉和建议", Detail: "有不满意的地方，告诉我们", Order: 95}},
+		{Path: "/safety/sent", Channels: "kiosk", View: "safety.mine", Template: "safety/sent", Title: "投诉和建议"},
 		{Path: "/safety", Channels: office, View: "safety.list", Template: "safety/list", Title: "质量与安全", Live: matters,
 			Entry: &care.Entry{Group: care.MenuQuality, Icon: "triangle-alert", Label: "质量与安全", Order: 80}},
 		{Path: "/safety/matter/{matter}", Channels: office, View: "safety.matter", Template: "safety/one", Title: "质量与安全", Back: "/safety"},
