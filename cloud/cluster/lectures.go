@@ -45,7 +45,9 @@ func (n *Node) openLectures() error {
 	if n.Lectures.TV == "" {
 		return nil
 	}
-	handler, err := tv.New(tv.Config{Engine: n.engine, Videos: videos, Closed: n.offline, Now: n.Now, Log: n.Log})
+	handler, err := tv.New(tv.Config{
+		Engine: n.engine, Videos: videos, Closed: n.offline, Phone: n.Phone.Address, Now: n.Now, Log: n.Log,
+	})
 	if err != nil {
 		return fmt.Errorf("open TV channel: %w", err)
 	}

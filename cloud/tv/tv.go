@@ -41,6 +41,7 @@ type Config struct {
 	Closed func(context.Context) map[string]bool // the service items that are offline
 	Now    func() time.Time
 	Log    *slog.Logger
+	Phone  string // origin of the phone channel; empty: no QR code is shown
 }
 
 type server struct {
@@ -78,7 +79,8 @@ func New(c Config) (http.Handler, error) {
 	s.mux.HandleFunc("GET /static/tv/{file}", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeFileFS(w, r, files, "assets/"+r.PathValue("file"))
 	})
-	s.mux.Handle("GET /{$}", http.RedirectHandler(home, http.StatusFound))
+	s.mux.HandleFunc("GET /{$}", s.start)
+	s.route("GET /ask/{lecture}", lecture.Name, s.askCode)
 	s.mux.HandleFunc("GET "+screen.KeepAlivePath, func(w http.ResponseWriter, _ *http.Request) {
 		w.WriteHeader(http.StatusNoContent)
 	})
@@ -132,6 +134,9 @@ func (s *server) page(p care.Page) handler {
 				values.Set(name, r.PathValue(name))
 			}
 		}
+		if p.Path == home {
+			values.Set("station", station(r))
+		}
 		input, err := view.FromForm(values)
 		if err != nil {
 			return badInput()
@@ -156,7 +161,11 @@ func (s *server) page(p care.Page) handler {
 		}
 		deviceID(w, r)
 		articles := p.Path == home && !s.Closed(r.Context())[advice.Item]
-		s.send(w, http.StatusOK, framedPage{Chrome: c, Main: template.HTML(main.String()), Articles: articles}) // it is escaped
+		page := framedPage{Chrome: c, Main: template.HTML(main.String()), Articles: articles} // it is escaped
+		if p.View == "lecture.discussion" && s.Phone != "" {
+			page.Ask = r.PathValue("lecture")
+		}
+		s.send(w, http.StatusOK, page)
 		return nil
 	}
 }
@@ -174,7 +183,8 @@ func (s *server) message(w http.ResponseWriter, r *http.Request, status int, tex
 type framedPage struct {
 	screen.Chrome
 	Main     template.HTML
-	Articles bool // they are offered
+	Articles bool   // they are offered
+	Ask      string // the lecture whose QR code is shown
 	words    *screen.Words
 }
 

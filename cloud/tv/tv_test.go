@@ -14,6 +14,7 @@ import (
 
 	"xiangyi/cloud/lectures"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/advice"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/lecture"
@@ -37,7 +38,13 @@ func (c *channel) Open(segments []string) (io.ReaderAt, error) {
 }
 
 func newChannel(t *testing.T) *channel {
-	c := &channel{t: t, World: caretest.New(t, lecture.Service(nil), advice.Service(nil)), videos: map[string][]byte{}}
+	places := caretest.People()
+	for i := range places.Kinds {
+		if places.Kinds[i].Kind == care.KindOrganisation {
+			places.Kinds[i].Class = protocol.ClassPublic // as in the catalogue
+		}
+	}
+	c := &channel{t: t, World: caretest.New(t, places, lecture.Service(nil), advice.Service(nil)), videos: map[string][]byte{}}
 	samples, err := lectures.Samples(func(_ string, data []byte) (string, error) {
 		ref := seal.Sum(data).String()
 		c.videos[ref] = data
@@ -45,7 +52,7 @@ func newChannel(t *testing.T) *channel {
 	})
 	if err == nil {
 		c.County().Run(samples...)
-		c.Handler, err = New(Config{Engine: c.County().Engine, Videos: c, Now: c.Now,
+		c.Handler, err = New(Config{Engine: c.County().Engine, Videos: c, Now: c.Now, Phone: "https://phone.example",
 			Closed: func(context.Context) map[string]bool { return c.closed },
 			Log:    slog.New(slog.NewTextHandler(t.Output(), nil))})
 	}

@@ -64,10 +64,11 @@
   (opened[0] || forward || targets()[0]).focus();
   window.scrollTo(0, 0);
 
-  // A lecture that was opened from a list plays at once. Back leads from it, or from an article, to that list.
+  // A lecture that was opened from a list or suggestion plays at once. Back leads from it, or from an article, to that list.
   var LIST = /\/(lecture(\/category\/[^/]+|\?[^/]*)?|advice\/topic\/[^/]+)$/;
   var play = /** @type {HTMLElement} */ (document.querySelector('[data-play]'));
-  if (play && LIST.test(document.referrer)) play.click();
+  var suggested = document.referrer.indexOf('/lecture/watch/') > 0;
+  if (play && (suggested || LIST.test(document.referrer))) play.click();
   if (LIST.test(location.href)) sessionStorage.setItem('list', location.href);
   var list = (play || location.pathname.indexOf('/advice/article/') === 0) && sessionStorage.getItem('list');
   if (list) /** @type {HTMLAnchorElement} */ (document.getElementById('back')).href = list;

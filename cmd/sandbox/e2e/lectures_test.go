@@ -214,7 +214,7 @@ func (h *lectureHall) kioskOffline(t *testing.T) {
 	step("考考自己", "quiz")
 	step("十克", "answer", "正确答案：五克")
 	step("给讲座打分", "rating")
-	k.say(t, "2 分")
+	k.say(t, "1 分")
 	step("提问或留言", "write")
 	k.fill(t, "text", "酱油<b>算盐吗")
 	k.choose(t, "审核后给大家看")

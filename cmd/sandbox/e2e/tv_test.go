@@ -84,7 +84,7 @@ func (h *lectureHall) television(t *testing.T) {
 	check("answer", "答对了")
 	tv.remote(t, "⏎", "5 分")
 	check("rating")
-	tv.remote(t, "↓⏎", "看别的讲座")
+	tv.remote(t, "⏎", "看别的讲座")
 	tv.remote(t, "⏎", "减盐")
 	tv.remote(t, "↓↓←←←↓→", "English")
 	tv.remote(t, "⏎", "")

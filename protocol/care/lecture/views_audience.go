@@ -1,7 +1,9 @@
 package lecture
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"xiangyi/protocol/care"
@@ -27,6 +29,12 @@ func window[T any](all []T, size, page int, path string) (out paged[T]) {
 type homePage struct {
 	screen.Tiles
 	Lectures paged[card]
+	Station  care.Organisation
+}
+
+type homeInput struct {
+	Page    int     `json:"page"`
+	Station care.ID `json:"station"` // the organisation that a television's start address names
 }
 
 type card struct {
@@ -38,12 +46,17 @@ type card struct {
 const cardsPerPage = 4
 
 func homeView() care.View {
-	return care.Show(publicView("lecture.home"), func(l *care.Look, in pageInput) (out homePage, err error) {
+	return care.Show(publicView("lecture.home"), func(l *care.Look, in homeInput) (out homePage, err error) {
 		for _, c := range categories {
 			out.Items = append(out.Items, screen.Tile{Label: c.label, Icon: c.icon, Href: "/lecture/category/" + c.code})
 		}
 		if l.Actor.Terminal != care.ID(TV) {
 			return out, nil
+		}
+		if in.Station != "" {
+			if out.Station, err = care.ReadOrNone[care.Organisation](l, care.OrganisationRef(in.Station)); err != nil {
+				return out, err
+			}
 		}
 		all, err := care.All[Lecture](l, publishedQuery())
 		cards := make([]card, len(all))
@@ -131,6 +144,7 @@ func showLecture[Out any](v care.View, show func(*care.Look, lectureInput, lectu
 type watchPage struct {
 	lecturePage
 	Media string
+	Next  []card
 }
 
 func (p watchPage) Frame(c *screen.Chrome) {
@@ -138,9 +152,27 @@ func (p watchPage) Frame(c *screen.Chrome) {
 }
 
 func watchView() care.View {
-	return showLecture(publicView("lecture.watch"), func(_ *care.Look, _ lectureInput, p lecturePage) (watchPage, error) {
-		return watchPage{p, pathOf("media", p.ID)}, nil
+	return showLecture(publicView("lecture.watch"), func(l *care.Look, _ lectureInput, p lecturePage) (watchPage, error) {
+		next, err := p.next(l)
+		return watchPage{p, pathOf("media", p.ID), next}, err
 	})
+}
+
+const nextLectures = 2
+
+// next suggests lectures without knowing the viewer: those that follow in the category, and then the next category's.
+// Following the first suggestion leads through all of them.
+func (p lecturePage) next(l *care.Look) (out []card, err error) {
+	all, err := care.All[Lecture](l, publishedQuery())
+	slices.SortStableFunc(all, func(a, b care.Found[Lecture]) int {
+		return cmp.Compare(a.Value.Content.Category, b.Value.Content.Category)
+	})
+	at := slices.IndexFunc(all, func(f care.Found[Lecture]) bool { return f.Ref.ID == p.ID })
+	for i := range min(nextLectures, len(all)-1) {
+		f := &all[(at+1+i)%len(all)]
+		out = append(out, card{Title: f.Value.Content.Title, Href: pathOf("watch", f.Ref.ID)})
+	}
+	return out, err
 }
 
 type transcriptPage struct {
@@ -206,11 +238,11 @@ func rateView() care.View {
 		if in.Chose > 0 {
 			return out, nil
 		}
-		for i, label := range []string{"5 分 很有用", "4 分 有用", "3 分 一般", "2 分 用处不大", "1 分 没有用"} {
-			stars := strconv.Itoa(5 - i)
-			fields := hidden("choice", stars, "next", pathOf("rating", p.ID)+"?chose="+stars)
+		// The ends of the stored scale, whose mean is under 3 when most viewers found no use in the lecture.
+		for _, o := range []screen.Option{{Value: "5", Label: "5 分 很有用"}, {Value: "1", Label: "1 分 没有用"}} {
+			fields := hidden("choice", o.Value, "next", pathOf("rating", p.ID)+"?chose="+o.Value)
 			out.Choices = append(out.Choices,
-				screen.Button{Label: label, Icon: "star", Action: "/do/lecture.rate", Fields: append(fields, p.Fields()...)})
+				screen.Button{Label: o.Label, Action: "/do/lecture.rate", Fields: append(fields, p.Fields()...)})
 		}
 		return out, nil
 	})

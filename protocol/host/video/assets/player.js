@@ -73,7 +73,11 @@
     finished = true;
     report();
   });
-  video.addEventListener('ended', function () { if (television) find('#after-video a').focus(); });
+  video.addEventListener('ended', function () {
+    var next = find('#next-lectures'); // an editor's preview has none
+    if (next) next.hidden = false;
+    if (television) find('#after-video a').focus();
+  });
   toggle.addEventListener('click', function () { if (video.paused || video.ended || video.error) play(); else video.pause(); });
   [-10, 10].forEach(function (step) {
     find('[data-seek="' + step + '"]').addEventListener('click', function () {
