@@ -67,8 +67,7 @@ func TestTelephoneNextLecturesAndCodeInABrowser(t *testing.T) {
 		webtest.Await(t, tab, "document.querySelector('video').duration > 0")
 		webtest.Eval[bool](t, tab, "(v => (v.muted = true, v.currentTime = v.duration - 0.2, !v.play()))(document.querySelector('video'))")
 		check("end", "document.querySelectorAll('#next-lectures:not([hidden]) [href*=watch]:not([href$=salt])').length === 2")
-		webtest.Eval[bool](t, tab, "!document.querySelector('#next-lectures a').focus()")
-		if err := chromedp.Do(tab, chromedp.KeyEvent(kb.Enter)); err != nil {
+		if err := chromedp.Do(tab, chromedp.KeyEvent(kb.ArrowLeft+kb.Enter)); err != nil {
 			t.Fatal(err)
 		}
 		webtest.Await(t, tab, "!location.pathname.endsWith('salt') && !!document.querySelector('.playing')")

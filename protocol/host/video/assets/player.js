@@ -51,6 +51,8 @@
     find('[data-time]').textContent = Math.floor(seconds / 60) + ':' + ('0' + seconds % 60).slice(-2);
     find('[data-unavailable]').hidden = !video.error;
     video.hidden = !!video.error;
+    var next = find('#next-lectures'); // an editor's preview has none
+    if (next) next.hidden = !video.ended;
     find('#player').className = playing ? 'player playing' : 'player';
   }
 
@@ -73,11 +75,7 @@
     finished = true;
     report();
   });
-  video.addEventListener('ended', function () {
-    var next = find('#next-lectures'); // an editor's preview has none
-    if (next) next.hidden = false;
-    if (television) find('#after-video a').focus();
-  });
+  video.addEventListener('ended', function () { if (television) find('#after-video a').focus(); });
   toggle.addEventListener('click', function () { if (video.paused || video.ended || video.error) play(); else video.pause(); });
   [-10, 10].forEach(function (step) {
     find('[data-seek="' + step + '"]').addEventListener('click', function () {
