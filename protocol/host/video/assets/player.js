@@ -51,6 +51,8 @@
     find('[data-time]').textContent = Math.floor(seconds / 60) + ':' + ('0' + seconds % 60).slice(-2);
     find('[data-unavailable]').hidden = !video.error;
     video.hidden = !!video.error;
+    var next = find('#next-lectures'); // an editor's preview has none
+    if (next) next.hidden = !video.ended;
     find('#player').className = playing ? 'player playing' : 'player';
   }
 
