@@ -3,6 +3,7 @@ package order
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -48,7 +49,11 @@ func signedLines(v protocol.Value) ([]care.Line, error) {
 	for _, item := range a.Items {
 		out = append(out, care.Line{Label: "包含项目", Value: item})
 	}
-	return append(out, a.answerLines()...), err
+	for _, line := range a.answerLines() {
+		line.Value, _, _ = strings.Cut(line.Value, "||") // signed values are not translated, so they need no context
+		out = append(out, line)
+	}
+	return out, err
 }
 
 func wrongStatus() error {
