@@ -28,7 +28,9 @@ func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) e
 			return err
 		}
 		if ward.count > 0 {
-			l.Saw(ward.Actor.For, int(ward.count))
+			order := protocol.Order{Actor: ward.Actor, Action: v.Name, Purpose: v.Purpose, Lane: protocol.Administrative}
+			order.Actor.Under = ""
+			l.wards = append(l.wards, *ward.audited(order))
 		}
 	}
 	return nil

@@ -74,6 +74,7 @@ type Look struct {
 	approval ID          // of so many (Bulk)
 
 	download *File
+	wards    []protocol.Order // audit entries for what ForWards read
 }
 
 // Download has the view answer with a file instead of its page. The audit records that under the view's name with

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
@@ -115,6 +116,7 @@ func TestAWardsNoticesReachARelativeWithinTheirAuthority(t *testing.T) {
 		r.Settle()
 		own := switched
 		own.For = ""
+		before := r.county.Last()
 		rows := caretest.Show[appointment.Notices](r.county, own, "appointment.notices", form{}).List.Items
 		ready := slices.ContainsFunc(rows, func(n appointment.NoticeRow) bool { return n.WardName != "" && strings.Contains(n.Text, "药") })
 		if ready != listed {
@@ -122,6 +124,10 @@ func TestAWardsNoticesReachARelativeWithinTheirAuthority(t *testing.T) {
 		}
 		if !listed {
 			continue
+		}
+		audited, err := r.county.Next(t.Context(), before, 10, protocol.AllValues)
+		if err != nil || len(audited) == 0 || audited[0].Change.Subject != patient.ID {
+			t.Errorf("%s: the audit does not name the ward: %v", errand, err)
 		}
 		if same := caretest.Show[appointment.Notices](r.county, switched, "appointment.notices", form{}); len(same.List.Items) != len(rows) {
 			t.Errorf("%s: %d notices, but %d after switching", errand, len(rows), len(same.List.Items))
