@@ -53,7 +53,7 @@ type Desk struct {
 func Open(c Config) (*Desk, error) {
 	own := c.TLS.Clone() // any certificate may come: which key it is decides
 	own.ClientAuth, own.NextProtos, own.MinVersion = tls.RequireAnyClientCert, []string{"http/1.1"}, tls.VersionTLS12
-	own.VerifyPeerCertificate, own.VerifyConnection = nil, nil
+	own.VerifyPeerCertificate, own.VerifyConnection, own.ClientCAs = nil, nil, nil // a named CA makes clients withhold theirs
 	l, err := tls.Listen("tcp", c.Listen, own)
 	if err != nil {
 		return nil, fmt.Errorf("regulator: %w", err)

@@ -81,7 +81,9 @@ func TestARegulatorFetchesWhatItWasLetAndNoResident(t *testing.T) {
 	stranger, _, _ := identity(t)
 	own, _, _ := identity(t)
 	c := province(t, certificate)
-	d, err := regulator.Open(regulator.Config{Listen: "127.0.0.1:0", TLS: &tls.Config{Certificates: []tls.Certificate{own}}, Engine: c.Engine, Log: slog.New(slog.DiscardHandler), Who: func(b enrol.Box) string {
+	node := &tls.Config{Certificates: []tls.Certificate{own}, ClientCAs: x509.NewCertPool()}
+	node.ClientCAs.AddCert(&x509.Certificate{RawSubject: []byte("the county's CA, which issues no subscriber's certificate")})
+	d, err := regulator.Open(regulator.Config{Listen: "127.0.0.1:0", TLS: node, Engine: c.Engine, Log: slog.New(slog.DiscardHandler), Who: func(b enrol.Box) string {
 		if b == box {
 			return "province"
 		}

@@ -98,7 +98,7 @@ func (c *Config) options(d *door) (*server.Options, error) {
 	secured := c.TLS
 	if secured != nil {
 		secured = secured.Clone()
-		secured.ClientAuth = tls.RequestClientCert // which are let in is the door's to say
+		secured.ClientAuth, secured.ClientCAs = tls.RequestClientCert, nil // of any issuer: door.Check goes by the key
 	}
 	opts := &server.Options{ServerName: "outlet-" + c.Node, Host: host, Port: port, NoSigs: true, NoLog: true, TLSConfig: secured, TLSTimeout: 10,
 		MaxPayload: mostBytes * 2, MaxConn: 1000, JetStream: true, StoreDir: c.Dir, JetStreamMaxMemory: 2 * room, JetStreamMaxStore: 1 << 20, CustomClientAuthentication: d}

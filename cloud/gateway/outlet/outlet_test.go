@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -58,9 +59,11 @@ func newTown(t *testing.T, nodes int) *town {
 		routes = append(routes, gatewaytest.Free(w))
 	}
 	own := gatewaytest.NewRoot(w).Own
+	node := &tls.Config{Certificates: []tls.Certificate{own}, ClientCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS13}
+	node.ClientCAs.AddCert(&x509.Certificate{RawSubject: []byte("the county's CA, which issues no subscriber's certificate")})
 	for i := range nodes {
 		o, err := Open(Config{Node: fmt.Sprint("n", i+1), Dir: t.TempDir(), Listen: gatewaytest.Free(w), Routes: routes[i], Peers: slices.Delete(slices.Clone(routes), i, i+1),
-			TLS: &tls.Config{Certificates: []tls.Certificate{own}, MinVersion: tls.VersionTLS13}, Admit: w, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
+			TLS: node, Admit: w, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
 		w.must(err)
 		t.Cleanup(o.Close)
 		w.outlets = append(w.outlets, o)
