@@ -334,7 +334,7 @@ func TestFilesAndFunctionsStayShort(t *testing.T) {
 	}
 }
 
-var topLevel = []string{".ci", ".gitignore", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "Makefile", "README.md",
+var topLevel = []string{".ci", ".github", ".gitignore", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "Makefile", "README.md",
 	"README.zh-CN.md", "SECURITY.md", "cloud", "cmd", "deploy", "devices", "docs", "edge", "go.mod", "go.sum", "protocol",
 	"replication"}
 
