@@ -70,7 +70,8 @@ func TestNoFileStaysOnTheKiosk(t *testing.T) {
 		site.Cut()
 	}
 	shows("/privacy/file/p-other", "not-yours")
-	shows("/report", "/do/identity.hand-over")
+	shows("/identity/me/mobile", "/do/identity.hand-over")
+	shows("/identity/me/phone", "/do/identity.hand-over")
 
 	token := strings.Repeat("ab", 16)
 	site.Do(who, identity.HandOver, identity.HandoverRequest{Path: "/report", Seed: token})

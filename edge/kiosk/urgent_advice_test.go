@@ -16,6 +16,7 @@ import (
 func TestCriticalReadingsAdviceOutlastsTheTurnWithoutPersonalData(t *testing.T) {
 	browser := webtest.Browser(t, 800, 600)
 	f := newSpeechFixture(t)
+	f.seedStation()
 	f.seedConsultation()
 	card := identity.Card{Name: "王样例", Number: "990101195003071028"}
 	signIn, err := identity.ByCard(t.Context(), f.site.Engine, terminal, card)
@@ -54,7 +55,7 @@ func TestCriticalReadingsAdviceOutlastsTheTurnWithoutPersonalData(t *testing.T) 
 				s.cards <- identity.Card{}
 				s.until(`location.pathname === '/first-aid' && !$('idle-timer')`)
 				html := webtest.Eval[string](s, s.tab, `document.documentElement.outerHTML`)
-				for _, want := range []string{"请马上找医生，找不到就打 120", step} {
+				for _, want := range []string{"请马上找医生，找不到就打 120", step, "还没有人应答", stationPhone} {
 					if !strings.Contains(html, want) {
 						s.Errorf("the page lacks %q", want)
 					}
@@ -82,4 +83,28 @@ func TestCriticalReadingsAdviceOutlastsTheTurnWithoutPersonalData(t *testing.T) 
 			liftCardAndSee("身边要有人陪着")
 		})
 	}
+}
+
+const stationPhone = "0000-5550301"
+
+func (f *speechFixture) seedStation() {
+	f.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Type: "village", Site: "v01", Phone: stationPhone})
+}
+
+func TestSeeADoctorTodayOutlastsTheTurn(t *testing.T) {
+	f := newSpeechFixture(t)
+	f.seedStation()
+	f.seedConsultation()
+	s := newTouchScreen(t, f.kiosk.Config, webtest.Browser(t, speechPanel.WidthPx, 1920), speechPanel)
+	s.open("/triage/describe")
+	webtest.Follow(s, s.tab, `document.querySelector('textarea').value = '我被狗咬了'; document.querySelector('main .primary').click()`)
+	const answer = `(document.querySelector('[data-answer=no] button') ?? document.querySelector('main form button'))`
+	for i := 0; i < 10 && !webtest.Eval[bool](s, s.tab, `!!document.querySelector('#places')`); i++ {
+		webtest.Follow(s, s.tab, answer+".click()")
+	}
+	s.until(`$('#places')`)
+	webtest.Follow(s, s.tab, `document.querySelector('idle-timer').leave()`)
+	s.until(`location.pathname === '/first-aid' && $('h1').innerText === '请今天就看医生'`)
+	s.until(`$('main').innerText.includes('` + stationPhone + `') && !$('html').outerHTML.includes('咬')`)
+	s.inspect("today")
 }

@@ -42,6 +42,7 @@ type Relation struct {
 	Errands  []Errand      `json:"errands,omitempty"` // for a grown person; none: a child's guardian
 	Until    time.Time     `json:"until,omitzero"`
 	Known    string        `json:"known,omitempty"`  // masked number by which a grown person named them
+	Named    string        `json:"named,omitempty"`  // what the ward calls them: typed, or the masked name on an invitation
 	Called   string        `json:"called,omitempty"` // masked name of the ward, for where their record is not
 	Rest     protocol.Rest `json:",unknown"`
 }

@@ -20,10 +20,15 @@ type Organisation struct {
 	Township ID            `json:"township,omitempty"` // of a village: the health centre that is responsible for it
 	Address  string        `json:"address,omitempty"`
 	Phone    string        `json:"phone,omitempty"`
+	Hours    string        `json:"hours,omitempty"`    // opening hours, as staff wrote them
+	Queue    string        `json:"queue,omitempty"`    // QueueAlways, or else only a team gives numbers
 	Visits   []VisitPrice  `json:"visits,omitempty"`   // what a visit costs here
 	Handover string        `json:"handover,omitempty"` // of a township's pharmacy to its node; empty: none is open
 	Rest     protocol.Rest `json:",unknown"`
 }
+
+// QueueAlways is the Organisation.Queue of a station that gives queue numbers even if its doctor works alone.
+const QueueAlways = "always"
 
 // IsTownship reports whether it is a township health centre (乡镇卫生院).
 func (o *Organisation) IsTownship() bool { return o.Type == "township" }

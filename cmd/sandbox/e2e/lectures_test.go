@@ -195,6 +195,7 @@ func (h *lectureHall) kioskOffline(t *testing.T) {
 		h.judge(t, k, name)
 	}
 	h.signIn(t, granny)
+	k.say(t, "更多服务")
 	step("健康讲堂", "home")
 	step("为您推荐", "recommended", "少吃盐，稳血压", "门诊病历里有“高血压”")
 	k.say(t, "不要按我的记录推荐")
@@ -247,7 +248,7 @@ func (h *lectureHall) moderate(t *testing.T) {
 
 func (h *lectureHall) phone(t *testing.T) {
 	p := h.newPhone(t)
-	for _, button := range []string{"健康讲堂", "生活习惯", "减盐<第二课>"} {
+	for _, button := range []string{"更多服务", "健康讲堂", "生活习惯", "减盐<第二课>"} {
 		p.say(t, button)
 	}
 	p.click(t, p.aim(t, worded("播放")), 1)

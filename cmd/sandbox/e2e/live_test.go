@@ -48,6 +48,7 @@ func TestOpenPagesUpdate(t *testing.T) {
 	w.signIn(t, granny)
 	w.kiosk.open(t, "/prescription/places/"+id)
 	w.kiosk.say(t, w.a.Title)
+	w.kiosk.open(t, "/identity/me/mobile")
 	w.kiosk.say(t, "转到手机上办")
 	w.scan(t, phone, granny)
 	w.signIn(t, granny)

@@ -33,9 +33,10 @@ func phones(t *testing.T, w *world) {
 	t.Run("sign in, book and cancel", func(t *testing.T) { phoneBooking(t, w) })
 	t.Run("a relative", func(t *testing.T) {
 		w.signIn(t, mother)
-		w.kiosk.open(t, "/identity/wards")
+		w.kiosk.open(t, "/identity/me/mobile")
 		w.kiosk.say(t, "转到手机上办")
 		w.scan(t, p, mother)
+		p.open(t, "/identity/wards")
 		p.say(t, w.cards[granny].Name)
 		p.press(t, leading("/report"))
 		p.says(t, "血常规（复查）")

@@ -41,7 +41,7 @@ func (w *world) arrives(t *testing.T, who int, byHand bool) {
 	k.open(t, "/")
 	k.says(t, "请把身份证放在读卡器上")
 	k.find(t, "更多服务")
-	k.say(t, "资料和隐私")
+	k.find(t, "资料和隐私")
 	k.say(t, "我的资料")
 	k.at(t, "/identity/signin?back=%2Fidentity%2Fme")
 	k.says(t, "刷身份证", "请村医帮忙")

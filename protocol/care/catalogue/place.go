@@ -147,6 +147,8 @@ type OrganisationInput struct {
 	Phone   string        `json:"phone,omitzero"`
 
 	Township care.ID `json:"township,omitzero"` // of a village; empty keeps the present one, and "-" removes it
+	Hours    string  `json:"hours,omitzero"`    // empty keeps the present ones, as in an import, and "-" removes them
+	Queue    string  `json:"queue,omitzero"`    // care.QueueAlways or queueForTeam; empty keeps the present setting
 }
 
 func (in OrganisationInput) site() protocol.Site {
@@ -206,6 +208,9 @@ func setOrganisation() care.Action {
 			}
 		}
 		if err := in.setTownship(d, &o); err != nil {
+			return err
+		}
+		if err := in.setReception(&o); err != nil {
 			return err
 		}
 		o.Name, o.Type, o.Site = strings.TrimSpace(in.Name), in.Type, in.Site

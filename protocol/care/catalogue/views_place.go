@@ -208,7 +208,8 @@ func organisationPage() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
-		f, err := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township}.form(l, "/catalogue/places")
+		stored := OrganisationInput{in.ID, o.Name, o.Type, o.Code, o.Site, o.Address, o.Phone, o.Township, o.Hours, o.Queue}
+		f, err := stored.form(l, "/catalogue/places")
 		f.Hidden = append(f.Hidden, screen.Hidden{Name: "id", Value: string(in.ID)})
 		page := FormPage{Title: o.Name, Form: f}
 		if o.IsTownship() && o.Site != "" {
@@ -229,6 +230,8 @@ func (in OrganisationInput) form(r protocol.Reader, next string) (Form, error) {
 			{Name: "code", Label: "统一社会信用代码", Hint: "对接区域平台必须填写，否则本机构和人员不能上传", Value: in.Code, Optional: true, Width: 20, MaxLength: 20},
 			{Name: "address", Label: "地址", Value: in.Address, Optional: true, MaxLength: 60},
 			{Name: "phone", Label: "电话", Value: in.Phone, Optional: true, Width: 20, MaxLength: 20},
+			{Name: "hours", Label: "开诊时间", Hint: "向居民显示。留空不改，填 - 清除", Value: in.Hours, Optional: true, MaxLength: maxHours},
+			{Name: "queue", Label: "候诊取号", Type: "select", Value: cmp.Or(in.Queue, queueForTeam), Options: queueOptions},
 		},
 		Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
 	}, err

@@ -34,7 +34,8 @@ func TestPhonesFirstScreenHoldsTheMainServices(t *testing.T) {
 			for _, elder := range []bool{false, true} {
 				t.Run(fmt.Sprint(name, "-", lang, "-", elder), func(t *testing.T) {
 					d := pagetest.On(care.Phone, lang)
-					d.Width, d.Height, d.Elder = 390, 844, elder
+					d.Equipped = true
+					d.Width, d.Height, d.Elder = 390, 750, elder
 					sites := r.sites()
 					sites.Names = []string{"曾内科", "示范县人民医院", "青石村卫生站", "氨氯地平片", "二甲双胍片"}
 					b := sites.Serve(t, browser, d, who)
@@ -42,13 +43,14 @@ func TestPhonesFirstScreenHoldsTheMainServices(t *testing.T) {
 					if !b.Has(".home > .waiting:first-child .todo") || name == "relative" && !b.Has(".home .family button") {
 						t.Errorf("what is waiting does not come first: %s", b.Text())
 					}
-					const otherErrands = `/替家人办别的事|Do something else/.test(document.querySelector('form.family').innerText)`
-					if name == "relative" && !webtest.Eval[bool](t, b.Tab, otherErrands) {
-						t.Errorf("a relative with many to-dos has no button for other errands: %s", b.Text())
+					if height := webtest.Eval[int](t, b.Tab, "document.documentElement.scrollHeight"); height > d.Height*3/2 {
+						t.Errorf("the page is %d px long, more than one and a half screens", height)
 					}
 					if over := webtest.Eval[float64](t, b.Tab, belowTheFold); over > 0 {
 						t.Errorf("the six main services end %.0f px below the first screen", over)
 					}
+					b.Press(`[href="/?group=more"]`)
+					b.Check("more", "我的处方", "")
 				})
 			}
 		}

@@ -114,7 +114,8 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 			b.Open("/consult/renew/d2")
 			b.tap("还有别的药", "describe", "把情况写给医生")
 			// This path skips the step about how the patient feels, which has the same warning and notice.
-			b.Await("['大出血', '加密保存'].every((text) => document.querySelector('main').innerText.includes(text))")
+			b.Await("document.querySelector('main').innerText.includes('大出血')")
+			b.Await("[...document.querySelectorAll('.why')].some((e) => e.parentElement.checkVisibility())")
 			webtest.Eval[bool](t, b.Tab, "!!setTimeout(() => history.back())")
 			b.Await("document.querySelector('h1').innerText === '要续哪些药？'")
 			for page, path := range map[string]string{

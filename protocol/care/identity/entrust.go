@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -80,6 +81,10 @@ func entrust() care.Action {
 		if err != nil {
 			return err
 		}
+		named := strings.TrimSpace(in.Named)
+		if utf8.RuneCountInString(named) > maxNamed {
+			return protocol.Refuse("named-long", "称呼最多 %d 个字", maxNamed).OnField("named")
+		}
 		helper, _, err := care.RecordOfDocument(d, care.Document{Number: n.String()})
 		if err != nil {
 			return err
@@ -92,17 +97,20 @@ func entrust() care.Action {
 				return err
 			}
 		}
-		if err := in.grant(d, helper, mask.IDNumber(n.String())); err != nil {
+		if err := in.grant(d, helper, mask.IDNumber(n.String()), named); err != nil {
 			return err
 		}
 		return in.registerProxy(d)
 	})
 }
 
-const adultAge = 18
+const (
+	adultAge = 18
+	maxNamed = 20 // characters of Relation.Named
+)
 
 // grant writes the relation, in place of an earlier one between the two, and tells the resident.
-func (in Entrusting) grant(d *care.Deed, helper care.ID, known string) error {
+func (in Entrusting) grant(d *care.Deed, helper care.ID, known, named string) error {
 	p, err := adult(d, in.Person)
 	if err != nil {
 		return err
@@ -115,7 +123,7 @@ func (in Entrusting) grant(d *care.Deed, helper care.ID, known string) error {
 		return protocol.Refuse("helper-self", "这是本人的身份证号，请填写代办人的").OnField("number")
 	}
 	rel := care.Relation{Guardian: helper, Ward: in.Person, Relation: in.Relation, Basis: "self",
-		Known: known, Errands: in.granted(), Until: in.until(d.Now())}
+		Known: known, Named: named, Errands: in.granted(), Until: in.until(d.Now())}
 	if err := in.heard(d, &rel); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package identity
 
 import (
 	"net/url"
+	"strings"
 	"testing"
 	"time"
 
@@ -184,5 +185,17 @@ func TestAtTheKioskOneQuestionFollowsAnother(t *testing.T) {
 	}
 	if len(asked) != 4 || in["errands"] != allErrands.Code {
 		t.Errorf("asked were %q, answered %v", asked, in)
+	}
+}
+
+func TestAHelperEnteredByNumberHasTheNameThatWasTyped(t *testing.T) {
+	_, v01, _ := countyWith(t)
+	mother := byCard(t, v01, SampleCards()[0])
+	in := entrustInput{Entrusting: asked(mother, SampleCards()[3]), Named: strings.Repeat("名", maxNamed+1)}
+	v01.Refused("named-long", mother.Actor, "identity.entrust", in)
+	in.Named = "二妹"
+	v01.Do(mother.Actor, "identity.entrust", in)
+	if got := caretest.Show[Helpers](v01, mother.Actor, "identity.helpers", nil).Rows[0].Facts.Rows[0]; got.Value != in.Named {
+		t.Errorf("the helper is named %+v", got)
 	}
 }

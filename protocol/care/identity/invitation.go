@@ -209,7 +209,7 @@ func decideInvitation() care.Action {
 			if err := needFreshSignIn(d, d.Actor, v.Person, invitationPath+string(in.Invitation)); err != nil {
 				return err
 			}
-			if err := v.terms().grant(d, v.Relative, v.Known); err != nil {
+			if err := v.terms().grant(d, v.Relative, v.Known, mask.Call(v.Name)); err != nil {
 				return err
 			}
 		}

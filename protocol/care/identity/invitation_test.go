@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/mask"
 )
 
 func invitationOf(mother Session, digit string) (inviteInput, invitationToken) {
@@ -61,6 +62,9 @@ func TestInvitationGrantsOnlyAfterConfirmation(t *testing.T) {
 	acting, err := ActFor(t.Context(), county.Engine, daughter, mother.Actor.ID)
 	if err != nil || len(acting.Errands) != 2 {
 		t.Fatalf("consultations come with results: %+v, %v", acting, err)
+	}
+	if got := caretest.Show[Helpers](v01, mother.Actor, "identity.helpers", nil).Rows[0].Facts.Rows[0]; got.Value != mask.Call(SampleCards()[3].Name) {
+		t.Errorf("a helper from another village is named %+v", got)
 	}
 	if hers, theirs := noticeCount(county, mother.Actor.ID), noticeCount(county, daughter.ID); hers != 1 || theirs != 1 {
 		t.Errorf("the mother has %d notices and the daughter %d, want one each", hers, theirs)

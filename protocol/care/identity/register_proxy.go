@@ -11,6 +11,7 @@ type entrustInput struct {
 	Entrusting
 	Name  string `json:"name,omitzero"`
 	Phone string `json:"phone,omitzero"`
+	Named string `json:"named,omitzero"` // the resident's own word for the proxy, compared with no record
 }
 
 // registerProxy gives a proxy who has no record one, at the resident's station. An existing record is only compared:

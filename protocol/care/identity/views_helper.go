@@ -83,7 +83,10 @@ func helperForm() care.View {
 		out.title = "代办人的身份证号是多少？"
 		out.Form = Form{Action: "/do/identity.entrust",
 			Hidden: []screen.Hidden{{Name: "person", Value: string(care.Self(l.Actor))}, {Name: "relation", Value: in.Relation}, {Name: "lasts", Value: in.Lasts}, {Name: "next", Value: "/identity/me/helpers"}},
-			Fields: []screen.Field{{Name: "number", Label: "代办人的身份证号", Numpad: true, EndsInX: true, Width: 20, MaxLength: 18}},
+			Fields: []screen.Field{
+				{Name: "number", Label: "代办人的身份证号", Numpad: true, EndsInX: true, Width: 20, MaxLength: 18},
+				{Name: "named", Label: "怎么称呼", Optional: true, Width: 12, MaxLength: maxNamed},
+			},
 			Submit: screen.Button{Label: "登记代办人", Look: screen.Primary, Icon: "check"}}
 		for _, e := range strings.Split(in.Errands, ",") {
 			out.Hidden = append(out.Hidden, screen.Hidden{Name: "errands", Value: e})

@@ -46,6 +46,9 @@ func helpers() care.View {
 			r := &all[i]
 			row := HelperRow{Facts: screen.Summary{Title: kinWord(r), Rows: []screen.SummaryRow{
 				{Key: "身份证", Value: orNone(r.Known)}, {Key: "可以代办的事", Value: orWhole(errandWord(r))}, {Key: "到哪一天", Value: lastDay(r)}}}}
+			if r.Named != "" {
+				row.Facts.Rows = slices.Insert(row.Facts.Rows, 0, screen.SummaryRow{Key: "怎么称呼", Value: r.Named, Recorded: true})
+			}
 			if r.Verified != "" { // otherwise typing a stranger's ID number would reveal their name
 				helper, err := care.ReadOrNone[care.Person](l, care.ResidentRef(r.Guardian))
 				if err != nil {

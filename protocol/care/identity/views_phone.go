@@ -100,6 +100,7 @@ type StationContact struct {
 	Phone         string // digits
 	Number        string // Phone as it is written
 	Doctors       string // who covers the station today
+	Hours         string
 }
 
 func stationContact() care.View {
@@ -120,6 +121,13 @@ func stationContact() care.View {
 		for _, id := range doctors {
 			names = append(names, care.StaffLabel(l, id))
 		}
-		return StationContact{station.Name, station.Address, digits(station.Phone), station.Phone, strings.Join(names, " · ")}, err
+		return StationContact{
+			Name:    station.Name,
+			Address: station.Address,
+			Phone:   digits(station.Phone),
+			Number:  station.Phone,
+			Doctors: strings.Join(names, " · "),
+			Hours:   station.Hours,
+		}, err
 	})
 }

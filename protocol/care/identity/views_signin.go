@@ -185,6 +185,7 @@ type Calling struct {
 	Next     screen.Next
 	InDanger screen.Next // in place of Next while the caller has an open alarm
 	Phone    string      // the station's
+	Hours    string
 }
 
 func calling() care.View {
@@ -209,7 +210,7 @@ func calling() care.View {
 		if err != nil {
 			return out, err
 		}
-		out.Phone = station.Phone
+		out.Phone, out.Hours = station.Phone, station.Hours
 		if !l.Actor.Terminal.Valid() {
 			return out, nil
 		}

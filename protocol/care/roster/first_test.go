@@ -28,7 +28,7 @@ func TestKioskMenuStartsWithTheMainFunctionsAndReachesEveryEntry(t *testing.T) {
 	services := roster.Services()
 	first := []string{
 		"/consult/renewal", "/consult", "/appointment", "/exam", "/report", "/triage",
-		"/payment", "/order", "/checkup", "/advice", "/lecture", "/?group=more",
+		"/order", "/advice", "/?group=more",
 	}
 	for _, elder := range []bool{false, true} {
 		kiosk := kioskHost(t, services, elder)
@@ -39,6 +39,25 @@ func TestKioskMenuStartsWithTheMainFunctionsAndReachesEveryEntry(t *testing.T) {
 		for _, path := range kioskEntries(services) {
 			if !slices.Contains(reached, path) {
 				t.Errorf("elder mode %t: no tile leads to %s", elder, path)
+			}
+		}
+	}
+}
+
+// An entry with a service item is a function of the standard, and its label is the standard's name.
+func TestEveryFunctionIsNamedOnTheHomePageOrOneTapFromIt(t *testing.T) {
+	services := roster.Services()
+	for _, elder := range []bool{false, true} {
+		kiosk, pages := kioskHost(t, services, elder), httptest.NewRecorder()
+		for _, address := range []string{"/", "/?group=more"} {
+			kiosk.ServeHTTP(pages, httptest.NewRequest(http.MethodGet, address, nil))
+		}
+		for _, s := range services {
+			for _, p := range s.Pages {
+				function := p.Entry != nil && p.Entry.Item != "" && p.Channels.Has(care.Kiosk)
+				if function && !strings.Contains(pages.Body.String(), ">"+p.Entry.Label+"<") {
+					t.Errorf("elder mode %t: no tile is named %s", elder, p.Entry.Label)
+				}
 			}
 		}
 	}

@@ -48,7 +48,8 @@ func FirstAidFor(flag string) (aid FirstAid, known bool) {
 // Address is what a caller reads out to the dispatcher. The zero value is unknown.
 type Address struct {
 	Name, Street string
-	Home         bool // it is where the resident lives, who may be elsewhere
+	Home         bool   // it is where the resident lives, who may be elsewhere
+	Phone        string // of a kiosk's station
 }
 
 type emergency struct {

@@ -25,3 +25,9 @@ func (s *Set) available(html string) string {
 		return element
 	})
 }
+
+// typingOrPaying matches a text field, or the ways to pay.
+var typingOrPaying = regexp.MustCompile(`<textarea|<input [^>]*type="(text|search|tel)"|class="methods[" ]`)
+
+// TypesOrPays reports whether the rendered body asks for what is easier on a phone than at a kiosk.
+func (p Page) TypesOrPays() bool { return typingOrPaying.MatchString(string(p.main)) }

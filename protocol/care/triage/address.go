@@ -24,7 +24,7 @@ func address(l *care.Look, _ struct{}) (screen.Address, error) {
 		if len(places) == 0 || places[0].Site != l.Site() {
 			return screen.Address{}, nil
 		}
-		return screen.Address{Name: places[0].Name, Street: places[0].Address}, nil
+		return screen.Address{Name: places[0].Name, Street: places[0].Address, Phone: places[0].Phone}, nil
 	}
 	if l.Actor.Role != care.Resident {
 		return screen.Address{}, nil

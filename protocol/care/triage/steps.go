@@ -23,6 +23,9 @@ type Step struct {
 	Route, Notes []string
 }
 
+// Row is the step for ui/todo-summary. It has no Place, since Route begins with it.
+func (s Step) Row() care.Pending { return care.Pending{CareStep: s.CareStep} }
+
 // withGuidance adds the route and the preparation notes.
 func withGuidance(r protocol.Reader, step care.CareStep) (Step, error) {
 	out, route := Step{CareStep: step}, Route{}
@@ -40,9 +43,6 @@ func withGuidance(r protocol.Reader, step care.CareStep) (Step, error) {
 		}
 		if step.Stage != care.StageClinic {
 			clinic.Route = ""
-		}
-		if route.Route+clinic.Route == "" {
-			route.Route = "到了请问工作人员"
 		}
 		out.Route = nonEmpty(org.Name, route.Route, clinic.Route)
 	}

@@ -42,7 +42,7 @@ func (h *Host) alarmsFor(r *http.Request, who Session) func() screen.Alarms {
 		case screen.Channel(h.Channel).Staff():
 			out = h.staffAlarms(items, who.Actor.ID, !clinician || who.First.Page != "")
 		default:
-			out.Own = h.ownAlarm(r, items, who)
+			out.Own = h.ownAlarm(r, items, h.caller(who))
 		}
 		out.Unknown = failed
 		return out

@@ -15,6 +15,27 @@ type shownFirstAid struct {
 	Steps []string
 	lang  screen.Lang
 	mode  screen.Mode
+	turn  Session // whose alarms the status follows
+}
+
+// Today reports whether the advice is only to see a doctor today.
+func (a *shownFirstAid) Today() bool { return a.Flag == "today" }
+
+// keepAdvice lets first aid win on a page that also says to see a doctor today.
+func (h *Host) keepAdvice(aid *shownFirstAid) {
+	if aid.Today() {
+		h.firstAid.CompareAndSwap(nil, aid)
+		return
+	}
+	h.firstAid.Store(aid)
+}
+
+// caller is whose call a viewer follows: that of the ended turn while its advice stays. A status names no patient.
+func (h *Host) caller(viewer Session) Session {
+	if aid := h.firstAid.Load(); aid != nil && viewer.IsVisitor() {
+		return aid.turn
+	}
+	return viewer
 }
 
 // AfterTurn is where the screen goes when a turn ends by itself: to the first aid if it shows some, or else to exit.
@@ -33,8 +54,10 @@ func (h *Host) firstAidPage(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.Answer(w, r, http.StatusOK, "web/first-aid", aid, func(c *screen.Chrome) {
-		c.Title, c.IdleLogout = "急症提示", false
-		c.Alarms, c.FirstAidShown = nil, nil // the alarm's progress belongs to the session
+		c.Title, c.IdleLogout, c.FirstAidShown = "急症提示", false, nil
+		if aid.Today() {
+			c.Title = "请今天就看医生"
+		}
 		if !hasLook(r) {
 			c.Lang, c.Mode = aid.lang, aid.mode
 		}

@@ -51,7 +51,7 @@ type Home struct {
 	Tiles screen.Tiles
 	Who   string
 
-	Sections   []screen.Tiles // on a phone, which scrolls: the groups, each under its label
+	Sections   []screen.Tiles // on a phone, which scrolls: the groups of 更多服务, each under its label
 	AskForCard bool
 	Shortcut   *screen.Button
 
@@ -75,12 +75,9 @@ func (h *Host) waiting(r *http.Request, who Session, frame *screen.Chrome, home 
 	}
 	home.Waiting, _ = shown.(care.Waiting)
 	home.Unread, home.Lapsed = err != nil, refused && refusal.Code == "not-guardian"
-	most := 3
-	switch { // the main services must stay on the first screen
-	case h.Channel == care.Phone && frame.Mode.Elder:
+	most := 2
+	if h.Channel == care.Phone && frame.Mode.Elder { // the main services must stay on the first screen
 		most = 1
-	case h.Channel == care.Phone, frame.Metric.Wide() && frame.Mode.Elder:
-		most = 2
 	}
 	if steps := home.Waiting.Steps; len(steps) > most {
 		home.Waiting.Steps, home.ToDos = steps[:most], len(steps)
@@ -100,21 +97,20 @@ func (h *Host) home(w http.ResponseWriter, r *http.Request) {
 	all := menu.group(name)
 	inGroup := len(all) > 0
 	switch {
+	case inGroup && name == moreGroup && h.Channel == care.Phone:
+		frame.Title, frame.Back, all = homeGroups[name].label, "/", menu.tiles(moreFunctions)
+		for _, name := range moreGroups {
+			body.Sections = append(body.Sections, screen.Tiles{Label: homeGroups[name].label, Items: menu.group(name)})
+		}
 	case inGroup:
 		frame.Title, frame.Back, address = homeGroups[name].label, "/", "/?group="+name+"&"
-		if slices.Contains(homeGroups[moreGroup].members, name) {
+		if slices.Contains(moreGroups, name) {
 			frame.Back = "/?group=" + moreGroup
 		}
 	case !h.forResidents() || len(menu.entries) <= frame.Mode.Choices():
 		for _, p := range menu.entries {
 			all = append(all, entryTile(p))
 		}
-	case h.Channel == care.Phone:
-		all, size = menu.tiles(standardHome[:slices.Index(standardHome, moreGroup)]), len(standardHome)
-		for _, name := range homeGroups[moreGroup].members {
-			body.Sections = append(body.Sections, screen.Tiles{Label: homeGroups[name].label, Items: menu.group(name)})
-		}
-		body.First = true
 	default:
 		all, size, body.First = menu.tiles(standardHome), len(standardHome), true
 	}

@@ -21,7 +21,7 @@ type WardCard struct {
 const (
 	wardsOnPhone = 6
 	wardsAtKiosk = 2
-	stepsPerWard = 3
+	stepsPerWard = 1
 )
 
 // wards lists those for whom a resident may act now.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -13,17 +14,22 @@ type homeGroup struct {
 	members           []string
 }
 
-// standardHome is the first level, on one page: measuring and the standard's functions.
+// standardHome is the first level, on one page: the everyday functions.
 var standardHome = []string{
-	"/consult/renewal", "/consult", "/appointment", "/exam", "/report", "/triage",
-	"/payment", "/order", "/checkup", "/advice", "/lecture", moreGroup,
+	"/consult/renewal", "/consult", "/appointment", "/exam", "/report", "/triage", "/order", "/advice", moreGroup,
 }
 
-// plainNames are what residents call the first six functions. The standard's term stands below each.
+// The second level begins with the rest of the standard's functions. A charge that is due is also a to-do.
+var (
+	moreFunctions = []string{"/payment", "/checkup", "/lecture"}
+	moreGroups    = []string{"news", "records", "account", otherGroup}
+)
+
+// plainNames are what residents call the first six functions. The standard's term stands below one that differs.
 var plainNames = map[string]string{
 	"/consult/renewal": "续药||home",
-	"/consult":         "问医生||home",
-	"/appointment":     "挂号||home",
+	"/consult":         "网上问医生||home",
+	"/appointment":     "预约挂号||home",
 	"/exam":            "量一量||home",
 	"/report":          "看报告||home",
 	"/triage":          "看哪科||home",
@@ -36,8 +42,8 @@ const (
 
 var homeGroups = map[string]homeGroup{
 	moreGroup: {
-		label: "更多服务", note: "待办、处方、资料、意见", icon: "list-checks",
-		members: []string{"news", "records", "account", otherGroup},
+		label: "更多服务", note: "缴费、体检等", icon: "list-checks",
+		members: slices.Concat(moreFunctions, moreGroups),
 	},
 	"news": {
 		label: "待办和消息", icon: "inbox",
@@ -103,8 +109,11 @@ func (m homeMenu) groupTile(name string, inside []screen.Tile) screen.Tile {
 
 func entryTile(p servedPage) screen.Tile {
 	tile := screen.Tile{Label: p.Entry.Label, Note: p.Entry.Detail, Icon: p.Entry.Icon, Href: p.Path}
-	if name, ok := plainNames[p.Path]; ok {
-		tile.Label, tile.Note = name, p.Entry.Label
+	if slices.Contains(standardHome, p.Path) {
+		tile.Label, tile.Note = cmp.Or(plainNames[p.Path], tile.Label), ""
+	}
+	if !strings.HasPrefix(tile.Label, p.Entry.Label) {
+		tile.Note = p.Entry.Label
 	}
 	return tile
 }

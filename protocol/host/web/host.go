@@ -226,7 +226,7 @@ func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
 	}
 	c.Speech.Dictation = h.mayDictate(who)
 	if h.Channel == care.Kiosk {
-		c.FirstAidShown = func(flag string, steps []string) { h.firstAid.Store(&shownFirstAid{flag, steps, lang, c.Mode}) }
+		c.FirstAidShown = func(flag string, steps []string) { h.keepAdvice(&shownFirstAid{flag, steps, lang, c.Mode, who}) }
 	}
 	return c
 }

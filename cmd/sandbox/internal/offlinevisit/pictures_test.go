@@ -180,6 +180,7 @@ func kioskRenewal(c camera) image.Image {
 // phoneScreens signs in with the kiosk's QR code, which needs no SMS.
 func phoneScreens(c camera) image.Image {
 	c.signInByCard()
+	c.open("/identity/me/mobile")
 	c.click("main :is(a, button)", "转到手机上办")
 	link := webtest.Eval[string](c, c.tab, c.element("img[data-link]")+".dataset.link")
 

@@ -32,7 +32,7 @@ func DeskOf(r protocol.Reader) (desk Desk, _ error) {
 	if r.Site() == protocol.County {
 		return desk, nil
 	}
-	station, _, err := care.OrganisationAt(r, r.Site())
+	station, place, err := care.OrganisationAt(r, r.Site())
 	if err != nil {
 		return desk, err
 	}
@@ -63,7 +63,7 @@ func DeskOf(r protocol.Reader) (desk Desk, _ error) {
 	for room := range last {
 		desk.Rooms = append(desk.Rooms, room+1)
 	}
-	desk.Team = members > 1
+	desk.Team = members > 1 || place.Queue == care.QueueAlways
 	return desk, err
 }
 

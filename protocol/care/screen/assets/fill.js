@@ -1,5 +1,5 @@
 // @ts-check
-// Enlarges a kiosk page until it fills the panel. It sets --fill on <main>, from 0 (the mode's least sizes) to 1, to the
+// Enlarges a kiosk page's pictures, targets and spacing to fill the panel. It sets --fill on <main>, from 0 to 1, to the
 // largest value at which nothing scrolls or overflows; steps.css derives the sizes. Without script --fill stays 0.
 (() => {
   'use strict';
