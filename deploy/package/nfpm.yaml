@@ -18,6 +18,7 @@ contents:
   - {src: bin/station, dst: /usr/bin/xiangyi-station}
   - {src: bin/cloud, dst: /usr/bin/xiangyi-cloud}
   - {src: bin/xyctl, dst: /usr/bin/xyctl}
+  - {src: deploy/dictation/setup.sh, dst: /usr/bin/xiangyi-dictation-setup}
   - {src: deploy/systemd/*.service, dst: /usr/lib/systemd/system/}
   - {src: deploy/package/sysctl.conf, dst: /usr/lib/sysctl.d/50-xiangyi.conf}
   - {src: deploy/package/chromium-policy.json, dst: /etc/chromium/policies/managed/xiangyi.json, type: config|noreplace}

@@ -3,8 +3,8 @@
 set -e
 [ "$1" = remove ] || [ "$1" = 0 ] || exit 0
 if [ -d /run/systemd/system ]; then
-  systemctl stop xiangyi-kiosk xiangyi-station xiangyi-cloud
+  systemctl stop xiangyi-kiosk xiangyi-station xiangyi-cloud xiangyi-dictation
 fi
 if command -v systemctl >/dev/null; then
-  systemctl --no-reload disable xiangyi-kiosk xiangyi-station xiangyi-cloud
+  systemctl --no-reload disable xiangyi-kiosk xiangyi-station xiangyi-cloud xiangyi-dictation
 fi
