@@ -65,6 +65,8 @@ check_server_loads_model() {
     ((SECONDS < deadline)) || fail "whisper-server did not load $model in two minutes"
     sleep 1
   done
+  # The server also starts with the empty test models in whisper.cpp's source tree.
+  ! grep -q 'no tensors loaded' "$stage/log" || fail "$model is empty: it has no weights"
 }
 
 clean_up() {
