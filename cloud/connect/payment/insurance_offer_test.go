@@ -34,7 +34,7 @@ func TestAResidentIsOfferedOnlyInsuranceThatCanWork(t *testing.T) {
 		bridge        bool
 		tiles, advice string
 	}{
-		"complete":            {func(*clinic) {}, true, direct + " " + bridge, ""},
+		"complete":            {func(*clinic) {}, true, direct, ""},
 		"doctor":              {unmap(service.CodeStaff, "vd01"), true, "医保结算/true", ""},
 		"institution":         {unmap(service.CodeInstitution, "v01"), true, "医保结算/true", ""},
 		"items":               {noItems, true, "医保结算/true", ""},

@@ -70,20 +70,19 @@ func TestSonRenewsForHisMother(t *testing.T) {
 	p.says("有新报告")
 	p.judge("family-home")
 	p.renew()
-	if p.taps > 8 {
-		t.Errorf("the renewal takes %d taps to the payment page, want at most 8", p.taps)
+	if p.taps > 2 {
+		t.Errorf("the renewal takes %d taps to the payment page, want at most 2", p.taps)
 	}
 	p.lacks(`value="alipay"`, `value="unionpay"`)
 	p.judge("methods")
 
 	p.value(`sessionStorage.cancel = 1`)
 	p.tap("微信支付")
-	p.tap("去支付平台确认")
 	p.says("再付一次")
 	p.judge("cancelled")
 	p.value(`sessionStorage.removeItem('cancel')`)
 	p.tap("再付一次")
-	p.says("已收款")
+	p.says("缴费成功")
 	p.Settle()
 
 	p.open("/consult/mine")
@@ -169,7 +168,6 @@ func (p *phone) renewAndPay() {
 	p.renew()
 	p.says("支付宝")
 	p.tap("微信支付")
-	p.tap("去支付平台确认")
 	p.until(`location.pathname.startsWith('/cashier/')`)
 	cashier := p.value("location.href")
 	if err := pay.Confirm(p.t.Context(), cashier); err != nil {

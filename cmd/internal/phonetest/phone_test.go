@@ -121,7 +121,7 @@ func (p *phone) judge(name string) {
 func (p *phone) renew() {
 	p.t.Helper()
 	p.taps = 0
-	for _, step := range []string{"替家人续药", "曾内科", "就续这些", "和平时一样", "以后再选", "同意须知", "去缴费"} {
+	for _, step := range []string{"替家人续药", "同意须知"} {
 		p.tap(step)
 		p.lacks(secretMedicine, secretDisease)
 	}

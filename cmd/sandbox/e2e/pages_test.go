@@ -217,7 +217,7 @@ func download(address string) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc([]string{"/identity/outside", "/report/file/", "/signature/file/", "/identity/portrait/", "/safety/export", "/privacy/file/", "/privacy/pdf/"}, func(p string) bool { return strings.HasPrefix(address, p) }) || strings.HasSuffix(address, "/model") || strings.HasSuffix(address, "/file")
+	return slices.ContainsFunc([]string{"/identity/outside", "/report/file/", "/payment/file/", "/signature/file/", "/identity/portrait/", "/safety/export", "/privacy/file/", "/privacy/pdf/"}, func(p string) bool { return strings.HasPrefix(address, p) }) || strings.HasSuffix(address, "/model") || strings.HasSuffix(address, "/file")
 }
 
 // visit opens a page and judges it. A page that sends this person elsewhere is not theirs.

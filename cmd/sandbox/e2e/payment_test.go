@@ -81,9 +81,7 @@ func (p payer) scanCode(t *testing.T, name string) {
 func (p payer) payOnPhone(t *testing.T, method string) {
 	t.Helper()
 	p.phone.find(t, method)
-	p.phone.until(t, "去支付平台确认")
-	p.check(t, p.phone, "link")
-	p.phone.say(t, "去支付平台确认")
+	p.phone.until(t, "Confirm")
 	p.phone.say(t, "Confirm")
 	p.phone.say(t, "返回商户")
 	p.phone.until(t, "缴费成功")

@@ -49,6 +49,7 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.follow("提交问诊")
 	kiosk.follow("我自己")
 	kiosk.follow("都没有")
+	kiosk.follow("看这笔费用的详情")
 	kiosk.says("Cough for <b>three</b> days")
 	return kiosk.caseID()
 }
@@ -161,7 +162,10 @@ func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 	for _, c := range []struct {
 		text string
 		asks bool
-	}{{"咳嗽", true}, {"咳嗽，药一天三次", true}, {"咳了半个多月", false}, {"昨晚开始咳嗽", false}, {"这两天咳嗽", false}} {
+	}{
+		{"Cough for three days", false}, {"Cough since Monday", false}, {"Cough, 4 years old, syrup twice a day", true},
+		{"咳嗽", true}, {"咳嗽，药一天三次", true}, {"咳了半个多月", false}, {"昨晚开始咳嗽", false}, {"这两天咳嗽", false},
+	} {
 		phone.open("/consult/ask/d1")
 		phone.fill("text", c.text)
 		phone.press("下一步")
@@ -174,6 +178,7 @@ func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 	phone.follow("提交问诊")
 	phone.follow("我自己")
 	phone.follow("都没有")
+	phone.follow("看这笔费用的详情")
 	phone.says("这两天咳嗽")
 	phone.until("!document.body.innerText.includes('未读')") // it is unpaid
 }

@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// termsVersion identifies the text of the template "consult/terms". Change both together.
-const termsVersion = "1"
+// termsVersion identifies the text of the templates "consult/terms" and "consult/agree". Change them together.
+const termsVersion = "2"
 
 const maxOpenCases = 5 // per patient
 

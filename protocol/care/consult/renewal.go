@@ -23,7 +23,7 @@ func renewals(chart Chart) care.Service {
 			healthKind(KindHospitalDocument, HospitalDocument{}, indexBy("person", "person")),
 		},
 		Actions: []care.Action{renewAction(chart), addEvidenceAction(chart), eligibilityAction(chart), receiveDocumentAction()},
-		Views:   []care.View{renewalStartView(chart), renewView(chart), evidenceView(chart)},
+		Views:   []care.View{renewalStartView(chart), renewView(chart), evidenceView(chart), sentView()},
 		Pages: []care.Page{{
 			Path: "/consult/renewal", Channels: "kiosk", View: "consult.renewal", Template: "consult/renewal", Title: "复诊续方",
 			NamesPatient: true, Restart: care.SamePage,
@@ -35,8 +35,7 @@ func renewals(chart Chart) care.Service {
 			Path: "/consult/renew/{doctor}", Channels: "kiosk", View: "consult.renew-form", Template: "consult/renew",
 			Title: "复诊续方", Back: "/consult/doctors/" + string(Renewal), NamesPatient: true, Restart: "/consult/renewal",
 		}, {
-			Path: "/consult/sent/{case}", Channels: "kiosk", View: "consult.case", Template: "consult/sent", Title: "复诊续方",
-			NamesPatient: true,
+			Path: "/consult/sent/{case}", Channels: "kiosk", View: "consult.sent", Template: "consult/case", Title: "网上问诊",
 		}, {
 			Path: "/consult/evidence/{case}", Channels: "kiosk,desk,portal", View: "consult.evidence",
 			Template: "consult/evidence", Title: "首诊资料",
@@ -84,7 +83,7 @@ func renewAction(chart Chart) care.Action {
 			badMedicine = c.needNoRepeat(d, medicines.medicineNames())
 		}
 		_, badPlace := d.Heads(care.OrganisationRef(in.Place))
-		if c.Pickup = in.Place; in.Place == "" || in.Place == "later" {
+		if c.Pickup = in.Place; in.Place == "" || in.Place == chooseLater {
 			badPlace = nil
 		} else if errors.Is(badPlace, protocol.ErrNotFound) {
 			badPlace = protocol.Refuse("no-place", "没有这个取药地点，请重新选").OnField("place")
@@ -106,8 +105,8 @@ func renewAction(chart Chart) care.Action {
 	})
 }
 
-// nearPlaces are the patient's station, the one where they stand, and the doctor's hospital.
-func nearPlaces(r protocol.Reader, person, doctor care.ID) ([]care.Found[care.Organisation], error) {
+// nearPlaces are the patient's station, the one where they stand, the doctor's hospital and their usual place.
+func nearPlaces(r protocol.Reader, person, doctor, usual care.ID) ([]care.Found[care.Organisation], error) {
 	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
 	if err != nil {
 		return nil, err
@@ -119,7 +118,7 @@ func nearPlaces(r protocol.Reader, person, doctor care.ID) ([]care.Found[care.Or
 	all, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	return slices.DeleteFunc(all, func(o care.Found[care.Organisation]) bool {
 		near := o.Value.Site != "" && (o.Value.Site == who.Home || o.Value.Site == r.Site())
-		return !near && o.Ref.ID != hospital
+		return !near && o.Ref.ID != hospital && o.Ref.ID != usual
 	}), err
 }
 

@@ -1,6 +1,7 @@
 package consult
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +15,7 @@ const (
 	labelMedicines = "要续的药"
 
 	lapsedDays = 90 // a long-term medicine is offered for so long after it ran out
+	usualDays  = 28 // as on the doctor's order form
 )
 
 // UsualMedicine is an entry of the medication list that can be ticked for renewal.
@@ -25,6 +27,7 @@ type UsualMedicine struct {
 	LongTerm      bool
 	Renewed       bool // an open renewal or a recent prescription has it
 	Strength      string
+	Days          int // proposed; the doctor decides
 
 	dosage care.Dosage
 }
@@ -59,6 +62,10 @@ func usualMedicine(s *summary.Statement, today time.Time) UsualMedicine {
 		Left:     -1,
 		LongTerm: s.Order.LongTerm,
 		dosage:   care.DosageOf(s.Order),
+	}
+	m.Days = cmp.Or(s.Order.Days, usualDays)
+	if m.LongTerm && s.Order.Prescription == "" { // a hospital sends the patient home with a few days' supply
+		m.Days = max(m.Days, usualDays)
 	}
 	if last, err := time.Parse(time.DateOnly, s.Until); err == nil {
 		m.Left = max(int(last.Sub(today).Hours()/24)+1, 0)

@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// renewalStart is the first page of a renewal. It shows one in progress, else the form for the doctor of the last one,
+// renewalStart is the first page of a renewal. It shows one in progress, else the form for the proposed doctor,
 // else the doctors.
 type renewalStart struct {
 	renewPage
@@ -48,8 +48,8 @@ func renewalStartView(chart Chart) care.View {
 		if p.DoctorsPage, err = doctorsPage(l, doctorsInput{Type: Renewal}); err != nil {
 			return p, err
 		}
-		if len(p.Doctors) > 0 && p.Doctors[0].Last {
-			p.renewPage, err = renewForm(l, chart, p.Doctors[0].id)
+		if doctor := proposedDoctor(p.Doctors); doctor != "" {
+			p.renewPage, err = renewForm(l, chart, doctor)
 		}
 		return p, err
 	})
@@ -176,7 +176,8 @@ type renewPage struct {
 	Evidence        *evidenceForm
 	Documented      bool // a document is ticked, so its step is skipped
 	Readings        []*care.Excerpt
-	Places          []care.Found[care.Organisation] // none is preselected
+	Places          []care.Found[care.Organisation]
+	Place           care.ID // proposed
 }
 
 func renewView(chart Chart) care.View {
@@ -210,7 +211,7 @@ func renewForm(l *care.Look, chart Chart, doctor care.ID) (p renewPage, err erro
 	if p.Evidence, err = offerEvidence(l, p.Person, nil); err != nil {
 		return p, err
 	}
-	if p.Places, err = nearPlaces(l, p.Person, doctor); err != nil {
+	if err := p.proposePlace(l); err != nil {
 		return p, err
 	}
 	p.Documented = p.Evidence.preselect()

@@ -62,7 +62,7 @@ func (u *urgency) store(d *care.Deed, c *Case) (err error) {
 			return c.stopForEmergency(d, u.Flag, "")
 		}
 	}
-	return d.Screen(c.Person, u.complaint, u.Result, Ref(c.ID), c.Path())
+	return d.Screen(c.Person, u.complaint, u.Result, Ref(c.ID), c.onwardPath())
 }
 
 // unlessEmergency drops the error in a request whose complaint is an emergency, which no mistake in a form may hide.

@@ -45,8 +45,6 @@ func TestARepeatedRenewalInBrowser(t *testing.T) {
 	kiosk.open("/consult/sent/" + string(id))
 	kiosk.says("可能重复了")
 	kiosk.judge("repeat")
-	kiosk.follow("看这次申请")
-	kiosk.judge("repeat-case")
 	portal := r.serve(browser, r.county, care.Portal, doctor)
 	portal.open("/consult/case/" + string(r.pay(id)))
 	portal.says("疑似重复续方")

@@ -26,16 +26,13 @@ const visibleControl = `[...document.querySelectorAll('main :is(a,button,label)'
 // tap presses a control, and checks the page that follows by a text of its own.
 func (b *tapper) tap(control, page, text string) {
 	b.T.Helper()
-	b.taps++
-	b.Await(fmt.Sprintf("!!"+visibleControl, control))
-	webtest.Eval[bool](b.T, b.Tab, fmt.Sprintf("!!setTimeout(() => "+visibleControl+".click())", control))
+	b.press(control)
 	b.at(page, text)
 }
 
 func (b *tapper) at(page, text string) {
 	b.T.Helper()
-	b.Await(fmt.Sprintf("document.readyState === 'complete' && document.querySelector('main').innerText.includes(%q)", text))
-	b.Check(page, text, "")
+	b.see(page, text)
 	b.Filled(page)
 }
 
@@ -80,12 +77,9 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 			}
 
 			b.tap("复诊续方", "medicines", "要续哪些药")
-			b.tap("就续这些", "feeling", "最近身体怎么样")
-			b.tap("和平时一样", "place", "到哪里取")
-			b.tap("以后再选", "confirm", "带上 1 份病历")
-			b.tap("同意须知", "sent", "申请已提交")
-			b.tap("去缴费", "payment", "请选择支付方式")
-			b.took("a renewal", 6)
+			b.tap("就续这些", "confirm", "带上 1 份病历")
+			b.tap("同意须知", "payment", "请选择支付方式")
+			b.took("a renewal of what was not just renewed", 3)
 			b.Open("/consult/renewal")
 			b.at("in-progress", "您的续方正在办")
 

@@ -16,25 +16,28 @@ import (
 // CasePage is a case on any channel.
 type CasePage struct {
 	CaseRow
-	Viewer    care.Role
-	Emergency bool
-	Outdated  bool   // an attachment has changed since the doctor wrote
-	ToReview  bool   // a task asks the doctor about a withdrawn attachment
-	Reason    string // why the doctor ended or declined it
-	Advice    string // from the visit note
-	Pay       *care.PayPrompt
-	Panels    []*Panel
-	Next      []Link
-	Items     []TimelineItem
-	Earlier   int       // entries left out above Items
-	ToRead    []care.ID // shown for the first time
-	Compose   *screen.Field
-	MayCancel bool
-	Today     *care.Guidance
-	Record    *recordPane
-	Tools     *doctorTools
-	SignOff   *signOff
-	Relative  *relativePane
+	Viewer     care.Role
+	Emergency  bool
+	Outdated   bool   // an attachment has changed since the doctor wrote
+	ToReview   bool   // a task asks the doctor about a withdrawn attachment
+	Reason     string // why the doctor ended or declined it
+	Advice     string // from the visit note
+	Pay        *care.PayPrompt
+	Panels     []*Panel
+	Next       []Link
+	Items      []TimelineItem
+	Earlier    int       // entries left out above Items
+	ToRead     []care.ID // shown for the first time
+	Compose    *screen.Field
+	MayCancel  bool
+	Today      *care.Guidance
+	AssessedAt time.Time // of Today
+	Superseded bool      // a doctor has answered since, so Today stands below the answer
+	Folded     bool      // some of Items are hidden
+	Record     *recordPane
+	Tools      *doctorTools
+	SignOff    *signOff
+	Relative   *relativePane
 
 	OtherPatient care.ID // the screening, if the case was cancelled because the patient is not registered
 
@@ -104,6 +107,7 @@ func caseView(chart Chart) care.View {
 		}
 		if p.Viewer == care.Resident && !in.All {
 			p.Earlier = max(len(p.Items)-residentWindow, 0)
+			p.fold()
 		}
 		for i := range p.Items {
 			if p.Items[i].Unread {
@@ -122,10 +126,10 @@ func (p *CasePage) addAlarm(l *care.Look) error {
 	if path := "/consult/alarm/" + string(p.ID); len(alarms) > 0 && l.MayOpen(path) {
 		p.Next = append(p.Next, Link{"处理急症提示", "bell-ring", path})
 	}
-	if err == nil && !p.Emergency && p.Answered.IsZero() { // a doctor's reply replaces the engine's
-		p.Today, err = care.GuidanceFor(l, Ref(p.ID))
+	if err != nil || p.Emergency {
+		return err
 	}
-	return err
+	return p.addVerdict(l)
 }
 
 func (p *CasePage) addPayment(l *care.Look) error {

@@ -30,7 +30,7 @@ func startView() care.View {
 		}
 		todo, err := caseToDos(l, care.Self(l.Actor))
 		l.Saw(care.Self(l.Actor), len(todo))
-		todo = slices.DeleteFunc(todo, func(t care.ToDo) bool { return t.Label == renewalPending }) // not a reply
+		todo = slices.DeleteFunc(todo, func(t care.ToDo) bool { return t.Label == renewalPending || t.Label == replyPending })
 		for _, offer := range []struct {
 			of         Type
 			icon, note string
@@ -56,22 +56,28 @@ func startView() care.View {
 // endingShown is how long the home page says that a doctor sent the patient elsewhere.
 const endingShown = 3 * 24 * time.Hour
 
-const renewalPending = "续方正在办"
+const renewalPending, replyPending = "续方正在办", "等医生回复"
 
 // caseToDos lists a resident's cases that wait for payment, have unread replies, or were lately ended by a doctor,
-// and renewals that wait for the doctor.
+// and those that wait for the doctor.
 func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 	cases, err := casesOf(r, person)
 	for _, c := range cases {
 		if c.rules().StaffOnly || c.State == Closed && r.Now().Sub(c.Closed) > followUpPeriod {
 			continue
 		}
+		paid := c.State != Unpaid
+		if !paid { // the county may not have heard of the payment yet
+			if paid, _, err = c.paid(r); err != nil {
+				return nil, err
+			}
+		}
 		unread, err := c.unread(r, care.Actor{ID: c.By, Role: care.Resident})
 		sentElsewhere, sinceEnd := c.Outcome == Referred || c.Outcome == Declined, r.Now().Sub(c.Closed)
 		switch {
 		case err != nil:
 			return nil, err
-		case c.State == Unpaid:
+		case !paid:
 			out = append(out, care.ToDo{Label: "问诊还没有缴费", Icon: "wallet", Path: c.Path(), Due: c.Due, Subject: c.rules().Title, Fen: c.Fen})
 		case c.Cause == causeEmergency && sinceEnd < alarmPeriod: // its Due puts it before what can wait
 			out = append(out, care.ToDo{Label: "医生请您马上去医院", Icon: "triangle-alert", Path: c.Path(), Due: c.Closed, Urgent: true})
@@ -89,8 +95,10 @@ func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 				return nil, err
 			}
 			if !served { // afterwards the prescription has its own step
-				out = append(out, care.ToDo{Label: renewalPending, Icon: "pill", Path: c.Path()})
+				out = append(out, care.ToDo{Label: renewalPending, Icon: "pill", Path: c.Path(), Subject: "药好了会通知您"})
 			}
+		case c.State != Closed && c.Answered.IsZero():
+			out = append(out, care.ToDo{Label: replyPending, Icon: "hourglass", Path: c.Path(), Subject: "有回复会通知您"})
 		}
 	}
 	return out, err
@@ -176,10 +184,11 @@ type DoctorsPage struct {
 type DoctorCard struct {
 	Name, Title, Specialty, Expertise, Hospital, Status, Href string
 
-	Since int
-	Fen   care.Fen
-	Last  bool // the viewer's doctor of last time
-	id    care.ID
+	Since   int
+	Fen     care.Fen
+	Last    bool // the viewer's doctor of last time
+	id      care.ID
+	subject string
 }
 
 func doctorCard(r protocol.Reader, p *Practitioner, t Type) (DoctorCard, error) {
@@ -187,7 +196,7 @@ func doctorCard(r protocol.Reader, p *Practitioner, t Type) (DoctorCard, error) 
 	_, fen, err := caseFee(r, p.Organisation, t, ByText)
 	return DoctorCard{
 		Name: p.Name, Title: care.TitleWord(p.Title), Specialty: p.Specialty, Expertise: p.Expertise, Since: p.Since,
-		Hospital: hospital.Name, Status: dutyNames[p.Status], Fen: fen, id: p.ID,
+		Hospital: hospital.Name, Status: dutyNames[p.Status], Fen: fen, id: p.ID, subject: p.Subject,
 	}, cmp.Or(readErr, err)
 }
 

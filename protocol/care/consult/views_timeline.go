@@ -19,6 +19,7 @@ type TimelineItem struct {
 	Mine    bool
 	Unread  bool
 	Pinned  bool // part of the request, which a county doctor sees above the conversation
+	Folded  bool // hidden until a resident asks for the whole record
 	Receipt *screen.Mark
 	Excerpt *care.Excerpt
 	Absent  string // why the content cannot be shown

@@ -43,7 +43,7 @@ func (b Books) print(d *care.Deed, in printInput) error {
 		return err
 	}
 	if v.Received == 0 {
-		return protocol.Refuse("not-paid", "还没有缴费，没有凭证可以打印")
+		return noReceipt()
 	}
 	p := Print{BrowserPrint: in.BrowserPrint, Number: orderNumber(d, v.ID)}
 	at := printRef(d, v.ID)
@@ -141,8 +141,34 @@ func (b Books) browserFile(l *care.Look, in ByOrder) (care.Slip, error) {
 	return p.slip(l)
 }
 
-// addPrinting offers the receipt on paper, at a station.
+// SavedFile is the view from which a host makes the PDF of a receipt that a resident keeps.
+const SavedFile protocol.ActionName = "payment.saved-file"
+
+func (b Books) savedFile(l *care.Look, in ByOrder) (care.Slip, error) {
+	v, err := b.invoiceFor(l, l.Actor, in.Order)
+	if err != nil {
+		return care.Slip{}, err
+	}
+	if v.Received == 0 {
+		return care.Slip{}, noReceipt()
+	}
+	l.Saw(v.Person, 1)
+	p := Print{Number: orderNumber(l, v.ID)}
+	if p.Lines, err = printLines(l, l.Actor, v); err != nil {
+		return care.Slip{}, err
+	}
+	return p.slip(l)
+}
+
+func noReceipt() error {
+	return protocol.Refuse("not-paid", "还没有缴费，没有凭证可以打印")
+}
+
+// addPrinting offers the receipt on paper at a station, and as a file on a phone.
 func (p *OrderPage) addPrinting(l *care.Look, v *care.Invoice) (err error) {
+	if v.Received > 0 && l.Actor.Terminal == care.PhoneTerminal {
+		p.Buttons = append(p.Buttons, screen.Button{Label: "保存缴费凭证", Icon: "download", Href: "/payment/file/" + string(v.ID)})
+	}
 	if v.Received == 0 || l.Site() == protocol.County {
 		return nil
 	}

@@ -147,6 +147,7 @@ func (b Books) views() []care.View {
 		care.Show(priced("payment.mine", care.View{Roles: residents, Errand: care.ErrandAny}), b.mine),
 		care.Show(priced("payment.order", care.View{Roles: payers, Errand: care.ErrandAny}), b.orderPage),
 		care.Show(priced(BrowserFile, care.View{Roles: deskCashiers, Place: care.AtStation}), b.browserFile),
+		care.Show(priced(SavedFile, care.View{Roles: residents, Errand: care.ErrandAny, Place: care.InCounty}), b.savedFile),
 		care.Show(view("payment.cards", holder), mandatePage(care.PayUnionPay)),
 		care.Show(view("payment.credit", holder), mandatePage(care.PayCredit)),
 		care.Show(priced("payment.person", care.View{Roles: care.Roles(care.Doctor, care.Cashier), Place: care.AtStation}), b.personPage),
@@ -183,10 +184,11 @@ func pages() []care.Page {
 		return p
 	}
 	const item = care.PaymentItem
-	money := []protocol.Kind{care.KindPayment, care.KindRefund}
+	errand := []protocol.Kind{care.KindPayment, care.KindRefund, onlineCase, bookingKind, testKind}
 	return []care.Page{
 		entry(page("kiosk", "", "mine", "mine", "缴费和退款", ""), "wallet", "交挂号费、药费，查记录", 83, item),
-		page("kiosk", "/order/{order}", "order", "order", "缴费", "/payment", money...),
+		page("kiosk", "/order/{order}", "order", "order", "缴费", "/payment", errand...),
+		page("kiosk", "/for/{kind}/{id}", "order", "order", "缴费", "/", errand...),
 		page("kiosk", "/code/{order}", "order", "code", "输入银行验证码", "/payment"),
 		page("kiosk", "/cards", "cards", "mandates", "我的银行卡", "/payment", KindMandate),
 		page("kiosk", "/credit", "credit", "mandates", "信用就医", "/payment", KindMandate),

@@ -222,6 +222,9 @@ func (p *OrderPage) insuranceTiles(l *care.Look, v *care.Invoice, settings *Sett
 	label, note := methodNames[care.PayInsurance], "姓名、证件号、诊断和费用明细会交给医保"
 	if direct && !p.Insurance.incomplete {
 		add(label, "不用手机。姓名、证件号、诊断和费用明细会交给医保", false)
+		if l.Actor.Role == care.Resident && newestClaim(v) == nil {
+			return out, nil // the bridge is the fallback once this has been tried
+		}
 		label = "医保码或社保卡"
 	}
 	if l.Actor.Terminal != care.PhoneTerminal {

@@ -68,8 +68,13 @@ type OrderPage struct {
 	Back       *screen.Button // to the consultation or prescription that was paid for
 	Printed    *screen.Notice // the latest receipt at the station's printer
 
-	methods []screen.Tile
-	page    int
+	Next   *care.Pending   // the errand's ending, once it is paid
+	Onward []screen.Button // below Next
+	Paid   care.Fen        // set if a resident's receipt is folded
+
+	remainder care.PayMethod // proposed for what insurance has left
+	methods   []screen.Tile
+	page      int
 }
 
 // Methods is one page of the ways to pay.
@@ -113,12 +118,16 @@ func (OrderPage) RefundFields() []screen.Field {
 }
 
 type orderInput struct {
-	Order care.ID `json:"order"`
+	Order care.ID `json:"order,omitempty"`
 	Page  int     `json:"page,omitzero"` // of the methods; shows them in place of the attempt in progress
+
+	// The record that is charged for, in place of Order.
+	Kind protocol.Kind `json:"kind,omitempty"`
+	ID   care.ID       `json:"id,omitempty"`
 }
 
 func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
-	v, err := b.invoiceFor(l, l.Actor, in.Order)
+	v, err := b.invoiceFor(l, l.Actor, cmp.Or(in.Order, care.OrderID(ref(in.Kind, in.ID))))
 	if err != nil {
 		return OrderPage{}, err
 	}
@@ -132,12 +141,8 @@ func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
 	}
 	if l.Actor.Role != care.Resident {
 		err = p.addStaff(l, v)
-	} else if v.About.Kind == onlineCase && v.Paid > 0 && v.Due == 0 {
-		p.Back = &screen.Button{Label: "回到问诊", Icon: "message-circle", Href: v.Path, Look: screen.Primary}
-	} else if v.About.Kind == prescriptionKind && v.Paid > 0 && v.Due == 0 && !v.Closed && !v.Expired {
-		p.Back = &screen.Button{Label: "下一步：取药", Icon: "pill", Href: v.Path, Look: screen.Primary}
-	} else if v.Path != "" {
-		p.Buttons = append(p.Buttons, screen.Button{Label: "看这笔费用的详情", Icon: "file-text", Href: v.Path})
+	} else {
+		err = b.addErrand(l, &p, v)
 	}
 	if err != nil {
 		return p, err
@@ -194,10 +199,8 @@ func status(v *care.Invoice, viewer care.Role) screen.Notice {
 	case viewer != care.Resident: // the remaining texts address the payer
 	case v.Refunding > 0:
 		out.Text = "该退的钱会原路退回，退好了会通知您。"
-	case v.Paid > 0 && v.Due == 0 && !v.Delivered && !v.Expired && v.About.Kind == onlineCase:
-		out.Text = "医生接诊后会通知您，回复在首页和问诊里都能看到。"
-	case v.Paid > 0 && v.Due == 0 && !v.Delivered && !v.Expired:
-		out.Text = "不用再交这笔钱。有人问起，出示这一页或缴费凭证。"
+	case v.Payable() && v.About.Kind == onlineCase:
+		out.Kind, out.Title, out.Text = screen.Info, "申请已存好", "缴了诊查费，医生就能接诊"
 	}
 	return out
 }
@@ -296,6 +299,10 @@ func attemptOf(r protocol.Reader, p *care.Payment) (*Attempt, error) {
 	return out, err
 }
 
+var methodIcons = map[care.PayMethod]string{
+	care.PayWeChat: "message-circle", care.PayAlipay: "scan-line", care.PayUnionPay: "credit-card", care.PayECNY: "wallet",
+}
+
 func (p *OrderPage) methodTiles(l *care.Look, v *care.Invoice) (out []screen.Tile, err error) {
 	settings, err := care.ReadOrNone[Settings](l, SettingsRef)
 	if err != nil {
@@ -328,7 +335,7 @@ func (p *OrderPage) methodTiles(l *care.Look, v *care.Invoice) (out []screen.Til
 		}
 	}
 	for _, m := range []care.PayMethod{care.PayWeChat, care.PayAlipay, care.PayUnionPay, care.PayECNY} {
-		add(m, "", methodNames[m], "smartphone", "")
+		add(m, "", methodNames[m], methodIcons[m], "")
 	}
 	return out, nil
 }

@@ -23,7 +23,7 @@ var everybody = care.Roles(care.Visitor, care.Resident, care.Staff)
 
 func check() care.View {
 	return care.Show(care.View{Name: "prescription.check", Reads: 4, Unseen: true, Roles: everybody, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in Question) (CheckPage, error) {
-		out := CheckPage{Code: screen.Field{Name: "code", Label: "完整取药码", Hint: "印在处方和凭条上，16 位，字母和数字", Value: in.Code, MaxLength: 60, Width: 20}}
+		out := CheckPage{Code: screen.Field{Name: "code", Label: "完整取药码", Hint: "印在处方上，16 位，字母和数字", Value: in.Code, MaxLength: 60, Width: 20}}
 		if strings.TrimSpace(in.Code) == "" {
 			return out, nil
 		}

@@ -12,6 +12,15 @@ type Mine struct {
 	Paper   string // what is printed: 预约凭条
 	Copy    int
 	Buttons []screen.Button
+
+	about protocol.Ref
+}
+
+// Frame leads back to the prescription that was printed.
+func (p Mine) Frame(c *screen.Chrome) {
+	if p.about.Kind == "prescription" {
+		c.Back = "/prescription/read/" + string(p.about.ID)
+	}
 }
 
 type mineInput struct {
@@ -39,13 +48,13 @@ func mine() care.View {
 			return Mine{}, err
 		}
 		if !found {
-			return Mine{Said: preparing}, nil
+			return Mine{Said: preparing, about: about}, nil
 		}
 		if err := l.Own(j.Person); err != nil {
 			return Mine{}, err
 		}
 		l.Saw(j.Person, 1)
-		page := Mine{Said: j.says(), Paper: j.called(), Copy: j.Copy}
+		page := Mine{Said: j.says(), Paper: j.called(), Copy: j.Copy, about: about}
 		page.Buttons = forResident(&j, string(id), Path(about))
 		return page, nil
 	})

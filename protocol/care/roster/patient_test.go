@@ -70,7 +70,7 @@ func TestEveryErrandSaysWhatItIsToItsPatient(t *testing.T) {
 // Pages that build their buttons in Go, or that follow a confirmation.
 var patientPages = []string{
 	"/appointment/slot/{slot}", "/appointment/request/{slot}", "/appointment/done/{appointment}", "/consult/case/{case}",
-	"/consult/sent/{case}", "/order/item/{id}", "/payment/order/{order}", "/payment/code/{order}",
+	"/payment/for/{kind}/{id}", "/order/item/{id}", "/payment/order/{order}", "/payment/code/{order}",
 	"/prescription/read/{prescription}", "/triage/path/{id}", "/visit/ticket/{person}",
 }
 

@@ -25,6 +25,7 @@ func mountBrowserPrints(h *web.Host, address string) {
 	serve(h, inline, "GET /prescription/pdf/{prescription}/a5", "prescription", prescription.BrowserFile, page(pdf.A5))
 	serve(h, inline, "GET /referral/pdf/{referral}", "referral", referral.BrowserFile, page(pdf.A4))
 	serve(h, inline, "GET /payment/pdf/{order}", "order", payment.BrowserFile, slip)
+	serve(h, web.Save, "GET /payment/file/{order}", "order", payment.SavedFile, slip)
 }
 
 // receipt is 80 mm wide, so that it prints on a receipt printer as well as on a sheet.

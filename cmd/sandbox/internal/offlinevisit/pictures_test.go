@@ -167,14 +167,12 @@ func kioskHome(c camera) image.Image {
 func kioskRenewal(c camera) image.Image {
 	c.signInByCard()
 	c.open("/consult/renewal")
-	doctors := c.shoot("请选一位医生", "曾内科")
-	c.click("main a", "曾内科")
+	proposal := c.shoot("氨氯地平", "同意须知，申请续方")
+	c.tap("main [data-step=medicines]", "改")
 	medicines := c.shoot("氨氯地平", "就续这些")
 	c.tap("main button", "就续这些")
-	condition := c.shoot("和平时一样", "有些不舒服")
-	c.tap("main label", "和平时一样")
-	c.tap("main label", "以后再选")
-	return strip(doctors, medicines, condition, c.shoot("同意须知，申请续方"))
+	c.tap("main [data-step=place]", "改")
+	return strip(proposal, medicines, c.shoot("到哪里取"))
 }
 
 // phoneScreens signs in with the kiosk's QR code, which needs no SMS.
@@ -190,8 +188,7 @@ func phoneScreens(c camera) image.Image {
 	p.open("/")
 	home := p.shoot("想办什么事")
 	p.open("/consult/renewal")
-	p.click("main a", "曾内科")
-	renewal := p.shoot("氨氯地平", "就续这些")
+	renewal := p.shoot("氨氯地平", "同意须知")
 	p.open("/appointment/doctors")
 	p.click("main a", "曾内科")
 	const lastSession = `[...document.querySelectorAll('main a[href^="/appointment/session/"]')].at(-1).href`

@@ -32,10 +32,20 @@
 
   // A request does not ask how long it has lasted if the complaint already says so.
   const saysHowLong = /[\d一二两三四五六七八九十半几][个来多]*(分钟|小时|钟头|天|周|星期|礼拜|月|年)(?![一两三\d][次回片])|[昨前今][天晚早]/;
+  const count = '(\\d+|an?|one|two|three|four|five|six|seven|eight|nine|ten|few|several|couple of)';
+  const period = `${count} (minute|hour|day|week|month|year)s?`;
+  const saysHowLongInEnglish = new RegExp(
+    `\\b(for (about |over |the past |the last )?(a )?${period}|${period} (ago|now)|since (last|\\w+day)|yesterday|last night|this morning)\\b`, 'i');
   const duration = /** @type {HTMLInputElement | null} */ (document.querySelector('form-step #f-duration'));
   document.addEventListener('step-shown', () => {
     const complaint = /** @type {HTMLTextAreaElement} */ (document.getElementById('f-text'));
-    duration?.closest('.field')?.toggleAttribute('hidden', !duration.value && saysHowLong.test(complaint.value));
+    const said = saysHowLong.test(complaint.value) || saysHowLongInEnglish.test(complaint.value);
+    duration?.closest('.field')?.toggleAttribute('hidden', !duration.value && said);
+  });
+
+  const camera = /** @type {HTMLInputElement | null} */ (document.querySelector('.shoot input'));
+  camera?.addEventListener('change', () => {
+    find(document, '.shoot span').textContent = camera.dataset[camera.files?.length ? 'taken' : 'none'] ?? '';
   });
 
   const live = document.getElementById('live');

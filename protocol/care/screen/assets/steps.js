@@ -4,7 +4,9 @@
 //
 //   data-step="NAME"   on a button or radio button: go to that step. "back" returns from a side step
 //   data-ticked="NAME" shows how many boxes of that name are ticked, in place of {n} in its data-text
-//   data-chosen="NAME" shows the label of the chosen radio button
+//   data-chosen="NAME" shows the labels, or data-brief, of the checked inputs, one a line; if there are none, its data-text
+//   data-proposed      on a radio button: checked here, because only with script does a summary show it for confirmation
+//   data-first="NAME"  on the form: the step to begin with
 //   data-progress      on a step: the percentage that the progress mark shows
 (() => {
   'use strict';
@@ -15,13 +17,20 @@
   const named = (/** @type {string | undefined} */ name) => steps.find((s) => s.dataset.name === name);
   const title = /** @type {HTMLElement} */ (document.querySelector('h1'));
   const mark = /** @type {HTMLProgressElement | null} */ (form.querySelector('.step-mark'));
-  let current = steps[0];
+  const opening = named(form.dataset.first) ?? steps[0];
+  let current = opening;
+
+  /** @param {string | undefined} name */
+  const checked = (name) => /** @type {HTMLElement[]} */ ([...form.querySelectorAll(`[name="${name}"]:checked`)]);
+  for (const radio of /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll('[data-proposed]'))) {
+    if (!checked(radio.name).length) radio.checked = true;
+  }
 
   function summarise() {
     for (const el of /** @type {NodeListOf<HTMLElement>} */ (form.querySelectorAll('[data-ticked], [data-chosen]'))) {
-      const on = form.querySelectorAll(`[name="${el.dataset.ticked ?? el.dataset.chosen}"]:checked`);
-      const text = el.dataset.chosen ? on[0]?.closest('label')?.textContent : el.dataset.text?.replace('{n}', String(on.length));
-      el.textContent = text ?? '';
+      const on = checked(el.dataset.ticked ?? el.dataset.chosen);
+      const labels = el.dataset.chosen ? on.map((input) => input.dataset.brief ?? input.closest('label')?.textContent?.trim()) : [];
+      el.textContent = labels.join('\n') || (el.dataset.text ?? '').replace('{n}', String(on.length));
     }
   }
 
@@ -78,9 +87,11 @@
     return /** @type {HTMLElement} */ (wrong ?? (errors ? steps[steps.length - 1] : current));
   }
   form.addEventListener('refused', () => go(startingStep().dataset.name ?? '')); // by upload.js, without a new page
+  // A draft or the browser can restore answers while the summary is on show.
+  for (const type of ['input', 'change', 'pageshow']) addEventListener(type, summarise);
   const first = startingStep();
-  if (first !== steps[0]) {
-    history.replaceState({ step: steps[0].dataset.name }, '');
+  if (first !== opening) {
+    history.replaceState({ step: opening.dataset.name }, '');
     history.pushState({ step: first.dataset.name, depth: 1 }, '');
   } else history.replaceState({ step: first.dataset.name }, '');
   form.classList.add('stepped');

@@ -228,7 +228,7 @@ type pickupSlip struct {
 // readPickupSlip reads what a slip stands for. At another village's station that is the sheet that came with the choice.
 func readPickupSlip(r protocol.Reader, who protocol.Actor, typed string) (t pickupSlip, err error) {
 	if t.code = ReadCode(typed); t.code == "" {
-		return t, protocol.Refuse("no-code", "取药码是 16 位字母和数字，印在取药凭条上").OnField("code")
+		return t, protocol.Refuse("no-code", "请扫凭条上的二维码，或输入 4 位取药码；处方上的 16 位码也可以").OnField("code")
 	}
 	if t.right, t.rec, err = rx.RightOf(r, t.code); err != nil {
 		return t, err

@@ -282,9 +282,14 @@ func SlipOf(r protocol.Reader, id care.ID) (out care.Slip, err error) {
 		return out, err
 	}
 	last := c.Until().AddDate(0, 0, -1)
-	out = care.Slip{Title: "取药凭条", Number: last.In(care.Zone).Format("1月2日") + "前取", QR: checkPath(c.Review.Code), Level: "药师已审核",
-		Facts: append(header.SlipFacts(), [][2]string{{"取药地点", place.Name}, {"取药码", rx.PickupNumber(c.Review.Code)}, {"完整取药码", care.ShowPaperCode(c.Review.Code)}, {"药费", c.Fee().Yuan() + " 元"}}...),
-		Notes: []string{"取药时出示本凭条，只能用一次", "过了" + last.In(care.Zone).Format("1月2日") + "作废"}}
+	out = care.Slip{
+		Title:  "取药凭条",
+		Number: "取药码 " + rx.PickupNumber(c.Review.Code),
+		QR:     checkPath(c.Review.Code),
+		Level:  "药师已审核",
+		Facts:  append(header.SlipFacts(), [][2]string{{"取药地点", place.Name}, {"药费", c.Fee().Yuan() + " 元"}}...),
+		Notes:  []string{"最晚" + last.In(care.Zone).Format("1月2日") + "取，当天还能取", "取药时出示本凭条，只能用一次"},
+	}
 	if want.Place == "" {
 		out.Facts[len(header.SlipFacts())][1] = "还没有选，请在自助机上选"
 	} else if right.Holder != want.Site {
