@@ -33,6 +33,7 @@ func TestInsuranceInABrowser(t *testing.T) {
 		kiosk.Press(`form[action="/do/payment.confirm-insurance"] button`)
 		c.run()
 		kiosk.Open(order)
+		webtest.Eval[bool](t, kiosk.Tab, "document.querySelector('.receipt-details').open = true")
 		kiosk.Check("receipt", "医保结算号", "Insurance settlement number")
 
 		c.station.Cut()

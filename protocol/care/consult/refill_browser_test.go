@@ -95,11 +95,13 @@ func TestAnInsuredRefillInEightTapsInBrowser(t *testing.T) {
 			if name == "relative" {
 				who = r.son(care.ErrandConsult, care.ErrandResults)
 			}
-			if display.Channel == care.Phone {
-				who.Terminal = care.PhoneTerminal
-			}
 			sites := r.sites()
-			sites.Mount = func(h *web.Host) { sheet.Mount(h, "") }
+			sites.Mount = func(h *web.Host) {
+				sheet.Mount(h, "")
+				if display.Channel == care.Phone {
+					h.Terminal = care.PhoneTerminal
+				}
+			}
 			display.Equipped = true
 			b := &payingTapper{&tapper{Browser: sites.Serve(t, browser, display, who)}, r, provider.URL}
 			b.requestRefill()

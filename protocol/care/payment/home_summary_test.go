@@ -87,7 +87,7 @@ func TestHomeReportsAndClaimsPageShowTheSameAmounts(t *testing.T) {
 
 func TestStaffDoNotReadAdviceForThePayer(t *testing.T) {
 	paid := &care.Invoice{}
-	paid.Paid = 800
+	paid.Refunding = 800
 	if resident, finance := status(paid, care.Resident), status(paid, care.Finance); resident.Text == "" || finance.Text != "" {
 		t.Errorf("the resident reads %q, and finance %q", resident.Text, finance.Text)
 	}

@@ -33,6 +33,9 @@ func (p OrderPage) In(c screen.Chrome) BrowserOrder {
 	if out.Offline {
 		out.methods = nil
 	}
+	if out.Offline && p.awaitsDoctor {
+		out.Status.Text = "联网后才能和医生联系。等不及请找村医。"
+	}
 	if c.Channel != screen.Phone {
 		return out
 	}

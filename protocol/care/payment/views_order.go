@@ -72,9 +72,10 @@ type OrderPage struct {
 	Onward []screen.Button // below Next
 	Paid   care.Fen        // set if a resident's receipt is folded
 
-	remainder care.PayMethod // proposed for what insurance has left
-	methods   []screen.Tile
-	page      int
+	awaitsDoctor bool           // it is for a resident's open consultation
+	remainder    care.PayMethod // proposed for what insurance has left
+	methods      []screen.Tile
+	page         int
 }
 
 // Methods is one page of the ways to pay.
