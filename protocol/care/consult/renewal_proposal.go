@@ -31,7 +31,7 @@ func proposedDoctor(doctors []DoctorCard) care.ID {
 // prescriber. A protected prescription's place could give the condition away.
 func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 	const searched = 20
-	recent, _, err := care.First[struct{}](care.WithoutProtected(r), protocol.Query{
+	recent, _, err := care.First[struct{}](care.WithoutProtected(r), protocol.Query{ // an older one is no habit
 		Kind: "prescription", Index: "person", Match: []string{string(person)}, Latest: true,
 	}, searched)
 	if err != nil {

@@ -94,7 +94,7 @@ func remainderMethod(l *care.Look, v *care.Invoice) (care.PayMethod, error) {
 	if v.Settlement == nil || v.Settlement.Number != v.Payments[len(v.Payments)-1].Number {
 		return "", nil
 	}
-	recent, _, err := care.First[care.Payment](l, protocol.Query{
+	recent, _, err := care.First[care.Payment](l, protocol.Query{ // an older one is no habit
 		Kind: care.KindPayment, Index: "person", Match: []string{string(v.Person)}, Latest: true,
 	}, maxAttempts)
 	at := slices.IndexFunc(recent, func(p care.Found[care.Payment]) bool {
