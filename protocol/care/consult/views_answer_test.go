@@ -32,7 +32,7 @@ func TestAVerdictGivesWayOnlyToALaterAnswer(t *testing.T) {
 	expect("before the answer", false)
 	f.do(f.county, doctor, "consult.send", form{"case": id, "text": "多喝水"})
 	expect("after the answer", true)
-	later := f.station.Do(patient, "consult.send", form{"case": id, "text": "今天又拉黑便了"})
+	later := f.station.Do(patient, "consult.send", form{"case": id, "text": doubtful})
 	f.outcome(patient, later, -1)
 	f.Settle()
 	expect("after a later text", false)
