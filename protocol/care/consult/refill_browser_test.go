@@ -178,9 +178,6 @@ func TestAQuestionReachesPaymentInSevenTapsInBrowser(t *testing.T) {
 	b.tap("下一步", "details", "对什么过敏")
 	b.tap("下一步", "confirm", "8.00")
 	b.tap("同意须知", "danger", "已经存好了")
-	if b.Has(".prompt.people") { // the danger screen has its own test of this question
-		b.Press("[data-answer=no] button")
-	}
 	b.tap("都没有", "payment", "请选择支付方式")
 	b.took("a question", 7)
 }

@@ -27,8 +27,8 @@ func proposedDoctor(doctors []DoctorCard) care.ID {
 	return ""
 }
 
-// usualPlace is where the patient last chose to collect, else their own station. It follows the patient and never the
-// prescriber. A protected prescription's place could give the condition away.
+// usualPlace is where the patient last chose to collect. Nothing else is proposed, since no default may
+// favour a seller. A protected prescription's place could give the condition away.
 func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 	const searched = 20
 	recent, _, err := care.First[struct{}](care.WithoutProtected(r), protocol.Query{ // an older one is no habit
@@ -51,12 +51,7 @@ func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 			return choice.Place, nil
 		}
 	}
-	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
-	if err != nil {
-		return "", err
-	}
-	station, _, err := care.OrganisationAt(r, who.Home)
-	return station, err
+	return chooseLater, nil
 }
 
 func (p *renewPage) proposePlace(r protocol.Reader) (err error) {
