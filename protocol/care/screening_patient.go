@@ -75,8 +75,8 @@ func (d *Deed) formNamedPatient(c Complaint, about protocol.Ref) bool {
 	if enquiry.Unconfirmed || c.last(WhoQuestion) >= 0 {
 		return false
 	}
-	if actsForAnother(d.Actor) { // a carer calls the patient 我妈 or 孩子
-		return true
+	if actsForAnother(d.Actor) { // a carer may be writing about themselves
+		return !firstPerson.MatchString(c.Text)
 	}
 	if otherPeople.MatchString(c.Text) || statedAge.MatchString(c.Text) {
 		return false
@@ -88,3 +88,6 @@ func namesGroup(fact string) bool { return strings.HasPrefix(fact, "says-") }
 
 // statedAge matches an age, which a resident seldom gives for themselves in a form that already names them.
 var statedAge = regexp.MustCompile(`(?i)岁|[月天]大|\b(year|month|week)s?[ -]old`)
+
+// firstPerson also matches 我妈. A false match only asks who is ill.
+var firstPerson = regexp.MustCompile(`(?i)[我俺]|自己|本人|\b(i|me|my|myself)\b`)

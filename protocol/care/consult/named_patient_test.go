@@ -34,3 +34,17 @@ func TestOneTapAnswersForTheNamedPatient(t *testing.T) {
 		}
 	}
 }
+
+func TestACarerWhoWritesOfHerselfIsAskedWhoIsIll(t *testing.T) {
+	for text, want := range map[string]string{
+		"咳嗽三天": care.SignsQuestion, "我自己这两天腰疼，月经也推迟了": care.WhoQuestion, "不是我妈，是我头疼两天了": care.WhoQuestion,
+	} {
+		f := setUp(t)
+		ward := f.register("ward", "1940-01-01")
+		carer := f.station.MayActFor(patient.ID, ward.ID)
+		id := f.station.Do(carer, "consult.ask", request(form{"person": ward.ID, "text": text})).Asks
+		if got := caretest.Show[triage.ConfirmPage](f.station, carer, "triage.question", form{"id": id}).Prompt.Question; got != want {
+			t.Errorf("%s: asks %q", text, got)
+		}
+	}
+}
