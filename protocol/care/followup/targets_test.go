@@ -42,9 +42,9 @@ func TestArticlesQuoteTheTargets(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		fmt.Sprintf("糖尿病：随访目标是 %g/%g 以下", rules.Systolic, rules.Diastolic),
-		fmt.Sprintf("高血压：随访目标是 %g/%g 以下", rules.Systolic, rules.Diastolic),
-		fmt.Sprintf("满 %d 岁、没有糖尿病和肾病的，随访目标是 %g/%g 以下", rules.ElderlyAge, rules.ElderlySystolic, rules.Diastolic),
+		fmt.Sprintf("糖尿病：目标一般是 %g/%g 以下", rules.Systolic, rules.Diastolic),
+		fmt.Sprintf("高血压：一般要降到 %g/%g 以下", rules.Systolic, rules.Diastolic),
+		fmt.Sprintf("满 %d 岁、没有糖尿病和肾病的，一般先降到 %g/%g 以下", rules.ElderlyAge, rules.ElderlySystolic, rules.Diastolic),
 		fmt.Sprintf("到 %.1f，饭后低于 %.1f", rules.Glucose, rules.FedGlucose),
 	} {
 		if !strings.Contains(string(articles), want) {
