@@ -26,9 +26,12 @@ func TestTheContactPageNamesTheDoctorAndTheNumber(t *testing.T) {
 func TestPhoneServesOnlyResidentsPages(t *testing.T) {
 	c := newCounty(t, mobile.Options{})
 	p := c.phone().signIn(c.mother)
-	home := p.get("/")
-	for _, path := range []string{"/appointment", "/report", "/exam/mine", "/prescription", "/taking", "/appointment/notices"} {
-		home.says(`href="` + path + `"`)
+	const more = "/?group=more"
+	p.get("/").says(`href="` + more + `"`)
+	for path, menu := range map[string]string{
+		"/appointment": "/", "/report": "/", "/exam/mine": more, "/prescription": more, "/taking": more, "/appointment/notices": more,
+	} {
+		p.get(menu).says(`href="` + path + `"`)
 		if html := p.get(path).at(path).html; strings.Contains(html, `href="/exam"`) || strings.Contains(html, "idle-timer") {
 			t.Errorf("%s has a part of the kiosk", path)
 		}

@@ -1,6 +1,10 @@
 package care
 
-import "xiangyi/protocol"
+import (
+	"context"
+
+	"xiangyi/protocol"
+)
 
 // ForWards runs read once for each person on whose behalf a resident could open a view, with the rights and masking
 // that they would have after switching to that person. It does nothing while they already act for somebody.
@@ -31,6 +35,16 @@ func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) e
 			order := protocol.Order{Actor: ward.Actor, Action: v.Name, Purpose: v.Purpose, Lane: protocol.Administrative}
 			order.Actor.Under = ""
 			l.wards = append(l.wards, *ward.audited(order))
+		}
+	}
+	return nil
+}
+
+// auditWards records what ForWards read, under each ward.
+func (l *Look) auditWards(ctx context.Context) error {
+	for _, order := range l.wards {
+		if err := l.engine.note(ctx, order, protocol.Seen, ""); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -360,10 +360,8 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	if err != nil {
 		return sight{}, fmt.Errorf("%s: %w", v.Name, err)
 	}
-	for _, ward := range look.wards {
-		if err := e.note(ctx, ward, protocol.Seen, ""); err != nil {
-			return sight{}, err
-		}
+	if err := look.auditWards(ctx); err != nil {
+		return sight{}, err
 	}
 	if e.trace != nil {
 		e.trace(r, Answer{})

@@ -61,7 +61,7 @@ func TestARenewalProposesThePlaceLastChosen(t *testing.T) {
 			t.Errorf("proposes %s, want %s", got, want)
 		}
 	}
-	expect("v01")
+	expect("later") // she has chosen none yet
 	r.must(r.choose())
 	expect("c1")
 	r.must(r.deliver())

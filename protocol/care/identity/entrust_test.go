@@ -170,7 +170,7 @@ func TestAtTheKioskOneQuestionFollowsAnother(t *testing.T) {
 		asked = append(asked, c.Title)
 		answers := page.Shown(4).Items
 		if len(answers) == 0 {
-			if len(page.Fields) != 1 || len(page.Choices) != 0 || len(page.Chosen.Rows) != 3 {
+			if len(page.Fields) != 2 || !page.Fields[1].Optional || len(page.Choices) != 0 || len(page.Chosen.Rows) != 3 {
 				t.Errorf("the last page asks for %+v beside %+v", page.Fields, page.Choices)
 			}
 			break
