@@ -310,3 +310,16 @@ func TestOnlyPaperThatMayHaveComeOutMakesTheNextAReprint(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFirstPickupSlipIsNoReprint(t *testing.T) {
+	_, s := station(t)
+	for want := range 2 {
+		asked := order(protocol.Ref{Kind: "prescription", ID: "rx"}, Slip, protocol.Seq(7+want))
+		asked.Copy = want + 1
+		id := s.Do(driver, "printing.queue", asked).About.ID
+		s.Do(driver, "printing.state", Step{Job: id, State: Printed, Send: true})
+		if got := job(t, s, id).Copy; got != want {
+			t.Errorf("copy %d, want %d", got, want)
+		}
+	}
+}

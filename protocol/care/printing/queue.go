@@ -1,6 +1,7 @@
 package printing
 
 import (
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -44,6 +45,13 @@ var queue = care.Do(care.Action{
 		return err
 	}
 	in.Copy = max(in.Copy-unprinted, 0)
+	if in.What == Slip && in.About.Kind == "prescription" { // its count assumes that choosing the place printed one
+		jobs, err := jobsAbout(d, in.About)
+		if err != nil {
+			return err
+		}
+		in.Copy = min(in.Copy, len(slices.DeleteFunc(jobs, func(j care.Found[Job]) bool { return j.Value.What != Slip })))
+	}
 	return write(d, id, &Job{
 		About: in.About, Person: in.Person, What: in.What, Site: d.Site(), Cause: in.Cause, Source: in.Source,
 		Copy: in.Copy, Reason: in.Reason, Terminal: in.Terminal, Asker: in.Asker, State: Queued, Asked: d.Now(),
