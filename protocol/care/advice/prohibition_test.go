@@ -29,6 +29,14 @@ func TestAMissedDoseIsNoOverdose(t *testing.T) {
 	}
 }
 
+func TestADoubleDoseIsSentToADoctor(t *testing.T) {
+	w := newWorld(t)
+	for _, text := range []string{"降糖药早上吃了两回咋办", "忘了已经吃过，又吃了一遍格列美脲", "降压药今天吃了两遍"} {
+		in := screenedSearch{Search{text}, "who:adult=yes signs=no"}
+		w.says(caretest.Show[answerPage](w.station, visitor, "advice.search", in), "马上带药盒就医")
+	}
+}
+
 func TestAGroupsProhibitionReplacesTheAllowance(t *testing.T) {
 	const allowance, minor = "一两 38 度", "不满 18 岁任何酒都不喝"
 	w := newWorld(t)
@@ -37,7 +45,7 @@ func TestAGroupsProhibitionReplacesTheAllowance(t *testing.T) {
 	w.says(son, minor, "侧卧", "!"+allowance, "!请 AI 换个说法")
 	w.says(w.followUp(w.old, son.ID, "那能喝啤酒吗"), minor, "!"+allowance)
 	w.says(w.ask(w.young, "怀孕了能喝点米酒吗"), "任何酒都不喝", "!"+allowance)
-	for _, text := range []string{"儿子十二岁能喝酒吗", "孙子16岁能喝酒吗"} {
+	for _, text := range []string{"儿子十二岁能喝酒吗", "孙子16岁能喝酒吗", "孙子十六了，能喝酒吗"} {
 		in := screenedSearch{Search{text}, "who:adult=yes signs=no"}
 		w.says(caretest.Show[answerPage](w.station, visitor, "advice.search", in), minor, "!"+allowance)
 	}
