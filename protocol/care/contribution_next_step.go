@@ -3,8 +3,6 @@ package care
 import (
 	"slices"
 	"strings"
-
-	"xiangyi/protocol"
 )
 
 // NextStep is the ending of an errand: the open step whose page is path, or nil if nothing is left to do. Result
@@ -14,7 +12,7 @@ func NextStep(l *Look, person ID, path string) (*Pending, error) {
 		return nil, nil
 	}
 	steps, err := ToDosOf(l, person)
-	if _, refused := protocol.AsRefusal(err); refused { // somebody who may only pay gets a plain receipt
+	if isRefusal(err) { // somebody who may only pay gets a plain receipt
 		return nil, nil
 	}
 	if err != nil {

@@ -156,6 +156,7 @@ func (b *payingTapper) payForMedicines() {
 	}
 	b.confirmAtProvider(rx, care.PayWeChat)
 	b.see("code", "取药码")
+	b.see("instruction", "医生交代：多喝水")
 	b.took("an insured refill", 8)
 	if b.Channel == care.Kiosk {
 		b.press("打印凭条")

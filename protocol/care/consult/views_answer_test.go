@@ -6,8 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/prescription"
 )
 
 // urgentCase is an accepted case for which the engine has advised a doctor today.
@@ -66,4 +68,23 @@ func TestARenewalProposesThePlaceLastChosen(t *testing.T) {
 	expect("c1")
 	r.must(r.deliver())
 	expect("later")
+}
+
+func TestARenewalsInstructionReachesItsEnding(t *testing.T) {
+	const plan = "多喝水"
+	r := newRenewal(t, renewalDrafted)
+	for _, stage := range []int{renewalSigned, renewalReviewed} {
+		r.advance(stage)
+		steps := caretest.Show[care.Waiting](r.station, patient, care.WaitingView, nil).Steps
+		if len(steps) == 0 || steps[0].Instruction != plan {
+			t.Errorf("stage %d: the home page lists %+v", stage, steps)
+		}
+	}
+	r.station.Look(func(rd protocol.Reader) error {
+		slip, err := prescription.SlipOf(rd, r.rx)
+		if len(slip.Notes) == 0 || slip.Notes[0] != "医生交代："+plan {
+			t.Errorf("the slip says %q", slip.Notes)
+		}
+		return err
+	})
 }

@@ -172,7 +172,7 @@ func (s *residentStep) card(c *Case) care.CareStep {
 	return step
 }
 
-// careSteps gives a card for each prescription that can be collected or has been.
+// careSteps gives a card for each prescription that can be collected, has been, or is awaited from the county.
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.CareStep, err error) {
 	found, err := care.All[Prescription](r, protocol.Query{
 		Kind: Kind, Index: "person", Match: []string{string(person)}, From: since,
@@ -185,7 +185,8 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		if err := rx.LoadState(r, &c); err != nil {
 			return nil, err
 		}
-		if c.State != Good && c.State != Handed {
+		awaited := c.State == Sent && c.Site == protocol.County // its patient waits at home for the review
+		if c.State != Good && c.State != Handed && !awaited {
 			continue
 		}
 		next, err := readResidentStep(r, &c)
@@ -195,6 +196,11 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		step := next.card(&c)
 		if step.Subject, step.Count, err = rx.Headline(r, &c); err != nil {
 			return nil, err
+		}
+		if !step.Done {
+			if step.Instruction, err = rx.Instruction(r, &c); err != nil {
+				return nil, err
+			}
 		}
 		out = append(out, step)
 	}

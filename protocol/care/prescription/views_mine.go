@@ -117,6 +117,8 @@ type ReadPage struct {
 
 	SMS   *care.SMSOffer
 	Doses *screen.Button
+
+	Instruction string // see rx.Instruction
 }
 
 func readMine() care.View {
@@ -139,6 +141,11 @@ func readMine() care.View {
 			}
 			out = ReadPage{ID: c.ID, State: step.Notice, Fee: c.Fee().Yuan(), Last: c.Until().AddDate(0, 0, -1), Choose: c.State == Good}
 			out.Formula, out.Doses = c.Formula, dosesButton(l, &c)
+			if c.State == Sent || c.State == Good || c.State == Handed {
+				if out.Instruction, err = rx.Instruction(l, &c); err != nil {
+					return out, err
+				}
+			}
 			holds, err := rx.ReadHolds(l, &c)
 			if err != nil {
 				return out, err

@@ -295,7 +295,9 @@ func SlipOf(r protocol.Reader, id care.ID) (out care.Slip, err error) {
 	} else if right.Holder != want.Site {
 		out.Notes = append(out.Notes, "等网络恢复后才能在那里取药，去之前请问村医")
 	}
-	return out, nil
+	instruction, err := rx.Instruction(r, &c)
+	out.Notes = append(care.CareStep{ToDo: care.ToDo{Instruction: instruction}}.SlipNotes(), out.Notes...)
+	return out, err
 }
 
 // printHanded adds a partial hand-over to the paper.
