@@ -268,6 +268,6 @@ func (w *world) tellsOfTheLeak(t *testing.T) {
 	d.picture(t, "leak-visits")
 	p.open(t, "/safety/leak/"+matter)
 	p.picture(t, "leak")
-	w.landed[care.Kiosk] = append(w.landed[care.Kiosk], "/safety/told/"+matter)
+	w.landed[care.Kiosk] = append(w.landed[care.Kiosk], "/safety/told/"+matter, "/safety/sent")
 	w.landed[care.Portal] = append(w.landed[care.Portal], "/safety/leak/"+matter, "/safety/letter/"+matter)
 }

@@ -287,7 +287,7 @@ const readPage = `(() => {
 		Whole: (document.querySelector('main').innerText.match(/(?<![0-9A-Za-z])([1-9][0-9]{16}[0-9X]|1[3-9][0-9]{9}|62[0-9]{14,17})(?![0-9A-Za-z])/g) || []).filter((n) => ![...document.querySelectorAll("td[data-label='版本号']")].some((td) => td.innerText.trim() === n)),
 		Nameless: ids.length - new Set(ids).size, Squeezed: [...document.querySelectorAll('main *')].filter((e) => {
 			const s = getComputedStyle(e), r = e.getBoundingClientRect(), em = parseFloat(s.fontSize);
-			if (s.display === 'inline' || r.width < 2 || e.closest('.spoken,svg,select,thead')) return false;
+			if (s.display === 'inline' || s.opacity === '0' || r.width < 2 || e.closest('.spoken,svg,select,thead')) return false;
 			const own = [...e.childNodes].filter((n) => n.nodeType === 3).map((n) => n.data.trim()).join('');
 			return e.scrollWidth > e.clientWidth + 2 || own.length > 3 && r.width < 3 * em && r.height > 4 * em;
 		}).map((e) => e.outerHTML.slice(0, 80).replace(/\s+/g, ' '))}; })()`

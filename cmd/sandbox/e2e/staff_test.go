@@ -95,7 +95,7 @@ func (w *world) stops(t *testing.T) {
 		return strings.Contains(k.text(t), number) && strings.Contains(k.text(t), "改约")
 	})
 	k.picture(t, "notice")
-	k.press(t, "(all) => { const n = [...document.querySelectorAll('.notice')].find((n) => n.innerText.includes("+quote(number)+") && n.innerText.includes('改约')); return n && n.querySelector('a'); }")
+	k.press(t, "(all) => all.find((n) => n.innerText.includes("+quote(number)+") && n.innerText.includes('改约'))")
 	k.says(t, "非常抱歉", number)
 	k.say(t, "改约")
 	k.at(t, "/appointment/departments/")

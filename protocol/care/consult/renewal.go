@@ -35,7 +35,7 @@ func renewals(chart Chart) care.Service {
 			Path: "/consult/renew/{doctor}", Channels: "kiosk", View: "consult.renew-form", Template: "consult/renew",
 			Title: "复诊续方", Back: "/consult/doctors/" + string(Renewal), NamesPatient: true, Restart: "/consult/renewal",
 		}, {
-			Path: "/consult/sent/{case}", Channels: "kiosk", View: "consult.sent", Template: "consult/case", Title: "网上问诊",
+			Path: "/consult/sent/{case}", Channels: "kiosk", View: "consult.sent", Template: "consult/sent", Title: "网上问诊",
 		}, {
 			Path: "/consult/evidence/{case}", Channels: "kiosk,desk,portal", View: "consult.evidence",
 			Template: "consult/evidence", Title: "首诊资料",

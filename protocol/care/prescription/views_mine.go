@@ -146,29 +146,8 @@ func readMine() care.View {
 					return out, err
 				}
 			}
-			holds, err := rx.ReadHolds(l, &c)
-			if err != nil {
+			if err := out.addRows(l, &c, step.code); err != nil {
 				return out, err
-			}
-			changed, err := rx.ChangedLines(l, &c)
-			if err != nil {
-				return out, err
-			}
-			for i := range c.Lines {
-				m, found, err := care.FindMedicine(l, c.Lines[i].Medicine)
-				if err != nil {
-					return out, err
-				}
-				row := rx.RowOf(new(rx.WithUnits(c.Lines[i], &m)))
-				if found {
-					row.Amount = row.FormatDose(m.Amount)
-				}
-				row.Said = forResident(holds[i], c.State)
-				if changed[i] && holds[i] == NoHold {
-					row.Said = append(row.Said, Said{Kind: screen.Warn, Words: "医生已经停了这种药或改了用法，请看用药清单"})
-					out.pointToList(l, step.code)
-				}
-				out.Rows = append(out.Rows, row)
 			}
 			if err := rx.ShowHanded(l, &c, out.Rows, &out.HandedFee); err != nil {
 				return out, err
@@ -193,6 +172,35 @@ func readMine() care.View {
 			}
 			return out, err
 		})
+}
+
+// addRows lists the lines, each with what has stopped or changed it since.
+func (p *ReadPage) addRows(l *care.Look, c *Case, state status.Code) error {
+	holds, err := rx.ReadHolds(l, c)
+	if err != nil {
+		return err
+	}
+	changed, err := rx.ChangedLines(l, c)
+	if err != nil {
+		return err
+	}
+	for i := range c.Lines {
+		m, found, err := care.FindMedicine(l, c.Lines[i].Medicine)
+		if err != nil {
+			return err
+		}
+		row := rx.RowOf(new(rx.WithUnits(c.Lines[i], &m)))
+		if found {
+			row.Amount = row.FormatDose(m.Amount)
+		}
+		row.Said = forResident(holds[i], c.State)
+		if changed[i] && holds[i] == NoHold {
+			row.Said = append(row.Said, Said{Kind: screen.Warn, Words: "医生已经停了这种药或改了用法，请看用药清单"})
+			p.pointToList(l, state)
+		}
+		p.Rows = append(p.Rows, row)
+	}
+	return nil
 }
 
 // pointToList keeps a dispensed prescription from telling the resident to follow what no longer holds.

@@ -12,8 +12,8 @@ import (
 func TestFailedFormsCanBeScreened(t *testing.T) {
 	for _, s := range roster.Services() {
 		for _, a := range s.Actions {
-			choicesOnly := a.Name == "order.answer"
-			if policy.RedFlagTests[a.Name] == "" || choicesOnly {
+			noText := a.Name == "order.answer" || a.Name == "exam.report-home" // choices and numbers
+			if policy.RedFlagTests[a.Name] == "" || noText {
 				continue
 			}
 			if a.Asks != care.AsksHealth || !slices.ContainsFunc(care.SymptomFields, a.Takes) {
