@@ -45,6 +45,7 @@ func TestAGroupsProhibitionReplacesTheAllowance(t *testing.T) {
 	w.says(son, minor, "侧卧", "!"+allowance, "!请 AI 换个说法")
 	w.says(w.followUp(w.old, son.ID, "那能喝啤酒吗"), minor, "!"+allowance)
 	w.says(w.ask(w.young, "怀孕了能喝点米酒吗"), "任何酒都不喝", "!"+allowance)
+	w.says(w.ask(w.young, "怀了五个月，能喝点黄酒不"), "任何酒都不喝", "!"+allowance)
 	for _, text := range []string{"儿子十二岁能喝酒吗", "孙子16岁能喝酒吗", "孙子十六了，能喝酒吗"} {
 		in := screenedSearch{Search{text}, "who:adult=yes signs=no"}
 		w.says(caretest.Show[answerPage](w.station, visitor, "advice.search", in), minor, "!"+allowance)
