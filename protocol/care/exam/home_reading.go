@@ -11,7 +11,10 @@ import (
 // KindObservation, in this release or an older one, takes it for a measurement.
 const kindHome protocol.Kind = "home-reading"
 
-const selfReported = "居民自测"
+const (
+	selfReported        = "居民自测"
+	withdrawnByResident = "居民说填错了，请核实"
+)
 
 var homeKind = care.Kind{
 	Record: Observation{}, Merge: mergeObservations, Decider: care.Doctor,
@@ -121,6 +124,18 @@ var withdrawHome = care.Do(care.Action{
 		return err
 	}
 	o.Status, o.Fault = EnteredInError, cmp.Or(o.Fault, &Fault{By: d.Actor.ID, At: d.Now()})
-	_, err = care.Write(d, protocol.Draft{Ref: homeRef(in.Observation)}, &o)
+	if _, err := care.Write(d, protocol.Draft{Ref: homeRef(in.Observation)}, &o); err != nil {
+		return err
+	}
+	ref := taskRef(alarmTask(in.Observation))
+	task, err := care.ReadOrNone[care.Task](d, ref)
+	if err != nil {
+		return err
+	}
+	if task.State != "open" {
+		return nil
+	}
+	task.Subject = selfReported + " · " + o.sign() + " · " + withdrawnByResident
+	_, err = care.Write(d, protocol.Draft{Ref: ref, Subject: task.Person, Scopes: task.StationScopes()}, &task)
 	return err
 })

@@ -93,7 +93,7 @@ func TestCriticalHomeReadingPassesTheQuotaAndIsNoMeasurement(t *testing.T) {
 		w.Settle()
 		sites.Station.Look(func(r protocol.Reader) error {
 			open, err := care.OpenAlarms(r, "p1")
-			if len(open) != 1 || !regexp.MustCompile("^居民自测.*"+sign).MatchString(open[0].Value.Sign()) {
+			if len(open) != 1 || !regexp.MustCompile("^居民自测.*"+sign+".*填错了").MatchString(open[0].Value.Sign()) {
 				t.Errorf("%s: the station's alarms are %+v", in, open)
 			}
 			return err
