@@ -144,7 +144,11 @@ func (s *Screening) Save(d *Deed, id ID, r triage.Result) error {
 		}
 	}
 	s.show(r)
-	if s.Question == WhoQuestion && d.formNamedPatient(s.Complaint, s.About) {
+	proposed, err := s.proposesPatient(d)
+	if err != nil {
+		return err
+	}
+	if proposed {
 		s.Tiles = signTiles(r.Tiles)
 	}
 	s.Due = time.Time{}

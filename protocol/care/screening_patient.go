@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/triage"
 )
@@ -72,7 +73,12 @@ func OtherPatientRefusal() error {
 // formNamedPatient reports whether the resident has confirmed the patient in a form, and the text points to nobody else.
 func (d *Deed) formNamedPatient(c Complaint, about protocol.Ref) bool {
 	enquiry, _ := (&Screening{About: about}).Enquiry(d.Roster())
-	if enquiry.Unconfirmed || c.last(WhoQuestion) >= 0 {
+	return !enquiry.Unconfirmed && d.pointsToNobodyElse(c)
+}
+
+// pointsToNobodyElse reports whether who is ill is still open, and the text fits the session's patient.
+func (d *Deed) pointsToNobodyElse(c Complaint) bool {
+	if c.last(WhoQuestion) >= 0 {
 		return false
 	}
 	if actsForAnother(d.Actor) { // a carer may be writing about themselves
@@ -82,6 +88,11 @@ func (d *Deed) formNamedPatient(c Complaint, about protocol.Ref) bool {
 		return false
 	}
 	return !slices.ContainsFunc(triage.Default().Facts(c.Case()), namesGroup)
+}
+
+// mentionsRelative reports whether the text begins with a relative or speaks of a child.
+func (c Complaint) mentionsRelative() bool {
+	return prose.AboutRelative(c.Text) || slices.Contains(triage.Default().Facts(c.Case()), "says-child")
 }
 
 func namesGroup(fact string) bool { return strings.HasPrefix(fact, "says-") }

@@ -118,8 +118,18 @@ func (s *Screening) Prompt(l *Look, id ID, open Reply, action string, fields ...
 	if _, declared := s.Enquiry(l.Roster()); declared {
 		p.Screening = id
 	}
+	if !actsForAnother(l.Actor) && s.Complaint.mentionsRelative() {
+		p.putSelfLast()
+	}
 	p.OfSession, err = SamePerson(l, s.Person, Self(l.Actor))
 	return p, err
+}
+
+// putSelfLast keeps a carer from taking "myself" to mean the one who asks.
+func (p *Prompt) putSelfLast() {
+	own, other := p.Options[:len(p.Options)-1], p.Options[len(p.Options)-1:]
+	own[0].Label = triage.Text{ZH: "不是家里人，生病的是我自己", EN: "Myself, not my relative"}
+	p.Options = slices.Concat(other, own)
 }
 
 // SignsPrompt turns the prompt for who is ill into the danger signs of the patient whom the form named, if it named one.

@@ -35,8 +35,7 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 	for i := range all {
 		s := &all[i].Value
 		sameConversation := c.Reply && s.About == about
-		sameSitting := s.Site == d.Site() && d.Now().Sub(s.At).Abs() < Sitting
-		if s.By != d.Actor.ID || !sameConversation && !sameSitting {
+		if s.By != d.Actor.ID || !sameConversation && !s.inSitting(d) {
 			continue
 		}
 		if s.Urgency == triage.Emergency || !s.Alerted.IsZero() {
@@ -52,6 +51,32 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 		}
 	}
 	return nil
+}
+
+func (s *Screening) inSitting(d *Deed) bool {
+	return s.By == d.Actor.ID && s.Site == d.Site() && d.Now().Sub(s.At).Abs() < Sitting
+}
+
+// proposesPatient reports whether the danger screen names the patient instead of asking who is ill. A form must have
+// named them, or else every answer of this sitting.
+func (s *Screening) proposesPatient(d *Deed) (bool, error) {
+	if s.Question != WhoQuestion || !d.pointsToNobodyElse(s.Complaint) {
+		return false, nil
+	}
+	if d.formNamedPatient(s.Complaint, s.About) {
+		return true, nil
+	}
+	all, err := RecentScreenings(d, s.Person)
+	if err != nil {
+		return false, err
+	}
+	answered := map[triage.Answer]bool{}
+	for i := range all {
+		if earlier := &all[i].Value; earlier.inSitting(d) {
+			answered[earlier.Complaint.who().Value] = true
+		}
+	}
+	return answered[triage.No] && !answered[triage.Yes] && !answered[triage.Unsure], nil
 }
 
 // samePatient reports whether a complaint in another record can be taken for the same patient's. A family shares its

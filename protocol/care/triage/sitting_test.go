@@ -26,3 +26,32 @@ func TestAQuestionWithoutAComplaintKeepsTheSittingsAnswers(t *testing.T) {
 		t.Error("the answers held after another person appeared")
 	}
 }
+
+func TestTheSittingsPatientIsProposedForANewText(t *testing.T) {
+	v := newVillage(t)
+	v.openAdvice()
+	ask := func(text string) care.ID { return v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks }
+	expect := func(text, want string) {
+		t.Helper()
+		if got := v.screening(ask(text)).Prompt.Question; got != want {
+			t.Errorf("%s: the first screen is %s, want %s", text, got, want)
+		}
+	}
+	expect("头痛两天", care.WhoQuestion)
+	v.tap(ask("血压正常了，药可以停几天不"), "no", "no")
+	expect("腰疼两天", care.SignsQuestion)
+	expect("我妈腰疼两天", care.WhoQuestion)
+	v.tap(ask(cough), "child", "no")
+	expect("牙疼两天", care.WhoQuestion)
+}
+
+func TestMyselfIsTheLastAnswerForATextAboutARelative(t *testing.T) {
+	v := newVillage(t)
+	v.openAdvice()
+	for text, want := range map[string]string{"孙子发烧两天": "other", "老伴咳嗽三天": "other", "发烧两天": ""} {
+		id := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": text}).Asks
+		if first := v.screening(id).Prompt.Options[0]; first.Choice != want {
+			t.Errorf("%s: the first answer is %s", text, first.Label.ZH)
+		}
+	}
+}
