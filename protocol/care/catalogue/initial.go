@@ -30,7 +30,8 @@ var built = map[care.ID]bool{"appointment": true, "report": true}
 var firstPlaces = []OrganisationInput{
 	{ID: "c1", Name: "示范县人民医院", Type: TypeCounty, Code: "12990101000000019T", Address: "示范县城关镇健康路1号", Phone: "0000-5550100"},
 	{ID: "c2", Name: "石坝镇卫生院", Type: TypeTownship, Address: "示范县石坝镇民安街2号", Phone: "0000-5550200"},
-	{ID: "v01", Name: "青石村卫生站", Type: TypeVillage, Site: "v01", Township: "c2", Address: "示范县石坝镇青石村", Phone: "0000-5550301"},
+	{ID: "v01", Name: "青石村卫生站", Type: TypeVillage, Site: "v01", Township: "c2", Address: "示范县石坝镇青石村", Phone: "0000-5550301",
+		Hours: "8:00–12:00，14:00–17:30"},
 	{ID: "v02", Name: "竹溪村卫生站", Type: TypeVillage, Site: "v02", Address: "示范县横沥镇竹溪村", Phone: "0000-5550302"},
 }
 
