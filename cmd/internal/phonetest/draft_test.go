@@ -53,7 +53,7 @@ func TestDraftOutlivesTheSessionForItsWriterOnly(t *testing.T) {
 	p.signIn(p.son)
 	p.holdsText(own)
 	p.agree()
-	p.says("是谁不舒服")
+	p.says("有没有下面的情况")
 	p.actForMother()
 	p.open(askPath)
 	p.holdsText(mothers) // sending his own question has not dropped hers
@@ -85,7 +85,7 @@ func TestDraftGoesWhenSentAlthoughAReadReceiptFollows(t *testing.T) {
 	p.signIn(p.mother)
 	p.write("text", "最近睡不好")
 	p.agree()
-	p.says("是谁不舒服")
+	p.says("有没有下面的情况")
 	p.open("/consult/mine")
 	p.tap("图文问诊")
 

@@ -213,7 +213,7 @@ func (p *phone) ask(speaks bool) {
 		p.tap("下一步")
 	}
 	p.tap("同意须知")
-	p.says("是谁不舒服")
+	p.says("有没有下面的情况")
 	p.open(form)
 	holds("")
 	p.open("/consult/mine")

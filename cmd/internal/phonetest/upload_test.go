@@ -200,7 +200,7 @@ func TestUploadSurvivesABadLineWithoutADuplicate(t *testing.T) {
 	u.says("存储空间不够")
 	u.blobs.full.Store(false)
 	u.agree()
-	u.says("是谁不舒服")
+	u.says("有没有下面的情况")
 
 	u.open("/consult/mine")
 	if n := u.value(`document.querySelectorAll('main a[href^="/consult/case/"]').length`); n != "1" {
@@ -263,7 +263,7 @@ func TestUploadRetriesOnlyAProxysTemporaryRefusal(t *testing.T) {
 	}
 	u.line.set(none)
 	u.agree()
-	u.says("是谁不舒服")
+	u.says("有没有下面的情况")
 	u.open("/consult/mine")
 	u.tap("图文问诊")
 	if files := u.files(); len(files) != 1 {
@@ -307,7 +307,7 @@ func TestUploadKeepsItsFilesThroughARefusalAndASignIn(t *testing.T) {
 	other.open("/identity/signin")
 	other.signIn(u.mother)
 	u.agree()
-	u.says("是谁不舒服")
+	u.says("有没有下面的情况")
 	u.open("/consult/mine")
 	u.tap("图文问诊")
 	if files := u.files(); len(files) != 1 {
