@@ -71,6 +71,7 @@ var TaskKind = Kind{Record: Task{}, Merge: mergeTasks, KindSpec: protocol.KindSp
 		{Name: "for", Fields: []string{"for", "state"}, Time: "opened"},
 		{Name: "site", Fields: []string{"for", "site", "state"}, Time: "opened"},
 		{Name: "now", Fields: []string{"for", "now", "state"}, Time: "opened"},
+		{Name: "reason", Fields: []string{"for", "reason", "state"}, Time: "opened"},
 		{Name: "about", Fields: []string{"about.id"}},
 		{Name: "person", Fields: []string{"person", "state"}},
 	},

@@ -93,10 +93,16 @@ func (tt TaskType) Close(d *Deed, id ID, result string) error {
 }
 
 // List gives the open tasks of this type, oldest first. An empty site means every site.
-func (tt TaskType) List(r protocol.Reader, site protocol.Site) ([]Found[Task], error) {
-	var out []Found[Task]
+func (tt TaskType) List(r protocol.Reader, site protocol.Site) (out []Found[Task], err error) {
 	for _, role := range tt.For {
-		found, err := All[Task](r, OpenTasksOf(role, site))
+		q := OpenTasksOf(role, site)
+		if site == "" {
+			ofType := protocol.Query{Kind: KindTask, Index: "reason", Match: []string{string(role), tt.Reason, "open"}}
+			if q, err = IndexedOr(r, ofType, q); err != nil {
+				return nil, err
+			}
+		}
+		found, err := All[Task](r, q)
 		if err != nil {
 			return nil, err
 		}

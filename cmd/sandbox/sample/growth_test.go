@@ -245,9 +245,13 @@ func (c *clinic) countReads() map[readOf]int {
 	return all
 }
 
-func (c *clinic) dailyViews(engine *care.Engine, role care.Role, channel care.Channel) map[string]care.Request {
+func firstOf(role care.Role) care.Actor {
 	people := append(demo.People(), demo.Team()...)
-	who := staff(people[slices.IndexFunc(people, func(p demo.Person) bool { return p.Roles[0] == string(role) })].Login)
+	return staff(people[slices.IndexFunc(people, func(p demo.Person) bool { return p.Roles[0] == string(role) })].Login)
+}
+
+func (c *clinic) dailyViews(engine *care.Engine, role care.Role, channel care.Channel) map[string]care.Request {
+	who := firstOf(role)
 	var paths []string
 	for _, item := range menu.For(c.services, role, channel).Daily {
 		paths = append(paths, item.Path)

@@ -217,19 +217,12 @@ func whoIs(l *care.Look, known map[care.ID]who, id care.ID) (who, error) {
 
 // withOpenTask lists the readings that have an open task of one reason, oldest first.
 func withOpenTask(l *care.Look, site protocol.Site, reason string) ([]Row, error) {
-	q := protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Doctor), "open"}}
-	if site != "" {
-		q.Index, q.Match = "site", []string{string(care.Doctor), string(site), "open"}
-	}
-	tasks, err := care.All[care.Task](l, q)
+	tasks, err := care.TaskType{Reason: reason, For: care.Roles(care.Doctor)}.List(l, site)
 	if err != nil {
 		return nil, err
 	}
 	var found []past
 	for _, t := range tasks {
-		if t.Value.Reason != reason {
-			continue
-		}
 		o, rec, err := find(l, t.Value.About.ID)
 		if _, refused := protocol.AsRefusal(err); refused {
 			continue // the task came before its reading

@@ -62,9 +62,14 @@ func debtKind(step care.MoneyStep) string {
 	return step.Words
 }
 
-// debtRows are the open debts that pass row: of every site for finance staff, else of this one.
-func debtRows[T any](l *care.Look, row func(care.Found[care.Debt]) (T, bool)) (iter.Seq2[T, error], error) {
-	rows := list.From(l, care.OpenDebts(l.Site()), row)
+// debtRows are the open debts of a period, which may be unbounded: of every site for finance staff, else of this one.
+func debtRows[T any](l *care.Look, p period, row func(care.Found[care.Debt]) (T, bool)) (iter.Seq2[T, error], error) {
+	at := func(site protocol.Site) iter.Seq2[T, error] {
+		q := care.OpenDebts(site)
+		q.From, q.To = p.from, p.to
+		return list.From(l, q, row)
+	}
+	rows := at(l.Site())
 	if l.Actor.Role != care.Finance || l.Site() != protocol.County {
 		return rows, nil
 	}
@@ -72,7 +77,7 @@ func debtRows[T any](l *care.Look, row func(care.Found[care.Debt]) (T, bool)) (i
 	seen := map[protocol.Site]bool{"": true, l.Site(): true}
 	for i := range places {
 		if site := places[i].Value.Site; !seen[site] {
-			rows, seen[site] = list.Join(rows, list.From(l, care.OpenDebts(site), row)), true
+			rows, seen[site] = list.Join(rows, at(site)), true
 		}
 	}
 	return rows, err
@@ -88,7 +93,7 @@ func (b Books) debtsPage(l *care.Look, in list.Query) (Tables, error) {
 		*care.Invoice
 		name string
 	}
-	rows, err := debtRows(l, func(d care.Found[care.Debt]) (row, bool) { return row{order: d.Ref.ID}, true })
+	rows, err := debtRows(l, period{}, func(d care.Found[care.Debt]) (row, bool) { return row{order: d.Ref.ID}, true })
 	if err != nil {
 		return nil, err
 	}

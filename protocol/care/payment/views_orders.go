@@ -2,6 +2,7 @@ package payment
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -57,7 +58,7 @@ func (in *searchInput) query(r protocol.Reader) (protocol.Query, error) {
 }
 
 func (in *searchInput) passes(o *orderRow) bool {
-	if o.invoice == nil || o.debt && o.invoice.Order.Number != "" {
+	if o.invoice == nil {
 		return false
 	}
 	paidSo := func(p care.Payment) bool { return p.Method == in.Method && p.State == care.PaymentPaid }
@@ -95,20 +96,28 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 		}
 		places[o.Ref.ID] = o.Value.Name
 	}
-	unpaid, err := debtRows(l, func(d care.Found[care.Debt]) (orderRow, bool) {
-		o := care.Found[care.Order]{Record: d.Record, Value: care.Order{Number: orderNumber(l, d.Ref.ID), At: d.Value.At}}
-		inPeriod := !d.Value.At.Before(q.From) && d.Value.At.Before(q.To)
-		return orderRow{Found: o, debt: true}, inPeriod
-	})
-	if err != nil {
-		return ListPage{}, err
+	rows := list.From(l, q, func(o care.Found[care.Order]) (orderRow, bool) { return orderRow{Found: o}, true })
+	if q.Index != "number" {
+		unpaid, err := debtRows(l, period{q.From, q.To}, func(d care.Found[care.Debt]) (orderRow, bool) {
+			return orderRow{Found: care.Found[care.Order]{Record: d.Record, Value: care.Order{At: d.Value.At}}, debt: true}, true
+		})
+		if err != nil {
+			return ListPage{}, err
+		}
+		rows = list.Join(unpaid, rows)
 	}
 	t, err := list.List[orderRow]{
 		Title: "缴费订单", Empty: "没有找到缴费订单", Path: "/payment/orders", History: true,
 		Filters:  in.filters(places),
 		Searched: q.Index == "number",
-		Rows:     list.Join(unpaid, list.From(l, q, func(o care.Found[care.Order]) (orderRow, bool) { return orderRow{Found: o}, true })),
+		Rows:     rows,
 		Fill: func(o *orderRow) (err error) {
+			if o.debt {
+				if _, err := l.Heads(ref(care.KindOrder, o.Ref.ID)); !errors.Is(err, protocol.ErrNotFound) {
+					return err // it is listed among the orders, so it is not priced here
+				}
+				o.Value.Number = orderNumber(l, o.Ref.ID)
+			}
 			o.invoice, err = b.Invoice(l, o.Ref.ID)
 			if _, missing := protocol.AsRefusal(err); missing && o.debt {
 				return nil // the bill is still on its way
