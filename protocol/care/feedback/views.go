@@ -101,6 +101,7 @@ type tally struct {
 	of          map[string][3]int // by question
 }
 
+// figures reads every survey of its period, so its page is not live: each visit in the county would repaint it.
 func figures() care.View {
 	return care.Show(care.View{Name: "feedback.figures", Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in list.Query) (Figures, error) {
 		by, err := tallies(l, l.Now().AddDate(0, -3, 0), time.Time{}, func(s *Survey) string { return string(s.Site) })
