@@ -237,7 +237,7 @@ func announcements() care.View {
 }
 
 func announcementRow(l *care.Look, id care.ID, a *Announcement) (screen.Row, error) {
-	cells := []screen.Cell{{Text: stamp(a.At)}, {Mark: &screen.Mark{Kind: screen.Info, Text: eventWords[a.Event]}, Note: a.Subject}, {Text: "—"}, {}}
+	cells := []screen.Cell{{Text: screen.Stamp(a.At)}, {Mark: &screen.Mark{Kind: screen.Info, Text: eventWords[a.Event]}, Note: a.Subject}, {Text: "—"}, {}}
 	if a.By != "" {
 		cells[2].Text = care.StaffLabel(l, a.By)
 	}

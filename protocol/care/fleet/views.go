@@ -3,13 +3,14 @@ package fleet
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -28,17 +29,22 @@ type PlanForm struct {
 	Shares  string `json:"shares,omitempty"`
 }
 
+type whoInput struct {
+	PlanForm
+	list.Query
+}
+
 var watchers = []care.Role{care.Operator, care.Supervisor}
 
 func who() care.View {
 	roles := []care.Role{care.Operator, care.Supervisor, care.Security}
-	return care.Show(care.View{Name: "fleet.who", Purpose: care.ForOperations, Roles: roles}, func(l *care.Look, in PlanForm) (WhoPage, error) {
+	return care.Show(care.View{Name: "fleet.who", Purpose: care.ForOperations, Roles: roles}, func(l *care.Look, in whoInput) (WhoPage, error) {
 		page := WhoPage{May: l.Actor.Role == care.Operator,
 			Version: screen.Field{Name: "version", Label: "程序版本", Type: "select", Value: in.Version},
 			Sites:   screen.Field{Name: "sites", Label: "第一批站点", Hint: "站点编号，例如 v01 v02", Value: in.Sites, Optional: true, MaxLength: 2000},
 			Shares:  screen.Field{Name: "shares", Label: "后续批次比例（％）", Hint: "从小到大，例如 10 50 100", Value: in.Shares, Optional: true, MaxLength: 60},
 		}
-		if err := page.stations(l); err != nil {
+		if err := page.stations(l, in.Query); err != nil {
 			return page, err
 		}
 		if err := page.rollouts(l); err != nil {
@@ -49,12 +55,7 @@ func who() care.View {
 }
 
 // stations lists all that the county knows of; those that never said anything too.
-func (p *WhoPage) stations(l *care.Look) error {
-	p.Stations = screen.Table{
-		Caption: "站点版本",
-		Empty:   &screen.Empty{Icon: "house", Title: "暂无站点", Text: "登记了站点的机构会列在这里"},
-		Columns: []screen.Column{{Label: "站点"}, {Label: "运行版本"}, {Label: "启用时间"}, {Label: "目标版本"}, {Label: "状态"}, {Label: "上报时间"}},
-	}
+func (p *WhoPage) stations(l *care.Look, q list.Query) error {
 	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	if err != nil {
 		return err
@@ -75,35 +76,31 @@ func (p *WhoPage) stations(l *care.Look) error {
 			names[f.Value.Site] = ""
 		}
 	}
-	var sites []protocol.Site
-	for site := range names {
-		sites = append(sites, site)
-	}
-	slices.Sort(sites)
 	all, err := newest(l)
 	if err != nil {
 		return err
 	}
-	for _, site := range sites {
+	row := func(site protocol.Site) (list.Values, error) {
 		if closed, err := care.Closed(l, site); closed || err != nil { // its machine is awaited no more
-			if err != nil {
-				return err
-			}
-			continue
+			return list.Values{}, err
 		}
 		wanted := ""
 		if found := of(all, site); found != nil {
 			wanted = string(found.Value.Version)
 		}
-		p.Stations.Rows = append(p.Stations.Rows, stationRow(site, names[site], reports[site], wanted))
+		return list.Values{Cells: stationCells(screen.Cell{Text: string(site), Note: names[site]}, reports[site], wanted)}, nil
 	}
-	return nil
+	p.Stations, err = list.List[list.Values]{
+		Title: "站点版本", Empty: "暂无站点", Hint: "登记了站点的机构会列在这里", Path: "/fleet",
+		Columns: list.Positional([]string{"站点", "运行版本", "启用时间", "目标版本", "状态", "上报时间"}),
+		Rows:    list.Mapped(list.Of(slices.Sorted(maps.Keys(names))), row),
+	}.Show(l, q)
+	return err
 }
 
-func stationRow(site protocol.Site, name string, s Software, wanted string) screen.Row {
+func stationCells(station screen.Cell, s Software, wanted string) []any {
 	if s.Site == "" {
-		return screen.Row{Cells: []screen.Cell{{Text: string(site), Note: name}, {Text: "—"}, {}, {Text: wanted},
-			{Mark: &screen.Mark{Kind: screen.Calm, Text: "尚未报告版本"}}, {}}}
+		return []any{station, "—", nil, wanted, screen.Mark{Kind: screen.Calm, Text: "尚未报告版本"}, nil}
 	}
 	mark := markOf(&s, wanted)
 	note := s.Reason
@@ -113,15 +110,7 @@ func stationRow(site protocol.Site, name string, s Software, wanted string) scre
 	if s.Step == Trying {
 		note = cmp.Or(note, "默认连续正常运行 10 分钟后结束")
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: string(site), Note: name}, {Text: string(s.Version)}, {Text: stamp(s.Since)}, {Text: wanted},
-		{Mark: &mark, Note: note}, {Text: stamp(s.At)}}}
-}
-
-func stamp(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.In(care.Zone).Format("2006-01-02 15:04")
+	return []any{station, s.Version, s.Since, wanted, screen.Cell{Mark: &mark, Note: note}, s.At}
 }
 
 var marks = map[Step]screen.Mark{
@@ -168,7 +157,7 @@ func (p *WhoPage) rollouts(l *care.Look) error {
 		if v.Reason != "" {
 			mark, note = failedMark, v.Reason
 		}
-		row := screen.Row{Cells: []screen.Cell{{Text: stamp(v.Begun)}, {Text: string(v.Version)}, {Text: wavesText(v.Waves)},
+		row := screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(v.Begun)}, {Text: string(v.Version)}, {Text: wavesText(v.Waves)},
 			{Text: fmt.Sprintf("%d/%d", v.Open, len(v.Waves))}, {Mark: &mark, Note: note}, {}}}
 		if p.May {
 			row.Cells[5].Buttons = v.buttons(found[i].Ref.ID)
@@ -221,7 +210,7 @@ func (p *WhoPage) releases(l *care.Look) error {
 	p.Releases.Capped = next != ""
 	for _, f := range found {
 		v := &f.Value
-		p.Releases.Rows = append(p.Releases.Rows, screen.Row{Cells: []screen.Cell{{Text: stamp(v.At), Note: care.StaffLabel(l, v.By)}, {Text: string(v.Version)},
+		p.Releases.Rows = append(p.Releases.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(v.At), Note: care.StaffLabel(l, v.By)}, {Text: string(v.Version)},
 			{Text: string(v.After)}, {Text: v.Target}, {Text: fmt.Sprintf("%.1f MB", float64(v.Blob.Size)/1e6)}, {Text: v.Signer},
 			approvalCell(l, v)}})
 		p.Version.Options = append(p.Version.Options, screen.Option{Value: string(v.Version), Label: string(v.Version)})

@@ -1,8 +1,12 @@
 package followup_test
 
 import (
+	"bytes"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/xuri/excelize/v2"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -91,5 +95,24 @@ func TestRatesKeepMissingValuesInTheDenominator(t *testing.T) {
 			t.Errorf("%s: %+v in %d rows", who.Role, page.Totals[htn], len(page.Tables[0].Rows))
 		}
 		f.wantText(page.Tables[0].Rows[0], "Qingshan", "50.0%", "16.7%")
+	}
+	for search, rows := range map[string]int{"QING": 1, "nowhere": 0} {
+		for _, register := range caretest.Show[followup.RatesPage](f.County(), supervisor, "followup.rates", form{"q": search}).Tables {
+			if len(register.Rows) != rows {
+				t.Errorf("%s finds %v in %s", search, register.Rows, register.Caption)
+			}
+		}
+	}
+	second := caretest.Show[followup.RatesPage](f.County(), supervisor, "followup.rates", form{"page": 2, "perPage": 1})
+	if n := second.Totals[htn].Managed; n != 0 {
+		t.Errorf("the second page counts %d patients of the first", n)
+	}
+	book, err := excelize.OpenReader(bytes.NewReader(caretest.Show[care.File](f.County(), supervisor, "followup.rates-file", nil).Data))
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines, err := book.GetRows("高血压")
+	if len(lines) != 4 || strings.Join(lines[3], " ") != "合计 50.0% 16.7% 6 3 1 1 1 1 1/2" {
+		t.Errorf("the workbook has %v (%v)", lines, err)
 	}
 }

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/pinyin"
+	"xiangyi/protocol/codec/table"
 )
 
 // villagesPerPage bounds a page's reads, which grow with the patients of its villages.
@@ -72,21 +74,32 @@ func (p *patient) managedByRules(condition string) bool {
 	return enough && p.examinationDue() >= p.today
 }
 
-func (n *Indicators) row(name string) screen.Row {
-	rate := func(part, whole int) screen.Cell {
-		if whole == 0 {
-			return screen.Cell{Text: "—"}
-		}
-		return screen.Cell{Text: fmt.Sprintf("%.1f%%", 100*float64(part)/float64(whole))}
-	}
-	cells := []screen.Cell{{Text: name}, rate(n.Controlled, n.Managed), rate(n.Standard, n.Managed)}
-	for _, count := range []int{n.Managed, n.Controlled, n.Uncontrolled, n.Unassessed, n.Lost, n.Missed} {
-		cells = append(cells, screen.Cell{Text: strconv.Itoa(count)})
-	}
-	return screen.Row{Cells: append(cells, screen.Cell{Text: fmt.Sprintf("%d/%d", n.Returned, n.Called)})}
+// rateRow is one village's register, or the total of several.
+type rateRow struct {
+	name string
+	site protocol.Site
+	Indicators
 }
 
-var rateColumns = []string{"村卫生站", "控制率", "规范管理率", "在管人数", "达标人数", "未达标人数", "未评估", "一年未访", "三个月未访", "催访后到访"}
+func (r *rateRow) rate(part int) any {
+	if r.Managed == 0 {
+		return "—"
+	}
+	return table.Percent(100 * float64(part) / float64(r.Managed))
+}
+
+var rateColumns = []list.Column[rateRow]{
+	{Label: "村卫生站", Value: func(r *rateRow) any { return list.Word(r.name) }},
+	{Label: "控制率", Numeric: true, Value: func(r *rateRow) any { return r.rate(r.Controlled) }},
+	{Label: "规范管理率", Numeric: true, Value: func(r *rateRow) any { return r.rate(r.Standard) }},
+	{Label: "在管人数", Numeric: true, Value: func(r *rateRow) any { return r.Managed }},
+	{Label: "达标人数", Numeric: true, Value: func(r *rateRow) any { return r.Controlled }},
+	{Label: "未达标人数", Numeric: true, Value: func(r *rateRow) any { return r.Uncontrolled }},
+	{Label: "未评估", Numeric: true, Value: func(r *rateRow) any { return r.Unassessed }},
+	{Label: "一年未访", Numeric: true, Value: func(r *rateRow) any { return r.Lost }},
+	{Label: "三个月未访", Numeric: true, Value: func(r *rateRow) any { return r.Missed }},
+	{Label: "催访后到访", Numeric: true, Value: func(r *rateRow) any { return fmt.Sprintf("%d/%d", r.Returned, r.Called) }},
+}
 
 // RatesPage has a table of villages for each register. It names no resident.
 type RatesPage struct {
@@ -96,78 +109,84 @@ type RatesPage struct {
 }
 
 // visibleVillages are those within the reach of county staff, and their own for village doctors and at a station.
-func visibleVillages(l *care.Look) ([]care.Organisation, error) {
+func visibleVillages(l *care.Look) ([]rateRow, error) {
 	own, siteErr := ownSite(l)
 	found, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
-	var out []care.Organisation
+	var out []rateRow
 	for _, f := range found {
 		site := f.Value.Site
 		oversees := l.Site() == protocol.County && l.Actor.Role != care.Doctor && care.ReachHere(l).Has(f.Ref.ID)
 		if site != "" && site != protocol.County && (site == own || oversees) {
-			out = append(out, f.Value)
+			out = append(out, rateRow{name: f.Value.Name, site: site})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b care.Organisation) int { return cmp.Compare(a.Site, b.Site) })
-	return slices.CompactFunc(out, func(a, b care.Organisation) bool { return a.Site == b.Site }), cmp.Or(siteErr, err)
+	slices.SortStableFunc(out, func(a, b rateRow) int { return cmp.Compare(a.site, b.site) })
+	return slices.CompactFunc(out, func(a, b rateRow) bool { return a.site == b.site }), cmp.Or(siteErr, err)
 }
 
-func rates(l *care.Look, villages []care.Organisation, total string) (RatesPage, error) {
-	page, conditions := RatesPage{Totals: map[string]*Indicators{}}, valueSets["condition"]
-	for _, c := range conditions {
-		t := screen.Table{Caption: c.Label}
-		for i, label := range rateColumns {
-			t.Columns = append(t.Columns, screen.Column{Label: label, Numeric: i > 0})
-		}
-		page.Tables, page.Totals[c.Value] = append(page.Tables, t), &Indicators{}
-	}
-	for _, place := range villages {
-		v, err := loadVillage(l, place.Site)
-		if err != nil {
-			return page, err
-		}
-		lists := v.lists()
-		for i, c := range conditions {
+// rateLists declares a list for each register. A village is read once for all of them, and only if it is shown.
+func rateLists(l *care.Look, villages []rateRow, total string) map[string]list.List[rateRow] {
+	lists, counted := map[string]list.List[rateRow]{}, map[protocol.Site]map[string]Indicators{}
+	count := func(site protocol.Site) error {
+		v, err := loadVillage(l, site)
+		counted[site] = map[string]Indicators{}
+		patients := v.lists()
+		for condition, register := range lists {
 			var n Indicators
-			for _, p := range lists[c.Value] {
-				n.add(p, c.Value)
-				page.Totals[c.Value].add(p, c.Value)
+			for _, p := range patients[condition] {
+				n.add(p, condition)
+				register.Footer.add(p, condition)
 			}
-			page.Tables[i].Rows = append(page.Tables[i].Rows, n.row(place.Name))
+			counted[site][condition] = n
+		}
+		return err
+	}
+	for _, c := range valueSets["condition"] {
+		lists[c.Value] = list.List[rateRow]{
+			Title: c.Label, Path: "/followup/rates", Searched: true,
+			Columns: rateColumns, Rows: list.Of(villages), Footer: &rateRow{name: total},
+			Fill: func(r *rateRow) (err error) {
+				if counted[r.site] == nil {
+					err = count(r.site)
+				}
+				r.Indicators = counted[r.site][c.Value]
+				return err
+			},
 		}
 	}
-	for i, c := range conditions {
-		if len(villages) != 1 {
-			page.Tables[i].Rows = append(page.Tables[i].Rows, page.Totals[c.Value].row(total))
-		}
+	return lists
+}
+
+// ratesPage gives the registers one search, pager and workbook.
+func ratesPage(l *care.Look, in list.Query) (page RatesPage, _ error) {
+	villages, err := visibleVillages(l)
+	if err != nil {
+		return page, err
+	}
+	name, total := strings.ToLower(strings.TrimSpace(in.Search)), "本页合计"
+	villages = slices.DeleteFunc(villages, func(r rateRow) bool {
+		return !strings.Contains(strings.ToLower(r.name), name) && !pinyin.Matches(r.name, name)
+	})
+	if in.Print || in.Export {
+		total = "合计"
+	}
+	lists := rateLists(l, villages, total)
+	if in.Export {
+		return page, list.Export(l, datedName(l, "慢病控制率"), lists[Hypertension].Sheet(in), lists[Diabetes].Sheet(in))
+	}
+	in.List, in.Size = "", min(cmp.Or(in.Size, villagesPerPage), villagesPerPage)
+	if page.Tables, err = list.ShowAll(l, in, lists[Hypertension].Show, lists[Diabetes].Show); err != nil {
+		return page, err
+	}
+	page.Tables[1].Controls, page.Pager = nil, page.Tables[0].Pager
+	page.Totals = map[string]*Indicators{}
+	for condition, register := range lists {
+		page.Totals[condition] = &register.Footer.Indicators
 	}
 	return page, nil
 }
 
-type pageInput struct {
-	Page int `json:"page,omitzero"`
-}
-
-func ratesPage(l *care.Look, in pageInput) (RatesPage, error) {
-	all, readErr := visibleVillages(l)
-	some, pager := screen.Window(all, villagesPerPage, in.Page, func(n int) string { return fmt.Sprint("/followup/rates?page=", n) })
-	page, err := rates(l, some, "本页合计")
-	page.Pager = pager
-	return page, cmp.Or(readErr, err)
-}
-
 func ratesFile(l *care.Look, _ struct{}) (care.File, error) {
-	all, readErr := visibleVillages(l)
-	page, err := rates(l, all, "合计")
-	if err := cmp.Or(readErr, err); err != nil {
-		return care.File{}, err
-	}
-	var sheets []list.Sheet
-	for _, t := range page.Tables {
-		villages := list.List[screen.Row]{Title: t.Caption, Rows: list.Of(t.Rows)}
-		for i, label := range rateColumns {
-			villages.Columns = append(villages.Columns, list.Column[screen.Row]{Label: label, Value: func(r *screen.Row) any { return r.Cells[i] }})
-		}
-		sheets = append(sheets, villages.Sheet(list.Query{}))
-	}
-	return care.File{}, list.Export(l, datedName(l, "慢病控制率"), sheets...)
+	_, err := ratesPage(l, list.Query{Export: true})
+	return care.File{}, err
 }

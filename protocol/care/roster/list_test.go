@@ -212,12 +212,18 @@ func (w *listReplay) check(t *testing.T, first screen.Table) (formulas int) {
 		page := w.page(t, next, first.Caption)
 		rows, next = append(rows, page.Rows...), page.Pager.Next
 	}
+	hasFooter := slices.ContainsFunc(first.Rows, isFooter)
+	rows = slices.DeleteFunc(rows, isFooter)
+	first.Rows = slices.DeleteFunc(first.Rows, isFooter)
 	book, err := excelize.OpenReader(bytes.NewReader(w.get(t, first.Controls.Export).(care.File).Data))
 	if err != nil {
 		t.Fatal(err)
 	}
 	sheet := book.GetSheetName(max(slices.Index(book.GetSheetList(), inChinese(first.Caption)), 0))
 	lines, err := book.GetRows(sheet)
+	if hasFooter {
+		lines = lines[:len(lines)-1]
+	}
 	if len(lines)-1 != len(rows) || totals[0].Value != strconv.Itoa(len(rows)) || len(rows) < len(first.Rows) {
 		t.Fatalf("the pages have %d rows, the total %s and the export %d (%v)", len(rows), totals[0].Value, len(lines)-1, err)
 	}
@@ -251,6 +257,8 @@ func (w *listReplay) check(t *testing.T, first screen.Table) (formulas int) {
 	}
 	return formulas
 }
+
+func isFooter(r screen.Row) bool { return r.Cells[0].Text == "本页合计" }
 
 func isNumber(text string, want float64) bool {
 	got, err := strconv.ParseFloat(text, 64)

@@ -63,13 +63,17 @@ func (s List[T]) values(row *T, number int) ([]any, error) {
 	if s.Keep != nil && !s.Keep(row) {
 		return nil, nil
 	}
+	return s.cells(row, number), nil
+}
+
+func (s List[T]) cells(row *T, number int) []any {
 	values := make([]any, len(s.Columns))
 	for i, c := range s.Columns {
 		if values[i] = number; c.Value != nil {
 			values[i] = c.Value(row)
 		}
 	}
-	return values, nil
+	return values
 }
 
 func (s List[T]) add(sum *totals, values []any) {

@@ -65,6 +65,8 @@ type List[T any] struct {
 	Fill func(*T) error
 	// Keep, if set, filters the rows after Fill.
 	Keep func(*T) bool
+	// Footer, if set, follows two or more rows and is not counted. It is for totals that are no sums, which Fill builds.
+	Footer *T
 	// Person, if set, is the patient of a row, for the audit and the bulk access limit.
 	Person func(*T) care.ID
 	onPage func(*T) // if set, receives each row of the table
@@ -223,6 +225,9 @@ func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any
 			l.Listed(s.Person(&row))
 		}
 		take(&row, values)
+	}
+	if s.Footer != nil && sum.rows-w.from > 1 {
+		take(s.Footer, s.cells(s.Footer, 0))
 	}
 	return sum, nil
 }
