@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/screen"
 )
 
 // Account is what a service tells an auditor of a span of time, as rows of a spreadsheet. It names staff, machines
@@ -26,9 +27,4 @@ const MostAccount = 20_000
 type Accounts = func(r protocol.Reader, from, to time.Time) ([]Account, error)
 
 // AccountTime is how times stand in accounts.
-func AccountTime(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.In(Zone).Format("2006-01-02 15:04")
-}
+func AccountTime(t time.Time) string { return screen.Stamp(t) }

@@ -71,10 +71,7 @@ func (t titles) mine() care.View {
 		for _, d := range found {
 			table := screen.Table{Caption: d.Value.On.In(care.Zone).Format("2006-01-02"), Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "操作内容"}}}
 			for _, e := range d.Value.Entries {
-				name, err := staffName(l, e.Actor)
-				if err != nil {
-					return page, err
-				}
+				name := care.StaffLabel(l, e.Actor)
 				what := screen.Cell{Text: t.plain(e.Action)}
 				if e.How == "refused" {
 					what.Mark = &screen.Mark{Kind: screen.Calm, Text: "被拒绝，没有看到"}
@@ -89,11 +86,6 @@ func (t titles) mine() care.View {
 }
 
 func clock(t time.Time) string { return t.In(care.Zone).Format("15:04") }
-
-func staffName(r protocol.Reader, id care.ID) (string, error) {
-	s, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
-	return cmp.Or(s.Name, string(id)), err
-}
 
 var readers = []care.Role{care.Supervisor, care.Security, care.Auditor}
 
@@ -117,10 +109,7 @@ func (t titles) person() care.View {
 			page.Older = "/audit/person/" + string(in.Person) + "?after=" + older
 		}
 		for _, d := range found {
-			rows, err := t.rows(l, &d.Value, func(*Entry) bool { return true }, "")
-			if err != nil {
-				return page, err
-			}
+			rows := t.rows(l, &d.Value, func(*Entry) bool { return true }, "")
 			page.Days = append(page.Days, rows)
 		}
 		if l.Actor.Role == care.Supervisor {
@@ -143,9 +132,7 @@ type staffInput struct {
 // staff is what one member of staff did, with masked names of whose records it was.
 func (t titles) staff() care.View {
 	return care.Show(care.View{Name: "audit.staff", Reads: 4, Roles: readers, Purpose: care.ForOperations, Personal: true, Place: care.InCounty}, func(l *care.Look, in staffInput) (page DaysPage, err error) {
-		if page.Name, err = staffName(l, in.Actor); err != nil {
-			return page, err
-		}
+		page.Name = care.StaffLabel(l, in.Actor)
 		found, older, err := days(l, "actor", string(in.Actor), in.Before, in.After)
 		if err != nil {
 			return page, err
@@ -159,10 +146,7 @@ func (t titles) staff() care.View {
 			if err != nil {
 				return page, err
 			}
-			rows, err := t.rows(l, &d.Value, func(e *Entry) bool { return e.Actor == in.Actor }, whom)
-			if err != nil {
-				return page, err
-			}
+			rows := t.rows(l, &d.Value, func(e *Entry) bool { return e.Actor == in.Actor }, whom)
 			page.Days = append(page.Days, rows)
 		}
 		return page, nil
@@ -170,7 +154,7 @@ func (t titles) staff() care.View {
 }
 
 // rows tells a day to who audits.
-func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom string) (DayRows, error) {
+func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom string) DayRows {
 	out := DayRows{More: d.More, Table: screen.Table{Caption: d.On.In(care.Zone).Format("2006-01-02") + " " + whom,
 		Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "操作内容"}, {Label: "结果"}, {Label: "次数", Numeric: true}}}}
 	for i := range d.Entries {
@@ -178,10 +162,7 @@ func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom s
 		if !wanted(e) {
 			continue
 		}
-		name, err := staffName(r, e.Actor)
-		if err != nil {
-			return out, err
-		}
+		name := care.StaffLabel(r, e.Actor)
 		when, mark := clock(e.First), howWords[e.How]
 		if isExport(e.Action) && e.How == "seen" {
 			mark.Text = "导出 Excel"
@@ -192,7 +173,7 @@ func (t titles) rows(r protocol.Reader, d *Day, wanted func(*Entry) bool, whom s
 		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: when}, {Text: name, Note: care.SiteLabel(r, e.Site), Href: "/audit/staff?actor=" + string(e.Actor)},
 			{Text: t.of(e.Action)}, {Mark: &mark}, {Text: fmt.Sprint(e.Times)}}})
 	}
-	return out, nil
+	return out
 }
 
 // AlertsPage is what somebody has to explain.
@@ -257,10 +238,7 @@ func (p *AlertsPage) addOpen(l *care.Look, page int) error {
 	}
 	open, p.Pager = screen.WindowOfPrefix(open, alertsAPage, page, func(n int) string { return fmt.Sprint("/audit?page=", n) })
 	for _, a := range open {
-		name, err := staffName(l, a.Value.Actor)
-		if err != nil {
-			return err
-		}
+		name := care.StaffLabel(l, a.Value.Actor)
 		p.Open = append(p.Open, openRow(l, a.Ref.ID, &a.Value, name))
 	}
 	return nil

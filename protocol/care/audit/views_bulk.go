@@ -59,10 +59,7 @@ func bulkPage() care.View {
 		page.Table.Capped = older != ""
 		for i := range all {
 			b := &all[i].Value
-			name, err := staffName(l, b.By)
-			if err != nil {
-				return page, err
-			}
+			name := care.StaffLabel(l, b.By)
 			page.Table.Rows = append(page.Table.Rows, bulkCells(l, b, name, l.Now()))
 			if b.State == care.BulkAsked && b.By != l.Actor.ID && l.Site() == protocol.County && decides(l.Actor.Role, b.Role) {
 				page.Open = append(page.Open, bulkForm(all[i].Ref.ID, b, name))

@@ -226,7 +226,7 @@ func (s List[T]) scan(l *care.Look, search string, w window, take func(*T, []any
 		}
 		take(&row, values)
 	}
-	if s.Footer != nil && sum.rows-w.from > 1 {
+	if s.Footer != nil && min(sum.rows, w.to)-w.from > 1 {
 		take(s.Footer, s.cells(s.Footer, 0))
 	}
 	return sum, nil

@@ -98,15 +98,11 @@ func listPage(l *care.Look, in ListInput) (out ListPage, err error) {
 	}
 	out.Place, out.Name, out.Transfers = p.ID, p.Name, own && dispenses
 	batches.Rows = list.Of(out.batchRows(l, p, all, dispenses))
-	if out.Table, err = batches.Show(l, in.Query); err != nil {
+	t, err := list.ShowAll(l, in.Query, batches.Show, p.orders(l, all).Show, p.receiptList(l, dispenses).Show)
+	if err != nil {
 		return out, err
 	}
-	if out.Shortages, err = p.orders(l, all).Show(l, in.Query); err != nil {
-		return out, err
-	}
-	if out.Receipts, err = p.receiptList(l, dispenses).Show(l, in.Query); err != nil {
-		return out, err
-	}
+	out.Table, out.Shortages, out.Receipts = t[0], t[1], t[2]
 	if receive && dispenses {
 		err = out.offerReceipt(l, p, in.Booked)
 	}
