@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/taking"
@@ -28,6 +29,7 @@ var orders = map[protocol.ActionName]func(c *protocol.Change) (printing.Order, e
 	referral.ActPrint:        referralOrder,
 	order.ActPrint:           preparationOrder,
 	taking.ActPrint:          medicationListOrder,
+	record.ActPrint:          slipOrder,
 	exam.ActPrint:            slipOrder,
 }
 
@@ -104,10 +106,14 @@ func asks(c *protocol.Change) bool {
 	return orders[c.Action] != nil && c.Outcome == protocol.Done && len(c.Writes) > 0 && c.Actor.Role != care.System
 }
 
-// forBrowser reports a copy that the user's browser prints.
-func forBrowser(c *protocol.Change) (bool, error) {
+// needsNoJob reports a copy that the user's browser prints, and a choice whose slip is offered after its payment.
+func needsNoJob(c *protocol.Change) (bool, error) {
 	var target care.BrowserPrint
 	switch c.Action {
+	case prescription.Choose:
+		var choice prescription.Choice
+		err := protocol.Decode(c.Writes[0].Value, &choice)
+		return choice.Total > 0, err
 	case prescription.Ask, payment.ActPrint, referral.ActPrint:
 		err := protocol.Decode(c.Writes[0].Value, &target)
 		return target.Browser, err
@@ -121,11 +127,11 @@ func (p *Printing) orderOf(c *protocol.Change) (printing.Order, bool, error) {
 	if c.Site != p.Site || !asks(c) {
 		return printing.Order{}, false, nil
 	}
-	inBrowser, err := forBrowser(c)
+	skip, err := needsNoJob(c)
 	if err != nil {
 		return printing.Order{}, false, err
 	}
-	if inBrowser {
+	if skip {
 		return printing.Order{}, false, nil
 	}
 	o, err := orders[c.Action](c)

@@ -1,6 +1,7 @@
 package printing
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/record"
 )
 
 func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {
@@ -29,5 +31,19 @@ func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {
 				t.Errorf("%s, looking for %q:\n%s", status, want, slip)
 			}
 		}
+	}
+}
+
+func TestVisitSlipPutsTheInstructionFirst(t *testing.T) {
+	v := open(t)
+	v.run()
+	note := record.Note{Person: granny, By: "d1", Site: "v01", At: time.Now()}
+	note.Plan, note.Diagnosis = "少吃盐\n两周后复诊", "高血压"
+	v.write("record.write", record.Ref("n1"), granny, &note)
+	asked := v.write(record.ActPrint, protocol.Ref{Kind: record.KindPrint, ID: "n1"}, granny, &care.AboutPerson{Person: granny})
+	v.until(printing.JobID(asked.Position, printing.Slip), printing.Printed)
+	slip := v.paper.Slips()[0].Text
+	if !regexp.MustCompile(`(?s)欧阳\*兰.*少吃盐\s+两周后复诊.*诊断：高血压`).MatchString(slip) {
+		t.Errorf("the slip is:\n%s", slip)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/record"
 )
 
 // awaitCounty holds back the slip of a direct request for the few seconds in which it becomes a booking.
@@ -46,6 +47,10 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 	}
 	if j.About.Kind == exam.KindPrint {
 		slip, err := show[care.Slip](ctx, p.Engine, exam.SlipFile, "observation", j.About.ID)
+		return p.encodeSlips(j, slip), err
+	}
+	if j.About.Kind == record.KindPrint {
+		slip, err := show[care.Slip](ctx, p.Engine, record.SlipFile, "note", j.About.ID)
 		return p.encodeSlips(j, slip), err
 	}
 	var slip care.Slip

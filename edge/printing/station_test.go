@@ -22,6 +22,7 @@ import (
 	"xiangyi/protocol/care/medicine"
 	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/taking"
 )
@@ -57,7 +58,7 @@ func open(t *testing.T) *village {
 	v := &village{T: t}
 	v.now.Store(time.Date(2030, 1, 7, 8, 0, 0, 0, care.Zone).UnixMilli())
 	roster := []care.Service{others(), appointment.Service(), report.Service(), printing.Service(), prescription.Service(nil, nil)}
-	roster = append(roster, medicine.Service(), taking.Service(), exam.Service())
+	roster = append(roster, medicine.Service(), taking.Service(), exam.Service(), record.Service())
 	v.store = caretest.NewModel("v01", 7, care.Kinds(roster), func() time.Time { return time.UnixMilli(v.now.Load()) })
 	var err error
 	if v.engine, err = care.NewEngine(v.store, care.AtStation, nil, roster); err != nil {

@@ -125,12 +125,13 @@ type Sale struct {
 	Lines        []BillLine    `json:"lines"`
 	Paid         string        `json:"paid"` // the method chosen at the counter, such as SoldInsurance
 	Takings      Takings       `json:"takings"`
-	Authorised   bool          `json:"authorised,omitzero"` // the resident let the station settle with the insurer later
-	Why          string        `json:"why,omitempty"`       // of a return
-	Offset       Fen           `json:"offset,omitzero"`     // the part of Order.Waived that it replaces
-	NoGoods      bool          `json:"noGoods,omitzero"`    // of a return: the patient keeps the goods
-	Waived       []string      `json:"waived,omitempty"`    // fees that the cashier removed: a code, a space and a source
-	Advance      bool          `json:"advance,omitzero"`    // indexed: its medicines are charged, and not handed out yet
+	Authorised   bool          `json:"authorised,omitzero"`  // the resident let the station settle with the insurer later
+	Why          string        `json:"why,omitempty"`        // of a return
+	Offset       Fen           `json:"offset,omitzero"`      // the part of Order.Waived that it replaces
+	NoGoods      bool          `json:"noGoods,omitzero"`     // of a return: the patient keeps the goods
+	Waived       []string      `json:"waived,omitempty"`     // fees that the cashier removed: a code, a space and a source
+	Advance      bool          `json:"advance,omitzero"`     // indexed: its medicines are charged, and not handed out yet
+	SelfService  bool          `json:"selfService,omitzero"` // the patient asked for this advance; By is the visit's doctor
 	Rest         protocol.Rest `json:",unknown"`
 }
 

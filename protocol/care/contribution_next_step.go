@@ -1,8 +1,11 @@
 package care
 
 import (
+	"errors"
 	"slices"
 	"strings"
+
+	"xiangyi/protocol"
 )
 
 // NextStep is the ending of an errand: the open step whose page is path, or nil if nothing is left to do. Result
@@ -46,4 +49,24 @@ func (t ToDo) Answered(advice string) string {
 		return advice
 	}
 	return strings.ReplaceAll(advice, "，先问医生。", "，照医生交代的办，没交代的再问。")
+}
+
+// CountyInstruction is the plan of a note that was written in the county, which the patient may not have heard.
+// It is empty for another site, if the note is protected, or if the reader may not open it.
+func CountyInstruction(r protocol.Reader, site protocol.Site, note ID) (string, error) {
+	if site != protocol.County || note == "" {
+		return "", nil
+	}
+	text, rec, err := Read[NoteText](r, VisitRef(note))
+	if isRefusal(err) || errors.Is(err, protocol.ErrNotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	protected, err := IsProtected(r, rec.Head())
+	if err != nil || protected {
+		return "", err
+	}
+	return text.Plan, nil
 }

@@ -259,7 +259,8 @@ func (r *run) browse(starts []start, d dice) {
 		d = d.roll("click")
 		clear(seen)
 		offers := ranked(d, p.offers, func(o offer) (string, float64) {
-			if !inScope(o.action) {
+			selfService := o.action == "prescription.choose" && o.open().values().Has("total") // the model lacks its returns
+			if !inScope(o.action) || selfService {
 				return "", 0
 			}
 			return nth(o.action), 1 / float64(len(p.offering(o.action)))

@@ -40,6 +40,7 @@ func TestCollectingAtTheHospitalDuringAnOutageInBrowser(t *testing.T) {
 	portal := r.serve(browser, r.county, care.Portal, dispenser)
 	portal.open("/prescription/counter")
 	portal.follow("发药")
+	portal.says("医生交代：多喝水")
 	portal.dispenseForCash()
 }
 
@@ -97,4 +98,32 @@ func TestWalkInAndTakeoverInBrowser(t *testing.T) {
 		}
 		return err
 	})
+}
+
+func TestTheDeskSeesAnOfflineFeeAndTheInstructionInBrowser(t *testing.T) {
+	r, browser := renewalInBrowser(t, renewalDocumented)
+	r.station.Cut()
+	desk := r.serve(browser, r.station, care.Desk, villageDoctor)
+	desk.open("/")
+	in := r.basedOn("consult-document/" + r.document)
+	in["place"] = "v01"
+	id := r.do(r.station, patient, "consult.renew", in)
+	desk.follow("待收网上诊查费")
+	desk.says("10.00")
+	desk.judge("fees")
+	desk.run("document.querySelector('main td a').click()")
+	desk.follow("现金")
+	desk.open("/payment/debts")
+	desk.says("没有欠款")
+	r.station.Restore()
+	r.Settle()
+	r.id, r.stage = r.accept(id), renewalAccepted
+	r.advance(renewalReviewed)
+	desk.open("/prescription/counter")
+	desk.follow("发药")
+	desk.says("医生交代：多喝水")
+	desk.dispenseForCash()
+	kiosk := r.serve(browser, r.station, care.Kiosk, patient)
+	kiosk.open("/taking/list")
+	kiosk.says("医生交代：多喝水")
 }

@@ -2,7 +2,9 @@ package payment
 
 import (
 	"cmp"
+	"errors"
 	"iter"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -54,6 +56,8 @@ func payerName(r protocol.Reader, person, order care.ID) (string, error) {
 // debtKind says why an order is unpaid.
 func debtKind(step care.MoneyStep) string {
 	switch {
+	case care.OrderSource(step.Order).Kind == onlineCase:
+		return kioskFeeWords
 	case step.State == care.MoneyOwnShare:
 		return "待收自付"
 	case step.Fen > 0:
@@ -83,6 +87,39 @@ func debtRows[T any](l *care.Look, p period, row func(care.Found[care.Debt]) (T,
 	return rows, err
 }
 
+const kioskFeeWords = "待收网上诊查费"
+
+// kioskFees are the unpaid consultations that were asked for at this station in the last three days. No doctor sees one
+// until it is paid, and while the uplink is down only the desk can take the fee.
+func (b Books) kioskFees(l *care.Look) (orders []care.ID, _ error) {
+	if l.Site() == protocol.County || !care.IsCashier(l.Actor, l.Site()) {
+		return nil, nil
+	}
+	r := care.Unmasked(l) // only amounts are shown
+	cases, err := care.IDs(r, protocol.Query{Kind: onlineCase, Index: "all", From: l.Now().AddDate(0, 0, -3)})
+	if errors.Is(err, protocol.ErrNoIndex) { // a roster without consultations
+		return nil, nil
+	}
+	for _, id := range cases {
+		v, err := b.Invoice(r, care.OrderID(ref(onlineCase, id)))
+		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
+			return nil, err
+		}
+		if err == nil && v.Payable() && slices.Contains(v.Sites, l.Site()) {
+			orders = append(orders, v.ID)
+		}
+	}
+	return orders, err
+}
+
+func (b Books) kioskFeeCount(l *care.Look) ([]care.Count, error) {
+	orders, err := b.kioskFees(l)
+	if len(orders) == 0 {
+		return nil, err
+	}
+	return []care.Count{{Label: kioskFeeWords, Icon: "wallet", Path: "/payment/debts", Count: len(orders)}}, err
+}
+
 // debtsPage lists what is still owed. Each row leads to the order, where it is collected.
 func (b Books) debtsPage(l *care.Look, in list.Query) (Tables, error) {
 	if !care.IsCashier(l.Actor, l.Site()) {
@@ -96,6 +133,13 @@ func (b Books) debtsPage(l *care.Look, in list.Query) (Tables, error) {
 	rows, err := debtRows(l, period{}, func(d care.Found[care.Debt]) (row, bool) { return row{order: d.Ref.ID}, true })
 	if err != nil {
 		return nil, err
+	}
+	fees, err := b.kioskFees(l)
+	if err != nil {
+		return nil, err
+	}
+	for _, order := range fees {
+		rows = list.Join(func(yield func(row, error) bool) { yield(row{order: order}, nil) }, rows)
 	}
 	t, err := list.List[row]{
 		Title: "欠款和待结算", Empty: "没有欠款，也没有待结算的医保", Path: "/payment/debts",
@@ -119,7 +163,7 @@ func (b Books) debtsPage(l *care.Look, in list.Query) (Tables, error) {
 			{Label: "就诊时间", Value: func(d *row) any { return d.At }},
 			{Label: "状态", Value: func(d *row) any { return list.Word(debtKind(d.Step())) }},
 			{Label: "未缴（元）", Total: true, Value: func(d *row) any { return d.Due }},
-			{Label: "机构", Value: func(d *row) any { return list.Word(care.SiteLabel(l, d.SoldAt)) }},
+			{Label: "机构", Value: func(d *row) any { return list.Word(care.SiteLabel(l, cmp.Or(d.SoldAt, l.Site()))) }},
 		},
 	}.Show(l, in)
 	return Tables{t}, err

@@ -62,6 +62,7 @@ func Service(roster []care.Service) care.Service {
 			b.reviewOldOrders(),
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},
 			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, care.KindTill}},
+			care.WorkCounts{Count: b.kioskFeeCount, HomeOnly: true},
 			care.ToDoList(b.reclaimToDos),
 			care.AfterSale(authoriseSale),
 			care.ClaimCheck(checkClaim),

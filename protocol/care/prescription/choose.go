@@ -25,10 +25,15 @@ const Choose protocol.ActionName = "prescription.choose"
 func choose() care.Action {
 	a := forms.ClinicalAction(Choose, "选择取药地点", care.Resident, care.Doctor)
 	a.Errand, a.Lane = care.ErrandResults, protocol.Administrative
-	return care.Do(a, func(d *care.Deed, in Wanted) error { return choosePlace(d, in, "") })
+	return care.Do(a, func(d *care.Deed, in struct {
+		Wanted
+		Total care.Fen `json:"total,omitzero"` // as in Choice; only compared
+	}) error {
+		return choosePlace(d, in.Wanted, "", in.Total)
+	})
 }
 
-func choosePlace(d *care.Deed, in Wanted, why string) error {
+func choosePlace(d *care.Deed, in Wanted, why string, total care.Fen) error {
 	c, err := rx.Read(d, in.Prescription)
 	if err != nil {
 		return err
@@ -66,7 +71,11 @@ func choosePlace(d *care.Deed, in Wanted, why string) error {
 	if want.Why = why; why != "" && before.Place == want.Place { // a takeover does not call a delivery off
 		want.Shipment = before.Shipment
 	}
-	return counter.ChoosePlace(d, &c, &want)
+	want.Total = total
+	if err := counter.ChoosePlace(d, &c, &want); err != nil {
+		return err
+	}
+	return counter.BillJointly(d, &c, &want)
 }
 
 // takeOver moves the right to dispense without waiting for its holder, which may have dispensed already.
@@ -80,7 +89,7 @@ func takeOver() care.Action {
 		if d.Clock().Frozen {
 			return protocol.Refuse("custody-frozen", "县里刚从备份恢复，正在和各村站核对，请稍后再试")
 		}
-		return choosePlace(d, in.Wanted, strings.TrimSpace(in.Why))
+		return choosePlace(d, in.Wanted, strings.TrimSpace(in.Why), 0)
 	})
 }
 

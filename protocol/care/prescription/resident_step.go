@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"strconv"
 	"time"
 
 	"xiangyi/protocol"
@@ -54,7 +55,7 @@ func readResidentStep(r protocol.Reader, c *Case) (s residentStep, err error) {
 }
 
 func (s *residentStep) addPickup(r protocol.Reader, c *Case) (err error) {
-	if s.order, s.pickup.Medicines, err = amountDue(r, c.ID); err != nil {
+	if s.order, s.pickup.Medicines, err = amountDue(r, c, &s.choice); err != nil {
 		return err
 	}
 	s.pickup.Fees, err = unbilledFees(care.Unmasked(r), c) // it gives only an amount
@@ -112,8 +113,8 @@ func unbilledFees(r protocol.Reader, c *Case) (care.Fen, error) {
 }
 
 // amountDue gives a prescription's order and what can be paid on it now.
-func amountDue(r protocol.Reader, id care.ID) (care.ID, care.Fen, error) {
-	v, err := counter.OwnOrder(r, id)
+func amountDue(r protocol.Reader, c *Case, choice *Choice) (care.ID, care.Fen, error) {
+	v, err := counter.PickupOrder(r, c, choice)
 	if err != nil {
 		return "", 0, err
 	}
@@ -121,7 +122,7 @@ func amountDue(r protocol.Reader, id care.ID) (care.ID, care.Fen, error) {
 	if err != nil {
 		return "", 0, err
 	}
-	if !open || !v.Payable() {
+	if !open || !v.Payable() || v.Sold && v.Step().Waits {
 		return "", 0, nil
 	}
 	return v.ID, v.Due, nil
@@ -205,4 +206,45 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		out = append(out, step)
 	}
 	return out, err
+}
+
+// offerJointPayment offers the visit's station with one bill. Nothing is chosen until the patient presses it.
+func (p *ReadPage) offerJointPayment(l *care.Look, c *Case, step *residentStep) error {
+	order, err := counter.PickupOrder(l, c, &step.choice)
+	if err != nil {
+		return err
+	}
+	if p.WithFee = order.Sold && !order.Step().Waits; p.WithFee {
+		if p.Visit != nil && p.Visit.Order == order.ID && p.Due > 0 {
+			p.Visit = nil // it says the same
+		}
+		p.Pay, err = l.PayPrompt(order.Charge)
+		return err
+	}
+	if step.choice.Total > 0 && l.Site() != c.Site { // an offline or older station makes no bill: the medicines are paid alone
+		return nil
+	}
+	total, err := counter.JointTotal(l, c)
+	if total == 0 {
+		return err
+	}
+	place, station, err := care.OrganisationAt(l, c.Site)
+	next := care.OrderPath(care.OrderID(care.BillRef(c.Note)))
+	if l.Site() != c.Site { // this page shows the bill once the station has made it
+		next = paths.Resident(c.ID)
+	}
+	p.Joint = &jointOffer{Station: station.Name, Total: total, Button: screen.Button{
+		Label: "在这个卫生站取，一起缴费", Icon: "wallet", Look: screen.Primary, Action: "/do/" + string(Choose),
+		Fields: []screen.Hidden{
+			{Name: "prescription", Value: string(c.ID)}, {Name: "place", Value: string(place)},
+			{Name: "total", Value: strconv.Itoa(int(total))}, {Name: "next", Value: next},
+		},
+	}}
+	return err
+}
+
+type jointOffer struct {
+	Station string
+	Total   care.Fen
+	Button  screen.Button
 }

@@ -105,6 +105,8 @@ type ReadPage struct {
 	Due  care.Fen       // payable before the medicine is collected
 
 	VisitFee care.Fen // payable at the desk, beside Due
+	WithFee  bool     // Due is the visit's bill
+	Joint    *jointOffer
 
 	HandedFee string // of Rows[i].Handed
 
@@ -234,6 +236,9 @@ func (p *ReadPage) collect(l *care.Look, c *Case, step *residentStep) error {
 	}
 	if step.code == status.ApprovedUntested {
 		p.Visit = nil // it says the same
+	}
+	if err := p.offerJointPayment(l, c, step); err != nil {
+		return err
 	}
 	if err := p.offerReminder(l, c); err != nil {
 		return err

@@ -27,6 +27,7 @@ func init() {
 
 var kindLabels = map[protocol.Kind]care.KindLabel{
 	"visit-note": {Name: "门诊病历"},
+	KindPrint:    {Name: "看病记录"},
 }
 
 var protections = map[protocol.Kind]care.Protection{

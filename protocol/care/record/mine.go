@@ -45,13 +45,14 @@ type ReadPage struct {
 	Rest screen.Summary
 
 	Warning *screen.Notice
+	Print   *screen.Button
 }
 
 func read() care.View {
 	return care.Show(care.View{
 		Name: "record.read", Roles: []care.Role{care.Resident}, Purpose: care.ForCare, Errand: care.ErrandResults, Personal: true,
 	}, func(l *care.Look, in noteInput) (ReadPage, error) {
-		n, _, err := find(l, in.Note)
+		n, rec, err := find(l, in.Note)
 		if err != nil {
 			return ReadPage{}, err
 		}
@@ -60,6 +61,13 @@ func read() care.View {
 		}
 		l.Saw(n.Person, 1)
 		out := ReadPage{Plan: n.Plan, What: n.Diagnosis}
+		protected, err := care.IsProtected(l, rec.Head())
+		if err != nil {
+			return out, err
+		}
+		if !protected && l.Site() != protocol.County {
+			out.Print = printButton(in.Note)
+		}
 		var plain string
 		if out.Warning, plain, err = copiedHistory(l, &n); err != nil {
 			return out, err

@@ -102,7 +102,7 @@ func kinds() []care.Kind {
 		Merge:   mergeNotes,
 		Decider: care.Doctor,
 		Signs:   []care.Signing{{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}},
-	}}, drawing()...)
+	}, printKind}, drawing()...)
 }
 
 // lines are all that a signature covers.

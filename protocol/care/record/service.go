@@ -17,8 +17,8 @@ func Service() care.Service {
 		Name: "record", Title: "门诊病历", Screens: screens, Kinds: kinds(), Tell: outward, Allergies: allergies, Watched: watched, Chores: chores,
 		Contributes: append([]care.Contribution{editForms, taskTypes, Documents}, chart...),
 
-		Actions: []care.Action{write(), correct(), draw(), judge(), answer(), late()},
-		Views:   []care.View{ofPerson(), form(), one(), mine(), read(), findings(), toJudge(), figures()},
+		Actions: []care.Action{write(), correct(), draw(), judge(), answer(), late(), requestPrint},
+		Views:   []care.View{ofPerson(), form(), one(), mine(), read(), findings(), toJudge(), figures(), slipFile},
 		Pages: []care.Page{
 			{Path: "/record", Channels: "kiosk", View: "record.mine", Template: "record/mine", Title: "看病记录",
 				Entry: &care.Entry{Icon: "clipboard-list", Label: "看病记录", Detail: "医生的诊断和医嘱", Order: 45, Roles: []care.Role{care.Visitor, care.Resident}}},

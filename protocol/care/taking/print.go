@@ -81,6 +81,9 @@ func file(l *care.Look, in fileInput) (care.Sheet, error) {
 		Created:   l.Now(),
 		LargeType: true,
 	}
+	if p.Instruction != "" {
+		out.Sections = append(out.Sections, [2]string{"医生交代", p.Instruction})
+	}
 	for _, item := range p.Items {
 		var lines []string
 		for _, phrases := range item.Lines {

@@ -2,6 +2,7 @@ package taking
 
 import (
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -25,6 +26,8 @@ type listPage struct {
 	Buttons   []screen.Button
 	Pager     screen.Pager
 	Unread    bool // the resident has yet to acknowledge a change
+
+	Instruction string // see latestInstruction
 }
 
 // On is what one screen shows. A kiosk does not scroll, and an item takes the room of three tiles.
@@ -34,6 +37,9 @@ func (p listPage) On(channel screen.Channel, mode screen.Mode) listPage {
 		size := max(mode.Choices()/3, 1)
 		p.Items, p.Pager = screen.Window(p.Items, size, p.Pager.Page, func(n int) string { return listPath + "?page=" + itoa(n) })
 		p.Unread = p.Unread && (p.Pager.Next == "" || changed >= 0 && changed <= p.Pager.Page*size)
+	}
+	if p.Pager.Page > 1 {
+		p.Instruction = ""
 	}
 	if p.Unread {
 		b := screen.Button{Label: "我知道了", Look: screen.Primary, Action: "/do/taking.acknowledge", Fields: hidden("next", "/taking")}
@@ -86,7 +92,40 @@ func listOf(l *care.Look, person care.ID, s *summary.Summary) (listPage, error) 
 		p.Notes = append(p.Notes, "没有正在用的药")
 	}
 	l.Saw(person, len(p.Items))
-	return p, nil
+	p.Instruction, err = latestInstruction(l, s)
+	return p, err
+}
+
+// latestInstruction is that of the county's prescription which last changed the list, with its date. Any later order or
+// stop may contradict it.
+func latestInstruction(r protocol.Reader, s *summary.Summary) (string, error) {
+	all := append(decisionsIn(s), usesIn(s)...)
+	if len(all) == 0 {
+		return "", nil
+	}
+	last := slices.MaxFunc(all, func(a, b use) int { return a.At.Compare(b.At) })
+	if !last.Holds() || last.Order.Prescription == "" {
+		return "", nil
+	}
+	p, err := care.ReadOrNone[struct {
+		Site protocol.Site `json:"site"`
+		Note care.ID       `json:"note"`
+		At   time.Time     `json:"at"`
+	}](r, protocol.Ref{Kind: "prescription", ID: last.Order.Prescription})
+	if _, refused := protocol.AsRefusal(err); err != nil && !refused {
+		return "", err
+	}
+	later := func(u use) bool {
+		return u.At.After(p.At) && (u.Stored || u.Order.Prescription != last.Order.Prescription)
+	}
+	if slices.ContainsFunc(all, later) {
+		return "", nil
+	}
+	text, err := care.CountyInstruction(r, p.Site, p.Note)
+	if text == "" {
+		return "", err
+	}
+	return text + " (" + p.At.In(care.Zone).Format(time.DateOnly) + ")", err
 }
 
 func dosePhrases(o summary.Order) []string {

@@ -2,6 +2,7 @@ package appraisal
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -266,7 +267,12 @@ func AddTo(s care.Service) care.Service {
 			all, {Name: "state", Fields: []string{"state"}, Time: "at"}, {Name: "by", Fields: []string{"by", "state"}, Time: "at"},
 		},
 	}})
-	s.Chores = sampleChores
+	others := s.Chores
+	s.Chores = func(r protocol.Reader) ([]care.Request, error) {
+		due, err := others(r)
+		samples, sampleErr := sampleChores(r)
+		return append(due, samples...), errors.Join(err, sampleErr)
+	}
 	s.Actions = append(s.Actions, drawSample(), appraise(), answerAppraisal())
 	s.Views = append(s.Views, appraisalsView(), findingsView())
 	s.Pages = append(s.Pages, care.Page{

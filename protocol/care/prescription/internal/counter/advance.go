@@ -17,6 +17,8 @@ import (
 
 var checkoutRoles = care.Roles(rx.CounterRoles, care.Cashier)
 
+var openAdvances = protocol.Query{Kind: care.KindSale, Index: "advance", Match: []string{"true"}}
+
 func isMedicine(l care.BillLine) bool { return l.Type == care.LineMedicine || l.Type == care.LineHerb }
 
 // lineByKey is empty if there is none.
@@ -68,10 +70,13 @@ func (b *draft) sellAdvance(d *care.Deed, medicines []care.BillLine, s *care.Sal
 	if in.Insure == InsureAsk {
 		return care.AskEstimateOf(d, s, b.proposalSum())
 	}
+	if b.selfService {
+		s.SelfService, s.By = true, b.visit.By
+	}
 	if err := b.sell(d, id, s, t); err != nil {
 		return err
 	}
-	if p.continues() {
+	if p.continues() || b.selfService {
 		return nil
 	}
 	return p.chooseHere(d)
@@ -180,13 +185,14 @@ func endAdvance(d *care.Deed, s *care.NetSale, given []care.BillLine, doses []qu
 type openAdvance struct {
 	Refund   *screen.Button
 	Stranded bool // its prescription was stopped or changed, has expired, or went elsewhere
+	Unpaid   bool
 }
 
 func (b *draft) advances(page string) (out []openAdvance) {
 	for i := range b.account.Sales {
 		if s := &b.account.Sales[i]; s.Advance && (b.only == "" || b.only == s.Prescription) {
 			goesOut := func(p *pickup) bool { return p.advance == s && p.waiting() == nil }
-			out = append(out, openAdvance{refundAdvanceButton(s.ID, page), !slices.ContainsFunc(b.paidFor, goesOut)})
+			out = append(out, openAdvance{refundAdvanceButton(s.ID, page), !slices.ContainsFunc(b.paidFor, goesOut), b.awaitsPayment(s)})
 		}
 	}
 	return out

@@ -85,7 +85,14 @@ func reservedStock(r protocol.Reader, p stock.Pharmacy, before care.ID) (map[car
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return nil, err
 		}
-		if err != nil || due.Closed || due.Cancelled || due.Delivered {
+		if err != nil || due.Delivered {
+			continue
+		}
+		advance, err := advanceOrder(r, due.Visit, id, &choice)
+		if err != nil {
+			return nil, err
+		}
+		if advance == "" && (due.Closed || due.Cancelled) {
 			continue
 		}
 		for _, item := range due.Items {

@@ -84,7 +84,7 @@ func charge(r protocol.Reader, id care.ID) (care.Charge, error) {
 		return out, nil
 	}
 	err = closeIfForCounter(r, &out, &c, &choice)
-	return out, forms.UnlessRefusal(err)
+	return out, err
 }
 
 // closeIfForCounter takes no payment for what the chosen place has charged on the visit's bill. What a doctor has
@@ -95,13 +95,38 @@ func closeIfForCounter(r protocol.Reader, out *care.Charge, c *rx.Case, choice *
 		return err
 	}
 	out.Closed = slices.Contains(changed, true)
-	sales, err := care.SalesOf(care.Unmasked(r), c.Note)
-	for i := range sales {
-		if s := &sales[i]; s.Advance && s.Prescription == c.ID && s.Place == choice.Place && choice.Shipment == "" {
-			out.Closed, out.Cancelled = true, true
-		}
+	order, err := advanceOrder(r, c.Note, c.ID, choice)
+	if order != "" {
+		out.Closed, out.Cancelled = true, true
 	}
 	return err
+}
+
+// advanceOrder is the order on which the chosen place has charged a prescription that it has yet to hand out, or "".
+func advanceOrder(r protocol.Reader, note, id care.ID, choice *rx.Choice) (care.ID, error) {
+	sales, err := care.SalesOf(care.Unmasked(r), note)
+	for i := range sales {
+		if s := &sales[i]; s.Advance && s.Prescription == id && s.Place == choice.Place && choice.Shipment == "" {
+			return s.Order, nil
+		}
+	}
+	return "", forms.UnlessRefusal(err)
+}
+
+// PickupOrder is where a prescription is paid before its hand-out: on its advance's bill, or else on its own order.
+func PickupOrder(r protocol.Reader, c *rx.Case, choice *rx.Choice) (*care.Invoice, error) {
+	order, err := advanceOrder(r, c.Note, c.ID, choice)
+	if err != nil {
+		return nil, err
+	}
+	if order == "" {
+		return OwnOrder(r, c.ID)
+	}
+	bill, err := care.BillCharge(care.Unmasked(r), care.OrderSource(order).ID)
+	if err != nil {
+		return nil, err
+	}
+	return care.ReadInvoice(r, bill)
 }
 
 // dispensedCharge prices the packs that were handed out.

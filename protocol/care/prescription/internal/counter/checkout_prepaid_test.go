@@ -192,3 +192,25 @@ func expectFeesFollowAReturn(v *Village, sale care.ID) {
 		v.T.Errorf("after the fee alone: %+v, %+v", p.Fees, p.Booked)
 	}
 }
+
+func TestSelfServiceChargesOneFeeForTwoPrescriptions(t *testing.T) {
+	v := Clinic(t)
+	v.County.Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
+	note, first := v.Visit()
+	second := v.V01.Do(Doctor, "prescription.begin", forms.FromNote{Note: note}).About.ID
+	v.V01.Do(Doctor, "prescription.add", OralLine(second, "loratadine", "10", "qd", 3))
+	v.V01.Do(Doctor, "prescription.settle", InPerson(second))
+	v.V01.Do(Doctor, "people.sign", SignInput{second, prescription.AsPrescriber})
+	v.Settle()
+	v.County.Do(Pharmacist, "people.sign", SignInput{second, prescription.AsReviewer})
+	v.Settle()
+	v.V01.Do(Herself, prescription.Choose, map[string]any{"prescription": second, "place": "v01", "total": 1600})
+	v.V01.Refused("amount-changed", Herself, prescription.Choose, map[string]any{"prescription": first, "place": "v01", "total": 2360})
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: BillOrder(note), Shown: 1600})
+	for id, paid := range map[care.ID]string{first: "cash", second: Prepaid} {
+		in := Pay(note, paid)
+		in.Prescription, in.Verified = id, "已核实"
+		v.V01.Do(Doctor, ActCheckout, in)
+	}
+	expectOrder(v, BillOrder(note), 2960, 0, 0)
+}

@@ -32,10 +32,11 @@ type draft struct {
 	away []care.ID // prescriptions that the patient collects elsewhere
 	only care.ID   // the one prescription that was considered, if not all
 
-	cases     []rx.Case // of the visit, if they have been read
-	unchecked bool      // it only gives amounts, so the safety check is not repeated
-	cashier   bool      // the medicines are charged now, and handed out later
-	paidFor   []*pickup // those with an advance; a cashier's draft has them in neither next nor open
+	cases       []rx.Case // of the visit, if they have been read
+	unchecked   bool      // it only gives amounts, so the safety check is not repeated
+	cashier     bool      // the medicines are charged now, and handed out later
+	selfService bool      // and at the patient's own request
+	paidFor     []*pickup // those with an advance; a cashier's draft has them in neither next nor open
 }
 
 // Session is a *care.Deed or a *care.Look.
@@ -263,7 +264,7 @@ func (b *draft) feePaidToday(r protocol.Reader) (bool, error) {
 	}
 	for i := range sales {
 		s := &sales[i].Value
-		if s.Of != "" || s.Site != r.Site() || s.Paid == care.SoldFree {
+		if s.Of != "" || s.Site != b.visit.Site || s.Paid == care.SoldFree {
 			continue
 		}
 		net, err := care.ReadSale(r, sales[i].Ref.ID)

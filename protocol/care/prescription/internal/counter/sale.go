@@ -87,7 +87,20 @@ func keepsBooks(d *care.Deed) bool {
 }
 
 // VisitBilling makes a visit's bill payable.
-var VisitBilling = care.Billing{Kind: care.KindBill, Charge: care.BillCharge, Recent: billsOf}
+var VisitBilling = care.Billing{Kind: care.KindBill, Charge: billCharge, Recent: billsOf}
+
+// billCharge leads on to the pickup while the bill's latest sale is an advance.
+func billCharge(r protocol.Reader, id care.ID) (care.Charge, error) {
+	c, err := care.BillCharge(r, id)
+	if err != nil || len(c.Sales) == 0 {
+		return c, err
+	}
+	last, err := care.ReadOrNone[care.Sale](r, care.SaleRef(c.Sales[len(c.Sales)-1]))
+	if last.Advance {
+		c.Path = paths.Resident(last.Prescription)
+	}
+	return c, err
+}
 
 // billsOf has no time limit, because a debt has none.
 func billsOf(r protocol.Reader, person care.ID) ([]care.ID, error) {

@@ -23,10 +23,11 @@ func AddTo(k *safety.Checker, s care.Service) care.Service {
 		forms.WholeKind(KindSupply, Supply{}, protocol.ClassHealth))
 	s.Pages = append(s.Pages, counterPages()...)
 	s.Actions = append(s.Actions, checkoutAction(k), handOut(k), handOutOffline(k), takeBack(), returnSale(), applyRefund(),
-		endReturned(), remind(), setOfflinePolicy(), administration.SetFeePolicy())
+		endReturned(), followChoice(), remind(), setOfflinePolicy(), administration.SetFeePolicy())
 	s.Views = append(s.Views, counterView(k), checkoutView(k), requoteView(k), backForm(), saleView(), salesView(),
 		chargeView(k), offlinePolicyForm(), administration.FeePolicyForm())
-	s.Reactions = append(s.Reactions, refundApplier(), returnedCourses())
+	s.Reactions = append(s.Reactions, refundApplier(), returnedCourses(), choiceFollower)
+	s.Chores = func(r protocol.Reader) ([]care.Request, error) { return followRequests(r) }
 	s.Contributes = append(s.Contributes, Billing, VisitBilling, debts, dispensedTwice, administration.InjectionFeesPass,
 		care.HomeQueue{Role: care.Cashier, Rows: deskRows}, care.WorkCounts{Count: lastReceipt, HomeOnly: true},
 		care.ChartLink{Label: "退药退费", Icon: "undo-2", Path: "/prescription/sales/"})

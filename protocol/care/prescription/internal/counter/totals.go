@@ -123,19 +123,28 @@ type unbilled struct {
 }
 
 // ReadUnbilled gives the same to every viewer, at any site. It is zero for a visit in the county, which has no checkout.
-func ReadUnbilled(r protocol.Reader, k *safety.Checker, note care.ID, sales []care.NetSale, cases []rx.Case) (u unbilled, err error) {
+func ReadUnbilled(r protocol.Reader, k *safety.Checker, note care.ID, sales []care.NetSale, cases []rx.Case) (unbilled, error) {
+	b, err := readDraft(r, k, note, sales, cases)
+	if b == nil {
+		return unbilled{}, err
+	}
+	return b.unbilled(r)
+}
+
+// readDraft is nil for a visit in the county.
+func readDraft(r protocol.Reader, k *safety.Checker, note care.ID, sales []care.NetSale, cases []rx.Case) (_ *draft, err error) {
 	b := &draft{note: note, account: &care.VisitAccount{Sales: sales}, cases: cases, unchecked: true}
 	if b.visit, err = care.ReadOrNone[care.Visit](r, care.VisitRef(note)); err != nil {
-		return u, err
+		return nil, err
 	}
 	if b.visit.Site == "" || b.visit.Site == protocol.County {
-		return u, nil
+		return nil, nil
 	}
 	if b.place, err = stock.PharmacyAt(r, b.visit.Site); err != nil {
-		return u, err
+		return nil, err
 	}
 	if err := b.addPrices(r); err != nil {
-		return u, err
+		return nil, err
 	}
 	for _, c := range slices.Backward(cases) {
 		var prescriber care.Actor
@@ -143,10 +152,10 @@ func ReadUnbilled(r protocol.Reader, k *safety.Checker, note care.ID, sales []ca
 			prescriber.ID = c.By
 		}
 		if err := addPickup(r, k, prescriber, b, &c); err != nil {
-			return u, err
+			return nil, err
 		}
 	}
-	return b.unbilled(r)
+	return b, nil
 }
 
 func (b *draft) unbilled(r protocol.Reader) (unbilled, error) {

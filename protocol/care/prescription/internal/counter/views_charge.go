@@ -81,3 +81,15 @@ func (p *Checkout) conceal() {
 	}
 	p.Terms = TermsForm{outdated: p.Terms.outdated}
 }
+
+// Embed returns the page with the checkout as its body.
+func (p CounterPage) Embed(page screen.Page) screen.Page {
+	page.Body = p.Checkout
+	return page
+}
+
+// EmbedTreatment is the page for the template "prescription/treatment-section".
+func (p CounterPage) EmbedTreatment(page screen.Page) screen.Page {
+	page.Body = p.Doses
+	return page
+}

@@ -25,6 +25,7 @@ type Checkout struct {
 	Medicines []CheckoutLine  // of the prescription that is dispensed next
 	Others    []care.BillLine // the fee, treatments and materials
 	Prepaid   care.Fen        // of the medicines, on their own order
+	Unpaid    bool            // Prepaid is on a bill that the patient has yet to pay
 	Credit    care.Fen        // left on the bill by a wrong hand-out
 	Total     care.Fen
 	Fee       care.Fen   // the part of Total that can be waived
@@ -338,7 +339,7 @@ const sendingTime = 2 * time.Second
 func (p *Checkout) addMedicines(r protocol.Reader, b *draft) error {
 	t := b.next
 	p.Prescription, p.Prepaid, p.Waiting, p.EarlyFor = t.right.Prescription, t.prepaid(), t.waiting(), t.earlyFor
-	p.advance = t.advance != nil
+	p.advance, p.Unpaid = t.advance != nil, b.awaitsPayment(t.advance)
 	p.Days, p.Remainder, p.MostDoses, p.Doses = t.days, t.continues(), t.formulaDoses(), t.formulaDoses()
 	if c := t.known; c != nil {
 		p.Unreviewed, p.Unsigned = c.State == rx.Sent || rx.Unreviewed(c), rx.ReviewFacts(c).Code().By() == status.Author

@@ -35,6 +35,7 @@ type CounterPage struct {
 	Wait screen.Table
 	Done screen.Table // today, here: what can be taken back
 
+	Instruction  string
 	Prescription care.ID      // that is dispensed offline
 	Parcel       *rx.Shipment // that is to be sent
 	Waybill      screen.Field
@@ -106,6 +107,9 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 	for i := range t.sheet.Lines {
 		p.Rows = append(p.Rows, rx.RowOf(&t.portions[i].Line))
 	}
+	if p.Instruction, err = care.CountyInstruction(l, t.site, t.note); err != nil {
+		return err
+	}
 	rx.AddDosePerKg(p.Rows, t.childKg)
 	if t.choice.Shipment != "" {
 		s, err := rx.FindShipment(l, t.choice.Shipment)
@@ -121,18 +125,6 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 		}
 	}
 	return b.place.ShowStock(l, p.Rows)
-}
-
-// Embed returns the page with the checkout as its body.
-func (p CounterPage) Embed(page screen.Page) screen.Page {
-	page.Body = p.Checkout
-	return page
-}
-
-// EmbedTreatment is the page for the template "prescription/treatment-section".
-func (p CounterPage) EmbedTreatment(page screen.Page) screen.Page {
-	page.Body = p.Doses
-	return page
 }
 
 // addWithoutCode adds the station's own patients who have chosen no place yet, or have a remainder to collect.

@@ -152,6 +152,12 @@ func (c *Checkout) Tender(page screen.Page) *care.TenderForm {
 }
 
 func (c *Checkout) tender(page screen.Page) *care.TenderForm {
+	if c.AllPrepaid() && c.Unpaid { // the account's form above takes the money
+		return &care.TenderForm{
+			Hidden:  []screen.Hidden{{Name: "paid", Value: Prepaid}},
+			Buttons: []screen.Button{{Label: "先欠着，发药", Icon: "pill"}},
+		}
+	}
 	if c.AllPrepaid() {
 		return &care.TenderForm{
 			Hidden:  []screen.Hidden{{Name: "paid", Value: Prepaid}},

@@ -44,7 +44,7 @@ func unsettledVisits(l *care.Look) ([]care.ID, error) {
 	notes, notesErr := care.IDs(r, recent(care.KindVisitNote))
 	plans, plansErr := care.IDs(r, recent(administration.KindTreatmentPlan))
 	sales, salesErr := care.All[care.Sale](r, recent(care.KindSale))
-	advances, advancesErr := care.All[care.Sale](r, protocol.Query{Kind: care.KindSale, Index: "advance", Match: []string{"true"}})
+	advances, advancesErr := care.All[care.Sale](r, openAdvances)
 	rights, rightsErr := unusedRights(r)
 	remainders, err := RemaindersDue(l, protocol.Query{Index: "all", From: l.Now().AddDate(0, 0, -homeCourseDays)})
 	if err = errors.Join(err, notesErr, plansErr, salesErr, advancesErr, rightsErr); errors.Is(err, protocol.ErrNoIndex) {
@@ -100,7 +100,7 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 		for _, p := range slices.Concat(b.paidFor, b.open) {
 			switch {
 			case p.waiting() != nil:
-			case p.advance != nil || u.Next == 0:
+			case (p.advance != nil || u.Next == 0) && !b.awaitsPayment(p.advance):
 				add("待发药（已缴费）", paths.Checkout(p.known.ID), true)
 			default:
 				add("待发药（未缴费）", paths.Checkout(p.known.ID), false)

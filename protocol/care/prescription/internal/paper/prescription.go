@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/administration"
+	"xiangyi/protocol/care/prescription/internal/counter"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/quote"
 	"xiangyi/protocol/care/prescription/internal/rx"
@@ -295,9 +296,27 @@ func SlipOf(r protocol.Reader, id care.ID) (out care.Slip, err error) {
 	} else if right.Holder != want.Site {
 		out.Notes = append(out.Notes, "等网络恢复后才能在那里取药，去之前请问村医")
 	}
+	order, err := counter.PickupOrder(r, &c, &want)
+	if err != nil {
+		return out, err
+	}
+	out.Facts = append(out.Facts, [2]string{"缴费", paymentWords(order)})
 	instruction, err := rx.Instruction(r, &c)
 	out.Notes = append(care.CareStep{ToDo: care.ToDo{Instruction: instruction}}.SlipNotes(), out.Notes...)
 	return out, err
+}
+
+// paymentWords is dated, since an offline station may not know of a payment, and the patient may pay afterwards.
+func paymentWords(v *care.Invoice) string {
+	switch {
+	case v.AwaitsInsurance():
+		return "待医保结算"
+	case v.Due > 0:
+		return "打印时还要缴 " + v.Due.Yuan() + " 元"
+	case v.Paid > 0:
+		return "药费已缴"
+	}
+	return "取药时请问窗口"
 }
 
 // printHanded adds a partial hand-over to the paper.

@@ -59,8 +59,9 @@ type Choice struct {
 	Sheet  *Sheet        `json:"sheet,omitempty"` // for a station that has nothing else of the person
 	Rest   protocol.Rest `json:",unknown"`
 
-	Shipment care.ID `json:"shipment,omitempty"` // the place is to send it
-	Why      string  `json:"why,omitempty"`      // a pharmacist took the right over
+	Total    care.Fen `json:"total,omitzero"`     // of the visit fee and the medicines, if the patient asks for one bill
+	Shipment care.ID  `json:"shipment,omitempty"` // the place is to send it
+	Why      string   `json:"why,omitempty"`      // a pharmacist took the right over
 }
 
 // ChoiceRef names a prescription's Choice.

@@ -1,0 +1,306 @@
+package visit_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
+)
+
+// selfPayer is a patient whose reviewed prescription costs 10.40, and 20.40 with the visit fee.
+type selfPayer struct {
+	staffedClinic
+	who            care.Actor
+	note, rx, bill care.ID
+}
+
+func newSelfPayer(t *testing.T, fields string) selfPayer {
+	c := selfPayer{staffedClinic: staffedClinic{clinic: orderClinic(t)}, who: caretest.Resident("p1")}
+	c.County().Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
+	c.County().Seed(care.UseRef(payment.Insurer), "", &care.Use{Terms: []care.Term{{Since: c.Now(), Until: "2199-01-01"}}})
+	c.County().Seed(care.OrganisationRef("shop"), "", &care.Organisation{Name: "一心药店"})
+	c.insure()
+	c.County().Seed(payment.SettingsRef, "", &payment.Settings{National: true, Methods: []care.PayMethod{care.PayWeChat}})
+	opening := care.Reason{Person: "p1", By: doctor.ID, At: c.Now(), Until: c.Now().Add(time.Hour)}
+	c.station.Seed(protocol.Ref{Kind: care.KindOpening, ID: "opening"}, "p1", &opening)
+	c.note = c.reviewed(twoPacks + fields)
+	c.rx, c.bill = c.latest(), care.OrderID(care.BillRef(c.note))
+	return c
+}
+
+func (c selfPayer) latest() care.ID {
+	var ids []care.ID
+	c.station.Look(func(r protocol.Reader) (err error) {
+		ids, err = care.IDs(r, protocol.Query{Kind: prescription.Kind, Index: "all", Latest: true})
+		return err
+	})
+	return ids[0]
+}
+
+func (c selfPayer) request() map[string]any {
+	return map[string]any{"prescription": c.rx, "place": "v01", "total": 2040}
+}
+
+func (c selfPayer) ask(at *caretest.Site) {
+	c.t.Helper()
+	at.Do(c.who, prescription.Choose, c.request())
+	c.Settle()
+}
+
+func (c selfPayer) pay(at *caretest.Site, order care.ID, method care.PayMethod, fen care.Fen) {
+	c.t.Helper()
+	number := at.Do(c.who, "payment.start", payment.Start{Order: order, Shown: fen, Method: method}).About.ID
+	c.Settle()
+	result := payment.Result{Number: number, Method: method, State: care.PaymentPaid, Fen: fen}
+	if method == care.PayInsurance {
+		result.Fund = 1200
+	}
+	c.County().Do(care.Machine("payment"), payment.ActResult, result)
+	c.Settle()
+}
+
+func (c selfPayer) page(at *caretest.Site) prescription.ReadPage {
+	return caretest.Show[prescription.ReadPage](at, c.who, "prescription.read", map[string]any{"prescription": c.rx})
+}
+
+func (c selfPayer) checkOut(paid string, want protocol.Code) {
+	c.t.Helper()
+	c.post(doctor, "paid="+paid+"&note="+string(c.note), want)
+}
+
+func (c selfPayer) wantRefund(order care.ID, want care.Fen) {
+	c.t.Helper()
+	c.County().Look(func(r protocol.Reader) error {
+		v, err := care.InvoiceOf(r, c.services, order)
+		c.must(err)
+		if len(v.Refunds) != 1 || v.Refunds[0].Fen != want {
+			c.t.Errorf("refunds %+v, want one of %d", v.Refunds, want)
+		}
+		return nil
+	})
+}
+
+func (c selfPayer) slipSays(words string) {
+	c.t.Helper()
+	c.station.Look(func(r protocol.Reader) error {
+		slip, err := prescription.SlipOf(r, c.rx)
+		shows(c.t, fmt.Sprint(slip), words)
+		return err
+	})
+}
+
+func TestSelfServicePaysFeeAndMedicinesOnce(t *testing.T) {
+	for _, how := range []string{"kiosk", "phone", "relative", "protected"} {
+		t.Run(how, func(t *testing.T) {
+			c := newSelfPayer(t, map[string]string{"protected": "&protected=true"}[how])
+			at := c.station
+			switch how {
+			case "phone":
+				at = c.County()
+			case "relative":
+				c.who = c.relative(care.ErrandResults)
+			}
+			if offer := c.page(at).Joint; offer == nil || offer.Total != 2040 {
+				t.Fatalf("the offer is %+v", offer)
+			}
+			c.ask(at)
+			c.station.Refused("amount-changed", c.who, prescription.Choose, c.request())
+			c.ask(c.County())
+			c.slipSays("还要缴 20.40")
+			c.pay(at, c.bill, care.PayWeChat, c.page(at).Due)
+			c.slipSays("药费已缴")
+			shows(t, c.get(care.Kiosk, c.who, "/prescription/read/"+string(c.rx)), "已缴费 20.40", "!去缴费")
+			c.checkOut("cash", "already-paid")
+			c.checkOut("prepaid", "")
+			c.Chores()
+			if s := c.wantAccount(c.note, care.Balance{Online: 2040}); s.Advance || s.Handout == "" {
+				t.Errorf("the sale is %+v", s)
+			}
+			if till := c.till(doctor); till.In != 0 || till.Posted != (care.Balance{Online: 2040}) {
+				t.Errorf("the doctor's till is %+v", till)
+			}
+		})
+	}
+}
+
+func (c selfPayer) relative(errand care.Errand) care.Actor {
+	c.station.Register("son", care.Person{Name: "王小样", Sex: "1", Birth: "1980-01-01"}, care.ConsentBasic, care.ConsentHealth)
+	c.relate("son", "p1", errand)
+	who := caretest.Resident("son")
+	who.For = "p1"
+	return who
+}
+
+func TestSelfServiceClaimsTheWholeBill(t *testing.T) {
+	c := newSelfPayer(t, "&code=I10")
+	c.ask(c.station)
+	c.pay(c.station, c.bill, care.PayInsurance, 2040)
+	c.sees(doctor, "/visit/note/"+string(c.note), "待收自付 8.40", "!已缴费")
+	c.pay(c.station, c.bill, care.PayWeChat, 840)
+	c.checkOut("prepaid", "")
+	c.wantAccount(c.note, care.Balance{Fund: 1200, Online: 840})
+}
+
+func TestSelfServiceCrossesTheDesk(t *testing.T) {
+	for name, play := range map[string]func(c selfPayer) care.Balance{
+		"the desk takes the fee first": func(c selfPayer) care.Balance {
+			c.checkOut("cash&only=true", "")
+			c.station.Refused("amount-changed", c.who, prescription.Choose, c.request())
+			c.ask(c.County())
+			return care.Balance{Cash: 1000}
+		},
+		"the desk's form is stale": func(c selfPayer) care.Balance {
+			c.ask(c.station)
+			c.checkOut("cash&shown=2040", "amount-changed")
+			c.checkOut("cash&only=true", "nothing-to-charge")
+			c.checkOut("prepaid", "")
+			return care.Balance{Owed: 2040}
+		},
+		"an offline desk takes the bill too": func(c selfPayer) care.Balance {
+			c.ask(c.station)
+			c.station.Cut()
+			c.pay(c.County(), c.bill, care.PayWeChat, 2040)
+			c.station.Do(doctor, "payment.cash", payment.Cash{Order: c.bill, Shown: 2040})
+			c.checkOut("prepaid", "")
+			c.station.Restore()
+			c.Settle()
+			c.wantRefund(c.bill, 2040)
+			return care.Balance{Cash: 2040}
+		},
+		"an offline desk has not heard the request": func(c selfPayer) care.Balance {
+			c.station.Cut()
+			c.ask(c.County())
+			c.checkOut("cash", "")
+			c.station.Restore()
+			return care.Balance{Cash: 2040}
+		},
+		"the medicines are paid alone during an outage": func(c selfPayer) care.Balance {
+			c.station.Cut()
+			c.ask(c.County())
+			c.pay(c.County(), care.OrderID(prescription.Ref(c.rx)), care.PayWeChat, c.page(c.County()).Due)
+			c.station.Restore()
+			c.Settle()
+			c.checkOut("cash", "")
+			return care.Balance{Online: 1040, Cash: 1000}
+		},
+		"a late request makes no bill": func(c selfPayer) care.Balance {
+			c.station.Cut()
+			c.ask(c.County())
+			c.Advance(time.Minute)
+			c.station.Restore()
+			c.Settle()
+			c.checkOut("cash", "")
+			return care.Balance{Cash: 2040}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newSelfPayer(t, "")
+			c.wantAccount(c.note, play(c))
+		})
+	}
+}
+
+func TestSelfServiceKeepsOnlyTheFeeWithoutAPickup(t *testing.T) {
+	for name, end := range map[string]func(c selfPayer){
+		"cancelled": func(c selfPayer) {
+			c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": c.rx, "why": "不用了"})
+		},
+		"moved": func(c selfPayer) {
+			c.County().Do(c.who, prescription.Choose, prescription.Wanted{Prescription: c.rx, Place: "shop"})
+		},
+		"expired":   func(c selfPayer) { c.Advance(48 * time.Hour); c.Chores() },
+		"withdrawn": func(c selfPayer) { c.withdraw(c.note); c.Settle(); c.Chores() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newSelfPayer(t, "")
+			c.ask(c.station)
+			end(c)
+			c.wantAccount(c.note, care.Balance{Owed: 1000})
+
+			c = newSelfPayer(t, "")
+			c.ask(c.station)
+			c.pay(c.station, c.bill, care.PayWeChat, 2040)
+			end(c)
+			c.wantAccount(c.note, care.Balance{Online: 1000})
+			c.wantRefund(c.bill, 1040)
+		})
+	}
+}
+
+func TestSelfServiceLeavesADaysSecondFeeToTheDoctor(t *testing.T) {
+	c := newSelfPayer(t, "")
+	c.ask(c.station)
+	c.reviewed(line(1, "盐酸氨溴索片", 30, 3))
+	c.rx = c.latest()
+	if c.page(c.station).Joint != nil || c.page(c.County()).Joint != nil {
+		t.Error("a second fee is offered")
+	}
+}
+
+func TestVisitSlipRespectsProtectionAndErrands(t *testing.T) {
+	c := newSelfPayer(t, "")
+	in := map[string]any{"note": c.note}
+	prints := func(who care.Actor) bool {
+		input, err := protocol.Encode(in)
+		c.must(err)
+		_, err = c.station.Engine.Do(t.Context(), care.Request{Actor: who, Name: record.ActPrint, Input: input})
+		return err == nil
+	}
+	if prints(c.relative(care.ErrandConsult)) || !prints(c.relative(care.ErrandResults)) {
+		t.Error("only a relative who may read results may print")
+	}
+	protected := c.review("protected=true").Note
+	c.station.Look(func(r protocol.Reader) error {
+		text, err := care.CountyInstruction(r, protocol.County, protected)
+		shows(t, text, "!按时服药")
+		return err
+	})
+	in["note"] = protected
+	if prints(c.who) {
+		t.Error("a protected note is printed")
+	}
+}
+
+func TestSelfServiceInBrowser(t *testing.T) {
+	tab := webtest.Browser(t, 800, 600)
+	for _, display := range []pagetest.Display{
+		pagetest.ElderKiosk(), pagetest.On(care.Kiosk, screen.English), pagetest.On(care.Phone, screen.Chinese),
+	} {
+		c := newSelfPayer(t, "")
+		sites := pagetest.Sites{Services: c.services, Station: c.station, County: c.County(), Now: c.Now, Names: strings.Fields(
+			"苯磺酸氨氯地平片 王样例 王*例 石医生 青石村卫生站 按时服药 原发性高血压 复诊 同前 青霉素 神清")}
+		b := sites.Serve(t, tab, display, c.who)
+		b.Open("/prescription/read/" + string(c.rx))
+		b.Check("offer", "一共 20.40", "20.40 yuan")
+		b.Press(`[action="/do/prescription.choose"] button`)
+		c.Settle()
+		if display.Channel == care.Phone {
+			b.Await(`document.body.innerText.includes('待缴费 20.40')`)
+			b.Check("billed", "一起缴", "")
+			b.Press(`main .primary`)
+			desk := sites.Serve(t, tab, pagetest.On(care.Desk, screen.Chinese), doctor)
+			desk.Open("/prescription/checkout/" + string(c.rx))
+			desk.Check("unpaid", "请先收款，再发药", "")
+		}
+		b.Check("bill", "20.40", "20.40")
+		c.pay(c.station, c.bill, care.PayWeChat, 2040)
+		b.Open(care.OrderPath(c.bill))
+		b.Check("paid", "取药码", "code")
+		if display.Channel == care.Kiosk {
+			b.Open("/record/read/" + string(c.note))
+			b.Check("note", "打印诊断和医嘱", "Print diagnosis")
+			b.Press(`[action="/do/record.print"] button`)
+			b.Check("printing", "打印", "rint")
+		}
+	}
+}
