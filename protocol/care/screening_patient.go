@@ -17,11 +17,11 @@ import (
 
 // The choices of WhoQuestion besides a triage.Group.
 const (
-	choiceOther = "other" // somebody who is not registered; their group is asked next
+	ChoiceOther = "other" // somebody who is not registered; their group is asked next
 	// ChoiceRefiled says that the complaint was entered again under its patient. See Screening.Withdraw.
 	ChoiceRefiled = "refiled"
 
-	otherAnswer = WhoQuestion + ":" + choiceOther
+	otherAnswer = WhoQuestion + ":" + ChoiceOther
 )
 
 // unregistered reports whether the asker said that the patient is neither they nor a linked relative.
@@ -30,7 +30,7 @@ func (c Complaint) unregistered() bool {
 }
 
 // AboutAnother reports whether the patient is somebody else than the person under whom the complaint was stored at a
-// time. A group chosen without choiceOther, as in release 0.4, means that person if it fits their chart.
+// time. A group chosen without ChoiceOther, as in release 0.4, means that person if it fits their chart.
 func (c Complaint) AboutAnother(r protocol.Reader, person ID, at time.Time) (bool, error) {
 	if c.unregistered() {
 		return true, nil

@@ -68,7 +68,7 @@ func (c Complaint) Prompt(open Reply, tiles []SignTile, action string, fields ..
 	case open.Question == WhoQuestion:
 		p.Options = []PromptOption{
 			{Picture: "self", Label: triage.Text{ZH: "我自己", EN: "Myself"}, Value: triage.No},
-			{Picture: "adult", Label: otherLabel, Value: triage.Yes, Choice: choiceOther},
+			{Picture: "adult", Label: otherLabel, Value: triage.Yes, Choice: ChoiceOther},
 		}
 	case open.Question == SignsQuestion:
 		p.Options = c.signOptions(tiles)

@@ -144,7 +144,7 @@ func (c *Complaint) Add(r Reply, choice string, tiles []*triage.Tile) bool {
 		}
 	case r.Value != triage.Yes:
 		return false
-	case r.Question == WhoQuestion && choice == choiceOther:
+	case r.Question == WhoQuestion && choice == ChoiceOther:
 		r.Wording = otherPersonWording
 	case r.Question == WhoQuestion:
 		name := triage.Group(choice).Name()

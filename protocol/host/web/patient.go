@@ -72,8 +72,14 @@ func (h *Host) CarryOver(w http.ResponseWriter, r *http.Request, to Session, bac
 	}
 	again, _ := shown.(care.Resubmission)
 	entered, err := h.doAs(r, to, again.Action, again.Input)
-	if no, refused := protocol.AsRefusal(err); refused && no.Code == "no-consent" && len(to.Errands) == 0 {
+	no, refused := protocol.AsRefusal(err)
+	if refused && no.Code == "no-consent" && len(to.Errands) == 0 {
 		return no.Next + "?ask=1&back=" + url.QueryEscape(care.ConfirmPath(screening)), nil // a guardian can give it
+	}
+	if refused { // it is still not the first patient's complaint
+		if _, err := h.doAs(r, from, confirmAction, whoAnswer(screening, triage.Yes, care.ChoiceOther)); err != nil {
+			h.Log.Warn("enquiry not marked as somebody else's", "err", err)
+		}
 	}
 	if err != nil {
 		return "", err
