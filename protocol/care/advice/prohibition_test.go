@@ -121,3 +121,25 @@ func TestTheAnswerLeadsInABrowser(t *testing.T) {
 		t.Errorf("an adult's fever: %s", text)
 	}
 }
+
+func TestAMissedDosesStepLeads(t *testing.T) {
+	lib := newWorld(t).library()
+	article := lib.byID["pressure-medicines"].Article
+	for _, text := range []string{"降压药漏吃了一次怎么办", "昨晚降压药忘吃了，今早要补上不", "忘了吃降压药咋办"} {
+		if got := lib.index().Passage(&article, text); !strings.Contains(got, "不要吃双份") {
+			t.Errorf("%s leads with %q", text, got)
+		}
+	}
+}
+
+func TestAnotherWomansPregnancyDropsTheAskersConditions(t *testing.T) {
+	lib := newWorld(t).library()
+	pregnant := care.Reply{Question: "who:maternal", Value: "yes"}
+	for own, answers := range map[bool][]care.Reply{true: {pregnant}, false: {{Question: "who:other", Value: "yes"}, pregnant}} {
+		q := Inquiry{Text: "怀了五个月能喝米酒吗", Traits: []string{"hypertension"}}
+		lib.answerFor(&q, care.Complaint{Answers: answers})
+		if slices.Contains(q.Traits, "hypertension") != own {
+			t.Errorf("her own: %t; traits %v", own, q.Traits)
+		}
+	}
+}
