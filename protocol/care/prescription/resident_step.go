@@ -221,8 +221,12 @@ func (p *ReadPage) offerJointPayment(l *care.Look, c *Case, step *residentStep) 
 		p.Pay, err = l.PayPrompt(order.Charge)
 		return err
 	}
-	if step.choice.Total > 0 && l.Site() != c.Site { // an offline or older station makes no bill: the medicines are paid alone
-		return nil
+	if step.choice.Total > 0 && l.Site() != c.Site {
+		if l.Now().Sub(step.choice.At) <= counter.RequestValidity {
+			p.Due, p.VisitFee, p.Pay = 0, 0, nil
+			p.Next = &screen.Button{Label: "卫生站正在算账，半分钟内就好。点这里再看", Icon: "hourglass", Href: paths.Resident(c.ID)}
+		}
+		return nil // an offline or older station makes no bill: the medicines are then paid alone
 	}
 	total, err := counter.JointTotal(l, c)
 	if total == 0 {

@@ -258,7 +258,7 @@ func (p *ReadPage) collect(l *care.Look, c *Case, step *residentStep) error {
 		return err
 	}
 	p.Place, p.Code, p.Number, p.Moving = place.Name, care.ShowPaperCode(want.Code), step.number(), step.pickup.Moving
-	p.Papers = append(p.Papers, paper.Button(c.ID, "再打一张凭条", OnSlip, here))
+	p.Papers = append(p.Papers, paper.Button(c.ID, "打印凭条", OnSlip, here))
 	onShelf, err := counter.AvailabilityAt(l, c, stock.Pharmacy{ID: want.Place, Site: want.Site})
 	p.Address, p.Short = place.Address, onShelf == stock.OutOfStock || onShelf == stock.WasShort
 	return err

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
+	"xiangyi/protocol/seal"
 )
 
 // selfPayer is a patient whose reviewed prescription costs 10.40, and 20.40 with the visit fee.
@@ -187,6 +188,7 @@ func TestSelfServiceCrossesTheDesk(t *testing.T) {
 		"the medicines are paid alone during an outage": func(c selfPayer) care.Balance {
 			c.station.Cut()
 			c.ask(c.County())
+			c.Advance(time.Minute)
 			c.pay(c.County(), care.OrderID(prescription.Ref(c.rx)), care.PayWeChat, c.page(c.County()).Due)
 			c.station.Restore()
 			c.Settle()
@@ -302,5 +304,29 @@ func TestSelfServiceInBrowser(t *testing.T) {
 			b.Press(`[action="/do/record.print"] button`)
 			b.Check("printing", "打印", "rint")
 		}
+	}
+}
+
+func TestSelfServiceOnAPhoneWaitsForTheStationsBill(t *testing.T) {
+	c := newSelfPayer(t, "")
+	c.station.Cut()
+	c.ask(c.County())
+	if p := c.page(c.County()); p.Due != 0 || p.Pay != nil {
+		t.Errorf("the phone asks for %d at once", p.Due)
+	}
+	c.Advance(time.Minute)
+	if p := c.page(c.County()); p.Due != 1040 || p.VisitFee != 1000 {
+		t.Errorf("the phone asks for %d, and names a fee of %d", p.Due, p.VisitFee)
+	}
+}
+
+func TestSelfServiceLeavesARestrictedMedicineToTheDoctor(t *testing.T) {
+	c := newSelfPayer(t, "")
+	const amlodipine = "XZ990000000000000000002"
+	restriction := protocol.Ref{Kind: payment.KindRestriction, ID: care.ID(care.PaperCode(seal.Sum([]byte(amlodipine))))}
+	c.County().Seed(restriction, "", &payment.Restriction{Code: amlodipine, Applies: true})
+	c.Settle()
+	if offer := c.page(c.station).Joint; offer != nil {
+		t.Errorf("the offer is %+v", offer)
 	}
 }

@@ -19,17 +19,23 @@ import (
 
 const actFollowChoice protocol.ActionName = "prescription.follow-choice"
 
-// requestValidity limits a request from a phone. After an outage, a payment of the medicines alone may be on its way.
-const requestValidity = 30 * time.Second
+// RequestValidity limits a request from a phone. After an outage, a payment of the medicines alone may be on its way.
+const RequestValidity = 30 * time.Second
 
 // JointTotal is the price of the visit fee and a prescription if its patient can pay them together, and otherwise zero.
-func JointTotal(r protocol.Reader, c *rx.Case) (care.Fen, error) {
+func JointTotal(r Session, c *rx.Case) (care.Fen, error) {
 	b, err := jointDraft(care.Unmasked(r), c)
 	if b == nil {
 		return 0, forms.UnlessRefusal(err)
 	}
 	onShelf, err := AvailabilityAt(r, c, b.place)
-	if onShelf == stock.OutOfStock {
+	if err != nil || onShelf == stock.OutOfStock {
+		return 0, err
+	}
+	claim := care.ClaimDraft{Person: c.Person, Place: b.place.ID, Doctor: b.visit.By, Order: care.OrderID(care.BillRef(c.Note))}
+	claim.Lines = b.proposal().Medicines
+	found, err := care.CheckClaim(care.Unmasked(r), r.Roster(), claim)
+	if len(found.Restricted) > 0 { // only the doctor can confirm the insurer's condition
 		return 0, err
 	}
 	return b.total(), err
@@ -94,7 +100,7 @@ func awaitsFirstPayment(r protocol.Reader, c *rx.Case) (bool, error) {
 
 // BillJointly sells the advance that a choice asks for. It does nothing at any site but the visit's.
 func BillJointly(d *care.Deed, c *rx.Case, want *rx.Choice) error {
-	if want.Total == 0 || c.Site != d.Site() || d.Now().Sub(want.At) > requestValidity {
+	if want.Total == 0 || c.Site != d.Site() || d.Now().Sub(want.At) > RequestValidity {
 		return nil
 	}
 	b, err := jointDraft(care.Unmasked(d), c)
