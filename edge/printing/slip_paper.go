@@ -107,14 +107,14 @@ func head(s *escpos.Slip, slip *care.Slip, j *job) {
 }
 
 func foot(s *escpos.Slip, slip *care.Slip, j *job) {
-	if slip.QR != "" && s.QR(slip.QR, 5, escpos.Medium) == nil {
-		s.Feed(1)
-	}
 	s.Align(escpos.Left)
 	for _, n := range slip.Notes {
 		s.Line(n)
 	}
-	s.Line("打印时间 " + j.now.In(care.Zone).Format("2006-01-02 15:04"))
+	if slip.QR != "" && s.Align(escpos.Center).QR(slip.QR, 5, escpos.Medium) == nil {
+		s.Feed(1)
+	}
+	s.Align(escpos.Left).Line("打印时间 " + j.now.In(care.Zone).Format("2006-01-02 15:04"))
 	s.Cut()
 }
 

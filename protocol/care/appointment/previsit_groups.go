@@ -69,7 +69,8 @@ func chartedNames(l *care.Look, person care.ID) (map[facts.Fact][]string, error)
 		return nil, unlessRefused(err)
 	}
 	names := map[facts.Fact][]string{}
-	for _, e := range slices.Concat(s.Conditions, s.Medicines, s.Allergies) {
+	chronic, _ := s.Problems()
+	for _, e := range slices.Concat(chronic, s.Medicines, s.Allergies) {
 		if care.Nameable(e.Name) != "" {
 			names[e.Fact] = append(names[e.Fact], e.Name)
 		}

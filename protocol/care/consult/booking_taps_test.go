@@ -101,8 +101,7 @@ func (b *tapper) previsit() {
 	b.taps = 0
 	b.step("回答就诊前问题", "signs", "嘴歪")
 	b.step("都没有", "complaint", "哪里不舒服")
-	b.step("肚子不舒服", "since", "多久")
-	b.step("几个星期", "summary", "氨氯地平")
+	b.step("肚子不舒服", "summary", "氨氯地平")
 	b.step("就这些", "answered", "未作补充")
 	b.took("the pre-visit form", 6)
 }

@@ -47,7 +47,6 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.press("下一步")
 	kiosk.press("下一步")
 	kiosk.follow("提交问诊")
-	kiosk.follow("我自己")
 	kiosk.follow("都没有")
 	kiosk.follow("看这笔费用的详情")
 	kiosk.says("Cough for <b>three</b> days")
@@ -176,7 +175,6 @@ func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 	}
 	phone.press("下一步")
 	phone.follow("提交问诊")
-	phone.follow("我自己")
 	phone.follow("都没有")
 	phone.follow("看这笔费用的详情")
 	phone.says("这两天咳嗽")

@@ -37,7 +37,7 @@ func TestPhonesFirstScreenHoldsTheMainServices(t *testing.T) {
 					d.Equipped = true
 					d.Width, d.Height, d.Elder = 390, 750, elder
 					sites := r.sites()
-					sites.Names = []string{"曾内科", "示范县人民医院", "青石村卫生站", "氨氯地平片", "二甲双胍片"}
+					sites.Names = []string{"曾内科", "示范县人民医院", "青石村卫生站", "氨氯地平片", "二甲双胍片", "多喝水"}
 					b := sites.Serve(t, browser, d, who)
 					b.Check("home", "看全部", "")
 					if !b.Has(".home > .waiting:first-child .todo") || name == "relative" && !b.Has(".home .family button") {

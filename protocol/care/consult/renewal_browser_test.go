@@ -33,7 +33,7 @@ func TestRenewalInBrowser(t *testing.T) {
 	kiosk.fill("text", "Tablets run out")
 	kiosk.fill("allergies", "none")
 	kiosk.press("下一步")
-	kiosk.says("Village Station")
+	kiosk.says("以后再选")
 	kiosk.run("document.querySelector('.answers [data-step=documents]').click()")
 	kiosk.press("Hypertension")
 	kiosk.press("下一步")

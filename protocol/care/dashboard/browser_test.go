@@ -15,6 +15,7 @@ type browser struct{ *pagetest.Browser }
 func (f *fixture) serve(first webtest.Tab, d pagetest.Display, who care.Actor) *browser {
 	sites := pagetest.Sites{
 		Services: services, Station: f.station, County: f.county, Now: f.Now, Blobs: &photos,
+		Names: []string{"等的时间太长"}, // a complaint's title is recorded text
 	}
 	return &browser{sites.Serve(f.t, first, d, who)}
 }

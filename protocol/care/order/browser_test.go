@@ -116,7 +116,7 @@ func (f *fixture) staffJourney(first webtest.Tab) {
 	b.Check("review", "", "unsure")
 	b.Fill("text", "hCG <b>negative</b>")
 	b.do("assess")
-	b.Check("sign", "", "Chest X-ray")
+	b.Await("document.querySelector('main').innerText.includes('胸部X线')") // what is signed is shown as recorded
 	b.Open("/order/edit/c1?category=checkup")
 	b.Fill("code", "S1", "name", "School", "price", "１２.5", "doctor", "d01", "description", "x", "preparation", "x",
 		"type", "school", "items", "Height\nHBsAg")

@@ -134,6 +134,9 @@ func TestACountyDoctorOrdersInABrowser(t *testing.T) {
 			if name == "days" { // staff have their own title
 				zh, en = "开检查单", "Order a test"
 			}
+			if name == "confirm" { // and their own form of dates
+				zh, en = "2030-01-15 08:00", "2030-01-15 08:00"
+			}
 			b.Check(name, zh, en)
 		})
 		b.Check("own", "开单医生", "Ordered by")

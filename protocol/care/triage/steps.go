@@ -183,7 +183,7 @@ func (s service) toDoPage(l *care.Look, in pageInput) (out ToDoPage, err error) 
 }
 
 // waiting is the to-do list as the home page shows it: an emergency, a changed booking, medicine, today's bookings,
-// what has a doctor's instruction, what is unpaid, then the rest by date.
+// what has a doctor's instruction, what is unpaid, tomorrow's bookings, then the rest by date.
 func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 	person := care.Self(l.Actor)
 	out.Steps, err = toDosOf(l, person)
@@ -203,8 +203,10 @@ func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 			return 2
 		case p.Fen > 0:
 			return 3
+		case p.Booked && p.Due.Before(care.Midnight(l).AddDate(0, 0, 2)):
+			return 4
 		}
-		return 4
+		return 5
 	}
 	slices.SortStableFunc(out.Steps, func(a, b care.Pending) int { return rank(a) - rank(b) })
 	return out, err
