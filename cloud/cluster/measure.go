@@ -17,6 +17,7 @@ func (n *Node) measure(ctx context.Context, m *ops.Metrics) error {
 	s.Storage.Measure(m.Gauge)
 	scrub.Measure(s.Checks, m.Gauge)
 	m.Counter("xiangyi_blobs_damaged_total", "Blob files that failed verification.", float64(s.DamagedBlobs))
+	m.Counter("xiangyi_node_point_reads_total", "Rows of the records that were looked up by key.", float64(n.ledger.PointReads()))
 	m.Gauge("xiangyi_node_leader", "This node leads and serves.", ops.Bool(s.Leader))
 	m.Gauge("xiangyi_node_term", "Term of the group.", float64(s.Term))
 	m.Gauge("xiangyi_node_applied", "Newest command in the records.", float64(s.Applied))

@@ -132,6 +132,16 @@ func (l *Ledger) Last() (last protocol.Cursor) {
 	return last
 }
 
+// PointReads is store.Core.PointReads. It starts at zero when the records are opened or replaced.
+func (l *Ledger) PointReads() uint64 {
+	h, err := l.shelf.take()
+	if err != nil {
+		return 0
+	}
+	defer h.give()
+	return h.PointReads()
+}
+
 // signal wakes all who wait, each time that it fires.
 type signal struct {
 	mu sync.Mutex

@@ -219,7 +219,15 @@ func (v volley) fire(ctx context.Context, stations []*cell.Station, frames [][]c
 
 // cloudProgram builds the county's program.
 func (r *run) cloudProgram() (string, error) {
-	program := os.Getenv("CLOUD") // one that was built before: to compare two, or to leave the measured time alone
+	if program := os.Getenv("CLOUD"); program != "" { // one that was built before, usually of another release
+		return program, nil
+	}
+	return r.ourCloudProgram()
+}
+
+// ourCloudProgram builds this tree's node, unless OURS names one that was built before.
+func (r *run) ourCloudProgram() (string, error) {
+	program := os.Getenv("OURS")
 	if program == "" {
 		program = filepath.Join(r.dir, "cloud")
 		scaled := fmt.Sprintf("-ldflags=-X=xiangyi/replication/store.scaleDown=%d", scale())

@@ -24,8 +24,8 @@ const (
 	visitsLeftWaiting = 10
 )
 
-// countyWorkday plays the clinic simulator's cases against three nodes. PART is day or growth. STATIONS, RESIDENTS and
-// VISITS replace the size of both.
+// countyWorkday plays the clinic simulator's cases against three nodes. PART is day, growth or catchup. STATIONS,
+// RESIDENTS and VISITS replace the size of each.
 func countyWorkday(r *run) error {
 	program, err := r.cloudProgram()
 	if err != nil {
@@ -54,8 +54,12 @@ func countyWorkday(r *run) error {
 	}{
 		{"day", sized(r, 2, 20, 200), sized(r, 20, 1500, 150), countyDay},
 		{"growth", sized(r, 2, 2, 20), sized(r, 20, 300, 1500), countyGrowth},
+		{"catchup", sized(r, 1, 5, 20), sized(r, 20, 210, 210), countyCatchUp},
 	} {
 		if only := os.Getenv("PART"); only != "" && only != part.name {
+			continue
+		}
+		if part.name == "catchup" && os.Getenv("PART") == "" && !r.small { // it takes as long as the others together
 			continue
 		}
 		o := workday.Options{

@@ -52,6 +52,7 @@ type Core struct {
 	recent  recent
 	sums    sums
 	follows followCache
+	reads   atomic.Uint64
 
 	writing sync.Mutex // one Update at a time
 	specs   atomic.Pointer[specSet]
@@ -135,6 +136,9 @@ func (c *Core) Err() error {
 	defer c.state.Unlock()
 	return c.broken
 }
+
+// PointReads counts the rows that were looked up by key and were in no cache of the Core's.
+func (c *Core) PointReads() uint64 { return c.reads.Load() }
 
 // Site is whose records these are.
 func (c *Core) Site() protocol.Site { return c.opts.Site }

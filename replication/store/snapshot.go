@@ -237,6 +237,7 @@ func (s *Snapshot) head(rev protocol.Rev, row *revisionRow, open opener) (protoc
 // for a revision or a Change.
 
 func (s *Snapshot) get(key []byte) ([]byte, error) {
+	s.core.reads.Add(1)
 	b, err := s.txn.get(key)
 	if err != nil {
 		return nil, fmt.Errorf("read row: %w: %w", ErrDisk, err)

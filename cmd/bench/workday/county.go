@@ -35,6 +35,7 @@ type Options struct {
 	Stations  int
 	Residents int // of each station
 	Patients  int // the residents of each station who come, in turn, and register by card and consent; 0: all
+	Level     int // of the ledger; 0: the highest
 
 	Progress interface{ Finished(step string) } // is told of each step of the set-up; may be nil
 }
@@ -81,7 +82,7 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 		return err
 	}
 	passwords := map[care.ID]signature.Password{}
-	if err := c.found(ctx, sites, o.Residents-o.Patients, passwords); err != nil {
+	if err := c.found(ctx, sites, o, passwords); err != nil {
 		return err
 	}
 	o.finished("residents imported")
@@ -119,14 +120,22 @@ func (c *County) open(ctx context.Context, o Options) (err error) {
 
 func (c *County) now() time.Time { return time.Now().Add(time.Duration(c.ahead.Load())) }
 
+func (c *County) setClock(day, hour int) {
+	at := time.Date(c.founded.Year(), c.founded.Month(), c.founded.Day()+day, hour, 0, 0, 0, care.Zone)
+	c.ahead.Store(int64(time.Until(at)))
+}
+
 // Month is the county's present month, as pages take it.
 func (c *County) Month() string { return c.now().In(care.Zone).Format("2006-01") }
 
+// eachStation leaves out those that are offline.
 func (c *County) eachStation(ctx context.Context, do func(context.Context, *station) error) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(atOnce)
 	for _, s := range c.stations {
-		group.Go(func() error { return do(ctx, s) })
+		if !s.offline {
+			group.Go(func() error { return do(ctx, s) })
+		}
 	}
 	return group.Wait()
 }
@@ -134,8 +143,7 @@ func (c *County) eachStation(ctx context.Context, do func(context.Context, *stat
 // Start starts a stopped county at an hour of its n-th working day, from 1. It returns when stations are connected, staff
 // are signed in and the morning's chores are done.
 func (c *County) Start(ctx context.Context, day, hour int) error {
-	at := time.Date(c.founded.Year(), c.founded.Month(), c.founded.Day()+day, hour, 0, 0, 0, care.Zone)
-	c.ahead.Store(int64(time.Until(at)))
+	c.setClock(day, hour)
 	if day != c.day {
 		c.day = day
 		c.bookedToday.Store(0)
@@ -143,10 +151,8 @@ func (c *County) Start(ctx context.Context, day, hour int) error {
 	if err := c.startNodes(ctx); err != nil {
 		return err
 	}
-	for _, s := range c.stations {
-		if err := s.connect(ctx); err != nil {
-			return err
-		}
+	if err := c.eachStation(ctx, func(ctx context.Context, s *station) error { return s.connect(ctx) }); err != nil {
+		return err
 	}
 	if err := c.eachStation(ctx, func(ctx context.Context, s *station) error { return s.awaitLevel(ctx) }); err != nil {
 		return err

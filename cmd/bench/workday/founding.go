@@ -1,6 +1,7 @@
 package workday
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -60,10 +61,10 @@ func (f *founder) Propose(command []byte) (any, error) {
 	return f.replica.Apply(f.index, 1, command)
 }
 
-// found gives each node the sample county with further stations and pharmacists, and so many listed residents for each
+// found gives each node the sample county with further stations and pharmacists, and the listed residents of each
 // station. It adds the village doctors' signing passwords to passwords.
 func (c *County) found(
-	ctx context.Context, sites []protocol.Site, listed int, passwords map[care.ID]signature.Password,
+	ctx context.Context, sites []protocol.Site, size Options, passwords map[care.ID]signature.Password,
 ) (err error) {
 	g, f, disk, services := c.Nodes, &founder{ctx: ctx}, store.NewDisk(), roster.Services()
 	o := ledger.Options{Keys: seal.Derived(g.Secrets()), Kinds: care.Kinds(services), Rand: rand.Reader, Now: time.Now, Log: quiet}
@@ -73,7 +74,7 @@ func (c *County) found(
 	if err := f.replica.TakeOver(ctx); err != nil {
 		return err
 	}
-	if err := f.replica.Raise(ctx, protocol.SupportedLevel()); err != nil {
+	if err := f.replica.Raise(ctx, cmp.Or(size.Level, protocol.SupportedLevel())); err != nil {
 		return err
 	}
 	if f.engine, err = care.NewEngine(f.replica.Store(), care.InCounty, nil, services); err != nil {
@@ -85,7 +86,7 @@ func (c *County) found(
 	if err := f.openSessions(c.founded); err != nil {
 		return err
 	}
-	if err := f.importResidents(sites, listed); err != nil {
+	if err := f.importResidents(sites, size.Residents-size.Patients); err != nil {
 		return err
 	}
 	var hashed signature.Password

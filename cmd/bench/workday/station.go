@@ -34,6 +34,7 @@ type station struct {
 	busy   sync.Mutex // the doctor attends to one patient at a time
 	visits int        // so far; under busy
 
+	offline bool           // it stays disconnected when the county starts
 	uplink  *uplink.Uplink // nil while disconnected
 	stop    context.CancelFunc
 	running *errgroup.Group

@@ -34,15 +34,15 @@ func (c *County) settle(ctx context.Context, rest time.Duration) (last time.Time
 	var requests int64
 	every := max(250*time.Millisecond, rest/10)
 	err = poll(ctx, every, func() (bool, error) {
-		newest, quarantined, err := c.leaderGauges(ctx)
+		m, err := c.LeaderMetrics(ctx)
 		if err != nil {
 			return false, err
 		}
-		if quarantined > 0 {
-			return false, fmt.Errorf("%v Changes are in quarantine", quarantined)
+		if m.Quarantined > 0 {
+			return false, fmt.Errorf("%v Changes are in quarantine", m.Quarantined)
 		}
-		active := newest != applied || c.peers.requests.Load() != requests
-		applied, requests = newest, c.peers.requests.Load()
+		active := m.Applied != applied || c.peers.requests.Load() != requests
+		applied, requests = m.Applied, c.peers.requests.Load()
 		for _, s := range c.stations {
 			held, err := s.held()
 			if err != nil {
@@ -85,6 +85,7 @@ func (c *County) AwaitDeliveries(ctx context.Context, rest time.Duration) (time.
 // Ledger is what a stopped node holds.
 type Ledger struct {
 	Changes    map[protocol.ActionName]int
+	Last       protocol.Cursor
 	Total      int   // of Changes
 	Bytes      int64 // allocated to the records
 	IndexBytes int64 // that the FHIR index uses
@@ -101,8 +102,9 @@ func (c *County) Audit() (Ledger, error) {
 		return l, fmt.Errorf("measure the FHIR index: %w", err)
 	}
 	var got Work
-	err = c.Nodes.Feed(node, func(_ protocol.Cursor, change *protocol.Change) error {
+	err = c.Nodes.Feed(node, func(at protocol.Cursor, change *protocol.Change) error {
 		l.Total++
+		l.Last = at
 		l.Changes[change.Action]++
 		switch {
 		case change.Outcome != protocol.Done:
