@@ -156,7 +156,7 @@ func (l Ledger) held(s *store.Snapshot, p Pull) ([]store.Mark, error) {
 func (a *Answer) read(s *store.Snapshot, p Pull, scopes []protocol.Scope, budget int) error {
 	read := 0
 	wanted := func(c *protocol.Change) bool { return !p.has(c.Position) && p.Concerns(c, scopes) }
-	return s.EachRecentOpening(p.Position, wanted, func(at protocol.Cursor, c protocol.Change) (bool, error) {
+	err := s.EachInScopes(p.Position, scopes, wanted, func(at protocol.Cursor, c protocol.Change) (bool, error) {
 		if read == readMost || budget <= 0 || len(a.Changes) == protocol.MaxFrameCount {
 			a.More = true
 			return false, nil
@@ -172,6 +172,10 @@ func (a *Answer) read(s *store.Snapshot, p Pull, scopes []protocol.Scope, budget
 		}
 		return true, nil
 	})
+	if !a.More {
+		a.Position = max(a.Position, a.AsOf)
+	}
+	return err
 }
 
 // within keeps the writes of a Change that are in scope, and gives about how

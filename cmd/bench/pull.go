@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"xiangyi/cloud/ledger"
@@ -28,6 +29,8 @@ func pullReads(r *run) error {
 		r.emit(Figure{Bench: "sync.pull_reads", Metric: metric, Value: large[metric], Unit: "reads",
 			Ratio: large[metric] / small[metric], RatioTo: "30 residents"})
 	}
+	r.emit(Figure{Bench: "sync.pull_reads", Metric: "node_return", Value: small["return_40"], Unit: "reads",
+		Ratio: small["return_40"] / small["return_4"], RatioTo: "a tenth of the other stations"})
 	return nil
 }
 
@@ -96,7 +99,37 @@ func countPulls(ctx context.Context, residents int) (map[string]float64, error) 
 			reads["station_"+name] += float64(stationDisk.Reads()-station) / pulls
 		}
 	}
+	for _, others := range []int{4, 40} {
+		if err := p.writeDuringOutage(others); err != nil {
+			return nil, err
+		}
+		node := nodeDisk.Reads()
+		if err := p.level(ctx, pulls); err != nil {
+			return nil, err
+		}
+		reads[fmt.Sprint("return_", others)] = float64(nodeDisk.Reads() - node)
+	}
 	return reads, nil
+}
+
+// writeDuringOutage stores 100 Changes for the station and as many for each of the others. Large values then push those
+// out of the feed's cache, as a week would.
+func (p *pullRig) writeDuringOutage(others int) error {
+	for n := range 100 * (others + 1) {
+		scope := protocol.SiteScope(site)
+		if other := n % (others + 1); other > 0 {
+			scope = protocol.SiteScope(protocol.Site(fmt.Sprint("o", other)))
+		}
+		if err := p.write("note", scope, struct{}{}); err != nil {
+			return err
+		}
+	}
+	for range 300 {
+		if err := p.write("note", protocol.SiteScope("o1"), map[string]string{"text": strings.Repeat("x", 32<<10)}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // write stores a new record in the county.

@@ -58,6 +58,7 @@ var targets = map[string][]target{
 		{"sync.pull_reads", "node_news", ratioAtMost(1.5)},
 		{"sync.pull_reads", "station_idle", ratioAtMost(1.5)},
 		{"sync.pull_reads", "station_news", ratioAtMost(1.5)},
+		{"sync.pull_reads", "node_return", ratioAtMost(1.5)},
 		{"sync.bootstrap", "seconds", atMost(2)},
 	},
 	"consult": {

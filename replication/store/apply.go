@@ -100,6 +100,7 @@ func (b *Batch) applyChange(c *protocol.Change, at protocol.Cursor, chain *seal.
 		}
 	}
 	b.rewrote = b.rewrote || known // it may come with what was missing of it
+	b.amended = b.amended || known
 	if !known {
 		row = changeRow{writes: len(c.Writes), change: *c}
 		if chain != nil {

@@ -24,6 +24,7 @@ type Batch struct {
 	scopeWrites []scopeWrite
 	fed         []protocol.Item
 	rewrote     bool                      // something that the feed told is another thing now, or gone
+	amended bool // a Change came again, perhaps with more writes
 	summed      map[protocol.Scope]uint64 // digest rows that this batch wrote
 	ready       *Ready                    // of the Change that is being applied, if it was made ready
 	next        bool                      // that Change has its turn: nothing of it is here

@@ -52,6 +52,7 @@ type Core struct {
 	recent  recent
 	sums    sums
 	follows followCache
+	scoped scopeIndex // empty at a station
 	reads   atomic.Uint64
 
 	writing sync.Mutex // one Update at a time
@@ -211,6 +212,9 @@ func (c *Core) Update(change func(*Batch) error) error {
 	}
 	c.recent.change(b.changed)
 	c.follows.announce(c.recent.begin()+1, b.scopeWrites)
+	if c.opts.Authority {
+c.scoped.add(b.fed, b.amended)
+}
 	if err := txn.commit(); err != nil {
 		return c.fail(fmt.Errorf("commit: %w: %w", ErrDisk, err))
 	}
