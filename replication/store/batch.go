@@ -24,7 +24,7 @@ type Batch struct {
 	scopeWrites []scopeWrite
 	fed         []protocol.Item
 	rewrote     bool                      // something that the feed told is another thing now, or gone
-	amended bool // a Change came again, perhaps with more writes
+	amended     bool                      // a Change came again, perhaps with more writes
 	summed      map[protocol.Scope]uint64 // digest rows that this batch wrote
 	ready       *Ready                    // of the Change that is being applied, if it was made ready
 	next        bool                      // that Change has its turn: nothing of it is here
@@ -55,8 +55,12 @@ func (b *Batch) delete(key []byte) error {
 }
 
 func (b *Batch) remembered(key []byte) {
-	if (key[0] == rowRecord || key[0] == rowRevision) && len(b.changed) < mostChanged {
+	switch {
+	case len(b.changed) == mostChanged:
+	case key[0] == rowRecord, key[0] == rowRevision:
 		b.changed = append(b.changed, string(key))
+	case key[0] == rowIndex, key[0] == rowOther:
+		b.changed = append(b.changed, string(key[:min(len(key), indexPrefixSize)]))
 	}
 	if w, ok := scopeWriteOf(key); ok {
 		b.scopeWrites = append(b.scopeWrites, w)

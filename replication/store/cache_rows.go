@@ -13,6 +13,7 @@ import (
 //
 // Updates are numbered. The zero value is ready.
 type recent struct {
+	spare      int // bytes beyond recentBytes
 	mu         sync.Mutex
 	done       uint64 // the newest Update that is stored
 	young, old map[string]recentRow
@@ -129,7 +130,7 @@ func (r *recent) find(key []byte) (recentRow, bool) {
 }
 
 func (r *recent) add(key string, row recentRow) {
-	if r.young == nil || r.bytes > recentBytes {
+	if r.young == nil || r.bytes > recentBytes+r.spare {
 		r.forgotten, r.turned = r.turned, r.done+1
 		r.old, r.young, r.bytes = r.young, map[string]recentRow{}, 0
 	}

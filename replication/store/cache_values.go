@@ -11,6 +11,7 @@ import (
 // the cipher that opened them, so a key that was destroyed takes them along, and by what the revision says of its value: after
 // a fire its name may mean another one (restore_collision.go). Whoever gets one may not change it. The zero value is empty.
 type opened struct {
+	spare      int // bytes beyond openedBytes
 	mu         sync.Mutex
 	young, old map[openedName]protocol.Value
 	bytes      int // of the young
@@ -60,7 +61,7 @@ func (o *opened) keep(n openedName, v protocol.Value) {
 }
 
 func (o *opened) add(n openedName, v protocol.Value) {
-	if o.young == nil || o.bytes > openedBytes {
+	if o.young == nil || o.bytes > openedBytes+o.spare {
 		o.old, o.young, o.bytes = o.young, map[openedName]protocol.Value{}, 0
 	}
 	o.young[n] = v

@@ -52,7 +52,7 @@ type Core struct {
 	recent  recent
 	sums    sums
 	follows followCache
-	scoped scopeIndex // empty at a station
+	scoped  scopeIndex // empty at a station
 	reads   atomic.Uint64
 
 	writing sync.Mutex // one Update at a time
@@ -70,6 +70,9 @@ type Core struct {
 	failed  chan struct{}
 	users   sync.WaitGroup
 }
+
+// nodeCacheBytes enlarges the caches of rows and values at a county node, where one work queue would fill them.
+const nodeCacheBytes = 4 << 20
 
 // OpenCore opens or creates the records. Kinds whose spec differs from the
 // stored one are noted for Reindex; until that is done, a new index answers
@@ -89,6 +92,9 @@ func OpenCore(o CoreOptions) (*Core, error) {
 		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
 	}
 	c.db = db
+	if o.Authority && !o.Small {
+		c.recent.spare, c.opened.spare = nodeCacheBytes, nodeCacheBytes
+	}
 	for _, m := range c.marks {
 		c.index[m.Number] = seal.NewTokens(o.Keys.Index(m.Number))
 	}
@@ -213,8 +219,8 @@ func (c *Core) Update(change func(*Batch) error) error {
 	c.recent.change(b.changed)
 	c.follows.announce(c.recent.begin()+1, b.scopeWrites)
 	if c.opts.Authority {
-c.scoped.add(b.fed, b.amended)
-}
+		c.scoped.add(b.fed, b.amended)
+	}
 	if err := txn.commit(); err != nil {
 		return c.fail(fmt.Errorf("commit: %w: %w", ErrDisk, err))
 	}

@@ -120,7 +120,9 @@ func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record
 // walkIndex gives the stored rows in the plan's order.
 func (s *Snapshot) walkIndex(p *plan) iter.Seq[candidate] {
 	return func(yield func(candidate) bool) {
-		if s.read.none(p.prefix) {
+		rows, known := s.cachedIndex(p)
+		if known {
+			slices.Values(rows)(yield)
 			return
 		}
 		it := s.txn.walk(walk{prefix: p.prefix, reverse: p.latest})
@@ -137,9 +139,6 @@ func (s *Snapshot) walkIndex(p *plan) iter.Seq[candidate] {
 			seek = append(binary.BigEndian.AppendUint64(bytes.Clone(p.prefix), p.after.time), p.after.id...)
 		}
 		it.seek(seek)
-		if !it.valid() && s.txn.damage() == nil && p.after.id == "" && p.from == 0 && p.to == ^uint64(0) {
-			s.read.keepNone(p.prefix)
-		}
 		for ; it.valid(); it.next() {
 			key := it.key()[len(p.prefix):]
 			if len(key) < 8 {
@@ -147,12 +146,16 @@ func (s *Snapshot) walkIndex(p *plan) iter.Seq[candidate] {
 			}
 			c := candidate{binary.BigEndian.Uint64(key), protocol.ID(key[8:])}
 			if c.time < p.from || c.time >= p.to {
-				return
+				break
+			}
+			if len(rows) <= maxCachedRows {
+				rows = append(rows, c)
 			}
 			if !yield(c) {
 				return
 			}
 		}
+		s.cacheIndex(p, rows)
 	}
 }
 

@@ -106,7 +106,6 @@ func (s *Snapshot) shut(ref protocol.Ref) (protocol.Record, error) {
 // deed ask for the same person, and a value costs more to open than to find.
 type lately struct {
 	heads map[protocol.Ref][]protocol.Head
-	empty map[string]bool // prefixes of index rows that there are none of
 }
 
 // mostLately bounds it, so that a long scan keeps no records that it is done with.
@@ -128,19 +127,6 @@ func (l *lately) keep(r protocol.Record) {
 		l.heads = map[protocol.Ref][]protocol.Head{}
 	}
 	l.heads[r.Ref] = slices.Clone(r.Heads)
-}
-
-// none reports whether a walk found nothing behind a prefix.
-func (l *lately) none(prefix []byte) bool { return l != nil && l.empty[string(prefix)] }
-
-func (l *lately) keepNone(prefix []byte) {
-	if l == nil {
-		return
-	}
-	if l.empty == nil || len(l.empty) >= mostLately {
-		l.empty = map[string]bool{}
-	}
-	l.empty[string(prefix)] = true
 }
 
 // Moved is the value of a revision that ends a branch of a record which belongs under another ID, after two records
