@@ -54,15 +54,18 @@ func (TaskReads) contribution() {}
 // LooksAfter reports whether somebody looks after a person, as any service of a roster knows it. Where none can tell, as in a part
 // of the system that is tried alone, everybody does.
 func LooksAfter(r protocol.Reader, roster []Service, who protocol.Actor, person ID) (bool, error) {
-	return anyCares(r, Contributions[Cares](roster), who, person)
+	return anyCares(r, Contributions[Cares](roster), new(int), who, person)
 }
 
-func anyCares(r protocol.Reader, all []Cares, who protocol.Actor, person ID) (bool, error) {
+// anyCares begins with the service at first, and leaves there the one that said yes: a list's rows mostly rest on one.
+func anyCares(r protocol.Reader, all []Cares, first *int, who protocol.Actor, person ID) (bool, error) {
 	if r.Site() != protocol.County || !allowed(CareTeam, who.Role) || len(all) == 0 {
 		return true, nil
 	}
-	for _, cares := range all {
-		if yes, err := cares(r, who, person); yes || err != nil {
+	for i := range all {
+		at := (*first + i) % len(all)
+		if yes, err := all[at](r, who, person); yes || err != nil {
+			*first = at
 			return yes, err
 		}
 	}
@@ -119,7 +122,7 @@ func (g *guard) needRelationshipOrAlarm(person ID, waived Waiver) error {
 
 // attends reports whether a service knows of a care relationship.
 func (g *guard) attends(person ID) (bool, error) {
-	return g.once("attends", person, func() (bool, error) { return anyCares(g.records, g.cares, g.who, person) })
+	return g.once("attends", person, func() (bool, error) { return anyCares(g.records, g.cares, &g.firstCares, g.who, person) })
 }
 
 // needAttending refuses unless a service knows of a care relationship.

@@ -86,6 +86,7 @@ type guard struct {
 	written    []protocol.Ref
 	access     map[ID]stationAccess
 	chosen     []protocol.Head // see choose
+	firstCares int             // see anyCares
 
 	reach    Reach
 	named    []ID        // by the input

@@ -70,6 +70,13 @@ func TestAFullQueueShowsTheOldestAndSaysThatMoreWait(t *testing.T) {
 	if len(queue.Rows) != 200 || queue.Rows[0].ID != "rx003" || !queue.Capped {
 		t.Errorf("%d rows, capped %t", len(queue.Rows), queue.Capped)
 	}
+	beside := caretest.Show[QueuePage](v.County, Pharmacist, "prescription.queue", map[string]bool{"beside": true})
+	if len(beside.Rows) != 30 || beside.Rows[0].ID != "rx003" {
+		t.Errorf("%d rows beside a prescription", len(beside.Rows))
+	}
+	if list := beside.QueuePane().List; !list.Capped || len(list.Links) != 1 {
+		t.Errorf("the short list does not lead to the rest: %+v", list.Links)
+	}
 }
 
 func TestAVisitorsPrescriptionsAreListedBehindWithheldOnes(t *testing.T) {

@@ -34,8 +34,9 @@ type Waiting struct {
 
 // QueuePage is what waits for a pharmacist, who has waited longest first.
 type QueuePage struct {
-	Rows   []Waiting
-	Capped bool
+	Rows      []Waiting
+	Capped    bool
+	Shortened bool // the queue's own page lists more
 }
 
 // None stands where nobody waits.
@@ -50,6 +51,9 @@ func (p QueuePage) QueuePane() *workqueue.Pane {
 		items = append(items, row.item())
 	}
 	list := workqueue.List{Label: "待审核处方", Groups: []workqueue.Group{{Items: items}}, Empty: p.None(), Capped: p.Capped}
+	if p.Shortened {
+		list.Links = []screen.Button{{Label: "打开列表", Href: queuePath}}
+	}
 	return &workqueue.Pane{Path: queuePath, List: &list}
 }
 
@@ -76,14 +80,24 @@ func (w Waiting) item() workqueue.Item {
 	return item
 }
 
+// besideRows bounds the queue beside a prescription. Every review rebuilds it, with an access check for each row.
+const besideRows = 30
+
+type queueInput struct {
+	Beside bool `json:"beside,omitzero"` // see workqueue.BesideParam
+}
+
 func queue() care.View {
 	view := care.View{Name: "prescription.queue", Roles: []care.Role{care.Pharmacist}, Purpose: care.ForCare, Personal: true}
-	return care.Show(view, func(l *care.Look, _ struct{}) (out QueuePage, _ error) {
-		waiting, err := sent(l)
+	return care.Show(view, func(l *care.Look, in queueInput) (out QueuePage, _ error) {
+		waiting, err := sent(l, in.Beside)
 		if err != nil {
 			return out, fmt.Errorf("list prescriptions: %w", err)
 		}
 		waiting, out.Capped = screen.QueueHead(waiting)
+		if in.Beside && len(waiting) > besideRows {
+			waiting, out.Capped, out.Shortened = waiting[:besideRows], true, true
+		}
 		for i := range waiting {
 			row, err := waitingRow(l, &waiting[i])
 			if err != nil {
@@ -122,7 +136,7 @@ func waitingRow(l *care.Look, c *Case) (row Waiting, err error) {
 
 // sent lists the prescriptions that wait for a pharmacist, as far as the queue shows them. Those dispensed offline come
 // first, and only they outlast their validity.
-func sent(l *care.Look) (out []Case, _ error) {
+func sent(l *care.Look, beside bool) (out []Case, _ error) {
 	reviews := protocol.Query{Kind: KindReview, Index: "state", Match: []string{string(Sent)}, From: l.Now().AddDate(0, 0, -rx.MaxValidDays-1)}
 	seen := map[care.ID]bool{}
 	for _, q := range []protocol.Query{care.OpenTasksOf(care.Pharmacist, ""), reviews} {
@@ -145,7 +159,7 @@ func sent(l *care.Look) (out []Case, _ error) {
 			if c.State == Sent || rx.Unreviewed(&c) {
 				out = append(out, c)
 			}
-			if screen.QueueFull(out) {
+			if screen.QueueFull(out) || beside && len(out) > besideRows {
 				return out, nil
 			}
 		}
@@ -189,7 +203,7 @@ func reviewRows(l *care.Look) (out []care.Task, _ error) {
 	if err := needReviewerTitle(l, l.Actor); err != nil {
 		return nil, forms.UnlessRefusal(err)
 	}
-	waiting, err := sent(l)
+	waiting, err := sent(l, false)
 	for i := range waiting {
 		if c := &waiting[i]; c.By != l.Actor.ID && (l.Site() == protocol.County || c.Site == l.Site()) {
 			out = append(out, homeRow(c, "待审核处方", paths.Sheet(c.ID)))
