@@ -12,13 +12,14 @@ import (
 
 const escalationInterval = 5 * time.Second
 
-// escalateAlarms runs the alarm service's chores on their own, so that a step waits for no other service's.
+// escalateAlarms runs the alarm service's chores on their own, so that a step waits for no other service's. While
+// reactions are behind, those chores also put new alarms on the channel.
 func (n *Node) escalateAlarms(ctx context.Context) {
 	clerk := care.Clerk{
 		Engine: n.local,
 		Store:  n.ledger,
 		Roster: slices.DeleteFunc(slices.Clone(n.roster), func(s care.Service) bool { return s.Name != "alarm" }),
-		Pause:  func(ctx context.Context) error { return protocol.Pause(ctx, escalationInterval) },
+		Pause:  func(ctx context.Context) error { return n.backlog.pauseUnlessBehind(ctx, escalationInterval) },
 		Log:    n.Log,
 	}
 	_ = clerk.Run(ctx) // ends with ctx alone

@@ -75,7 +75,7 @@ func (n *Node) begin(ctx context.Context) func() {
 	work.Go(func() { n.runConsole(ctx) })
 	work.Go(func() { n.certify(ctx) })
 	work.Go(func() { (&audit.Keeper{Engine: n.local, Store: n.ledger, Log: n.Log, Pause: backOff}).Run(ctx) })
-	work.Go(func() { roster.DashboardAggregator(n.ledger).Run(ctx, n.Log) })
+	work.Go(func() { roster.DashboardAggregator(yieldingStore{n.ledger, &n.backlog}).Run(ctx, n.Log) })
 	work.Go(func() { (&payment.Aggregator{Store: n.ledger, Synced: n.syncedThrough}).Run(ctx, n.Log) })
 	work.Go(func() { n.runConnectors(ctx) })
 	return func() {
@@ -135,9 +135,10 @@ func (n *Node) offer(ctx context.Context) {
 // react runs the services' reactions; after a failure it begins again from its
 // cursor.
 func (n *Node) react(ctx context.Context, history protocol.Cursor) {
+	defer n.backlog.set(false)
 	for ctx.Err() == nil {
 		r := care.Reactor{Engine: n.local, Store: n.ledger, Place: care.InCounty, Name: care.CountyReactor, Log: n.Log,
-			Reactions: care.Reactions(n.roster, care.InCounty), Pause: backOff, FeedEnd: history}
+			Reactions: care.Reactions(n.roster, care.InCounty), Pause: backOff, FeedEnd: history, Behind: n.backlog.set}
 		if err := r.Run(ctx); ctx.Err() == nil {
 			n.Log.Warn("reactions begin again", "err", err)
 			protocol.Pause(ctx, time.Second)
@@ -195,6 +196,10 @@ func (n *Node) loops() []*connect.Loop {
 	add := func(c connect.Connector, partner care.ID) {
 		out = append(out, &connect.Loop{Connector: c, Partner: partner, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Doubt: n.doubt})
 	}
+	upload := func(c connect.Connector, partner care.ID) {
+		add(c, partner)
+		out[len(out)-1].Store = yieldingStore{n.ledger, &n.backlog}
+	}
 	if n.Hospital.Addr != "" || n.Hospital.WST846.Sends() {
 		to := hospital.Config{Addr: n.Hospital.Addr, TLS: n.Hospital.TLS, Timeout: 10 * time.Second, Engine: n.local, Store: n.ledger, Now: n.Now, Log: n.Log, Organisation: n.Hospital.Organisation}
 		to.Profiles, to.Invoices = n.Hospital.Profiles, n.invoices()
@@ -206,10 +211,10 @@ func (n *Node) loops() []*connect.Loop {
 		add(neighbours.New(n.neighbours()), "")
 	}
 	for _, to := range n.platforms() {
-		add(platform.New(to), to.Partner())
+		upload(platform.New(to), to.Partner())
 	}
 	for _, p := range n.pushers() {
-		add(p, care.SubscriberPartner(p.Subscriber))
+		upload(p, care.SubscriberPartner(p.Subscriber))
 	}
 	if c := n.weChatNotices(); c != nil {
 		add(c, care.WeChatNotices)

@@ -75,10 +75,11 @@ type Node struct {
 	fhir      fhirEndpoint
 	audience  audience
 	summed    atomic.Uint64 // stations whose digests were told, one after the other
-	pulls     atomic.Int32  // of stations, that wait for an answer
-	seeded    atomic.Bool   // it has run every request of Seed
-	agreed    atomic.Bool   // the census has found its state equal to another node's
-	odd       chan error    // why this node must stop
+	backlog   backlog
+	pulls     atomic.Int32 // of stations, that wait for an answer
+	seeded    atomic.Bool  // it has run every request of Seed
+	agreed    atomic.Bool  // the census has found its state equal to another node's
+	odd       chan error   // why this node must stop
 
 	documents atomic.Pointer[tls.Certificate] // signs PDF files; nil: none was needed yet
 

@@ -55,6 +55,8 @@ type Reactor struct {
 	// FeedEnd is where the feed ended before the host took its first write. At the first start of a release, what lies
 	// before is history (Reaction.OnHistory).
 	FeedEnd protocol.Cursor
+	// Behind is told when a whole batch of Changes waits, and when that backlog has been answered. It may be nil.
+	Behind func(bool)
 
 	release       ReleaseStart
 	later         []ReleaseStart
@@ -96,11 +98,17 @@ func (r *Reactor) Run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if r.Behind != nil && len(items) == reactBatch {
+			r.Behind(true)
+		}
 		for _, it := range items {
 			if err := r.answer(ctx, it, &unsaved); err != nil {
 				return err
 			}
 			cursor = it.Cursor
+		}
+		if r.Behind != nil && (len(items) < reactBatch || cursor >= r.Store.Last()) {
+			r.Behind(false)
 		}
 		if len(items) == 0 {
 			continue
@@ -138,33 +146,50 @@ func (re *Reaction) Answers(c *protocol.Change) bool {
 	return c.Outcome == protocol.Done && (re.On == nil || slices.Contains(re.On, c.Action))
 }
 
+// answer runs the reactions to one Change in their order. Nearly all request nothing, so they share a snapshot until one
+// does. The next one then sees what that wrote.
 func (r *Reactor) answer(ctx context.Context, it protocol.Item, unsaved *backlogSinceSave) error {
-	c := it.Change
-	for _, re := range r.Reactions {
-		if !re.Answers(&c) || re.reconciles && it.Cursor < r.reconcileFrom {
-			continue
-		}
-		if r.startOf(re.Level).follows(&it) && re.OnHistory != nil {
-			re.Do = re.OnHistory
-		}
-		for try := 0; ; try++ {
-			err := r.once(ctx, re, c, unsaved)
-			if err == nil {
-				break
-			}
-			r.Log.Warn("reaction will be tried again", "reaction", re.Name, "change", c.Position.String(), "try", try, "err", err)
-			if try >= mostTries && !passing(err) {
-				if err := r.park(ctx, re, c); err != nil {
+	for left := r.Reactions; len(left) > 0; {
+		n, err := r.untilRequest(ctx, left, &it, unsaved)
+		if err != nil { // damage shows only at a snapshot's end, so it may be any of them
+			for i := range n {
+				if err := r.retry(ctx, left[i], &it, unsaved); err != nil {
 					return err
 				}
-				break
 			}
-			if err := r.Pause(ctx, try); err != nil {
-				return err
-			}
+		}
+		left = left[n:]
+	}
+	return nil
+}
+
+// retry runs one reaction until it succeeds or is parked.
+func (r *Reactor) retry(ctx context.Context, re Reaction, it *protocol.Item, unsaved *backlogSinceSave) error {
+	for try := 0; r.handler(&re, it) != nil; try++ {
+		_, err := r.untilRequest(ctx, []Reaction{re}, it, unsaved)
+		if err == nil {
+			break
+		}
+		r.Log.Warn("reaction will be tried again", "reaction", re.Name, "change", it.Change.Position.String(), "try", try, "err", err)
+		if try >= mostTries && !passing(err) {
+			return r.park(ctx, re, it.Change)
+		}
+		if err := r.Pause(ctx, try); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// handler is the function with which a reaction answers an item, or nil.
+func (r *Reactor) handler(re *Reaction, it *protocol.Item) reactionFunc {
+	switch {
+	case !re.Answers(&it.Change), re.reconciles && it.Cursor < r.reconcileFrom:
+		return nil
+	case re.OnHistory != nil && r.startOf(re.Level).follows(it):
+		return re.OnHistory
+	}
+	return re.Do
 }
 
 // mostTries is after how many an error that does not pass is a person's to look
@@ -207,16 +232,28 @@ func tellOperator(ctx context.Context, s protocol.Store, name func(now time.Time
 	return err
 }
 
-func (r *Reactor) once(ctx context.Context, re Reaction, c protocol.Change, unsaved *backlogSinceSave) error {
+// untilRequest calls reactions on one snapshot until one fails or has requests, and runs those. It reports how many
+// reactions it reached, at least one.
+func (r *Reactor) untilRequest(ctx context.Context, reactions []Reaction, it *protocol.Item, unsaved *backlogSinceSave) (int, error) {
 	var requests []Request
+	n := 0
 	err := r.Store.View(ctx, func(rd protocol.Reader) (err error) {
-		requests, err = re.Do(r.Engine.Linked(rd), c)
+		linked := r.Engine.Linked(rd)
+		for ; n < len(reactions) && len(requests) == 0 && err == nil; n++ {
+			if do := r.handler(&reactions[n], it); do != nil {
+				requests, err = do(linked, it.Change)
+			}
+		}
 		return err
 	})
 	unsaved.acted = unsaved.acted || err != nil || len(requests) > 0
 	if err != nil {
-		return err
+		return max(n, 1), err
 	}
+	return n, r.request(ctx, &reactions[n-1], &it.Change, requests)
+}
+
+func (r *Reactor) request(ctx context.Context, re *Reaction, c *protocol.Change, requests []Request) error {
 	for i, q := range requests {
 		if q.Key == "" {
 			q.Key = fmt.Sprintf("%s:%s:%d", re.Name, c.Position, i)

@@ -1,0 +1,61 @@
+package cluster
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"xiangyi/protocol"
+)
+
+const (
+	// maxYield bounds how long uploads and statistics wait, so that reactions that are stuck do not stop them.
+	maxYield    = 5 * time.Minute
+	backlogPoll = 250 * time.Millisecond
+)
+
+// backlog tells whether the reactions, which open the safety tasks, are behind the feed. The zero value says no.
+type backlog struct{ since atomic.Pointer[time.Time] }
+
+// set is care.Reactor.Behind.
+func (b *backlog) set(behind bool) {
+	if !behind {
+		b.since.Store(nil)
+		return
+	}
+	now := time.Now()
+	b.since.CompareAndSwap(nil, &now)
+}
+
+// pauseUnlessBehind waits for a time, or only briefly while reactions are behind.
+func (b *backlog) pauseUnlessBehind(ctx context.Context, length time.Duration) error {
+	for range length / backlogPoll {
+		if err := protocol.Pause(ctx, backlogPoll); err != nil {
+			return err
+		}
+		if b.since.Load() != nil {
+			break
+		}
+	}
+	return nil
+}
+
+// yieldingStore is a store whose feed waits while reactions are behind.
+type yieldingStore struct {
+	protocol.Store
+	to *backlog
+}
+
+// Next implements protocol.Feed.
+func (s yieldingStore) Next(
+	ctx context.Context, after protocol.Cursor, most int, open func(*protocol.Change) bool,
+) ([]protocol.Item, error) {
+	for {
+		if since := s.to.since.Load(); since == nil || time.Since(*since) >= maxYield {
+			return s.Store.Next(ctx, after, most, open)
+		}
+		if err := protocol.Pause(ctx, backlogPoll); err != nil {
+			return nil, err
+		}
+	}
+}
