@@ -78,7 +78,7 @@ func measureAll(ctx context.Context, all []family, targets map[string][]target, 
 	}
 	for _, t := range missing {
 		leftOut := size.small && t.bench == "network" // the small size runs only its shortest part
-		if !leftOut {
+		if onlyByName := t.bench == "county.catchup"; !leftOut && !onlyByName {
 			return fmt.Errorf("%s %s has a target and was not measured", t.bench, t.metric)
 		}
 	}

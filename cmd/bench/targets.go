@@ -137,6 +137,9 @@ var targets = map[string][]target{
 		{"county.page", "monthly_worst_p95_ms", atMost(100)},
 		{"county.page", "history_worst_p95_ms", atMost(100)},
 		{"county.page", "growth", atMost(1.5)},
+		{"county.catchup", "cpu_ratio", atMost(0.5)},
+		{"county.catchup", "slowest_alarm_s", atMost(2)},
+		{"county.catchup", "portal_p95_ms", atMost(300)},
 		{"county.review", "p95_s", atMost(1)},
 	},
 }
