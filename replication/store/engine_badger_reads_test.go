@@ -71,10 +71,10 @@ func TestViewKeepsItsSnapshotWhenAnotherEnds(t *testing.T) {
 	first.discard()
 	first.discard()
 	must(t, setCounter(c, 1))
-	if _, err := (&Snapshot{txn: first}).number(MetaKey("counter")); !errors.Is(err, ErrDisk) {
+	if _, err := (&Snapshot{core: &Core{}, txn: first}).number(MetaKey("counter")); !errors.Is(err, ErrDisk) {
 		t.Errorf("a view that has ended reads: %v", err)
 	}
-	n, err := (&Snapshot{txn: second}).number(MetaKey("counter"))
+	n, err := (&Snapshot{core: &Core{}, txn: second}).number(MetaKey("counter"))
 	must(t, err)
 	if n != 0 {
 		t.Errorf("an open view sees the later commit %d", n)
