@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -189,14 +190,20 @@ func paced(ctx context.Context, steps int, pause time.Duration, step func(n int)
 	return nil
 }
 
-// passwordHashMS is the time of the one hash that a signature takes. It is the fastest of several, so that no other cost
-// is subtracted with it.
+// passwordHashMS is the CPU time of the one hash that a signature takes. It is the least of several, so that no other
+// cost is subtracted with it.
 func passwordHashMS() float64 {
 	times := make([]time.Duration, 40)
 	for i := range times {
-		began := time.Now()
+		began := ownCPU()
 		seal.Stretch("password", make([]byte, 16), seal.UsualCost)
-		times[i] = time.Since(began)
+		times[i] = ownCPU() - began
 	}
 	return percentile(times, 0)
+}
+
+func ownCPU() time.Duration {
+	var usage syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // fails only for invalid arguments
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
