@@ -58,6 +58,7 @@ var targets = map[string][]target{
 		{"sync.pull_reads", "node_news", ratioAtMost(1.5)},
 		{"sync.pull_reads", "station_idle", ratioAtMost(1.5)},
 		{"sync.pull_reads", "station_news", ratioAtMost(1.5)},
+		{"sync.pull_reads", "node_return", ratioAtMost(1.5)},
 		{"sync.bootstrap", "seconds", atMost(2)},
 	},
 	"consult": {
@@ -136,6 +137,9 @@ var targets = map[string][]target{
 		{"county.page", "monthly_worst_p95_ms", atMost(100)},
 		{"county.page", "history_worst_p95_ms", atMost(100)},
 		{"county.page", "growth", atMost(1.5)},
+		{"county.catchup", "cpu_ratio", atMost(0.5)},
+		{"county.catchup", "slowest_alarm_s", atMost(2)},
+		{"county.catchup", "portal_p95_ms", atMost(300)},
 		{"county.review", "p95_s", atMost(1)},
 	},
 }
