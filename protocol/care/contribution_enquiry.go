@@ -62,7 +62,7 @@ func (s *Screening) Withdraw(d *Deed, id ID) error {
 func (s *Screening) cancelUnregistered(d *Deed) error {
 	e, declared := s.Enquiry(d.Roster())
 	dispelled := s.Question == "" && s.Urgency != triage.Emergency
-	if !declared || e.Cancel == nil || !s.Complaint.unregistered() || !dispelled {
+	if !declared || e.Cancel == nil || !s.Complaint.Unregistered() || !dispelled {
 		return nil
 	}
 	return e.Cancel(d, s.About.ID)

@@ -158,7 +158,7 @@ func (s *Screening) Save(d *Deed, id ID, r triage.Result) error {
 	switch asking := s.Question != ""; {
 	case asking && s.Task != "":
 		s.State, s.Due = ScreeningAsking, d.Now().Add(ConfirmWithin)
-	case r.Urgency == triage.Urgent && !r.Confirm && !s.Complaint.unregistered(): // the asker's other pages repeat it
+	case r.Urgency == triage.Urgent && !r.Confirm && !s.Complaint.Unregistered(): // the asker's other pages repeat it
 		s.State = ScreeningToday
 	case asking:
 		s.State = ScreeningOffered

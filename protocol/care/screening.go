@@ -116,7 +116,7 @@ func (d *Deed) chartCases(person ID, c Complaint) (open, whole triage.Case, _ er
 	if facts.Pregnancy.Status == PregnancyYes {
 		open.Patient.Pregnant = clinical.Yes
 	}
-	if c.unregistered() || open.Group != "" && !mayBeOneOf(open.Group, open.Patient) {
+	if c.Unregistered() || open.Group != "" && !mayBeOneOf(open.Group, open.Patient) {
 		c.Known = nil
 		return c.Case(), c.Case(), nil
 	}

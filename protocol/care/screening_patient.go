@@ -24,15 +24,15 @@ const (
 	otherAnswer = WhoQuestion + ":" + ChoiceOther
 )
 
-// unregistered reports whether the asker said that the patient is neither they nor a linked relative.
-func (c Complaint) unregistered() bool {
+// Unregistered reports whether the asker said that the patient is neither they nor a linked relative.
+func (c Complaint) Unregistered() bool {
 	return slices.ContainsFunc(c.Answers, func(r Reply) bool { return r.Question == otherAnswer })
 }
 
 // AboutAnother reports whether the patient is somebody else than the person under whom the complaint was stored at a
 // time. A group chosen without ChoiceOther, as in release 0.4, means that person if it fits their chart.
 func (c Complaint) AboutAnother(r protocol.Reader, person ID, at time.Time) (bool, error) {
-	if c.unregistered() {
+	if c.Unregistered() {
 		return true, nil
 	}
 	if c.who().Value != triage.Yes {

@@ -104,7 +104,7 @@ func groupOptions() (out []PromptOption) {
 // say that she is pregnant, since few pregnancies are in the chart.
 func (s *Screening) Prompt(l *Look, id ID, open Reply, action string, fields ...screen.Hidden) (*Prompt, error) {
 	p := s.Complaint.Prompt(open, s.Tiles, action, fields...)
-	if open.Question != WhoQuestion || s.Complaint.unregistered() {
+	if open.Question != WhoQuestion || s.Complaint.Unregistered() {
 		return p, nil
 	}
 	patient, err := patientAt(l, s.Person, l.Now())

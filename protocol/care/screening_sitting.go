@@ -87,7 +87,7 @@ func (s *Screening) samePatient(later Complaint) bool {
 
 // covers reports whether a later complaint adds nothing to c. Recalled answers cover none, or a sitting would not end.
 func (c Complaint) covers(later Complaint) bool {
-	sameAnswer := later.who().Question == c.who().Question && later.unregistered() == c.unregistered()
+	sameAnswer := later.who().Question == c.who().Question && later.Unregistered() == c.Unregistered()
 	otherPerson := later.who().Question != "" && !sameAnswer
 	denied := slices.ContainsFunc(c.Answers, func(r Reply) bool { return r.Question == SignsQuestion && r.Value == triage.No })
 	if otherPerson || !denied || c.Text == "" && len(c.Symptoms) == 0 {

@@ -195,7 +195,7 @@ func (c Complaint) Account() string {
 	lines := []string{c.Text}
 	who, group := c.who(), c.Case().Group
 	anotherAdult := who.Value == triage.Yes && (group == "" || group == triage.Adult) // other groups may be the person's own
-	if c.unregistered() || anotherAdult {
+	if c.Unregistered() || anotherAdult {
 		lines = append(lines, "不舒服的不是本人，姓名、电话和档案都是求助人的")
 	}
 	if group != "" {

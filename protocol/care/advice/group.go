@@ -42,10 +42,6 @@ func saysWho(said care.Complaint) bool {
 	return slices.ContainsFunc(said.Answers, func(r care.Reply) bool { return r.Step() == care.WhoQuestion })
 }
 
-func saysAnother(said care.Complaint) bool {
-	return slices.ContainsFunc(said.Answers, func(r care.Reply) bool { return r.Question == care.WhoQuestion+":"+care.ChoiceOther })
-}
-
 // whoIsIll is the group that the asker chose for this question, or else for the one that it follows. It is empty for
 // the asker, and without an answer.
 func (q *Inquiry) whoIsIll(said care.Complaint) triage.Group {
@@ -118,7 +114,7 @@ func (lib *library) answerFor(q *Inquiry, said care.Complaint) {
 		q.Related = slices.DeleteFunc(q.Related, unfit)
 		return
 	}
-	if chosen := q.whoIsIll(said); chosen != "" && (chosen != triage.Maternal || saysAnother(said)) {
+	if chosen := q.whoIsIll(said); chosen != "" && (chosen != triage.Maternal || said.Unregistered()) {
 		q.Traits = slices.DeleteFunc(knowledge.ReadCues(q.aboutPatient()).Traits, isGroupTrait)
 	}
 	if q.whoIsIll(said) == triage.Maternal {

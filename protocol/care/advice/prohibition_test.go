@@ -125,7 +125,9 @@ func TestTheAnswerLeadsInABrowser(t *testing.T) {
 func TestAMissedDosesStepLeads(t *testing.T) {
 	lib := newWorld(t).library()
 	article := lib.byID["pressure-medicines"].Article
-	for _, text := range []string{"降压药漏吃了一次怎么办", "昨晚降压药忘吃了，今早要补上不"} {
+	for _, text := range []string{
+		"降压药漏吃了一次怎么办", "昨晚降压药忘吃了，今早要补上不", "忘了吃降压药咋办", "今早忘了吃降压药，中午要补吗", "早上的氨氯地平忘记吃了",
+	} {
 		if got := lib.index().Passage(&article, text); !strings.Contains(got, "不要吃双份") {
 			t.Errorf("%s leads with %q", text, got)
 		}

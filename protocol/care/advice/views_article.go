@@ -36,6 +36,11 @@ func show(p Published) *shownArticle {
 // FirstAid articles are never folded or reordered.
 func (s *shownArticle) FirstAid() bool { return s.Article.Category == knowledge.FirstAid }
 
+// Unfolded reports an article whose steps are all shown, since the one that a question needs may not be recognised.
+func (s *shownArticle) Unfolded() bool {
+	return s.FirstAid() || s.Article.Category == knowledge.Medicines
+}
+
 // showFor arranges an article as the answer to a question. If the summary or the step that answers is withheld from the
 // patient, their note leads in its place.
 func (lib *library) showFor(p Published, q *Inquiry) *shownArticle {

@@ -20,7 +20,7 @@ const FirstAid = "急救和意外"
 const Lifestyle = "饮食和生活"
 
 // Categories are the subjects under which articles are listed.
-var Categories = []string{"常见不舒服", "慢性病管理", "安全用药", FirstAid, "传染病防治", "妇女和儿童", "老年和心理", Lifestyle}
+var Categories = []string{"常见不舒服", "慢性病管理", Medicines, FirstAid, "传染病防治", "妇女和儿童", "老年和心理", Lifestyle}
 
 // Article is the content of one version. Its lists have one item a line, as in the editor and in a spreadsheet's cell.
 type Article struct {
@@ -163,3 +163,6 @@ var pictures = []string{"unwell", "monitor", "medicine", "first-aid", "mask", "f
 
 // Picture names the drawing beside the article's title (ui/picture).
 func (a *Article) Picture() string { return pictures[max(slices.Index(Categories, a.Category), 0)] }
+
+// Medicines is the category of articles on taking medicines safely.
+const Medicines = "安全用药"

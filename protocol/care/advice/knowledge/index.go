@@ -2,6 +2,7 @@ package knowledge
 
 import (
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -137,10 +138,17 @@ func (d *document) treats(subjects []string) bool {
 		!slices.ContainsFunc(subjects, func(s string) bool { return !strings.Contains(d.Keywords, s) })
 }
 
+// missedDose has too few characters for terms to find it.
+var missedDose = regexp.MustCompile(`[忘漏]`)
+
 // Passage is the step that best answers what a question asks beyond the article's title, or "".
 func (x *Index) Passage(a *Article, question string) (best string) {
 	title, asked, top := canonical(a.Title), queryTerms(canonical(question)), 0.0
+	missed := a.Category == Medicines && missedDose.MatchString(question)
 	for _, step := range Lines(a.Steps) {
+		if missed && missedDose.MatchString(step) && strings.Contains(step, "补") {
+			return step
+		}
 		text, score, hasWord := canonical(step), 0.0, false
 		for _, term := range asked {
 			if strings.Contains(text, term) && !strings.Contains(title, term) {
