@@ -104,3 +104,14 @@ func TestEveryChannelAsksWhoIsIllOfATextThatNamesNobody(t *testing.T) {
 		})
 	}
 }
+
+func TestAQuestionAboutSomebodyElseCannotBeAccepted(t *testing.T) {
+	f := setUp(t)
+	asked := f.station.Do(patient, "consult.ask", request(nil))
+	id := f.pay(asked.About.ID)
+	f.do(f.station, patient, "triage.confirm", form{"id": asked.Asks, "question": "who", "value": "yes", "choice": "other"})
+	if f.page(f.county, doctor, id).WhoIsIll.ZH == "" {
+		t.Error("the doctor is not warned")
+	}
+	f.county.Refused("other-patient", verified(doctor), "consult.accept", form{"case": id})
+}

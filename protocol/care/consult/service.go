@@ -82,7 +82,7 @@ func coreKinds() []care.Kind {
 	return []care.Kind{
 		healthKind(KindCase, Case{}, indexBy("person", "person"), indexBy("doctor", "doctor", "state"),
 			indexBy("member", "members[]"), indexBy("member-state", "members[]", "state"),
-			indexBy("type", "type", "state"), indexBy("all"),
+			indexBy("type", "type", "state"), indexBy("site", "site", "state"), indexBy("all"),
 			protocol.Index{Name: "due", Time: "due"}),
 		healthKind(KindEntry, Entry{}, indexBy("case", "case"), indexBy("person", "person")),
 		healthKind(KindReceipt, Receipt{}, indexBy("case", "case")),

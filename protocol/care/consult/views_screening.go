@@ -86,7 +86,11 @@ func whoIsIll(all []screeningPane) triage.Text {
 	if at < 0 || all[at].Withheld() {
 		return triage.Text{}
 	}
-	return all[at].Complaint.Case().Group.Name()
+	group := all[at].Complaint.Case().Group
+	if group == "" && all[at].Complaint.Unregistered() {
+		return triage.Text{ZH: "生病的不是这位就诊人", EN: "not the patient of this chart"}
+	}
+	return group.Name()
 }
 
 // markRating rates an open case. An open question comes before "today", since it may still end in an emergency.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"iter"
-	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -89,15 +88,15 @@ func debtRows[T any](l *care.Look, p period, row func(care.Found[care.Debt]) (T,
 
 const kioskFeeWords = "待收网上诊查费"
 
-// kioskFees are the unpaid consultations that were asked for at this station in the last three days. No doctor sees one
+// kioskFees are the unpaid consultations that were asked for at this station. No doctor sees one
 // until it is paid, and while the uplink is down only the desk can take the fee.
 func (b Books) kioskFees(l *care.Look) (orders []care.ID, _ error) {
 	if l.Site() == protocol.County || !care.IsCashier(l.Actor, l.Site()) {
 		return nil, nil
 	}
 	r := care.Unmasked(l) // only amounts are shown
-	cases, err := care.IDs(r, protocol.Query{Kind: onlineCase, Index: "all", From: l.Now().AddDate(0, 0, -3)})
-	if errors.Is(err, protocol.ErrNoIndex) { // a roster without consultations
+	cases, err := care.IDs(r, protocol.Query{Kind: onlineCase, Index: "site", Match: []string{string(l.Site()), "unpaid"}})
+	if errors.Is(err, protocol.ErrNoIndex) { // it is being built, or the roster has no consultations
 		return nil, nil
 	}
 	for _, id := range cases {
@@ -105,7 +104,7 @@ func (b Books) kioskFees(l *care.Look) (orders []care.ID, _ error) {
 		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
 			return nil, err
 		}
-		if err == nil && v.Payable() && slices.Contains(v.Sites, l.Site()) {
+		if err == nil && v.Payable() {
 			orders = append(orders, v.ID)
 		}
 	}
