@@ -31,21 +31,28 @@ func acceptAction() care.Action {
 			c.check(d, c.rules().MayAccept)); err != nil {
 			return err
 		}
-		if err := c.needOwnComplaint(d); err != nil {
+		other, err := c.aboutAnother(d)
+		if err != nil {
 			return err
+		}
+		if other {
+			return c.otherPatientRefusal()
 		}
 		c.State, c.Accepted, c.Due = Active, d.Now(), c.deadline(d.Now())
 		return c.record(d, "医生已实名认证并接诊", "")
 	})
 }
 
-// needOwnComplaint keeps somebody else's illness out of the chart. The case stays open only for its questions about danger.
-func (c *Case) needOwnComplaint(d *care.Deed) error {
+const otherPatientWords = "生病的不是这位就诊人"
+
+// aboutAnother reports somebody else's illness. Such a case stays open only for its questions about danger.
+func (c *Case) aboutAnother(d *care.Deed) (bool, error) {
 	all, err := c.allScreenings(care.Unmasked(d))
-	if slices.ContainsFunc(all, func(s screeningPane) bool { return s.Complaint.Unregistered() }) {
-		return protocol.Refuse("other-patient", "居民说生病的不是这位就诊人，不能接诊。请退诊，并请病人用自己的名字问诊").Offer(c.Path())
-	}
-	return err
+	return slices.ContainsFunc(all, func(s screeningPane) bool { return s.Complaint.Unregistered() }), err
+}
+
+func (c *Case) otherPatientRefusal() error {
+	return protocol.Refuse("other-patient", "居民说生病的不是这位就诊人，不能接诊。请退诊，并请病人用自己的名字问诊").Offer(c.Path())
 }
 
 func declineAction() care.Action {

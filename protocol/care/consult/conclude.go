@@ -236,6 +236,16 @@ func terminateAction() care.Action {
 		if !slices.ContainsFunc(terminationCauses, func(known care.Coded) bool { return known.Code == in.Cause }) {
 			return protocol.Refuse("cause-missing", "请选择终止的原因").OnField("cause")
 		}
+		other, err := c.aboutAnother(d)
+		if err != nil {
+			return err
+		}
+		if other && c.State == Queued {
+			if in.Cause != causeEmergency {
+				return c.otherPatientRefusal()
+			}
+			in.Text = otherPatientWords + "\n" + in.Text // an alarm is never refused
+		}
 		c.Cause = in.Cause
 		if err := c.finish(d, Referred, in.Text); err != nil || in.Cause != causeEmergency {
 			return err

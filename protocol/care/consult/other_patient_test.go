@@ -1,6 +1,7 @@
 package consult_test
 
 import (
+	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -114,4 +115,13 @@ func TestAQuestionAboutSomebodyElseCannotBeAccepted(t *testing.T) {
 		t.Error("the doctor is not warned")
 	}
 	f.county.Refused("other-patient", verified(doctor), "consult.accept", form{"case": id})
+	f.county.Refused("other-patient", doctor, "consult.terminate", form{"case": id, "cause": "unsuitable", "text": "请到医院"})
+	f.do(f.county, doctor, "consult.terminate", form{"case": id, "cause": "emergency", "text": "请到医院"})
+	f.county.Look(func(r protocol.Reader) error {
+		alarms, err := care.All[care.Alarm](r, protocol.Query{Kind: care.KindAlarm, Index: "person", Match: []string{string(patient.ID)}})
+		if len(alarms) != 1 || !strings.Contains(alarms[0].Value.Text, "不是这位就诊人") {
+			t.Errorf("the alarms are %+v", alarms)
+		}
+		return err
+	})
 }

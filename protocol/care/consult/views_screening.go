@@ -88,7 +88,7 @@ func whoIsIll(all []screeningPane) triage.Text {
 	}
 	group := all[at].Complaint.Case().Group
 	if group == "" && all[at].Complaint.Unregistered() {
-		return triage.Text{ZH: "生病的不是这位就诊人", EN: "not the patient of this chart"}
+		return triage.Text{ZH: otherPatientWords, EN: "not the patient of this chart"}
 	}
 	return group.Name()
 }
