@@ -200,9 +200,9 @@ func TestSelfServiceChargesOneFeeForTwoPrescriptions(t *testing.T) {
 	second := v.V01.Do(Doctor, "prescription.begin", forms.FromNote{Note: note}).About.ID
 	v.V01.Do(Doctor, "prescription.add", OralLine(second, "loratadine", "10", "qd", 3))
 	v.V01.Do(Doctor, "prescription.settle", InPerson(second))
-	v.V01.Do(Doctor, "people.sign", SignInput{second, prescription.AsPrescriber})
+	v.V01.Do(Doctor, "people.sign", SignInput{ID: second, As: prescription.AsPrescriber})
 	v.Settle()
-	v.County.Do(Pharmacist, "people.sign", SignInput{second, prescription.AsReviewer})
+	v.County.Do(Pharmacist, "people.sign", SignInput{ID: second, As: prescription.AsReviewer})
 	v.Settle()
 	v.V01.Do(Herself, prescription.Choose, map[string]any{"prescription": second, "place": "v01", "total": 1600})
 	v.V01.Refused("amount-changed", Herself, prescription.Choose, map[string]any{"prescription": first, "place": "v01", "total": 2360})
