@@ -114,7 +114,8 @@ func (c *County) prepare(o Options) error {
 		if err := c.Plan.checkFree(); err != nil {
 			return err
 		}
-		return c.holdControl(old.Control)
+		// Every sandbox prefers the same control port, so another may have taken it meanwhile.
+		return c.holdControl(old.Control, loopback(0))
 	}
 	if err := wipe(c.Dir); err != nil {
 		return err

@@ -35,7 +35,7 @@ func TestCountiesThatHaveNotStartedShareNoPort(t *testing.T) {
 			t.Fatal(err)
 		}
 		plan := newPlan(p.free, func() string { return "01234567" }, nil, 3)
-		for _, a := range plan.listeners()[1:] { // the first is the control page, which Open binds
+		for _, a := range plan.listeners() {
 			if taken[a] {
 				t.Fatalf("%s was given out twice", a)
 			}

@@ -36,7 +36,7 @@ func TestAPlanGivesEverybodyAnAddressOfTheirOwn(t *testing.T) {
 		t.Fatal(err)
 	}
 	seen := map[Address]bool{}
-	for _, a := range c.Plan.listeners() {
+	for _, a := range append(c.Plan.listeners(), c.Plan.Control) {
 		if host, _, err := net.SplitHostPort(string(a)); err != nil || host != "127.0.0.1" || seen[a] {
 			t.Errorf("address %q: %v, seen before: %t", a, err, seen[a])
 		}
@@ -89,6 +89,27 @@ func TestAKeptCountyStaysWhatItWas(t *testing.T) {
 	}
 	if fresh.Plan.Accounts[0].Password == first.Accounts[0].Password {
 		t.Error("a new county has an old password")
+	}
+}
+
+func TestAKeptCountyMovesItsControlPageIfThePortIsTaken(t *testing.T) {
+	dir := t.TempDir()
+	c, err := opened(t, dir, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := c.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if other, err := net.Listen("tcp", string(c.Plan.Control)); err == nil { // otherwise another sandbox has it already
+		defer other.Close()
+	}
+	kept, err := opened(t, dir, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if at := kept.Plan.Control; at == c.Plan.Control || string(at) != kept.ControlListener().Addr().String() {
+		t.Errorf("the plan names %s, the page listens on %s, and %s is taken", at, kept.ControlListener().Addr(), c.Plan.Control)
 	}
 }
 

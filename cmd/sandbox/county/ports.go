@@ -60,9 +60,11 @@ func (p *ports) free() Address {
 // holdControl binds the first free address for the control page. Otherwise a second sandbox would choose the same one
 // while this one starts.
 func (c *County) holdControl(choices ...Address) (err error) {
-	for _, c.Plan.Control = range choices {
-		if c.control, err = net.Listen("tcp", string(c.Plan.Control)); err == nil {
-			break
+	for _, a := range choices {
+		c.control, err = net.Listen("tcp", string(a))
+		if err == nil {
+			c.Plan.Control = Address(c.control.Addr().String())
+			return nil
 		}
 	}
 	return err
@@ -105,8 +107,9 @@ func (p *Plan) checkFree() error {
 	return nil
 }
 
+// listeners are the addresses that configurations name, so all but the control page's.
 func (p *Plan) listeners() []Address {
-	out := []Address{p.Control, p.Hospital.Addr, p.Hospital.Admin}
+	out := []Address{p.Hospital.Addr, p.Hospital.Admin}
 	if p.Provider.Addr != "" {
 		out = append(out, p.Provider.Addr)
 	}
