@@ -91,7 +91,7 @@ func reply(d *care.Deed, in Reply) error {
 	if q.Reply != "" {
 		return protocol.Refuse("replied", "已经有医生回复了")
 	}
-	q.Reply, q.By = in.Text, d.Actor.ID
+	q.Reply, q.By, q.Answered = in.Text, d.Actor.ID, d.Now()
 	if err := put(d, ref(KindInquiry, in.Inquiry), q.Person, &q); err != nil {
 		return err
 	}

@@ -109,7 +109,7 @@ func (q *Inquiry) rephrasable(lib *library) bool {
 	}
 	_, instead := p.Article.For(q.Traits) // the model would repeat what is withheld
 	return q.Flag == "" && !q.Distress && instead == nil && p.Version == q.Version && !protectedText(q.Text) &&
-		q.warning(lib) == nil
+		q.warning(lib) == nil && len(q.contraindications()) == 0
 }
 
 func (s *service) rephrase(d *care.Deed, in OneInquiry) error {

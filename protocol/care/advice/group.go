@@ -117,7 +117,8 @@ func (lib *library) answerFor(q *Inquiry, said care.Complaint) {
 	if chosen := q.whoIsIll(said); chosen != "" && (chosen != triage.Maternal || said.Unregistered()) {
 		q.Traits = slices.DeleteFunc(knowledge.ReadCues(q.aboutPatient()).Traits, isGroupTrait)
 	}
-	if q.whoIsIll(said) == triage.Maternal {
+	statesPregnancy := slices.Contains(knowledge.ReadCues(q.aboutPatient()).Traits, knowledge.Pregnant)
+	if q.whoIsIll(said) == triage.Maternal && !statesPregnancy { // the group includes the weeks after birth
 		q.Traits = union(q.Traits, []string{knowledge.Breastfeeding})
 	}
 	q.Traits = union(q.Traits, groupTraits[group])

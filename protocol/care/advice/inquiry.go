@@ -38,6 +38,7 @@ type Inquiry struct {
 	Traits   []string      `json:"traits,omitempty"`
 	Reply    string        `json:"reply,omitempty"`
 	By       care.ID       `json:"by,omitempty"`
+	Answered time.Time     `json:"answered,omitzero"` // when Reply was written
 	Rest     protocol.Rest `json:",unknown"`
 }
 

@@ -3,6 +3,7 @@ package advice
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
 )
 
 func resubmit(r protocol.Reader, id, patient care.ID) (care.Resubmission, error) {
@@ -18,4 +19,11 @@ func (p *answerPage) markOtherPatient(r protocol.Reader) (err error) {
 		p.Services, p.Errand = nil, nil
 	}
 	return err
+}
+
+// OtherPatientPage is the dot of "ui/other-patient". It offers no relative: the asker passed over each of them on the
+// danger screen, and this view may not read their ages to tell who could be the patient.
+func (p answerPage) OtherPatientPage(page screen.Page) screen.Page {
+	page.Family = nil
+	return page.With(p.OtherPatient)
 }

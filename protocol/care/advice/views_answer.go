@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/advice/internal/medication"
 	"xiangyi/protocol/care/advice/knowledge"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/triage"
@@ -29,6 +30,8 @@ type answerPage struct {
 	Errand  *screen.Button
 	Warning *knowledge.Warning
 	Links   []*knowledge.Article
+
+	Contraindications []medication.Contraindication // lead the answer
 
 	OtherPatient care.ID // the screening, if the patient is not the asker
 
@@ -174,6 +177,7 @@ func (p *answerPage) fillAI(r protocol.Reader) error {
 
 // fill shows the article as it stands now: advice that was corrected or withdrawn is not repeated.
 func (p *answerPage) fill(l *care.Look, lib *library) (err error) {
+	p.Contraindications = p.contraindications()
 	if a := lib.byID[p.Article]; a.visible() {
 		p.Shown = lib.showFor(*a, &p.Inquiry)
 	}

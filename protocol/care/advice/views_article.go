@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/advice/internal/medication"
 	"xiangyi/protocol/care/advice/knowledge"
 	"xiangyi/protocol/care/screen"
 )
@@ -23,6 +24,11 @@ type shownArticle struct {
 	Lead         []knowledge.Note // replace the general answer
 	Prohibitions []string         // what remains of home care beside a warning
 	Unreviewed   bool             // some of the text is a starter's
+	Inferred     bool             // a note's trait was read from the question's words, and may not hold
+
+	// For a question about a medicine.
+	LeadCautions  []knowledge.Note // the Cautions that follow Lead
+	MedicineRules []string         // the folded sentences that forbid a medicine
 }
 
 func show(p Published) *shownArticle {
@@ -55,6 +61,10 @@ func (lib *library) showFor(p Published, q *Inquiry) *shownArticle {
 			s.Notes, s.Unreviewed = append(s.Notes, n), true
 		}
 	}
+	inferred := knowledge.ReadCues(q.aboutPatient()).Traits
+	s.Inferred = slices.ContainsFunc(slices.Concat(s.Notes, s.Cautions), func(n knowledge.Note) bool {
+		return slices.Contains(inferred, knowledge.TraitOf(n.Label).Code)
+	})
 	if s.FirstAid() {
 		return s
 	}
@@ -66,6 +76,9 @@ func (lib *library) showFor(p Published, q *Inquiry) *shownArticle {
 	}
 	if at := slices.Index(s.Steps, passage); at >= 0 {
 		s.Passage, s.Steps = passage, slices.Delete(s.Steps, at, at+1)
+	}
+	if medication.Mentioned(q.Text) {
+		s.answerMedicineQuestion(q)
 	}
 	return s
 }

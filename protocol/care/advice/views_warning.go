@@ -35,5 +35,5 @@ func (s *shownArticle) dropSelfCare(matched *knowledge.Warning) {
 	s.Prohibitions = s.Article.Prohibitions()
 	s.Warnings = slices.DeleteFunc(s.Warnings, func(line string) bool { return matched != nil && line == matched.Line })
 	s.Article.Summary, s.Article.EnglishSummary = "", ""
-	s.Passage, s.Steps = "", nil
+	s.Passage, s.Steps, s.MedicineRules = "", nil, nil
 }

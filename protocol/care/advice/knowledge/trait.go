@@ -5,6 +5,7 @@ import (
 	"strings"
 	"sync"
 
+	"xiangyi/protocol/care/advice/internal/medication"
 	"xiangyi/protocol/clinical"
 )
 
@@ -72,7 +73,8 @@ var cueWords, teenWords = vocabulary("cues.txt"), vocabulary("teen.txt")
 
 // ReadCues reads a question.
 func ReadCues(text string) (c Cues) {
-	for _, m := range cueWords().Find(text) {
+	for _, m := range cueWords().Locate(text) {
+		trait, byMedicine := strings.CutPrefix(m.Concept, "takes-")
 		switch {
 		case m.Concept == "despair": // its phrases contain negations
 			c.Distress = true
@@ -85,12 +87,22 @@ func ReadCues(text string) (c Cues) {
 			c.Other = true
 		case m.Concept == "follow-up":
 			c.FollowUp = c.FollowUp || strings.HasPrefix(clinical.FoldText(text), m.Text)
-		case !m.Hypothetical && !slices.Contains(c.Traits, m.Concept):
-			c.Traits = append(c.Traits, m.Concept)
+		case byMedicine && onlyAskedAbout(text, m):
+		case !m.Hypothetical && !slices.Contains(c.Traits, trait):
+			c.Traits = append(c.Traits, trait)
 		}
 	}
 	if len(concepts(teenWords(), clinical.FoldText(text))) > 0 {
 		c.Traits = append(c.Traits, Teen)
 	}
 	return c
+}
+
+func onlyAskedAbout(text string, medicine clinical.Located) bool {
+	runes := []rune(clinical.FoldText(text))
+	before := string(runes[:medicine.Start])
+	if strings.HasPrefix(medicine.Text, "打") { // the cue for insulin includes its verb
+		before += "打"
+	}
+	return medication.OnlyAskedAbout(before, string(runes[medicine.End:]))
 }
