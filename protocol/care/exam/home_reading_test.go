@@ -73,6 +73,17 @@ func TestHomeReadingRefusals(t *testing.T) {
 	}
 }
 
+func TestMyReadingsShowTheLastHomeReadingThatStands(t *testing.T) {
+	w, _ := household(t)
+	reportAtHome(w, "systolic=128 diastolic=78")
+	mistyped, _ := reportAtHome(w, "systolic=125 diastolic=69")
+	w.County().Do(daughter, "exam.withdraw-home", fields{"observation": mistyped})
+	mine := caretest.Show[exam.Mine](w.County(), daughter, "exam.mine", nil)
+	if len(mine.Latest) != 0 || len(mine.Home) != 1 || mine.Home[0].Figure != "128/78" {
+		t.Errorf("%+v", mine)
+	}
+}
+
 func TestCriticalHomeReadingPassesTheQuotaAndIsNoMeasurement(t *testing.T) {
 	w, sites := household(t)
 	for n := range 21 {
@@ -143,6 +154,8 @@ func homeReadingsIn(t *testing.T, first webtest.Tab, lang screen.Lang) {
 	if b.Check("form", "128", "128"); strings.Contains(b.Text(), "196") {
 		t.Error("the withdrawn value is in the trend")
 	}
+	b.Open("/exam/mine")
+	b.Check("mine-reported", "自测血压 128/78", "128/78")
 	w.Settle()
 	sites.Station.Cut()
 	b = sites.Serve(t, first, pagetest.On(care.Desk, lang), villageDoctor)

@@ -1,6 +1,7 @@
 package exam
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -72,6 +73,27 @@ func homeSeries(l *care.Look, person care.ID, w What) ([]past, []screen.Trend, e
 	}
 	t.ID, t.Title = t.ID+"-home", homeTitles[w]
 	return readings, []screen.Trend{t}, err
+}
+
+// latestAtHome gives the last self-reported pressure and glucose. Each leads to its trend.
+func latestAtHome(l *care.Look, person care.ID) (out []Latest, err error) {
+	for _, w := range []What{Pressure, Sugar} {
+		readings, err := seriesIn(l, kindHome, person, w, time.Time{})
+		if err != nil {
+			return nil, err
+		}
+		line, ok := latest(w, readings)
+		if !ok {
+			continue
+		}
+		judged, err := byTarget(l, w, readings)
+		if err != nil {
+			return nil, err
+		}
+		line.Name, line.Href, line.Mark = homeTitles[w], "/exam/home/"+string(w), cmp.Or(judged.Mark, line.Mark)
+		out = append(out, line)
+	}
+	return out, nil
 }
 
 func homeResult(l *care.Look, in observationInput) (homePage, error) {

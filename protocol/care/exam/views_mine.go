@@ -79,7 +79,8 @@ func one(name protocol.ActionName) care.View {
 type Mine struct {
 	Latest    []Latest
 	Page      int
-	MayReport bool // home readings
+	MayReport bool     // home readings
+	Home      []Latest // the last self-reported ones
 }
 
 // Latest is one line of Mine.
@@ -124,8 +125,12 @@ func mine() care.View {
 				line.Mark = cmp.Or(r.Mark, line.Mark)
 				m.Latest = append(m.Latest, line)
 			}
-			l.Saw(care.Self(l.Actor), len(m.Latest))
-			return m, nil
+			var err error
+			if m.MayReport {
+				m.Home, err = latestAtHome(l, care.Self(l.Actor))
+			}
+			l.Saw(care.Self(l.Actor), len(m.Latest)+len(m.Home))
+			return m, err
 		})
 }
 
