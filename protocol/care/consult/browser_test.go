@@ -32,8 +32,10 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.follow("Dr d1")
 	kiosk.judge("ask")
 	kiosk.press("下一步")
-	kiosk.fill("allergies", "none")
-	kiosk.press("下一步")
+	kiosk.openDetails()
+	kiosk.fill("allergies", "no allergy")
+	kiosk.press("选好了")
+	kiosk.says("no allergy")
 	kiosk.says("带上 1 次测量")
 	kiosk.follow("提交问诊")
 	kiosk.says("想问医生什么") // refused, at the step that lacks its text
@@ -45,7 +47,7 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.says("正在录音")
 	time.Sleep(1500 * time.Millisecond) // the length of the recording
 	kiosk.press("下一步")
-	kiosk.press("下一步")
+	kiosk.says("Cough for <b>three</b> days")
 	kiosk.follow("提交问诊")
 	kiosk.follow("都没有")
 	kiosk.follow("看这笔费用的详情")
@@ -168,12 +170,12 @@ func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 		phone.open("/consult/ask/d1")
 		phone.fill("text", c.text)
 		phone.press("下一步")
-		phone.says("对什么过敏")
+		phone.openDetails()
 		if asks := webtest.Eval[bool](t, phone.tab, "document.body.innerText.includes('有多久了')"); asks != c.asks {
 			t.Errorf("after %s the form asks how long: %t", c.text, asks)
 		}
 	}
-	phone.press("下一步")
+	phone.press("选好了")
 	phone.follow("提交问诊")
 	phone.follow("都没有")
 	phone.follow("看这笔费用的详情")

@@ -138,6 +138,14 @@ func (s *userScreen) press(text string) {
 	s.run(control+".click()", text)
 }
 
+// openDetails goes from a question's confirmation to its optional fields.
+func (s *userScreen) openDetails() {
+	s.f.t.Helper()
+	s.says("这样问医生")
+	s.run("document.querySelector('[data-step=details]').click()")
+	s.says("对什么过敏")
+}
+
 // follow presses a control that loads a page.
 func (s *userScreen) follow(text string) {
 	s.f.t.Helper()

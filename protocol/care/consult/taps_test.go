@@ -103,7 +103,9 @@ func TestMainTasksInFewTapsInBrowser(t *testing.T) {
 			}
 			b.Open("/consult/ask/d2")
 			b.at("ask", "想问医生什么")
-			b.tap("下一步", "ask-details", "还有要告诉医生的吗")
+			b.tap("下一步", "ask-confirm", "这样问医生")
+			webtest.Eval[bool](t, b.Tab, "!document.querySelector('[data-step=details]').click()")
+			b.at("ask-details", "还有要告诉医生的吗")
 			b.Open("/consult/renew/d2")
 			b.tap("还有别的药", "describe", "把情况写给医生")
 			// This path skips the step about how the patient feels, which has the same warning and notice.
