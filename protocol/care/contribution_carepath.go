@@ -33,6 +33,7 @@ type CareStep struct {
 	Department ID
 	Address    string // it comes to the person's home, so there is no Org to go to
 	Note       string // zh-CN: preparation for this step, beside the stage's general note
+	Turn       string `json:",omitempty"` // the number by which the clinic calls the person
 }
 
 // CareSteps lists a person's steps since a time, without those that were cancelled or have expired.

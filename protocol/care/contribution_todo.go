@@ -18,6 +18,8 @@ type Pending struct {
 	CareStep
 	Place string // the name of Org, as a bystander may read it
 	Clash bool   // another booking is too close in time
+
+	Route []string `json:",omitempty"` // the way inside Place, on the result of a payment
 }
 
 // Waiting is the content of WaitingView.

@@ -64,7 +64,7 @@ func (p payer) book(t *testing.T, b *tab) (order string) {
 
 func (p payer) cancel(t *testing.T, b *tab) {
 	t.Helper()
-	b.say(t, "看这笔费用的详情")
+	b.say(t, "查看这个预约")
 	b.say(t, "取消预约")
 	b.say(t, "确定取消")
 	b.say(t, "看缴费记录")

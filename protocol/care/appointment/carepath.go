@@ -34,6 +34,9 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 		if a.Holding() {
 			step.Stage, step.Done, step.About = care.StageClinic, a.State == Seen, found[i].Ref
 			step.Label, step.Icon, step.Due = "按预约去看病", "stethoscope", a.Start
+			if a.Turn > 0 {
+				step.Turn = turn(a.Turn)
+			}
 			if a.reassigned() {
 				step.Label, step.Changed = changedWords, true
 			}

@@ -61,6 +61,9 @@ func nextStep(r protocol.Reader, members []*ServiceRequest) (care.CareStep, erro
 		return step, err
 	}
 	status, err := leading(members).billedNotice(r)
+	if awaitsPayment := status.Text == statusAdvice[Unpaid]; awaitsPayment {
+		step.Label = "缴费后再去做检查"
+	}
 	step.Instruction = instruction(members)
 	step.Note = status.Text + "\n" + step.Answered(preparation(ahead(members)))
 	return step, err

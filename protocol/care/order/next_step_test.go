@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/triage"
 )
 
@@ -45,6 +47,30 @@ func TestTheDoctorsInstructionComesFirstEverywhere(t *testing.T) {
 	}) {
 		t.Errorf("notices: %+v", rows)
 	}
+}
+
+func TestAnOrderSaysWhenToPayAndWhereToGo(t *testing.T) {
+	const way = "门诊楼二楼，出电梯左转"
+	f := setUp(t)
+	f.county.Do(caretest.Staff("s1", care.Scheduler), "triage.set-route", form{"org": "c1", "stage": "laboratory", "route": way})
+	id := f.order(f.station, anna, glucose)
+	step := caretest.Show[triage.ToDoPage](f.station, anna, "triage.todo", form{}).Steps[0]
+	if step.Label != "缴费后再去做检查" || !slices.Contains(step.Route, way) {
+		t.Errorf("to-do: %+v", step)
+	}
+	f.must(f.pay(id))
+	f.Settle()
+	next := caretest.Show[payment.OrderPage](f.station, anna, "payment.order", form{"order": f.invoice(id).ID}).Next
+	if next == nil || next.Label == step.Label || !slices.Equal(next.Route, []string{way}) {
+		t.Errorf("payment result: %+v", next)
+	}
+	f.station.Look(func(r protocol.Reader) error {
+		slip, err := order.SlipOf(r, id)
+		if !slices.Contains(slip.Facts, [2]string{"地点", way}) {
+			t.Errorf("slip: %q", slip.Facts)
+		}
+		return err
+	})
 }
 
 func TestAFreeCheckUpAsksForNoMoney(t *testing.T) {

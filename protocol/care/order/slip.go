@@ -2,9 +2,11 @@ package order
 
 import (
 	"cmp"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/wayfinding"
 )
 
 // Print counts the preparation notices of an order that a station printed. ID: order.site.
@@ -58,6 +60,10 @@ func SlipOf(r protocol.Reader, id care.ID) (care.Slip, error) {
 		return care.Slip{}, err
 	}
 	step, err := nextStep(r, members)
+	if err != nil {
+		return care.Slip{}, err
+	}
+	directions, err := wayfinding.To(r, step)
 	slip := care.Slip{Title: "检查申请单", Level: status.Title, QR: s.Number, Notes: step.SlipNotes()}
 	slip.Facts = header.SlipFacts()
 	for _, row := range facts.Rows {
@@ -65,6 +71,9 @@ func SlipOf(r protocol.Reader, id care.ID) (care.Slip, error) {
 			row.Key, row.Value = row.Value, row.Mark.Text
 		}
 		slip.Facts = append(slip.Facts, [2]string{row.Key, row.Value})
+		if row.Key == "医院" && len(directions) > 0 {
+			slip.Facts = append(slip.Facts, [2]string{"地点", strings.Join(directions, "，")})
+		}
 	}
 	return slip, err
 }

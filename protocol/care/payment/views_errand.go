@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -24,6 +25,8 @@ func (b Books) addErrand(l *care.Look, p *OrderPage, v *care.Invoice) (err error
 		p.Back = &screen.Button{Label: "回到问诊", Icon: "message-circle", Href: v.Path}
 	case settled && v.About.Kind == prescriptionKind:
 		p.Back = &screen.Button{Label: "看处方", Icon: "pill", Href: v.Path}
+	case settled && v.About.Kind == bookingKind:
+		p.Back = &screen.Button{Label: "查看这个预约", Icon: "calendar-check", Href: v.Path}
 	case v.Path != "":
 		p.Buttons = append(p.Buttons, screen.Button{Label: "看这笔费用的详情", Icon: "file-text", Href: v.Path})
 	}
@@ -37,8 +40,13 @@ func (b Books) addErrand(l *care.Look, p *OrderPage, v *care.Invoice) (err error
 	if p.Next, err = care.NextStep(l, v.Person, v.Path); err != nil {
 		return err
 	}
-	if p.Next != nil && care.Self(l.Actor) != l.Actor.ID { // this view reads unmasked
-		p.Next.Instruction = p.Next.PublicInstruction()
+	if p.Next != nil {
+		if p.Next.Route, err = wayfinding.To(l, p.Next.CareStep); err != nil {
+			return err
+		}
+		if care.Self(l.Actor) != l.Actor.ID { // this view reads unmasked
+			p.Next.Instruction = p.Next.PublicInstruction()
+		}
 	}
 	if p.Onward, err = b.dueWith(l, v); err != nil {
 		return err

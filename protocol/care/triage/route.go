@@ -8,11 +8,12 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/screen"
 )
 
 // KindRoute is the kind of directions within a hospital. ID: organisation "." stage.
-const KindRoute protocol.Kind = "care-route"
+const KindRoute = wayfinding.KindRoute
 
 const maxRouteText = 200 // characters
 
@@ -50,10 +51,6 @@ func stageOf(id care.CareStage) stage {
 // hasPlace is false for booking, which is done online.
 func (s stage) hasPlace() bool { return s.note != "" }
 
-func routeRef(org care.ID, s care.CareStage) protocol.Ref {
-	return protocol.Ref{Kind: KindRoute, ID: org + "." + care.ID(s)}
-}
-
 // RouteInput sets a route.
 type RouteInput struct {
 	Org   care.ID        `json:"org"`
@@ -78,7 +75,7 @@ func (in RouteInput) read(r protocol.Reader) (route Route, org care.Organisation
 		err = protocol.Refuse("not-found", "没有这个机构或环节").Offer("/triage/routes")
 	}
 	if err == nil {
-		route, err = care.ReadOrNone[Route](r, routeRef(in.Org, in.Stage))
+		route, err = care.ReadOrNone[Route](r, wayfinding.RouteRef(in.Org, in.Stage))
 	}
 	return route, org, err
 }
@@ -89,7 +86,7 @@ func setRoute(d *care.Deed, in RouteInput) error {
 		return err
 	}
 	route.Route, route.Note = strings.TrimSpace(in.Route), strings.TrimSpace(in.Note)
-	draft := protocol.Draft{Ref: routeRef(in.Org, in.Stage), Scopes: []protocol.Scope{protocol.CatalogueScope}}
+	draft := protocol.Draft{Ref: wayfinding.RouteRef(in.Org, in.Stage), Scopes: []protocol.Scope{protocol.CatalogueScope}}
 	_, err = care.Write(d, draft, &route)
 	return err
 }
@@ -103,7 +100,7 @@ func routesPage(l *care.Look, _ struct{}) (out []screen.Summary, err error) {
 		}
 		summary, org := screen.Summary{Title: orgs[i].Value.Name}, orgs[i].Ref.ID
 		for _, s := range stages {
-			route, err := care.ReadOrNone[Route](l, routeRef(org, s.id))
+			route, err := care.ReadOrNone[Route](l, wayfinding.RouteRef(org, s.id))
 			if err != nil {
 				return nil, err
 			}

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -35,16 +36,13 @@ func withGuidance(r protocol.Reader, step care.CareStep) (Step, error) {
 	}
 	if step.Org.Valid() && stageOf(step.Stage).hasPlace() {
 		org, orgErr := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(step.Org))
-		clinic, clinicErr := readDepartment(r, step.Department)
+		directions, directionsErr := wayfinding.To(r, step)
 		var err error
-		route, err = care.ReadOrNone[Route](r, routeRef(step.Org, step.Stage))
-		if err := errors.Join(orgErr, clinicErr, err); err != nil {
+		route, err = care.ReadOrNone[Route](r, wayfinding.RouteRef(step.Org, step.Stage))
+		if err := errors.Join(orgErr, directionsErr, err); err != nil {
 			return out, err
 		}
-		if step.Stage != care.StageClinic {
-			clinic.Route = ""
-		}
-		out.Route = nonEmpty(org.Name, route.Route, clinic.Route)
+		out.Route = append(nonEmpty(org.Name), directions...)
 	}
 	out.Notes = nonEmpty(append(strings.Split(step.Note, "\n"), step.Answered(cmp.Or(route.Note, stageOf(step.Stage).note)))...)
 	return out, nil
@@ -189,6 +187,7 @@ func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 	out.Steps, err = toDosOf(l, person)
 	l.Saw(person, len(out.Steps))
 	today := l.Now().In(care.Zone).Format(time.DateOnly)
+	afterTomorrow := care.Midnight(l).AddDate(0, 0, 2)
 	rank := func(p care.Pending) int {
 		switch {
 		case p.Urgent:
@@ -201,12 +200,14 @@ func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 			return 0
 		case p.Instruction != "":
 			return 2
-		case p.Fen > 0:
+		case p.Fen > 0 && p.Due.Before(afterTomorrow):
 			return 3
-		case p.Booked && p.Due.Before(care.Midnight(l).AddDate(0, 0, 2)):
+		case p.Booked && p.Due.Before(afterTomorrow):
 			return 4
+		case p.Fen > 0:
+			return 5
 		}
-		return 5
+		return 6
 	}
 	slices.SortStableFunc(out.Steps, func(a, b care.Pending) int { return rank(a) - rank(b) })
 	return out, err
