@@ -127,7 +127,7 @@ func TestHomeLeadsWithMedicineAndNeverNamesAProtectedOne(t *testing.T) {
 
 func TestTomorrowsBookingPrecedesAFeeThatCanWait(t *testing.T) {
 	r := newRegular(t)
-	later := r.day(6).Add(9 * time.Hour)
+	later := r.day(1).Add(15 * time.Hour)
 	r.station.Seed(appointment.AppointmentRef("later"), patient.ID, &appointment.Appointment{
 		Person: patient.ID, State: appointment.Booked, Org: "c1", Department: "c1-03", Doctor: doctor.ID, Session: "other",
 		Start: later, End: later, Fee: new(care.Fen(500)), Turn: 7,
@@ -137,7 +137,7 @@ func TestTomorrowsBookingPrecedesAFeeThatCanWait(t *testing.T) {
 	tomorrow := slices.IndexFunc(steps, func(p care.Pending) bool { return p.Path == "/appointment/mine/tomorrow" })
 	fee := slices.IndexFunc(steps, func(p care.Pending) bool { return p.Path == "/payment/order/appointment.later" })
 	booking := slices.IndexFunc(steps, func(p care.Pending) bool { return p.Booked && p.Turn == "07" })
-	if tomorrow < 0 || fee < tomorrow || booking < fee {
+	if tomorrow < 0 || booking < tomorrow || fee < booking {
 		t.Errorf("home has %+v", steps)
 	}
 }

@@ -200,7 +200,7 @@ func waiting(l *care.Look, _ struct{}) (out care.Waiting, err error) {
 			return 0
 		case p.Instruction != "":
 			return 2
-		case p.Fen > 0 && p.Due.Before(afterTomorrow):
+		case p.Fen > 0 && p.Stage != care.StageCashier: // a booking's own page offers to pay its fee
 			return 3
 		case p.Booked && p.Due.Before(afterTomorrow):
 			return 4
