@@ -32,6 +32,11 @@ func (s CareStep) Notes() []string {
 	return strings.FieldsFunc(s.Note, func(r rune) bool { return r == '\n' })
 }
 
+// RouteParts is Route, one part a line, since each is translated by itself.
+func (p Pending) RouteParts() []string {
+	return strings.FieldsFunc(p.Route, func(r rune) bool { return r == '\n' })
+}
+
 // SlipNotes is the step's advice on paper, with the doctor's instruction first.
 func (s CareStep) SlipNotes() []string {
 	if s.Instruction == "" {

@@ -19,7 +19,7 @@ type Pending struct {
 	Place string // the name of Org, as a bystander may read it
 	Clash bool   // another booking is too close in time
 
-	Route []string `json:",omitempty"` // the way inside Place, on the result of a payment
+	Route string `json:",omitempty"` // the way inside Place, one part a line, on the result of a payment
 }
 
 // Waiting is the content of WaitingView.

@@ -61,7 +61,7 @@ func TestAnOrderSaysWhenToPayAndWhereToGo(t *testing.T) {
 	f.must(f.pay(id))
 	f.Settle()
 	next := caretest.Show[payment.OrderPage](f.station, anna, "payment.order", form{"order": f.invoice(id).ID}).Next
-	if next == nil || next.Label == step.Label || !slices.Equal(next.Route, []string{way}) {
+	if next == nil || next.Label == step.Label || next.Route != way {
 		t.Errorf("payment result: %+v", next)
 	}
 	f.station.Look(func(r protocol.Reader) error {

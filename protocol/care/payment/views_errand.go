@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -41,9 +42,11 @@ func (b Books) addErrand(l *care.Look, p *OrderPage, v *care.Invoice) (err error
 		return err
 	}
 	if p.Next != nil {
-		if p.Next.Route, err = wayfinding.To(l, p.Next.CareStep); err != nil {
+		route, err := wayfinding.To(l, p.Next.CareStep)
+		if err != nil {
 			return err
 		}
+		p.Next.Route = strings.Join(route, "\n")
 		if care.Self(l.Actor) != l.Actor.ID { // this view reads unmasked
 			p.Next.Instruction = p.Next.PublicInstruction()
 		}
