@@ -50,12 +50,12 @@ type yieldingStore struct {
 func (s yieldingStore) Next(
 	ctx context.Context, after protocol.Cursor, most int, open func(*protocol.Change) bool,
 ) ([]protocol.Item, error) {
-	for {
-		if since := s.to.since.Load(); since == nil || time.Since(*since) >= maxYield {
-			return s.Store.Next(ctx, after, most, open)
-		}
+	// Only the present backlog is waited for: reactions can catch up and fall behind again between two polls.
+	since := s.to.since.Load()
+	for since != nil && s.to.since.Load() == since && time.Since(*since) < maxYield {
 		if err := protocol.Pause(ctx, backlogPoll); err != nil {
 			return nil, err
 		}
 	}
+	return s.Store.Next(ctx, after, most, open)
 }
