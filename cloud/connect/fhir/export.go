@@ -128,10 +128,14 @@ func (s *Server) job(r *request) (job subscribers.Export, q index.Query, err err
 // manifest lists a job's files. With counts=false it renders one resource of each, and not all.
 func (s *Server) manifest(r *request) error {
 	budget, size := countChunks, chunkSize
-	if r.params.Get("counts") == "false" {
+	switch r.params.Get("counts") {
+	case "false":
 		budget, size = 0, 1
-		delete(r.params, "counts")
+	case "true", "":
+	default:
+		return invalid("counts is true or false")
 	}
+	delete(r.params, "counts")
 	job, all, err := s.job(r)
 	if err != nil {
 		return err

@@ -241,6 +241,8 @@ func (f *fixture) checkCounts(c *fhirclient.Client, target string) {
 	if len(files) == 0 {
 		f.t.Errorf("%s has no file", target)
 	}
+	f.contains(f.expect(c, 200, header.Get("Content-Location")+"?counts=true"), `"count":`)
+	f.expect(c, 400, header.Get("Content-Location")+"?counts=no")
 	uncounted, total := *c, 0
 	uncounted.NoCounts = true
 	var all strings.Builder
