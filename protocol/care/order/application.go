@@ -106,7 +106,7 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 		return protocol.Refuse("too-many", "一次最多选 %d 项", maxTests).Offer("/order")
 	}
 	var tests []Test
-	var asked []string
+	known := map[string]string{} // the questions that apply, each with the chart's reply or none
 	for _, id := range append([]care.ID{in.Offering}, in.More...) {
 		s, err := admitted(d, id, in.Person)
 		if err != nil {
@@ -115,7 +115,12 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 		if slices.ContainsFunc(tests, func(t Test) bool { return t.Code == s.Code || !t.sharesSlot(&s.Test) }) {
 			return protocol.Refuse("not-together", "这几项不能一起约，请分开申请").Offer("/order")
 		}
-		tests, asked = append(tests, s.Test), append(asked, s.questions...)
+		tests = append(tests, s.Test)
+		for _, q := range s.questions {
+			if known[q] = ""; s.chartAffirms(q) {
+				known[q] = "yes"
+			}
+		}
 	}
 	if in.Decision != "" {
 		if err := p.MayFollow(d, d.Actor, in.Decision, in.Person); err != nil {
@@ -132,8 +137,8 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 		Person: in.Person, Test: tests[0], More: tests[1:], Decision: in.Decision, By: d.Actor.ID, Site: d.Site(), At: d.Now(),
 	}
 	for _, q := range questions {
-		if slices.Contains(asked, q.Code) {
-			a.Answers = append(a.Answers, Answer{Question: q.Code})
+		if reply, applies := known[q.Code]; applies {
+			a.Answers = append(a.Answers, Answer{Question: q.Code, Reply: reply})
 		}
 	}
 	return put(d, ref(KindApplication, d.NewID()), a.Person, a.Site, a)

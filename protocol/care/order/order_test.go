@@ -246,3 +246,19 @@ func TestDenyingAChartedDiabetesMedicineNeedsADoctor(t *testing.T) {
 		}
 	}
 }
+
+func TestTheChartAnswersAboutDiabetesMedicine(t *testing.T) {
+	f := setUp(t)
+	taking := &care.Taking{Person: bo.ID, Name: "盐酸二甲双胍片", From: "2020-01-01", Until: "2099-01-01"}
+	f.station.Seed(care.TakingRef("t1"), bo.ID, taking)
+	id := f.station.Do(bo, "order.start", form{"person": bo.ID, "offering": glucose}).About.ID
+	if open := caretest.Show[order.Sheet](f.station, bo, "order.sheet", form{"id": id}).Open; len(open) != 1 {
+		t.Fatalf("the form asks %+v", open)
+	}
+	// 都没有 on a page that still listed the question.
+	f.station.Do(bo, "order.answer", form{"id": id, "question": "emergency", "reply": "no", "denied": []string{"fasting"}})
+	f.station.Do(bo, "order.submit", form{"id": id, "start": f.slot})
+	if got := f.get(id); got.Status != order.InReview || !slices.Contains(got.Concerns, "档案里在用降糖药") {
+		t.Errorf("the order is %s: %v", got.Status, got.Concerns)
+	}
+}

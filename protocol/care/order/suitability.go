@@ -82,6 +82,12 @@ func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening
 	return s, err
 }
 
+// chartAffirms reports whether the medication list answers a question with yes.
+func (s *screening) chartAffirms(question string) bool {
+	return question == askFasting && antidiabetics.Contains(s.medicines...) ||
+		question == askBleeding && anticoagulants.Contains(s.medicines...)
+}
+
 func (t *Test) radiates() bool {
 	return t.Category == Imaging || mentions(radiation, t.Name) || mentions(radiation, t.Items...)
 }
@@ -122,8 +128,10 @@ func (s *screening) concerns(a *Application) (out []string) {
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "yes" }), "问卷提示可能不适宜")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "unknown" }), "问卷有不清楚的回答")
 	add(slices.ContainsFunc(s.forms, a.retracts), "一周内对同一问题有过不同回答")
-	add(a.reply(askFasting) == "no" && antidiabetics.Contains(s.medicines...), "档案里在用降糖药，问卷却答没有")
-	add(a.reply(askBleeding) == "no" && anticoagulants.Contains(s.medicines...), "档案里在用抗凝药，问卷却答没有")
+	add(a.reply(askFasting) == "no" && s.chartAffirms(askFasting), "档案里在用降糖药，问卷却答没有")
+	add(a.reply(askBleeding) == "no" && s.chartAffirms(askBleeding), "档案里在用抗凝药，问卷却答没有")
+	add(a.reply(askFasting) == "yes" && s.chartAffirms(askFasting), "档案里在用降糖药")
+	add(a.reply(askBleeding) == "yes" && s.chartAffirms(askBleeding), "档案里在用抗凝药")
 	add(s.pregnant && slices.Contains(s.questions, askPregnancy), concernPregnant)
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")
