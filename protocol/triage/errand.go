@@ -45,6 +45,29 @@ func (e *Engine) purpose(m message, c Case) (present bool, errand Errand) {
 	return false, errand
 }
 
+// errandFiller matches what may stand beside an errand without telling of anybody's health.
+var errandFiller = regexp.MustCompile(`^([\pP\s]|[你您]好|医生|大夫|请问?|麻烦|谢谢|[帮给]?[我俺]|[想要来去]|一下|明天|下周|` +
+	`怎么|在?哪[里儿]?|[的了吗呢啊])*$`)
+
+// OnlyErrand reports whether a text asks for a service and says nothing else. Result.Errand is wider: it allows words
+// that were not understood in the errand's clause, and general questions beside it.
+func (e *Engine) OnlyErrand(text string) bool {
+	p := e.parse(text)
+	asks := slices.Clone(p.renewal)
+	for _, m := range e.errands.Locate(string(p.text)) {
+		for i := m.Start; i < m.End && m.Concept != "run-out"; i++ {
+			asks[i] = true
+		}
+	}
+	var rest []rune
+	for i, r := range p.text {
+		if !asks[i] {
+			rest = append(rest, r)
+		}
+	}
+	return slices.Contains(asks, true) && errandFiller.MatchString(string(rest))
+}
+
 func (e *Engine) errandIn(p passage, c clause) Errand {
 	for _, m := range e.errands.Locate(string(p.text[c.start:c.end])) {
 		switch {

@@ -142,11 +142,19 @@ func (a *Assessment) keep(c care.Complaint, r rules.Result) {
 	for _, condition := range r.Conditions {
 		a.Cards = append(a.Cards, Card{condition.Code, condition.Name, adviceFor(r, condition)})
 	}
-	open := c.Open(r)
+	open := openQuestion(c, r)
 	a.Pending = Reply{Question: open.Question, Text: open.Wording}
 	if open.Question == "" && r.Next != nil && a.Voice == "" {
 		a.Pending = Reply{Question: r.Next.ID, Text: r.Next.Text}
 	}
+}
+
+// openQuestion is the question about danger that comes before the result. A text that only asks for a service has none.
+func openQuestion(c care.Complaint, r rules.Result) care.Reply {
+	if r.Errand != "" && len(c.Symptoms)+len(c.Answers) == 0 && rules.Default().OnlyErrand(c.Text) {
+		return care.Reply{}
+	}
+	return c.Open(r)
 }
 
 func screeningID(assessment care.ID) care.ID { return "triage-" + assessment }
@@ -157,7 +165,7 @@ func (a *Assessment) screen(d *care.Deed, id care.ID, r rules.Result) (alerted b
 	if err != nil {
 		return false, err
 	}
-	needed := r.Urgency == rules.Urgent || a.complaint().Open(r).Question != ""
+	needed := r.Urgency == rules.Urgent || openQuestion(a.complaint(), r).Question != ""
 	if s.State == "" && !needed {
 		return false, nil
 	}

@@ -151,6 +151,25 @@ func TestAnErrandLeadsToItsService(t *testing.T) {
 	}
 }
 
+func TestOnlyAPlainErrandSkipsTheScreen(t *testing.T) {
+	v := newVillage(t)
+	for text, screened := range map[string]bool{
+		"降压药快吃完了": false, "我想挂号": false, "医生你好，帮我查一下化验单": false, "怎么缴费？": false,
+		"人蔫巴了挂号": true, "挂号，咳嗽三天": true, "浑身不得劲": true, "阿巴阿巴": true, "你好": true,
+	} {
+		if got := v.Do(anna, "triage.describe", in{"text": text}).Asks != ""; got != screened {
+			t.Errorf("%s: screen %t", text, got)
+		}
+		p := caretest.Show[triage.EntryPage](v.Site, care.Actor{Role: care.Visitor}, "triage.entry", in{"q": text}).Assessment
+		if got := p.Prompt != nil; got != screened {
+			t.Errorf("%s: a visitor's screen %t", text, got)
+		}
+	}
+	if v.Do(anna, "triage.describe", in{"id": v.describe("我想挂号"), "symptom": "cough"}).Asks == "" {
+		t.Error("a complaint that is added to an errand gets no screen")
+	}
+}
+
 func TestAVoiceMessageReachesTheDoctor(t *testing.T) {
 	v := newVillage(t)
 	caretest.Show[any](v.Site, anna, "triage.voice", nil)
