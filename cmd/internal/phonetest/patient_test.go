@@ -12,7 +12,7 @@ func TestAComplaintThatCannotMoveIsMarkedAsAnothers(t *testing.T) {
 	p.open(askPath)
 	p.signIn(p.son)
 	p.write("text", "胸口疼得厉害，喘不上气") // closes consultations to him
-	p.agree()
+	p.tap("下一步")
 	p.says("可能是急症")
 	p.actForMother()
 	p.open(askPath)

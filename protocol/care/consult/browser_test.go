@@ -182,3 +182,24 @@ func TestARequestAsksNothingTwiceInBrowser(t *testing.T) {
 	phone.says("这两天咳嗽")
 	phone.until("!document.body.innerText.includes('未读')") // it is unpaid
 }
+
+func TestAnEmergencyInARequestSkipsTheLaterStepsInBrowser(t *testing.T) {
+	for _, channel := range []care.Channel{care.Kiosk, care.Phone} {
+		t.Run(string(channel), func(t *testing.T) {
+			f, browser := setUpBrowser(t)
+			resident := f.serve(browser, f.station, channel, patient)
+			resident.open("/consult/ask/d1")
+			resident.fill("text", "咳嗽三天")
+			resident.press("下一步")
+			resident.until("performance.getEntriesByType('resource').some((e) => e.name.endsWith('/seek'))")
+			resident.says("这样问医生，对吗")
+			resident.run("document.querySelector('[data-step=describe]').click()")
+			resident.fill("text", "胸痛，喘不上气")
+			resident.run("document.querySelector('[data-step=confirm]').click()")
+			resident.until("!!document.querySelector('.emergency')")
+			if n := f.openTasks(f.station, resident.caseID()); n != 1 {
+				t.Errorf("%d alarms", n)
+			}
+		})
+	}
+}

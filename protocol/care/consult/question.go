@@ -102,7 +102,7 @@ const (
 
 func askView(chart Chart) care.View {
 	return care.Show(careView("consult.ask-form", care.Everywhere, resident), func(l *care.Look, in requestInput) (p askPage, err error) {
-		if p.RequestForm, err = requestForm(l, Question, care.ID(in.Doctor)); err != nil {
+		if p.RequestForm, err = requestForm(l, Question, in); err != nil {
 			return p, err
 		}
 		p.Text = screen.Field{Name: "text", Label: labelComplaint, Hint: "不方便打字，可以在下面录音", Type: "textarea"}

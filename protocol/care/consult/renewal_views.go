@@ -23,7 +23,7 @@ type renewalStart struct {
 
 func renewalStartView(chart Chart) care.View {
 	v := careView("consult.renewal", care.Everywhere, resident)
-	return care.Show(v, func(l *care.Look, _ struct{}) (p renewalStart, err error) {
+	return care.Show(v, func(l *care.Look, in typedInput) (p renewalStart, err error) {
 		p.Conditions = renewalConditions
 		if err := care.NeedItem(l, string(Renewal)); err != nil {
 			return p, err
@@ -49,7 +49,7 @@ func renewalStartView(chart Chart) care.View {
 			return p, err
 		}
 		if doctor := proposedDoctor(p.Doctors); doctor != "" {
-			p.renewPage, err = renewForm(l, chart, doctor)
+			p.renewPage, err = renewForm(l, chart, requestInput{typedInput: in, Doctor: string(doctor)})
 		}
 		return p, err
 	})
@@ -182,12 +182,12 @@ type renewPage struct {
 
 func renewView(chart Chart) care.View {
 	return care.Show(careView("consult.renew-form", care.Everywhere, resident), func(l *care.Look, in requestInput) (renewPage, error) {
-		return renewForm(l, chart, care.ID(in.Doctor))
+		return renewForm(l, chart, in)
 	})
 }
 
-func renewForm(l *care.Look, chart Chart, doctor care.ID) (p renewPage, err error) {
-	if p.RequestForm, err = requestForm(l, Renewal, doctor); err != nil {
+func renewForm(l *care.Look, chart Chart, in requestInput) (p renewPage, err error) {
+	if p.RequestForm, err = requestForm(l, Renewal, in); err != nil {
 		return p, err
 	}
 	p.Text = screen.Field{Name: "text", Label: labelRenewal, Type: "textarea"}

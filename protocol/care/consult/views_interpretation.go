@@ -18,7 +18,7 @@ type interpretPage struct {
 func interpretView(chart Chart) care.View {
 	v := careView("consult.interpret-form", care.Everywhere, resident)
 	return care.Show(v, func(l *care.Look, in requestInput) (p interpretPage, err error) {
-		if p.RequestForm, err = requestForm(l, Interpretation, care.ID(in.Doctor)); err != nil {
+		if p.RequestForm, err = requestForm(l, Interpretation, in); err != nil {
 			return p, err
 		}
 		reports, err := chart.recent(l, reportKind, p.Person, maxAttached)

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/triage"
 )
 
 // startPage offers the kinds of case, or says why none can be opened and where to go instead.
@@ -261,8 +262,19 @@ func (p DoctorsPage) Shown(size int) DoctorsPage {
 
 // requestInput is the address of a request form.
 type requestInput struct {
+	typedInput
 	Doctor string  `json:"doctor"`
 	Report care.ID `json:"report,omitempty"`
+}
+
+// typedInput is a form's text before it is submitted. steps.js sends it through screen.SeekPath, which seals it.
+type typedInput struct {
+	Q string `json:"q,omitempty"`
+}
+
+// emergency reads the text alone, as the host does for a refused form. The chart counts once the form is submitted.
+func (in typedInput) emergency() bool {
+	return in.Q != "" && triage.Default().Assess(triage.Case{Text: in.Q}).Flag != ""
 }
 
 // RequestForm is the dot of the template "consult/modes", which has the fields of Opening.
@@ -271,6 +283,7 @@ type RequestForm struct {
 	Person, Doctor care.ID
 	Card           DoctorCard
 	Modes          []ModeFee
+	Emergency      bool // the typed text describes one, so the page submits the form without its later steps
 }
 
 // ModeFee is a mode on offer.
@@ -281,10 +294,10 @@ type ModeFee struct {
 }
 
 // requestForm checks consent and prepares the viewer's request to a doctor.
-func requestForm(l *care.Look, t Type, doctor care.ID) (f RequestForm, err error) {
-	f.Type, f.Person, f.Doctor = t, care.Self(l.Actor), doctor
+func requestForm(l *care.Look, t Type, in requestInput) (f RequestForm, err error) {
+	f.Type, f.Person, f.Doctor, f.Emergency = t, care.Self(l.Actor), care.ID(in.Doctor), in.emergency()
 	l.Saw(f.Person, 1)
-	p, err := eligibleDoctor(l, doctor) // one who went off duty refuses the request, and the form keeps its text
+	p, err := eligibleDoctor(l, f.Doctor) // one who went off duty refuses the request, and the form keeps its text
 	if err := cmp.Or(l.NeedConsent(f.Person, care.ConsentHealth), care.NeedItem(l, string(t)), needNoAlarm(l, f.Person), err); err != nil {
 		return f, err
 	}

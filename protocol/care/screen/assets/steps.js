@@ -9,6 +9,8 @@
 //   data-proposed      on a radio button: checked here, because only with script does a summary show it for confirmation
 //   data-first="NAME"  on the form: the step to begin with
 //   data-progress      on a step: the percentage that the progress mark shows
+//   data-screens="NAME" has the server read that field at each change of step. If the page then comes back with
+//                      data-emergency, the form is submitted at once
 (() => {
   'use strict';
 
@@ -40,6 +42,23 @@
     }
   }
 
+  const screened = /** @type {HTMLTextAreaElement | null} */ (
+    form.elements.namedItem(form.querySelector('[data-screens]')?.getAttribute('data-screens') ?? ''));
+  let lastScreened = '';
+  form.addEventListener('submit', () => { lastScreened = ''; }); // a late answer must not send the form twice
+  async function submitIfEmergency() {
+    const text = screened?.value.trim();
+    if (!text || text === lastScreened) return;
+    lastScreened = text;
+    const body = new URLSearchParams({ q: text, _from: location.pathname });
+    // If this fails, the text is still read when the form is submitted.
+    const html = await fetch('/seek', { method: 'POST', body }).then((r) => r.text()).catch(() => '');
+    const emergency = new DOMParser().parseFromString(html, 'text/html').querySelector('[data-emergency]');
+    if (!emergency || text !== lastScreened) return;
+    form.noValidate = true;
+    form.requestSubmit();
+  }
+
   /** @param {HTMLElement} step */
   function show(step) {
     const voice = /** @type {HTMLElement | null} */ (current.querySelector('voice-field'));
@@ -52,6 +71,7 @@
     if (mark && step.dataset.progress) mark.value = Number(step.dataset.progress);
     summarise();
     if (!changed) return;
+    submitIfEmergency();
     document.dispatchEvent(new Event('step-shown'));
     title.focus();
     scrollTo(0, 0);
