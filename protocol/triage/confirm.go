@@ -26,6 +26,7 @@ func (q *Question) flag() string {
 // withQuestion gives a suspicion its one question. Where no rule names a red flag, the complaint chooses it.
 func (e *Engine) withQuestion(s suspicion, m message, a *assessment) suspicion {
 	switch {
+	case s.question != nil:
 	case s.floor != Urgent && slices.ContainsFunc(m.texts, e.namesEmergency): // a present sign comes first
 		s.flag, s.question = cmp.Or(s.flag, generalFlag), e.confirmation(diagnosisQuestion)
 	case s.flag == "":

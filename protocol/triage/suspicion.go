@@ -26,6 +26,7 @@ const (
 	generalFlag  = "RF15"
 	strokeFlag   = "RF01"
 	bleedingFlag = "RF06"
+	overdoseFlag = "RF10"
 	terseGrams   = 40 // twenty characters
 )
 
@@ -58,6 +59,9 @@ func (e *Engine) suspect(m message, c Case, all *assessment) suspicion {
 	s := suspicion{flag: cmp.Or(present.sign(), present.hidden(), all.hidden())}
 	if flag := e.everydayFlag(m, c); s.flag == "" && flag != "" {
 		s.flag, s.task = flag, CallBack
+	}
+	if s.flag == "" && slices.ContainsFunc(m.texts, passage.mayTellOfExtraDose) {
+		s.flag, s.task, s.question = overdoseFlag, CallBack, e.confirmation(extraDoseQuestion)
 	}
 	if all.resembles(c, score) {
 		s.flag = cmp.Or(s.flag, generalFlag)

@@ -112,3 +112,26 @@ func TestAnOverdoseWithTheAmountFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestAPossibleDoubleDoseIsAskedAbout(t *testing.T) {
+	for _, text := range []string{
+		"降糖药早上吃了两回", "忘了已经吃过，又吃了一遍格列美脲", "降压药今天吃了两遍", "胰岛素打了两针咋办", "华法林多吃了一片",
+		"忘了吃过药又吃了一遍",
+	} {
+		c := aged(64, text)
+		if r := Default().Assess(c); r.Urgency != Emergency && (!r.Confirm || r.Task == "") {
+			t.Errorf("%s: %s, and leaving opens %q", text, r.Urgency, r.Task)
+		}
+		if r := interview(t, c, map[string]Answer{extraDoseQuestion: Yes}); r.Flag != overdoseFlag {
+			t.Errorf("%s, confirmed: %s %s", text, r.Urgency, r.Flag)
+		}
+	}
+	if r := interview(t, aged(64, "降压药今天吃了两次"), nil); r.Urgency.Rank() > Routine.Rank() {
+		t.Errorf("two regular doses are %s", r.Urgency)
+	}
+	for _, text := range []string{"感冒药吃了两次还流鼻涕", "降压药一天吃两次还是一次", "多吃了一片维C"} {
+		if raised(Default().Assess(aged(64, text))) {
+			t.Errorf("%s is asked about", text)
+		}
+	}
+}

@@ -32,7 +32,7 @@ func TestAMissedDoseIsNoOverdose(t *testing.T) {
 func TestADoubleDoseIsSentToADoctor(t *testing.T) {
 	w := newWorld(t)
 	for _, text := range []string{"降糖药早上吃了两回咋办", "忘了已经吃过，又吃了一遍格列美脲", "降压药今天吃了两遍"} {
-		in := screenedSearch{Search{text}, "who:adult=yes signs=no"}
+		in := screenedSearch{Search{text}, "who:adult=yes signs=no now:RF10:dose=no"}
 		w.says(caretest.Show[answerPage](w.station, visitor, "advice.search", in), "马上带药盒就医")
 	}
 }

@@ -62,6 +62,16 @@ func TestAConfirmedDoubtIsAnEmergency(t *testing.T) {
 	}
 }
 
+func TestAConfirmedDoubleDoseInAQuestionRings(t *testing.T) {
+	v := newVillage(t)
+	v.openAdvice()
+	asked := v.Do(anna, "advice.ask", in{"person": anna.ID, "text": "降糖药早上吃了两回"}).Asks
+	v.confirm(asked, map[string]rules.Answer{"now:RF10:dose": rules.Yes})
+	if got := v.opened(t); got != rules.Alarm {
+		t.Errorf("the doctor gets %q", got)
+	}
+}
+
 func TestADispelledDoubtLeadsToAPlaceToday(t *testing.T) {
 	v := newVillage(t)
 	screening, id := v.doubt(t)
