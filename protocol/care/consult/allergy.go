@@ -45,16 +45,20 @@ func (e *Entry) isMessage() bool { return !e.Event && e.Text != "" }
 
 // allergiesIn reads the allergies that the resident's side states in one case's messages, whomever they are about.
 func allergiesIn(messages []care.Found[Entry]) (out []summary.Statement) {
-	question := ""
+	question, cardOpen := "", false
 	for i := range messages {
 		var stated []summary.Statement
 		switch e := &messages[i].Value; {
 		case e.Role != care.Resident:
 			question = e.Text
+			cardOpen = prose.AsksAboutAllergy(e.Text) || cardOpen && !turnsToMedicines(e.Text)
 		case e.Label == labelAllergies:
-			stated, question = prose.StatedAllergies(e.Text), ""
+			stated, question, cardOpen = prose.StatedAllergies(e.Text), "", false
 		case strings.Trim(e.Text, "有的啊，。！ ") != "": // after a bare yes, the next message has the name
 			stated, question = prose.AllergiesInReply(question, e.Text), ""
+			if len(stated) == 0 && cardOpen {
+				stated = slices.DeleteFunc(prose.AllergiesInReply(allergyQuestion, e.Text), isNoDrug)
+			}
 		}
 		for position, s := range stated {
 			from := &messages[i]
@@ -65,6 +69,13 @@ func allergiesIn(messages []care.Found[Entry]) (out []summary.Statement) {
 		}
 	}
 	return out
+}
+
+func isNoDrug(s summary.Statement) bool { return s.Code == "" }
+
+// turnsToMedicines reports a doctor's message after which a drug's name may answer something else than the card.
+func turnsToMedicines(message string) bool {
+	return strings.ContainsAny(message, "吃服用打开") || len(prose.NamedDrugs(message)) > 0
 }
 
 // patientsAllergies is allergiesIn without what may be somebody else's, and without what the case's note has settled.

@@ -56,28 +56,32 @@ func TestAReplyReachesTheUneditedSectionsOfAnOpenNoteInBrowser(t *testing.T) {
 	}
 }
 
-// A direct answer is charted. Anything less sure is only put to the doctor.
+// An answer is charted, also a late one while the card is open. Anything less sure is only put to the doctor.
 func TestATypedQuestionLosesNoAnswer(t *testing.T) {
 	const penicillin, cephalosporin = "青霉素类", "头孢菌素类"
 	for talk, want := range map[string]struct{ charted, asked string }{ // ">" marks the doctor's messages
-		">有没有药物过敏 青霉素":        {penicillin, penicillin},
-		">以前打针过敏过没 好像是青霉素":    {penicillin, penicillin},
-		">有无过敏史。 青霉素，吃了起疹子":   {penicillin, penicillin},
-		">药物过敏吗？ 家里人说是青霉素":    {penicillin, penicillin},
-		">有没有药物过敏 有 头孢":       {cephalosporin, cephalosporin},
-		">您对什么药或食物过敏吗？ 海鲜":    {"海鲜", "海鲜"},
-		">药物过敏吗？ 有 >什么药？ 头孢":  {"", cephalosporin},
-		">药物过敏吗？发烧吗？ 不烧 头孢":   {"", cephalosporin},
-		">有没有药物过敏 没有 头孢":      {"", cephalosporin},
-		">有没有药物过敏 我想想 不能打青霉素": {"", penicillin},
-		">有没有过敏。上次打的什么针？ 青霉素": {"", penicillin},
-		">有没有药物过敏 能不能打青霉素":    {"", penicillin},
-		"我妈青霉素过敏":             {"", penicillin},
-		"我妈说我青霉素过敏":           {penicillin, penicillin},
-		">有没有药物过敏 青霉素没事":      {},
-		">有没有药物过敏 好的":         {},
-		">有没有药物过敏 没有，就是头晕":    {},
-		">有没有咳痰 有 头孢":         {},
+		">有没有药物过敏 青霉素":         {penicillin, penicillin},
+		">以前打针过敏过没 好像是青霉素":     {penicillin, penicillin},
+		">有无过敏史。 青霉素，吃了起疹子":    {penicillin, penicillin},
+		">药物过敏吗？ 家里人说是青霉素":     {penicillin, penicillin},
+		">有没有药物过敏 有 头孢":        {cephalosporin, cephalosporin},
+		">您对什么药或食物过敏吗？ 海鲜":     {"海鲜", "海鲜"},
+		">药物过敏吗？ 有 >什么药？ 头孢":   {cephalosporin, cephalosporin},
+		">药物过敏吗？发烧吗？ 不烧 头孢":    {"", cephalosporin},
+		">有没有药物过敏 没有 头孢":       {cephalosporin, cephalosporin},
+		">有没有药物过敏 我想想 不能打青霉素":  {penicillin, penicillin},
+		">有没有过敏。上次打的什么针？ 青霉素":  {"", penicillin},
+		">有没有药物过敏 能不能打青霉素":     {"", penicillin},
+		"我妈青霉素过敏":              {"", penicillin},
+		"我妈说我青霉素过敏":            {penicillin, penicillin},
+		">有没有药物过敏 青霉素没事":       {},
+		">有没有药物过敏 好的":          {},
+		">有没有药物过敏 没有，就是头晕":     {},
+		">有过敏吗 没有 >烧吗 不烧 头孢":   {cephalosporin, cephalosporin},
+		">有过敏吗 没有 >吃过啥药 头孢":    {"", cephalosporin},
+		">有过敏吗 没有 >建议头孢 头孢贵不贵": {"", cephalosporin},
+		">有过敏吗 没有 >晚饭是啥 海鲜":    {},
+		">有没有咳痰 有 头孢":          {},
 	} {
 		t.Run(talk, func(t *testing.T) {
 			f := setUp(t)

@@ -18,7 +18,7 @@ func TestScreensAreTranslated(t *testing.T) {
 	caretest.SoundScreens(t, consult.Service(consult.Chart{}).Screens, os.DirFS("."), "screening.go", "hospital_facts.go",
 		// What the allergy card writes into the chart, and the words by which messages are read.
 		"青霉素", "头孢", "磺胺", "链霉素", "解热镇痛药", "海鲜", "某种药物或食物", "皮疹", "面部肿胀", "呼吸困难", "休克",
-		"没有", "记不清", "过敏", "有的啊，。！ ")
+		"没有", "记不清", "过敏", "有的啊，。！ ", "吃服用打开")
 }
 
 func (f *fixture) reading(id, person care.ID, alarms ...string) care.ID {
