@@ -50,11 +50,19 @@ func isJoint(t care.Found[care.Task]) bool { return t.Value.IsJoint() }
 
 const lockWords = "您刚才说的情况可能是急症，不能在网上看。请马上找村医或打 120"
 
-// needNoAlarm keeps a possible emergency offline until a clinician has spoken with the patient.
+// needNoAlarm keeps a possible emergency offline until a clinician has spoken with the patient. An alarm
+// about somebody else stands under the asker only so that they can be rung.
 func needNoAlarm(r protocol.Reader, person care.ID) error {
 	tasks, err := care.OpenAlarms(r, person)
 	for _, t := range tasks {
-		if t.Value.Reason == care.AlarmReason && !t.Value.IsDoubt() && r.Now().Sub(t.Value.LastRaised()) < alarmPeriod {
+		if t.Value.Reason != care.AlarmReason || t.Value.IsDoubt() || r.Now().Sub(t.Value.LastRaised()) >= alarmPeriod {
+			continue
+		}
+		other, err := care.OtherPatient(r, person, t.Value.About)
+		if err != nil && !isRefusal(err) { // a viewer who may not read the answers is kept out
+			return err
+		}
+		if other == "" {
 			return protocol.Refuse("red-flag", lockWords).Offer("/appointment/emergency/RF00")
 		}
 	}

@@ -9,7 +9,11 @@ var chartTimeline = care.Timeline(care.ChartTimeline{Label: "问诊记录", Icon
 
 // timelineItem links to the patient's list, since only its participants may open a case.
 func timelineItem(r protocol.Reader, _ care.ID, c *Case) (item care.ChartItem, err error) {
-	if c.Cause == causeOtherPatient {
+	other, err := care.OtherPatient(r, c.Person, Ref(c.ID))
+	if err != nil && !isRefusal(err) {
+		return item, err
+	}
+	if other != "" || c.Cause == causeOtherPatient {
 		return item, nil
 	}
 	item = care.ChartItem{At: c.At, Title: c.rules().Title, Path: "/consult/person/" + string(c.Person)}

@@ -125,3 +125,30 @@ func TestAQuestionAboutSomebodyElseCannotBeAccepted(t *testing.T) {
 		return err
 	})
 }
+
+func TestAnotherPersonsEmergencyLeavesTheAskersConsultationsOpen(t *testing.T) {
+	for name, end := range map[string]func(f *fixture, asked care.Answer){
+		"ticked": func(f *fixture, asked care.Answer) {
+			f.do(f.station, patient, "triage.confirm", form{"id": asked.Asks, "question": "signs", "value": "yes", "choice": "exposure"})
+		},
+		"found by the doctor": func(f *fixture, asked care.Answer) {
+			f.do(f.county, doctor, "consult.terminate", form{"case": asked.About.ID, "cause": "emergency", "text": "请到医院"})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := setUp(t)
+			asked := f.station.Do(patient, "consult.ask", request(nil))
+			f.pay(asked.About.ID)
+			for _, choice := range []string{"other", "adult"} {
+				f.do(f.station, patient, "triage.confirm", form{"id": asked.Asks, "question": "who", "value": "yes", "choice": choice})
+			}
+			end(f, asked)
+			if f.openTasks(f.station, asked.About.ID) == 0 {
+				t.Error("no alarm rings")
+			}
+			f.expect(f.ask(form{"text": "膝盖痛了半年"}), consult.Unpaid, "")
+			f.ask(form{"text": "胸痛，喘不上气"})
+			f.station.Refused("red-flag", patient, "consult.ask", request(form{"doctor": colleague.ID}))
+		})
+	}
+}
