@@ -2,9 +2,11 @@ package triage
 
 import (
 	"errors"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/screen"
 	rules "xiangyi/protocol/triage"
 )
@@ -150,6 +152,17 @@ type confirmInput struct {
 	Who bool `json:"who,omitzero"` // ask who is ill, although the form named the patient
 }
 
+const notMeLabel = "生病的不是我"
+
+// claimsRelativesComplaint reports the answer "myself" to a text that begins with a relative. It can be right, as in
+// 孙子抱多了腰疼, so it stands; the pages that follow offer to change it.
+func claimsRelativesComplaint(who care.Actor, c care.Complaint) bool {
+	myself := slices.ContainsFunc(c.Answers, func(r care.Reply) bool {
+		return r.Question == care.WhoQuestion && r.Value == rules.No
+	})
+	return myself && who.ID == care.Self(who) && prose.AboutRelative(c.Text)
+}
+
 func confirmPage(l *care.Look, in confirmInput) (ConfirmPage, error) {
 	sc, err := findScreening(l, l.Actor, in.ID)
 	if err != nil {
@@ -160,6 +173,10 @@ func confirmPage(l *care.Look, in confirmInput) (ConfirmPage, error) {
 		return ConfirmPage{Screening: sc}, nil
 	}
 	open := care.Reply{Question: sc.Question, Wording: sc.Wording}
+	mayHaveErred := claimsRelativesComplaint(l.Actor, sc.Complaint)
+	if in.Who && mayHaveErred {
+		open = care.Complaint{Screen: true}.Open(rules.Result{})
+	}
 	fields := hidden("id", string(in.ID), "next", sc.Path)
 	p, err := sc.Prompt(l, in.ID, open, "/do/triage.confirm", fields...)
 	if err != nil {
@@ -167,6 +184,9 @@ func confirmPage(l *care.Look, in confirmInput) (ConfirmPage, error) {
 	}
 	if !in.Who {
 		p = sc.SignsPrompt(in.ID, p, fields...)
+	}
+	if mayHaveErred && !in.Who {
+		p.Others = &screen.Button{Label: notMeLabel, Icon: "users", Href: care.ConfirmPath(in.ID) + "?who=true"}
 	}
 	p.Timed, p.Alerted = sc.State == care.ScreeningAsking, !sc.Alerted.IsZero()
 	return ConfirmPage{Screening: sc, Prompt: p}, nil

@@ -132,3 +132,26 @@ func TestBookingRepeatsOnlyThePatientsOwnUrgentResult(t *testing.T) {
 		}
 	}
 }
+
+func TestMyselfForAChildsComplaintCanBeTakenBack(t *testing.T) {
+	v := newVillage(t)
+	if p := v.tap(v.Do(anna, "triage.describe", in{"text": "膝盖痛了半年"}).Asks, "no"); p.Prompt.Others != nil {
+		t.Error("the asker's own complaint is doubted")
+	}
+	started := v.Do(anna, "triage.describe", in{"text": grandsonsCough})
+	if p := v.tap(started.Asks, "no"); p.Prompt.Question != care.SignsQuestion || p.Prompt.Others == nil {
+		t.Fatalf("the signs do not name the patient: %+v", p.Prompt)
+	}
+	again := caretest.Show[triage.ConfirmPage](v.Site, anna, "triage.question", in{"id": started.Asks, "who": true}).Prompt
+	if again.Question != care.WhoQuestion || again.Screening != started.Asks {
+		t.Errorf("the way back asks %+v", again)
+	}
+	buttons := v.finish(started.About.ID).Buttons
+	if !slices.ContainsFunc(buttons, func(b screen.Button) bool { return b.Label == "生病的不是我" }) {
+		t.Errorf("the result offers %+v", buttons)
+	}
+	v.Do(anna, "triage.answer", in{"id": started.About.ID, "question": "who"})
+	if v.tap(started.Asks, "other", "child"); v.onTimeline(started.About) {
+		t.Error("the child's complaint stays in the asker's chart")
+	}
+}

@@ -97,6 +97,9 @@ func assessmentPage(l *care.Look, in caseInput) (AssessmentPage, error) {
 	if p.OtherPatient, err = care.OtherPatient(l, a.Person, assessmentRef(in.ID)); err != nil {
 		return p, err
 	}
+	if claimsRelativesComplaint(l.Actor, a.complaint()) {
+		p.addButton(notMeLabel, "answer", "question", care.WhoQuestion)
+	}
 	if p.OtherPatient == "" && described {
 		label := "不参考我的档案"
 		if a.NoRecords {
