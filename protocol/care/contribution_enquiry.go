@@ -16,6 +16,8 @@ type Enquiry struct {
 	Resubmit func(r protocol.Reader, id, patient ID) (Resubmission, error)
 	// Cancel ends a record that needs a registered patient, in place of the engine's refusal. It may be nil.
 	Cancel func(d *Deed, id ID) error
+	// Files lists the record's photos and recordings, which are voided once it is about somebody else. It may be nil.
+	Files func(r protocol.Reader, id ID) ([]protocol.Ref, error)
 	// Unconfirmed says that the resident sends the text without confirming a patient, so who is ill has its own page.
 	Unconfirmed bool
 }
@@ -42,8 +44,12 @@ func (s *Screening) Enquiry(roster []Service) (Enquiry, bool) {
 // Withdraw takes an enquiry out of the asker's records, after its Resubmission was stored. Its questions end, since
 // the new record asks them again.
 func (s *Screening) Withdraw(d *Deed, id ID) error {
-	if _, declared := s.Enquiry(d.Roster()); !declared {
+	e, declared := s.Enquiry(d.Roster())
+	if !declared {
 		return protocol.Refuse("choice-unknown", "没有这个选项，请重新选择")
+	}
+	if err := e.voidFiles(d, s.About.ID); err != nil {
+		return err
 	}
 	rec, err := d.Get(s.About)
 	if err != nil {
@@ -62,10 +68,54 @@ func (s *Screening) Withdraw(d *Deed, id ID) error {
 func (s *Screening) cancelUnregistered(d *Deed) error {
 	e, declared := s.Enquiry(d.Roster())
 	dispelled := s.Question == "" && s.Urgency != triage.Emergency
-	if !declared || e.Cancel == nil || !s.Complaint.Unregistered() || !dispelled {
+	if !declared || !s.Complaint.Unregistered() || !dispelled {
+		return nil
+	}
+	if err := e.voidFiles(d, s.About.ID); err != nil {
+		return err
+	}
+	if e.Cancel == nil {
 		return nil
 	}
 	return e.Cancel(d, s.About.ID)
+}
+
+// voidFiles keeps another person's files out of the asker's copy and exports. The enquiry itself still shows them.
+func (e Enquiry) voidFiles(d *Deed, id ID) error {
+	if e.Files == nil {
+		return nil
+	}
+	files, err := e.Files(d, id)
+	if err != nil {
+		return err
+	}
+	for _, k := range Contributions[Retractable](d.Roster()) {
+		for _, file := range files {
+			if file.Kind != k.Kind {
+				continue
+			}
+			if err := k.voidOnce(d, file); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// voidOnce withdraws a record of the mode RetractSelfMarked as another patient's, unless it is void already.
+func (k *Retractable) voidOnce(d *Deed, ref protocol.Ref) error {
+	rec, err := d.Get(ref)
+	if err != nil {
+		return err
+	}
+	voided, err := k.Voided(&rec)
+	if err != nil {
+		return err
+	}
+	if voided {
+		return nil
+	}
+	return k.Retract(d, &Retracting{Record: &rec, Retraction: Retraction{Reason: "wrong-patient"}})
 }
 
 // needOwnEnquiries refuses a resident's action that continues from an enquiry about somebody else.

@@ -22,6 +22,16 @@ func cancelForOtherPatient(d *care.Deed, id care.ID) error {
 	return c.stop(d, Cancelled, causeOtherPatient)
 }
 
+func caseFiles(r protocol.Reader, id care.ID) (files []protocol.Ref, _ error) {
+	entries, err := (&Case{ID: id}).entries(r)
+	for i := range entries {
+		if media := entries[i].Value.Media; media != "" {
+			files = append(files, protocol.Ref{Kind: "media", ID: media})
+		}
+	}
+	return files, err
+}
+
 // resubmit leaves out the medicines and the readings that the form took from the first patient's chart.
 func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (care.Resubmission, error) {
 	c, err := Load(r, id)

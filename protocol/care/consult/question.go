@@ -15,7 +15,7 @@ func questionType() caseType {
 }
 
 func questions(chart Chart) care.Service {
-	enquiry := care.Enquiry{Kind: KindCase, Resubmit: chart.resubmit, Cancel: cancelForOtherPatient}
+	enquiry := care.Enquiry{Kind: KindCase, Resubmit: chart.resubmit, Cancel: cancelForOtherPatient, Files: caseFiles}
 	return care.Service{
 		Actions:     []care.Action{askAction(chart)},
 		Contributes: []care.Contribution{onEmergency, enquiry},

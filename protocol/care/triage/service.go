@@ -40,7 +40,7 @@ func WithVoice(others []care.Service, media Media) care.Service {
 			editForms,
 			chartTimeline,
 			reviewTask,
-			care.Enquiry{Kind: KindAssessment, Resubmit: s.resubmit, Unconfirmed: true},
+			care.Enquiry{Kind: KindAssessment, Resubmit: s.resubmit, Files: voiceFiles, Unconfirmed: true},
 			care.DangerScreen{AddressView: addressView.Name},
 			care.ChartLink{Label: "导诊记录", Icon: "clipboard-list", Path: staffPath},
 		},

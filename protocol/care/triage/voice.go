@@ -42,6 +42,14 @@ func (s service) leaveVoice(d *care.Deed, in voiceMessage) (err error) {
 	return s.save(d, d.NewID(), &a)
 }
 
+func voiceFiles(r protocol.Reader, id care.ID) ([]protocol.Ref, error) {
+	a, err := find(r, id)
+	if a.Voice == "" {
+		return nil, err
+	}
+	return []protocol.Ref{{Kind: "media", ID: a.Voice}}, err
+}
+
 func voicePage(l *care.Look, _ struct{}) (struct{}, error) {
 	if err := care.NeedItem(l, Item); err != nil {
 		return struct{}{}, err

@@ -1,0 +1,53 @@
+package consult_test
+
+import (
+	"strings"
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/media"
+	"xiangyi/protocol/care/triage"
+)
+
+func TestAnotherPersonsFileIsVoidedInTheAskersChart(t *testing.T) {
+	voice := care.Blob{Ref: strings.Repeat("cd", 32), Type: "audio/wav", Size: 9000}
+	for action, in := range map[protocol.ActionName]form{
+		"consult.ask": request(form{"photo": photo}), "triage.leave-voice": {"voice": voice},
+	} {
+		for who, void := range map[string]bool{"": false, care.ChoiceRefiled: true, "other adult": true, "other adult refiled": true} {
+			t.Run(string(action)+" "+who, func(t *testing.T) {
+				f := setUp(t)
+				f.county.Seed(care.ItemRef(triage.Item), "", &care.Item{State: care.ItemOnline})
+				f.Settle()
+				id := f.station.Do(patient, action, in).Asks
+				for _, choice := range strings.Fields(who) {
+					f.do(f.station, patient, "triage.confirm", form{"id": id, "question": "who", "value": "yes", "choice": choice})
+					if choice == "adult" {
+						f.denyAll(id)
+					}
+				}
+				f.denyAll(id)
+				f.county.Look(func(r protocol.Reader) error {
+					files, err := care.All[media.Media](r, protocol.Query{Kind: media.Kind, Index: "all"})
+					if len(files) != 1 || (files[0].Value.Fault != nil) != void {
+						t.Errorf("the files are %+v", files)
+					}
+					return err
+				})
+			})
+		}
+	}
+}
+
+// denyAll answers no to a screening's open questions.
+func (f *fixture) denyAll(screening care.ID) {
+	for {
+		open := caretest.Show[triage.ConfirmPage](f.station, patient, "triage.question", form{"id": screening}).Question
+		if open == "" {
+			return
+		}
+		f.do(f.station, patient, "triage.confirm", form{"id": screening, "question": open, "value": "no"})
+	}
+}
