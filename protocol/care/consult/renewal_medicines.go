@@ -2,20 +2,24 @@ package consult
 
 import (
 	"cmp"
+	_ "embed"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 )
 
 const (
 	labelMedicines = "要续的药"
 
-	lapsedDays = 90 // a long-term medicine is offered for so long after it ran out
-	usualDays  = 28 // as on the doctor's order form
+	lapsedDays = 90  // a long-term medicine is offered for so long after it ran out
+	namedDays  = 180 // and taken from a request's text for so long, as on the doctor's order form
+	usualDays  = 28  // as on the doctor's order form
 )
 
 // UsualMedicine is an entry of the medication list that can be ticked for renewal.
@@ -29,12 +33,17 @@ type UsualMedicine struct {
 	Strength      string
 	Days          int // proposed; the doctor decides
 
-	dosage care.Dosage
+	order *summary.Statement
 }
 
 // usualMedicines lists the summary's medicines at their present dose. It leaves out what a doctor must first settle,
 // and protected ones, since others see the screen: the patient names them in their own words.
-func usualMedicines(r protocol.Reader, person care.ID) (out []UsualMedicine, _ error) {
+func usualMedicines(r protocol.Reader, person care.ID) ([]UsualMedicine, error) {
+	return medicinesWithin(r, person, lapsedDays)
+}
+
+// medicinesWithin is usualMedicines with those that ran out in the last so many days.
+func medicinesWithin(r protocol.Reader, person care.ID, days int) (out []UsualMedicine, _ error) {
 	s, err := care.ShownSummary(care.WithoutProtected(r), person, summary.Medicine)
 	if err != nil {
 		return nil, err
@@ -42,7 +51,7 @@ func usualMedicines(r protocol.Reader, person care.ID) (out []UsualMedicine, _ e
 	today := care.Today(r)
 	for _, e := range s.Medicines {
 		for _, order := range e.Orders() {
-			unsettled := e.Disputed || e.ReportedStop != nil || order.Reported() || order.RanOut(today.AddDate(0, 0, -lapsedDays).Format(time.DateOnly))
+			unsettled := e.Disputed || e.ReportedStop != nil || order.Reported() || order.RanOut(today.AddDate(0, 0, -days).Format(time.DateOnly))
 			if !unsettled && care.Nameable(order.Name) != "" {
 				out = append(out, usualMedicine(order, today))
 			}
@@ -61,7 +70,7 @@ func usualMedicine(s *summary.Statement, today time.Time) UsualMedicine {
 		Often:    care.DosageOf(s.Order).FrequencyLabel(),
 		Left:     -1,
 		LongTerm: s.Order.LongTerm,
-		dosage:   care.DosageOf(s.Order),
+		order:    s,
 	}
 	m.Days = cmp.Or(s.Order.Days, usualDays)
 	if m.LongTerm && s.Order.Prescription == "" { // a hospital sends the patient home with a few days' supply
@@ -115,19 +124,35 @@ func (c *Case) asksForStopped(l *care.Look) (bool, error) {
 	return len(wanted) > 0, nil
 }
 
-// wantedMedicines are the entries of the medication list that the request names and that have not been stopped since.
+//go:embed decline_cue.txt
+var declineCueText string
+
+// mayDecline matches a text in which a medicine may be named because it is not wanted. The doctor then chooses.
+var mayDecline = regexp.MustCompile(strings.TrimSpace(declineCueText))
+
+// wantedMedicines are the entries of the medication list that the request asks for and that have not been stopped since:
+// the ticked ones, or without any, those that its text names.
 func (c *Case) wantedMedicines(r protocol.Reader) (out []care.Taking, _ error) {
-	names, err := c.ticked(r)
+	entries, err := c.entries(r)
 	if err != nil {
 		return nil, err
 	}
-	offered, err := usualMedicines(r, c.Person)
+	var names medicineNames
+	text := ""
+	for i := range entries {
+		e := &entries[i].Value
+		names = append(names, e.medicineNames()...)
+		if e.Label == labelRenewal && !mayDecline.MatchString(e.Text) {
+			text = e.Text
+		}
+	}
+	offered, err := medicinesWithin(r, c.Person, namedDays)
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range offered {
-		if slices.Contains(names, m.Name) {
-			out = append(out, care.Taking{Person: c.Person, Dosage: m.dosage, Name: m.Name, Amount: m.Amount})
+		if slices.Contains(names, m.Name) || len(names) == 0 && prose.NamesMedicine(text, m.order, "") {
+			out = append(out, care.Taking{Person: c.Person, Dosage: care.DosageOf(m.order.Order), Name: m.Name, Amount: m.Amount})
 		}
 	}
 	return out, nil

@@ -46,6 +46,11 @@ func (f *fixture) certify(who care.Actor) {
 
 // requestRefill has the patient tick a medicine that the station prescribed for 30 days, and has nearly run out.
 func (r *renewal) requestRefill(more ...care.Taking) {
+	r.id = r.pay(r.do(r.station, patient, "consult.renew", r.refill(more...)))
+}
+
+// refill prepares the chart for requestRefill, and gives the request.
+func (r *renewal) refill(more ...care.Taking) form {
 	r.county.Seed(care.MedicineRef("amlodipine"), "", &care.Medicine{
 		Generic:     "苯磺酸氨氯地平片",
 		Strength:    "5mg",
@@ -82,7 +87,7 @@ func (r *renewal) requestRefill(more ...care.Taking) {
 	}
 	r.Settle()
 	in["medicines"], in["feeling"], in["text"] = ticked, "usual", ""
-	r.id = r.pay(r.do(r.station, patient, "consult.renew", in))
+	return in
 }
 
 func (r *renewal) prescriptionsOfCase() (out []care.Found[prescription.Prescription]) {
@@ -187,5 +192,26 @@ func TestRequestedMedicinesWithoutAPrescriptionFillRows(t *testing.T) {
 	r.must(r.try(doctor, "consult.note", conclusion(r.id), form{"diagnosis": "Hypertension", "code": "I10", "rx": order}))
 	if written := r.prescriptionsOfCase(); len(written) > 0 {
 		t.Errorf("prescribed %+v", written)
+	}
+}
+
+func TestAMedicineNamedOnlyInWordsArrivesTicked(t *testing.T) {
+	for text, want := range map[string]bool{
+		"高血压，氨氯地平快吃完了":  true,
+		"氨氯地平没有了，再开一个月": true,
+		"氨氯地平吃了脚肿，想换一种": false,
+		"想续二甲双胍":        false,
+	} {
+		r := newRenewal(t, renewalDocumented)
+		in := r.refill()
+		delete(in, "medicines")
+		in["text"] = text
+		r.id = r.accept(r.pay(r.do(r.station, patient, "consult.renew", in)))
+		r.must(r.decide(nil))
+		body := caretest.Show[any](r.county, doctor, "consult.conclude", form{"case": r.id})
+		orders := reflect.ValueOf(body).FieldByName("Orders").Interface().(visit.Page).Orders.(*prescription.OrderForm)
+		if got := orders.Renew[0].Requested; got != want {
+			t.Errorf("%s: ticked %t", text, got)
+		}
 	}
 }
