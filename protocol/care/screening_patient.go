@@ -81,8 +81,8 @@ func (d *Deed) pointsToNobodyElse(c Complaint) bool {
 	if c.last(WhoQuestion) >= 0 {
 		return false
 	}
-	if actsForAnother(d.Actor) { // a carer may be writing about themselves
-		return !firstPerson.MatchString(c.Text)
+	if actsForAnother(d.Actor) && firstPerson.MatchString(c.Text) { // a carer may be writing about themselves
+		return false
 	}
 	if otherPeople.MatchString(c.Text) || statedAge.MatchString(c.Text) {
 		return false

@@ -187,7 +187,7 @@ func (p *phone) book() {
 
 // ask writes a question that survives a reload and a refusal, and is gone once it was sent.
 func (p *phone) ask(speaks bool) {
-	const text, form = "妈妈最近睡不好，想问问", "/consult/ask/d1"
+	const text, form = "最近睡不好，想问问", "/consult/ask/d1"
 	holds := func(want string) {
 		p.t.Helper()
 		p.until(fmt.Sprintf(`document.querySelector('main textarea[name=text]').value === %q`, want))

@@ -48,3 +48,17 @@ func TestACarerWhoWritesOfHerselfIsAskedWhoIsIll(t *testing.T) {
 		}
 	}
 }
+
+func TestACarerWhoMayMeanAnotherChildIsAskedWhoIsIll(t *testing.T) {
+	for text, want := range map[string]string{
+		"咳嗽三天": care.SignsQuestion, "14岁，咳嗽三天": care.WhoQuestion, "他哥哥也咳嗽": care.WhoQuestion, "孩子咳嗽三天": care.WhoQuestion,
+	} {
+		f := setUp(t)
+		child := f.register("child", f.Now().AddDate(-5, 0, 0).Format("2006-01-02"))
+		carer := f.station.MayActFor(patient.ID, child.ID)
+		id := f.station.Do(carer, "consult.ask", request(form{"person": child.ID, "text": text})).Asks
+		if got := caretest.Show[triage.ConfirmPage](f.station, carer, "triage.question", form{"id": id}).Prompt.Question; got != want {
+			t.Errorf("%s: asks %q", text, got)
+		}
+	}
+}
