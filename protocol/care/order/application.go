@@ -117,7 +117,8 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 		}
 		tests = append(tests, s.Test)
 		for _, q := range s.questions {
-			if known[q] = ""; s.chartAffirms(q) {
+			known[q] = ""
+			if s.chartAffirms(q) {
 				known[q] = "yes"
 			}
 		}
