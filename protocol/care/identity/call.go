@@ -2,6 +2,7 @@ package identity
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,8 +15,8 @@ type Ring struct {
 	Path string `json:"path,omitzero"` // of the page that they stand on
 }
 
-// ring calls the doctor to the actor's terminal. Pressing again is the same
-// call until it is answered. Nobody needs to be signed in to ask for help.
+// ring calls the doctor to the actor's terminal. Until it is answered, further presses join that call, which keeps
+// every caller. Nobody needs to be signed in to ask for help.
 func ring() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.call", Title: "呼叫村医", Roles: care.Roles(care.Visitor, care.Resident),
@@ -38,19 +39,33 @@ func ring() care.Action {
 		if answered && sameCaller && d.Now().Sub(b.At) < walkTime {
 			return nil
 		}
-		earlier, path := b.taskRef(), pathOnly(in.Path)
+		earlier, path, others := b.taskRef(), pathOnly(in.Path), b.unansweredBesides(caller, d.Now())
 		if b.State == BellRinging && isSignIn(path) { // closeSignInCall must not end the call that this one joins
 			path = b.Path
 		}
 		if answered || !b.pending(d.Now()) {
 			b = Bell{Terminal: terminal, Site: d.Site(), Rung: d.Now(), Rest: b.Rest}
 		}
-		b.State, b.Person, b.Path = BellRinging, caller, path
+		b.State, b.Person, b.Path, b.Others = BellRinging, caller, path, others
 		if err := putBell(d, b); err != nil {
 			return err
 		}
 		return b.raise(d, earlier)
 	})
+}
+
+// unansweredBesides lists who else may be waiting when caller presses. Visitors cannot be told apart, so only their
+// presses in quick succession count as one person's.
+func (b *Bell) unansweredBesides(caller care.ID, now time.Time) []care.ID {
+	if b.State != BellRinging {
+		return nil
+	}
+	others := b.Others
+	pressedAgain := caller == b.Person && (caller != "" || now.Sub(b.At) < walkTime)
+	if !pressedAgain && !slices.Contains(others, b.Person) {
+		others = append(others, b.Person)
+	}
+	return slices.DeleteFunc(others, func(id care.ID) bool { return id != "" && id == caller })
 }
 
 // pathOnly keeps a path of this host: a call leads the desk nowhere else.
@@ -99,13 +114,14 @@ func closeCall() care.Action {
 
 func isSignIn(path string) bool { return strings.HasPrefix(path, "/identity/signin") }
 
-// closeSignInCall ends a call from a sign-in page, which opening the kiosk has answered. Any other call may be an emergency.
+// closeSignInCall ends a call from a sign-in page, which opening the kiosk has answered. Any other call may be an
+// emergency, and so may another caller's.
 func closeSignInCall(d *care.Deed, terminal care.ID) error {
 	b, err := bellAt(d, terminal)
 	if err != nil {
 		return err
 	}
-	if !b.pending(d.Now()) || !isSignIn(b.Path) {
+	if !b.pending(d.Now()) || !isSignIn(b.Path) || len(b.Others) > 0 {
 		return nil
 	}
 	b.State, b.By = BellClosed, d.Actor.ID

@@ -18,6 +18,8 @@ var callTask = care.TaskType{
 	ClosedByHand: true, // the portal has no page of calls
 }
 
+const severalCallers = "可能不止一人"
+
 func (b *Bell) taskRef() protocol.Ref {
 	id := fmt.Sprintf("%s-%s-%s-%d", care.CallReason, b.Site, b.Terminal, b.Rung.Unix())
 	return protocol.Ref{Kind: care.KindTask, ID: care.ID(id)}
@@ -40,7 +42,11 @@ func (b *Bell) raise(d *care.Deed, earlier protocol.Ref) error {
 		Words:  "自助机前有人需要帮助，请马上去看。",
 		Path:   callTask.Paths[0],
 	}
-	return task.RingInstead(d, b.taskRef().ID, earlier.ID, terminal.Name)
+	sign := terminal.Name
+	if len(b.Others) > 0 {
+		sign += " " + severalCallers
+	}
+	return task.RingInstead(d, b.taskRef().ID, earlier.ID, sign)
 }
 
 // settleTask takes or closes the call's task after a step on the page of calls.

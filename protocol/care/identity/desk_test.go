@@ -89,6 +89,43 @@ func TestAnyoneCanRingAndTheDoctorTakesOver(t *testing.T) {
 	v01.Refused("role", who.Actor, "identity.answer", AtTerminal{kiosk})
 }
 
+func TestAnUnansweredCallKeepsEveryCaller(t *testing.T) {
+	w, v01, _ := countyWith(t)
+	resident := byCard(t, v01, SampleCards()[0]).Actor
+	for i, press := range []struct {
+		who    protocol.Actor
+		after  time.Duration
+		others string
+	}{
+		{visitor, 0, ""},
+		{visitor, time.Second, ""},
+		{visitor, time.Minute, "没有登录"},
+		{resident, time.Second, "没有登录"},
+		{resident, time.Minute, "没有登录"},
+		{visitor, ringsFor + time.Minute, "没有登录张*兰"},
+	} {
+		w.Advance(press.after)
+		v01.Do(press.who, "identity.call", Ring{"/identity/signin"})
+		var others string
+		for _, c := range caretest.Show[Calls](v01, doctor, "identity.calls", nil).Open[0].Others {
+			others += c.Name
+		}
+		sign := readAt[care.Task](v01, new(bell(t, v01)).taskRef()).Sign()
+		if others != press.others || strings.Contains(sign, severalCallers) != (others != "") {
+			t.Errorf("press %d: the others are %q, and the banner says %q", i, others, sign)
+		}
+	}
+	v01.Do(doctor, "identity.vouch", Vouching{resident.ID, kiosk})
+	if bell(t, v01).State != BellRinging {
+		t.Error("signing one caller in ended the call of all")
+	}
+	v01.Do(doctor, "identity.close-call", AtTerminal{kiosk})
+	v01.Do(resident, "identity.call", Ring{"/"})
+	if b := bell(t, v01); len(b.Others) > 0 {
+		t.Errorf("a new call lists %q", b.Others)
+	}
+}
+
 func TestTheNextPersonAtTheKioskIsNotToldThatTheLastCallStillRings(t *testing.T) {
 	w, v01, _ := countyWith(t)
 	v01.Do(visitor, "identity.call", Ring{"/"})

@@ -21,6 +21,7 @@ func filled(t *testing.T) []shownPage {
 	v01.Do(doctor, "identity.contact", Contact{Person: granny.Actor.ID, Phone: "13800138000", Keep: true})
 	v01.Do(granny.Actor, "identity.set-pin", NewPIN{granny.Actor.ID, secret(somebodysPIN)})
 	v01.Do(granny.Actor, "identity.consent", Agreement{granny.Actor.ID, care.ConsentHealth, version(care.ConsentHealth), ""})
+	v01.Do(visitor, "identity.call", Ring{"/"})
 	v01.Do(granny.Actor, "identity.call", Ring{"/identity/me"})
 	opening := v01.Do(doctor, "identity.break-glass", Glass{Person: child.Actor.ID, Why: "critical", Words: "The child fell from a wall."}).About.ID
 	w.County().Do(setup, "identity.offer", Offering{SMS: true, Issuer: "https://id.example"})

@@ -80,6 +80,9 @@ type Bell struct {
 	By       care.ID       `json:"by,omitempty"` // the doctor who answered
 	At       time.Time     `json:"at"`           // of the last step
 	Rest     protocol.Rest `json:",unknown"`
+
+	// Others called here before Person, and had no answer. An empty ID stands for those who were not signed in.
+	Others []care.ID `json:"others,omitempty"`
 }
 
 func staffCredential(login string) protocol.Ref {

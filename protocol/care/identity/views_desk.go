@@ -101,7 +101,11 @@ type CallRow struct {
 	Since    string // 09:14
 	Page     string // where they stand
 	Buttons  []screen.Button
+	Others   []caller // who called before, without an answer
 }
+
+// caller is somebody who pressed the button. Path is empty if they were not signed in.
+type caller struct{ Name, Path string }
 
 func calls() care.View {
 	return care.Show(care.View{
@@ -127,7 +131,7 @@ func calls() care.View {
 }
 
 func callRow(l *care.Look, b *Bell) (CallRow, error) {
-	out := CallRow{Terminal: string(b.Terminal), Since: b.Rung.In(care.Zone).Format("15:04"), Page: pageWord(b.Path), Who: "没有登录"}
+	out := CallRow{Terminal: string(b.Terminal), Since: b.Rung.In(care.Zone).Format("15:04"), Page: pageWord(b.Path)}
 	t, _, err := care.Read[care.Terminal](l, care.TerminalRef(b.Terminal))
 	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 		return out, err
@@ -136,17 +140,35 @@ func callRow(l *care.Look, b *Bell) (CallRow, error) {
 		out.Terminal, out.Room = t.Name, t.Room
 	}
 	out.offer(b)
-	if b.Person == "" {
-		return out, nil
+	for _, id := range b.Others {
+		other, err := readCaller(l, id)
+		if err != nil {
+			return out, err
+		}
+		out.Others = append(out.Others, other)
 	}
-	p, _, err := care.Read[care.Person](l, care.ResidentRef(b.Person))
+	last, err := readCaller(l, b.Person)
+	if err != nil {
+		return out, err
+	}
+	out.Who = last.Name
+	if last.Path != "" {
+		out.Buttons = append(out.Buttons, screen.Button{Label: "打开资料", Href: last.Path, Icon: "user-round"})
+	}
+	return out, nil
+}
+
+func readCaller(l *care.Look, id care.ID) (caller, error) {
+	visitor := caller{Name: "没有登录"}
+	if id == "" {
+		return visitor, nil
+	}
+	p, _, err := care.Read[care.Person](l, care.ResidentRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
-		return out, nil
+		return visitor, nil
 	}
-	out.Who = mask.Call(p.Name)
-	l.Saw(b.Person, 1)
-	out.Buttons = append(out.Buttons, screen.Button{Label: "打开资料", Href: "/identity/person/" + string(b.Person), Icon: "user-round"})
-	return out, err
+	l.Saw(id, 1)
+	return caller{mask.Call(p.Name), "/identity/person/" + string(id)}, err
 }
 
 // offer adds what can be done about a call in its state.
