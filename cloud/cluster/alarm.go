@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/alarm"
+	"xiangyi/protocol/care/fleet"
 )
 
 const escalationInterval = 5 * time.Second
@@ -33,8 +34,12 @@ type AlarmStatus struct {
 	Error      string     `json:"error,omitempty"` // why Gaps are unknown
 }
 
+func (n *Node) smsGaps() AlarmStatus {
+	return AlarmStatus{NoSMS: n.SMS == nil && n.SMSDir == "", NoTemplate: n.SMS != nil && !n.SMS.Registered("alarm")}
+}
+
 func (n *Node) alarmStatus(ctx context.Context) AlarmStatus {
-	s := AlarmStatus{NoSMS: n.SMS == nil && n.SMSDir == "", NoTemplate: n.SMS != nil && !n.SMS.Registered("alarm")}
+	s := n.smsGaps()
 	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
 		s.Gaps, err = alarm.ReadGaps(r)
 		return err
@@ -43,4 +48,17 @@ func (n *Node) alarmStatus(ctx context.Context) AlarmStatus {
 		s.Error = err.Error()
 	}
 	return s
+}
+
+// alarmGaps is alarmStatus for the health page. It reads unmasked, since a hidden number would count as missing.
+func (n *Node) alarmGaps(r protocol.Reader) (fleet.AlarmGaps, error) {
+	sms := n.smsGaps()
+	gaps, err := alarm.ReadGaps(care.Unmasked(r))
+	return fleet.AlarmGaps{
+		NoSMS:      sms.NoSMS,
+		NoTemplate: sms.NoTemplate,
+		NoDuty:     gaps.NoDuty,
+		NoAddress:  gaps.NoAddress,
+		NoPhone:    gaps.NoPhone,
+	}, err
 }

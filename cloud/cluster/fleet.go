@@ -33,7 +33,7 @@ func (n *Node) openFleet() {
 	if err := n.board.load(n.boardPath(), n.Now()); err != nil {
 		n.Log.Warn("the stations' last contacts cannot be read, and are collected anew", "err", err)
 	}
-	service := fleet.WithSource(n.machines)
+	service := fleet.OnNode(n.machines, n.alarmGaps)
 	n.roster[slices.IndexFunc(n.roster, func(s care.Service) bool { return s.Name == service.Name })] = service
 }
 

@@ -33,7 +33,17 @@ type HealthPage struct {
 	Search          screen.Field
 	Phones, Minutes screen.Field
 	Interfaces      []care.Count // what does not reach external systems
+	Alarms          AlarmGaps
 }
+
+// AlarmGaps is why an untaken alarm would miss a doctor's phone.
+type AlarmGaps struct {
+	NoSMS, NoTemplate, NoDuty, NoAddress bool
+	NoPhone                              int // village doctors
+}
+
+// Any reports whether there is a gap.
+func (g AlarmGaps) Any() bool { return g != AlarmGaps{} }
 
 // HealthRow is one machine. Without Reported, its figures are unknown.
 type HealthRow struct {
@@ -61,7 +71,7 @@ type healthQuery struct {
 	Find string `json:"find,omitempty"`
 }
 
-func health(source Source) care.View {
+func health(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) care.View {
 	view := care.View{Name: "fleet.health", Purpose: care.ForOperations, Roles: watchers, Place: care.InCounty}
 	return care.Show(view, func(l *care.Look, in healthQuery) (HealthPage, error) {
 		page := HealthPage{AsOf: screen.Stamp(l.Now()), May: l.Actor.Role == care.Operator, Totals: make([]int, Failing+1)}
@@ -86,6 +96,9 @@ func health(source Source) care.View {
 		}
 		if page.Interfaces, err = interfaceFaults(l); err != nil {
 			return page, err
+		}
+		if page.Alarms, err = alarms(l); err != nil {
+			return page, fmt.Errorf("check the alarm settings: %w", err)
 		}
 		return page, page.alerting(l)
 	})

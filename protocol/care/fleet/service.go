@@ -17,6 +17,11 @@ func Service() care.Service {
 
 // WithSource is Service on a node, which also knows what the machines reported.
 func WithSource(source Source) care.Service {
+	return OnNode(source, func(protocol.Reader) (AlarmGaps, error) { return AlarmGaps{}, nil })
+}
+
+// OnNode is WithSource with the node's check of the alarm settings.
+func OnNode(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) care.Service {
 	return care.Service{
 		Name: "fleet", Title: "程序升级", Screens: screens, Kinds: kinds(),
 		Contributes: []care.Contribution{editForms, taskTypes, healthSummary(source)},
@@ -27,7 +32,7 @@ func WithSource(source Source) care.Service {
 			returnAnnouncement(),
 		},
 		Reactions: []care.Reaction{wentBack(), administratorAppointed(), announcementTaken()},
-		Views:     []care.View{who(), health(source), announcements()},
+		Views:     []care.View{who(), health(source, alarms), announcements()},
 		Pages: []care.Page{{Path: "/fleet", Channels: "portal", View: "fleet.who", Template: "fleet/who", Title: "程序升级",
 			Live:  []protocol.Kind{KindRelease, KindRollout, KindSoftware},
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "refresh-cw", Label: "程序升级", Order: 88}},
