@@ -88,3 +88,20 @@ func TestANoteWithoutANumberMayListOneBatchTwice(t *testing.T) {
 	const pasted = "氯沙坦钾片,C1,2032-06,5,6\n"
 	o.says(o.bring("stock", heads+pasted+pasted), "0 条可以登记", "有几行完全相同")
 }
+
+func TestABookedRowThatWasCorrectedIsNotShownAsDone(t *testing.T) {
+	for _, number := range []string{"SH-1", ""} {
+		o := openPharmacy(t)
+		note := "药品名称,批号,有效期至,数量,生产日期,供货单位,送货单号\n氯沙坦钾片,A1,2032-06,5,2024-05-01,甲公司," + number
+		o.says(o.run("stock", o.bring("stock", note)), "已登记 1 条")
+		o.says(o.bring("stock", strings.Replace(note, "2032-06", "2032/6/30", 1)), "1 条已经入库")
+		for _, c := range []struct{ was, now, cell string }{
+			{"2032-06", "2031-06", "C2 有效期至"},
+			{"2032-06", "2020-06", "C2 有效期至"},
+			{"2024-05-01", "2024-06-01", "E2 生产日期"},
+			{"甲公司", "乙公司", "F2 供货单位"},
+		} {
+			o.says(o.bring("stock", strings.Replace(note, c.was, c.now, 1)), "0 条可以登记", "1 条有问题", c.cell)
+		}
+	}
+}

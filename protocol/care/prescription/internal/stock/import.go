@@ -228,13 +228,13 @@ func (in *StockRow) place(r protocol.Reader, who care.Actor) (care.ID, error) {
 // needFirstImport lets a corrected file be imported again without doubling the rows that were right the first time.
 // A delivery note books a batch at most as often as the file lists it. The refusal of a row that is booked just as it
 // stands names no field, and the import shows that row as done.
-func (p Pharmacy) needFirstImport(r protocol.Reader, row *StockRow, in *StockDelivery, m *care.Medicine) error {
+func (p Pharmacy) needFirstImport(d *care.Deed, row *StockRow, in *StockDelivery, m *care.Medicine) error {
 	batch, document := BatchNumber(in.Batch), BatchNumber(in.Document)
-	s, err := p.Shelf(r, in.Medicine)
+	s, err := p.Shelf(d, in.Medicine)
 	if err != nil {
 		return err
 	}
-	receipts, err := p.receipts(r, "batch", string(in.Medicine), batch)
+	receipts, err := p.receipts(d, "batch", string(in.Medicine), batch)
 	if err != nil {
 		return err
 	}
@@ -243,7 +243,8 @@ func (p Pharmacy) needFirstImport(r protocol.Reader, row *StockRow, in *StockDel
 	if err := priced.setCost(m, in.Cost); err != nil {
 		return err
 	}
-	var ofNote, equal int
+	var ofNote int
+	var equal []*Receipt
 	for i := range receipts {
 		booked := &receipts[i].Value
 		if booked.Document != document {
@@ -251,10 +252,15 @@ func (p Pharmacy) needFirstImport(r protocol.Reader, row *StockRow, in *StockDel
 		}
 		ofNote++
 		if booked.Packs == in.Packs && booked.Pieces == in.Pieces && booked.sameCost(&priced) {
-			equal++
+			equal = append(equal, booked)
 		}
 	}
-	sameRow, sameBatch := equal >= max(row.EqualRows, 1), ofNote >= max(row.BatchRows, 1)
+	sameRow, sameBatch := len(equal) >= max(row.EqualRows, 1), ofNote >= max(row.BatchRows, 1)
+	if sameRow {
+		if err := p.needUnchanged(d, in, equal); err != nil {
+			return err
+		}
+	}
 	maybeImported := document == "" && known || document == unnumbered && ofNote < len(receipts)
 	const askNumber = "这个批号已经入过库。是另一次到货的，请填上它的单号"
 	switch numbered := row.Document != ""; {
@@ -268,6 +274,30 @@ func (p Pharmacy) needFirstImport(r protocol.Reader, row *StockRow, in *StockDel
 		return protocol.Refuse("batch-imported", askNumber).OnField("batch")
 	}
 	return nil
+}
+
+// needUnchanged refuses a booked row whose other cells agree with none of its possible receipts.
+func (p Pharmacy) needUnchanged(d *care.Deed, in *StockDelivery, booked []*Receipt) error {
+	now, err := in.receipt(d, p)
+	if err != nil {
+		return err
+	}
+	var field string
+	for _, was := range booked {
+		switch {
+		case was.Expires != now.Expires:
+			field = "expires"
+		case was.Made != now.Made:
+			field = "made"
+		case was.Supplier != now.Supplier:
+			field = "supplier"
+		case !slices.Equal(was.Codes, now.Codes):
+			field = "codes"
+		default:
+			return nil
+		}
+	}
+	return protocol.Refuse("batch-imported", "这一行已经入库，但这一格和当时登记的不同。入错的请先冲销；是另一次到货的，请填上它的单号").OnField(field)
 }
 
 func (r *Receipt) sameCost(other *Receipt) bool {
