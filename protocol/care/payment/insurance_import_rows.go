@@ -108,6 +108,9 @@ func (l *listReader) read(r *listRow, h *listHeader, cells *sheet.Row) (why, at 
 	if cells.Hidden {
 		return "这一行被隐藏或筛选掉了。要登记它，请先取消隐藏或筛选", ""
 	}
+	if cells.Struck {
+		return "这一行有删除线。要登记它，请先删除划去的内容，或取消删除线", ""
+	}
 	for _, other := range h.Columns[columnCode][1:] {
 		if cells.Cell(other) != cell(columnCode) {
 			return "有两列都是医保编码，内容不同。请删除不用的一列", cell(columnCode) + " / " + cells.Cell(other)

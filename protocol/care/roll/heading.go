@@ -83,6 +83,18 @@ func (t *Table) Find(rows []table.Row) (h Heading, err error) {
 	return h, err
 }
 
+// FindIn is Find that also refuses a sheet whose name contradicts the import, such as 退货.
+func (t *Table) FindIn(s table.Sheet) (Heading, error) {
+	h, err := t.Find(s.Rows)
+	if err != nil {
+		return h, err
+	}
+	if t.excludes(s.Name) {
+		return h, protocol.Refuse("title-contradicts", "工作表的名称是“%s”，不能照常导入。请删除这张工作表；确实要登记的，请改名", s.Name)
+	}
+	return h, nil
+}
+
 // findRecipient reads the place from a customer column whose rows differ, as in one note for several stations. A single
 // customer is often the payer, under a name that the county does not use, so that column stays unread.
 func (t *Table) findRecipient(h *Heading, found table.Header, heads []string, body []table.Row) {

@@ -149,11 +149,14 @@ func (r *listReader) addSheet(s *table.Sheet) {
 		codes, _ := clinical.ParseICD10(strings.Join(strings.Fields(text), ""))
 		title := unwrapped(row.Cell(name))
 		invalid := len(codes) != 1 || title == "" || len(codes[0])+len(title) > maxNameBytes
-		if invalid || row.Hidden {
+		if invalid || row.Hidden || row.Struck {
 			r.skipped = append(r.skipped, strings.TrimSpace(fmt.Sprintf("%.31s %d", s.Name, row.Line)))
 			at, why := name, protocol.Refuse("name-wrong", "缺少诊断名称，或名称太长")
 			if len(codes) != 1 {
 				at, why = code, protocol.Refuse("code-wrong", "不是一个有效的 ICD-10 编码")
+			}
+			if row.Struck {
+				why = protocol.Refuse("row-struck", "这一行有删除线。要登记它，请先删除划去的内容，或取消删除线")
 			}
 			if row.Hidden {
 				why = protocol.Refuse("row-hidden", "这一行被隐藏或筛选掉了。要登记它，请先取消隐藏或筛选")

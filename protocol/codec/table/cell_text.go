@@ -12,6 +12,7 @@ type cellText struct {
 	element          string // t for runs, v for a value
 	bytes            []byte
 	inText, phonetic bool
+	struck           bool // one of the runs is
 }
 
 func (c *cellText) take(token xml.Token) error {
@@ -19,6 +20,7 @@ func (c *cellText) take(token xml.Token) error {
 	case xml.StartElement:
 		c.phonetic = c.phonetic || t.Name.Local == "rPh"
 		c.inText = !c.phonetic && t.Name.Local == c.element
+		c.struck = c.struck || t.Name.Local == "strike" && isOn(attribute(t, "val"))
 	case xml.EndElement:
 		c.inText, c.phonetic = false, c.phonetic && t.Name.Local != "rPh"
 	case xml.CharData:
@@ -50,14 +52,18 @@ func (c *cellText) flush() string {
 
 // sharedStrings holds a workbook's distinct texts end to end.
 type sharedStrings struct {
-	all  strings.Builder
-	ends []int32
-	item cellText
+	all    strings.Builder
+	ends   []int32
+	item   cellText
+	struck map[int]bool // by index
 }
 
 func (s *sharedStrings) take(token xml.Token) error {
 	if e, ok := token.(xml.EndElement); !ok || e.Name.Local != "si" {
 		return s.item.take(token)
+	}
+	if s.item.struck {
+		s.struck[len(s.ends)], s.item.struck = true, false
 	}
 	s.all.WriteString(s.item.flush())
 	s.ends = append(s.ends, int32(s.all.Len()))
@@ -68,13 +74,13 @@ func (s *sharedStrings) take(token xml.Token) error {
 }
 
 // text is "" for an index that the workbook lacks.
-func (s *sharedStrings) text(index string) string {
+func (s *sharedStrings) text(index string) (text string, struck bool) {
 	n, err := strconv.Atoi(strings.TrimSpace(index))
 	switch {
 	case err != nil, n < 0, n >= len(s.ends):
-		return ""
+		return "", false
 	case n == 0:
-		return s.all.String()[:s.ends[0]]
+		return s.all.String()[:s.ends[0]], s.struck[n]
 	}
-	return s.all.String()[s.ends[n-1]:s.ends[n]]
+	return s.all.String()[s.ends[n-1]:s.ends[n]], s.struck[n]
 }

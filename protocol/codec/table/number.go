@@ -30,7 +30,11 @@ type stylesXML struct {
 	} `xml:"numFmts>numFmt"`
 	Cells []struct {
 		Format int `xml:"numFmtId,attr"`
+		Font   int `xml:"fontId,attr"`
+		Fill   int `xml:"fillId,attr"`
 	} `xml:"cellXfs>xf"`
+	Fonts []fontXML `xml:"fonts>font"`
+	Fills []fillXML `xml:"fills>fill"`
 }
 
 // numberKinds classifies each cell style.

@@ -91,6 +91,11 @@ type Row struct {
 	Line   int // from 1, as the spreadsheet counts
 	Cells  []string
 	Hidden bool // by a filter, by hand, or by a height of zero
+
+	// Marks of a workbook, which people use to say that a row does not count.
+	Struck    bool     // some of its text is struck through
+	Commented bool     // a cell has a comment
+	Colours   []string // opaque names of its fills and font colours, other than white and black
 }
 
 // Cell is the text of a column, "" beyond the last.
@@ -158,7 +163,7 @@ type rowSink struct {
 	limits Limits
 	visit  func(string, Row)
 	rows   int
-	hidden bool // the current row
+	marks  Row // of the current row
 }
 
 func (s *rowSink) add(line int, cells []string) error {
@@ -174,6 +179,8 @@ func (s *rowSink) add(line int, cells []string) error {
 		return ErrSize
 	}
 	s.rows++
-	s.visit(s.sheet, Row{Line: line, Cells: slices.Clone(cells), Hidden: s.hidden})
+	row := s.marks
+	row.Line, row.Cells = line, slices.Clone(cells)
+	s.visit(s.sheet, row)
 	return nil
 }

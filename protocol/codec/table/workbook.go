@@ -15,6 +15,7 @@ type workbook struct {
 	shared   sharedStrings
 	kinds    []numberKind            // by style
 	formats  map[string]numberFormat // by style
+	marks    map[string]cellMarks    // by style
 	from1904 bool
 	budget   int // bytes of cells that may still be read; shared strings multiply a small file
 }
@@ -31,10 +32,21 @@ type workbookXML struct {
 }
 
 type relationshipsXML struct {
-	All []struct {
-		ID     string `xml:"Id,attr"`
-		Target string `xml:"Target,attr"`
-	} `xml:"Relationship"`
+	All []relationshipXML `xml:"Relationship"`
+}
+
+type relationshipXML struct {
+	ID     string `xml:"Id,attr"`
+	Type   string `xml:"Type,attr"`
+	Target string `xml:"Target,attr"`
+}
+
+// part resolves the target against the directory of the part that has the relationship.
+func (r relationshipXML) part(dir string) string {
+	if strings.HasPrefix(r.Target, "/") {
+		return partName(r.Target)
+	}
+	return partName(dir + r.Target)
 }
 
 func scanWorkbook(raw []byte, limits Limits, visit func(string, Row)) error {
@@ -67,9 +79,10 @@ func scanVisibleSheets(raw []byte, limits Limits, visit func(string, Row)) error
 		limits:   limits,
 		kinds:    styles.numberKinds(),
 		formats:  styles.numberFormats(),
+		marks:    styles.marks(),
 		from1904: book.Properties.From1904,
 		budget:   limits.Unpacked,
-		shared:   sharedStrings{item: cellText{element: "t"}},
+		shared:   sharedStrings{item: cellText{element: "t"}, struck: map[int]bool{}},
 	}
 	if err := parts.stream("xl/sharedstrings.xml", b.shared.take); err != nil {
 		return err
@@ -95,10 +108,7 @@ func (a archive) targets() (map[string]string, error) {
 	}
 	out := map[string]string{}
 	for _, r := range rels.All {
-		if !strings.HasPrefix(r.Target, "/") {
-			r.Target = "xl/" + r.Target
-		}
-		out[r.ID] = partName(r.Target)
+		out[r.ID] = r.part("xl/")
 	}
 	return out, nil
 }

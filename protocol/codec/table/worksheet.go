@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/xml"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -20,11 +21,15 @@ var (
 // minRowHeight, in points, is the least at which a row can be seen.
 const minRowHeight = 1
 
+// maxColours bounds the memory of a row.
+const maxColours = 16
+
 // worksheet turns a sheet's XML tokens into rows.
 type worksheet struct {
 	*workbook
-	sink   *rowSink
-	merged mergedCells
+	sink      *rowSink
+	merged    mergedCells
+	commented map[int]bool // by line
 
 	counts, batches map[int]bool // by column, from 0
 
@@ -32,6 +37,7 @@ type worksheet struct {
 	cells         []string
 	kind          numberKind
 	format        numberFormat
+	style         cellMarks
 	cellType      string
 	isFormula     bool
 	value, inline cellText // some programs write both
@@ -43,6 +49,10 @@ func (b *workbook) scanSheet(part string, sink *rowSink) error {
 		return err
 	}
 	s := &worksheet{workbook: b, sink: sink, merged: merged, counts: map[int]bool{}, batches: map[int]bool{}}
+	s.commented, err = b.parts.commentedLines(part)
+	if err != nil {
+		return err
+	}
 	return b.parts.stream(part, s.take)
 }
 
@@ -77,10 +87,11 @@ func (s *worksheet) startRow(e xml.StartElement) error {
 		return errors.New("rows out of order")
 	}
 	s.line, s.column, s.cells = cmp.Or(n, s.line+1), 0, s.cells[:0]
-	s.sink.hidden, _ = strconv.ParseBool(attribute(e, "hidden")) // optional
+	hidden, _ := strconv.ParseBool(attribute(e, "hidden")) // optional
 	if height, err := strconv.ParseFloat(cmp.Or(attribute(e, "ht"), "15"), 64); err == nil {
-		s.sink.hidden = s.sink.hidden || height < minRowHeight
+		hidden = hidden || height < minRowHeight
 	}
+	s.sink.marks = Row{Hidden: hidden, Commented: s.commented[s.line]}
 	return nil
 }
 
@@ -94,36 +105,46 @@ func (s *worksheet) startCell(e xml.StartElement) error {
 	}
 	s.value, s.inline = cellText{element: "v", bytes: s.value.bytes[:0]}, cellText{element: "t", bytes: s.inline.bytes[:0]}
 	s.kind, s.cellType, s.isFormula = kindOfCell(e, s.kinds), attribute(e, "t"), false
-	s.format = s.formats[attribute(e, "s")]
+	s.format, s.style = s.formats[attribute(e, "s")], s.marks[attribute(e, "s")]
 	return nil
 }
 
 // notCalculated stands for a formula that was saved without its result, which must not pass for an empty cell.
 const notCalculated = "#N/A"
 
-// storedText is the content that the cell's type selects.
-func (s *worksheet) storedText() string {
+// storedText is the content that the cell's type selects, and whether a run of it is struck through.
+func (s *worksheet) storedText() (text string, struck bool) {
 	switch value, inline := s.value.flush(), s.inline.flush(); {
 	case s.cellType == "s":
 		return s.shared.text(value)
 	case s.cellType == "inlineStr":
-		return cmp.Or(inline, value)
+		return cmp.Or(inline, value), s.inline.struck
 	case s.isFormula && s.kind != notNumber:
-		return cmp.Or(value, notCalculated)
+		return cmp.Or(value, notCalculated), false
 	default:
-		return cmp.Or(value, inline)
+		return cmp.Or(value, inline), s.inline.struck
 	}
 }
 
 func (s *worksheet) endCell() error {
-	text := s.storedText()
+	text, struck := s.storedText()
 	if s.budget -= len(text) + 1; s.budget < 0 {
 		return ErrUnpacked
 	}
 	inRange := s.column > len(s.cells) && s.column <= s.limits.Columns
-	if !inRange || strings.TrimSpace(text) == "" {
+	if !inRange {
 		return nil
 	}
+	row := &s.sink.marks
+	for _, colour := range s.style.colours {
+		if len(row.Colours) < maxColours && !slices.Contains(row.Colours, colour) {
+			row.Colours = append(row.Colours, colour)
+		}
+	}
+	if strings.TrimSpace(text) == "" {
+		return nil
+	}
+	row.Struck = row.Struck || struck || s.style.struck
 	if s.budget -= s.column - 1 - len(s.cells); s.budget < 0 {
 		return ErrUnpacked
 	}

@@ -19,7 +19,8 @@ func TestDeliveryNoteKeepsItsTotalAndBatchNumbers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := fmt.Sprint(sheets[0].Rows[1:]), "[{2 [7 052549 30] false} {3 [7 52550] false}]"; got != want {
+		rows := sheets[0].Rows
+		if got, want := fmt.Sprint(rows[1].Cells, rows[2].Cells), "[7 052549 30] [7 52550]"; got != want {
 			t.Errorf("%s: got %s, want %s", count, got, want)
 		}
 	}

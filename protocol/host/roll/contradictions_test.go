@@ -1,6 +1,7 @@
 package roll_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -94,8 +95,21 @@ func TestUnreadContentKeepsADefaultOutOfOtherLists(t *testing.T) {
 	}
 }
 
-// lastRowHidden makes a workbook of comma-separated rows.
-func lastRowHidden(t *testing.T, rows ...string) []byte {
+// marking changes row n of the sheet Sheet1.
+type marking func(book *excelize.File, n int) error
+
+func styled(style excelize.Style) marking {
+	return func(book *excelize.File, n int) error {
+		id, err := book.NewStyle(&style)
+		if err != nil {
+			return err
+		}
+		return book.SetCellStyle("Sheet1", fmt.Sprint("A", n), fmt.Sprint("A", n), id)
+	}
+}
+
+// lastRowMarked makes a workbook of comma-separated rows.
+func lastRowMarked(t *testing.T, mark marking, rows ...string) []byte {
 	book := excelize.NewFile()
 	for i, row := range rows {
 		cells := strings.Split(row, ",")
@@ -103,7 +117,7 @@ func lastRowHidden(t *testing.T, rows ...string) []byte {
 			t.Fatal(err)
 		}
 	}
-	if err := book.SetRowVisible("Sheet1", len(rows), false); err != nil {
+	if err := mark(book, len(rows)); err != nil {
 		t.Fatal(err)
 	}
 	file, err := book.WriteToBuffer()
@@ -113,12 +127,51 @@ func lastRowHidden(t *testing.T, rows ...string) []byte {
 	return file.Bytes()
 }
 
-func TestNoImportReadsAHiddenRow(t *testing.T) {
-	const why = "被隐藏或筛选掉了"
-	o := open(t, caretest.Staff("s1", care.Doctor))
-	o.says(o.bring("residents", string(lastRowHidden(t, "姓名", "张试用"))), "0 条可以登记", why)
+func TestMarksOnARowAreNotIgnored(t *testing.T) {
+	const warning = "有颜色标记或批注"
+	o := openPharmacy(t)
+	fill := func(colour string) marking {
+		return styled(excelize.Style{Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{colour}}})
+	}
+	for name, c := range map[string]struct {
+		mark     marking
+		want     string
+		warnings int
+	}{
+		"yellow":     {fill("FFFF00"), "2 条可以登记", 1},
+		"white":      {fill("FFFFFF"), "2 条可以登记", 0},
+		"red text":   {styled(excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), "2 条可以登记", 1},
+		"black text": {styled(excelize.Style{Font: &excelize.Font{Color: "000000", Bold: true}}), "2 条可以登记", 0},
+		"yellow column": {func(b *excelize.File, n int) error {
+			return errors.Join(fill("FFFF00")(b, n-1), fill("FFFF00")(b, n))
+		}, "2 条可以登记", 0},
+		"comment": {func(b *excelize.File, _ int) error {
+			return b.AddComment("Sheet1", excelize.Comment{Cell: "D3", Text: "没有到货"})
+		}, "2 条可以登记", 1},
+		"a struck run": {func(b *excelize.File, _ int) error {
+			return b.SetCellRichText("Sheet1", "D3", []excelize.RichTextRun{{Text: "7", Font: &excelize.Font{Strike: true}}, {Text: "6"}})
+		}, "1 条可以登记", 0},
+		"sheet name": {func(b *excelize.File, _ int) error { return b.SetSheetName("Sheet1", "三月退货") }, "工作表的名称是“三月退货”", 0},
+	} {
+		book := lastRowMarked(t, c.mark, "药品名称,批号,有效期至,数量", "氯沙坦钾片,A1,2032-06,5", "氯沙坦钾片,A2,2032-06,7")
+		page := o.bring("stock", string(book))
+		o.says(page, c.want)
+		if got := strings.Count(page, warning); got != c.warnings {
+			t.Errorf("%s: %d warnings, want %d", name, got, c.warnings)
+		}
+	}
+}
 
-	diagnoses, err := visit.ReadListFile(protocol.Actor{}, lastRowHidden(t, "诊断编码,诊断名称", "I10,高血压", "J06.9,感冒"))
+func TestNoImportReadsAHiddenOrStruckRow(t *testing.T) {
+	expectNoImport(t, "被隐藏或筛选掉了", func(b *excelize.File, n int) error { return b.SetRowVisible("Sheet1", n, false) })
+	expectNoImport(t, "有删除线", styled(excelize.Style{Font: &excelize.Font{Strike: true}}))
+}
+
+func expectNoImport(t *testing.T, why string, mark marking) {
+	o := open(t, caretest.Staff("s1", care.Doctor))
+	o.says(o.bring("residents", string(lastRowMarked(t, mark, "姓名", "张试用"))), "0 条可以登记", why)
+
+	diagnoses, err := visit.ReadListFile(protocol.Actor{}, lastRowMarked(t, mark, "诊断编码,诊断名称", "I10,高血压", "J06.9,感冒"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +179,7 @@ func TestNoImportReadsAHiddenRow(t *testing.T) {
 		t.Errorf("%d diagnoses, and the faults %+v", diagnoses.Rows, diagnoses.Faults)
 	}
 
-	codes, err := payment.PreviewCodes(payment.CodesPage{}, lastRowHidden(t, "医保药品编码,名称", "XC08CAA066A001010100001,甲"))
+	codes, err := payment.PreviewCodes(payment.CodesPage{}, lastRowMarked(t, mark, "医保药品编码,名称", "XC08CAA066A001010100001,甲"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,7 +191,7 @@ func TestNoImportReadsAHiddenRow(t *testing.T) {
 	for _, c := range new(knowledge.Article).Columns() {
 		headings = append(headings, c.Label)
 	}
-	_, err = knowledge.ReadSheet(lastRowHidden(t, strings.Join(headings, ","), "a1"))
+	_, err = knowledge.ReadSheet(lastRowMarked(t, mark, strings.Join(headings, ","), "a1"))
 	if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(no.Words, why) {
 		t.Errorf("articles: %v", err)
 	}

@@ -234,7 +234,7 @@ func (d *desk) requests(t *roll.Table, who protocol.Actor, sheets []table.Sheet,
 // first lacks.
 func (l *list) choose(sheets []table.Sheet) (rows []table.Row, head roll.Heading, err error) {
 	for _, s := range sheets {
-		h, problem := l.table.Find(s.Rows)
+		h, problem := l.table.FindIn(s)
 		switch refusal, refused := protocol.AsRefusal(problem); {
 		case refused && refusal.Code == "columns-missing":
 			if err == nil && rows == nil {

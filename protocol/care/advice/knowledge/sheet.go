@@ -44,6 +44,9 @@ func ReadSheet(raw []byte) (out []Article, err error) {
 			if row.Hidden {
 				return nil, badFile("表格 %s 的第 %d 行被隐藏或筛选掉了。请取消隐藏或筛选，或删除这一行", s.Name, row.Line)
 			}
+			if row.Struck {
+				return nil, badFile("表格 %s 的第 %d 行有删除线。请删除划去的内容，或取消删除线", s.Name, row.Line)
+			}
 			var a Article
 			for _, c := range a.Columns() {
 				if i, ok := at[c.Name]; ok {
