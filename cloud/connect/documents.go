@@ -147,7 +147,7 @@ func (l *Loop) outdated(r protocol.Reader, class *care.DocumentClass, cause *pro
 	named, others := class.Affected(cause)
 	found := []care.Found[struct{}]{{Record: protocol.Record{Ref: protocol.Ref{ID: named}}}}
 	if others {
-		found, err = care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(cause.Subject)}})
+		found, err = recordsOfSubject(r, class, cause)
 	} else if cause.Ref.Kind == delivery.KindCorrection {
 		found, err = l.requested(r, class, cause)
 	}
@@ -176,6 +176,23 @@ func (l *Loop) outdated(r protocol.Reader, class *care.DocumentClass, cause *pro
 		}
 	}
 	return due, nil
+}
+
+// recordsOfSubject lists the records of a write's patient, and after an unlinking also those of the record that left.
+func recordsOfSubject(r protocol.Reader, class *care.DocumentClass, cause *protocol.Write) ([]care.Found[struct{}], error) {
+	of := func(person care.ID) ([]care.Found[struct{}], error) {
+		return care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
+	}
+	found, err := of(cause.Subject)
+	if err != nil || cause.Ref.Kind != care.KindSame {
+		return found, err
+	}
+	linked, err := care.SamePerson(r, cause.Subject, cause.Ref.ID)
+	if linked || err != nil {
+		return found, err
+	}
+	others, err := of(cause.Ref.ID)
+	return append(found, others...), err
 }
 
 // requested lists the records of the period that an operator wants corrected, if the request is for this connector.

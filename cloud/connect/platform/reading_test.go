@@ -295,3 +295,43 @@ func TestReceiversOwnReasonIsShown(t *testing.T) {
 		})
 	}
 }
+
+func TestPrescriptionFollowsTheSkinTestOfALinkedRecord(t *testing.T) {
+	for _, two := range []care.Same{{Person: "p1", Other: "p2"}, {Person: "p2", Other: "p1"}} {
+		inBubble(t, string(two.Person)+" is the main record", func(f fixture) {
+			link := func(on bool) {
+				two.On, two.At = on, visitTime
+				f.Seed(care.SameRef(two.Other), two.Person, &two)
+				time.Sleep(time.Minute)
+			}
+			var p region.Platform
+			f.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
+			f.join("a", &p, visitDocuments)
+			f.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "t1"}, "p2", &care.SkinTest{
+				Person: "p2", Prescription: "rx0", Medicine: "pen", Result: care.SkinPositive, At: visitTime,
+			})
+			f.order(penicillin, paracetamol)
+			f.holds(&p, "<name>注射用青霉素钠")
+			link(true)
+			f.holds(&p, "!<name>注射用青霉素钠", "<name>对乙酰氨基酚片")
+			link(false)
+			f.holds(&p, "<name>注射用青霉素钠")
+		})
+	}
+}
+
+func TestALinkResendsNoUnchangedPrescription(t *testing.T) {
+	for _, two := range []care.Same{{Person: "p1", Other: "p2", On: true}, {Person: "p2", Other: "p1", On: true}} {
+		inBubble(t, string(two.Person)+" is the main record", func(f fixture) {
+			var p region.Platform
+			f.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
+			f.join("a", &p, visitDocuments)
+			f.order(paracetamol)
+			f.Seed(care.SameRef(two.Other), two.Person, &two)
+			time.Sleep(time.Minute)
+			if n := len(p.Filed()); n != 1 {
+				f.t.Errorf("%d documents were filed", n)
+			}
+		})
+	}
+}

@@ -24,6 +24,8 @@ var Documents = care.DocumentClass{
 		switch w.Ref.Kind {
 		case care.KindVisitNote: // a correction or a doctor's mark can protect it, or release it
 			return "", len(w.Parents) > 0
+		case care.KindSame: // a positive skin test counts for all linked records
+			return "", true
 		case Kind, KindReview: // until it is reviewed nobody holds it
 			return "", false
 		}
