@@ -119,7 +119,8 @@ func chartDue(r protocol.Reader, person care.ID) (out []care.ChartItem, err erro
 	return out, err
 }
 
-// cares ties a hospital's doctors to the people whose orders are open there, or changed in the last week.
+// cares ties the doctors who handle an order to its patient while it is open, and for a week after it changed. The
+// hospital's other doctors need a task or a stated reason.
 func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
 	if who.Role != care.CountyDoctor {
 		return false, nil
@@ -128,7 +129,10 @@ func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
 	all, err := ordersOf(r, person)
 	return slices.ContainsFunc(all, func(f care.Found[ServiceRequest]) bool {
 		s := &f.Value
-		return s.Org == me.Organisation && (s.Unsigned || s.is(Unpaid, Active, Cancelling) || r.Now().Sub(s.Changed) < 7*day)
+		current := s.Unsigned || s.is(Unpaid, Active, Cancelling) || r.Now().Sub(s.Changed) < 7*day
+		named := slices.Contains([]care.ID{s.Doctor, s.Requester, s.Signer}, who.ID)
+		inDepartment := s.Department == "" || s.Department == me.Department // a test without one is the whole hospital's
+		return current && s.Org == me.Organisation && (named || inDepartment)
 	}), cmp.Or(readErr, err)
 }
 
