@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
+	"testing"
 	"time"
 
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/record"
@@ -152,4 +155,40 @@ func (f *fixture) testConsent() {
 func (f *fixture) testErasure() {
 	f.At(f.Now().AddDate(3, 2, 0))
 	f.withdraws(f.approve(f.register("years-later", "", "recordings"), care.ByDuty), "Media", f.Chores)
+}
+
+func TestProtectingAConsultationLeavesOtherRecordingsAlone(t *testing.T) {
+	f := setUp(t)
+	person := f.resident("recorded")
+	blob := care.Blob{Ref: strings.Repeat("cd", 32), Type: "video/webm", Size: 1}
+	seed := func(kind protocol.Kind, id care.ID, v any) {
+		f.county.Seed(protocol.Ref{Kind: kind, ID: id}, person, v)
+	}
+	recorded := func(id care.ID) {
+		seed(consult.KindCase, id, &consult.Case{Person: person, At: f.Now()})
+		seed(consult.KindCallConsent, "consent-"+id, &consult.CallConsent{Case: id, By: countyDoctor.ID, At: f.Now()})
+		segment := consult.CallSegment{Call: "call-" + id, Consent: "consent-" + id, Start: f.Now(), Blob: blob}
+		seed(consult.KindCallSegment, segment.ID(), &segment)
+	}
+	byNote := f.note(person, "皮炎", "L30.9")
+	for _, id := range []care.ID{"kept", byNote, "by-message"} {
+		recorded(id)
+	}
+	lockedMessage := func() {
+		order := protocol.Order{Actor: care.Machine("test"), Action: "test.plant", Purpose: care.ForOperations}
+		_, err := f.county.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
+			draft := protocol.Draft{Ref: protocol.Ref{Kind: consult.KindEntry, ID: "e1"}, Subject: person, Class: protocol.ClassSensitive}
+			_, err := care.Write(tx, draft, &consult.Entry{Case: "by-message", At: f.Now()})
+			return err
+		})
+		f.must(err)
+	}
+	for _, protect := range []func(){func() { f.protect(byNote) }, lockedMessage} {
+		_, since := f.export(f.demo, "$export?_type=Media")
+		protect()
+		changes, _ := f.export(f.demo, "$export?_type=Media&_since="+since)
+		if strings.Count(changes, "\n") != 1 || !strings.Contains(changes, `"DELETE","url":"Media/`) {
+			t.Errorf("want one deletion, got %s", changes)
+		}
+	}
 }

@@ -148,6 +148,13 @@ func (w *writer) apply(item *protocol.Item) {
 		if typ, of := resource.Affected(write); typ != "" {
 			w.refresh(typ, of, write.Subject)
 		}
+		if note, locked := resource.LockedCase(write); locked {
+			w.republishChildren(note, "Media")
+		}
+		if write.Ref.Kind == consult.KindCallConsent {
+			id, _ := write.Value.Text("case") // an erased record has none
+			w.put(cases, []byte(write.Ref.ID), []byte(id))
+		}
 		if affects, withholds := resource.Restricts(write); affects {
 			w.restrict(write, withholds)
 		}
@@ -203,7 +210,7 @@ func (w *writer) revise(u use, h *protocol.Head) {
 		}
 	}
 	w.put(revisions, []byte(h.Rev.String()), appendNames(nil, h.Rev.String(), string(h.Ref.Kind), string(h.Ref.ID)))
-	for _, parent := range resource.Parents(&h.Write) {
+	for _, parent := range w.parents(&h.Write) {
 		w.put(children, append([]byte(parent.String()+" "), recordKey(u.source, t.Record)...), nil)
 	}
 	relabelled := u.slot == 0 && t.Locked != care.Protected(h)
@@ -214,22 +221,31 @@ func (w *writer) revise(u use, h *protocol.Head) {
 	if !relabelled {
 		return
 	}
-	consultation := h.Ref.Kind == care.KindVisitNote && w.load(uses[consult.KindCase][0].source, t.Record).Parts > 0
-	if consultation { // a recording does not name its case
-		w.republish(t.Subject, "Media")
-	}
 	if h.Ref.Kind == consult.KindEntry && t.Parts > 0 { // locked text withholds the media of its whole case
-		w.republish(t.Subject, "Communication", "Media")
+		note, _ := resource.LockedCase(&h.Write)
+		w.republishChildren(note, "Communication", "Media")
 	}
 	w.republishChildren(h.Ref)
 }
 
+// parents is resource.Parents, and for a recording the note of its case.
+func (w *writer) parents(write *protocol.Write) []protocol.Ref {
+	if write.Ref.Kind != consult.KindCallSegment {
+		return resource.Parents(write)
+	}
+	consent, _ := write.Value.Text("consent")
+	return []protocol.Ref{care.VisitRef(care.ID(w.tx.Bucket(cases).Get([]byte(consent))))}
+}
+
 // republishChildren reaches what is withheld with a locked record. Sending the patient's other resources again would
-// tell a protection from an ordinary correction.
-func (w *writer) republishChildren(parent protocol.Ref) {
+// tell a protection from an ordinary correction. It covers all types if none is given.
+func (w *writer) republishChildren(parent protocol.Ref, types ...string) {
 	prefix, c := []byte(parent.String()+" "), w.tx.Bucket(children).Cursor()
 	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
 		source, id := int(k[len(prefix)]), care.ID(k[len(prefix)+1:])
+		if types != nil && !slices.Contains(types, resource.Sources[source].Type) {
+			continue
+		}
 		w.publish(source, w.load(source, id))
 		w.republishChildren(protocol.Ref{Kind: resource.Sources[source].Kind, ID: id})
 	}

@@ -23,7 +23,7 @@ import (
 	"xiangyi/protocol"
 )
 
-const format = 6
+const format = 7
 
 // The buckets. A position is a cursor and a resource id.
 var (
@@ -35,6 +35,7 @@ var (
 	flagged   = []byte("flagged")   // person -> the duplicates that were linked to them, each after a space
 	links     = []byte("links")     // person, space, a record that is or was linked to them
 	children  = []byte("children")  // resource.Parent, space, key in records
+	cases     = []byte("cases")     // consent to a call -> its case, which a recording does not name
 	times     = []byte("times")     // cursor -> commit time of the versions since the previous key
 	meta      = []byte("meta")
 
@@ -119,7 +120,7 @@ func (x *Index) layout() string {
 
 func (x *Index) reset() error {
 	err := x.db.Update(func(tx *bolt.Tx) error {
-		for _, name := range [][]byte{versions, byID, byPatient, records, revisions, flagged, links, children, times, meta} {
+		for _, name := range [][]byte{versions, byID, byPatient, records, revisions, flagged, links, children, cases, times, meta} {
 			if err := tx.DeleteBucket(name); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
 				return err
 			}

@@ -10,10 +10,10 @@ import (
 	"xiangyi/protocol/care/report"
 )
 
-// InputKinds are the kinds that Affected and SummaryChanges read, beside those of Sources.
+// InputKinds are the kinds that Affected, SummaryChanges and the index read, beside those of Sources.
 var InputKinds = append([]protocol.Kind{
 	record.KindProblemStatus, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation,
-	record.KindAllergies, care.KindStatement,
+	record.KindAllergies, care.KindStatement, consult.KindCallConsent,
 }, prescription.ReadingKinds...)
 
 // Affected names the resources that a write changes without being their record or a companion: those of one type and
@@ -34,12 +34,19 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 		} else if id != "" {
 			return "MedicationRequest", prescription.Ref(id)
 		}
-	case consult.KindEntry, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation:
-		if w.Class == protocol.ClassSensitive {
-			return "Media", of
-		}
 	}
 	return "", of
+}
+
+// LockedCase names the note of the consultation in which a write puts protected text, which withholds its recordings.
+func LockedCase(w *protocol.Write) (note protocol.Ref, locked bool) {
+	switch w.Ref.Kind {
+	case consult.KindEntry:
+		return namedBy(w, "case", care.KindVisitNote), w.Class == protocol.ClassSensitive
+	case consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation:
+		return care.VisitRef(w.Ref.ID), w.Class == protocol.ClassSensitive
+	}
+	return note, false
 }
 
 // Parents are the records whose protection changes a write's resources. Most kinds have none.
