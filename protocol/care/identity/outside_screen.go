@@ -24,12 +24,14 @@ func withOutsideChanges(s care.Service) care.Service {
 			KindSpec: plain(care.KindIdentityChange, protocol.ClassPersonal, protocol.RetainClinical,
 				byField("person", "person", "at"), byField("state", "state", "at")),
 		})
-	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier(), shareUrgent())
+	s.Actions = append(s.Actions, screenChange(), reviewChange(), completeReview(), askCounty(), listEarlier(), shareUrgent(),
+		checkGuardian())
 	s.Views = append(s.Views, changePage(), changeList())
 	// First, since the other reactions read its verdict.
 	s.Reactions = slices.Concat([]care.Reaction{screenChanges()}, s.Reactions, []care.Reaction{followReviews(), shareUrgentTasks()})
 	s.Pages = append(s.Pages, changePages()...)
-	s.Contributes = append(s.Contributes, outsideChangeTask, misnamedGuardianTask, earlierTakeovers, outdatedForms, narrowedAccounts)
+	s.Contributes = append(s.Contributes, outsideChangeTask, misnamedGuardianTask, earlierTakeovers, outdatedForms, narrowedAccounts,
+		earlierGuardians)
 	sources := []func(protocol.Reader) ([]care.Request, error){s.Chores, unansweredChanges, endedVisitConsents}
 	s.Chores = func(r protocol.Reader) (out []care.Request, _ error) {
 		for _, due := range sources {

@@ -133,17 +133,12 @@ func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station pr
 	if !misnamed {
 		return nil
 	}
-	found, err := care.All[care.Relation](d, protocol.Query{Kind: care.KindRelation, Index: "guardian", Match: []string{string(v.Subject)}})
+	found, err := relationsRestingOn(d, v)
 	if err != nil {
 		return err
 	}
 	for i := range found {
-		rel, head := &found[i].Value, found[i].Head()
-		restsOnIt := head.Rev.Site == v.Site && !head.HLC.Time().Before(v.HLC.Time())
-		byDoctor := rel.Guards() || rel.Verified != ""
-		if !restsOnIt || !byDoctor || !rel.OnRecord(d.Now()) {
-			continue
-		}
+		rel := &found[i].Value
 		rel.Ended = d.Now()
 		if _, err := care.Write(d, protocol.Draft{Ref: found[i].Ref}, rel); err != nil {
 			return err
@@ -152,16 +147,34 @@ func endMisnamedGuardianships(d *care.Deed, v *care.IdentityRevision, station pr
 		if !rel.Guards() {
 			words = "代办人的身份证号登记的是另一个姓名，代办已结束。请核对证件，重新登记代办人"
 		}
-		err := misnamedGuardianTask.Open(d, "guardian-"+eventID(v.Position, v.HLC, string(rel.Ward)), care.Task{
-			Site:   station,
-			About:  care.ResidentRef(rel.Ward),
-			Person: rel.Ward,
-			Words:  words,
-			Path:   "/identity/person/" + string(rel.Ward),
-		})
-		if err != nil {
+		if err := askAboutGuardian(d, v, rel.Ward, station, words); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// relationsRestingOn lists the standing relations that a doctor entered where a registration was made, and since.
+func relationsRestingOn(r protocol.Reader, v *care.IdentityRevision) ([]care.Found[care.Relation], error) {
+	found, err := care.All[care.Relation](r, protocol.Query{Kind: care.KindRelation, Index: "guardian", Match: []string{string(v.Subject)}})
+	return slices.DeleteFunc(found, func(f care.Found[care.Relation]) bool {
+		rel, head := &f.Value, f.Head()
+		restsOnIt := head.Rev.Site == v.Site && !head.HLC.Time().Before(v.HLC.Time())
+		byDoctor := rel.Guards() || rel.Verified != ""
+		return !restsOnIt || !byDoctor || !rel.OnRecord(r.Now())
+	}), err
+}
+
+func guardianTaskID(v *care.IdentityRevision, ward care.ID) care.ID {
+	return "guardian-" + eventID(v.Position, v.HLC, string(ward))
+}
+
+func askAboutGuardian(d *care.Deed, v *care.IdentityRevision, ward care.ID, station protocol.Site, words string) error {
+	return misnamedGuardianTask.Open(d, guardianTaskID(v, ward), care.Task{
+		Site:   station,
+		About:  care.ResidentRef(ward),
+		Person: ward,
+		Words:  words,
+		Path:   "/identity/person/" + string(ward),
+	})
 }

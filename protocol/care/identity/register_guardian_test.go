@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -107,6 +108,31 @@ func TestTheCountyEndsAGuardianshipUnderAWrongName(t *testing.T) {
 			t.Errorf("typed as %s: the tasks are %v", typed, tasks)
 		}
 		v02.Refused("number-contradicts", doctor, "identity.register", child("周二测", "林测二"))
+	}
+}
+
+func TestAnUpgradeAsksAboutAnEarlierGuardianUnderAWrongName(t *testing.T) {
+	for typed, want := range map[string]int{movingCard.Name: 0, "林测二": 1} {
+		w, _, v02, holder := atHome(t)
+		w.BeforeUpgrade(func() {
+			v02.Do(doctor, "identity.register", admission{
+				Registration: Registration{Name: "陈小测", Sex: "1", Birth: "4岁"},
+				Guardian:     guardianEntry{Name: typed, Number: movingCard.Number, Relation: "97", Basis: "household"},
+			})
+			v02.Upload()
+			w.Advance(time.Minute)
+			editAsReleased(t, w.County(), setup, holder, func(*care.Person) {}) // resolves the conflict
+		})
+		if items := w.UpgradePreview(earlierGuardians.Name); len(items) != want {
+			t.Errorf("typed as %s: the check lists %+v", typed, items)
+		}
+		w.FinishUpgrade()
+		if tasks := tasksOf(t, v02); slices.Contains(tasks, misnamedGuardianTask.Reason) != (want > 0) {
+			t.Errorf("typed as %s: the tasks are %v", typed, tasks)
+		}
+		if items := w.UpgradePreview(earlierGuardians.Name); len(items) > 0 {
+			t.Errorf("typed as %s: it would ask again about %+v", typed, items)
+		}
 	}
 }
 
