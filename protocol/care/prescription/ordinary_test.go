@@ -254,7 +254,7 @@ func TestOrdinaryPrescriptionsSeldomInterrupt(t *testing.T) {
 		ceiling int
 	}{
 		{"ordinary_development.jsonl", 2},
-		{"ordinary_blind.jsonl", 7},
+		{"ordinary_blind.jsonl", 5},
 	} {
 		text, err := os.ReadFile("testdata/" + set.file)
 		if err != nil {

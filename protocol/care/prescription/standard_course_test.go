@@ -86,6 +86,20 @@ func TestAStandardCourseNeedsNoTypedReason(t *testing.T) {
 	}
 }
 
+func TestInsulinForDiabetesIsAStandardCourseAlsoWhenRenewed(t *testing.T) {
+	for _, tt := range []struct {
+		code string
+		from care.ID
+		days int
+		want bool
+	}{{"E11.9", "", 28, true}, {"E10.9", "earlier", 30, true}, {"E11.9", "earlier", 56, false}, {"I10", "earlier", 28, false}} {
+		l := Line{Name: "甘精胰岛素注射液", From: tt.from, Dosage: care.Dosage{Route: "401", Days: tt.days}}
+		if safety.IsStandardCourse(&Prescription{Code: tt.code}, l) != tt.want {
+			t.Errorf("%+v", tt)
+		}
+	}
+}
+
 func TestAnUnlistedHerbIsFlaggedAndANoteIsFolded(t *testing.T) {
 	v := NewWard(t)
 	in := PreviewInput{Person: Granny, Order: Order{Herbal: OrderedFormula{Herbs: "关木通6g，某某草9g"}}}

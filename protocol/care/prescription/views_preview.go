@@ -46,10 +46,14 @@ func (in previewInput) Subject() care.ID { return in.Person }
 type orderPreview struct {
 	Recheck
 	NeedsReason bool
+	Reasons     []string // to pick from, if only the length needs one
 	Allergic    []string // generic names, for quoteInput.Allergic
 
 	Named, Allergenic []string // handles of the medicines in use that the plan names, and that match an allergy
 }
+
+// longCourseReasons follow the cases of 处方管理办法, article 19, as recalled: chronic disease, old age, special circumstances.
+var longCourseReasons = []string{"慢性病，需长期用药", "老年病，需连续用药", "病情需要较长疗程", "行动不便或外出，不便复诊"}
 
 func previewView(k *safety.Checker) care.View {
 	v := care.View{
@@ -91,6 +95,10 @@ func previewView(k *safety.Checker) care.View {
 			if err := out.addLongLines(l, c); err != nil {
 				return out, err
 			}
+		}
+		serious := slices.ContainsFunc(out.Alerts, func(s Said) bool { return s.Serious })
+		if out.NeedsReason && !serious {
+			out.Reasons = longCourseReasons
 		}
 		if err := out.addShortQuantities(l, medicines.Lines); err != nil {
 			return out, err

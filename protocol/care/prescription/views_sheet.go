@@ -47,6 +47,8 @@ type SheetPage struct {
 	RuleSet   []Said         // whose rules were applied
 	Known     []FactRow
 
+	Prompts []screen.Prompt // for the prescriber, on the visit's page
+
 	Formula   *Formula
 	Treatment string // the page of its skin tests and doses; empty: it has none
 
@@ -142,6 +144,7 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 		}
 	}
 	if page.Edit != nil {
+		page.Prompts = reactionQuestions(&c, found)
 		page.Edit.Expects, err = pregnancyChoices(l, &c)
 	}
 	err = errors.Join(err, offerOffline(l, k, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c), page.addPrinting(l, &c))

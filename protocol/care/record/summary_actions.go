@@ -62,6 +62,7 @@ type allergyInput struct {
 	Allergen string `json:"allergen"` // one or several; 无 says that none is known
 	Reaction string `json:"reaction,omitempty"`
 	Severe   bool   `json:"severe,omitzero"`
+	Refuted  bool   `json:"refuted,omitzero"` // asked about a quoted passage, the patient is not allergic
 }
 
 // Check implements care.Checked.
@@ -84,7 +85,28 @@ func stateAllergy(d *care.Deed, in allergyInput) error {
 			s.Detail = strings.Trim(s.Detail+"，"+strings.TrimSpace(in.Reaction), "，")
 		}
 	}
+	if in.Refuted {
+		return refuteUnrecorded(d, in.Person, stated)
+	}
 	return stateAll(d, in.Person, stated)
+}
+
+// refuteUnrecorded rules out allergies that the summary does not hold. One that it holds needs record.decide.
+func refuteUnrecorded(d *care.Deed, person care.ID, stated []summary.Statement) error {
+	s, err := care.SummaryOf(d, person, summary.Allergy)
+	if err != nil {
+		return err
+	}
+	for i := range stated {
+		if !stated[i].Holds() {
+			return protocol.Refuse("allergen-missing", "请写明过敏原").OnField("allergen")
+		}
+		if e, _ := s.Find(summary.Allergy, stated[i].Key); e.Holds() {
+			return protocol.Refuse("summary-changed", "这一项刚有变动，请核对后重新选择")
+		}
+		stated[i].Status = summary.Refuted
+	}
+	return stateAll(d, person, stated)
 }
 
 type conditionInput struct {

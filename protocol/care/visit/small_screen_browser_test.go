@@ -63,3 +63,28 @@ func TestAnEmergencyVisitOnASmallScreenInBrowser(t *testing.T) {
 	d.untilText(".side", "在居民档案的“检查申请”里开单")
 	d.inspect("small-menu")
 }
+
+func TestAMedicineTakesOneRowAndALongCourseOneClickInBrowser(t *testing.T) {
+	d := openDesk(t, webtest.Browser(t, 1093, 614), false, true)
+	const reason = `[name="rx.why"]`
+	d.open("/visit/new/p1")
+	d.click(d.labelled("复诊配药"))
+	d.set("#f-findings", "神清")
+	d.set("#f-diagnosis", "急性支气管炎")
+	d.pick("rx.1.medicine", "axs")
+	d.tabTo(`[name="rx.1.days"]`, "14")
+	d.until(`new Set(['medicine', 'dose', 'days', 'quantity']
+		.map((name) => document.querySelector('[name="rx.1.' + name + '"]').getBoundingClientRect().top)).size === 1`)
+	d.untilText("[data-alerts]", "病情需要较长疗程")
+	d.click(`[data-reason="病情需要较长疗程"]`)
+	shows(t, d.text(reason), "病情需要较长疗程")
+	d.inspect("small-order")
+
+	shows(t, d.text(".rail-status"), "连不上县中心", "!no uplink")
+	d.click(".rail-status summary")
+	shows(t, d.text(".rail-status"), "no uplink")
+
+	d.set("#f-allergies", "氨溴索")
+	d.untilText("[data-alerts]", "严重")
+	d.until(`!document.querySelector('[data-reason]') && !document.querySelector('` + reason + `').value`)
+}

@@ -71,3 +71,24 @@ func TestAQuotedReactionIsMarkedInTheQueue(t *testing.T) {
 		shows(t, c.get(care.Portal, caretest.Staff("ph01", care.Pharmacist), "/prescription/queue"), string(p.ID), want)
 	}
 }
+
+func TestOneTapAnswersAQuotedReaction(t *testing.T) {
+	for answer, want := range []string{"同类药过敏", "!同类药过敏"} {
+		c := pharmacyClinic(t)
+		c.note("allergies=无&illness=" + breathlessOnCephalosporin)
+		saved := c.review("allergies=无&rx.1.often=tid" + line(1, "头孢氨苄胶囊", 250, 3))
+		shows(t, c.visitText(saved.Note), "过敏吗", "已问过，不过敏")
+		answers := saved.Orders.(*prescription.OrderForm).Saved[0].Prompts[0].Answers
+		_, err := c.submit("record.state-allergy", formOf(answers[answer].Fields).Encode())
+		c.must(err)
+		c.Advance(day)
+		shows(t, c.cefalexinSheet(""), "!病历里写着", want)
+		if answer == 0 {
+			if _, err := c.submit("record.state-allergy", formOf(answers[1].Fields).Encode()); err == nil {
+				t.Error("a stale page refutes a recorded allergy")
+			}
+		} else {
+			shows(t, c.cefalexinSheet("illness=昨天吃头孢后浑身难受"), "病历里写着“昨天")
+		}
+	}
+}

@@ -19,7 +19,7 @@
   /** @type {HTMLInputElement} */
   const reason = field('rx.why');
   const reasonRow = /** @type {HTMLElement} */ (reason.closest('.field'));
-  let [asked, timer, needed] = ['', 0, false];
+  let [asked, timer, needed, picked] = ['', 0, false, ''];
 
   /** The medicines of the order, as their fields name them. @returns {string[]} */
   const medicines = () => all('[name$=".medicine"], [name="rx.renew"]:checked', form)
@@ -84,6 +84,8 @@
     reason.ariaRequired = String(required);
     if (required && reason.value === region.dataset.stockReason) reason.value = '';
     if (preview) dropStaleReason(required);
+    // A picked reason explains a length, and no serious alert that appears later.
+    if (preview && picked && reason.value === picked && !region.querySelector('[data-reason]')) set(reason, '');
     arrangeReason();
     form.dataset.allergic = preview?.dataset.allergic ?? '';
     form.dispatchEvent(new CustomEvent('checked', { detail: preview?.dataset }));
@@ -112,6 +114,12 @@
   fold?.addEventListener('toggle', changed);
   form.addEventListener('input', changed);
   reason.addEventListener('input', () => { explained = medicines(); });
+  region.addEventListener('click', (event) => {
+    const choice = /** @type {Element} */ (event.target).closest('[data-reason]')?.getAttribute('data-reason');
+    if (!choice) return;
+    [picked, explained] = [choice, medicines()];
+    set(reason, choice);
+  });
   arrangeReason();
   if (!fold || fold.open) changed();
 })();

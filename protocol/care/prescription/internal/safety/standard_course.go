@@ -16,10 +16,14 @@ var StandardCourses string
 // StandardCourseReason is stated for the doctor. It justifies the length of standard courses and refills, and nothing else.
 const StandardCourseReason = "慢性病用药或该病的常规疗程超过 7 天"
 
+const insulin = "胰岛素"
+
 // IsStandardCourse reports whether a new line is a usual treatment of the coded diagnosis, and no longer than usual.
 // A prescription with the doctor's own reason has none, since that reason is confirmed by a second signature.
+// A renewed line goes by the rule for refills, unless it is injected, as insulin is: that rule leaves those out.
 func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
-	if l.From != "" || p.Urgent || HasOwnReason(p) {
+	mayBeRefill := l.From != "" && !rx.Injected(l.Route)
+	if mayBeRefill || p.Urgent || HasOwnReason(p) {
 		return false
 	}
 	codes, _ := clinical.ParseICD10(p.Code)
@@ -27,7 +31,11 @@ func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
 		icd, _ := clinical.ParseICDRange(text)
 		return slices.ContainsFunc(codes, icd.Contains)
 	}
-	substances := clinical.Drugs().Resolve(l.Name, nil, "")
+	name := l.Name
+	if strings.Contains(name, insulin) { // the tables lack the names of its many mixtures
+		name = insulin
+	}
+	substances := clinical.Drugs().Resolve(name, nil, "")
 	for row := range strings.Lines(StandardCourses) {
 		cells := strings.Split(strings.TrimSpace(row), " | ")
 		if row[0] == '#' || !slices.ContainsFunc(strings.Fields(cells[0]), diagnosed) {
