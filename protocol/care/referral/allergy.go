@@ -1,7 +1,9 @@
 package referral
 
 import (
+	"cmp"
 	"errors"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -28,6 +30,35 @@ func (v *Letter) stateAllergies(d *care.Deed, letter protocol.Ref) error {
 	}
 	added := prose.NewAllergies(strings.Join(charted, "；"), withoutRemarks(v.Allergies))
 	return report(d, v.Person, letter, summary.ByLetter, added)
+}
+
+// allergyUpdate gives the chart's allergies if they are no longer those of the signed letter, which cannot change.
+// Otherwise, or for a reader without the chart, it gives none.
+func (v *Letter) allergyUpdate(l *care.Look) ([]care.Line, error) {
+	err := care.NeedChart(l, v.Person)
+	if _, visitOnly := protocol.AsRefusal(err); visitOnly {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	now, err := handover.AllergyText(l, v.Person, "")
+	if err != nil {
+		return nil, err
+	}
+	signed, charted := withoutRemarks(v.Allergies), withoutRemarks(now)
+	added, removed := prose.NewAllergies(signed, charted), prose.NewAllergies(charted, signed)
+	if len(added) == 0 && len(removed) == 0 {
+		return nil, nil
+	}
+	return []care.Line{{Label: "过敏史有变动，档案现为", Value: cmp.Or(now, unknownText)}}, nil
+}
+
+// currentLines puts the allergyUpdate below the letter's own allergies.
+func (v *Letter) currentLines(l *care.Look, lines []care.Line) ([]care.Line, error) {
+	update, err := v.allergyUpdate(l)
+	at := slices.IndexFunc(lines, func(line care.Line) bool { return line.Label == labelAllergies })
+	return slices.Insert(lines, at+1, update...), err
 }
 
 func report(d *care.Deed, person care.ID, source protocol.Ref, by summary.Reporter, all []summary.Statement) error {

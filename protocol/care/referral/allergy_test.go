@@ -1,6 +1,7 @@
 package referral_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -75,4 +76,37 @@ func TestThePaperCarriesThePastHistory(t *testing.T) {
 	if paper := f.sent(f.prefilled()).paper(); !strings.Contains(paper, "[既往史 冠心病；高血压3年；阑尾切除术后]") {
 		t.Errorf("the paper is %s", paper)
 	}
+}
+
+func TestASignedLetterSaysThatTheAllergiesHaveChanged(t *testing.T) {
+	const changed = "过敏史有变动"
+	f := setUp(t)
+	f.note("上感", "青霉素过敏（皮疹）")
+	f.sent(form{"allergies": f.prefilled()["allergies"].(string) + "；海鲜"})
+	expect := func(want string) {
+		t.Helper()
+		f.Settle()
+		for _, text := range []string{f.paper(), fmt.Sprint(f.sheet(referrer).Documents), fmt.Sprint(f.sheet(internist).Documents)} {
+			if _, update, says := strings.Cut(text, changed); says != (want != "") || !strings.Contains(update, want) {
+				t.Errorf("want an update with %q: %s", want, text)
+			}
+		}
+	}
+	expect("")
+	f.station.Do(referrer, "record.state-allergy", form{"person": patient.ID, "allergen": "磺胺"})
+	expect("磺胺")
+
+	decide := func(key string) {
+		var e summary.Entry
+		f.station.Look(func(r protocol.Reader) error {
+			s, err := care.SummaryOf(r, patient.ID, summary.Allergy)
+			e, _ = s.Find(summary.Allergy, key)
+			return err
+		})
+		f.station.Do(referrer, "record.decide", form{"person": patient.ID, "entry": e.Handle(), "status": summary.Refuted})
+	}
+	decide("sulfonamides")
+	expect("")
+	decide("penicillins")
+	expect("海鲜")
 }

@@ -150,7 +150,11 @@ func (ports Ports) paper(l *care.Look, p *Progress) (care.Sheet, error) {
 	if booking.Stands {
 		out.Facts = append(out.Facts, [2]string{"就诊时间", screen.Stamp(booking.Start)})
 	}
-	for _, line := range linesOf(letter.fields()) {
+	lines, err := letter.currentLines(l, linesOf(letter.fields()))
+	if err != nil {
+		return care.Sheet{}, fmt.Errorf("read the allergies: %w", err)
+	}
+	for _, line := range lines {
 		out.Sections = append(out.Sections, [2]string{line.Label, line.Value})
 	}
 	out.Sections = append(out.Sections, [2]string{"电子签名", letter.Sender})

@@ -76,6 +76,9 @@ func addDocument[T document](l *care.Look, s *Sheet, title string, kind protocol
 	} else {
 		doc.Lines = v.lines()
 	}
+	if letter, isLetter := any(&v).(*Letter); isLetter && doc.Withheld == nil && err == nil && s.State != Draft {
+		doc.Lines, err = letter.currentLines(l, doc.Lines)
+	}
 	if path := "/signature/of/" + string(kind) + "/" + string(s.ID); l.MayOpen(path) {
 		doc.Signature = path
 	}

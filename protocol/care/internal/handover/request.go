@@ -71,7 +71,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	if err != nil {
 		return in, err
 	}
-	if in.Allergies, err = allergyText(l, person, reportedAllergy); err != nil {
+	if in.Allergies, err = AllergyText(l, person, reportedAllergy); err != nil {
 		return in, fmt.Errorf("read the allergies: %w", err)
 	}
 	s, err := care.ShownSummary(care.WithoutProtected(l), person, summary.Condition, summary.Medicine, summary.Pregnancy)
@@ -85,8 +85,8 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	return in, nil
 }
 
-// allergyText gives a denial only if nothing else is charted or reported, and says if this site lacks a part of the chart.
-func allergyText(l *care.Look, person care.ID, reported string) (string, error) {
+// AllergyText gives a denial only if nothing else is charted or reported, and says if this site lacks a part of the chart.
+func AllergyText(l *care.Look, person care.ID, reported string) (string, error) {
 	known, err := care.KnownAllergies(l, l.Roster(), person)
 	if err != nil {
 		return "", err
