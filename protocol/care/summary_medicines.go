@@ -14,7 +14,9 @@ import (
 
 // notSupplied are the values of Taking.Ended which say that the patient never had the medicine, or gave it back. Released
 // stations write them too.
-var notSupplied = []string{"已退药", "药发错了，已收回", "已退回药房", "丢失或损坏", "录入有误，已作废"}
+var notSupplied = []string{"已退药", "药发错了，已收回", "已退回药房", "丢失或损坏", takingWithdrawn}
+
+const takingWithdrawn = "录入有误，已作废"
 
 // Supplied reports whether the entry's medicine reached the patient and was not given back.
 func (t *Taking) Supplied() bool { return !slices.Contains(notSupplied, t.Ended) }
@@ -173,6 +175,7 @@ func (l *takingList) addWithdrawn(decided []ID) error {
 		}
 		named = append(named, t.Replaces...)
 		void := summary.Statement{ID: ref.ID, Fact: summary.Medicine, Replaces: t.Replaces, Void: true}
+		void.Withdrawn = t.Because.IsZero()
 		l.statements = append(l.statements, void)
 	}
 	return nil
@@ -205,6 +208,7 @@ func (l *takingList) add(f *Found[Taking]) (err error) {
 	s.ID, s.Person, s.Source, s.By, s.At = f.Ref.ID, t.Person, f.Ref, t.By, t.At
 	s.Order.Prescription, s.Replaces, s.Legacy = t.Because.ID, t.Replaces, t.Use == ""
 	s.Void = !t.Supplied() || t.Statement != ""
+	s.Withdrawn = t.Ended == takingWithdrawn && t.Because.IsZero()
 	if last := t.LastDay(); last != forGood {
 		s.Until = last
 	}

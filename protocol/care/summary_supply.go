@@ -35,6 +35,10 @@ func (t *Taking) placeInSummary(d *Deed) error {
 	}
 	use.Order.Prescription = t.Because.ID
 	e, _ := s.Find(summary.Medicine, use.Key)
+	chronic, err := t.treatsChronicDisease(d)
+	if err != nil {
+		return err
+	}
 	continued, course := false, false
 	for _, earlier := range e.Current {
 		supply := !earlier.Stored && !earlier.Reported()
@@ -44,7 +48,8 @@ func (t *Taking) placeInSummary(d *Deed) error {
 			if !seen {
 				t.Replaces = append(t.Replaces, earlier.ID)
 			}
-			continued = continued || continuesLongTerm(&use, earlier)
+			lapsed := !chronic && earlier.RanOut(s.Today) && earlier.NeedsReview(s.Today)
+			continued = continued || continuesLongTerm(&use, earlier) && !lapsed
 			ordered := !supply && earlier.Holds() && !earlier.RanOut(s.Today) && earlier.Order.Days >= use.Order.Days
 			course = course || ordered && !earlier.Order.LongTerm // supplying a hospital's course does not prolong it
 		}
@@ -52,6 +57,15 @@ func (t *Taking) placeInSummary(d *Deed) error {
 	use.Order.LongTerm = continued || use.Order.LongTerm && !course
 	t.Use = useOf(use.Order)
 	return nil
+}
+
+// treatsChronicDisease reports whether even a week of the medicine starts a long-term use. Such a medicine may have
+// been bought elsewhere for any length of time, so only a clinician ends it.
+func (t *Taking) treatsChronicDisease(r protocol.Reader) (bool, error) {
+	week := *t
+	week.Days = 7
+	use, err := MedicineUse(r, &week)
+	return use.Order.LongTerm, err
 }
 
 // AdjustedUse is the decision to take a medicine in use with another dose or frequency. It needs no new supply: what the

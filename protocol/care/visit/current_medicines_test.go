@@ -388,6 +388,67 @@ func TestASingleDoseChangesNoRenewal(t *testing.T) {
 	shows(t, c.offered(), "enalapril 10 qd", "!amlodipine 5 qd")
 }
 
+func TestAStopIsShownAfterSingleDoses(t *testing.T) {
+	c := heartClinic(t)
+	c.dispense(line(1, amlodipine, 5, 28))
+	c.note(c.about(amlodipine, "rx.stop=@&rx.use.@.why=踝部水肿"))
+	again := "rx.1.often=qd&rx.1.route=1" + line(1, amlodipine, 5, 28)
+	for range 2 {
+		c.dispense("rx.1.often=st" + line(1, amlodipine, 5, 1))
+		shows(t, c.previewed(again), "停用这种药", "踝部水肿")
+		c.Advance(2 * day)
+		shows(t, c.previewed(again), "停用这种药", "踝部水肿")
+	}
+	c.dispense(again)
+	shows(t, c.previewed(again), "!停用这种药")
+}
+
+func TestAShortCourseEndsALapsedUseUnlessTheMedicineIsChronic(t *testing.T) {
+	for _, tt := range []struct {
+		id         care.ID
+		name       string
+		dose, wait int
+		inUse      bool
+	}{
+		{"ambroxol", "盐酸氨溴索片", 30, 240, false},
+		{"ambroxol", "盐酸氨溴索片", 30, 40, true},
+		{"amlodipine", amlodipine, 5, 240, true},
+	} {
+		c := heartClinic(t)
+		c.takes(care.Taking{Name: tt.name, Dosage: care.Dosage{Medicine: tt.id, Route: "1", Days: 28}})
+		c.Advance(time.Duration(tt.wait) * day)
+		c.dispense(line(1, tt.name, tt.dose, 3))
+		c.Advance(5 * day)
+		if got := c.entry(tt.name).Holds(); got != tt.inUse {
+			t.Errorf("%s after %d days: in use %t", tt.name, tt.wait, got)
+		}
+	}
+}
+
+func TestAnAdjustmentFollowsTheWithdrawalOfItsOnlySource(t *testing.T) {
+	for _, supplied := range []bool{false, true} {
+		c := heartClinic(t)
+		if supplied {
+			c.dispense(line(1, amlodipine, 5, 28))
+		}
+		_, err := c.submit("taking.note", "person=p1&dose=5&often=qd&name="+amlodipine)
+		c.must(err)
+		wrong := c.entry(amlodipine).ID
+		for _, dose := range []string{"1.25", "2.5"} {
+			c.Advance(time.Minute)
+			_, err = c.submit("taking.adjust", c.about(amlodipine, "person=p1&entry=@&often=qd&dose="+dose))
+			c.must(err)
+		}
+		c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindTaking, "id": wrong, "reason": "wrong-patient"})
+		c.Settle()
+		if supplied {
+			c.wantInUse("amlodipine 2.5")
+		} else {
+			c.wantInUse()
+		}
+	}
+}
+
 func TestBothFormsCheckANewDoseAlike(t *testing.T) {
 	for _, tt := range []struct{ person, given, safe, unsafe string }{
 		{"p1", line(1, amlodipine, 5, 28), "_dose=2.5&_often=qd", "_dose=15&_often=qd"},

@@ -98,6 +98,7 @@ func newGraph(statements []Statement) *graph {
 	}
 	slices.SortFunc(g.sorted, newestFirst)
 	g.undo()
+	g.followWithdrawals()
 	for _, s := range g.sorted {
 		// care.RecordPregnancy already limits what a report of pregnancy replaces.
 		if mayReplace := !s.Reported() || s.Fact == Pregnancy; mayReplace && !s.Void && !s.Separated {
@@ -125,6 +126,27 @@ func (g *graph) undo() {
 			mistake.Void = true
 		}
 		s.Void = true
+	}
+}
+
+// followWithdrawals voids the doses that were decided for a medicine whose only source was withdrawn.
+func (g *graph) followWithdrawals() {
+	inUse := func(id protocol.ID) bool {
+		s := g.byID[id]
+		return s == nil || s.Holds() && !s.Void
+	}
+	hasSource := func(id protocol.ID) bool {
+		s := g.byID[id]
+		return s == nil || !s.Withdrawn || slices.ContainsFunc(s.Replaces, inUse)
+	}
+	for changed := true; changed; {
+		changed = false
+		for _, s := range g.sorted {
+			adjustment := s.Fact == Medicine && s.Stored && s.Holds() && len(s.Replaces) > 0
+			if adjustment && !s.Withdrawn && !slices.ContainsFunc(s.Replaces, hasSource) {
+				s.Void, s.Withdrawn, changed = true, true, true
+			}
+		}
 	}
 }
 

@@ -131,6 +131,25 @@ func (e *Entry) Before(s *Statement) *Statement {
 	return prefer(replaced, func(t *Statement) bool { return !agree(s, t) })[0]
 }
 
+// StopBeforeSingleDoses is the stop that only single doses have overruled, which restart nothing; nil if there is none.
+func (e *Entry) StopBeforeSingleDoses() *Statement {
+	single := func(s *Statement) bool { return s.Holds() && s.Order.Often == "st" }
+	current := filter(e.Current, confirmed)
+	if len(current) == 0 || len(filter(current, single)) < len(current) {
+		return nil
+	}
+	s := current[0]
+	for range e.earlier {
+		if s = e.Before(s); s == nil || s.Status == Stopped {
+			return s
+		}
+		if !single(s) {
+			break
+		}
+	}
+	return nil
+}
+
 // Changes reports whether a clinician's statement stops the medicine, or has the patient take it otherwise than before.
 func (e *Entry) Changes(s *Statement) bool {
 	if s.Reported() {

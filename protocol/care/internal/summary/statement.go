@@ -90,6 +90,7 @@ type Statement struct {
 	Position  int         `json:"-"` // among those of its source
 	Stored    bool        `json:"-"` // it is a record of its own
 	Void      bool        `json:"-"` // its source was withdrawn, or its supply came back
+	Withdrawn bool        `json:"-"` // of a void medicine: it was recorded in error, and not handed out
 	Separated bool        `json:"-"` // Linked proved to be different people, so it replaces nothing
 	Copy      bool        `json:"-"` // a form was prefilled with it, so it counts only once its original is gone
 	Legacy    bool        `json:"-"` // its record does not say what the author had seen

@@ -39,6 +39,9 @@ func StatementsOf(r protocol.Reader, c *Case, s *summary.Summary, l *Line) (equa
 			contrary = append(contrary, current)
 		}
 	}
+	if stop := e.StopBeforeSingleDoses(); stop != nil {
+		contrary = append(contrary, stop)
+	}
 	return equal, contrary, nil
 }
 
