@@ -50,8 +50,24 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 		return p, nil
 	}
 	regimens, err := administration.ReadRegimens(care.Unmasked(r), c)
-	p.earlyFor = earlyFor(r, p.portions, regimens)
+	if p.earlyFor = earlyFor(r, p.portions, regimens); p.earlyFor.IsZero() {
+		p.leaveLaterDays(r, regimens)
+	}
 	return p, err
+}
+
+// leaveLaterDays proposes nothing of the groups whose next dose is due on a later day.
+func (p *pickup) leaveLaterDays(r protocol.Reader, regimens []administration.Regimen) {
+	for _, g := range regimens {
+		if g.DrawDue(r) || rx.DayOf(g.NextDue()) <= rx.DayOf(r.Now()) {
+			continue
+		}
+		for i := range p.portions {
+			if g.Has(p.portions[i].Medicine) {
+				p.portions[i].proposed = 0
+			}
+		}
+	}
 }
 
 // earlyFor is when the first of the proposed doses is due. It is zero if any of what is proposed is due today.

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/prescription"
 	. "xiangyi/protocol/care/prescription/internal/counter"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/paper"
@@ -40,6 +41,33 @@ func TestTheNextDayOfACourseIsNotOfferedBeforeThatDay(t *testing.T) {
 	expect(true, "给药中|0|")
 	v.MustSubmit(ActCheckout, v.FormOf(note)) // early, on purpose
 	v.ExpectTill(2200, care.Takings{Cash: 1000 + 3*400})
+}
+
+func TestOnlyTheGroupThatIsDueTodayIsProposed(t *testing.T) {
+	v := Clinic(t)
+	second := Ampoules
+	second.Generic, second.Ingredients = "样例注射液", []string{"sample"}
+	v.County.Seed(care.MedicineRef("ampoule"), "", &Ampoules)
+	v.County.Seed(care.MedicineRef("second"), "", &second)
+	v.Settle()
+	note := v.Note()
+	id := v.V01.Do(Doctor, "prescription.begin", forms.FromNote{Note: note}).About.ID
+	for _, e := range []prescription.Entry{OralLine(id, "ampoule", "10", "qd", 5), OralLine(id, "second", "10", "qod", 5)} {
+		e.Route = rx.Intramuscular
+		v.V01.Do(Doctor, "prescription.add", e)
+	}
+	v.V01.Do(Doctor, "prescription.settle", InPerson(id))
+	v.Approve(id)
+	v.MustSubmit(ActCheckout, v.FormOf(note))
+	v.GiveDose(id, "second", 1)
+	for i, want := range []int{0, 1} {
+		v.GiveDose(id, "ampoule", i+1)
+		v.Advance(Day)
+		if got := v.Bill(note).Medicines; got[0].Pieces != 1 || got[1].Pieces != want {
+			t.Errorf("day %d proposes %+v", i+2, got)
+		}
+		v.MustSubmit(ActCheckout, v.FormOf(note))
+	}
 }
 
 func TestTheCheckoutOfALaterDayRecordsItsDose(t *testing.T) {
