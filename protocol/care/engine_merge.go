@@ -26,6 +26,16 @@ func (k Kind) MergesByField() bool {
 	return k.Merge == nil || k.Edits.Together != nil || k.Edits.Keys != nil || k.Edits.Finish != nil
 }
 
+// decidedWhole reports whether only the kind's Merge or its decider ends a conflict. Money and kinds that the resolver
+// settles by their history are left to their services.
+func (k *Kind) decidedWhole() bool {
+	_, byHistory := k.Record.(interface {
+		MergeHistory(protocol.Reader, *protocol.Record) (protocol.Value, error)
+	})
+	own := byHistory || IsIdentityRecord(k.Kind) || registeredPurpose(k.Kind) == ForPayment
+	return !k.MergesByField() && !k.hasEditForm && !own
+}
+
 // Settle makes one value of heads as the engine reads them, or reports that a person must decide. Of heads that say the
 // same, the oldest stands, unless the kind does not merge by field: two equal payments or doses are two events.
 func (k Kind) Settle(heads []protocol.Head) (protocol.Value, bool) {
@@ -59,7 +69,7 @@ func (e *established) merged(rec protocol.Record) (protocol.Record, error) {
 	rec.Heads = withValues(rec.Heads, values)
 	value, settled := k.Settle(rec.Heads)
 	if !settled {
-		if values != nil || k.hasEditForm {
+		if values != nil || k.hasEditForm || k.decidedWhole() {
 			e.noteContest(&rec)
 		}
 		return rec, nil
@@ -107,11 +117,15 @@ func (e *established) noteContest(rec *protocol.Record) {
 }
 
 // parentsOf keeps a contest open when somebody edits another field of the record: they saw one side of it only.
+// No edit ends that of a record which is decided whole.
 func (t *establishedTx) parentsOf(d *protocol.Draft) []protocol.Rev {
 	heads := t.established.contested[d.Ref]
 	delete(t.established.contested, d.Ref)
-	if d.Parents != nil || heads == nil || !merge.LeavesContested(heads, d.Value) {
+	if d.Parents != nil || heads == nil {
 		return d.Parents
+	}
+	if !t.established.kinds[d.Ref.Kind].decidedWhole() && !merge.LeavesContested(heads, d.Value) {
+		return nil
 	}
 	return []protocol.Rev{heads[0].Rev}
 }

@@ -240,6 +240,16 @@ func TestAnEditOfAnotherFieldDecidesNoContest(t *testing.T) {
 	})
 }
 
+func TestNoEditDecidesAConflictOfAWholeRecord(t *testing.T) {
+	w, a, _, ref := apart(t, "lopsided")
+	w.Advance(time.Minute)
+	a.Do(doctor, "board.remark", set{Kind: "lopsided", ID: "x", Text: "later"})
+	w.Settle()
+	if got := heads(w.County(), ref); len(got) != 2 || got[0].Text != "later" || openChoice(t, w.County()) == "" {
+		t.Errorf("the county holds %+v, want both sides and their task", got)
+	}
+}
+
 func openChoice(t *testing.T, s *caretest.Site) (id care.ID) {
 	s.Look(func(r protocol.Reader) error {
 		open, err := care.All[care.Task](r, care.OpenTasksOf(care.Scheduler, ""))

@@ -237,6 +237,19 @@ func TestPrescriptionEditedAtTwoSitesIsUnsigned(t *testing.T) {
 	cross(t, "edit", "edit sign approve", func(t *testing.T, a apart) {
 		a.ExpectTasks(care.Pharmacist, "conflict", 0)
 		a.V01.Refused("conflicted", Doctor, "people.sign", SignInput{ID: a.id, As: AsPrescriber})
+		a.V01.Refused("conflicted", Doctor, "prescription.drop", Removal{a.id, "metformin"})
+		var task care.ID
+		a.V01.Look(func(r protocol.Reader) error {
+			open, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, "v01"))
+			for _, f := range open {
+				if f.Value.About == Ref(a.id) && f.Value.Reason == "conflict" {
+					task = f.Ref.ID
+				}
+			}
+			return err
+		})
+		side := a.read(a.V01).Rec.Heads[1].Rev.String()
+		a.V01.Do(Doctor, "conflict.decide", map[string]any{"task": task, "rev": side, "reason": "以这份为准"})
 		a.play(a.V01, "edit sign approve give")
 	})
 }

@@ -62,7 +62,7 @@ func (k signer) mayPrescribe(r protocol.Reader, who care.Actor, signed *protocol
 	case c.State != Draft && c.State != Returned:
 		return rx.WhyUnchangeable(&c)
 	case c.Rec.Conflicted():
-		return protocol.Refuse("conflicted", "这张处方在两处都改过。请核对后重新保存，再签名").Offer(paths.Sheet(c.ID))
+		return editedAtTwoSites()
 	case rx.DayOf(c.At) != rx.DayOf(r.Now()):
 		return protocol.Refuse("day-over", "处方要在当天签名。请重新保存一次，日期会改成今天")
 	}

@@ -254,6 +254,8 @@ func change(d *care.Deed, id care.ID, how func(*Prescription) error) error {
 		return rx.NotPrescriber()
 	case c.State == Good || c.State == Stopped || c.State == Void || c.State == Handed:
 		return rx.WhyUnchangeable(&c)
+	case c.Rec.Conflicted():
+		return editedAtTwoSites()
 	}
 	if err := care.NeedLiving(d, c.Person); err != nil {
 		return err
@@ -266,6 +268,10 @@ func change(d *care.Deed, id care.ID, how func(*Prescription) error) error {
 		return err
 	}
 	return rx.WriteReview(d, &c, Draft)
+}
+
+func editedAtTwoSites() error {
+	return protocol.Refuse("conflicted", "这张处方在两处都改过。请先在待办“记录冲突”里选定一份，或作废后另开")
 }
 
 type returnInput struct {
