@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/report"
 )
 
 // derivedCase says how to try one care.Derivation.
@@ -92,6 +93,24 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 		want:      map[string]string{"withdrawn": "done v01", "refiled": "done v01"},
 		otherwise: "open v01",
 		because:   "the author's station can finish the task while the note stands",
+	},
+	"report.reconcile-protection": {
+		write: func(c *visitAtTwoSites) {
+			r := report.Report{Person: "p1", Note: c.visit.ID}
+			r.Title, r.Version, r.Status, r.Issued = "血常规", 1, report.Final, c.Now()
+			c.other.Seed(report.Ref("entered"), "p1", &r)
+		},
+		state: func(_ *visitAtTwoSites, at *caretest.Site) (state string) {
+			at.Look(func(r protocol.Reader) error {
+				history, err := r.History(report.Ref("entered"))
+				state = fmt.Sprint(care.Protected(&history[len(history)-1]))
+				return err
+			})
+			return state
+		},
+		want:      map[string]string{"protected": "true"},
+		otherwise: "false",
+		because:   "the note is not protected",
 	},
 	"identity.reconcile-tasks": {
 		write:     openTask("late-", "advice"),

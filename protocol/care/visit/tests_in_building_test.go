@@ -193,6 +193,25 @@ func TestAnEnteredResultOfAProtectedVisitIsProtected(t *testing.T) {
 	shows(t, c.get(care.Desk, c.addColleague(), "/report/person/p1"), "特别保护", "!血常规")
 }
 
+func TestAnEnteredResultFollowsALaterProtectionAndRelease(t *testing.T) {
+	c := orderClinic(t).addLaboratory()
+	note, colleague := c.saved(bloodCount), c.addColleague()
+	c.enterResult(doctor, "item.plt.value=200&note="+string(note), "")
+	c.station.Cut()
+	decide := func(action protocol.ActionName) string {
+		var rec protocol.Record
+		c.station.Look(func(r protocol.Reader) (err error) {
+			rec, err = r.Get(care.VisitRef(note))
+			return err
+		})
+		c.station.Do(doctor, action, map[string]any{"note": note, "revision": rec.Head().String(), "why": "误设"})
+		return c.get(care.Desk, colleague, "/report/person/p1")
+	}
+	shows(t, decide("record.protect"), "特别保护", "!血常规")
+	c.station.Do(doctor, "privacy.open-special", map[string]any{"person": "p1", "why": "本人来复诊"})
+	shows(t, decide("record.release"), "血常规")
+}
+
 func TestAColleaguesGlucoseIsAnEnteredResult(t *testing.T) {
 	c := orderClinic(t).addBedsideTests()
 	note := c.saved(glucoseTest)

@@ -1,0 +1,64 @@
+package report
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// noteProtection gives the reports of a visit the protection of its note, also when that changes afterwards.
+var noteProtection = care.Derivation{
+	Kind:            KindReport,
+	Source:          care.KindVisitNote,
+	By:              "note",
+	Immediate:       true,
+	IgnoresIdentity: true,
+	Action: care.Action{
+		Name:    "report.reconcile-protection",
+		Title:   "按病历更新报告的特别保护",
+		Purpose: care.ForCare,
+		Lane:    protocol.Clinical,
+	},
+	Reconcile: followNoteProtection,
+}
+
+func followNoteProtection(d *care.Deed, id care.ID) error {
+	history, err := d.History(care.VisitRef(id))
+	if isNotFound(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(history, func(h protocol.Head) bool { return care.Protected(&h) }) {
+		return nil
+	}
+	note, err := d.Get(care.VisitRef(id))
+	if isNotFound(err) {
+		return nil // it was withdrawn, and its reports with it
+	}
+	if err != nil {
+		return err
+	}
+	reports, err := care.RecordsOf[Report](d, KindReport, note.Head().Subject)
+	if err != nil {
+		return err
+	}
+	for _, f := range reports {
+		if f.Value.Note != id || f.Conflicted() { // a merge is a further write
+			continue
+		}
+		head, class := f.Head(), protocol.ClassHealth
+		if care.Locked(&note) || care.Special(KindReport, head.Value) {
+			class = protocol.ClassSensitive
+		}
+		if head.Class == class {
+			continue
+		}
+		if _, err := d.Put(protocol.Draft{Ref: f.Ref, Value: head.Value, Class: class}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
