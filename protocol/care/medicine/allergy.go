@@ -55,9 +55,23 @@ func (h *hearing) allergies(r protocol.Reader) error {
 		}
 		if h.MatchAllergy(all, d.substances) != clinical.AllergyDirect {
 			h.quoteSuspicion(suspicions, d)
+			h.askAboutHerbs(all, d)
 		}
 	}
 	return nil
+}
+
+// askAboutHerbs says that an allergy to a herb cannot be checked against a patent medicine, whose formula the tables
+// hold only in part.
+func (h *hearing) askAboutHerbs(allergens []string, d *drug) {
+	herbal := func(code string) bool {
+		s := h.Substance(code)
+		return isHerb(s) && !s.IsGroup() || h.IsPatent(code)
+	}
+	patent := func(s clinical.Substance) bool { return h.IsPatent(s.Code) }
+	if slices.ContainsFunc(allergens, herbal) && slices.ContainsFunc(d.substances, patent) {
+		h.unchecked("formula-unchecked", "患者有中药过敏史，系统只知道这种中成药的部分成分，请对照说明书核对", d)
+	}
 }
 
 // sayAllergy names the reports on which an alert rests, unless a clinician has confirmed one of its allergies.
