@@ -126,7 +126,7 @@ func TestAClosedItemTakesNoNewBookingsAndLetsOldOnesEnd(t *testing.T) {
 }
 
 func TestNumbersAreUniqueAcrossSitesAndDaysWithoutTheLine(t *testing.T) {
-	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:30", "11:30", 10, 1, "5"})
+	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:30", "11:30", 10, 1, "5", 0})
 	for _, site := range []protocol.Site{"v01", "v02"} {
 		c.office.Do(planner, "appointment.grant", GrantInput{Session: session, Site: site, Count: 5})
 	}

@@ -38,7 +38,7 @@ func playDay(t *testing.T, dice *rand.Rand) (sold, displaced int) {
 	c := newCounty(t)
 	var sessions []care.ID
 	for _, date := range []string{"2030-01-08", "2030-01-09"} {
-		sessions = append(sessions, c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, date, "08:30", "09:30", 10, 1, "5"}).About.ID)
+		sessions = append(sessions, c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, date, "08:30", "09:30", 10, 1, "5", 0}).About.ID)
 	}
 	c.Settle()
 	sites := []*caretest.Site{c.office, c.v01, c.v02}

@@ -145,7 +145,7 @@ func TestASaleBehindAFenceIsRebookedWithAnApologyNeverLost(t *testing.T) {
 }
 
 func TestASlotOfTheHospitalIsForRequestOnlyUntilItIsConfirmed(t *testing.T) {
-	c, session := opened(t, OpenInput{"d02", cardio, monday, "08:30", "09:10", 10, 1, "20"})
+	c, session := opened(t, OpenInput{"d02", cardio, monday, "08:30", "09:10", 10, 1, "20", 0})
 	first := slotAt(session, "0830")
 	r := c.office.Refused("slot-blocking", planner, "appointment.book", Booking{Person: "p01", Slot: first})
 	if r.Next != "/appointment/request/"+string(first)+"?person=p01" {

@@ -120,7 +120,7 @@ func TestNobodyBooksWhereTheDoctorsPapersHaveEnded(t *testing.T) {
 		t.Error("the clinic is offered")
 	}
 	wants(t, "plan", b.open(c.office, care.Portal, planner, "/appointment/schedules", DayInput{Date: monday}), "这位医生的培训考核已过期")
-	c.office.Refused("not-trained", planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "08:50", 10, 1, "5"})
+	c.office.Refused("not-trained", planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "08:50", 10, 1, "5", 0})
 	c.office.Do(machine, "setup.trained", care.Paper{Until: "2031-01-13"})
 	c.v01.Restore()
 	c.Settle()
@@ -128,8 +128,8 @@ func TestNobodyBooksWhereTheDoctorsPapersHaveEnded(t *testing.T) {
 }
 
 func TestAFullOrStoppedSessionLeadsOn(t *testing.T) {
-	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:30", "08:50", 10, 1, "5"})
-	other := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "08:50", 10, 1, "5"}).About.ID
+	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:30", "08:50", 10, 1, "5", 0})
+	other := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "08:50", 10, 1, "5", 0}).About.ID
 	for i, clock := range []string{"0830", "0840"} {
 		c.office.Do(planner, "appointment.book", Booking{Person: resident(i).ID, Slot: slotAt(session, clock)})
 	}

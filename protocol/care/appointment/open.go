@@ -16,7 +16,8 @@ type OpenInput struct {
 	To         string           `json:"to" form:"clock"`
 	Minutes    int              `json:"minutes"`
 	Places     int              `json:"places"`
-	Fee        protocol.Decimal `json:"fee,omitzero"` // in yuan, of schedules of the releases before; the list of charges goes first
+	Fee        protocol.Decimal `json:"fee,omitzero"`   // in yuan, of schedules of the releases before; the list of charges goes first
+	Slots      int              `json:"slots,omitzero"` // at most so many; zero: all that the hours hold
 }
 
 // Check implements care.Checked.
@@ -30,7 +31,7 @@ func (in OpenInput) Check() error {
 	if _, err := typedFee(in.Fee); err != nil {
 		return err
 	}
-	return Hours{in.From, in.To, in.Minutes, in.Places}.Check()
+	return Hours{in.From, in.To, in.Minutes, in.Places}.check(in.Slots)
 }
 
 var open = care.Do(care.Action{
@@ -48,7 +49,9 @@ var open = care.Do(care.Action{
 	var slots []Slot
 	for at := s.From; !at.Add(time.Duration(s.Minutes) * time.Minute).After(s.To); at = at.Add(time.Duration(s.Minutes) * time.Minute) {
 		for range in.Places {
-			slots = append(slots, newSlot(&s, id, at, &dep))
+			if in.Slots == 0 || len(slots) < in.Slots {
+				slots = append(slots, newSlot(&s, id, at, &dep))
+			}
 		}
 	}
 	if err := writeSession(d, id, &s); err != nil {

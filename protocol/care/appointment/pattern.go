@@ -34,6 +34,13 @@ type shifts struct {
 	Weekdays []string `json:"weekdays,omitempty"` // "1" Monday to "7" Sunday
 	From     string   `json:"from"`
 	To       string   `json:"to"`
+	Slots    string   `json:"slots,omitempty"` // of each session, in place of pattern.Minutes; empty: as many as fit
+}
+
+// hours are those of each session, with its number of slots, or zero if none is set.
+func (s *shifts) hours(p *pattern) (Hours, int) {
+	slots, _ := strconv.Atoi(s.Slots)
+	return Hours{s.From, s.To, p.Minutes, p.Places}.spread(slots), slots
 }
 
 var halfDays = []string{"am", "pm"}
@@ -42,10 +49,11 @@ func (p *pattern) endsBefore(date string) bool { return p.Last != "" && p.Last <
 
 func (p *pattern) covers(date string) bool { return p.First <= date && !p.endsBefore(date) }
 
-func (p *pattern) shift(weekday int, halfDay string) (Template, bool) {
+func (p *pattern) shift(weekday int, halfDay string) (plannedShift, bool) {
 	s := either(halfDay == "am", &p.AM, &p.PM)
-	t := Template{Department: p.Department, Org: p.Org, From: s.From, To: s.To, Minutes: p.Minutes, Places: p.Places}
-	return t, slices.Contains(s.Weekdays, strconv.Itoa(weekday))
+	h, slots := s.hours(p)
+	t := Template{Department: p.Department, Org: p.Org, From: h.From, To: h.To, Minutes: h.Minutes, Places: h.Places}
+	return plannedShift{t, slots}, slices.Contains(s.Weekdays, strconv.Itoa(weekday))
 }
 
 // patternInput keeps every value as typed, so that the preview can show a refused form again.
@@ -70,6 +78,7 @@ func (in patternInput) parse(r protocol.Reader) (pattern, error) {
 		{"am.from", "clock", &in.AM.From}, {"am.to", "clock", &in.AM.To},
 		{"pm.from", "clock", &in.PM.From}, {"pm.to", "clock", &in.PM.To},
 		{"minutes", "int", &in.Minutes}, {"places", "int", &in.Places},
+		{"am.slots", "int", &in.AM.Slots}, {"pm.slots", "int", &in.PM.Slots},
 	} {
 		var refusal *protocol.Refusal
 		if *f.text, refusal = care.Normalize(f.format, *f.text); refusal != nil {
@@ -108,9 +117,17 @@ func (s shifts) check(halfDay string, p *pattern) error {
 	if half(s.From) != halfDay {
 		return protocol.Refuse("from-wrong", "上午的出诊在 12:00 之前开始，下午的从 12:00 起").OnField(halfDay + ".from")
 	}
-	err := Hours{s.From, s.To, p.Minutes, p.Places}.Check()
-	if refusal, ok := protocol.AsRefusal(err); ok && (refusal.Field == "from" || refusal.Field == "to") {
+	h, slots := s.hours(p)
+	if s.Slots != "" && (slots < 1 || slots > maxSlots) {
+		return protocol.Refuse("slots-wrong", "号源数应为 1 到 %d 个", maxSlots).OnField(halfDay + ".slots")
+	}
+	err := h.check(slots)
+	switch refusal, refused := protocol.AsRefusal(err); {
+	case !refused:
+	case refusal.Field == "from" || refusal.Field == "to":
 		return refusal.OnField(halfDay + "." + refusal.Field)
+	case refusal.Field == "minutes" && slots > 0:
+		return protocol.Refuse("slots-wrong", "这段时间排不下这么多号，请减少号源数或增加每时段人数").OnField(halfDay + ".slots")
 	}
 	return err
 }

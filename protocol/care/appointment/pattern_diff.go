@@ -93,7 +93,7 @@ func (d *patternDiff) remove(r protocol.Reader, e rosterEntry) error {
 func (d *patternDiff) add(r protocol.Reader, e rosterEntry, was []rosterEntry) error {
 	s, stored, err := storedSession(r, e.id)
 	i := slices.IndexFunc(was, func(w rosterEntry) bool { return w.id == e.id })
-	unchanged := i >= 0 && e.sameHours(&was[i].Session) && e.places == was[i].places
+	unchanged := i >= 0 && e.sameHours(&was[i].Session) && e.places == was[i].places && e.slots == was[i].slots
 	c := sessionChange{rosterEntry: e, effect: alters}
 	c.Session = either(stored, s, e.Session)
 	switch {

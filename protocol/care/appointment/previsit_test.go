@@ -41,7 +41,7 @@ func TestARedFlagStopsSimpleBookingUntilAClinicianSpokeWithThePerson(t *testing.
 	id := c.office.Do(resident(1), "appointment.book", Booking{Slot: slotAt(session, "0830")}).About.ID
 	c.Settle()
 	c.v01.Do(resident(1), "appointment.answer", AnswerInput{id, "chest", "yes"})
-	tuesday := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "09:10", 10, 1, "5"}).About.ID
+	tuesday := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "09:10", 10, 1, "5", 0}).About.ID
 	c.office.Do(planner, "appointment.grant", GrantInput{Session: tuesday, Site: "v01", Count: 2})
 	c.Settle()
 	r := c.v01.Refused("red-flag", resident(1), "appointment.book", Booking{Slot: slotAt(tuesday, "0840")})

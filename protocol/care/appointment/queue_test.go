@@ -83,7 +83,7 @@ func TestTheQueueRunsWithTheLineDownAndUnitesAfterwards(t *testing.T) {
 }
 
 func TestAPassedNumberKeepsItsPlaceForThreeCallsThenGoesToTheEnd(t *testing.T) {
-	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:30", "09:50", 10, 1, "5"})
+	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:30", "09:50", 10, 1, "5", 0})
 	var v []care.ID
 	for i, clock := range []string{"0830", "0840", "0850", "0900", "0910", "0920", "0930", "0940"} {
 		v = append(v, c.office.Do(planner, "appointment.book", Booking{Person: resident(i).ID, Slot: slotAt(session, clock)}).About.ID)

@@ -19,11 +19,18 @@ type roster struct {
 	holidays []care.Found[Holiday]
 }
 
+// plannedShift is a doctor's half day by the roster.
+type plannedShift struct {
+	Template
+	slots int // as in OpenInput
+}
+
 // rosterEntry is a session that is stored or due.
 type rosterEntry struct {
 	Session
 	id      care.ID
 	places  int    // people a slot; unknown for a stored session
+	slots   int    // as in OpenInput; likewise
 	holiday string // the name of the holiday that suppresses it
 }
 
@@ -57,10 +64,10 @@ func readRoster(r protocol.Reader) (roster, error) {
 
 // shift resolves a doctor's half day. Within its dates, a later pattern takes the half days that it names and frees the
 // others of its department. An empty date applies every pattern.
-func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string) (t Template, works bool) {
+func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string) (t plannedShift, works bool) {
 	for _, w := range r.weekly[doctor] {
 		if w.Weekday == weekday && half(w.From) == halfDay {
-			t, works = w, true
+			t, works = plannedShift{Template: w}, true
 		}
 	}
 	for _, p := range r.patterns[doctor] {
@@ -86,7 +93,7 @@ func (r *roster) due(doctor care.ID, at, now time.Time) (out []rosterEntry) {
 		}
 		from, _ := onDay(date, t.From) // Hours.Check has parsed both
 		to, _ := onDay(date, t.To)
-		e := rosterEntry{id: SessionID(doctor, from, t.Org), places: t.Places}
+		e := rosterEntry{id: SessionID(doctor, from, t.Org), places: t.Places, slots: t.slots}
 		e.Session = Session{Doctor: doctor, Department: t.Department, Org: t.Org, Date: date, Half: halfDay,
 			From: from, To: to, Minutes: t.Minutes, Fee: t.Fee, State: sessionPlanned}
 		if h, closed := closedOn(r.holidays, t.Org, date); closed {

@@ -28,7 +28,7 @@ func rostered(t *testing.T) *county {
 func mornings(first, last, weekdays string) patternInput {
 	return patternInput{
 		Doctor: "d05", Department: medicine, First: first, Last: last, Minutes: "10", Places: "1",
-		AM: shifts{strings.Split(weekdays, ""), "08:30", "09:10"},
+		AM: shifts{Weekdays: strings.Split(weekdays, ""), From: "08:30", To: "09:10"},
 	}
 }
 
@@ -75,7 +75,7 @@ func TestNextMonthsPatternOpensNothingBeforeTheHorizonReachesIt(t *testing.T) {
 	c := rostered(t)
 	c.office.Do(planner, "appointment.holiday", HolidayInput{From: "2030-02-04", To: "2030-02-05", Name: "春节"})
 	in := mornings("2030-02-01", "2030-02-14", "13")
-	in.PM = shifts{[]string{"1"}, "14点", "15:00"}
+	in.PM = shifts{Weekdays: []string{"1"}, From: "14点", To: "15:00"}
 	if diff := c.preview(in).Diff; diff.Opens != 2 || diff.Cancels != 1 || diff.Bookings != 0 {
 		t.Errorf("preview: %+v", diff)
 	}
@@ -193,6 +193,9 @@ func TestRefusedPatternKeepsWhatWasTyped(t *testing.T) {
 		{"am.to", "08:00", func(in *patternInput) *string { return &in.AM.To }},
 		{"minutes", "1", func(in *patternInput) *string { return &in.Minutes }},
 		{"places", "x", func(in *patternInput) *string { return &in.Places }},
+		{"am.slots", "0", func(in *patternInput) *string { return &in.AM.Slots }},
+		{"am.slots", "14", func(in *patternInput) *string { return &in.AM.Slots }}, // under 3 of the 40 minutes each
+		{"am.slots", "61", func(in *patternInput) *string { return &in.AM.Slots }},
 	} {
 		in := mornings("2030-02-01", "2030-02-28", "4")
 		*tc.value(&in) = tc.typed
@@ -329,6 +332,38 @@ func TestSavingAPatternReturnsToTheSpanThatItCameFrom(t *testing.T) {
 		p := caretest.Show[patternPage](c.office, planner, "appointment.templates", q)
 		if p.Form.Next != rosterPath+"?span="+want+"&date=2030-02-04" || !strings.Contains(p.Edit, "span="+want) {
 			t.Errorf("from %q, saving leads to %s and editing to %s", sent, p.Form.Next, p.Edit)
+		}
+	}
+}
+
+func TestAPatternOpensExactlyItsNumberOfSlots(t *testing.T) {
+	for _, tc := range []struct {
+		slots, places string
+		want, minutes int
+	}{
+		{"20", "1", 20, 9}, // 180 minutes
+		{"55", "1", 55, 3},
+		{"25", "2", 25, 13}, // 13 periods, the last for one patient
+		{"1", "1", 1, 120},
+	} {
+		c := rostered(t)
+		in := mornings("2030-01-10", "", "234")
+		in.AM.To, in.AM.Slots, in.Places = "11:30", tc.slots, tc.places
+		if got := c.preview(in).Table.Rows[0].Cells[5].Text; got != tc.slots {
+			t.Errorf("%s slots are previewed as %s", tc.slots, got)
+		}
+		c.save(in)
+		thursday, again := sessionOn("2030-01-10"), patternQuery{patternInput: patternInput{Doctor: "d05"}}
+		var s Session
+		c.office.Look(func(r protocol.Reader) (err error) {
+			s, err = readSession(r, thursday)
+			return err
+		})
+		if n := freeSlots(c.office, thursday); n != tc.want || s.Turns != tc.want || s.Minutes != tc.minutes {
+			t.Errorf("%+v: %d slots and %d turns of %d minutes", tc, n, s.Turns, s.Minutes)
+		}
+		if c.office.Look(again.prefill); again.AM.Slots != tc.slots {
+			t.Errorf("after %s slots, the next pattern starts with %q", tc.slots, again.AM.Slots)
 		}
 	}
 }

@@ -30,6 +30,9 @@ type Template struct {
 // maxSlots is how many slots a session may have: they are written in one Change.
 const maxSlots = protocol.MaxWrites - 4
 
+// The length of a slot.
+const minMinutes, maxMinutes = 3, 120
+
 // TemplateRef names the weekly schedule of a doctor's half day.
 func TemplateRef(doctor care.ID, weekday int, from string) protocol.Ref {
 	return protocol.Ref{Kind: KindTemplate, ID: care.ID(fmt.Sprintf("%s.%d.%s", doctor, weekday, half(from)))}
@@ -50,7 +53,10 @@ type Hours struct {
 }
 
 // Check implements care.Checked.
-func (h Hours) Check() error {
+func (h Hours) Check() error { return h.check(0) }
+
+// check takes a limit as count does.
+func (h Hours) check(limit int) error {
 	from, err1 := time.Parse("15:04", h.From)
 	to, err2 := time.Parse("15:04", h.To)
 	switch {
@@ -60,11 +66,11 @@ func (h Hours) Check() error {
 		return protocol.Refuse("to-wrong", "结束时间要晚于开始时间，请按 11:30 的样子填写").OnField("to")
 	case half(h.From) == "am" && h.To > "13:00":
 		return protocol.Refuse("two-halves", "上午和下午请分开排班").OnField("to")
-	case h.Minutes < 3 || h.Minutes > 120:
+	case h.Minutes < minMinutes || h.Minutes > maxMinutes:
 		return protocol.Refuse("minutes-wrong", "每个号的时长应为 3 到 120 分钟").OnField("minutes")
 	case h.Places < 1 || h.Places > 10:
 		return protocol.Refuse("places-wrong", "每个时段的人数应为 1 到 10 人").OnField("places")
-	case h.Count() < 1 || h.Count() > maxSlots:
+	case h.count(limit) < 1 || h.count(limit) > maxSlots:
 		return protocol.Refuse("too-many-slots", "一次出诊的号源应为 1 到 %d 个，请调整时长或人数", maxSlots).OnField("minutes")
 	}
 	return nil
@@ -78,6 +84,26 @@ func (h Hours) Count() int {
 		return 0
 	}
 	return int(to.Sub(from)/(time.Duration(h.Minutes)*time.Minute)) * h.Places
+}
+
+// count is Count with a limit on the slots; zero: none.
+func (h Hours) count(limit int) int {
+	if limit == 0 {
+		return h.Count()
+	}
+	return min(h.Count(), limit)
+}
+
+// spread sets Minutes to the longest period at which so many slots fit. Zero slots leave it as it is.
+func (h Hours) spread(slots int) Hours {
+	if slots <= 0 {
+		return h
+	}
+	places := max(h.Places, 1)
+	periods := (slots + places - 1) / places
+	length := Hours{h.From, h.To, 1, 1}.Count()
+	h.Minutes = min(length/periods, maxMinutes)
+	return h
 }
 
 // TemplateInput plans a doctor's half day in every week.

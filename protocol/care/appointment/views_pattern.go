@@ -83,8 +83,13 @@ func (in *patternQuery) prefill(r protocol.Reader) error {
 		for weekday := 1; weekday <= len(weekWords); weekday++ {
 			t, works := plan.shift(in.Doctor, "", weekday, halfDays[i])
 			if works && cmp.Or(in.Department, t.Department) == t.Department {
-				*s = shifts{append(s.Weekdays, strconv.Itoa(weekday)), t.From, t.To}
-				in.Department, in.Minutes, in.Places = t.Department, strconv.Itoa(t.Minutes), strconv.Itoa(t.Places)
+				*s = shifts{Weekdays: append(s.Weekdays, strconv.Itoa(weekday)), From: t.From, To: t.To}
+				in.Department, in.Places = t.Department, strconv.Itoa(t.Places)
+				if t.slots > 0 {
+					s.Slots = strconv.Itoa(t.slots)
+				} else {
+					in.Minutes = strconv.Itoa(t.Minutes)
+				}
 			}
 		}
 	}
@@ -106,6 +111,8 @@ func (in *patternInput) form(r protocol.Reader) (FormPart, error) {
 		{Name: "pm.to", Label: "下午结束", Value: in.PM.To, Width: 6},
 		{Name: "minutes", Label: "每号时长（分钟）", Type: "number", Value: in.Minutes, Width: 4},
 		{Name: "places", Label: "每时段人数", Type: "number", Value: in.Places, Width: 4},
+		{Name: "am.slots", Label: "上午号源数", Type: "number", Value: in.AM.Slots, Width: 4, Optional: true},
+		{Name: "pm.slots", Label: "下午号源数", Type: "number", Value: in.PM.Slots, Width: 4, Optional: true},
 	}...)}
 	for i, s := range []shifts{in.AM, in.PM} {
 		days := screen.Choices{Name: halfDays[i] + ".weekdays", Legend: either(i == 0, "上午", "下午"), Many: true}
@@ -155,7 +162,7 @@ func (page *patternPage) preview(r protocol.Reader, in patternInput) error {
 		case cancels:
 			cells[3] = figure(c.bookings)
 		case opens, alters:
-			cells[5] = figure(Hours{clock(c.From), clock(c.To), c.Minutes, c.places}.Count())
+			cells[5] = figure(Hours{clock(c.From), clock(c.To), c.Minutes, c.places}.count(c.slots))
 			cells[4].Text = day(later(c.bookableFrom(), r.Now()))
 			if cells[4].Note, err = c.obstacle(r); err != nil {
 				return err

@@ -30,7 +30,7 @@ func TestOnlyAReceiptCountsAsTold(t *testing.T) {
 		{calls: []bool{false, true}, told: true, why: "已电话告知"},
 		{calls: []bool{true, false}, why: "没有手机号，未发短信"},
 	}
-	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:00", "11:00", 10, 1, "5"})
+	c, session := opened(t, OpenInput{"d05", medicine, monday, "08:00", "11:00", 10, 1, "5", 0})
 	var ids []care.ID
 	for i, tc := range cases {
 		id := resident(i).ID

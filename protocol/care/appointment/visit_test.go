@@ -216,7 +216,7 @@ func TestASubstituteIsToldToEveryoneBooked(t *testing.T) {
 	known := c.office.Do(planner, "appointment.book", Booking{Person: "p02", Slot: slotAt(session, "0830")}).About.ID
 	c.v01.Cut()
 	c.office.Refused("no-doctor", planner, "appointment.substitute", SubstituteInput{session, "d99"})
-	c.office.Do(planner, "appointment.open", OpenInput{"d02", cardio, monday, "08:00", "09:00", 10, 1, "20"})
+	c.office.Do(planner, "appointment.open", OpenInput{"d02", cardio, monday, "08:00", "09:00", 10, 1, "20", 0})
 	c.office.Refused("doctor-busy", planner, "appointment.substitute", SubstituteInput{session, "d02"})
 	c.office.Refused("same-doctor", planner, "appointment.substitute", SubstituteInput{session, "d05"})
 	c.office.Do(planner, "appointment.substitute", SubstituteInput{session, "d06"})
@@ -234,7 +234,7 @@ func TestASubstituteIsToldToEveryoneBooked(t *testing.T) {
 }
 
 func TestARequestIsAnsweredWithABookingOrARefusal(t *testing.T) {
-	c, session := opened(t, OpenInput{"d02", cardio, monday, "08:30", "09:10", 10, 1, "20"})
+	c, session := opened(t, OpenInput{"d02", cardio, monday, "08:30", "09:10", 10, 1, "20", 0})
 	c.v01.SetClock(protocol.ClockState{Suspect: true}) // asking needs no clock
 	c.v01.Cut()
 	wished := slotAt(session, "0830")

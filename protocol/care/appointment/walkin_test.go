@@ -132,9 +132,9 @@ func TestWhatIsRefusedOfWalkInNumbers(t *testing.T) {
 	c.office.Refused("nothing-to-grant", planner, "appointment.grant-numbers", GrantInput{Session: session, Site: "v02", Count: 5, Reserve: 6})
 	c.office.Refused("count-wrong", planner, "appointment.open-numbers", NumbersInput{session, 0})
 	c.office.Refused("count-wrong", planner, "appointment.open-numbers", NumbersInput{session, maxNumbers + 1})
-	other := c.office.Do(planner, "appointment.open", OpenInput{"d02", cardio, "2030-01-15", "08:30", "09:10", 10, 1, "20"}).About.ID
+	other := c.office.Do(planner, "appointment.open", OpenInput{"d02", cardio, "2030-01-15", "08:30", "09:10", 10, 1, "20", 0}).About.ID
 	c.office.Refused("hospital-numbers", planner, "appointment.open-numbers", NumbersInput{other, 5})
-	later := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "09:10", 10, 1, "5"}).About.ID
+	later := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, "2030-01-15", "08:30", "09:10", 10, 1, "5", 0}).About.ID
 	c.office.Do(planner, "appointment.open-numbers", NumbersInput{later, 5})
 	c.office.Refused("walkin-not-today", planner, "appointment.walk-in", WalkIn{Person: "p01", Session: later})
 	gone := c.office.Do(planner, "appointment.walk-in", WalkIn{Person: "p01", Session: session}).About.ID
@@ -157,7 +157,7 @@ func TestNoNumberIsGivenTwiceWhateverHappens(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			dice := rand.New(rand.NewPCG(seed, 11))
 			c := newCounty(t)
-			session := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, monday, "08:30", "11:30", 30, 1, "5"}).About.ID
+			session := c.office.Do(planner, "appointment.open", OpenInput{"d05", medicine, monday, "08:30", "11:30", 30, 1, "5", 0}).About.ID
 			c.office.Do(planner, "appointment.open-numbers", NumbersInput{session, 30})
 			c.Settle()
 			c.At(hours(8, 0))

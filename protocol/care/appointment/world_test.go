@@ -70,7 +70,7 @@ func opened(t testing.TB, in OpenInput) (*county, care.ID) {
 
 // clinic is a session at the township centre with four slots from 08:30.
 func clinic() OpenInput {
-	return OpenInput{"d05", medicine, monday, "08:30", "09:10", 10, 1, "5"}
+	return OpenInput{"d05", medicine, monday, "08:30", "09:10", 10, 1, "5", 0}
 }
 
 func slotAt(session care.ID, clock string) care.ID { return session + care.ID("."+clock+".1") }
