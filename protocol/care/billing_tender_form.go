@@ -72,9 +72,8 @@ func (f *TenderForm) addMore(field screen.Field, button screen.Button) {
 	f.More, f.MoreButtons = append(f.More, field), append(f.MoreButtons, button)
 }
 
-func (f *TenderForm) addTerminal(hint string) {
+func (f *TenderForm) addTerminal() {
 	field := f.field("settlement", "医保终端的结算单号", 20, 40)
-	field.Hint = hint
 	f.addMore(field, tenderButton("医保终端已结算", "shield-check", SoldTerminal))
 	copay, method := f.field("copay", "自付金额（元）", 8, 12), f.field("copayQR", "自付方式", 0, 0)
 	copay.Type, copay.Optional = "number", true
@@ -95,7 +94,7 @@ func SaleTender(e *Estimate) *TenderForm {
 		f.hide("estimate", string(e.ID))
 		return f
 	}
-	f.addTerminal("")
+	f.addTerminal()
 	f.MoreButtons = append(f.MoreButtons, tenderButton("免费", "hand-heart", SoldFree))
 	return f
 }
@@ -122,7 +121,8 @@ func (v *Invoice) TenderForm(site protocol.Site, next string) *TenderForm {
 		f.addAmount("实收（元）")
 		f.addCashAndCode("现金", "收款码")
 		if v.mayUseTerminal() {
-			f.addTerminal("请填写下面的自付金额；不填，“实收”就全部记为医保支付")
+			f.addTerminal()
+			f.hide("needsCopay", "true")
 		}
 		if v.mayWriteOff() {
 			f.addMore(f.field("reason", "核销原因", 0, maxWriteOffReason), tenderButton("核销欠款", "pencil", string(PayWriteOff)))

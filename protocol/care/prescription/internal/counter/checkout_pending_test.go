@@ -191,3 +191,24 @@ func TestADeferredTerminalSettlementTakesTheCopayAsTheCheckoutDoes(t *testing.T)
 		})
 	}
 }
+
+func TestTheOrdersFormNeedsTheCopayOfATerminalSettlement(t *testing.T) {
+	v := Clinic(t)
+	note, _ := v.Injections(2)
+	v.MustSubmit(ActCheckout, pressed(v, note, leavePending))
+	page := caretest.Show[payment.OrderPage](v.V01, Doctor, "payment.order", payment.ByOrder{Order: BillOrder(note)})
+	form := url.Values{"paid": {"terminal"}, "settlement": {"JS0001"}, "amount": {"14.00"}, "copay": {""}}
+	for _, h := range page.Tender.Hidden {
+		if h.Name != "next" {
+			form.Set(h.Name, h.Value)
+		}
+	}
+	_, err := v.Submit("payment.tender", form)
+	if no, refused := protocol.AsRefusal(err); !refused || no.Field != "copay" {
+		t.Fatalf("an empty co-payment gets %v", err)
+	}
+	expectBalance(v, note, care.Balance{Unclaimed: 1400})
+	form.Set("copay", "0")
+	v.MustSubmit("payment.tender", form)
+	expectBalance(v, note, care.Balance{Terminal: 1400})
+}
