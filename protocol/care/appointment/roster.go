@@ -14,6 +14,7 @@ import (
 // so planning far ahead creates no slots.
 type roster struct {
 	weekly   map[care.ID][]Template // by doctor
+	priced   map[care.ID][]Template // those with a typed fee, also if ended
 	patterns map[care.ID][]pattern
 	doctors  []care.ID
 	holidays []care.Found[Holiday]
@@ -35,8 +36,8 @@ type rosterEntry struct {
 }
 
 func readRoster(r protocol.Reader) (roster, error) {
-	out := roster{weekly: map[care.ID][]Template{}, patterns: map[care.ID][]pattern{}}
-	weekly, err := templates(r)
+	out := roster{weekly: map[care.ID][]Template{}, priced: map[care.ID][]Template{}, patterns: map[care.ID][]pattern{}}
+	weekly, err := care.All[Template](r, everyTemplate)
 	if err != nil {
 		return out, err
 	}
@@ -45,8 +46,14 @@ func readRoster(r protocol.Reader) (roster, error) {
 		return out, err
 	}
 	for _, t := range weekly {
-		out.weekly[t.Value.Doctor] = append(out.weekly[t.Value.Doctor], t.Value)
-		out.patterns[t.Value.Doctor] = nil
+		doctor := t.Value.Doctor
+		if t.Value.Fee != nil {
+			out.priced[doctor] = append(out.priced[doctor], t.Value)
+		}
+		if !t.Value.Ended {
+			out.weekly[doctor] = append(out.weekly[doctor], t.Value)
+			out.patterns[doctor] = nil
+		}
 	}
 	for _, d := range dated {
 		doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(d.Ref.ID))
@@ -76,11 +83,31 @@ func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string)
 		}
 		if named, ok := p.shift(weekday, halfDay); ok {
 			t, works = named, true
+			t.Fee = r.inheritedFee(doctor, p.Department, weekday, halfDay)
 		} else if t.Department == p.Department {
 			works = false
 		}
 	}
 	return t, works
+}
+
+// inheritedFee is the fee that was typed into a doctor's weekly schedule in a department: that of the same half day, or
+// else the one on which all agree. It counts only where the price list has none; see Session.fee.
+func (r *roster) inheritedFee(doctor, department care.ID, weekday int, halfDay string) *care.Fen {
+	var fees []care.Fen
+	for _, w := range r.priced[doctor] {
+		if w.Department != department {
+			continue
+		}
+		if w.Weekday == weekday && half(w.From) == halfDay {
+			return w.Fee
+		}
+		fees = append(fees, *w.Fee)
+	}
+	if fees = slices.Compact(fees); len(fees) != 1 {
+		return nil
+	}
+	return &fees[0]
 }
 
 // due lists a doctor's sessions on the day that begins at a midnight, without those that have begun.

@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -364,6 +365,46 @@ func TestAPatternOpensExactlyItsNumberOfSlots(t *testing.T) {
 		}
 		if c.office.Look(again.prefill); again.AM.Slots != tc.slots {
 			t.Errorf("after %s slots, the next pattern starts with %q", tc.slots, again.AM.Slots)
+		}
+	}
+}
+
+func TestAPatternKeepsTheFeeOfTheWeeklyScheduleUnlessOneIsListed(t *testing.T) {
+	const unknown = -1
+	for name, tc := range map[string]struct {
+		typed  []care.Fen // for Tuesday and Wednesday mornings
+		ended  bool
+		listed charges
+		want   []care.Fen // on Tuesday, Wednesday and Thursday
+	}{
+		"one fee":   {typed: []care.Fen{800, 800}, want: []care.Fen{800, 800, 800}},
+		"ended":     {typed: []care.Fen{800, 800}, ended: true, want: []care.Fen{800, 800, 800}},
+		"two fees":  {typed: []care.Fen{800, 2000}, want: []care.Fen{800, 2000, unknown}},
+		"listed":    {typed: []care.Fen{800, 800}, listed: charges{"SL-02": 1250}, want: []care.Fen{1250, 1250, 1250}},
+		"elsewhere": {want: []care.Fen{unknown, unknown, unknown}},
+	} {
+		c := newCounty(t)
+		seed := func(department care.ID, weekday int, fee care.Fen) {
+			w := Template{Doctor: "d05", Department: department, Org: "c2", Weekday: weekday,
+				From: "08:30", To: "09:10", Minutes: 10, Places: 1, Fee: &fee, Ended: tc.ended}
+			c.office.Seed(TemplateRef(w.Doctor, weekday, w.From), "", &w)
+		}
+		seed(cardio, 4, 5000)
+		for i, fee := range tc.typed {
+			seed(medicine, 2+i, fee)
+		}
+		if tc.listed != nil {
+			c.office.Do(machine, "setup.prices", tc.listed)
+		}
+		c.save(mornings("2030-01-08", "2030-01-10", "234"))
+		c.office.Do(planner, "appointment.plan", nobody{})
+		c.Settle()
+		for i, want := range tc.want {
+			who, session := resident(i+1).ID, sessionOn(fmt.Sprintf("2030-01-%02d", 8+i))
+			id := c.office.Do(planner, "appointment.book", Booking{Person: who, Slot: slotAt(session, "0830")}).About.ID
+			if got := *cmp.Or(visit(c.office, id).Fee, new(care.Fen(unknown))); got != want {
+				t.Errorf("%s: %s costs %d, want %d", name, session, got, want)
+			}
 		}
 	}
 }

@@ -163,9 +163,11 @@ func setTemplateEnded(d *care.Deed, id care.ID, ended bool) error {
 	return err
 }
 
+var everyTemplate = protocol.Query{Kind: KindTemplate, Index: "all"}
+
 // templates lists the weekly schedules that are in force.
 func templates(r protocol.Reader) ([]care.Found[Template], error) {
-	all, err := care.All[Template](r, protocol.Query{Kind: KindTemplate, Index: "all"})
+	all, err := care.All[Template](r, everyTemplate)
 	var out []care.Found[Template]
 	for _, t := range all {
 		if !t.Value.Ended {
