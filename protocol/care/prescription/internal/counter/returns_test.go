@@ -106,6 +106,25 @@ func TestAnInjectionFeeThatWasAddedByHandIsReturnedToo(t *testing.T) {
 	expectOrder(v, BillOrder(note), 150+1000+200+50, 0, 0)
 }
 
+func TestASaleThatNamesNoSourcesReturnsTheFeesOfUngivenDoses(t *testing.T) {
+	v := Clinic(t)
+	note, id := v.Injections(3)
+	form := v.FormOf(note)
+	form.Set("pieces", "3")
+	form["count"] = []string{"3", "3"}
+	sale := v.MustSubmit(ActCheckout, form)
+	old := v.Sale(sale).Sale
+	for i := range old.Lines {
+		old.Lines[i].Sources = nil
+	}
+	v.V01.Seed(care.SaleRef(sale), old.Person, &old)
+	v.GiveDose(id, "ampoule", 1)
+	page := caretest.Show[SalePage](v.V01, Doctor, "prescription.sale", SaleInput{sale})
+	v.ExpectPage("prescription/sale", page, `name="doseFees" value="true" checked`)
+	v.V01.Do(Doctor, rx.ActReturnSale, SaleReturn{Sale: sale, Pieces: []string{"2"}, DoseFees: true, Why: "好了"})
+	expectOrder(v, BillOrder(note), 150+1000+200+50, 0, 0) // one ampoule, the visit, one injection and its syringe
+}
+
 func TestAWholePackComesBackInPieces(t *testing.T) {
 	v := Clinic(t)
 	v.Stock(v.V01, Doctor, "v01", "A", 400, 3)

@@ -155,8 +155,12 @@ func sourceOf(l *care.BillLine, unit int) string {
 	return l.Sources[min(unit, len(l.Sources)-1)]
 }
 
-// AddedByHand reports whether no event made any unit of a fee line due.
-func AddedByHand(l *care.BillLine) bool { return len(l.Sources) > 0 && l.Sources[0] == sourceAdvance }
+// AddedByHand reports whether no event made any unit of a treatment or material due. A line that names no sources, as
+// in the sales of 0.4 and earlier, counts as such.
+func AddedByHand(l *care.BillLine) bool {
+	isFee := l.Type == care.LineTreatment || l.Type == care.LineMaterial
+	return isFee && sourceOf(l, 0) == sourceAdvance
+}
 
 // UnitsBesideDoses counts the units of a fee line that no dose made due.
 func UnitsBesideDoses(l *care.BillLine) int { return l.Quantity - UnitsOfOtherDoses(l, nil) }
