@@ -38,12 +38,34 @@ func takeBack() care.Action {
 		if h.Shipment != "" {
 			return protocol.Refuse("shipped", "寄出的药请在配送进度里记录退回").Offer("/prescription/shipment/" + string(h.Shipment))
 		}
+		if err := needSoleSale(d, &h, in.Handout); err != nil {
+			return err
+		}
 		lines, err := UndoHandout(d, &h, in.Handout, strings.TrimSpace(in.Why), rx.PlanTakenBack)
 		if err != nil {
 			return err
 		}
 		return stock.Pharmacy{ID: h.Place, Site: h.Site}.Restock(d, lines)
 	})
+}
+
+// needSoleSale refuses a hand-out that shares its order with another place's. Taking it back would leave the later
+// payment as the surplus, whichever place took it, while a return refunds from the till that sold.
+func needSoleSale(r protocol.Reader, h *rx.Handout, id care.ID) error {
+	if h.Bill != "" {
+		return nil
+	}
+	c, err := charge(r, h.Prescription)
+	if errors.Is(err, protocol.ErrNotFound) { // the prescription was withdrawn
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if len(c.Shares) > 1 && slices.Contains(c.Sales, id) {
+		return protocol.Refuse("dispensed-twice", "这张处方在两处都发了药，请办退药退费").Offer(paths.Sale(id))
+	}
+	return nil
 }
 
 // UndoHandout marks the hand-out as taken back, reverses its sale, ends its medication plan and frees the prescription. It

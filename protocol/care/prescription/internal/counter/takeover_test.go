@@ -93,6 +93,7 @@ func TestBothHandoutsAreChargedAndCanBeReturned(t *testing.T) {
 					t.Errorf("%s, site %d: %d due, %d to refund", place, i, got.Due, got.Refunding)
 				}
 			}
+			sites[returner].Refused("dispensed-twice", staff[returner], "prescription.take-back", Mistake{sales[returner], "重复"})
 			sites[returner].Do(staff[returner], rx.ActReturnSale, SaleReturn{Sale: sales[returner], Packs: []string{"1"}, Why: "重复"})
 			v.Settle()
 			for i, at := range sites {
