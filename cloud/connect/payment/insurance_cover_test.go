@@ -3,7 +3,9 @@ package payment
 import (
 	"fmt"
 	"testing"
+	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	service "xiangyi/protocol/care/payment"
 )
@@ -112,4 +114,91 @@ func TestSlowCoverQueryLeavesTheCoverUnknown(t *testing.T) {
 	if n := c.calls("5301"); n != 2 {
 		t.Errorf("%d queries; want the claim to ask again, since no answer is not an empty list", n)
 	}
+}
+
+// wantReview compares whether the station's doctor has the task to review the claim's terms.
+func (c *clinic) wantReview(want bool) {
+	c.t.Helper()
+	var task care.Task
+	c.station.Look(func(r protocol.Reader) (err error) {
+		task, err = care.ReadOrNone[care.Task](r, ref(care.KindTask, "insurance-terms-"+c.sale.Sale.Order))
+		return err
+	})
+	if open := task.State == "open"; open != want || open && !c.page(villageDoctor).Insurance.Correction.Open {
+		c.t.Errorf("the task is %+v, want it open and its form unfolded: %t", task, want)
+	}
+}
+
+func TestAnOfflineSaleUnderGeneralCoverGoesToTheDoctorIfAChronicOneMatches(t *testing.T) {
+	for code, matches := range map[string]bool{"E11.9": true, "J06.9": false} {
+		c := newVisit(t)
+		c.diagnose(code)
+		c.station.Cut()
+		c.checkout(awaiting)
+		c.station.Restore()
+		c.run()
+		c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Owed: 1460})
+		if c.wantReview(matches); !matches {
+			continue
+		}
+		c.station.Do(villageDoctor, "payment.correct-cover", c.correction("M01600"))
+		c.run()
+		c.agrees(5800)
+		c.wantReview(false)
+		// The fund pays 60 % of 58.00, and the account 30 %. She owes 5.80 and the unmapped 3.00.
+		c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+	}
+}
+
+func TestGeneralCoverThatTheDoctorChoseNeedsNoReview(t *testing.T) {
+	c := newVisit(t)
+	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.run()
+	c.Advance(time.Minute)
+	terms := care.ClaimTerms{Person: c.patient.ID, By: villageDoctor.ID, At: c.World.Now()}
+	c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+	c.checkout(awaiting)
+	c.run()
+	c.agrees(5800)
+	c.wantReview(false)
+}
+
+func TestAnUnansweredCoverQueryCanBeRepeatedFromTheOrder(t *testing.T) {
+	c := newVisit(t)
+	c.plan(map[string][]mishap{"5301": {requestLost}})
+	c.checkout(awaiting)
+	c.run()
+	c.wantReview(true)
+	c.station.Refused("cover-unknown", villageDoctor, "payment.correct-cover", c.correction("M01600"))
+	for _, cover := range []string{"", "M01600"} {
+		c.station.Do(villageDoctor, "payment.correct-cover", c.correction(cover))
+		c.run()
+		c.agrees(5800)
+		c.wantReview(cover == "")
+	}
+	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+}
+
+func TestADoctorConfirmsARestrictionAfterTheResidentHasSettled(t *testing.T) {
+	c := newVisit(t)
+	c.diagnose("J06.9")
+	c.mapMedicine("metformin", restrictedCode)
+	c.checkout(care.Tender{Paid: care.SoldOnAccount})
+	c.confirm(c.estimate())
+	// The fund pays half of the fee, and the account 30 %. Nothing else is covered.
+	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 500, Personal: 300, Owed: 5300})
+	c.tender(service.TenderInput{Shown: 5300, Paid: care.SoldCash})
+	c.run()
+	c.wantReview(true)
+	says(t, fmt.Sprint(c.page(villageDoctor).Insurance.Correction.Restricted), "盐酸二甲双胍片")
+
+	in := c.correction("")
+	in["restricted"], in["indicated"] = []string{"metformin", "FEE"}, []string{"FEE"}
+	c.station.Refused("cover-same", villageDoctor, "payment.correct-cover", in)
+	in["indicated"] = []string{"metformin"}
+	c.station.Do(villageDoctor, "payment.correct-cover", in)
+	c.run()
+	c.agrees(5800)
+	c.wantReview(false)
+	c.expectAccount(care.MoneyRefund, care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Cash: 5300, ToRefund: 3840})
 }

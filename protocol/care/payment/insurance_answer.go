@@ -72,27 +72,25 @@ func restrictedLines(r protocol.Reader, lines []care.BillLine) (out []care.BillL
 	return out, nil
 }
 
+// coverAnswers finds the answers that list a person's chronic covers, oldest first.
+func coverAnswers(person care.ID) protocol.Query {
+	return protocol.Query{Kind: care.KindClaimAnswer, Index: "queried", Match: []string{string(person)}}
+}
+
 func latestCovers(r protocol.Reader, person care.ID) ([]care.Found[care.ClaimAnswer], error) {
-	q := protocol.Query{Kind: care.KindClaimAnswer, Index: "queried", Match: []string{string(person)}, Latest: true}
+	q := coverAnswers(person)
+	q.Latest = true
 	found, _, err := care.First[care.ClaimAnswer](r, q, 1) // the newest answer replaces the others
 	return found, err
 }
 
 // NeedsCovers reports whether the answer to a payment should list the person's chronic covers. After an estimate the
-// doctor chooses among them. After a person's first claim without one, the doctor may have to correct the cover.
+// doctor chooses among them. A claim asks until one has had an answer, since the doctor may have to correct its cover.
 func NeedsCovers(r protocol.Reader, p *care.Payment) (bool, error) {
-	if !p.Standing {
-		return p.EstimateOf != "", nil
+	if p.EstimateOf != "" {
+		return true, nil
 	}
-	order, err := care.ReadOrNone[care.Order](r, ref(care.KindOrder, p.Order))
-	if err != nil {
-		return false, err
-	}
-	if settledBefore := len(order.Refunds) > 0; settledBefore {
-		return false, nil
-	}
-	found, err := latestCovers(r, p.Person)
-	return len(found) == 0, err
+	return coversUnknown(r, p.Person)
 }
 
 // knownCovers are a person's chronic covers as the platform last listed them.

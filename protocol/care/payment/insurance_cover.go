@@ -19,24 +19,31 @@ var coverTable string
 
 var coverRemark = regexp.MustCompile(`\([^)]*\)|\s`)
 
-// matchingCover is the first of a person's covers that is for a note's principal diagnosis, or general cover.
-func matchingCover(covers []care.ChronicCover, diagnoses string) care.ChronicCover {
+// coverNames lists the chronic covers that exist for a note's principal diagnosis.
+func coverNames(diagnoses string) (names []string) {
 	codes, ok := clinical.ParseICD10(diagnoses)
 	if !ok {
-		return care.ChronicCover{}
+		return nil
 	}
 	category := codes[0][:len("I10")]
+	for row := range strings.Lines(coverTable) {
+		fields := strings.Fields(row)
+		if len(fields) == 0 || fields[0] == "#" {
+			continue
+		}
+		if fields[0] <= category && category <= fields[1] {
+			names = append(names, fields[2:]...)
+		}
+	}
+	return names
+}
+
+// matchingCover is the first of a person's covers that is for a note's principal diagnosis, or general cover.
+func matchingCover(covers []care.ChronicCover, diagnoses string) care.ChronicCover {
+	names := coverNames(diagnoses)
 	for _, cover := range covers {
-		name := coverRemark.ReplaceAllString(normal.Text(cover.Name), "")
-		for row := range strings.Lines(coverTable) {
-			fields := strings.Fields(row)
-			if len(fields) == 0 || fields[0] == "#" {
-				continue
-			}
-			inRange := fields[0] <= category && category <= fields[1]
-			if inRange && slices.Contains(fields[2:], name) {
-				return cover
-			}
+		if slices.Contains(names, coverRemark.ReplaceAllString(normal.Text(cover.Name), "")) {
+			return cover
 		}
 	}
 	return care.ChronicCover{}
@@ -45,6 +52,40 @@ func matchingCover(covers []care.ChronicCover, diagnoses string) care.ChronicCov
 type coverCorrection struct {
 	Confirmation        // of the order's last claim, as the doctor saw it
 	Disease      string `json:"disease"`
+
+	Restricted []string `json:"restricted,omitempty"` // the own codes that the form asked about; others keep their answer
+	Indicated  []string `json:"indicated,omitempty"`  // those of them that meet their restriction
+}
+
+// restrictedItems are the order's lines whose indication a doctor can confirm.
+func restrictedItems(r protocol.Reader, v *care.Invoice) ([]care.BillLine, error) {
+	var lines []care.BillLine
+	for _, item := range v.Items {
+		lines = append(lines, care.BillLine{Type: item.Type, Code: item.Code, Name: item.Name})
+	}
+	return restrictedLines(r, lines)
+}
+
+// confirm applies the answers about restricted items.
+func (in coverCorrection) confirm(terms *care.ClaimTerms, restricted []care.BillLine) {
+	indicated := slices.Clone(terms.Indicated)
+	for _, line := range restricted {
+		if !slices.Contains(in.Restricted, line.Code) {
+			continue
+		}
+		indicated = slices.DeleteFunc(indicated, func(code string) bool { return code == line.Code })
+		if slices.Contains(in.Indicated, line.Code) {
+			indicated = append(indicated, line.Code)
+		}
+	}
+	slices.Sort(indicated)
+	terms.Indicated = indicated
+}
+
+// coversUnknown reports that the insurer has never listed a person's chronic covers.
+func coversUnknown(r protocol.Reader, person care.ID) (bool, error) {
+	found, err := latestCovers(r, person)
+	return len(found) == 0, err
 }
 
 // correctableClaim is the claim whose cover this site may correct, or nil: a settlement that stands, or a claim that
@@ -95,12 +136,22 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 	if err != nil {
 		return err
 	}
-	before := terms.Cover.Code
+	restricted, err := restrictedItems(d, v)
+	if err != nil {
+		return err
+	}
+	unknown, err := coversUnknown(d, v.Person)
+	if err != nil {
+		return err
+	}
+	before := terms
+	in.confirm(&terms, restricted)
 	if err := terms.ChooseCover(in.Disease, covers); err != nil {
 		return err
 	}
-	if terms.Cover.Code == before {
-		return protocol.Refuse("cover-same", "现在就是这个待遇类别，请选择正确的一项").OnField("disease")
+	asksAgain := unknown && v.Insured // the next claim repeats the query
+	if terms.Same(&before) && !asksAgain {
+		return protocol.Refuse("cover-same", "待遇类别和限定支付的确认都没有改，不用重新结算").OnField("disease")
 	}
 	terms.Person, terms.Replaces, terms.By, terms.At = v.Person, claim.Number, d.Actor.ID, d.Now()
 	return put(d, care.ClaimTermsRef(v.ID), v.Person, &terms)
@@ -129,11 +180,15 @@ func resettleUnderNewCover(d *care.Deed, v *care.Invoice) error {
 // CoverForm is that of payment.correct-cover.
 type CoverForm struct {
 	Payment care.ID
-	Cover   screen.Field
-	Settled bool // a settlement stands
+	Cover   screen.Field // without a Name if there is no choice
+	Settled bool         // a settlement stands
+
+	Restricted []screen.Option
+	Unknown    bool // settling again also asks for the person's chronic covers
+	Open       bool // a task asks for the review
 }
 
-// addCover lets the doctor correct the cover, and says when a correction waits for the county.
+// addCover lets the doctor correct the cover and the indications, and says when a correction waits for the county.
 func (p *OrderPage) addCover(l *care.Look, v *care.Invoice) error {
 	if v.LastClaim() == nil {
 		return nil
@@ -163,8 +218,35 @@ func (p *OrderPage) addCover(l *care.Look, v *care.Invoice) error {
 		return err
 	}
 	covers = slices.DeleteFunc(covers, func(c care.ChronicCover) bool { return !filter.allows(c.Name) })
+	form := &CoverForm{Payment: claim.Number, Settled: v.Insured}
 	if field := terms.CoverField(covers); field != nil {
-		p.Insurance.Correction = &CoverForm{Payment: claim.Number, Cover: *field, Settled: v.Insured}
+		form.Cover = *field
+	}
+	if err := form.addQuestions(l, v, &terms, filter); err != nil {
+		return err
+	}
+	if form.Cover.Name != "" || form.Unknown || len(form.Restricted) > 0 {
+		p.Insurance.Correction = form
 	}
 	return nil
+}
+
+func (f *CoverForm) addQuestions(r protocol.Reader, v *care.Invoice, terms *care.ClaimTerms, filter textFilter) error {
+	restricted, err := restrictedItems(r, v)
+	if err != nil {
+		return err
+	}
+	for _, line := range restricted {
+		if filter.allows(line.Name) {
+			checked := slices.Contains(terms.Indicated, line.Code)
+			f.Restricted = append(f.Restricted, screen.Option{Value: line.Code, Label: line.Name, Checked: checked})
+		}
+	}
+	unknown, err := coversUnknown(r, v.Person)
+	if err != nil {
+		return err
+	}
+	task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, termsTaskID(v)))
+	f.Unknown, f.Open = unknown && v.Insured, task.State == "open"
+	return err
 }

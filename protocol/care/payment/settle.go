@@ -42,7 +42,7 @@ func settle(d *care.Deed, v *care.Invoice) error {
 	}
 	for _, step := range []func(*care.Deed, *care.Invoice) error{
 		reviewClaims, reviewAttempts, refundSurplus, requestCashBack, followUpClaims, followUpReversals,
-		notifyResults, flagOrder, shareEntries, putOrder,
+		followUpTerms, notifyResults, flagOrder, shareEntries, putOrder,
 	} {
 		if err := step(d, v); err != nil {
 			return err

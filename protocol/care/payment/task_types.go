@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// Neither follows a move: the money is in the drawer of the station that took it.
+// None follows a move: the money is in the drawer of the station that took it.
 var taskTypes = care.TaskTypeList{
 	{
 		Reason:     "cash-refund",
@@ -26,6 +26,7 @@ var taskTypes = care.TaskTypeList{
 		Within:     7 * 24 * time.Hour,
 		OpensChart: true,
 	},
+	termsTask,
 }
 
 // paidTwice lists the payments of an order that two sites collected. A refund for a cancellation has no sides.
