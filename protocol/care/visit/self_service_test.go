@@ -239,6 +239,17 @@ func TestSelfServiceKeepsOnlyTheFeeWithoutAPickup(t *testing.T) {
 	}
 }
 
+func TestSelfServiceChargesOrderedTreatmentsOnce(t *testing.T) {
+	const total = 1040 + 1000 + 2*800 // the medicines, the visit and two dressings
+	c := newSelfPayer(t, "&"+dressings)
+	c.County().Do(c.who, prescription.Choose, map[string]any{"prescription": c.rx, "place": "v01", "total": total})
+	c.Settle()
+	c.pay(c.County(), c.bill, care.PayWeChat, total)
+	c.checkOut("prepaid", "")
+	c.expectProposed(c.note, "0.00")
+	c.wantAccount(c.note, care.Balance{Online: total})
+}
+
 func TestSelfServiceLeavesADaysSecondFeeToTheDoctor(t *testing.T) {
 	c := newSelfPayer(t, "")
 	c.ask(c.station)
@@ -320,13 +331,13 @@ func TestSelfServiceOnAPhoneWaitsForTheStationsBill(t *testing.T) {
 	}
 }
 
-func TestSelfServiceLeavesARestrictedMedicineToTheDoctor(t *testing.T) {
+func TestSelfServiceIncludesARestrictedMedicine(t *testing.T) {
 	c := newSelfPayer(t, "")
 	const amlodipine = "XZ990000000000000000002"
 	restriction := protocol.Ref{Kind: payment.KindRestriction, ID: care.ID(care.PaperCode(seal.Sum([]byte(amlodipine))))}
 	c.County().Seed(restriction, "", &payment.Restriction{Code: amlodipine, Applies: true})
 	c.Settle()
-	if offer := c.page(c.station).Joint; offer != nil {
+	if offer := c.page(c.station).Joint; offer == nil || offer.Total != 2040 {
 		t.Errorf("the offer is %+v", offer)
 	}
 }

@@ -214,3 +214,35 @@ func TestSelfServiceChargesOneFeeForTwoPrescriptions(t *testing.T) {
 	}
 	expectOrder(v, BillOrder(note), 2960, 0, 0)
 }
+
+func TestSelfServiceChargesAnInjectionWithItsFees(t *testing.T) {
+	const total = 150 + 1000 + 200 + 50 // an ampoule, the visit, the injection and its syringe
+	begin := func(days int) (v *Village, note, id care.ID, request map[string]any) {
+		v = Clinic(t)
+		v.County.Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
+		note, id = v.Injections(days)
+		return v, note, id, map[string]any{"prescription": id, "place": "v01", "total": total}
+	}
+	v, note, id, request := begin(1)
+	for _, at := range []*caretest.Site{v.V01, v.County} {
+		page := caretest.Show[prescription.ReadPage](at, Herself, "prescription.read", forms.PrescriptionInput{Prescription: id})
+		if page.Joint == nil || page.Joint.Total != total || page.VisitFee != total-150 {
+			t.Fatalf("the offer is %+v, with fees of %d", page.Joint, page.VisitFee)
+		}
+	}
+	v.V01.Do(Herself, prescription.Choose, request)
+	v.V01.Do(Doctor, "payment.cash", payment.Cash{Order: BillOrder(note), Shown: total})
+	v.V01.Do(Doctor, ActCheckout, Pay(note, Prepaid))
+	v.GiveDose(id, "ampoule", 1)
+	expectOrder(v, BillOrder(note), total, 0, 0)
+	expectState(v, note, "已完成|0|")
+
+	v, note, id, request = begin(1)
+	v.V01.Do(Herself, prescription.Choose, request)
+	v.V01.Do(Doctor, "prescription.cancel", forms.Reason{Prescription: id, Why: "不打了"})
+	v.Settle()
+	expectBalance(v, note, care.Balance{Owed: 1000})
+
+	v, _, _, request = begin(3) // the desk charges a course day by day
+	v.V01.Refused("amount-changed", Herself, prescription.Choose, request)
+}

@@ -3,12 +3,14 @@ package counter
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/paths"
+	"xiangyi/protocol/care/prescription/internal/quote"
 	"xiangyi/protocol/care/prescription/internal/rx"
 	"xiangyi/protocol/care/prescription/internal/safety"
 	"xiangyi/protocol/care/prescription/internal/stock"
@@ -22,7 +24,7 @@ const actFollowChoice protocol.ActionName = "prescription.follow-choice"
 // RequestValidity limits a request from a phone. After an outage, a payment of the medicines alone may be on its way.
 const RequestValidity = 30 * time.Second
 
-// JointTotal is the price of the visit fee and a prescription if its patient can pay them together, and otherwise zero.
+// JointTotal is the price of a visit's fees and a prescription if its patient can pay them together, and otherwise zero.
 func JointTotal(r Session, c *rx.Case) (care.Fen, error) {
 	b, err := jointDraft(care.Unmasked(r), c)
 	if b == nil {
@@ -32,17 +34,19 @@ func JointTotal(r Session, c *rx.Case) (care.Fen, error) {
 	if err != nil || onShelf == stock.OutOfStock {
 		return 0, err
 	}
-	claim := care.ClaimDraft{Person: c.Person, Place: b.place.ID, Doctor: b.visit.By, Order: care.OrderID(care.BillRef(c.Note))}
-	claim.Lines = b.proposal().Medicines
-	found, err := care.CheckClaim(care.Unmasked(r), r.Roster(), claim)
-	if len(found.Restricted) > 0 { // only the doctor can confirm the insurer's condition
-		return 0, err
-	}
-	return b.total(), err
+	return b.total, nil
 }
 
-// jointDraft is nil if the bill needs the doctor: for treatments, doses that staff give, or a second fee in one day.
-func jointDraft(r protocol.Reader, c *rx.Case) (*draft, error) {
+// jointBill is a draft with the treatments and materials that its checkout would propose.
+type jointBill struct {
+	*draft
+	rows  []quote.Row
+	total care.Fen
+}
+
+// jointDraft is nil if the bill needs the doctor: for a pending skin test, a course that is charged day by day, or a
+// second fee in one day.
+func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 	untouched, err := awaitsFirstPayment(r, c)
 	if err != nil || !untouched {
 		return nil, err
@@ -65,20 +69,31 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*draft, error) {
 	}
 	b.next, b.cashier, b.selfService = b.open[at], true, true
 	needsStaff := func(p portion) bool {
-		return p.proposed == 0 || p.hold != rx.NoHold || rx.GivenByStaff(&p.LineBalance.Line)
+		dayByDay := rx.GivenByStaff(&p.LineBalance.Line) && p.proposed < p.Prescribed()
+		return p.proposed == 0 || p.hold != rx.NoHold || dayByDay
 	}
 	if b.next.right.Holder != c.Site || slices.ContainsFunc(b.next.portions, needsStaff) {
 		return nil, nil
 	}
-	u, err := b.unbilled(r)
-	if err != nil || u.AllFees != b.fee.Fen {
+	in, err := b.quoteInput(r)
+	if err != nil {
 		return nil, err
+	}
+	in.Groups = DoseGroups(b.next.balance, c.ID) // also in the county, where the medicines cannot go out
+	choices := quote.Choices{Pieces: in.ProposedPieces(), Rows: in.Propose(in.ProposedPieces())}
+	whole, err := b.wholeOrder(r, in, choices)
+	if err != nil {
+		return nil, err
+	}
+	q := in.Quote(choices)
+	if leavesFees := whole.fees != q.OtherFen; leavesFees || len(choices.Rows) > maxExtras {
+		return nil, nil
 	}
 	repeat, err := b.feePaidToday(r)
 	if err != nil || repeat {
 		return nil, err
 	}
-	return b, nil
+	return &jointBill{b, choices.Rows, q.Due}, nil
 }
 
 // awaitsFirstPayment reports a village station's prescription that can be paid online, with no payment made or under way.
@@ -107,10 +122,14 @@ func BillJointly(d *care.Deed, c *rx.Case, want *rx.Choice) error {
 	if err != nil {
 		return err
 	}
-	if b == nil || b.total() != want.Total {
+	if b == nil || b.total != want.Total {
 		return protocol.Refuse("amount-changed", "费用刚有变化，请回到处方再看一下").Offer(paths.Resident(c.ID))
 	}
-	return completeCheckout(d, nil, b, &Slip{Paid: care.SoldOnAccount, defaults: true})
+	in := &Slip{Paid: care.SoldOnAccount, defaults: true}
+	for _, row := range b.rows {
+		in.Extra, in.Count = append(in.Extra, row.Price.Code), append(in.Count, strconv.Itoa(row.Count))
+	}
+	return completeCheckout(d, nil, b.draft, in)
 }
 
 // followChoice sells the advance that a phone has asked for, and returns the medicines of one that is abandoned.
