@@ -14,9 +14,16 @@ import (
 // so planning far ahead creates no slots.
 type roster struct {
 	weekly   map[care.ID][]Template // by doctor
+	priced   map[care.ID][]Template // those with a typed fee, also if ended
 	patterns map[care.ID][]pattern
 	doctors  []care.ID
 	holidays []care.Found[Holiday]
+}
+
+// plannedShift is a doctor's half day by the roster.
+type plannedShift struct {
+	Template
+	slots int // as in OpenInput
 }
 
 // rosterEntry is a session that is stored or due.
@@ -24,12 +31,13 @@ type rosterEntry struct {
 	Session
 	id      care.ID
 	places  int    // people a slot; unknown for a stored session
+	slots   int    // as in OpenInput; likewise
 	holiday string // the name of the holiday that suppresses it
 }
 
 func readRoster(r protocol.Reader) (roster, error) {
-	out := roster{weekly: map[care.ID][]Template{}, patterns: map[care.ID][]pattern{}}
-	weekly, err := templates(r)
+	out := roster{weekly: map[care.ID][]Template{}, priced: map[care.ID][]Template{}, patterns: map[care.ID][]pattern{}}
+	weekly, err := care.All[Template](r, everyTemplate)
 	if err != nil {
 		return out, err
 	}
@@ -38,8 +46,14 @@ func readRoster(r protocol.Reader) (roster, error) {
 		return out, err
 	}
 	for _, t := range weekly {
-		out.weekly[t.Value.Doctor] = append(out.weekly[t.Value.Doctor], t.Value)
-		out.patterns[t.Value.Doctor] = nil
+		doctor := t.Value.Doctor
+		if t.Value.Fee != nil {
+			out.priced[doctor] = append(out.priced[doctor], t.Value)
+		}
+		if !t.Value.Ended {
+			out.weekly[doctor] = append(out.weekly[doctor], t.Value)
+			out.patterns[doctor] = nil
+		}
 	}
 	for _, d := range dated {
 		doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(d.Ref.ID))
@@ -57,10 +71,10 @@ func readRoster(r protocol.Reader) (roster, error) {
 
 // shift resolves a doctor's half day. Within its dates, a later pattern takes the half days that it names and frees the
 // others of its department. An empty date applies every pattern.
-func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string) (t Template, works bool) {
+func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string) (t plannedShift, works bool) {
 	for _, w := range r.weekly[doctor] {
 		if w.Weekday == weekday && half(w.From) == halfDay {
-			t, works = w, true
+			t, works = plannedShift{Template: w}, true
 		}
 	}
 	for _, p := range r.patterns[doctor] {
@@ -69,11 +83,31 @@ func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string)
 		}
 		if named, ok := p.shift(weekday, halfDay); ok {
 			t, works = named, true
+			t.Fee = r.inheritedFee(doctor, p.Department, weekday, halfDay)
 		} else if t.Department == p.Department {
 			works = false
 		}
 	}
 	return t, works
+}
+
+// inheritedFee is the fee that was typed into a doctor's weekly schedule in a department: that of the same half day, or
+// else the one on which all agree. It counts only where the price list has none; see Session.fee.
+func (r *roster) inheritedFee(doctor, department care.ID, weekday int, halfDay string) *care.Fen {
+	var fees []care.Fen
+	for _, w := range r.priced[doctor] {
+		if w.Department != department {
+			continue
+		}
+		if w.Weekday == weekday && half(w.From) == halfDay {
+			return w.Fee
+		}
+		fees = append(fees, *w.Fee)
+	}
+	if fees = slices.Compact(fees); len(fees) != 1 {
+		return nil
+	}
+	return &fees[0]
 }
 
 // due lists a doctor's sessions on the day that begins at a midnight, without those that have begun.
@@ -86,7 +120,7 @@ func (r *roster) due(doctor care.ID, at, now time.Time) (out []rosterEntry) {
 		}
 		from, _ := onDay(date, t.From) // Hours.Check has parsed both
 		to, _ := onDay(date, t.To)
-		e := rosterEntry{id: SessionID(doctor, from, t.Org), places: t.Places}
+		e := rosterEntry{id: SessionID(doctor, from, t.Org), places: t.Places, slots: t.slots}
 		e.Session = Session{Doctor: doctor, Department: t.Department, Org: t.Org, Date: date, Half: halfDay,
 			From: from, To: to, Minutes: t.Minutes, Fee: t.Fee, State: sessionPlanned}
 		if h, closed := closedOn(r.holidays, t.Org, date); closed {
