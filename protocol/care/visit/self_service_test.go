@@ -341,3 +341,44 @@ func TestSelfServiceIncludesARestrictedMedicine(t *testing.T) {
 		t.Errorf("the offer is %+v", offer)
 	}
 }
+
+func TestARestrictionOfPrepaidMedicinesIsConfirmedAfterTheHandOut(t *testing.T) {
+	c := newSelfPayer(t, "&code=J06.9")
+	order, county := care.OrderID(prescription.Ref(c.rx)), care.Machine("payment")
+	c.station.Do(c.who, prescription.Choose, prescription.Wanted{Prescription: c.rx, Place: "v01"})
+	number := c.station.Do(c.who, "payment.start", payment.Start{Order: order, Shown: 1040, Method: care.PayInsurance}).About.ID
+	c.Settle()
+	invoice := func() (v *care.Invoice) {
+		c.Settle()
+		c.County().Look(func(r protocol.Reader) (err error) {
+			v, err = care.InvoiceOf(r, c.services, order)
+			return err
+		})
+		return v
+	}
+	medicine := invoice().Items[0].Code
+	c.County().Do(county, payment.ActClaim, payment.ClaimStep{
+		Claim:        payment.Claim{Number: number, Step: 1, Stage: payment.ClaimSettled},
+		Payment:      &payment.Result{Number: number, Method: care.PayInsurance, State: care.PaymentPaid, Fen: 1040},
+		Answer:       &care.ClaimAnswer{Lines: []care.LineVerdict{{Code: medicine, Restricted: true, Excluded: 1040}}},
+		Restrictions: []payment.Restriction{{Code: "XZ990000000000000000002", Applies: true}},
+	})
+	c.Settle()
+	c.pay(c.station, order, care.PayWeChat, 1040)
+	c.checkOut("cash", "")
+	c.Settle()
+	c.sees(doctor, "/", "可能少报了")
+	c.sees(doctor, care.OrderPath(order), "苯磺酸氨氯地平片：符合医保限定支付条件")
+
+	c.station.Do(doctor, "payment.correct-cover", map[string]any{
+		"order": order, "payment": number, "restricted": []string{medicine}, "indicated": []string{medicine},
+	})
+	again := invoice().LastClaim().Number
+	c.County().Do(county, payment.ActResult, payment.Result{
+		Number: again, Method: care.PayInsurance, State: care.PaymentPaid, Fen: 1040, Fund: 728,
+	})
+	if got := invoice().ByPayer(); again == number || got != (care.Balance{Charged: 1040, Fund: 728, Online: 312}) {
+		t.Errorf("the balance is %+v", got)
+	}
+	c.sees(doctor, "/", "!可能少报了")
+}
