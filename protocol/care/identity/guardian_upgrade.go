@@ -70,7 +70,7 @@ func uncheckedWards(r protocol.Reader, v *care.IdentityRevision) (out []care.Upg
 			in := guardianCheck{v.Ref, v.Rev.String(), ward}
 			out = append(out, care.UpgradeItem{
 				About:   care.ResidentRef(ward),
-				Note:    fmt.Sprintf("entered at %s on %s", v.Site, dayOf(v.HLC.Time())),
+				Note:    fmt.Sprintf("entered at %s on %s", v.Site, dayOf(care.DateOf(&v.Head))),
 				Request: request(care.Machine("identity"), "identity.check-guardian", &in, ""),
 			})
 		}
