@@ -81,7 +81,7 @@ func missedCover(r protocol.Reader, person care.ID, terms *care.ClaimTerms, diag
 	if terms.Cover.Code != "" || len(coverNames(diagnoses)) == 0 {
 		return false, nil
 	}
-	first, _, err := care.First[care.ClaimAnswer](r, coverAnswers(person), 1)
+	first, _, err := care.First[care.ClaimAnswer](r, coverAnswers(person), 1) // only the oldest answer matters
 	if err != nil {
 		return false, err
 	}
