@@ -1,0 +1,108 @@
+package index
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/consult"
+)
+
+// parents is resource.Parents, and for a recording the note of its case.
+func (w *writer) parents(write *protocol.Write) []protocol.Ref {
+	if write.Ref.Kind != consult.KindCallSegment {
+		return resource.Parents(write)
+	}
+	consent, _ := write.Value.Text("consent")
+	return []protocol.Ref{care.VisitRef(care.ID(w.tx.Bucket(cases).Get([]byte(consent))))}
+}
+
+// republishChildren reaches what is withheld with a locked record. Sending the patient's other resources again would
+// tell a protection from an ordinary correction. It covers all types if none is given.
+func (w *writer) republishChildren(parent protocol.Ref, types ...string) {
+	prefix, c := []byte(parent.String()+" "), w.tx.Bucket(children).Cursor()
+	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
+		source, id := int(k[len(prefix)]), care.ID(k[len(prefix)+1:])
+		if types != nil && !slices.Contains(types, resource.Sources[source].Type) {
+			continue
+		}
+		w.publish(source, w.load(source, id))
+		w.republishChildren(protocol.Ref{Kind: resource.Sources[source].Kind, ID: id})
+	}
+}
+
+// refresh gives a new version to what resource.Affected names.
+func (w *writer) refresh(typ string, of protocol.Ref, subject care.ID) {
+	if of.Kind == "" {
+		for _, person := range w.linked(subject) {
+			w.republish(person, typ)
+		}
+		return
+	}
+	for _, u := range uses[of.Kind] {
+		if resource.Sources[u.source].Type == typ {
+			w.publish(u.source, w.load(u.source, of.ID))
+		}
+	}
+}
+
+// linked lists a person and every record that was ever linked to them, directly or through another.
+func (w *writer) linked(person care.ID) []care.ID {
+	all, c := []care.ID{person}, w.tx.Bucket(links).Cursor()
+	for i := 0; i < len(all); i++ {
+		prefix := []byte(all[i] + " ")
+		for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
+			if other := care.ID(k[len(prefix):]); !slices.Contains(all, other) {
+				all = append(all, other)
+			}
+		}
+	}
+	return all
+}
+
+// restrict republishes a person's resources, so that incremental clients learn what they lost or regained.
+func (w *writer) restrict(write *protocol.Write, withholds bool) {
+	person := write.Subject
+	var same care.Same
+	if write.Ref.Kind == care.KindSame && protocol.Decode(write.Value, &same) == nil {
+		w.flag(same.Person, write.Ref.ID)
+		person = write.Ref.ID
+		if same.On {
+			w.put(links, []byte(person+" "+same.Person), nil)
+			w.put(links, []byte(same.Person+" "+person), nil)
+		}
+		w.refresh("MedicationRequest", protocol.Ref{}, person) // a skin test counts for all linked records
+	}
+	if withholds {
+		w.flag(person, "")
+	}
+	w.republish(person)
+	for duplicate := range strings.FieldsSeq(string(w.tx.Bucket(flagged).Get([]byte(person)))) {
+		w.republish(care.ID(duplicate))
+	}
+}
+
+func (w *writer) flag(person, duplicate care.ID) {
+	if key := []byte(person); person != "" {
+		w.put(flagged, key, slices.Concat(w.tx.Bucket(flagged).Get(key), []byte(" "+duplicate)))
+	}
+}
+
+// republish covers all types if none is given.
+func (w *writer) republish(person care.ID, types ...string) {
+	var found []resource.Version
+	patient, c := w.ids.Patient(person), w.tx.Bucket(byPatient).Cursor()
+	for k, _ := c.Seek(patient[:]); bytes.HasPrefix(k, patient[:]); k, _ = c.Next() {
+		if r := row(w.tx.Bucket(versions).Get(k[len(patient):])); r.superseded() == 0 {
+			found = append(found, r.version(Position{}))
+		}
+	}
+	for _, v := range found {
+		if v.Part == 0 && (types == nil || slices.Contains(types, v.Type())) {
+			w.publish(v.Source, w.load(v.Source, v.Record))
+		}
+	}
+}
