@@ -266,22 +266,6 @@ func TestAnAlarmIsAttendedToOnce(t *testing.T) {
 	}
 }
 
-func TestAnyCountyDoctorOpensAndClosesACriticalReading(t *testing.T) {
-	s := newScene(t)
-	quiet := s.took(grandma, pressure("128", "79", "70")...)
-	critical := s.took(uncle, pressure("205", "125", "70")...)
-	s.Settle()
-	county := s.County()
-	county.ShowRefused("no-tie", countyDoctor, "exam.reading", readingInput{Observation: quiet})
-	if page := caretest.Show[ReadingPage](county, countyDoctor, "exam.reading", readingInput{Observation: critical}); !page.Alarmed {
-		t.Errorf("the page does not offer to close the alarm: %+v", page)
-	}
-	county.Do(countyDoctor, "exam.attend", Attend{critical, "已电话联系"})
-	if got := task(county, alarmTask(critical)); got.State != "done" || got.By != countyDoctor.ID {
-		t.Errorf("the alarm is %+v", got)
-	}
-}
-
 func TestStaffNeedConsentToOpenAPersonsReadings(t *testing.T) {
 	s := newScene(t)
 	quiet := s.took(grandma, pressure("130", "80", "70")...)

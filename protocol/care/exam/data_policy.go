@@ -40,13 +40,6 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{"observation"},
 		For:    []protocol.ActionName{"exam.reading"},
 	},
-	// Any county doctor may answer an alarm: read the measurement that raised it, and close it.
-	{
-		Name:   "alarm",
-		Waives: care.WaiveDuringAlarm,
-		Roles:  []care.Role{care.CountyDoctor},
-		For:    []protocol.ActionName{"exam.reading", "exam.attend"},
-	},
 	// The law has a doctor record what they did and found (医师法 24), and correct it.
 	{
 		Name:   "note",
