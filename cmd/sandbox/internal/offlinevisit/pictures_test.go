@@ -189,7 +189,7 @@ func phoneScreens(c camera) image.Image {
 	p.open("/")
 	home := p.shoot("想办什么事")
 	p.open("/consult/renewal")
-	renewal := p.shoot("氨氯地平", "同意须知")
+	renewal := p.shoot("这样续药", "氨氯地平")
 	p.open("/appointment/doctors")
 	p.click("main a", "曾内科")
 	const lastSession = `[...document.querySelectorAll('main a[href^="/appointment/session/"]')].at(-1).href`
