@@ -228,6 +228,10 @@ func (k *walk) visit(t *testing.T, address, pattern string, limits webtest.Limit
 		return []link{{now, "a redirect"}}
 	}
 	if s := k.tab.status(t); s != http.StatusOK {
+		// Whether the resident has booked a department's earliest clinic depends on the hour of the run.
+		if pattern == "/appointment/earliest" && strings.Contains(k.tab.short(t), "您已经约过了") {
+			return nil
+		}
 		if s != http.StatusForbidden && !k.refused[pattern] {
 			t.Errorf("%s answers %d: %s", address, s, k.tab.short(t))
 		}
