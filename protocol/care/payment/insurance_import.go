@@ -87,6 +87,7 @@ func PreviewCodes(county CodesPage, raw []byte) (*CodePreview, error) {
 	if err := sheet.ScanSheets(raw, codeListLimits, reader.startSheet); err != nil {
 		return nil, unreadableList(err)
 	}
+	reader.endSheet()
 	if !reader.foundHeadings {
 		return nil, protocol.Refuse("file-empty",
 			"没有找到列名。文件要有“医保编码”一列，以及“名称”“批准文号”或“本地编码”一列").OnField("list")

@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -57,21 +58,29 @@ type listReader struct {
 	today         string
 	use           func(*listRow)
 	foundHeadings bool
+
+	sheetName string
+	marks     sheet.Marks // of that sheet
 }
 
 func (l *listReader) startSheet(top sheet.Sheet) func(sheet.Row) {
+	l.endSheet()
 	h, why := findListHeader(top.Rows)
 	if why != "" {
 		l.show(UnreadRow{ListPlace: ListPlace{Sheet: top.Name}, Why: why})
 		return func(sheet.Row) { l.preview.UnreadCount++ }
 	}
-	l.foundHeadings = true
+	l.foundHeadings, l.sheetName = true, top.Name
+	if why := top.Warning(); why != nil {
+		l.warn(0, why.Words)
+	}
 	// A bureau's update has sheets such as 新增, 变更 and 停用.
 	isStopSheet := stopWord.MatchString(top.Name)
 	return func(cells sheet.Row) {
 		if cells.Line <= h.headings.Line || cells.IsFooter(h.headings) {
 			return
 		}
+		l.marks.Add(&cells)
 		r := &listRow{ListPlace: ListPlace{top.Name, cells.Line, excerpt(cells.Cell(h.Column(columnName)))}}
 		if isStopSheet {
 			r.state = rowStopped
@@ -90,6 +99,20 @@ func (l *listReader) startSheet(top sheet.Sheet) func(sheet.Row) {
 	}
 }
 
+// endSheet names the first marked rows of the sheet that was read.
+func (l *listReader) endSheet() {
+	marked := l.marks.Warnings()
+	lines := slices.Sorted(maps.Keys(marked))
+	for _, line := range lines[:min(len(lines), maxShownRows)] {
+		l.warn(line, marked[line].Words)
+	}
+	l.marks = sheet.Marks{}
+}
+
+func (l *listReader) warn(line int, why string) {
+	l.preview.Notices = append(l.preview.Notices, CodeChange{ListPlace: ListPlace{Sheet: l.sheetName, Line: line}, Why: why})
+}
+
 func (l *listReader) show(r UnreadRow) {
 	if len(l.preview.Unread) < maxShownRows {
 		l.preview.Unread = append(l.preview.Unread, r)
@@ -105,11 +128,8 @@ func (l *listReader) read(r *listRow, h *listHeader, cells *sheet.Row) (why, at 
 	if h.ended {
 		return "这里起是另一张表，请把它存成另一个工作表", ""
 	}
-	if cells.Hidden {
-		return "这一行被隐藏或筛选掉了。要登记它，请先取消隐藏或筛选", ""
-	}
-	if cells.Struck {
-		return "这一行有删除线。要登记它，请先删除划去的内容，或取消删除线", ""
+	if no := cells.Refusal(); no != nil {
+		return no.Words, ""
 	}
 	for _, other := range h.Columns[columnCode][1:] {
 		if cells.Cell(other) != cell(columnCode) {

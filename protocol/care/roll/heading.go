@@ -3,6 +3,7 @@ package roll
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -89,8 +90,8 @@ func (t *Table) FindIn(s table.Sheet) (Heading, error) {
 	if err != nil {
 		return h, err
 	}
-	if t.excludes(s.Name) {
-		return h, protocol.Refuse("title-contradicts", "工作表的名称是“%s”，不能照常导入。请删除这张工作表；确实要登记的，请改名", s.Name)
+	if no := s.Refusal(slices.Collect(maps.Keys(wordings()["exclude-"+t.Name]))...); no != nil {
+		return h, no
 	}
 	return h, nil
 }
@@ -108,7 +109,7 @@ func (t *Table) findRecipient(h *Heading, found table.Header, heads []string, bo
 		}
 		names := map[string]bool{}
 		for _, r := range body {
-			if name := r.Cell(at); name != "" && !r.Hidden {
+			if name := r.Cell(at); name != "" && r.Refusal() == nil {
 				names[name] = true
 			}
 		}

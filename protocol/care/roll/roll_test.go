@@ -3,6 +3,7 @@ package roll
 import (
 	"os"
 	"testing"
+	"testing/fstest"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -103,6 +104,9 @@ func TestALineThatSaysTheSameAgainIsNamedWithTheFirst(t *testing.T) {
 
 func TestEveryWordHasEnglish(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."), negation.String(), unitStatement.String(), noteNumber.String(), currency)
+
+	t.Chdir("../../codec/table") // whose refusals have their English here
+	caretest.SoundScreens(t, screens, fstest.MapFS{"marks_meaning.go": {}}, "停用", "作废", "废止", "注销", "删除", "不未无非可")
 }
 
 func TestADeliveryNoteHasABatchOnceForEachPlace(t *testing.T) {

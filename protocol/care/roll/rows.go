@@ -24,22 +24,17 @@ type Entry struct {
 func (t *Table) Entries(h Heading, rows []table.Row) []Entry {
 	heads := rows[h.Line].Cells
 	body, _ := table.Body(rows, h.Line)
-	width, standsOut := allowedWidth(heads, body), unusualColour(body)
+	width, marked := allowedWidth(heads, body), table.Warnings(body)
 	out := make([]Entry, len(body))
 	for i, r := range body {
 		e := &out[i]
 		e.Row = r
-		if r.Hidden {
-			e.Err = protocol.Refuse("row-hidden", "这一行被隐藏或筛选掉了。要登记它，请先取消隐藏或筛选")
+		if no := r.Refusal(); no != nil {
+			e.Err = no
 			continue
 		}
-		if r.Struck {
-			e.Err = protocol.Refuse("row-struck", "这一行有删除线。要登记它，请先删除划去的内容，或取消删除线")
-			continue
-		}
-		if r.Commented || slices.ContainsFunc(r.Colours, standsOut) {
-			const words = "这一行有颜色标记或批注，系统不读取它们的含义。不该登记的，请先删除这一行"
-			e.Warnings = append(e.Warnings, protocol.Refuse("row-marked", words))
+		if why := marked[r.Line]; why != nil {
+			e.Warnings = append(e.Warnings, why)
 		}
 		if len(r.Cells) > width || filled(r.Cells) > filled(heads) || t.splitPrice(&h, r, len(heads)) {
 			e.Err = protocol.Refuse("row-too-wide", "这一行的单元格比列名多，内容可能错位了。带逗号的内容请加引号，数字请写成 1280.00；多出的列请补上列名")
@@ -72,17 +67,6 @@ func (t *Table) Entries(h Heading, rows []table.Row) []Entry {
 		}
 	}
 	return out
-}
-
-// unusualColour tells a mark from the layout: a colour that every row has, such as a column's, marks nothing.
-func unusualColour(body []table.Row) func(colour string) bool {
-	rows := map[string]int{}
-	for _, r := range body {
-		for _, colour := range r.Colours {
-			rows[colour]++
-		}
-	}
-	return func(colour string) bool { return rows[colour] < len(body) }
 }
 
 // complete takes a unit from a column's heading, and reports a word that is accepted but has no code.

@@ -37,6 +37,7 @@ type ListFile struct {
 	Rows     int
 	First    []ListRow // of those, for a preview
 	Faults   []ListRow // left out
+	Warnings []ListRow // the first of the marked rows and sheets, which are imported
 }
 
 // ListRow is a row of a ListFile.
@@ -102,6 +103,8 @@ func (r *listReader) read(raw []byte) (string, List, error) {
 	switch {
 	case len(r.seen) > maxListRows || r.text.Len() > MaxListBytes:
 		return "", list, ListTooLarge()
+	case r.void != nil && list.Skipped > len(r.seen):
+		return "", list, r.void.OnField("list")
 	case len(r.seen) == 0:
 		return "", list, protocol.Refuse("file-empty", "没有读到诊断。表格要有“诊断编码”和“诊断名称”两列").OnField("list")
 	case list.Skipped > len(r.seen):
@@ -115,6 +118,7 @@ type listReader struct {
 	text    strings.Builder
 	seen    map[string]bool
 	skipped []string
+	void    *protocol.Refusal // of a sheet that is left out for its name
 }
 
 // unwrapped undoes line breaks inside a cell. White space remains only where neither neighbour is Chinese.
@@ -141,6 +145,9 @@ func (r *listReader) addSheet(s *table.Sheet) {
 	if h.Missing == nil {
 		body, _ = table.Body(s.Rows, h.Row)
 	}
+	void, marked := s.Refusal(), table.Warnings(body)
+	r.void = cmp.Or(r.void, void)
+	r.warn(ListRow{Line: s.Rows[h.Row].Line, Cell: s.Name, Why: s.Warning()})
 	for _, row := range body {
 		text := strings.ReplaceAll(normal.Text(row.Cell(code)), "†", "+")
 		if text == "" || strings.HasSuffix(text, "+") { // the asterisk code of a pair has its own column
@@ -149,26 +156,27 @@ func (r *listReader) addSheet(s *table.Sheet) {
 		codes, _ := clinical.ParseICD10(strings.Join(strings.Fields(text), ""))
 		title := unwrapped(row.Cell(name))
 		invalid := len(codes) != 1 || title == "" || len(codes[0])+len(title) > maxNameBytes
-		if invalid || row.Hidden || row.Struck {
+		if excluded := cmp.Or(void, row.Refusal()); invalid || excluded != nil {
 			r.skipped = append(r.skipped, strings.TrimSpace(fmt.Sprintf("%.31s %d", s.Name, row.Line)))
 			at, why := name, protocol.Refuse("name-wrong", "缺少诊断名称，或名称太长")
 			if len(codes) != 1 {
 				at, why = code, protocol.Refuse("code-wrong", "不是一个有效的 ICD-10 编码")
 			}
-			if row.Struck {
-				why = protocol.Refuse("row-struck", "这一行有删除线。要登记它，请先删除划去的内容，或取消删除线")
-			}
-			if row.Hidden {
-				why = protocol.Refuse("row-hidden", "这一行被隐藏或筛选掉了。要登记它，请先取消隐藏或筛选")
-			}
 			cell := fmt.Sprintf("%s %s%d “%.40s”", s.Name, table.ColumnName(max(at, 0)), row.Line, row.Cell(at))
-			r.Faults = append(r.Faults, ListRow{Line: row.Line, Name: fmt.Sprintf("%.40s", title), Cell: cell, Why: why})
+			r.Faults = append(r.Faults, ListRow{Line: row.Line, Name: fmt.Sprintf("%.40s", title), Cell: cell, Why: cmp.Or(excluded, why)})
 		} else if line := codes[0] + " " + title + "\n"; !r.seen[line] {
 			r.seen[line] = true
 			r.text.WriteString(line)
+			r.warn(ListRow{Line: row.Line, Name: title, Cell: s.Name, Why: marked[row.Line]})
 			if r.Rows++; r.Rows <= maxReported {
 				r.First = append(r.First, ListRow{Line: row.Line, Code: codes[0], Name: title})
 			}
 		}
+	}
+}
+
+func (r *listReader) warn(row ListRow) {
+	if row.Why != nil && len(r.Warnings) < maxReported {
+		r.Warnings = append(r.Warnings, row)
 	}
 }

@@ -15,7 +15,10 @@ import (
 
 const maxMerged = 2 << 20
 
-var mergeCellTag = regexp.MustCompile(`^(?:\w+:)?mergeCell\s+ref\s*=\s*["'](\w+):(\w+)["']`)
+var (
+	mergeCellTag = regexp.MustCompile(`^(?:\w+:)?mergeCell\s+ref\s*=\s*["'](\w+):(\w+)["']`)
+	conditionTag = regexp.MustCompile(`^(?:\w+:)?cfRule\s`)
+)
 
 // mergedRange is a cell that spans several lines.
 type mergedRange struct{ column, first, last int32 }
@@ -31,29 +34,37 @@ type openRange struct {
 	text string
 }
 
-// readMergedCells makes a pass of its own, because the ranges stand after the rows. Searching bytes costs a small
-// part of decoding XML.
-func readMergedCells(part *zip.File, columns int) (mergedCells, error) {
-	m := mergedCells{open: map[int]openRange{}}
+// trailer is what a sheet's XML says about its rows after the last of them.
+type trailer struct {
+	merged      mergedCells
+	conditional bool // it has a conditional format
+}
+
+// readTrailer makes a pass of its own. Searching bytes costs a small part of decoding XML.
+func readTrailer(part *zip.File, columns int) (trailer, error) {
+	t := trailer{merged: mergedCells{open: map[int]openRange{}}}
 	r, err := part.Open()
 	if err != nil {
-		return m, err
+		return t, err
 	}
 	defer func() { _ = r.Close() }() // read-only
-	for tags := bufio.NewReader(r); len(m.ahead) <= maxMerged; {
+	for tags := bufio.NewReader(r); len(t.merged.ahead) <= maxMerged; {
 		tag, err := tags.ReadSlice('<')
 		if errors.Is(err, io.EOF) {
-			slices.SortFunc(m.ahead, func(a, b mergedRange) int { return cmp.Compare(a.first, b.first) })
-			return m, nil
+			slices.SortFunc(t.merged.ahead, func(a, b mergedRange) int { return cmp.Compare(a.first, b.first) })
+			return t, nil
 		}
 		if err != nil && !errors.Is(err, bufio.ErrBufferFull) {
-			return m, err
+			return t, err
 		}
 		if bytes.Contains(tag, []byte("mergeCell")) {
-			m.add(mergeCellTag.FindSubmatch(tag), columns)
+			t.merged.add(mergeCellTag.FindSubmatch(tag), columns)
+		}
+		if bytes.Contains(tag, []byte("cfRule")) && conditionTag.Match(tag) {
+			t.conditional = true
 		}
 	}
-	return m, errXMLSize
+	return t, errXMLSize
 }
 
 func (m *mergedCells) add(corners [][]byte, columns int) {

@@ -92,10 +92,11 @@ type Row struct {
 	Cells  []string
 	Hidden bool // by a filter, by hand, or by a height of zero
 
-	// Marks of a workbook, which people use to say that a row does not count.
-	Struck    bool     // some of its text is struck through
-	Commented bool     // a cell has a comment
-	Colours   []string // opaque names of its fills and font colours, other than white and black
+	// Marks of a workbook, which people use to say that a row does not count. See Refusal and Marks.
+	struck      bool     // some of its text is struck through
+	commented   bool     // a cell has a comment
+	conditional bool     // its sheet has a conditional format
+	colours     []string // opaque names of its fills and font colours, other than white and black
 }
 
 // Cell is the text of a column, "" beyond the last.

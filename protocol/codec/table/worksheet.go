@@ -27,8 +27,8 @@ const maxColours = 16
 // worksheet turns a sheet's XML tokens into rows.
 type worksheet struct {
 	*workbook
+	trailer
 	sink      *rowSink
-	merged    mergedCells
 	commented map[int]bool // by line
 
 	counts, batches map[int]bool // by column, from 0
@@ -44,11 +44,11 @@ type worksheet struct {
 }
 
 func (b *workbook) scanSheet(part string, sink *rowSink) error {
-	merged, err := readMergedCells(b.parts[part], b.limits.Columns)
+	after, err := readTrailer(b.parts[part], b.limits.Columns)
 	if err != nil {
 		return err
 	}
-	s := &worksheet{workbook: b, sink: sink, merged: merged, counts: map[int]bool{}, batches: map[int]bool{}}
+	s := &worksheet{workbook: b, sink: sink, trailer: after, counts: map[int]bool{}, batches: map[int]bool{}}
 	s.commented, err = b.parts.commentedLines(part)
 	if err != nil {
 		return err
@@ -91,7 +91,7 @@ func (s *worksheet) startRow(e xml.StartElement) error {
 	if height, err := strconv.ParseFloat(cmp.Or(attribute(e, "ht"), "15"), 64); err == nil {
 		hidden = hidden || height < minRowHeight
 	}
-	s.sink.marks = Row{Hidden: hidden, Commented: s.commented[s.line]}
+	s.sink.marks = Row{Hidden: hidden, commented: s.commented[s.line], conditional: s.conditional}
 	return nil
 }
 
@@ -137,14 +137,14 @@ func (s *worksheet) endCell() error {
 	}
 	row := &s.sink.marks
 	for _, colour := range s.style.colours {
-		if len(row.Colours) < maxColours && !slices.Contains(row.Colours, colour) {
-			row.Colours = append(row.Colours, colour)
+		if len(row.colours) < maxColours && !slices.Contains(row.colours, colour) {
+			row.colours = append(row.colours, colour)
 		}
 	}
 	if strings.TrimSpace(text) == "" {
 		return nil
 	}
-	row.Struck = row.Struck || struck || s.style.struck
+	row.struck = row.struck || struck || s.style.struck
 	if s.budget -= s.column - 1 - len(s.cells); s.budget < 0 {
 		return ErrUnpacked
 	}

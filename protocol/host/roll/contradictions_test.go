@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/advice/knowledge"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/medicine"
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/visit"
 )
@@ -151,7 +152,8 @@ func TestMarksOnARowAreNotIgnored(t *testing.T) {
 		"a struck run": {func(b *excelize.File, _ int) error {
 			return b.SetCellRichText("Sheet1", "D3", []excelize.RichTextRun{{Text: "7", Font: &excelize.Font{Strike: true}}, {Text: "6"}})
 		}, "1 条可以登记", 0},
-		"sheet name": {func(b *excelize.File, _ int) error { return b.SetSheetName("Sheet1", "三月退货") }, "工作表的名称是“三月退货”", 0},
+		"conditional format": {conditionalFormat, "这张工作表有条件格式", 0},
+		"sheet name":         {func(b *excelize.File, _ int) error { return b.SetSheetName("Sheet1", "三月退货") }, "工作表的名称是“三月退货”", 0},
 	} {
 		book := lastRowMarked(t, c.mark, "药品名称,批号,有效期至,数量", "氯沙坦钾片,A1,2032-06,5", "氯沙坦钾片,A2,2032-06,7")
 		page := o.bring("stock", string(book))
@@ -187,13 +189,74 @@ func expectNoImport(t *testing.T, why string, mark marking) {
 		t.Errorf("%d codes, and unread %v", codes.Rows, codes.Unread)
 	}
 
-	var headings []string
-	for _, c := range new(knowledge.Article).Columns() {
-		headings = append(headings, c.Label)
+	expectNoDraft(t, why, mark)
+}
+
+// expectNoDraft tries the imports that have no preview.
+func expectNoDraft(t *testing.T, why string, mark marking) {
+	o := open(t, caretest.Staff("s1", care.Pharmacist))
+	o.says(o.upload(medicine.RulesUploadPath, lastRowMarked(t, mark, "药品编号,禁用,慎用", "a,孕妇", "b,孕妇")), why)
+
+	var headings, article []string
+	for _, c := range knowledge.Starters()[0].Columns() {
+		headings, article = append(headings, c.Label), append(article, strings.ReplaceAll(*c.Value, ",", "，"))
 	}
-	_, err = knowledge.ReadSheet(lastRowMarked(t, mark, strings.Join(headings, ","), "a1"))
-	if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(no.Words, why) {
-		t.Errorf("articles: %v", err)
+	_, err := knowledge.ReadSheet(lastRowMarked(t, mark, strings.Join(headings, ","), strings.Join(article, ","), "a1"))
+	if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(fmt.Sprintf(no.Words, no.Args...), why) {
+		t.Errorf("articles: %v, want %s", err, why)
+	}
+}
+
+func conditionalFormat(book *excelize.File, _ int) error {
+	id, err := book.NewConditionalStyle(&excelize.Style{Font: &excelize.Font{Strike: true}})
+	if err != nil {
+		return err
+	}
+	rule := excelize.ConditionalFormatOptions{Type: "formula", Criteria: "ROW()=3", Format: &id}
+	return book.SetConditionalFormat("Sheet1", "A2:D9", []excelize.ConditionalFormatOptions{rule})
+}
+
+func TestEveryImportTellsOfAMarkWithoutAFixedMeaning(t *testing.T) {
+	comment := func(b *excelize.File, n int) error {
+		return b.AddComment("Sheet1", excelize.Comment{Cell: fmt.Sprint("A", n), Text: "不要"})
+	}
+	for name, c := range map[string]struct {
+		mark marking
+		why  string
+	}{
+		"colour":             {styled(excelize.Style{Font: &excelize.Font{Color: "FF0000"}}), "有颜色标记或批注"},
+		"comment":            {comment, "有颜色标记或批注"},
+		"conditional format": {conditionalFormat, "有条件格式"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := open(t, caretest.Staff("s1", visit.Importers[0]))
+			page := o.upload(visit.ListPath, lastRowMarked(t, c.mark, "诊断编码,诊断名称", "I10,高血压", "J06.9,感冒"))
+			if o.says(page, "2 条可以登记"); strings.Count(page, c.why) != 1 {
+				t.Errorf("want one warning in %s", page)
+			}
+
+			o = open(t, caretest.Staff("s1", care.Finance))
+			list := lastRowMarked(t, c.mark, "医保药品编码,名称", "XC08CAA066A001010100001,甲", "XC08CAA066A001010100002,乙")
+			page = o.upload(payment.CodesPath, list)
+			if o.says(page, "读到 2 个医保编码"); strings.Count(page, c.why) != 1 {
+				t.Errorf("want one warning in %s", page)
+			}
+
+			expectNoDraft(t, c.why, c.mark)
+		})
+	}
+}
+
+func TestNoImportTakesTheRowsOfAVoidSheet(t *testing.T) {
+	named := func(name string) marking {
+		return func(b *excelize.File, _ int) error { return b.SetSheetName("Sheet1", name) }
+	}
+	expectNoDraft(t, "工作表的名称是“已作废”", named("已作废"))
+	for name, taken := range map[string]bool{"已作废": false, "未停用": true, "终止妊娠": true} {
+		_, err := visit.ReadListFile(protocol.Actor{}, lastRowMarked(t, named(name), "诊断编码,诊断名称", "I10,高血压"))
+		if (err == nil) != taken {
+			t.Errorf("diagnoses in the sheet %s: %v", name, err)
+		}
 	}
 }
 

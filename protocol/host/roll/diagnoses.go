@@ -35,6 +35,9 @@ func (d *desk) importDiagnoses(w http.ResponseWriter, r *http.Request) {
 	for _, row := range file.Faults {
 		out.Faults = append(out.Faults, roll.Fault{Line: row.Line, Who: row.Name, Cell: row.Cell, Why: row.Why})
 	}
+	for _, row := range file.Warnings {
+		out.Warnings = append(out.Warnings, roll.Fault{Line: row.Line, Who: row.Name, Cell: row.Cell, Why: row.Why})
+	}
 	d.answer(w, r, out)
 }
 

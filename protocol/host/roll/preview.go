@@ -26,12 +26,13 @@ func (d *desk) preview(w http.ResponseWriter, r *http.Request, l list) {
 		return
 	}
 	out := roll.Outcome{
-		Table:   l.table.Name,
-		Faults:  l.faults,
-		Unread:  l.head.Unread,
-		Skipped: l.head.Skipped,
-		Sheet:   l.sheet,
-		Left:    l.left,
+		Table:    l.table.Name,
+		Faults:   l.faults,
+		Warnings: l.warnings,
+		Unread:   l.head.Unread,
+		Skipped:  l.head.Skipped,
+		Sheet:    l.sheet,
+		Left:     l.left,
 	}
 	for _, row := range l.rows {
 		row.warn(&out)

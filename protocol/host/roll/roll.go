@@ -62,6 +62,8 @@ type list struct {
 	sheet  string
 	left   []string // sheets with the same headings
 
+	warnings []roll.Fault // about the sheet as a whole
+
 	done *atomic.Int64 // rows that the running import has finished
 
 	codes *payment.CodePreview // of an insurance code list, which has no table
@@ -242,6 +244,9 @@ func (l *list) choose(sheets []table.Sheet) (rows []table.Row, head roll.Heading
 			}
 		case rows == nil:
 			rows, head, err, l.sheet = s.Rows, h, problem, s.Name
+			if why := s.Warning(); why != nil {
+				l.warnings = []roll.Fault{{Line: rows[h.Line].Line, Who: s.Name, Why: why}}
+			}
 		default:
 			l.left = append(l.left, s.Name)
 		}

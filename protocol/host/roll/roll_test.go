@@ -88,17 +88,22 @@ func (o *office) page(r *http.Response, err error) string {
 
 func (o *office) bring(list, text string) string {
 	o.t.Helper()
+	return o.upload("/roll/"+list, []byte(text))
+}
+
+func (o *office) upload(path string, file []byte) string {
+	o.t.Helper()
 	var b bytes.Buffer
 	m := multipart.NewWriter(&b)
 	part, err := m.CreateFormFile("list", "a.csv")
 	if err == nil {
-		_, err = io.WriteString(part, text)
+		_, err = part.Write(file)
 	}
 	if err != nil {
 		o.t.Fatal(err)
 	}
 	_ = m.Close() // into memory
-	return o.page(o.Post(o.url+"/roll/"+list, m.FormDataContentType(), &b))
+	return o.page(o.Post(o.url+path, m.FormDataContentType(), &b))
 }
 
 var token = regexp.MustCompile(`name="token" value="([0-9a-f]+)"`)

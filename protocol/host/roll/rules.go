@@ -119,12 +119,15 @@ func (u *ruleUpload) addSheet(s table.Sheet) {
 		return len(slices.DeleteFunc(slices.Clone(h.Places), func(at int) bool { return at < 0 }))
 	}
 	for _, t := range ruleTables {
-		if head, err := t.Find(s.Rows); best.table == nil || found(head) > found(best.head) {
+		if head, err := t.FindIn(s); best.table == nil || found(head) > found(best.head) {
 			best, problem = rowPlace{sheet: s.Name, table: t, head: head}, err
 		}
 	}
 	if problem == nil && len(best.head.Unread) > 0 {
 		problem = protocol.Refuse("columns-unread", "系统不认识这些列：%s。请删除，或改回导出时的列名", strings.Join(best.head.Unread, "、"))
+	}
+	if why := s.Warning(); problem == nil && why != nil {
+		problem = why
 	}
 	if refusal, refused := protocol.AsRefusal(problem); refused {
 		u.faults = append(u.faults, medicine.UploadFault{Sheet: s.Name, Message: u.text(refusal.Words, refusal.Args...)})
@@ -133,6 +136,9 @@ func (u *ruleUpload) addSheet(s table.Sheet) {
 	for _, e := range best.table.Entries(best.head, s.Rows) {
 		place := best
 		place.row = e.Row
+		if e.Err == nil && len(e.Warnings) > 0 { // there is no preview to show it
+			e.Err = e.Warnings[0]
+		}
 		if refusal, refused := protocol.AsRefusal(e.Err); refused {
 			u.refuse(&place, refusal.Field, u.text(refusal.Words, refusal.Args...), "")
 			continue

@@ -46,6 +46,9 @@ func readWorkbook(raw []byte) (*workbook, error) {
 		return nil, err
 	}
 	b.head = head
+	for _, f := range b.list.warnings {
+		b.warnings = append(b.warnings, onboarding.Fault{Line: f.Line, Why: f.Why})
+	}
 	for _, e := range stationTable.Entries(head, lines) {
 		b.lines[e.Line] = e.Row
 		if why, refused := protocol.AsRefusal(e.Err); refused && why.Field == "" {

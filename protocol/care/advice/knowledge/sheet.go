@@ -1,6 +1,7 @@
 package knowledge
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -28,7 +29,7 @@ func badFile(words string, args ...any) error {
 	return protocol.Refuse("bad-file", words, args...).OnField("file")
 }
 
-// ReadSheet reads the articles of every sheet of an .xlsx or CSV file. One faulty row refuses the file.
+// ReadSheet reads the articles of every sheet of an .xlsx or CSV file. One faulty or marked row refuses the file.
 func ReadSheet(raw []byte) (out []Article, err error) {
 	sheets, err := table.Read(raw)
 	if err != nil {
@@ -40,12 +41,13 @@ func ReadSheet(raw []byte) (out []Article, err error) {
 		if err != nil {
 			return nil, err
 		}
+		if no := cmp.Or(s.Refusal(), s.Warning()); no != nil {
+			return nil, no.OnField("file")
+		}
+		marked := table.Warnings(body)
 		for _, row := range body {
-			if row.Hidden {
-				return nil, badFile("表格 %s 的第 %d 行被隐藏或筛选掉了。请取消隐藏或筛选，或删除这一行", s.Name, row.Line)
-			}
-			if row.Struck {
-				return nil, badFile("表格 %s 的第 %d 行有删除线。请删除划去的内容，或取消删除线", s.Name, row.Line)
+			if no := cmp.Or(row.Refusal(), marked[row.Line]); no != nil {
+				return nil, badFile("单元格 %s：%s", strings.TrimSpace(fmt.Sprintf("%s A%d", s.Name, row.Line)), no.Words)
 			}
 			var a Article
 			for _, c := range a.Columns() {
