@@ -69,7 +69,27 @@ func diffPattern(r protocol.Reader, doctor care.ID, p *pattern) (patternDiff, er
 			}
 		}
 	}
-	return out, nil
+	return out, out.needFees(r, before.priced[doctor])
+}
+
+// needFees refuses a new session that would open without a fee because the doctor's typed fees differ.
+func (d *patternDiff) needFees(r protocol.Reader, priced []Template) error {
+	for _, c := range d.changes {
+		added := (c.effect == opens || c.effect == alters) && c.State == sessionPlanned
+		typedHere := slices.ContainsFunc(priced, func(t Template) bool { return t.Department == c.Department })
+		if !added || !typedHere {
+			continue
+		}
+		fee, err := c.fee(r)
+		if err != nil {
+			return err
+		}
+		if fee == nil {
+			const words = "这位医生原来的每周排班有几种挂号费，新增的半天无法沿用。请先让管理员在收费标准里登记挂号费"
+			return protocol.Refuse("fee-unclear", words).OnField(c.Half + ".weekdays")
+		}
+	}
+	return nil
 }
 
 // remove leaves a session alone that is stopped already, or that a substitute has taken.

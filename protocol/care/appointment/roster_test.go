@@ -375,13 +375,14 @@ func TestAPatternKeepsTheFeeOfTheWeeklyScheduleUnlessOneIsListed(t *testing.T) {
 		typed  []care.Fen // for Tuesday and Wednesday mornings
 		ended  bool
 		listed charges
-		want   []care.Fen // on Tuesday, Wednesday and Thursday
+		want   []care.Fen // on Tuesday, Wednesday and Thursday, unless adding Thursday is refused
 	}{
-		"one fee":   {typed: []care.Fen{800, 800}, want: []care.Fen{800, 800, 800}},
-		"ended":     {typed: []care.Fen{800, 800}, ended: true, want: []care.Fen{800, 800, 800}},
-		"two fees":  {typed: []care.Fen{800, 2000}, want: []care.Fen{800, 2000, unknown}},
-		"listed":    {typed: []care.Fen{800, 800}, listed: charges{"SL-02": 1250}, want: []care.Fen{1250, 1250, 1250}},
-		"elsewhere": {want: []care.Fen{unknown, unknown, unknown}},
+		"one fee":     {typed: []care.Fen{800, 800}, want: []care.Fen{800, 800, 800}},
+		"ended":       {typed: []care.Fen{800, 800}, ended: true, want: []care.Fen{800, 800, 800}},
+		"two fees":    {typed: []care.Fen{800, 2000}, want: []care.Fen{800, 2000}},
+		"two, listed": {typed: []care.Fen{800, 2000}, listed: charges{"SL-02": 1250}, want: []care.Fen{1250, 1250, 1250}},
+		"listed":      {typed: []care.Fen{800, 800}, listed: charges{"SL-02": 1250}, want: []care.Fen{1250, 1250, 1250}},
+		"elsewhere":   {want: []care.Fen{unknown, unknown, unknown}},
 	} {
 		c := newCounty(t)
 		seed := func(department care.ID, weekday int, fee care.Fen) {
@@ -396,7 +397,15 @@ func TestAPatternKeepsTheFeeOfTheWeeklyScheduleUnlessOneIsListed(t *testing.T) {
 		if tc.listed != nil {
 			c.office.Do(machine, "setup.prices", tc.listed)
 		}
-		c.save(mornings("2030-01-08", "2030-01-10", "234"))
+		in := mornings("2030-01-08", "2030-01-10", "234")
+		if len(tc.want) == 2 {
+			c.office.Refused("fee-unclear", planner, "appointment.set-pattern", in)
+			if page := c.preview(in); page.Diff != nil || page.refusal == nil {
+				t.Errorf("%s: the preview shows %+v in place of the refusal", name, page.Diff)
+			}
+			in.AM.Weekdays = []string{"2", "3"}
+		}
+		c.save(in)
 		c.office.Do(planner, "appointment.plan", nobody{})
 		c.Settle()
 		for i, want := range tc.want {
