@@ -97,6 +97,9 @@ func (b *draft) applyAdvance(p *pickup) {
 		part.most = min(part.most, part.PiecesOf(&paid))
 		part.proposed, part.enough = min(part.proposed, part.most), part.most
 	}
+	if p.advance != nil && p.advance.SelfService {
+		p.proposeWhole()
+	}
 }
 
 // chargedBy reports whether a sale is an advance of this hand-out, with its present lines and prices.

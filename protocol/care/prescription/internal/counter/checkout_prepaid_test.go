@@ -243,6 +243,6 @@ func TestSelfServiceChargesAnInjectionWithItsFees(t *testing.T) {
 	v.Settle()
 	expectBalance(v, note, care.Balance{Owed: 1000})
 
-	v, _, _, request = begin(3) // the desk charges a course day by day
+	v, _, _, request = begin(3) // the price of one day does not buy the course
 	v.V01.Refused("amount-changed", Herself, prescription.Choose, request)
 }

@@ -209,11 +209,19 @@ func (p *pickup) proposeFirst(r protocol.Reader, byDay bool) (err error) {
 	if err != nil {
 		return err
 	}
-	p.paid = prepayment(v)
-	for i := 0; p.paid > 0 && i < len(p.portions); i++ { // a course that is paid for goes out whole
-		p.portions[i].proposed = p.portions[i].most
+	if p.paid = prepayment(v); p.paid > 0 {
+		p.proposeWhole()
 	}
 	return nil
+}
+
+// proposeWhole proposes all days of a course, as is done when its patient pays for it beforehand.
+func (p *pickup) proposeWhole() {
+	for i := range p.portions {
+		if part := &p.portions[i]; part.withheld == "" {
+			part.proposed = part.most
+		}
+	}
 }
 
 // unavailable refuses a medicine that was withdrawn, or whose entry is no longer what was signed.

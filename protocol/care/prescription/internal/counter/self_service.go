@@ -44,8 +44,8 @@ type jointBill struct {
 	total care.Fen
 }
 
-// jointDraft is nil if the bill needs the doctor: for a pending skin test, a course that is charged day by day, or a
-// second fee in one day.
+// jointDraft is nil if the amount is not known yet. A pending skin test decides which lines go out, and only the doctor
+// says whether a second fee is due in one day.
 func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 	untouched, err := awaitsFirstPayment(r, c)
 	if err != nil || !untouched {
@@ -68,13 +68,11 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 		return nil, nil
 	}
 	b.next, b.cashier, b.selfService = b.open[at], true, true
-	needsStaff := func(p portion) bool {
-		dayByDay := rx.GivenByStaff(&p.LineBalance.Line) && p.proposed < p.Prescribed()
-		return p.proposed == 0 || p.hold != rx.NoHold || dayByDay
-	}
+	needsStaff := func(p portion) bool { return p.proposed == 0 || p.hold != rx.NoHold }
 	if b.next.right.Holder != c.Site || slices.ContainsFunc(b.next.portions, needsStaff) {
 		return nil, nil
 	}
+	b.next.proposeWhole()
 	in, err := b.quoteInput(r)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,98 @@
+package visit_test
+
+import (
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/prescription"
+)
+
+const (
+	dayOfDrips  = 4*120 + 2*350 + 2*(600+150) // vials, bags, and two drips with their giving sets
+	feeAndTest  = 1000 + 200                  // the visit fee and the skin test
+	wholeCourse = feeAndTest + 2*dayOfDrips
+)
+
+// paidCourse has two days of penicillin drips, which the patient pays together with the fees after her skin test.
+func paidCourse(t *testing.T, onPhone bool) selfPayer {
+	c := newSelfPayer(t, "")
+	c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": c.rx, "why": "改输液"})
+	c.note = c.reviewed(noAllergy + penicillinBag)
+	c.rx, c.bill = c.latest(), care.OrderID(care.BillRef(c.note))
+	at := c.station
+	if onPhone {
+		at = c.County()
+	}
+	request := map[string]any{"prescription": c.rx, "place": "v01", "total": wholeCourse}
+	if offer := c.page(at).Joint; offer != nil {
+		t.Errorf("before the skin test the offer is %+v", offer)
+	}
+	c.station.Refused("amount-changed", c.who, prescription.Choose, request)
+
+	c.station.Do(doctor, "prescription.skin-test", prescription.SkinReading{Prescription: c.rx, Medicine: "penicillin", Result: "negative"})
+	c.Settle()
+	if page := c.page(at); page.Joint == nil || page.Joint.Total != wholeCourse || page.VisitFee != feeAndTest+4*750 {
+		t.Fatalf("the offer is %+v, with fees of %d", page.Joint, page.VisitFee)
+	}
+	at.Do(c.who, prescription.Choose, request)
+	c.Settle()
+	c.pay(at, c.bill, care.PayWeChat, wholeCourse)
+	return c
+}
+
+func (c selfPayer) checkout() *prescription.Checkout {
+	return c.visitPage(c.note).Sections.Checkout.(*prescription.Checkout)
+}
+
+func TestSelfServicePaysAWholeCourseOnce(t *testing.T) {
+	for _, onPhone := range []bool{false, true} {
+		c := paidCourse(t, onPhone)
+		form := c.checkout()
+		if bags, vials := form.Medicines[0].Quantity, form.Medicines[1].Quantity; bags != 4 || vials != 8 || !form.AllPrepaid() {
+			t.Errorf("the checkout proposes %d bags and %d vials for %d", bags, vials, form.Due())
+		}
+		c.checkOut("cash&packs=4&packs=8", "already-paid")
+		c.checkOut("prepaid&packs=4&packs=8", "")
+		c.giveFirstDay(c.rx)
+		if c.checkout().Open() {
+			t.Errorf("the second day asks for %d", c.checkout().Due())
+		}
+		c.wantAccount(c.note, care.Balance{Online: wholeCourse})
+	}
+}
+
+func TestSelfServiceRefundsWhatStaysBehindOfACourse(t *testing.T) {
+	t.Run("cancelled", func(t *testing.T) {
+		c := paidCourse(t, false)
+		c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": c.rx, "why": "不打了"})
+		c.wantAccount(c.note, care.Balance{Online: feeAndTest})
+		c.wantRefund(c.bill, 2*dayOfDrips)
+	})
+	t.Run("a late reaction to the skin test", func(t *testing.T) {
+		c := paidCourse(t, false)
+		c.station.Do(doctor, "prescription.skin-test", prescription.SkinReading{Prescription: c.rx, Medicine: "penicillin", Result: "positive"})
+		c.Settle()
+		c.Chores()
+		c.wantAccount(c.note, care.Balance{Online: feeAndTest})
+		c.wantRefund(c.bill, 2*dayOfDrips)
+	})
+	t.Run("one day goes out", func(t *testing.T) {
+		c := paidCourse(t, false)
+		c.checkOut("prepaid&why=按天发"+dayOfBags, "")
+		c.wantAccount(c.note, care.Balance{Online: feeAndTest + dayOfDrips})
+		c.wantRefund(c.bill, dayOfDrips)
+		c.giveFirstDay(c.rx)
+		c.expectProposed(c.note, "IV×2 SET×2 "+care.Fen(dayOfDrips).Yuan())
+	})
+	t.Run("the second day is returned", func(t *testing.T) {
+		c := paidCourse(t, false)
+		c.checkOut("prepaid&packs=4&packs=8", "")
+		c.giveFirstDay(c.rx)
+		sale := c.wantAccount(c.note, care.Balance{Online: wholeCourse})
+		packs := make([]string, len(sale.Lines))
+		packs[0], packs[1] = "2", "4"
+		c.station.Do(doctor, "prescription.return-sale", map[string]any{"sale": sale.ID, "packs": packs, "doseFees": true, "why": "好了"})
+		c.wantAccount(c.note, care.Balance{Online: feeAndTest + dayOfDrips})
+		c.wantRefund(c.bill, dayOfDrips)
+	})
+}
