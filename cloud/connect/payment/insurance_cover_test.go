@@ -116,16 +116,21 @@ func TestSlowCoverQueryLeavesTheCoverUnknown(t *testing.T) {
 	}
 }
 
-// wantReview compares whether the station's doctor has the task to review the claim's terms.
-func (c *clinic) wantReview(want bool) {
-	c.t.Helper()
-	var task care.Task
+// reviews lists the open tasks of the station's doctor to review a claim's terms.
+func (c *clinic) reviews() (open []care.Found[care.Task]) {
 	c.station.Look(func(r protocol.Reader) (err error) {
-		task, err = care.ReadOrNone[care.Task](r, ref(care.KindTask, "insurance-terms-"+c.sale.Sale.Order))
+		open, err = care.TaskType{Reason: "insurance-terms", For: []care.Role{care.Doctor}}.List(r, "v01")
 		return err
 	})
-	if open := task.State == "open"; open != want || open && !c.page(villageDoctor).Insurance.Correction.Open {
-		c.t.Errorf("the task is %+v, want it open and its form unfolded: %t", task, want)
+	return open
+}
+
+// wantReview compares whether there is one such task.
+func (c *clinic) wantReview(want bool) {
+	c.t.Helper()
+	tasks := c.reviews()
+	if open := len(tasks) > 0; open != want || len(tasks) > 1 || open && !c.page(villageDoctor).Insurance.Correction.Open {
+		c.t.Errorf("the tasks are %+v, want one open and its form unfolded: %t", tasks, want)
 	}
 }
 
@@ -177,6 +182,25 @@ func TestAnUnansweredCoverQueryCanBeRepeatedFromTheOrder(t *testing.T) {
 		c.wantReview(cover == "")
 	}
 	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+}
+
+func TestAnInsurerThatNeverListsCoversCausesOneTaskAPatient(t *testing.T) {
+	c := newVisit(t)
+	c.plan(map[string][]mishap{"5301": {requestLost, requestLost, requestLost}})
+	for visit := range 3 {
+		c.sale.ID, c.sale.Sale.Visit = fmt.Sprint("sale", visit), care.ID(fmt.Sprint("chronic", visit))
+		c.sale.Sale.Order = care.OrderID(care.BillRef(c.sale.Sale.Visit))
+		c.diagnose("E11.9")
+		c.checkout(awaiting)
+		c.run()
+		if n := len(c.reviews()); n != 1 {
+			t.Errorf("%d tasks after visit %d, want 1", n, visit+1)
+		}
+		if form := c.page(villageDoctor).Insurance.Correction; !form.Unknown || form.Open != (visit == 0) {
+			t.Errorf("visit %d has the form %+v", visit+1, form)
+		}
+	}
+	c.agrees(5800, 5800, 5800)
 }
 
 func TestADoctorConfirmsARestrictionAfterTheResidentHasSettled(t *testing.T) {

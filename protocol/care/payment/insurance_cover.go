@@ -90,21 +90,25 @@ func coversUnknown(r protocol.Reader, person care.ID) (bool, error) {
 
 // correctableClaim is the claim whose cover this site may correct, or nil: a settlement that stands, or a claim that
 // has failed. The order must be one that the insurer can settle again.
-func correctableClaim(r protocol.Reader, v *care.Invoice, terms *care.ClaimTerms) *care.Payment {
-	last := v.LastClaim()
-	if last == nil || v.SoldAt != r.Site() || awaitsNewCover(v, terms) {
-		return nil
+func correctableClaim(r protocol.Reader, v *care.Invoice, terms *care.ClaimTerms) (*care.Payment, error) {
+	reviewer, err := reviewSite(r, v)
+	if err != nil {
+		return nil, err
+	}
+	last, entitled := v.LastClaim(), r.Site() == v.SoldAt || r.Site() == reviewer
+	if last == nil || !entitled || awaitsNewCover(v, terms) {
+		return nil, nil
 	}
 	if v.Insured && v.Settlement.Number != last.Number {
-		return nil
+		return nil, nil
 	}
 	cancelled := *v
 	cancelled.Insured = false
 	underWay := v.AwaitsInsurance() || newestClaim(v).Open()
 	if underWay || !cancelled.Claimable() {
-		return nil
+		return nil, nil
 	}
-	return last
+	return last, nil
 }
 
 // awaitsNewCover reports a settlement that a correction has outdated, and that the county has not cancelled yet.
@@ -128,7 +132,10 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 	if err != nil {
 		return err
 	}
-	claim := correctableClaim(d, v, &terms)
+	claim, err := correctableClaim(d, v, &terms)
+	if err != nil {
+		return err
+	}
 	if claim == nil || claim.Number != in.Payment {
 		return protocol.Refuse("claim-changed", "医保结算有了新的结果，请重新核对").Offer(care.OrderPath(v.ID))
 	}
@@ -202,8 +209,14 @@ func (p *OrderPage) addCover(l *care.Look, v *care.Invoice) error {
 		p.Insurance.Remarks = nil
 		return nil
 	}
-	claim := correctableClaim(l, v, &terms)
-	if claim == nil || l.Actor.Role != care.Doctor {
+	if l.Actor.Role != care.Doctor {
+		return nil
+	}
+	claim, err := correctableClaim(l, v, &terms)
+	if err != nil {
+		return err
+	}
+	if claim == nil {
 		return nil
 	}
 	filter, err := textFilterFor(l, v)
@@ -246,7 +259,7 @@ func (f *CoverForm) addQuestions(r protocol.Reader, v *care.Invoice, terms *care
 	if err != nil {
 		return err
 	}
-	task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, termsTaskID(v)))
-	f.Unknown, f.Open = unknown && v.Insured, task.State == "open"
+	open, err := openReviews(r, v)
+	f.Unknown, f.Open = unknown && v.Insured, len(open) > 0
 	return err
 }

@@ -21,76 +21,130 @@ var termsTask = care.TaskType{
 
 func termsTaskID(v *care.Invoice) care.ID { return "insurance-terms-" + v.ID }
 
+// unknownCoversTaskID is the patient's, since an insurer that never lists covers would otherwise cause a task a visit.
+func unknownCoversTaskID(v *care.Invoice) care.ID { return "insurance-covers-" + v.Person }
+
+// openReviews lists the open tasks of termsTask about an order.
+func openReviews(r protocol.Reader, v *care.Invoice) (out []care.ID, _ error) {
+	for _, id := range []care.ID{termsTaskID(v), unknownCoversTaskID(v)} {
+		task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, id))
+		if err != nil {
+			return nil, err
+		}
+		if task.State == "open" && task.About.ID == v.ID {
+			out = append(out, id)
+		}
+	}
+	return out, nil
+}
+
+// reviewSite is the station whose doctor has the chart to review a sold order's terms, or "". A hospital's pharmacy and
+// another village's counter have none, so their sales go to the patient's own station.
+func reviewSite(r protocol.Reader, v *care.Invoice) (protocol.Site, error) {
+	r = care.Unmasked(r) // it gives only a site
+	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
+	if err != nil {
+		return "", err
+	}
+	soldAtVisit := v.SoldAt == note.Site && v.SoldAt != protocol.County
+	if v.SoldAt == "" || soldAtVisit {
+		return v.SoldAt, nil
+	}
+	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(v.Person))
+	if err != nil {
+		return "", err
+	}
+	if person.Home == protocol.County {
+		return "", nil
+	}
+	return person.Home, nil
+}
+
 // followUpTerms opens termsTask, once for an order, if a doctor's statement could raise what the fund pays.
 func followUpTerms(d *care.Deed, v *care.Invoice) error {
-	soldAtStation := v.SoldAt != "" && v.SoldAt != protocol.County
-	if d.Actor.Role != care.System || !soldAtStation || v.LastClaim() == nil { // others may not read health data
+	if d.Actor.Role != care.System || v.LastClaim() == nil { // others may not read health data
 		return nil
 	}
 	if v.AwaitsInsurance() {
 		return nil
 	}
-	wanted, err := needsDoctor(d, v)
+	site, err := reviewSite(d, v)
 	if err != nil {
 		return err
 	}
-	if !wanted {
-		return care.CloseTask(d, termsTaskID(v), "settled")
+	wanted, err := wantedReview(d, v, site)
+	if err != nil {
+		return err
 	}
-	return termsTask.Open(d, termsTaskID(v), care.Task{
-		Site: v.SoldAt, Person: v.Person, About: ref(care.KindOrder, v.ID), Path: care.OrderPath(v.ID),
+	open, err := openReviews(d, v)
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.DeleteFunc(open, func(id care.ID) bool { return id == wanted }) {
+		if err := care.CloseTask(d, id, "settled"); err != nil {
+			return err
+		}
+	}
+	if wanted == "" {
+		return nil
+	}
+	return termsTask.Open(d, wanted, care.Task{
+		Site: site, Person: v.Person, About: ref(care.KindOrder, v.ID), Path: care.OrderPath(v.ID),
 		Words: "有一笔医保结算可能少报了。请核对待遇类别和限定支付条件，不用改的标记办结",
 	}, v.Scopes()...)
 }
 
-func needsDoctor(r protocol.Reader, v *care.Invoice) (bool, error) {
-	if !v.Insured || !v.Settlement.Direct {
-		return false, nil
+// wantedReview names the task that an order needs at a site, or is "".
+func wantedReview(r protocol.Reader, v *care.Invoice, site protocol.Site) (care.ID, error) {
+	if site == "" || !v.Insured || !v.Settlement.Direct {
+		return "", nil
 	}
 	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
 	if err != nil {
-		return false, err
-	}
-	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(v.Person))
-	if err != nil {
-		return false, err
-	}
-	if hasChart := note.Site == v.SoldAt || person.Home == v.SoldAt; !hasChart {
-		return false, nil
+		return "", err
 	}
 	terms, err := care.ReadOrNone[care.ClaimTerms](r, care.ClaimTermsRef(v.ID))
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	answer, err := care.ReadOrNone[care.ClaimAnswer](r, care.ClaimAnswerRef(v.Settlement.Number))
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	// A doctor's checkout and a correction both ask about restricted items.
 	atCheckout := func(p care.Payment) bool { return p.Standing && p.By == note.By }
 	asked := terms.Replaces != "" || slices.ContainsFunc(v.Payments, atCheckout)
 	unconfirmed := func(l care.LineVerdict) bool { return l.Restricted && !l.Indicated }
 	if !asked && slices.ContainsFunc(answer.Lines, unconfirmed) {
-		return true, nil
+		return termsTaskID(v), nil
 	}
-	return missedCover(r, v.Person, &terms, note.Code)
+	if site != v.SoldAt { // the doctor cannot tell whether a chronic cover holds at another institution
+		return "", nil
+	}
+	return coverReview(r, v, &terms, note.Code)
 }
 
-// missedCover reports general cover that no doctor chose, where the diagnosis has a chronic one or may have.
-func missedCover(r protocol.Reader, person care.ID, terms *care.ClaimTerms, diagnoses string) (bool, error) {
+// coverReview names the task for general cover that no doctor chose, where the diagnosis has a chronic one or may have.
+func coverReview(r protocol.Reader, v *care.Invoice, terms *care.ClaimTerms, diagnoses string) (care.ID, error) {
 	if terms.Cover.Code != "" || len(coverNames(diagnoses)) == 0 {
-		return false, nil
+		return "", nil
 	}
-	first, _, err := care.First[care.ClaimAnswer](r, coverAnswers(person), 1) // only the oldest answer matters
+	first, _, err := care.First[care.ClaimAnswer](r, coverAnswers(v.Person), 1) // only the oldest answer matters
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	if len(first) == 0 {
-		return true, nil
+		return unknownCoversTaskID(v), nil
 	}
 	if chosen := terms.At.After(first[0].Value.Queried); chosen {
-		return false, nil
+		return "", nil
 	}
-	covers, err := knownCovers(r, person)
-	return matchingCover(covers, diagnoses).Code != "", err
+	covers, err := knownCovers(r, v.Person)
+	if err != nil {
+		return "", err
+	}
+	if matchingCover(covers, diagnoses).Code == "" {
+		return "", nil
+	}
+	return termsTaskID(v), nil
 }

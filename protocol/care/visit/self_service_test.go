@@ -343,9 +343,17 @@ func TestSelfServiceIncludesARestrictedMedicine(t *testing.T) {
 }
 
 func TestARestrictionOfPrepaidMedicinesIsConfirmedAfterTheHandOut(t *testing.T) {
+	for _, place := range []care.ID{"v01", "v02", "c1"} {
+		t.Run(string(place), func(t *testing.T) { confirmRestrictionAfterHandOut(t, place) })
+	}
+}
+
+func confirmRestrictionAfterHandOut(t *testing.T, place care.ID) {
 	c := newSelfPayer(t, "&code=J06.9")
 	order, county := care.OrderID(prescription.Ref(c.rx)), care.Machine("payment")
-	c.station.Do(c.who, prescription.Choose, prescription.Wanted{Prescription: c.rx, Place: "v01"})
+	handOut := c.counterAt(place)
+	c.station.Do(c.who, prescription.Choose, prescription.Wanted{Prescription: c.rx, Place: place})
+	c.Settle()
 	number := c.station.Do(c.who, "payment.start", payment.Start{Order: order, Shown: 1040, Method: care.PayInsurance}).About.ID
 	c.Settle()
 	invoice := func() (v *care.Invoice) {
@@ -365,7 +373,8 @@ func TestARestrictionOfPrepaidMedicinesIsConfirmedAfterTheHandOut(t *testing.T) 
 	})
 	c.Settle()
 	c.pay(c.station, order, care.PayWeChat, 1040)
-	c.checkOut("cash", "")
+	c.sees(doctor, "/", "!可能少报了")
+	handOut()
 	c.Settle()
 	c.sees(doctor, "/", "可能少报了")
 	c.sees(doctor, care.OrderPath(order), "苯磺酸氨氯地平片：符合医保限定支付条件")
