@@ -170,6 +170,9 @@ func callRecordingView() care.View {
 		if p.Case, err = viewCase(l, call.Case); err != nil {
 			return p, err
 		}
+		if err := p.Case.needOpeningOfMedia(l, l.Actor); err != nil {
+			return p, err
+		}
 		reason, err := care.ReadOrNone[care.Reason](l, callReviewRef(p.Case, l.Actor.ID))
 		p.ID, p.At, p.Opened = in.Call, call.At, l.Now().Before(reason.Until)
 		if err == nil && p.Opened {

@@ -93,8 +93,8 @@ type eligibilityInput struct {
 }
 
 // checkBasis requires listed conditions, and documents that the doctor can have read.
-func (in *eligibilityInput) checkBasis(r protocol.Reader, chart Chart, c *Case) error {
-	exhibits, err := c.exhibits(r, chart)
+func (in *eligibilityInput) checkBasis(d *care.Deed, chart Chart, c *Case) error {
+	exhibits, err := c.exhibits(d, d.Actor, chart)
 	unreadable := func(id care.ID) bool {
 		return !slices.ContainsFunc(exhibits, func(x Exhibit) bool { return x.Entry == id && x.Absent == "" })
 	}

@@ -172,7 +172,7 @@ type Exhibit struct {
 }
 
 // exhibits lists the attached documents, and every photo: patients send further pages as messages.
-func (c *Case) exhibits(r protocol.Reader, chart Chart) (out []Exhibit, err error) {
+func (c *Case) exhibits(r protocol.Reader, who care.Actor, chart Chart) (out []Exhibit, err error) {
 	entries, err := c.entries(r)
 	for i := 0; i < len(entries) && err == nil; i++ {
 		e := &entries[i].Value
@@ -180,7 +180,7 @@ func (c *Case) exhibits(r protocol.Reader, chart Chart) (out []Exhibit, err erro
 		switch {
 		case e.Media != "" && !e.Voice:
 			var held bool
-			if _, held, err = chart.Attached(r, e.Media); !held && r.Site() == protocol.County {
+			if _, held, err = c.file(r, who, chart, e); !held && r.Site() == protocol.County {
 				x.Absent = "照片或录音还在从卫生站上传"
 			}
 		case !e.Event && (e.About.Kind == KindHospitalDocument || e.About.Kind == care.KindVisitNote):

@@ -260,7 +260,7 @@ func evidenceView(chart Chart) care.View {
 			return p, err
 		}
 		decision, readErr := care.ReadOrNone[Eligibility](l, eligibilityRef(c.ID))
-		p.Exhibits, err = c.exhibits(l, chart)
+		p.Exhibits, err = c.exhibits(l, l.Actor, chart)
 		p.Confirmed = listedConditions(decision.Conditions)
 		if err := cmp.Or(c.needType(Renewal), readErr, err); err != nil || c.State == Closed {
 			return p, err

@@ -79,7 +79,7 @@ const withdrawnRecord = "这份资料已作废或正在更正"
 // resolve looks up the entry's file or attached record.
 func (item *TimelineItem) resolve(l *care.Look, c *Case, chart Chart) (err error) {
 	if item.Media != "" {
-		_, held, err := chart.Attached(l, item.Media)
+		_, held, err := c.file(l, l.Actor, chart, &item.Entry)
 		if !held && l.Site() == protocol.County {
 			item.Absent = "照片或录音还在从卫生站上传"
 		}
@@ -145,12 +145,14 @@ type fileInput struct {
 func fileView(chart Chart) care.View {
 	return care.Show(careView("consult.file", care.Everywhere, readers), func(l *care.Look, in fileInput) (blob care.Blob, err error) {
 		e, err := care.ReadOrNone[Entry](l, entryRef(in.Entry))
-		if err == nil {
-			_, err = viewCase(l, e.Case)
+		if err != nil {
+			return blob, err
 		}
-		if err == nil {
-			blob, _, err = chart.Attached(l, e.Media)
+		c, err := viewCase(l, e.Case)
+		if err != nil {
+			return blob, err
 		}
+		blob, _, err = c.file(l, l.Actor, chart, &e)
 		return blob, err
 	})
 }

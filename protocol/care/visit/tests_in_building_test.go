@@ -196,7 +196,7 @@ func TestAnEnteredResultOfAProtectedVisitIsProtected(t *testing.T) {
 func TestAnEnteredResultFollowsALaterProtectionAndRelease(t *testing.T) {
 	c := orderClinic(t).addLaboratory()
 	note, colleague := c.saved(bloodCount), c.addColleague()
-	c.enterResult(doctor, "item.plt.value=200&note="+string(note), "")
+	id, entered := c.enterResult(doctor, "item.plt.value=200&note="+string(note)+withPhoto, "")
 	c.station.Cut()
 	decide := func(action protocol.ActionName) string {
 		var rec protocol.Record
@@ -208,8 +208,12 @@ func TestAnEnteredResultFollowsALaterProtectionAndRelease(t *testing.T) {
 		return c.get(care.Desk, colleague, "/report/person/p1")
 	}
 	shows(t, decide("record.protect"), "特别保护", "!血常规")
+	c.station.ShowRefused("special", colleague, "report.photo", map[string]any{"report": id})
+	c.station.ShowRefused("not-found", colleague, "media.picture", map[string]any{"media": entered.Entry.Photo})
+	shows(t, c.get(care.Desk, colleague, "/media/person/p1"), "暂无照片")
 	c.station.Do(doctor, "privacy.open-special", map[string]any{"person": "p1", "why": "本人来复诊"})
 	shows(t, decide("record.release"), "血常规")
+	caretest.Show[care.Blob](c.station, colleague, "report.photo", map[string]any{"report": id})
 }
 
 func TestAColleaguesGlucoseIsAnEnteredResult(t *testing.T) {

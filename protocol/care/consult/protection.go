@@ -1,0 +1,36 @@
+package consult
+
+import (
+	"errors"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// needOpeningOfMedia refuses the photos and recordings of a case with a protected document to whoever has not opened
+// that. They cannot be screened, so they are protected and released with it.
+func (c *Case) needOpeningOfMedia(r protocol.Reader, who care.Actor) error {
+	for _, kind := range []protocol.Kind{care.KindVisitNote, KindInvitation, KindOpinion, KindInterpretation} {
+		rec, err := care.Unmasked(r).Get(c.part(kind))
+		if errors.Is(err, protocol.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		if care.Locked(&rec) {
+			return care.NeedOpening(r, who, care.StrictestHead(&rec))
+		}
+	}
+	return nil
+}
+
+// file gives an entry's photo or voice message, and whether the county has its bytes.
+func (c *Case) file(r protocol.Reader, who care.Actor, chart Chart, e *Entry) (_ care.Blob, held bool, _ error) {
+	if e.Label != labelConsentPaper { // the minutes show it to every participant
+		if err := c.needOpeningOfMedia(r, who); err != nil {
+			return care.Blob{}, false, err
+		}
+	}
+	return chart.Attached(r, e.Media)
+}
