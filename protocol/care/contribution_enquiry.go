@@ -64,17 +64,18 @@ func (s *Screening) Withdraw(d *Deed, id ID) error {
 	return s.write(d, id)
 }
 
-// cancelUnregistered waits for the last question, so that an emergency still finds its record open.
+// cancelUnregistered voids the files at once, since the questions may never be finished. It cancels the record only
+// after the last question, so that an emergency still finds it open.
 func (s *Screening) cancelUnregistered(d *Deed) error {
 	e, declared := s.Enquiry(d.Roster())
-	dispelled := s.Question == "" && s.Urgency != triage.Emergency
-	if !declared || !s.Complaint.Unregistered() || !dispelled {
+	if !declared || !s.Complaint.Unregistered() {
 		return nil
 	}
 	if err := e.voidFiles(d, s.About.ID); err != nil {
 		return err
 	}
-	if e.Cancel == nil {
+	dispelled := s.Question == "" && s.Urgency != triage.Emergency
+	if e.Cancel == nil || !dispelled {
 		return nil
 	}
 	return e.Cancel(d, s.About.ID)

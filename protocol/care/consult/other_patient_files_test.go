@@ -51,3 +51,36 @@ func (f *fixture) denyAll(screening care.ID) {
 		f.do(f.station, patient, "triage.confirm", form{"id": screening, "question": open, "value": "no"})
 	}
 }
+
+func TestAnotherPersonsFileIsVoidedThoughTheQuestionsAreNotFinished(t *testing.T) {
+	for name, answers := range map[string][]string{
+		"abandoned": {"who:other"},
+		"emergency": {"who:other", "who:adult", "signs:breath"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := setUp(t)
+			id := f.county.Do(patient, "consult.ask", request(form{"photo": photo})).Asks
+			for _, answer := range answers {
+				question, choice, _ := strings.Cut(answer, ":")
+				f.do(f.county, patient, "triage.confirm", form{"id": id, "question": question, "value": "yes", "choice": choice})
+			}
+			page := caretest.Show[triage.ConfirmPage](f.county, patient, "triage.question", form{"id": id})
+			if name == "emergency" && page.Question != "" {
+				f.do(f.county, patient, "triage.confirm", form{"id": id, "question": page.Question, "value": "yes"})
+			}
+			f.station.Look(func(r protocol.Reader) error {
+				if s, err := care.ReadOrNone[care.Screening](r, care.ScreeningRef(id)); (s.Urgency == "emergency") != (name == "emergency") {
+					t.Errorf("the urgency is %s: %v", s.Urgency, err)
+				}
+				if files, err := care.All[media.Media](r, protocol.Query{Kind: media.Kind, Index: "all"}); len(files) != 1 || files[0].Value.Fault == nil {
+					t.Errorf("the files are %+v: %v", files, err)
+				}
+				errands, err := media.Errands(r, "v01")
+				if len(errands) != 1 {
+					t.Errorf("the station does not fetch the photo for its doctor: %+v", errands)
+				}
+				return err
+			})
+		})
+	}
+}

@@ -38,7 +38,8 @@ func Errands(r protocol.Reader, site protocol.Site) ([]Errand, error) {
 	}
 	held, _, err := kept(r, protocol.Query{From: r.Now().Add(-lately)})
 	for _, m := range held {
-		if m.Site != site && m.Fault == nil {
+		shown := m.Fault == nil || m.Sort == attachment // an enquiry about somebody else still shows its voided files
+		if m.Site != site && shown {
 			out = append(out, Errand{m.Blob.Ref, false})
 		}
 	}
