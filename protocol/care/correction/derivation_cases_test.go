@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/care/report"
 )
 
@@ -111,6 +112,24 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 		want:      map[string]string{"protected": "true"},
 		otherwise: "false",
 		because:   "the note is not protected",
+	},
+	"referral.recheck-allergies": {
+		write: func(c *visitAtTwoSites) {
+			letter := referral.Letter{Site: "v02", At: c.Now(), Stated: true}
+			letter.Person, letter.Allergies = "p1", "青霉素过敏"
+			if c.linked {
+				letter.Allergies += "；头孢过敏"
+			}
+			c.other.Seed(protocol.Ref{Kind: referral.KindLetter, ID: "sent"}, "p1", &letter)
+			sent := referral.Progress{ID: "sent", Person: "p1", Site: "v02", State: referral.Sent, At: c.Now()}
+			c.other.Seed(protocol.Ref{Kind: referral.KindProgress, ID: "sent"}, "p1", &sent)
+		},
+		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
+			return fmt.Sprint(strings.Contains(taskWords(at, care.Doctor), "referral:"))
+		},
+		want:      map[string]string{"corrected": "true", "withdrawn": "true", "refiled": "true", "separated": "true"},
+		otherwise: "false",
+		because:   "the chart has the letter's allergies",
 	},
 	"identity.reconcile-tasks": {
 		write:     openTask("late-", "advice"),

@@ -46,12 +46,76 @@ func (v *Letter) allergyUpdate(l *care.Look) ([]care.Line, error) {
 	if err != nil {
 		return nil, err
 	}
-	signed, charted := withoutRemarks(v.Allergies), withoutRemarks(now)
-	added, removed := prose.NewAllergies(signed, charted), prose.NewAllergies(charted, signed)
-	if len(added) == 0 && len(removed) == 0 {
+	if len(v.changedAllergens(now)) == 0 {
 		return nil, nil
 	}
 	return []care.Line{{Label: "过敏史有变动，档案现为", Value: cmp.Or(now, unknownText)}}, nil
+}
+
+// changedAllergens lists, sorted, the keys on which the letter and an allergy history differ.
+func (v *Letter) changedAllergens(history string) (keys []string) {
+	signed, charted := withoutRemarks(v.Allergies), withoutRemarks(history)
+	for _, s := range slices.Concat(prose.NewAllergies(signed, charted), prose.NewAllergies(charted, signed)) {
+		keys = append(keys, s.Key)
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// allergyChanges has the station tell the hospital, whose own system keeps the allergies of the signed letter.
+func allergyChanges() care.Derivation {
+	return care.Derivation{
+		Kind:   KindProgress,
+		Source: care.KindResident,
+		Inputs: care.SummaryKinds(summary.Allergy),
+		Level:  protocol.Level9,
+		Action: care.Action{
+			Name: "referral.recheck-allergies", Title: "核对转诊单的过敏史", Purpose: care.ForCare, Lane: protocol.Clinical,
+		},
+		Reconcile: flagChangedAllergies,
+	}
+}
+
+// flagChangedAllergies opens one task for each open referral and set of changed allergens.
+func flagChangedAllergies(d *care.Deed, person care.ID) error {
+	referrals, err := find(d, 0, "person", string(person))
+	if err != nil {
+		return err
+	}
+	referrals = slices.DeleteFunc(referrals, func(p *Progress) bool {
+		return !p.open() || p.Site == protocol.County || d.Now().Sub(p.At) >= carePeriod
+	})
+	if len(referrals) == 0 {
+		return nil
+	}
+	known, err := care.KnownAllergies(d, d.Roster(), person)
+	if err != nil {
+		return err
+	}
+	var charted []string
+	for _, a := range known {
+		if !a.None {
+			charted = append(charted, a.Words)
+		}
+	}
+	for _, p := range referrals {
+		letter, _, err := care.Read[Letter](d, p.ref(KindLetter))
+		if errors.Is(err, protocol.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		changed := letter.changedAllergens(strings.Join(charted, "；"))
+		if len(changed) == 0 {
+			continue
+		}
+		task := p.task(care.Doctor, p.Site, wordsAllergies)
+		if err := task.Open(d, summary.DerivedID(p.ID+".allergies", changed...)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // currentLines puts the allergyUpdate below the letter's own allergies.

@@ -110,3 +110,31 @@ func TestASignedLetterSaysThatTheAllergiesHaveChanged(t *testing.T) {
 	decide("penicillins")
 	expect("海鲜")
 }
+
+func TestAChangeOfAllergiesDuringAReferralOpensATask(t *testing.T) {
+	const words = "过敏史有变动"
+	f := setUp(t)
+	f.note("上感", "青霉素过敏（皮疹）")
+	f.sent(form{"allergies": f.prefilled()["allergies"].(string) + "；海鲜"})
+	expect := func(want int) {
+		t.Helper()
+		f.Settle()
+		if open := f.openTasks(); strings.Count(open, words) != want {
+			t.Fatalf("open tasks %q, want %d about allergies", open, want)
+		}
+	}
+	state := func(allergen string) {
+		f.station.Do(referrer, "record.state-allergy", form{"person": patient.ID, "allergen": allergen})
+	}
+	expect(0)
+	state("磺胺")
+	expect(1)
+	f.must(f.try(referrer, "remark", form{"text": "已电话告知内科"}))
+	f.note("上感", "青霉素过敏（皮疹）；磺胺过敏")
+	expect(0)
+	state("头孢")
+	expect(1)
+	f.must(f.try(internist, "decline", form{"text": "请转上级医院"}))
+	state("链霉素")
+	expect(0)
+}

@@ -68,7 +68,7 @@ var (
 
 // Service is two-way referral.
 func Service(ports Ports) care.Service {
-	return care.WithTaskRules(care.Service{
+	s := care.WithTaskRules(care.Service{
 		Name: "referral", Title: "转诊", Screens: screens, Kinds: ports.kinds(), Pages: pages(), Chores: overdue,
 		Actions: []care.Action{
 			ports.write(), ports.book(), ports.decline(), summarise[struct{}](), ports.remark(), ports.applyWithdrawal(), remind(),
@@ -90,6 +90,7 @@ func Service(ports Ports) care.Service {
 			care.WorkCounts{Count: incomingCount, Live: []protocol.Kind{KindProgress}},
 		},
 	})
+	return care.WithDerivation(s, allergyChanges())
 }
 
 func (ports Ports) kinds() []care.Kind {

@@ -23,6 +23,7 @@ var taskTypes = care.TaskTypeList{
 const (
 	wordsUnanswered = "医院尚未答复转诊，请电话联系"
 	wordsSummary    = "收到回转小结，请随访并记录"
+	wordsAllergies  = "转诊后过敏史有变动，请告知接收科室并记录"
 	wordsStayed     = "紧急转诊已撤回，它处置的危急值不再有人跟进。请复查并记录"
 )
 
@@ -35,6 +36,7 @@ func taskResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	awaitsAnswer := t.For == care.Scheduler || t.Words == wordsUnanswered
 	switch {
 	case awaitsAnswer && p.State != Sent,
+		t.Words == wordsAllergies && !p.open(),
 		p.State == Withdrawn && t.Words != wordsStayed,
 		p.State == Returned && t.Words != wordsSummary:
 		return string(p.State), nil
