@@ -187,17 +187,47 @@ func (g *guard) asked(person ID) (bool, error) {
 		return false, err
 	}
 	station, err := StationOf(g.records, g.who.ID)
-	county := g.who.Role == CountyDoctor
-	yes := slices.ContainsFunc(open, func(f Found[Task]) bool {
-		if !g.taskTypes.Of(f.Value).OpensChart || visitor && !f.Value.Now {
-			return false
-		}
-		return f.Value.For == g.who.Role && !f.Value.ForOtherStation(station) && !(county && f.Value.IsAlarm())
-	})
-	if yes && (county || visitor) {
-		g.basis = ForTask
+	if err != nil {
+		return false, err
 	}
-	return yes, err
+	county := g.who.Role == CountyDoctor
+	for i := range open {
+		t := open[i].Value
+		if !g.taskTypes.Of(t).OpensChart || visitor && !t.Now {
+			continue
+		}
+		if t.For != g.who.Role || t.ForOtherStation(station) || county && t.IsAlarm() {
+			continue
+		}
+		elsewhere, err := g.routedElsewhere(t)
+		if err != nil {
+			return false, err
+		}
+		if elsewhere {
+			continue
+		}
+		if county || visitor {
+			g.basis = ForTask
+		}
+		return true, nil
+	}
+	return false, nil
+}
+
+// routedElsewhere reports whether a county doctor's task names a hospital and is routed to colleagues. It then opens the
+// chart only after the actor has taken it, unless it is urgent.
+func (g *guard) routedElsewhere(t Task) (_ bool, err error) {
+	own := t.Staff == g.who.ID || t.TakenBy == g.who.ID
+	if own || t.Now || t.For != CountyDoctor || t.Organisation == "" {
+		return false, nil
+	}
+	if g.inbox == nil {
+		if g.inbox, err = NewTaskInbox(g.records, g.taskTypes, g.who); err != nil {
+			return false, err
+		}
+	}
+	addressed, err := g.inbox.Addressed(t)
+	return !addressed, err
 }
 
 // ForOtherStation reports whether the task is for the village doctor of a station other than the given one.

@@ -87,6 +87,7 @@ type guard struct {
 	access     map[ID]stationAccess
 	chosen     []protocol.Head // see choose
 	firstCares int             // see anyCares
+	inbox      *TaskInbox      // see routedElsewhere
 
 	reach    Reach
 	named    []ID        // by the input

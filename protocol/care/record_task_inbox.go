@@ -9,7 +9,7 @@ import (
 
 // TaskInbox decides which tasks are one member of staff's. It serves one request, and reads each fact once.
 //
-// Routing orders work and grants nothing: whoever holds the role may take a task that was routed to a colleague.
+// Routing orders work and locks nobody out: whoever holds the role may take a task that was routed to a colleague.
 type TaskInbox struct {
 	r       protocol.Reader
 	types   TaskTypes

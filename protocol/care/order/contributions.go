@@ -131,7 +131,7 @@ func cares(r protocol.Reader, who care.Actor, person care.ID) (bool, error) {
 		s := &f.Value
 		current := s.Unsigned || s.is(Unpaid, Active, Cancelling) || r.Now().Sub(s.Changed) < 7*day
 		named := slices.Contains([]care.ID{s.Doctor, s.Requester, s.Signer}, who.ID)
-		inDepartment := s.Department == "" || s.Department == me.Department // a test without one is the whole hospital's
+		inDepartment := s.Department == me.Department // a township centre may have none
 		return current && s.Org == me.Organisation && (named || inDepartment)
 	}), cmp.Or(readErr, err)
 }
