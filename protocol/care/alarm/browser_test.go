@@ -113,7 +113,10 @@ func TestADangerSignRingsAtAnOfflineDesk(t *testing.T) {
 	desk.Fill("finding", "热性惊厥，已送医")
 	desk.Press(`[action="/do/triage.review"] button`)
 	f.Settle()
-	desk.Await(says(".alarm-banner", "是否属实"))
+	desk.Open("/triage/person/anna")
+	desk.Await(`document.querySelector('form.alarm-note')?.offsetHeight === 0`)
+	desk.Open("/")
+	desk.Await(says(".alarm-banner", "是否属实") + " && " + says(".alarm-banner", "青石村卫生站"))
 	desk.Check("verdict", "", "")
 	desk.Press("[value=real]")
 	if desk.Has(".alarm-note") {

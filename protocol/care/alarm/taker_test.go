@@ -1,6 +1,7 @@
 package alarm_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/today"
 	"xiangyi/protocol/care/triage"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -66,6 +68,30 @@ func TestTakingACriticalValueOpensItsPageToTheTakerAlone(t *testing.T) {
 			f.county.Do(taker, "today.give-back", in{"task": item.ID})
 			opens(taker, false)
 		}
+	}
+}
+
+func TestTheRowOfACriticalReadingLeadsToItsPage(t *testing.T) {
+	f := newFixture(t)
+	f.criticalReading()
+	f.wait(2)
+	f.wait(5)
+	item := f.ringing(f.county, 1)
+	firstButton := func(who care.Actor) screen.Button {
+		cells := caretest.Show[*today.Page](f.county, who, "today.waiting", nil).Tasks.Rows[0].Cells
+		return cells[len(cells)-1].Buttons[0]
+	}
+	if b := firstButton(doctor); b.Href != item.Task.Path {
+		t.Errorf("the patient's own doctor gets %+v", b)
+	}
+	b := firstButton(onDuty)
+	if b.Action != "/do/today.take" || !slices.Contains(b.Fields, screen.Hidden{Name: "next", Value: item.Task.Path}) {
+		t.Fatalf("a county doctor gets %+v", b)
+	}
+	f.county.Do(onDuty, "today.take", in{"task": item.ID})
+	caretest.Show[any](f.county, onDuty, "exam.reading", in{"observation": item.Task.About.ID})
+	if b := firstButton(onDuty); b.Href != item.Task.Path {
+		t.Errorf("the taker gets %+v", b)
 	}
 }
 

@@ -126,12 +126,29 @@ func (r taskRows) nurseAnswers(t care.Task) bool {
 	return r.Actor.Role == care.Nurse && t.For == care.Doctor
 }
 
+// mustTake reports whether the page of an untaken alarm opens to the viewer only once they have taken it.
+func (r taskRows) mustTake(t care.Task) bool {
+	addressee := r.Actor.Role == care.CountyDoctor && t.For == care.CountyDoctor
+	if addressee || t.Person == "" || !t.Untaken() {
+		return false
+	}
+	t.TakenBy = r.Actor.ID
+	if !r.types.OpensChartToTaker(t, r.Actor) {
+		return false
+	}
+	attends, _ := r.Attends(t.Person) // a failed read must not hide the alarm, and taking it works either way
+	return !attends
+}
+
 func (r taskRows) buttons(id care.ID, t care.Task) (c screen.Cell) {
 	add := func(label string, action protocol.ActionName, fields ...screen.Hidden) {
 		fields = append(fields, screen.Hidden{Name: "task", Value: string(id)}, screen.Hidden{Name: "next", Value: r.back})
 		c.Buttons = append(c.Buttons, screen.Button{Label: label, Action: "/do/" + string(action), Fields: fields, Look: screen.Quiet})
 	}
 	switch {
+	case id != "" && r.leads(t) && r.mustTake(t):
+		fields := []screen.Hidden{{Name: "task", Value: string(id)}, {Name: "next", Value: t.Path}}
+		return screen.Cell{Buttons: []screen.Button{{Label: "我来接手", Action: "/do/today.take", Fields: fields}}}
 	case r.leads(t):
 		c.Buttons = []screen.Button{{Label: "去处理", Href: t.Path}}
 	case t.Path == "":
