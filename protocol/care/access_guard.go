@@ -230,6 +230,9 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 					if err == nil {
 						err = r.guard.checkHeads(r.operation(), rec.Heads)
 					}
+					if err == nil && q.Shut && person != "" && !r.whole {
+						err = r.guard.checkCountedAtStation(person, rec.Ref)
+					}
 					if isRefusal(err) && !r.whole {
 						continue
 					}

@@ -211,6 +211,23 @@ func (g *guard) checkAtStation(op operation, heads []protocol.Head) error {
 	return nil
 }
 
+// checkCountedAtStation is checkAtStation for a row of one person's scan that only counts. Such a row does not say where
+// it was written, and a caller that went on to read it would be refused.
+func (g *guard) checkCountedAtStation(person ID, ref protocol.Ref) error {
+	a, err := g.stationAccess(person)
+	if err != nil {
+		return err
+	}
+	if a.chart {
+		return nil
+	}
+	rec, err := establishedOf(g.records).store.Get(ref)
+	if err != nil {
+		return err
+	}
+	return g.checkAtStation(viewing, rec.Heads)
+}
+
 // listedAtStation leaves out the revisions that checkAtStation refuses. A person's copy is refused instead, since it
 // must be whole.
 func (g *guard) listedAtStation(op operation, all []protocol.Head) (out []protocol.Head, _ error) {

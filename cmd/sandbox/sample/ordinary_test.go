@@ -43,6 +43,7 @@ func TestSampleCountyIsOrdinary(t *testing.T) {
 		{"triage leads to a booking", checkSpecialties},
 		{"unregistered card", checkUnregisteredCard},
 		{"a township's staff", checkReach},
+		{"visitors", checkVisitors},
 	} {
 		t.Run(part.name, func(t *testing.T) {
 			h.err = nil
