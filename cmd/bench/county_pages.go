@@ -106,7 +106,7 @@ func withLists(entries []menu.Item, role care.Role) []menu.Item {
 				return v.Name == p.View && slices.Contains(v.Roles, role) && takesListQuery(v.Input())
 			})
 			opens := p.Template != "" && strings.Contains(string(p.Channels), "portal") && !strings.Contains(p.Path, "{")
-			onlyAtDesk := role == care.Doctor && s.Name == "payment"
+			onlyAtDesk := role == care.Doctor && (s.Name == "payment" || p.Path == "/prescription/transfers")
 			if needsFigure := p.Path == "/payment/month/rows"; onlyAtDesk || needsFigure {
 				continue
 			}
