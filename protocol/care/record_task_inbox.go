@@ -69,6 +69,13 @@ func (in *TaskInbox) Addressed(t Task) (bool, error) {
 	if !in.MayTake(t) {
 		return false, nil
 	}
+	left, err := in.leftToCashier(t)
+	if err != nil {
+		return false, err
+	}
+	if left {
+		return false, nil
+	}
 	reach, err := in.reachOf(t)
 	if err != nil {
 		return false, err
@@ -100,6 +107,22 @@ func (in *TaskInbox) Addressed(t Task) (bool, error) {
 		}
 	}
 	return true, nil
+}
+
+// leftToCashier reports a doctor's task to collect or refund money at a station that has a cashier, until it is overdue.
+func (in *TaskInbox) leftToCashier(t Task) (bool, error) {
+	movesMoney := t.About.Kind == KindOrder && t.Fen > 0
+	if in.who.Role != Doctor || !t.forStation() || !movesMoney || in.types.Overdue(t, in.r.Now()) {
+		return false, nil
+	}
+	station, _, err := OrganisationAt(in.r, t.Site)
+	if err != nil {
+		return false, err
+	}
+	if station == "" {
+		return false, nil
+	}
+	return in.onDuty(Cashier, circle{organisation: station})
 }
 
 // assignee is the one person whom a task names, until it is overdue or they leave its station.

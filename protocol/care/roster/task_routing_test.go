@@ -213,6 +213,24 @@ func TestTaskRowTellsOnlyWhatTheViewerMayOpen(t *testing.T) {
 	shows(c.county, "operator", false, false)
 }
 
+func TestMoneyTasksAreTheCashiersUntilOverdue(t *testing.T) {
+	c := newTaskCounty(t)
+	order := protocol.Ref{Kind: care.KindOrder, ID: "o1"}
+	c.plant("refund", care.Task{Reason: "cash-refund", For: care.Doctor, Site: "v01", Person: "p1", About: order, Fen: 184})
+	c.employ("elsewhere", care.Cashier, care.StaffMember{Organisation: "v02"})
+	c.waitsFor("village1 village2")
+	c.employ("cashier", care.Cashier, care.StaffMember{Organisation: "v01"})
+	c.Settle()
+	c.waitsFor("")
+	for who, want := range map[care.ID]int{"cashier": 1, "village1": 0} {
+		if got := caretest.Show[int](c.station, c.staff[who], "today.count", nil); got != want {
+			t.Errorf("%s has %d tasks at the station, want %d", who, got, want)
+		}
+	}
+	c.Advance(4 * 24 * time.Hour)
+	c.waitsFor("village1 village2")
+}
+
 func TestTasksInBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs a browser")
