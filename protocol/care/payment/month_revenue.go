@@ -62,7 +62,11 @@ func (o *orderHistory) bookRevenue(r protocol.Reader, s *care.NetSale) error {
 }
 
 func revenuePage(l *care.Look, in periodInput) (Tables, error) {
-	m, err := readTallied(l, cmp.Or(in.Month, monthBeingClosed(l)), revenuePath)
+	month := monthBeingClosed(l)
+	if l.Actor.Role == care.Director { // as on their home page
+		month = monthOf(l.Now())
+	}
+	m, err := readTallied(l, cmp.Or(in.Month, month), revenuePath)
 	if err != nil {
 		return nil, err
 	}

@@ -18,6 +18,17 @@ func (f *monthFixture) expectRevenue(month, revenue, debts string) {
 	}
 }
 
+func TestTheDirectorsRevenueOpensOnThisMonth(t *testing.T) {
+	f := setUpMonth(t)
+	f.At(time.Date(2030, 2, 4, 9, 0, 0, 0, care.Zone))
+	for who, want := range map[care.Actor]string{officer: "2030-01", caretest.Staff("head", care.Director): "2030-02"} {
+		page := caretest.Show[Tables](f.county, who, "payment.revenue", periodInput{})
+		if got := page[0].Controls.Fields[0].Value; got != want {
+			t.Errorf("%s is shown %s, want %s", who.Role, got, want)
+		}
+	}
+}
+
 func TestRevenueByCategoryAndDebtsCarriedForward(t *testing.T) {
 	f := setUpMonth(t)
 	f.county.Seed(care.PriceRef("v01", "x1"), "", &care.Price{Type: feetype.Test})
