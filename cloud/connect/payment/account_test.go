@@ -42,7 +42,7 @@ func accountActions() []care.Action {
 func newVisit(t *testing.T) *clinic {
 	c := newClinic(t)
 	c.sale.ID, c.sale.Sale.Site, c.sale.Sale.At = "sale1", "v01", c.World.Now()
-	c.diagnose("E11.9")
+	c.diagnose("J06.9") // no chronic cover matches
 	return c
 }
 

@@ -156,6 +156,14 @@ func (j *claimant) proceed(ctx context.Context) error {
 		if err := j.estimate(ctx, &o); err != nil {
 			return err
 		}
+		// The answer may have named a chronic cover, under which the county claims instead.
+		stored, err := read[care.Payment](ctx, j.Config, ref(care.KindPayment, p.Number))
+		if err != nil {
+			return err
+		}
+		if !stored.Open() {
+			return nil
+		}
 	}
 	result := j.result(care.PaymentPending)
 	switch {

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 	service "xiangyi/protocol/care/payment"
 )
 
@@ -134,29 +135,136 @@ func (c *clinic) wantReview(want bool) {
 	}
 }
 
-func TestAnOfflineSaleUnderGeneralCoverGoesToTheDoctorIfAChronicOneMatches(t *testing.T) {
-	for code, matches := range map[string]bool{"E11.9": true, "J06.9": false} {
+func TestAnOfflineSaleIsSettledOnceUnderTheMatchingCover(t *testing.T) {
+	for code, want := range map[string]care.Balance{
+		// The fund pays 60 % of 58.00, and the account 30 %. She owes 5.80 and the unmapped 3.00.
+		"E11.9": {Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880},
+		"J06.9": {Charged: 6100, Fund: 2900, Personal: 1740, Owed: 1460},
+	} {
 		c := newVisit(t)
 		c.diagnose(code)
 		c.station.Cut()
 		c.checkout(awaiting)
+		c.wantDebtListed(false) // its amount is not known yet
 		c.station.Restore()
 		c.run()
-		c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Owed: 1460})
-		if c.wantReview(matches); !matches {
-			continue
-		}
-		c.station.Do(villageDoctor, "payment.correct-cover", c.correction("M01600"))
-		c.run()
 		c.agrees(5800)
+		c.expectAccount(care.MoneyOwnShare, want)
 		c.wantReview(false)
-		// The fund pays 60 % of 58.00, and the account 30 %. She owes 5.80 and the unmapped 3.00.
-		c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+		says(t, c.tasks(), "补收自付")
+		if n := len(c.Books().Settlements); n != 1 {
+			t.Errorf("%s: the platform has %d entries, want one settlement", code, n)
+		}
+		c.wantDebtListed(true)
+		if mine := caretest.Show[service.MinePage](c.station, c.patient, "payment.mine", nil); mine.Rows[0].Fen != want.Owed {
+			t.Errorf("%s: the resident's list has %+v", code, mine.Rows)
+		}
+		c.tender(service.TenderInput{Shown: want.Owed, Paid: care.SoldCash})
+		c.wantDebtListed(false)
+	}
+}
+
+func (c *clinic) wantDebtListed(want bool) {
+	c.t.Helper()
+	var all []care.ToDo
+	c.station.Look(func(r protocol.Reader) error {
+		for _, list := range care.Contributions[care.ToDoList](testRoster()) {
+			toDos, err := list(r, c.patient.ID)
+			if err != nil {
+				return err
+			}
+			all = append(all, toDos...)
+		}
+		return nil
+	})
+	if listed := len(all) == 1; listed != want {
+		c.t.Errorf("the to-dos are %+v, want the debt: %t", all, want)
+	}
+}
+
+func TestEverySaleOfAnOutageGetsTheCover(t *testing.T) {
+	c := newVisit(t)
+	c.station.Cut()
+	for visit := range 2 {
+		c.sale.ID, c.sale.Sale.Visit = fmt.Sprint("sale", visit), care.ID(fmt.Sprint("chronic", visit))
+		c.sale.Sale.Order = care.OrderID(care.BillRef(c.sale.Sale.Visit))
+		c.diagnose("E11.9")
+		c.checkout(awaiting)
+	}
+	c.station.Restore()
+	c.run()
+	c.agrees(5800, 5800)
+	for _, visit := range []care.ID{"chronic0", "chronic1"} {
+		if fund := c.invoice(care.OrderID(care.BillRef(visit))).ByPayer().Fund; fund != 3480 {
+			t.Errorf("the fund pays %d of %s, want 3480", fund, visit)
+		}
+	}
+}
+
+func TestTheOwnShareIsAskedForOnlyAfterTheReview(t *testing.T) {
+	c := newVisit(t)
+	c.diagnose("E11.9")
+	c.plan(map[string][]mishap{"5301": {requestLost}})
+	c.checkout(awaiting)
+	c.run()
+	c.wantReview(true)
+	if words := c.tasks(); words != "" {
+		t.Errorf("during the review a task says %q", words)
+	}
+	review := c.reviews()[0]
+	review.Value.State = "done"
+	c.station.Seed(review.Ref, c.patient.ID, &review.Value)
+	c.run()
+	says(t, c.tasks(), "补收自付")
+}
+
+func TestCollectingTheOwnShareOfflineClosesItsTask(t *testing.T) {
+	c := newVisit(t)
+	c.checkout(awaiting)
+	c.run()
+	c.station.Cut()
+	c.tender(service.TenderInput{Shown: 1460, Paid: care.SoldCash, Amount: "10"})
+	c.Settle()
+	says(t, c.tasks(), "补收自付")
+	c.tender(service.TenderInput{Shown: 460, Paid: care.SoldCash})
+	c.Settle()
+	if words := c.tasks(); words != "" {
+		t.Errorf("offline a task still says %q", words)
+	}
+	c.station.Restore()
+	c.run()
+	at := ref(care.KindTask, "insurance-"+c.bill().LastClaim().Number)
+	c.county.Look(func(r protocol.Reader) error {
+		task, rec, err := care.Read[care.Task](r, at)
+		if task.State != "done" || rec.Conflicted() {
+			t.Errorf("the task is %s, with %d heads", task.State, len(rec.Heads))
+		}
+		return err
+	})
+}
+
+func TestABillPaidInCashIsClaimedAfterwards(t *testing.T) {
+	c := newVisit(t)
+	c.checkout(care.Tender{Paid: care.SoldCash})
+	if form := c.page(villageDoctor).Insurance.Deferral; form == nil || !form.Paid {
+		t.Fatalf("the page has the form %+v, want that of a late claim", form)
+	}
+	c.station.Do(villageDoctor, "payment.await-insurance", service.Deferral{Order: c.sale.Sale.Order, Shown: 6100, Authorised: true})
+	c.run()
+	c.expectAccount(care.MoneyRefund, care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Cash: 6100, ToRefund: 4640})
+	says(t, c.tasks(), "现金要退还")
+
+	c.station.Cut()
+	c.tender(service.TenderInput{Shown: 4640, Refund: true, Paid: care.SoldCash})
+	c.Settle()
+	if words := c.tasks(); words != "" {
+		t.Errorf("after an offline refund a task still says %q", words)
 	}
 }
 
 func TestGeneralCoverThatTheDoctorChoseNeedsNoReview(t *testing.T) {
 	c := newVisit(t)
+	c.diagnose("E11.9")
 	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
 	c.run()
 	c.Advance(time.Minute)
@@ -170,6 +278,7 @@ func TestGeneralCoverThatTheDoctorChoseNeedsNoReview(t *testing.T) {
 
 func TestAnUnansweredCoverQueryCanBeRepeatedFromTheOrder(t *testing.T) {
 	c := newVisit(t)
+	c.diagnose("E11.9")
 	c.plan(map[string][]mishap{"5301": {requestLost}})
 	c.checkout(awaiting)
 	c.run()
@@ -205,7 +314,6 @@ func TestAnInsurerThatNeverListsCoversCausesOneTaskAPatient(t *testing.T) {
 
 func TestADoctorConfirmsARestrictionAfterTheResidentHasSettled(t *testing.T) {
 	c := newVisit(t)
-	c.diagnose("J06.9")
 	c.mapMedicine("metformin", restrictedCode)
 	c.checkout(care.Tender{Paid: care.SoldOnAccount})
 	c.confirm(c.estimate())

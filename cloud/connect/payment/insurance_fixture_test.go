@@ -45,7 +45,9 @@ func counter() care.Service {
 	}
 	s := care.Service{Name: "counter", Contributes: []care.Contribution{care.Billing{
 		Kind: care.KindBill, Charge: charge,
-		Recent: func(protocol.Reader, care.ID) ([]care.ID, error) { return nil, nil },
+		Recent: func(_ protocol.Reader, person care.ID) ([]care.ID, error) {
+			return []care.ID{"visit" + person[1:]}, nil // as newSale names it
+		},
 		Affects: func(r protocol.Reader, at protocol.Ref) (care.ID, error) {
 			if at.Kind != care.KindSale {
 				return "", nil

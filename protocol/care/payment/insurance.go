@@ -255,6 +255,13 @@ func claimEnded(d *care.Deed, v *care.Invoice, p *care.Payment, isLast bool) (st
 // followUpClaims keeps a task open at the counter while an authorised settlement has left something to do.
 func followUpClaims(d *care.Deed, v *care.Invoice) error {
 	last := v.LastClaim()
+	if last == nil {
+		return nil
+	}
+	reviews, err := openReviews(d, v)
+	if err != nil {
+		return err
+	}
 	for i := range v.Payments {
 		p := &v.Payments[i]
 		if !p.Standing {
@@ -269,6 +276,7 @@ func followUpClaims(d *care.Deed, v *care.Invoice) error {
 		case p == last && refused:
 			task.Words = "有一笔费用医保没有结算成功，请查看原因，重新提交或改为自费"
 			err = task.Open(d, id, v.Scopes()...)
+		case p == last && v.Insured && v.Payable() && len(reviews) > 0: // the review may lower the share
 		case p == last && v.Insured && v.Payable():
 			task.Words, task.Fen = "有一笔费用医保已经结算，请向居民补收自付部分", v.Due
 			err = openWithAmount(d, id, task, v)

@@ -141,6 +141,8 @@ func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 		return b.recordResult(d, *in.Payment)
 	case in.Refund != nil:
 		return b.recordRefund(d, *in.Refund)
+	case c.Stage == ClaimEstimated && in.Answer != nil:
+		return b.preselectCover(d, &p, in.Answer)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package payment
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -23,6 +24,18 @@ func termsTaskID(v *care.Invoice) care.ID { return "insurance-terms-" + v.ID }
 
 // unknownCoversTaskID is the patient's, since an insurer that never lists covers would otherwise cause a task a visit.
 func unknownCoversTaskID(v *care.Invoice) care.ID { return "insurance-covers-" + v.Person }
+
+// reviewedOrder names the order whose review a write has closed, or "". Its own share can then be collected.
+func reviewedOrder(r protocol.Reader, task protocol.Ref) (care.ID, error) {
+	if !strings.HasPrefix(string(task.ID), "insurance-") { // saves reading every other task
+		return "", nil
+	}
+	t, _, err := care.Read[care.Task](r, task)
+	if t.Reason != termsTask.Reason || t.State == "open" {
+		return "", err
+	}
+	return t.About.ID, nil
+}
 
 // openReviews lists the open tasks of termsTask about an order.
 func openReviews(r protocol.Reader, v *care.Invoice) (out []care.ID, _ error) {

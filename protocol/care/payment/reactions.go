@@ -62,6 +62,9 @@ func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err 
 		}
 		return entry.Order, err
 	}
+	if at.Kind == care.KindTask {
+		return reviewedOrder(r, at)
+	}
 	if at.Kind == care.KindClaimTerms {
 		terms, _, err := care.Read[care.ClaimTerms](r, at)
 		if terms.Replaces == "" {

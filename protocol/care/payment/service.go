@@ -57,20 +57,21 @@ func Service(roster []care.Service) care.Service {
 		Contributes: []care.Contribution{
 			editForms,
 			care.ConsentEffect(waitingSettlements),
-			taskTypes,
+			b.taskTypes(),
 			homeSummary, ordersToday, mandates, tills,
 			b.reviewOldOrders(),
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},
 			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, care.KindTill}},
 			care.WorkCounts{Count: b.kioskFeeCount, HomeOnly: true},
 			care.ToDoList(b.reclaimToDos),
+			care.ToDoList(b.debtToDos),
 			care.AfterSale(authoriseSale),
 			care.ClaimCheck(checkClaim),
 			care.Recipients(recipients),
 			care.Disclosures(disclosures),
 		},
 	}
-	return care.WithDerivation(s, settledClaims)
+	return care.WithTaskRules(care.WithDerivation(s, settledClaims))
 }
 
 func (b Books) actions() []care.Action {

@@ -41,8 +41,8 @@ func settle(d *care.Deed, v *care.Invoice) error {
 		return nil
 	}
 	for _, step := range []func(*care.Deed, *care.Invoice) error{
-		reviewClaims, reviewAttempts, refundSurplus, requestCashBack, followUpClaims, followUpReversals,
-		followUpTerms, notifyResults, flagOrder, shareEntries, putOrder,
+		reviewClaims, reviewAttempts, refundSurplus, requestCashBack, followUpTerms, followUpClaims,
+		followUpReversals, notifyResults, flagOrder, shareEntries, putOrder,
 	} {
 		if err := step(d, v); err != nil {
 			return err

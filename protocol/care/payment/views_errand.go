@@ -15,6 +15,8 @@ import (
 const (
 	bookingKind protocol.Kind = "appointment"
 	testKind    protocol.Kind = "service-request"
+
+	requisitionKind protocol.Kind = "order-application" // bills several tests of one form
 )
 
 // addErrand puts a resident's order into its errand: what is left to pay, or else what happens next.
@@ -66,14 +68,20 @@ func (b Books) addErrand(l *care.Look, p *OrderPage, v *care.Invoice) (err error
 	return nil
 }
 
-// dueWith leads to the next unpaid order of the same visit.
+// forTests reports an order of tests, which the hospital does not get until it is paid.
+func forTests(v *care.Invoice) bool {
+	return v.About.Kind == testKind || v.About.Kind == requisitionKind
+}
+
+// dueWith leads to the next unpaid order of the same visit, or from one order of tests to another.
 func (b Books) dueWith(l *care.Look, paid *care.Invoice) ([]screen.Button, error) {
-	if paid.Visit == "" {
+	if paid.Visit == "" && !forTests(paid) {
 		return nil, nil
 	}
 	all, err := b.invoicesOf(l, paid.Person)
 	for _, v := range all {
-		due := v.Visit == paid.Visit && v.Payable() && !v.AwaitsInsurance()
+		related := v.Visit != "" && v.Visit == paid.Visit || forTests(v) && forTests(paid)
+		due := related && v.Payable() && !v.AwaitsInsurance()
 		if due && mayPayFor(l, l.Actor, v) == nil {
 			href := cmp.Or(v.Path, care.OrderPath(v.ID)) // a prescription may need its pickup place first
 			return []screen.Button{{Label: "还有一笔，接着缴", Icon: "wallet", Href: href}}, nil

@@ -37,6 +37,7 @@ type DeferralForm struct {
 	Shown         care.Fen
 	Authorisation screen.Choices
 	Deposit       screen.Field
+	Paid          bool // in full, so this is a late claim, online or not
 }
 
 func (p *OrderPage) addInsurance(l *care.Look, v *care.Invoice) error {
@@ -126,7 +127,7 @@ func (p *OrderPage) showAuthorised(l *care.Look, v *care.Invoice, last *care.Pay
 	case stopped && (refused || last.Open()):
 		p.Status = screen.Notice{Kind: screen.Warn, Title: "医保没有结算成功", Text: withdrawnWords}
 	case refused:
-		p.Status = screen.Notice{Kind: screen.Warn, Title: "医保没有结算成功", Text: "请村医查明原因后重新提交，或者改为自费。"}
+		p.Status = screen.Notice{Kind: screen.Warn, Title: "医保没有结算成功", Text: "请接诊医生查明原因后重新提交，或者改为自费。"}
 	case v.AwaitsInsurance():
 		p.showAwaiting(v)
 	default:
@@ -150,7 +151,7 @@ func (p *OrderPage) showEstimate(r protocol.Reader, attempt *care.Payment) error
 	case confirmed:
 		p.Status = screen.Notice{Kind: screen.Calm, Title: "正在办理医保结算", Text: "正在确认支付结果，请不要重复付款。"}
 	case attempt.State != care.PaymentPending:
-		p.Status = screen.Notice{Kind: screen.Calm, Title: "正在向医保查询", Text: "网络不通时，可以请村医先记为待医保结算。"}
+		p.Status = screen.Notice{Kind: screen.Calm, Title: "正在向医保查询", Text: "网络不通时，可以在收费处先记为待医保结算。"}
 	default:
 		p.Status = screen.Notice{Kind: screen.Info, Title: "请确认医保试算结果", Text: "确认后才会结算。以后如果退药，会按剩下的费用重新结算。"}
 		p.Insurance.Estimate.Rows = attempt.Split()
@@ -199,6 +200,7 @@ func mayNameItems(r protocol.Reader, who care.Actor, v *care.Invoice) (bool, err
 func deferralForm(v *care.Invoice) *DeferralForm {
 	return &DeferralForm{
 		Shown: v.Owed,
+		Paid:  v.Due == 0,
 		Authorisation: screen.Choices{Name: "authorised", Legend: "居民授权", Many: true, Options: []screen.Option{{
 			Value: "true", Label: "居民或其监护人同意：联网后把姓名、证件号、诊断和费用明细交给医保，代为结算",
 		}}},

@@ -41,7 +41,11 @@ func (b Books) mine(l *care.Look, in pageInput) (MinePage, error) {
 	}
 	for _, v := range all {
 		if mayPayFor(l, l.Actor, v) == nil {
-			out.Rows = append(out.Rows, OrderRow{v.Title, screen.Stamp(v.At), care.OrderPath(v.ID), v.Total(), orderMark(v)})
+			row := OrderRow{v.Title, screen.Stamp(v.At), care.OrderPath(v.ID), v.Total(), orderMark(v)}
+			if row.Mark == orderMarks[care.OrderPartPaid] {
+				row.Fen = v.Due
+			}
+			out.Rows = append(out.Rows, row)
 		}
 	}
 	l.Saw(me, len(out.Rows))

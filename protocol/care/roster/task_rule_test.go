@@ -24,6 +24,7 @@ var ruledServices = map[string]protocol.Kind{
 	"consult":      consult.KindCase,
 	"order":        order.KindRequest,
 	"report":       "report",
+	"payment":      care.KindVisitNote, // stands in for an order, which cannot be withdrawn
 }
 
 func eachRuledType(t *testing.T, check func(t *testing.T, tt care.TaskType, about protocol.Ref)) {
