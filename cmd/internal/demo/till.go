@@ -19,6 +19,7 @@ var stationPrices = []catalogue.PriceInput{
 	{Code: "hy", Name: "换药", Unit: "次", Price: "8"},
 	{Code: "xcg", Name: "血常规", Unit: "次", Price: "15", Type: "blood-count"},
 	{Code: "ncg", Name: "尿常规", Unit: "次", Price: "8", Type: "urinalysis"},
+	{Code: "crp", Name: "C反应蛋白", Unit: "次", Price: "18", Type: "crp"},
 	{Code: "xt", Name: "快速血糖测定", Unit: "次", Price: "4.30", Type: "glucose"},
 	{Code: "xdt", Name: "心电图", Unit: "次", Price: "15", Type: "ecg"},
 	{Code: "cl-syq", Name: "一次性输液器", Unit: "套", Price: "1.50"},

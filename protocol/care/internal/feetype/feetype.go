@@ -19,6 +19,7 @@ const (
 	// The result of these is a report.
 	BloodCount = "blood-count"
 	Urinalysis = "urinalysis"
+	CRP        = "crp"
 	ECG        = "ecg"
 )
 
@@ -44,6 +45,7 @@ var All = []Type{
 	{Glucose, "快速血糖", true, nil, regexp.MustCompile(`^(快速|末梢|指尖|测)*血糖(测定|检测|监测)?$`)},
 	{BloodCount, "血常规", true, nil, regexp.MustCompile(`^(血常规|血细胞分析)(检查)?([(（].分类[)）])?$`)},
 	{Urinalysis, "尿常规", true, nil, regexp.MustCompile(`^(尿常规|尿液分析)(检查)?$`)},
+	{CRP, "C反应蛋白", true, nil, nil},
 	{ECG, "心电图", true, nil, regexp.MustCompile(`^(常规|十二导联)*心电图(检查)?$`)},
 	{Test, "其他床旁检查", true, nil, regexp.MustCompile(`心电图|[血尿便]常规|测定|检[查测]|试验`)},
 	{Treatment, "治疗", true, nil, nil},
@@ -51,7 +53,9 @@ var All = []Type{
 }
 
 // HasReport reports whether a type's result is entered as a report.
-func HasReport(code string) bool { return code == BloodCount || code == Urinalysis || code == ECG }
+func HasReport(code string) bool {
+	return slices.Contains([]string{BloodCount, Urinalysis, CRP, ECG}, code)
+}
 
 // IsTest reports whether a type has a result.
 func IsTest(code string) bool { return code == Test || code == Glucose || HasReport(code) }
