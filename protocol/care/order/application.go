@@ -44,7 +44,7 @@ type StartInput struct {
 
 type startInput struct {
 	StartInput
-	More []care.ID `json:"more,omitempty"` // further offerings for the same visit
+	More []care.ID `json:"more,omitempty"` // further offerings for the same visit, or all of them
 }
 
 // AnswerInput is the input of order.answer.
@@ -102,18 +102,28 @@ func (p Ports) start(d *care.Deed, in startInput) error {
 	if !in.Person.Valid() {
 		return notFound()
 	}
-	if len(in.More) >= maxTests {
-		return protocol.Refuse("too-many", "一次最多选 %d 项", maxTests).Offer("/order")
+	chosen, list := in.More, "/order"
+	if in.Offering != "" {
+		chosen = append([]care.ID{in.Offering}, in.More...)
+	}
+	if d.Actor.Role != care.Resident {
+		list = personPath + string(in.Person)
+	}
+	if len(chosen) == 0 {
+		return protocol.Refuse("not-offered", "请先勾选检查项目")
+	}
+	if len(chosen) > maxTests {
+		return protocol.Refuse("too-many", "一次最多选 %d 项", maxTests).Offer(list)
 	}
 	var tests []Test
 	known := map[string]string{} // the questions that apply, each with the chart's reply or none
-	for _, id := range append([]care.ID{in.Offering}, in.More...) {
+	for _, id := range chosen {
 		s, err := admitted(d, id, in.Person)
 		if err != nil {
 			return err
 		}
 		if slices.ContainsFunc(tests, func(t Test) bool { return t.Code == s.Code || !t.sharesSlot(&s.Test) }) {
-			return protocol.Refuse("not-together", "这几项不能一起约，请分开申请").Offer("/order")
+			return protocol.Refuse("not-together", "这几项不能一起约，请分开申请").Offer(list)
 		}
 		tests = append(tests, s.Test)
 		for _, q := range s.questions {

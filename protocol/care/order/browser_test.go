@@ -31,6 +31,9 @@ func (b *browser) do(action string) {
 
 // book goes from the start button to the submitted order.
 func (b *browser) book(check func(name, zh, en string)) care.ID {
+	if b.Has("[type=checkbox][name=more]") { // a doctor's list
+		webtest.Eval[bool](b.T, b.Tab, "document.querySelector('[name=more]').checked = true")
+	}
 	b.do("start")
 	check("question", "胸痛", "chest pain")
 	for b.Has("[name=reply]") {

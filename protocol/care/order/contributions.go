@@ -20,7 +20,7 @@ func contributions() []care.Contribution {
 		care.Cares(cares),
 		care.WorkCounts{Count: unsignedCount, Live: []protocol.Kind{KindRequest}},
 		care.WorkCounts{Count: reconcileCount, HomeOnly: true},
-		care.ChartLink{Label: "检查申请", Icon: "flask-conical", Path: "/order/person/"},
+		care.ChartLink{Label: "检查申请", Icon: "flask-conical", Path: personPath},
 		care.ChartSummary{Panel: care.ChartDue, Items: chartDue},
 		care.Timeline(timeline, func(_ protocol.Reader, _ care.ID, s *ServiceRequest) (care.ChartItem, error) {
 			return s.chartItem(s.At), nil

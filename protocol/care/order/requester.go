@@ -46,14 +46,37 @@ func (s *ServiceRequest) needSecondDoctor(who care.Actor) error {
 	return nil
 }
 
-// askRequester opens a task for the county doctor who placed the order, if one did.
+// askRequester opens a task for the doctor who placed the order, if one did.
 func (s *ServiceRequest) askRequester(d *care.Deed, t topic) error {
 	if s.Requester == "" {
-		return nil
+		return s.askStationDoctor(d, t)
 	}
 	task := s.task(t)
 	task.Staff = s.Requester
 	return task.Open(d, s.taskID(t))
+}
+
+func (s *ServiceRequest) askStationDoctor(d *care.Deed, t topic) error {
+	by, err := staffMember(d, s.By)
+	if err != nil {
+		return err
+	}
+	if !slices.Contains(by.Roles, care.Doctor) {
+		return nil
+	}
+	t.role = care.Doctor
+	task := s.task(t)
+	task.Staff, task.Site = s.By, s.Site
+	if s.Site == protocol.County { // they ordered in the portal
+		if task.Site, err = care.StationOf(d, s.By); err != nil {
+			return err
+		}
+	}
+	var scopes []protocol.Scope
+	if task.Site != "" {
+		scopes = append(scopes, protocol.SiteScope(task.Site))
+	}
+	return task.Open(d, s.taskID(t), scopes...)
 }
 
 // announceResult opens a task for each version of a report that is final or critical, or that follows a final one.
@@ -74,7 +97,7 @@ func (s *ServiceRequest) announceCancellation(d *care.Deed) error {
 	if err != nil {
 		return err
 	}
-	if w.By == s.Requester || s.Cause == causeEnded {
+	if w.By == s.By || s.Cause == causeEnded {
 		return nil
 	}
 	return s.askRequester(d, taskDropped)

@@ -1,6 +1,7 @@
 package order_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
@@ -59,7 +61,7 @@ func TestACountyDoctorOrdersOnlyForTheirPatients(t *testing.T) {
 	for _, who := range []care.Actor{doctor, township} {
 		f.county.Refused("not-attending", who, "order.start", form{"person": bo.ID, "offering": xray})
 		f.county.Refused("not-requester", who, "order.cancel", form{"id": own})
-		if p := caretest.Show[order.Office](f.county, who, "order.person", form{"person": bo.ID}); p.Notice == nil || len(p.Tables) != 1 {
+		if p := caretest.Show[order.Office](f.county, who, "order.person", form{"person": bo.ID}); p.Notice == nil || len(p.Forms)+len(p.Below) > 0 {
 			t.Errorf("%s is offered the form, or not told why not", who.ID)
 		}
 	}
@@ -111,6 +113,50 @@ func TestTheRequesterHearsWhatBecameOfAnOrder(t *testing.T) {
 		caretest.Show[any](f.county, township, "report.staff", form{"report": result})
 		f.county.Do(township, "order.follow-up", form{"id": id, "text": "read"})
 		f.expectAsked(township, id, "")
+	}
+}
+
+func TestAVillageDoctorOrdersSeveralTestsAndHearsOfThem(t *testing.T) {
+	f := setUp(t)
+	page := caretest.Show[order.Office](f.station, village, "order.person", form{"person": bo.ID})
+	if len(page.Forms) != 1 || page.Forms[0].Choices[0].Options[0].Value != glucose {
+		t.Fatalf("the forms are %+v, want one for the laboratory", page.Forms)
+	}
+	f.station.Refused("not-offered", village, "order.start", form{"person": bo.ID})
+	id := f.station.Do(village, "order.start", form{"person": bo.ID, "more": []string{glucose, liver}}).About.ID
+	for _, question := range []string{"emergency", "fasting"} {
+		f.station.Do(village, "order.answer", form{"id": id, "question": question, "reply": "no"})
+	}
+	f.station.Do(village, "order.submit", form{"id": id, "start": f.slot})
+	f.expectPlaces(1)
+	other := f.order(f.station, bo, "c1.11524-6")
+	f.payCash(id, 6300)
+	paid := caretest.Show[payment.OrderPage](f.station, bo, "payment.order", form{"order": bill(id)})
+	if len(paid.Onward) == 0 || !strings.HasSuffix(paid.Onward[0].Href, string(other)) {
+		t.Errorf("the receipt leads to %+v, want the unpaid order", paid.Onward)
+	}
+
+	f.report(bo, "r", f.get(id).Number, "6.4", report.Final, f.Now())
+	f.expectAsked(village, id, "报告已出")
+	if n := caretest.Show[int](f.station, village, "today.count", nil); n != 1 {
+		t.Errorf("the doctor has %d tasks, want 1", n)
+	}
+	f.station.Do(village, "order.follow-up", form{"id": id, "text": "read"})
+	f.expectAsked(village, id, "")
+
+	second := f.get(id).Requisition[1]
+	f.event(second, order.EventCancelled)
+	f.expectAsked(village, second, "已取消")
+}
+
+func TestTheStaffListMarksAbnormalReports(t *testing.T) {
+	for value, want := range map[string]bool{"6.4": true, "5.0": false} {
+		f := setUp(t)
+		f.report(bo, "r", "", value, report.Final, f.Now())
+		marks := caretest.Show[report.Desk](f.station, village, "report.desk", nil).Rows[0].Marks
+		if slices.Contains(marks, screen.Mark{Kind: screen.Warn, Text: "有异常项"}) != want {
+			t.Errorf("a glucose of %s has the marks %v", value, marks)
+		}
 	}
 }
 

@@ -29,6 +29,7 @@ func sampleTests() []OfferingInput {
 		test(Laboratory, "14771-0", "空腹血糖", "8", "查血糖高不高。", fasting, "fasting"),
 		test(Laboratory, "24331-1", "血脂", "35", "查胆固醇和甘油三酯。", fasting, "fasting"),
 		coagulation,
+		test(Laboratory, "4548-4", "糖化血红蛋白", "60", "查最近两三个月的平均血糖。", "不用空腹。抽血后按压 5 分钟。"),
 		test(ECG, "11524-6", "心电图", "25", "查心跳的快慢和节律。", "穿宽松衣服，先休息 10 分钟。不抽烟，不喝浓茶和咖啡。"),
 		test(Ultrasound, "24558-9", "腹部超声", "90", "看肝、胆、胰、脾，没有辐射。", fasting, "fasting"),
 		xray,

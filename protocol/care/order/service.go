@@ -39,6 +39,7 @@ const (
 
 const (
 	sheetPath     = "/order/sheet/"
+	personPath    = "/order/person/"
 	workPath      = "/order/work"
 	cataloguePath = "/order/catalogue"
 )
@@ -194,7 +195,7 @@ func pages() []care.Page {
 		Path: sheetPath + "{id}", Channels: "kiosk,desk,portal", View: "order.sheet", Template: "order/sheet",
 		Title: "检查申请单", Live: []protocol.Kind{KindRequest, care.KindPayment, care.KindRefund}, NamesPatient: true,
 	}, {
-		Path: "/order/person/{person}", Channels: "desk,portal", View: "order.person", Template: "order/office", Title: "检查申请",
+		Path: personPath + "{person}", Channels: "desk,portal", View: "order.person", Template: "order/office", Title: "检查申请",
 	}, {
 		Path: workPath, Channels: "portal", View: "order.work", Template: "order/office", Title: "检查申请审签",
 		Entry: &care.Entry{Icon: "flask-conical", Label: "检查申请审签", Order: 42},

@@ -29,7 +29,7 @@ var (
 	taskRefused     = topic{"refused", care.CountyDoctor, "医院系统拒绝或取消了检查申请，请联系居民"}
 	taskUnexpected  = topic{"unexpected", care.CountyDoctor, "医院发来的执行状态或报告与申请单状态不符，请核实"}
 
-	// Of an order that a county doctor placed.
+	// Of an order that a doctor placed.
 	taskColleague = topic{"colleague", care.CountyDoctor, "责任医师自己开的检查单，请本院其他医生审签"}
 	taskResult    = topic{"result", care.CountyDoctor, "所开检查的报告已出或有更新，请查看"}
 	taskCritical  = topic{"result", care.CountyDoctor, "所开检查的报告带危急值，请马上查看"}

@@ -78,7 +78,7 @@ func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
 		return p, err
 	}
 	if p.back, err = "/order/mine", l.Own(a.Person); l.Actor.Role != care.Resident {
-		p.back, err = "/order/person/"+string(a.Person), l.NeedConsent(a.Person, care.ConsentHealth)
+		p.back, err = personPath+string(a.Person), l.NeedConsent(a.Person, care.ConsentHealth)
 	}
 	if err != nil {
 		return p, err
@@ -347,7 +347,7 @@ func (p *Sheet) fillReview(l *care.Look, s *ServiceRequest, members []*ServiceRe
 	}
 	if len(tasks) > 0 && l.Actor.Role != care.Supervisor {
 		next := s.path()
-		if l.Actor.ID == s.Requester { // their access may end with the task
+		if l.Actor.ID == s.By { // their access may end with the task
 			next = "/"
 		}
 		p.addNoteForm(s, "follow-up", "核实和处理情况", "记录核实结果", next)

@@ -18,6 +18,7 @@ type Office struct {
 	Buttons []screen.Button
 	Tables  []screen.Table
 	Forms   []Form
+	Below   []screen.Table // after the forms
 }
 
 // Form posts its fields with those of Submit.
@@ -128,20 +129,70 @@ func personPage(l *care.Look, in personInput) (p Office, err error) {
 	} else if err != nil {
 		return p, err
 	}
-	places, readErr := hospitals(l)
-	all, err := offerings(l)
-	t = table("可申请的项目", "暂无项目", "检查项目", "医院", "金额（元）", "操作")
-	for _, f := range all {
-		if o := &f.Value; !o.Stopped {
-			start := startButton("开检查单", in.Person, in.Decision, o.Test)
-			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: o.Name}, {Text: care.CodedLabel(places, string(o.Org))}, {Text: o.Fen.Yuan()},
-				{Buttons: []screen.Button{start}},
-			}})
-		}
+	err = p.addOfferings(l, in)
+	return p, err
+}
+
+// addOfferings gives the tests that one visit can do a form with a box for each. The others have a button each.
+func (p *Office) addOfferings(l *care.Look, in personInput) error {
+	places, err := hospitals(l)
+	if err != nil {
+		return err
 	}
-	p.Tables = append(p.Tables, t)
-	return p, cmp.Or(readErr, err)
+	all, err := offerings(l)
+	if err != nil {
+		return err
+	}
+	alone := table("可申请的项目", "暂无项目", "检查项目", "医院", "金额（元）", "操作")
+	for _, tests := range bySlot(all) {
+		first := &tests[0]
+		hospital := care.CodedLabel(places, string(first.Org))
+		if len(tests) > 1 {
+			p.Forms = append(p.Forms, requisitionForm(tests, hospital, in))
+			continue
+		}
+		alone.Rows = append(alone.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: first.Name}, {Text: hospital}, {Text: first.Fen.Yuan()},
+			{Buttons: []screen.Button{startButton("开检查单", in.Person, in.Decision, *first)}},
+		}})
+	}
+	if len(alone.Rows) > 0 || len(p.Forms) == 0 {
+		p.Below = []screen.Table{alone}
+	}
+	return nil
+}
+
+// bySlot groups the offered tests that can share a requisition.
+func bySlot(all []care.Found[Offering]) (groups [][]Test) {
+	for i := range all {
+		o := &all[i].Value
+		if o.Stopped {
+			continue
+		}
+		at := slices.IndexFunc(groups, func(g []Test) bool { return g[0].sharesSlot(&o.Test) })
+		if at < 0 {
+			at, groups = len(groups), append(groups, nil)
+		}
+		groups[at] = append(groups[at], o.Test)
+	}
+	return groups
+}
+
+func requisitionForm(tests []Test, hospital string, in personInput) Form {
+	boxes := screen.Choices{
+		Name:   "more",
+		Apart:  string(tests[0].offeringID()),
+		Legend: care.CodedLabel(categories, string(tests[0].Category)),
+		Hint:   hospital,
+		Many:   true,
+	}
+	for _, t := range tests {
+		boxes.Options = append(boxes.Options, screen.Option{Value: string(t.offeringID()), Label: t.Name, Note: "¥" + t.Fen.Yuan()})
+	}
+	return Form{
+		Choices: []screen.Choices{boxes},
+		Submit:  post("开检查单", "start", sheetPath+"{about}", "person", string(in.Person), "decision", string(in.Decision)),
+	}
 }
 
 func (ports Ports) matchPage(l *care.Look, in ByID) (p Office, err error) {

@@ -117,6 +117,8 @@ func staffRow(l *care.Look, rec *protocol.Record) (Row, error) {
 		r.Title = care.NotListed
 	case protected:
 		marks = append(marks, screen.Mark{Kind: screen.Warn, Text: "特别保护"})
+	case r.Status != Cancelled && tally(r.results()).Abnormal > 0:
+		marks = append(marks, screen.Mark{Kind: screen.Warn, Text: "有异常项"})
 	}
 	waits, err := pending(l, rec.Ref.ID, &r)
 	return Row{
