@@ -3,6 +3,7 @@ package appointment
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"time"
 
 	"xiangyi/protocol"
@@ -114,6 +115,27 @@ func upcoming(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 		ids = append(ids, found[i].Ref.ID)
 	}
 	return ids, err
+}
+
+// carriedPayment is what a notice adds to the fee of a moved booking. It is part of the SMS template's parameter.
+func carriedPayment(r protocol.Reader, id care.ID) (string, error) {
+	c, err := charge(r, id)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return "", nil // part of the chain has not reached this station
+	}
+	if err != nil {
+		return "", err
+	}
+	v, err := care.ReadInvoice(r, c)
+	switch {
+	case err != nil:
+		return "", err
+	case v.Paid == 0:
+		return "", nil
+	case v.Due > 0:
+		return fmt.Sprintf("（还差 %s 元）", v.Due.Yuan()), nil
+	}
+	return "（已缴）", nil
 }
 
 func payPrompt(l *care.Look, id care.ID) (*care.PayPrompt, error) {

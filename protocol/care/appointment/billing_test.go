@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -24,7 +25,16 @@ func TestPaymentFollowsARescheduledBooking(t *testing.T) {
 	}
 	c.office.Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	c.v01.Do(village, "payment.cash", payment.Cash{Order: care.OrderID(first), Shown: prompt(first.ID).Due})
-	second := c.office.Do(resident(1), "appointment.reschedule", RescheduleInput{first.ID, slotAt(session, "0840")}).About.ID
+	c.Settle()
+	second := first.ID
+	for clock, who := range map[string]care.Actor{"0840": resident(1), "0850": planner} {
+		c.Advance(time.Minute)
+		second = c.office.Do(who, "appointment.reschedule", RescheduleInput{second, slotAt(session, clock)}).About.ID
+		notice := caretest.Show[Notices](c.office, resident(1), "appointment.notices", Paged{}).List.Items[0]
+		if !strings.Contains(notice.Text, "挂号费5.00 元（已缴）。") {
+			t.Errorf("moved by a %s, the notice says %q", who.Role, notice.Text)
+		}
+	}
 	if p := prompt(second); p.State != care.OrderPaid || p.Paid != 500 {
 		t.Errorf("after rescheduling: %+v", p)
 	}

@@ -44,9 +44,17 @@ func tell(d *care.Deed, id care.ID, a *Appointment, reason string) error {
 		return err
 	}
 	kind, _, _ := strings.Cut(reason, ".")
+	fee := feeWords(a.Fee)
+	if kind == "rescheduled" {
+		paid, err := carriedPayment(d, id)
+		if err != nil {
+			return err
+		}
+		fee += paid
+	}
 	return care.Notify(d, care.Notice{
 		Person: a.Person, About: AppointmentRef(id), Reason: reason, Path: "/appointment/mine/" + string(id),
-		Text:    fmt.Sprintf(messages[kind], spoken(a.Start), care.Discreet(org.Name), a.Number, feeWords(a.Fee)),
+		Text:    fmt.Sprintf(messages[kind], spoken(a.Start), care.Discreet(org.Name), a.Number, fee),
 		Routine: d.Actor.Role == care.Resident, // they have just read it on the screen
 	})
 }

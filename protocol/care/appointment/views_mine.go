@@ -114,6 +114,8 @@ type One struct {
 	Who        care.ID        // whose visit it is, for staff
 
 	CheckInFrom time.Time // zero once check-in is open
+
+	Encounter string // for clinicians: the visit's form, once the patient has arrived
 }
 
 // PageTitle says how the visit stands.
@@ -153,6 +155,11 @@ var one = care.Show(care.View{
 	}
 	if err := out.answers(l, in.Appointment, &a); err != nil {
 		return out, err
+	}
+	if a.State == CheckedIn || a.State == Called {
+		if out.Encounter, err = encounterPath(l, a.Person); err != nil {
+			return out, err
+		}
 	}
 	if l.Actor.Role != care.Resident {
 		out.Who = a.Person

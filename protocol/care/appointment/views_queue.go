@@ -142,6 +142,10 @@ type QueueRow struct {
 	Late    bool
 	Remote  bool // checked in at a station, perhaps still on the way
 	Flagged bool // answers point to an emergency
+
+	// Of the person in the room, for a clinician.
+	Encounter string // the visit's form
+	Triage    screen.Summary
 }
 
 // PageTitle says whose queue it is.
@@ -204,6 +208,11 @@ func queueRow(l *care.Look, p Place, q *Queue) (QueueRow, error) {
 		return out, err
 	}
 	out.Name = person.Name
+	if p.State == InRoom {
+		if err := out.addEncounter(l, &a); err != nil {
+			return out, err
+		}
+	}
 	given, _, err := readPrevisit(l, p.Appointment)
 	out.Flagged = len(given.flags()) > 0
 	return out, err
