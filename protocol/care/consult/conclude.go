@@ -144,6 +144,7 @@ func replaceAction(s *care.Service, action care.Action) {
 
 type closeInput struct {
 	Conclusion
+	adviceOrders
 	Queue bool `json:"queue,omitzero"` // sent by the queue's form, which one key submits
 
 	Versions string            `json:"versions,omitempty"` // as in consult.explain
@@ -196,10 +197,12 @@ func (chart Chart) close(d *care.Deed, in closeInput, sign signer) error {
 		return err
 	}
 	if !c.rules().StaffOnly && (!noted || in.NoteText != NoteText{}) {
-		if err := in.Recheck.AddTo(&in.Plan, d); err != nil {
+		if err := c.writeAdvice(d, chart, in); err != nil {
 			return err
 		}
-		if err := c.writeNote(d, chart, in.NoteText); err != nil {
+	}
+	if !c.rules().StaffOnly {
+		if err := c.tellOfEarlierDecisions(d); err != nil {
 			return err
 		}
 	}

@@ -52,6 +52,7 @@ type signOff struct {
 	Interprets      bool           // the advice is also signed as the interpretation
 	Versions        string         // of the reports that it interprets
 	Lock            string
+	Orders          *ordersForm
 }
 
 // Password is the field for the signing password.
@@ -87,6 +88,9 @@ func (p *CasePage) addSignOff(l *care.Look, chart Chart) error {
 		return nil
 	}
 	if err != nil {
+		return err
+	}
+	if form.Orders, err = p.ordersForm(l, text.Plan); err != nil {
 		return err
 	}
 	for _, f := range noteFields(text, false) {

@@ -10,6 +10,7 @@ import (
 
 var taskTypes = care.TaskTypeList{
 	dischargeTask,
+	adviceTask,
 	{
 		Reason:    "consult-late",
 		Label:     "问诊结束后的留言",

@@ -29,6 +29,8 @@ type concludePage struct {
 	Alarmed  bool           // an emergency alert is open, so the queue's key does not close the case
 	Pane     *workqueue.Pane
 	Orders   any // the body of the order form; nil: the case cannot prescribe
+
+	Advice *ordersForm // in place of Orders, if the case gives only advice
 }
 
 // OrderPage is the page for the order form's templates.
@@ -98,7 +100,11 @@ func concludeView(chart Chart) care.View {
 		if err := c.check(l, c.rules().MayNote); err != nil {
 			return p, err
 		}
-		if !p.KeepOpen || chart.OrderForm == nil {
+		if !p.KeepOpen {
+			p.Advice, err = c.ordersForm(l, text.Plan)
+			return p, err
+		}
+		if chart.OrderForm == nil {
 			return p, nil
 		}
 		wanted, err := c.wantedMedicines(l)

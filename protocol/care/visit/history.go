@@ -30,6 +30,7 @@ type History struct {
 type HistoryItem struct {
 	care.ChartItem
 	Values string // of a visit: the fields that 引用 fills in, encoded as a query
+	Advice string // of a visit in the county, such as an online consultation: its plan
 }
 
 // Day is the item's date.
@@ -113,5 +114,13 @@ func historyItem(l *care.Look, source *care.ChartTimeline, rec *protocol.Record)
 		"complaint": {note.Complaint}, "illness": {note.Illness}, "diagnosis": {note.Diagnosis}, "code": {note.Code},
 		"plan": {care.WithoutRecheck(noteplan.Typed(note.Plan))},
 	}
-	return HistoryItem{item, values.Encode()}, nil
+	var visit care.Visit
+	if err := protocol.Decode(rec.Head().Value, &visit); err != nil {
+		return HistoryItem{}, err
+	}
+	out := HistoryItem{ChartItem: item, Values: values.Encode()}
+	if visit.Site == protocol.County {
+		out.Advice = note.Plan
+	}
+	return out, nil
 }
