@@ -87,6 +87,9 @@ func (e *Engine) rankDepartments(a *assessment, c Case) []string {
 	if len(a.Conditions) > 0 && len(byFindings) > 0 { // a word said in passing does not outvote a danger
 		promote(a.Urgency.Rank() >= Urgent.Rank(), byFindings[0], 0)
 	}
+	if codes := a.syndromeDepartments(); len(codes) > 0 && score[codes[0]] > 0 {
+		promote(!slices.Contains(codes, ranked[0]), codes[0], 0)
+	}
 	promote(a.Urgency == SelfCare || len(ranked) == 0, GeneralPractice, 0)
 	promote(a.holds["child"], paediatrics, 1)
 	promote(a.holds["pregnant"], obstetrics, 1)
@@ -94,6 +97,26 @@ func (e *Engine) rankDepartments(a *assessment, c Case) []string {
 	promote(a.Urgency == Urgent, EmergencyDepartment, maxDepartments-2)
 	promote(a.Urgency != Emergency, GeneralPractice, maxDepartments-1)
 	return ranked[:min(len(ranked), maxDepartments)]
+}
+
+// syndromeDepartments are those of a routine result's first condition, if it explains several symptoms together. One of
+// those could otherwise outvote it, by counting again as a site, a word and a lesser condition. A condition that rests
+// on one symptom is wrong too often to lead.
+func (a *assessment) syndromeDepartments() []string {
+	if a.Urgency != Routine || len(a.Conditions) == 0 {
+		return nil
+	}
+	evidence, _ := a.Conditions[0].when.match(a.facts)
+	explained := 0
+	for _, s := range a.Symptoms {
+		if slices.Contains(evidence, s.ID) {
+			explained++
+		}
+	}
+	if explained < 2 {
+		return nil
+	}
+	return a.Conditions[0].departments
 }
 
 // onlySkin reports whether there are symptoms, and each is first of all a matter for dermatology.

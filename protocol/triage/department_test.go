@@ -27,6 +27,20 @@ func TestDepartmentFromSitesDiseasesAndMedicines(t *testing.T) {
 	}
 }
 
+func TestAConditionOfSeveralSymptomsLeadsTheDepartments(t *testing.T) {
+	man := clinical.Patient{Sex: clinical.Male, Age: clinical.AgeYears(76)}
+	for text, want := range map[string]string{
+		"最近老口渴，尿多，脚发麻": "03.07",
+		"口渴，夜尿多":       "03.07",
+		"夜尿多，尿线细":      "04.04",
+		"尿多":           "04.04",
+	} {
+		if got := Default().Assess(Case{Text: text, Patient: man}).Departments; got[0] != want {
+			t.Errorf("%s: got %v, want %s first", text, got, want)
+		}
+	}
+}
+
 func TestSkinComplaintIsNotOrthopaedic(t *testing.T) {
 	for text, want := range map[string]bool{
 		"宝宝屁股红了":     false,
