@@ -153,6 +153,9 @@ func (a *assessment) addVitals(measured map[string]float64, p clinical.Patient, 
 		worst := clinical.Normal
 		for _, value := range values {
 			got := clinical.AssessVital(v.sign, clinical.Quantity{Value: value, Unit: v.unit}, p).Assessment
+			if got == worst && milder(got, value, a.numbers[v.name]) {
+				continue
+			}
 			if got.Severity() >= worst.Severity() {
 				worst, a.numbers[v.name] = got, value
 			}
@@ -163,4 +166,15 @@ func (a *assessment) addVitals(measured map[string]float64, p clinical.Patient, 
 			a.notes = append(a.notes, Text{v.label.ZH + value + "，不在正常范围", v.label.EN + value + " is out of range"})
 		}
 	}
+}
+
+// milder reports whether a value is nearer to normal than another with the same assessment.
+func milder(both clinical.Assessment, value, other float64) bool {
+	switch both {
+	case clinical.High, clinical.CriticalHigh:
+		return value < other
+	case clinical.Low, clinical.CriticalLow:
+		return value > other
+	}
+	return false
 }
