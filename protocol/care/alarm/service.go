@@ -42,6 +42,7 @@ func Service(others []care.Service) care.Service {
 			care.Do(careAction("alarm.await-outcome", "警报待核实", system, care.Everywhere), awaitOutcome),
 			care.Do(careAction("alarm.rate", "记录警报是否属实", care.Clinicians, care.Everywhere), rate),
 			care.Do(careAction("alarm.called-back", "完成回访", care.Clinicians, care.Everywhere), calledBack),
+			s.visitedAction(),
 			care.Do(settingsAction("alarm.set-timing", "设置警报升级时限"), setTiming),
 			care.Do(settingsAction("alarm.set-contact", "设置警报联系人"), setContact),
 		},
@@ -68,7 +69,7 @@ func Service(others []care.Service) care.Service {
 			{Name: "alarm.closed", Place: care.Everywhere, Unread: true, Do: s.closed, OnHistory: care.SkipHistory},
 		},
 		Chores: s.dueSteps,
-		Contributes: []care.Contribution{editForms, redFlag, kioskTask, care.AlarmChannel{
+		Contributes: []care.Contribution{editForms, redFlag, kioskTask, care.SummaryQuestions(s.visitQuestion), care.AlarmChannel{
 			View:    "alarm.board",
 			Kinds:   []protocol.Kind{care.KindTask, care.KindEscalation, KindOutcome},
 			Path:    Path,
