@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 )
@@ -58,6 +59,11 @@ func helperForm() care.View {
 	return care.Show(care.View{
 		Name: "identity.helper-form", Roles: []care.Role{care.Resident}, Purpose: care.ForIdentity,
 	}, func(l *care.Look, in helperInput) (HelperPage, error) {
+		atKiosk := l.Actor.Terminal != care.PhoneTerminal
+		if atKiosk && l.Actor.Assurance < ownCredentials { // said now, and not after the last question
+			const words = "请家人代办，要先刷本人的身份证，或用密码登录。都没有的，请村医在电脑上登记"
+			return HelperPage{}, protocol.Refuse("assurance", words).Offer(Return{Back: helperPath}.to("/identity/signin"))
+		}
 		out := HelperPage{here: url.Values{}, page: in.Page, back: helpersPath}
 		scopes := slices.Concat(errands, []care.Coded{consulting, allErrands})
 		if in.Errands == bookingAndResults.Code {

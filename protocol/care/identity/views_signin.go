@@ -32,6 +32,9 @@ func (r Return) to(path string) string {
 // everybody is who may stand at a sign-in page.
 var everybody = care.Roles(care.Visitor, care.Resident, care.Staff)
 
+// ownCredentials is the assurance of a resident's card, PIN, finger or face.
+const ownCredentials = 2
+
 // Ways is the kiosk's first question: how do you want to be recognised.
 type Ways struct{ Tiles screen.Tiles }
 
@@ -51,9 +54,13 @@ func ways() care.View {
 			{Label: "刷身份证", Note: "把身份证放在读卡区", Icon: "id-card", Href: in.to("/identity/signin/card"), Main: true},
 			{Label: "手机号和密码", Note: "设置过密码的可以用", Icon: "smartphone", Href: in.to("/identity/signin/phone")},
 		}, others...)
-		return Ways{screen.Tiles{Label: "登录方式", Items: append(items,
-			screen.Tile{Label: "请村医帮忙", Note: "没带证件，村医认识您也可以", Icon: "hand-heart", Action: "/do/identity.call",
-				Fields: []screen.Hidden{{Name: "path", Value: "/identity/signin"}, {Name: "next", Value: "/identity/calling"}}})}}, err
+		if l.Actor.Role != care.Resident { // one who is signed in has come for a surer way than the doctor's word
+			items = append(items, screen.Tile{
+				Label: "请村医帮忙", Note: "没带证件，村医认识您也可以", Icon: "hand-heart", Action: "/do/identity.call",
+				Fields: []screen.Hidden{{Name: "path", Value: "/identity/signin"}, {Name: "next", Value: "/identity/calling"}},
+			})
+		}
+		return Ways{screen.Tiles{Label: "登录方式", Items: items}}, err
 	})
 }
 
