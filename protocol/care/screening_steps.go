@@ -24,7 +24,7 @@ var (
 	moreSignsWording = triage.Text{ZH: "还有别的情况吗？", EN: "Is any other of these happening?"}
 
 	// As a clinician reads an answer without a choice.
-	otherPersonWording = triage.Text{ZH: "是替别人问的吗？", EN: "Is it about somebody else?"}
+	otherPersonWording = triage.Text{ZH: "病人是本档案以外的人吗？", EN: "Is the patient somebody other than this chart's?"}
 	noSignsWording     = triage.Text{ZH: "有（其他）危险征象吗？", EN: "Any (other) danger sign?"}
 	recalledWording    = triage.Text{ZH: "有（其他）危险征象吗？（沿用此前的回答）", EN: "Any (other) danger sign? (answered earlier)"}
 )
