@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -192,6 +193,11 @@ func layOut(r *care.Look, c *rx.Case, k *safety.Checker) (out care.Sheet, err er
 	if err := addStatutoryItems(r, c, &out); err != nil {
 		return out, err
 	}
+	allergies, err := allergyText(r, k.Roster, c.Person)
+	if err := forms.UnlessRefusal(err); err != nil {
+		return out, err
+	}
+	out.Facts = append(out.Facts, [2]string{"过敏史", cmp.Or(allergies, "记录不全，请询问")})
 	if c.Formula != nil {
 		layOutHerbs(c, &out)
 	}

@@ -45,6 +45,9 @@ func TestAPharmacistReopensAndPrintsWhatTheyReviewed(t *testing.T) {
 	if paper.Organisation == "" || !strings.Contains(paper.Rows[0][0], "片装）") {
 		t.Errorf("the paper of %q lists %v", paper.Organisation, paper.Rows)
 	}
+	if facts := fmt.Sprint(paper.Facts); !strings.Contains(facts, "[过敏史 青霉素") {
+		t.Errorf("the paper omits her allergy: %s", facts)
+	}
 }
 
 func TestPrintingInTheCountyNeedsConsentAndAnOpening(t *testing.T) {
