@@ -41,6 +41,7 @@ func daysLeft(r protocol.Reader, person care.ID) (map[care.ID]int, error) {
 }
 
 // suppliedUntil is the last day of an order that its own hand-outs, or those of an entry that it replaced, cover.
+// In long-term use, what was left at a renewal is carried over.
 func suppliedUntil(r protocol.Reader, current *summary.Statement) (until string, _ error) {
 	if current.Stored {
 		return current.Until, nil
@@ -69,7 +70,35 @@ func suppliedUntil(r protocol.Reader, current *summary.Statement) (until string,
 		}
 		until = max(until, rx.DayOf(t.At.AddDate(0, 0, days-1)))
 	}
-	return min(until, current.Until), nil
+	until = min(until, current.Until)
+	at := slices.IndexFunc(plans, func(f care.Found[care.Taking]) bool { return f.Ref.ID == current.ID })
+	if at < 0 || !current.Order.LongTerm {
+		return until, nil
+	}
+	carried, err := carriedUntil(r, rx.SupplyRun(plans, at))
+	return max(until, carried), err
+}
+
+// carriedUntil adds up what was handed out of a run of supplies. It is empty for a single one.
+func carriedUntil(r protocol.Reader, run []care.Found[care.Taking]) (until string, _ error) {
+	if len(run) < 2 {
+		return "", nil
+	}
+	for i := range run {
+		protected, err := care.IsProtected(r, run[i].Head())
+		if err != nil {
+			return "", err
+		}
+		if protected {
+			continue
+		}
+		days, err := daysHandedOut(r, run[i].Ref.ID, &run[i].Value)
+		if err != nil {
+			return "", err
+		}
+		until = rx.LastsUntil(until, run[i].Value.At, days)
+	}
+	return until, nil
 }
 
 // daysHandedOut is the whole course where that cannot be told: for a formula, a medicine taken as needed, or a

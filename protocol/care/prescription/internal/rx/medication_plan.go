@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -16,6 +17,7 @@ const (
 	PlanReturned  = "已退药"
 	PlanTakenBack = "药发错了，已收回"
 	PlanAllergic  = "皮试阳性"
+	PlanReaction  = "疑似过敏或不良反应"
 )
 
 // StopsLine reports whether the reason for which a medication list entry ended also ends its line.
@@ -137,8 +139,41 @@ func resumeReplaced(d *care.Deed, returned *care.Taking) error {
 	return nil
 }
 
-// CoverReplaced makes a medicine's current entry last as long as the supplies of the same dosage that it replaced.
-// Otherwise three days' top-up would take a three months' supply off the list, and out of the safety checks.
+// SupplyRun lists, oldest first, the hand-outs of one dosage that have followed each other without a gap up to
+// plans[current]. plans are those of PlansLike.
+func SupplyRun(plans []care.Found[care.Taking], current int) (run []care.Found[care.Taking]) {
+	for n := range plans {
+		t, dosage := &plans[n].Value, plans[current].Value.Dosage
+		dosage.Days = t.Days
+		if t.Dosage != dosage || n != current && t.Ended != PlanRenewed {
+			plans = plans[:n] // a doctor changed or stopped what came before
+			break
+		}
+	}
+	until := ""
+	for _, f := range slices.Backward(plans) {
+		if f.Value.Because.Kind != Kind {
+			continue
+		}
+		if until < DayOf(f.Value.At) {
+			run = nil
+		}
+		run, until = append(run, f), LastsUntil(until, f.Value.At, f.Value.Days)
+	}
+	return run
+}
+
+// LastsUntil is the last day of a supply that is begun once an earlier one, which lasts through a day, is used up.
+func LastsUntil(earlier string, handedOut time.Time, days int) string {
+	if last, err := time.ParseInLocation(time.DateOnly, earlier, care.Zone); err == nil {
+		handedOut = LaterOf(handedOut, last.AddDate(0, 0, 1))
+	}
+	return DayOf(handedOut.AddDate(0, 0, days-1))
+}
+
+// CoverReplaced makes a medicine's current entry last as long as the supplies of the same dosage that it replaced,
+// which in long-term use add up. Otherwise three days' top-up would take a three months' supply off the list,
+// and out of the safety checks.
 func CoverReplaced(d *care.Deed, like *care.Taking) error {
 	all, err := PlansLike(d, like)
 	if err != nil {
@@ -153,14 +188,12 @@ func CoverReplaced(d *care.Deed, like *care.Taking) error {
 		return nil
 	}
 	until := LastDayOf(current)
-	for n := range all {
-		t, dosage := &all[n].Value, current.Dosage
-		dosage.Days = t.Days
-		if t.Dosage != dosage || n != i && t.Ended != PlanRenewed {
-			break // a doctor changed or stopped what came before
-		}
-		if t.Because.Kind == Kind {
-			until = max(until, LastDayOf(t))
+	longTerm := current.Use == "long-term" // a course is not prolonged by what is left of an earlier one
+	carried := ""
+	for _, f := range SupplyRun(all, i) {
+		carried = LastsUntil(carried, f.Value.At, f.Value.Days)
+		if until = max(until, LastDayOf(&f.Value)); longTerm {
+			until = max(until, carried)
 		}
 	}
 	if until == current.Until {
