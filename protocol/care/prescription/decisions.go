@@ -77,7 +77,7 @@ func (in *decisionsInput) resolve(r protocol.Reader, who care.Actor, person care
 	if err := care.NeedConsent(r, who, person, care.ConsentHealth); err != nil {
 		return nil, err
 	}
-	s, err := formMedicines(r, person)
+	s, _, err := decidableMedicines(r, person)
 	if err != nil {
 		return nil, err
 	}

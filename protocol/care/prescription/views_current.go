@@ -51,7 +51,7 @@ type decidedRow struct {
 
 // addCurrent lists the medicines in use, each with its line of f.Renew, and then the other lines.
 func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
-	s, err := formMedicines(l, person)
+	s, ungiven, err := decidableMedicines(l, person)
 	if err != nil {
 		return err
 	}
@@ -65,6 +65,9 @@ func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
 	slices.SortStableFunc(s.Medicines, func(a, b summary.Entry) int { return f.position(&a) - f.position(&b) })
 	for i := range s.Medicines {
 		row := f.currentRow(l, &s.Medicines[i], left)
+		if n := ungiven[s.Medicines[i].Key]; n > 0 {
+			row.sayUngiven(n)
+		}
 		for _, order := range row.Orders {
 			listed[order.Renewal] = true
 		}
@@ -81,6 +84,15 @@ func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
 		return nil
 	}
 	return f.addDecided(l, &s, person, note)
+}
+
+// sayUngiven takes the place of what the row says of its supply.
+func (row *currentRow) sayUngiven(doses int) {
+	o := &row.Orders[0]
+	if o.Keep == "" {
+		o.Remarks = nil
+	}
+	o.Remarks = append(o.Remarks, Said{Kind: screen.Warn, Words: "疗程未完，还有 %d 次未给药", Args: []any{doses}})
 }
 
 func (f *OrderForm) position(e *summary.Entry) int {

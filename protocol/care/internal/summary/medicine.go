@@ -81,6 +81,15 @@ func (s *Statement) NeedsReview(today string) bool {
 	return s.Order.LongTerm && last.AddDate(0, 0, reviewDays).Format(time.DateOnly) < today
 }
 
+// solvents are the values of Statement.Code for saline, glucose, their mixture and water for injection.
+var solvents = []string{"sodium-chloride", "glucose", "glucose sodium-chloride", "纯化水"}
+
+// Solvent reports whether an order is for a fluid that carries an injection. It is never a medicine in use.
+func (s *Statement) Solvent() bool {
+	injected := strings.HasPrefix(s.Order.Route, "4")
+	return injected && slices.Contains(solvents, s.Code)
+}
+
 // addMedicine counts a medicine while any current order lasts, also beside a stop that had not seen it.
 func (s *Summary) addMedicine(e Entry) {
 	stops := filter(e.Current, func(m *Statement) bool { return m.Reported() && !m.Holds() })
@@ -88,7 +97,8 @@ func (s *Summary) addMedicine(e Entry) {
 		return
 	}
 	e.Statement = *e.Current[0]
-	open := filter(e.Current, func(m *Statement) bool { return !m.Holds() || m.Order.LongTerm || !m.RanOut(s.Today) })
+	lasts := func(m *Statement) bool { return !m.Solvent() && (m.Order.LongTerm || !m.RanOut(s.Today)) }
+	open := filter(e.Current, func(m *Statement) bool { return !m.Holds() || lasts(m) })
 	orders := filter(open, (*Statement).Holds)
 	switch {
 	case len(open) == 0:

@@ -27,7 +27,7 @@ type DoseEntry struct {
 // Check implements care.Checked.
 func (in DoseEntry) Check() error {
 	switch {
-	case care.CodedLabel(rx.DoseOutcomes, in.Outcome) == "":
+	case care.CodedLabel(doseChoices, in.Outcome) == "":
 		return protocol.Refuse("outcome-missing", "请选择给药情况").OnField("outcome")
 	case len([]rune(in.Remark)) > MaxRemark:
 		return forms.TooLong("remark", MaxRemark)
@@ -243,6 +243,9 @@ func administer(k *safety.Checker) care.Action {
 			Outcome: in.Outcome, Started: cmp.Or(in.Started, d.Now()), Remark: strings.TrimSpace(in.Remark),
 			By: d.Actor.ID, Site: d.Site(), At: d.Now(),
 		}
+		if in.Outcome == choiceReaction {
+			a.Outcome, a.Reaction = rx.DoseInterrupted, true
+		}
 		switch {
 		case g.Dispensed.IsZero():
 			return protocol.Refuse("not-dispensed", "这组药尚未发出，不能记录给药")
@@ -260,6 +263,8 @@ func administer(k *safety.Checker) care.Action {
 			if err := g.MayGive(&c, &a); err != nil {
 				return err
 			}
+		}
+		if a.Outcome != rx.DoseOmitted && !a.Reaction { // its allergy may have been recorded first
 			if err := verifyDose(d, k, &c, g, in.Verified); err != nil {
 				return err
 			}
@@ -271,6 +276,9 @@ func administer(k *safety.Checker) care.Action {
 		}
 		if a.Outcome == rx.DoseGiven {
 			return nil
+		}
+		if a.Reaction {
+			return g.stopForReaction(d, &c, ref)
 		}
 		return returnToPrescriber(d, &c, ref, "给药中途停止或未给药，请查看原因")
 	})

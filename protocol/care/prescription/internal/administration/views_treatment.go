@@ -239,6 +239,9 @@ func (g *Regimen) records(l *care.Look) (screen.Table, error) {
 	}
 	for _, f := range g.Doses {
 		a, mark := &f.Value, doseMark(f.Value.Outcome)
+		if a.Reaction {
+			mark = screen.Mark{Kind: screen.Bad, Text: care.WordOf(doseChoices, choiceReaction)}
+		}
 		name, err := forms.StaffName(l, a.By)
 		if err != nil {
 			return t, err
@@ -307,13 +310,16 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 		})
 	}
 	if g.Next() > 0 && !g.ended && !g.Dispensed.IsZero() && c.Stop.At.IsZero() && l.Actor.Role != care.Pharmacist {
-		outcomes := forms.CodedOptions(rx.DoseOutcomes)[1:]
+		outcomes := forms.CodedOptions(doseChoices)[1:]
 		barred := g.left != "" || g.Hold == rx.HoldPositive || c.Review.State == rx.Returned
 		if g.short || barred { // it can only be omitted
 			outcomes, running = outcomes[len(outcomes)-1:], false
 		}
 		outcomes[0].Checked = true
 		choices := screen.Choices{Name: "outcome", Legend: "给药情况", Options: outcomes}
+		if len(outcomes) > 1 {
+			choices.Hint = "疑似过敏或不良反应会停用这组药，并记入过敏史"
+		}
 		if len(outcomes) > 1 && g.testLapsed(l.Now()) {
 			choices.Hint = testLapsedWords
 		}

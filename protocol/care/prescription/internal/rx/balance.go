@@ -293,6 +293,9 @@ func (b *Balance) CountDoses(doses []care.Found[Administration]) {
 			if together := i == at || l.Group != 0 && l.Group == b.Lines[at].Group; !together {
 				continue
 			}
+			if dose.Value.Reaction && !StopsLine(l.Ended) { // a later prescription may have renewed its entry
+				l.Ended = PlanReaction
+			}
 			if l.recorded++; dose.Value.Outcome != DoseOmitted {
 				l.Given++
 				l.GivenAt = LaterOf(l.GivenAt, dose.Value.At)

@@ -23,6 +23,7 @@ type Administration struct {
 	Started      time.Time     `json:"started"`
 	Remark       string        `json:"remark,omitempty"`
 	Verified     bool          `json:"verified,omitzero"` // the remark says why it was given despite an alert
+	Reaction     bool          `json:"reaction,omitzero"` // it was interrupted for a suspected allergy or adverse reaction
 	By           care.ID       `json:"by"`
 	Site         protocol.Site `json:"site"`
 	At           time.Time     `json:"at"` // recorded
