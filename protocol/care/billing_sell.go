@@ -144,6 +144,9 @@ func Return(d *Deed, s *NetSale, lines []BillLine, why string, t *Tender) error 
 	}
 	moved := v.ByPayer().add(before.ByPayer(), -1)
 	back.Takings = Takings{Cash: moved.Cash, QR: moved.QR, Terminal: moved.Terminal}
+	if onlyTookGoods := d.Actor.Role == Pharmacist && back.Takings == (Takings{}); onlyTookGoods {
+		back.By = s.By // the refund is left to the till that took the money
+	}
 	switch split, rest := &back.Takings, back.Total()+back.Takings.Revenue(); s.Paid {
 	case SoldFree:
 		split.Free = -rest

@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -98,7 +99,27 @@ func printLines(r protocol.Reader, who care.Actor, v *care.Invoice) (out []Print
 			out = append(out, line)
 		}
 	}
-	return slices.Concat(out, refundedMethods(v), collectors(r, v)), nil
+	return slices.Concat(out, refundedMethods(v), counterEntries(v), collectors(r, v)), nil
+}
+
+// counterEntries dates the money that crossed a counter, if a bill was not paid when it was charged.
+func counterEntries(v *care.Invoice) (out []PrintLine) {
+	paidLater := func(p care.Payment) bool { return p.Method.AtCounter() && screen.Stamp(p.At) != screen.Stamp(v.At) }
+	if v.About.Kind != care.KindBill || !slices.ContainsFunc(v.Payments, paidLater) {
+		return nil
+	}
+	add := func(label string, at time.Time, method care.PayMethod, fen care.Fen) {
+		if method.AtCounter() {
+			out = append(out, PrintLine{Label: label, Value: screen.Stamp(at) + " " + methodNames[method] + " " + fen.Yuan()})
+		}
+	}
+	for _, p := range v.Payments {
+		add("收款", p.At, p.Method, p.Fen)
+	}
+	for _, r := range v.Refunds {
+		add("退款", r.At, r.Method, r.Fen)
+	}
+	return out
 }
 
 // collectors names who took money at a counter.

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/payment"
 	. "xiangyi/protocol/care/prescription/internal/counter"
 	. "xiangyi/protocol/care/prescription/internal/rxtest"
+	"xiangyi/protocol/care/screen"
 )
 
 // receipt prints a visit's receipt, and gives its facts and the record that is stored for it.
@@ -72,5 +73,30 @@ func TestTheReceiptOfProtectedCareHasNoLines(t *testing.T) {
 		if strings.Contains(facts, "利培酮") || strings.Contains(facts, "1盒") || !strings.Contains(facts, "13.00") {
 			t.Errorf("the %s's receipt is %s", who.Role, facts)
 		}
+	}
+}
+
+func TestTheReceiptOfADebtDatesEachPayment(t *testing.T) {
+	v := Clinic(t)
+	note := v.Note()
+	v.V01.Do(Doctor, ActCheckout, Pay(note, care.SoldOnAccount))
+	var want []string
+	for _, part := range []payment.TenderInput{{Shown: 1000, Amount: "4.00"}, {Shown: 600, Amount: "6.00"}} {
+		v.Advance(Day)
+		part.Order, part.Paid = BillOrder(note), care.SoldCash
+		v.V01.Do(Doctor, "payment.tender", part)
+		want = append(want, "[收款 "+screen.Stamp(v.Now())+" 现金 "+part.Amount+"]")
+	}
+	if facts, _ := receipt(v, Doctor, note); !strings.Contains(facts, strings.Join(want, " ")) {
+		t.Errorf("the receipt is %s, want %s", facts, want)
+	}
+}
+
+func TestTheAmountFieldNamesTheDepositBesideADeferredClaim(t *testing.T) {
+	bill := Checkout{Claim: care.ClaimFindings{Offered: true}}
+	var offline screen.Page
+	offline.Freshness.Sync.Network = "down"
+	if label := bill.Tender(offline).Fields[0].Label; !strings.Contains(label, "押金") {
+		t.Errorf("the field is %s", label)
 	}
 }

@@ -176,6 +176,9 @@ func (c *Checkout) tender(page screen.Page) *care.TenderForm {
 	}
 	insure := func(label, how string) {
 		f.Buttons = append(f.Buttons, screen.Button{Label: label, Name: "insure", Value: how})
+		if how != InsureAsk {
+			f.Fields[0].Label = "医保现金押金，或只收一部分（元）"
+		}
 	}
 	again := screen.Button{Label: "重新试算", Name: "insure", Value: InsureAsk, Look: screen.Primary, Key: "F8"}
 	switch down := page.Freshness.Sync.Network != ""; {

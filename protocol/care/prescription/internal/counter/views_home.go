@@ -116,6 +116,11 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 	switch step := b.account.Step(); {
 	case stranded || declined > 0 || step.State == care.MoneyRefund:
 		add("待退费", paths.Charge(note), true)
+		for i := range b.account.Sales {
+			for _, back := range b.account.Sales[i].Returns {
+				out[0].Opened = rx.LaterOf(out[0].Opened, back.At)
+			}
+		}
 		if step.State == care.MoneyRefund {
 			out[0].About, out[0].Fen = protocol.Ref{Kind: care.KindOrder, ID: step.Order}, step.Fen
 		}
