@@ -61,7 +61,7 @@ func (r *run) checkStatuses(doctor user) {
 		if left := r.open(doctor, v.path()).nextStep(); left != "" {
 			r.fail("status/"+left, v, "the home page says 已完成, and the visit's page asks for %s", left)
 		}
-		if !v.feeDecided {
+		if !v.feeDecided && !r.dayHasFee(v) {
 			r.fail("status/fee", v, "the home page says 已完成, and the visit fee was neither charged nor waived")
 		}
 	}

@@ -177,6 +177,9 @@ func (r *run) checkAmountDue(v *visit, listed row) {
 		return
 	}
 	want, rx := visitFee, v.prescriptions[0]
+	if r.dayHasFee(v) {
+		want = 0
+	}
 	for _, l := range rx.lines {
 		if l.injected() || l.herb() && r.herbWithdrawn {
 			return

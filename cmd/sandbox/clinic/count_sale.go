@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol/care"
 )
@@ -101,11 +102,23 @@ func feeItem(id string, price fen, count int) *item {
 	return charge(product{id: id, listing: listing{price: price}}, quantity{packs: count}, 0)
 }
 
+// dayHasFee reports whether another visit of the patient on the same day still bears the visit fee.
+func (r *run) dayHasFee(v *visit) bool {
+	bearsFee := func(s *sale) bool {
+		return !s.free && slices.ContainsFunc(s.items, func(i *item) bool { return i.id == "the visit fee" && i.amount > 0 })
+	}
+	day := func(v *visit) string { return v.at.In(care.Zone).Format(time.DateOnly) }
+	return slices.ContainsFunc(r.visits, func(other *visit) bool {
+		sameDay := other != v && other.patient == v.patient && day(other) == day(v)
+		return sameDay && !other.withdrawn && slices.ContainsFunc(other.sales, bearsFee)
+	})
+}
+
 // fees lists what a checkout charges beside medicines. The visit fee is due at the first one of the visit's station.
 func (r *run) fees(e *event) (out []*item) {
 	if v := e.visit; e.user.site == r.doctorOf(v).site && !v.feeDecided {
 		v.feeDecided = true
-		if e.get("waive") == "" {
+		if e.get("waive") == "" && !r.dayHasFee(v) {
 			out = append(out, feeItem("the visit fee", visitFee, 1))
 		}
 	}

@@ -37,6 +37,7 @@ type SheetPage struct {
 	Cancel  bool   // or take it back
 	Why     screen.Field
 	Back    string
+	Rewrite string // the order form with its lines, for use once it is cancelled; empty: not offered
 
 	BrowserPapers []screen.Button
 	Printed       *screen.Notice // the latest job at the station's printer
@@ -109,6 +110,9 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 	if err != nil {
 		return page, err
 	}
+	if c.State == Stopped { // nothing is left to warn of
+		found = nil
+	}
 	if err := page.lines(l, &c, found); err != nil {
 		return page, err
 	}
@@ -135,6 +139,7 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 	}
 	page.Mark, page.Next = state.Mark(), state.Advice(endReason(&c))
 	page.offers(l, &c)
+	page.offerRewrite(l, &c)
 	if err := page.closeIfEnded(l, &c); err != nil {
 		return page, err
 	}

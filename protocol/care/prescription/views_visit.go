@@ -51,7 +51,7 @@ type OrderForm struct {
 type FormStart struct {
 	Edit care.ID // a prescription of the visit that its author can still change
 	Add  care.ID // a medicine for the next free row
-	Copy care.ID // an earlier prescription, whose line of that medicine is filled in
+	Copy care.ID // an earlier prescription, whose line of that medicine is filled in; without Add, all its lines
 }
 
 // formPath opens the visit's order form on this prescription.
@@ -109,6 +109,9 @@ func FormFrom(l *care.Look, judge care.JudgeMedicines, person, note care.ID, sta
 		if err := f.addSaved(l, &safety.Checker{Judge: judge, Roster: l.Roster()}, start.Edit, &current, &formula); err != nil {
 			return nil, err
 		}
+	}
+	if err := start.copyCancelled(l, &current, &formula); err != nil {
+		return nil, err
 	}
 	if err := start.addLine(l, &current.Prescription); err != nil {
 		return nil, err
@@ -175,6 +178,9 @@ func (f *OrderForm) fill(l *care.Look, current, formula *Case) error {
 	if f.Treatments, err = administration.NewTreatmentsForm(l, note); err != nil {
 		return err
 	}
+	if err := f.omitChargedFee(l, person, note); err != nil {
+		return err
+	}
 	if current.ID == "" && formula.ID != "" { // the two drafts share the form's terms
 		current.Terms = formula.Terms
 	}
@@ -216,6 +222,9 @@ func (f *OrderForm) addSaved(l *care.Look, k *safety.Checker, wanted care.ID, cu
 		}
 		if c.State == Sent && sheet.Receipt.Level > screen.SavedHere {
 			sheet.Next = nil // it would repeat the status
+		}
+		if sheet.Sign == "" { // the banner goes on saying it
+			sheet.Unchecked = slices.DeleteFunc(sheet.Unchecked, safety.SaysHistoryUnknown)
 		}
 		sheet.hideTestWait()
 		f.Saved = append(f.Saved, sheet)

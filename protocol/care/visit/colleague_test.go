@@ -111,10 +111,10 @@ func TestTheStationsPharmacistHandsOutWhatWasJustApproved(t *testing.T) {
 func TestASecondVisitSaysThatTheFeeWasCharged(t *testing.T) {
 	c := heartClinic(t)
 	first := c.review("").Note
-	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(first)), "!今天已收过")
+	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(first)), "!当天已收过")
 	c.station.Do(doctor, "prescription.checkout", map[string]any{"note": first, "paid": "account"})
 	if row := c.firstRowAtHome(doctor); row.Cells[4].Mark == nil {
 		t.Errorf("the unsigned note hides the debt: %+v", row)
 	}
-	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.review("diagnosis=头痛").Note)), "今天已收过一般诊疗费")
+	shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.review("diagnosis=头痛").Note)), "当天已收过一般诊疗费")
 }

@@ -240,6 +240,7 @@ func TestPartOfAPaidFormula(t *testing.T) {
 func TestVisitWithoutMedicineReachesCounterAndNurse(t *testing.T) {
 	c := newStaffedClinic(t)
 	for _, who := range []care.Actor{c.dispenser, c.cashier} {
+		c.Advance(day) // a day has one visit fee
 		note := c.review(dressings).Note
 		c.sees(who, "/", "待收费")
 		c.sees(c.nurse, "/", "待治疗（未缴费）")

@@ -90,6 +90,7 @@ func TestAnOrdersFeeFollowsItsResult(t *testing.T) {
 	c.perform(note, "count=2", "")
 	c.expectProposed(note, "HY×1 8.00")
 
+	c.Advance(day) // a day has one visit fee
 	note = c.saved(dressings)
 	c.payCash(note, "&extra=HY&count=2")
 	c.perform(note, "", "")
@@ -139,6 +140,7 @@ func TestATypedGlucoseIsOneTest(t *testing.T) {
 		glucoseTest: "XT×1 14.00",
 		"&rx.treatment.1.code=SET&rx.treatment.2.code=SET&rx.treatment.3.code=SET&rx.treatment.4.code=SET": "SET×4 XT×1 20.00",
 	} {
+		c.Advance(day) // a day has one visit fee
 		note := c.saved("vitals.sugar=6.2" + order)
 		c.expectProposed(note, want)
 		shows(t, c.shown(worklist), "!血糖")

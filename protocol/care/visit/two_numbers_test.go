@@ -64,6 +64,7 @@ func TestAStationWithTwoNumbersChargesAndKeepsStock(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, "/prescription/stock"), ">737<")
 
 	shows(t, c.get(care.Desk, doctor, "/"), "!未收费")
+	c.Advance(day) // a day has one visit fee
 	c.signedVisit("")
 	shows(t, c.get(care.Desk, doctor, "/"), "未收费")
 }

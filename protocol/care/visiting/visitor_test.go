@@ -135,7 +135,7 @@ func TestChecksRunAgainAfterSync(t *testing.T) {
 func (w *villages) handOut(at *caretest.Site, who care.Actor, sheet form) {
 	w.t.Helper()
 	w.shows(at, who, "prescription.offline", sheet)
-	w.submit(at, who, "prescription.hand-out-offline", "verified=已当面询问&batch=B1&packs=1&paid=cash&prescription="+string(sheet["prescription"].(care.ID)))
+	w.submit(at, who, "prescription.hand-out-offline", "batch=B1&packs=1&paid=cash&prescription="+string(sheet["prescription"].(care.ID)))
 }
 
 func TestASeparationLeavesOnlyWhatWasWrittenDuringTheLink(t *testing.T) {

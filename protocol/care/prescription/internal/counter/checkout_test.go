@@ -75,6 +75,7 @@ func TestEverySaleIsInTheCloseByMethod(t *testing.T) {
 		{Paid: "cash"}, {Paid: "qr"}, {Paid: "free"}, {Paid: "insurance", Cash: "1", Authorised: true},
 		{Paid: "terminal", Cash: "3", Settlement: "JS0001"}, {Paid: "account", Cash: "4"},
 	} {
+		v.Advance(Day) // a day has one visit fee
 		debt = v.Note()
 		v.V01.Do(Doctor, ActCheckout, CheckoutInput{Note: debt, Tender: tender})
 	}
@@ -239,6 +240,7 @@ func TestCheckoutDoesNotChargeWhatIsPaid(t *testing.T) {
 	v.ExpectTill(2360, care.Takings{Cash: 1000, Online: 1360})
 	expectOrder(v, care.OrderID(rx.Ref(id)), 1360, 0, 0)
 
+	v.Advance(Day)
 	note, _ = v.Visit() // a wrong hand-out is taken back and made again
 	wrong := v.V01.Do(Doctor, ActCheckout, Pay(note, "cash")).About.ID
 	v.V01.Do(Doctor, "prescription.take-back", Mistake{wrong, "拿错了"})

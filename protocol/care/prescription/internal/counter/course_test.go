@@ -186,12 +186,15 @@ func TestALongRenewalGivesThePolicysDaysAndTheRestAfterReview(t *testing.T) {
 
 func TestEveryWayOfHandingOutMakesTheSameBill(t *testing.T) {
 	v := Clinic(t)
-	atVisit, atCounter := v.Reviewed(), v.Reviewed()
+	atVisit := v.Reviewed()
 	v.V01.Do(Doctor, ActCheckout, Pay(v.CaseOf(atVisit).Note, "cash"))
+	v.Advance(Day) // a day has one visit fee
+	atCounter := v.Reviewed()
 	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: atCounter, Place: "v01"})
 	slip := v.Slip(atCounter)
 	slip.Shown = 1380
 	v.V01.Do(Doctor, ActHandOut, slip)
+	v.Advance(Day)
 	outage(v, 7)
 	beforeReview := v.Signed(v.V01)
 	offline := SlipBeforeReview(beforeReview)
@@ -264,6 +267,7 @@ func TestAVisitIsNotCompleteWhileMoneyIsOpen(t *testing.T) {
 		{Paid: "qr", Cash: "5"}:               "欠|500|去收款",
 		{Paid: "insurance", Authorised: true}: "待确认医保|0|办医保结算",
 	} {
+		v.Advance(Day) // a day has one visit fee
 		note := v.Note()
 		v.V01.Do(Doctor, ActCheckout, CheckoutInput{Note: note, Tender: tender})
 		expectState(v, note, want)

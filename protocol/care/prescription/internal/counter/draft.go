@@ -25,6 +25,7 @@ type draft struct {
 	fee     *care.Price // the visit fee, while it is open
 	credit  care.Fen    // paid on the bill for what was taken back, and not refunded yet
 	noFee   bool        // the station's price list names none
+	repeat  bool        // another visit of the same day bears the fee
 	apart   bool        // the medicines go on their own order, so that the visit fee stays open
 
 	next *pickup   // the prescription that is dispensed here next, now or once it may be
@@ -73,6 +74,9 @@ func (b *draft) addPrices(r protocol.Reader) (err error) {
 		return err
 	}
 	if !slices.ContainsFunc(b.account.Sales, func(s care.NetSale) bool { return s.OnBill() }) {
+		if b.repeat, err = FeeCharged(r, &b.visit); err != nil {
+			return err
+		}
 		return b.addFee(r)
 	}
 	v, err := care.OpenOrder(r, b.sale(r))
@@ -246,32 +250,47 @@ func offlineDraft(r Session, k *safety.Checker, who care.Actor, c *rx.Case) (*dr
 // onBill reports whether the visit's bill takes the medicines. Those paid beforehand stay on their own order.
 func (b *draft) onBill() bool { return b.note != "" && !b.apart && (b.next == nil || b.next.paid == 0) }
 
-// addFee proposes the visit fee, if the station lists one.
+// addFee proposes the visit fee, if the station lists one. A patient owes it once a day.
 func (b *draft) addFee(r protocol.Reader) error {
 	fee, err := b.listedFee(r)
-	if b.noFee = fee.Code == ""; !b.noFee {
+	if b.noFee = fee.Code == ""; !b.noFee && !b.repeat {
 		b.fee = &fee
 	}
 	return err
 }
 
-// feePaidToday reports whether another visit of the patient has been charged its fee at this station today.
-func (b *draft) feePaidToday(r protocol.Reader) (bool, error) {
+// FeeCharged reports whether the station has charged the patient a visit fee for the day of a visit. It goes by the
+// visits' days, so that it does not matter when, or in which order, they are paid.
+func FeeCharged(r protocol.Reader, visit *care.Visit) (bool, error) {
 	r = care.Unmasked(r) // it names no medicine
-	sales, err := care.All[care.Sale](r, care.QueryToday(r, care.KindSale, "person", string(b.visit.Person)))
+	q := protocol.Query{Kind: care.KindSale, Index: "person", Match: []string{string(visit.Person)}}
+	q.From = rx.StartOfDay(visit.At.In(care.Zone).Date())
+	sales, err := care.All[care.Sale](r, q)
 	if err != nil {
 		return false, forms.UnlessRefusal(err)
 	}
+	isFee := func(l care.BillLine) bool { return l.Type == care.LineVisitFee && l.Fen > 0 }
 	for i := range sales {
 		s := &sales[i].Value
-		if s.Of != "" || s.Site != b.visit.Site || s.Paid == care.SoldFree {
+		if s.Of != "" || s.Site != visit.Site || s.Paid == care.SoldFree || !slices.ContainsFunc(s.Lines, isFee) {
+			continue
+		}
+		other, err := care.ReadOrNone[care.Visit](r, care.VisitRef(s.Visit))
+		if err := forms.UnlessRefusal(err); err != nil {
+			return false, err
+		}
+		withdrawn, err := care.Retracted(r, care.VisitRef(s.Visit)) // its bill is to be refunded
+		if err := forms.UnlessRefusal(err); err != nil {
+			return false, err
+		}
+		if withdrawn || rx.DayOf(other.At) != rx.DayOf(visit.At) {
 			continue
 		}
 		net, err := care.ReadSale(r, sales[i].Ref.ID)
 		if err != nil {
 			return false, err
 		}
-		if slices.ContainsFunc(net.Kept, func(l care.BillLine) bool { return l.Type == care.LineVisitFee && l.Fen > 0 }) {
+		if slices.ContainsFunc(net.Kept, isFee) {
 			return true, nil
 		}
 	}

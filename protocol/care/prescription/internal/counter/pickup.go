@@ -161,7 +161,8 @@ func checkPickup(r protocol.Reader, k *safety.Checker, p *pickup) (err error) {
 		return nil
 	}
 	p.check, err = recheck(r, k, p)
-	if p.firstBeforeReview() && len(p.check.Unchecked) > 0 {
+	unanswered := func(s rx.Said) bool { return !safety.SaysHistoryUnknown(s) }
+	if p.firstBeforeReview() && slices.ContainsFunc(p.check.Unchecked, unanswered) {
 		p.check.Verified = &screen.Field{Name: "verified", Label: "核实情况", Hint: uncheckedWords, MaxLength: safety.MaxVerified}
 	}
 	return p.block(err)

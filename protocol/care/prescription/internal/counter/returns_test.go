@@ -50,8 +50,10 @@ func TestTheReturnPageProposesTheFeesOfDosesNotGiven(t *testing.T) {
 
 func TestAStaleCheckoutOfAChargedVisitSaysSo(t *testing.T) {
 	v := Clinic(t)
+	feeOnly := v.Note()
+	v.Advance(Day) // a day has one visit fee
 	withMedicines, _ := v.Visit()
-	for _, note := range []care.ID{withMedicines, v.Note()} {
+	for _, note := range []care.ID{withMedicines, feeOnly} {
 		form := v.FormOf(note)
 		v.MustSubmit(ActCheckout, form)
 		_, err := v.Submit(ActCheckout, form)

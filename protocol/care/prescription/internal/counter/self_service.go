@@ -87,10 +87,6 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 	if leavesFees := whole.fees != q.OtherFen; leavesFees || len(choices.Rows) > maxExtras {
 		return nil, nil
 	}
-	repeat, err := b.feePaidToday(r)
-	if err != nil || repeat {
-		return nil, err
-	}
 	return &jointBill{b, choices.Rows, q.Due}, nil
 }
 

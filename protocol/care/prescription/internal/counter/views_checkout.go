@@ -56,7 +56,7 @@ type Checkout struct {
 	Pharmacist bool // the viewer opens no doctor's page
 	Cashier    bool // the viewer hands nothing out
 	HandsOn    bool // a doctor leaves the checkout to the station's cashier
-	Repeat     bool // the patient has paid a visit fee here today
+	Repeat     bool // another visit of the same day bears the visit fee
 	AtCounter  bool // the dispenser names the batches
 	Sending    bool // it was just signed, and with an uplink the county's receipt will withdraw the offer
 	Days       int  // the supply that goes out before review, if that is not all
@@ -219,6 +219,7 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 		Credit:     b.credit,
 		Total:      b.total(),
 		NoFee:      b.noFee,
+		Repeat:     b.repeat,
 		Away:       b.away,
 		Further:    len(b.open) > 1,
 		Action:     action,
@@ -232,11 +233,7 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 		onBill:     b.onBill(),
 	}
 	if b.fee != nil {
-		repeat, err := b.feePaidToday(l)
-		if err != nil {
-			return nil, err
-		}
-		p.Fee, p.Repeat = b.fee.Fen, repeat
+		p.Fee = b.fee.Fen
 	}
 	if b.next != nil {
 		if err := p.addMedicines(l, b); err != nil {
@@ -373,7 +370,7 @@ func (p *Checkout) addMedicines(r protocol.Reader, b *draft) error {
 		p.Medicines = append(p.Medicines, row)
 	}
 	if p.Verified = t.check.Verified; p.Verified != nil {
-		p.Alerts = slices.Concat(t.check.Alerts, t.check.Unchecked)
+		p.Alerts = slices.DeleteFunc(slices.Concat(t.check.Alerts, t.check.Unchecked), safety.SaysHistoryUnknown)
 	}
 	return nil
 }

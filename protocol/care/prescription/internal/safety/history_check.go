@@ -26,6 +26,10 @@ var historyUnknown = care.Finding{
 	Words:     "既往史不详：尚未取到县里的档案。请当面问清过敏史和正在用的药，联网后会自动复核",
 }
 
+// SaysHistoryUnknown reports whether a notice is the one that the patient banner has too. The prescriber answers it
+// before signing, with Terms.Asked.
+func SaysHistoryUnknown(s rx.Said) bool { return s.Words == historyUnknown.Words }
+
 var recordsMissing = care.Finding{
 	Code:      "records-missing",
 	Grade:     care.Mentioned,

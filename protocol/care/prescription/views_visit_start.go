@@ -1,0 +1,60 @@
+package prescription
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/prescription/internal/counter"
+	"xiangyi/protocol/care/prescription/internal/rx"
+)
+
+// copyCancelled fills an empty form with a cancelled prescription of the same visit. Saving it makes a new one.
+func (s FormStart) copyCancelled(l *care.Look, current, formula *Case) error {
+	if s.Copy == "" || s.Add != "" {
+		return nil
+	}
+	c, err := rx.Read(l, s.Copy)
+	if err != nil {
+		return err
+	}
+	target := current
+	if c.Formula != nil {
+		target = formula
+	}
+	if c.Note != current.Note || c.State != Stopped || target.ID != "" {
+		return nil
+	}
+	target.Lines, target.Formula = c.Lines, c.Formula
+	if current.ID == "" {
+		current.Terms = c.Terms
+	}
+	return nil
+}
+
+// offerRewrite leads the prescriber back to a visit that can still take a prescription.
+func (p *SheetPage) offerRewrite(l *care.Look, c *Case) {
+	if c.By != l.Actor.ID || c.Site != l.Site() || l.Now().Sub(c.At) > rx.NoteValidity {
+		return
+	}
+	visit := "/visit/note/" + string(c.Note)
+	if l.Site() != protocol.County {
+		p.Back = visit
+	}
+	if c.State != Handed && p.Edit == nil {
+		p.Rewrite = visit + "?open=true&copy=" + string(c.ID)
+	}
+}
+
+// omitChargedFee keeps the visit fee out of the form's total if the day already has one.
+func (f *OrderForm) omitChargedFee(l *care.Look, person, note care.ID) (err error) {
+	if f.Treatments.Charged || l.Site() == protocol.County {
+		return nil
+	}
+	visit := care.Visit{Person: person, Site: l.Site(), At: l.Now()}
+	if note != "" {
+		if visit, err = care.ReadOrNone[care.Visit](l, care.VisitRef(note)); err != nil {
+			return err
+		}
+	}
+	f.Treatments.Charged, err = counter.FeeCharged(l, &visit)
+	return err
+}
