@@ -117,6 +117,9 @@ func (r *run) vary(f *form, d dice) {
 			}
 		case c.options != nil && d.chance("other", 9):
 			c.value = oneOf(d, "option", c.options...)
+			if c.name == "outcome" && c.value == "reaction" { // the model has allergies only from skin tests
+				c.value = "interrupted"
+			}
 		}
 	}
 }
