@@ -80,8 +80,10 @@ func (s *story) panels() string {
 	return dump(reflect.ValueOf(page.Chart.Panels), nil, 0)
 }
 
+// referralForm starts from no visit, since a visit's own diagnoses are no past history.
 func (s *story) referralForm() (text string) {
-	for _, f := range caretest.Show[referral.FormPage](s.station, doctor, "referral.form", form{"person": "p1"}).Fields {
+	in := form{"person": "p1", "note": "none"}
+	for _, f := range caretest.Show[referral.FormPage](s.station, doctor, "referral.form", in).Fields {
 		if copiesTheNote := slices.Contains([]string{"diagnosis", "illness", "treatment"}, f.Name); !copiesTheNote {
 			text += f.Value + "\n"
 		}

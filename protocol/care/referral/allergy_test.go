@@ -73,7 +73,7 @@ func TestThePaperCarriesThePastHistory(t *testing.T) {
 		"person": patient.ID, "complaint": "咳嗽", "illness": "两天", "past": "高血压3年，阑尾切除术后，否认糖尿病",
 		"allergies": "无", "findings": "神清", "diagnosis": "上感；冠心病", "plan": "休息",
 	})
-	if paper := f.sent(f.prefilled()).paper(); !strings.Contains(paper, "[既往史 冠心病；高血压3年；阑尾切除术后]") {
+	if paper := f.sent(f.prefilled()).paper(); !strings.Contains(paper, "[既往史 高血压3年；阑尾切除术后]") {
 		t.Errorf("the paper is %s", paper)
 	}
 }

@@ -46,7 +46,7 @@ func (in Request) fields() []screen.Field {
 	return []screen.Field{
 		{Name: "diagnosis", Label: "初步印象", Value: in.Diagnosis},
 		{Name: "illness", Label: "病情描述", Value: in.Illness, Type: "textarea"},
-		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea"},
+		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea", Hint: "用药、剂量和效果；没有写“无”"},
 		{Name: "reason", Label: "转诊原因和目的", Value: in.Reason, Type: "textarea"},
 		{Name: "past", Label: labelPast, Value: in.Past, Type: "textarea", Optional: true},
 		{Name: "allergies", Label: labelAllergies, Value: in.Allergies, Optional: true},

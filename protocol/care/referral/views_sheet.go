@@ -152,9 +152,10 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 		if err != nil {
 			return err
 		}
-		booked := s.Booking.Start.In(care.Zone).Format(time.DateOnly)
-		if s.Booking.Stands && booked <= l.Now().In(care.Zone).Format(time.DateOnly) {
-			draft.Day = cmp.Or(draft.Day, booked)
+		if draft.Day == "" {
+			if draft.Findings, err = s.proposeFindings(l); err != nil {
+				return err
+			}
 		}
 		draft.Plan = noteplan.Typed(draft.Plan)
 		s.Summary = append(draft.fields(), care.RecheckFields()...)
@@ -175,6 +176,38 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 		s.Slot.Hint = "该科室没有空号，请先加号或收回村站的号源"
 	}
 	return err
+}
+
+// proposeFindings starts a summary from the viewer's latest note since the referral. Without one, it proposes the
+// letter's diagnosis, and the day of the appointment once that has come, or today if there is none.
+func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
+	type note struct {
+		By        care.ID `json:"by"`
+		Diagnosis string  `json:"diagnosis"`
+	}
+	day := func(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
+	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(s.Person)}, From: s.At, Latest: true}
+	for f, err := range care.Each[note](care.WithoutProtected(l), q) {
+		if err != nil {
+			return Findings{}, err
+		}
+		if f.Value.By == l.Actor.ID {
+			return Findings{Day: day(f.Indexed), Diagnosis: f.Value.Diagnosis}, nil
+		}
+	}
+	var out Findings
+	switch today, booked := day(l.Now()), day(s.Booking.Start); {
+	case !s.Booking.Stands:
+		out.Day = today
+	case booked <= today:
+		out.Day = booked
+	}
+	letter, _, err := care.Read[Letter](l, s.ref(KindLetter))
+	if _, protected := protocol.AsRefusal(err); protected {
+		return out, nil
+	}
+	out.Diagnosis = letter.Diagnosis
+	return out, err
 }
 
 // ReadPage is a referral for its patient.

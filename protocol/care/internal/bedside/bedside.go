@@ -30,6 +30,27 @@ type Orders struct {
 	care.Contribution // nil; it only marks the type
 
 	Text func(l *care.Look, note care.ID) (brief, full string, err error)
+	// Given words what was prescribed, given and done at a visit, without protected prescriptions.
+	Given func(l *care.Look, person, note care.ID) (Given, error)
+}
+
+// Given is the treatment of one visit. Each text is empty if there was none.
+type Given struct {
+	Medicines  string // with usage, skin tests, hand-out and doses
+	Names      string // of those that were handed out or injected
+	Procedures string // that were performed
+}
+
+// GivenAt is Orders.Given of the roster. It is empty for a viewer who may read the note, but not its orders.
+func GivenAt(l *care.Look, person, note care.ID) (Given, error) {
+	for _, orders := range care.Contributions[Orders](l.Roster()) {
+		given, err := orders.Given(l, person, note)
+		if _, refused := protocol.AsRefusal(err); refused {
+			return Given{}, nil
+		}
+		return given, err
+	}
+	return Given{}, nil
 }
 
 // Text is Orders.Text of the roster. Both texts are empty for a visit without orders.

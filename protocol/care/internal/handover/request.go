@@ -2,11 +2,13 @@ package handover
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 )
@@ -16,8 +18,9 @@ const IncompleteChart = "既往记录不全，过敏和用药请当面核实"
 
 // Request is what the village already holds of a request to the county.
 type Request struct {
-	Diagnosis, Illness, Treatment string // from the visit
-	Past, Allergies, Medicines    string // from the summary
+	Diagnosis, Illness         string // from the visit
+	Treatment                  string // from the recent visits' orders
+	Past, Allergies, Medicines string // from the summary
 }
 
 // join leaves out the empty texts.
@@ -30,39 +33,91 @@ func join(texts ...string) (out string) {
 	return strings.TrimPrefix(out, "；")
 }
 
-// addVisit reads the named note, or else the latest of the last 12 hours.
-func (in *Request) addVisit(l *care.Look, person, note care.ID) error {
-	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, Latest: true}
-	if note == "" {
+// treatmentDays is how far before its visit a request looks for treatment: the usual length of an acute episode.
+const treatmentDays = 14
+
+func notesSince(person care.ID, from time.Time) protocol.Query {
+	return protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, From: from}
+}
+
+// findVisit reads the named note, or else the latest of the last 12 hours. Without one it gives an empty note of now.
+func findVisit(l *care.Look, person, note care.ID) (visit care.Found[care.NoteText], _ error) {
+	q := notesSince(person, time.Time{})
+	if q.Latest = true; note == "" {
 		q.From = l.Now().Add(-12 * time.Hour)
 	}
 	for f, err := range care.Each[care.NoteText](care.WithoutProtected(l), q) {
 		if err != nil {
-			return fmt.Errorf("read the visit: %w", err)
+			return visit, fmt.Errorf("read the visit: %w", err)
 		}
-		if note != "" && f.Ref.ID != note {
+		if note == "" || f.Ref.ID == note {
+			return f, nil
+		}
+	}
+	visit.Indexed = l.Now()
+	return visit, nil
+}
+
+// treatmentText words the medicines and procedures of the visits since a time. A note's plan is advice, and is not read.
+func treatmentText(l *care.Look, person care.ID, since time.Time) (string, error) {
+	var visits []string
+	for f, err := range care.Each[struct{}](care.WithoutProtected(l), notesSince(person, since)) {
+		if err != nil {
+			return "", err
+		}
+		given, err := bedside.GivenAt(l, person, f.Ref.ID)
+		if err != nil {
+			return "", err
+		}
+		if text := join(given.Procedures, given.Medicines); text != "" {
+			visits = append(visits, dayOf(f.Indexed)+" "+text)
+		}
+	}
+	return strings.Join(visits, "\n"), nil
+}
+
+func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
+
+// pastHistory leaves out the present illness: the visit's diagnoses, and the others of its day that are not chronic.
+func pastHistory(s summary.Summary, visit *care.Found[care.NoteText]) string {
+	chronic, _ := s.Problems()
+	var earlier []summary.Entry
+	for _, e := range s.Conditions {
+		lasting := slices.ContainsFunc(chronic, func(c summary.Entry) bool { return c.Key == e.Key })
+		present := func(c *summary.Statement) bool {
+			diagnosed := c.Source.Kind == care.KindVisitNote && !c.History
+			return diagnosed && (c.Source == visit.Ref || !lasting && dayOf(c.At) == dayOf(visit.Indexed))
+		}
+		if e.Current = slices.DeleteFunc(e.Holding(), present); len(e.Current) == 0 {
 			continue
 		}
-		n := f.Value
-		in.Diagnosis, in.Illness = n.Diagnosis, join(n.Complaint, n.Illness, n.Findings, n.Results)
-		prescribed, err := signed(l, person, f.Indexed)
-		for _, s := range prescribed {
-			if s.Source == f.Ref {
-				in.Treatment = join(in.Treatment, s.Title()+" "+s.Detail)
-			}
+		if present(&e.Statement) {
+			e.Statement = *e.Current[0]
 		}
-		in.Treatment = join(in.Treatment, care.WithoutRecheck(n.Plan))
-		return err
+		earlier = append(earlier, e)
 	}
-	return nil
+	s.Conditions = earlier
+	text := s.PastHistory()
+	if s.Pregnancy.Holds() {
+		return join("妊娠期", text)
+	}
+	if text == "" && len(prose.PastConditions(visit.Value.Past)) == 0 {
+		return visit.Value.Past // such as 无
+	}
+	return text
 }
 
 // Draft proposes a request. It copies nothing that is specially protected, since schedulers read the request.
 func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request, error) {
 	in := Request{Allergies: reportedAllergy}
-	err := in.addVisit(l, person, note)
+	visit, err := findVisit(l, person, note)
 	if err != nil {
 		return in, err
+	}
+	n := &visit.Value
+	in.Diagnosis, in.Illness = n.Diagnosis, join(n.Complaint, n.Illness, n.Findings, n.Results)
+	if in.Treatment, err = treatmentText(l, person, visit.Indexed.AddDate(0, 0, -treatmentDays)); err != nil {
+		return in, fmt.Errorf("read the treatment: %w", err)
 	}
 	err = care.NeedChart(l, person)
 	if _, visitOnly := protocol.AsRefusal(err); visitOnly {
@@ -78,10 +133,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	if err != nil {
 		return in, err
 	}
-	in.Past, in.Medicines = s.PastHistory(), medicineText(&s)
-	if s.Pregnancy.Holds() {
-		in.Past = join("妊娠期", in.Past)
-	}
+	in.Past, in.Medicines = pastHistory(s, &visit), medicineText(&s)
 	return in, nil
 }
 

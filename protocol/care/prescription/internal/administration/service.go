@@ -45,6 +45,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 		Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "syringe", Label: "注射输液", Order: 45},
 	})
 	s.Contributes = append(s.Contributes, DoseExcessTask, care.HomeQueue{Role: care.Nurse, Rows: nurseRows},
+		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{rx.KindDose}, HomeOnly: true},
 		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: rx.Kind, DependsBy: "prescription"},
 		care.Retractable{Kind: rx.KindDose, Label: "给药记录"},
 		care.Retractable{Kind: KindTreatmentPlan, Label: "治疗项目", DependsOn: care.KindVisitNote},
@@ -52,7 +53,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 			Kind: KindPerformance, Label: "治疗和检查记录", AnyClinician: true,
 			DependsOn: care.KindVisitNote, DependsBy: "note", Cancel: voidOwnReading,
 		},
-		bedside.Orders{Text: ordersText}, bedside.Requester{Find: findTest}, bedside.ResultTask, stoppedTask,
+		bedside.Orders{Text: ordersText, Given: givenAt}, bedside.Requester{Find: findTest}, bedside.ResultTask, stoppedTask,
 		care.Timeline(care.ChartTimeline{Label: "治疗和检查", Icon: "clipboard-check", Kind: KindPerformance}, performanceItem),
 		care.Timeline(care.ChartTimeline{Label: "皮试", Icon: "syringe", Kind: care.KindSkinTest}, skinTestItem),
 		care.Timeline(care.ChartTimeline{Label: "给药记录", Icon: "syringe", Kind: rx.KindDose}, doseItem))
