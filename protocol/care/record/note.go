@@ -2,6 +2,7 @@ package record
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,6 +34,9 @@ type Note struct {
 	Reading care.ID `json:"reading,omitempty"`
 	// Carried lists the allergies and past illnesses that the note only repeats from the patient summary.
 	Carried []string `json:"carried,omitempty"`
+
+	Certified time.Time `json:"certified,omitzero"` // when its diagnosis certificate was last issued
+	RestDays  int       `json:"restDays,omitzero"`  // that the certificate suggests
 
 	Changed time.Time     `json:"changed,omitzero"` // of the last correction
 	Why     string        `json:"why,omitempty"`    // of it
@@ -112,7 +116,7 @@ func lines(v protocol.Value) ([]care.Line, error) {
 		return nil, err
 	}
 	out := []care.Line{{Label: "就诊时间", Value: n.At.In(care.Zone).Format("2006-01-02 15:04")}, {Label: "医生", Value: string(n.By)}}
-	return append(out, n.Text().Lines()...), nil
+	return slices.Concat(out, n.Text().Lines(), n.certificateLines()), nil
 }
 
 func find(r protocol.Reader, id care.ID) (Note, protocol.Record, error) {

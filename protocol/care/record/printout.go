@@ -20,7 +20,7 @@ type Printout struct {
 
 func printout(r *care.Look, id care.ID, n *Note) (out Printout, err error) {
 	const minute = "2006-01-02 15:04"
-	out.Sections = n.Text().Lines()
+	out.Sections = append(n.Text().Lines(), n.certificateLines()...)
 	if !n.Changed.IsZero() {
 		out.Corrected = n.Changed.In(care.Zone).Format(minute)
 	}

@@ -126,7 +126,9 @@ type NotePage struct {
 
 	sameStation bool // the viewer is a doctor at the station of the visit
 
-	Printout Printout
+	Printout    Printout
+	Certificate *certificate // if the link asked for it
+	Coding      bool         // the link asked to add a missing code
 
 	DoubtfulTime bool // its author is asked for the true time of the visit
 
@@ -151,17 +153,38 @@ func (p NotePage) FirstChoice() screen.Choices {
 }
 
 // Frame leads back to the person's notes.
-func (p NotePage) Frame(c *screen.Chrome) { c.Back = "/record/person/" + string(p.Person) }
+func (p NotePage) Frame(c *screen.Chrome) {
+	c.Back = "/record/person/" + string(p.Person)
+	if p.Certificate != nil {
+		c.Title = certificateLabel
+	}
+}
 
 type noteInput struct {
 	Note care.ID `json:"note"`
 }
 
+type notePageInput struct {
+	noteInput
+	Certificate bool `json:"certificate,omitzero"`
+	Coding      bool `json:"coding,omitzero"`
+}
+
 func one() care.View {
 	return care.Show(care.View{Name: "record.note", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true},
-		func(l *care.Look, in noteInput) (NotePage, error) {
-			p, err := notePage(l, in)
+		func(l *care.Look, in notePageInput) (NotePage, error) {
+			p, err := notePage(l, in.noteInput)
 			if err != nil {
+				return p, err
+			}
+			if in.Certificate {
+				err = p.addCertificate(l)
+				return p, err
+			}
+			if p.Coding = in.Coding && p.Fields != nil; p.Coding {
+				p.Fields[len(p.Fields)-1].Value = "补充诊断编码" // the reason
+			}
+			if err := p.addMedicines(l); err != nil {
 				return p, err
 			}
 			p.Prompts, err = care.SummaryPrompts(l, p.Person, "/record/note/"+string(in.Note))
@@ -263,6 +286,9 @@ func noteTable(r protocol.Reader, n *Note, at time.Time) (screen.Summary, error)
 	when := screen.SummaryRow{Key: "时间", Value: screen.Stamp(at), Mark: &screen.Mark{Kind: screen.Info, Text: n.visitType()}}
 	out := screen.Summary{Rows: []screen.SummaryRow{when, {Key: "医生", Value: who}}}
 	out.Rows = append(out.Rows, n.rows()...)
+	for _, line := range n.certificateLines() {
+		out.Rows = append(out.Rows, screen.SummaryRow{Key: line.Label, Value: line.Value, Recorded: true})
+	}
 	return out, err
 }
 

@@ -153,6 +153,17 @@ func (p *NotePage) addTreatments(l *care.Look) error {
 	return err
 }
 
+// addMedicines lists what became of the visit's prescriptions, which have signatures of their own.
+func (p *NotePage) addMedicines(l *care.Look) error {
+	const label = "用药"
+	given, err := bedside.GivenAt(l, p.Person, p.ID)
+	if given.Medicines != "" {
+		p.Facts.Rows = append(p.Facts.Rows, screen.SummaryRow{Key: label, Value: given.Medicines, Recorded: true})
+		p.Printout.Sections = append(p.Printout.Sections, care.Line{Label: label, Value: given.Medicines})
+	}
+	return err
+}
+
 // NoteWarning is what must be shown beside a note's text, or nil.
 func NoteWarning(l *care.Look, id care.ID) (*screen.Notice, error) {
 	n, rec, err := find(l, id)

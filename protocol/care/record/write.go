@@ -111,6 +111,7 @@ func (in Correction) Check() error {
 type correctInput struct {
 	Correction
 	AllergyAnswer
+	certificateInput
 }
 
 // Check implements care.Checked.
@@ -145,6 +146,9 @@ func (in correctInput) save(d *care.Deed) error {
 		}
 	}
 	if err := n.redate(in.At, d.Now()); err != nil {
+		return err
+	}
+	if err := in.applyTo(&n, d.Now()); err != nil {
 		return err
 	}
 	words := in.trimmed()

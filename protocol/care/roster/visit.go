@@ -19,6 +19,7 @@ import (
 func visits() care.Service {
 	s := visit.Service(visitPorts())
 	s.Contributes = append(s.Contributes, handover.Orders{Write: adviceForm, Adopt: adoptionForm, Signed: prescription.SignedOrders})
+	s.Contributes = append(s.Contributes, record.Signatures{Exists: signature.Exists})
 	return s
 }
 

@@ -28,6 +28,7 @@ type Page struct {
 	Prompts []screen.Prompt
 	Signing any
 	Editing bool   // the link asked for the order form
+	Uncoded bool   // the viewer's own note has no ICD-10 code, which the insurer requires
 	Author  string // named to a colleague, who can charge, dispense and treat, but not write or sign
 
 	Vitals    []screen.Field
@@ -176,6 +177,9 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 		if consented {
 			values["findings"] = p.room.Quoted()
 			if p.History, err = historyOf(l, in.Person); err != nil {
+				return p, err
+			}
+			if err := p.History.addMedicines(l); err != nil {
 				return p, err
 			}
 		} else if l.Actor.Role == care.Doctor {
@@ -346,6 +350,11 @@ func (ports Ports) review() care.View {
 		if p.Author != "" {
 			return p, nil
 		}
+		note, err := care.ReadOrNone[encounter](l, care.VisitRef(in.Note))
+		if err != nil {
+			return p, err
+		}
+		p.Uncoded = note.Code == ""
 		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), care.VisitRef(in.Note))...)
 		return p, err
 	})
