@@ -138,12 +138,26 @@ func (p *Page) addQueues(l *care.Look, types care.TaskTypes, tasks []care.Found[
 		p.Figures.Items = slices.DeleteFunc(p.Figures.Items, replaced)
 		p.Counts.Label, p.List.Own = queueLabel, len(tasks)
 	}
-	types.Sort(tasks)
+	sortTasks(types, tasks)
 	if p.Counts.Label == queueLabel {
 		sortRoutineByWait(types, tasks)
 		care.RepaintAt(l, l.Now().Add(time.Minute)) // following every case and review would audit each for each viewer
 	}
 	return tasks, nil
+}
+
+// sortTasks is care.TaskTypes.Sort, with a station doctor's routine tasks about care before those about money and
+// registration. Those have deadlines, and would otherwise push an expert's answer off the first page.
+func sortTasks(types care.TaskTypes, tasks []care.Found[care.Task]) {
+	types.Sort(tasks)
+	rank := func(t *care.Task) int {
+		clinical := t.Person != "" && care.PurposeOf(t.About.Kind) == care.ForCare
+		if clinical || t.For != care.Doctor || pressing(types, *t) {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(tasks, func(a, b care.Found[care.Task]) int { return rank(&a.Value) - rank(&b.Value) })
 }
 
 // sortRoutineByWait leaves urgent rows in front. Patients who wait for the viewer follow, and then the rest.

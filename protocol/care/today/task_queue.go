@@ -61,7 +61,7 @@ func (p *Page) addQueueList(r taskRows) error {
 	if err != nil {
 		return fmt.Errorf("list tasks: %w", err)
 	}
-	r.types.Sort(tasks)
+	sortTasks(r.types, tasks)
 	list := &workqueue.List{
 		Label:    "待办事项",
 		Empty:    screen.Empty{Icon: "check-check", Title: "暂无待办事项", Text: "新任务会自动显示"},

@@ -303,6 +303,8 @@ func (e *Entry) row(amount string) screen.Row {
 		next = screen.Button{Label: "查看", Look: screen.Quiet, Href: "/identity/person/" + string(e.Person)}
 	case e.Next == "":
 		next.Label, next.Look = "查看", screen.Quiet
+	case e.Next == "收费发药" && e.chargedInFull():
+		next.Label = "发药（已收费）"
 	}
 	status := screen.Cell{Mark: &e.Status}
 	if e.Open > 0 {
@@ -321,6 +323,8 @@ func (e *Entry) row(amount string) screen.Row {
 		status, {Text: care.Abridge(e.Diagnosis), Recorded: true, Note: e.Withheld}, money, {Buttons: []screen.Button{next}},
 	}}
 }
+
+func (e *Entry) chargedInFull() bool { return e.Charged && !e.uncharged && e.due == 0 && !e.alsoOwed }
 
 // Amount is in yuan, and empty until the visit is charged.
 func (e *Entry) Amount() string {

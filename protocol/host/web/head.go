@@ -37,6 +37,10 @@ func personOf(h *care.Head, now time.Time) *screen.Person {
 	if out.HistoryUnknown || slices.ContainsFunc(shown, func(a care.Allergy) bool { return !a.None }) {
 		shown = slices.DeleteFunc(shown, func(a care.Allergy) bool { return a.None })
 	}
+	// Nor does the bare answer "unknown", which would read as a further allergen.
+	if slices.ContainsFunc(shown, func(a care.Allergy) bool { return !a.None && !a.Unknown }) {
+		shown = slices.DeleteFunc(shown, func(a care.Allergy) bool { return a.Unknown && a.Words == "不详" })
+	}
 	doubt := map[bool]int{true: 1}
 	slices.SortStableFunc(shown, func(a, b care.Allergy) int { return doubt[a.Unknown] - doubt[b.Unknown] })
 	for _, a := range shown {
