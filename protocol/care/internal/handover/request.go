@@ -1,6 +1,7 @@
 package handover
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -134,6 +135,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 		return in, err
 	}
 	in.Past, in.Medicines = pastHistory(s, &visit), medicineText(&s)
+	in.Treatment = cmp.Or(in.Treatment, in.Medicines) // long-term treatment was prescribed earlier
 	return in, nil
 }
 
