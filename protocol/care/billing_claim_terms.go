@@ -18,8 +18,8 @@ type ChronicCover struct {
 	Name string `json:"name"`
 }
 
-// ClaimTerms is what the doctor has confirmed for the claims of one order. Only the selling site writes it, and an
-// ordinary visit has none. ID: the order's.
+// ClaimTerms is what a doctor has confirmed for the claims of one order, or the cover that the county chose for a first
+// claim without an estimate. An ordinary visit has none. ID: the order's.
 type ClaimTerms struct {
 	Person    ID            `json:"person"`
 	Cover     ChronicCover  `json:"cover,omitzero"`
