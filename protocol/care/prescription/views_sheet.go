@@ -97,13 +97,7 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 		return page, err
 	}
 	page.Receipt = screen.Receipt{Level: screen.Level(level) + screen.SavedHere}
-	if page.Name, err = forms.PatientName(l, c.Person); err != nil {
-		return page, err
-	}
-	if page.Revised, err = noteNotice(l, &c); err != nil {
-		return page, err
-	}
-	if page.Facts, err = headerRows(l, &c); err != nil {
+	if err := page.addHeader(l, &c); err != nil {
 		return page, err
 	}
 	course, found, err := k.Assess(l, &c)
@@ -154,6 +148,17 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 	}
 	err = errors.Join(err, offerOffline(l, k, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c), page.addPrinting(l, &c))
 	return page, err
+}
+
+func (p *SheetPage) addHeader(l *care.Look, c *Case) (err error) {
+	if p.Name, err = forms.PatientName(l, c.Person); err != nil {
+		return err
+	}
+	if p.Revised, err = noteNotice(l, c); err != nil {
+		return err
+	}
+	p.Facts, err = headerRows(l, c)
+	return err
 }
 
 // showDaysLeft tells prescriber and reviewer how long the last supply of each medicine lasts.

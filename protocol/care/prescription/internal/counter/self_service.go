@@ -44,8 +44,7 @@ type jointBill struct {
 	total care.Fen
 }
 
-// jointDraft is nil if the amount is not known yet. A pending skin test decides which lines go out, and only the doctor
-// says whether a second fee is due in one day.
+// jointDraft is nil if no visit fee is due, or while a skin test has yet to decide which lines go out.
 func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 	untouched, err := awaitsFirstPayment(r, c)
 	if err != nil || !untouched {
