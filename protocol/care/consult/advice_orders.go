@@ -22,6 +22,7 @@ const (
 	stopReason     = "网上问诊"
 	stationAdvice  = "请到村卫生站找村医当面看。"
 	stationToSee   = "县级医生在网上问诊中请居民到卫生站面诊。请查看医嘱，并联系本人"
+	stationBoth    = "县级医生在网上问诊中停用了在用药品，并请居民到卫生站面诊。请查看医嘱和用药清单，并联系本人"
 	stationChanged = "县级医生在网上问诊中停用或调整了在用药品。请查看医嘱和用药清单，并向本人核实"
 )
 
@@ -46,7 +47,7 @@ type ordersForm struct {
 type medicineInUse struct {
 	Field string
 	Lines []care.ToldLine
-	Named bool // by the plan, so it needs an answer
+	Named bool // by the note, so it needs an answer
 }
 
 // medicinesInUse leaves out protected medicines, since the note would name them.
@@ -54,7 +55,7 @@ func medicinesInUse(r protocol.Reader, person care.ID) (summary.Summary, error) 
 	return care.ShownSummary(care.WithoutProtected(r), person, summary.Medicine)
 }
 
-func (c *Case) ordersForm(r protocol.Reader, plan string) (*ordersForm, error) {
+func (c *Case) ordersForm(r protocol.Reader, note *NoteText) (*ordersForm, error) {
 	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
 	if err != nil {
 		return nil, err
@@ -68,7 +69,7 @@ func (c *Case) ordersForm(r protocol.Reader, plan string) (*ordersForm, error) {
 		e, alone := &s.Medicines[i], s
 		alone.Medicines = s.Medicines[i : i+1]
 		row := medicineInUse{Field: useField + "." + e.Handle() + ".decision", Lines: care.MedicineLines(&alone)}
-		if row.Named, err = c.needsDecision(r, plan, e); err != nil {
+		if row.Named, err = c.needsDecision(r, note, e); err != nil {
 			return nil, err
 		}
 		form.Medicines = append(form.Medicines, row)
@@ -76,14 +77,15 @@ func (c *Case) ordersForm(r protocol.Reader, plan string) (*ordersForm, error) {
 	return form, nil
 }
 
-// needsDecision reports whether a plan names a medicine that the doctor has not already adjusted. The words are never
-// read as a decision.
-func (c *Case) needsDecision(r protocol.Reader, plan string, e *summary.Entry) (bool, error) {
+// needsDecision reports whether a note names a medicine that the doctor has not already adjusted. The patient's words
+// count, since a reply may only say "this medicine". No words are read as a decision.
+func (c *Case) needsDecision(r protocol.Reader, note *NoteText, e *summary.Entry) (bool, error) {
 	m, _, err := care.FindMedicine(r, e.Order.Medicine)
 	if err != nil {
 		return false, err
 	}
-	return !c.decidedInCase(&e.Statement) && prose.NamesMedicine(plan, &e.Statement, m.Trade), nil
+	text := strings.Join([]string{note.Complaint, note.Illness, note.Plan}, "\n")
+	return !c.decidedInCase(&e.Statement) && prose.NamesMedicine(text, &e.Statement, m.Trade), nil
 }
 
 // decidedInCase reports whether the case's doctor made a statement during the case.
@@ -91,8 +93,8 @@ func (c *Case) decidedInCase(s *summary.Statement) bool {
 	return s.Stored && s.By == c.Doctor && !s.At.Before(c.Accepted)
 }
 
-// stops reads the ticked stops. It refuses a form that leaves open a medicine which the plan names.
-func (o adviceOrders) stops(d *care.Deed, c *Case, plan string) (out []summary.Statement, _ error) {
+// stops reads the ticked stops. It refuses a form that leaves open a medicine which the note names.
+func (o adviceOrders) stops(d *care.Deed, c *Case, note *NoteText) (out []summary.Statement, _ error) {
 	ticked := 0
 	for _, use := range o.Use {
 		if use.Decision == useStop {
@@ -115,7 +117,7 @@ func (o adviceOrders) stops(d *care.Deed, c *Case, plan string) (out []summary.S
 	var open []string
 	for i := range s.Medicines {
 		e := &s.Medicines[i]
-		named, err := c.needsDecision(d, plan, e)
+		named, err := c.needsDecision(d, note, e)
 		if err != nil {
 			return nil, err
 		}
@@ -129,7 +131,7 @@ func (o adviceOrders) stops(d *care.Deed, c *Case, plan string) (out []summary.S
 		return nil, protocol.Refuse("summary-changed", "正在用的药刚有变动，请核对后重新选择").OnField(useField)
 	}
 	if len(open) > 0 {
-		const words = "医嘱提到了%s。请选「照旧」或「停用」，用药清单和提醒以所选为准"
+		const words = "病历提到了%s。请选「照旧」或「停用」，用药清单和提醒以所选为准"
 		return nil, protocol.Refuse("medicine-named", words, strings.Join(open, "、")).OnField(useField)
 	}
 	return out, nil
@@ -137,7 +139,7 @@ func (o adviceOrders) stops(d *care.Deed, c *Case, plan string) (out []summary.S
 
 // writeAdvice files the note with its orders in its plan, so that the signature covers them.
 func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
-	stops, err := in.stops(d, c, in.Plan)
+	stops, err := in.stops(d, c, &in.NoteText)
 	if err != nil {
 		return err
 	}
@@ -159,10 +161,12 @@ func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
 			return err
 		}
 	}
-	if in.Station {
+	switch {
+	case in.Station && len(stops) > 0:
+		return c.tellHomeStation(d, stationBoth)
+	case in.Station:
 		return c.tellHomeStation(d, stationToSee)
-	}
-	if len(stops) > 0 {
+	case len(stops) > 0:
 		return c.tellHomeStation(d, stationChanged)
 	}
 	return nil

@@ -85,6 +85,18 @@ func TestAStopInAConsultationReachesTheListAndTheVillageDoctor(t *testing.T) {
 	}
 }
 
+func TestAMedicineThatOnlyThePatientNamedNeedsADecision(t *testing.T) {
+	f := setUp(t)
+	id := f.onTwoMedicines()
+	use := form{}
+	in := f.offeredNote(id, form{"complaint": "吃了阿奇霉素拉肚子", "plan": "这个药先别吃了", "listed": true, "station": true, "use": use})
+	f.county.Refused("medicine-named", doctor, "consult.close", in)
+	use[f.handleOf(id, "阿奇霉素")] = form{"decision": "stop"}
+	f.do(f.county, doctor, "consult.close", in)
+	f.expectTaken("盐酸氨溴索片")
+	f.expectStationTasks(id, 1)
+}
+
 func TestAdviceThatChangesNothingOpensNoTask(t *testing.T) {
 	for name, changes := range map[string]form{
 		"no medicine named": {"plan": "多喝水", "listed": true},
@@ -142,7 +154,7 @@ func TestStoppingAMedicineInBrowser(t *testing.T) {
 	choose("阿奇霉素", "stop")
 	portal.typeInto("签名密码", signingPassword)
 	portal.follow("签名并结束，下一位")
-	portal.says("医嘱提到了盐酸氨溴索片")
+	portal.says("病历提到了盐酸氨溴索片")
 	choose("氨溴索", "keep")
 	portal.typeInto("签名密码", signingPassword)
 	portal.follow("签名并结束，下一位")

@@ -101,7 +101,7 @@ func concludeView(chart Chart) care.View {
 			return p, err
 		}
 		if !p.KeepOpen {
-			p.Advice, err = c.ordersForm(l, text.Plan)
+			p.Advice, err = c.ordersForm(l, &text)
 			return p, err
 		}
 		if chart.OrderForm == nil {
