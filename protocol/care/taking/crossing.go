@@ -20,6 +20,7 @@ type administration struct {
 	Outcome      string        `json:"outcome"`
 	Started      time.Time     `json:"started"`
 	Verified     bool          `json:"verified"`
+	Reaction     bool          `json:"reaction"`
 	By           care.ID       `json:"by"`
 	Rest         protocol.Rest `json:",unknown"`
 }
@@ -80,12 +81,15 @@ func (k checker) exposures(r protocol.Reader, roster []care.Service, person care
 	return out, nil
 }
 
-// lastUse begins an exposure with a supply's newest dose, or with the supply. It is nil if neither is new.
+// lastUse begins an exposure with a supply's newest dose, or with the supply. It is nil if neither needs a check.
 func lastUse(r protocol.Reader, f *care.Found[care.Taking], doses []care.Found[administration], since protocol.HLC) (*exposure, error) {
 	t := &f.Value
 	dose := slices.IndexFunc(doses, func(d care.Found[administration]) bool {
 		return d.Value.Prescription == t.Because.ID && strings.Contains(d.Value.Name, t.Name)
 	})
+	if dose >= 0 && doses[dose].Value.Reaction { // it caused the stop and the allergy, and the prescriber is told
+		return nil, nil
+	}
 	if dose < 0 {
 		if f.Head().HLC < since || !t.Supplied() {
 			return nil, nil

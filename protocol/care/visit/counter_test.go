@@ -6,9 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/record"
 )
 
 func TestADayHasOneVisitFeeInEitherOrderOfPayment(t *testing.T) {
@@ -64,7 +66,10 @@ func TestASuspectedReactionStopsTheCourseAndRecordsTheAllergy(t *testing.T) {
 		if !stops {
 			continue
 		}
-		c.wantInUse()
+		c.County().Seed(protocol.Ref{Kind: care.KindVisitNote, ID: "county-note"}, "p1", &record.Note{
+			Person: "p1", At: c.Now(), Site: protocol.County, Words: record.Words{Allergies: "海鲜"},
+		})
+		c.sees(doctor, "/taking/person/p1", "暂无在用药品记录", "!氯化钠")
 		page := c.get(care.Desk, doctor, "/prescription/checkout/"+string(id))
 		shows(t, page, "过敏：", "!无已知过敏", "!下次给药", "!提前发药")
 		c.sees(doctor, "/", "疑似过敏")
@@ -75,7 +80,9 @@ func TestASuspectedReactionStopsTheCourseAndRecordsTheAllergy(t *testing.T) {
 		shows(t, c.visitText(c.note(line(1, "阿莫西林胶囊", 250, 3))), "对这种药或同类药过敏")
 		c.station.Restore()
 		c.Settle()
-		shows(t, c.get(care.Desk, doctor, care.RetractionPath(recorded)), "青霉素")
+		c.Chores()
+		c.sees(doctor, "/", "!另一处已停用")
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(recorded)), "青霉素", "!只有记录人本人")
 	}
 }
 

@@ -34,15 +34,15 @@ func (g *Regimen) stopForReaction(d *care.Deed, c *rx.Case, dose protocol.Ref) e
 		if !g.Has(l.Medicine) {
 			continue
 		}
-		if err := care.NotTaken(d, rx.TakingID(b.FirstID, i), rx.PlanReaction); err != nil {
-			return err
-		}
 		use, err := care.MedicineUse(d, &care.Taking{Dosage: l.Dosage, Name: l.Name})
 		if err != nil {
 			return err
 		}
-		if use.Solvent() {
+		if use.Solvent() { // a stop would warn against every later bag
 			continue
+		}
+		if err := care.NotTaken(d, rx.TakingID(b.FirstID, i), rx.PlanReaction); err != nil {
+			return err
 		}
 		if err := stateAllergy(d, c.Person, l.Name, dose); err != nil {
 			return err

@@ -47,7 +47,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 	s.Contributes = append(s.Contributes, DoseExcessTask, care.HomeQueue{Role: care.Nurse, Rows: nurseRows},
 		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{rx.KindDose}, HomeOnly: true},
 		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: rx.Kind, DependsBy: "prescription"},
-		care.Retractable{Kind: rx.KindDose, Label: "给药记录"},
+		care.Retractable{Kind: rx.KindDose, Label: "给药记录", AnyClinician: true},
 		care.Retractable{Kind: KindTreatmentPlan, Label: "治疗项目", DependsOn: care.KindVisitNote},
 		care.Retractable{
 			Kind: KindPerformance, Label: "治疗和检查记录", AnyClinician: true,
