@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/counter"
 	"xiangyi/protocol/care/prescription/internal/rx"
+	"xiangyi/protocol/care/prescription/internal/safety"
 )
 
 // copyCancelled fills an empty form with a cancelled prescription of the same visit. Saving it makes a new one.
@@ -26,6 +27,9 @@ func (s FormStart) copyCancelled(l *care.Look, current, formula *Case) error {
 	target.Lines, target.Formula = c.Lines, c.Formula
 	if current.ID == "" {
 		current.Terms = c.Terms
+	}
+	if !safety.HasOwnReason(&current.Prescription) { // a stock reason covers renewed lines, and these are typed
+		current.Why = ""
 	}
 	return nil
 }
