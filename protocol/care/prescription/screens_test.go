@@ -18,6 +18,7 @@ import (
 func TestEveryPageIsThereInBothLanguages(t *testing.T) {
 	caretest.SoundScreens(t, Screens, os.DirFS("."), "herbal_text.go",
 		"internal/paper/prescription.go", "internal/paper/infusion.go", "internal/paper/statutory.go", "regulator.go", "cda_document.go",
+		"%d 剂：%s", "%s %d 次，末次 %s", "%s 每次 %s，%s，%s，%d 天", // these are copied into referrals and printed notes
 		"%s（%s等 %d 味）", "(饮片)", "1 剂", "拆零发药，共 ") // these four are stored
 	v := NewVillage(t)
 	old, ready := v.Reviewed(), v.Reviewed()

@@ -1,6 +1,7 @@
 package administration
 
 import (
+	"errors"
 	"slices"
 
 	"xiangyi/protocol"
@@ -15,7 +16,13 @@ func dueCount(l *care.Look) ([]care.Count, error) {
 	if l.Actor.Role != care.Doctor || l.Site() == protocol.County {
 		return nil, nil
 	}
-	found, err := MayNeedTreatment(l)
+	since := l.Now().AddDate(0, 0, -rx.MaxDays-rx.MaxValidDays-1)
+	found, err := care.All[rx.Prescription](l, protocol.Query{
+		Kind: rx.Kind, Index: "route", Match: []string{rx.InjectionRoutes}, From: since,
+	})
+	if errors.Is(err, protocol.ErrNoIndex) { // while it is built, only the list of injections has them
+		return nil, nil
+	}
 	if err != nil {
 		return nil, forms.UnlessRefusal(err)
 	}
