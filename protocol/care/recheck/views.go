@@ -80,7 +80,11 @@ func questions(l *care.Look, person care.ID, s *summary.Summary, _ string) (out 
 func chartItems(r protocol.Reader, person care.ID) (out []care.ChartItem, _ error) {
 	s, err := care.SummaryOf(r, person, summary.Recheck)
 	for _, e := range s.Rechecks {
-		out = append(out, care.ChartItem{At: e.Due(), Title: "复查", Detail: nameOf(&e), Path: personPath + string(person)})
+		item := care.ChartItem{At: e.Due(), Title: "复查", Path: personPath + string(person)}
+		if name := nameOf(&e); name != "" {
+			item.Title, item.Terms, item.Recorded = name, []string{item.Title}, true
+		}
+		out = append(out, item)
 	}
 	return out, err
 }

@@ -136,15 +136,30 @@ func (w *withdrawal) answersItself(who care.Actor) bool {
 	return w.Record.Ref.Kind == care.KindSkinTest && slices.Contains(care.Clinicians, who.Role)
 }
 
+// needOpening refuses questions that would quote a protected note or statement.
+func (w *withdrawal) needOpening(l *care.Look) error {
+	if w.note != nil {
+		return care.NeedOpening(l, l.Actor, care.StrictestHead(w.note))
+	}
+	stored, err := care.RecordsOf[struct{}](care.Unmasked(l), care.KindStatement, w.person)
+	if err != nil {
+		return err
+	}
+	for i := range stored {
+		if rec := &stored[i].Record; w.includes(rec) && care.Locked(rec) {
+			return care.NeedOpening(l, l.Actor, care.StrictestHead(rec))
+		}
+	}
+	return nil
+}
+
 func factQuestions(l *care.Look, of *care.Retracting) (out []care.Question, err error) {
 	w := newWithdrawal(l.Roster(), of)
 	if w.answersItself(l.Actor) {
 		return nil, nil
 	}
-	if w.note != nil {
-		if err := care.NeedOpening(l, l.Actor, care.StrictestHead(w.note)); err != nil {
-			return nil, err
-		}
+	if err := w.needOpening(l); err != nil {
+		return nil, err
 	}
 	v, err := w.compare(care.Unmasked(l))
 	if err != nil {
