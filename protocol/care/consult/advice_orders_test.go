@@ -146,7 +146,7 @@ func TestStoppingAMedicineInBrowser(t *testing.T) {
 	id := f.onTwoMedicines()
 	portal := f.serve(browser, f.county, care.Portal, doctor)
 	choose := func(name, decision string) {
-		portal.run(`document.querySelector('[name="use.` + f.handleOf(id, name) + `.decision"][value=` + decision + `]').click()`)
+		portal.run(`document.querySelector('[name="use.%s.decision"][value=%s]').click()`, f.handleOf(id, name), decision)
 	}
 	portal.open("/consult/case/" + string(id))
 	portal.inspect("advice-medicines")

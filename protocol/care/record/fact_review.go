@@ -146,8 +146,11 @@ func (w *withdrawal) needOpening(l *care.Look) error {
 		return err
 	}
 	for i := range stored {
-		if rec := &stored[i].Record; w.includes(rec) && care.Locked(rec) {
-			return care.NeedOpening(l, l.Actor, care.StrictestHead(rec))
+		if !w.includes(&stored[i].Record) {
+			continue
+		}
+		if err := care.NeedOpening(l, l.Actor, care.StrictestHead(&stored[i].Record)); err != nil {
+			return err
 		}
 	}
 	return nil
