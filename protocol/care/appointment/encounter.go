@@ -69,9 +69,12 @@ func (row *QueueRow) addEncounter(l *care.Look, a *Appointment) (err error) {
 	if row.Encounter == "" {
 		return nil
 	}
-	row.Triage, err = triageWords(l, a)
+	words, err := triageWords(l, a)
 	if _, refused := protocol.AsRefusal(err); refused {
 		return nil
+	}
+	if len(words.Rows) > 0 {
+		row.Triage = &words
 	}
 	return err
 }

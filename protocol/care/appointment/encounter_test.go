@@ -41,13 +41,13 @@ func TestTheCalledPatientLeadsToTheVisitWithTheirOwnWords(t *testing.T) {
 		if queue.Current.Encounter != want || page.Encounter != want {
 			t.Errorf("%s is led to %q and %q, want %q", who.Role, queue.Current.Encounter, page.Encounter, want)
 		}
-		rows := queue.Current.Triage.Rows
-		if shown := len(rows) > 0 && rows[0].Value == words; shown != (who == doctor) {
-			t.Errorf("%s reads %+v", who.Role, rows)
+		told := queue.Current.Triage
+		if shown := told != nil && told.Rows[0].Value == words; shown != (who == doctor) {
+			t.Errorf("%s reads %+v", who.Role, told)
 		}
 	}
 	consent(false)
-	if rows := caretest.Show[QueuePage](c.office, doctor, "appointment.queue", BySession{session}).Current.Triage.Rows; rows != nil {
+	if rows := caretest.Show[QueuePage](c.office, doctor, "appointment.queue", BySession{session}).Current.Triage; rows != nil {
 		t.Errorf("without consent the doctor reads %+v", rows)
 	}
 }

@@ -145,7 +145,7 @@ type QueueRow struct {
 
 	// Of the person in the room, for a clinician.
 	Encounter string // the visit's form
-	Triage    screen.Summary
+	Triage    *screen.Summary
 }
 
 // PageTitle says whose queue it is.
