@@ -43,14 +43,15 @@ type Given struct {
 
 // GivenAt is Orders.Given of the roster. It is empty for a viewer who may read the note, but not its orders.
 func GivenAt(l *care.Look, person, note care.ID) (Given, error) {
-	for _, orders := range care.Contributions[Orders](l.Roster()) {
-		given, err := orders.Given(l, person, note)
-		if _, refused := protocol.AsRefusal(err); refused {
-			return Given{}, nil
-		}
-		return given, err
+	orders := care.Contributions[Orders](l.Roster())
+	if len(orders) == 0 {
+		return Given{}, nil
 	}
-	return Given{}, nil
+	given, err := orders[0].Given(l, person, note)
+	if _, refused := protocol.AsRefusal(err); refused {
+		return Given{}, nil
+	}
+	return given, err
 }
 
 // Text is Orders.Text of the roster. Both texts are empty for a visit without orders.
