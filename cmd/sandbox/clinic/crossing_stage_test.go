@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -217,6 +218,14 @@ func (st *stage) filled(p *page, action string, typed url.Values) (url.Values, e
 	}))
 	values := offers[pressed].open().values()
 	maps.Copy(values, typed)
+	// The page is this release's. A released station's would have shown the day's second visit fee, for waiving.
+	atReleased := st.released != nil && p.user.site.name == "v01"
+	if atReleased && action == "prescription.checkout" && strings.Contains(p.text(), "当天已收过一般诊疗费") {
+		shown, err := strconv.Atoi(values.Get("shown"))
+		must(st.t, err)
+		values.Set("shown", strconv.Itoa(shown+int(visitFee)))
+		values.Set("waive", "true")
+	}
 	return values, nil
 }
 
