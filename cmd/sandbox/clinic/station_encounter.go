@@ -203,8 +203,15 @@ func (e *Encounter) estimated(r protocol.Reader) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if estimate != nil && estimate.State == care.EstimateRefused {
-		return false, fmt.Errorf("the insurer refuses: %s", estimate.Detail)
+	if estimate == nil {
+		return false, nil
 	}
-	return estimate != nil && estimate.State == care.EstimateReady, nil
+	if estimate.State != care.EstimateRefused {
+		return estimate.State == care.EstimateReady, nil
+	}
+	// A day's second visit has no fee, so a bill of unmapped medicines has nothing to claim.
+	if strings.Contains(estimate.Detail, "只能自费") {
+		return true, nil
+	}
+	return false, fmt.Errorf("the insurer refuses: %s", estimate.Detail)
 }
