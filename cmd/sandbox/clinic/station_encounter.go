@@ -173,6 +173,9 @@ func (e *Encounter) checkOut(ctx context.Context) (infused bool, err error) {
 			return asked && o.button.attr("name") == "insure"
 		})
 		if len(offers) == 0 {
+			if nothingToPay := e.Prescription == "" && strings.Contains(p.text(), "当天已收过一般诊疗费"); nothingToPay {
+				return false, nil
+			}
 			return false, fmt.Errorf("%s offers no checkout: %s", e.path(), p.text())
 		}
 		f := offers[0].open()
