@@ -91,7 +91,10 @@ func (p *ClientsPage) form(c *Client) {
 			Value: strings.Join(c.Endpoints, "\n"), Type: "textarea", MaxLength: 4000, Optional: true,
 		},
 	}...)
-	p.Reads = screen.Choices{Name: "reads", Legend: "授权范围", Hint: "按最少必要原则勾选；前十类不含患者标识", Many: true}
+	p.Reads = screen.Choices{
+		Name: "reads", Legend: "授权范围", Many: true,
+		Hint: "按最少必要原则勾选；前十类不含患者标识。同时授予“电子处方”和“用药”，对方能从退药记录推知该药的处方医生",
+	}
 	for _, g := range Grants {
 		option := screen.Option{Value: g.Name, Label: g.Title, Note: g.Name, Checked: slices.Contains(c.Reads, g.Name)}
 		p.Reads.Options = append(p.Reads.Options, option)

@@ -203,7 +203,10 @@ func list() care.View {
 			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: s.Title}, {Text: s.Name}, {Text: s.Why, Recorded: true}, {Mark: &mark, Note: why}, stop}})
 		}
 		if l.Actor.Role == care.Security {
-			out.Reads = screen.Choices{Name: "reads", Legend: "监管数据范围", Hint: "只有监管平台需要；里面没有居民的信息", Many: true}
+			out.Reads = screen.Choices{
+				Name: "reads", Legend: "监管数据范围", Many: true,
+				Hint: "只有监管平台需要；里面没有居民的信息。同时授予“电子处方”和“用药”，对方能从退药记录推知该药的处方医生",
+			}
 			for _, c := range care.Classes {
 				out.Reads.Options = append(out.Reads.Options, screen.Option{Value: c.Name, Label: c.Title})
 			}
