@@ -18,7 +18,8 @@ type established struct {
 	residents map[ID]*lineage
 
 	kinds     map[protocol.Kind]*Kind          // whose concurrent edits read as merged; nil outside an Engine
-	contested map[protocol.Ref][]protocol.Head // what a person's action has read with contested fields
+	contested map[protocol.Ref][]protocol.Head // what an action has read with contested fields
+	byMachine bool                             // the action is no person's
 	assumed   []protocol.Head                  // replaces one record's history; see readAt
 }
 

@@ -26,9 +26,8 @@ type establishedTx struct {
 func (e *Engine) newEstablishedTx(tx protocol.Tx, who Actor) *establishedTx {
 	t := &establishedTx{Tx: tx, established: establishedOf(tx), who: who}
 	t.established.kinds = e.kinds
-	if who.Role != System { // a machine's write replaces what it computed before
-		t.established.contested = map[protocol.Ref][]protocol.Head{}
-	}
+	t.established.contested = map[protocol.Ref][]protocol.Head{}
+	t.established.byMachine = who.Role == System
 	return t
 }
 

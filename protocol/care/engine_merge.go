@@ -20,20 +20,24 @@ func (k Kind) MergesByField() bool {
 	switch {
 	case IsIdentityRecord(k.Kind):
 		return k.Kind == KindResident
-	case k.Edits.Whole, k.Custody, len(k.Signs) > 0, registeredPurpose(k.Kind) == ForPayment:
+	case k.Edits.Whole, k.Custody, len(k.Signs) > 0, k.isMoney():
 		return false
 	}
 	return k.Merge == nil || k.Edits.Together != nil || k.Edits.Keys != nil || k.Edits.Finish != nil
 }
 
-// decidedWhole reports whether only the kind's Merge or its decider ends a conflict. Money and kinds that the resolver
-// settles by their history are left to their services.
+func (k *Kind) isMoney() bool { return registeredPurpose(k.Kind) == ForPayment }
+
+// decidedWhole reports whether only the resolver or the kind's decider ends a conflict. Other kinds that merge by their
+// history are read as merged, so an edit includes both sides.
 func (k *Kind) decidedWhole() bool {
+	if k.isMoney() {
+		return true
+	}
 	_, byHistory := k.Record.(interface {
 		MergeHistory(protocol.Reader, *protocol.Record) (protocol.Value, error)
 	})
-	own := byHistory || IsIdentityRecord(k.Kind) || registeredPurpose(k.Kind) == ForPayment
-	return !k.MergesByField() && !k.hasEditForm && !own
+	return !k.MergesByField() && !k.hasEditForm && !byHistory && !IsIdentityRecord(k.Kind)
 }
 
 // Settle makes one value of heads as the engine reads them, or reports that a person must decide. Of heads that say the
@@ -106,12 +110,18 @@ func withValues(heads []protocol.Head, values []protocol.Value) []protocol.Head 
 	return out
 }
 
-// noteContest remembers, for parentsOf, heads that a person's action has read and that no rule settles.
+// noteContest remembers, for parentsOf, heads that an action has read and that no rule settles. A machine's write
+// replaces what it computed before, but never a station's side of a money record.
 func (e *established) noteContest(rec *protocol.Record) {
 	if e.contested == nil {
 		return
 	}
-	if _, settled := e.kinds[rec.Ref.Kind].Settle(rec.Heads); !settled {
+	k := e.kinds[rec.Ref.Kind]
+	byStation := slices.ContainsFunc(rec.Heads, func(h protocol.Head) bool { return h.Site != protocol.County })
+	if stationsMoney := byStation && k.isMoney(); e.byMachine && !stationsMoney {
+		return
+	}
+	if _, settled := k.Settle(rec.Heads); !settled {
 		e.contested[rec.Ref] = rec.Heads
 	}
 }
