@@ -42,5 +42,10 @@ func TestFirstTerminalIsPrefilledWithAFreeID(t *testing.T) {
 		if got := form.Fields[0].Value; got != want {
 			t.Errorf("site %q: ID %q, want %q", site, got, want)
 		}
+		for _, f := range form.Fields {
+			if f.Name == "owner" && f.Value != care.OwnerPrimaryCare {
+				t.Errorf("site %q: the owner is %q", site, f.Value)
+			}
+		}
 	}
 }

@@ -80,6 +80,7 @@ func terminalNew() care.View {
 		Name: "catalogue.terminal-new", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in terminalTyped) (FormPage, error) {
 		next := "/catalogue/terminals"
+		in.Owner = cmp.Or(in.Owner, care.OwnerPrimaryCare)
 		if in.Site.Valid() && in.ID == "" { // linked from the page of a station that has no terminal yet
 			next = "/stations/" + string(in.Site)
 			id := care.ID(in.Site + "-kiosk")
