@@ -19,6 +19,7 @@ var wording = sync.OnceValue(func() (w struct {
 	illness    map[string]string   // by category: the first of its group
 	readings   map[string][]string // by character
 	standard   map[string]string   // by literal spoken name
+	paired     []string            // parts of the body
 }) {
 	w.illness, w.readings, w.standard = map[string]string{}, map[string][]string{}, map[string]string{}
 	for line := range strings.Lines(wordingText) {
@@ -27,6 +28,8 @@ var wording = sync.OnceValue(func() (w struct {
 			w.qualifiers = append(w.qualifiers, regexp.MustCompile("^(?:"+text+")"))
 		case "suffix":
 			w.qualifiers = append(w.qualifiers, regexp.MustCompile(",?(?:"+text+")$"))
+		case "paired":
+			w.paired = append(w.paired, strings.Fields(text)...)
 		case "reading":
 			f := strings.Fields(text)
 			w.readings[f[0]] = f[1:]

@@ -27,6 +27,7 @@ type Index struct {
 // key is a name or alias, as indexes into spellings.
 type key struct {
 	entry  int
+	name   string
 	chars  []int32
 	common bool // on the starter list
 	minor  int  // 1 for a rarer alias
@@ -40,7 +41,7 @@ func NewIndex(entries []Entry) *Index {
 	numbers := map[rune]int32{}
 	add := func(k key, name string) {
 		for i, name := range append([]string{name}, starter().aliases[name]...) {
-			k.chars, k.minor = nil, min(i/mainNames, 1)
+			k.name, k.chars, k.minor = name, nil, min(i/mainNames, 1)
 			for _, r := range fold(name) {
 				if _, known := numbers[r]; !known {
 					numbers[r] = int32(len(x.spellings))
@@ -88,7 +89,7 @@ func fold(text string) string {
 
 // Search finds entries by the beginning of their code, or by any part of their name in characters, pinyin, initials
 // or a mixture. The entry that Code gives comes first, then whole names, the entries of a starter name's code,
-// common diagnoses, matches nearer the beginning, and short names.
+// common diagnoses, matches nearer the beginning, and short names. Last come the names that lack the query's side.
 func (x *Index) Search(query string, limit int) (out []Entry) {
 	q := fold(query)
 	doubted := strings.ContainsAny(query, "?？") // Enter must not turn it into a definite diagnosis
@@ -132,6 +133,14 @@ func (x *Index) Search(query string, limit int) (out []Entry) {
 	})
 	for i := 0; i < len(hits) && len(out) < limit; i++ {
 		if e := x.Entries[hits[i].entry]; !slices.Contains(out, e) {
+			out = append(out, e)
+		}
+	}
+	for _, e := range x.withSide(query) {
+		if len(out) >= limit {
+			break
+		}
+		if !slices.ContainsFunc(out, func(o Entry) bool { return o.Name == e.Name || o.Code == e.Code }) {
 			out = append(out, e)
 		}
 	}
