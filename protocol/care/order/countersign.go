@@ -1,7 +1,6 @@
 package order
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -173,19 +172,4 @@ func (s *ServiceRequest) followUps(r protocol.Reader, who care.Actor) ([]care.Fo
 		automatic := slices.Contains(byRule, f.Ref.ID)
 		return automatic || t.Reason != "order" || t.State != "open" || t.For != who.Role && !t.Now
 	}), err
-}
-
-func followUp(d *care.Deed, in NoteInput) error {
-	s, err := load(d, in.ID)
-	if err != nil {
-		return err
-	}
-	tasks, err := s.followUps(d, d.Actor)
-	if err == nil && len(tasks) == 0 {
-		return wrongStatus()
-	}
-	for _, t := range tasks {
-		err = cmp.Or(err, care.CloseTask(d, t.Ref.ID, in.Text))
-	}
-	return err
 }

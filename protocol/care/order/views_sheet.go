@@ -38,6 +38,7 @@ type Sheet struct {
 	Buttons     []screen.Button
 	Parts       []screen.Button // each cancels one test of several
 	Review      screen.Summary  // for staff
+	Results     screen.Table    // for clinicians: the reports of a requisition
 	Answers     []care.Line
 	Forms       []Form
 	Open        []OpenQuestion // a resident gets them on one screen
@@ -107,13 +108,15 @@ func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
 	}
 	err = p.fillProgress(l, s, members)
 	for _, m := range members {
-		err = cmp.Or(err, ports.linkReports(l, &p, m))
+		if m == s || !p.staff {
+			err = cmp.Or(err, ports.linkReports(l, &p, m))
+		}
 	}
 	if s.mayWithdraw(l.Actor) {
 		p.offerActions(l, s, members, a, in.Cancel)
 	}
 	if l.Actor.Role != care.Resident {
-		err = cmp.Or(err, p.fillReview(l, s, members, a))
+		err = cmp.Or(err, ports.fillReview(l, &p, s, members, a))
 	}
 	return p, err
 }
@@ -302,13 +305,17 @@ func (p *Sheet) offerActions(l *care.Look, s *ServiceRequest, members []*Service
 	}
 }
 
-func (p *Sheet) fillReview(l *care.Look, s *ServiceRequest, members []*ServiceRequest, a *Application) error {
+func (ports Ports) fillReview(l *care.Look, p *Sheet, s *ServiceRequest, members []*ServiceRequest, a *Application) error {
 	doctor, doctorErr := staffMember(l, s.Doctor)
 	signer, signerErr := staffMember(l, cmp.Or(s.Signer, s.Doctor))
-	tasks, err := s.followUps(l, l.Actor)
+	tasks, err := ports.fillResults(l, p, s, members)
 	var rows []string
 	for _, t := range tasks {
-		rows = append(rows, "待核实", t.Value.Words)
+		if t.Value.About.ID == s.ID {
+			rows = append(rows, "待核实", t.Value.Words)
+		} else {
+			rows = append(rows, cmp.Or(t.Value.Subject, "待核实"), t.Value.Words)
+		}
 	}
 	for _, m := range members {
 		label := "适用性提示"
@@ -346,11 +353,7 @@ func (p *Sheet) fillReview(l *care.Look, s *ServiceRequest, members []*ServiceRe
 		p.Buttons = append(p.Buttons, screen.Button{Label: "会诊后处理", Href: path})
 	}
 	if len(tasks) > 0 && l.Actor.Role != care.Supervisor {
-		next := s.path()
-		if l.Actor.ID == s.By { // their access may end with the task
-			next = "/"
-		}
-		p.addNoteForm(s, "follow-up", "核实和处理情况", "记录核实结果", next)
+		p.offerFollowUp(s, tasks, l.Actor.ID == s.By)
 	}
 	if l.Actor.Role == care.CountyDoctor && l.Site() == protocol.County && needStaffOf(l, l.Actor, s.Org) == nil {
 		p.offerReview(s, members, l.Actor.ID == s.By)

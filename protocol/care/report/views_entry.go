@@ -31,7 +31,7 @@ func withEntry(s care.Service) care.Service {
 		s.Pages = append(s.Pages, page)
 	}
 	s.Pages = append(s.Pages, care.Page{Path: photoPath + "{report}", Channels: office, View: "report.photo", Title: "结果照片"})
-	s.Contributes = append(s.Contributes, readingTask, bedside.Reports{Read: visitCell})
+	s.Contributes = append(s.Contributes, readingTask, bedside.Reports{Read: visitCell, Row: orderRow})
 	return s
 }
 
@@ -119,15 +119,55 @@ func visitCell(l *care.Look, id care.ID) (screen.Cell, error) {
 	if c.Text = "检查报告"; l.MayOpen(pathOf(l.Actor, id)) {
 		c.Href = pathOf(l.Actor, id)
 	}
+	c.More = append(c.More, r.resultCells()...)
+	return c, err
+}
+
+func (r *Report) resultCells() (out []screen.Cell) {
 	for _, line := range lines(r.results(), nil, true) {
-		text := strings.TrimSpace(line.Value + " " + line.Unit)
-		if line.Value == "" {
-			text = "未填结果"
+		cell := screen.Cell{Label: line.Name, Text: strings.TrimSpace(line.Value + " " + line.Unit), Mark: line.Mark}
+		switch {
+		case line.Cancelled:
+			cell.Text = "医院已撤回"
+		case line.Value == "":
+			cell.Text = "未填结果"
+		case line.Waiting:
+			cell.Note = statusWords[Preliminary]
 		}
-		c.More = append(c.More, screen.Cell{Label: line.Name, Text: text, Mark: line.Mark})
+		out = append(out, cell)
 	}
 	if r.Conclusion != "" {
-		c.More = append(c.More, screen.Cell{Label: "结论", Text: r.Conclusion, Recorded: true})
+		out = append(out, screen.Cell{Label: "结论", Text: r.Conclusion, Recorded: true})
 	}
-	return c, err
+	return out
+}
+
+// orderRow implements bedside.Reports.
+func orderRow(l *care.Look, id care.ID) (screen.Row, error) {
+	r, _, err := forStaff(l, id)
+	if _, refused := protocol.AsRefusal(err); refused {
+		return screen.Row{}, nil
+	}
+	if err != nil {
+		return screen.Row{}, err
+	}
+	marks, err := stateMarks(l, id, &r)
+	if err != nil {
+		return screen.Row{}, err
+	}
+	title := screen.Cell{Text: cmp.Or(r.Title, "检查报告"), Href: pathOf(l.Actor, id)}
+	for _, mark := range marks {
+		title.More = append(title.More, screen.Cell{Mark: &mark})
+	}
+	var results screen.Cell
+	if r.Status != Cancelled {
+		results.More = r.resultCells()
+	}
+	if r.Comment != "" {
+		results.More = append(results.More, screen.Cell{Label: "备注", Text: r.Comment, Recorded: true})
+	}
+	if r.Entry.Photo != "" || slices.ContainsFunc(r.Panels, func(p Panel) bool { return len(p.Attachments) > 0 }) {
+		results.More = append(results.More, screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "另有附件，请打开报告"}})
+	}
+	return screen.Row{Cells: []screen.Cell{title, results}}, nil
 }

@@ -46,11 +46,13 @@ type Requester struct {
 	Find func(r protocol.Reader, who care.Actor, t Target) (*Test, error)
 }
 
-// Reports is the contribution that shows a report on its visit.
+// Reports is the contribution that shows a report on its visit or its order.
 type Reports struct {
 	care.Contribution // nil; it only marks the type
 
 	Read func(l *care.Look, report care.ID) (screen.Cell, error)
+	// Row gives a clinician any report's title and its results. It has no cells if they cannot read the report here.
+	Row func(l *care.Look, report care.ID) (screen.Row, error)
 }
 
 // Photos is the contribution that stores and replicates pictures. held says that the county has the bytes.

@@ -1,0 +1,109 @@
+package order
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/screen"
+)
+
+// fillResults shows a clinician all the reports of a requisition, those of s first. It returns the tasks that the page
+// lets them close: those of s, and the routine result tasks of the other tests whose reports it shows.
+func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, members []*ServiceRequest) ([]care.Found[care.Task], error) {
+	tasks, err := s.followUps(l, l.Actor)
+	if err != nil {
+		return nil, err
+	}
+	reports := care.Contributions[bedside.Reports](l.Roster())
+	if len(members) < 2 || len(reports) == 0 || !slices.Contains(care.Clinicians, l.Actor.Role) {
+		return tasks, nil
+	}
+	p.Results = screen.Table{Caption: "本单的报告", Columns: []screen.Column{{Label: "报告"}, {Label: "结果"}}}
+	others := slices.DeleteFunc(slices.Clone(members), func(m *ServiceRequest) bool { return m == s })
+	shown := map[care.ID]bool{} // one report can answer several tests
+	for _, m := range append([]*ServiceRequest{s}, others...) {
+		for _, id := range m.Reports {
+			if shown[id] {
+				continue
+			}
+			row, err := reports[0].Row(l, id)
+			if err != nil {
+				return nil, err
+			}
+			if len(row.Cells) > 0 {
+				shown[id], p.Results.Rows = true, append(p.Results.Rows, row)
+			}
+		}
+		unseen := slices.ContainsFunc(m.Reports, func(id care.ID) bool { return !shown[id] })
+		if m == s || len(m.Reports) == 0 || unseen {
+			continue
+		}
+		routine, err := m.routineResults(l, l.Actor)
+		if err != nil {
+			return nil, err
+		}
+		tasks = append(tasks, routine...)
+	}
+	return tasks, nil
+}
+
+// routineResults lists the open tasks about who's own results. A critical value is answered on its test's page.
+func (s *ServiceRequest) routineResults(r protocol.Reader, who care.Actor) ([]care.Found[care.Task], error) {
+	tasks, err := s.followUps(r, who)
+	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
+		return t.Value.Words != taskResult.words || t.Value.Staff != who.ID
+	}), err
+}
+
+func (p *Sheet) offerFollowUp(s *ServiceRequest, tasks []care.Found[care.Task], own bool) {
+	next := s.path()
+	if own { // their access may end with the task
+		next = "/"
+	}
+	p.addNoteForm(s, "follow-up", "核实和处理情况", "记录核实结果", next)
+	submit := &p.Forms[len(p.Forms)-1].Submit
+	for _, t := range tasks {
+		submit.Fields = append(submit.Fields, screen.Hidden{Name: "tasks", Value: string(t.Ref.ID)})
+	}
+}
+
+type followUpInput struct {
+	NoteInput
+	Tasks []care.ID `json:"tasks,omitempty"` // that the page showed, so that a later one stays open; empty: all of this test
+}
+
+func followUp(d *care.Deed, in followUpInput) error {
+	s, err := load(d, in.ID)
+	if err != nil {
+		return err
+	}
+	tasks, err := s.followUps(d, d.Actor)
+	if err != nil {
+		return err
+	}
+	if len(in.Tasks) > 0 {
+		err := each(d, s.Requisition, func(m *ServiceRequest) error {
+			if m.ID == s.ID {
+				return nil
+			}
+			routine, err := m.routineResults(d, d.Actor)
+			tasks = append(tasks, routine...)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		tasks = slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool { return !slices.Contains(in.Tasks, t.Ref.ID) })
+	}
+	if len(tasks) == 0 {
+		return wrongStatus()
+	}
+	for _, t := range tasks {
+		if err := care.CloseTask(d, t.Ref.ID, in.Text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
