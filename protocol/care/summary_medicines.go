@@ -212,11 +212,13 @@ func (l *takingList) add(f *Found[Taking]) (err error) {
 	if last := t.LastDay(); last != forGood {
 		s.Until = last
 	}
+	short := !s.Order.LongTerm
 	if !s.Legacy {
 		s.Order.LongTerm = t.Use == useLongTerm
 	} else { // a returned supply too: its stop covers the supply that the return resumes
 		l.inferReplaced(&s)
 	}
+	s.TopUp = short && s.Order.LongTerm
 	l.append(s, f)
 	if t.Stopped() {
 		s.ID, s.Replaces, s.Void, s.Legacy = summary.DerivedID(f.Ref.ID, "stop"), []ID{s.ID}, false, true

@@ -151,6 +151,9 @@ func orderRow(r protocol.Reader, e *summary.Entry, s *summary.Statement, daysLef
 	case s.NeedsReview(today):
 		o.Keep = "仍在用"
 		warn("半年没有续方或核对，还在用吗？")
+	case s.TopUpEnded(today):
+		o.Keep = "仍在用"
+		warn("上次只开了短程，已到期，还在用吗？")
 	case s.RanOut(today):
 		warn("可能已用完")
 	case daysLeft > 0:

@@ -87,6 +87,8 @@ func (u use) mark(alerts []alert) *screen.Mark {
 		return &screen.Mark{Kind: screen.Warn, Text: care.ReporterLabel(u.Reporter)}
 	case slices.ContainsFunc(alerts, func(a alert) bool { return a.concerns(u.Statement) }):
 		return &screen.Mark{Kind: screen.Warn, Text: "有警示，医生已确认继续"}
+	case u.TopUpEnded(u.today):
+		return &screen.Mark{Kind: screen.Warn, Text: "短程已到期，是否继续待核实"}
 	case u.RanOut(u.today):
 		return &screen.Mark{Kind: screen.Warn, Text: "可能已用完"}
 	}
@@ -104,6 +106,8 @@ func (u use) doubt() string {
 		return "村医还没核对，怎么用请问村医"
 	case !u.Stored && u.RanOut(u.today) && u.NeedsReview(u.today):
 		return "很久没开了，还用不用请问村医"
+	case u.TopUpEnded(u.today):
+		return "上次开的药到期了，要不要接着用请问村医"
 	}
 	return ""
 }

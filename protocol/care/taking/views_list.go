@@ -153,7 +153,7 @@ func (u use) listItem(r protocol.Reader) (listItem, error) {
 	}
 	// A few days at another dose, as of a steroid, need not be meant to go on.
 	brief := u.Order.LongTerm && !u.Stored && u.Until != "" && u.Order.Days < longCourseDays
-	if brief && u.entry.Changes(u.Statement) {
+	if u.TopUp || brief && u.entry.Changes(u.Statement) {
 		say("这个用量开到", u.Until, "以后怎么用请问村医")
 	}
 	warning, err := u.warning(r)

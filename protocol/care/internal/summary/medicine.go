@@ -1,6 +1,7 @@
 package summary
 
 import (
+	_ "embed"
 	"slices"
 	"strings"
 	"time"
@@ -81,8 +82,15 @@ func (s *Statement) NeedsReview(today string) bool {
 	return s.Order.LongTerm && last.AddDate(0, 0, reviewDays).Format(time.DateOnly) < today
 }
 
-// solvents are the values of Statement.Code for saline, glucose, their mixture and water for injection.
-var solvents = []string{"sodium-chloride", "glucose", "glucose sodium-chloride", "纯化水"}
+// TopUpEnded reports whether nobody knows if the medicine is still taken. Checks count it until a clinician says.
+func (s *Statement) TopUpEnded(today string) bool { return s.TopUp && s.RanOut(today) }
+
+//go:embed solvents.txt
+var solventTable string
+
+var solvents = slices.DeleteFunc(strings.Split(solventTable, "\n"), func(line string) bool {
+	return line == "" || strings.HasPrefix(line, "#")
+})
 
 // Solvent reports whether an order is for a fluid that carries an injection. It is never a medicine in use.
 func (s *Statement) Solvent() bool {
