@@ -23,6 +23,8 @@ type Head struct {
 	Summary   string // the path on which the reader can edit these; empty if they cannot
 	Withheld  bool   // the page masks a specially protected text, which the clinician can open
 
+	PregnancyUnconfirmed bool // only a note or the resident states it
+
 	EGFR []summary.Statement // the latest result, and a lower one that a note proposes; never a protected one
 
 	VisitOnly      bool // they belong to another station, and this one reads only its own records
@@ -175,7 +177,7 @@ func (l *Look) head(all protocol.Reader, from []Allergies) (*Head, error) {
 	if err != nil {
 		return nil, err
 	}
-	out.Pregnancy = pregnancy.Status
+	out.Pregnancy, out.PregnancyUnconfirmed = pregnancy.Status, pregnancy.FromNote || pregnancy.SelfReported
 	if !out.VisitOnly {
 		if out.EGFR, err = bannerEGFR(all, l.subject); err != nil {
 			return nil, err

@@ -24,6 +24,8 @@ func personOf(h *care.Head, now time.Time) *screen.Person {
 	switch {
 	case h.Person.Died != "":
 		out.Note = "已故"
+	case h.Pregnancy == care.PregnancyYes && h.PregnancyUnconfirmed:
+		out.Note = "妊娠期（待核实）"
 	case h.Pregnancy == care.PregnancyYes:
 		out.Note = "妊娠期"
 	case h.Pregnancy == care.PregnancyBreastfeeding:

@@ -99,6 +99,9 @@ func pastHistory(s summary.Summary, visit *care.Found[care.NoteText]) string {
 	}
 	s.Conditions = earlier
 	text := s.PastHistory()
+	if s.Pregnancy.Holds() && s.Pregnancy.Reported() {
+		return join("妊娠期（"+care.ReporterLabel(s.Pregnancy.Reporter)+"）", text)
+	}
 	if s.Pregnancy.Holds() {
 		return join("妊娠期", text)
 	}
