@@ -1,6 +1,7 @@
 package order
 
 import (
+	"cmp"
 	"slices"
 
 	"xiangyi/protocol"
@@ -55,6 +56,18 @@ func (s *ServiceRequest) routineResults(r protocol.Reader, who care.Actor) ([]ca
 	return slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
 		return t.Value.Words != taskResult.words || t.Value.Staff != who.ID
 	}), err
+}
+
+// taskRows gives a label and the words of each task. Another test's task is labelled with that test.
+func (s *ServiceRequest) taskRows(tasks []care.Found[care.Task]) (rows []string) {
+	for _, t := range tasks {
+		label := "待核实"
+		if t.Value.About.ID != s.ID {
+			label = cmp.Or(t.Value.Subject, label)
+		}
+		rows = append(rows, label, t.Value.Words)
+	}
+	return rows
 }
 
 func (p *Sheet) offerFollowUp(s *ServiceRequest, tasks []care.Found[care.Task], own bool) {

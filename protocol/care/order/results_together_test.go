@@ -11,6 +11,8 @@ import (
 	"xiangyi/protocol/care/order"
 	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
 )
 
 // orderTwoForBo has the village doctor order two tests, which are paid.
@@ -100,4 +102,21 @@ func TestAReportOfSeveralTestsIsShownOnce(t *testing.T) {
 	}
 	f.followUp(page)
 	f.expectAsked(village, second, "")
+}
+
+func TestResultsOfARequisitionInABrowser(t *testing.T) {
+	tab := webtest.Browser(t, 800, 600) // it skips in short mode
+	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
+		f := setUp(t)
+		first, second := f.orderTwoForBo()
+		f.report(bo, "a", f.get(first).Number, "6.4", report.Final, f.Now())
+		f.report(bo, "b", f.get(second).Number, "5.0", report.Final, f.Now())
+		b := f.serve(tab, pagetest.On(care.Desk, lang), village)
+		b.Open("/order/sheet/" + string(second))
+		b.Check("results", "6.4 mmol/L", "6.4 mmol/L")
+		b.Fill("text", "read")
+		b.do("follow-up")
+		f.expectAsked(village, first, "")
+		f.expectAsked(village, second, "")
+	}
 }

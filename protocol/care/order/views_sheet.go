@@ -309,14 +309,7 @@ func (ports Ports) fillReview(l *care.Look, p *Sheet, s *ServiceRequest, members
 	doctor, doctorErr := staffMember(l, s.Doctor)
 	signer, signerErr := staffMember(l, cmp.Or(s.Signer, s.Doctor))
 	tasks, err := ports.fillResults(l, p, s, members)
-	var rows []string
-	for _, t := range tasks {
-		if t.Value.About.ID == s.ID {
-			rows = append(rows, "待核实", t.Value.Words)
-		} else {
-			rows = append(rows, cmp.Or(t.Value.Subject, "待核实"), t.Value.Words)
-		}
-	}
+	rows := s.taskRows(tasks)
 	for _, m := range members {
 		label := "适用性提示"
 		if m != s {
