@@ -1,6 +1,7 @@
 package story
 
 import (
+	"context"
 	"path"
 	"strings"
 	"testing"
@@ -8,16 +9,19 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 )
 
-// TestAReleasedStationObeysAPositiveSkinTest has a released station hold a reviewed prescription. On fc61490b, which
-// knows no skin tests, its doctor gets a task about untested lines. A positive result in the county stops its counter.
-func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
+type fields = map[string]string
+
+const signingPassword = "Skin-test-2030-Sign"
+
+// withSigners is withReleasedStations with signing keys for the desk's doctor and for a pharmacist, who is s.doctor.
+// press waits for a form, submits it, and returns the path of the next page.
+func withSigners(t *testing.T) (_ context.Context, _ *tale, press func(*outsider.Browser, string, string, fields) string) {
 	ctx, s := withReleasedStations(t)
 	noError(t, s.enter(ctx, s.doctor, "pharmacist1"))
 	noError(t, s.enter(ctx, s.scheduler, "security"))
 	desk, pharmacist, security := s.atDesk, s.doctor, s.scheduler
 
-	type fields = map[string]string
-	press := func(b *outsider.Browser, page, action string, values fields) string {
+	press = func(b *outsider.Browser, page, action string, values fields) string {
 		t.Helper()
 		retry(ctx, t, func() error { // the form may wait for a record from the other site
 			p, err := b.Open(ctx, page)
@@ -31,9 +35,8 @@ func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
 		noError(t, p.OK())
 		return p.URL.Path
 	}
-	const password = "Skin-test-2030-Sign"
 	for _, b := range []*outsider.Browser{desk, pharmacist} {
-		press(b, "/signature/mine", "signature.ask", fields{"secret.text": password, "secret.again": password})
+		press(b, "/signature/mine", "signature.ask", fields{"secret.text": signingPassword, "secret.again": signingPassword})
 		p, err := b.Open(ctx, "/signature/mine")
 		noError(t, err)
 		key, err := p.Form("/do/signature.end")
@@ -41,7 +44,14 @@ func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
 		press(security, "/signature/key/"+key.Get("id"), "signature.approve", nil)
 		awaitText(ctx, t, b, "/signature/mine", "您可以签名")
 	}
+	return ctx, s, press
+}
 
+// TestAReleasedStationObeysAPositiveSkinTest has a released station hold a reviewed prescription. On fc61490b, which
+// knows no skin tests, its doctor gets a task about untested lines. A positive result in the county stops its counter.
+func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
+	ctx, s, press := withSigners(t)
+	desk, pharmacist := s.atDesk, s.doctor
 	person := s.person(villager)
 	note := press(desk, "/record/new/"+person, "record.write", fields{
 		"complaint": "咽痛", "illness": "两天", "allergies": "无", "findings": "扁桃体肿大", "diagnosis": "急性扁桃体炎", "plan": "服药",
@@ -52,7 +62,7 @@ func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
 	press(desk, "/prescription/line/"+id+"/loratadine-10", "prescription.add", fields{"dose": "10", "days": "3"})
 	press(desk, sheet, "prescription.settle", fields{"where": "here", "asked": "true", "expects": "no"})
 	for _, b := range []*outsider.Browser{desk, pharmacist} {
-		press(b, "/signature/of/prescription/"+id, "signature.sign", fields{"password.text": password})
+		press(b, "/signature/of/prescription/"+id, "signature.sign", fields{"password.text": signingPassword})
 	}
 	press(desk, "/prescription/places/"+id, "prescription.choose", fields{"place": "v01"})
 	waiting, err := desk.Open(ctx, "/prescription/counter")
@@ -93,7 +103,7 @@ func TestAReleasedStationObeysAPositiveSkinTest(t *testing.T) {
 		written, err := page.Link("/prescription/sheet/")
 		noError(t, err)
 		for _, b := range []*outsider.Browser{portal, pharmacist} {
-			press(b, "/signature/of/prescription/"+path.Base(written.Href), "signature.sign", fields{"password.text": password})
+			press(b, "/signature/of/prescription/"+path.Base(written.Href), "signature.sign", fields{"password.text": signingPassword})
 		}
 		awaitText(ctx, t, desk, written.Href, "已审核，待皮试", "暂不能发药", "每 4 小时", "～")
 	}
