@@ -9,15 +9,16 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/noteplan"
-	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 )
 
 const (
-	useField = "use"
+	useField = "medicines"
 	useKeep  = "keep"
 	useStop  = "stop"
 	maxStops = 10 // each takes up to three of a Change's 64 writes
+
+	terminatePrefix = "orders." // of the fields in consult.terminate, whose form shares a page with the note's
 
 	stopReason     = "网上问诊"
 	stationAdvice  = "请到村卫生站找村医当面看。"
@@ -26,19 +27,24 @@ const (
 	stationChanged = "县级医生在网上问诊中停用或调整了在用药品。请查看医嘱和用药清单，并向本人核实"
 )
 
-// adviceOrders is what the note of an advice-only case orders besides its words.
+// adviceOrders is what a doctor orders besides words when they end a case without a prescription.
 type adviceOrders struct {
-	Use     map[string]useInput `json:"use,omitempty"`    // by the handles of summary entries
-	Listed  bool                `json:"listed,omitzero"`  // the form listed the medicines in use, so it can be asked about them
-	Station bool                `json:"station,omitzero"` // the patient is to see their village doctor
+	Medicines string              `json:"medicines,omitempty"` // useKeep: all continue; useStop: but those in Use
+	Use       map[string]useInput `json:"use,omitempty"`       // by the handles of summary entries
+	Station   bool                `json:"station,omitzero"`    // the patient is to see their village doctor
+
+	// Listed says that Medicines needs an answer. The button sends it, since a released client posts the page's fields
+	// without knowing the question.
+	Listed bool `json:"listed,omitzero"`
 }
 
 type useInput struct {
-	Decision string `json:"decision,omitempty"` // useKeep or useStop
+	Decision string `json:"decision,omitempty"` // useStop
 }
 
 // ordersForm has the fields of adviceOrders.
 type ordersForm struct {
+	Prefix     string // of their names
 	Person     care.ID
 	Medicines  []medicineInUse
 	HasStation bool
@@ -47,7 +53,6 @@ type ordersForm struct {
 type medicineInUse struct {
 	Field string
 	Lines []care.ToldLine
-	Named bool // by the note, so it needs an answer
 }
 
 // medicinesInUse leaves out protected medicines, since the note would name them.
@@ -55,7 +60,7 @@ func medicinesInUse(r protocol.Reader, person care.ID) (summary.Summary, error) 
 	return care.ShownSummary(care.WithoutProtected(r), person, summary.Medicine)
 }
 
-func (c *Case) ordersForm(r protocol.Reader, note *NoteText) (*ordersForm, error) {
+func (c *Case) ordersForm(r protocol.Reader, prefix string) (*ordersForm, error) {
 	patient, err := care.ReadOrNone[care.Person](r, care.ResidentRef(c.Person))
 	if err != nil {
 		return nil, err
@@ -64,28 +69,14 @@ func (c *Case) ordersForm(r protocol.Reader, note *NoteText) (*ordersForm, error
 	if err != nil {
 		return nil, err
 	}
-	form := &ordersForm{Person: c.Person, HasStation: patient.Home != ""}
+	form := &ordersForm{Prefix: prefix, Person: c.Person, HasStation: patient.Home != ""}
 	for i := range s.Medicines {
 		e, alone := &s.Medicines[i], s
 		alone.Medicines = s.Medicines[i : i+1]
-		row := medicineInUse{Field: useField + "." + e.Handle() + ".decision", Lines: care.MedicineLines(&alone)}
-		if row.Named, err = c.needsDecision(r, note, e); err != nil {
-			return nil, err
-		}
-		form.Medicines = append(form.Medicines, row)
+		field := prefix + "use." + e.Handle() + ".decision"
+		form.Medicines = append(form.Medicines, medicineInUse{Field: field, Lines: care.MedicineLines(&alone)})
 	}
 	return form, nil
-}
-
-// needsDecision reports whether a note names a medicine that the doctor has not already adjusted. The patient's words
-// count, since a reply may only say "this medicine". No words are read as a decision.
-func (c *Case) needsDecision(r protocol.Reader, note *NoteText, e *summary.Entry) (bool, error) {
-	m, _, err := care.FindMedicine(r, e.Order.Medicine)
-	if err != nil {
-		return false, err
-	}
-	text := strings.Join([]string{note.Complaint, note.Illness, note.Plan}, "\n")
-	return !c.decidedInCase(&e.Statement) && prose.NamesMedicine(text, &e.Statement, m.Trade), nil
 }
 
 // decidedInCase reports whether the case's doctor made a statement during the case.
@@ -93,53 +84,57 @@ func (c *Case) decidedInCase(s *summary.Statement) bool {
 	return s.Stored && s.By == c.Doctor && !s.At.Before(c.Accepted)
 }
 
-// stops reads the ticked stops. It refuses a form that leaves open a medicine which the note names.
-func (o adviceOrders) stops(d *care.Deed, c *Case, note *NoteText) (out []summary.Statement, _ error) {
-	ticked := 0
+// stops reads the answer about the medicines in use. No words of the doctor's are read as a decision.
+func (o adviceOrders) stops(d *care.Deed, c *Case, prefix string) (out []summary.Statement, _ error) {
+	field, ticked := prefix+useField, 0
 	for _, use := range o.Use {
 		if use.Decision == useStop {
 			ticked++
 		}
 	}
-	if ticked == 0 && !o.Listed {
+	switch {
+	case ticked > maxStops:
+		return nil, protocol.Refuse("too-many", "一次最多停用 %d 种药", maxStops).OnField(field)
+	case ticked > 0 && o.Medicines == useKeep, ticked == 0 && o.Medicines == useStop:
+		return nil, unansweredMedicines(field)
+	case ticked == 0 && (o.Medicines == useKeep || !o.Listed):
 		return nil, nil
 	}
-	if ticked > maxStops {
-		return nil, protocol.Refuse("too-many", "一次最多停用 %d 种药", maxStops).OnField(useField)
+	err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth)
+	if ticked == 0 && isRefusal(err) { // the doctor cannot see the list, and the case ends all the same
+		return nil, nil
 	}
-	if err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	s, err := medicinesInUse(d, c.Person)
 	if err != nil {
 		return nil, err
 	}
-	var open []string
+	if ticked == 0 && len(s.Medicines) > 0 {
+		return nil, unansweredMedicines(field)
+	}
 	for i := range s.Medicines {
-		e := &s.Medicines[i]
-		named, err := c.needsDecision(d, note, e)
-		if err != nil {
-			return nil, err
-		}
-		if use := o.Use[e.Handle()].Decision; use == useStop {
+		if e := &s.Medicines[i]; o.Use[e.Handle()].Decision == useStop {
 			out = append(out, e.Decide(summary.Stopped, stopReason))
-		} else if named && use != useKeep {
-			open = append(open, e.Name)
 		}
 	}
 	if len(out) < ticked {
-		return nil, protocol.Refuse("summary-changed", "正在用的药刚有变动，请核对后重新选择").OnField(useField)
-	}
-	if len(open) > 0 {
-		const words = "病历提到了%s。请选「照旧」或「停用」，用药清单和提醒以所选为准"
-		return nil, protocol.Refuse("medicine-named", words, strings.Join(open, "、")).OnField(useField)
+		return nil, protocol.Refuse("summary-changed", "正在用的药刚有变动，请核对后重新选择").OnField(field)
 	}
 	return out, nil
 }
 
+func unansweredMedicines(field string) error {
+	const words = "请选「都照旧」，或勾选要停的药。只写在文字里，用药清单和提醒不会变"
+	return protocol.Refuse("medicines-unanswered", words).OnField(field)
+}
+
+func stopLine(s *summary.Statement) string { return fmt.Sprintf("停用%s", s.Title()) + "。" }
+
 // writeAdvice files the note with its orders in its plan, so that the signature covers them.
 func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
-	stops, err := in.stops(d, c, &in.NoteText)
+	stops, err := in.stops(d, c, "")
 	if err != nil {
 		return err
 	}
@@ -147,7 +142,7 @@ func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
 		in.Plan = strings.TrimSpace(in.Plan + "\n" + stationAdvice)
 	}
 	for i := range stops {
-		in.Plan = noteplan.Add(in.Plan, fmt.Sprintf("停用%s", stops[i].Title())+"。")
+		in.Plan = noteplan.Add(in.Plan, stopLine(&stops[i]))
 	}
 	if err := in.Recheck.AddTo(&in.Plan, d); err != nil {
 		return err
@@ -155,26 +150,58 @@ func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
 	if err := c.writeNote(d, chart, in.NoteText); err != nil {
 		return err
 	}
+	return c.fileOrders(d, care.VisitRef(c.ID), stops, in.Station)
+}
+
+// terminate ends a case for care in person. It has no note, so its orders go into the reason that the patient reads.
+func (c *Case) terminate(d *care.Deed, in terminateInput) error {
+	if c.State != Active || c.rules().StaffOnly {
+		return c.finish(d, Referred, in.Text)
+	}
+	stops, err := in.Orders.stops(d, c, terminatePrefix)
+	if in.Cause == causeEmergency && isRefusal(err) { // an alarm is never refused
+		err = nil
+	}
+	if err != nil {
+		return err
+	}
+	if in.Orders.Station {
+		in.Text += "\n" + stationAdvice
+	}
+	for i := range stops {
+		in.Text += "\n" + stopLine(&stops[i])
+	}
+	if err := c.finish(d, Referred, in.Text); err != nil {
+		return err
+	}
+	if err := c.fileOrders(d, Ref(c.ID), stops, in.Orders.Station); err != nil {
+		return err
+	}
+	return c.tellOfEarlierDecisions(d, Ref(c.ID))
+}
+
+// fileOrders takes as source the record that words them: the note, or the case.
+func (c *Case) fileOrders(d *care.Deed, source protocol.Ref, stops []summary.Statement, station bool) error {
 	for _, s := range stops {
-		s.Source = care.VisitRef(c.ID)
+		s.Source = source
 		if _, err := care.State(d, s); err != nil {
 			return err
 		}
 	}
 	switch {
-	case in.Station && len(stops) > 0:
-		return c.tellHomeStation(d, stationBoth)
-	case in.Station:
-		return c.tellHomeStation(d, stationToSee)
+	case station && len(stops) > 0:
+		return c.tellHomeStation(d, source, stationBoth)
+	case station:
+		return c.tellHomeStation(d, source, stationToSee)
 	case len(stops) > 0:
-		return c.tellHomeStation(d, stationChanged)
+		return c.tellHomeStation(d, source, stationChanged)
 	}
 	return nil
 }
 
 // tellOfEarlierDecisions covers what the doctor decided before ending the case: in a renewal's note, or on the
 // medication list.
-func (c *Case) tellOfEarlierDecisions(d *care.Deed) error {
+func (c *Case) tellOfEarlierDecisions(d *care.Deed, source protocol.Ref) error {
 	err := care.NeedConsent(d, d.Actor, c.Person, care.ConsentHealth)
 	if isRefusal(err) { // the case ends all the same
 		return nil
@@ -188,18 +215,18 @@ func (c *Case) tellOfEarlierDecisions(d *care.Deed) error {
 	}
 	for _, e := range s.Entries() {
 		if slices.ContainsFunc(e.Current, func(s *summary.Statement) bool { return c.decidedInCase(s) && e.Changes(s) }) {
-			return c.tellHomeStation(d, stationChanged)
+			return c.tellHomeStation(d, source, stationChanged)
 		}
 	}
 	return nil
 }
 
-// adviceTask brings the note of a case to the patient's village doctor.
+// adviceTask brings the orders of a case to the patient's village doctor.
 var adviceTask = care.TaskType{
 	Reason:        "consult-advice",
 	Label:         "网上问诊后续",
 	For:           []care.Role{care.Doctor},
-	Paths:         []string{"/record/note/{id}"},
+	Paths:         []string{"/consult/case/{id}", "/record/note/{id}"},
 	Within:        24 * time.Hour,
 	FollowsMove:   true,
 	ClosesAtDeath: true,
@@ -208,7 +235,7 @@ var adviceTask = care.TaskType{
 }
 
 // tellHomeStation opens at most one task for a case.
-func (c *Case) tellHomeStation(d *care.Deed, words string) error {
+func (c *Case) tellHomeStation(d *care.Deed, source protocol.Ref, words string) error {
 	patient, err := care.ReadOrNone[care.Person](d, care.ResidentRef(c.Person))
 	if err != nil {
 		return err
@@ -216,11 +243,15 @@ func (c *Case) tellHomeStation(d *care.Deed, words string) error {
 	if patient.Home == "" {
 		return nil
 	}
+	path := c.Path()
+	if source.Kind == care.KindVisitNote {
+		path = "/record/note/" + string(c.ID)
+	}
 	return adviceTask.Open(d, "consult-advice-"+c.ID, care.Task{
 		Site:   patient.Home,
-		About:  care.VisitRef(c.ID),
+		About:  source,
 		Person: c.Person,
-		Path:   "/record/note/" + string(c.ID),
+		Path:   path,
 		Words:  words,
 	})
 }

@@ -71,10 +71,12 @@ func TestAStopInAConsultationReachesTheListAndTheVillageDoctor(t *testing.T) {
 	f.do(f.county, doctor, "consult.send", form{"case": id, "text": stopAdvice, "as": "advice"})
 	use := form{}
 	in := f.offeredNote(id, form{"listed": true, "use": use})
-	f.county.Refused("medicine-named", doctor, "consult.close", in)
-	use[f.handleOf(id, "阿奇霉素")] = form{"decision": "stop"}
-	f.county.Refused("medicine-named", doctor, "consult.close", in)
-	use[f.handleOf(id, "氨溴索")] = form{"decision": "keep"}
+	f.county.Refused("medicines-unanswered", doctor, "consult.close", in)
+	in["medicines"] = "stop"
+	f.county.Refused("medicines-unanswered", doctor, "consult.close", in)
+	use[f.handleOf(id, "阿奇霉素")], in["medicines"] = form{"decision": "stop"}, "keep"
+	f.county.Refused("medicines-unanswered", doctor, "consult.close", in)
+	in["medicines"] = "stop"
 	f.do(f.county, doctor, "consult.close", in)
 
 	f.expectSigned(care.VisitRef(id))
@@ -85,12 +87,12 @@ func TestAStopInAConsultationReachesTheListAndTheVillageDoctor(t *testing.T) {
 	}
 }
 
-func TestAMedicineThatOnlyThePatientNamedNeedsADecision(t *testing.T) {
+func TestAdviceThatNamesNoMedicineNeedsAnAnswer(t *testing.T) {
 	f := setUp(t)
 	id := f.onTwoMedicines()
 	use := form{}
-	in := f.offeredNote(id, form{"complaint": "吃了阿奇霉素拉肚子", "plan": "这个药先别吃了", "listed": true, "station": true, "use": use})
-	f.county.Refused("medicine-named", doctor, "consult.close", in)
+	in := f.offeredNote(id, form{"plan": "把消炎药停了", "listed": true, "station": true, "use": use})
+	f.county.Refused("medicines-unanswered", doctor, "consult.close", in)
 	use[f.handleOf(id, "阿奇霉素")] = form{"decision": "stop"}
 	f.do(f.county, doctor, "consult.close", in)
 	f.expectTaken("盐酸氨溴索片")
@@ -99,8 +101,8 @@ func TestAMedicineThatOnlyThePatientNamedNeedsADecision(t *testing.T) {
 
 func TestAdviceThatChangesNothingOpensNoTask(t *testing.T) {
 	for name, changes := range map[string]form{
-		"no medicine named": {"plan": "多喝水", "listed": true},
-		"released client":   {"plan": stopAdvice},
+		"all continue":    {"plan": "多喝水", "listed": true, "medicines": "keep"},
+		"released client": {"plan": stopAdvice},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := setUp(t)
@@ -120,7 +122,7 @@ func TestADecisionOnTheMedicationListCountsForTheCase(t *testing.T) {
 		"person": patient.ID, "entry": f.handleOf(id, "氨溴索"), "dose": protocol.Decimal("2"), "often": "bid", "days": 3,
 	})
 	f.county.Refused("summary-changed", doctor, "consult.close", f.offeredNote(id, form{"plan": "停药", "use": stale}))
-	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "氨溴索改为一天两次", "listed": true}))
+	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "氨溴索改为一天两次", "listed": true, "medicines": "keep"}))
 	f.expectStationTasks(id, 1)
 }
 
@@ -141,23 +143,57 @@ func TestTheVillageDoctorIsAskedUntilTheyHaveSeenThePatient(t *testing.T) {
 	f.expectStationTasks(id, 0)
 }
 
-func TestStoppingAMedicineInBrowser(t *testing.T) {
+func TestATerminationAsksAboutMedicinesUnlessItIsAnEmergency(t *testing.T) {
+	f := setUp(t)
+	id := f.onTwoMedicines()
+	orders := form{"listed": true}
+	in := form{"case": id, "cause": "changed", "text": "请来医院", "orders": orders}
+	f.county.Refused("medicines-unanswered", doctor, "consult.terminate", in)
+	orders["use"] = form{f.handleOf(id, "阿奇霉素"): form{"decision": "stop"}}
+	f.do(f.county, doctor, "consult.terminate", in)
+	f.expectTaken("盐酸氨溴索片")
+	f.expectStationTasks(id, 1)
+	for _, who := range []care.Actor{patient, villageDoctor} {
+		if got := f.page(f.station, who, id).Reason; got != "请来医院\n停用阿奇霉素片。" {
+			t.Errorf("%s reads %q", who.Role, got)
+		}
+	}
+
+	f.Advance(time.Minute)
+	id = f.active()
+	f.do(f.county, doctor, "consult.terminate", form{"case": id, "cause": "emergency", "text": "请来医院", "orders": form{"listed": true}})
+	f.expectStationTasks(id, 1)
+	f.expectTaken("盐酸氨溴索片")
+}
+
+func TestAnsweringAboutMedicinesTakesOneClickInBrowser(t *testing.T) {
 	f, browser := setUpBrowser(t)
 	id := f.onTwoMedicines()
 	portal := f.serve(browser, f.county, care.Portal, doctor)
-	choose := func(name, decision string) {
-		portal.run(`document.querySelector('[name="use.%s.decision"][value=%s]').click()`, f.handleOf(id, name), decision)
-	}
+	click := func(selector string) { portal.run(`document.querySelector(%q).click()`, selector) }
 	portal.open("/consult/case/" + string(id))
 	portal.inspect("advice-medicines")
-	portal.fill("plan", stopAdvice)
-	choose("阿奇霉素", "stop")
+	portal.fill("plan", "把消炎药停了")
 	portal.typeInto("签名密码", signingPassword)
-	portal.follow("签名并结束，下一位")
-	portal.says("病历提到了盐酸氨溴索片")
-	choose("氨溴索", "keep")
-	portal.typeInto("签名密码", signingPassword)
+	portal.until("!document.getElementById('sign-off').checkValidity()")
+	click(`[name="use.` + f.handleOf(id, "阿奇霉素") + `.decision"]`)
 	portal.follow("签名并结束，下一位")
 	f.Settle()
 	f.expectTaken("盐酸氨溴索片")
+
+	f.Advance(time.Minute)
+	id = f.active()
+	portal.open("/consult/case/" + string(id))
+	portal.run(`document.querySelector('[name=cause]').closest('details').open = true`)
+	portal.fill("text-terminate", "请来医院")
+	const valid = "document.querySelector('[name=cause]').form.checkValidity()"
+	click("[name=cause][value=emergency]")
+	portal.until(valid)
+	click("[name=cause][value=changed]")
+	portal.until("!" + valid)
+	click(`[name="orders.use.` + f.handleOf(id, "氨溴索") + `.decision"]`)
+	click(`[name="orders.listed"]`)
+	portal.says("停用盐酸氨溴索片")
+	f.Settle()
+	f.expectTaken()
 }

@@ -202,7 +202,7 @@ func (chart Chart) close(d *care.Deed, in closeInput, sign signer) error {
 		}
 	}
 	if !c.rules().StaffOnly {
-		if err := c.tellOfEarlierDecisions(d); err != nil {
+		if err := c.tellOfEarlierDecisions(d, care.VisitRef(c.ID)); err != nil {
 			return err
 		}
 	}
@@ -227,6 +227,7 @@ const causeEmergency = "emergency"
 type terminateInput struct {
 	Explained
 	Cause string `json:"cause"`
+	Orders adviceOrders `json:"orders,omitzero"`
 }
 
 func terminateAction() care.Action {
@@ -250,7 +251,7 @@ func terminateAction() care.Action {
 			in.Text = otherPatientWords + "\n" + in.Text // an alarm is never refused
 		}
 		c.Cause = in.Cause
-		if err := c.finish(d, Referred, in.Text); err != nil || in.Cause != causeEmergency {
+		if err := c.terminate(d, in); err != nil || in.Cause != causeEmergency {
 			return err
 		}
 		return c.raiseAlarm(d, "", in.Text)

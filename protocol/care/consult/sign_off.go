@@ -90,7 +90,7 @@ func (p *CasePage) addSignOff(l *care.Look, chart Chart) error {
 	if err != nil {
 		return err
 	}
-	if form.Orders, err = p.ordersForm(l, &text); err != nil {
+	if form.Orders, err = p.ordersForm(l, ""); err != nil {
 		return err
 	}
 	for _, f := range noteFields(text, false) {

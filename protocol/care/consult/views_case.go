@@ -231,6 +231,7 @@ type doctorTools struct {
 	Phrases   []string
 	Colleague screen.Field
 	Causes    screen.Choices
+	Orders    *ordersForm // of a termination
 
 	// PasswordOnly says that the doctor signed in without a second factor, and so has no code or PIN to accept with.
 	PasswordOnly bool
@@ -274,6 +275,13 @@ func (p *CasePage) addTools(l *care.Look) error {
 	if p.State == Queued {
 		again := screen.AskAgain(string(p.Doctor), "consult.accept", l.Now())
 		p.Tools.Accept, p.Tools.PasswordOnly = &again, l.Actor.Assurance < secondFactor
+	}
+	if p.State == Active && !p.rules().StaffOnly {
+		orders, err := p.ordersForm(l, terminatePrefix)
+		if err != nil {
+			return err
+		}
+		p.Tools.Orders = orders
 	}
 	for _, cause := range terminationCauses {
 		p.Tools.Causes.Options = append(p.Tools.Causes.Options, screen.Option{Value: cause.Code, Label: cause.Label})

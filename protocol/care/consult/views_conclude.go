@@ -101,7 +101,7 @@ func concludeView(chart Chart) care.View {
 			return p, err
 		}
 		if !p.KeepOpen {
-			p.Advice, err = c.ordersForm(l, &text)
+			p.Advice, err = c.ordersForm(l, "")
 			return p, err
 		}
 		if chart.OrderForm == nil {

@@ -30,6 +30,18 @@
     text.focus();
   });
 
+  // Ticking a medicine also answers the question about all of them. An emergency does not wait for that answer.
+  for (const orders of document.querySelectorAll('.advice-orders')) {
+    const inputs = [...orders.querySelectorAll('input')];
+    const ticks = inputs.filter((input) => input.type === 'checkbox');
+    const [keep, stop] = inputs.filter((input) => input.type === 'radio');
+    keep.form?.addEventListener('change', ({ target }) => {
+      if (target === keep) for (const tick of ticks) tick.checked = false;
+      if (ticks.some((tick) => tick === target)) stop.checked = ticks.some((tick) => tick.checked);
+      keep.required = !keep.form?.querySelector('[name=cause][value=emergency]:checked');
+    });
+  }
+
   // A request does not ask how long it has lasted if the complaint already says so.
   const saysHowLong = /[\d一二两三四五六七八九十半几][个来多]*(分钟|小时|钟头|天|周|星期|礼拜|月|年)(?![一两三\d][次回片])|[昨前今][天晚早]/;
   const count = '(\\d+|an?|one|two|three|four|five|six|seven|eight|nine|ten|few|several|couple of)';
