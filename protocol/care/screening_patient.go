@@ -81,6 +81,7 @@ func (d *Deed) pointsToNobodyElse(c Complaint) bool {
 	if c.last(WhoQuestion) >= 0 {
 		return false
 	}
+	c = d.withoutKinTerm(c)
 	if actsForAnother(d.Actor) && firstPerson.MatchString(c.Text) { // a carer may be writing about themselves
 		return false
 	}
@@ -88,6 +89,46 @@ func (d *Deed) pointsToNobodyElse(c Complaint) bool {
 		return false
 	}
 	return !slices.ContainsFunc(triage.Default().Facts(c.Case()), namesGroup)
+}
+
+// The words that can only mean one person. They capture what follows, since 我爸的朋友 is somebody else.
+var (
+	myFather = regexp.MustCompile(`[我俺]的?(?:老?爸爸?|父亲|爹)([^的]|$)`)
+	myMother = regexp.MustCompile(`[我俺]的?(?:老?妈妈?|母亲|娘)([^的家]|$)`)
+	mySpouse = regexp.MustCompile(`[我俺]的?(?:老伴儿?|老公|老婆|爱人|丈夫|妻子)([^的]|$)`)
+)
+
+// withoutKinTerm takes out the words that, by the recorded relation, are a carer's name for the session's patient.
+// After a failed read it takes out nothing, so the carer is asked who is ill.
+func (d *Deed) withoutKinTerm(c Complaint) Complaint {
+	const spouse, son, daughter = "10", "20", "30" // GB/T 4761
+	if !actsForAnother(d.Actor) {
+		return c
+	}
+	relation, err := ReadOrNone[Relation](d, RelationRef(d.Actor.ID, d.Actor.For))
+	if err != nil {
+		return c
+	}
+	patient, err := patientAt(d, d.Actor.For, d.Now())
+	if err != nil {
+		return c
+	}
+	isParent := relation.Relation == son || relation.Relation == daughter
+	switch {
+	case relation.Relation == spouse:
+		c.Text = mySpouse.ReplaceAllString(c.Text, "$1")
+	case isParent && patient.Sex == clinical.Male:
+		c.Text = myFather.ReplaceAllString(c.Text, "$1")
+	case isParent && patient.Sex == clinical.Female:
+		c.Text = myMother.ReplaceAllString(c.Text, "$1")
+	}
+	return c
+}
+
+// carerConfirmedPatient reports whether a carer has confirmed the patient in a form, and was not asked who is ill.
+func (d *Deed) carerConfirmedPatient(c Complaint, about protocol.Ref) bool {
+	enquiry, declared := (&Screening{About: about}).Enquiry(d.Roster())
+	return declared && !enquiry.Unconfirmed && actsForAnother(d.Actor) && c.last(WhoQuestion) < 0
 }
 
 // mentionsRelative reports whether the text begins with a relative or speaks of a child.

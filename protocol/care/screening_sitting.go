@@ -32,6 +32,7 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 		return err
 	}
 	onlyAsks, named, anotherAppeared := c.onlyAsks(), d.formNamedPatient(*c, about), false
+	confirmed, plain := d.carerConfirmedPatient(*c, about), d.withoutKinTerm(*c)
 	for i := range all {
 		s := &all[i].Value
 		sameConversation := c.Reply && s.About == about
@@ -42,10 +43,14 @@ func (d *Deed) Recall(person ID, c *Complaint, about protocol.Ref) error {
 			return nil
 		}
 		anotherAppeared = anotherAppeared || s.Complaint.who().Value == triage.Yes
-		goesOn := named && s.About.Kind != about.Kind // a second request of one kind may be for a second patient
+		repeats := confirmed && s.Complaint.sameWords(*c)          // who these words are about has been answered
+		goesOn := (named || repeats) && s.About.Kind != about.Kind // a second request of one kind may be for a second patient
 		patientKnown := (onlyAsks || goesOn) && !anotherAppeared
 		samePatient := s.About == about || patientKnown || s.samePatient(*c)
-		if s.Question == "" && samePatient && s.Complaint.covers(*c) {
+		if s.Question != "" || !samePatient {
+			continue
+		}
+		if s.Complaint.covers(*c) || plain.Text != c.Text && s.Complaint.covers(plain) {
 			c.takeAnswers(s.Complaint)
 			return nil
 		}

@@ -226,7 +226,7 @@ const causeEmergency = "emergency"
 
 type terminateInput struct {
 	Explained
-	Cause string `json:"cause"`
+	Cause  string       `json:"cause"`
 	Orders adviceOrders `json:"orders,omitzero"`
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/triage"
 )
 
@@ -59,6 +60,42 @@ func TestACarerWhoMayMeanAnotherChildIsAskedWhoIsIll(t *testing.T) {
 		id := f.station.Do(carer, "consult.ask", request(form{"person": child.ID, "text": text})).Asks
 		if got := caretest.Show[triage.ConfirmPage](f.station, carer, "triage.question", form{"id": id}).Prompt.Question; got != want {
 			t.Errorf("%s: asks %q", text, got)
+		}
+	}
+}
+
+func TestACarerIsNotAskedAgainWhatTriageAsked(t *testing.T) {
+	const son, neighbour = "20", "99"
+	for _, c := range []struct{ relation, triaged, asked, want string }{
+		{son, "咳嗽三天", "我妈咳嗽三天", ""},
+		{son, "我妈咳嗽三天", "我妈咳嗽三天了", ""},
+		{neighbour, "她咳嗽三天", "她咳嗽三天", ""},
+		{son, "咳嗽三天", "我妈咳嗽三天，还头痛", care.SignsQuestion},
+		{son, "咳嗽三天", "我爸咳嗽三天", care.WhoQuestion},
+		{son, "咳嗽三天", "我妈的朋友咳嗽三天", care.WhoQuestion},
+		{son, "咳嗽三天", "我妈好了，我咳嗽三天", care.WhoQuestion},
+		{neighbour, "咳嗽三天", "我妈咳嗽三天", care.WhoQuestion},
+		{son, "咳嗽三天", "我妈咳嗽三天，现在胸痛，喘不上气", string(consult.RedFlag)},
+	} {
+		f := setUp(t)
+		mother := f.register("mother", "1930-01-01")
+		carer := f.station.MayActFor(patient.ID, mother.ID)
+		f.station.Seed(care.RelationRef(patient.ID, mother.ID), mother.ID, &care.Relation{
+			Guardian: patient.ID, Ward: mother.ID, Relation: c.relation, Errands: []care.Errand{care.ErrandWhole}, At: f.Now(),
+		})
+		f.county.Seed(care.ItemRef(triage.Item), "", &care.Item{State: care.ItemOnline})
+		f.Settle()
+		id := f.station.Do(carer, "triage.describe", form{"text": c.triaged}).Asks
+		for _, step := range []string{care.WhoQuestion, care.SignsQuestion} {
+			f.station.Do(carer, "triage.confirm", form{"id": id, "question": step, "value": "no"})
+		}
+		asked := f.station.Do(carer, "consult.ask", request(form{"person": mother.ID, "text": c.asked}))
+		got := string(f.load(f.station, asked.About.ID).Outcome)
+		if asked.Asks != "" {
+			got = caretest.Show[triage.ConfirmPage](f.station, carer, "triage.question", form{"id": asked.Asks}).Prompt.Question
+		}
+		if got != c.want {
+			t.Errorf("%+v: got %q", c, got)
 		}
 	}
 }
