@@ -107,11 +107,7 @@ func concludeView(chart Chart) care.View {
 		if chart.OrderForm == nil {
 			return p, nil
 		}
-		wanted, err := c.wantedMedicines(l)
-		if err != nil {
-			return p, err
-		}
-		p.Orders, err = chart.OrderForm(l, c.Person, wanted)
+		p.Orders, err = c.orderForm(l, chart)
 		return p, err
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -18,6 +19,11 @@ import (
 // medication list that the patient asked for. One that was prescribed here is ticked, and any other fills a row. Each
 // has the dose that the patient takes now.
 func RenewalForm(l *care.Look, person care.ID, wanted []care.Taking) (*OrderForm, error) {
+	return ShortRenewalForm(l, person, wanted, 0)
+}
+
+// ShortRenewalForm is RenewalForm with no medicine for more than so many days, unless that is zero.
+func ShortRenewalForm(l *care.Look, person care.ID, wanted []care.Taking, days int) (*OrderForm, error) {
 	f := &OrderForm{Remote: true}
 	current := Case{Prescription: Prescription{Person: person, Terms: rx.OnlineTerms}}
 	if err := f.fill(l, &current, &Case{Prescription: Prescription{Formula: newFormula()}}); err != nil {
@@ -37,11 +43,14 @@ func RenewalForm(l *care.Look, person care.ID, wanted []care.Taking) (*OrderForm
 	if err != nil {
 		return nil, err
 	}
+	shortened := f.shorten(wanted, days)
 	var lines []Line
 	for i := range wanted {
 		t := &wanted[i]
 		at := slices.IndexFunc(f.Renew, func(r Renewable) bool { return r.Medicine == t.Medicine })
-		if at >= 0 && f.Renew[at].Source.ID != "" {
+		// The form's days hold for every ticked line, so one that they would lengthen fills a row instead.
+		lengthened := shortened && at >= 0 && f.Renew[at].Days < days && !rx.SingleDose(f.Renew[at].Dosage.Often)
+		if at >= 0 && f.Renew[at].Source.ID != "" && !lengthened {
 			f.Renew[at].Requested = true
 			continue
 		}
@@ -59,10 +68,23 @@ func RenewalForm(l *care.Look, person care.ID, wanted []care.Taking) (*OrderForm
 			line.Dosage = f.Renew[at].Dosage
 			f.Current.withdraw(&f.Renew[at])
 		}
-		line.Days = min(cmp.Or(line.Days, usualLongDays), rx.MaxDays)
+		line.Days = min(cmp.Or(line.Days, usualLongDays), cmp.Or(days, rx.MaxDays), rx.MaxDays)
 		lines = append(lines, line)
 	}
 	return f, f.addLines(l, lines)
+}
+
+// shorten fills in the days of the ticked lines if a wanted one was longer, and reports whether it did.
+func (f *OrderForm) shorten(wanted []care.Taking, days int) bool {
+	longer := func(r Renewable) bool {
+		isWanted := slices.ContainsFunc(wanted, func(t care.Taking) bool { return t.Medicine == r.Medicine })
+		return isWanted && r.Source.ID != "" && r.Days > days
+	}
+	if days == 0 || !slices.ContainsFunc(f.Renew, longer) {
+		return false
+	}
+	f.Days.Value = strconv.Itoa(days)
+	return true
 }
 
 // withdraw takes away the tick box of a line that already fills a row.

@@ -23,6 +23,7 @@ func consultation() care.Service {
 		History:   noteHistory,
 		OrderForm: renewalOrders,
 
+		ShortOrderForm: shortRenewalOrders,
 		VisitOrderForm: visitOrders,
 		SigningLock:    signature.OwnLock,
 
@@ -69,7 +70,11 @@ func noteHistory(l *care.Look, person care.ID) (t consult.NoteText, _ error) {
 }
 
 func renewalOrders(l *care.Look, person care.ID, wanted []care.Taking) (any, error) {
-	orders, err := prescription.RenewalForm(l, person, wanted)
+	return shortRenewalOrders(l, person, wanted, 0)
+}
+
+func shortRenewalOrders(l *care.Look, person care.ID, wanted []care.Taking, days int) (any, error) {
+	orders, err := prescription.ShortRenewalForm(l, person, wanted, days)
 	if err != nil {
 		return nil, err
 	}
