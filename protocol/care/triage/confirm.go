@@ -154,13 +154,16 @@ type confirmInput struct {
 
 const notMeLabel = "生病的不是我"
 
-// claimsRelativesComplaint reports the answer "myself" to a text that begins with a relative. It can be right, as in
-// 孙子抱多了腰疼, so it stands; the pages that follow offer to change it.
+// claimsRelativesComplaint reports the answer "myself" to a text that begins with a relative or speaks of a child. It
+// can be right, as in 孙子抱多了腰疼, so it stands; the pages that follow offer to change it.
 func claimsRelativesComplaint(who care.Actor, c care.Complaint) bool {
 	myself := slices.ContainsFunc(c.Answers, func(r care.Reply) bool {
 		return r.Question == care.WhoQuestion && r.Value == rules.No
 	})
-	return myself && who.ID == care.Self(who) && prose.AboutRelative(c.Text)
+	if !myself || who.ID != care.Self(who) {
+		return false
+	}
+	return prose.AboutRelative(c.Text) || slices.Contains(rules.Default().Facts(c.Case()), "says-child")
 }
 
 func confirmPage(l *care.Look, in confirmInput) (ConfirmPage, error) {

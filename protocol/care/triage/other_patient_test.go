@@ -138,6 +138,9 @@ func TestMyselfForAChildsComplaintCanBeTakenBack(t *testing.T) {
 	if p := v.tap(v.Do(anna, "triage.describe", in{"text": "膝盖痛了半年"}).Asks, "no"); p.Prompt.Others != nil {
 		t.Error("the asker's own complaint is doubted")
 	}
+	if p := v.tap(v.Do(anna, "triage.describe", in{"text": "咳嗽两天了，我家孩子"}).Asks, "no"); p.Prompt.Others == nil {
+		t.Error("a text that ends with the child has no way back")
+	}
 	started := v.Do(anna, "triage.describe", in{"text": grandsonsCough})
 	if p := v.tap(started.Asks, "no"); p.Prompt.Question != care.SignsQuestion || p.Prompt.Others == nil {
 		t.Fatalf("the signs do not name the patient: %+v", p.Prompt)
