@@ -152,3 +152,61 @@ func TestAnotherPersonsEmergencyLeavesTheAskersConsultationsOpen(t *testing.T) {
 		})
 	}
 }
+
+func TestUnansweredAndJoinedAlarmsLockOnlyWhoMayBeIll(t *testing.T) {
+	steps := map[string]func(f *fixture){
+		"own":        func(f *fixture) { f.leaveDoubt(false) },
+		"unanswered": func(f *fixture) { f.leaveDoubt(true) },
+		"ticked": func(f *fixture) {
+			id := f.askForAnother(colleague, "咳嗽三天")
+			f.do(f.station, patient, "triage.confirm", form{"id": id, "question": "signs", "value": "yes", "choice": "exposure"})
+		},
+	}
+	for story, locked := range map[string]bool{
+		"unanswered": false, "unanswered ticked": false, "own": true, "own unanswered": true,
+	} {
+		t.Run(story, func(t *testing.T) {
+			f := setUp(t)
+			f.county.Seed(care.ItemRef(triage.Item), "", &care.Item{State: care.ItemOnline})
+			f.Settle()
+			for _, step := range strings.Fields(story) {
+				steps[step](f)
+			}
+			f.station.Look(func(r protocol.Reader) error {
+				open, err := care.OpenAlarms(r, patient.ID)
+				if len(open) != 1 || open[0].Value.IsDoubt() {
+					t.Fatalf("the open alarms are %+v", open)
+				}
+				return err
+			})
+			_, err := f.station.Try(patient, "consult.ask", request(form{"text": "膝盖痛了半年"}))
+			if (err != nil) != locked {
+				t.Errorf("the asker's own question: %v", err)
+			}
+		})
+	}
+}
+
+func (f *fixture) sayAnotherIsIll(screening care.ID) {
+	for _, choice := range []string{"other", "adult"} {
+		f.do(f.station, patient, "triage.confirm", form{"id": screening, "question": "who", "value": "yes", "choice": choice})
+	}
+}
+
+func (f *fixture) askForAnother(to care.Actor, text string) care.ID {
+	id := f.station.Do(patient, "consult.ask", request(form{"doctor": to.ID, "text": text})).Asks
+	f.sayAnotherIsIll(id)
+	return id
+}
+
+// leaveDoubt ticks a danger sign in triage, and leaves the question whether it is new unanswered.
+func (f *fixture) leaveDoubt(forAnother bool) {
+	id := f.station.Do(patient, "triage.describe", form{"text": "这两天有点咳嗽"}).Asks
+	if forAnother {
+		f.sayAnotherIsIll(id)
+	} else {
+		f.do(f.station, patient, "triage.confirm", form{"id": id, "question": "who", "value": "no"})
+	}
+	f.do(f.station, patient, "triage.confirm", form{"id": id, "question": "signs", "value": "yes", "choice": "breath"})
+	f.do(f.station, care.Machine("clerk"), care.UnansweredAction, care.Unanswered{Screening: id, Left: true, By: patient.ID})
+}
