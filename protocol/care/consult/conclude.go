@@ -88,6 +88,7 @@ func (c *Case) hasProtectedAttachment(r protocol.Reader) (bool, error) {
 
 type noteInput[Order any] struct {
 	Conclusion
+	doubtAnswers
 	Order   Order             `json:"rx,omitzero"`
 	Recheck care.RecheckInput `json:"recheck,omitzero"`
 }
@@ -98,6 +99,9 @@ func noteAction[Order any](chart Chart, place func(d *care.Deed, note care.ID, o
 	return care.Do(a, func(d *care.Deed, in noteInput[Order]) error {
 		c, err := doctorsCase(d, d.Actor, in.Case, Active)
 		if err != nil {
+			return err
+		}
+		if err := in.addTo(&in.Allergies, d, c); err != nil {
 			return err
 		}
 		if in.Plan, err = noteplan.WithOrder(d, c.Person, in.Plan, in.Order); err != nil {

@@ -18,14 +18,18 @@ type caseAllergies struct {
 	summary  summary.Summary // with protected statements, so only for comparing
 }
 
-func (c *Case) allergies(l *care.Look, messages protocol.Reader) (a caseAllergies, err error) {
+func (c *Case) allergies(l *care.Look, messages protocol.Reader) (caseAllergies, error) {
+	return c.allergiesFor(l.Actor, l, messages)
+}
+
+func (c *Case) allergiesFor(who care.Actor, r, messages protocol.Reader) (a caseAllergies, err error) {
 	if a.messages, err = c.entries(messages); err != nil {
 		return a, err
 	}
 	a.messages = slices.DeleteFunc(a.messages, func(e care.Found[Entry]) bool {
-		return !e.Value.isMessage() || care.NeedOpening(l, l.Actor, e.Head()) != nil
+		return !e.Value.isMessage() || care.NeedOpening(r, who, e.Head()) != nil
 	})
-	a.summary, err = care.SummaryOf(l, c.Person, summary.Allergy)
+	a.summary, err = care.SummaryOf(r, c.Person, summary.Allergy)
 	return a, err
 }
 

@@ -30,7 +30,8 @@ type concludePage struct {
 	Pane     *workqueue.Pane
 	Orders   any // the body of the order form; nil: the case cannot prescribe
 
-	Advice *ordersForm // in place of Orders, if the case gives only advice
+	Advice *ordersForm    // in place of Orders, if the case gives only advice
+	Doubts []allergyDoubt // to answer with Orders
 }
 
 // OrderPage is the page for the order form's templates.
@@ -106,6 +107,9 @@ func concludeView(chart Chart) care.View {
 		}
 		if chart.OrderForm == nil {
 			return p, nil
+		}
+		if p.Doubts, err = c.allergyDoubts(l); err != nil {
+			return p, err
 		}
 		p.Orders, err = c.orderForm(l, chart)
 		return p, err
