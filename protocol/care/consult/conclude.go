@@ -88,6 +88,7 @@ func (c *Case) hasProtectedAttachment(r protocol.Reader) (bool, error) {
 
 type noteInput[Order any] struct {
 	Conclusion
+	doubtAnswers
 	Order   Order             `json:"rx,omitzero"`
 	Recheck care.RecheckInput `json:"recheck,omitzero"`
 }
@@ -98,6 +99,9 @@ func noteAction[Order any](chart Chart, place func(d *care.Deed, note care.ID, o
 	return care.Do(a, func(d *care.Deed, in noteInput[Order]) error {
 		c, err := doctorsCase(d, d.Actor, in.Case, Active)
 		if err != nil {
+			return err
+		}
+		if err := in.addTo(&in.Allergies, d, c); err != nil {
 			return err
 		}
 		if in.Plan, err = noteplan.WithOrder(d, c.Person, in.Plan, in.Order); err != nil {
@@ -202,7 +206,7 @@ func (chart Chart) close(d *care.Deed, in closeInput, sign signer) error {
 		}
 	}
 	if !c.rules().StaffOnly {
-		if err := c.tellOfEarlierDecisions(d); err != nil {
+		if err := c.tellOfEarlierDecisions(d, care.VisitRef(c.ID)); err != nil {
 			return err
 		}
 	}
@@ -226,7 +230,8 @@ const causeEmergency = "emergency"
 
 type terminateInput struct {
 	Explained
-	Cause string `json:"cause"`
+	Cause  string       `json:"cause"`
+	Orders adviceOrders `json:"orders,omitzero"`
 }
 
 func terminateAction() care.Action {
@@ -250,7 +255,7 @@ func terminateAction() care.Action {
 			in.Text = otherPatientWords + "\n" + in.Text // an alarm is never refused
 		}
 		c.Cause = in.Cause
-		if err := c.finish(d, Referred, in.Text); err != nil || in.Cause != causeEmergency {
+		if err := c.terminate(d, in); err != nil || in.Cause != causeEmergency {
 			return err
 		}
 		return c.raiseAlarm(d, "", in.Text)
