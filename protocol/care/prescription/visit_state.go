@@ -38,8 +38,10 @@ type VisitReading struct {
 	State    VisitState
 	AlsoOwed bool     // a debt or refund is open, although State is about something more pressing
 	Due      care.Fen // what the checkout proposes
+	VisitFee care.Fen // its part of Due, until any of the patient's visits of the day is charged
 	Progress Progress
 
+	Dispenses bool // the next step is a checkout with medicines
 	Uncharged bool // fees are due, or a prescription has yet to have its first checkout here
 }
 
@@ -51,8 +53,9 @@ func ReadVisit(l *care.Look, judge care.JudgeMedicines, person, note care.ID, si
 		return VisitReading{}, err
 	}
 	v.NoteUnsigned = !signed
-	out := VisitReading{State: stateOf(v.Next()), AlsoOwed: v.AlsoOwed(), Due: v.due}
-	out.Uncharged = v.uncharged
+	next := v.Next()
+	out := VisitReading{State: stateOf(next), AlsoOwed: v.AlsoOwed(), Due: v.due, VisitFee: min(v.visitFee, v.due)}
+	out.Uncharged, out.Dispenses = v.uncharged, next.Dispenses()
 	out.Progress, err = progressOf(l, v.cases, v.Orders)
 	return out, err
 }
@@ -75,6 +78,7 @@ type loadedVisit struct {
 	status.Visit
 	cases     []Case
 	due       care.Fen
+	visitFee  care.Fen
 	uncharged bool
 }
 
@@ -112,7 +116,7 @@ func loadVisit(l *care.Look, judge care.JudgeMedicines, person, note care.ID) (v
 	k := &safety.Checker{Judge: judge, Roster: l.Roster()}
 	open, err := counter.ReadUnbilled(r, k, note, account.Sales, v.cases)
 	v.due, v.Fees, v.Estimate = open.Next, open.FeesNow, open.Estimate
-	v.uncharged = open.FeesNow > 0
+	v.visitFee, v.uncharged = open.VisitFee, open.FeesNow > 0
 	for i := range v.cases {
 		if open.Next > 0 && !v.Orders[i].Away && !slices.Contains([]State{Handed, Stopped, Void}, v.cases[i].State) {
 			v.uncharged = true

@@ -120,6 +120,8 @@ func visitProgress(l *care.Look, person, note care.ID) (p visit.Progress, _ erro
 		ForAuthor: v.State.ForAuthor(),
 		Waiting:   v.Progress.State == prescription.Sent,
 		Due:       v.Due,
+		VisitFee:  v.VisitFee,
+		Dispenses: v.Dispenses,
 		AlsoOwed:  v.AlsoOwed,
 		Uncharged: v.Uncharged,
 	}

@@ -42,9 +42,10 @@ type Entry struct {
 	Next   string   // zh-CN: what the doctor can do now; empty: nothing
 	Open   care.Fen // the amount that Status speaks of
 
-	due                 care.Fen // as in Progress
-	alsoOwed, uncharged bool
-	forAuthor           bool
+	due, visitFee        care.Fen // as in Progress
+	alsoOwed, uncharged  bool
+	forAuthor, dispenses bool
+	feeOnOtherRow        bool
 }
 
 // Progress is a visit's state and next step.
@@ -55,8 +56,10 @@ type Progress struct {
 	Medicines []string
 	Fen       care.Fen // the amount that Status speaks of
 	ForAuthor bool     // a colleague cannot take the next step
+	Dispenses bool     // that step is a checkout with medicines
 
 	Due       care.Fen // what the checkout proposes
+	VisitFee  care.Fen // its part of Due
 	AlsoOwed  bool     // a debt or refund is open, although Status is about something more pressing
 	Uncharged bool     // it waits for a checkout, whatever Status says
 }
@@ -136,6 +139,7 @@ func (ports Ports) entry(l *care.Look, note *care.Found[encounter]) (Entry, erro
 	p, err := ports.Progress(l, e.Person, e.Note)
 	e.Status, e.Next, e.Open, e.Medicines = p.Status, p.Next, p.Fen, strings.Join(p.Medicines, "、")
 	e.due, e.alsoOwed, e.uncharged, e.forAuthor = p.Due, p.AlsoOwed, p.Uncharged, p.ForAuthor
+	e.visitFee, e.dispenses = p.VisitFee, p.Dispenses
 	if _, refused := protocol.AsRefusal(err); refused { // an order of the visit is protected
 		e.Status, e.Next, err = screen.Mark{Kind: screen.Warn, Text: "进度请打开查看"}, "", nil
 	}
@@ -216,6 +220,7 @@ func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
 	var before, after []screen.Row
 	slices.Reverse(seen)
 	slices.SortStableFunc(seen, func(a, b Entry) int { return a.rank() - b.rank() })
+	countFeesOnce(seen)
 	for i := range seen {
 		e := &seen[i]
 		due, err := ports.unpaid(l, e)
@@ -236,6 +241,22 @@ func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
 	}
 	t.Rows = slices.Concat(before, t.Rows, after)
 	return nil
+}
+
+// countFeesOnce leaves the visit fee on the first of a patient's rows. Each of their checkouts proposes it, since it goes
+// on whichever is charged first.
+func countFeesOnce(day []Entry) {
+	counted := map[care.ID]bool{}
+	for i := range day {
+		e := &day[i]
+		if e.visitFee == 0 {
+			continue
+		}
+		if counted[e.Person] {
+			e.due, e.feeOnOtherRow = e.due-e.visitFee, true
+		}
+		counted[e.Person] = true
+	}
 }
 
 // unpaid is the checkout's total in yuan for an open visit that has not been charged, and otherwise empty.
@@ -303,7 +324,7 @@ func (e *Entry) row(amount string) screen.Row {
 		next = screen.Button{Label: "查看", Look: screen.Quiet, Href: "/identity/person/" + string(e.Person)}
 	case e.Next == "":
 		next.Label, next.Look = "查看", screen.Quiet
-	case e.Next == "收费发药" && e.chargedInFull():
+	case e.dispenses && e.chargedInFull():
 		next.Label = "发药（已收费）"
 	}
 	status := screen.Cell{Mark: &e.Status}
@@ -313,6 +334,9 @@ func (e *Entry) row(amount string) screen.Row {
 		status.Note = e.due.Yuan()
 	}
 	money := screen.Cell{Text: amount}
+	if e.feeOnOtherRow {
+		money.Note = "诊疗费随先收的一次"
+	}
 	if e.alsoOwed {
 		money.Mark = &screen.Mark{Kind: screen.Warn, Text: "另有欠费或待退款"}
 	}

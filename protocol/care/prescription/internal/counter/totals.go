@@ -55,15 +55,12 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 			pieces[i] = 0
 		}
 		in.Medicines = append(in.Medicines, quote.Medicine{Product: *rx.ProductOf(&part.LineBalance.Line), Handed: part.Handed, Proposed: pieces[i]})
-		tested, err := rx.NeedsSkinTest(r, &part.LineBalance.Line) // the hold is on the rest of its bag too
-		if err != nil {
-			return err
-		}
-		awaitsTest := tested && part.hold == rx.HoldUntested && pieces[i] > 0
-		if awaitsTest && !slices.Contains(p.allergic, part.Medicine) {
-			in.Events = append(in.Events, quote.SkinTest(part.Medicine, r.Now(), false))
-		}
 	}
+	tests, err := p.awaitedTests(r, pieces)
+	if err != nil {
+		return err
+	}
+	in.Events = append(in.Events, tests...)
 	for _, g := range DoseGroups(p.balance, p.right.Prescription) {
 		needs := map[int][]int{}
 		for line, counts := range g.Needs {
@@ -74,6 +71,22 @@ func (p *pickup) addOutstanding(r protocol.Reader, in *quote.Input) error {
 	}
 	in.Prepaid += p.prepaid()
 	return nil
+}
+
+// awaitedTests lists the skin tests that are to be done before so many pieces of each line can go out.
+func (p *pickup) awaitedTests(r protocol.Reader, pieces []int) (out []quote.Event, _ error) {
+	for i := range p.portions {
+		part := &p.portions[i]
+		tested, err := rx.NeedsSkinTest(r, &part.LineBalance.Line) // the hold is on the rest of its bag too
+		if err != nil {
+			return nil, err
+		}
+		awaitsTest := tested && part.hold == rx.HoldUntested && pieces[i] > 0
+		if awaitsTest && !slices.Contains(p.allergic, part.Medicine) {
+			out = append(out, quote.SkinTest(part.Medicine, r.Now(), false))
+		}
+	}
+	return out, nil
 }
 
 // outstanding is the pieces of each line that can still go out, now or later.
@@ -116,6 +129,7 @@ func (b *draft) totals(r protocol.Reader, in *quote.Input, c quote.Choices) (tot
 // unbilled is what a visit's station has yet to charge and hand out, as its checkout would propose it.
 type unbilled struct {
 	Next     care.Fen  // the checkout's total
+	VisitFee care.Fen  // its part of that
 	FeesNow  care.Fen  // of a checkout without medicines
 	AllFees  care.Fen  // beside the medicines, over all checkouts
 	Estimate bool      // the insurer was asked about it
@@ -169,6 +183,9 @@ func (b *draft) unbilled(r protocol.Reader) (unbilled, error) {
 		return unbilled{}, err
 	}
 	u := unbilled{Next: t.due, AllFees: t.whole.fees, FeesNow: in.Quote(quote.Choices{Rows: in.Propose(nil)}).Due}
+	if b.fee != nil {
+		u.VisitFee = b.fee.Fen
+	}
 	for _, p := range b.open {
 		if p.Blocked == nil {
 			u.Ready = append(u.Ready, p.right.Prescription)

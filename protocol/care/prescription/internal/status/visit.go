@@ -54,6 +54,9 @@ func (s Step) with(t task) Step {
 	return s
 }
 
+// Dispenses reports whether the step is a checkout with medicines.
+func (s Step) Dispenses() bool { return s.priority == toDispense }
+
 // Next is the most pressing step, or that of Finished.
 func (v *Visit) Next() Step { return v.first(func(Step) bool { return true }) }
 
