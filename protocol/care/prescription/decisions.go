@@ -230,7 +230,7 @@ func (o *Order) stateDecisions(d *care.Deed, note care.ID) error {
 			return err
 		}
 	}
-	return nil
+	return cancelEmptied(d, decided)
 }
 
 // amendNote states new decisions in a saved note, and takes a mistaken one back. The note then needs a new signature.

@@ -10,9 +10,26 @@ import (
 	"xiangyi/protocol/care/prescription/internal/rx"
 )
 
+// cancelInput is the input of prescription.cancel.
+type cancelInput struct {
+	Reason
+	Rewrite bool `json:"rewrite,omitzero"` // it is written again, which is reason enough
+}
+
+func (in cancelInput) why() string {
+	typed := strings.TrimSpace(in.Why)
+	if typed == "" && in.Rewrite {
+		return "修改后重开"
+	}
+	return typed
+}
+
+// Check implements care.Checked.
+func (in cancelInput) Check() error { return Reason{Why: in.why()}.Check() }
+
 // stop has its writer take it back, for good, as long as nothing was handed out.
 func stop() care.Action {
-	return care.Do(forms.ClinicalAction("prescription.cancel", "作废处方", care.Clinicians...), func(d *care.Deed, in Reason) error {
+	return care.Do(forms.ClinicalAction("prescription.cancel", "作废处方", care.Clinicians...), func(d *care.Deed, in cancelInput) error {
 		c, err := rx.Read(d, in.Prescription)
 		switch {
 		case err != nil:
@@ -22,7 +39,7 @@ func stop() care.Action {
 		case c.State == Stopped || c.State == Handed:
 			return rx.WhyUnchangeable(&c)
 		}
-		return rx.Cancel(d, &c, strings.TrimSpace(in.Why))
+		return rx.Cancel(d, &c, in.why())
 	})
 }
 

@@ -45,6 +45,8 @@ type Regimen struct {
 	Hold      rx.Hold
 	Dispensed time.Time        // zero: not all of its lines are in hand
 	ended     bool             // a line was stopped, or too little of it is left and no more can be drawn
+	stopped   bool             // a line was
+	stoppedBy care.ID          // the doctor's statement, if there is one
 	short     bool             // the next dose has yet to be drawn
 	spent     bool             // it is short although nothing was returned or stopped
 	left      care.EndingCause // the patient has died or left the county
@@ -60,6 +62,7 @@ func ReadRegimens(r protocol.Reader, c *rx.Case) (out []Regimen, err error) {
 	}
 	var b *rx.Balance
 	var rest []int
+	var stops []care.ID
 	for i := range c.Lines {
 		group := rx.GroupOf(&c.Prescription, i)
 		if l := &c.Lines[i]; group[0] != i || !rx.GivenByStaff(l) && l.Test == "" && holds[i] == rx.NoHold {
@@ -77,6 +80,14 @@ func ReadRegimens(r protocol.Reader, c *rx.Case) (out []Regimen, err error) {
 		for _, j := range group {
 			g.add(&b.Lines[j], rest != nil && rest[j] > 0)
 		}
+		if g.Dispensed.IsZero() {
+			if stops == nil {
+				if stops, err = rx.StoppedInjections(r, c); err != nil {
+					return nil, err
+				}
+			}
+			g.stopped, g.stoppedBy = stops[i] != "", stops[i]
+		}
 		if err := g.gather(r, c); err != nil {
 			return nil, err
 		}
@@ -90,6 +101,9 @@ func (g *Regimen) add(l *rx.LineBalance, more bool) {
 	g.Lines = append(g.Lines, l.Line)
 	if l.Handed == 0 {
 		g.Dispensed = time.Time{}
+	}
+	if rx.StopsLine(l.Ended) {
+		g.stopped, g.stoppedBy = true, cmp.Or(g.stoppedBy, l.EndedBy)
 	}
 	short := rx.GivenByStaff(&l.Line) && !l.CoversDose()
 	g.spent = g.spent || short && !rx.StopsLine(l.Ended) && l.Returned == 0
@@ -161,7 +175,7 @@ func (g *Regimen) DrawDue(r protocol.Reader) bool {
 
 // awaitsTest reports whether a skin test is still to be read.
 func (g *Regimen) awaitsTest(c *rx.Case) bool {
-	return g.Hold == rx.HoldUntested && safety.AwaitsHandout(c) && g.left == ""
+	return g.Hold == rx.HoldUntested && safety.AwaitsHandout(c) && g.left == "" && !g.stopped
 }
 
 // last is the latest dose that entered the patient, or the zero value.

@@ -22,6 +22,7 @@ func (g *Regimen) facts(r protocol.Reader, c *rx.Case) *status.Course {
 		Dispensed:    !g.Dispensed.IsZero(),
 		Running:      running,
 		Recorded:     g.Next() == 0,
+		Stopped:      g.stopped,
 		Ended:        g.ended,
 		UsedUp:       g.spent,
 		Left:         g.left,

@@ -1,11 +1,13 @@
 package administration
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/paths"
 	"xiangyi/protocol/care/prescription/internal/rx"
@@ -195,8 +197,25 @@ func AddPrescription(l *care.Look, t *Treatment, k *safety.Checker, c *rx.Case) 
 		if err := o.withholdTest(l, k, c, g); err != nil {
 			return err
 		}
+		if err := o.sayWhoStopped(l, g); err != nil {
+			return err
+		}
 		t.Orders = append(t.Orders, o)
 	}
+	return nil
+}
+
+// sayWhoStopped leaves out the reason, which may come from a protected note.
+func (o *TreatmentOrder) sayWhoStopped(r protocol.Reader, g *Regimen) error {
+	if g.stoppedBy == "" || g.Next() == 0 {
+		return nil
+	}
+	stop, err := care.ReadOrNone[summary.Statement](care.Unmasked(r), protocol.Ref{Kind: care.KindStatement, ID: g.stoppedBy})
+	if stop.At.IsZero() { // it is not at this site, or not for this reader
+		return forms.UnlessRefusal(err)
+	}
+	args := []any{cmp.Or(care.StaffLabel(r, stop.By), "医生"), screen.Stamp(stop.At)}
+	o.Alerts = append(o.Alerts, rx.Said{Kind: screen.Warn, Words: "%s已于 %s 停用这组药，不要再给药", Args: args})
 	return nil
 }
 
@@ -289,6 +308,7 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 		out = append(out, f)
 	}
 	running := g.Running(c, l.Now())
+	calledOff := c.State == rx.Stopped || c.State == rx.Void || g.stopped
 	for _, line := range g.Lines {
 		needed, err := rx.NeedsSkinTest(l, &line)
 		if err != nil {
@@ -299,7 +319,7 @@ func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err erro
 		}
 		add(TreatmentForm{
 			Action: string(ActSkinTest), Title: "录皮试结果", Medicine: line.Medicine, Name: line.Name,
-			Open:    g.Hold == rx.HoldUntested && c.State != rx.Stopped && c.State != rx.Void || running && g.testLapsed(l.Now()),
+			Open:    g.Hold == rx.HoldUntested && !calledOff || running && g.testLapsed(l.Now()),
 			Choices: screen.Choices{Name: "result", Legend: "皮试结果", Hint: "阳性会停用这组药，并记入过敏史", Options: forms.CodedOptions(SkinResults)[1:]},
 			Fields: []screen.Field{
 				{Name: "read", Label: "判读时间", Hint: "留空为现在", Type: "datetime-local", Optional: true},

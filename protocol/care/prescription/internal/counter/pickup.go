@@ -29,6 +29,8 @@ type pickup struct {
 	allergic []care.ID         // medicines whose skin test is not priced in advance
 	Blocked  *protocol.Refusal // why not now
 	earlyFor time.Time         // when the next dose is due, if drawing it now would be early
+
+	paysAhead bool // it is only being charged, at its patient's request, so it waits for no skin test
 }
 
 // portion is how much of a line goes out now, in pieces.
@@ -37,9 +39,10 @@ type portion struct {
 	most, proposed int
 	enough         int // less needs a reason
 	hold           rx.Hold
+	stopped        bool   // by a doctor, since it was signed
 	withheld       string // zh-CN: why none is proposed
 
-	incomplete *protocol.Refusal // another line of its bag is no longer available
+	incomplete *protocol.Refusal // a line of its bag is stopped, or no longer available
 }
 
 // continues reports whether an earlier hand-out has used the right.
@@ -152,7 +155,26 @@ func (p *pickup) propose(r protocol.Reader, byDay bool) error {
 		}
 	}
 	p.withholdIncomplete(r.Now())
-	return nil
+	return p.withholdStopped(r)
+}
+
+// withholdStopped holds back the injections that a doctor has stopped before their first hand-out.
+func (p *pickup) withholdStopped(r protocol.Reader) error {
+	if p.continues() || !slices.ContainsFunc(p.sheet.Lines, func(l rx.Line) bool { return rx.GivenByStaff(&l) }) {
+		return nil
+	}
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription)
+	if err != nil {
+		return forms.UnlessRefusal(err) // another village's station has only the sheet, which asks for a check
+	}
+	stops, err := rx.StoppedInjections(r, &c)
+	for i := range min(len(stops), len(p.portions)) {
+		if part := &p.portions[i]; stops[i] != "" {
+			part.stopped, part.proposed, part.withheld = true, 0, "医生已停用"
+			part.incomplete = protocol.Refuse("injection-stopped", "医生已停用这组注射或输液，不能发药").Offer(paths.Sheet(c.ID))
+		}
+	}
+	return err
 }
 
 // checkPickup repeats the safety check of what can go out.
@@ -236,11 +258,13 @@ func (p *portion) unavailable(now time.Time) *protocol.Refusal {
 	return nil
 }
 
+func (p *portion) awaitsTest() bool { return p.hold == rx.HoldUntested && p.most > 0 && !p.stopped }
+
 // waiting is why the page offers no hand-over; nil if it does.
 func (p *pickup) waiting() *protocol.Refusal {
 	signed := p.known == nil || p.known.State != rx.Draft
 	for i := range p.portions {
-		if part := &p.portions[i]; signed && part.hold == rx.HoldUntested && part.most > 0 {
+		if part := &p.portions[i]; signed && part.awaitsTest() && !p.paysAhead {
 			return rx.HoldRefusal(rx.HoldUntested, p.right.Prescription, part.Name)
 		}
 	}

@@ -43,6 +43,8 @@ func recheck(r protocol.Reader, k *safety.Checker, t *pickup) (out safety.Rechec
 	if out.RuleSet, err = k.RuleSet(r); err != nil {
 		return out, err
 	}
+	staysBehind := func(f care.Finding) bool { return f.Code == rx.CodeOverruled && t.isStopped(f.Lines[0]) }
+	found = slices.DeleteFunc(found, staysBehind)
 	for _, f := range found {
 		if slices.Contains(neverDispensed, f.Code) {
 			return out, f.Refusal()
@@ -62,6 +64,8 @@ func recheck(r protocol.Reader, k *safety.Checker, t *pickup) (out safety.Rechec
 	}
 	return out, nil
 }
+
+func (p *pickup) isStopped(line int) bool { return line < len(p.portions) && p.portions[line].stopped }
 
 func verifiedField() *screen.Field {
 	return &screen.Field{Name: "verified", Label: "核实情况", Hint: safety.NewAlertWords, MaxLength: safety.MaxVerified}

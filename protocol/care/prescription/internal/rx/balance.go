@@ -21,8 +21,9 @@ type LineBalance struct {
 	Batches string // of its latest hand-out
 
 	Handed, Returned int
-	Given, recorded  int    // doses that entered the patient, and those with any outcome
-	Ended            string // Taking.Ended of its entry on the medication list
+	Given, recorded  int     // doses that entered the patient, and those with any outcome
+	Ended            string  // Taking.Ended of its entry on the medication list
+	EndedBy          care.ID // the statement behind that, if any
 
 	GivenAt, ReturnedAt time.Time // when the latest of each was recorded
 
@@ -265,11 +266,16 @@ func (b *Balance) planOf(line int) care.ID {
 
 func (b *Balance) addPlans(r protocol.Reader) error {
 	for i := range b.Lines {
-		why, err := whyEnded(r, care.TakingRef(b.planOf(i)))
+		plan := care.TakingRef(b.planOf(i))
+		t, err := care.ReadOrNone[care.Taking](r, plan)
 		if err != nil {
 			return err
 		}
-		b.Lines[i].Ended = why
+		why, err := whyEnded(r, plan, &t)
+		if err != nil {
+			return err
+		}
+		b.Lines[i].Ended, b.Lines[i].EndedBy = why, t.EndedBy
 	}
 	return nil
 }

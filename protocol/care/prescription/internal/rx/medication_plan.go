@@ -24,10 +24,9 @@ const (
 func StopsLine(ended string) bool { return ended != "" && ended != PlanRenewed }
 
 // whyEnded is an entry's Ended. A positive skin test outranks a return by a site that had not heard of it.
-func whyEnded(r protocol.Reader, plan protocol.Ref) (string, error) {
-	t, err := care.ReadOrNone[care.Taking](r, plan)
-	if err != nil || t.Ended != PlanReturned {
-		return t.Ended, err
+func whyEnded(r protocol.Reader, plan protocol.Ref, t *care.Taking) (string, error) {
+	if t.Ended != PlanReturned {
+		return t.Ended, nil
 	}
 	history, err := r.History(plan)
 	if err != nil {

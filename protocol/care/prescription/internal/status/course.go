@@ -17,8 +17,9 @@ type Course struct {
 	Dispensed bool
 	Running   bool // a dose is still to be given
 	Recorded  bool // every dose is
+	Stopped   bool // one of its lines was
 	Ended     bool // it was stopped or returned, or too little is left
-	UsedUp    bool // too little is left although nothing was stopped or returned
+	UsedUp    bool // too little is left of a line that was neither stopped nor returned
 	Left      care.EndingCause
 
 	Due   bool // the next dose
@@ -33,6 +34,8 @@ func (c *Course) code() Code {
 		return Cancelled
 	case c.Prescription.Stage == Expired:
 		return Expired
+	case c.Stopped && !c.Dispensed:
+		return Discontinued
 	case c.Untested:
 		return TestPending
 	case !c.Dispensed:
@@ -41,7 +44,7 @@ func (c *Course) code() Code {
 		return Dispensed
 	case c.Recorded:
 		return DosesRecorded
-	case c.Left != "", c.Ended && !c.UsedUp:
+	case c.Left != "", c.Stopped, c.Ended && !c.UsedUp:
 		return Discontinued
 	case c.Ended:
 		return SupplyUsed
