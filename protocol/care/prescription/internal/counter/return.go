@@ -215,6 +215,9 @@ func (p *returnPart) book(d *care.Deed, why string) error {
 	if d.Actor.Role == care.Finance {
 		return requestRefund(d, p.sale, p.lines, why)
 	}
+	if err := p.needOwnMoney(d); err != nil {
+		return err
+	}
 	p.sale.NoGoods = p.form.NoGoods
 	err := care.Return(d, p.sale, p.lines, why, &care.Tender{Paid: p.form.Paid, Amount: cmp.Or(p.form.Amount, p.form.Cash)})
 	if refusal, refused := protocol.AsRefusal(err); refused && refusal.Field == "amount" {

@@ -149,6 +149,10 @@ func chargeAfterTakeover(r protocol.Reader, base care.Charge, c *rx.Case, right 
 	if right.Taken == "" {
 		return base, nil
 	}
+	twoSellers, err := rx.HandedOutAtTwoSites(r, c.Person, c.ID)
+	if err != nil {
+		return base, err
+	}
 	given, err := rx.StandingHandouts(r, c.Person, c.ID)
 	sum, shares := base, map[protocol.Site]care.Fen{}
 	for _, h := range given {
@@ -167,7 +171,8 @@ func chargeAfterTakeover(r protocol.Reader, base care.Charge, c *rx.Case, right 
 			sum.Closed, sum.Disputed = sum.Closed && one.Closed, sum.Disputed || one.Disputed
 		}
 	}
-	if len(given) > 1 {
+	// With shares, a site that took its hand-out back before it heard of the other refunds its own takings.
+	if len(given) > 1 || twoSellers || right.TwoSellers {
 		sum.Shares = shares
 	}
 	if onlySheet := len(c.Rec.Heads) == 0; onlySheet && right.Twice { // this station does not see the other sale
@@ -190,11 +195,14 @@ func Recount(d *care.Deed, c *rx.Case) error {
 		return err
 	}
 	right := was
+	if right.TwoSellers, err = rx.HandedOutAtTwoSites(d, c.Person, c.ID); err != nil {
+		return err
+	}
 	right.Used, right.Handout, right.Twice = "no", "", len(given) > 1
 	if len(given) > 0 {
 		right.Used, right.Handout, right.Holder = "yes", given[0].Ref.ID, given[0].Value.Site
 	}
-	if right.Handout == was.Handout && right.Twice == was.Twice {
+	if right.Handout == was.Handout && right.Twice == was.Twice && right.TwoSellers == was.TwoSellers {
 		return nil
 	}
 	if err := rx.TakeRight(d, &right, &rec, right.Holder); err != nil || !right.Twice {

@@ -140,3 +140,80 @@ func TestCashTakenByTheOldHolderIsRefundedOnce(t *testing.T) {
 	v.ExpectTasks(care.Doctor, "cash-refund", 0)
 	v.ExpectMoney(id, 760, 0, 0)
 }
+
+// soldTwice has the offline home station and another place each sell the prescription.
+func soldTwice(t *testing.T, place care.ID, homePays string) (v *Village, id, home, other care.ID) {
+	v, id = takenOver(t, place)
+	at, who := v.County, Pharmacist
+	if place == "v02" {
+		at, who = v.V02, Colleague
+	}
+	slip := v.Slip(id)
+	slip.Paid = homePays
+	home = v.V01.Do(Doctor, ActHandOut, slip).About.ID
+	v.Advance(time.Minute)
+	return v, id, home, at.Do(who, ActHandOut, v.Slip(id)).About.ID
+}
+
+func TestAReturnDoesNotSettleTheOtherPlacesDebt(t *testing.T) {
+	for _, place := range []care.ID{"c1", "v02"} {
+		v, id, home, other := soldTwice(t, place, care.SoldOnAccount)
+		v.V01.Restore()
+		v.Settle()
+		at, who := v.County, Pharmacist
+		if place == "v02" {
+			at, who = v.V02, Colleague
+		}
+		back := func(sale care.ID) SaleReturn { return SaleReturn{Sale: sale, Packs: []string{"1"}, Why: "重复"} }
+		at.Refused("dispensed-twice", who, rx.ActReturnSale, back(other))
+		v.V01.Do(Doctor, rx.ActReturnSale, back(home))
+		v.ExpectMoney(id, 380, 0, 0)
+		at.Do(who, rx.ActReturnSale, back(other))
+		v.Settle()
+		v.County.Look(func(r protocol.Reader) error {
+			order, err := OwnOrder(r, id)
+			if order.Owed != 0 || order.Refunded+order.Refunding != 380 {
+				t.Errorf("%s, after both returns: %+v", place, order)
+			}
+			return err
+		})
+	}
+}
+
+func TestAReturnDoesNotRefundTheOtherSalesOnlinePayment(t *testing.T) {
+	v, id := Payable(t)
+	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
+	v.Settle()
+	v.Prepay(id)
+	v.V01.Cut()
+	takeOver(v, id, "c1")
+	slip := Slip{Code: v.Code(id), Batch: []string{"A"}, Packs: []string{"2"}, Paid: Prepaid}
+	v.V01.Do(Doctor, ActHandOut, slip)
+	sale := v.County.Do(Pharmacist, ActHandOut, slip).About.ID
+	v.V01.Restore()
+	v.Settle()
+	v.County.Do(Pharmacist, "payment.cash", payment.Cash{Order: care.OrderID(rx.Ref(id)), Shown: 760})
+	v.County.Refused("dispensed-twice", Pharmacist, rx.ActReturnSale, SaleReturn{Sale: sale, Packs: []string{"2"}, Why: "重复"})
+}
+
+func TestASiteThatTookItsHandoutBackUnawareRefundsItsOwnCash(t *testing.T) {
+	for _, place := range []care.ID{"c1", "v02"} {
+		v, id, home, _ := soldTwice(t, place, care.SoldCash)
+		v.V01.Do(Doctor, "prescription.take-back", Mistake{home, "拿错了"})
+		v.V01.Restore()
+		v.Settle()
+		sites := []*caretest.Site{v.V01, v.County}
+		if place == "v02" {
+			sites = append(sites, v.V02)
+		}
+		for i, at := range sites {
+			at.Look(func(r protocol.Reader) error {
+				order, err := OwnOrder(r, id)
+				if own := order.SurplusAt("v01"); own != 380 || order.Refunding != 380 {
+					t.Errorf("%s, site %d: the home station refunds %d of %d", place, i, own, order.Refunding)
+				}
+				return err
+			})
+		}
+	}
+}

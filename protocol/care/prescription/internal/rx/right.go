@@ -21,9 +21,10 @@ type Right struct {
 	custody.Term
 	Prescription care.ID       `json:"prescription"`
 	Until        time.Time     `json:"until"`
-	Used         string        `json:"used"`              // "no", "yes"
-	Handout      care.ID       `json:"handout,omitempty"` // by which it was used
-	Twice        bool          `json:"twice,omitzero"`    // another hand-out stands too, after a takeover
+	Used         string        `json:"used"`                // "no", "yes"
+	Handout      care.ID       `json:"handout,omitempty"`   // by which it was used
+	Twice        bool          `json:"twice,omitzero"`      // another hand-out stands too, after a takeover
+	TwoSellers   bool          `json:"twoSellers,omitzero"` // two sites have handed out, if only to take it back
 	Rest         protocol.Rest `json:",unknown"`
 }
 
@@ -128,9 +129,20 @@ func KnownRight(r protocol.Reader, c *Case) (Right, error) {
 
 // StandingHandouts lists a prescription's first hand-outs that were not taken back. Only a takeover allows several.
 func StandingHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[Handout], error) {
+	all, err := firstHandouts(r, person, id)
+	return slices.DeleteFunc(all, func(h care.Found[Handout]) bool { return !h.Value.Back.IsZero() }), err
+}
+
+// HandedOutAtTwoSites also counts the hand-outs that were taken back.
+func HandedOutAtTwoSites(r protocol.Reader, person, id care.ID) (bool, error) {
+	all, err := firstHandouts(r, person, id)
+	return slices.ContainsFunc(all, func(h care.Found[Handout]) bool { return h.Value.Site != all[0].Value.Site }), err
+}
+
+func firstHandouts(r protocol.Reader, person, id care.ID) ([]care.Found[Handout], error) {
 	all, err := care.All[Handout](care.Unmasked(r), protocol.Query{Kind: KindHandout, Index: "person", Match: []string{string(person)}})
 	return slices.DeleteFunc(all, func(h care.Found[Handout]) bool {
-		return h.Value.Prescription != id || h.Value.First != "" || !h.Value.Back.IsZero()
+		return h.Value.Prescription != id || h.Value.First != ""
 	}), err
 }
 
