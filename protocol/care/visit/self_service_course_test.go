@@ -2,6 +2,7 @@ package visit_test
 
 import (
 	"testing"
+	"time"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription"
@@ -15,29 +16,38 @@ const (
 
 // paidCourse has two days of penicillin drips, which the patient pays together with the fees after her skin test.
 func paidCourse(t *testing.T, onPhone bool) selfPayer {
+	c := reviewedCourse(t)
+	c.readTest(care.SkinNegative)
+	c.payCourse(onPhone)
+	return c
+}
+
+func reviewedCourse(t *testing.T) selfPayer {
 	c := newSelfPayer(t, "")
 	c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": c.rx, "why": "改输液"})
 	c.note = c.reviewed(noAllergy + penicillinBag)
 	c.rx, c.bill = c.latest(), care.OrderID(care.BillRef(c.note))
+	return c
+}
+
+func (c selfPayer) readTest(result string) {
+	c.station.Do(doctor, "prescription.skin-test", prescription.SkinReading{Prescription: c.rx, Medicine: "penicillin", Result: result})
+	c.Settle()
+}
+
+func (c selfPayer) payCourse(onPhone bool) {
+	c.t.Helper()
 	at := c.station
 	if onPhone {
 		at = c.County()
 	}
 	request := map[string]any{"prescription": c.rx, "place": "v01", "total": wholeCourse}
-	if offer := c.page(at).Joint; offer != nil {
-		t.Errorf("before the skin test the offer is %+v", offer)
-	}
-	c.station.Refused("amount-changed", c.who, prescription.Choose, request)
-
-	c.station.Do(doctor, "prescription.skin-test", prescription.SkinReading{Prescription: c.rx, Medicine: "penicillin", Result: "negative"})
-	c.Settle()
 	if page := c.page(at); page.Joint == nil || page.Joint.Total != wholeCourse || page.VisitFee != feeAndTest+4*750 {
-		t.Fatalf("the offer is %+v, with fees of %d", page.Joint, page.VisitFee)
+		c.t.Fatalf("the offer is %+v, with fees of %d", page.Joint, page.VisitFee)
 	}
 	at.Do(c.who, prescription.Choose, request)
 	c.Settle()
 	c.pay(at, c.bill, care.PayWeChat, wholeCourse)
-	return c
 }
 
 func (c selfPayer) checkout() *prescription.Checkout {
@@ -95,4 +105,45 @@ func TestSelfServiceRefundsWhatStaysBehindOfACourse(t *testing.T) {
 		c.wantAccount(c.note, care.Balance{Online: feeAndTest + dayOfDrips})
 		c.wantRefund(c.bill, dayOfDrips)
 	})
+}
+
+func TestSelfServicePaysBeforeTheSkinTest(t *testing.T) {
+	for name, tt := range map[string]struct {
+		then func(c selfPayer)
+		kept care.Fen
+	}{
+		"negative": {func(c selfPayer) {
+			c.readTest(care.SkinNegative)
+			c.expectProposed(c.note, "0.00")
+			c.checkOut("prepaid&packs=4&packs=8", "")
+		}, wholeCourse},
+		"doubtful, and done again": {func(c selfPayer) {
+			c.readTest(care.SkinDoubtful)
+			c.Advance(time.Minute)
+			c.readTest(care.SkinNegative)
+			c.checkOut("prepaid&packs=4&packs=8", "")
+			c.expectProposed(c.note, "PS×1 2.00")
+		}, wholeCourse},
+		"positive": {func(c selfPayer) { c.readTest(care.SkinPositive) }, feeAndTest},
+		"cancelled": {func(c selfPayer) {
+			c.station.Do(doctor, "prescription.cancel", map[string]any{"prescription": c.rx, "why": "不打了"})
+		}, 1000},
+		"never tested": {func(c selfPayer) { c.Advance(2 * day) }, 1000},
+	} {
+		for _, onPhone := range []bool{false, true} {
+			t.Run(name, func(t *testing.T) {
+				c := reviewedCourse(t)
+				c.payCourse(onPhone)
+				c.checkOut("prepaid&packs=4&packs=8", "skin-test-pending")
+				shows(t, c.shown("/visit/note/"+string(c.note)), "录皮试结果", "!请退费")
+				tt.then(c)
+				c.Settle()
+				c.Chores()
+				c.wantAccount(c.note, care.Balance{Online: tt.kept})
+				if tt.kept < wholeCourse {
+					c.wantRefund(c.bill, wholeCourse-tt.kept)
+				}
+			})
+		}
+	}
 }

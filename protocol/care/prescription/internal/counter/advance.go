@@ -157,12 +157,21 @@ func refundAdvanceButton(sale care.ID, next string) *screen.Button {
 	}}
 }
 
-// endAdvance returns the medicines beyond those given, and the fees of other doses than these. No money moves: the
-// surplus stays on the bill until a cashier hands it back, or it pays for another prescription of the visit.
+// endAdvance returns the medicines beyond those given, and the fees of other doses than these and of skin tests that
+// were not done. No money moves: the surplus stays on the bill until a cashier hands it back, or it pays for another
+// prescription of the visit.
 func endAdvance(d *care.Deed, s *care.NetSale, given []care.BillLine, doses []quote.Event) error {
+	tests, err := testsDoneSince(d, s)
+	if err != nil {
+		return err
+	}
 	var back []care.BillLine
 	for i, left := range s.Kept {
-		rest := partOf(left, quote.UnitsOfOtherDoses(&left, doses), 0)
+		unused := quote.UnitsOfOtherDoses(&left, doses)
+		if s.SelfService { // it charges nothing else ahead
+			unused += max(quote.UnitsAhead(&left)-tests, 0)
+		}
+		rest := partOf(left, unused, 0)
 		if out := lineByKey(given, left.Key); isMedicine(left) {
 			s.Lines[i].Lots, s.Lines[i].Codes = out.Lots, out.Codes
 			rest = partBeyond(left, out.Quantity, out.Pieces)
@@ -184,6 +193,22 @@ func endAdvance(d *care.Deed, s *care.NetSale, given []care.BillLine, doses []qu
 	return care.Return(d, s, back, "未发药", nil)
 }
 
+// testsDoneSince counts the skin tests for a self-service advance that its station has done after selling it.
+func testsDoneSince(r protocol.Reader, s *care.NetSale) (int, error) {
+	chargedAhead := func(l care.BillLine) bool { return quote.UnitsAhead(&l) > 0 }
+	if !s.SelfService || !slices.ContainsFunc(s.Kept, chargedAhead) {
+		return 0, nil
+	}
+	all, err := care.SkinTestsOf(care.Unmasked(r), s.Person)
+	readings := map[care.ID]care.SkinTest{}
+	for _, f := range all {
+		if t := f.Value; t.Prescription == s.Prescription && t.Site == s.Site && !t.At.Before(s.At) {
+			readings[f.Ref.ID] = t
+		}
+	}
+	return len(testsDone(readings)), err
+}
+
 // openAdvance is an advance on a checkout's page.
 type openAdvance struct {
 	Refund   *screen.Button
@@ -194,7 +219,9 @@ type openAdvance struct {
 func (b *draft) advances(page string) (out []openAdvance) {
 	for i := range b.account.Sales {
 		if s := &b.account.Sales[i]; s.Advance && (b.only == "" || b.only == s.Prescription) {
-			goesOut := func(p *pickup) bool { return p.advance == s && p.waiting() == nil }
+			goesOut := func(p *pickup) bool {
+				return p.advance == s && (p.waiting() == nil || s.SelfService && p.waiting().Code == "skin-test-pending")
+			}
 			out = append(out, openAdvance{refundAdvanceButton(s.ID, page), !slices.ContainsFunc(b.paidFor, goesOut), b.awaitsPayment(s)})
 		}
 	}

@@ -44,7 +44,7 @@ type jointBill struct {
 	total care.Fen
 }
 
-// jointDraft is nil if no visit fee is due, or while a skin test has yet to decide which lines go out.
+// jointDraft is nil if no visit fee is due, or a line cannot go out. A skin test that is still to be done is charged too.
 func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 	untouched, err := awaitsFirstPayment(r, c)
 	if err != nil || !untouched {
@@ -67,7 +67,10 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 		return nil, nil
 	}
 	b.next, b.cashier, b.selfService = b.open[at], true, true
-	needsStaff := func(p portion) bool { return p.proposed == 0 || p.hold != rx.NoHold }
+	b.next.paysAhead = true
+	needsStaff := func(p portion) bool {
+		return p.proposed == 0 || p.hold != rx.NoHold && slices.Contains(b.next.allergic, p.Medicine)
+	}
 	if b.next.right.Holder != c.Site || slices.ContainsFunc(b.next.portions, needsStaff) {
 		return nil, nil
 	}
@@ -77,6 +80,11 @@ func jointDraft(r protocol.Reader, c *rx.Case) (*jointBill, error) {
 		return nil, err
 	}
 	in.Groups = DoseGroups(b.next.balance, c.ID) // also in the county, where the medicines cannot go out
+	tests, err := b.next.awaitedTests(r, in.ProposedPieces())
+	if err != nil {
+		return nil, err
+	}
+	in.Events = append(in.Events, tests...)
 	choices := quote.Choices{Pieces: in.ProposedPieces(), Rows: in.Propose(in.ProposedPieces())}
 	whole, err := b.wholeOrder(r, in, choices)
 	if err != nil {

@@ -162,6 +162,16 @@ func AddedByHand(l *care.BillLine) bool {
 	return isFee && sourceOf(l, 0) == sourceAdvance
 }
 
+// UnitsAhead counts the units of a fee line that were charged before their event.
+func UnitsAhead(l *care.BillLine) (n int) {
+	for unit := range l.Quantity {
+		if len(l.Sources) > 0 && sourceOf(l, unit) == sourceAdvance {
+			n++
+		}
+	}
+	return n
+}
+
 // UnitsBesideDoses counts the units of a fee line that no dose made due.
 func UnitsBesideDoses(l *care.BillLine) int { return l.Quantity - UnitsOfOtherDoses(l, nil) }
 
