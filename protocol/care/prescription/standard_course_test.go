@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
@@ -29,7 +30,8 @@ func TestStandardCoursesAreWellFormed(t *testing.T) {
 			}
 		}
 		for term := range strings.FieldsSeq(cells[1]) {
-			if len(clinical.Drugs().Members(clinical.DrugSet{term})) == 0 {
+			patent := term[0] >= utf8.RuneSelf
+			if !patent && len(clinical.Drugs().Members(clinical.DrugSet{term})) == 0 {
 				t.Errorf("nothing is %s", term)
 			}
 		}
@@ -127,6 +129,24 @@ func TestTheFormAsksForNoReasonThatCodingTheDiagnosisWillGive(t *testing.T) {
 		in := PreviewInput{Person: Granny, Diagnosis: typed, Order: Order{Line1: OralLine("", care.ID(m.Generic), "5", "qd", 28)}}
 		if got := caretest.Show[OrderPreview](v.V01, Doctor, "prescription.preview", in); got.NeedsReason != want {
 			t.Errorf("%s: %+v", typed, got)
+		}
+	}
+}
+
+func TestAListedPatentMedicineIsAStandardCourseForItsDisease(t *testing.T) {
+	for _, tt := range []struct {
+		name, code string
+		days       int
+		want       bool
+	}{
+		{"复方丹参滴丸", "I25.1", 28, true},
+		{"复方丹参滴丸", "I25.1", 56, false},
+		{"复方丹参滴丸", "I10", 28, false},
+		{"板蓝根颗粒", "I25.1", 14, false},
+	} {
+		l := Line{Name: tt.name, Dosage: care.Dosage{Route: "1", Days: tt.days}}
+		if safety.IsStandardCourse(&Prescription{Code: tt.code}, l) != tt.want {
+			t.Errorf("%+v", tt)
 		}
 	}
 }

@@ -42,8 +42,10 @@ func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
 			continue
 		}
 		other := func(s clinical.Substance) bool { return !clinical.DrugSet(strings.Fields(cells[1])).Contains(s) }
-		days, _ := strconv.Atoi(cells[3]) // a test reads the table
-		if len(substances) > 0 && !slices.ContainsFunc(substances, other) && l.Route == cells[2] && l.Days <= days {
+		days, _ := strconv.Atoi(cells[3])                           // a test reads the table
+		byName := slices.Contains(strings.Fields(cells[1]), l.Name) // the tables lack most of a patent medicine's herbs
+		bySubstance := len(substances) > 0 && !slices.ContainsFunc(substances, other)
+		if (byName || bySubstance) && l.Route == cells[2] && l.Days <= days {
 			return true
 		}
 	}
