@@ -3,6 +3,7 @@ package visit
 import (
 	"cmp"
 	"errors"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -23,12 +24,17 @@ type roomPanel struct {
 	Alarm     care.ID         // the task of a critical reading that nobody has taken
 	Turns     map[int]care.ID // by room with a monitor: the patient's open measuring session, or ""
 	Readings  string          // today's
+
+	AwaitsHistory bool // the page fetches its patient banner again when this ends
 }
 
 func (ports Ports) room(l *care.Look, in care.AboutPerson) (p roomPanel, err error) {
 	p.Person, p.Turns = in.Person, map[int]care.ID{}
 	l.Saw(in.Person, 0)
 	if p.Desk, err = reception.DeskOf(l); err != nil {
+		return p, err
+	}
+	if err := p.watchHistory(l); err != nil {
 		return p, err
 	}
 	if l.Actor.Role == care.Doctor {
@@ -47,6 +53,21 @@ func (ports Ports) room(l *care.Look, in care.AboutPerson) (p roomPanel, err err
 	}
 	p.Readings, err = ports.Readings(l, in.Person)
 	return p, err
+}
+
+// watchHistory looks again while the county's record has not arrived, since no Change marks the end of that download.
+// Each look is audited, so they grow rarer during an outage.
+func (p *roomPanel) watchHistory(l *care.Look) (err error) {
+	if p.AwaitsHistory, err = care.HistoryUnknown(l, p.Person); !p.AwaitsHistory {
+		return err
+	}
+	follow, err := care.FollowOf(l, l.Site(), p.Person)
+	pause := time.Minute
+	for _, basis := range follow.Bases {
+		pause = min(pause, l.Now().Sub(basis.At))
+	}
+	care.RepaintAt(l, l.Now().Add(max(pause, time.Second)))
+	return err
 }
 
 // Quoted words the readings for the note, which can also get newer vital signs.

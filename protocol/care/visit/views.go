@@ -52,9 +52,9 @@ func (p Page) Frame(c *screen.Chrome) {
 	}
 }
 
-// Room is the body of the template "visit/room". It is nil without a queue and a monitor.
+// Room is the body of the template "visit/room". It is nil without a queue, a monitor and a history to wait for.
 func (p Page) Room() any {
-	if p.room.Call.Label == "" && len(p.room.Turns) == 0 {
+	if p.room.Call.Label == "" && len(p.room.Turns) == 0 && !p.room.AwaitsHistory {
 		return nil
 	}
 	return p.room

@@ -38,8 +38,14 @@ func TestVisitorsAndLocumsInABrowser(t *testing.T) {
 		if !unknown || desk.Has(".person .good") {
 			t.Errorf("offline, the banner is %q", banner)
 		}
+		desk.Open("/visit/new/" + string(w.person))
+		desk.Fill("complaint", "咽痛")
 		w.host.Restore()
 		w.sync()
+		desk.Await(`document.querySelector('.person').innerText.includes('青霉素') || /penicillin/i.test(document.querySelector('.person').innerText)`)
+		if webtest.Eval[string](t, desk.Tab, `document.querySelector('[name=complaint]').value`) != "咽痛" {
+			t.Error("the new banner cost what was typed")
+		}
 		desk.Open("/identity/person/" + string(w.person))
 		desk.Check("visitor", "不属于本站", "belongs to another station")
 

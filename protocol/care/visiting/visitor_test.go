@@ -239,3 +239,13 @@ func TestAReleasedStationLosesAVisitorUntilItLooksThemUp(t *testing.T) {
 		}
 	}
 }
+
+func TestTheVisitPageWaitsForTheHistory(t *testing.T) {
+	w := newVillages(t)
+	w.host.Cut()
+	w.register(w.host, hostDoctor)
+	w.shows(w.host, hostDoctor, "visit.room", form{"person": w.person}, `"AwaitsHistory":true`)
+	w.host.Restore()
+	w.sync()
+	w.shows(w.host, hostDoctor, "visit.room", form{"person": w.person}, `"AwaitsHistory":false`)
+}

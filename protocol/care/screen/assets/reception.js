@@ -65,6 +65,17 @@
     });
   }
 
+  // The patient banner stands outside the live region, so it is fetched again when the county's record has arrived.
+  const awaitsHistory = () => all('[data-awaits-history]').length > 0;
+  let bannerStale = awaitsHistory();
+  onPaint(async () => {
+    if (!bannerStale || awaitsHistory()) return;
+    const html = await fetch(location.href).then((answer) => answer.text()).catch(() => '');
+    const banner = new DOMParser().parseFromString(html, 'text/html').querySelector('.patient-bar .person');
+    bannerStale = !banner;
+    if (banner) all('.patient-bar .person')[0]?.replaceWith(banner);
+  });
+
   const [unmute] = all('#board-sound');
   if (unmute) {
     const calls = () => all('[data-call]').map((call) => call.dataset.call).reverse();

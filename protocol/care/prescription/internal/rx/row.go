@@ -82,7 +82,8 @@ func AddDosePerKg(rows []Row, kg float64) {
 // Said is a finding beside a line, or about several.
 type Said struct {
 	Kind  screen.Kind
-	Words string // zh-CN
+	Code  protocol.Code // of the finding, if it is one
+	Words string        // zh-CN
 	Args  []any
 	With  string // what they take already
 

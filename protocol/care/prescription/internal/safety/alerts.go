@@ -67,7 +67,7 @@ func QuotesReaction(f care.Finding) bool {
 // AlertOf names the other medicines that a finding is about and, if asked to, this prescription's own.
 func AlertOf(r protocol.Reader, c *rx.Case, f *care.Finding, nameLines bool) (rx.Said, error) {
 	out := rx.Said{Kind: GradeColours[f.Grade], Words: f.Words, Args: f.Args, Rule: f.Rule, Citation: f.Citation}
-	out.Serious = f.Grade == care.Reasoned
+	out.Code, out.Serious = f.Code, f.Grade == care.Reasoned
 	switch f.Code {
 	case codeSuspected, rx.CodeRestarted:
 		if !out.Serious {

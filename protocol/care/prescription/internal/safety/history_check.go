@@ -28,7 +28,7 @@ var historyUnknown = care.Finding{
 
 // SaysHistoryUnknown reports whether a notice is the one that the patient banner has too. The prescriber answers it
 // before signing, with Terms.Asked.
-func SaysHistoryUnknown(s rx.Said) bool { return s.Words == historyUnknown.Words }
+func SaysHistoryUnknown(s rx.Said) bool { return s.Code == historyUnknown.Code }
 
 var recordsMissing = care.Finding{
 	Code:      "records-missing",
