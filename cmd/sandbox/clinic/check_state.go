@@ -168,6 +168,9 @@ func (r *run) checkAmountDue(v *visit, listed row) {
 		return
 	}
 	doctor, shown := r.doctorOf(v), amountIn(listed["金额（元）"].text())
+	if strings.Contains(listed["金额（元）"].text(), "诊疗费随先收的一次") { // another row of the patient's has it
+		shown += visitFee
+	}
 	for total := range r.open(doctor, v.path()).all("output") {
 		if total.has("data-total") && amountIn(total.text()) != shown {
 			r.fail("state/checkout", v, "the list says %s, and the checkout %s", shown, total.text())

@@ -219,8 +219,8 @@ func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
 	}
 	var before, after []screen.Row
 	slices.Reverse(seen)
+	countFeesOnce(seen) // before the sort, which differs between doctors
 	slices.SortStableFunc(seen, func(a, b Entry) int { return a.rank() - b.rank() })
-	countFeesOnce(seen)
 	for i := range seen {
 		e := &seen[i]
 		due, err := ports.unpaid(l, e)
