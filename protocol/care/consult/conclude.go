@@ -21,9 +21,8 @@ type Conclusion struct {
 	NoteText
 }
 
-// What the note of an online case says in place of an examination, and of a diagnosis.
+// What the note of an online case says in place of a diagnosis.
 const (
-	notExamined    = "网上问诊，未做体格检查"
 	adviceOnly     = "网上咨询，未作诊断"
 	adviceOnlyCode = "Z71.9" // ICD-10: counselling, unspecified
 )
@@ -43,7 +42,7 @@ func (c *Case) writeNote(d *care.Deed, chart Chart, text NoteText) error {
 		}
 		text.Diagnosis, text.Code = adviceOnly, adviceOnlyCode
 	}
-	text.Findings = cmp.Or(text.Findings, notExamined)
+	text.Findings = cmp.Or(text.Findings, noteplan.NotExamined)
 	text.First = false // a first visit is never online
 	protected, err := c.hasProtectedAttachment(d)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
@@ -59,7 +60,8 @@ func proposedResults(r protocol.Reader, person care.ID, _ []summary.Fact) (out [
 	return out, nil
 }
 
-// examinations says what each visit measured. Collecting medicines for an absent patient answers no recheck.
+// examinations says what each visit measured. Collecting medicines for an absent patient answers no recheck,
+// and an online case is no return visit.
 func examinations(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
 	since, err := care.RechecksSince(r, person, wanted)
 	if since.IsZero() {
@@ -68,7 +70,10 @@ func examinations(r protocol.Reader, person care.ID, wanted []summary.Fact) (out
 	notes, err := noteVersions(r, person)
 	for _, n := range notes {
 		if absent := strings.HasPrefix(n.Findings, absentFindings); !absent && !n.At.Before(since) {
-			items := append(prose.Measured(n.Findings+"。"+n.Results), summary.Visited)
+			items := prose.Measured(n.Findings + "。" + n.Results)
+			if !strings.HasPrefix(n.Findings, noteplan.NotExamined) {
+				items = append(items, summary.Visited)
+			}
 			out = append(out, summary.Examined(n.ref, n.At, items))
 		}
 	}
