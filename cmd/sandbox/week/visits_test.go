@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
 )
@@ -68,6 +69,26 @@ func (p *person) books() (booking string) {
 		}
 	}
 	return ""
+}
+
+func (p *person) listedBookings() (ids []care.ID) {
+	p.t.Helper()
+	for _, l := range p.open("/appointment/mine").LinksTo("/appointment/mine/") {
+		ids = append(ids, care.ID(strings.TrimPrefix(l.Href, "/appointment/mine/")))
+	}
+	return ids
+}
+
+// noticesNewBookings counts a booking that only the resident's list shows. A power cut can take the answer after the
+// write, and the kiosk refuses the old form under the new sign-in.
+func (p *person) noticesNewBookings(earlier []care.ID) {
+	p.t.Helper()
+	for _, id := range p.listedBookings() {
+		if !p.booked[id] && !slices.Contains(earlier, id) {
+			p.booked[id] = true
+			p.world.told["appointment.book"]++
+		}
+	}
 }
 
 // booksLast takes a slot of the last clinic that has any.

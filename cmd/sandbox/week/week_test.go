@@ -109,10 +109,12 @@ func (w *world) liveADay() {
 		p.agree()
 		p.takesMedicine()
 		p.arrives()
+		earlier := p.listedBookings()
 		if day%2 == 0 {
 			w.power.cut(1+w.dice.IntN(3), outcomes[day/2%len(outcomes)])
 		}
 		booking = p.books()
+		p.noticesNewBookings(earlier)
 		if _, set := wrong[day]; set {
 			booking = cmp.Or(p.booksLast(), booking) // it is called off in the afternoon, by a clock that is ahead
 		}
