@@ -24,6 +24,9 @@ type ToldLine struct {
 	Usual string `json:"usual,omitempty"` // the range of who measured
 	Note  string `json:"note,omitempty"`  // zh-CN: 偏高
 	Bad   bool   `json:"bad,omitzero"`    // somebody must look
+
+	// LastDay ends a course of a medicine, as yyyy-mm-dd. It is for pages, and is neither stored nor sent.
+	LastDay string `json:"-"`
 }
 
 // ToldMost is how many things of a service leave at most, the newest.

@@ -2,12 +2,13 @@ package care
 
 import "xiangyi/protocol/care/internal/summary"
 
-// MedicineLines words a summary's medicines for another doctor: name and strength, dose, frequency and, as Usual, any
-// doubt about the order.
+// MedicineLines words a summary's medicines for another doctor: name and strength, dose, frequency, a course's last
+// day and, as Usual, any doubt about the order.
 func MedicineLines(s *summary.Summary) (out []ToldLine) {
 	for i := range s.Medicines {
 		for _, o := range s.Medicines[i].Orders() {
 			line := ToldLine{Name: o.Title(), Value: o.Order.Amount, Note: DosageOf(o.Order).FrequencyLabel()}
+			line.LastDay = o.CourseEnd()
 			switch {
 			case s.Medicines[i].Disputed:
 				line.Usual = "医嘱不一致，待核实"

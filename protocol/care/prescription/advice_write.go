@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/rx"
+	"xiangyi/protocol/care/prescription/internal/safety"
 	"xiangyi/protocol/care/prescription/internal/stock"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/normal"
@@ -275,7 +276,7 @@ func SignedOrders(r protocol.Reader, person care.ID, since time.Time) (out []sum
 		if err := rx.LoadState(r, c); err != nil {
 			return nil, err
 		}
-		for i := 0; i < len(c.Lines) && signedAndStanding(c); i++ {
+		for i := 0; i < len(c.Lines) && safety.SignedAndStanding(c); i++ {
 			s, err := care.MedicineUse(r, &care.Taking{Dosage: c.Lines[i].Dosage, Name: c.Lines[i].Name})
 			if err != nil {
 				return nil, err

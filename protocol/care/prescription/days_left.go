@@ -80,10 +80,11 @@ func suppliedUntil(r protocol.Reader, current *summary.Statement) (until string,
 }
 
 // carriedUntil adds up what was handed out of a run of supplies. It is empty for a single one.
-func carriedUntil(r protocol.Reader, run []care.Found[care.Taking]) (until string, _ error) {
+func carriedUntil(r protocol.Reader, run []care.Found[care.Taking]) (string, error) {
 	if len(run) < 2 {
 		return "", nil
 	}
+	var supply rx.Supply
 	for i := range run {
 		protected, err := care.IsProtected(r, run[i].Head())
 		if err != nil {
@@ -96,9 +97,9 @@ func carriedUntil(r protocol.Reader, run []care.Found[care.Taking]) (until strin
 		if err != nil {
 			return "", err
 		}
-		until = rx.LastsUntil(until, run[i].Value.At, days)
+		supply.Add(&run[i].Value, days)
 	}
-	return until, nil
+	return supply.Until, nil
 }
 
 // daysHandedOut is the whole course where that cannot be told: for a formula, a medicine taken as needed, or a

@@ -289,47 +289,10 @@ func decisionsOf(s *summary.Summary, note care.ID) (out []*summary.Statement) {
 	return out
 }
 
-// draftsInStep lists the visit's other drafts that were written from the note as it stands. They are saved again after
-// a decision, or they would tell the pharmacist that the note was corrected since.
-func (in *composeInput) draftsInStep(d *care.Deed) (ids []care.ID, _ error) {
-	visit, err := draftFrom(d, in.Note)
-	if err != nil {
-		return nil, err
-	}
-	cases, err := rx.OfNote(d, visit.Person, in.Note)
-	if err != nil {
-		return nil, err
-	}
-	for i := range cases {
-		c := &cases[i]
-		revised, err := noteNotice(d, c)
-		if err != nil {
-			return nil, err
-		}
-		inForm := c.ID == in.Prescription || c.ID == in.Order.Herbal.Prescription
-		if c.State == Draft && revised == nil && !inForm {
-			ids = append(ids, c.ID)
-		}
-	}
-	return ids, nil
-}
-
 // placeWithDecisions saves the order form of a saved visit that decides about a medicine in use.
 func (in *composeInput) placeWithDecisions(d *care.Deed) error {
-	drafts, err := in.draftsInStep(d)
-	if err != nil {
-		return err
-	}
 	if err := in.amendNote(d); err != nil {
 		return err
 	}
-	if err := in.Order.place(d, in.Note, savedDraft{in.Prescription, in.Revision}); err != nil {
-		return err
-	}
-	for _, id := range drafts {
-		if err := change(d, id, func(*Prescription) error { return nil }); err != nil {
-			return err
-		}
-	}
-	return nil
+	return in.Order.place(d, in.Note, savedDraft{in.Prescription, in.Revision})
 }

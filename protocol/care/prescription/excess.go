@@ -1,24 +1,15 @@
 package prescription
 
 import (
-	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/rx"
 	"xiangyi/protocol/care/prescription/internal/safety"
-	"xiangyi/protocol/clinical"
 )
 
-// 长期处方管理规范（试行）, 2021, allows a stable chronic patient four weeks, and up to twelve after an assessment. It
-// excludes controlled medicines, antimicrobials and medicines that need special storage. The text is recalled, and the
-// way in which earlier prescriptions show a stable treatment is not clinician-reviewed.
-const (
-	longTermDays     = 14 // an earlier line this long shows a long-term treatment
-	usualLongDays    = 28 // a longer refill needs an earlier line of at least this length
-	antiInfectiveATC = "J"
-)
+const usualLongDays = safety.UsualLongDays
 
 // excessOf lists what needs the prescriber's second signature: serious alerts, and long lines other than refills and
 // standard courses.
@@ -33,7 +24,7 @@ func excessOf(r protocol.Reader, c *Case, found []care.Finding) (out []care.Sign
 			out = append(out, care.SigningReason{About: "中药饮片", Sentence: long})
 			break
 		}
-		refill, err := isRefill(r, &c.Prescription, l)
+		refill, err := safety.IsRefill(r, &c.Prescription, l)
 		if err != nil {
 			return nil, err
 		}
@@ -78,63 +69,6 @@ func (k signer) excessToSign(r protocol.Reader, signed *protocol.Head) ([]care.S
 	return excess, nil
 }
 
-// isRefill reports whether a line continues a signed long-term line unchanged, for the same condition, within the
-// long-prescription rule.
-func isRefill(r protocol.Reader, p *Prescription, l *Line) (bool, error) {
-	if l.From == "" || p.Urgent || rx.Injected(l.Route) {
-		return false, nil
-	}
-	m, _, err := care.FindMedicine(r, l.Medicine)
-	if err != nil {
-		return false, err
-	}
-	antimicrobial := m.Antibiotic != "" || strings.HasPrefix(m.Group, antiInfectiveATC)
-	if antimicrobial || m.Controlled().Special != "" {
-		return false, nil
-	}
-	source, err := rx.Read(r, l.From)
-	if _, unreadable := protocol.AsRefusal(err); unreadable {
-		return false, nil
-	}
-	if err != nil {
-		return false, err
-	}
-	at := rx.LineIndex(&source.Prescription, l.Medicine)
-	if at < 0 || !signedAndStanding(&source) || !sharesDiagnosis(p, &source.Prescription) {
-		return false, nil
-	}
-	was := &source.Lines[at]
-	stable := was.Days >= usualLongDays || was.Days >= longTermDays && l.Days <= usualLongDays
-	if !sameUse(l, was) || !stable {
-		return false, nil
-	}
-	return care.SamePerson(r, p.Person, source.Person)
-}
-
-func sameUse(l *Line, was *Line) bool {
-	return was.Dose == l.Dose && was.Unit == l.Unit && was.Route == l.Route && was.FrequencyChoice() == l.FrequencyChoice()
-}
-
-// signedAndStanding is also true once the prescription has expired or been handed out.
-func signedAndStanding(c *Case) bool {
-	signed := c.Review.State == Sent || c.Review.State == Good
-	return signed && c.State != Draft && c.Stop.At.IsZero()
-}
-
-// sharesDiagnosis compares ICD-10 categories, and the diagnoses' names for notes without a code.
-func sharesDiagnosis(p *Prescription, other *Prescription) bool {
-	conditions := func(p *Prescription) []string {
-		out := strings.FieldsFunc(p.Diagnosis, func(r rune) bool { return strings.ContainsRune(";；、", r) })
-		codes, _ := clinical.ParseICD10(p.Code)
-		for _, code := range codes {
-			out = append(out, code[:3])
-		}
-		return out
-	}
-	earlier := conditions(other)
-	return slices.ContainsFunc(conditions(p), func(c string) bool { return slices.Contains(earlier, c) })
-}
-
 // explainRefills states the reason for the doctor if only refills and standard courses are long. The law wants one on
 // the prescription, and released stations do not dispense without it.
 func explainRefills(r protocol.Reader, p *Prescription) error {
@@ -145,12 +79,18 @@ func explainRefills(r protocol.Reader, p *Prescription) error {
 	if err != nil {
 		return err
 	}
-	switch {
-	case len(excess) > 0:
-	case slices.ContainsFunc(p.Lines, func(l Line) bool { return l.Days > safety.UsualLimit(&p.Terms) && l.From == "" }):
-		p.Why = safety.StandardCourseReason
-	default:
-		p.Why = safety.LongTermReason
+	if len(excess) > 0 {
+		return nil
+	}
+	p.Why = safety.LongTermReason
+	for i := range p.Lines {
+		refill, err := safety.IsRefill(r, p, &p.Lines[i])
+		if err != nil {
+			return err
+		}
+		if !refill && p.Lines[i].Days > safety.UsualLimit(&p.Terms) {
+			p.Why = safety.StandardCourseReason
+		}
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/rx"
+	"xiangyi/protocol/care/prescription/internal/safety"
 )
 
 // offers gathers a person's renewable lines.
@@ -70,7 +71,7 @@ func (o *offers) addPrescription(c *Case) error {
 	if err != nil {
 		return err
 	}
-	if !signedAndStanding(c) || locked {
+	if !safety.SignedAndStanding(c) || locked {
 		return nil
 	}
 	for i := range c.Lines {

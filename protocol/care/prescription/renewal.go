@@ -144,7 +144,9 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 		if e.Days == was.Days {
 			e.Quantity = was.typedPieces(&m)
 		}
-		if was.Days <= rx.UsualDays && e.Days > rx.UsualDays && o.Why == safety.LongTermReason {
+		extended := was.Days <= rx.UsualDays && e.Days > rx.UsualDays
+		standard := safety.IsStandardCourse(&Prescription{Code: p.Code, Terms: o.Terms}, Line{Name: was.Name, Dosage: e.Dosage})
+		if extended && !standard && o.Why == safety.LongTermReason {
 			return protocol.Refuse("reason-missing", "%s上次是短期用药，延长疗程请另写原因", was.Name).OnField("why")
 		}
 		if err = cmp.Or(err, e.Check()); err == nil {
@@ -153,18 +155,8 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 		if err != nil {
 			return err
 		}
-		restartIfAdjusted(p, &p.Lines[rx.LineIndex(p, e.Medicine)], was.Source)
 	}
 	return nil
-}
-
-// restartIfAdjusted lets a renewed line with another dose, which is no refill, pass as a new standard course.
-func restartIfAdjusted(p *Prescription, l *Line, source *Case) {
-	fresh := *l
-	fresh.From = ""
-	if at := rx.LineIndex(&source.Prescription, l.Medicine); at >= 0 && !sameUse(l, &source.Lines[at]) && safety.IsStandardCourse(p, fresh) {
-		*l = fresh
-	}
 }
 
 // typedPieces is the part of a pack that the doctor typed last time, if the catalogue still allows it.

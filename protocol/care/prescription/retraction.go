@@ -1,6 +1,10 @@
 package prescription
 
 import (
+	"errors"
+	"slices"
+	"strings"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/administration"
@@ -63,16 +67,49 @@ func tellWithdrawn(d *care.Deed, t *care.Retraction) error {
 	})
 }
 
-// noteNotice warns that the signed diagnosis is not what the note says now.
+// noteNotice warns that the note no longer says what the prescription was written from.
 func noteNotice(r protocol.Reader, c *Case) (*screen.Notice, error) {
 	if gone, err := care.Retracted(r, c.Rec.Ref); gone || err != nil {
 		return &screen.Notice{Kind: screen.Bad, Title: "这张处方录入有误，已经作废"}, err
 	}
-	revised, err := care.RevisedSince(r, care.VisitRef(c.Note), c.At) // not the HLC, which stays ahead of a corrected clock
+	revised, err := basisRevised(r, c)
 	if _, refused := protocol.AsRefusal(err); refused || !revised && err == nil {
 		return nil, nil
 	}
 	return &screen.Notice{
 		Kind: screen.Warn, Title: "开方以后病历有更正", Text: "处方上的诊断和用药是按更正前的病历写的，请先向开方医生核实。",
 	}, err
+}
+
+// basisRevised reports whether the note was withdrawn, or its diagnosis, allergies or past history were corrected after
+// the prescription. A certificate, a result or another plan changes none of them.
+func basisRevised(r protocol.Reader, c *Case) (bool, error) {
+	note := care.VisitRef(c.Note)
+	if gone, err := care.Retracted(r, note); gone || err != nil {
+		return gone, err
+	}
+	history, err := care.Unmasked(r).History(note)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	differ := func(a, b string) bool { return !slices.Equal(strings.Fields(a), strings.Fields(b)) }
+	var before care.NoteText
+	for i, h := range history {
+		var text care.NoteText
+		if err := protocol.Decode(h.Value, &text); err != nil {
+			return false, err
+		}
+		// At, not the prescription's HLC, which stays ahead of a corrected clock. One Change can write both records.
+		later := i > 0 && h.HLC.Time().After(c.At) && h.HLC != c.Rec.Head().HLC
+		rediagnosed := differ(text.Diagnosis, before.Diagnosis) && differ(text.Diagnosis, c.Diagnosis)
+		recoded := c.Code != "" && text.Code != before.Code && text.Code != c.Code
+		if later && (rediagnosed || recoded || differ(text.Allergies, before.Allergies) || differ(text.Past, before.Past)) {
+			return true, nil
+		}
+		before = text
+	}
+	return false, nil
 }

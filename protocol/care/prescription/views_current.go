@@ -161,6 +161,9 @@ func orderRow(r protocol.Reader, e *summary.Entry, s *summary.Statement, daysLef
 		remark.Words = "还够 %d 天"
 		o.Remarks = append(o.Remarks, remark)
 	}
+	if last := s.CourseEnd(); last != "" {
+		o.Remarks = append(o.Remarks, Said{Kind: screen.Info, Words: "用到 %s", Args: []any{last}})
+	}
 	if adjustable(s.Order) {
 		regular := slices.DeleteFunc(forms.CodedOptions(care.FrequencyChoices()), func(c screen.Option) bool {
 			return rx.SingleDose(c.Value)

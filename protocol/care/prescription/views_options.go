@@ -2,7 +2,9 @@ package prescription
 
 import (
 	"slices"
+	"strconv"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/rx"
@@ -47,11 +49,11 @@ func medicineSuggestions() care.View {
 			if in.Stock {
 				label, values["id"] = forms.PackLabel(m), string(shown[i].Ref.ID)
 			}
-			if m.Form == rx.InfusionBag {
-				values["fluid"] = "true" // an additive's frequency takes precedence
-			}
 			if len(m.Routes) > 0 {
 				values["route"] = m.Routes[0]
+			}
+			if err := addUsualUse(l, &shown[i], values); err != nil {
+				return care.File{}, err
 			}
 			if values["stock"], _, err = stockAt(l, l.Site(), shown[i].Ref.ID, 1); err != nil {
 				return care.File{}, err
@@ -64,4 +66,25 @@ func medicineSuggestions() care.View {
 		}
 		return care.Suggestions(out)
 	})
+}
+
+// addUsualUse marks a fluid, whose frequency yields to an additive's. It gives a medicine for a chronic disease the
+// least days that begin a long-term use, since the form's default would make it a course.
+func addUsualUse(r protocol.Reader, found *care.Found[care.Medicine], values map[string]string) error {
+	week := care.Dosage{Medicine: found.Ref.ID, Route: values["route"], Often: found.Value.Often, Days: rx.UsualDays}
+	use, err := care.MedicineUse(r, &care.Taking{Dosage: week})
+	if err != nil {
+		return err
+	}
+	if found.Value.Form == rx.InfusionBag || use.Solvent() {
+		values["fluid"] = "true"
+	}
+	switch {
+	case !use.Order.LongTerm || rx.SingleDose(week.Often):
+	case week.Route == rx.Subcutaneous: // staff would give a week of insulin
+		values["leastDays"] = strconv.Itoa(usualLongDays)
+	case !rx.Injected(week.Route):
+		values["leastDays"] = strconv.Itoa(week.Days)
+	}
+	return nil
 }

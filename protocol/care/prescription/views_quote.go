@@ -136,9 +136,13 @@ func (in *quoteInput) quote(r counter.Session) (q lineQuote, _ error) {
 	route := routeCode(in.Route)
 	tested := m.Controlled().SkinTest || rx.OrdersSkinTest(route, in.Heed)
 	q.Unit, q.SkinTest = m.Unit, tested && !in.Allergic
-	diluent := m.Form == rx.InfusionBag && m.Controlled().Antibiotic == ""
+	use, err := care.MedicineUse(r, &care.Taking{Dosage: care.Dosage{Medicine: id, Route: route}})
+	if err != nil {
+		return q, err
+	}
+	q.PackUnit, q.Fluid = rx.PackUnit(&m), m.Form == rx.InfusionBag || use.Solvent() // imports file saline as an injection
+	diluent := q.Fluid && m.Controlled().Antibiotic == ""
 	q.MayTest = !tested && !in.Allergic && rx.Injected(route) && !diluent
-	q.PackUnit, q.Fluid = rx.PackUnit(&m), m.Form == rx.InfusionBag
 	priced := care.BillLine{Type: care.LineMedicine, Code: string(id), Quantity: 1, Fen: m.Fen}
 	place, _, err := care.OrganisationAt(r, r.Site())
 	if err != nil {

@@ -223,7 +223,7 @@ func medicinesInUse(l *care.Look, c *Case) (out []care.ToldLine, _ error) {
 			} else if order.RanOut(s.Today) {
 				line.Note = "可能已用完"
 			}
-			line.Bad = line.Note != ""
+			line.Bad, line.LastDay = line.Note != "", order.CourseEnd()
 			out = append(out, line)
 		}
 	}

@@ -20,7 +20,8 @@ func wordingOf(s *summary.Statement) string {
 	return cmp.Or(s.Passage, s.Name+s.Detail)
 }
 
-// allergyText writes an allergy history from the summary. It leaves out what only a note's prose proposes.
+// allergyText writes an allergy history from the summary. It leaves out what only a note's prose proposes,
+// and then repeats no earlier denial either: the doctor has to answer.
 func allergyText(s *summary.Summary) string {
 	var parts []string
 	oldestFirst := func(a, b summary.Entry) int { return a.At.Compare(b.At) }
@@ -29,7 +30,7 @@ func allergyText(s *summary.Summary) string {
 			parts = append(parts, prose.AllergyWords(&e))
 		}
 	}
-	if len(parts) == 0 && !s.Withholds(summary.Allergy) && len(s.AllergyAnswers) > 0 {
+	if len(s.Allergies) == 0 && !s.Withholds(summary.Allergy) && len(s.AllergyAnswers) > 0 {
 		return s.AllergyAnswers[0].Name
 	}
 	return strings.Join(parts, "；")

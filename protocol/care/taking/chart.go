@@ -43,6 +43,9 @@ func (k checker) currentMedicines(r protocol.Reader, person care.ID) (out []care
 	}
 	for _, u := range usesIn(&s) {
 		item := u.chartItem(person)
+		if last := u.CourseEnd(); last != "" {
+			item.Terms = append(item.Terms, "最后一天是", last)
+		}
 		if mark := u.mark(alerts); mark != nil {
 			item = item.Marked(*mark)
 		}

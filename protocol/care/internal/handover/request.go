@@ -165,6 +165,9 @@ func AllergyText(l *care.Look, person care.ID, reported string) (string, error) 
 func medicineText(s *summary.Summary) string {
 	var texts []string
 	for _, m := range care.MedicineLines(s) {
+		if m.LastDay != "" {
+			m.Note += " 用到 " + m.LastDay
+		}
 		texts = append(texts, strings.Join(strings.Fields(m.Name+" "+m.Value+" "+m.Note+" "+m.Usual), " "))
 	}
 	return strings.Join(texts, "；")

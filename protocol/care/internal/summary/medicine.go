@@ -73,6 +73,14 @@ func (s *Statement) Beside(t *Statement) bool {
 // RanOut reports whether the supply of a medicine in use may have ended.
 func (s *Statement) RanOut(today string) bool { return s.Until != "" && s.Until < today }
 
+// CourseEnd is the last day of a course. It is empty for a long-term medicine, which outlasts its supply.
+func (s *Statement) CourseEnd() string {
+	if s.Order.LongTerm {
+		return ""
+	}
+	return s.Until
+}
+
 // NeedsReview reports whether a visit should ask if the medicine is still taken.
 func (s *Statement) NeedsReview(today string) bool {
 	last := s.At

@@ -63,6 +63,7 @@
       this.skinTest = false;
       this.medicine = this.field('medicine').value; // as last chosen; the field may hold a search by now
       this.fluid = false;
+      this.leastDays = ''; // the shortest default that begins a long-term use, for a medicine that has one
       const [unit, countUnit] = [span('unit', ''), span('unit', '')];
       this.field('dose').after(unit);
       this.field('quantity').after(countUnit);
@@ -117,6 +118,7 @@
     fill(values) {
       this.medicine = values.medicine ?? '';
       this.fluid = !!values.fluid;
+      this.leastDays = values.leastDays ?? '';
       for (const input of all('input[name], select', this.line)) {
         const name = input.name.slice(this.prefix.length);
         set(input, child && (name === 'dose' || name === 'rate') ? '' : values[name] ?? '');
@@ -217,8 +219,12 @@
       bag.add(bag.rows[0], values).focusDose();
       return;
     }
-    const courses = rows.slice(0, rows.indexOf(row)).filter((r) => r.field('often').value !== singleDose);
-    row.fill({ days: defaultDays && (courses[courses.length - 1]?.field('days').value || defaultDays), ...values });
+    // A row takes the days of the one above, unless those are only the default of a long-term medicine.
+    const courses = rows.slice(0, rows.indexOf(row))
+      .filter((r) => r.field('often').value !== singleDose && r.field('days').value !== r.leastDays);
+    const above = courses[courses.length - 1]?.field('days').value || defaultDays;
+    const days = Number(values.leastDays) > Number(above) ? values.leastDays : above;
+    row.fill({ days: defaultDays && days, ...values });
     if (!defaultDays && values.often === singleDose) ['often', 'days'].forEach((name) => set(row.field(name), '')); // advice is for home
     row.focusDose();
   }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -138,39 +137,7 @@ func resumeReplaced(d *care.Deed, returned *care.Taking) error {
 	return nil
 }
 
-// SupplyRun lists, oldest first, the hand-outs of one dosage that have followed each other without a gap up to
-// plans[current]. plans are those of PlansLike.
-func SupplyRun(plans []care.Found[care.Taking], current int) (run []care.Found[care.Taking]) {
-	for n := range plans {
-		t, dosage := &plans[n].Value, plans[current].Value.Dosage
-		dosage.Days = t.Days
-		if t.Dosage != dosage || n != current && t.Ended != PlanRenewed {
-			plans = plans[:n] // a doctor changed or stopped what came before
-			break
-		}
-	}
-	until := ""
-	for _, f := range slices.Backward(plans) {
-		if f.Value.Because.Kind != Kind {
-			continue
-		}
-		if until < DayOf(f.Value.At) {
-			run = nil
-		}
-		run, until = append(run, f), LastsUntil(until, f.Value.At, f.Value.Days)
-	}
-	return run
-}
-
-// LastsUntil is the last day of a supply that is begun once an earlier one, which lasts through a day, is used up.
-func LastsUntil(earlier string, handedOut time.Time, days int) string {
-	if last, err := time.ParseInLocation(time.DateOnly, earlier, care.Zone); err == nil {
-		handedOut = LaterOf(handedOut, last.AddDate(0, 0, 1))
-	}
-	return DayOf(handedOut.AddDate(0, 0, days-1))
-}
-
-// CoverReplaced makes a medicine's current entry last as long as the supplies of the same dosage that it replaced,
+// CoverReplaced makes a medicine's current entry last as long as the supplies of its SupplyRun,
 // which in long-term use add up. Otherwise three days' top-up would take a three months' supply off the list,
 // and out of the safety checks.
 func CoverReplaced(d *care.Deed, like *care.Taking) error {
@@ -188,11 +155,13 @@ func CoverReplaced(d *care.Deed, like *care.Taking) error {
 	}
 	until := LastDayOf(current)
 	longTerm := current.Use == "long-term" // a course is not prolonged by what is left of an earlier one
-	carried := ""
+	var supply Supply
 	for _, f := range SupplyRun(all, i) {
-		carried = LastsUntil(carried, f.Value.At, f.Value.Days)
-		if until = max(until, LastDayOf(&f.Value)); longTerm {
-			until = max(until, carried)
+		supply.Add(&f.Value, f.Value.Days)
+		if longTerm {
+			until = supply.Until
+		} else {
+			until = max(until, LastDayOf(&f.Value))
 		}
 	}
 	if until == current.Until {

@@ -30,6 +30,36 @@ func ReasonMissing(p *rx.Prescription, found []care.Finding) error {
 	return protocol.Refuse("reason-missing", "用药超过 %d 天，请写明原因", UsualLimit(&p.Terms)).OnField("why")
 }
 
+// explainMissingReason is ReasonMissing, which also names the first long line that is neither a refill nor a standard
+// course, and says why.
+func explainMissingReason(r protocol.Reader, p *rx.Prescription, found []care.Finding) error {
+	serious := slices.ContainsFunc(found, func(f care.Finding) bool { return f.Grade == care.Reasoned })
+	if serious || p.Urgent || p.Formula != nil {
+		return ReasonMissing(p, found)
+	}
+	refuse := func(words string, args ...any) error {
+		return protocol.Refuse("reason-missing", words, args...).OnField("why")
+	}
+	for i := range p.Lines {
+		l := &p.Lines[i]
+		refill, err := IsRefill(r, p, l)
+		if err != nil {
+			return err
+		}
+		most := standardDays(p.Code, l)
+		switch {
+		case refill || l.Days <= max(most, rx.UsualDays):
+		case most > 0:
+			return refuse("%s开了 %d 天，超过常规疗程的 %d 天，请写明原因", l.Name, l.Days, most)
+		case p.Code == "":
+			return refuse("用药超过 %d 天，请写明原因：诊断没有编码，不能核对%s的常规疗程", rx.UsualDays, l.Name)
+		default:
+			return refuse("用药超过 %d 天，请写明原因：按本次诊断，%s不是常规的长疗程用药", rx.UsualDays, l.Name)
+		}
+	}
+	return ReasonMissing(p, found)
+}
+
 // NeedSignable refuses what may not be signed, and otherwise gives the findings. It is asked of the doctor and again of the
 // pharmacist: medicines are withdrawn meanwhile.
 func (k *Checker) NeedSignable(r protocol.Reader, c *rx.Case) ([]care.Finding, error) {
@@ -50,7 +80,7 @@ func (k *Checker) NeedSignable(r protocol.Reader, c *rx.Case) ([]care.Finding, e
 		return nil, found[0].Refusal()
 	}
 	if LacksReason(&c.Prescription, found) {
-		return nil, ReasonMissing(&c.Prescription, found)
+		return nil, explainMissingReason(r, &c.Prescription, found)
 	}
 	return found, rx.CheckRevisit(r, &c.Prescription)
 }

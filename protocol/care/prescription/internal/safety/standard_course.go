@@ -18,15 +18,19 @@ const StandardCourseReason = "慢性病用药或该病的常规疗程超过 7 �
 
 const insulin = "胰岛素"
 
-// IsStandardCourse reports whether a new line is a usual treatment of the coded diagnosis, and no longer than usual.
+// IsStandardCourse reports whether a line, new or renewed, is a usual treatment of the coded diagnosis, and no longer than usual.
 // A prescription with the doctor's own reason has none, since that reason is confirmed by a second signature.
-// A renewed line goes by the rule for refills, unless it is injected, as insulin is: that rule leaves those out.
 func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
-	mayBeRefill := l.From != "" && !rx.Injected(l.Route)
-	if mayBeRefill || p.Urgent || HasOwnReason(p) {
+	if p.Urgent || HasOwnReason(p) {
 		return false
 	}
-	codes, _ := clinical.ParseICD10(p.Code)
+	most := standardDays(p.Code, &l)
+	return most > 0 && l.Days <= most
+}
+
+// standardDays is the longest standard course of a line's medicine for a diagnosis; zero if there is none.
+func standardDays(code string, l *rx.Line) (most int) {
+	codes, _ := clinical.ParseICD10(code)
 	diagnosed := func(text string) bool {
 		icd, _ := clinical.ParseICDRange(text)
 		return slices.ContainsFunc(codes, icd.Contains)
@@ -45,11 +49,11 @@ func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
 		days, _ := strconv.Atoi(cells[3])                           // a test reads the table
 		byName := slices.Contains(strings.Fields(cells[1]), l.Name) // the tables lack most of a patent medicine's herbs
 		bySubstance := len(substances) > 0 && !slices.ContainsFunc(substances, other)
-		if (byName || bySubstance) && l.Route == cells[2] && l.Days <= days {
-			return true
+		if (byName || bySubstance) && l.Route == cells[2] {
+			most = max(most, days)
 		}
 	}
-	return false
+	return most
 }
 
 // HasOwnReason reports whether the reason is the doctor's own words.
