@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -77,4 +78,28 @@ func (row *QueueRow) addEncounter(l *care.Look, a *Appointment) (err error) {
 		row.Triage = &words
 	}
 	return err
+}
+
+var bookedQueue = reception.BookedQueue{InRoom: calledIn}
+
+func calledIn(l *care.Look, person care.ID) (bool, *screen.Summary, error) {
+	today := midnight(l.Now())
+	booked, err := care.All[Appointment](l, protocol.Query{
+		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: today, To: today.AddDate(0, 0, 1),
+	})
+	if err != nil {
+		return false, nil, err
+	}
+	for _, a := range booked {
+		q, err := readQueue(l, a.Value.Session)
+		if err != nil {
+			return false, nil, err
+		}
+		if place, called := q.Current(); called && place.Appointment == a.Ref.ID {
+			var row QueueRow
+			err := row.addEncounter(l, &a.Value)
+			return true, row.Triage, err
+		}
+	}
+	return false, nil, nil
 }

@@ -6,15 +6,26 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/triage"
 )
 
+type calledForm struct {
+	Called bool
+	Triage *screen.Summary
+}
+
 // visitForm stands in for the visit service's page.
 func visitForm() care.Service {
-	view := care.View{Name: "visit.new", Roles: care.Clinicians, Purpose: care.ForCare}
+	view := care.View{Name: "visit.new", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
+	form := func(l *care.Look, in care.AboutPerson) (p calledForm, err error) {
+		l.Saw(in.Person, 1)
+		p.Called, p.Triage, err = bookedQueue.InRoom(l, in.Person)
+		return p, err
+	}
 	return care.Service{
 		Name:  "visit",
-		Views: []care.View{care.Show(view, func(*care.Look, care.AboutPerson) (nobody, error) { return nobody{}, nil })},
+		Views: []care.View{care.Show(view, form)},
 		Pages: []care.Page{{Path: "/visit/new/{person}", Channels: "desk,portal", View: view.Name}},
 	}
 }
@@ -33,7 +44,16 @@ func TestTheCalledPatientLeadsToTheVisitWithTheirOwnWords(t *testing.T) {
 	id := c.office.Do(me, "appointment.book", Booking{Slot: slotAt(session, "0830")}).About.ID
 	c.At(hours(8, 20))
 	c.office.Do(me, "appointment.checkin", ByAppointment{id})
+	form := func() calledForm {
+		return caretest.Show[calledForm](c.office, doctor, "visit.new", care.AboutPerson{Person: me.ID})
+	}
+	if form().Called {
+		t.Error("a patient who waits counts as called")
+	}
 	c.office.Do(here(doctor), "appointment.call", CallInput{Session: session})
+	if p := form(); !p.Called || p.Triage == nil {
+		t.Errorf("the called patient's form has %+v", p)
+	}
 
 	for who, want := range map[care.Actor]string{doctor: "/visit/new/p01", planner: ""} {
 		queue := caretest.Show[QueuePage](c.office, who, "appointment.queue", BySession{session})

@@ -2,6 +2,7 @@ package exam
 
 import (
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -10,7 +11,9 @@ import (
 )
 
 // glucometer files the result of an ordered glucose test as a typed vital sign.
-var glucometer = bedside.Glucometer{Fields: glucoseFields, File: fileGlucose, Void: VisitVitals{}.Void, Read: readGlucose}
+var glucometer = bedside.Glucometer{
+	Fields: glucoseFields, File: fileGlucose, Void: VisitVitals{}.Void, Read: readGlucose, Latest: latestGlucose,
+}
 
 func glucoseFields() []screen.Field {
 	return []screen.Field{
@@ -38,4 +41,18 @@ func readGlucose(r protocol.Reader, reading care.ID) (screen.Cell, error) {
 		return screen.Cell{}, err
 	}
 	return screen.Cell{Text: strings.TrimSpace(v.Figure() + " " + v.Shown()), Mark: mark(v)}, nil
+}
+
+func latestGlucose(r protocol.Reader, person care.ID) (*care.ChartItem, error) {
+	readings, err := decodedReadings{}.recent(r, person, Sugar, time.Time{}, 1)
+	if len(readings) == 0 {
+		return nil, err
+	}
+	item := vitalItem(person, Sugar, readings)
+	for _, meal := range mealOptions {
+		if meal.Value != "" && Meal(meal.Value) == readings[0].Obs.Meal {
+			item.Detail = meal.Label
+		}
+	}
+	return &item, nil
 }

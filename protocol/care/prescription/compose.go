@@ -73,7 +73,12 @@ func (s savedDraft) write(d *care.Deed, note care.ID, fill func(*Prescription) e
 	if rec.Head().String() != s.revision {
 		return before, protocol.Refuse("changed", "处方刚刚在别处改过，请核对后再保存")
 	}
-	return before, change(d, s.id, fill)
+	return before, change(d, s.id, func(p *Prescription) error {
+		if err := takeDiagnosis(d, p); err != nil {
+			return err
+		}
+		return fill(p)
+	})
 }
 
 // place saves each part of the order, and reports the errors of all.
@@ -109,14 +114,24 @@ type composeInput struct {
 	Revision     string  `json:"revision,omitempty"`     // that the doctor saw
 	Order        Order   `json:"rx"`
 	Undo         string  `json:"undo,omitempty"` // a statement of the note that was a mistake
+	conclusionInput
 }
+
+func (in *composeInput) decides() bool { return len(in.Order.keys()) > 0 || in.Undo != "" }
 
 func compose() care.Action {
 	a := forms.ClinicalAction("prescription.compose", "保存处方", care.Clinicians...)
 	a.ListsErrors = true
 	return care.Do(a, func(d *care.Deed, in composeInput) error {
 		o := &in.Order
-		if len(o.keys()) > 0 || in.Undo != "" {
+		concludes, err := in.changesNote(d, in.Note)
+		if err != nil {
+			return err
+		}
+		if concludes {
+			return in.placeWithConclusion(d)
+		}
+		if in.decides() {
 			return in.placeWithDecisions(d)
 		}
 		treats, err := administration.Differs(d, &o.Treatments, in.Note)

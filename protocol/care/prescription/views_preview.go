@@ -163,7 +163,7 @@ func (p *orderPreview) addWrongQuantities(err error) {
 // saved gives the visit's diagnosis, and the lines that the order replaces. Records of another patient do not count.
 func (in *previewInput) saved(l *care.Look) (Case, error) {
 	c := Case{Prescription: Prescription{Person: in.Person, At: l.Now(), Diagnosis: in.Diagnosis, Code: in.Code}}
-	if in.Note == "" { // saving will code it
+	if in.Diagnosis != "" { // saving will code it
 		index, err := care.DiagnosisIndex(l, l.Roster())
 		if err != nil {
 			return c, err
@@ -172,6 +172,8 @@ func (in *previewInput) saved(l *care.Look) (Case, error) {
 		typed := care.NoteText{Diagnosis: in.Diagnosis, Code: strings.Join(codes, ",")}
 		typed.AddCodes(index)
 		c.Diagnosis, c.Code = typed.Diagnosis, typed.Code
+	}
+	if in.Note == "" {
 		return c, nil
 	}
 	note, err := care.ReadOrNone[care.Visit](l, care.VisitRef(in.Note))
@@ -185,7 +187,12 @@ func (in *previewInput) saved(l *care.Look) (Case, error) {
 	if err != nil {
 		return c, err
 	}
-	c.Note, c.Diagnosis, c.Code, in.Plan = in.Note, note.Diagnosis, note.Code, text.Plan
+	if c.Note = in.Note; in.Diagnosis == "" {
+		c.Diagnosis, c.Code = note.Diagnosis, note.Code
+	}
+	if in.Plan == "" {
+		in.Plan = text.Plan
+	}
 	if in.Prescription == "" {
 		return c, nil
 	}

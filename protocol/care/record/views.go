@@ -129,6 +129,7 @@ type NotePage struct {
 	Printout    Printout
 	Certificate *certificate // if the link asked for it
 	Coding      bool         // the link asked to add a missing code
+	Correcting  bool         // it comes from the visit's page, and asked for the correction form
 
 	DoubtfulTime bool // its author is asked for the true time of the visit
 
@@ -168,6 +169,7 @@ type notePageInput struct {
 	noteInput
 	Certificate bool `json:"certificate,omitzero"`
 	Coding      bool `json:"coding,omitzero"`
+	Correct     bool `json:"correct,omitzero"`
 }
 
 func one() care.View {
@@ -181,6 +183,7 @@ func one() care.View {
 				err = p.addCertificate(l)
 				return p, err
 			}
+			p.Correcting = in.Correct || in.Coding
 			if p.Coding = in.Coding && p.Fields != nil; p.Coding {
 				p.Fields[len(p.Fields)-1].Value = "补充诊断编码" // the reason
 			}

@@ -65,7 +65,7 @@ func WithVisit[V Vitals, Order any](place func(d *care.Deed, note care.ID, order
 		measured := care.InField(VitalsField, in.Vitals.File(d, id, in.Person))
 		return care.JoinRefusals(wrong, measured, place(d, id, in.Order), reception.OnNote(d, in.Person))
 	})
-	s.Contributes = append(s.Contributes, noteplan.Editor{Edit: editPlan})
+	s.Contributes = append(s.Contributes, noteplan.Editor{Edit: editPlan, Conclude: conclude})
 	var vitals V
 	if revisable, ok := any(vitals).(revisableVitals); ok {
 		action := correctWithVitals(revisable)
@@ -75,6 +75,14 @@ func WithVisit[V Vitals, Order any](place func(d *care.Deed, note care.ID, order
 }
 
 func editPlan(d *care.Deed, id care.ID, change func(plan string) string) error {
+	return amend(d, id, "调整在用药品", func(n *care.NoteText) { n.Plan = change(n.Plan) })
+}
+
+func conclude(d *care.Deed, id care.ID, change func(*care.NoteText)) error {
+	return amend(d, id, "补充诊断或医嘱", change)
+}
+
+func amend(d *care.Deed, id care.ID, why string, change func(*care.NoteText)) error {
 	n, rec, err := find(d, id)
 	if err != nil {
 		return err
@@ -82,9 +90,27 @@ func editPlan(d *care.Deed, id care.ID, change func(plan string) string) error {
 	if rec.Conflicted() { // a new revision would discard the other site's
 		return protocol.Refuse("changed", conflictWords)
 	}
-	n.Plan, n.Why, n.Changed = change(n.Plan), "调整在用药品", d.Now()
+	before := n.Words
+	change(n.Text())
+	n.Why, n.Changed = why, d.Now()
 	if len([]rune(n.Plan)) > mostWords {
 		return protocol.Refuse("words-long", "医嘱将超过 2000 字，请先更正病历").Offer("/record/note/" + string(id))
+	}
+	for _, no := range care.Refusals(n.Words.Check()) {
+		if slices.Contains([]string{"diagnosis", "code", "plan"}, no.Field) { // the order form has no other section
+			return no
+		}
+	}
+	n.Words = n.trimmed()
+	if err := n.recode(d, &before); err != nil {
+		return err
+	}
+	if n.Diagnosis != before.Diagnosis {
+		index, err := care.DiagnosisIndex(d, d.Roster())
+		if err != nil {
+			return err
+		}
+		n.Text().AddCodes(index)
 	}
 	return saveNote(d, id, &n, false)
 }

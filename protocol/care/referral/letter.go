@@ -24,6 +24,7 @@ type Request struct {
 	Medicines  string  `json:"medicines,omitempty"`
 	Agreed     bool    `json:"agreed,omitzero"` // by the patient or guardian, as the doctor attests
 	Past       string  `json:"past,omitempty"`
+	Tests      string  `json:"tests,omitempty"` // recent results
 }
 
 // Letter is the referral document. It is a draft until its signature creates a Progress.
@@ -46,6 +47,7 @@ func (in Request) fields() []screen.Field {
 	return []screen.Field{
 		{Name: "diagnosis", Label: "初步印象", Value: in.Diagnosis},
 		{Name: "illness", Label: "病情描述", Value: in.Illness, Type: "textarea"},
+		{Name: "tests", Label: labelTests, Value: in.Tests, Type: "textarea", Optional: true},
 		{Name: "treatment", Label: "已做的治疗", Value: in.Treatment, Type: "textarea", Hint: "用药、剂量和效果；没有写“无”"},
 		{Name: "reason", Label: "转诊原因和目的", Value: in.Reason, Type: "textarea"},
 		{Name: "past", Label: labelPast, Value: in.Past, Type: "textarea", Optional: true},
@@ -264,7 +266,12 @@ func (ports Ports) formView() care.View {
 			}
 		}
 		held, err := handover.Draft(l, in.Person, in.Note, reported)
+		if err != nil {
+			return FormPage{}, err
+		}
+		tests, err := handover.Results(l, in.Person, in.Note)
 		text := Request{
+			Tests:     tests,
 			Diagnosis: cmp.Or(o.Diagnosis, held.Diagnosis),
 			Illness:   cmp.Or(o.Illness, held.Illness),
 			Treatment: cmp.Or(o.Treatment, held.Treatment),

@@ -36,6 +36,9 @@ func SharedAt(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Doc
 		d.AddSection("48765-2", "Allergies, adverse reactions, alerts", cda.Text("DE02.10.022.00", "过敏史", allergies))
 		d.AddSection("10160-0", "HISTORY OF MEDICATION USE", cda.Remark("当前用药", medicines))
 	}
+	if v.Tests != "" {
+		d.AddSection("30954-2", "STUDIES SUMMARY", cda.Text("DE04.30.009.00", "辅助检查结果", v.Tests))
+	}
 	d.AddSection("8648-8", "Hospital Course", cda.Text("DE06.00.296.00", "诊疗过程描述", v.Treatment))
 	d.AddSection("42349-1", "Reason for referral", cda.Text("DE06.00.177.00", "转诊原因", v.Reason),
 		cda.Text("DE08.10.013.00", "转出机构", v.Sender), cda.Text("DE08.10.013.00", "转入机构及科室", v.Recipient),

@@ -16,6 +16,7 @@ const (
 
 	labelAllergies    = "过敏史"
 	labelPast         = "既往史"
+	labelTests        = "最近检验检查"
 	labelNewAllergies = "新发现的过敏"
 )
 
@@ -39,7 +40,7 @@ func checkFields(fields ...screen.Field) error {
 // a document of release 0.5 lacks, which must read as it was signed.
 func linesOf(fields []screen.Field) (out []care.Line) {
 	for _, f := range fields {
-		if f.Value == "" && (f.Label == labelPast || f.Label == labelNewAllergies) {
+		if f.Value == "" && (f.Label == labelPast || f.Label == labelTests || f.Label == labelNewAllergies) {
 			continue
 		}
 		if normal.Text(f.Value) == "" {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
 )
 
 const (
@@ -123,18 +124,26 @@ func visitCell(l *care.Look, id care.ID) (screen.Cell, error) {
 	return c, err
 }
 
+// resultCells names the items without a result in one line, so that they are neither rows nor taken for normal.
 func (r *Report) resultCells() (out []screen.Cell) {
+	var blank []string
 	for _, line := range lines(r.results(), nil, true) {
 		cell := screen.Cell{Label: line.Name, Text: strings.TrimSpace(line.Value + " " + line.Unit), Mark: line.Mark}
 		switch {
 		case line.Cancelled:
 			cell.Text = "医院已撤回"
 		case line.Value == "":
-			cell.Text = "未填结果"
+			blank = append(blank, line.Name)
+			continue
 		case line.Waiting:
 			cell.Note = statusWords[Preliminary]
 		}
 		out = append(out, cell)
+	}
+	if blank != nil {
+		mark := assessmentMarks[clinical.NotAssessed]
+		// NoteIsSign translates word by word.
+		out = append(out, screen.Cell{Text: "未填结果", Note: strings.Join(blank, " "), NoteIsSign: true, Mark: &mark})
 	}
 	if r.Conclusion != "" {
 		out = append(out, screen.Cell{Label: "结论", Text: r.Conclusion, Recorded: true})

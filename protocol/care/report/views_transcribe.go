@@ -5,9 +5,11 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -175,7 +177,7 @@ func resultQuestions(_ *care.Look, person care.ID, s *summary.Summary, next stri
 	return out, nil
 }
 
-func resultSection(_ *care.Look, person care.ID, s *summary.Summary) (screen.Table, []screen.Button, error) {
+func resultSection(l *care.Look, person care.ID, s *summary.Summary) (screen.Table, []screen.Button, error) {
 	t := screen.Table{
 		Caption: "关键检验结果",
 		Columns: []screen.Column{{Label: "检验项目"}, {Label: "结果"}, {Label: "采样日期"}, {Label: "来源"}},
@@ -201,5 +203,19 @@ func resultSection(_ *care.Look, person care.ID, s *summary.Summary) (screen.Tab
 			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{{Text: r.Name}, value, {Text: r.Sample.Day}, source}})
 		}
 	}
-	return t, []screen.Button{{Label: "录入纸质结果", Icon: "plus", Href: transcribePath + string(person)}}, nil
+	glucose, err := bedside.LatestGlucose(l, person)
+	if glucose != nil {
+		t.Rows = append(t.Rows, glucoseRow(glucose))
+	}
+	return t, []screen.Button{{Label: "录入纸质结果", Icon: "plus", Href: transcribePath + string(person)}}, err
+}
+
+func glucoseRow(item *care.ChartItem) screen.Row {
+	value := screen.Cell{Text: strings.Join(item.Terms, " "), Note: item.Detail}
+	if item.Status != "" {
+		kinds := [...]screen.Kind{screen.Calm, screen.Warn, screen.Bad}
+		value.Mark = &screen.Mark{Kind: kinds[item.Level], Text: item.Status}
+	}
+	day := item.At.In(care.Zone).Format(time.DateOnly)
+	return screen.Row{Cells: []screen.Cell{{Text: item.Title}, value, {Text: day}, {Text: "测量记录", Href: item.Path}}}
 }

@@ -95,7 +95,8 @@ func TestSavingAddsCodesAndKeepsTheDoctorsOwn(t *testing.T) {
 		{"感冒，咳嗽", "", "感冒；咳嗽", "J00,R05"},
 		{"牙痛；高血压", "I10.x05", "牙痛；高血压", "K08.8,I10.x05"},
 		{"感冒；高血压", "J06.9", "感冒；高血压", "J06.9"},
-		{"胸痛待查; 乏力原因不明", "", "胸痛待查; 乏力原因不明", ""},
+		{"胸痛待查; 乏力原因不明", "", "胸痛待查；乏力原因不明", "R07.4,R53"},
+		{"肺炎？; 高血压待查", "", "肺炎？; 高血压待查", ""},
 	} {
 		n := c.savedNote(url.Values{"diagnosis": {row[0]}, "code": {row[1]}}.Encode())
 		if n.Diagnosis != row[2] || n.Code != row[3] {

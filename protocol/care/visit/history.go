@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/screen"
 )
@@ -60,6 +61,14 @@ func historyOf(l *care.Look, person care.ID) (*History, error) {
 	}
 	if h.Reports, err = latestItems(l, person, kindReport, historyReports); err != nil {
 		return nil, err
+	}
+	glucose, err := bedside.LatestGlucose(l, person)
+	if err != nil {
+		return nil, err
+	}
+	if glucose != nil { // it is a reading, and has no report
+		h.Reports = append(h.Reports, HistoryItem{ChartItem: *glucose})
+		slices.SortStableFunc(h.Reports, func(a, b HistoryItem) int { return b.At.Compare(a.At) })
 	}
 	shown := len(h.Visits) + len(h.Reports) + len(h.Due)
 	if shown == 0 {

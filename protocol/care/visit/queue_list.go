@@ -96,14 +96,23 @@ func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.
 	q := care.QueryToday(r, care.KindResident, "home", string(r.Site()))
 	q.Latest = true
 	registered, capped, err := care.First[care.Person](r, q, numbered+seen+maxUnnumbered)
+	if err != nil {
+		return nil, false, err
+	}
 	for _, p := range slices.Backward(registered) {
-		came = append(came, Arrival{p.Ref.ID, p.Value.Registered})
+		consent, _, err := care.ConsentOf(r, p.Ref.ID, care.ConsentHealth)
+		if err != nil {
+			return nil, false, err
+		}
+		if consent.Channel != string(care.PhoneTerminal) { // a consent on the phone is no sign that they have come
+			came = append(came, Arrival{p.Ref.ID, p.Value.Registered})
+		}
 	}
 	slices.SortStableFunc(came, func(a, b Arrival) int { return a.At.Compare(b.At) })
 	for _, a := range came {
 		out = append(out, reception.Arrival{Person: a.Person, Site: r.Site(), At: a.At, Claimed: q.From}) // any note ends the wait
 	}
-	return out, capped, err
+	return out, capped, nil
 }
 
 var waitingMarks = map[string]screen.Mark{

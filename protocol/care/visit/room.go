@@ -131,3 +131,20 @@ type noMonitor struct{}
 func (noMonitor) Critical(protocol.Reader, care.ID) (bool, error)         { return false, nil }
 func (noMonitor) Turn(protocol.Reader, care.ID, care.ID) (care.ID, error) { return "", nil }
 func (noMonitor) Clear(*care.Deed, care.ID, care.ID) error                { return nil }
+
+// addCall takes a patient whom a county clinic's queue has called in as present. At a station everybody is.
+func (p *Page) addCall(l *care.Look) error {
+	queues := care.Contributions[reception.BookedQueue](l.Roster())
+	if l.Site() != protocol.County || len(queues) == 0 {
+		return nil
+	}
+	called, triage, err := queues[0].InRoom(l, p.Person)
+	if _, refused := protocol.AsRefusal(err); refused { // the note needs no access to the bookings
+		return nil
+	}
+	if orders, asks := p.Orders.(interface{ AssumePresent() }); asks && called {
+		orders.AssumePresent()
+	}
+	p.Triage = triage
+	return err
+}

@@ -31,6 +31,9 @@ type Page struct {
 	Uncoded bool   // the viewer's own note has no ICD-10 code, which the insurer requires
 	Author  string // named to a colleague, who can charge, dispense and treat, but not write or sign
 
+	Conclusion *conclusion     // of the viewer's own saved note
+	Triage     *screen.Summary // the own words of a patient who is called from a county clinic's queue
+
 	Vitals    []screen.Field
 	Attest    bool // a renewal in the county, where one button also says that the patient is present
 	NoConsent *screen.Notice
@@ -187,6 +190,9 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 				Kind: screen.Warn, Text: "尚未同意使用健康信息。可以写病历；签名发药前要先登记同意。",
 				Action: consentButton(in.Person, "/visit/new/"+string(in.Person)),
 			}
+		}
+		if err := p.addCall(l); err != nil {
+			return p, err
 		}
 		if err := p.adopt(l, in.Adopt, values); err != nil {
 			return p, err
@@ -350,11 +356,14 @@ func (ports Ports) review() care.View {
 		if p.Author != "" {
 			return p, nil
 		}
-		note, err := care.ReadOrNone[encounter](l, care.VisitRef(in.Note))
+		note, rec, err := care.Read[care.NoteText](l, care.VisitRef(in.Note))
 		if err != nil {
 			return p, err
 		}
-		p.Uncoded = note.Code == ""
+		p.Uncoded, p.Conclusion = note.Code == "", &conclusion{rec.Head().String(), note}
+		if err := p.addCall(l); err != nil {
+			return p, err
+		}
 		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), care.VisitRef(in.Note))...)
 		return p, err
 	})

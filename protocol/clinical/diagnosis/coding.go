@@ -20,6 +20,7 @@ var wording = sync.OnceValue(func() (w struct {
 	readings   map[string][]string // by character
 	standard   map[string]string   // by literal spoken name
 	paired     []string            // parts of the body
+	symptoms   []string            // that ICD-10 lists outside chapter R
 }) {
 	w.illness, w.readings, w.standard = map[string]string{}, map[string][]string{}, map[string]string{}
 	for line := range strings.Lines(wordingText) {
@@ -30,6 +31,8 @@ var wording = sync.OnceValue(func() (w struct {
 			w.qualifiers = append(w.qualifiers, regexp.MustCompile(",?(?:"+text+")$"))
 		case "paired":
 			w.paired = append(w.paired, strings.Fields(text)...)
+		case "symptom":
+			w.symptoms = append(w.symptoms, strings.Fields(text)...)
 		case "reading":
 			f := strings.Fields(text)
 			w.readings[f[0]] = f[1:]
@@ -48,7 +51,8 @@ var wording = sync.OnceValue(func() (w struct {
 
 var (
 	listSeparator = regexp.MustCompile(`\s*[,，、+]\s*|\s+`)
-	pinyinOnly    = regexp.MustCompile(`^[a-z2][a-z]{2,62}$`) // two letters spell too many names
+	pinyinOnly    = regexp.MustCompile(`^[a-z2][a-z]{2,62}$`)                            // two letters spell too many names
+	unexplained   = regexp.MustCompile(`^(.+?),?(?:(?:原因)?待[查诊]|查因|原因不明)(?::.*|.*\?)?$`) // doubted causes may follow
 	spellings     = strings.NewReplacer(" ", "", "(", "", ")", "", "疼痛", "痛", "疼", "痛", "ⅰ", "i", "ⅱ", "ii", "ⅲ", "iii")
 )
 
@@ -56,16 +60,16 @@ var (
 func literal(name string) string { return spellings.Replace(strings.ToLower(normal.Text(name))) }
 
 // Code reads a note's diagnoses, which semicolons separate. One that is not exactly a known name, or a list of them,
-// is returned without a code: so are 待查, negations and family history. Pinyin and spoken names are replaced by the
-// standard name.
+// is returned without a code: so are doubted diseases, negations and family history. A symptom with 待查 has the
+// symptom's code. Pinyin and spoken names are replaced by the standard name.
 func (x *Index) Code(text string) (out []Entry) {
 	headed := false // by words such as 待查： or 家族史：, which may cover what follows
 	for _, name := range Statements(text) {
 		if name == "" {
 			continue
 		}
-		headed = headed || strings.ContainsAny(name, ":：")
-		found := []Entry{x.codeOne(name)}
+		found, heading := []Entry{x.codeOne(name)}, strings.ContainsAny(name, ":：")
+		headed = headed || heading && x.symptomCode(literal(name)) == ""
 		if found[0].Code == "" {
 			found = nil
 			for _, part := range listSeparator.Split(name, -1) {
@@ -75,7 +79,7 @@ func (x *Index) Code(text string) (out []Entry) {
 		if headed || slices.ContainsFunc(found, func(e Entry) bool { return e.Code == "" }) {
 			found = []Entry{{Name: name}}
 		}
-		out = append(out, found...)
+		out, headed = append(out, found...), headed || heading
 	}
 	return out
 }
@@ -83,14 +87,8 @@ func (x *Index) Code(text string) (out []Entry) {
 func (x *Index) codeOne(name string) Entry {
 	key := literal(strings.TrimRight(name, "。."))
 	name = cmp.Or(wording().standard[key], wording().standard[strings.TrimSuffix(key, "了")], name)
-	for before := ""; key != before; {
-		before = key
-		for _, qualifier := range wording().qualifiers {
-			if code := x.codes[key]; code != "" {
-				return Entry{code, name}
-			}
-			key = qualifier.ReplaceAllString(key, "")
-		}
+	if code := cmp.Or(x.codes[x.listedName(key)], x.symptomCode(key)); code != "" {
+		return Entry{code, name}
 	}
 	if pinyinOnly.MatchString(name) {
 		if e := Starter().spelled(name); e.Code != "" {
@@ -98,6 +96,34 @@ func (x *Index) codeOne(name string) Entry {
 		}
 	}
 	return Entry{Name: name}
+}
+
+// listedName drops qualifiers from a literal name until the list has it. It is empty if the list never does.
+func (x *Index) listedName(key string) string {
+	for before := ""; key != before; {
+		before = key
+		for _, qualifier := range wording().qualifiers {
+			if x.codes[key] != "" {
+				return key
+			}
+			key = qualifier.ReplaceAllString(key, "")
+		}
+	}
+	return ""
+}
+
+// symptomCode codes a literal name such as 发热待查. The symptom is certain and only its cause is open, whereas 待查
+// after a disease doubts the disease.
+func (x *Index) symptomCode(key string) string {
+	match := unexplained.FindStringSubmatch(key)
+	if match == nil {
+		return ""
+	}
+	name := x.listedName(match[1])
+	if code := x.codes[name]; strings.HasPrefix(code, "R") || slices.Contains(wording().symptoms, name) {
+		return code
+	}
+	return ""
 }
 
 // spelled is the only entry that has a name of which q is the whole pinyin or initials.

@@ -31,3 +31,25 @@ func TestPregnanciesAndComplicationsTypedInFullGetACode(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnexplainedSymptomIsCodedAndADoubtedDiseaseIsNot(t *testing.T) {
+	for text, want := range map[string]string{
+		"发热待查":        "[{R50.9 发热待查}]",
+		"腹痛原因待查":      "[{R10.4 腹痛原因待查}]",
+		"头晕查因":        "[{R42 头晕查因}]",
+		"发热3天（待查）":    "[{R50.9 发热3天（待查）}]",
+		"腰疼待查":        "[{M54.5 腰疼待查}]",
+		"发热待查（肺炎？）":   "[{R50.9 发热待查（肺炎？）}]",
+		"发热待查：肺炎；肺结核": "[{R50.9 发热待查：肺炎} { 肺结核}]",
+		"头晕待查，高血压":    "[{R42 头晕待查} {I10 高血压}]",
+		"肺炎？":         "[{ 肺炎？}]",
+		"发热？":         "[{ 发热？}]",
+		"高血压待查":       "[{ 高血压待查}]",
+		"无发热待查":       "[{ 无发热待查}]",
+		"家族史：头晕待查":    "[{ 家族史：头晕待查}]",
+	} {
+		if got := fmt.Sprint(Starter().Code(text)); got != want {
+			t.Errorf("%s is coded %s, want %s", text, got, want)
+		}
+	}
+}

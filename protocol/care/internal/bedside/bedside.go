@@ -2,6 +2,8 @@
 package bedside
 
 import (
+	"errors"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -23,6 +25,21 @@ type Glucometer struct {
 	Void   func(d *care.Deed, reading care.ID, reason string) error
 	// Read gives the value and its assessment. The text is empty if the reading is void or has no glucose.
 	Read func(r protocol.Reader, reading care.ID) (screen.Cell, error)
+	// Latest gives a patient's last usable glucose, however it was measured, or nil.
+	Latest func(r protocol.Reader, person care.ID) (*care.ChartItem, error)
+}
+
+// LatestGlucose is Glucometer.Latest of the roster. The caller checks consent.
+func LatestGlucose(l *care.Look, person care.ID) (*care.ChartItem, error) {
+	meters := care.Contributions[Glucometer](l.Roster())
+	if len(meters) == 0 {
+		return nil, nil
+	}
+	item, err := meters[0].Latest(l, person)
+	if errors.Is(err, protocol.ErrNoIndex) { // it is being built, and the visit can be written meanwhile
+		return nil, nil
+	}
+	return item, err
 }
 
 // Orders is the contribution that words a visit's orders: brief has names and counts, and full also the results.
@@ -39,6 +56,7 @@ type Given struct {
 	Medicines  string // with usage, skin tests, hand-out and doses
 	Names      string // of those that were handed out or injected
 	Procedures string // that were performed
+	Results    string // of the tests that have no report
 }
 
 // GivenAt is Orders.Given of the roster. It is empty for a viewer who may read the note, but not its orders.

@@ -2,6 +2,7 @@ package bedside
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -53,6 +54,16 @@ type Reports struct {
 	Read func(l *care.Look, report care.ID) (screen.Cell, error)
 	// Row gives a clinician any report's title and its results. It has no cells if they cannot read the report here.
 	Row func(l *care.Look, report care.ID) (screen.Row, error)
+}
+
+// ResultText words one result of Reports or of a Glucometer, with its assessment.
+func ResultText(c screen.Cell) string {
+	text := strings.Join(strings.Fields(c.Label+" "+c.Text+" "+c.Note), " ")
+	if c.Mark == nil {
+		return text
+	}
+	mark, _, _ := strings.Cut(c.Mark.Text, "||")
+	return text + "（" + mark + "）"
 }
 
 // Photos is the contribution that stores and replicates pictures. held says that the county has the bytes.

@@ -13,11 +13,13 @@ const marker = "【用药】"
 
 var markedLine = regexp.MustCompile(`\s*` + marker + `[^\r\n]*`)
 
-// Editor is the contribution that corrects the plan of the actor's own saved note.
+// Editor is the contribution that corrects the actor's own saved note from its order form.
 type Editor struct {
 	care.Contribution // nil; it only marks the type
 
 	Edit func(d *care.Deed, note care.ID, change func(plan string) string) error
+	// Conclude changes the diagnosis, its code and the plan.
+	Conclude func(d *care.Deed, note care.ID, change func(*care.NoteText)) error
 }
 
 // decider is an order form's input that can carry decisions.

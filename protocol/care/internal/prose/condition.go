@@ -51,7 +51,13 @@ func Condition(d diagnosis.Entry) summary.Statement {
 	return s
 }
 
+var unexplained = regexp.MustCompile(`待[查诊]|查因|原因不明`)
+
+// listedCode leaves 发热待查 under its own name, which is the key of the stored statements about an uncoded one.
 func listedCode(name string) string {
+	if unexplained.MatchString(name) {
+		return ""
+	}
 	if known := diagnosis.Starter().Code(name); len(known) == 1 {
 		return known[0].Code
 	}

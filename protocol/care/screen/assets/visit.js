@@ -219,9 +219,9 @@
   });
 
   const takeDiagnosis = field('diagnosis') && field('code') && followDiagnosis(); // also in a consultation
+  if ('preset' in form.dataset || 'amends' in form.dataset) new Combobox(field('diagnosis'), '/visit/diagnoses', takeDiagnosis);
   if ('preset' in form.dataset) {
     noteTemplates();
-    new Combobox(field('diagnosis'), '/visit/diagnoses', takeDiagnosis);
     earlierVisits();
   }
   const [first] = all('.visit-vitals input, .visit [type=password], [data-completion] [type=text]');

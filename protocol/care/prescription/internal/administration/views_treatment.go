@@ -33,9 +33,26 @@ type Treatment struct {
 // Frame leads back to the prescription.
 func (t *Treatment) Frame(c *screen.Chrome) { c.Back = t.back }
 
+// returnNurseHome leads a nurse to the next patient after the last thing that is open on the finished page.
 func (t *Treatment) returnNurseHome(l *care.Look) {
-	if l.Actor.Role == care.Nurse {
-		t.Next, t.back = "/", "/"
+	if l.Actor.Role != care.Nurse {
+		return
+	}
+	open := 0
+	for _, o := range t.Orders {
+		for _, f := range o.Forms {
+			if f.Open {
+				open++
+			}
+		}
+	}
+	for _, card := range t.Services {
+		if len(card.Forms) > 0 && !card.Forms[0].Folded {
+			open++
+		}
+	}
+	if t.back = "/"; open <= 1 {
+		t.Next = "/"
 	}
 }
 
@@ -137,7 +154,7 @@ func treatmentView(k *safety.Checker, offerPapers paperOffer) care.View {
 		}
 		l.Saw(c.Person, 1)
 		t := &Treatment{Next: paths.Treatment(c.ID), back: paths.Sheet(c.ID)}
-		t.returnNurseHome(l)
+		defer t.returnNurseHome(l)
 		consented, err := l.MayShow(c.Person, care.ConsentHealth)
 		if err != nil {
 			return nil, err

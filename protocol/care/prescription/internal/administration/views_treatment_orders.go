@@ -49,7 +49,7 @@ func ordersView(k *safety.Checker) care.View {
 		}
 		l.Saw(visit.Person, 1)
 		t := &Treatment{Next: paths.Orders(in.Note), back: "/prescription/injections"}
-		t.returnNurseHome(l)
+		defer t.returnNurseHome(l)
 		return t, t.addVisit(l, k, visit.Person, in.Note)
 	})
 }
@@ -186,7 +186,7 @@ func ordersText(l *care.Look, note care.ID) (brief, full string, _ error) {
 			part := fmt.Sprintf("%s %s×%d %s", screen.Stamp(f.Value.At), outcomeMarks[f.Value.Outcome].Text, f.Value.Count, result.Text)
 			parts = append(parts, strings.TrimSpace(part))
 			for _, line := range result.More {
-				parts = append(parts, line.Label+" "+line.Text)
+				parts = append(parts, strings.TrimSpace(line.Label+" "+line.Text+" "+line.Note))
 			}
 		}
 		if o.waiting() > 0 {

@@ -34,13 +34,23 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 	}
 	out.Medicines, out.Names = strings.Join(list.texts, "；"), strings.Join(list.names, "、")
 	orders, err := visitOrders(l, note, nil)
-	var done []string
+	var done, results []string
 	for _, o := range orders {
 		if o.Done > 0 && !o.isTest() {
 			done = append(done, fmt.Sprintf("%s×%d", o.Name, o.Done))
 		}
+		for _, f := range o.records {
+			if !o.isTest() || f.Value.Outcome != outcomeDone || f.Value.hasReport() {
+				continue
+			}
+			result, err := f.Value.result(l, f.Ref.ID)
+			if err != nil {
+				return out, err
+			}
+			results = append(results, o.Name+" "+bedside.ResultText(result))
+		}
 	}
-	out.Procedures = strings.Join(done, "；")
+	out.Procedures, out.Results = strings.Join(done, "；"), strings.Join(results, "；")
 	return out, err
 }
 
