@@ -439,6 +439,9 @@ components:
         at: {$ref: "#/components/schemas/Time"}
         institution: {$ref: "#/components/schemas/Coded"}
         doctor: {$ref: "#/components/schemas/Coded"}
+        cover:
+          $ref: "#/components/schemas/Coded"
+          description: The patient's chronic cover (两病, 门特) to claim under. It is absent for general outpatient cover.
         diagnoses:
           type: array
           description: The main diagnosis comes first.

@@ -61,6 +61,13 @@ func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invo
 		return err
 	}
 	e.ID, e.At, o.Diagnoses = string(care.PaymentNumber(r, "V", v.Visit)), note.At, diagnosesOf(&note)
+	if !p.Direct { // the national interface takes it from the terms
+		cover, err := service.CoverOf(r, v, p)
+		if err != nil {
+			return err
+		}
+		e.CoverCode, e.CoverName = cover.Code, cover.Name
+	}
 	inError, err := care.CodesInError(r, c.Roster, v.Visit)
 	if err != nil {
 		return err

@@ -18,6 +18,9 @@ import (
 // maxRounds bounds the registrations that one payment can leave at a platform that keeps failing.
 const maxRounds = 10
 
+// errCoverChosen says that the county has chosen a chronic cover from an answer, so the visit is registered again.
+var errCoverChosen = errors.New("the claim has a new cover")
+
 // claimant takes one payment through the national interface. The platform promises no idempotence, so each call that
 // matters is stored in the claim before it is sent, and one without a reply is undone before anything else happens.
 type claimant struct {
@@ -110,6 +113,9 @@ func (c *channel) advanceClaim(ctx context.Context, at protocol.Ref) error {
 		return c.move(ctx, p, service.Result{State: care.PaymentClosed})
 	}
 	err = j.proceed(ctx)
+	if errors.Is(err, errCoverChosen) { // at most once, since the order now has terms
+		return c.advanceClaim(ctx, at)
+	}
 	if words, final := finalAnswer(err); final { // the next attempt undoes what the platform may hold
 		return c.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseDeclined, Detail: words})
 	}
@@ -155,14 +161,6 @@ func (j *claimant) proceed(ctx context.Context) error {
 	if j.claim.Stage == service.ClaimClear {
 		if err := j.estimate(ctx, &o); err != nil {
 			return err
-		}
-		// The answer may have named a chronic cover, under which the county claims instead.
-		stored, err := read[care.Payment](ctx, j.Config, ref(care.KindPayment, p.Number))
-		if err != nil {
-			return err
-		}
-		if !stored.Open() {
-			return nil
 		}
 	}
 	result := j.result(care.PaymentPending)
@@ -281,7 +279,17 @@ func (j *claimant) estimate(ctx context.Context, o *provider.Order) error {
 	if j.payment.EstimateOf != "" {
 		step.Payment = new(j.draftResult())
 	}
-	return j.save(ctx, service.ClaimEstimated, "", step)
+	if err := j.save(ctx, service.ClaimEstimated, "", step); err != nil {
+		return err
+	}
+	stored, err := read[service.Claim](ctx, j.Config, service.ClaimRef(c.Number))
+	if err != nil {
+		return err
+	}
+	if stored.Stage == service.ClaimRegistered {
+		return errCoverChosen
+	}
+	return nil
 }
 
 // divide has the platform divide the bill, and puts the result into the claim. After a refusal it still returns the

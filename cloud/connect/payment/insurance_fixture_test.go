@@ -26,6 +26,9 @@ import (
 
 var villageDoctor = caretest.Staff("vd01", care.Doctor)
 
+// refillKind stands in for a prescription that is paid on its own order.
+const refillKind protocol.Kind = "refill"
+
 type sell struct {
 	ID   string    `json:"id"`
 	Sale care.Sale `json:"sale"`
@@ -56,6 +59,15 @@ func counter() care.Service {
 			return sale.Visit, err
 		},
 	}}}
+	s.Contributes = append(s.Contributes, care.Billing{
+		Kind: refillKind,
+		Charge: func(r protocol.Reader, visit care.ID) (care.Charge, error) {
+			c, err := charge(r, visit)
+			c.About, c.Delivered = ref(refillKind, visit), false
+			return c, err
+		},
+		Recent: func(protocol.Reader, care.ID) ([]care.ID, error) { return nil, nil },
+	})
 	for _, k := range []protocol.Kind{care.KindBill, care.KindSale, care.KindVisitNote} {
 		s.Kinds = append(s.Kinds, care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}})
 	}

@@ -59,6 +59,11 @@ type SubmitInput struct {
 	Start time.Time `json:"start"`
 }
 
+type submitInput struct {
+	SubmitInput
+	Advice string `json:"advice,omitempty"` // see ServiceRequest.Advice; a resident's is ignored
+}
+
 // NumberPrefix begins every placer order number.
 const NumberPrefix = "XY"
 
@@ -223,8 +228,12 @@ func (a *Application) freeze(d *care.Deed, id care.ID, start time.Time) (*Servic
 	}, put(d, ref(KindApplication, id), a.Person, a.Site, a)
 }
 
-func (p Ports) submit(d *care.Deed, in SubmitInput) error {
+func (p Ports) submit(d *care.Deed, in submitInput) error {
 	a, err := draft(d, in.ID)
+	if err != nil {
+		return err
+	}
+	advice, err := a.acceptAdvice(d.Actor, in.Advice)
 	if err != nil {
 		return err
 	}
@@ -255,7 +264,7 @@ func (p Ports) submit(d *care.Deed, in SubmitInput) error {
 		if err != nil {
 			return err
 		}
-		if d.Actor.Role == care.CountyDoctor {
+		if s.Advice = advice; d.Actor.Role == care.CountyDoctor {
 			s.Requester = d.Actor.ID
 		}
 		if len(ids) > 1 {

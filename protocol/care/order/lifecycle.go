@@ -91,7 +91,7 @@ func (s *ServiceRequest) place(d *care.Deed, a *Application) error {
 	} else if !taken {
 		return s.end(d, causeNoSlot)
 	}
-	s.Status, s.Unsigned, s.Concerns = Unpaid, true, screened.concerns(a)
+	s.Status, s.Unsigned, s.Concerns = Unpaid, true, screened.concerns(a, s.Advice != "")
 	doctor, err := staffMember(d, s.Doctor)
 	if !practisesAt(&doctor, s.Org) {
 		s.Concerns = append(s.Concerns, "责任医师已不在岗")

@@ -61,21 +61,41 @@ func nextStep(r protocol.Reader, members []*ServiceRequest) (care.CareStep, erro
 		return step, err
 	}
 	status, err := leading(members).billedNotice(r)
+	if err != nil {
+		return step, err
+	}
 	if awaitsPayment := status.Text == statusAdvice[Unpaid]; awaitsPayment {
-		step.Label = "缴费后再去做检查"
+		c, err := leading(members).charge(r)
+		if err != nil {
+			return step, err
+		}
+		invoice, err := care.ReadInvoice(r, c)
+		if err != nil {
+			return step, err
+		}
+		// This step asks for the fee, so it names no record for which care.StepsOf would ask again.
+		step.Label, step.Fen, step.About = "缴费后再去做检查", invoice.Due, protocol.Ref{}
 	}
 	step.Instruction = instruction(members)
 	step.Note = status.Text + "\n" + step.Answered(preparation(ahead(members)))
-	return step, err
+	return step, nil
 }
 
-// instruction joins what doctors wrote on approving the tests that are ahead. An unsigned draft is left out.
+// instruction joins what doctors wrote on ordering or approving the tests that are ahead. An unsigned draft is left out.
 func instruction(members []*ServiceRequest) string {
 	var texts []string
+	add := func(text string) {
+		if text != "" && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
 	for _, m := range members {
-		approved := !m.Signed.IsZero() || slices.Contains(m.Concerns, concernPregnantSince)
-		if approved && m.cancellable() && m.Assessment != "" && !slices.Contains(texts, m.Assessment) {
-			texts = append(texts, m.Assessment)
+		if !m.cancellable() {
+			continue
+		}
+		add(m.Advice)
+		if approved := !m.Signed.IsZero() || slices.Contains(m.Concerns, concernPregnantSince); approved {
+			add(m.Assessment)
 		}
 	}
 	return strings.Join(texts, "；")

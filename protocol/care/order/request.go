@@ -70,6 +70,8 @@ type ServiceRequest struct {
 	Requisition []care.ID `json:"requisition,omitempty"` // the requests of the form, this one included
 	Share       care.Fen  `json:"share,omitzero"`
 
+	Advice string `json:"advice,omitempty"` // of the doctor who placed it, on fasting or medicines; it replaces a review
+
 	Status     Status    `json:"status"`
 	Concerns   []string  `json:"concerns,omitempty"`   // zh-CN: why it may be unsuitable
 	Assessment string    `json:"assessment,omitempty"` // how a doctor resolved the concerns

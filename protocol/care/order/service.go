@@ -100,7 +100,8 @@ func kinds() []care.Kind {
 	}}
 	return []care.Kind{
 		health(KindRequest, ServiceRequest{}, by("person"), by("number"), by("org", "status"), by("unsigned", "org"),
-			by("doctor", "unsigned"), protocol.Index{Name: "due", Time: "due"}).WithEdits(care.MergeRules{Whole: true}),
+			by("doctor", "unsigned"), by("site", "status"), protocol.Index{Name: "due", Time: "due"}).
+			WithEdits(care.MergeRules{Whole: true}),
 		form, withdrawal, health(KindPrint, Print{}),
 		setting(KindOffering, Offering{}, protocol.Index{Name: "all"}).
 			WithEdits(care.MergeRules{Together: [][]string{{"code", "loinc"}, {"minAge", "maxAge"}}}),

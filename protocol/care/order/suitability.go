@@ -117,21 +117,26 @@ func (s *screening) admit(r protocol.Reader, who care.Actor) error {
 	return nil
 }
 
-// concerns lists why a doctor must look first. An unanswered question counts.
-func (s *screening) concerns(a *Application) (out []string) {
+// concerns lists why a doctor must look first. An unanswered question counts. advised says that the doctor who placed
+// the order has given the instruction that the advisable answers call for.
+func (s *screening) concerns(a *Application, advised bool) (out []string) {
+	open := func(q Answer) bool { return q.Reply == "yes" && !(advised && a.advisable(q)) }
+	onChart := func(question string) bool {
+		return open(Answer{question, a.reply(question)}) && s.chartAffirms(question)
+	}
 	add := func(applies bool, concern string) {
 		if applies {
 			out = append(out, concern)
 		}
 	}
 	add(slices.ContainsFunc(s.questions, func(q string) bool { return a.reply(q) == "" }), "有适用性问题未作答")
-	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "yes" }), "问卷提示可能不适宜")
+	add(slices.ContainsFunc(a.Answers, open), "问卷提示可能不适宜")
 	add(slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply == "unknown" }), "问卷有不清楚的回答")
 	add(slices.ContainsFunc(s.forms, a.retracts), "一周内对同一问题有过不同回答")
 	add(a.reply(askFasting) == "no" && s.chartAffirms(askFasting), "档案里在用降糖药，问卷却答没有")
 	add(a.reply(askBleeding) == "no" && s.chartAffirms(askBleeding), "档案里在用抗凝药，问卷却答没有")
-	add(a.reply(askFasting) == "yes" && s.chartAffirms(askFasting), "档案里在用降糖药")
-	add(a.reply(askBleeding) == "yes" && s.chartAffirms(askBleeding), "档案里在用抗凝药")
+	add(onChart(askFasting), "档案里在用降糖药")
+	add(onChart(askBleeding), "档案里在用抗凝药")
 	add(s.pregnant && slices.Contains(s.questions, askPregnancy), concernPregnant)
 	add(s.excluded(), "年龄或性别不在适用范围")
 	add(s.age < 0 && s.MinAge+s.MaxAge > 0 || s.Sex != "" && !s.sexKnown(), "年龄或性别不详")

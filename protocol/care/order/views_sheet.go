@@ -116,7 +116,7 @@ func (ports Ports) sheet(l *care.Look, in sheetInput) (p Sheet, err error) {
 		p.offerActions(l, s, members, a, in.Cancel)
 	}
 	if l.Actor.Role != care.Resident {
-		err = cmp.Or(err, ports.fillReview(l, &p, s, members, a))
+		err = cmp.Or(err, ports.fillReview(l, &p, s, members, a), p.returnToConsultation(l, s))
 	}
 	return p, err
 }
@@ -155,9 +155,10 @@ func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 		}
 		return nil
 	}
+	needsReview := func(q Answer) bool { return q.Reply != "no" && !(p.staff && a.advisable(q)) }
 	if a.reply(askEmergency) != "no" {
 		p.Notice = &screen.Notice{Kind: screen.Warn, Text: "现在不舒服就不要等检查，请马上找村医或打 120。"}
-	} else if slices.ContainsFunc(a.Answers, func(q Answer) bool { return q.Reply != "no" }) {
+	} else if slices.ContainsFunc(a.Answers, needsReview) {
 		p.Notice = &screen.Notice{Kind: screen.Info, Text: "提交后，医生会先看您能不能做这项检查。"}
 	}
 	if p.staff && p.Notice != nil {
@@ -182,15 +183,7 @@ func (p *Sheet) fillForm(l *care.Look, a *Application, in sheetInput) error {
 	} else {
 		p.back = path + "?page=1"
 	}
-	submit := post("提交检查申请", "submit", path, "id", id, "start", start.Format(time.RFC3339))
-	submit.Look, p.Confirming = screen.Primary, true
-	p.Buttons, p.Preparation = []screen.Button{submit}, preparation(a.tests())
-	if p.Clashes, err = care.Clashes(l, a.Person, a.Org, start, path); err != nil {
-		return err
-	}
-	p.Facts, err = facts(l, a.tests(), start)
-	p.start, p.change = start, map[string]string{factTime: path + "?page=1", factTest: a.Category.home()}
-	return err
+	return p.confirm(l, a, in.ID, start)
 }
 
 func (p *Sheet) fillProgress(l *care.Look, s *ServiceRequest, members []*ServiceRequest) (err error) {

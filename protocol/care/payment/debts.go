@@ -2,7 +2,6 @@ package payment
 
 import (
 	"cmp"
-	"errors"
 	"iter"
 
 	"xiangyi/protocol"
@@ -57,6 +56,8 @@ func debtKind(step care.MoneyStep) string {
 	switch {
 	case care.OrderSource(step.Order).Kind == onlineCase:
 		return kioskFeeWords
+	case isTestKind(care.OrderSource(step.Order).Kind):
+		return testFeeWords
 	case step.State == care.MoneyOwnShare:
 		return "待收自付"
 	case step.Fen > 0:
@@ -86,39 +87,6 @@ func debtRows[T any](l *care.Look, p period, row func(care.Found[care.Debt]) (T,
 	return rows, err
 }
 
-const kioskFeeWords = "待收网上诊查费"
-
-// kioskFees are the unpaid consultations that were asked for at this station. No doctor sees one
-// until it is paid, and while the uplink is down only the desk can take the fee.
-func (b Books) kioskFees(l *care.Look) (orders []care.ID, _ error) {
-	if l.Site() == protocol.County || !care.IsCashier(l.Actor, l.Site()) {
-		return nil, nil
-	}
-	r := care.Unmasked(l) // only amounts are shown
-	cases, err := care.IDs(r, protocol.Query{Kind: onlineCase, Index: "site", Match: []string{string(l.Site()), "unpaid"}})
-	if errors.Is(err, protocol.ErrNoIndex) { // it is being built, or the roster has no consultations
-		return nil, nil
-	}
-	for _, id := range cases {
-		v, err := b.Invoice(r, care.OrderID(ref(onlineCase, id)))
-		if _, refused := protocol.AsRefusal(err); err != nil && !refused {
-			return nil, err
-		}
-		if err == nil && v.Payable() {
-			orders = append(orders, v.ID)
-		}
-	}
-	return orders, err
-}
-
-func (b Books) kioskFeeCount(l *care.Look) ([]care.Count, error) {
-	orders, err := b.kioskFees(l)
-	if len(orders) == 0 {
-		return nil, err
-	}
-	return []care.Count{{Label: kioskFeeWords, Icon: "wallet", Path: "/payment/debts", Count: len(orders)}}, err
-}
-
 // debtsPage lists what is still owed. Each row leads to the order, where it is collected.
 func (b Books) debtsPage(l *care.Look, in list.Query) (Tables, error) {
 	if !care.IsCashier(l.Actor, l.Site()) {
@@ -133,12 +101,12 @@ func (b Books) debtsPage(l *care.Look, in list.Query) (Tables, error) {
 	if err != nil {
 		return nil, err
 	}
-	fees, err := b.kioskFees(l)
+	fees, err := b.deskFees(l)
 	if err != nil {
 		return nil, err
 	}
-	for _, order := range fees {
-		rows = list.Join(func(yield func(row, error) bool) { yield(row{order: order}, nil) }, rows)
+	for _, fee := range fees {
+		rows = list.Join(func(yield func(row, error) bool) { yield(row{order: fee.ID}, nil) }, rows)
 	}
 	t, err := list.List[row]{
 		Title: "欠款和待结算", Empty: "没有欠款，也没有待结算的医保", Path: "/payment/debts",

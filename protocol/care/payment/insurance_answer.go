@@ -85,9 +85,17 @@ func latestCovers(r protocol.Reader, person care.ID) ([]care.Found[care.ClaimAns
 }
 
 // NeedsCovers reports whether the answer to a payment should list the person's chronic covers. After an estimate the
-// doctor chooses among them. A claim asks until one has had an answer, since the doctor may have to correct its cover.
+// doctor chooses among them, and for a claim that the payer confirms the county does. An authorised claim asks until one
+// has had an answer, since the doctor may have to correct its cover.
 func NeedsCovers(r protocol.Reader, p *care.Payment) (bool, error) {
 	if p.EstimateOf != "" {
+		return true, nil
+	}
+	stated, err := care.Exists(r, care.ClaimTermsRef(p.Order))
+	if err != nil {
+		return false, err
+	}
+	if !p.Standing && !stated {
 		return true, nil
 	}
 	return coversUnknown(r, p.Person)

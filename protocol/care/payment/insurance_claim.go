@@ -130,6 +130,15 @@ func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 			return err
 		}
 	}
+	if c.Stage == ClaimEstimated && in.Answer != nil {
+		chosen, err := b.preselectCover(d, &p, in.Answer)
+		if err != nil {
+			return err
+		}
+		if chosen { // the connector registers again, so nobody is shown the shares of general cover
+			c.Stage, in.Payment = ClaimRegistered, nil
+		}
+	}
 	if err := put(d, ClaimRef(c.Number), p.Person, c); err != nil {
 		return err
 	}
@@ -141,8 +150,6 @@ func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 		return b.recordResult(d, *in.Payment)
 	case in.Refund != nil:
 		return b.recordRefund(d, *in.Refund)
-	case c.Stage == ClaimEstimated && in.Answer != nil:
-		return b.preselectCover(d, &p, in.Answer)
 	}
 	return nil
 }

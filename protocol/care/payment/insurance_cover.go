@@ -49,62 +49,6 @@ func matchingCover(covers []care.ChronicCover, diagnoses string) care.ChronicCov
 	return care.ChronicCover{}
 }
 
-// preselectCover does for a claim without an estimate what the checkout does once it knows the patient's covers. If one
-// matches, the claim is replaced before it settles, so the patient is never asked for the share of general cover.
-func (b Books) preselectCover(d *care.Deed, claim *care.Payment, answer *care.ClaimAnswer) error {
-	if !claim.Standing || !claim.Open() {
-		return nil
-	}
-	v, err := b.Invoice(d, claim.Order, claim.Number)
-	if err != nil {
-		return err
-	}
-	unasked, err := coverUnasked(d, v)
-	if err != nil {
-		return err
-	}
-	if !unasked {
-		return nil
-	}
-	covers := answer.Covers
-	if answer.Queried.IsZero() { // an earlier claim of the same outage has asked
-		if covers, err = knownCovers(d, v.Person); err != nil {
-			return err
-		}
-	}
-	note, err := care.ReadOrNone[care.Visit](d, care.VisitRef(v.Visit))
-	if err != nil {
-		return err
-	}
-	terms := care.ClaimTerms{Person: v.Person, Cover: matchingCover(covers, note.Code), By: d.Actor.ID, At: d.Now()}
-	if terms.Cover.Code == "" {
-		return nil
-	}
-	if err := put(d, care.ClaimTermsRef(v.ID), v.Person, &terms, v.Scopes()...); err != nil {
-		return err
-	}
-	return b.recordResult(d, Result{
-		Number: claim.Number, Method: claim.Method, State: care.PaymentClosing, Cause: causeSuperseded,
-	})
-}
-
-// coverUnasked reports a station's own sale for which no doctor has stated terms or seen the insurer's shares. The
-// station writes no terms while its first claim is under way, so the county's cannot conflict with them.
-func coverUnasked(r protocol.Reader, v *care.Invoice) (bool, error) {
-	answered := func(p care.Payment) bool {
-		return p.Cause == care.CauseEstimated || p.Direct && p.State == care.PaymentPaid
-	}
-	if slices.ContainsFunc(slices.Concat(v.Estimates, v.Payments), answered) {
-		return false, nil
-	}
-	site, err := reviewSite(r, v)
-	if err != nil {
-		return false, err
-	}
-	stated, err := care.Exists(r, care.ClaimTermsRef(v.ID))
-	return site != "" && site == v.SoldAt && !stated, err
-}
-
 type coverCorrection struct {
 	Confirmation        // of the order's last claim, as the doctor saw it
 	Disease      string `json:"disease"`
@@ -151,7 +95,14 @@ func correctableClaim(r protocol.Reader, v *care.Invoice, terms *care.ClaimTerms
 	if err != nil {
 		return nil, err
 	}
+	claimant, err := claimingSite(r, v)
+	if err != nil {
+		return nil, err
+	}
 	last, entitled := v.LastClaim(), r.Site() == v.SoldAt || r.Site() == reviewer
+	if last == nil && terms.Cover.Code != "" { // the insurer may have refused the cover that the county chose
+		last, entitled = newestClaim(v), entitled || r.Site() == claimant
+	}
 	if last == nil || !entitled || awaitsNewCover(v, terms) {
 		return nil, nil
 	}
@@ -253,7 +204,7 @@ type CoverForm struct {
 
 // addCover lets the doctor correct the cover and the indications, and says when a correction waits for the county.
 func (p *OrderPage) addCover(l *care.Look, v *care.Invoice) error {
-	if v.LastClaim() == nil {
+	if newestClaim(v) == nil {
 		return nil
 	}
 	terms, err := care.ReadOrNone[care.ClaimTerms](l, care.ClaimTermsRef(v.ID))

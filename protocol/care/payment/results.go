@@ -74,6 +74,11 @@ func (b Books) recordResult(d *care.Deed, in Result) error {
 	if p.EstimateOf != "" {
 		return putPayment(d, p)
 	}
+	if bridged := p.Method == care.PayInsurance && !p.Direct; bridged && p.State == care.PaymentPending {
+		if _, err := b.preselectCover(d, p, &care.ClaimAnswer{}); err != nil { // the bridge was sent CoverOf
+			return err
+		}
+	}
 	if p.State == care.PaymentPaid {
 		p.Reference, p.Settled, p.Cause = in.Reference, orNow(d, in.At), ""
 	}

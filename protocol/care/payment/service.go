@@ -63,6 +63,8 @@ func Service(roster []care.Service) care.Service {
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},
 			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, care.KindTill}},
 			care.WorkCounts{Count: b.kioskFeeCount, HomeOnly: true},
+			care.HomeQueue{Role: care.Cashier, Rows: b.testFeeRows},
+			care.HomeQueue{Role: care.Doctor, Rows: b.testFeeRows},
 			care.ToDoList(b.reclaimToDos),
 			care.ToDoList(b.debtToDos),
 			care.AfterSale(authoriseSale),

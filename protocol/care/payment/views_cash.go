@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -18,6 +19,9 @@ func (b Books) personPage(l *care.Look, in care.AboutPerson) (Tables, error) {
 	all, err := b.invoicesOf(l, in.Person)
 	t := table("缴费订单", "还没有要缴的费用", "缴费项目", "就诊时间", "金额（元）", "状态")
 	for _, v := range all {
+		if nothingToPay(v) && len(v.Items) == 0 { // a free sale stays, since it can be returned
+			continue
+		}
 		cells := addRow(&t, v.Title, screen.Stamp(v.At), v.Total().Yuan())
 		cells[0].Href, cells[3].Mark = care.OrderPath(v.ID), orderMark(v)
 	}
@@ -94,12 +98,28 @@ func tillPage(l *care.Look, in list.Query) (TillPage, error) {
 
 const adjustmentLabel = "代收、预缴等调整（元）"
 
+// clearedShares relabel an open share that has shrunk in a shift. Its row then offsets an earlier close, and is not open.
+var clearedShares = map[string]struct {
+	label    string
+	negative bool // the sign of the row when the share shrinks
+}{
+	"待退（元）":        {"冲减以前的待退（元）", false},
+	"未缴（元）":        {"冲减以前的未缴（元）", true},
+	"待医保结算（元）":     {"冲减以前的待医保结算（元）", true},
+	"医保未确认或未通过（元）": {"冲减以前的医保未确认或未通过（元）", true},
+}
+
 // payerRows add up to a shift's revenue. So they subtract what is still to be handed back, and the money that paid for
 // no sale of this site, such as a booking fee.
 func payerRows(b care.Balance) []screen.SummaryRow {
 	other := b.Charged - b.Sum()
 	b.ToRefund = -b.ToRefund
 	rows := b.Rows()
+	for i, row := range rows {
+		if s, open := clearedShares[row.Key]; open && strings.HasPrefix(row.Value, "-") == s.negative {
+			rows[i].Key = s.label
+		}
+	}
 	if other != 0 {
 		rows = append(rows, screen.SummaryRow{Key: adjustmentLabel, Value: yuan(other)})
 	}

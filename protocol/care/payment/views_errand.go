@@ -69,9 +69,9 @@ func (b Books) addErrand(l *care.Look, p *OrderPage, v *care.Invoice) (err error
 }
 
 // forTests reports an order of tests, which the hospital does not get until it is paid.
-func forTests(v *care.Invoice) bool {
-	return v.About.Kind == testKind || v.About.Kind == requisitionKind
-}
+func forTests(v *care.Invoice) bool { return isTestKind(v.About.Kind) }
+
+func isTestKind(kind protocol.Kind) bool { return kind == testKind || kind == requisitionKind }
 
 // dueWith leads to the next unpaid order of the same visit, or from one order of tests to another.
 func (b Books) dueWith(l *care.Look, paid *care.Invoice) ([]screen.Button, error) {

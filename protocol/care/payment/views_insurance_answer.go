@@ -111,10 +111,23 @@ var plainRemarks = map[string]string{
 	"没有查到门诊选点":       "没有查到您在医保选的门诊",
 }
 
-// claimRemarks are the cover of the order's newest claim and the insurer's remarks on it, while that stands, waits or
+// remarkedClaim is the settlement that stands, or else the newest payment by insurance, also through the bridge.
+func remarkedClaim(v *care.Invoice) *care.Payment {
+	if v.Insured {
+		return v.Settlement
+	}
+	for i := range slices.Backward(v.Payments) {
+		if v.Payments[i].Method == care.PayInsurance {
+			return &v.Payments[i]
+		}
+	}
+	return nil
+}
+
+// claimRemarks are the cover of the order's claim and the insurer's remarks on it, while that stands, waits or
 // explains a refusal.
 func claimRemarks(l *care.Look, v *care.Invoice) ([]care.ClaimRemark, error) {
-	last := newestClaim(v)
+	last := remarkedClaim(v)
 	if last == nil {
 		return nil, nil
 	}

@@ -40,7 +40,7 @@ func (b Books) mine(l *care.Look, in pageInput) (MinePage, error) {
 		return out, err
 	}
 	for _, v := range all {
-		if mayPayFor(l, l.Actor, v) == nil {
+		if !nothingToPay(v) && mayPayFor(l, l.Actor, v) == nil {
 			row := OrderRow{v.Title, screen.Stamp(v.At), care.OrderPath(v.ID), v.Total(), orderMark(v)}
 			if row.Mark == orderMarks[care.OrderPartPaid] {
 				row.Fen = v.Due
@@ -61,6 +61,10 @@ func (b Books) mine(l *care.Look, in pageInput) (MinePage, error) {
 	}
 	return out, err
 }
+
+// nothingToPay reports an order on which no money is due or has moved, such as the bill of a visit that was paid on
+// another order.
+func nothingToPay(v *care.Invoice) bool { return v.Total() == 0 && v.Received == 0 }
 
 // MandateRow is a card or credit line.
 type MandateRow struct {

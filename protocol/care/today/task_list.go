@@ -123,6 +123,10 @@ func (p *Page) addQueues(l *care.Look, types care.TaskTypes, tasks []care.Found[
 		if err != nil {
 			return nil, fmt.Errorf("list waiting work: %w", err)
 		}
+		ownList := q.Role == care.Doctor // a station doctor's page keeps its name and order, and only gains the rows
+		if ownList && len(rows) == 0 {
+			continue
+		}
 		for _, row := range rows {
 			// The station's own row of a refund is current, while the county's task about it lags.
 			tasks = slices.DeleteFunc(tasks, func(t care.Found[care.Task]) bool {
@@ -136,7 +140,9 @@ func (p *Page) addQueues(l *care.Look, types care.TaskTypes, tasks []care.Found[
 		replaced := func(t screen.Tile) bool { return slices.Contains(q.Replaces, t.Href) }
 		p.Counts.Items = slices.DeleteFunc(p.Counts.Items, replaced)
 		p.Figures.Items = slices.DeleteFunc(p.Figures.Items, replaced)
-		p.Counts.Label, p.List.Own = queueLabel, len(tasks)
+		if p.List.Own = len(tasks); !ownList {
+			p.Counts.Label = queueLabel
+		}
 	}
 	sortTasks(types, tasks)
 	if p.Counts.Label == queueLabel {

@@ -55,6 +55,7 @@ type visit struct {
 	At          time.Time `json:"at,omitzero"`
 	Institution coded     `json:"institution,omitzero"`
 	Doctor      coded     `json:"doctor,omitzero"`
+	Cover       coded     `json:"cover,omitzero"`
 	Diagnoses   []coded   `json:"diagnoses,omitzero"`
 }
 

@@ -27,6 +27,7 @@ func (c *client) order(o provider.Order) message {
 		m.Visit = visit{
 			ID: e.ID, At: e.At,
 			Institution: coded{e.InstitutionCode, e.InstitutionName}, Doctor: coded{e.DoctorCode, e.DoctorName},
+			Cover: coded{e.CoverCode, e.CoverName},
 		}
 		for _, d := range o.Diagnoses {
 			m.Visit.Diagnoses = append(m.Visit.Diagnoses, coded(d))

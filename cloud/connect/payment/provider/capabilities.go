@@ -94,6 +94,7 @@ type Encounter struct {
 	At                               time.Time
 	InstitutionCode, InstitutionName string
 	DoctorCode, DoctorName           string
+	CoverCode, CoverName             string // the patient's chronic cover; empty for general outpatient cover
 }
 
 // Diagnosis has an ICD-10 code.

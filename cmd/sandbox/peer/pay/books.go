@@ -50,6 +50,7 @@ type entry struct {
 	TxnTime   string // UnionPay
 	Reserved  string // UnionPay
 	Last4     string
+	Cover     string // insurance: the code of a chronic cover
 }
 
 type books struct {
@@ -160,7 +161,7 @@ func (s *Simulator) statement(m provider.Method, from time.Time) (lines []*entry
 // moved is the amount that changes hands.
 func (e *entry) moved() int64 {
 	if e.Method == provider.Insurance && e.Kind == kindTrade {
-		return insuranceSplit(e.Fen).Covered()
+		return insuranceSplit(e.Fen, e.Cover).Covered()
 	}
 	return e.Fen
 }

@@ -20,14 +20,18 @@ const (
 	creditPeriod = 7 * 24 * time.Hour
 )
 
-// insuranceSplit uses invented shares, which are no region's policy: half from the fund, 30% from the account.
-func insuranceSplit(fen int64) provider.Split {
+// insuranceSplit uses invented shares, which are no region's policy: half from the fund, or 60% under a chronic cover,
+// and 30% from the account.
+func insuranceSplit(fen int64, cover string) provider.Split {
 	fund, account := fen/2, fen*3/10
+	if cover != "" {
+		fund = fen * 6 / 10
+	}
 	return provider.Split{Fund: fund, Account: account, Cash: fen - fund - account}
 }
 
-func splitObject(fen int64) object {
-	split := insuranceSplit(fen)
+func splitObject(fen int64, cover string) object {
+	split := insuranceSplit(fen, cover)
 	return object{"fund": split.Fund, "account": split.Account, "cash": split.Cash}
 }
 
@@ -37,6 +41,7 @@ type bridgeRequest struct {
 	Fen     int64
 	Expires time.Time
 	Payer   struct{ Name, IDNumber string }
+	Visit   struct{ Cover struct{ Code string } }
 	Items   []struct{ Fen int64 }
 }
 
@@ -91,7 +96,7 @@ func bridgeResult(e *entry) object {
 	if e.Kind == kindRefund {
 		out["number"], out["refund"], out["state"] = e.Parent, e.Number, "done"
 	} else if e.Method == provider.Insurance {
-		out["split"] = splitObject(e.Fen)
+		out["split"] = splitObject(e.Fen, e.Cover)
 	}
 	return out
 }
@@ -149,12 +154,12 @@ func (s *Simulator) bridgeCreate(r *http.Request, m provider.Method, in bridgeRe
 	case m == provider.Insurance && in.Payer.IDNumber == "":
 		return bridgeRefusal("NOT_INSURED", "未查到参保信息")
 	case r.PathValue("operation") == "pre-settle":
-		return object{"number": in.Number, "split": splitObject(in.Fen)}
+		return object{"number": in.Number, "split": splitObject(in.Fen, in.Visit.Cover.Code)}
 	case isCharge && (line == nil || in.Fen > line.Fen-s.creditUsed(line)):
 		return bridgeRefusal("NO_CREDIT", "信用额度未开通或不足")
 	}
 	e := s.add(entry{
-		Kind: kindTrade, Method: m, Number: in.Number, Subject: in.Subject, Parent: in.Token,
+		Kind: kindTrade, Method: m, Number: in.Number, Subject: in.Subject, Parent: in.Token, Cover: in.Visit.Cover.Code,
 		Fen: in.Fen, Expires: in.Expires, NotifyURL: in.NotifyURL, ReturnURL: in.ReturnURL,
 	})
 	switch {

@@ -1,0 +1,97 @@
+package payment
+
+import (
+	"fmt"
+	"testing"
+
+	"xiangyi/cmd/sandbox/peer/pay"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	service "xiangyi/protocol/care/payment"
+)
+
+// newRefill is an online refill of 61.00 that is not sold yet, and is to be collected at a site.
+func newRefill(t *testing.T, code string, pickup protocol.Site) *clinic {
+	c := newClinic(t)
+	c.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: pickup})
+	c.sale.Sale.At = c.World.Now()
+	c.sale.Sale.Order = care.OrderID(ref(refillKind, "visit1"))
+	c.county.Seed(care.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
+	note := care.Visit{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "高血压", Code: code}
+	c.county.Seed(care.VisitRef("visit1"), note.Person, &note)
+	c.Settle()
+	return c
+}
+
+func TestTheKioskClaimsUnderTheMatchingCover(t *testing.T) {
+	for _, row := range []struct {
+		code   string
+		pickup protocol.Site
+		fund   care.Fen
+	}{{"I10", "v01", 3480}, {"J06.9", "v01", 2900}, {"I10", protocol.County, 2900}} {
+		c := newRefill(t, row.code, row.pickup)
+		shown := c.estimate()
+		if row.fund == 3480 {
+			says(t, rows(c.page(c.patient).Insurance.Estimate)+c.remarks(), "医保统筹（元）34.80", "高血压（两病）")
+		}
+		c.confirm(shown)
+		c.agrees(5800)
+		c.wantReview(false)
+		if fund := c.bill().ByPayer().Fund; fund != row.fund {
+			t.Errorf("%+v: the fund pays %d", row, fund)
+		}
+	}
+}
+
+func TestAVisitOnAccountIsClaimedUnderTheMatchingCover(t *testing.T) {
+	c := newVisit(t)
+	c.diagnose("E11.9")
+	c.checkout(care.Tender{Paid: care.SoldOnAccount})
+	c.confirm(c.estimate())
+	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+	c.wantReview(false)
+}
+
+func TestTheDeskEstimatesARefillUnderTheMatchingCover(t *testing.T) {
+	c := newRefill(t, "I10", protocol.County) // she comes to her station instead
+	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.run()
+	c.station.Look(func(r protocol.Reader) error {
+		e, err := care.ReadEstimate(r, c.sale.Sale.Order)
+		if e == nil || e.State != care.EstimateReady || e.Fund != 3480 {
+			t.Errorf("the estimate is %+v", e)
+		}
+		return err
+	})
+}
+
+func TestADoctorDropsAChosenCoverThatTheInsurerRefuses(t *testing.T) {
+	c := newRefill(t, "I10", "v01")
+	c.plan(map[string][]mishap{"2206": {delivered, busy}})
+	c.estimate()
+	c.station.Do(villageDoctor, "payment.correct-cover", c.correction("general"))
+	c.confirm(c.estimate())
+	says(t, rows(c.page(c.patient).Summary), "医保统筹（元）29.00")
+}
+
+func TestThePhoneClaimsUnderAKnownCover(t *testing.T) {
+	f, _ := withSimulator(t)
+	c := &clinic{fixture: f, sale: newSale(1, 2100), station: f.Station("v01")}
+	c.patient = c.station.Register(personOf(1), residentOf(1), care.ConsentBasic, care.ConsentHealth)
+	c.sale.ID, c.sale.Sale.Site, c.sale.Sale.At = "sale1", "v01", c.World.Now()
+	c.diagnose("I10")
+	c.checkout(care.Tender{Paid: care.SoldOnAccount})
+	c.county.Seed(care.ClaimAnswerRef("earlier"), c.patient.ID, &care.ClaimAnswer{
+		Person: c.patient.ID, Queried: c.World.Now(), Covers: []care.ChronicCover{{Code: "M03900", Name: "高血压（两病）"}},
+	})
+	c.Settle()
+	phone := c.patient
+	phone.Terminal = care.PhoneTerminal
+	attempt := f.start(phone, c.sale.Sale.Order, care.PayInsurance, "")
+	c.Settle()
+	says(t, fmt.Sprint(attempt.Fund.Yuan(), c.page(c.patient).Insurance.Remarks), "36.60", "高血压（两病）")
+	must(t, pay.Confirm(t.Context(), attempt.URL))
+	f.await(c.sale.Sale.Order, care.OrderPartPaid, true)
+	c.Settle()
+	says(t, rows(c.page(c.patient).Summary)+c.remarks(), "医保统筹（元）36.60", "高血压（两病）")
+}

@@ -1,0 +1,95 @@
+package payment
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// CoverOf is the cover under which a payment claims an order: the one in the order's terms, or else the one that the
+// checkout would preselect from the patient's known covers.
+func CoverOf(r protocol.Reader, v *care.Invoice, claim *care.Payment) (care.ChronicCover, error) {
+	terms, err := care.ReadOrNone[care.ClaimTerms](r, care.ClaimTermsRef(v.ID))
+	if err != nil {
+		return care.ChronicCover{}, err
+	}
+	if terms.Person != "" {
+		return terms.Cover, nil
+	}
+	return proposedCover(r, v, claim, &care.ClaimAnswer{})
+}
+
+// preselectCover stores the matching cover for an order without terms, and reports whether there was one.
+func (b Books) preselectCover(d *care.Deed, claim *care.Payment, answer *care.ClaimAnswer) (chosen bool, _ error) {
+	atCheckout := claim.EstimateOf != "" && care.OrderSource(claim.Order).Kind == care.KindBill // it asks the doctor
+	if atCheckout || !claim.Open() {
+		return false, nil
+	}
+	stated, err := care.Exists(d, care.ClaimTermsRef(claim.Order))
+	if stated || err != nil {
+		return false, err
+	}
+	v, err := b.Invoice(d, claim.Order, claim.Number)
+	if err != nil {
+		return false, err
+	}
+	cover, err := proposedCover(d, v, claim, answer)
+	if err != nil {
+		return false, err
+	}
+	if cover.Code == "" {
+		return false, nil
+	}
+	terms := care.ClaimTerms{Person: v.Person, Cover: cover, By: d.Actor.ID, At: d.Now()}
+	return true, put(d, care.ClaimTermsRef(v.ID), v.Person, &terms, v.Scopes(claim.Site)...)
+}
+
+// proposedCover is matchingCover for a claim of the station that saw the patient, or of the patient's own. Nobody can
+// tell whether a chronic cover holds at another institution.
+func proposedCover(r protocol.Reader, v *care.Invoice, claim *care.Payment, answer *care.ClaimAnswer) (care.ChronicCover, error) {
+	var general care.ChronicCover
+	if v.Visit == "" || claim.Standing && sharesShown(v) {
+		return general, nil
+	}
+	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
+	if err != nil {
+		return general, err
+	}
+	site, err := claimingSite(r, v)
+	if err != nil {
+		return general, err
+	}
+	if claim.EstimateOf != "" { // the counter that asks is about to sell
+		site = claim.Site
+	}
+	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(v.Person))
+	if err != nil {
+		return general, err
+	}
+	atStation := site != "" && site != protocol.County
+	if !atStation || site != note.Site && site != person.Home {
+		return general, nil
+	}
+	if !answer.Queried.IsZero() {
+		return matchingCover(answer.Covers, note.Code), nil
+	}
+	covers, err := knownCovers(r, v.Person)
+	return matchingCover(covers, note.Code), err
+}
+
+// sharesShown reports that the payer has seen the insurer's shares, which an authorised claim must then keep.
+func sharesShown(v *care.Invoice) bool {
+	return slices.ContainsFunc(slices.Concat(v.Estimates, v.Payments), func(p care.Payment) bool {
+		return p.Cause == care.CauseEstimated || p.Direct && p.State == care.PaymentPaid
+	})
+}
+
+// claimingSite is where an order was sold or, if it is paid beforehand, where it will be collected. It may be "".
+func claimingSite(r protocol.Reader, v *care.Invoice) (protocol.Site, error) {
+	if v.SoldAt != "" || !v.Payee.Valid() {
+		return v.SoldAt, nil
+	}
+	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(v.Payee))
+	return place.Site, err
+}
