@@ -98,7 +98,7 @@ func (v *Vocabulary) spans(text []rune) (out []textSpan) {
 // matches lists what begins at a position, longest first.
 func (s *textScan) matches(index textIndex, at int) (out []textSpan) {
 	patterns := index[s.text[at]]
-	if len(patterns) == 0 || !s.boundary(at) {
+	if len(patterns) == 0 || !s.mayBegin(at) {
 		return nil
 	}
 	for _, p := range patterns {
@@ -126,7 +126,7 @@ func (s *textScan) extend(out []textSpan, p *textPattern, slots []textSlot, span
 		for _, word := range slot.words {
 			next := span
 			next.end = min(at+len(word), len(s.text))
-			if !slices.Equal(s.text[at:next.end], word) || at > span.end && !(s.boundary(span.end) && s.boundary(at)) {
+			if !slices.Equal(s.text[at:next.end], word) || at > span.end && !(s.boundary(span.end) && s.mayBegin(at)) {
 				continue
 			}
 			if at > span.end {
@@ -140,6 +140,9 @@ func (s *textScan) extend(out []textSpan, p *textPattern, slots []textSlot, span
 	}
 	return out
 }
+
+// mayBegin reports whether a word may begin here.
+func (s *textScan) mayBegin(at int) bool { return s.boundary(at) && !endsBodyWord(s.text, at) }
 
 // boundary reports whether a word may begin or end here: not within a compound, a Latin word or a number.
 func (s *textScan) boundary(at int) bool {

@@ -119,6 +119,8 @@ type Times struct {
 	Ask     string       // when full: where another number can be asked for
 	WalkIn  *WalkInOffer // on the day
 	back    string
+
+	otherDays string
 }
 
 // Frame leads back to the days.
@@ -128,6 +130,9 @@ func (p Times) Frame(c *screen.Chrome) {
 		c.Title = "已停诊"
 	}
 }
+
+// OtherDays is the page with the doctor's other sessions.
+func (p Times) OtherDays() string { return p.otherDays }
 
 var chooseSlot = care.Show(care.View{
 	Name: "appointment.slots", Reads: 3, Roles: everyone, Purpose: care.ForBooking,
@@ -140,6 +145,7 @@ var chooseSlot = care.Show(care.View{
 	out := Times{Stopped: s.State == SessionStopped, Reason: s.Reason,
 		List: List[SlotRow]{At: in.Page, Path: in.way().to("/appointment/session/" + string(in.Session))},
 		back: in.way().to("/appointment/departments/" + string(s.Department))}
+	out.otherDays = in.way().to("/appointment/doctor/" + string(s.Doctor))
 	if out.Session, err = sessionRow(l, &found, out.List.Path); err != nil {
 		return out, err
 	}

@@ -48,7 +48,10 @@ func TestBookingErrandsInFewTapsInBrowser(t *testing.T) {
 			b.took("booking a known doctor", 4)
 
 			b.Open("/appointment/session/" + string(r.sessions[1]))
+			b.Check("times", "其他日期", "")
 			b.step("上午", "clash", "和别的预约太近")
+			b.step("就诊时间", "times", "挂号费")
+			b.step("其他日期", "other-days", "什么时候看诊")
 		})
 	}
 }

@@ -21,8 +21,8 @@ type Chart struct {
 	History func(l *care.Look, person care.ID) (NoteText, error)
 	// OrderForm is the body of the visit page's order form, filled in with the wanted medicines. Optional.
 	OrderForm func(l *care.Look, person care.ID, wanted []care.Taking) (any, error)
-	// ShortOrderForm is OrderForm with no medicine for more than so many days. Optional.
-	ShortOrderForm func(l *care.Look, person care.ID, wanted []care.Taking, days int) (any, error)
+	// OrderFormForDays is OrderForm for a patient who asks for a supply of so many days. Optional.
+	OrderFormForDays func(l *care.Look, person care.ID, wanted []care.Taking, days int) (any, error)
 	// VisitOrderForm is the body of the same form, empty, for a patient who is present. Optional.
 	VisitOrderForm func(l *care.Look, person care.ID) (any, error)
 	// SigningLock is the viewer's "password.lock" for a form that signs, or "" if they cannot sign. Optional.

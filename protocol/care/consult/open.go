@@ -137,10 +137,8 @@ func (c *Case) checkConsent(d *care.Deed) error {
 func (c *Case) checkOpenCases(r protocol.Reader) error {
 	cases, err := casesOf(r, c.Person)
 	cases = slices.DeleteFunc(cases, func(other *Case) bool { return other.State == Closed })
-	for _, other := range cases {
-		if other.Type == c.Type && other.Doctor == c.Doctor {
-			return protocol.Refuse("case-open", "您已经在问这位医生了，请到那次问诊里接着说").Offer(other.Path())
-		}
+	if other := openWith(cases, c.Type, c.Doctor); other != nil {
+		return protocol.Refuse("case-open", "您已经在问这位医生了，请到那次问诊里接着说").Offer(other.Path())
 	}
 	if len(cases) >= maxOpenCases {
 		return protocol.Refuse("too-many-cases", "同时最多有 5 次问诊，请等前面的结束").Offer("/consult")

@@ -93,6 +93,7 @@ type askPage struct {
 	Text     screen.Field
 	Details  []screen.Field
 	Readings []*care.Excerpt
+	Open     *Case // with this doctor; the form then adds to it
 }
 
 const (
@@ -108,6 +109,13 @@ func askView(chart Chart) care.View {
 		p.Text = screen.Field{Name: "text", Label: labelComplaint, Hint: "不方便打字，可以在下面录音", Type: "textarea"}
 		if p.Text.Value, err = triagedComplaint(l, p.Person); err != nil {
 			return p, err
+		}
+		cases, err := casesOf(l, p.Person)
+		if err != nil {
+			return p, err
+		}
+		if p.Open = openWith(cases, Question, p.Doctor); p.Open != nil {
+			return p, nil
 		}
 		p.Details = []screen.Field{
 			{Name: "duration", Label: labelDuration, Optional: true},

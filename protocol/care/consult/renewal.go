@@ -55,7 +55,7 @@ type Renew struct {
 	Medicines []care.ID `json:"medicines,omitempty"` // entries of the medication list
 	Feeling   string    `json:"feeling,omitempty"`   // a key of feelings
 	Place     care.ID   `json:"place,omitempty"`     // the organisation at which to collect, or "later"
-	Days      int       `json:"days,omitzero"`       // one of shorterDays; zero: as last time
+	Days      int       `json:"days,omitzero"`       // one of supplyDays; zero: as last time
 }
 
 var feelings = map[string]string{"usual": "和平时一样", "unwell": "有些不舒服"}
@@ -65,7 +65,7 @@ func (in Renew) Check() error {
 	if in.Feeling != "" && feelings[in.Feeling] == "" {
 		return protocol.Refuse("feeling-unknown", "请选一下最近身体怎么样").OnField("feeling")
 	}
-	if in.Days != 0 && !slices.Contains(shorterDays, in.Days) {
+	if in.Days != 0 && !slices.Contains(supplyDays, in.Days) {
 		return protocol.Refuse("choice-unknown", "没有这个选项，请重新选择").OnField("days")
 	}
 	if len(in.Medicines) == 0 {

@@ -8,10 +8,10 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// labelDays heads the entry whose text is the number of days that a renewal asks for at most.
-const labelDays = "这次最多开几天"
+// labelDays heads the entry whose text is the number of days that a renewal asks for.
+const labelDays = "这次想开几天"
 
-var shorterDays = []int{7, 14, 28, 56}
+var supplyDays = []int{7, 14, 28, 56}
 
 func daysEntry(days int) Entry {
 	if days == 0 {
@@ -37,11 +37,19 @@ func (c *Case) wantedDays(r protocol.Reader) (int, error) {
 	return 0, nil
 }
 
-// ShorterDays are the choices that would shorten one of the medicines.
-func (p renewPage) ShorterDays() []int {
-	return slices.DeleteFunc(slices.Clone(shorterDays), func(days int) bool {
-		return !slices.ContainsFunc(p.Medicines, func(m UsualMedicine) bool { return m.Days > days })
+// OtherDays are the choices that would change the supply of one of the medicines.
+func (p renewPage) OtherDays() []int {
+	return slices.DeleteFunc(slices.Clone(supplyDays), func(days int) bool {
+		return !slices.ContainsFunc(p.Medicines, func(m UsualMedicine) bool { return m.DaysIf(days) != m.Days })
 	})
+}
+
+// DaysIf is the medicine's supply in a request for so many days. A course is never lengthened.
+func (m UsualMedicine) DaysIf(days int) int {
+	if m.LongTerm {
+		return days
+	}
+	return min(m.Days, days)
 }
 
 // orderForm is the doctor's order form, filled in as the request asks.
@@ -54,8 +62,8 @@ func (c *Case) orderForm(l *care.Look, chart Chart) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if days == 0 || chart.ShortOrderForm == nil {
+	if days == 0 || chart.OrderFormForDays == nil {
 		return chart.OrderForm(l, c.Person, wanted)
 	}
-	return chart.ShortOrderForm(l, c.Person, wanted, days)
+	return chart.OrderFormForDays(l, c.Person, wanted, days)
 }

@@ -33,9 +33,9 @@ func daysOfRow(row []screen.Field) string {
 	return ""
 }
 
-// The ticked line was prescribed for 30 days, and the row's medicine is listed with 28.
-func TestTheDaysAskedForShortenTheOrderFormAndNeverLengthenIt(t *testing.T) {
-	for days, want := range map[int][2]string{0: {"", "28"}, 14: {"14", "14"}, 56: {"", "28"}} {
+// The ticked line was prescribed for 30 days, and the row's medicine is listed with 28. Both are long-term.
+func TestTheDaysAskedForFillTheOrderForm(t *testing.T) {
+	for days, want := range map[int][2]string{0: {"", "28"}, 14: {"14", "14"}, 56: {"56", "56"}} {
 		r := newRenewal(t, renewalDocumented)
 		in := r.refill(care.Taking{Name: "omeprazole", Dosage: care.Dosage{Medicine: "omeprazole", Dose: "10", Route: "1", Often: "bid"}})
 		in["days"] = days
@@ -60,7 +60,7 @@ func TestAShorterRenewalHasTheRightQuantityInBrowser(t *testing.T) {
 	}
 }
 
-func TestAskingForFewerDaysInBrowser(t *testing.T) {
+func TestAskingForOtherDaysInBrowser(t *testing.T) {
 	browser := webtest.Browser(t, 800, 600)
 	landscape := pagetest.ElderKiosk()
 	landscape.Width, landscape.Height, landscape.Metric = 1920, 1080, screen.Metric{WidthPx: 1920, WidthMM: 476}
@@ -73,12 +73,14 @@ func TestAskingForFewerDaysInBrowser(t *testing.T) {
 			display.Equipped = true
 			b := &tapper{Browser: r.sites().Serve(t, browser, display, patient)}
 			b.tap("续药", "proposal", "氨氯地平片 28 天")
-			b.tap("少开几天", "days", "照上次的天数")
-			b.tap("只开 14 天", "shortened", "这次只开 14 天")
+			b.tap("改天数", "days", "照上次的天数")
+			b.tap("开 56 天", "lengthened", "氨氯地平片 56 天")
+			b.tap("改天数", "days", "照上次的天数")
+			b.tap("开 14 天", "shortened", "氨氯地平片 14 天")
 			b.tap("同意须知", "fee", "请选择支付方式")
 			r.Settle()
 			id := webtest.Eval[care.ID](t, b.Tab, "location.pathname.split('/').pop()")
-			asksFor14 := func(e consult.TimelineItem) bool { return e.Label == "这次最多开几天" && e.Text == "14" }
+			asksFor14 := func(e consult.TimelineItem) bool { return e.Label == "这次想开几天" && e.Text == "14" }
 			if !slices.ContainsFunc(r.page(r.county, patient, id).Items, asksFor14) {
 				t.Error("the request lacks the days")
 			}

@@ -139,7 +139,11 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 		}
 	}
 	if said[labelTaking] != "" {
-		illness = append(illness, "自述目前用药："+said[labelTaking])
+		line, err := c.takingLine(l, said[labelTaking])
+		if err != nil {
+			return NoteText{}, err
+		}
+		illness = append(illness, line)
 	}
 	if said[labelRenewal] == "" && said[labelMedicines] != "" {
 		said[labelRenewal] = "复诊续方：" + said[labelMedicines]

@@ -244,6 +244,7 @@ func doctorsPage(l *care.Look, in doctorsInput) (p DoctorsPage, err error) {
 			if d.Status == dutyAway { // the usual state tells no doctor from another
 				card.Status = ""
 			}
+			card.showOpen(openWith(cases, in.Type, d.ID))
 			p.Doctors = append(p.Doctors, card)
 		}
 	}

@@ -141,6 +141,9 @@ func readMine() care.View {
 			if err != nil {
 				return out, err
 			}
+			if step.code.InUse() && listButton(l) == nil { // its reminders are on the medication list
+				step.Action = nil
+			}
 			out = ReadPage{ID: c.ID, State: step.Notice, Fee: c.Fee().Yuan(), Last: c.Until().AddDate(0, 0, -1), Choose: c.State == Good}
 			out.Formula, out.Doses = c.Formula, dosesButton(l, &c)
 			if c.State == Sent || c.State == Good || c.State == Handed {

@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -19,11 +20,12 @@ import (
 // medication list that the patient asked for. One that was prescribed here is ticked, and any other fills a row. Each
 // has the dose that the patient takes now.
 func RenewalForm(l *care.Look, person care.ID, wanted []care.Taking) (*OrderForm, error) {
-	return ShortRenewalForm(l, person, wanted, 0)
+	return RenewalFormForDays(l, person, wanted, 0)
 }
 
-// ShortRenewalForm is RenewalForm with no medicine for more than so many days, unless that is zero.
-func ShortRenewalForm(l *care.Look, person care.ID, wanted []care.Taking, days int) (*OrderForm, error) {
+// RenewalFormForDays is RenewalForm for a patient who asks for so many days, unless that is zero. They shorten any
+// line, and lengthen only a long-term one. The checks of a long supply apply as if the doctor had typed them.
+func RenewalFormForDays(l *care.Look, person care.ID, wanted []care.Taking, days int) (*OrderForm, error) {
 	f := &OrderForm{Remote: true}
 	current := Case{Prescription: Prescription{Person: person, Terms: rx.OnlineTerms}}
 	if err := f.fill(l, &current, &Case{Prescription: Prescription{Formula: newFormula()}}); err != nil {
@@ -43,13 +45,17 @@ func ShortRenewalForm(l *care.Look, person care.ID, wanted []care.Taking, days i
 	if err != nil {
 		return nil, err
 	}
-	shortened := f.shorten(wanted, days)
+	supply, err := askedSupply(l, &s, days)
+	if err != nil {
+		return nil, err
+	}
+	changed := f.fillDays(wanted, supply)
 	var lines []Line
 	for i := range wanted {
 		t := &wanted[i]
 		at := slices.IndexFunc(f.Renew, func(r Renewable) bool { return r.Medicine == t.Medicine })
-		// The form's days hold for every ticked line, so one that they would lengthen fills a row instead.
-		lengthened := shortened && at >= 0 && f.Renew[at].Days < days && !rx.SingleDose(f.Renew[at].Dosage.Often)
+		// The form's days hold for every ticked line, so one that they must not lengthen fills a row instead.
+		lengthened := changed && at >= 0 && supply.of(t.Medicine, f.Renew[at].Days) < days && !rx.SingleDose(f.Renew[at].Dosage.Often)
 		if at >= 0 && f.Renew[at].Source.ID != "" && !lengthened {
 			f.Renew[at].Requested = true
 			continue
@@ -68,22 +74,55 @@ func ShortRenewalForm(l *care.Look, person care.ID, wanted []care.Taking, days i
 			line.Dosage = f.Renew[at].Dosage
 			f.Current.withdraw(&f.Renew[at])
 		}
-		line.Days = min(cmp.Or(line.Days, usualLongDays), cmp.Or(days, rx.MaxDays), rx.MaxDays)
+		line.Days = min(supply.of(t.Medicine, cmp.Or(line.Days, usualLongDays)), rx.MaxDays)
 		lines = append(lines, line)
 	}
 	return f, f.addLines(l, lines)
 }
 
-// shorten fills in the days of the ticked lines if a wanted one was longer, and reports whether it did.
-func (f *OrderForm) shorten(wanted []care.Taking, days int) bool {
-	longer := func(r Renewable) bool {
-		isWanted := slices.ContainsFunc(wanted, func(t care.Taking) bool { return t.Medicine == r.Medicine })
-		return isWanted && r.Source.ID != "" && r.Days > days
+// wantedSupply is the days that a patient asks for, with the medicines that they may lengthen.
+type wantedSupply struct {
+	days     int
+	longTerm []care.ID
+}
+
+// askedSupply lets a wish lengthen no antimicrobial and no controlled medicine, however long it has been taken.
+func askedSupply(r protocol.Reader, s *summary.Summary, days int) (wantedSupply, error) {
+	w := wantedSupply{days: days}
+	for _, e := range s.Medicines {
+		if days == 0 || !e.Order.LongTerm {
+			continue
+		}
+		m, _, err := care.FindMedicine(r, e.Order.Medicine)
+		if err != nil {
+			return w, err
+		}
+		antimicrobial := m.Antibiotic != "" || strings.HasPrefix(m.Group, antiInfectiveATC)
+		if !antimicrobial && m.Controlled().Special == "" {
+			w.longTerm = append(w.longTerm, e.Order.Medicine)
+		}
 	}
-	if days == 0 || !slices.ContainsFunc(f.Renew, longer) {
+	return w, nil
+}
+
+// of gives the days to propose for a medicine that was last prescribed for so many.
+func (w wantedSupply) of(medicine care.ID, last int) int {
+	if slices.Contains(w.longTerm, medicine) {
+		return w.days
+	}
+	return min(last, cmp.Or(w.days, last))
+}
+
+// fillDays fills in the days of the ticked lines if they change a wanted one, and reports whether it did.
+func (f *OrderForm) fillDays(wanted []care.Taking, supply wantedSupply) bool {
+	changes := func(r Renewable) bool {
+		isWanted := slices.ContainsFunc(wanted, func(t care.Taking) bool { return t.Medicine == r.Medicine })
+		return isWanted && r.Source.ID != "" && supply.of(r.Medicine, r.Days) != r.Days
+	}
+	if !slices.ContainsFunc(f.Renew, changes) {
 		return false
 	}
-	f.Days.Value = strconv.Itoa(days)
+	f.Days.Value = strconv.Itoa(supply.days)
 	return true
 }
 

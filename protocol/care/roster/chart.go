@@ -23,9 +23,9 @@ func consultation() care.Service {
 		History:   noteHistory,
 		OrderForm: renewalOrders,
 
-		ShortOrderForm: shortRenewalOrders,
-		VisitOrderForm: visitOrders,
-		SigningLock:    signature.OwnLock,
+		OrderFormForDays: renewalOrdersForDays,
+		VisitOrderForm:   visitOrders,
+		SigningLock:      signature.OwnLock,
 
 		WriteProtectedNote: func(d *care.Deed, id, person care.ID, t consult.NoteText) error {
 			return record.FileProtected(d, id, person, record.Words(t))
@@ -70,11 +70,11 @@ func noteHistory(l *care.Look, person care.ID) (t consult.NoteText, _ error) {
 }
 
 func renewalOrders(l *care.Look, person care.ID, wanted []care.Taking) (any, error) {
-	return shortRenewalOrders(l, person, wanted, 0)
+	return renewalOrdersForDays(l, person, wanted, 0)
 }
 
-func shortRenewalOrders(l *care.Look, person care.ID, wanted []care.Taking, days int) (any, error) {
-	orders, err := prescription.ShortRenewalForm(l, person, wanted, days)
+func renewalOrdersForDays(l *care.Look, person care.ID, wanted []care.Taking, days int) (any, error) {
+	orders, err := prescription.RenewalFormForDays(l, person, wanted, days)
 	if err != nil {
 		return nil, err
 	}

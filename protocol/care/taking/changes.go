@@ -62,8 +62,12 @@ func changedNow(d *care.Deed, person care.ID) (care.ID, error) {
 }
 
 func (u use) changedLately(now time.Time) bool {
+	return u.changedSince(now.AddDate(0, 0, -changeDays))
+}
+
+func (u use) changedSince(since time.Time) bool {
 	began := u.entry.Began(u.Statement)
-	return !u.entry.Disputed && began.At.After(now.AddDate(0, 0, -changeDays)) && u.entry.Changes(began)
+	return !u.entry.Disputed && began.At.After(since) && u.entry.Changes(began)
 }
 
 func unreadChanges(r protocol.Reader, person care.ID) ([]care.Found[care.Notice], error) {
@@ -76,8 +80,8 @@ func unreadChanges(r protocol.Reader, person care.ID) ([]care.Found[care.Notice]
 }
 
 func changeToDos(r protocol.Reader, person care.ID) ([]care.ToDo, error) {
-	unread, err := unreadChanges(r, person)
-	if len(unread) == 0 {
+	news, err := hasNews(r, person)
+	if !news {
 		return nil, err
 	}
 	return []care.ToDo{{Label: "用药有变化，请看一看", Icon: "pill", Path: listPath, Changed: true}}, err

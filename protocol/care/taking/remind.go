@@ -47,7 +47,10 @@ type Wish struct {
 }
 
 func remind() care.Action {
-	return care.Do(care.Action{Name: "taking.remind", Title: "设置用药提醒", Roles: care.Roles(care.Resident, care.Clinicians), Purpose: care.ForCare, Lane: protocol.Administrative}, func(d *care.Deed, in Wish) error {
+	return care.Do(care.Action{
+		Name: "taking.remind", Title: "设置用药提醒", Roles: care.Roles(care.Resident, care.Clinicians),
+		Purpose: care.ForCare, Errand: care.ErrandConsult, Lane: protocol.Administrative,
+	}, func(d *care.Deed, in Wish) error {
 		t, err := find(d, in.Taking)
 		if err != nil {
 			return err

@@ -55,7 +55,7 @@ func WithChecks(
 			mine(), missed(), one(), care.Show(staffView("taking.person"), k.ofPerson), late(), recallPage(),
 			care.Show(staffView("taking.change"), changeForm),
 			care.Show(staffView("taking.sheet"), shownList),
-			care.Show(care.View{Name: "taking.list", Roles: care.Roles(care.Resident), Purpose: care.ForCare, Personal: true}, ownList),
+			care.Show(sharedView("taking.list"), ownList),
 			care.Show(care.View{Name: File, Roles: care.Roles(care.System), Purpose: care.ForPrint, Personal: true}, file),
 		},
 		Pages: []care.Page{

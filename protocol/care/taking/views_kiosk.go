@@ -28,7 +28,7 @@ func path(id care.ID) string { return "/taking/one/" + string(id) }
 
 // mine is what a resident takes. Before all else it asks whether they took what was due, with one touch for yes.
 func mine() care.View {
-	return care.Show(care.View{Name: "taking.mine", Roles: []care.Role{care.Resident}, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in pageInput) (ListPage, error) {
+	return care.Show(sharedView("taking.mine"), func(l *care.Look, in pageInput) (ListPage, error) {
 		me := care.Self(l.Actor)
 		out := ListPage{Pick: screen.Pick{Label: "用药提醒", Path: "/taking", Page: in.Page, None: screen.Empty{Icon: "pill", Title: "没有正在用的药", Text: "在这里取了药以后，能看到怎么用，也能设提醒"}}}
 		own, err := readOwn(l)
@@ -56,7 +56,7 @@ func mine() care.View {
 		if slices.ContainsFunc(decisionsIn(&own.Summary), func(u use) bool { return u.changedLately(l.Now()) }) {
 			list.Note, list.Icon = "用药有变化，请看一看", "triangle-alert"
 			out.All = slices.Insert(out.All, 0, list)
-		} else if len(out.All) > 0 || own.Withholds(summary.Medicine) {
+		} else if len(out.All) > 0 || own.delegate || own.Withholds(summary.Medicine) {
 			out.All = append(out.All, list)
 		}
 		l.Saw(me, len(own.Medicines))
@@ -69,6 +69,8 @@ type ownMedicines struct {
 	summary.Summary
 	plans []care.Found[care.Taking]
 	asked []due // of no disputed medicine
+
+	delegate bool
 }
 
 func readOwn(l *care.Look) (own ownMedicines, err error) {
@@ -78,6 +80,12 @@ func readOwn(l *care.Look) (own ownMedicines, err error) {
 	}
 	if own.plans, err = plansOf(l, me); err != nil {
 		return own, err
+	}
+	if own.delegate, err = care.IsDelegate(l, l.Actor); err != nil {
+		return own, err
+	}
+	if own.delegate {
+		return own, nil
 	}
 	var running []care.Found[care.Taking]
 	for _, u := range usesIn(&own.Summary) {
@@ -148,7 +156,7 @@ type Named struct {
 }
 
 func one() care.View {
-	return care.Show(care.View{Name: "taking.one", Roles: []care.Role{care.Resident}, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in Named) (OnePage, error) {
+	return care.Show(sharedView("taking.one"), func(l *care.Look, in Named) (OnePage, error) {
 		t, err := find(l, in.Taking)
 		if err == nil {
 			err = l.Own(t.Person)

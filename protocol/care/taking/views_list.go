@@ -28,6 +28,8 @@ type listPage struct {
 	Unread    bool // the resident has yet to acknowledge a change
 
 	Instruction string // see latestInstruction
+
+	delegate bool // the viewer is one
 }
 
 // On is what one screen shows. A kiosk does not scroll, and an item takes the room of three tiles.
@@ -61,6 +63,9 @@ func listOf(l *care.Look, person care.ID, s *summary.Summary) (listPage, error) 
 		return listPage{}, err
 	}
 	p := listPage{Header: header, Name: header.Patient.Name, Day: s.Today}
+	if p.delegate, err = care.IsDelegate(l, l.Actor); err != nil {
+		return p, err
+	}
 	var unchanged []listItem
 	for _, u := range decisionsIn(s) {
 		if u.Holds() || !u.changedLately(l.Now()) {
@@ -86,9 +91,12 @@ func listOf(l *care.Look, person care.ID, s *summary.Summary) (listPage, error) 
 	p.Items = slices.CompactFunc(append(p.Items, unchanged...), func(a, b listItem) bool {
 		return a.Title == b.Title && slices.EqualFunc(a.Lines, b.Lines, slices.Equal)
 	})
-	if s.Withholds(summary.Medicine) {
+	switch {
+	case p.delegate:
+		p.Notes = append(p.Notes, delegateNote)
+	case s.Withholds(summary.Medicine):
 		p.Notes = append(p.Notes, "还有药没有列在这里，请问村医。")
-	} else if len(s.Medicines) == 0 {
+	case len(s.Medicines) == 0:
 		p.Notes = append(p.Notes, "没有正在用的药")
 	}
 	l.Saw(person, len(p.Items))
@@ -184,6 +192,9 @@ func shownList(l *care.Look, in care.AboutPerson) (listPage, error) {
 	if err != nil {
 		return p, err
 	}
+	if p.delegate { // the paper says whether a medicine is withheld
+		return p, nil
+	}
 	if l.Site() != protocol.County && (l.Actor.Role == care.Resident || l.Actor.Role == care.Doctor) {
 		b := screen.Button{Label: "打印大字清单", Icon: "printer", Action: "/do/" + string(ActPrint)}
 		b.Fields = hidden("person", string(in.Person), "next", "/printing/"+string(KindPrint)+"/"+string(printRef(l, in.Person).ID))
@@ -202,6 +213,6 @@ func ownList(l *care.Look, in pageInput) (listPage, error) {
 		return p, err
 	}
 	unread, err := unreadChanges(l, care.Self(l.Actor))
-	p.Unread, p.Pager.Page = len(unread) > 0, in.Page
+	p.Unread, p.Pager.Page = len(unread) > 0 && !p.delegate, in.Page
 	return p, err
 }

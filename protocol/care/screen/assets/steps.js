@@ -5,6 +5,7 @@
 //   data-step="NAME"   on a button or radio button: go to that step. "back" returns from a side step
 //   data-ticked="NAME" shows how many boxes of that name are ticked, in place of {n} in its data-text
 //   data-chosen="NAME" shows the labels, or data-brief, of the checked inputs, one a line; if there are none, its data-text
+//   data-by="NAME"     beside data-chosen: while that radio button has the value V, data-brief-V replaces data-brief
 //   data-typed="NAMES" shows the texts in the fields of those names; if all are empty, its data-text
 //   data-proposed      on a radio button: checked here, because only with script does a summary show it for confirmation
 //   data-first="NAME"  on the form: the step to begin with
@@ -32,7 +33,10 @@
   function summarise() {
     for (const el of /** @type {NodeListOf<HTMLElement>} */ (form.querySelectorAll('[data-ticked], [data-chosen]'))) {
       const on = checked(el.dataset.ticked ?? el.dataset.chosen);
-      const labels = el.dataset.chosen ? on.map((input) => input.dataset.brief ?? input.closest('label')?.textContent?.trim()) : [];
+      const variant = `data-brief-${checked(el.dataset.by)[0]?.getAttribute('value')}`;
+      const brief = (/** @type {HTMLElement} */ input) =>
+        input.getAttribute(variant) ?? input.dataset.brief ?? input.closest('label')?.textContent?.trim();
+      const labels = el.dataset.chosen ? on.map(brief) : [];
       el.textContent = labels.join('\n') || (el.dataset.text ?? '').replace('{n}', String(on.length));
     }
     for (const el of /** @type {NodeListOf<HTMLElement>} */ (form.querySelectorAll('[data-typed]'))) {
