@@ -42,6 +42,7 @@ func TestInsuranceInABrowser(t *testing.T) {
 		c.sell(second)
 		desk := sites.Serve(t, tab, pagetest.On(care.Desk, lang), villageDoctor)
 		desk.Open(care.OrderPath(second.Sale.Order))
+		webtest.Eval[bool](t, desk.Tab, "document.querySelector('[name=deposit]').closest('details').open = true")
 		desk.Fill("deposit", "20")
 		desk.Press(`form[action="/do/payment.await-insurance"] button`)
 		desk.Check("unauthorised", "请先征得", "Ask the resident")

@@ -18,6 +18,9 @@ type offer struct {
 
 func offersOf(p *page) (out []offer) {
 	for node := range p.all("form") {
+		if node.has("data-all-debts") { // the model books a tender on one visit
+			continue
+		}
 		for button := range node.all("button") {
 			action, acts := strings.CutPrefix(cmp.Or(button.attr("formaction"), node.attr("action")), "/do/")
 			if acts && button.attr("type") != "button" && !button.has("disabled") {

@@ -12,6 +12,7 @@ type TenderInput struct {
 	Order      care.ID  `json:"order"`
 	Shown      care.Fen `json:"shown"` // what the page said was due, either way; only compared
 	Refund     bool     `json:"refund,omitzero"`
+	AllDebts   bool     `json:"allDebts,omitzero"` // Shown and Amount are of all that the order's patient owes at this station
 	Paid       string   `json:"paid"`
 	Amount     string   `json:"amount,omitempty"`
 	Settlement string   `json:"settlement,omitempty"`
@@ -39,6 +40,9 @@ func (in TenderInput) Check() error {
 }
 
 func (b Books) tender(d *care.Deed, in TenderInput) error {
+	if in.AllDebts {
+		return b.collectDebts(d, in)
+	}
 	t := care.Tender{Paid: in.Paid, Amount: in.Amount, Settlement: in.Settlement, Reason: in.Reason}
 	if !in.Refund {
 		v, err := b.payable(d, in.Order, in.Shown, care.PayCash)

@@ -76,6 +76,7 @@ type OrderPage struct {
 	remainder    care.PayMethod // proposed for what insurance has left
 	methods      []screen.Tile
 	page         int
+	debts        *debtsForm
 }
 
 // Methods is one page of the ways to pay.
@@ -247,6 +248,9 @@ func (p *OrderPage) addStaff(l *care.Look, v *care.Invoice) error {
 	}
 	if v.SurplusAt(l.Site()) > 0 {
 		p.Tender = v.TenderForm(l.Site(), p.Href)
+	}
+	if err := p.addDebts(l, v); err != nil {
+		return err
 	}
 	p.addLinks(l, v)
 	for _, paid := range v.Payments {

@@ -56,6 +56,8 @@ func (w Words) Check() error {
 			errs = append(errs, protocol.Refuse("words-long", "请写在 2000 字以内").OnField(s.Name))
 		case strings.Contains(text, "【待填】"):
 			errs = append(errs, protocol.Refuse("template-blank", "模板里还有待填的内容，请补全或删去").OnField(s.Name))
+		case text == "" && s.Name == "allergies":
+			errs = append(errs, protocol.Refuse("part-missing", "请填写过敏史：先看姓名旁的过敏提示，再问患者").OnField(s.Name))
 		case text == "" && required:
 			errs = append(errs, protocol.Refuse("part-missing", "病历缺一项，请补上；没有就写“无”").OnField(s.Name))
 		}

@@ -315,6 +315,9 @@ func (e *Entry) rank() int {
 	return rankFinished
 }
 
+// correctOrder is the Progress.Next of a prescription that the pharmacist returned.
+const correctOrder = "修改处方"
+
 func (e *Entry) row(amount string) screen.Row {
 	next := screen.Button{Label: e.Next, Look: screen.Primary, Href: "/visit/note/" + string(e.Note)}
 	switch {
@@ -324,6 +327,8 @@ func (e *Entry) row(amount string) screen.Row {
 		next = screen.Button{Label: "查看", Look: screen.Quiet, Href: "/identity/person/" + string(e.Person)}
 	case e.Next == "":
 		next.Label, next.Look = "查看", screen.Quiet
+	case e.Next == correctOrder:
+		next.Href += "?open=true"
 	case e.dispenses && e.chargedInFull():
 		next.Label = "发药（已收费）"
 	}

@@ -211,9 +211,13 @@ func TestCorrectingAReturnedPrescriptionShowsTheReasonAndWhatIsLeft(t *testing.T
 	c.County().Do(reviewer, "prescription.return", map[string]any{"prescription": id, "why": reason})
 	c.Settle()
 	shows(t, c.get(care.Desk, doctor, path), reason, `href="#edit"`, "!还不能签名")
-	above, below, _ := strings.Cut(c.get(care.Desk, doctor, path+"?open=true&edit="+string(id)), `name="rx.1.medicine"`)
-	shows(t, above, reason)
-	shows(t, below, left, "!还不能签名")
+	cells := c.firstRowAtHome(doctor).Cells
+	fromHome := cells[len(cells)-1].Buttons[0].Href
+	for _, link := range []string{fromHome, path + "?open=true&edit=" + string(id)} {
+		above, below, _ := strings.Cut(c.get(care.Desk, doctor, link), `name="rx.1.medicine"`)
+		shows(t, above, reason, `open id="edit"`, "!visit-review")
+		shows(t, below, left, "!还不能签名")
+	}
 
 	draft := url.Values{"note": {string(page.Note)}, "prescription": {string(id)}, "rx.asked": {"true"}, "rx.where": {"here"}}
 	draft.Set("rx.valid", "1")

@@ -65,15 +65,28 @@
     });
   }
 
-  // The patient banner stands outside the live region, so it is fetched again when the county's record has arrived.
+  /** Takes the histories from a fresh copy of the form, where the doctor has written nothing. @param {Document} fresh */
+  function prefillHistories(fresh) {
+    for (const field of all('#f-allergies, #f-past')) {
+      const text = /** @type {any} */ (fresh.getElementById(field.id))?.value;
+      if (!text || field.value.trim()) continue;
+      field.value = text;
+      field.dispatchEvent(new Event('input', { bubbles: true }));
+    }
+  }
+
+  // Banner and note stand outside the live region, so they are fetched again when the county's record has arrived.
   const awaitsHistory = () => all('[data-awaits-history]').length > 0;
   let bannerStale = awaitsHistory();
   onPaint(async () => {
     if (!bannerStale || awaitsHistory()) return;
-    const html = await fetch(location.href).then((answer) => answer.text()).catch(() => '');
-    const banner = new DOMParser().parseFromString(html, 'text/html').querySelector('.patient-bar .person');
+    const person = all('.visit-form [name=person]')[0]?.value; // after a refused save, the page's address is the action's
+    const html = await fetch(`/visit/new/${person}`).then((answer) => answer.text()).catch(() => '');
+    const fresh = new DOMParser().parseFromString(html, 'text/html');
+    const banner = fresh.querySelector('.patient-bar .person');
     bannerStale = !banner;
     if (banner) all('.patient-bar .person')[0]?.replaceWith(banner);
+    prefillHistories(fresh);
   });
 
   const [unmute] = all('#board-sound');

@@ -18,19 +18,28 @@ type ClaimOptions struct {
 // claimDraft is the visit as the insurer would get it. It names the order only if the terms may be read.
 func (b *draft) claimDraft(r protocol.Reader, lines []care.BillLine) (care.ClaimDraft, error) {
 	claim := care.ClaimDraft{Person: b.visit.Person, Place: b.place.ID, Doctor: b.visit.By, Code: b.visit.Code, Lines: lines}
-	if !b.onBill() {
-		return claim, nil
+	var err error
+	claim.Order, err = b.termsOrder(r)
+	return claim, err
+}
+
+// termsOrder names the order whose terms the checkout asks for; empty if there is none.
+func (b *draft) termsOrder(r protocol.Reader) (care.ID, error) {
+	if !b.onBill() && !b.statesOwnTerms() {
+		return "", nil
 	}
 	consented, err := care.Consented(r, b.visit.Person, care.ConsentHealth)
 	if err != nil || !consented {
-		return claim, err
+		return "", err
+	}
+	if b.statesOwnTerms() {
+		return b.estimateKey(), nil
 	}
 	order, err := care.OpenOrder(r, b.sale(r))
 	if err != nil {
-		return claim, err
+		return "", err
 	}
-	claim.Order = order.ID
-	return claim, nil
+	return order.ID, nil
 }
 
 // confirmTerms stores the statements, also for a bill that is claimed later. An estimate holds only for its own terms.
@@ -75,13 +84,15 @@ func (b *draft) confirmTerms(d *care.Deed, in *Slip, tender care.Tender) error {
 // proposedTerms are the order's own, or else the visit's latest: a sale after a claim starts a new order. Until the
 // doctor has chosen, they name the cover that matches the diagnosis.
 func proposedTerms(r protocol.Reader, visit, order care.ID, matching care.ChronicCover) (care.ClaimTerms, error) {
-	sales, err := care.SalesOf(r, visit)
-	if err != nil {
-		return care.ClaimTerms{}, err
-	}
 	orders := []care.ID{order}
-	for i := range slices.Backward(sales) {
-		orders = append(orders, sales[i].Order)
+	if visit != "" { // empty for a prescription's own order
+		sales, err := care.SalesOf(r, visit)
+		if err != nil {
+			return care.ClaimTerms{}, err
+		}
+		for i := range slices.Backward(sales) {
+			orders = append(orders, sales[i].Order)
+		}
 	}
 	for _, id := range slices.Compact(orders) {
 		terms, err := care.ReadOrNone[care.ClaimTerms](r, care.ClaimTermsRef(id))

@@ -8,17 +8,25 @@ import (
 	"xiangyi/protocol/care/prescription/internal/rx"
 )
 
-// estimateKey names the draft's care.EstimateRequest, if it can have one. A pharmacy in the portal has no visit's bill,
-// so it estimates the prescription's own order, for a patient at the counter who has paid nothing yet.
+// estimateKey names the draft's care.EstimateRequest, if it can have one. Away from the visit's station there is no bill,
+// so the prescription's own order is estimated, for a patient at the counter who has paid nothing yet.
 func (b *draft) estimateKey() care.ID {
 	p := b.next
-	if b.place.Site != protocol.County || p == nil {
+	if b.note != "" || p == nil {
 		return b.note
 	}
-	if p.note == "" || p.paid != 0 || p.choice.Shipment != "" {
+	if p.note == "" || !p.paysAtCounter() {
 		return ""
 	}
 	return care.OrderID(rx.Ref(p.right.Prescription))
+}
+
+func (p *pickup) paysAtCounter() bool { return p.paid == 0 && p.choice.Shipment == "" }
+
+// statesOwnTerms reports whether a station dispenses on the prescription's own order and has the prescriber's note. It
+// is then asked for the cover, as on a visit's bill. A pharmacy in the portal is not.
+func (b *draft) statesOwnTerms() bool {
+	return b.note == "" && b.visit.By != "" && b.estimateKey() != ""
 }
 
 func (b *draft) askOwnEstimate(d *care.Deed, sale *care.Sale) error {
@@ -29,9 +37,19 @@ func (b *draft) askOwnEstimate(d *care.Deed, sale *care.Sale) error {
 	return care.AskEstimateOf(d, sale, b.proposalSum())
 }
 
-// addOwnEstimate offers the estimate only if it can be asked for. Any other claim is made on the order's page.
+// addOwnEstimate offers the estimate only if it can be asked for. A station without the note leaves the claim to the
+// county. Any other claim is made on the order's page.
 func (p *Checkout) addOwnEstimate(l *care.Look, b *draft, in *quote.Input) error {
-	if b.note != "" || b.estimateKey() == "" || p.Free {
+	if b.note != "" || b.next == nil || !b.next.paysAtCounter() || p.Free {
+		return nil
+	}
+	p.inCounty = l.Site() == protocol.County
+	if !p.inCounty && !b.statesOwnTerms() {
+		found, err := care.CheckClaim(l, l.Roster(), care.ClaimDraft{})
+		p.countyClaims = found.Offered
+		return err
+	}
+	if b.estimateKey() == "" {
 		return nil
 	}
 	visit, err := care.ReadOrNone[care.Visit](care.Unmasked(l), care.VisitRef(b.next.note))
@@ -41,6 +59,9 @@ func (p *Checkout) addOwnEstimate(l *care.Look, b *draft, in *quote.Input) error
 	claim := care.ClaimDraft{Person: b.next.choice.Person, Place: b.place.ID, Doctor: visit.By, Code: visit.Code}
 	for i := range p.Medicines {
 		claim.Lines = append(claim.Lines, p.Medicines[i].BillLine)
+	}
+	if claim.Order, err = b.termsOrder(l); err != nil {
+		return err
 	}
 	if p.Claim, err = care.CheckClaim(l, l.Roster(), claim); err != nil {
 		return forms.UnlessRefusal(err)
@@ -55,5 +76,8 @@ func (p *Checkout) addOwnEstimate(l *care.Look, b *draft, in *quote.Input) error
 	if err := p.addEstimate(l, b, in); err != nil {
 		return err
 	}
-	return p.addRemarks(l)
+	if claim.Order == "" {
+		return p.addRemarks(l)
+	}
+	return p.addTerms(l, b.note, claim)
 }

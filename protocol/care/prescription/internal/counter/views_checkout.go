@@ -82,6 +82,8 @@ type Checkout struct {
 	itemsDue         bool   // treatments or materials, which Total leaves out
 	superseded       bool   // the visit's estimate was asked for another proposal
 	ownEstimate      bool   // the prescription's own order can be estimated
+	inCounty         bool   // and it is dispensed by a pharmacy in the portal
+	countyClaims     bool   // the station lacks the note for an estimate, so the county settles the sale by itself
 	totals           totals // of the form as it is filled
 }
 

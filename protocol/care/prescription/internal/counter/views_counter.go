@@ -119,7 +119,7 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 		p.Parcel, p.Waybill = &s, screen.Field{Name: "waybill", Label: "运单号", MaxLength: 40, Width: 24}
 		p.Checkout.Fields = []screen.Field{p.Waybill}
 	}
-	if !b.onBill() {
+	if !b.onBill() && !p.Checkout.Estimated() { // the prompt would ask for the whole price beside the own share
 		if p.Pay, err = PayPrompt(l, t.right.Prescription); err != nil {
 			return err
 		}

@@ -189,9 +189,9 @@ func (c *Checkout) tender(page screen.Page) *care.TenderForm {
 		insure("重新试算", InsureAsk)
 	case c.Note != "" && !c.Claim.Offered: // only a terminal or the bridge can settle it, on the order's page
 		f.MoreButtons = append(f.MoreButtons, screen.Button{Label: "医保（待结算）", Name: "insure", Value: insureOrder})
-	case down:
+	case down || c.countyClaims:
 		insure("医保（待结算）", insureLater)
-	case c.ownEstimate && c.Estimate == nil && !c.superseded:
+	case c.ownEstimate && c.inCounty && c.Estimate == nil && !c.superseded:
 		insure("医保试算", InsureAsk)
 		insure("医保（待结算）", insureOrder)
 	case !c.Claim.Offered || !c.onBill && !c.ownEstimate:
