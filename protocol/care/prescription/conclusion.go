@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/noteplan"
+	"xiangyi/protocol/care/prescription/internal/rx"
 )
 
 // conclusionInput is the note's diagnosis and plan, as the order form of a saved visit submits them. A blank diagnosis
@@ -58,7 +59,7 @@ func (in *conclusionInput) changesNote(d *care.Deed, id care.ID) (bool, error) {
 
 // placeWithConclusion corrects the note before it saves the order, so that every draft has the new diagnosis.
 func (in *composeInput) placeWithConclusion(d *care.Deed) error {
-	drafts, err := in.draftsInStep(d)
+	drafts, err := in.otherDrafts(d)
 	if err != nil {
 		return err
 	}
@@ -83,6 +84,23 @@ func (in *composeInput) placeWithConclusion(d *care.Deed) error {
 		}
 	}
 	return nil
+}
+
+// otherDrafts lists the visit's unsigned prescriptions that are not in the form.
+func (in *composeInput) otherDrafts(d *care.Deed) (ids []care.ID, _ error) {
+	visit, err := draftFrom(d, in.Note)
+	if err != nil {
+		return nil, err
+	}
+	cases, err := rx.OfNote(d, visit.Person, in.Note)
+	for i := range cases {
+		c := &cases[i]
+		inForm := c.ID == in.Prescription || c.ID == in.Order.Herbal.Prescription
+		if c.State == Draft && !inForm {
+			ids = append(ids, c.ID)
+		}
+	}
+	return ids, err
 }
 
 // takeDiagnosis gives a draft that is saved again the diagnosis that its note has now.

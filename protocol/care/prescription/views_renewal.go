@@ -5,7 +5,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -86,7 +85,6 @@ type wantedSupply struct {
 	longTerm []care.ID
 }
 
-// askedSupply lets a wish lengthen no antimicrobial and no controlled medicine, however long it has been taken.
 func askedSupply(r protocol.Reader, s *summary.Summary, days int) (wantedSupply, error) {
 	w := wantedSupply{days: days}
 	for _, e := range s.Medicines {
@@ -97,8 +95,7 @@ func askedSupply(r protocol.Reader, s *summary.Summary, days int) (wantedSupply,
 		if err != nil {
 			return w, err
 		}
-		antimicrobial := m.Antibiotic != "" || strings.HasPrefix(m.Group, antiInfectiveATC)
-		if !antimicrobial && m.Controlled().Special == "" {
+		if safety.AllowsLongSupply(&m) {
 			w.longTerm = append(w.longTerm, e.Order.Medicine)
 		}
 	}

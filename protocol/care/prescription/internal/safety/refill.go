@@ -29,8 +29,7 @@ func IsRefill(r protocol.Reader, p *rx.Prescription, l *rx.Line) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	antimicrobial := m.Antibiotic != "" || strings.HasPrefix(m.Group, antiInfectiveATC)
-	if antimicrobial || m.Controlled().Special != "" {
+	if !AllowsLongSupply(&m) {
 		return false, nil
 	}
 	source, err := rx.Read(r, l.From)
@@ -50,6 +49,12 @@ func IsRefill(r protocol.Reader, p *rx.Prescription, l *rx.Line) (bool, error) {
 		return false, nil
 	}
 	return care.SamePerson(r, p.Person, source.Person)
+}
+
+// AllowsLongSupply is false for antimicrobials and controlled medicines, however long they have been taken.
+func AllowsLongSupply(m *care.Medicine) bool {
+	antimicrobial := m.Antibiotic != "" || strings.HasPrefix(m.Group, antiInfectiveATC)
+	return !antimicrobial && m.Controlled().Special == ""
 }
 
 func sameUse(l *rx.Line, was *rx.Line) bool {

@@ -18,8 +18,8 @@ const StandardCourseReason = "慢性病用药或该病的常规疗程超过 7 �
 
 const insulin = "胰岛素"
 
-// IsStandardCourse reports whether a line, new or renewed, is a usual treatment of the coded diagnosis, and no longer than usual.
-// A prescription with the doctor's own reason has none, since that reason is confirmed by a second signature.
+// IsStandardCourse reports whether a line, new or renewed, is a usual treatment of the coded diagnosis, and no longer
+// than usual. A prescription with the doctor's own reason has none, since a second signature confirms that reason.
 func IsStandardCourse(p *rx.Prescription, l rx.Line) bool {
 	if p.Urgent || HasOwnReason(p) {
 		return false
