@@ -68,7 +68,7 @@ func counter() care.Service {
 		},
 		Recent: func(protocol.Reader, care.ID) ([]care.ID, error) { return nil, nil },
 	})
-	for _, k := range []protocol.Kind{care.KindBill, care.KindSale, care.KindVisitNote} {
+	for _, k := range []protocol.Kind{care.KindBill, care.KindSale, care.KindVisitNote, refillKind} {
 		s.Kinds = append(s.Kinds, care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}})
 	}
 	action := care.Action{Name: "counter.sell", Roles: care.Roles(care.System), Purpose: care.ForPayment, Lane: protocol.Administrative}

@@ -7,7 +7,6 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
 )
 
 // newRefill is an online refill of 61.00 that is not sold yet, and is to be collected at a site.
@@ -17,6 +16,7 @@ func newRefill(t *testing.T, code string, pickup protocol.Site) *clinic {
 	c.sale.Sale.At = c.World.Now()
 	c.sale.Sale.Order = care.OrderID(ref(refillKind, "visit1"))
 	c.county.Seed(care.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
+	c.county.Seed(ref(refillKind, "visit1"), c.patient.ID, &struct{}{})
 	note := care.Visit{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "高血压", Code: code}
 	c.county.Seed(care.VisitRef("visit1"), note.Person, &note)
 	c.Settle()

@@ -173,7 +173,8 @@ func TestLostRepliesAreUndoneAndNeverRepeated(t *testing.T) {
 			c.run()
 			total = 3700
 		}
-		says(t, strings.ReplaceAll(strings.Join(c.log, " ")+" ", "9001 ", ""), want)
+		withoutQueries := strings.NewReplacer("9001 ", "", "5301 ", "")
+		says(t, withoutQueries.Replace(strings.Join(c.log, " ")+" "), want)
 		c.agrees(total)
 		for _, d := range c.differences() {
 			if d.Value.Type != service.Underpaid && (d.Value.Type != service.LeftRegistered || want[:4] != "2201") {

@@ -192,7 +192,7 @@ func outsideNotice(l *care.Look, person care.ID, p *care.Person) (*screen.Notice
 		return nil, err
 	}
 	if station != "" && p.Home != "" && station != p.Home {
-		return &screen.Notice{Kind: screen.Info, Text: "这是外站居民。在本站改的资料、监护人和迁居，要等原卫生站核实后才生效；在本站签的同意书只用于本次就诊。"}, nil
+		return visitorNotice(l)
 	}
 	open, err := undecidedChanges(l, person)
 	if err != nil && !unavailable(err) {
@@ -205,6 +205,16 @@ func outsideNotice(l *care.Look, person care.ID, p *care.Person) (*screen.Notice
 		}
 	}
 	return nil, nil
+}
+
+// visitorNotice calls nobody an outsider at a township, most of whose patients are from its own villages.
+func visitorNotice(l *care.Look) (*screen.Notice, error) {
+	text := "这是外站居民。在本站改的资料、监护人和迁居，要等原卫生站核实后才生效；在本站签的同意书只用于本次就诊。"
+	township, err := care.AtTownship(l)
+	if township {
+		text = "在卫生院改的资料、监护人和迁居，要等居民所属的卫生站核实后才生效；在这里签的同意书只用于本次就诊。"
+	}
+	return &screen.Notice{Kind: screen.Info, Text: text}, err
 }
 
 // ownChangeNotice is outsideNotice for a resident at another station's kiosk.
