@@ -46,7 +46,7 @@ type Button struct {
 	Icon   string
 	Look   Look
 	Key    string
-	NewTab bool // the answer to Action opens in a new tab
+	NewTab bool // the answer to Action opens in the tab for PDFs, which closes with the session
 }
 
 // Look is how much a button asks for attention.

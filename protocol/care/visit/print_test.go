@@ -18,7 +18,7 @@ import (
 // pdf presses the button that opens a PDF in a new tab, and returns what pdfinfo and pdftotext make of the answer.
 func (d *desk) pdf(pathEnd string) string {
 	d.Helper()
-	next := fmt.Sprintf(`form[target=_blank] [name=next][value$=%q]`, pathEnd)
+	next := fmt.Sprintf(`form[target=pdf] [name=next][value$=%q]`, pathEnd)
 	d.until(fmt.Sprintf(`document.querySelector(%q)`, next))
 	webtest.Eval[bool](d, d.tab, fmt.Sprintf(`{ window.answer = ''; const form = document.querySelector(%q).form;
 		fetch(form.action, {method: 'POST', body: new URLSearchParams(new FormData(form))})
