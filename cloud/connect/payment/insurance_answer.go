@@ -49,7 +49,8 @@ func (j *claimant) describeAnswer(
 		}
 	}
 	if j.needsCovers {
-		j.addCovers(ctx, answer, visited)
+		diseases, err := j.National.ChronicCovers(ctx, j.visit(), visited)
+		noteCovers(answer, diseases, err, j.Now())
 	}
 	return step
 }
@@ -83,13 +84,13 @@ func (j *claimant) addChosenClinics(ctx context.Context, a *care.ClaimAnswer, vi
 	}
 }
 
-func (j *claimant) addCovers(ctx context.Context, a *care.ClaimAnswer, visited time.Time) {
-	diseases, err := j.National.ChronicCovers(ctx, j.visit(), visited)
+// noteCovers puts the outcome of a query for chronic covers into an answer.
+func noteCovers(a *care.ClaimAnswer, diseases []nhsa.Disease, err error, now time.Time) {
 	if err != nil {
 		a.Notes = append(a.Notes, care.ClaimNote{Type: care.ClaimCoverUnknown, Text: "慢特病备案（5301）：" + explain(err)})
 		return
 	}
-	a.Queried = j.Now()
+	a.Queried = now
 	for _, d := range diseases {
 		a.Covers = append(a.Covers, care.ChronicCover(d))
 	}

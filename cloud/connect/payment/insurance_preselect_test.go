@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/cmd/sandbox/peer/pay"
+	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
@@ -94,4 +95,36 @@ func TestThePhoneClaimsUnderAKnownCover(t *testing.T) {
 	f.await(c.sale.Sale.Order, care.OrderPartPaid, true)
 	c.Settle()
 	says(t, rows(c.page(c.patient).Summary)+c.remarks(), "医保统筹（元）36.60", "高血压（两病）")
+}
+
+func TestAFirstClaimOnThePhoneAsksForTheCovers(t *testing.T) {
+	for _, row := range []struct {
+		code    string
+		mishaps map[string][]mishap
+		want    []string
+	}{
+		{"I10", nil, []string{"36.60", "高血压（两病）"}},
+		{"J06.9", nil, []string{"30.50"}},
+		{"I10", map[string][]mishap{"5301": {busy}}, []string{"30.50", "备案情况未知"}},
+	} {
+		c := newVisit(t)
+		c.addBridge()
+		c.diagnose(row.code)
+		c.checkout(care.Tender{Paid: care.SoldOnAccount})
+		c.plan(row.mishaps)
+		c.Settle()
+		phone := c.patient
+		phone.Terminal = care.PhoneTerminal
+		attempt := c.start(phone, c.sale.Sale.Order, care.PayInsurance, "")
+		c.Settle()
+		says(t, attempt.Fund.Yuan()+c.remarks(), row.want...)
+	}
+}
+
+// addBridge gives a county that has the national interface the simulated providers too.
+func (c *clinic) addBridge() {
+	config := c.Connector.config
+	config.Providers = paytest.Start(c.t, config.URL).Providers(c.t)
+	c.Connector = New(config)
+	must(c.t, c.offer(c.t.Context()))
 }

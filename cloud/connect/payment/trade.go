@@ -61,6 +61,9 @@ func (c *channel) openTrade(ctx context.Context, p *care.Payment) error {
 
 func (c *channel) create(ctx context.Context, p *care.Payment) (service.Result, error) {
 	result := service.Result{State: care.PaymentPending}
+	if err := c.fetchCovers(ctx, p); err != nil {
+		return result, err
+	}
 	order, err := c.orderOf(ctx, p)
 	switch {
 	case err != nil:

@@ -93,3 +93,40 @@ func claimingSite(r protocol.Reader, v *care.Invoice) (protocol.Site, error) {
 	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(v.Payee))
 	return place.Site, err
 }
+
+// BridgeNeedsCovers reports whether the county should ask for the payer's covers before a claim through the bridge. It
+// asks once for a payment, and only if the diagnosis has a chronic cover.
+func (b Books) BridgeNeedsCovers(r protocol.Reader, p *care.Payment) (bool, error) {
+	for _, decided := range []protocol.Ref{care.ClaimTermsRef(p.Order), care.ClaimAnswerRef(p.Number)} {
+		found, err := care.Exists(r, decided)
+		if err != nil {
+			return false, err
+		}
+		if found {
+			return false, nil
+		}
+	}
+	v, err := b.Invoice(r, p.Order)
+	if err != nil {
+		return false, err
+	}
+	if v.Visit == "" {
+		return false, nil
+	}
+	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
+	return len(coverNames(note.Code)) > 0, err
+}
+
+// ListedCovers is the input of ActCovers.
+type ListedCovers struct {
+	Number care.ID          `json:"number"` // of the payment
+	Answer care.ClaimAnswer `json:"answer"`
+}
+
+func recordCovers(d *care.Deed, in ListedCovers) error {
+	p, err := find[care.Payment](d, care.KindPayment, in.Number)
+	if err != nil {
+		return err
+	}
+	return recordAnswer(d, &p, ClaimStep{Answer: &in.Answer})
+}

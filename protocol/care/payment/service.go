@@ -22,6 +22,7 @@ const (
 	ActStatement protocol.ActionName = "payment.statement"
 	ActPrint     protocol.ActionName = "payment.print"
 	ActClaim     protocol.ActionName = "payment.claim-step"
+	ActCovers    protocol.ActionName = "payment.covers"
 	ActUpload    protocol.ActionName = "payment.upload-step"
 	ActFiling    protocol.ActionName = "payment.filing-step"
 
@@ -102,6 +103,7 @@ func (b Books) actions() []care.Action {
 		care.Do(coder("payment.map-code", "保存对码"), mapCode),
 		care.Do(coder(ActMapCodes, "导入医保目录"), mapCodes),
 		care.Do(system(ActClaim, "记录医保结算进度"), b.recordClaim),
+		care.Do(system(ActCovers, "记录慢特病备案"), recordCovers),
 		care.Do(system(actQueueUpload, "排队上传追溯码"), queueUpload),
 		care.Do(system(ActUpload, "记录追溯码上传进度"), recordUpload),
 		care.Do(coder("payment.file-catalogue", "上传目录对照"), fileCatalogue),
