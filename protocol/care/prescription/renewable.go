@@ -23,6 +23,7 @@ type offers struct {
 
 // renewableLines lists the latest signed line of each medicine, and then the other catalogue medicines in use. It leaves out
 // what is protected, stopped, disputed, withdrawn or reported by anybody but a hospital, and what needs a new skin test.
+// An infusion's bag is offered whole or not at all.
 func renewableLines(r protocol.Reader, person care.ID) (_ []Renewable, err error) {
 	o := offers{r: r, seen: map[care.ID]bool{}}
 	if o.all, err = care.SummaryOf(r, person, summary.Medicine); err != nil {
@@ -74,6 +75,7 @@ func (o *offers) addPrescription(c *Case) error {
 	if !safety.SignedAndStanding(c) || locked {
 		return nil
 	}
+	defer o.dropPartialBags(c)
 	for i := range c.Lines {
 		l := &c.Lines[i]
 		at := slices.IndexFunc(o.supplies, func(f care.Found[care.Taking]) bool {
@@ -92,6 +94,21 @@ func (o *offers) addPrescription(c *Case) error {
 		}
 	}
 	return nil
+}
+
+// dropPartialBags withdraws the rest of a bag if one of its lines is not offered, such as the saline for a medicine that
+// needs a new skin test.
+func (o *offers) dropPartialBags(c *Case) {
+	missing := map[int]int{} // by group
+	for _, l := range c.Lines {
+		missing[l.Group]++
+	}
+	for _, r := range o.lines {
+		if r.Source == c {
+			missing[r.Group]--
+		}
+	}
+	o.lines = slices.DeleteFunc(o.lines, func(r Renewable) bool { return r.Source == c && r.Group > 0 && missing[r.Group] > 0 })
 }
 
 func (o *offers) takenLongTerm(product care.ID) bool {

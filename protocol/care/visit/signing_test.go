@@ -197,6 +197,14 @@ func TestARenewedDripKeepsItsGroupAndRate(t *testing.T) {
 	shows(t, fmt.Sprint(got), "[saline 1 50 ambroxol-iv 1 50 penicillin 2 0]")
 }
 
+func TestTheFluidOfABagIsNotRenewedWithoutItsMedicine(t *testing.T) {
+	c := orderClinic(t)
+	c.approved(noAllergy + line(1, "苯磺酸氨氯地平片", 5, 7) + penicillinBag)
+	if offered := c.renewable(); len(offered) != 1 || offered[0].Group != 0 {
+		t.Errorf("offered for renewal: %+v", offered)
+	}
+}
+
 func TestCorrectingAReturnedPrescriptionShowsTheReasonAndWhatIsLeft(t *testing.T) {
 	const reason, left = "剂量偏小请核对", "上次的药还够 3 天"
 	c := newClinic(t)
