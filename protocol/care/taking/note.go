@@ -242,10 +242,12 @@ func stop() care.Action {
 }
 
 // needOpening refuses to change an entry that the actor sees only masked.
-func needOpening(d *care.Deed, id care.ID) error {
-	rec, err := d.Get(care.TakingRef(id))
+func needOpening(d *care.Deed, id care.ID) error { return needOpeningFor(d, d.Actor, id) }
+
+func needOpeningFor(r protocol.Reader, who care.Actor, id care.ID) error {
+	rec, err := r.Get(care.TakingRef(id))
 	if err != nil {
 		return err
 	}
-	return care.NeedOpening(d, d.Actor, rec.Head())
+	return care.NeedOpening(r, who, rec.Head())
 }

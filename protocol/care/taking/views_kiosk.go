@@ -164,6 +164,9 @@ func one() care.View {
 		if err != nil {
 			return OnePage{}, err
 		}
+		if err := needOpeningFor(l, l.Actor, in.Taking); err != nil {
+			return OnePage{}, err
+		}
 		l.Saw(t.Person, 1)
 		out := OnePage{On: len(t.Times) > 0, Tiles: screen.Tiles{Label: "用药提醒"}}
 		if out.Name, err = titleOf(l, &t); err != nil {
