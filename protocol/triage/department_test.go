@@ -31,6 +31,7 @@ func TestAConditionOfSeveralSymptomsLeadsTheDepartments(t *testing.T) {
 	man := clinical.Patient{Sex: clinical.Male, Age: clinical.AgeYears(76)}
 	for text, want := range map[string]string{
 		"最近老口渴，尿多，脚发麻": "03.07",
+		"口渴，小便多":       "03.07",
 		"口渴，夜尿多":       "03.07",
 		"夜尿多，尿线细":      "04.04",
 		"尿多":           "04.04",
