@@ -26,7 +26,7 @@ func (f *fixture) fillForBo(who care.Actor) care.ID {
 func (f *fixture) expectFees(who care.Actor, home, debts int) {
 	f.t.Helper()
 	f.Settle()
-	page := caretest.Show[today.Page](f.station, who, "today.waiting", nil)
+	page := caretest.Show[*today.Page](f.station, who, "today.waiting", nil)
 	rows := fmt.Sprint(page.Tasks.Rows, page.Counts.Items)
 	if n := strings.Count(rows, "待收"); n != home || page.Incomplete {
 		f.t.Errorf("%s has %d fees at home, want %d: %s", who.Role, n, home, rows)
@@ -124,6 +124,22 @@ func TestBackLeadsFromAnOrderToItsOpenConsultation(t *testing.T) {
 		caretest.Show[order.Sheet](f.county, doctor, "order.sheet", form{"id": id}).Frame(&frame)
 		if frame.Back != want {
 			t.Errorf("with the case %s, Back leads to %s", state, frame.Back)
+		}
+	}
+}
+
+func TestFastingHoldsForTheWholeForm(t *testing.T) {
+	const bloodCount = "c1.58410-2"
+	for _, row := range []struct {
+		other string
+		want  bool
+	}{{bloodCount, true}, {liver, false}} {
+		f := setUp(t)
+		id := f.station.Do(village, "order.start", form{"person": bo.ID, "more": []string{glucose, row.other}}).About.ID
+		f.station.Do(village, "order.answer", form{"id": id, "question": "emergency", "reply": "no", "denied": []string{"fasting"}})
+		last := caretest.Show[order.Sheet](f.station, village, "order.sheet", form{"id": id, "slot": f.slot.Unix()})
+		if strings.Contains(last.Preparation, "只要有一项要空腹") != row.want {
+			t.Errorf("with %s: %q", row.other, last.Preparation)
 		}
 	}
 }

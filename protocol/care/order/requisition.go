@@ -93,6 +93,11 @@ func preparation(tests []Test) string {
 			notes = append(notes, t.Preparation)
 		}
 	}
+	// One test's 不用空腹 must not be read as holding for the whole form.
+	silent := func(note string) bool { return !fastingWord.MatchString(note) }
+	if onFasting := slices.DeleteFunc(slices.Clone(notes), silent); len(onFasting) > 1 {
+		notes = append(notes, "只要有一项要空腹，就要空腹来。")
+	}
 	return strings.Join(notes, "\n")
 }
 

@@ -96,8 +96,8 @@ func TestTwoTestsShareSlotPaymentAndSignature(t *testing.T) {
 		}
 		f.expectPlaces(1)
 		f.expectMoney(first, 6300, 0, 0)
-		if got := f.toDos(); len(got) != 2 {
-			t.Errorf("to-dos %v, want the draw and the payment", got)
+		if got := f.toDos(); len(got) != 1 {
+			t.Errorf("to-dos %v, want one for the draw and its payment", got)
 		}
 		if s := f.get(second); s.Fen != 0 || s.Share != 5500 {
 			t.Errorf("a station of release 0.4 would collect %d for a share of %d", s.Fen, s.Share)
