@@ -265,7 +265,7 @@ func TestEndAndReferIssuesAReferral(t *testing.T) {
 	f.must(f.step(doctor, "terminate", form{"cause": "first-visit", "text": "需要听诊"}))
 	f.county.Refused("no-tie", colleague, "referral.write", referralFrom(f.id))
 	fields := caretest.Show[referral.FormPage](f.county, doctor, "referral.form", form{"person": patient.ID, "case": f.id}).Fields
-	if fields[3].Value != "咳嗽三天" || fields[5].Value != "需要听诊" {
+	if fields[3].Value != "咳嗽三天" || fields[6].Value != "需要听诊" {
 		t.Errorf("draft: %+v", fields)
 	}
 	id := f.do(f.county, doctor, "referral.write", referralFrom(f.id))

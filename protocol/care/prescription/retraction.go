@@ -102,8 +102,7 @@ func basisRevised(r protocol.Reader, c *Case) (bool, error) {
 		if err := protocol.Decode(h.Value, &text); err != nil {
 			return false, err
 		}
-		// At, not the prescription's HLC, which stays ahead of a corrected clock. One Change can write both records.
-		later := i > 0 && h.HLC.Time().After(c.At) && h.HLC != c.Rec.Head().HLC
+		later := i > 0 && care.DateOf(&h).After(c.At) && h.HLC != c.Rec.Head().HLC // one Change can write both records
 		rediagnosed := differ(text.Diagnosis, before.Diagnosis) && differ(text.Diagnosis, c.Diagnosis)
 		recoded := c.Code != "" && text.Code != before.Code && text.Code != c.Code
 		if later && (rediagnosed || recoded || differ(text.Allergies, before.Allergies) || differ(text.Past, before.Past)) {

@@ -69,7 +69,7 @@ func TestTheOrderFormAmendsTheDiagnosisUnderOneSignature(t *testing.T) {
 	}
 	c.signVisit(note)
 	shows(t, c.visitText(note), "本次接诊已签名", "多饮水", "!开方以后病历有更正")
-	shows(t, c.shown("/record/note/"+string(note)), "更正以前的内容", "发热待查", "补充诊断或医嘱")
+	shows(t, c.get(care.Desk, doctor, "/record/note/"+string(note)), "更正以前的内容", "发热待查", "补充诊断或医嘱")
 }
 
 func TestADiagnosisAndADecisionAreSavedTogether(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/url"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -117,7 +118,7 @@ func TestWhatIsLeftCountsAtANewDosage(t *testing.T) {
 			c := heartClinic(t)
 			c.dispense(line(1, amlodipine, 5, 28))
 			c.Advance(time.Duration(6-tt.adjusted) * day)
-			c.review(c.about(amlodipine, "rx.adjust=@&rx.use.@.often=qd&rx.use.@.dose=10"))
+			c.review(c.about(amlodipine, "rx.adjust=@&rx.use.@.often=qd&rx.use.@.dose=10&rx.use.@.why=血压偏高&rx.use.@.accept=true"))
 			c.Advance(time.Duration(tt.adjusted) * day)
 			c.dispense(fmt.Sprintf("rx.days=%d&rx.renew=%s", tt.days, url.QueryEscape(c.renewable()[0].Key)))
 			shows(t, c.shown(newVisit), fmt.Sprintf("还够 %d 天", tt.want))
@@ -133,15 +134,19 @@ func TestWhatIsLeftCountsAtANewDosage(t *testing.T) {
 
 func TestImportedSalineIsAFluidWithoutASkinTest(t *testing.T) {
 	c := orderClinic(t)
-	for name, want := range map[string]string{"葡萄糖氯化钠注射液": "!mayTest", "0.9%氯化钠注射液": "!mayTest", "注射用头孢曲松钠": "mayTest"} {
-		id := care.ID(fmt.Sprint("imported", int([]rune(name)[0])))
+	for i, row := range []struct{ name, ingredients, want string }{
+		{"葡萄糖氯化钠注射液", "glucose sodium-chloride", "!mayTest"},
+		{"0.9%氯化钠注射液", "sodium-chloride", "!mayTest"},
+		{"注射用头孢曲松钠", "ceftriaxone", "mayTest"},
+	} {
+		id, name := care.ID(fmt.Sprint("imported", i)), row.name
 		c.County().Seed(care.MedicineRef(id), "", &care.Medicine{
 			Generic: name, Strength: "100ml", Form: "16", Unit: "ml", Piece: "袋", Each: "100", Pack: 1,
-			Routes: []string{"404"}, Keys: pinyin.Index(name),
+			Ingredients: strings.Fields(row.ingredients), Routes: []string{"404"}, Keys: pinyin.Index(name),
 		})
 		c.Settle()
 		quote := caretest.Show[care.File](c.station, doctor, "visit.quote", values{"medicine": name + " 100ml", "route": "drip"})
-		shows(t, string(quote.Data), `"unit":"ml"`, want)
+		shows(t, string(quote.Data), `"unit":"ml"`, row.want)
 	}
 	shows(t, c.suggested("葡萄糖氯化钠"), `"fluid":"true"`)
 }

@@ -55,10 +55,11 @@ func insurerAnswers(v *Village, order care.ID) {
 func TestAStationTakesTheOwnShareOfACountyPrescription(t *testing.T) {
 	v := InsuredClinic(t)
 	v.Settle()
-	prescriber := caretest.Staff("d07", care.CountyDoctor)
+	prescriber := Paediatric
 	v.County.Do(caretest.Staff("f01", care.Finance), payment.ActMapCodes, payment.Mappings{Codes: []payment.Mapping{
 		{Type: payment.CodeStaff, Own: string(prescriber.ID), Code: "D990101000002"},
 	}})
+	v.County.StateReason(prescriber, Granny)
 	id := v.Begins(v.County, prescriber, Granny)
 	v.County.Do(prescriber, "prescription.add", OralLine(id, "metformin", "0.5", "bid", 7))
 	v.County.Do(prescriber, "prescription.settle", InPerson(id))
@@ -75,14 +76,9 @@ func TestAStationTakesTheOwnShareOfACountyPrescription(t *testing.T) {
 	v.V01.Do(Doctor, ActHandOut, ask)
 	insurerAnswers(v, order)
 	page := counterOf(v, v.V01, Doctor, id)
-	if page.Estimated() || page.Terms.Cover == nil || page.Terms.Cover.Value != "M01600" {
-		t.Fatalf("the estimate under general cover is offered: %+v", page.Terms.Cover)
+	if !page.Estimated() || page.Terms.Cover == nil || page.Terms.Cover.Value != "M01600" {
+		t.Fatalf("the estimate is not offered under the cover that the county chose: %+v", page.Terms.Cover)
 	}
-
-	ask.Disease = "M01600"
-	v.V01.Do(Doctor, ActHandOut, ask)
-	insurerAnswers(v, order)
-	page = counterOf(v, v.V01, Doctor, id)
 	v.ExpectPage("prescription/checkout", page, "待收自付 0.80 元")
 	pay := v.Slip(id)
 	pay.Estimate, pay.Disease = page.Estimate.ID, "M01600"
