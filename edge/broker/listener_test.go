@@ -73,7 +73,7 @@ func FuzzReroutingKeepsTheMessage(f *testing.F) {
 		sent.TopicName, sent.Payload, sent.Qos, sent.MessageID, sent.Retain = topic, payload, 1, 7, true
 		in, out, admitted := bytes.NewBuffer([]byte{0x10, 0}), new(bytes.Buffer), make(chan string, 1)
 		if err := sent.Write(in); err != nil {
-			t.Fatal(err)
+			t.Skip("Paho sends no such topic:", err) // MQTT allows only UTF-8
 		}
 		admitted <- prefix
 		_ = forward(out, in, &downstream{client: new(bytes.Buffer)}, admitted, nil) // ends with the input
