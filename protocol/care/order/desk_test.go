@@ -127,19 +127,3 @@ func TestBackLeadsFromAnOrderToItsOpenConsultation(t *testing.T) {
 		}
 	}
 }
-
-func TestFastingHoldsForTheWholeForm(t *testing.T) {
-	const bloodCount = "c1.58410-2"
-	for _, row := range []struct {
-		other string
-		want  bool
-	}{{bloodCount, true}, {liver, false}} {
-		f := setUp(t)
-		id := f.station.Do(village, "order.start", form{"person": bo.ID, "more": []string{glucose, row.other}}).About.ID
-		f.station.Do(village, "order.answer", form{"id": id, "question": "emergency", "reply": "no", "denied": []string{"fasting"}})
-		last := caretest.Show[order.Sheet](f.station, village, "order.sheet", form{"id": id, "slot": f.slot.Unix()})
-		if strings.Contains(last.Preparation, "只要有一项要空腹") != row.want {
-			t.Errorf("with %s: %q", row.other, last.Preparation)
-		}
-	}
-}

@@ -12,5 +12,8 @@ var (
 	radiation = regexp.MustCompile(`x(线|光|射线|ray)|胸片|胸透|透视|钼靶|造影|骨密度|碳14|c14|(^|[^a-z])(ct|dr|ldct)([^a-z]|$)`)
 )
 
-// fastingWord is in a preparation that asks for fasting, and in one that says it is not needed.
-var fastingWord = regexp.MustCompile(`空腹|禁食`)
+// Patterns for a test's preparation.
+var (
+	fastingWord = regexp.MustCompile(`空腹|禁食`) // also where it is not needed
+	noFasting   = regexp.MustCompile(`^不用空腹。`)
+)

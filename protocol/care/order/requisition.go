@@ -87,15 +87,22 @@ func ahead(members []*ServiceRequest) (out []Test) {
 
 // preparation has each different note of the tests on a line.
 func preparation(tests []Test) string {
+	// One test's 不用空腹 must not be read as holding for the whole form.
+	fasting := slices.ContainsFunc(tests, func(t Test) bool {
+		return fastingWord.MatchString(noFasting.ReplaceAllString(t.Preparation, ""))
+	})
 	var notes []string
 	for _, t := range tests {
-		if !slices.Contains(notes, t.Preparation) {
-			notes = append(notes, t.Preparation)
+		note := t.Preparation
+		if fasting {
+			note = noFasting.ReplaceAllString(note, "")
+		}
+		if !slices.Contains(notes, note) {
+			notes = append(notes, note)
 		}
 	}
-	// One test's 不用空腹 must not be read as holding for the whole form.
 	silent := func(note string) bool { return !fastingWord.MatchString(note) }
-	if onFasting := slices.DeleteFunc(slices.Clone(notes), silent); len(onFasting) > 1 {
+	if onFasting := slices.DeleteFunc(slices.Clone(notes), silent); len(onFasting) > 1 { // in other words
 		notes = append(notes, "只要有一项要空腹，就要空腹来。")
 	}
 	return strings.Join(notes, "\n")
