@@ -210,7 +210,7 @@ func (o *offers) add(offer Renewable, now *summary.Statement) error {
 			return nil
 		}
 	}
-	offer.use = use.Key
+	offer.use, offer.solvent = use.Key, use.Solvent()
 	o.lines = append(o.lines, offer)
 	return nil
 }

@@ -27,7 +27,8 @@ type Renewable struct {
 	Requested bool   // in an online renewal
 	HomeStock string // likewise: packs at the patient's station; empty if it keeps no count
 
-	use string // its key in the summary
+	use     string // its key in the summary
+	solvent bool
 }
 
 // supplyRemark warns of a supply that lasts for more than a week, and otherwise only informs.
@@ -122,6 +123,9 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 	if err := care.NeedConsent(r, who, p.Person, care.ConsentHealth); err != nil {
 		return err
 	}
+	if err := o.refuseFluidAlone(offered); err != nil {
+		return err
+	}
 	groups := map[string]int{}
 	for _, key := range o.Renew {
 		at := slices.IndexFunc(offered, func(r Renewable) bool { return r.Key == key })
@@ -130,7 +134,7 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 		}
 		was := &offered[at]
 		e := Entry{Dosage: was.Dosage, Heed: rx.OwnInstructions(&was.Row.Line), From: was.Source.ID, Rate: was.Rate, SkinTest: was.Test == rx.TestBefore}
-		if bag := was.bag(); bag != "" {
+		if bag := was.Bag(); bag != "" {
 			groups[bag] = cmp.Or(groups[bag], o.freeGroup(p))
 			e.Group = groups[bag]
 		}
@@ -159,6 +163,21 @@ func (o *Order) renew(r protocol.Reader, who care.Actor, p *Prescription) error 
 	return nil
 }
 
+// refuseFluidAlone refuses to renew a bag's fluid without any of the medicines that it carried.
+func (o *Order) refuseFluidAlone(offered []Renewable) error {
+	for _, fluid := range offered {
+		if !fluid.solvent || !slices.Contains(o.Renew, fluid.Key) {
+			continue
+		}
+		carried := slices.DeleteFunc(slices.Clone(offered), func(r Renewable) bool { return r.solvent || r.Bag() != fluid.Bag() })
+		ticked := slices.ContainsFunc(carried, func(r Renewable) bool { return slices.Contains(o.Renew, r.Key) })
+		if fluid.Group > 0 && len(carried) > 0 && !ticked {
+			return protocol.Refuse("not-renewable", "只勾选了这组输液的溶媒，请同时勾选%s", carried[0].Name).OnField("renew")
+		}
+	}
+	return nil
+}
+
 // typedPieces is the part of a pack that the doctor typed last time, if the catalogue still allows it.
 func (r *Renewable) typedPieces(m *care.Medicine) string {
 	if r.Pieces == 0 {
@@ -171,8 +190,8 @@ func (r *Renewable) typedPieces(m *care.Medicine) string {
 	return text
 }
 
-// bag names the group in which the line was given; empty if it needs none. Group numbers repeat across prescriptions.
-func (r *Renewable) bag() string {
+// Bag names the group in which the line was given; empty if it needs none. Group numbers repeat across prescriptions.
+func (r *Renewable) Bag() string {
 	switch {
 	case r.Group > 0:
 		return string(r.Source.ID) + " " + strconv.Itoa(r.Group)

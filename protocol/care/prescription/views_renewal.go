@@ -171,12 +171,12 @@ func addQuotes(r protocol.Reader, f *OrderForm) error {
 	groups := map[string]int{}
 	for i := range f.Renew {
 		was := &f.Renew[i]
-		if bag := was.bag(); bag != "" {
+		if bag := was.Bag(); bag != "" {
 			groups[bag] = cmp.Or(groups[bag], firstRenewedGroup+i)
 		}
 		dosage := was.Dosage
 		dosage.Route = rx.RouteChoice(&was.Row.Line)
-		p, err := Propose(r, dosage, was.Unit, groups[was.bag()], 0)
+		p, err := Propose(r, dosage, was.Unit, groups[was.Bag()], 0)
 		if err != nil {
 			return err
 		}

@@ -186,6 +186,10 @@ func TestARenewedDripKeepsItsGroupAndRate(t *testing.T) {
 	})
 	c.Settle()
 	c.approved(noAllergy + "&rx.bag1.2.medicine=盐酸氨溴索注射液&rx.bag1.2.dose=15" + penicillinBag)
+	_, err := c.write(noAllergy + "&rx.renew=" + url.QueryEscape(c.renewable()[0].Key))
+	if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(no.Words, "溶媒") {
+		t.Errorf("renewing the fluid alone: %v", err)
+	}
 	fields := noAllergy + "&rx.bag1.route=403&rx.bag1.often=qd&rx.bag1.days=1&rx.bag1.1.medicine=注射用青霉素钠&rx.bag1.1.dose=0.48"
 	for _, r := range c.renewable() {
 		fields += "&rx.renew=" + url.QueryEscape(r.Key)

@@ -130,6 +130,8 @@
     const ticked = (name, between) => [...new Set(boxes.filter((b) => b.checked).flatMap((b) => b.dataset[name]?.split(between) ?? []))];
     for (const box of boxes) {
       box.addEventListener('change', () => {
+        const bag = box.checked && box.dataset.renewsBag; // one tick takes an infusion's whole bag
+        for (const other of boxes) if (bag && other.dataset.renewsBag === bag && !other.checked) other.click();
         if (!field('complaint').value) applyTemplate();
         if (field('diagnosis').value !== filled && field('diagnosis').value) return;
         set(field('diagnosis'), filled = ticked('diagnosis', /[;；]/).filter(Boolean).join('；'));
