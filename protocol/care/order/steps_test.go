@@ -1,6 +1,7 @@
 package order_test
 
 import (
+	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -110,5 +111,20 @@ func TestOrderInShortStepsInBrowser(t *testing.T) {
 			b.Open("/order/item/" + xray)
 			step("open", "已经申请过了")
 		})
+	}
+}
+
+func TestBackFromADescriptionKeepsTheTicks(t *testing.T) {
+	f := setUp(t)
+	ticked := glucose + "," + liver
+	list := caretest.Show[order.Browse](f.station, anna, "order.tests", form{"ticked": ticked})
+	link, err := url.Parse(list.Ticked[0].Href)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var frame screen.Chrome
+	caretest.Show[order.OfferingPage](f.station, anna, "order.offering", form{"id": glucose, "ticked": link.Query().Get("ticked")}).Frame(&frame)
+	if want := "/order?ticked=" + url.QueryEscape(ticked); frame.Back != want {
+		t.Errorf("back leads to %s, want %s", frame.Back, want)
 	}
 }

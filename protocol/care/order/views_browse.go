@@ -148,7 +148,8 @@ func (b *Browse) tick(l *care.Look, all []care.Found[Offering], ticked []string)
 	for _, f := range all {
 		if slices.Contains(ticked, string(f.Ref.ID)) {
 			tests, b.Total = append(tests, f.Value.Test), b.Total+f.Value.Fen
-			b.Ticked = append(b.Ticked, screen.Button{Label: f.Value.Name, Href: "/order/item/" + string(f.Ref.ID)})
+			href := "/order/item/" + string(f.Ref.ID) + tickedQuery(strings.Join(ticked, ","))
+			b.Ticked = append(b.Ticked, screen.Button{Label: f.Value.Name, Href: href})
 		}
 	}
 	if b.page > 0 {
@@ -168,6 +169,13 @@ func (b *Browse) tick(l *care.Look, all []care.Found[Offering], ticked []string)
 		b.Start = startButton("选好了，下一步", care.Self(l.Actor), "", tests...)
 		b.Start.Look = screen.Primary
 	}
+}
+
+func tickedQuery(ticked string) string {
+	if ticked == "" {
+		return ""
+	}
+	return "?ticked=" + url.QueryEscape(ticked)
 }
 
 // doneBefore gives when the viewer last had each offering, so that a list can begin with what they repeat. It leaves
@@ -244,6 +252,12 @@ type OfferingPage struct {
 	Start          screen.Button
 	Last           time.Time // when the viewer last had it
 	Open           string    // the address of their open order for it
+	ticked         string
+}
+
+type offeringInput struct {
+	ID     care.ID `json:"id"`
+	Ticked string  `json:"ticked,omitempty"` // the list's choice, for the way back
 }
 
 // picture names a drawing of ui/picture.
@@ -294,9 +308,10 @@ func (p OfferingPage) Notes() []string { return splitAt(p.Preparation, "\n") }
 func (p OfferingPage) PageTitle() string { return p.Name }
 
 // Frame leads back to the list.
-func (p OfferingPage) Frame(f *screen.Chrome) { f.Back = p.Category.home() }
+func (p OfferingPage) Frame(f *screen.Chrome) { f.Back = p.Category.home() + tickedQuery(p.ticked) }
 
-func (ports Ports) offeringPage(l *care.Look, in ByID) (p OfferingPage, err error) {
+func (ports Ports) offeringPage(l *care.Look, in offeringInput) (p OfferingPage, err error) {
+	p.ticked = in.Ticked
 	if p.Offering, err = offered(l, in.ID); err != nil {
 		return p, err
 	}
