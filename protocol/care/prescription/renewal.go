@@ -172,7 +172,8 @@ func (o *Order) refuseFluidAlone(offered []Renewable) error {
 		carried := slices.DeleteFunc(slices.Clone(offered), func(r Renewable) bool { return r.solvent || r.Bag() != fluid.Bag() })
 		ticked := slices.ContainsFunc(carried, func(r Renewable) bool { return slices.Contains(o.Renew, r.Key) })
 		if fluid.Group > 0 && len(carried) > 0 && !ticked {
-			return protocol.Refuse("not-renewable", "只勾选了这组输液的溶媒，请同时勾选%s", carried[0].Name).OnField("renew")
+			return protocol.Refuse("not-renewable", "溶媒不能单独续方，上次这组输液里还有%s。如不再用它，请取消溶媒的续方，在“输液”中另开",
+				carried[0].Name).OnField("renew")
 		}
 	}
 	return nil

@@ -124,3 +124,21 @@ func TestAdjustingWithoutScriptInBrowser(t *testing.T) {
 	shows(t, d.text(".visit-saved"), "今后每次 10 mg（2 片），每天 1 次（血压未达标）")
 	d.wantInUse("amlodipine 10")
 }
+
+func TestRenewingABagLeavesAStopAloneInBrowser(t *testing.T) {
+	d := openOrderDesk(t)
+	d.addAmbroxolInjection()
+	d.dispense(noAllergy + "&rx.bag1.2.medicine=盐酸氨溴索注射液&rx.bag1.2.dose=15" + penicillinBag)
+	const ticked = `document.querySelectorAll('[name="rx.renew"]:checked').length`
+	medicine := d.about("氨溴索", `[data-use="@"]`)
+	fluid := `.visit-use:not(` + medicine + `) [data-renews-bag]`
+
+	d.revisit("继续输液")
+	d.click(fluid)
+	d.until(ticked + " === 2")
+	d.click(medicine + ` [name="rx.stop"]`)
+	d.click(fluid)
+	d.until(ticked + " === 0")
+	d.click(fluid)
+	d.until(ticked + " === 1 && document.querySelector('" + medicine + ` [name="rx.stop"]').checked`)
+}

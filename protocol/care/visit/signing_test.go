@@ -170,8 +170,7 @@ func TestTheSigningPageAsksForAllThatIsMissing(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, path), "签名密码", "用药 84 天，超过 7 天", `name="next" value="/prescription/sheet/`)
 }
 
-func TestARenewedDripKeepsItsGroupAndRate(t *testing.T) {
-	c := orderClinic(t)
+func (c *clinic) addAmbroxolInjection() {
 	c.County().Seed(care.MedicineRef("ambroxol-iv"), "", &care.Medicine{
 		Generic:     "盐酸氨溴索注射液",
 		Strength:    "15mg",
@@ -185,6 +184,11 @@ func TestARenewedDripKeepsItsGroupAndRate(t *testing.T) {
 		Keys:        pinyin.Index("盐酸氨溴索注射液"),
 	})
 	c.Settle()
+}
+
+func TestARenewedDripKeepsItsGroupAndRate(t *testing.T) {
+	c := orderClinic(t)
+	c.addAmbroxolInjection()
 	c.approved(noAllergy + "&rx.bag1.2.medicine=盐酸氨溴索注射液&rx.bag1.2.dose=15" + penicillinBag)
 	_, err := c.write(noAllergy + "&rx.renew=" + url.QueryEscape(c.renewable()[0].Key))
 	if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(no.Words, "溶媒") {

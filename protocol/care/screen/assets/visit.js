@@ -122,6 +122,15 @@
     renewalNote(() => apply(buttons[0]));
   }
 
+  /** The first tick takes an infusion's whole bag, except what is being stopped. @param {HTMLInputElement[]} lines */
+  function renewBag(lines) {
+    if (lines.filter((line) => line.checked).length > 1) return;
+    for (const line of lines) {
+      const stopped = line.closest('.visit-use')?.querySelector('[name="rx.stop"]:checked');
+      if (!line.checked && !stopped) line.click();
+    }
+  }
+
   /** Ticking an earlier medicine fills in what the doctor has not written. @param {() => void} applyTemplate */
   function renewalNote(applyTemplate) {
     const boxes = all('[name="rx.renew"]');
@@ -130,8 +139,7 @@
     const ticked = (name, between) => [...new Set(boxes.filter((b) => b.checked).flatMap((b) => b.dataset[name]?.split(between) ?? []))];
     for (const box of boxes) {
       box.addEventListener('change', () => {
-        const bag = box.checked && box.dataset.renewsBag; // one tick takes an infusion's whole bag
-        for (const other of boxes) if (bag && other.dataset.renewsBag === bag && !other.checked) other.click();
+        if (box.checked && box.dataset.renewsBag) renewBag(boxes.filter((b) => b.dataset.renewsBag === box.dataset.renewsBag));
         if (!field('complaint').value) applyTemplate();
         if (field('diagnosis').value !== filled && field('diagnosis').value) return;
         set(field('diagnosis'), filled = ticked('diagnosis', /[;；]/).filter(Boolean).join('；'));
