@@ -18,7 +18,7 @@ import (
 var receiverSeeds = flag.String("seeds", "1-200", "the seed or range of seeds that the receivers get without -short")
 
 // shortSeeds have all of requiredEvents between them. In 57 a return crosses a positive skin test.
-var shortSeeds = []uint64{21, 43, 54, 57}
+var shortSeeds = []uint64{2, 21, 43, 54, 57}
 
 // requiredEvents must each happen in some seed, or the comparison proves little.
 var requiredEvents = []string{

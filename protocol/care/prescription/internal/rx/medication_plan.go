@@ -22,7 +22,8 @@ const (
 // StopsLine reports whether the reason for which a medication list entry ended also ends its line.
 func StopsLine(ended string) bool { return ended != "" && ended != PlanRenewed }
 
-// whyEnded is an entry's Ended. A positive skin test outranks a return by a site that had not heard of it.
+// whyEnded is an entry's Ended. A positive skin test outranks a return by a site that had not heard of it, and a stop
+// remains the reason when its medicine comes back.
 func whyEnded(r protocol.Reader, plan protocol.Ref, t *care.Taking) (string, error) {
 	if t.Ended != PlanReturned {
 		return t.Ended, nil
@@ -31,12 +32,19 @@ func whyEnded(r protocol.Reader, plan protocol.Ref, t *care.Taking) (string, err
 	if err != nil {
 		return "", fmt.Errorf("read a medication entry: %w", err)
 	}
+	ended := t.Ended
 	for _, h := range history {
-		if why, _ := h.Value.Text("ended"); why == PlanAllergic {
+		why, _ := h.Value.Text("ended")
+		if why == PlanAllergic {
 			return why, nil
 		}
+		by, _ := h.Value.Text("endedBy")
+		standingStop := by != "" && care.ID(by) == t.EndedBy
+		if earlier := (care.Taking{Ended: why}); standingStop && earlier.Stopped() {
+			ended = why
+		}
 	}
-	return t.Ended, nil
+	return ended, nil
 }
 
 // EndPlans takes off the medication list what a return has left none of. A formula stays while any herb is left.
