@@ -102,7 +102,9 @@ func basisRevised(r protocol.Reader, c *Case) (bool, error) {
 		if err := protocol.Decode(h.Value, &text); err != nil {
 			return false, err
 		}
-		later := i > 0 && care.DateOf(&h).After(c.At) && h.HLC != c.Rec.Head().HLC // one Change can write both records
+		// The date tells of a correction that came before the prescription's last revision. One Change can write both records.
+		prescribed := c.Rec.Head().HLC
+		later := i > 0 && (h.HLC > prescribed || h.HLC < prescribed && care.DateOf(&h).After(c.At))
 		rediagnosed := differ(text.Diagnosis, before.Diagnosis) && differ(text.Diagnosis, c.Diagnosis)
 		recoded := c.Code != "" && text.Code != before.Code && text.Code != c.Code
 		if later && (rediagnosed || recoded || differ(text.Allergies, before.Allergies) || differ(text.Past, before.Past)) {
