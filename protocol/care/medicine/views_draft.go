@@ -155,7 +155,7 @@ func drafts() care.View {
 				{Text: string(m.Usual) + " " + m.Unit, Note: often(m.Often)},
 				{Text: price(m)},
 				{Text: care.StaffLabel(l, d.By), Note: screen.Stamp(d.At)},
-				{Mark: mark, Text: d.Why, Recorded: true},
+				{Mark: mark, Text: d.Why, Recorded: d.State == returned}, // otherwise it is the import's doubt
 			}})
 		}
 		if len(plain) > 1 {

@@ -69,10 +69,10 @@ func TestMoneyFormsKeepTheirEntriesInBrowser(t *testing.T) {
 
 func TestRefusedWriteOffKeepsItsAmountInBrowser(t *testing.T) {
 	d := openDesk(t, webtest.Browser(t, 1366, 768), false, false)
-	visitOnAccount := func() care.ID {
+	visitOnAccount := func(extra ...string) care.ID {
 		note, err := d.write("")
 		d.must(err)
-		d.station.Do(doctor, "prescription.checkout", map[string]any{"note": note, "paid": "account"})
+		d.station.Do(doctor, "prescription.checkout", map[string]any{"note": note, "paid": "account", "extra": extra})
 		return note
 	}
 	d.open("/visit/note/" + string(visitOnAccount()))
@@ -81,7 +81,11 @@ func TestRefusedWriteOffKeepsItsAmountInBrowser(t *testing.T) {
 	d.typeIn("[name=reason]", "hardship")
 	d.follow(`[action="/do/payment.tender"] .primary`)
 	shows(t, d.text(".errors"), "请先清空核销原因")
-	d.repaint(func() { visitOnAccount() })
+	d.repaint(func() { // the visit fee is charged once a day
+		d.County().Seed(care.PriceRef("v01", "hy"), "", &care.Price{Organisation: "v01", Code: "hy", Name: "换药", Fen: 800})
+		d.Settle()
+		visitOnAccount("hy")
+	})
 	d.follow(`[name=paid][value=write-off]`)
 	shows(t, d.text("main"), "已核销（元） 2.40", "欠 7.60 元")
 }

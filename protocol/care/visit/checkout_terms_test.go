@@ -96,7 +96,6 @@ func TestDoctorConfirmsCoverAndIndicationInBrowser(t *testing.T) {
 	d.cut = true
 	d.down.Store(true)
 	note = visit("周测二", "990101197504120034")
-	d.set("[name=verified]", "asked in person")
 	d.click("[name=indicated]")
 	d.follow(`[name=insure][value=later]`)
 	shows(t, d.text("main")+d.claimTerms(note), "待医保结算", "{ } [paracetamol]")

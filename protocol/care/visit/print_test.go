@@ -51,7 +51,6 @@ func TestPrescriptionAndReceiptPrintOfflineInBrowser(t *testing.T) {
 	d.keys(password)
 	d.follow(signButton)
 	note := d.text(`[name=note]`)
-	d.set("[name=verified]", "asked in person")
 	d.follow(payButton)
 	d.follow(`a[href^="/prescription/sheet/"]`)
 	id := care.ID(d.text(`[action="/do/prescription.print"] [name=prescription]`))
