@@ -30,7 +30,7 @@ type prescribing struct{ visits, antibiotic, injected, prescriptions, medicines 
 
 // countedLines are the lines of a prescription that count in the indicators, by docs/reference/dashboard.md.
 func (r *run) countedLines(v *visit, rx *request) (lines []line) {
-	handed := slices.ContainsFunc(v.sales, func(s *sale) bool { return s.rx == rx && !s.undone })
+	handed := slices.ContainsFunc(v.sales, func(s *sale) bool { return s.rx == rx && !s.undone && !s.advance })
 	stands := rx.issued && !rx.cancelled
 	if !handed && !stands {
 		return nil

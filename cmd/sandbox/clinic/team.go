@@ -34,7 +34,13 @@ func (r *run) hireTeam() {
 func (r *run) checkIn(v *visit, d dice) {
 	nurse := r.teamMember(care.Nurse)
 	_, err := r.do(nurse.site, nurse.Actor, "visit.check-in", input{"person": v.patient.id}) // the search's script posts it
-	if !r.accepted(err) || !r.pressOn(r.open(r.doctorOf(v), "/"), "visit.call-next", d) {
+	home := r.open(r.doctorOf(v), "/")
+	for link := range home.all("a") {
+		if link.text() == "继续接诊" && link.attr("href") == "/visit/new/"+string(v.patient.id) {
+			return // called earlier today, for a note that was withdrawn
+		}
+	}
+	if !r.accepted(err) || !r.pressOn(home, "visit.call-next", d) {
 		r.fail("dead-end/queue", v, "the patient was not checked in and called: %v", err)
 	}
 }
