@@ -165,6 +165,10 @@ func (in *SaleReturn) addLots(i int, left, back *care.BillLine, batches map[stri
 		packs, pieces = packs-whole, pieces-c.Pieces
 		delete(batches, c.Code)
 	}
+	left.Codes = slices.DeleteFunc(left.Codes, func(c care.TraceCode) bool {
+		return slices.ContainsFunc(back.Codes, func(o care.TraceCode) bool { return o.Code == c.Code })
+	})
+	left.Lots = uncodedLots(left)
 	rest := unnamed.Packs*perPack + unnamed.Pieces
 	batch, err := in.batchOf(i, left, rest)
 	if err != nil {
@@ -173,6 +177,22 @@ func (in *SaleReturn) addLots(i int, left, back *care.BillLine, batches map[stri
 	packs = min(unnamed.Packs, rest/perPack)
 	take(batch, packs, rest-packs*perPack)
 	return nil
+}
+
+// uncodedLots leaves out of a line's lots the packs that went out by a code, and so come back only by it.
+func uncodedLots(l *care.BillLine) []care.SoldLot {
+	lots := slices.Clone(l.Lots)
+	for _, c := range l.Codes {
+		var from []*care.SoldLot
+		for n := range lots {
+			if c.Batch != "" && lots[n].Batch == c.Batch {
+				from = append(from, &lots[n])
+			}
+		}
+		packs, pieces := countCodes([]care.TraceCode{c})
+		quote.Pick(from, max(l.PerPack, 1), packs, pieces)
+	}
+	return lots
 }
 
 // batchOf is the batch of what comes back without a code that names one. It is empty where there is nothing to choose.

@@ -265,8 +265,8 @@ func markDeclined(l *care.Look, s *care.NetSale, rows []SaleLine) error {
 	return nil
 }
 
-// Batches are those that can come back.
-func (l SaleLine) Batches() []string { return batchesOut(l.Left.Lots) }
+// Batches are those that can come back without a code.
+func (l SaleLine) Batches() []string { return batchesOut(uncodedLots(&l.Left)) }
 
 // Unused is what can come back to the shelf.
 func (l SaleLine) Unused() care.BillLine {

@@ -29,6 +29,19 @@ func TestAScannedPackReturnsToItsOwnBatch(t *testing.T) {
 	}
 }
 
+func TestAnUnscannedReturnLeavesAScannedPackItsBatch(t *testing.T) {
+	v := Clinic(t)
+	code := gs1("X", "A", "310131")
+	v.V01.Do(Doctor, ActStockIn, MetforminDelivery("A", "2031-01", 1, code))
+	v.V01.Do(Doctor, ActStockIn, MetforminDelivery("B", "2032-01", 3, ""))
+	note, _ := v.Visit()
+	in := Pay(note, "cash")
+	in.Codes = code
+	sale := v.V01.Do(Doctor, counter.ActCheckout, in).About.ID
+	v.V01.Do(Doctor, rx.ActReturnSale, counter.SaleReturn{Sale: sale, Packs: []string{"1"}, Why: "多了"})
+	v.ExpectShelf("B:3+0")
+}
+
 func TestAPackOfUnknownBatchIsNotAssumedFit(t *testing.T) {
 	for _, stopped := range []bool{true, false} {
 		v := Clinic(t)
