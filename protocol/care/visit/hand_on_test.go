@@ -75,6 +75,26 @@ func TestHandOnReturnsAStoppedDose(t *testing.T) {
 	}
 }
 
+func TestHandOnEndsWithAWithdrawnVisit(t *testing.T) {
+	c := newStaffedClinic(t)
+	withdraw := func(note care.ID) {
+		c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
+		c.Settle()
+	}
+	note := c.reviewed(noAllergy + twoPacks)
+	withdraw(note)
+	c.station.ShowRefused("entered-in-error", c.cashier, "prescription.charge", map[string]any{"note": note})
+
+	note, id := c.approvedBag("", care.SkinNegative)
+	c.payCash(note, "")
+	dose := prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: "omitted", Remark: "未到"}
+	c.station.Do(c.nurse, "prescription.administer", dose)
+	c.Advance(day)
+	c.sees(doctor, "/", "请查看原因")
+	withdraw(note)
+	c.sees(doctor, "/", "!请查看原因")
+}
+
 func TestHandOnIdentifiesThePatientAndListsARefundOnce(t *testing.T) {
 	c := newStaffedClinic(t)
 	c.station.Do(c.nurse, "visit.check-in", map[string]any{"person": "p1"})

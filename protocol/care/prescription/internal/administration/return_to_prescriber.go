@@ -1,6 +1,7 @@
 package administration
 
 import (
+	"path"
 	"slices"
 
 	"xiangyi/protocol"
@@ -17,6 +18,16 @@ var stoppedTask = care.TaskType{
 	Paths:        bedside.ResultTask.Paths,
 	Grade:        care.GradeCallBack,
 	ClosedByHand: true,
+	OpenWhile:    care.TaskRule{Reads: []protocol.Kind{care.KindVisitNote}, Result: visitWithdrawn},
+}
+
+// visitWithdrawn ends a task that leads to a withdrawn visit's page.
+func visitWithdrawn(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
+	gone, err := care.Retracted(r, care.VisitRef(care.ID(path.Base(t.Path))))
+	if !gone {
+		return "", err
+	}
+	return "entered-in-error", nil
 }
 
 // returnToPrescriber opens a stoppedTask for what a colleague at the prescriber's station has recorded.

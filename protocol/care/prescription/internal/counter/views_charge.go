@@ -50,6 +50,13 @@ func chargeView(k *safety.Checker) care.View {
 		if err != nil {
 			return out, err
 		}
+		withdrawn, err := care.Retracted(care.Unmasked(l), care.VisitRef(in.Note))
+		if err != nil {
+			return out, err
+		}
+		if withdrawn && len(b.account.Sales) == 0 { // a sale may still need its refund
+			return out, protocol.Refuse("entered-in-error", "这条记录录入有误，已经作废").Offer("/")
+		}
 		l.Saw(b.visit.Person, 1)
 		if out.Checkout, err = b.form(l, ActCheckout, paths.Charge(in.Note)); err != nil {
 			return out, err
