@@ -112,7 +112,8 @@ func (r *run) endAdvance(e *event, sold *sale, given []*item) {
 // countWithTeam counts a form. What the doctor takes off the cashier's sale is in the doctor's close.
 func (r *run) countWithTeam(e *event) {
 	v, cashier := e.visit, r.teamMember(care.Cashier)
-	if v == nil || e.user != r.doctorAt(0) || slices.ContainsFunc(v.sales, func(s *sale) bool { return s.advance }) {
+	returns := e.action == "prescription.return-sale" && e.get("undispensed") == ""
+	if v == nil || e.user != r.doctorAt(0) || !returns && slices.ContainsFunc(v.sales, func(s *sale) bool { return s.advance }) {
 		r.count(e)
 		return
 	}
