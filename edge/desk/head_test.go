@@ -44,7 +44,8 @@ func TestADoctorSeesAllergiesOnEveryPageAboutAPerson(t *testing.T) {
 	r.noted("p2", "无", now)
 	for _, page := range []string{"identity/person", "exam/person", "exam/enter", "report/person", "record/person", "record/new", "appointment/person", "media/person"} {
 		said := head("/" + page + "/p1")
-		has(t, page, said, "王样例", "过敏：青霉素、头孢 "+now.In(care.Zone).Format(time.DateOnly))
+		day := now.In(care.Zone).Format(time.DateOnly)
+		has(t, page, said, "王样例", "过敏：青霉素 "+day+"；头孢 "+day)
 		if strings.Contains(said, "无已知过敏") {
 			t.Errorf("%s denies the allergy that it shows: %q", page, said)
 		}

@@ -33,7 +33,7 @@ func TestDoctorOpensAWithheldMedicineFromTheBanner(t *testing.T) {
 		t.Fatal(err)
 	}
 	webtest.Open(t, tab, at+"/taking/person/p1")
-	for _, want := range []string{"(specially protected)", care.Withheld} {
+	for _, want := range []string{"Some entries are not shown", "另有内容未显示"} {
 		text := leads(t, tab, `document.querySelector('[name=lang]').click()`)
 		if !strings.Contains(text, want) || strings.Contains(text, "利培酮") {
 			t.Errorf("before the opening: %s", text)
