@@ -18,7 +18,7 @@ type insuredVisit struct{ page, order string }
 func (r *run) insuranceSteps() []step {
 	const name = "the insurance platform"
 	p := r.payPort
-	onAccount := fields{"paid": care.SoldOnAccount}
+	onAccount := fields{"paid": care.SoldOnAccount, "extra": "YBZLF"} // the fee is proposed only once a day
 	authorised := fields{"insure": "later", "amount": "1"}
 	var v insuredVisit
 	sees := func(words ...string) action {
