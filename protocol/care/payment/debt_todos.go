@@ -9,7 +9,7 @@ import (
 const recentBills = 20
 
 // debtToDos is a care.ToDoList of the visits for which the patient owes a known amount. Other charges are listed with
-// their care steps. It names no subject or amount, because a proxy may not be entrusted with the order.
+// their care steps. It names no subject, because a proxy may not be entrusted with the order.
 func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ error) {
 	for _, source := range b {
 		if source.Kind != care.KindBill {
@@ -28,8 +28,8 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 			if err != nil {
 				return nil, err
 			}
-			if owed {
-				out = append(out, care.ToDo{Label: "有费用还没有缴", Icon: "wallet", Path: care.OrderPath(order)})
+			if owed > 0 {
+				out = append(out, care.ToDo{Label: "有费用还没有缴", Icon: "wallet", Path: care.OrderPath(order), Fen: owed})
 			}
 		}
 	}
@@ -37,17 +37,20 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 }
 
 // patientOwes prices only an order that its station lists as unpaid.
-func (b Books) patientOwes(r protocol.Reader, order care.ID) (bool, error) {
+func (b Books) patientOwes(r protocol.Reader, order care.ID) (care.Fen, error) {
 	debt, err := care.ReadOrNone[care.Debt](r, ref(care.KindDebt, order))
 	if err != nil {
-		return false, err
+		return 0, err
 	}
 	if !debt.Open {
-		return false, nil
+		return 0, nil
 	}
 	v, err := b.Invoice(r, order)
 	if err != nil {
-		return false, err
+		return 0, err
 	}
-	return v.ByPayer().Owed > 0 && !reclaimable(v), nil
+	if reclaimable(v) {
+		return 0, nil
+	}
+	return v.ByPayer().Owed, nil
 }

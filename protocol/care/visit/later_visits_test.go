@@ -147,3 +147,26 @@ func TestADoseRangeIsListedAdjustedAndRenewed(t *testing.T) {
 	c.note(c.about(enalapril, "rx.adjust=@&rx.use.@.often=tiw&rx.use.@.dose=20"))
 	shows(t, c.shown(newVisit), "每次 20 mg · 每周 3 次")
 }
+
+func TestTheResidentsHomePageGivesTheAmountOfADebt(t *testing.T) {
+	c := newStaffedClinic(t)
+	c.charge(c.reviewed(noAllergy+twoPacks), "paid="+care.SoldOnAccount)
+	c.Settle()
+	owed := func(who care.Actor) (debts []string) {
+		for _, step := range caretest.Show[care.Waiting](c.station, who, care.WaitingView, nil).Steps {
+			if step.Label == "有费用还没有缴" {
+				debts = append(debts, step.Fen.Yuan())
+			}
+		}
+		return debts
+	}
+	shows(t, fmt.Sprint(owed(caretest.Resident("p1"))), "[20.40]") // with the visit fee
+
+	son := c.station.Register("son", care.Person{Name: "李小明", Sex: "1", Birth: "1980-01-01"}, care.ConsentBasic)
+	son.For = "p1"
+	c.station.Seed(care.RelationRef(son.ID, son.For), son.For, &care.Relation{
+		Guardian: son.ID, Ward: son.For, Relation: "20", Errands: []care.Errand{care.ErrandConsult}, Until: c.Now().Add(day),
+	})
+	c.Settle()
+	shows(t, fmt.Sprint(owed(son)), "[0.00]")
+}
