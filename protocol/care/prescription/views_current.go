@@ -77,13 +77,27 @@ func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
 		if r := &f.Renew[i]; !listed[r] {
 			earlier := Said{Kind: screen.Info, Words: "%s 开过", Args: []any{rx.DayOf(r.Source.At)}}
 			order := currentOrder{Name: r.Name, Strength: r.Strength, Renewal: r, Remarks: []Said{earlier}}
-			f.Current.Rows = append(f.Current.Rows, currentRow{Title: r.Name, Orders: []currentOrder{order}})
+			row := currentRow{Title: r.Name, Orders: []currentOrder{order}}
+			f.Current.Rows = slices.Insert(f.Current.Rows, f.Current.placeOf(r), row)
 		}
 	}
 	if note == "" {
 		return nil
 	}
 	return f.addDecided(l, &s, person, note)
+}
+
+// placeOf is the position for a line that is not in use: after the last row of its bag, or else at the end.
+func (c *currentMedicines) placeOf(line *Renewable) int {
+	inBag := func(o currentOrder) bool {
+		return o.Renewal != nil && line.Bag() != "" && o.Renewal.Bag() == line.Bag()
+	}
+	for i, row := range slices.Backward(c.Rows) {
+		if slices.ContainsFunc(row.Orders, inBag) {
+			return i + 1
+		}
+	}
+	return len(c.Rows)
 }
 
 // sayUngiven takes the place of what the row says of its supply.

@@ -213,6 +213,20 @@ func TestTheFluidOfABagIsNotRenewedWithoutItsMedicine(t *testing.T) {
 	}
 }
 
+func TestTheFluidOfABagIsListedWithItsMedicine(t *testing.T) {
+	c := orderClinic(t)
+	c.addAmbroxolInjection()
+	c.dispense(noAllergy + "&rx.bag1.2.medicine=盐酸氨溴索注射液&rx.bag1.2.dose=15" + penicillinBag)
+	c.takes(care.Taking{Dosage: care.Dosage{Medicine: "amlodipine", Dose: "5"}})
+	var titles []string
+	for _, row := range orderForm(caretest.Show[visit.Page](c.station, doctor, "visit.renew", care.AboutPerson{Person: "p1"})).Current.Rows {
+		titles = append(titles, row.Title)
+	}
+	if len(titles) != 3 || !strings.Contains(titles[1], "氯化钠") {
+		t.Errorf("the rows are %v", titles)
+	}
+}
+
 func TestCorrectingAReturnedPrescriptionShowsTheReasonAndWhatIsLeft(t *testing.T) {
 	const reason, left = "剂量偏小请核对", "上次的药还够 3 天"
 	c := newClinic(t)
