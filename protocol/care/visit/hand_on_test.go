@@ -93,6 +93,12 @@ func TestHandOnEndsWithAWithdrawnVisit(t *testing.T) {
 	c.sees(doctor, "/", "请查看原因")
 	withdraw(note)
 	c.sees(doctor, "/", "!请查看原因")
+
+	note = c.addLaboratory().saved(bloodCount)
+	result, _ := c.enterResult(labNurse, "item.plt.value=200&note="+string(note), "")
+	c.openResultTasks(result, "test-result@v01")
+	withdraw(note)
+	c.openResultTasks(result, "")
 }
 
 func TestHandOnIdentifiesThePatientAndListsARefundOnce(t *testing.T) {
