@@ -124,7 +124,7 @@ func (s *service) recorded(r protocol.Reader, person care.ID) (origins, error) {
 		}
 	}
 	for _, m := range chart.Medicines {
-		for _, substance := range clinical.Drugs().Resolve(m.Name, strings.Fields(m.Code), "") {
+		for _, substance := range m.Substances() {
 			atc = append(atc, substance.ATC...)
 		}
 	}

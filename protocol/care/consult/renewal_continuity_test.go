@@ -53,3 +53,16 @@ func TestDiabetesWithoutATypeCanBeRenewed(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOnlineRenewalLeadsWithTheDiagnosisThatItTreats(t *testing.T) {
+	for medicine, want := range map[string]string{"盐酸二甲双胍片": "E11.9,I10", "苯磺酸氨氯地平片": "I10 E11.9"} {
+		r := newRenewal(t, renewalDocumented)
+		in := r.basedOn("consult-document/" + r.document)
+		in["medicines"], in["feeling"] = []care.ID{r.noteMedicine(medicine)}, "usual"
+		r.id = r.accept(r.pay(r.do(r.station, patient, "consult.renew", in)))
+		r.must(r.decide(form{"conditions": []string{"I10", "E11"}}))
+		if got := r.draftedNote()["code"]; got != want {
+			t.Errorf("%s is renewed for %s, want %s", medicine, got, want)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
 
@@ -61,7 +62,7 @@ func needEligible(r protocol.Reader, c *Case) error {
 	return err
 }
 
-// confirmedDiagnosis is what the doctor chose in the decision, for the note's form.
+// confirmedDiagnosis is what the doctor chose in the decision.
 func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, err error) {
 	if c.rules().Conditions == nil {
 		return "", "", nil
@@ -72,6 +73,30 @@ func (c *Case) confirmedDiagnosis(r protocol.Reader) (diagnosis, code string, er
 		names, codes = append(names, condition.Label), append(codes, noteCodes[condition.Code])
 	}
 	return strings.Join(names, "；"), strings.Join(codes, " "), err
+}
+
+// proposedDiagnosis is confirmedDiagnosis, led by a condition that the requested medicines treat.
+func (c *Case) proposedDiagnosis(r protocol.Reader) (diagnosis, code string, err error) {
+	if diagnosis, code, err = c.confirmedDiagnosis(r); err != nil {
+		return "", "", err
+	}
+	if code == "" {
+		return diagnosis, code, nil
+	}
+	wanted, err := c.wantedMedicines(r)
+	if err != nil {
+		return "", "", err
+	}
+	var substances []clinical.Substance
+	for i := range wanted {
+		use, err := care.MedicineUse(r, &wanted[i])
+		if err != nil {
+			return "", "", err
+		}
+		substances = append(substances, use.Substances()...)
+	}
+	ordered := summary.TreatedFirst(diagnosis, code, substances)
+	return ordered.Diagnosis, ordered.Code, nil
 }
 
 // checkDiagnosis refuses a note that diagnoses anything else.

@@ -165,7 +165,7 @@ func (c *Case) draftNote(l *care.Look, chart Chart, items []TimelineItem) (NoteT
 		return text, err
 	}
 	text.Allergies = reported.history(text.Allergies)
-	if text.Diagnosis, text.Code, err = c.confirmedDiagnosis(l); err != nil {
+	if text.Diagnosis, text.Code, err = c.proposedDiagnosis(l); err != nil {
 		return text, err
 	}
 	if c.Type != Interpretation {

@@ -3,7 +3,6 @@ package order
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -76,7 +75,7 @@ func screenFor(r protocol.Reader, o *Offering, person, self care.ID) (*screening
 	}
 	chart, err := care.ShownSummary(care.WithoutProtected(r), person, summary.Medicine) // a concern names their class
 	for _, m := range chart.Medicines {
-		s.medicines = append(s.medicines, clinical.Drugs().Resolve(m.Name, strings.Fields(m.Code), "")...)
+		s.medicines = append(s.medicines, m.Substances()...)
 		s.medicines = append(s.medicines, clinical.Drugs().Mentioned(m.Name)...) // an outside medicine's name is free text
 	}
 	return s, err

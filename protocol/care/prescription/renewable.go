@@ -211,6 +211,7 @@ func (o *offers) add(offer Renewable, now *summary.Statement) error {
 		}
 	}
 	offer.use, offer.solvent = use.Key, use.Solvent()
+	offer.Indication = summary.TreatedFirst(offer.Source.Diagnosis, offer.Source.Code, use.Substances())
 	o.lines = append(o.lines, offer)
 	return nil
 }

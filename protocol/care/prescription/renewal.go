@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/prescription/internal/rx"
 	"xiangyi/protocol/care/prescription/internal/safety"
 	"xiangyi/protocol/care/screen"
@@ -26,6 +27,8 @@ type Renewable struct {
 	Left      int    // days for which the last supply still lasts
 	Requested bool   // in an online renewal
 	HomeStock string // likewise: packs at the patient's station; empty if it keeps no count
+
+	Indication summary.Indication // the diagnoses of Source, led by the one that this medicine treats
 
 	use     string // its key in the summary
 	solvent bool

@@ -142,3 +142,15 @@ func TestRenewingABagLeavesAStopAloneInBrowser(t *testing.T) {
 	d.click(fluid)
 	d.until(ticked + " === 1 && document.querySelector('" + medicine + ` [name="rx.stop"]').checked`)
 }
+
+func TestARenewalLeadsWithTheDiagnosisThatItTreatsInBrowser(t *testing.T) {
+	d := openOrderDesk(t)
+	d.dispense(noAllergy + "&diagnosis=原发性高血压；2型糖尿病&code=I10,E11.9" +
+		line(1, "盐酸二甲双胍片", 500, 7) + line(2, "苯磺酸氨氯地平片", 5, 7))
+	const proposed = `document.querySelector('[name=diagnosis]').value + document.querySelector('[name=code]').value`
+	d.open(newVisit)
+	d.click(d.about("二甲双胍", `[data-use="@"] [name="rx.renew"]`))
+	d.until(proposed + ` === "2型糖尿病；原发性高血压E11.9,I10"`)
+	d.click(d.about("氨氯地平", `[data-use="@"] [name="rx.renew"]`))
+	d.until(proposed + ` === "原发性高血压；2型糖尿病I10,E11.9"`)
+}

@@ -134,9 +134,10 @@
   /** Ticking an earlier medicine fills in what the doctor has not written. @param {() => void} applyTemplate */
   function renewalNote(applyTemplate) {
     const boxes = all('[name="rx.renew"]');
+    const ranked = [...boxes].sort((a, b) => Number(a.dataset.rank) - Number(b.dataset.rank));
     let filled = form.dataset.preset ? field('diagnosis').value : '';
     /** @param {string} name @param {RegExp} between */
-    const ticked = (name, between) => [...new Set(boxes.filter((b) => b.checked).flatMap((b) => b.dataset[name]?.split(between) ?? []))];
+    const ticked = (name, between) => [...new Set(ranked.filter((b) => b.checked).flatMap((b) => b.dataset[name]?.split(between) ?? []))];
     for (const box of boxes) {
       box.addEventListener('change', () => {
         if (box.checked && box.dataset.renewsBag) renewBag(boxes.filter((b) => b.dataset.renewsBag === box.dataset.renewsBag));
