@@ -53,6 +53,7 @@ type ordersForm struct {
 type medicineInUse struct {
 	Field string
 	Lines []care.ToldLine
+	Names string // by which the page marks it in the doctor's text; separated by |
 }
 
 // medicinesInUse leaves out protected medicines, since the note would name them.
@@ -74,7 +75,12 @@ func (c *Case) ordersForm(r protocol.Reader, prefix string) (*ordersForm, error)
 		e, alone := &s.Medicines[i], s
 		alone.Medicines = s.Medicines[i : i+1]
 		field := prefix + "use." + e.Handle() + ".decision"
-		form.Medicines = append(form.Medicines, medicineInUse{Field: field, Lines: care.MedicineLines(&alone)})
+		names := []string{e.Name}
+		for _, substance := range e.Substances() {
+			names = append(names, substance.Names...)
+		}
+		use := medicineInUse{Field: field, Lines: care.MedicineLines(&alone), Names: strings.Join(names, "|")}
+		form.Medicines = append(form.Medicines, use)
 	}
 	return form, nil
 }

@@ -173,7 +173,12 @@ func TestAnsweringAboutMedicinesTakesOneClickInBrowser(t *testing.T) {
 	click := func(selector string) { portal.run(`document.querySelector(%q).click()`, selector) }
 	portal.open("/consult/case/" + string(id))
 	portal.inspect("advice-medicines")
+	const marked = `[...document.querySelectorAll('#sign-off [data-named-by]:not([hidden])')].map((m) => m.dataset.namedBy).join()`
+	portal.fill("plan", "阿奇霉素不要再吃")
+	portal.until(marked + `.includes("阿奇霉素") && !` + marked + `.includes("氨溴索")`)
+	portal.inspect("advice-names-a-medicine")
 	portal.fill("plan", "把消炎药停了")
+	portal.until(marked + ` === ""`)
 	portal.typeInto("签名密码", signingPassword)
 	portal.until("!document.getElementById('sign-off').checkValidity()")
 	click(`[name="use.` + f.handleOf(id, "阿奇霉素") + `.decision"]`)

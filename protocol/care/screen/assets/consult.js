@@ -42,6 +42,15 @@
     });
   }
 
+  // Words stop nothing, so a medicine that the advice names is marked beside its tick box.
+  for (const mark of document.querySelectorAll('.advice-orders [data-named-by]')) {
+    const names = mark.getAttribute('data-named-by')?.split('|') ?? [];
+    const advice = /** @type {HTMLTextAreaElement | null} */ (mark.closest('form')?.querySelector('[name=plan], [name=text]'));
+    const update = () => mark.toggleAttribute('hidden', !names.some((name) => advice?.value.includes(name)));
+    advice?.form?.addEventListener('input', update);
+    update();
+  }
+
   // A request does not ask how long it has lasted if the complaint already says so.
   const saysHowLong = /[\d一二两三四五六七八九十半几][个来多]*(分钟|小时|钟头|天|周|星期|礼拜|月|年)(?![一两三\d][次回片])|[昨前今][天晚早]/;
   const count = '(\\d+|an?|one|two|three|four|five|six|seven|eight|nine|ten|few|several|couple of)';
