@@ -59,7 +59,7 @@ func recoverCounty(out io.Writer, args []string) error {
 	fmt.Fprintf(out, "%s is restored from %s, as of %v.\n", node.Name, result["backup"], result["until"])
 	if job.paper != "" {
 		_, err := fmt.Fprintf(out, "Recover all of %v with a copy of %s. Then run xyctl start on each, in any order.\n\n%s",
-			result["members"], job.paper, pausedAdvice(node.Ops))
+			result["members"], job.paper, revocationAdvice+pausedAdvice(node.Ops))
 		return err
 	}
 	if err := launch(m, install.Cloud, "/readyz"); err != nil {
@@ -75,9 +75,12 @@ func recoverCounty(out io.Writer, args []string) error {
 		return err
 	}
 	fmt.Fprintf(out, "The county is running at %s. Stations resend their work; follow them with:\n"+
-		"  xyctl restore report --node %s\n\n%s\n", node.PortalURL(), node.Ops, pausedAdvice(node.Ops))
+		"  xyctl restore report --node %s\n\n%s\n", node.PortalURL(), node.Ops, revocationAdvice+pausedAdvice(node.Ops))
 	return printJoinCommand(out, m)
 }
+
+const revocationAdvice = "A station host that was revoked after this backup can connect until another station returns that record.\n" +
+	"If there is one, revoke it again now, in the portal under 站点管理.\n\n"
 
 // markRehearsal runs before the configuration is in place, so the records cannot start unmarked.
 func markRehearsal(config string) error {

@@ -171,6 +171,9 @@ func TestARehearsalTouchesNothingAndARecoveryWaitsToBeResumed(t *testing.T) {
 
 	in.destroy("n1")
 	printed = in.xyctl("n1", 0, "xyctl restore resume", "recover", "--kit", "kit")
+	if !strings.Contains(printed, "revoke it again") {
+		t.Errorf("the operator is not told of lost revocations: %s", printed)
+	}
 	if !strings.Contains(printed, "passed over n1-") {
 		t.Errorf("the backup of the first start is not listed: %s", printed)
 	}
