@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
 )
 
 const (
@@ -75,14 +76,36 @@ func (c *Case) ordersForm(r protocol.Reader, prefix string) (*ordersForm, error)
 		e, alone := &s.Medicines[i], s
 		alone.Medicines = s.Medicines[i : i+1]
 		field := prefix + "use." + e.Handle() + ".decision"
-		names := []string{e.Name}
-		for _, substance := range e.Substances() {
-			names = append(names, substance.Names...)
+		names, err := namesOf(r, &e.Statement)
+		if err != nil {
+			return nil, err
 		}
 		use := medicineInUse{Field: field, Lines: care.MedicineLines(&alone), Names: strings.Join(names, "|")}
 		form.Medicines = append(form.Medicines, use)
 	}
 	return form, nil
+}
+
+// namesOf lists what a doctor may call a medicine: its name, its ingredients and their brands.
+func namesOf(r protocol.Reader, s *summary.Statement) ([]string, error) {
+	m, _, err := care.FindMedicine(r, s.Order.Medicine)
+	if err != nil {
+		return nil, err
+	}
+	names := []string{s.Name}
+	if m.Trade != "" {
+		names = append(names, m.Trade)
+	}
+	for _, substance := range s.Substances() {
+		names = append(names, substance.Names...)
+	}
+	isNamed := func(generic string) bool { return slices.Contains(names, generic) }
+	for _, alias := range clinical.Drugs().Aliases() {
+		if !alias.Inferred && slices.ContainsFunc(alias.Generics, isNamed) {
+			names = append(names, alias.Names...)
+		}
+	}
+	return names, nil
 }
 
 // decidedInCase reports whether the case's doctor made a statement during the case.

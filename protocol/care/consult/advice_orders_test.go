@@ -174,7 +174,7 @@ func TestAnsweringAboutMedicinesTakesOneClickInBrowser(t *testing.T) {
 	portal.open("/consult/case/" + string(id))
 	portal.inspect("advice-medicines")
 	const marked = `[...document.querySelectorAll('#sign-off [data-named-by]:not([hidden])')].map((m) => m.dataset.namedBy).join()`
-	portal.fill("plan", "阿奇霉素不要再吃")
+	portal.fill("plan", "希舒美不要再吃")
 	portal.until(marked + `.includes("阿奇霉素") && !` + marked + `.includes("氨溴索")`)
 	portal.inspect("advice-names-a-medicine")
 	portal.fill("plan", "把消炎药停了")
