@@ -84,8 +84,8 @@ func ToDosOf(l *Look, person ID) (out []Pending, err error) {
 			return nil, err
 		}
 		for _, toDo := range toDos {
-			if actsForAnother(l.Actor) { // the lists do not know which orders a proxy is entrusted with
-				toDo.Fen = 0
+			if toDo.Fen > 0 && actsForAnother(l.Actor) { // the lists do not know which orders a proxy is entrusted with
+				toDo.Subject, toDo.Fen = "", 0
 			}
 			steps = append(steps, CareStep{ToDo: toDo})
 		}

@@ -9,7 +9,7 @@ import (
 const recentBills = 20
 
 // debtToDos is a care.ToDoList of the visits for which the patient owes a known amount. Other charges are listed with
-// their care steps. It names no subject, because a proxy may not be entrusted with the order.
+// their care steps. The subject is the day of the bill.
 func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ error) {
 	for _, source := range b {
 		if source.Kind != care.KindBill {
@@ -21,36 +21,44 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 		}
 		for _, bill := range bills[:min(len(bills), recentBills)] {
 			order := care.OrderID(care.BillRef(bill))
-			owed, err := b.patientOwes(r, order)
+			v, err := b.owedOrder(r, order)
 			if _, refused := protocol.AsRefusal(err); refused {
 				continue
 			}
 			if err != nil {
 				return nil, err
 			}
-			if owed > 0 {
-				out = append(out, care.ToDo{Label: "有费用还没有缴", Icon: "wallet", Path: care.OrderPath(order), Fen: owed})
+			if v == nil {
+				continue
 			}
+			out = append(out, care.ToDo{
+				Label:    "有费用还没有缴",
+				Icon:     "wallet",
+				Path:     care.OrderPath(order),
+				Subject:  dayOf(v.At),
+				Recorded: true,
+				Fen:      v.ByPayer().Owed,
+			})
 		}
 	}
 	return out, nil
 }
 
-// patientOwes prices only an order that its station lists as unpaid.
-func (b Books) patientOwes(r protocol.Reader, order care.ID) (care.Fen, error) {
+// owedOrder is nil unless the patient owes on the order. It prices only one that its station lists as unpaid.
+func (b Books) owedOrder(r protocol.Reader, order care.ID) (*care.Invoice, error) {
 	debt, err := care.ReadOrNone[care.Debt](r, ref(care.KindDebt, order))
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 	if !debt.Open {
-		return 0, nil
+		return nil, nil
 	}
 	v, err := b.Invoice(r, order)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	if reclaimable(v) {
-		return 0, nil
+	if v.ByPayer().Owed <= 0 || reclaimable(v) {
+		return nil, nil
 	}
-	return v.ByPayer().Owed, nil
+	return v, nil
 }

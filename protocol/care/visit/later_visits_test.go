@@ -155,12 +155,12 @@ func TestTheResidentsHomePageGivesTheAmountOfADebt(t *testing.T) {
 	owed := func(who care.Actor) (debts []string) {
 		for _, step := range caretest.Show[care.Waiting](c.station, who, care.WaitingView, nil).Steps {
 			if step.Label == "有费用还没有缴" {
-				debts = append(debts, step.Fen.Yuan())
+				debts = append(debts, step.Subject+" "+step.Fen.Yuan())
 			}
 		}
 		return debts
 	}
-	shows(t, fmt.Sprint(owed(caretest.Resident("p1"))), "[20.40]") // with the visit fee
+	shows(t, fmt.Sprint(owed(caretest.Resident("p1"))), "["+c.inDays(0)+" 20.40]") // with the visit fee
 
 	son := c.station.Register("son", care.Person{Name: "李小明", Sex: "1", Birth: "1980-01-01"}, care.ConsentBasic)
 	son.For = "p1"
@@ -168,5 +168,5 @@ func TestTheResidentsHomePageGivesTheAmountOfADebt(t *testing.T) {
 		Guardian: son.ID, Ward: son.For, Relation: "20", Errands: []care.Errand{care.ErrandConsult}, Until: c.Now().Add(day),
 	})
 	c.Settle()
-	shows(t, fmt.Sprint(owed(son)), "[0.00]")
+	shows(t, fmt.Sprint(owed(son)), "[ 0.00]")
 }
