@@ -1,6 +1,7 @@
 package prescription
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -195,7 +196,11 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []care.C
 			return nil, err
 		}
 		step := next.card(&c)
-		if step.Subject, step.Count, err = rx.Headline(r, &c); err != nil {
+		named := c
+		if next.code.AwaitsDoses() {
+			named.Lines = slices.DeleteFunc(slices.Clone(c.Lines), func(l Line) bool { return !rx.Injected(l.Route) })
+		}
+		if step.Subject, step.Count, err = rx.Headline(r, &named); err != nil {
 			return nil, err
 		}
 		if !step.Done {

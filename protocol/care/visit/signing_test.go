@@ -227,6 +227,15 @@ func TestTheFluidOfABagIsListedWithItsMedicine(t *testing.T) {
 	}
 }
 
+func TestTheReminderOfInjectionsNamesNoTablets(t *testing.T) {
+	c := orderClinic(t)
+	c.addAmbroxolInjection()
+	const bag = "&rx.bag1.2.medicine=盐酸氨溴索注射液&rx.bag1.2.dose=15" + penicillinBag
+	note := c.reviewed(noAllergy + line(1, "苯磺酸氨氯地平片", 5, 7) + bag)
+	c.payCash(note, "&packs=1&packs=2&packs=2") // the tablets, and one day's bags
+	shows(t, c.residentsToDos(), "还有针没有打完", "氯化钠", "!氨氯地平")
+}
+
 func TestCorrectingAReturnedPrescriptionShowsTheReasonAndWhatIsLeft(t *testing.T) {
 	const reason, left = "剂量偏小请核对", "上次的药还够 3 天"
 	c := newClinic(t)

@@ -246,3 +246,6 @@ func (c Code) By() Actor { return words[c].task.by }
 
 // InUse reports whether the resident has medicine that they are to take as directed.
 func (c Code) InUse() bool { return words[c].resident.text == takeAsDirected }
+
+// AwaitsDoses reports whether the resident's to-do is to come for injections.
+func (c Code) AwaitsDoses() bool { return c.ToDo() == dosesLeft }
