@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/prescription/internal/forms"
 	"xiangyi/protocol/care/prescription/internal/rx"
@@ -15,7 +16,8 @@ import (
 // offers gathers a person's renewable lines.
 type offers struct {
 	r          protocol.Reader
-	all, shown summary.Summary // all is compared, and never shown
+	all, shown summary.Summary  // all is compared, and never shown
+	conditions *summary.Summary // read when the first note is
 	supplies   []care.Found[care.Taking]
 	seen       map[care.ID]bool // products
 	lines      []Renewable
@@ -75,6 +77,9 @@ func (o *offers) addPrescription(c *Case) error {
 	if !safety.SignedAndStanding(c) || locked {
 		return nil
 	}
+	if err := o.updateDiagnosis(c, c.Person, c.Note); err != nil {
+		return err
+	}
 	defer o.dropPartialBags(c)
 	for i := range c.Lines {
 		l := &c.Lines[i]
@@ -93,6 +98,26 @@ func (o *offers) addPrescription(c *Case) error {
 			return err
 		}
 	}
+	return nil
+}
+
+// updateDiagnosis gives a source the diagnoses that its note has now, without those that are marked as entered in error.
+func (o *offers) updateDiagnosis(source *Case, person, note care.ID) error {
+	visit, err := care.ReadOrNone[care.Visit](care.WithoutProtected(o.r), care.VisitRef(note))
+	if err := forms.UnlessRefusal(err); err != nil {
+		return err
+	}
+	if visit.Diagnosis != "" {
+		source.Diagnosis, source.Code = visit.Diagnosis, visit.Code
+	}
+	if o.conditions == nil {
+		conditions, err := care.SummaryOf(o.r, person, summary.Condition)
+		if err != nil {
+			return err
+		}
+		o.conditions = &conditions
+	}
+	source.Diagnosis, source.Code = prose.StandingDiagnoses(o.conditions, note, source.Diagnosis, source.Code)
 	return nil
 }
 
@@ -174,11 +199,9 @@ func (o *offers) addInUse(e *summary.Entry) error {
 		}
 		source := &Case{}
 		if s.Source.Kind == care.KindVisitNote { // that adopted it
-			note, err := care.ReadOrNone[care.Visit](o.r, s.Source)
-			if err := forms.UnlessRefusal(err); err != nil {
+			if err := o.updateDiagnosis(source, s.Person, s.Source.ID); err != nil {
 				return err
 			}
-			source.Diagnosis, source.Code = note.Diagnosis, note.Code
 		}
 		if err := o.add(Renewable{Row: rx.RowOf(&l), Key: orderKey(e, s), Source: source}, s); err != nil {
 			return err

@@ -1,15 +1,10 @@
 package prescription
 
 import (
-	"errors"
-	"slices"
-	"strings"
-
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/prescription/internal/administration"
 	"xiangyi/protocol/care/prescription/internal/rx"
-	"xiangyi/protocol/care/screen"
 )
 
 // A prescription is withdrawn with its note, and never moves to another patient.
@@ -65,52 +60,4 @@ func tellWithdrawn(d *care.Deed, t *care.Retraction) error {
 		Person: c.Person, About: t.About, Reason: "entered-in-error", Path: "/prescription",
 		Text: "您的一张处方有误，已经作废，请不要去取药。有疑问请问村医。",
 	})
-}
-
-// noteNotice warns that the note no longer says what the prescription was written from.
-func noteNotice(r protocol.Reader, c *Case) (*screen.Notice, error) {
-	if gone, err := care.Retracted(r, c.Rec.Ref); gone || err != nil {
-		return &screen.Notice{Kind: screen.Bad, Title: "这张处方录入有误，已经作废"}, err
-	}
-	revised, err := basisRevised(r, c)
-	if _, refused := protocol.AsRefusal(err); refused || !revised && err == nil {
-		return nil, nil
-	}
-	return &screen.Notice{
-		Kind: screen.Warn, Title: "开方以后病历有更正", Text: "处方上的诊断和用药是按更正前的病历写的，请先向开方医生核实。",
-	}, err
-}
-
-// basisRevised reports whether the note was withdrawn, or its diagnosis, allergies or past history were corrected after
-// the prescription. A certificate, a result or another plan changes none of them.
-func basisRevised(r protocol.Reader, c *Case) (bool, error) {
-	note := care.VisitRef(c.Note)
-	if gone, err := care.Retracted(r, note); gone || err != nil {
-		return gone, err
-	}
-	history, err := care.Unmasked(r).History(note)
-	if errors.Is(err, protocol.ErrNotFound) {
-		return false, nil
-	}
-	if err != nil {
-		return false, err
-	}
-	differ := func(a, b string) bool { return !slices.Equal(strings.Fields(a), strings.Fields(b)) }
-	var before care.NoteText
-	for i, h := range history {
-		var text care.NoteText
-		if err := protocol.Decode(h.Value, &text); err != nil {
-			return false, err
-		}
-		// The date tells of a correction that came before the prescription's last revision. One Change can write both records.
-		prescribed := c.Rec.Head().HLC
-		later := i > 0 && (h.HLC > prescribed || h.HLC < prescribed && care.DateOf(&h).After(c.At))
-		rediagnosed := differ(text.Diagnosis, before.Diagnosis) && differ(text.Diagnosis, c.Diagnosis)
-		recoded := c.Code != "" && text.Code != before.Code && text.Code != c.Code
-		if later && (rediagnosed || recoded || differ(text.Allergies, before.Allergies) || differ(text.Past, before.Past)) {
-			return true, nil
-		}
-		before = text
-	}
-	return false, nil
 }

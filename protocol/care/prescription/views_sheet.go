@@ -154,7 +154,7 @@ func (p *SheetPage) addHeader(l *care.Look, c *Case) (err error) {
 	if p.Name, err = forms.PatientName(l, c.Person); err != nil {
 		return err
 	}
-	if p.Revised, err = noteNotice(l, c); err != nil {
+	if p.Revised, err = rx.NoteNotice(l, c); err != nil {
 		return err
 	}
 	p.Facts, err = headerRows(l, c)

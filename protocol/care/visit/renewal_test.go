@@ -75,3 +75,42 @@ func TestRenewalOmitsANoteThatWasProtectedLater(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, "/visit/renew/p1"), "!难言")
 	shows(t, c.get(care.Desk, doctor, chartPath), "!难言", "!氨氯地平")
 }
+
+func TestARenewalProposesTheDiagnosesThatStandNow(t *testing.T) {
+	c := newClinic(t)
+	c.approved("diagnosis=原发性高血压；2型糖尿病&code=I10,E11.9" + line(1, "盐酸二甲双胍片", 500, 7))
+	note := c.renewable()[0].Source.Note
+	proposed := func() string { return fmt.Sprint(c.renewable()[0].Indication) }
+	shows(t, proposed(), "{2型糖尿病；原发性高血压 E11.9,I10")
+
+	c.correctDiagnosis(note, "原发性高血压；糖耐量异常", "I10,R73.0")
+	shows(t, proposed(), "{原发性高血压；糖耐量异常 I10,R73.0")
+	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "原发性高血压", "status": "entered-in-error"})
+	shows(t, proposed(), "{糖耐量异常 R73.0")
+	c.correctDiagnosis(note, "梅毒", "A53.9")
+	shows(t, c.get(care.Desk, doctor, "/visit/renew/p1"), "!梅毒", "!A53")
+}
+
+func TestEveryCounterWarnsOfACorrectedNote(t *testing.T) {
+	const warning = "开方以后病历有更正"
+	c := newStaffedClinic(t)
+	note := c.reviewed(noAllergy + twoPacks)
+	rx := orderForm(caretest.Show[visit.Page](c.station, doctor, "visit.review", map[string]any{"note": note})).Saved[0].ID
+	c.station.Do(doctor, "prescription.choose", map[string]any{"prescription": rx, "place": "v01"})
+	var review prescription.Review
+	c.station.Look(func(r protocol.Reader) (err error) {
+		review, _, err = care.Read[prescription.Review](r, protocol.Ref{Kind: prescription.KindReview, ID: rx})
+		return err
+	})
+	counters := []string{"/prescription/counter?code=" + review.Code, "/prescription/checkout/" + string(rx)}
+	wantAtCounters := func(phrases ...string) {
+		t.Helper()
+		for _, path := range counters {
+			c.sees(doctor, path, phrases...)
+			c.sees(c.dispenser, path, phrases...)
+		}
+	}
+	wantAtCounters("处方数量", "!"+warning)
+	c.correctDiagnosis(note, "急性鼻窦炎", "J01.9")
+	wantAtCounters(warning, "诊断改过")
+}

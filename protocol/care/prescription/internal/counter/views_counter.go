@@ -36,8 +36,9 @@ type CounterPage struct {
 	Done screen.Table // today, here: what can be taken back
 
 	Instruction  string
-	Prescription care.ID      // that is dispensed offline
-	Parcel       *rx.Shipment // that is to be sent
+	Revised      *screen.Notice // its note has changed
+	Prescription care.ID        // that is dispensed offline
+	Parcel       *rx.Shipment   // that is to be sent
 	Waybill      screen.Field
 	Checkout     *Checkout                 // the form; Fee, Paid and Why stay empty
 	Treatment    string                    // the page of its doses; empty: it has none
@@ -110,6 +111,9 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 	if p.Instruction, err = care.CountyInstruction(l, t.site, t.note); err != nil {
 		return err
 	}
+	if p.Revised, err = t.noteNotice(l); err != nil {
+		return err
+	}
 	rx.AddDosePerKg(p.Rows, t.childKg)
 	if t.choice.Shipment != "" {
 		s, err := rx.FindShipment(l, t.choice.Shipment)
@@ -125,6 +129,21 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 		}
 	}
 	return b.place.ShowStock(l, p.Rows)
+}
+
+// noteNotice is nil at a station that has only the sheet.
+func (p *pickup) noteNotice(r protocol.Reader) (*screen.Notice, error) {
+	if p.known != nil {
+		return rx.NoteNotice(r, p.known)
+	}
+	if p.note == "" {
+		return nil, nil
+	}
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription) // the notice quotes nothing
+	if err != nil {
+		return nil, forms.UnlessRefusal(err)
+	}
+	return rx.NoteNotice(r, &c)
 }
 
 // addWithoutCode adds the station's own patients who have chosen no place yet, or have a remainder to collect.
