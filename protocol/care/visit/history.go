@@ -10,6 +10,8 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/noteplan"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -118,14 +120,22 @@ func historyItem(l *care.Look, source *care.ChartTimeline, rec *protocol.Record)
 	if err := protocol.Decode(rec.Head().Value, &note); err != nil {
 		return HistoryItem{}, err
 	}
-	// Findings and results are today's own, and medicines are renewed one by one.
-	values := url.Values{
-		"complaint": {note.Complaint}, "illness": {note.Illness}, "diagnosis": {note.Diagnosis}, "code": {note.Code},
-		"plan": {care.WithoutRecheck(noteplan.Typed(note.Plan))},
-	}
 	var visit care.Visit
 	if err := protocol.Decode(rec.Head().Value, &visit); err != nil {
 		return HistoryItem{}, err
+	}
+	conditions, err := care.SummaryOf(l, visit.Person, summary.Condition)
+	if err != nil {
+		return HistoryItem{}, err
+	}
+	diagnosis, code := prose.StandingDiagnoses(&conditions, rec.Ref.ID, note.Diagnosis, note.Code)
+	if diagnosis != note.Diagnosis {
+		item = item.Marked(screen.Mark{Kind: screen.Warn, Text: "有诊断录入有误"})
+	}
+	// Findings and results are today's own, and medicines are renewed one by one.
+	values := url.Values{
+		"complaint": {note.Complaint}, "illness": {note.Illness}, "diagnosis": {diagnosis}, "code": {code},
+		"plan": {care.WithoutRecheck(noteplan.Typed(note.Plan))},
 	}
 	out := HistoryItem{ChartItem: item, Values: values.Encode()}
 	if visit.Site == protocol.County {

@@ -87,6 +87,11 @@ func TestARenewalProposesTheDiagnosesThatStandNow(t *testing.T) {
 	shows(t, proposed(), "{原发性高血压；糖耐量异常 I10,R73.0")
 	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "原发性高血压", "status": "entered-in-error"})
 	shows(t, proposed(), "{糖耐量异常 R73.0")
+	earlier := caretest.Show[visit.Page](c.station, doctor, "visit.renew", care.AboutPerson{Person: "p1"}).History.Visits[0]
+	quoted, err := url.ParseQuery(earlier.Values)
+	c.must(err)
+	shows(t, fmt.Sprint(quoted["diagnosis"], quoted["code"], earlier.Status), "[糖耐量异常] [R73.0]", "录入有误")
+
 	c.correctDiagnosis(note, "梅毒", "A53.9")
 	shows(t, c.get(care.Desk, doctor, "/visit/renew/p1"), "!梅毒", "!A53")
 }
@@ -111,6 +116,17 @@ func TestEveryCounterWarnsOfACorrectedNote(t *testing.T) {
 		}
 	}
 	wantAtCounters("处方数量", "!"+warning)
+	c.sees(c.cashier, "/prescription/charge/"+string(note), "合计", "!"+warning)
 	c.correctDiagnosis(note, "急性鼻窦炎", "J01.9")
 	wantAtCounters(warning, "诊断改过")
+	c.sees(c.cashier, "/prescription/charge/"+string(note), warning, "!鼻窦炎")
+}
+
+func TestTheNurseIsWarnedOfACorrectedNote(t *testing.T) {
+	c := newStaffedClinic(t)
+	note, rx := c.approvedBag("", care.SkinNegative)
+	c.payCash(note, "")
+	c.sees(c.nurse, "/prescription/treatment/"+string(rx), "记录给药", "!病历有更正")
+	c.correctDiagnosis(note, "急性鼻窦炎", "J01.9")
+	c.sees(c.nurse, "/prescription/treatment/"+string(rx), "开方以后病历有更正")
 }

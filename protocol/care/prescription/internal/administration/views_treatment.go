@@ -28,6 +28,7 @@ type Treatment struct {
 	Papers   []screen.Button
 	Printed  []screen.Notice
 	Stops    []screen.Notice // that the prescriber has yet to answer
+	Revised  *screen.Notice  // on a prescription's own page: its note has changed
 }
 
 // Frame leads back to the prescription.
@@ -160,6 +161,9 @@ func treatmentView(k *safety.Checker, offerPapers paperOffer) care.View {
 			return nil, err
 		}
 		if err := AddPrescription(l, t, k, &c); err != nil {
+			return nil, err
+		}
+		if t.Revised, err = rx.NoteNotice(l, &c); err != nil {
 			return nil, err
 		}
 		if consented {

@@ -64,6 +64,11 @@ func chargeView(k *safety.Checker) care.View {
 		if out.Checkout.conceal(); !out.Checkout.Further {
 			out.Checkout.Next = "/"
 		}
+		if b.next != nil {
+			if out.Revised, err = b.next.noteNotice(l); err != nil {
+				return out, err
+			}
+		}
 		out.Sheet.Doctor = care.StaffLabel(l, b.visit.By)
 		out.Patient, err = reception.Identify(l, b.visit.Person)
 		return out, err
