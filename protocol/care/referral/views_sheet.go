@@ -182,8 +182,8 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 // letter's diagnosis, and the day of the appointment once that has come, or today if there is none.
 func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
 	type note struct {
-		By        care.ID `json:"by"`
-		Diagnosis string  `json:"diagnosis"`
+		care.NoteText
+		By care.ID `json:"by"`
 	}
 	day := func(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(s.Person)}, From: s.At, Latest: true}
@@ -192,7 +192,8 @@ func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
 			return Findings{}, err
 		}
 		if f.Value.By == l.Actor.ID {
-			return Findings{Day: day(f.Indexed), Diagnosis: f.Value.Diagnosis}, nil
+			diagnosis, err := handover.Diagnosis(l, s.Person, f.Ref.ID, &f.Value.NoteText)
+			return Findings{Day: day(f.Indexed), Diagnosis: diagnosis}, err
 		}
 	}
 	var out Findings

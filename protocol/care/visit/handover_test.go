@@ -219,6 +219,15 @@ func TestARequestStartsFromItsOwnVisit(t *testing.T) {
 	}
 }
 
+func TestARequestProposesNoDiagnosisThatWasEnteredInError(t *testing.T) {
+	c := newClinic(t)
+	note := c.note("diagnosis=原发性高血压；2型糖尿病&code=I10,E11.9")
+	path := "/referral/new/p1?note=" + string(note)
+	shows(t, c.get(care.Desk, doctor, path), "原发性高血压；2型糖尿病")
+	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "2型糖尿病", "status": "entered-in-error"})
+	shows(t, c.get(care.Desk, doctor, path), "原发性高血压", "!2型糖尿病")
+}
+
 func TestAHospitalsOwnSummaryIsAdopted(t *testing.T) {
 	c := handoverClinic(t)
 	c.dispense("past=无" + line(1, warfarin, 3, 28))

@@ -111,6 +111,16 @@ func pastHistory(s summary.Summary, visit *care.Found[care.NoteText]) string {
 	return text
 }
 
+// Diagnosis is that of a note, without what a doctor has marked as entered in error.
+func Diagnosis(r protocol.Reader, person, id care.ID, note *care.NoteText) (string, error) {
+	conditions, err := care.SummaryOf(r, person, summary.Condition)
+	if err != nil {
+		return "", fmt.Errorf("read the conditions: %w", err)
+	}
+	text, _ := prose.StandingDiagnoses(&conditions, id, note.Diagnosis, note.Code)
+	return text, nil
+}
+
 // Draft proposes a request. It copies nothing that is specially protected, since schedulers read the request.
 func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request, error) {
 	in := Request{Allergies: reportedAllergy}
@@ -119,7 +129,10 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 		return in, err
 	}
 	n := &visit.Value
-	in.Diagnosis, in.Illness = n.Diagnosis, join(n.Complaint, n.Illness, n.Findings, n.Results)
+	in.Illness = join(n.Complaint, n.Illness, n.Findings, n.Results)
+	if in.Diagnosis, err = Diagnosis(l, person, visit.Ref.ID, n); err != nil {
+		return in, err
+	}
 	if in.Treatment, err = treatmentText(l, person, visit.Indexed.AddDate(0, 0, -treatmentDays)); err != nil {
 		return in, fmt.Errorf("read the treatment: %w", err)
 	}
