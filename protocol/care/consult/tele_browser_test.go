@@ -65,9 +65,13 @@ func (f *tele) browseRequest(desk, office *userScreen) {
 	desk.follow("申请会诊")
 	desk.judge("invite")
 	desk.drawSignature()
-	desk.submitWith("提交会诊申请", "illness", "BP <b>160/100</b>", "diagnosis", "Hypertension", "treatment", "none", "relation", "self")
-	desk.says("这一项还没有写")
-	desk.drawSignature()
+	for name, value := range map[string]string{
+		"illness": "BP <b>160/100</b>", "diagnosis": "Hypertension", "treatment": "none", "relation": "self",
+	} {
+		desk.fill(name, value)
+	}
+	desk.press("提交会诊申请")
+	desk.says("还有必填的内容没有写") // the signature stays
 	desk.submitWith("提交会诊申请", "purpose", "Which drug?")
 	desk.says("等待送到县里")
 	desk.says("BP <b>160/100</b>")

@@ -60,6 +60,13 @@
         this.says.textContent = e.target.dataset.unchosen;
         return;
       }
+      const blank = this.dataset.unfilled && [...e.target.querySelectorAll('[aria-required="true"]')].find((f) => !f.value.trim());
+      if (blank) {
+        e.preventDefault();
+        this.says.textContent = this.dataset.unfilled;
+        blank.focus();
+        return;
+      }
       const drawn = this.lines.filter((l) => l.length > 1).map((l) => l.map((p) => p.join(',')).join(' ')).join(';');
       if (!drawn && !this.asked) {
         e.preventDefault();
