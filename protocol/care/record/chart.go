@@ -7,7 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/screen"
 )
 
 var chart = []care.Contribution{
@@ -28,6 +30,9 @@ func lastNoted(r protocol.Reader, person care.ID) (time.Time, error) {
 
 func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error) {
 	doctor, err := doctorName(r, n.By)
+	if err != nil {
+		return care.ChartItem{}, err
+	}
 	item := care.ChartItem{
 		At:       n.At,
 		Title:    cmp.Or(care.Abridge(n.Diagnosis), "门诊病历"),
@@ -36,9 +41,16 @@ func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error
 		Recorded: n.Diagnosis != "",
 	}
 	if mark := n.timeMark(r.Now()); mark != nil {
-		item = item.Marked(*mark)
+		return item.Marked(*mark), nil
 	}
-	return item, err
+	conditions, err := care.SummaryOf(r, n.Person, summary.Condition)
+	if err != nil {
+		return item, err
+	}
+	if standing, _ := prose.StandingDiagnoses(&conditions, id, n.Diagnosis, n.Code); standing != n.Diagnosis {
+		item = item.Marked(screen.Mark{Kind: screen.Warn, Text: "有诊断录入有误"})
+	}
+	return item, nil
 }
 
 // problems is the summary's problem list. One locked row stands for the protected conditions.

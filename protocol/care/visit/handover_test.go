@@ -226,6 +226,7 @@ func TestARequestProposesNoDiagnosisThatWasEnteredInError(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, path), "原发性高血压；2型糖尿病")
 	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "2型糖尿病", "status": "entered-in-error"})
 	shows(t, c.get(care.Desk, doctor, path), "原发性高血压", "!2型糖尿病")
+	shows(t, c.get(care.Desk, doctor, chartPath), "有诊断录入有误")
 }
 
 func TestAHospitalsOwnSummaryIsAdopted(t *testing.T) {

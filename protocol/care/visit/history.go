@@ -129,9 +129,6 @@ func historyItem(l *care.Look, source *care.ChartTimeline, rec *protocol.Record)
 		return HistoryItem{}, err
 	}
 	diagnosis, code := prose.StandingDiagnoses(&conditions, rec.Ref.ID, note.Diagnosis, note.Code)
-	if diagnosis != note.Diagnosis {
-		item = item.Marked(screen.Mark{Kind: screen.Warn, Text: "有诊断录入有误"})
-	}
 	// Findings and results are today's own, and medicines are renewed one by one.
 	values := url.Values{
 		"complaint": {note.Complaint}, "illness": {note.Illness}, "diagnosis": {diagnosis}, "code": {code},
