@@ -48,6 +48,21 @@ type portion struct {
 // continues reports whether an earlier hand-out has used the right.
 func (p *pickup) continues() bool { return p.balance.FirstID != "" }
 
+// noteNotice is nil at a station that has only the sheet.
+func (p *pickup) noteNotice(r protocol.Reader) (*screen.Notice, error) {
+	if p.known != nil {
+		return rx.NoteNotice(r, p.known)
+	}
+	if p.note == "" {
+		return nil, nil
+	}
+	c, err := rx.Read(care.Unmasked(r), p.right.Prescription) // the notice quotes nothing
+	if err != nil {
+		return nil, forms.UnlessRefusal(err)
+	}
+	return rx.NoteNotice(r, &c)
+}
+
 func pickupAt(r protocol.Reader, c *rx.Case, site protocol.Site) (*pickup, error) {
 	place, _, err := care.OrganisationAt(r, site)
 	if err != nil {

@@ -131,21 +131,6 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 	return b.place.ShowStock(l, p.Rows)
 }
 
-// noteNotice is nil at a station that has only the sheet.
-func (p *pickup) noteNotice(r protocol.Reader) (*screen.Notice, error) {
-	if p.known != nil {
-		return rx.NoteNotice(r, p.known)
-	}
-	if p.note == "" {
-		return nil, nil
-	}
-	c, err := rx.Read(care.Unmasked(r), p.right.Prescription) // the notice quotes nothing
-	if err != nil {
-		return nil, forms.UnlessRefusal(err)
-	}
-	return rx.NoteNotice(r, &c)
-}
-
 // addWithoutCode adds the station's own patients who have chosen no place yet, or have a remainder to collect.
 func (p *CounterPage) addWithoutCode(l *care.Look, number string) error {
 	if mayTakeOver(l) && (number == "" || len(p.Wait.Rows) == 0) {
