@@ -31,6 +31,7 @@ func NoteNotice(r protocol.Reader, c *Case) (*screen.Notice, error) {
 // These name the section and not its content, which the reader may not be allowed to see.
 const (
 	diagnosisRevised = "诊断改过。处方上的诊断和用药是按更正前的病历写的，请先向开方医生核实。"
+	noteWithdrawn    = "病历已经作废，请先向开方医生核实。"
 	historyRevised   = "过敏史或既往史改过，请先向开方医生核实。"
 )
 
@@ -39,7 +40,7 @@ const (
 func revisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
 	note := care.VisitRef(c.Note)
 	if gone, err := care.Retracted(r, note); gone || err != nil {
-		return diagnosisRevised, err
+		return noteWithdrawn, err
 	}
 	history, err := care.Unmasked(r).History(note)
 	if errors.Is(err, protocol.ErrNotFound) {
