@@ -128,3 +128,35 @@ func (c *clinic) addBridge() {
 	c.Connector = New(config)
 	must(c.t, c.offer(c.t.Context()))
 }
+
+// The county registers the visit again under the cover that it has chosen, and that second answer lists no covers.
+func TestTheCoversStayKnownAfterTheCountyHasChosenOne(t *testing.T) {
+	c := newVisit(t)
+	c.diagnose("E11.9")
+	c.checkout(awaiting)
+	c.run()
+	c.agrees(5800)
+	form := c.page(villageDoctor).Insurance.Correction
+	if form.Unknown {
+		t.Error("the correction says that the covers are unknown")
+	}
+	says(t, fmt.Sprint(form.Cover.Options), "糖尿病（两病）", "高血压（两病）")
+}
+
+func TestAnAuthorisedClaimDoesNotChooseFromAnOldList(t *testing.T) {
+	for name, old := range map[string][]care.ChronicCover{
+		"registered since": nil,
+		"ended since":      {{Code: "M01699", Name: "糖尿病"}},
+	} {
+		c := newVisit(t)
+		c.county.Seed(care.ClaimAnswerRef("earlier"), c.patient.ID, &care.ClaimAnswer{
+			Person: c.patient.ID, Queried: c.World.Now().AddDate(-1, 0, 0), Covers: old,
+		})
+		c.diagnose("E11.9")
+		c.checkout(awaiting)
+		c.run()
+		if fund := c.bill().ByPayer().Fund; fund != 3480 {
+			t.Errorf("%s: the fund pays %d, want 3480", name, fund)
+		}
+	}
+}

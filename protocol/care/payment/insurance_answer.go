@@ -29,6 +29,13 @@ func recordAnswer(d *care.Deed, p *care.Payment, in ClaimStep) error {
 		scopes = append(scopes, protocol.SiteScope(p.Site))
 	}
 	in.Answer.Person = p.Person
+	if in.Answer.Queried.IsZero() { // a later registration replaces the answer, which may be the only list of covers
+		earlier, err := care.ReadOrNone[care.ClaimAnswer](d, care.ClaimAnswerRef(p.Number))
+		if err != nil {
+			return err
+		}
+		in.Answer.Covers, in.Answer.Queried = earlier.Covers, earlier.Queried
+	}
 	if err := put(d, care.ClaimAnswerRef(p.Number), p.Person, in.Answer, scopes...); err != nil {
 		return err
 	}
@@ -85,8 +92,8 @@ func latestCovers(r protocol.Reader, person care.ID) ([]care.Found[care.ClaimAns
 }
 
 // NeedsCovers reports whether the answer to a payment should list the person's chronic covers. After an estimate the
-// doctor chooses among them, and for a claim that the payer confirms the county does. An authorised claim asks until one
-// has had an answer, since the doctor may have to correct its cover.
+// doctor chooses among them, and for an order without terms the county does. Any other claim asks until one has had an
+// answer, since the doctor may have to correct its cover.
 func NeedsCovers(r protocol.Reader, p *care.Payment) (bool, error) {
 	if p.EstimateOf != "" {
 		return true, nil
@@ -95,7 +102,7 @@ func NeedsCovers(r protocol.Reader, p *care.Payment) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if !p.Standing && !stated {
+	if !stated {
 		return true, nil
 	}
 	return coversUnknown(r, p.Person)
