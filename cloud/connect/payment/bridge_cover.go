@@ -19,7 +19,7 @@ func (c *channel) fetchCovers(ctx context.Context, p *care.Payment) error {
 	}
 	o, wanted := provider.Order{}, false
 	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		if wanted, err = c.books.BridgeNeedsCovers(r, p); err != nil {
+		if wanted, err = c.books.BridgeNeedsCovers(r, c.Roster, p); err != nil {
 			return err
 		}
 		if !wanted {

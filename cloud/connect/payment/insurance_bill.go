@@ -62,7 +62,7 @@ func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invo
 	}
 	e.ID, e.At, o.Diagnoses = string(care.PaymentNumber(r, "V", v.Visit)), note.At, diagnosesOf(&note)
 	if !p.Direct { // the national interface takes it from the terms
-		cover, err := service.CoverOf(r, v, p)
+		cover, err := service.CoverOf(r, c.Roster, v, p)
 		if err != nil {
 			return err
 		}

@@ -160,3 +160,21 @@ func TestAnAuthorisedClaimDoesNotChooseFromAnOldList(t *testing.T) {
 		}
 	}
 }
+
+func TestADiagnosisInErrorChoosesNoCover(t *testing.T) {
+	c := newVisit(t)
+	note := care.Visit{
+		Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(),
+		Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9",
+	}
+	c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
+	mark := map[string]any{"note": c.sale.Sale.Visit, "diagnosis": "2型糖尿病", "status": "entered-in-error"}
+	c.station.Do(villageDoctor, "record.mark-problem", mark)
+	c.checkout(awaiting)
+	c.run()
+	c.agrees(5800)
+	c.wantReview(false)
+	if fund := c.bill().ByPayer().Fund; fund != 2900 {
+		t.Errorf("the fund pays %d, want the 2900 of general cover", fund)
+	}
+}

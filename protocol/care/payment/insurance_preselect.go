@@ -2,14 +2,16 @@ package payment
 
 import (
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/clinical"
 )
 
 // CoverOf is the cover under which a payment claims an order: the one in the order's terms, or else the one that the
 // checkout would preselect from the patient's known covers.
-func CoverOf(r protocol.Reader, v *care.Invoice, claim *care.Payment) (care.ChronicCover, error) {
+func CoverOf(r protocol.Reader, roster []care.Service, v *care.Invoice, claim *care.Payment) (care.ChronicCover, error) {
 	terms, err := care.ReadOrNone[care.ClaimTerms](r, care.ClaimTermsRef(v.ID))
 	if err != nil {
 		return care.ChronicCover{}, err
@@ -17,7 +19,7 @@ func CoverOf(r protocol.Reader, v *care.Invoice, claim *care.Payment) (care.Chro
 	if terms.Person != "" {
 		return terms.Cover, nil
 	}
-	return proposedCover(r, v, claim, &care.ClaimAnswer{})
+	return proposedCover(r, roster, v, claim, &care.ClaimAnswer{})
 }
 
 // preselectCover stores the matching cover for an order without terms, and reports whether there was one.
@@ -34,7 +36,7 @@ func (b Books) preselectCover(d *care.Deed, claim *care.Payment, answer *care.Cl
 	if err != nil {
 		return false, err
 	}
-	cover, err := proposedCover(d, v, claim, answer)
+	cover, err := proposedCover(d, d.Roster(), v, claim, answer)
 	if err != nil {
 		return false, err
 	}
@@ -47,7 +49,9 @@ func (b Books) preselectCover(d *care.Deed, claim *care.Payment, answer *care.Cl
 
 // proposedCover is matchingCover for a claim of the station that saw the patient, or of the patient's own. Nobody can
 // tell whether a chronic cover holds at another institution.
-func proposedCover(r protocol.Reader, v *care.Invoice, claim *care.Payment, answer *care.ClaimAnswer) (care.ChronicCover, error) {
+func proposedCover(
+	r protocol.Reader, roster []care.Service, v *care.Invoice, claim *care.Payment, answer *care.ClaimAnswer,
+) (care.ChronicCover, error) {
 	var general care.ChronicCover
 	if v.Visit == "" || claim.Standing && sharesShown(v) {
 		return general, nil
@@ -71,11 +75,31 @@ func proposedCover(r protocol.Reader, v *care.Invoice, claim *care.Payment, answ
 	if !atStation || site != note.Site && site != person.Home {
 		return general, nil
 	}
+	codes, err := claimedCodes(r, roster, v.Visit, note.Code)
+	if err != nil {
+		return general, err
+	}
 	if !answer.Queried.IsZero() {
-		return matchingCover(answer.Covers, note.Code), nil
+		return matchingCover(answer.Covers, codes), nil
 	}
 	covers, err := knownCovers(r, v.Person)
-	return matchingCover(covers, note.Code), err
+	return matchingCover(covers, codes), err
+}
+
+// claimedCodes are a note's codes without those that a doctor has marked as entered in error.
+func claimedCodes(r protocol.Reader, roster []care.Service, note care.ID, written string) (string, error) {
+	inError, err := care.CodesInError(r, roster, note)
+	if err != nil {
+		return "", err
+	}
+	codes, _ := clinical.ParseICD10(written)
+	var claimed []string
+	for i, code := range codes {
+		if !slices.Contains(inError, i) {
+			claimed = append(claimed, code)
+		}
+	}
+	return strings.Join(claimed, ","), nil
 }
 
 // sharesShown reports that the payer has seen the insurer's shares, which an authorised claim must then keep.
@@ -96,7 +120,7 @@ func claimingSite(r protocol.Reader, v *care.Invoice) (protocol.Site, error) {
 
 // BridgeNeedsCovers reports whether the county should ask for the payer's covers before a claim through the bridge. It
 // asks once for a payment, and only if the diagnosis has a chronic cover.
-func (b Books) BridgeNeedsCovers(r protocol.Reader, p *care.Payment) (bool, error) {
+func (b Books) BridgeNeedsCovers(r protocol.Reader, roster []care.Service, p *care.Payment) (bool, error) {
 	for _, decided := range []protocol.Ref{care.ClaimTermsRef(p.Order), care.ClaimAnswerRef(p.Number)} {
 		found, err := care.Exists(r, decided)
 		if err != nil {
@@ -114,7 +138,11 @@ func (b Books) BridgeNeedsCovers(r protocol.Reader, p *care.Payment) (bool, erro
 		return false, nil
 	}
 	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
-	return len(coverNames(note.Code)) > 0, err
+	if err != nil {
+		return false, err
+	}
+	codes, err := claimedCodes(r, roster, v.Visit, note.Code)
+	return len(coverNames(codes)) > 0, err
 }
 
 // ListedCovers is the input of ActCovers.

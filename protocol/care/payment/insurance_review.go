@@ -85,7 +85,7 @@ func followUpTerms(d *care.Deed, v *care.Invoice) error {
 	if err != nil {
 		return err
 	}
-	wanted, err := wantedReview(d, v, site)
+	wanted, err := wantedReview(d, d.Roster(), v, site)
 	if err != nil {
 		return err
 	}
@@ -108,7 +108,7 @@ func followUpTerms(d *care.Deed, v *care.Invoice) error {
 }
 
 // wantedReview names the task that an order needs at a site, or is "".
-func wantedReview(r protocol.Reader, v *care.Invoice, site protocol.Site) (care.ID, error) {
+func wantedReview(r protocol.Reader, roster []care.Service, v *care.Invoice, site protocol.Site) (care.ID, error) {
 	if site == "" || !v.Insured || !v.Settlement.Direct {
 		return "", nil
 	}
@@ -134,7 +134,11 @@ func wantedReview(r protocol.Reader, v *care.Invoice, site protocol.Site) (care.
 	if site != v.SoldAt { // the doctor cannot tell whether a chronic cover holds at another institution
 		return "", nil
 	}
-	return coverReview(r, v, &terms, note.Code)
+	codes, err := claimedCodes(r, roster, v.Visit, note.Code)
+	if err != nil {
+		return "", err
+	}
+	return coverReview(r, v, &terms, codes)
 }
 
 // coverReview names the task for general cover that no doctor chose, where the diagnosis has a chronic one or may have.
