@@ -20,12 +20,17 @@ func mine() care.View {
 		me := care.Self(l.Actor)
 		out := screen.Pick{Label: "看病记录", Path: "/record", Page: in.Page, None: screen.Empty{Icon: "clipboard-list", Title: "还没有看病记录", Text: "医生看完病写好以后，您在这里能看到诊断和医嘱"}}
 		found, err := care.All[Note](l, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(me)}, Latest: true})
+		if err != nil {
+			return out, err
+		}
+		marks, err := problemMarksOf(l, me)
 		for i := 0; i < len(found) && err == nil; i++ {
 			var who string
 			who, err = doctorName(l, found[i].Value.By)
 			tile := screen.Tile{Label: screen.Stamp(found[i].Value.At), Note: who, Icon: "clipboard-list", Href: "/record/read/" + string(found[i].Ref.ID)}
 			if !care.Protected(found[i].Head()) {
-				tile.Subject = care.Nameable(found[i].Value.Diagnosis)
+				standing, _ := marks.divide(l, found[i].Ref.ID, &found[i].Value)
+				tile.Subject = care.Nameable(standing)
 			}
 			out.All = append(out.All, tile)
 		}
@@ -40,9 +45,10 @@ func mine() care.View {
 
 // ReadPage is a note as its person reads it: what to do, what it is, and then the rest.
 type ReadPage struct {
-	Plan string
-	What string
-	Rest screen.Summary
+	Plan    string
+	What    string
+	InError string // the diagnoses that a doctor has taken back, which What lacks
+	Rest    screen.Summary
 
 	Warning *screen.Notice
 	Print   *screen.Button
@@ -60,7 +66,12 @@ func read() care.View {
 			return ReadPage{}, err
 		}
 		l.Saw(n.Person, 1)
-		out := ReadPage{Plan: n.Plan, What: n.Diagnosis}
+		out := ReadPage{Plan: n.Plan}
+		marks, err := problemMarksOf(l, n.Person)
+		if err != nil {
+			return out, err
+		}
+		out.What, out.InError = marks.divide(l, in.Note, &n)
 		protected, err := care.IsProtected(l, rec.Head())
 		if err != nil {
 			return out, err

@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
-	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/clinical/diagnosis"
 )
 
@@ -128,28 +127,18 @@ func (m problemMarks) status(r protocol.Reader, note care.ID, name string) strin
 	return problemActive
 }
 
-// ProblemRow is one diagnosis on a note's page, with a button for each other status.
-type ProblemRow struct {
-	Name, Status string
-	Buttons      []screen.Button
-}
-
-func problemRows(r protocol.Reader, id care.ID, n *Note) (out []ProblemRow, err error) {
-	conditions, err := care.SummaryOf(r, n.Person, summary.Condition)
-	for _, d := range n.problems() {
-		row, status := ProblemRow{Name: d.Name}, origin{ref: Ref(id)}.statusIn(&conditions, prose.Condition(d))
-		for _, s := range problemStatuses {
-			if s.Code == status {
-				row.Status = s.Label
-				continue
-			}
-			fields := []screen.Hidden{
-				{Name: "note", Value: string(id)}, {Name: "diagnosis", Value: d.Name}, {Name: "status", Value: s.Code},
-				{Name: "next", Value: "/record/note/" + string(id)},
-			}
-			row.Buttons = append(row.Buttons, screen.Button{Label: s.Label, Action: "/do/record.mark-problem", Fields: fields})
+// divide gives a note's diagnosis without what is marked as entered in error, and the names of what is.
+func (m problemMarks) divide(r protocol.Reader, id care.ID, n *Note) (standing, inError string) {
+	var kept, marked []string
+	for _, d := range prose.Diagnoses(n.Diagnosis, n.Code) {
+		if mark := m.of(r, id, n, d.Name); mark != nil && mark.Value.Status == problemInError {
+			marked = append(marked, d.Name)
+		} else {
+			kept = append(kept, d.Name)
 		}
-		out = append(out, row)
 	}
-	return out, err
+	if len(marked) == 0 {
+		return n.Diagnosis, ""
+	}
+	return strings.Join(kept, "；"), strings.Join(marked, "；")
 }

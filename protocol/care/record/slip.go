@@ -53,12 +53,24 @@ var slipFile = care.Show(care.View{
 	if err != nil {
 		return care.Slip{}, err
 	}
+	marks, err := problemMarksOf(l, n.Person)
+	if err != nil {
+		return care.Slip{}, err
+	}
+	notes := []string{n.Plan, ""}
+	standing, inError := marks.divide(l, in.Note, &n)
+	if standing != "" {
+		notes = append(notes, "诊断："+standing)
+	}
+	if inError != "" {
+		notes = append(notes, "这个诊断写错了，医生已经撤回："+inError)
+	}
 	doctor, err := doctorName(l, n.By)
 	return care.Slip{
 		Title: "看病记录",
 		Facts: append(header.SlipFacts(), [][2]string{{"就诊日期", n.At.In(care.Zone).Format("2006-01-02")}, {"医生", doctor}}...),
 		Level: "医生要您这样做",
-		Notes: []string{n.Plan, "", "诊断：" + n.Diagnosis, "这张纸不是诊断证明。"},
+		Notes: append(notes, "这张纸不是诊断证明。"),
 	}, err
 })
 

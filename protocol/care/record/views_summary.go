@@ -21,6 +21,7 @@ type summaryPage struct {
 	Allergies  screen.Table
 	NoAllergy  []screen.Button
 	Conditions screen.Table
+	Unmarked   unmarkedNotes
 	Sections   []summarySection
 	Ended      screen.Table
 }
@@ -90,6 +91,9 @@ func summaryView(l *care.Look, in care.AboutPerson) (summaryPage, error) {
 		if table.Rows, err = factRows(l, in.Person, entries); err != nil {
 			return p, err
 		}
+	}
+	if p.Unmarked, err = unmarkedNotesOf(l, in.Person, &s); err != nil {
+		return p, err
 	}
 	for _, section := range care.Contributions[care.SummarySection](l.Roster()) {
 		table, buttons, err := section(l, in.Person, &s)
