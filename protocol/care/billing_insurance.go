@@ -117,6 +117,7 @@ type ClaimDraft struct {
 	Code  string // ICD-10
 	Lines []BillLine
 	Order ID // asks for the findings about terms, which are health data
+	Note  ID // that Code is from, if the findings about terms should skip its diagnoses in error
 }
 
 // ClaimFindings is what a site can tell about a claim without asking the insurer.
@@ -141,6 +142,14 @@ func CheckClaim(r protocol.Reader, roster []Service, draft ClaimDraft) (ClaimFin
 	checks := Contributions[ClaimCheck](roster)
 	if len(checks) == 0 {
 		return ClaimFindings{}, nil
+	}
+	if draft.Order != "" && draft.Note != "" {
+		switch codes, err := ClaimedCodes(Unmasked(r), roster, draft.Note, draft.Code); {
+		case err == nil:
+			draft.Code = codes
+		case !isRefusal(err): // for staff who may not read the marks, the county checks the cover when it claims
+			return ClaimFindings{}, err
+		}
 	}
 	return checks[0](r, draft)
 }

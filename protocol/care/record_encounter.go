@@ -1,9 +1,12 @@
 package care
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/clinical"
 )
 
 // KindVisitNote is the kind of a doctor's notes of visits. The record service owns them; who prescribes reads what such a note decided.
@@ -37,6 +40,25 @@ func CodesInError(r protocol.Reader, roster []Service, note ID) ([]int, error) {
 		return nil, nil
 	}
 	return readers[0](r, note)
+}
+
+// ClaimedCodes are the codes that were written in a note, without those of CodesInError.
+func ClaimedCodes(r protocol.Reader, roster []Service, note ID, written string) (string, error) {
+	inError, err := CodesInError(r, roster, note)
+	if err != nil {
+		return "", err
+	}
+	if len(inError) == 0 {
+		return written, nil
+	}
+	codes, _ := clinical.ParseICD10(written)
+	var claimed []string
+	for i, code := range codes {
+		if !slices.Contains(inError, i) {
+			claimed = append(claimed, code)
+		}
+	}
+	return strings.Join(claimed, ","), nil
 }
 
 // FutureDated reports whether a record of something that has happened was dated by a clock that was ahead. The margin

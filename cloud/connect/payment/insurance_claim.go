@@ -18,7 +18,7 @@ import (
 // maxRounds bounds the registrations that one payment can leave at a platform that keeps failing.
 const maxRounds = 10
 
-// errCoverChosen says that the county has chosen a chronic cover from an answer, so the visit is registered again.
+// errCoverChosen says that the county has chosen another cover, so the visit is registered again.
 var errCoverChosen = errors.New("the claim has a new cover")
 
 // claimant takes one payment through the national interface. The platform promises no idempotence, so each call that
@@ -113,7 +113,7 @@ func (c *channel) advanceClaim(ctx context.Context, at protocol.Ref) error {
 		return c.move(ctx, p, service.Result{State: care.PaymentClosed})
 	}
 	err = j.proceed(ctx)
-	if errors.Is(err, errCoverChosen) { // at most once, since the order now has terms
+	if errors.Is(err, errCoverChosen) { // at most once, since the order now has a cover that holds
 		return c.advanceClaim(ctx, at)
 	}
 	if words, final := finalAnswer(err); final { // the next attempt undoes what the platform may hold

@@ -161,20 +161,37 @@ func TestAnAuthorisedClaimDoesNotChooseFromAnOldList(t *testing.T) {
 	}
 }
 
-func TestADiagnosisInErrorChoosesNoCover(t *testing.T) {
-	c := newVisit(t)
-	note := care.Visit{
-		Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(),
-		Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9",
-	}
-	c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
-	mark := map[string]any{"note": c.sale.Sale.Visit, "diagnosis": "2型糖尿病", "status": "entered-in-error"}
-	c.station.Do(villageDoctor, "record.mark-problem", mark)
-	c.checkout(awaiting)
-	c.run()
-	c.agrees(5800)
-	c.wantReview(false)
-	if fund := c.bill().ByPayer().Fund; fund != 2900 {
-		t.Errorf("the fund pays %d, want the 2900 of general cover", fund)
+func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
+	diabetes := care.ChronicCover{Code: "M01600", Name: "糖尿病（两病）"}
+	for _, row := range []struct {
+		stated  care.ChronicCover // at the checkout
+		inError string
+		fund    care.Fen
+	}{
+		{inError: "2型糖尿病", fund: 2900},
+		{diabetes, "2型糖尿病", 2900},
+		{diabetes, "急性上呼吸道感染", 3480},
+	} {
+		c := newVisit(t)
+		note := care.Visit{
+			Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(),
+			Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9",
+		}
+		c.station.Cut()
+		c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
+		if row.stated.Code != "" {
+			terms := care.ClaimTerms{Person: note.Person, Cover: row.stated, By: note.By, At: note.At}
+			c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), note.Person, &terms)
+		}
+		c.checkout(awaiting)
+		mark := map[string]any{"note": c.sale.Sale.Visit, "diagnosis": row.inError, "status": "entered-in-error"}
+		c.station.Do(villageDoctor, "record.mark-problem", mark)
+		c.station.Restore()
+		c.run()
+		c.agrees(5800)
+		c.wantReview(false)
+		if fund := c.bill().ByPayer().Fund; fund != row.fund {
+			t.Errorf("%+v: the fund pays %d", row, fund)
+		}
 	}
 }

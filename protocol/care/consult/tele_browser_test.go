@@ -72,7 +72,10 @@ func (f *tele) browseRequest(desk, office *userScreen) {
 	}
 	desk.press("提交会诊申请")
 	desk.says("还有必填的内容没有写") // the signature stays
-	desk.submitWith("提交会诊申请", "purpose", "Which drug?")
+	desk.fill("purpose", "Which drug?")
+	desk.fill("relation", "guardian")
+	desk.press("提交会诊申请") // the relative's name is missing, and the signature stays again
+	desk.submitWith("提交会诊申请", "relation", "self")
 	desk.says("等待送到县里")
 	desk.says("BP <b>160/100</b>")
 	f.id = desk.caseID()

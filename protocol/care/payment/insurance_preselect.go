@@ -2,7 +2,6 @@ package payment
 
 import (
 	"slices"
-	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -16,34 +15,45 @@ func CoverOf(r protocol.Reader, roster []care.Service, v *care.Invoice, claim *c
 	if err != nil {
 		return care.ChronicCover{}, err
 	}
-	if terms.Person != "" {
+	holds, err := coverHolds(r, roster, v, &terms)
+	if err != nil {
+		return care.ChronicCover{}, err
+	}
+	if holds {
 		return terms.Cover, nil
 	}
 	return proposedCover(r, roster, v, claim, &care.ClaimAnswer{})
 }
 
-// preselectCover stores the matching cover for an order without terms, and reports whether there was one.
+// preselectCover stores the matching cover for an order that has none that holds, and reports whether that is a change.
 func (b Books) preselectCover(d *care.Deed, claim *care.Payment, answer *care.ClaimAnswer) (chosen bool, _ error) {
 	atCheckout := claim.EstimateOf != "" && care.OrderSource(claim.Order).Kind == care.KindBill // it asks the doctor
 	if atCheckout || !claim.Open() {
 		return false, nil
 	}
-	stated, err := care.Exists(d, care.ClaimTermsRef(claim.Order))
-	if stated || err != nil {
+	terms, err := care.ReadOrNone[care.ClaimTerms](d, care.ClaimTermsRef(claim.Order))
+	if err != nil {
 		return false, err
 	}
 	v, err := b.Invoice(d, claim.Order, claim.Number)
 	if err != nil {
 		return false, err
 	}
+	holds, err := coverHolds(d, d.Roster(), v, &terms)
+	if err != nil {
+		return false, err
+	}
+	if holds {
+		return false, nil
+	}
 	cover, err := proposedCover(d, d.Roster(), v, claim, answer)
 	if err != nil {
 		return false, err
 	}
-	if cover.Code == "" {
+	if cover.Code == terms.Cover.Code {
 		return false, nil
 	}
-	terms := care.ClaimTerms{Person: v.Person, Cover: cover, By: d.Actor.ID, At: d.Now()}
+	terms.Person, terms.Cover, terms.By, terms.At = v.Person, cover, d.Actor.ID, d.Now()
 	return true, put(d, care.ClaimTermsRef(v.ID), v.Person, &terms, v.Scopes(claim.Site)...)
 }
 
@@ -75,7 +85,7 @@ func proposedCover(
 	if !atStation || site != note.Site && site != person.Home {
 		return general, nil
 	}
-	codes, err := claimedCodes(r, roster, v.Visit, note.Code)
+	codes, err := care.ClaimedCodes(r, roster, v.Visit, note.Code)
 	if err != nil {
 		return general, err
 	}
@@ -86,20 +96,28 @@ func proposedCover(
 	return matchingCover(covers, codes), err
 }
 
-// claimedCodes are a note's codes without those that a doctor has marked as entered in error.
-func claimedCodes(r protocol.Reader, roster []care.Service, note care.ID, written string) (string, error) {
-	inError, err := care.CodesInError(r, roster, note)
+// coverHolds reports whether an order has terms whose cover still counts. It does not once a doctor has marked each
+// diagnosis that the cover is for as entered in error.
+func coverHolds(r protocol.Reader, roster []care.Service, v *care.Invoice, terms *care.ClaimTerms) (bool, error) {
+	if terms.Cover.Code == "" || v.Visit == "" {
+		return terms.Person != "", nil
+	}
+	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
 	if err != nil {
-		return "", err
+		return false, err
 	}
-	codes, _ := clinical.ParseICD10(written)
-	var claimed []string
-	for i, code := range codes {
-		if !slices.Contains(inError, i) {
-			claimed = append(claimed, code)
-		}
+	claimed, err := care.ClaimedCodes(r, roster, v.Visit, note.Code)
+	if err != nil {
+		return false, err
 	}
-	return strings.Join(claimed, ","), nil
+	return isForAny(terms.Cover, claimed) || !isForAny(terms.Cover, note.Code), nil
+}
+
+func isForAny(cover care.ChronicCover, diagnoses string) bool {
+	codes, _ := clinical.ParseICD10(diagnoses)
+	return slices.ContainsFunc(codes, func(code string) bool {
+		return matchingCover([]care.ChronicCover{cover}, code).Code != ""
+	})
 }
 
 // sharesShown reports that the payer has seen the insurer's shares, which an authorised claim must then keep.
@@ -141,7 +159,7 @@ func (b Books) BridgeNeedsCovers(r protocol.Reader, roster []care.Service, p *ca
 	if err != nil {
 		return false, err
 	}
-	codes, err := claimedCodes(r, roster, v.Visit, note.Code)
+	codes, err := care.ClaimedCodes(r, roster, v.Visit, note.Code)
 	return len(coverNames(codes)) > 0, err
 }
 

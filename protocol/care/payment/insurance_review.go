@@ -134,7 +134,7 @@ func wantedReview(r protocol.Reader, roster []care.Service, v *care.Invoice, sit
 	if site != v.SoldAt { // the doctor cannot tell whether a chronic cover holds at another institution
 		return "", nil
 	}
-	codes, err := claimedCodes(r, roster, v.Visit, note.Code)
+	codes, err := care.ClaimedCodes(r, roster, v.Visit, note.Code)
 	if err != nil {
 		return "", err
 	}

@@ -81,8 +81,14 @@ func (p *NotePage) addCertificate(l *care.Look) error {
 		return err
 	}
 	wrong := slices.ContainsFunc(diagnoses, func(d Diagnosis) bool { return d.InError })
+	states, err := problemStatesOf(l, p.ID, &n)
+	if err != nil {
+		return err
+	}
+	wrong = wrong || slices.ContainsFunc(states, problemState.inError)
 	if wrong || rec.Conflicted() || p.DoubtfulTime {
 		c.Pending = &screen.Notice{Kind: screen.Warn, Title: "病历的诊断或时间有待更正，还不能开证明"}
+		c.Pending.Action = &screen.Button{Label: "核对病历", Href: "/record/note/" + string(p.ID)}
 		return nil
 	}
 	author := n.By == l.Actor.ID

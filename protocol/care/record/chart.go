@@ -7,7 +7,6 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -43,11 +42,14 @@ func timelineItem(r protocol.Reader, id care.ID, n *Note) (care.ChartItem, error
 	if mark := n.timeMark(r.Now()); mark != nil {
 		return item.Marked(*mark), nil
 	}
-	conditions, err := care.SummaryOf(r, n.Person, summary.Condition)
+	states, err := problemStatesOf(r, id, n)
 	if err != nil {
 		return item, err
 	}
-	if standing, _ := prose.StandingDiagnoses(&conditions, id, n.Diagnosis, n.Code); standing != n.Diagnosis {
+	switch {
+	case slices.ContainsFunc(states, problemState.disagrees):
+		item = item.Marked(screen.Mark{Kind: screen.Warn, Text: "诊断与患者摘要不一致"})
+	case slices.ContainsFunc(states, problemState.inError):
 		item = item.Marked(screen.Mark{Kind: screen.Warn, Text: "有诊断录入有误"})
 	}
 	return item, nil

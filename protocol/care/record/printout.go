@@ -21,6 +21,13 @@ type Printout struct {
 func printout(r *care.Look, id care.ID, n *Note) (out Printout, err error) {
 	const minute = "2006-01-02 15:04"
 	out.Sections = append(n.Text().Lines(), n.certificateLines()...)
+	marks, err := problemMarksOf(r, n.Person)
+	if err != nil {
+		return out, err
+	}
+	if _, inError := marks.divide(r, id, n); inError != "" {
+		out.Sections = append(out.Sections, care.Line{Label: diagnosesInError, Value: inError})
+	}
 	if !n.Changed.IsZero() {
 		out.Corrected = n.Changed.In(care.Zone).Format(minute)
 	}

@@ -32,6 +32,8 @@ const (
 	problemInError  = "entered-in-error"
 )
 
+const diagnosesInError = "录入有误的诊断"
+
 var problemStatuses = []care.Coded{
 	{Code: problemActive, Label: "现存问题"},
 	{Code: problemResolved, Label: "已治愈或缓解"},

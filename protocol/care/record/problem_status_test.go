@@ -15,24 +15,28 @@ import (
 
 func twoDiagnoses(n *Words) { n.Diagnosis, n.Code = "原发性高血压；2型糖尿病", "I10,E11.9" }
 
-func unmarkedAt(s *caretest.Site) unmarkedNotes {
-	return caretest.Show[summaryPage](s, doctor, "record.summary", care.AboutPerson{Person: granny}).Unmarked
+func disagreeingAt(s *caretest.Site) disagreeingNotes {
+	return caretest.Show[summaryPage](s, doctor, "record.summary", care.AboutPerson{Person: granny}).Notes
+}
+
+func pressFirst(s *caretest.Site, list disagreeingNotes) {
+	in := map[string]string{}
+	for _, f := range list.Table.Rows[0].Cells[3].Buttons[0].Fields[:3] {
+		in[f.Name] = f.Value
+	}
+	s.Do(doctor, "record.mark-problem", in)
 }
 
 func TestTheSummaryLeadsToTheNotesThatStillExportADiagnosisInError(t *testing.T) {
 	w, v01 := village(t)
 	earlier, latest := noteWith(w, v01, twoDiagnoses), noteWith(w, v01, twoDiagnoses)
 	decide(v01, summary.Condition, "E11.9", summary.InError)
-	list := unmarkedAt(v01)
+	list := disagreeingAt(v01)
 	if len(list.Table.Rows) != 2 || !list.Open {
 		t.Fatalf("the summary lists %+v, want both notes, unfolded", list)
 	}
 
-	in := map[string]string{}
-	for _, f := range list.Table.Rows[0].Cells[2].Buttons[0].Fields[:3] {
-		in[f.Name] = f.Value
-	}
-	v01.Do(doctor, "record.mark-problem", in)
+	pressFirst(v01, list)
 	for note, want := range map[care.ID]string{earlier: "[]", latest: "[1]"} {
 		v01.Look(func(r protocol.Reader) error {
 			got, err := codesInError(r, note)
@@ -43,8 +47,18 @@ func TestTheSummaryLeadsToTheNotesThatStillExportADiagnosisInError(t *testing.T)
 		})
 	}
 	w.Advance(24 * time.Hour)
-	if list := unmarkedAt(v01); len(list.Table.Rows) != 1 || list.Open {
+	if list := disagreeingAt(v01); len(list.Table.Rows) != 1 || list.Open {
 		t.Errorf("the next day the summary lists %+v, want the earlier note, folded", list)
+	}
+
+	decide(v01, summary.Condition, "E11.9", summary.Active)
+	list = disagreeingAt(v01)
+	if rows := list.Table.Rows; len(rows) != 1 || rows[0].Cells[2].Text != "仍标为录入有误" || !list.Open {
+		t.Fatalf("after 恢复 the summary lists %+v, want the marked note, unfolded", list)
+	}
+	pressFirst(v01, list)
+	if list := disagreeingAt(v01); len(list.Table.Rows) > 0 {
+		t.Errorf("the summary still lists %+v", list)
 	}
 }
 
@@ -82,7 +96,22 @@ func TestAResidentIsToldOfADiagnosisInError(t *testing.T) {
 		t.Errorf("the page says %q, and takes back %q", page.What, page.InError)
 	}
 	slip := caretest.Show[care.Slip](v01, care.Machine("printing"), SlipFile, noteInput{id})
-	if text := strings.Join(slip.Notes, "\n"); !strings.Contains(text, "诊断：原发性高血压\n") || !strings.Contains(text, "撤回：2型糖尿病") {
+	if text := strings.Join(slip.Notes, "\n"); !strings.Contains(text, "诊断：原发性高血压\n") || !strings.Contains(text, "2型糖尿病：写错了") {
 		t.Errorf("the slip says %q", text)
+	}
+}
+
+func TestANotesMarkOutlastsTheCureOfARealEpisode(t *testing.T) {
+	w, v01 := village(t)
+	wrong := noteWith(w, v01, twoDiagnoses)
+	v01.Do(doctor, "record.mark-problem", problemInput{wrong, "2型糖尿病", problemInError})
+	noteWith(w, v01, twoDiagnoses)
+	decide(v01, summary.Condition, "E11.9", summary.Resolved)
+	s := summaryAt(v01)
+	if e, _ := s.Find(summary.Condition, "E11.9"); !e.InErrorAt(wrong) {
+		t.Error("the diagnosis would be copied from the marked note again")
+	}
+	if list := disagreeingAt(v01); len(list.Table.Rows) > 0 {
+		t.Errorf("the summary lists %+v", list)
 	}
 }

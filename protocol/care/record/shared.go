@@ -120,7 +120,7 @@ func (w *Words) entries(s *care.NoteSection, diagnoses []Diagnosis) (out []cda.E
 	case s.Name == "code":
 		for _, d := range diagnoses {
 			if d.InError {
-				out = append(out, cda.Remark("录入有误的诊断", cmp.Or(d.Name, d.Code)))
+				out = append(out, cda.Remark(diagnosesInError, cmp.Or(d.Name, d.Code)))
 			} else if d.Code != "" {
 				said.Value = cda.Value{Table: cda.ICD10, Code: d.Code, Text: d.Name}
 				out = append(out, said)

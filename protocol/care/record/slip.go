@@ -63,7 +63,7 @@ var slipFile = care.Show(care.View{
 		notes = append(notes, "诊断："+standing)
 	}
 	if inError != "" {
-		notes = append(notes, "这个诊断写错了，医生已经撤回："+inError)
+		notes = append(notes, inError+"：写错了，医生已经撤回")
 	}
 	doctor, err := doctorName(l, n.By)
 	return care.Slip{

@@ -21,7 +21,7 @@ type summaryPage struct {
 	Allergies  screen.Table
 	NoAllergy  []screen.Button
 	Conditions screen.Table
-	Unmarked   unmarkedNotes
+	Notes      disagreeingNotes
 	Sections   []summarySection
 	Ended      screen.Table
 }
@@ -92,7 +92,7 @@ func summaryView(l *care.Look, in care.AboutPerson) (summaryPage, error) {
 			return p, err
 		}
 	}
-	if p.Unmarked, err = unmarkedNotesOf(l, in.Person, &s); err != nil {
+	if p.Notes, err = disagreeingNotesOf(l, in.Person, &s); err != nil {
 		return p, err
 	}
 	for _, section := range care.Contributions[care.SummarySection](l.Roster()) {

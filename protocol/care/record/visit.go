@@ -196,7 +196,21 @@ func NoteWarning(l *care.Look, id care.ID) (*screen.Notice, error) {
 	if err != nil {
 		return nil, err
 	}
-	return warningOn(l, &rec, &n)
+	warning, err := warningOn(l, &rec, &n)
+	if err != nil {
+		return nil, err
+	}
+	if warning != nil {
+		return warning, nil
+	}
+	marks, err := problemMarksOf(l, n.Person)
+	if err != nil {
+		return nil, err
+	}
+	if _, inError := marks.divide(l, id, &n); inError != "" {
+		return &screen.Notice{Kind: screen.Warn, Title: diagnosesInError, Text: inError, Recorded: true}, nil
+	}
+	return nil, nil
 }
 
 const conflictWords = "这份病历在两处都改过，这里只显示其中一份。请到县平台的「记录冲突」里选定"

@@ -101,3 +101,18 @@ func TestCodingAndCertifyingInBrowser(t *testing.T) {
 	webtest.Await(t, d.tab, `!document.querySelector('[data-print]').hidden`)
 	shows(t, d.text(".print-sheet"), "左手刀割伤", "建议休息 5 天")
 }
+
+func TestNoCertificateStatesADiagnosisThatTheSummaryHasInError(t *testing.T) {
+	c := newClinic(t)
+	path := "/record/print/" + string(c.note("diagnosis=2型糖尿病&code=E11.9")) + "?certificate=true"
+	shows(t, c.get(care.Desk, doctor, path), "建议休息天数")
+	var entry string
+	c.station.Look(func(r protocol.Reader) error {
+		s, err := care.SummaryOf(r, "p1")
+		entry = s.Conditions[0].Handle()
+		return err
+	})
+	c.station.Do(doctor, "record.decide", map[string]any{"person": "p1", "entry": entry, "status": "entered-in-error"})
+	shows(t, c.get(care.Desk, doctor, path), "还不能开证明", "核对病历", "!建议休息天数")
+	shows(t, c.get(care.Desk, doctor, chartPath), "诊断与患者摘要不一致")
+}

@@ -3,6 +3,7 @@ package visit_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -108,7 +109,7 @@ func TestAnEstimateUnderAnotherCoverOffersOnlyANewEstimate(t *testing.T) {
 	insured.Document.Number = sampleNumber
 	c.station.Register("p2", insured, care.ConsentBasic, care.ConsentHealth)
 	c.certify()
-	saved, form := c.review("person=p2&code=I10"), "password.text="+password
+	saved, form := c.review("person=p2&diagnosis=高血压&code=I10"), "password.text="+password
 	for _, h := range saved.Signing.(*signature.Batch).Hidden {
 		form += "&" + h.Name + "=" + h.Value
 	}
@@ -123,6 +124,13 @@ func TestAnEstimateUnderAnotherCoverOffersOnlyANewEstimate(t *testing.T) {
 	c.station.Do(doctor, "prescription.checkout", ask)
 	c.insurerRemarks(note)
 	shows(t, page(), "这次试算是按普通门诊算的", `value="ask"`, "!待收自付", "!data-estimate", `!name="paid"`, `!value="later"`)
+
+	mark := map[string]any{"note": note, "diagnosis": "高血压", "status": "entered-in-error"}
+	c.station.Do(doctor, "record.mark-problem", mark)
+	shows(t, page(), "!按普通门诊算的") // no diagnosis calls for the cover
+	c.Advance(time.Second)
+	mark["status"] = "active"
+	c.station.Do(doctor, "record.mark-problem", mark)
 
 	ask["disease"] = "M03900"
 	c.station.Do(doctor, "prescription.checkout", ask)

@@ -43,6 +43,9 @@ func (e *Entry) InErrorAt(source protocol.ID) bool {
 		if s.Source.ID != source {
 			return false
 		}
+		if s.Status == InError { // the record's own mark outlasts a later decision about the entry
+			return true
+		}
 		by := e.Successor(s.ID)
 		return by != nil && by.Status == InError
 	})

@@ -60,7 +60,10 @@
         this.says.textContent = e.target.dataset.unchosen;
         return;
       }
-      const blank = this.dataset.unfilled && [...e.target.querySelectorAll('[aria-required="true"]')].find((f) => !f.value.trim());
+      const required = [...e.target.querySelectorAll('[aria-required="true"]')];
+      const { signer, proxy } = this.dataset; // the fields for who signs, and for the name of anybody but the patient
+      if (signer && e.target.elements[signer].value !== 'self') required.push(e.target.elements[proxy]);
+      const blank = this.dataset.unfilled && required.find((f) => !f.value.trim());
       if (blank) {
         e.preventDefault();
         this.says.textContent = this.dataset.unfilled;

@@ -17,7 +17,11 @@ type ClaimOptions struct {
 
 // claimDraft is the visit as the insurer would get it. It names the order only if the terms may be read.
 func (b *draft) claimDraft(r protocol.Reader, lines []care.BillLine) (care.ClaimDraft, error) {
-	claim := care.ClaimDraft{Person: b.visit.Person, Place: b.place.ID, Doctor: b.visit.By, Code: b.visit.Code, Lines: lines}
+	claim := care.ClaimDraft{Person: b.visit.Person, Place: b.place.ID, Doctor: b.visit.By, Lines: lines}
+	claim.Code, claim.Note = b.visit.Code, b.note
+	if b.statesOwnTerms() {
+		claim.Note = b.next.note
+	}
 	var err error
 	claim.Order, err = b.termsOrder(r)
 	return claim, err

@@ -56,7 +56,8 @@ func (p *Checkout) addOwnEstimate(l *care.Look, b *draft, in *quote.Input) error
 	if err != nil {
 		return forms.UnlessRefusal(err)
 	}
-	claim := care.ClaimDraft{Person: b.next.choice.Person, Place: b.place.ID, Doctor: visit.By, Code: visit.Code}
+	claim := care.ClaimDraft{Person: b.next.choice.Person, Place: b.place.ID, Doctor: visit.By}
+	claim.Code, claim.Note = visit.Code, b.next.note
 	for i := range p.Medicines {
 		claim.Lines = append(claim.Lines, p.Medicines[i].BillLine)
 	}
