@@ -5,6 +5,7 @@
   'use strict';
 
   const ringEvery = 5000; // milliseconds
+  const retitleEvery = 10000; // milliseconds
 
   /** Refills its first child with what the host sent. With data-bell it rings. */
   class AlarmFeed extends HTMLElement {
@@ -19,12 +20,15 @@
       this.bell = null;
       /** @type {Promise<AudioBuffer> | null} */
       this.loading = null;
+      /** @type {IDBOpenDBRequest | null} the reference keeps its connection open */
+      this.held = null;
     }
 
     connectedCallback() {
       if (!this.dataset.bell) return;
-      // Chromium does not freeze a background tab that holds a lock.
+      // Chromium does not freeze a background tab that holds a lock. Plain HTTP has no locks.
       navigator.locks?.request('alarms', {mode: 'shared'}, () => new Promise(() => {})).catch(() => {});
+      if (!navigator.locks) this.held = holdDatabase();
       for (const name of ['click', 'keydown']) document.addEventListener(name, () => this.speaker?.resume(), true);
       this.update({lost: false});
     }
@@ -42,7 +46,19 @@
         for (const from of this.querySelectorAll('[name=_from]')) from.setAttribute('value', page);
       }
       this.note('lost', lost);
-      if (this.dataset.bell) this.ring(this.dataset.bell).catch(() => { this.loading = null; });
+      if (!this.dataset.bell) return;
+      this.ring(this.dataset.bell).catch(() => { this.loading = null; });
+      if (!navigator.locks) this.varyTitle();
+    }
+
+    /**
+     * Adds and removes a zero-width space in a hidden tab's title. Chromium's Memory Saver does not discard a tab whose
+     * title has changed in the background. One change is not enough: it does not count just after loading.
+     */
+    varyTitle() {
+      const marked = document.hidden && Date.now() % (2 * retitleEvery) < retitleEvery;
+      const title = marked ? `${this.pageTitle}\u200b` : this.pageTitle;
+      if (!this.evidence && document.title !== title) document.title = title;
     }
 
     /**
@@ -92,6 +108,22 @@
     const bytes = await (await fetch(sound)).arrayBuffer();
     return new Promise((resolve, reject) => { speaker.decodeAudioData(bytes, resolve, reject); }); // Safari 14.0's form
   };
+
+  /**
+   * Opens an empty database and asks to delete it. The connection blocks the deletion for as long as the page lives,
+   * and Chromium does not freeze a page that blocks a database request.
+   * @returns {IDBOpenDBRequest | null}
+   */
+  function holdDatabase() {
+    try {
+      const name = `awake-${Math.random()}`; // under a shared name, other tabs would queue behind the deletion
+      const request = indexedDB.open(name);
+      request.onsuccess = () => indexedDB.deleteDatabase(name);
+      return request;
+    } catch {
+      return null; // storage is switched off
+    }
+  }
 
   customElements.define('alarm-feed', AlarmFeed);
   document.addEventListener('live:alarms', (event) => {
