@@ -48,7 +48,7 @@
       this.note('lost', lost);
       if (!this.dataset.bell) return;
       this.ring(this.dataset.bell).catch(() => { this.loading = null; });
-      if (!navigator.locks) this.varyTitle();
+      this.varyTitle();
     }
 
     /**

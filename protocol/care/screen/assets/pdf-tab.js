@@ -32,10 +32,10 @@
 
   document.addEventListener('click', remember);
   document.addEventListener('session:end', endSession);
-  // Only a navigation within the origin has an activation. Without pageswap, leaving any page closes the PDF.
+  // Only a navigation within the origin has an activation. Without pageswap, the next page looks like leaving.
   window.addEventListener('pageswap', (event) => { handsOver = Boolean(event.activation); });
   window.addEventListener('pagehide', () => {
-    if (!handsOver) close();
+    if (!handsOver && 'onpageswap' in window) close();
     handsOver = false;
   });
   if (sessionStorage.getItem(openedBy) !== viewer) endSession();
