@@ -118,6 +118,8 @@ type ClaimDraft struct {
 	Lines []BillLine
 	Order ID // asks for the findings about terms, which are health data
 	Note  ID // that Code is from, if the findings about terms should skip its diagnoses in error
+
+	Written string // Code with those diagnoses; CheckClaim sets it
 }
 
 // ClaimFindings is what a site can tell about a claim without asking the insurer.
@@ -130,6 +132,7 @@ type ClaimFindings struct {
 	Covers     []ChronicCover // the person's
 	Matching   ChronicCover   // the one of Covers that is for the principal diagnosis, if any
 	Restricted []BillLine     // whose indication the doctor can confirm
+	Unfounded  []ChronicCover // those of Covers that only diagnoses in error are for
 }
 
 // ClaimCheck is the Contribution of the service that knows the national codes.
@@ -146,7 +149,7 @@ func CheckClaim(r protocol.Reader, roster []Service, draft ClaimDraft) (ClaimFin
 	if draft.Order != "" && draft.Note != "" {
 		switch codes, err := ClaimedCodes(Unmasked(r), roster, draft.Note, draft.Code); {
 		case err == nil:
-			draft.Code = codes
+			draft.Code, draft.Written = codes, draft.Code
 		case !isRefusal(err): // for staff who may not read the marks, the county checks the cover when it claims
 			return ClaimFindings{}, err
 		}

@@ -37,6 +37,11 @@ func checkClaim(r protocol.Reader, draft care.ClaimDraft) (out care.ClaimFinding
 			return out, err
 		}
 		out.Matching = matchingCover(out.Covers, draft.Code)
+		for _, cover := range out.Covers {
+			if unfounded(cover, draft.Written, draft.Code) {
+				out.Unfounded = append(out.Unfounded, cover)
+			}
+		}
 	}
 	person, err := care.ReadOrNone[care.Person](r, care.ResidentRef(draft.Person))
 	if err != nil {

@@ -110,7 +110,12 @@ func coverHolds(r protocol.Reader, roster []care.Service, v *care.Invoice, terms
 	if err != nil {
 		return false, err
 	}
-	return isForAny(terms.Cover, claimed) || !isForAny(terms.Cover, note.Code), nil
+	return !unfounded(terms.Cover, note.Code, claimed), nil
+}
+
+// unfounded reports a cover that is for a code that a note has, but for none that is claimed.
+func unfounded(cover care.ChronicCover, written, claimed string) bool {
+	return isForAny(cover, written) && !isForAny(cover, claimed)
 }
 
 func isForAny(cover care.ChronicCover, diagnoses string) bool {

@@ -48,15 +48,23 @@ func ofPerson() care.View {
 		}
 		futureDatedLast(found, l.Now())
 		found, out.Table.Pager = screen.Window(found, rowsShown, in.Page, func(n int) string { return fmt.Sprintf("/record/person/%s?page=%d", in.Person, n) })
+		marks, err := problemMarksOf(l, in.Person)
+		if err != nil {
+			return out, err
+		}
 		for i := range found {
 			n := &found[i].Value
 			who, err := doctorName(l, n.By)
 			if err != nil {
 				return out, err
 			}
+			diagnosis := screen.Cell{Text: n.Diagnosis, Recorded: true, Mark: withheldMark(found[i].Head())}
+			if _, inError := marks.divide(l, found[i].Ref.ID, n); inError != "" {
+				diagnosis.More = []screen.Cell{{Label: diagnosesInError, Text: inError, Recorded: true}}
+			}
 			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(n.At), Href: "/record/note/" + string(found[i].Ref.ID),
 				Mark: n.timeMark(l.Now())},
-				{Text: n.Diagnosis, Recorded: true, Mark: withheldMark(found[i].Head())}, {Text: n.Plan, Recorded: true}, {Text: who}}})
+				diagnosis, {Text: n.Plan, Recorded: true}, {Text: who}}})
 		}
 		l.Saw(in.Person, len(found))
 		out.Name, err = nameOf(l, in.Person)

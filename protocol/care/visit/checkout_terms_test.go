@@ -136,6 +136,34 @@ func TestAnEstimateUnderAnotherCoverOffersOnlyANewEstimate(t *testing.T) {
 	c.station.Do(doctor, "prescription.checkout", ask)
 	c.insurerEstimates(note)
 	shows(t, page(), "待收自付 6.00 元", `value="cash"`, "!按普通门诊算的")
+
+	c.Advance(time.Second)
+	mark["status"] = "entered-in-error"
+	c.station.Do(doctor, "record.mark-problem", mark)
+	shows(t, page(), "不能按它的病种申报", `value="ask"`, "!待收自付", `!name="paid"`)
+	c.station.Do(doctor, "prescription.checkout", ask) // from a tab that still has the cover
+	shows(t, c.claimTerms(note), "!M03900")
+}
+
+func TestACashierEstimatesAgainAfterADiagnosisIsMarkedInError(t *testing.T) {
+	c := newStaffedClinic(t)
+	insured := care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07", Home: "v01"}
+	insured.Document.Number = "990101195803020024"
+	c.station.Seed(care.ResidentRef("p1"), "p1", &insured)
+	c.insure()
+	note := c.reviewed("diagnosis=原发性高血压；急性上呼吸道感染&code=I10,J06.9" + twoPacks)
+	c.charge(note, "insure=ask")
+	c.insurerRemarks(note)
+	c.charge(note, "insure=ask")
+	c.insurerEstimates(note)
+	shows(t, c.claimTerms(note), "M03900")
+	stale := c.chargeForm(c.cashier, note)
+
+	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "原发性高血压", "status": "entered-in-error"})
+	c.post(c.cashier, stale+"&paid=cash", "estimate-stale")
+	c.scanCashiersViews([]care.ID{"p1", note}, "高血压", "I10")
+	c.charge(note, "insure=ask")
+	shows(t, c.claimTerms(note), "!M03900")
 }
 
 func TestTheCoverThatMatchesTheDiagnosisIsPreselectedInBrowser(t *testing.T) {

@@ -227,8 +227,8 @@ func TestARequestProposesNoDiagnosisThatWasEnteredInError(t *testing.T) {
 	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "2型糖尿病", "status": "entered-in-error"})
 	shows(t, c.get(care.Desk, doctor, path), "原发性高血压", "!2型糖尿病")
 	shows(t, c.get(care.Desk, doctor, chartPath), "有诊断录入有误")
-	for _, page := range []string{"/visit/note/", "/record/print/"} {
-		shows(t, c.get(care.Desk, doctor, page+string(note)), "录入有误的诊断")
+	for _, page := range []string{"/visit/note/" + string(note), "/record/print/" + string(note), "/record/person/p1"} {
+		shows(t, c.get(care.Desk, doctor, page), "录入有误的诊断")
 	}
 }
 

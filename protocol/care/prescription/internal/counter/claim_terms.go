@@ -73,6 +73,7 @@ func (b *draft) confirmTerms(d *care.Deed, in *Slip, tender care.Tender) error {
 	if err != nil {
 		return err
 	}
+	dropUnfoundedCover(&terms, &found)
 	changed := !terms.Same(&old)
 	if !changed && terms.Same(&proposed) {
 		return nil
@@ -110,6 +111,13 @@ func proposedTerms(r protocol.Reader, visit, order care.ID, matching care.Chroni
 	return care.ClaimTerms{Cover: matching}, nil
 }
 
+// dropUnfoundedCover does at the counter what the county would do at the settlement, when the patient has paid.
+func dropUnfoundedCover(terms *care.ClaimTerms, found *care.ClaimFindings) {
+	if slices.ContainsFunc(found.Unfounded, func(c care.ChronicCover) bool { return c.Code == terms.Cover.Code }) {
+		terms.Cover = found.Matching
+	}
+}
+
 func (in ClaimOptions) apply(terms care.ClaimTerms, covers []care.ChronicCover) (care.ClaimTerms, error) {
 	const maxItems, maxCode = 100, 150
 	tooLong := slices.ContainsFunc(in.Restricted, func(code string) bool { return len(code) > maxCode })
@@ -144,6 +152,9 @@ func termsForm(terms *care.ClaimTerms, found *care.ClaimFindings) (f TermsForm) 
 		f.Restricted = append(f.Restricted, screen.Option{Value: line.Code, Label: line.Name, Checked: checked})
 	}
 	f.Cover = terms.CoverField(found.Covers)
+	if len(found.Unfounded) > 0 {
+		f.Cover.Hint = "标为录入有误的诊断，不能按它的病种申报"
+	}
 	return f
 }
 
@@ -163,6 +174,7 @@ func (p *Checkout) addTerms(r Session, visit care.ID, claim care.ClaimDraft) err
 			return err
 		}
 	}
+	dropUnfoundedCover(&terms, &found)
 	p.Terms = termsForm(&terms, &found)
 	if p.Estimate == nil {
 		return nil
@@ -172,7 +184,8 @@ func (p *Checkout) addTerms(r Session, visit care.ID, claim care.ClaimDraft) err
 	if err != nil {
 		return err
 	}
-	if p.Terms.outdated = p.Estimated() && sent.Cover.Code != terms.Cover.Code; p.Terms.outdated {
+	p.Terms.outdated = p.Estimated() && sent.Cover.Code != terms.Cover.Code
+	if p.Terms.outdated && len(found.Unfounded) == 0 {
 		p.Terms.Cover.Hint = "已按诊断选好备案的病种。这次试算是按普通门诊算的，请点「重新试算」"
 	}
 	return p.addRemarks(r)
