@@ -23,6 +23,7 @@ type ChronicCover struct {
 type ClaimTerms struct {
 	Person    ID            `json:"person"`
 	Cover     ChronicCover  `json:"cover,omitzero"`
+	Dropped   bool          `json:"dropped,omitzero"`    // Cover replaces one whose diagnosis was taken back, and nobody chose it
 	Indicated []string      `json:"indicated,omitempty"` // own codes of restricted items whose indication is met; sorted
 	Replaces  ID            `json:"replaces,omitempty"`  // a settlement under another cover, for the county to redo
 	By        ID            `json:"by"`

@@ -119,7 +119,7 @@ type ClaimDraft struct {
 	Order ID // asks for the findings about terms, which are health data
 	Note  ID // that Code is from, if the findings about terms should skip its diagnoses in error
 
-	Written string // Code with those diagnoses; CheckClaim sets it
+	Written string // the note's EverCoded; CheckClaim sets it
 }
 
 // ClaimFindings is what a site can tell about a claim without asking the insurer.
@@ -132,7 +132,7 @@ type ClaimFindings struct {
 	Covers     []ChronicCover // the person's
 	Matching   ChronicCover   // the one of Covers that is for the principal diagnosis, if any
 	Restricted []BillLine     // whose indication the doctor can confirm
-	Unfounded  []ChronicCover // those of Covers that only diagnoses in error are for
+	Unfounded  []ChronicCover // those of Covers whose diagnoses were marked in error or corrected away
 }
 
 // ClaimCheck is the Contribution of the service that knows the national codes.
@@ -147,12 +147,20 @@ func CheckClaim(r protocol.Reader, roster []Service, draft ClaimDraft) (ClaimFin
 		return ClaimFindings{}, nil
 	}
 	if draft.Order != "" && draft.Note != "" {
-		switch codes, err := ClaimedCodes(Unmasked(r), roster, draft.Note, draft.Code); {
-		case err == nil:
-			draft.Code, draft.Written = codes, draft.Code
-		case !isRefusal(err): // for staff who may not read the marks, the county checks the cover when it claims
+		// For staff who may not read the note, the county checks the cover when it claims.
+		if err := draft.readNote(Unmasked(r), roster); err != nil && !isRefusal(err) {
 			return ClaimFindings{}, err
 		}
 	}
 	return checks[0](r, draft)
+}
+
+func (d *ClaimDraft) readNote(r protocol.Reader, roster []Service) error {
+	claimed, err := ClaimedCodes(r, roster, d.Note, d.Code)
+	if err != nil {
+		return err
+	}
+	d.Code = claimed
+	d.Written, err = EverCoded(r, d.Note)
+	return err
 }

@@ -1,6 +1,8 @@
 package care
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -59,6 +61,25 @@ func ClaimedCodes(r protocol.Reader, roster []Service, note ID, written string) 
 		}
 	}
 	return strings.Join(claimed, ","), nil
+}
+
+// EverCoded joins the codes of all revisions of a note.
+func EverCoded(r protocol.Reader, note ID) (string, error) {
+	history, err := r.History(VisitRef(note))
+	if errors.Is(err, protocol.ErrNotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("read a note's history: %w", err)
+	}
+	var all []string
+	for _, h := range history {
+		text, _ := h.Value.Text("code") // a revision may have none
+		codes, _ := clinical.ParseICD10(text)
+		all = append(all, codes...)
+	}
+	slices.Sort(all)
+	return strings.Join(slices.Compact(all), ","), nil
 }
 
 // FutureDated reports whether a record of something that has happened was dated by a clock that was ahead. The margin

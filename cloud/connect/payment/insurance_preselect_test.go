@@ -195,3 +195,29 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 		}
 	}
 }
+
+func TestAStoredCoverFollowsTheNoteUntilTheClaim(t *testing.T) {
+	for name, row := range map[string]struct {
+		terms care.ClaimTerms
+		codes []string // of the note's revisions
+		fund  care.Fen
+	}{
+		"corrected away":   {care.ClaimTerms{Cover: care.ChronicCover{Code: "M01600", Name: "糖尿病"}}, []string{"E11.9", "J06.9"}, 2900},
+		"chosen by hand":   {care.ClaimTerms{Cover: care.ChronicCover{Code: "M01600", Name: "糖尿病"}}, []string{"R73.9"}, 3480},
+		"dropped, undone":  {care.ClaimTerms{Dropped: true}, []string{"E11.9"}, 3480},
+		"dropped for good": {care.ClaimTerms{Dropped: true}, []string{"E11.9", "J06.9"}, 2900},
+	} {
+		c := newVisit(t)
+		for _, code := range row.codes {
+			c.diagnose(code)
+		}
+		row.terms.Person, row.terms.By, row.terms.At = c.patient.ID, villageDoctor.ID, c.World.Now()
+		c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), c.patient.ID, &row.terms)
+		c.checkout(awaiting)
+		c.run()
+		c.agrees(5800)
+		if fund := c.bill().ByPayer().Fund; fund != row.fund {
+			t.Errorf("%s: the fund pays %d, want %d", name, fund, row.fund)
+		}
+	}
+}

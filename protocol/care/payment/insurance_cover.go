@@ -167,6 +167,7 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 	if terms.Same(&before) && !asksAgain {
 		return protocol.Refuse("cover-same", "待遇类别和限定支付的确认都没有改，不用重新结算").OnField("disease")
 	}
+	terms.Dropped = terms.Dropped && terms.Cover == before.Cover
 	terms.Person, terms.Replaces, terms.By, terms.At = v.Person, claim.Number, d.Actor.ID, d.Now()
 	return put(d, care.ClaimTermsRef(v.ID), v.Person, &terms)
 }

@@ -53,6 +53,7 @@ func (b Books) preselectCover(d *care.Deed, claim *care.Payment, answer *care.Cl
 	if cover.Code == terms.Cover.Code {
 		return false, nil
 	}
+	terms.Dropped = terms.Cover.Code != ""
 	terms.Person, terms.Cover, terms.By, terms.At = v.Person, cover, d.Actor.ID, d.Now()
 	return true, put(d, care.ClaimTermsRef(v.ID), v.Person, &terms, v.Scopes(claim.Site)...)
 }
@@ -96,11 +97,11 @@ func proposedCover(
 	return matchingCover(covers, codes), err
 }
 
-// coverHolds reports whether an order has terms whose cover still counts. It does not once a doctor has marked each
-// diagnosis that the cover is for as entered in error.
+// coverHolds reports whether an order has terms whose cover still counts. It does not once a doctor has taken back
+// each diagnosis that the cover is for. Nor does the general cover that replaced such a one, since she may undo that.
 func coverHolds(r protocol.Reader, roster []care.Service, v *care.Invoice, terms *care.ClaimTerms) (bool, error) {
 	if terms.Cover.Code == "" || v.Visit == "" {
-		return terms.Person != "", nil
+		return terms.Person != "" && !terms.Dropped, nil
 	}
 	note, err := care.ReadOrNone[care.Visit](r, care.VisitRef(v.Visit))
 	if err != nil {
@@ -110,10 +111,11 @@ func coverHolds(r protocol.Reader, roster []care.Service, v *care.Invoice, terms
 	if err != nil {
 		return false, err
 	}
-	return !unfounded(terms.Cover, note.Code, claimed), nil
+	written, err := care.EverCoded(r, v.Visit)
+	return !unfounded(terms.Cover, written, claimed), err
 }
 
-// unfounded reports a cover that is for a code that a note has, but for none that is claimed.
+// unfounded reports a cover that is for a code that a note has had, but for none that is claimed.
 func unfounded(cover care.ChronicCover, written, claimed string) bool {
 	return isForAny(cover, written) && !isForAny(cover, claimed)
 }

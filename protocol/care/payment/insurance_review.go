@@ -153,7 +153,7 @@ func coverReview(r protocol.Reader, v *care.Invoice, terms *care.ClaimTerms, dia
 	if len(first) == 0 {
 		return unknownCoversTaskID(v), nil
 	}
-	if chosen := terms.At.After(first[0].Value.Queried); chosen {
+	if chosen := !terms.Dropped && terms.At.After(first[0].Value.Queried); chosen {
 		return "", nil
 	}
 	covers, err := knownCovers(r, v.Person)

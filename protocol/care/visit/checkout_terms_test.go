@@ -145,7 +145,7 @@ func TestAnEstimateUnderAnotherCoverOffersOnlyANewEstimate(t *testing.T) {
 	shows(t, c.claimTerms(note), "!M03900")
 }
 
-func TestACashierEstimatesAgainAfterADiagnosisIsMarkedInError(t *testing.T) {
+func TestACashiersCoverFollowsAMarkItsUndoAndACorrection(t *testing.T) {
 	c := newStaffedClinic(t)
 	insured := care.Person{Name: "王样例", Sex: "2", Birth: "1955-03-07", Home: "v01"}
 	insured.Document.Number = "990101195803020024"
@@ -162,6 +162,23 @@ func TestACashierEstimatesAgainAfterADiagnosisIsMarkedInError(t *testing.T) {
 	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "原发性高血压", "status": "entered-in-error"})
 	c.post(c.cashier, stale+"&paid=cash", "estimate-stale")
 	c.scanCashiersViews([]care.ID{"p1", note}, "高血压", "I10")
+	c.charge(note, "insure=ask")
+	c.insurerEstimates(note)
+	shows(t, c.claimTerms(note), "!M03900")
+	stale = c.chargeForm(c.cashier, note)
+
+	c.Advance(time.Second)
+	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "原发性高血压", "status": "active"})
+	c.post(c.cashier, stale+"&paid=cash", "estimate-stale")
+	c.charge(note, "insure=ask")
+	c.insurerEstimates(note)
+	shows(t, c.claimTerms(note), "M03900")
+	stale = c.chargeForm(c.cashier, note)
+
+	_, err := c.submit("record.correct", "note="+string(note)+"&why=诊断写错&diagnosis=急性上呼吸道感染&code=J06.9"+
+		"&complaint=咳嗽&illness=两天&past=无&allergies=无&findings=咽红&plan=休息")
+	c.must(err)
+	c.post(c.cashier, stale+"&paid=cash", "estimate-stale")
 	c.charge(note, "insure=ask")
 	shows(t, c.claimTerms(note), "!M03900")
 }

@@ -73,9 +73,9 @@ func (b *draft) confirmTerms(d *care.Deed, in *Slip, tender care.Tender) error {
 	if err != nil {
 		return err
 	}
-	dropUnfoundedCover(&terms, &found)
+	followDiagnoses(&terms, &found)
 	changed := !terms.Same(&old)
-	if !changed && terms.Same(&proposed) {
+	if !changed && terms.Same(&proposed) && terms.Dropped == old.Dropped {
 		return nil
 	}
 	if changed && in.Insure == "" && tender.Estimate != "" {
@@ -111,10 +111,14 @@ func proposedTerms(r protocol.Reader, visit, order care.ID, matching care.Chroni
 	return care.ClaimTerms{Cover: matching}, nil
 }
 
-// dropUnfoundedCover does at the counter what the county would do at the settlement, when the patient has paid.
-func dropUnfoundedCover(terms *care.ClaimTerms, found *care.ClaimFindings) {
-	if slices.ContainsFunc(found.Unfounded, func(c care.ChronicCover) bool { return c.Code == terms.Cover.Code }) {
-		terms.Cover = found.Matching
+// followDiagnoses drops a cover whose diagnosis was taken back, and proposes one again if that is undone. The county
+// would do so at the settlement, but by then the patient has paid.
+func followDiagnoses(terms *care.ClaimTerms, found *care.ClaimFindings) {
+	switch {
+	case slices.ContainsFunc(found.Unfounded, func(c care.ChronicCover) bool { return c.Code == terms.Cover.Code }):
+		terms.Cover, terms.Dropped = found.Matching, true
+	case terms.Dropped && len(found.Unfounded) == 0:
+		terms.Cover, terms.Dropped = found.Matching, false
 	}
 }
 
@@ -153,7 +157,7 @@ func termsForm(terms *care.ClaimTerms, found *care.ClaimFindings) (f TermsForm) 
 	}
 	f.Cover = terms.CoverField(found.Covers)
 	if len(found.Unfounded) > 0 {
-		f.Cover.Hint = "标为录入有误的诊断，不能按它的病种申报"
+		f.Cover.Hint = "诊断已更正或标为录入有误，不能按它的病种申报"
 	}
 	return f
 }
@@ -174,7 +178,7 @@ func (p *Checkout) addTerms(r Session, visit care.ID, claim care.ClaimDraft) err
 			return err
 		}
 	}
-	dropUnfoundedCover(&terms, &found)
+	followDiagnoses(&terms, &found)
 	p.Terms = termsForm(&terms, &found)
 	if p.Estimate == nil {
 		return nil
@@ -185,7 +189,7 @@ func (p *Checkout) addTerms(r Session, visit care.ID, claim care.ClaimDraft) err
 		return err
 	}
 	p.Terms.outdated = p.Estimated() && sent.Cover.Code != terms.Cover.Code
-	if p.Terms.outdated && len(found.Unfounded) == 0 {
+	if p.Terms.outdated && terms.Cover.Code != "" && len(found.Unfounded) == 0 {
 		p.Terms.Cover.Hint = "已按诊断选好备案的病种。这次试算是按普通门诊算的，请点「重新试算」"
 	}
 	return p.addRemarks(r)
