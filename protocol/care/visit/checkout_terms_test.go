@@ -141,8 +141,27 @@ func TestAnEstimateUnderAnotherCoverOffersOnlyANewEstimate(t *testing.T) {
 	mark["status"] = "entered-in-error"
 	c.station.Do(doctor, "record.mark-problem", mark)
 	shows(t, page(), "不能按它的病种申报", `value="ask"`, "!待收自付", `!name="paid"`)
-	c.station.Do(doctor, "prescription.checkout", ask) // from a tab that still has the cover
-	shows(t, c.claimTerms(note), "!M03900")
+
+	// A page that was opened before the mark still sends the cover, and one opened after it general cover.
+	for _, sent := range []string{"M03900", "general"} {
+		ask["disease"] = sent
+		c.station.Do(doctor, "prescription.checkout", ask)
+		c.insurerEstimates(note)
+		shows(t, c.claimTerms(note), "!M03900")
+
+		c.Advance(time.Second)
+		mark["status"] = "active"
+		c.station.Do(doctor, "record.mark-problem", mark)
+		shows(t, page(), "这次试算是按普通门诊算的", "!待收自付")
+		ask["disease"] = "M03900"
+		c.station.Do(doctor, "prescription.checkout", ask)
+		c.insurerEstimates(note)
+		shows(t, c.claimTerms(note), "M03900")
+
+		c.Advance(time.Second)
+		mark["status"] = "entered-in-error"
+		c.station.Do(doctor, "record.mark-problem", mark)
+	}
 }
 
 func TestACashiersCoverFollowsAMarkItsUndoAndACorrection(t *testing.T) {

@@ -117,7 +117,9 @@ func followDiagnoses(terms *care.ClaimTerms, found *care.ClaimFindings) {
 	switch {
 	case slices.ContainsFunc(found.Unfounded, func(c care.ChronicCover) bool { return c.Code == terms.Cover.Code }):
 		terms.Cover, terms.Dropped = found.Matching, true
-	case terms.Dropped && len(found.Unfounded) == 0:
+	case len(found.Unfounded) > 0: // the form proposed Matching, so sending it back is no choice
+		terms.Dropped = terms.Cover.Code == found.Matching.Code
+	case terms.Dropped:
 		terms.Cover, terms.Dropped = found.Matching, false
 	}
 }
