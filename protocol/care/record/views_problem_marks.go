@@ -136,7 +136,7 @@ func disagreementRow(person care.ID, n noteVersion, p problemState) screen.Row {
 	visit := screen.Cell{Text: n.At.In(care.Zone).Format("2006-01-02 15:04"), Href: sourcePath(person, n.ref)}
 	visit.Note, visit.NoteRecorded = care.Abridge(n.Complaint), true
 	return screen.Row{Cells: []screen.Cell{
-		{Text: p.Name, Recorded: true, Note: p.Code},
+		{Text: p.Name, Recorded: true, Note: p.Code, NoteRecorded: true},
 		visit,
 		{Text: state},
 		{Buttons: []screen.Button{markButton(label, problemInput{n.ref.ID, p.Name, next}, summaryPath(person))}},

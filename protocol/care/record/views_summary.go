@@ -145,7 +145,7 @@ func factRows(r protocol.Reader, person care.ID, entries []summary.Entry) (rows 
 		if decisions[e.Fact] == nil {
 			continue
 		}
-		name := screen.Cell{Text: e.Name, Recorded: true, Note: e.ICD()}
+		name := screen.Cell{Text: e.Name, Recorded: true, Note: e.ICD(), NoteRecorded: true}
 		if e.Fact == summary.Allergy {
 			name = screen.Cell{Text: prose.AllergyWords(e), Recorded: true}
 			if e.Holds() && prose.Allergens(e.Name).Unread {

@@ -191,7 +191,10 @@ func (p *Checkout) addTerms(r Session, visit care.ID, claim care.ClaimDraft) err
 		return err
 	}
 	p.Terms.outdated = p.Estimated() && sent.Cover.Code != terms.Cover.Code
-	if p.Terms.outdated && terms.Cover.Code != "" && len(found.Unfounded) == 0 {
+	if p.Terms.outdated && len(found.Unfounded) > 0 {
+		return nil // the remarks have amounts under the dropped cover
+	}
+	if p.Terms.outdated && terms.Cover.Code != "" {
 		p.Terms.Cover.Hint = "已按诊断选好备案的病种。这次试算是按普通门诊算的，请点「重新试算」"
 	}
 	return p.addRemarks(r)
