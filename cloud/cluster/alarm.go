@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 const escalationInterval = 5 * time.Second

@@ -7,12 +7,12 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 func TestHealthPageShowsWhomAlarmsCannotReach(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"xiangyi/cloud/gateway"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/media"
-	reports "xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/media"
+	reports "xiangyi/protocol/care/service/report"
 	"xiangyi/replication/blobs"
 )
 

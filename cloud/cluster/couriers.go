@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/media"
-	reports "xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/media"
+	reports "xiangyi/protocol/care/service/report"
 	"xiangyi/replication/blobs"
 )
 

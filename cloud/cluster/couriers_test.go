@@ -14,8 +14,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/media"
-	reports "xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/media"
+	reports "xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )

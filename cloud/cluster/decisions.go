@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/setup"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/setup"
 )
 
 // watchDecisions runs on its own, because a network disk that hangs must not hold up this node's reports.

@@ -12,8 +12,8 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/protocol/host/web"
 )
 

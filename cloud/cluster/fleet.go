@@ -12,9 +12,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication/scrub"
 	"xiangyi/replication/store"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // Awaited lists the stations for which xyctl upgrade finish waits.

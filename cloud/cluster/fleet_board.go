@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/safe"
 )
 

@@ -1,8 +1,8 @@
 package cluster
 
 import (
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // describeDevices gives the fleet service the equipment service's words, since neither imports the other.

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 func TestDeliveredBeforeTakesTheEarliestBound(t *testing.T) {

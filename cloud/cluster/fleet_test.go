@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/seal"
 )
 

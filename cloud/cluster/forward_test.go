@@ -13,8 +13,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // pausedLeader swallows requests, as the subscription of a stopped process does, until a successor subscribes.

@@ -9,12 +9,12 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 // Founding is what a new county begins with: its hospital, and the first people there, with passwords that the tool drew.

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
 )

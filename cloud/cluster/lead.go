@@ -14,11 +14,11 @@ import (
 	"xiangyi/cloud/gateway"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/audit"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/audit"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/payment"
 )
 
 // lead serves what only the leader may, and runs the followers, while this node

@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/away"
+	"xiangyi/protocol/care/service/away"
 	"xiangyi/protocol/neighbour"
 )
 

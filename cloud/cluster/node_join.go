@@ -12,8 +12,8 @@ import (
 	"xiangyi/cloud/nodejoin"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/nodes"
 )
 
 // Where a node's ops address takes xyctl token.

@@ -7,9 +7,9 @@ import (
 
 	"xiangyi/cloud/archive/copies"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/media"
-	reports "xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/media"
+	reports "xiangyi/protocol/care/service/report"
 	"xiangyi/replication/blobs"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/media"
+	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 	"xiangyi/replication/scrub"

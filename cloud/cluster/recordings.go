@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/media"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/media"
 )
 
 // recordings fetches the segments that this node lacks, from other nodes or the backup. It walks all of them,

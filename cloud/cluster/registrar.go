@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/compliance"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/compliance"
+	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/seal"
 )
 

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 func (n *Node) pushers() (out []*regulator.Pusher) {

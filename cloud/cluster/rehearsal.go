@@ -11,8 +11,8 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
-	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/protocol/host/safe"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/seal"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/nodes"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

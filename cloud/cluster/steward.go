@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/nodes"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/protocol/seal"
 )
 

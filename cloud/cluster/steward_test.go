@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/nodes"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/replication/store"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/escrow"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"

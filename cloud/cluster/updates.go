@@ -11,8 +11,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/release"
 	"xiangyi/replication/blobs"

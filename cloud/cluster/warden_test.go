@@ -12,7 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/quarantine"
+	"xiangyi/protocol/care/service/quarantine"
 )
 
 // ward is a ledger's quarantine of which one entry can be mended.

@@ -10,8 +10,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 // Cancelling is a Letter that may only cancel or withdraw what the external system was sent before. The disclosure rule
@@ -19,7 +20,7 @@ import (
 type Cancelling interface{ Cancels() bool }
 
 // withheldWords are the reasons that staff read. Protection has none: a row would point to the protected visit.
-var withheldWords = map[care.Withholding]string{
+var withheldWords = map[parts.Withholding]string{
 	disclosure.ConsentWithdrawn: "居民已撤回同意，再次同意后自动传送",
 	disclosure.ConsentMissing:   "居民尚未同意，同意后自动传送",
 	disclosure.Erased:           "居民的删除请求已批准",
@@ -37,7 +38,7 @@ func (l *Loop) decide(r protocol.Reader, rec disclosure.Record) (disclosure.Deci
 }
 
 // screen is the reason, if any, for which a letter must not leave.
-func (l *Loop) screen(r protocol.Reader, it Item, letter Letter) (care.Withholding, error) {
+func (l *Loop) screen(r protocol.Reader, it Item, letter Letter) (parts.Withholding, error) {
 	if c, ok := letter.(Cancelling); ok && c.Cancels() {
 		unknown, err := l.keptBack(r, it.Ref)
 		if err != nil {

@@ -7,19 +7,20 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 // DocumentSender is a Connector whose receiver holds the current version of some classes of documents. The Loop queues
 // a new version when another record changes one, or when an operator asks for corrections.
-type DocumentSender interface{ Documents() []care.DocumentClass }
+type DocumentSender interface{ Documents() []parts.DocumentClass }
 
 // Digested is a Letter whose receipt records which content it carried.
 type Digested interface{ Digest() string }
 
 // ClassOf finds the class whose receipts name a kind; nil if the connector sends none.
-func ClassOf(s DocumentSender, kind protocol.Kind) *care.DocumentClass {
+func ClassOf(s DocumentSender, kind protocol.Kind) *parts.DocumentClass {
 	for _, class := range s.Documents() {
 		if class.Names(kind) {
 			return &class
@@ -29,7 +30,7 @@ func ClassOf(s DocumentSender, kind protocol.Kind) *care.DocumentClass {
 }
 
 // Documents lists the classes that the loop's connector sends.
-func (l *Loop) Documents() []care.DocumentClass {
+func (l *Loop) Documents() []parts.DocumentClass {
 	if s, ok := l.Connector.(DocumentSender); ok {
 		return s.Documents()
 	}
@@ -38,7 +39,7 @@ func (l *Loop) Documents() []care.DocumentClass {
 
 // DueVersion renders an item's document as it is now, with its ID and parent. It is nil if the receiver holds that already,
 // or if another item will send it.
-func DueVersion(r protocol.Reader, to string, class *care.DocumentClass, it Item, hospital care.ID,
+func DueVersion(r protocol.Reader, to string, class *parts.DocumentClass, it Item, hospital care.ID,
 	number func(protocol.Rev) string) (*delivery.Comparison, error) {
 	stop := it.Ref.Kind == class.Stop
 	if stop { // a draft that is cancelled has no document
@@ -110,7 +111,7 @@ func (l *Loop) takeCauses(it *protocol.Item) {
 }
 
 // affected is DocumentClass.Affected, to which a resident's decision adds all their documents.
-func affected(class *care.DocumentClass, w *protocol.Write) (id care.ID, others bool) {
+func affected(class *parts.DocumentClass, w *protocol.Write) (id care.ID, others bool) {
 	id, others = class.Affected(w)
 	restricts, _ := disclosure.Restricts(w)
 	return id, others || restricts
@@ -146,7 +147,7 @@ func (l *Loop) reconcile(ctx context.Context, w *work) (done bool, err error) {
 	return true, nil
 }
 
-func (l *Loop) outdated(r protocol.Reader, class *care.DocumentClass, cause *protocol.Write, upgrade upgrades) (
+func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *protocol.Write, upgrade upgrades) (
 	due []delivery.Mark, err error,
 ) {
 	named, ofContent := class.Affected(cause)
@@ -205,7 +206,7 @@ func (l *Loop) hasReceipt(r protocol.Reader, about protocol.Ref) (bool, error) {
 }
 
 // recordsOfSubject lists the records of a write's patient, and after an unlinking also those of the record that left.
-func recordsOfSubject(r protocol.Reader, class *care.DocumentClass, cause *protocol.Write) ([]care.Found[struct{}], error) {
+func recordsOfSubject(r protocol.Reader, class *parts.DocumentClass, cause *protocol.Write) ([]care.Found[struct{}], error) {
 	of := func(person care.ID) ([]care.Found[struct{}], error) {
 		return care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "person", Match: []string{string(person)}})
 	}
@@ -222,7 +223,7 @@ func recordsOfSubject(r protocol.Reader, class *care.DocumentClass, cause *proto
 }
 
 // requested lists the records of the period that an operator wants corrected, if the request is for this connector.
-func (l *Loop) requested(r protocol.Reader, class *care.DocumentClass, request *protocol.Write) ([]care.Found[struct{}], error) {
+func (l *Loop) requested(r protocol.Reader, class *parts.DocumentClass, request *protocol.Write) ([]care.Found[struct{}], error) {
 	var asked delivery.Correction
 	if err := protocol.Decode(request.Value, &asked); err != nil || string(asked.System) != l.Connector.Name() {
 		return nil, err

@@ -8,7 +8,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/replication/store"
 )
 
@@ -56,10 +57,10 @@ type work struct {
 	spared bool // it was marked as sent, and the far side said that it did nothing
 	unfit  int  // how often no letter could be made of it
 
-	withheld care.Withholding // why its letter must not leave, as of the last attempt
+	withheld parts.Withholding // why its letter must not leave, as of the last attempt
 
-	cause *protocol.Write     // if set, nothing is sent: what this write affects is compared or released
-	class *care.DocumentClass // of the documents to compare; nil releases withheld items
+	cause *protocol.Write      // if set, nothing is sent: what this write affects is compared or released
+	class *parts.DocumentClass // of the documents to compare; nil releases withheld items
 
 	since   time.Time         // of that Change
 	sentAs  care.SentIdentity // as it was last marked

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 func TestABookingReachesTheFarSideAndItsReceiptComesBack(t *testing.T) {

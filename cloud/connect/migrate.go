@@ -5,8 +5,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 // disclosureLevel is the ledger level of release 0.7, which brought the disclosure rule.
@@ -36,8 +37,8 @@ func upgradesAfter(r protocol.Reader, at protocol.Cursor) (upgrades, error) {
 
 // leavesToOperator reports whether a withdrawal is one that the earlier program would not have sent. The upload totals
 // list it for a person's decision.
-func (u upgrades) leavesToOperator(class *care.DocumentClass, c *delivery.Comparison) bool {
-	if c.Withheld == care.WithheldProtected {
+func (u upgrades) leavesToOperator(class *parts.DocumentClass, c *delivery.Comparison) bool {
+	if c.Withheld == parts.WithheldProtected {
 		return u.comparison || u.disclosure && !disclosure.Filed(class.Kind)
 	}
 	return u.disclosure && disclosure.OfResident(c.Withheld)

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 // Explain gives the integration console the external system's words.

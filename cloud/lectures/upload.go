@@ -19,7 +19,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/lecture"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/codec/captions"
 	"xiangyi/protocol/host/video"
 	"xiangyi/protocol/host/web"

@@ -11,9 +11,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
 )
 

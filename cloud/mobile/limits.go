@@ -14,8 +14,8 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/web"
 )

@@ -12,9 +12,10 @@ import (
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/callers"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/door"
@@ -50,7 +51,7 @@ type Config struct {
 
 	// Prepay opens a payment's trade for a WeChat user, and gives the arguments of WeChat's bridge. Its error is
 	// protocol.ErrNotFound if the payment is not open. Nil: nothing can be paid inside WeChat.
-	Prepay func(ctx context.Context, number care.ID, openID string) (care.Payment, map[string]string, error)
+	Prepay func(ctx context.Context, number care.ID, openID string) (billing.Payment, map[string]string, error)
 }
 
 // Server serves the channel.

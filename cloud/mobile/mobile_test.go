@@ -12,8 +12,8 @@ import (
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 )
 
 func TestTheContactPageNamesTheDoctorAndTheNumber(t *testing.T) {

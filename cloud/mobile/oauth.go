@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 func TestHomeTilesFollowChangedErrands(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 func (c *county) phoneOf(r resident) (number string) {

@@ -9,8 +9,8 @@ import (
 
 	"xiangyi/cloud/mobile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/identity"
 )
 
 func (p page) patientAlias() string {

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/compliance"
+	"xiangyi/protocol/care/service/compliance"
 	"xiangyi/protocol/host/web"
 )
 

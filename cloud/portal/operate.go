@@ -7,9 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/stations"
 )
 
 // OperatePath is where an operator's tool does what the pages offer: POST a form to it with

@@ -9,8 +9,8 @@ import (
 
 	"xiangyi/cloud/portal/openid"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/seal"
 )

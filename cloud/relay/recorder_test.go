@@ -8,7 +8,7 @@ import (
 
 	"github.com/pion/rtp"
 
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 )
 
 func TestRecorderReordersAndSkipsUndecodableVideo(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"xiangyi/cloud/relay"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )
 

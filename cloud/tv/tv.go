@@ -16,9 +16,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
-	"xiangyi/protocol/care/lecture"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/host/video"
 	"xiangyi/protocol/host/web"
 )

@@ -15,9 +15,9 @@ import (
 	"xiangyi/cloud/lectures"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/lecture"
+	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/seal"
 )
 

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )
 

@@ -10,11 +10,12 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
 )
 
 // patientChart times the chart of a patient with ten years of records, over HTTP from a station process. It includes
@@ -115,12 +116,12 @@ func writeHistoryDay(tx protocol.Tx, person care.ID, daysAgo int) (err error) {
 	}})
 	p := prescription.Prescription{Person: person, Site: "v01", By: "v11", At: at, Note: note.ID}
 	for i, name := range []string{"苯磺酸氨氯地平片", "盐酸二甲双胍片", "阿托伐他汀钙片"} {
-		dosage := care.Dosage{Medicine: care.ID(fmt.Sprint("m", i)), Dose: "1", Route: "1", Often: "qd", Days: 28}
+		dosage := chart.Dosage{Medicine: care.ID(fmt.Sprint("m", i)), Dose: "1", Route: "1", Often: "qd", Days: 28}
 		p.Lines = append(p.Lines, prescription.Line{Dosage: dosage, Name: name})
 	}
 	rx, until := put(prescription.Kind, &p), at.AddDate(0, 0, 27).Format(time.DateOnly)
 	for _, l := range p.Lines {
-		put(care.KindTaking, &care.Taking{Person: person, Dosage: l.Dosage, Name: l.Name, At: at, Until: until, Because: rx})
+		put(chart.KindMedicationStatement, &chart.MedicationStatement{Person: person, Dosage: l.Dosage, Name: l.Name, At: at, Until: until, Because: rx})
 	}
 	return err
 }

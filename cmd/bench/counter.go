@@ -14,10 +14,12 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )
@@ -187,9 +189,9 @@ func (c *salesCounter) receive(ctx context.Context, lot prescription.Lot) error 
 }
 
 func (c *salesCounter) closeTill(ctx context.Context) error {
-	var till care.Till
+	var till billing.Till
 	err := c.db.View(ctx, func(r protocol.Reader) (err error) {
-		till, err = care.ReadOrNone[care.Till](r, care.TillRef("v01", cashier.ID))
+		till, err = care.ReadOrNone[billing.Till](r, billing.TillRef("v01", cashier.ID))
 		return err
 	})
 	if err != nil {
@@ -208,7 +210,7 @@ func (c *salesCounter) sell(ctx context.Context) error {
 	if _, err := c.db.Do(ctx, order, func(tx protocol.Tx) error { return writeSentVisit(tx, id, person) }); err != nil {
 		return err
 	}
-	return c.do(ctx, "prescription.checkout", map[string]any{"note": id, "paid": care.SoldCash, "verified": "已人工核对"})
+	return c.do(ctx, "prescription.checkout", map[string]any{"note": id, "paid": billing.SoldCash, "verified": "已人工核对"})
 }
 
 // writeSentVisit stores a prescription that the demo's policy lets an offline station dispense. It leaves out the
@@ -224,12 +226,12 @@ func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
 	p.Diagnosis, p.Code = note.Diagnosis, note.Code
 	p.Terms = prescription.Terms{Where: prescription.Here, Asked: true, Expects: "no", Valid: 1}
 	for _, medicine := range counterMedicines {
-		m, _, err := care.FindMedicine(tx, medicine)
+		m, _, err := chart.FindMedicine(tx, medicine)
 		if err != nil {
 			return err
 		}
 		p.Lines = append(p.Lines, prescription.Line{
-			Dosage:   care.Dosage{Medicine: medicine, Dose: m.Each, Route: "1", Often: "qd", Days: 1},
+			Dosage:   chart.Dosage{Medicine: medicine, Dose: m.Each, Route: "1", Often: "qd", Days: 1},
 			Name:     m.Generic,
 			Strength: m.Strength,
 			Unit:     m.Unit,

@@ -12,10 +12,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/feedback"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/feedback"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )

@@ -11,8 +11,8 @@ import (
 	"xiangyi/edge/printing"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )

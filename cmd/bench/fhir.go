@@ -21,9 +21,9 @@ import (
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/seal"
 )
 

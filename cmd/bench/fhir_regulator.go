@@ -15,8 +15,8 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/enrol"
 )
 

@@ -13,8 +13,8 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )

@@ -18,7 +18,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/edge/papers"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/enrol"
 )
 

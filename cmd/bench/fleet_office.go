@@ -12,7 +12,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/onboarding"
+	"xiangyi/protocol/care/service/onboarding"
 	"xiangyi/protocol/codec/table"
 )
 

@@ -11,8 +11,8 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // folk is what a county's stations hold after years: residents who do not exist, each with what

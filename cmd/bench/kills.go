@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/monitor"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 const (

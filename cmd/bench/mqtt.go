@@ -15,7 +15,7 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/replication/store"
 )
 

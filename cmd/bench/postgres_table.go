@@ -9,7 +9,7 @@ import (
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/frame"
 )

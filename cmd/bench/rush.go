@@ -18,7 +18,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 // The rush for slots when a week opens: everybody wants the same ones.

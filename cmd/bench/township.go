@@ -22,8 +22,8 @@ import (
 	"xiangyi/cmd/sandbox/stand"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/menu"
 )
 

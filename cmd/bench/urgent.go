@@ -13,9 +13,9 @@ import (
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/media"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/media"
 	"xiangyi/replication/blobs"
 )
 

@@ -17,7 +17,7 @@ import (
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/link"
 )

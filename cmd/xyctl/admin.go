@@ -12,7 +12,7 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // adminReset gives an administrator who cannot sign in a new first password.

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/cloud/portal"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/protocol/care/compliance"
+	"xiangyi/protocol/care/service/compliance"
 )
 
 // auditReport fetches the file of a span of time, in an auditor's name.

@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/archive/copies"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/media"
+	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
-	"xiangyi/protocol/care/nodes"
+	"xiangyi/protocol/care/service/nodes"
 )
 
 // portalRootKey is the key in cloud.json that makes a node serve browsers under the portal root.

@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"xiangyi/cmd/simulate"
-	"xiangyi/protocol/care/nodes"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/care/service/stations"
 )
 
 // command is one row of the command table, from which the cobra tree is built.

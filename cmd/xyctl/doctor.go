@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/replication/store"
 )
 

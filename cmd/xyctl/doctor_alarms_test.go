@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/alarm"
+	"xiangyi/protocol/care/service/alarm"
 )
 
 func TestDoctorReportsWhyAnAlarmWouldMissAPhone(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/edge/station"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // answerTime is how long a far side may take before somebody should look.

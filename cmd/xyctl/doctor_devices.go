@@ -9,8 +9,8 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/edge/intake"
 	"xiangyi/edge/station"
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // ofEquipment reports each device that the station's desk does not show as normal.

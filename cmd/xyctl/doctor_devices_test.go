@@ -7,8 +7,8 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/edge/intake"
 	"xiangyi/edge/station"
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 func TestDoctorSaysOfDevicesWhatTheDeskSays(t *testing.T) {

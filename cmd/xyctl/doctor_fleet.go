@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // ofFleet passes on what a node knows of the machines that were not asked themselves, worst first.

@@ -7,10 +7,10 @@ import (
 	"sync"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/fleet"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/stations"
 )
 
 // ofDoors is who was turned away at the nodes' doors of late: once each, whichever nodes

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 )
 
 // enrolStation makes a one-time code for a station's machine.

@@ -22,7 +22,7 @@ import (
 	boxes "xiangyi/edge/papers"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/compliance"
+	"xiangyi/protocol/care/service/compliance"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/seal"
 )

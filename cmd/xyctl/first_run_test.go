@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/peer/insurer"
-	"xiangyi/protocol/care/medicine/starter"
+	"xiangyi/protocol/care/service/medicine/starter"
 	"xiangyi/protocol/host/web/webtest"
 )
 

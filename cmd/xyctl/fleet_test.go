@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 func TestDoctorOnOneNodeNamesTheOthersInTrouble(t *testing.T) {

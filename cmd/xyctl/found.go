@@ -20,9 +20,9 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // founders are the hospital and the first accounts of a county.

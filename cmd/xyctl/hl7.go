@@ -18,7 +18,7 @@ import (
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 )

@@ -10,9 +10,9 @@ import (
 	"text/tabwriter"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care/nodes"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/nodes"
 )
 
 // speaker turns the program's own Chinese into the language that was asked for.

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/edge/keystore"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

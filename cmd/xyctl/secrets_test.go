@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/cell"
-	"xiangyi/protocol/care/nodes"
+	"xiangyi/protocol/care/service/nodes"
 	"xiangyi/protocol/seal"
 )
 

@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 )
 
 // oldestStationLevel is the ledger level of release 0.6. An older station would miss the stops and allergies that the

@@ -13,9 +13,9 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/ending"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/service/ending"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/payment"
 )
 
 // docs/compatibility.md has the commit of each release.

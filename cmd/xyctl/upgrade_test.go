@@ -13,10 +13,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/ending"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/ending"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/payment"
 )
 
 // cmd/sandbox/upgrade runs both commands on a county of the last release.

@@ -11,8 +11,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"
 )

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/host/web/webtest"
 )
 

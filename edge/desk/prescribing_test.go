@@ -6,7 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -27,7 +28,7 @@ func (r *room) toddler() {
 		if _, err := care.Write(tx, protocol.Draft{Ref: ref, Subject: "p1"}, &weight); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: care.MedicineRef("paracetamol")}, &care.Medicine{
+		_, err := care.Write(tx, protocol.Draft{Ref: chart.MedicineRef("paracetamol")}, &chart.Medicine{
 			Generic: "对乙酰氨基酚片", Form: "01", Strength: "0.5g", Unit: "g", Piece: "片", Each: "0.5", Pack: 10,
 			Ingredients: []string{"paracetamol"}, Routes: []string{"1"}, Usual: "0.5", Often: "tid", Most: "2",
 			Keys: pinyin.Index("对乙酰氨基酚片"),

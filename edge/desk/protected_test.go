@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/host/web/webtest"
 )
 
@@ -23,7 +24,7 @@ func TestDoctorOpensAWithheldMedicineFromTheBanner(t *testing.T) {
 		if _, err := care.Write(tx, source, map[string]any{"person": "p1", "at": tx.Now(), "diagnosis": "精神分裂症"}); err != nil {
 			return err
 		}
-		_, err := care.Write(tx, protocol.Draft{Ref: care.TakingRef("t1"), Subject: "p1"}, &care.Taking{
+		_, err := care.Write(tx, protocol.Draft{Ref: chart.MedicationStatementRef("t1"), Subject: "p1"}, &chart.MedicationStatement{
 			Person: "p1", Name: "利培酮片", Amount: "1 片", Because: source.Ref,
 			From: tx.Now().Format(time.DateOnly), Until: "2199-12-31",
 		})

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -8,7 +8,7 @@ import (
 	"xiangyi/devices/ear"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/speech"
+	"xiangyi/protocol/care/service/speech"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/web"
 )

@@ -18,7 +18,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/speech"
+	"xiangyi/protocol/care/service/speech"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"

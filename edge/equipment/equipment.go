@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/equipment"
+	"xiangyi/protocol/care/service/equipment"
 )
 
 // Watch looks at the devices again and again. All fields are required.

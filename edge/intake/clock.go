@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"xiangyi/devices/driver"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 func (in *Intake) clocks() *driver.Clocks { return cmp.Or(in.Clocks, &in.ownClocks) }

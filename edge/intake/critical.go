@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/devices/profile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 // MQTTProfile finds the profile that maps a fixed-firmware device's messages.

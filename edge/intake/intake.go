@@ -15,7 +15,7 @@ import (
 	"xiangyi/devices/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 // Config of an intake.

@@ -16,8 +16,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // room is a station's broker and intake on the slow, obvious store, with one

@@ -11,7 +11,7 @@ import (
 	"xiangyi/devices"
 	"xiangyi/devices/profile"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/codec/normal"
 )
 

@@ -14,7 +14,7 @@ import (
 	"xiangyi/devices/registry"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/seal"
 )

@@ -15,7 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 // inbox is an intake without a broker. Each test model has a device of the same name; the device "plain" has none.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 // A monitor's maker uses some MQTT library. Mosquitto's client is nobody's of ours.

@@ -11,7 +11,7 @@ import (
 	"xiangyi/edge/broker"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/clinical"
 )
 

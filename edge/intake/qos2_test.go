@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 const cuffTopic = "xiangyi/v1/v01/bp-1/vitals/-"

@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 var queueSeeds = flag.String("seeds", "1-20", "the seeds of TestQueueOfPatients, as FIRST-LAST")

@@ -10,7 +10,7 @@ import (
 	"xiangyi/devices/driver"
 	"xiangyi/devices/profile"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/clinical"
 )
 

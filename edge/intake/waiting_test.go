@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/host/safe"
 )
 

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

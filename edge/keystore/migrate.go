@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/devices/ear"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/web"
@@ -40,7 +41,7 @@ func (k *Kiosk) recogniseCommand(r *http.Request, wav []byte) (recognition, erro
 	case out.sure:
 	case builtin.sure && builtin.commands[0] == "doctor":
 		return builtin, nil
-	case care.RedFlag(out.transcript) != "":
+	case screening.RedFlag(out.transcript) != "":
 		out.commands, out.urgent = []ear.Command{"doctor"}, true
 	case builtin.sure && builtin.taught:
 		return builtin, nil

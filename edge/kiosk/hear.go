@@ -10,7 +10,7 @@ import (
 	"xiangyi/devices/ear"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
-	phrases "xiangyi/protocol/care/speech"
+	phrases "xiangyi/protocol/care/service/speech"
 	"xiangyi/protocol/host/web"
 )
 

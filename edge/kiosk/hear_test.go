@@ -22,7 +22,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/speech"
+	"xiangyi/protocol/care/service/speech"
 	"xiangyi/protocol/codec/sound"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
@@ -151,7 +151,7 @@ func TestEveryEntryCanBeSpoken(t *testing.T) {
 		delete(known, c.Name)
 	}
 	for c := range known {
-		t.Errorf("a station cannot teach %q: care/speech does not list it", c)
+		t.Errorf("a station cannot teach %q: care/service/speech does not list it", c)
 	}
 	spoken, there := kiosk.Spoken(), map[string]bool{}
 	for _, s := range roster.Services() {

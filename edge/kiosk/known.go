@@ -10,7 +10,7 @@ import (
 	"xiangyi/devices"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // Times of an instrument that knows people by a finger or a face.

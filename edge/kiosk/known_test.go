@@ -17,9 +17,9 @@ import (
 	"xiangyi/devices/fingerprint"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

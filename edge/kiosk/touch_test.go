@@ -14,9 +14,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"xiangyi/edge/kiosk"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"
 )

@@ -7,9 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/host/web"
 )
 

@@ -9,7 +9,7 @@ import (
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/service/printing"
 )
 
 // canceller is a PagePrinter that can drop a job.

@@ -11,8 +11,8 @@ import (
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/report"
 )
 
 // spooler takes its first job although it is jammed, and can refuse to cancel.

@@ -8,7 +8,7 @@ import (
 	"xiangyi/devices/printer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/service/printing"
 	"xiangyi/protocol/seal"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/report"
 )
 
 const (

@@ -6,14 +6,15 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/taking"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/taking"
 )
 
 func TestMedicationListIsPrinted(t *testing.T) {
 	v := open(t)
-	v.write("taking.note", care.TakingRef("t1"), granny, &care.Taking{
-		Person: granny, Name: "华法林钠片", Amount: "半片", Until: "2199-12-31", Dosage: care.Dosage{Often: "qd"},
+	v.write("taking.note", chart.MedicationStatementRef("t1"), granny, &chart.MedicationStatement{
+		Person: granny, Name: "华法林钠片", Amount: "半片", Until: "2199-12-31", Dosage: chart.Dosage{Often: "qd"},
 	})
 	v.run()
 	asked := v.write(taking.ActPrint, protocol.Ref{Kind: taking.KindPrint, ID: "list"}, granny, &care.AboutPerson{Person: granny})

@@ -3,16 +3,17 @@ package printing
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
-	"xiangyi/protocol/care/taking"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/taking"
 )
 
 // orders are the actions that lead to paper, and the paper that each leads to.
@@ -108,7 +109,7 @@ func asks(c *protocol.Change) bool {
 
 // needsNoJob reports a copy that the user's browser prints, and a choice whose slip is offered after its payment.
 func needsNoJob(c *protocol.Change) (bool, error) {
-	var target care.BrowserPrint
+	var target parts.BrowserPrint
 	switch c.Action {
 	case prescription.Choose:
 		var choice prescription.Choice

@@ -10,8 +10,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/devices/printer"
 	"xiangyi/devices/printer/ipp"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
 )
 

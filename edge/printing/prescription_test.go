@@ -7,9 +7,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/prescription/prescriptiontest"
-	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/prescription/prescriptiontest"
+	"xiangyi/protocol/care/service/printing"
 	"xiangyi/protocol/custody"
 )
 
@@ -20,7 +21,7 @@ func (v *village) prescribed(more ...prescription.Line) {
 	v.Helper()
 	now := time.UnixMilli(v.now.Load())
 	p := prescription.Prescription{Person: granny, Site: "v01", By: "d1", At: now, Age: "77 岁", Diagnosis: "高血压", Lines: []prescription.Line{
-		{Dosage: care.Dosage{Medicine: "amlodipine-5", Dose: "5", Route: "1", Often: "qd", Days: 7}, Name: "苯磺酸氨氯地平片", Strength: "5mg", Unit: "mg", Packs: 1, Fen: 520}}}
+		{Dosage: chart.Dosage{Medicine: "amlodipine-5", Dose: "5", Route: "1", Often: "qd", Days: 7}, Name: "苯磺酸氨氯地平片", Strength: "5mg", Unit: "mg", Packs: 1, Fen: 520}}}
 	p.Lines = append(p.Lines, more...)
 	c := v.write("prescription.compose", prescription.Ref("rx1"), granny, &p)
 	v.write("signature.sign", protocol.Ref{Kind: prescription.KindReview, ID: "rx1"}, granny, &prescription.Review{Person: granny, By: "d1", Site: "v01", Revision: c.Rev(0).String(),
@@ -77,7 +78,7 @@ func TestACopyForTheBrowserQueuesNoJob(t *testing.T) {
 func TestBagLabelsComeOutAsSlipsAndTheInfusionSheetAsAPage(t *testing.T) {
 	v := open(t)
 	now := time.UnixMilli(v.now.Load())
-	dosage := care.Dosage{Medicine: "saline", Dose: "250", Route: "404", Often: "bid", Days: 1}
+	dosage := chart.Dosage{Medicine: "saline", Dose: "250", Route: "404", Often: "bid", Days: 1}
 	v.prescribed(prescription.Line{Dosage: dosage, Name: "氯化钠注射液", Strength: "250ml", Unit: "ml", Packs: 2, Group: 1, Rate: 40})
 	v.write("prescription.hand-out", protocol.Ref{Kind: prescription.KindHandout, ID: "h1"}, granny, &prescription.Handout{
 		Person: granny, Prescription: "rx1", Code: collectCode, Place: "v01", Site: "v01", At: now,

@@ -1,6 +1,6 @@
 // Package printing puts on paper what the station's journal asks for: slips on
 // the slip printer, reports on A4. It follows the journal, keeps one record a
-// job (protocol/care/printing), and asks the printers until they say that a
+// job (protocol/care/service/printing), and asks the printers until they say that a
 // sheet came out.
 //
 // A sheet is printed once, or somebody is told that nobody knows:
@@ -35,7 +35,7 @@ import (
 	"xiangyi/devices/printer/escpos"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/service/printing"
 )
 
 // SlipPrinter prints slips and says how far it got: devices/printer/raw9100.

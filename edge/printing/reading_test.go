@@ -8,9 +8,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/record"
 )
 
 func TestReadingIsPrintedUnlessWithdrawn(t *testing.T) {

@@ -6,10 +6,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
-	"xiangyi/protocol/care/taking"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/taking"
 	"xiangyi/protocol/host/sheet"
 )
 
@@ -27,7 +28,7 @@ func (p *Printing) reportPaper(ctx context.Context, j *job) ([]byte, error) {
 	case taking.KindPrint:
 		view = taking.File
 	}
-	paper, err := show[care.Sheet](ctx, p.Engine, view, name, j.About.ID)
+	paper, err := show[parts.Sheet](ctx, p.Engine, view, name, j.About.ID)
 	if err != nil {
 		return nil, err
 	}

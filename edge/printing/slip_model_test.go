@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"xiangyi/devices/printer/escpos"
-	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/service/printing"
 )
 
 func TestUSBPrinterWithoutStatusGetsTheSlip(t *testing.T) {

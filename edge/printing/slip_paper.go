@@ -8,12 +8,13 @@ import (
 	"xiangyi/devices/printer/escpos"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 )
 
 // awaitCounty holds back the slip of a direct request for the few seconds in which it becomes a booking.
@@ -42,18 +43,18 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 		}
 	}
 	if j.About.Kind == prescription.KindPrint {
-		labels, err := show[[]care.Slip](ctx, p.Engine, prescription.LabelFile, "print", j.About.ID)
+		labels, err := show[[]parts.Slip](ctx, p.Engine, prescription.LabelFile, "print", j.About.ID)
 		return p.encodeSlips(j, labels...), err
 	}
 	if j.About.Kind == exam.KindPrint {
-		slip, err := show[care.Slip](ctx, p.Engine, exam.SlipFile, "observation", j.About.ID)
+		slip, err := show[parts.Slip](ctx, p.Engine, exam.SlipFile, "observation", j.About.ID)
 		return p.encodeSlips(j, slip), err
 	}
 	if j.About.Kind == record.KindPrint {
-		slip, err := show[care.Slip](ctx, p.Engine, record.SlipFile, "note", j.About.ID)
+		slip, err := show[parts.Slip](ctx, p.Engine, record.SlipFile, "note", j.About.ID)
 		return p.encodeSlips(j, slip), err
 	}
-	var slip care.Slip
+	var slip parts.Slip
 	err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
 		if j.About.Kind == prescription.Kind {
 			slip, err = prescription.SlipOf(r, j.About.ID)
@@ -78,7 +79,7 @@ func (p *Printing) slipPaper(ctx context.Context, j *job) ([]byte, error) {
 }
 
 // encodeSlips cuts the paper after each slip.
-func (p *Printing) encodeSlips(j *job, slips ...care.Slip) []byte {
+func (p *Printing) encodeSlips(j *job, slips ...parts.Slip) []byte {
 	s := escpos.New(p.Profile)
 	for _, slip := range slips {
 		head(s, &slip, j)
@@ -94,7 +95,7 @@ func (p *Printing) encodeSlips(j *job, slips ...care.Slip) []byte {
 	return s.Bytes()
 }
 
-func head(s *escpos.Slip, slip *care.Slip, j *job) {
+func head(s *escpos.Slip, slip *parts.Slip, j *job) {
 	s.Align(escpos.Center).Bold(true).Size(1, 2).Line(slip.Title).Size(1, 1)
 	if j.Copy > 0 {
 		s.Line("补打 第 " + strconv.Itoa(j.Copy) + " 次")
@@ -106,7 +107,7 @@ func head(s *escpos.Slip, slip *care.Slip, j *job) {
 	s.Align(escpos.Left).Rule()
 }
 
-func foot(s *escpos.Slip, slip *care.Slip, j *job) {
+func foot(s *escpos.Slip, slip *parts.Slip, j *job) {
 	s.Align(escpos.Left)
 	for _, n := range slip.Notes {
 		s.Line(n)

@@ -14,8 +14,8 @@ import (
 	"xiangyi/devices/printer/raw9100"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/printing"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/printing"
 	"xiangyi/protocol/seal"
 )
 

@@ -9,8 +9,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/paper"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/report"
 )
 
 // watchTurn puts the resident at the kiosk, until the result is set.

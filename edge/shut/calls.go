@@ -14,7 +14,7 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
+	"xiangyi/protocol/care/service/alarm"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

@@ -13,9 +13,9 @@ import (
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/alarm"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/host/web/webtest"
 )

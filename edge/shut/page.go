@@ -9,8 +9,8 @@ import (
 	"xiangyi/edge/lobby"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )

@@ -15,8 +15,8 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

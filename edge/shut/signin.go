@@ -10,8 +10,8 @@ import (
 	"xiangyi/edge/lobby"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/safe"
 )
 

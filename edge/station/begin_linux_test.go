@@ -14,7 +14,7 @@ import (
 	"xiangyi/edge/intake"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 func TestACuffBeginsAtTheTerminalWhereSomebodyAsked(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/media"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/replication/blobs"
 )
 

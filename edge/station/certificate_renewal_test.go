@@ -3,7 +3,7 @@ package station
 import (
 	"testing"
 
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/replication/link"
 )
 

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 )
 
 const (
@@ -54,7 +55,7 @@ func (s *Station) checkIn(ctx context.Context) error {
 
 // noteAddress gives the locked kiosk what the open one shows on its emergency page. Without records it keeps the name.
 func (s *Station) noteAddress(ctx context.Context) {
-	for _, danger := range care.Contributions[care.DangerScreen](s.roster) {
+	for _, danger := range care.Contributions[screening.DangerScreen](s.roster) {
 		visitor := care.Actor{Role: care.Visitor, Terminal: s.Terminal}
 		shown, _ := s.engine.Show(ctx, care.Request{Actor: visitor, Name: danger.AddressView})
 		if address, _ := shown.(screen.Address); address.Name != "" {

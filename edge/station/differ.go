@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/quarantine"
+	"xiangyi/protocol/care/service/quarantine"
 	"xiangyi/replication"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/scrub"

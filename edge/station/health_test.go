@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/replication"
 )

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"xiangyi/devices/port"
-	"xiangyi/protocol/care/equipment"
+	"xiangyi/protocol/care/service/equipment"
 )
 
 // plugged is an instrument of the kiosk. Its line is opened when it is needed, and

@@ -8,7 +8,7 @@ import (
 	"xiangyi/devices/idcard"
 	"xiangyi/devices/port"
 	"xiangyi/edge/kiosk"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // cardReader is the kiosk's.

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/edge/broker"
 	"xiangyi/edge/shut"
-	"xiangyi/protocol/care/equipment"
+	"xiangyi/protocol/care/service/equipment"
 )
 
 // Unread is something that instruments had said, was acknowledged, and cannot be read any more: the disk spoilt it. It lies

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/escrow"
 	"xiangyi/protocol/host/safe"
 )

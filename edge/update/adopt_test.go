@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/release"
 	"xiangyi/protocol/seal"
 )

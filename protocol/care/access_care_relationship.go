@@ -49,7 +49,7 @@ type Cares func(r protocol.Reader, who protocol.Actor, person ID) (bool, error)
 // TaskReads lists when doctors read a person's records ForAlarm or ForTask, with that purpose in Why.
 type TaskReads func(r protocol.Reader, person ID) ([]Reason, error)
 
-func (TaskReads) contribution() {}
+func (TaskReads) IsContribution() {}
 
 // LooksAfter reports whether somebody looks after a person, as any service of a roster knows it. Where none can tell, as in a part
 // of the system that is tried alone, everybody does.
@@ -106,7 +106,7 @@ func (l *Look) Attends(person ID) (bool, error) {
 // needRelationshipOrAlarm also accepts an open alarm, in a request that is declared to handle one.
 func (g *guard) needRelationshipOrAlarm(person ID, waived Waiver) error {
 	denied := g.needRelationship(person)
-	if waived&WaiveDuringAlarm == 0 || !isRefusal(denied) {
+	if waived&WaiveDuringAlarm == 0 || !IsRefusal(denied) {
 		return denied
 	}
 	open, err := g.openTasks(person)

@@ -146,7 +146,7 @@ func (c cleared) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 		return c.Reader.Scan(q) // it says how many, and nothing of what they say
 	}
 	return func(yield func(protocol.Record, error) bool) {
-		wide, shown, hides := q, 0, !c.unseen && actsForAnother(c.who)
+		wide, shown, hides := q, 0, !c.unseen && ActsForAnother(c.who)
 		if hides && q.Limit > 0 {
 			wide.Limit = math.MaxInt // hidden records do not count
 		}

@@ -15,28 +15,29 @@ import (
 
 // IsDelegate reports whether a resident acts for somebody without being their guardian.
 func IsDelegate(r protocol.Reader, who protocol.Actor) (bool, error) {
-	if !actsForAnother(who) {
+	if !ActsForAnother(who) {
 		return false, nil
 	}
 	err := MayActFor(r, who.ID, who.For, ErrandWhole)
-	if isRefusal(err) {
+	if IsRefusal(err) {
 		return true, nil
 	}
 	return false, err
 }
 
-func actsForAnother(who protocol.Actor) bool {
+// ActsForAnother reports whether a resident is acting as a proxy.
+func ActsForAnother(who protocol.Actor) bool {
 	return who.Role == Resident && who.For != "" && who.For != who.ID
 }
 
 // hiddenFromDelegate reports whether who is a delegate and the revision is a protected document, or derives from one.
 // Messages and complaints are only masked: the delegate may have written them, and their urgency must stay visible.
 func hiddenFromDelegate(r protocol.Reader, who protocol.Actor, h *protocol.Head) (bool, error) {
-	if h.Ref.Kind == KindNotice && actsForAnother(who) {
+	if h.Ref.Kind == KindNotice && ActsForAnother(who) {
 		return noticeHiddenFromDelegate(r, who, h)
 	}
 	s := screenings()[h.Ref.Kind]
-	if !actsForAnother(who) || s == nil || s.Inline || !s.Document && !s.Source.declared() {
+	if !ActsForAnother(who) || s == nil || s.Inline || !s.Document && !s.Source.declared() {
 		return false, nil
 	}
 	if e, err := extentOf(r, h); err != nil || e < allTexts {
@@ -58,7 +59,7 @@ func noticeHiddenFromDelegate(r protocol.Reader, who protocol.Actor, h *protocol
 func (n *Notice) hiddenFromDelegate(r protocol.Reader, who protocol.Actor) (bool, error) {
 	if n.Errand != "" {
 		err := MayActFor(r, who.ID, who.For, n.Errand)
-		if isRefusal(err) {
+		if IsRefusal(err) {
 			return true, nil
 		}
 		if err != nil {
@@ -76,7 +77,7 @@ func (n *Notice) hiddenFromDelegate(r protocol.Reader, who protocol.Actor) (bool
 	}
 	// A prescription's review, cancellation and place of collection share its ID, and its shipments lead to its page.
 	page := ID(path.Base(n.Path))
-	for _, ref := range []protocol.Ref{n.About, {Kind: kindPrescription, ID: n.About.ID}, {Kind: kindPrescription, ID: page}} {
+	for _, ref := range []protocol.Ref{n.About, {Kind: KindPrescription, ID: n.About.ID}, {Kind: KindPrescription, ID: page}} {
 		if screenings()[ref.Kind] == nil || !ref.ID.Valid() {
 			continue
 		}
@@ -115,7 +116,7 @@ func anyHiddenFromDelegate(r protocol.Reader, who protocol.Actor, heads []protoc
 // NeedOpenToDelegate refuses a delegate a specially protected record. The engine asks it for each record that an input
 // names by an ID; an action asks it for those that it names in another way.
 func (d *Deed) NeedOpenToDelegate(ref protocol.Ref) error {
-	if !actsForAnother(d.Actor) {
+	if !ActsForAnother(d.Actor) {
 		return nil
 	}
 	rec, err := d.Get(ref)
@@ -136,7 +137,7 @@ func needOpenToDelegate(r protocol.Reader, who protocol.Actor, heads []protocol.
 // needStandingRelation refuses the ward's records once the relation has ended. The engine's first check does not cover
 // what is also open to visitors, or marked ErrandSelf.
 func (g *guard) needStandingRelation(person ID) error {
-	if !actsForAnother(g.who) {
+	if !ActsForAnother(g.who) {
 		return nil
 	}
 	standing, err := g.once("relation", person, func() (bool, error) {
@@ -144,7 +145,7 @@ func (g *guard) needStandingRelation(person ID) error {
 			return self, err
 		}
 		err := mayActFor(g.records, g, g.who.ID, g.who.For, ErrandAny)
-		if isRefusal(err) {
+		if IsRefusal(err) {
 			return false, nil
 		}
 		return err == nil, err
@@ -157,7 +158,7 @@ func (g *guard) needStandingRelation(person ID) error {
 
 // mayRun reports whether the viewer's errands cover a view. A failed read counts as no.
 func (l *Look) mayRun(v *View) bool {
-	return l.guard.mayRun(v.Name) && mayStandFor(l.Reader, l.Actor, v.Roles, v.Errand) == nil
+	return l.guard.mayRun(v.Name) && MayStandFor(l.Reader, l.Actor, v.Roles, v.Errand) == nil
 }
 
 // FamilyView lists, for a host, the Wards of the resident whom its AboutPerson names.
@@ -196,7 +197,7 @@ func WithOwn(ctx context.Context, own *bool) context.Context {
 }
 
 func (l *Look) reportOwn(ctx context.Context, r protocol.Reader) (err error) {
-	if own, asked := ctx.Value(ownKey{}).(*bool); asked && actsForAnother(l.Actor) && l.subject != "" {
+	if own, asked := ctx.Value(ownKey{}).(*bool); asked && ActsForAnother(l.Actor) && l.subject != "" {
 		*own, err = SamePerson(r, l.subject, l.Actor.ID)
 	}
 	return err

@@ -86,17 +86,17 @@ func (l *Look) mayRead(ref protocol.Ref) error {
 
 // guardedHead is the patient banner, if the viewer may know who the patient is. As the last read of a view, it also
 // tells the audit if an alarm or a task admitted the viewer.
-func (l *Look) guardedHead(all protocol.Reader, from []Allergies) (*Head, error) {
+func (l *Look) guardedHead(all protocol.Reader) (Banner, error) {
 	defer func() {
 		if l.guard != nil && l.guard.basis != "" {
 			l.purpose = l.guard.basis
 		}
 	}()
-	head, err := l.head(all, from)
+	head, err := l.head(all)
 	if err != nil || head == nil {
 		return nil, err
 	}
-	if err := l.mayRead(ResidentRef(head.ID)); isRefusal(err) {
+	if err := l.mayRead(ResidentRef(head.Patient().ID)); IsRefusal(err) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
@@ -220,7 +220,7 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 					seen++
 					next.After = protocol.IndexKey{Time: rec.Indexed, ID: rec.Ref.ID}
 					if person == "" && (!r.whole || q.Local) {
-						if err = r.guard.checkHeldRow(rec, q.Shut); isRefusal(err) {
+						if err = r.guard.checkHeldRow(rec, q.Shut); IsRefusal(err) {
 							continue
 						}
 					}
@@ -235,7 +235,7 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 					if err == nil && q.Shut && person != "" && !r.whole {
 						err = r.guard.checkCountedAtStation(person, rec.Ref)
 					}
-					if isRefusal(err) && !r.whole {
+					if IsRefusal(err) && !r.whole {
 						continue
 					}
 				}

@@ -14,8 +14,6 @@ func (*Organisation) BelongsTo(id ID) Owner { return Owner{Place: id} }
 
 func (t *Terminal) BelongsTo(ID) Owner { return Owner{Place: t.Organisation, Site: t.Site} }
 
-func (p *Price) BelongsTo(ID) Owner { return Owner{Place: p.Organisation} }
-
 func (p *Person) BelongsTo(ID) Owner { return Owner{Site: p.Home, With: []protocol.Ref{WholeCounty}} }
 
 func (l *Locum) BelongsTo(ID) Owner { return Owner{Site: l.Site} }
@@ -35,32 +33,6 @@ func (s *StationAccess) BelongsTo(ID) Owner { return Owner{Site: s.Site, Author:
 func (m *MoveOut) BelongsTo(ID) Owner { return Owner{Site: m.Site, Author: m.By} }
 
 func (r *Retraction) BelongsTo(ID) Owner { return Owner{Site: r.Site, Author: r.By} }
-
-func (s *SkinTest) BelongsTo(ID) Owner { return Owner{Site: s.Site, Author: s.By} }
-
-func (b *Bill) BelongsTo(ID) Owner { return Owner{Place: b.Place, Site: b.Site} }
-
-func (s *Sale) BelongsTo(ID) Owner { return Owner{Place: s.Place, Site: s.Site, Author: s.By} }
-
-func (e *EstimateRequest) BelongsTo(ID) Owner { return Owner{Place: e.Place} }
-
-// BelongsTo reads the ID that TillRef made.
-func (*Till) BelongsTo(id ID) Owner {
-	site, cashier, _ := strings.Cut(string(id), ".")
-	return Owner{Site: protocol.Site(site), Author: ID(cashier)}
-}
-
-func (*Order) BelongsTo(id ID) Owner { return With(OrderSource(id)) }
-
-func (r *Refund) BelongsTo(ID) Owner { return With(OrderSource(r.Order)) }
-
-func (debt *Debt) BelongsTo(id ID) Owner {
-	return Owner{Site: debt.Site, Author: debt.By, With: []protocol.Ref{OrderSource(id)}}
-}
-
-func (p *Payment) BelongsTo(ID) Owner {
-	return Owner{Site: p.Site, Author: p.By, With: []protocol.Ref{OrderSource(p.Order)}}
-}
 
 func (*Escalation) BelongsTo(ID) Owner { return Owner{Public: true} }
 

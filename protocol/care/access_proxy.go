@@ -167,9 +167,9 @@ func (l *Look) Decides() (bool, error) {
 	return true, nil
 }
 
-// mayStandFor refuses who acts for somebody what they may not see to for them. What every visitor may do or see is about nobody.
-func mayStandFor(r protocol.Reader, who protocol.Actor, roles []Role, e Errand) error {
-	if !actsForAnother(who) || e == ErrandSelf || allowed(roles, Visitor) {
+// MayStandFor refuses who acts for somebody what they may not see to for them. What every visitor may do or see is about nobody.
+func MayStandFor(r protocol.Reader, who protocol.Actor, roles []Role, e Errand) error {
+	if !ActsForAnother(who) || e == ErrandSelf || allowed(roles, Visitor) {
 		return nil
 	}
 	return MayActFor(r, who.ID, who.For, e)

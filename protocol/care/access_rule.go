@@ -150,7 +150,7 @@ func (g *guard) check(op operation, ref protocol.Ref, subject ID) error {
 		return err
 	}
 	denied := g.rule(op, ref.Kind, person)
-	if !isRefusal(denied) {
+	if !IsRefusal(denied) {
 		return denied
 	}
 	if yes, err := g.overridden(op, ref, person); yes || err != nil {
@@ -248,7 +248,8 @@ func onlyStaff(r protocol.Reader, subject ID) (bool, error) {
 	return !patient, err
 }
 
-func isRefusal(err error) bool {
+// IsRefusal reports whether an error is a refusal, as opposed to a failure.
+func IsRefusal(err error) bool {
 	_, refused := protocol.AsRefusal(err)
 	return refused
 }

@@ -42,7 +42,7 @@ func (d deedPeople) Put(draft protocol.Draft) (protocol.Rev, error) {
 			return protocol.Rev{}, err
 		}
 	}
-	if document(draft.Ref.Kind) && draft.Class == 0 {
+	if IsDocument(draft.Ref.Kind) && draft.Class == 0 {
 		if protect, err := needsProtection(d.Tx, &draft); err != nil {
 			return protocol.Rev{}, err
 		} else if protect {
@@ -181,10 +181,11 @@ func NeedOpening(r protocol.Reader, who protocol.Actor, h *protocol.Head) error 
 	if g := guardOf(r); g != nil { // the actor's own openings need no right to the person's records
 		r = g.records
 	}
-	return needOpeningOf(r, who, h.Subject)
+	return NeedOpeningOf(r, who, h.Subject)
 }
 
-func needOpeningOf(r protocol.Reader, who protocol.Actor, person ID) error {
+// NeedOpeningOf refuses unless the actor has opened the person's specially protected records.
+func NeedOpeningOf(r protocol.Reader, who protocol.Actor, person ID) error {
 	open, err := isOpen(r, who, person)
 	switch {
 	case err != nil || open:

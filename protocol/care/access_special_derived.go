@@ -37,7 +37,7 @@ func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
 		return wholeRecord, nil
 	case s == nil || h.Subject == "":
 		return unprotected, nil
-	case h.Ref.Kind == kindPrescription:
+	case h.Ref.Kind == KindPrescription:
 		// It follows its note when it is read: relabelling it would make a revision that nobody signed.
 		if marked, err := revealingPrescription(r, h.Value); err != nil || !marked {
 			return unprotected, err
@@ -72,7 +72,7 @@ func (s PrescriptionSource) protected(r protocol.Reader, h *protocol.Head) (bool
 	if err != nil || !id.Valid() {
 		return false, err
 	}
-	rec, err := r.Get(protocol.Ref{Kind: kindPrescription, ID: id})
+	rec, err := r.Get(protocol.Ref{Kind: KindPrescription, ID: id})
 	if errors.Is(err, protocol.ErrNotFound) {
 		return s.Assumed, nil
 	}
@@ -129,7 +129,7 @@ type withholding struct {
 func (c cleared) needOpening(person ID) error {
 	err, known := c.held.refusals[person]
 	if !known {
-		err = needOpeningOf(c.Reader, c.who, person)
+		err = NeedOpeningOf(c.Reader, c.who, person)
 		if c.held.refusals == nil {
 			c.held.refusals = map[ID]error{}
 		}
@@ -167,7 +167,7 @@ func (c cleared) protect(h *protocol.Head, listed bool) error {
 	maskable := e != wholeRecord || listed
 	if !c.shared || !maskable {
 		err = c.guard.unlessRecordOpened(h, c.needOpening(h.Subject))
-		if !isRefusal(err) || !maskable {
+		if !IsRefusal(err) || !maskable {
 			return err
 		}
 	}

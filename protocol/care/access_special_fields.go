@@ -46,7 +46,8 @@ type PrescriptionSource struct {
 	Assumed bool
 }
 
-const kindPrescription protocol.Kind = "prescription"
+// KindPrescription is the kind of prescriptions, whose protection follows their note's.
+const KindPrescription protocol.Kind = "prescription"
 
 func (s PrescriptionSource) declared() bool { return s.SameID || s.Field != "" }
 
@@ -59,7 +60,7 @@ func (s PrescriptionSource) id(h *protocol.Head) (ID, error) {
 	if err := protocol.Decode(h.Value, &members); err != nil {
 		return "", err
 	}
-	ref := protocol.Ref{Kind: kindPrescription}
+	ref := protocol.Ref{Kind: KindPrescription}
 	var err error
 	switch member := members[s.Field]; member.Kind() {
 	case '"':
@@ -67,7 +68,7 @@ func (s PrescriptionSource) id(h *protocol.Head) (ID, error) {
 	case '{':
 		err = protocol.Decode(protocol.Value(member), &ref)
 	}
-	if ref.Kind != kindPrescription {
+	if ref.Kind != KindPrescription {
 		return "", err
 	}
 	return ref.ID, err
@@ -102,8 +103,8 @@ func newScreening(h Holding, p Protection) *screening {
 	return s
 }
 
-// document reports whether records of a kind store their label.
-func document(kind protocol.Kind) bool { return registry.protections[kind].Document }
+// IsDocument reports whether records of a kind store their label.
+func IsDocument(kind protocol.Kind) bool { return registry.protections[kind].Document }
 
 // hasTexts is a cheap test that spares most values the parsing.
 func (s *screening) hasTexts(v protocol.Value) bool {

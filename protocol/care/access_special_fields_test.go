@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 func TestAllergensShowBesideAProtectedCondition(t *testing.T) {
@@ -13,8 +14,8 @@ func TestAllergensShowBesideAProtectedCondition(t *testing.T) {
 		"梅毒治疗期间吃芒果过敏":         "**治疗期间吃芒果过敏",
 		"有艾滋病，鸡蛋":             "鸡蛋",
 	} {
-		recorded := func(protocol.Reader, care.ID) ([]care.Allergy, error) { return []care.Allergy{{Words: words}}, nil }
-		got, err := care.KnownAllergies(nil, []care.Service{{Allergies: recorded}}, "p1")
+		recorded := func(protocol.Reader, care.ID) ([]chart.Allergy, error) { return []chart.Allergy{{Words: words}}, nil }
+		got, err := chart.KnownAllergies(nil, []care.Service{{Contributes: []care.Contribution{chart.Allergies(recorded)}}}, "p1")
 		if err != nil {
 			t.Fatal(err)
 		}

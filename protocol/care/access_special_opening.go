@@ -43,7 +43,7 @@ func RecordOpened(r protocol.Reader, who, person, record ID) (bool, error) {
 
 // unlessRecordOpened lifts the refusal of a protected revision that the actor opened by itself. g may be nil.
 func (g *guard) unlessRecordOpened(h *protocol.Head, denied error) error {
-	if g == nil || !isRefusal(denied) || g.waived(h.Ref.Kind)&WaiveIfRecordOpened == 0 {
+	if g == nil || !IsRefusal(denied) || g.waived(h.Ref.Kind)&WaiveIfRecordOpened == 0 {
 		return denied
 	}
 	opened, err := RecordOpened(g.records, g.who.ID, h.Subject, h.Ref.ID)
@@ -65,7 +65,7 @@ func (g *guard) needOpeningToRevise(h *protocol.Head) error {
 		return nil
 	}
 	if Protected(h) {
-		return g.unlessRecordOpened(h, needOpeningOf(g.records, g.who, h.Subject))
+		return g.unlessRecordOpened(h, NeedOpeningOf(g.records, g.who, h.Subject))
 	}
 	if !slices.ContainsFunc(g.chosen, func(c protocol.Head) bool { return c.Ref == h.Ref }) {
 		return nil
@@ -121,5 +121,5 @@ func (g *guard) needSightOf(h *protocol.Head) error {
 			return nil
 		}
 	}
-	return g.unlessRecordOpened(h, needOpeningOf(g.records, g.who, h.Subject))
+	return g.unlessRecordOpened(h, NeedOpeningOf(g.records, g.who, h.Subject))
 }

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 )
 
@@ -92,7 +93,7 @@ func TestEveryTextFieldIsScreened(t *testing.T) {
 		catalogueID := strings.HasSuffix(path, "[].medicine")
 		return (kind == "prescription" || kind == "drug-choice" || kind == "hand-out") && catalogueID ||
 			kind == "drug-choice" && path == "sheet.lines[].name" || // another village dispenses from it
-			(kind == care.KindSale || kind == care.KindEstimate) && path == "lines[].code" || // catalogue IDs too
+			(kind == billing.KindSale || kind == billing.KindEstimate) && path == "lines[].code" || // catalogue IDs too
 			(kind == care.KindSkinTest || kind == "drug-dose" || kind == "drug-recall-outcome") && path == "medicine" ||
 			kind == "report-held" && strings.HasPrefix(path, "report.")
 	}

@@ -43,7 +43,7 @@ func (g *guard) stationAccess(person ID) (stationAccess, error) {
 		return stationAccess{chart: true}, nil
 	}
 	// A relative's PIN, finger or face is as good for their ward as it is for themself.
-	if actsForAnother(g.who) && g.who.Method != ByDoctor && person != g.who.ID {
+	if ActsForAnother(g.who) && g.who.Method != ByDoctor && person != g.who.ID {
 		relative, err := g.stationAccess(g.who.ID)
 		if err != nil {
 			return stationAccess{}, err
@@ -233,7 +233,7 @@ func (g *guard) checkCountedAtStation(person ID, ref protocol.Ref) error {
 func (g *guard) listedAtStation(op operation, all []protocol.Head) (out []protocol.Head, _ error) {
 	for i := range all {
 		err := g.checkAtStation(op, all[i:i+1])
-		if isRefusal(err) && g.purpose != ForRights {
+		if IsRefusal(err) && g.purpose != ForRights {
 			continue
 		}
 		if err != nil {
@@ -358,7 +358,7 @@ func (l *Look) limitHead(h *Head) error {
 		return err
 	}
 	h.HistoryUnknown = a.unfetched
-	if err := NeedChart(l, h.ID); !isRefusal(err) {
+	if err := NeedChart(l, h.ID); !IsRefusal(err) {
 		return err
 	}
 	h.VisitOnly, h.Shut = true, !a.visit

@@ -17,7 +17,7 @@ type WaitingWork struct {
 	May func(r protocol.Reader, row protocol.Ref, staff *Found[StaffMember]) (bool, error)
 }
 
-func (WaitingWork) contribution() {}
+func (WaitingWork) IsContribution() {}
 
 // Vacancy is waiting work of one organisation that no open account in its role reaches.
 type Vacancy struct {

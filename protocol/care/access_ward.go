@@ -9,7 +9,7 @@ import (
 // ForWards runs read once for each person on whose behalf a resident could open a view, with the rights and masking
 // that they would have after switching to that person. It does nothing while they already act for somebody.
 func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) error {
-	if l.Actor.Role != Resident || actsForAnother(l.Actor) {
+	if l.Actor.Role != Resident || ActsForAnother(l.Actor) {
 		return nil
 	}
 	related, err := All[Relation](l, protocol.Query{Kind: KindRelation, Index: "guardian", Match: []string{string(l.Actor.ID)}})
@@ -28,7 +28,7 @@ func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) e
 		if err == nil {
 			err = read(&ward)
 		}
-		if err != nil && !isRefusal(err) {
+		if err != nil && !IsRefusal(err) {
 			return err
 		}
 		if ward.count > 0 {

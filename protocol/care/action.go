@@ -198,3 +198,12 @@ type Found[T any] struct {
 	protocol.Record
 	Value T
 }
+
+// DecodeOrZero reads a value from the feed. One that was erased, or is unreadable, gives the zero value.
+func DecodeOrZero[T any](v protocol.Value) T {
+	var record, zero T
+	if protocol.Decode(v, &record) != nil {
+		return zero
+	}
+	return record
+}

@@ -21,13 +21,13 @@ type KioskDanger struct {
 	Flag     string `json:"flag"`
 }
 
-func (AlarmChannel) contribution() {}
+func (AlarmChannel) IsContribution() {}
 
 // AlarmPhone is the Contribution that checks and stores the number on which a member of staff gets alarms. It refuses
 // on the field "phone". A blank keeps the stored number, and is refused if a clinician would have none.
 type AlarmPhone func(d *Deed, staff ID, typed string) error
 
-func (AlarmPhone) contribution() {}
+func (AlarmPhone) IsContribution() {}
 
 // AlarmItem is an alarm of a site that is open or was lately closed. A host gives each viewer only their own.
 type AlarmItem struct {

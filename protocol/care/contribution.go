@@ -1,6 +1,7 @@
 package care
 
 import (
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -8,12 +9,12 @@ import (
 
 // Contribution is something that a service adds to a page or export owned by another service. A service lists its
 // contributions in Service.Contributes; the owner collects those of one type with Contributions.
-type Contribution interface{ contribution() }
+type Contribution interface{ IsContribution() }
 
 // HostState is the one contribution that a host makes: it gives views what the host keeps outside the records.
 type HostState[T any] struct{ Value T }
 
-func (HostState[T]) contribution() {}
+func (HostState[T]) IsContribution() {}
 
 // ChartLink adds a link to the patient chart. It is shown to the roles that may open its page.
 type ChartLink struct {
@@ -83,18 +84,17 @@ type Recipients func(protocol.Reader) ([]Partner, error)
 // AccessHistory lists the patients whose records a member of staff read on a day.
 type AccessHistory func(r protocol.Reader, who ID, day time.Time) ([]ID, error)
 
-func (ChartLink) contribution()      {}
-func (ToDoList) contribution()       {}
-func (WorkCounts) contribution()     {}
-func (HomeQueue) contribution()      {}
-func (RegulatorData) contribution()  {}
-func (AuditData) contribution()      {}
-func (PatientSummary) contribution() {}
-func (Disclosures) contribution()    {}
-func (Recipients) contribution()     {}
-func (AccessHistory) contribution()  {}
-func (Cares) contribution()          {}
-func (Allergies) contribution()      {}
+func (ChartLink) IsContribution()      {}
+func (ToDoList) IsContribution()       {}
+func (WorkCounts) IsContribution()     {}
+func (HomeQueue) IsContribution()      {}
+func (RegulatorData) IsContribution()  {}
+func (AuditData) IsContribution()      {}
+func (PatientSummary) IsContribution() {}
+func (Disclosures) IsContribution()    {}
+func (Recipients) IsContribution()     {}
+func (AccessHistory) IsContribution()  {}
+func (Cares) IsContribution()          {}
 
 // Contributions collects the contributions of type T in roster order.
 func Contributions[T Contribution](roster []Service) (out []T) {
@@ -122,7 +122,6 @@ func (s *Service) hooks() (out []Contribution) {
 	add(s.Partners != nil, Recipients(s.Partners))
 	add(s.Seen != nil, AccessHistory(s.Seen))
 	add(s.Cares != nil, s.Cares)
-	add(s.Allergies != nil, s.Allergies)
 	add(s.Watched != nil, RegulatorData(s.Watched))
 	add(s.Accounts != nil, AuditData(s.Accounts))
 	if s.Waits != nil {
@@ -133,3 +132,22 @@ func (s *Service) hooks() (out []Contribution) {
 
 // Roster lists the services of the host, for a view that collects Contributions.
 func (l *Look) Roster() []Service { return l.roster }
+
+// PublicInstruction is the instruction if a bystander may read it, and otherwise "".
+func (t ToDo) PublicInstruction() string { return Nameable(t.Instruction) }
+
+// Answered rewords general advice that sends the resident to a doctor, once the doctor has given an instruction.
+func (t ToDo) Answered(advice string) string {
+	if t.Instruction == "" {
+		return advice
+	}
+	return strings.ReplaceAll(advice, "，先问医生。", "，照医生交代的办，没交代的再问。")
+}
+
+// Roster lists the host's services. It is empty for a Deed that the Engine did not make.
+func (d *Deed) Roster() []Service {
+	if d.engine == nil {
+		return nil
+	}
+	return d.engine.roster
+}

@@ -67,8 +67,8 @@ type EndingSource struct {
 	Of    func(r protocol.Reader, person ID) (Ending, error)
 }
 
-func (Commitments) contribution()  {}
-func (EndingSource) contribution() {}
+func (Commitments) IsContribution()  {}
+func (EndingSource) IsContribution() {}
 
 // Indexed lists records by an index whose fields are the ending's subject and then rest.
 func Indexed(kind protocol.Kind, index string, rest ...string) func(protocol.Reader, Ending) ([]ID, error) {

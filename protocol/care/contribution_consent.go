@@ -4,13 +4,13 @@ package care
 // or nothing.
 type ConsentEffect func(l *Look, person ID, purpose ConsentPurpose) (string, error)
 
-func (ConsentEffect) contribution() {}
+func (ConsentEffect) IsContribution() {}
 
 // ConsentEffects gathers them from the roster.
 func (l *Look) ConsentEffects(person ID, purpose ConsentPurpose) (out []string, err error) {
 	for _, effect := range Contributions[ConsentEffect](l.roster) {
 		text, err := effect(l, person, purpose)
-		if isRefusal(err) {
+		if IsRefusal(err) {
 			continue // a withdrawal does not wait for the right to read
 		}
 		if err != nil {

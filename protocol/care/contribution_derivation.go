@@ -36,7 +36,7 @@ type Derivation struct {
 	tasks *taskRules // only of the engine's own
 }
 
-func (Derivation) contribution() {}
+func (Derivation) IsContribution() {}
 
 // WithDerivation adds a Derivation to a service, with its action and reaction. Only the county reacts, so sites cannot
 // answer each other's corrections in a loop.

@@ -16,7 +16,7 @@ type FactReview struct {
 	Save func(d *Deed, roster []Service, w *Retracting) error
 }
 
-func (FactReview) contribution() {}
+func (FactReview) IsContribution() {}
 
 // Filtered returns a reader that lacks the records which keep rejects. Its scans can fall short of their Limit.
 func Filtered(r protocol.Reader, keep func(*protocol.Record) bool) protocol.Reader {

@@ -6,7 +6,7 @@ import "xiangyi/protocol"
 // They join the person's copy and are destroyed with the person's records, in the order given.
 type Mentions func(r protocol.Reader, person ID) ([]protocol.Ref, error)
 
-func (Mentions) contribution() {}
+func (Mentions) IsContribution() {}
 
 // ErasedView tells a host, for an AboutPerson, the time.Time of that person's latest account closure, granted erasure
 // or destruction. The host then deletes what it keeps about them outside the records, such as drafts.

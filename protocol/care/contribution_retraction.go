@@ -74,23 +74,27 @@ type Retracting struct {
 // more than once.
 type AfterRetraction func(d *Deed, t *Retraction) error
 
-func (Retractable) contribution()     {}
-func (AfterRetraction) contribution() {}
+func (Retractable) IsContribution()     {}
+func (AfterRetraction) IsContribution() {}
 
 // Retractables lists the kinds of a roster that can be withdrawn.
 func Retractables(roster []Service) []Retractable {
 	all, kinds := Contributions[Retractable](roster), Kinds(roster)
-	for _, t := range Contributions[ChartTimeline](roster) {
-		declared := slices.ContainsFunc(all, func(r Retractable) bool { return r.Kind == t.Kind })
+	for _, t := range Contributions[TimelineKind](roster) {
+		kind, label := t.TimelineKind()
+		declared := slices.ContainsFunc(all, func(r Retractable) bool { return r.Kind == kind })
 		clinical := slices.ContainsFunc(kinds, func(k protocol.KindSpec) bool {
-			return k.Kind == t.Kind && k.Class >= protocol.ClassHealth && cmp.Or(registeredPurpose(k.Kind), ForCare) == ForCare
+			return k.Kind == kind && k.Class >= protocol.ClassHealth && cmp.Or(registeredPurpose(k.Kind), ForCare) == ForCare
 		})
-		if clinical && !declared && t.Kind != KindRetraction {
-			all = append(all, Retractable{Kind: t.Kind, Label: t.Label})
+		if clinical && !declared && kind != KindRetraction {
+			all = append(all, Retractable{Kind: kind, Label: label})
 		}
 	}
 	return all
 }
+
+// Retractable returns how records of a kind are withdrawn, or nil if withdrawn ones are not hidden.
+func (d *Deed) Retractable(kind protocol.Kind) *Retractable { return d.engine.retractable[kind] }
 
 // Retract withdraws w.Record with its parts, and closes the tasks about it. The caller has checked who may, and sets
 // Reason and Cause. The county then withdraws what depends on the record.
@@ -164,9 +168,15 @@ func (k *Retractable) settleTasks(d *Deed, w *Retracting, tasks []Found[Task]) e
 }
 
 func closeWithRecord(d *Deed, id ID) error {
-	t, _, err := Read[Task](d, taskRef(id))
+	t, _, err := Read[Task](d, TaskRef(id))
 	if err != nil {
 		return err
 	}
 	return t.close(d, id, "entered-in-error")
+}
+
+// TimelineKind is a Contribution that lists a kind's records in the patient's chart.
+type TimelineKind interface {
+	Contribution
+	TimelineKind() (kind protocol.Kind, label string)
 }

@@ -4,4 +4,4 @@ package care
 // person's whole telephone number.
 type NumbersRevealed func(l *Look, person ID) (bool, error)
 
-func (NumbersRevealed) contribution() {}
+func (NumbersRevealed) IsContribution() {}

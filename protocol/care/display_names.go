@@ -52,3 +52,18 @@ func (n Line) Display(r protocol.Reader) string {
 	}
 	return n.Value
 }
+
+// Abridge cuts free text to the length of a chart line.
+func Abridge(text string) string {
+	const maxRunes = 60
+	if runes := []rune(text); len(runes) > maxRunes {
+		return string(runes[:maxRunes]) + "…"
+	}
+	return text
+}
+
+// Sentence is a Chinese text that the screen translates, with the values of its verbs.
+type Sentence struct {
+	Words string
+	Args  []any
+}

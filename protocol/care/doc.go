@@ -1,21 +1,21 @@
-// Package care is the kit that services are built from. Its Engine is the only access to records, and enforces roles,
-// consent, purposes and idempotency. It knows no particular service: those are the folders beside this file.
-// DESIGN.md has the rules, and docs/development/adding-a-service.md the steps.
+// Package care is the engine that services run on. Its Engine is the only access to records, and enforces roles,
+// consent, purposes and idempotency. It also has the records that those rules need: people, staff, tasks and notices.
+// It imports no service. DESIGN.md has the rules, and docs/development/adding-a-service.md the steps.
 //
 // Files, by job:
 //
-//	service, action, view, signing  what a service declares
-//	contribution*, patient_banner   what it adds to shared pages
-//	engine*                         running actions, views, reactions and scheduled jobs
-//	form*, blob, quota              decoding and limiting input
-//	list                            complete and paged reads
-//	access_*                        access policy
-//	fields*, internal/jsontree      classification and masking of stored fields
-//	policy*                         what each service registers about its data
-//	record_*, billing*, redflag     records and clinical checks that several services share
-//	summary_*, patient_facts*       reading the patient summary, which internal/summary computes
-//	screening*                      urgency of a complaint, and the danger screen
-//	export_*, print_*               shapes of exports and printed output
+//	service*, action*, view*, signing  what a service declares
+//	contribution*                      what it adds to other services' pages and to the engine's rules
+//	extension                          what the layers above add to every engine
+//	engine*                            running actions, views, reactions and scheduled jobs
+//	form*, blob, quota                 decoding and limiting input
+//	list*                              complete and paged reads
+//	access_*                           access policy
+//	fields*, policy*                   classification and masking of stored fields
+//	record_*                           people, organisations, tasks and notices
+//	migrate_*                          conversions of stored data
+//	export_*, print_*                  shapes of exports, and numbers on papers
 //
-// Beside the services, screen has the shared templates, roster lists the services, and caretest runs them in tests.
+// The layers above it are chart, screening, billing and parts, each of which imports only those before it. The
+// services are in service. screen has the shared templates, roster lists the services, and caretest runs them in tests.
 package care

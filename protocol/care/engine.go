@@ -50,7 +50,6 @@ type Engine struct {
 	today   tallies
 	decoded decodedRecords
 	policy  *policy
-	warns   []Allergies
 	trace   func(Request, Answer)
 
 	retractable map[protocol.Kind]*Retractable
@@ -58,7 +57,6 @@ type Engine struct {
 	derivations []Derivation
 	taskTypes   TaskTypes
 	taskCloser  Derivation
-	enquiries   []Enquiry
 	editForms   map[protocol.ActionName]EditForm
 }
 
@@ -73,14 +71,13 @@ func NewEngine(store protocol.Store, place Place, leader Leader, roster []Servic
 	for _, k := range AllKinds(roster) {
 		e.indexes[k.Kind], e.kinds[k.Kind] = k.Indexes, &k
 	}
-	e.today.of, e.policy, e.warns = map[ID]*tally{}, newPolicy(roster, e.indexes), allergiesOf(roster)
+	e.today.of, e.policy = map[ID]*tally{}, newPolicy(roster, e.indexes)
 	e.retractable = hiddenKinds(roster)
 	e.taskTypes = TaskTypesOf(roster)
 	e.taskCloser = newTaskRules(e.taskTypes).derivation()
 	e.actions[CloseTaskAction] = e.taskCloser.Action
 	e.actions[RelayNoticeAction] = relayNoticeAction()
 	e.derivations = append(Contributions[Derivation](roster), e.taskCloser) // last, so that it sees what the others write
-	e.enquiries = Contributions[Enquiry](roster)
 	e.editForms = map[protocol.ActionName]EditForm{}
 	for _, form := range slices.Concat(Contributions[EditForms](roster)...) {
 		e.editForms[form.Action] = form
@@ -140,7 +137,7 @@ func (e *Engine) Do(ctx context.Context, r Request) (Answer, error) {
 		return Answer{Change: change.Position}, fmt.Errorf("%s: %w", a.Name, err)
 	}
 	answer := Answer{Change: change.Position, About: change.About(), Repeat: !ran, Under: wayInAfter(&change, r.Actor.ID)}
-	answer.Asks, answer.Untimed = askedIn(&change)
+	completeAnswer(&change, &answer)
 	if e.trace != nil && ran {
 		e.trace(r, answer)
 	}
@@ -202,7 +199,7 @@ func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in 
 	if err := signedInStill(tx, who); err != nil {
 		return err
 	}
-	if err := mayStandFor(tx, who, a.Roles, a.Errand); err != nil {
+	if err := MayStandFor(tx, who, a.Roles, a.Errand); err != nil {
 		return err
 	}
 	if in.malformed != nil {
@@ -212,7 +209,7 @@ func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in 
 	if err := mayTouch(tx, who, in.subject, in.wrong, consented); err != nil {
 		return err
 	}
-	if err := e.needOwnEnquiries(e.oneEach(raw), who, a, in.named); err != nil {
+	if err := e.admitExtensions(e.oneEach(raw), who, a, in.named); err != nil {
 		return err
 	}
 	g := e.policy.guard(&people{Reader: unnoted{raw}, indexes: e.indexes}, who, a.Name, a.Purpose)

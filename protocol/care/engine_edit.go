@@ -21,7 +21,7 @@ type EditForm struct {
 // EditForms lists the edit forms of a service.
 type EditForms []EditForm
 
-func (EditForms) contribution() {}
+func (EditForms) IsContribution() {}
 
 // EditForm gives the declaration of an action's form, if it has one, and the merge rules of its kind.
 func (e *Engine) EditForm(name protocol.ActionName) (EditForm, MergeRules, bool) {

@@ -159,7 +159,7 @@ func provenFor(r protocol.Reader, who Actor, person ID) (bool, error) {
 		return true, nil
 	}
 	err = MayActFor(r, who.ID, person, ErrandWhole)
-	if isRefusal(err) {
+	if IsRefusal(err) {
 		return false, nil
 	}
 	return err == nil, err

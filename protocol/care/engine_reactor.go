@@ -316,12 +316,16 @@ func (r *Reactor) saveAtShutdown(ctx context.Context, at protocol.Cursor) {
 
 // BaseKinds are the kinds that the kit itself keeps.
 func BaseKinds() []Kind {
-	return []Kind{
+	kinds := []Kind{
 		{Record: Progress{}, Edits: MergeRules{Whole: true},
 			KindSpec: protocol.KindSpec{Kind: KindCursor, Class: protocol.ClassInternal, Retention: protocol.RetainOperational}},
 		NoticeKind, DeliveryKind, TaskKind, EmergencyKind, SameKind, OutsideKind, UseKind, BulkKind, coverKind, BulkLimitKind, OpeningKind, TieKind,
-		PregnancyKind, statementKind, AlarmKind, ScreeningKind, SupersededKind, VacatedKind,
+		AlarmKind, SupersededKind, VacatedKind,
 	}
+	for _, x := range registry.extensions {
+		kinds = append(kinds, x.Kinds...)
+	}
+	return kinds
 }
 
 // Kinds lists the specs of a roster and of the kit, for a store.

@@ -91,7 +91,7 @@ func (v *Derivation) differs(r protocol.Reader, q Request) (bool, error) {
 	}
 	tx := &stage{Reader: establishedOf(linked).Reader, trying: map[protocol.Ref]protocol.Record{}}
 	err := linked.engine.attempt(&v.Action, tx, q.Actor, v.Action.read(q.Input))
-	if isRefusal(err) {
+	if IsRefusal(err) {
 		return true, nil
 	}
 	return len(tx.trying) > 0, err

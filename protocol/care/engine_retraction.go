@@ -134,7 +134,7 @@ func (f *retractionFilter) Scan(q protocol.Query) iter.Seq2[protocol.Record, err
 
 // explain replaces a service's "not found" by the reason, when the request failed on a withdrawn record that it named.
 func (f *retractionFilter) explain(who Actor, err error) error {
-	if f.missed.ID == "" || !isRefusal(err) && !errors.Is(err, protocol.ErrNotFound) {
+	if f.missed.ID == "" || !IsRefusal(err) && !errors.Is(err, protocol.ErrNotFound) {
 		return err
 	}
 	if allowed(Clinicians, who.Role) || who.Role == Supervisor {

@@ -22,7 +22,7 @@ func (e *Engine) Show(ctx context.Context, r Request) (any, error) {
 // ShowWhile is Show for whoever has work to do with what is shown, such as drawing a page: that goes
 // on while the journal syncs the record. Nothing of it may leave before ShowWhile has returned well.
 // The head is nil where the page is not a clinician's about one person.
-func (e *Engine) ShowWhile(ctx context.Context, r Request, draw func(body any, head *Head)) error {
+func (e *Engine) ShowWhile(ctx context.Context, r Request, draw func(body any, head Banner)) error {
 	s, err := e.look(ctx, r)
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func (e *Engine) ShowWhile(ctx context.Context, r Request, draw func(body any, h
 // sight is what one look showed.
 type sight struct {
 	body  any
-	head  *Head
+	head  Banner
 	order *protocol.Order // to be put on record about it; nil when nobody's data were seen
 }
 
@@ -115,7 +115,7 @@ func (e *Engine) complete(ctx context.Context, out *sight, v *View, look *Look, 
 		if err != nil {
 			return err
 		}
-		out.head, err = look.guardedHead(all, e.warns)
+		out.head, err = look.guardedHead(all)
 		if err != nil {
 			return err
 		}
@@ -137,7 +137,7 @@ func (v *View) admits(r protocol.Reader, who protocol.Actor) error {
 	if err := signedInStill(r, who); err != nil {
 		return err
 	}
-	return mayStandFor(r, who, v.Roles, v.Errand)
+	return MayStandFor(r, who, v.Roles, v.Errand)
 }
 
 func (e *Engine) note(ctx context.Context, o protocol.Order, out protocol.Outcome, code protocol.Code) error {

@@ -2,6 +2,7 @@ package care
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -61,4 +62,16 @@ func PlaceName(r protocol.Reader, site protocol.Site) (string, error) {
 		return string(site), nil
 	}
 	return o.Name, nil
+}
+
+// Figure is the value up to its unit, so that a page can translate the unit.
+func (l ToldLine) Figure() string {
+	figure, _, _ := strings.Cut(l.Value, " ")
+	return figure
+}
+
+// Unit is the rest of the value.
+func (l ToldLine) Unit() string {
+	_, unit, _ := strings.Cut(l.Value, " ")
+	return unit
 }

@@ -77,3 +77,7 @@ func (e *Engine) FormErrors(
 	}
 	return out, nil
 }
+
+// AlreadyDone is the code of a refusal to repeat what the person has achieved, as after Back or in a second tab. Pages
+// show it as a success.
+const AlreadyDone protocol.Code = "already-done"

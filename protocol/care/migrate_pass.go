@@ -19,7 +19,7 @@ type UpgradePass struct {
 	Pending func(r protocol.Reader) ([]UpgradeItem, error)
 }
 
-func (UpgradePass) contribution() {}
+func (UpgradePass) IsContribution() {}
 
 // UpgradePasses lists the passes of a roster in the order of migrations.txt.
 func UpgradePasses(roster []Service) []UpgradePass {

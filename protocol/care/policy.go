@@ -38,6 +38,7 @@ func KindLabelOf(kind protocol.Kind) KindLabel { return registry.labels[kind] }
 // registry is written only while packages are initialised, so it needs no lock.
 var registry = struct {
 	policies    []Policy // by service name
+	extensions  []Extension
 	holdings    map[protocol.Kind]holding
 	labels      map[protocol.Kind]KindLabel
 	protections map[protocol.Kind]Protection

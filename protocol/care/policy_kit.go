@@ -4,19 +4,13 @@ import (
 	_ "embed"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/summary"
 )
 
 //go:embed fields.txt
 var fieldTable string
 
 func init() {
-	Register(Policy{Fields: fieldTable, Labels: kindLabels, Protections: protections, Statements: adapters})
-}
-
-var adapters = []StatementAdapter{
-	{Facts: []summary.Fact{summary.Medicine}, Kinds: []protocol.Kind{KindTaking}, Read: takingStatements},
-	{Facts: []summary.Fact{summary.Pregnancy}, Kinds: []protocol.Kind{KindPregnancy}, Read: pregnancyStatements},
+	Register(Policy{Fields: fieldTable, Labels: kindLabels, Protections: protections})
 }
 
 var kindLabels = map[protocol.Kind]KindLabel{

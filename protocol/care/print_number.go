@@ -70,7 +70,7 @@ func VisitsNumbered(l *Look, typed string) (notes []ID, _ error) {
 		}
 		if err := l.mayRead(rec.Ref); err == nil {
 			notes = append(notes, rec.Ref.ID)
-		} else if !isRefusal(err) {
+		} else if !IsRefusal(err) {
 			return nil, err
 		}
 	}
@@ -103,4 +103,16 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 		out = append(out, Found[Person]{Record: rec, Value: p})
 	}
 	return out, nil
+}
+
+// noteTime is the part of a visit's note that its number needs.
+type noteTime struct {
+	At time.Time `json:"at"`
+}
+
+// VisitTime is when a visit took place, or zero if its note is not here. It needs no access to the note, since a
+// pharmacist or cashier prints the visit's number.
+func VisitTime(r protocol.Reader, note ID) (time.Time, error) {
+	n, err := ReadOrNone[noteTime](innermost(r), VisitRef(note))
+	return n.At, err
 }

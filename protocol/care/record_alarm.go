@@ -86,7 +86,7 @@ func OpenAlarms(r protocol.Reader, person ID) ([]Found[Task], error) {
 // would choose. That task is always a new record, so a clinician who takes or closes the earlier one, here or apart,
 // does not silence it. The sign is t.Subject, or else the flag's. An id that was used before raises nothing.
 func (t Task) RaiseAlarm(d *Deed, id ID, flag, text string) error {
-	if there, err := Exists(d, taskRef(id)); there || err != nil {
+	if there, err := Exists(d, TaskRef(id)); there || err != nil {
 		return err
 	}
 	if err := t.routeEmergency(d); err != nil {
@@ -184,7 +184,7 @@ func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 		}
 	}
 	t.State = "open"
-	if _, err := Write(d, t.draft(taskRef(id)), &t); err != nil {
+	if _, err := Write(d, t.draft(TaskRef(id)), &t); err != nil {
 		return err
 	}
 	for _, e := range earlier {
@@ -202,7 +202,7 @@ func (t Task) replace(d *Deed, id ID, earlier []Found[Task]) error {
 
 func (t Task) writeJoined(d *Deed, id ID) error {
 	t.State, t.Closed, t.Result = "done", d.Now(), resultJoined
-	_, err := Write(d, t.draft(taskRef(id)), &t)
+	_, err := Write(d, t.draft(TaskRef(id)), &t)
 	return err
 }
 

@@ -34,3 +34,21 @@ func DateOfChange(c *protocol.Change, now time.Time) time.Time {
 	}
 	return now.UTC()
 }
+
+// Midnight is the instant at which the current local day began.
+func Midnight(r protocol.Reader) time.Time {
+	y, m, d := r.Now().In(Zone).Date()
+	return time.Date(y, m, d, 0, 0, 0, 0, Zone)
+}
+
+// QueryToday selects the current local day from an index.
+func QueryToday(r protocol.Reader, kind protocol.Kind, index string, match ...string) protocol.Query {
+	from := Midnight(r)
+	return protocol.Query{Kind: kind, Index: index, Match: match, From: from, To: from.AddDate(0, 0, 1)}
+}
+
+// Today is the start of the day as records of whole days have it. As an instant it is 08:00 in China: see Midnight.
+func Today(r protocol.Reader) time.Time {
+	y, m, d := r.Now().In(Zone).Date()
+	return time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
+}

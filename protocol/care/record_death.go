@@ -20,7 +20,7 @@ type SignOfLife struct {
 	Last     func(r protocol.Reader, person ID) (time.Time, error) // zero: never
 }
 
-func (SignOfLife) contribution() {}
+func (SignOfLife) IsContribution() {}
 
 // LastSignOfLife is the latest SignOfLife of any service.
 func LastSignOfLife(d *Deed, person ID) (question string, at time.Time, err error) {

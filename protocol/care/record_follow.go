@@ -273,4 +273,4 @@ type StationAccess struct {
 // StationAccesses lists a person's newest entries, at most limit.
 type StationAccesses func(r protocol.Reader, person ID, limit int) ([]Found[StationAccess], error)
 
-func (StationAccesses) contribution() {}
+func (StationAccesses) IsContribution() {}

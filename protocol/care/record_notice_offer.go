@@ -19,7 +19,7 @@ type SMSOffer struct {
 // SMSOffers is the Contribution of the service that keeps consents. It describes one resident's own number and wishes.
 type SMSOffers func(r protocol.Reader, person ID, back string) (*SMSOffer, error)
 
-func (SMSOffers) contribution() {}
+func (SMSOffers) IsContribution() {}
 
 // PromiseSMS is for a page on which a resident waits for a notice. A relative is told on their own number, so it is
 // about the viewer, whoever the patient is. It is nil for staff. The button returns to back.
@@ -29,7 +29,7 @@ func (l *Look) PromiseSMS(back string) (*SMSOffer, error) {
 		return nil, err
 	}
 	offer.Button.Look = screen.Secondary
-	if offer.NoNumber && actsForAnother(l.Actor) { // the link would change the patient's number
+	if offer.NoNumber && ActsForAnother(l.Actor) { // the link would change the patient's number
 		offer.Button = screen.Button{}
 	}
 	return offer, nil

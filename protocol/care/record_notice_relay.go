@@ -53,7 +53,7 @@ func (n *Notice) reaches(r protocol.Reader, relative ID) (bool, error) {
 		return false, nil
 	}
 	err := MayActFor(r, relative, n.Person, n.Errand)
-	if isRefusal(err) {
+	if IsRefusal(err) {
 		return false, nil
 	}
 	if err != nil {

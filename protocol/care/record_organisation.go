@@ -79,3 +79,19 @@ func OrganisationAt(r protocol.Reader, site protocol.Site) (ID, Organisation, er
 func CampusScope(organisation ID) protocol.Scope {
 	return protocol.Scope("campus/" + string(organisation))
 }
+
+// VisitPrice says which of its prices a place charges for a visit (挂号费, 诊查费).
+type VisitPrice struct {
+	Title string `json:"title,omitempty"` // of doctors with this title alone; none: of all others
+	Code  string `json:"code"`
+}
+
+// VisitCode is the code that doctors of a title go by, "" where there is none.
+func (o *Organisation) VisitCode(title string) string {
+	for _, v := range o.Visits {
+		if v.Title == title {
+			return v.Code
+		}
+	}
+	return ""
+}

@@ -123,3 +123,15 @@ func (d *Detail) Current(r protocol.Reader, records []Found[Person]) ([]Found[Pe
 	}
 	return out, nil
 }
+
+// Ages between which pregnancy is unknown, rather than absent, when nothing is recorded.
+const (
+	minChildbearingAge = 12
+	maxChildbearingAge = 55
+)
+
+// MayBePregnant reports whether sex and age leave pregnancy possible. Unknown sex or age does.
+func (p *Person) MayBePregnant(at time.Time) bool {
+	age := p.Age(at)
+	return p.Sex != "1" && (age < 0 || age >= minChildbearingAge && age <= maxChildbearingAge)
+}

@@ -52,7 +52,7 @@ func RecordOfDocument(r protocol.Reader, doc Document) (id ID, there bool, err e
 			if !vacated {
 				free = cmp.Or(free, id) // this site may hold a later one all the same
 			}
-		case isRefusal(err):
+		case IsRefusal(err):
 			return id, true, err
 		case err != nil:
 			return "", false, err
@@ -89,7 +89,7 @@ func holdersOf(r protocol.Reader, typed string) (out []Found[Person], err error)
 			continue
 		}
 		id, there, err := RecordOfDocument(r, doc)
-		if isRefusal(err) || err == nil && !there {
+		if IsRefusal(err) || err == nil && !there {
 			continue
 		}
 		if err != nil {

@@ -35,7 +35,7 @@ func GuardianAt(r protocol.Reader, child ID, at time.Time) (Person, error) {
 	found = slices.DeleteFunc(found, func(f Found[Relation]) bool { return !f.Value.OnRecord(at) || !f.Value.Guards() })
 	for i := range found {
 		parent, err := ReadOrNone[Person](r, ResidentRef(found[i].Value.Guardian))
-		if !isRefusal(err) {
+		if !IsRefusal(err) {
 			return parent, err
 		}
 	}

@@ -48,7 +48,7 @@ type Item struct {
 // An item that is online stays so.
 type LaunchCheck func(r protocol.Reader, item Item) error
 
-func (LaunchCheck) contribution() {}
+func (LaunchCheck) IsContribution() {}
 
 // CheckLaunch runs the LaunchChecks of a roster.
 func CheckLaunch(r protocol.Reader, roster []Service, item Item) error {

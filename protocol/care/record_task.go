@@ -79,14 +79,15 @@ var TaskKind = Kind{Record: Task{}, Merge: mergeTasks, KindSpec: protocol.KindSp
 	},
 }}
 
-func taskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }
+// TaskRef names a task.
+func TaskRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindTask, ID: id} }
 
 // Open writes the task unless it was opened before. New code uses TaskType.Open.
 func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 	if t.For == Doctor && t.Site == "" { // of a person without a station: the portal lists it under the county
 		t.Site = protocol.County
 	}
-	ref := taskRef(id)
+	ref := TaskRef(id)
 	if there, err := Exists(d, ref); there || err != nil {
 		return err
 	}
@@ -100,6 +101,6 @@ func (t Task) Open(d *Deed, id ID, scopes ...protocol.Scope) error {
 
 func (t Task) close(d *Deed, id ID, result string) error {
 	t.State, t.Closed, t.By, t.Result = "done", d.Now(), d.Actor.ID, result
-	_, err := Write(d, protocol.Draft{Ref: taskRef(id)}, &t)
+	_, err := Write(d, protocol.Draft{Ref: TaskRef(id)}, &t)
 	return err
 }

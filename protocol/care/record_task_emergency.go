@@ -32,3 +32,36 @@ func (t *Task) routeEmergency(d *Deed) error {
 	}
 	return nil
 }
+
+// CloseDoubt ends a screening's call-back when an alarm takes its place, unless it also stands for earlier doubts.
+func CloseDoubt(d *Deed, screening ID) error {
+	t, err := ReadOrNone[Task](d, TaskRef("doubt-"+screening))
+	if err != nil {
+		return err
+	}
+	if t.State != "open" || t.Opened.Before(t.Raised) {
+		return nil
+	}
+	return t.writeJoined(d, "doubt-"+screening)
+}
+
+const (
+	// DoubtWords marks the task of a doubt, which is urgent too. Stored tasks are recognised by these words.
+	DoubtWords    = "居民的描述不能排除急症，确认问题没有答完或答不准，请马上联系本人。"
+	SignLeftWords = "居民提到危险征象后没有答完确认问题，请马上联系本人。"
+)
+
+func gradeOfRedFlag(t Task) TaskGrade {
+	if t.IsDoubt() {
+		return GradeCallBack
+	}
+	return GradeAlarm
+}
+
+// IsDoubt reports whether the task stands for a doubt alone. It closes no service to the resident.
+func (t Task) IsDoubt() bool { return t.Words == DoubtWords }
+
+// AlarmAbout is the task of an alarm that has no page of its own.
+func AlarmAbout(person ID, words string) Task {
+	return Task{Reason: AlarmReason, About: ResidentRef(person), Person: person, Path: AlarmPath(person), Words: words}
+}

@@ -127,10 +127,10 @@ func (rules *taskRules) queries(r protocol.Reader, w *protocol.Write) (out []pro
 	return out, nil
 }
 
-func lacksRecord(err error) bool { return errors.Is(err, protocol.ErrNotFound) || isRefusal(err) }
+func lacksRecord(err error) bool { return errors.Is(err, protocol.ErrNotFound) || IsRefusal(err) }
 
 func (rules *taskRules) close(d *Deed, id ID) error {
-	t, rec, err := Read[Task](d, taskRef(id))
+	t, rec, err := Read[Task](d, TaskRef(id))
 	if err != nil {
 		return err
 	}

@@ -71,9 +71,9 @@ type TaskCloser struct {
 	Reasons []string
 }
 
-func (TaskType) contribution()     {}
-func (TaskTypeList) contribution() {}
-func (TaskCloser) contribution()   {}
+func (TaskType) IsContribution()     {}
+func (TaskTypeList) IsContribution() {}
+func (TaskCloser) IsContribution()   {}
 
 // Open writes a task of this type unless id was used before. A village doctor's task is scoped to its station.
 func (tt TaskType) Open(d *Deed, id ID, t Task, scopes ...protocol.Scope) error {

@@ -26,16 +26,15 @@ type Service struct {
 	Contributes []Contribution
 
 	// Each field below is equivalent to the Contribution named beside it. New services use Contributes.
-	Tell      func(protocol.Reader, ID) ([]Told, error)                    // PatientSummary
-	Shares    func(r protocol.Reader, from, to time.Time) ([]Share, error) // Disclosures
-	Partners  func(protocol.Reader) ([]Partner, error)                     // Recipients
-	Seen      func(r protocol.Reader, who ID, day time.Time) ([]ID, error) // AccessHistory
-	Cares     Cares                                                        // Cares
-	Waits     func(*Look) ([]Count, error)                                 // WorkCounts.Count
-	Moves     []protocol.Kind                                              // WorkCounts.Live
-	Allergies Allergies                                                    // Allergies
-	Watched   Accounts                                                     // RegulatorData
-	Accounts  Accounts                                                     // AuditData
+	Tell     func(protocol.Reader, ID) ([]Told, error)                    // PatientSummary
+	Shares   func(r protocol.Reader, from, to time.Time) ([]Share, error) // Disclosures
+	Partners func(protocol.Reader) ([]Partner, error)                     // Recipients
+	Seen     func(r protocol.Reader, who ID, day time.Time) ([]ID, error) // AccessHistory
+	Cares    Cares                                                        // Cares
+	Waits    func(*Look) ([]Count, error)                                 // WorkCounts.Count
+	Moves    []protocol.Kind                                              // WorkCounts.Live
+	Watched  Accounts                                                     // RegulatorData
+	Accounts Accounts                                                     // AuditData
 }
 
 // Kind is what a store interprets of a kind, and how its conflicts end.

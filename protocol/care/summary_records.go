@@ -11,8 +11,8 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// summaryReader reads unmasked, and keeps what it has read: for one summary or, in a view, for the whole page.
-type summaryReader struct {
+// SummaryReader reads unmasked, and keeps what it has read: for one summary or, in a view, for the whole page.
+type SummaryReader struct {
 	protocol.Reader
 	*summaryCache
 }
@@ -69,24 +69,25 @@ type scanKey struct {
 	person ID
 }
 
-func newSummaryReader(r protocol.Reader) summaryReader {
-	if s, ok := Unmasked(r).(summaryReader); ok {
+// NewSummaryReader wraps a reader. Within a view, all such readers share what they have read.
+func NewSummaryReader(r protocol.Reader) SummaryReader {
+	if s, ok := Unmasked(r).(SummaryReader); ok {
 		return s
 	}
 	l := lookOf(r)
 	if l == nil {
-		return summaryReader{Unmasked(r), newSummaryCache(nil)}
+		return SummaryReader{Unmasked(r), newSummaryCache(nil)}
 	}
 	if l.summaries == nil {
 		l.summaries = newSummaryCache(l.decoded)
 	}
-	return summaryReader{Unmasked(r), l.summaries}
+	return SummaryReader{Unmasked(r), l.summaries}
 }
 
-func (s summaryReader) names(id ID) ([]ID, error) { return Names(s.Reader, id) }
+func (s SummaryReader) names(id ID) ([]ID, error) { return Names(s.Reader, id) }
 
-// adapt runs an adapter once for each set of its facts.
-func (s summaryReader) adapt(a *StatementAdapter, person ID, facts []summary.Fact) ([]summary.Statement, error) {
+// Adapt runs an adapter once for each set of its facts.
+func (s SummaryReader) Adapt(a *StatementAdapter, person ID, facts []summary.Fact) ([]summary.Statement, error) {
 	key := adapterKey{adapter: a, person: person}
 	for _, fact := range a.Facts {
 		if slices.Contains(facts, fact) {
@@ -107,7 +108,7 @@ func (s summaryReader) adapt(a *StatementAdapter, person ID, facts []summary.Fac
 // RecordsOf lists a person's records of a kind for a StatementAdapter, which must not change them. They come in the
 // order of the index "person", or in no order while an upgrade builds that index.
 func RecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) ([]Found[T], error) {
-	s, caches := r.(summaryReader)
+	s, caches := r.(SummaryReader)
 	key := scanKey{kind, person}
 	if !caches {
 		return scanRecords[T](r, key, nil)
@@ -168,4 +169,48 @@ func unindexedRecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID)
 		}
 	}
 	return out, nil
+}
+
+// KindStatement is the kind of the patient summary's stored statements. They are append-only, so sites never conflict.
+const KindStatement protocol.Kind = "statement"
+
+// StatementRef names a stored statement.
+func StatementRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindStatement, ID: id} }
+
+// StatementAdapter reads a service's own records as statements of the patient summary, with IDs that derive from those
+// records. A statement therefore follows its source through corrections, withdrawals and separations.
+type StatementAdapter struct {
+	Facts []summary.Fact  // that it can give
+	Kinds []protocol.Kind // whose writes can change its statements
+	// Read may leave out the facts that are not wanted. Its reader does not mask.
+	Read func(r protocol.Reader, person ID, wanted []summary.Fact) ([]summary.Statement, error)
+	// Allergies lists those that Read may give because of a write, whatever the other records say. An adapter of
+	// allergies needs it; see AllergyKeys.
+	Allergies func(w *protocol.Write) []summary.Statement
+}
+
+// AdaptersOf lists the registered adapters that can give one of the facts.
+func AdaptersOf(facts []summary.Fact) (out []*StatementAdapter) {
+	add := func(adapters []StatementAdapter) {
+		for i := range adapters {
+			if slices.ContainsFunc(adapters[i].Facts, func(f summary.Fact) bool { return slices.Contains(facts, f) }) {
+				out = append(out, &adapters[i])
+			}
+		}
+	}
+	for i := range registry.extensions {
+		add(registry.extensions[i].Statements)
+	}
+	for i := range registry.policies {
+		add(registry.policies[i].Statements)
+	}
+	return out
+}
+
+// StatementRecord is the record that holds a statement.
+func StatementRecord(s *summary.Statement) protocol.Ref {
+	if s.Stored {
+		return StatementRef(s.ID)
+	}
+	return s.Source
 }

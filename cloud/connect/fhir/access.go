@@ -15,7 +15,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/seal"
 )
 

@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 // query is a range of the index and filters. The filters see the resource as the client would, so a search cannot

@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"xiangyi/cloud/connect/fhir/internal/resource"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )
 

@@ -18,7 +18,7 @@ import (
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 const (

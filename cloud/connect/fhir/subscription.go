@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 var channelHeader = regexp.MustCompile(`^((?i:Authorization)|[Xx]-[A-Za-z0-9-]+): *[!-~][ -~]*$`)

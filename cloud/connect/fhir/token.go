@@ -12,7 +12,7 @@ import (
 	"github.com/go-jose/go-jose/v4/jwt"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 var (

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	people "xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/consult"
+	people "xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 	typed "xiangyi/protocol/codec/normal"
 )

@@ -9,7 +9,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/seal"
 )
 
@@ -22,7 +23,7 @@ func adtAt(event, stamp, segments string) string {
 func (v *village) allergies() string {
 	var out []string
 	v.station.Look(func(r protocol.Reader) error {
-		s, err := care.ShownSummary(r, r.PersonID("01", wang))
+		s, err := chart.ShownSummary(r, r.PersonID("01", wang))
 		for _, e := range s.Allergies {
 			out = append(out, e.Name+map[bool]string{true: "!"}[e.Severe])
 		}
@@ -78,7 +79,7 @@ func TestFutureTimeDoesNotSilenceLaterMessages(t *testing.T) {
 	v.send("AA", adtAt("A03", future, "DG1|1||I10^高血压^I10|||F\rIAM|1||^青霉素|||D|1"),
 		mdm("20291101", future, "20291102090000", future, "I10^高血压", "^胃炎"))
 	v.station.Look(func(r protocol.Reader) error {
-		s, err := care.ShownSummary(r, r.PersonID("01", wang))
+		s, err := chart.ShownSummary(r, r.PersonID("01", wang))
 		for _, e := range s.Entries() {
 			if e.At.After(v.Now()) {
 				t.Errorf("%s is dated %s", e.Name, e.At)

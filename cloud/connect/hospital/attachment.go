@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -9,8 +9,8 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/codec/hl7"
 )
 

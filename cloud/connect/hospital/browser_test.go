@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"

@@ -9,27 +9,28 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
-	orders "xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/delivery"
+	orders "xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )
 
 // Invoices says what an order is for and who is paid. payment.Books implements it.
 type Invoices interface {
-	Invoice(r protocol.Reader, order care.ID, also ...care.ID) (*care.Invoice, error)
+	Invoice(r protocol.Reader, order care.ID, also ...care.ID) (*billing.Invoice, error)
 }
 
 // posting is money that has moved: a payment, or a refund of the payment named by reverses.
 type posting struct {
 	number, reverses care.ID
-	method           care.PayMethod
+	method           billing.PayMethod
 	amount           care.Fen
 	at               time.Time
 }
 
 func (h *Hospital) charge(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	p, err := firstRevision(r, it, func(p *care.Payment) bool { return p.Received() > 0 })
+	p, err := firstRevision(r, it, func(p *billing.Payment) bool { return p.Received() > 0 })
 	if err != nil || p == nil {
 		return nil, err
 	}
@@ -49,7 +50,7 @@ func (h *Hospital) charge(r protocol.Reader, it connect.Item) (connect.Letter, e
 
 // refund follows its payment: the hospital is never credited with money that it did not post.
 func (h *Hospital) refund(r protocol.Reader, it connect.Item) (connect.Letter, error) {
-	v, err := firstRevision(r, it, func(v *care.Refund) bool { return v.State == care.RefundDone || v.State == care.RefundManual })
+	v, err := firstRevision(r, it, func(v *billing.Refund) bool { return v.State == billing.RefundDone || v.State == billing.RefundManual })
 	if err != nil || v == nil {
 		return nil, err
 	}
@@ -69,7 +70,7 @@ func (h *Hospital) refund(r protocol.Reader, it connect.Item) (connect.Letter, e
 
 // dft writes two lines that balance: a charge and its payment, or a credit and a negative payment. It names no item,
 // because billing staff may not see medicines or tests.
-func (h *Hospital) dft(r protocol.Reader, it connect.Item, invoice *care.Invoice, p posting) (connect.Letter, error) {
+func (h *Hospital) dft(r protocol.Reader, it connect.Item, invoice *billing.Invoice, p posting) (connect.Letter, error) {
 	if invoice.About.Kind == orders.KindApplication { // several tests are posted under the first, which names their group
 		invoice.About = orders.Ref(invoice.About.ID)
 	}

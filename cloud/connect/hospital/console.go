@@ -10,8 +10,8 @@ import (
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -11,10 +11,10 @@ import (
 	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	people "xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/report"
+	people "xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/report"
 )
 
 func TestAReportFindsEveryDocumentType(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
@@ -18,7 +19,7 @@ import (
 // factVillage has one product. reported lists the resident's summary as the station may show it.
 func factVillage(t *testing.T) (v *village, reported func(want string)) {
 	v, _ = documentVillage(t)
-	v.County().Seed(care.MedicineRef("asa"), "", &care.Medicine{
+	v.County().Seed(chart.MedicineRef("asa"), "", &chart.Medicine{
 		Generic: "阿司匹林肠溶片", Strength: "100mg", Unit: "mg", Piece: "片", Each: "100", Pack: 30,
 		Ingredients: []string{"acetylsalicylic-acid"}, Routes: []string{"1"},
 	})
@@ -26,7 +27,7 @@ func factVillage(t *testing.T) (v *village, reported func(want string)) {
 		t.Helper()
 		var got []string
 		v.station.Look(func(r protocol.Reader) error {
-			s, err := care.ShownSummary(r, r.PersonID("01", wang))
+			s, err := chart.ShownSummary(r, r.PersonID("01", wang))
 			for _, e := range s.Entries() {
 				o := e.Order
 				words := strings.Join([]string{e.Name, e.Detail, string(o.Medicine), o.Amount, e.Until}, " ")

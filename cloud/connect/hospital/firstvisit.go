@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/hl7"
 )

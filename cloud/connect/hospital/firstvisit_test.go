@@ -9,8 +9,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/consult"
 )
 
 // documentVillage has the whole roster and one resident. filed lists her valid documents at the station.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/hl7"
 )

@@ -11,9 +11,9 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	orders "xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/service/appointment"
+	orders "xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
 )

@@ -17,9 +17,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/host/callers"

@@ -10,23 +10,25 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/delivery"
-	orders "xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/delivery"
+	orders "xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/hl7"
 )
 
 func (l *link) pay(visit care.ID) {
-	l.seed(care.KindPayment, "P1", &care.Payment{Number: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
-		Person: l.county.person, Method: care.PayWeChat, Fen: 2050, State: care.PaymentPaid, At: l.Now()})
+	l.seed(care.KindPayment, "P1", &billing.Payment{Number: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
+		Person: l.county.person, Method: billing.PayWeChat, Fen: 2050, State: billing.PaymentPaid, At: l.Now()})
 }
 
-func (l *link) refund(visit care.ID, state care.RefundState) {
-	l.seed(care.KindRefund, "R1", &care.Refund{Number: "R1", Payment: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
-		Person: l.county.person, Method: care.PayWeChat, Fen: 2050, State: state, At: l.Now()})
+func (l *link) refund(visit care.ID, state billing.RefundState) {
+	l.seed(care.KindRefund, "R1", &billing.Refund{Number: "R1", Payment: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
+		Person: l.county.person, Method: billing.PayWeChat, Fen: 2050, State: state, At: l.Now()})
 }
 
 func (l *link) refer(id, to care.ID, state referral.State) {
@@ -42,7 +44,7 @@ func (l *link) refer(id, to care.ID, state referral.State) {
 func (l *link) prescribe(id care.ID) {
 	p := prescription.Prescription{Person: l.county.person, Site: "county", By: "d02", At: l.Now(), Diagnosis: "2型糖尿病",
 		Lines: []prescription.Line{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380,
-			Dosage: care.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}}}}
+			Dosage: chart.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}}}}
 	l.seed(prescription.Kind, id, &p)
 	l.seed(prescription.KindReview, id, &prescription.Review{Person: p.Person, By: p.By, Site: p.Site, State: prescription.Good,
 		Revision: l.head(prescription.Ref(id)), At: p.At, Until: p.Until(), Reviewer: "y01", Code: "0123456789ABCDEF"})
@@ -100,8 +102,8 @@ func everyMessage(t *testing.T) []*hl7.Message {
 	l.is("feeds", l.deliver(), "DFT^P03 REF^I12 MDM^T02")
 	filed := l.sent[len(l.sent)-1].First("TXA").Text(12)
 	l.county.cancel(visit)
-	l.refund(visit, care.RefundPending)
-	l.refund(visit, care.RefundDone)
+	l.refund(visit, billing.RefundPending)
+	l.refund(visit, billing.RefundDone)
 	l.refer("z1", "c1", referral.Withdrawn)
 	l.stop("rx1")
 	l.answers["MDM^T11"] = ""
@@ -178,7 +180,7 @@ func TestMoneyIsNeverPostedTwiceOrOutOfOrder(t *testing.T) {
 	l.deliver()
 	visit := l.book("HY9001")
 	l.pay(visit)
-	l.refund(visit, care.RefundDone)
+	l.refund(visit, billing.RefundDone)
 	l.answers["DFT^P03"] = ""
 	l.is("sent", l.deliver(), "SRM^S01 DFT^P03")
 	paid, refunded := l.receipt(care.KindPayment, "P1"), l.receipt(care.KindRefund, "R1")
@@ -197,7 +199,7 @@ func TestHospitalHearsOnlyWhatConcernsIt(t *testing.T) {
 	l := newLink(t)
 	l.seed(appointment.KindAppointment, "elsewhere", &appointment.Appointment{Person: l.county.person, Org: "t1", State: appointment.Seen})
 	l.pay("elsewhere")
-	l.refund("elsewhere", care.RefundDone)
+	l.refund("elsewhere", billing.RefundDone)
 	l.refer("z1", "t1", referral.Sent)
 	l.refer("z2", "c1", referral.Sent)
 	l.refer("z2", "c1", referral.Withdrawn)

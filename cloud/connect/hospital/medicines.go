@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -19,7 +20,7 @@ func at(from, field int, value string) string { return strings.Repeat("|", field
 // reportedMedicines gives the ingredients that count in the checks, every proposed dose, and the hospital's words.
 func (v *village) reportedMedicines() (counted, doses, words string) {
 	v.station.Look(func(r protocol.Reader) error {
-		s, err := care.ShownSummary(r, r.PersonID("01", wang))
+		s, err := chart.ShownSummary(r, r.PersonID("01", wang))
 		for _, e := range s.Entries() {
 			if e.Fact != "medicine" {
 				continue
@@ -172,12 +173,12 @@ func TestEndedOrderMarksTheMedicineInUse(t *testing.T) {
 
 		var person care.ID
 		v.station.Look(func(r protocol.Reader) error { person = r.PersonID("01", wang); return nil })
-		inUse := care.Taking{Person: person, Name: "华法林", From: "2030-01-01", Until: "2030-03-01", At: v.Now()}
-		v.station.Seed(protocol.Ref{Kind: care.KindTaking, ID: "t1"}, person, &inUse)
+		inUse := chart.MedicationStatement{Person: person, Name: "华法林", From: "2030-01-01", Until: "2030-03-01", At: v.Now()}
+		v.station.Seed(protocol.Ref{Kind: chart.KindMedicationStatement, ID: "t1"}, person, &inUse)
 		v.Advance(time.Hour)
 		v.send("AA", mdm("D1", "D2", "20291101", "20300107")+orders)
 		v.station.Look(func(r protocol.Reader) error {
-			s, err := care.ShownSummary(r, person)
+			s, err := chart.ShownSummary(r, person)
 			marked := false
 			for _, e := range s.Entries() {
 				marked = marked || e.Code == "warfarin" && e.ReportedStop != nil

@@ -11,8 +11,9 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/disclosure"
-	orders "xiangyi/protocol/care/order"
+	orders "xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/codec/hl7"
 )
 
@@ -61,7 +62,7 @@ func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Lett
 		return nil, protocol.Refuse("no-interface", "这家机构没有接口，请改为在本系统登记")
 	}
 	if len(s.Requisition) > 0 {
-		o.group = string(care.PaymentNumber(r, orders.NumberPrefix, s.Requisition[0]))
+		o.group = string(billing.PaymentNumber(r, orders.NumberPrefix, s.Requisition[0]))
 	}
 	person, readErr := care.PersonOf(r, s.Person)
 	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(cmp.Or(s.Signer, s.Doctor)))

@@ -9,8 +9,8 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	orders "xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/report"
+	orders "xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

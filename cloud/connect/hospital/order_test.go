@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	orders "xiangyi/protocol/care/order"
+	orders "xiangyi/protocol/care/service/order"
 )
 
 func TestManualShowsTheOrderThatIsSent(t *testing.T) {

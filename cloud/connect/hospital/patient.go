@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/codec/idnumber"
 )

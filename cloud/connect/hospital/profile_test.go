@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"xiangyi/cloud/connect/hospital/profile"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/hl7"
 )

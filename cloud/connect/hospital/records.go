@@ -4,8 +4,9 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 )
 
 // Records is the connector of what doctors write: notes of visits go into the hospital's own records. It has a loop and a
@@ -19,8 +20,8 @@ func NewRecords(c Config) Records { return Records{New(c)} }
 func (Records) Name() string { return string(care.HospitalRecords) }
 
 // Documents implements connect.DocumentSender.
-func (Records) Documents() []care.DocumentClass {
-	return []care.DocumentClass{record.Documents, prescription.Documents}
+func (Records) Documents() []parts.DocumentClass {
+	return []parts.DocumentClass{record.Documents, prescription.Documents}
 }
 
 // Wants implements connect.Connector.

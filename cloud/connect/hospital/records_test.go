@@ -4,8 +4,9 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 )
 
 // visitWithSkinTest writes a note, and a reviewed prescription whose first line needs a skin test.
@@ -16,8 +17,8 @@ func (l *link) visitWithSkinTest() (note care.ID, words record.Words) {
 	l.county.SignNote(note)
 	p := prescription.Prescription{Person: l.county.person, Site: "county", By: "d02", Note: note, At: l.Now(), Diagnosis: "急性支气管炎",
 		Lines: []prescription.Line{
-			{Name: "注射用青霉素钠", Unit: "万单位", Test: "before", Packs: 6, Dosage: care.Dosage{Medicine: "pen", Dose: "80", Route: "403", Often: "bid", Days: 3}},
-			{Name: "对乙酰氨基酚片", Unit: "g", Packs: 2, Dosage: care.Dosage{Medicine: "par", Dose: "0.5", Route: "1", Often: "tid", Days: 4}},
+			{Name: "注射用青霉素钠", Unit: "万单位", Test: "before", Packs: 6, Dosage: chart.Dosage{Medicine: "pen", Dose: "80", Route: "403", Often: "bid", Days: 3}},
+			{Name: "对乙酰氨基酚片", Unit: "g", Packs: 2, Dosage: chart.Dosage{Medicine: "par", Dose: "0.5", Route: "1", Often: "tid", Days: 4}},
 		}}
 	l.seed(prescription.Kind, "rx9", &p)
 	l.seed(prescription.KindReview, "rx9", &prescription.Review{Person: p.Person, By: p.By, Site: p.Site, State: prescription.Good,
@@ -26,7 +27,7 @@ func (l *link) visitWithSkinTest() (note care.ID, words record.Words) {
 }
 
 func (l *link) positiveSkinTest() {
-	l.seed(care.KindSkinTest, "t1", &care.SkinTest{Person: l.county.person, Prescription: "rx9", Medicine: "pen", Result: care.SkinPositive, At: l.Now()})
+	l.seed(care.KindSkinTest, "t1", &chart.SkinTest{Person: l.county.person, Prescription: "rx9", Medicine: "pen", Result: chart.SkinPositive, At: l.Now()})
 }
 
 func TestHospitalHoldsTheVisitAsItIsNow(t *testing.T) {

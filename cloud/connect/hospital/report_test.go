@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

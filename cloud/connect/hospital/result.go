@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 func requestOnlyLink(t *testing.T, replace ...string) *link {

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -12,8 +12,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/report"
 )
 
 // The fictional residents of the messages in testdata.

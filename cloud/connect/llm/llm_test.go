@@ -11,8 +11,9 @@ import (
 	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/advice"
 )
 
 func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {
@@ -23,7 +24,7 @@ func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {
 		_, _ = io.WriteString(w, `{"choices":[{"finish_reason":"stop","message":{"content":"<think>嗯</think>多休息。"}}]}`)
 	}))
 	defer server.Close()
-	people := caretest.People(care.KindItem, care.KindVisitNote, care.KindTaking)
+	people := caretest.People(care.KindItem, care.KindVisitNote, chart.KindMedicationStatement)
 	for i := range people.Kinds {
 		people.Kinds[i].Indexes = []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}
 	}

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
+	"xiangyi/protocol/care/service/advice"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/away"
+	"xiangyi/protocol/care/service/away"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
 )

@@ -1,5 +1,5 @@
 // Package neighbours takes to other counties what doctors here ask them, and what was found about their people, and
-// answers what they ask. It writes, seals and judges letters; who may ask what is decided in protocol/care/away, and
+// answers what they ask. It writes, seals and judges letters; who may ask what is decided in protocol/care/service/away, and
 // the line is cloud/gateway/bridge.
 //
 //	no line, or nobody answers       the doctor reads so, and it is tried again until the day is over
@@ -22,7 +22,7 @@ import (
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/away"
+	"xiangyi/protocol/care/service/away"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
 )

@@ -14,10 +14,10 @@ import (
 	"xiangyi/cloud/gateway/bridge"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/away"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/caretest/lands"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/away"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"
 )

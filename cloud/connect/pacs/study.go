@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 )
 
 const (

@@ -7,15 +7,17 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 type tendered struct {
-	ID     string      `json:"id"`
-	Sale   care.Sale   `json:"sale"`
-	Tender care.Tender `json:"tender"`
+	ID     string         `json:"id"`
+	Sale   billing.Sale   `json:"sale"`
+	Tender billing.Tender `json:"tender"`
 }
 
 // accountActions stand in for the checkout.
@@ -24,16 +26,16 @@ func accountActions() []care.Action {
 		return care.Action{Name: name, Roles: care.Roles(care.Doctor), Purpose: care.ForCare, Lane: protocol.Administrative}
 	}
 	return []care.Action{
-		care.Do(action("counter.estimate"), func(d *care.Deed, in tendered) error { return care.AskEstimateOf(d, &in.Sale, 0) }),
+		care.Do(action("counter.estimate"), func(d *care.Deed, in tendered) error { return billing.AskEstimateOf(d, &in.Sale, 0) }),
 		care.Do(action("counter.checkout"), func(d *care.Deed, in tendered) error {
-			return care.Sell(d, care.ID(in.ID), &in.Sale, nil, in.Tender)
+			return billing.Sell(d, care.ID(in.ID), &in.Sale, nil, in.Tender)
 		}),
 		care.Do(action("counter.return"), func(d *care.Deed, in tendered) error {
-			s, err := care.ReadSale(d, care.ID(in.ID))
+			s, err := billing.ReadSale(d, care.ID(in.ID))
 			if err != nil {
 				return err
 			}
-			return care.Return(d, &s, in.Sale.Lines, "不用了", &in.Tender)
+			return billing.Return(d, &s, in.Sale.Lines, "不用了", &in.Tender)
 		}),
 	}
 }
@@ -47,15 +49,17 @@ func newVisit(t *testing.T) *clinic {
 }
 
 func (c *clinic) diagnose(code string) {
-	note := care.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "2型糖尿病", Code: code}
+	note := chart.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "2型糖尿病", Code: code}
 	c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
 }
 
-func (c *clinic) with(t care.Tender) tendered { return tendered{c.sale.ID, c.sale.Sale, t} }
+func (c *clinic) with(t billing.Tender) tendered { return tendered{c.sale.ID, c.sale.Sale, t} }
 
-func (c *clinic) checkout(t care.Tender) { c.station.Do(villageDoctor, "counter.checkout", c.with(t)) }
+func (c *clinic) checkout(t billing.Tender) {
+	c.station.Do(villageDoctor, "counter.checkout", c.with(t))
+}
 
-func (c *clinic) returnPack(t care.Tender) {
+func (c *clinic) returnPack(t billing.Tender) {
 	c.station.Do(villageDoctor, "counter.return", tendered{c.sale.ID, returnOf(c.sale).Sale, t})
 }
 
@@ -64,9 +68,9 @@ func (c *clinic) tender(in service.TenderInput) care.ID {
 	return c.station.Do(villageDoctor, "payment.tender", in).About.ID
 }
 
-func (c *clinic) draftEstimate() (e *care.Estimate) {
+func (c *clinic) draftEstimate() (e *billing.Estimate) {
 	c.station.Look(func(r protocol.Reader) (err error) {
-		e, err = care.ReadEstimate(r, c.sale.Sale.Visit)
+		e, err = billing.ReadEstimate(r, c.sale.Sale.Visit)
 		return err
 	})
 	return e
@@ -77,10 +81,10 @@ func (c *clinic) till() service.TillPage {
 }
 
 // expectAccount also holds the closes and the open till against the account.
-func (c *clinic) expectAccount(state care.MoneyState, want care.Balance) {
+func (c *clinic) expectAccount(state billing.MoneyState, want billing.Balance) {
 	c.t.Helper()
 	reported := c.till().Payers
-	var a *care.VisitAccount
+	var a *billing.VisitAccount
 	c.station.Look(func(r protocol.Reader) error {
 		closes, err := care.All[service.Close](r, protocol.Query{Kind: service.KindClose, Index: "all"})
 		if err != nil {
@@ -89,7 +93,7 @@ func (c *clinic) expectAccount(state care.MoneyState, want care.Balance) {
 		for _, f := range closes {
 			reported = reported.Plus(f.Value.Payers)
 		}
-		a, err = care.ReadAccount(r, testRoster(), c.sale.Sale.Visit)
+		a, err = billing.ReadAccount(r, testRoster(), c.sale.Sale.Visit)
 		return err
 	})
 	if a.Step().State != state || a.ByPayer() != want || reported != want {
@@ -97,39 +101,39 @@ func (c *clinic) expectAccount(state care.MoneyState, want care.Balance) {
 	}
 }
 
-var awaiting = care.Tender{Paid: care.SoldInsurance, Authorised: true, Later: true}
+var awaiting = billing.Tender{Paid: billing.SoldInsurance, Authorised: true, Later: true}
 
 func TestEstimateThenOnePressThenALaterChargeAndAReturn(t *testing.T) {
 	c := newVisit(t)
 	c.diagnose("")
-	c.station.Refused("claim-incomplete", villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Refused("claim-incomplete", villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.diagnose("E11.9")
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
 	e := c.draftEstimate()
-	if c.agrees(); e.State != care.EstimateReady || e.Due != 1460 || e.Unmapped != 300 || c.Books().Calls["2202"] != 1 {
+	if c.agrees(); e.State != billing.EstimateReady || e.Due != 1460 || e.Unmapped != 300 || c.Books().Calls["2202"] != 1 {
 		t.Fatalf("the estimate is %+v after %v", e, c.log)
 	}
-	fee := c.with(care.Tender{Paid: care.SoldQR, Estimate: e.ID})
+	fee := c.with(billing.Tender{Paid: billing.SoldQR, Estimate: e.ID})
 	fee.ID, fee.Sale.Lines = "sale2", fee.Sale.Lines[:1]
 	c.station.Refused("estimate-stale", villageDoctor, "counter.checkout", fee)
 	c.checkout(fee.Tender)
 	c.run()
-	c.expectAccount("", care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, QR: 1460})
+	c.expectAccount("", billing.Balance{Charged: 6100, Fund: 2900, Personal: 1740, QR: 1460})
 
-	fee.Tender = care.Tender{Paid: care.SoldCash}
+	fee.Tender = billing.Tender{Paid: billing.SoldCash}
 	c.station.Do(villageDoctor, "counter.checkout", fee)
 	c.run()
 	c.agrees(5800)
-	c.expectAccount("", care.Balance{Charged: 7100, Fund: 2900, Personal: 1740, QR: 1460, Cash: 1000})
+	c.expectAccount("", billing.Balance{Charged: 7100, Fund: 2900, Personal: 1740, QR: 1460, Cash: 1000})
 
-	c.returnPack(care.Tender{})
-	c.expectAccount(care.MoneyResettling, care.Balance{Charged: 5000, Awaiting: 2540, QR: 1460, Cash: 1000})
+	c.returnPack(billing.Tender{})
+	c.expectAccount(billing.MoneyResettling, billing.Balance{Charged: 5000, Awaiting: 2540, QR: 1460, Cash: 1000})
 	c.run()
-	c.expectAccount(care.MoneyRefund, care.Balance{Charged: 5000, Fund: 1850, Personal: 1110, QR: 1460, Cash: 1000, ToRefund: 420})
-	c.tender(service.TenderInput{Shown: 420, Refund: true, Paid: care.SoldCash})
+	c.expectAccount(billing.MoneyRefund, billing.Balance{Charged: 5000, Fund: 1850, Personal: 1110, QR: 1460, Cash: 1000, ToRefund: 420})
+	c.tender(service.TenderInput{Shown: 420, Refund: true, Paid: billing.SoldCash})
 	c.run()
-	c.expectAccount("", care.Balance{Charged: 5000, Fund: 1850, Personal: 1110, QR: 1460, Cash: 580})
+	c.expectAccount("", billing.Balance{Charged: 5000, Fund: 1850, Personal: 1110, QR: 1460, Cash: 580})
 	if c.agrees(3700); c.tasks() != "" || len(c.differences()) > 0 {
 		t.Errorf("left open: %s %v", c.tasks(), c.differences())
 	}
@@ -141,19 +145,19 @@ func TestALaterChargeIsClaimedByItself(t *testing.T) {
 	c.checkout(awaiting)
 	c.run()
 	c.sale.ID, c.sale.Sale.Lines = "sale2", c.sale.Sale.Lines[:1]
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
-	c.checkout(care.Tender{Paid: care.SoldCash, Estimate: c.draftEstimate().ID})
+	c.checkout(billing.Tender{Paid: billing.SoldCash, Estimate: c.draftEstimate().ID})
 	c.run()
 	c.agrees(5800, 1000)
-	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 7100, Fund: 3400, Personal: 2040, Cash: 200, Owed: 1460})
+	c.expectAccount(billing.MoneyOwnShare, billing.Balance{Charged: 7100, Fund: 3400, Personal: 2040, Cash: 200, Owed: 1460})
 }
 
 func TestASettlementAfterACloseGoesIntoTheNext(t *testing.T) {
 	c := newVisit(t)
 	c.station.Cut()
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
-	for _, want := range []care.EstimateState{care.EstimateWaiting, care.EstimateSlow} {
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
+	for _, want := range []billing.EstimateState{billing.EstimateWaiting, billing.EstimateSlow} {
 		if got := c.draftEstimate().State; got != want {
 			t.Errorf("the estimate is %s, want %s", got, want)
 		}
@@ -163,17 +167,17 @@ func TestASettlementAfterACloseGoesIntoTheNext(t *testing.T) {
 	deposit.Amount = "20"
 	c.checkout(deposit)
 	c.station.Do(villageDoctor, "payment.close-till", service.Count{Entries: c.till().Count, Counted: "20"})
-	c.expectAccount(care.MoneyAwaiting, care.Balance{Charged: 6100, Cash: 2000, Awaiting: 4100})
+	c.expectAccount(billing.MoneyAwaiting, billing.Balance{Charged: 6100, Cash: 2000, Awaiting: 4100})
 	c.station.Restore()
 	c.run()
-	c.expectAccount(care.MoneyRefund, care.Balance{Charged: 6100, Cash: 2000, Fund: 2900, Personal: 1740, ToRefund: 540})
+	c.expectAccount(billing.MoneyRefund, billing.Balance{Charged: 6100, Cash: 2000, Fund: 2900, Personal: 1740, ToRefund: 540})
 	if c.Books().Calls["2201"] != 1 || c.till().Payers.Awaiting != -4100 {
 		t.Errorf("the next close has %+v after %v", c.till().Payers, c.log)
 	}
-	c.station.Do(villageDoctor, "counter.return", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.return", c.with(billing.Tender{}))
 	c.run()
 	c.agrees()
-	c.expectAccount("", care.Balance{})
+	c.expectAccount("", billing.Balance{})
 }
 
 func TestARefusedClaimIsNoDebtUntilSomebodyDecides(t *testing.T) {
@@ -181,26 +185,26 @@ func TestARefusedClaimIsNoDebtUntilSomebodyDecides(t *testing.T) {
 	c.diagnose("")
 	c.checkout(awaiting)
 	c.run()
-	c.expectAccount(care.MoneyRefused, care.Balance{Charged: 6100, Unclaimed: 6100})
+	c.expectAccount(billing.MoneyRefused, billing.Balance{Charged: 6100, Unclaimed: 6100})
 	c.station.Cut()
 	c.station.Do(villageDoctor, "payment.self-pay", service.Confirmation{Order: c.bill().ID, Payment: c.bill().LastClaim().Number})
 	c.Settle()
-	c.expectAccount(care.MoneyOwed, care.Balance{Charged: 6100, Owed: 6100})
+	c.expectAccount(billing.MoneyOwed, billing.Balance{Charged: 6100, Owed: 6100})
 }
 
 func TestAWrongMethodIsVoidedAndADebtWrittenOff(t *testing.T) {
 	c := newVisit(t)
 	order := c.sale.Sale.Order
 	c.station.Cut()
-	c.checkout(care.Tender{Paid: care.SoldCash})
+	c.checkout(billing.Tender{Paid: billing.SoldCash})
 	void := service.CashBack{Order: order, Payment: c.page(villageDoctor).CashBack[0].Payment, Shown: 6100, Void: true}
 	c.station.Do(villageDoctor, "payment.return-cash", void)
-	c.tender(service.TenderInput{Shown: 6100, Paid: care.SoldQR, Amount: "50"})
+	c.tender(service.TenderInput{Shown: 6100, Paid: billing.SoldQR, Amount: "50"})
 	c.station.Refused("bad-note", villageDoctor, "payment.tender", service.TenderInput{Order: order, Shown: 1100, Paid: "write-off"})
 	void.Payment, void.Shown = c.tender(service.TenderInput{Shown: 1100, Paid: "write-off", Reason: "困难户"}), 1100
-	c.expectAccount("", care.Balance{Charged: 6100, QR: 5000, WrittenOff: 1100})
+	c.expectAccount("", billing.Balance{Charged: 6100, QR: 5000, WrittenOff: 1100})
 	c.station.Do(villageDoctor, "payment.return-cash", void)
-	c.expectAccount(care.MoneyOwed, care.Balance{Charged: 6100, QR: 5000, Owed: 1100})
+	c.expectAccount(billing.MoneyOwed, billing.Balance{Charged: 6100, QR: 5000, Owed: 1100})
 
 	c.station.Restore()
 	c.Settle()
@@ -210,19 +214,19 @@ func TestAWrongMethodIsVoidedAndADebtWrittenOff(t *testing.T) {
 	if rows := caretest.Show[service.Tables](c.station, villageDoctor, "payment.debts", nil)[0].Rows; len(rows) > 0 {
 		t.Errorf("the desk still lists %v", rows)
 	}
-	c.returnPack(care.Tender{Paid: care.SoldCash}) // what was written off is not handed back
-	c.expectAccount("", care.Balance{Charged: 4000, QR: 5000, Cash: -1000})
+	c.returnPack(billing.Tender{Paid: billing.SoldCash}) // what was written off is not handed back
+	c.expectAccount("", billing.Balance{Charged: 4000, QR: 5000, Cash: -1000})
 }
 
 func TestARefundOfAnEarlierReleaseIsListedAndNotRepeated(t *testing.T) {
 	c := newVisit(t)
-	c.checkout(care.Tender{Paid: care.SoldCash})
+	c.checkout(billing.Tender{Paid: billing.SoldCash})
 	c.Settle()
 	old := c.bill().Order
 	old.Waived = 2100
 	c.county.Seed(ref(care.KindOrder, c.bill().ID), old.Person, &old)
 	c.Settle()
-	c.tender(service.TenderInput{Shown: 2100, Refund: true, Paid: care.SoldCash})
+	c.tender(service.TenderInput{Shown: 2100, Refund: true, Paid: billing.SoldCash})
 	c.Settle()
 	var items []care.UpgradeItem
 	c.county.Look(func(r protocol.Reader) (err error) {
@@ -236,9 +240,9 @@ func TestARefundOfAnEarlierReleaseIsListedAndNotRepeated(t *testing.T) {
 	if f := c.difference(service.RefundedWithoutReturn).Value; f.Ours != 6100 || f.Theirs != 4000 {
 		t.Errorf("finance staff see %+v", f)
 	}
-	c.returnPack(care.Tender{})
+	c.returnPack(billing.Tender{})
 	c.Settle()
-	if got := c.bill().ByPayer(); got != (care.Balance{Charged: 4000, Cash: 4000}) {
+	if got := c.bill().ByPayer(); got != (billing.Balance{Charged: 4000, Cash: 4000}) {
 		t.Errorf("the balance is %+v", got)
 	}
 }

@@ -7,14 +7,14 @@ import (
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // fetchCovers asks the national interface for the payer's chronic covers before a claim through the bridge, which cannot
 // list them. If that fails, the claim goes on and its order says that the cover is unknown.
-func (c *channel) fetchCovers(ctx context.Context, p *care.Payment) error {
-	if c.National == nil || p.Method != care.PayInsurance {
+func (c *channel) fetchCovers(ctx context.Context, p *billing.Payment) error {
+	if c.National == nil || p.Method != billing.PayInsurance {
 		return nil
 	}
 	o, wanted := provider.Order{}, false

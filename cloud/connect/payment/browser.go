@@ -9,7 +9,8 @@ import (
 
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // Each path ends in the number of a payment or mandate, which cannot be guessed. The pages show no personal data.
@@ -56,7 +57,7 @@ func (c *channel) unavailable(w http.ResponseWriter, err error) {
 func (c *channel) checkout(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), callTimeout)
 	defer cancel()
-	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
 	if err != nil || !c.awaitsPayer(&p) {
 		render(w, http.StatusGone, page{})
 		return
@@ -117,7 +118,7 @@ func (c *channel) bindCard(w http.ResponseWriter, r *http.Request) {
 
 // returned leads the browser back to its order. Whatever the request says about the result is ignored.
 func (c *Connector) returned(w http.ResponseWriter, r *http.Request) {
-	p, err := read[care.Payment](r.Context(), c.config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read[billing.Payment](r.Context(), c.config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
 	if err != nil || !p.OnPhone || c.config.ReturnURL == "" {
 		render(w, http.StatusGone, page{})
 		return

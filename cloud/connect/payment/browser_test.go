@@ -6,14 +6,15 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 func TestWeChatCheckoutLink(t *testing.T) {
 	f, _ := withFake(t)
 	onPhone := anna
 	onPhone.Terminal = care.PhoneTerminal
-	p := f.start(onPhone, f.book("a", appointment.Booked), care.PayWeChat, "")
+	p := f.start(onPhone, f.book("a", appointment.Booked), billing.PayWeChat, "")
 	expect := func(header, value, want string) {
 		t.Helper()
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", p.URL, nil)

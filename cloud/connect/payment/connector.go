@@ -21,7 +21,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // Config of a Connector.
@@ -52,7 +53,7 @@ type Connector struct {
 type channel struct {
 	Config
 	provider provider.Provider // nil: the national insurance interface
-	method   care.PayMethod
+	method   billing.PayMethod
 	books    service.Books
 	kinds    []protocol.Kind // whose active records it follows
 
@@ -68,7 +69,7 @@ func New(config Config) *Connector {
 	c := &Connector{config: config}
 	open := func(p provider.Provider, m provider.Method, kinds ...protocol.Kind) *channel {
 		return &channel{
-			Config: config, provider: p, method: care.PayMethod(m), books: service.BooksOf(config.Roster), kinds: kinds,
+			Config: config, provider: p, method: billing.PayMethod(m), books: service.BooksOf(config.Roster), kinds: kinds,
 			billRetry: map[string]time.Time{},
 		}
 	}
@@ -180,7 +181,7 @@ func report[T any](ctx context.Context, c *channel, name protocol.ActionName, in
 }
 
 // account is the method under which statements and differences are filed.
-func (c *channel) account() care.PayMethod {
+func (c *channel) account() billing.PayMethod {
 	if c.provider == nil {
 		return service.NationalInsurance
 	}
@@ -214,7 +215,7 @@ func (c *channel) flagRefusal(ctx context.Context, err error, kind protocol.Kind
 	}
 	d := service.Difference{Type: service.BillOnly, Number: number, Theirs: fen}
 	if refusal.Code == service.CodeWrongAmount {
-		ours, readErr := read[care.Payment](ctx, c.Config, ref(kind, number)) // a refund has the same order and amount
+		ours, readErr := read[billing.Payment](ctx, c.Config, ref(kind, number)) // a refund has the same order and amount
 		d.Type, d.Order, d.Ours, err = service.WrongAmount, ours.Order, ours.Fen, errors.Join(err, readErr)
 	}
 	return errors.Join(err, c.flag(ctx, d))

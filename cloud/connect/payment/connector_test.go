@@ -19,9 +19,11 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/appointment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 var (
@@ -32,7 +34,7 @@ var (
 
 func testRoster() []care.Service {
 	booking := appointment.Service()
-	people := caretest.People(care.KindItem, care.KindMedicine, care.KindPrice)
+	people := caretest.People(care.KindItem, chart.KindMedicine, billing.KindPrice)
 	prices := &people.Kinds[len(people.Kinds)-1]
 	prices.Indexes = append(prices.Indexes, protocol.Index{Name: "place", Fields: []string{"organisation"}})
 	roster := []care.Service{
@@ -80,7 +82,7 @@ func setUp(t *testing.T, providers func(origin string) []provider.Provider) *fix
 	mux.Handle("/", f.Handler())
 	f.county.Register(anna.ID, care.Person{Name: "石大妹", Document: care.Document{Type: "01", Number: "990101195001010029"}})
 	splittest.Split(t, f.county.Model, anna.ID)
-	f.county.Seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline})
+	f.county.Seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline})
 	for _, partner := range []care.ID{service.Insurer, service.Lender} {
 		f.county.Seed(care.UseRef(partner), "", &care.Use{Terms: []care.Term{{Since: w.Now(), Until: "2199-01-01"}}})
 	}
@@ -113,7 +115,7 @@ func (f *fixture) book(id care.ID, state appointment.State) care.ID {
 	return care.OrderID(at)
 }
 
-func (f *fixture) invoice(order care.ID) (v *care.Invoice) {
+func (f *fixture) invoice(order care.ID) (v *billing.Invoice) {
 	f.county.Look(func(r protocol.Reader) (err error) {
 		v, err = f.channels[0].books.Invoice(r, order)
 		return err
@@ -121,7 +123,7 @@ func (f *fixture) invoice(order care.ID) (v *care.Invoice) {
 	return v
 }
 
-func (f *fixture) start(who care.Actor, order care.ID, m care.PayMethod, mandate care.ID) care.Payment {
+func (f *fixture) start(who care.Actor, order care.ID, m billing.PayMethod, mandate care.ID) billing.Payment {
 	f.t.Helper()
 	f.county.Do(who, "payment.start", service.Start{Order: order, Shown: f.invoice(order).Due, Method: m, Mandate: mandate})
 	f.step()
@@ -130,7 +132,7 @@ func (f *fixture) start(who care.Actor, order care.ID, m care.PayMethod, mandate
 }
 
 // await waits for a state, by queries or by notifications alone.
-func (f *fixture) await(order care.ID, want care.OrderState, query bool) {
+func (f *fixture) await(order care.ID, want billing.OrderState, query bool) {
 	f.t.Helper()
 	for deadline := time.Now().Add(20 * time.Second); f.invoice(order).State() != want; time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
@@ -174,32 +176,32 @@ func (f *fixture) balanced(in, out care.Fen) {
 
 func TestEveryAdapterPaysRefundsAndReconciles(t *testing.T) {
 	f, sim := withSimulator(t)
-	for _, m := range []care.PayMethod{care.PayWeChat, care.PayAlipay, care.PayUnionPay, care.PayECNY} {
+	for _, m := range []billing.PayMethod{billing.PayWeChat, billing.PayAlipay, billing.PayUnionPay, billing.PayECNY} {
 		// At the kiosk: with insurance, by repeated notifications alone.
 		sim.SetFaults(pay.Faults{Repeat: 2, Probe: true})
 		order := f.book(care.ID(m), appointment.Booked)
-		must(t, pay.Confirm(t.Context(), f.start(anna, order, care.PayInsurance, "").URL))
-		f.await(order, care.OrderPartPaid, false)
+		must(t, pay.Confirm(t.Context(), f.start(anna, order, billing.PayInsurance, "").URL))
+		f.await(order, billing.OrderPartPaid, false)
 		must(t, pay.Confirm(t.Context(), f.start(anna, order, m, "").URL))
-		f.await(order, care.OrderPaid, false)
+		f.await(order, billing.OrderPaid, false)
 		f.book(care.ID(m), appointment.Cancelled)
-		f.await(order, care.OrderRefunded, true)
+		f.await(order, billing.OrderRefunded, true)
 
 		// On the phone: by queries alone.
 		sim.SetFaults(pay.Faults{Mute: true})
 		onPhone := anna
 		onPhone.Terminal, order = care.PhoneTerminal, f.book(care.ID(m)+"2", appointment.Booked)
 		must(t, pay.Confirm(t.Context(), f.start(onPhone, order, m, "").URL))
-		f.await(order, care.OrderPaid, true)
+		f.await(order, billing.OrderPaid, true)
 		f.county.Do(officer, "payment.refund", service.Waiver{Order: order, Shown: 1850, Amount: "0.01", Reason: "多收"})
-		f.await(order, care.OrderPartRefunded, true)
+		f.await(order, billing.OrderPartRefunded, true)
 	}
 	f.balanced(8*1850, 4*1851)
 }
 
 func TestBindPayAndUnbindACard(t *testing.T) {
 	f, _ := withSimulator(t)
-	card := f.county.Do(anna, "payment.bind", service.Bind{Method: care.PayUnionPay}).About.ID
+	card := f.county.Do(anna, "payment.bind", service.Bind{Method: billing.PayUnionPay}).About.ID
 	resp, err := http.Get(f.mandate(card, service.MandatePending).URL)
 	must(t, err)
 	defer resp.Body.Close()
@@ -218,28 +220,28 @@ func TestBindPayAndUnbindACard(t *testing.T) {
 	}
 	order := f.book("a", appointment.Booked)
 	for _, code := range []string{"000999", pay.SMSCode} {
-		f.start(anna, order, care.PayUnionPay, card)
+		f.start(anna, order, billing.PayUnionPay, card)
 		f.county.Do(anna, "payment.code", service.Code{Order: order, Code: code})
 		f.step()
 	}
-	f.await(order, care.OrderPaid, true)
+	f.await(order, billing.OrderPaid, true)
 	f.county.Do(anna, "payment.end-mandate", service.Numbered{Number: card})
 	f.county.Refused("no-mandate", anna, "payment.start",
-		service.Start{Order: f.book("b", appointment.Booked), Shown: 1850, Method: care.PayUnionPay, Mandate: card})
+		service.Start{Order: f.book("b", appointment.Booked), Shown: 1850, Method: billing.PayUnionPay, Mandate: card})
 	f.mandate(card, service.MandateEnded)
 	f.balanced(1850, 0)
 }
 
 func TestCreditIsSettledOnce(t *testing.T) {
 	f, sim := withSimulator(t)
-	ask := service.Bind{Method: care.PayCredit, Limit: 500_00}
+	ask := service.Bind{Method: billing.PayCredit, Limit: 500_00}
 	line := f.county.Do(anna, "payment.bind", ask).About.ID
 	must(t, pay.Confirm(t.Context(), f.mandate(line, service.MandatePending).URL))
 	f.mandate(line, service.MandateActive)
 	for _, id := range []care.ID{"a", "b", "c"} {
-		f.await(f.start(anna, f.book(id, appointment.Booked), care.PayCredit, line).Order, care.OrderPaid, true)
+		f.await(f.start(anna, f.book(id, appointment.Booked), billing.PayCredit, line).Order, billing.OrderPaid, true)
 	}
-	f.await(f.book("c", appointment.Cancelled), care.OrderRefunded, true)
+	f.await(f.book("c", appointment.Cancelled), billing.OrderRefunded, true)
 	f.balanced(3*1850, 1850)
 	f.county.Do(anna, "payment.end-mandate", service.Numbered{Number: line})
 	if spent := f.mandate(line, service.MandateDue).Spent; spent != 2*1850 {
@@ -267,7 +269,7 @@ func post(h http.Handler, m provider.Method, body []byte) int {
 
 func TestBadNotificationsAreRefusedAndAudited(t *testing.T) {
 	f, bank := withFake(t)
-	p := f.start(anna, f.book("a", appointment.Booked), care.PayWeChat, "")
+	p := f.start(anna, f.book("a", appointment.Booked), billing.PayWeChat, "")
 	bank.pay(string(p.Number))
 	genuine, before := bank.outbox[0], f.county.Last()
 	for _, body := range [][]byte{nil, []byte("forged"), make([]byte, 1<<20), bytes.Replace(genuine, []byte(":1850"), []byte(":1"), 1)} {
@@ -298,12 +300,12 @@ func TestBadNotificationsAreRefusedAndAudited(t *testing.T) {
 
 func TestUnreachableProviderMeansUnknown(t *testing.T) {
 	f, bank := withFake(t)
-	p := f.start(anna, f.book("a", appointment.Booked), care.PayWeChat, "")
+	p := f.start(anna, f.book("a", appointment.Booked), billing.PayWeChat, "")
 	bank.pay(string(p.Number))
 	bank.down = true
 	f.Advance(stalledAfter)
 	f.step()
-	if err := f.channels[0].reconcile(t.Context()); err == nil || f.invoice(p.Order).Payments[0].State != care.PaymentClosing {
+	if err := f.channels[0].reconcile(t.Context()); err == nil || f.invoice(p.Order).Payments[0].State != billing.PaymentClosing {
 		t.Fatalf("reconciling: %v; %+v", err, f.invoice(p.Order).Payments)
 	}
 	if n := len(f.differences()); n != 3 {
@@ -311,7 +313,7 @@ func TestUnreachableProviderMeansUnknown(t *testing.T) {
 	}
 	bank.down = false
 	f.Advance(billInterval)
-	f.await(p.Order, care.OrderPaid, true)
+	f.await(p.Order, billing.OrderPaid, true)
 	if must(t, f.channels[0].reconcile(t.Context())); len(f.differences()) != 0 {
 		t.Error("differences stay open")
 	}
@@ -319,7 +321,7 @@ func TestUnreachableProviderMeansUnknown(t *testing.T) {
 
 func TestLineOnTheNextDaysBillClearsItself(t *testing.T) {
 	f, bank := withFake(t)
-	p := f.start(anna, f.book("a", appointment.Booked), care.PayWeChat, "")
+	p := f.start(anna, f.book("a", appointment.Booked), billing.PayWeChat, "")
 	bank.pay(string(p.Number))
 	f.step()
 	bank.lines[0].At = bank.lines[0].At.AddDate(0, 0, 1)

@@ -10,7 +10,8 @@ import (
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // describeAnswer collects what the platform says about a bill that it has divided, or for which it gave the final
@@ -18,10 +19,10 @@ import (
 func (j *claimant) describeAnswer(
 	ctx context.Context, visited time.Time, lines []nhsa.LineResult, failure error,
 ) service.ClaimStep {
-	answer := &care.ClaimAnswer{}
+	answer := &billing.ClaimAnswer{}
 	step := service.ClaimStep{Answer: answer}
 	for _, l := range lines {
-		answer.Lines = append(answer.Lines, care.LineVerdict{
+		answer.Lines = append(answer.Lines, billing.LineVerdict{
 			Code:       l.Item.Code,
 			Restricted: l.Restricted,
 			Indicated:  l.Item.Indicated,
@@ -45,7 +46,7 @@ func (j *claimant) describeAnswer(
 		j.addChosenClinics(ctx, answer, visited)
 		unexplained := len(answer.Notes) == 0 && !refused && j.claim.Settlement.WithinScope > 0
 		if unexplained {
-			answer.Notes = append(answer.Notes, care.ClaimNote{Type: care.ClaimEntitled})
+			answer.Notes = append(answer.Notes, billing.ClaimNote{Type: billing.ClaimEntitled})
 		}
 	}
 	if j.needsCovers {
@@ -55,17 +56,17 @@ func (j *claimant) describeAnswer(
 	return step
 }
 
-func (j *claimant) addEntitlement(ctx context.Context, a *care.ClaimAnswer, visited time.Time) {
+func (j *claimant) addEntitlement(ctx context.Context, a *billing.ClaimAnswer, visited time.Time) {
 	reasons, err := j.National.Entitlement(ctx, j.visit(), visited)
 	switch {
 	case err != nil:
 		noteFailure(a, "待遇检查（2001）", err)
 	case len(reasons) > 0:
-		a.Notes = append(a.Notes, care.ClaimNote{Type: care.ClaimNotEntitled, Text: strings.Join(reasons, "；")})
+		a.Notes = append(a.Notes, billing.ClaimNote{Type: billing.ClaimNotEntitled, Text: strings.Join(reasons, "；")})
 	}
 }
 
-func (j *claimant) addChosenClinics(ctx context.Context, a *care.ClaimAnswer, visited time.Time) {
+func (j *claimant) addChosenClinics(ctx context.Context, a *billing.ClaimAnswer, visited time.Time) {
 	clinics, err := j.National.ChosenClinics(ctx, j.visit(), visited)
 	var names []string
 	for _, clinic := range clinics {
@@ -78,26 +79,26 @@ func (j *claimant) addChosenClinics(ctx context.Context, a *care.ClaimAnswer, vi
 	case err != nil:
 		noteFailure(a, "门诊选点（5302）", err)
 	case len(names) == 0:
-		a.Notes = append(a.Notes, care.ClaimNote{Type: care.ClaimNoClinic})
+		a.Notes = append(a.Notes, billing.ClaimNote{Type: billing.ClaimNoClinic})
 	default:
-		a.Notes = append(a.Notes, care.ClaimNote{Type: care.ClaimOtherClinic, Text: strings.Join(names, "、")})
+		a.Notes = append(a.Notes, billing.ClaimNote{Type: billing.ClaimOtherClinic, Text: strings.Join(names, "、")})
 	}
 }
 
 // noteCovers puts the outcome of a query for chronic covers into an answer.
-func noteCovers(a *care.ClaimAnswer, diseases []nhsa.Disease, err error, now time.Time) {
+func noteCovers(a *billing.ClaimAnswer, diseases []nhsa.Disease, err error, now time.Time) {
 	if err != nil {
-		a.Notes = append(a.Notes, care.ClaimNote{Type: care.ClaimCoverUnknown, Text: "慢特病备案（5301）：" + explain(err)})
+		a.Notes = append(a.Notes, billing.ClaimNote{Type: billing.ClaimCoverUnknown, Text: "慢特病备案（5301）：" + explain(err)})
 		return
 	}
 	a.Queried = now
 	for _, d := range diseases {
-		a.Covers = append(a.Covers, care.ChronicCover(d))
+		a.Covers = append(a.Covers, billing.ChronicCover(d))
 	}
 }
 
-func noteFailure(a *care.ClaimAnswer, query string, err error) {
-	a.Notes = append(a.Notes, care.ClaimNote{Type: care.ClaimQueryFailed, Text: query + "：" + explain(err)})
+func noteFailure(a *billing.ClaimAnswer, query string, err error) {
+	a.Notes = append(a.Notes, billing.ClaimNote{Type: billing.ClaimQueryFailed, Text: query + "：" + explain(err)})
 }
 
 // explain words the failure of a call that is not repeated.
@@ -108,9 +109,9 @@ func explain(err error) string {
 	return "医保平台没有应答"
 }
 
-func addWarnings(a *care.ClaimAnswer, warnings *nhsa.Warnings) {
+func addWarnings(a *billing.ClaimAnswer, warnings *nhsa.Warnings) {
 	for _, text := range warnings.Texts() {
-		if note := (care.ClaimNote{Type: care.ClaimWarning, Text: text}); !slices.Contains(a.Notes, note) {
+		if note := (billing.ClaimNote{Type: billing.ClaimWarning, Text: text}); !slices.Contains(a.Notes, note) {
 			a.Notes = append(a.Notes, note)
 		}
 	}

@@ -10,8 +10,10 @@ import (
 	"xiangyi/cmd/sandbox/peer/insurer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 const (
@@ -41,10 +43,10 @@ func (c *clinic) sellAuthorised() {
 	c.run()
 }
 
-func (c *clinic) findings() (found care.ClaimFindings) {
+func (c *clinic) findings() (found billing.ClaimFindings) {
 	c.station.Look(func(r protocol.Reader) (err error) {
 		s := &c.sale.Sale
-		found, err = care.CheckClaim(r, testRoster(), care.ClaimDraft{Person: s.Person, Lines: s.Lines, Order: s.Order})
+		found, err = billing.CheckClaim(r, testRoster(), billing.ClaimDraft{Person: s.Person, Lines: s.Lines, Order: s.Order})
 		return err
 	})
 	return found
@@ -104,7 +106,7 @@ func TestRestrictedLineIsSelfPaidUntilTheDoctorConfirmsIt(t *testing.T) {
 	if found := c.findings(); len(found.Restricted)+len(found.Covers) > 0 {
 		t.Fatalf("before any answer: %+v", found)
 	}
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
 	found := c.findings()
 	if e := c.draftEstimate(); e.Fund != 500 || len(found.Restricted) != 1 || found.Restricted[0].Code != "metformin" {
@@ -112,12 +114,12 @@ func TestRestrictedLineIsSelfPaidUntilTheDoctorConfirmsIt(t *testing.T) {
 	}
 	says(t, fmt.Sprint(found.Covers), "[{M03900 高血压（两病）} {M01600 糖尿病（两病）}]")
 
-	terms := care.ClaimTerms{Person: c.patient.ID, Cover: found.Covers[1], Indicated: []string{"metformin"}}
-	c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+	terms := billing.ClaimTerms{Person: c.patient.ID, Cover: found.Covers[1], Indicated: []string{"metformin"}}
+	c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
 	c.checkout(awaiting)
 	c.run()
 	says(t, rows(c.page(villageDoctor).Summary)+c.remarks(), "医保统筹（元）34.80", "盐酸二甲双胍片 限定支付，按符合条件申报")
-	c.returnPack(care.Tender{})
+	c.returnPack(billing.Tender{})
 	c.run()
 	c.agrees(3700)
 	for _, v := range c.Books().Visits {
@@ -137,7 +139,7 @@ func TestHerbsOfAFormulaNeedNoConfirmation(t *testing.T) {
 		for i := range herbs {
 			own := fmt.Sprint("herb", i)
 			c.mapMedicine(own, fmt.Sprintf("T%09d", i))
-			c.sale.Sale.Lines = append(c.sale.Sale.Lines, care.BillLine{Key: own, Type: care.LineHerb, Code: own, Quantity: 10, Fen: 200})
+			c.sale.Sale.Lines = append(c.sale.Sale.Lines, billing.BillLine{Key: own, Type: billing.LineHerb, Code: own, Quantity: 10, Fen: 200})
 		}
 		c.sellAuthorised()
 		var sent []string
@@ -236,13 +238,13 @@ func TestRefusedTotalsAreListedAndRetried(t *testing.T) {
 
 // stockCatalogue gives the station a visit fee, and the county mapped medicines, of which the first is delisted.
 func (c *clinic) stockCatalogue(medicines int) {
-	c.county.Seed(care.PriceRef("v01", "fee"), "", &care.Price{Organisation: "v01", Code: "FEE", Name: "一般诊疗费"})
+	c.county.Seed(billing.PriceRef("v01", "fee"), "", &billing.Price{Organisation: "v01", Code: "FEE", Name: "一般诊疗费"})
 	for i := range medicines {
 		own, code := fmt.Sprint("m", i), fmt.Sprintf("XA10%019d", i)
 		if i == 0 {
 			code = delistedCode
 		}
-		c.county.Seed(care.MedicineRef(care.ID(own)), "", &care.Medicine{Generic: fmt.Sprint("示例药", i)})
+		c.county.Seed(chart.MedicineRef(care.ID(own)), "", &chart.Medicine{Generic: fmt.Sprint("示例药", i)})
 		c.mapMedicine(own, code)
 	}
 }

@@ -7,13 +7,15 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/clinical/diagnosis"
 )
 
 // describeBill adds what only an insurer is told: payer, lines, visit and diagnoses.
-func (c *channel) describeBill(r protocol.Reader, p *care.Payment, o *provider.Order) error {
+func (c *channel) describeBill(r protocol.Reader, p *billing.Payment, o *provider.Order) error {
 	v, err := c.books.Invoice(r, p.Order)
 	if err != nil {
 		return err
@@ -21,7 +23,7 @@ func (c *channel) describeBill(r protocol.Reader, p *care.Payment, o *provider.O
 	return c.describeOrder(r, p, v, o)
 }
 
-func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invoice, o *provider.Order) error {
+func (c *channel) describeOrder(r protocol.Reader, p *billing.Payment, v *billing.Invoice, o *provider.Order) error {
 	if err := service.MaySend(r, p); err != nil {
 		return err
 	}
@@ -30,7 +32,7 @@ func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invo
 		return err
 	}
 	o.Payer = provider.Payer{Name: person.Name, IDNumber: person.Document.Number}
-	terms, err := care.ReadOrNone[care.ClaimTerms](r, care.ClaimTermsRef(p.Order))
+	terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(p.Order))
 	if err != nil {
 		return err
 	}
@@ -60,7 +62,7 @@ func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invo
 	if e.InstitutionCode, e.InstitutionName, err = institutionOf(r, cmp.Or(v.Payee, station)); err != nil || note.By == "" {
 		return err
 	}
-	e.ID, e.At, o.Diagnoses = string(care.PaymentNumber(r, "V", v.Visit)), note.At, diagnosesOf(&note)
+	e.ID, e.At, o.Diagnoses = string(billing.PaymentNumber(r, "V", v.Visit)), note.At, diagnosesOf(&note)
 	cover := terms.Cover
 	if !p.Direct { // the national interface takes it from the terms
 		if cover, err = service.CoverOf(r, c.Roster, v, p); err != nil {
@@ -68,7 +70,7 @@ func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invo
 		}
 		e.CoverCode, e.CoverName = cover.Code, cover.Name
 	}
-	inError, err := care.CodesInError(r, c.Roster, v.Visit)
+	inError, err := chart.CodesInError(r, c.Roster, v.Visit)
 	if err != nil {
 		return err
 	}
@@ -83,7 +85,7 @@ func (c *channel) describeOrder(r protocol.Reader, p *care.Payment, v *care.Invo
 	return err
 }
 
-func inClaim(valid []provider.Diagnosis, cover care.ChronicCover) (sent []provider.Diagnosis) {
+func inClaim(valid []provider.Diagnosis, cover billing.ChronicCover) (sent []provider.Diagnosis) {
 	for n, d := range valid {
 		if service.InClaim(n, d.Code, cover) {
 			sent = append(sent, d)
@@ -94,10 +96,10 @@ func inClaim(valid []provider.Diagnosis, cover care.ChronicCover) (sent []provid
 
 // herbUse counts a herb as part of a formula if the bill has another. That meets the restriction on herbs, which is
 // that the fund does not pay for them alone.
-func herbUse(item care.ChargeItem, bill []care.ChargeItem) provider.HerbUse {
-	another := func(other care.ChargeItem) bool { return other.Type == care.LineHerb && other.Code != item.Code }
+func herbUse(item billing.ChargeItem, bill []billing.ChargeItem) provider.HerbUse {
+	another := func(other billing.ChargeItem) bool { return other.Type == billing.LineHerb && other.Code != item.Code }
 	switch {
-	case item.Type != care.LineHerb:
+	case item.Type != billing.LineHerb:
 		return ""
 	case slices.ContainsFunc(bill, another):
 		return provider.HerbInFormula
@@ -106,11 +108,11 @@ func herbUse(item care.ChargeItem, bill []care.ChargeItem) provider.HerbUse {
 }
 
 // visitOf gives the zero value for a note that is missing or was entered in error.
-func visitOf(r protocol.Reader, id care.ID) (care.Visit, error) {
+func visitOf(r protocol.Reader, id care.ID) (chart.Visit, error) {
 	if id == "" {
-		return care.Visit{}, nil
+		return chart.Visit{}, nil
 	}
-	return care.ReadOrNone[care.Visit](r, care.VisitRef(id))
+	return care.ReadOrNone[chart.Visit](r, care.VisitRef(id))
 }
 
 func institutionOf(r protocol.Reader, id care.ID) (code, name string, err error) {
@@ -139,7 +141,7 @@ func practitionerOf(r protocol.Reader, id care.ID) (code, name string, err error
 
 // diagnosesOf pairs a note's codes with its names. If they do not pair up, each code gets the whole text,
 // unless that names a protected condition, which may be one that is not billed.
-func diagnosesOf(note *care.Visit) (out []provider.Diagnosis) {
+func diagnosesOf(note *chart.Visit) (out []provider.Diagnosis) {
 	coded := slices.DeleteFunc(diagnosis.Split(note.Diagnosis, note.Code), func(e diagnosis.Entry) bool { return e.Code == "" })
 	paired := !slices.ContainsFunc(coded, func(e diagnosis.Entry) bool { return !mayName(e.Name, e.Code) })
 	for _, e := range coded {

@@ -4,8 +4,9 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
+	service "xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
@@ -52,7 +53,7 @@ func TestInsuranceInABrowser(t *testing.T) {
 		desk.Press(`form[action="/do/payment.self-pay"] button`)
 		desk.Check("self-pay", "41.00", "41.00")
 
-		c.county.Seed(care.PriceRef("v01", "cupping"), "", &care.Price{Code: "cupping", Name: "拔罐"})
+		c.county.Seed(billing.PriceRef("v01", "cupping"), "", &billing.Price{Code: "cupping", Name: "拔罐"})
 		portal := sites.Serve(t, tab, pagetest.On(care.Portal, lang), officer)
 		portal.Open(service.CodesPath)
 		portal.Check("unmapped", "未对码 1 项", "Unmapped: 1")

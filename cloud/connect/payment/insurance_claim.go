@@ -12,7 +12,9 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // maxRounds bounds the registrations that one payment can leave at a platform that keeps failing.
@@ -25,7 +27,7 @@ var errCoverChosen = errors.New("the claim has a new cover")
 // matters is stored in the claim before it is sent, and one without a reply is undone before anything else happens.
 type claimant struct {
 	*channel
-	payment care.Payment
+	payment billing.Payment
 	claim   service.Claim
 	caller  nhsa.Caller
 	disease nhsa.Disease // of the order's cover
@@ -36,14 +38,14 @@ type claimant struct {
 func (c *channel) claimantOf(ctx context.Context, payment care.ID) (*claimant, error) {
 	j := &claimant{channel: c}
 	return j, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		if j.payment, err = care.ReadOrNone[care.Payment](r, ref(care.KindPayment, payment)); err != nil {
+		if j.payment, err = care.ReadOrNone[billing.Payment](r, ref(care.KindPayment, payment)); err != nil {
 			return err
 		}
 		if j.claim, err = care.ReadOrNone[service.Claim](r, service.ClaimRef(payment)); err != nil {
 			return err
 		}
 		j.claim.Number, j.claim.Person = payment, j.payment.Person
-		terms, err := care.ReadOrNone[care.ClaimTerms](r, care.ClaimTermsRef(j.payment.Order))
+		terms, err := care.ReadOrNone[billing.ClaimTerms](r, billing.ClaimTermsRef(j.payment.Order))
 		if err != nil {
 			return err
 		}
@@ -104,20 +106,20 @@ func (c *channel) advanceClaim(ctx context.Context, at protocol.Ref) error {
 		}
 	}
 	if p.Open() && !p.Standing && !c.Now().Before(p.Until) {
-		return c.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseExpired})
+		return c.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseExpired})
 	}
 	if err := j.undo(ctx); err != nil {
 		return err
 	}
 	if !p.Open() {
-		return c.move(ctx, p, service.Result{State: care.PaymentClosed})
+		return c.move(ctx, p, service.Result{State: billing.PaymentClosed})
 	}
 	err = j.proceed(ctx)
 	if errors.Is(err, errCoverChosen) { // at most once, since the order now has a cover that holds
 		return c.advanceClaim(ctx, at)
 	}
 	if words, final := finalAnswer(err); final { // the next attempt undoes what the platform may hold
-		return c.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseDeclined, Detail: words})
+		return c.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseDeclined, Detail: words})
 	}
 	return err
 }
@@ -153,7 +155,7 @@ func (j *claimant) proceed(ctx context.Context) error {
 		return j.describeBill(r, p, &o)
 	})
 	if _, unavailable := protocol.AsRefusal(err); unavailable {
-		return j.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseUnavailable})
+		return j.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseUnavailable})
 	}
 	if err != nil || p.Standing && !ready {
 		return err
@@ -163,14 +165,14 @@ func (j *claimant) proceed(ctx context.Context) error {
 			return err
 		}
 	}
-	result := j.result(care.PaymentPending)
+	result := j.result(billing.PaymentPending)
 	switch {
 	case j.claim.Stage != service.ClaimEstimated:
 		return nil
-	case !p.Standing && p.State == care.PaymentOpening:
+	case !p.Standing && p.State == billing.PaymentOpening:
 		return j.move(ctx, p, result)
 	case !p.Standing && (result.Fund != p.Fund || result.Personal != p.Personal || result.Borne != p.Borne):
-		return j.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseEstimateChanged})
+		return j.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseEstimateChanged})
 	case !ready:
 		return nil
 	}
@@ -210,11 +212,11 @@ func (j *claimant) noteSource(r protocol.Reader) error {
 		return err
 	}
 	j.claim.Note, j.claim.Revision = v.Visit, note.Head().Rev.String()
-	j.claim.Omitted, err = care.CodesInError(r, j.Roster, v.Visit)
+	j.claim.Omitted, err = chart.CodesInError(r, j.Roster, v.Visit)
 	return err
 }
 
-func (j *claimant) result(state care.PaymentState) service.Result {
+func (j *claimant) result(state billing.PaymentState) service.Result {
 	s, p := &j.claim.Settlement, &j.payment
 	return service.Result{
 		Number: p.Number, Method: p.Method, State: state, Fen: p.Fen, Reference: s.ID, At: j.claim.Settled,
@@ -334,7 +336,7 @@ func (j *claimant) divide(ctx context.Context, o *provider.Order) ([]nhsa.LineRe
 
 // settle leaves the claim settling after a refusal too: a gateway can answer a time-out with one.
 func (j *claimant) settle(ctx context.Context, payer provider.Payer) error {
-	answer, err := read[care.ClaimAnswer](ctx, j.Config, care.ClaimAnswerRef(j.payment.Number))
+	answer, err := read[billing.ClaimAnswer](ctx, j.Config, billing.ClaimAnswerRef(j.payment.Number))
 	if err != nil {
 		return err
 	}
@@ -348,7 +350,7 @@ func (j *claimant) settle(ctx context.Context, payer provider.Payer) error {
 		return err
 	}
 	j.claim.Settlement, j.claim.Settled = service.Settlement(s), cmp.Or(s.At, j.Now())
-	paid := j.result(care.PaymentPaid)
+	paid := j.result(billing.PaymentPaid)
 	answer.Family = care.Fen(s.Family)
 	addWarnings(&answer, warnings)
 	return j.save(ctx, service.ClaimSettled, request.ID, service.ClaimStep{Payment: &paid, Answer: &answer})

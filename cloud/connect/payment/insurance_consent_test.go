@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func TestWithdrawingHealthConsentStopsAWaitingSettlement(t *testing.T) {

@@ -7,8 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // correction is what the order's page sends for a cover.
@@ -80,14 +81,14 @@ func TestACorrectedCoverIsNoRefundButAReturnIs(t *testing.T) {
 		c.station.Do(villageDoctor, "payment.correct-cover", c.correction(cover))
 		c.run()
 	}
-	c.tender(service.TenderInput{Shown: 1460, Paid: care.SoldCash})
+	c.tender(service.TenderInput{Shown: 1460, Paid: billing.SoldCash})
 	c.run()
 	says(t, c.page(villageDoctor).Status.Title, "缴费成功")
 	says(t, c.page(c.patient).Status.Title, "缴费成功")
 
-	c.returnPack(care.Tender{})
+	c.returnPack(billing.Tender{})
 	c.run()
-	c.tender(service.TenderInput{Shown: 420, Refund: true, Paid: care.SoldCash})
+	c.tender(service.TenderInput{Shown: 420, Refund: true, Paid: billing.SoldCash})
 	c.run()
 	says(t, c.page(c.patient).Status.Title, "部分已退回")
 }
@@ -98,13 +99,13 @@ func TestSlowCoverQueryLeavesTheCoverUnknown(t *testing.T) {
 	c.gateway.config.QueryTimeoutSeconds = 0 // the default
 	c.claims.National = c.client(t)
 	c.plan(map[string][]mishap{"5301": {slow, slow}})
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
 	e := c.draftEstimate()
-	if e.State != care.EstimateReady || len(c.findings().Covers) > 0 {
+	if e.State != billing.EstimateReady || len(c.findings().Covers) > 0 {
 		t.Fatalf("the estimate is %s, with the covers %v", e.State, c.findings().Covers)
 	}
-	answer, err := read[care.ClaimAnswer](t.Context(), c.claims.Config, care.ClaimAnswerRef(e.ID))
+	answer, err := read[billing.ClaimAnswer](t.Context(), c.claims.Config, billing.ClaimAnswerRef(e.ID))
 	must(t, err)
 	says(t, fmt.Sprint(answer.Remarks(nil)), unknown)
 
@@ -136,7 +137,7 @@ func (c *clinic) wantReview(want bool) {
 }
 
 func TestAnOfflineSaleIsSettledOnceUnderTheMatchingCover(t *testing.T) {
-	for code, want := range map[string]care.Balance{
+	for code, want := range map[string]billing.Balance{
 		// The fund pays 60 % of 58.00, and the account 30 %. She owes 5.80 and the unmapped 3.00.
 		"E11.9": {Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880},
 		"J06.9": {Charged: 6100, Fund: 2900, Personal: 1740, Owed: 1460},
@@ -149,7 +150,7 @@ func TestAnOfflineSaleIsSettledOnceUnderTheMatchingCover(t *testing.T) {
 		c.station.Restore()
 		c.run()
 		c.agrees(5800)
-		c.expectAccount(care.MoneyOwnShare, want)
+		c.expectAccount(billing.MoneyOwnShare, want)
 		c.wantReview(false)
 		says(t, c.tasks(), "补收自付")
 		if n := len(c.Books().Settlements); n != 1 {
@@ -159,7 +160,7 @@ func TestAnOfflineSaleIsSettledOnceUnderTheMatchingCover(t *testing.T) {
 		if mine := caretest.Show[service.MinePage](c.station, c.patient, "payment.mine", nil); mine.Rows[0].Fen != want.Owed {
 			t.Errorf("%s: the resident's list has %+v", code, mine.Rows)
 		}
-		c.tender(service.TenderInput{Shown: want.Owed, Paid: care.SoldCash})
+		c.tender(service.TenderInput{Shown: want.Owed, Paid: billing.SoldCash})
 		c.wantDebtListed(false)
 	}
 }
@@ -187,7 +188,7 @@ func TestEverySaleOfAnOutageGetsTheCover(t *testing.T) {
 	c.station.Cut()
 	for visit := range 2 {
 		c.sale.ID, c.sale.Sale.Visit = fmt.Sprint("sale", visit), care.ID(fmt.Sprint("chronic", visit))
-		c.sale.Sale.Order = care.OrderID(care.BillRef(c.sale.Sale.Visit))
+		c.sale.Sale.Order = care.OrderID(billing.BillRef(c.sale.Sale.Visit))
 		c.diagnose("E11.9")
 		c.checkout(awaiting)
 	}
@@ -195,7 +196,7 @@ func TestEverySaleOfAnOutageGetsTheCover(t *testing.T) {
 	c.run()
 	c.agrees(5800, 5800)
 	for _, visit := range []care.ID{"chronic0", "chronic1"} {
-		if fund := c.invoice(care.OrderID(care.BillRef(visit))).ByPayer().Fund; fund != 3480 {
+		if fund := c.invoice(care.OrderID(billing.BillRef(visit))).ByPayer().Fund; fund != 3480 {
 			t.Errorf("the fund pays %d of %s, want 3480", fund, visit)
 		}
 	}
@@ -223,10 +224,10 @@ func TestCollectingTheOwnShareOfflineClosesItsTask(t *testing.T) {
 	c.checkout(awaiting)
 	c.run()
 	c.station.Cut()
-	c.tender(service.TenderInput{Shown: 1460, Paid: care.SoldCash, Amount: "10"})
+	c.tender(service.TenderInput{Shown: 1460, Paid: billing.SoldCash, Amount: "10"})
 	c.Settle()
 	says(t, c.tasks(), "补收自付")
-	c.tender(service.TenderInput{Shown: 460, Paid: care.SoldCash})
+	c.tender(service.TenderInput{Shown: 460, Paid: billing.SoldCash})
 	c.Settle()
 	if words := c.tasks(); words != "" {
 		t.Errorf("offline a task still says %q", words)
@@ -245,17 +246,17 @@ func TestCollectingTheOwnShareOfflineClosesItsTask(t *testing.T) {
 
 func TestABillPaidInCashIsClaimedAfterwards(t *testing.T) {
 	c := newVisit(t)
-	c.checkout(care.Tender{Paid: care.SoldCash})
+	c.checkout(billing.Tender{Paid: billing.SoldCash})
 	if form := c.page(villageDoctor).Insurance.Deferral; form == nil || !form.Paid {
 		t.Fatalf("the page has the form %+v, want that of a late claim", form)
 	}
 	c.station.Do(villageDoctor, "payment.await-insurance", service.Deferral{Order: c.sale.Sale.Order, Shown: 6100, Authorised: true})
 	c.run()
-	c.expectAccount(care.MoneyRefund, care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Cash: 6100, ToRefund: 4640})
+	c.expectAccount(billing.MoneyRefund, billing.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Cash: 6100, ToRefund: 4640})
 	says(t, c.tasks(), "现金要退还")
 
 	c.station.Cut()
-	c.tender(service.TenderInput{Shown: 4640, Refund: true, Paid: care.SoldCash})
+	c.tender(service.TenderInput{Shown: 4640, Refund: true, Paid: billing.SoldCash})
 	c.Settle()
 	if words := c.tasks(); words != "" {
 		t.Errorf("after an offline refund a task still says %q", words)
@@ -265,11 +266,11 @@ func TestABillPaidInCashIsClaimedAfterwards(t *testing.T) {
 func TestGeneralCoverThatTheDoctorChoseNeedsNoReview(t *testing.T) {
 	c := newVisit(t)
 	c.diagnose("E11.9")
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
 	c.Advance(time.Minute)
-	terms := care.ClaimTerms{Person: c.patient.ID, By: villageDoctor.ID, At: c.World.Now()}
-	c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+	terms := billing.ClaimTerms{Person: c.patient.ID, By: villageDoctor.ID, At: c.World.Now()}
+	c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
 	c.checkout(awaiting)
 	c.run()
 	c.agrees(5800)
@@ -290,7 +291,7 @@ func TestAnUnansweredCoverQueryCanBeRepeatedFromTheOrder(t *testing.T) {
 		c.agrees(5800)
 		c.wantReview(cover == "")
 	}
-	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+	c.expectAccount(billing.MoneyOwnShare, billing.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
 }
 
 func TestAnInsurerThatNeverListsCoversCausesOneTaskAPatient(t *testing.T) {
@@ -298,7 +299,7 @@ func TestAnInsurerThatNeverListsCoversCausesOneTaskAPatient(t *testing.T) {
 	c.plan(map[string][]mishap{"5301": {requestLost, requestLost, requestLost}})
 	for visit := range 3 {
 		c.sale.ID, c.sale.Sale.Visit = fmt.Sprint("sale", visit), care.ID(fmt.Sprint("chronic", visit))
-		c.sale.Sale.Order = care.OrderID(care.BillRef(c.sale.Sale.Visit))
+		c.sale.Sale.Order = care.OrderID(billing.BillRef(c.sale.Sale.Visit))
 		c.diagnose("E11.9")
 		c.checkout(awaiting)
 		c.run()
@@ -315,11 +316,11 @@ func TestAnInsurerThatNeverListsCoversCausesOneTaskAPatient(t *testing.T) {
 func TestADoctorConfirmsARestrictionAfterTheResidentHasSettled(t *testing.T) {
 	c := newVisit(t)
 	c.mapMedicine("metformin", restrictedCode)
-	c.checkout(care.Tender{Paid: care.SoldOnAccount})
+	c.checkout(billing.Tender{Paid: billing.SoldOnAccount})
 	c.confirm(c.estimate())
 	// The fund pays half of the fee, and the account 30 %. Nothing else is covered.
-	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 500, Personal: 300, Owed: 5300})
-	c.tender(service.TenderInput{Shown: 5300, Paid: care.SoldCash})
+	c.expectAccount(billing.MoneyOwnShare, billing.Balance{Charged: 6100, Fund: 500, Personal: 300, Owed: 5300})
+	c.tender(service.TenderInput{Shown: 5300, Paid: billing.SoldCash})
 	c.run()
 	c.wantReview(true)
 	says(t, fmt.Sprint(c.page(villageDoctor).Insurance.Correction.Restricted), "盐酸二甲双胍片")
@@ -332,5 +333,5 @@ func TestADoctorConfirmsARestrictionAfterTheResidentHasSettled(t *testing.T) {
 	c.run()
 	c.agrees(5800)
 	c.wantReview(false)
-	c.expectAccount(care.MoneyRefund, care.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Cash: 5300, ToRefund: 3840})
+	c.expectAccount(billing.MoneyRefund, billing.Balance{Charged: 6100, Fund: 2900, Personal: 1740, Cash: 5300, ToRefund: 3840})
 }

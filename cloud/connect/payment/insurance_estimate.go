@@ -6,17 +6,17 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
-// estimateDraft answers a care.EstimateRequest and closes its payment, which withdraws the registration: the sale may
+// estimateDraft answers a billing.EstimateRequest and closes its payment, which withdraws the registration: the sale may
 // never be made, and if it is, it brings its own claim.
 func (j *claimant) estimateDraft(ctx context.Context) error {
 	p := &j.payment
 	o, wanted := provider.Order{}, false
 	err := connect.View(ctx, j.Store, j.Engine, func(r protocol.Reader) error {
-		e, err := care.ReadEstimate(r, p.EstimateOf)
+		e, err := billing.ReadEstimate(r, p.EstimateOf)
 		if err != nil {
 			return err
 		}
@@ -26,13 +26,13 @@ func (j *claimant) estimateDraft(ctx context.Context) error {
 		return j.describeOrder(r, p, e.Order, &o)
 	})
 	if _, unavailable := protocol.AsRefusal(err); unavailable {
-		return j.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseUnavailable})
+		return j.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseUnavailable})
 	}
 	if err != nil {
 		return err
 	}
 	if !wanted {
-		return j.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: care.CauseSuperseded})
+		return j.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: billing.CauseSuperseded})
 	}
 	if o.Encounter.ID == "" {
 		return nil // the note travels on another lane
@@ -50,7 +50,7 @@ func (j *claimant) estimateDraft(ctx context.Context) error {
 
 // draftResult answers a draft's estimate. It is stored with the claim's step, which saves a Change.
 func (j *claimant) draftResult() service.Result {
-	result := j.result(care.PaymentClosing)
-	result.Cause = care.CauseEstimated
+	result := j.result(billing.PaymentClosing)
+	result.Cause = billing.CauseEstimated
 	return result
 }

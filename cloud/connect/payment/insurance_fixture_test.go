@@ -20,9 +20,11 @@ import (
 	"xiangyi/cmd/sandbox/peer/insurer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/record"
 )
 
 var villageDoctor = caretest.Staff("vd01", care.Doctor)
@@ -31,57 +33,57 @@ var villageDoctor = caretest.Staff("vd01", care.Doctor)
 const refillKind protocol.Kind = "refill"
 
 type sell struct {
-	ID   string    `json:"id"`
-	Sale care.Sale `json:"sale"`
+	ID   string       `json:"id"`
+	Sale billing.Sale `json:"sale"`
 }
 
 // counter stands in for the pharmacy: it writes a sale or return with its bill, and takes a deposit.
 func counter() care.Service {
-	charge := func(r protocol.Reader, visit care.ID) (care.Charge, error) {
-		sale, err := care.ReadSale(r, visit)
+	charge := func(r protocol.Reader, visit care.ID) (billing.Charge, error) {
+		sale, err := billing.ReadSale(r, visit)
 		if errors.Is(err, protocol.ErrNotFound) { // not sold by counter.sell
-			return care.BillCharge(r, visit)
+			return billing.BillCharge(r, visit)
 		}
-		return care.Charge{
-			About: care.BillRef(visit), Person: sale.Person, Payee: sale.Place, Title: "门诊费用", Visit: visit, At: sale.At,
+		return billing.Charge{
+			About: billing.BillRef(visit), Person: sale.Person, Payee: sale.Place, Title: "门诊费用", Visit: visit, At: sale.At,
 			Items: sale.Items(), Delivered: true,
 		}, err
 	}
-	s := care.Service{Name: "counter", Contributes: []care.Contribution{care.Billing{
-		Kind: care.KindBill, Charge: charge,
+	s := care.Service{Name: "counter", Contributes: []care.Contribution{billing.Billable{
+		Kind: billing.KindBill, Charge: charge,
 		Recent: func(_ protocol.Reader, person care.ID) ([]care.ID, error) {
 			return []care.ID{"visit" + person[1:]}, nil // as newSale names it
 		},
 		Affects: func(r protocol.Reader, at protocol.Ref) (care.ID, error) {
-			if at.Kind != care.KindSale {
+			if at.Kind != billing.KindSale {
 				return "", nil
 			}
-			sale, _, err := care.Read[care.Sale](r, at)
+			sale, _, err := care.Read[billing.Sale](r, at)
 			return sale.Visit, err
 		},
 	}}}
-	s.Contributes = append(s.Contributes, care.Billing{
+	s.Contributes = append(s.Contributes, billing.Billable{
 		Kind: refillKind,
-		Charge: func(r protocol.Reader, visit care.ID) (care.Charge, error) {
+		Charge: func(r protocol.Reader, visit care.ID) (billing.Charge, error) {
 			c, err := charge(r, visit)
 			c.About, c.Delivered = ref(refillKind, visit), false
 			return c, err
 		},
 		Recent: func(protocol.Reader, care.ID) ([]care.ID, error) { return nil, nil },
 	})
-	for _, k := range []protocol.Kind{care.KindBill, care.KindSale, care.KindVisitNote, refillKind} {
+	for _, k := range []protocol.Kind{billing.KindBill, billing.KindSale, care.KindVisitNote, refillKind} {
 		s.Kinds = append(s.Kinds, care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}})
 	}
 	action := care.Action{Name: "counter.sell", Roles: care.Roles(care.System), Purpose: care.ForPayment, Lane: protocol.Administrative}
 	s.Actions = []care.Action{care.Do(action, func(d *care.Deed, in sell) error {
 		sale, id := &in.Sale, care.ID(in.ID)
 		if sale.At = d.Now(); !sale.Authorised {
-			sale.Paid = care.SoldOnAccount // the test chooses insurance on the order's page
+			sale.Paid = billing.SoldOnAccount // the test chooses insurance on the order's page
 		}
-		if _, err := care.Write(d, protocol.Draft{Ref: care.SaleRef(id), Subject: sale.Person}, sale); err != nil || sale.Of != "" {
+		if _, err := care.Write(d, protocol.Draft{Ref: billing.SaleRef(id), Subject: sale.Person}, sale); err != nil || sale.Of != "" {
 			return err
 		}
-		note := care.Visit{Person: sale.Person, Site: "v01", By: villageDoctor.ID, At: d.Now(), Diagnosis: "2型糖尿病；高血压", Code: "E11.9 I10"}
+		note := chart.Visit{Person: sale.Person, Site: "v01", By: villageDoctor.ID, At: d.Now(), Diagnosis: "2型糖尿病；高血压", Code: "E11.9 I10"}
 		if _, err := care.Write(d, protocol.Draft{Ref: care.VisitRef(id), Subject: sale.Person}, &note); err != nil {
 			return err
 		}
@@ -89,11 +91,11 @@ func counter() care.Service {
 		if err != nil {
 			return err
 		}
-		v, err := care.ReadInvoice(d, c)
+		v, err := billing.ReadInvoice(d, c)
 		if err == nil && sale.Takings.Cash > 0 {
 			err = v.TakeCash(d, sale.Takings.Cash)
 		}
-		for _, after := range care.Contributions[care.AfterSale]([]care.Service{service.Service(nil)}) {
+		for _, after := range care.Contributions[billing.AfterSale]([]care.Service{service.Service(nil)}) {
 			if err == nil {
 				err = after(d, id, sale, v)
 			}
@@ -112,7 +114,7 @@ func problemList() care.Service {
 		Kinds:   slices.DeleteFunc(all.Kinds, func(k care.Kind) bool { return k.Kind != record.KindProblemStatus }),
 		Actions: slices.DeleteFunc(all.Actions, func(a care.Action) bool { return a.Name != "record.mark-problem" }),
 	}
-	s.Contributes = []care.Contribution{care.Contributions[care.DiagnosisErrors]([]care.Service{record.Service()})[0]}
+	s.Contributes = []care.Contribution{care.Contributions[chart.DiagnosisErrors]([]care.Service{record.Service()})[0]}
 	return s
 }
 
@@ -128,17 +130,17 @@ var testCodes = service.Mappings{Codes: []service.Mapping{
 // newSale is a visit fee of 10 yuan, an unmapped service of 3, and two packs and six tablets with their codes.
 func newSale(n int, price care.Fen) sell {
 	id := care.ID(fmt.Sprint("visit", n))
-	medicine := care.BillLine{
-		Key: "m", Type: care.LineMedicine, Code: "metformin", Name: "盐酸二甲双胍片", Price: price, Quantity: 2, Pieces: 6, PerPack: 21,
-		Lots:  []care.SoldLot{{Batch: "B1", Expires: "2040-01-01", Packs: 2, Pieces: 6}},
-		Codes: []care.TraceCode{{Code: traceCode(n, 1)}, {Code: traceCode(n, 2)}, {Code: traceCode(n, 3), Pieces: 6}},
+	medicine := billing.BillLine{
+		Key: "m", Type: billing.LineMedicine, Code: "metformin", Name: "盐酸二甲双胍片", Price: price, Quantity: 2, Pieces: 6, PerPack: 21,
+		Lots:  []billing.SoldLot{{Batch: "B1", Expires: "2040-01-01", Packs: 2, Pieces: 6}},
+		Codes: []billing.TraceCode{{Code: traceCode(n, 1)}, {Code: traceCode(n, 2)}, {Code: traceCode(n, 3), Pieces: 6}},
 	}
 	medicine.Fen = medicine.Cost(2, 6)
-	return sell{string(id), care.Sale{
-		Person: personOf(n), Visit: id, Order: care.OrderID(care.BillRef(id)), Place: "v01", By: villageDoctor.ID, Paid: care.SoldInsurance,
-		Lines: []care.BillLine{
-			{Key: "f", Type: care.LineVisitFee, Code: "FEE", Name: "一般诊疗费", Price: 1000, Quantity: 1, Fen: 1000},
-			{Key: "t", Type: care.LineTreatment, Code: "cupping", Name: "拔罐", Price: 300, Quantity: 1, Fen: 300},
+	return sell{string(id), billing.Sale{
+		Person: personOf(n), Visit: id, Order: care.OrderID(billing.BillRef(id)), Place: "v01", By: villageDoctor.ID, Paid: billing.SoldInsurance,
+		Lines: []billing.BillLine{
+			{Key: "f", Type: billing.LineVisitFee, Code: "FEE", Name: "一般诊疗费", Price: 1000, Quantity: 1, Fen: 1000},
+			{Key: "t", Type: billing.LineTreatment, Code: "cupping", Name: "拔罐", Price: 300, Quantity: 1, Fen: 300},
 			medicine,
 		},
 	}}
@@ -148,8 +150,8 @@ func newSale(n int, price care.Fen) sell {
 func returnOf(s sell) sell {
 	line := s.Sale.Lines[2]
 	line.Quantity, line.Pieces, line.Fen, line.Codes = 1, 0, line.Price, line.Codes[1:2]
-	line.Lots = []care.SoldLot{{Batch: "B1", Packs: 1}}
-	s.Sale.Of, s.Sale.Lines, s.ID = care.ID(s.ID), []care.BillLine{line}, string(care.ReturnID(care.ID(s.ID), 1))
+	line.Lots = []billing.SoldLot{{Batch: "B1", Packs: 1}}
+	s.Sale.Of, s.Sale.Lines, s.ID = care.ID(s.ID), []billing.BillLine{line}, string(billing.ReturnID(care.ID(s.ID), 1))
 	return s
 }
 
@@ -284,7 +286,7 @@ func newClinic(t *testing.T, adjust ...func(*gateway)) *clinic {
 	must(t, c.offer(t.Context()))
 	c.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站"})
 	c.county.Seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"})
-	c.county.Seed(care.MedicineRef("metformin"), "", &care.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"})
+	c.county.Seed(chart.MedicineRef("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"})
 	c.county.Do(officer, service.ActMapCodes, testCodes)
 	c.patient = c.station.Register(personOf(1), residentOf(1), care.ConsentBasic, care.ConsentHealth)
 	splittest.Split(t, c.station.Model, c.patient.ID)
@@ -302,7 +304,7 @@ func (c *clinic) run() {
 	c.Settle()
 }
 
-func (c *clinic) bill() *care.Invoice { return c.invoice(c.sale.Sale.Order) }
+func (c *clinic) bill() *billing.Invoice { return c.invoice(c.sale.Sale.Order) }
 
 func (c *clinic) page(who care.Actor) service.OrderPage {
 	return caretest.Show[service.OrderPage](c.station, who, "payment.order", service.ByOrder{Order: c.sale.Sale.Order})
@@ -312,7 +314,7 @@ func (c *clinic) page(who care.Actor) service.OrderPage {
 func (c *clinic) estimate() service.Confirmation {
 	c.Settle()
 	order := c.sale.Sale.Order
-	number := c.station.Do(c.patient, "payment.start", service.Start{Order: order, Shown: c.bill().Due, Method: care.PayInsurance}).About.ID
+	number := c.station.Do(c.patient, "payment.start", service.Start{Order: order, Shown: c.bill().Due, Method: billing.PayInsurance}).About.ID
 	c.run()
 	return service.Confirmation{Order: order, Payment: number}
 }

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func TestAResidentIsOfferedOnlyInsuranceThatCanWork(t *testing.T) {
@@ -49,7 +49,7 @@ func TestAResidentIsOfferedOnlyInsuranceThatCanWork(t *testing.T) {
 			row.spoil(c)
 			settings := service.Settings{National: true}
 			if row.bridge {
-				settings.Methods = []care.PayMethod{care.PayInsurance}
+				settings.Methods = []billing.PayMethod{billing.PayInsurance}
 			}
 			c.county.Seed(service.SettingsRef, "", &settings)
 			c.Settle()

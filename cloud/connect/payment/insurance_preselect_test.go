@@ -8,6 +8,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 )
 
 // newRefill is an online refill of 61.00 that is not sold yet, and is to be collected at a site.
@@ -16,9 +18,9 @@ func newRefill(t *testing.T, code string, pickup protocol.Site) *clinic {
 	c.county.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站", Site: pickup})
 	c.sale.Sale.At = c.World.Now()
 	c.sale.Sale.Order = care.OrderID(ref(refillKind, "visit1"))
-	c.county.Seed(care.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
+	c.county.Seed(billing.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
 	c.county.Seed(ref(refillKind, "visit1"), c.patient.ID, &struct{}{})
-	note := care.Visit{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "高血压", Code: code}
+	note := chart.Visit{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "高血压", Code: code}
 	c.county.Seed(care.VisitRef("visit1"), note.Person, &note)
 	c.Settle()
 	return c
@@ -47,19 +49,19 @@ func TestTheKioskClaimsUnderTheMatchingCover(t *testing.T) {
 func TestAVisitOnAccountIsClaimedUnderTheMatchingCover(t *testing.T) {
 	c := newVisit(t)
 	c.diagnose("E11.9")
-	c.checkout(care.Tender{Paid: care.SoldOnAccount})
+	c.checkout(billing.Tender{Paid: billing.SoldOnAccount})
 	c.confirm(c.estimate())
-	c.expectAccount(care.MoneyOwnShare, care.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
+	c.expectAccount(billing.MoneyOwnShare, billing.Balance{Charged: 6100, Fund: 3480, Personal: 1740, Owed: 880})
 	c.wantReview(false)
 }
 
 func TestTheDeskEstimatesARefillUnderTheMatchingCover(t *testing.T) {
 	c := newRefill(t, "I10", protocol.County) // she comes to her station instead
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
 	c.station.Look(func(r protocol.Reader) error {
-		e, err := care.ReadEstimate(r, c.sale.Sale.Order)
-		if e == nil || e.State != care.EstimateReady || e.Fund != 3480 {
+		e, err := billing.ReadEstimate(r, c.sale.Sale.Order)
+		if e == nil || e.State != billing.EstimateReady || e.Fund != 3480 {
 			t.Errorf("the estimate is %+v", e)
 		}
 		return err
@@ -81,18 +83,18 @@ func TestThePhoneClaimsUnderAKnownCover(t *testing.T) {
 	c.patient = c.station.Register(personOf(1), residentOf(1), care.ConsentBasic, care.ConsentHealth)
 	c.sale.ID, c.sale.Sale.Site, c.sale.Sale.At = "sale1", "v01", c.World.Now()
 	c.diagnose("I10")
-	c.checkout(care.Tender{Paid: care.SoldOnAccount})
-	c.county.Seed(care.ClaimAnswerRef("earlier"), c.patient.ID, &care.ClaimAnswer{
-		Person: c.patient.ID, Queried: c.World.Now(), Covers: []care.ChronicCover{{Code: "M03900", Name: "高血压（两病）"}},
+	c.checkout(billing.Tender{Paid: billing.SoldOnAccount})
+	c.county.Seed(billing.ClaimAnswerRef("earlier"), c.patient.ID, &billing.ClaimAnswer{
+		Person: c.patient.ID, Queried: c.World.Now(), Covers: []billing.ChronicCover{{Code: "M03900", Name: "高血压（两病）"}},
 	})
 	c.Settle()
 	phone := c.patient
 	phone.Terminal = care.PhoneTerminal
-	attempt := f.start(phone, c.sale.Sale.Order, care.PayInsurance, "")
+	attempt := f.start(phone, c.sale.Sale.Order, billing.PayInsurance, "")
 	c.Settle()
 	says(t, fmt.Sprint(attempt.Fund.Yuan(), c.page(c.patient).Insurance.Remarks), "36.60", "高血压（两病）")
 	must(t, pay.Confirm(t.Context(), attempt.URL))
-	f.await(c.sale.Sale.Order, care.OrderPartPaid, true)
+	f.await(c.sale.Sale.Order, billing.OrderPartPaid, true)
 	c.Settle()
 	says(t, rows(c.page(c.patient).Summary)+c.remarks(), "医保统筹（元）36.60", "高血压（两病）")
 }
@@ -110,12 +112,12 @@ func TestAFirstClaimOnThePhoneAsksForTheCovers(t *testing.T) {
 		c := newVisit(t)
 		c.addBridge()
 		c.diagnose(row.code)
-		c.checkout(care.Tender{Paid: care.SoldOnAccount})
+		c.checkout(billing.Tender{Paid: billing.SoldOnAccount})
 		c.plan(row.mishaps)
 		c.Settle()
 		phone := c.patient
 		phone.Terminal = care.PhoneTerminal
-		attempt := c.start(phone, c.sale.Sale.Order, care.PayInsurance, "")
+		attempt := c.start(phone, c.sale.Sale.Order, billing.PayInsurance, "")
 		c.Settle()
 		says(t, attempt.Fund.Yuan()+c.remarks(), row.want...)
 	}
@@ -144,12 +146,12 @@ func TestTheCoversStayKnownAfterTheCountyHasChosenOne(t *testing.T) {
 }
 
 func TestAnAuthorisedClaimDoesNotChooseFromAnOldList(t *testing.T) {
-	for name, old := range map[string][]care.ChronicCover{
+	for name, old := range map[string][]billing.ChronicCover{
 		"registered since": nil,
 		"ended since":      {{Code: "M01699", Name: "糖尿病"}},
 	} {
 		c := newVisit(t)
-		c.county.Seed(care.ClaimAnswerRef("earlier"), c.patient.ID, &care.ClaimAnswer{
+		c.county.Seed(billing.ClaimAnswerRef("earlier"), c.patient.ID, &billing.ClaimAnswer{
 			Person: c.patient.ID, Queried: c.World.Now().AddDate(-1, 0, 0), Covers: old,
 		})
 		c.diagnose("E11.9")
@@ -162,9 +164,9 @@ func TestAnAuthorisedClaimDoesNotChooseFromAnOldList(t *testing.T) {
 }
 
 func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
-	diabetes := care.ChronicCover{Code: "M01600", Name: "糖尿病（两病）"}
+	diabetes := billing.ChronicCover{Code: "M01600", Name: "糖尿病（两病）"}
 	for _, row := range []struct {
-		stated  care.ChronicCover // at the checkout
+		stated  billing.ChronicCover // at the checkout
 		inError string
 		fund    care.Fen
 	}{
@@ -173,15 +175,15 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 		{diabetes, "急性上呼吸道感染", 3480},
 	} {
 		c := newVisit(t)
-		note := care.Visit{
+		note := chart.Visit{
 			Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(),
 			Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9",
 		}
 		c.station.Cut()
 		c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
 		if row.stated.Code != "" {
-			terms := care.ClaimTerms{Person: note.Person, Cover: row.stated, By: note.By, At: note.At}
-			c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), note.Person, &terms)
+			terms := billing.ClaimTerms{Person: note.Person, Cover: row.stated, By: note.By, At: note.At}
+			c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), note.Person, &terms)
 		}
 		c.checkout(awaiting)
 		mark := map[string]any{"note": c.sale.Sale.Visit, "diagnosis": row.inError, "status": "entered-in-error"}
@@ -198,21 +200,21 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 
 func TestAStoredCoverFollowsTheNoteUntilTheClaim(t *testing.T) {
 	for name, row := range map[string]struct {
-		terms care.ClaimTerms
+		terms billing.ClaimTerms
 		codes []string // of the note's revisions
 		fund  care.Fen
 	}{
-		"corrected away":   {care.ClaimTerms{Cover: care.ChronicCover{Code: "M01600", Name: "糖尿病"}}, []string{"E11.9", "J06.9"}, 2900},
-		"chosen by hand":   {care.ClaimTerms{Cover: care.ChronicCover{Code: "M01600", Name: "糖尿病"}}, []string{"R73.9"}, 3480},
-		"dropped, undone":  {care.ClaimTerms{Dropped: true}, []string{"E11.9"}, 3480},
-		"dropped for good": {care.ClaimTerms{Dropped: true}, []string{"E11.9", "J06.9"}, 2900},
+		"corrected away":   {billing.ClaimTerms{Cover: billing.ChronicCover{Code: "M01600", Name: "糖尿病"}}, []string{"E11.9", "J06.9"}, 2900},
+		"chosen by hand":   {billing.ClaimTerms{Cover: billing.ChronicCover{Code: "M01600", Name: "糖尿病"}}, []string{"R73.9"}, 3480},
+		"dropped, undone":  {billing.ClaimTerms{Dropped: true}, []string{"E11.9"}, 3480},
+		"dropped for good": {billing.ClaimTerms{Dropped: true}, []string{"E11.9", "J06.9"}, 2900},
 	} {
 		c := newVisit(t)
 		for _, code := range row.codes {
 			c.diagnose(code)
 		}
 		row.terms.Person, row.terms.By, row.terms.At = c.patient.ID, villageDoctor.ID, c.World.Now()
-		c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), c.patient.ID, &row.terms)
+		c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), c.patient.ID, &row.terms)
 		c.checkout(awaiting)
 		c.run()
 		c.agrees(5800)

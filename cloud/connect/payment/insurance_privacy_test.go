@@ -7,8 +7,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func insurerText(p service.OrderPage) string {
@@ -37,8 +39,8 @@ func TestInsurersTextIsShownOnlyWithHealthData(t *testing.T) {
 		{name: "warning on a protected charge", text: "该项目每年限一次", arrange: warn, protected: true},
 		{name: "refusal of a protected charge", text: "该项目每年限一次", arrange: refuse, protected: true},
 		{name: "cover", text: "糖尿病（两病）", doctor: true, arrange: func(c *clinic, text string) {
-			terms := care.ClaimTerms{Person: c.patient.ID, Cover: care.ChronicCover{Code: "M01600", Name: text}}
-			c.station.Seed(care.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
+			terms := billing.ClaimTerms{Person: c.patient.ID, Cover: billing.ChronicCover{Code: "M01600", Name: text}}
+			c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), terms.Person, &terms)
 		}},
 		{name: "invalid split", text: "现金 12.60", doctor: true, finance: true, arrange: func(c *clinic, _ string) {
 			c.alter("2206", `"psn_cash_pay":11.6`, `"psn_cash_pay":12.6`)
@@ -127,17 +129,17 @@ func TestClaimCarriesAProtectedDiagnosisOnlyIfItRestsOnIt(t *testing.T) {
 			sale := &c.sale.Sale
 			sale.Authorised = true
 			c.sell(c.sale)
-			note := care.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: tc.text, Code: tc.codes}
+			note := chart.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: tc.text, Code: tc.codes}
 			c.station.Seed(care.VisitRef(sale.Visit), note.Person, &note)
 			if tc.cover != "" {
-				terms := care.ClaimTerms{Person: c.patient.ID, Cover: care.ChronicCover{Code: "M00100", Name: tc.cover}}
-				c.station.Seed(care.ClaimTermsRef(sale.Order), terms.Person, &terms)
+				terms := billing.ClaimTerms{Person: c.patient.ID, Cover: billing.ChronicCover{Code: "M00100", Name: tc.cover}}
+				c.station.Seed(billing.ClaimTermsRef(sale.Order), terms.Person, &terms)
 			}
 			if warned := c.page(villageDoctor).Insurance.Protected; warned != tc.sent {
 				t.Errorf("the order's page warns: %v", warned)
 			}
 			c.station.Look(func(r protocol.Reader) error {
-				found, err := care.CheckClaim(r, testRoster(), care.ClaimDraft{Person: sale.Person, Code: tc.codes})
+				found, err := billing.CheckClaim(r, testRoster(), billing.ClaimDraft{Person: sale.Person, Code: tc.codes})
 				if principal := name == "principal"; found.Protected != principal {
 					t.Errorf("the checkout warns: %v", found.Protected)
 				}
@@ -153,9 +155,9 @@ func TestClaimCarriesAProtectedDiagnosisOnlyIfItRestsOnIt(t *testing.T) {
 }
 
 func TestSaleCarriesTheCataloguesSupplyClass(t *testing.T) {
-	for supply, want := range map[string]string{"rx": `"rx_flag":"1"`, care.OverTheCounter: `"rx_flag":"0"`} {
+	for supply, want := range map[string]string{"rx": `"rx_flag":"1"`, chart.OverTheCounter: `"rx_flag":"0"`} {
 		c := newClinic(t)
-		c.county.Seed(care.MedicineRef("metformin"), "", &care.Medicine{Generic: "盐酸二甲双胍片", Supply: supply})
+		c.county.Seed(chart.MedicineRef("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: supply})
 		c.sellAuthorised()
 		says(t, c.bodies.String(), want)
 	}
@@ -163,14 +165,14 @@ func TestSaleCarriesTheCataloguesSupplyClass(t *testing.T) {
 
 func TestSaleWaitsForItsSupplyClass(t *testing.T) {
 	c := newClinic(t)
-	product := care.Medicine{Generic: "盐酸二甲双胍片"}
-	c.county.Seed(care.MedicineRef("metformin"), "", &product)
+	product := chart.Medicine{Generic: "盐酸二甲双胍片"}
+	c.county.Seed(chart.MedicineRef("metformin"), "", &product)
 	c.sellAuthorised()
 	if strings.Contains(c.bodies.String(), "rx_flag") {
 		t.Fatal("a class was sent that nobody entered")
 	}
-	product.Supply = care.OverTheCounter
-	c.county.Seed(care.MedicineRef("metformin"), "", &product)
+	product.Supply = chart.OverTheCounter
+	c.county.Seed(chart.MedicineRef("metformin"), "", &product)
 	c.run()
 	says(t, c.bodies.String(), `"rx_flag":"0"`)
 }

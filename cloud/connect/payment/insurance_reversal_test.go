@@ -8,7 +8,8 @@ import (
 
 	"xiangyi/cloud/connect/internal/splittest"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {
@@ -55,7 +56,7 @@ func TestDiagnosisCorrectedAfterSettlementGoesToFinance(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
 	visit := care.VisitRef(c.bill().Visit)
-	note, err := read[care.Visit](t.Context(), c.claims.Config, visit)
+	note, err := read[chart.Visit](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"
 	c.county.Seed(visit, note.Person, &note)

@@ -11,8 +11,10 @@ import (
 	"xiangyi/cmd/sandbox/peer/insurer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 type seededVisit struct {
@@ -30,7 +32,7 @@ func (v *seededVisit) vary(r *rand.Rand) {
 		v.Sale.Lines[2].Code, v.indicated = "restricted", r.IntN(2) == 0
 	}
 	if r.IntN(10) == 0 {
-		refused := care.BillLine{Key: "d", Type: care.LineMaterial, Code: "delisted", Price: 250, Quantity: 1, Fen: 250}
+		refused := billing.BillLine{Key: "d", Type: billing.LineMaterial, Code: "delisted", Price: 250, Quantity: 1, Fen: 250}
 		v.Sale.Lines = append(v.Sale.Lines, refused)
 	}
 	v.chronic = r.IntN(6) == 0
@@ -46,14 +48,14 @@ func (v *seededVisit) seedTerms(n *node) error {
 	if !v.indicated && !v.chronic {
 		return nil
 	}
-	terms := care.ClaimTerms{Person: v.Sale.Person}
+	terms := billing.ClaimTerms{Person: v.Sale.Person}
 	if v.indicated {
 		terms.Indicated = []string{"restricted"}
 	}
 	if v.chronic {
-		terms.Cover = care.ChronicCover{Code: "M03900", Name: "高血压（两病）"}
+		terms.Cover = billing.ChronicCover{Code: "M03900", Name: "高血压（两病）"}
 	}
-	return n.seed(care.ClaimTermsRef(v.Sale.Order), terms.Person, &terms)
+	return n.seed(billing.ClaimTermsRef(v.Sale.Order), terms.Person, &terms)
 }
 
 // excluded is what the platform must have left wholly to the patient.
@@ -108,10 +110,10 @@ func TestSeededVisitsAreSettledOnce(t *testing.T) {
 	each(s.cluster, []int{0}, func(n *node, _ int) error {
 		return errors.Join(n.connector.offer(n.ctx), n.act(officer, service.ActMapCodes, testCodes),
 			n.act(officer, service.ActMapCodes, variedCodes),
-			n.seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline}),
+			n.seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline}),
 			n.seed(care.UseRef(service.Insurer), "", &care.Use{Terms: []care.Term{{Since: first, Until: "2199-01-01"}}}),
-			n.seed(care.MedicineRef("metformin"), "", &care.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"}),
-			n.seed(care.MedicineRef("restricted"), "", &care.Medicine{Generic: "示例片", Supply: "rx"}),
+			n.seed(chart.MedicineRef("metformin"), "", &chart.Medicine{Generic: "盐酸二甲双胍片", Supply: "rx"}),
+			n.seed(chart.MedicineRef("restricted"), "", &chart.Medicine{Generic: "示例片", Supply: "rx"}),
 			n.seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站"}),
 			n.seed(care.StaffRef(villageDoctor.ID), "", &care.StaffMember{Name: "区村医", Roles: []care.Role{care.Doctor}, Organisation: "v01"}))
 	})
@@ -187,21 +189,23 @@ func (s *insuranceSoak) wave(size int) {
 	}
 	s.set(func() { s.outage = true })
 	sellAll(authorised)
-	s.drain(authorised, func(_ *seededVisit, bill *care.Invoice) bool { return bill.LastClaim().Active })
+	s.drain(authorised, func(_ *seededVisit, bill *billing.Invoice) bool { return bill.LastClaim().Active })
 	s.poll()
 	s.advance(3 * time.Hour)
 	s.set(func() { s.outage, s.crashIn = false, 1+s.rand.IntN(size/2) })
 
 	sellAll(atKiosk)
 	each(s.cluster, atKiosk, func(n *node, v *seededVisit) error {
-		return n.act(caretest.Resident(v.Sale.Person), "payment.start", service.Start{Order: v.Sale.Order, Shown: v.Sale.Total(), Method: care.PayInsurance})
+		return n.act(caretest.Resident(v.Sale.Person), "payment.start", service.Start{Order: v.Sale.Order, Shown: v.Sale.Total(), Method: billing.PayInsurance})
 	})
-	s.drain(atKiosk, func(_ *seededVisit, bill *care.Invoice) bool { return bill.Payments[0].State == care.PaymentPending })
+	s.drain(atKiosk, func(_ *seededVisit, bill *billing.Invoice) bool {
+		return bill.Payments[0].State == billing.PaymentPending
+	})
 	each(s.cluster, atKiosk, func(n *node, v *seededVisit) error {
 		in := service.Confirmation{Order: v.Sale.Order, Payment: s.bill(n, v).Payments[0].Number}
 		return n.act(caretest.Resident(v.Sale.Person), "payment.confirm-insurance", in)
 	})
-	insured := func(v *seededVisit, bill *care.Invoice) bool {
+	insured := func(v *seededVisit, bill *billing.Invoice) bool {
 		return bill.Insured && int64(bill.Owed) == v.mapped()+300
 	}
 	s.drain(all, insured)
@@ -213,12 +217,12 @@ func (s *insuranceSoak) wave(size int) {
 		return n.act(care.Machine("counter"), "counter.sell", returnOf(v.sell))
 	})
 	s.drain(returned, insured)
-	s.drain(all, func(v *seededVisit, _ *care.Invoice) bool {
+	s.drain(all, func(v *seededVisit, _ *billing.Invoice) bool {
 		return s.isUploaded(v.ID) && (!v.returned || s.isUploaded(returnOf(v.sell).ID))
 	})
 }
 
-func (s *insuranceSoak) bill(n *node, v *seededVisit) (bill *care.Invoice) {
+func (s *insuranceSoak) bill(n *node, v *seededVisit) (bill *billing.Invoice) {
 	must(s.t, n.View(n.ctx, func(r protocol.Reader) (err error) {
 		bill, err = n.connector.claims.books.Invoice(r, v.Sale.Order)
 		return err
@@ -244,7 +248,7 @@ func (s *insuranceSoak) poll() {
 	s.advance(minInterval)
 }
 
-func (s *insuranceSoak) drain(visits []*seededVisit, done func(*seededVisit, *care.Invoice) bool) {
+func (s *insuranceSoak) drain(visits []*seededVisit, done func(*seededVisit, *billing.Invoice) bool) {
 	visits = slices.Clone(visits)
 	for deadline := time.Now().Add(2 * time.Minute); len(visits) > 0; time.Sleep(20 * time.Millisecond) {
 		if n := s.leader(); !s.outage {
@@ -263,7 +267,7 @@ func (s *insuranceSoak) drain(visits []*seededVisit, done func(*seededVisit, *ca
 }
 
 func (s *insuranceSoak) isOnlyUploading(n *node, v *seededVisit) bool {
-	return s.bill(n, v).Insured && len(collect[care.Payment](s.t, n.Ledger, care.KindPayment, "active", string(care.PayInsurance), "true")) == 0
+	return s.bill(n, v).Insured && len(collect[billing.Payment](s.t, n.Ledger, care.KindPayment, "active", string(billing.PayInsurance), "true")) == 0
 }
 
 // resolve does what finance staff would: it looks parked items up at the platform.
@@ -327,7 +331,7 @@ func (s *insuranceSoak) checkAnswers() {
 	seen := map[string]int{}
 	for _, v := range s.visits {
 		p := s.bill(n, v).LastClaim()
-		answer, err := read[care.ClaimAnswer](n.ctx, n.connector.config, care.ClaimAnswerRef(p.Number))
+		answer, err := read[billing.ClaimAnswer](n.ctx, n.connector.config, billing.ClaimAnswerRef(p.Number))
 		must(s.t, err)
 		var excluded care.Fen
 		for _, l := range answer.Lines {

@@ -5,7 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // actionsSince counts the county's Changes by action.
@@ -22,16 +23,16 @@ func (c *clinic) actionsSince(after protocol.Cursor) map[protocol.ActionName]int
 func TestDraftEstimateIsAnsweredAndClosedWithinTheClaimsSteps(t *testing.T) {
 	c := newVisit(t)
 	before := c.county.Model.Last()
-	c.station.Do(villageDoctor, "counter.estimate", c.with(care.Tender{}))
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
 	c.run()
 	c.station.Look(func(r protocol.Reader) error {
-		e, err := care.ReadEstimate(r, c.sale.Sale.Visit)
+		e, err := billing.ReadEstimate(r, c.sale.Sale.Visit)
 		must(t, err)
-		if e.State != care.EstimateReady || e.Fund == 0 {
+		if e.State != billing.EstimateReady || e.Fund == 0 {
 			t.Errorf("the counter shows %+v", e)
 		}
-		p, err := care.ReadOrNone[care.Payment](r, ref(care.KindPayment, e.ID))
-		if p.State != care.PaymentClosed || p.Active {
+		p, err := care.ReadOrNone[billing.Payment](r, ref(care.KindPayment, e.ID))
+		if p.State != billing.PaymentClosed || p.Active {
 			t.Errorf("its payment is %+v", p)
 		}
 		return err

@@ -11,8 +11,9 @@ import (
 	"xiangyi/cmd/sandbox/peer/insurer"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // The test bill is 61 yuan: 58 are mapped, of which the simulator's fund pays 29 and the account 17.40.
@@ -210,7 +211,7 @@ func TestSettlementWithoutReplyIsReversedIfThePayerTakesCash(t *testing.T) {
 	c.step()
 	c.station.Do(villageDoctor, "payment.cash", service.Cash{Order: estimate.Order, Shown: 6100})
 	c.run()
-	if c.agrees(); c.bill().State() != care.OrderPaid || len(c.Books().Visits) != 0 {
+	if c.agrees(); c.bill().State() != billing.OrderPaid || len(c.Books().Visits) != 0 {
 		t.Errorf("%s; registrations left: %v", c.bill().State(), c.Books().Visits)
 	}
 }
@@ -313,8 +314,8 @@ func TestInstitutionsShareIsNotCollected(t *testing.T) {
 
 func TestSettlementThatPaidNothingIsCancelledToo(t *testing.T) {
 	c := newClinic(t)
-	c.sale.Sale.Lines = []care.BillLine{{}, {}, {Key: "g", Type: care.LineMaterial, Code: "gauze", Price: 200, Quantity: 2, Fen: 400}}
-	c.sale.Sale.Lines[2].Codes = make([]care.TraceCode, 2)
+	c.sale.Sale.Lines = []billing.BillLine{{}, {}, {Key: "g", Type: billing.LineMaterial, Code: "gauze", Price: 200, Quantity: 2, Fen: 400}}
+	c.sale.Sale.Lines[2].Codes = make([]billing.TraceCode, 2)
 	c.sell(c.sale)
 	c.confirm(c.estimate())
 	c.agrees(400)

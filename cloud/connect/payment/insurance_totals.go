@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // daySums are one group's settlements and cancellations.

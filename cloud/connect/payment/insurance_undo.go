@@ -10,7 +10,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // errInDoubt holds a claim up until the platform or finance staff say that no settlement stands.
@@ -37,7 +38,7 @@ func (j *claimant) undo(ctx context.Context) error {
 	}
 	var step service.ClaimStep
 	if p := &j.payment; p.EstimateOf != "" && !p.Open() { // nothing else is left to do, so one Change ends both
-		step.Payment = &service.Result{Number: p.Number, Method: p.Method, State: care.PaymentClosed}
+		step.Payment = &service.Result{Number: p.Number, Method: p.Method, State: billing.PaymentClosed}
 	}
 	return j.save(ctx, service.ClaimClear, "", step)
 }
@@ -88,7 +89,7 @@ func (j *claimant) reverseSettlement(ctx context.Context) error {
 
 // advanceCancellation cancels the settlement that a refund is of.
 func (c *channel) advanceCancellation(ctx context.Context, at protocol.Ref) error {
-	r, err := read[care.Refund](ctx, c.Config, at)
+	r, err := read[billing.Refund](ctx, c.Config, at)
 	if err != nil || !r.Active {
 		return err
 	}
@@ -103,7 +104,7 @@ func (c *channel) advanceCancellation(ctx context.Context, at protocol.Ref) erro
 	err = j.cancel(ctx)
 	if refusal, ok := errors.AsType[*provider.Refusal](err); ok {
 		words := strings.TrimPrefix(j.claim.Invalid+"。"+refusal.Message, "。")
-		result.State, result.Detail = care.RefundRefused, clip("setl_id "+j.claim.Settlement.ID+": "+words, 400)
+		result.State, result.Detail = billing.RefundRefused, clip("setl_id "+j.claim.Settlement.ID+": "+words, 400)
 		j.claim.Invalid = ""
 		return j.save(ctx, service.ClaimSettled, "", service.ClaimStep{Refund: &result})
 	}
@@ -113,7 +114,7 @@ func (c *channel) advanceCancellation(ctx context.Context, at protocol.Ref) erro
 	if err := j.withdraw(ctx); provider.IsUnknown(err) {
 		return err
 	}
-	result.State, result.At = care.RefundDone, j.claim.Cancelled
+	result.State, result.At = billing.RefundDone, j.claim.Cancelled
 	return report(ctx, c, service.ActRefunded, result)
 }
 

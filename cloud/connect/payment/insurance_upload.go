@@ -12,7 +12,9 @@ import (
 	"xiangyi/cloud/connect/payment/nhsa"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // unpaidWait is how long the upload of an unpaid sale waits for a settlement that it could name.
@@ -144,7 +146,7 @@ func (u *uploader) describe(r protocol.Reader) error {
 	if err := care.MayGive(r, service.Insurer); err != nil {
 		return err
 	}
-	s, _, err := care.Read[care.Sale](r, care.SaleRef(u.upload.Sale))
+	s, _, err := care.Read[billing.Sale](r, billing.SaleRef(u.upload.Sale))
 	if err != nil {
 		return err
 	}
@@ -161,7 +163,7 @@ func (u *uploader) describe(r protocol.Reader) error {
 			continue
 		}
 		common.Code, common.Name = line.Code, line.Name
-		product, err := care.ReadOrNone[care.Medicine](r, care.MedicineRef(care.ID(line.Code)))
+		product, err := care.ReadOrNone[chart.Medicine](r, chart.MedicineRef(care.ID(line.Code)))
 		if err != nil {
 			return err
 		}
@@ -183,9 +185,9 @@ func (u *uploader) describe(r protocol.Reader) error {
 }
 
 // saleClass is empty until a pharmacist has entered it. Herbal pieces have no OTC mark, and are only sold on prescription.
-func saleClass(m *care.Medicine) nhsa.SaleClass {
+func saleClass(m *chart.Medicine) nhsa.SaleClass {
 	switch {
-	case m.Supply == care.OverTheCounter:
+	case m.Supply == chart.OverTheCounter:
 		return nhsa.OverTheCounter
 	case m.Supply != "" || m.Herb():
 		return nhsa.PrescriptionOnly
@@ -194,7 +196,7 @@ func saleClass(m *care.Medicine) nhsa.SaleClass {
 }
 
 // choosePayment finds the settlement that the parts name. A sale waits for it, and a return for its sale.
-func (u *uploader) choosePayment(r protocol.Reader, s *care.Sale) (ready bool, err error) {
+func (u *uploader) choosePayment(r protocol.Reader, s *billing.Sale) (ready bool, err error) {
 	if len(u.upload.Parts) > 0 || u.upload.Message != "" {
 		return true, nil
 	}
@@ -210,21 +212,21 @@ func (u *uploader) choosePayment(r protocol.Reader, s *care.Sale) (ready bool, e
 	underWay := v.AwaitsInsurance()
 	u.upload.Payment = ""
 	for _, p := range v.Payments {
-		if p.Method != care.PayInsurance {
+		if p.Method != billing.PayInsurance {
 			continue
 		}
 		underWay = underWay || p.Active
-		if v.Insured && p.State == care.PaymentPaid { // a cancelled settlement's payment stays paid
+		if v.Insured && p.State == billing.PaymentPaid { // a cancelled settlement's payment stays paid
 			u.upload.Payment = p.Number
 		}
 	}
 	return !underWay && (v.Insured || !v.Payable() || r.Now().Sub(s.At) > unpaidWait), nil
 }
 
-func (u *uploader) commonFields(r protocol.Reader, s *care.Sale) (out nhsa.Sale, err error) {
+func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sale, err error) {
 	out = nhsa.Sale{
 		Receipt: string(u.upload.Number), Return: s.Of != "", At: s.At,
-		Visit: string(care.PaymentNumber(r, "V", cmp.Or(s.Visit, s.Order))),
+		Visit: string(billing.PaymentNumber(r, "V", cmp.Or(s.Visit, s.Order))),
 	}
 	place, err := care.StoredPlace(r, s.Place, s.Site)
 	if err != nil {
@@ -234,7 +236,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *care.Sale) (out nhsa.Sale,
 		return out, err
 	}
 	// A cashier may have made the sale. Its hand-out has the same ID, and names its author as a note does.
-	handout, err := care.ReadOrNone[care.Visit](r, ref("hand-out", u.upload.Sale))
+	handout, err := care.ReadOrNone[chart.Visit](r, ref("hand-out", u.upload.Sale))
 	if err != nil {
 		return out, err
 	}
@@ -245,14 +247,14 @@ func (u *uploader) commonFields(r protocol.Reader, s *care.Sale) (out nhsa.Sale,
 	if s.Visit == "" {
 		written = protocol.Ref{Kind: "prescription", ID: s.Prescription} // it names its author as a note does
 	}
-	note, err := care.ReadStored[care.Visit](r, written) // a sale keeps its prescriber when the note is withdrawn
+	note, err := care.ReadStored[chart.Visit](r, written) // a sale keeps its prescriber when the note is withdrawn
 	if err != nil {
 		return out, err
 	}
 	if _, out.Prescriber, err = practitionerOf(r, note.By); err != nil || u.upload.Payment == "" {
 		return out, err
 	}
-	p, err := care.ReadOrNone[care.Payment](r, ref(care.KindPayment, u.upload.Payment))
+	p, err := care.ReadOrNone[billing.Payment](r, ref(care.KindPayment, u.upload.Payment))
 	if err != nil {
 		return out, err
 	}
@@ -263,20 +265,20 @@ func (u *uploader) commonFields(r protocol.Reader, s *care.Sale) (out nhsa.Sale,
 
 // partsOf divides a line as the platform wants it: by batch, and whole packs apart from loose pieces. Codes that name
 // no batch go to the batches in their order.
-func partsOf(common nhsa.Sale, line *care.BillLine, oneCodeEach bool) (out []nhsa.Sale) {
+func partsOf(common nhsa.Sale, line *billing.BillLine, oneCodeEach bool) (out []nhsa.Sale) {
 	lots := slices.Clone(line.Lots)
 	if len(lots) == 0 {
-		lots = []care.SoldLot{{Packs: line.Quantity, Pieces: line.Pieces}}
+		lots = []billing.SoldLot{{Packs: line.Quantity, Pieces: line.Pieces}}
 	}
 	for _, split := range []bool{false, true} {
-		codes := slices.DeleteFunc(slices.Clone(line.Codes), func(c care.TraceCode) bool { return (c.Pieces > 0) != split })
+		codes := slices.DeleteFunc(slices.Clone(line.Codes), func(c billing.TraceCode) bool { return (c.Pieces > 0) != split })
 		for _, lot := range lots {
 			part, left := common, lot.Packs
 			if part.Lot, part.Made, part.Expires, part.Split = lot.Batch, lot.Made, lot.Expires, split; split {
 				left = lot.Pieces
 			}
 			for part.Count < left {
-				at := slices.IndexFunc(codes, func(c care.TraceCode) bool { return c.Batch == "" || c.Batch == lot.Batch })
+				at := slices.IndexFunc(codes, func(c billing.TraceCode) bool { return c.Batch == "" || c.Batch == lot.Batch })
 				if at < 0 {
 					break
 				}

@@ -6,6 +6,7 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // jsapiPath is the phone channel's page that pays inside WeChat, before the payment's number.
@@ -20,7 +21,7 @@ func (c *channel) jsapi() provider.JSAPIPayer {
 }
 
 // Prepay opens the trade of a payment for a WeChat user, and returns the arguments of WeChat's bridge.
-type Prepay = func(ctx context.Context, number care.ID, openID string) (care.Payment, map[string]string, error)
+type Prepay = func(ctx context.Context, number care.ID, openID string) (billing.Payment, map[string]string, error)
 
 // JSAPI returns nil where the county cannot take payments inside WeChat.
 func (c *Connector) JSAPI() Prepay {
@@ -32,10 +33,10 @@ func (c *Connector) JSAPI() Prepay {
 	return nil
 }
 
-func (c *channel) prepay(ctx context.Context, number care.ID, openID string) (care.Payment, map[string]string, error) {
+func (c *channel) prepay(ctx context.Context, number care.ID, openID string) (billing.Payment, map[string]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, number))
+	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, number))
 	if err != nil {
 		return p, nil, err
 	}
@@ -51,6 +52,6 @@ func (c *channel) prepay(ctx context.Context, number care.ID, openID string) (ca
 }
 
 // awaitsPayer reports whether a browser may open the payment's trade now.
-func (c *channel) awaitsPayer(p *care.Payment) bool {
+func (c *channel) awaitsPayer(p *billing.Payment) bool {
 	return opensInBrowser(p) && p.Open() && c.Now().Before(p.Until)
 }

@@ -7,7 +7,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func bindingOf(m *service.Mandate) provider.Binding {
@@ -20,7 +21,7 @@ func (c *channel) advanceMandate(ctx context.Context, at protocol.Ref) error {
 		return err
 	}
 	step := c.stepCard
-	if m.Method == care.PayCredit {
+	if m.Method == billing.PayCredit {
 		step = c.stepCredit
 	}
 	var result service.MandateResult

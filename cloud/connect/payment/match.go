@@ -10,7 +10,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // bill is a provider's bill, by the record that each line names.
@@ -59,13 +60,13 @@ func (m *matcher) bill(ctx context.Context, day time.Time) (*bill, error) {
 
 func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
 	if at.Kind == care.KindPayment {
-		p, err := read[care.Payment](ctx, m.Config, at)
+		p, err := read[billing.Payment](ctx, m.Config, at)
 		if p.Method != m.method || p.Direct {
 			return entry{}, err
 		}
 		return entry{p.Order, p.Received(), p.At, p.Settled, func(ctx context.Context) error { return m.queryTrade(ctx, &p) }}, err
 	}
-	r, err := read[care.Refund](ctx, m.Config, at)
+	r, err := read[billing.Refund](ctx, m.Config, at)
 	if err != nil {
 		return entry{}, err
 	}
@@ -76,11 +77,11 @@ func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
 	if r.Method != m.method {
 		return entry{}, nil
 	}
-	if p, err := read[care.Payment](ctx, m.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read[billing.Payment](ctx, m.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
 		return entry{}, err
 	}
 	e := entry{r.Order, 0, r.At, r.Settled, func(ctx context.Context) error { return m.syncRefund(ctx, &r) }}
-	if r.State == care.RefundDone {
+	if r.State == billing.RefundDone {
 		e.fen = r.Fen
 	}
 	return e, err

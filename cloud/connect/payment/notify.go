@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 const (
@@ -26,9 +26,9 @@ func (c *Connector) Handler() http.Handler {
 	for _, ch := range c.channels {
 		mux.Handle("POST "+provider.NotifyPath+string(ch.method), bounded(ch.notified))
 		switch ch.method {
-		case care.PayWeChat:
+		case billing.PayWeChat:
 			mux.Handle("GET "+checkoutPath+"{number}", bounded(ch.checkout))
-		case care.PayUnionPay:
+		case billing.PayUnionPay:
 			mux.Handle("GET "+bindPath+"{number}", bounded(ch.bindCard))
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/service/delivery"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // system names the provider in the integration console.

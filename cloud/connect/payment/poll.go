@@ -10,7 +10,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 const (

@@ -12,7 +12,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 const (
@@ -53,7 +54,7 @@ func (c *channel) reconcile(ctx context.Context) error {
 func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 	method, today := string(c.method), midnight(c.Now())
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
-		first, used, err := care.One[care.Payment](r, protocol.Query{Kind: care.KindPayment, Index: "method", Match: []string{method}})
+		first, used, err := care.One[billing.Payment](r, protocol.Query{Kind: care.KindPayment, Index: "method", Match: []string{method}})
 		if err != nil {
 			return err
 		}

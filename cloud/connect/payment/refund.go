@@ -7,7 +7,8 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // temporaryRefusals are WeChat's and Alipay's refusals of a refund that can succeed later, with what finance staff see.
@@ -21,19 +22,19 @@ var temporaryRefusals = map[string]service.DifferenceType{
 const retryRefundFor = stalledAfter
 
 func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
-	r, err := read[care.Refund](ctx, c.Config, at)
+	r, err := read[billing.Refund](ctx, c.Config, at)
 	if err != nil || !r.Active {
 		return err
 	}
-	if p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
 		return err
 	}
 	return errors.Join(c.flagStalled(ctx, r.At, r.Number, r.Order, r.Fen), c.syncRefund(ctx, &r))
 }
 
 // syncRefund queries a refund, and sends a pending one only if the provider does not know it.
-func (c *channel) syncRefund(ctx context.Context, r *care.Refund) error {
-	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment))
+func (c *channel) syncRefund(ctx context.Context, r *billing.Refund) error {
+	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment))
 	if err != nil {
 		return err
 	}
@@ -49,7 +50,7 @@ func (c *channel) syncRefund(ctx context.Context, r *care.Refund) error {
 			// A former leader's request may have arrived between the two calls.
 			if result, err = c.provider.QueryRefund(ctx, request); err == nil && result.State == provider.RefundNotFound {
 				return report(ctx, c, service.ActRefunded, service.RefundResult{
-					Number: r.Number, Method: c.method, State: care.RefundRefused, Detail: clip(refusal.Code+" "+refusal.Message, 200),
+					Number: r.Number, Method: c.method, State: billing.RefundRefused, Detail: clip(refusal.Code+" "+refusal.Message, 200),
 				})
 			}
 		}
@@ -61,10 +62,10 @@ func (c *channel) syncRefund(ctx context.Context, r *care.Refund) error {
 	return c.bookRefund(ctx, result)
 }
 
-var finalRefundStates = map[provider.RefundState]care.RefundState{
-	provider.RefundDone:     care.RefundDone,
-	provider.RefundFailed:   care.RefundFailed,
-	provider.RefundAbnormal: care.RefundAbnormal,
+var finalRefundStates = map[provider.RefundState]billing.RefundState{
+	provider.RefundDone:     billing.RefundDone,
+	provider.RefundFailed:   billing.RefundFailed,
+	provider.RefundAbnormal: billing.RefundAbnormal,
 }
 
 // refundResult has no state unless the refund's is final.

@@ -4,14 +4,15 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // paidVisit has sold the first lines of newVisit's sale for cash. The first is the visit fee of 10.00.
 func paidVisit(t *testing.T, lines int) *clinic {
 	c := newVisit(t)
 	c.sale.Sale.Lines = c.sale.Sale.Lines[:lines]
-	c.checkout(care.Tender{Paid: care.SoldCash})
+	c.checkout(billing.Tender{Paid: billing.SoldCash})
 	c.Settle()
 	return c
 }
@@ -28,15 +29,15 @@ func TestAStoredRefundOfAPartOfAVisitFeeIsHandedBack(t *testing.T) {
 	c := paidVisit(t, 1)
 	c.storeWaiver(400)
 	c.Settle()
-	if got := c.bill().ByPayer(); got != (care.Balance{Charged: 600, Cash: 1000, ToRefund: 400}) {
+	if got := c.bill().ByPayer(); got != (billing.Balance{Charged: 600, Cash: 1000, ToRefund: 400}) {
 		t.Errorf("the balance is %+v", got)
 	}
-	c.tender(service.TenderInput{Shown: 400, Refund: true, Paid: care.SoldCash})
+	c.tender(service.TenderInput{Shown: 400, Refund: true, Paid: billing.SoldCash})
 	c.Settle()
-	if got := c.bill().ByPayer(); got != (care.Balance{Charged: 600, Cash: 600}) {
+	if got := c.bill().ByPayer(); got != (billing.Balance{Charged: 600, Cash: 600}) {
 		t.Errorf("after the hand-back the balance is %+v", got)
 	}
-	if got := c.till().Payers; got != (care.Balance{Charged: 1000, Cash: 600}) { // a close's revenue is that of its sales
+	if got := c.till().Payers; got != (billing.Balance{Charged: 1000, Cash: 600}) { // a close's revenue is that of its sales
 		t.Errorf("the close has %+v", got)
 	}
 }
@@ -53,10 +54,10 @@ func TestAStoredRefundByAmountAndAReturnPayOutOnce(t *testing.T) {
 			}
 			c.storeWaiver(refund.fen)
 			c.Settle()
-			c.station.Do(villageDoctor, "counter.return", c.with(care.Tender{}))
+			c.station.Do(villageDoctor, "counter.return", c.with(billing.Tender{}))
 			c.station.Restore()
 			c.Settle()
-			if got := c.bill().ByPayer(); got != (care.Balance{}) {
+			if got := c.bill().ByPayer(); got != (billing.Balance{}) {
 				t.Errorf("%+v, offline %v: the balance is %+v", refund, offline, got)
 			}
 		}

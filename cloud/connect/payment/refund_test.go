@@ -6,8 +6,9 @@ import (
 
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/appointment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func TestTemporarilyRefusedRefundIsRetriedAndTellsFinance(t *testing.T) {
@@ -17,9 +18,9 @@ func TestTemporarilyRefusedRefundIsRetriedAndTellsFinance(t *testing.T) {
 	} {
 		for _, recovers := range []bool{true, false} {
 			f, bank := withFake(t)
-			p := f.start(anna, f.book("a", appointment.Booked), care.PayWeChat, "")
+			p := f.start(anna, f.book("a", appointment.Booked), billing.PayWeChat, "")
 			bank.pay(string(p.Number))
-			f.await(p.Order, care.OrderPaid, true)
+			f.await(p.Order, billing.OrderPaid, true)
 			bank.refundRefusal = code
 			f.book("a", appointment.Cancelled)
 			for range 3 {
@@ -37,7 +38,7 @@ func TestTemporarilyRefusedRefundIsRetriedAndTellsFinance(t *testing.T) {
 				continue
 			}
 			bank.refundRefusal = ""
-			f.await(p.Order, care.OrderRefunded, true)
+			f.await(p.Order, billing.OrderRefunded, true)
 			if open := f.differences(); len(open) != 0 {
 				t.Errorf("%s: still open: %+v", code, open)
 			}
@@ -49,7 +50,7 @@ func TestAlipayCodesWorkUnderEitherContract(t *testing.T) {
 	f, sim := withSimulator(t)
 	for id, old := range map[care.ID]bool{"current": false, "old": true} {
 		sim.SetFaults(pay.Faults{OldContract: old})
-		if p := f.start(anna, f.book(id, appointment.Booked), care.PayAlipay, ""); p.URL == "" {
+		if p := f.start(anna, f.book(id, appointment.Booked), billing.PayAlipay, ""); p.URL == "" {
 			t.Errorf("%s contract: no code: %+v", id, p)
 		}
 	}

@@ -14,22 +14,23 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 // The payer pays between trade.close and trade.cancel, so Alipay returns the money.
 func TestPaymentThatAlipayReversesLeavesTheOrderDue(t *testing.T) {
 	for name, tc := range map[string]struct {
 		notifiedFirst, answerLost bool
-		storedAs                  care.PaymentState // by a release that ignored the reversal
+		storedAs                  billing.PaymentState // by a release that ignored the reversal
 	}{
 		"answered":                    {},
 		"answer lost":                 {answerLost: true},
 		"notified first":              {notifiedFirst: true},
 		"notified first, answer lost": {notifiedFirst: true, answerLost: true},
-		"closed, then notified":       {notifiedFirst: true, storedAs: care.PaymentClosed},
-		"closed, then billed":         {storedAs: care.PaymentClosed},
-		"paid, then billed":           {storedAs: care.PaymentPaid},
+		"closed, then notified":       {notifiedFirst: true, storedAs: billing.PaymentClosed},
+		"closed, then billed":         {storedAs: billing.PaymentClosed},
+		"paid, then billed":           {storedAs: billing.PaymentPaid},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var checkout atomic.Value
@@ -72,13 +73,13 @@ func TestPaymentThatAlipayReversesLeavesTheOrderDue(t *testing.T) {
 				return []provider.Provider{sim.Provider(t, provider.Alipay)}
 			})
 
-			p := f.start(anna, f.book("a", appointment.Booked), care.PayAlipay, "")
+			p := f.start(anna, f.book("a", appointment.Booked), billing.PayAlipay, "")
 			checkout.Store(p.URL)
 			f.Advance(16 * time.Minute)
 			f.step()
 			if tc.storedAs != "" {
 				p.State, p.Active = tc.storedAs, false
-				if p.State == care.PaymentPaid {
+				if p.State == billing.PaymentPaid {
 					p.Settled = f.Now()
 				}
 				f.county.Seed(ref(care.KindPayment, p.Number), anna.ID, &p)
@@ -93,7 +94,7 @@ func TestPaymentThatAlipayReversesLeavesTheOrderDue(t *testing.T) {
 				}
 			}
 			f.balanced(1850, 1850)
-			if v := f.invoice(p.Order); v.State() != care.OrderUnpaid || v.Due != 1850 || v.Received != 1850 || len(v.Refunds) != 1 {
+			if v := f.invoice(p.Order); v.State() != billing.OrderUnpaid || v.Due != 1850 || v.Received != 1850 || len(v.Refunds) != 1 {
 				t.Errorf("%s, due %d, received %d, refunds %+v", v.State(), v.Due, v.Received, v.Refunds)
 			}
 		})

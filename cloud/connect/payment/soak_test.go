@@ -12,8 +12,9 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/appointment"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // fate is what happens to a seeded order.
@@ -80,7 +81,7 @@ func TestSeededOrdersMatchTheBill(t *testing.T) {
 	s.open()
 	each(s.cluster, []int{0}, func(n *node, _ int) error {
 		return errors.Join(n.connector.offer(n.ctx), n.seed(care.ResidentRef(anna.ID), anna.ID, &care.Person{}),
-			n.seed(care.ItemRef(care.PaymentItem), "", &care.Item{State: care.ItemOnline}))
+			n.seed(care.ItemRef(billing.PaymentItem), "", &care.Item{State: care.ItemOnline}))
 	})
 	for i := range waves {
 		s.wave(size, i%2 == 1)
@@ -159,10 +160,10 @@ func (s *soak) book(orders []*seeded, state appointment.State) {
 
 func (s *soak) begin(orders []*seeded, attempt int) {
 	each(s.cluster, orders, func(n *node, o *seeded) error {
-		method := care.PayMethod(s.banks[(o.bank+attempt)%2].method)
+		method := billing.PayMethod(s.banks[(o.bank+attempt)%2].method)
 		return n.act(anna, "payment.start", service.Start{Order: o.id(), Shown: o.fee, Method: method})
 	})
-	s.drain(orders, func(v *care.Invoice) bool { return v.Payments[attempt].URL != "" })
+	s.drain(orders, func(v *billing.Invoice) bool { return v.Payments[attempt].URL != "" })
 }
 
 func (s *soak) pay(orders []*seeded) {
@@ -174,7 +175,7 @@ func (s *soak) pay(orders []*seeded) {
 	}
 }
 
-func (s *soak) invoice(n *node, o *seeded) (v *care.Invoice) {
+func (s *soak) invoice(n *node, o *seeded) (v *billing.Invoice) {
 	must(s.t, n.View(n.ctx, func(r protocol.Reader) (err error) {
 		v, err = n.connector.channels[0].books.Invoice(r, o.id())
 		return err
@@ -182,12 +183,12 @@ func (s *soak) invoice(n *node, o *seeded) (v *care.Invoice) {
 	return v
 }
 
-func settled(v *care.Invoice) bool {
-	return v.Refunding == 0 && !slices.ContainsFunc(v.Payments, func(p care.Payment) bool { return p.Active })
+func settled(v *billing.Invoice) bool {
+	return v.Refunding == 0 && !slices.ContainsFunc(v.Payments, func(p billing.Payment) bool { return p.Active })
 }
 
 // drain lets the connector work until every order is done.
-func (s *soak) drain(orders []*seeded, done func(*care.Invoice) bool) {
+func (s *soak) drain(orders []*seeded, done func(*billing.Invoice) bool) {
 	orders = slices.Clone(orders)
 	for deadline := time.Now().Add(5 * time.Minute); len(orders) > 0; s.advance(minInterval) {
 		s.polling = s.leader()
@@ -250,7 +251,7 @@ func (s *soak) checkBooks() {
 		v := s.invoice(n, o)
 		var books, bill [2]care.Fen
 		for _, p := range v.Payments {
-			if p.Method != care.PayCash {
+			if p.Method != billing.PayCash {
 				books = [2]care.Fen{books[0] + p.Received(), v.Refunded}
 				bill = [2]care.Fen{bill[0] + billed[p.Number][0], bill[1] + billed[p.Number][1]}
 			}

@@ -10,49 +10,50 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	service "xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // clockMargin allows for a provider's clock differing from ours.
 const clockMargin = 5 * time.Minute
 
-func tradeOf(p *care.Payment) provider.Trade {
+func tradeOf(p *billing.Payment) provider.Trade {
 	return provider.Trade{Number: string(p.Number), Fen: int64(p.Fen), Created: p.At, Expires: p.Until}
 }
 
 func (c *channel) advanceTrade(ctx context.Context, at protocol.Ref) error {
-	p, err := read[care.Payment](ctx, c.Config, at)
+	p, err := read[billing.Payment](ctx, c.Config, at)
 	if err != nil || !p.Active || p.Direct {
 		return err
 	}
 	expired := !c.Now().Before(p.Until)
 	switch {
-	case p.State == care.PaymentClosing:
+	case p.State == billing.PaymentClosing:
 		return errors.Join(c.flagStalled(ctx, p.At, p.Number, p.Order, p.Fen), c.closeTrade(ctx, &p))
 	case expired:
-		return c.move(ctx, &p, service.Result{State: care.PaymentClosing, Cause: service.CauseExpired})
-	case p.State == care.PaymentOpening:
+		return c.move(ctx, &p, service.Result{State: billing.PaymentClosing, Cause: service.CauseExpired})
+	case p.State == billing.PaymentOpening:
 		return c.openTrade(ctx, &p)
-	case p.State == care.PaymentNeedsCode:
+	case p.State == billing.PaymentNeedsCode:
 		return nil
 	}
 	return c.queryTrade(ctx, &p)
 }
 
-func (c *channel) move(ctx context.Context, p *care.Payment, to service.Result) error {
+func (c *channel) move(ctx context.Context, p *billing.Payment, to service.Result) error {
 	to.Number, to.Method = p.Number, c.method
 	return report(ctx, c, service.ActResult, to)
 }
 
-func (c *channel) openTrade(ctx context.Context, p *care.Payment) error {
+func (c *channel) openTrade(ctx context.Context, p *billing.Payment) error {
 	result, err := c.create(ctx, p)
 	if _, refused := protocol.AsRefusal(err); refused {
-		return c.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseUnavailable})
+		return c.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseUnavailable})
 	}
 	if declined(err) {
 		// An earlier call with this number may have worked, so only closing the trade tells the outcome.
 		c.Log.Info("provider declined a trade", "method", c.method, "err", err)
-		return c.move(ctx, p, service.Result{State: care.PaymentClosing, Cause: service.CauseDeclined})
+		return c.move(ctx, p, service.Result{State: billing.PaymentClosing, Cause: service.CauseDeclined})
 	}
 	if err != nil {
 		return errors.Join(err, c.queryTrade(ctx, p))
@@ -60,8 +61,8 @@ func (c *channel) openTrade(ctx context.Context, p *care.Payment) error {
 	return c.move(ctx, p, result)
 }
 
-func (c *channel) create(ctx context.Context, p *care.Payment) (service.Result, error) {
-	result := service.Result{State: care.PaymentPending}
+func (c *channel) create(ctx context.Context, p *billing.Payment) (service.Result, error) {
+	result := service.Result{State: billing.PaymentPending}
 	if err := c.fetchCovers(ctx, p); err != nil {
 		return result, err
 	}
@@ -72,7 +73,7 @@ func (c *channel) create(ctx context.Context, p *care.Payment) (service.Result, 
 	case opensInBrowser(p):
 		result.URL = c.URL + checkoutPath + string(p.Number)
 		return result, nil
-	case p.Method == care.PayUnionPay && p.Mandate != "" && order.SMSCode == "":
+	case p.Method == billing.PayUnionPay && p.Mandate != "" && order.SMSCode == "":
 		binder, err := capability[provider.CardBinder](c)
 		if err == nil {
 			err = binder.SendCode(ctx, order)
@@ -80,8 +81,8 @@ func (c *channel) create(ctx context.Context, p *care.Payment) (service.Result, 
 		if !declined(err) {
 			err = nil // in doubt the payer asks for a new code; a retry could flood their phone
 		}
-		return service.Result{State: care.PaymentNeedsCode}, err
-	case p.Method == care.PayInsurance:
+		return service.Result{State: billing.PaymentNeedsCode}, err
+	case p.Method == billing.PayInsurance:
 		insurer, err := capability[provider.Insurer](c)
 		if err != nil {
 			return result, err
@@ -98,9 +99,9 @@ func (c *channel) create(ctx context.Context, p *care.Payment) (service.Result, 
 }
 
 // opensInBrowser reports that the trade is created when the payer follows the link: WeChat needs their IP address.
-func opensInBrowser(p *care.Payment) bool { return p.OnPhone && p.Method == care.PayWeChat }
+func opensInBrowser(p *billing.Payment) bool { return p.OnPhone && p.Method == billing.PayWeChat }
 
-func (c *channel) orderOf(ctx context.Context, p *care.Payment) (provider.Order, error) {
+func (c *channel) orderOf(ctx context.Context, p *billing.Payment) (provider.Order, error) {
 	o := provider.Order{Trade: tradeOf(p), Subject: "医疗费用"}
 	if p.OnPhone {
 		if o.Scene = provider.Browser; c.ReturnURL != "" {
@@ -117,7 +118,7 @@ func (c *channel) orderOf(ctx context.Context, p *care.Payment) (provider.Order,
 			o.Token, o.SMSCode = token.Token, given.Code
 			return errors.Join(err, codeErr)
 		}
-		if p.Method != care.PayInsurance {
+		if p.Method != billing.PayInsurance {
 			return nil
 		}
 		return c.describeBill(r, p, &o)
@@ -134,7 +135,7 @@ func (c *channel) payer(r protocol.Reader, id care.ID) (provider.Payer, error) {
 	return provider.Payer{Name: person.Name, IDNumber: person.Document.Number}, err
 }
 
-func (c *channel) queryTrade(ctx context.Context, p *care.Payment) error {
+func (c *channel) queryTrade(ctx context.Context, p *billing.Payment) error {
 	result, err := c.provider.Query(ctx, tradeOf(p))
 	if err != nil {
 		return err
@@ -143,7 +144,7 @@ func (c *channel) queryTrade(ctx context.Context, p *care.Payment) error {
 	return c.bookTrade(ctx, result)
 }
 
-func (c *channel) closeTrade(ctx context.Context, p *care.Payment) error {
+func (c *channel) closeTrade(ctx context.Context, p *billing.Payment) error {
 	result, err := c.provider.Close(ctx, tradeOf(p))
 	if declined(err) {
 		result, err = c.provider.Query(ctx, tradeOf(p))
@@ -161,11 +162,11 @@ func (c *channel) closeTrade(ctx context.Context, p *care.Payment) error {
 // bookNotified stores a notification's result. For a trade that the books have closed, it first asks whether the
 // close returned the money.
 func (c *channel) bookNotified(ctx context.Context, notified provider.Payment) error {
-	p, err := read[care.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(notified.Number)))
+	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(notified.Number)))
 	if err != nil {
 		return err
 	}
-	if notified.Reversible && p.State == care.PaymentClosed {
+	if notified.Reversible && p.State == billing.PaymentClosed {
 		current, err := c.provider.Query(ctx, tradeOf(&p))
 		if err != nil {
 			return fmt.Errorf("query a closed trade: %w", err)
@@ -178,9 +179,9 @@ func (c *channel) bookNotified(ctx context.Context, notified provider.Payment) e
 // bookTrade stores a provider's final word about a trade, and ignores any other.
 func (c *channel) bookTrade(ctx context.Context, p provider.Payment) error {
 	switch in := c.tradeResult(p); in.State {
-	case care.PaymentClosed:
+	case billing.PaymentClosed:
 		return report(ctx, c, service.ActResult, in)
-	case care.PaymentPaid:
+	case billing.PaymentPaid:
 		return c.flagRefusal(ctx, report(ctx, c, service.ActResult, in), care.KindPayment, in.Number, in.Fen)
 	}
 	return nil
@@ -191,9 +192,9 @@ func (c *channel) tradeResult(p provider.Payment) service.Result {
 	in := service.Result{Number: care.ID(p.Number), Method: c.method}
 	switch p.State {
 	case provider.Closed:
-		in.State, in.Cause = care.PaymentClosed, service.CauseDeclined
+		in.State, in.Cause = billing.PaymentClosed, service.CauseDeclined
 	case provider.Paid:
-		in.State, in.Fen, in.Reference, in.At = care.PaymentPaid, care.Fen(p.Fen), p.Reference, p.At
+		in.State, in.Fen, in.Reference, in.At = billing.PaymentPaid, care.Fen(p.Fen), p.Reference, p.At
 		in.Fund, in.Personal, in.Borne = care.Fen(p.Split.Fund), care.Fen(p.Split.Account), care.Fen(p.Split.Borne)
 		in.Reversed, in.Reversible = p.Reversed, p.Reversible
 	}

@@ -17,7 +17,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/privacy"
+	"xiangyi/protocol/care/service/privacy"
 	"xiangyi/protocol/codec/hl7"
 )
 

@@ -15,15 +15,15 @@ import (
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 )
 
 // sample is one kind of record that a recipient can get.

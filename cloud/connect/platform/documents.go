@@ -6,30 +6,31 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/cda"
 )
 
 var chart = consult.Chart{Report: report.Excerpt, Reading: exam.Excerpt}
 
-var documentClasses = []care.DocumentClass{
+var documentClasses = []parts.DocumentClass{
 	record.Documents, prescription.Documents, report.Documents, chart.Documents(), referral.Documents, followup.Documents,
 }
 
 // Documents implements connect.DocumentSender.
-func (p *Platform) Documents() []care.DocumentClass {
+func (p *Platform) Documents() []parts.DocumentClass {
 	checkups := report.Documents
 	checkups.Name = disclosure.ClassName(&checkups, cda.Checkup)
 	all := append(slices.Clone(documentClasses), checkups)
-	return slices.DeleteFunc(all, func(c care.DocumentClass) bool { return !p.Mapping.sends(c.Name) })
+	return slices.DeleteFunc(all, func(c parts.DocumentClass) bool { return !p.Mapping.sends(c.Name) })
 }
 
 // file is an encoded document.

@@ -17,12 +17,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 )
 
 var visitTime = time.Date(2030, 1, 7, 9, 0, 0, 0, care.Zone)
@@ -122,10 +123,10 @@ func resident(phone string) *care.Person {
 }
 
 func (f fixture) prescribe() {
-	f.Seed(care.MedicineRef("m1"), "", &care.Medicine{Form: "01"})
+	f.Seed(chart.MedicineRef("m1"), "", &chart.Medicine{Form: "01"})
 	f.put(prescription.Kind, "rx1", &prescription.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
 		Diagnosis: "2型糖尿病", Code: "E11.9", Lines: []prescription.Line{{Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g",
-			Packs: 1, PerPack: 20, Piece: "片", Fen: 380, Dosage: care.Dosage{Medicine: "m1", Dose: "0.5", Often: "bid", Route: "1", Days: 7}}}})
+			Packs: 1, PerPack: 20, Piece: "片", Fen: 380, Dosage: chart.Dosage{Medicine: "m1", Dose: "0.5", Often: "bid", Route: "1", Days: 7}}}})
 	f.review()
 }
 

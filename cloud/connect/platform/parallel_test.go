@@ -12,7 +12,7 @@ import (
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/record"
 )
 
 const crowd, visits = 60, 3

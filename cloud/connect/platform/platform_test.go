@@ -20,9 +20,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/dossier"
-	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/record"
 )
 
 // province is a stand-in platform. It reads messages by itself, and knows a request by its number.

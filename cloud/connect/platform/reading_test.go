@@ -14,10 +14,12 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 )
 
 var (
@@ -25,16 +27,16 @@ var (
 	reviewRef      = protocol.Ref{Kind: prescription.KindReview, ID: "rx1"}
 
 	penicillin = prescription.Line{Name: "注射用青霉素钠", Strength: "80万单位", Unit: "万单位", Test: "before", Packs: 6, PerPack: 1,
-		Piece: "支", Fen: 100, Dosage: care.Dosage{Medicine: "pen", Dose: "80", Often: "bid", Route: "403", Days: 3}}
+		Piece: "支", Fen: 100, Dosage: chart.Dosage{Medicine: "pen", Dose: "80", Often: "bid", Route: "403", Days: 3}}
 	paracetamol = prescription.Line{Name: "对乙酰氨基酚片", Strength: "0.5g", Unit: "g", Packs: 2, PerPack: 6, Piece: "片", Fen: 300,
-		Dosage: care.Dosage{Medicine: "par", Dose: "0.5", Often: "tid", Route: "1", Days: 4}}
+		Dosage: chart.Dosage{Medicine: "par", Dose: "0.5", Often: "tid", Route: "1", Days: 4}}
 	poria = prescription.Line{Name: "茯苓", Strength: "饮片", Unit: "g", Herb: true, Packs: 60, Fen: 5,
-		Dosage: care.Dosage{Medicine: "poria", Dose: "12", Often: "qd", Route: "1", Days: 5}}
+		Dosage: chart.Dosage{Medicine: "poria", Dose: "12", Often: "qd", Route: "1", Days: 5}}
 )
 
 func (f fixture) order(lines ...prescription.Line) {
 	for _, l := range lines {
-		f.Seed(care.MedicineRef(l.Medicine), "", &care.Medicine{Form: "01"})
+		f.Seed(chart.MedicineRef(l.Medicine), "", &chart.Medicine{Form: "01"})
 	}
 	f.put(prescription.Kind, "rx1", &prescription.Prescription{Person: "p1", By: "d01", Note: "n1", At: visitTime,
 		Diagnosis: "急性支气管炎；高血压", Code: "J20.9,I10", Lines: lines})
@@ -42,7 +44,7 @@ func (f fixture) order(lines ...prescription.Line) {
 }
 
 func (f fixture) skinTest(id care.ID, result string) {
-	f.put(care.KindSkinTest, id, &care.SkinTest{Person: "p1", Prescription: "rx1", Medicine: "pen", Result: result, At: visitTime})
+	f.put(care.KindSkinTest, id, &chart.SkinTest{Person: "p1", Prescription: "rx1", Medicine: "pen", Result: result, At: visitTime})
 }
 
 // dispenseAndReturn hands out the second of two lines, and takes two tablets back.
@@ -50,10 +52,10 @@ func (f fixture) dispenseAndReturn() {
 	f.put(prescription.KindHandout, "h1", &prescription.Handout{Person: "p1", Prescription: "rx1", At: visitTime,
 		Lines: []prescription.Given{{Medicine: "pen"}, {Medicine: "par", Packs: 2}}})
 	f.put(prescription.KindOffline, "rx1", &prescription.OfflineIssue{Handout: "h1"})
-	sale := care.Sale{Person: "p1", Prescription: "rx1", At: visitTime, Lines: []care.BillLine{{Key: "h1.1", Quantity: 2}}}
-	f.put(care.KindSale, "h1", &sale)
-	sale.Of, sale.Lines = "h1", []care.BillLine{{Key: "h1.1", Pieces: 2}}
-	f.put(care.KindSale, care.ReturnID("h1", 1), &sale)
+	sale := billing.Sale{Person: "p1", Prescription: "rx1", At: visitTime, Lines: []billing.BillLine{{Key: "h1.1", Quantity: 2}}}
+	f.put(billing.KindSale, "h1", &sale)
+	sale.Of, sale.Lines = "h1", []billing.BillLine{{Key: "h1.1", Pieces: 2}}
+	f.put(billing.KindSale, billing.ReturnID("h1", 1), &sale)
 }
 
 func (f fixture) diagnose(text, code string) {
@@ -102,9 +104,9 @@ func TestPrescriptionFollowsItsLines(t *testing.T) {
 		f.join("a", &p, visitDocuments)
 		f.order(penicillin, paracetamol)
 		f.holds(&p, "<name>注射用青霉素钠", `displayName="急性支气管炎"`, `displayName="高血压"`, `value="12.00"`)
-		f.skinTest("t1", care.SkinNegative)
+		f.skinTest("t1", chart.SkinNegative)
 		f.expect(&p, "p1", "C0004")
-		f.skinTest("t2", care.SkinPositive)
+		f.skinTest("t2", chart.SkinPositive)
 		f.holds(&p, "!<name>注射用青霉素钠", "注射用青霉素钠：皮试阳性", "<name>对乙酰氨基酚片", `value="6.00"`)
 		f.dispenseAndReturn()
 		f.expect(&p, "p1", "C0004 +C0004 +C0004")
@@ -130,13 +132,13 @@ func TestPrescriptionFollowsItsLines(t *testing.T) {
 		var p region.Platform
 		f.join("a", &p, visitDocuments)
 		f.order(penicillin)
-		f.skinTest("t1", care.SkinPositive)
+		f.skinTest("t1", chart.SkinPositive)
 		f.expect(&p, "p1", "C0004 -C0004")
 	})
 	inBubble(t, "stopped before it left", func(f fixture) {
 		var p region.Platform
 		f.order(penicillin, paracetamol)
-		f.skinTest("t1", care.SkinPositive)
+		f.skinTest("t1", chart.SkinPositive)
 		f.join("a", &p, visitDocuments)
 		f.expect(&p, "p1", "C0004")
 		f.holds(&p, "!<name>注射用青霉素钠")
@@ -204,7 +206,7 @@ func TestChangeAfterALostResponseIsSentAsAReplacement(t *testing.T) {
 		f.join("a", &p, visitDocuments)
 		p.Set(region.Lossy, "")
 		f.order(penicillin, paracetamol)
-		f.skinTest("t1", care.SkinPositive)
+		f.skinTest("t1", chart.SkinPositive)
 		p.Set(region.None, "")
 		time.Sleep(time.Minute)
 		f.expect(&p, "p1", "C0004 +C0004")
@@ -238,7 +240,7 @@ func (f fixture) upgrade() {
 
 func TestUpgradeCorrectsNothingUnasked(t *testing.T) {
 	for name, change := range map[string]func(fixture){
-		"stopped line": func(f fixture) { f.skinTest("t1", care.SkinPositive) },
+		"stopped line": func(f fixture) { f.skinTest("t1", chart.SkinPositive) },
 		"protected":    func(f fixture) { f.label(protocol.ClassSensitive, "二期梅毒", "A51.4") },
 	} {
 		inBubble(t, name, func(f fixture) {
@@ -312,8 +314,8 @@ func TestPrescriptionFollowsTheSkinTestOfALinkedRecord(t *testing.T) {
 			var p region.Platform
 			f.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
 			f.join("a", &p, visitDocuments)
-			f.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "t1"}, "p2", &care.SkinTest{
-				Person: "p2", Prescription: "rx0", Medicine: "pen", Result: care.SkinPositive, At: visitTime,
+			f.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "t1"}, "p2", &chart.SkinTest{
+				Person: "p2", Prescription: "rx0", Medicine: "pen", Result: chart.SkinPositive, At: visitTime,
 			})
 			f.order(penicillin, paracetamol)
 			f.holds(&p, "<name>注射用青霉素钠")

@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/dossier"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/dossier"
 )
 
 func TestPatientRegisteredByAgeHasAnAgeAndNoBirthDate(t *testing.T) {

@@ -9,10 +9,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/correction"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/cda"
 )
 

@@ -11,9 +11,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 )
 
 const visitDay = "2030-01-07"
@@ -72,7 +73,7 @@ func TestTotalsAddUp(t *testing.T) {
 		if month := f.totalsPage("2030-01-01", "2030-01-31").Totals; len(month.Rows) != 1 || month.Controls.Totals[1].Value != "3" {
 			f.t.Errorf("the month has the rows %v and the totals %v", month.Rows, month.Controls.Totals)
 		}
-		f.skinTest("t1", care.SkinPositive)
+		f.skinTest("t1", chart.SkinPositive)
 		f.put(prescription.Kind, "rx2", &prescription.Prescription{Person: "p1", By: "d01", At: visitTime})
 		f.put(prescription.KindReview, "rx2", &prescription.Review{Person: "p1", State: prescription.Sent, At: visitTime})
 		p.Set(region.Refusing, "")
@@ -108,7 +109,7 @@ func TestOperatorPreviewsAndSendsCorrections(t *testing.T) {
 		f.note("n2", "p1", "休息")
 		f.order(penicillin)
 		f.sentByRelease04(&p, record.Ref("n1"), record.Ref("n2"), reviewRef)
-		f.skinTest("t1", care.SkinPositive)
+		f.skinTest("t1", chart.SkinPositive)
 		f.upgrade()
 		f.register("note", "prescription")
 		f.join("a", &p, visitDocuments)

@@ -17,12 +17,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/dossier"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hip"
 )
 

@@ -22,10 +22,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/dossier"
-	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/enrol"
 )
 

@@ -20,8 +20,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/enrol"
 )
 

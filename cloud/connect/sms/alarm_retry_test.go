@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 func TestAnAlarmOutlastsABriefFailure(t *testing.T) {

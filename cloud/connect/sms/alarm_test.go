@@ -15,11 +15,11 @@ import (
 	"xiangyi/cmd/sandbox/peer/carrier"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/delivery"
 )
 
 // alarmCounty is a county and a station under fake time, with the provider's simulator.

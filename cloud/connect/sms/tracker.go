@@ -11,7 +11,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/codec/idnumber"
 )
 

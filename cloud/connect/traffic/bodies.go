@@ -13,7 +13,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/delivery"
+	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/seal"
 )
 

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/mobile/wechat"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/seal"
 )
 

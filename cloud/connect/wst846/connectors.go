@@ -9,7 +9,7 @@ import (
 	"xiangyi/cloud/connect/platform"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/service/referral"
 )
 
 // Connectors returns the hospital's two connectors, on WS/T 846 if c sends and otherwise on MLLP.

@@ -14,9 +14,9 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/codec/soap"
 )
 

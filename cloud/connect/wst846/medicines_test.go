@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 
 func (f *fixture) passages() (out string) {
 	f.Look(func(r protocol.Reader) error {
-		s, err := care.SummaryOf(f.Engine.Linked(r), f.person)
+		s, err := chart.SummaryOf(f.Engine.Linked(r), f.person)
 		for _, e := range s.Entries() {
 			for _, statement := range e.Current {
 				out += statement.Passage

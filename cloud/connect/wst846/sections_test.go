@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // discharge is a discharge summary with some sections.
@@ -17,7 +17,7 @@ func (f *fixture) discharge(sections string) string {
 func (f *fixture) reported() string {
 	var out []string
 	f.Look(func(r protocol.Reader) error {
-		s, err := care.SummaryOf(f.Engine.Linked(r), f.person)
+		s, err := chart.SummaryOf(f.Engine.Linked(r), f.person)
 		for _, e := range s.Entries() {
 			words := []string{string(e.Fact), e.Name, e.Code, e.Detail, e.Order.Amount, e.Order.Often}
 			out = append(out, strings.Join(strings.Fields(strings.Join(words, " ")), " "))

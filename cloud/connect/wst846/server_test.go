@@ -8,8 +8,8 @@ import (
 
 	"xiangyi/cloud/connect/internal/exampletest"
 	"xiangyi/cloud/connect/internal/soapcall"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/markup"
 	"xiangyi/protocol/codec/soap"

@@ -8,10 +8,10 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/record"
 )
 
 const notFound = `<acknowledgement typeCode="AE"/><queryResponseCode code="NF"/>`

@@ -23,7 +23,7 @@ import (
 	"xiangyi/cmd/sandbox/clinic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/signature"
 )
 
 var quiet = slog.New(slog.DiscardHandler)

@@ -17,7 +17,7 @@ import (
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )

@@ -14,7 +14,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/frame"
 	"xiangyi/replication/link"

@@ -16,10 +16,10 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/seal"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
+	"xiangyi/protocol/care/service/alarm"
 )
 
 // AlarmTiming has alarms escalate within minutes, with a link to the portal at the given origin.

@@ -6,9 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/dossier"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/dossier"
 )
 
 // onlineDoctors have their hospital's approval for online care. The others are absent from the doctor list.

@@ -12,11 +12,11 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 // Person works in the county of the demonstration.

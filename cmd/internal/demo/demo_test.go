@@ -11,9 +11,9 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

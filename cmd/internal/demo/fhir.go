@@ -4,8 +4,8 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/privacy"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 // FHIRClientID is the client_id of the demonstration's regulator.

@@ -8,7 +8,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/payment"
 )
 
 // restrictedSample gets a code that the simulated platform covers only under a confirmed indication. The restriction is
@@ -42,7 +43,7 @@ func insuranceCodes(now time.Time) (out []care.Request) {
 	for _, e := range entries() {
 		if e.ID == restrictedSample {
 			add(payment.CodeMedicine, string(e.ID), "XZ99LMT%016d")
-		} else if strings.HasPrefix(e.Approval, "国药准字H") && e.Form != care.FormHerb {
+		} else if strings.HasPrefix(e.Approval, "国药准字H") && e.Form != chart.FormHerb {
 			add(payment.CodeMedicine, string(e.ID), "XZ99%019d")
 		}
 	}

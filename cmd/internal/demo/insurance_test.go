@@ -20,10 +20,11 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -131,10 +132,10 @@ func TestSampleCountySettlesAVisitByInsurance(t *testing.T) {
 		}
 		link, err := press(visitPage, "prescription.checkout", tender).Link("/prescription/sale/")
 		check(err)
-		return care.OrderPath(care.OrderID(care.BillRef(care.ID(note)))), link.Href
+		return care.OrderPath(care.OrderID(billing.BillRef(care.ID(note)))), link.Href
 	}
 
-	order, sale := visit(map[string]string{"paid": care.SoldCash})
+	order, sale := visit(map[string]string{"paid": billing.SoldCash})
 	await(visitPage, "已收费 10.00 元")
 	press(sale, "prescription.return-sale", map[string]string{"packs": "1", "why": "误收"})
 	await(order, "已退款")
@@ -152,7 +153,7 @@ func TestSampleCountySettlesAVisitByInsurance(t *testing.T) {
 	}
 
 	// A later charge has an order of its own, and leaves the settlement standing.
-	press(visitPage, "prescription.checkout", map[string]string{"paid": care.SoldCash, "extra": "HY"})
+	press(visitPage, "prescription.checkout", map[string]string{"paid": billing.SoldCash, "extra": "HY"})
 	lead()
 	await(visitPage, "待收自付 1.00 元")
 	if s := simulator.Insurer.Books().Settlements; len(s) != 3 || !s[2].Stands() {

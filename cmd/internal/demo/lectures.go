@@ -3,7 +3,7 @@ package demo
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/lecture"
+	"xiangyi/protocol/care/service/lecture"
 )
 
 // LectureHall puts the lecture hall's catalogue item online.

@@ -7,7 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/medicine"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/medicine"
 )
 
 //go:embed medicines.txt
@@ -56,7 +57,7 @@ func entries() (out []medicine.Entry) {
 			Routes: []string{f[11]}, Most: protocol.Decimal(f[13]), Price: f[14], Approval: fmt.Sprintf("国药准字H9901%04d", n)}
 		e.Supply = "rx"
 		if e.Ingredients == "板蓝根" {
-			e.Supply = care.OverTheCounter
+			e.Supply = chart.OverTheCounter
 			e.Approval = strings.Replace(e.Approval, "H", "Z", 1)
 		}
 		if _, err := fmt.Sscanf(f[4]+" "+f[5]+" "+f[12], "%s %s %d %s %s %s", &e.Each, &e.Unit, &e.Pack, &e.Piece, &e.Usual, &e.Often); err != nil {

@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/order"
 )
 
 // orders puts self-ordered tests and check-ups online, with the offerings whose responsible doctor is enrolled.

@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/dossier"
+	"xiangyi/protocol/care/service/dossier"
 )
 
 // papers are what the county's doctors and houses have to show. One doctor's training ends soon,

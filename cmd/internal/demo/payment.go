@@ -4,8 +4,9 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/privacy"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 // payments puts the payment item online, and registers the providers that receive personal data.
@@ -14,7 +15,7 @@ func payments() []care.Request {
 		return care.Request{
 			Actor: protocol.Actor{ID: who, Role: role, Method: care.ByPassword},
 			Name:  name,
-			Input: []byte(`{"id":"` + care.PaymentItem + `"}`),
+			Input: []byte(`{"id":"` + billing.PaymentItem + `"}`),
 			Key:   "demo:payment:" + string(name),
 		}
 	}

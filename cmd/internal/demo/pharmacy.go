@@ -6,10 +6,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/privacy"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 // sampleStock has a batch near its expiry and a nearly empty shelf. Other medicines' stock is unknown.

@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/signature"
 )
 
 // WithSigningPasswords is the roster of a simulation. It signs with passwords that are hashed already, since hashing

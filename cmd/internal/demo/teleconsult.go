@@ -5,8 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/consult"
 )
 
 // teleconsultations opens the service and files both villages' agreements with the county hospital.

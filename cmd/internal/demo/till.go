@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // stationPrices are made up.

@@ -3,8 +3,9 @@ package demo
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // herbs are enough for a few common formulas, and for two pairs of 十八反. The doses are not checked against a source.
@@ -24,7 +25,7 @@ func herbs() (out []medicine.Entry) {
 		{"haizao", "海藻", "10", "12", "0.05", "化痰散结。"},
 	} {
 		out = append(out, medicine.Entry{
-			ID: care.ID("herb-" + h[0]), Generic: h[1], Form: care.FormHerb,
+			ID: care.ID("herb-" + h[0]), Generic: h[1], Form: chart.FormHerb,
 			Usual: protocol.Decimal(h[2]), Most: protocol.Decimal(h[3]), Price: h[4], For: h[5],
 		})
 	}

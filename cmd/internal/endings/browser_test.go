@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/ending"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/ending"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )

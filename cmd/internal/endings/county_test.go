@@ -9,14 +9,15 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
 )
 
 type form = map[string]any
@@ -65,7 +66,7 @@ func newCounty(t *testing.T, roster []care.Service) *county {
 		timetable := q.Name == "appointment.set-pattern" || q.Name == "appointment.plan" // thousands of slots
 		return timetable || strings.HasPrefix(string(q.Name), "advice.")
 	})...)
-	c.do(c.hq, care.Machine("payment"), payment.ActOffer, form{"methods": []care.PayMethod{care.PayWeChat}})
+	c.do(c.hq, care.Machine("payment"), payment.ActOffer, form{"methods": []billing.PayMethod{billing.PayWeChat}})
 	for i, dep := range []care.ID{"c1-03", "c1-03.04"} {
 		doctor := []care.ID{"d01", "d02"}[i]
 		c.sessions[doctor] = c.do(c.hq, scheduler, "appointment.open", appointment.OpenInput{
@@ -135,7 +136,7 @@ func tasks(at *place, role care.Role, reason string) []care.Found[care.Task] {
 	})
 }
 
-func (c *county) invoice(about protocol.Ref) (v *care.Invoice) {
+func (c *county) invoice(about protocol.Ref) (v *billing.Invoice) {
 	c.hq.Look(func(r protocol.Reader) (err error) {
 		v, err = payment.BooksOf(services).Invoice(r, care.OrderID(about))
 		return err
@@ -248,9 +249,9 @@ func (c *county) payCash(at *place, about protocol.Ref) protocol.Ref {
 func (c *county) payOnline(p care.Actor, about protocol.Ref) protocol.Ref {
 	c.t.Helper()
 	c.Settle()
-	start := payment.Start{Order: care.OrderID(about), Shown: due(c.hq, about), Method: care.PayWeChat}
+	start := payment.Start{Order: care.OrderID(about), Shown: due(c.hq, about), Method: billing.PayWeChat}
 	number := c.do(c.hq, p, "payment.start", start)
-	result := payment.Result{Number: number, Method: care.PayWeChat, State: care.PaymentPaid, Fen: start.Shown}
+	result := payment.Result{Number: number, Method: billing.PayWeChat, State: billing.PaymentPaid, Fen: start.Shown}
 	c.do(c.hq, care.Machine("payment"), payment.ActResult, result)
 	c.Settle()
 	return about

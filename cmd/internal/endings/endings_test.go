@@ -8,15 +8,17 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/ending"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/ending"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
 )
 
 var causes = []care.EndingCause{care.EndedByDeath, care.EndedByMove, care.EndedByClosure}
@@ -68,7 +70,7 @@ func TestAPatientsEndingCancelsAndRefundsEverything(t *testing.T) {
 				v := c.invoice(paid)
 				c.do(c.v01, c.v01.doctor, "payment.return-cash", form{"order": v.ID, "payment": v.Payments[0].Number, "shown": v.Received})
 				c.Settle()
-				c.want("the order of "+string(paid.Kind), c.invoice(paid).State(), care.OrderRefunded)
+				c.want("the order of "+string(paid.Kind), c.invoice(paid).State(), billing.OrderRefunded)
 			}
 			c.want("cash to return", len(tasks(c.v01, care.Doctor, "cash-refund")), 0)
 			c.lenient = true
@@ -124,8 +126,8 @@ func TestADepartureStopsSalesAndHandsWorkOver(t *testing.T) {
 	}
 	c.Settle()
 	c.want("successor", read[consult.Case](c.v01, question.Kind, question.ID).Doctor, care.ID("d02"))
-	c.want("the reassigned case", c.invoice(question).State(), care.OrderPaid)
-	c.want("the closed case", c.invoice(asked).State(), care.OrderRefunding)
+	c.want("the reassigned case", c.invoice(question).State(), billing.OrderPaid)
+	c.want("the closed case", c.invoice(asked).State(), billing.OrderRefunding)
 	c.want("supervisor's tasks", len(tasks(c.hq, care.Supervisor, ending.TaskReason)), 0)
 	c.want("listed", len(caretest.Show[ending.StepList](c.hq.Site, scheduler, "ending.departures", nil).Table.Rows) >= 5, true)
 
@@ -149,7 +151,7 @@ func TestAVillageDoctorsDeparture(t *testing.T) {
 	c.want("vacancy", len(tasks(c.hq, care.Supervisor, ending.TaskReason)), 1)
 	c.want("open till", len(tasks(c.hq, care.Finance, ending.TaskReason)), 1)
 
-	till := form{"step": ending.StepRef(care.TillRef("v01", "v11")).ID, "note": "已清点"}
+	till := form{"step": ending.StepRef(billing.TillRef("v01", "v11")).ID, "note": "已清点"}
 	c.do(c.hq, caretest.Staff("f01", care.Finance), "ending.acknowledge", till)
 	c.do(c.hq, caretest.Staff("o01", care.Operator), "identity.edit-staff", form{"id": "v12", "name": "仇村医", "organisation": "v01"})
 	c.Chores()
@@ -186,7 +188,7 @@ func TestWhatAnOfflineStationDoesAfterTheEndingIsCancelled(t *testing.T) {
 	a := booking(c.v01, visit)
 	c.want("booking", a.State, appointment.Cancelled)
 	c.want("slot", read[appointment.Slot](c.hq, appointment.KindSlot, a.Slot).State, appointment.SlotFree)
-	c.want("order", c.invoice(visit).State(), care.OrderRefunding)
+	c.want("order", c.invoice(visit).State(), billing.OrderRefunding)
 	c.want("the move and the late booking", len(tasks(c.v01, care.Doctor, ending.TaskReason)), 2)
 
 	step := form{"step": ending.StepRef(visit).ID, "note": "已告知家属"}
@@ -234,9 +236,9 @@ func TestMedicineDispensedOfflineAfterTheEndingStaysCharged(t *testing.T) {
 	c.do(c.v01, c.v01.doctor, "prescription.hand-out", c.v01.AtCounter(c.v01.doctor, slip))
 	c.v01.Restore()
 	c.Settle()
-	bill := c.invoice(care.BillRef(read[prescription.Prescription](c.v01, rx.Kind, rx.ID).Note))
-	c.want("the visit's bill", bill.State(), care.OrderPaid)
-	c.want("it holds the medicine", slices.ContainsFunc(bill.Items, func(item care.ChargeItem) bool {
+	bill := c.invoice(billing.BillRef(read[prescription.Prescription](c.v01, rx.Kind, rx.ID).Note))
+	c.want("the visit's bill", bill.State(), billing.OrderPaid)
+	c.want("it holds the medicine", slices.ContainsFunc(bill.Items, func(item billing.ChargeItem) bool {
 		return strings.Contains(item.Name, "氯雷他定")
 	}), true)
 	c.want("due again", bill.Due+c.invoice(rx).Due, care.Fen(0))
@@ -247,7 +249,7 @@ func TestMedicineDispensedOfflineAfterTheEndingStaysCharged(t *testing.T) {
 func TestABoundCardIsEnded(t *testing.T) {
 	c := newCounty(t, services)
 	p := c.settled(c.register(c.v01, "林示甲"))
-	card := payment.Mandate{Number: "M1", Person: p.ID, Method: care.PayUnionPay, State: payment.MandateActive, At: c.Now()}
+	card := payment.Mandate{Number: "M1", Person: p.ID, Method: billing.PayUnionPay, State: payment.MandateActive, At: c.Now()}
 	c.hq.Seed(protocol.Ref{Kind: payment.KindMandate, ID: card.Number}, p.ID, &card)
 	c.end(c.v01, p, care.EndedByDeath)
 	c.Settle()
@@ -279,13 +281,13 @@ func TestAnEndingIsTakenBack(t *testing.T) {
 		c := newCounty(t, services)
 		p := c.register(c.v01, "林示甲")
 		register := c.do(c.v01, c.v01.doctor, "followup.enrol", form{"person": p.ID, "condition": followup.Hypertension})
-		course := care.Taking{Person: p.ID, From: c.day(0), Until: c.day(9), Times: []string{"08:00"}}
-		c.v01.Seed(care.TakingRef("course"), p.ID, &course)
+		course := chart.MedicationStatement{Person: p.ID, From: c.day(0), Until: c.day(9), Times: []string{"08:00"}}
+		c.v01.Seed(chart.MedicationStatementRef("course"), p.ID, &course)
 		visit := c.book(c.v01, p, "d01")
 		active := func() [2]bool {
 			return [2]bool{
 				read[followup.Enrolment](c.v01, followup.KindEnrolment, register).Ended == "",
-				len(read[care.Taking](c.v01, care.KindTaking, "course").Times) == 1,
+				len(read[chart.MedicationStatement](c.v01, chart.KindMedicationStatement, "course").Times) == 1,
 			}
 		}
 		c.end(c.v01, p, cause)

@@ -9,11 +9,12 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
 )
 
 // TestAfterAnEndingNothingIsOpenWithoutAnOwner plays random histories at two stations and the county, with cut
@@ -200,13 +201,13 @@ func (h *history) checkMoney() {
 	for _, m := range h.made {
 		var received, returned care.Fen
 		id := string(care.OrderID(m.Ref))
-		for _, p := range all[care.Payment](h.hq, care.KindPayment, "order", id) {
+		for _, p := range all[billing.Payment](h.hq, care.KindPayment, "order", id) {
 			received += p.Value.Received()
 			if read[care.Task](h.hq, care.KindTask, "cash-refund-"+p.Ref.ID).State == "open" {
 				returned += p.Value.Fen
 			}
 		}
-		for _, r := range all[care.Refund](h.hq, care.KindRefund, "order", id) {
+		for _, r := range all[billing.Refund](h.hq, care.KindRefund, "order", id) {
 			returned += r.Value.Fen
 		}
 		want := received

@@ -7,8 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/ending"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/ending"
 )
 
 // suspendAsReleased writes a suspension as the released programs do, without saying whether the holder left.

@@ -9,7 +9,7 @@ import (
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/edge/papers"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 )
 
 func TestOnlyAnAdmittedStationGetsADocumentCertificate(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/edge/unlock"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/escrow"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/safe"

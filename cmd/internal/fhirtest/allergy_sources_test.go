@@ -6,8 +6,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/referral"
 )
 
 func TestAnIncrementalExportFollowsEachSourceOfAllergies(t *testing.T) {
@@ -32,7 +33,7 @@ func TestAnIncrementalExportFollowsEachSourceOfAllergies(t *testing.T) {
 	f.do(f.station, villageDoctor, "record.correct", record.Correction{Note: note, Words: w, Why: "听错了"})
 	changed(`"sulfonamides"`, `"DELETE","url":"AllergyIntolerance/`, `!"penicillins"`)
 
-	test := care.SkinTest{Person: person, Name: "头孢曲松", Result: care.SkinPositive, By: villageDoctor.ID, At: f.Now()}
+	test := chart.SkinTest{Person: person, Name: "头孢曲松", Result: chart.SkinPositive, By: villageDoctor.ID, At: f.Now()}
 	f.station.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "t1"}, person, &test)
 	changed("头孢曲松")
 
@@ -58,8 +59,8 @@ func TestAnIncrementalExportFollowsEachSourceOfAllergies(t *testing.T) {
 
 // It panics for an adapter that lacks its Allergies.
 func TestAnErasedSourceNamesNoAllergy(t *testing.T) {
-	for _, kind := range care.SummaryKinds("allergy") {
-		if keys := care.AllergyKeys(&protocol.Write{Ref: protocol.Ref{Kind: kind, ID: "erased"}}); len(keys) > 0 {
+	for _, kind := range chart.SummaryKinds("allergy") {
+		if keys := chart.AllergyKeys(&protocol.Write{Ref: protocol.Ref{Kind: kind, ID: "erased"}}); len(keys) > 0 {
 			t.Errorf("%s names %v", kind, keys)
 		}
 	}

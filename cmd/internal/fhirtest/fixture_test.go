@@ -19,9 +19,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/host/web"
 )
 

@@ -6,7 +6,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/record"
 )
 
 func TestEverySectionOfANoteIsInItsComposition(t *testing.T) {
@@ -22,7 +23,7 @@ func TestEverySectionOfANoteIsInItsComposition(t *testing.T) {
 	for _, r := range found {
 		body += f.expect(c, http.StatusOK, "GET "+r.path())
 	}
-	for _, s := range care.NoteSections {
+	for _, s := range chart.NoteSections {
 		f.contains(body, s.Label, s.LOINC.Code, markers[s.Name])
 	}
 }

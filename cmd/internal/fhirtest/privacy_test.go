@@ -12,12 +12,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/privacy"
-	"xiangyi/protocol/care/record"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 func (f *fixture) testGrants() {

@@ -13,12 +13,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/correction"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 )
 
 // receiver knows only what incremental exports have told it.
@@ -183,7 +184,7 @@ func (c *receiver) followReturns() {
 
 // penicillinDrip is the rows of three days' infusion.
 func (c *receiver) penicillinDrip() (rows []form) {
-	for _, d := range []care.Dosage{{Medicine: "saline-250", Dose: "250"}, {Medicine: "penicillin-g", Dose: "1.92"}} {
+	for _, d := range []chart.Dosage{{Medicine: "saline-250", Dose: "250"}, {Medicine: "penicillin-g", Dose: "1.92"}} {
 		d.Route, d.Often, d.Days = "404", "bid", 3
 		row := c.station.Row(d)
 		row["group"], row["rate"] = 1, 50
@@ -194,7 +195,7 @@ func (c *receiver) penicillinDrip() (rows []form) {
 
 func (c *receiver) followSkinTest() {
 	person := c.resident("drip")
-	ranged := c.station.Row(care.Dosage{Medicine: "paracetamol-500", Dose: "0.5", DoseMin: "0.25", Route: "1", Often: "bid", Days: 3})
+	ranged := c.station.Row(chart.Dosage{Medicine: "paracetamol-500", Dose: "0.5", DoseMin: "0.25", Route: "1", Often: "bid", Days: 3})
 	order := caretest.NewOrder(c.note(person, "急性扁桃体炎", "J03.9"), nil, append(c.penicillinDrip(), ranged)...)
 	id := c.do(c.station, villageDoctor, "prescription.compose", order)
 	c.signAndReview(caretest.Resident(person), id)
@@ -208,7 +209,7 @@ func (c *receiver) followSkinTest() {
 	positive()
 	var test care.ID
 	c.county.Look(func(r protocol.Reader) error {
-		tests, err := care.SkinTestsOf(r, person)
+		tests, err := chart.SkinTestsOf(r, person)
 		test = tests[0].Ref.ID
 		return err
 	})

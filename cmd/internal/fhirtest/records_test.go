@@ -8,15 +8,15 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/safety"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/safety"
 )
 
 var card = identity.Card{Name: "王样例", Number: "990101195003071028", Sex: "2", Birth: "19500307"}

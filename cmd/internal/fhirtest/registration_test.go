@@ -19,7 +19,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/codec/jwks"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/correction"
+	"xiangyi/protocol/care/service/correction"
 )
 
 func TestNoteEnteredInErrorGetsANewVersion(t *testing.T) {

@@ -6,10 +6,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/correction"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/record"
 )
 
 func TestSummaryResources(t *testing.T) { setUp(t).testSummary() }
@@ -43,7 +44,7 @@ func (f *fixture) testSummary() (seen string) {
 
 	outside := f.do(f.station, villageDoctor, "taking.note", form{"person": person, "name": "地高辛片", "dose": 1, "often": "qd"})
 	changed("地高辛")
-	f.do(f.county, supervisor, correction.Withdraw, form{"kind": care.KindTaking, "id": outside, "reason": "wrong-patient"})
+	f.do(f.county, supervisor, correction.Withdraw, form{"kind": chart.KindMedicationStatement, "id": outside, "reason": "wrong-patient"})
 	changed(`"DELETE","url":"MedicationStatement/`, "!地高辛")
 
 	doc := consult.IncomingDocument{Source: "c1", Number: "D1", Name: "李namesake", Content: consult.HospitalDocument{
@@ -65,7 +66,7 @@ func (f *fixture) testSummary() (seen string) {
 
 	var allergy, medicine string
 	f.station.Look(func(r protocol.Reader) error {
-		s, err := care.SummaryOf(f.station.Engine.Linked(r), main)
+		s, err := chart.SummaryOf(f.station.Engine.Linked(r), main)
 		allergy, medicine = s.Allergies[0].Handle(), s.Medicines[0].Handle()
 		return err
 	})

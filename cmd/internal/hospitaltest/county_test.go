@@ -14,14 +14,14 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/correction"
-	"xiangyi/protocol/care/delivery"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
 )
 
 // The county of these tests: hospital c1 with a session of twelve slots on

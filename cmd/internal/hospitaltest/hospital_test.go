@@ -12,8 +12,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/report"
 )
 
 func (c *county) allFree() bool {

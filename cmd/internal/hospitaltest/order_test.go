@@ -13,10 +13,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 )
 

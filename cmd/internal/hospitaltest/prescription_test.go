@@ -7,7 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // prescribe writes a prescription that a pharmacist reviewed, or one that nobody has.
@@ -31,7 +32,7 @@ func (c *county) prescribe(id care.ID, diagnosis string, state prescription.Stat
 	}
 	now := c.world.Now()
 	p := prescription.Prescription{Person: whom, Site: "county", By: physician.ID, At: now, Diagnosis: diagnosis, Lines: []prescription.Line{
-		{Dosage: care.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}, Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380}}}
+		{Dosage: chart.Dosage{Medicine: "metformin-500", Dose: "0.5", Route: "1", Often: "bid", Days: 7}, Name: "盐酸二甲双胍片", Strength: "0.5g", Unit: "g", Packs: 1, Fen: 380}}}
 	signed := put(prescription.Ref(id), &p)
 	put(protocol.Ref{Kind: prescription.KindReview, ID: id}, &prescription.Review{Person: p.Person, By: p.By, Site: p.Site, Revision: signed.Rev(0).String(), State: state, Signed: now, At: now, Until: p.Until(),
 		Reviewer: "y01", Code: "0123456789ABCDEF"})

@@ -13,7 +13,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/record"
 )
 
 var physician = care.Actor{ID: "d02", Role: care.CountyDoctor, Assurance: 2, Terminal: "portal"}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/record"
 )
 
 func TestHospitalHoldsOneCopyUnderTheCurrentNumber(t *testing.T) {

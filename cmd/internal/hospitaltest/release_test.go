@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/record"
 )
 
 func TestWronglyLockedNoteIsDeliveredAfterRelease(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/correction"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/correction"
+	"xiangyi/protocol/care/service/record"
 )
 
 func TestNoteEnteredInErrorIsCancelledAtTheHospital(t *testing.T) {

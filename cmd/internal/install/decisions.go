@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/safe"
 )
 

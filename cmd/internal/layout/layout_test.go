@@ -173,34 +173,42 @@ func TestImportsFollowTheArchitecture(t *testing.T) {
 	}
 }
 
-// kitFolders are the folders beside the services that are no service.
-var kitFolders = []string{"screen", "disclosure", "caretest", "roster", "internal"}
+// careLayers are the packages of protocol/care below the services, lowest first. Each imports only earlier ones.
+var careLayers = []string{"care", "care/chart", "care/screening", "care/billing", "care/parts"}
 
-// kitPackages are the shared types that services may import, and that are no public API.
-var kitPackages = []string{
-	"internal/summary", "internal/prose", "internal/noteplan", "internal/dosechange", "internal/bedside", "internal/feetype",
-	"internal/usealert", "internal/discharge", "internal/taskoutcome", "internal/uncollected", "internal/bodyweight",
-	"internal/dayclose", "internal/sides", "internal/contact", "internal/list", "internal/handover", "internal/outcome",
-	"internal/sig", "internal/reception", "internal/townshipnode", "internal/wayfinding", "internal/stationlevel",
-	"internal/visitmove", "disclosure",
-}
-
-func TestAServiceKnowsNoOtherService(t *testing.T) {
+func TestCareLayersImportOneWay(t *testing.T) {
 	for _, f := range tree(t) {
-		own, ok := strings.CutPrefix(f.pkg, "protocol/care/")
-		if fixture := strings.HasSuffix(own, "test"); !ok || f.test || fixture {
-			continue
-		}
-		own, _, _ = strings.Cut(own, "/")
-		if slices.Contains(kitFolders, own) {
+		own := slices.Index(careLayers, strings.TrimPrefix(f.pkg, "protocol/"))
+		if own < 0 || f.test {
 			continue
 		}
 		for _, name := range f.imports {
-			other, ok := strings.CutPrefix(name, module+"protocol/care/")
-			ofKit := slices.Contains(kitPackages, other)
-			other, _, _ = strings.Cut(other, "/")
-			if ok && other != own && other != "screen" && !ofKit {
-				t.Errorf("%s imports service %s: services meet in care's shared types and in reactions, never in a call", f.path, other)
+			if slices.Index(careLayers, strings.TrimPrefix(name, module+"protocol/")) > own {
+				t.Errorf("%s imports %s, which is a higher layer", f.path, name)
+			}
+		}
+	}
+}
+
+// serviceOf names the service to which a folder belongs, or is empty.
+func serviceOf(pkg string) string {
+	rest, ok := strings.CutPrefix(pkg, "protocol/care/service/")
+	if !ok {
+		return ""
+	}
+	name, _, _ := strings.Cut(rest, "/")
+	return name
+}
+
+func TestOnlyTheRosterKnowsTheServices(t *testing.T) {
+	for _, f := range tree(t) {
+		fixture := strings.HasSuffix(f.pkg, "test") || below(f.pkg, "protocol/care/caretest")
+		if !below(f.pkg, "protocol/care") || f.pkg == "protocol/care/roster" || f.test || fixture {
+			continue
+		}
+		for _, name := range f.imports {
+			if other := serviceOf(strings.TrimPrefix(name, module)); other != "" && other != serviceOf(f.pkg) {
+				t.Errorf("%s imports service %s: services meet in shared types and in reactions, never in a call", f.path, other)
 			}
 		}
 	}

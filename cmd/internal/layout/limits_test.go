@@ -12,27 +12,27 @@ import (
 
 // mayScan lists the files that work with Reader.Scan and Query.Limit themselves.
 var mayScan = map[string]string{
-	"protocol/care/list.go":                       "defines the reads that everything else uses",
-	"protocol/care/access_clearance.go":           "forwards a scan, checking clearance",
-	"protocol/care/access_guard.go":               "forwards a scan, applying the access rule",
-	"protocol/care/access_special_derived.go":     "forwards a scan without protected records",
-	"protocol/care/caretest/collect.go":           "lets tests see what a plain scan gives",
-	"protocol/care/contribution_fact_review.go":   "forwards a scan through a filter",
-	"protocol/care/engine_identity.go":            "forwards a scan of established identities",
-	"protocol/care/engine_identity_write.go":      "forwards a scan of established identities in a transaction",
-	"protocol/care/engine_patient_link.go":        "forwards a scan to each linked record",
-	"protocol/care/engine_patient_link_person.go": "forwards a scan of residents, listing linked ones once",
-	"protocol/care/engine_reads.go":               "forwards a scan, recording what it reads",
-	"protocol/care/engine_retraction.go":          "forwards a scan without withdrawn records",
-	"protocol/care/list_search.go":                "forwards a scan, and reports where it ended it",
-	"protocol/care/privacy/shares_newest.go":      "forwards a scan, and reports where it ended it",
-	"protocol/care/taking/as_of.go":               "forwards a scan without later revisions",
+	"protocol/care/list.go":                          "defines the reads that everything else uses",
+	"protocol/care/access_clearance.go":              "forwards a scan, checking clearance",
+	"protocol/care/access_guard.go":                  "forwards a scan, applying the access rule",
+	"protocol/care/access_special_derived.go":        "forwards a scan without protected records",
+	"protocol/care/caretest/collect.go":              "lets tests see what a plain scan gives",
+	"protocol/care/contribution_fact_review.go":      "forwards a scan through a filter",
+	"protocol/care/engine_identity.go":               "forwards a scan of established identities",
+	"protocol/care/engine_identity_write.go":         "forwards a scan of established identities in a transaction",
+	"protocol/care/engine_patient_link.go":           "forwards a scan to each linked record",
+	"protocol/care/engine_patient_link_person.go":    "forwards a scan of residents, listing linked ones once",
+	"protocol/care/engine_reads.go":                  "forwards a scan, recording what it reads",
+	"protocol/care/engine_retraction.go":             "forwards a scan without withdrawn records",
+	"protocol/care/list_search.go":                   "forwards a scan, and reports where it ended it",
+	"protocol/care/service/privacy/shares_newest.go": "forwards a scan, and reports where it ended it",
+	"protocol/care/service/taking/as_of.go":          "forwards a scan without later revisions",
 }
 
 // otherLimits are assignments to a Limit that is not a Query's, which the syntax alone does not show.
 var otherLimits = map[string]string{
-	"protocol/care/audit/views_bulk.go": "page", // a form field
-	"protocol/care/payment/mandate.go":  "m",    // a credit limit
+	"protocol/care/service/audit/views_bulk.go": "page", // a form field
+	"protocol/care/service/payment/mandate.go":  "m",    // a credit limit
 }
 
 // boundedReads return, as the second of three results, whether they left records unread.

@@ -25,13 +25,15 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -145,12 +147,12 @@ func (c *county) register(name, number, phone string) resident {
 }
 
 func (c *county) seedHospital() {
-	for _, item := range []string{"consult", "interpretation", "prescription", "report", appointment.Item, care.PaymentItem} {
+	for _, item := range []string{"consult", "interpretation", "prescription", "report", appointment.Item, billing.PaymentItem} {
 		c.centre.Seed(care.ItemRef(item), "", &care.Item{State: care.ItemOnline})
 	}
 	c.centre.Seed(care.OrganisationRef("c1"), "", &care.Organisation{Name: "示范县人民医院"})
 	c.centre.Seed(protocol.Ref{Kind: "department", ID: "c1-03"}, "", form{"org": "c1", "code": "03", "name": "内科"})
-	c.centre.Seed(care.PriceRef("c1", "revisit"), "", &care.Price{Code: "online-renewal", Fen: 1000})
+	c.centre.Seed(billing.PriceRef("c1", "revisit"), "", &billing.Price{Code: "online-renewal", Fen: 1000})
 	c.centre.Seed(care.StaffRef(doctor.ID), "", &care.StaffMember{
 		Name: "曾内科", Roles: []care.Role{doctor.Role}, Organisation: "c1", Department: "c1-03", Title: "231", Since: 2001,
 	})
@@ -170,8 +172,8 @@ const secretMedicine, secretDisease = "依非韦伦片", "艾滋病"
 func (c *county) seedRecords() {
 	her := c.mother.ID
 	for id, name := range map[care.ID]string{"t1": "氨氯地平片", "t2": "二甲双胍片", "t3": secretMedicine} {
-		c.centre.Seed(care.TakingRef(id), her, &care.Taking{
-			Person: her, Name: name, Amount: "1 片", Dosage: care.Dosage{Often: care.Frequencies[0].Code, Days: 28},
+		c.centre.Seed(chart.MedicationStatementRef(id), her, &chart.MedicationStatement{
+			Person: her, Name: name, Amount: "1 片", Dosage: chart.Dosage{Often: chart.Frequencies[0].Code, Days: 28},
 			Until: c.day(4), At: c.Now().AddDate(0, 0, -24),
 		})
 	}

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/identity"
 	phones "xiangyi/protocol/host/phone"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -23,8 +23,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/codec/picture"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"

@@ -7,7 +7,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 const (
@@ -75,7 +77,7 @@ func (r *run) synced(v *visit) bool {
 // If two sites have changed one entry, it is enough that the doctor has the task to decide.
 func (r *run) checkMedicationList(of *visit) {
 	disputed := func(t care.Task) bool {
-		return t.Reason == "conflict" && t.About.Kind == care.KindTaking && t.Person == of.patient.id
+		return t.Reason == "conflict" && t.About.Kind == chart.KindMedicationStatement && t.Person == of.patient.id
 	}
 	if r.dead[of.patient] || slices.ContainsFunc(r.tasksOf(r.doctorOf(of)), disputed) {
 		return
@@ -95,7 +97,7 @@ func (r *run) checkMedicationList(of *visit) {
 		want, usedUp = append(want, kept...), append(usedUp, given...)
 	}
 	r.stop(r.view(r.doctorOf(of).site, func(reader protocol.Reader) error {
-		list, err := care.Takes(reader, of.patient.id)
+		list, err := chart.Takes(reader, of.patient.id)
 		for i := range list {
 			t := &list[i].Value
 			if t.Medicine != "" {
@@ -156,7 +158,7 @@ func (r *run) checkAllergy(e *event, rx string) {
 // noteUnheardTests stops the penicillin of a hand-over whose site has yet to hear of a positive skin test.
 func (r *run) noteUnheardTests(e *event) {
 	for _, s := range e.visit.sales {
-		isSale := func(w protocol.Write) bool { return w.Ref == care.SaleRef(care.ID(s.id)) }
+		isSale := func(w protocol.Write) bool { return w.Ref == billing.SaleRef(care.ID(s.id)) }
 		if s.rx == nil || !slices.ContainsFunc(e.change.Writes, isSale) {
 			continue
 		}
@@ -173,7 +175,7 @@ func (r *run) testStops(test *event, v *visit, rx *request) bool {
 		return false
 	}
 	var paper prescription.Prescription
-	var reading care.SkinTest
+	var reading chart.SkinTest
 	r.read(r.doctorOf(v).site, prescription.Ref(care.ID(rx.id)), &paper)
 	r.read(test.user.site, test.change.About(), &reading)
 	return test.get("prescription") == rx.id || !reading.At.Before(paper.At)

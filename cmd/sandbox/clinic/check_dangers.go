@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 // The reasons of the tasks that stand for the model's dangers and unfinished patients.

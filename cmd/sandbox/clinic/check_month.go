@@ -8,7 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/service/payment"
 )
 
 const monthPath = "/payment/month?month="

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // countIssue follows whether a prescription is signed. Its writes come in the order in which the action made them.

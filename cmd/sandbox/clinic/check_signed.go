@@ -7,7 +7,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // statement is a line's quantity and amount, as a page or the paper has them.
@@ -63,14 +64,14 @@ func (r *run) checkSigned(e *event, rx *request) {
 	r.compareTotal(e.visit, rx, "the paper", total)
 }
 
-func (r *run) print(at *site, rx *request) (paper care.Sheet, printable bool) {
+func (r *run) print(at *site, rx *request) (paper parts.Sheet, printable bool) {
 	in, err := protocol.Encode(input{"prescription": rx.id})
 	r.stop(err)
 	shown, err := at.engine.Show(r.ctx, care.Request{Actor: care.Machine("printing"), Name: prescription.File, Input: in})
 	if !r.accepted(err) {
 		return paper, false
 	}
-	paper, printable = shown.(care.Sheet)
+	paper, printable = shown.(parts.Sheet)
 	return paper, printable
 }
 

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // supply is how much of a prescription the model has seen cross a counter.

@@ -10,7 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 var shared = sync.OnceValues(func() (*Simulator, error) { return New(context.Background()) })
@@ -87,10 +88,10 @@ func breaks(t *testing.T, story Story, invariant string, fault func(protocol.Tx)
 
 func TestLostWritesBreakAnInvariant(t *testing.T) {
 	for kind, invariant := range map[protocol.Kind]string{
-		care.KindTill:          "money/revenue",
-		care.KindTaking:        "safety/unseen",
-		prescription.KindStock: "goods/shelf",
-		"pay-month-total":      "money/month",
+		care.KindTill:                 "money/revenue",
+		chart.KindMedicationStatement: "safety/unseen",
+		prescription.KindStock:        "goods/shelf",
+		"pay-month-total":             "money/month",
 	} {
 		if !breaks(t, Generate(4, 3), invariant, func(tx protocol.Tx) protocol.Tx { return lossyTx{tx, kind} }) {
 			t.Errorf("without writes of %s, %s holds", kind, invariant)

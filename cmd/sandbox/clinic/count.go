@@ -8,7 +8,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // count books what people did because a page accepted a form. Any other form moves nothing, so a new one that does
@@ -238,7 +239,7 @@ type slipCode struct{ Code string }
 func (r *run) slipsOf(e *event) (out []slip) {
 	for _, w := range e.change.Writes {
 		id := string(w.Ref.ID)
-		if w.Ref.Kind == care.KindSale && !slices.ContainsFunc(out, func(s slip) bool { return s.id == id }) {
+		if w.Ref.Kind == billing.KindSale && !slices.ContainsFunc(out, func(s slip) bool { return s.id == id }) {
 			s := slip{id: id}
 			r.stop(json.Unmarshal(w.Value, &s))
 			out = append(out, s)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // figure is a cell of finance's month table, by the labels of its row and column.
@@ -85,11 +86,11 @@ func (r *run) bookTender(e *event, order, method string, amount fen) {
 // bookDiscount takes from a hand-out's slip what it writes off of a price that finance had lowered.
 func (r *run) bookDiscount(e *event) {
 	for _, w := range e.change.Writes {
-		var slip care.Payment
+		var slip billing.Payment
 		if w.Ref.Kind == care.KindPayment {
 			r.stop(json.Unmarshal(w.Value, &slip))
 		}
-		if slip.Method == care.PayWriteOff {
+		if slip.Method == billing.PayWriteOff {
 			r.book(e.user.site, allMethods, "欠款核销", fen(slip.Fen))
 			r.months.settled[string(slip.Order)] += fen(slip.Fen)
 		}

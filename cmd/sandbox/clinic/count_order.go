@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // storedLine is what the model takes from a stored prescription. It has no quantity.

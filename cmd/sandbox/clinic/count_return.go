@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // returnable reads the 可退 of a field's row: packs and loose pieces, or 剂.

@@ -15,8 +15,9 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 // stage is a copy of the county on which moves are played for one patient.
@@ -251,7 +252,7 @@ func (st *stage) lookUp(s *site, name string, names map[string]string) (value st
 			}
 			return err
 		case "entry":
-			summary, err := care.SummaryOf(r, st.person)
+			summary, err := chart.SummaryOf(r, st.person)
 			for _, e := range summary.Entries() {
 				if strings.Contains(e.Name, which) {
 					value = e.Handle()

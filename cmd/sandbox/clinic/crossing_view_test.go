@@ -9,9 +9,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/prescription/prescriptiontest"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/prescription/prescriptiontest"
 )
 
 // outcome is what a site tells people of the patient, without IDs, authors and times.
@@ -67,7 +69,7 @@ func (st *stage) outcomeAt(s *site) *outcome {
 }
 
 func (st *stage) readSummary(r protocol.Reader, o *outcome) {
-	s, err := care.SummaryOf(r, st.person)
+	s, err := chart.SummaryOf(r, st.person)
 	must(st.t, err)
 	for _, e := range slices.Concat(s.Allergies, s.Conditions, s.Rechecks) {
 		o.note(e.Fact, e.Name, e.Status)
@@ -76,10 +78,10 @@ func (st *stage) readSummary(r protocol.Reader, o *outcome) {
 		o.note(e.Fact, e.Name, e.Sample.String())
 	}
 	o.note("pregnancy", s.Pregnancy.Status)
-	for _, line := range care.MedicineLines(&s) {
+	for _, line := range chart.MedicineLines(&s) {
 		o.note("takes", line.Name, line.Value, line.Note, line.Usual)
 	}
-	list, err := care.Takes(r, st.person)
+	list, err := chart.Takes(r, st.person)
 	must(st.t, err)
 	for _, t := range list {
 		if times := t.Value.Reminders(); len(times) > 0 {
@@ -208,11 +210,11 @@ func (o *outcome) differs(want *outcome) string {
 
 // readMoney reads the order of a record that can be charged for.
 func (st *stage) readMoney(r protocol.Reader, o *outcome, ref protocol.Ref) {
-	charges := func(b care.Billing) bool { return b.Kind == ref.Kind }
-	if !slices.ContainsFunc(care.Contributions[care.Billing](st.services), charges) {
+	charges := func(b billing.Billable) bool { return b.Kind == ref.Kind }
+	if !slices.ContainsFunc(care.Contributions[billing.Billable](st.services), charges) {
 		return
 	}
-	v, err := care.InvoiceOf(r, st.services, care.OrderID(ref))
+	v, err := billing.InvoiceOf(r, st.services, care.OrderID(ref))
 	if _, none := protocol.AsRefusal(err); none || errors.Is(err, protocol.ErrNotFound) {
 		return
 	}

@@ -10,7 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // The methods by which money crosses a counter.
@@ -262,7 +263,7 @@ func (e *event) writes(kinds ...protocol.Kind) bool {
 type references struct{ Note, Visit, Prescription, Order, Sale string }
 
 // moneyKinds change an account.
-var moneyKinds = []protocol.Kind{care.KindSale, care.KindPayment, care.KindRefund, care.KindOrder}
+var moneyKinds = []protocol.Kind{billing.KindSale, care.KindPayment, care.KindRefund, care.KindOrder}
 
 // file learns which visit each written record belongs to. It reads no balance.
 func (r *run) file(c *protocol.Change) {

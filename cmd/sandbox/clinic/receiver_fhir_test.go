@@ -13,7 +13,7 @@ import (
 	"xiangyi/cloud/connect/fhir"
 	"xiangyi/cmd/internal/fhirclient"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 const fhirClientID = "copy"

@@ -10,7 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // This file works out what each receiver should hold, by the rules in docs/reference/fhir.md, platforms.md and

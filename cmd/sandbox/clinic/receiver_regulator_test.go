@@ -19,7 +19,7 @@ import (
 
 	"xiangyi/cloud/connect/regulator"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 const regulatorName = "province"

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 // Steps that change what receivers already hold. Exploring reaches the first three only now and then.
@@ -139,9 +140,9 @@ func (x *expectation) react(_ *visit, d dice) {
 }
 
 func (x *expectation) discontinue(v *visit, d dice) {
-	var entries []care.Found[care.Taking]
+	var entries []care.Found[chart.MedicationStatement]
 	x.stop(x.view(x.doctorOf(v).site, func(r protocol.Reader) (err error) {
-		entries, err = care.Takes(r, v.patient.id)
+		entries, err = chart.Takes(r, v.patient.id)
 		return err
 	}))
 	if len(entries) == 0 {

@@ -13,12 +13,13 @@ import (
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/medicine"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/seal"
 )
 
@@ -303,7 +304,7 @@ func (s *Simulator) bindCards() (err error) {
 		return err
 	}
 	for _, p := range s.patients[:population/2] {
-		if _, err := w.do(w.stations()[p.station], caretest.Resident(p.id), "payment.bind", input{"method": care.PayUnionPay}); err != nil {
+		if _, err := w.do(w.stations()[p.station], caretest.Resident(p.id), "payment.bind", input{"method": billing.PayUnionPay}); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // Pages are a roster's routes and templates, which any number of Stations share.
@@ -72,7 +73,7 @@ func (s *Station) Stock(ctx context.Context) error {
 
 // CloseTill has the doctor count the drawer, if anything was taken.
 func (s *Station) CloseTill(ctx context.Context) error {
-	till, err := readAt[care.Till](ctx, s, care.TillRef(s.Site, s.Doctor.ID))
+	till, err := readAt[billing.Till](ctx, s, billing.TillRef(s.Site, s.Doctor.ID))
 	if err != nil {
 		return err
 	}

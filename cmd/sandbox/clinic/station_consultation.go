@@ -6,7 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 )
 
 // Ask has a patient put a question to a county doctor at the kiosk, and pay the village doctor for it. It returns the

@@ -10,7 +10,8 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // maxPresses bounds the forms of one stage of an encounter. More means that a page keeps asking for the same step.
@@ -203,15 +204,15 @@ func isInfused(c *field) bool {
 }
 
 func (e *Encounter) estimated(r protocol.Reader) (bool, error) {
-	estimate, err := care.ReadEstimate(r, e.note)
+	estimate, err := billing.ReadEstimate(r, e.note)
 	if err != nil {
 		return false, err
 	}
 	if estimate == nil {
 		return false, nil
 	}
-	if estimate.State != care.EstimateRefused {
-		return estimate.State == care.EstimateReady, nil
+	if estimate.State != billing.EstimateRefused {
+		return estimate.State == billing.EstimateReady, nil
 	}
 	// A day's second visit has no fee, so a bill of unmapped medicines has nothing to claim.
 	if strings.Contains(estimate.Detail, "只能自费") {

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 const aspirinPack = fen(1260)
@@ -83,7 +84,7 @@ func (st *stage) workOffHome(role care.Role, words string, actions ...string) {
 func (st *stage) moneyKept(s *site) (kept care.Fen) {
 	for _, order := range []string{"bill." + st.names["visit-note"], "prescription." + st.names["prescription"]} {
 		must(st.t, st.view(s, func(r protocol.Reader) error {
-			v, err := care.InvoiceOf(r, st.services, care.ID(order))
+			v, err := billing.InvoiceOf(r, st.services, care.ID(order))
 			if err == nil {
 				kept += v.Received - v.Refunded - v.Refunding
 			}

@@ -20,7 +20,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/lecture"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/codec/mp4"
 	"xiangyi/protocol/host/web/webtest"
 )

@@ -12,10 +12,10 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/medicine"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/visit"
 	"xiangyi/protocol/host/web/webtest"
 )
 

@@ -11,6 +11,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // drug is a medicine of the demo's catalogue, with a usual order.
@@ -135,7 +136,7 @@ func routine(n int) plannedVisit {
 		{diagnosis: "手擦伤", extra: "hy", extraFee: dressingFee},
 		{diagnosis: "头痛", drugs: []drug{paracetamol}},
 	}[n%4]
-	v.paid = []string{care.SoldCash, care.SoldQR, care.SoldTerminal, care.SoldCash, care.SoldOnAccount}[n%5]
+	v.paid = []string{billing.SoldCash, billing.SoldQR, billing.SoldTerminal, billing.SoldCash, billing.SoldOnAccount}[n%5]
 	return v
 }
 
@@ -162,7 +163,7 @@ func (d *day) revenue() (sum care.Fen) {
 
 func (d *day) skinTest(ctx context.Context) (string, error) {
 	v := plannedVisit{
-		diagnosis: "急性扁桃体炎", drugs: []drug{paracetamol, penicillin, saline}, extra: "ps", extraFee: skinTestFee, paid: care.SoldCash,
+		diagnosis: "急性扁桃体炎", drugs: []drug{paracetamol, penicillin, saline}, extra: "ps", extraFee: skinTestFee, paid: billing.SoldCash,
 	}
 	return "nothing went out before the result; then only the tablets did", d.visit(ctx, v, func(note, rx string) error {
 		p, err := d.page(ctx, villageDoctor, notePath(note), "等皮试结果，暂不能发药")
@@ -181,7 +182,7 @@ func (d *day) outage(ctx context.Context) (string, error) {
 		return "", err
 	}
 	d.offline = true
-	insured := plannedVisit{person: d.Person(), diagnosis: "手擦伤", extra: "hy", extraFee: dressingFee, paid: care.SoldInsurance}
+	insured := plannedVisit{person: d.Person(), diagnosis: "手擦伤", extra: "hy", extraFee: dressingFee, paid: billing.SoldInsurance}
 	if err := d.visit(ctx, insured, nil); err != nil {
 		return "", err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 func notePath(id string) string { return "/visit/note/" + id }
@@ -159,17 +160,17 @@ func (d *day) checkout(ctx context.Context, v plannedVisit, note string) error {
 func (d *day) tender(method string, fen care.Fen, values fields) {
 	const ownShare = 300
 	switch method {
-	case care.SoldCash:
+	case billing.SoldCash:
 		d.cash(fen)
-	case care.SoldQR:
+	case billing.SoldQR:
 		d.takings["收款码"] += fen
-	case care.SoldOnAccount:
+	case billing.SoldOnAccount:
 		d.takings["记账"] += fen
-	case care.SoldInsurance:
+	case billing.SoldInsurance:
 		delete(values, "paid")
 		values["insure"] = "later"
 		d.takings["医保（待结算）"] += fen
-	case care.SoldTerminal:
+	case billing.SoldTerminal:
 		values["copay"], values["settlement"] = care.Fen(ownShare).Yuan(), fmt.Sprintf("JS%04d", len(d.visits))
 		d.takings["医保终端"] += fen - ownShare
 		d.cash(ownShare)

@@ -10,7 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/stand"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 )
 
 var interpretationChapters = []chapter{

@@ -14,7 +14,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/consult"
 )
 
 // feePath is the order page of a case.
@@ -48,7 +49,7 @@ func (e *episode) payOn(ctx context.Context, channel, order string) error {
 	}
 	var f *outsider.Form
 	if _, err := poll(ctx, b, order, func(p *outsider.Page) (err error) {
-		f, err = p.FormWith("/do/payment.start", "method", string(care.PayWeChat))
+		f, err = p.FormWith("/do/payment.start", "method", string(billing.PayWeChat))
 		return err
 	}); err != nil {
 		return err

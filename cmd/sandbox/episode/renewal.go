@@ -12,7 +12,8 @@ import (
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 const (
@@ -313,7 +314,7 @@ func dispenseOffline(ctx context.Context, e *episode) (string, error) {
 		func() error { return e.Cut(ctx) },
 		func() error { return create("/record/new/"+e.Person(), "record.write", note) },
 		func() (err error) {
-			bill = care.OrderPath(care.OrderID(care.BillRef(care.ID(id))))
+			bill = care.OrderPath(care.OrderID(billing.BillRef(care.ID(id))))
 			id, err = e.compose(ctx, villageDoctor, id, "", onceDaily("氯雷他定片", "10", "3"))
 			return err
 		},

@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/referral"
 )
 
 // teleconsult is the state of its chapters. The case is among staff, so it is not in the villager's list.

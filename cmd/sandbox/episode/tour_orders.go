@@ -4,7 +4,7 @@ import (
 	"regexp"
 
 	"xiangyi/cmd/sandbox/peer/hospital"
-	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/service/order"
 )
 
 var orderNumber = regexp.MustCompile(`XY\w{16}`)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // The messages of bookings and self-ordered tests, which share a queue.
@@ -98,7 +98,7 @@ func (r *run) orderTest(ctx context.Context) error {
 		return err
 	}
 	r.orders++
-	return inOrder(ctx, r.press(kiosk, page, "payment.start", fields{"method": string(care.PayWeChat)}),
+	return inOrder(ctx, r.press(kiosk, page, "payment.start", fields{"method": string(billing.PayWeChat)}),
 		r.sees(kiosk, page, "请用手机扫这个码"), eventually(r.scanCode))
 }
 

@@ -8,9 +8,10 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
-const insurance = "payment." + string(care.PayInsurance)
+const insurance = "payment." + string(billing.PayInsurance)
 
 // insuredVisit is the second patient's visit in progress. Its bill is the visit fee of 10 yuan.
 type insuredVisit struct{ page, order string }
@@ -18,7 +19,7 @@ type insuredVisit struct{ page, order string }
 func (r *run) insuranceSteps() []step {
 	const name = "the insurance platform"
 	p := r.payPort
-	onAccount := fields{"paid": care.SoldOnAccount, "extra": "YBZLF"} // the fee is proposed only once a day
+	onAccount := fields{"paid": billing.SoldOnAccount, "extra": "YBZLF"} // the fee is proposed only once a day
 	authorised := fields{"insure": "later", "amount": "1"}
 	var v insuredVisit
 	sees := func(words ...string) action {
@@ -27,7 +28,7 @@ func (r *run) insuranceSteps() []step {
 	press := func(name string, values fields) action {
 		return func(ctx context.Context) error { return r.press(doctor, v.order, name, values)(ctx) }
 	}
-	estimate := press("payment.start", fields{"method": string(care.PayInsurance), "bridge": "false"})
+	estimate := press("payment.start", fields{"method": string(billing.PayInsurance), "bridge": "false"})
 	estimated, confirm := sees("请确认医保试算结果", "5.00", "3.00", "2.00"), press("payment.confirm-insurance", nil)
 	settled := sees("医保结算号")
 	return []step{
@@ -50,7 +51,7 @@ func (r *run) visit(v *insuredVisit, tender fields) action {
 			return err
 		}
 		id := care.ID(path.Base(p.URL.Path))
-		v.page, v.order = "/visit/note/"+string(id), care.OrderPath(care.OrderID(care.BillRef(id)))
+		v.page, v.order = "/visit/note/"+string(id), care.OrderPath(care.OrderID(billing.BillRef(id)))
 		return r.press(doctor, v.page, "prescription.checkout", tender)(ctx)
 	}
 }

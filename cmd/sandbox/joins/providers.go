@@ -15,12 +15,13 @@ import (
 	"xiangyi/cmd/sandbox/peer/carrier"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/consult"
 )
 
 const (
 	sms    = string(care.Messenger)
-	wechat = "payment." + string(care.PayWeChat)
+	wechat = "payment." + string(billing.PayWeChat)
 )
 
 // texts waits until the patient's phone has so many messages with these words.
@@ -92,7 +93,7 @@ func (r *run) payment(meanwhile ...action) action {
 		id := path.Base(p.URL.Path)
 		order := care.OrderPath(care.OrderID(consult.Ref(care.ID(id))))
 		return inOrder(ctx,
-			r.press(kiosk, order, "payment.start", fields{"method": string(care.PayWeChat)}),
+			r.press(kiosk, order, "payment.start", fields{"method": string(billing.PayWeChat)}),
 			func(ctx context.Context) error { return inOrder(ctx, meanwhile...) },
 			r.sees(kiosk, order, "请用手机扫这个码"), eventually(r.scanCode), r.sees(kiosk, order, "缴费成功"),
 			r.press(kiosk, "/consult/case/"+id, "consult.cancel", nil), r.sees(kiosk, order, "已退款"), r.paidOnce)

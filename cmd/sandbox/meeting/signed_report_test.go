@@ -16,7 +16,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 )
 
 // savedReport is a PDF as a host gave it out, with the root that the same host publishes.

@@ -16,7 +16,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care/fleet"
+	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/seal"

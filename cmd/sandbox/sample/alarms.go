@@ -3,7 +3,7 @@ package sample
 import (
 	"time"
 
-	"xiangyi/protocol/care/alarm"
+	"xiangyi/protocol/care/service/alarm"
 )
 
 // planAlarms gives the dashboard a few alarms that were taken, closed and rated. None is left ringing.

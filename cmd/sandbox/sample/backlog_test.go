@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // backlog is the number of open tasks or debts that a list should pass over.
@@ -49,8 +50,8 @@ func TestOrdersPriceOnlyTheDebtsThatTheyShow(t *testing.T) {
 	var billsRead []int
 	for _, p := range c.waiting[c.stations[0]][:backlog] {
 		c.review(p, c.visit(p, acuteCases[0]))
-		c.do(p.home.site, p.home.doctor, "prescription.checkout", form{"note": p.lastNote, "paid": care.SoldCash, "amount": "1"})
-		billsRead = append(billsRead, c.readsOf(care.Finance, "payment.orders", `{"perPage":1}`)[string(care.KindBill)])
+		c.do(p.home.site, p.home.doctor, "prescription.checkout", form{"note": p.lastNote, "paid": billing.SoldCash, "amount": "1"})
+		billsRead = append(billsRead, c.readsOf(care.Finance, "payment.orders", `{"perPage":1}`)[string(billing.KindBill)])
 	}
 	if full := billsRead[1]; full == 0 || billsRead[backlog-1] > full {
 		t.Errorf("bills read for one row, after each part payment: %v", billsRead)

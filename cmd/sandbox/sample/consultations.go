@@ -5,8 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/referral"
 )
 
 type question struct{ doctor, topic, text, answer string }

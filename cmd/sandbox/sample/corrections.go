@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/correction"
+	"xiangyi/protocol/care/service/correction"
 )
 
 // wrongPatient is a visit that was signed on a neighbour, and moved to the right patient with its medicine and money.

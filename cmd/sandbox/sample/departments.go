@@ -8,10 +8,10 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/dossier"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/payment"
 )
 
 const countyHospital care.ID = "c1"

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // planDoseChange adds a visit of today that halves a dose without a prescription.
@@ -14,7 +15,7 @@ func (h *history) planDoseChange() {
 	h.at(h.end.Add(-3*time.Second), func() {
 		var handle string
 		h.view(p.home.site, func(r protocol.Reader) error {
-			s, err := care.SummaryOf(r, p.ID)
+			s, err := chart.SummaryOf(r, p.ID)
 			for _, e := range s.Medicines {
 				if e.Order.Medicine == amlodipine.id {
 					handle = e.Handle()

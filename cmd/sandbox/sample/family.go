@@ -3,8 +3,8 @@ package sample
 import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // entrustDaughter lets the phone user act for the first card holder, and ask a doctor for her.

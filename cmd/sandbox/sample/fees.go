@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/payment"
 )
 
 // treatmentFees complete the seeded price lists, which have intramuscular injection, infusion, skin test and dressing.

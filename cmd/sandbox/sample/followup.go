@@ -3,7 +3,7 @@ package sample
 import (
 	"slices"
 
-	"xiangyi/protocol/care/followup"
+	"xiangyi/protocol/care/service/followup"
 )
 
 // course is how a patient's year of follow-up ends.

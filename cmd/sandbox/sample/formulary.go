@@ -8,10 +8,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/medicine/starter"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/medicine/starter"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/codec/drugspec"
 )
 
@@ -58,12 +59,12 @@ func (h *history) importStarter() {
 func (h *history) inCatalogue(g starter.Generic) (found bool) {
 	h.view(h.county.site, func(r protocol.Reader) error {
 		for _, name := range g.Names {
-			products, err := care.SearchMedicines(r, starter.Bare(name))
+			products, err := chart.SearchMedicines(r, starter.Bare(name))
 			if err != nil {
 				return err
 			}
-			found = found || slices.ContainsFunc(products, func(p care.Found[care.Medicine]) bool {
-				return care.ProductKey(p.Value.Generic) == care.ProductKey(name)
+			found = found || slices.ContainsFunc(products, func(p care.Found[chart.Medicine]) bool {
+				return chart.ProductKey(p.Value.Generic) == chart.ProductKey(name)
 			})
 		}
 		return nil

@@ -16,8 +16,8 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/host/menu"
 	"xiangyi/replication/store"
 )

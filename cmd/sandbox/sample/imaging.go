@@ -5,7 +5,7 @@ import (
 
 	simulator "xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 )
 
 // imagingReport files a chest CT. The running county fetches its images from the simulated PACS.

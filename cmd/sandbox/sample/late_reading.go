@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 // holdLateReading leaves the first station's doctor a blood pressure that arrived 25 minutes late, in a resident's turn.

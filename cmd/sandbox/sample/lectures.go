@@ -5,7 +5,7 @@ import (
 
 	"xiangyi/cloud/lectures"
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/lecture"
+	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/replication/blobs"
 )
 

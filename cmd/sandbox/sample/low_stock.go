@@ -5,7 +5,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // planLowStock has the first station sell three of its four packs of one medicine within a month.
@@ -23,7 +24,7 @@ func (h *history) planLowStock() {
 	}
 	h.at(h.daysAgo(29, 9), func() {
 		h.view(s.site, func(r protocol.Reader) error {
-			found, err := care.FindProduct(r, "三黄片", "", "")
+			found, err := chart.FindProduct(r, "三黄片", "", "")
 			c.drugs[0].id = found.Ref.ID
 			return err
 		})

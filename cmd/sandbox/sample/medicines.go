@@ -3,7 +3,7 @@ package sample
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/taking"
+	"xiangyi/protocol/care/service/taking"
 )
 
 // changeMedicines leaves the first station a woman with a halved dose and two stopped medicines.

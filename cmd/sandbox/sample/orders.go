@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/report"
 )
 
 // Offerings of the sandbox's allow-list.

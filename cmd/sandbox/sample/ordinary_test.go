@@ -10,13 +10,15 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/medicine/starter"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/medicine/starter"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/triage"
 	"xiangyi/protocol/codec/table"
 )
 
@@ -55,13 +57,13 @@ func TestSampleCountyIsOrdinary(t *testing.T) {
 }
 
 // products lists a site's medicines of a name.
-func (h *history) products(at *site, name string) (found []care.Found[care.Medicine]) {
+func (h *history) products(at *site, name string) (found []care.Found[chart.Medicine]) {
 	h.view(at, func(r protocol.Reader) (err error) {
-		found, err = care.SearchMedicines(r, starter.Bare(name))
+		found, err = chart.SearchMedicines(r, starter.Bare(name))
 		return err
 	})
-	return slices.DeleteFunc(found, func(f care.Found[care.Medicine]) bool {
-		return care.ProductKey(f.Value.Generic) != care.ProductKey(name)
+	return slices.DeleteFunc(found, func(f care.Found[chart.Medicine]) bool {
+		return chart.ProductKey(f.Value.Generic) != chart.ProductKey(name)
 	})
 }
 
@@ -108,7 +110,7 @@ func checkLowStock(t *testing.T, h *history) {
 func checkFormulary(t *testing.T, h *history) {
 	at, uneven := h.stations[0].site, 0
 	for _, g := range starter.Generics() {
-		var found []care.Found[care.Medicine]
+		var found []care.Found[chart.Medicine]
 		for _, name := range g.Names {
 			found = append(found, h.products(at, name)...)
 		}
@@ -200,13 +202,13 @@ func checkPrescribing(t *testing.T, h *history) {
 	rhinitis := acuteCases[1]
 	rhinitis.drugs = []drug{{id: id, dose: "10", frequency: "qd", days: 7}}
 	h.review(p, h.visit(p, rhinitis))
-	h.do(p.home.site, p.home.doctor, "prescription.checkout", form{"note": p.lastNote, "paid": care.SoldCash})
+	h.do(p.home.site, p.home.doctor, "prescription.checkout", form{"note": p.lastNote, "paid": billing.SoldCash})
 	check(t, h.err)
 	if got := packs(); !slices.Equal(got, []int{30}) {
 		t.Errorf("packs by batch after dispensing: %v", got)
 	}
 	h.view(p.home.site, func(r protocol.Reader) error {
-		for _, status := range care.Contributions[care.RuleSetStatus](h.services) {
+		for _, status := range care.Contributions[chart.RuleSetStatus](h.services) {
 			said, err := status(r)
 			if err != nil {
 				return err
@@ -226,8 +228,8 @@ func checkFees(t *testing.T, h *history) {
 	}
 	for _, s := range h.stations {
 		for code, name := range want {
-			ref := care.PriceRef(care.ID(s.name), code)
-			if fee := read[care.Price](h, s.site, ref.Kind, ref.ID); fee.Name != name || fee.Fen == 0 {
+			ref := billing.PriceRef(care.ID(s.name), code)
+			if fee := read[billing.Price](h, s.site, ref.Kind, ref.ID); fee.Name != name || fee.Fen == 0 {
 				t.Errorf("%s charges %s as %+v", s.name, name, fee)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // pay has the village doctor take a fee in cash. The payment simulators know no past transactions.
@@ -22,8 +23,8 @@ func (h *history) closeTillTonight(s *station) {
 }
 
 func (h *history) closeTill(s *station, surplus care.Fen, note string) {
-	ref := care.TillRef(s.name, s.doctor.ID)
-	if till := read[care.Till](h, s.site, ref.Kind, ref.ID); till.Entries > 0 {
+	ref := billing.TillRef(s.name, s.doctor.ID)
+	if till := read[billing.Till](h, s.site, ref.Kind, ref.ID); till.Entries > 0 {
 		counted := fmt.Sprintf("%.2f", float64(till.In-till.Out+surplus)/100)
 		h.do(s.site, s.doctor, "payment.close-till", form{"entries": till.Entries, "counted": counted, "note": note})
 	}

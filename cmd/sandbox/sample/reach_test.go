@@ -9,10 +9,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/dashboard"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/dashboard"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/payment"
 )
 
 func (h *history) employ(role care.Role, employer care.ID) care.Actor {

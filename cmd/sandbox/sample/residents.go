@@ -10,7 +10,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 const (

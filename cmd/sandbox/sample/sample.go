@@ -19,7 +19,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/signature"
 )
 
 const (

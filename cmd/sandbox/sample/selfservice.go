@@ -2,16 +2,17 @@ package sample
 
 import (
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/screening"
+	"xiangyi/protocol/care/service/triage"
 )
 
 // denyDanger answers no to the open questions of a resident's danger screens.
 func (h *history) denyDanger(at *site, who care.Actor) {
-	for _, found := range find[care.Screening](h, at, care.KindScreening, "person", string(care.Self(who))) {
+	for _, found := range find[screening.Screening](h, at, screening.KindScreening, "person", string(care.Self(who))) {
 		s, id := found.Value, found.Ref.ID
 		for s.Question != "" {
 			h.do(at, who, "triage.confirm", form{"id": id, "question": s.Question, "value": "no"})
-			s = read[care.Screening](h, at, care.KindScreening, id)
+			s = read[screening.Screening](h, at, screening.KindScreening, id)
 		}
 	}
 }

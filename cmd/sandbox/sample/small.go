@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // WriteSmall is Write for a fixture of stored data: it leaves out the year's routine and the starter formulary, and the
@@ -44,7 +45,7 @@ func (h *history) planSmall() {
 func (h *history) endOffline() {
 	home, synced, unsent, allergic := h.stations[0], h.residents[0], h.residents[2], h.residents[1]
 	sellOnAccount := func(p *resident) {
-		h.do(home.site, home.doctor, "prescription.checkout", form{"note": p.lastNote, "paid": care.SoldOnAccount})
+		h.do(home.site, home.doctor, "prescription.checkout", form{"note": p.lastNote, "paid": billing.SoldOnAccount})
 	}
 	h.review(synced, h.visit(synced, acuteCases[1]))
 	sellOnAccount(synced)

@@ -13,9 +13,9 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/dossier"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/dossier"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/codec/otp"
 )
 

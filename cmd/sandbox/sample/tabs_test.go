@@ -14,7 +14,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // unplayed are the declared edit forms that the sample county does not offer in a state that can be saved twice.

@@ -11,10 +11,10 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // openTownship stocks the township's node, and gives it the second village.

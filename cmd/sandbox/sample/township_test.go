@@ -12,9 +12,9 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // TestTheNodesPagesNameNobodyWhoIsOnlyHeld opens every list of the desk in every role, at a node that holds a village's year.

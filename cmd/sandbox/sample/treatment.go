@@ -6,7 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 var (
@@ -27,14 +28,14 @@ func (h *history) treatments(among []*resident) []func() {
 	return []func(){
 		h.stockTreatmentRoom,
 		func() {
-			rx := h.infusion(p[0], care.SkinNegative)
+			rx := h.infusion(p[0], chart.SkinNegative)
 			h.checkout(p[0], p[0].lastNote, item{"ZS-IV", "6"}, item{"CL-SYQ", "6"}, item{"PS", "1"})
 			h.do(p[0].home.site, p[0].home.doctor, "prescription.administer", form{
 				"prescription": rx, "medicine": "penicillin-g", "number": 1, "outcome": "given", "remark": "左手背，观察30分钟无不适",
 			})
 		},
 		func() { h.infusion(p[1], "") },
-		func() { h.infusion(p[2], care.SkinPositive) },
+		func() { h.infusion(p[2], chart.SkinPositive) },
 		func() {
 			h.herbalFormula(p[3])
 			h.moxibustion(p[3])

@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // checkVisitors treats residents with a history at the other village, which knows only their number. That station may

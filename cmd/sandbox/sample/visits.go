@@ -8,7 +8,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 const (
@@ -157,7 +159,7 @@ func (h *history) compose(p *resident, order form) care.ID {
 
 // label names a medicine as the order form does.
 func (h *history) label(at *site, id care.ID) string {
-	m := read[care.Medicine](h, at, care.KindMedicine, id)
+	m := read[chart.Medicine](h, at, chart.KindMedicine, id)
 	return m.Generic + " " + m.Strength
 }
 
@@ -177,14 +179,14 @@ func (h *history) checkout(p *resident, note care.ID, items ...item) {
 	for _, it := range items {
 		codes, counts = append(codes, it.code), append(counts, it.count)
 	}
-	in := form{"note": note, "paid": care.SoldCash, "extra": codes, "count": counts}
+	in := form{"note": note, "paid": billing.SoldCash, "extra": codes, "count": counts}
 	switch minute := h.now.Minute(); {
 	case minute%3 == 0:
-		in["paid"], in["copay"], in["settlement"] = care.SoldTerminal, "3", "JS"+h.now.Format("0601021504")
+		in["paid"], in["copay"], in["settlement"] = billing.SoldTerminal, "3", "JS"+h.now.Format("0601021504")
 	case minute%4 == 0:
-		in["paid"] = care.SoldQR
+		in["paid"] = billing.SoldQR
 	case minute%2 == 1 && h.end.Sub(h.now) < 7*24*time.Hour:
-		in["paid"] = care.SoldOnAccount
+		in["paid"] = billing.SoldOnAccount
 	}
 	h.do(p.home.site, p.home.doctor, "prescription.checkout", in)
 	h.closeTillTonight(p.home)

@@ -13,9 +13,9 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
 )

@@ -10,10 +10,10 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // colleagues work at the station beside the doctor of the demonstration.

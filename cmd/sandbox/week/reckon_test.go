@@ -8,9 +8,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
 	"xiangyi/protocol/seal"
 )
 
@@ -63,8 +63,8 @@ func (w *world) reckonAction(a *care.Action, done int) {
 // reason for.
 var elsewhere = map[protocol.ActionName]string{
 	"quarantine.differ":       "only when station and county differ",
-	"recheck.update-tasks":    "no recheck falls due in this week: protocol/care/visit",
-	"prescription.ask-return": "only two weeks after a course: protocol/care/prescription/internal/counter",
+	"recheck.update-tasks":    "no recheck falls due in this week: protocol/care/service/visit",
+	"prescription.ask-return": "only two weeks after a course: protocol/care/service/prescription/internal/counter",
 	"privacy.tables":          "said once, when the program first starts",
 	"speech.teach":            "needs a microphone: edge/desk",
 	"speech.forget":           "needs a phrase that was taught: edge/desk",
@@ -72,12 +72,12 @@ var elsewhere = map[protocol.ActionName]string{
 	"signature.sign":          "needs a certificate that a security officer of the county approved: cmd/sandbox/e2e",
 	"signature.attest":        "cases are accepted in the county",
 	"signature.failed":        "the same",
-	"identity.fetch-ward":     "whoever somebody acts for lives in this village: protocol/care/identity",
+	"identity.fetch-ward":     "whoever somebody acts for lives in this village: protocol/care/service/identity",
 	"identity.ask-code":       "a code by SMS needs a line: edge/kiosk",
 	"identity.try-code":       "the same",
-	"record.answer":           "only when a colleague elsewhere has read a note that was drawn: protocol/care/record",
-	"prescription.settle":     "the signing page offers it, which needs a certificate: protocol/care/visit",
-	"prescription.return":     "this week's station has no pharmacist: protocol/care/prescription",
+	"record.answer":           "only when a colleague elsewhere has read a note that was drawn: protocol/care/service/record",
+	"prescription.settle":     "the signing page offers it, which needs a certificate: protocol/care/service/visit",
+	"prescription.return":     "this week's station has no pharmacist: protocol/care/service/prescription",
 	"prescription.choose":     "needs a prescription that was signed and reviewed: cmd/sandbox/e2e",
 	"prescription.pass":       "the same",
 	"prescription.hand-out":   "the same",
@@ -87,8 +87,8 @@ var elsewhere = map[protocol.ActionName]string{
 	"payment.code":            "the same",
 	"payment.bind":            "the same",
 	"payment.end-mandate":     "the same",
-	"taking.recall":           "nothing is recalled in this week: protocol/care/taking",
-	"safety.told":             "only after a leak, which the county announces: protocol/care/safety",
+	"taking.recall":           "nothing is recalled in this week: protocol/care/service/taking",
+	"safety.told":             "only after a leak, which the county announces: protocol/care/service/safety",
 }
 
 // unseen are views of what this week does not have: a signature, a leak, a reviewed prescription.

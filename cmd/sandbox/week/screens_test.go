@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // screenOf gives the handler of a screen: another one after a restart.

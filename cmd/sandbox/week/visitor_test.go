@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/away"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/away"
 	"xiangyi/protocol/enrol"
 	"xiangyi/protocol/neighbour"
 	"xiangyi/protocol/seal"

@@ -9,8 +9,8 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // What people come for, page by page. Each gives up without a word where the day

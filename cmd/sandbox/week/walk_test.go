@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // person looks at pages and presses what is there.

@@ -11,9 +11,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/report"
 )
 
 func card(name, sex, birth string, order int) identity.Card {

@@ -1,11 +1,11 @@
 package caretest
 
-import "xiangyi/protocol/care"
+import "xiangyi/protocol/care/chart"
 
 // NoteMarkers gives each section of a visit note, by its name, a valid text that occurs nowhere else.
 func NoteMarkers() map[string]string {
 	markers := map[string]string{}
-	for _, s := range care.NoteSections {
+	for _, s := range chart.NoteSections {
 		switch {
 		case s.Input == "date":
 			markers[s.Name] = "2019-11-23"

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // MedicineLabel is the longest text by which the order form names a medicine. It holds the ID, so it also finds a seeded
@@ -13,7 +14,7 @@ import (
 func (s *Site) MedicineLabel(id care.ID) (label string) {
 	s.world.t.Helper()
 	s.Look(func(r protocol.Reader) error {
-		m, _, err := care.FindMedicine(r, id)
+		m, _, err := chart.FindMedicine(r, id)
 		label = m.Generic + " " + m.Strength + " [" + m.Unit + "] #" + string(id)
 		return err
 	})
@@ -21,7 +22,7 @@ func (s *Site) MedicineLabel(id care.ID) (label string) {
 }
 
 // Row is a row of the order form.
-func (s *Site) Row(d care.Dosage) map[string]any {
+func (s *Site) Row(d chart.Dosage) map[string]any {
 	s.world.t.Helper()
 	row := map[string]any{"medicine": s.MedicineLabel(d.Medicine), "dose": d.Dose, "route": d.Route, "often": d.Often, "days": d.Days}
 	if d.DoseMin != "" {
@@ -66,6 +67,6 @@ func (s *Site) ReturnForm(id care.ID, why string) map[string]any {
 }
 
 // Daily is a dosage by mouth, once a day.
-func Daily(medicine care.ID, dose protocol.Decimal, days int) care.Dosage {
-	return care.Dosage{Medicine: medicine, Dose: dose, Route: "1", Often: "qd", Days: days}
+func Daily(medicine care.ID, dose protocol.Decimal, days int) chart.Dosage {
+	return chart.Dosage{Medicine: medicine, Dose: dose, Route: "1", Often: "qd", Days: days}
 }

@@ -13,6 +13,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	_ "xiangyi/protocol/care/chart"     // extends the engine
+	_ "xiangyi/protocol/care/screening" // likewise
 )
 
 // World is a county and its stations under one clock that only the test moves.

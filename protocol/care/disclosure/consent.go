@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 )
 
 // careConsents count under every legal basis once they are withdrawn.
@@ -44,7 +45,7 @@ func Restricts(w *protocol.Write) (affects, withholds bool) {
 }
 
 // objectionSince finds an erasure or a standing withdrawal, on any linked record, that is not older than since.
-func objectionSince(r protocol.Reader, person care.ID, since time.Time) (care.Withholding, error) {
+func objectionSince(r protocol.Reader, person care.ID, since time.Time) (parts.Withholding, error) {
 	linked, err := care.Names(r, person)
 	if err != nil {
 		return "", err

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 )
 
 // Recipient is an entry of the register of recipients.
@@ -60,23 +61,23 @@ const (
 	Withdraw        // send nothing but the withdrawal of the recipient's copy
 )
 
-// Reasons to withhold, beside care.WithheldProtected.
+// Reasons to withhold, beside parts.WithheldProtected.
 const (
-	ConsentWithdrawn care.Withholding = "consent-withdrawn"
-	ConsentMissing   care.Withholding = "consent-missing"
-	Erased           care.Withholding = "erased"
-	Unsigned         care.Withholding = "unsigned"
+	ConsentWithdrawn parts.Withholding = "consent-withdrawn"
+	ConsentMissing   parts.Withholding = "consent-missing"
+	Erased           parts.Withholding = "erased"
+	Unsigned         parts.Withholding = "unsigned"
 )
 
 // OfResident reports whether a reason is the resident's own decision, and so covers all their records.
-func OfResident(why care.Withholding) bool {
+func OfResident(why parts.Withholding) bool {
 	return why == ConsentWithdrawn || why == ConsentMissing || why == Erased
 }
 
 // Decision is an Action, with a reason unless it is Send.
 type Decision struct {
 	Action Action
-	Reason care.Withholding
+	Reason parts.Withholding
 }
 
 // Decide applies the rule to the records as they are now.
@@ -89,7 +90,7 @@ func Decide(r protocol.Reader, to Recipient, rec Record) (Decision, error) {
 		return Decision{}, fmt.Errorf("check protection: %w", err)
 	}
 	if protected {
-		return stop(care.WithheldProtected, rec.Held), nil
+		return stop(parts.WithheldProtected, rec.Held), nil
 	}
 	objection, err := objectionTo(r, to, rec)
 	if err != nil {
@@ -108,7 +109,7 @@ func Decide(r protocol.Reader, to Recipient, rec Record) (Decision, error) {
 	return Decision{}, nil
 }
 
-func stop(why care.Withholding, withdraw bool) Decision {
+func stop(why parts.Withholding, withdraw bool) Decision {
 	if withdraw {
 		return Decision{Withdraw, why}
 	}
@@ -116,7 +117,7 @@ func stop(why care.Withholding, withdraw bool) Decision {
 }
 
 // objectionTo is the reason, if any, for which the resident's decisions keep a record from a recipient.
-func objectionTo(r protocol.Reader, to Recipient, rec Record) (care.Withholding, error) {
+func objectionTo(r protocol.Reader, to Recipient, rec Record) (parts.Withholding, error) {
 	needed := to.Basis.Consent()
 	statutory := to.ID == care.HospitalRecords && Filed(rec.Ref.Kind) && needed == ""
 	if statutory {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/codec/cda"
 )
 
@@ -13,16 +14,16 @@ type Renderer func(r protocol.Reader, at *protocol.Head, hospital care.ID) ([]cd
 
 // Class declares the documents that one revision of a record determines. The current one is that of the newest revision
 // that has any, and has no Type if none has. It quotes records of the given kinds, unless they are protected.
-func Class(name string, kind protocol.Kind, render Renderer, quotes ...protocol.Kind) care.DocumentClass {
-	return care.DocumentClass{
+func Class(name string, kind protocol.Kind, render Renderer, quotes ...protocol.Kind) parts.DocumentClass {
+	return parts.DocumentClass{
 		Name: name,
 		Kind: kind,
-		Current: func(r protocol.Reader, id, hospital care.ID) (care.CurrentDocument, error) {
+		Current: func(r protocol.Reader, id, hospital care.ID) (parts.CurrentDocument, error) {
 			return current(r, protocol.Ref{Kind: kind, ID: id}, render, hospital)
 		},
 		Affected: func(w *protocol.Write) (care.ID, bool) {
 			protected, revised := w.Class == protocol.ClassSensitive, len(w.Parents) > 0
-			if slices.Contains(parts[kind], w.Ref.Kind) && (protected || revised) {
+			if slices.Contains(partKinds[kind], w.Ref.Kind) && (protected || revised) {
 				return w.Ref.ID, false
 			}
 			return "", slices.Contains(quotes, w.Ref.Kind) && protected && revised
@@ -30,7 +31,7 @@ func Class(name string, kind protocol.Kind, render Renderer, quotes ...protocol.
 	}
 }
 
-func current(r protocol.Reader, ref protocol.Ref, render Renderer, hospital care.ID) (out care.CurrentDocument, err error) {
+func current(r protocol.Reader, ref protocol.Ref, render Renderer, hospital care.ID) (out parts.CurrentDocument, err error) {
 	history, err := r.History(ref)
 	if err != nil {
 		return out, err
@@ -50,17 +51,17 @@ func current(r protocol.Reader, ref protocol.Ref, render Renderer, hospital care
 	}
 	out.Set = string(ref.ID)
 	if out.Withdrawn {
-		out.Withheld = care.WithheldCancelled
+		out.Withheld = parts.WithheldCancelled
 	}
 	inError, err := care.Retracted(r, ref)
 	if inError {
-		out.Withhold(care.WithheldCancelled, care.NotShared)
+		out.Withhold(parts.WithheldCancelled, parts.NotShared)
 	}
 	return out, err
 }
 
 // ClassName is the name of a document in a platform's setting "send". A check-up is stored as a report.
-func ClassName(class *care.DocumentClass, of cda.Type) string {
+func ClassName(class *parts.DocumentClass, of cda.Type) string {
 	if of == cda.Checkup {
 		return "checkup"
 	}

@@ -8,8 +8,8 @@ import (
 	"xiangyi/protocol/clinical"
 )
 
-// parts are the records of the same ID that hold a document's text.
-var parts = map[protocol.Kind][]protocol.Kind{
+// partKinds are the records of the same ID that hold a document's text.
+var partKinds = map[protocol.Kind][]protocol.Kind{
 	"transfer":     {"referral", "referral-summary"},
 	"consult-case": {"consult-invitation", "consult-opinion"},
 }
@@ -19,7 +19,7 @@ func isProtected(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	if ref.IsZero() {
 		return false, nil
 	}
-	for _, kind := range append([]protocol.Kind{ref.Kind}, parts[ref.Kind]...) {
+	for _, kind := range append([]protocol.Kind{ref.Kind}, partKinds[ref.Kind]...) {
 		rec, err := r.Get(protocol.Ref{Kind: kind, ID: ref.ID})
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue

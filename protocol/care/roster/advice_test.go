@@ -12,11 +12,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	reading "xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
+	"xiangyi/protocol/care/service/advice"
 )
 
 var adviceQuestions = flag.String("questions", "", "print the health advice for each line of this file")
@@ -50,8 +52,8 @@ func (w *adviceWorld) patient(facts string) protocol.Actor {
 		case "药", "保密药":
 			class := map[string]protocol.Class{"保密药": protocol.ClassSensitive}[kind]
 			plant(w.t, w.v01, func(tx protocol.Tx) error {
-				taking := care.Taking{Person: id, Name: name, From: "2020-01-01", Until: "2199-12-31", At: tx.Now()}
-				_, err := care.Write(tx, protocol.Draft{Ref: care.TakingRef(record), Subject: id, Class: class}, &taking)
+				taking := chart.MedicationStatement{Person: id, Name: name, From: "2020-01-01", Until: "2199-12-31", At: tx.Now()}
+				_, err := care.Write(tx, protocol.Draft{Ref: chart.MedicationStatementRef(record), Subject: id, Class: class}, &taking)
 				return err
 			})
 			continue
@@ -62,7 +64,7 @@ func (w *adviceWorld) patient(facts string) protocol.Actor {
 			s.Fact, s.Key, s.Name = summary.Condition, name, name
 		case "停", "保密停", "医院停":
 			w.v01.Look(func(r protocol.Reader) (err error) {
-				s, err = care.MedicineUse(r, &care.Taking{Person: id, Name: name})
+				s, err = chart.MedicineUse(r, &chart.MedicationStatement{Person: id, Name: name})
 				return err
 			})
 			s.At, s.Status, s.Protected = w.Now(), summary.Stopped, kind == "保密停"
@@ -83,10 +85,10 @@ func (w *adviceWorld) patient(facts string) protocol.Actor {
 func (w *adviceWorld) ask(who protocol.Actor, text, group string) care.ID {
 	done := w.v01.Do(who, "advice.ask", map[string]any{"person": care.Self(who), "text": text})
 	for range 10 {
-		var s care.Screening
+		var s screening.Screening
 		w.v01.Look(func(r protocol.Reader) (err error) {
 			if done.Asks != "" {
-				s, _, err = care.Read[care.Screening](r, protocol.Ref{Kind: care.KindScreening, ID: done.Asks})
+				s, _, err = care.Read[screening.Screening](r, protocol.Ref{Kind: screening.KindScreening, ID: done.Asks})
 			}
 			return err
 		})
@@ -94,7 +96,7 @@ func (w *adviceWorld) ask(who protocol.Actor, text, group string) care.ID {
 			break
 		}
 		answer := map[string]any{"id": done.Asks, "question": s.Question, "value": "no"}
-		if s.Question == care.WhoQuestion && group != "" {
+		if s.Question == screening.WhoQuestion && group != "" {
 			answer["value"], answer["choice"] = "yes", group
 		}
 		w.v01.Do(who, "triage.confirm", answer)

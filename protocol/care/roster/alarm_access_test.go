@@ -6,9 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/audit"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/audit"
 )
 
 func TestAnAlarmGivesACountyDoctorOnlyWhatHandlingItNeeds(t *testing.T) {

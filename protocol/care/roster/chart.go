@@ -3,13 +3,14 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/media"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/signature"
 )
 
 // consultation connects the consult service to those that keep the patient's record.
@@ -72,11 +73,11 @@ func noteHistory(l *care.Look, person care.ID) (t consult.NoteText, _ error) {
 	return t, err
 }
 
-func renewalOrders(l *care.Look, person care.ID, wanted []care.Taking) (any, error) {
+func renewalOrders(l *care.Look, person care.ID, wanted []chart.MedicationStatement) (any, error) {
 	return renewalOrdersForDays(l, person, wanted, 0)
 }
 
-func renewalOrdersForDays(l *care.Look, person care.ID, wanted []care.Taking, days int) (any, error) {
+func renewalOrdersForDays(l *care.Look, person care.ID, wanted []chart.MedicationStatement, days int) (any, error) {
 	orders, err := prescription.RenewalFormForDays(l, person, wanted, days)
 	if err != nil {
 		return nil, err

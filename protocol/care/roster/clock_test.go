@@ -12,9 +12,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // despiteDoubt lists the chores that run while the time is in doubt, each with its reason.
@@ -70,7 +71,7 @@ func runInDoubt(t *testing.T, s *caretest.Site, services []care.Service) {
 			t.Errorf("%s ran while the time was in doubt", c.Action)
 		}
 		for _, w := range c.Writes {
-			if slices.Contains([]protocol.Kind{protocol.KindDestroyed, care.KindOrder, care.KindSale}, w.Ref.Kind) {
+			if slices.Contains([]protocol.Kind{protocol.KindDestroyed, care.KindOrder, billing.KindSale}, w.Ref.Kind) {
 				t.Errorf("%s wrote a %s while the time was in doubt", c.Action, w.Ref.Kind)
 			}
 		}

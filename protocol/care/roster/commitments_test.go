@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/roster"
 )
 
@@ -48,7 +49,7 @@ func TestEveryKindWithOpenStatesDeclaresItsCommitments(t *testing.T) {
 			t.Errorf("noCommitment names %s, which has no state or declares commitments", kind)
 		}
 	}
-	for _, b := range care.Contributions[care.Billing](services) {
+	for _, b := range care.Contributions[billing.Billable](services) {
 		if !declared[b.Kind] {
 			t.Errorf("%s costs money, so it must declare its commitments", b.Kind)
 		}

@@ -10,7 +10,7 @@ import (
 func TestEveryServiceConforms(t *testing.T) {
 	root, _ := caretest.Repository(t)
 	for _, s := range roster.Services() {
-		for _, err := range caretest.Nonconformities(root, "protocol/care/"+s.Name, s) {
+		for _, err := range caretest.Nonconformities(root, "protocol/care/service/"+s.Name, s) {
 			t.Error(err)
 		}
 	}

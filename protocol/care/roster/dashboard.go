@@ -6,20 +6,23 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
-	"xiangyi/protocol/care/alarm"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/dashboard"
-	"xiangyi/protocol/care/equipment"
-	"xiangyi/protocol/care/feedback"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/report"
-	"xiangyi/protocol/care/safety"
-	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/screening"
+	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/dashboard"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/care/service/feedback"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/safety"
+	"xiangyi/protocol/care/service/triage"
 )
 
 // DashboardSources says what the services' records count for. docs/reference/dashboard.md states the same definitions.
@@ -39,12 +42,12 @@ func DashboardSources() dashboard.Sources {
 		prescription.KindReview:     dashboard.FromHistory(reviewFact),
 		care.KindVisitNote:          dashboard.FromHistory(visitFact),
 		reception.KindArrival:       dashboard.FromHistory(arrivalFact),
-		care.KindSale:               dashboard.FromLatest(saleFact),
+		billing.KindSale:            dashboard.FromLatest(saleFact),
 		referral.KindProgress:       dashboard.FromHistory(referralFact),
 		equipment.KindRepair:        dashboard.FromLatest(repairFact),
 		care.KindTask:               alarmSource(care.TaskTypesOf(Services())),
 		alarm.KindOutcome:           dashboard.FromLatest(alarmOutcomeFact),
-		care.KindScreening:          dashboard.FromLatest(screeningFact),
+		screening.KindScreening:     dashboard.FromLatest(screeningFact),
 	}
 }
 
@@ -89,12 +92,12 @@ func arrivalFact(history []reception.Arrival) fact {
 }
 
 // visitFact counts a note once, however often it is corrected.
-func visitFact(history []care.Visit) fact {
+func visitFact(history []chart.Visit) fact {
 	return fact{Topic: dashboard.Visit, Site: history[0].Site, At: history[0].At, Success: true}
 }
 
 // saleFact counts a return against the month in which it is made, as the daily close does.
-func saleFact(s *care.Sale) fact {
+func saleFact(s *billing.Sale) fact {
 	return fact{Topic: dashboard.Sale, Site: s.Site, At: s.At, Success: true, Fen: int64(s.Takings.Revenue())}
 }
 
@@ -107,12 +110,12 @@ func referralFact(history []referral.Progress) fact {
 	return fact{Topic: dashboard.Referral, Site: last.Site, At: history[0].At, Success: last.State == referral.Returned}
 }
 
-func paymentFact(p *care.Payment) fact {
-	if p.EstimateOf != "" || p.Method == care.PayWriteOff { // neither is an attempt to pay
+func paymentFact(p *billing.Payment) fact {
+	if p.EstimateOf != "" || p.Method == billing.PayWriteOff { // neither is an attempt to pay
 		return fact{}
 	}
-	paid := p.State == care.PaymentPaid
-	return fact{Topic: dashboard.Payment, Site: p.Site, At: p.At, Success: paid, Open: !paid && p.State != care.PaymentClosed}
+	paid := p.State == billing.PaymentPaid
+	return fact{Topic: dashboard.Payment, Site: p.Site, At: p.At, Success: paid, Open: !paid && p.State != billing.PaymentClosed}
 }
 
 var caseTopics = map[consult.Type]dashboard.Topic{

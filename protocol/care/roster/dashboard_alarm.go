@@ -4,8 +4,9 @@ import (
 	"cmp"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
-	"xiangyi/protocol/care/dashboard"
+	"xiangyi/protocol/care/screening"
+	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/triage"
 )
 
@@ -44,7 +45,7 @@ func alarmOutcomeFact(o *alarm.Outcome) fact {
 }
 
 // screeningFact counts a miss among the screenings that ended without an emergency and got a clinician's outcome.
-func screeningFact(s *care.Screening) fact {
+func screeningFact(s *screening.Screening) fact {
 	if s.Outcome.Urgency == "" || s.Question != "" || s.Urgency == triage.Emergency {
 		return fact{}
 	}

@@ -8,10 +8,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/dashboard"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/dashboard"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/clinical"
 )
 
@@ -121,7 +122,7 @@ func addLine(r protocol.Reader, out *dashboard.Prescribed, line *prescription.Li
 	if !injected && !slices.Contains(enteralRoutes, line.Route) {
 		return nil
 	}
-	m, _, err := care.FindMedicine(r, line.Medicine)
+	m, _, err := chart.FindMedicine(r, line.Medicine)
 	if err != nil {
 		return err
 	}

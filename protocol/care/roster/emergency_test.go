@@ -8,12 +8,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/media"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/report"
 )
 
 var (

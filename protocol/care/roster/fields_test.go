@@ -45,7 +45,7 @@ const fieldsHead = `# Field table: the classification of each stored field. See 
 func fieldsFile(services []care.Service, kind protocol.Kind) string {
 	for _, s := range services {
 		if slices.ContainsFunc(s.Kinds, func(k care.Kind) bool { return k.Kind == kind }) {
-			return "../" + s.Name + "/fields.txt"
+			return "../service/" + s.Name + "/fields.txt"
 		}
 	}
 	return "../fields.txt"

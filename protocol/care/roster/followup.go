@@ -6,9 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // followUps connects chronic-disease follow-up to vital signs and to residents' telephone numbers.

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/conflict"
+	"xiangyi/protocol/care/service/conflict"
 )
 
 // putRaw writes as a station of 0.4 does: over all heads, without the engine.

@@ -11,9 +11,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/conflict"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/conflict"
 )
 
 // unforked are the fields that these tests leave empty, by name or by kind and name.
@@ -267,7 +268,7 @@ func TestForksNeedTheMerge(t *testing.T) {
 func TestSignedContentAndMoneyAreNeverCombined(t *testing.T) {
 	bare := bareKinds()
 	forks := forksOf(t, 2, func(k care.Kind) bool {
-		money := care.PurposeOf(k.Kind) == care.ForPayment || k.Kind == care.KindSale || k.Kind == "hand-out"
+		money := care.PurposeOf(k.Kind) == care.ForPayment || k.Kind == billing.KindSale || k.Kind == "hand-out"
 		return len(k.Signs) > 0 || money && !k.Custody && k.Kind != care.KindTill // a till adds up its branches
 	})
 	county := playForks(t, forks, []int{0, 1}, bare, conflict.Service([]care.Service{bare}))[2]

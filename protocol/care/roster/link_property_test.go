@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 func eachLinkSeed(t *testing.T, run func(t *testing.T, seed uint64)) {

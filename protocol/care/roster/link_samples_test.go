@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // secondRecord is appended to a patient's ID to name their second record.
@@ -147,7 +148,7 @@ func (w *scene) result(r *row, who protocol.Actor) string {
 	if r.verb == "do" {
 		_, err = site.Engine.Do(w.t.Context(), q)
 	} else {
-		err = site.Engine.ShowWhile(w.t.Context(), q, func(body any, head *care.Head) {
+		err = chart.ShowWhile(w.t.Context(), site.Engine, q, func(body any, head *chart.Banner) {
 			dump(&text, reflect.ValueOf([]any{body, head}), "", 0)
 		})
 	}

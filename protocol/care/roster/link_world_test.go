@@ -12,13 +12,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
 )
 
 // linkWorld is a county with two stations under the whole roster.
@@ -260,7 +261,7 @@ func (w *linkWorld) page(site *caretest.Site, who care.Actor, view protocol.Acti
 		w.t.Fatal(err)
 	}
 	var text strings.Builder
-	err = site.Engine.ShowWhile(w.t.Context(), care.Request{Actor: who, Name: view, Input: input}, func(body any, head *care.Head) {
+	err = chart.ShowWhile(w.t.Context(), site.Engine, care.Request{Actor: who, Name: view, Input: input}, func(body any, head *chart.Banner) {
 		dump(&text, reflect.ValueOf([]any{body, head}), "", 0)
 	})
 	if no, refused := protocol.AsRefusal(err); refused {

@@ -18,14 +18,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/delivery"
 	"xiangyi/protocol/care/internal/list"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/table"
 )
 

@@ -15,7 +15,7 @@ import (
 // A neighbour may read a message. So its text stands in the source, where it was read by whoever reviewed it, and nothing of a
 // record gets into it.
 func TestNoMessageSaysWhatSomebodyHas(t *testing.T) {
-	files, err := caretest.Sources(os.DirFS(".."), "*")
+	files, err := caretest.Sources(os.DirFS(".."), "service/*")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,8 +3,8 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/onboarding"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/onboarding"
 )
 
 // stationRollout connects the roll-out from a workbook to departments and their quotas.

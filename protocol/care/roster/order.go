@@ -3,10 +3,10 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/report"
 )
 
 // orders connects the order service to reports, departments and teleconsultations.

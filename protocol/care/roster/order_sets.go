@@ -2,8 +2,8 @@ package roster
 
 import (
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/visit"
 )
 
 func sharedSets(r protocol.Reader) (out []visit.SharedSet, _ error) {

@@ -14,9 +14,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 // bench runs samples under the whole roster.
@@ -351,7 +352,7 @@ func (b *bench) run(r *row, w *scene, who protocol.Actor) (out outcome) {
 		return out
 	}
 	var text strings.Builder
-	out.err = site.Engine.ShowWhile(b.t.Context(), q, func(body any, head *care.Head) {
+	out.err = chart.ShowWhile(b.t.Context(), site.Engine, q, func(body any, head *chart.Banner) {
 		texts(&text, reflect.ValueOf([]any{body, head}), 0)
 	})
 	if no, refused := protocol.AsRefusal(out.err); refused {

@@ -10,7 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/service/identity"
 )
 
 const outsidersPhone = "13900139000"

@@ -42,7 +42,7 @@ func allSamples(t *testing.T) (all []caretest.Sample) {
 	}
 	dir, packages := *samplesDir, slices.Clone(taskTestPackages)
 	for _, s := range roster.Services() {
-		packages = append(packages, "../"+s.Name)
+		packages = append(packages, "../service/"+s.Name)
 	}
 	if dir == "" {
 		dir = t.TempDir()

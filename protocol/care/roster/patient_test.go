@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/catalogue"
 )
 
 // errandStep is what a resident's action for care, booking or payment is to its patient.

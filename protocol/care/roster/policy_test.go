@@ -44,7 +44,7 @@ type policyFile struct {
 
 // policy is the union of all services' files.
 var policy = func() (all policyFile) {
-	names, _ := filepath.Glob("../*/testdata/policy*.json") // fails only on a malformed pattern
+	names, _ := filepath.Glob("../service/*/testdata/policy*.json") // fails only on a malformed pattern
 	for _, name := range names {
 		raw, err := os.ReadFile(name)
 		if err == nil {

@@ -6,8 +6,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/privacy"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 // Nothing is done, shown or kept for a purpose that the law gives no right to, and what rests on somebody's

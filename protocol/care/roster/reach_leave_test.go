@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/appointment"
 )
 
 func TestTownshipSchedulerEntersAndSeesOnlyItsOwnDoctorsLeave(t *testing.T) {

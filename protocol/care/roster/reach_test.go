@@ -7,11 +7,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/alarm"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/fleet"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/alarm"
+	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/identity"
 )
 
 var securityOfficer = caretest.Staff("e01", care.Security)

@@ -14,7 +14,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/screening"
 )
 
 func TestMisspeltReferencesAreFound(t *testing.T) {
@@ -57,8 +59,8 @@ func TestAPolicyDeclaresOnlyWhatIsItsOwn(t *testing.T) {
 
 // kitNames are the names that the kit declares for services to use. Do not add to them.
 var kitNames = []protocol.ActionName{
-	care.DoubtAction, care.ErasedView, care.FamilyView, care.OutsideAsks, care.RaiseAlarmAction, care.SettleAction,
-	care.UnansweredAction, care.WaitingView,
+	screening.DoubtAction, care.ErasedView, care.FamilyView, care.OutsideAsks, care.RaiseAlarmAction, care.SettleAction,
+	screening.UnansweredAction, parts.WaitingView,
 }
 
 func TestTheKitNamesNoActionOfAService(t *testing.T) {
@@ -116,11 +118,15 @@ func toleratedLiterals(t *testing.T) (out []string) {
 	return out
 }
 
-// kitLiterals lists the string literals of package care, by file.
+// kitLiterals lists the string literals of the engine and the layers above it, by file.
 func kitLiterals(t *testing.T) map[string][]string {
-	files, _ := filepath.Glob("../*.go") // the pattern is valid
-	if len(files) == 0 {
-		t.Fatal("found no source file")
+	var files []string
+	for _, dir := range []string{".", "chart", "screening", "billing", "parts"} {
+		more, _ := filepath.Glob(filepath.Join("..", dir, "*.go")) // the pattern is valid
+		if len(more) == 0 {
+			t.Fatalf("found no source file in %s", dir)
+		}
+		files = append(files, more...)
 	}
 	out := map[string][]string{}
 	for _, name := range files {

@@ -3,13 +3,13 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/signature"
 )
 
 // referrals connects the referral service to consultations and appointments.

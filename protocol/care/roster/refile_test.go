@@ -8,8 +8,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // visitFields are the JSON names under which a record holds the ID of a note or prescription.
@@ -70,7 +71,7 @@ func TestEveryKindThatRefersToAVisitDeclaresItsRefileOutcome(t *testing.T) {
 }
 
 func TestAKindWithoutARefileOutcomeIsReported(t *testing.T) {
-	patchTest := care.Kind{Record: care.SkinTest{}, KindSpec: protocol.KindSpec{Kind: "patch-test"}}
+	patchTest := care.Kind{Record: chart.SkinTest{}, KindSpec: protocol.KindSpec{Kind: "patch-test"}}
 	if got := withoutRefileOutcome([]care.Service{{Kinds: []care.Kind{patchTest}}}); !slices.Contains(got, patchTest.Kind) {
 		t.Errorf("reported %v", got)
 	}

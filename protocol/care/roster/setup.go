@@ -3,9 +3,10 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/setup"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/setup"
 )
 
 func firstRun() care.Service { return Checklist(nil) }
@@ -15,7 +16,7 @@ func Checklist(installation func(protocol.Reader) (setup.Installation, error)) c
 	codeTypes := map[protocol.Kind]payment.CodeType{
 		care.KindOrganisation: payment.CodeInstitution,
 		care.KindStaff:        payment.CodeStaff,
-		care.KindMedicine:     payment.CodeMedicine,
+		chart.KindMedicine:    payment.CodeMedicine,
 	}
 	insurance := setup.Insurance{
 		Connected: func(r protocol.Reader) (bool, error) {

@@ -5,14 +5,15 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/lecture"
-	"xiangyi/protocol/care/medicine/starter"
-	"xiangyi/protocol/care/order"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/setup"
-	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/lecture"
+	"xiangyi/protocol/care/service/medicine/starter"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/setup"
+	"xiangyi/protocol/care/service/triage"
 )
 
 func TestChecklistCountsOnlyTheCountysOwnContent(t *testing.T) {
@@ -23,14 +24,14 @@ func TestChecklistCountsOnlyTheCountysOwnContent(t *testing.T) {
 	seed := func(kind protocol.Kind, id care.ID, record any) {
 		county.Seed(protocol.Ref{Kind: kind, ID: id}, "", record)
 	}
-	own := care.Leaflet{For: "降血压。", How: "每天一次。", Heed: "脚肿请告诉医生。"}
+	own := chart.Leaflet{For: "降血压。", How: "每天一次。", Heed: "脚肿请告诉医生。"}
 
 	seed("lecture", "sample", &lecture.Lecture{State: "published", At: w.Now()})
 	seed("lecture", "gone", &lecture.Lecture{State: "withdrawn", Reviewer: "甘审核", At: w.Now()})
-	seed(care.KindMedicine, "m1", &care.Medicine{Leaflet: starter.Generics()[0].Leaflet})
-	seed(care.KindMedicine, "m2", &care.Medicine{Leaflet: own})
-	seed(care.KindMedicine, "herb", &care.Medicine{Form: care.FormHerb})
-	seed(care.KindMedicine, "gone", &care.Medicine{Withdrawn: &care.MedicineWithdrawn{}})
+	seed(chart.KindMedicine, "m1", &chart.Medicine{Leaflet: starter.Generics()[0].Leaflet})
+	seed(chart.KindMedicine, "m2", &chart.Medicine{Leaflet: own})
+	seed(chart.KindMedicine, "herb", &chart.Medicine{Form: chart.FormHerb})
+	seed(chart.KindMedicine, "gone", &chart.Medicine{Withdrawn: &chart.MedicineWithdrawn{}})
 	seed(care.KindOrganisation, "c1", &care.Organisation{Name: "示范县人民医院"})
 	seed(care.KindOrganisation, "v01", &care.Organisation{Site: "v01"})
 	seed(triage.KindRoute, "c1.cashier", &triage.Route{Note: "带医保卡"})
@@ -46,7 +47,7 @@ func TestChecklistCountsOnlyTheCountysOwnContent(t *testing.T) {
 		{care.Supervisor, "/lecture/folder", "0", "1", func() {
 			seed("lecture", "l1", &lecture.Lecture{State: "published", Reviewer: "甘审核", At: w.Now()})
 		}},
-		{care.Pharmacist, "/roll/inserts", "1 / 2", "2 / 2", func() { seed(care.KindMedicine, "m1", &care.Medicine{Leaflet: own}) }},
+		{care.Pharmacist, "/roll/inserts", "1 / 2", "2 / 2", func() { seed(chart.KindMedicine, "m1", &chart.Medicine{Leaflet: own}) }},
 		{care.Scheduler, "/triage/routes", "0 / 6", "6 / 6", func() {
 			for _, route := range triage.SampleRoutes() {
 				county.Do(caretest.Staff("s1", care.Scheduler), "triage.set-route", route)

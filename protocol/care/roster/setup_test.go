@@ -5,14 +5,16 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/setup"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/setup"
+	"xiangyi/protocol/care/service/signature"
 )
 
 func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
@@ -48,10 +50,10 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		{ref(signature.KindKey), "d1", &signature.Key{State: signature.Good, Asked: w.Now()}},
 		{single("starter-formulary", "county"), "", object{}},
 		{ref("medicine-draft"), "", object{"state": "review", "at": w.Now()}},
-		{ref(care.KindMedicine), "", &care.Medicine{}},
+		{ref(chart.KindMedicine), "", &chart.Medicine{}},
 		{single(prescription.KindOfflinePolicy, "county"), "", &prescription.OfflinePolicy{}},
 		{ref(prescription.KindStock), "", object{"place": "x1", "at": w.Now()}},
-		{ref(care.KindPrice), "", &care.Price{Organisation: "x1"}},
+		{ref(billing.KindPrice), "", &billing.Price{Organisation: "x1"}},
 		{single("icd10-list", "icd10"), "", object{}},
 		{payment.SettingsRef, "", &payment.Settings{National: true}},
 		{care.UseRef("payment.insurance"), "", &care.Use{At: w.Now(), Terms: []care.Term{{Since: w.Now(), Until: "2099-01-01"}}}},

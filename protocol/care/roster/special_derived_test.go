@@ -8,14 +8,15 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/service/advice"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/triage"
 )
 
 // specialWorld is a station with one resident. What it seeds has no label, as if an earlier release had stored it.
@@ -44,15 +45,15 @@ func (w *specialWorld) dispensed(id care.ID, name string, ofPrescription, ofNote
 	person := w.resident.ID
 	plant(w.t, w.v01, func(tx protocol.Tx) error {
 		note := protocol.Draft{Ref: care.VisitRef(id), Subject: person, Class: ofNote}
-		if _, err := care.Write(tx, note, &care.Visit{Person: person, At: tx.Now(), Diagnosis: "复诊"}); err != nil {
+		if _, err := care.Write(tx, note, &chart.Visit{Person: person, At: tx.Now(), Diagnosis: "复诊"}); err != nil {
 			return err
 		}
 		draft := protocol.Draft{Ref: prescription.Ref(id), Subject: person, Class: ofPrescription}
 		if _, err := care.Write(tx, draft, &prescription.Prescription{Person: person, Note: id, At: tx.Now()}); err != nil {
 			return err
 		}
-		return write(tx, care.TakingRef(id), person, &care.Taking{
-			Person: person, Dosage: care.Dosage{Medicine: id, Dose: "1", Often: "qd"}, Name: name, Amount: "1 片",
+		return write(tx, chart.MedicationStatementRef(id), person, &chart.MedicationStatement{
+			Person: person, Dosage: chart.Dosage{Medicine: id, Dose: "1", Often: "qd"}, Name: name, Amount: "1 片",
 			From: tx.Now().Format(time.DateOnly), Until: "2199-12-31", Because: draft.Ref, At: tx.Now(),
 		})
 	})
@@ -67,7 +68,7 @@ func (w *specialWorld) page(at *caretest.Site, who protocol.Actor, view protocol
 	}
 	var body any
 	offered := false
-	err = at.Engine.ShowWhile(w.t.Context(), care.Request{Actor: who, Name: view, Input: input}, func(b any, h *care.Head) {
+	err = chart.ShowWhile(w.t.Context(), at.Engine, care.Request{Actor: who, Name: view, Input: input}, func(b any, h *chart.Banner) {
 		body, offered = b, h != nil && h.Withheld
 	})
 	if err != nil {
@@ -281,11 +282,11 @@ func TestAMedicineThatRevealsAConditionIsProtected(t *testing.T) {
 	if !care.Special("prescription", written) {
 		t.Error("a new prescription would get no label")
 	}
-	allergic := func(protocol.Reader, care.ID) ([]care.Allergy, error) {
-		return []care.Allergy{{Words: "异烟肼过敏，多替拉韦过敏"}}, nil
+	allergic := func(protocol.Reader, care.ID) ([]chart.Allergy, error) {
+		return []chart.Allergy{{Words: "异烟肼过敏，多替拉韦过敏"}}, nil
 	}
 	w.v01.Look(func(r protocol.Reader) error {
-		known, err := care.KnownAllergies(r, []care.Service{{Allergies: allergic}}, w.resident.ID)
+		known, err := chart.KnownAllergies(r, []care.Service{{Contributes: []care.Contribution{chart.Allergies(allergic)}}}, w.resident.ID)
 		if len(known) == 0 || !strings.Contains(known[0].Words, "异烟肼") || !strings.Contains(known[0].Words, "多替拉韦") {
 			t.Errorf("the banner hides an allergen: %+v", known)
 		}

@@ -8,10 +8,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/privacy"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/report"
 )
 
 // A report of a disease that is specially protected stands in a doctor's list without its title. It opens to who says

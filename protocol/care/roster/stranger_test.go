@@ -10,16 +10,17 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/appointment"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/feedback"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/printing"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/safety"
+	"xiangyi/protocol/care/service/appointment"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/feedback"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/safety"
 )
 
 // in is an input as a browser may send it.
@@ -48,7 +49,7 @@ func annas(t *testing.T, s *caretest.Site) {
 			report.Ref("r1"): &report.Report{Person: anna, Received: now, Code: "0123456789ABCDEF", Digest: strings.Repeat("0", 64), Content: report.Content{Source: "c1", Number: "1", Version: 1,
 				Category: report.Lab, Issued: now, Reviewer: "d1", Status: report.Final, Items: []report.Item{{Code: "x", Name: "x", Value: "1"}}}},
 			{Kind: feedback.KindSurvey, ID: "f1"}: &feedback.Survey{Person: anna, Site: "v01", Doctor: "d1", At: now},
-			care.TakingRef("t1"):                  &care.Taking{Person: anna, Dosage: care.Dosage{Medicine: "m1", Dose: "1", Often: "qd"}, Name: "x", From: "2020-01-01", Until: "2199-12-31", Times: []string{"08:00"}, At: now, Since: now},
+			chart.MedicationStatementRef("t1"):    &chart.MedicationStatement{Person: anna, Dosage: chart.Dosage{Medicine: "m1", Dose: "1", Often: "qd"}, Name: "x", From: "2020-01-01", Until: "2199-12-31", Times: []string{"08:00"}, At: now, Since: now},
 			record.Ref("v1"):                      &record.Note{Person: anna, Site: "v01", By: "d1", At: now, Words: record.Words{Plan: "x"}},
 			prescription.Ref("rx1"):               &prescription.Prescription{Person: anna, Site: "v01", By: "d1", At: now, Diagnosis: "x"},
 			report.PrintRef("r1.v01.1"): &report.Print{Report: "r1", Version: 1, Person: anna, Site: "v01", Copy: 1, Medium: report.AsFile,

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/screening"
 )
 
 // A host screens a failed form by its field names, so an action that names its text otherwise would lose emergencies.
@@ -16,8 +17,8 @@ func TestFailedFormsCanBeScreened(t *testing.T) {
 			if policy.RedFlagTests[a.Name] == "" || noText {
 				continue
 			}
-			if a.Asks != care.AsksHealth || !slices.ContainsFunc(care.SymptomFields, a.Takes) {
-				t.Errorf("%s: want Asks: care.AsksHealth, and the text in one of the fields %q", a.Name, care.SymptomFields)
+			if a.Asks != care.AsksHealth || !slices.ContainsFunc(screening.SymptomFields, a.Takes) {
+				t.Errorf("%s: want Asks: care.AsksHealth, and the text in one of the fields %q", a.Name, screening.SymptomFields)
 			}
 		}
 	}

@@ -18,7 +18,7 @@ import (
 // accessFile is the access table of the service that an action or view belongs to.
 func accessFile(name protocol.ActionName) string {
 	service, _, _ := strings.Cut(string(name), ".")
-	return filepath.Join("..", service, "access.txt")
+	return filepath.Join("../service", service, "access.txt")
 }
 
 // accessTable joins the tables of all services.

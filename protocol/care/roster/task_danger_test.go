@@ -12,12 +12,12 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/triage"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/triage"
 )
 
 type dangerForm = map[string]any
@@ -195,7 +195,7 @@ var dangersTestedElsewhere = map[string]string{
 	"treatment-stopped": "visit TestHandOnReturnsAPositiveSkinTest",
 	"call-button":       "identity TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn",
 	"notifiable":        "visit TestReportTasksFollowTheDiagnosis",
-	"vacancy":           "roster TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",
+	"vacancy":           "../roster TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",
 	"notifiable-filer":  "visit TestACardWithoutAFilerAsksTheSupervisor",
 	"order":             "order TestEmergencyAlertsTheDoctorOffline",
 	"discharge":         "visit TestAMentionQuestionsAMedicineInUseUntilADoctorDecides",
@@ -217,7 +217,7 @@ func TestEveryUrgentTaskTypeHasATestOfItsEnd(t *testing.T) {
 }
 
 func declaresTest(t *testing.T, dir, test string) bool {
-	files, err := filepath.Glob(filepath.Join("..", dir, "*_test.go"))
+	files, err := filepath.Glob(filepath.Join("../service", dir, "*_test.go"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,15 +14,15 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/today"
+	"xiangyi/protocol/care/service/today"
 )
 
 // taskTestPackages are where tasks are closed that need a connector or several services.
 var taskTestPackages = []string{
 	"../../../cloud/connect/hospital", "../../../cloud/connect/payment", "../../../cmd/internal/endings",
-	"../prescription/internal/administration", "../prescription/internal/counter", "../prescription/internal/paper",
-	"../prescription/internal/rx", "../prescription/internal/safety", "../prescription/internal/shipping",
-	"../prescription/internal/stock",
+	"../service/prescription/internal/administration", "../service/prescription/internal/counter", "../service/prescription/internal/paper",
+	"../service/prescription/internal/rx", "../service/prescription/internal/safety", "../service/prescription/internal/shipping",
+	"../service/prescription/internal/stock",
 }
 
 // tasksTestedElsewhere are the task types that only other packages' tests close. No other sample is taken from those.

@@ -10,8 +10,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/consult"
 )
 
 // eachTaskType gives each type a visit note as its record, since that can be withdrawn.

@@ -7,7 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/today"
+	"xiangyi/protocol/care/service/today"
 )
 
 // TestAnUrgentTaskEndsOnlyByARecordedDecision presses every control of the task list on an urgent task of each type.

@@ -3,16 +3,16 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/internal/handover"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/notifiable"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/signature"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/notifiable"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/visit"
 )
 
 // visits connects the visit page to the services whose forms it combines.

@@ -55,7 +55,7 @@ func TestStaffPagesFollowTheGlossary(t *testing.T) {
 			collectTexts(trees, p.Template+"-live", texts)
 		}
 		if !servesResidents {
-			for _, text := range stringLiterals(t, filepath.Join("..", s.Name)) {
+			for _, text := range stringLiterals(t, filepath.Join("../service", s.Name)) {
 				check(s.Name, text)
 			}
 		}

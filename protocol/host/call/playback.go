@@ -11,7 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/codec/webm"
 	"xiangyi/protocol/host/web"
 )

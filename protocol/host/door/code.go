@@ -5,8 +5,8 @@ import (
 	"net/url"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 )
 
 // sendCode has a code sent, or leads to the form for a telephone's number: while there is no line nobody types one in vain.

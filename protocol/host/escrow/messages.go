@@ -7,7 +7,7 @@ import (
 	"io"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/stations"
+	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 )

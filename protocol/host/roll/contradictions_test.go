@@ -11,21 +11,22 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/advice/knowledge"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/advice/knowledge"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/visit"
 )
 
 func TestAWorkbookIsBookedAsItReadsOrRefused(t *testing.T) {
 	o := openPharmacy(t)
-	for id, m := range map[care.ID]*care.Medicine{
+	for id, m := range map[care.ID]*chart.Medicine{
 		"m2": {Generic: "对乙酰氨基酚片", Strength: "0.5g", Piece: "片", Pack: 10},
 		"m3": {Generic: "氯雷他定片", Strength: "10mg", Piece: "片", Pack: 6},
 		"m4": {Generic: "盐酸氨溴索片", Strength: "30mg", Piece: "片", Pack: 20},
 	} {
-		o.county.Seed(care.MedicineRef(id), "", m)
+		o.county.Seed(chart.MedicineRef(id), "", m)
 	}
 	for name, want := range map[string][]string{
 		"value-and-inline-text": {"3 条可以登记", "· 20×10 片"},

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/roll"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/visit"
 )
 
 // diagnosisTable marks a list whose requests replace the county's ICD-10 list, which takes many Changes.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roll"
+	"xiangyi/protocol/care/service/roll"
 	"xiangyi/protocol/codec/table"
 )
 

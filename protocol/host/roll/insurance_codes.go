@@ -11,8 +11,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/seal"
 )
 

@@ -7,9 +7,10 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -28,7 +29,7 @@ func codeOffice(t *testing.T) *rollout {
 	o := newRollout(t)
 	roll.Mount(o.host)
 	for code, name := range map[string]string{"fee": "一般诊疗费", "dressing": "换药", "injection": "肌肉注射"} {
-		o.county.Seed(care.PriceRef("v01", code), "", &care.Price{Code: code, Name: name})
+		o.county.Seed(billing.PriceRef("v01", code), "", &billing.Price{Code: code, Name: name})
 	}
 	o.county.Do(asRole(care.Finance), payment.ActMapCodes, payment.Mappings{Codes: []payment.Mapping{
 		{Type: payment.CodeService, Own: "fee", Code: "001101000010000"},

@@ -9,7 +9,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/roll"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/roll"
 )
 
 // maxPreviewed bounds the rows that a preview shows as read. It shows every unsure row.
@@ -77,7 +78,7 @@ func (d *desk) interpret(ctx context.Context, l *list) error {
 		if err != nil {
 			return err
 		}
-		preview, ok := body.(care.RowPreview)
+		preview, ok := body.(chart.RowPreview)
 		if !ok {
 			return fmt.Errorf("preview %s: got %T", l.table.Name, body)
 		}

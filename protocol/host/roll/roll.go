@@ -1,4 +1,4 @@
-// Package roll brings the lists of protocol/care/roll into the records: it reads the file,
+// Package roll brings the lists of protocol/care/service/roll into the records: it reads the file,
 // rehearses every row, says what is wrong with which, and does the others when somebody asks for it.
 package roll
 
@@ -16,12 +16,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/roll"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/visit"
 	"xiangyi/protocol/codec/table"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -71,7 +72,7 @@ type list struct {
 
 type row struct {
 	table.Row
-	care.RowPreview
+	chart.RowPreview
 	warnings []*protocol.Refusal
 	who      string
 	request  care.Request

@@ -19,11 +19,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/codec/table"
 	"xiangyi/protocol/codec/table/tabletest"
 	"xiangyi/protocol/host/roll"
@@ -235,11 +237,11 @@ func TestPricesComeFromASpreadsheet(t *testing.T) {
 	o.says(page, "2 条可以登记", "价格写成几元几角几分", "“价格”被表格软件改动过", "和第 3 行重复")
 	o.run("prices", page)
 	o.county.Look(func(r protocol.Reader) error {
-		p, _, err := care.Read[care.Price](r, protocol.Ref{Kind: care.KindPrice, ID: "c1.250301001"})
+		p, _, err := care.Read[billing.Price](r, protocol.Ref{Kind: billing.KindPrice, ID: "c1.250301001"})
 		if p.Fen != 450 || p.Unit != "项" {
 			t.Errorf("a protein costs %+v", p)
 		}
-		if fee, failed := care.VisitFee(r, "v01", "", "234"); failed != nil || fee == nil || *fee != 100 {
+		if fee, failed := billing.VisitFee(r, "v01", "", "234"); failed != nil || fee == nil || *fee != 100 {
 			t.Errorf("a visit at the station costs %v, %v", fee, failed)
 		}
 		return err
@@ -283,14 +285,14 @@ func TestMedicinesComeFromASpreadsheet(t *testing.T) {
 	o.says(page, "1 条可以登记", "请选择剂型", "系统不认识成分“阿卡波塘”")
 	o.run("medicines", page)
 	o.county.Look(func(r protocol.Reader) error {
-		if m, found, err := care.FindMedicine(r, "amoxicillin"); found || err != nil {
+		if m, found, err := chart.FindMedicine(r, "amoxicillin"); found || err != nil {
 			t.Errorf("in use without a review: %+v, %v", m, err)
 		}
 		return nil
 	})
 	o.county.Do(care.Actor{ID: "y02", Role: care.Pharmacist}, "medicine.accept", map[string]any{"drafts": []string{"amoxicillin/1"}})
 	o.county.Look(func(r protocol.Reader) error {
-		m, _, err := care.FindMedicine(r, "amoxicillin")
+		m, _, err := chart.FindMedicine(r, "amoxicillin")
 		if m.Form != "19" || m.Often != "tid" || !m.SkinTest || m.Antibiotic != "1" || m.Fen != 840 || len(m.Ingredients) != 1 || m.Ingredients[0] != "amoxicillin" {
 			t.Errorf("it came as %+v", m)
 		}

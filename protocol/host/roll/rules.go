@@ -9,9 +9,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/medicine"
-	"xiangyi/protocol/care/roll"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/roll"
 	"xiangyi/protocol/codec/table"
 )
 

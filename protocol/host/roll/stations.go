@@ -14,8 +14,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/onboarding"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/onboarding"
 	"xiangyi/protocol/host/web"
 )
 

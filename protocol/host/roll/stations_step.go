@@ -12,9 +12,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/identity"
-	"xiangyi/protocol/care/onboarding"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/onboarding"
 	"xiangyi/protocol/codec/qr"
 	"xiangyi/protocol/enrol"
 )

@@ -10,8 +10,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/onboarding"
-	"xiangyi/protocol/care/roll"
+	"xiangyi/protocol/care/service/onboarding"
+	"xiangyi/protocol/care/service/roll"
 	"xiangyi/protocol/codec/table"
 )
 

@@ -6,12 +6,12 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 func TestRowsOfAnotherDeliveryAreNotBooked(t *testing.T) {
 	o := openPharmacy(t)
-	o.county.Seed(care.MedicineRef("m4"), "", &care.Medicine{Generic: "蒙脱石散", Strength: "3g", Piece: "袋", Pack: 10})
+	o.county.Seed(chart.MedicineRef("m4"), "", &chart.Medicine{Generic: "蒙脱石散", Strength: "3g", Piece: "袋", Pack: 10})
 	for _, test := range []struct {
 		heading, second string
 		hidden          bool

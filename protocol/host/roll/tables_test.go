@@ -11,10 +11,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/medicine"
-	tables "xiangyi/protocol/care/roll"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/medicine"
+	tables "xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/visit"
 	"xiangyi/protocol/codec/gb18030"
 	"xiangyi/protocol/codec/table"
 	"xiangyi/protocol/codec/table/tabletest"
@@ -155,7 +156,7 @@ func TestStarterFeesArePricedForAllStations(t *testing.T) {
 	preview := o.post(care.Operator, tables.FeesPath, url.Values{"ybzlf": {"10"}, "ps": {"2"}})
 	o.says(o.confirm(care.Operator, "prices", preview), "已登记 4 条")
 	o.county.Look(func(r protocol.Reader) error {
-		fee, err := care.VisitFee(r, "v02", "", "")
+		fee, err := billing.VisitFee(r, "v02", "", "")
 		if fee == nil || *fee != 1000 {
 			t.Errorf("a visit costs %v", fee)
 		}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 // sample returns a file of testdata, or the text itself if it has lines.
@@ -99,7 +100,7 @@ func TestPharmacyWordings(t *testing.T) {
 		"ex-w1": "01 1 tid 6.50", "ex-w2": "19 1 qd 6.50", "ex-w3": "16 403 qd 6.50", "ex-w4": "01 1 qd 8.40",
 	} {
 		o.county.Look(func(r protocol.Reader) error {
-			m, _, err := care.FindMedicine(r, id)
+			m, _, err := chart.FindMedicine(r, id)
 			if got := strings.Join([]string{m.Form, strings.Join(m.Routes, "+"), m.Often, m.Fen.Yuan()}, " "); got != want {
 				t.Errorf("%s is %q, want %q", id, got, want)
 			}

@@ -7,7 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web"
 )
 

@@ -5,20 +5,21 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/payment"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/referral"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/host/pdf"
 	"xiangyi/protocol/host/web"
 )
 
 // mountBrowserPrints serves the PDFs to which the buttons of screen.BrowserPrintButton lead.
 func mountBrowserPrints(h *web.Host, address string) {
-	page := func(size pdf.Paper) func(care.Sheet) (string, *pdf.Doc) {
-		return func(s care.Sheet) (string, *pdf.Doc) { return s.FileName, layOut(&s, address, size) }
+	page := func(size pdf.Paper) func(parts.Sheet) (string, *pdf.Doc) {
+		return func(s parts.Sheet) (string, *pdf.Doc) { return s.FileName, layOut(&s, address, size) }
 	}
-	slip := func(s care.Slip) (string, *pdf.Doc) { return "receipt.pdf", receipt(&s, h.Now()) }
-	bags := func(all []care.Slip) (string, *pdf.Doc) { return "labels.pdf", labels(all, h.Now()) }
+	slip := func(s parts.Slip) (string, *pdf.Doc) { return "receipt.pdf", receipt(&s, h.Now()) }
+	bags := func(all []parts.Slip) (string, *pdf.Doc) { return "labels.pdf", labels(all, h.Now()) }
 	serve(h, inline, "GET /prescription/pdf/{print}/infusion", "print", prescription.InfusionFile, page(pdf.A4))
 	serve(h, inline, "GET /prescription/pdf/{print}/labels", "print", prescription.LabelFile, bags)
 	serve(h, inline, "GET /prescription/pdf/{prescription}/a4", "prescription", prescription.BrowserFile, page(pdf.A4))
@@ -29,14 +30,14 @@ func mountBrowserPrints(h *web.Host, address string) {
 }
 
 // receipt is 80 mm wide, so that it prints on a receipt printer as well as on a sheet.
-func receipt(slip *care.Slip, now time.Time) *pdf.Doc {
+func receipt(slip *parts.Slip, now time.Time) *pdf.Doc {
 	doc := pdf.New(pdf.Meta{Title: slip.Title, Number: slip.Number, Created: now, Paper: pdf.Slip80})
 	addSlip(doc, slip, now)
 	return doc
 }
 
 // labels are one strip, to be cut at the marked lines.
-func labels(all []care.Slip, now time.Time) *pdf.Doc {
+func labels(all []parts.Slip, now time.Time) *pdf.Doc {
 	doc := pdf.New(pdf.Meta{Title: fmt.Sprintf("瓶签，共 %d 张", len(all)), Created: now, Paper: pdf.Slip80})
 	for i := range all {
 		doc.Heading(all[i].Title + " " + all[i].Number)
@@ -47,7 +48,7 @@ func labels(all []care.Slip, now time.Time) *pdf.Doc {
 	return doc
 }
 
-func addSlip(doc *pdf.Doc, slip *care.Slip, now time.Time) {
+func addSlip(doc *pdf.Doc, slip *parts.Slip, now time.Time) {
 	if slip.Copy > 0 {
 		doc.Text(fmt.Sprintf("补打 第 %d 次", slip.Copy))
 	}

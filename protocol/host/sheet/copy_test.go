@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/protocol/care/privacy"
+	"xiangyi/protocol/care/service/privacy"
 )
 
 func TestACopyOfOnesDataIsAReadablePDF(t *testing.T) {

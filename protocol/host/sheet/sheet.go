@@ -9,8 +9,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/privacy"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/privacy"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/pdf"
 	"xiangyi/protocol/host/web"
 )
@@ -19,7 +20,7 @@ import (
 // code: where anybody can check it.
 func Report(paper *report.Paper, address string) *pdf.Doc { return layOut(paper, address, pdf.A4) }
 
-func layOut(paper *care.Sheet, address string, size pdf.Paper) *pdf.Doc {
+func layOut(paper *parts.Sheet, address string, size pdf.Paper) *pdf.Doc {
 	doc := pdf.New(pdf.Meta{
 		Title: paper.Title, Organisation: paper.Organisation, Number: paper.Number, Footer: paper.Footer, Code: paper.Code,
 		Watermark: paper.Watermark, Created: paper.Created, Paper: size, LargeType: paper.LargeType,

@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/seal"
 )
@@ -66,10 +67,10 @@ func (h *Host) do(w http.ResponseWriter, r *http.Request) {
 	}
 	switch {
 	case err == nil && answer.Untimed:
-		http.Redirect(w, r, care.ConfirmPath(answer.Asks), http.StatusSeeOther)
+		http.Redirect(w, r, screening.ConfirmPath(answer.Asks), http.StatusSeeOther)
 	case err == nil && answer.Asks != "":
 		h.awaitAnswer(w, who, answer.Asks)
-		http.Redirect(w, r, care.ConfirmPath(answer.Asks), http.StatusSeeOther)
+		http.Redirect(w, r, screening.ConfirmPath(answer.Asks), http.StatusSeeOther)
 	case err == nil && returnsToAlarm && !h.holdsAlarmAt(who, next):
 		http.Redirect(w, r, h.alarms.Path, http.StatusSeeOther)
 	case err == nil:

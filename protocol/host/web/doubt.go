@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screening"
 )
 
 // doubtCookie names the screening whose question is on the screen, so that any node sees the resident leave it.
@@ -28,13 +29,13 @@ func (h *Host) setDoubt(w http.ResponseWriter, id care.ID) {
 func (h *Host) awaitAnswer(w http.ResponseWriter, who Session, id care.ID) {
 	h.setDoubt(w, id)
 	if h.Channel == care.Kiosk {
-		h.asked.Store(&care.Unanswered{Screening: id, Left: true, By: who.Actor.ID})
+		h.asked.Store(&screening.Unanswered{Screening: id, Left: true, By: who.Actor.ID})
 	}
-	time.AfterFunc(care.ConfirmWithin, func() {
+	time.AfterFunc(screening.ConfirmWithin, func() {
 		select {
 		case <-h.stop:
 		default:
-			h.unanswered(care.Unanswered{Screening: id})
+			h.unanswered(screening.Unanswered{Screening: id})
 		}
 	})
 }
@@ -45,7 +46,7 @@ func (h *Host) noticeLeaving(w http.ResponseWriter, r *http.Request) {
 		h.visitorLeft()
 	}
 	cookie, err := r.Cookie(doubtCookie)
-	if err != nil || r.URL.Path == care.ConfirmPath(care.ID(cookie.Value)) {
+	if err != nil || r.URL.Path == screening.ConfirmPath(care.ID(cookie.Value)) {
 		return
 	}
 	h.setDoubt(w, "")
@@ -55,17 +56,17 @@ func (h *Host) noticeLeaving(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if who := h.Sessions.Of(r); !who.IsVisitor() && care.ID(cookie.Value).Valid() {
-		h.unanswered(care.Unanswered{Screening: care.ID(cookie.Value), Left: true, By: who.Actor.ID})
+		h.unanswered(screening.Unanswered{Screening: care.ID(cookie.Value), Left: true, By: who.Actor.ID})
 	}
 }
 
 // unanswered outlives its request. After a failure the clerk opens the task.
-func (h *Host) unanswered(in care.Unanswered) {
+func (h *Host) unanswered(in screening.Unanswered) {
 	ctx, cancel := context.WithTimeout(context.Background(), emergencyWait)
 	defer cancel()
 	input, err := protocol.Encode(in)
 	if err == nil {
-		_, err = h.Do(ctx, care.Request{Actor: care.Machine("alarm"), Name: care.UnansweredAction, Input: input})
+		_, err = h.Do(ctx, care.Request{Actor: care.Machine("alarm"), Name: screening.UnansweredAction, Input: input})
 	}
 	if err != nil {
 		h.Log.Warn("unanswered doubt left to the clerk", "err", err)

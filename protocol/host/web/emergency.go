@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
 )
 
@@ -50,7 +51,7 @@ func (h *Host) screenForm(who Session, action *care.Action, form url.Values) dan
 		return danger{}
 	}
 	var said []string
-	for _, field := range care.SymptomFields {
+	for _, field := range screening.SymptomFields {
 		if action.Takes(field) {
 			said = append(said, form[field]...)
 		}
@@ -60,7 +61,7 @@ func (h *Host) screenForm(who Session, action *care.Action, form url.Values) dan
 		return danger{}
 	}
 	if !action.Triaged || utf8.RuneCountInString(text) > triage.MaxText {
-		return danger{flag: care.RedFlag(text), text: text}
+		return danger{flag: screening.RedFlag(text), text: text}
 	}
 	r := triage.Default().Assess(triage.Case{Text: text})
 	return danger{r.UnaskedFlag(), text, r.Confirm && !r.Pressing && r.Task != ""}
@@ -70,7 +71,7 @@ func (h *Host) screenForm(who Session, action *care.Action, form url.Values) dan
 // It has the general flag, since a tile's own depends on the stored screening.
 func (h *Host) tickedSign(who Session, action *care.Action, form url.Values) danger {
 	question, answer := form.Get("question"), triage.Answer(form.Get("value"))
-	aboutSign := question == care.SignsQuestion || question == triage.NowQuestion || strings.HasPrefix(question, "now:")
+	aboutSign := question == screening.SignsQuestion || question == triage.NowQuestion || strings.HasPrefix(question, "now:")
 	stands := answer == triage.Yes || answer == triage.Unsure && question == triage.NowQuestion
 	if !aboutSign || !stands || !h.describesSymptoms(who, action) {
 		return danger{}
@@ -142,7 +143,7 @@ func (h *Host) raiseAlarm(r *http.Request, who Session, action *care.Action, d d
 	nonce := cmp.Or(r.PostForm.Get("key"), h.Sessions.nonce())
 	name := care.RaiseAlarmAction
 	if d.doubt {
-		name = care.DoubtAction
+		name = screening.DoubtAction
 	}
 	q := care.Request{Actor: care.Machine("alarm"), Name: name, Input: input, Key: formKey(nonce, name, input)}
 	pending := sharesOf(r, who, pendingAlarmsPerPerson, 0, 0)

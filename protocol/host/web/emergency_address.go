@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 )
 
 // addressWait bounds the one read of an emergency page, which must appear also when the store does not answer.
@@ -18,7 +19,7 @@ func (h *Host) addressFor(r *http.Request, who Session) func() screen.Address {
 		return nil
 	}
 	return func() screen.Address {
-		screens := care.Contributions[care.DangerScreen](h.Roster)
+		screens := care.Contributions[screening.DangerScreen](h.Roster)
 		if len(screens) == 0 {
 			return screen.Address{}
 		}

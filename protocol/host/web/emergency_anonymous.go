@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
 )
 
@@ -21,7 +22,7 @@ func (h *Host) screenQuestion(r *http.Request) {
 	if !r.PostForm.Has(healthQuestionField) || !h.forResidents() {
 		return
 	}
-	said := care.AnonymousComplaint{
+	said := screening.AnonymousComplaint{
 		Text:    strings.ToValidUTF8(r.PostForm.Get(sought), ""),
 		Symptom: r.PostForm.Get("symptom"),
 		Answers: r.PostForm.Get("answers"),
@@ -63,7 +64,7 @@ func (v *visitorSign) await(flag string, overdue func()) (before string) {
 		v.due.Stop()
 	}
 	if before, v.flag = v.flag, flag; flag != "" {
-		v.due = time.AfterFunc(care.ConfirmWithin, overdue)
+		v.due = time.AfterFunc(screening.ConfirmWithin, overdue)
 	}
 	return before
 }

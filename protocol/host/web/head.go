@@ -9,11 +9,12 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
 // personOf is the line on top of a clinician's page: enough to know that it is the right person, and what they must not be given.
-func personOf(h *care.Head, now time.Time) *screen.Person {
+func personOf(h *chart.Banner, now time.Time) *screen.Person {
 	out := &screen.Person{Name: h.Person.Name, Sex: care.SexWord(h.Person.Sex), ID: h.Person.Document.Masked(), Href: "/identity/person/" + string(h.ID),
 		Allergies: &screen.Allergies{Shut: h.Shut}}
 	out.VisitOnly, out.HistoryUnknown = h.VisitOnly, h.HistoryUnknown || h.RecordsMissing
@@ -25,27 +26,27 @@ func personOf(h *care.Head, now time.Time) *screen.Person {
 	switch {
 	case h.Person.Died != "":
 		out.Note = "已故"
-	case h.Pregnancy == care.PregnancyYes && h.PregnancyUnconfirmed:
+	case h.Pregnancy == chart.PregnancyYes && h.PregnancyUnconfirmed:
 		out.Note = "妊娠期（待核实）"
-	case h.Pregnancy == care.PregnancyYes:
+	case h.Pregnancy == chart.PregnancyYes:
 		out.Note = "妊娠期"
-	case h.Pregnancy == care.PregnancyBreastfeeding:
+	case h.Pregnancy == chart.PregnancyBreastfeeding:
 		out.Note = "哺乳期"
 	}
 	out.EGFR, out.ProposedEGFR = bannerResults(h)
-	out.Allergies.Unknown = slices.ContainsFunc(h.Allergies, func(a care.Allergy) bool { return a.Unknown }) &&
-		!slices.ContainsFunc(h.Allergies, func(a care.Allergy) bool { return !a.None && !a.Unknown })
+	out.Allergies.Unknown = slices.ContainsFunc(h.Allergies, func(a chart.Allergy) bool { return a.Unknown }) &&
+		!slices.ContainsFunc(h.Allergies, func(a chart.Allergy) bool { return !a.None && !a.Unknown })
 	// An allergy stands first, and no denial stands beside it or beside a doubt.
 	shown := slices.Clone(h.Allergies)
-	if out.HistoryUnknown || slices.ContainsFunc(shown, func(a care.Allergy) bool { return !a.None }) {
-		shown = slices.DeleteFunc(shown, func(a care.Allergy) bool { return a.None })
+	if out.HistoryUnknown || slices.ContainsFunc(shown, func(a chart.Allergy) bool { return !a.None }) {
+		shown = slices.DeleteFunc(shown, func(a chart.Allergy) bool { return a.None })
 	}
 	// Nor does the bare answer "unknown", which would read as a further allergen.
-	if slices.ContainsFunc(shown, func(a care.Allergy) bool { return !a.None && !a.Unknown }) {
-		shown = slices.DeleteFunc(shown, func(a care.Allergy) bool { return a.Unknown && a.Words == "不详" })
+	if slices.ContainsFunc(shown, func(a chart.Allergy) bool { return !a.None && !a.Unknown }) {
+		shown = slices.DeleteFunc(shown, func(a chart.Allergy) bool { return a.Unknown && a.Words == "不详" })
 	}
 	doubt := map[bool]int{true: 1}
-	slices.SortStableFunc(shown, func(a, b care.Allergy) int { return doubt[a.Unknown] - doubt[b.Unknown] })
+	slices.SortStableFunc(shown, func(a, b chart.Allergy) int { return doubt[a.Unknown] - doubt[b.Unknown] })
 	for _, a := range shown {
 		out.Allergies.Said = append(out.Allergies.Said, screen.AllergySaid{
 			Text: a.Words, None: a.None, Source: a.Source, On: a.At.In(care.Zone).Format(time.DateOnly),
@@ -54,12 +55,12 @@ func personOf(h *care.Head, now time.Time) *screen.Person {
 	return out
 }
 
-func bannerResults(h *care.Head) (latest, proposed *screen.Result) {
+func bannerResults(h *chart.Banner) (latest, proposed *screen.Result) {
 	for _, s := range h.EGFR {
 		r := &screen.Result{Value: "无法识别", On: s.Sample.Day}
 		if s.Holds() {
 			bound := s.Sample.Text[:len(s.Sample.Text)-len(strings.TrimLeft(s.Sample.Text, "<>=≤≥＜＞"))]
-			r.Value = bound + care.ShortNumber(s.Sample.Value)
+			r.Value = bound + chart.ShortNumber(s.Sample.Value)
 		}
 		if s.Holds() && s.Sample.Estimated {
 			r.Value = "≈" + s.Sample.Text
@@ -74,7 +75,7 @@ func bannerResults(h *care.Head) (latest, proposed *screen.Result) {
 }
 
 // openingOf is the form that opens a page's withheld text and then returns to the page; empty if nothing is withheld.
-func openingOf(h *care.Head, r *http.Request) string {
+func openingOf(h *chart.Banner, r *http.Request) string {
 	if !h.Withheld {
 		return ""
 	}

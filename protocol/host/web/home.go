@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -55,9 +56,9 @@ type Home struct {
 	AskForCard bool
 	Shortcut   *screen.Button
 
-	First   bool         // it is the residents' first level, not a group
-	Waiting care.Waiting // as many steps as the screen holds
-	ToDos   int          // all steps, if Waiting leaves some out
+	First   bool          // it is the residents' first level, not a group
+	Waiting parts.Waiting // as many steps as the screen holds
+	ToDos   int           // all steps, if Waiting leaves some out
 	Family  []WardCard
 	Unread  bool // what is waiting could not be read
 	Lapsed  bool // the session acts for somebody who no longer entrusts anything to it
@@ -65,15 +66,15 @@ type Home struct {
 
 // waiting fills in what a signed-in resident has to do.
 func (h *Host) waiting(r *http.Request, who Session, frame *screen.Chrome, home *Home) {
-	if _, served := h.Engine.View(care.WaitingView); !served || h.Actor(who).Role != care.Resident {
+	if _, served := h.Engine.View(parts.WaitingView); !served || h.Actor(who).Role != care.Resident {
 		return
 	}
-	shown, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: care.WaitingView, Input: []byte("{}")})
+	shown, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: parts.WaitingView, Input: []byte("{}")})
 	refusal, refused := protocol.AsRefusal(err)
 	if err != nil && !refused {
 		h.Log.Error("the home page cannot list what is waiting", "err", err)
 	}
-	home.Waiting, _ = shown.(care.Waiting)
+	home.Waiting, _ = shown.(parts.Waiting)
 	home.Unread, home.Lapsed = err != nil, refused && refusal.Code == "not-guardian"
 	most := 2
 	if h.Channel == care.Phone && frame.Mode.Elder { // the main services must stay on the first screen

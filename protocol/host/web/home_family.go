@@ -5,12 +5,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 )
 
 // WardCard is somebody for whom the resident acts, on the resident's own home page.
 type WardCard struct {
 	care.Ward
-	Steps  []care.Pending
+	Steps  []parts.Pending
 	ToDos  int  // all of them; Steps may be fewer
 	Unread bool // they could not be read
 
@@ -70,11 +71,11 @@ func (h *Host) family(r *http.Request, who Session) (cards []WardCard) {
 	}
 	for _, ward := range wards[:min(len(wards), most)] {
 		actor.For = ward.ID
-		shown, err := h.Engine.Show(r.Context(), care.Request{Actor: actor, Name: care.WaitingView, Input: []byte("{}")})
+		shown, err := h.Engine.Show(r.Context(), care.Request{Actor: actor, Name: parts.WaitingView, Input: []byte("{}")})
 		if refusal, refused := protocol.AsRefusal(err); refused && endsSession(refusal) {
 			return nil
 		}
-		waiting, _ := shown.(care.Waiting)
+		waiting, _ := shown.(parts.Waiting)
 		consults := ward.Allows(care.ErrandConsult)
 		cards = append(cards, WardCard{
 			Ward:   ward,

@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/host/dictation"
 	"xiangyi/protocol/host/drafts"
 	"xiangyi/protocol/host/menu"
@@ -99,9 +100,9 @@ type Host struct {
 	watches  recentWatches
 	alarms   *alarmBoard // nil without an alarm channel
 	visitor  visitorSign
-	turn     atomic.Value                    // a random string, renewed at a kiosk's welcome page
-	asked    atomic.Pointer[care.Unanswered] // the latest timed question of a kiosk
-	firstAid atomic.Pointer[shownFirstAid]   // on a kiosk's open page
+	turn     atomic.Value                         // a random string, renewed at a kiosk's welcome page
+	asked    atomic.Pointer[screening.Unanswered] // the latest timed question of a kiosk
+	firstAid atomic.Pointer[shownFirstAid]        // on a kiosk's open page
 
 	homeShown atomic.Int64 // Unix seconds
 }

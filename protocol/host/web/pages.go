@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/ops"
 )
@@ -57,7 +58,7 @@ func (h *Host) page(p servedPage) http.Handler {
 // seen is what a view showed, and whom it is about.
 type seen struct {
 	body any
-	head *care.Head
+	head *chart.Banner
 	own  bool // see care.WithOwn
 
 	limit screen.Limit
@@ -76,7 +77,7 @@ func (h *Host) ask(r *http.Request, who Session, p servedPage, form url.Values, 
 			ctx = care.WithReads(ctx, p.reads)
 		}
 		q := care.Request{Actor: h.Actor(who), Name: p.View, Input: input}
-		err = h.Engine.ShowWhile(ctx, q, func(body any, head *care.Head) {
+		err = chart.ShowWhile(ctx, h.Engine, q, func(body any, head *chart.Banner) {
 			then(h.withQueue(r.Context(), who, seen{body, head, own, limit}, p.queue))
 		})
 	}

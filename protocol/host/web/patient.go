@@ -8,15 +8,16 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
 )
 
 // screeningField, in a form that switches the patient, names the screening whose complaint goes with the switch.
 const screeningField = "screening"
 
-// What the host runs when the answer to care.WhoQuestion switches the session to another patient.
+// What the host runs when the answer to screening.WhoQuestion switches the session to another patient.
 const (
-	resubmissionView protocol.ActionName = "triage.resubmission" // with "id" and "patient"; gives a care.Resubmission
+	resubmissionView protocol.ActionName = "triage.resubmission" // with "id" and "patient"; gives a screening.Resubmission
 	confirmAction    protocol.ActionName = "triage.confirm"
 )
 
@@ -57,12 +58,12 @@ func (h *Host) patientLine(r *http.Request, who Session, p servedPage, own bool)
 // withdraws the first record. It returns the page on which the resident goes on, or back if the form names none.
 // The new record is written first, so a failure leaves the complaint and its open question on record.
 func (h *Host) CarryOver(w http.ResponseWriter, r *http.Request, to Session, back string) (string, error) {
-	screening := care.ID(r.PostFormValue(screeningField))
-	if screening == "" {
+	screeningID := care.ID(r.PostFormValue(screeningField))
+	if screeningID == "" {
 		return back, nil
 	}
 	from := h.Sessions.Of(r)
-	input, err := protocol.Encode(map[string]care.ID{"id": screening, "patient": care.Self(to.Actor)})
+	input, err := protocol.Encode(map[string]care.ID{"id": screeningID, "patient": care.Self(to.Actor)})
 	if err != nil {
 		return "", err
 	}
@@ -70,21 +71,21 @@ func (h *Host) CarryOver(w http.ResponseWriter, r *http.Request, to Session, bac
 	if err != nil {
 		return "", err
 	}
-	again, _ := shown.(care.Resubmission)
+	again, _ := shown.(screening.Resubmission)
 	entered, err := h.doAs(r, to, again.Action, again.Input)
 	no, refused := protocol.AsRefusal(err)
 	if refused && no.Code == "no-consent" && len(to.Errands) == 0 {
-		return no.Next + "?ask=1&back=" + url.QueryEscape(care.ConfirmPath(screening)), nil // a guardian can give it
+		return no.Next + "?ask=1&back=" + url.QueryEscape(screening.ConfirmPath(screeningID)), nil // a guardian can give it
 	}
 	if refused { // it is still not the first patient's complaint
-		if _, err := h.doAs(r, from, confirmAction, whoAnswer(screening, triage.Yes, care.ChoiceOther)); err != nil {
+		if _, err := h.doAs(r, from, confirmAction, whoAnswer(screeningID, triage.Yes, screening.ChoiceOther)); err != nil {
 			h.Log.Warn("enquiry not marked as somebody else's", "err", err)
 		}
 	}
 	if err != nil {
 		return "", err
 	}
-	if _, err := h.doAs(r, from, confirmAction, whoAnswer(screening, triage.Yes, care.ChoiceRefiled)); err != nil {
+	if _, err := h.doAs(r, from, confirmAction, whoAnswer(screeningID, triage.Yes, screening.ChoiceRefiled)); err != nil {
 		h.Log.Warn("refiled enquiry not withdrawn", "err", err) // the new record may be an emergency, whose page must follow
 	}
 	next := entered
@@ -99,11 +100,11 @@ func (h *Host) CarryOver(w http.ResponseWriter, r *http.Request, to Session, bac
 	if !next.Untimed {
 		h.awaitAnswer(w, to, next.Asks)
 	}
-	return care.ConfirmPath(next.Asks), nil
+	return screening.ConfirmPath(next.Asks), nil
 }
 
-func whoAnswer(screening care.ID, value triage.Answer, choice string) map[string]any {
-	return map[string]any{"id": screening, "question": care.WhoQuestion, "value": value, "choice": choice}
+func whoAnswer(screeningID care.ID, value triage.Answer, choice string) map[string]any {
+	return map[string]any{"id": screeningID, "question": screening.WhoQuestion, "value": value, "choice": choice}
 }
 
 // doAs runs one of the several actions of a form, each under a key of its own.

@@ -14,10 +14,10 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/catalogue"
-	"xiangyi/protocol/care/identity"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/catalogue"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/codec/htmlform"
 	"xiangyi/protocol/host/web"
 )

@@ -9,8 +9,9 @@ import (
 	"xiangyi/cmd/internal/storeddata"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/signature"
 )
 
 // lastNotes is how many of the station's newest notes a manifest lists. The sample's last visits are ordinary ones.
@@ -26,7 +27,7 @@ func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
 	if err != nil {
 		return err
 	}
-	sales, err := created[care.Sale](changes, care.KindSale)
+	sales, err := created[billing.Sale](changes, billing.KindSale)
 	if err != nil {
 		return err
 	}
@@ -42,7 +43,7 @@ func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
 		}
 	}
 	for _, s := range sales {
-		if s.value.Paid == care.SoldOnAccount {
+		if s.value.Paid == billing.SoldOnAccount {
 			facts.Debts = append(facts.Debts, storeddata.Debt{Order: s.value.Order, Fen: s.value.Takings.Debt})
 		}
 	}

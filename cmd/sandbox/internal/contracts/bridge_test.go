@@ -18,6 +18,7 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // bridgeTap records both directions between the node and the simulated providers.
@@ -84,8 +85,8 @@ func payAndRefundVisit(t *testing.T, d *demo, tap *bridgeTap) {
 		"allergies": "无",
 	})
 	id := path.Base(note.URL.Path)
-	visit, order := "/visit/note/"+id, care.OrderPath(care.OrderID(care.BillRef(care.ID(id))))
-	press(t, desk, visit, "prescription.checkout", fields{"paid": care.SoldOnAccount})
+	visit, order := "/visit/note/"+id, care.OrderPath(care.OrderID(billing.BillRef(care.ID(id))))
+	press(t, desk, visit, "prescription.checkout", fields{"paid": billing.SoldOnAccount})
 	press(t, desk, order, "payment.start", fields{"method": "insurance", "bridge": "true"})
 	tap.confirm(t, "insurance")
 	press(t, desk, order, "payment.start", fields{"method": "ecny"})

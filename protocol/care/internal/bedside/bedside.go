@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -26,11 +27,11 @@ type Glucometer struct {
 	// Read gives the value and its assessment. The text is empty if the reading is void or has no glucose.
 	Read func(r protocol.Reader, reading care.ID) (screen.Cell, error)
 	// Latest gives a patient's last usable glucose, however it was measured, or nil.
-	Latest func(r protocol.Reader, person care.ID) (*care.ChartItem, error)
+	Latest func(r protocol.Reader, person care.ID) (*chart.Item, error)
 }
 
 // LatestGlucose is Glucometer.Latest of the roster. The caller checks consent.
-func LatestGlucose(l *care.Look, person care.ID) (*care.ChartItem, error) {
+func LatestGlucose(l *care.Look, person care.ID) (*chart.Item, error) {
 	meters := care.Contributions[Glucometer](l.Roster())
 	if len(meters) == 0 {
 		return nil, nil

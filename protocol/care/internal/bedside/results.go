@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -86,7 +87,7 @@ var ResultTask = care.TaskType{
 
 // ReturnResult opens a ResultTask, unless the visit's doctor has entered the result.
 func ReturnResult(d *care.Deed, task, note care.ID, result protocol.Ref) error {
-	visit, _, err := care.Read[care.Visit](d, care.VisitRef(note))
+	visit, _, err := care.Read[chart.Visit](d, care.VisitRef(note))
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/clinical"
 )
 
@@ -35,7 +36,7 @@ func Check(d *care.Deed, person care.ID, t Typed) error {
 		return fmt.Errorf("check a weight: %w", err)
 	}
 	others := care.Filtered(d, func(rec *protocol.Record) bool { return rec.Ref != t.Corrects })
-	facts, err := care.FactsOf(others, d.Roster(), person)
+	facts, err := chart.FactsOf(others, d.Roster(), person)
 	if err != nil {
 		return fmt.Errorf("check a weight: %w", err)
 	}
@@ -49,7 +50,7 @@ func Check(d *care.Deed, person care.ID, t Typed) error {
 }
 
 // Doubt is the question about a weight at a time, or nil.
-func Doubt(kg float64, at time.Time, birth string, last care.Measurement) *protocol.Refusal {
+func Doubt(kg float64, at time.Time, birth string, last chart.Measurement) *protocol.Refusal {
 	usual := limitsAt(birth, at)
 	if last.Known() {
 		days := math.Abs(at.Sub(last.Source.At).Hours() / 24)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 func TestDoubt(t *testing.T) {
@@ -41,9 +42,9 @@ func TestDoubt(t *testing.T) {
 		if c.months >= 0 {
 			birth = now.AddDate(0, -c.months, 0).Format(time.DateOnly)
 		}
-		var last care.Measurement
+		var last chart.Measurement
 		if c.last > 0 {
-			last = care.Measurement{Value: c.last, Source: care.FactSource{At: now.AddDate(0, 0, -c.daysAgo)}}
+			last = chart.Measurement{Value: c.last, Source: care.FactSource{At: now.AddDate(0, 0, -c.daysAgo)}}
 		}
 		if doubt := Doubt(c.kg, now, birth, last); doubt != nil {
 			got = fmt.Sprintf(doubt.Words, doubt.Args...)

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -59,7 +60,7 @@ func TestADoseRecordedOfflineReachesTheCountyWithItsNotice(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		item, err := care.Contributions[care.ChartTimeline]([]care.Service{Service()})[0].Item(r, &record)
+		item, err := care.Contributions[chart.TimelineSource]([]care.Service{Service()})[0].Item(r, &record)
 		if item.Detail != "流感疫苗" || !item.At.Equal(w.Now()) {
 			t.Errorf("the chart shows %+v", item)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 //go:embed screens words
@@ -43,11 +44,11 @@ func Service() care.Service {
 		}},
 		Contributes: []care.Contribution{
 			care.ChartLink{Label: "预防接种", Icon: "syringe", Path: chartPath},
-			care.Timeline(care.ChartTimeline{Label: "预防接种", Icon: "syringe", Kind: kindImmunization}, chartItem),
+			chart.Timeline(chart.TimelineSource{Label: "预防接种", Icon: "syringe", Kind: kindImmunization}, chartItem),
 		},
 	}
 }
 
-func chartItem(_ protocol.Reader, _ care.ID, v *Immunization) (care.ChartItem, error) {
-	return care.ChartItem{At: v.At, Title: "预防接种", Detail: v.Vaccine, Path: chartPath + string(v.Person)}, nil
+func chartItem(_ protocol.Reader, _ care.ID, v *Immunization) (chart.Item, error) {
+	return chart.Item{At: v.At, Title: "预防接种", Detail: v.Vaccine, Path: chartPath + string(v.Person)}, nil
 }

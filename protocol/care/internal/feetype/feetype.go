@@ -5,16 +5,16 @@ import (
 	"regexp"
 	"slices"
 
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
-// The values of care.Price.Type that code depends on. That of every material begins with Material.
+// The values of billing.Price.Type that code depends on. That of every material begins with Material.
 const (
 	Treatment = "treatment"
 	Test      = "test"    // its result is a text
 	Glucose   = "glucose" // its result is a vital sign
 	SkinTest  = "skin-test"
-	Material  = string(care.LineMaterial)
+	Material  = string(billing.LineMaterial)
 
 	// The result of these is a report.
 	BloodCount = "blood-count"
@@ -23,7 +23,7 @@ const (
 	ECG        = "ecg"
 )
 
-// Type is one value of care.Price.Type.
+// Type is one value of billing.Price.Type.
 type Type struct {
 	Code, Label string
 	Performed   bool     // an order for it is listed, and takes a result
@@ -69,11 +69,11 @@ func Named(code string) Type {
 }
 
 // Of is an item's stored type. One that has none goes by its name and unit.
-func Of(p *care.Price) Type {
+func Of(p *billing.Price) Type {
 	if p.Type != "" {
 		return Named(p.Type)
 	}
-	service := p.LineType() == care.LineTreatment
+	service := p.LineType() == billing.LineTreatment
 	for _, t := range All {
 		unitFits := service || t.Occasions != nil
 		if unitFits && t.names != nil && t.names.MatchString(p.Name) {

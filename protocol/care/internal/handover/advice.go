@@ -12,6 +12,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/noteplan"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
@@ -50,7 +51,7 @@ type Advice struct {
 	At       time.Time
 	Path     string // of the form that adopts it
 	Original string // the text from which a program has read the lines
-	Note     care.NoteText
+	Note     chart.NoteText
 	Lines    []Line
 
 	// Discharge means that the patient takes the medicines already, so adopting them prescribes nothing.
@@ -60,7 +61,7 @@ type Advice struct {
 // Recheck is the sentence that states the advice's recheck, if it has one.
 func (a *Advice) Recheck() string {
 	for line := range strings.Lines(a.Note.Plan) {
-		if care.WithoutRecheck(line) != line {
+		if chart.WithoutRecheck(line) != line {
 			return line
 		}
 	}
@@ -136,7 +137,7 @@ func Read(d *care.Deed, person care.ID, order any, text *string) ([]Line, error)
 // Reports are the statements with which a discharge counts in the checks until the village adopts it. A reported
 // stop only marks its medicine.
 func Reports(d *care.Deed, person care.ID, diagnoses string, lines []Line) (out []summary.Statement, _ error) {
-	known, err := care.SummaryOf(d, person, summary.Condition)
+	known, err := chart.SummaryOf(d, person, summary.Condition)
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +151,7 @@ func Reports(d *care.Deed, person care.ID, diagnoses string, lines []Line) (out 
 		}
 	}
 	for _, l := range lines {
-		use, err := care.MedicineUse(d, &care.Taking{Dosage: care.DosageOf(l.Order), Name: l.Name})
+		use, err := chart.MedicineUse(d, &chart.MedicationStatement{Dosage: chart.DosageOf(l.Order), Name: l.Name})
 		if err != nil {
 			return nil, err
 		}
@@ -163,7 +164,7 @@ func Reports(d *care.Deed, person care.ID, diagnoses string, lines []Line) (out 
 }
 
 func conditionsIn(r protocol.Reader, roster []care.Service, diagnoses string) (out []summary.Statement, _ error) {
-	index, err := care.DiagnosisIndex(r, roster)
+	index, err := chart.DiagnosisIndex(r, roster)
 	if err != nil {
 		return nil, fmt.Errorf("code the diagnoses: %w", err)
 	}
@@ -175,9 +176,9 @@ func conditionsIn(r protocol.Reader, roster []care.Service, diagnoses string) (o
 
 // Proposed is the note with which the village adopts advice. If that has a long-term medicine, the chronic conditions
 // follow its diagnoses, which may name only the reason for a switch.
-func (a *Advice) Proposed(l *care.Look, person care.ID) (care.NoteText, error) {
+func (a *Advice) Proposed(l *care.Look, person care.ID) (chart.NoteText, error) {
 	note := a.Note
-	note.Plan = cmp.Or(strings.TrimSpace(noteplan.Typed(care.WithoutRecheck(note.Plan))), "按上级医院意见用药")
+	note.Plan = cmp.Or(strings.TrimSpace(noteplan.Typed(chart.WithoutRecheck(note.Plan))), "按上级医院意见用药")
 	if !slices.ContainsFunc(a.Lines, func(l Line) bool { return l.Action != Stop && l.Order.LongTerm }) {
 		return note, nil
 	}
@@ -185,7 +186,7 @@ func (a *Advice) Proposed(l *care.Look, person care.ID) (care.NoteText, error) {
 	if err != nil {
 		return note, err
 	}
-	s, err := care.ShownSummary(care.WithoutProtected(l), person, summary.Condition)
+	s, err := chart.ShownSummary(care.WithoutProtected(l), person, summary.Condition)
 	chronic, _ := s.Problems()
 	for _, e := range chronic {
 		sameCategory := func(c summary.Statement) bool {

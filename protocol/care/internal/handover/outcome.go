@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -41,7 +42,7 @@ func (l *Line) Agrees(s *summary.Statement) bool {
 
 // Outcomes has one for each line.
 func (a *Advice) Outcomes(l *care.Look, person care.ID) (out []Outcome, _ error) {
-	s, err := care.ShownSummary(l, person, summary.Medicine)
+	s, err := chart.ShownSummary(l, person, summary.Medicine)
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +62,7 @@ func (a *Advice) HasOpenLines(r protocol.Reader, roster []care.Service, person c
 	if len(a.Lines) == 0 {
 		return false, nil
 	}
-	s, err := care.SummaryOf(r, person, summary.Medicine)
+	s, err := chart.SummaryOf(r, person, summary.Medicine)
 	if err != nil {
 		return false, err
 	}
@@ -79,7 +80,7 @@ func Undecided(r protocol.Reader, person care.ID, discharge protocol.Ref) (bool,
 	if withdrawn {
 		return false, nil
 	}
-	s, err := care.SummaryOf(r, person, summary.Medicine)
+	s, err := chart.SummaryOf(r, person, summary.Medicine)
 	if err != nil {
 		return false, err
 	}
@@ -138,7 +139,7 @@ func (a *Advice) Adoption(l *care.Look, person care.ID) (out []care.Line, _ erro
 
 // DecisionKinds gives a task's rule its own kinds, and those that can decide on a line.
 func DecisionKinds(own ...protocol.Kind) []protocol.Kind {
-	return append(own, care.KindStatement, care.KindTaking, kindPrescriptionReview, care.KindConsent)
+	return append(own, care.KindStatement, chart.KindMedicationStatement, kindPrescriptionReview, care.KindConsent)
 }
 
 const kindPrescriptionReview protocol.Kind = "drug-review"

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
@@ -42,12 +43,12 @@ func notesSince(person care.ID, from time.Time) protocol.Query {
 }
 
 // findVisit reads the named note, or else the latest of the last 12 hours. Without one it gives an empty note of now.
-func findVisit(l *care.Look, person, note care.ID) (visit care.Found[care.NoteText], _ error) {
+func findVisit(l *care.Look, person, note care.ID) (visit care.Found[chart.NoteText], _ error) {
 	q := notesSince(person, time.Time{})
 	if q.Latest = true; note == "" {
 		q.From = l.Now().Add(-12 * time.Hour)
 	}
-	for f, err := range care.Each[care.NoteText](care.WithoutProtected(l), q) {
+	for f, err := range care.Each[chart.NoteText](care.WithoutProtected(l), q) {
 		if err != nil {
 			return visit, fmt.Errorf("read the visit: %w", err)
 		}
@@ -80,7 +81,7 @@ func treatmentText(l *care.Look, person care.ID, since time.Time) (string, error
 func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 
 // pastHistory leaves out the present illness: the visit's diagnoses, and the others of its day that are not chronic.
-func pastHistory(s summary.Summary, visit *care.Found[care.NoteText]) string {
+func pastHistory(s summary.Summary, visit *care.Found[chart.NoteText]) string {
 	chronic, _ := s.Problems()
 	var earlier []summary.Entry
 	for _, e := range s.Conditions {
@@ -100,7 +101,7 @@ func pastHistory(s summary.Summary, visit *care.Found[care.NoteText]) string {
 	s.Conditions = earlier
 	text := s.PastHistory()
 	if s.Pregnancy.Holds() && s.Pregnancy.Reported() {
-		return join("妊娠期（"+care.ReporterLabel(s.Pregnancy.Reporter)+"）", text)
+		return join("妊娠期（"+chart.ReporterLabel(s.Pregnancy.Reporter)+"）", text)
 	}
 	if s.Pregnancy.Holds() {
 		return join("妊娠期", text)
@@ -112,8 +113,8 @@ func pastHistory(s summary.Summary, visit *care.Found[care.NoteText]) string {
 }
 
 // Diagnosis is that of a note, without what a doctor has marked as entered in error.
-func Diagnosis(r protocol.Reader, person, id care.ID, note *care.NoteText) (string, error) {
-	conditions, err := care.SummaryOf(r, person, summary.Condition)
+func Diagnosis(r protocol.Reader, person, id care.ID, note *chart.NoteText) (string, error) {
+	conditions, err := chart.SummaryOf(r, person, summary.Condition)
 	if err != nil {
 		return "", fmt.Errorf("read the conditions: %w", err)
 	}
@@ -146,7 +147,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 	if in.Allergies, err = AllergyText(l, person, reportedAllergy); err != nil {
 		return in, fmt.Errorf("read the allergies: %w", err)
 	}
-	s, err := care.ShownSummary(care.WithoutProtected(l), person, summary.Condition, summary.Medicine, summary.Pregnancy)
+	s, err := chart.ShownSummary(care.WithoutProtected(l), person, summary.Condition, summary.Medicine, summary.Pregnancy)
 	if err != nil {
 		return in, err
 	}
@@ -157,7 +158,7 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 
 // AllergyText gives a denial only if nothing else is charted or reported, and says if this site lacks a part of the chart.
 func AllergyText(l *care.Look, person care.ID, reported string) (string, error) {
-	known, err := care.KnownAllergies(l, l.Roster(), person)
+	known, err := chart.KnownAllergies(l, l.Roster(), person)
 	if err != nil {
 		return "", err
 	}
@@ -177,7 +178,7 @@ func AllergyText(l *care.Look, person care.ID, reported string) (string, error) 
 
 func medicineText(s *summary.Summary) string {
 	var texts []string
-	for _, m := range care.MedicineLines(s) {
+	for _, m := range chart.MedicineLines(s) {
 		if m.LastDay != "" {
 			m.Note += " 用到 " + m.LastDay
 		}

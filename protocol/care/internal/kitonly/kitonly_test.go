@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 const syphilis = `{"code":"A53.9","diagnosis":"梅毒","person":"p1"}`
@@ -27,7 +28,7 @@ func TestSpecialNeedsNoService(t *testing.T) {
 		{care.KindVisitNote, syphilis, true},
 		{care.KindVisitNote, `{"code":"I10 B20"}`, true},
 		{care.KindVisitNote, `{"by":"b20","code":"J06.9","diagnosis":"感冒"}`, false},
-		{care.KindTaking, `{"name":"奥氮平片"}`, true},
+		{chart.KindMedicationStatement, `{"name":"奥氮平片"}`, true},
 		{"report", `{"items":[{"name":"梅毒螺旋体抗体"}]}`, true},
 		{"report", `{"items":[{"name":"血红蛋白"}]}`, false},
 		{"no-table", `{"text":"感冒"}`, true},

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 const marker = "【用药】"
@@ -19,7 +20,7 @@ type Editor struct {
 
 	Edit func(d *care.Deed, note care.ID, change func(plan string) string) error
 	// Conclude changes the diagnosis, its code and the plan.
-	Conclude func(d *care.Deed, note care.ID, change func(*care.NoteText)) error
+	Conclude func(d *care.Deed, note care.ID, change func(*chart.NoteText)) error
 }
 
 // decider is an order form's input that can carry decisions.

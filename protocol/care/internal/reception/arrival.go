@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // KindArrival is the kind of an Arrival.
@@ -71,7 +72,7 @@ func (a *Arrival) Seen(r protocol.Reader) (bool, error) {
 		return false, nil
 	}
 	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(a.Person)}, From: a.Claimed}
-	notes, err := care.All[care.Visit](r, q)
+	notes, err := care.All[chart.Visit](r, q)
 	if err != nil {
 		return false, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/stationlevel"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
@@ -33,7 +34,7 @@ func WorkedApart(county protocol.Reader, site protocol.Site, written time.Time) 
 
 // Of tells who made a statement, where, and what it says. The caller checks that its viewer may read the chart.
 func Of(r protocol.Reader, s *summary.Statement) (care.CrossingSide, error) {
-	side := care.CrossingSide{Site: s.Site, By: s.By, At: s.At, Source: care.StatementSource(s)}
+	side := care.CrossingSide{Site: s.Site, By: s.By, At: s.At, Source: chart.StatementSource(s)}
 	var value string
 	side.Did, value = describe(s)
 	side.What = strings.Join(slices.DeleteFunc([]string{s.Title(), value, s.Detail}, func(p string) bool { return p == "" }), " · ")
@@ -56,12 +57,12 @@ func Of(r protocol.Reader, s *summary.Statement) (care.CrossingSide, error) {
 
 // recordsStop reports whether a revision is an entry of the medication list that was stopped without a statement.
 func recordsStop(h protocol.Head) bool {
-	var t care.Taking
-	return h.Ref.Kind == care.KindTaking && protocol.Decode(h.Value, &t) == nil && t.Stopped()
+	var t chart.MedicationStatement
+	return h.Ref.Kind == chart.KindMedicationStatement && protocol.Decode(h.Value, &t) == nil && t.Stopped()
 }
 
 // Dose is how much an order gives, and how often.
-func Dose(o summary.Order) string { return o.Amount + " · " + care.DosageOf(o).FrequencyLabel() }
+func Dose(o summary.Order) string { return o.Amount + " · " + chart.DosageOf(o).FrequencyLabel() }
 
 func describe(s *summary.Statement) (did, value string) {
 	dose := Dose(s.Order)
@@ -85,13 +86,13 @@ func describe(s *summary.Statement) (did, value string) {
 }
 
 // Against lists the statements on which a finding against an order rests, except for other orders.
-func Against(s *summary.Summary, f *care.Finding, order *summary.Statement) (out []*summary.Statement) {
+func Against(s *summary.Summary, f *chart.Finding, order *summary.Statement) (out []*summary.Statement) {
 	var substances []clinical.Substance
 	for code := range strings.FieldsSeq(order.Code) {
 		substances = append(substances, clinical.Drugs().Substance(code))
 	}
 	for _, e := range s.Entries() {
-		rests := slices.ContainsFunc(f.Basis, func(b care.FactSource) bool { return b.Ref == care.StatementSource(&e.Statement).Ref })
+		rests := slices.ContainsFunc(f.Basis, func(b care.FactSource) bool { return b.Ref == chart.StatementSource(&e.Statement).Ref })
 		if e.Fact == summary.Allergy { // its finding names no source, and one without codes may have matched by name
 			match := clinical.Drugs().MatchAllergy(strings.Fields(e.Code), substances)
 			matches := match == clinical.AllergyDirect || match == clinical.AllergyRelated || e.Code == ""

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/codec/drugspec"
 )
 
@@ -60,7 +60,7 @@ func Unmeasured(text string) bool {
 }
 
 // Dose converts a dose with a unit into the medicine's own unit. It is empty unless the catalogue entry determines it.
-func Dose(m *care.Medicine, text string) protocol.Decimal {
+func Dose(m *chart.Medicine, text string) protocol.Decimal {
 	n, unit := Quantity(text)
 	const places = 1e6 // rounded down, so that three thirds are no more than one tablet
 	dose := math.Floor(n*unitsIn(m, unit)*places+1e-3) / places
@@ -71,7 +71,7 @@ func Dose(m *care.Medicine, text string) protocol.Decimal {
 }
 
 // unitsIn is how many of the medicine's dose units another unit holds, or zero.
-func unitsIn(m *care.Medicine, unit string) float64 {
+func unitsIn(m *chart.Medicine, unit string) float64 {
 	each, _ := m.Each.Float()
 	switch {
 	case unit == "":
@@ -120,7 +120,7 @@ var (
 
 // Directions is what follows a medicine's name in a hospital's order.
 type Directions struct {
-	care.Dosage    // without Medicine and Dose
+	chart.Dosage   // without Medicine and Dose
 	Strength, Each string
 	LongTerm       bool // it says so
 }

@@ -102,7 +102,7 @@ func newGraph(statements []Statement) *graph {
 	g.undo()
 	g.followWithdrawals()
 	for _, s := range g.sorted {
-		// care.RecordPregnancy already limits what a report of pregnancy replaces.
+		// chart.RecordPregnancy already limits what a report of pregnancy replaces.
 		if mayReplace := !s.Reported() || s.Fact == Pregnancy; mayReplace && !s.Void && !s.Separated {
 			g.replace(s)
 		}

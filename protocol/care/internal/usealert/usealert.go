@@ -5,11 +5,12 @@ package usealert
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // Alert is a serious finding against one prescribed medicine in use.
 type Alert struct {
-	care.Finding
+	chart.Finding
 	Prescription care.ID
 	Medicine     care.ID
 }

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -88,7 +89,7 @@ type Supply struct {
 
 // Visit is a note whose items are being listed.
 type Visit struct {
-	care.Visit
+	chart.Visit
 	Note care.ID
 	To   care.ID // empty while the right patient is unknown
 
@@ -100,12 +101,12 @@ const visitSpan = time.Hour
 
 // Read reads a visit that has not been withdrawn.
 func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
-	visit, _, err := care.Read[care.Visit](care.Unmasked(r), care.VisitRef(note))
+	visit, _, err := care.Read[chart.Visit](care.Unmasked(r), care.VisitRef(note))
 	if err != nil {
 		return nil, err
 	}
 	v := &Visit{Visit: visit, Note: note, To: to}
-	sameDay, err := care.All[care.Visit](care.Unmasked(r), v.Day(care.KindVisitNote))
+	sameDay, err := care.All[chart.Visit](care.Unmasked(r), v.Day(care.KindVisitNote))
 	for _, f := range sameDay {
 		if f.Ref.ID != note {
 			v.others = append(v.others, f.Value.At)

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -35,7 +36,7 @@ func (m *Move) Undo(d *care.Deed, s *summary.Statement) error {
 	if !s.Source.IsZero() {
 		return nil
 	}
-	return care.StateAs(d, m.NewID(d, s.ID+".undo"), s.Undo())
+	return chart.RecordStatementAs(d, m.NewID(d, s.ID+".undo"), s.Undo())
 }
 
 // Restate stores the right patient's version of a statement, with the original's author, time and protection.
@@ -44,7 +45,7 @@ func (m *Move) Restate(d *care.Deed, old *summary.Statement, s summary.Statement
 	if s.Source = old.Source; !s.Source.IsZero() {
 		s.Source.ID = m.NewID(d, old.Source.ID)
 	}
-	return care.StateAs(d.As(old.By, old.At), m.NewID(d, old.ID), s)
+	return chart.RecordStatementAs(d.As(old.By, old.At), m.NewID(d, old.ID), s)
 }
 
 // Keep is the answer that an allergy or past illness is that of the person on the chart.

@@ -5,6 +5,7 @@ package wayfinding
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 )
 
 // KindRoute is the kind of the directions to one stage's place. The triage service declares and edits it.
@@ -13,7 +14,7 @@ const KindRoute protocol.Kind = "care-route"
 const kindDepartment protocol.Kind = "department"
 
 // RouteRef names the directions to a stage's place in an organisation.
-func RouteRef(org care.ID, s care.CareStage) protocol.Ref {
+func RouteRef(org care.ID, s parts.CareStage) protocol.Ref {
 	return protocol.Ref{Kind: KindRoute, ID: org + "." + care.ID(s)}
 }
 
@@ -23,12 +24,12 @@ type place struct {
 }
 
 // To gives the way to a step's place inside its organisation, as staff wrote it. It may be empty.
-func To(r protocol.Reader, step care.CareStep) (out []string, err error) {
+func To(r protocol.Reader, step parts.CareStep) (out []string, err error) {
 	if !step.Org.Valid() {
 		return nil, nil
 	}
 	refs := []protocol.Ref{RouteRef(step.Org, step.Stage)}
-	if step.Stage == care.StageClinic && step.Department.Valid() {
+	if step.Stage == parts.StageClinic && step.Department.Valid() {
 		refs = append(refs, protocol.Ref{Kind: kindDepartment, ID: step.Department})
 	}
 	for _, ref := range refs {

@@ -11,10 +11,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
-	"xiangyi/protocol/care/signature"
-	"xiangyi/protocol/care/visit"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/visit"
 	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/seal"
 )
@@ -53,7 +54,7 @@ func setUp(t *testing.T) *fixture {
 	}
 	for _, m := range medicines {
 		mg := protocol.Decimal(m.mg)
-		f.county.Seed(care.MedicineRef(care.ID(m.id)), "", &care.Medicine{
+		f.county.Seed(chart.MedicineRef(care.ID(m.id)), "", &chart.Medicine{
 			Generic: m.name, Strength: m.mg + "mg", Form: "01", Unit: "mg", Piece: "片", Pack: 14, Fen: 520, Often: "qd",
 			Each: mg, Usual: mg, Most: mg, Ingredients: []string{m.id}, Routes: []string{"1"}, Keys: pinyin.Index(m.name),
 		})

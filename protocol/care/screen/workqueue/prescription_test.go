@@ -10,9 +10,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/prescription"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/signature"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )

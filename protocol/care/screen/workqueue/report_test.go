@@ -8,8 +8,8 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/report"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )

@@ -7,8 +7,8 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/signature"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/signature"
 )
 
 func TestReviewAndHandoutRefuseARevokedCertificate(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/service/consult"
 )
 
 const batchSize = 1024

@@ -8,7 +8,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/service/consult"
 )
 
 // parents is resource.Parents, and for a recording the note of its case.

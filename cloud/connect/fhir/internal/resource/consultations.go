@@ -6,11 +6,11 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/exam"
-	"xiangyi/protocol/care/media"
-	"xiangyi/protocol/care/report"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 // Content is what a one-time link leads to: an attachment, or one participant's stream of a call.

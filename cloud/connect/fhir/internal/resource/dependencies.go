@@ -5,12 +5,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/record"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
 )
 
 // IsInput reports whether Affected, SummaryChanges or the index reads a kind, other than as one of Sources.
@@ -35,11 +37,11 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 		if note := disclosure.SignedNote(w); note != "" {
 			return "Composition", care.VisitRef(note)
 		}
-	case care.KindSale:
+	case billing.KindSale:
 		if sold := namedBy(w, "of", prescription.KindHandout); sold.ID != "" {
 			return "MedicationDispense", sold
 		}
-	case care.KindSkinTest, care.KindTaking, care.KindRetraction:
+	case care.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction:
 		if id, others := prescription.Affected(w); others {
 			return "MedicationRequest", of
 		} else if id != "" {

@@ -6,8 +6,9 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/prescription"
-	"xiangyi/protocol/care/subscribers"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/subscribers"
 )
 
 func prescribedLines(p *prescription.Prescription) int { return len(p.Lines) }
@@ -74,7 +75,7 @@ func instructions(line *prescription.LineReading) string {
 }
 
 func dosage(v *view, line *prescription.LineReading) Object {
-	f, _ := care.FrequencyOf(line.Often)
+	f, _ := chart.FrequencyOf(line.Often)
 	dose := Object{"value", line.Dose, "unit", line.Unit}
 	repeat := Object{
 		"boundsDuration", Object{"value", line.Days, "system", ucum, "code", "d"},
@@ -84,7 +85,7 @@ func dosage(v *view, line *prescription.LineReading) Object {
 		"patientInstruction", v.text(instructions(line)),
 		"asNeededBoolean", When(line.AsNeeded, true),
 		"timing", Object{"repeat", When(f.Times > 0, repeat), "code", Object{"text", cmp.Or(f.Label, line.Often)}},
-		"route", concept(local+"CodeSystem/CV06.00.102", line.Route, care.WordOf(care.Routes, line.Route)),
+		"route", concept(local+"CodeSystem/CV06.00.102", line.Route, care.WordOf(chart.Routes, line.Route)),
 		"doseAndRate", List{Object{
 			"doseQuantity", When(!line.Unmeasured && line.DoseMin == "", dose),
 			"doseRange", When(line.DoseMin != "", Object{"low", Object{"value", line.DoseMin, "unit", line.Unit}, "high", dose}),

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"xiangyi/protocol/care/exam"
+	"xiangyi/protocol/care/service/exam"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"strconv"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/order"
-	"xiangyi/protocol/care/report"
+	"xiangyi/protocol/care/service/order"
+	"xiangyi/protocol/care/service/report"
 )
 
 var requestStatuses = map[order.Status]string{

@@ -6,8 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
-	"xiangyi/protocol/care/prescription"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // The types that show the patient summary as it is now. A resource is one allergen or product of one resident record.
@@ -20,9 +21,9 @@ func SummaryChanges(w *protocol.Write) map[string][]string {
 	allergySource := slices.Contains(allergyKinds(), w.Ref.Kind)
 	stated := w.Ref.Kind == care.KindStatement
 	if stated && field("fact") == "allergy" || allergySource && !stated {
-		out[allergyType] = care.AllergyKeys(w)
+		out[allergyType] = chart.AllergyKeys(w)
 	}
-	if stated && field("fact") == "medicine" || w.Ref.Kind == care.KindTaking {
+	if stated && field("fact") == "medicine" || w.Ref.Kind == chart.KindMedicationStatement {
 		out[medicineType] = []string{field("name")}
 	}
 	revised := len(w.Parents) > 0 && (w.Ref.Kind == prescription.Kind || allergySource)
@@ -33,7 +34,7 @@ func SummaryChanges(w *protocol.Write) map[string][]string {
 }
 
 // allergyKinds is read on first use, when every service has registered its sources.
-var allergyKinds = sync.OnceValue(func() []protocol.Kind { return care.SummaryKinds("allergy") })
+var allergyKinds = sync.OnceValue(func() []protocol.Kind { return chart.SummaryKinds("allergy") })
 
 // Entry stands for an allergen or product in the index, which holds no content.
 func (k IDs) Entry(person care.ID, name string) care.ID {
@@ -41,7 +42,7 @@ func (k IDs) Entry(person care.ID, name string) care.ID {
 }
 
 func allergyIntolerance(v *view) Object {
-	s, err := care.ShownSummary(v.Merged, v.Subject, "allergy")
+	s, err := chart.ShownSummary(v.Merged, v.Subject, "allergy")
 	v.fail(err)
 	for _, e := range s.Entries() {
 		if v.IDs.Entry(v.Subject, e.Key) != v.Record {
@@ -70,7 +71,7 @@ func allergyIntolerance(v *view) Object {
 }
 
 func medicationStatement(v *view) Object {
-	s, err := care.ShownSummary(v.Merged, v.Subject, "medicine")
+	s, err := chart.ShownSummary(v.Merged, v.Subject, "medicine")
 	v.fail(err)
 	for _, e := range s.Entries() {
 		if v.IDs.Entry(v.Subject, e.Name) != v.Record || e.Order.Prescription != "" && v.withholds(e.Order.Prescription) {
@@ -82,7 +83,7 @@ func medicationStatement(v *view) Object {
 		}
 		var dosages List
 		for _, o := range e.Orders() {
-			text := o.Title() + " " + o.Order.Amount + " " + care.DosageOf(o.Order).FrequencyLabel()
+			text := o.Title() + " " + o.Order.Amount + " " + chart.DosageOf(o.Order).FrequencyLabel()
 			route := concept(local+"CodeSystem/CV06.00.102", o.Order.Route, "")
 			dosages = append(dosages, When(o.Reported() == e.Reported(), Object{"text", v.redact(text), "route", route}))
 		}

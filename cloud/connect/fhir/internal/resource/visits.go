@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/consult"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
-	"xiangyi/protocol/care/followup"
-	"xiangyi/protocol/care/record"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/clinical/diagnosis"
 )
 
@@ -57,7 +58,7 @@ func composition(v *view, n *record.Note) Object {
 			sections = append(sections, Object{"title", title, "code", code, "text", Object{"status", "additional", "div", div}})
 		}
 	}
-	for _, s := range care.NoteSections {
+	for _, s := range chart.NoteSections {
 		add(s.Label, *s.Text(n.Text()), concept(loinc, s.LOINC.Code, ""))
 	}
 	add("更正原因", n.Why, nil)

@@ -1,0 +1,14 @@
+package billing
+
+import "xiangyi/protocol/care/chart"
+
+// QuantityParts is a line's quantity as pages, papers, bills and documents state it: 2 盒, 6 片, or 1 盒 2 支.
+func (l BillLine) QuantityParts() (out []chart.UnitCount) {
+	if l.Quantity != 0 || l.Pieces == 0 {
+		out = append(out, chart.UnitCount{l.Quantity, l.Unit})
+	}
+	if l.Pieces != 0 {
+		out = append(out, chart.UnitCount{l.Pieces, l.Piece})
+	}
+	return out
+}

@@ -1,0 +1,3 @@
+package chart
+
+func (LatestVitals) IsContribution() {}

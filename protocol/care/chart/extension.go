@@ -1,0 +1,16 @@
+package chart
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
+)
+
+func init() {
+	care.Extend(care.Extension{Kinds: []care.Kind{PregnancyKind, statementKind}, Statements: adapters, Banner: readBanner})
+}
+
+var adapters = []care.StatementAdapter{
+	{Facts: []summary.Fact{summary.Medicine}, Kinds: []protocol.Kind{KindMedicationStatement}, Read: takingStatements},
+	{Facts: []summary.Fact{summary.Pregnancy}, Kinds: []protocol.Kind{care.KindPregnancy}, Read: pregnancyStatements},
+}

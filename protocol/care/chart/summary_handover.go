@@ -1,0 +1,31 @@
+package chart
+
+import (
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
+)
+
+// MedicineLines words a summary's medicines for another doctor: name and strength, dose, frequency, a course's last
+// day and, as Usual, any doubt about the order.
+func MedicineLines(s *summary.Summary) (out []care.ToldLine) {
+	for i := range s.Medicines {
+		for _, o := range s.Medicines[i].Orders() {
+			line := care.ToldLine{Name: o.Title(), Value: o.Order.Amount, Note: DosageOf(o.Order).FrequencyLabel()}
+			line.LastDay = o.CourseEnd()
+			switch {
+			case s.Medicines[i].Disputed:
+				line.Usual = "医嘱不一致，待核实"
+			case s.Medicines[i].ReportedStop != nil:
+				line.Usual = "医院让停用，待核实"
+			case o.Reported():
+				line.Usual = ReporterLabel(o.Reporter)
+			case s.Medicines[i].Questioned != nil:
+				line.Usual = "医院可能有调整，待核实"
+			case o.RanOut(s.Today):
+				line.Usual = "可能已用完"
+			}
+			out = append(out, line)
+		}
+	}
+	return out
+}

@@ -1,0 +1,89 @@
+package chart
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
+)
+
+// AllergyKeys lists the keys that a write can add to the summary's allergies, for a follower that sees only the feed.
+// It errs towards too many.
+func AllergyKeys(w *protocol.Write) (keys []string) {
+	if w.Ref.Kind == care.KindStatement {
+		if s := care.DecodeOrZero[summary.Statement](w.Value); s.Fact == summary.Allergy {
+			keys = append(keys, s.Key)
+		}
+	}
+	for _, adapter := range care.AdaptersOf([]summary.Fact{summary.Allergy}) {
+		if !slices.Contains(adapter.Kinds, w.Ref.Kind) {
+			continue
+		}
+		for _, s := range adapter.Allergies(w) {
+			if !slices.Contains(keys, s.Key) {
+				keys = append(keys, s.Key)
+			}
+		}
+	}
+	return keys
+}
+
+// SummaryKinds lists the kinds whose writes can change some facts of a summary.
+func SummaryKinds(facts ...summary.Fact) []protocol.Kind {
+	kinds := []protocol.Kind{care.KindStatement}
+	for _, adapter := range care.AdaptersOf(facts) {
+		kinds = append(kinds, adapter.Kinds...)
+	}
+	return kinds
+}
+
+// SummaryOf is a person's summary for safety checks: of some facts, or of all. It includes specially protected
+// statements. Whatever is shown, stored or sent comes from ShownSummary instead.
+func SummaryOf(r protocol.Reader, person care.ID, facts ...summary.Fact) (summary.Summary, error) {
+	if len(facts) == 0 {
+		facts = summary.Facts
+	}
+	reader := care.NewSummaryReader(r)
+	all, err := storedStatements(reader, person, facts)
+	if err != nil {
+		return summary.Summary{}, fmt.Errorf("read statements: %w", err)
+	}
+	for _, adapter := range care.AdaptersOf(facts) {
+		more, err := reader.Adapt(adapter, person, facts)
+		if err != nil {
+			return summary.Summary{}, fmt.Errorf("read the patient summary: %w", err)
+		}
+		all = append(all, more...)
+	}
+	all = slices.DeleteFunc(all, func(s summary.Statement) bool { return !slices.Contains(facts, s.Fact) })
+	return summary.Build(all, care.Today(r).Format(time.DateOnly)), nil
+}
+
+// ShownSummary is SummaryOf with only what the reader may see. Protected statements need a view whose viewer has opened
+// them, so an action or WithoutProtected never gets them. A visited station gets those of the records that it may read.
+func ShownSummary(r protocol.Reader, person care.ID, facts ...summary.Fact) (summary.Summary, error) {
+	s, err := SummaryOf(r, person, facts...)
+	if err != nil {
+		return summary.Summary{}, err
+	}
+	var failed error
+	s = s.Visible(func(v *summary.Statement) bool {
+		may, err := care.MayShowStatement(r, person, v)
+		failed = errors.Join(failed, err)
+		return may
+	})
+	if failed != nil {
+		return summary.Summary{}, failed
+	}
+	return s, nil
+}
+
+// StatementSource describes a statement as the basis of a finding.
+func StatementSource(s *summary.Statement) care.FactSource {
+	return care.FactSource{Ref: cmp.Or(s.Source, care.StatementRecord(s)), At: s.At, Protected: s.Protected}
+}

@@ -1,0 +1,7 @@
+package screening
+
+import "xiangyi/protocol/care"
+
+func init() {
+	care.Extend(care.Extension{Kinds: []care.Kind{ScreeningKind}, Admit: needOwnEnquiries, Answered: askNext})
+}

@@ -1,0 +1,180 @@
+package catalogue
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/pinyin"
+)
+
+// PriceSearch is what somebody looks for.
+type PriceSearch struct {
+	Text string `json:"text,omitzero"` // how it begins, in characters or letters
+	Page int    `json:"page,omitzero"`
+}
+
+// Prices is what things cost.
+type Prices struct {
+	Search screen.Field
+	Table  screen.Table
+	More   bool // always false: the pages hold every price
+	Add    *screen.Button
+}
+
+const kioskPrices = 12 // on one page
+
+type pricesInput struct {
+	list.Query
+	Text string `json:"text,omitzero"` // as in PriceSearch
+}
+
+// prices lists what the station itself charges, and finds what others do.
+func prices() care.View {
+	return care.Show(care.View{
+		Name: "catalogue.prices", Roles: care.Roles(care.Visitor, care.Resident, care.Staff), Purpose: care.ForOperations,
+	}, func(l *care.Look, in pricesInput) (Prices, error) {
+		public := !slices.Contains(care.Staff, l.Actor.Role)
+		if public {
+			in.Text = cmp.Or(in.Search, in.Text)
+		}
+		in.Search = cmp.Or(in.Search, in.Text)
+		out := Prices{Search: screen.Field{Name: "text", Label: "收费项目查询", Hint: "名称的前几个字，或拼音首字母", Type: "search", Value: in.Search, Width: 20, Optional: true},
+			Add: addTo(l, "登记收费标准", "/catalogue/prices/new")}
+		q, err := priceQuery(l, in.Text)
+		if err != nil {
+			return out, err
+		}
+		if in.Search != in.Text { // staff search every place's prices, by any part of a name
+			q.Index, q.Match = "all", nil
+		}
+		if public {
+			in.Query = list.Query{Search: in.Search, Page: in.Page, Size: kioskPrices}
+		}
+		out.Table, err = list.List[list.Values]{
+			Title: "收费标准", Path: "/catalogue/prices", History: true, Searched: in.Text != "",
+			Empty: "没有找到收费标准", Hint: "请输入名称的前几个字查找，或向村医询问。",
+			Columns: list.Positional([]string{"收费项目", "单位", "价格（元）", "机构"}),
+			Rows: list.Mapped(care.Each[billing.Price](l, q), func(f care.Found[billing.Price]) (list.Values, error) {
+				return priceRow(l, &f, out.Add != nil)
+			}),
+		}.Show(l, in.Query)
+		if public {
+			out.Table.Controls = nil
+		}
+		return out, err
+	})
+}
+
+func priceRow(l *care.Look, f *care.Found[billing.Price], change bool) (list.Values, error) {
+	p := &f.Value
+	if !priceListed(l, p) {
+		return list.Values{}, nil
+	}
+	name, price := screen.Cell{Text: p.Name, Note: p.Note, NoteRecorded: true}, any(p.Fen)
+	if change {
+		name.Href = "/catalogue/prices/" + string(f.Ref.ID)
+	}
+	if p.Stopped {
+		price = screen.Mark{Kind: screen.Warn, Text: "不再收取"}
+	}
+	o, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(p.Organisation))
+	return list.Values{Cells: []any{name, list.Word(p.Unit), price, o.Name}}, err
+}
+
+// priceQuery finds by the beginning of a name; with nothing to look for, those of this station, or anybody's where it has none.
+func priceQuery(l *care.Look, text string) (protocol.Query, error) {
+	if key := pinyin.Normal(text); key != "" {
+		return protocol.Query{Kind: billing.KindPrice, Index: "keys", Match: []string{key}}, nil
+	}
+	here, _, err := care.OrganisationAt(l, l.Site())
+	if err != nil {
+		return protocol.Query{}, err
+	}
+	q := protocol.Query{Kind: billing.KindPrice, Index: "place", Match: []string{string(here)}}
+	for p, err := range care.Each[billing.Price](l, q) {
+		if err != nil {
+			return q, err
+		}
+		if priceListed(l, &p.Value) {
+			return q, nil
+		}
+	}
+	return protocol.Query{Kind: billing.KindPrice, Index: "all"}, nil
+}
+
+// priceListed hides a stopped price from all but the operator.
+func priceListed(l *care.Look, p *billing.Price) bool {
+	return !p.Stopped || l.Actor.Role == care.Operator
+}
+
+func priceNew() care.View {
+	return care.Show(care.View{
+		Name: "catalogue.price-new", Roles: operators, Purpose: care.ForOperations,
+	}, func(l *care.Look, in priceTyped) (FormPage, error) {
+		f, err := PriceInput(in).form(l)
+		return FormPage{Form: f}, err
+	})
+}
+
+// priceTyped is what was typed so far.
+type priceTyped PriceInput
+
+func pricePage() care.View {
+	return care.Show(care.View{
+		Name: "catalogue.price-page", Roles: operators, Purpose: care.ForOperations,
+	}, func(l *care.Look, in Named) (FormPage, error) {
+		p, _, err := care.Read[billing.Price](l, protocol.Ref{Kind: billing.KindPrice, ID: in.ID})
+		if errors.Is(err, protocol.ErrNotFound) {
+			err = protocol.Refuse("no-such-price", "没有这项收费").Offer("/catalogue/prices")
+		}
+		if err != nil {
+			return FormPage{}, err
+		}
+		o, err := organisation(l, p.Organisation)
+		if err != nil {
+			return FormPage{}, err
+		}
+		f, err := PriceInput{
+			p.Organisation, p.Code, p.Name, p.Unit, p.Fen.Yuan(), p.Note, p.Basis, p.Stopped, visitsOf(&o, p.Code), feetype.Of(&p).Code,
+		}.form(l)
+		return FormPage{Title: p.Name, Form: f}, err
+	})
+}
+
+func (in PriceInput) form(r protocol.Reader) (Form, error) {
+	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	places := []screen.Option{{Label: "请选择"}}
+	for _, o := range orgs {
+		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
+	}
+	visits := []screen.Option{{Value: nobodys, Label: "不是挂号的收费"}, {Value: everybodys, Label: "所有医生的号"}}
+	for _, t := range care.Titles[:5] { // those of doctors
+		visits = append(visits, screen.Option{Value: t.Code, Label: t.Label})
+	}
+	types := []screen.Option{{Label: "按名字和单位判断"}}
+	for _, t := range feetype.All {
+		types = append(types, screen.Option{Value: t.Code, Label: t.Label})
+	}
+	return Form{Action: "/do/catalogue.price", Hidden: []screen.Hidden{{Name: "next", Value: "/catalogue/prices"}},
+		Fields: []screen.Field{
+			{Name: "organisation", Label: "机构", Type: "select", Value: string(in.Organisation), Options: places, Width: 20},
+			{Name: "code", Label: "收费编码", Value: in.Code, Width: 12, MaxLength: 16},
+			{Name: "name", Label: "名字", Value: in.Name, MaxLength: 60},
+			{Name: "unit", Label: "单位", Hint: "例如 次、日", Value: in.Unit, Optional: true, Width: 12, MaxLength: 12},
+			{Name: "price", Label: "价格（元）", Value: in.Price, Width: 12, MaxLength: 12},
+			{Name: "visit", Label: "挂号收费范围", Hint: "约号的人会先看到这个价格", Type: "select", Value: in.Visit, Options: visits, Width: 20},
+			{Name: "type", Label: "项目类别", Type: "select", Value: in.Type, Options: types, Optional: true, Width: 20},
+			{Name: "note", Label: "说明", Value: in.Note, Optional: true, MaxLength: 100},
+			{Name: "basis", Label: "收费依据", Value: in.Basis, Optional: true, MaxLength: 60},
+		},
+		Choices: []screen.Choices{{Name: "stopped", Legend: "收费状态", Options: []screen.Option{{Value: "false", Label: "照常收取", Checked: !in.Stopped}, {Value: "true", Label: "不再收取", Checked: in.Stopped}}}},
+		Submit:  screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
+	}, err
+}

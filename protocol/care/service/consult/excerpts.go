@@ -1,0 +1,106 @@
+package consult
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
+)
+
+// Kinds of other services that can be attached.
+const (
+	reportKind  protocol.Kind = "report"
+	readingKind protocol.Kind = "observation"
+)
+
+const maxAttached = 10
+
+// excerpt returns nil if the record is absent, withdrawn, unreleased or of another kind.
+func (chart Chart) excerpt(r protocol.Reader, ref protocol.Ref) (*parts.Excerpt, error) {
+	source := map[protocol.Kind]parts.ExcerptSource{reportKind: chart.Report, readingKind: chart.Reading}[ref.Kind]
+	if source == nil || !ref.ID.Valid() {
+		return nil, nil
+	}
+	rec, err := r.Get(ref)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return source(r, &rec)
+}
+
+// concerns reports whether a person is the case's patient. Attachments are checked on every read, because a merge of
+// two residents' records can be undone.
+func (c *Case) concerns(r protocol.Reader, person care.ID) (bool, error) {
+	names, err := care.Names(r, c.Person)
+	return slices.Contains(names, person), err
+}
+
+// ownExcerpt is excerpt, but nil for another person's record.
+func (c *Case) ownExcerpt(r protocol.Reader, chart Chart, ref protocol.Ref) (*parts.Excerpt, error) {
+	x, err := chart.excerpt(r, ref)
+	if x == nil || err != nil {
+		return nil, err
+	}
+	if own, err := c.concerns(r, x.Person); !own {
+		return nil, err
+	}
+	return x, nil
+}
+
+// recent lists a patient's newest records of a kind that the viewer may read.
+func (chart Chart) recent(r protocol.Reader, kind protocol.Kind, person care.ID, n int) (out []*parts.Excerpt, err error) {
+	q := protocol.Query{Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true}
+	found, _, err := care.First[struct{}](r, q, n) // the caller asks for the newest n
+	for i := range found {
+		x, err := chart.excerpt(r, found[i].Ref)
+		if err != nil && !isRefusal(err) {
+			return nil, err
+		}
+		if x != nil {
+			out = append(out, x)
+		}
+	}
+	return out, err
+}
+
+// attach checks the records chosen in a form field and gives their entries for open. A dangerous result makes the
+// case urgent; a recent reading that met an emergency rule is a red flag.
+func (c *Case) attach(d *care.Deed, chart Chart, kind protocol.Kind, field string, ids []care.ID) (out []Entry, err error) {
+	if len(ids) > maxAttached {
+		return nil, protocol.Refuse("too-many-attached", "一次最多选 10 项").OnField(field)
+	}
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
+		x, err := c.ownExcerpt(d, chart, protocol.Ref{Kind: kind, ID: id})
+		if err != nil {
+			return nil, err
+		}
+		if x == nil {
+			return nil, protocol.Refuse("not-attachable", "有一项已作废或正在更正，请重新选择").OnField(field)
+		}
+		c.Urgent = c.Urgent || slices.ContainsFunc(x.Lines, func(l care.ToldLine) bool { return l.Bad })
+		if x.RedFlag != "" && d.Now().Sub(x.At) < alarmPeriod {
+			c.Cause = x.RedFlag
+		}
+		out = append(out, Entry{About: x.Ref})
+	}
+	return out, nil
+}
+
+// excerptLine is an excerpt as a visit note cites it: a report without its normal results.
+func excerptLine(x *parts.Excerpt) string {
+	pieces := []string{x.At.In(care.Zone).Format("2006-01-02 15:04"), x.Title}
+	for _, l := range x.Lines {
+		if x.Ref.Kind == readingKind {
+			pieces = append(pieces, l.Name, l.Value)
+		} else if l.Note != "" {
+			pieces = append(pieces, l.Name, l.Value, l.Note)
+		}
+	}
+	return strings.TrimSpace(strings.Join(pieces, " ") + " " + x.Words)
+}

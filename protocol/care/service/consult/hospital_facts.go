@@ -1,0 +1,257 @@
+package consult
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/discharge"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/sig"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/codec/normal"
+)
+
+// HospitalNotice is the type of a HospitalDocument that holds only the facts of an unsigned message. It is stored as
+// withdrawn, so that no reader takes it for proof of a first visit.
+const HospitalNotice = "notice"
+
+const maxFacts = 100
+const maxDischargeDays = 180 // an older summary says little of what is taken now
+
+// HospitalFact is a diagnosis, an allergy or a discharge medicine in the hospital's words.
+type HospitalFact struct {
+	Fact   summary.Fact `json:"fact"`
+	Name   string       `json:"name"`
+	Code   string       `json:"code,omitempty"`   // ICD-10
+	Detail string       `json:"detail,omitempty"` // a medicine's directions, or its dose once Dosage has the rest
+	Dosage chart.Dosage `json:"dosage,omitzero"`  // as far as it was certain on receipt
+	Stop   bool         `json:"stop,omitzero"`    // of a medicine
+
+	Sentence string `json:"sentence,omitempty"` // the prose that names it, or a coded order that was not read whole
+	LongTerm bool   `json:"longTerm,omitzero"`  // the directions say so
+	Allergen bool   `json:"allergen,omitzero"`  // a medicine that the prose names only as an allergen
+}
+
+// readFacts adds the facts of the document's prose, and matches its medicines with the catalogue. A form feed ends a section.
+func (d *HospitalDocument) readFacts(r protocol.Reader) error {
+	outdated := d.At.AddDate(0, 0, maxDischargeDays).Before(r.Now())
+	leftOut := func(f HospitalFact) bool { return normal.Blank(f.Name) || outdated && f.Fact == summary.Medicine }
+	d.addCodedIngredients()
+	d.Facts = slices.DeleteFunc(d.Facts, leftOut)
+	coded := len(d.Facts)
+	d.addProse(discharge.Read(d.Text))
+	d.Facts = slices.DeleteFunc(d.Facts, leftOut)
+	d.Text = strings.ReplaceAll(d.Text, "\f", "\n")
+	if len(d.Facts) > maxFacts {
+		return protocol.Refuse("document-long", "一份病历最多 100 项诊断、过敏和药品，请分成几份")
+	}
+	sent := slices.Clone(d.Facts)
+	for i := range d.Facts {
+		if err := d.Facts[i].match(r); err != nil {
+			return err
+		}
+	}
+	d.voidContradictedOrders(sent, coded)
+	return nil
+}
+
+// addCodedIngredients adds the known medicines within an order's name that the checks would not know as a whole.
+func (d *HospitalDocument) addCodedIngredients() {
+	for _, f := range d.Facts {
+		if f.Fact != summary.Medicine || clinical.Drugs().Lookup(bareName(f.Name)) != nil {
+			continue
+		}
+		for _, m := range discharge.Read(f.Name).Medicines {
+			d.Facts = append(d.Facts, HospitalFact{Fact: f.Fact, Name: m.Name, Sentence: f.passage(), Stop: f.Stop})
+		}
+	}
+}
+
+func (d *HospitalDocument) addProse(read discharge.Reading) {
+	for _, names := range read.Diagnoses {
+		d.Facts = append(d.Facts, HospitalFact{Fact: summary.Condition, Name: names})
+	}
+	for _, a := range read.Allergies {
+		d.Facts = append(d.Facts, HospitalFact{Fact: summary.Allergy, Name: a.Name, Sentence: a.Sentence})
+	}
+	if d.Type != DischargeSummary {
+		return
+	}
+	for _, m := range read.Medicines {
+		d.Facts = append(d.Facts, HospitalFact{
+			Fact:     summary.Medicine,
+			Name:     m.Name,
+			Detail:   m.Directions,
+			Sentence: m.Sentence,
+			Allergen: m.Allergen,
+		})
+	}
+}
+
+var afterName = regexp.MustCompile(`(.)(?:\(|` + sig.Amount + `(?:[^\p{Han}]|$)).*`)
+
+// bareName leaves out a strength or remark, with which the checks would not know a name.
+func bareName(name string) string { return afterName.ReplaceAllString(normal.Text(name), "$1") }
+
+// match takes a product only by its full name and strength. Without a strength, the dose must be the mass of one piece.
+func (f *HospitalFact) match(r protocol.Reader) error {
+	name, bare := normal.Text(f.Name), bareName(f.Name)
+	unread := f.Sentence != "" && f.Detail == ""
+	lost := func(s clinical.Substance) bool { return !slices.Contains(clinical.Drugs().Lookup(bare), s.Code) }
+	if f.Fact == summary.Medicine && !slices.ContainsFunc(clinical.Drugs().Mentioned(name[len(bare):]), lost) {
+		f.Name, f.Detail = strings.Trim(bare, "* "), normal.Text(name[len(bare):]+" "+f.Detail)
+	}
+	d := sig.ReadDirections(f.Detail)
+	n, unit := sig.Quantity(d.Each)
+	if unread || n == 0 || d.Often == "" {
+		return nil
+	}
+	byMass := strings.HasSuffix(unit, "g")
+	if d.Strength != "" || byMass {
+		m, err := chart.FindProduct(r, f.Name, cmp.Or(d.Strength, d.Each), "")
+		if err != nil && !isRefusal(err) {
+			return err
+		}
+		if dose := sig.Dose(&m.Value, d.Each); dose != "" {
+			f.Name, f.Detail, f.Dosage, f.LongTerm = m.Value.Generic, "", d.Dosage, d.LongTerm
+			f.Dosage.Medicine, f.Dosage.Dose = m.Ref.ID, dose
+			if len(m.Value.Routes) == 1 {
+				f.Dosage.Route = cmp.Or(d.Route, m.Value.Routes[0])
+			}
+			return nil
+		}
+	}
+	if d.Strength == "" || byMass { // else only the text says what a piece holds
+		f.Dosage, f.LongTerm = d.Dosage, d.LongTerm
+		f.Dosage.Dose = protocol.Decimal(strconv.FormatFloat(n, 'f', -1, 64))
+		f.Detail = string(f.Dosage.Dose) + " " + unit
+	}
+	return nil
+}
+
+// passage is the hospital's words for a medicine, unless they were coded and read whole.
+func (f *HospitalFact) passage() string {
+	if f.Sentence != "" || f.Dosage.Dose != "" {
+		return f.Sentence
+	}
+	return strings.TrimSpace(f.Name + " " + f.Detail)
+}
+
+var hospitalAdapter = care.StatementAdapter{
+	Facts: []summary.Fact{summary.Allergy, summary.Condition, summary.Medicine},
+	Kinds: []protocol.Kind{KindHospitalDocument},
+	Read:  hospitalStatements,
+	Allergies: func(w *protocol.Write) (out []summary.Statement) {
+		for _, f := range care.DecodeOrZero[HospitalDocument](w.Value).Facts {
+			if f.Fact == summary.Allergy {
+				out = append(out, prose.StatedAllergies(f.Name)...)
+			}
+		}
+		return out
+	},
+}
+
+func hospitalStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
+	found, err := care.RecordsOf[HospitalDocument](r, KindHospitalDocument, person)
+	if err != nil {
+		return nil, err
+	}
+	for i := range found {
+		doc, ref := found[i].Value.migrated(&found[i].Record), found[i].Ref
+		retracted, err := care.Retracted(r, ref) // a reaction's reader does not hide it
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range doc.Facts {
+			if retracted || doc.cancelled() || !slices.Contains(wanted, f.Fact) {
+				continue
+			}
+			read, err := f.statements(r, doc.At)
+			if err != nil {
+				return nil, err
+			}
+			for _, s := range read {
+				parts := []string{string(f.Fact), s.Name, s.Detail, f.Detail, string(f.Dosage.Dose), f.Dosage.Often}
+				if f.Fact == summary.Medicine && f.Sentence != "" { // a corrected sentence needs a new decision
+					parts = append(parts, f.Sentence)
+				}
+				s.ID = summary.DerivedID(ref.ID, parts...)
+				s.Person, s.Source, s.At, s.Position = doc.Person, ref, doc.At, len(out)
+				if f.Fact == summary.Medicine {
+					s.At = doc.medicinesAt()
+				}
+				s.Reporter, s.Protected = summary.ByHospital, care.Locked(&found[i].Record)
+				out = append(out, s)
+			}
+		}
+	}
+	return out, nil
+}
+
+// medicinesAt puts a document's medicines after whatever was recorded on its day before it arrived, since it may have
+// only a date.
+func (d *HospitalDocument) medicinesAt() time.Time {
+	year, month, day := d.At.In(care.Zone).Date()
+	endOfDay := time.Date(year, month, day, 23, 59, 59, 0, care.Zone)
+	switch {
+	case d.Received.After(endOfDay):
+		return endOfDay
+	case d.Received.After(d.At):
+		return d.Received
+	}
+	return d.At
+}
+
+func (d *HospitalDocument) cancelled() bool { return d.Withdrawn && d.Type != HospitalNotice }
+
+var deniedFact = regexp.MustCompile(`(?i)^(?:排除|除外|否认|未见|未发现|no |nk[dfm]?a\b)|已(?:排除|除外)|[(（]排除|ruled out`)
+
+// medicine gives an order only for directions that were read. Any other medicine is a name with its passage.
+func (f *HospitalFact) medicine(r protocol.Reader, at time.Time) (summary.Statement, error) {
+	// A stored course may have a length without a dose, and ends all the same.
+	taking := chart.MedicationStatement{Name: f.Name, Dosage: chart.Dosage{Route: f.Dosage.Route, Days: f.Dosage.Days}}
+	if f.Dosage.Dose != "" {
+		taking.Dosage, taking.Amount = f.Dosage, f.Detail
+	}
+	s, err := chart.MedicineUse(r, &taking)
+	s.Passage, s.Mention, s.OpenEnded = f.passage(), true, s.Order.LongTerm && !f.LongTerm
+	if f.Allergen { // it only questions a medicine in use
+		s.Status = summary.Unknown
+	}
+	if f.Stop {
+		s.Status, s.Detail = summary.Stopped, string(summary.Stopped) // which gives it an ID of its own
+	}
+	if taking.Days > 0 {
+		s.Until = at.In(care.Zone).AddDate(0, 0, taking.Days).Format(time.DateOnly)
+	}
+	return s, err
+}
+
+func (f *HospitalFact) statements(r protocol.Reader, at time.Time) (out []summary.Statement, _ error) {
+	switch f.Fact {
+	case summary.Medicine:
+		s, err := f.medicine(r, at)
+		return []summary.Statement{s}, err
+	case summary.Allergy:
+		out = prose.StatedAllergies(f.Name)
+		for i := range out {
+			out[i].Passage = f.Sentence
+		}
+	case summary.Condition:
+		for _, d := range prose.Diagnoses(discharge.WithoutNumbers(f.Name), f.Code) {
+			out = append(out, prose.Condition(d))
+		}
+	}
+	return slices.DeleteFunc(out, func(s summary.Statement) bool {
+		asserted := s.Fact == summary.Allergy && s.Code != "" // its own parser has weighed any denial
+		return s.Name == "" || !asserted && deniedFact.MatchString(s.Name)
+	}), nil
+}

@@ -1,0 +1,155 @@
+package consult
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
+)
+
+func questionType() caseType {
+	return caseType{Title: "图文问诊", Price: "online-question", Request: "/consult/ask"}
+}
+
+func questions(chart Chart) care.Service {
+	enquiry := screening.Enquiry{Kind: KindCase, Resubmit: chart.resubmit, Cancel: cancelForOtherPatient, Files: caseFiles}
+	return care.Service{
+		Actions:     []care.Action{askAction(chart)},
+		Contributes: []care.Contribution{onEmergency, enquiry},
+		Views:       []care.View{askView(chart)},
+		Pages: []care.Page{{
+			Path: "/consult/ask/{doctor}", Channels: "kiosk", View: "consult.ask-form", Template: "consult/ask",
+			Title: "图文问诊", Back: "/consult/doctors/" + string(Question), NamesPatient: true, Restart: care.SamePage,
+		}},
+	}
+}
+
+// Labels of a request's entries. The note form is prefilled from them.
+const (
+	labelComplaint = "哪里不舒服，想问什么"
+	labelDuration  = "有多久了"
+	labelHistory   = "得过什么病，在吃什么药" // stored entries may have both under this label
+	labelTaking    = "在吃什么药"
+	labelAllergies = "对什么过敏"
+	labelWorsening = "越来越重"
+)
+
+// Ask is the input of consult.ask. Who cannot type describes their complaint in Voice.
+type Ask struct {
+	Opening
+	Text      string    `json:"text,omitempty"`
+	Duration  string    `json:"duration,omitempty"`
+	Worsening bool      `json:"worsening,omitzero"`
+	History   string    `json:"history,omitempty"`
+	Allergies string    `json:"allergies,omitempty"`
+	Readings  []care.ID `json:"readings,omitempty"`
+	Photo     care.Blob `json:"photo,omitzero"`
+	Voice     care.Blob `json:"voice,omitzero"`
+	Taking    string    `json:"taking,omitempty"` // medicines, which History would turn into past illnesses
+}
+
+// Check implements care.Checked.
+func (in Ask) Check() error {
+	described := needText
+	if in.Voice.Ref != "" {
+		described = limitText
+	}
+	return cmp.Or(described("text", in.Text), limitText("duration", in.Duration),
+		limitText("history", in.History), limitText("taking", in.Taking), limitText("allergies", in.Allergies))
+}
+
+func askAction(chart Chart) care.Action {
+	return care.Do(requestAction("consult.ask", "图文问诊"), func(d *care.Deed, in Ask) error {
+		c := in.draft(Question)
+		// An emergency named in the history may be past or present: the doctor sees the case first and decides.
+		c.Urgent = in.Worsening || screening.RedFlag(in.History) != "" || screening.RedFlag(in.Taking) != ""
+		entries := []Entry{
+			{Label: labelComplaint, Text: in.Text},
+			{Label: labelDuration, Text: in.Duration},
+			{Label: labelHistory, Text: in.History, Past: true},
+			{Label: labelTaking, Text: in.Taking, Past: true},
+			{Label: labelAllergies, Text: in.Allergies, Past: true},
+			{Label: labelWorsening, Event: in.Worsening},
+		}
+		readings, err := c.attach(d, chart, readingKind, "readings", in.Readings)
+		if err := c.unlessEmergency(d, in.Text, err); err != nil {
+			return err
+		}
+		if err := c.open(d, append(entries, readings...)...); err != nil {
+			return err
+		}
+		if err := c.postFile(d, chart, Entry{}, in.Voice); err != nil {
+			return err
+		}
+		return c.postFile(d, chart, Entry{}, in.Photo)
+	})
+}
+
+type askPage struct {
+	RequestForm
+	Text     screen.Field
+	Details  []screen.Field
+	Readings []*parts.Excerpt
+	Open     *Case // with this doctor; the form then adds to it
+}
+
+const (
+	readingsOffered = 4
+	readingDays     = 30
+)
+
+func askView(chart Chart) care.View {
+	return care.Show(careView("consult.ask-form", care.Everywhere, resident), func(l *care.Look, in requestInput) (p askPage, err error) {
+		if p.RequestForm, err = requestForm(l, Question, in); err != nil {
+			return p, err
+		}
+		p.Text = screen.Field{Name: "text", Label: labelComplaint, Hint: "不方便打字，可以在下面录音", Type: "textarea"}
+		if p.Text.Value, err = triagedComplaint(l, p.Person); err != nil {
+			return p, err
+		}
+		cases, err := casesOf(l, p.Person)
+		if err != nil {
+			return p, err
+		}
+		if p.Open = openWith(cases, Question, p.Doctor); p.Open != nil {
+			return p, nil
+		}
+		p.Details = []screen.Field{
+			{Name: "duration", Label: labelDuration, Optional: true},
+			{Name: "history", Label: "得过什么病", Optional: true},
+			{Name: "taking", Label: labelTaking, Optional: true},
+			{Name: "allergies", Label: labelAllergies, Optional: true},
+		}
+		taken, err := usualMedicines(l, p.Person)
+		if err != nil {
+			return p, err
+		}
+		var names []string
+		for _, m := range taken {
+			names = append(names, m.Name)
+		}
+		p.Details[2].Value = strings.Join(names, "、")
+		p.Readings, err = recentReadings(l, chart, p.Person)
+		return p, err
+	})
+}
+
+// recentReadings lists the readings that a request offers, newest first.
+func recentReadings(r protocol.Reader, chart Chart, person care.ID) ([]*parts.Excerpt, error) {
+	all, err := chart.recent(r, readingKind, person, readingsOffered)
+	since := r.Now().AddDate(0, 0, -readingDays)
+	return slices.DeleteFunc(all, func(x *parts.Excerpt) bool { return x.At.Before(since) }), err
+}
+
+// needType refuses a case of another type.
+func (c *Case) needType(t Type) error {
+	if c.Type != t {
+		return protocol.Refuse("wrong-type", "这种问诊不能办理这一项").Offer(c.Path())
+	}
+	return nil
+}

@@ -1,0 +1,53 @@
+package consult
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
+)
+
+// openWith finds the case that forbids a second one of its type with the same doctor; nil if there is none.
+func openWith(cases []*Case, t Type, doctor care.ID) *Case {
+	at := slices.IndexFunc(cases, func(c *Case) bool { return c.State != Closed && c.Type == t && c.Doctor == doctor })
+	if at < 0 {
+		return nil
+	}
+	return cases[at]
+}
+
+// showOpen marks the doctor of an open case. A question's form then adds to that case, and the other types lead to it.
+func (card *DoctorCard) showOpen(c *Case) {
+	if c == nil {
+		return
+	}
+	card.Status = "正在问这位医生"
+	if c.Type != Question {
+		card.Href = c.Path()
+	}
+}
+
+// takingLine is the note's sentence on the medicines that a request names. It marks those that have ended, and
+// keeps them, since the patient may still take them.
+func (c *Case) takingLine(l *care.Look, said string) (string, error) {
+	s, err := chart.ShownSummary(l, c.Person, summary.Medicine)
+	if err != nil {
+		return "", err
+	}
+	var ended []string
+	for _, e := range s.Ended {
+		if e.Fact != summary.Medicine || e.Name == "" || !strings.Contains(said, e.Name) {
+			continue
+		}
+		if !slices.ContainsFunc(s.Medicines, func(m summary.Entry) bool { return m.Name == e.Name }) {
+			ended = append(ended, e.Name)
+		}
+	}
+	if len(ended) == 0 {
+		return "自述目前用药：" + said, nil
+	}
+	slices.Sort(ended)
+	return "提交问诊时自述用药：" + said + "。其中医嘱已停用或疗程已结束：" + strings.Join(slices.Compact(ended), "、"), nil
+}

@@ -1,0 +1,113 @@
+package consult
+
+import (
+	"embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+)
+
+//go:embed screens words
+var screens embed.FS
+
+// Kinds of records.
+const (
+	KindCase           protocol.Kind = "consult-case"
+	KindEntry          protocol.Kind = "consult-entry"
+	KindStop           protocol.Kind = "consult-stop"
+	KindReceipt        protocol.Kind = "consult-receipt"
+	KindInterpretation protocol.Kind = "consult-interpretation"
+	KindDuty           protocol.Kind = "consult-duty"
+)
+
+// Service is online consultation.
+func Service(chart Chart) care.Service {
+	s := care.Service{Name: "consult", Title: "网上问诊", Screens: screens}
+	all := append(serviceParts(chart), casePages(chart), staffPages(), questions(chart), interpretations(chart), retractions(),
+		delegation())
+	for _, p := range all {
+		s.Kinds = append(s.Kinds, p.Kinds...)
+		s.Actions = append(s.Actions, p.Actions...)
+		s.Views = append(s.Views, p.Views...)
+		s.Pages = append(s.Pages, p.Pages...)
+		s.Reactions = append(s.Reactions, p.Reactions...)
+		s.Contributes = append(s.Contributes, p.Contributes...)
+	}
+	entrustable(&s)
+	s.Chores = func(r protocol.Reader) (due []care.Request, err error) {
+		for i := 0; i < len(all) && err == nil; i++ {
+			if all[i].Chores != nil {
+				var more []care.Request
+				more, err = all[i].Chores(r)
+				due = append(due, more...)
+			}
+		}
+		return due, err
+	}
+	return s
+}
+
+func core(chart Chart) care.Service {
+	s := care.Service{
+		Kinds: coreKinds(),
+		Actions: []care.Action{
+			sendAction(chart), readAction(), cancelAction(), alarmHandledAction(), advanceAction(), dutyAction(),
+			deliverAction(),
+			acceptAction(), declineAction(), handOverAction(), terminateAction(), noteAction(chart, noOrder),
+			closeAction(chart),
+		},
+		Reactions: []care.Reaction{
+			{Name: "consult-advance", Place: care.InCounty, Unread: true, Do: followChanges},
+			{Name: "consult-deliver", Place: care.InCounty, Unread: true, Do: followEntries},
+		},
+		Chores:      overdueCases,
+		Contributes: []care.Contribution{editForms, taskTypes, chartTimeline, care.Cares(cares), billing.Billable{Kind: KindCase, Charge: caseCharge, Recent: unpaidCases}},
+	}
+	s.Contributes = append(s.Contributes, care.TaskCloser{Action: "consult.alarm-handled", Reasons: []string{care.AlarmReason}})
+	return care.WithTimedRules(s, dischargeTask)
+}
+
+// healthKind describes a kind that is kept with the medical record.
+func healthKind(kind protocol.Kind, record any, indexes ...protocol.Index) care.Kind {
+	return care.Kind{Record: record, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
+		Kind: kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical, Indexes: indexes,
+	}}
+}
+
+func indexBy(name string, fields ...string) protocol.Index {
+	return protocol.Index{Name: name, Fields: fields, Time: "at"}
+}
+
+func coreKinds() []care.Kind {
+	stop := healthKind(KindStop, Stop{})
+	stop.Merge = mergeStops
+	return []care.Kind{
+		healthKind(KindCase, Case{}, indexBy("person", "person"), indexBy("doctor", "doctor", "state"),
+			indexBy("member", "members[]"), indexBy("member-state", "members[]", "state"),
+			indexBy("type", "type", "state"), indexBy("site", "site", "state"), indexBy("all"),
+			protocol.Index{Name: "due", Time: "due"}),
+		healthKind(KindEntry, Entry{}, indexBy("case", "case"), indexBy("person", "person")),
+		healthKind(KindReceipt, Receipt{}, indexBy("case", "case")),
+		stop,
+		{Record: Duty{}, Stands: true, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
+			Kind: KindDuty, Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
+		}},
+	}
+}
+
+// careAction declares an action in the clinical lane.
+func careAction(name protocol.ActionName, title string, place care.Place, roles []care.Role) care.Action {
+	return care.Action{Name: name, Title: title, Place: place, Roles: roles, Purpose: care.ForCare, Lane: protocol.Clinical}
+}
+
+// careView declares a view of patients' data.
+func careView(name protocol.ActionName, place care.Place, roles []care.Role) care.View {
+	return care.View{Name: name, Place: place, Roles: roles, Purpose: care.ForCare, Personal: true}
+}
+
+var editForms = care.EditForms{
+	{Action: "consult.schedule", Kind: KindSchedule},
+	{Action: "consult.duty", Kind: KindDuty},
+	{Action: "consult.opinion", Kind: KindOpinion},
+}

@@ -1,0 +1,138 @@
+package consult
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/handover"
+)
+
+func (o *Opinion) advice(c *Case) handover.Advice {
+	action := "plan"
+	if slices.ContainsFunc(o.Lines, func(l handover.Line) bool { return l.Action == handover.Start }) {
+		action = "prescribe"
+	}
+	return handover.Advice{
+		ID:    c.ID,
+		Title: "会诊意见",
+		At:    c.Signed,
+		Path:  "/consult/follow-on/" + string(c.ID) + "/" + action,
+		Lines: o.Lines,
+		Note:  chart.NoteText{Diagnosis: o.Diagnosis, Plan: o.Plan + "\n" + o.Medication},
+	}
+}
+
+// pendingOpinions lists the opinions on which the viewer's station has not decided.
+func pendingOpinions(l *care.Look, person care.ID) (out []handover.Advice, _ error) {
+	cases, err := casesOf(l, person)
+	for _, c := range cases {
+		if c.Type != Teleconsult || l.Now().Sub(c.Signed) > handover.PendingFor || c.needInviter(l, l.Actor) != nil {
+			continue
+		}
+		decided, err := c.standsDecided(l)
+		if err != nil {
+			return nil, err
+		}
+		o, rec, err := care.Read[Opinion](care.Unmasked(l), c.part(KindOpinion))
+		if err != nil {
+			return nil, err
+		}
+		if !decided && !care.Locked(&rec) {
+			out = append(out, o.advice(c))
+		}
+	}
+	return out, err
+}
+
+// standsDecided is decided, without the decisions whose note was withdrawn.
+func (c *Case) standsDecided(r protocol.Reader) (stands bool, _ error) {
+	entries, err := c.entries(r)
+	for _, e := range entries {
+		withdrawn := false
+		if note, noted := strings.CutPrefix(e.Value.Path, decisionPath); noted {
+			if withdrawn, err = care.Retracted(r, care.VisitRef(care.ID(note))); err != nil {
+				return false, err
+			}
+		}
+		stands = stands || e.Value.isDecision() && !withdrawn
+	}
+	return stands, err
+}
+
+// awaitsAdoption reports whether the signed opinion has a line that the station has neither adopted nor declined.
+func (c *Case) awaitsAdoption(r protocol.Reader, roster []care.Service) (bool, error) {
+	if c.Signed.IsZero() {
+		return false, nil
+	}
+	entries, err := c.entries(r)
+	if err != nil {
+		return false, err
+	}
+	if slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.Event && e.Value.Label == labelDeclined }) {
+		return false, nil
+	}
+	dead, err := care.Deceased(r, c.Person)
+	if err != nil {
+		return false, err
+	}
+	withdrawn, err := handover.ConsentWithdrawn(r, c.Person)
+	if err != nil {
+		return false, err
+	}
+	if dead || withdrawn {
+		return false, nil
+	}
+	o, _, err := care.Read[Opinion](care.Unmasked(r), c.part(KindOpinion))
+	if err != nil {
+		return false, err
+	}
+	a := o.advice(c)
+	return a.HasOpenLines(r, roster, c.Person)
+}
+
+// mayDecline reports whether the station has decided on the opinion, and left some of its lines open.
+func (c *Case) mayDecline(r protocol.Reader, roster []care.Service) (bool, error) {
+	decided, err := c.decided(r)
+	if err != nil {
+		return false, err
+	}
+	if !decided {
+		return false, nil
+	}
+	return c.awaitsAdoption(r, roster)
+}
+
+// addAdoption offers the village doctor to adopt the opinion. Once they have decided, it says what became of each line.
+func (p *Panel) addAdoption(l *care.Look, c *Case) error {
+	o, _, err := care.Read[Opinion](l, c.part(KindOpinion))
+	if isRefusal(err) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	a := o.advice(c)
+	adoption, err := a.Adoption(l, c.Person)
+	if err != nil {
+		return err
+	}
+	decided, err := c.decided(l)
+	if decided {
+		p.Lines = append(p.Lines, adoption...)
+	}
+	open := slices.ContainsFunc(adoption, func(l care.Line) bool { return l.Label == string(handover.Open) })
+	if (open || !decided) && c.needInviter(l, l.Actor) == nil {
+		p.offerLink(l, "核对并采纳", "check", a.Path)
+	}
+	if err != nil {
+		return err
+	}
+	declinable, err := c.mayDecline(l, l.Roster())
+	if declinable && c.needInviter(l, l.Actor) == nil {
+		p.offerLink(l, labelDeclined, "clipboard-check", c.minutesPath())
+	}
+	return err
+}

@@ -1,0 +1,151 @@
+package consult
+
+import (
+	"slices"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
+	"xiangyi/protocol/clinical"
+)
+
+// caseAllergies sets the messages that a viewer may read against the patient summary.
+type caseAllergies struct {
+	messages []care.Found[Entry]
+	summary  summary.Summary // with protected statements, so only for comparing
+}
+
+func (c *Case) allergies(l *care.Look, messages protocol.Reader) (caseAllergies, error) {
+	return c.allergiesFor(l.Actor, l, messages)
+}
+
+func (c *Case) allergiesFor(who care.Actor, r, messages protocol.Reader) (a caseAllergies, err error) {
+	if a.messages, err = c.entries(messages); err != nil {
+		return a, err
+	}
+	a.messages = slices.DeleteFunc(a.messages, func(e care.Found[Entry]) bool {
+		return !e.Value.isMessage() || care.NeedOpening(r, who, e.Head()) != nil
+	})
+	a.summary, err = chart.SummaryOf(r, c.Person, summary.Allergy)
+	return a, err
+}
+
+// unconfirmed words the case's reports that await a doctor.
+func (a *caseAllergies) unconfirmed() (text string) {
+	for _, s := range allergiesIn(a.messages) {
+		if e, _ := a.summary.Find(summary.Allergy, s.Key); e.Holds() && e.Reported() {
+			text = prose.WithAllergies(text, allergyWords(&s))
+		}
+	}
+	return text
+}
+
+func allergyWords(s *summary.Statement) string {
+	return prose.AllergyWords(&summary.Entry{Statement: *s, Current: []*summary.Statement{s}})
+}
+
+// history completes a note's allergy history. It denies what the doctor has refuted, since the note quotes the
+// messages and would otherwise propose it again.
+func (a *caseAllergies) history(known string) string {
+	text := prose.WithAllergies(known, a.unconfirmed())
+	for _, s := range allergiesIn(a.messages) {
+		e, found := a.summary.Find(summary.Allergy, s.Key)
+		quoted := s.Passage != "" && s.Code != ""
+		if refuted := found && !e.Holds(); refuted && quoted && !prose.Answers(text, strings.Fields(s.Code)) {
+			text += clinical.AllergyDenial(s.Name)
+		}
+	}
+	return strings.TrimPrefix(text, "；")
+}
+
+// doubtful lists what is too unsure for the summary, and is not in it: an allergy that may be a relative's, and any
+// drug that the resident names after a doctor has spoken of allergies. An answer to the card ends that question.
+func (a *caseAllergies) doubtful() []summary.Statement {
+	named, asked := allergiesIn(a.messages), false
+	for i := range a.messages {
+		switch e := &a.messages[i].Value; {
+		case e.Role != care.Resident:
+			asked = asked || strings.Contains(e.Text, "过敏")
+		case e.Label == labelAllergies:
+			asked = false
+		case asked:
+			named = append(named, prose.NamedDrugs(e.Text)...)
+		}
+	}
+	listed := map[string]bool{}
+	return slices.DeleteFunc(named, func(s summary.Statement) (drop bool) {
+		_, charted := a.summary.Find(summary.Allergy, s.Key)
+		drop, listed[s.Key] = charted || listed[s.Key], true
+		return drop
+	})
+}
+
+// inCare reports whether the case is open, or has sent the patient on without a note.
+func (c *Case) inCare() bool {
+	return c.State != Closed || c.Outcome == RedFlag || c.Outcome == Referred
+}
+
+func (p *CasePage) addAllergies(l *care.Look) (err error) {
+	p.AllergyAsked = p.Viewer == care.Resident && p.State == Active && awaitsAllergyAnswer(p.Items)
+	if p.Record == nil {
+		return nil
+	}
+	if p.Prompts, err = chart.SummaryPrompts(l, p.Person, p.Path()); err != nil {
+		return err
+	}
+	if !p.inCare() {
+		return nil
+	}
+	a, err := p.allergies(l, l)
+	if err != nil {
+		return err
+	}
+	p.UnchartedAllergy = a.unconfirmed()
+	other, err := screening.OtherPatient(l, p.Person, Ref(p.ID))
+	if err != nil {
+		return err
+	}
+	for _, s := range a.doubtful() {
+		p.Prompts = append(p.Prompts, p.doubtPrompt(&s, other != ""))
+	}
+	return nil
+}
+
+func (c *Case) doubtPrompt(s *summary.Statement, otherPatient bool) screen.Prompt {
+	prompt := screen.Prompt{
+		Question: "请核实是否过敏：%s",
+		Subject:  allergyWords(s),
+		Source:   "问诊中提到，未记入本档案，用药审核不核对",
+		Quote:    care.Abridge(s.Passage),
+	}
+	if !otherPatient {
+		prompt.Answers = []screen.Button{{Label: "是本人过敏，记入", Action: "/do/record.state-allergy", Fields: []screen.Hidden{
+			{Name: "person", Value: string(c.Person)},
+			{Name: "allergen", Value: prompt.Subject},
+			{Name: "next", Value: c.Path()},
+		}}}
+	}
+	return prompt
+}
+
+// ReportedAllergy is a case's unconfirmed allergies for a referral letter, which takes nothing specially protected. The
+// caller has passed DraftReferral.
+func ReportedAllergy(l *care.Look, id care.ID) (string, error) {
+	c, err := Load(l, id)
+	if err != nil {
+		return "", err
+	}
+	if !c.inCare() {
+		return "", nil
+	}
+	a, err := c.allergies(l, care.WithoutProtected(l))
+	if err != nil {
+		return "", err
+	}
+	return a.unconfirmed(), nil
+}

@@ -1,0 +1,169 @@
+package delivery
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/codec/cda"
+	"xiangyi/protocol/seal"
+)
+
+// Comparison sets a document as it is now against one receiver's receipts. Restated is set only if that is the
+// sole difference.
+type Comparison struct {
+	parts.CurrentDocument
+	Digest string
+
+	Held   []care.Delivery // the versions that the receiver acknowledged or left in doubt, oldest first
+	Copies []care.Delivery // what it may have filed since the last withdrawal
+
+	Differs bool // a first version, a replacement or a withdrawal is due
+	Queued  bool // a delivery is under way, or is parked with this content
+
+	// Blocked is why the document must not be sent now, although the receiver may keep what it holds.
+	Blocked parts.Withholding
+}
+
+// Last is the version that the receiver holds; nil if there is none.
+func (c *Comparison) Last() *care.Delivery {
+	if len(c.Held) == 0 {
+		return nil
+	}
+	return &c.Held[len(c.Held)-1]
+}
+
+// NeedsCorrection reports whether the receiver holds a wrong version, and nothing is queued to replace it.
+func (c *Comparison) NeedsCorrection() bool { return c.Due() && len(c.Held) > 0 }
+
+// Due reports whether a version may be sent, and nothing is queued to send it.
+func (c *Comparison) Due() bool { return c.Differs && !c.Queued && c.Blocked == "" }
+
+// Unsent reports whether a first version is due and has no delivery: it is still in the connector's backlog, or was
+// written before the receiver was sent its class. It is false once a receipt could have expired.
+func (c *Comparison) Unsent(now time.Time) bool {
+	receiptsKept := care.DateOf(c.Head).After(now.AddDate(-protocol.RetainOperational.Years(), 0, 0))
+	return c.Due() && len(c.Held) == 0 && !c.Withdrawn && receiptsKept
+}
+
+// Attempt is the delivery for which a comparison is made. Its own receipt is not among Held.
+type Attempt struct {
+	Source string
+	Lost   bool // it went out, and no answer came
+}
+
+// Compare sets a document against its receipts, less those of misfiled copies, and applies the disclosure rule.
+func Compare(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDocument, to string, own Attempt) (Comparison, error) {
+	c := Comparison{CurrentDocument: now}
+	if now.Type == (cda.Type{}) { // the record has no document yet
+		return c, nil
+	}
+	all, err := care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{now.Set}})
+	if err != nil {
+		return c, err
+	}
+	if c.Digest, err = digest(r, &now.Document); err != nil {
+		return c, err
+	}
+	// The time of a receipt can go back with the clock.
+	slices.SortFunc(all, func(a, b care.Found[care.Delivery]) int { return cmp.Compare(a.Head().HLC, b.Head().HLC) })
+	inferred := false // the receipt of the version that it holds has no digest
+	var parked []string
+	var lost []care.Delivery
+	for _, f := range all {
+		d := f.Value
+		if d.To != to || !class.Names(d.About.Kind) || d.Misfiled || d.Retracts != "" {
+			continue
+		}
+		if d.State == care.DeliveryParked && d.Source != own.Source {
+			parked = append(parked, d.Digest)
+		}
+		switch {
+		case d.Source == own.Source:
+			if own.Lost && d.Digest != care.DigestWithdrawn {
+				lost = append(lost, d)
+			}
+		case d.State == care.DeliveryPending, d.State == care.DeliverySent:
+			c.Queued = true
+		case partlyAccepted(&d):
+			d.Digest = DigestUncertain
+			c.Held, c.Copies = append(c.Held, d), append(c.Copies, d)
+		case d.State == care.DeliveryParked, d.State == Withheld:
+			if d.Tries > 1 && d.Digest != care.DigestWithdrawn { // only its last try is known to have failed
+				c.Copies = append(c.Copies, d)
+			}
+		case d.State == care.DeliveryAcknowledged, d.State == care.DeliveryInDoubt:
+			if inferred = d.Digest == ""; inferred {
+				if d.Digest, err = c.inferDigest(r, class, &d); err != nil {
+					return c, err
+				}
+			}
+			c.Held, c.Copies = append(c.Held, d), append(c.Copies, d)
+			if d.Digest == care.DigestWithdrawn {
+				c.Copies = nil
+			}
+		}
+	}
+	c.Copies = append(c.Copies, lost...)
+	if err := c.applyRule(r, care.ID(to)); err != nil {
+		return c, err
+	}
+	same := c.Last() != nil && c.Last().Digest == c.Digest
+	c.Queued = c.Queued || slices.Contains(parked, c.Digest)
+	c.Restated = now.Restated && inferred && same && !c.Withdrawn
+	c.Differs = !same || c.Restated
+	if c.Withdrawn {
+		c.Differs = len(c.Copies) > 0
+	}
+	return c, nil
+}
+
+// DigestUncertain differs from every document, so that a replacement follows.
+const DigestUncertain = "uncertain"
+
+// partlyAccepted reports whether a platform took the first of a record's two documents, and refused the second. The
+// hospital's receipts have a number whatever it answered.
+func partlyAccepted(d *care.Delivery) bool {
+	return d.State == care.DeliveryParked && d.Foreign != "" && !disclosure.Filed(d.About.Kind)
+}
+
+// applyRule turns the document into a withdrawal, or blocks it, as the disclosure rule decides.
+func (c *Comparison) applyRule(r protocol.Reader, to care.ID) error {
+	recipient, err := disclosure.RecipientOf(r, to)
+	if err != nil {
+		return err
+	}
+	decision, err := disclosure.Decide(r, recipient, disclosure.Record{Ref: c.Head.Ref, Subject: c.Head.Subject, Held: len(c.Copies) > 0})
+	if err != nil {
+		return err
+	}
+	switch {
+	case decision.Action == disclosure.Withdraw: // a cancellation's own wording may say too much
+		c.Withhold(cmp.Or(c.Withheld, decision.Reason), parts.NotShared)
+		c.Digest = care.DigestWithdrawn
+	case decision.Action == disclosure.Withhold && !c.Withdrawn:
+		c.Blocked = decision.Reason
+	}
+	return nil
+}
+
+// digest covers the patient's ID and the body. It is keyed, so that a receipt cannot confirm a guess at the content.
+func digest(r protocol.Reader, d *cda.Document) (string, error) {
+	if d.Withdrawn {
+		return care.DigestWithdrawn, nil
+	}
+	body, err := json.Marshal(d.Sections)
+	return string(r.PersonID("document", d.Patient.ID+" "+seal.Sum(body).String())), err
+}
+
+// Incomplete reports whether rendering failed for a record that is missing, such as one that has not synced yet.
+func Incomplete(err error) bool {
+	_, refused := protocol.AsRefusal(err)
+	return refused || errors.Is(err, protocol.ErrNotFound)
+}

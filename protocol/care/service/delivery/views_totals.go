@@ -1,0 +1,243 @@
+package delivery
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/codec/cda"
+)
+
+// A page of totals ends after maxTotalDays, or with the day on which it reaches maxCompared documents.
+const (
+	maxTotalDays = 31
+	maxCompared  = 10_000
+)
+
+// The columns of the totals. Each document is in recorded, and in one of those from delivered to notConfigured.
+const (
+	recorded      = "已记录||totals"
+	delivered     = "已送达||totals"
+	outstanding   = "未送达||totals"
+	notConfigured = "未配置||totals"
+)
+
+const noConsent = "未同意||totals"
+
+var withheldColumns = map[parts.Withholding]string{
+	parts.WithheldProtected:     "特别保护||totals",
+	parts.WithheldCancelled:     "已作废||totals",
+	parts.WithheldUnreviewed:    "未审核||totals",
+	disclosure.Unsigned:         "未签名||totals",
+	disclosure.ConsentWithdrawn: noConsent,
+	disclosure.ConsentMissing:   noConsent,
+	disclosure.Erased:           noConsent,
+}
+
+var totalColumns = []string{
+	recorded, delivered, outstanding, withheldColumns[disclosure.Unsigned], noConsent, withheldColumns[parts.WithheldProtected],
+	withheldColumns[parts.WithheldCancelled], withheldColumns[parts.WithheldUnreviewed], notConfigured,
+}
+
+type totalsQuery struct {
+	list.Query
+	From  string `json:"from,omitempty"`
+	Until string `json:"until,omitempty"`
+
+	// With these the page lists the documents behind one count.
+	System care.ID `json:"system,omitempty"`
+	State  string  `json:"state,omitempty"` // a key of listedStates
+}
+
+// TotalsPage has the control totals of a period, and previews its corrections.
+type TotalsPage struct {
+	From, Until         screen.Field
+	Back                string // from the documents to the totals
+	Totals, Corrections screen.Table
+	Send                screen.Table // one row for each system that holds wrong versions or lacks documents
+	Next                string       // the rest of the period, if this page ends before it
+
+	query     totalsQuery
+	days      []dayTotal
+	documents []documentRow
+}
+
+// receiver is a system that is sent documents, with its counts.
+type receiver struct {
+	system
+	classes []string
+	today   map[string]int // by column
+	wrong   int
+	unsent  int
+}
+
+func showTotals(l *care.Look, in totalsQuery) (page TotalsPage, err error) {
+	today := care.Today(l).Format(time.DateOnly)
+	asked := Correction{From: cmp.Or(in.From, today), Until: cmp.Or(in.Until, today)}
+	page = newTotalsPage(&asked)
+	page.query = in
+	day, end, err := asked.Period()
+	if refusal, refused := protocol.AsRefusal(err); refused {
+		page.Until.Error = refusal.Words
+		return page.withList(l)
+	}
+	joined, err := care.ReadOrNone[Joined](l, joinedRef)
+	if err != nil {
+		return page, err
+	}
+	var receivers []*receiver
+	for _, s := range joined.systems() {
+		if classes := joined.Documents[s.name]; len(classes) > 0 {
+			receivers = append(receivers, &receiver{system: s, classes: classes, today: map[string]int{}})
+		}
+	}
+	if len(receivers) == 0 {
+		return page.withList(l)
+	}
+	for days, compared := 0, 0; day.Before(end) && days < maxTotalDays && compared < maxCompared; days++ {
+		n, err := page.addDay(l, receivers, day)
+		if err != nil {
+			return page, err
+		}
+		compared, day = compared+n, day.AddDate(0, 0, 1)
+	}
+	if day.Before(end) {
+		page.Next = totalsURL(day.Format(time.DateOnly), asked.Until)
+	}
+	page.offerCorrections(receivers, asked.From, day.AddDate(0, 0, -1).Format(time.DateOnly))
+	return page.withList(l)
+}
+
+func totalsURL(from, until string) string {
+	return totalsPath + "?" + url.Values{"from": {from}, "until": {until}}.Encode()
+}
+
+func newTotalsPage(asked *Correction) TotalsPage {
+	return TotalsPage{
+		From:  screen.Field{Name: "from", Label: "开始日期", Type: "date", Width: 12, Value: asked.From},
+		Until: screen.Field{Name: "until", Label: "结束日期", Type: "date", Width: 12, Value: asked.Until},
+		Send: screen.Table{Caption: "发送更正", Columns: []screen.Column{
+			{Label: "接收系统"}, {Label: "开始日期"}, {Label: "结束日期"}, {Label: "待更正", Numeric: true},
+			{Label: "尚未发送||totals", Numeric: true}, {Label: "发送更正", Hidden: true},
+		}},
+		Corrections: screen.Table{Caption: "待更正的文档", Columns: []screen.Column{
+			{Label: "日期"}, {Label: "接收系统"}, {Label: "事项"}, {Label: "更正方式"},
+		}},
+	}
+}
+
+// addDay adds a row for each receiver that has documents, and returns the number of the day's documents.
+func (p *TotalsPage) addDay(l *care.Look, receivers []*receiver, day time.Time) (n int, err error) {
+	date := day.Format(time.DateOnly)
+	for _, class := range care.Contributions[parts.DocumentClass](l.Roster()) {
+		q := protocol.Query{Kind: class.Kind, Index: "all", From: day, To: day.AddDate(0, 0, 1), Shut: true}
+		for rec, err := range care.Every(l, q) {
+			if err != nil {
+				return n, err
+			}
+			if err := p.addDocument(care.Unmasked(l), receivers, &class, rec.Ref.ID, date); err != nil {
+				return n, err
+			}
+			n++
+		}
+	}
+	for _, to := range receivers {
+		if to.today[recorded] > 0 {
+			p.days = append(p.days, dayTotal{date, to.system, maps.Clone(to.today)})
+		}
+		clear(to.today)
+	}
+	return n, nil
+}
+
+func (p *TotalsPage) addDocument(r protocol.Reader, receivers []*receiver, class *parts.DocumentClass, id care.ID, date string) error {
+	now, err := class.Current(r, id, "")
+	unreadable := Incomplete(err)
+	if err != nil && !unreadable {
+		return err
+	}
+	if !unreadable && now.Type == (cda.Type{}) { // a draft, or a case that gets no document
+		return nil
+	}
+	for _, to := range receivers {
+		if to.name == care.HospitalRecords && !disclosure.Filed(class.Kind) {
+			continue
+		}
+		to.today[recorded]++
+		switch {
+		case !slices.Contains(to.classes, disclosure.ClassName(class, now.Type)):
+			to.today[notConfigured]++
+			continue
+		case unreadable:
+			to.today[outstanding]++
+			p.listDocument(documentRow{date: date, kind: class.Kind}, to, outstanding)
+			continue
+		}
+		c, err := Compare(r, class, now, string(to.name), Attempt{})
+		if err != nil {
+			return err
+		}
+		to.today[c.column()]++
+		p.listDocument(documentRow{date: date, kind: class.Kind, set: c.setShown()}, to, c.column())
+		if c.Unsent(r.Now()) {
+			to.unsent++
+		}
+		if c.NeedsCorrection() {
+			to.wrong++
+			p.listCorrection(date, to.title, &c)
+		}
+	}
+	return nil
+}
+
+// column counts a withdrawal as outstanding until it is acknowledged.
+func (c *Comparison) column() string {
+	inDoubt := c.Last() != nil && c.Last().State == care.DeliveryInDoubt
+	switch {
+	case c.Differs && c.Blocked != "":
+		return withheldColumns[c.Blocked]
+	case c.Differs || inDoubt:
+		return outstanding
+	case c.Withheld != "":
+		return withheldColumns[c.Withheld]
+	}
+	return delivered
+}
+
+func (p *TotalsPage) listCorrection(date, to string, c *Comparison) {
+	if len(p.Corrections.Rows) == mostOpen {
+		p.Corrections.Capped = true
+		return
+	}
+	how := "替换||correction"
+	if c.Withdrawn {
+		how = "撤回||correction"
+	}
+	p.Corrections.Rows = append(p.Corrections.Rows, screen.Row{Cells: []screen.Cell{
+		{Text: date}, {Text: to}, {Text: care.KindLabelOf(c.Last().About.Kind).Name, Note: c.Set}, {Text: how},
+	}})
+}
+
+func (p *TotalsPage) offerCorrections(receivers []*receiver, from, until string) {
+	for _, to := range receivers {
+		if to.wrong == 0 && to.unsent == 0 {
+			continue
+		}
+		send := actionButton("发送更正", "send", correct, "system", to.name)
+		send.Fields = append(send.Fields, screen.Hidden{Name: "from", Value: from}, screen.Hidden{Name: "until", Value: until},
+			screen.Hidden{Name: "next", Value: "/delivery"})
+		p.Send.Rows = append(p.Send.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: to.title}, {Text: from}, {Text: until}, {Text: strconv.Itoa(to.wrong)},
+			{Text: strconv.Itoa(to.unsent)}, {Buttons: []screen.Button{send}},
+		}})
+	}
+}

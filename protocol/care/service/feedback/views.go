@@ -1,0 +1,155 @@
+package feedback
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
+)
+
+type pageInput struct {
+	Page int `json:"page,omitzero"`
+}
+
+const askedFor = 60 * 24 * time.Hour // nobody remembers for longer how it was
+
+// mine is the visits of the last weeks that somebody has not judged.
+func mine() care.View {
+	return care.Show(care.View{Name: "feedback.mine", Roles: []care.Role{care.Resident}, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in pageInput) (screen.Pick, error) {
+		out := screen.Pick{Label: "哪一次看病？", Path: "/feedback", Page: in.Page, None: screen.Empty{Icon: "star", Title: "没有要评价的看病", Text: "看完病以后，可以在这里说说满意不满意"}}
+		me := care.Self(l.Actor)
+		found, err := care.All[Survey](l, protocol.Query{Kind: KindSurvey, Index: "person", Match: []string{string(me)}, From: l.Now().Add(-askedFor), Latest: true})
+		for i := 0; i < len(found) && err == nil; i++ {
+			if found[i].Value.next() == nil {
+				continue
+			}
+			var doctor care.StaffMember
+			doctor, err = care.ReadOrNone[care.StaffMember](l, care.StaffRef(found[i].Value.Doctor))
+			out.All = append(out.All, screen.Tile{Label: screen.Stamp(found[i].Value.At), Note: doctor.Name, Icon: "stethoscope", Href: "/feedback/visit/" + string(found[i].Ref.ID)})
+		}
+		l.Saw(me, len(found))
+		return out, err
+	})
+}
+
+// Ask is one question, or thanks.
+type Ask struct {
+	Title   string
+	Step    string
+	Answers []screen.Tile
+	Unhappy bool // they were not content: somebody should hear why
+
+	Survey  care.ID
+	Comment []screen.Field // until one is written
+	Flag    string         // the emergency that today's comment sounds like
+}
+
+// Frame has the question for a title.
+func (p Ask) Frame(c *screen.Chrome) { c.Title = p.Title }
+
+type surveyInput struct {
+	Survey care.ID `json:"survey"`
+}
+
+// looks are the answers' pictures, for who does not read.
+var looks = [3]struct{ code, icon string }{{good, "circle-check"}, {fair, "minus"}, {poor, "circle-x"}}
+
+func ask() care.View {
+	return care.Show(care.View{Name: "feedback.ask", Roles: []care.Role{care.Resident}, Purpose: care.ForOperations, Personal: true}, func(l *care.Look, in surveyInput) (Ask, error) {
+		s, err := find(l, in.Survey)
+		if err == nil {
+			err = l.Own(s.Person)
+		}
+		if err != nil {
+			return Ask{}, err
+		}
+		l.Saw(s.Person, 1)
+		q := s.next()
+		if q == nil {
+			return thanks(l, in.Survey, &s)
+		}
+		out := Ask{Title: q.asks}
+		for i, a := range looks {
+			out.Answers = append(out.Answers, screen.Tile{Label: q.answers[i], Icon: a.icon, Action: "/do/feedback.answer", Fields: []screen.Hidden{
+				{Name: "survey", Value: string(in.Survey)}, {Name: "question", Value: q.name}, {Name: "answer", Value: a.code}, {Name: "next", Value: "/feedback/visit/" + string(in.Survey)}}})
+		}
+		return out, nil
+	})
+}
+
+func thanks(r protocol.Reader, id care.ID, s *Survey) (Ask, error) {
+	out := Ask{Title: "谢谢您", Survey: id, Unhappy: s.Whole == poor || s.Clear == poor || s.Wait == poor}
+	c, err := commentOn(r, id)
+	if c.Words == "" {
+		out.Comment = []screen.Field{{Name: "words", Label: "还有别的意见吗？", Type: "textarea", MaxLength: maxComment, Optional: true}}
+	} else if r.Now().Sub(c.At) < 24*time.Hour {
+		out.Flag = screening.RedFlag(c.Words)
+	}
+	return out, err
+}
+
+// Figures is what people said in the last three months, by place.
+type Figures struct{ Table screen.Table }
+
+// tally is a place's.
+type tally struct {
+	asked, said int
+	of          map[string][3]int // by question
+}
+
+// figures reads every survey of its period, so its page is not live: each visit in the county would repaint it.
+func figures() care.View {
+	return care.Show(care.View{Name: "feedback.figures", Roles: []care.Role{care.Supervisor}, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in list.Query) (Figures, error) {
+		by, err := tallies(l, l.Now().AddDate(0, -3, 0), time.Time{}, func(s *Survey) string { return string(s.Site) })
+		if err != nil {
+			return Figures{}, err
+		}
+		t, err := list.List[string]{
+			Title: "最近三个月", Empty: "暂无评价", Hint: "医生写好病历以后，居民在自助机上评价", Path: "/feedback/figures", File: "满意度",
+			Rows: list.Of(slices.Sorted(maps.Keys(by))),
+			Columns: []list.Column[string]{
+				{Label: "地点", Value: func(site *string) any { return list.Word(care.SiteLabel(l, protocol.Site(*site))) }},
+				{Label: "邀请评价数", Total: true, Value: func(site *string) any { return by[*site].asked }},
+				{Label: "评价数", Total: true, Value: func(site *string) any { return by[*site].said }},
+				{Label: "不满意", Total: true, Value: func(site *string) any { return by[*site].of["whole"][2] }},
+				{Label: "没听明白", Total: true, Value: func(site *string) any { return by[*site].of["clear"][2] }},
+				{Label: "等得太长", Total: true, Value: func(site *string) any { return by[*site].of["wait"][2] }},
+			},
+		}.Show(l, in)
+		return Figures{t}, err
+	})
+}
+
+func tallies(r protocol.Reader, from, to time.Time, group func(*Survey) string) (map[string]*tally, error) {
+	by := map[string]*tally{}
+	for f, err := range care.Each[Survey](r, protocol.Query{Kind: KindSurvey, Index: "all", From: from, To: to}) {
+		if err != nil {
+			return nil, err
+		}
+		s := &f.Value
+		t := by[group(s)]
+		if t == nil {
+			t = &tally{of: map[string][3]int{}}
+			by[group(s)] = t
+		}
+		t.asked++
+		if !s.Done.IsZero() {
+			t.said++
+		}
+		for n := range questions {
+			for i, a := range looks {
+				if *questions[n].of(s) == a.code {
+					sum := t.of[questions[n].name]
+					sum[i]++
+					t.of[questions[n].name] = sum
+				}
+			}
+		}
+	}
+	return by, nil
+}

@@ -1,0 +1,35 @@
+package fleet
+
+import (
+	"fmt"
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/today"
+)
+
+func TestOperatorsHomeCountsEveryMachineAndNamesTheWorst(t *testing.T) {
+	source := func(r protocol.Reader) ([]Machine, error) {
+		all := []Machine{{Name: "well", Contact: report100(r.Now(), 50)}, {Name: "full", Contact: report100(r.Now(), 3)}}
+		for i := range summaryRows {
+			all = append(all, Machine{Name: fmt.Sprint("unreported", i), Contact: Contact{At: r.Now()}})
+		}
+		return all, nil
+	}
+	// As on a node, the home page's service was made before the fleet service got its source.
+	w := caretest.New(t, identity.Service(), WithSource(source), today.Service([]care.Service{Service()}))
+	home := caretest.Show[*today.Page](w.County(), caretest.Staff("o01", care.Operator), "today.waiting", nil)
+	s, got := home.Summaries[0], ""
+	for _, item := range s.Items {
+		got += fmt.Sprintf("%s %s %t; ", item.Label, item.Value, item.Alert)
+	}
+	if want := "故障 1 true; 需要留意 0 false; 情况不明 5 true; 运行正常 1 false; "; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if rows := s.Table.Rows; len(rows) != summaryRows || !s.Table.Capped || rows[0].Cells[0].Text != "full" {
+		t.Errorf("the table is %+v", s.Table)
+	}
+}

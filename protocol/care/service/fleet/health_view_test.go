@@ -1,0 +1,55 @@
+package fleet
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/care/service/identity"
+)
+
+func TestRowShowsFreeSpaceAndOnlyExistingDevices(t *testing.T) {
+	for _, c := range []struct {
+		health        Health
+		disk, devices string
+	}{
+		{Health{DiskFree: 24 << 30, DiskTotal: 64 << 30}, "24.0 GiB", ""},
+		{Health{DiskFree: 64 << 30, DiskTotal: 64 << 30, Devices: 3, Faulty: 1}, "≥ 64.0 GiB", "2/3"},
+		{Health{}, "—", ""},
+	} {
+		row := healthRow(&Machine{Contact: Contact{Health: &c.health}}, time.Time{})
+		if row.Disk != c.disk || row.Devices != c.devices {
+			t.Errorf("%+v: disk %q, devices %q", c.health, row.Disk, row.Devices)
+		}
+	}
+}
+
+func TestRowShowsOnlyANoticeableClockOffset(t *testing.T) {
+	now := time.Now()
+	for offset, want := range map[time.Duration]string{0: "", -2 * time.Second: "", time.Minute: "+60 s", -time.Minute: "-60 s"} {
+		row := healthRow(&Machine{Contact: Contact{Reported: now, Health: &Health{Clock: now.Add(offset)}}}, now)
+		if row.Clock != want {
+			t.Errorf("an offset of %v shows as %q", offset, row.Clock)
+		}
+	}
+}
+
+func TestHealthPageLinksToAFailingInterface(t *testing.T) {
+	noMachines := func(protocol.Reader) ([]Machine, error) { return nil, nil }
+	c := caretest.New(t, identity.Service(), delivery.Service(), WithSource(noMachines)).County()
+	failing := []care.Count{{Label: "接口异常", Icon: "triangle-alert", Path: "/delivery/console", Count: 1}}
+	for _, step := range []struct {
+		reason string
+		want   []care.Count
+	}{{"没有登记合作方", failing}, {"", nil}} {
+		c.Do(care.Machine("connect"), delivery.ReportQueue, delivery.Queue{ID: "p", System: care.Platform, Reason: step.reason})
+		got := caretest.Show[HealthPage](c, operator, "fleet.health", nil).Interfaces
+		if !slices.Equal(got, step.want) {
+			t.Errorf("reason %q: %+v", step.reason, got)
+		}
+	}
+}

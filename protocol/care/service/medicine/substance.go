@@ -1,0 +1,39 @@
+package medicine
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/screen"
+)
+
+// applySubstance stores the substance's properties in the entry, so that it shows what its approver accepted.
+// It drops a reason that loosens nothing, which would otherwise excuse a later mistake.
+func applySubstance(m *chart.Medicine) error {
+	*m = m.Controlled()
+	if len(looserThanSubstance(m)) == 0 {
+		m.Loosened = ""
+		return nil
+	}
+	if n := len([]rune(m.Loosened)); n < 2 || n > maxNote {
+		return protocol.Refuse("reason-missing", "请用 2 到 200 个字写明原因").OnField("loosened")
+	}
+	return nil
+}
+
+// looserThanSubstance lists what the substance demands and the entry lacks, with or without a reason.
+func looserThanSubstance(m *chart.Medicine) (out []screen.SummaryRow) {
+	strict := *m
+	strict.Loosened = ""
+	strict = strict.Controlled()
+	add := func(differs bool, key, value string) {
+		if differs {
+			out = append(out, screen.SummaryRow{Key: key, Value: value})
+		}
+	}
+	add(strict.SkinTest != m.SkinTest, "皮试", "要做")
+	add(strict.Special != m.Special, "特殊管理", care.WordOf(chart.SpecialMedicines, strict.Special))
+	add(strict.Most != m.Most, "每日最大剂量", string(strict.Most)+" g")
+	add(strict.Handling != m.Handling && m.Handling != "", "煎服要求", strict.Handling)
+	return out
+}

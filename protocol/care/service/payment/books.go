@@ -1,0 +1,149 @@
+package payment
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+)
+
+// Books reads orders with the prices that the billing services give.
+type Books []billing.Billable
+
+// BooksOf collects the billing services of a roster.
+func BooksOf(roster []care.Service) Books { return care.Contributions[billing.Billable](roster) }
+
+// Invoice reads an order. also is as in billing.ReadInvoice.
+func (b Books) Invoice(r protocol.Reader, order care.ID, also ...care.ID) (*billing.Invoice, error) {
+	about := care.OrderSource(order)
+	if !order.Valid() || !about.ID.Valid() {
+		return nil, notFound()
+	}
+	if i := slices.IndexFunc(b, func(s billing.Billable) bool { return s.Kind == about.Kind }); i >= 0 {
+		c, err := b[i].Charge(r, about.ID)
+		if err == nil {
+			return billing.ReadInvoice(r, c, also...)
+		}
+		if !errors.Is(err, protocol.ErrNotFound) {
+			return nil, err
+		}
+	}
+	// The money arrived before the record that it pays for. It is kept until that record says otherwise.
+	v, err := billing.ReadInvoice(r, billing.Charge{About: about, Closed: true}, also...)
+	if err != nil {
+		return nil, err
+	}
+	if len(v.Payments) == 0 {
+		return nil, notFound()
+	}
+	v.Person, v.At, v.Title = v.Payments[0].Person, v.Payments[0].At, cmp.Or(v.Order.Title, "医疗费用")
+	v.Items = []billing.ChargeItem{{Fen: max(v.Order.Fen, v.Received)}}
+	v.Balance(r.Now())
+	if r.Site() == protocol.County {
+		return v, nil
+	}
+	return v, priceByRefundTasks(r, v)
+}
+
+// priceByRefundTasks lets a station that took money, and no longer has the record, hand back what the county asks for.
+func priceByRefundTasks(r protocol.Reader, v *billing.Invoice) error {
+	kept := v.Received - v.Refunded
+	for _, p := range v.Payments {
+		task, err := care.ReadOrNone[care.Task](r, ref(care.KindTask, refundTaskPrefix+p.Number))
+		if err != nil {
+			return err
+		}
+		if task.State == "" {
+			continue
+		}
+		for _, back := range v.Refunds {
+			if back.Payment == p.Number && !slices.Contains(v.Order.Refunds, back.Number) {
+				task.Fen -= back.Fen // the county has yet to hear of it
+			}
+		}
+		if task.State == "open" {
+			kept -= max(task.Fen, 0)
+		}
+		v.Items[0].Fen = kept + v.Waived()
+	}
+	v.Balance(r.Now())
+	return nil
+}
+
+// owner is a *care.Deed or a *care.Look.
+type owner interface {
+	protocol.Reader
+	Own(person care.ID) error
+}
+
+// invoiceFor reads an order that the actor may see.
+func (b Books) invoiceFor(r owner, who care.Actor, order care.ID) (*billing.Invoice, error) {
+	if err := checkDesk(r, who); err != nil {
+		return nil, err
+	}
+	v, err := b.Invoice(r, order)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.Own(v.Person); err != nil {
+		return nil, err
+	}
+	return v, mayPayFor(r, who, v)
+}
+
+func checkDesk(r protocol.Reader, who care.Actor) error {
+	if slices.Contains(billing.Cashiers, who.Role) && !billing.IsCashier(who, r.Site()) {
+		return protocol.Refuse("no-tie", "收费请在卫生站的工作台办理")
+	}
+	return nil
+}
+
+// invoicesOf lists a person's orders: the payable ones, then those with payments, newest first.
+func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice, error) {
+	open, err := care.ItemOpen(r, billing.PaymentItem)
+	if err != nil {
+		return nil, err
+	}
+	payments, err := care.All[billing.Payment](r, protocol.Query{
+		Kind: care.KindPayment, Index: "person", Match: []string{string(person)}, Latest: true,
+	})
+	var orders []care.ID
+	for i := range payments {
+		orders = append(orders, payments[i].Value.Order)
+	}
+	for i := 0; i < len(b) && err == nil; i++ {
+		var ids []care.ID
+		ids, err = b[i].Recent(r, person)
+		for _, id := range ids {
+			orders = append(orders, care.OrderID(ref(b[i].Kind, id)))
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	var payable, past []*billing.Invoice
+	seen := map[care.ID]bool{}
+	for _, id := range orders {
+		v, err := b.Invoice(r, id)
+		if _, refused := protocol.AsRefusal(err); refused || err == nil && seen[v.ID] {
+			continue
+		}
+		switch {
+		case err != nil:
+			return nil, err
+		case v.Payable() && (open || v.Sold || len(v.Payments) > 0):
+			payable = append(payable, v)
+		case len(v.Payments) > 0 || v.Sold:
+			past = append(past, v)
+		}
+		seen[v.ID] = true
+	}
+	return append(payable, past...), nil
+}
+
+func orderNumber(r protocol.Reader, order care.ID) string {
+	return string(billing.PaymentNumber(r, "", order))
+}

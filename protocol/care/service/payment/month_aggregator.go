@@ -1,0 +1,319 @@
+package payment
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+)
+
+const (
+	kindMonthEntry      protocol.Kind = "pay-month-entry"
+	kindMonthTotal      protocol.Kind = "pay-month-total"
+	kindMonthCheckpoint protocol.Kind = "pay-month-checkpoint"
+	kindStationSync     protocol.Kind = "pay-station-sync"
+
+	// aggregateInterval lets one Change count the dozen visits that a busy county has in that time.
+	aggregateInterval = time.Minute
+	// staleAfter is how far a station's uploads may lag before the running month names it: three health reports.
+	staleAfter = 15 * time.Minute
+	feedBatch  = 4096
+	// A transaction, which other writers wait for, takes at most maxSteps. It keeps room for the totals of one more
+	// order and for the checkpoint.
+	maxSteps       = 64
+	reservedWrites = 16
+)
+
+// monthEntry is what an order, claim or daily close has added to the totals, so that counting it again adds only the
+// difference. ID: the order's, or care.OrderID of the other record.
+type monthEntry struct {
+	Lines   monthLines    `json:"lines,omitempty"`
+	Tallies tallies       `json:"tallies,omitempty"`
+	Sales   []care.ID     `json:"sales,omitempty"`
+	Keys    []string      `json:"keys,omitempty"` // indexed: monthFigure.key of the figures that it is part of
+	At      time.Time     `json:"at,omitzero"`    // of its first line, for the order of rows
+	Rest    protocol.Rest `json:",unknown"`
+}
+
+// monthTotal sums one site's entries of a month, or of a day. Month then holds the date, also in the lines.
+type monthTotal struct {
+	Month string        `json:"month"`
+	Lines monthLines    `json:"lines,omitempty"`
+	Rest  protocol.Rest `json:",unknown"`
+}
+
+// stationSync says that the totals have all that a station recorded before a month. ID: the site.
+type stationSync struct {
+	Before string        `json:"before,omitempty"` // empty: unknown
+	Stale  bool          `json:"stale,omitzero"`   // it lags by more than staleAfter, or has not reported
+	Rest   protocol.Rest `json:",unknown"`
+}
+
+// monthCheckpoint is how far the county's feed is counted.
+type monthCheckpoint struct {
+	Cursor  protocol.Cursor `json:"cursor"`
+	Tallied protocol.Cursor `json:"tallied,omitzero"` // how far the tallies are counted
+	Through time.Time       `json:"through,omitzero"` // what follows Cursor arrived no earlier
+	Behind  bool            `json:"behind,omitzero"`  // the feed had more
+	Rest    protocol.Rest   `json:",unknown"`
+}
+
+var monthCheckpointRef = ref(kindMonthCheckpoint, "county")
+
+// Aggregator keeps the totals of the month's table on the county's leader. It reads the feed from its beginning, so
+// money counts whenever it arrives. It can be stopped anywhere.
+type Aggregator struct {
+	Store protocol.Store
+	// Synced lists the stations, each with the time before which the county has all its Changes. Zero is unknown.
+	Synced func(protocol.Reader) (map[protocol.Site]time.Time, error)
+}
+
+// Run counts until the context ends.
+func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) {
+	for failures := 0; ctx.Err() == nil; protocol.Pause(ctx, aggregateInterval) {
+		err := a.CatchUp(ctx)
+		if err == nil || ctx.Err() != nil {
+			failures = 0
+			continue
+		}
+		failures++
+		taskErr := care.Stands(ctx, a.Store, "payment", failures, err, "收费月报的统计已停止更新，请查看日志")
+		log.Warn("monthly money totals will be tried again", "err", err, "task_err", taskErr)
+	}
+}
+
+// CatchUp counts what the feed holds now. With nothing to count, it writes only at the turn of a day.
+func (a *Aggregator) CatchUp(ctx context.Context) error {
+	var at monthCheckpoint
+	var now time.Time
+	var synced []monthStep
+	err := a.Store.View(ctx, func(r protocol.Reader) (err error) {
+		now = r.Now()
+		if at, err = care.ReadOrNone[monthCheckpoint](r, monthCheckpointRef); err != nil {
+			return err
+		}
+		synced, err = a.syncSteps(r) // before the feed's end is read, so that the feed holds what they promise
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("read the month's checkpoint: %w", err)
+	}
+	for end := a.Store.Last(); ; {
+		saved := at
+		steps, err := a.gather(ctx, &at, end, now)
+		if err != nil {
+			return fmt.Errorf("gather the month's entries: %w", err)
+		}
+		at.Tallied = at.Cursor
+		if at.Behind = at.Cursor < end; !at.Behind {
+			steps, at.Through = append(steps, synced...), now
+		}
+		if len(steps) > 0 || at.Behind || saved.Behind || dayOf(saved.Through) != dayOf(at.Through) {
+			err = a.commit(ctx, steps, &at)
+		}
+		if err != nil || !at.Behind {
+			return err
+		}
+	}
+}
+
+func (a *Aggregator) syncSteps(r protocol.Reader) (steps []monthStep, _ error) {
+	stations, err := a.Synced(r)
+	if err != nil {
+		return nil, err
+	}
+	for site, through := range stations {
+		at := protocol.Ref{Kind: kindStationSync, ID: care.ID(site)}
+		old, err := care.ReadOrNone[stationSync](r, at)
+		if err != nil {
+			return nil, err
+		}
+		next := stationSync{Before: old.Before, Stale: through.Before(r.Now().Add(-staleAfter))}
+		if !through.IsZero() {
+			next.Before = monthOf(through)
+		}
+		if next.Before != old.Before || next.Stale != old.Stale {
+			steps = append(steps, func(u *monthUpdate) error { return u.write(at, &next) })
+		}
+	}
+	return steps, nil
+}
+
+// gather moves the checkpoint over a batch of the feed, and gives a step for each order and close that it touches.
+func (a *Aggregator) gather(
+	ctx context.Context, at *monthCheckpoint, end protocol.Cursor, now time.Time,
+) (steps []monthStep, _ error) {
+	if at.Cursor >= end {
+		return nil, nil
+	}
+	items, err := a.Store.Next(ctx, at.Cursor, feedBatch, nil)
+	if err != nil {
+		return nil, err
+	}
+	sales := map[care.ID][]care.ID{}
+	err = a.Store.View(ctx, func(r protocol.Reader) error {
+		for i := range items {
+			c := &items[i].Change
+			if at.Cursor = items[i].Cursor; c.Site == protocol.County {
+				at.Through = care.DateOfChange(c, now)
+			}
+			for n := range c.Writes {
+				source, sale, err := sourceOf(r, c.Writes[n].Ref)
+				if err != nil {
+					return err
+				}
+				if _, seen := sales[source]; !seen && source.Valid() {
+					arrived := at.Through
+					steps = append(steps, func(u *monthUpdate) error { return u.recount(source, sales[source], arrived) })
+				}
+				sales[source] = append(sales[source], sale...)
+			}
+		}
+		return nil
+	})
+	return steps, err
+}
+
+// sourceOf names the entry that a write may change, or "". It also gives the written record if that is a sale.
+func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []care.ID, _ error) {
+	switch written.Kind {
+	case KindClose, KindClaim:
+		return care.OrderID(written), nil, nil
+	case care.KindOrder:
+		return written.ID, nil, nil
+	case billing.KindSale, care.KindPayment, care.KindRefund:
+		record, err := care.ReadOrNone[billing.Sale](r, written) // all three name their order alike
+		if written.Kind == billing.KindSale && record.Of == "" {
+			sale = []care.ID{written.ID}
+		}
+		return record.Order, sale, err
+	}
+	return "", nil, nil
+}
+
+// commit runs the steps in as many Changes as they need. The last one holds the checkpoint.
+func (a *Aggregator) commit(ctx context.Context, steps []monthStep, at *monthCheckpoint) error {
+	steps = append(steps, func(u *monthUpdate) error { return u.write(monthCheckpointRef, at) })
+	order := protocol.Order{
+		Actor: care.Machine("payment"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative,
+	}
+	for done := 0; len(steps) > 0; steps = steps[done:] {
+		_, err := a.Store.Do(ctx, order, func(tx protocol.Tx) error {
+			u := monthUpdate{tx: tx}
+			for done = 0; done < min(len(steps), maxSteps) && u.writes+reservedWrites < protocol.MaxWrites; done++ {
+				err := steps[done](&u)
+				if errors.Is(err, errChangeFull) {
+					break
+				}
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return fmt.Errorf("store the month's totals: %w", err)
+		}
+	}
+	return nil
+}
+
+// errChangeFull puts off to the next Change an order whose payments spread over many days.
+var errChangeFull = errors.New("no room in this Change")
+
+// monthStep is idempotent.
+type monthStep func(*monthUpdate) error
+
+// monthUpdate changes entries and their totals in one Change.
+type monthUpdate struct {
+	tx     protocol.Tx
+	writes int
+}
+
+func (u *monthUpdate) write(at protocol.Ref, record any) error {
+	u.writes++
+	_, err := care.Write(u.tx, protocol.Draft{Ref: at}, record)
+	return err
+}
+
+// recount adds the change in a source's lines to its entry and to the totals.
+func (u *monthUpdate) recount(source care.ID, sales []care.ID, arrived time.Time) error {
+	entry, err := care.ReadOrNone[monthEntry](u.tx, ref(kindMonthEntry, source))
+	if err != nil {
+		return err
+	}
+	known := len(entry.Sales)
+	for _, id := range sales {
+		if !slices.Contains(entry.Sales, id) {
+			entry.Sales = append(entry.Sales, id)
+		}
+	}
+	changes, tallied, err := linesOf(u.tx, source, entry.Sales)
+	if err != nil {
+		return err
+	}
+	moved := slices.Clone(tallied)
+	for _, t := range entry.Tallies {
+		moved.add(t, -1)
+	}
+	for _, l := range entry.Lines {
+		l.Fen, l.Late = -l.Fen, 0
+		changes.add(l)
+	}
+	if len(changes)+len(moved) == 0 && len(entry.Sales) == known {
+		return nil
+	}
+	totals := map[protocol.Ref]*monthTotal{}
+	for _, l := range entry.apply(changes, arrived, u.tx.Now()) {
+		at := ref(kindMonthTotal, care.ID(l.Month+"."+string(l.Site)))
+		if totals[at] == nil {
+			total, err := care.ReadOrNone[monthTotal](u.tx, at)
+			if err != nil {
+				return err
+			}
+			total.Month, totals[at] = l.Month, &total
+		}
+		totals[at].Lines.add(l)
+	}
+	if u.writes > 0 && u.writes+len(totals)+len(moved) >= protocol.MaxWrites {
+		return errChangeFull
+	}
+	for at, total := range totals {
+		if err := u.write(at, total); err != nil {
+			return err
+		}
+	}
+	for _, t := range moved {
+		if err := u.addTally(t); err != nil {
+			return err
+		}
+	}
+	entry.Keys, entry.Tallies = figureKeys(entry.Lines), tallied
+	return u.write(ref(kindMonthEntry, source), &entry)
+}
+
+// apply adds changes to the lines, and gives what they add to the totals of their months and days.
+func (e *monthEntry) apply(changes monthLines, arrived, now time.Time) (added monthLines) {
+	for _, l := range changes {
+		if l.Counted = now; monthOf(arrived) > l.Month {
+			l.Late = l.Fen
+		}
+		e.Lines.add(l)
+		e.At = cmp.Or(e.At, l.At)
+		day := l.day()
+		l.At, l.Counted = time.Time{}, time.Time{}
+		added.add(l)
+		if day != "" {
+			l.Month, l.Late = day, 0
+			added.add(l)
+		}
+	}
+	return added
+}

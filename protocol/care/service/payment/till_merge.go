@@ -1,0 +1,136 @@
+package payment
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+)
+
+// joinedTill is a till that may have been merged. A till forks when its site goes on from an older disk image, and the
+// drawer then holds the cash of both branches.
+type joinedTill struct {
+	billing.Till
+	Joined []care.ID `json:"joined,omitempty"` // the other branches' shifts, which end with this one
+	Closed []care.ID `json:"closed,omitempty"` // entries of these shifts that another branch has closed
+}
+
+// MergeHistory adds up what every branch has entered and no branch has closed. It declines if the payments do not
+// confirm the sum.
+func (joinedTill) MergeHistory(r protocol.Reader, rec *protocol.Record) (protocol.Value, error) {
+	history, err := r.History(rec.Ref)
+	if err != nil {
+		return nil, fmt.Errorf("read a forked till: %w", err)
+	}
+	tills, clocks := map[protocol.Rev]billing.Till{}, map[protocol.Rev]protocol.HLC{}
+	for _, h := range history {
+		var t billing.Till
+		if err := protocol.Decode(h.Value, &t); err != nil {
+			return nil, fmt.Errorf("read a forked till: %w", err)
+		}
+		tills[h.Rev], clocks[h.Rev] = t, h.HLC
+	}
+	open, closed := map[protocol.Rev]bool{}, map[protocol.Rev]bool{}
+	for _, rev := range rec.Revs() {
+		open[rev] = true
+	}
+	var sum joinedTill
+	closedChanges := map[protocol.Position]bool{}
+	for _, h := range slices.Backward(history) {
+		t := tills[h.Rev]
+		sum.Site, sum.By = t.Site, t.By
+		empty := t.Entries == 0 && t.Posted == billing.Balance{}
+		counts := open[h.Rev] && !empty && !closed[h.Rev]
+		closedChanges[h.Position] = !counts
+		var basis protocol.Rev // a writer reads the newest head
+		for _, parent := range h.Parents {
+			open[parent], closed[parent] = open[parent] || counts, closed[parent] || !counts
+			if clocks[parent] > clocks[basis] {
+				basis = parent
+			}
+		}
+		if isMerge := h.Site == protocol.County && len(h.Parents) > 1; counts && !isMerge {
+			sum.addEntry(tills[basis], t)
+		}
+	}
+	if err := sum.excludeClosed(r, closedChanges); err != nil {
+		return nil, err
+	}
+	_, entries, err := readShift(r, &sum)
+	if err != nil {
+		return nil, err
+	}
+	var paid billing.Balance
+	for i := range entries {
+		paid.Move(entries[i].Method, entries[i].Fen)
+	}
+	if paid.Cash != sum.In-sum.Out {
+		return nil, nil
+	}
+	return protocol.Encode(&sum)
+}
+
+// excludeClosed lists the entries that these Changes created.
+func (t *joinedTill) excludeClosed(r protocol.Reader, changes map[protocol.Position]bool) error {
+	return t.eachEntry(r, func(at protocol.Ref, _ *billing.Payment) error {
+		history, err := r.History(at)
+		if err != nil {
+			return fmt.Errorf("read an entry of a forked till: %w", err)
+		}
+		if len(history) > 0 && changes[history[0].Position] {
+			t.Closed = append(t.Closed, at.ID)
+		}
+		return nil
+	})
+}
+
+// eachEntry visits the refunds and payments that the next close covers. They share the fields that count in a till.
+func (t *joinedTill) eachEntry(r protocol.Reader, visit func(protocol.Ref, *billing.Payment) error) error {
+	if t.Shift == "" {
+		return nil
+	}
+	for _, kind := range []protocol.Kind{care.KindRefund, care.KindPayment} {
+		for _, shift := range append([]care.ID{t.Shift}, t.Joined...) {
+			q := protocol.Query{Kind: kind, Index: "shift", Match: []string{string(shift)}}
+			err := each(r, q, func(id care.ID, entry *billing.Payment) error {
+				if slices.Contains(t.Closed, id) {
+					return nil
+				}
+				return visit(ref(kind, id), entry)
+			})
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// addEntry adds the difference between two revisions. They come newest first.
+func (t *joinedTill) addEntry(before, after billing.Till) {
+	t.Shift, t.Since = cmp.Or(t.Shift, after.Shift), cmp.Or(after.Since, t.Since)
+	if after.Shift != "" && after.Shift != t.Shift && !slices.Contains(t.Joined, after.Shift) {
+		t.Joined = append(t.Joined, after.Shift)
+	}
+	t.Entries += after.Entries - before.Entries
+	t.Sales += after.Sales - before.Sales
+	t.Returns += after.Returns - before.Returns
+	t.In += after.In - before.In
+	t.Out += after.Out - before.Out
+	t.Takings = t.Takings.Plus(after.Takings).Plus(negated(before.Takings))
+	t.Posted = t.Posted.Plus(after.Posted).Plus(negated(before.Posted))
+}
+
+func negated[T billing.Takings | billing.Balance](amounts T) T {
+	v := reflect.ValueOf(&amounts).Elem()
+	for i := range v.NumField() {
+		if f := v.Field(i); f.CanInt() {
+			f.SetInt(-f.Int())
+		}
+	}
+	return amounts
+}

@@ -1,0 +1,73 @@
+package prescription_test
+
+import (
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care/chart"
+	. "xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/prescription/internal/counter"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
+)
+
+func stockAmpoule(v *Village, name string) {
+	v.County.Seed(chart.MedicineRef("ampoule"), "", &chart.Medicine{
+		Generic:     name,
+		Strength:    "10ml:1g",
+		Unit:        "g",
+		Piece:       "支",
+		Each:        "1",
+		Pack:        1,
+		Often:       "bid",
+		Ingredients: []string{name},
+		Routes:      []string{rx.Intravenous},
+	})
+	v.Settle()
+}
+
+// ampouleLine is in group 1.
+func ampouleLine() Entry {
+	line := Drip("ampoule", 1, 0)
+	line.Dose = "0.5"
+	return line
+}
+
+func TestPotassiumIsSignedOnlyInABag(t *testing.T) {
+	v := TreatmentRoom(t)
+	stockAmpoule(v, "氯化钾注射液")
+	v.V01.Cut()
+	id := v.Prescribe(v.Note(), ampouleLine())
+	v.V01.Refused("potassium-undiluted", Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
+	v.Revise(v.V01, id, ampouleLine(), Drip(Saline, 2, 40))
+	v.V01.Refused("potassium-undiluted", Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
+	v.Revise(v.V01, id, ampouleLine(), Drip(Saline, 1, 40))
+	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
+}
+
+// The catalogue entry changes under an approved prescription.
+func TestTheCounterAppliesTheSubstanceToAnApprovedPrescription(t *testing.T) {
+	v := TreatmentRoom(t)
+	stockAmpoule(v, "维生素C注射液")
+	id := v.Prescribe(v.Note(), ampouleLine())
+	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
+	v.ApproveAndChoose(id)
+	for name, code := range map[string]protocol.Code{
+		"氯化钾注射液": "potassium-undiluted", "盐酸吗啡注射液": "special-paper", "注射用氨苄西林钠": "skin-test-pending",
+	} {
+		stockAmpoule(v, name)
+		v.V01.Refused(code, Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, PacksSlip(v.Code(id), "2")))
+	}
+}
+
+func TestPotassiumIsNotHandedOutWithoutItsFluid(t *testing.T) {
+	v := TreatmentRoom(t)
+	stockAmpoule(v, "氯化钾注射液")
+	id := v.Prescribe(v.Note(), ampouleLine(), Drip(Saline, 1, 40))
+	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
+	note := v.CaseOf(v.ApproveAndChoose(id)).Note
+	alone := v.Proposed(note)
+	alone.Packs[1], alone.Why, alone.Shown = "0", "患者自带液体", 0
+	v.V01.Refused("group-split", Doctor, counter.ActCheckout, alone)
+	v.V01.Do(Doctor, counter.ActCheckout, v.Proposed(note))
+}

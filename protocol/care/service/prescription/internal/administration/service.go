@@ -1,0 +1,78 @@
+package administration
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/internal/taskoutcome"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/prescription/internal/paths"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/service/prescription/internal/safety"
+)
+
+// paperOffer adds the buttons for a prescription's infusion sheet and labels to its page.
+type paperOffer func(*care.Look, *rx.Case, *Treatment) error
+
+// performers work in a station's treatment room.
+var performers = []care.Role{care.Doctor, care.Nurse}
+
+// AddTo adds treatments, bedside tests, skin tests and doses to the service.
+func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
+	kind := func(name protocol.Kind, record any, more ...protocol.Index) care.Kind {
+		whole := care.MergeRules{Whole: true} // each states one act, or its fees
+		return care.Kind{Record: record, Edits: whole, Decider: care.Doctor, KindSpec: protocol.KindSpec{
+			Kind: name, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
+			Indexes: append([]protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}, more...),
+		}}
+	}
+	s.Kinds = append(s.Kinds, kind(care.KindSkinTest, chart.SkinTest{}), kind(rx.KindDose, rx.Administration{}))
+	s.Kinds = append(s.Kinds, kind(KindTreatmentPlan, treatmentPlan{}, protocol.Index{Name: "all", Time: "at"}),
+		kind(KindPerformance, performance{}, protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"}))
+	s.Actions = append(s.Actions, recordSkinTest(), administer(k), perform(), checkDoses())
+	s.Reactions = append(s.Reactions, excessDoses())
+	s.Views = append(s.Views, treatmentView(k, papers), ordersView(k), injectionList())
+	s.Pages = append(s.Pages, care.Page{
+		Path: paths.Treatment("{prescription}"), Channels: "desk,portal", Title: "皮试和给药记录",
+		View: "prescription.treatment", Template: "prescription/treatment", Back: "/prescription/injections",
+		Live: []protocol.Kind{screen.LivePrintJobs},
+	}, care.Page{
+		Path: paths.Orders("{note}"), Channels: "desk", Title: "治疗和检查记录",
+		View: "prescription.orders", Template: "prescription/treatment", Back: "/prescription/injections",
+	}, care.Page{
+		Path: "/prescription/injections", Channels: "desk", Title: "皮试和注射输液",
+		View: "prescription.injections", Template: "prescription/list",
+		Live:  []protocol.Kind{care.KindSkinTest, rx.KindDose, KindTreatmentPlan, KindPerformance},
+		Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "syringe", Label: "注射输液", Order: 45},
+	})
+	s.Contributes = append(s.Contributes, DoseExcessTask, care.HomeQueue{Role: care.Nurse, Rows: nurseRows},
+		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{rx.KindDose}, HomeOnly: true},
+		care.WorkCounts{Count: returnCount, Live: []protocol.Kind{care.KindSkinTest, billing.KindSale}, HomeOnly: true},
+		care.HomeQueue{Role: care.Pharmacist, Rows: returnRows},
+		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: rx.Kind, DependsBy: "prescription"},
+		care.Retractable{Kind: rx.KindDose, Label: "给药记录", AnyClinician: true},
+		care.Retractable{Kind: KindTreatmentPlan, Label: "治疗项目", DependsOn: care.KindVisitNote},
+		care.Retractable{
+			Kind: KindPerformance, Label: "治疗和检查记录", AnyClinician: true,
+			DependsOn: care.KindVisitNote, DependsBy: "note", Cancel: voidOwnReading,
+		},
+		bedside.Orders{Text: ordersText, Given: givenAt}, bedside.Requester{Find: findTest}, resultTask(), stoppedTask,
+		taskoutcome.Check{Reason: stoppedTask.Reason, Verify: needCourseEnded},
+		chart.Timeline(chart.TimelineSource{Label: "治疗和检查", Icon: "clipboard-check", Kind: KindPerformance}, performanceItem),
+		chart.Timeline(chart.TimelineSource{Label: "皮试", Icon: "syringe", Kind: care.KindSkinTest}, skinTestItem),
+		chart.Timeline(chart.TimelineSource{Label: "给药记录", Icon: "syringe", Kind: rx.KindDose}, doseItem))
+	s.Contributes = append(s.Contributes, visitParts...)
+	return care.WithDerivation(withReturnTasks(s), allergicPlans)
+}
+
+func skinTestItem(_ protocol.Reader, _ care.ID, t *chart.SkinTest) (chart.Item, error) {
+	item := chart.Item{At: t.At, Title: "皮试", Detail: t.Name, Path: paths.Treatment(t.Prescription)}
+	return item.Marked(skinMark(t.Result)), nil
+}
+
+func doseItem(_ protocol.Reader, _ care.ID, a *rx.Administration) (chart.Item, error) {
+	item := chart.Item{At: a.At, Title: "给药记录", Detail: a.Name, Path: paths.Treatment(a.Prescription)}
+	return item.Marked(doseMark(a.Outcome)), nil
+}

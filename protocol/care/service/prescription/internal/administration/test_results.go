@@ -1,0 +1,86 @@
+package administration
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/bedside"
+	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/screen"
+)
+
+// findTest implements bedside.Requester.
+func findTest(r protocol.Reader, _ care.Actor, t bedside.Target) (*bedside.Test, error) {
+	if t.Note == "" {
+		return nil, nil
+	}
+	visit, err := localVisit(r, t.Note)
+	if err != nil {
+		return nil, err
+	}
+	orders, err := visitOrders(r, t.Note, nil)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(orders, func(o orderProgress) bool { return o.Code == t.Code && o.TakesReport() })
+	if i < 0 || !orders[i].awaits(t.Number) {
+		return nil, orderChanged()
+	}
+	p := performance{Person: visit.Person, Note: t.Note, ServiceOrder: orders[i].ServiceOrder, Outcome: outcomeDone}
+	p.Count = 1
+	place, _, err := care.OrganisationAt(r, r.Site())
+	return &bedside.Test{
+		Person: p.Person, Organisation: place, Doctor: visit.By, Name: p.Name, Type: p.Type,
+		Collected: r.Now(), Fulfil: p.write,
+	}, err
+}
+
+// TakesReport reports whether the result is entered on the reports' form.
+func (o orderProgress) TakesReport() bool { return feetype.HasReport(o.Type) }
+
+func (p *performance) hasReport() bool { return p.Outcome == outcomeDone && feetype.HasReport(p.Type) }
+
+func reportRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: "report", ID: id} }
+
+// TestsOf says whether a visit waits for a test, and whether a result waits for a doctor. Only doctors learn the second.
+func TestsOf(l *care.Look, note care.ID, account *billing.VisitAccount) (awaited, unread bool, _ error) {
+	orders, err := visitOrders(care.Unmasked(l), note, account)
+	for _, o := range orders {
+		awaited = awaited || o.isTest() && o.wanted() > 0
+		for i := 0; i < len(o.records) && l.Actor.Role == care.Doctor; i++ {
+			tasks, err := bedside.OpenTasks(l, care.Doctor, o.records[i].Ref.ID)
+			if err != nil {
+				return false, false, err
+			}
+			unread = unread || len(tasks) > 0
+		}
+	}
+	return awaited, unread, err
+}
+
+// readButtons let a doctor say that they have read a result. An alert is handled on its own page.
+func readButtons(l *care.Look, result care.ID) (out []screen.Button, _ error) {
+	if l.Actor.Role != care.Doctor {
+		return nil, nil
+	}
+	tasks, err := bedside.OpenTasks(l, care.Doctor, result)
+	for _, t := range tasks {
+		if t.Value.Reason != bedside.ResultTask.Reason {
+			out = append(out, screen.Button{Label: "去处理", Href: t.Value.Path})
+		} else if button := readButton(l, t); button != nil {
+			out = append(out, *button)
+		}
+	}
+	return out, err
+}
+
+// readButton is nil for a colleague's task.
+func readButton(l *care.Look, t care.Found[care.Task]) *screen.Button {
+	if t.Value.Staff != l.Actor.ID {
+		return nil
+	}
+	fields := []screen.Hidden{{Name: "task", Value: string(t.Ref.ID)}, {Name: "next", Value: t.Value.Path}}
+	return &screen.Button{Label: "已看结果", Action: "/do/today.close", Fields: fields}
+}

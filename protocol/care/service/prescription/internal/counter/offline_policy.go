@@ -1,0 +1,117 @@
+package counter
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/prescription/internal/forms"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+)
+
+// KindOfflinePolicy is the kind of the county's one OfflinePolicy.
+const KindOfflinePolicy protocol.Kind = "drug-offline-policy"
+
+// OfflinePolicyRef names the county's one OfflinePolicy.
+var OfflinePolicyRef = protocol.Ref{Kind: KindOfflinePolicy, ID: "county"}
+
+// OfflineRules say what may be dispensed before review. The zero value forbids it.
+type OfflineRules struct {
+	Enabled   bool      `json:"enabled,omitzero"`
+	Days      int       `json:"days,omitzero"`
+	Medicines []care.ID `json:"medicines,omitempty"`
+}
+
+// LaterReview is the input of prescription.offline-policy.
+type LaterReview struct {
+	OfflineRules
+	Wait int `json:"wait,omitzero"`
+}
+
+// OfflinePolicy says what a village doctor may dispense before review, during an outage or when no pharmacist
+// answers.
+type OfflinePolicy struct {
+	OfflineRules
+	Wait int           `json:"wait,omitzero"` // minutes without a review after which it applies too; zero: only in an outage
+	By   care.ID       `json:"by"`
+	At   time.Time     `json:"at"`
+	Rest protocol.Rest `json:",unknown"`
+}
+
+const (
+	maxOfflineMedicines = 200
+	maxWait             = 240 // minutes
+)
+
+// listable excludes specially managed medicines and restricted antibiotics.
+func listable(m *chart.Medicine) bool {
+	return m.Controlled().Special == "" && (m.Antibiotic == "" || m.Antibiotic == "1")
+}
+
+func setOfflinePolicy() care.Action {
+	a := forms.AdminAction("prescription.offline-policy", "设置断网发药", care.InCounty, care.Supervisor)
+	return care.Do(a, func(d *care.Deed, in LaterReview) error {
+		switch {
+		case in.Enabled && (in.Days < 1 || in.Days > rx.UsualDays):
+			return protocol.Refuse("days-wrong", "请写 1 到 7 天").OnField("days")
+		case in.Wait < 0 || in.Wait > maxWait:
+			return protocol.Refuse("wait-wrong", "请写 1 到 240 分钟，或者留空").OnField("wait")
+		case in.Enabled && len(in.Medicines) == 0, len(in.Medicines) > maxOfflineMedicines:
+			return protocol.Refuse("medicine-missing", "请选 1 到 200 种药").OnField("medicines")
+		}
+		for _, id := range in.Medicines {
+			m, found, err := chart.FindMedicine(d, id)
+			if err != nil {
+				return err
+			}
+			if !found || !listable(&m) {
+				return protocol.Refuse("not-listable", notListable).OnField("medicines")
+			}
+		}
+		draft := protocol.Draft{Ref: OfflinePolicyRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}
+		_, err := care.Write(d, draft, &OfflinePolicy{OfflineRules: in.OfflineRules, Wait: in.Wait, By: d.Actor.ID, At: d.Now()})
+		return err
+	})
+}
+
+const notListable = "只能选目录里的药，不含特殊管理药品和限制使用的抗菌药"
+
+type offlinePolicyPage struct {
+	Enabled, Medicines screen.Choices
+	Days, Wait         screen.Field
+	Saved              time.Time
+}
+
+func offlinePolicyForm() care.View {
+	v := care.View{
+		Name: "prescription.offline-rules", Place: care.InCounty, Roles: care.Roles(care.Supervisor), Purpose: care.ForOperations,
+	}
+	return care.Show(v, func(l *care.Look, _ struct{}) (offlinePolicyPage, error) {
+		policy, err := care.ReadOrNone[OfflinePolicy](l, OfflinePolicyRef)
+		out := offlinePolicyPage{
+			Saved: policy.At,
+			Enabled: screen.Choices{Name: "enabled", Legend: "断网发药", Options: []screen.Option{
+				{Value: "false", Label: "不允许，一律先审核", Checked: !policy.Enabled},
+				{Value: "true", Label: "允许先发药，由药师补审", Checked: policy.Enabled},
+			}},
+			Days: screen.Field{Name: "days", Label: "最多发药天数", Type: "number", Width: 4},
+			Wait: screen.Field{
+				Name: "wait", Label: "无药师审核时等待的分钟数", Hint: "联网时过了这么久仍无人审核，也可以先发药；留空则只在断网时适用",
+				Type: "number", Value: forms.CountText(policy.Wait), Width: 4, Optional: true,
+			},
+			Medicines: screen.Choices{Name: "medicines", Legend: "允许先发的药品", Hint: notListable, Many: true},
+		}
+		out.Days.Value = strconv.Itoa(cmp.Or(policy.Days, rx.UrgentDays))
+		options, listErr := forms.MedicineOptions(l, listable)
+		for _, o := range options {
+			o.Checked = slices.Contains(policy.Medicines, care.ID(o.Value))
+			out.Medicines.Options = append(out.Medicines.Options, o)
+		}
+		return out, cmp.Or(err, listErr)
+	})
+}

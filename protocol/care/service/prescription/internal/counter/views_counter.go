@@ -1,0 +1,361 @@
+package counter
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/prescription/internal/administration"
+	"xiangyi/protocol/care/service/prescription/internal/forms"
+	"xiangyi/protocol/care/service/prescription/internal/paths"
+	"xiangyi/protocol/care/service/prescription/internal/quote"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/service/prescription/internal/safety"
+	"xiangyi/protocol/care/service/prescription/internal/status"
+	"xiangyi/protocol/codec/normal"
+)
+
+// CounterPage is where medicine is handed out: what waits here, or one slip.
+type CounterPage struct {
+	forms.CounterFields
+	Field   screen.Field // for the code on a slip
+	Code    string
+	Sheet   rx.Sheet
+	Patient screen.Cell // on the charge page
+	Rows    []rx.Row
+	Fee     string
+	Pay     *billing.PayPrompt
+	safety.Recheck
+	Paid screen.Field
+	Why  screen.Field
+	Wait screen.Table
+	Done screen.Table // today, here: what can be taken back
+
+	Instruction  string
+	Revised      *screen.Notice // its note has changed
+	Prescription care.ID        // that is dispensed offline
+	Parcel       *rx.Shipment   // that is to be sent
+	Waybill      screen.Field
+	Checkout     *Checkout                 // the form; Fee, Paid and Why stay empty
+	Treatment    string                    // the page of its doses; empty: it has none
+	Doses        *administration.Treatment // of Prescription
+	Transit      string                    // zh-CN: why the right to dispense is not here
+	Holder       string                    // the station that has it
+	Takeover     []screen.Field            // for a county pharmacist
+	Written      string                    // likewise: when and by whom
+	Name         *screen.Field             // likewise: finds a patient who has no code
+
+	skinTests map[care.ID]*administration.SkinStatus // by medicine
+}
+
+// MaxCounterRows limits each of the counter's lists.
+const MaxCounterRows = 100
+
+func counterView(k *safety.Checker) care.View {
+	return care.Show(care.View{Name: "prescription.counter", Roles: rx.CounterRoles, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in counterInput) (CounterPage, error) {
+		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫描或输入凭条上的取药码", Value: in.Code, MaxLength: 120, Width: 24}}
+		if mayTakeOver(l) {
+			out.Name = &screen.Field{Name: "name", Label: "没有取药码时，输入患者全名", Value: strings.TrimSpace(in.Name), MaxLength: 60, Width: 24}
+		}
+		if out.Name != nil && out.Name.Value != "" {
+			out.Wait = waitTable(screen.Empty{Icon: "pill", Title: "这个姓名没有待取的处方"})
+			err := out.addCollectable(l, "", out.Name.Value)
+			return out, err
+		}
+		if number := strings.TrimSpace(normal.Text(in.Code)); len(number) == 0 || len(number) == len(rx.PickupNumber("-")) {
+			waiting, err := out.waiting(l, number)
+			if err != nil {
+				return out, err
+			}
+			if number == "" || len(waiting) != 1 {
+				for i := range waiting { // only a list offers people: an opened prescription needs its patient banner
+					l.Offers(waiting[i].choice.Person)
+				}
+				return out, errors.Join(out.addWithoutCode(l, number), out.done(l))
+			}
+			in.Code, out.Wait = waiting[0].code, screen.Table{}
+		}
+		b, err := counterDraft(l, k, l.Actor, in.Code)
+		if no, refused := protocol.AsRefusal(err); refused && (no.Code == "elsewhere" || no.Code == "not-chosen") {
+			err := out.showTransit(l, in.Code, no)
+			return out, err
+		}
+		if err != nil {
+			return out, err
+		}
+		if b.next.Blocked != nil {
+			return out, b.next.Blocked
+		}
+		err = out.show(l, b, ActHandOut, "/prescription/counter")
+		return out, err
+	})
+}
+
+// addWithoutCode adds the station's own patients who have chosen no place yet, or have a remainder to collect.
+func (p *CounterPage) addWithoutCode(l *care.Look, number string) error {
+	if mayTakeOver(l) && (number == "" || len(p.Wait.Rows) == 0) {
+		if err := p.addCollectable(l, number, ""); err != nil {
+			return err
+		}
+	}
+	if number != "" {
+		p.Wait.Empty = &screen.Empty{Icon: "pill", Title: "没有这个取药码", Text: "请核对凭条；清空取药码可看全部待取药的人"}
+		return nil
+	}
+	waiting, err := unchosen(l)
+	if err != nil {
+		return err
+	}
+	for _, c := range waiting {
+		state, err := rx.StatusOf(l, &c)
+		if err != nil {
+			return err
+		}
+		if err := p.addCheckout(l, c.Person, c.ID, state, rx.DayOf(c.Until().AddDate(0, 0, -1))); err != nil {
+			return err
+		}
+		if c.Site == protocol.County {
+			place, _, err := care.OrganisationAt(l, l.Site())
+			if err != nil {
+				return err
+			}
+			p.Wait.Rows[len(p.Wait.Rows)-1].Cells[2].Buttons[0] = collectHere("在本站取药", "/do/prescription.choose", &c, place)
+		}
+	}
+	due, err := RemaindersDue(l, protocol.Query{Index: "all"})
+	for _, h := range due {
+		if err := p.addCheckout(l, h.Person, h.Prescription, status.RemainderDue, ""); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func (p *CounterPage) addCheckout(l *care.Look, person, prescription care.ID, state status.Code, lastDay string) error {
+	name, err := forms.PatientName(l, person)
+	l.Offers(person)
+	open := screen.Button{Label: "发药", Icon: "pill", Href: paths.Checkout(prescription)}
+	p.Wait.Rows = append(p.Wait.Rows, screen.Row{Cells: []screen.Cell{
+		{Text: name, Note: state.Mark().Text}, {Text: lastDay}, {Buttons: []screen.Button{open}},
+	}})
+	return err
+}
+
+// unchosen lists the approved prescriptions of this station's patients for which no place is chosen. The caller shows no medicine.
+func unchosen(l *care.Look) (out []rx.Case, _ error) {
+	if l.Site() == protocol.County {
+		return nil, nil
+	}
+	held, err := unusedRights(l)
+	for i := range held {
+		c, err := rx.Read(care.Unmasked(l), held[i].Value.Prescription)
+		if err := forms.UnlessRefusal(err); err != nil {
+			return nil, err
+		}
+		mayChoose := c.Site == l.Site() || c.Site == protocol.County && l.Actor.Role == care.Doctor
+		if c.State != rx.Good || !mayChoose || c.Review.Code != string(held[i].Ref.ID) {
+			continue
+		}
+		chosen, err := care.Exists(l, rx.ChoiceRef(c.ID))
+		if err != nil {
+			return nil, err
+		}
+		if !chosen {
+			out = append(out, c)
+		}
+	}
+	return out, err
+}
+
+func waitTable(empty screen.Empty) screen.Table {
+	return screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &empty}
+}
+
+// waiting lists who chose this place and has not come yet: all, or those with a pick-up number.
+func (p *CounterPage) waiting(l *care.Look, number string) (listed []pickupSlip, _ error) {
+	p.Wait = waitTable(screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"})
+	held, err := unusedRights(l)
+	if err != nil {
+		return nil, err
+	}
+	for i := range held {
+		if number != "" && rx.PickupNumber(string(held[i].Ref.ID)) != number {
+			continue
+		}
+		t, err := readPickupSlip(care.Unmasked(l), l.Actor, string(held[i].Ref.ID)) // the row names no medicine
+		if _, refused := protocol.AsRefusal(err); refused {
+			continue // another pharmacy's, or cancelled
+		}
+		if err != nil {
+			return nil, err
+		}
+		if p.Wait.Capped = len(p.Wait.Rows) == MaxCounterRows; p.Wait.Capped {
+			break
+		}
+		mark, err := heldMark(care.Unmasked(l), t.right.Prescription)
+		if err != nil {
+			return nil, err
+		}
+		if t.right.Holder != l.Site() {
+			mark = &screen.Mark{Kind: screen.Warn, Text: "等待发药权"}
+		}
+		listed = append(listed, t)
+		p.Wait.Rows = append(p.Wait.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: t.sheet.Name, Note: rx.PickupNumber(t.code), Mark: mark},
+			{Text: rx.DayOf(t.sheet.Until.AddDate(0, 0, -1))},
+			{Buttons: []screen.Button{{Label: "发药", Icon: "pill", Href: "/prescription/counter?code=" + t.code}}},
+		}})
+	}
+	return listed, nil
+}
+
+// heldMark is the state of a prescription that cannot simply go out. It is nil at a station that has only its sheet.
+func heldMark(r protocol.Reader, id care.ID) (*screen.Mark, error) {
+	c, err := rx.Read(r, id)
+	if err != nil {
+		return nil, forms.UnlessRefusal(err)
+	}
+	state, err := rx.StatusOf(r, &c)
+	if state == status.Approved {
+		return nil, err
+	}
+	return new(state.Mark()), err
+}
+
+// DispensedHere lists today's dispensings, newest first: a station's, or in the county the user's own.
+func DispensedHere(l *care.Look, most int) (found []care.Found[rx.Handout], capped bool, err error) {
+	q, inCounty := care.QueryToday(l, rx.KindHandout, "all"), l.Site() == protocol.County
+	if inCounty {
+		q, err = care.IndexedOr(l, care.QueryToday(l, rx.KindHandout, "by", string(l.Actor.ID)), q)
+		if err != nil {
+			return nil, false, err
+		}
+	}
+	q.To, q.Latest = time.Time{}, true
+	found, next, err := care.ListWhere(l, q, most, "", func(h *rx.Handout) bool {
+		return h.Site == l.Site() && (!inCounty || h.By == l.Actor.ID)
+	})
+	return found, next != "", err
+}
+
+// done lists what was handed out here today.
+func (p *CounterPage) done(l *care.Look) error {
+	p.Done = screen.Table{Caption: "今日发药", Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "药费（元）", Numeric: true}, {Label: "状态"}, {Label: "操作", Hidden: true}}}
+	found, capped, err := DispensedHere(l, MaxCounterRows)
+	p.Done.Capped = capped
+	for i := 0; i < len(found) && err == nil; i++ {
+		h := &found[i].Value
+		var name string
+		if name, err = forms.PatientName(l, h.Person); name == "" {
+			if c, none := care.ReadOrNone[rx.Choice](l, rx.ChoiceRef(h.Prescription)); none == nil && c.Sheet != nil {
+				name = c.Sheet.Name
+			}
+		}
+		l.Offers(h.Person)
+		row := screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(h.At)}, {Text: name}, {Text: h.Fen.Yuan()}, {Text: care.WordOf(payments, h.Paid)}, {}}}
+		if l.Site() == protocol.County { // a station may hold only the dispensing sheet
+			row.Cells[0].Href = paths.Sheet(h.Prescription)
+		}
+		if h.Back.IsZero() {
+			row.Cells[4].Buttons = []screen.Button{{Label: "发药差错", Icon: "undo-2", Look: screen.Quiet, Href: "/prescription/back/" + string(found[i].Ref.ID)}}
+			sale, err := billing.ReadSale(care.Unmasked(l), found[i].Ref.ID)
+			if err != nil && !errors.Is(err, protocol.ErrNotFound) { // a stored hand-out may have no sale
+				return err
+			}
+			_, _, err = toTakeBack(care.Unmasked(l), h, found[i].Ref.ID)
+			if _, refused := protocol.AsRefusal(err); refused {
+				row.Cells[4].Buttons = nil
+			} else if err != nil {
+				return err
+			}
+			if sale.Order != "" {
+				back := screen.Button{Label: "退药退费", Icon: "receipt", Look: screen.Quiet, Href: paths.Sale(found[i].Ref.ID)}
+				row.Cells[4].Buttons = append(row.Cells[4].Buttons, back)
+			}
+			if sale.Paid == billing.SoldInsurance {
+				next, err := nextMoneyStep(l, sale.Order)
+				if err != nil {
+					return err
+				}
+				row.Cells[4].Buttons = append(row.Cells[4].Buttons, next...)
+			}
+		} else {
+			row.Cells[3] = screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "已收回"}, Note: h.Wrong, NoteRecorded: true}
+		}
+		p.Done.Rows = append(p.Done.Rows, row)
+	}
+	return err
+}
+
+// nextMoneyStep is the button for what is still open on an insured order. A settled order has none.
+func nextMoneyStep(l *care.Look, order care.ID) ([]screen.Button, error) {
+	label := "看缴费记录"
+	invoice, err := billing.InvoiceOf(care.Unmasked(l), l.Roster(), order)
+	if err == nil {
+		label = invoice.Step().Button
+	} else if !errors.Is(err, protocol.ErrNotFound) { // a station may hold only the dispensing sheet
+		return nil, err
+	}
+	if label == "" {
+		return nil, nil
+	}
+	return []screen.Button{{Label: label, Icon: "shield-check", Href: care.OrderPath(order)}}, nil
+}
+
+// BackPage asks what was wrong with a hand-out.
+type BackPage struct {
+	Handout care.ID
+	Facts   screen.Summary
+	Why     screen.Field
+}
+
+// HandoutInput names one hand-out.
+type HandoutInput struct {
+	Handout care.ID `json:"handout"`
+}
+
+func backForm() care.View {
+	return care.Show(care.View{Name: "prescription.back", Roles: rx.CounterRoles, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in HandoutInput) (BackPage, error) {
+		out := BackPage{Handout: in.Handout, Why: screen.Field{Name: "why", Label: "差错说明", Hint: "收回以后，这张凭条可以重新取药", MaxLength: 200}}
+		h, rec, err := care.Read[rx.Handout](l, protocol.Ref{Kind: rx.KindHandout, ID: in.Handout})
+		if errors.Is(err, protocol.ErrNotFound) || err == nil && h.Site != l.Site() {
+			return out, protocol.Refuse("not-here", "这次发药不在本站，请到发药的地方收回")
+		}
+		if err != nil {
+			return out, err
+		}
+		if err := care.NeedOpening(l, l.Actor, rec.Head()); err != nil {
+			return out, err
+		}
+		if _, _, err := toTakeBack(l, &h, in.Handout); err != nil {
+			return out, err
+		}
+		l.Saw(h.Person, 1)
+		out.Facts.Rows = []screen.SummaryRow{{Key: "时间", Value: screen.Stamp(h.At)}}
+		for i, g := range h.Lines {
+			m, _, err := chart.FindMedicine(l, g.Medicine)
+			if err != nil {
+				return out, err
+			}
+			quantity := strconv.Itoa(g.Packs)
+			for _, s := range h.Split {
+				if s.Line == i {
+					quantity = quote.Words(&billing.BillLine{Quantity: g.Packs - 1, Unit: rx.PackUnit(&m), Pieces: s.Pieces, Piece: m.Piece})
+				}
+			}
+			out.Facts.Rows = append(out.Facts.Rows, screen.SummaryRow{Key: m.Generic, Value: quantity + " × " + g.Batch})
+		}
+		return out, nil
+	})
+}
+
+// Question is a typed or scanned pick-up code.
+type Question struct {
+	Code string `json:"code,omitempty"`
+}

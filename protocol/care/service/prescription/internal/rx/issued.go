@@ -1,0 +1,75 @@
+package rx
+
+import (
+	"errors"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription/internal/status"
+)
+
+// Issued returns the visit that a changed record belongs to, and the visit's prescriptions that count as prescribing:
+// those handed out, and those signed and neither cancelled nor sent back. A line that was stopped before any of it
+// went out is left out, as is a prescription of only such lines. The visit is empty for an unrelated record.
+func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Prescription, err error) {
+	if visit, err = visitBehind(r, changed); visit == "" || err != nil {
+		return "", nil, err
+	}
+	note, err := care.ReadOrNone[chart.Visit](r, protocol.Ref{Kind: care.KindVisitNote, ID: visit})
+	if note.Person == "" || err != nil {
+		return "", nil, err
+	}
+	since := note.At.AddDate(0, 0, -1) // the clocks of two sites may differ
+	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(note.Person)}, From: since}
+	all, err := care.All[Prescription](r, q)
+	if err != nil {
+		return "", nil, err
+	}
+	for i := range all {
+		if all[i].Value.Note != visit {
+			continue
+		}
+		c := Case{ID: all[i].Ref.ID, Prescription: all[i].Value, Rec: all[i].Record}
+		if err := LoadState(r, &c); err != nil {
+			return "", nil, err
+		}
+		signed := c.Review.State == Sent || c.Review.State == Good
+		if c.State != Handed && (!signed || c.State == Stopped || c.State == Draft) {
+			continue
+		}
+		lines, err := c.readLines(r)
+		if err != nil {
+			return "", nil, err
+		}
+		c.Lines = nil
+		for _, l := range lines {
+			if l.State != status.LineStopped || l.Dispensed.Value > 0 {
+				c.Lines = append(c.Lines, l.Line)
+			}
+		}
+		if len(c.Lines) > 0 {
+			issued = append(issued, c.Prescription)
+		}
+	}
+	return visit, issued, nil
+}
+
+func visitBehind(r protocol.Reader, changed protocol.Ref) (care.ID, error) {
+	if changed.Kind == care.KindVisitNote {
+		return changed.ID, nil
+	}
+	rec, err := r.Get(changed)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	id, _ := Affected(&rec.Head().Write)
+	if id == "" {
+		return "", nil
+	}
+	p, err := care.ReadOrNone[Prescription](r, Ref(id))
+	return p.Note, err
+}

@@ -1,0 +1,159 @@
+package stock
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription/internal/forms"
+)
+
+// Each site refuses a code that it has received, so only the county and an offline station can both book one.
+// The task has a button because a stocktake also repairs the balance.
+var receivedTwice = care.TaskType{
+	Reason:       "code-received-twice",
+	Label:        "追溯码重复入库",
+	For:          []care.Role{care.Pharmacist},
+	Paths:        []string{receiptPath("{id}")},
+	Within:       3 * 24 * time.Hour,
+	ClosedByHand: true,
+	OpenWhile:    care.TaskRule{Reads: []protocol.Kind{KindMovement}, About: reversedWithTwins, Result: receivedTwiceResult},
+}
+
+func reversedWithTwins(r protocol.Reader, movement protocol.Ref) ([]care.ID, error) {
+	id, reversal := strings.CutSuffix(string(movement.ID), string(reversalID("")))
+	if !reversal {
+		return nil, nil
+	}
+	others, err := twins(r, care.ID(id))
+	return append(others, care.ID(id)), err
+}
+
+func receivedTwiceResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
+	doubled, err := standingTwins(r, t.About.ID)
+	if len(doubled) > 0 || r.Site() != protocol.County {
+		return "", err
+	}
+	return "reversed", err
+}
+
+const actCheckReceipt protocol.ActionName = "prescription.check-receipt"
+
+type receiptInput struct {
+	Receipt care.ID `json:"receipt"`
+}
+
+// twins lists the receipts by which another site counted some of the same packs, reversed or not.
+func twins(r protocol.Reader, id care.ID) (out []care.ID, err error) {
+	receipt, site, err := readReceipt(r, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, code := range receipt.Codes {
+		found, err := care.All[Receipt](r, Pharmacy{ID: receipt.Place}.receiptQuery("code", code))
+		if err != nil {
+			return nil, err
+		}
+		for i := range found {
+			other, otherID := &found[i].Value, found[i].Ref.ID
+			bothCount := receipt.Packs > 0 && other.Packs > 0
+			rebooked := slices.Contains(receipt.Replaces, otherID) || slices.Contains(other.Replaces, id)
+			if found[i].Head().Site != site && bothCount && !rebooked && !slices.Contains(out, otherID) {
+				out = append(out, otherID)
+			}
+		}
+	}
+	return out, nil
+}
+
+// standingTwins are the twins that still count, of a receipt that still counts.
+func standingTwins(r protocol.Reader, id care.ID) (out []care.ID, err error) {
+	all, err := twins(r, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range append(all, id) {
+		reversed, err := isReversed(r, other)
+		if err != nil {
+			return nil, err
+		}
+		switch {
+		case reversed && other == id:
+			return nil, nil
+		case !reversed && other != id:
+			out = append(out, other)
+		}
+	}
+	return out, nil
+}
+
+// checkReceipt opens a task if a receipt of the county counts packs that the station counts too.
+func checkReceipt() care.Action {
+	a := forms.AdminAction(actCheckReceipt, "核对重复入库", care.InCounty, care.System)
+	return care.Do(a, func(d *care.Deed, in receiptInput) error {
+		receipt, _, err := readReceipt(d, in.Receipt)
+		if err != nil {
+			return err
+		}
+		doubled, err := standingTwins(d, in.Receipt)
+		if err != nil {
+			return err
+		}
+		id := "received-twice-" + in.Receipt
+		if len(doubled) == 0 {
+			return nil
+		}
+		m, _, err := chart.FindMedicine(d, receipt.Medicine)
+		if err != nil {
+			return err
+		}
+		return receivedTwice.Open(d, id, care.Task{
+			About:   receiptRef(in.Receipt),
+			Path:    receiptPath(in.Receipt),
+			Staff:   receipt.By,
+			Subject: m.Generic,
+			Words:   "县里和卫生站登记了相同的追溯码，库存多算了。请核实后冲销其中一次入库",
+		})
+	})
+}
+
+func receiptChecker() care.Reaction {
+	return care.Reaction{
+		Name:   "prescription-receipts",
+		Place:  care.InCounty,
+		On:     []protocol.ActionName{ActStockIn, actStockImport, actReverseReceipt, actAnswerTransfer},
+		Unread: true,
+		Do:     receiptChecks,
+	}
+}
+
+func receiptChecks(r protocol.Reader, c protocol.Change) (out []care.Request, err error) {
+	for i := range c.Writes {
+		ref := c.Writes[i].Ref
+		id, reversal := strings.CutSuffix(string(ref.ID), string(reversalID("")))
+		if ref.Kind != KindReceipt && !reversal {
+			continue
+		}
+		ofCounty, err := twins(r, care.ID(id))
+		if _, gone := protocol.AsRefusal(err); gone {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if c.Site == protocol.County && len(ofCounty) > 0 {
+			ofCounty = []care.ID{care.ID(id)}
+		}
+		for _, receipt := range ofCounty {
+			input, err := protocol.Encode(receiptInput{receipt})
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, care.Request{Actor: care.Machine("prescription"), Name: actCheckReceipt, Input: input})
+		}
+	}
+	return out, nil
+}

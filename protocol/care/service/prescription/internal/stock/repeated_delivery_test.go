@@ -1,0 +1,76 @@
+package stock_test
+
+import (
+	"strconv"
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
+	. "xiangyi/protocol/care/service/prescription/internal/stock"
+)
+
+func TestFormAndImportNoticeTheSameRepeats(t *testing.T) {
+	v := Clinic(t)
+	expires := rx.DayOf(v.Now().AddDate(1, 0, 0))
+	for i, c := range []struct {
+		name          string
+		first, second string // note numbers
+		packs         int    // the first has 10
+		repeat        bool
+	}{
+		{"the same row", "XS1", "XS1", 10, true},
+		{"the same note, typed otherwise", "XS1", " xs1", 12, true},
+		{"no numbers", "", "", 10, true},
+		{"a number only the first time", "XS1", "", 12, true},
+		{"a number only the second time", "", "XS1", 10, true},
+		{"another note", "XS1", "XS2", 10, false},
+	} {
+		batch := "B" + strconv.Itoa(i)
+		in := StockDelivery{Document: c.first}
+		in.StockIn = StockIn{Place: "v01", Medicine: "metformin", Lot: rx.Lot{Batch: batch, Expires: expires, Packs: 10}}
+		v.V01.Do(Doctor, ActStockIn, in)
+
+		row := StockRow{Name: "盐酸二甲双胍片", Batch: batch, Expires: expires, Quantity: strconv.Itoa(c.packs), Document: c.second}
+		in.Document, in.Packs, in.BatchConfirmed = c.second, c.packs, "another batch"
+		if !c.repeat {
+			v.V01.Do(Doctor, ActStockIn, in)
+			row.Document += "-next"
+		}
+		noticed := caretest.Show[chart.RowPreview](v.V01, Doctor, "prescription.preview-stock", row).Doubt != nil
+		if !noticed {
+			_, err := v.V01.Try(Doctor, ActStockImport, row)
+			no, refused := protocol.AsRefusal(err)
+			noticed = refused && no.Code == "batch-imported"
+		}
+		if noticed != c.repeat {
+			t.Errorf("%s: the import notices a repeat: %v", c.name, noticed)
+		}
+		if c.repeat {
+			v.V01.Refused(care.NeedsConfirmation, Doctor, ActStockIn, in)
+			in.BatchConfirmed = batch
+			v.V01.Do(Doctor, ActStockIn, in)
+		}
+	}
+	v.ExpectStock("v01", "B0:20 B1:22 B2:20 B3:22 B4:20 B5:30")
+}
+
+func TestAReversedOrWhollyScannedDeliveryIsNoRepeat(t *testing.T) {
+	v := Clinic(t)
+	in := StockDelivery{StockIn: v.Stock(v.V01, Doctor, "v01", "A", 400, 1), Codes: "89910010000000010000"}
+	v.V01.Refused(care.NeedsConfirmation, Doctor, ActStockIn, in) // it may be the pack that was not scanned
+	v.V01.Do(Doctor, ActReverseReceipt, ReceiptReversal{lastReceipt(v, v.V01, Doctor), "没有扫码"})
+	v.V01.Do(Doctor, ActStockIn, in)
+	in.Codes = "89910010000000020000"
+	v.V01.Do(Doctor, ActStockIn, in)
+	v.ExpectStock("v01", "A:2")
+}
+
+// confirmed is a further delivery of a batch that is in stock.
+func confirmed(in StockDelivery) StockDelivery {
+	in.BatchConfirmed = care.Confirmation(in.Batch)
+	return in
+}

@@ -1,0 +1,53 @@
+package prescription
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/service/prescription/internal/safety"
+)
+
+// LineReading is what has become of a line. Every export is a format of it.
+type LineReading = rx.LineReading
+
+// Quantity is an amount of a LineReading.
+type Quantity = rx.Quantity
+
+// ReadingKinds are the kinds of record that can change a reading. Affected says whose.
+var ReadingKinds = rx.ReadingKinds
+
+// Affected names the prescription whose reading a write can change; empty if there is none. With others, it can also
+// change the other prescriptions of the write's subject.
+func Affected(w *protocol.Write) (id care.ID, others bool) {
+	return rx.Affected(w)
+}
+
+// Withheld reports whether special protection keeps a prescription and its dispensing out of every export. That includes
+// a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
+func Withheld(r protocol.Reader, id care.ID) (bool, error) {
+	return rx.Withheld(r, id)
+}
+
+// ReadRevision reads the lines of given revisions of a prescription and its steps. All else is as it is now.
+func ReadRevision(r protocol.Reader, id care.ID, p *Prescription, review *Review, stop *Stop) ([]LineReading, error) {
+	return rx.ReadRevision(r, id, p, review, stop)
+}
+
+// ReadHandout gives Dispensed, Returned and Net of one hand-out, line by line. One that was taken back has none.
+func ReadHandout(r protocol.Reader, id care.ID, h *Handout) ([]LineReading, error) {
+	return rx.ReadHandout(r, id, h)
+}
+
+// Issued returns the visit that a changed record belongs to, and the visit's prescriptions that count as prescribing:
+// those handed out, and those signed and neither cancelled nor sent back. A line that was stopped before any of it
+// went out is left out, as is a prescription of only such lines. The visit is empty for an unrelated record.
+func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Prescription, err error) {
+	return rx.Issued(r, changed)
+}
+
+// AcceptedAlerts tells when a prescription was approved, and whether its reason then covered serious findings of a code.
+// The time is zero if this site holds no approval.
+func AcceptedAlerts(r protocol.Reader, id care.ID, f *chart.Finding) (approved protocol.HLC, accepted bool, _ error) {
+	return safety.AcceptedAlerts(r, id, f)
+}

@@ -1,0 +1,35 @@
+package prescription
+
+import (
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/prescription/internal/administration"
+	"xiangyi/protocol/care/service/prescription/internal/counter"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	"xiangyi/protocol/care/service/prescription/internal/shipping"
+	"xiangyi/protocol/care/service/prescription/internal/stock"
+)
+
+// The inputs and records with which a county's stock, couriers and offline rules are set up.
+type (
+	Lot           = rx.Lot
+	StockIn       = stock.StockIn
+	StockDelivery = stock.StockDelivery
+	Stock         = stock.Stock
+	BatchDecision = stock.BatchDecision
+	CourierEntry  = shipping.CourierEntry
+	OfflineRules  = counter.OfflineRules
+	OfflinePolicy = counter.OfflinePolicy
+	LaterReview   = counter.LaterReview
+)
+
+// The kinds of those records.
+const (
+	KindStock         = stock.KindStock
+	KindReceipt       = stock.KindReceipt
+	KindOfflinePolicy = counter.KindOfflinePolicy
+)
+
+// NationalFeePolicy has a new county's visit fee include injections and infusions, as 国办发〔2010〕62号 does.
+func NationalFeePolicy() care.Request {
+	return administration.NationalFeePolicy()
+}

@@ -1,0 +1,199 @@
+package recheck
+
+import (
+	"cmp"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
+)
+
+// Only the patient's home station opens a recheck's task, or the county if there is none. It therefore works offline.
+
+const actUpdateTasks protocol.ActionName = "recheck.update-tasks"
+
+// How many days back the chore looks. A station may have been switched off; the county scans every village's rechecks.
+const stationLookBack, countyLookBack = 90, 3
+
+var dueTask = care.TaskType{
+	Reason:      "recheck-due",
+	Label:       "复查到期",
+	For:         care.Clinicians,
+	Paths:       []string{personPath + "{person}"},
+	OpensChart:  true,
+	FollowsMove: true,
+	OpenWhile:   care.TaskRule{Reads: inputs, Result: dueResult},
+}
+
+// dueResult waits until the summary no longer lists the recheck. Another station may lack the chart.
+func dueResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
+	if r.Site() != protocol.County && r.Site() != t.Site {
+		return "", nil
+	}
+	if _, err := r.Heads(t.About); err != nil {
+		return "", err
+	}
+	s, err := chart.SummaryOf(r, t.Person, summary.Recheck)
+	if err != nil {
+		return "", err
+	}
+	if isListed(&s, t.About.ID) {
+		return "", nil
+	}
+	return "ended", nil
+}
+
+func isListed(s *summary.Summary, recheck care.ID) bool {
+	return slices.ContainsFunc(s.Rechecks, func(e summary.Entry) bool { return e.ID == recheck })
+}
+
+func taskRef(statement care.ID) protocol.Ref {
+	return protocol.Ref{Kind: care.KindTask, ID: "recheck-" + statement}
+}
+
+// fallenDue finds the rechecks whose day has come, and that have no task yet.
+func fallenDue(r protocol.Reader) ([]care.Request, error) {
+	days := stationLookBack
+	if r.Site() == protocol.County {
+		days = countyLookBack
+	}
+	ids, err := care.IDs(r, protocol.Query{
+		Kind:  care.KindStatement,
+		Index: "until",
+		Match: []string{string(summary.Recheck), string(summary.Active)},
+		From:  care.Today(r).AddDate(0, 0, -days),
+		To:    care.Today(r).AddDate(0, 0, 1),
+	})
+	if err != nil {
+		return nil, err
+	}
+	var people []care.ID
+	for _, id := range ids {
+		there, err := care.Exists(r, taskRef(id))
+		if err != nil {
+			return nil, err
+		}
+		if there {
+			continue
+		}
+		s, _, err := care.Read[summary.Statement](r, protocol.Ref{Kind: care.KindStatement, ID: id})
+		if err != nil {
+			return nil, err
+		}
+		people = append(people, s.Person)
+	}
+	return requests(r, people)
+}
+
+// inputs are the kinds whose writes can end a recheck, bring it back or move its task.
+var inputs = []protocol.Kind{
+	care.KindStatement, care.KindVisitNote, "report", care.KindRetraction, care.KindResident, care.KindMoveOut,
+	care.KindSame,
+}
+
+func changed(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+	var people []care.ID
+	for _, w := range c.Writes {
+		if w.Subject != "" && slices.Contains(inputs, w.Ref.Kind) {
+			people = append(people, w.Subject)
+		}
+	}
+	return requests(r, people)
+}
+
+func requests(r protocol.Reader, people []care.ID) (out []care.Request, _ error) {
+	slices.Sort(people)
+	for _, person := range slices.Compact(people) {
+		tasks, err := staleTasks(r, person)
+		if err != nil {
+			return nil, err
+		}
+		if len(tasks) == 0 {
+			continue
+		}
+		input, err := protocol.Encode(&care.AboutPerson{Person: person})
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, care.Request{Actor: care.Machine("recheck"), Name: actUpdateTasks, Input: input})
+	}
+	return out, nil
+}
+
+func updateTasks(d *care.Deed, in care.AboutPerson) error {
+	tasks, err := staleTasks(d, in.Person)
+	if err != nil {
+		return err
+	}
+	for _, t := range tasks {
+		if _, err := care.Write(d, protocol.Draft{Ref: taskRef(t.About.ID), Subject: t.Person}, &t); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// staleTasks gives the tasks that this site must write. A recheck that ended before its day gets a closed one, by which
+// the chore knows to pass it over.
+func staleTasks(r protocol.Reader, person care.ID) (out []care.Task, _ error) {
+	due, err := dueHere(r, person)
+	if len(due) == 0 {
+		return nil, err
+	}
+	s, err := chart.SummaryOf(r, person, summary.Recheck)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range due {
+		t := care.Task{
+			Reason: dueTask.Reason,
+			For:    care.Doctor,
+			Site:   r.Site(),
+			About:  f.Ref,
+			Person: f.Value.Person,
+			Words:  "复查已到期，请联系居民",
+			Path:   personPath + string(f.Value.Person),
+			Opened: r.Now(),
+			Due:    f.Value.Due().Add(endOfDay),
+			State:  "open",
+		}
+		if r.Site() == protocol.County {
+			t.For, t.Staff = care.CountyDoctor, f.Value.By
+		}
+		stored, err := care.ReadOrNone[care.Task](r, taskRef(f.Ref.ID))
+		if err != nil {
+			return nil, err
+		}
+		if stored.State == "open" {
+			continue
+		}
+		if !isListed(&s, f.Ref.ID) {
+			t.State, t.Closed, t.Result = "done", r.Now(), "ended"
+		}
+		if t.State != stored.State {
+			out = append(out, t)
+		}
+	}
+	return out, nil
+}
+
+// dueHere lists the rechecks, ended or not, whose day has come, if this site looks after the person.
+func dueHere(r protocol.Reader, person care.ID) ([]care.Found[summary.Statement], error) {
+	main, err := care.Main(r, person)
+	if err != nil {
+		return nil, err
+	}
+	who, err := care.ReadOrNone[care.Person](r, care.ResidentRef(main))
+	if err != nil {
+		return nil, err
+	}
+	if who.Name == "" || cmp.Or(who.Home, protocol.County) != r.Site() {
+		return nil, nil
+	}
+	all, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
+	return slices.DeleteFunc(all, func(f care.Found[summary.Statement]) bool {
+		return f.Value.Fact != summary.Recheck || !f.Value.Holds() || f.Value.Due().After(r.Now())
+	}), err
+}

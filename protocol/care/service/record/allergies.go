@@ -1,0 +1,44 @@
+package record
+
+import (
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
+)
+
+// Said is what a doctor wrote down, as of the latest note that says so.
+type Said struct {
+	Words string    `json:"words"`
+	At    time.Time `json:"at"`
+}
+
+func (n *Note) said() Said { return Said{n.Allergies, later(n.At, n.Changed)} }
+
+func notesOf(r protocol.Reader, person care.ID) ([]care.Found[Note], error) {
+	return care.All[Note](r, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}})
+}
+
+// allergies is the summary's allergies in the form of chart.Allergies.
+func allergies(r protocol.Reader, person care.ID) (out []chart.Allergy, _ error) {
+	s, err := chart.SummaryOf(r, person, summary.Allergy)
+	for i := range s.Allergies {
+		e := &s.Allergies[i]
+		out = append(out, chart.Allergy{
+			Words:     prose.AllergyWords(e),
+			Unknown:   e.Status == summary.Suspected,
+			Codes:     e.Code,
+			At:        e.At,
+			Source:    chart.ReporterLabel(e.Reporter),
+			Protected: e.Protected && e.Reported(),
+		})
+	}
+	for _, a := range s.AllergyAnswers {
+		none := a.Status == summary.None
+		out = append(out, chart.Allergy{Words: a.Name, None: none, Unknown: !none, At: a.At})
+	}
+	return out, err
+}

@@ -1,0 +1,133 @@
+package record
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/codec/normal"
+)
+
+// Kind is the kind of notes.
+const Kind = care.KindVisitNote
+
+// Words is what a doctor writes. chart.NoteSections describes its texts.
+type Words chart.NoteText
+
+// Text is the words as the kit's table of sections reads them.
+func (w *Words) Text() *chart.NoteText { return (*chart.NoteText)(w) }
+
+// Note is one visit's. The history of the record has what it said before.
+type Note struct {
+	Person care.ID       `json:"person"`
+	Site   protocol.Site `json:"site"`
+	By     care.ID       `json:"by"`
+	At     time.Time     `json:"at"` // of the visit
+	Words
+	// ClockSuspect says that the site's clock was wrong when At was set, and that the author has not checked At since.
+	ClockSuspect bool `json:"clockSuspect,omitzero"`
+	// Reading is the ID of the vital signs of a note that was saved from a Draft. Others have the note's ID.
+	Reading care.ID `json:"reading,omitempty"`
+	// Continues is the note of the same day's visit, if this one only adopts an opinion or summary.
+	Continues care.ID `json:"continues,omitempty"`
+	// Carried lists the allergies and past illnesses that the note only repeats from the patient summary.
+	Carried []string `json:"carried,omitempty"`
+
+	Certified time.Time `json:"certified,omitzero"` // when its diagnosis certificate was last issued
+	RestDays  int       `json:"restDays,omitzero"`  // that the certificate suggests
+
+	Changed time.Time     `json:"changed,omitzero"` // of the last correction
+	Why     string        `json:"why,omitempty"`    // of it
+	Rest    protocol.Rest `json:",unknown"`
+}
+
+const mostWords = 2000
+
+// Check implements care.Checked: no note without the parts that the rules ask for.
+func (w Words) Check() error {
+	var errs []error
+	for _, s := range chart.NoteSections {
+		text := strings.TrimSpace(*s.Text(w.Text()))
+		required := !s.Optional || s.Name == "past" && w.First
+		switch {
+		case len([]rune(text)) > mostWords:
+			errs = append(errs, protocol.Refuse("words-long", "请写在 2000 字以内").OnField(s.Name))
+		case strings.Contains(text, "【待填】"):
+			errs = append(errs, protocol.Refuse("template-blank", "模板里还有待填的内容，请补全或删去").OnField(s.Name))
+		case text == "" && s.Name == "allergies":
+			errs = append(errs, protocol.Refuse("part-missing", "请填写过敏史：先看姓名旁的过敏提示，再问患者").OnField(s.Name))
+		case text == "" && required:
+			errs = append(errs, protocol.Refuse("part-missing", "病历缺一项，请补上；没有就写“无”").OnField(s.Name))
+		}
+	}
+	if _, ok := clinical.ParseICD10(w.Code); !ok && !normal.Blank(w.Code) {
+		errs = append(errs, protocol.Refuse("code-form", "这不是 ICD-10 编码。请照 J06.9 或 I10.x00 的样子写，不知道可以不填").OnField("code"))
+	}
+	if _, err := normal.Day(w.Onset); err != nil && !normal.Blank(w.Onset) {
+		errs = append(errs, badOnset())
+	}
+	return errors.Join(errs...)
+}
+
+func badOnset() error {
+	return protocol.Refuse("onset-wrong", "发病日期请按年、月、日填写，不能晚于就诊日期；不清楚可以不填").OnField("onset")
+}
+
+// checkOnset refuses a day of onset after the visit.
+func (n *Note) checkOnset() error {
+	if n.Onset > n.At.In(care.Zone).Format(time.DateOnly) {
+		return badOnset()
+	}
+	return nil
+}
+
+func (w Words) trimmed() Words {
+	for _, s := range chart.NoteSections {
+		text := s.Text(w.Text())
+		*text = strings.TrimSpace(*text)
+	}
+	w.Onset, _ = normal.Day(w.Onset) // Check has refused what is no day
+	codes, _ := clinical.ParseICD10(w.Code)
+	w.Code = strings.Join(codes, ",")
+	return w
+}
+
+// Ref names a note.
+func Ref(id care.ID) protocol.Ref { return protocol.Ref{Kind: Kind, ID: id} }
+
+func kinds() []care.Kind {
+	return append([]care.Kind{{
+		Record: Allergies{}, Stands: true, Edits: allergyEdits, Merge: mergeAllergies, Decider: care.Doctor,
+		KindSpec: protocol.KindSpec{Kind: KindAllergies, Class: protocol.ClassHealth, Retention: protocol.RetainClinical},
+	}, {
+		Record: Note{},
+		KindSpec: protocol.KindSpec{Kind: Kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
+			Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}}},
+		Merge:   mergeNotes,
+		Decider: care.Doctor,
+		Signs:   []care.Signing{{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}},
+	}, printKind}, drawing()...)
+}
+
+// lines are all that a signature covers.
+func lines(v protocol.Value) ([]care.Line, error) {
+	var n Note
+	if err := protocol.Decode(v, &n); err != nil {
+		return nil, err
+	}
+	out := []care.Line{{Label: "就诊时间", Value: n.At.In(care.Zone).Format("2006-01-02 15:04")}, {Label: "医生", Value: string(n.By)}}
+	return slices.Concat(out, n.Text().Lines(), n.certificateLines()), nil
+}
+
+func find(r protocol.Reader, id care.ID) (Note, protocol.Record, error) {
+	n, rec, err := care.Read[Note](r, Ref(id))
+	if errors.Is(err, protocol.ErrNotFound) {
+		err = protocol.Refuse("not-found", "没有找到这份病历")
+	}
+	return n, rec, err
+}

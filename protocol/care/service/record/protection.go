@@ -1,0 +1,141 @@
+package record
+
+import (
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/clinical"
+)
+
+// KindProtection is the kind of clinicians' decisions on whether a note is specially protected. They are append-only.
+const KindProtection protocol.Kind = "note-protection"
+
+// Protection is one such decision.
+type Protection struct {
+	Note      care.ID       `json:"note"`
+	Protected bool          `json:"protected"`
+	Why       string        `json:"why"`
+	By        care.ID       `json:"by"`
+	At        time.Time     `json:"at"`
+	Rest      protocol.Rest `json:",unknown"`
+}
+
+// withProtection adds the review of specially protected notes to the service.
+func withProtection(s care.Service) care.Service {
+	s.Kinds = append(s.Kinds, care.Kind{Record: Protection{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
+		Kind: KindProtection, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
+		Indexes: []protocol.Index{{Name: "note", Fields: []string{"note"}, Time: "at"}, {Name: "all", Time: "at"}},
+	}})
+	s.Actions = append(s.Actions,
+		decideProtection("record.protect", "设为特别保护", true), decideProtection("record.release", "解除特别保护", false))
+	s.Views = append(s.Views, protectionView(), withheldView())
+	s.Pages = append(s.Pages, care.Page{
+		Path: protectionPath + "{note}", Channels: "desk,portal", Title: "特别保护复核",
+		View: "record.protection", Template: "record/protection",
+	}, care.Page{
+		Path: "/record/withheld", Channels: "desk,portal", Title: "暂不上传的病历",
+		View: "record.withheld", Template: "record/withheld",
+		Entry: &care.Entry{Group: care.MenuPatients, Icon: "shield-check", Label: "暂不上传的病历", Order: 72},
+	})
+	return s
+}
+
+const protectionPath = "/record/protection/"
+
+func protectionTask(note care.ID) care.ID { return "protection-" + note }
+
+// ProtectionInput is the input of record.protect and record.release.
+type ProtectionInput struct {
+	Note     care.ID `json:"note"`
+	Revision string  `json:"revision"`     // that the clinician read
+	Why      string  `json:"why,omitzero"` // of a release
+}
+
+// decideProtection relabels a note by writing the same content again. The connectors deliver a released revision like
+// any other.
+func decideProtection(name protocol.ActionName, title string, protect bool) care.Action {
+	return care.Do(care.Action{
+		Name: name, Title: title, Roles: care.Clinicians, Purpose: care.ForCare, Lane: protocol.Clinical, Assured: 2,
+	}, func(d *care.Deed, in ProtectionInput) error {
+		n, rec, err := find(d, in.Note)
+		if err == nil && n.By != d.Actor.ID {
+			err = care.NeedConsent(d, d.Actor, n.Person, care.ConsentHealth)
+		}
+		if err == nil {
+			err = care.NeedOpening(d, d.Actor, rec.Head())
+		}
+		if err != nil {
+			return err
+		}
+		head := rec.Head()
+		if rec.Conflicted() || head.Rev.String() != in.Revision {
+			return protocol.Refuse("note-changed", "这份病历有新的修改，请重新查看后再决定").Offer(protectionPath + string(in.Note))
+		}
+		decision := Protection{Note: in.Note, Protected: protect, By: d.Actor.ID, At: d.Now()}
+		draft := protocol.Draft{Ref: rec.Ref, Value: head.Value, Class: protocol.ClassSensitive}
+		if !protect {
+			draft.Class, decision.Why = protocol.ClassHealth, strings.TrimSpace(in.Why)
+			err = mayRelease(head, &n, decision.Why)
+		}
+		if err == nil && draft.Class != head.Class {
+			_, err = d.Put(draft)
+		}
+		if err != nil {
+			return err
+		}
+		return decision.save(d, n.Person)
+	})
+}
+
+func mayRelease(head *protocol.Head, n *Note, why string) error {
+	switch length := utf8.RuneCountInString(why); {
+	case !care.Protected(head):
+		return protocol.Refuse("not-protected", "这份病历未设特别保护")
+	case n.protectedByCode():
+		return protocol.Refuse("protected-code", "诊断代码属于特别保护的疾病，不能解除。代码有误请先更正病历")
+	case length < 2 || length > 200:
+		return protocol.Refuse("why-missing", "请用 2 到 200 个字写明解除原因").OnField("why")
+	}
+	return nil
+}
+
+func (w *Words) protectedByCode() bool { return len(clinical.ProtectedTerms(w.Code, true)) > 0 }
+
+func (p Protection) save(d *care.Deed, person care.ID) error {
+	ref := protocol.Ref{Kind: KindProtection, ID: d.NewID()}
+	_, err := care.Write(d, protocol.Draft{Ref: ref, Subject: person}, &p)
+	return err
+}
+
+// saveNote writes a note, protected if the doctor marked it. If only its wording locks it, the station's doctor is
+// asked to confirm that. The county opens no such task, because it would show the patient to every county doctor.
+func saveNote(d *care.Deed, id care.ID, n *Note, marked bool) error {
+	if err := n.checkOnset(); err != nil {
+		return err
+	}
+	draft := protocol.Draft{Ref: Ref(id), Subject: n.Person}
+	if marked {
+		draft.Class = protocol.ClassSensitive
+	}
+	if _, err := care.Write(d, draft, n); err != nil {
+		return err
+	}
+	if err := chart.RecordRecheck(d, n.Person, draft.Ref, n.Plan); err != nil {
+		return err
+	}
+	if marked {
+		return Protection{Note: id, Protected: true, By: d.Actor.ID, At: d.Now()}.save(d, n.Person)
+	}
+	rec, err := d.Get(draft.Ref)
+	if err != nil || !care.Protected(rec.Head()) || n.protectedByCode() || d.Site() == protocol.County {
+		return err
+	}
+	return care.Task{
+		Reason: "note-protection", For: care.Doctor, Site: d.Site(), About: draft.Ref, Person: n.Person,
+		Words: "一份病历因文字内容被列为特别保护，暂不上传。请确认或解除", Path: protectionPath + string(id),
+	}.Open(d, protectionTask(id))
+}

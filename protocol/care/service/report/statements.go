@@ -1,0 +1,152 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
+)
+
+// adapter reads reports as key results, and as answers to rechecks. Preliminary results count, and so do critical ones
+// that no doctor has handled, so the results are not for a resident's page.
+var adapter = care.StatementAdapter{
+	Facts: []summary.Fact{summary.Result, summary.Recheck},
+	Kinds: []protocol.Kind{KindReport},
+	Read:  statements,
+}
+
+func statements(rd protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
+	since, err := chart.RechecksSince(rd, person, wanted)
+	if err != nil {
+		return nil, err
+	}
+	if since.IsZero() && !slices.Contains(wanted, summary.Result) {
+		return nil, nil
+	}
+	who, err := care.ReadOrNone[care.Person](rd, care.ResidentRef(person))
+	if err != nil {
+		return nil, err
+	}
+	all, err := specimensOf(rd, person)
+	if err != nil {
+		return nil, err
+	}
+	m := measurer{Patient{Birth: who.Birth, Sex: who.Sex}, map[clinical.LabResult]string{}, map[string]string{}}
+	for i := range all {
+		s := &all[i]
+		out = append(out, m.results(s)...)
+		if !since.IsZero() && !s.taken().Before(since) {
+			out = append(out, summary.Examined(s.ref, s.taken(), m.examined(s)))
+		}
+	}
+	return out, nil
+}
+
+// specimen is a panel that was not cancelled, with the items that have a value.
+type specimen struct {
+	section
+	report    *Report
+	ref       protocol.Ref
+	protected bool
+}
+
+// specimensOf lists the latest first.
+func specimensOf(rd protocol.Reader, person care.ID) (out []specimen, _ error) {
+	found, err := care.RecordsOf[Report](rd, KindReport, person)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range found {
+		r := f.Value
+		if f.Conflicted() {
+			if r, err = newest(&f.Record); err != nil {
+				return nil, err
+			}
+		}
+		withdrawn, protected, err := r.noteState(rd)
+		if err != nil {
+			return nil, err
+		}
+		for _, s := range split(&r.Content, r.Panels) {
+			s.items = slices.DeleteFunc(s.items, func(i Item) bool { return i.Status == Cancelled || i.Value == "" })
+			if !withdrawn && r.Status != Cancelled && s.Status != Cancelled {
+				out = append(out, specimen{s, &r, f.Ref, protected || care.Locked(&f.Record)})
+			}
+		}
+	}
+	slices.SortStableFunc(out, func(a, b specimen) int { return b.taken().Compare(a.taken()) })
+	return out, nil
+}
+
+// noteState lets a confirmed proposal follow its note at once. The county withdraws the report itself.
+func (r *Report) noteState(rd protocol.Reader) (withdrawn, protected bool, err error) {
+	if r.Note == "" {
+		return false, false, nil
+	}
+	if withdrawn, err = care.Retracted(rd, care.VisitRef(r.Note)); err != nil {
+		return false, false, err
+	}
+	if !withdrawn {
+		protected, err = care.LockedRef(rd, care.VisitRef(r.Note))
+	}
+	return withdrawn, protected, err
+}
+
+// measurer identifies each test once, and converts only an analyte's latest day: every patient banner runs it.
+type measurer struct {
+	patient  Patient
+	analytes map[clinical.LabResult]string // by a result without its value
+	latest   map[string]string             // day, by analyte
+}
+
+func (m measurer) identify(s *specimen, i *Item) (analyte string, r clinical.LabResult) {
+	r = clinical.LabResult{Code: i.Code, Name: i.Name, Unit: i.Unit, Range: i.Range, Context: s.Title + " " + s.Specimen}
+	analyte, known := m.analytes[r]
+	if !known {
+		which, _, _ := r.Measure()
+		analyte, m.analytes[r] = string(which), string(which)
+	}
+	r.Value = i.Value
+	return analyte, r
+}
+
+func (m measurer) results(s *specimen) (out []summary.Statement) {
+	day := s.taken().In(care.Zone).Format(time.DateOnly)
+	for _, item := range s.items {
+		analyte, result := m.identify(s, &item)
+		if analyte == "" || day < m.latest[analyte] {
+			continue
+		}
+		m.latest[analyte] = day
+		sample := summary.Sample{Text: item.Value, Unit: unitWords(item.Unit), Day: day, DayOnly: s.report.transcribed()}
+		if _, value, readable := result.Measure(); readable {
+			sample.Value, sample.Patient = value, m.patient.at(s.taken())
+			sample.Graded = s.assess(item, cmp.Or(s.report.Patient, m.patient)).assessment
+		}
+		sample.Origin, sample.Issuer = s.report.origin()
+		v := summary.NewResult(analyte, sample)
+		v.ID = summary.DerivedID(s.ref.ID, s.Key, analyte, item.Value)
+		v.Person, v.Source, v.At, v.Protected = s.report.Person, s.ref, s.taken(), s.protected
+		out = append(out, v)
+	}
+	return out
+}
+
+// examined names what has a result. A remark such as 标本不合格 is none.
+func (m measurer) examined(s *specimen) (names []string) {
+	for _, item := range s.items {
+		if _, isNumber := clinical.ParseQuantity(item.Value, ""); isNumber {
+			analyte, _ := m.identify(s, &item)
+			names = append(names, item.Name, "<"+analyte+">")
+		}
+	}
+	if len(names) > 0 || s.Conclusion != "" {
+		names = append(names, s.Title)
+	}
+	return names
+}

@@ -1,0 +1,138 @@
+package setup
+
+import (
+	"fmt"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+)
+
+const launchPath = "/setup/services"
+
+// prerequisite is something that a service needs before residents can finish it.
+type prerequisite struct {
+	words string    // zh-CN, as a thing to do
+	met   condition // nil: no record shows it, so a person must confirm it
+	items []care.ID
+}
+
+var prerequisites = []prerequisite{
+	{"发布门诊排班", indexed("session", "all"), []care.ID{"appointment"}},
+	{"设置村站固定份额", indexed("slot-allotment", "all"), []care.ID{"appointment"}},
+	{"登记并批准医院为合作方", approved(care.Hospital), []care.ID{"report"}},
+	{"用本县病例评估导诊，并填写路线指引", nil, []care.ID{"triage"}},
+	{"指定财务人员", staffed(care.Finance), []care.ID{"payment"}},
+	{"配置支付渠道，否则只能收现金", nil, []care.ID{"payment"}},
+	{"为至少一名医生登记网上诊疗授权", onlineDoctor, []care.ID{"consult", "interpretation", "prescription", "teleconsult"}},
+	{"录入问诊和解读的价格，否则免费", nil, []care.ID{"consult", "interpretation"}},
+	{"核准首张签名证书", indexed("signing-key", "state", "good"), []care.ID{"interpretation", "prescription", "teleconsult"}},
+	{"建立药品目录", indexed(chart.KindMedicine, "all"), []care.ID{"prescription"}},
+	{"指定药师", staffed(care.Pharmacist), []care.ID{"prescription"}},
+	{"审核可以续方的病种", nil, []care.ID{"prescription"}},
+	{"审核并发布健康咨询文章", reviewedArticles.complete, []care.ID{"advice"}},
+	{"录入检查体检目录", offerings.complete, []care.ID{"order", "exam"}},
+	{"登记会诊协议", indexed("consult-agreement", "all"), []care.ID{"teleconsult"}},
+	{"为卫生站的终端开通视频会诊", exists(care.KindTerminal, hasVideo), []care.ID{"teleconsult"}},
+	{"发布健康讲座", reviewedLectures.complete, []care.ID{"lecture"}},
+}
+
+func hasVideo(t care.Terminal) bool {
+	return !t.Retired && slices.Contains(t.Capabilities, care.CanConsult)
+}
+
+func approved(partner care.ID) condition {
+	return func(r protocol.Reader) (bool, error) {
+		err := care.MayGive(r, partner)
+		if _, refused := protocol.AsRefusal(err); refused {
+			return false, nil
+		}
+		return err == nil, err
+	}
+}
+
+func onlineDoctor(r protocol.Reader) (bool, error) {
+	today := r.Now().In(care.Zone).Format("2006-01-02")
+	return search(r, care.KindStaff, func(id care.ID, s care.StaffMember) (bool, error) {
+		dossier, err := care.ReadOrNone[care.Dossier](r, care.StaffDossier(id))
+		holds := func(p care.Paper) bool { return p.Sort == care.Online && p.Holds(today) }
+		return !s.Suspended && slices.ContainsFunc(dossier.Papers, holds), err
+	})
+}
+
+// LaunchPage lists the service items with what each still lacks.
+type LaunchPage struct {
+	Action, Submit string // empty: nothing waits for this role
+	Items          []LaunchItem
+}
+
+// LaunchItem is one of them.
+type LaunchItem struct {
+	ID           care.ID
+	Title, State string
+	Selectable   bool
+	Missing      []string
+	Confirm      []string // prerequisites that the program cannot check
+}
+
+var itemStates = map[care.ItemState]string{
+	care.ItemDraft: "待系统管理员提交", care.ItemReview: "待质控督导审核", care.ItemOnline: "已上线", care.ItemOffline: "已下线",
+}
+
+func launch() care.View {
+	return care.Show(care.View{
+		Name:    "setup.launch",
+		Roles:   []care.Role{care.Operator, care.Supervisor},
+		Purpose: care.ForOperations,
+		Place:   care.InCounty,
+	}, func(l *care.Look, _ struct{}) (page LaunchPage, err error) {
+		items, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
+		if err != nil {
+			return page, err
+		}
+		slices.SortStableFunc(items, func(a, b care.Found[care.Item]) int { return a.Value.Order - b.Value.Order })
+		missing, confirm, err := unmet(l)
+		if err != nil {
+			return page, err
+		}
+		waiting, action, submit := care.ItemDraft, "/do/catalogue.submit-several", "一起提交审核"
+		if l.Actor.Role == care.Supervisor {
+			waiting, action, submit = care.ItemReview, "/do/catalogue.online-several", "一起审核上线"
+		}
+		for _, f := range items {
+			id, selectable := f.Ref.ID, f.Value.State == waiting
+			err := care.CheckLaunch(l, l.Roster(), f.Value)
+			if refusal, refused := protocol.AsRefusal(err); refused {
+				missing[id] = append(missing[id], refusal.Words)
+			} else if err != nil {
+				return page, err
+			}
+			page.Items = append(page.Items, LaunchItem{id, f.Value.Title, itemStates[f.Value.State], selectable, missing[id], confirm[id]})
+			if selectable {
+				page.Action, page.Submit = action, submit
+			}
+		}
+		return page, nil
+	})
+}
+
+func unmet(r protocol.Reader) (missing, confirm map[care.ID][]string, err error) {
+	missing, confirm = map[care.ID][]string{}, map[care.ID][]string{}
+	for i, p := range prerequisites {
+		list := confirm
+		if p.met != nil {
+			met, err := p.met(r)
+			if err != nil {
+				return nil, nil, fmt.Errorf("prerequisite %d: %w", i+1, err)
+			}
+			if list = missing; met {
+				continue
+			}
+		}
+		for _, id := range p.items {
+			list[id] = append(list[id], p.words)
+		}
+	}
+	return missing, confirm, nil
+}

@@ -1,0 +1,133 @@
+// Package setup is the first-run checklist, which leads from an empty county to its first paid, insured visit. It stores
+// nothing: each step is ticked by the records that it produces.
+package setup
+
+import (
+	"embed"
+	"fmt"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/screen"
+)
+
+//go:embed screens words
+var screens embed.FS
+
+const path = "/setup"
+
+// Sources is what only other services can tell.
+type Sources struct {
+	Insurance      Insurance
+	BuiltInLeaflet func(chart.Leaflet) bool // nil: no medicine counts as having a package insert
+
+	Installation func(protocol.Reader) (Installation, error) // nil: this is no node
+}
+
+// Installation is what the nodes know of themselves.
+type Installation struct {
+	Trial  bool
+	Faults []Fault
+}
+
+// Fault is a protection that a node lacks.
+type Fault struct {
+	Node          string
+	Words, Advice string // zh-CN
+}
+
+// New is the checklist.
+func New(from Sources) care.Service {
+	steps := sequence(allSteps(from.Insurance))
+	return care.Service{
+		Name:        "setup",
+		Title:       "开通向导",
+		Screens:     screens,
+		Views:       []care.View{steps.checklist(from), launch()},
+		Contributes: []care.Contribution{care.WorkCounts{Count: steps.remaining}},
+		Pages: []care.Page{{
+			Path: path, Channels: "portal", View: "setup.checklist", Template: "setup/checklist", Title: "开通向导",
+			Entry: &care.Entry{Icon: "list-checks", Label: "开通向导", Detail: "从安装到首次接诊", Order: 59, Group: care.MenuSystem},
+		}, {
+			Path: launchPath, Channels: "portal", View: "setup.launch", Template: "setup/launch", Title: "服务批量上线",
+			Entry: &care.Entry{Icon: "check-check", Label: "服务批量上线", Order: 61, Group: care.MenuOperations},
+		}},
+	}
+}
+
+// Page is the checklist as it stands.
+type Page struct {
+	Done, Total int
+	Next        string // title of the first open step; empty: none
+	Steps       screen.Table
+	Installation
+
+	Content        screen.Table
+	MissingContent int // rows of Content
+}
+
+type sequence []step
+
+func (steps sequence) checklist(from Sources) care.View {
+	content := allContents(from.BuiltInLeaflet)
+	return care.Show(care.View{
+		Name:    "setup.checklist",
+		Roles:   []care.Role{care.Operator, care.Security, care.Supervisor, care.Scheduler, care.Pharmacist},
+		Purpose: care.ForOperations,
+	}, func(l *care.Look, _ struct{}) (Page, error) {
+		page, err := steps.evaluate(l)
+		if err != nil {
+			return page, err
+		}
+		if from.Installation != nil {
+			if page.Installation, err = from.Installation(l); err != nil {
+				return page, fmt.Errorf("check the installation: %w", err)
+			}
+		}
+		page.Content, page.MissingContent, err = content.table(l)
+		return page, err
+	})
+}
+
+func (steps sequence) evaluate(l *care.Look) (Page, error) {
+	page := Page{Total: len(steps), Steps: screen.Table{
+		Caption: "开通步骤",
+		Columns: []screen.Column{{Label: "开通事项"}, {Label: "办理方法"}, {Label: "负责角色"}, {Label: "完成情况"}},
+	}}
+	opened, err := firstVisit(l)
+	if err != nil {
+		return page, err
+	}
+	for i, s := range steps {
+		done, err := s.done(l)
+		if err != nil {
+			return page, fmt.Errorf("setup step %d: %w", i+1, err)
+		}
+		mark := screen.Mark{Kind: screen.Warn, Text: "尚未办理"}
+		if s.optional {
+			mark = screen.Mark{Kind: screen.Calm, Text: "未办理，可选"}
+		}
+		if done {
+			mark = screen.Mark{Kind: screen.Good, Text: "已办妥"}
+			page.Done++
+		} else if passedOver := s.optional && opened; page.Next == "" && !passedOver {
+			page.Next = s.title
+		}
+		cells := []screen.Cell{s.link(l), {Text: s.how}, {Text: s.who}, {Mark: &mark}}
+		page.Steps.Rows = append(page.Steps.Rows, screen.Row{Cells: cells})
+	}
+	return page, nil
+}
+
+// remaining puts the open steps on the home page until the first patient has been seen.
+func (steps sequence) remaining(l *care.Look) ([]care.Count, error) {
+	if l.Site() != protocol.County || !l.MayOpen(path) {
+		return nil, nil
+	}
+	if seen, err := firstVisit(l); seen || err != nil {
+		return nil, err
+	}
+	page, err := steps.evaluate(l)
+	return []care.Count{{Label: "开通向导", Icon: "list-checks", Path: path, Count: page.Total - page.Done}}, err
+}

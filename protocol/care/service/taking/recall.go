@@ -1,0 +1,142 @@
+package taking
+
+import (
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/screen"
+)
+
+// recalledFor is for how long a station goes on looking for people who have a recalled medicine at home: some were handed theirs where the line was cut.
+const recalledFor = 60 * 24 * time.Hour
+
+// recalls finds whom this station looks after and who takes something that was recalled. They get a message, and the village doctor a task.
+func recalls(r protocol.Reader) (out []care.Request, err error) {
+	bad, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "recalled", Match: []string{"true"}, From: r.Now().Add(-recalledFor)})
+	for i := range bad {
+		takes, err := having(r, bad[i].Ref.ID)
+		if err != nil {
+			return nil, err
+		}
+		for j := range takes {
+			t := &takes[j]
+			p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(t.Value.Person))
+			if err != nil {
+				return nil, err
+			}
+			there, err := care.Exists(r, care.NoticeRef(t.Ref, recalled))
+			if err != nil {
+				return nil, err
+			}
+			if there || p.Home != r.Site() {
+				continue
+			}
+			in, err := protocol.Encode(Named{t.Ref.ID})
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, care.Request{Actor: care.Machine("taking"), Name: "taking.recall", Input: in})
+		}
+	}
+	return out, err
+}
+
+const recalled = "recalled"
+
+// leftoverDays is for how long after a supply should have ended a long-term patient may still have some of it.
+const leftoverDays = 180
+
+// having lists the living who use a product.
+func having(r protocol.Reader, medicine care.ID) (out []care.Found[chart.MedicationStatement], _ error) {
+	found, err := care.All[chart.MedicationStatement](r, protocol.Query{
+		Kind: chart.KindMedicationStatement, Index: "medicine", Match: []string{string(medicine)}, From: care.Today(r).AddDate(0, 0, -leftoverDays),
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range found {
+		used, err := inUse(r, &f)
+		if err != nil {
+			return nil, err
+		}
+		dead, err := care.Deceased(r, f.Value.Person)
+		if err != nil {
+			return nil, err
+		}
+		if used && !dead {
+			out = append(out, f)
+		}
+	}
+	return out, nil
+}
+
+// inUse counts a supply without Use only while it lasts, since nobody has said that the patient goes on taking it.
+func inUse(r protocol.Reader, f *care.Found[chart.MedicationStatement]) (bool, error) {
+	if lasts := !over(r.Now(), &f.Value); lasts || f.Value.Ended != "" || f.Value.Use == "" {
+		return lasts, nil
+	}
+	s, err := chart.SummaryOf(r, f.Value.Person, summary.Medicine)
+	if _, refused := protocol.AsRefusal(err); refused {
+		return true, nil // a recall also reaches those who have withdrawn consent
+	}
+	return slices.ContainsFunc(usesIn(&s), func(u use) bool { return u.ID == orderOf(f) }), err
+}
+
+// recall tells one person, and opens one task for all of them. The message names no medicine, and has nobody stop by themself.
+func recall() care.Action {
+	return care.Do(care.Action{Name: "taking.recall", Title: "告诉用着召回药的人", Roles: []care.Role{care.System}, Purpose: care.ForCare, Lane: protocol.Clinical, Place: care.AtStation,
+		DespiteClockDoubt: true}, func(d *care.Deed, in Named) error {
+		t, err := find(d, in.Taking)
+		if err != nil {
+			return err
+		}
+		if err := care.Notify(d, care.Notice{Person: t.Person, About: chart.MedicationStatementRef(in.Taking), Reason: recalled, Path: "/taking", Text: "您在用的一种药要换，请带上家里的药，尽快到村卫生站找医生。"}); err != nil {
+			return err
+		}
+		return care.Task{Reason: recalled, For: care.Doctor, Site: d.Site(), About: chart.MedicineRef(t.Medicine), Now: true, Path: "/taking/recall/" + string(t.Medicine),
+			Words: "有一种药被召回，村里有人正在用。请联系他们换药"}.Open(d, care.ID(d.Site())+".recall."+t.Medicine)
+	})
+}
+
+// RecallPage is who has a recalled medicine at home.
+type RecallPage struct {
+	Name  string
+	Table screen.Table
+}
+
+// PageTitle names the medicine.
+func (p RecallPage) PageTitle() string { return p.Name }
+
+type medicineInput struct {
+	Medicine care.ID `json:"medicine"`
+}
+
+func recallPage() care.View {
+	return care.Show(care.View{Name: "taking.recalled", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation,
+		Personal: true, Shared: true}, func(l *care.Look, in medicineInput) (RecallPage, error) {
+		out := RecallPage{Table: screen.Table{Caption: "在用患者", Columns: []screen.Column{{Label: "居民"}, {Label: "用法用量"}}, Empty: &screen.Empty{Icon: "circle-check", Title: "没有人在用这种药了"}}}
+		m, found, err := chart.FindMedicine(l, in.Medicine)
+		if err != nil || !found {
+			return out, err
+		}
+		out.Name = m.Generic + " " + m.Strength
+		takes, err := having(l, in.Medicine)
+		var people []care.ID
+		for i := 0; i < len(takes) && err == nil; i++ {
+			t := &takes[i].Value
+			var p care.Person
+			p, err = care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
+			if care.Nameable(m.Generic) == "" { // the heading would tell everybody's condition
+				p.Name = "居民"
+			}
+			people = append(people, t.Person)
+			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: p.Name, Href: "/taking/person/" + string(t.Person)}, {Text: t.Amount, Note: oftenOf(t)}}})
+		}
+		l.Listed(people...)
+		return out, err
+	})
+}

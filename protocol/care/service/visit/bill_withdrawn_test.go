@@ -1,0 +1,43 @@
+package visit_test
+
+import (
+	"testing"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/prescription"
+)
+
+func TestRefundTaskFollowsABillThatArrivesAfterTheWithdrawal(t *testing.T) {
+	c := stockedClinic(t)
+	note, err := c.write("person=p1")
+	c.must(err)
+	c.Settle()
+	check := func(want string) (bill billing.Bill) {
+		t.Helper()
+		c.station.Restore()
+		c.Settle()
+		c.station.Look(func(r protocol.Reader) error {
+			task, _, err := care.Read[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: "bill-withdrawn-" + note})
+			if err != nil {
+				return err
+			}
+			if task.State != want {
+				t.Errorf("the task is %q, want %q", task.State, want)
+			}
+			bill, _, err = care.Read[billing.Bill](r, billing.BillRef(note))
+			return err
+		})
+		return bill
+	}
+	c.station.Cut()
+	c.station.Do(doctor, "prescription.checkout", map[string]any{"note": note, "paid": "cash"})
+	supervisor := caretest.Staff("q01", care.Supervisor)
+	c.County().Do(supervisor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
+	c.Settle()
+	sale := check("open").Sales[0]
+	c.station.Do(doctor, "prescription.return-sale", prescription.SaleReturn{Sale: sale, Packs: []string{"1"}, Why: "重复录入"})
+	check("done")
+}
