@@ -245,6 +245,7 @@ var homes = map[string][]string{
 	"github.com/go-json-experiment/json":   {"protocol", "edge", "cloud", "cmd/xyctl"},
 	"github.com/dgraph-io/ristretto":       {"cloud/ledger", "replication/store/internal/lsm"},
 	"github.com/minio/minio-go":            {"cloud/archive"},
+	"github.com/maypok86/otter":            {"protocol/cache"},
 	"github.com/coreos/go-oidc":            {"cloud/portal/openid"},
 	"github.com/go-jose/go-jose":           {"cloud/mobile/hostapp", "cloud/connect/fhir", "protocol/codec/jwks", "cmd/internal/fhirclient"},
 	"go.etcd.io/bbolt":                     {"cloud/connect/fhir/internal/index", "cmd/bench/workday"},
