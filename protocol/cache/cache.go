@@ -1,5 +1,5 @@
-// Package cache keeps values in memory within a bound in bytes and an age. Any entry can be evicted early, so a cache
-// holds only what can be computed or entered again.
+// Package cache keeps values in memory within a bound in bytes and an age. A Cache can evict any entry early, so it
+// holds only what can be computed again. A Table keeps every entry for its whole age, and refuses more when it is full.
 package cache
 
 import (
@@ -25,7 +25,7 @@ type Cache[K comparable, V any] struct {
 func New[K comparable, V any](maxBytes int, maxAge time.Duration, size func(K, V) int) *Cache[K, V] {
 	entries := otter.Must(&otter.Options[K, V]{
 		MaximumWeight:    uint64(maxBytes),
-		Weigher:          func(k K, v V) uint32 { return uint32(min(size(k, v)+entryOverhead, math.MaxInt32)) },
+		Weigher:          func(k K, v V) uint32 { return weight(size(k, v)) },
 		ExpiryCalculator: otter.ExpiryWriting[K, V](maxAge),
 		Executor:         func(evict func()) { evict() },
 	})
@@ -33,6 +33,8 @@ func New[K comparable, V any](maxBytes int, maxAge time.Duration, size func(K, V
 	entries.StopAllGoroutines()
 	return &Cache[K, V]{entries: entries, maxAge: maxAge}
 }
+
+func weight(size int) uint32 { return uint32(min(size+entryOverhead, math.MaxInt32)) }
 
 // Get returns an entry that has neither expired nor been evicted.
 func (c *Cache[K, V]) Get(key K) (V, bool) { return c.entries.GetIfPresent(key) }

@@ -28,7 +28,12 @@ func (d *desk) importDiagnoses(w http.ResponseWriter, r *http.Request) {
 	for _, q := range file.Requests {
 		l.rows = append(l.rows, row{request: q})
 	}
-	out := roll.Outcome{Table: l.table.Name, Token: d.keep(who.ID, l), Good: file.Rows, Back: visit.ListPath}
+	token, err := d.previews.put(who.ID, l)
+	if err != nil {
+		d.Refuse(w, r, err)
+		return
+	}
+	out := roll.Outcome{Table: l.table.Name, Token: token, Good: file.Rows, Back: visit.ListPath}
 	for _, row := range file.First {
 		out.Read = append(out.Read, roll.ReadRow{Fault: roll.Fault{Line: row.Line, Who: row.Name}, Reading: []string{row.Code}})
 	}
@@ -41,7 +46,7 @@ func (d *desk) importDiagnoses(w http.ResponseWriter, r *http.Request) {
 	d.answer(w, r, out)
 }
 
-func (d *desk) publishDiagnoses(w http.ResponseWriter, r *http.Request, l list) {
+func (d *desk) publishDiagnoses(w http.ResponseWriter, r *http.Request, who protocol.Actor, l list) {
 	d.reading.Lock() // the parts of two lists must not interleave
 	defer d.reading.Unlock()
 	for i := range l.rows {
@@ -51,6 +56,8 @@ func (d *desk) publishDiagnoses(w http.ResponseWriter, r *http.Request, l list) 
 		}
 		l.done.Add(1)
 	}
+	released := list{table: l.table, done: new(atomic.Int64), imported: roll.Outcome{Good: l.imported.Good + len(l.rows)}}
+	d.previews.shrink(who.ID, r.PostFormValue("token"), released)
 	http.Redirect(w, r, visit.ListPath, http.StatusSeeOther)
 }
 

@@ -13,7 +13,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
-	"xiangyi/protocol/seal"
 )
 
 // importCodes previews what a list of the insurance bureau would do to the county's codes.
@@ -56,11 +55,9 @@ func (d *desk) previewCodes(r *http.Request) (page payment.CodePreviewPage, err 
 		return page, err
 	}
 	if page.HasWork() {
-		// The one row only makes the token, which must differ for each file and for each preview of it.
-		id := row{request: care.Request{Key: seal.Sum(raw).String(), Input: fmt.Append(nil, d.previews.Add(1))}}
-		page.Token = d.keep(who.ID, list{codes: page.CodePreview, rows: []row{id}, done: new(atomic.Int64)})
+		page.Token, err = d.previews.put(who.ID, list{codes: page.CodePreview, done: new(atomic.Int64)})
 	}
-	return page, nil
+	return page, err
 }
 
 func (d *desk) countyCodes(ctx context.Context, who protocol.Actor) (payment.CodesPage, error) {
@@ -76,6 +73,7 @@ func (d *desk) countyCodes(ctx context.Context, who protocol.Actor) (payment.Cod
 }
 
 // saveCodes writes what a preview showed. After a break, the same file previews what is left.
+// The preview stays until it expires: it holds no row of the file, and the user may tick more and press again.
 func (d *desk) saveCodes(w http.ResponseWriter, r *http.Request, who protocol.Actor, p *payment.CodePreview) {
 	accepted := p.Accepted(r.PostForm["confirm"])
 	if err := d.writeCodes(r.Context(), who, p, accepted); err != nil {

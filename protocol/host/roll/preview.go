@@ -53,9 +53,22 @@ func (d *desk) preview(w http.ResponseWriter, r *http.Request, l list) {
 	}
 	sortRareFirst(out.Unsure)
 	if l.rows = slices.DeleteFunc(l.rows, func(r row) bool { return r.Unchanged }); len(l.rows) > 0 {
-		out.Token = d.keep(l.rows[0].request.Actor.ID, l)
+		var err error
+		if out.Token, err = d.keep(l); err != nil {
+			d.Refuse(w, r, err)
+			return
+		}
 	}
 	d.answer(w, r, out)
+}
+
+// keep holds a list for its user's confirmation, without what only the preview shows.
+func (d *desk) keep(l list) (token string, err error) {
+	l.faults, l.warnings, l.rows = nil, nil, slices.Clone(l.rows)
+	for i := range l.rows {
+		l.rows[i].Reading = nil
+	}
+	return d.previews.put(l.rows[0].request.Actor.ID, l)
 }
 
 // sortRareFirst keeps a remark that a hundred rows share from burying the one that a single row has.

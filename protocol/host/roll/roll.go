@@ -12,7 +12,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -31,27 +30,14 @@ import (
 const (
 	mostFile        = 4 << 20
 	maxConfirmation = 512 << 10 // bytes of a form that ticks every row
-	keepFor         = 30 * time.Minute
-	mostKept        = 4 // lists that wait for somebody's yes, in memory
-	atOnce          = 8 // rows that are written beside each other
+	atOnce          = 8         // rows that are written beside each other
 )
 
 type desk struct {
 	*web.Host
-	mu   sync.Mutex
-	kept []kept
+	previews *previews[list]
 
 	reading sync.Mutex // a station has memory for one large workbook at a time
-
-	previews atomic.Int64 // of insurance code lists
-}
-
-// kept is a list that was rehearsed.
-type kept struct {
-	token string
-	by    care.ID
-	at    time.Time
-	list  list
 }
 
 // list is a file's rows as requests, and what is wrong with the others.
@@ -65,7 +51,8 @@ type list struct {
 
 	warnings []roll.Fault // about the sheet as a whole
 
-	done *atomic.Int64 // rows that the running import has finished
+	done     *atomic.Int64 // rows that the running import has finished
+	imported roll.Outcome  // of the rows that were imported and released, for a second press
 
 	codes *payment.CodePreview // of an insurance code list, which has no table
 }
@@ -81,7 +68,7 @@ type row struct {
 
 // Mount serves the lists on a host.
 func Mount(h *web.Host) {
-	d := &desk{Host: h}
+	d := &desk{Host: h, previews: newPreviews[list](h.Rand)}
 	h.Handle("POST /roll/{table}", http.HandlerFunc(d.rehearse))
 	h.Handle("POST /roll/{table}/run", http.HandlerFunc(d.run))
 	h.Handle("POST "+roll.FeesPath, http.HandlerFunc(d.priceFees))
@@ -94,13 +81,14 @@ func Mount(h *web.Host) {
 // progress tells the page that started an import how far it is.
 func (d *desk) progress(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxConfirmation)
-	l, there := d.take(d.Actor(d.Sessions.Of(r)).ID, r.PostFormValue("token"))
+	l, there := d.previews.get(d.Actor(d.Sessions.Of(r)).ID, r.PostFormValue("token"))
 	if !there {
 		http.NotFound(w, r)
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")
-	fmt.Fprintf(w, `{"done":%d,"total":%d}`, min(int(l.done.Load()), len(l.rows)), len(l.rows))
+	done := min(int(l.done.Load()), len(l.rows))
+	fmt.Fprintf(w, `{"done":%d,"total":%d}`, l.imported.Good+done, l.imported.Good+len(l.rows))
 }
 
 func (d *desk) rehearse(w http.ResponseWriter, r *http.Request) {
@@ -289,34 +277,14 @@ func (d *desk) try(ctx context.Context, l *list) error {
 	return nil
 }
 
-func (d *desk) keep(by care.ID, l list) string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	token := seal.Sum([]byte(by), []byte(l.rows[0].request.Key), l.rows[0].request.Input, []byte(d.Now().String())).String()
-	d.kept = append(d.kept, kept{token, by, d.Now(), l})
-	d.kept = d.kept[max(0, len(d.kept)-mostKept):]
-	return token
-}
-
-func (d *desk) take(by care.ID, token string) (list, bool) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	for _, k := range d.kept {
-		if k.token == token && k.by == by && d.Now().Sub(k.at) < keepFor {
-			return k.list, true
-		}
-	}
-	return list{}, false
-}
-
 // run does what was rehearsed. Rows have keys that come of the file, so that pressing twice, or
 // after a break, does each once.
 func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxConfirmation)
 	who := d.Actor(d.Sessions.Of(r))
-	l, there := d.take(who.ID, r.PostFormValue("token"))
+	l, there := d.previews.get(who.ID, r.PostFormValue("token"))
 	if !there {
-		d.Refuse(w, r, protocol.Refuse("list-gone", "等的时间太久，请重新选择文件核对").Offer("/roll/"+r.PathValue("table")))
+		d.Refuse(w, r, previewGone("/roll/"+r.PathValue("table")))
 		return
 	}
 	if l.codes != nil {
@@ -325,10 +293,10 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 	}
 	l.done.Store(0)
 	if l.table == diagnosisTable {
-		d.publishDiagnoses(w, r, l)
+		d.publishDiagnoses(w, r, who, l)
 		return
 	}
-	l.faults = nil
+	rest := l
 	l.confirm(r.PostForm["confirm"])
 	results := make([]error, len(l.rows))
 	var work sync.WaitGroup
@@ -345,7 +313,7 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 		})
 	}
 	work.Wait()
-	out := roll.Outcome{Table: l.table.Name, Ran: true, Next: l.table.Next, Secrets: screen.Table{Caption: "第一次登录的密码", Columns: []screen.Column{{Label: "工号"}, {Label: "密码"}}}}
+	out, importedLines := l.outcomeSoFar(), map[int]bool{}
 	for i, err := range results {
 		if _, refused := protocol.AsRefusal(err); refused {
 			l.refuse(l.rows[i], err)
@@ -356,11 +324,42 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		out.Good++
+		importedLines[l.rows[i].Line] = true
 		l.rows[i].warn(&out)
 		if s := l.rows[i].secret; s != "" {
 			out.Secrets.Rows = append(out.Secrets.Rows, screen.Row{Cells: []screen.Cell{{Text: l.rows[i].who}, {Text: s}}})
 		}
 	}
+	rest.release(importedLines, out)
+	d.previews.shrink(who.ID, r.PostFormValue("token"), rest)
 	out.Faults = l.faults
 	d.answer(w, r, out)
+}
+
+// outcomeSoFar is what earlier presses imported. It shares nothing with the kept list.
+func (l *list) outcomeSoFar() roll.Outcome {
+	return roll.Outcome{
+		Table:    l.table.Name,
+		Ran:      true,
+		Next:     l.table.Next,
+		Good:     l.imported.Good,
+		Warnings: slices.Clone(l.imported.Warnings),
+		Secrets: screen.Table{
+			Caption: "第一次登录的密码",
+			Columns: []screen.Column{{Label: "工号"}, {Label: "密码"}},
+			Rows:    slices.Clone(l.imported.Secrets.Rows),
+		},
+	}
+}
+
+// release drops the rows that were imported. The others stay, since the user may tick them and press again.
+func (l *list) release(lines map[int]bool, out roll.Outcome) {
+	var left []row
+	for _, r := range l.rows {
+		if !lines[r.Line] {
+			left = append(left, r)
+		}
+	}
+	out.Warnings = slices.Clone(out.Warnings)
+	l.rows, l.imported, l.done = left, out, new(atomic.Int64)
 }

@@ -10,14 +10,16 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/onboarding"
 	"xiangyi/protocol/host/web"
 )
+
+const maxResultBytes = 16 << 20
 
 // stations serves the roll-out from a workbook.
 type stations struct {
@@ -26,41 +28,24 @@ type stations struct {
 
 	// working lets one workbook or step run at a time: shares are summed by a scan, and hashing passwords is slow.
 	working  sync.Mutex
-	previews recent[[]onboarding.Row]
-	results  recent[onboarding.ResultPage] // so that a reload shows the same passwords and codes
+	previews *previews[[]onboarding.Row]
+	results  *cache.Cache[string, onboarding.ResultPage] // so that a reload shows the same passwords and codes
 }
 
 // MountStations serves it on the portal. reach gives the addresses that go into enrolment codes.
 func MountStations(h *web.Host, reach func(context.Context) []string) {
-	s := &stations{Host: h, reach: reach}
+	s := &stations{
+		Host:     h,
+		reach:    reach,
+		previews: newPreviews[[]onboarding.Row](h.Rand),
+		results:  cache.New(maxResultBytes, previewAge, cache.SizeOf[string, onboarding.ResultPage]),
+	}
 	h.Handle("POST /roll/stations", http.HandlerFunc(s.preview))
 	h.Handle("POST /roll/stations/open", s.step(s.open))
 	h.Handle("POST /roll/stations/{batch}/{step}", s.step(func(r *http.Request, who protocol.Actor) (onboarding.ResultPage, error) {
 		ticked := func(pick string) bool { return slices.Contains(r.PostForm["pick"], pick) }
 		return s.run(r, who, r.PathValue("batch"), onboarding.Step(r.PathValue("step")), ticked)
 	}))
-}
-
-// recent keeps the last few values for keepFor. Its owner locks.
-type recent[T any] []stamped[T]
-
-type stamped[T any] struct {
-	key   string
-	at    time.Time
-	value T
-}
-
-func (c *recent[T]) put(key string, now time.Time, value T) {
-	*c = append(*c, stamped[T]{key, now, value})
-	*c = slices.Delete(*c, 0, max(0, len(*c)-2*mostKept))
-}
-
-func (c *recent[T]) get(key string, now time.Time) (value T, found bool) {
-	*c = slices.DeleteFunc(*c, func(e stamped[T]) bool { return now.Sub(e.at) >= keepFor })
-	if at := slices.IndexFunc(*c, func(e stamped[T]) bool { return e.key == key }); at >= 0 {
-		return (*c)[at].value, true
-	}
-	return value, false
 }
 
 func (s *stations) text(r *http.Request, why *protocol.Refusal) string {
@@ -110,9 +95,7 @@ func (s *stations) read(w http.ResponseWriter, r *http.Request) (page onboarding
 	if page = s.previewPage(r, b); len(page.Faults) > 0 {
 		return page, nil
 	}
-	if page.Token, err = s.random(8); err == nil {
-		s.previews.put(string(who.ID)+" "+page.Token, s.Now(), b.rows)
-	}
+	page.Token, err = s.previews.put(who.ID, b.rows)
 	return page, err
 }
 
@@ -128,12 +111,12 @@ func (s *stations) step(run func(*http.Request, protocol.Actor) (onboarding.Resu
 		key := strings.Join([]string{string(who.ID), string(who.Role), r.URL.Path, r.PostForm.Encode()}, " ")
 		s.working.Lock()
 		defer s.working.Unlock()
-		if page, done := s.results.get(key, s.Now()); done {
+		if page, done := s.results.Get(key); done {
 			return page, nil
 		}
 		page, err := run(r.WithContext(context.WithoutCancel(r.Context())), who)
 		if err == nil && (len(page.Faults) == 0 || len(page.Passwords)+len(page.Codes) > 0) {
-			s.results.put(key, s.Now(), page)
+			s.results.Set(key, page)
 		}
 		return page, err
 	}
@@ -160,9 +143,9 @@ func (s *stations) do(ctx context.Context, who protocol.Actor, name protocol.Act
 // open stores a previewed workbook as a batch, and does the operator's step.
 func (s *stations) open(r *http.Request, who protocol.Actor) (page onboarding.ResultPage, err error) {
 	batch := r.PostFormValue("token")
-	rows, kept := s.previews.get(string(who.ID)+" "+batch, s.Now())
+	rows, kept := s.previews.get(who.ID, batch)
 	if !kept {
-		return page, protocol.Refuse("list-gone", "等的时间太久，请重新选择文件核对").Offer(onboarding.Path)
+		return page, previewGone(onboarding.Path)
 	}
 	parts := 0
 	for part := range slices.Chunk(rows, onboarding.PartRows) {
@@ -174,5 +157,12 @@ func (s *stations) open(r *http.Request, who protocol.Actor) (page onboarding.Re
 	if err := s.do(r.Context(), who, onboarding.Open, onboarding.Opening{Batch: batch, Parts: parts}); err != nil {
 		return page, err
 	}
-	return s.run(r, who, batch, onboarding.Accounts, func(string) bool { return true })
+	page, err = s.run(r, who, batch, onboarding.Accounts, func(string) bool { return true })
+	if err != nil {
+		return page, err
+	}
+	if len(page.Faults) == 0 {
+		s.previews.release(who.ID, batch)
+	}
+	return page, nil
 }
