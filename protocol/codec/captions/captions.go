@@ -2,7 +2,6 @@
 package captions
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"html"
@@ -11,13 +10,10 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/simplifiedchinese"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 	"golang.org/x/text/width"
+
+	"xiangyi/protocol/codec/charset"
 )
 
 // Cue is one caption.
@@ -40,7 +36,7 @@ var (
 	markup     = regexp.MustCompile(`(?i)</?(b|i|u|c|v|font|lang|ruby|rt)([ .][^<>]*)?>|<\d+:[\d:.]+>|\{\\[^{}]*\}`)
 )
 
-// Parse reads a file in UTF-8, UTF-16 or GB 18030 and gives its cues in order of time. Its error is a LineError.
+// Parse reads a file in an encoding that package charset reads, and gives its cues in order of time. Its error is a LineError.
 func Parse(raw []byte) ([]Cue, error) {
 	var cues []Cue
 	lines, skipping := splitLines(raw), false
@@ -85,18 +81,9 @@ func identifier(lines []string, i int) bool {
 }
 
 func splitLines(raw []byte) []string {
-	charset := encoding.Nop
-	switch zero := bytes.IndexByte(raw, 0); {
-	case zero == 0:
-		charset = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	case zero == 1:
-		charset = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case !utf8.Valid(raw):
-		charset = simplifiedchinese.GB18030
-	}
-	text, _, _ := transform.Bytes(unicode.BOMOverride(charset.NewDecoder()), raw) // bad bytes become U+FFFD
+	text, _ := charset.Decode(raw) // Parse names the line, whatever ends it, by its NUL or U+FFFD
 	clean := strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n", "\ufeff", "", "\u200b", "", "\x1a", "")
-	lines := strings.Split(clean.Replace(string(text)), "\n")
+	lines := strings.Split(clean.Replace(text), "\n")
 	for i := range lines {
 		lines[i] = strings.Join(strings.Fields(lines[i]), " ")
 	}

@@ -2,9 +2,8 @@ package hl7
 
 import (
 	"strings"
-	"unicode/utf8"
 
-	"xiangyi/protocol/codec/gb18030"
+	"xiangyi/protocol/codec/charset"
 )
 
 // DecodeLenient reads what it can of bytes that Decode refused, so that a person can be told what they were about.
@@ -12,11 +11,7 @@ import (
 // been a PID becomes an empty PID, so that nothing after it is taken for the patient before.
 func DecodeLenient(b []byte) *Message {
 	b = trim(b[:min(len(b), MaxMessage)])
-	const lost = string(utf8.RuneError)
-	text := strings.ToValidUTF8(string(b), lost)
-	if other, bad := gb18030.Decode(b); bad < strings.Count(text, lost) {
-		text = other
-	}
+	text, _ := charset.Decode(b) // what does not decode shows as U+FFFD
 	d, err := delimitersOf(text)
 	if err != nil {
 		d = Standard

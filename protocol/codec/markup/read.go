@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"encoding/xml"
 	"errors"
+	"fmt"
 	"io"
 	"regexp"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/unicode"
-
+	"xiangyi/protocol/codec/charset"
 	"xiangyi/protocol/codec/gb18030"
 )
 
@@ -26,25 +26,18 @@ var declaresGB = regexp.MustCompile(`(?i)^\s*<\?xml[^>]*encoding\s*=\s*["']gb`)
 
 // Parse reads XML in UTF-8, UTF-16 or GB 18030. Declarations are often wrong, so the bytes decide where they can.
 func Parse(raw []byte) (*Element, error) {
-	for order, marks := range map[unicode.Endianness][2]string{
-		unicode.LittleEndian: {"\xff\xfe", "<\x00"}, unicode.BigEndian: {"\xfe\xff", "\x00<"},
-	} {
-		if bytes.HasPrefix(raw, []byte(marks[0])) || bytes.HasPrefix(raw, []byte(marks[1])) {
-			text, err := unicode.UTF16(order, unicode.UseBOM).NewDecoder().Bytes(raw)
-			if err != nil {
-				return nil, ErrMalformed
-			}
-			return ParseText(string(text))
-		}
-	}
-	// A few GBK characters are also valid two-byte UTF-8; Chinese in UTF-8 takes three.
+	// A few GBK characters are also valid two-byte UTF-8, so there the declaration decides. Chinese in UTF-8 takes three.
 	chinese := func(r rune) bool { return utf8.RuneLen(r) > 2 }
-	if utf8.Valid(raw) && (!declaresGB.Match(raw) || bytes.ContainsFunc(raw, chinese)) {
-		return ParseText(string(raw))
+	if declaresGB.Match(raw) && !bytes.ContainsFunc(raw, chinese) {
+		text, bad := gb18030.Decode(raw)
+		if bad > 0 {
+			return nil, ErrMalformed
+		}
+		return ParseText(text)
 	}
-	text, bad := gb18030.Decode(raw)
-	if bad > 0 {
-		return nil, ErrMalformed
+	text, err := charset.Decode(raw)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
 	return ParseText(text)
 }

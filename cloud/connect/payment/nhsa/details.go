@@ -11,9 +11,8 @@ import (
 	"io"
 	"strings"
 	"time"
-	"unicode/utf8"
 
-	"xiangyi/protocol/codec/gb18030"
+	"xiangyi/protocol/codec/charset"
 )
 
 const (
@@ -150,10 +149,7 @@ func decodeDiscrepancies(body json.RawMessage) ([]Discrepancy, error) {
 // refd_setl_flag and memo. Some platforms add their amounts, which are not read.
 func parseDiscrepancies(content []byte) (out []Discrepancy, err error) {
 	const visit, settlement, message, result, memo = 1, 2, 3, 4, 6
-	decoded := strings.TrimPrefix(string(content), "\uFEFF")
-	if !utf8.Valid(content) {
-		decoded, _ = gb18030.Decode(content) // only a memo is not ASCII, and a broken byte shows in it
-	}
+	decoded, _ := charset.Decode(content) // only a memo is not ASCII, and a broken byte shows in it
 	decoded = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(decoded)
 	for i, line := range strings.Split(decoded, "\n") {
 		if strings.TrimSpace(line) == "" {

@@ -9,11 +9,10 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"xiangyi/cloud/connect/internal/httpcall"
 	"xiangyi/cloud/connect/payment/provider"
-	"xiangyi/protocol/codec/gb18030"
+	"xiangyi/protocol/codec/charset"
 )
 
 // Day returns the empty bill of the Beijing date that contains t.
@@ -32,13 +31,10 @@ func Missing(b provider.Bill) (provider.Bill, error) {
 	return b, nil
 }
 
-// Text decodes UTF-8 or GBK.
+// Text decodes a bill. A damaged name of goods must not hold up reconciliation.
 func Text(raw []byte) string {
-	text := string(raw)
-	if !utf8.Valid(raw) {
-		text, _ = gb18030.Decode(raw) // a bad byte in a column that is used fails that column's parser
-	}
-	return strings.TrimPrefix(text, "\ufeff")
+	text, _ := charset.Decode(raw) // a bad byte in a column that is used fails that column's parser
+	return text
 }
 
 // Unzip reads the wanted files of an archive, up to httpcall.MaxResponse bytes in all.
