@@ -1,66 +1,73 @@
 package table
 
 import (
+	"encoding/csv"
+	"errors"
 	"fmt"
+	"io"
+	"regexp"
 	"strings"
+
+	"xiangyi/protocol/codec/charset"
 )
 
-// QuoteError reports a quoted cell that never ends. It matches ErrFormat.
+// maxRowBytes bounds what encoding/csv holds for one row, which is about 40 bytes for each cell.
+const maxRowBytes = 1 << 20
+
+// QuoteError reports a quotation mark that RFC 4180 does not allow. It matches ErrFormat.
 type QuoteError struct{ Line int }
 
 func (e *QuoteError) Error() string {
-	return fmt.Sprintf("table: unclosed quotation mark in line %d", e.Line)
+	return fmt.Sprintf("table: unclosed or misplaced quotation mark in line %d", e.Line)
 }
 func (e *QuoteError) Unwrap() error { return ErrFormat }
 
-// splitRows reads RFC 4180 and takes any other quotation mark as text. encoding/csv cannot: strictly it rejects
-// "老榕树"旁, and with LazyQuotes it swallows the following rows into that cell.
-func splitRows(text string, separator rune, sink *rowSink) error {
-	ends := string(separator) + "\n"
-	text = strings.ReplaceAll(text, "\r\n", "\n") + "\n"
-	var cells []string
-	for line, first := 1, 1; text != ""; {
-		cell, end, ok := nextCell(text, ends)
-		if !ok {
-			return &QuoteError{line}
-		}
-		if len(cells) < sink.limits.Columns {
-			cells = append(cells, cell)
-		}
-		line += strings.Count(text[:end+1], "\n")
-		if text[end] == '\n' {
-			if err := sink.add(first, cells); err != nil {
-				return err
-			}
-			cells, first = cells[:0], line
-		}
-		text = text[end+1:]
+// quotedCell finds the equals sign of ="0012", which programs write to keep a spreadsheet from dropping zeros. It matches
+// every quoted cell whole, so that nothing inside one is taken for the start of another.
+var quotedCell = regexp.MustCompile(`(?m)(^|[,;\t])(?:=| *)("(?:[^"]|"")*")`)
+
+// scanText is strict about quotation marks: with LazyQuotes, one stray mark takes the following rows into its cell.
+func scanText(raw []byte, sink *rowSink) error {
+	text, err := charset.Decode(raw)
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrFormat, err)
 	}
-	return nil
+	text = withLineFeeds(text)
+	if strings.Contains(text, `="`) {
+		text = quotedCell.ReplaceAllString(text, "$1$2")
+	}
+	source := &io.LimitedReader{R: strings.NewReader(text)}
+	r := csv.NewReader(source)
+	r.Comma, r.FieldsPerRecord, r.ReuseRecord = separator(text), -1, true
+	r.TrimLeadingSpace = r.Comma != '\t' // or empty cells would be trimmed away
+	for {
+		source.N = maxRowBytes
+		cells, err := r.Read()
+		if errors.Is(err, io.EOF) && source.N > 0 {
+			return nil
+		}
+		if bad, ok := errors.AsType[*csv.ParseError](err); ok {
+			return &QuoteError{Line: bad.StartLine}
+		}
+		if source.N == 0 {
+			return fmt.Errorf("%w: a row exceeds %d bytes", ErrFormat, maxRowBytes)
+		}
+		if err != nil {
+			return fmt.Errorf("%w: %w", ErrFormat, err)
+		}
+		line, _ := r.FieldPos(0)
+		if err := sink.add(line, cells[:min(len(cells), sink.limits.Columns)]); err != nil {
+			return err
+		}
+	}
 }
 
-// nextCell returns the first cell of text, which ends in a line break, and the offset of the delimiter after it.
-func nextCell(text, ends string) (cell string, end int, ok bool) {
-	end = strings.IndexAny(text, ends)
-	// Programs write ="0012" to keep a spreadsheet from dropping zeros.
-	body, quoted := strings.CutPrefix(strings.TrimPrefix(strings.TrimLeft(text, " "), "="), `"`)
-	if !quoted {
-		return text[:end], end, true
+// withLineFeeds converts the line ends that encoding/csv does not know.
+func withLineFeeds(text string) string {
+	if endsLinesWithCR(text) {
+		return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	}
-	for at := 0; at < len(body); at++ {
-		if body[at] != '"' {
-			continue
-		}
-		if body[at+1] == '"' {
-			at++
-			continue
-		}
-		if rest := strings.TrimLeft(body[at+1:], " "); strings.IndexByte(ends, rest[0]) >= 0 {
-			return strings.ReplaceAll(body[:at], `""`, `"`), len(text) - len(rest), true
-		}
-		break
-	}
-	return text[:end], end, strings.Count(text[:end], `"`)%2 == 0
+	return strings.ReplaceAll(text, "\r\r\n", "\n")
 }
 
 // endsLinesWithCR recognises Macintosh CSV by its first row. Such a file may still have LF in cells or at its end.
@@ -74,4 +81,22 @@ func endsLinesWithCR(text string) bool {
 		}
 	}
 	return !strings.Contains(text, "\n")
+}
+
+// separator is the one that most lines at the top have, and then cuts them into most cells. The first lines may be a title.
+func separator(text string) rune {
+	top, most := strings.SplitN(text, "\n", 11), 0
+	top = top[:min(len(top), 10)]
+	out, mostLines := ',', 0
+	for _, s := range ",;\t" {
+		n, lines := 0, 0
+		for _, line := range top {
+			count := strings.Count(line, string(s))
+			n, lines = max(n, count), lines+min(count, 1)
+		}
+		if lines > mostLines || lines == mostLines && n > most {
+			out, most, mostLines = s, n, lines
+		}
+	}
+	return out
 }

@@ -1,24 +1,19 @@
 // Package table reads the tables that people keep in spreadsheets: .xlsx, or text with commas,
-// semicolons or tabs between, in UTF-8 or in the GB 18030 that spreadsheets write in Chinese.
+// semicolons or tabs between, in an encoding that package charset reads.
 package table
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf16"
-	"unicode/utf8"
-
-	"xiangyi/protocol/codec/gb18030"
 )
 
 // Why a file gives no table.
 var (
 	ErrFormat = errors.New("table: neither .xlsx nor text with separators")
-	ErrNamed  = errors.New("table: an old or locked workbook, or a web page, by whatever name")
+	ErrNamed  = errors.New("table: an .xls or password-protected workbook, a web page or another document")
 	ErrSize   = errors.New("table: too many rows")
 	ErrEmpty  = errors.New("table: nothing below the headings")
 
@@ -45,6 +40,9 @@ type Limits struct {
 	Unpacked int // bytes of a workbook
 }
 
+// ReadLimits are those of Read.
+var ReadLimits = Limits{Rows: MostRows, Columns: maxColumns, Unpacked: MaxUnpacked}
+
 // Sheet is one table of a file. Text has one, without a name.
 type Sheet struct {
 	Name string
@@ -58,7 +56,9 @@ func Read(raw []byte) ([]Sheet, error) { return ReadUpTo(raw, MostRows) }
 // ReadUpTo is Read with another limit than MostRows.
 func ReadUpTo(raw []byte, maxRows int) ([]Sheet, error) {
 	var sheets []Sheet
-	err := Scan(raw, Limits{Rows: maxRows, Columns: maxColumns, Unpacked: MaxUnpacked}, func(name string, r Row) {
+	limits := ReadLimits
+	limits.Rows = maxRows
+	err := Scan(raw, limits, func(name string, r Row) {
 		if len(sheets) == 0 || sheets[len(sheets)-1].Name != name {
 			sheets = append(sheets, Sheet{Name: name})
 		}
@@ -80,6 +80,7 @@ func Scan(raw []byte, limits Limits, visit func(sheet string, r Row)) error {
 	switch head := bytes.ToLower(bytes.TrimSpace(bytes.TrimPrefix(raw[:min(len(raw), 512)], []byte("\ufeff")))); {
 	case bytes.HasPrefix(raw, []byte("PK\x03\x04")):
 		return scanWorkbook(raw, limits, visit)
+	// The Go libraries for .xls are unmaintained or under the GPL, so the user is told to save it as .xlsx.
 	case bytes.HasPrefix(raw, []byte("\xd0\xcf\x11\xe0")), bytes.HasPrefix(head, []byte("<")):
 		return ErrNamed
 	}
@@ -105,57 +106,6 @@ func (r *Row) Cell(n int) string {
 		return ""
 	}
 	return r.Cells[n]
-}
-
-func scanText(raw []byte, sink *rowSink) error {
-	text := strings.TrimPrefix(string(wide(raw)), "\ufeff")
-	if !utf8.ValidString(text) {
-		var bad int
-		if text, bad = gb18030.Decode(raw); bad > 0 {
-			return ErrFormat
-		}
-	}
-	if strings.ContainsRune(text, 0) {
-		return ErrFormat
-	}
-	if endsLinesWithCR(text) {
-		text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
-	}
-	return splitRows(text, separator(text), sink)
-}
-
-// wide is text of which each character has two bytes, as spreadsheets save "Unicode text", in UTF-8.
-func wide(raw []byte) []byte {
-	order, marked := binary.ByteOrder(binary.LittleEndian), bytes.HasPrefix(raw, []byte("\xff\xfe"))
-	if bytes.HasPrefix(raw, []byte("\xfe\xff")) {
-		order, marked = binary.BigEndian, true
-	}
-	if !marked {
-		return raw
-	}
-	units := make([]uint16, 0, len(raw)/2)
-	for at := 2; at+1 < len(raw); at += 2 {
-		units = append(units, order.Uint16(raw[at:]))
-	}
-	return []byte(string(utf16.Decode(units)))
-}
-
-// separator is the one that most lines at the top have, and then cuts them into most cells. The first lines may be a title.
-func separator(text string) rune {
-	top, most := strings.SplitN(text, "\n", 11), 0
-	top = top[:min(len(top), 10)]
-	out, mostLines := ',', 0
-	for _, s := range ",;\t" {
-		n, lines := 0, 0
-		for _, line := range top {
-			count := strings.Count(line, string(s))
-			n, lines = max(n, count), lines+min(count, 1)
-		}
-		if lines > mostLines || lines == mostLines && n > most {
-			out, most, mostLines = s, n, lines
-		}
-	}
-	return out
 }
 
 // rowSink trims and counts the rows of one sheet.

@@ -2,6 +2,7 @@ package table
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -9,12 +10,41 @@ import (
 
 func TestQuotationMarks(t *testing.T) {
 	for written, want := range map[string]string{
-		`村口"老榕树"旁`: `村口"老榕树"旁`, `"老榕树"旁`: `"老榕树"旁`, `5"`: `5"`, ` "a,""b""" `: `a,"b"`, "\"a\r\nb\"": "a\nb", `""`: "",
+		`村口“老榕树”旁`: `村口“老榕树”旁`, ` "a,""b"""`: `a,"b"`, `"a,=""b"""`: `a,="b"`, `=""`: "",
+		"\"a\r\nb\"": "a\nb", `""`: "",
 	} {
 		sheets, err := Read([]byte("a,b\n" + written + ",x\nlast,row"))
 		if err != nil || len(sheets[0].Rows) != 3 || !slices.Equal(sheets[0].Rows[1].Cells, []string{want, "x"}) {
 			t.Errorf("%s: %v, %v", written, sheets, err)
 		}
+	}
+}
+
+func TestRefusalNamesTheCause(t *testing.T) {
+	for text, want := range map[string]string{
+		"a,b\n村口\"老榕树\"旁,x\nlast,row":                         "第 2 行的引号",
+		"a,b\n\n\"老榕树\"旁,x\n\"last\",row":                     "第 3 行的引号",
+		"a,b\n\"x\n" + strings.Repeat("a,b\n", 1<<19):         "第 2 行的引号",
+		"\ufeffa,b\n1,2\n\xd5\xc5,3":                          "第 3 行有乱码",
+		"a,b\n" + strings.Repeat(",", 2*maxRowBytes):          "读不懂这个文件",
+		"a,b\n" + strings.Repeat("\n", 2*maxRowBytes) + "x,y": "读不懂这个文件",
+		"\xd0\xcf\x11\xe0":                                    "另存为 xlsx，不设密码",
+	} {
+		_, err := Read([]byte(text))
+		if err == nil {
+			t.Fatalf("%.30q was read", text)
+		}
+		why := Explain(err, ReadLimits)
+		if got := fmt.Sprintf(why.Words, why.Args...); !strings.Contains(got, want) {
+			t.Errorf("%.30q: %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestEmptyCellsBetweenTabsKeepTheirColumns(t *testing.T) {
+	sheets, err := Read([]byte("a\tb\tc\n\t\tx\n"))
+	if err != nil || !slices.Equal(sheets[0].Rows[1].Cells, []string{"", "", "x"}) {
+		t.Errorf("%v, %v", sheets, err)
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// workbook streams the cells of an xlsx file. excelize's row iterator does not serve: it holds each unpacked sheet in
-// memory, or spills residents' data into temporary files, and it ends at damage without an error.
+// workbook streams the cells of an xlsx file. excelize exceeds the 32 MiB that an import of 120,000 rows may hold: its row
+// iterator gives no cell styles, and asking for one (struck text, dates) loads the whole sheet, about 490 MiB.
 type workbook struct {
 	parts    archive
 	limits   Limits

@@ -43,7 +43,7 @@ const (
 )
 
 // Writer streams a workbook whose first rows and columns are frozen. Close reports the first error.
-// excelize's stream writer does not serve, since it spills residents' data into temporary files.
+// excelize's stream writer bounds its memory by writing residents' data to an unencrypted temporary file above 16 MiB.
 type Writer struct {
 	archive *zip.Writer
 	out     *bufio.Writer

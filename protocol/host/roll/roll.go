@@ -145,21 +145,11 @@ func fileOf(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 // readSheets turns what is wrong with a file into advice.
 func readSheets(raw []byte) ([]table.Sheet, error) {
 	sheets, err := table.Read(raw)
-	var quote *table.QuoteError
 	switch {
-	case errors.As(err, &quote):
-		return nil, protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删除", quote.Line).OnField("list")
-	case errors.Is(err, table.ErrNamed):
-		return nil, protocol.Refuse("file-old", "这是旧版的、加了密码的或者改了名的文件。请用 WPS 或 Excel 打开它，另存为 xlsx，再选新的文件").OnField("list")
-	case errors.Is(err, table.ErrUnpacked):
-		return nil, protocol.Refuse("file-too-large", "这个 xlsx 解压后超过 %d MB。请另存为 csv，或删去不用的列和工作表",
-			table.MaxUnpacked>>20).OnField("list")
-	case errors.Is(err, table.ErrSize):
-		return nil, protocol.Refuse("file-too-long", "表格太长，每个文件最多 %d 行", table.MostRows).OnField("list")
 	case errors.Is(err, table.ErrEmpty):
 		return nil, emptyFile()
 	case err != nil:
-		return nil, protocol.Refuse("file-format", "读不懂这个文件，请另存为 xlsx 或 csv 再试").OnField("list")
+		return nil, table.Explain(err, table.ReadLimits).OnField("list")
 	}
 	return sheets, nil
 }

@@ -1,7 +1,6 @@
 package payment
 
 import (
-	"errors"
 	"slices"
 	"strconv"
 
@@ -85,7 +84,7 @@ func PreviewCodes(county CodesPage, raw []byte) (*CodePreview, error) {
 		}
 	}}
 	if err := sheet.ScanSheets(raw, codeListLimits, reader.startSheet); err != nil {
-		return nil, unreadableList(err)
+		return nil, sheet.Explain(err, codeListLimits).OnField("list")
 	}
 	reader.endSheet()
 	if !reader.foundHeadings {
@@ -97,23 +96,6 @@ func PreviewCodes(county CodesPage, raw []byte) (*CodePreview, error) {
 		return nil, err
 	}
 	return p, nil
-}
-
-func unreadableList(err error) error {
-	var quote *sheet.QuoteError
-	why := protocol.Refuse("file-format", "读不懂这个文件，请另存为 xlsx 或 csv 再试")
-	switch {
-	case errors.As(err, &quote):
-		why = protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删除", quote.Line)
-	case errors.Is(err, sheet.ErrUnpacked):
-		why = protocol.Refuse("file-too-large", "这个 xlsx 解压后超过 %d MB。请另存为 csv，或删去不用的列和工作表",
-			codeListLimits.Unpacked>>20)
-	case errors.Is(err, sheet.ErrSharedText):
-		why = protocol.Refuse("file-too-large", "这个 xlsx 里不同的文字超过 %d MB，请删去不用的列", sheet.MaxSharedText>>20)
-	case errors.Is(err, sheet.ErrSize):
-		why = protocol.Refuse("file-too-large", "一个工作表最多 %d 行，请分成几个文件", codeListLimits.Rows)
-	}
-	return why.OnField("list")
 }
 
 // HasWork reports that there is something to save or to tick.

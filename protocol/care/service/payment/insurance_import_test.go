@@ -270,7 +270,7 @@ func TestRefusalNamesTheLimitThatWasExceeded(t *testing.T) {
 	for err, want := range map[error]string{
 		sheet.ErrSize: "300000 行", sheet.ErrUnpacked: "解压后超过 512 MB", sheet.ErrSharedText: "文字超过 64 MB",
 	} {
-		r, _ := protocol.AsRefusal(unreadableList(err))
+		r := sheet.Explain(err, codeListLimits)
 		if got := fmt.Sprintf(r.Words, r.Args...); !strings.Contains(got, want) {
 			t.Errorf("%v: %s", err, got)
 		}

@@ -106,7 +106,8 @@ func TestEveryWordHasEnglish(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."), negation.String(), unitStatement.String(), noteNumber.String(), currency)
 
 	t.Chdir("../../../codec/table") // whose refusals have their English here
-	caretest.SoundScreens(t, screens, fstest.MapFS{"marks_meaning.go": {}}, "停用", "作废", "废止", "注销", "删除", "不未无非可")
+	caretest.SoundScreens(t, screens, fstest.MapFS{"marks_meaning.go": {}, "explain.go": {}},
+		"停用", "作废", "废止", "注销", "删除", "不未无非可")
 }
 
 func TestADeliveryNoteHasABatchOnceForEachPlace(t *testing.T) {

@@ -75,17 +75,11 @@ func ReadListFile(who protocol.Actor, raw []byte) (*ListFile, error) {
 
 func (r *listReader) read(raw []byte) (string, List, error) {
 	sheets, err := table.ReadUpTo(raw, maxListRows)
-	var quote *table.QuoteError
 	switch {
-	case errors.Is(err, table.ErrUnpacked):
-		return "", List{}, protocol.Refuse("file-too-large", "这个 xlsx 解压后超过 %d MB。请另存为 csv，或删去不用的列和工作表",
-			table.MaxUnpacked>>20).OnField("list")
-	case errors.Is(err, table.ErrSize):
+	case errors.Is(err, table.ErrSize) && !errors.Is(err, table.ErrUnpacked):
 		return "", List{}, ListTooLarge()
-	case errors.As(err, &quote):
-		return "", List{}, protocol.Refuse("file-format", "第 %d 行的引号没有成对，请补上或删除", quote.Line).OnField("list")
 	case err != nil && !errors.Is(err, table.ErrEmpty):
-		return "", List{}, protocol.Refuse("file-format", "读不懂这个文件，请另存为 xlsx 或 csv 再试").OnField("list")
+		return "", List{}, table.Explain(err, table.ReadLimits).OnField("list")
 	}
 	for i := range sheets {
 		r.addSheet(&sheets[i])

@@ -2,6 +2,7 @@ package knowledge
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -32,8 +33,12 @@ func badFile(words string, args ...any) error {
 // ReadSheet reads the articles of every sheet of an .xlsx or CSV file. One faulty or marked row refuses the file.
 func ReadSheet(raw []byte) (out []Article, err error) {
 	sheets, err := table.Read(raw)
-	if err != nil {
+	if errors.Is(err, table.ErrEmpty) {
 		return nil, badFile("读不出文章，请用导出的表格填写，存为 .xlsx 或 CSV")
+	}
+	if err != nil {
+		why := table.Explain(err, table.ReadLimits)
+		return nil, badFile(why.Words, why.Args...)
 	}
 	seen := map[string]bool{}
 	for _, s := range sheets {
