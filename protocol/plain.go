@@ -5,18 +5,12 @@ import (
 	"unicode/utf8"
 )
 
-// plain reads a value that is canonical and needs nothing rewritten, as nearly all that
-// travel are: in one pass, where the library takes several. What it is not sure of it
-// leaves to the library: escapes, names beyond ASCII, numbers below zero that begin with
-// a zero, deep nesting.
+// plain checks and indexes a canonical value in one pass. Every replicated write takes that path, and jsontext needs about
+// four times the CPU for it. plain leaves escapes, names beyond ASCII, -0 and deep nesting to jsontext.
 type plain struct {
 	v    []byte
 	at   int
 	keep wanted
-
-	sort    bool // members may stand in any order, and are put in theirs
-	members []member
-	moved   []byte
 }
 
 // deepest is how far plain follows objects and lists into each other.
@@ -86,11 +80,9 @@ func (p *plain) object(keep bool, deep int) (any, bool) {
 	if p.take('{'); p.take('}') {
 		return tree, true
 	}
-	first := len(p.members)
 	for before := []byte(nil); ; {
-		from := p.at
 		name, ok := p.text()
-		if !ok || !p.sort && before != nil && string(name) <= string(before) || !ascii(name) || !p.take(':') {
+		if !ok || before != nil && string(name) <= string(before) || !ascii(name) || !p.take(':') {
 			return nil, false
 		}
 		of := keep && p.keep.has(name)
@@ -101,11 +93,8 @@ func (p *plain) object(keep bool, deep int) (any, bool) {
 		if of {
 			tree[string(name)] = v
 		}
-		if p.sort {
-			p.members = append(p.members, member{from, from + 1 + len(name), p.at})
-		}
 		if before = name; !p.take(',') {
-			return tree, p.take('}') && (!p.sort || p.inOrder(first))
+			return tree, p.take('}')
 		}
 	}
 }

@@ -5,59 +5,37 @@ import (
 	"fmt"
 
 	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 )
 
-// Text gives a text that is a member of v itself, or "" where there is none. It passes over the other members without
-// decoding them: v is canonical, as every stored value is.
+// Text gives a text that is a member of v itself, or "" where there is none. It skips the other members without
+// decoding them.
 func (v Value) Text(name string) (text string, err error) {
-	for at := 1; at < len(v) && v[at] == '"'; at++ { // each time at the name of a member
-		colon := behindText(v, at)
-		end := behindValue(v, colon+1)
-		if end <= colon {
-			break
+	if len(v) == 0 {
+		return "", nil
+	}
+	// A stored value is canonical, so its names need no check for duplicates.
+	dec := jsontext.NewDecoder(bytes.NewBuffer(v), jsontext.AllowDuplicateNames(true))
+	if _, err := dec.ReadToken(); err != nil {
+		return "", fmt.Errorf("%s: %w", name, err)
+	}
+	for dec.PeekKind() == '"' {
+		member, err := dec.ReadToken()
+		if err != nil {
+			return "", fmt.Errorf("%s: %w", name, err)
 		}
-		if string(v[at+1:colon-1]) == name {
-			if err = json.Unmarshal(v[colon+1:end], &text); err != nil {
-				err = fmt.Errorf("%s: %w", name, err)
-			}
-			return text, err
+		found := member.String() == name
+		value, err := dec.ReadValue()
+		if err != nil {
+			return "", fmt.Errorf("%s: %w", name, err)
 		}
-		at = end
+		if !found {
+			continue
+		}
+		if err := json.Unmarshal(value, &text); err != nil {
+			return "", fmt.Errorf("%s: %w", name, err)
+		}
+		return text, nil
 	}
 	return "", nil
-}
-
-// behindText gives where a string that begins at the given place has ended.
-func behindText(v Value, at int) int {
-	for at++; at < len(v); at++ {
-		next := bytes.IndexAny(v[at:], `"\`)
-		if next < 0 {
-			break
-		}
-		if at += next; v[at] == '"' {
-			return at + 1
-		}
-		at++ // what is escaped
-	}
-	return len(v)
-}
-
-func behindValue(v Value, at int) int {
-	for deep := 0; at < len(v); at++ {
-		switch v[at] {
-		case '"':
-			at = behindText(v, at) - 1
-		case '{', '[':
-			deep++
-		case '}', ']':
-			if deep--; deep < 0 {
-				return at
-			}
-		case ',':
-			if deep == 0 {
-				return at
-			}
-		}
-	}
-	return len(v)
 }

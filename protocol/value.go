@@ -99,13 +99,6 @@ func Canonical(raw []byte) (Value, error) { return canonicalize(bytes.Clone(raw)
 
 // canonicalize may change raw, and gives it back.
 func canonicalize(raw []byte) (Value, error) {
-	if order(raw) {
-		return raw, nil
-	}
-	return byLibrary(raw)
-}
-
-func byLibrary(raw []byte) (Value, error) {
 	v := jsontext.Value(raw)
 	err := v.Canonicalize(jsontext.CanonicalizeRawInts(false), jsontext.CanonicalizeRawFloats(false))
 	if err != nil {
