@@ -47,3 +47,23 @@ func TestDeleteReturnsAnEntryOnce(t *testing.T) {
 		t.Error("the entry was returned twice")
 	}
 }
+
+func TestFullCacheKeepsItsNewestEntries(t *testing.T) {
+	c := New(100_000, time.Hour, bySize)
+	for key := range 1000 {
+		c.Set(key, make([]byte, 1000))
+		if key < 2 {
+			continue
+		}
+		if _, ok := c.Get(key - 2); !ok {
+			t.Fatalf("entry %d was evicted before its first use", key-2)
+		}
+	}
+}
+
+func TestGetOrSetKeepsTheFirstValue(t *testing.T) {
+	c := New(100_000, time.Hour, bySize)
+	if first, second := c.GetOrSet(1, []byte("a")), c.GetOrSet(1, []byte("b")); string(first)+string(second) != "aa" {
+		t.Errorf("got %q and %q", first, second)
+	}
+}
