@@ -202,8 +202,15 @@ func AllValues(*Change) bool { return true }
 // News waits for a Change that matters, and gives the cursor of what was looked at. It
 // returns early with the feed's error.
 func News(ctx context.Context, f Feed, after Cursor, matters func(*Change) bool) (Cursor, error) {
+	return news(ctx, f, after, nil, matters)
+}
+
+// newsBatch is how many Changes are looked at in one read of the feed.
+const newsBatch = 256
+
+func news(ctx context.Context, f Feed, after Cursor, open, matters func(*Change) bool) (Cursor, error) {
 	for {
-		items, err := f.Next(ctx, after, 256, nil)
+		items, err := f.Next(ctx, after, newsBatch, open)
 		if err != nil {
 			return after, err
 		}

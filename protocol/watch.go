@@ -34,6 +34,11 @@ func (w *Watcher) Cursor() Cursor { return w.cursor }
 // Wait returns after a Change that matters or a scope walk, and then watches from that moment: the caller reads
 // again. Values are not opened for matters. It returns early with the error of the context or the feed.
 func (w *Watcher) Wait(ctx context.Context, matters func(*Change) bool) error {
+	return w.WaitOpening(ctx, nil, matters)
+}
+
+// WaitOpening is Wait with values in the Changes that open selects.
+func (w *Watcher) WaitOpening(ctx context.Context, open, matters func(*Change) bool) error {
 	waiting, cancel := context.WithCancel(ctx)
 	defer cancel()
 	if walked := w.walked; walked != nil {
@@ -46,7 +51,7 @@ func (w *Watcher) Wait(ctx context.Context, matters func(*Change) bool) error {
 		}()
 	}
 	var err error
-	w.cursor, err = News(waiting, w.feed, w.cursor, matters)
+	w.cursor, err = news(waiting, w.feed, w.cursor, open, matters)
 	if waiting.Err() != nil && errors.Is(err, context.Canceled) {
 		err = ctx.Err()
 	}
@@ -54,4 +59,30 @@ func (w *Watcher) Wait(ctx context.Context, matters func(*Change) bool) error {
 		*w = NewWatcher(w.feed)
 	}
 	return err
+}
+
+// Quiet reports, without waiting, that there was no walk and no Change that matters up to a cursor. It reports false
+// if the feed fails, or is so far ahead that reading again is cheaper than looking through it.
+func (w *Watcher) Quiet(ctx context.Context, until Cursor, open, matters func(*Change) bool) bool {
+	select {
+	case <-w.walked:
+		return false
+	default:
+	}
+	if until <= w.cursor {
+		return w.cursor <= w.feed.Last() // a restored feed may be shorter
+	}
+	items, err := w.feed.Next(ctx, w.cursor, newsBatch, open)
+	if err != nil {
+		return false
+	}
+	for i := range items {
+		if matters(&items[i].Change) {
+			return false
+		}
+		if items[i].Cursor >= until {
+			return true
+		}
+	}
+	return false
 }

@@ -3,7 +3,9 @@ package care
 import (
 	"cmp"
 	"context"
+	"hash/maphash"
 	"iter"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -11,19 +13,39 @@ import (
 	"xiangyi/protocol"
 )
 
-// Reads is what one view read: records by name, absent ones too, and the kinds that it scanned. A live page
+// Reads is what one view read: records by name, absent ones too, and the index values that it scanned. A live page
 // repaints when a Change touches them. The zero value has recorded nothing.
+//
+// Names and index values are kept as hashes, which are small. A collision only causes a needless repaint.
 type Reads struct {
 	Basis *EditBasis // if set, it gets the heads of the records of its kind
 
-	refs     map[protocol.Ref]bool
+	refs     map[uint64]bool
+	scans    map[uint64]int64       // by scanHash, the earliest Query.From in Unix microseconds
 	kinds    map[protocol.Kind]bool // scanned; true if anybody's record may join the result
 	people   map[ID]bool            // whose records the other scans concern; true after AllAbout
-	subjects map[ID]ID              // of the minted records that were read
-	validFor time.Duration          // see ValidFor
+	indexes  map[protocol.Kind][]protocol.Index
+	validFor time.Duration // see ValidFor
 }
 
-// ValidFor is how long what the view showed stays true without any Change. It is zero if the view named no end.
+var readsSeed = maphash.MakeSeed()
+
+func refHash(ref protocol.Ref) uint64 { return maphash.Comparable(readsSeed, ref) }
+
+// scanHash stands for the rows of an index that have given values. All rows of a prefix index have one hash, since a
+// row holds only the first runes of what a query may match.
+func scanHash(kind protocol.Kind, index *protocol.Index, match []string) uint64 {
+	if index.Prefix {
+		match = nil
+	}
+	return maphash.Comparable(readsSeed, [3]string{string(kind), index.Name, strings.Join(match, "\x00")})
+}
+
+// Bytes estimates the memory that the reads take.
+func (r *Reads) Bytes() int { return 32*(len(r.refs)+len(r.scans)) + 96*(len(r.kinds)+len(r.people)) }
+
+// ValidFor is how long what the view showed stays true without any Change: until the time of a RepaintAt, and at most
+// until midnight, when its queries name another day. It is zero if no view ran.
 func (r *Reads) ValidFor() time.Duration { return r.validFor }
 
 // RepaintAt has a live page run its view again at a time at which the clock alone changes what it shows. It does nothing
@@ -33,7 +55,7 @@ func RepaintAt(r protocol.Reader, at time.Time) {
 	if !ok || l.reads == nil {
 		return
 	}
-	if left := at.Sub(l.Now()); left > 0 && (l.reads.validFor == 0 || left < l.reads.validFor) {
+	if left := at.Sub(l.Now()); left > 0 && left < l.reads.validFor {
 		l.reads.validFor = left
 	}
 }
@@ -45,8 +67,17 @@ func WithReads(ctx context.Context, into *Reads) context.Context {
 	return context.WithValue(ctx, readsKey{}, into)
 }
 
+// NeedsValues reports whether Touched should be given a Change with its values.
+func (r *Reads) NeedsValues(c *protocol.Change) bool {
+	return slices.ContainsFunc(c.Writes, func(w protocol.Write) bool {
+		_, scanned := r.kinds[w.Ref.Kind]
+		return scanned
+	})
+}
+
 // Touched reports whether a Change may alter what the view shows. also lists further kinds; where the view is about
-// certain people, other people's Changes to those kinds do not count.
+// certain people, other people's Changes to those kinds do not count. Of a kind that the view scanned, listed or not,
+// only the records count that a scan found or would now find.
 func (r *Reads) Touched(c *protocol.Change, also []protocol.Kind) bool {
 	concerns := func(subject ID) bool {
 		_, known := r.people[subject]
@@ -54,15 +85,58 @@ func (r *Reads) Touched(c *protocol.Change, also []protocol.Kind) bool {
 	}
 	for i := range c.Writes {
 		w := &c.Writes[i]
-		anybody, scanned := r.kinds[w.Ref.Kind]
-		if r.refs[w.Ref] || r.people[w.Subject] || anybody || scanned && concerns(w.Subject) {
+		if r.refs[refHash(w.Ref)] || r.people[w.Subject] {
 			return true
 		}
-		if slices.Contains(also, w.Ref.Kind) && (len(r.people) == 0 || concerns(cmp.Or(w.Subject, c.Subject))) {
+		anybody, scanned := r.kinds[w.Ref.Kind]
+		listed := slices.Contains(also, w.Ref.Kind) && (len(r.people) == 0 || concerns(cmp.Or(w.Subject, c.Subject)))
+		followed := listed || anybody || scanned && concerns(w.Subject)
+		if followed && (!scanned || r.mayJoinScan(w)) {
 			return true
 		}
 	}
 	return false
+}
+
+// mayJoinScan reports whether a revision has an index row that a scan asked for. Query.To does not count: it is often
+// the time of the view, and moves on.
+func (r *Reads) mayJoinScan(w *protocol.Write) bool {
+	spec := protocol.KindSpec{Kind: w.Ref.Kind, Indexes: r.indexes[w.Ref.Kind]}
+	if _, unknownIndex := r.scans[scanHash(spec.Kind, &protocol.Index{}, nil)]; unknownIndex || w.Value == nil {
+		return true
+	}
+	rows, err := spec.Entries(w.Value)
+	if err != nil {
+		return true
+	}
+	return slices.ContainsFunc(rows, func(row protocol.Entry) bool {
+		from, asked := r.scans[scanHash(spec.Kind, r.index(spec.Kind, row.Index), row.Parts)]
+		return asked && row.Time.UnixMicro() >= from
+	})
+}
+
+// index returns the zero Index for one that the roster does not declare.
+func (r *Reads) index(kind protocol.Kind, name string) *protocol.Index {
+	for i := range r.indexes[kind] {
+		if index := &r.indexes[kind][i]; index.Name == name {
+			return index
+		}
+	}
+	return &protocol.Index{}
+}
+
+func (r *Reads) noteScan(q *protocol.Query) {
+	index, match, from := r.index(q.Kind, q.Index), q.Match, int64(math.MinInt64)
+	if index.Name == "" {
+		match = nil
+	}
+	if !q.From.IsZero() {
+		from = q.From.UnixMicro()
+	}
+	key := scanHash(q.Kind, index, match)
+	if earlier, ok := r.scans[key]; !ok || from < earlier {
+		r.scans[key] = from
+	}
 }
 
 // recorded wraps a view's reader if its context asks for that. subject is whom the input names.
@@ -73,10 +147,12 @@ func (e *Engine) recorded(ctx context.Context, rd protocol.Reader, who protocol.
 	}
 	*reads = Reads{
 		Basis:    reads.Basis,
-		refs:     map[protocol.Ref]bool{},
+		refs:     map[uint64]bool{},
+		scans:    map[uint64]int64{},
 		kinds:    map[protocol.Kind]bool{},
 		people:   map[ID]bool{},
-		subjects: map[ID]ID{},
+		indexes:  e.indexes,
+		validFor: Midnight(rd).AddDate(0, 0, 1).Sub(rd.Now()),
 	}
 	if who.Role == Resident {
 		subject = cmp.Or(subject, who.For, who.ID)
@@ -84,18 +160,18 @@ func (e *Engine) recorded(ctx context.Context, rd protocol.Reader, who protocol.
 	if subject != "" {
 		reads.people[subject] = false
 	}
-	return &recorder{Reader: rd, reads: reads, indexes: e.indexes, onePerson: subject != ""}
+	return &recorder{Reader: rd, reads: reads, subjects: map[ID]ID{}, onePerson: subject != ""}
 }
 
 type recorder struct {
 	protocol.Reader
 	reads     *Reads
-	indexes   map[protocol.Kind][]protocol.Index
+	subjects  map[ID]ID // of the minted records that were read
 	onePerson bool
 }
 
 func (r *recorder) Get(ref protocol.Ref) (protocol.Record, error) {
-	r.reads.refs[ref] = true
+	r.reads.refs[refHash(ref)] = true
 	rec, err := r.Reader.Get(ref)
 	r.noteSubject(&rec)
 	r.reads.Basis.note(ref, &rec)
@@ -103,12 +179,12 @@ func (r *recorder) Get(ref protocol.Ref) (protocol.Record, error) {
 }
 
 func (r *recorder) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
-	r.reads.refs[ref] = true
+	r.reads.refs[refHash(ref)] = true
 	return r.Reader.Heads(ref)
 }
 
 func (r *recorder) History(ref protocol.Ref) ([]protocol.Head, error) {
-	r.reads.refs[ref] = true
+	r.reads.refs[refHash(ref)] = true
 	return r.Reader.History(ref)
 }
 
@@ -124,8 +200,8 @@ func (r *recorder) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 	if _, known := r.reads.people[owner]; !known && owner != "" {
 		r.reads.people[owner] = false
 	}
-	anybody := r.reads.kinds[q.Kind] || owner == "" && !r.onePerson
-	r.reads.kinds[q.Kind] = anybody
+	r.reads.kinds[q.Kind] = r.reads.kinds[q.Kind] || owner == "" && !r.onePerson
+	r.reads.noteScan(&q)
 	return func(yield func(protocol.Record, error) bool) {
 		for rec, err := range r.Reader.Scan(q) {
 			if err == nil && !q.Shut {
@@ -133,10 +209,7 @@ func (r *recorder) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 			}
 			if err == nil {
 				r.noteSubject(&rec)
-				// Somebody else's record on one person's page, such as those ahead in a queue.
-				if _, known := r.reads.people[rec.Head().Subject]; !known && !anybody {
-					r.reads.refs[rec.Ref] = true
-				}
+				r.reads.refs[refHash(rec.Ref)] = true
 			}
 			if !yield(rec, err) {
 				return
@@ -149,19 +222,19 @@ func (r *recorder) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 // also names things of other people.
 func (r *recorder) noteSubject(rec *protocol.Record) {
 	if len(rec.Heads) > 0 && rec.Head().Subject != "" && strings.Count(string(rec.Ref.ID), ".") >= 3 {
-		r.reads.subjects[rec.Ref.ID] = rec.Head().Subject
+		r.subjects[rec.Ref.ID] = rec.Head().Subject
 	}
 }
 
 // owner is the one person whose records a query can find: it matches on the person, or on one of their records.
 func (r *recorder) owner(q *protocol.Query) ID {
-	for _, index := range r.indexes[q.Kind] {
+	for _, index := range r.reads.indexes[q.Kind] {
 		if at := slices.Index(index.Fields, "person"); index.Name == q.Index && at >= 0 && at < len(q.Match) {
 			return ID(q.Match[at])
 		}
 	}
 	for _, text := range q.Match {
-		if subject := r.reads.subjects[ID(text)]; subject != "" {
+		if subject := r.subjects[ID(text)]; subject != "" {
 			return subject
 		}
 	}

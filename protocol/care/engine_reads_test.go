@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -69,6 +70,69 @@ func TestReadsDecideWhichChangesTouchAPage(t *testing.T) {
 		change := protocol.Change{Writes: []protocol.Write{{Ref: protocol.Ref{Kind: c.kind, ID: c.id}, Subject: c.subject}}}
 		if got := reads.Touched(&change, []protocol.Kind{"listed"}); got != c.want {
 			t.Errorf("%s: touched is %v", name, got)
+		}
+	}
+}
+
+func TestScansAreTouchedByIndexValue(t *testing.T) {
+	type ticket struct {
+		Room string    `json:"room"`
+		Name string    `json:"name"`
+		At   time.Time `json:"at"`
+	}
+	kind := care.Kind{KindSpec: protocol.KindSpec{
+		Kind: "ticket", Class: protocol.ClassInternal, Retention: protocol.RetainOperational,
+		Indexes: []protocol.Index{
+			{Name: "room", Fields: []string{"room"}, Time: "at"},
+			{Name: "name", Fields: []string{"name"}, Prefix: true},
+		},
+	}}
+	view := func(name protocol.ActionName, query func(*care.Look) protocol.Query) care.View {
+		return care.Show(care.View{Name: name, Roles: care.Roles(care.Doctor), Purpose: care.ForOperations},
+			func(l *care.Look, _ struct{}) (int, error) { return care.Tally(l, query(l)) })
+	}
+	const longName = "a name of more than twelve runes"
+	w := caretest.New(t, care.Service{Name: "tickets", Kinds: []care.Kind{kind}, Views: []care.View{
+		view("tickets.room", func(l *care.Look) protocol.Query {
+			return protocol.Query{Kind: "ticket", Index: "room", Match: []string{"1"}, From: care.Midnight(l), To: l.Now().Add(time.Second)}
+		}),
+		view("tickets.name", func(*care.Look) protocol.Query {
+			return protocol.Query{Kind: "ticket", Index: "name", Match: []string{longName}}
+		}),
+	}})
+	v, now := w.Station("v01"), w.Now()
+	v.Seed(protocol.Ref{Kind: "ticket", ID: "found"}, "", &ticket{Room: "1", At: now})
+
+	for name, c := range map[string]struct {
+		view  protocol.ActionName
+		id    care.ID
+		value *ticket
+		want  bool
+	}{
+		"joins the result":             {"tickets.room", "new", &ticket{Room: "1", At: now}, true},
+		"joins after the query's end":  {"tickets.room", "new", &ticket{Room: "1", At: now.Add(time.Hour)}, true},
+		"leaves the result":            {"tickets.room", "found", &ticket{Room: "2", At: now}, true},
+		"has another value":            {"tickets.room", "new", &ticket{Room: "2", At: now}, false},
+		"lies before the query":        {"tickets.room", "new", &ticket{Room: "1", At: now.AddDate(0, 0, -2)}, false},
+		"has a value that is not open": {"tickets.room", "new", nil, true},
+		"matches a long prefix":        {"tickets.name", "new", &ticket{Name: longName}, true},
+	} {
+		var reads care.Reads
+		if _, err := v.Engine.Show(care.WithReads(t.Context(), &reads), care.Request{Actor: doctor, Name: c.view}); err != nil {
+			t.Fatal(err)
+		}
+		change := protocol.Change{Writes: []protocol.Write{{Ref: protocol.Ref{Kind: "ticket", ID: c.id}}}}
+		if c.value != nil {
+			var err error
+			if change.Writes[0].Value, err = protocol.Encode(c.value); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := reads.Touched(&change, []protocol.Kind{"ticket"}); got != c.want {
+			t.Errorf("a record that %s: touched is %v", name, got)
+		}
+		if end := now.Add(reads.ValidFor() + time.Minute).In(care.Zone); end.Hour() != 0 {
+			t.Errorf("the reads are valid until %v, not midnight", end)
 		}
 	}
 }

@@ -255,7 +255,7 @@ var homes = map[string][]string{
 	"github.com/cenkalti/backoff":          {"protocol/retry"},
 	"github.com/google/renameio":           {"protocol/host/safe", "devices/driver"},
 	"golang.org/x/net/netutil":             {"cloud/relay"},
-	"golang.org/x/sync":                    {"cloud/cluster", "cmd/bench"},
+	"golang.org/x/sync":                    {"cloud/cluster", "cmd/bench", "protocol/host/web"},
 	"github.com/pion":                      {"cloud/relay"},
 	"golang.org/x/net/html":                {"cmd/sandbox", "protocol/codec/aloud", "protocol/codec/htmlform"},
 	"github.com/yuin/goldmark":             {"protocol/host/help"},

@@ -2,62 +2,52 @@ package web
 
 import (
 	"context"
-	"slices"
-	"sync/atomic"
 	"time"
 
-	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 )
 
-// maxSinceCount bounds the Changes that are examined to reuse a count. With more, counting again is cheaper.
-const maxSinceCount = 256
+const maxCountBytes = 4 << 20
+
+// keptCount is a count of the staff frame.
+type keptCount[T any] struct {
+	stamp countStamp
+	value T
+}
+
+// newCounts makes a cache of counts by member of staff.
+func newCounts[T any](validity time.Duration) *cache.Cache[care.ID, keptCount[T]] {
+	const overhead = 1 << 10 // of a count with an empty watch
+	return cache.New(maxCountBytes, validity, func(_ care.ID, c keptCount[T]) int { return overhead + c.stamp.watch.bytes() })
+}
 
 // countStamp says for whom and when a count of the staff frame was taken.
 type countStamp struct {
-	role   care.Role
-	at     time.Time
-	cursor *atomic.Uint64  // no record was written between the count and here
-	walked <-chan struct{} // closed by a scope walk, whose records enter no feed; nil in the county
+	role  care.Role
+	at    time.Time
+	watch pageWatch // of a desk only
 }
 
-// stampCount must be called before counting, so that no write falls between the two.
-func (h *Host) stampCount(who Session) countStamp {
-	s := countStamp{role: who.Actor.Role, at: h.Now(), cursor: new(atomic.Uint64)}
-	s.cursor.Store(uint64(h.Store.Last()))
-	if store, ok := h.Store.(interface{ Walked() <-chan struct{} }); ok {
-		s.walked = store.Walked()
+// stampCount must be called before counting, so that no write falls between the two. The count's view must run under
+// the returned context.
+func (h *Host) stampCount(ctx context.Context, who Session) (context.Context, countStamp) {
+	s := countStamp{role: who.Actor.Role, at: h.Now()}
+	if h.Channel == care.Portal {
+		return ctx, s
 	}
-	return s
+	_, s.watch = h.watchPage(h.pages["/"]) // the home page lists the kinds that the counts follow
+	if s.watch.reads != nil {
+		ctx = care.WithReads(ctx, s.watch.reads)
+	}
+	return ctx, s
 }
 
 // countIsValid reports whether a count may be shown again. The portal accepts one that is up to validity old. A desk
-// also requires that no record was written since; the audit entries of page views write none.
+// also requires that no write has touched what the count read.
 func (h *Host) countIsValid(ctx context.Context, who Session, s countStamp, validity time.Duration) bool {
 	if s.role != who.Actor.Role || h.Now().Sub(s.at).Abs() >= validity {
 		return false
 	}
-	return h.Channel == care.Portal || h.nothingWrittenSince(ctx, s)
-}
-
-func (h *Host) nothingWrittenSince(ctx context.Context, s countStamp) bool {
-	select {
-	case <-s.walked:
-		return false
-	default:
-	}
-	checked, last := protocol.Cursor(s.cursor.Load()), h.Store.Last()
-	if last <= checked {
-		return last == checked
-	}
-	items, err := h.Store.Next(ctx, checked, maxSinceCount, func(*protocol.Change) bool { return false })
-	if err != nil {
-		return false // counting again reports it
-	}
-	complete := len(items) > 0 && items[len(items)-1].Cursor >= last
-	if !complete || slices.ContainsFunc(items, func(it protocol.Item) bool { return len(it.Change.Writes) > 0 }) {
-		return false
-	}
-	s.cursor.Store(uint64(last))
-	return true
+	return h.Channel == care.Portal || s.watch.holds(ctx, h.Store.Last())
 }

@@ -14,7 +14,7 @@ func TestDeskReusesACountUntilARecordIsWritten(t *testing.T) {
 	station := world.Station("v01")
 	h := &Host{Config: Config{Channel: care.Desk, Store: station.Model, Now: world.Now}}
 	doctor := Session{Actor: caretest.Staff("d1", care.Doctor)}
-	stamp := h.stampCount(doctor)
+	_, stamp := h.stampCount(t.Context(), doctor)
 	valid := func(who Session) bool { return h.countIsValid(t.Context(), who, stamp, time.Minute) }
 
 	view := protocol.Order{Actor: doctor.Actor, Action: "example.page", Lane: protocol.Administrative}
@@ -31,7 +31,7 @@ func TestDeskReusesACountUntilARecordIsWritten(t *testing.T) {
 	if valid(doctor) {
 		t.Error("the count outlives a new task")
 	}
-	stamp = h.stampCount(doctor)
+	_, stamp = h.stampCount(t.Context(), doctor)
 	world.Advance(time.Minute)
 	if valid(doctor) {
 		t.Error("the count outlives its validity")

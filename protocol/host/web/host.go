@@ -10,11 +10,11 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
@@ -81,8 +81,8 @@ type Config struct {
 // Host serves one channel.
 type Host struct {
 	Config
-	taskCounts taskCounts
-	menuCounts sync.Map                // a countedMenu for each member of staff, by ID
+	taskCounts *cache.Cache[care.ID, keptCount[string]]
+	menuCounts *cache.Cache[care.ID, keptCount[Framed]]
 	menus      map[care.Role]menu.Menu // of desk and portal
 
 	heartbeat time.Duration // of shared streams
@@ -93,11 +93,12 @@ type Host struct {
 	pages    map[string]servedPage // by pattern path
 	menu     []servedPage          // those with an entry, in order
 	stop     chan struct{}
-	said     said
+	said     *said
 	patience *patience
 	usages   usages
 	drafts   *drafts.Store // nil without drafts
-	watches  recentWatches
+	watches  *cache.Cache[watchKey, pageWatch]
+	regions  *regions
 	alarms   *alarmBoard // nil without an alarm channel
 	visitor  visitorSign
 	turn     atomic.Value                         // a random string, renewed at a kiosk's welcome page
@@ -119,6 +120,8 @@ type servedPage struct {
 func New(c Config) (*Host, error) {
 	h := &Host{Config: c, mux: http.NewServeMux(), pages: map[string]servedPage{}, stop: make(chan struct{}), patience: patienceOf(c.Channel)}
 	h.heartbeat = sharedHeartbeat
+	h.watches, h.regions, h.said = newWatches(), newRegions(), newSaid()
+	h.taskCounts, h.menuCounts = newCounts[string](taskCountValidity), newCounts[Framed](menuCountValidity)
 	for _, s := range c.Roster {
 		for i := range s.Actions {
 			if slices.Equal(s.Actions[i].Roles, []care.Role{care.System}) {
@@ -211,6 +214,14 @@ func (h *Host) Close() {
 
 // Frame of a page for a request, before the service's part is known.
 func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
+	c := h.regionChrome(r, who)
+	c.Drafts = h.unfinished(r, who)
+	h.navigation(r, who, &c)
+	return c
+}
+
+// regionChrome is the frame without the menu, its counts and the drafts, which no live region shows.
+func (h *Host) regionChrome(r *http.Request, who Session) screen.Chrome {
 	mode, lang := lookOf(r)
 	c := screen.Chrome{
 		Channel: screen.Channel(h.Channel), Lang: lang, Mode: mode, Path: r.URL.RequestURI(),
@@ -219,8 +230,7 @@ func (h *Host) chrome(r *http.Request, who Session) screen.Chrome {
 	if who.Elder && !hasLook(r) {
 		c.Mode.Elder = true
 	}
-	c.IdleLimit, c.Drafts, c.Viewer = who.Idle, h.unfinished(r, who), h.viewerAlias(who)
-	h.navigation(r, who, &c)
+	c.IdleLimit, c.Viewer = who.Idle, h.viewerAlias(who)
 	if h.Fresh != nil {
 		c.Freshness = h.Fresh(r.Context())
 	}

@@ -101,7 +101,7 @@ func (s *stream) run(ctx context.Context) {
 		events = h.Events(ctx, s.request, s.who)
 	}
 	if s.page != nil {
-		watch, ok := h.watches.get(s.who, s.request.URL.RequestURI(), s.since)
+		watch, ok := h.watches.Get(watchKeyOf(s.who, s.request.URL.RequestURI(), s.since))
 		if !ok {
 			watch = pageWatch{watcher: protocol.WatcherAfter(h.Store, min(s.since, h.Store.Last()))}
 		}
@@ -127,7 +127,7 @@ func (s *stream) run(ctx context.Context) {
 			err = s.event(e)
 		case <-s.changed:
 			s.changed = nil
-			err = s.repaint(ctx, true)
+			err = s.repaint(ctx, forChange)
 		}
 		if err != nil {
 			return
@@ -145,7 +145,7 @@ func (s *stream) await(ctx context.Context, watch pageWatch, pause time.Duration
 	s.changed = changed
 	go func() {
 		if protocol.Pause(ctx, pause) == nil {
-			watch.wait(ctx, s.page, changed)
+			watch.wait(ctx, changed)
 		}
 	}()
 }
@@ -157,7 +157,15 @@ func (s *stream) send(text string) error {
 	return s.out.Flush()
 }
 
-func (s *stream) repaint(ctx context.Context, aloud bool) error {
+// repaintReason is why a page is repainted.
+type repaintReason int
+
+const (
+	forChange  repaintReason = iota
+	forReceipt               // is not read aloud. No watch sees a receipt, so no shared region will do
+)
+
+func (s *stream) repaint(ctx context.Context, why repaintReason) error {
 	if s.refused {
 		return nil
 	}
@@ -165,9 +173,14 @@ func (s *stream) repaint(ctx context.Context, aloud bool) error {
 	if expired {
 		return errCookieExpired
 	}
-	page, watch := s.host.watchPage(*s.page)
-	now, refusal := s.host.picture(s.request, page)
-	s.await(ctx, watch, calm)
+	render := s.host.sharedRegion
+	if why == forReceipt {
+		render = s.host.renderRegion
+	}
+	viewer := s.host.Sessions.Of(s.request)
+	region := render(s.request, viewer, s.page, s.host.regionChrome(s.request, viewer))
+	now, refusal := region.html, region.refusal
+	s.await(ctx, region.watch, calm)
 	if who := s.host.Sessions.Of(s.request); refusal != nil && endsSession(refusal) {
 		s.host.Sessions.end(who)
 		return refusal // the browser comes again by itself, with the session that it has by then
@@ -180,7 +193,7 @@ func (s *stream) repaint(ctx context.Context, aloud bool) error {
 	}
 	s.last = now
 	keyed := s.host.stampEdits(s.host.keyForms(s.host.hideLinks(now), s.request.URL.RequestURI()))
-	if err := s.message(s.host.bindForms(s.request, keyed)); err != nil || !aloud {
+	if err := s.message(s.host.bindForms(s.request, keyed)); err != nil || why == forReceipt {
 		return err
 	}
 	return s.speak(now)
@@ -195,7 +208,7 @@ func (s *stream) refresh(ctx context.Context) error {
 	what := now
 	what.AsOf = time.Time{} // the clock alone is no news
 	if s.receiptDue(now.Sync) {
-		if err := s.repaint(ctx, false); err != nil {
+		if err := s.repaint(ctx, forReceipt); err != nil {
 			return err
 		}
 	}
@@ -231,7 +244,7 @@ func (s *stream) receiptDue(now screen.Sync) bool {
 
 func (s *stream) event(e Event) error {
 	if e.Chrome == nil {
-		c := s.host.chrome(s.request, s.host.Sessions.Of(s.request))
+		c := s.host.regionChrome(s.request, s.host.Sessions.Of(s.request))
 		e.Chrome = &c
 	}
 	var b bytes.Buffer
@@ -240,31 +253,6 @@ func (s *stream) event(e Event) error {
 		return nil
 	}
 	return s.message(b.Bytes())
-}
-
-// picture is the live region as it looks now, or nil when it cannot be shown
-// (the session ended: the shared stream deals with that).
-func (h *Host) picture(r *http.Request, p servedPage) (html []byte, refusal *protocol.Refusal) {
-	who := h.Sessions.Of(r)
-	s, err := h.show(r, who, p, h.values(p.Path, r))
-	if err != nil {
-		refusal, _ = protocol.AsRefusal(err)
-		return nil, refusal
-	}
-	c := h.chrome(r, who)
-	c.Now = time.Time{} // the clock alone is no news
-	c.Withheld = s.limit
-	var b bytes.Buffer
-	page := screen.Page{Chrome: c, Body: s.body}
-	err = h.Screens.RenderLive(&b, "live", p.Template+"-live", page)
-	if err == nil && paneOf(s.body) != nil {
-		err = h.Screens.RenderLive(&b, "queue-list", "queue/list", page)
-	}
-	if err != nil {
-		h.Log.Error("live region cannot be rendered", "template", p.Template, "err", err)
-		return nil, nil
-	}
-	return h.dropForbidden(r.Context(), b.Bytes(), who), nil
 }
 
 // message writes one message; every line of it is a data line, so that no text

@@ -2,10 +2,11 @@ package web
 
 import (
 	"context"
-	"sync"
+	"slices"
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 )
 
@@ -15,6 +16,9 @@ type pageWatch struct {
 	reads   *care.Reads // nil: unknown, so any write may matter
 	queue   *queueWatch
 	at      time.Time
+
+	live     []protocol.Kind // see care.Page
+	liveOnly bool
 }
 
 // watchPage starts a watch, and returns a copy of the page whose view records its reads there.
@@ -23,30 +27,77 @@ func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
 		p.reads = &care.Reads{}
 	}
 	p.queue = &queueWatch{}
-	return p, pageWatch{watcher: protocol.NewWatcher(h.Store), reads: p.reads, queue: p.queue, at: time.Now()}
+	return p, pageWatch{
+		watcher:  protocol.NewWatcher(h.Store),
+		reads:    p.reads,
+		queue:    p.queue,
+		at:       time.Now(),
+		live:     p.Live,
+		liveOnly: p.LiveOnly,
+	}
 }
 
-// wait closes changed when the page may look different.
-func (w pageWatch) wait(ctx context.Context, p *servedPage, changed chan<- struct{}) {
-	reads := w.reads
-	if p.LiveOnly {
-		reads = &care.Reads{}
-	}
+// wait closes changed when the page may look different, which includes a feed that cannot be read.
+func (w pageWatch) wait(ctx context.Context, changed chan<- struct{}) {
 	timed := ctx
-	if w.reads != nil && w.reads.ValidFor() > 0 {
+	if end, ok := w.end(); ok {
 		var cancel context.CancelFunc
-		timed, cancel = context.WithDeadline(ctx, w.at.Add(w.reads.ValidFor()))
+		timed, cancel = context.WithDeadline(ctx, end)
 		defer cancel()
 	}
-	err := w.watcher.Wait(timed, func(c *protocol.Change) bool {
-		if reads == nil {
-			return len(c.Writes) > 0
-		}
-		return reads.Touched(c, p.Live) || w.queue.touched(c)
-	})
-	if err == nil || timed.Err() != nil && ctx.Err() == nil {
+	_ = w.watcher.WaitOpening(timed, w.needsValues, w.concernedBy) // the repaint reports what is wrong with the store
+	if ctx.Err() == nil {
 		close(changed)
 	}
+}
+
+// holds reports whether the view would have read the same, its access checks included, up to a cursor.
+func (w pageWatch) holds(ctx context.Context, until protocol.Cursor) bool {
+	if end, ok := w.end(); ok && !time.Now().Before(end) {
+		return false
+	}
+	return w.watcher.Quiet(ctx, until, w.needsValues, w.touchedBy)
+}
+
+// end is when the clock alone changes the page.
+func (w pageWatch) end() (time.Time, bool) {
+	if w.reads == nil || w.reads.ValidFor() == 0 {
+		return time.Time{}, false
+	}
+	return w.at.Add(w.reads.ValidFor()), true
+}
+
+func (w pageWatch) needsValues(c *protocol.Change) bool {
+	return w.reads != nil && w.reads.NeedsValues(c) || w.queue != nil && w.queue.reads.NeedsValues(c)
+}
+
+func (w pageWatch) touchedBy(c *protocol.Change) bool {
+	if w.reads == nil {
+		return len(c.Writes) > 0
+	}
+	return w.reads.Touched(c, w.live) || w.queue.touched(c)
+}
+
+// concernedBy is touchedBy, but for a LiveOnly page only with the writes to its listed kinds.
+func (w pageWatch) concernedBy(c *protocol.Change) bool {
+	if !w.liveOnly || len(c.Writes) == 0 {
+		return w.touchedBy(c)
+	}
+	listed := *c
+	listed.Writes = slices.DeleteFunc(slices.Clone(c.Writes), func(write protocol.Write) bool {
+		return !slices.Contains(w.live, write.Ref.Kind)
+	})
+	return w.reads.Touched(&listed, w.live) || w.queue.touched(c)
+}
+
+func (w pageWatch) bytes() (n int) {
+	if w.reads != nil {
+		n += w.reads.Bytes()
+	}
+	if w.queue != nil {
+		n += w.queue.reads.Bytes()
+	}
+	return n
 }
 
 // watchKey identifies one rendering of a page for the stream that its browser opens next.
@@ -56,31 +107,18 @@ type watchKey struct {
 	cursor      protocol.Cursor
 }
 
-// maxWatches is how many pages are remembered at least, and half of how many at most.
-const maxWatches = 128
-
-// recentWatches hands a page's watch to its stream. A stream that finds none repaints once at the next write.
-type recentWatches struct {
-	mu           sync.Mutex
-	newer, older map[watchKey]pageWatch
+func watchKeyOf(who Session, uri string, cursor protocol.Cursor) watchKey {
+	return watchKey{who.Actor.ID, who.Actor.For, uri, cursor}
 }
 
-func (c *recentWatches) put(who Session, uri string, w pageWatch) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.newer == nil || len(c.newer) >= maxWatches {
-		c.newer, c.older = map[watchKey]pageWatch{}, c.newer
-	}
-	c.newer[watchKey{who.Actor.ID, who.Actor.For, uri, w.watcher.Cursor()}] = w
-}
+// A stream that finds no watch repaints once at the next write.
+const (
+	maxWatchBytes = 4 << 20
+	watchAge      = 10 * time.Minute
+)
 
-func (c *recentWatches) get(who Session, uri string, cursor protocol.Cursor) (pageWatch, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	key := watchKey{who.Actor.ID, who.Actor.For, uri, cursor}
-	w, ok := c.newer[key]
-	if !ok {
-		w, ok = c.older[key]
-	}
-	return w, ok
+// newWatches makes the cache that hands a page's watch to its stream.
+func newWatches() *cache.Cache[watchKey, pageWatch] {
+	const overhead = 1 << 10 // of a watch with empty maps
+	return cache.New(maxWatchBytes, watchAge, func(k watchKey, w pageWatch) int { return overhead + len(k.uri) + w.bytes() })
 }

@@ -17,11 +17,6 @@ const (
 	menuCountValidity = 15 * time.Second
 )
 
-type countedMenu struct {
-	stamp  countStamp
-	counts Framed
-}
-
 // countMenu puts the waiting work on the daily entries. The home page brings its own counts.
 func (h *Host) countMenu(r *http.Request, who Session, daily []menu.Item, c *screen.Chrome) {
 	_, served := h.Engine.View(menuCountView)
@@ -40,10 +35,8 @@ func (h *Host) countMenu(r *http.Request, who Session, daily []menu.Item, c *scr
 }
 
 func (h *Host) menuCountsOf(r *http.Request, who Session, daily []menu.Item) (Framed, error) {
-	if kept, ok := h.menuCounts.Load(who.Actor.ID); ok {
-		if m := kept.(countedMenu); h.countIsValid(r.Context(), who, m.stamp, menuCountValidity) {
-			return m.counts, nil
-		}
+	if kept, ok := h.menuCounts.Get(who.Actor.ID); ok && h.countIsValid(r.Context(), who, kept.stamp, menuCountValidity) {
+		return kept.value, nil
 	}
 	var paths []string
 	for _, item := range daily {
@@ -53,12 +46,12 @@ func (h *Host) menuCountsOf(r *http.Request, who Session, daily []menu.Item) (Fr
 	if err != nil {
 		return nil, fmt.Errorf("encode the menu's paths: %w", err)
 	}
-	stamp := h.stampCount(who)
-	body, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: menuCountView, Input: input})
+	ctx, stamp := h.stampCount(r.Context(), who)
+	body, err := h.Engine.Show(ctx, care.Request{Actor: h.Actor(who), Name: menuCountView, Input: input})
 	if err != nil {
 		return nil, fmt.Errorf("count the menu: %w", err)
 	}
 	counts := body.(Framed)
-	h.menuCounts.Store(who.Actor.ID, countedMenu{stamp, counts})
+	h.menuCounts.Set(who.Actor.ID, keptCount[Framed]{stamp, counts})
 	return counts, nil
 }

@@ -48,7 +48,7 @@ func (h *Host) page(p servedPage) http.Handler {
 			return
 		}
 		if len(p.Live) > 0 {
-			h.watches.put(who, r.URL.RequestURI(), watch)
+			h.watches.Set(watchKeyOf(who, r.URL.RequestURI(), at), watch)
 		}
 		h.Sessions.allowRest(w, who, drawn.frame.Rest)
 		h.send(w, r, http.StatusOK, drawn)

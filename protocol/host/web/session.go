@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/seal"
@@ -54,10 +56,12 @@ type Sessions struct {
 
 	shared *sharedSignOuts // nil: no other node accepts these cookies
 
+	makeOpened sync.Once
+	opened     *cache.Cache[string, Session] // by cookie
+
 	mu    sync.Mutex
-	ended map[string]time.Time // session: when it may be forgotten
-	known map[string]Session   // cookie: what it says, as long as a browser is likely to come again with it
-	floor time.Time            // sessions that began before are over
+	ended map[string]signOut // by session
+	floor time.Time          // sessions that began before are over
 }
 
 // Begin signs somebody in on this browser. The identifier is always a new one,
@@ -138,15 +142,16 @@ func (s *Sessions) allowRest(w http.ResponseWriter, who Session, rest time.Durat
 // keepSession has nothing to do: the guard prolongs the session on every request.
 func keepSession(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }
 
-// mostKnown cookies are remembered. Each request asks several times who makes it, and a page brings others after it.
-const mostKnown = 1024
+// Opened cookies are remembered. Each request asks several times who makes it, and so does each live stream.
+const (
+	maxOpenedBytes = 8 << 20
+	openedAge      = time.Minute
+)
 
 // open reads a cookie. Whether the session still holds is another question.
 func (s *Sessions) open(cookie string) (who Session, ok bool) {
-	s.mu.Lock()
-	who, ok = s.known[cookie]
-	s.mu.Unlock()
-	if ok {
+	s.makeOpened.Do(func() { s.opened = cache.New(maxOpenedBytes, openedAge, cache.SizeOf[string, Session]) })
+	if who, ok = s.opened.Get(cookie); ok {
 		return who, true
 	}
 	sealed, err := base64.RawURLEncoding.DecodeString(cookie)
@@ -157,12 +162,7 @@ func (s *Sessions) open(cookie string) (who Session, ok bool) {
 	if err != nil || json.Unmarshal(raw, &who) != nil {
 		return Session{}, false
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.known == nil || len(s.known) >= mostKnown {
-		s.known = map[string]Session{}
-	}
-	s.known[cookie] = who
+	s.opened.Set(strings.Clone(cookie), who) // without the rest of the request's header
 	return who, true
 }
 
@@ -224,7 +224,14 @@ func (s *Sessions) End(w http.ResponseWriter, r *http.Request) {
 	s.shared.publish(r, who)
 }
 
-// end makes every copy of a session worth nothing.
+// maxSignOuts take about 10 MB.
+const maxSignOuts = 100_000
+
+// signOut is a session that was ended early. It is remembered until it would have expired.
+type signOut struct{ began, expires time.Time }
+
+// end makes every copy of a session worth nothing. A sign-out is never forgotten early and never refused: beyond
+// maxSignOuts the oldest session's is replaced by a floor, which also ends the sessions that began before that one.
 func (s *Sessions) end(who Session) {
 	if who.IsVisitor() {
 		return
@@ -233,14 +240,21 @@ func (s *Sessions) end(who Session) {
 	defer s.mu.Unlock()
 	now := s.Now()
 	if s.ended == nil {
-		s.ended = map[string]time.Time{}
+		s.ended = map[string]signOut{}
 	}
-	for id, until := range s.ended {
-		if now.After(until) {
+	s.ended[who.ID] = signOut{began: who.Since, expires: now.Add(who.Most)}
+	oldest := who.Since
+	for id, out := range s.ended {
+		switch {
+		case now.After(out.expires), out.began.Before(s.floor):
 			delete(s.ended, id)
+		case out.began.Before(oldest):
+			oldest = out.began
 		}
 	}
-	s.ended[who.ID] = now.Add(who.Most)
+	if len(s.ended) > maxSignOuts && !oldest.Before(s.floor) {
+		s.floor = oldest.Add(1)
+	}
 }
 
 func (s *Sessions) nonce() string {

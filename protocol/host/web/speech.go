@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/aloud"
 	"xiangyi/protocol/codec/sound"
@@ -30,12 +31,22 @@ const (
 	warning   = "warning" // the sound before a session ends; it is the same for everybody
 )
 
-// said holds the words of the latest pages, by names that nobody can guess. They
-// are kept in memory until the person leaves, or others have come.
+const (
+	maxSaidBytes = 2 << 20
+	saidAge      = 30 * time.Minute
+)
+
+// said holds the words of the latest pages, by names that nobody can guess, until the person leaves.
 type said struct {
-	mu    sync.Mutex
-	words map[string]words
-	order []string // oldest first
+	pages *cache.Cache[string, words]
+
+	mu         sync.Mutex
+	latestName string
+	latest     words // does not expire: a welcome page stays open for days
+}
+
+func newSaid() *said {
+	return &said{pages: cache.New(maxSaidBytes, saidAge, cache.SizeOf[string, words])}
 }
 
 type words struct {
@@ -54,37 +65,27 @@ func wordsOf(page string, c screen.Chrome) words {
 	return w
 }
 
-// manyPages is how many stay audible: those of one person's back button.
-const manyPages = 16
-
 func (s *said) keep(name string, w words) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.words == nil {
-		s.words = map[string]words{}
-	}
-	s.words[name], s.order = w, append(s.order, name)
-	if len(s.order) > manyPages {
-		delete(s.words, s.order[0])
-		s.order = s.order[1:]
-	}
+	s.latestName, s.latest = name, w
+	s.pages.Set(name, w)
 }
 
 func (s *said) of(name string) (words, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	w, ok := s.words[name]
-	return w, ok
+	if name == s.latestName {
+		return s.latest, true
+	}
+	return s.pages.Get(name)
 }
 
 // ends reports whether a text was the last thing that was said.
 func (s *said) ends(parts []aloud.Part) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.order) == 0 {
-		return false
-	}
-	return strings.Contains(whole(s.words[s.order[len(s.order)-1]].parts), whole(parts))
+	return s.latestName != "" && strings.Contains(whole(s.latest.parts), whole(parts))
 }
 
 func whole(parts []aloud.Part) string {
@@ -98,7 +99,8 @@ func whole(parts []aloud.Part) string {
 func (s *said) forget() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.words, s.order = nil, nil
+	s.latestName, s.latest = "", words{}
+	s.pages.Clear()
 }
 
 func (h *Host) offerSpeech(c *screen.Chrome) {
@@ -159,7 +161,7 @@ func (s *stream) speak(region []byte) error {
 	if s.host.Voice == nil {
 		return nil
 	}
-	c := s.host.chrome(s.request, s.host.Sessions.Of(s.request))
+	c := s.host.regionChrome(s.request, s.host.Sessions.Of(s.request))
 	if c.Speech.Missing || !c.Mode.Speaks() {
 		return nil
 	}

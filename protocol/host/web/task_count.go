@@ -3,7 +3,6 @@ package web
 import (
 	"net/http"
 	"slices"
-	"sync"
 	"time"
 
 	"xiangyi/protocol"
@@ -17,14 +16,6 @@ const (
 	taskCountValidity = time.Minute
 )
 
-// taskCounts holds one countedTasks for each member of staff, by ID.
-type taskCounts = sync.Map
-
-type countedTasks struct {
-	stamp countStamp
-	text  string
-}
-
 // taskCount is the number for a staff page's header, or empty. The home page has its own, which is live.
 func (h *Host) taskCount(r *http.Request, who Session) string {
 	view, _ := h.Engine.View(taskCountView)
@@ -35,18 +26,16 @@ func (h *Host) taskCount(r *http.Request, who Session) string {
 		h.forgetCounts(who)
 		return ""
 	}
-	if kept, ok := h.taskCounts.Load(who.Actor.ID); ok {
-		if c := kept.(countedTasks); h.countIsValid(r.Context(), who, c.stamp, taskCountValidity) {
-			return c.text
-		}
+	if kept, ok := h.taskCounts.Get(who.Actor.ID); ok && h.countIsValid(r.Context(), who, kept.stamp, taskCountValidity) {
+		return kept.value
 	}
-	stamp := h.stampCount(who)
-	body, err := h.Engine.Show(r.Context(), care.Request{Actor: h.Actor(who), Name: taskCountView})
+	ctx, stamp := h.stampCount(r.Context(), who)
+	body, err := h.Engine.Show(ctx, care.Request{Actor: h.Actor(who), Name: taskCountView})
 	if err != nil {
 		return "?" // the page itself may be readable, and the home page says what is wrong
 	}
 	text := screen.TaskCount(body.(int))
-	h.taskCounts.Store(who.Actor.ID, countedTasks{stamp, text})
+	h.taskCounts.Set(who.Actor.ID, keptCount[string]{stamp, text})
 	return text
 }
 
