@@ -145,7 +145,7 @@ func TestPastedKeys(t *testing.T) {
 		{strings.ReplaceAll(public, "\n", " "), nil},
 		{"公钥：" + strings.ReplaceAll(public, "\n", "\n\u00a0\u3000"), nil},
 		{bare(public), nil},
-		{"```json\n" + set + "\n```", nil},
+		{"```json\n" + set + "\n```", jwks.ErrUnreadable},
 		{bare(private), jwks.ErrPrivate},
 		{set + private, jwks.ErrPrivate},
 		{public + set, jwks.ErrUnreadable},

@@ -86,10 +86,8 @@ func Parse(text string) ([]jose.JSONWebKey, error) {
 	return set.Keys, err
 }
 
-// parseJSON ignores text around the object, such as a code fence.
 func parseJSON(text string) ([]jose.JSONWebKey, error) {
-	text = text[strings.Index(text, "{"):]
-	keys, err := Parse(text[:strings.LastIndex(text, "}")+1])
+	keys, err := Parse(text)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}

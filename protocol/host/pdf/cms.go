@@ -58,7 +58,8 @@ type (
 	}
 )
 
-// signedData is a detached CAdES signature of the parts, one after the other.
+// signedData is a detached CAdES signature of the parts, one after the other. smallstep/pkcs7 always signs a
+// signing-time attribute, which PAdES forbids (ETSI EN 319 142-1, table 1).
 func signedData(key *tls.Certificate, parts ...[]byte) ([]byte, error) {
 	signer, ok := key.PrivateKey.(crypto.Signer)
 	if !ok || len(key.Certificate) == 0 {
