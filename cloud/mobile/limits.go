@@ -2,7 +2,6 @@ package mobile
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"net/http"
 	"net/netip"
@@ -12,11 +11,10 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/time/rate"
-
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/callers"
+	"xiangyi/protocol/host/ratelimit"
 	"xiangyi/protocol/host/web"
 )
 
@@ -26,25 +24,24 @@ const DefaultRate = 20
 // Limits of one node. Carriers put many phones behind one address, so those for an address are generous; the identity
 // service holds the tight ones, for each number and credential.
 const (
-	maxClients       = 50_000 // tracked at once; further ones share one bucket
-	maxRequests      = 512    // in progress
-	maxSignIns       = 32     // in progress: each may wait for a password hash
+	maxRequests      = 512 // in progress
+	maxSignIns       = 32  // in progress: each may wait for a password hash
 	maxStreams       = 4096
 	maxOpenPerClient = 16
 )
 
 type limits struct {
-	requests, signIns, codes, allCodes *buckets
+	requests, signIns, codes, allCodes *ratelimit.Limiter
 	open, openSignIns, streams         *slots
 }
 
 func newLimits(perSecond int) *limits {
 	perSecond = cmp.Or(perSecond, DefaultRate)
 	return &limits{
-		requests:    &buckets{rate: rate.Limit(perSecond), burst: 10 * perSecond},
-		signIns:     &buckets{rate: rate.Every(2 * time.Second), burst: 30},
-		codes:       &buckets{rate: rate.Every(time.Minute), burst: 20},
-		allCodes:    &buckets{rate: 1, burst: 200},
+		requests:    ratelimit.New(time.Second/time.Duration(perSecond), 10*perSecond),
+		signIns:     ratelimit.New(2*time.Second, 30),
+		codes:       ratelimit.New(time.Minute, 20),
+		allCodes:    ratelimit.New(time.Second, 200),
 		open:        &slots{each: maxOpenPerClient, all: maxRequests},
 		openSignIns: &slots{each: 4, all: maxSignIns},
 		streams:     &slots{each: maxOpenPerClient, all: maxStreams},
@@ -53,62 +50,29 @@ func newLimits(perSecond int) *limits {
 
 // admit counts a request, or refuses it and sets Retry-After, before any record is read.
 func (l *limits) admit(w http.ResponseWriter, r *http.Request, who web.Session, now time.Time) (release func(), ok bool) {
-	path, address := r.URL.Path, network(r)
+	path, address := r.URL.Path, ratelimit.Address(r)
 	if strings.HasPrefix(path, screen.AssetPrefix) && r.Method == http.MethodGet {
 		return func() {}, true // served from memory
 	}
 	client, pool := cmp.Or(string(who.Actor.ID), address), l.open
-	wait := l.requests.take(client, now)
+	wait := l.requests.Take(client, now)
 	switch {
 	case wait > 0:
 	case strings.HasPrefix(path, "/live/"):
 		pool = l.streams
 	case path == identity.CodePath:
-		if wait = l.codes.take(address, now); wait == 0 {
-			wait = l.allCodes.take("", now)
+		if wait = l.codes.Take(address, now); wait == 0 {
+			wait = l.allCodes.Take("", now)
 		}
 	case path == identity.EnterPath, path == weChatCallbackPath,
 		r.Method == http.MethodPost && strings.HasPrefix(path, identity.HandoverLinkPath):
-		wait, pool = l.signIns.take(address, now), l.openSignIns
+		wait, pool = l.signIns.Take(address, now), l.openSignIns
 	}
 	if wait == 0 && pool.acquire(client) {
 		return func() { pool.release(client) }, true
 	}
 	w.Header().Set("Retry-After", strconv.Itoa(max(1, int(math.Ceil(wait.Seconds())))))
 	return nil, false
-}
-
-// buckets is a token bucket for each client.
-type buckets struct {
-	rate  rate.Limit
-	burst int
-
-	mu    sync.Mutex
-	of    map[string]*rate.Limiter
-	swept time.Time
-}
-
-// take uses a token and returns 0, or returns how long the next one takes.
-func (b *buckets) take(client string, now time.Time) time.Duration {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.of == nil {
-		b.of = map[string]*rate.Limiter{}
-	}
-	if now.Sub(b.swept).Abs() > time.Minute {
-		maps.DeleteFunc(b.of, func(_ string, l *rate.Limiter) bool { return l.TokensAt(now) >= float64(b.burst) })
-		b.swept = now
-	}
-	if b.of[client] == nil && len(b.of) >= maxClients {
-		client = ""
-	}
-	if b.of[client] == nil {
-		b.of[client] = rate.NewLimiter(b.rate, b.burst)
-	}
-	if b.of[client].AllowN(now, 1) {
-		return 0
-	}
-	return time.Duration(float64(time.Second) / float64(b.rate))
 }
 
 // slots bounds requests in progress, for each client and for all.
@@ -157,14 +121,4 @@ func fromClient(r *http.Request, proxies callers.Machines) *http.Request {
 	r.RemoteAddr = peer.String()
 	r.Header.Del("X-Forwarded-For")
 	return r
-}
-
-// network names the client's address; an IPv6 subscriber has a whole /64.
-func network(r *http.Request) string {
-	peer, _ := netip.ParseAddrPort(r.RemoteAddr) // invalid addresses share one name
-	addr := peer.Addr().Unmap()
-	if addr.Is6() {
-		return netip.PrefixFrom(addr, 64).Masked().String()
-	}
-	return addr.String()
 }

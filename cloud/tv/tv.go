@@ -59,7 +59,7 @@ func New(c Config) (http.Handler, error) {
 		return nil, err
 	}
 	s := &server{Config: c, look: look, mux: http.NewServeMux(),
-		requests: limiter{each: 1200, all: 60_000}, writes: limiter{each: 120, all: 3000}}
+		requests: perMinute(1200, 60_000), writes: perMinute(120, 3000)}
 	for item, pages := range map[string][]care.Page{lecture.Name: service.Pages, advice.Item: articles.Pages} {
 		for _, p := range pages {
 			if p.Channels.Has(lecture.TV) {

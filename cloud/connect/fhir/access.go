@@ -116,7 +116,7 @@ func (s *Server) redeem(r *request, purpose, text string, rejected error) (scope
 	if !s.unseal(purpose, text, &t) || s.config.Now().Unix() >= t.Expires {
 		return "", rejected
 	}
-	if !s.allow(t.Client) {
+	if !s.byClient.Allow(t.Client, s.config.Now()) {
 		return "", errThrottled
 	}
 	if r.client, err = s.loadClient(r.Context(), t.Client); r.client.Name != "" && r.client.Serial != t.Serial {

@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/host/ratelimit"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
 )
@@ -57,7 +58,8 @@ type Server struct {
 	tickets   *seal.Cipher
 	index     *index.Index
 	mux       http.ServeMux
-	limits    limits
+	byClient  *ratelimit.Limiter
+	byAddress *ratelimit.Limiter
 	keySets   sync.Map // of *keySet, by address
 	downloads chan struct{}
 }
@@ -78,6 +80,8 @@ func Open(c Config) (s *Server, err error) {
 		ids:       resource.IDs{Tokens: seal.NewTokens(key[:])},
 		cipher:    seal.Derive(c.Secret, "xiangyi fhir tokens").Prepare(),
 		tickets:   seal.Derive(c.TokenSecret, "xiangyi fhir tickets").Prepare(),
+		byClient:  newLimiter(c),
+		byAddress: newLimiter(c),
 		downloads: make(chan struct{}, maxDownloads),
 	}
 	if s.index, err = index.Open(c.Dir, c.Store, s.ids, c.Restores); err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/host/ratelimit"
 )
 
 var (
@@ -35,7 +36,7 @@ func invalidClient(why string) error { return fail(http.StatusBadRequest, "inval
 
 // token is the SMART Backend Services token endpoint. Its errors are those of OAuth 2.0.
 func (s *Server) token(r *request) error {
-	if !s.allowAddress(r) {
+	if !s.byAddress.Allow(ratelimit.Address(r.Request), s.config.Now()) {
 		return errThrottled
 	}
 	if err := r.addForm(); err != nil {

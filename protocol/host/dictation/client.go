@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/codec/sound"
+	"xiangyi/protocol/host/ratelimit"
 )
 
 const (
@@ -46,7 +47,7 @@ type Client struct {
 	url, model string
 	http       http.Client
 	slots      chan struct{}
-	callers    rateLimits
+	callers    *ratelimit.Limiter
 }
 
 // New validates c without contacting the server. It returns nil for the zero Config.
@@ -69,9 +70,10 @@ func New(c Config) (*Client, error) {
 		u.Path = "/v1/audio/transcriptions"
 	}
 	return &Client{
-		url:   u.String(),
-		model: cmp.Or(c.Model, "whisper-1"),
-		slots: make(chan struct{}, cmp.Or(c.Concurrency, 2)),
+		url:     u.String(),
+		model:   cmp.Or(c.Model, "whisper-1"),
+		slots:   make(chan struct{}, cmp.Or(c.Concurrency, 2)),
+		callers: ratelimit.New(interval, burst),
 		// Audio goes to the configured server only: no proxy from the environment, no redirect.
 		http: http.Client{
 			Transport:     &http.Transport{DisableKeepAlives: true},

@@ -89,7 +89,11 @@ func TestBadResponsesGiveNoText(t *testing.T) {
 }
 
 func TestRateLimitIsPerCaller(t *testing.T) {
-	c, now := &Client{}, time.Unix(1e9, 0)
+	c, err := New(Config{URL: "http://127.0.0.1:8178"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	now := time.Unix(1e9, 0)
 	for i := range burst + 1 {
 		if got := c.Allow("a", now); got != (i < burst) {
 			t.Errorf("recording %d allowed: %v", i, got)
