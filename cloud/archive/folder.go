@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/store"
 )
 
@@ -53,11 +54,10 @@ func (f Folder) Put(_ context.Context, name string, write func(io.Writer) error)
 }
 
 func (f Folder) sync() error {
-	d, err := os.Open(string(f))
-	if err != nil {
+	if err := safe.Sync(string(f)); err != nil {
 		return fmt.Errorf("archive: %w", err)
 	}
-	return errors.Join(d.Sync(), d.Close())
+	return nil
 }
 
 // Open implements Place.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/store"
 )
 
@@ -197,20 +198,7 @@ func (s *shelf) nextName() string {
 
 // point makes CURRENT name a directory, in one step that survives power loss.
 func (s *shelf) point(name string) error {
-	temporary := filepath.Join(s.dir, currentName+".new")
-	f, err := os.OpenFile(temporary, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
-	if err != nil {
-		return fmt.Errorf("ledger: point %s: %w", currentName, err)
-	}
-	_, err = f.WriteString(name + "\n")
-	err = errors.Join(err, f.Sync(), f.Close())
-	if err == nil {
-		err = os.Rename(temporary, filepath.Join(s.dir, currentName))
-	}
-	if err == nil {
-		err = syncDir(s.dir)
-	}
-	if err != nil {
+	if err := safe.Write(filepath.Join(s.dir, currentName), []byte(name+"\n")); err != nil {
 		return fmt.Errorf("ledger: point %s: %w", currentName, err)
 	}
 	return nil
@@ -311,20 +299,12 @@ func (s *shelf) close() error {
 	return h.err
 }
 
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
-}
-
 // syncTree puts a directory and all files in it on the disk.
 func syncTree(dir string) error {
 	return filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		return syncDir(path)
+		return safe.Sync(path)
 	})
 }

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"xiangyi/protocol/host/safe"
 )
 
 // A voter that lost its disk has forgotten what it acknowledged. If it voted
@@ -39,7 +41,7 @@ func apprenticed(o *Options, fresh bool) (bool, error) {
 	if !o.Rejoin || !fresh {
 		return false, nil
 	}
-	if err := errors.Join(os.WriteFile(name, nil, 0o600), syncDir(o.Dir)); err != nil {
+	if err := errors.Join(os.WriteFile(name, nil, 0o600), safe.Sync(o.Dir)); err != nil {
 		return false, fmt.Errorf("ledger: mark %s: %w", rejoinName, err)
 	}
 	return true, nil

@@ -17,6 +17,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/protocol"
+	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store"
@@ -94,7 +95,7 @@ func Restore(ctx context.Context, o Restoring) (paper Restoration, err error) {
 		return paper, err
 	}
 	s := &shelf{dir: o.Dir}
-	return paper, errors.Join(syncTree(filepath.Join(o.Dir, name)), s.point(name), os.Remove(filepath.Join(o.Dir, restoringName)), syncDir(o.Dir))
+	return paper, errors.Join(syncTree(filepath.Join(o.Dir, name)), s.point(name), os.Remove(filepath.Join(o.Dir, restoringName)), safe.Sync(o.Dir))
 }
 
 // alone makes sure that no node lives: of the county that is to be, or of the one that was.
@@ -119,7 +120,7 @@ func emptyNode(dir string) error {
 				return fmt.Errorf("%s: %w", dir, errors.Join(ErrNotEmpty, err))
 			}
 		}
-		return errors.Join(os.WriteFile(mark, nil, 0o600), syncDir(dir))
+		return errors.Join(os.WriteFile(mark, nil, 0o600), safe.Sync(dir))
 	}
 	return clearNode(dir)
 }
@@ -127,7 +128,7 @@ func emptyNode(dir string) error {
 // clearNode removes what Restore made and nobody counts on yet.
 func clearNode(dir string) error {
 	err := (&shelf{dir: dir}).sweep("")
-	for _, name := range []string{currentName, currentName + ".new", logName, auditName} {
+	for _, name := range []string{currentName, logName, auditName} {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
 	}
 	return err

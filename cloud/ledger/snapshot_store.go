@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"xiangyi/cloud/ledger/internal/dump"
+	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/store"
 )
 
@@ -125,7 +126,7 @@ func (r *receiving) Close() error {
 		err = syncTree(r.dir())
 	}
 	if err == nil {
-		err = syncDir(r.store.shelf.dir)
+		err = safe.Sync(r.store.shelf.dir)
 	}
 	if err != nil {
 		return errors.Join(fmt.Errorf("ledger: receive snapshot: %w", err), os.RemoveAll(r.dir()))

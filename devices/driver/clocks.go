@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
+
+	"github.com/google/renameio/v2"
 )
 
 // ClocksFile is where LoadClocks keeps the offsets. It holds no personal data.
@@ -112,13 +114,5 @@ func (c *Clocks) save() error {
 	if err != nil {
 		return err
 	}
-	f, err := os.OpenFile(c.path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC|os.O_SYNC, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(raw)
-	if err := errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), c.path)
+	return renameio.WriteFile(c.path, raw, 0o600, renameio.WithTempDir(filepath.Dir(c.path)))
 }

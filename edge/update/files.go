@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"xiangyi/protocol/host/safe"
 )
 
 // replace makes content durable under a name: another file, synced, renamed, and the
@@ -26,8 +28,8 @@ func (h *Home) rename(from, to string) error {
 	if err := os.Rename(from, to); err != nil {
 		return fmt.Errorf("update: %w", err)
 	}
-	if err := syncDir(filepath.Dir(to)); err != nil {
-		return err
+	if err := safe.Sync(filepath.Dir(to)); err != nil {
+		return fmt.Errorf("update: %w", err)
 	}
 	return h.step()
 }
@@ -39,8 +41,8 @@ func (h *Home) remove(name string) error {
 	if err := os.RemoveAll(name); err != nil {
 		return fmt.Errorf("update: %w", err)
 	}
-	if err := syncDir(filepath.Dir(name)); err != nil {
-		return err
+	if err := safe.Sync(filepath.Dir(name)); err != nil {
+		return fmt.Errorf("update: %w", err)
 	}
 	return h.step()
 }
@@ -58,17 +60,6 @@ func writeSynced(name string, content []byte, mode os.FileMode) error {
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("update: %w", errors.Join(err, os.Remove(name)))
-	}
-	return nil
-}
-
-func syncDir(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("update: %w", err)
-	}
-	if err := errors.Join(f.Sync(), f.Close()); err != nil {
-		return fmt.Errorf("update: %w", err)
 	}
 	return nil
 }

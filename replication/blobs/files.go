@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/host/safe"
 )
 
 // The folders of a Store. The first three have a subfolder for each shard.
@@ -110,10 +111,7 @@ func makeFolder(path string) error {
 }
 
 func (d directory) sync(folder string) error {
-	f, err := os.Open(d.path(folder, ""))
-	if err == nil {
-		err = errors.Join(f.Sync(), f.Close())
-	}
+	err := safe.Sync(d.path(folder, ""))
 	if err != nil && !missing(err) {
 		return fmt.Errorf("blobs: %w", err)
 	}

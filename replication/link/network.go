@@ -10,6 +10,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"xiangyi/protocol/host/safe"
 )
 
 // Network is the Road of a station. It remembers where the county's names led, and so works without DNS. The zero value
@@ -163,8 +165,8 @@ func (n *Network) remember(host, ip string) {
 		return
 	}
 	n.verified[host] = ip
-	if b, err := json.Marshal(n.verified); err == nil && n.File != "" && os.WriteFile(n.File+".new", b, 0o600) == nil {
-		_ = os.Rename(n.File+".new", n.File)
+	if b, err := json.Marshal(n.verified); err == nil && n.File != "" {
+		_ = safe.Write(n.File, b) // without the file, a restart asks DNS again
 	}
 }
 

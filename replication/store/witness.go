@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/host/safe"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/store/internal/disk"
 )
@@ -72,7 +73,7 @@ func openWitness(path string, site protocol.Site) (*witness, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open witness: %w", err)
 	}
-	if err := errors.Join(prepare(f), syncDir(filepath.Dir(path))); err != nil {
+	if err := errors.Join(prepare(f), safe.Sync(filepath.Dir(path))); err != nil {
 		return nil, errors.Join(fmt.Errorf("open witness: %w: %w", ErrDisk, err), f.Close())
 	}
 	return readWitness(slotsFile{f}, site), nil
@@ -153,13 +154,4 @@ func (w *witness) close() error {
 		return nil
 	}
 	return w.file.Close()
-}
-
-// syncDir makes the creation and removal of files durable.
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

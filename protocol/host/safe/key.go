@@ -131,24 +131,3 @@ func (k *Key) take(rand io.Reader, path string) error {
 	}
 	return k.WriteFile(rand, path, plain)
 }
-
-// Write puts a file in place of the one before, whole or not at all, synced and readable by its owner alone.
-func Write(path string, content []byte) error {
-	dir := filepath.Dir(path)
-	f, err := os.CreateTemp(dir, ".new-*") // mode 0600
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(content)
-	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(f.Name()))
-	}
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
-}

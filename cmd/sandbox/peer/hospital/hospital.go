@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
 	"xiangyi/cmd/sandbox/peer/admin"
+	"xiangyi/protocol/host/safe"
 )
 
 // Options say where the hospital listens and whom it tells.
@@ -151,17 +151,7 @@ func (h *Hospital) save() error {
 	if err != nil {
 		return fmt.Errorf("write hospital's file: %w", err)
 	}
-	f, err := os.CreateTemp(filepath.Dir(h.o.File), ".hospital-*")
-	if err != nil {
-		return fmt.Errorf("write hospital's file: %w", err)
-	}
-	_, err = f.Write(b)
-	err = errors.Join(err, f.Sync(), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), h.o.File)
-	}
-	if err != nil {
-		_ = os.Remove(f.Name())
+	if err := safe.Write(h.o.File, b); err != nil {
 		return fmt.Errorf("write hospital's file: %w", err)
 	}
 	return nil

@@ -17,6 +17,8 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
 	"github.com/dgraph-io/ristretto/v2/z"
+
+	"xiangyi/protocol/host/safe"
 )
 
 // startBudget is how many bytes of tables are verified whole before Badger opens. The others wait for their turn.
@@ -183,7 +185,7 @@ func (c *checker) keyRegistry() error {
 	if err != nil {
 		return err
 	}
-	if err := Replace(path+keptSuffix, data); err != nil {
+	if err := safe.Write(path+keptSuffix, data); err != nil {
 		return err
 	}
 	return os.Remove(path)
@@ -243,10 +245,10 @@ func (c *checker) replace(path string, found, repaired []byte, lost []Loss) erro
 	if err := c.lose(filepath.Base(path), lost); err != nil {
 		return err
 	}
-	if err := Replace(path+keptSuffix, found); err != nil {
+	if err := safe.Write(path+keptSuffix, found); err != nil {
 		return err
 	}
-	return Replace(path, repaired)
+	return safe.Write(path, repaired)
 }
 
 func (c *checker) lose(file string, lost []Loss) error {

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 
 	"github.com/dgraph-io/badger/v4/y"
+
+	"xiangyi/protocol/host/safe"
 )
 
 // Files that this package keeps beside Badger's.
@@ -84,25 +86,5 @@ func writeJSON(path string, v any) error {
 	if err != nil {
 		return err
 	}
-	return Replace(path, raw)
-}
-
-// Replace writes a file atomically and durably.
-func Replace(path string, data []byte) error {
-	f, err := os.OpenFile(path+".new", os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(data)
-	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	if err := os.Rename(f.Name(), path); err != nil {
-		return err
-	}
-	dir, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return err
-	}
-	return errors.Join(dir.Sync(), dir.Close())
+	return safe.Write(path, raw)
 }

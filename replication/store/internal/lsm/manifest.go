@@ -14,6 +14,8 @@ import (
 	"github.com/dgraph-io/badger/v4/options"
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
+
+	"xiangyi/protocol/host/safe"
 )
 
 var errManifest = fmt.Errorf("%w: %s", ErrDamaged, badger.ManifestFilename)
@@ -85,7 +87,7 @@ func Rescue(dir string) (Report, error) {
 	if err := os.Rename(path, path+keptSuffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return Report{}, err
 	}
-	if err := Replace(path, append(manifest, changes...)); err != nil {
+	if err := safe.Write(path, append(manifest, changes...)); err != nil {
 		return Report{}, err
 	}
 	return Check(dir, true)
