@@ -19,6 +19,7 @@ import (
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/payment"
+	"xiangyi/protocol/retry"
 )
 
 // lead serves what only the leader may, and runs the followers, while this node
@@ -154,7 +155,7 @@ func minute(ctx context.Context) error {
 }
 
 func backOff(ctx context.Context, try int) error {
-	protocol.Pause(ctx, min(10*time.Second, 100*time.Millisecond<<min(try, 7)))
+	protocol.Pause(ctx, retry.Delay(100*time.Millisecond, 10*time.Second, try))
 	return ctx.Err()
 }
 

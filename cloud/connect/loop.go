@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/delivery"
+	"xiangyi/protocol/retry"
 	"xiangyi/replication/store"
 )
 
@@ -88,7 +89,7 @@ const (
 
 // fail moves the next try away: ¼ s, ½ s, … 30 s.
 func (p *pause) fail(now time.Time) {
-	p.next = now.Add(min(30*time.Second, 250*time.Millisecond<<min(p.fails, 7)))
+	p.next = now.Add(retry.Delay(250*time.Millisecond, 30*time.Second, p.fails))
 	p.fails++
 }
 

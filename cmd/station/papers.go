@@ -20,6 +20,7 @@ import (
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
 	"xiangyi/protocol/enrol"
+	"xiangyi/protocol/retry"
 	"xiangyi/replication/link"
 )
 
@@ -105,7 +106,7 @@ func join(ctx context.Context, path, text string, log *slog.Logger) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(min(time.Second<<min(try, 4), 10*time.Second)):
+		case <-time.After(retry.Delay(time.Second, 10*time.Second, try)):
 		}
 	}
 }

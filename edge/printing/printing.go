@@ -36,6 +36,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/retry"
 )
 
 // SlipPrinter prints slips and says how far it got: devices/printer/raw9100.
@@ -153,7 +154,7 @@ func (p *Printing) Run(ctx context.Context) error {
 }
 
 func backOff(ctx context.Context, try int) error {
-	return protocol.Pause(ctx, min(10*time.Second, 100*time.Millisecond<<min(try, 7)))
+	return protocol.Pause(ctx, retry.Delay(100*time.Millisecond, 10*time.Second, try))
 }
 
 // self is who prints.

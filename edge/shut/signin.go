@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/retry"
 )
 
 const maxForm = 8 << 10
@@ -117,7 +118,7 @@ func (r *room) try(wrong *protocol.Refusal, attempt func() error) *protocol.Refu
 		return protocol.Refuse("damaged", "密钥库已损坏，请联系县里的运维人员").OnField(wrong.Field)
 	}
 	if r.tries.wrong++; r.tries.wrong >= freeTries {
-		r.tries.until = now.Add(min(firstWait<<min(r.tries.wrong-freeTries, 8), mostWait))
+		r.tries.until = now.Add(retry.Delay(firstWait, mostWait, r.tries.wrong-freeTries))
 	}
 	r.Log.Warn("a wrong password at the locked desk", "count", r.tries.wrong)
 	return wrong

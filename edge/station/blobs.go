@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/care/service/media"
 	"xiangyi/protocol/care/service/report"
+	"xiangyi/protocol/retry"
 	"xiangyi/replication/blobs"
 )
 
@@ -104,7 +105,7 @@ func (s *Station) lostBlobs(r protocol.Reader) (out []blobs.Errand, err error) {
 // where one failed, longer each time.
 func (s *Station) nextErrands(ctx context.Context, fails int) error {
 	if fails > 0 {
-		return protocol.Pause(ctx, min(time.Minute, time.Second<<min(fails-1, 6)))
+		return protocol.Pause(ctx, retry.Delay(time.Second, time.Minute, fails-1))
 	}
 	return s.blobsSeen.Wait(ctx, func(c *protocol.Change) bool {
 		return media.WrittenBy(c) || c.Action == report.StoreImages ||

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/screening"
+	"xiangyi/protocol/retry"
 )
 
 const (
@@ -26,7 +27,7 @@ func (s *Station) checkIn(ctx context.Context) error {
 	var renewed, due time.Time
 	var stored []string // the county's addresses, which a locked station cannot read from its records
 	reported := never   // the uplink's count of connections at the last check-in
-	for retry := lookTime; ; {
+	for fails := 0; ; {
 		county := s.known(ctx)
 		if time.Since(renewed) >= ticketInterval || !slices.Equal(county, stored) {
 			s.noteAddress(ctx)
@@ -41,10 +42,11 @@ func (s *Station) checkIn(ctx context.Context) error {
 			s.noteAddress(ctx)
 			err := s.Unlock.CheckIn(ctx, county, s.Now())
 			if err == nil {
-				reported, due, retry = line.Connections, time.Now().Add(checkInInterval), lookTime
+				reported, due, fails = line.Connections, time.Now().Add(checkInInterval), 0
 			} else if ctx.Err() == nil {
 				s.Log.Warn("the county may not be able to unlock this station", "err", err)
-				due, retry = time.Now().Add(retry), min(2*retry, mostDoubt)
+				due = time.Now().Add(retry.Delay(lookTime, mostDoubt, fails))
+				fails++
 			}
 		}
 		if err := protocol.Pause(ctx, checkInPoll); err != nil {

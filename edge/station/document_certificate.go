@@ -10,6 +10,7 @@ import (
 	"xiangyi/edge/papers"
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/doccert"
+	"xiangyi/protocol/retry"
 )
 
 const (
@@ -37,7 +38,7 @@ func (s *Station) documentCertificate() (*tls.Certificate, error) {
 
 // renewDocumentCertificate gets the first certificate as soon as the uplink is up, and each later one when it is due.
 func (s *Station) renewDocumentCertificate(ctx context.Context) error {
-	wait, backoff := lookTime, lookTime
+	wait, requests := lookTime, 0
 	for {
 		if err := protocol.Pause(ctx, wait); err != nil {
 			return err
@@ -51,10 +52,10 @@ func (s *Station) renewDocumentCertificate(ctx context.Context) error {
 			s.Log.Warn("the document certificate will be requested again", "err", err)
 		}
 		if due { // also after a success: with a wrong clock, the new certificate is due at once
-			backoff = min(2*backoff, documentRequestInterval)
-			wait = backoff
+			requests++
+			wait = retry.Delay(lookTime, documentRequestInterval, requests)
 		} else {
-			wait, backoff = documentCheckInterval, lookTime
+			wait, requests = documentCheckInterval, 0
 		}
 	}
 }

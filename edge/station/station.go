@@ -27,6 +27,7 @@ import (
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
+	"xiangyi/protocol/retry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 	"xiangyi/replication/scrub"
@@ -314,7 +315,7 @@ func (s *Station) react(ctx context.Context, history protocol.Cursor) error {
 func minute(ctx context.Context) error { return protocol.Pause(ctx, time.Minute) }
 
 func backOff(ctx context.Context, try int) error {
-	return protocol.Pause(ctx, min(10*time.Second, 100*time.Millisecond<<min(try, 7)))
+	return protocol.Pause(ctx, retry.Delay(100*time.Millisecond, 10*time.Second, try))
 }
 
 // Close frees everything. It may be called twice, and after a failed Open.

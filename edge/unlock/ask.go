@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/host/escrow"
 	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/retry"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/link"
 )
@@ -47,7 +48,7 @@ func (a *Asker) Refusal() *protocol.Refusal { return a.refusal.Load() }
 // Run asks until the county unlocks the keystore or ctx ends. A refusal may pass too, so it never gives up.
 func (a *Asker) Run(ctx context.Context) (*safe.Key, error) {
 	said := ""
-	for wait := firstRetry; ; wait = min(2*wait, maxRetry) {
+	for try := 0; ; try++ {
 		key, err := a.Ask(ctx)
 		if err == nil {
 			return key, nil
@@ -58,7 +59,7 @@ func (a *Asker) Run(ctx context.Context) (*safe.Key, error) {
 			said = err.Error()
 			a.Log.Warn("the county has not unlocked this station", "err", err)
 		}
-		if err := protocol.Pause(ctx, wait); err != nil {
+		if err := protocol.Pause(ctx, retry.Delay(firstRetry, maxRetry, try)); err != nil {
 			return nil, err
 		}
 	}

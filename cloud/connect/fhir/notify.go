@@ -19,6 +19,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/subscribers"
+	"xiangyi/protocol/retry"
 )
 
 const (
@@ -34,7 +35,7 @@ const (
 type sender struct {
 	sync.Mutex
 	serial  int // of the subscription as this sender last saw or saved it
-	backoff time.Duration
+	fails   int
 	retryAt time.Time
 }
 
@@ -93,10 +94,11 @@ func (s *Server) attempt(ctx context.Context, sd *sender, sub subscribers.Subscr
 		more, err = s.deliver(ctx, &sub, head)
 		s.reportBacklog(ctx, &sub, head, err)
 		if sub.Error, sd.serial = "", sub.Serial; err == nil {
-			sd.backoff = 0
+			sd.fails = 0
 		} else {
-			sd.backoff = min(max(2*sd.backoff, notifyInterval), maxBackoff)
-			sub.Error, sd.retryAt = fmt.Sprintf("%.200s", err), time.Now().Add(sd.backoff)
+			wait := retry.Delay(notifyInterval, maxBackoff, sd.fails)
+			sd.fails++
+			sub.Error, sd.retryAt = fmt.Sprintf("%.200s", err), time.Now().Add(wait)
 		}
 		if sub.Position == before.Position && sub.Error == before.Error {
 			return

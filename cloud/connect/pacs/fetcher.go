@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/picture"
+	"xiangyi/protocol/retry"
 )
 
 const (
@@ -34,11 +35,11 @@ type Fetcher struct {
 
 // Run fetches until the context ends.
 func (f *Fetcher) Run(ctx context.Context) {
-	for wait := pollInterval; protocol.Pause(ctx, wait) == nil; {
+	for fails := 0; protocol.Pause(ctx, retry.Delay(pollInterval, 5*time.Minute, fails)) == nil; {
 		if err := f.Round(ctx); err == nil {
-			wait = pollInterval
+			fails = 0
 		} else if ctx.Err() == nil {
-			wait = min(2*wait, 5*time.Minute)
+			fails++
 			f.Log.Warn("report images were not stored", "err", err)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
+	"xiangyi/protocol/retry"
 )
 
 const (
@@ -49,11 +50,11 @@ func (m *Manager) scheduleFull(ctx context.Context) {
 		began, wait := time.Now(), pace
 		switch err := m.fullIfDue(ctx); {
 		case errors.Is(err, ledger.ErrUnsound): // it will fail again until somebody acts, and may be kept each time
-			wait = min(backupRetry<<fails, m.Every)
-			fails = min(fails+1, 10)
+			wait = retry.Delay(backupRetry, m.Every, fails)
+			fails++
 		case err != nil:
-			wait = max(min(pace<<fails, backupRetry), time.Since(began))
-			fails = min(fails+1, 10)
+			wait = max(retry.Delay(pace, backupRetry, fails), time.Since(began))
+			fails++
 		default:
 			fails = 0
 		}
