@@ -136,7 +136,7 @@ func (a *agedCounty) addNode(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	code, err := operator.browser.Code(ctx)
+	code, err := operator.Code(ctx)
 	if err != nil {
 		return err
 	}

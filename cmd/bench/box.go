@@ -2,131 +2,74 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
-	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"iter"
 	"log/slog"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
-	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/cell"
-	"xiangyi/protocol/seal"
+	"xiangyi/cmd/sandbox/outsider"
 )
 
-// box is a station as a process of its own, and its files.
-type box struct {
-	dir     string
-	program string
-	file    string
-	kiosk   string
-	desk    string
-	ops     string
-	mqtt    string
-	secrets seal.Secrets
-	cmd     *exec.Cmd
-}
+// box is a station process whose county never runs: a station does not need one.
+type box struct{ *cell.StationHost }
 
-// newBox writes a station's files. The county's addresses lead nowhere: a
-// station does not need one.
 func newBox(r *run) (*box, error) {
-	b := &box{dir: r.dir, program: filepath.Join(r.dir, "station"), file: filepath.Join(r.dir, "station.json")}
-	build := exec.CommandContext(r.ctx, "go", "build", "-o", b.program, "xiangyi/cmd/station")
-	build.Stderr = os.Stderr
-	if err := build.Run(); err != nil {
-		return nil, fmt.Errorf("build the station: %w", err)
+	if err := r.build("station"); err != nil {
+		return nil, err
 	}
-	key, err := seal.NewPrivateKey(rand.Reader)
+	g, err := cell.Open(cell.Options{Dir: r.dir, Nodes: 1})
 	if err != nil {
 		return nil, err
 	}
-	b.secrets = seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}, Key: key}
-	if err := b.writeSecrets(); err != nil {
-		return nil, err
-	}
-	return b, b.writeConfig()
-}
-
-func (b *box) path(name string) string { return filepath.Join(b.dir, name) }
-
-func (b *box) writeSecrets() error {
-	if err := boot.WriteSecrets(b.path("secrets.json"), b.secrets); err != nil {
-		return err
-	}
-	public := b.secrets.Key.Public()
-	return os.WriteFile(b.path("county.pub"), []byte(hex.EncodeToString(public.Marshal())), 0o600)
-}
-
-func (b *box) writeConfig() error {
-	addr, err := cell.Free(5)
-	if err != nil {
-		return err
-	}
-	trust, err := cell.NewTrust()
-	if err != nil {
-		return err
-	}
-	files, err := trust.Files(b.dir, "v01", "station")
-	if err != nil {
-		return err
-	}
-	b.kiosk, b.desk, b.ops, b.mqtt = addr[0], addr[1], addr[2], addr[3]
 	var devices []map[string]any
 	for i := range publishers {
-		devices = append(devices, map[string]any{"name": device(i).Name, "secret": device(i).Secret, "plaintext": true, "terminal": "v01-kiosk"})
+		d := device(i)
+		devices = append(devices, map[string]any{"name": d.Name, "secret": d.Secret, "plaintext": true, "terminal": "v01-kiosk"})
 	}
-	raw, err := json.Marshal(map[string]any{
-		"devices": devices, "site": "v01", "name": "青石村卫生站", "dir": b.path("data"), "kiosk": b.kiosk, "desk": b.desk, "ops": b.ops, "mqtt": addr[3],
-		"county": []string{addr[4]}, "tls": files,
-		"secrets": b.path("secrets.json"), "countyKey": b.path("county.pub"), "terminal": "v01-kiosk", "theme": "xiangyi",
-		"screenWidthPx": 1080, "screenWidthMM": 398})
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(b.file, raw, 0o600)
+	host, err := g.AddStationHost("v01", filepath.Join(r.dir, "station"), map[string]any{"devices": devices})
+	return &box{host}, err
 }
 
-// start runs the station, and gives the time from its start to the first page
-// that it serves.
+// start runs the station, and gives the time from its start to the first page that it serves.
 func (b *box) start(ctx context.Context) (time.Duration, error) {
-	log, err := os.Create(b.path("station.log"))
+	kiosk, err := outsider.NewBrowser(b.Kiosk)
 	if err != nil {
 		return 0, err
 	}
-	defer log.Close()
-	b.cmd = exec.CommandContext(ctx, b.program, "-config", b.file)
-	b.cmd.Stderr = log
-	b.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	b.cmd.Cancel = func() error { return b.cmd.Process.Signal(syscall.SIGTERM) }
-	b.cmd.WaitDelay = 10 * time.Second
+	defer kiosk.Close()
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
+	defer cancel()
 	began := time.Now()
-	if err := b.cmd.Start(); err != nil {
+	if err := b.Start(); err != nil {
 		return 0, err
 	}
-	for time.Since(began) < 2*time.Minute {
-		r, err := http.Get("http://" + b.kiosk + "/")
-		if err == nil {
-			r.Body.Close()
-			if r.StatusCode == http.StatusOK {
-				return time.Since(began), nil
-			}
+	err = outsider.Poll(ctx, 5*time.Millisecond, func() error {
+		p, err := kiosk.Open(ctx, "/")
+		if err != nil {
+			return err
 		}
-		select {
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		case <-time.After(5 * time.Millisecond):
-		}
+		return p.OK()
+	})
+	if err != nil {
+		said, _ := os.ReadFile(b.Log) // the error stands without it
+		return 0, fmt.Errorf("the station does not serve: %w; it said: %s", err, said)
 	}
-	said, _ := os.ReadFile(b.path("station.log"))
-	return 0, fmt.Errorf("the station does not serve; it said: %s", said)
+	return time.Since(began), nil
+}
+
+// signIn returns the village doctor's browser at the desk.
+func (b *box) signIn(ctx context.Context) (*outsider.Browser, error) {
+	doctor, err := outsider.NewBrowserBy(b.Desk, &http.Transport{}) // which accepts gzip, as a real browser does
+	if err != nil {
+		return nil, err
+	}
+	return doctor, doctor.EnterStaff(ctx, "doctor1", password, password+"-own")
 }
 
 // settle waits until the station has nothing to do: its followers read the
@@ -153,7 +96,7 @@ func awaitIdle(ctx context.Context, periods int, cpu func() int) error {
 }
 
 // cpu is the process's time so far, in ticks of 10 ms.
-func (b *box) cpu() int { return cpuOf(b.cmd.Process.Pid) }
+func (b *box) cpu() int { return cpuOf(b.State().PID) }
 
 func cpuOf(pid int) int {
 	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
@@ -169,21 +112,9 @@ func cpuOf(pid int) int {
 	return user + system
 }
 
-// stop ends the process that start began, and waits.
+// stop shuts the station down, and waits.
 func (b *box) stop() {
-	if b.cmd == nil {
-		return
-	}
-	_ = b.cmd.Process.Signal(syscall.SIGTERM)
-	_ = b.cmd.Wait() // how it ends does not matter here
-	b.cmd = nil
-}
-
-// kill ends it as a power cut does.
-func (b *box) kill() {
-	_ = b.cmd.Process.Kill()
-	_ = b.cmd.Wait() // it was killed
-	b.cmd = nil
+	_ = b.Stop(time.Minute) // how it ends does not matter here
 }
 
 var quiet = slog.New(slog.DiscardHandler)

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"time"
 
@@ -25,12 +23,9 @@ const (
 
 // consultCalls measures the leader of a three-node county while it relays and records two-party video calls.
 func consultCalls(r *run) (err error) {
-	program := os.Getenv("CLOUD")
-	if program == "" {
-		program = filepath.Join(r.dir, "cloud")
-		if out, err := exec.CommandContext(r.ctx, "go", "build", "-o", program, "xiangyi/cmd/cloud").CombinedOutput(); err != nil {
-			return fmt.Errorf("build the county's program: %w: %s", err, out)
-		}
+	program, err := r.cloudProgram()
+	if err != nil {
+		return err
 	}
 	g, err := r.openCellWith(program, cell.Options{Sites: cell.Sites(1), More: withRelay})
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"xiangyi/cmd/bench/bare"
 	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/internal/programs"
 )
 
 // county measures the county's three nodes, as processes of the shipped program,
@@ -25,7 +25,7 @@ func county(r *run) error {
 	for _, part := range []struct {
 		name string
 		run  func(*run, string) error
-	}{{"commit", cellCommit}, {"failover", cellFailover}, {"silent", cellSilent}, {"noise", cellFalse}, {"reconnect", cellReconnect}, {"storm", cellRush}, {"restore", cellRestore}, {"fill", cellFill}, {"portal", cellPortal}} {
+	}{{"commit", cellCommit}, {"failover", cellFailover}, {"silent", cellSilent}, {"noise", cellFalse}, {"reconnect", cellReconnect}, {"storm", cellRush}, {"restore", cellRestore}} {
 		if only := os.Getenv("PART"); only != "" && only != part.name && (only != "failover" || part.name != "silent") {
 			continue
 		}
@@ -103,11 +103,6 @@ func cellCommit(r *run, program string) error {
 	if err != nil {
 		return err
 	}
-	b, err := openBare(r)
-	if err != nil {
-		return err
-	}
-	defer b.Close()
 	more := 1
 	if r.long {
 		more = 5
@@ -119,7 +114,7 @@ func cellCommit(r *run, program string) error {
 		if r.small {
 			v.frames /= 10
 		}
-		if err := v.measure(r, g, b, stations); err != nil {
+		if err := v.measure(r, g, stations); err != nil {
 			return fmt.Errorf("%s: %w", v.metric, err)
 		}
 	}
@@ -141,9 +136,8 @@ func (v volley) pack(stations []*cell.Station) ([][]cell.Packed, error) {
 	return frames, nil
 }
 
-// measure fires a volley at the county, and then has bare raft commit the same
-// bytes with as many clients.
-func (v volley) measure(r *run, g *cell.Group, b *bareGroup, stations []*cell.Station) error {
+// measure fires a volley at the county.
+func (v volley) measure(r *run, g *cell.Group, stations []*cell.Station) error {
 	frames, err := v.pack(stations)
 	if err != nil {
 		return err
@@ -160,13 +154,7 @@ func (v volley) measure(r *run, g *cell.Group, b *bareGroup, stations []*cell.St
 	changes := float64(v.records())
 	rate := changes / took.Seconds()
 	bytes := len(frames[0][0].Bytes)
-	floor, err := b.commit(bare.Order{Clients: v.stations, Bytes: bytes, For: 4 * time.Second})
-	if err != nil {
-		return err
-	}
-	floor *= float64(v.each)
-	r.emit(Figure{Bench: "cell.commit", Metric: v.metric, Value: rate, Unit: "1/s", Ratio: rate / floor, RatioTo: "bare raft and raft-wal"})
-	r.emit(Figure{Bench: "cell.commit", Metric: v.metric + "_bare", Value: floor, Unit: "1/s"})
+	r.emit(Figure{Bench: "cell.commit", Metric: v.metric, Value: rate, Unit: "1/s"})
 	r.emit(Figure{Bench: "cell.commit", Metric: v.metric + "_flushes", Value: float64(flushed) / took.Seconds(), Unit: "1/s"}) // of the whole disk: three nodes, and whoever else
 	r.emit(Figure{Bench: "cell.commit", Metric: v.metric + "_cpu_us", Value: float64(worked) * 10_000 / changes, Unit: "us"})  // of all three nodes, a Change
 	if v.metric == "ops_64" {
@@ -238,4 +226,13 @@ func (r *run) ourCloudProgram() (string, error) {
 		}
 	}
 	return program, nil
+}
+
+// build compiles programs of this tree into the run's directory.
+func (r *run) build(names ...string) error {
+	module, err := programs.Module(r.ctx)
+	if err != nil {
+		return err
+	}
+	return programs.Build(r.ctx, module, r.dir, names...)
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -33,23 +32,24 @@ func patientChart(r *run) error {
 	if _, err := b.start(r.ctx); err != nil {
 		return err
 	}
-	c, err := signIn(b)
-	if err = cmp.Or(err, b.settle(r.ctx)); err != nil {
+	c, err := b.signIn(r.ctx)
+	if err != nil {
+		return err
+	}
+	if err := b.settle(r.ctx); err != nil {
 		return err
 	}
 	var took []time.Duration
 	for range 200 {
 		began := time.Now()
-		answer, err := c.Get(c.base + "/identity/person/" + string(person))
+		page, err := c.Fetch(r.ctx, "/identity/person/"+string(person))
 		if err != nil {
 			return err
 		}
-		page, err := io.ReadAll(answer.Body)
-		answer.Body.Close()
 		took = append(took, time.Since(began))
 		for _, want := range []string{"E11.9", "二甲双胍", "<polyline", "更早的记录"} {
-			if err != nil || !strings.Contains(string(page), want) {
-				return cmp.Or(err, fmt.Errorf("chart without %s: %s", want, answer.Status))
+			if !strings.Contains(string(page), want) {
+				return fmt.Errorf("chart without %s", want)
 			}
 		}
 	}

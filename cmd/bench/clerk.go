@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/url"
 	"strings"
 
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
 )
 
@@ -20,21 +20,17 @@ type clerk struct {
 	head    string // of each request, up to the length of its form
 }
 
-// clerk is a clerk at the desk where this browser is signed in.
-func (c *browser) clerk() (*clerk, error) {
-	at, err := url.Parse(c.base)
-	if err != nil {
-		return nil, err
-	}
+// newClerk continues the session that a browser has at a desk.
+func newClerk(desk string, b *outsider.Browser) (*clerk, error) {
 	var cookies []string
-	for _, k := range c.Jar.Cookies(at) {
+	for _, k := range b.Cookies() {
 		cookies = append(cookies, k.Name+"="+k.Value)
 	}
-	conn, err := net.Dial("tcp", at.Host)
+	conn, err := net.Dial("tcp", desk)
 	if err != nil {
 		return nil, err
 	}
-	return &clerk{conn, bufio.NewReader(conn), "POST /do/exam.enter HTTP/1.1\r\nHost: " + at.Host + "\r\nCookie: " + strings.Join(cookies, "; ") +
+	return &clerk{conn, bufio.NewReader(conn), "POST /do/exam.enter HTTP/1.1\r\nHost: " + desk + "\r\nCookie: " + strings.Join(cookies, "; ") +
 		"\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: "}, nil
 }
 

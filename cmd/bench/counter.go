@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
@@ -34,7 +34,7 @@ var (
 // counterPages compares pages of two station processes, with three months and three years of sales. Requests alternate
 // between them, so that other load on the machine affects both alike.
 func counterPages(r *run) error {
-	var open [2]func(path string) (string, error)
+	var desks [2]*outsider.Browser
 	for i, days := range []int{sized(r, 24, 1095, 1095), sized(r, 2, 91, 91)} {
 		own := *r
 		own.dir = filepath.Join(r.dir, fmt.Sprint(days))
@@ -49,7 +49,7 @@ func counterPages(r *run) error {
 		if err := b.fillSales(r.ctx, days, sized(r, 1, 1, 30)); err != nil {
 			return fmt.Errorf("fill %d days: %w", days, err)
 		}
-		open[i], err = b.openDesk(r.ctx)
+		desks[i], err = b.openDesk(r.ctx)
 		if err != nil {
 			return err
 		}
@@ -66,12 +66,12 @@ func counterPages(r *run) error {
 		var took [2][]time.Duration
 		for n := range sized(r, 10, 200, 200) {
 			began := time.Now()
-			text, err := open[n%2](page.path)
+			text, err := desks[n%2].Fetch(r.ctx, page.path)
 			if err != nil {
 				return err
 			}
 			took[n%2] = append(took[n%2], time.Since(began))
-			if !strings.Contains(text, page.says) {
+			if !strings.Contains(string(text), page.says) {
 				return fmt.Errorf("%s lacks %s", page.path, page.says)
 			}
 		}
@@ -88,24 +88,16 @@ func counterPages(r *run) error {
 	return nil
 }
 
-// openDesk starts the station, and returns a function that fetches a page as its doctor.
-func (b *box) openDesk(ctx context.Context) (func(path string) (string, error), error) {
+// openDesk starts the station, and signs its doctor in.
+func (b *box) openDesk(ctx context.Context) (*outsider.Browser, error) {
 	if _, err := b.start(ctx); err != nil {
 		return nil, err
 	}
-	c, err := signIn(b)
+	doctor, err := b.signIn(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return func(path string) (string, error) {
-		answer, err := c.Get(c.base + path)
-		if err != nil {
-			return "", err
-		}
-		defer answer.Body.Close()
-		page, err := io.ReadAll(answer.Body)
-		return string(page), err
-	}, b.settle(ctx)
+	return doctor, b.settle(ctx)
 }
 
 // fillSales plays the days up to today through the real actions: receipts every five days, cash sales, and a close.
@@ -114,9 +106,9 @@ func (b *box) fillSales(ctx context.Context, days, perDay int) error {
 	daysAgo.Store(int64(days))
 	now := func() time.Time { return time.Now().AddDate(0, 0, -int(daysAgo.Load())) }
 	db, err := store.Open(store.Options{Now: now, CoreOptions: store.CoreOptions{
-		Dir:   filepath.Join(b.path("data"), "store"),
+		Dir:   filepath.Join(b.Dir, "store"),
 		Site:  "v01",
-		Keys:  seal.Derived(b.secrets),
+		Keys:  seal.Derived(b.Secrets),
 		Rand:  rand.Reader,
 		Kinds: care.Kinds(roster.Services()),
 		Small: true,

@@ -11,7 +11,8 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
@@ -44,7 +45,7 @@ func (r *run) meet(now func() time.Time, adjust ...func(*cluster.Config)) (*meet
 		return nil, err
 	}
 	m := &meeting{dir: dir}
-	t, err := cell.NewTrust()
+	t, err := pki.New()
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +72,7 @@ func (m *meeting) openStation(site protocol.Site, keys seal.Keyring, now func() 
 	return err
 }
 
-func (m *meeting) openCounty(ctx context.Context, t *cell.Trust, adjust []func(*cluster.Config)) error {
+func (m *meeting) openCounty(ctx context.Context, t *pki.Authority, adjust []func(*cluster.Config)) error {
 	key, err := seal.NewPrivateKey(rand.Reader)
 	if err != nil {
 		return err
@@ -80,7 +81,7 @@ func (m *meeting) openCounty(ctx context.Context, t *cell.Trust, adjust []func(*
 	if err != nil {
 		return err
 	}
-	addr, err := cell.Free(5)
+	addr, err := loopback.Free(5)
 	if err != nil {
 		return err
 	}

@@ -2,12 +2,9 @@ package main
 
 import (
 	"fmt"
-	"io"
-	"net/http"
-	"net/http/cookiejar"
-	"net/url"
 	"time"
 
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
 )
 
@@ -42,7 +39,7 @@ func edge(r *run) error {
 	if err := deeds(r, b, residents); err != nil {
 		return err
 	}
-	all, anonymous, err := residentMB(b.cmd.Process.Pid)
+	all, anonymous, err := residentMB(b.State().PID)
 	if err != nil {
 		return err
 	}
@@ -62,7 +59,7 @@ func idle(r *run, b *box) error {
 		return r.ctx.Err()
 	case <-time.After(3 * time.Second):
 	}
-	all, _, err := residentMB(b.cmd.Process.Pid)
+	all, _, err := residentMB(b.State().PID)
 	if err != nil {
 		return err
 	}
@@ -70,59 +67,9 @@ func idle(r *run, b *box) error {
 	return nil
 }
 
-// browser is a signed-in doctor's.
-type browser struct {
-	*http.Client
-	base string
-}
-
-func signIn(b *box) (*browser, error) {
-	jar, err := cookiejar.New(nil)
-	if err != nil {
-		return nil, err
-	}
-	c := &browser{&http.Client{Jar: jar, Timeout: time.Minute, Transport: &http.Transport{MaxIdleConnsPerHost: 128},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}, "http://" + b.desk}
-	r, err := c.PostForm(c.base+"/identity/enter", url.Values{"login": {"doctor1"}, "password": {password}})
-	if err != nil {
-		return nil, err
-	}
-	r.Body.Close()
-	if r.StatusCode != http.StatusSeeOther {
-		return nil, fmt.Errorf("sign in: %s", r.Status)
-	}
-	return c, c.ownPassword()
-}
-
-// ownPassword changes the first one, before which nothing else opens.
-func (c *browser) ownPassword() error {
-	r, err := c.PostForm(c.base+"/do/identity.set-password", url.Values{"secret.text": {password + "-own"}, "secret.again": {password + "-own"}})
-	if err != nil {
-		return err
-	}
-	r.Body.Close()
-	if r.StatusCode != http.StatusSeeOther {
-		return fmt.Errorf("choose a password: %s", r.Status)
-	}
-	return c.page("/")
-}
-
-func (c *browser) page(path string) error {
-	r, err := c.Get(c.base + path)
-	if err != nil {
-		return err
-	}
-	defer r.Body.Close()
-	_, err = io.Copy(io.Discard, r.Body)
-	if err == nil && r.StatusCode != http.StatusOK {
-		err = fmt.Errorf("%s: %s", path, r.Status)
-	}
-	return err
-}
-
 // deeds measures saves and pages, and this disk's own fsync in turn with them.
 func deeds(r *run, b *box, residents []care.ID) error {
-	c, err := signIn(b)
+	c, err := b.signIn(r.ctx)
 	if err != nil {
 		return err
 	}
@@ -135,19 +82,19 @@ func deeds(r *run, b *box, residents []care.ID) error {
 			return err
 		}
 		syncs = append(syncs, s...)
-		one, rate, err := series(c, residents[:each], round)
+		one, rate, err := b.series(c, residents[:each], round)
 		if err != nil {
 			return err
 		}
 		saves, alone = append(saves, one...), alone+rate/float64(rounds)
 		for i := range each {
 			t := time.Now()
-			if err := c.page("/exam/person/" + string(residents[(round*each+i)%len(residents)])); err != nil {
+			if _, err := c.Fetch(r.ctx, "/exam/person/"+string(residents[(round*each+i)%len(residents)])); err != nil {
 				return err
 			}
 			pages = append(pages, time.Since(t))
 		}
-		if rate, err = crowd(c, residents, round); err != nil {
+		if rate, err = b.crowd(c, residents, round); err != nil {
 			return err
 		}
 		together += rate / float64(rounds)
@@ -170,8 +117,8 @@ func deeds(r *run, b *box, residents []care.ID) error {
 }
 
 // series is one writer; it gives how long each save took, and their rate.
-func series(c *browser, residents []care.ID, round int) (took []time.Duration, rate float64, err error) {
-	one, err := c.clerk()
+func (b *box) series(c *outsider.Browser, residents []care.ID, round int) (took []time.Duration, rate float64, err error) {
+	one, err := newClerk(b.Desk, c)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -188,12 +135,12 @@ func series(c *browser, residents []care.ID, round int) (took []time.Duration, r
 }
 
 // crowd is 64 writers at once; it gives their rate.
-func crowd(c *browser, residents []care.ID, round int) (float64, error) {
+func (b *box) crowd(c *outsider.Browser, residents []care.ID, round int) (float64, error) {
 	const writers, each = 64, 4
 	var all [writers]*clerk
 	for w := range all {
 		var err error
-		if all[w], err = c.clerk(); err != nil {
+		if all[w], err = newClerk(b.Desk, c); err != nil {
 			return 0, err
 		}
 		defer all[w].Close()

@@ -53,11 +53,11 @@ func saveDuringFailover(ctx context.Context, g *cell.Group, key string, kill boo
 		return 0, err
 	}
 	follower := g.Nodes[slices.IndexFunc(g.Nodes, func(n *cell.Node) bool { return n != leader })]
-	c, err := openCounter(ctx, follower.Portal, login, ownPass)
+	c, err := openPortal(ctx, follower.Portal, login)
 	if err != nil {
 		return 0, err
 	}
-	defer c.CloseIdleConnections()
+	defer c.Close()
 	form := url.Values{"department": {"c2-02"}, "site": {string(cell.Sites(1)[0])}, "share": {"0"}, "key": {key}}
 	leader.Signal(syscall.SIGSTOP)
 	began, killed := time.Now(), make(chan struct{})
@@ -67,14 +67,14 @@ func saveDuringFailover(ctx context.Context, g *cell.Group, key string, kill boo
 		}
 		close(killed)
 	})
-	status, _, err := c.post(ctx, "/do/appointment.allot", form)
+	reply, err := c.Post(ctx, "/do/appointment.allot", form)
 	took := time.Since(began)
 	<-killed
 	if err != nil {
 		return 0, err
 	}
-	if status != http.StatusSeeOther {
-		return 0, fmt.Errorf("the save was answered with %d after %v", status, took)
+	if reply.Status != http.StatusSeeOther {
+		return 0, fmt.Errorf("the save was answered with %d after %v", reply.Status, took)
 	}
 	leader.Kill()
 	if err := leader.Start(); err != nil {

@@ -16,9 +16,9 @@ import (
 
 	"xiangyi/cloud/connect/fhir"
 	"xiangyi/cloud/ledger"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/fhirclient"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
@@ -78,7 +78,7 @@ func fhirInterface(r *run) error {
 }
 
 func (r *run) fhirLedger() (l *ledger.Ledger, engine *care.Engine, stop func(), err error) {
-	at, err := cell.Free(1)
+	at, err := loopback.Free(1)
 	if err != nil {
 		return nil, nil, nil, err
 	}

@@ -26,7 +26,7 @@ const (
 
 // records opens those of a box that is not running.
 func (b *box) records() (*store.DB, error) {
-	return recordsIn(filepath.Join(b.path("data"), "store"), b.secrets)
+	return recordsIn(filepath.Join(b.Dir, "store"), b.Secrets)
 }
 
 func recordsIn(dir string, secrets seal.Secrets) (*store.DB, error) {

@@ -19,6 +19,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/protocol"
 )
 
@@ -78,7 +79,7 @@ func (j *jetCluster) start(node int) error {
 
 func (j *jetCluster) open(clients int) error {
 	_, _ = rand.Read(j.payload[:]) // does not fail
-	free, err := cell.Free(6)
+	free, err := loopback.Free(6)
 	if err != nil {
 		return err
 	}

@@ -31,13 +31,15 @@ func kills(r *run) error {
 	defer cancel()
 	done := make(chan error, publishers)
 	for i := range publishers {
-		go func() { done <- publish(ctx, b.mqtt, i) }()
+		go func() { done <- publish(ctx, b.MQTT, i) }()
 	}
 	for n := range deaths {
 		if err := protocol.Pause(ctx, time.Duration(300+rand.IntN(700))*time.Millisecond); err != nil {
 			return err
 		}
-		b.kill()
+		if err := b.Kill(); err != nil {
+			return err
+		}
 		if _, err := b.start(ctx); err != nil {
 			return fmt.Errorf("after kill %d: %w", n+1, err)
 		}

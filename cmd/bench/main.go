@@ -23,7 +23,6 @@ import (
 	"strconv"
 	"time"
 
-	"xiangyi/cmd/bench/bare"
 	"xiangyi/cmd/internal/corpus"
 	"xiangyi/cmd/internal/version"
 	"xiangyi/replication/frame"
@@ -143,13 +142,6 @@ func train(ctx context.Context, number uint32) error {
 
 func main() {
 	version.ExitIfAsked("bench")
-	if len(os.Args) > 1 && os.Args[1] == "bare" { // a process of the floor that the county is compared with
-		if err := bare.Main(context.Background(), os.Args[2:], os.Stdin, os.Stdout); err != nil {
-			fmt.Fprintf(os.Stderr, "bench bare: %v\n", err)
-			os.Exit(1)
-		}
-		return
-	}
 	if len(os.Args) == 4 && os.Args[1] == "peer" {
 		if err := runPeer(os.Args[2], os.Args[3]); err != nil {
 			fmt.Fprintf(os.Stderr, "bench peer: %v\n", err)
@@ -176,11 +168,7 @@ func main() {
 		}
 		return
 	}
-	most := 3 * time.Hour
-	if os.Getenv("KEEP") != "" { // a county of a million people is filled beside other work
-		most = 12 * time.Hour
-	}
-	ctx, cancel := context.WithTimeout(ctx, most)
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Hour)
 	defer cancel()
 	judged := targets
 	if os.Getenv(parentNamespace) != "" { // the parent process judges this one's figures

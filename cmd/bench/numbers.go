@@ -39,6 +39,9 @@ func syncTimes(dir string, n int) ([]time.Duration, error) {
 	return out, nil
 }
 
+// pageOpenings is how often a page is opened for its percentiles.
+const pageOpenings = 40
+
 // residentMB reads a process's memory: all that is resident, and the part that
 // is not mapped from files.
 func residentMB(pid int) (all, anonymous float64, err error) {

@@ -15,6 +15,7 @@ import (
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 )
@@ -26,7 +27,7 @@ func phonePages(r *run) error {
 	if err != nil {
 		return err
 	}
-	addresses, err := cell.Free(3)
+	addresses, err := loopback.Free(3)
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	_ "github.com/lib/pq" // the driver "postgres"
 
 	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
 )
@@ -67,7 +68,7 @@ func (p *postgresCluster) open(clients int) (err error) {
 }
 
 func (p *postgresCluster) startServers() error {
-	addresses, err := cell.Free(3)
+	addresses, err := loopback.Free(3)
 	if err != nil {
 		return err
 	}

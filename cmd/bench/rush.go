@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"net/http/cookiejar"
 	"net/url"
 	"os"
 	"strconv"
@@ -31,66 +30,41 @@ const (
 	ownPass      = pass + "-own"
 )
 
-// counter is a counter of the county's: a browser signed in at a node's portal.
-type counter struct {
-	*http.Client
-	portal  string
-	browser *outsider.Browser // that signed in
-}
-
-func openCounter(ctx context.Context, portal, login, pass string) (*counter, error) {
-	return signInCounter(ctx, portal, func(b *outsider.Browser) error {
-		_, err := b.SignIn(ctx, login, pass)
+// openPortal signs in somebody who has chosen their password.
+func openPortal(ctx context.Context, portal, login string) (*outsider.Browser, error) {
+	return signInAtPortal(ctx, portal, func(b *outsider.Browser) error {
+		_, err := b.SignIn(ctx, login, ownPass)
 		return err
 	})
 }
 
 // openFirst signs somebody in who was never there: they change the first password, and enrol the second factor.
-func openFirst(ctx context.Context, portal, login string) (*counter, error) {
-	return signInCounter(ctx, portal, func(b *outsider.Browser) error { return b.EnterStaff(ctx, login, pass, ownPass) })
+func openFirst(ctx context.Context, portal, login string) (*outsider.Browser, error) {
+	return signInAtPortal(ctx, portal, func(b *outsider.Browser) error { return b.EnterStaff(ctx, login, pass, ownPass) })
 }
 
-// signInCounter hands the session to a client that does not follow where an answer leads: what is measured is the answer.
-func signInCounter(ctx context.Context, portal string, signIn func(*outsider.Browser) error) (*counter, error) {
-	b, err := outsider.NewBrowser(portal)
+// signInAtPortal retries, since the county's first records may still be being written.
+func signInAtPortal(ctx context.Context, portal string, signIn func(*outsider.Browser) error) (*outsider.Browser, error) {
+	b, err := outsider.NewBrowserBy(portal, &http.Transport{MaxIdleConnsPerHost: rushClients})
 	if err != nil {
 		return nil, err
 	}
-	defer b.Close()
-	for err := signIn(b); err != nil; err = signIn(b) { // the county's first records are being written
-		if protocol.Pause(ctx, 100*time.Millisecond) != nil {
-			return nil, fmt.Errorf("sign in: %w", errors.Join(err, ctx.Err()))
-		}
+	if err := outsider.Until(ctx, func() error { return signIn(b) }); err != nil {
+		return nil, fmt.Errorf("sign in: %w", err)
 	}
-	jar, err := cookiejar.New(nil)
-	if err != nil {
-		return nil, err
-	}
-	jar.SetCookies(&url.URL{Scheme: "http", Host: portal}, b.Cookies())
-	client := &http.Client{Jar: jar, Timeout: time.Minute, Transport: &http.Transport{MaxIdleConnsPerHost: rushClients},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	return &counter{client, "http://" + portal, b}, nil
-}
-
-func (c *counter) post(ctx context.Context, path string, v url.Values) (status int, to string, err error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, c.portal+path, strings.NewReader(v.Encode()))
-	if err != nil {
-		return 0, "", err
-	}
-	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("Origin", c.portal)
-	r, err := c.Do(req)
-	if err != nil {
-		return 0, "", err
-	}
-	return r.StatusCode, r.Header.Get("Location"), r.Body.Close()
+	return b, nil
 }
 
 // openSlots opens sessions until there are enough slots, and names them.
-func (c *counter) openSlots(ctx context.Context, site protocol.Site) (slots []care.ID, err error) {
+func openSlots(ctx context.Context, b *outsider.Browser, site protocol.Site) (slots []care.ID, err error) {
 	for _, department := range []string{"c2-02", "c2-50"} { // nothing is lent to stations
-		if status, _, err := c.post(ctx, "/do/appointment.allot", url.Values{"department": {department}, "site": {string(site)}, "share": {"0"}}); err != nil || status != http.StatusSeeOther {
-			return nil, errors.Join(fmt.Errorf("take the stations' share back: status %d", status), err)
+		form := url.Values{"department": {department}, "site": {string(site)}, "share": {"0"}}
+		reply, err := b.Post(ctx, "/do/appointment.allot", form)
+		if err != nil {
+			return nil, err
+		}
+		if reply.Status != http.StatusSeeOther {
+			return nil, fmt.Errorf("take the stations' share back: status %d", reply.Status)
 		}
 	}
 	for day := 1; day < 14; day++ {
@@ -98,12 +72,12 @@ func (c *counter) openSlots(ctx context.Context, site protocol.Site) (slots []ca
 			for _, hour := range []int{8, 14} {
 				date := time.Now().In(care.Zone).AddDate(0, 0, day)
 				from := time.Date(date.Year(), date.Month(), date.Day(), hour, 0, 0, 0, care.Zone)
-				status, _, err := c.post(ctx, "/do/appointment.open", url.Values{"doctor": {who[0]}, "department": {who[1]}, "date": {from.Format(time.DateOnly)},
+				reply, err := b.Post(ctx, "/do/appointment.open", url.Values{"doctor": {who[0]}, "department": {who[1]}, "date": {from.Format(time.DateOnly)},
 					"from": {from.Format("15:04")}, "to": {from.Add(5 * time.Hour).Format("15:04")}, "minutes": {"30"}, "places": {"5"}, "fee": {"5"}})
 				if err != nil {
 					return nil, err
 				}
-				if status != http.StatusSeeOther {
+				if reply.Status != http.StatusSeeOther {
 					continue // the doctor's usual half day
 				}
 				session := appointment.SessionID(care.ID(who[0]), from, "c2")
@@ -137,16 +111,16 @@ func cellRush(r *run, program string) error {
 	if err != nil {
 		return err
 	}
-	counters := []*counter{first}
+	counters := []*outsider.Browser{first}
 	for _, n := range g.Nodes[1:] {
-		c, err := openCounter(ctx, n.Portal, login, ownPass)
+		c, err := openPortal(ctx, n.Portal, login)
 		if err != nil {
 			return err
 		}
 		counters = append(counters, c)
 	}
 	// Slots come before people, so that no slow step hides a county that is not ready for them.
-	slots, err := counters[0].openSlots(ctx, cell.Sites(1)[0])
+	slots, err := openSlots(ctx, first, cell.Sites(1)[0])
 	if err != nil {
 		return err
 	}
@@ -204,12 +178,15 @@ func welcome(ctx context.Context, g *cell.Group, n int) (people []care.ID, err e
 
 // book presses until there is an answer: while the nodes elect a leader a page asks to press
 // again, and the form's key makes that one deed.
-func (c *counter) book(ctx context.Context, slot, person care.ID) (booked bool, err error) {
+func book(ctx context.Context, b *outsider.Browser, slot, person care.ID) (booked bool, err error) {
 	form := url.Values{"slot": {string(slot)}, "person": {string(person)}, "key": {string(slot + person)}, "next": {"/appointment/done/{about}"}}
 	for {
-		status, to, err := c.post(ctx, "/do/appointment.book", form)
-		if err != nil || status < http.StatusInternalServerError {
-			return status == http.StatusSeeOther && strings.HasPrefix(to, "/appointment/done/"), err
+		reply, err := b.Post(ctx, "/do/appointment.book", form)
+		if err != nil {
+			return false, err
+		}
+		if reply.Status < http.StatusInternalServerError {
+			return reply.Status == http.StatusSeeOther && strings.HasPrefix(reply.Location, "/appointment/done/"), nil
 		}
 		if err := ctx.Err(); err != nil {
 			return false, err
@@ -218,14 +195,14 @@ func (c *counter) book(ctx context.Context, slot, person care.ID) (booked bool, 
 }
 
 // rush lets the clients press, each as soon as it has its answer.
-func rush(ctx context.Context, counters []*counter, attempts chan [2]care.ID) (sold int, times []time.Duration, err error) {
+func rush(ctx context.Context, counters []*outsider.Browser, attempts chan [2]care.ID) (sold int, times []time.Duration, err error) {
 	var mu sync.Mutex
 	var work sync.WaitGroup
 	for i := range rushClients {
 		work.Go(func() {
 			for a := range attempts {
 				left := time.Now()
-				booked, failed := counters[i%len(counters)].book(ctx, a[0], a[1])
+				booked, failed := book(ctx, counters[i%len(counters)], a[0], a[1])
 				took := time.Since(left)
 				mu.Lock()
 				times, err = append(times, took), errors.Join(err, failed)

@@ -2,10 +2,12 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"os"
 	"time"
 
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/exam"
@@ -16,7 +18,7 @@ type scaleStation struct {
 	*box
 	size      int
 	residents []care.ID
-	doctor    *browser
+	doctor    *outsider.Browser
 	samples   map[string][]float64
 }
 
@@ -44,7 +46,10 @@ func stationScale(r *run) error {
 		}
 	}
 	for round := range 10 {
-		if err := cmp.Or(small.work(round), large.work(round)); err != nil {
+		if err := small.work(r.ctx, round); err != nil {
+			return err
+		}
+		if err := large.work(r.ctx, round); err != nil {
 			return err
 		}
 	}
@@ -127,10 +132,10 @@ func (s *scaleStation) restart(r *run) error {
 }
 
 // work opens three pages and saves a reading for each of 20 residents whom the process has not yet read.
-func (s *scaleStation) work(round int) (err error) {
+func (s *scaleStation) work(ctx context.Context, round int) (err error) {
 	const visits = 20
 	if s.doctor == nil {
-		if s.doctor, err = signIn(s.box); err != nil {
+		if s.doctor, err = s.signIn(ctx); err != nil {
 			return err
 		}
 	}
@@ -139,13 +144,13 @@ func (s *scaleStation) work(round int) (err error) {
 		id := string(person)
 		for _, page := range [][2]string{{"home", "/"}, {"chart", "/identity/person/" + id}, {"readings", "/exam/person/" + id}} {
 			began := time.Now()
-			if err := s.doctor.page(page[1]); err != nil {
+			if _, err := s.doctor.Fetch(ctx, page[1]); err != nil {
 				return err
 			}
 			s.sample(page[0], time.Since(began).Seconds()*1000)
 		}
 	}
-	saves, _, err := series(s.doctor, residents, round)
+	saves, _, err := s.series(s.doctor, residents, round)
 	if err != nil {
 		return err
 	}
@@ -153,7 +158,7 @@ func (s *scaleStation) work(round int) (err error) {
 		s.sample("save", took.Seconds()*1000)
 	}
 	s.sample("visit_cpu", float64(s.cpu()-before)*10/visits)
-	_, private, err := residentMB(s.cmd.Process.Pid)
+	_, private, err := residentMB(s.State().PID)
 	s.sample("private", private)
 	return err
 }

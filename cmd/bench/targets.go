@@ -102,7 +102,6 @@ var targets = map[string][]target{
 		{"cell.failover", "false_elections", atMost(0)},
 		{"cell.storm", "p99_ms", atMost(250)},
 		{"cell.restore", "records_whole", atLeast(50_000)},
-		{"cell.portal", "p95_ms", atMost(50)},
 	},
 	"aged": {
 		{"aged.backup", "gap_ratio", atMost(2)},

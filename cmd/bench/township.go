@@ -7,7 +7,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"time"
@@ -29,9 +28,8 @@ import (
 
 // townshipNode runs the shipped programs, and measures a node that holds 20 villages.
 func townshipNode(r *run) (err error) {
-	build := exec.CommandContext(r.ctx, "go", "build", "-o", r.dir, "xiangyi/cmd/station", "xiangyi/cmd/cloud")
-	if said, err := build.CombinedOutput(); err != nil {
-		return fmt.Errorf("build the programs: %w: %s", err, said)
+	if err := r.build("station", "cloud"); err != nil {
+		return err
 	}
 	c, err := sandbox.Open(sandbox.Options{Dir: filepath.Join(r.dir, "county"), Bin: r.dir, Nodes: 1, Township: true})
 	if err != nil {

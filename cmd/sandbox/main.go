@@ -35,9 +35,9 @@ import (
 	"xiangyi/cmd/internal/version"
 	"xiangyi/cmd/sandbox/control"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/cmd/sandbox/stand"
 	"xiangyi/cmd/sandbox/storm"
-	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care"
 )
 
@@ -175,7 +175,7 @@ func blow(ctx context.Context, o options, out, say io.Writer) error {
 	}
 	fmt.Fprintf(say, "Storm with --seed %d.\n", o.seed)
 	s := storm.Options{Dir: dir, Program: filepath.Join(o.bin, "cloud"), Stations: 50, For: 75 * time.Second, Seed: o.seed}
-	if err := storm.Run(ctx, s, story.Printer(out, o.json)); err != nil {
+	if err := storm.Run(ctx, s, scripted.Printer(out, o.json)); err != nil {
 		return fmt.Errorf("%w (records and logs are in %s)", err, dir)
 	}
 	return os.RemoveAll(dir)
@@ -192,7 +192,7 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
 	if o.scenario != nil && o.scenario.flag == joinsFlag {
-		return o.scenario.play(ctx, c, story.Printer(out, o.json))
+		return o.scenario.play(ctx, c, scripted.Printer(out, o.json))
 	}
 	began := time.Now()
 	if err := writeSampleData(ctx, c, o, say); err != nil {
@@ -211,7 +211,7 @@ func sandbox(ctx context.Context, o options, out, say io.Writer) (err error) {
 	}
 	defer page.Close()
 	if o.scenario != nil {
-		return o.scenario.play(ctx, c, story.Printer(out, o.json))
+		return o.scenario.play(ctx, c, scripted.Printer(out, o.json))
 	}
 	if err := c.Plan.Table(out); err != nil {
 		return err

@@ -7,13 +7,14 @@ import (
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/episode"
 	"xiangyi/cmd/sandbox/joins"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/cmd/sandbox/story"
 )
 
 // scenario is a scripted run in a new county. Its flag selects it, and the sandbox ends with it.
 type scenario struct {
 	flag, usage string
-	play        func(context.Context, *county.County, func(story.Step) error) error
+	play        func(context.Context, *county.County, scripted.Report) error
 }
 
 // joinsFlag names the scenario that configures and starts the county itself.

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 )
 
 // withDevices is a station with one device of each sort, and a monitor that calls without source addresses.
@@ -23,7 +23,7 @@ func withDevices(t *testing.T) (b *box, monitor string) {
 	}
 	b = newBox(t)
 	b.at.Devices = []device{{Name: "tls", Secret: "s"}, {Name: "plain", Secret: "s", Plaintext: new(true)}, {Name: "open"}}
-	free, err := cell.Free(1)
+	free, err := loopback.Free(1)
 	b.must(err)
 	instruments := fmt.Sprintf(`[{"name": "monitor", "model": "comen-nc5", "port": "listen:%s"}]`, free[0])
 	b.must(json.Unmarshal([]byte(instruments), &b.at.Instruments))

@@ -21,7 +21,8 @@ import (
 	mqtt "github.com/eclipse/paho.mqtt.golang"
 
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/edge/shut"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -49,14 +50,14 @@ type box struct {
 func newBox(t *testing.T) *box {
 	t.Helper()
 	b := &box{T: t, dir: t.TempDir(), stop: func() {}}
-	trust, err := cell.NewTrust()
+	trust, err := pki.New()
 	b.must(err)
 	key, err := seal.NewPrivateKey(rand.Reader)
 	b.must(err)
 	_, err = rand.Read(b.secret.Site[:])
 	b.must(err)
 	b.secret.County, b.secret.Key = [32]byte{1}, key
-	free, err := cell.Free(5)
+	free, err := loopback.Free(5)
 	b.must(err)
 	b.at = file{Dir: b.path("data"), Kiosk: free[0], Desk: free[1], Ops: free[2], MQTT: free[3], County: free[4:],
 		Terminal: "v01-kiosk", WidthPx: 1080, WidthMM: 398}

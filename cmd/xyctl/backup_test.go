@@ -19,8 +19,9 @@ import (
 	"xiangyi/cloud/archive/archivetest"
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
 )
@@ -40,7 +41,7 @@ func node(t *testing.T, backups string) (ops, secrets, public string) {
 // county runs one of one node until the test ends, and gives how it was set up.
 func county(t *testing.T, change func(*cluster.Config)) cluster.Config {
 	t.Helper()
-	trust, err := cell.NewTrust()
+	trust, err := pki.New()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +53,7 @@ func county(t *testing.T, change func(*cluster.Config)) cluster.Config {
 	if err != nil {
 		t.Fatal(err)
 	}
-	addr, err := cell.Free(5)
+	addr, err := loopback.Free(5)
 	if err != nil {
 		t.Fatal(err)
 	}

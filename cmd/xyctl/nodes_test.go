@@ -16,6 +16,7 @@ import (
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
@@ -190,7 +191,7 @@ func TestALeaderIsReplacedWhileAStationSends(t *testing.T) {
 // stationAt is the configuration of a whole station.
 func stationAt(t *testing.T, g *cell.Group, site protocol.Site, county string) station.Config {
 	t.Helper()
-	free, err := cell.Free(4)
+	free, err := loopback.Free(4)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,8 +17,9 @@ import (
 	"xiangyi/cloud/archive/copies"
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
@@ -39,7 +40,7 @@ type burning struct {
 	dir     string
 	backups string
 	secrets seal.Secrets
-	trust   *cell.Trust
+	trust   *pki.Authority
 	addr    []string // five for each node
 	sites   []protocol.Site
 	seed    []care.Request
@@ -299,10 +300,10 @@ func TestAllNodesBurnAndTheCountyComesBack(t *testing.T) {
 	}
 	secrets, public := papersOf(t, key)
 	b := &burning{T: t, dir: t.TempDir(), backups: t.TempDir(), secrets: seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}, Key: key}, sites: []protocol.Site{"v01", "v02"}}
-	if b.trust, err = cell.NewTrust(); err != nil {
+	if b.trust, err = pki.New(); err != nil {
 		t.Fatal(err)
 	}
-	if b.addr, err = cell.Free(15); err != nil {
+	if b.addr, err = loopback.Free(15); err != nil {
 		t.Fatal(err)
 	}
 	if b.clinic, err = hospital.Open(hospital.Options{Addr: "127.0.0.1:0", Adopt: true, Quiet: true}); err != nil {

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect/platform"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/fhirclient"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/peer/insurer"
 	"xiangyi/cmd/sandbox/peer/pay"
@@ -47,7 +47,7 @@ type peers struct {
 
 func openPeers(dir string, now func() time.Time) (p *peers, err error) {
 	p = &peers{dir: dir}
-	if p.fhir, err = cell.Free(3); err != nil {
+	if p.fhir, err = loopback.Free(3); err != nil {
 		return nil, err
 	}
 	if p.fhirKey, p.fhirPublic, err = fhirclient.NewKey(); err != nil {

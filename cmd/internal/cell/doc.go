@@ -1,8 +1,4 @@
-// Package cell is a county's three nodes as processes of the shipped program,
-// and stations that are as light as can be: a journal in memory, the real line,
-// real frames, receipts whose signatures are checked. Measurements and storms
-// begin with it.
-//
-// It knows processes, addresses and frames. What a node does with a frame is the
-// node's affair.
+// Package cell is a county for load and fault tests: nodes of the shipped program without any simulator, and light
+// stations that keep a journal in memory, send real frames and check each receipt's signature. Processes, ports and
+// certificates are those of package county.
 package cell

@@ -2,9 +2,7 @@ package cell
 
 import (
 	"context"
-	"crypto/rand"
 	"crypto/tls"
-	"encoding/binary"
 	"log/slog"
 
 	"xiangyi/protocol"
@@ -15,9 +13,7 @@ import (
 
 // Enrolled is a light station with the secrets that an enrolment gave it. It has no line before Dial.
 func (g *Group) Enrolled(site protocol.Site, secrets seal.Secrets) *Station {
-	var inc [8]byte
-	_, _ = rand.Read(inc[1:]) // does not fail
-	s := g.Ashore(site, protocol.Incarnation(binary.BigEndian.Uint64(inc[:])))
+	s := g.newStation(site)
 	s.keys = seal.Derived(secrets)
 	return s
 }

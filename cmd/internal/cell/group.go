@@ -9,14 +9,17 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"sync"
 	"syscall"
 	"time"
 
 	"xiangyi/cmd/internal/boot"
+	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
 )
@@ -46,8 +49,8 @@ type Node struct {
 	Env []string // further environment variables, from its next start on
 
 	config, log string
-	cmd         *exec.Cmd
-	ended       chan struct{}
+	process     *county.Process
+	pid         int
 }
 
 // Group is a county's nodes.
@@ -57,7 +60,7 @@ type Group struct {
 
 	options Options
 
-	trust   *Trust
+	trust   *pki.Authority
 	secrets seal.Secrets
 	wires   *wires
 }
@@ -72,7 +75,7 @@ func Open(o Options) (*Group, error) {
 		return nil, err
 	}
 	g := &Group{options: o, Public: secrets.Key.Public(), secrets: secrets}
-	if g.trust, err = NewTrust(); err != nil {
+	if g.trust, err = pki.New(); err != nil {
 		return nil, err
 	}
 	if err := g.found(cmp.Or(o.Nodes, 3)); err != nil {
@@ -106,7 +109,7 @@ func secretsIn(path string) (seal.Secrets, error) {
 
 // found names so many more nodes, and finds addresses for them.
 func (g *Group) found(n int) error {
-	addresses, err := Free(5 * n)
+	addresses, err := loopback.Free(5 * n)
 	if err != nil {
 		return err
 	}
@@ -115,6 +118,7 @@ func (g *Group) found(n int) error {
 		at := func(ending string) string { return filepath.Join(g.options.Dir, name+ending) }
 		n := &Node{Name: name, Dir: at(""), Raft: a[0], Stations: a[1], Routes: a[2], Portal: a[3], Door: a[4],
 			config: at(".json"), log: at(".log"), Program: g.options.Program}
+		n.process = n.newProcess()
 		if err := n.recall(); err != nil {
 			return err
 		}
@@ -203,86 +207,70 @@ func (g *Group) Start(ctx context.Context) error {
 	return nil
 }
 
+// stopTime is how long a node has to shut down.
+const stopTime = 30 * time.Second
+
 // Close ends every process and waits. It may be called twice.
 func (g *Group) Close() error {
-	for _, n := range g.Nodes {
-		n.Signal(syscall.SIGCONT)
-		n.Signal(syscall.SIGTERM)
+	failures := make([]error, len(g.Nodes))
+	var stopping sync.WaitGroup
+	for i, n := range g.Nodes {
+		stopping.Go(func() { failures[i] = n.process.Stop(stopTime) })
 	}
-	for _, n := range g.Nodes {
-		n.wait(10 * time.Second)
-	}
-	return g.wires.close()
+	stopping.Wait()
+	return errors.Join(append(failures, g.wires.close())...)
 }
 
-// Start starts the process.
+func (n *Node) newProcess() *county.Process {
+	return county.NewProcess(county.Spec{
+		Name:      county.Name(n.Name),
+		Path:      n.Program,
+		Args:      []string{"-config", n.config},
+		Log:       n.log,
+		Env:       n.Env,
+		NoRestart: true,
+	})
+}
+
+// Start starts the process, unless it runs.
 func (n *Node) Start() error {
-	log, err := os.OpenFile(n.log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
+	if n.Running() {
+		return nil
+	}
+	n.process = n.newProcess()
+	if err := n.process.Start(); err != nil {
 		return err
 	}
-	defer log.Close()
-	n.cmd = exec.Command(n.Program, "-config", n.config)
-	n.cmd.Env = append(os.Environ(), n.Env...)
-	n.cmd.Stderr = log
-	n.cmd.SysProcAttr = apart()
-	if err := n.cmd.Start(); err != nil {
-		return fmt.Errorf("start %s: %w", n.Name, err)
+	if n.pid = n.process.State().PID; n.pid == 0 {
+		return n.lastWords()
 	}
-	n.ended = make(chan struct{})
-	go func(cmd *exec.Cmd, ended chan struct{}) {
-		_ = cmd.Wait() // how it ends is seen in what it does not answer
-		close(ended)
-	}(n.cmd, n.ended)
 	return nil
 }
 
 // Signal sends a signal, if the process runs.
-func (n *Node) Signal(s syscall.Signal) {
-	if n.Running() {
-		_ = n.cmd.Process.Signal(s) // it may have ended just now
-	}
-}
+func (n *Node) Signal(s syscall.Signal) { n.process.Signal(s) }
 
 // Kill ends the process as a power cut would, and waits.
 func (n *Node) Kill() {
 	n.Signal(syscall.SIGKILL)
-	if n.ended != nil {
-		<-n.ended
-	}
+	<-n.Ended()
 }
 
 // Log is the file of what the node's processes said.
 func (n *Node) Log() string { return n.log }
 
-// PID is the process's number, while it runs.
-func (n *Node) PID() int { return n.cmd.Process.Pid }
+// PID is the number of the process that was started last.
+func (n *Node) PID() int { return n.pid }
 
 // Running reports whether the process is there.
-func (n *Node) Running() bool {
-	if n.ended == nil {
-		return false
-	}
-	select {
-	case <-n.ended:
-		return false
-	default:
-		return true
-	}
-}
+func (n *Node) Running() bool { return n.process.State().Condition != county.Off }
 
 // Ended is closed when the process that Start began has ended.
-func (n *Node) Ended() <-chan struct{} { return n.ended }
+func (n *Node) Ended() <-chan struct{} { return n.process.Ended() }
 
-func (n *Node) wait(most time.Duration) {
-	if n.ended == nil {
-		return
-	}
-	select {
-	case <-n.ended:
-	case <-time.After(most):
-		n.Kill()
-	}
+func (n *Node) lastWords() error {
+	said, _ := os.ReadFile(n.log) // the error stands without it
+	return fmt.Errorf("%s ended; it said: %s", n.Name, said[max(0, len(said)-2000):])
 }
 
 // Status is what a node says of itself.
@@ -297,44 +285,25 @@ type Status struct {
 	Seeding    bool   `json:"seeding"`
 }
 
-var doors = &http.Client{Timeout: 5 * time.Second}
-
-// Status asks the node.
-func (n *Node) Status(ctx context.Context) (s Status, err error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.Door+"/status", nil)
-	if err != nil {
-		return s, err
-	}
-	r, err := doors.Do(req)
-	if err != nil {
-		return s, err
-	}
-	defer r.Body.Close()
-	return s, json.NewDecoder(r.Body).Decode(&s)
+// Status asks the node. A paused one accepts the connection and never answers, hence the time limit.
+func (n *Node) Status(ctx context.Context) (Status, error) {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	return outsider.Ask[Status](ctx, n.Door, "/status")
 }
 
 // Ready waits until the node knows a leader.
 func (n *Node) Ready(ctx context.Context) error {
-	for {
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.Door+"/readyz", nil)
-		if err != nil {
-			return err
-		}
-		if r, err := doors.Do(req); err == nil {
-			r.Body.Close()
-			if r.StatusCode == http.StatusOK {
-				return nil
-			}
-		}
+	for !county.IsReady(ctx, county.Address(n.Door)) {
 		select {
-		case <-n.ended:
-			said, _ := os.ReadFile(n.log)
-			return fmt.Errorf("%s ended; it said: %s", n.Name, said[max(0, len(said)-2000):])
+		case <-n.Ended():
+			return n.lastWords()
 		case <-ctx.Done():
 			return fmt.Errorf("%s is not ready: %w", n.Name, ctx.Err())
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
+	return nil
 }
 
 // Leader waits for the node that leads.

@@ -11,7 +11,6 @@ import (
 	"log/slog"
 	"time"
 
-	"xiangyi/cloud/ledger"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/exam"
@@ -55,9 +54,7 @@ func (g *Group) Connect(site protocol.Site, turn int) (*Station, error) {
 	if err != nil {
 		return nil, err
 	}
-	var inc [8]byte
-	_, _ = rand.Read(inc[1:]) // does not fail
-	s := g.Ashore(site, protocol.Incarnation(binary.BigEndian.Uint64(inc[:])))
+	s := g.newStation(site)
 	var servers []string
 	for i := range g.Nodes {
 		servers = append(servers, g.Nodes[(turn+i)%len(g.Nodes)].Stations)
@@ -66,25 +63,17 @@ func (g *Group) Connect(site protocol.Site, turn int) (*Station, error) {
 	return s, err
 }
 
-// Ashore is a station without a line: somebody else carries its frames.
-func (g *Group) Ashore(site protocol.Site, inc protocol.Incarnation) *Station {
+// newStation has a new incarnation and no uplink.
+func (g *Group) newStation(site protocol.Site) *Station {
+	var random [8]byte
+	_, _ = rand.Read(random[1:]) // does not fail
+	inc := protocol.Incarnation(binary.BigEndian.Uint64(random[:]))
 	return &Station{Site: site, Patience: patience, county: g.Public, inc: inc, next: 1, head: protocol.Genesis(site, inc, lane),
 		keys: seal.Derived(g.secretsOf(site))}
 }
 
-// Resume lets a station's journal go on behind what the county holds of it.
-func (s *Station) Resume(held [protocol.Lanes]ledger.Lane) {
-	s.next, s.head = 1, protocol.Genesis(s.Site, s.inc, lane)
-	if l := held[lane]; l.Seq > 0 {
-		s.next, s.head = l.Seq+1, l.Hash
-	}
-}
-
 // Repeats counts the frames that the station's link sent again by itself.
 func (s *Station) Repeats() uint64 { return s.link.Repeats() }
-
-// Journaled is how many Changes the station wrote.
-func (s *Station) Journaled() int { return int(s.next - 1) }
 
 func (g *Group) secretsOf(site protocol.Site) seal.Secrets {
 	return seal.Secrets{County: g.secrets.County, Site: [32]byte(seal.Sum([]byte(site))), Key: g.secrets.Key}
@@ -94,11 +83,6 @@ func (g *Group) secretsOf(site protocol.Site) seal.Secrets {
 func (g *Group) Identity(site protocol.Site) (*tls.Config, seal.Secrets, error) {
 	own, err := g.trust.Issue(string(site), "station")
 	return own, g.secretsOf(site), err
-}
-
-// PersonID names the holder of an identity card, as every site does.
-func (s *Station) PersonID(card string) care.ID {
-	return protocol.PersonID(s.keys.Identity(), care.DocumentCard, card)
 }
 
 // Close ends the connection.

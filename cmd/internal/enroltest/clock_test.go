@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/edge/station"
 	"xiangyi/protocol/enrol"
 )
@@ -20,7 +20,7 @@ func TestAStationWithADeadClockBatteryRenewsItsCertificate(t *testing.T) {
 	o.ahead.Store(int64(enrol.RenewAt + week))
 	p.Now = func() time.Time { return time.Now().AddDate(-10, 0, 0) }
 
-	addr, err := cell.Free(4)
+	addr, err := loopback.Free(4)
 	o.must(err)
 	c := station.Config{
 		Site:     "v01",

@@ -6,7 +6,7 @@ import (
 	"crypto/x509"
 	"testing"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/edge/papers"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/stations"
@@ -31,10 +31,10 @@ func TestOnlyAnAdmittedStationGetsADocumentCertificate(t *testing.T) {
 	asUplink.GetClientCertificate, asUplink.Certificates = nil, []tls.Certificate{*issued}
 	o.refused(o.standing(asUplink), stations.CertificateForeign)
 
-	otherCounty, err := cell.NewTrust()
+	otherCounty, err := pki.New()
 	o.must(err)
 	for _, c := range []struct {
-		trust      *cell.Trust
+		trust      *pki.Authority
 		name, unit string
 		want       protocol.Code
 	}{

@@ -19,7 +19,8 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/edge/papers"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -33,7 +34,7 @@ import (
 // office is a county of one node whose clock can be turned.
 type office struct {
 	*testing.T
-	trust    *cell.Trust
+	trust    *pki.Authority
 	stations string
 	ops      string
 	secrets  seal.Secrets
@@ -63,13 +64,13 @@ func open(t *testing.T, draws ...func(*seal.Secrets) error) *office {
 	t.Helper()
 	o := &office{T: t}
 	var err error
-	o.trust, err = cell.NewTrust()
+	o.trust, err = pki.New()
 	o.must(err)
 	own, err := o.trust.Issue("n1", "node")
 	o.must(err)
 	key, err := seal.NewPrivateKey(rand.Reader)
 	o.must(err)
-	addr, err := cell.Free(5)
+	addr, err := loopback.Free(5)
 	o.must(err)
 	o.stations, o.ops = addr[1], addr[4]
 	o.secrets = seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}, Key: key}
@@ -247,7 +248,7 @@ func TestSomebodyBetweenABoxAndItsCountyGetsNothing(t *testing.T) {
 	o := open(t)
 	p := o.box()
 	// He ends the box's TLS with a certificate of his own, and passes on what it says.
-	his, err := cell.NewTrust()
+	his, err := pki.New()
 	o.must(err)
 	shown, err := his.Issue("n1", "node")
 	o.must(err)
@@ -266,10 +267,10 @@ func TestSomebodyBetweenABoxAndItsCountyGetsNothing(t *testing.T) {
 func TestADoorSaysWhyItStaysClosed(t *testing.T) {
 	o := open(t)
 	o.must(o.join(o.box(), o.codes[0])) // the county is up
-	other, err := cell.NewTrust()
+	other, err := pki.New()
 	o.must(err)
 	for _, k := range []struct {
-		trust      *cell.Trust
+		trust      *pki.Authority
 		name, unit string
 		want       protocol.Code
 	}{

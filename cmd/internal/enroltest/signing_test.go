@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/edge/station"
 	"xiangyi/edge/uplink"
 	"xiangyi/protocol"
@@ -82,7 +82,7 @@ func afterHandover(t *testing.T) (*office, station.Config) {
 	o.must(err)
 	key, err := seal.NewPrivateKey(rand.Reader)
 	o.must(err)
-	addr, err := cell.Free(4)
+	addr, err := loopback.Free(4)
 	o.must(err)
 	return o, station.Config{Site: "v09", Name: "青石村卫生站", Dir: t.TempDir(), Kiosk: addr[0], Desk: addr[1], Ops: addr[2], MQTT: addr[3],
 		County: []string{o.stations}, TLS: line, Secrets: seal.Secrets{County: o.secrets.County, Site: [32]byte{9}, Key: key}, CountyKey: o.secrets.Key.Public(),

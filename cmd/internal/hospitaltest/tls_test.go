@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol/codec/hl7"
 )
 
 func TestTheStandInAnswersInClearAndUnderTLS(t *testing.T) {
-	trust, err := cell.NewTrust()
+	trust, err := pki.New()
 	if err != nil {
 		t.Fatal(err)
 	}

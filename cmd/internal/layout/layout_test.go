@@ -218,7 +218,7 @@ func TestOnlyTheRosterKnowsTheServices(t *testing.T) {
 // second opinion, or as an outsider.
 var homes = map[string][]string{
 	"github.com/dgraph-io/badger":          {"replication/store", "cloud/ledger"},
-	"github.com/hashicorp/raft":            {"cloud/ledger", "cmd/bench/bare"},
+	"github.com/hashicorp/raft":            {"cloud/ledger"},
 	"github.com/nats-io/nats-server":       {"edge/broker", "cloud/gateway", "cmd/bench"},
 	"github.com/nats-io/nats.go":           {"replication/link", "cloud/gateway", "edge/broker", "cmd/bench"},
 	"github.com/eclipse/paho.mqtt.golang":  {"edge/intake", "cmd/bench"},

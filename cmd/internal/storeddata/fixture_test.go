@@ -161,7 +161,7 @@ func (f *fixture) await(check func() error) {
 	f.t.Helper()
 	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
 	defer cancel()
-	noError(f.t, Until(ctx, check))
+	noError(f.t, outsider.Until(ctx, check))
 }
 
 // signIn retries, since a node is ready before it has published its kinds and begun to lead.

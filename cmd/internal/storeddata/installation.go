@@ -15,7 +15,6 @@ import (
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/democlock"
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol"
 )
 
 // Installation runs programs on a directory with a fixture's layout. Its configuration files name only relative paths.
@@ -94,7 +93,7 @@ func (in Installation) Start(ctx context.Context, p Program) (stop func(), err e
 		cancel(nil)
 		<-exited
 	}
-	if err := Until(ctx, func() error { return checkReady(ctx, at.Ops) }); err != nil {
+	if err := outsider.Until(ctx, func() error { return checkReady(ctx, at.Ops) }); err != nil {
 		stop()
 		return nil, fmt.Errorf("start %s: %w", p.Name, err)
 	}
@@ -175,20 +174,4 @@ func (in Installation) CheckSynced(ctx context.Context, p Program) error {
 		return fmt.Errorf("the station holds %v, and the county %v", station.siteDigest, node.Stations)
 	}
 	return nil
-}
-
-// Until repeats a check until it passes or ctx ends.
-func Until(ctx context.Context, check func() error) error {
-	var last error
-	for ctx.Err() == nil {
-		err := check()
-		if err == nil {
-			return nil
-		}
-		if ctx.Err() == nil { // otherwise it only says that the time is up
-			last = err
-		}
-		_ = protocol.Pause(ctx, 200*time.Millisecond)
-	}
-	return errors.Join(last, context.Cause(ctx))
 }

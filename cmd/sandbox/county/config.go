@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"time"
 
 	"xiangyi/cloud/connect/payment/adapters"
 	"xiangyi/cloud/connect/sms"
@@ -142,7 +141,7 @@ const (
 )
 
 // writeConfigs mints what every process must hold and writes their configurations. The files of a kept county stay.
-func (p *Plan) writeConfigs(dir string, now time.Time) error {
+func (p *Plan) writeConfigs(dir string) error {
 	if _, err := os.Stat(filepath.Join(dir, "trust")); err == nil {
 		return nil
 	}
@@ -150,7 +149,7 @@ func (p *Plan) writeConfigs(dir string, now time.Time) error {
 	if err := os.MkdirAll(trust, 0o700); err != nil {
 		return fmt.Errorf("write configurations: %w", err)
 	}
-	a, err := newAuthority(trust, now)
+	a, err := newAuthority(trust)
 	if err != nil {
 		return err
 	}

@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/internal/province"
 )
 
@@ -40,9 +41,10 @@ type County struct {
 
 	lock      *os.File
 	control   net.Listener
-	block     net.Listener // marks the county's block of ports as taken
+	block     *loopback.Block
 	spawn     *spawner
 	processes []*Process
+	passwords sync.Map // by login, those that SignIn chose in place of the first
 	once      sync.Once
 	err       error
 }
@@ -118,7 +120,7 @@ func (c *County) prepare(o Options) error {
 			return err
 		}
 		// Every sandbox prefers the same control port, so another may have taken it meanwhile.
-		return c.holdControl(old.Control, loopback(0))
+		return c.holdControl(old.Control, onLoopback(0))
 	}
 	if err := wipe(c.Dir); err != nil {
 		return err
@@ -133,7 +135,7 @@ func (c *County) prepare(o Options) error {
 		drawn = errors.Join(drawn, err)
 		return s
 	}
-	control := []Address{loopback(ControlPort), p.free()}
+	control := []Address{onLoopback(ControlPort), p.free()}
 	if o.As != nil && o.As.Small {
 		control = control[1:] // the large one's is the one that people remember
 	}
@@ -152,7 +154,7 @@ func (c *County) prepare(o Options) error {
 			return fmt.Errorf("plan county: %w", err)
 		}
 	}
-	if err := c.Plan.writeConfigs(c.Dir, time.Now()); err != nil {
+	if err := c.Plan.writeConfigs(c.Dir); err != nil {
 		return err
 	}
 	return c.Plan.save(c.Dir) // last: a county whose making was cut short is not taken up again
@@ -220,6 +222,17 @@ func (c *County) Start() error {
 		}
 	}
 	return nil
+}
+
+// Launch starts every process, and waits until nodes and stations are ready and hold the county's first records.
+func (c *County) Launch(ctx context.Context) error {
+	if err := c.Start(); err != nil {
+		return err
+	}
+	if err := c.Ready(ctx, func([]Name) {}); err != nil {
+		return err
+	}
+	return c.Seeded(ctx)
 }
 
 // Processes lists the processes in the order of starting.
@@ -302,7 +315,7 @@ func (c *County) unready(ctx context.Context) []Name {
 	}
 	var out []Name
 	for name, door := range doors {
-		if !ready(ctx, door) {
+		if !IsReady(ctx, door) {
 			out = append(out, name)
 		}
 	}
@@ -310,7 +323,8 @@ func (c *County) unready(ctx context.Context) []Name {
 	return out
 }
 
-func ready(ctx context.Context, ops Address) bool {
+// IsReady asks a node or station at its operations address.
+func IsReady(ctx context.Context, ops Address) bool {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+string(ops)+"/readyz", nil)

@@ -2,8 +2,9 @@
 // instruments, two printers, a card reader and a telephone line, all as operating system processes on loopback. It
 // chooses their addresses, mints their certificates and secrets, writes their configurations, and pulls their power.
 //
-// It knows processes, addresses and files. It knows no record, no page and no message: what the processes say to each
-// other is their business.
+// The demo, the scripted runs, tests and benchmarks all start their programs with it. Package cell builds a county of
+// bare nodes from the same parts: Process, and the packages pki and loopback. Of the product's pages it knows only the
+// staff sign-in.
 //
 // Everything lies under one directory, which a new county wipes:
 //

@@ -2,8 +2,11 @@ package county
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+
+	"xiangyi/cmd/sandbox/county/loopback"
 )
 
 func TestKeptCountyKeepsItsNodeCount(t *testing.T) {
@@ -48,4 +51,23 @@ func reserved(t *testing.T) (*ports, error) {
 	var c County
 	t.Cleanup(c.releasePorts)
 	return c.reservePorts()
+}
+
+func TestFreeAddressesAvoidACountyThatHasNotStarted(t *testing.T) {
+	p, err := reserved(t)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan := newPlan(p.free, func() string { return "01234567" }, nil, 3)
+	taken := plan.listeners()
+	free, err := loopback.Free(300) // more than two blocks
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, a := range free {
+		if slices.Contains(taken, Address(a)) {
+			t.Fatalf("%s was given out twice", a)
+		}
+		taken = append(taken, Address(a))
+	}
 }

@@ -210,11 +210,11 @@ func checkSecrets(t *testing.T, c *County, s stationConfig, n nodeConfig) {
 
 // TestAStationAndANodeKnowEachOther shakes hands over TLS in both directions, and keeps a stranger out.
 func TestAStationAndANodeKnowEachOther(t *testing.T) {
-	a, err := newAuthority(t.TempDir(), time.Now())
+	a, err := newAuthority(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	b, err := newAuthority(t.TempDir(), time.Now())
+	b, err := newAuthority(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

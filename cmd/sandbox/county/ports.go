@@ -1,60 +1,29 @@
 package county
 
 import (
-	"errors"
 	"fmt"
-	"math/rand/v2"
 	"net"
-	"strconv"
+
+	"xiangyi/cmd/sandbox/county/loopback"
 )
 
-// Ports are taken from below the range out of which systems serve outgoing connections: a station that is down for a
-// second must find its own port free when it comes back.
-const (
-	lowest  = 20000
-	highest = 32000
-)
-
-// blockSize is how many consecutive ports a county reserves. One with three nodes uses about 75.
-const blockSize = 120
-
-// ports gives out the ports of one block that nobody listens on, each once.
+// ports gives a plan the addresses of one block.
 type ports struct {
-	next, end int
-	err       error
+	block *loopback.Block
+	err   error // set once the block is used up
 }
 
-var errPorts = errors.New("no free port between 20000 and 32000")
-
-// reservePorts binds the first port of a free block until Close. The county's processes bind theirs only after the
-// sample data is written, and a second sandbox must not choose the same ones meanwhile.
-func (c *County) reservePorts() (*ports, error) {
-	for _, i := range rand.Perm((highest - lowest) / blockSize) {
-		first := lowest + i*blockSize
-		if !quiet(first + 2) { // a kept county listens here, and has reserved nothing
-			continue
-		}
-		l, err := net.Listen("tcp", string(loopback(first)))
-		if err != nil {
-			continue
-		}
-		c.block = l
-		return &ports{next: first + 1, end: first + blockSize}, nil
-	}
-	return nil, errPorts
+// reservePorts holds a block until Close. The county's processes bind their ports only after the sample data is
+// written, and a second sandbox must not choose the same ones meanwhile.
+func (c *County) reservePorts() (_ *ports, err error) {
+	c.block, err = loopback.Reserve()
+	return &ports{block: c.block}, err
 }
 
-// free gives a loopback address; after err is set it gives nothing more.
 func (p *ports) free() Address {
-	for p.next < p.end {
-		port := p.next
-		p.next++
-		if quiet(port) {
-			return loopback(port)
-		}
-	}
-	p.err = errPorts
-	return ""
+	address, err := p.block.Next()
+	p.err = err
+	return Address(address)
 }
 
 // holdControl binds the first free address for the control page. Otherwise a second sandbox would choose the same one
@@ -82,18 +51,7 @@ func (c *County) releasePorts() {
 // ControlListener is bound to Plan.Control from Open until Close.
 func (c *County) ControlListener() net.Listener { return c.control }
 
-func loopback(port int) Address {
-	return Address(net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-}
-
-// quiet tells whether a port can be listened on.
-func quiet(port int) bool {
-	l, err := net.Listen("tcp", string(loopback(port)))
-	if err != nil {
-		return false
-	}
-	return l.Close() == nil
-}
+func onLoopback(port int) Address { return Address(loopback.Address(port)) }
 
 // checkFree finds out before anything is started that an address of an earlier plan was taken meanwhile.
 func (p *Plan) checkFree() error {

@@ -32,7 +32,9 @@ type Spec struct {
 	Args  []string
 	Log   string // file that its output is added to
 
-	Memory string // folder that outlasts a crash, and not a power cut; empty: none
+	Memory    string   // folder that outlasts a crash, and not a power cut; empty: none
+	Env       []string // further environment variables
+	NoRestart bool     // it stays off when it ends by itself
 }
 
 // Condition is how a process is.
@@ -80,6 +82,12 @@ type run struct {
 	done chan struct{} // closed when it ended and the state says so
 }
 
+// sharedSpawner starts the processes that belong to no County.
+var sharedSpawner = sync.OnceValue(newSpawner)
+
+// NewProcess describes a process outside a County. Its owner starts and stops it.
+func NewProcess(s Spec) *Process { return newProcess(s, sharedSpawner()) }
+
 func newProcess(s Spec, sp *spawner) *Process {
 	return &Process{spec: s, spawn: sp, pause: patience,
 		state: State{Name: s.Name, Sort: s.Sort, Site: s.Site, Title: s.Title, Condition: Off, Since: time.Now()}}
@@ -119,11 +127,12 @@ func (p *Process) start() error {
 	cmd := exec.Command(p.spec.Path, p.spec.Args...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.SysProcAttr = apart()
+	cmd.Env = append(os.Environ(), p.spec.Env...)
 	if p.spec.Memory != "" {
 		if err := os.MkdirAll(p.spec.Memory, 0o700); err != nil {
 			return fmt.Errorf("start %s: %w", p.spec.Name, err)
 		}
-		cmd.Env = append(os.Environ(), boot.MemoryEnv(p.spec.Memory))
+		cmd.Env = append(cmd.Env, boot.MemoryEnv(p.spec.Memory))
 	}
 	if err := p.spawn.start(cmd); err != nil {
 		return fmt.Errorf("start %s: %w", p.spec.Name, err)
@@ -155,7 +164,7 @@ func (p *Process) attend(r *run) {
 	if err != nil {
 		p.state.LastEnd = err.Error()
 	}
-	if !p.want {
+	if !p.want || p.spec.NoRestart {
 		p.enter(Off)
 		return
 	}
@@ -233,6 +242,27 @@ func (p *Process) Restart() error {
 		return err
 	}
 	return p.Start()
+}
+
+// Signal sends a signal to the process alone, if it runs.
+func (p *Process) Signal(sig syscall.Signal) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.run != nil {
+		_ = p.run.cmd.Process.Signal(sig) // it may have ended just now
+	}
+}
+
+// Ended is closed when the process that runs now has ended, or at once if none does.
+func (p *Process) Ended() <-chan struct{} {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.run != nil {
+		return p.run.done
+	}
+	ended := make(chan struct{})
+	close(ended)
+	return ended
 }
 
 var errNotThere = errors.New("the process is not running")

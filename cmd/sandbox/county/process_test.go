@@ -144,6 +144,21 @@ func TestAProcessThatEndsByItselfIsStartedAgain(t *testing.T) {
 	}
 }
 
+func TestNoRestartLeavesAProcessOff(t *testing.T) {
+	log := filepath.Join(t.TempDir(), "log")
+	p := NewProcess(Spec{Name: "child", Path: os.Args[0], Args: []string{"child", "wait"}, Log: log, NoRestart: true})
+	for life := 1; life <= 2; life++ {
+		if err := p.Start(); err != nil {
+			t.Fatal(err)
+		}
+		p.Signal(syscall.SIGKILL)
+		<-p.Ended()
+		if got := p.State(); got.Condition != Off || got.Starts != life {
+			t.Fatalf("after life %d: %+v", life, got)
+		}
+	}
+}
+
 func TestAPausedProcessIsWokenToBeStopped(t *testing.T) {
 	p, _ := started(t, "wait")
 	if err := p.Pause(); err != nil {

@@ -2,11 +2,10 @@ package county
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"net/http"
 	"time"
 
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 )
 
@@ -60,17 +59,9 @@ func await(ctx context.Context, who Name, done func() bool) error {
 }
 
 // progressOf is zero for a process that does not answer.
-func progressOf(ctx context.Context, ops Address) (p progress) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+string(ops)+"/status", nil)
+func progressOf(ctx context.Context, ops Address) progress {
+	p, err := outsider.Ask[progress](ctx, string(ops), "/status")
 	if err != nil {
-		return p
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return p
-	}
-	defer resp.Body.Close()
-	if json.NewDecoder(resp.Body).Decode(&p) != nil {
 		return progress{}
 	}
 	return p

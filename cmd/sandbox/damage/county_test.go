@@ -30,7 +30,7 @@ type county struct {
 	*cell.Group
 	bin, dir string
 
-	station   *exec.Cmd
+	station   *cell.StationHost
 	desk, ops string
 	online    atomic.Bool
 	traffic   *traffic
@@ -100,21 +100,10 @@ func startCounty(t *testing.T, bin string, nodes int) *county {
 		Sites: []protocol.Site{"v01"},
 		Demo:  map[string]string{login: firstPassword},
 	})
-	config, err := c.StationFiles("v01")
+	var err error
+	c.station, err = c.AddStationHost("v01", filepath.Join(bin, "station"), map[string]any{"county": c.uplinks()})
 	c.must(err)
-	free, err := cell.Free(4)
-	c.must(err)
-	c.desk, c.ops = free[0], free[1]
-	for key, value := range map[string]any{
-		"name": "青石村卫生站", "dir": filepath.Join(c.dir, "v01"), "terminal": "v01-kiosk", "theme": "xiangyi",
-		"desk": c.desk, "ops": c.ops, "kiosk": free[2], "mqtt": free[3], "county": c.uplinks(),
-		"screenWidthPx": 1080, "screenWidthMM": 398,
-	} {
-		config[key] = value
-	}
-	raw, err := json.Marshal(config)
-	c.must(err)
-	c.must(os.WriteFile(filepath.Join(c.dir, "v01.json"), raw, 0o600))
+	c.desk, c.ops = c.station.Desk, c.station.Ops
 	c.online.Store(true)
 	c.startStation()
 	return c
@@ -171,20 +160,14 @@ func (c *county) relay(near net.Conn, to string) {
 }
 
 func (c *county) startStation() {
-	log, err := os.OpenFile(filepath.Join(c.dir, "v01.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	c.must(err)
-	defer log.Close()
-	c.station = exec.Command(filepath.Join(c.bin, "station"), "-config", filepath.Join(c.dir, "v01.json"))
-	c.station.Stderr = log
 	c.must(c.station.Start())
 	c.answers(c.ops)
 }
 
 func (c *county) stopStation(by syscall.Signal) {
 	if c.station != nil {
-		_ = c.station.Process.Signal(by) // it may have ended
-		_ = c.station.Wait()             // a killed one reports its signal
-		c.station = nil
+		c.station.Signal(by)
+		<-c.station.Ended()
 	}
 }
 

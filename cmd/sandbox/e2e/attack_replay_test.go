@@ -30,7 +30,7 @@ func (a *attacker) replays(t *testing.T) {
 		_ = r.Body.Close()
 		return r.StatusCode, r.Header.Get("Location")
 	}
-	if code, to := post(doctor, "/identity/enter", url.Values{"login": {"doctor1"}, "password": {a.w.word["doctor1"]}}); code != http.StatusSeeOther || strings.Contains(to, "signin") {
+	if code, to := post(doctor, "/identity/enter", url.Values{"login": {"doctor1"}, "password": {a.w.county.Password("doctor1")}}); code != http.StatusSeeOther || strings.Contains(to, "signin") {
 		t.Fatalf("the doctor does not come in: %d, to %s", code, to)
 	}
 	deed := url.Values{"key": {"overheard-1"}, "person": {a.w.people[granny]}, "technique": {"counted"}, "pulse": {"71"}, "next": {"/exam/reading/{about}"}}

@@ -35,7 +35,7 @@ func everyForm(t *testing.T, w *world) {
 			channel, address = care.Desk, w.a.Desk
 		}
 		b := guest(t, address) // the first session may have timed out by now
-		if _, err := b.SignIn(t.Context(), login, w.word[login]); err != nil {
+		if _, err := b.SignIn(t.Context(), login, w.county.Password(login)); err != nil {
 			t.Fatal(err)
 		}
 		check.crawl(t, w, b, channel)

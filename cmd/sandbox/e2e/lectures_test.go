@@ -17,6 +17,7 @@ import (
 
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/line"
 	"xiangyi/protocol/care"
@@ -37,9 +38,9 @@ func (h *lectureHall) cacheDir() string {
 
 func TestLectures(t *testing.T) {
 	skipUnlessSelected(t, "lectures")
-	c := start(t)
+	c := countytest.Launch(t, county.Options{})
 	w := &world{county: c, a: c.Plan.Stations[0], cards: county.Cards(),
-		staff: map[string]*outsider.Browser{}, word: map[string]string{}, people: map[int]string{}}
+		staff: map[string]*outsider.Browser{}, people: map[int]string{}}
 	first := webtest.Browser(t, panel.WidthPx, panelHeight)
 	w.kiosk = &tab{first, base("kiosk-"+w.a.Site, w.a.Kiosk), panel.PxPerMM()}
 	w.portal = &tab{webtest.Window(t, first, officeWidth, officeHeight), base("portal-n1", c.Plan.Nodes[0].Portal), office.PxPerMM()}

@@ -1,11 +1,7 @@
 package e2e
 
 import (
-	"bytes"
-	"encoding/json"
 	"maps"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -58,10 +54,12 @@ func (w *world) newPhone(t testing.TB) *tab {
 // sms returns the messages that a number got, oldest first.
 func (w *world) sms(t testing.TB, number string) (texts []string) {
 	t.Helper()
-	raw, _ := os.ReadFile(filepath.Join(w.county.Dir, "sms", "messages.jsonl")) // absent before the first message
-	for line := range bytes.Lines(raw) {
-		var m struct{ To, Text string }
-		if json.Unmarshal(line, &m) == nil && strings.HasSuffix(m.To, number[len(number)-4:]) { // masked
+	all, err := w.county.Messages()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range all {
+		if m.IsTo(number) {
 			texts = append(texts, m.Text)
 		}
 	}

@@ -1,15 +1,13 @@
 package e2e
 
 import (
-	"context"
 	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/card"
 	"xiangyi/protocol/care"
@@ -27,7 +25,6 @@ type world struct {
 
 	atKiosk  *outsider.Browser            // whoever prepares things at A's screen
 	staff    map[string]*outsider.Browser // by login
-	word     map[string]string            // the passwords after the first
 	people   map[int]string               // what the county calls the holder of a card
 	sessions []session
 	landed   map[care.Channel][]string // where forms led, for the walk through all pages
@@ -64,8 +61,8 @@ const (
 func open(t *testing.T) *world {
 	t.Helper()
 	first := webtest.Browser(t, panel.WidthPx, panelHeight)
-	c := start(t)
-	w := &world{county: c, a: c.Plan.Stations[0], cards: county.Cards(), staff: map[string]*outsider.Browser{}, word: map[string]string{},
+	c := countytest.Launch(t, county.Options{})
+	w := &world{county: c, a: c.Plan.Stations[0], cards: county.Cards(), staff: map[string]*outsider.Browser{},
 		people: map[int]string{}, landed: map[care.Channel][]string{}}
 	w.kiosk = &tab{ctx: first, base: base("kiosk-"+w.a.Site, w.a.Kiosk), mm: panel.PxPerMM()}
 	w.desk = &tab{ctx: webtest.Window(t, first, officeWidth, officeHeight), base: base("desk-"+w.a.Site, w.a.Desk), mm: office.PxPerMM()}
@@ -76,36 +73,6 @@ func open(t *testing.T) *world {
 
 func base(screen county.Name, a county.Address) string {
 	return strings.TrimSuffix(county.Browse(screen, a), "/")
-}
-
-// start starts a county that ends with the test.
-func start(t *testing.T) *county.County {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a county of processes")
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
-	defer cancel()
-	bin, err := programs.Tested(ctx)
-	if err != nil {
-		t.Fatal(err)
-	}
-	c, err := county.Open(county.Options{Dir: filepath.Join(t.TempDir(), "county"), Bin: bin})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := c.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	if err := c.Start(); err != nil {
-		t.Fatal(err)
-	}
-	if err := c.Ready(ctx, func([]county.Name) {}); err != nil {
-		t.Fatal(err)
-	}
-	return c
 }
 
 // down tells whether the county lost a process.
@@ -190,10 +157,7 @@ func submit(t testing.TB, b *outsider.Browser, p *outsider.Page, action string, 
 
 func send(t testing.TB, b *outsider.Browser, f *outsider.Form, values map[string]string) *outsider.Page {
 	t.Helper()
-	p, err := b.Submit(t.Context(), f, values)
-	if err == nil {
-		err = p.OK()
-	}
+	p, err := b.Send(t.Context(), f, values)
 	if err != nil {
 		t.Fatalf("%s: %v", f.Action, err)
 	}
@@ -242,17 +206,11 @@ func (w *world) enter(t testing.TB, login string) *outsider.Browser {
 	if b := w.staff[login]; b != nil {
 		return b
 	}
-	account, door := w.county.Plan.Account(login), w.county.Plan.Nodes[0].Portal
-	if account.Where == string(w.a.Site) {
-		door = w.a.Desk
-	}
-	b := guest(t, door)
-	p := submit(t, b, at(t, b, "/identity/signin"), "/identity/enter", map[string]string{"login": login, "password": account.Password})
-	w.word[login] = account.Password + "-2"
-	p = submit(t, b, p, "/do/identity.set-password", map[string]string{"secret.text": w.word[login], "secret.again": w.word[login]})
-	if _, err := b.PassFactor(t.Context(), p); err != nil {
+	b, err := w.county.OpenStaff(t.Context(), login)
+	if err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(b.Close)
 	w.staff[login] = b
 	return b
 }

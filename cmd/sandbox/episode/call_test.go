@@ -5,20 +5,17 @@ import (
 	"context"
 	"errors"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
 
-	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/cmd/sandbox/stand"
-	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -35,16 +32,9 @@ func TestCallSurvivesAKilledLeader(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	bin, err := programs.Tested(t.Context())
-	check(err)
+	c := countytest.Launch(t, county.Options{})
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()
-	c, err := county.Open(county.Options{Dir: filepath.Join(t.TempDir(), "county"), Bin: bin})
-	check(err)
-	defer c.Close()
-	check(c.Start())
-	check(c.Ready(ctx, func([]county.Name) {}))
-	check(c.Seeded(ctx))
 	e, err := newEpisode(c)
 	check(err)
 	defer e.close()
@@ -75,7 +65,7 @@ func TestCallSurvivesAKilledLeader(t *testing.T) {
 	}
 	check(awaitCallState(ctx, t, tabs[1], "replaced"))
 	recordings := func(n int) []outsider.Link {
-		p, err := poll(ctx, e.browsers[internist], casePath(e.current())+"?all=true", func(p *outsider.Page) error {
+		p, err := e.browsers[internist].Await(ctx, casePath(e.current())+"?all=true", func(p *outsider.Page) error {
 			if len(p.LinksTo("/consult/recording/")) < n {
 				return errors.New("a recording is not in the timeline")
 			}
@@ -90,7 +80,7 @@ func TestCallSurvivesAKilledLeader(t *testing.T) {
 	_, err = e.killLeader(ctx)
 	check(err)
 	for _, link := range recordings(2) {
-		check(story.Until(ctx, func() error {
+		check(outsider.Until(ctx, func() error {
 			_, _, data, err := e.browsers[internist].Bytes(ctx, strings.Replace(link.Href, "/consult/", "/rtc/", 1)+"/1")
 			probe := exec.Command("ffprobe", "-v", "warning", "-count_frames", "-of", "csv=p=0", "-show_entries", "stream=codec_name", "-")
 			probe.Stdin = bytes.NewReader(data)
@@ -105,7 +95,7 @@ func TestCallSurvivesAKilledLeader(t *testing.T) {
 }
 
 func awaitCallState(ctx context.Context, t *testing.T, tab webtest.Tab, want string) error {
-	return story.Until(ctx, func() error {
+	return outsider.Until(ctx, func() error {
 		if got := webtest.Eval[string](t, tab, `document.getElementById('call-room').dataset.state || 'not started'`); got != want {
 			return errors.New("the call is " + got + ", not " + want)
 		}

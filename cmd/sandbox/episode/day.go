@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 )
@@ -71,7 +71,7 @@ type day struct {
 }
 
 // Day plays a village doctor's day of 40 visits in a new county that is ready, and reports each part.
-func Day(ctx context.Context, c *county.County, report func(story.Step) error) error {
+func Day(ctx context.Context, c *county.County, report scripted.Report) error {
 	e, err := newEpisode(c)
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func Day(ctx context.Context, c *county.County, report func(story.Step) error) e
 	step := func(name string, minutes time.Duration, play func(context.Context) (string, error)) chapter {
 		return chapter{name, minutes * time.Minute, func(ctx context.Context, _ *episode) (string, error) { return play(ctx) }}
 	}
-	return e.play(ctx, "day", []chapter{
+	return e.play(ctx, []chapter{
 		step("a delivery is scanned into stock", 2, d.receive),
 		step("18 visits are reviewed, charged and dispensed", 4, func(ctx context.Context) (string, error) { return d.see(ctx, 18) }),
 		step("a positive skin test stops an infusion", 2, d.skinTest),

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/table"
 )
@@ -122,7 +122,7 @@ func (d *day) checkClose(ctx context.Context) (string, error) {
 // checkReport waits for the county, which counts every ten seconds.
 func (d *day) checkReport(ctx context.Context) (string, error) {
 	site := string(d.county.Plan.Stations[0].Site)
-	return d.soFar(), story.Until(ctx, func() error {
+	return d.soFar(), outsider.Until(ctx, func() error {
 		for heading, want := range map[string]care.Fen{"诊疗人次": care.Fen(100 * len(d.visits)), "门诊收入（元）": d.revenue()} {
 			var got care.Fen
 			for _, month := range d.period("2006-01") {

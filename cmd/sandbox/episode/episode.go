@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/seal"
 )
@@ -60,30 +61,20 @@ func (e *episode) close() {
 }
 
 // Play runs the chapters in a new county that is ready, and reports each. It stops at the first that fails.
-func Play(ctx context.Context, c *county.County, report func(story.Step) error) error {
+func Play(ctx context.Context, c *county.County, report scripted.Report) error {
 	e, err := newEpisode(c)
 	if err != nil {
 		return err
 	}
 	defer e.close()
-	return e.play(ctx, "episode", chapters(), report)
+	return e.play(ctx, chapters(), report)
 }
 
-func (e *episode) play(ctx context.Context, name string, all []chapter, report func(story.Step) error) error {
+func (e *episode) play(ctx context.Context, all []chapter, report scripted.Report) error {
 	for _, ch := range all {
-		limited, cancel := context.WithTimeout(ctx, ch.limit)
-		began := time.Now()
-		detail, failure := ch.play(limited, e)
-		cancel()
-		if failure != nil {
-			detail = failure.Error()
-		}
-		step := story.Step{Step: ch.name, OK: failure == nil, MS: time.Since(began).Milliseconds(), Detail: detail}
-		if err := report(step); err != nil {
-			return fmt.Errorf("report the %s: %w", name, err)
-		}
-		if failure != nil {
-			return fmt.Errorf("the %s ends at %q: %w", name, ch.name, failure)
+		play := func(ctx context.Context) (string, error) { return ch.play(ctx, e) }
+		if err := report.StepWithin(ctx, ch.name, ch.limit, play); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -102,7 +93,7 @@ func converge(ctx context.Context, e *episode) (string, error) { return e.Conver
 // killLeader kills the leading node, waits for its successor and restarts it.
 func (e *episode) killLeader(ctx context.Context) (detail string, err error) {
 	elected := func(except county.Name) (name county.Name, err error) {
-		err = story.Until(ctx, func() error {
+		err = outsider.Until(ctx, func() error {
 			var ok bool
 			if name, ok = e.Leader(ctx, except); !ok {
 				return errors.New("no node leads")

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/story"
 )
 
 // journey is a tourist's way through one function, from page to page. After an error its methods do nothing.
@@ -44,7 +43,7 @@ func (j *journey) id() string {
 // open goes to a page, and waits until it says all the words. It signs in again if the kiosk has timed out.
 func (j *journey) open(address string, words ...string) {
 	j.then(func() (err error) { j.browser, err = j.e.browser(j.ctx, j.channel); return err })
-	j.then(func() error { return j.show(await(j.ctx, j.browser, address, words...)) })
+	j.then(func() error { return j.show(j.browser.AwaitText(j.ctx, address, words...)) })
 }
 
 func (j *journey) sees(words ...string) { j.open(j.address, words...) }
@@ -62,7 +61,7 @@ func (j *journey) search(what string, found func(*outsider.Page) bool) {
 		if found(&j.page) {
 			return nil
 		}
-		err := story.Until(j.ctx, func() error {
+		err := outsider.Until(j.ctx, func() error {
 			for pages, i := []string{j.address}, 0; i < len(pages); i++ {
 				p, err := j.browser.Open(j.ctx, pages[i])
 				if err := accepted(p, err); err != nil || found(p) {

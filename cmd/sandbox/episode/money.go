@@ -12,7 +12,6 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/pay"
-	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/consult"
@@ -48,7 +47,7 @@ func (e *episode) payOn(ctx context.Context, channel, order string) error {
 		return err
 	}
 	var f *outsider.Form
-	if _, err := poll(ctx, b, order, func(p *outsider.Page) (err error) {
+	if _, err := b.Await(ctx, order, func(p *outsider.Page) (err error) {
 		f, err = p.FormWith("/do/payment.start", "method", string(billing.PayWeChat))
 		return err
 	}); err != nil {
@@ -72,12 +71,12 @@ func (e *episode) confirm(ctx context.Context, channel, order string) error {
 			return err
 		}
 		// The link may lead to a node that does not have the payment yet.
-		return story.Until(ctx, func() error { return pay.Confirm(ctx, checkout) })
+		return outsider.Until(ctx, func() error { return pay.Confirm(ctx, checkout) })
 	}
 	if err := e.sees(ctx, kiosk, order, "请用手机扫这个码"); err != nil {
 		return err
 	}
-	return story.Until(ctx, func() error { return e.scanCode(ctx) })
+	return outsider.Until(ctx, func() error { return e.scanCode(ctx) })
 }
 
 // scanCode confirms the pending trade, as scanning its QR code would.

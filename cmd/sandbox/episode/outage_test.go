@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/democlock"
-	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
@@ -118,16 +118,9 @@ func TestWeekOfOutageListsItsFiveCrossings(t *testing.T) {
 
 func newOutageWeek(t *testing.T) *outageWeek {
 	w := &outageWeek{t: t, sheets: map[int]string{}}
-	bin, err := programs.Tested(t.Context())
-	w.must(err)
+	c := countytest.Launch(t, county.Options{Nodes: 1})
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	t.Cleanup(cancel)
-	c, err := county.Open(county.Options{Dir: filepath.Join(t.TempDir(), "county"), Bin: bin, Nodes: 1})
-	w.must(err)
-	t.Cleanup(func() { w.must(c.Close()) })
-	w.must(c.Start())
-	w.must(c.Ready(ctx, func([]county.Name) {}))
-	w.must(c.Seeded(ctx))
 	e, err := newEpisode(c)
 	w.must(err)
 	t.Cleanup(e.close)

@@ -1,7 +1,6 @@
 package episode
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"path"
@@ -10,7 +9,6 @@ import (
 	"strings"
 
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/story"
 )
 
 // fields are the values typed into a form.
@@ -28,33 +26,6 @@ func inOrder(steps ...func() error) error {
 	return nil
 }
 
-// poll reloads a page until a check passes, since what it shows may still be replicating.
-func poll(ctx context.Context, b *outsider.Browser, address string, check func(*outsider.Page) error) (p *outsider.Page, err error) {
-	var last error // says more than the deadline does
-	err = story.Until(ctx, func() (err error) {
-		if p, err = b.Open(ctx, address); err != nil {
-			return cmp.Or(last, err)
-		}
-		if last = p.OK(); last == nil {
-			last = check(p)
-		}
-		return last
-	})
-	return p, err
-}
-
-// await waits until a page says all the words.
-func await(ctx context.Context, b *outsider.Browser, address string, words ...string) (*outsider.Page, error) {
-	return poll(ctx, b, address, func(p *outsider.Page) error {
-		for _, w := range words {
-			if !p.Says(w) {
-				return fmt.Errorf("%s does not say %q: %s", address, w, p.Short())
-			}
-		}
-		return nil
-	})
-}
-
 // once checks that a page has each text exactly once.
 func once(p *outsider.Page, texts ...string) error {
 	for _, text := range texts {
@@ -65,13 +36,13 @@ func once(p *outsider.Page, texts ...string) error {
 	return nil
 }
 
-// page is await for a member of staff, the kiosk or the phone.
+// page waits until a page says all the words to a member of staff, the kiosk or the phone.
 func (e *episode) page(ctx context.Context, who, address string, words ...string) (*outsider.Page, error) {
 	b, err := e.browser(ctx, who)
 	if err != nil {
 		return nil, err
 	}
-	return await(ctx, b, address, words...)
+	return b.AwaitText(ctx, address, words...)
 }
 
 func (e *episode) sees(ctx context.Context, who, address string, words ...string) error {
@@ -81,12 +52,10 @@ func (e *episode) sees(ctx context.Context, who, address string, words ...string
 
 // form waits until a page offers an action.
 func (e *episode) form(ctx context.Context, who, address, action string) (b *outsider.Browser, f *outsider.Form, err error) {
-	if b, err = e.browser(ctx, who); err == nil {
-		_, err = poll(ctx, b, address, func(p *outsider.Page) (err error) {
-			f, err = p.Form("/do/" + action)
-			return err
-		})
+	if b, err = e.browser(ctx, who); err != nil {
+		return nil, nil, err
 	}
+	f, err = b.AwaitForm(ctx, address, "/do/"+action)
 	return b, f, err
 }
 
@@ -152,7 +121,7 @@ func (e *episode) receivesFiles(ctx context.Context, who string, want ...string)
 	if err != nil {
 		return err
 	}
-	_, err = poll(ctx, b, casePath(e.current())+"?all=true", func(p *outsider.Page) error {
+	_, err = b.Await(ctx, casePath(e.current())+"?all=true", func(p *outsider.Page) error {
 		var got []string
 		for _, found := range fileAddress.FindAllSubmatch(p.Body, -1) {
 			file, err := b.Open(ctx, string(found[1]))

@@ -1,23 +1,16 @@
 package episode
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/seal"
 )
 
@@ -49,18 +42,12 @@ func (e *episode) staff(ctx context.Context, login string) (*outsider.Browser, e
 	if b := e.browsers[login]; b != nil {
 		return b, nil
 	}
-	at := e.county.Plan.Nodes[0].Portal
-	for _, s := range e.county.Plan.Stations {
-		if string(s.Site) == e.county.Plan.Account(login).Where {
-			at = s.Desk
-		}
-	}
-	b, err := outsider.NewBrowser(string(at))
+	b, err := e.county.OpenStaff(ctx, login)
 	if err != nil {
 		return nil, err
 	}
 	e.browsers[login] = b
-	return b, e.SignIn(ctx, b, at, login)
+	return b, nil
 }
 
 // television has no sign-in.
@@ -75,27 +62,6 @@ func (e *episode) television() (*outsider.Browser, error) {
 	return e.browsers[television], nil
 }
 
-// sms waits until the simulator has delivered a matching message to the villager, and returns the submatches.
-func (e *episode) sms(ctx context.Context, pattern *regexp.Regexp) (found []string, err error) {
-	number := e.PhoneNumber()
-	err = story.Until(ctx, func() error {
-		raw, err := os.ReadFile(filepath.Join(e.county.Dir, "sms", "messages.jsonl"))
-		for line := range bytes.Lines(raw) {
-			var m struct{ To, Text string }
-			if json.Unmarshal(line, &m) != nil || !strings.HasSuffix(m.To, number[len(number)-4:]) { // To is masked
-				continue
-			}
-			if found = pattern.FindStringSubmatch(m.Text); found != nil {
-				return nil
-			}
-		}
-		return errors.Join(fmt.Errorf("no SMS matches %s", pattern), err)
-	})
-	return found, err
-}
-
-var smsCode = regexp.MustCompile(`验证码\D*(\d{6})`)
-
 // phone signs the villager in with the code that the SMS simulator delivers.
 func (e *episode) phone(ctx context.Context) (*outsider.Browser, error) {
 	if b := e.browsers[phone]; b != nil {
@@ -106,19 +72,23 @@ func (e *episode) phone(ctx context.Context) (*outsider.Browser, error) {
 		return nil, err
 	}
 	e.browsers[phone] = b
-	p, err := await(ctx, b, "/identity/signin")
+	p, err := b.AwaitText(ctx, "/identity/signin")
 	if err == nil {
 		p, err = b.Submit(ctx, p.Forms[0], fields{"phone": e.PhoneNumber()})
 	}
 	if err := accepted(p, err); err != nil {
 		return nil, err
 	}
-	code, err := e.sms(ctx, smsCode)
+	var code string
+	err = outsider.Until(ctx, func() (err error) {
+		code, err = e.county.SignInCode(e.PhoneNumber())
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
 	number := e.Card().Number
-	return b, accepted(b.Submit(ctx, p.Forms[0], fields{"secret": code[1], "proof": number[len(number)-4:]}))
+	return b, accepted(b.Submit(ctx, p.Forms[0], fields{"secret": code, "proof": number[len(number)-4:]}))
 }
 
 // presence gives the fields of the real-name check for an action, as the browser's script derives them from a PIN.
@@ -142,7 +112,7 @@ func (e *episode) presence(ctx context.Context, login, action string) (_ fields,
 func (e *episode) accept(ctx context.Context, login, id string) error {
 	b, err := e.staff(ctx, login)
 	if err == nil {
-		_, err = poll(ctx, b, "/consult/workbench", func(p *outsider.Page) error {
+		_, err = b.Await(ctx, "/consult/workbench", func(p *outsider.Page) error {
 			_, err := p.Link(casePath(id))
 			return err
 		})

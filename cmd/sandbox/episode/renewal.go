@@ -10,7 +10,6 @@ import (
 
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/peer/pay"
-	"xiangyi/cmd/sandbox/story"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/prescription"
@@ -99,7 +98,7 @@ func (r *renewal) payFee(ctx context.Context, e *episode) (string, error) {
 		func() error { return repeat(copies - 1) },
 		func() error { return e.pay(ctx, feePath(r.id)) },
 		func() error {
-			return story.Until(ctx, func() error {
+			return outsider.Until(ctx, func() error {
 				if err := repeat(0); err != nil || acknowledged == copies-1 {
 					return err
 				}
@@ -205,7 +204,7 @@ func (r *renewal) correct(ctx context.Context, e *episode) (string, error) {
 func (e *episode) links(ctx context.Context, who, address, prefix string, n int) (found []outsider.Link, err error) {
 	b, err := e.browser(ctx, who)
 	if err == nil {
-		_, err = poll(ctx, b, address, func(p *outsider.Page) error {
+		_, err = b.Await(ctx, address, func(p *outsider.Page) error {
 			if found = p.LinksTo(prefix); len(found) != n {
 				return fmt.Errorf("%s has %d links to %s, want %d", address, len(found), prefix, n)
 			}

@@ -154,7 +154,7 @@ func (t *teleconsult) refer(ctx context.Context, e *episode) (string, error) {
 	var slot string
 	return "the villager sees the appointment, then the advice; the village doctor records the follow-up", inOrder(
 		func() error {
-			_, err := poll(ctx, e.browsers[centre], sheet, func(p *outsider.Page) error {
+			_, err := e.browsers[centre].Await(ctx, sheet, func(p *outsider.Page) error {
 				f, err := p.Form("/do/referral.book")
 				if err != nil || len(f.Choices("slot")) < 2 {
 					return errors.Join(err, errors.New("the hospital has confirmed no slot"))

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // stepLimit bounds a step of the tour on a busy machine.
@@ -47,7 +47,7 @@ type tourist struct {
 
 // Tour completes each function on each channel that must offer it, in a new county that is ready, and reports one step
 // for each. It stops at the first that fails.
-func Tour(ctx context.Context, c *county.County, report func(story.Step) error) error {
+func Tour(ctx context.Context, c *county.County, report scripted.Report) error {
 	atA, err := newEpisode(c)
 	if err != nil {
 		return err
@@ -55,7 +55,7 @@ func Tour(ctx context.Context, c *county.County, report func(story.Step) error) 
 	defer atA.close()
 	atB := *atA // shares the staff and the record of payments
 	atB.Stage = atA.AtB()
-	return atA.play(ctx, "tour", tourChapters(atA, &atB), report)
+	return atA.play(ctx, tourChapters(atA, &atB), report)
 }
 
 // tourChapters gives each channel its own resident, so that none passes on another's records. Station B's terminal is

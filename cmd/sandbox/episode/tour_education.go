@@ -34,7 +34,7 @@ func (j *journey) loadVideo() error {
 		return fmt.Errorf("%s has %d media files, want video and captions", j.address, len(sources))
 	}
 	for i, signature := range signatures {
-		if _, err := poll(j.ctx, j.browser, string(sources[i][1]), func(p *outsider.Page) error {
+		if _, err := j.browser.Await(j.ctx, string(sources[i][1]), func(p *outsider.Page) error {
 			if !bytes.Contains(p.Body, []byte(signature)) {
 				return fmt.Errorf("%s lacks %s", p.URL.Path, signature)
 			}

@@ -3,7 +3,6 @@
 package joins
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +12,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/cmd/sandbox/story"
 )
 
@@ -38,7 +38,7 @@ type run struct {
 }
 
 // Play starts a new county and reports each step. It stops at the first that fails.
-func Play(ctx context.Context, c *county.County, report func(story.Step) error) (err error) {
+func Play(ctx context.Context, c *county.County, report scripted.Report) (err error) {
 	r := &run{county: c, staff: map[string]*outsider.Browser{}}
 	if r.Stage, err = story.NewStage(c); err != nil {
 		return err
@@ -55,15 +55,8 @@ func Play(ctx context.Context, c *county.County, report func(story.Step) error) 
 		r.hospitalSteps(), r.refusalSteps(),
 		[]step{{"everything arrived once and in order, and no backlog is left", r.settled}},
 	) {
-		limited, cancel := context.WithTimeout(ctx, stepLimit)
-		began := time.Now()
-		detail, failure := s.play(limited)
-		if cancel(); failure != nil {
-			detail = failure.Error()
-		}
-		err := report(story.Step{Step: s.name, OK: failure == nil, MS: time.Since(began).Milliseconds(), Detail: detail})
-		if err = cmp.Or(ctx.Err(), failure, err); err != nil {
-			return fmt.Errorf("the run ends at %q: %w", s.name, err)
+		if err := report.StepWithin(ctx, s.name, stepLimit, s.play); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -139,13 +132,7 @@ func call(f func()) action { return func(context.Context) error { f(); return ni
 // eventually repeats an action until it passes. At the deadline it reports the last real failure.
 func eventually(a action) action {
 	return func(ctx context.Context) error {
-		var last error
-		return story.Until(ctx, func() error {
-			if err := a(ctx); err == nil || last == nil || ctx.Err() == nil {
-				last = err
-			}
-			return last
-		})
+		return outsider.Until(ctx, func() error { return a(ctx) })
 	}
 }
 

@@ -32,19 +32,13 @@ func (r *run) browser(ctx context.Context, who string) (*outsider.Browser, error
 	if b := r.staff[who]; b != nil {
 		return b, nil
 	}
-	at := r.county.Plan.Nodes[0].Portal
-	if who == doctor {
-		at = r.county.Plan.Stations[0].Desk
-	}
-	b, err := outsider.NewBrowser(string(at))
+	b, err := r.county.OpenStaff(ctx, who)
 	if err != nil {
 		return nil, err
 	}
 	r.closers = append(r.closers, b.Close)
-	if err = r.SignIn(ctx, b, at, who); err == nil {
-		r.staff[who] = b
-	}
-	return b, err
+	r.staff[who] = b
+	return b, nil
 }
 
 // checks reloads a page until it passes a check.

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/internal/fhirclient"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/protocol"
 )
 
@@ -28,7 +28,7 @@ func TestNodeServesFHIR(t *testing.T) {
 	}))
 	defer hook.Close()
 	private, public, keyErr := fhirclient.NewKey()
-	at, err := cell.Free(1)
+	at, err := loopback.Free(1)
 	if keyErr != nil || err != nil {
 		t.Fatal(keyErr, err)
 	}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"time"
 
 	"xiangyi/cmd/sandbox/outsider"
 )
@@ -71,20 +70,7 @@ func (o *Office) enter(ctx context.Context, l Login) (*outsider.Browser, error) 
 
 // Enter signs somebody in, as soon as their account is there: a county that has just begun makes it within seconds.
 func Enter(ctx context.Context, b *outsider.Browser, l Login) error {
-	for {
-		err := b.EnterStaff(ctx, l.Name, l.First, l.Own)
-		if err == nil || ctx.Err() != nil {
-			return err
-		}
-		wait(ctx)
-	}
-}
-
-func wait(ctx context.Context) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(200 * time.Millisecond):
-	}
+	return outsider.Until(ctx, func() error { return b.EnterStaff(ctx, l.Name, l.First, l.Own) })
 }
 
 func (p people) close() {
@@ -94,18 +80,17 @@ func (p people) close() {
 
 // card reads this county's card and its fingerprint. A county that has just begun prints it within seconds.
 func (p people) card(ctx context.Context) (text, print string, err error) {
-	for {
-		shown, err := p.operator.Open(ctx, page)
-		if err != nil {
-			return "", "", err
+	shown, err := p.operator.Await(ctx, page, func(shown *outsider.Page) error {
+		if !cardText.MatchString(shown.Text) {
+			return fmt.Errorf("no card on %s", shown.Short())
 		}
-		if text = cardText.FindString(shown.Text); text != "" {
-			return text, fingerprint.FindString(strings.ReplaceAll(shown.Text, text, "")), nil
-		}
-		if wait(ctx); ctx.Err() != nil {
-			return "", "", fmt.Errorf("no card on %s: %w", shown.Short(), ctx.Err())
-		}
+		return nil
+	})
+	if err != nil {
+		return "", "", err
 	}
+	text = cardText.FindString(shown.Text)
+	return text, fingerprint.FindString(strings.ReplaceAll(shown.Text, text, "")), nil
 }
 
 // meet takes up another county.
@@ -121,12 +106,9 @@ func (p people) meet(ctx context.Context, card, print string) error {
 	if err != nil {
 		return err
 	}
-	done, err := p.security.Press(ctx, l.Href, "/do/away.trust", map[string]string{"read": print})
-	for err == nil && !done.Says("可以互通") { // a county that has just begun writes down its agreements within seconds
-		if wait(ctx); ctx.Err() != nil {
-			return fmt.Errorf("the other county is not trusted: %s", done.Short())
-		}
-		done, err = p.security.Open(ctx, page)
+	if _, err := p.security.Press(ctx, l.Href, "/do/away.trust", map[string]string{"read": print}); err != nil {
+		return err
 	}
+	_, err = p.security.AwaitText(ctx, page, "可以互通") // a new county writes its agreements within seconds
 	return err
 }

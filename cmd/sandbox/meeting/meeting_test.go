@@ -23,8 +23,9 @@ import (
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/gateway/outlet"
 	"xiangyi/cloud/portal"
-	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/cmd/sandbox/county/loopback"
+	"xiangyi/cmd/sandbox/county/pki"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/edge/station"
 	"xiangyi/protocol"
@@ -47,7 +48,7 @@ var granny = identity.Card{Name: "王样例", Number: "990101195003071028", Sex:
 type land struct {
 	*testing.T
 	ctx      context.Context
-	trust    *cell.Trust
+	trust    *pki.Authority
 	secrets  seal.Secrets
 	portal   string
 	stations string
@@ -80,14 +81,14 @@ func open(t *testing.T, name neighbour.Name, title string, secret byte, with ...
 	t.Cleanup(cancel)
 	l := &land{T: t, ctx: ctx}
 	var err error
-	l.trust, err = cell.NewTrust()
+	l.trust, err = pki.New()
 	l.must(err)
 	tls, err := l.trust.Issue("n1", "node")
 	l.must(err)
 	key, err := seal.NewPrivateKey(rand.Reader)
 	l.must(err)
 	l.secrets = seal.Secrets{County: [32]byte{secret}, Site: [32]byte{secret, 1}, Key: key}
-	at, err := cell.Free(8)
+	at, err := loopback.Free(8)
 	l.must(err)
 	l.stations, l.portal, l.outlet = at[1], at[3], at[6]
 	seed := demo.Requests([]protocol.Site{"v01"}, map[string]string{"operator": first, "security": first, "auditor": first, "supervisor": first, "doctor1": first, "county1": first})
@@ -121,7 +122,7 @@ func (l *land) station() (desk, kiosk string) {
 	l.must(err)
 	key, err := seal.NewPrivateKey(rand.Reader)
 	l.must(err)
-	at, err := cell.Free(4)
+	at, err := loopback.Free(4)
 	l.must(err)
 	s, err := station.Open(station.Config{Site: "v01", Name: "青石村卫生站", Dir: l.TempDir(), Kiosk: at[0], Desk: at[1], Ops: at[2], MQTT: at[3],
 		County: []string{l.stations}, TLS: tls, Secrets: seal.Secrets{County: l.secrets.County, Site: [32]byte{9}, Key: key}, CountyKey: l.secrets.Key.Public(),
@@ -163,6 +164,9 @@ func (l *land) until(b *outsider.Browser, at, says string) *outsider.Page {
 		wait(l.ctx)
 	}
 }
+
+// wait is the pause between two tries. The caller checks the context.
+func wait(ctx context.Context) { _ = protocol.Pause(ctx, 200*time.Millisecond) }
 
 func office(l *land) Office {
 	return Office{Portal: l.portal, Operator: Login{"operator", first, chosen}, Security: Login{"security", first, chosen}}

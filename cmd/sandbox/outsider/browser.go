@@ -109,7 +109,13 @@ func (b *Browser) Press(ctx context.Context, address, action string, values map[
 	if err != nil {
 		return nil, err
 	}
-	if p, err = b.Submit(ctx, f, values); err != nil {
+	return b.Send(ctx, f, values)
+}
+
+// Send is Submit for a form that must be accepted: an answer other than 200 is an error.
+func (b *Browser) Send(ctx context.Context, f *Form, values map[string]string) (*Page, error) {
+	p, err := b.Submit(ctx, f, values)
+	if err != nil {
 		return nil, err
 	}
 	return p, p.OK()

@@ -41,16 +41,19 @@ func newForm(page *url.URL, n *html.Node) *Form {
 		f.Method = http.MethodPost
 	}
 	for d := range n.Descendants() {
-		if _, off := attrOf(d, "disabled"); !off && attr(d, "name") != "" {
-			if field, ok := newField(d); ok {
-				f.Fields = append(f.Fields, field)
-			}
+		if field, ok := ReadField(d); ok {
+			f.Fields = append(f.Fields, field)
 		}
 	}
 	return f
 }
 
-func newField(n *html.Node) (Field, bool) {
+// ReadField reads a control as a browser would send it. It reports false for any other node, and for a control that is
+// disabled or has no name.
+func ReadField(n *html.Node) (Field, bool) {
+	if _, disabled := attrOf(n, "disabled"); disabled || attr(n, "name") == "" {
+		return Field{}, false
+	}
 	f := Field{Name: attr(n, "name"), Value: attr(n, "value"), Sent: true}
 	switch n.DataAtom {
 	case atom.Input:
@@ -85,11 +88,11 @@ func raw(n *html.Node) string {
 	return n.FirstChild.Data
 }
 
-// chosen gives the selected option of a select, or its first, and all of them.
+// chosen gives the selected option of a select, or its first, and all that can be chosen.
 func chosen(n *html.Node) (value string, all []string) {
 	selected := false
 	for o := range n.Descendants() {
-		if o.DataAtom != atom.Option {
+		if _, disabled := attrOf(o, "disabled"); disabled || o.DataAtom != atom.Option {
 			continue
 		}
 		v, has := attrOf(o, "value")

@@ -15,7 +15,7 @@ const shop = `<!doctype html><html><head><title>小店 · 首页</title><style>p
 <form method="post" action="/do/buy"><input type="hidden" name="key" value="k1&amp;2"><input type="hidden" name="item" value="apple">
 <input name="count" value="1"><label><input type="radio" name="bag" value="paper"> 纸袋</label><label><input type="radio" name="bag" value="cloth" checked> 布袋</label>
 <label><input type="checkbox" name="gift"> 送人</label><input type="checkbox" name="stay" checked>
-<select name="pay"><option value="cash">现金</option><option value="card" selected>刷卡</option><option>赊账</option></select>
+<select name="pay"><option value="cash">现金</option><option value="card" selected>刷卡</option><option disabled>支票</option><option>赊账</option></select>
 <textarea name="note">
 不要酸的</textarea><input name="off" value="x" disabled><button name="how" value="fast">快</button><button>买</button></form>
 <form method="post" action="/do/buy"><input type="hidden" name="item" value="pear"><button>买梨</button></form>

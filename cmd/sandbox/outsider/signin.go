@@ -32,11 +32,8 @@ func (b *Browser) EnterStaff(ctx context.Context, login, first, own string) erro
 // PassFactor goes on from a page that asks to enrol or give the second factor, and returns any other page as it is.
 func (b *Browser) PassFactor(ctx context.Context, p *Page) (*Page, error) {
 	return passFactor(p, &b.authenticator, func(f *Form, values map[string]string) (*Page, error) {
-		next, err := b.Submit(ctx, f, values)
+		next, err := b.Send(ctx, f, values)
 		if err != nil {
-			return nil, err
-		}
-		if err := next.OK(); err != nil {
 			return nil, fmt.Errorf("%s: %w", f.Action, err)
 		}
 		return next, nil

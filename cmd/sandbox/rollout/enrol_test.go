@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/portal"
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/edge/update"
 	"xiangyi/protocol/host/safe"
@@ -136,7 +136,7 @@ type machine struct {
 func (s *scene) machine() *machine {
 	s.Helper()
 	dir := s.TempDir()
-	free, err := cell.Free(4)
+	free, err := loopback.Free(4)
 	s.must(err)
 	m := &machine{s, filepath.Join(dir, "station.json"), free[1], free[2]}
 	raw, err := json.Marshal(map[string]any{"papers": filepath.Join(dir, "papers.json"), "dir": filepath.Join(dir, "data"),

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/cell"
+	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/edge/update"
 )
 
@@ -79,7 +79,7 @@ func (s *scene) openTunnel() map[string]any {
 	issue("node", append(by, "node")...)
 	issue("exchange", append(by, "node", "--exchange")...)
 	issue("station", append(by, "station")...)
-	free, err := cell.Free(1)
+	free, err := loopback.Free(1)
 	s.must(err)
 	node := s.county.Plan.Nodes[0]
 	s.setKey(filepath.Join(s.county.Dir, string(node.ID)+".json"), "gm", map[string]any{

@@ -31,7 +31,7 @@ func (w *weather) faults(ctx context.Context) error {
 	for n := 0; n < len(list) || time.Now().Before(until); n += len(list) {
 		for _, i := range w.draw.Perm(len(list)) {
 			f := list[i]
-			err := w.step(f.name, func() (string, error) { return w.one(ctx, f) })
+			err := w.report.Step(f.name, func() (string, error) { return w.one(ctx, f) })
 			if err != nil {
 				return err
 			}

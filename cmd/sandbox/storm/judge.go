@@ -13,9 +13,9 @@ import (
 // judge looks whether every promise was kept.
 func (w *weather) judge(ctx context.Context) error {
 	return errors.Join(
-		w.step("the nodes hold the same", func() (string, error) { return w.group.Level(ctx) }),
-		w.step("each answer could have been one county's (porcupine)", w.histories),
-		w.step("every receipt is found in each node's records, once", w.receiptsHeld),
+		w.report.Step("the nodes hold the same", func() (string, error) { return w.group.Level(ctx) }),
+		w.report.Step("each answer could have been one county's (porcupine)", w.histories),
+		w.report.Step("every receipt is found in each node's records, once", w.receiptsHeld),
 	)
 }
 

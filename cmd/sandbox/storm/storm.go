@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"xiangyi/cmd/internal/cell"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 )
 
 // Options of a storm.
@@ -32,16 +32,16 @@ type weather struct {
 	loads    []*load
 	racers   []*race
 	receipts atomic.Int64
-	tell     func(story.Step) error
+	report   scripted.Report
 }
 
 // Run is a storm from its beginning to the judgement. The error names the promise
 // that was broken.
-func Run(ctx context.Context, o Options, tell func(story.Step) error) (err error) {
+func Run(ctx context.Context, o Options, report scripted.Report) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, o.For+3*time.Minute)
 	defer cancel()
-	w := &weather{Options: o, draw: rand.New(rand.NewPCG(o.Seed, 1)), tell: tell}
-	if err := w.step(fmt.Sprintf("three nodes and %d stations begin, seed %d", o.Stations, o.Seed), func() (string, error) { return w.begin(ctx) }); err != nil {
+	w := &weather{Options: o, draw: rand.New(rand.NewPCG(o.Seed, 1)), report: report}
+	if err := w.report.Step(fmt.Sprintf("three nodes and %d stations begin, seed %d", o.Stations, o.Seed), func() (string, error) { return w.begin(ctx) }); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, w.group.Close()) }()
@@ -53,18 +53,6 @@ func Run(ctx context.Context, o Options, tell func(story.Step) error) (err error
 		return err
 	}
 	return w.judge(ctx)
-}
-
-// step does one thing and tells how it went.
-func (w *weather) step(name string, do func() (string, error)) error {
-	began := time.Now()
-	detail, err := do()
-	s := story.Step{Step: name, OK: err == nil, MS: time.Since(began).Milliseconds(), Detail: detail}
-	if err != nil {
-		s.Detail = err.Error()
-		err = fmt.Errorf("%s: %w", name, err)
-	}
-	return errors.Join(err, w.tell(s))
 }
 
 // racing is how many lanes two connections write at once, for porcupine.

@@ -12,7 +12,7 @@ import (
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/internal/programs"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol"
 )
 
@@ -48,8 +48,8 @@ func cloud(t *testing.T) string {
 	return filepath.Join(bin, "cloud")
 }
 
-func telling(t *testing.T) func(story.Step) error {
-	return func(s story.Step) error {
+func telling(t *testing.T) scripted.Report {
+	return func(s scripted.Result) error {
 		t.Logf("%5.1f s  %v  %s: %s", float64(s.MS)/1000, s.OK, s.Step, s.Detail)
 		return nil
 	}

@@ -9,18 +9,18 @@ import (
 
 	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/cmd/sandbox/story"
+	"xiangyi/cmd/sandbox/scripted"
 	"xiangyi/protocol"
 )
 
 // Upgrade brings a county from an earlier program to this one, node by node, while its
 // stations send. Operators leave the leader to the end; here it goes first, so that nodes
 // of both programs lead while the other follows.
-func Upgrade(ctx context.Context, o Options, tell func(story.Step) error) (err error) {
+func Upgrade(ctx context.Context, o Options, report scripted.Report) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
-	w := &weather{Options: o, tell: tell}
-	if err := w.step("three nodes begin with the earlier program", func() (string, error) { return w.begin(ctx) }); err != nil {
+	w := &weather{Options: o, report: report}
+	if err := w.report.Step("three nodes begin with the earlier program", func() (string, error) { return w.begin(ctx) }); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, w.group.Close()) }()
@@ -44,11 +44,11 @@ func (w *weather) upgrade(ctx context.Context) error {
 		{"the last one is upgraded", (*weather).renewLast},
 	}
 	for _, s := range steps {
-		if err := w.step(s.name, func() (string, error) { return w.one(ctx, fault{s.name, s.strike}) }); err != nil {
+		if err := w.report.Step(s.name, func() (string, error) { return w.one(ctx, fault{s.name, s.strike}) }); err != nil {
 			return err
 		}
 	}
-	return w.step("the operator finishes the upgrade", func() (string, error) { return w.level(ctx) })
+	return w.report.Step("the operator finishes the upgrade", func() (string, error) { return w.level(ctx) })
 }
 
 // renew upgrades a node, or if it was another that has not been.

@@ -65,7 +65,7 @@ func cuffCharts(ctx context.Context, t *tale) (string, error) {
 }
 
 func showsOwnPressure(ctx context.Context, b *outsider.Browser, path string, who int) error {
-	return Until(ctx, func() error {
+	return outsider.Until(ctx, func() error {
 		p, err := b.Open(ctx, path)
 		if err != nil {
 			return err

@@ -17,7 +17,7 @@ func fixedFirmware(ctx context.Context, t *tale) (string, error) {
 	if err := t.leave(ctx, t.atDesk); err != nil {
 		return "", err
 	}
-	if err := t.enterAt(ctx, t.atDesk, string(t.a.Desk), "doctor1"); err != nil {
+	if err := t.county.SignIn(ctx, t.atDesk, t.a.Desk, "doctor1"); err != nil {
 		return "", err
 	}
 	device := monitor.Options{Addr: string(t.a.MQTT), Device: county.WardMonitor, Secret: t.a.Tools[0].Secret,

@@ -39,11 +39,5 @@ func awaitText(ctx context.Context, t *testing.T, b *outsider.Browser, path stri
 // retry repeats a request through elections, as a client does after 503.
 func retry(ctx context.Context, t *testing.T, request func() error) {
 	t.Helper()
-	var last error
-	noError(t, Until(ctx, func() error {
-		if err := request(); last == nil || ctx.Err() == nil {
-			last = err
-		}
-		return last
-	}))
+	noError(t, outsider.Until(ctx, request))
 }

@@ -36,7 +36,7 @@ func (t *tale) leavePhone(ctx context.Context) error {
 		return err
 	}
 	defer desk.Close()
-	if err := t.enterAt(ctx, desk, string(t.a.Desk), t.doctorOfA()); err != nil {
+	if err := t.county.SignIn(ctx, desk, t.a.Desk, t.doctorOfA()); err != nil {
 		return err
 	}
 	edit := "/identity/person/" + t.person(villager) + "/edit"

@@ -21,7 +21,7 @@ const (
 
 // takePhoto has A's village doctor keep a photo in the villager's record while the line is cut.
 func takePhoto(ctx context.Context, t *tale) (string, error) {
-	if err := t.enterAt(ctx, t.atDesk, string(t.a.Desk), "doctor1"); err != nil {
+	if err := t.county.SignIn(ctx, t.atDesk, t.a.Desk, "doctor1"); err != nil {
 		return "", err
 	}
 	p, err := t.atDesk.Open(ctx, "/media/person/"+t.person(villager))
@@ -120,7 +120,7 @@ func photoHeldEverywhere(ctx context.Context, t *tale) (string, error) {
 }
 
 func (t *tale) photoOn(ctx context.Context, b *outsider.Browser, portal string) error {
-	if err := t.enterAt(ctx, b, portal, "county1"); err != nil {
+	if err := t.county.SignIn(ctx, b, county.Address(portal), "county1"); err != nil {
 		return err
 	}
 	return until(ctx, soon, func() (string, error) {

@@ -2,36 +2,13 @@ package story
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
-	"io"
+	"errors"
 	"time"
 
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/outsider"
+	"xiangyi/cmd/sandbox/scripted"
 )
-
-// Step is how one step of the story ended.
-type Step struct {
-	Step   string `json:"step"`
-	OK     bool   `json:"ok"`
-	MS     int64  `json:"ms"`
-	Detail string `json:"detail"`
-}
-
-// Printer writes steps for a person, or one JSON object each.
-func Printer(w io.Writer, asJSON bool) func(Step) error {
-	return func(s Step) error {
-		if asJSON {
-			return json.NewEncoder(w).Encode(s)
-		}
-		sign := "✓"
-		if !s.OK {
-			sign = "✗"
-		}
-		_, err := fmt.Fprintf(w, "%s %7.2f s  %s\n             %s\n", sign, float64(s.MS)/1000, s.Step, s.Detail)
-		return err
-	}
-}
 
 // chapter is one step before it was played.
 type chapter struct {
@@ -74,56 +51,30 @@ var chapters = []chapter{
 }
 
 // Play plays the story in a county that is ready, and tells how each step ended. The error names the step that failed.
-func Play(ctx context.Context, c *county.County, tell func(Step) error) error {
+func Play(ctx context.Context, c *county.County, report scripted.Report) error {
 	t, err := newTale(c)
 	if err != nil {
 		return err
 	}
 	defer t.close()
 	for _, ch := range chapters {
-		s := t.playOne(ctx, ch)
-		if err := tell(s); err != nil {
-			return fmt.Errorf("tell the story: %w", err)
-		}
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if !s.OK {
-			return fmt.Errorf("the story ends at %q: %s", s.Step, s.Detail)
+		play := func(ctx context.Context) (string, error) { return ch.play(ctx, t) }
+		if err := report.StepWithin(ctx, ch.name, ch.most, play); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-func (t *tale) playOne(ctx context.Context, ch chapter) Step {
-	ctx, cancel := context.WithTimeout(ctx, ch.most)
-	defer cancel()
-	began := time.Now()
-	detail, err := ch.play(ctx, t)
-	s := Step{Step: ch.name, OK: err == nil, MS: time.Since(began).Milliseconds(), Detail: detail}
-	if err != nil {
-		s.Detail = err.Error()
-	}
-	return s
-}
-
-// until repeats a look until it is satisfied, an error that will not go away comes, or the time is up. look says what is
-// still missing.
+// until is outsider.Poll for a check that says what is still missing.
 func until(ctx context.Context, every time.Duration, look func() (missing string, err error)) error {
-	for {
+	return outsider.Poll(ctx, every, func() error {
 		missing, err := look()
-		if err == nil && missing == "" {
-			return nil
+		if err == nil && missing != "" {
+			return errors.New(missing)
 		}
-		select {
-		case <-ctx.Done():
-			if err != nil {
-				return fmt.Errorf("time is up: %w", err)
-			}
-			return fmt.Errorf("time is up: %s", missing)
-		case <-time.After(every):
-		}
-	}
+		return err
+	})
 }
 
 // soon is how often somebody who waits looks again.

@@ -109,10 +109,10 @@ func (t *tale) unlockBySignIn(ctx context.Context) error {
 		return err
 	}
 	defer desk.Close()
-	if _, err := pageSaying(ctx, desk, "/", "登录即可解锁"); err != nil {
+	if _, err := desk.AwaitText(ctx, "/", "登录即可解锁"); err != nil {
 		return err
 	}
-	return t.enterAt(ctx, desk, string(t.a.Desk), t.doctorOfA())
+	return t.county.SignIn(ctx, desk, t.a.Desk, t.doctorOfA())
 }
 
 // same checks that a station came back with its whole journal.

@@ -50,7 +50,7 @@ func sameTimeCorrection(ctx context.Context, t *tale) (string, error) {
 		return "", err
 	}
 	if p, err := t.atDesk.Open(ctx, "/report"); err != nil || p.OK() != nil || p.URL.Path != "/report" {
-		if err := t.enterAt(ctx, t.atDesk, string(t.a.Desk), "doctor1"); err != nil {
+		if err := t.county.SignIn(ctx, t.atDesk, t.a.Desk, "doctor1"); err != nil {
 			return "", err
 		}
 	}

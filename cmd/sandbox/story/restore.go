@@ -153,7 +153,7 @@ func (t *tale) whileStopped(ctx context.Context, do func() error) error {
 		return err
 	}
 	t.atDesk = desk
-	return t.enterAt(ctx, desk, string(t.a.Desk), "doctor1")
+	return t.county.SignIn(ctx, desk, t.a.Desk, "doctor1")
 }
 
 func (t *tale) register(ctx context.Context, who *newcomer) error {

@@ -13,6 +13,7 @@ import (
 
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 )
 
@@ -23,25 +24,16 @@ const maxRecoveryEntries = 300
 const rollbackTime = 6 * time.Minute
 
 func TestCountyRecoversFromAnOlderImage(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a county of processes")
-	}
-	bin, err := programs.Tested(t.Context())
-	noError(t, err)
+	c := countytest.Launch(t, county.Options{})
 	ctx, cancel := context.WithTimeout(t.Context(), rollbackTime)
 	defer cancel()
-	c, err := county.Open(county.Options{Dir: t.TempDir(), Bin: bin})
-	noError(t, err)
-	t.Cleanup(func() { noError(t, c.Close()) })
-	noError(t, c.Start())
-	noError(t, c.Ready(ctx, func([]county.Name) {}))
 	s, err := newTale(c)
 	noError(t, err)
 	t.Cleanup(s.close)
 	_, err = schedules(ctx, s)
 	noError(t, err)
 	noError(t, s.caughtUp(ctx))
-	noError(t, s.enterAt(ctx, s.atDesk, string(s.a.Desk), "doctor1"))
+	noError(t, s.county.SignIn(ctx, s.atDesk, s.a.Desk, "doctor1"))
 
 	r := rollBack(ctx, t, s)
 	r.expectRecovery(ctx)

@@ -22,7 +22,7 @@ func NewStage(c *county.County) (Stage, error) {
 }
 
 // AtB is a stage on which station B and one of its residents take the places of A and the villager. It shares the
-// browsers and the staff's passwords with s.
+// browsers with s.
 func (s Stage) AtB() Stage {
 	t := *s.t
 	t.a, t.b, t.atA, t.atB = t.b, t.a, t.atB, t.atA
@@ -51,11 +51,6 @@ func (s Stage) Kiosk(ctx context.Context) (*outsider.Browser, error) {
 	return s.t.atA, s.t.signed(ctx, s.t.a, villager)
 }
 
-// SignIn signs a member of staff in at a portal or desk.
-func (s Stage) SignIn(ctx context.Context, b *outsider.Browser, at county.Address, login string) error {
-	return s.t.enterAt(ctx, b, string(at), login)
-}
-
 // Measure takes the villager's blood pressure with A's cuff, and returns the systolic value.
 func (s Stage) Measure(ctx context.Context) (string, error) {
 	if _, err := s.t.startMeasuring(ctx); err != nil {
@@ -67,7 +62,7 @@ func (s Stage) Measure(ctx context.Context) (string, error) {
 // FreeSlot waits until a department's pages offer a slot that the hospital keeps for the county, and returns the
 // address of the latest day's first.
 func (s Stage) FreeSlot(ctx context.Context, b *outsider.Browser, department string) (address string, err error) {
-	err = Until(ctx, func() error {
+	err = outsider.Until(ctx, func() error {
 		kept, err := s.t.kept(ctx)
 		if err != nil {
 			return err
@@ -135,8 +130,3 @@ func (s Stage) Leader(ctx context.Context, except county.Name) (county.Name, boo
 
 // Converged waits for equal digests everywhere, and verifies the stations' journals.
 func (s Stage) Converged(ctx context.Context) (detail string, err error) { return allEqual(ctx, s.t) }
-
-// Until repeats a check until it passes or the context ends.
-func Until(ctx context.Context, check func() error) error {
-	return until(ctx, soon, func() (string, error) { return "", check() })
-}

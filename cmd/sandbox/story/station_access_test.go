@@ -7,26 +7,17 @@ import (
 	"testing"
 	"time"
 
-	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
+	"xiangyi/cmd/sandbox/county/countytest"
 	"xiangyi/cmd/sandbox/outsider"
 )
 
 // TestAVisitorAndALocumAtRealStations covers what the services' tests only model: the first copy of a scope, and a
 // credential that joins a station's scope later.
 func TestAVisitorAndALocumAtRealStations(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a county")
-	}
-	bin, err := programs.Tested(t.Context())
-	noError(t, err)
+	c := countytest.Launch(t, county.Options{})
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	t.Cleanup(cancel)
-	c, err := county.Open(county.Options{Dir: t.TempDir(), Bin: bin})
-	noError(t, err)
-	t.Cleanup(func() { noError(t, c.Close()) })
-	noError(t, c.Start())
-	noError(t, c.Ready(ctx, func([]county.Name) {}))
 	s, err := newTale(c)
 	noError(t, err)
 	t.Cleanup(s.close)
@@ -51,7 +42,7 @@ func TestAVisitorAndALocumAtRealStations(t *testing.T) {
 		return nil
 	})
 
-	if err := s.enterAt(ctx, s.atDesk, string(s.a.Desk), "doctor2"); err == nil {
+	if err := s.county.SignIn(ctx, s.atDesk, s.a.Desk, "doctor2"); err == nil {
 		t.Fatal("the next village's doctor signs in without a grant")
 	}
 	noError(t, s.enter(ctx, s.scheduler, "supervisor"))
@@ -60,7 +51,7 @@ func TestAVisitorAndALocumAtRealStations(t *testing.T) {
 		_, err = s.scheduler.Press(ctx, "/identity/locums", "/do/identity.grant-locum", grant)
 		noError(t, err)
 		awaitText(ctx, t, s.scheduler, "/identity/locums", "站点已收到")
-		noError(t, s.enterAt(ctx, s.atDesk, string(s.a.Desk), "doctor2"))
+		noError(t, s.county.SignIn(ctx, s.atDesk, s.a.Desk, "doctor2"))
 		awaitText(ctx, t, s.atDesk, chart, card.Name)
 		_, err = s.scheduler.Press(ctx, "/identity/locums", "/do/identity.end-locum", nil)
 		noError(t, err)
@@ -79,6 +70,6 @@ func secondDesk(ctx context.Context, t *testing.T, s *tale) *outsider.Browser {
 	desk, err := outsider.NewBrowser(string(s.b.Desk))
 	noError(t, err)
 	t.Cleanup(func() { desk.Close() })
-	noError(t, s.enterAt(ctx, desk, string(s.b.Desk), "doctor2"))
+	noError(t, s.county.SignIn(ctx, desk, s.b.Desk, "doctor2"))
 	return desk
 }

@@ -1,10 +1,7 @@
 package story
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -84,24 +81,6 @@ func TestTheNumberToKeepIsTheOneOnPageAndSlip(t *testing.T) {
 	}
 	if got := bookingNumber(p, "预约凭条 V01-300107-1007"); got != "" {
 		t.Errorf("another number was taken: %q", got)
-	}
-}
-
-func TestAStepIsToldForPeopleAndForPrograms(t *testing.T) {
-	s := Step{"the line is cut", false, 1234, "still up"}
-	var people, programs bytes.Buffer
-	if err := errors.Join(Printer(&people, false)(s), Printer(&programs, true)(s)); err != nil {
-		t.Fatal(err)
-	}
-	if !strings.HasPrefix(people.String(), "✗    1.23 s  the line is cut") {
-		t.Errorf("%q", people.String())
-	}
-	var got map[string]any
-	if err := json.Unmarshal(programs.Bytes(), &got); err != nil {
-		t.Fatal(err)
-	}
-	if len(got) != 4 || got["step"] != s.Step || got["ok"] != false || got["ms"] != 1234.0 || got["detail"] != "still up" {
-		t.Errorf("%v", got)
 	}
 }
 

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -38,9 +37,8 @@ type tale struct {
 	atDesk       *outsider.Browser // A's village doctor
 	photo        string            // kept at A
 	photoBytes   []byte
-	lost         newcomer          // registered at A after its disk was copied
-	offline      newcomer          // registered at A after the copy was put back
-	passwords    map[string]string // that replaced the first ones, by login
+	lost         newcomer // registered at A after its disk was copied
+	offline      newcomer // registered at A after the copy was put back
 }
 
 // People of the story, by their place in the drawer of cards: three sign in at A, two at B.
@@ -53,7 +51,7 @@ const (
 )
 
 func newTale(c *county.County) (*tale, error) {
-	t := &tale{county: c, a: c.Plan.Stations[0], b: c.Plan.Stations[1], cards: county.Cards(), portal: c.Plan.Nodes[0].Portal, people: map[string]string{}, passwords: map[string]string{}}
+	t := &tale{county: c, a: c.Plan.Stations[0], b: c.Plan.Stations[1], cards: county.Cards(), portal: c.Plan.Nodes[0].Portal, people: map[string]string{}}
 	t.phone = phone
 	for _, x := range []struct {
 		into **outsider.Browser
@@ -150,53 +148,9 @@ func (t *tale) shows(p *outsider.Page, who int) bool {
 	return strings.Contains(p.Text, n[len(n)-4:])
 }
 
-// enter signs a member of staff in, and changes a first password where that is asked.
+// enter signs a member of staff in at the portal that is in use.
 func (t *tale) enter(ctx context.Context, b *outsider.Browser, login string) error {
-	return t.enterAt(ctx, b, string(t.portal), login)
-}
-
-// enterAt is enter at a portal's or desk's address.
-func (t *tale) enterAt(ctx context.Context, b *outsider.Browser, addr, login string) error {
-	p, err := b.Open(ctx, "http://"+addr+"/identity/signin")
-	if err != nil {
-		return err
-	}
-	f, err := p.Form("/identity/enter")
-	if err != nil {
-		return err
-	}
-	password := cmp.Or(t.passwords[login], t.county.Plan.Account(login).Password)
-	if p, err = b.Submit(ctx, f, map[string]string{"login": login, "password": password}); err != nil {
-		return err
-	}
-	if err := p.OK(); err != nil {
-		return fmt.Errorf("sign in as %s: %w", login, err)
-	}
-	if p, err = b.PassFactor(ctx, p); err != nil {
-		return fmt.Errorf("give the second factor of %s: %w", login, err)
-	}
-	f, err = p.Form("/do/identity.set-password")
-	if err != nil {
-		return nil // nobody asks for a new one
-	}
-	values := map[string]string{}
-	for _, field := range f.Fields {
-		if field.Type == "password" {
-			values[field.Name] = password + "-2"
-		}
-	}
-	p, err = b.Submit(ctx, f, values)
-	if err == nil {
-		err = p.OK()
-	}
-	if err != nil {
-		return fmt.Errorf("change the first password of %s: %w", login, err)
-	}
-	t.passwords[login] = password + "-2"
-	if _, err := b.PassFactor(ctx, p); err != nil {
-		return fmt.Errorf("enrol the second factor of %s: %w", login, err)
-	}
-	return nil
+	return t.county.SignIn(ctx, b, t.portal, login)
 }
 
 // at opens a page of the portal at the node that is in use.

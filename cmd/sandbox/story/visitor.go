@@ -1,14 +1,9 @@
 package story
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"regexp"
 	"strings"
 
 	"xiangyi/cmd/internal/democlock"
@@ -36,28 +31,12 @@ func (t *tale) desks(ctx context.Context, use func(a, b *outsider.Browser) error
 			return err
 		}
 		defer desk.Close()
-		if err := t.enterAt(ctx, desk, string(s.Desk), fmt.Sprint("doctor", i+1)); err != nil {
+		if err := t.county.SignIn(ctx, desk, s.Desk, fmt.Sprint("doctor", i+1)); err != nil {
 			return err
 		}
 		desks = append(desks, desk)
 	}
 	return use(desks[0], desks[1])
-}
-
-// pageSaying waits until a page holds all the words.
-func pageSaying(ctx context.Context, b *outsider.Browser, path string, words ...string) (p *outsider.Page, _ error) {
-	err := Until(ctx, func() (err error) {
-		if p, err = b.Open(ctx, path); err != nil {
-			return err
-		}
-		for _, word := range words {
-			if !strings.Contains(p.Text, word) {
-				return fmt.Errorf("%s does not say %q: %s", path, word, p.Short())
-			}
-		}
-		return nil
-	})
-	return p, err
 }
 
 func (t *tale) visitorChart() string { return "/identity/person/" + t.people[visitorCard.Number] }
@@ -99,10 +78,10 @@ func visitOffline(ctx context.Context, t *tale) (string, error) {
 func visitorAtHome(ctx context.Context, t *tale) (string, error) {
 	err := t.desks(ctx, func(a, b *outsider.Browser) error {
 		// Only the home station is offered the review.
-		if _, err := pageSaying(ctx, b, t.visitorChart(), visitorDiagnosis, "外站提交了不同的资料"); err != nil {
+		if _, err := b.AwaitText(ctx, t.visitorChart(), visitorDiagnosis, "外站提交了不同的资料"); err != nil {
 			return err
 		}
-		_, err := pageSaying(ctx, a, t.visitorChart(), "这是外站居民")
+		_, err := a.AwaitText(ctx, t.visitorChart(), "这是外站居民")
 		return err
 	})
 	if err != nil {
@@ -129,21 +108,21 @@ func (t *tale) visitorSignsIn(ctx context.Context) error {
 		}
 	}
 	var code string
-	err := Until(ctx, func() (err error) {
-		code, err = t.codeSentTo(visitorPhone)
+	err := outsider.Until(ctx, func() (err error) {
+		code, err = t.county.SignInCode(visitorPhone)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if _, err := t.codeSentTo(visitorHostPhone); err == nil {
+	if _, err := t.county.SignInCode(visitorHostPhone); err == nil {
 		return errors.New("a sign-in code went to the number that the other station entered")
 	}
 	proof := lastFour(visitorCard.Number)
 	if _, err := submitFirst(ctx, b, p, map[string]string{"secret": code, "proof": proof}); err != nil {
 		return err
 	}
-	_, err = pageSaying(ctx, b, "/identity/me", lastFour(visitorPhone))
+	_, err = b.AwaitText(ctx, "/identity/me", lastFour(visitorPhone))
 	return err
 }
 
@@ -161,34 +140,10 @@ func submitFirst(ctx context.Context, b *outsider.Browser, p *outsider.Page, val
 	if len(p.Forms) == 0 {
 		return nil, fmt.Errorf("no form: %s", p.Short())
 	}
-	p, err := b.Submit(ctx, p.Forms[0], values)
-	if err != nil {
-		return nil, err
-	}
-	return p, p.OK()
+	return b.Send(ctx, p.Forms[0], values)
 }
 
 func lastFour(number string) string { return number[len(number)-4:] }
-
-var signInCode = regexp.MustCompile(`验证码\D*(\d{6})`)
-
-// codeSentTo reads the SMS simulator's log, in which numbers are masked.
-func (t *tale) codeSentTo(number string) (string, error) {
-	raw, err := os.ReadFile(filepath.Join(t.county.Dir, "sms", "messages.jsonl"))
-	if err != nil {
-		return "", err
-	}
-	for line := range bytes.Lines(raw) {
-		var m struct{ To, Text string }
-		if err := json.Unmarshal(line, &m); err != nil {
-			return "", err
-		}
-		if found := signInCode.FindStringSubmatch(m.Text); found != nil && strings.HasSuffix(m.To, lastFour(number)) {
-			return found[1], nil
-		}
-	}
-	return "", errors.New("no sign-in code was sent")
-}
 
 func (t *tale) sendVisitorsCalcium(ctx context.Context) error {
 	about, now := *t, democlock.Now()
@@ -214,7 +169,7 @@ func visitorReviewed(ctx context.Context, t *tale) (string, error) {
 }
 
 func opensCriticalResult(ctx context.Context, desk *outsider.Browser) error {
-	p, err := pageSaying(ctx, desk, "/", "危急值")
+	p, err := desk.AwaitText(ctx, "/", "危急值")
 	if err != nil {
 		return err
 	}
@@ -222,13 +177,13 @@ func opensCriticalResult(ctx context.Context, desk *outsider.Browser) error {
 	if err != nil {
 		return err
 	}
-	_, err = pageSaying(ctx, desk, link.Href, "3.9")
+	_, err = desk.AwaitText(ctx, link.Href, "3.9")
 	return err
 }
 
 // acceptLastDetail accepts the address, which the review lists after the number.
 func acceptLastDetail(ctx context.Context, b *outsider.Browser) error {
-	p, err := pageSaying(ctx, b, "/identity/changes", visitorCard.Name)
+	p, err := b.AwaitText(ctx, "/identity/changes", visitorCard.Name)
 	if err != nil {
 		return err
 	}
@@ -236,7 +191,7 @@ func acceptLastDetail(ctx context.Context, b *outsider.Browser) error {
 	if err != nil {
 		return err
 	}
-	if p, err = pageSaying(ctx, b, link.Href, visitorHostPhone, visitorAddress); err != nil {
+	if p, err = b.AwaitText(ctx, link.Href, visitorHostPhone, visitorAddress); err != nil {
 		return err
 	}
 	form, err := p.Form("/do/identity.review-change")
@@ -255,11 +210,7 @@ func acceptLastDetail(ctx context.Context, b *outsider.Browser) error {
 
 // visitorIs waits until a desk's correction form holds a number and an address.
 func (t *tale) visitorIs(ctx context.Context, desk *outsider.Browser, phone, address string) error {
-	return Until(ctx, func() error {
-		p, err := desk.Open(ctx, t.visitorChart()+"/edit")
-		if err != nil {
-			return err
-		}
+	_, err := desk.Await(ctx, t.visitorChart()+"/edit", func(p *outsider.Page) error {
 		form, err := p.Form("/do/identity.edit")
 		if err != nil {
 			return err
@@ -269,4 +220,5 @@ func (t *tale) visitorIs(ctx context.Context, desk *outsider.Browser, phone, add
 		}
 		return nil
 	})
+	return err
 }

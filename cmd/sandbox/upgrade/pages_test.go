@@ -22,7 +22,7 @@ func (s *scene) signIn(at county.Address, login string) *outsider.Browser {
 	b, err := outsider.NewBrowser(string(at))
 	s.must(err)
 	s.Cleanup(b.Close)
-	s.until(func() error { return s.SignIn(s.ctx, b, at, login) })
+	s.until(func() error { return s.county.SignIn(s.ctx, b, at, login) })
 	return b
 }
 

@@ -14,6 +14,7 @@ import (
 	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/county/countytest"
+	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/cmd/sandbox/story"
 )
 
@@ -89,7 +90,7 @@ func (s *scene) until(check func() error) {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.ctx, stepTime)
 	defer cancel()
-	s.must(story.Until(ctx, check))
+	s.must(outsider.Until(ctx, check))
 }
 
 func (s *scene) ready() {

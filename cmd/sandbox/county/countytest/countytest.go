@@ -1,6 +1,6 @@
-// Package countytest gives tests a county whose stand-ins are real and whose nodes and stations are dummies: they take
-// their configuration, say at their operators' door that they are ready, and hold nothing. Every process is the test's own
-// program, so nothing has to be built.
+// Package countytest gives tests a county. Launch runs the real programs. With Open, nodes and stations are dummies
+// that report themselves ready and hold nothing, so nothing has to be built. Either way the simulators are the test's
+// own program:
 //
 //	func TestMain(m *testing.M) { countytest.Main(m) }
 package countytest
@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/cmd/internal/programs"
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/stand"
 )
@@ -42,7 +43,42 @@ func Main(m *testing.M) {
 	}
 }
 
-// Open starts such a county and waits until it is ready; it ends with the test.
+// Launch builds and starts a county of real programs, which ends with the test. It sets o.Dir and o.Bin, and skips
+// under -short.
+func Launch(t testing.TB, o county.Options) *county.County {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("starts a county of processes")
+	}
+	var err error
+	if o.Bin, err = programs.Tested(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	c := open(t, o)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	defer cancel()
+	if err := c.Launch(ctx); err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func open(t testing.TB, o county.Options) *county.County {
+	t.Helper()
+	o.Dir = t.TempDir()
+	c, err := county.Open(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := c.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	return c
+}
+
+// Open starts a county of dummies and waits until it is ready; it ends with the test.
 func Open(t testing.TB) *county.County {
 	t.Helper()
 	self, err := os.Executable()
@@ -55,15 +91,7 @@ func Open(t testing.TB) *county.County {
 			t.Fatal(err)
 		}
 	}
-	c, err := county.Open(county.Options{Dir: t.TempDir(), Bin: bin})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := c.Close(); err != nil {
-			t.Error(err)
-		}
-	})
+	c := open(t, county.Options{Bin: bin})
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}

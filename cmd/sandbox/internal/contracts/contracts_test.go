@@ -104,9 +104,7 @@ func (d *demo) configure(t *testing.T, process county.Name, edit func(object)) {
 }
 
 func (d *demo) start(t *testing.T) {
-	check(t, d.Start())
-	check(t, d.Ready(bounded(t), func([]county.Name) {}))
-	check(t, d.Seeded(bounded(t)))
+	check(t, d.Launch(bounded(t)))
 	var err error
 	d.stage, err = story.NewStage(d.County)
 	check(t, err)
@@ -117,21 +115,15 @@ func (d *demo) signIn(t *testing.T, at county.Address, login string) *outsider.B
 	b, err := outsider.NewBrowser(string(at))
 	check(t, err)
 	t.Cleanup(b.Close)
-	check(t, d.stage.SignIn(bounded(t), b, at, login))
+	check(t, d.SignIn(bounded(t), b, at, login))
 	return b
 }
 
 // form waits until a page offers an action.
-func form(t *testing.T, b *outsider.Browser, path, action string) (f *outsider.Form) {
+func form(t *testing.T, b *outsider.Browser, path, action string) *outsider.Form {
 	t.Helper()
-	eventually(t, func() error {
-		p, err := b.Open(t.Context(), path)
-		if err != nil {
-			return err
-		}
-		f, err = p.Form("/do/" + action)
-		return err
-	})
+	f, err := b.AwaitForm(bounded(t), path, "/do/"+action)
+	check(t, err)
 	return f
 }
 
@@ -156,7 +148,7 @@ func bounded(t *testing.T) context.Context {
 
 func eventually(t *testing.T, condition func() error) {
 	t.Helper()
-	check(t, story.Until(bounded(t), condition))
+	check(t, outsider.Until(bounded(t), condition))
 }
 
 func check(t *testing.T, err error) {

@@ -1,7 +1,0 @@
-//go:build !linux
-
-package cell
-
-import "syscall"
-
-func apart() *syscall.SysProcAttr { return &syscall.SysProcAttr{} }
