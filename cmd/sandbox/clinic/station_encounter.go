@@ -45,7 +45,7 @@ func (s *Station) Begin(ctx context.Context, p Patient, seed uint64) (*Encounter
 		return nil, err
 	}
 	if herbsApart {
-		if f, err = e.form(ctx, e.path()+"?open=true", "prescription.compose"); err != nil {
+		if f, err = e.form(ctx, e.path()+"?open=true#edit", "prescription.compose"); err != nil {
 			return nil, err
 		}
 		enterFormula(f, e.dice)
