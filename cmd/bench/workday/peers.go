@@ -130,10 +130,11 @@ func (p *peers) trySubscribe(ctx context.Context) error {
 	return nil
 }
 
-// regulator is the endpoint of a FHIR subscription. It counts each event once.
+// regulator is the endpoint of a FHIR subscription. It counts each note once, although its signature and
+// timestamp each give it a new version.
 type regulator struct {
-	events sync.Map
-	count  atomic.Int64
+	notes sync.Map
+	count atomic.Int64
 }
 
 func (g *regulator) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -141,7 +142,7 @@ func (g *regulator) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
-	if _, repeated := g.events.LoadOrStore(r.Header.Get("X-Event-Id"), true); !repeated {
+	if _, repeated := g.notes.LoadOrStore(r.URL.Path, true); !repeated {
 		g.count.Add(1)
 	}
 }
