@@ -129,7 +129,7 @@ func (r *badgerRows) delete(key []byte) error { return tooBig(r.txn.Delete(key))
 func (r *badgerRows) commit() error {
 	defer r.engine.reads.expire()
 	defer r.discard()
-	if err := r.txn.Commit(); err != nil {
+	if err := lsm.CommitSorted(r.txn); err != nil {
 		return err
 	}
 	r.engine.log.committed()

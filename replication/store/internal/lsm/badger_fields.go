@@ -1,6 +1,7 @@
 package lsm
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"math"
@@ -43,6 +44,7 @@ var (
 	statusLock    = fieldOf[sync.RWMutex](statusType, "RWMutex")
 	statusTables  = fieldOf[map[uint64]struct{}](statusType, "tables")
 	txnWrites     = fieldOf[map[string]*badger.Entry](reflect.TypeFor[badger.Txn](), "pendingWrites")
+	txnDuplicates = fieldOf[[]*badger.Entry](reflect.TypeFor[badger.Txn](), "duplicateWrites")
 	iteratorOpts  = fieldOf[badger.IteratorOptions](reflect.TypeFor[badger.Iterator](), "opt")
 	iteratorInput = fieldOf[y.Iterator](reflect.TypeFor[badger.Iterator](), "iitr")
 )
@@ -124,6 +126,21 @@ func memtableGet(db *badger.DB, key []byte) (newest y.ValueStruct) {
 
 func hasUncommitted(txn *badger.Txn, key []byte) bool {
 	return (*txnWrites.in(unsafe.Pointer(txn)))[string(key)] != nil
+}
+
+// CommitSorted commits a transaction's rows in the order of their keys. Badger would take them in the order of a map,
+// and each insert into the memtable would then miss the processor's caches along a new path of the skiplist.
+//
+// Badger writes pendingWrites, which must not be empty, and then the list duplicateWrites, as one transaction.
+func CommitSorted(txn *badger.Txn) error {
+	pending, listed := txnWrites.in(unsafe.Pointer(txn)), txnDuplicates.in(unsafe.Pointer(txn))
+	if len(*pending) > 1 {
+		rows := slices.AppendSeq(make([]*badger.Entry, 0, len(*pending)), maps.Values(*pending))
+		slices.SortFunc(rows, func(a, b *badger.Entry) int { return bytes.Compare(a.Key, b.Key) })
+		*pending = map[string]*badger.Entry{string(rows[0].Key): rows[0]}
+		*listed = append(rows[1:], *listed...)
+	}
+	return txn.Commit()
 }
 
 // newMemoryIterator returns an iterator over the uncommitted rows and the memtables only.
