@@ -12,7 +12,6 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 
 	"xiangyi/cloud/cluster"
@@ -130,9 +129,6 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 	}
 }
 
-// gcPercent halves the collections, for a heap of three times what is in use instead of twice.
-const gcPercent = 200
-
 // runOnce reports again when the node closed for new settings, or for damage: opening it repairs, refills or reports.
 func runOnce(ctx context.Context, path string, log *slog.Logger) (again bool, err error) {
 	f := file{path: path}
@@ -150,8 +146,8 @@ func runOnce(ctx context.Context, path string, log *slog.Logger) (again bool, er
 	if err != nil {
 		return false, final(boot.Explain(install.ExplainLocked(err), path, check))
 	}
-	if !f.Small && os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcPercent)
+	if !f.Small {
+		configureGC()
 	}
 	log.Info("node is open", "node", f.Node, "portal", f.Portal)
 	err = n.Run(ctx)

@@ -43,9 +43,10 @@ func badgerOptions(o CoreOptions) badger.Options {
 			WithNumLevelZeroTablesStall(10).WithBlockCacheSize(4 << 20).WithIndexCacheSize(16 << 20).
 			WithValueLogFileSize(16 << 20).WithBaseTableSize(smallTable(o.Dir)).WithNumGoroutines(2)
 	}
-	memtable := max(scaledFile(largestTable), 8<<20) // a transaction must have room for the largest value
+	// The memtable takes 1.3 times its size on the heap, and its size again as a mapped log.
+	memtable := max(scaledFile(32<<20), 8<<20) // a transaction must have room for the largest value
 	return withNodeTables(b, tableBytes(o.Dir)).WithMemTableSize(memtable).WithNumMemtables(3).
-		WithBlockCacheSize(128 << 20).WithIndexCacheSize(64 << 20).WithValueLogFileSize(64 << 20)
+		WithBlockCacheSize(48 << 20).WithIndexCacheSize(64 << 20).WithValueLogFileSize(64 << 20)
 }
 
 // BulkLoadOptions is how Badger is run while a new directory is filled with sorted rows. Their number is not known

@@ -40,7 +40,7 @@ func settle(b badger.Options) error {
 	return db.Close()
 }
 
-// largestTable is what any profile keeps in memory before it writes a table.
+// largestTable is the largest memtable of any profile and release.
 const largestTable = 64 << 20
 
 // openDespiteEmptyLogs opens Badger. For each .mem or .vlog file that a power cut left empty, Badger initialises the

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/dgraph-io/badger/v4"
 )
 
 // A node of a large machine is killed; then its directory is opened with a small machine's memory, as
@@ -15,7 +17,7 @@ func TestAMachineMayBeToldThatItIsSmallAfterAPowerCut(t *testing.T) {
 	o.Dir, o.Small = t.TempDir(), false
 	large, err := OpenCore(o)
 	must(t, err)
-	const rows, size = 60, 512 << 10
+	const rows, size = 50, 512 << 10
 	name := func(i int) string { return fmt.Sprintf("row %d", i) }
 	for i := range rows {
 		update(t, large, func(b *Batch) error { return b.SetMeta(name(i), bytes.Repeat([]byte{byte(i)}, size)) })
@@ -34,4 +36,35 @@ func TestAMachineMayBeToldThatItIsSmallAfterAPowerCut(t *testing.T) {
 		return nil
 	})
 	must(t, small.Close())
+}
+
+// A node of release 0.6 had a memtable of 64 MB, and may have been killed before its upgrade.
+func TestNodeOpensTheLogOfALargerMemtable(t *testing.T) {
+	o := quiet(coreOptions("v01"))
+	o.Dir, o.Small = t.TempDir(), false
+	old, err := badger.Open(badgerOptions(o).WithMemTableSize(64 << 20))
+	must(t, err)
+	const rows, size = 110, 512 << 10
+	for i := range rows {
+		must(t, old.Update(func(txn *badger.Txn) error {
+			return txn.Set(MetaKey(fmt.Sprint("row ", i)), bytes.Repeat([]byte{byte(i)}, size))
+		}))
+	}
+	running := o.Dir
+	o.Dir = filepath.Join(t.TempDir(), "killed")
+	must(t, os.CopyFS(o.Dir, os.DirFS(running)))
+	must(t, old.Close())
+	core, err := OpenCore(o)
+	must(t, err)
+	view(t, core, func(s *Snapshot) error {
+		for i := range rows {
+			v, err := s.Meta(fmt.Sprint("row ", i))
+			must(t, err)
+			if !bytes.Equal(v, bytes.Repeat([]byte{byte(i)}, size)) {
+				t.Errorf("row %d has %d bytes, or other ones", i, len(v))
+			}
+		}
+		return nil
+	})
+	must(t, core.Close())
 }
