@@ -18,9 +18,12 @@ type ahead struct {
 // mostEarly is how many bytes of entries are opened ahead: frames hold ten times as much, unpacked.
 const mostEarly = 1 << 20
 
-// More than rushingEntries between the log and the records are a rush, as more than rushing Changes are. An entry stays
-// there for milliseconds, so it takes hundreds of frames a second.
-const rushingEntries = 8
+// Under a backlog, the values of stations' frames are stored uncompressed. They stay so, hence both limits are above
+// what a busy day reaches: a visit is about ten Changes at its station, and an entry waits for milliseconds.
+const (
+	backlogChanges = 32 // in one frame
+	backlogEntries = 24 // between the log and the records
+)
 
 // early is an entry on its way. Who comes first opens it; nil is one that is not.
 type early struct {
@@ -43,7 +46,7 @@ func (m *machine) begin(logs []*raft.Log) {
 	var begun []*early
 	a := &m.ahead
 	a.mu.Lock()
-	hurry := len(a.entries)+len(logs) > rushingEntries
+	hurry := len(a.entries)+len(logs) > backlogEntries
 	for _, l := range logs {
 		if l.Type != raft.LogCommand || a.bytes+len(l.Data) > mostEarly {
 			continue

@@ -91,7 +91,7 @@ func (m *machine) prepare(o *opened, hurry bool) {
 	}
 	for i := range o.changes {
 		if o.faults[i] = fault(&o.changes[i]); o.faults[i] == "" && err == nil {
-			o.ready[i] = h.Ready(&o.changes[i], hurry || len(o.changes) > rushing)
+			o.ready[i] = h.Ready(&o.changes[i], hurry || len(o.changes) > backlogChanges)
 		}
 	}
 }
@@ -145,9 +145,6 @@ func (t *turn) index() uint64 {
 // store with it.
 func (t *turn) fill(b *store.Batch, state applied) (applied, error) {
 	t.b = b
-	if t.rush() {
-		b.Hurry()
-	}
 	if t.writes.Load() >= sharedRows {
 		b.Stretch()
 	}
@@ -169,18 +166,6 @@ func (t *turn) fill(b *store.Batch, state applied) (applied, error) {
 		return state, err
 	}
 	return state, b.SetMeta(rowApplied, state.encode())
-}
-
-// More than rushing Changes in one turn are a rush: stations come back after an outage, a county is
-// filled. What is stored then takes more room; what a calm county stores does not.
-const rushing = 32
-
-func (t *turn) rush() bool {
-	n := 0
-	for i := range t.opened {
-		n += len(t.opened[i].changes)
-	}
-	return n > rushing
 }
 
 // entry works one entry off, or as much of it as fits.

@@ -23,7 +23,8 @@ type readyWrite struct {
 	row    []byte            // of the revision; nil: it has to be made
 }
 
-// Ready makes a Change ready for ApplyNext; hurry is Batch.Hurry.
+// Ready makes a Change ready for ApplyNext. With hurry its values are stored uncompressed, which saves about a third
+// of the CPU time and takes a third more disk for good.
 func (c *Core) Ready(change *protocol.Change, hurry bool) *Ready {
 	r := &Ready{core: c, specs: c.specs.Load()}
 	if r.rows, r.err = admit(r.specs, change, func(_ int, w *protocol.Write) (rowSet, error) { return r.specs.rowsOf(w) }); r.err != nil {
@@ -80,7 +81,7 @@ func (b *Batch) revised(row *revisionRow, rev protocol.Rev) ([]byte, error) {
 			return r.row, nil
 		}
 	}
-	return b.core.sealRow(row, rev, b.hurried)
+	return b.core.sealRow(row, rev, false)
 }
 
 // marked gives the scopes of a write, each once, and its mark in the digest of each.

@@ -218,7 +218,7 @@ func TestWhatIsStoredInAHurryReadsTheSame(t *testing.T) {
 	long := strings.Repeat("east ", 400)
 	calm, hurried := change("v02", 1, write("a", long)), change("v02", 2, write("b", long))
 	update(t, core, func(b *Batch) error { return b.Apply(&calm, 1, true) })
-	update(t, core, func(b *Batch) error { b.Hurry(); return b.Apply(&hurried, 2, true) })
+	update(t, core, func(b *Batch) error { return b.ApplyNext(&hurried, core.Ready(&hurried, true), 2) })
 	view(t, core, func(s *Snapshot) error {
 		one, err := s.revision(calm.Rev(0))
 		must(t, err)

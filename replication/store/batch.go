@@ -16,7 +16,6 @@ type Batch struct {
 	*Snapshot
 	digests     map[protocol.Scope]protocol.Digest // what this batch adds
 	respecified bool
-	hurried     bool
 	followed    bool // a KindFollow record changed
 	bytes, rows int
 	made        *Overlay // of the round that this batch stores: index rows made already
@@ -32,11 +31,6 @@ type Batch struct {
 	stretches   bool                      // rows of the feed may be shared
 	stretch     stretch                   // the one that is open
 }
-
-// Hurry has values stored as they are from now on: compressing one costs as much as
-// all else together that is done with it, and saves a third of its room. It is for who
-// has many at once and others waiting.
-func (b *Batch) Hurry() { b.hurried = true }
 
 func (b *Batch) set(key, val []byte) error {
 	b.bytes, b.rows = b.bytes+len(key)+len(val)+16, b.rows+1
