@@ -13,3 +13,7 @@ const (
 	InsureOrder       = insureOrder
 	OfflineGrace      = offlineGrace
 )
+
+type OfflinePolicyPage = offlinePolicyPage
+
+var Proposed = proposed

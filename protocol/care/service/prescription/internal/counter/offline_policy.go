@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strconv"
@@ -22,7 +23,7 @@ var OfflinePolicyRef = protocol.Ref{Kind: KindOfflinePolicy, ID: "county"}
 
 // OfflineRules say what may be dispensed before review. The zero value forbids it.
 type OfflineRules struct {
-	Enabled   bool      `json:"enabled,omitzero"`
+	Enabled   bool      `json:"enabled"`
 	Days      int       `json:"days,omitzero"`
 	Medicines []care.ID `json:"medicines,omitempty"`
 }
@@ -53,10 +54,29 @@ func listable(m *chart.Medicine) bool {
 	return m.Controlled().Special == "" && (m.Antibiotic == "" || m.Antibiotic == "1")
 }
 
+// policyForm is a LaterReview that tells an unanswered question from a no.
+type policyForm struct {
+	Enabled   answer    `json:"enabled,omitzero"`
+	Days      int       `json:"days,omitzero"`
+	Medicines []care.ID `json:"medicines,omitempty"`
+	Wait      int       `json:"wait,omitzero"`
+}
+
+// answer is "true" or "false", from a form's text or a JSON boolean.
+type answer string
+
+func (a *answer) UnmarshalJSON(raw []byte) error {
+	*a = answer(bytes.Trim(raw, `"`))
+	return nil
+}
+
 func setOfflinePolicy() care.Action {
 	a := forms.AdminAction("prescription.offline-policy", "设置断网发药", care.InCounty, care.Supervisor)
-	return care.Do(a, func(d *care.Deed, in LaterReview) error {
+	return care.Do(a, func(d *care.Deed, form policyForm) error {
+		in := LaterReview{OfflineRules{form.Enabled == "true", form.Days, form.Medicines}, form.Wait}
 		switch {
+		case !in.Enabled && form.Enabled != "false":
+			return protocol.Refuse("answer-missing", "请选择是否允许先发药").OnField("enabled")
 		case in.Enabled && (in.Days < 1 || in.Days > rx.UsualDays):
 			return protocol.Refuse("days-wrong", "请写 1 到 7 天").OnField("days")
 		case in.Wait < 0 || in.Wait > maxWait:
@@ -85,6 +105,7 @@ type offlinePolicyPage struct {
 	Enabled, Medicines screen.Choices
 	Days, Wait         screen.Field
 	Saved              time.Time
+	Proposed           bool // the ticks are the program's proposal
 }
 
 func offlinePolicyForm() care.View {
@@ -93,10 +114,14 @@ func offlinePolicyForm() care.View {
 	}
 	return care.Show(v, func(l *care.Look, _ struct{}) (offlinePolicyPage, error) {
 		policy, err := care.ReadOrNone[OfflinePolicy](l, OfflinePolicyRef)
+		if err != nil {
+			return offlinePolicyPage{}, err
+		}
+		answered := !policy.At.IsZero()
 		out := offlinePolicyPage{
 			Saved: policy.At,
-			Enabled: screen.Choices{Name: "enabled", Legend: "断网发药", Options: []screen.Option{
-				{Value: "false", Label: "不允许，一律先审核", Checked: !policy.Enabled},
+			Enabled: screen.Choices{Name: "enabled", Legend: "断网发药", Required: true, Options: []screen.Option{
+				{Value: "false", Label: "不允许，一律先审核", Checked: answered && !policy.Enabled},
 				{Value: "true", Label: "允许先发药，由药师补审", Checked: policy.Enabled},
 			}},
 			Days: screen.Field{Name: "days", Label: "最多发药天数", Type: "number", Width: 4},
@@ -106,12 +131,18 @@ func offlinePolicyForm() care.View {
 			},
 			Medicines: screen.Choices{Name: "medicines", Legend: "允许先发的药品", Hint: notListable, Many: true},
 		}
-		out.Days.Value = strconv.Itoa(cmp.Or(policy.Days, rx.UrgentDays))
-		options, listErr := forms.MedicineOptions(l, listable)
+		out.Days.Value = strconv.Itoa(cmp.Or(policy.Days, rx.UsualDays))
+		if len(policy.Medicines) == 0 {
+			out.Proposed = true
+			if policy.Medicines, err = proposedMedicines(l); err != nil {
+				return out, err
+			}
+		}
+		options, err := forms.MedicineOptions(l, listable)
 		for _, o := range options {
 			o.Checked = slices.Contains(policy.Medicines, care.ID(o.Value))
 			out.Medicines.Options = append(out.Medicines.Options, o)
 		}
-		return out, cmp.Or(err, listErr)
+		return out, err
 	})
 }
