@@ -33,8 +33,8 @@ type Medicine struct {
 	Special     string             `json:"special,omitempty"`    // see SpecialMedicines
 	Antibiotic  string             `json:"antibiotic,omitempty"` // see AntibioticLevels
 	SkinTest    bool               `json:"skinTest,omitzero"`    // a skin test comes before the first dose
-	Routes      []string           `json:"routes"`               // CV06.00.102, the usual one first
-	Usual       protocol.Decimal   `json:"usual"`                // single dose of an adult
+	Routes      []string           `json:"routes"`               // CV06.00.102, the usual one first; none: unknown
+	Usual       protocol.Decimal   `json:"usual"`                // single dose of an adult; none: unknown
 	Often       string             `json:"often"`                // how often that, see Frequencies
 	Most        protocol.Decimal   `json:"most,omitempty"`       // on one day, for an adult; none: nobody said
 	Fen         care.Fen           `json:"fen"`                  // of a pack
@@ -49,6 +49,8 @@ type Medicine struct {
 	Split    string `json:"split,omitempty"`    // SplitYes or SplitNo; empty: by form, see Splittable
 	Supply   string `json:"supply,omitempty"`   // of SupplyClasses; empty: not stated
 	Loosened string `json:"loosened,omitempty"` // why the entry is less strict than its substance demands
+
+	InsuranceCode string `json:"insuranceCode,omitempty"` // from the hospital's list; a mapping of the payment service overrules it
 
 	// Of a herb. Fen is PerKg for one gram, rounded down.
 	PerKg        care.Fen         `json:"perKg,omitzero"`         // zero: Fen is exact

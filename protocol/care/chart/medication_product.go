@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -93,3 +94,6 @@ const OverTheCounter = "otc"
 
 // SupplyClasses are the values of Medicine.Supply.
 var SupplyClasses = []care.Coded{{Code: "rx", Label: "处方药"}, {Code: OverTheCounter, Label: "非处方药"}}
+
+// InsuranceCodeShape is that of a medicine's national code. T is for herbal pieces, and with 19 digits for granules.
+var InsuranceCodeShape = regexp.MustCompile(`^(X[0-9A-Z]{22}|[ZJ][0-9A-Z]{19}|T[0-9]{9}|T[0-9]{19})$`)

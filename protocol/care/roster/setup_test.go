@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"slices"
 	"testing"
 
 	"xiangyi/protocol"
@@ -29,7 +30,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		county.Seed(care.StaffRef(id), "", &care.StaffMember{Roles: []care.Role{care.Role(id[:len(id)-1])}})
 	}
 	ref := func(kind protocol.Kind) protocol.Ref { return protocol.Ref{Kind: kind, ID: "x1"} }
-	countyRoles := []care.Role{care.Supervisor, care.Scheduler, care.CountyDoctor, care.Pharmacist, care.Finance}
+	countyRoles := []care.Role{care.Scheduler, care.CountyDoctor, care.Pharmacist, care.Finance}
 	county.Seed(care.StaffRef("y1"), "", &care.StaffMember{Roles: []care.Role{care.Pharmacist}})
 	single := func(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind: kind, ID: id} }
 	type object = map[string]any
@@ -39,21 +40,23 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		subject care.ID
 		record  any
 	}{
-		{care.StaffRef("q1"), "", &care.StaffMember{Roles: countyRoles}},
-		{care.StaffRef("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
-		{ref(appointment.KindDepartment), "", &appointment.Department{}},
 		{ref(care.KindOrganisation), "", &care.Organisation{Site: "v01"}},
-		{ref(care.KindTerminal), "", &care.Terminal{Site: "v01"}},
+		{care.StaffRef("q1"), "", &care.StaffMember{Organisation: "c1", Roles: []care.Role{care.Supervisor}}},
+		{ref(billing.KindPrice), "", &billing.Price{Organisation: billing.CountyList}},
+		{ref("medicine-draft"), "", object{"state": "review", "at": w.Now()}},
 		{care.StaffRef("d1"), "", &care.StaffMember{Roles: []care.Role{care.Doctor}}},
 		{care.StaffDossier("d1"), "", &care.Dossier{Papers: []care.Paper{{Sort: care.Qualification}, {Sort: care.Filing}}}},
-		{care.AdmissionRef("v01"), "", &care.Admission{Standing: care.Admitted, At: w.Now()}},
-		{ref(signature.KindKey), "d1", &signature.Key{State: signature.Good, Asked: w.Now()}},
-		{single("starter-formulary", "county"), "", object{}},
-		{ref("medicine-draft"), "", object{"state": "review", "at": w.Now()}},
 		{ref(chart.KindMedicine), "", &chart.Medicine{}},
 		{single(prescription.KindOfflinePolicy, "county"), "", &prescription.OfflinePolicy{}},
+		{care.AdmissionRef("v01"), "", &care.Admission{Standing: care.Admitted, At: w.Now()}},
+		{ref(signature.KindKey), "d1", &signature.Key{State: signature.Good, Asked: w.Now()}},
 		{ref(prescription.KindStock), "", object{"place": "x1", "at": w.Now()}},
-		{ref(billing.KindPrice), "", &billing.Price{Organisation: "x1"}},
+		{ref(care.KindResident), "x1", &care.Person{Name: "王样例", Registered: w.Now()}},
+		{ref(care.KindVisitNote), "x1", map[string]any{"person": "x1", "at": w.Now()}},
+
+		{care.StaffRef("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
+		{care.StaffRef("f1"), "", &care.StaffMember{Roles: countyRoles}},
+		{single("starter-formulary", "county"), "", object{}},
 		{single("icd10-list", "icd10"), "", object{}},
 		{payment.SettingsRef, "", &payment.Settings{National: true}},
 		{care.UseRef("payment.insurance"), "", &care.Use{At: w.Now(), Terms: []care.Term{{Since: w.Now(), Until: "2099-01-01"}}}},
@@ -62,29 +65,29 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 			{Type: payment.CodeStaff, Own: "d1", Code: "D990101000001"},
 			{Type: payment.CodeMedicine, Own: "x1", Code: "T000100001"},
 		}}},
+		{ref(appointment.KindDepartment), "", &appointment.Department{}},
 		{ref(appointment.KindSession), "", &appointment.Session{From: w.Now()}},
 		{ref(care.KindItem), "", &care.Item{State: care.ItemOnline}},
-		{ref(care.KindResident), "x1", &care.Person{Name: "王样例", Registered: w.Now()}},
-		{ref(care.KindVisitNote), "x1", map[string]any{"person": "x1", "at": w.Now()}},
 		{ref(payment.KindClaim), "x1", object{"settled": w.Now()}},
 	} {
 		if step.ref.Kind == "" {
-			county.Do(caretest.Staff("q1", care.Finance), payment.ActMapCodes, step.record)
+			county.Do(caretest.Staff("f1", care.Finance), payment.ActMapCodes, step.record)
 		} else {
 			county.Seed(step.ref, step.subject, step.record)
 		}
 		page = caretest.Show[setup.Page](county, caretest.Staff("op", care.Operator), "setup.checklist", nil)
-		if page.Done != i+1 || page.Steps.Rows[i].Cells[3].Mark.Kind != screen.Good {
+		rows := slices.Concat(page.Steps.Rows, page.Later.Steps.Rows)
+		if page.Done+page.Later.Done != i+1 || rows[i].Cells[3].Mark.Kind != screen.Good {
 			t.Fatalf("after a %s, %d steps are done and the next is %q", step.ref.Kind, page.Done, page.Next)
 		}
 	}
 	for _, role := range []care.Role{care.Security, care.Supervisor, care.Scheduler, care.Pharmacist} {
 		county.Seed(care.StaffRef("reader"), "", &care.StaffMember{Roles: []care.Role{role}})
-		if seen := caretest.Show[setup.Page](county, caretest.Staff("reader", role), "setup.checklist", nil); seen.Done != seen.Total {
+		if seen := caretest.Show[setup.Page](county, caretest.Staff("reader", role), "setup.checklist", nil); seen.Done+seen.Later.Done != page.Total+page.Later.Total {
 			t.Errorf("a %s sees %d steps done", role, seen.Done)
 		}
 	}
-	if page.Next != "" {
-		t.Errorf("%q is still open", page.Next)
+	if page.Next+page.Later.Next != "" {
+		t.Errorf("%q is still open", page.Next+page.Later.Next)
 	}
 }

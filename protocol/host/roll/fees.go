@@ -17,7 +17,7 @@ func (d *desk) priceFees(w http.ResponseWriter, r *http.Request) {
 		d.Refuse(w, r, err)
 		return
 	}
-	d.preview(w, r, l)
+	d.preview(w, r, l, nil)
 }
 
 func (d *desk) feeList(r *http.Request) (list, error) {

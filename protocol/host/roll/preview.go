@@ -17,7 +17,7 @@ import (
 const maxPreviewed = 500
 
 // preview rehearses a list, and shows how its rows were read.
-func (d *desk) preview(w http.ResponseWriter, r *http.Request, l list) {
+func (d *desk) preview(w http.ResponseWriter, r *http.Request, l list, matching *roll.Matching) {
 	if err := d.try(r.Context(), &l); err != nil {
 		d.Refuse(w, r, err)
 		return
@@ -31,6 +31,7 @@ func (d *desk) preview(w http.ResponseWriter, r *http.Request, l list) {
 		Faults:   l.faults,
 		Warnings: l.warnings,
 		Unread:   l.head.Unread,
+		Matching: matching,
 		Skipped:  l.head.Skipped,
 		Sheet:    l.sheet,
 		Left:     l.left,

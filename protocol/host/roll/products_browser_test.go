@@ -22,9 +22,9 @@ func TestDrugListInABrowser(t *testing.T) {
 		sites.Names = strings.Split(file+"每天次口服非限制使用级特殊", "") // a file's own words stay Chinese
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Pharmacist))
 		b.Open("/medicine/starter")
-		b.Check("starter", "已批准", "items approved")
+		b.Check("starter", "勾选本县要用的", "tick those that the county will use")
 		b.Open("/roll/products")
-		b.Check("upload", "零售价", "starter formulary")
+		b.Check("upload", "零售价", "did not import them")
 		webtest.Eval[bool](t, b.Tab, fmt.Sprintf(`{ const d = new DataTransfer(); d.items.add(new File([%q], "a.csv"));
 			document.querySelector("#f-list").files = d.files; true }`, file))
 		b.Press("[action='/roll/products'] .primary")

@@ -17,7 +17,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/roll"
@@ -36,6 +35,7 @@ const (
 type desk struct {
 	*web.Host
 	previews *previews[list]
+	uploads  uploads
 
 	reading sync.Mutex // a station has memory for one large workbook at a time
 }
@@ -63,12 +63,11 @@ type row struct {
 	warnings []*protocol.Refusal
 	who      string
 	request  care.Request
-	secret   string
 }
 
 // Mount serves the lists on a host.
 func Mount(h *web.Host) {
-	d := &desk{Host: h, previews: newPreviews[list](h.Rand)}
+	d := &desk{Host: h, previews: newPreviews[list](h.Rand), uploads: newUploads(h)}
 	h.Handle("POST /roll/{table}", http.HandlerFunc(d.rehearse))
 	h.Handle("POST /roll/{table}/run", http.HandlerFunc(d.run))
 	h.Handle("POST "+roll.FeesPath, http.HandlerFunc(d.priceFees))
@@ -98,17 +97,17 @@ func (d *desk) rehearse(w http.ResponseWriter, r *http.Request) {
 		d.Refuse(w, r, err)
 		return
 	}
-	raw, err := fileOf(w, r)
+	file, err := d.uploads.receive(w, r, who.ID, "/roll/"+t.Name)
 	if err != nil {
 		d.Refuse(w, r, err)
 		return
 	}
-	l, err := d.read(t, who, raw)
+	l, err := d.read(r, t, who, file)
 	if err != nil {
-		d.Refuse(w, r, err)
+		d.uploads.refuse(w, r, file, err)
 		return
 	}
-	d.preview(w, r, l)
+	d.preview(w, r, l, file.matching)
 }
 
 func (d *desk) answer(w http.ResponseWriter, r *http.Request, out roll.Outcome) {
@@ -158,14 +157,14 @@ func emptyFile() error {
 	return protocol.Refuse("file-empty", "表格里没有内容：第一行是列名，从第二行起一行一条").OnField("list")
 }
 
-func (d *desk) read(t *roll.Table, who protocol.Actor, raw []byte) (list, error) {
+func (d *desk) read(r *http.Request, t *roll.Table, who protocol.Actor, file *upload) (list, error) {
 	d.reading.Lock()
 	defer d.reading.Unlock()
-	sheets, err := readSheets(raw)
+	sheets, err := d.uploads.sheets(r, file, t)
 	if err != nil {
 		return list{}, err
 	}
-	return d.requests(t, who, sheets, raw)
+	return d.requests(t, who, sheets, file.identity())
 }
 
 // requests makes a request of each row. Their idempotency keys derive from raw.
@@ -180,9 +179,9 @@ func (d *desk) requests(t *roll.Table, who protocol.Actor, sheets []table.Sheet,
 		return l, fmt.Errorf("list %s: there is no action %s", t.Name, t.Action)
 	}
 	file := seal.Sum(raw).String()
-	// Another rehearsal draws other passwords. A table with a preview finds by itself what is unchanged, and the same
-	// file must bring a returned draft or an earlier price again.
-	if t.Secret || t.Preview != "" {
+	// A table with a preview finds by itself what is unchanged, and the same file must bring a returned draft or an
+	// earlier price again.
+	if t.Preview != "" {
 		file = seal.Sum(raw, []byte(d.Now().String())).String()
 	}
 	l.head = head
@@ -193,13 +192,6 @@ func (d *desk) requests(t *roll.Table, who protocol.Actor, sheets []table.Sheet,
 			continue
 		}
 		one.Reading = t.Reading(values)
-		if t.Secret {
-			if one.secret, err = identity.FirstPassword(d.Rand); err != nil {
-				return l, err
-			}
-			salt := seal.Sum([]byte(file), []byte(one.secret)).String()[:32]
-			values["secret.text"], values["secret.again"], values["secret.salt"] = []string{one.secret}, []string{one.secret}, []string{salt}
-		}
 		input, err := action.FromForm(values)
 		if err != nil {
 			l.refuse(one, err)
@@ -316,9 +308,6 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 		out.Good++
 		importedLines[l.rows[i].Line] = true
 		l.rows[i].warn(&out)
-		if s := l.rows[i].secret; s != "" {
-			out.Secrets.Rows = append(out.Secrets.Rows, screen.Row{Cells: []screen.Cell{{Text: l.rows[i].who}, {Text: s}}})
-		}
 	}
 	rest.release(importedLines, out)
 	d.previews.shrink(who.ID, r.PostFormValue("token"), rest)
@@ -334,11 +323,6 @@ func (l *list) outcomeSoFar() roll.Outcome {
 		Next:     l.table.Next,
 		Good:     l.imported.Good,
 		Warnings: slices.Clone(l.imported.Warnings),
-		Secrets: screen.Table{
-			Caption: "第一次登录的密码",
-			Columns: []screen.Column{{Label: "工号"}, {Label: "密码"}},
-			Rows:    slices.Clone(l.imported.Secrets.Rows),
-		},
 	}
 }
 

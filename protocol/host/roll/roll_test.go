@@ -193,7 +193,7 @@ func TestAVillageIsRegisteredFromASpreadsheet(t *testing.T) {
 	o.says(o.bring("residents", text.String()), "这份证件已经登记过")
 	o.says(o.bring("residents", "电话\n1\n"), "没有找到这些列：姓名")
 	o.says(o.bring("residents", "\x00\x01\x02"), "读不懂这个文件")
-	o.says(o.bring("staff", "工号\n1\n"), "没有这种名册，或您不能导入")
+	o.says(o.bring("prices", "工号\n1\n"), "没有这种名册，或您不能导入")
 }
 
 // People write a title above the headings, call columns by other names, and have columns that we do not know.
@@ -246,32 +246,6 @@ func TestPricesComeFromASpreadsheet(t *testing.T) {
 		}
 		return err
 	})
-}
-
-func TestStaffGetAFirstPasswordEach(t *testing.T) {
-	o := open(t, care.Actor{ID: "o01", Role: care.Operator, Assurance: 2})
-	const list = "工号,姓名,登录名,机构,职称\nd91,示例一,shili1,c1,主治医师\nd92,示例二,shili2,c9,\nd93,示例三,shili3,c1,名医\nd94,示例四,shili1,c1,\n"
-	page, again := o.bring("staff", list), o.bring("staff", list)
-	o.says(page, "1 条可以登记", "请选择所在机构", "没有这种职称", "这个登录名已经有人用了")
-	if strings.Contains(page, "A7-") {
-		t.Error("a password is shown before there is an account")
-	}
-	page = o.run("staff", page)
-	o.says(page, "已登记 1 条", "第一次登录的密码只显示这一次")
-	o.county.Look(func(r protocol.Reader) error {
-		doc, _, err := care.Read[care.StaffMember](r, care.StaffRef("d91"))
-		if doc.Title != "233" {
-			t.Errorf("an attending doctor has the title %q", doc.Title)
-		}
-		return err
-	})
-	password := regexp.MustCompile(`A7(-[0-9A-Za-z]{4}){3}`).FindString(page)
-	if password == "" {
-		t.Fatalf("no password on %s", page)
-	}
-	if page = o.run("staff", again); strings.Contains(page, "A7-") {
-		t.Errorf("a password is shown that opens nothing: %s", page)
-	}
 }
 
 // A hospital's list comes whole: what is wrong with a line is said before anything is written, and the rest waits for a second pharmacist.

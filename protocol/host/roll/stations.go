@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/onboarding"
+	"xiangyi/protocol/care/service/roll"
 	"xiangyi/protocol/host/web"
 )
 
@@ -29,6 +30,7 @@ type stations struct {
 	// working lets one workbook or step run at a time: shares are summed by a scan, and hashing passwords is slow.
 	working  sync.Mutex
 	previews *previews[[]onboarding.Row]
+	uploads  uploads
 	results  *cache.Cache[string, onboarding.ResultPage] // so that a reload shows the same passwords and codes
 }
 
@@ -37,10 +39,13 @@ func MountStations(h *web.Host, reach func(context.Context) []string) {
 	s := &stations{
 		Host:     h,
 		reach:    reach,
+		uploads:  newUploads(h),
 		previews: newPreviews[[]onboarding.Row](h.Rand),
 		results:  cache.New(maxResultBytes, previewAge, cache.SizeOf[string, onboarding.ResultPage]),
 	}
-	h.Handle("POST /roll/stations", http.HandlerFunc(s.preview))
+	h.Handle("POST /roll/stations", s.preview(stationTable, onboarding.Path))
+	h.Handle("POST "+onboarding.StaffPath, s.preview(staffTable, onboarding.StaffPath))
+	h.Handle("POST /roll/stations/all/{step}", s.step(s.runAll))
 	h.Handle("POST /roll/stations/open", s.step(s.open))
 	h.Handle("POST /roll/stations/{batch}/{step}", s.step(func(r *http.Request, who protocol.Actor) (onboarding.ResultPage, error) {
 		ticked := func(pick string) bool { return slices.Contains(r.PostForm["pick"], pick) }
@@ -68,24 +73,39 @@ func (s *stations) answer(w http.ResponseWriter, r *http.Request, template strin
 
 func errRole() error { return protocol.Refuse("role", "您没有办理这项业务的权限") }
 
-func (s *stations) preview(w http.ResponseWriter, r *http.Request) {
-	page, err := s.read(w, r)
-	s.answer(w, r, "onboarding/preview", page, err)
+func (s *stations) preview(t *roll.Table, back string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		who := s.Actor(s.Sessions.Of(r))
+		if who.Role != care.Operator {
+			s.Refuse(w, r, errRole())
+			return
+		}
+		file, err := s.uploads.receive(w, r, who.ID, back)
+		if err != nil {
+			s.Refuse(w, r, err)
+			return
+		}
+		page, err := s.read(r, who, t, file)
+		if err != nil {
+			s.uploads.refuse(w, r, file, err)
+			return
+		}
+		if page.Back = back; file.matching != nil {
+			page.Matching = file.matching
+		}
+		s.answer(w, r, "onboarding/preview", page, nil)
+	}
 }
 
 // read checks a workbook, and keeps it if it has no fault: a batch is approved as a whole.
-func (s *stations) read(w http.ResponseWriter, r *http.Request) (page onboarding.PreviewPage, err error) {
-	who := s.Actor(s.Sessions.Of(r))
-	if who.Role != care.Operator {
-		return page, errRole()
-	}
-	raw, err := fileOf(w, r)
+func (s *stations) read(r *http.Request, who protocol.Actor, t *roll.Table, file *upload) (page onboarding.PreviewPage, err error) {
+	s.working.Lock()
+	defer s.working.Unlock()
+	sheets, err := s.uploads.sheets(r, file, t)
 	if err != nil {
 		return page, err
 	}
-	s.working.Lock()
-	defer s.working.Unlock()
-	b, err := readWorkbook(raw)
+	b, err := readWorkbook(t, sheets)
 	if err != nil {
 		return page, err
 	}

@@ -26,7 +26,7 @@ func newCounty(t *testing.T) *rollout {
 func TestExampleWorkbookWorksOnANewCountyByTheChecklist(t *testing.T) {
 	o := newCounty(t)
 	checklist := func(role care.Role) string { return o.send(role, http.MethodGet, "/setup", "", "") }
-	o.says(checklist(care.Operator), "接下来请办理：开设县级业务账号")
+	o.says(checklist(care.Operator), "接下来请办理：导入开站名册")
 	o.says(o.upload(care.Operator, exampleWorkbook(t)), "没有科室 内科，请排班员先")
 
 	for id, role := range map[care.ID]care.Role{
@@ -36,11 +36,11 @@ func TestExampleWorkbookWorksOnANewCountyByTheChecklist(t *testing.T) {
 	} {
 		o.county.Seed(care.StaffRef(id), "", &care.StaffMember{Name: "示例", Organisation: "c1", Roles: []care.Role{role}})
 	}
-	o.says(checklist(care.Scheduler), "接下来请办理：建立科室", `href="/appointment/setup"`)
+	o.says(checklist(care.Scheduler), `href="/appointment/setup"`)
 	for _, d := range []appointment.DepartmentInput{{Org: "c1", Code: "03", Name: "内科"}, {Org: "c1", Code: "02", Name: "全科医疗科"}} {
 		o.county.Do(asRole(care.Scheduler), "appointment.set-department", d)
 	}
-	o.says(checklist(care.Operator), "接下来请办理：登记村卫生站", `href="/onboarding"`)
+	o.says(checklist(care.Operator), "接下来请办理：导入开站名册", `href="/onboarding"`)
 
 	preview := o.says(o.upload(care.Operator, exampleWorkbook(t)), "可以开通 3 个卫生站、4 个账号")
 	batch := token.FindStringSubmatch(preview)[1]
@@ -52,7 +52,7 @@ func TestExampleWorkbookWorksOnANewCountyByTheChecklist(t *testing.T) {
 	o.says(approve(care.Supervisor, "papers", "2", "3", "4", "5"), "已办好 4 项")
 	o.says(approve(care.Scheduler, "quotas", "2", "4"), "已办好 2 项")
 	o.says(approve(care.Operator, "codes", "2", "4", "5"), "已办好 3 项")
-	o.says(checklist(care.Operator), "已完成 7 步", "接下来请办理：接入卫生站主机")
+	o.says(checklist(care.Operator), "已完成 4 步", "接下来请办理：导入收费标准")
 }
 
 func TestChecklistLeadsToMissingContentInABrowser(t *testing.T) {

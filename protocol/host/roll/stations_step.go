@@ -95,13 +95,9 @@ func (s *stations) run(
 			page.Done++
 			continue
 		}
-		why, refused := protocol.AsRefusal(err)
-		if !refused {
-			s.Log.Error("a step of a roll-out stopped", "step", string(step), "err", err)
-			why = onboarding.Interrupted()
-		}
+		why := s.reasonOf(err, string(step))
 		page.Faults = append(page.Faults, onboarding.CellFault{Line: item.Row.Line, Cell: item.Row.Cells["site"], Text: s.text(r, why)})
-		if !refused {
+		if _, refused := protocol.AsRefusal(err); !refused {
 			break
 		}
 	}
@@ -110,6 +106,30 @@ func (s *stations) run(
 	}
 	decision := onboarding.Deciding{Batch: batch, Step: step, Approved: page.Done, Declined: len(state.Items) - page.Done}
 	return page, s.do(r.Context(), who, onboarding.Decide, decision)
+}
+
+// runAll does a step of each batch that the form showed. A batch that came later stays undecided.
+func (s *stations) runAll(r *http.Request, who protocol.Actor) (all onboarding.ResultPage, _ error) {
+	for _, batch := range r.PostForm["batch"] {
+		ticked := func(pick string) bool { return slices.Contains(r.PostForm["pick"], onboarding.PickIn(batch, pick)) }
+		page, err := s.run(r, who, batch, onboarding.Step(r.PathValue("step")), ticked)
+		all.Done += page.Done
+		all.Faults = append(all.Faults, page.Faults...)
+		all.Passwords, all.Codes = append(all.Passwords, page.Passwords...), append(all.Codes, page.Codes...)
+		if err != nil { // the secrets of the earlier batches must still be shown
+			all.Faults = append(all.Faults, onboarding.CellFault{Text: s.text(r, s.reasonOf(err, r.PathValue("step")))})
+		}
+	}
+	return all, nil
+}
+
+// reasonOf is a refusal as it is. Any other error is logged, and shown as an interruption.
+func (s *stations) reasonOf(err error, step string) *protocol.Refusal {
+	if why, refused := protocol.AsRefusal(err); refused {
+		return why
+	}
+	s.Log.Error("a step of a roll-out stopped", "step", step, "err", err)
+	return onboarding.Interrupted()
 }
 
 func (s *stations) runItem(ctx context.Context, who protocol.Actor, item onboarding.Item, page *onboarding.ResultPage) error {

@@ -15,17 +15,23 @@ import (
 	"xiangyi/protocol/codec/table"
 )
 
-var stationTable = func() *roll.Table {
-	t := &roll.Table{}
-	for _, c := range onboarding.Columns {
+var (
+	stationTable = tableOf("stations", onboarding.Columns)
+	staffTable   = tableOf("staff", onboarding.StaffColumns)
+)
+
+func tableOf(name string, columns []onboarding.Column) *roll.Table {
+	t := &roll.Table{Name: name}
+	for _, c := range columns {
 		t.Columns = append(t.Columns, roll.Column{
 			Head: c.Head, Field: c.Field, Must: c.Must, Words: c.Words, Also: c.Also, Day: c.Day, Many: c.Many,
+			Mobile: c.Mobile, Lenient: c.Lenient,
 		})
 	}
 	return t
-}()
+}
 
-// workbook is a file of stations while it is checked.
+// workbook is a file of stations or of staff while it is checked.
 type workbook struct {
 	list
 	lines    map[int]table.Row
@@ -35,12 +41,8 @@ type workbook struct {
 }
 
 // readWorkbook reads each cell by itself, so that one pass shows every fault of a row.
-func readWorkbook(raw []byte) (*workbook, error) {
-	sheets, err := readSheets(raw)
-	if err != nil {
-		return nil, err
-	}
-	b := &workbook{list: list{table: stationTable}, lines: map[int]table.Row{}}
+func readWorkbook(t *roll.Table, sheets []table.Sheet) (*workbook, error) {
+	b := &workbook{list: list{table: t}, lines: map[int]table.Row{}}
 	lines, head, err := b.choose(sheets)
 	if err != nil {
 		return nil, err
@@ -49,7 +51,7 @@ func readWorkbook(raw []byte) (*workbook, error) {
 	for _, f := range b.list.warnings {
 		b.warnings = append(b.warnings, onboarding.Fault{Line: f.Line, Why: f.Why})
 	}
-	for _, e := range stationTable.Entries(head, lines) {
+	for _, e := range t.Entries(head, lines) {
 		b.lines[e.Line] = e.Row
 		if why, refused := protocol.AsRefusal(e.Err); refused && why.Field == "" {
 			b.refuse(onboarding.Fault{Line: e.Line, Why: why})
@@ -59,9 +61,12 @@ func readWorkbook(raw []byte) (*workbook, error) {
 			b.warnings = append(b.warnings, onboarding.Fault{Line: e.Line, Field: why.Field, Why: why})
 		}
 		row := onboarding.Row{Line: e.Line, Cells: map[string]string{}}
-		for i, c := range stationTable.Columns {
-			one := roll.Table{Columns: stationTable.Columns[i : i+1]}
+		for i, c := range t.Columns {
+			one := roll.Table{Columns: t.Columns[i : i+1]}
 			values, err := one.Values(head.Places[i:i+1], e.Cell)
+			if c.Mobile && e.Err == nil { // the one mobile number of all such columns
+				values = e.Values
+			}
 			if why, refused := protocol.AsRefusal(err); refused {
 				b.refuse(onboarding.Fault{Line: e.Line, Field: c.Field, Why: why})
 			} else if values[c.Field] != nil && values[c.Field][0] != roll.NoCode {
@@ -88,7 +93,8 @@ var consequences = []protocol.Code{"organisation-missing", "no-holder", "no-staf
 
 // check compares the rows with each other and the records, and rehearses every step in the role that will do it.
 func (s *stations) check(ctx context.Context, who protocol.Actor, b *workbook) error {
-	input, err := json.Marshal(onboarding.Workbook{Rows: b.rows}) // not protocol.Encode, which limits the size to a record's
+	// Not protocol.Encode, which limits the size to a record's.
+	input, err := json.Marshal(onboarding.Workbook{Rows: b.rows, Staff: b.table == staffTable})
 	if err != nil {
 		return err
 	}
@@ -157,9 +163,9 @@ func (s *stations) previewPage(r *http.Request, b *workbook) onboarding.PreviewP
 func (s *stations) byCell(r *http.Request, b *workbook, faults []onboarding.Fault) (out []onboarding.CellFault) {
 	slices.SortStableFunc(faults, func(f, g onboarding.Fault) int { return f.Line - g.Line })
 	for _, f := range faults {
-		cell := stationTable.Quote(b.head, b.lines[f.Line], f.Field)
-		if at := slices.IndexFunc(stationTable.Columns, func(c roll.Column) bool { return c.Field == f.Field }); cell == "" && at >= 0 {
-			cell = stationTable.Columns[at].Head // the file lacks the column
+		cell := b.table.Quote(b.head, b.lines[f.Line], f.Field)
+		if at := slices.IndexFunc(b.table.Columns, func(c roll.Column) bool { return c.Field == f.Field }); cell == "" && at >= 0 {
+			cell = b.table.Columns[at].Head // the file lacks the column
 		}
 		out = append(out, onboarding.CellFault{Line: f.Line, Cell: cell, Text: s.text(r, f.Why)})
 	}

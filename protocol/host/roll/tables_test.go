@@ -24,14 +24,13 @@ import (
 
 func example(t *testing.T, name string) string { return sample(t, "../../../../docs/examples/"+name) }
 
-// pharmacy is a county that has approved the starter formulary and one product.
+// pharmacy is a county that has one product.
 func pharmacy(t *testing.T) *rollout {
 	o := newRollout(t)
 	roll.Mount(o.host)
 	o.county.Seed(care.StaffRef(asRole(care.Pharmacist).ID), "", &care.StaffMember{
 		Name: "示例", Organisation: "c1", Roles: []care.Role{care.Pharmacist},
 	})
-	o.county.Do(asRole(care.Pharmacist), "medicine.approve-starter", medicine.WholeStarter())
 	product := medicine.Product{Name: "氯雷他定片", Specification: "10mg*6片", Price: "5"}
 	id := o.county.Do(asRole(care.Pharmacist), "medicine.import-product", product).About.ID
 	o.county.Do(caretest.Staff("y02", care.Pharmacist), "medicine.accept", medicine.Reviewed{Drafts: []string{string(id) + "/1"}})
@@ -153,8 +152,9 @@ func TestStarterFeesArePricedForAllStations(t *testing.T) {
 	o := pharmacy(t)
 	o.says(o.post(care.Pharmacist, tables.FeesPath, url.Values{"ybzlf": {"10"}}), "权限")
 	o.says(o.post(care.Operator, tables.FeesPath, url.Values{"ybzlf": {"十元"}}), "价格写成")
+	o.county.Do(asRole(care.Operator), "catalogue.price", map[string]any{"organisation": "v02", "code": "ybzlf", "name": "诊疗费", "price": "8"})
 	preview := o.post(care.Operator, tables.FeesPath, url.Values{"ybzlf": {"10"}, "ps": {"2"}})
-	o.says(o.confirm(care.Operator, "prices", preview), "已登记 4 条")
+	o.says(o.confirm(care.Operator, "prices", preview), "已登记 3 条")
 	o.county.Look(func(r protocol.Reader) error {
 		fee, err := billing.VisitFee(r, "v02", "", "")
 		if fee == nil || *fee != 1000 {

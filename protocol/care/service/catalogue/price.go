@@ -15,7 +15,7 @@ import (
 
 // PriceInput is a price as an operator enters it. Entering one that is there changes it.
 type PriceInput struct {
-	Organisation care.ID `json:"organisation"`
+	Organisation care.ID `json:"organisation"` // or billing.CountyList
 	Code         string  `json:"code" form:"code"`
 	Name         string  `json:"name"`
 	Unit         string  `json:"unit,omitzero"`
@@ -56,7 +56,7 @@ func (in PriceInput) id() care.ID { return care.ID(strings.ToLower(strings.TrimS
 
 func setPrice() care.Action {
 	return care.Do(step("catalogue.price", "登记或修改收费标准", operators), func(d *care.Deed, in PriceInput) error {
-		if err := needOrganisation(d, in.Organisation); err != nil {
+		if err := needPriceList(d, in.Organisation); err != nil {
 			return err
 		}
 		ref := billing.PriceRef(in.Organisation, in.Code)
@@ -64,6 +64,7 @@ func setPrice() care.Action {
 		if err != nil && !errors.Is(err, protocol.ErrNotFound) {
 			return err
 		}
+		isNew := p.Code == ""
 		if p.Name != strings.TrimSpace(in.Name) || p.Unit != strings.TrimSpace(in.Unit) {
 			p.Type = ""
 		}
@@ -72,38 +73,94 @@ func setPrice() care.Action {
 		p.Fen, _ = care.ParseYuan(in.Price)
 		p.Type = cmp.Or(in.Type, feetype.Of(&p).Code)
 		p.Keys = pinyin.Index(p.Name)
-		if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: published}, &p); err != nil || in.Visit == "" {
+		if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: published}, &p); err != nil {
 			return err
 		}
-		return forVisits(d, &p, in.Visit)
+		if in.Organisation == billing.CountyList {
+			return setCountyVisits(d, &p, in.Visit, isNew)
+		}
+		return setOwnVisits(d, &p, in.Visit)
 	})
 }
 
-// forVisits has a place charge one of its prices for visits. It takes the place of the price that did so before.
-func forVisits(d *care.Deed, p *billing.Price, whose string) error {
+var countyPricesFeature = care.MigrationNamed("catalogue.county-prices")
+
+func needPriceList(r protocol.Reader, owner care.ID) error {
+	if owner != billing.CountyList {
+		return needOrganisation(r, owner)
+	}
+	offered, err := countyPricesFeature.Reached(r)
+	if err != nil {
+		return err
+	}
+	if !offered {
+		return protocol.Refuse("upgrade-unfinished", "县平台完成升级后，才能登记全县的价格").OnField("organisation")
+	}
+	return nil
+}
+
+// generalVisitFee is the national name of a village station's fee for a visit (国办发〔2010〕62号).
+const generalVisitFee = "一般诊疗费"
+
+// setCountyVisits takes a new 一般诊疗费 for the visit fee while the county has none, since price lists do not say so.
+func setCountyVisits(d *care.Deed, p *billing.Price, whose string, isNew bool) error {
+	county, err := care.ReadOrNone[billing.CountyVisits](d, billing.CountyVisitsRef)
+	if err != nil {
+		return err
+	}
+	if isNew && len(county.Visits) == 0 && strings.Contains(p.Name, generalVisitFee) {
+		whose = cmp.Or(whose, everybodys)
+	}
+	if !chargeVisits(&county.Visits, p.Code, whose) {
+		return nil
+	}
+	_, err = care.Write(d, protocol.Draft{Ref: billing.CountyVisitsRef, Scopes: published}, &county)
+	return err
+}
+
+func setOwnVisits(d *care.Deed, p *billing.Price, whose string) error {
 	o, err := organisation(d, p.Organisation)
 	if err != nil {
 		return err
 	}
-	before := slices.Clone(o.Visits)
-	title := strings.TrimPrefix(whose, everybodys)
-	o.Visits = slices.DeleteFunc(o.Visits, func(v care.VisitPrice) bool { return v.Code == p.Code || v.Title == title && whose != nobodys })
-	if whose != nobodys {
-		o.Visits = append(o.Visits, care.VisitPrice{Title: title, Code: p.Code})
-	}
-	if slices.Equal(before, o.Visits) {
+	if !chargeVisits(&o.Visits, p.Code, whose) {
 		return nil
 	}
 	_, err = care.Write(d, protocol.Draft{Ref: care.OrganisationRef(p.Organisation), Scopes: published}, &o)
 	return err
 }
 
+// chargeVisits has some visits cost a price, in place of the one that they cost before. whose is a PriceInput.Visit.
+func chargeVisits(visits *[]care.VisitPrice, code, whose string) (changed bool) {
+	if whose == "" {
+		return false
+	}
+	before, title := *visits, strings.TrimPrefix(whose, everybodys)
+	*visits = slices.DeleteFunc(slices.Clone(before), func(v care.VisitPrice) bool {
+		return v.Code == code || v.Title == title && whose != nobodys
+	})
+	if whose != nobodys {
+		*visits = append(*visits, care.VisitPrice{Title: title, Code: code})
+	}
+	return !slices.Equal(before, *visits)
+}
+
 // visitsOf says whose visits cost a price, as PriceInput has it.
-func visitsOf(o *care.Organisation, code string) string {
-	for _, v := range o.Visits {
-		if v.Code == code {
-			return cmp.Or(v.Title, everybodys)
+func visitsOf(r protocol.Reader, p *billing.Price) (string, error) {
+	visits, err := visitPrices(r, p.Organisation)
+	for _, v := range visits {
+		if v.Code == p.Code {
+			return cmp.Or(v.Title, everybodys), err
 		}
 	}
-	return nobodys
+	return nobodys, err
+}
+
+func visitPrices(r protocol.Reader, owner care.ID) ([]care.VisitPrice, error) {
+	if owner == billing.CountyList {
+		county, err := care.ReadOrNone[billing.CountyVisits](r, billing.CountyVisitsRef)
+		return county.Visits, err
+	}
+	o, err := organisation(r, owner)
+	return o.Visits, err
 }

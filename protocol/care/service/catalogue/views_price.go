@@ -3,6 +3,7 @@ package catalogue
 import (
 	"cmp"
 	"errors"
+	"iter"
 	"slices"
 
 	"xiangyi/protocol"
@@ -47,12 +48,9 @@ func prices() care.View {
 		in.Search = cmp.Or(in.Search, in.Text)
 		out := Prices{Search: screen.Field{Name: "text", Label: "收费项目查询", Hint: "名称的前几个字，或拼音首字母", Type: "search", Value: in.Search, Width: 20, Optional: true},
 			Add: addTo(l, "登记收费标准", "/catalogue/prices/new")}
-		q, err := priceQuery(l, in.Text)
+		found, err := findPrices(l, in)
 		if err != nil {
 			return out, err
-		}
-		if in.Search != in.Text { // staff search every place's prices, by any part of a name
-			q.Index, q.Match = "all", nil
 		}
 		if public {
 			in.Query = list.Query{Search: in.Search, Page: in.Page, Size: kioskPrices}
@@ -61,8 +59,8 @@ func prices() care.View {
 			Title: "收费标准", Path: "/catalogue/prices", History: true, Searched: in.Text != "",
 			Empty: "没有找到收费标准", Hint: "请输入名称的前几个字查找，或向村医询问。",
 			Columns: list.Positional([]string{"收费项目", "单位", "价格（元）", "机构"}),
-			Rows: list.Mapped(care.Each[billing.Price](l, q), func(f care.Found[billing.Price]) (list.Values, error) {
-				return priceRow(l, &f, out.Add != nil)
+			Rows: list.Mapped(found, func(f care.Found[billing.Price]) (list.Values, error) {
+				return priceRow(l, &f.Value, out.Add != nil)
 			}),
 		}.Show(l, in.Query)
 		if public {
@@ -72,41 +70,54 @@ func prices() care.View {
 	})
 }
 
-func priceRow(l *care.Look, f *care.Found[billing.Price], change bool) (list.Values, error) {
-	p := &f.Value
+func priceRow(l *care.Look, p *billing.Price, change bool) (list.Values, error) {
 	if !priceListed(l, p) {
 		return list.Values{}, nil
 	}
 	name, price := screen.Cell{Text: p.Name, Note: p.Note, NoteRecorded: true}, any(p.Fen)
 	if change {
-		name.Href = "/catalogue/prices/" + string(f.Ref.ID)
+		name.Href = "/catalogue/prices/" + string(billing.PriceRef(p.Organisation, p.Code).ID)
 	}
 	if p.Stopped {
 		price = screen.Mark{Kind: screen.Warn, Text: "不再收取"}
+	}
+	if p.Organisation == billing.CountyList {
+		return list.Values{Cells: []any{name, list.Word(p.Unit), price, list.Word(billing.CountyListName)}}, nil
 	}
 	o, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(p.Organisation))
 	return list.Values{Cells: []any{name, list.Word(p.Unit), price, o.Name}}, err
 }
 
-// priceQuery finds by the beginning of a name; with nothing to look for, those of this station, or anybody's where it has none.
-func priceQuery(l *care.Look, text string) (protocol.Query, error) {
-	if key := pinyin.Normal(text); key != "" {
-		return protocol.Query{Kind: billing.KindPrice, Index: "keys", Match: []string{key}}, nil
+// findPrices finds by the beginning of a name. With nothing to look for it gives those of this station, or anybody's
+// where it has none.
+func findPrices(l *care.Look, in pricesInput) (iter.Seq2[care.Found[billing.Price], error], error) {
+	indexed := func(index string, match ...string) iter.Seq2[care.Found[billing.Price], error] {
+		return care.Each[billing.Price](l, protocol.Query{Kind: billing.KindPrice, Index: index, Match: match})
+	}
+	if in.Search != in.Text { // staff search every place's prices, by any part of a name
+		return indexed("all"), nil
+	}
+	if key := pinyin.Normal(in.Text); key != "" {
+		return indexed("keys", key), nil
 	}
 	here, _, err := care.OrganisationAt(l, l.Site())
 	if err != nil {
-		return protocol.Query{}, err
+		return nil, err
 	}
-	q := protocol.Query{Kind: billing.KindPrice, Index: "place", Match: []string{string(here)}}
-	for p, err := range care.Each[billing.Price](l, q) {
-		if err != nil {
-			return q, err
-		}
-		if priceListed(l, &p.Value) {
-			return q, nil
+	local, err := billing.PricesAt(l, here)
+	if err != nil {
+		return nil, err
+	}
+	var listed []care.Found[billing.Price]
+	for i := range local {
+		if priceListed(l, &local[i]) {
+			listed = append(listed, care.Found[billing.Price]{Value: local[i]})
 		}
 	}
-	return protocol.Query{Kind: billing.KindPrice, Index: "all"}, nil
+	if listed == nil {
+		return indexed("all"), nil
+	}
+	return list.Of(listed), nil
 }
 
 // priceListed hides a stopped price from all but the operator.
@@ -137,12 +148,12 @@ func pricePage() care.View {
 		if err != nil {
 			return FormPage{}, err
 		}
-		o, err := organisation(l, p.Organisation)
+		visits, err := visitsOf(l, &p)
 		if err != nil {
 			return FormPage{}, err
 		}
 		f, err := PriceInput{
-			p.Organisation, p.Code, p.Name, p.Unit, p.Fen.Yuan(), p.Note, p.Basis, p.Stopped, visitsOf(&o, p.Code), feetype.Of(&p).Code,
+			p.Organisation, p.Code, p.Name, p.Unit, p.Fen.Yuan(), p.Note, p.Basis, p.Stopped, visits, feetype.Of(&p).Code,
 		}.form(l)
 		return FormPage{Title: p.Name, Form: f}, err
 	})
@@ -150,7 +161,7 @@ func pricePage() care.View {
 
 func (in PriceInput) form(r protocol.Reader) (Form, error) {
 	orgs, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
-	places := []screen.Option{{Label: "请选择"}}
+	places := []screen.Option{{Label: "请选择"}, {Value: string(billing.CountyList), Label: billing.CountyListName}}
 	for _, o := range orgs {
 		places = append(places, screen.Option{Value: string(o.Ref.ID), Label: o.Value.Name})
 	}

@@ -50,7 +50,7 @@ func (b *ban) holds(d *drug, day string) bool {
 	case "special":
 		return d.Special != ""
 	case "injected":
-		return slices.ContainsFunc(d.Routes, func(r string) bool { return strings.HasPrefix(r, "4") })
+		return d.Injectable()
 	case "single":
 		return len(d.Ingredients) == 1 && !outside
 	case "compound":

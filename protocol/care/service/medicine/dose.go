@@ -27,19 +27,23 @@ func (h *hearing) dose(d *drug) {
 		h.say(chart.GradeBlocked, "dosage-missing", "请写清每次多少、多久一次、用几天", d.line)
 		return
 	}
-	if !slices.Contains(d.Routes, d.dosage.Route) {
+	if len(d.Routes) == 0 {
+		h.unchecked("route-unchecked", "目录里没有给药途径，用法未核对，请查说明书", d)
+	} else if !slices.Contains(d.Routes, d.dosage.Route) {
 		h.say(chart.GradeNeedsReason, "route", "说明书上没有这种用法", d.line)
 	}
 	day := dose * dosesADay(often.Code)
 	limit, limited := d.Most.Float()
 	usual, hasUsual := d.Usual.Float()
-	ceiling := h.ceilings(d)
+	ceiling, inCatalogue := h.ceilings(d), d.Version > 0
 	switch {
 	case limited && day > limit*(1+epsilon) && d.Herb():
 		h.herbMaximum(d, day)
 	case limited && day > limit*(1+epsilon):
 		h.say(chart.GradeNeedsReason, "dose-high", "一天用到 %s %s，说明书上最多 %s %s", d.line,
 			strconv.FormatFloat(day, 'g', 6, 64), d.Unit, string(d.Most), d.Unit)
+	case inCatalogue && !limited && !ceiling.found && !hasUsual:
+		h.unchecked("dose-unchecked", "目录里没有常用量和一天的最大量，剂量未核对，请查说明书", d)
 	case h.isEstablished(d, dose, day):
 	case d.bag != nil && (ceiling.byRoute || h.isPlainFluid(d)): // the usual dose is one bag, or that for the muscle
 	case hasUsual && dose > usual*maxUsualMultiple*(1+epsilon):

@@ -71,7 +71,7 @@ func enter() care.Action {
 // ask again about the figures that the entry has already.
 func (in *Entry) askAboutDose(r protocol.Reader) error {
 	m := in.medicine(chart.Medicine{})
-	if starter.Measurable(&m, m.Usual) || in.UsualConfirmed == in.Usual {
+	if m.Usual == "" || starter.Measurable(&m, m.Usual) || in.UsualConfirmed == in.Usual {
 		return nil
 	}
 	now, _, err := chart.FindMedicine(r, in.id())
@@ -103,6 +103,9 @@ func propose(d *care.Deed, in *Entry, note string) error {
 			return protocol.Refuse("in-review", "这种药有一份别人写的更正在等审核，请先审核或退回").Offer(draftPath(in.id()))
 		}
 		note = cmp.Or(note, before.Why)
+	}
+	if before.State != accepted {
+		now.InsuranceCode = cmp.Or(before.Medicine.InsuranceCode, now.InsuranceCode)
 	}
 	now.Withdrawn = nil // who enters it again means it to be used again; the reviewer sees that it was not
 	draft := Draft{Medicine: in.medicine(now), Edit: before.Edit + 1, State: waiting, Why: note, By: d.Actor.ID, At: d.Now()}

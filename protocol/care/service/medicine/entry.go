@@ -46,6 +46,8 @@ type Entry struct {
 	Counted     string           `json:"counted,omitzero"` // the weight of a herb's piece: 3g/片
 	PackUnit    string           `json:"packUnit,omitzero"`
 
+	InsuranceCode string `json:"-"` // only a list sets it; empty keeps the entry's
+
 	UsualConfirmed protocol.Decimal `json:"usualConfirmed,omitzero"` // see care.NeedsConfirmation
 }
 
@@ -91,9 +93,9 @@ func (in Entry) Check() error {
 		return protocol.Refuse("pack-unit", "包装单位请写盒、瓶、袋、支、包、管或罐").OnField("packUnit")
 	case in.Pack > 1 && in.PackUnit == strings.TrimSpace(in.Piece):
 		return protocol.Refuse("pack-unit", "包装数量大于 1 时，包装单位不能与服用的单位相同").OnField("packUnit")
-	case len(in.Routes) == 0 || slices.ContainsFunc(in.Routes, func(r string) bool { return !known(chart.Routes, r) }):
+	case len(in.Routes) == 0 && in.Usual != "" || slices.ContainsFunc(in.Routes, func(r string) bool { return !known(chart.Routes, r) }):
 		return protocol.Refuse("route-unknown", "请选择怎么给药").OnField("routes")
-	case !positive(in.Usual) || !often:
+	case in.Usual != "" && !positive(in.Usual), in.Often != "" && !often:
 		return protocol.Refuse("usual-missing", "请填写常用单次剂量和用药频次").OnField("usual")
 	case in.Most != "" && !positive(in.Most):
 		return protocol.Refuse("most-form", "每日最大剂量请填一个数").OnField("most")
@@ -145,7 +147,11 @@ func (in *Entry) mayOmitApproval() bool {
 	}
 	unclassified := func(s clinical.Substance) bool { return len(s.ATC) == 0 }
 	herbal := slices.ContainsFunc(tables().Resolve(in.Generic, in.names(), ""), unclassified)
-	return in.approval() == "" && (!herbal || !injected(in.Routes))
+	return in.approval() == "" && (!herbal || !in.injectable())
+}
+
+func (in *Entry) injectable() bool {
+	return (&chart.Medicine{Form: in.Form, Routes: in.Routes}).Injectable()
 }
 
 func injected(routes []string) bool {
@@ -235,7 +241,7 @@ func (in *Entry) medicine(m chart.Medicine) chart.Medicine {
 	m.Routes, m.Usual, m.Often, m.Most = in.Routes, in.Usual, in.Often, in.Most
 	m.Fen, m.PerKg, _ = in.price()
 	m.PackUnit, m.Split, m.Loosened, m.Handling = in.PackUnit, in.Split, strings.TrimSpace(in.Loosened), in.Handling
-	m.Supply = in.Supply
+	m.Supply, m.InsuranceCode = in.Supply, cmp.Or(in.InsuranceCode, m.InsuranceCode)
 	m.Counted, m.CountedGrams = "", ""
 	if piece := counted.FindStringSubmatch(chart.ProductKey(in.Counted)); piece != nil {
 		m.Counted, m.CountedGrams = piece[2], protocol.Decimal(piece[1])
@@ -262,7 +268,7 @@ func entryOf(id care.ID, m *chart.Medicine) Entry {
 	return Entry{ID: id, Generic: m.Generic, Trade: m.Trade, Form: m.Form, Strength: m.Strength, Unit: m.Unit, Piece: m.Piece, Each: m.Each, Pack: m.Pack, Approval: m.Approval, Maker: m.Maker,
 		Ingredients: substanceNames(m.Ingredients), Group: m.Group, Special: m.Special, Antibiotic: m.Antibiotic, SkinTest: m.SkinTest, Routes: m.Routes, Usual: m.Usual, Often: m.Often, Most: m.Most,
 		PackUnit: m.PackUnit, Split: m.Split, Supply: m.Supply, Loosened: m.Loosened, Handling: m.Handling, Counted: pieceWeight(m),
-		Price: price(m), For: m.Leaflet.For, How: m.Leaflet.How, Heed: m.Leaflet.Heed}
+		InsuranceCode: m.InsuranceCode, Price: price(m), For: m.Leaflet.For, How: m.Leaflet.How, Heed: m.Leaflet.Heed}
 }
 
 // mostKeys bounds the rows that one medicine has in the index of names.

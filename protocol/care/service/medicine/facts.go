@@ -15,6 +15,13 @@ func often(code string) string {
 	return f.Label
 }
 
+func usualDose(m *chart.Medicine) string {
+	if m.Usual == "" {
+		return "常用量不详"
+	}
+	return string(m.Usual) + " " + m.Unit
+}
+
 // pack is what a pack holds: "0.5g × 20 片".
 func pack(m *chart.Medicine) string { return fmt.Sprintf("%s × %d %s", m.Strength, m.Pack, m.Piece) }
 
@@ -43,7 +50,7 @@ func substanceNames(codes []string) string {
 
 // outline is what a pharmacist checks of an imported product: substances, pack, usual dose and price.
 func outline(m *chart.Medicine) []string {
-	dose := string(m.Usual) + " " + m.Unit
+	dose := usualDose(m)
 	if m.Herb() {
 		return []string{substanceNames(m.Ingredients), dose, "¥" + price(m)}
 	}
@@ -54,7 +61,10 @@ func outline(m *chart.Medicine) []string {
 	if each := string(m.Each) + m.Unit; each != m.Strength && m.Unit != m.Piece {
 		packed += " (" + each + "/" + m.Piece + ")"
 	}
-	out := []string{substanceNames(m.Ingredients), packed, dose, often(m.Often)}
+	out := []string{substanceNames(m.Ingredients), packed, dose}
+	if m.Often != "" {
+		out = append(out, often(m.Often))
+	}
 	for _, route := range m.Routes {
 		out = append(out, care.WordOf(chart.Routes, route))
 	}
@@ -75,6 +85,7 @@ var facts = []fact{
 	{"包装单位", (*chart.Medicine).PackedIn},
 	{"每片（粒、袋）含量", func(m *chart.Medicine) string { return string(m.Each) + " " + m.Unit }},
 	{"批准文号", func(m *chart.Medicine) string { return m.Approval }},
+	{"医保编码", func(m *chart.Medicine) string { return m.InsuranceCode }},
 	{"生产企业", func(m *chart.Medicine) string { return m.Maker }},
 	{"有效成分", func(m *chart.Medicine) string { return substanceNames(m.Ingredients) }},
 	{"ATC 编码", func(m *chart.Medicine) string { return m.Group }},
@@ -94,7 +105,7 @@ var facts = []fact{
 		}
 		return strings.Join(ways, "、")
 	}},
-	{"常用单次剂量", func(m *chart.Medicine) string { return string(m.Usual) + " " + m.Unit }},
+	{"常用单次剂量", usualDose},
 	{"用药频次", func(m *chart.Medicine) string { return often(m.Often) }},
 	{"每日最大剂量", func(m *chart.Medicine) string {
 		if m.Most == "" {

@@ -51,7 +51,8 @@ func TestACompoundImportsFromASuppliersColumnsWithItsIngredients(t *testing.T) {
 func TestAnUnknownPatentMedicineImportsAsUnknown(t *testing.T) {
 	w, _ := starterCounty(t)
 	row := Product{Name: "示例舒筋(贴膏)", Specification: "6贴", Price: "9", Approval: "Z20990001"}
-	w.County().Refused("usual-missing", writes, "medicine.import-product", row)
+	w.County().Do(writes, "medicine.import-product", row)
+	row.Name = "示例活络(贴膏)"
 	row.Usual, row.Often, row.Routes = "1贴", "qd", []string{"612"}
 	w.County().Look(func(r protocol.Reader) error {
 		p, err := readProduct(r, row)

@@ -26,6 +26,7 @@ type Product struct {
 	PriceUnit     string `json:"priceUnit,omitempty"` // 盒, 支, 10g; empty: a pack
 	Approval      string `json:"approval,omitempty"`
 	Trade         string `json:"trade,omitempty"`
+	InsuranceCode string `json:"insuranceCode,omitempty"`
 
 	Usual      string   `json:"usual,omitempty"` // with its unit
 	Often      string   `json:"often,omitempty"`
@@ -52,8 +53,21 @@ func keeperView(name protocol.ActionName) care.View {
 	return care.View{Name: name, Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty}
 }
 
+// importers include the operator, who brings the county's other files. A row is only a draft until a pharmacist who did
+// not import it has accepted it.
+var importers = []care.Role{care.Pharmacist, care.Operator}
+
 func importProduct() care.Action {
-	return step("medicine.import-product", "导入药品清单", func(d *care.Deed, in Product) error {
+	a := care.Action{
+		Name: "medicine.import-product", Title: "导入药品清单", Roles: importers,
+		Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
+	}
+	return care.Do(a, func(d *care.Deed, in Product) error {
+		if d.Actor.Role == care.Pharmacist {
+			if err := care.QualifiedPharmacist(d, d.Actor.ID, d.Now()); err != nil {
+				return err
+			}
+		}
 		p, err := readProduct(d, in)
 		if err != nil {
 			return err
@@ -70,7 +84,9 @@ func importProduct() care.Action {
 }
 
 func previewProduct() care.View {
-	return care.Show(keeperView("medicine.preview-product"), func(l *care.Look, in Product) (chart.RowPreview, error) {
+	v := keeperView("medicine.preview-product")
+	v.Roles = importers
+	return care.Show(v, func(l *care.Look, in Product) (chart.RowPreview, error) {
 		p, err := readProduct(l, in)
 		if err != nil {
 			return chart.RowPreview{}, err
@@ -79,6 +95,9 @@ func previewProduct() care.View {
 		out := chart.RowPreview{Unchanged: p.unchanged(), Reading: outline(&m)}
 		if p.generic != nil && p.generic.Names[0] != m.Generic {
 			out.Reading = append([]string{"≈ " + p.generic.Names[0]}, out.Reading...)
+		}
+		if m.InsuranceCode != "" {
+			out.Reading = append(out.Reading, m.InsuranceCode)
 		}
 		if p.before != nil {
 			out.Reading = append(out.Reading, "更正已有药品，原价", price(p.before))
@@ -108,6 +127,7 @@ func readProduct(r protocol.Reader, in Product) (*productReading, error) {
 		}
 	}
 	p.compareWithUsualPrice()
+	p.readInsuranceCode()
 	p.doubtName()
 	return p, nil
 }
@@ -198,6 +218,16 @@ func (p *productReading) applyCells() error {
 	return nil
 }
 
+func (p *productReading) readInsuranceCode() {
+	code := strings.ToUpper(strings.Join(strings.Fields(p.InsuranceCode), ""))
+	switch {
+	case chart.InsuranceCodeShape.MatchString(code):
+		p.entry.InsuranceCode = code
+	case code != "":
+		p.unsure("insuranceCode", "这不是国家医保药品编码的格式，编码不保存，以后在“医保对码”里补")
+	}
+}
+
 // productColumns are the list's columns behind the fields of an Entry.
 var productColumns = map[string]string{
 	"generic": "name", "form": "name", "ingredients": "name", "strength": "specification", "each": "specification",
@@ -219,7 +249,7 @@ func (p *productReading) unchanged() bool {
 	return !slices.ContainsFunc(facts, func(f fact) bool { return f.of(p.before) != f.of(&after) })
 }
 
-// match finds the approved generic. One that the county has not approved is no source of a dose.
+// match finds the starter generic, which the reviewer of the draft checks.
 func (p *productReading) match() error {
 	g, exact := starter.Match(p.Name, p.Trade, p.spec.Strength)
 	if g == nil || g.Herb != p.Herb {
@@ -229,13 +259,10 @@ func (p *productReading) match() error {
 	if err != nil {
 		return err
 	}
-	switch {
-	case a.has(g.Digest):
-		p.generic = g
-	case p.Usual == "":
-		return protocol.Refuse("starter-unapproved", "基础药品目录里的%s尚未批准，请先批准，或在表中填写用法用量", g.Names[0]).OnField("name")
+	if a.declined(g) && p.Usual == "" {
+		p.unsure("name", "本县以前没有批准这个品种的内置用法，请核对")
 	}
-	p.approximate = p.generic != nil && !exact
+	p.generic, p.approximate = g, !exact
 	return nil
 }
 

@@ -19,6 +19,8 @@ const (
 	unrestricted = "1"  // see chart.AntibioticLevels
 )
 
+const noUsualDose = "清单和内置内容都没有常用量。开方时不带出用量，没有上限规则的会提示剂量未核对"
+
 // generalLeaflet is for a product that the starter formulary lacks, until its package insert is imported.
 var generalLeaflet = chart.Leaflet{For: "请问开药的医生。", How: "按处方上写的用。", Heed: "服药后不舒服，请先停药，再问医生。"}
 
@@ -110,7 +112,13 @@ func (p *productReading) describeMedicine() error {
 			return protocol.Refuse("usual-unit", "一次用量请带上单位，例如 0.5g 或 2片").OnField("usual")
 		}
 	}
-	if antibiotic(g.Ingredients) && !slices.Contains(localRoutes, g.Routes[0]) {
+	if e.Unit == "" {
+		e.Unit = p.unitOfStrength(form)
+	}
+	if antibiotic(g.Ingredients) && len(g.Routes) == 0 && !e.injectable() { // the skin test depends on it
+		return protocol.Refuse("route-unknown", "这是抗菌药，请加一列“给药途径”并填写").OnField("routes")
+	}
+	if antibiotic(g.Ingredients) && (len(g.Routes) == 0 || !slices.Contains(localRoutes, g.Routes[0])) {
 		if e.Antibiotic = unrestricted; p.generic == nil && p.Antibiotic == "" {
 			return protocol.Refuse("antibiotic-unknown", "这是抗菌药，请加一列“抗菌药级别”并填写").OnField("antibiotic")
 		}
@@ -129,51 +137,70 @@ func (p *productReading) describe(g *starter.Generic, form string) {
 	e.For, e.How, e.Heed = g.Leaflet.For, g.Leaflet.How, g.Leaflet.Heed
 }
 
-// ownGeneric stands in for the starter formulary where the name gives the substances, and the row the dose.
+// ownGeneric stands in for the starter formulary where the name gives the substances. Without the row's dose it has none.
 func (p *productReading) ownGeneric(form starter.Form) (*starter.Generic, error) {
 	name := starter.Stem(p.Name)
 	codes := tables().Lookup(name)
 	unknownPatent := len(codes) == 0 && strings.Contains(p.Approval, "Z")
-	dosed := p.Usual != "" && p.Often != "" && p.Routes != nil
 	switch {
 	case form.Code == "":
 		return nil, protocol.Refuse("form-unknown", "名称里看不出剂型。请写带剂型的通用名；饮片请用饮片清单导入").OnField("name")
-	case unknownPatent && dosed:
-		p.unsure("name", "系统不知道这种中成药的成分，过敏和相互作用不能核对")
 	case unknownPatent:
-		const words = "基础目录没有这种中成药。请加上“一次用量”“多久一次”“给药途径”三列并填写"
-		return nil, protocol.Refuse("usual-missing", words).OnField("name")
+		p.unsure("name", "系统不知道这种中成药的成分，过敏和相互作用不能核对")
 	case len(codes) == 0:
 		return nil, protocol.Refuse("ingredient-unknown", "从名称认不出成分。请检查写法；写法没错，请在药品目录里单独登记").OnField("name")
-	case !dosed:
-		const words = "成分是%s，但基础目录没有这个品种。请加上“一次用量”“多久一次”“给药途径”三列并填写"
-		return nil, protocol.Refuse("usual-missing", words, substanceNames(codes)).OnField("name")
 	}
-	return &starter.Generic{Usage: starter.Usage{Routes: p.Routes}, Ingredients: name, Leaflet: generalLeaflet}, nil
+	if p.Usual == "" {
+		p.unsure("name", noUsualDose)
+	}
+	routes := p.Routes
+	if routes == nil && form.Swallowed(p.Name) {
+		routes = []string{"1"}
+	}
+	return &starter.Generic{Usage: starter.Usage{Routes: routes}, Ingredients: name, Leaflet: generalLeaflet}, nil
+}
+
+// unitOfStrength is what a product without a usual dose is dosed in: the weight or units of its one substance, else its
+// volume, else its pieces.
+func (p *productReading) unitOfStrength(form starter.Form) string {
+	units := []string{"ml"}
+	if len(tables().Lookup(p.entry.Ingredients)) == 1 && !strings.Contains(p.Approval, "Z") {
+		units = []string{"mg", "IU", "ml"}
+	}
+	for _, unit := range units {
+		if each, _, _ := starter.Content(form, p.spec, unit); each != "" {
+			return unit
+		}
+	}
+	return cmp.Or(p.spec.Piece, form.Piece)
 }
 
 // measure works out what a piece holds, and whether the generic's dose suits this strength.
 func (p *productReading) measure(g *starter.Generic, form starter.Form) error {
 	e, sure := &p.entry, false
 	e.Strength, e.Pack = p.spec.Strength, p.spec.Count
-	if injected(e.Routes) && largeVolume(e.Strength) { // no ampoule: the formulary knows a bag from a bottle
+	if e.injectable() && largeVolume(e.Strength) { // no ampoule: the formulary knows a bag from a bottle
 		form.Piece = cmp.Or(drugspec.Parse(g.Specification).Piece, "瓶")
 	}
 	if e.Each, e.Piece, sure = starter.Content(form, p.spec, e.Unit); e.Each == "" {
+		if e.Usual == "" {
+			return protocol.Refuse("content-unknown", "从规格读不出每片（支、袋）的含量，请写明，例如 0.25g*24粒").OnField("specification")
+		}
 		const words = "从规格算不出一次 %s%s 是多少。请写明每片（支、袋）的含量，或在“一次用量”列另填用量"
 		return protocol.Refuse("content-unknown", words, string(e.Usual), e.Unit).OnField("specification")
 	}
 	m := chart.Medicine{Form: e.Form, Strength: e.Strength, Each: e.Each, Unit: e.Unit, Piece: e.Piece}
-	otherStrength := p.Usual == "" && !g.HoldsFor(p.Name, e.Strength)
-	strongerAmpoule := p.Usual == "" && injected(e.Routes) && g.Concentrated(p.Name, e.Strength)
+	borrowed := p.Usual == "" && e.Usual != ""
+	otherStrength := borrowed && !g.HoldsFor(p.Name, e.Strength)
+	strongerAmpoule := borrowed && injected(e.Routes) && g.Concentrated(p.Name, e.Strength)
 	switch {
 	case otherStrength && injected(e.Routes):
 		return protocol.Refuse("strength-differs", "浓度与基础目录（%s）不同或没有写，请写明浓度，或填写“一次用量”", g.Strength).OnField("specification")
 	case otherStrength, strongerAmpoule:
 		p.unsure("specification", "规格与基础目录不同，常用量可能不适用，请核对")
-	case p.Usual == "" && !g.Suits(&m):
+	case borrowed && !g.Suits(&m):
 		p.unsure("specification", "规格与成人常用量不相称，可能是儿童或其他用途的规格。用量不对的，请加一列“一次用量”并填写")
-	case !starter.Measurable(&m, e.Usual):
+	case e.Usual != "" && !starter.Measurable(&m, e.Usual):
 		p.unsure("specification", "常用量不是这个规格的几个整片（支），请核对规格和用量")
 	case !sure:
 		p.unsure("specification", "规格有不止一种读法，请核对每片（支、瓶）的含量")
@@ -201,7 +228,7 @@ func (p *productReading) describeHerb() error {
 	g := p.generic
 	if g == nil {
 		if p.Usual == "" {
-			return protocol.Refuse("usual-missing", "基础目录没有这味饮片，请加一列“常用量”，填每剂的克数").OnField("name")
+			p.unsure("name", noUsualDose)
 		}
 		if len(tables().Ingredient(p.Name)) == 0 {
 			p.unsure("name", "系统不认识这味饮片，配伍禁忌和用量上限不能核对")

@@ -54,7 +54,7 @@ func pages() []care.Page {
 		{Path: rulesPath + "/file", Channels: office, View: "medicine.rules-file", Title: "导出规则表"},
 		{Path: RulesUploadPath, Channels: "portal", View: "medicine.rules-upload", Template: "medicine/rules-upload", Title: "导入规则表", Back: rulesPath},
 		{Path: RulesDraftPath, Channels: "portal", View: "medicine.rules-draft", Template: "medicine/rules-draft", Title: "待批准的规则", Back: rulesPath},
-		{Path: starterPath, Channels: "portal", View: "medicine.starter", Template: "medicine/starter", Title: "基础药品目录", Back: "/medicine"},
+		{Path: starterPath, Channels: "portal", View: "medicine.starter", Template: "medicine/starter", Title: "全县组套", Back: "/medicine"},
 		{Path: "/medicine/new", Channels: "portal", View: "medicine.form", Template: "medicine/form", Title: "登记药品", Back: "/medicine"},
 		{Path: "/medicine/edit/{medicine}", Channels: "portal", View: "medicine.edit", Template: "medicine/form", Title: "更正药品", Back: "/medicine"},
 		{Path: "/medicine/drafts", Channels: "portal", View: "medicine.drafts", Template: "medicine/drafts", Title: "待审核药品", Back: "/medicine"},

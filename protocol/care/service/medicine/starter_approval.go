@@ -16,9 +16,9 @@ const starterPath = "/medicine/starter"
 
 var starterRef = protocol.Ref{Kind: kindStarter, ID: "county"}
 
-// StarterApproval is what a county has approved of the starter formulary. The rest are drafts.
+// StarterApproval is the starter order sets that a county has approved.
 type StarterApproval struct {
-	Generics []string      `json:"generics,omitempty"` // their digests
+	Generics []string      `json:"generics,omitempty"` // digests, in a county that approved generics in bulk
 	Sets     []starter.Set `json:"sets,omitempty"`     // whole, so that every station offers what was approved
 	Version  int           `json:"version"`
 	By       care.ID       `json:"by"`
@@ -32,21 +32,23 @@ func starterKind() care.Kind {
 		Decider: care.Pharmacist, Stands: true}
 }
 
-func (a *StarterApproval) has(digest string) bool {
-	return slices.Contains(a.Generics, digest) || slices.ContainsFunc(a.Sets, func(s starter.Set) bool { return s.Digest == digest })
+func (a *StarterApproval) has(set *starter.Set) bool {
+	return slices.ContainsFunc(a.Sets, func(s starter.Set) bool { return s.Digest == set.Digest })
+}
+
+// declined reports whether a county that approved generics in bulk left this one out, or saw other content.
+func (a *StarterApproval) declined(g *starter.Generic) bool {
+	return len(a.Generics) > 0 && !slices.Contains(a.Generics, g.Digest)
 }
 
 // StarterChoice is the input of medicine.approve-starter. It replaces the earlier choice.
 type StarterChoice struct {
 	Version int      `json:"version,omitzero"` // of the approval that the pharmacist saw
-	Items   []string `json:"items,omitempty"`  // digests of generics and sets
+	Items   []string `json:"items,omitempty"`  // digests of sets
 }
 
-// WholeStarter is a county's first choice if it approves everything.
+// WholeStarter is a county's first choice if it approves every set.
 func WholeStarter() (all StarterChoice) {
-	for _, g := range starter.Generics() {
-		all.Items = append(all.Items, g.Digest)
-	}
 	for _, s := range starter.Sets() {
 		all.Items = append(all.Items, s.Digest)
 	}
@@ -54,24 +56,19 @@ func WholeStarter() (all StarterChoice) {
 }
 
 func approveStarter() care.Action {
-	return step("medicine.approve-starter", "批准基础药品目录", func(d *care.Deed, in StarterChoice) error {
+	return step("medicine.approve-starter", "批准全县组套", func(d *care.Deed, in StarterChoice) error {
 		a, err := care.ReadOrNone[StarterApproval](d, starterRef)
 		if err != nil {
 			return err
 		}
-		a.Generics, a.Sets = nil, nil
-		for _, g := range starter.Generics() {
-			if slices.Contains(in.Items, g.Digest) {
-				a.Generics = append(a.Generics, g.Digest)
-			}
-		}
+		a.Sets = nil
 		for _, s := range starter.Sets() {
 			if slices.Contains(in.Items, s.Digest) {
 				a.Sets = append(a.Sets, s)
 			}
 		}
-		if in.Version != a.Version || len(a.Generics)+len(a.Sets) != len(in.Items) {
-			return protocol.Refuse("edited", "基础药品目录刚刚有变动，请重新核对").Offer(starterPath)
+		if in.Version != a.Version || len(a.Sets) != len(in.Items) {
+			return protocol.Refuse("edited", "全县组套刚刚有变动，请重新核对").Offer(starterPath)
 		}
 		a.Version, a.By, a.At = a.Version+1, d.Actor.ID, d.Now()
 		_, err = care.Write(d, protocol.Draft{Ref: starterRef, Scopes: published}, &a)

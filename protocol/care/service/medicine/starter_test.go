@@ -127,11 +127,10 @@ func (s shelved) prepare(c *chart.Course) {
 	c.Lines, c.Preparations = append(c.Lines, fluid), append(c.Preparations, c.Preparations[0])
 }
 
-func TestOnlyApprovedStarterRowsAreUsed(t *testing.T) {
+func TestOnlyApprovedSetsAreOffered(t *testing.T) {
 	w, station := county(t)
 	c := w.County()
 	row := Product{Name: "苯磺酸氨氯地平片", Specification: "0.005g*14片", Price: "6"}
-	c.Refused("starter-unapproved", writes, "medicine.import-product", row)
 	if page := caretest.Show[StarterPage](c, writes, "medicine.starter", nil); page.Approved != 0 {
 		t.Errorf("a new county has approved %d rows", page.Approved)
 	}
@@ -173,8 +172,8 @@ func TestAProductIsMatchedDoubtedOrRefused(t *testing.T) {
 		"布洛芬混悬液|100mg/5ml|9||":            "?specification",
 		"板蓝根颗粒|10g*20袋|9|包|":              "?priceUnit",
 		"葡萄糖注射液|20ml:10g*5支|3||":          "!strength-differs",
-		"硝苯地平片|10mg*100片|3||":             "!usual-missing",
-		"富马酸亚铁片|0.2g*60片|3||":             "!usual-missing",
+		"硝苯地平片|10mg*100片|3||":             "?name",
+		"富马酸亚铁片|0.2g*60片|3||":             "?name",
 		"阿莫东林胶囊|0.25g*24粒|3||":            "!ingredient-unknown",
 		"阿莫西林|0.25g*24粒|3||":              "!form-unknown",
 		"阿莫西林胶囊|0.25g|3||":                "!pack-missing",
@@ -201,7 +200,7 @@ func TestAProductIsMatchedDoubtedOrRefused(t *testing.T) {
 		"北芪|herb|86.5元/公斤||":              "黄芪 15 g ¥86.50/kg",
 		"石膏|herb|0.016||":                 "?price",
 		"石膏|herb|16||":                    "!price-unit",
-		"生半夏|herb|90|kg|":                 "!usual-missing",
+		"生半夏|herb|90|kg|":                 "?name",
 	} {
 		f := strings.Split(row, "|")
 		p := Product{Herb: f[1] == "herb", Name: f[0], Specification: f[1], Price: f[2], PriceUnit: f[3], Usual: f[4]}

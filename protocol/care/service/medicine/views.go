@@ -36,7 +36,7 @@ func listView() care.View {
 			Buttons: []screen.Button{{Label: "用药规则", Href: "/medicine/rules", Icon: "triangle-alert"}}}
 		if keeps(l) {
 			out.Buttons = append([]screen.Button{{Label: "登记药品", Href: "/medicine/new", Icon: "plus", Look: screen.Primary, Key: "n"}, {Label: "待审核药品", Href: "/medicine/drafts", Icon: "check-check"},
-				{Label: "基础药品目录", Href: starterPath, Icon: "list-checks"},
+				{Label: "全县组套", Href: starterPath, Icon: "list-checks"},
 				{Label: "导入医院药品清单", Href: "/roll/products", Icon: "clipboard-list"}}, out.Buttons...)
 		}
 		found, err := chart.MatchMedicines(l, in.Text)
@@ -54,7 +54,7 @@ func listView() care.View {
 			Rows: list.Mapped(rows, func(f care.Found[chart.Medicine]) (list.Values, error) {
 				m := &f.Value
 				name := screen.Cell{Text: m.Generic, Note: m.Trade, Href: path(f.Ref.ID), Recorded: true, NoteRecorded: true}
-				usual := screen.Cell{Text: string(m.Usual) + " " + m.Unit, Note: often(m.Often)}
+				usual := screen.Cell{Text: usualDose(m), Note: often(m.Often)}
 				return list.Values{Cells: []any{name, pack(m), usual, list.Word(price(m)), stateOf(l, m), m.Maker}}, nil
 			}),
 		}.Show(l, in.Query)

@@ -93,7 +93,8 @@ func (in Entry) form() *Form {
 			number("each", "单位含量", "每片（粒、袋）的含量，按剂量单位", string(in.Each)), text("unit", "剂量单位", "例如 mg、g、ml", in.Unit, 8), maybe(text("approval", "批准文号", "例如 国药准字H12345678", in.Approval, 20)), maybe(text("maker", "生产企业", "", in.Maker, 0)),
 			text("ingredients", "有效成分", "几种之间用顿号隔开，例如 对乙酰氨基酚、金刚烷胺", in.Ingredients, 0), maybe(text("group", "ATC 编码", "系统认识成分时可以不填", in.Group, 12)),
 			maybe(choose("special", "特殊管理", in.Special, chart.SpecialMedicines)), maybe(choose("antibiotic", "抗菌药级别", in.Antibiotic, chart.AntibioticLevels)),
-			number("usual", "常用单次剂量", "成人剂量，按剂量单位", string(in.Usual)), choose("often", "用药频次", in.Often, times), maybe(number("most", "每日最大剂量", "成人剂量，按剂量单位", string(in.Most))),
+			maybe(number("usual", "常用单次剂量", "成人剂量，按剂量单位", string(in.Usual))), maybe(choose("often", "用药频次", in.Often, times)),
+			maybe(number("most", "每日最大剂量", "成人剂量，按剂量单位", string(in.Most))),
 			text("price", "价格（元）", "每盒单价；饮片写 16/kg 或 0.16/10g，不写单位是每克", in.Price, 12),
 			maybe(choose("supply", "处方分类", in.Supply, chart.SupplyClasses)),
 			maybe(split), maybe(choose("handling", "特殊煎法", in.Handling, handlingChoices)),
@@ -114,7 +115,8 @@ type DraftsPage struct {
 
 func drafts() care.View {
 	return care.Show(care.View{Name: "medicine.drafts", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in Search) (DraftsPage, error) {
-		out := DraftsPage{Table: screen.Table{Caption: "待审核药品", Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "常规用法"}, {Label: "价格（元）", Numeric: true}, {Label: "录入人"}, {Label: "状态"}},
+		out := DraftsPage{Table: screen.Table{Caption: "待审核药品", Columns: []screen.Column{{Label: "药名"}, {Label: "规格"}, {Label: "常规用法"}, {Label: "患者用药说明"},
+			{Label: "价格（元）", Numeric: true}, {Label: "录入人"}, {Label: "状态"}},
 			Empty: &screen.Empty{Icon: "check-check", Title: "没有等审核的药品"}}}
 		found, err := care.All[Draft](l, protocol.Query{Kind: KindDraft, Index: "state", Match: []string{waiting}})
 		if err != nil {
@@ -154,7 +156,8 @@ func drafts() care.View {
 			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: m.Generic, Note: m.Maker, Href: draftPath(id)},
 				{Text: pack(m)},
-				{Text: string(m.Usual) + " " + m.Unit, Note: often(m.Often)},
+				{Text: usualDose(m), Note: often(m.Often)},
+				{Text: m.Leaflet.For, Note: m.Leaflet.How + " " + m.Leaflet.Heed, Recorded: true, NoteRecorded: true},
 				{Text: price(m)},
 				{Text: care.StaffLabel(l, d.By), Note: screen.Stamp(d.At)},
 				{Mark: mark, Text: d.Why, Recorded: d.State == returned}, // otherwise it is the import's doubt

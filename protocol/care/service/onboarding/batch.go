@@ -29,7 +29,7 @@ const (
 // Row is one line of a workbook.
 type Row struct {
 	Line  int               `json:"line"`
-	More  bool              `json:"more,omitzero"` // an earlier row has the station
+	More  bool              `json:"more,omitzero"` // an earlier row has the station, or the row is of a staff roster
 	Cells map[string]string `json:"cells"`         // by Column.Field; lists are separated by spaces
 }
 
@@ -119,7 +119,7 @@ type Staging struct {
 // Check implements care.Checked.
 func (in Staging) Check() error {
 	otherRole := func(r Row) bool {
-		return !slices.Contains(slices.Collect(maps.Values(roles)), r.Cells["role"])
+		return r.Cells["role"] != "" && !slices.Contains(slices.Collect(maps.Values(staffRoles)), r.Cells["role"])
 	}
 	if !care.ID(in.Batch).Valid() || len(in.Batch) > 32 || in.Part < 0 || in.Part >= MaxRows/PartRows ||
 		len(in.Rows) == 0 || len(in.Rows) > PartRows || slices.ContainsFunc(in.Rows, otherRole) {

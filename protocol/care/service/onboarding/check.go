@@ -13,7 +13,8 @@ import (
 
 // Workbook is the input of onboarding.check.
 type Workbook struct {
-	Rows []Row `json:"rows"`
+	Rows  []Row `json:"rows"`
+	Staff bool  `json:"staff,omitzero"` // it has StaffColumns
 }
 
 // Checked is a workbook with its defaults filled in, and what is wrong between its rows or against the records. What
@@ -33,23 +34,32 @@ type Fault struct {
 
 type checker struct {
 	Checked
-	reader      protocol.Reader
-	departments []Department
-	maxShare    int
-	stations    map[string]*Row
-	seen        map[[2]string]int // the first line with a value in a column
+	reader        protocol.Reader
+	departments   []Department
+	organisations []care.Found[care.Organisation]
+	maxShare      int
+	stations      map[string]*Row
+	seen          map[[2]string]int // the first line with a value in a column
 }
 
 func check(ports Ports) care.View {
 	return care.Show(view(ViewCheck, care.Operator), func(l *care.Look, in Workbook) (Checked, error) {
 		if len(in.Rows) > MaxRows {
-			return Checked{}, protocol.Refuse("file-too-long", "一份开站名册最多 %d 行，请分成几份", MaxRows).OnField("list")
+			return Checked{}, protocol.Refuse("file-too-long", "一份名册最多 %d 行，请分成几份", MaxRows).OnField("list")
 		}
 		departments, err := ports.Departments(l)
 		if err != nil {
 			return Checked{}, err
 		}
-		c := checker{Checked{Rows: in.Rows}, l, departments, ports.MaxShare, map[string]*Row{}, map[[2]string]int{}}
+		organisations, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		if err != nil {
+			return Checked{}, err
+		}
+		c := checker{Checked{Rows: in.Rows}, l, departments, organisations, ports.MaxShare, map[string]*Row{}, map[[2]string]int{}}
+		if in.Staff {
+			err := c.roster()
+			return c.Checked, err
+		}
 		for i := range c.Rows {
 			if err := c.row(&c.Rows[i]); err != nil {
 				return Checked{}, err
@@ -63,12 +73,17 @@ func (c *checker) refuse(r *Row, field string, why *protocol.Refusal) {
 	c.Faults = append(c.Faults, Fault{r.Line, field, why})
 }
 
-func (c *checker) row(r *Row) error {
+func (c *checker) warn(r *Row, field string, why *protocol.Refusal) {
+	c.Warnings = append(c.Warnings, Fault{r.Line, field, why})
+}
+
+// cells checks what both kinds of workbook demand of a row.
+func (c *checker) cells(r *Row, columns []Column) {
 	if r.Cells == nil {
 		r.Cells = map[string]string{}
 	}
 	size := 0
-	for _, column := range Columns {
+	for _, column := range columns {
 		if column.Must && r.Cells[column.Field] == "" {
 			c.refuse(r, column.Field, protocol.Refuse("cell-missing", "这一格必须填写"))
 		}
@@ -78,11 +93,7 @@ func (c *checker) row(r *Row) error {
 		}
 	}
 	r.Cells["login"] = cmp.Or(r.Cells["login"], r.Cells["staff"])
-	r.Cells["role"] = cmp.Or(r.Cells["role"], string(care.Doctor))
-	if r.Cells["qualification"] != "" && !slices.Contains(care.Signers, care.Role(r.Cells["role"])) {
-		c.refuse(r, "qualification", protocol.Refuse("paper-unwanted", "这一格只填医师或药师的资格证书"))
-	}
-	for _, field := range []string{"site", "staff", "login"} {
+	for _, field := range []string{"staff", "login"} {
 		r.Cells[field] = strings.ToLower(r.Cells[field])
 	}
 	for _, field := range []string{"staff", "login"} {
@@ -92,6 +103,15 @@ func (c *checker) row(r *Row) error {
 			break
 		}
 		c.seen[key] = r.Line
+	}
+}
+
+func (c *checker) row(r *Row) error {
+	c.cells(r, Columns)
+	r.Cells["site"] = strings.ToLower(r.Cells["site"])
+	r.Cells["role"] = cmp.Or(r.Cells["role"], string(care.Doctor))
+	if r.Cells["qualification"] != "" && !slices.Contains(care.Signers, care.Role(r.Cells["role"])) {
+		c.refuse(r, "qualification", protocol.Refuse("paper-unwanted", "这一格只填医师或药师的资格证书"))
 	}
 	if subjects := r.Cells["licence-subjects"]; subjects != "" {
 		r.Cells["licence-subjects"] = subjectCodes(subjects)
@@ -106,12 +126,11 @@ func (c *checker) row(r *Row) error {
 	case r.Cells["role"] == string(care.Doctor):
 		c.refuse(r, "contact", protocol.Refuse("phone-missing", "村医必须填写一个接收警报的手机号"))
 	case r.Cells["contact"] != "" && !ofStation:
-		why := protocol.Refuse("not-kept", "只保存村医的一个手机号，这一格没有保存")
-		c.Warnings = append(c.Warnings, Fault{r.Line, "contact", why})
+		c.warn(r, "contact", protocol.Refuse("not-kept", "只保存村医的一个手机号，这一格没有保存"))
 	}
 	for _, call := range r.papers() {
 		if why := call.notInForce(c.reader.Now()); why != nil {
-			c.Warnings = append(c.Warnings, Fault{r.Line, call.Columns[why.Field], why})
+			c.warn(r, call.Columns[why.Field], why)
 		}
 	}
 	return nil
@@ -130,6 +149,7 @@ func (c *checker) station(r *Row) error {
 		return nil
 	}
 	c.stations[site] = r
+	c.township(r)
 	r.Cells["telephone"] = cmp.Or(r.Cells["telephone"], r.Cells["contact"])
 	r.Cells["owner"] = cmp.Or(r.Cells["owner"], care.OwnerPrimaryCare)
 	usual := strings.Join([]string{care.CanReadCard, care.CanPrintA4, care.CanPrintSlip, care.CanMeasure}, " ")

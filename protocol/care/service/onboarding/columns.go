@@ -1,6 +1,10 @@
 package onboarding
 
-import "xiangyi/protocol/care"
+import (
+	"maps"
+
+	"xiangyi/protocol/care"
+)
 
 // Column is one column of the workbook.
 type Column struct {
@@ -12,9 +16,11 @@ type Column struct {
 	Station     bool              // it describes the station, so the station's rows must agree on it
 	Words       map[string]string // texts that stand for codes
 	Many        bool              // a cell may list several of Words
+	Mobile      bool              // the first mobile number of all such columns is kept
+	Lenient     bool              // a text that is none of Words is left out with a warning
 }
 
-// roles are those that a workbook can ask for.
+// roles are those that a workbook of stations can ask for.
 var roles = map[string]string{
 	"村医": string(care.Doctor), "乡村医生": string(care.Doctor), "药师": string(care.Pharmacist),
 	"护士": string(care.Nurse), "收费员": string(care.Cashier),
@@ -35,6 +41,8 @@ var Columns = []Column{
 	{Head: "地址", Field: "address", Station: true},
 	{Head: "电话", Field: "telephone", Station: true},
 	{Head: "统一社会信用代码", Field: "code", Station: true},
+	{Head: "所属卫生院", Field: "township", Also: []string{"卫生院", "乡镇卫生院", "上级卫生院", "所属乡镇卫生院"}, Station: true,
+		Note: "名称或编号。尚未登记的卫生院按这个名称新建"},
 	{Head: "终端归属", Field: "owner", Station: true, Note: "不填是基层医疗机构", Words: map[string]string{
 		"基层医疗机构": care.OwnerPrimaryCare, "政务服务": care.OwnerGovernment, "银行": care.OwnerBank, "网络运营商": care.OwnerCarrier,
 	}},
@@ -45,9 +53,9 @@ var Columns = []Column{
 		}},
 	{Head: "工号", Field: "staff", Must: true, Note: "小写字母、数字或短横线"},
 	{Head: "姓名", Field: "doctor", Also: []string{"村医姓名", "医生姓名"}, Must: true},
-	{Head: "联系电话", Field: "contact", Also: []string{"手机", "手机号"}, Note: "本人的手机，用于接收急症警报"},
+	{Head: "联系电话", Field: "contact", Also: []string{"手机", "手机号", "手机号码"}, Note: "本人的手机，用于接收急症警报"},
 	{Head: "登录名", Field: "login", Note: "不填就用工号"},
-	{Head: "角色", Field: "role", Also: []string{"身份"}, Words: roles, Note: "村医、药师、护士或收费员；不填是村医"},
+	{Head: "角色", Field: "role", Also: []string{"身份", "岗位"}, Words: roles, Note: "村医、药师、护士或收费员；不填是村医"},
 	{Head: "职称", Field: "title", Words: titles(), Note: "例如 主治医师"},
 	{Head: "资格证号", Field: "qualification", Also: []string{"医师资格证号"}},
 	{Head: "资格取得日期", Field: "qualification-from", Day: true, Note: "例如 2015-09-01"},
@@ -66,4 +74,37 @@ var Columns = []Column{
 	{Head: "校验有效期至", Field: "verification-until", Day: true, Station: true},
 	{Head: "份额科室", Field: "departments", Note: "科室的名称或编号，几个科室用顿号隔开"},
 	{Head: "份额", Field: "share", Also: []string{"号源份额"}, Note: "该站在每个科室分到的号源百分比，写整数，例如 2"},
+}
+
+// staffRoles leaves out the three administrators, whom a security officer appoints one by one.
+var staffRoles = func() map[string]string {
+	out := maps.Clone(roles)
+	for role, posts := range map[care.Role][]string{
+		care.CountyDoctor: {"县乡医生", "医生", "医师"},
+		care.Pharmacist:   {"药剂师", "审方药师", "临床药师"},
+		care.Supervisor:   {"质控督导", "质控员"},
+		care.Scheduler:    {"排班员"},
+		care.Finance:      {"财务人员", "财务", "会计"},
+		care.Director:     {"院长"},
+	} {
+		for _, post := range posts {
+			out[post] = string(role)
+		}
+	}
+	return out
+}()
+
+// StaffColumns are those of a staff roster. Its "site" is the employer.
+var StaffColumns = []Column{
+	{Head: "工号", Field: "staff", Also: []string{"员工编号", "职工号", "职工编号"}, Must: true, Note: "小写字母、数字或短横线"},
+	{Head: "姓名", Field: "doctor", Must: true},
+	{Head: "机构", Field: "site", Also: []string{"单位", "工作单位", "所在单位", "所在机构", "机构名称", "单位名称"}, Must: true,
+		Note: "已登记机构的名称或编号"},
+	{Head: "角色", Field: "role", Also: []string{"岗位", "身份"}, Words: staffRoles, Lenient: true,
+		Note: "医生、药师、质控督导、排班员、财务、护士、收费员或院长，由安全管理员批准"},
+	{Head: "手机号", Field: "phone", Also: []string{"手机", "手机号码", "联系电话", "电话号码"}, Mobile: true, Note: "医生必填，用于接收急症警报"},
+	{Head: "登录名", Field: "login", Note: "不填就用工号"},
+	{Head: "科室", Field: "department", Note: "已建科室的名称或编号"},
+	{Head: "职称", Field: "title", Words: titles(), Lenient: true, Note: "例如 主治医师"},
+	{Head: "专长", Field: "expertise"},
 }

@@ -2,6 +2,7 @@ package onboarding
 
 import (
 	"os"
+	"slices"
 	"testing"
 
 	"xiangyi/protocol/care"
@@ -12,7 +13,7 @@ import (
 
 func TestTheScreensAreSound(t *testing.T) {
 	caretest.SoundScreens(t, screens, os.DirFS("."), "columns.go") // headings stay Chinese
-	for _, c := range Columns {
+	for _, c := range slices.Concat(Columns, StaffColumns) {
 		caretest.HasEnglish(t, screens, c.Note)
 	}
 }

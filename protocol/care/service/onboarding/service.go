@@ -1,4 +1,4 @@
-// Package onboarding sets up many stations from one workbook. A batch keeps the rows, and each step turns them into the
+// Package onboarding sets up stations or staff from a workbook. A batch keeps the rows, and each step turns them into the
 // ordinary actions of other services. The host (protocol/host/roll) runs those in the name of whoever presses the
 // step's button, so a workbook gives nobody a right that their role lacks.
 package onboarding
@@ -15,6 +15,9 @@ var screens embed.FS
 
 // Path is the page that takes a workbook and lists the batches.
 const Path = "/onboarding"
+
+// StaffPath is the page that takes a staff roster.
+const StaffPath = "/roll/staff"
 
 // Names of what the host runs.
 const (
@@ -49,12 +52,13 @@ func Service(ports Ports) care.Service {
 		Screens:     screens,
 		Kinds:       kinds(),
 		Actions:     []care.Action{stage(), open(), decide()},
-		Views:       []care.View{list(), emptyWorkbook(), check(ports), batch(ports)},
+		Views:       []care.View{list(ports), staffUpload(), emptyWorkbook(), check(ports), batch(ports)},
 		Pages: []care.Page{
 			{
 				Path: Path, Channels: "portal", View: "onboarding.list", Template: "onboarding/list", Title: "批量开站",
 				Entry: &care.Entry{Group: care.MenuSystem, Icon: "building-2", Label: "批量开站", Order: 60},
 			},
+			{Path: StaffPath, Channels: "portal", View: "onboarding.staff", Template: "onboarding/staff", Title: "工作人员名册", Back: "/roll"},
 			{Path: Path + "/template", Channels: "portal", View: "onboarding.template", Title: "开站名册"},
 			{Path: Path + "/{id}", Channels: "portal", View: ViewBatch, Template: "onboarding/batch", Title: "批量开站", Back: Path},
 		},

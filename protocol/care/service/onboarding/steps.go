@@ -31,7 +31,7 @@ type stepRule struct {
 
 var steps = []stepRule{
 	{Accounts, care.Operator, "系统管理员", "建立卫生站、终端和账号", "初始密码只显示一次，请准备好打印", ""},
-	{Roles, care.Security, "安全管理员", "批准角色", declineHint, "有一批新卫生站的人员等待分配角色"},
+	{Roles, care.Security, "安全管理员", "批准角色", declineHint, "有一批新人员等待分配角色"},
 	{Papers, care.Supervisor, "质控督导", "批准资质证件", declineHint, "有一批新卫生站的资质证件等待核对"},
 	{Quotas, care.Scheduler, "排班员", "批准号源份额", declineHint, "有一批新卫生站的号源份额等待批准"},
 	{Codes, care.Operator, "系统管理员", "生成登记码清单", "登记码 72 小时内有效。重新生成后，该站原来的登记码作废", ""},
@@ -98,17 +98,26 @@ const (
 func (r *Row) Calls(step Step) (out []Call) {
 	switch step {
 	case Accounts:
+		if r.Cells["township-new"] != "" {
+			out = append(out, r.call("catalogue.organisation", "id", "township-id", "name", "township").with("type", "township"))
+		}
 		if !r.More {
 			place := r.call("catalogue.organisation",
-				"id", "site", "site", "site", "name", "station", "address", "address", "phone", "telephone", "code", "code")
+				"id", "site", "site", "site", "name", "station", "address", "address", "phone", "telephone", "code", "code",
+				"township", "township-id")
+			place.Columns["township"] = "township"
 			terminal := r.call("catalogue.terminal",
 				"id", "site", "site", "site", "organisation", "site", "name", "station", "owner", "owner", "capabilities", "capabilities")
 			terminal.with("id", r.terminalID()).with("theme", "xiangyi").with("capabilities", strings.Fields(r.Cells["capabilities"])...)
 			out = append(out, place.with("type", "village"), terminal)
 		}
-		return append(out, r.call(EnrolStaff, "id", "staff", "name", "doctor", "login", "login", "organisation", "site", "title", "title"))
+		return append(out, r.call(EnrolStaff, "id", "staff", "name", "doctor", "login", "login", "organisation", "site", "title", "title",
+			"department", "department", "expertise", "expertise", "phone", "phone"))
 	case Roles:
-		c := r.call("identity.assign-roles", "id", "staff", "roles", "role")
+		if r.Cells["role"] == "" {
+			return nil
+		}
+		c := r.call("identity.assign-roles", "id", "staff", "roles", "role", "phone", "phone")
 		if r.hasAlarmPhone() {
 			c = r.call(c.Action, "id", "staff", "roles", "role", "phone", "contact")
 		}

@@ -2,6 +2,7 @@ package onboarding
 
 import (
 	"html/template"
+	"slices"
 	"strconv"
 
 	"xiangyi/protocol"
@@ -15,34 +16,96 @@ type ListPage struct {
 	May     bool // an operator looks
 	Batches screen.Table
 	Columns []Column
+	Waiting []StepState // the viewer's steps, each over all batches
 }
 
-func list() care.View {
-	return care.Show(view("onboarding.list", participants...), func(l *care.Look, _ struct{}) (ListPage, error) {
+type listQuery struct {
+	All bool `json:"all,omitzero"` // tick every item
+}
+
+// PickIn is an item's tick in a form that spans batches.
+func PickIn(batch, pick string) string { return batch + "/" + pick }
+
+// addWaiting merges a batch's open work into the page, so that an approver answers all batches with one form.
+func (page *ListPage) addWaiting(batch *BatchPage) {
+	for _, s := range batch.Steps {
+		if len(s.Items) == 0 {
+			continue
+		}
+		at := slices.IndexFunc(page.Waiting, func(w StepState) bool { return w.Step == s.Step })
+		if at < 0 {
+			at = len(page.Waiting)
+			merged := StepState{Step: s.Step, Title: s.Title, Hint: s.Hint, Action: stepAction("all", s.Step), TickAll: Path + "?all=true"}
+			page.Waiting = append(page.Waiting, merged)
+		}
+		w := &page.Waiting[at]
+		w.Batches, w.Unticked = append(w.Batches, batch.ID), w.Unticked || s.Unticked
+		for _, item := range s.Items {
+			item.Pick = PickIn(batch.ID, item.Pick)
+			w.Items = append(w.Items, item)
+		}
+	}
+}
+
+func stepAction(batch string, step Step) string {
+	return "/roll/stations/" + batch + "/" + string(step)
+}
+
+func list(ports Ports) care.View {
+	return care.Show(view("onboarding.list", participants...), func(l *care.Look, in listQuery) (ListPage, error) {
 		page := ListPage{May: l.Actor.Role == care.Operator, Columns: Columns, Batches: screen.Table{
-			Caption: "已提交的开站名册",
+			Caption: "已提交的名册",
 			Columns: []screen.Column{{Label: "提交时间"}, {Label: "卫生站数", Numeric: true}, {Label: "经手人"}},
 			Empty:   &screen.Empty{Icon: "building-2", Title: "暂无开站名册", Text: "系统管理员提交后，各角色在这里审批"},
 		}}
 		found, err := care.All[Batch](l, protocol.Query{Kind: KindBatch, Index: "all", Latest: true})
+		if err != nil {
+			return page, err
+		}
+		p, err := newPlanner(l, ports)
+		if err != nil {
+			return page, err
+		}
+		own := slices.DeleteFunc(slices.Clone(steps), func(s stepRule) bool { return s.Role != l.Actor.Role })
 		for _, f := range found {
+			state, err := batchState(l, p, own, BatchQuery{ID: string(f.Ref.ID), All: in.All})
+			if err != nil {
+				return page, err
+			}
+			page.addWaiting(&state)
 			page.Batches.Rows = append(page.Batches.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: screen.Stamp(f.Value.At), Href: Path + "/" + string(f.Ref.ID)},
 				{Text: strconv.Itoa(f.Value.Stations)},
 				{Text: care.StaffLabel(l, f.Value.By)},
 			}})
 		}
-		return page, err
+		return page, nil
 	})
 }
 
+// StaffPage takes a staff roster.
+type StaffPage struct{ Columns []Column }
+
+func staffUpload() care.View {
+	return care.Show(view("onboarding.staff", care.Operator), func(*care.Look, struct{}) (StaffPage, error) {
+		return StaffPage{StaffColumns}, nil
+	})
+}
+
+type templateQuery struct {
+	Staff bool `json:"staff,omitzero"`
+}
+
 func emptyWorkbook() care.View {
-	return care.Show(view("onboarding.template", care.Operator), func(*care.Look, struct{}) (care.File, error) {
+	return care.Show(view("onboarding.template", care.Operator), func(_ *care.Look, in templateQuery) (care.File, error) {
+		title, columns := "开站名册", Columns
+		if in.Staff {
+			title, columns = "工作人员名册", StaffColumns
+		}
 		var heads []string
-		for _, c := range Columns {
+		for _, c := range columns {
 			heads = append(heads, c.Head)
 		}
-		const title = "开站名册"
 		data, err := table.Encode(table.Sheet{Name: title, Rows: []table.Row{{Cells: heads}}})
 		return care.File{Name: title + ".xlsx", Type: table.Type, Data: data}, err
 	})
@@ -71,40 +134,48 @@ type StepState struct {
 	Left             int
 	Items            []Item // only for its role
 	Unticked         bool   // some of them are
+
+	Action, TickAll string   // addresses of its form
+	Batches         []string // those that a form over several shows
 }
 
 func batch(ports Ports) care.View {
 	return care.Show(view(ViewBatch, participants...), func(l *care.Look, in BatchQuery) (BatchPage, error) {
-		b, err := readBatch(l, in.ID)
-		if err != nil {
-			return BatchPage{}, err
-		}
-		rows, err := readRows(l, in.ID, b.Parts)
-		if err != nil {
-			return BatchPage{}, err
-		}
 		p, err := newPlanner(l, ports)
 		if err != nil {
 			return BatchPage{}, err
 		}
-		page := BatchPage{ID: in.ID, Stations: b.Stations}
-		for _, rule := range steps {
-			s := StepState{
-				Step: rule.Step, Who: rule.who, Title: rule.title, Hint: rule.hint,
-				Decides: rule.task != "", Decision: b.decision(rule.Step),
-			}
-			if s.Decision != nil {
-				s.Decider = care.StaffLabel(l, s.Decision.By)
-			} else if err := s.fill(p, rows, in.All); err != nil {
-				return page, err
-			}
-			if rule.Role != l.Actor.Role {
-				s.Items = nil
-			}
-			page.Steps = append(page.Steps, s)
-		}
-		return page, nil
+		return batchState(l, p, steps, in)
 	})
+}
+
+func batchState(l *care.Look, p *planner, rules []stepRule, in BatchQuery) (BatchPage, error) {
+	b, err := readBatch(l, in.ID)
+	if err != nil {
+		return BatchPage{}, err
+	}
+	rows, err := readRows(l, in.ID, b.Parts)
+	if err != nil {
+		return BatchPage{}, err
+	}
+	page := BatchPage{ID: in.ID, Stations: b.Stations}
+	for _, rule := range rules {
+		s := StepState{
+			Step: rule.Step, Who: rule.who, Title: rule.title, Hint: rule.hint,
+			Decides: rule.task != "", Decision: b.decision(rule.Step),
+			Action: stepAction(in.ID, rule.Step), TickAll: Path + "/" + in.ID + "?all=true",
+		}
+		if s.Decision != nil {
+			s.Decider = care.StaffLabel(l, s.Decision.By)
+		} else if err := s.fill(p, rows, in.All); err != nil {
+			return page, err
+		}
+		if rule.Role != l.Actor.Role {
+			s.Items = nil
+		}
+		page.Steps = append(page.Steps, s)
+	}
+	return page, nil
 }
 
 func (s *StepState) fill(p *planner, rows []Row, tickAll bool) error {
@@ -130,6 +201,8 @@ type PreviewPage struct {
 	Faults   []CellFault
 	Warnings []CellFault
 	Unread   []string // headings that mean nothing here
+	Matching any      // for the template roll/matching; nil: no heading can be matched
+	Back     string   // the page that takes another file
 	Sheet    string   // the one that was read
 	Left     []string // other sheets with the same headings
 }
@@ -149,7 +222,7 @@ type CellFault struct {
 
 // ResultPage is the outcome of a step. The host fills it in, and shows its secrets once.
 type ResultPage struct {
-	Batch     string
+	Batch     string // empty: several
 	Done      int
 	Faults    []CellFault
 	Passwords []Password

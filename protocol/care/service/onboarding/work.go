@@ -1,10 +1,8 @@
 package onboarding
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -91,7 +89,6 @@ func (p *planner) items(step Step, row Row) ([]Item, error) {
 // mismatch stops an approval from reaching an account that is not the one that the row shows.
 func (p *planner) mismatch(row *Row) (*protocol.Refusal, error) {
 	s, err := care.ReadOrNone[care.StaffMember](p, care.StaffRef(care.ID(row.Cells["staff"])))
-	squeezed := func(name string) string { return strings.Join(strings.Fields(name), "") }
 	otherRole := slices.ContainsFunc(s.Roles, func(r care.Role) bool { return string(r) != row.Cells["role"] })
 	switch {
 	case s.Name == "":
@@ -127,7 +124,10 @@ func (p *planner) inEffect(c *Call) (bool, error) {
 
 // RoleWord names a role that a workbook can ask for, in zh-CN.
 func RoleWord(role string) string {
-	return care.RoleLabel(cmp.Or(care.Role(role), care.Doctor))
+	if role == "" {
+		return "不申请角色"
+	}
+	return care.RoleLabel(care.Role(role))
 }
 
 func (p *planner) describe(c *Call) [][2]string {

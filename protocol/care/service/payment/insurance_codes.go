@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/seal"
 )
@@ -28,11 +29,11 @@ const (
 )
 
 // codeShapes are the national codes that we know. They tell a code's type and catch typing errors, and a bureau's list
-// overrules them. T is for herbal pieces, and with 19 digits for granules (配方颗粒).
+// overrules them.
 var codeShapes = map[CodeType]*regexp.Regexp{
 	CodeInstitution: regexp.MustCompile(`^H[0-9]{11}$`),
 	CodeStaff:       regexp.MustCompile(`^[DNY][0-9]{12}$`),
-	CodeMedicine:    regexp.MustCompile(`^(X[0-9A-Z]{22}|[ZJ][0-9A-Z]{19}|T[0-9]{9}|T[0-9]{19})$`),
+	CodeMedicine:    chart.InsuranceCodeShape,
 	CodeService:     regexp.MustCompile(`^([0-9]{15}(-[0-9A-Za-z.-]{1,34})?|C[0-9]{19}|C[0-9]{26})$`),
 }
 
@@ -75,13 +76,20 @@ func mappingRef(t CodeType, own string) protocol.Ref {
 	return ref(KindMapping, care.ID(string(t)+"."+care.PaperCode(seal.Sum([]byte(strings.ToLower(own))))))
 }
 
-// NationalCode is "" for something unmapped.
+// NationalCode is "" for something unmapped. A medicine that was never mapped has the code of its catalogue entry.
 func NationalCode(r protocol.Reader, t CodeType, own string) (string, error) {
 	if t == CodeDiagnosis {
 		return DiagnosisCode(r, own)
 	}
 	m, err := care.ReadOrNone[Mapping](r, mappingRef(t, own))
-	return m.Code, err
+	if err != nil {
+		return "", err
+	}
+	if t != CodeMedicine || m.Own != "" {
+		return m.Code, nil
+	}
+	entry, _, err := chart.FindMedicine(r, care.ID(own))
+	return entry.InsuranceCode, err
 }
 
 // ItemCode is the national code of a bill's line.

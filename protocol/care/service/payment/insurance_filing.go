@@ -139,14 +139,19 @@ func catalogueOf(r protocol.Reader, place care.ID) ([]CatalogueEntry, error) {
 }
 
 func mappedPrices(r protocol.Reader, place care.ID) (out []CatalogueEntry, err error) {
-	prices := protocol.Query{Kind: billing.KindPrice, Index: "place", Match: []string{string(place)}}
-	err = each(r, prices, func(_ care.ID, p *billing.Price) (err error) {
-		if !p.Stopped {
-			out, err = appendMapped(r, out, CodeService, p.Code, p.Name)
+	prices, err := billing.PricesAt(r, place)
+	if err != nil {
+		return nil, err
+	}
+	for i := range prices {
+		if prices[i].Stopped {
+			continue
 		}
-		return err
-	})
-	return out, err
+		if out, err = appendMapped(r, out, CodeService, prices[i].Code, prices[i].Name); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
 }
 
 func mappedMedicines(r protocol.Reader) (out []CatalogueEntry, err error) {

@@ -30,7 +30,7 @@ func feeCategory(r protocol.Reader, place care.ID, l *billing.BillLine) (string,
 		}
 		return cmp.Or(byType[l.Type], "其他费用"), nil
 	}
-	price, err := care.ReadOrNone[billing.Price](r, billing.PriceRef(place, l.Code))
+	price, err := billing.FindPrice(r, place, l.Code)
 	price.Name, price.Unit = l.Name, l.Unit
 	switch code := feetype.Of(&price).Code; {
 	case feetype.IsTest(code):

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/table"
 )
@@ -22,10 +23,10 @@ var feesText string
 // FeeItem is a starter fee item. It is a draft until the county gives it a price.
 type FeeItem struct{ Name, Code, Unit, Visit string }
 
-// FeesPage prices the starter fee items for all village stations at once.
+// FeesPage prices the starter fee items in the county's list.
 type FeesPage struct {
-	Items    []FeeItem
-	Stations []care.ID
+	Items []FeeItem
+	Own   map[string][]care.ID // by an item's code, the stations with a price of their own
 }
 
 func fees() care.View {
@@ -37,16 +38,35 @@ func fees() care.View {
 			}
 		}
 		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+		if err != nil {
+			return page, err
+		}
+		page.Own = map[string][]care.ID{}
 		for i := range places {
 			if !places[i].Value.IsCampus() {
-				page.Stations = append(page.Stations, places[i].Ref.ID)
+				if err := page.addOwn(l, places[i].Ref.ID); err != nil {
+					return page, err
+				}
 			}
 		}
-		return page, err
+		return page, nil
 	})
 }
 
-// Sheet writes the typed prices as a sheet of the table "prices", with a row for each station and priced item.
+func (p *FeesPage) addOwn(r protocol.Reader, station care.ID) error {
+	for _, item := range p.Items {
+		has, err := care.Exists(r, billing.PriceRef(station, item.Code))
+		if err != nil {
+			return err
+		}
+		if has {
+			p.Own[item.Code] = append(p.Own[item.Code], station)
+		}
+	}
+	return nil
+}
+
+// Sheet writes the typed prices as a sheet of the table "prices", for the county's list and for each station's own price.
 func (p *FeesPage) Sheet(typed func(field string) string) (s table.Sheet, _ error) {
 	add := func(cells ...string) { s.Rows = append(s.Rows, table.Row{Line: len(s.Rows) + 1, Cells: cells}) }
 	add("code", "name", "price", "unit", "organisation", "basis", "visit")
@@ -58,12 +78,12 @@ func (p *FeesPage) Sheet(typed func(field string) string) (s table.Sheet, _ erro
 		if _, ok := care.ParseYuan(price); !ok {
 			return s, protocol.Refuse("price-form", "价格写成几元几角几分，例如 12.50").OnField(item.Code)
 		}
-		for _, station := range p.Stations {
+		for _, station := range append([]care.ID{billing.CountyList}, p.Own[item.Code]...) {
 			add(item.Code, item.Name, price, item.Unit, string(station), typed("basis"), item.Visit)
 		}
 	}
 	if len(s.Rows) == 1 {
-		return s, protocol.Refuse("fees-missing", "请先登记卫生站，并至少填写一项价格")
+		return s, protocol.Refuse("fees-missing", "请至少填写一项价格")
 	}
 	return s, nil
 }

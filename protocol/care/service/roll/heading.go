@@ -22,7 +22,9 @@ type Heading struct {
 	phones []int // all columns that may hold the mobile number
 }
 
-// fit is 2 for a heading that names the column, and 1 for one that does so only if there is no better. Bracketed
+const certainFit = 2
+
+// fit is certainFit for a heading that names the column, and 1 for one that does so only if there is no better. Bracketed
 // remarks are ignored, unless they change the meaning: 身份证号（户主） is not the resident's number.
 func (c *Column) fit(h table.Heading) int {
 	changesMeaning := func(remark string) bool { return wordings()["remark"][remark] != "" || aboutOther(remark) }
@@ -30,7 +32,7 @@ func (c *Column) fit(h table.Heading) int {
 	case !c.Mobile && slices.ContainsFunc(h.Remarks, changesMeaning):
 		return 0
 	case h.Is(c.Head, c.Field), h.Is(c.Also...), wordings()["heading"][h.Name] == sense:
-		return 2
+		return certainFit
 	case wordings()["fallback"][h.Name] == sense:
 		return 1
 	}
@@ -53,7 +55,7 @@ func (t *Table) places(h table.Header) (out []int, _ error) {
 		missing = append(missing, t.Columns[i].Head)
 	}
 	if missing != nil {
-		return out, protocol.Refuse("columns-missing", "没有找到这些列：%s。请对照模板", strings.Join(missing, "、"))
+		return out, protocol.Refuse("columns-missing", "没有找到这些列：%s", strings.Join(missing, "、"))
 	}
 	return out, nil
 }

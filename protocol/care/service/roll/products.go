@@ -13,7 +13,15 @@ var (
 	}
 	productMaker = Column{Head: "生产企业", Field: "maker"}
 	productPrice = Column{Head: "零售价", Field: "price", Must: true, Sense: "retail", UnitField: "priceUnit"}
+
+	productInsuranceCode = Column{Head: "医保编码", Field: "insuranceCode", Note: "国家医保药品编码，启用后即已对码"}
 )
+
+// forOperator is a pharmacist's table as the operator imports it.
+func forOperator(t Table) Table {
+	t.Role, t.Next = care.Operator, ""
+	return t
+}
 
 // products is a hospital's drug list. The starter formulary supplies the clinical content.
 var products = Table{
@@ -22,7 +30,7 @@ var products = Table{
 	Role:    care.Pharmacist,
 	Action:  "medicine.import-product",
 	Preview: "medicine.preview-product",
-	Note:    "请先批准基础药品目录。导入的药品由另一位药师启用；再次导入可以调价",
+	Note:    "导入的药品由没有参与导入的药师审核启用；再次导入可以调价",
 	Next:    "/medicine/drafts",
 	Once: [][]string{
 		{"name", "specification", "pack", "maker"}, {"name", "specification", "maker"}, {"name", "specification", "pack"},
@@ -34,11 +42,12 @@ var products = Table{
 		productMaker,
 		productPrice,
 		{Head: "批准文号", Field: "approval", Note: "医保对码按它匹配，建议填写", Also: []string{"国药准字"}},
+		productInsuranceCode,
 		{Head: "单位", Field: "priceUnit", Note: "价格的单位；不填是整盒"},
 		{Head: "包装数量", Field: "pack", Note: "规格里没有数量时填写", Sense: "packing", Also: []string{"包装规格"}},
 		{Head: "商品名", Field: "trade"},
 		{Head: "剂型", Field: "form", Note: "只用来与名称核对", Prose: true},
-		{Head: "一次用量", Field: "usual", Note: "基础目录没有的品种填写，带单位，例如 0.5g"},
+		{Head: "一次用量", Field: "usual", Note: "可以不填。填写时带单位，例如 0.5g"},
 		{Head: "多久一次", Field: "often", Note: "例如 每天 2 次", Words: frequencies(), Also: []string{"频次"}},
 		{Head: "给药途径", Field: "routes", Note: "例如 口服", Words: codes(chart.Routes), Many: true},
 		{Head: "抗菌药级别", Field: "antibiotic", Note: "非限制使用级、限制使用级或特殊使用级", Words: codes(chart.AntibioticLevels)},
@@ -62,7 +71,8 @@ var herbs = Table{
 		{Head: "单位", Field: "priceUnit", Note: "克、10g 或 kg；也可以写在价格后面，例如 16/kg"},
 		{Head: "规格", Field: "specification", Note: "按袋计价时写每袋的重量"},
 		productMaker,
-		{Head: "常用量", Field: "usual", Note: "基础目录没有的饮片填写每剂的克数", Also: []string{"一次用量"}},
+		productInsuranceCode,
+		{Head: "常用量", Field: "usual", Note: "每剂的克数，可以不填", Also: []string{"一次用量"}},
 		{Head: "治什么", Field: "for", Prose: true},
 	},
 }

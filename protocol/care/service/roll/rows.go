@@ -73,7 +73,11 @@ func (t *Table) Entries(h Heading, rows []table.Row) []Entry {
 func (e *Entry) complete(c *Column, head string) {
 	if c.Words != nil && slices.Equal(e.Values[c.Field], []string{NoCode}) {
 		delete(e.Values, c.Field)
-		e.Warnings = append(e.Warnings, protocol.Refuse("not-kept", "这是执业资格，不是职称，职称留空").OnField(c.Field))
+		why := protocol.Refuse("not-kept", "这是执业资格，不是职称，职称留空")
+		if c.Lenient {
+			why = protocol.Refuse("not-kept", "系统里没有对应的一项，这一格留空")
+		}
+		e.Warnings = append(e.Warnings, why.OnField(c.Field))
 	}
 	if c.UnitField == "" {
 		return
@@ -109,6 +113,8 @@ func (t *Table) Reading(values map[string][]string) (out []string) {
 			switch {
 			case c.Field == "number": // identity numbers are never shown whole
 				v = "…" + string([]rune(v)[max(0, len([]rune(v))-4):])
+			case v == c.Absent.Code:
+				v = c.Absent.Label
 			case c.Mobile:
 				v = mask.Phone(v)
 			case c.Words != nil:

@@ -3,6 +3,7 @@ package roll
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // Table is a list that can be brought.
@@ -13,7 +14,6 @@ type Table struct {
 	Action  protocol.ActionName
 	Columns []Column
 	Fixed   map[string]string // form values that every row has
-	Secret  bool              // each row gets a first password
 	Once    [][]string        // fields that together say what a row is about, the surest first: a file has each once
 	OncePer string            // an optional field: rows that differ in it are never duplicates
 
@@ -37,6 +37,8 @@ type Column struct {
 	Mobile      bool              // the first mobile number of all such columns is kept
 	Prose       bool              // free text: of two such columns the first is read and the other reported
 	Sense       string            // selects its headings in wordings.txt; empty: Field does
+	Lenient     bool              // a text that is none of Words is left out with a warning
+	Absent      care.Coded        // the value of every row if the file lacks the column
 	UnitField   string            // takes the unit in its heading, as in 单价（元/kg）
 
 	Key func(string) string // is equal for cells that name the same thing; nil: they are spelt alike
@@ -45,20 +47,16 @@ type Column struct {
 // phones is what people call the column of telephones.
 var phones = []string{"手机", "手机号", "手机号码", "联系电话", "电话号码"}
 
-func titles() map[string]string {
-	out := map[string]string{}
-	for _, t := range care.Titles {
-		out[t.Label] = t.Code
-	}
-	return out
-}
-
 // visits are the doctors whose visits cost something: all, or those of a title.
 func visits() map[string]string {
-	out := titles()
+	out := codes(care.Titles)
 	out["所有"], out["全部"], out["不收"] = "all", "all", "no"
 	return out
 }
+
+var countyList = care.Coded{Code: string(billing.CountyList), Label: billing.CountyListName}
+
+const pricesNote = "没有“机构”一列的价格表用于全县村卫生站，包括以后开的；卫生站自己有价格的按自己的。其中的一般诊疗费每次就诊收取"
 
 // Tables lists them.
 var Tables = []Table{
@@ -67,20 +65,17 @@ var Tables = []Table{
 		{Head: "类型", Field: "type", Must: true, Note: "县级医院、乡镇卫生院或村卫生站", Words: map[string]string{"县级医院": "county-hospital", "乡镇卫生院": "township", "村卫生站": "village"}},
 		{Head: "站点", Field: "site", Note: "村卫生站的站点编号"}, {Head: "统一社会信用代码", Field: "code"}, {Head: "地址", Field: "address", Prose: true}, {Head: "电话", Field: "phone", Also: phones, Prose: true},
 		{Head: "所属卫生院", Field: "township", Note: "乡镇卫生院的编号"}}},
-	{Name: "prices", Title: "收费标准", Role: care.Operator, Action: "catalogue.price", Once: [][]string{{"organisation", "code"}}, Columns: []Column{
+	{Name: "prices", Title: "收费标准", Role: care.Operator, Action: "catalogue.price", Note: pricesNote, Once: [][]string{{"organisation", "code"}}, Columns: []Column{
 		{Head: "收费编码", Field: "code", Must: true, Also: []string{"编码", "项目编码"}}, {Head: "项目名称", Field: "name", Must: true, Also: []string{"项目", "收费项目", "名称"}},
 		{Head: "价格", Field: "price", Must: true, Note: "几元几角几分，例如 12.50", Also: []string{"单价", "金额"}}, {Head: "单位", Field: "unit", Also: []string{"计价单位"}},
-		{Head: "机构", Field: "organisation", Must: true, Note: "机构的编号"}, {Head: "说明", Field: "note", Prose: true, Also: []string{"备注", "项目内涵"}}, {Head: "依据", Field: "basis", Prose: true, Also: []string{"文件依据"}},
+		{Head: "机构", Field: "organisation", Note: "机构的编号。没有这一列时，用于全县村卫生站", Absent: countyList},
+		{Head: "说明", Field: "note", Prose: true, Also: []string{"备注", "项目内涵"}}, {Head: "依据", Field: "basis", Prose: true, Also: []string{"文件依据"}},
 		{Head: "挂号时收", Field: "visit", Note: "只有挂号费、诊查费填写：所有，或者一种职称，例如 副主任医师", Words: visits()}}},
-	{Name: "staff", Title: "工作人员名册", Role: care.Operator, Action: "identity.enrol-staff", Secret: true, Once: [][]string{{"id"}}, Columns: []Column{
-		{Head: "工号", Field: "id", Must: true}, {Head: "姓名", Field: "name", Must: true}, {Head: "登录名", Field: "login", Must: true, Note: "小写字母、数字或短横线"},
-		{Head: "机构", Field: "organisation", Must: true, Note: "机构的编号"}, {Head: "科室", Field: "department", Note: "机构编号-科室代码，例如 c1-03"}, {Head: "职称", Field: "title", Note: "例如 主治医师", Words: titles()}, {Head: "专长", Field: "expertise"},
-		{Head: "手机号", Field: "phone", Also: phones, Mobile: true, Note: "接收急症警报，村医和县乡医生都要填"}}},
 	{Name: "residents", Title: "居民名册", Role: care.Doctor, Action: "identity.register", Fixed: map[string]string{"listed": "true"}, Once: [][]string{{"number"}, {"name", "birth"}}, Columns: []Column{
 		{Head: "姓名", Field: "name", Must: true}, {Head: "身份证号", Field: "number", Also: []string{"身份证", "身份证号码", "公民身份号码", "证件号", "证件号码"}, Note: "单元格要设成文本格式，否则后几位会变成 0"},
 		{Head: "性别", Field: "sex", Note: "没有身份证号时填写", Words: map[string]string{"男": "1", "女": "2"}}, {Head: "出生日期", Field: "birth", Day: true, Also: []string{"出生年月日", "生日"}, Note: "没有身份证号时填写，例如 1958-04-09；记不清的只写年份或年月"},
 		{Head: "电话", Field: "phone", Also: phones, Mobile: true}, {Head: "户号", Field: "household"}, {Head: "村民小组", Field: "group"}, {Head: "地址", Field: "address", Prose: true, Also: []string{"住址", "家庭住址", "现住址", "家庭地址"}}, {Head: "所属村站", Field: "home", Note: "在县平台导入时填写站点编号"}}},
-	products, herbs, inserts,
+	products, herbs, inserts, forOperator(products), forOperator(herbs),
 	medicines,
 }
 
@@ -105,6 +100,9 @@ func (t *Table) Values(places []int, cell func(int) string) (map[string][]string
 		values, err := c.read(cell(places[i]))
 		if err != nil {
 			return nil, err
+		}
+		if places[i] < 0 && c.Absent.Code != "" {
+			values = []string{c.Absent.Code}
 		}
 		if values != nil {
 			out[c.Field] = values

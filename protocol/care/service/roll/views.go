@@ -22,8 +22,10 @@ func list() care.View {
 				page.Tiles.Items = append(page.Tiles.Items, screen.Tile{Label: t.Title, Icon: "clipboard-list", Href: "/roll/" + t.Name})
 			}
 		}
-		if l.Site() == protocol.County && l.MayOpen(FeesPath) {
-			page.Tiles.Items = append(page.Tiles.Items, screen.Tile{Label: "卫生站常用收费项目", Icon: "clipboard-list", Href: FeesPath})
+		for _, other := range [][2]string{{"工作人员名册", "/roll/staff"}, {"卫生站常用收费项目", FeesPath}} {
+			if l.Site() == protocol.County && l.Actor.Role == care.Operator {
+				page.Tiles.Items = append(page.Tiles.Items, screen.Tile{Label: other[0], Icon: "clipboard-list", Href: other[1]})
+			}
 		}
 		return page, nil
 	})
@@ -87,8 +89,8 @@ type Outcome struct {
 	Sheet    string   // which was read, where the file has several lists
 	Left     []string // the others
 	Faults   []Fault
-	Warnings []Fault      // what is left out of rows that are imported
-	Secrets  screen.Table // first passwords, shown once
+	Warnings []Fault   // what is left out of rows that are imported
+	Matching *Matching // nil: no heading can be matched
 
 	Read       []ReadRow // the first of the Good rows, as they were understood
 	Unsure     []ReadRow // each is imported only if it is ticked

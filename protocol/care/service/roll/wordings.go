@@ -85,6 +85,9 @@ func (c *Column) codes(text string) (out []string, err error) {
 	}
 	for _, part := range parts {
 		code, ok := c.code(part)
+		if !ok && c.Lenient {
+			return []string{NoCode}, nil
+		}
 		if !ok {
 			allowed := strings.Join(slices.Sorted(maps.Keys(c.Words)), "、")
 			return nil, protocol.Refuse("cell-unknown", "没有这种%s。请选择%s的一种写法：%s", c.Head, c.Head, allowed).OnField(c.Field)

@@ -1,5 +1,5 @@
-// Package setup is the first-run checklist, which leads from an empty county to its first paid, insured visit. It stores
-// nothing: each step is ticked by the records that it produces.
+// Package setup is the first-run checklist, which leads from an empty county to its first patient, and lists what can wait.
+// It stores nothing: each step is ticked by the records that it produces.
 package setup
 
 import (
@@ -39,13 +39,12 @@ type Fault struct {
 
 // New is the checklist.
 func New(from Sources) care.Service {
-	steps := sequence(allSteps(from.Insurance))
 	return care.Service{
 		Name:        "setup",
 		Title:       "开通向导",
 		Screens:     screens,
-		Views:       []care.View{steps.checklist(from), launch()},
-		Contributes: []care.Contribution{care.WorkCounts{Count: steps.remaining}},
+		Views:       []care.View{checklist(from), launch()},
+		Contributes: []care.Contribution{care.WorkCounts{Count: remaining}},
 		Pages: []care.Page{{
 			Path: path, Channels: "portal", View: "setup.checklist", Template: "setup/checklist", Title: "开通向导",
 			Entry: &care.Entry{Icon: "list-checks", Label: "开通向导", Detail: "从安装到首次接诊", Order: 59, Group: care.MenuSystem},
@@ -58,26 +57,34 @@ func New(from Sources) care.Service {
 
 // Page is the checklist as it stands.
 type Page struct {
-	Done, Total int
-	Next        string // title of the first open step; empty: none
-	Steps       screen.Table
+	Progress // of the short path
+	Later    Progress
 	Installation
 
 	Content        screen.Table
 	MissingContent int // rows of Content
 }
 
+// Progress is how far a list of steps is.
+type Progress struct {
+	Done, Total int
+	Next        string // title of the first open step; empty: none
+	Steps       screen.Table
+}
+
 type sequence []step
 
-func (steps sequence) checklist(from Sources) care.View {
-	content := allContents(from.BuiltInLeaflet)
+func checklist(from Sources) care.View {
+	content, later := allContents(from.BuiltInLeaflet), laterSteps(from.Insurance)
 	return care.Show(care.View{
 		Name:    "setup.checklist",
 		Roles:   []care.Role{care.Operator, care.Security, care.Supervisor, care.Scheduler, care.Pharmacist},
 		Purpose: care.ForOperations,
-	}, func(l *care.Look, _ struct{}) (Page, error) {
-		page, err := steps.evaluate(l)
-		if err != nil {
+	}, func(l *care.Look, _ struct{}) (page Page, err error) {
+		if page.Progress, err = shortPath.evaluate(l, "接诊首位患者之前", screen.Warn); err != nil {
+			return page, err
+		}
+		if page.Later, err = later.evaluate(l, "可以以后再办", screen.Calm); err != nil {
 			return page, err
 		}
 		if from.Installation != nil {
@@ -90,28 +97,21 @@ func (steps sequence) checklist(from Sources) care.View {
 	})
 }
 
-func (steps sequence) evaluate(l *care.Look) (Page, error) {
-	page := Page{Total: len(steps), Steps: screen.Table{
-		Caption: "开通步骤",
+func (steps sequence) evaluate(l *care.Look, caption string, open screen.Kind) (Progress, error) {
+	page := Progress{Total: len(steps), Steps: screen.Table{
+		Caption: caption,
 		Columns: []screen.Column{{Label: "开通事项"}, {Label: "办理方法"}, {Label: "负责角色"}, {Label: "完成情况"}},
 	}}
-	opened, err := firstVisit(l)
-	if err != nil {
-		return page, err
-	}
 	for i, s := range steps {
 		done, err := s.done(l)
 		if err != nil {
 			return page, fmt.Errorf("setup step %d: %w", i+1, err)
 		}
-		mark := screen.Mark{Kind: screen.Warn, Text: "尚未办理"}
-		if s.optional {
-			mark = screen.Mark{Kind: screen.Calm, Text: "未办理，可选"}
-		}
+		mark := screen.Mark{Kind: open, Text: "尚未办理"}
 		if done {
 			mark = screen.Mark{Kind: screen.Good, Text: "已办妥"}
 			page.Done++
-		} else if passedOver := s.optional && opened; page.Next == "" && !passedOver {
+		} else if page.Next == "" {
 			page.Next = s.title
 		}
 		cells := []screen.Cell{s.link(l), {Text: s.how}, {Text: s.who}, {Mark: &mark}}
@@ -121,13 +121,13 @@ func (steps sequence) evaluate(l *care.Look) (Page, error) {
 }
 
 // remaining puts the open steps on the home page until the first patient has been seen.
-func (steps sequence) remaining(l *care.Look) ([]care.Count, error) {
+func remaining(l *care.Look) ([]care.Count, error) {
 	if l.Site() != protocol.County || !l.MayOpen(path) {
 		return nil, nil
 	}
 	if seen, err := firstVisit(l); seen || err != nil {
 		return nil, err
 	}
-	page, err := steps.evaluate(l)
+	page, err := shortPath.evaluate(l, "", screen.Warn)
 	return []care.Count{{Label: "开通向导", Icon: "list-checks", Path: path, Count: page.Total - page.Done}}, err
 }

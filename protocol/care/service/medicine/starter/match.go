@@ -60,6 +60,16 @@ func FormOf(name string) Form {
 	return form
 }
 
+// swallowedForms are tablets, pills, capsules, syrups and granules.
+var swallowedForms = []string{"01", "04", "05", "12", "14", "19", "20", "21", "22", "30", "54", "71"}
+
+var notSwallowed = regexp.MustCompile(`阴道|外用|舌下|吸入|口腔|含片|口含`)
+
+// Swallowed reports whether a product of this form is taken by mouth, as far as its name tells.
+func (f Form) Swallowed(name string) bool {
+	return strings.Contains(name, "口服") || slices.Contains(swallowedForms, f.Code) && !notSwallowed.MatchString(name)
+}
+
 func formIn(name string) Form {
 	for _, cells := range forms() {
 		for word := range strings.FieldsSeq(cells[0]) {

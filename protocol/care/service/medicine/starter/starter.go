@@ -1,6 +1,7 @@
 // Package starter is the formulary that a new county begins with: generic medicines and herbs with an adult's usual
 // dose, and order sets. It also matches a product's name and specification to them. The content is model-written and
-// not clinician-reviewed, so nothing in it is used until a county's pharmacist has approved it.
+// not clinician-reviewed, so a dose is used only through a product that a county's pharmacist has accepted, and a set
+// only once it is approved.
 package starter
 
 import (

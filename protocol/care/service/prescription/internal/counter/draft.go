@@ -311,20 +311,11 @@ func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
 
 // listedFee is the price for the doctor's title, else for all doctors; it is empty if the list has neither.
 func (b *draft) listedFee(r protocol.Reader) (billing.Price, error) {
-	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(b.place.ID))
-	if err != nil {
-		return billing.Price{}, err
-	}
 	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(b.visit.By))
 	if err != nil {
 		return billing.Price{}, err
 	}
-	for _, code := range []string{o.VisitCode(doctor.Title), o.VisitCode("")} {
-		if p, err := b.price(r, code); p.Code != "" || err != nil {
-			return p, err
-		}
-	}
-	return billing.Price{}, nil
+	return billing.VisitPrice(r, b.place.ID, "", doctor.Title)
 }
 
 // price is empty if the station does not charge for the code.
@@ -333,7 +324,7 @@ func (b *draft) price(r protocol.Reader, code string) (billing.Price, error) {
 	if code == "" || !ref.ID.Valid() {
 		return billing.Price{}, nil
 	}
-	p, err := care.ReadOrNone[billing.Price](r, ref)
+	p, err := billing.FindPrice(r, b.place.ID, code)
 	if p.Stopped {
 		return billing.Price{}, err
 	}
