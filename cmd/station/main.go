@@ -8,8 +8,6 @@ import (
 	"errors"
 	"flag"
 	"log/slog"
-	"os"
-	"runtime/debug"
 	"time"
 
 	"xiangyi/cmd/internal/boot"
@@ -94,23 +92,8 @@ func main() {
 	})
 }
 
-// memory is what the garbage collector aims at, unless GOMEMLIMIT says
-// otherwise: a station's box has 2 GB, and a browser runs on it too.
-// About 50 MB stay in use. With less room above that, more than one page in
-// twenty is served during a collection.
-const memory = 112 << 20
-
-// spare is how much of what is in use may be garbage, in percent, while the memory lasts: to collect more often takes time from
-// those who wait, and frees little.
-const spare = 300
-
 func run(ctx context.Context, path string, log *slog.Logger) error {
-	if os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(memory)
-	}
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(spare)
-	}
+	limitMemory()
 	var f file
 	if err := boot.Load(path, &f); err != nil {
 		return boot.Explain(err, path, check)
