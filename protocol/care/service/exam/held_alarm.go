@@ -18,6 +18,10 @@ const (
 	maxSigns      = 4                // in a task's subject
 	sameAlarmFor  = 10 * time.Minute // a monitor that repeats a value within this time brings no new evidence
 
+	// maxCompared is how many of the newest held readings a repeat is looked for in, so that each reading of a flood
+	// costs the same. A value that comes back after more than these rings again.
+	maxCompared = 50
+
 	// maxListed is how many other critical readings a page lists and discards. Each may have a task to close.
 	maxListed = protocol.MaxWrites/2 - 2
 )
@@ -101,13 +105,13 @@ func ringHeld(d *care.Deed, t care.Task, o *Observation) error {
 }
 
 func repeatsAlarm(r protocol.Reader, id care.ID, o *Observation) (bool, error) {
-	recent, err := care.All[Held](r, protocol.Query{
+	recent, _, err := care.First[Held](r, protocol.Query{
 		Kind:   KindHeld,
 		Index:  "state",
 		Match:  []string{string(o.Site), string(Waiting)},
 		From:   o.Received.Add(-sameAlarmFor),
 		Latest: true,
-	})
+	}, maxCompared)
 	sign := o.sign()
 	return slices.ContainsFunc(recent, func(f care.Found[Held]) bool {
 		return f.Ref.ID != id && f.Value.Reading.Device == o.Device && f.Value.Reading.sign() == sign

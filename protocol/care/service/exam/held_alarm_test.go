@@ -2,6 +2,7 @@ package exam
 
 import (
 	"fmt"
+	"iter"
 	"testing"
 	"time"
 
@@ -140,4 +141,44 @@ func TestAResidentWithoutATemperatureIsWarnedOfHypothermia(t *testing.T) {
 			t.Errorf("%s: warned %t", what, got)
 		}
 	}
+}
+
+// scanCounter counts the records that scans yield.
+type scanCounter struct {
+	protocol.Reader
+	records int
+}
+
+func (c *scanCounter) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
+	return func(yield func(protocol.Record, error) bool) {
+		for rec, err := range c.Reader.Scan(q) {
+			if c.records++; !yield(rec, err) {
+				return
+			}
+		}
+	}
+}
+
+func TestAFloodOfCriticalReadingsReadsABoundedNumberEach(t *testing.T) {
+	s := newScene(t)
+	var last care.ID
+	for range 3 * maxCompared {
+		s.Advance(time.Second)
+		last = s.measure(warmthOf("41.0")).ID
+	}
+	if task := s.heldTasks(1)[0].Value; task.Alarm.Renewals != 0 {
+		t.Errorf("a repeated value rang %d more times", task.Alarm.Renewals)
+	}
+	s.station.Look(func(r protocol.Reader) error {
+		h, _, err := care.Read[Held](r, HeldRef(last))
+		if err != nil {
+			return err
+		}
+		counter := &scanCounter{Reader: r}
+		repeated, err := repeatsAlarm(counter, last, &h.Reading)
+		if !repeated || counter.records > maxCompared+1 {
+			t.Errorf("repeated is %v after %d records", repeated, counter.records)
+		}
+		return err
+	})
 }
