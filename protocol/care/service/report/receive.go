@@ -30,10 +30,11 @@ type Incoming struct {
 
 // Limits of one report. A longer one belongs into a document beside it.
 const (
-	maxItems = 200
-	maxLine  = 200  // bytes of a name, unit or range
-	maxValue = 1000 // bytes of a value
-	maxText  = 8000 // bytes of a conclusion
+	maxItems  = 200
+	maxSource = 64   // bytes of the sending system's name
+	maxLine   = 200  // bytes of a name, unit or range
+	maxValue  = 1000 // bytes of a value
+	maxText   = 8000 // bytes of a conclusion
 )
 
 // Check refuses what cannot be filed.
@@ -41,10 +42,13 @@ func (in Incoming) Check() error {
 	bad := func(what string) error {
 		return protocol.Refuse("bad-report", "报告内容不完整：%s", what)
 	}
+	if err := in.checkSize(); err != nil {
+		return err
+	}
 	switch {
-	case in.Source == "" || len(in.Source) > 64 || in.Number == "" || len(in.Number) > maxLine:
+	case in.Source == "" || in.Number == "":
 		return bad("报告编号")
-	case in.Title == "" || len(in.Title) > maxLine || in.Issuer == "" || len(in.Issuer) > maxLine:
+	case in.Title == "" || in.Issuer == "":
 		return bad("名称")
 	case in.Issued.IsZero() || in.Version < 0:
 		return bad("报告时间")
@@ -52,20 +56,48 @@ func (in Incoming) Check() error {
 		return bad("状态")
 	case in.Category != Lab && in.Category != Imaging && in.Category != Exam:
 		return bad("类别")
-	case strings.TrimSpace(in.Name) == "" || len(in.Name) > maxLine:
+	case strings.TrimSpace(in.Name) == "":
 		return bad("姓名")
 	case in.Person == "" && in.Document.Number == "" || in.Person != "" && !in.Person.Valid():
 		return bad("证件号")
-	case len(in.Items) > maxItems || len(in.Conclusion) > maxText || len(in.Comment) > maxText:
-		return bad("篇幅")
 	case len(in.Panels) > 0 && !covers(in.Panels, len(in.Items)):
 		return bad("检查项目")
 	case in.Station != "" && !in.Station.Valid():
 		return bad("站点")
 	}
 	for _, i := range in.Items {
-		if i.Code == "" || i.Name == "" || len(i.Code)+len(i.Name)+len(i.Unit)+len(i.Range) > 4*maxLine || len(i.Value) > maxValue {
+		if i.Code == "" || i.Name == "" {
 			return bad("检查项目")
+		}
+	}
+	return nil
+}
+
+// checkSize names the first limit that a report exceeds.
+func (in *Incoming) checkSize() error {
+	if len(in.Items) > maxItems {
+		return protocol.Refuse("bad-report", "报告有 %d 个项目，最多 %d 个，请分成几份发送", len(in.Items), maxItems)
+	}
+	type field struct {
+		name        string
+		bytes, most int
+	}
+	fields := []field{
+		{"发送方", len(in.Source), maxSource},
+		{"报告编号", len(in.Number), maxLine},
+		{"名称", max(len(in.Title), len(in.Issuer)), maxLine},
+		{"姓名", len(in.Name), maxLine},
+		{"报告结论", len(in.Conclusion), maxText},
+		{"报告备注", len(in.Comment), maxText},
+	}
+	for _, i := range in.Items {
+		fields = append(fields,
+			field{"检查项目", len(i.Code) + len(i.Name) + len(i.Unit) + len(i.Range), 4 * maxLine},
+			field{"项目的结果值", len(i.Value), maxValue})
+	}
+	for _, f := range fields {
+		if f.bytes > f.most {
+			return protocol.Refuse("bad-report", "%s太长：有 %d 字节（UTF-8），最多 %d 字节", f.name, f.bytes, f.most)
 		}
 	}
 	return nil

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -266,6 +267,26 @@ func TestIntervalsAreReadAsLaboratoriesWriteThem(t *testing.T) {
 	for _, text := range []string{"", "<5.2", "阴性", "6.1-3.9", "-", "1-2-3"} {
 		if b := band(text); b != nil {
 			t.Errorf("%q gives %+v", text, b)
+		}
+	}
+}
+
+func TestATooLongReportIsRefusedWithItsLimit(t *testing.T) {
+	s := newScene(t)
+	long := strings.Repeat("a", 10_000)
+	for want, spoil := range map[string]func(*Incoming){
+		"报告结论太长：有 10000 字节（UTF-8），最多 8000 字节": func(in *Incoming) { in.Conclusion = long },
+		"报告编号太长：有 10000 字节（UTF-8），最多 200 字节":  func(in *Incoming) { in.Number = long },
+		"项目的结果值太长：有 10000 字节（UTF-8），最多 1000 字节": func(in *Incoming) {
+			in.Items = []Item{{Code: "a", Name: "甲", Value: long}}
+		},
+		"报告有 201 个项目，最多 200 个": func(in *Incoming) { in.Items = make([]Item, maxItems+1) },
+	} {
+		in := s.blood("L1", 1, Final, "d77")
+		spoil(&in)
+		no, ok := protocol.AsRefusal(in.Check())
+		if !ok || !strings.Contains(fmt.Sprintf(no.Words, no.Args...), want) {
+			t.Errorf("got %v, want %s", no, want)
 		}
 	}
 }
