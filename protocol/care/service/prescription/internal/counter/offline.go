@@ -35,7 +35,9 @@ func needPolicy(r protocol.Reader, k *safety.Checker, who care.Actor, c *rx.Case
 		return protocol.Refuse("offline-off", "县里没有允许断网发药，须待药师审核")
 	case c.By != who.ID || c.Site != r.Site():
 		return protocol.Refuse("not-prescriber", "只有开方医生能在开方的卫生站先发药")
-	case c.State == rx.Draft || c.State == rx.Second || c.State == rx.Returned:
+	case c.State == rx.Returned:
+		return protocol.Refuse("not-signed", "药师已退回这张处方，请按退回原因修改后重新签名")
+	case c.State == rx.Draft || c.State == rx.Second:
 		return protocol.Refuse("not-signed", "处方未签名")
 	case c.State != rx.Sent:
 		return rx.WhyUnchangeable(c)

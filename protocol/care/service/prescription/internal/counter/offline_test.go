@@ -182,3 +182,37 @@ func TestAnUnlistedMedicineIsNamedOnceAndOnlyOffline(t *testing.T) {
 	v.Settle()
 	expect(0)
 }
+
+func TestReviewThatArrivesDuringCheckout(t *testing.T) {
+	openForm := func(t *testing.T) (*Village, care.ID, any) {
+		v, _ := Payable(t)
+		outage(v, 7)
+		v.Stock(v.V01, Doctor, "v01", "A", 400, 5)
+		id := v.Signed(v.V01)
+		form := v.V01.AtCounter(Doctor, SlipBeforeReview(id))
+		v.V01.Restore()
+		v.Settle()
+		return v, id, form
+	}
+	t.Run("an approval lets the sale through, at the latest after a second look", func(t *testing.T) {
+		v, id, form := openForm(t)
+		v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: prescription.AsReviewer})
+		v.Settle()
+		_, err := v.V01.Try(Doctor, ActOffline, form)
+		if no, refused := protocol.AsRefusal(err); refused && no.Code == "amount-changed" {
+			_, err = v.V01.Try(Doctor, ActOffline, v.V01.AtCounter(Doctor, SlipBeforeReview(id)))
+		}
+		if err != nil || v.State(v.V01, id) != rx.Handed {
+			t.Errorf("the prescription is %s: %v", v.State(v.V01, id), err)
+		}
+	})
+	t.Run("a return is named", func(t *testing.T) {
+		v, id, form := openForm(t)
+		v.County.Do(Pharmacist, "prescription.return", v.County.ReturnForm(id, "不适宜"))
+		v.Settle()
+		_, err := v.V01.Try(Doctor, ActOffline, form)
+		if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(no.Words, "药师已退回") {
+			t.Errorf("got %v", err)
+		}
+	})
+}

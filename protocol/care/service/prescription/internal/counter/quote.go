@@ -68,6 +68,10 @@ func (b *draft) outdatedForm(in *Slip) error {
 		return in.Shown != 0
 	}
 	nothingOpen := b.next == nil && b.fee == nil
+	handedOut := func(s billing.NetSale) bool { return soldItsLines(s) && s.Handout != "" }
+	if nothingOpen && slices.ContainsFunc(b.account.Sales, handedOut) {
+		return protocol.Refuse("amount-changed", "药已经发出，也已经收过费，请勿重复发药。请核对收费发药记录")
+	}
 	if nothingOpen && slices.ContainsFunc(b.account.Sales, soldItsLines) {
 		return protocol.Refuse("amount-changed", "这次就诊已经收过费，这次没有重复收取。请核对缴费记录")
 	}

@@ -61,6 +61,8 @@ func TestAStaleCheckoutOfAChargedVisitSaysSo(t *testing.T) {
 		_, err := v.Submit(ActCheckout, form)
 		if no, refused := protocol.AsRefusal(err); !refused || !strings.Contains(no.Words, "已经收过费") {
 			t.Errorf("the second tab gets %v", err)
+		} else if strings.Contains(no.Words, "药已经发出") != (note == withMedicines) {
+			t.Errorf("the second tab is told of the medicines: %s", no.Words)
 		}
 	}
 	v.ExpectTill(3360, billing.Takings{Cash: 3360})
