@@ -4,9 +4,11 @@ import (
 	"errors"
 	"maps"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/codec/normal"
@@ -69,6 +71,8 @@ func Normalize(format, text string) (string, *protocol.Refusal) {
 func (f formField) fit(given []string) (any, *protocol.Refusal) {
 	text := strings.TrimSpace(given[0])
 	switch zero := reflect.Zero(f.of); {
+	case f.isName() && slices.ContainsFunc(given, hasControlCharacter):
+		return nil, protocol.Refuse("bad-input", "名字里有看不见的控制字符，请删掉后重新输入")
 	case f.format == "kg":
 		return optional[protocol.Decimal](Normalize("kg", text))
 	case f.of == reflect.TypeFor[protocol.Decimal]():
@@ -92,6 +96,14 @@ func (f formField) fit(given []string) (any, *protocol.Refusal) {
 		return out, nil
 	}
 	return nil, protocol.Refuse("bad-input", "“%s”填写得不对，请检查", given[0])
+}
+
+// isName reports a field that names a person or a thing. Other fields may need control characters, as a barcode does.
+func (f formField) isName() bool { return f.name == "name" || strings.HasSuffix(f.name, "Name") }
+
+// hasControlCharacter leaves tabs and line breaks alone, which cells of spreadsheets often have.
+func hasControlCharacter(text string) bool {
+	return strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && !strings.ContainsRune("\t\r\n", r) })
 }
 
 func optional[T ~string](value string, refusal *protocol.Refusal) (any, *protocol.Refusal) {

@@ -43,3 +43,16 @@ func TestFormValuesAreNormalised(t *testing.T) {
 		}
 	}
 }
+
+func TestNamesRefuseControlCharacters(t *testing.T) {
+	type input struct {
+		Name string `json:"name"`
+		Scan string `json:"scan"`
+	}
+	for name, refused := range map[string]bool{"王\x1b明": true, "王\x00明": true, "王明\x7f": true, "买买提·艾力": false, "甲\n乙": false} {
+		_, err := care.FromForm[input](url.Values{"name": {name}, "scan": {"01\x1d10"}})
+		if no, ok := protocol.AsRefusal(err); ok != refused || ok && no.Field != "name" {
+			t.Errorf("%q: %v", name, err)
+		}
+	}
+}
