@@ -5,6 +5,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"xiangyi/cmd/sandbox/outsider"
 )
 
 // offer is one submit button of a form on a page.
@@ -51,8 +53,8 @@ type field struct {
 func (o offer) open() *form {
 	f := &form{offer: o}
 	for e := range o.node.all("input", "select", "textarea") {
-		if e.has("name") && !e.has("disabled") {
-			f.add(e)
+		if control, ok := outsider.ReadField(e.Node); ok {
+			f.add(e, control)
 		}
 	}
 	for _, c := range f.fields {
@@ -61,33 +63,19 @@ func (o offer) open() *form {
 	return f
 }
 
-func (f *form) add(e element) {
-	c := &field{element: e, name: e.attr("name"), kind: cmp.Or(e.attr("type"), e.Data)}
+func (f *form) add(e element, control outsider.Field) {
+	c := &field{element: e, name: control.Name, kind: cmp.Or(e.attr("type"), e.Data)}
 	if group := f.named(c.name); c.kind == "radio" && group != nil {
 		c = group[0]
 	} else {
 		f.fields = append(f.fields, c)
 	}
-	switch c.kind {
-	case "radio", "checkbox":
-		c.options = append(c.options, e.attr("value"))
-		if e.has("checked") {
-			c.value = e.attr("value")
-		}
-	case "select":
-		for option := range e.all("option") {
-			if option.has("disabled") {
-				continue
-			}
-			if c.options == nil || option.has("selected") {
-				c.value = option.attr("value")
-			}
-			c.options = append(c.options, option.attr("value"))
-		}
-	case "textarea":
-		c.value = e.text()
-	default:
-		c.value = e.attr("value")
+	if control.Sent {
+		c.value = control.Value
+	}
+	c.options = append(c.options, control.Options...)
+	if c.kind == "radio" || c.kind == "checkbox" {
+		c.options = append(c.options, control.Value)
 	}
 }
 
