@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/cloud/connect/traffic"
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/delivery"
 	service "xiangyi/protocol/care/service/payment"
@@ -18,10 +19,23 @@ func (c *channel) attempt(ctx context.Context, j *job) error {
 	ctx, end := traffic.Begin(ctx, traffic.Entry{
 		Message: delivery.Message{System: c.system(), Matter: j.ref.Kind, ControlID: string(j.ref.ID)}, Key: j.rev.String(),
 	})
-	if j.problem = c.advance(ctx, j.ref); traffic.Captured(ctx) {
-		end("", j.problem)
+	problem := c.advance(ctx, j.ref)
+	if traffic.Captured(ctx) {
+		end("", problem)
 	}
-	return j.problem
+	return j.noteProblem(problem)
+}
+
+// noteProblem keeps an attempt's outcome, and returns it for the log unless it repeats a refusal. Only a person can end a
+// refusal, and the backlog shows it until then.
+func (j *job) noteProblem(problem error) error {
+	before, wasRefused := protocol.AsRefusal(j.problem)
+	now, isRefused := protocol.AsRefusal(problem)
+	j.problem = problem
+	if wasRefused && isRefused && before.Code == now.Code {
+		return nil
+	}
+	return problem
 }
 
 // reportBacklog counts the jobs that fail. The others wait for a payer, not for the provider.
