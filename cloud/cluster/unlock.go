@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care/service/stations"
 	"xiangyi/protocol/host/escrow"
 	"xiangyi/protocol/host/safe"
@@ -168,8 +169,8 @@ func (b *board) lastContact(id machineID) time.Time {
 
 // unlockWaits remembers since when attempts have found their site connected. A new leader begins again.
 type unlockWaits struct {
-	mu    sync.Mutex
-	since map[unlockAttempt]time.Time
+	makeSince sync.Once
+	since     *cache.Cache[unlockAttempt, time.Time]
 }
 
 type unlockAttempt struct {
@@ -177,24 +178,21 @@ type unlockAttempt struct {
 	id   string
 }
 
-// maxUnlockWaits bounds what tickets' holders can make a node remember.
-const maxUnlockWaits = 10000
+// These bound what tickets' holders can make a node remember. An attempt that was forgotten waits anew.
+const (
+	maxUnlockWaitBytes = 2 << 20
+	unlockWaitAge      = 7 * 24 * time.Hour
+)
+
+func (w *unlockWaits) all() *cache.Cache[unlockAttempt, time.Time] {
+	w.makeSince.Do(func() { w.since = cache.New(maxUnlockWaitBytes, unlockWaitAge, cache.SizeOf[unlockAttempt, time.Time]) })
+	return w.since
+}
 
 func (w *unlockWaits) began(in *stations.UnlockRequest, now time.Time) time.Time {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.since == nil || len(w.since) >= maxUnlockWaits {
-		w.since = map[unlockAttempt]time.Time{}
-	}
-	attempt := unlockAttempt{in.Claim.Site, in.Attempt}
-	if _, known := w.since[attempt]; !known {
-		w.since[attempt] = now
-	}
-	return w.since[attempt]
+	return w.all().GetOrSet(unlockAttempt{in.Claim.Site, in.Attempt}, now)
 }
 
 func (w *unlockWaits) forget(in *stations.UnlockRequest) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	delete(w.since, unlockAttempt{in.Claim.Site, in.Attempt})
+	w.all().Delete(unlockAttempt{in.Claim.Site, in.Attempt})
 }

@@ -3,7 +3,9 @@ package gateway
 import (
 	"crypto/rand"
 	"crypto/tls"
-	"sync"
+	"time"
+
+	"xiangyi/protocol/cache"
 )
 
 // sessions remembers how stations were let in, so that what one shows when its line
@@ -11,17 +13,18 @@ import (
 // certificates in it: a kilobyte and more that a station sends each time before
 // anything else, a fifth of a second at 64 kbit/s.
 type sessions struct {
-	mu         sync.Mutex
-	young, old map[string][]byte
+	states *cache.Cache[string, []byte]
 }
 
-// mostSessions is how many are young: some for each connection of 500 stations, 1 KB
-// each. Twice as many are remembered. Who was forgotten shows its certificate again.
-const mostSessions = 8192
+// A station whose session was forgotten shows its certificate again.
+const (
+	maxSessionBytes = 16 << 20           // some for each connection of 500 stations, 1 KB each
+	sessionAge      = 7 * 24 * time.Hour // the longest life of a ticket: RFC 8446, 4.6.1
+)
 
 // remembered gives a configuration whose sessions stay here.
 func remembered(c *tls.Config) *tls.Config {
-	s := &sessions{young: map[string][]byte{}}
+	s := &sessions{states: cache.New(maxSessionBytes, sessionAge, cache.SizeOf[string, []byte])}
 	c = c.Clone()
 	c.WrapSession, c.UnwrapSession = s.wrap, s.unwrap
 	return c
@@ -34,22 +37,12 @@ func (s *sessions) wrap(_ tls.ConnectionState, session *tls.SessionState) ([]byt
 	}
 	var name [16]byte
 	_, _ = rand.Read(name[:]) // does not fail
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(s.young) == mostSessions {
-		s.young, s.old = map[string][]byte{}, s.young
-	}
-	s.young[string(name[:])] = b
+	s.states.Set(string(name[:]), b)
 	return name[:], nil
 }
 
 func (s *sessions) unwrap(name []byte, _ tls.ConnectionState) (*tls.SessionState, error) {
-	s.mu.Lock()
-	b, known := s.young[string(name)]
-	if !known {
-		b, known = s.old[string(name)]
-	}
-	s.mu.Unlock()
+	b, known := s.states.Get(string(name))
 	if !known {
 		return nil, nil
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/go-jose/go-jose/v4"
 
 	"xiangyi/cloud/connect/internal/httpcall"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/codec/jwks"
 )
 
@@ -30,6 +31,12 @@ type keySet struct {
 	asked, until time.Time
 }
 
+// newKeySets has room for 512 registered addresses.
+func newKeySets() *cache.Cache[string, *keySet] {
+	const maxBytes, setBytes, age = 4 << 20, 8 << 10, time.Hour
+	return cache.New(maxBytes, age, func(string, *keySet) int { return setBytes })
+}
+
 // keysOf gives a client's keys; an unknown or revoked client has none. jku, if given, must be the registered address.
 func (s *Server) keysOf(ctx context.Context, c *client, jku any) []jose.JSONWebKey {
 	if !strings.HasPrefix(c.Keys, "http") {
@@ -39,8 +46,7 @@ func (s *Server) keysOf(ctx context.Context, c *client, jku any) []jose.JSONWebK
 	if jku != nil && jku != c.Keys {
 		return nil
 	}
-	entry, _ := s.keySets.LoadOrStore(c.Keys, &keySet{})
-	set, now := entry.(*keySet), s.config.Now()
+	set, now := s.keySets.GetOrSet(c.Keys, &keySet{}), s.config.Now()
 	set.mu.Lock()
 	defer set.mu.Unlock()
 	if now.Before(set.until) || now.Sub(set.asked).Abs() < keysRetry {

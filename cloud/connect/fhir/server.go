@@ -8,12 +8,12 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
-	"sync"
 	"time"
 
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/subscribers"
 	"xiangyi/protocol/host/ratelimit"
@@ -60,7 +60,7 @@ type Server struct {
 	mux       http.ServeMux
 	byClient  *ratelimit.Limiter
 	byAddress *ratelimit.Limiter
-	keySets   sync.Map // of *keySet, by address
+	keySets   *cache.Cache[string, *keySet] // by address
 	downloads chan struct{}
 }
 
@@ -82,6 +82,7 @@ func Open(c Config) (s *Server, err error) {
 		tickets:   seal.Derive(c.TokenSecret, "xiangyi fhir tickets").Prepare(),
 		byClient:  newLimiter(c),
 		byAddress: newLimiter(c),
+		keySets:   newKeySets(),
 		downloads: make(chan struct{}, maxDownloads),
 	}
 	if s.index, err = index.Open(c.Dir, c.Store, s.ids, c.Restores); err != nil {

@@ -6,12 +6,12 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/internal/soapcall"
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/hip"
 	"xiangyi/protocol/codec/markup"
@@ -49,13 +49,20 @@ type Platform struct {
 	client   *soapcall.Client
 	standard standard
 	// partial holds the accepted messages of letters that have more to send.
-	partial sync.Map
+	partial *cache.Cache[string, bool]
 }
+
+// A message that was forgotten is sent again under the same ID, as after a restart.
+const (
+	maxPartialBytes = 4 << 20
+	partialAge      = 7 * 24 * time.Hour
+)
 
 // New makes the connector. It connects when there is something to send.
 func New(c Config) *Platform {
 	c.Mapping = cmp.Or(c.Mapping, &Mapping{})
 	p := &Platform{Config: c, client: soapcall.New(c.Road, c.Timeout, &c.Mapping.SOAP)}
+	p.partial = cache.New(maxPartialBytes, partialAge, cache.SizeOf[string, bool])
 	p.standard = wst846{p}
 	if c.Mapping.Standard == WST790 {
 		p.standard = newWST790(p)
@@ -168,7 +175,7 @@ func (l *letter) Ask(ctx context.Context) (connect.Answer, bool, error) {
 		case err != nil:
 			return connect.Answer{}, false, err
 		case slices.ContainsFunc(response.Find("clinicalDocument").At("id").All("*"), isIt):
-			l.p.partial.Store(m.id, true) // so Send has nothing to do for it
+			l.p.partial.Set(m.id, true) // so Send has nothing to do for it
 		case !hip.NothingFound(response):
 			return connect.Answer{}, false, connect.ErrCannotAsk
 		}
@@ -182,7 +189,7 @@ func (*letter) Settle(context.Context, connect.Answer) error { return nil }
 // Send implements connect.Letter.
 func (l *letter) Send(ctx context.Context) (a connect.Answer, err error) {
 	for i, m := range l.messages {
-		if _, sent := l.p.partial.Load(m.id); sent {
+		if _, sent := l.p.partial.Get(m.id); sent {
 			continue
 		}
 		if a, err = l.p.send(ctx, m); err != nil || !a.Accepted() {
@@ -191,7 +198,7 @@ func (l *letter) Send(ctx context.Context) (a connect.Answer, err error) {
 			}
 			return a, err
 		}
-		l.p.partial.Store(m.id, true)
+		l.p.partial.Set(m.id, true)
 	}
 	for _, m := range l.messages {
 		l.p.partial.Delete(m.id)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/delivery"
 )
@@ -25,9 +26,12 @@ const (
 	excerptBytes = 8 << 10 // kept of any other message, and of a response
 	maxPending   = 1024    // entries that wait to be stored
 	maxBatch     = 64      // entries that are stored at once
-	maxRecent    = 10_000
 	repeatWindow = 10 * time.Minute
 	maxRetries   = 20 // failed retries logged for one system in a repeatWindow
+
+	// A failure that was forgotten is logged once more.
+	maxRecentBytes = 4 << 20
+	recentAge      = 24 * time.Hour
 )
 
 // Recorder writes one node's part of the message log. It is safe for concurrent use.
@@ -44,7 +48,7 @@ type Recorder struct {
 	dropped atomic.Int64
 
 	mu     sync.Mutex
-	recent map[string]time.Time
+	recent *cache.Cache[string, time.Time]
 	queues map[care.ID]delivery.Queue
 
 	retries      map[care.ID]int // by system
@@ -58,7 +62,8 @@ func New(engine *care.Engine, store protocol.Store, now func() time.Time, log *s
 	return &Recorder{
 		engine: engine, store: store, now: now, log: log,
 		pending: make(chan Entry, maxPending), routine: make(chan Entry, maxPending),
-		recent: map[string]time.Time{}, queues: map[care.ID]delivery.Queue{},
+		recent: cache.New(maxRecentBytes, recentAge, cache.SizeOf[string, time.Time]),
+		queues: map[care.ID]delivery.Queue{},
 	}
 }
 
@@ -130,13 +135,11 @@ func Note(ctx context.Context, e Entry) {
 	key, now := fmt.Sprintln(e.System, e.Key, e.Type, e.Outcome, e.Reason), r.now()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if now.Sub(r.recent[key]) < repeatWindow || r.excessRetry(&e, now) {
+	if logged, _ := r.recent.Get(key); now.Sub(logged) < repeatWindow || r.excessRetry(&e, now) {
 		return
 	}
-	if len(r.recent) >= maxRecent {
-		clear(r.recent)
-	}
-	r.recent[key], e.Key = now, fmt.Sprint(key, now.UnixNano())
+	r.recent.Set(key, now)
+	e.Key = fmt.Sprint(key, now.UnixNano())
 	r.Add(e)
 }
 
@@ -147,8 +150,8 @@ func (r *Recorder) excessRetry(e *Entry, now time.Time) bool {
 		return false
 	}
 	key := fmt.Sprintln(e.System, e.Key) // without the reason, which may differ at each attempt
-	if _, failedBefore := r.recent[key]; !failedBefore {
-		r.recent[key] = now
+	if _, failedBefore := r.recent.Get(key); !failedBefore {
+		r.recent.Set(key, now)
 		return false
 	}
 	if r.retries == nil || now.Sub(r.retriesSince) >= repeatWindow {

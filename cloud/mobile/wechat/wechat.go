@@ -13,6 +13,8 @@ import (
 	"net/url"
 	"sync"
 	"time"
+
+	"xiangyi/protocol/cache"
 )
 
 // Client signs users in for one service account.
@@ -20,18 +22,23 @@ type Client struct {
 	AppID, Secret string
 	Open, API     string // origins of the authorisation page and the API; empty: WeChat's own
 
-	recent sync.Map // by state and code: the exchange, done once
+	makeRecent sync.Once
+	recent     *cache.Cache[[2]string, onceExchange] // by state and code
 }
+
+// onceExchange asks WeChat at its first call, and then repeats the result.
+type onceExchange = func() (string, error)
 
 // ErrSnapshot is the virtual user of WeChat's snapshot mode, who must never be linked to a resident.
 var ErrSnapshot = errors.New("wechat: snapshot user")
 
 const (
-	timeout     = 8 * time.Second
-	repeatGrace = 30 * time.Second
-	maxAnswer   = 16 << 10
-	maxCode     = 256
-	defaultAPI  = "https://api.weixin.qq.com"
+	timeout        = 8 * time.Second
+	repeatGrace    = 30 * time.Second
+	maxRecentBytes = 4 << 20
+	maxAnswer      = 16 << 10
+	maxCode        = 256
+	defaultAPI     = "https://api.weixin.qq.com"
 )
 
 var httpClient = http.Client{Timeout: timeout,
@@ -50,14 +57,9 @@ func (c *Client) Account(ctx context.Context, code, state string) (string, error
 	if code == "" || len(code) > maxCode {
 		return "", errors.New("wechat: no usable code in the callback")
 	}
-	key := [2]string{state, code}
-	once, repeated := c.recent.LoadOrStore(key, sync.OnceValues(func() (string, error) {
-		return c.exchange(context.WithoutCancel(ctx), code)
-	}))
-	if !repeated {
-		time.AfterFunc(repeatGrace, func() { c.recent.Delete(key) })
-	}
-	return once.(func() (string, error))()
+	c.makeRecent.Do(func() { c.recent = cache.New(maxRecentBytes, repeatGrace, cache.SizeOf[[2]string, onceExchange]) })
+	exchange := sync.OnceValues(func() (string, error) { return c.exchange(context.WithoutCancel(ctx), code) })
+	return c.recent.GetOrSet([2]string{state, code}, exchange)()
 }
 
 func (c *Client) exchange(ctx context.Context, code string) (string, error) {

@@ -18,6 +18,8 @@ import (
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
+
+	"xiangyi/protocol/cache"
 )
 
 // Config of a provider.
@@ -45,6 +47,8 @@ var ErrAway = errors.New("the provider of accounts is away")
 const (
 	patience = 5 * time.Second  // for one answer
 	lasts    = 10 * time.Minute // from leaving to coming back
+
+	maxEndedBytes = 16 << 20 // about 90,000 sign-ins within lasts
 )
 
 // Provider is one. It may be used by several goroutines.
@@ -53,8 +57,8 @@ type Provider struct {
 	road *http.Client
 
 	mu    sync.Mutex
-	found *oidc.Provider       // nil until it first answered
-	ended map[string]time.Time // states that came back, and when they may be forgotten
+	found *oidc.Provider             // nil until it first answered
+	ended *cache.Table[string, bool] // states that came back
 }
 
 // New makes one. It may be away for days.
@@ -68,7 +72,11 @@ func New(c Config) (*Provider, error) {
 	}
 	road := http.DefaultTransport.(*http.Transport).Clone()
 	road.TLSClientConfig = &tls.Config{RootCAs: c.Roots, MinVersion: tls.VersionTLS12}
-	return &Provider{Config: c, road: &http.Client{Timeout: patience, Transport: road}, ended: map[string]time.Time{}}, nil
+	return &Provider{
+		Config: c,
+		road:   &http.Client{Timeout: patience, Transport: road},
+		ended:  cache.NewTable(maxEndedBytes, lasts, cache.SizeOf[string, bool]),
+	}, nil
 }
 
 // Begin gives the address to which somebody is sent, and what must be kept until they are back.
@@ -99,9 +107,11 @@ func (p *Provider) End(ctx context.Context, e Errand, answer url.Values) (subjec
 		return "", errors.New("openid: the answer is to another question")
 	case age < 0 || age > lasts:
 		return "", errors.New("openid: the answer comes too late")
-	case !p.once(e.State):
-		return "", errors.New("openid: the answer came before")
-	case answer.Get("code") == "":
+	}
+	if err := p.useState(e.State); err != nil {
+		return "", err
+	}
+	if answer.Get("code") == "" {
 		return "", fmt.Errorf("openid: the provider says %q", answer.Get("error"))
 	}
 	p.mu.Lock()
@@ -140,18 +150,17 @@ func (p *Provider) End(ctx context.Context, e Errand, answer url.Values) (subjec
 	return id.Subject, nil
 }
 
-// once reports whether a state comes back for the first time. On another node the provider would refuse the code.
-func (p *Provider) once(state string) bool {
+// useState accepts a state once. On another node the provider would refuse the code.
+func (p *Provider) useState(state string) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for s, until := range p.ended {
-		if p.Now().After(until) {
-			delete(p.ended, s)
-		}
+	if _, again := p.ended.Get(state); again {
+		return errors.New("openid: the answer came before")
 	}
-	_, again := p.ended[state]
-	p.ended[state] = p.Now().Add(lasts)
-	return !again
+	if !p.ended.Put(state, true) {
+		return errors.New("openid: too many sign-ins in ten minutes")
+	}
+	return nil
 }
 
 // discover finds out how the provider is spoken to. An answer in another issuer's name is none.
