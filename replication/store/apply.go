@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
+	"xiangyi/protocol/stamp"
 )
 
 // Apply stores a Change: its envelope, revisions, heads, index rows, scope rows
@@ -209,11 +210,16 @@ func (b *Batch) recount(rev protocol.Rev, row *revisionRow, held bool) error {
 	}
 	row.counted = true
 	b.count(marksOf(rev, &row.write))
+	b.stamped.applying = true // only its Level changes, which has no stamp
+	defer func() { b.stamped.applying = false }()
 	return b.set(revisionKey(rev), row.append(nil))
 }
 
 // applyHeads writes the revision and moves the record's heads and index rows.
 func (b *Batch) applyHeads(rev protocol.Rev, w *protocol.Write, row []byte, fresh rowSet) error {
+	b.stamped.applying = true
+	defer func() { b.stamped.applying = false }()
+	b.stamped.writes = appendRowStamps(stamp.AppendRecord(b.stamped.writes, w.Ref), fresh)
 	record, err := b.record(w.Ref)
 	if err != nil {
 		return err
@@ -243,6 +249,7 @@ func (b *Batch) applyHeads(rev protocol.Rev, w *protocol.Write, row []byte, fres
 	if err != nil {
 		return err
 	}
+	b.stamped.writes = appendRowStamps(b.stamped.writes, old)
 	now := rowSet{}
 	if kept := slices.DeleteFunc(slices.Clone(record.heads), func(r protocol.Rev) bool { return r == rev }); len(kept) > 0 {
 		if now, err = b.liveRows(specs[:1], w.Ref, kept); err != nil {

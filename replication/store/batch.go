@@ -21,6 +21,7 @@ type Batch struct {
 	made        *Overlay // of the round that this batch stores: index rows made already
 	changed     []string // keys of those rows that looks remember, up to mostChanged
 	scopeWrites []scopeWrite
+	stamped     batchStamps
 	fed         []protocol.Item
 	rewrote     bool                      // something that the feed told is another thing now, or gone
 	amended     bool                      // a Change came again, perhaps with more writes
@@ -49,6 +50,7 @@ func (b *Batch) delete(key []byte) error {
 }
 
 func (b *Batch) remembered(key []byte) {
+	b.stamped.rowWritten(key)
 	switch {
 	case len(b.changed) == mostChanged:
 	case key[0] == rowRecord, key[0] == rowRevision:

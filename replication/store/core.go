@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
+	"xiangyi/protocol/stamp"
 )
 
 // CoreOptions says where records live and for whom.
@@ -50,6 +51,7 @@ type Core struct {
 	ciphers seal.Ciphers
 	opened  opened
 	recent  recent
+	stamps  *stamp.Log
 	sums    sums
 	follows followCache
 	scoped  scopeIndex // empty at a station
@@ -91,9 +93,10 @@ func OpenCore(o CoreOptions) (*Core, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open records: %w: %w", ErrDisk, err)
 	}
-	c.db = db
+	c.db, c.stamps = db, stamp.NewLog(stationStamps)
 	if o.Authority && !o.Small {
 		c.recent.spare, c.opened.spare = nodeCacheBytes, nodeCacheBytes
+		c.stamps = stamp.NewLog(countyStamps)
 	}
 	for _, m := range c.marks {
 		c.index[m.Number] = seal.NewTokens(o.Keys.Index(m.Number))
@@ -215,7 +218,9 @@ func (c *Core) Update(change func(*Batch) error) error {
 	}
 	if b.respecified {
 		c.respecs.Add(1)
+		b.stamped.all = true
 	}
+	b.stamped.announce(c.stamps)
 	c.recent.change(b.changed)
 	c.follows.announce(c.recent.begin()+1, b.scopeWrites)
 	if c.opts.Authority {
@@ -228,6 +233,7 @@ func (c *Core) Update(change func(*Batch) error) error {
 		c.under.Store(b.turned)
 	}
 	c.recent.stored()
+	c.stamps.Commit()
 	c.sums.keep(b.summed)
 	if b.rewrote {
 		c.fresh.forget()
@@ -277,7 +283,7 @@ func (c *Core) fail(err error) error {
 // them. Every look begins here, and a row to read would be half of what a short one costs.
 func (c *Core) look() (*Snapshot, error) {
 	before := c.respecs.Load()
-	s := &Snapshot{core: c, specs: c.specs.Load(), began: c.recent.begin()}
+	s := &Snapshot{core: c, specs: c.specs.Load(), began: c.recent.begin(), stamps: c.stamps.Snapshot()}
 	s.txn = c.db.begin(false)
 	if before%2 == 0 && before == c.respecs.Load() && s.specs != nil {
 		return s, nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/stamp"
 )
 
 // Overlay is what earlier Changes of the same batch wrote and the store does
@@ -16,7 +17,8 @@ type Overlay struct {
 	changes map[protocol.Position]protocol.Change
 	keys    map[string]protocol.Position
 	bytes   int
-	under   *Overlay // of Changes before these; nil: none are left out of the store
+	stamps  []stamp.Write // of its records, at a station
+	under   *Overlay      // of Changes before these; nil: none are left out of the store
 
 	// The index rows of what it wrote, for whoever stores it under the same specs.
 	rows  map[protocol.Rev]rowSet
@@ -62,6 +64,7 @@ func (o *Overlay) Add(c protocol.Change) {
 
 // take moves the records of a finished action in.
 func (o *Overlay) take(own *Overlay) {
+	o.stamps = append(o.stamps, own.stamps...)
 	if o.specs == nil {
 		o.rows, o.specs = own.rows, own.specs
 	} else if o.specs == own.specs {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/stamp"
 )
 
 // Snapshot is one consistent look. It implements protocol.Reader, is valid only
@@ -19,8 +20,9 @@ type Snapshot struct {
 	specs  *specSet
 	now    time.Time
 	clock  protocol.ClockState
-	frozen bool    // own custody may not be used
-	began  uint64  // as recent counts
+	frozen bool   // own custody may not be used
+	began  uint64 // as recent counts
+	stamps stamp.Snapshot
 	read   *lately // nil in a batch, whose records change
 	marks  map[markName]protocol.Seq
 	waits  map[protocol.Position]bool // as waitsThere read it

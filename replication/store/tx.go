@@ -125,6 +125,7 @@ func (t *tx) put(d protocol.Draft) (protocol.Rev, error) {
 		}
 	}
 	t.own.index(rev, rows, t.specs)
+	t.stampPut(&spec, d.Ref, record.Heads, rows)
 	t.rows += t.specs.asked(rows)
 	t.change.Writes = append(t.change.Writes, w)
 	t.own.put(record.Heads, protocol.Head{Rev: rev, Write: w, HLC: t.change.HLC})
