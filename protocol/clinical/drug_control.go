@@ -92,7 +92,17 @@ func nameHasAny(name string, parts []string) bool {
 }
 
 // Control looks the product up in the built-in table.
-func (p DrugProduct) Control() (c DrugControl) {
+func (p DrugProduct) Control() DrugControl {
+	key := productKey{p.Name, strings.Join(p.Ingredients, "\x00"), p.ATC, p.Herb, p.Injected, p.OralLiquid, p.Systemic}
+	c, known := productControls.Get(key)
+	if !known {
+		c = p.readControl()
+		productControls.Set(key, c)
+	}
+	return c
+}
+
+func (p DrugProduct) readControl() (c DrugControl) {
 	if p.Herb {
 		return drugControls().herb(p)
 	}

@@ -252,7 +252,7 @@ func (f *Formulary) Resolve(generic string, ingredients []string, atc string) (o
 			unknown = nil
 		}
 	}
-	for _, code := range slices.Concat(codes, f.Lookup(drugBrackets.ReplaceAllString(generic, "")), unknown) {
+	for _, code := range slices.Concat(codes, f.namedIn(generic), unknown) {
 		if !slices.ContainsFunc(out, func(s Substance) bool { return s.Code == code }) {
 			out = append(out, f.Substance(code))
 		}

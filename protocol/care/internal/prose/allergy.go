@@ -137,7 +137,9 @@ func Answers(history string, codes []string) bool {
 
 // SuspectedReactions finds the passages that may tell of a reaction, but are too vague to propose an allergy.
 func SuspectedReactions(narrative string) []clinical.SuspectedReaction {
-	return clinical.Drugs().SuspectedReactions(narrative)
+	return remembered(reading{reader: "reactions", text: narrative}, func() []clinical.SuspectedReaction {
+		return clinical.Drugs().SuspectedReactions(narrative)
+	})
 }
 
 // Asserts reports whether an allergy history states an allergy to one of some space-separated codes.

@@ -73,7 +73,11 @@ func isProductName(clause string) bool {
 
 // PastConditions reads a past history (既往史) as one statement for each clause that states an illness. Passage is the
 // clause, and Name the listed illness that it names, if any.
-func PastConditions(history string) (out []summary.Statement) {
+func PastConditions(history string) []summary.Statement {
+	return remembered(reading{reader: "past", text: history}, func() []summary.Statement { return readPastConditions(history) })
+}
+
+func readPastConditions(history string) (out []summary.Statement) {
 	for _, clause := range PastClauses(history) {
 		if (!StatesIllness(clause) || isProductName(clause)) && len(Diseases("", clause)) == 0 {
 			continue

@@ -34,10 +34,15 @@ var (
 
 // Results proposes each analyte that a text of some day names with a number. A missing unit is taken as the standard
 // one. A value that is then impossible, or whose unit is not understood, has the status Unknown.
-func Results(text string, day time.Time) (out []summary.Statement) {
+func Results(text string, day time.Time) []summary.Statement {
 	if !strings.ContainsFunc(text, unicode.IsDigit) {
 		return nil
 	}
+	key := reading{reader: "results", text: text, day: day.Format(time.RFC3339Nano)}
+	return remembered(key, func() []summary.Statement { return readResults(text, day) })
+}
+
+func readResults(text string, day time.Time) (out []summary.Statement) {
 	text = clinical.FoldText(text)
 	for _, a := range summary.Analytes() {
 		for _, name := range a.Names {
