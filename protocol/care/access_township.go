@@ -96,12 +96,17 @@ func notCheckedIn() error {
 
 // limitTimeline has a list of what was done in a period skip the villages' records, which outnumber the node's own.
 func (g *guard) limitTimeline(q *protocol.Query) (err error) {
-	chronological := func(x protocol.Index) bool { return x.Name == q.Index && x.Time == "at" }
-	ofPeriod := len(q.Match) == 0 || !q.From.IsZero() && ID(q.Match[0]).MintedAt() == ""
-	if ofPeriod && g.health[q.Kind] && g.personOf(q) == "" && slices.ContainsFunc(g.indexes[q.Kind], chronological) {
+	if g.isTimeline(q) {
 		q.Local, err = g.atTownship()
 	}
 	return err
+}
+
+// isTimeline reports whether a query asks for everybody's health records of a period.
+func (p *policy) isTimeline(q *protocol.Query) bool {
+	chronological := func(x protocol.Index) bool { return x.Name == q.Index && x.Time == "at" }
+	ofPeriod := len(q.Match) == 0 || !q.From.IsZero() && ID(q.Match[0]).MintedAt() == ""
+	return ofPeriod && p.health[q.Kind] && p.personOf(q) == "" && slices.ContainsFunc(p.indexes[q.Kind], chronological)
 }
 
 // checkHeldRow is checkHeld for a row of a scan across patients, which may have come without its subject.

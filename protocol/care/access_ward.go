@@ -18,7 +18,7 @@ func (l *Look) ForWards(view protocol.ActionName, read func(ward *Look) error) e
 	}
 	e, v := l.engine, l.engine.views[view]
 	for _, rel := range related {
-		ward := Look{Actor: l.Actor, store: l.store, roster: l.roster, decoded: l.decoded, engine: e}
+		ward := Look{Actor: l.Actor, store: l.store, roster: l.roster, engine: e}
 		ward.Actor.For = rel.Value.Ward
 		stored := e.established(l.store)
 		all := &people{Reader: e.withoutRetracted(stored, ward.Actor, v.Purpose, true, nil), indexes: e.indexes}

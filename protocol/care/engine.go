@@ -48,9 +48,11 @@ type Engine struct {
 	views   map[protocol.ActionName]View
 	indexes map[protocol.Kind][]protocol.Index
 	today   tallies
-	decoded decodedRecords
 	policy  *policy
 	trace   func(Request, Answer)
+
+	serial        uint64 // tells its derived values from those of the process's other engines
+	reportDerived func(error)
 
 	retractable map[protocol.Kind]*Retractable
 	kinds       map[protocol.Kind]*Kind
@@ -72,6 +74,7 @@ func NewEngine(store protocol.Store, place Place, leader Leader, roster []Servic
 		e.indexes[k.Kind], e.kinds[k.Kind] = k.Indexes, &k
 	}
 	e.today.of, e.policy = map[ID]*tally{}, newPolicy(roster, e.indexes)
+	e.serial = engineSerials.Add(1)
 	e.retractable = hiddenKinds(roster)
 	e.taskTypes = TaskTypesOf(roster)
 	e.taskCloser = newTaskRules(e.taskTypes).derivation()

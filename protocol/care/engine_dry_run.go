@@ -7,6 +7,7 @@ import (
 	"maps"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/stamp"
 )
 
 // Rehearse runs actions in turn without keeping anything, and says what each would be refused
@@ -65,6 +66,7 @@ type stage struct {
 	written map[protocol.Ref]protocol.Record // by those that would be done
 	trying  map[protocol.Ref]protocol.Record // by the one under way
 	minted  int
+	stamps  []stamp.Write
 }
 
 // Get implements protocol.Reader.
@@ -102,6 +104,7 @@ func (s *stage) Put(d protocol.Draft) (protocol.Rev, error) {
 			return protocol.Rev{}, err
 		}
 	}
+	s.stamps = stamp.AppendRecord(s.stamps, d.Ref)
 	s.trying[d.Ref] = protocol.Record{Ref: d.Ref, Heads: []protocol.Head{{Write: write}}}
 	return protocol.Rev{}, nil
 }

@@ -21,6 +21,9 @@ type established struct {
 	contested map[protocol.Ref][]protocol.Head // what an action has read with contested fields
 	byMachine bool                             // the action is no person's
 	assumed   []protocol.Head                  // replaces one record's history; see readAt
+
+	engine  *Engine // nil outside one
+	derived derivedMemo
 }
 
 // Established wraps a store's reader so that identity records read as they do in actions and views.

@@ -25,7 +25,7 @@ type establishedTx struct {
 
 func (e *Engine) newEstablishedTx(tx protocol.Tx, who Actor) *establishedTx {
 	t := &establishedTx{Tx: tx, established: establishedOf(tx), who: who}
-	t.established.kinds = e.kinds
+	t.established.kinds, t.established.engine = e.kinds, e
 	t.established.contested = map[protocol.Ref][]protocol.Head{}
 	t.established.byMachine = who.Role == System
 	return t

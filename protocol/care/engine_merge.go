@@ -54,7 +54,8 @@ func (k Kind) Settle(heads []protocol.Head) (protocol.Value, bool) {
 // established wraps a store's reader so that identities count as established and concurrent edits read as merged.
 func (e *Engine) established(r protocol.Reader) protocol.Reader {
 	r = Established(r)
-	establishedOf(r).kinds = e.kinds
+	inner := establishedOf(r)
+	inner.kinds, inner.engine = e.kinds, e
 	return r
 }
 

@@ -56,7 +56,7 @@ func (e *Engine) look(ctx context.Context, r Request) (out sight, err error) {
 	if s, ok := in.(Subjected); ok {
 		order.Subject = s.Subject()
 	}
-	look := Look{Actor: r.Actor, subject: order.Subject, roster: e.roster, decoded: &e.decoded, engine: e}
+	look := Look{Actor: r.Actor, subject: order.Subject, roster: e.roster, engine: e}
 	look.reads, _ = ctx.Value(readsKey{}).(*Reads)
 	err = e.store.View(ctx, func(rd protocol.Reader) error {
 		stored := e.established(e.recorded(ctx, rd, r.Actor, order.Subject))

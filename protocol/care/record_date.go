@@ -37,7 +37,7 @@ func DateOfChange(c *protocol.Change, now time.Time) time.Time {
 
 // Midnight is the instant at which the current local day began.
 func Midnight(r protocol.Reader) time.Time {
-	y, m, d := r.Now().In(Zone).Date()
+	y, m, d := timeForDate(r).In(Zone).Date()
 	return time.Date(y, m, d, 0, 0, 0, 0, Zone)
 }
 
@@ -49,6 +49,6 @@ func QueryToday(r protocol.Reader, kind protocol.Kind, index string, match ...st
 
 // Today is the start of the day as records of whole days have it. As an instant it is 08:00 in China: see Midnight.
 func Today(r protocol.Reader) time.Time {
-	y, m, d := r.Now().In(Zone).Date()
+	y, m, d := timeForDate(r).In(Zone).Date()
 	return time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
 }

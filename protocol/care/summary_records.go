@@ -1,72 +1,35 @@
 package care
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
-	"sync"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// SummaryReader reads unmasked, and keeps what it has read: for one summary or, in a view, for the whole page.
+// SummaryReader reads unmasked. Where nothing can be Derived, as in the county's actions, it still keeps what it has
+// read: for one summary or, in a view, for the whole page.
 type SummaryReader struct {
 	protocol.Reader
-	*summaryCache
+	known summaryCache // nil within Derived, which must see every use of an input
 }
 
-type summaryCache struct {
-	scans      map[scanKey]any
-	statements map[adapterKey][]summary.Statement
-	decoded    *decodedRecords // nil outside a view
+// summaryCache holds lists by their recordsKey or adapterKey.
+type summaryCache map[any]any
+
+type recordsKey[T any] struct {
+	kind   protocol.Kind
+	person ID
 }
 
 type adapterKey struct {
 	adapter *StatementAdapter
 	person  ID
 	facts   string
-}
-
-func newSummaryCache(decoded *decodedRecords) *summaryCache {
-	return &summaryCache{map[scanKey]any{}, map[adapterKey][]summary.Statement{}, decoded}
-}
-
-// maxDecodedScans is about eight patients' worth.
-const maxDecodedScans = 96
-
-// decodedRecords spares the next page about a patient the decoding of their history. Each page still reads every record
-// through its own access checks, and reuses a value only if the stored bytes are equal.
-type decodedRecords struct {
-	mu    sync.Mutex
-	scans map[scanKey]any
-}
-
-func (d *decodedRecords) get(key scanKey) any {
-	if d == nil {
-		return nil
-	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return d.scans[key]
-}
-
-func (d *decodedRecords) keep(key scanKey, found any) {
-	if d == nil {
-		return
-	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.scans == nil || len(d.scans) >= maxDecodedScans {
-		d.scans = map[scanKey]any{}
-	}
-	d.scans[key] = found
-}
-
-type scanKey struct {
-	kind   protocol.Kind
-	person ID
 }
 
 // NewSummaryReader wraps a reader. Within a view, all such readers share what they have read.
@@ -76,74 +39,126 @@ func NewSummaryReader(r protocol.Reader) SummaryReader {
 	}
 	l := lookOf(r)
 	if l == nil {
-		return SummaryReader{Unmasked(r), newSummaryCache(nil)}
+		return SummaryReader{Unmasked(r), summaryCache{}}
 	}
 	if l.summaries == nil {
-		l.summaries = newSummaryCache(l.decoded)
+		l.summaries = summaryCache{}
 	}
 	return SummaryReader{Unmasked(r), l.summaries}
 }
 
 func (s SummaryReader) names(id ID) ([]ID, error) { return Names(s.Reader, id) }
 
-// Adapt runs an adapter once for each set of its facts.
+func readOnce[T any](r protocol.Reader, key any, read func() ([]T, error)) ([]T, error) {
+	s, _ := r.(SummaryReader)
+	if list, ok := s.known[key].([]T); ok {
+		return list, nil
+	}
+	list, err := read()
+	if err != nil {
+		return nil, err
+	}
+	if s.known != nil {
+		s.known[key] = list
+	}
+	return list, nil
+}
+
+// Adapt gives an adapter's statements of some facts. The caller must not change them.
 func (s SummaryReader) Adapt(a *StatementAdapter, person ID, facts []summary.Fact) ([]summary.Statement, error) {
 	key := adapterKey{adapter: a, person: person}
+	var wanted []summary.Fact
 	for _, fact := range a.Facts {
 		if slices.Contains(facts, fact) {
-			key.facts += string(fact)
+			key.facts, wanted = key.facts+string(fact), append(wanted, fact)
 		}
 	}
-	if known, ok := s.statements[key]; ok {
-		return known, nil
-	}
-	read, err := a.Read(s, person, facts)
-	if err != nil {
-		return nil, err
-	}
-	s.statements[key] = read
-	return read, nil
+	size := func(list []summary.Statement) int { return cap(list) * summary.StatementBytes }
+	return readOnce(s, key, func() ([]summary.Statement, error) {
+		return Derived(s, key, size, func(r protocol.Reader) ([]summary.Statement, error) { return a.Read(r, person, wanted) })
+	})
 }
 
-// RecordsOf lists a person's records of a kind for a StatementAdapter, which must not change them. They come in the
-// order of the index "person", or in no order while an upgrade builds that index.
+const personIndex = "person"
+
+// RecordsOf lists a person's records of a kind, without their Level. The caller must change neither the list nor its
+// values. They come in the order of the index "person", or in no order while an upgrade builds that index.
 func RecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) ([]Found[T], error) {
-	s, caches := r.(SummaryReader)
-	key := scanKey{kind, person}
-	if !caches {
-		return scanRecords[T](r, key, nil)
-	}
-	if found, ok := s.scans[key].([]Found[T]); ok {
-		return found, nil
-	}
-	before, _ := s.decoded.get(key).([]Found[T])
-	found, err := scanRecords(r, key, before)
-	if err != nil {
-		return nil, err
-	}
-	s.scans[key] = found
-	s.decoded.keep(key, found)
-	return found, nil
+	key := recordsKey[T]{kind, person}
+	return readOnce(r, key, func() ([]Found[T], error) {
+		if all, reused := reuse(r, key.recipe()); reused {
+			return all.([]Found[T]), nil
+		}
+		all, err := key.appendFrom(nil, r, time.Time{})
+		if errors.Is(err, protocol.ErrNoIndex) {
+			return unindexedRecordsOf[T](r, kind, person)
+		}
+		return all, err
+	})
 }
 
-func scanRecords[T any](r protocol.Reader, key scanKey, before []Found[T]) ([]Found[T], error) {
-	found := make([]Found[T], 0, len(before))
-	for rec, err := range Every(r, protocol.Query{Kind: key.kind, Index: "person", Match: []string{string(key.person)}}) {
-		if errors.Is(err, protocol.ErrNoIndex) {
-			return unindexedRecordsOf[T](r, key.kind, key.person)
+// RecordsSince is RecordsOf from an index time on. The list is the caller's own, but lists within its values are not.
+// It suits a kind that the patient summary reads anyway, since it may read the earlier records too.
+func RecordsSince[T any](r protocol.Reader, kind protocol.Kind, person ID, from time.Time) ([]Found[T], error) {
+	key := recordsKey[T]{kind, person}
+	if all, reused := reuse(r, key.recipe()); reused {
+		_, later := splitAt(all.([]Found[T]), from)
+		return slices.Clone(later), nil
+	}
+	return key.appendFrom(nil, r, from)
+}
+
+func splitAt[T any](list []Found[T], at time.Time) (before, from []Found[T]) {
+	n := len(list)
+	for n > 0 && !list[n-1].Indexed.Before(at) {
+		n--
+	}
+	return list[:n], list[n:]
+}
+
+func (k recordsKey[T]) recipe() *recipe {
+	extend := func(r protocol.Reader, kept []Found[T], from time.Time) (any, int, error) {
+		list, err := k.appendFrom(slices.Clip(kept), r, from)
+		if len(list) == 0 {
+			list = nil
 		}
+		bytes := cap(list) * int(reflect.TypeFor[Found[T]]().Size()+reflect.TypeFor[protocol.Head]().Size())
+		for i := range list {
+			bytes += 2 * len(list[i].Head().Value) // as stored, and decoded
+		}
+		return slices.Clip(list), bytes, err
+	}
+	return &recipe{
+		key:     k,
+		compute: func(r protocol.Reader) (any, int, error) { return extend(r, nil, time.Time{}) },
+		lists:   k.kind,
+		update: func(r protocol.Reader, stale any, from time.Time) (any, int, error) {
+			kept, _ := splitAt(stale.([]Found[T]), from)
+			return extend(r, kept, from)
+		},
+	}
+}
+
+func (k recordsKey[T]) appendFrom(list []Found[T], r protocol.Reader, from time.Time) ([]Found[T], error) {
+	for rec, err := range Every(r, protocol.Query{Kind: k.kind, Index: personIndex, Match: []string{string(k.person)}, From: from}) {
 		if err != nil {
-			return nil, fmt.Errorf("scan %s: %w", key.kind, err)
+			return nil, fmt.Errorf("scan %s: %w", k.kind, err)
 		}
-		at := len(found)
-		found = append(found, Found[T]{Record: rec})
-		if at < len(before) && bytes.Equal(before[at].Head().Value, rec.Head().Value) {
-			found[at].Value = before[at].Value
-		} else if err := protocol.Decode(rec.Head().Value, &found[at].Value); err != nil {
+		list = append(list, Found[T]{Record: withoutLevel(rec)})
+		if err := protocol.Decode(rec.Head().Value, &list[len(list)-1].Value); err != nil {
 			return nil, err
 		}
 	}
-	return found, nil
+	return list, nil
+}
+
+// withoutLevel drops the one thing that changes without a write.
+func withoutLevel(rec protocol.Record) protocol.Record {
+	rec.Heads = slices.Clone(rec.Heads)
+	for i := range rec.Heads {
+		rec.Heads[i].Level = 0
+	}
+	return rec
 }
 
 func unindexedRecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID) (out []Found[T], _ error) {
@@ -165,7 +180,7 @@ func unindexedRecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID)
 			return nil, err
 		}
 		if moved := rec.Head().Subject != h.Subject; !moved {
-			out = append(out, Found[T]{Record: rec, Value: v})
+			out = append(out, Found[T]{Record: withoutLevel(rec), Value: v})
 		}
 	}
 	return out, nil

@@ -62,8 +62,7 @@ type Look struct {
 	engine    *Engine
 	reads     *Reads // of a live page; else nil
 	roster    []Service
-	summaries *summaryCache
-	decoded   *decodedRecords
+	summaries summaryCache
 	purpose   protocol.Purpose // logged instead of the view's, if set
 	subject   protocol.ID
 	count     uint32

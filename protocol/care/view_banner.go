@@ -77,5 +77,5 @@ func (l *Look) head(all protocol.Reader) (Banner, error) {
 		return extendHead(l, nil, out)
 	}
 	l.emergency = cmp.Or(l.emergency, asks.emergency)
-	return extendHead(l, SummaryReader{all, NewSummaryReader(l).summaryCache}, out)
+	return extendHead(l, SummaryReader{all, NewSummaryReader(l).known}, out)
 }

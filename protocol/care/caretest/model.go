@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/seal"
+	"xiangyi/protocol/stamp"
 )
 
 // Model is a protocol.Store in memory. All fields behind mu.
@@ -33,6 +34,7 @@ type Model struct {
 	feed    []protocol.Item
 	held    map[protocol.Position]bool
 	walked  chan struct{}
+	stamps  *stamp.Log
 	onCut   func(protocol.Query) // told of a scan that the default limit ended; may be nil
 }
 
@@ -48,6 +50,7 @@ func NewModel(site protocol.Site, inc protocol.Incarnation, kinds []protocol.Kin
 		changes: map[protocol.Position]protocol.Change{},
 		held:    map[protocol.Position]bool{},
 		walked:  make(chan struct{}),
+		stamps:  stamp.NewLog(modelStamps),
 	}
 	m.grown = sync.NewCond(&m.mu)
 	for _, k := range kinds {
@@ -166,9 +169,12 @@ func (m *Model) store(c protocol.Change) bool {
 		m.used[c.Key] = c.Position
 	}
 	for i, w := range c.Writes {
+		m.stampHeads(w.Ref)
 		m.keep(c.Rev(i), w, c.HLC)
+		m.stampHeads(w.Ref)
 		if w.Ref.Kind == protocol.KindDestroyed && c.Site == protocol.County {
 			m.destroy(w.Value, c.HLC.Time())
+			m.stampAll()
 		}
 	}
 	return true
@@ -214,6 +220,8 @@ type tx struct {
 	lane   protocol.Lane // the least urgent one that its parents wait in
 	hurry  bool
 	size   int
+
+	pending []stamp.Write
 }
 
 func (t *tx) Now() time.Time             { return t.now }

@@ -45,6 +45,7 @@ func (t *tx) Put(d protocol.Draft) (protocol.Rev, error) {
 		}
 	}
 	t.change.Writes = append(t.change.Writes, w)
+	t.stampPut(&spec, w, rec.Heads)
 	if t.size += len(w.Value); t.size > protocol.MaxChangeBytes {
 		return protocol.Rev{}, fmt.Errorf("put %s: %w", d.Ref.Kind, protocol.ErrTooLarge)
 	}

@@ -140,6 +140,7 @@ func ReadSample(t testing.TB, path string) (s Sample) {
 func (m *Model) Load(revisions []protocol.Head) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.stampAll()
 	clear(m.revs)
 	clear(m.records)
 	clear(m.used)

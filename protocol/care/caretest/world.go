@@ -64,6 +64,7 @@ func (w *World) site(name protocol.Site, place care.Place) *Site {
 	}
 	s.Engine = engine
 	engine.Trace(s.observe)
+	engine.VerifyDerived(func(err error) { w.t.Errorf("at %s: %v", name, err) })
 	w.sites = append(w.sites, s)
 	return s
 }

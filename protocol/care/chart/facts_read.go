@@ -113,11 +113,8 @@ func MedicationFacts(r protocol.Reader, person care.ID, f *PatientFacts) (err er
 			}
 		}
 	}
-	supplies, err := care.All[MedicationStatement](r, protocol.Query{
-		Kind: KindMedicationStatement, Index: "person", Match: []string{string(person)},
-		From: care.Today(r).AddDate(0, 0, -establishedDays), Latest: true,
-	})
-	for i := range supplies {
+	supplies, err := MedicationSince(r, person, care.Today(r).AddDate(0, 0, -establishedDays))
+	for i := range slices.Backward(supplies) {
 		if t := &supplies[i].Value; t.Medicine != "" && t.Ended == "" && t.Statement == "" {
 			f.addEstablished(care.Today(r), t.Dosage, t.Until)
 		}

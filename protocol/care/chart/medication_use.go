@@ -92,9 +92,7 @@ func startTaking(d *care.Deed, id care.ID, t *MedicationStatement) error {
 	if err := t.placeInSummary(d); err != nil {
 		return err
 	}
-	earlier, err := care.All[MedicationStatement](d, protocol.Query{
-		Kind: KindMedicationStatement, Index: "person", Match: []string{string(t.Person)}, From: care.Today(d).AddDate(0, 0, -maxLapseDays),
-	})
+	earlier, err := MedicationSince(d, t.Person, care.Today(d).AddDate(0, 0, -maxLapseDays))
 	if err != nil {
 		return err
 	}

@@ -96,11 +96,13 @@ func (m *medicationList) follow(t *MedicationStatement, id care.ID) bool {
 		t.Until, t.Planned, t.EndedBy, t.Ended = t.LastDay(), "", "", ""
 		return true
 	}
+	// A supply that has run out is marked too, for as long as it counts as an established supply.
+	if renewable := t.LastDay() >= m.today.AddDate(0, 0, -establishedDays).Format(time.DateOnly); !renewable {
+		return false
+	}
 	by := cmp.Or(e.Successor(id), &e.Statement)
 	if t.Ended == "" {
-		// A supply that has run out is marked too, for as long as it counts as an established supply.
-		renewable := t.LastDay() >= m.today.AddDate(0, 0, -establishedDays).Format(time.DateOnly)
-		named := renewable && by.Stored && slices.Contains(by.Replaces, id)
+		named := by.Stored && slices.Contains(by.Replaces, id)
 		return (lasts || named) && t.endBy(by.ID, endingOf(by), m.today)
 	}
 	// A prescription reads the stop of its line here, also when a change of dose came first.

@@ -48,6 +48,11 @@ func (t *MedicationStatement) stoppedAt() time.Time {
 	return t.At
 }
 
+// MedicationSince lists a person's entries from a time on, oldest first. See care.RecordsSince.
+func MedicationSince(r protocol.Reader, person care.ID, from time.Time) ([]care.Found[MedicationStatement], error) {
+	return care.RecordsSince[MedicationStatement](r, KindMedicationStatement, person, from)
+}
+
 // DosageOf is an order of the summary as a line of a prescription.
 func DosageOf(o summary.Order) Dosage {
 	return Dosage{

@@ -43,25 +43,42 @@ func SummaryKinds(facts ...summary.Fact) []protocol.Kind {
 }
 
 // SummaryOf is a person's summary for safety checks: of some facts, or of all. It includes specially protected
-// statements. Whatever is shown, stored or sent comes from ShownSummary instead.
+// statements. Whatever is shown, stored or sent comes from ShownSummary instead. The statements that its entries point
+// to are shared with other requests, and must not be changed.
 func SummaryOf(r protocol.Reader, person care.ID, facts ...summary.Fact) (summary.Summary, error) {
 	if len(facts) == 0 {
 		facts = summary.Facts
 	}
-	reader := care.NewSummaryReader(r)
-	all, err := storedStatements(reader, person, facts)
+	key := summaryKey{person: person}
+	for _, fact := range facts {
+		key.facts += string(fact)
+	}
+	s, err := care.Derived(r, key, summary.Summary.Bytes, func(r protocol.Reader) (summary.Summary, error) {
+		return buildSummary(care.NewSummaryReader(r), person, facts)
+	})
+	return s.Clone(), err
+}
+
+type summaryKey struct {
+	person care.ID
+	facts  string
+}
+
+func buildSummary(r care.SummaryReader, person care.ID, facts []summary.Fact) (summary.Summary, error) {
+	stored, err := storedStatements(r, person, facts)
 	if err != nil {
 		return summary.Summary{}, fmt.Errorf("read statements: %w", err)
 	}
+	lists := [][]summary.Statement{stored}
 	for _, adapter := range care.AdaptersOf(facts) {
-		more, err := reader.Adapt(adapter, person, facts)
+		more, err := r.Adapt(adapter, person, facts)
 		if err != nil {
 			return summary.Summary{}, fmt.Errorf("read the patient summary: %w", err)
 		}
-		all = append(all, more...)
+		lists = append(lists, more)
 	}
-	all = slices.DeleteFunc(all, func(s summary.Statement) bool { return !slices.Contains(facts, s.Fact) })
-	return summary.Build(all, care.Today(r).Format(time.DateOnly)), nil
+	all := slices.DeleteFunc(slices.Concat(lists...), func(s summary.Statement) bool { return !slices.Contains(facts, s.Fact) })
+	return summary.BuildOwned(all, care.Today(r).Format(time.DateOnly)), nil
 }
 
 // ShownSummary is SummaryOf with only what the reader may see. Protected statements need a view whose viewer has opened

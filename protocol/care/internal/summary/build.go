@@ -9,7 +9,12 @@ import (
 
 // Build makes the summary of a person's statements on a day (yyyy-mm-dd). It does not change them.
 func Build(statements []Statement, today string) Summary {
-	s := Summary{Today: today}
+	return BuildOwned(slices.Clone(statements), today)
+}
+
+// BuildOwned is Build of a list that the summary may change and keep.
+func BuildOwned(statements []Statement, today string) Summary {
+	s := Summary{Today: today, statements: len(statements)}
 	var results []*Statement
 	var rechecks []Entry
 	all := entries(statements)
@@ -82,7 +87,7 @@ func (e *Entry) settleCopies() {
 	}
 }
 
-// graph holds private copies of the statements, with the effects of Replaces and Undoes.
+// graph holds the statements, with the effects of Replaces and Undoes.
 type graph struct {
 	sorted   []*Statement
 	byID     map[protocol.ID]*Statement
@@ -90,8 +95,11 @@ type graph struct {
 }
 
 func newGraph(statements []Statement) *graph {
-	statements = slices.Clone(statements)
-	g := &graph{byID: make(map[protocol.ID]*Statement, len(statements)), replaced: map[protocol.ID]bool{}}
+	g := &graph{
+		sorted:   make([]*Statement, 0, len(statements)),
+		byID:     make(map[protocol.ID]*Statement, len(statements)),
+		replaced: make(map[protocol.ID]bool, len(statements)),
+	}
 	for i := range statements {
 		if s := &statements[i]; g.byID[s.ID] == nil {
 			g.byID[s.ID] = s

@@ -104,6 +104,9 @@ type Statement struct {
 	Sample    Sample      `json:"-"` // of a result
 }
 
+// StatementBytes is about what a statement takes in memory, with its own texts.
+const StatementBytes = 900
+
 // Holds reports whether the statement asserts its fact.
 func (s *Statement) Holds() bool { return s.Status == Active || s.Status == Suspected }
 

@@ -22,6 +22,8 @@ type Summary struct {
 	AllergyAnswers []Statement // a clinician's latest None and latest Unknown. Neither refutes an allergy
 	Ended          []Entry     // of any fact: refuted, resolved, in error, stopped or completed
 	Withheld       []Statement // of each entry that Visible left out and that holds: only Fact, Source, At and Protected
+
+	statements int // how many it was built from
 }
 
 // Entry is one allergy, condition, medicine or other fact.
@@ -117,6 +119,22 @@ func (s *Summary) Find(fact Fact, key string) (Entry, bool) {
 	return Entry{}, false
 }
 
+func (s *Summary) lists() []*[]Entry {
+	return []*[]Entry{&s.Allergies, &s.Conditions, &s.Medicines, &s.Results, &s.ProposedResults, &s.Rechecks, &s.Ended}
+}
+
+// Clone copies the lists of entries. The statements that they point to are shared.
+func (s Summary) Clone() Summary {
+	for _, list := range s.lists() {
+		*list = slices.Clone(*list)
+	}
+	s.AllergyAnswers, s.Withheld = slices.Clone(s.AllergyAnswers), slices.Clone(s.Withheld)
+	return s
+}
+
+// Bytes estimates the memory that the summary holds.
+func (s Summary) Bytes() int { return (s.statements + len(s.Entries())) * StatementBytes }
+
 // Withholds reports whether Visible has left out an entry of a fact.
 func (s *Summary) Withholds(fact Fact) bool {
 	return slices.ContainsFunc(s.Withheld, func(w Statement) bool { return w.Fact == fact })
@@ -125,8 +143,7 @@ func (s *Summary) Withholds(fact Fact) bool {
 // Visible returns the summary without the statements that a reader may not see. What those replaced stays replaced.
 func (s Summary) Visible(may func(*Statement) bool) Summary {
 	s.Withheld = slices.Clone(s.Withheld)
-	lists := []*[]Entry{&s.Allergies, &s.Conditions, &s.Medicines, &s.Results, &s.ProposedResults, &s.Rechecks, &s.Ended}
-	for _, list := range lists {
+	for _, list := range s.lists() {
 		var shown []Entry
 		for _, e := range *list {
 			if e = s.visible(e, may); e.Status != "" {

@@ -43,12 +43,27 @@ func daysLeft(r protocol.Reader, person care.ID) (map[care.ID]int, error) {
 
 // suppliedUntil is the last day of an order that its own hand-outs, or those of an entry that it replaced, cover.
 // In long-term use, what was left at a renewal is carried over.
-func suppliedUntil(r protocol.Reader, current *summary.Statement) (until string, _ error) {
+func suppliedUntil(r protocol.Reader, current *summary.Statement) (string, error) {
 	if current.Stored {
 		return current.Until, nil
 	}
+	key := supplyKey{current.ID, current.Person, current.Name, current.Order, current.At.UnixNano(), current.Until}
+	size := func(day string) int { return len(day) }
+	return care.Derived(r, key, size, func(r protocol.Reader) (string, error) { return addUpSupplies(r, current) })
+}
+
+// supplyKey is what addUpSupplies reads of a statement.
+type supplyKey struct {
+	id, person care.ID
+	name       string
+	order      summary.Order
+	at         int64
+	until      string
+}
+
+func addUpSupplies(r protocol.Reader, current *summary.Statement) (until string, _ error) {
 	like := chart.MedicationStatement{Person: current.Person, Dosage: chart.DosageOf(current.Order), Name: current.Name}
-	plans, err := rx.PlansLike(care.Unmasked(r), &like)
+	plans, err := rx.PlansLike(r, &like)
 	if err != nil {
 		return "", err
 	}
@@ -58,18 +73,13 @@ func suppliedUntil(r protocol.Reader, current *summary.Statement) (until string,
 		if t.Because.Kind != Kind || t.Ended != "" && t.Ended != rx.PlanRenewed || rx.LastDayOf(t) <= until {
 			continue
 		}
-		protected, err := care.IsProtected(r, plans[i].Head())
+		h, err := handedOutFor(r, plans[i].Ref)
 		if err != nil {
 			return "", err
 		}
-		if protected {
-			continue
+		if !h.protected {
+			until = max(until, rx.DayOf(t.At.AddDate(0, 0, h.days-1)))
 		}
-		days, err := daysHandedOut(r, plans[i].Ref.ID, t)
-		if err != nil {
-			return "", err
-		}
-		until = max(until, rx.DayOf(t.At.AddDate(0, 0, days-1)))
 	}
 	until = min(until, current.Until)
 	at := slices.IndexFunc(plans, func(f care.Found[chart.MedicationStatement]) bool { return f.Ref.ID == current.ID })
@@ -87,20 +97,41 @@ func carriedUntil(r protocol.Reader, run []care.Found[chart.MedicationStatement]
 	}
 	var supply rx.Supply
 	for i := range run {
-		protected, err := care.IsProtected(r, run[i].Head())
+		h, err := handedOutFor(r, run[i].Ref)
 		if err != nil {
 			return "", err
 		}
-		if protected {
-			continue
+		if !h.protected {
+			supply.Add(&run[i].Value, h.days)
 		}
-		days, err := daysHandedOut(r, run[i].Ref.ID, &run[i].Value)
-		if err != nil {
-			return "", err
-		}
-		supply.Add(&run[i].Value, days)
 	}
 	return supply.Until, nil
+}
+
+// handedOut is what one entry of the medication list has supplied.
+type handedOut struct {
+	protected bool // then days is not read
+	days      int
+}
+
+type handedOutKey protocol.Ref
+
+// handedOutFor is derived by itself, since a new supply leaves the earlier ones as they are.
+func handedOutFor(r protocol.Reader, plan protocol.Ref) (handedOut, error) {
+	size := func(handedOut) int { return 0 }
+	return care.Derived(r, handedOutKey(plan), size, func(r protocol.Reader) (h handedOut, _ error) {
+		t, rec, err := care.Read[chart.MedicationStatement](r, plan)
+		if err != nil {
+			return h, err
+		}
+		if h.protected, err = care.IsProtected(r, rec.Head()); err != nil {
+			return h, err
+		}
+		if !h.protected {
+			h.days, err = daysHandedOut(r, plan.ID, &t)
+		}
+		return h, err
+	})
 }
 
 // daysHandedOut is the whole course where that cannot be told: for a formula, a medicine taken as needed, or a

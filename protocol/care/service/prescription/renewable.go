@@ -35,12 +35,12 @@ func renewableLines(r protocol.Reader, person care.ID) (_ []Renewable, err error
 	if o.shown, err = formMedicines(r, person); err != nil {
 		return nil, err
 	}
-	q := protocol.Query{Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(person)}, Latest: true}
+	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(person)}, Latest: true}
 	q.From = r.Now().AddDate(0, 0, -renewalDays)
-	if o.supplies, err = care.All[chart.MedicationStatement](care.Unmasked(r), q); err != nil {
+	if o.supplies, err = chart.MedicationSince(care.Unmasked(r), person, q.From); err != nil {
 		return nil, err
 	}
-	q.Kind = Kind
+	slices.Reverse(o.supplies)
 	found, err := care.All[Prescription](r, q)
 	if err != nil {
 		return nil, err

@@ -193,7 +193,7 @@ func dueHere(r protocol.Reader, person care.ID) ([]care.Found[summary.Statement]
 		return nil, nil
 	}
 	all, err := care.RecordsOf[summary.Statement](r, care.KindStatement, person)
-	return slices.DeleteFunc(all, func(f care.Found[summary.Statement]) bool {
+	return slices.DeleteFunc(slices.Clone(all), func(f care.Found[summary.Statement]) bool {
 		return f.Value.Fact != summary.Recheck || !f.Value.Holds() || f.Value.Due().After(r.Now())
 	}), err
 }

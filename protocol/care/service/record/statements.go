@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/cache"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
@@ -66,6 +67,7 @@ func noteVersions(r protocol.Reader, person care.ID) (out []noteVersion, _ error
 	if err != nil {
 		return nil, err
 	}
+	out = make([]noteVersion, 0, len(notes))
 	for i := range notes {
 		for _, h := range notes[i].Heads {
 			n := &notes[i].Value
@@ -109,20 +111,31 @@ func (w *Words) narrative() (out []string) {
 
 // narratives is chart.FactReader: the prose that the prescribing checks quote beside a medicine that it names.
 func narratives(r protocol.Reader, person care.ID, f *chart.PatientFacts) error {
+	size := func(list []chart.Narrative) int { return cache.SizeOf("", list) }
+	list, err := care.Derived(r, narrativesKey(person), size, func(r protocol.Reader) ([]chart.Narrative, error) {
+		return readNarratives(r, person)
+	})
+	f.Narratives = append(f.Narratives, list...)
+	return err
+}
+
+type narrativesKey care.ID
+
+func readNarratives(r protocol.Reader, person care.ID) (out []chart.Narrative, _ error) {
 	notes, err := noteVersions(r, person)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	reviews, err := allergyReviewsOf(r, person)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, n := range slices.Backward(notes) {
-		f.Narratives = append(f.Narratives, chart.Narrative{
+		out = append(out, chart.Narrative{
 			Text:      strings.Join(append(n.narrative(), reviews.past(n.Note)), "。"),
 			Allergies: n.Allergies,
 			Source:    care.FactSource{Ref: n.ref, At: n.At, Protected: n.protected},
 		})
 	}
-	return nil
+	return out, nil
 }

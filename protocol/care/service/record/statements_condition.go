@@ -90,7 +90,7 @@ func pregnancyStatements(r protocol.Reader, person care.ID) ([]summary.Statement
 	if err != nil {
 		return nil, err
 	}
-	if !who.MayBePregnant(r.Now()) {
+	if !who.MayBePregnant(care.Midnight(r)) {
 		return nil, nil
 	}
 	notes, err := noteVersions(r, person)
@@ -106,7 +106,7 @@ func pregnancyStatements(r protocol.Reader, person care.ID) ([]summary.Statement
 		return nil, err
 	}
 	for i, n := range slices.Backward(notes) {
-		if !n.At.AddDate(0, 0, 7*prose.TermWeeks).After(r.Now()) {
+		if !n.At.AddDate(0, 0, 7*prose.TermWeeks).After(care.Midnight(r)) {
 			break
 		}
 		previous := ""

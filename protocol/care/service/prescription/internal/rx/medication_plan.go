@@ -92,15 +92,14 @@ func EndPlan(d *care.Deed, id care.ID, why string) error {
 
 // PlansLike lists the patient's supplies of the same medicine or formula that have not come back, newest first.
 func PlansLike(r protocol.Reader, like *chart.MedicationStatement) ([]care.Found[chart.MedicationStatement], error) {
-	all, err := care.All[chart.MedicationStatement](r, protocol.Query{
-		Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(like.Person)}, From: r.Now().AddDate(0, 0, -2*MaxDays),
-	})
-	slices.SortStableFunc(all, func(a, b care.Found[chart.MedicationStatement]) int { return b.Value.At.Compare(a.Value.At) })
-	return slices.DeleteFunc(all, func(f care.Found[chart.MedicationStatement]) bool {
+	all, err := chart.MedicationSince(r, like.Person, care.Midnight(r).AddDate(0, 0, -2*MaxDays))
+	all = slices.DeleteFunc(all, func(f care.Found[chart.MedicationStatement]) bool {
 		t := &f.Value
 		same := t.Medicine == like.Medicine && (t.Medicine != "" || t.Name == like.Name)
 		return !same || !t.Supplied() || t.Statement != ""
-	}), err
+	})
+	slices.SortStableFunc(all, func(a, b care.Found[chart.MedicationStatement]) int { return b.Value.At.Compare(a.Value.At) })
+	return all, err
 }
 
 // LastDayOf is the end of an entry's own course, without the supplies that it covers.
