@@ -18,6 +18,8 @@ var mayScan = map[string]string{
 	"protocol/care/access_special_derived.go":        "forwards a scan without protected records",
 	"protocol/care/caretest/collect.go":              "lets tests see what a plain scan gives",
 	"protocol/care/contribution_fact_review.go":      "forwards a scan through a filter",
+	"protocol/care/engine_derived_inputs.go":         "forwards a scan, recording a derived value's inputs",
+	"protocol/care/engine_derived_request.go":        "replays a recorded scan to a live page",
 	"protocol/care/engine_identity.go":               "forwards a scan of established identities",
 	"protocol/care/engine_identity_write.go":         "forwards a scan of established identities in a transaction",
 	"protocol/care/engine_patient_link.go":           "forwards a scan to each linked record",
