@@ -108,13 +108,14 @@ var families = []family{
 	{"platform", platformUpload},
 	{"county", countyWorkday},
 	{"township", townshipNode},
+	{"desk", deskDay},
 	{"aged", agedYearsOfACounty},
 }
 
 // namedOnly are families that take minutes or need Node.js, and run only when asked for or at the small size.
 var namedOnly = map[string]bool{
 	"aged": true, "blobs": true, "county": true, "fleet": true, "peers": true, "network": true, "scale": true,
-	"township": true,
+	"township": true, "desk": true,
 }
 
 // train writes a dictionary into the folder of those that are shipped. One that

@@ -77,8 +77,9 @@ func measureAll(ctx context.Context, all []family, targets map[string][]target, 
 		return fmt.Errorf("failed: %s", strings.Join(failed, ", "))
 	}
 	for _, t := range missing {
-		leftOut := size.small && t.bench == "network" // the small size runs only its shortest part
-		if onlyByName := t.bench == "county.catchup"; !leftOut && !onlyByName {
+		leftOut := size.small && t.bench == "network"                        // the small size runs only its shortest part
+		onlyByName := t.bench == "county.catchup" || t.metric == "cpu_ratio" // which needs another release's program
+		if !leftOut && !onlyByName {
 			return fmt.Errorf("%s %s has a target and was not measured", t.bench, t.metric)
 		}
 	}

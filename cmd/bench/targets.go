@@ -30,6 +30,17 @@ var targets = map[string][]target{
 		{"township.page", "worst_p95_ms", atMost(100)},
 		{"township.rss", "loaded_mb", atMost(1024)},
 	},
+	"desk": {
+		{"desk.day", "cpu_ratio", atMost(0.33)},
+		{"desk.day", "growth", atMost(1.5)},
+		{"desk.day", "worst_p95_ms", atMost(30)},
+		{"desk.day", "memory_mb", atMost(256)},
+		{"desk.day", "idle_cpu_percent", atMost(1)},
+		{"desk.township", "cpu_ratio", atMost(0.33)},
+		{"desk.township", "worst_p95_ms", atMost(30)},
+		{"desk.township", "memory_mb", atMost(1024)},
+		{"desk.checkin", "cpu_ratio", atMost(0.1)},
+	},
 	"counter": {
 		{"counter.close", "p50_ms", ratioAtMost(1.5)},
 		{"counter.stock", "p50_ms", ratioAtMost(1.5)},

@@ -23,8 +23,9 @@ import (
 )
 
 const (
-	day         = 24 * time.Hour
-	historyDays = 365
+	day          = 24 * time.Hour
+	historyDays  = 365
+	foundingDays = historyDays + 10
 )
 
 // Write plays the year before now and saves it in a county that has never run. A case that a service refuses ends
@@ -67,12 +68,16 @@ type event struct {
 // form is an action's input.
 type form = map[string]any
 
-// begin founds the county.
+// begin founds the county, shortly before the sample year.
 func begin(ctx context.Context, c *county.County, now time.Time) (*history, error) {
+	return beginDaysAgo(ctx, c, now, foundingDays)
+}
+
+func beginDaysAgo(ctx context.Context, c *county.County, now time.Time, days int) (*history, error) {
 	h := &history{ctx: ctx, sandbox: c, passwords: map[care.ID]signature.Password{}, rand: rand.New(rand.NewPCG(1, 2))}
 	h.services = demo.WithSigningPasswords(h.passwords)
 	h.end = now.In(care.Zone).Truncate(time.Second)
-	h.now = h.daysAgo(historyDays+10, 8)
+	h.now = h.daysAgo(days, 8)
 	if err := h.open(); err != nil {
 		return h, err
 	}

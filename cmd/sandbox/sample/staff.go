@@ -66,7 +66,7 @@ func (h *history) foundCounty() {
 		if slices.Contains(timetableActions, q.Name) {
 			h.at(h.end.Add(-todaySpan), func() { h.request(h.county.site, q) })
 		} else {
-			h.request(h.county.site, q)
+			h.seed(q)
 		}
 	}
 	for _, a := range h.sandbox.Plan.Accounts {
@@ -77,6 +77,19 @@ func (h *history) foundCounty() {
 	h.filePastCredentials()
 	h.runRegistrar()
 	h.sync(h.stations...)
+}
+
+// seed runs one of the sandbox's seeds. Their dates count from today, so a county that is founded years ago refuses
+// some as too far ahead, such as the agreements with external systems, and goes without them.
+func (h *history) seed(q care.Request) {
+	if h.err != nil {
+		return
+	}
+	h.request(h.county.site, q)
+	_, refused := protocol.AsRefusal(h.err)
+	if refused && h.now.Before(h.daysAgo(foundingDays, 0)) {
+		h.skipped, h.err = append(h.skipped, h.err), nil
+	}
 }
 
 func (h *history) certify(who care.Actor) {
@@ -171,16 +184,19 @@ func (h *history) sign(at *site, who care.Actor, records ...signed) {
 // one-time codes.
 func (h *history) prepareSignIn() {
 	for _, a := range h.sandbox.Plan.Accounts {
-		who := staff(a.Login)
-		h.do(h.county.site, care.Machine("door"), "identity.signin", identity.Entered{Holder: who.ID, Staff: true, Role: who.Role})
-		h.do(h.county.site, who, "identity.set-password", form{"secret": secret(a.Password)})
-		var key outsider.Computer
-		if h.err == nil {
-			key, h.err = outsider.ComputerOf(a.Staff)
-		}
-		h.do(h.county.site, who, "identity.bind-computer", identity.NewComputer{Public: key.Public, Name: "演示浏览器"})
-		h.do(h.county.site, who, "identity.begin-factor", identity.Seed{Seed: hex.EncodeToString(a.FactorSecret())})
-		// The code before the current one, which stays unused for the visitor.
-		h.do(h.county.site, who, "identity.confirm-factor", identity.Confirmation{Code: otp.Code(a.FactorSecret(), otp.Step(h.now)-1)})
+		h.prepareAccount(a, staff(a.Login))
 	}
+}
+
+func (h *history) prepareAccount(a county.Account, who care.Actor) {
+	h.do(h.county.site, care.Machine("door"), "identity.signin", identity.Entered{Holder: who.ID, Staff: true, Role: who.Role})
+	h.do(h.county.site, who, "identity.set-password", form{"secret": secret(a.Password)})
+	var key outsider.Computer
+	if h.err == nil {
+		key, h.err = outsider.ComputerOf(a.Staff)
+	}
+	h.do(h.county.site, who, "identity.bind-computer", identity.NewComputer{Public: key.Public, Name: "演示浏览器"})
+	h.do(h.county.site, who, "identity.begin-factor", identity.Seed{Seed: hex.EncodeToString(a.FactorSecret())})
+	// The code before the current one, which stays unused for the visitor.
+	h.do(h.county.site, who, "identity.confirm-factor", identity.Confirmation{Code: otp.Code(a.FactorSecret(), otp.Step(h.now)-1)})
 }

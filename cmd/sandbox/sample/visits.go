@@ -14,8 +14,10 @@ import (
 )
 
 const (
-	chronicDays = 84
-	batch       = "S0101"
+	acuteDays        = 7 // a longer course needs a reason
+	chronicDays      = 84
+	longCourseReason = "慢性病，病情稳定"
+	batch            = "S0101"
 )
 
 type drug struct {
@@ -136,8 +138,8 @@ func (h *history) visit(p *resident, c clinicalCase) (rx care.ID) {
 		order[strconv.Itoa(i+1)] = form{
 			"medicine": h.label(at, d.id), "dose": protocol.Decimal(d.dose), "route": "1", "often": d.frequency, "days": d.days,
 		}
-		if d.days == chronicDays {
-			order["why"] = "慢性病，病情稳定"
+		if d.days > acuteDays {
+			order["why"] = longCourseReason
 		}
 	}
 	rx = h.compose(p, order)
