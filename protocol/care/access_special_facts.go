@@ -93,9 +93,19 @@ func MayShowFact(r protocol.Reader, person ID, source FactSource) (bool, error) 
 	return isOpen(l, l.Actor, person)
 }
 
-// MayShowStatement reports whether a statement about a person may be shown through a reader.
+// MayShowStatement reports whether a statement about a person may be shown through a reader. What is stored or sent
+// has an imported one only after the person's consent.
 func MayShowStatement(r protocol.Reader, person ID, s *summary.Statement) (bool, error) {
 	l := lookOf(r)
+	if forOthers := l == nil || l.Actor.Role == System; forOthers && s.Imported() {
+		given, err := Consented(r, person, ConsentHealth)
+		if err != nil {
+			return false, err
+		}
+		if !given {
+			return false, nil
+		}
+	}
 	if l == nil {
 		return !s.Protected, nil
 	}

@@ -101,7 +101,10 @@ func (p *people) combined(id ID) (Person, error) {
 		if each.Registered.Before(out.Registered) {
 			out.Registered = each.Registered
 		}
-		out.Ethnic = cmp.Or(out.Ethnic, each.Ethnic)
+		out.Ethnic, out.Landline = cmp.Or(out.Ethnic, each.Ethnic), cmp.Or(out.Landline, each.Landline)
+		out.RecordNumber = cmp.Or(out.RecordNumber, each.RecordNumber)
+		out.InsuranceType = cmp.Or(out.InsuranceType, each.InsuranceType)
+		out.Contract, out.ContractUntil = cmp.Or(out.Contract, each.Contract), cmp.Or(out.ContractUntil, each.ContractUntil)
 	}
 	for _, d := range Details {
 		if d.Card && records[0].Value.SeenOnCard() {

@@ -42,6 +42,13 @@ type Person struct {
 	WrongNumber   bool      `json:"wrong_number,omitzero"`  // its ID derives from a document number that was typed in error
 	Occupation    string    `json:"occupation,omitempty"`   // one of Occupations
 
+	Landline      string `json:"landline,omitempty"`
+	RecordNumber  string `json:"record_number,omitempty"`  // 健康档案编号
+	InsuranceType string `json:"insurance_type,omitempty"` // as a list gave it; no claim relies on it
+	Contract      string `json:"contract,omitempty"`       // one of ContractStates
+	ContractUntil string `json:"contract_until,omitempty"` // yyyy-mm-dd
+	Imported      bool   `json:"imported,omitzero"`        // a list gave some of the details; see ImportAwaitsConsent
+
 	Rest protocol.Rest `json:",unknown"`
 }
 

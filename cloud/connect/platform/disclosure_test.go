@@ -235,6 +235,23 @@ func TestConsentAsTheLegalBasisMustBeGivenAndWithheldItemsAreListed(t *testing.T
 	})
 }
 
+func TestImportedResidentIsRegisteredOnlyAfterConsent(t *testing.T) {
+	inBubble(t, "platform", func(f fixture) {
+		x, p := &receiver{}, resident("")
+		p.Imported = true
+		f.Seed(care.ResidentRef("p1"), "p1", p)
+		f.run(recipients["platform.Platform"].join(f, x))
+		if held, _ := x.holds("person"); held {
+			f.t.Error("the platform holds the resident before consent")
+		}
+		f.Seed(care.ConsentRef("p1", care.ConsentBasic), "p1", &care.Consent{Person: "p1", Purpose: care.ConsentBasic, Given: true})
+		time.Sleep(time.Minute)
+		if held, _ := x.holds("person"); !held {
+			f.t.Error("the platform lacks the resident after consent")
+		}
+	})
+}
+
 func TestNoteLeavesOnlyAsSigned(t *testing.T) {
 	inBubble(t, "saved, signed, corrected, signed", func(f fixture) {
 		x := &receiver{}

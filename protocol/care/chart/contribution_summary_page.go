@@ -52,6 +52,7 @@ var reporterLabels = map[summary.Reporter]string{
 	summary.ByHospital:     "医院记载，待核实",
 	summary.ByPrescription: "开方时勾选",
 	summary.ByProse:        "病历提及，待核实",
+	summary.ByImport:       "原系统导入，待核实",
 }
 
 // ReporterLabel tells staff where an unconfirmed statement comes from, in zh-CN. It is empty for a clinician's.

@@ -44,6 +44,11 @@ func Restricts(w *protocol.Write) (affects, withholds bool) {
 	return affects, affects
 }
 
+// Imports reports whether a write gives a resident imported details, which Decide withholds until they consent.
+func Imports(w *protocol.Write) bool {
+	return w.Ref.Kind == care.KindResident && care.DecodeOrZero[care.Person](w.Value).Imported
+}
+
 // objectionSince finds an erasure or a standing withdrawal, on any linked record, that is not older than since.
 func objectionSince(r protocol.Reader, person care.ID, since time.Time) (parts.Withholding, error) {
 	linked, err := care.Names(r, person)

@@ -99,6 +99,15 @@ func Decide(r protocol.Reader, to Recipient, rec Record) (Decision, error) {
 	if objection != "" { // a provider keeps what it has acted on
 		return stop(objection, rec.Held && !slices.Contains(providers, to.ID)), nil
 	}
+	if !slices.Contains(providers, to.ID) {
+		imported, err := care.ImportAwaitsConsent(r, rec.Subject)
+		if err != nil {
+			return Decision{}, fmt.Errorf("check consent: %w", err)
+		}
+		if imported { // an import withdraws nothing that was sent before it
+			return Decision{Withhold, ConsentMissing}, nil
+		}
+	}
 	unsigned, err := awaitsSignature(r, rec.Ref)
 	if err != nil {
 		return Decision{}, fmt.Errorf("check signature: %w", err)

@@ -85,7 +85,7 @@ func independent() []care.Service {
 		feedback.Service(),
 		dashboard.Service(),
 		fleet.Service(),
-		roll.Service(),
+		roll.WithResidents(roll.Service(), identity.Registry),
 		stations.Service(),
 		stationRollout(),
 		nodes.Service(),

@@ -38,6 +38,10 @@ type desk struct {
 	uploads  uploads
 
 	reading sync.Mutex // a station has memory for one large workbook at a time
+
+	readingCounty sync.Mutex // likewise for a whole county's residents, whose check takes minutes
+	checks        sync.Map   // each user's *residentCheck, until they have seen its outcome
+	jobs          sync.Map   // see importJob.launch
 }
 
 // list is a file's rows as requests, and what is wrong with the others.
@@ -55,6 +59,8 @@ type list struct {
 	imported roll.Outcome  // of the rows that were imported and released, for a second press
 
 	codes *payment.CodePreview // of an insurance code list, which has no table
+
+	residents *residentList // if set, the list has nothing else but done
 }
 
 type row struct {
@@ -75,6 +81,8 @@ func Mount(h *web.Host) {
 	h.Handle("POST "+payment.CodesPath, http.HandlerFunc(d.importCodes))
 	h.Handle("POST "+medicine.RulesUploadPath, http.HandlerFunc(d.importRules))
 	h.Handle("POST /roll/{table}/progress", http.HandlerFunc(d.progress))
+	h.Handle("GET "+checkPath, http.HandlerFunc(d.showCheck))
+	h.Handle("POST "+roll.ImportPath("{import}")+"/withdraw", http.HandlerFunc(d.withdrawImport))
 }
 
 // progress tells the page that started an import how far it is.
@@ -86,6 +94,10 @@ func (d *desk) progress(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")
+	if l.residents != nil {
+		fmt.Fprintf(w, `{"done":%d,"total":%d}`, l.done.Load(), l.residents.total())
+		return
+	}
 	done := min(int(l.done.Load()), len(l.rows))
 	fmt.Fprintf(w, `{"done":%d,"total":%d}`, l.imported.Good+done, l.imported.Good+len(l.rows))
 }
@@ -95,6 +107,10 @@ func (d *desk) rehearse(w http.ResponseWriter, r *http.Request) {
 	t, err := roll.Named(r.PathValue("table"), who.Role)
 	if err != nil {
 		d.Refuse(w, r, err)
+		return
+	}
+	if t.OfResidents() {
+		d.checkResidents(w, r, t, who)
 		return
 	}
 	file, err := d.uploads.receive(w, r, who.ID, "/roll/"+t.Name)
@@ -124,12 +140,14 @@ func (d *desk) answer(w http.ResponseWriter, r *http.Request, out roll.Outcome) 
 	d.Answer(w, r, http.StatusOK, "roll/outcome", out, func(c *screen.Chrome) { c.Title, c.Back = "批量导入", out.Back })
 }
 
-func fileOf(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	r.Body = http.MaxBytesReader(w, r.Body, mostFile+64<<10)
+func fileOf(w http.ResponseWriter, r *http.Request) ([]byte, error) { return fileUpTo(w, r, mostFile) }
+
+func fileUpTo(w http.ResponseWriter, r *http.Request, maxBytes int64) ([]byte, error) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxBytes+64<<10)
 	missing := protocol.Refuse("no-file", "请选择一个电子表格").OnField("list")
-	if err := r.ParseMultipartForm(mostFile); err != nil {
+	if err := r.ParseMultipartForm(maxBytes + 64<<10); err != nil {
 		if errors.As(err, new(*http.MaxBytesError)) {
-			return nil, protocol.Refuse("file-too-large", "文件太大，请分成几个，每个 4 MB 以内").OnField("list")
+			return nil, protocol.Refuse("file-too-large", "文件太大，请分成几个，每个 %d MB 以内", maxBytes>>20).OnField("list")
 		}
 		return nil, missing
 	}
@@ -267,6 +285,10 @@ func (d *desk) run(w http.ResponseWriter, r *http.Request) {
 	l, there := d.previews.get(who.ID, r.PostFormValue("token"))
 	if !there {
 		d.Refuse(w, r, previewGone("/roll/"+r.PathValue("table")))
+		return
+	}
+	if l.residents != nil {
+		d.runResidents(w, r, l)
 		return
 	}
 	if l.codes != nil {

@@ -179,7 +179,7 @@ func TestAVillageIsRegisteredFromASpreadsheet(t *testing.T) {
 	if n := o.people(); n != 0 {
 		t.Fatalf("the rehearsal wrote %d people", n)
 	}
-	if looks := o.looks("identity.register"); !slices.Equal(looks, []uint32{4}) {
+	if looks := o.looks("roll.plan"); !slices.Equal(looks, []uint32{34}) {
 		t.Errorf("who brings a list of numbers learns who is registered, and on record is %v", looks)
 	}
 	o.says(o.run("residents", page), "已登记 30 条")
@@ -190,7 +190,7 @@ func TestAVillageIsRegisteredFromASpreadsheet(t *testing.T) {
 	if n := o.people(); n != 30 {
 		t.Errorf("after a second press %d people are registered", n)
 	}
-	o.says(o.bring("residents", text.String()), "这份证件已经登记过")
+	o.says(o.bring("residents", text.String()), "0 条可以登记", "30 条与现有内容相同")
 	o.says(o.bring("residents", "电话\n1\n"), "没有找到这些列：姓名")
 	o.says(o.bring("residents", "\x00\x01\x02"), "读不懂这个文件")
 	o.says(o.bring("prices", "工号\n1\n"), "没有这种名册，或您不能导入")

@@ -78,6 +78,7 @@ func TestEveryTableIsReadHoweverItIsSavedAndDamageIsNamed(t *testing.T) {
 		"/roll/prices":        {care.Operator, "收费编码,项目名称,价格,机构\nS1,换药,8.50,c1\n", "C2", "8.50"},
 		"/roll/staff":         {care.Operator, "工号,姓名,登录名,机构\nd91,示例一,shili1,c1\n", "D2", "c1"},
 		"/roll/residents":     {care.Doctor, "姓名,性别,出生日期\n示例甲,女,1950-02-03\n", "C2", "1950-02-03"},
+		"/roll/histories":     {care.Doctor, "姓名,出生日期,过敏史\n示例丁,1950-02-03,青霉素\n", "B2", "1950-02-03"},
 		"/roll/medicines":     {care.Pharmacist, sample(t, "pharmacy-words.csv"), "D2", "片剂"},
 		"/roll/products":      {care.Pharmacist, example(t, "drug-list.csv"), "D3", "9.50"},
 		"/roll/herbs":         {care.Pharmacist, example(t, "herb-list.csv"), "B3", "12.50"},
@@ -86,6 +87,7 @@ func TestEveryTableIsReadHoweverItIsSavedAndDamageIsNamed(t *testing.T) {
 		"/roll/stations":      {care.Operator, example(t, "stations.csv"), "H2", "2012-09-14"},
 		visit.ListPath:        {care.Supervisor, "诊断编码,诊断名称\nI10,高血压\nJ00,感冒\n", "A3", "J00"},
 	}
+	o.county.Do(asRole(care.Doctor), "identity.register", map[string]any{"name": "示例丁", "sex": "2", "birth": "1950-02-03"})
 	for _, known := range tables.Tables {
 		if files["/roll/"+known.Name].text == "" {
 			t.Errorf("the table %s has no sample here", known.Name)

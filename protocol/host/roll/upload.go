@@ -33,10 +33,14 @@ type upload struct {
 }
 
 // receive takes the file of an upload form, or the one that a matching form names.
-func (u uploads) receive(w http.ResponseWriter, r *http.Request, user care.ID, back string) (file *upload, err error) {
+func (u uploads) receive(w http.ResponseWriter, r *http.Request, user care.ID, back string) (*upload, error) {
+	return u.receiveUpTo(w, r, user, back, mostFile)
+}
+
+func (u uploads) receiveUpTo(w http.ResponseWriter, r *http.Request, user care.ID, back string, maxBytes int64) (file *upload, err error) {
 	file = &upload{user: user, back: back}
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
-		file.raw, err = fileOf(w, r)
+		file.raw, err = fileUpTo(w, r, maxBytes)
 		return file, err
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxMatchingForm)

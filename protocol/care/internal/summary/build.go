@@ -67,6 +67,7 @@ func entries(statements []Statement) (out []Entry) {
 	out = slices.DeleteFunc(out, func(e Entry) bool { return len(e.Current) == 0 })
 	for i := range out {
 		out[i].settleCopies()
+		out[i].settleImports()
 		out[i].Statement = *out[i].Current[0]
 		for _, s := range out[i].Current {
 			out[i].seen = append(out[i].seen, s.ID)

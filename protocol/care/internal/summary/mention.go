@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// OnlyNamed reports whether a hospital's document names the medicine without directions that could be read.
+// OnlyNamed reports whether a hospital's document or an import names the medicine without directions that count.
 func (s *Statement) OnlyNamed() bool { return s.Mention && s.Order.Dose == "" }
 
 // InDoubt reports whether a hospital has stopped or may have changed a medicine in use.
@@ -15,8 +15,9 @@ func (e *Entry) InDoubt() bool { return e.ReportedStop != nil || e.Questioned !=
 // ingredient and not by key, since a document may write 胰岛素, or name a part of a compound.
 func (s *Summary) markMentioned(all []Entry) {
 	var mentions []*Statement
+	byHospital := func(m *Statement) bool { return m.Mention && !m.Protected && !m.Imported() }
 	for i := range all {
-		mentions = append(mentions, filter(all[i].Statements(), func(m *Statement) bool { return m.Mention && !m.Protected })...)
+		mentions = append(mentions, filter(all[i].Statements(), byHospital)...)
 	}
 	slices.SortFunc(mentions, newestFirst)
 	for i := range s.Medicines {

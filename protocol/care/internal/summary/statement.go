@@ -56,6 +56,7 @@ const (
 	ByHospital     Reporter = "hospital"
 	ByPrescription Reporter = "prescription" // a tick on the order form
 	ByProse        Reporter = "prose"        // proposed from the text of a note
+	ByImport       Reporter = "imported"     // a list from the county's earlier system
 )
 
 // Statement is what somebody said of one fact. It is stored as it is, or read from another record by an adapter.
@@ -98,7 +99,7 @@ type Statement struct {
 	History   bool        `json:"-"` // a condition from a past history (既往史)
 	Wording   string      `json:"-"` // of an allergy: the clause that states it, as typed
 	Passage   string      `json:"-"` // the prose that proposes it
-	Mention   bool        `json:"-"` // a medicine that a hospital's document names, and so may have changed
+	Mention   bool        `json:"-"` // a medicine that an import or a hospital's document names; the latter may have changed it
 	OpenEnded bool        `json:"-"` // Order.LongTerm only keeps it in the checks: its source does not call it long-term
 	Unread    bool        `json:"-"` // Name may say more than Code
 	Sample    Sample      `json:"-"` // of a result

@@ -51,6 +51,8 @@ func statusOf(name medication.Name, chart *summary.Summary) (medicineAlert, *sum
 			return askFirst("医院说要停%s，请先问村医。"), e
 		case e.Questioned != nil:
 			return askFirst("医院可能改了%s，怎么用请先问村医。"), e
+		case e.Imported():
+			return askFirst("以前的档案里写着%s，用不用请先问村医。"), e
 		case e.Reported() && e.OnlyNamed():
 			return askFirst("医院的记录提到%s，用不用请先问村医。"), e
 		}

@@ -65,6 +65,13 @@ var accessExceptions = []care.Exception{
 		Kinds:  []protocol.Kind{"chronic-enrolment", "chronic-visit", "chronic-call"},
 		For:    []protocol.ActionName{"followup.list", "followup.list-file"},
 	},
+	// It lists only its own village's residents who have consented, and counts the others.
+	{
+		Name:   "safety-check",
+		Waives: care.WaiveInChecks,
+		Unseen: true,
+		For:    []protocol.ActionName{"followup.proposed"},
+	},
 	// Statistics count everybody.
 	{
 		Name:   "statistics",

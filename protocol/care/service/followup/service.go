@@ -58,6 +58,7 @@ func Service(ports Ports) care.Service {
 		Views: []care.View{
 			care.Show(view("followup.list", doctor, ""), ports.listPage),
 			care.Show(view("followup.list-file", doctor, ""), ports.listFile),
+			care.Show(view("followup.proposed", doctor, ""), proposedPage),
 			care.Show(view("followup.person", care.Clinicians, care.ConsentHealth), personPage),
 			care.Show(view("followup.form", doctor, care.ConsentHealth), ports.formPage),
 			care.Show(view("followup.result", care.Clinicians, ""), visitPage),
@@ -98,6 +99,7 @@ func pages() []care.Page {
 			Entry: &care.Entry{Icon: "calendar-check", Label: "慢病随访", Order: 32, Group: care.MenuPatients}},
 		{Path: "/followup/rates", View: "followup.rates", Template: "followup/rates", Title: "慢病控制率",
 			Entry: &care.Entry{Icon: "chart-line", Label: "慢病控制率", Order: 76, Group: care.MenuQuality}},
+		{Path: proposedPath, View: "followup.proposed", Template: "followup/proposed", Title: "建议纳入随访", Back: listPath},
 		{Path: personPath + "{person}", View: "followup.person", Template: "followup/person", Title: "慢病管理"},
 		{Path: formPath + "{person}", View: "followup.form", Template: "followup/form", Title: "录入随访", Back: listPath},
 		{Path: visitPath + "{visit}", View: "followup.result", Template: "followup/result", Title: "随访结果"},

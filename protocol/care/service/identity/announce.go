@@ -95,6 +95,13 @@ func announcementsOf(r protocol.Reader, c protocol.Change) (out []care.Request, 
 		if !slices.Contains([]protocol.Kind{care.KindResident, care.KindRelation, care.KindSame}, w.Ref.Kind) {
 			continue
 		}
+		unclaimed, err := importBeforeConsent(r, &c, w.Subject)
+		if err != nil {
+			return nil, err
+		}
+		if unclaimed {
+			continue
+		}
 		v, err := revisionOf(r, w.Ref, c.Rev(n).String())
 		if err != nil {
 			return nil, err

@@ -65,7 +65,8 @@ var byKeys = protocol.Index{Name: "keys", Fields: []string{"keys[]"}, Prefix: tr
 
 var residentSpec = plain(care.KindResident, protocol.ClassPersonal, protocol.RetainClinical,
 	byKeys, protocol.Index{Name: care.ByGiven, Fields: []string{"given[]"}, Prefix: true}, byField("household", "household", ""), byField("last4", "last4", ""),
-	byField("phone", "phone", ""), byField("group", "group", ""),
+	byField("phone", "phone", ""), byField("group", "group", ""), byField(byRecordNumber, "record_number", ""),
+	protocol.Index{Name: byHomeAndName, Fields: []string{"home", "name"}},
 	byField("home", "home", "registered"), protocol.Index{Name: "recent", Time: "registered"})
 
 // staffSpec: kept as long as the clinical records that name these people.

@@ -101,9 +101,11 @@ func register() care.Action {
 // checkNew refuses somebody who is or may be registered already.
 func (in Registration) checkNew(r protocol.Reader, person care.ID, p *care.Person) (review bool, _ error) {
 	if person != "" {
-		if there, err := care.Exists(r, care.ResidentRef(person)); err != nil {
+		was, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))
+		if err != nil {
 			return false, err
-		} else if there {
+		}
+		if was.Name != "" && !was.Unlisted() {
 			return false, protocol.Refuse("already-registered", "这份证件已经登记过，请打开原来的资料").
 				OnField("number").Offer("/identity/person/" + string(person))
 		}

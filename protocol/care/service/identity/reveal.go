@@ -100,7 +100,7 @@ func (p *RegistrationPage) numbers(l *care.Look, who *care.Person) error {
 		return nil
 	}
 	whole := map[string]string{"出生日期": who.KnownBirth(), "证件号码": who.Document.Number, "手机号": who.Phone, "住址": who.Address}
-	whole["户籍地址"] = who.CardAddress
+	whole["户籍地址"], whole["固定电话"] = who.CardAddress, who.Landline
 	for i := range p.Facts.Rows {
 		if v := whole[p.Facts.Rows[i].Key]; v != "" {
 			p.Facts.Rows[i].Value = v

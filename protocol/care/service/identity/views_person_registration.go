@@ -75,6 +75,7 @@ func personFacts(r protocol.Reader, id care.ID, p *care.Person) (screen.Summary,
 	if p.CardAddress != "" && p.CardAddress != p.Address {
 		rows = append(rows, screen.SummaryRow{Key: "户籍地址", Value: addressMasked(p.CardAddress)})
 	}
+	rows = append(rows, listedFacts(p)...)
 	if p.Died != "" {
 		rows = append(rows, screen.SummaryRow{Key: "死亡日期", Value: p.Died})
 	}

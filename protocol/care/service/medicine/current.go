@@ -84,7 +84,8 @@ func (h *hearing) continued(r protocol.Reader, order *summary.Statement) (bool, 
 			return false, err
 		}
 		replaces := use.Key == order.Key && !use.Beside(order)
-		onlyNamed := order.Reported() && order.Order.Dose == ""
+		confirmedByName := order.Stored && order.Order.Amount == "" // as an imported medicine is
+		onlyNamed := order.Order.Dose == "" && (order.Reported() || confirmedByName)
 		if replaces && (onlyNamed || order.RanOut(h.day) || use.Order.Equal(order.Order)) {
 			return true, nil
 		}

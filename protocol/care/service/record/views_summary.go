@@ -146,6 +146,9 @@ func factRows(r *care.Look, person care.ID, entries []summary.Entry) (rows []scr
 			continue
 		}
 		name := screen.Cell{Text: e.Name, Recorded: true, Note: e.ICD(), NoteRecorded: true}
+		if e.Imported() && e.Unread {
+			name.Note, name.NoteRecorded = "有未能识别的内容，开药时需人工核对", false
+		}
 		if e.Fact == summary.Allergy {
 			name = screen.Cell{Text: prose.AllergyWords(e), Recorded: true}
 			if e.Holds() && prose.Allergens(e.Name).Unread {
@@ -219,7 +222,7 @@ func decisionButton(label string, person care.ID, e *summary.Entry, status summa
 func openQuestions(_ *care.Look, person care.ID, s *summary.Summary, next string) (out []screen.Prompt, _ error) {
 	for i := range s.Allergies {
 		e := &s.Allergies[i]
-		if !e.Reported() {
+		if !e.Reported() || e.Imported() { // the import asks about a whole history at once
 			continue
 		}
 		out = append(out, screen.Prompt{

@@ -3,10 +3,27 @@ package roll
 import (
 	_ "embed"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )
 
 //go:embed access.txt
 var accessTable string
 
-func init() { care.Register(care.Policy{Service: "roll", Access: accessTable}) }
+//go:embed fields.txt
+var fieldTable string
+
+//go:embed names.json
+var nameTable []byte
+
+func init() {
+	care.Register(care.Policy{
+		Service:     "roll",
+		Access:      accessTable,
+		Fields:      fieldTable,
+		Names:       nameTable,
+		Protections: map[protocol.Kind]care.Protection{KindImportedRow: {Coded: []string{"items[].code"}}},
+		Statements:  []care.StatementAdapter{historyAdapter},
+		Exceptions:  importExceptions,
+	})
+}

@@ -26,15 +26,15 @@ func TestColumnsAreFoundWhereverTheyStand(t *testing.T) {
 		}
 		return row[n]
 	})
-	if err != nil || got["name"][0] != "张试用" || got["phone"][0] != "13800138000" || got["sex"][0] != "2" || got["listed"][0] != "true" || len(got) != 4 {
+	if err != nil || got["name"][0] != "张试用" || got["phone"][0] != "13800138000" || got["sex"][0] != "2" || len(got) != 3 {
 		t.Errorf("the row is %v", got)
 	}
 	_, err = people.Places([]string{"电话"})
 	if refusal, refused := protocol.AsRefusal(err); !refused || refusal.Code != "columns-missing" {
 		t.Errorf("without names: %v", err)
 	}
-	if _, err := Named("residents", care.Operator); err == nil {
-		t.Error("an operator may bring residents")
+	if _, err := Named("residents", care.Pharmacist); err == nil {
+		t.Error("a pharmacist may bring residents")
 	}
 }
 
@@ -103,7 +103,7 @@ func TestALineThatSaysTheSameAgainIsNamedWithTheFirst(t *testing.T) {
 }
 
 func TestEveryWordHasEnglish(t *testing.T) {
-	caretest.SoundScreens(t, screens, os.DirFS("."), negation.String(), unitStatement.String(), noteNumber.String(), currency)
+	caretest.SoundScreens(t, screens, os.DirFS("."), negation.String(), unitStatement.String(), noteNumber.String(), currency, villageWord)
 
 	t.Chdir("../../../codec/table") // whose refusals have their English here
 	caretest.SoundScreens(t, screens, fstest.MapFS{"marks_meaning.go": {}, "explain.go": {}},

@@ -71,10 +71,7 @@ var Tables = []Table{
 		{Head: "机构", Field: "organisation", Note: "机构的编号。没有这一列时，用于全县村卫生站", Absent: countyList},
 		{Head: "说明", Field: "note", Prose: true, Also: []string{"备注", "项目内涵"}}, {Head: "依据", Field: "basis", Prose: true, Also: []string{"文件依据"}},
 		{Head: "挂号时收", Field: "visit", Note: "只有挂号费、诊查费填写：所有，或者一种职称，例如 副主任医师", Words: visits()}}},
-	{Name: "residents", Title: "居民名册", Role: care.Doctor, Action: "identity.register", Fixed: map[string]string{"listed": "true"}, Once: [][]string{{"number"}, {"name", "birth"}}, Columns: []Column{
-		{Head: "姓名", Field: "name", Must: true}, {Head: "身份证号", Field: "number", Also: []string{"身份证", "身份证号码", "公民身份号码", "证件号", "证件号码"}, Note: "单元格要设成文本格式，否则后几位会变成 0"},
-		{Head: "性别", Field: "sex", Note: "没有身份证号时填写", Words: map[string]string{"男": "1", "女": "2"}}, {Head: "出生日期", Field: "birth", Day: true, Also: []string{"出生年月日", "生日"}, Note: "没有身份证号时填写，例如 1958-04-09；记不清的只写年份或年月"},
-		{Head: "电话", Field: "phone", Also: phones, Mobile: true}, {Head: "户号", Field: "household"}, {Head: "村民小组", Field: "group"}, {Head: "地址", Field: "address", Prose: true, Also: []string{"住址", "家庭住址", "现住址", "家庭地址"}}, {Head: "所属村站", Field: "home", Note: "在县平台导入时填写站点编号"}}},
+	residents(care.Doctor), residents(care.Operator), histories(care.Doctor), histories(care.Operator),
 	products, herbs, inserts, forOperator(products), forOperator(herbs),
 	medicines,
 }

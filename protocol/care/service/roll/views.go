@@ -27,6 +27,9 @@ func list() care.View {
 				page.Tiles.Items = append(page.Tiles.Items, screen.Tile{Label: other[0], Icon: "clipboard-list", Href: other[1]})
 			}
 		}
+		if l.MayOpen(importsPath) {
+			page.Tiles.Items = append(page.Tiles.Items, screen.Tile{Label: "居民导入记录", Icon: "clipboard-list", Href: importsPath})
+		}
 		return page, nil
 	})
 }
@@ -36,6 +39,9 @@ type OnePage struct {
 	Name        string
 	Columns     screen.Table
 	Title, Note string
+
+	Large   bool          // the file may be a whole county's
+	Village *screen.Field // for a file of residents that does not name it
 }
 
 // PageTitle names the table.
@@ -51,7 +57,13 @@ func one() care.View {
 		if err != nil {
 			return OnePage{}, err
 		}
-		page := OnePage{t.Name, screen.Table{Caption: "表头格式", Columns: []screen.Column{{Label: "列名"}, {Label: "必填"}, {Label: "填写说明"}}}, t.Title, t.Note}
+		page := OnePage{Name: t.Name, Title: t.Title, Note: t.Note, Large: t.TakesCounty(l.Site() == protocol.County)}
+		page.Columns = screen.Table{Caption: "表头格式", Columns: []screen.Column{{Label: "列名"}, {Label: "必填"}, {Label: "填写说明"}}}
+		if t.OfResidents() {
+			if page.Village, err = villageField(l); err != nil {
+				return OnePage{}, err
+			}
+		}
 		for _, c := range t.Columns {
 			must := ""
 			if c.Must {
@@ -98,6 +110,11 @@ type Outcome struct {
 	Booked     []Fault   // rows that an earlier import booked
 	Skipped    []int     // lines of totals, signatures and repeated headings
 	Back, Next string    // the pages of the upload, and of the approval that follows
+
+	// Of a list of residents.
+	Differences                    screen.Summary // its rows by what would happen to them
+	Villages                       []string       // each with its number of rows
+	FaultsOmitted, WarningsOmitted int            // beyond those listed
 }
 
 // ReadRow is a row of a preview. Its Fault says what is unsure, if anything.
@@ -117,3 +134,6 @@ type Fault struct {
 
 // Few are the faults that a page shows; the rest are likely the same.
 func (o Outcome) Few() []Fault { return slices.Clip(o.Faults[:min(len(o.Faults), 200)]) }
+
+// FaultCount is the number of refused rows.
+func (o Outcome) FaultCount() int { return len(o.Faults) + o.FaultsOmitted }

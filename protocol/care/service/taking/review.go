@@ -138,6 +138,30 @@ func (k checker) review(d *care.Deed, in reviewInput) error {
 	if err != nil {
 		return err
 	}
+	waits, err := onlyImportedBeforeConsent(d, in.Person, &s)
+	if err != nil {
+		return err
+	}
+	if waits {
+		return nil
+	}
+	return k.reviewSummary(d, in, s)
+}
+
+// onlyImportedBeforeConsent reports medicines that no page can decide on yet. The consent reopens the review, so a
+// county's import rings no alarm for each resident at once.
+func onlyImportedBeforeConsent(r protocol.Reader, person care.ID, s *summary.Summary) (bool, error) {
+	other := func(e summary.Entry) bool {
+		return slices.ContainsFunc(e.Statements(), func(o *summary.Statement) bool { return !o.Imported() })
+	}
+	if len(s.Medicines) == 0 || slices.ContainsFunc(s.Entries(), other) {
+		return false, nil
+	}
+	given, err := care.Consented(r, person, care.ConsentHealth)
+	return !given, err
+}
+
+func (k checker) reviewSummary(d *care.Deed, in reviewInput, s summary.Summary) error {
 	alerts, disputes, err := k.causes(d, d.Roster(), in.Person, &s)
 	if err != nil {
 		return err

@@ -119,7 +119,7 @@ func (u use) doubt() string {
 		return "两位医生说的不一样，请先问村医"
 	case u.entry.InDoubt():
 		return handover.Doubt(u.entry)
-	case u.OnlyNamed():
+	case u.OnlyNamed() && !u.Imported():
 		return "医院的记录提到这种药，用不用请先问村医"
 	case u.Reported():
 		return "村医还没核对，怎么用请问村医"

@@ -113,7 +113,7 @@ func (k checker) table(l *care.Look, person care.ID, s *summary.Summary) (screen
 			until.Text = u.Until
 		}
 		if quote := u.quote(); quote != "" {
-			usage.More = []screen.Cell{{Label: "医院原文", Text: quote, Recorded: true}}
+			usage.More = []screen.Cell{{Label: "记录原文", Text: quote, Recorded: true}}
 		}
 		if plan := u.plan(running); plan != nil && u.Holds() {
 			times = screen.Cell{Text: strings.Join(plan.Value.Reminders(), " "), Buttons: wishes(person, plan.Ref.ID, &plan.Value)}

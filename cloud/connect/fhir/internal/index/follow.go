@@ -158,6 +158,9 @@ func (w *writer) apply(item *protocol.Item) {
 		if affects, withholds := disclosure.Restricts(write); affects {
 			w.restrict(write, withholds)
 		}
+		if disclosure.Imports(write) {
+			w.flag(write.Subject, "")
+		}
 		w.followSummary(write)
 		if write.Ref.Kind == protocol.KindDestroyed {
 			w.erase(write.Value)

@@ -23,7 +23,7 @@ type Version struct {
 	Part    int
 	Revs    []string // of the record, then of each companion; empty where there is none
 	Subject care.ID  // empty outside the patient compartment
-	Flagged bool     // a record for which disclosure.Restricts holds exists about the subject
+	Flagged bool     // a record for which disclosure.Restricts or Imports holds exists about the subject
 }
 
 // Type is the resource type.

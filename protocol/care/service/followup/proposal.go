@@ -1,0 +1,172 @@
+package followup
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
+)
+
+const proposedPath = "/followup/proposed"
+
+// proposal is a register for which an imported history suggests a resident.
+type proposal struct {
+	condition string
+	entry     *summary.Entry
+}
+
+// proposalsFor leaves out a register that the resident is on or has left, since a doctor has decided on that.
+func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []proposal, _ error) {
+	for i := range s.Conditions {
+		e := &s.Conditions[i]
+		if e.Protected || !slices.ContainsFunc(e.Statements(), (*summary.Statement).Imported) {
+			continue
+		}
+		for _, condition := range registersOf(e) {
+			if !slices.ContainsFunc(out, func(p proposal) bool { return p.condition == condition }) {
+				out = append(out, proposal{condition, e})
+			}
+		}
+	}
+	if len(out) == 0 {
+		return nil, nil
+	}
+	who, err := care.PersonOf(r, person)
+	if err != nil {
+		return nil, err
+	}
+	if age := who.Age(r.Now()); age >= 0 && age < rules.MinAge || who.Died != "" {
+		return nil, nil
+	}
+	enrolments, err := care.RecordsOf[Enrolment](r, KindEnrolment, person)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(out, func(p proposal) bool {
+		return slices.ContainsFunc(enrolments, func(f care.Found[Enrolment]) bool { return f.Value.Condition == p.condition })
+	}), nil
+}
+
+// registersOf relies on the prescribing rules naming these diseases as the registers do.
+func registersOf(e *summary.Entry) (conditions []string) {
+	named := prose.Diseases(e.ICD(), e.Name)
+	names := func(code string) bool {
+		return slices.ContainsFunc(named, func(d clinical.DiseaseMention) bool { return d.Code == code })
+	}
+	for _, register := range valueSets["condition"] {
+		if otherType := register.Value == "diabetes" && names("type-1-diabetes"); names(register.Value) && !otherType {
+			conditions = append(conditions, register.Value)
+		}
+	}
+	return conditions
+}
+
+func (p proposal) button(person care.ID, next string) screen.Button {
+	return screen.Button{Label: "纳入慢病管理", Action: "/do/followup.enrol", Fields: []screen.Hidden{
+		{Name: "person", Value: string(person)},
+		{Name: "condition", Value: p.condition},
+		{Name: "next", Value: next},
+	}}
+}
+
+// proposalQuestions is a chart.SummaryQuestions. It asks until the day on which the condition is confirmed; after that
+// only the list of proposals has the resident.
+func proposalQuestions(l *care.Look, person care.ID, s *summary.Summary, next string) (out []screen.Prompt, _ error) {
+	if l.Actor.Role != care.Doctor || care.NeedChart(l, person) != nil {
+		return nil, nil
+	}
+	proposals, err := proposalsFor(care.NewSummaryReader(l), person, s)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range proposals {
+		if p.entry.Reported() || dayOf(p.entry.At) == s.Today {
+			out = append(out, screen.Prompt{
+				Question: "建议纳入慢病随访：%s",
+				Subject:  p.entry.Name,
+				Source:   "原系统的档案里有这种病",
+				Answers:  []screen.Button{p.button(person, next)},
+			})
+		}
+	}
+	return out, nil
+}
+
+// ProposedPage lists the residents of a village whom an imported history suggests for a register.
+type ProposedPage struct {
+	Table    screen.Table
+	Withheld int // residents who have not consented yet
+}
+
+type proposedRow struct {
+	proposal
+	person      care.ID
+	name, group string
+}
+
+func proposedPage(l *care.Look, in list.Query) (page ProposedPage, _ error) {
+	site, err := ownSite(l)
+	if err != nil {
+		return page, err
+	}
+	var rows []proposedRow
+	r, q := care.Unmasked(l), protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(site)}}
+	for f, err := range care.Each[care.Person](r, q) {
+		if err != nil {
+			return page, fmt.Errorf("list the village: %w", err)
+		}
+		s, err := chart.SummaryOf(r, f.Ref.ID, summary.Condition)
+		if err != nil {
+			return page, err
+		}
+		proposals, err := proposalsFor(r, f.Ref.ID, &s)
+		if err != nil {
+			return page, err
+		}
+		if len(proposals) == 0 {
+			continue
+		}
+		consented, err := care.Consented(r, f.Ref.ID, care.ConsentHealth)
+		if err != nil {
+			return page, err
+		}
+		if !consented {
+			page.Withheld++
+			continue
+		}
+		for _, p := range proposals {
+			rows = append(rows, proposedRow{p, f.Ref.ID, f.Value.Name, f.Value.Group})
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b proposedRow) int { return cmp.Compare(a.group, b.group) })
+	page.Table, err = list.List[proposedRow]{
+		Title:   "建议纳入随访",
+		Empty:   "这份名单上没有人",
+		Path:    proposedPath,
+		Columns: proposedColumns,
+		Rows:    list.Of(rows),
+		Person:  func(r *proposedRow) care.ID { return r.person },
+	}.Show(l, in)
+	return page, err
+}
+
+var proposedColumns = []list.Column[proposedRow]{
+	{
+		Label: "姓名",
+		Value: func(r *proposedRow) any { return r.name },
+		Link:  func(r *proposedRow) string { return personPath + string(r.person) },
+	},
+	{Label: "村民小组", Value: func(r *proposedRow) any { return r.group }},
+	{Label: "管理病种", Value: func(r *proposedRow) any { return list.Word(Label("condition", r.condition)) }},
+	{Label: "操作", PageOnly: true, Value: func(r *proposedRow) any {
+		return screen.Cell{Buttons: []screen.Button{r.button(r.person, proposedPath)}}
+	}},
+}

@@ -1,0 +1,184 @@
+package roll
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/discharge"
+	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/clinical/diagnosis"
+	"xiangyi/protocol/codec/normal"
+)
+
+var historyFacts = []summary.Fact{summary.Allergy, summary.Condition, summary.Medicine}
+
+// historyAdapter reads the items when a summary is built, so that they gain from every later dictionary.
+var historyAdapter = care.StatementAdapter{
+	Facts: historyFacts,
+	Kinds: []protocol.Kind{KindImportedRow, KindImportUse},
+	Read:  importedStatements,
+	Allergies: func(w *protocol.Write) (out []summary.Statement) {
+		for _, item := range care.DecodeOrZero[ImportedRow](w.Value).Items {
+			out = append(out, item.allergies()...)
+		}
+		return out
+	},
+}
+
+func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact) (out []summary.Statement, _ error) {
+	all, err := readImportsOf(r, person)
+	if err != nil {
+		return nil, err
+	}
+	var seen []Item
+	for _, f := range all.counting() {
+		for _, item := range f.Value.Items {
+			if slices.Contains(seen, item) {
+				continue
+			}
+			seen = append(seen, item)
+			read, err := item.statements(r, wanted)
+			if err != nil {
+				return nil, err
+			}
+			for _, s := range read {
+				s.ID = importedID(f.Value.Person, &s)
+				s.Person, s.Source, s.At, s.Position = f.Value.Person, f.Ref, f.Value.At, len(out)
+				s.Reporter, s.Passage, s.Protected = summary.ByImport, item.Words, item.protected()
+				out = append(out, s)
+			}
+		}
+	}
+	return out, nil
+}
+
+// importedID does not depend on the import, so that a decision also covers what a later list repeats. An allergy with a
+// new reaction is news.
+func importedID(person care.ID, s *summary.Statement) care.ID {
+	parts := []string{string(summary.ByImport), string(s.Fact), s.Key}
+	if s.Fact == summary.Allergy {
+		parts = append(parts, s.Detail, strconv.FormatBool(s.Severe))
+	}
+	if s.Fact == summary.Allergy && s.Unread {
+		parts = append(parts, s.Name)
+	}
+	return summary.DerivedID(person, parts...)
+}
+
+func (i Item) protected() bool {
+	terms := clinical.ProtectedTerms(i.Words+" "+i.Code, i.Fact == summary.Condition)
+	return len(terms) > 0 || clinical.ProtectedMedicine(i.Words)
+}
+
+// statements reads an item as its own fact, and for whatever else it names: 房颤（服华法林）. An answer such as 无 or 不详
+// gives none, so the summary goes on saying that nobody has asked.
+func (i Item) statements(r protocol.Reader, wanted []summary.Fact) (out []summary.Statement, _ error) {
+	if slices.Contains(wanted, summary.Allergy) {
+		out = append(out, i.allergies()...)
+	}
+	if slices.Contains(wanted, summary.Condition) {
+		out = append(out, i.conditions()...)
+	}
+	if !slices.Contains(wanted, summary.Medicine) {
+		return out, nil
+	}
+	for _, name := range i.medicineNames() {
+		s, err := chart.MedicineUse(r, &chart.MedicationStatement{Name: name})
+		if err != nil {
+			return nil, err
+		}
+		s.Mention, s.Unread = true, s.Code == ""
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+// What a cell that only says yes is listed as.
+const (
+	someAllergy   = "过敏（未写明过敏原）"
+	someCondition = "慢性病（未写明病名）"
+	someMedicine  = "长期用药（未写明药名）"
+)
+
+func (i Item) allergies() []summary.Statement {
+	answer := answerIn(i.Words)
+	switch {
+	case i.Fact != summary.Allergy:
+		return prose.MentionedAllergies(i.Words, "")
+	case answer == saysYes:
+		return []summary.Statement{uncheckedAllergy(someAllergy)}
+	case answer != "":
+		return nil
+	}
+	stated := prose.StatedAllergies(i.Words)
+	if len(stated) == 0 && !i.deniesAllergy() {
+		return []summary.Statement{uncheckedAllergy(i.Words)}
+	}
+	return stated
+}
+
+// deniesAllergy reports words that were understood and assert nothing. A bare code number is not understood.
+func (i Item) deniesAllergy() bool {
+	return notALetter.ReplaceAllString(i.Words, "") != "" && !prose.Allergens(i.Words).Unread
+}
+
+func uncheckedAllergy(name string) summary.Statement {
+	return summary.Statement{Fact: summary.Allergy, Status: summary.Suspected, Key: name, Name: name, Unread: true}
+}
+
+func (i Item) conditions() []summary.Statement {
+	answer, name := answerIn(i.Words), i.Words
+	switch {
+	case i.Fact != summary.Condition, answer == saysNone, answer == saysUnknown:
+		return nil
+	case answer == saysYes:
+		name = someCondition
+	case i.Code == "":
+		past := prose.PastConditions(i.Words)
+		if len(past) == 0 {
+			return nil
+		}
+		if len(past) == 1 {
+			name = past[0].Name
+		}
+	}
+	s := prose.Condition(diagnosis.Entry{Name: name, Code: i.Code})
+	s.Unread = s.ICD() == "" && len(prose.Diseases(i.Code, i.Words)) == 0
+	return []summary.Statement{s}
+}
+
+// medicineNames lists the known medicines that an item names, whatever it says of them. If a medicine's item has other
+// words beyond directions, they are listed too, and the checks say that they do not know them.
+func (i Item) medicineNames() (names []string) {
+	answer := answerIn(i.Words)
+	if answer == saysYes && i.Fact == summary.Medicine {
+		return []string{someMedicine}
+	}
+	if answer != "" || i.Fact == summary.Allergy {
+		return nil
+	}
+	rest, named := strings.ToLower(normal.Text(i.Words)), false
+	for _, m := range discharge.Read(i.Words).Medicines {
+		rest, named = strings.ReplaceAll(rest, strings.ToLower(m.Name), " "), true
+		if !m.Allergen {
+			names = append(names, m.Name)
+		}
+	}
+	rest = withoutDirections(rest)
+	switch {
+	case i.Fact != summary.Medicine:
+		return names
+	case !named:
+		return []string{cmp.Or(withoutDirections(i.Words), i.Words)}
+	case len(names) > 0 && rest != "" && clinical.Drugs().Lookup(rest) == nil:
+		return append(names, i.Words)
+	}
+	return names
+}

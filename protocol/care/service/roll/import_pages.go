@@ -1,0 +1,143 @@
+package roll
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+)
+
+// stalledAfter is how long an import may go without progress before its page calls it interrupted.
+const stalledAfter = 2 * time.Minute
+
+const importsListed = 50
+
+var phaseMarks = map[Phase]screen.Mark{
+	Running:     {Kind: screen.Info, Text: "正在导入"},
+	Finished:    {Kind: screen.Good, Text: "已完成"},
+	Withdrawing: {Kind: screen.Warn, Text: "正在撤回"},
+	Withdrawn:   {Kind: screen.Calm, Text: "已撤回"},
+}
+
+func (v *Import) stalled(now time.Time) bool {
+	return (v.Phase == Running || v.Phase == Withdrawing) && now.Sub(v.Changed) > stalledAfter
+}
+
+func (v *Import) mark(now time.Time) *screen.Mark {
+	if v.stalled(now) {
+		return &screen.Mark{Kind: screen.Bad, Text: "已中断"}
+	}
+	return new(phaseMarks[v.Phase])
+}
+
+func staffName(r protocol.Reader, id care.ID) (string, error) {
+	member, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(id))
+	if member.Name == "" {
+		return string(id), err
+	}
+	return member.Name, err
+}
+
+// ImportsPage lists imports, newest first.
+type ImportsPage struct {
+	Table screen.Table
+	Older string // the address of the next page
+}
+
+type pageQuery struct {
+	After string `json:"after,omitempty"`
+}
+
+func importList(l *care.Look, in pageQuery) (ImportsPage, error) {
+	q := protocol.Query{Kind: KindImport, Index: "all", Latest: true}
+	if l.Actor.Role == care.Doctor {
+		q.Index, q.Match = "by", []string{string(l.Actor.ID)}
+	}
+	found, next, err := care.List[Import](l, q, importsListed, in.After)
+	if err != nil {
+		return ImportsPage{}, fmt.Errorf("list imports: %w", err)
+	}
+	page := ImportsPage{Older: next, Table: screen.Table{
+		Caption: "居民导入记录",
+		Columns: []screen.Column{{Label: "时间"}, {Label: "名册"}, {Label: "导入人"}, {Label: "行数", Numeric: true}, {Label: "状态"}},
+		Empty:   &screen.Empty{Icon: "clipboard-list", Title: "还没有导入过居民", General: true},
+	}}
+	for _, f := range found {
+		by, err := staffName(l, f.Value.By)
+		if err != nil {
+			return page, err
+		}
+		page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: screen.Stamp(f.Value.At), Href: ImportPath(f.Ref.ID)},
+			{Text: tableTitles[f.Value.Table]},
+			{Text: by, Recorded: true},
+			{Text: strconv.Itoa(f.Value.Rows)},
+			{Mark: f.Value.mark(l.Now())},
+		}})
+	}
+	return page, nil
+}
+
+// ImportPage is one import's progress and outcome.
+type ImportPage struct {
+	Import
+	Path        string
+	Stalled     bool
+	Done, Total int // of the run or the withdrawal
+	Facts       screen.Summary
+}
+
+var resultLabels = map[Result]string{
+	Added:     "新增居民",
+	Updated:   "补充或更新",
+	Unchanged: "没有变化",
+	Disputed:  "身份不一致，交村医核实",
+	Refused:   "有问题，未导入",
+}
+
+// Summary words the counts.
+func (c Counts) Summary() []screen.SummaryRow {
+	return []screen.SummaryRow{
+		{Key: resultLabels[Added], Value: strconv.Itoa(c.Added)},
+		{Key: resultLabels[Updated], Value: strconv.Itoa(c.Updated)},
+		{Key: resultLabels[Unchanged], Value: strconv.Itoa(c.Unchanged)},
+		{Key: resultLabels[Disputed], Value: strconv.Itoa(c.Disputed)},
+		{Key: resultLabels[Refused], Value: strconv.Itoa(c.Refused)},
+	}
+}
+
+func importPage(l *care.Look, in ImportQuery) (ImportPage, error) {
+	v, err := readImport(l, l.Actor, in.Import)
+	if err != nil {
+		return ImportPage{}, err
+	}
+	by, err := staffName(l, v.By)
+	if err != nil {
+		return ImportPage{}, err
+	}
+	page := ImportPage{Import: v, Path: ImportPath(in.Import), Stalled: v.stalled(l.Now())}
+	page.Done, page.Total = v.Counts.Stored()+v.Counts.Refused, v.Rows
+	page.Facts.Rows = append([]screen.SummaryRow{
+		{Key: "名册", Value: tableTitles[v.Table]},
+		{Key: "状态", Mark: v.mark(l.Now())},
+		{Key: "导入人", Value: by, Recorded: true},
+		{Key: "时间", Value: screen.Stamp(v.At)},
+		{Key: "文件摘要（SM3）", Value: v.Digest[:min(len(v.Digest), 16)], Recorded: true},
+	}, v.Counts.Summary()...)
+	if v.WithdrawnBy == "" {
+		return page, nil
+	}
+	if by, err = staffName(l, v.WithdrawnBy); err != nil {
+		return ImportPage{}, err
+	}
+	page.Done = v.Withdrawal.Removed + v.Withdrawal.Kept
+	page.Total = max(page.Done, v.Counts.Stored())
+	page.Facts.Rows = append(page.Facts.Rows,
+		screen.SummaryRow{Key: "撤回人", Value: by, Recorded: true},
+		screen.SummaryRow{Key: "已撤回的行", Value: strconv.Itoa(v.Withdrawal.Removed)},
+		screen.SummaryRow{Key: "已使用，保留的行", Value: strconv.Itoa(v.Withdrawal.Kept)})
+	return page, nil
+}
