@@ -5,7 +5,9 @@ import (
 	"context"
 	"fmt"
 	"html"
+	"maps"
 	"net/http"
+	"net/url"
 	"reflect"
 	"regexp"
 	"slices"
@@ -13,10 +15,12 @@ import (
 	"time"
 
 	"xiangyi/cmd/bench/workday"
+	"xiangyi/cmd/internal/cell"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/codec/pinyin"
 	"xiangyi/protocol/host/menu"
 )
 
@@ -81,6 +85,13 @@ func dailyPages(ctx context.Context, c *workday.County) (pages []*dailyPage, err
 				return nil, err
 			}
 			pages = append(pages, p)
+			if p.name == "county-doctor /identity/find" {
+				searches, err := otherSearches(ctx, p)
+				if err != nil {
+					return nil, err
+				}
+				pages = append(pages, searches...)
+			}
 			if link := queueItem.FindSubmatch(main); link != nil {
 				item := &dailyPage{name: p.name + " item", browser: b, path: html.UnescapeString(string(link[1]))}
 				if _, err := item.inspect(ctx); err != nil {
@@ -94,6 +105,30 @@ func dailyPages(ctx context.Context, c *workday.County) (pages []*dailyPage, err
 		if !slices.ContainsFunc(pages, func(p *dailyPage) bool { return p.name == name && p.rows > 0 }) {
 			return nil, fmt.Errorf("%s shows no data", name)
 		}
+	}
+	return pages, nil
+}
+
+// otherSearches repeats the search for residents with each other kind of term.
+func otherSearches(ctx context.Context, find *dailyPage) (pages []*dailyPage, _ error) {
+	home := cell.Sites(1)[0]
+	resident := workday.ListedResident(0, home)
+	keys := pinyin.Keys(resident.Name)
+	queries := map[string]url.Values{
+		"name":      {"q": {resident.Name}},
+		"pinyin":    {"q": {keys[1]}},
+		"initials":  {"q": {keys[len(keys)-2]}},
+		"last four": {"q": {resident.Number[len(resident.Number)-4:]}},
+		"card":      {"q": {resident.Number}},
+		"phone":     {"q": {resident.Phone}},
+		"station":   {"home": {string(home)}},
+	}
+	for _, by := range slices.Sorted(maps.Keys(queries)) {
+		p := &dailyPage{name: find.name + " by " + by, browser: find.browser, path: "/identity/find?" + queries[by].Encode()}
+		if _, err := p.inspect(ctx); err != nil {
+			return nil, err
+		}
+		pages = append(pages, p)
 	}
 	return pages, nil
 }

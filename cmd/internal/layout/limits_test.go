@@ -28,6 +28,7 @@ var mayScan = map[string]string{
 	"protocol/care/engine_retraction.go":             "forwards a scan without withdrawn records",
 	"protocol/care/list_search.go":                   "forwards a scan, and reports where it ended it",
 	"protocol/care/service/privacy/shares_newest.go": "forwards a scan, and reports where it ended it",
+	"protocol/care/service/exam/held_alarm.go":       "a reading that was not compared with an older one rings again",
 	"protocol/care/service/taking/as_of.go":          "forwards a scan without later revisions",
 }
 

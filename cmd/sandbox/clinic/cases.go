@@ -42,7 +42,7 @@ func (r *run) arrive(n int, d dice) {
 
 // addFormula writes a formula in the order form of a visit that is already saved.
 func (r *run) addFormula(v *visit, d dice) {
-	offers := r.open(r.doctorOf(v), "/visit/note/"+v.note+"?open=true").offering("prescription.compose")
+	offers := r.open(r.doctorOf(v), "/visit/note/"+v.note+"?open=true#edit").offering("prescription.compose")
 	if offers == nil {
 		return
 	}
