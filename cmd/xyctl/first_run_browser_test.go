@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -23,7 +24,7 @@ type newcomer struct {
 	login, origin string
 	passwords     map[string]string
 
-	forms, fields, cells, accounts int // sign-ins and first password changes are not among the forms
+	forms, accounts int // sign-ins and first password changes are not among the forms
 }
 
 func (n *newcomer) open(path string) { webtest.Open(n, n.tab, n.origin+path) }
@@ -87,7 +88,7 @@ func (n *newcomer) press(button, pairs string) {
 	n.fill(button, pairs)
 	n.follow(button)
 	n.need(accepted)
-	n.forms, n.fields = n.forms+1, n.fields+len(strings.Fields(pairs))
+	n.forms++
 }
 
 func (n *newcomer) send(action, pairs string) {
@@ -95,20 +96,25 @@ func (n *newcomer) send(action, pairs string) {
 	n.press(fmt.Sprintf(`form[action$=%q] button:not([type=button])`, action), pairs)
 }
 
-func (n *newcomer) upload(file string) {
+func (n *newcomer) tickAll(name string) {
 	n.Helper()
-	n.need(fmt.Sprintf(`((d) => (d.items.add(new File([%q], 'list.csv')), %s.files = d.files))(new DataTransfer())`,
-		file, element("[type=file]")))
-	n.press("form:has([type=file]) button", "")
-	_, rows, _ := strings.Cut(file, "\n")
-	n.cells += len(strings.FieldsFunc(rows, func(r rune) bool { return r == ',' || r == '\n' }))
+	n.need(fmt.Sprintf(`(document.querySelectorAll('[type=checkbox][name=%s]').forEach((box) => box.checked = true), true)`, name))
 }
 
-// importAll uploads a list, of which every row must pass, and confirms it.
-func (n *newcomer) importAll(file string) {
+func (n *newcomer) upload(file []byte) {
+	n.Helper()
+	const script = `((d) => (d.items.add(new File([Uint8Array.from(atob(%q), (c) => c.charCodeAt(0))], 'list')), %s.files = d.files))(
+		new DataTransfer())`
+	n.need(fmt.Sprintf(script, base64.StdEncoding.EncodeToString(file), element("[type=file]")))
+	n.press("form:has([type=file]) button", "")
+}
+
+// importAll uploads a list, of which no row may be refused, and confirms it with its unsure rows.
+func (n *newcomer) importAll(file []byte) {
 	n.Helper()
 	n.upload(file)
-	n.need(saying(fmt.Sprintf("%d 条可以登记", strings.Count(file, "\n")-1)))
+	n.need("!" + saying("条有问题"))
+	n.tickAll("confirm")
 	n.send("/run", "")
 	n.need("!" + saying("条有问题"))
 }
@@ -125,7 +131,7 @@ func (n *newcomer) as(login string) {
 	if n.login == login {
 		return
 	}
-	defer func(forms, fields int) { n.forms, n.fields = forms, fields }(n.forms, n.fields)
+	defer func(forms int) { n.forms = forms }(n.forms)
 	if n.login != "" {
 		webtest.Follow(n, n.tab, `document.querySelector('form[action="/leave"]').submit()`)
 	}
