@@ -126,35 +126,42 @@ var shortPath = sequence{
 
 // laterSteps are not needed to see patients.
 func laterSteps(insurance Insurance) sequence {
+	return slices.Concat(officeSteps, insuranceSteps(insurance), serviceSteps)
+}
+
+var officeSteps = sequence{
+	{
+		title: "为三类管理员各增设一人",
+		how:   "系统、安全和审计管理员各两名，一人忘记密码或离岗时由另一人接手",
+		who:   "系统管理员、安全管理员",
+		path:  "/identity/staff",
+		done:  staffed(slices.Concat(care.Apart, care.Apart)...),
+	},
+	{
+		title: "配齐县级业务人员",
+		how:   "排班员、县乡医生、财务和第二名药师。把他们加进工作人员名册，再导入一次",
+		who:   "系统管理员、安全管理员",
+		path:  "/identity/staff",
+		done:  staffed(care.Scheduler, care.CountyDoctor, care.Finance, care.Pharmacist, care.Pharmacist),
+	},
+	{
+		title: "批准全县组套",
+		how:   "核对内置的常见病处方组套，勾选本县要用的",
+		who:   "药师",
+		path:  "/medicine/starter",
+		done:  stored("starter-formulary", "county"),
+	},
+	{
+		title: "导入诊断目录",
+		how:   "医保版 ICD-10；不导入则使用内置的常用诊断",
+		who:   "质控督导",
+		path:  "/visit/icd10",
+		done:  stored("icd10-list", "icd10"),
+	},
+}
+
+func insuranceSteps(insurance Insurance) sequence {
 	return sequence{
-		{
-			title: "为三类管理员各增设一人",
-			how:   "系统、安全和审计管理员各两名，一人忘记密码或离岗时由另一人接手",
-			who:   "系统管理员、安全管理员",
-			path:  "/identity/staff",
-			done:  staffed(slices.Concat(care.Apart, care.Apart)...),
-		},
-		{
-			title: "配齐县级业务人员",
-			how:   "排班员、县乡医生、财务和第二名药师。把他们加进工作人员名册，再导入一次",
-			who:   "系统管理员、安全管理员",
-			path:  "/identity/staff",
-			done:  staffed(care.Scheduler, care.CountyDoctor, care.Finance, care.Pharmacist, care.Pharmacist),
-		},
-		{
-			title: "批准全县组套",
-			how:   "核对内置的常见病处方组套，勾选本县要用的",
-			who:   "药师",
-			path:  "/medicine/starter",
-			done:  stored("starter-formulary", "county"),
-		},
-		{
-			title: "导入诊断目录",
-			how:   "医保版 ICD-10；不导入则使用内置的常用诊断",
-			who:   "质控督导",
-			path:  "/visit/icd10",
-			done:  stored("icd10-list", "icd10"),
-		},
 		{
 			title: "连接医保平台",
 			how:   "把医保局提供的网关和账号写入 payment.nationalInsurance，在县中心节点上运行 xyctl settings apply",
@@ -175,32 +182,35 @@ func laterSteps(insurance Insurance) sequence {
 			path:  "/payment/codes",
 			done:  insurance.mapped,
 		},
-		{
-			title: "建立科室",
-			how:   "预约挂号和转诊要用到；开站名册填了份额科室的，要先建好",
-			who:   "排班员",
-			path:  "/appointment/setup",
-			done:  indexed("department", "all"),
-		},
-		{
-			title: "发布门诊排班",
-			how:   "先批准或设置村站固定份额，再排班；没有份额的村站只能提交预约申请",
-			who:   "排班员",
-			path:  "/appointment/schedules",
-			done:  indexed("session", "all"),
-		},
-		{
-			title: "上线所需服务",
-			how:   "系统管理员提交，质控督导审核上线；医保结算需要“便捷支付”",
-			who:   "系统管理员、质控督导",
-			path:  "/setup/services",
-			done:  serviceApproved,
-		},
-		{
-			title: "完成首笔医保结算",
-			how:   "在接诊页做医保试算，收取自付部分并发药",
-			who:   "村医",
-			done:  indexed("insurance-claim", "settled"),
-		},
 	}
+}
+
+var serviceSteps = sequence{
+	{
+		title: "建立科室",
+		how:   "预约挂号和转诊要用到；开站名册填了份额科室的，要先建好",
+		who:   "排班员",
+		path:  "/appointment/setup",
+		done:  indexed("department", "all"),
+	},
+	{
+		title: "发布门诊排班",
+		how:   "先批准或设置村站固定份额，再排班；没有份额的村站只能提交预约申请",
+		who:   "排班员",
+		path:  "/appointment/schedules",
+		done:  indexed("session", "all"),
+	},
+	{
+		title: "上线所需服务",
+		how:   "系统管理员提交，质控督导审核上线；医保结算需要“便捷支付”",
+		who:   "系统管理员、质控督导",
+		path:  "/setup/services",
+		done:  serviceApproved,
+	},
+	{
+		title: "完成首笔医保结算",
+		how:   "在接诊页做医保试算，收取自付部分并发药",
+		who:   "村医",
+		done:  indexed("insurance-claim", "settled"),
+	},
 }
