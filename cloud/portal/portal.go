@@ -14,6 +14,7 @@ import (
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/help"
+	"xiangyi/protocol/host/refills"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
@@ -62,6 +63,7 @@ func New(c Config) (*Portal, error) {
 	}
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
+	refills.Mount(host)
 	help.Mount(host, docs.Chinese)
 	roll.MountStations(host, c.Reach)
 	host.Handle("POST "+codePath, http.HandlerFunc(p.showCode))

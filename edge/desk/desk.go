@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/door"
 	"xiangyi/protocol/host/help"
+	"xiangyi/protocol/host/refills"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
@@ -49,6 +50,7 @@ func New(c Config) (*Desk, error) {
 	(&door.Door{Host: host, Staff: true, Password: c.Password}).Mount()
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
+	refills.Mount(host)
 	help.Mount(host, docs.Chinese)
 	host.Handle("POST /teach", http.HandlerFunc(d.teach))
 	host.Handle("GET /scans", http.HandlerFunc(d.serveScans))

@@ -75,7 +75,7 @@ func TestAFullQueueShowsTheOldestAndSaysThatMoreWait(t *testing.T) {
 	if len(beside.Rows) != 30 || beside.Rows[0].ID != "rx003" {
 		t.Errorf("%d rows beside a prescription", len(beside.Rows))
 	}
-	if list := beside.QueuePane().List; !list.Capped || len(list.Links) != 1 {
+	if list := beside.QueuePane().List; !list.Capped || len(list.Links) != 2 || list.Links[0].Href != "/prescription/queue" {
 		t.Errorf("the short list does not lead to the rest: %+v", list.Links)
 	}
 }

@@ -41,7 +41,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 			contacted(), reconcile(), takeOver(),
 		},
 		Views: []care.View{
-			written(), ofPerson(), sheetView(k), queue(), reviewedByViewer(), mine(), readMine(),
+			written(), ofPerson(), sheetView(k), queue(), refillsView(k), reviewedByViewer(), mine(), readMine(),
 			placesView(k), check(), paper.FileView(k), paper.BrowserFileView(k), medicineSuggestions(), previewView(k),
 		},
 		Reactions: []care.Reaction{follows(), afterwards(), reconciler()},
@@ -54,7 +54,7 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 			care.WaitingWork{Role: care.Pharmacist, Query: awaitingReview, May: mayBeReviewer},
 			care.HomeQueue{Role: care.CountyDoctor, Replaces: []string{returnedPath}, Rows: returnedRows},
 			decisionPart, prescriptionPart(k), counter.SalePart,
-			Documents, signedInQueue(k), rosterChecker{Checker: k}, parts.UrgentVisit(paper.UrgentVisit),
+			Documents, signedInQueue(k), signedInList(k), rosterChecker{Checker: k}, parts.UrgentVisit(paper.UrgentVisit),
 			dosechange.AsPrescribed{Check: rosterChecker{Checker: k}.checkListedDose, Dose: listedDose},
 		},
 	}
@@ -84,6 +84,7 @@ func pages() []care.Page {
 		{Path: "/prescription/preview", Channels: office, View: "prescription.preview", Template: "prescription/preview", Title: "用药提示"},
 		{Path: queuePath, Channels: office, View: "prescription.queue", Template: "prescription/queue", Title: "待审核处方", Live: append(moves, care.KindTask),
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "clipboard-check", Label: "审核处方", Order: 43}},
+		{Path: RefillsPath, Channels: office, View: "prescription.refills", Template: "prescription/refills", Title: "续方批量审核", Back: queuePath},
 		{Path: reviewedPath, Channels: "portal", View: "prescription.reviewed", Template: "prescription/list", Title: "处方查询",
 			Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "printer", Label: "处方查询", Order: 44}},
 		{Path: "/prescription/check", Channels: "kiosk,desk,portal", View: "prescription.check", Template: "prescription/check", Title: "核对纸质处方"},

@@ -57,6 +57,7 @@ func (p QueuePage) QueuePane() *workqueue.Pane {
 	if p.Shortened {
 		list.Links = []screen.Button{{Label: "打开列表", Href: queuePath}}
 	}
+	list.Links = append(list.Links, screen.Button{Label: "续方批量审核", Href: RefillsPath})
 	return &workqueue.Pane{Path: queuePath, List: &list}
 }
 

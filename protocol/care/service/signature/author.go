@@ -13,7 +13,7 @@ func SignAsAuthor(d *care.Deed, password Password, ref protocol.Ref) error {
 		return err
 	}
 	in := Signed{Kind: ref.Kind, ID: ref.ID, Revision: rec.Head().String(), As: "author"}
-	return deskOf(d.Roster()).signOne(d, &in, false, func() (*pen, error) {
+	return deskOf(d.Roster()).signOne(d, &in, &signInput{}, func() (*pen, error) {
 		key, err := own(d, password)
 		return &key, err
 	})

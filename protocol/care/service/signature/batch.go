@@ -19,6 +19,9 @@ type signInput struct {
 	Also []string `json:"also,omitempty"` // further signatures, each "kind id revision sense"; ";" separates several
 
 	Queue bool `json:"queue,omitzero"` // sent by a queue's form, which one key submits
+
+	// List is the path of the list on which the record was ticked, and whose rule it must still meet.
+	List string `json:"list,omitempty"`
 }
 
 func notTogether() error {

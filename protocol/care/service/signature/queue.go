@@ -33,11 +33,13 @@ func queueOf(roster []care.Service, kind protocol.Kind) (workqueue.SignedKind, b
 	return workqueue.SignedKind{}, false
 }
 
-// mayFinishInQueue asks the service that owns the record, in the transaction that signs it.
-func mayFinishInQueue(d *care.Deed, in *Signed) error {
-	q, ok := queueOf(d.Roster(), in.Kind)
-	if !ok {
-		return notTogether()
+// mayFinishInQueue asks the service that owns the record, in the transaction that signs it. Without a list's path, the
+// kind's first queue decides.
+func mayFinishInQueue(d *care.Deed, in *Signed, list string) error {
+	for _, q := range care.Contributions[workqueue.SignedKind](d.Roster()) {
+		if q.Kind == in.Kind && (list == "" || q.Path == list) {
+			return q.MayFinish(d, in.ID)
+		}
 	}
-	return q.MayFinish(d, in.ID)
+	return notTogether()
 }

@@ -80,13 +80,13 @@ func (t desk) signWith(password func(signer care.ID, typed Password) Password) c
 			return &key, err
 		})
 		for i := 0; i < len(records) && err == nil; i++ {
-			err = t.signOne(d, &records[i], in.Queue, open)
+			err = t.signOne(d, &records[i], &in, open)
 		}
 		return err
 	})
 }
 
-func (t desk) signOne(d *care.Deed, in *Signed, inQueue bool, open func() (*pen, error)) error {
+func (t desk) signOne(d *care.Deed, in *Signed, form *signInput, open func() (*pen, error)) error {
 	sense, err := t.sense(in.Kind, in.As)
 	if err != nil {
 		return err
@@ -110,8 +110,8 @@ func (t desk) signOne(d *care.Deed, in *Signed, inQueue bool, open func() (*pen,
 	if err := sense.Allows(d, d.Actor, &head); err != nil {
 		return err
 	}
-	if inQueue {
-		if err := mayFinishInQueue(d, in); err != nil {
+	if form.Queue || form.List != "" {
+		if err := mayFinishInQueue(d, in, form.List); err != nil {
 			return err
 		}
 	}
@@ -193,6 +193,11 @@ func own(d *care.Deed, given Password) (pen, error) {
 }
 
 const wrongPassword protocol.Code = "signing-password"
+
+// IsKeyRefusal reports whether signing was refused for the signer's key or password, and so would be for any record.
+func IsKeyRefusal(no *protocol.Refusal) bool {
+	return slices.Contains([]protocol.Code{wrongPassword, "password-locked", "clock", "certificate-ended", "no-certificate"}, no.Code)
+}
 
 func triesRef(key care.ID, site protocol.Site) protocol.Ref {
 	return protocol.Ref{Kind: KindTries, ID: key + "." + care.ID(site)}
