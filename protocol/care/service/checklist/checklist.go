@@ -1,14 +1,11 @@
-// Package checklist is the page where an auditor reads, rule by rule, what the
-// law and the standards ask and what proves that it is kept. It holds no
-// records and knows no other service: rows.txt is the list, and a test of the
-// whole tree holds it against the tests and papers that are there.
+// Package checklist is the page on which a security officer reads what the law and the standards ask, what the software
+// provides, and what the county has to do. It reads no records, so it says nothing of a county's state. rows.txt is the
+// list, which a test of the whole tree holds against the tests and papers that it names.
 package checklist
 
 import (
 	"embed"
 	"fmt"
-	"strconv"
-	"strings"
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
@@ -26,10 +23,10 @@ func Service() care.Service {
 	}
 }
 
-// Page is the list, and how many rows stand how.
+// Page has the rows with a duty of the county, and a page of the others.
 type Page struct {
-	Counts screen.Summary
-	Table  screen.Table
+	Duties screen.Table
+	Others screen.Table
 }
 
 const rowsShown = 40
@@ -38,52 +35,38 @@ type pageInput struct {
 	Page int `json:"page,omitzero"`
 }
 
+// marks are never green: that would read as a verdict on the county.
+var marks = map[Status]screen.Mark{
+	Tested: {Kind: screen.Info, Text: "软件已提供"},
+	Paper:  {Kind: screen.Warn, Text: "须由本县落实"},
+	Partly: {Kind: screen.Warn, Text: "软件部分提供"},
+	Open:   {Kind: screen.Bad, Text: "软件未提供"},
+}
+
 func page() care.View {
 	return care.Show(care.View{
 		Name: "checklist.page", Roles: care.Roles(care.Auditor, care.Security, care.Supervisor), Purpose: care.ForOperations, Place: care.InCounty,
 	}, func(_ *care.Look, in pageInput) (Page, error) {
-		all := Rows()
-		shown, pager := screen.Window(all, rowsShown, in.Page, func(n int) string { return fmt.Sprintf("/checklist?page=%d", n) })
-		out := Page{Table: screen.Table{Caption: "合规项与证据", Pager: pager,
-			Columns: []screen.Column{{Label: "编号"}, {Label: "要求"}, {Label: "状态"}, {Label: "证明"}}}}
-		for _, s := range statuses {
-			n := 0
-			for i := range all {
-				if all[i].Status == s.status {
-					n++
-				}
-			}
-			out.Counts.Rows = append(out.Counts.Rows, screen.SummaryRow{Key: s.mark.Text, Value: strconv.Itoa(n)})
+		columns := []screen.Column{{Label: "编号"}, {Label: "要求"}, {Label: "软件支持情况"}, {Label: "本县要做的事"}}
+		out := Page{
+			Duties: screen.Table{Caption: "须由本县落实和核查的要求", Columns: columns},
+			Others: screen.Table{Caption: "其余要求", Columns: columns[:3]},
 		}
-		for i := range shown {
-			r := &shown[i]
-			var proofs []string
-			for _, p := range r.Proof {
-				proofs = append(proofs, said(p))
+		var others []screen.Row
+		duties := duties()
+		for _, r := range Rows() {
+			cells := []screen.Cell{{Text: r.ID}, {Text: r.Asks}, {Mark: new(marks[r.Status])}}
+			if d, has := duties[r.ID]; has {
+				out.Duties.Rows = append(out.Duties.Rows, screen.Row{Cells: append(cells, screen.Cell{Text: d.words, Href: d.path})})
+			} else {
+				others = append(others, screen.Row{Cells: cells})
 			}
-			mark := markOf(r.Status)
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: r.ID}, {Text: r.Asks}, {Mark: &mark}, {Text: strings.Join(proofs, "; ")}}})
+		}
+		address := func(n int) string { return fmt.Sprintf("/checklist?page=%d", n) }
+		out.Others.Rows, out.Others.Pager = screen.Window(others, rowsShown, in.Page, address)
+		if in.Page > 1 {
+			out.Duties.Rows = nil
 		}
 		return out, nil
 	})
-}
-
-var statuses = []struct {
-	status Status
-	mark   screen.Mark
-}{
-	{Tested, screen.Mark{Kind: screen.Good, Text: "有测试"}},
-	{Paper, screen.Mark{Kind: screen.Good, Text: "有部署文件"}},
-	{Partly, screen.Mark{Kind: screen.Warn, Text: "做了一部分"}},
-	{Open, screen.Mark{Kind: screen.Bad, Text: "未完成"}},
-}
-
-func markOf(s Status) screen.Mark {
-	for _, k := range statuses {
-		if k.status == s {
-			return k.mark
-		}
-	}
-	return screen.Mark{Kind: screen.Bad, Text: string(s)}
 }

@@ -2,6 +2,7 @@ package checklist
 
 import (
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,47 +15,36 @@ import (
 
 var auditor = protocol.Actor{ID: "a01", Role: care.Auditor, Method: care.ByPassword, Assurance: 2, Terminal: "portal"}
 
-// all turns the pages of the list.
-func all(t *testing.T, c *caretest.Site) (rows []screen.Row) {
-	t.Helper()
-	for n := range 10 {
-		rows = append(rows, caretest.Show[Page](c, auditor, "checklist.page", pageInput{n + 1}).Table.Rows...)
-		if len(rows) >= len(Rows()) {
-			break
-		}
+func TestEveryRowIsShownWithoutTestNamesOrAVerdict(t *testing.T) {
+	county := caretest.New(t, Service()).County()
+	var rows []screen.Row
+	for n := 1; n <= 1+(len(Rows())-len(duties())-1)/rowsShown; n++ {
+		page := caretest.Show[Page](county, auditor, "checklist.page", pageInput{n})
+		rows = slices.Concat(rows, page.Duties.Rows, page.Others.Rows)
 	}
-	return rows
-}
-
-func TestAnAuditorReadsEveryRowWithItsProof(t *testing.T) {
-	w := caretest.New(t, Service())
-	rows := all(t, w.County())
 	if len(rows) != len(Rows()) {
 		t.Fatalf("%d of %d rows are shown", len(rows), len(Rows()))
 	}
-	at := slices.IndexFunc(rows, func(r screen.Row) bool { return r.Cells[0].Text == "L3-06" })
-	if c := rows[at].Cells; c[2].Mark.Text != "有测试" || !strings.Contains(c[3].Text, "the three are kept apart (protocol/care/roster)") {
-		t.Errorf("L3-06 reads %+v", c)
+	english := regexp.MustCompile(`[a-z]{3}`)
+	for _, r := range rows {
+		last := r.Cells[len(r.Cells)-1]
+		if r.Cells[2].Mark.Kind == screen.Good || r.Cells[2].Mark.Text == "" || english.MatchString(last.Text) {
+			t.Errorf("%s reads %+v, %q", r.Cells[0].Text, r.Cells[2].Mark, last.Text)
+		}
 	}
-	sum := caretest.Show[Page](w.County(), auditor, "checklist.page", nil).Counts.Rows
-	if len(sum) != 4 || sum[3].Key != "未完成" || sum[3].Value == "0" {
-		t.Errorf("the count is %+v", sum)
-	}
-	w.County().ShowRefused("role", protocol.Actor{ID: "d", Role: care.Doctor}, "checklist.page", nil)
+	county.ShowRefused("role", protocol.Actor{ID: "d", Role: care.Doctor}, "checklist.page", nil)
 }
 
-func TestAProofIsPutIntoWords(t *testing.T) {
-	for proof, want := range map[string]string{
-		"protocol/care/roster.TestTheFullMatrix":                     "the full matrix (protocol/care/roster)",
-		"protocol/care/service/identity.TestAPINThatAnybodyGuesses":  "a PIN that anybody guesses (protocol/care/service/identity)",
-		"protocol/seal.TestSM3GivesTheAnswers":                       "SM3 gives the answers (protocol/seal)",
-		"protocol/care/service/identity.TestAtFourteenAChildDecides": "at fourteen a child decides (protocol/care/service/identity)",
-		"protocol.FuzzDecodeFrame":                                   "protocol.FuzzDecodeFrame",
-		"deploy/compliance.md#logs":                                  "deploy/compliance.md#logs",
-	} {
-		if got := said(proof); got != want {
-			t.Errorf("%s is said %q, want %q", proof, got, want)
+func TestWhatTheSoftwareDoesNotProvideHasADuty(t *testing.T) {
+	unused := duties()
+	for _, r := range Rows() {
+		if r.Status != Tested && unused[r.ID].words == "" {
+			t.Errorf("%s does not say what the county has to do", r.ID)
 		}
+		delete(unused, r.ID)
+	}
+	if len(unused) > 0 {
+		t.Errorf("duties without a row: %v", unused)
 	}
 }
 
@@ -66,7 +56,7 @@ func TestThePageIsWholeInEnglish(t *testing.T) {
 	}
 	caretest.HasEnglish(t, screens, texts...)
 	set := caretest.Templates(t, screens)
-	body := caretest.Show[Page](caretest.New(t, Service()).County(), auditor, "checklist.page", pageInput{2})
+	body := caretest.Show[Page](caretest.New(t, Service()).County(), auditor, "checklist.page", pageInput{1})
 	var out strings.Builder
 	english := screen.Page{Chrome: screen.Chrome{Title: "合规清单", Channel: screen.Portal, Lang: screen.English}, Body: body}
 	if err := set.Render(&out, "checklist/page", english); err != nil {

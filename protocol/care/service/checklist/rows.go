@@ -3,11 +3,13 @@ package checklist
 import (
 	_ "embed"
 	"strings"
-	"unicode"
 )
 
 //go:embed rows.txt
 var text string
+
+//go:embed duties.txt
+var dutyTable string
 
 // Status is how far a row is kept.
 type Status string
@@ -42,32 +44,21 @@ func Rows() []Row {
 	return out
 }
 
-// said puts a proof into words: "the full matrix (protocol/care/roster)".
-func said(proof string) string {
-	folder, name, test := strings.Cut(proof, ".Test")
-	if !test {
-		return proof
-	}
-	return words(name) + " (" + folder + ")"
+// duty is what a county has to do or verify itself, beyond running the software.
+type duty struct {
+	words string // zh-CN
+	path  string // of the portal's page for it; may be empty
 }
 
-// words cuts "APINThatAnybodyGuesses" into "a PIN that anybody guesses".
-func words(name string) string {
-	capital := func(i int) bool { return unicode.IsUpper(rune(name[i])) || unicode.IsDigit(rune(name[i])) }
-	var out []string
-	for from, i := 0, 1; i <= len(name); i++ {
-		if i < len(name) && !(capital(i) && (!capital(i-1) || i+1 < len(name) && !capital(i+1))) {
+// duties are by the ID of their Row.
+func duties() map[string]duty {
+	out := map[string]duty{}
+	for line := range strings.SplitSeq(strings.TrimSpace(dutyTable), "\n") {
+		if strings.HasPrefix(line, "#") {
 			continue
 		}
-		word := name[from:i]
-		from = i
-		if short, a := strings.CutPrefix(word, "A"); a && len(short) > 1 && short == strings.ToUpper(short) {
-			out, word = append(out, "a"), short // "APIN" has its article with it
-		}
-		if len(word) == 1 || word != strings.ToUpper(word) {
-			word = strings.ToLower(word)
-		}
-		out = append(out, word)
+		f := append(strings.Split(line, " | "), "", "")
+		out[f[0]] = duty{words: f[1], path: f[2]}
 	}
-	return strings.Join(out, " ")
+	return out
 }
