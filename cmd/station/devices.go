@@ -4,12 +4,23 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/devices/port"
+	"xiangyi/devices/printer/ipp"
 	"xiangyi/edge/broker"
 	"xiangyi/protocol/care"
 )
+
+// instrument is one at a serial port or on TCP.
+type instrument struct {
+	Name       string    `json:"name"`
+	Model      string    `json:"model"` // as xyctl devices list names it
+	Port       string    `json:"port"`  // /dev/serial/by-id/…, host:port, or listen:host:port
+	Terminal   care.ID   `json:"terminal"`
+	Calibrated time.Time `json:"calibrated"`
+}
 
 // device is an instrument that publishes over MQTT.
 type device struct {
@@ -54,7 +65,7 @@ func (f *file) ports() []portSetting {
 	return all
 }
 
-// checkDevices refuses a device for which anybody on the network could speak.
+// checkDevices refuses an address that cannot work, and a device for which anybody on the network could speak.
 func (f *file) checkDevices(r *boot.Report) {
 	exempt, err := f.readExemptions()
 	r.Add("devices", err)
@@ -64,9 +75,24 @@ func (f *file) checkDevices(r *boot.Report) {
 		}
 	}
 	for _, p := range f.ports() {
+		if *p.address == "" {
+			continue
+		}
+		r.Add(p.key, port.Check(*p.address))
 		if !exempt.coversPort(*p.address) {
 			r.Add(p.key, port.CheckSources(*p.address))
 		}
+	}
+	f.checkPrinters(r)
+}
+
+func (f *file) checkPrinters(r *boot.Report) {
+	if port.Calls(f.Printers.Slips) || strings.HasPrefix(f.Printers.Slips, "run:") {
+		r.Add("printers.slips", errors.New("must be a path, or a host and port"))
+	}
+	if f.Printers.Pages != "" {
+		_, err := ipp.New(ipp.Options{URL: f.Printers.Pages, Certificate: f.Printers.PagesPin})
+		r.Add("printers.pages", err)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"flag"
 	"log/slog"
-	"time"
 
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/democlock"
@@ -37,20 +36,14 @@ type file struct {
 	Safe        boot.Safe        `json:"safe"`
 	GM          boot.GM          `json:"gm"`
 	Devices     []device         `json:"devices"`
-	Instruments []struct {
-		Name       string    `json:"name"`
-		Model      string    `json:"model"` // as xyctl devices list names it
-		Port       string    `json:"port"`  // /dev/serial/by-id/…, tcp:host:port, or listen:host:port
-		Terminal   care.ID   `json:"terminal"`
-		Calibrated time.Time `json:"calibrated"`
-	} `json:"instruments"`
-	Models   string  `json:"models" is:"file"` // folder of profiles of models that are not shipped
-	Terminal care.ID `json:"terminal"`
-	Theme    string  `json:"theme"`
-	Check    string  `json:"check"`
-	WidthPx  int     `json:"screenWidthPx"`
-	WidthMM  float64 `json:"screenWidthMM"`
-	Printers struct {
+	Instruments []instrument     `json:"instruments"`
+	Models      string           `json:"models" is:"file"` // folder of profiles of models that are not shipped
+	Terminal    care.ID          `json:"terminal"`
+	Theme       string           `json:"theme"`
+	Check       string           `json:"check"`
+	WidthPx     int              `json:"screenWidthPx"`
+	WidthMM     float64          `json:"screenWidthMM"`
+	Printers    struct {
 		Slips string `json:"slips"`
 		Pages string `json:"pages"`
 
@@ -106,7 +99,7 @@ func run(ctx context.Context, path string, log *slog.Logger) error {
 		return err
 	}
 	for {
-		if err := f.serve(ctx, path, opened, log); !errors.Is(err, station.ErrReopen) {
+		if err := f.withAttached(log).serve(ctx, path, opened, log); !errors.Is(err, station.ErrReopen) {
 			return err
 		}
 	}
@@ -158,7 +151,7 @@ func (f *file) config(ctx context.Context, opened station.Opened, log *slog.Logg
 		c.Instruments = append(c.Instruments, station.Instrument{
 			Placed: registry.Placed{Device: i.Name, Model: i.Model, Address: i.Port, Calibrated: i.Calibrated}, Terminal: i.Terminal})
 	}
-	c.Unprotected = f.unprotected
+	c.Unprotected, c.Attached = f.unprotected, f.attachedPath()
 	c.Mark = boot.StationMark(f.Papers, f.Secrets, string(f.Site))
 	var err error
 	if c.MQTTS, err = f.brokerCertificate(); err != nil {

@@ -116,7 +116,7 @@ func (f *file) wait(ctx context.Context, closed *safe.Safe, log *slog.Logger) (*
 			c.DeviceModels[care.ID(d.Name)] = d.Model
 		}
 	}
-	for _, i := range f.Instruments {
+	for _, i := range f.withAttached(log).Instruments {
 		c.Instruments = append(c.Instruments, registry.Placed{Device: i.Name, Model: i.Model, Address: i.Port, Calibrated: i.Calibrated})
 		c.Terminals[care.ID(i.Name)] = i.Terminal
 	}

@@ -7,7 +7,12 @@ import (
 	"io"
 	"sync"
 	"time"
+
+	"xiangyi/devices/port"
 )
+
+// Mode is how a reader's serial port is set at the factory.
+var Mode = port.Mode{Baud: 115200}
 
 // Options are the patience of a Reader. The zero value suits 115200 baud and TCP.
 type Options struct {

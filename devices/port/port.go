@@ -97,7 +97,7 @@ type Opener struct {
 	door net.Listener // at which an instrument calls; nil before
 }
 
-// Open opens an address: tcp:host:port, listen:host:port for an instrument that
+// Open opens an address: host:port with or without tcp: before it, listen:host:port for an instrument that
 // calls by itself (each Open accepts one connection; behind commas stand the addresses from which it may,
 // at least one, and nobody else is heard), run:/path/of/program and its arguments for one
 // behind a maker's program, or the path of a serial device, with @ and its speed
@@ -110,7 +110,7 @@ type Opener struct {
 //
 // Close may be called from any goroutine and ends a Read that waits.
 func (o *Opener) Open(ctx context.Context, address string, m Mode) (io.ReadWriteCloser, error) {
-	if host, is := strings.CutPrefix(address, "tcp:"); is {
+	if host, is := Dials(address); is {
 		d := net.Dialer{Timeout: dialTime}
 		conn, err := d.DialContext(ctx, "tcp", host)
 		if err != nil {

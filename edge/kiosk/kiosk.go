@@ -49,6 +49,8 @@ type Config struct {
 	Log     *slog.Logger
 
 	Transcriber *dictation.Client // for dictation and commands; nil: built-in commands only
+
+	HasClinics func(context.Context) bool // whether there is anything to book; nil: there always is
 }
 
 // Kiosk serves one screen.

@@ -13,6 +13,7 @@ import (
 // welcome asks a visitor for their card, and offers a resident a number where there is a queue, or else the cuff.
 func (k *Kiosk) welcome(r *http.Request, who web.Session, home *web.Home) {
 	home.AskForCard = who.IsVisitor() && k.Reader != nil
+	home.Tiles.Items = k.workingTiles(r.Context(), home.Tiles.Items)
 	if who.IsVisitor() {
 		return
 	}
@@ -20,10 +21,9 @@ func (k *Kiosk) welcome(r *http.Request, who web.Session, home *web.Home) {
 	if home.Shortcut != nil || !leadsTo(home.Tiles.Items, "/exam") {
 		return
 	}
-	const pressure = "/exam/measure/" + string(exam.Pressure)
 	shown, err := k.Engine.Show(r.Context(), care.Request{Actor: k.Actor(who), Name: "exam.menu", Input: []byte("{}")})
-	if menu, ok := shown.(exam.Menu); err == nil && ok && leadsTo(menu.Tiles, pressure) {
-		home.Shortcut = &screen.Button{Label: "马上量血压", Icon: "heart-pulse", Look: screen.Primary, Href: pressure}
+	if menu, ok := shown.(exam.Menu); err == nil && ok && leadsTo(menu.Tiles, pressurePath) {
+		home.Shortcut = &screen.Button{Label: "马上量血压", Icon: "heart-pulse", Look: screen.Primary, Href: pressurePath}
 	}
 }
 

@@ -34,6 +34,22 @@ var orders = map[protocol.ActionName]func(c *protocol.Change) (printing.Order, e
 	exam.ActPrint:            slipOrder,
 }
 
+// PaperOf is the paper of an action that does nothing but print, and empty for any other. on is a prescription's format.
+func PaperOf(action protocol.ActionName, on string) printing.What {
+	switch action {
+	case report.Asked, referral.ActPrint, taking.ActPrint:
+		return printing.Report
+	case "appointment.reprint", payment.ActPrint, order.ActPrint, record.ActPrint, exam.ActPrint:
+		return printing.Slip
+	case prescription.Ask:
+		if on == prescription.Page || on == prescription.OnInfusionSheet {
+			return printing.Report
+		}
+		return printing.Slip
+	}
+	return ""
+}
+
 func slipOrder(c *protocol.Change) (printing.Order, error) {
 	return printing.Order{What: printing.Slip, About: c.About()}, nil
 }
@@ -67,13 +83,8 @@ func prescriptionOrder(c *protocol.Change) (printing.Order, error) {
 	if err := protocol.Decode(c.Writes[0].Value, &p); err != nil {
 		return printing.Order{}, err
 	}
-	o := printing.Order{What: printing.Slip, About: prescription.Ref(p.Prescription), Copy: p.Copy()}
-	switch p.On {
-	case prescription.Page:
-		o.What = printing.Report
-	case prescription.OnInfusionSheet:
-		o.What, o.About = printing.Report, c.About()
-	case prescription.OnLabels:
+	o := printing.Order{What: PaperOf(c.Action, p.On), About: prescription.Ref(p.Prescription), Copy: p.Copy()}
+	if p.On == prescription.OnInfusionSheet || p.On == prescription.OnLabels {
 		o.About = c.About()
 	}
 	return o, nil

@@ -52,6 +52,7 @@ type Config struct {
 	Devices     []Device
 	Unprotected []string     // devices that an upgrade still admits without a secret, TLS or a source address
 	Instruments []Instrument // at serial ports and on TCP
+	Attached    string       // file of the devices that are added at the desk, which the fields here include; empty: none can be
 	Models      string       // folder of profiles of models that are not shipped; empty: none
 	Terminal    care.ID      // of the kiosk's screen
 	Theme       string

@@ -41,9 +41,11 @@ func (s *Station) openScreens() error {
 	if err != nil {
 		return err
 	}
+	kioskWeb := s.web(look, "kiosk", s.Terminal)
+	kioskWeb.Lacks = s.kioskLacks
 	if s.kiosk, err = kiosk.New(kiosk.Config{
-		Web: s.web(look, "kiosk", s.Terminal), Reader: s.reader(), Knows: s.knows(), Scanner: s.scanner(), Place: s.Name, Theme: theme, Metric: metric, Fresh: s.fresh, Line: s.hears, Log: s.Log, Address: s.Check,
-		Speaker: s.speaker, Transcriber: s.Dictation,
+		Web: kioskWeb, Reader: s.reader(), Knows: s.knows(), Scanner: s.scanner(), Place: s.Name, Theme: theme, Metric: metric, Fresh: s.fresh, Line: s.hears, Log: s.Log, Address: s.Check,
+		Speaker: s.speaker, Transcriber: s.Dictation, HasClinics: s.hasClinics,
 	}); err != nil {
 		return err
 	}
@@ -51,10 +53,11 @@ func (s *Station) openScreens() error {
 		Web: s.web(look, "desk", "desk-1"), Place: s.Name, Theme: theme, Fresh: s.freshForStaff, Address: s.Check,
 		CallVoice: s.kiosk.Voice, Password: s.keepSlot,
 	})
-	if err == nil {
-		s.mountCalls()
+	if err != nil {
+		return err
 	}
-	return err
+	s.mountCalls()
+	return s.mountDeviceSetup()
 }
 
 func (s *Station) web(look *web.Look, name string, terminal care.ID) web.Config {

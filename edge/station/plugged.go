@@ -3,7 +3,6 @@ package station
 import (
 	"context"
 	"io"
-	"strings"
 	"sync/atomic"
 
 	"xiangyi/devices/port"
@@ -40,7 +39,7 @@ func (p *plugged[D]) state() (faults []equipment.Fault, unconfirmed equipment.Fa
 func (p *plugged[D]) with(ctx context.Context, do func(D) error) error {
 	var none D
 	if p.open == none {
-		conn, err := port.Open(ctx, addressOf(p.addr), p.mode)
+		conn, err := port.Open(ctx, p.addr, p.mode)
 		if err != nil {
 			p.silent.Store(ctx.Err() == nil)
 			p.heard.Store(false)
@@ -69,15 +68,4 @@ func (p *plugged[D]) Close() error {
 	d := p.open
 	p.open = none
 	return d.Close()
-}
-
-// addressOf takes host:port for a TCP line, as it always did, and whatever
-// port.Open takes.
-func addressOf(text string) string {
-	for _, known := range []string{"/", "tcp:", "listen:", "run:"} {
-		if strings.HasPrefix(text, known) {
-			return text
-		}
-	}
-	return "tcp:" + text
 }

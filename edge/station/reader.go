@@ -6,7 +6,6 @@ import (
 	"io"
 
 	"xiangyi/devices/idcard"
-	"xiangyi/devices/port"
 	"xiangyi/edge/kiosk"
 	"xiangyi/protocol/care/service/identity"
 )
@@ -18,7 +17,7 @@ func (s *Station) reader() kiosk.Reader {
 	if s.Reader == "" {
 		return nil
 	}
-	s.cards = &cardReader{plugged[*idcard.Reader]{addr: s.Reader, mode: port.Mode{Baud: 115200},
+	s.cards = &cardReader{plugged[*idcard.Reader]{addr: s.Reader, mode: idcard.Mode,
 		over: func(c io.ReadWriteCloser) *idcard.Reader { return idcard.Open(c, idcard.Options{}) },
 		broke: func(err error) bool {
 			var f *idcard.Fault

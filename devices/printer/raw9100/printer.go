@@ -119,7 +119,7 @@ func (p *Printer) connect(ctx context.Context) (net.Conn, error) {
 		return wired(s), nil
 	}
 	d := net.Dialer{Timeout: p.o.Connect}
-	return d.DialContext(ctx, "tcp", p.o.Addr)
+	return d.DialContext(ctx, "tcp", strings.TrimPrefix(p.o.Addr, "tcp:"))
 }
 
 // wired gives a serial port the deadlines of a connection. What was written is on

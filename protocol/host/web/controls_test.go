@@ -30,8 +30,22 @@ func TestFormsBeyondReachAreDropped(t *testing.T) {
 	const kept = `<form method="post" action="/do/stock.in">In</form><form action="/find">Find</form>`
 	const price = `<form method="post" action="/do/price.set">Price</form>`
 	page := price + kept + "<details><summary>Price</summary>\n" + price + "</details>"
-	got := dropForms([]byte(page), func(name protocol.ActionName) bool { return name != "stock.in" })
+	got := dropForms([]byte(page), func(name protocol.ActionName, _ []byte) bool { return name != "stock.in" })
 	if string(got) != kept {
 		t.Errorf("the page is %s", got)
+	}
+}
+
+func TestAScreenLeavesOutWhatNeedsAMissingDevice(t *testing.T) {
+	h := &Host{Config: Config{Lacks: func(path string, field func(string) string) bool {
+		return path == "/card" || path == "/do/rx.print" && field("on") == "page"
+	}}}
+	const (
+		card = `<li><a class="tile main" href="/card?back=%2F">card</a></li>`
+		page = `<form method="post" action="/do/rx.print"><input name="id" value="1"><input name="on" value="page"></form>`
+		kept = `<li><a class="tile" href="/pin">pin</a></li><form method="post" action="/do/rx.print"><input name="on" value="slip"></form>`
+	)
+	if got := string(h.dropLacking([]byte(card + page + kept))); got != kept {
+		t.Errorf("got %s", got)
 	}
 }

@@ -41,6 +41,9 @@ type Config struct {
 	Fresh func(ctx context.Context) screen.Freshness
 	// Closed lists the service items that are offline here.
 	Closed func(ctx context.Context) map[string]bool
+	// Lacks reports whether a page, or a form with these hidden fields, needs a device that this screen does not have. Pages
+	// then leave the link or form out. Nil: nothing is lacking.
+	Lacks func(path string, field func(name string) string) bool
 	// Events tells pages that stand open what happened at this screen, beside
 	// what they show: a card was read, the doctor answers. Nil: nothing does.
 	Events func(ctx context.Context, page *http.Request, who Session) <-chan Event

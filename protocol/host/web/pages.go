@@ -21,6 +21,10 @@ func (h *Host) page(p servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h.noticeLeaving(w, r)
 		h.firstAid.Store(nil)
+		if h.lacks(r.URL.Path, nil) { // reached by a spoken command or an old link
+			h.Fail(w, r, protocol.Refuse("no-device", "这台自助机没有接这项服务要用的设备，请找村医").Offer("/"))
+			return
+		}
 		p, watch := h.watchPage(p)
 		who, at := h.Sessions.Of(r), watch.watcher.Cursor()
 		var drawn sheet

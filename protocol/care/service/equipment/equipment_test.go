@@ -206,3 +206,9 @@ func TestLostUnsentRecordsGiveTheDoctorATask(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyWhoMendsDevicesMayAddOne(t *testing.T) {
+	station := caretest.New(t, Service()).Station("v01")
+	station.Do(caretest.Staff("v11", care.Doctor), Configure, nil)
+	station.Refused("role", caretest.Staff("v12", care.Nurse), Configure, nil)
+}

@@ -15,7 +15,7 @@ func Service() care.Service {
 	return care.Service{
 		Name: "equipment", Title: "设备", Screens: screens, Kinds: kinds(), Chores: chores,
 		Contributes: []care.Contribution{editForms, taskTypes},
-		Actions:     []care.Action{report(), handle(), escalate()},
+		Actions:     []care.Action{report(), handle(), escalate(), configure()},
 		Views:       []care.View{listPage(), one()},
 		Pages: []care.Page{
 			{Path: "/equipment", Channels: "desk,portal", View: "equipment.list", Template: "equipment/list", Title: "设备", Live: []protocol.Kind{KindDevice, KindRepair},

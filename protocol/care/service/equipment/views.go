@@ -12,7 +12,11 @@ import (
 )
 
 // ListPage shows what is broken, how the devices stand, and what was mended.
-type ListPage struct{ Open, Devices, Closed, Remedies screen.Table }
+type ListPage struct {
+	Open, Devices, Closed, Remedies screen.Table
+
+	MayAdd bool // the viewer may add a device here
+}
 
 // Of is the input of equipment.list.
 type Of struct {
@@ -43,7 +47,8 @@ func listPage() care.View {
 		closed.Name, closed.Title, closed.Empty, closed.History = "done", "已修复设备", "暂无修复记录", true
 		closed.Columns[3] = list.Column[repairRow]{Label: "修复时间", Value: func(r *repairRow) any { return r.Value.Closed }}
 		t, err := list.ShowAll(l, in.Query, open.Show, deviceList(l, in.Site, found).Show, closed.Show)
-		return ListPage{Open: t[0], Devices: t[1], Closed: t[2], Remedies: remedies(found)}, err
+		mayAdd := l.Site() != protocol.County && slices.Contains(menders, l.Actor.Role)
+		return ListPage{Open: t[0], Devices: t[1], Closed: t[2], Remedies: remedies(found), MayAdd: mayAdd}, err
 	})
 }
 

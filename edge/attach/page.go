@@ -1,0 +1,161 @@
+package attach
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"xiangyi/devices/profile"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/equipment"
+	"xiangyi/protocol/host/web"
+)
+
+const (
+	maxForm    = 4 << 10 // bytes
+	maxDevices = 32
+
+	// TestTime is long enough for a blood pressure measurement.
+	TestTime = 90 * time.Second
+)
+
+// Page serves equipment.SetupPath. All exported fields are required.
+type Page struct {
+	*web.Host
+	File     string
+	Models   []profile.Profile
+	Kiosk    care.ID  // the kiosk's terminal
+	InUse    []Device // all devices of the running station, also those of its configuration
+	TestTime time.Duration
+	Changed  func() // the station has to open again with the file's devices
+
+	busy sync.Mutex // one test or change at a time
+}
+
+// Mount adds the page to its host.
+func (p *Page) Mount() {
+	p.Handle("GET "+equipment.SetupPath, p.authorised(p.show))
+	p.Handle("POST "+equipment.SetupPath, p.authorised(p.post))
+}
+
+func (p *Page) request(r *http.Request) care.Request {
+	return care.Request{Actor: p.Actor(p.Sessions.Of(r)), Name: equipment.Configure}
+}
+
+// authorised has the engine decide who may use the page.
+func (p *Page) authorised(serve func(http.ResponseWriter, *http.Request) error) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		refusals, err := p.Engine.Rehearse(r.Context(), []care.Request{p.request(r)})
+		if err == nil {
+			err = refusals[0]
+		}
+		if err == nil {
+			err = serve(w, r)
+		}
+		if err != nil {
+			p.Fail(w, r, err)
+		}
+	})
+}
+
+func (p *Page) show(w http.ResponseWriter, r *http.Request) error {
+	return p.answer(w, r, equipment.SetupPage{}, nil)
+}
+
+func (p *Page) post(w http.ResponseWriter, r *http.Request) error {
+	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	if err := r.ParseForm(); err != nil {
+		return protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
+	}
+	page, err := p.act(r)
+	no, refused := protocol.AsRefusal(err)
+	if err != nil && !refused {
+		return err
+	}
+	return p.answer(w, r, page, no)
+}
+
+func (p *Page) act(r *http.Request) (page equipment.SetupPage, _ error) {
+	if !p.busy.TryLock() {
+		return page, protocol.Refuse("busy", "正在测试另一台设备，请稍后再试")
+	}
+	defer p.busy.Unlock()
+	added, err := Load(p.File)
+	if err != nil {
+		return page, err
+	}
+	if name := r.PostForm.Get("remove"); name != "" {
+		rest := slices.DeleteFunc(slices.Clone(added), func(d Device) bool { return d.Name == name })
+		if len(rest) == len(added) {
+			return page, protocol.Refuse("not-found", "这台设备已经移除")
+		}
+		return p.save(r, rest)
+	}
+	d, err := p.read(r.PostForm, slices.Concat(p.InUse, added))
+	if err != nil {
+		return page, err
+	}
+	if r.PostForm.Get("do") != "add" {
+		ctx, cancel := context.WithTimeout(r.Context(), p.TestTime)
+		defer cancel()
+		page.Test = new(p.probe(ctx, &d))
+		return page, nil
+	}
+	if len(added) >= maxDevices {
+		return page, protocol.Refuse("too-many", "添加的设备太多，请先移除不用的")
+	}
+	d.By, d.At = p.request(r).Actor.ID, p.Now()
+	return p.save(r, append(added, d))
+}
+
+// save puts on record who changes the devices, and then changes them.
+func (p *Page) save(r *http.Request, all []Device) (page equipment.SetupPage, _ error) {
+	if _, err := p.Do(r.Context(), p.request(r)); err != nil {
+		return page, fmt.Errorf("record the change of devices: %w", err)
+	}
+	if err := store(p.File, all); err != nil {
+		return page, err
+	}
+	p.Changed()
+	return equipment.SetupPage{Saved: true}, nil
+}
+
+func (p *Page) answer(w http.ResponseWriter, r *http.Request, page equipment.SetupPage, no *protocol.Refusal) error {
+	added, err := Load(p.File)
+	if err != nil {
+		return err
+	}
+	page.Added, page.Fields, page.Ports = p.table(added), p.fields(r.PostForm, p.Lang(r)), localPorts()
+	status := http.StatusOK
+	if no != nil {
+		status = http.StatusUnprocessableEntity
+	}
+	p.Answer(w, r, status, "equipment/setup", page, func(c *screen.Chrome) {
+		c.Title, c.Back = "添加设备", "/equipment"
+		if no != nil {
+			c.Errors = []screen.FieldError{{Field: no.Field, Text: p.Words.Text(c.Lang, no.Words)}}
+		}
+	})
+	return nil
+}
+
+func (p *Page) table(added []Device) screen.Table {
+	t := screen.Table{Caption: "在本页添加的设备", Columns: []screen.Column{
+		{Label: "设备"}, {Label: "连接地址"}, {Label: "添加时间"}, {Label: "操作", Hidden: true},
+	}}
+	for _, d := range added {
+		remove := screen.Button{Label: "移除", Action: equipment.SetupPath, Fields: []screen.Hidden{{Name: "remove", Value: d.Name}}}
+		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
+			{Text: kindLabels[d.Kind], Note: d.Name, NoteRecorded: true},
+			{Text: d.Address, Recorded: true},
+			{Text: screen.Stamp(d.At)},
+			{Buttons: []screen.Button{remove}},
+		}})
+	}
+	return t
+}

@@ -1,0 +1,65 @@
+package station
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"xiangyi/edge/printing"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/appointment"
+	jobs "xiangyi/protocol/care/service/printing"
+)
+
+// kioskLacks is the kiosk's web.Config.Lacks. It goes by the configured devices, whatever the terminal's record claims.
+func (s *Station) kioskLacks(path string, field func(string) string) bool {
+	if path == "/identity/signin/card" {
+		return s.Reader == ""
+	}
+	if strings.HasPrefix(path, "/exam/measure/") {
+		return !s.kioskMeasures()
+	}
+	action, isAction := strings.CutPrefix(path, "/do/")
+	if !isAction {
+		return false
+	}
+	switch printing.PaperOf(protocol.ActionName(action), field("on")) {
+	case jobs.Slip:
+		return s.Slips == ""
+	case jobs.Report:
+		return s.Pages == ""
+	}
+	return false
+}
+
+func (s *Station) kioskMeasures() bool {
+	here := func(terminal care.ID) bool { return terminal == "" || terminal == s.Terminal }
+	return slices.ContainsFunc(s.Instruments, func(i Instrument) bool { return here(i.Terminal) }) ||
+		slices.ContainsFunc(s.Devices, func(d Device) bool { return here(d.Terminal) })
+}
+
+// hasClinics reports whether any clinic is scheduled from today on. A stopped one counts, since its patients must rebook.
+func (s *Station) hasClinics(ctx context.Context) (found bool) {
+	err := s.store.View(ctx, func(r protocol.Reader) error {
+		y, m, d := r.Now().In(care.Zone).Date()
+		q := protocol.Query{Kind: appointment.KindSession, Index: "all", From: time.Date(y, m, d, 0, 0, 0, 0, care.Zone)}
+		for rec, err := range care.Every(r, q) {
+			if err != nil {
+				return err
+			}
+			state := care.DecodeOrZero[appointment.Session](rec.Head().Value).State
+			if state == appointment.SessionOpen || state == appointment.SessionStopped {
+				found = true
+				return nil
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		s.Log.Warn("the clinic schedule cannot be read", "err", err)
+		return true
+	}
+	return found
+}
