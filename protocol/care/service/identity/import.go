@@ -30,9 +30,8 @@ const (
 	byRecordNumber = "record-number"
 )
 
-// maxCandidates bounds the residents that one key of a row is compared with. A list may give the village doctor's phone
-// number for everybody without one.
-const maxCandidates = 20
+// maxHolders is above any family. A list may give the village doctor's phone number for everybody without one.
+const maxHolders = 20
 
 // listedPerson checks a row as a registration by hand is checked. The ID is that of its document, if it has one.
 func listedPerson(r protocol.Reader, in residentlist.Resident) (care.ID, care.Person, error) {
@@ -93,7 +92,7 @@ func findListed(r protocol.Reader, in residentlist.Resident) (residentlist.Match
 	p := care.Person{Name: name(in.Name), Sex: in.Sex, Home: in.Home}
 	p.RecordNumber = residentlist.ValueOf(in.Details, "recordNumber")
 	if p.RecordNumber != "" {
-		found, err := residentsBy(r, byRecordNumber, p.RecordNumber)
+		found, err := holdersOf(r, byRecordNumber, p.RecordNumber)
 		if err != nil {
 			return residentlist.Match{}, err
 		}
@@ -155,10 +154,15 @@ func matchWith(r protocol.Reader, p care.Person, id care.ID) (residentlist.Match
 	return m, nil
 }
 
-func residentsBy(r protocol.Reader, index string, match ...string) ([]care.Found[care.Person], error) {
-	found, _, err := care.First[care.Person](r, protocol.Query{Kind: care.KindResident, Index: index, Match: match}, maxCandidates)
+// holdersOf lists the residents who have a phone or record number. One that more than maxHolders share identifies nobody.
+func holdersOf(r protocol.Reader, index, number string) ([]care.Found[care.Person], error) {
+	q := protocol.Query{Kind: care.KindResident, Index: index, Match: []string{number}}
+	found, more, err := care.First[care.Person](r, q, maxHolders)
 	if err != nil {
 		return nil, fmt.Errorf("find residents by %s: %w", index, err)
+	}
+	if more {
+		return nil, nil
 	}
 	return found, nil
 }
@@ -166,7 +170,8 @@ func residentsBy(r protocol.Reader, index string, match ...string) ([]care.Found
 // namesakes lists the residents of a person's village who have their name.
 func namesakes(r protocol.Reader, p *care.Person) ([]care.Found[care.Person], error) {
 	if p.Home != "" {
-		return residentsBy(r, byHomeAndName, string(p.Home), p.Name)
+		q := protocol.Query{Kind: care.KindResident, Index: byHomeAndName, Match: []string{string(p.Home), p.Name}}
+		return care.All[care.Person](r, q)
 	}
 	return duplicates(r, p)
 }
@@ -183,7 +188,7 @@ func resemblesAnother(r protocol.Reader, person care.ID, p *care.Person) (bool, 
 		return false, err
 	}
 	if p.Phone != "" {
-		sharing, err := residentsBy(r, "phone", p.Phone)
+		sharing, err := holdersOf(r, "phone", p.Phone)
 		if err != nil {
 			return false, err
 		}
