@@ -113,7 +113,7 @@ func (t *tallies) whose(who ID) *tally {
 // renew begins a new day, and adds what the records know. The caller holds the tally's lock.
 func (t *tallies) renew(r protocol.Reader, who ID, mine *tally) error {
 	now := r.Now().In(Zone)
-	if day := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, Zone); !mine.day.Equal(day) {
+	if day := StartOfDay(now); !mine.day.Equal(day) {
 		mine.day, mine.asked, mine.people, mine.rows = day, time.Time{}, map[ID]bool{}, 0
 	}
 	if now.Sub(mine.asked).Abs() < askAgain {

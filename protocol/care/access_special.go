@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/clinical"
 )
 
@@ -108,9 +109,7 @@ func needsProtection(r protocol.Reader, draft *protocol.Draft) (bool, error) {
 // fromMarkedNote reports whether a record derives from a note that is protected although no term in it says why.
 // A prescription copies the diagnosis, and would otherwise disclose what the doctor marked.
 func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
-	var source struct {
-		Note ID `json:"note"`
-	}
+	var source projection.OfNote
 	if protocol.Decode(v, &source) != nil || !source.Note.Valid() {
 		return false, nil
 	}
@@ -128,11 +127,7 @@ func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 // revealingPrescription reports whether a prescription is protected without a stored label: it follows a note that was
 // marked later, or it has a medicine that points to a protected disease.
 func revealingPrescription(r protocol.Reader, v protocol.Value) (bool, error) {
-	var p struct {
-		Lines []struct {
-			Name string `json:"name"`
-		} `json:"lines"`
-	}
+	var p projection.Prescription
 	if err := protocol.Decode(v, &p); err != nil {
 		return false, err
 	}

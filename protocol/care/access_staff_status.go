@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // inOffice refuses staff whose account was closed, or who lost their role, after they had signed in. A session lasts twelve hours, and
@@ -21,10 +22,7 @@ func inOffice(r protocol.Reader, who protocol.Actor) error {
 		return err
 	}
 	for _, h := range rec.Heads { // of several the strictest counts
-		var s struct { // of StaffMember: this is read for each deed
-			Roles     []Role `json:"roles"`
-			Suspended bool   `json:"suspended"`
-		}
+		var s projection.StaffStatus
 		if err := protocol.Decode(h.Value, &s); err != nil {
 			return err
 		}

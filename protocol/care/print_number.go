@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/seal"
 )
@@ -105,14 +106,9 @@ func patientsNumbered(r protocol.Reader, typed string) (out []Found[Person], _ e
 	return out, nil
 }
 
-// noteTime is the part of a visit's note that its number needs.
-type noteTime struct {
-	At time.Time `json:"at"`
-}
-
 // VisitTime is when a visit took place, or zero if its note is not here. It needs no access to the note, since a
 // pharmacist or cashier prints the visit's number.
 func VisitTime(r protocol.Reader, note ID) (time.Time, error) {
-	n, err := ReadOrNone[noteTime](innermost(r), VisitRef(note))
+	n, err := ReadOrNone[projection.Recorded](innermost(r), VisitRef(note))
 	return n.At, err
 }

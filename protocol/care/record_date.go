@@ -35,11 +35,14 @@ func DateOfChange(c *protocol.Change, now time.Time) time.Time {
 	return now.UTC()
 }
 
-// Midnight is the instant at which the current local day began.
-func Midnight(r protocol.Reader) time.Time {
-	y, m, d := timeForDate(r).In(Zone).Date()
+// StartOfDay is the instant at which a time's local day began.
+func StartOfDay(t time.Time) time.Time {
+	y, m, d := t.In(Zone).Date()
 	return time.Date(y, m, d, 0, 0, 0, 0, Zone)
 }
+
+// Midnight is the instant at which the current local day began.
+func Midnight(r protocol.Reader) time.Time { return StartOfDay(timeForDate(r)) }
 
 // QueryToday selects the current local day from an index.
 func QueryToday(r protocol.Reader, kind protocol.Kind, index string, match ...string) protocol.Query {

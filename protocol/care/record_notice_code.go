@@ -4,9 +4,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // CodeMask stands for a one-time code in a notice's text. A notice replicates with its resident and is part of their
@@ -34,10 +34,7 @@ func (n *Notice) SMSText(r protocol.Reader) (string, error) {
 		return "", err
 	}
 	for _, h := range slices.Backward(history) {
-		var drawn struct {
-			Code string    `json:"code"`
-			At   time.Time `json:"at"`
-		}
+		var drawn projection.OneTimeCode
 		if err := protocol.Decode(h.Value, &drawn); err != nil {
 			return "", err
 		}

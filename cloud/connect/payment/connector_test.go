@@ -163,7 +163,7 @@ func (f *fixture) balanced(in, out care.Fen) {
 	f.t.Helper()
 	for _, c := range f.channels {
 		for days := range 2 {
-			must(f.t, c.reconcileDay(f.t.Context(), midnight(f.Now()).AddDate(0, 0, days)))
+			must(f.t, c.reconcileDay(f.t.Context(), care.StartOfDay(f.Now()).AddDate(0, 0, days)))
 		}
 	}
 	for _, s := range collect[service.Statement](f.t, f.county.Model, service.KindStatement, "all") {
@@ -257,7 +257,7 @@ func TestCreditIsSettledOnce(t *testing.T) {
 func withFake(t *testing.T) (f *fixture, bank *fake) {
 	bank = newFake(provider.WeChat, func() time.Time { return f.Now() })
 	f = setUp(t, func(string) []provider.Provider { return []provider.Provider{bank} })
-	f.At(midnight(f.Now()).Add(36 * time.Hour)) // tomorrow noon
+	f.At(care.StartOfDay(f.Now()).Add(36 * time.Hour)) // tomorrow noon
 	return f, bank
 }
 

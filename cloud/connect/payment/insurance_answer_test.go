@@ -199,7 +199,7 @@ func (c *clinic) unbookedCancellation(faults map[string][]mishap) care.Found[ser
 	c.plan(faults)
 	c.sell(returnOf(c.sale))
 	c.step()
-	must(c.t, c.claims.reconcileDay(c.t.Context(), midnight(c.World.Now())))
+	must(c.t, c.claims.reconcileDay(c.t.Context(), care.StartOfDay(c.World.Now())))
 	return c.difference(service.TotalsDiffer)
 }
 
@@ -207,7 +207,7 @@ func TestDayThatDiffersNamesItsEntries(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
 	says(t, c.unbookedCancellation(map[string][]mishap{"9102": {requestLost}}).Value.Detail, "中心 2 笔", "明细对账没有完成")
-	must(t, c.claims.reconcileDay(t.Context(), midnight(c.World.Now())))
+	must(t, c.claims.reconcileDay(t.Context(), care.StartOfDay(c.World.Now())))
 	cancellation := c.Books().Settlements[1]
 	want := service.DifferingEntry{
 		Settlement: cancellation.ID,
@@ -226,7 +226,7 @@ func TestRefusedTotalsAreListedAndRetried(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
 	c.plan(map[string][]mishap{"3201": {busy}})
-	c.World.At(midnight(c.World.Now()).AddDate(0, 0, 1))
+	c.World.At(care.StartOfDay(c.World.Now()).AddDate(0, 0, 1))
 	for range 2 { // the second comes too soon to ask again
 		must(t, c.claims.reconcile(t.Context()))
 	}

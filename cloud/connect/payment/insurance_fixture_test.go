@@ -340,7 +340,7 @@ func (c *clinic) agrees(totals ...int64) {
 	if got := c.standing(); fmt.Sprint(got) != fmt.Sprint(totals) {
 		c.t.Errorf("the platform holds settlements of %v, want %v; calls: %v", got, totals, c.log)
 	}
-	must(c.t, c.claims.reconcileDay(c.t.Context(), midnight(c.World.Now())))
+	must(c.t, c.claims.reconcileDay(c.t.Context(), care.StartOfDay(c.World.Now())))
 	for _, d := range c.differences() {
 		if d.Value.Type == service.TotalsDiffer {
 			c.t.Errorf("totals differ: %+v", d.Value)

@@ -364,7 +364,7 @@ func (s *insuranceSoak) checkAnswers() {
 func (s *insuranceSoak) checkTotals(first time.Time) {
 	s.set(func() { s.mishap = func(string) mishap { return delivered } })
 	n := s.leader()
-	for day := midnight(first); day.Before(s.now()); day = day.AddDate(0, 0, 1) {
+	for day := care.StartOfDay(first); day.Before(s.now()); day = day.AddDate(0, 0, 1) {
 		must(s.t, n.connector.claims.reconcileDay(n.ctx, day))
 	}
 	var ours, theirs care.Fen

@@ -350,7 +350,7 @@ func TestTotalsThatDifferAreListedUntilTheyAgree(t *testing.T) {
 	c.plan(map[string][]mishap{"2208": {replyLost}})
 	c.sell(returnOf(c.sale))
 	c.step()
-	must(t, c.claims.reconcileDay(t.Context(), midnight(c.World.Now())))
+	must(t, c.claims.reconcileDay(t.Context(), care.StartOfDay(c.World.Now())))
 	says(t, c.difference(service.TotalsDiffer).Value.Detail, "中心 2 笔")
 	c.run()
 	c.agrees(3700)

@@ -65,7 +65,7 @@ func (c *channel) compareTotals(ctx context.Context, day time.Time) error {
 	if err != nil {
 		return err
 	}
-	s := service.Statement{Method: service.NationalInsurance, Day: day.Format(time.DateOnly), Final: day.Before(midnight(c.Now()))}
+	s := service.Statement{Method: service.NationalInsurance, Day: day.Format(time.DateOnly), Final: day.Before(care.StartOfDay(c.Now()))}
 	for g, sums := range groups {
 		words, err := c.National.CompareTotals(ctx, g, day, sums.settled, sums.cancelled)
 		// A busy platform refuses in free text like any other, so every refusal is retried until the next day ends.

@@ -138,7 +138,7 @@ func (m *matcher) matchLine(ctx context.Context, b *bill, at protocol.Ref, amoun
 
 // billedBefore looks through earlier bills. WeChat, for one, bills a refund on the day that it accepts it.
 func (m *matcher) billedBefore(ctx context.Context, at protocol.Ref, e entry) (bool, error) {
-	for day := midnight(e.created); day.Before(m.day); day = day.AddDate(0, 0, 1) {
+	for day := care.StartOfDay(e.created); day.Before(m.day); day = day.AddDate(0, 0, 1) {
 		b, err := m.bill(ctx, day)
 		if errors.Is(err, provider.ErrBillNotReady) || declined(err) {
 			continue

@@ -21,11 +21,6 @@ const (
 	billTimeout  = 2 * time.Minute
 )
 
-func midnight(t time.Time) time.Time {
-	y, m, d := t.In(care.Zone).Date()
-	return time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
-}
-
 // reconcile compares every past day that has no final statement, and those that finance staff asked for.
 func (c *channel) reconcile(ctx context.Context) error {
 	days, first := c.openDays(ctx)
@@ -52,7 +47,7 @@ func (c *channel) reconcile(ctx context.Context) error {
 
 // openDays begins with the day of the first attempt to pay by this method.
 func (c *channel) openDays(ctx context.Context) (days []string, err error) {
-	method, today := string(c.method), midnight(c.Now())
+	method, today := string(c.method), care.StartOfDay(c.Now())
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
 		first, used, err := care.One[billing.Payment](r, protocol.Query{Kind: care.KindPayment, Index: "method", Match: []string{method}})
 		if err != nil {
@@ -64,7 +59,7 @@ func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 			if err != nil {
 				return err
 			}
-			if !s.Final && !s.Again && !day.Before(midnight(first.Value.At)) {
+			if !s.Final && !s.Again && !day.Before(care.StartOfDay(first.Value.At)) {
 				days = append(days, day.Format(time.DateOnly))
 			}
 		}
@@ -83,7 +78,7 @@ func (c *channel) reconcileDay(ctx context.Context, day time.Time) error {
 		return c.compareTotals(ctx, day)
 	}
 	m := &matcher{channel: c, day: day, bills: map[int64]*bill{}}
-	m.statement = service.Statement{Method: c.method, Day: day.Format(time.DateOnly), Final: day.Before(midnight(c.Now()))}
+	m.statement = service.Statement{Method: c.method, Day: day.Format(time.DateOnly), Final: day.Before(care.StartOfDay(c.Now()))}
 	b, err := m.bill(ctx, day)
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -70,9 +71,7 @@ func (v *Invoice) readDecision(r protocol.Reader) error {
 	if last == nil || last.State == PaymentPaid {
 		return nil
 	}
-	given, err := care.ReadOrNone[struct {
-		Code string `json:"code"`
-	}](r, protocol.Ref{Kind: KindPayInstruction, ID: last.Number})
+	given, err := care.ReadOrNone[projection.PayInstruction](r, protocol.Ref{Kind: KindPayInstruction, ID: last.Number})
 	v.decisions = map[care.ID]string{last.Number: given.Code}
 	return err
 }

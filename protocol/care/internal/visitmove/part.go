@@ -117,8 +117,7 @@ func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
 
 // Day selects the patient's records of the visit's day, by a kind's index "person".
 func (v *Visit) Day(kind protocol.Kind) protocol.Query {
-	y, m, d := v.At.In(care.Zone).Date()
-	midnight := time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
+	midnight := care.StartOfDay(v.At)
 	return protocol.Query{
 		Kind:  kind,
 		Index: "person",

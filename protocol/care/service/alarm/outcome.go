@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // KindOutcome is the kind of the records that say whether an alarm was real. ID: its task.
@@ -70,10 +71,7 @@ func typedByCloser(r protocol.Reader, t care.Task) (bool, error) {
 	if t.About.Kind != "observation" {
 		return false, nil
 	}
-	o, err := care.ReadOrNone[struct {
-		Method string  `json:"method"`
-		By     care.ID `json:"by"`
-	}](r, t.About)
+	o, err := care.ReadOrNone[projection.Observation](r, t.About)
 	return o.By == t.By && o.Method != "instrument", err
 }
 

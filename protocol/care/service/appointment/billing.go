@@ -39,7 +39,7 @@ func charge(r protocol.Reader, id care.ID) (billing.Charge, error) {
 		Path:      "/appointment/mine/" + string(last.Ref.ID),
 		Errand:    care.ErrandBooking,
 		At:        a.Start,
-		Until:     midnight(a.Start).AddDate(0, 0, 1),
+		Until:     care.StartOfDay(a.Start).AddDate(0, 0, 1),
 		Cancelled: !a.Holding(),
 		Closed:    a.State == NoShow,
 		Delivered: a.State == Seen,
@@ -110,7 +110,7 @@ func chainEnd(r protocol.Reader, id care.ID, step chainStep) (f care.Found[Appoi
 
 func upcoming(r protocol.Reader, person care.ID) (ids []care.ID, err error) {
 	found, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: midnight(r.Now()),
+		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(r.Now()),
 	})
 	for i := range found {
 		ids = append(ids, found[i].Ref.ID)

@@ -12,11 +12,11 @@ import (
 // careSteps gives a booking step for each current appointment, and a clinic step once it is confirmed.
 func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.CareStep, err error) {
 	found, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: midnight(since),
+		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(since),
 	})
 	for i := range found {
 		a := found[i].Value
-		current := (a.Live() || a.State == Displaced) && !a.Start.Before(midnight(r.Now()))
+		current := (a.Live() || a.State == Displaced) && !a.Start.Before(care.StartOfDay(r.Now()))
 		if !current && (a.State != Seen || a.Changed.Before(since)) {
 			continue
 		}

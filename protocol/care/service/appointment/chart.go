@@ -24,7 +24,7 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 
 func dueAppointments(r protocol.Reader, person care.ID) (out []chart.Item, err error) {
 	found, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: midnight(r.Now()),
+		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(r.Now()),
 	})
 	for i := range found {
 		a := found[i].Value

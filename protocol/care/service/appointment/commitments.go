@@ -10,7 +10,7 @@ const doctorLeft = "医生不再出诊"
 
 func fromToday(kind protocol.Kind) func(protocol.Reader, care.Ending) ([]care.ID, error) {
 	return func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
-		return care.IDs(r, protocol.Query{Kind: kind, Index: "doctor", Match: []string{string(e.Subject)}, From: midnight(r.Now())})
+		return care.IDs(r, protocol.Query{Kind: kind, Index: "doctor", Match: []string{string(e.Subject)}, From: care.StartOfDay(r.Now())})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
 )
@@ -40,10 +41,7 @@ func triageWords(l *care.Look, a *Appointment) (out screen.Summary, _ error) {
 	if !shown {
 		return out, err
 	}
-	type assessment struct {
-		Complaint string `json:"complaint"`
-	}
-	last, _, err := care.First[assessment](l, protocol.Query{ // earlier ones are in the chart
+	last, _, err := care.First[projection.TriageAssessment](l, protocol.Query{ // earlier ones are in the chart
 		Kind: kindTriage, Index: "person", Match: []string{string(a.Person)},
 		From: a.At.AddDate(0, 0, -triageDays), To: a.End, Latest: true,
 	}, 1)
@@ -84,7 +82,7 @@ func (row *QueueRow) addEncounter(l *care.Look, a *Appointment) (err error) {
 var bookedQueue = reception.BookedQueue{InRoom: calledIn}
 
 func calledIn(l *care.Look, person care.ID) (bool, *screen.Summary, error) {
-	today := midnight(l.Now())
+	today := care.StartOfDay(l.Now())
 	booked, err := care.All[Appointment](l, protocol.Query{
 		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: today, To: today.AddDate(0, 0, 1),
 	})

@@ -46,7 +46,7 @@ func dearer(r protocol.Reader) ([]care.Request, error) {
 	if r.Now().In(care.Zone).Hour() != tellDearerAt {
 		return nil, nil
 	}
-	tomorrow := midnight(r.Now()).AddDate(0, 0, 1)
+	tomorrow := care.StartOfDay(r.Now()).AddDate(0, 0, 1)
 	sessions, err := sessionsBy(r, "all", "", tomorrow, tomorrow.AddDate(0, 0, 1))
 	if err != nil {
 		return nil, err

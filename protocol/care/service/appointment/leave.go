@@ -106,7 +106,7 @@ type leaves []care.Found[doctorLeave]
 
 // currentLeaves are those whose last day has not passed. The index reads a date as UTC, hence the extra day.
 func currentLeaves(r protocol.Reader) (leaves, error) {
-	q := protocol.Query{Kind: kindLeave, Index: "all", From: midnight(r.Now()).AddDate(0, 0, -1)}
+	q := protocol.Query{Kind: kindLeave, Index: "all", From: care.StartOfDay(r.Now()).AddDate(0, 0, -1)}
 	all, err := care.All[doctorLeave](r, q)
 	return slices.DeleteFunc(all, func(v care.Found[doctorLeave]) bool { return v.Value.To < day(r.Now()) }), err
 }

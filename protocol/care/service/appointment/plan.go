@@ -47,7 +47,7 @@ func openPlanned(r protocol.Reader, _ protocol.Change) ([]care.Request, error) {
 		return nil, err
 	}
 	var out []care.Request
-	for at := midnight(r.Now()); day(at) <= p.Until; at = at.AddDate(0, 0, 1) {
+	for at := care.StartOfDay(r.Now()); day(at) <= p.Until; at = at.AddDate(0, 0, 1) {
 		for _, doctor := range plan.doctors {
 			for _, e := range plan.due(doctor, at, r.Now()) {
 				_, stored, err := storedSession(r, e.id)

@@ -67,12 +67,6 @@ type nobody struct{}
 // day is the date of a time in China.
 func day(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 
-// midnight is the start of a time's day in China.
-func midnight(t time.Time) time.Time {
-	y, m, d := t.In(care.Zone).Date()
-	return time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
-}
-
 // onDay is a time of day ("08:30") on a date, in China.
 func onDay(date, clock string) (time.Time, error) {
 	return time.ParseInLocation("2006-01-02 15:04", date+" "+clock, care.Zone)

@@ -13,7 +13,7 @@ const slotsOffered = 6
 
 // FreeSlots lists slots of a department that this site can book now, earliest first.
 func FreeSlots(r protocol.Reader, department care.ID) (out []screen.Option, err error) {
-	sessions, err := sessionsBy(r, "department", string(department), midnight(r.Now()), time.Time{})
+	sessions, err := sessionsBy(r, "department", string(department), care.StartOfDay(r.Now()), time.Time{})
 	for _, session := range sessions {
 		doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(session.Value.Doctor))
 		if err != nil {

@@ -141,7 +141,7 @@ func (r *roster) due(doctor care.ID, at, now time.Time) (out []rosterEntry) {
 
 // has reports whether the roster foresees a stored session, and nothing suppresses it.
 func (r *roster) has(id care.ID, s *Session) bool {
-	return slices.ContainsFunc(r.due(s.Doctor, midnight(s.From), time.Time{}), func(e rosterEntry) bool {
+	return slices.ContainsFunc(r.due(s.Doctor, care.StartOfDay(s.From), time.Time{}), func(e rosterEntry) bool {
 		return e.id == id && e.absence == ""
 	})
 }

@@ -69,7 +69,7 @@ func needNotOwn(r protocol.Reader, person care.ID, s *Slot) error {
 		return nil
 	}
 	held, err := care.All[Appointment](r, protocol.Query{
-		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: midnight(s.Start),
+		Kind: KindAppointment, Index: "person", Match: []string{string(person)}, From: care.StartOfDay(s.Start),
 	})
 	if slices.ContainsFunc(held, func(f care.Found[Appointment]) bool { return f.Ref.ID == s.Appointment && f.Value.Live() }) {
 		return protocol.Refuse(care.AlreadyDone, "这个号已经约好了：%s", screen.Stamp(s.Start)).

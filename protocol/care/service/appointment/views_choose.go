@@ -162,7 +162,7 @@ var chooseDay = care.Show(care.View{
 			out.List.Items = append(out.List.Items, row)
 		}
 	}
-	if days := out.List.Items; len(days) == 0 || !days[0].Date.Before(midnight(l.Now()).AddDate(0, 0, 1)) {
+	if days := out.List.Items; len(days) == 0 || !days[0].Date.Before(care.StartOfDay(l.Now()).AddDate(0, 0, 1)) {
 		out.Today, err = screening.GuidanceToday(l)
 	}
 	return out, err

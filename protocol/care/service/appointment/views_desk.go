@@ -174,7 +174,7 @@ type DayInput struct {
 
 func (in DayInput) day(r protocol.Reader) (time.Time, error) {
 	if in.Date == "" {
-		return midnight(r.Now()), nil
+		return care.StartOfDay(r.Now()), nil
 	}
 	at, err := onDay(in.Date, "00:00")
 	if err != nil {

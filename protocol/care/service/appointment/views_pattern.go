@@ -174,4 +174,6 @@ func (page *patternPage) preview(r protocol.Reader, in patternInput) error {
 	return err
 }
 
-func monthStart(t time.Time) time.Time { return midnight(t).AddDate(0, 0, 1-t.In(care.Zone).Day()) }
+func monthStart(t time.Time) time.Time {
+	return care.StartOfDay(t).AddDate(0, 0, 1-t.In(care.Zone).Day())
+}

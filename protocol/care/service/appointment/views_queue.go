@@ -34,7 +34,7 @@ var boards = care.Show(care.View{
 
 // todays lists the sessions of today that see people.
 func todays(r protocol.Reader) ([]care.Found[Session], error) {
-	from := midnight(r.Now())
+	from := care.StartOfDay(r.Now())
 	all, err := sessionsBy(r, "all", "", from, from.AddDate(0, 0, 1))
 	var out []care.Found[Session]
 	for _, s := range all {

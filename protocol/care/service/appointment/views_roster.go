@@ -115,7 +115,7 @@ func entriesByDoctor(r protocol.Reader, from, to time.Time) (map[care.ID][]roste
 	}
 	plan, err := readRoster(r)
 	for _, doctor := range plan.doctors {
-		for at := later(from, midnight(r.Now())); at.Before(to); at = at.AddDate(0, 0, 1) {
+		for at := later(from, care.StartOfDay(r.Now())); at.Before(to); at = at.AddDate(0, 0, 1) {
 			due := slices.DeleteFunc(plan.due(doctor, at, r.Now()), func(e rosterEntry) bool { return known[e.id] })
 			out[doctor] = append(out[doctor], due...)
 		}

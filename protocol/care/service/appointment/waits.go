@@ -15,7 +15,7 @@ func waits(l *care.Look) ([]care.Count, error) {
 		sessions, err := todays(l)
 		return inQueues(l, sessions, "/appointment/today", err)
 	case care.CountyDoctor:
-		from := midnight(l.Now())
+		from := care.StartOfDay(l.Now())
 		sessions, err := sessionsBy(l, "doctor", string(l.Actor.ID), from, from.AddDate(0, 0, 1))
 		return inQueues(l, sessions, "/appointment/my-day", err)
 	case care.Scheduler:

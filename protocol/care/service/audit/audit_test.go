@@ -269,7 +269,7 @@ func TestLongDaysOfManyPeopleAreWritten(t *testing.T) {
 	for minute, who := range [][2]int{{0, staff}, {staff, staff + 1}} {
 		m := stretch{after: at.Cursor, to: protocol.Cursor(minute + 1)}
 		for i := range people {
-			day := Day{Person: care.ID(fmt.Sprint("p", i)), On: midnight(s.Now())}
+			day := Day{Person: care.ID(fmt.Sprint("p", i)), On: care.StartOfDay(s.Now())}
 			for n := who[0]; n < who[1]; n++ {
 				day.add(Entry{Actor: care.ID(fmt.Sprint("county-doctor-", n)), Role: care.CountyDoctor, Site: protocol.County, Action: "notes.read", How: "seen", Purpose: care.ForCare, Times: 1, First: s.Now(), Last: s.Now()})
 			}

@@ -47,11 +47,6 @@ func dayRef(person care.ID, at time.Time) protocol.Ref {
 	return protocol.Ref{Kind: KindDay, ID: person + care.ID(at.In(care.Zone).Format(".20060102"))}
 }
 
-func midnight(t time.Time) time.Time {
-	y, m, d := t.In(care.Zone).Date()
-	return time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
-}
-
 // entryOf is what a Change says of a person; false when it says nothing: it is about nobody, the
 // person's own, or the system's.
 func entryOf(c *protocol.Change) (Entry, bool) {

@@ -221,7 +221,7 @@ func many(r protocol.Reader, actor care.ID, hour time.Time) (most int, at time.T
 }
 
 func looksOf(r protocol.Reader, actor care.ID, from, to time.Time) (out []look, err error) {
-	q := protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: midnight(from), To: to}
+	q := protocol.Query{Kind: KindDay, Index: "actor", Match: []string{string(actor)}, From: care.StartOfDay(from), To: to}
 	days, err := care.All[Day](r, q)
 	for _, d := range days {
 		for _, e := range d.Value.Entries {

@@ -1,6 +1,9 @@
 package audit
 
-import "xiangyi/protocol"
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
 
 const (
 	// mostPassed are Changes of which nothing is noted, as those of machines and of people themselves: after so many the place is
@@ -58,7 +61,7 @@ func (s *stretch) take(at protocol.Cursor, c *protocol.Change) {
 			s.at = map[protocol.Ref]int{}
 		}
 		n, s.at[ref] = len(s.days), len(s.days)
-		s.days = append(s.days, Day{Person: c.Subject, On: midnight(e.First)})
+		s.days = append(s.days, Day{Person: c.Subject, On: care.StartOfDay(e.First)})
 	}
 	s.days[n].add(e)
 }

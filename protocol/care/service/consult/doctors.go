@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // Duty is a doctor's workbench settings. ID: the doctor.
@@ -115,10 +116,7 @@ func eligibleDoctor(r protocol.Reader, id care.ID) (p Practitioner, err error) {
 		return p, protocol.Refuse("not-approved", "这位医生没有有效的网上诊疗授权")
 	}
 	if p.Department != "" {
-		department, err := care.ReadOrNone[struct {
-			Name string `json:"name"`
-			Code string `json:"code"`
-		}](r, protocol.Ref{Kind: "department", ID: p.Department})
+		department, err := care.ReadOrNone[projection.Department](r, protocol.Ref{Kind: "department", ID: p.Department})
 		if err != nil {
 			return p, err
 		}

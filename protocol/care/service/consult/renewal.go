@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 func renewalType() caseType {
@@ -164,9 +165,7 @@ func renewalPanel(l *care.Look, c *Case) (*Panel, error) {
 
 // linkPrescriptions leads to the case's prescriptions. A patient sees one once the doctor has sent it for review.
 func (c *Case) linkPrescriptions(l *care.Look, p *Panel) error {
-	found, err := care.All[struct {
-		Note care.ID `json:"note"`
-	}](l, protocol.Query{Kind: "prescription", Index: "person", Match: []string{string(c.Person)}, Latest: true})
+	found, err := care.All[projection.OfNote](l, protocol.Query{Kind: "prescription", Index: "person", Match: []string{string(c.Person)}, Latest: true})
 	for _, f := range found {
 		if f.Value.Note != c.ID {
 			continue

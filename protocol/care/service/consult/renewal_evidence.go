@@ -53,12 +53,7 @@ func visitDocument(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, erro
 	if online, err := care.Exists(r, Ref(ref.ID)); online || err != nil || ref.Kind != care.KindVisitNote {
 		return nil, err
 	}
-	n, err := care.ReadOrNone[struct {
-		NoteText
-		Person care.ID   `json:"person"`
-		By     care.ID   `json:"by"`
-		At     time.Time `json:"at"`
-	}](r, ref)
+	n, err := care.ReadOrNone[chart.Note](r, ref)
 	if err != nil || n.Diagnosis == "" {
 		return nil, err
 	}

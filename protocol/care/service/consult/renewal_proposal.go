@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // chooseLater is the Renew.Place of a patient who picks the place, or a delivery, once the prescription is ready.
@@ -38,10 +39,7 @@ func usualPlace(r protocol.Reader, person care.ID) (care.ID, error) {
 		return "", err
 	}
 	for _, f := range recent {
-		choice, err := care.ReadOrNone[struct {
-			Place    care.ID `json:"place"`
-			Shipment care.ID `json:"shipment"`
-		}](r, protocol.Ref{Kind: "drug-choice", ID: f.Ref.ID})
+		choice, err := care.ReadOrNone[projection.PharmacyChoice](r, protocol.Ref{Kind: "drug-choice", ID: f.Ref.ID})
 		switch {
 		case err != nil:
 			return "", err

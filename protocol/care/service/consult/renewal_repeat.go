@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // These checks read the patient's renewals whoever opened them, and so say nothing of their content but which of
@@ -121,12 +122,7 @@ func (c *Case) rivals(l *care.Look) ([]medicineNames, error) {
 
 // prescribedSince lists the medicines of the signed, uncancelled prescriptions of other visits.
 func (c *Case) prescribedSince(l *care.Look, since time.Time) (out []medicineNames, err error) {
-	found, err := care.All[struct {
-		Note  care.ID `json:"note"`
-		Lines []struct {
-			Name string `json:"name"`
-		} `json:"lines"`
-	}](l, protocol.Query{Kind: "prescription", Index: "person", Match: []string{string(c.Person)}, From: since})
+	found, err := care.All[projection.Prescription](l, protocol.Query{Kind: "prescription", Index: "person", Match: []string{string(c.Person)}, From: since})
 	if err != nil {
 		return nil, err
 	}
@@ -151,8 +147,6 @@ func (c *Case) prescribedSince(l *care.Look, since time.Time) (out []medicineNam
 }
 
 func reviewState(r protocol.Reader, prescription care.ID) (string, error) {
-	review, err := care.ReadOrNone[struct {
-		State string `json:"state"`
-	}](r, protocol.Ref{Kind: "drug-review", ID: prescription})
+	review, err := care.ReadOrNone[projection.PrescriptionReview](r, protocol.Ref{Kind: "drug-review", ID: prescription})
 	return review.State, err
 }

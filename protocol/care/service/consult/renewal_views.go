@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
@@ -59,17 +60,12 @@ func renewalStartView(chart Chart) care.View {
 
 // collectedNotes lists the visits whose medicines were handed out since a time, and not taken back.
 func collectedNotes(r protocol.Reader, person care.ID, since time.Time) (notes []care.ID, _ error) {
-	handouts, err := care.All[struct {
-		Prescription care.ID   `json:"prescription"`
-		Back         time.Time `json:"back"`
-	}](r, protocol.Query{Kind: "hand-out", Index: "person", Match: []string{string(person)}, From: since})
+	handouts, err := care.All[projection.Handout](r, protocol.Query{Kind: "hand-out", Index: "person", Match: []string{string(person)}, From: since})
 	if err != nil {
 		return nil, err
 	}
 	for _, h := range handouts {
-		prescribed, err := care.ReadOrNone[struct {
-			Note care.ID `json:"note"`
-		}](r, protocol.Ref{Kind: "prescription", ID: h.Value.Prescription})
+		prescribed, err := care.ReadOrNone[projection.OfNote](r, protocol.Ref{Kind: "prescription", ID: h.Value.Prescription})
 		if err != nil {
 			return nil, err
 		}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 func retractions() care.Service {
@@ -115,9 +116,7 @@ func (p *CasePage) addOutdated(l *care.Look) error {
 // outdated reports whether a report is no longer the version that was interpreted.
 func (e *Explanation) outdated(r protocol.Reader) (bool, error) {
 	for _, v := range e.Reports {
-		now, err := care.ReadOrNone[struct {
-			Version int64 `json:"version"`
-		}](care.Unmasked(r), protocol.Ref{Kind: reportKind, ID: v.ID})
+		now, err := care.ReadOrNone[projection.Report](care.Unmasked(r), protocol.Ref{Kind: reportKind, ID: v.ID})
 		if err != nil && !isRefusal(err) {
 			return false, err
 		}

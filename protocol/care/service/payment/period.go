@@ -10,8 +10,7 @@ import (
 type period struct{ from, to time.Time }
 
 func dayAround(t time.Time) period {
-	year, month, day := t.In(care.Zone).Date()
-	from := time.Date(year, month, day, 0, 0, 0, 0, care.Zone)
+	from := care.StartOfDay(t)
 	return period{from, from.AddDate(0, 0, 1)}
 }
 

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -91,9 +92,7 @@ func hospitalReports(l *care.Look, person care.ID, others []handover.Advice) (ha
 	if latest.IsZero() {
 		return a, err
 	}
-	document, err := care.ReadOrNone[struct {
-		Text string `json:"text"`
-	}](l, latest)
+	document, err := care.ReadOrNone[projection.HospitalDocument](l, latest)
 	a.Original = document.Text
 	return a, forms.UnlessRefusal(err)
 }

@@ -3,7 +3,6 @@ package record
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -11,8 +10,7 @@ import (
 
 // notesOfDay lists the patient's notes on the day of a note, oldest first.
 func notesOfDay(r protocol.Reader, n *Note) ([]care.Found[Note], error) {
-	year, month, day := n.At.In(care.Zone).Date()
-	from := time.Date(year, month, day, 0, 0, 0, 0, care.Zone)
+	from := care.StartOfDay(n.At)
 	q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(n.Person)}, From: from, To: from.AddDate(0, 0, 1)}
 	return care.All[Note](r, q)
 }

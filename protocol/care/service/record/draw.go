@@ -55,8 +55,7 @@ func drawRef(monday string, by care.ID) protocol.Ref {
 // drawnWeeks are those whose notes are all here, since a station may be without a line for seven days, and that a county which stood
 // still for a while may have missed.
 func drawnWeeks(now time.Time) (mondays []time.Time) {
-	y, m, d := now.In(care.Zone).Date()
-	today := time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
+	today := care.StartOfDay(now)
 	monday := today.AddDate(0, 0, -int(today.Weekday()+6)%7)
 	for back := 5; back >= 2; back-- {
 		mondays = append(mondays, monday.AddDate(0, 0, -7*back))

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
 )
@@ -131,10 +131,7 @@ func withoutSource(r protocol.Reader, person care.ID, said []Said) ([]Said, erro
 			return nil, fmt.Errorf("read a source of allergies: %w", err)
 		}
 		for _, h := range history {
-			var v struct {
-				At      time.Time `json:"at"`
-				Changed time.Time `json:"changed"`
-			}
+			var v projection.Revised
 			if err := protocol.Decode(h.Value, &v); err != nil {
 				return nil, err
 			}

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
 	"xiangyi/protocol/care/screen"
@@ -72,9 +73,7 @@ func (p *entryPage) addRequest(l *care.Look, r *Report) error {
 	if locked, err := care.LockedRef(l, care.VisitRef(r.Note)); locked || err != nil {
 		return err
 	}
-	note, _, err := care.Read[struct {
-		Complaint string `json:"complaint"`
-	}](l, care.VisitRef(r.Note))
+	note, _, err := care.Read[chart.Note](l, care.VisitRef(r.Note))
 	add("主诉", note.Complaint)
 	return err
 }

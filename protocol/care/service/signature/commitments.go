@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 )
 
 // Notes have no index by author, so only a departure of the last month is followed, and a week of notes before it.
@@ -14,17 +15,11 @@ const (
 	notesAtOnce     = 1000
 )
 
-type noteHeader struct {
-	Person care.ID       `json:"person"`
-	Site   protocol.Site `json:"site"`
-	By     care.ID       `json:"by"`
-}
-
 // unsignedNotes asks a colleague to review the visit notes that a doctor left unsigned.
 var unsignedNotes = care.Commitments{
 	Kind: care.KindVisitNote, Label: "未签名的病历", Roles: care.Clinicians, OfStaff: recentNotes,
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		n, err := care.ReadOrNone[noteHeader](r, care.VisitRef(id))
+		n, err := care.ReadOrNone[projection.NoteHeader](r, care.VisitRef(id))
 		if n.By == "" || err != nil {
 			return nil, err
 		}
@@ -32,11 +27,12 @@ var unsignedNotes = care.Commitments{
 		if signed > 0 || err != nil {
 			return nil, err
 		}
-		return &care.Commitment{Person: n.Person, Staff: n.By, Path: "/record/note/" + string(id), Settle: n.settlement}, nil
+		settle := func(e care.Ending) care.Settlement { return settlementOf(&n, e) }
+		return &care.Commitment{Person: n.Person, Staff: n.By, Path: "/record/note/" + string(id), Settle: settle}, nil
 	},
 }
 
-func (n noteHeader) settlement(e care.Ending) (s care.Settlement) {
+func settlementOf(n *projection.NoteHeader, e care.Ending) (s care.Settlement) {
 	if e.OfPatient() {
 		return s
 	}
@@ -53,7 +49,7 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 	}
 	q := protocol.Query{Kind: care.KindVisitNote, Index: "all", From: e.At.Add(-unsignedPeriod)}
 	for after := ""; ; {
-		found, next, err := care.List[noteHeader](r, q, notesAtOnce, after)
+		found, next, err := care.List[projection.NoteHeader](r, q, notesAtOnce, after)
 		for i := range found {
 			if found[i].Value.By == e.Subject {
 				ids = append(ids, found[i].Ref.ID)

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/sides"
 	"xiangyi/protocol/care/internal/summary"
 )
@@ -131,8 +132,8 @@ func lastUse(r protocol.Reader, f *care.Found[chart.MedicationStatement], doses 
 // handedUnverified reports whether a supply went out without an answer to an alert. Its ID is the hand-out's and the line.
 func handedUnverified(r protocol.Reader, supply care.ID) (bool, error) {
 	id := supply[:max(1, strings.LastIndex(string(supply), "."))]
-	h, err := care.ReadOrNone[map[string]any](r, protocol.Ref{Kind: "hand-out", ID: id})
-	return h != nil && h["verified"] == nil, err
+	h, err := care.ReadOrNone[projection.Handout](r, protocol.Ref{Kind: "hand-out", ID: id})
+	return h.Prescription != "" && h.Verified == "", err
 }
 
 const didAdminister = "注射或输液"

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/projection"
 	rules "xiangyi/protocol/triage"
 )
 
@@ -14,32 +15,23 @@ const kindDepartment protocol.Kind = "department"
 
 const maxOffered = 3
 
-// department is what triage reads of a department.
-type department struct {
-	Org    care.ID `json:"org"`
-	Code   string  `json:"code"`
-	Name   string  `json:"name"`
-	Route  string  `json:"route"`
-	Closed bool    `json:"closed"`
-}
-
-func readDepartment(r protocol.Reader, id care.ID) (department, error) {
+func readDepartment(r protocol.Reader, id care.ID) (projection.Department, error) {
 	if !id.Valid() {
-		return department{}, nil
+		return projection.Department{}, nil
 	}
-	return care.ReadOrNone[department](r, protocol.Ref{Kind: kindDepartment, ID: id})
+	return care.ReadOrNone[projection.Department](r, protocol.Ref{Kind: kindDepartment, ID: id})
 }
 
 // localDepartments maps suggested codes to this county's open departments. Where a specialty is missing its parent or
 // a subspecialty stands in. Each code gets one department before any gets a second.
-func localDepartments(r protocol.Reader, codes []string) ([]care.Found[department], error) {
-	open, err := care.All[department](r, protocol.Query{Kind: kindDepartment, Index: "all"})
-	open = slices.DeleteFunc(open, func(f care.Found[department]) bool {
+func localDepartments(r protocol.Reader, codes []string) ([]care.Found[projection.Department], error) {
+	open, err := care.All[projection.Department](r, protocol.Query{Kind: kindDepartment, Index: "all"})
+	open = slices.DeleteFunc(open, func(f care.Found[projection.Department]) bool {
 		return f.Value.Closed || f.Value.Code == rules.EmergencyDepartment
 	})
-	var out []care.Found[department]
+	var out []care.Found[projection.Department]
 	take := func(fits func(string) bool) bool {
-		i := slices.IndexFunc(open, func(f care.Found[department]) bool { return fits(f.Value.Code) })
+		i := slices.IndexFunc(open, func(f care.Found[projection.Department]) bool { return fits(f.Value.Code) })
 		if i >= 0 {
 			out = append(out, open[i])
 			open = slices.Delete(open, i, i+1)

@@ -153,8 +153,7 @@ func (g *Regimen) Next() int {
 
 // ends is the end of the day after the course's last, since a course often begins in the afternoon.
 func (g *Regimen) ends() time.Time {
-	y, m, d := g.Dispensed.In(care.Zone).Date()
-	return rx.StartOfDay(y, m, d+g.Lines[0].Days+1)
+	return care.StartOfDay(g.Dispensed).AddDate(0, 0, g.Lines[0].Days+1)
 }
 
 // Running reports whether a dose is still to be given.
@@ -178,7 +177,7 @@ func (g *Regimen) NextDue() time.Time {
 // DrawDue reports whether the day of the next dose has come, so that drawing it is the usual next step. That holds
 // from a day's first dose until its last, whichever day the earlier ones were drawn for.
 func (g *Regimen) DrawDue(r protocol.Reader) bool {
-	from := rx.StartOfDay(g.NextDue().In(care.Zone).Date())
+	from := care.StartOfDay(g.NextDue())
 	care.RepaintAt(r, from)
 	if g.short && g.dayUnfinished(r.Now()) {
 		return true

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -112,10 +113,7 @@ func SuppliedBy(c *protocol.Change) (care.ID, error) {
 		if !slices.Contains([]protocol.Kind{rx.KindDose, rx.KindHandout, billing.KindSale}, w.Ref.Kind) {
 			continue
 		}
-		var record struct {
-			Prescription care.ID       `json:"prescription"`
-			Rest         protocol.Rest `json:",unknown"`
-		}
+		var record projection.OfPrescription
 		err := protocol.Decode(w.Value, &record)
 		return record.Prescription, err
 	}

@@ -64,8 +64,7 @@ func nurseRows(l *care.Look) ([]care.Task, error) {
 // MayNeedTreatment lists, newest first, the prescriptions that can still be valid, and the older ones with an injection
 // whose course can still be running.
 func MayNeedTreatment(l *care.Look) ([]care.Found[rx.Prescription], error) {
-	y, m, d := l.Now().In(care.Zone).Date()
-	validSince := rx.StartOfDay(y, m, d+1-rx.MaxValidDays)
+	validSince := care.StartOfDay(l.Now()).AddDate(0, 0, 1-rx.MaxValidDays)
 	valid, err := care.All[rx.Prescription](l, protocol.Query{Kind: rx.Kind, Index: "all", From: validSince, Latest: true})
 	if err != nil {
 		return nil, err

@@ -109,7 +109,7 @@ func sampleChores(r protocol.Reader) (out []care.Request, _ error) {
 	}
 	now := r.Now().In(care.Zone)
 	for back := 5; back >= 2; back-- {
-		monday := rx.StartOfDay(now.Year(), now.Month(), now.Day()-int(now.Weekday()+6)%7-7*back)
+		monday := care.StartOfDay(now).AddDate(0, 0, -int(now.Weekday()+6)%7-7*back)
 		inputs, err := drawWeek(r, monday)
 		if err != nil {
 			return nil, err

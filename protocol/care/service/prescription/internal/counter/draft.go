@@ -276,7 +276,7 @@ func (b *draft) addFee(r protocol.Reader) error {
 func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
 	r = care.Unmasked(r) // it names no medicine
 	q := protocol.Query{Kind: billing.KindSale, Index: "person", Match: []string{string(visit.Person)}}
-	q.From = rx.StartOfDay(visit.At.In(care.Zone).Date())
+	q.From = care.StartOfDay(visit.At)
 	sales, err := care.All[billing.Sale](r, q)
 	if err != nil {
 		return false, forms.UnlessRefusal(err)

@@ -34,7 +34,7 @@ func TestTheNextDayOfACourseIsNotOfferedBeforeThatDay(t *testing.T) {
 	due := v.Now().Add(Day)
 	expect(true, "给药中|0|")
 	v.ExpectPage("prescription/checkout", v.Bill(note), "下次给药约在 "+screen.Stamp(due))
-	v.Advance(rx.StartOfDay(due.In(care.Zone).Date()).Sub(v.Now()) - time.Minute)
+	v.Advance(care.StartOfDay(due).Sub(v.Now()) - time.Minute)
 	expect(true, "给药中|0|")
 	v.Advance(time.Minute)
 	expect(false, "给药中|0|收费发药")

@@ -152,7 +152,7 @@ func (g *infusionGroup) dosesDue(inHand []rx.LineBalance, now time.Time) (number
 	left := 1
 	if every := g.Interval(); every > 0 && every <= day {
 		left = int(day / every)
-	} else if now.Before(rx.StartOfDay(g.NextDue().In(care.Zone).Date())) {
+	} else if now.Before(care.StartOfDay(g.NextDue())) {
 		return nil
 	}
 	for i := range g.Doses {

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
@@ -60,9 +61,7 @@ func CheckOnlineVisit(r protocol.Reader, p *Prescription) (online bool, err erro
 	if err != nil || visit.Type == "" {
 		return false, err
 	}
-	decision, err := care.ReadOrNone[struct {
-		Conditions []string `json:"conditions"`
-	}](r, protocol.Ref{Kind: kindEligibility, ID: p.Note})
+	decision, err := care.ReadOrNone[projection.Eligibility](r, protocol.Ref{Kind: kindEligibility, ID: p.Note})
 	codes, _ := clinical.ParseICD10(p.Code)
 	uncovered := func(code string) bool { return !slices.Contains(decision.Conditions, code[:3]) }
 	switch {

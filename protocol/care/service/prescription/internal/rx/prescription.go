@@ -96,8 +96,7 @@ const (
 
 // Until is when the prescription expires.
 func (p *Prescription) Until() time.Time {
-	y, m, d := p.At.In(care.Zone).Date()
-	return StartOfDay(y, m, d+max(p.Valid, 1))
+	return care.StartOfDay(p.At).AddDate(0, 0, max(p.Valid, 1))
 }
 
 // Fee is what the medicines cost.

@@ -82,11 +82,6 @@ func QuantityWords(l *Line) string {
 // SkinTestChoices are the values of Line.Test. The last is only read: a result is a record of its own.
 var SkinTestChoices = []care.Coded{{TestBefore, "用药前做皮试"}, {TestSpared, "说明书写明不用做"}, {"negative", "皮试阴性"}}
 
-// StartOfDay is midnight in the county's time zone.
-func StartOfDay(y int, m time.Month, d int) time.Time {
-	return time.Date(y, m, d, 0, 0, 0, 0, care.Zone)
-}
-
 // DayOf is the date in the county's time zone, as yyyy-mm-dd.
 func DayOf(at time.Time) string { return at.In(care.Zone).Format(time.DateOnly) }
 

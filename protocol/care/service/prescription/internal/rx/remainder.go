@@ -51,13 +51,12 @@ func Remainder(r protocol.Reader, c *Case, b *Balance) ([]int, error) {
 }
 
 func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {
-	y, m, d := b.First.At.In(care.Zone).Date()
 	wanted := 0
 	switch {
 	case CourseOver(&l.Line, b.First.At, now):
 	case GivenByStaff(&l.Line) && l.recorded < DoseCount(&l.Line):
 		wanted = l.Dispensable(l.dueFor(l.Given + DoseCount(&l.Line) - l.recorded))
-	case GivenByStaff(&l.Line) || l.Ended == PlanRenewed || !now.Before(StartOfDay(y, m, d+RemainderDays+1)):
+	case GivenByStaff(&l.Line) || l.Ended == PlanRenewed || !now.Before(care.StartOfDay(b.First.At).AddDate(0, 0, RemainderDays+1)):
 	case l.BeforeReview(b.First.Days) < l.Prescribed() && l.Handed < cmp.Or(quote.CoursePieces(&l.Entry, &l.Dosage), l.Prescribed()):
 		wanted = l.Prescribed()
 	}
@@ -66,8 +65,7 @@ func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {
 
 // CourseOver reports whether the days of a line have passed since its first hand-out.
 func CourseOver(l *Line, dispensed, now time.Time) bool {
-	y, m, d := dispensed.In(care.Zone).Date()
-	return !now.Before(StartOfDay(y, m, d+l.Days+1))
+	return !now.Before(care.StartOfDay(dispensed).AddDate(0, 0, l.Days+1))
 }
 
 // AnyPositive reports whether any of some quantities is above zero.
