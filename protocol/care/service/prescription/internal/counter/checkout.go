@@ -23,75 +23,57 @@ const ActCheckout protocol.ActionName = "prescription.checkout"
 // CheckoutInput is the input of prescription.checkout. Note and Paid are enough: each line is then given in full, from
 // the batches that expire first.
 type CheckoutInput struct {
-	Note  care.ID  `json:"note"`
-	Shown care.Fen `json:"shown,omitzero"` // the total before any change in the form; only compared
-	Tender
+	Note         care.ID `json:"note"`
+	Prescription care.ID `json:"prescription,omitempty"` // that the form showed
+	Slip
+}
+
+// Slip is what every form of the checkout sends: what is given line by line, the other charges, and the payment. It is
+// the whole input of prescription.hand-out.
+type Slip struct {
+	Code    string `json:"code,omitempty"`    // the pick-up code; only prescription.hand-out reads it
+	Waybill string `json:"waybill,omitempty"` // of a delivery
 
 	Batch    []string `json:"batch,omitempty"`
 	Packs    []string `json:"packs,omitempty" form:"int"`
-	Pieces   []string `json:"pieces,omitempty" form:"int"`
-	Codes    string   `json:"codes,omitempty"`
+	Pieces   []string `json:"pieces,omitempty" form:"int"` // of a split pack, on top of Packs
+	Doses    string   `json:"doses,omitempty" form:"int"`  // 剂 of a formula, in place of its herbs' grams
+	Codes    string   `json:"codes,omitempty"`             // traceability codes, one a line
 	Why      string   `json:"why,omitempty"`
 	Verified string   `json:"verified,omitempty"`
+	Only     bool     `json:"only,omitzero"`  // no medicine now: the patient may collect it elsewhere
+	Forgo    bool     `json:"forgo,omitzero"` // the remainder is not wanted
 
 	Extra []string `json:"extra,omitempty"` // codes of the station's price list
 	Count []string `json:"count,omitempty" form:"int"`
 	Waive bool     `json:"waive,omitzero"` // the visit fee
-	Only  bool     `json:"only,omitzero"`  // no medicine now: the patient may collect it elsewhere
 
-	Prescription care.ID `json:"prescription,omitempty"` // that the form showed
-	CheckoutOptions
-	ClaimOptions
-}
-
-// CheckoutOptions are further fields of every form of the checkout.
-type CheckoutOptions struct {
-	Amount   string  `json:"amount,omitempty"` // this and the next three as in billing.Tender
-	Cover    string  `json:"cover,omitempty"`
-	Reason   string  `json:"reason,omitempty"`
-	Estimate care.ID `json:"estimate,omitempty"`
+	Paid       string  `json:"paid"` // this group as in billing.Tender
+	Amount     string  `json:"amount,omitempty"`
+	Cover      string  `json:"cover,omitempty"`
+	Reason     string  `json:"reason,omitempty"`
+	Estimate   care.ID `json:"estimate,omitempty"`
+	Settlement string  `json:"settlement,omitempty"`
+	Authorised bool    `json:"authorised,omitzero"`
+	Later      bool    `json:"later,omitzero"`
 
 	Copay   string `json:"copay,omitempty"`  // yuan that the resident pays of a terminal settlement
 	CopayQR bool   `json:"copayQR,omitzero"` // by the payment QR code, not in cash
+	Insure  string `json:"insure,omitempty"` // the insurance button, whose press attests the resident's consent
+	SelfPay bool   `json:"selfPay,omitzero"` // the resident declines the estimate
+	ClaimOptions
 
-	Insure  string `json:"insure,omitempty"`           // the insurance button, whose press attests the resident's consent
-	SelfPay bool   `json:"selfPay,omitzero"`           // the resident declines the estimate
-	Doses   string `json:"doses,omitempty" form:"int"` // 剂 of a formula, in place of its herbs' grams
-	Forgo   bool   `json:"forgo,omitzero"`             // the remainder is not wanted
+	Displayed
 
-	Basis string `json:"basis,omitempty"` // the prices and prepayments behind the page's total; only compared
-	Quote string `json:"quote,omitempty"` // the digest of the quote that the page showed for these entries; only compared
+	defaults bool // batches, quantities and the basis may be left out
 }
 
-// The values of CheckoutOptions.Insure.
+// The values of Slip.Insure.
 const (
 	InsureAsk   = "ask"   // for the estimate; nothing is handed out
 	insureLater = "later" // the county settles it without an estimate
 	insureOrder = "order" // it is settled on the order's page
 )
-
-func (in *CheckoutInput) slip() *Slip {
-	return &Slip{
-		Batch:           in.Batch,
-		Packs:           in.Packs,
-		Pieces:          in.Pieces,
-		Codes:           in.Codes,
-		Why:             in.Why,
-		Verified:        in.Verified,
-		Paid:            in.Paid,
-		Settlement:      in.Settlement,
-		Authorised:      in.Authorised,
-		Later:           in.Later,
-		Shown:           in.Shown,
-		Extra:           in.Extra,
-		Count:           in.Count,
-		Waive:           in.Waive,
-		Only:            in.Only,
-		CheckoutOptions: in.CheckoutOptions,
-		ClaimOptions:    in.ClaimOptions,
-		defaults:        true,
-	}
-}
 
 func checkoutAction(k *safety.Checker) care.Action {
 	a := forms.ClinicalAction(ActCheckout, "收费发药", checkoutRoles...)
@@ -104,7 +86,8 @@ func checkoutAction(k *safety.Checker) care.Action {
 		if in.Paid == billing.SoldInsurance && !in.Authorised {
 			return notAuthorised()
 		}
-		return completeCheckout(d, k, b, in.slip())
+		in.defaults = true
+		return completeCheckout(d, k, b, &in.Slip)
 	})
 }
 
@@ -113,9 +96,9 @@ func completeCheckout(d *care.Deed, k *safety.Checker, b *draft, in *Slip) error
 	if in.Forgo && !b.cashier {
 		return b.next.forgo(d)
 	}
-	outdated := in.Shown != 0 && in.Shown != b.total() || in.Basis != "" && in.Basis != b.basis()
-	if outdated {
-		return b.outdatedForm(in)
+	q, err := b.displayedQuote(d, in)
+	if err != nil {
+		return err
 	}
 	tender, err := in.tender()
 	if err != nil {
@@ -124,9 +107,11 @@ func completeCheckout(d *care.Deed, k *safety.Checker, b *draft, in *Slip) error
 	if err := b.confirmTerms(d, in, tender); err != nil {
 		return err
 	}
-	q, err := b.confirmedQuote(d, in, tender)
-	if err != nil {
+	if err := excessFees(&q); err != nil {
 		return err
+	}
+	if sawNoFees := in.Basis == "" || tender.Paid == Prepaid; sawNoFees { // such a form proposes none, so it waives none
+		q.Waived = nil
 	}
 	if in.Basis == "" && !in.defaults { // its payment could mean the medicines alone, or the visit's fees too
 		return protocol.Refuse("basis-missing", "请重新打开发药页面，核对合计后再发药")
@@ -154,10 +139,6 @@ func completeCheckout(d *care.Deed, k *safety.Checker, b *draft, in *Slip) error
 		return billing.AskEstimateOf(d, sale, b.proposalSum())
 	}
 	return b.sell(d, id, sale, tender)
-}
-
-func amountChanged() error {
-	return protocol.Refuse("amount-changed", "费用或收费标准刚有变化，请核对合计后再收")
 }
 
 // sell puts a sale on the visit's bill.

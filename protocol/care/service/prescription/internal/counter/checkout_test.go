@@ -131,7 +131,8 @@ func TestCounterSalesOnInsuranceOrAccountStayInTheBooks(t *testing.T) {
 				t.Errorf("the pick-up number %q opens %q", number, got)
 			}
 		}
-		slip := Slip{Code: v.Code(id), Batch: []string{"A", "B"}, Packs: []string{"2", "1"}, Paid: how, Shown: 2360}
+		slip := Slip{Code: v.Code(id), Batch: []string{"A", "B"}, Packs: []string{"2", "1"}, Paid: how}
+		slip.Shown = 2360
 		sale := v.V01.Do(Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, slip)).About.ID
 		v.ExpectTill(0, want)
 		expectOrder(v, BillOrder(note), 0, 2360, 0)

@@ -16,35 +16,6 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
-// Slip is the input of prescription.hand-out: what stands on the slip, and line by line what was given.
-type Slip struct {
-	Code  string   `json:"code"`
-	Batch []string `json:"batch"`
-	Packs []string `json:"packs" form:"int"`
-	Paid  string   `json:"paid"`
-	Why   string   `json:"why,omitempty"`
-
-	Verified string `json:"verified,omitempty"`
-	Waybill  string `json:"waybill,omitempty"` // of a delivery
-
-	Pieces     []string `json:"pieces,omitempty" form:"int"` // of a split pack, on top of Packs
-	Codes      string   `json:"codes,omitempty"`             // traceability codes, one a line
-	Settlement string   `json:"settlement,omitempty"`        // as in Tender
-	Authorised bool     `json:"authorised,omitzero"`
-	Later      bool     `json:"later,omitzero"`
-
-	// As in CheckoutInput.
-	Shown care.Fen `json:"shown,omitzero"`
-	Extra []string `json:"extra,omitempty"`
-	Count []string `json:"count,omitempty" form:"int"`
-	Waive bool     `json:"waive,omitzero"`
-	Only  bool     `json:"only,omitzero"`
-	CheckoutOptions
-	ClaimOptions
-
-	defaults bool // batches, quantities and the basis may be left out
-}
-
 // ActHandOut is the checkout by a pick-up code.
 const ActHandOut protocol.ActionName = "prescription.hand-out"
 

@@ -32,7 +32,7 @@ func sellElsewhere(v *Village, slip Slip) (id, sale, order care.ID) {
 
 func TestAnotherStationNamesItsDebtorAndFindsTheSale(t *testing.T) {
 	v := Clinic(t)
-	id, sale, order := sellElsewhere(v, Slip{Paid: "cash", CheckoutOptions: CheckoutOptions{Amount: "5"}})
+	id, sale, order := sellElsewhere(v, Slip{Paid: "cash", Amount: "5"})
 	name := caretest.Show[CounterPage](v.V02, Colleague, "prescription.counter", Question{}).Done.Rows[0].Cells[1].Text
 	bill := caretest.Show[payment.OrderPage](v.V02, Colleague, "payment.order", payment.ByOrder{Order: order})
 	for title, page := range map[string]any{
@@ -86,7 +86,7 @@ func TestAnotherStationCanClaimWhatItSells(t *testing.T) {
 	for _, how := range []string{InsureOrder, InsureLater} {
 		v := Clinic(t)
 		v.County.Seed(payment.SettingsRef, "", &payment.Settings{National: true})
-		_, _, order := sellElsewhere(v, Slip{CheckoutOptions: CheckoutOptions{Insure: how}})
+		_, _, order := sellElsewhere(v, Slip{Insure: how})
 		v.V02.Look(func(r protocol.Reader) error {
 			got, err := payment.Books{Billing}.Invoice(r, order)
 			if err != nil {
@@ -101,7 +101,7 @@ func TestAnotherStationCanClaimWhatItSells(t *testing.T) {
 }
 
 func TestFinanceFindsAStationsDebtOnce(t *testing.T) {
-	for _, slip := range []Slip{{Paid: billing.SoldOnAccount}, {Paid: "cash", CheckoutOptions: CheckoutOptions{Amount: "5"}}} {
+	for _, slip := range []Slip{{Paid: billing.SoldOnAccount}, {Paid: "cash", Amount: "5"}} {
 		v, finance := Clinic(t), caretest.Staff("f01", care.Finance)
 		sellElsewhere(v, slip)
 		debts := caretest.Show[payment.Tables](v.County, finance, "payment.debts", nil)[0].Rows

@@ -39,16 +39,6 @@ func (b *draft) total() care.Fen { return b.proposal().Due }
 // visitFee is the line of the visit fee, if that is open.
 func (b *draft) visitFee() []billing.BillLine { return b.proposal().Others }
 
-// basis has every price behind a page's total. An equal total is not enough: a credit may have brought it to zero.
-func (b *draft) basis() string {
-	q := b.proposal()
-	var prices []byte
-	for i := range b.prices {
-		prices = fmt.Appendf(prices, "%s=%d ", b.prices[i].Code, b.prices[i].Fen)
-	}
-	return fmt.Sprintf("%d.%d.%d.%d.%x", q.MedicineFen, b.pricing().Prepaid, q.OtherFen, b.credit, crc32.ChecksumIEEE(prices))
-}
-
 // proposalSum changes with the medicines that can go out, and when the visit fee opens. An estimate's lines alone do not
 // tell a quantity that the cashier lowered from one that a review or a skin test has raised since.
 func (b *draft) proposalSum() uint32 {
@@ -57,25 +47,6 @@ func (b *draft) proposalSum() uint32 {
 		text = fmt.Append(text, b.next.right.Prescription, b.pricing().ProposedPieces())
 	}
 	return crc32.ChecksumIEEE(text)
-}
-
-// outdatedForm refuses a form whose total or prices no longer hold, and says so if another tab has charged its lines.
-func (b *draft) outdatedForm(in *Slip) error {
-	soldItsLines := func(s billing.NetSale) bool {
-		if b.only != "" {
-			return s.Prescription == b.only
-		}
-		return in.Shown != 0
-	}
-	nothingOpen := b.next == nil && b.fee == nil
-	handedOut := func(s billing.NetSale) bool { return soldItsLines(s) && s.Handout != "" }
-	if nothingOpen && slices.ContainsFunc(b.account.Sales, handedOut) {
-		return protocol.Refuse("amount-changed", "药已经发出，也已经收过费，请勿重复发药。请核对收费发药记录")
-	}
-	if nothingOpen && slices.ContainsFunc(b.account.Sales, soldItsLines) {
-		return protocol.Refuse("amount-changed", "这次就诊已经收过费，这次没有重复收取。请核对缴费记录")
-	}
-	return amountChanged()
 }
 
 // quoteInput is pricing with the visit's doses, skin tests, ordered items and earlier sales.
@@ -155,32 +126,11 @@ func (b *draft) rows(r protocol.Reader, in *Slip) (out []quote.Row, _ error) {
 	return out, nil
 }
 
-// confirmedQuote is the quote that a submitted form books. It refuses what differs from the page, since correcting that
-// here would book a total that the cashier has not seen.
-func (b *draft) confirmedQuote(r protocol.Reader, in *Slip, tender billing.Tender) (q quote.Quote, _ error) {
-	choices, err := b.choices(r, in)
-	if err != nil {
-		return q, err
-	}
-	input, err := b.quoteInput(r)
-	if err != nil {
-		return q, err
-	}
-	q = input.Quote(choices)
-	if in.Quote != "" && in.Quote != q.Digest {
-		return q, amountChanged()
-	}
-	sawNoFees := in.Basis == "" || tender.Paid == Prepaid // such a form proposes none, so it waives none
-	if sawNoFees {
-		q.Waived = nil
-	}
-	pageWasNotFree := in.Basis != "" && !in.Only && tender.Paid != billing.SoldFree
-	if input.Free && pageWasNotFree {
-		return q, amountChanged()
-	}
+// excessFees refuses more of a fee than the medicines that go out make due.
+func excessFees(q *quote.Quote) error {
 	var errs []error
 	for _, due := range q.Excess {
 		errs = append(errs, protocol.Refuse("fee-doses", "%s：按实发的药，数量最多是 %d", due.Price.Name, due.Count).OnField("extra"))
 	}
-	return q, care.JoinRefusals(errs...)
+	return care.JoinRefusals(errs...)
 }

@@ -12,14 +12,6 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 )
 
-// Tender is how a sale is settled at the counter.
-type Tender struct {
-	Paid       string `json:"paid"`
-	Settlement string `json:"settlement,omitempty"` // the number from the insurer's terminal
-	Authorised bool   `json:"authorised,omitzero"`  // the resident consents to what the insurer is told
-	Later      bool   `json:"later,omitzero"`       // and to a settlement without an estimate
-}
-
 // unbooked is only read: it is the Paid of a stored hand-out that was paid by phone, perhaps outside the system.
 const unbooked = "telephone"
 

@@ -38,7 +38,7 @@ type Requote struct {
 	Total     string   `json:"total"`
 	Medicines string   `json:"medicines"`
 	Fees      string   `json:"fees"`     // the total without the medicines
-	Digest    string   `json:"digest"`   // for CheckoutOptions.Quote
+	Digest    string   `json:"digest"`   // for Displayed.Quote
 	Outdated  bool     `json:"outdated"` // the estimate is of other lines
 	Counts    []string `json:"counts"`   // of the form's rows, after recounting
 	Counted   string   `json:"counted"`
@@ -87,7 +87,7 @@ func draftOfForm(l *care.Look, k *safety.Checker, in *RequoteInput) (*draft, *Sl
 	var b *draft
 	switch atDesk := l.Actor.Role == care.Doctor && l.Site() != protocol.County; {
 	case in.Action == ActHandOut && l.Actor.Role != care.Cashier:
-		b, err = counterDraft(l, k, l.Actor, values.Get("code"))
+		b, err = counterDraft(l, k, l.Actor, form.Code)
 	case in.Action == ActCheckout:
 		b, err = draftAmongOpen(l, k, form.Note, form.Prescription)
 	case in.Action == actHandOutOffline && atDesk:
@@ -98,7 +98,8 @@ func draftOfForm(l *care.Look, k *safety.Checker, in *RequoteInput) (*draft, *Sl
 	default:
 		err = notACheckout()
 	}
-	return b, form.slip(), err
+	form.defaults = true
+	return b, &form.Slip, err
 }
 
 // draftAmongOpen is the draft for one prescription, which also knows the visit's others.

@@ -148,7 +148,7 @@ func (v *Village) Visit() (note, id care.ID) {
 }
 
 func Pay(note care.ID, how string) counter.CheckoutInput {
-	return counter.CheckoutInput{Note: note, Tender: counter.Tender{Paid: how}}
+	return counter.CheckoutInput{Note: note, Slip: counter.Slip{Paid: how}}
 }
 
 func (v *Village) Bill(note care.ID) *counter.Checkout {

@@ -22,7 +22,7 @@ func TestLoosePiecesAreCountedAndFillAPack(t *testing.T) {
 	book(v, v.V01, Doctor, "prescription.stocktake", Recount{Stocktake{lot, "1", "压碎一片"}, 0, "39"})
 	first, _ := v.Visit()
 	second := tablets(v, 0, "")
-	book(v, v.V01, Doctor, counter.ActCheckout, counter.CheckoutInput{Note: first, Tender: counter.Tender{Paid: "cash"}, Verified: "已核实"})
+	book(v, v.V01, Doctor, counter.ActCheckout, counter.CheckoutInput{Note: first, Slip: counter.Slip{Paid: "cash", Verified: "已核实"}})
 	v.ExpectShelf("A:0+19")
 	second.Packs[0] = "1"
 	v.V01.Refused("stock-short", Doctor, counter.ActCheckout, second)
