@@ -40,8 +40,10 @@ func FactsOf(r protocol.Reader, roster []care.Service, person care.ID) (f Patien
 	if f.Allergies, err = UnmaskedAllergies(r, roster, person); err != nil {
 		return PatientFacts{}, err
 	}
-	for i := range f.Allergies {
-		f.Allergies[i].Severe = strings.Join(prose.Allergens(f.Allergies[i].Words).Severe, " ")
+	for i, a := range f.Allergies {
+		if a.Severe == "" {
+			f.Allergies[i].Severe = strings.Join(prose.Allergens(a.Words).Severe, " ")
+		}
 	}
 	return f, nil
 }

@@ -3,10 +3,10 @@ package consult
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screening"
@@ -30,7 +30,7 @@ func allergiesInEntry(w *protocol.Write) []summary.Statement {
 	case !e.isMessage() || e.Role != care.Resident:
 		return nil
 	case e.Label == labelAllergies:
-		return prose.StatedAllergies(e.Text)
+		return e.statedAllergies()
 	default:
 		return prose.AllergiesInReply(allergyQuestion, e.Text)
 	}
@@ -58,6 +58,10 @@ func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 	return out, nil
 }
 
+func (e *Entry) statedAllergies() []summary.Statement {
+	return prose.WithTicks(prose.StatedAllergies(e.Text), e.Text, e.Ticked)
+}
+
 func (e *Entry) isMessage() bool { return !e.Event && e.Text != "" }
 
 // allergiesIn reads the allergies that the resident's side states in one case's messages, whomever they are about.
@@ -70,7 +74,7 @@ func allergiesIn(messages []care.Found[Entry]) (out []summary.Statement) {
 			question = e.Text
 			cardOpen = prose.AsksAboutAllergy(e.Text) || cardOpen && !turnsToMedicines(e.Text)
 		case e.Label == labelAllergies:
-			stated, question, cardOpen = prose.StatedAllergies(e.Text), "", false
+			stated, question, cardOpen = e.statedAllergies(), "", false
 		case strings.Trim(e.Text, "有的啊，。！ ") != "": // after a bare yes, the next message has the name
 			stated, question = prose.AllergiesInReply(question, e.Text), ""
 			if len(stated) == 0 && cardOpen {
@@ -109,10 +113,7 @@ func patientsAllergies(r protocol.Reader, messages []care.Found[Entry]) ([]summa
 	if other {
 		return nil, nil
 	}
-	note, err := care.ReadOrNone[struct {
-		Allergies string    `json:"allergies"`
-		At        time.Time `json:"at"`
-	}](r, care.VisitRef(first.Case))
+	note, err := care.ReadOrNone[chart.Note](r, care.VisitRef(first.Case))
 	if err != nil {
 		return nil, err
 	}

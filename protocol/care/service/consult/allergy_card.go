@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -37,6 +38,15 @@ var (
 		{Value: "休克", Label: "休克、抢救过"},
 	}
 )
+
+// allergenCodes are those of package clinical for the drugs among commonAllergens.
+var allergenCodes = map[string]string{
+	"青霉素":   "penicillins",
+	"头孢":    "cephalosporins",
+	"磺胺":    "sulfonamides",
+	"链霉素":   "streptomycin",
+	"解热镇痛药": "analgesics",
+}
 
 func allergyCard() care.Service {
 	answer := careAction("consult.answer-allergies", "回答过敏史", care.Everywhere, resident)
@@ -125,6 +135,16 @@ func ticked(options []screen.Option, values []string) []screen.Option {
 	return slices.DeleteFunc(slices.Clone(options), func(o screen.Option) bool { return !slices.Contains(values, o.Value) })
 }
 
+func (in allergyAnswer) tickedDrugs() (out []summary.TickedAllergen) {
+	reaction, severe := strings.Join(in.Reactions, "，"), slices.Contains(in.Reactions, "休克")
+	for _, name := range in.Allergens {
+		if code := allergenCodes[name]; code != "" {
+			out = append(out, summary.TickedAllergen{Code: code, Name: name, Reaction: reaction, Severe: severe})
+		}
+	}
+	return out
+}
+
 // history words the answer as an allergy history.
 func (in allergyAnswer) history() string {
 	parts := slices.Clone(in.Allergens)
@@ -154,7 +174,7 @@ func answerAllergies(d *care.Deed, in allergyAnswer) error {
 	if err != nil {
 		return err
 	}
-	answer := Entry{Label: labelAllergies, Text: in.history(), Past: true}
+	answer := Entry{Label: labelAllergies, Text: in.history(), Ticked: in.tickedDrugs(), Past: true}
 	u, err := c.assess(d, Entry{Text: in.Other, Past: true})
 	if err != nil {
 		return err

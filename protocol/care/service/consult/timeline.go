@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/summary"
 )
 
 // Entry is a message or event in a case's timeline. It is never changed.
@@ -19,15 +20,17 @@ type Entry struct {
 	Role   care.Role `json:"role"`
 	At     time.Time `json:"at"`
 
-	Event bool          `json:"event,omitzero"`  // something that happened; see isUnread
-	Label string        `json:"label,omitempty"` // fixed zh-CN heading, translated for display
-	Text  string        `json:"text,omitempty"`
-	Past  bool          `json:"past,omitzero"`   // medical history, see redFlag
-	Media care.ID       `json:"media,omitempty"` // a photo or voice message
-	Voice bool          `json:"voice,omitzero"`
-	About protocol.Ref  `json:"about,omitzero"` // an attached record; reports and observations are shown in place
-	Path  string        `json:"path,omitempty"` // a page with more, linked for those who may open it
-	Rest  protocol.Rest `json:",unknown"`
+	Event bool         `json:"event,omitzero"`  // something that happened; see isUnread
+	Label string       `json:"label,omitempty"` // fixed zh-CN heading, translated for display
+	Text  string       `json:"text,omitempty"`
+	Past  bool         `json:"past,omitzero"`   // medical history, see redFlag
+	Media care.ID      `json:"media,omitempty"` // a photo or voice message
+	Voice bool         `json:"voice,omitzero"`
+	About protocol.Ref `json:"about,omitzero"` // an attached record; reports and observations are shown in place
+	Path  string       `json:"path,omitempty"` // a page with more, linked for those who may open it
+
+	Ticked []summary.TickedAllergen `json:"allergens,omitempty"` // the drugs in Text that were chosen on the allergy card
+	Rest   protocol.Rest            `json:",unknown"`
 }
 
 const (

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -27,10 +28,15 @@ func allergies(r protocol.Reader, person care.ID) (out []chart.Allergy, _ error)
 	s, err := chart.SummaryOf(r, person, summary.Allergy)
 	for i := range s.Allergies {
 		e := &s.Allergies[i]
+		severe := ""
+		if e.Severe && !strings.Contains(e.Code, " ") { // of several allergens, only the words tell which
+			severe = e.Code
+		}
 		out = append(out, chart.Allergy{
 			Words:     prose.AllergyWords(e),
 			Unknown:   e.Status == summary.Suspected,
 			Codes:     e.Code,
+			Severe:    severe,
 			At:        e.At,
 			Source:    chart.ReporterLabel(e.Reporter),
 			Protected: e.Protected && e.Reported(),

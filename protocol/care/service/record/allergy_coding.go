@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
 
@@ -42,15 +43,27 @@ type AllergyAnswer struct {
 	Allergens []string      `json:"allergens,omitempty"`
 }
 
-// answerSevere is AllergyPresent with a severe reaction. Like the allergens, that is kept in the history's words.
+// answerSevere is AllergyPresent with a severe reaction.
 const answerSevere AllergyStatus = "severe"
 
 const severeWords = clinical.SevereReaction
 
-// apply writes the answer into the note's allergy history, which signatures, hospitals and the summary read.
+// ticked is for Note.Ticked.
+func (in AllergyAnswer) ticked() (out []summary.TickedAllergen) {
+	for _, code := range in.Allergens {
+		t := summary.TickedAllergen{Code: code, Name: clinical.Drugs().Name(code), Severe: in.Status == answerSevere}
+		if t.Severe {
+			t.Reaction = strings.Trim(severeWords, "（）")
+		}
+		out = append(out, t)
+	}
+	return out
+}
+
+// apply words the answer in the note's allergy history, which signatures, papers and hospitals read.
 func (in AllergyAnswer) apply(w *Words) error {
 	text := strings.TrimSpace(w.Allergies)
-	typed, severe := codeAllergy(text), in.Status == answerSevere
+	typed, severe, ticked := codeAllergy(text), in.Status == answerSevere, in.ticked()
 	if severe {
 		in.Status = AllergyPresent
 	}
@@ -72,17 +85,16 @@ func (in AllergyAnswer) apply(w *Words) error {
 		return protocol.Refuse("allergy-status", "请选择有无过敏史").OnField("allergyStatus")
 	}
 	var parts []string
-	for _, code := range in.Allergens {
-		name := clinical.Drugs().Name(code)
-		if name == code {
+	written := typed.Allergens
+	if severe {
+		written = prose.Allergens(text).Severe
+	}
+	for _, t := range ticked {
+		if t.Name == t.Code {
 			return protocol.Refuse("allergen-unknown", "没有这种过敏原，请写在过敏史里").OnField("allergens")
 		}
-		written := typed.Allergens
-		if severe {
-			name, written = name+severeWords, prose.Allergens(text).Severe
-		}
-		if !slices.Contains(written, code) && !slices.Contains(parts, name) {
-			parts = append(parts, name)
+		if !slices.Contains(written, t.Code) && !slices.Contains(parts, t.Wording()) {
+			parts = append(parts, t.Wording())
 		}
 	}
 	if in.Status == AllergyPresent && len(parts) == 0 && typed.Status != AllergyPresent {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
 )
@@ -35,6 +36,8 @@ type Note struct {
 	Reading care.ID `json:"reading,omitempty"`
 	// Continues is the note of the same day's visit, if this one only adopts an opinion or summary.
 	Continues care.ID `json:"continues,omitempty"`
+	// Ticked are the allergens of Allergies that the doctor chose from the form's list.
+	Ticked []summary.TickedAllergen `json:"allergens,omitempty"`
 	// Carried lists the allergies and past illnesses that the note only repeats from the patient summary.
 	Carried []string `json:"carried,omitempty"`
 

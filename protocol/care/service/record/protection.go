@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
 )
 
@@ -117,6 +118,7 @@ func saveNote(d *care.Deed, id care.ID, n *Note, marked bool) error {
 	if err := n.checkOnset(); err != nil {
 		return err
 	}
+	n.Ticked = prose.StandingTicks(n.Allergies, n.Ticked)
 	draft := protocol.Draft{Ref: Ref(id), Subject: n.Person}
 	if marked {
 		draft.Class = protocol.ClassSensitive

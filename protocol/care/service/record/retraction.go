@@ -58,7 +58,7 @@ func retractNote(d *care.Deed, w *care.Retracting) error {
 		return err
 	}
 	n.Words = Words{Complaint: retractedText, Illness: retractedText, Allergies: "不详", Code: n.Code, Plan: "这份病历写错了，请不要照着做"}
-	n.Changed, n.Why = d.Now(), retractedText
+	n.Ticked, n.Changed, n.Why = nil, d.Now(), retractedText
 	_, err := care.Write(d, protocol.Draft{Ref: w.Record.Ref, Subject: n.Person}, &n)
 	return err
 }

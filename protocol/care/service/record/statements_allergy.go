@@ -17,6 +17,7 @@ import (
 type allergyHistory struct {
 	origin
 	words   string
+	ticked  []summary.TickedAllergen
 	carried []string         // see Note.Carried
 	review  *ReviewedAllergy // if it is of a withdrawn record
 }
@@ -30,7 +31,7 @@ func (all allergyReviews) allergyHistories(r protocol.Reader, person care.ID) (o
 	for _, n := range notes {
 		said := all.said(n.Note)
 		if n.at = said.At; said.Words != "" {
-			out = append(out, allergyHistory{origin: n.origin, words: said.Words, carried: n.Carried})
+			out = append(out, allergyHistory{origin: n.origin, words: said.Words, ticked: n.Ticked, carried: n.Carried})
 		}
 	}
 	for _, v := range all {
@@ -61,7 +62,8 @@ func allergiesNamed(w *protocol.Write) (out []summary.Statement) {
 	var histories []string
 	switch w.Ref.Kind {
 	case Kind:
-		histories = []string{care.DecodeOrZero[Note](w.Value).Allergies}
+		n := care.DecodeOrZero[Note](w.Value)
+		return prose.WithTicks(prose.StatedAllergies(n.Allergies), n.Allergies, n.Ticked)
 	case KindAllergyReview:
 		histories = wordsExcept(care.DecodeOrZero[AllergyReview](w.Value).Items, AllergyRemove)
 	case care.KindSkinTest:
@@ -96,7 +98,7 @@ func allergyStatements(r protocol.Reader, person care.ID) (out []summary.Stateme
 		if h.ref.Kind == KindAllergies || h.review != nil { // they quote a note without its label
 			h.protected = len(clinical.ProtectedTerms(h.words, false)) > 0
 		}
-		for i, s := range read(h.words) {
+		for i, s := range prose.WithTicks(read(h.words), h.words, h.ticked) {
 			s = h.sign(s, i)
 			s.Copy = slices.Contains(h.carried, wordingOf(&s))
 			switch {

@@ -32,6 +32,7 @@ func moveNote(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 		return err
 	}
 	n := Note{Person: m.Person, Site: old.Site, By: old.By, At: old.At, Words: old.Words, ClockSuspect: old.ClockSuspect}
+	n.Ticked = old.Ticked
 	n.Plan = noteplan.Add(noteplan.Typed(old.Plan), m.Plan...)
 	if err := w.carryHistory(d, &n); err != nil {
 		return err

@@ -63,7 +63,7 @@ func (in writeInput) save(d *care.Deed, id care.ID) error {
 		return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").Offer("/identity/register")
 	}
 	n := Note{Person: in.Person, Site: d.Site(), By: d.Actor.ID, At: d.Now(), Words: in.trimmed()}
-	n.ClockSuspect = clockIsOff(d)
+	n.Ticked, n.ClockSuspect = in.ticked(), clockIsOff(d)
 	var draft Draft
 	if in.Draft != "" {
 		if draft, err = findDraft(d, d.Actor, in.Draft); err != nil {
@@ -162,5 +162,6 @@ func (in correctInput) save(d *care.Deed) error {
 		return err
 	}
 	n.Words, n.Why, n.Changed = words, strings.TrimSpace(in.Why), d.Now()
+	n.Ticked = append(n.Ticked, in.ticked()...)
 	return saveNote(d, in.Note, &n, false)
 }
