@@ -1,7 +1,6 @@
 package dashboard
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -10,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/aggregate"
 )
 
 const (
@@ -51,19 +51,17 @@ type Aggregator struct {
 // step counts one record or marks one day.
 type step func(*update) error
 
-// Run counts until the context ends.
-func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) {
-	for failures := 0; ctx.Err() == nil; protocol.Pause(ctx, interval) {
-		err := a.CatchUp(ctx)
-		if err == nil || ctx.Err() != nil {
-			failures = 0
-			continue
-		}
-		failures++
-		taskErr := care.Stands(ctx, a.Store, "dashboard", failures, err, "运营看板的统计已停止更新，请查看日志")
-		log.Warn("dashboard totals will be tried again", "err", err, "task_err", taskErr)
+func (a *Aggregator) job() aggregate.Job {
+	return aggregate.Job{
+		Store:    a.Store,
+		Service:  "dashboard",
+		Interval: interval,
+		Stalled:  "运营看板的统计已停止更新，请查看日志",
 	}
 }
+
+// Run counts until the context ends.
+func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) { a.job().Run(ctx, log, a.CatchUp) }
 
 // CatchUp counts what the feed holds now. It writes nothing if there is nothing to count.
 func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
@@ -160,27 +158,19 @@ func (a *Aggregator) dayOf(c *protocol.Change, now time.Time) stationDay {
 
 // commit runs the steps in as many Changes as they need. The last one holds the checkpoint.
 func (a *Aggregator) commit(ctx context.Context, steps []step) error {
-	order := protocol.Order{
-		Actor: care.Machine("dashboard"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative,
-	}
-	for {
-		var done int
-		_, err := a.Store.Do(ctx, order, func(tx protocol.Tx) (err error) {
-			u := update{tx: tx, totals: map[care.ID]*total{}}
-			for done = 0; done < min(len(steps), maxSteps) && !u.full(); done++ {
-				if err := steps[done](&u); err != nil {
-					return err
-				}
+	return aggregate.Commit(ctx, a.job(), steps, func(tx protocol.Tx, steps []step) (done int, _ error) {
+		u := update{tx: tx, totals: map[care.ID]*total{}}
+		for ; done < min(len(steps), maxSteps) && !u.full(); done++ {
+			if err := steps[done](&u); err != nil {
+				return done, err
 			}
-			if done == len(steps) {
-				a.at.At = tx.Now()
-				_, err = care.Write(tx, protocol.Draft{Ref: checkpointRef}, &a.at)
-			}
-			return cmp.Or(err, u.writeTotals())
-		})
-		if err != nil || done == len(steps) {
-			return err
 		}
-		steps = steps[done:]
-	}
+		if done == len(steps) {
+			a.at.At = tx.Now()
+			if _, err := care.Write(tx, protocol.Draft{Ref: checkpointRef}, &a.at); err != nil {
+				return done, err
+			}
+		}
+		return done, u.writeTotals()
+	})
 }

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/aggregate"
 )
 
 const (
@@ -75,19 +76,17 @@ type Aggregator struct {
 	Synced func(protocol.Reader) (map[protocol.Site]time.Time, error)
 }
 
-// Run counts until the context ends.
-func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) {
-	for failures := 0; ctx.Err() == nil; protocol.Pause(ctx, aggregateInterval) {
-		err := a.CatchUp(ctx)
-		if err == nil || ctx.Err() != nil {
-			failures = 0
-			continue
-		}
-		failures++
-		taskErr := care.Stands(ctx, a.Store, "payment", failures, err, "收费月报的统计已停止更新，请查看日志")
-		log.Warn("monthly money totals will be tried again", "err", err, "task_err", taskErr)
+func (a *Aggregator) job() aggregate.Job {
+	return aggregate.Job{
+		Store:    a.Store,
+		Service:  "payment",
+		Interval: aggregateInterval,
+		Stalled:  "收费月报的统计已停止更新，请查看日志",
 	}
 }
+
+// Run counts until the context ends.
+func (a *Aggregator) Run(ctx context.Context, log *slog.Logger) { a.job().Run(ctx, log, a.CatchUp) }
 
 // CatchUp counts what the feed holds now. With nothing to count, it writes only at the turn of a day.
 func (a *Aggregator) CatchUp(ctx context.Context) error {
@@ -201,28 +200,19 @@ func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []c
 // commit runs the steps in as many Changes as they need. The last one holds the checkpoint.
 func (a *Aggregator) commit(ctx context.Context, steps []monthStep, at *monthCheckpoint) error {
 	steps = append(steps, func(u *monthUpdate) error { return u.write(monthCheckpointRef, at) })
-	order := protocol.Order{
-		Actor: care.Machine("payment"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative,
-	}
-	for done := 0; len(steps) > 0; steps = steps[done:] {
-		_, err := a.Store.Do(ctx, order, func(tx protocol.Tx) error {
-			u := monthUpdate{tx: tx}
-			for done = 0; done < min(len(steps), maxSteps) && u.writes+reservedWrites < protocol.MaxWrites; done++ {
-				err := steps[done](&u)
-				if errors.Is(err, errChangeFull) {
-					break
-				}
-				if err != nil {
-					return err
-				}
+	return aggregate.Commit(ctx, a.job(), steps, func(tx protocol.Tx, steps []monthStep) (done int, _ error) {
+		u := monthUpdate{tx: tx}
+		for ; done < min(len(steps), maxSteps) && u.writes+reservedWrites < protocol.MaxWrites; done++ {
+			err := steps[done](&u)
+			if errors.Is(err, errChangeFull) {
+				break
 			}
-			return nil
-		})
-		if err != nil {
-			return fmt.Errorf("store the month's totals: %w", err)
+			if err != nil {
+				return done, err
+			}
 		}
-	}
-	return nil
+		return done, nil
+	})
 }
 
 // errChangeFull puts off to the next Change an order whose payments spread over many days.
