@@ -96,7 +96,7 @@ func TestCareHasOnlyExternalTests(t *testing.T) {
 	}
 }
 
-func contains(syntax *ast.File, match func(ast.Node) bool) bool {
+func contains(syntax ast.Node, match func(ast.Node) bool) bool {
 	for node := range ast.Preorder(syntax) {
 		if match(node) {
 			return true

@@ -3,10 +3,10 @@ package alarm
 import (
 	"cmp"
 	"errors"
-	"fmt"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -59,29 +59,15 @@ func (s service) countReview(l *care.Look) ([]care.Count, error) {
 	return []care.Count{{Label: reviewTitle, Icon: "bell-ring", Path: reviewPath, Count: len(tasks)}}, nil
 }
 
-type reviewInput struct {
-	Page int `json:"page,omitzero"`
-}
-
 // showReview names no patient and no sign. Taking an alarm opens its page, and makes it ring again if it stays open.
-func (s service) showReview(l *care.Look, in reviewInput) (screen.Table, error) {
-	table := screen.Table{
-		Columns: []screen.Column{{Label: "事项"}, {Label: "站点"}, {Label: "认领人"}, {Label: "接手时间"}, {Label: "去处理", Hidden: true}},
-		Empty:   &screen.Empty{Icon: "check-check", Title: "没有待复核的警报"},
-	}
+func (s service) showReview(l *care.Look, in list.Query) (screen.Table, error) {
 	tasks, err := s.awaitingReview(l)
 	if err != nil {
-		return table, err
+		return screen.Table{}, err
 	}
-	tasks, table.Pager = screen.Window(tasks, rowsPerPage, in.Page, func(n int) string {
-		return fmt.Sprintf("%s?page=%d", reviewPath, n)
-	})
-	for _, f := range tasks {
+	row := func(f care.Found[care.Task]) (list.Values, error) {
 		t := f.Value
 		place, err := placeOf(l, t)
-		if err != nil {
-			return table, err
-		}
 		var page string
 		if l.MayOpen(t.Path) {
 			page = t.Path
@@ -89,13 +75,22 @@ func (s service) showReview(l *care.Look, in reviewInput) (screen.Table, error) 
 		take := screen.Button{Label: "我来接手", Action: "/do/today.take", Fields: []screen.Hidden{
 			{Name: "task", Value: string(f.Ref.ID)}, {Name: "next", Value: cmp.Or(page, Path)},
 		}}
-		table.Rows = append(table.Rows, screen.Row{Cells: []screen.Cell{
+		return list.Row("", []screen.Cell{
 			{Text: s.types.Of(t).Label},
 			{Text: place},
 			{Text: care.StaffLabel(l, t.TakenBy)},
 			{Text: screen.Stamp(t.Taken)},
 			{Buttons: []screen.Button{take}},
-		}})
+		}), err
 	}
-	return table, nil
+	return list.List[list.Values]{
+		Title: reviewTitle,
+		Empty: "没有待复核的警报",
+		Path:  reviewPath,
+		Columns: list.Headed([]screen.Column{
+			{Label: "事项"}, {Label: "站点"}, {Label: "认领人"}, {Label: "接手时间"},
+			{Label: "去处理", Hidden: true},
+		}),
+		Rows: list.Mapped(list.Of(tasks), row),
+	}.Show(l, in)
 }

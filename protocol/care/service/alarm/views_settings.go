@@ -1,16 +1,14 @@
 package alarm
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
-
-const rowsPerPage = 50
 
 func showTiming(l *care.Look, _ struct{}) (Timing, error) {
 	s, err := care.ReadAlarmSettings(l)
@@ -19,7 +17,7 @@ func showTiming(l *care.Look, _ struct{}) (Timing, error) {
 
 type settingsInput struct {
 	Staff care.ID `json:"staff,omitempty"` // whose number is being changed
-	Page  int     `json:"page,omitzero"`
+	list.Query
 }
 
 type settingsPage struct {
@@ -64,7 +62,7 @@ func showSettings(l *care.Look, in settingsInput) (settingsPage, error) {
 	if err != nil {
 		return settingsPage{}, err
 	}
-	table, err := clinicianTable(l, all, in.Page)
+	table, err := clinicianTable(l, all, in.Query)
 	return settingsPage{Gaps: gaps, Timing: timingFields(s), Clinicians: table, County: county}, err
 }
 
@@ -95,25 +93,23 @@ func (c clinician) mark() *screen.Mark {
 	return nil
 }
 
-func clinicianTable(l *care.Look, all []clinician, page int) (screen.Table, error) {
+func clinicianTable(l *care.Look, all []clinician, q list.Query) (screen.Table, error) {
 	slices.SortStableFunc(all, func(a, b clinician) int { return a.rank() - b.rank() })
-	t := screen.Table{Caption: "医生手机和值班名单", Columns: []screen.Column{
-		{Label: "姓名"}, {Label: "机构"}, {Label: "手机号"}, {Label: "状态"}, {Label: "修改", Hidden: true},
-	}}
-	all, t.Pager = screen.Window(all, rowsPerPage, page, func(n int) string {
-		return fmt.Sprintf("%s?page=%d", settingsPath, n)
-	})
-	for _, c := range all {
+	row := func(c clinician) (list.Values, error) {
 		place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(c.Organisation))
-		if err != nil {
-			return t, err
-		}
 		edit := screen.Button{Label: "修改", Href: settingsPath + "?staff=" + string(c.Staff)}
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
+		return list.Row("", []screen.Cell{
 			{Text: c.Name}, {Text: place.Name}, {Text: c.maskedPhone()}, {Mark: c.mark()}, {Buttons: []screen.Button{edit}},
-		}})
+		}), err
 	}
-	return t, nil
+	return list.List[list.Values]{
+		Title: "医生手机和值班名单",
+		Path:  settingsPath,
+		Columns: list.Headed([]screen.Column{
+			{Label: "姓名"}, {Label: "机构"}, {Label: "手机号"}, {Label: "状态"}, {Label: "修改", Hidden: true},
+		}),
+		Rows: list.Mapped(list.Of(all), row),
+	}.Show(l, q)
 }
 
 func (c clinician) maskedPhone() string {

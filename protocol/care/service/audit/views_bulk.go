@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -30,6 +31,7 @@ type BulkRow struct {
 }
 
 type bulkInput struct {
+	list.Query
 	Why   string `json:"why,omitempty"`
 	Most  string `json:"most,omitempty"`
 	Until string `json:"until,omitempty"`
@@ -44,26 +46,13 @@ var bulkMarks = map[care.BulkState]screen.Mark{
 // bulkPage: who decides or audits sees all requests, everybody else their own.
 func bulkPage() care.View {
 	return care.Show(care.View{Name: "audit.bulk", Roles: care.Roles(care.Askers, care.Security, care.Auditor), Purpose: care.ForOperations}, func(l *care.Look, in bulkInput) (BulkPage, error) {
-		page := BulkPage{Table: screen.Table{Caption: "批量调阅申请", Empty: &screen.Empty{Icon: "inbox", Title: "暂无申请"},
-			Columns: []screen.Column{{Label: "时间"}, {Label: "操作人"}, {Label: "用途"}, {Label: "人数上限", Numeric: true}, {Label: "截止日期"}, {Label: "结果"}}}}
+		var page BulkPage
 		var err error
 		if page.Most, err = care.BulkMost(l); err != nil {
 			return page, err
 		}
-		readsAll := slices.Contains(readers, l.Actor.Role)
-		q := protocol.Query{Kind: care.KindBulk, Index: "all", Latest: true}
-		all, older, err := care.ListWhere(l, q, 500, "", func(b *care.Bulk) bool { return readsAll || b.By == l.Actor.ID })
-		if err != nil {
+		if err := page.addRequests(l, in.Query); err != nil {
 			return page, err
-		}
-		page.Table.Capped = older != ""
-		for i := range all {
-			b := &all[i].Value
-			name := care.StaffLabel(l, b.By)
-			page.Table.Rows = append(page.Table.Rows, bulkCells(l, b, name, l.Now()))
-			if b.State == care.BulkAsked && b.By != l.Actor.ID && l.Site() == protocol.County && decides(l.Actor.Role, b.Role) {
-				page.Open = append(page.Open, bulkForm(all[i].Ref.ID, b, name))
-			}
 		}
 		if slices.Contains(care.Askers, l.Actor.Role) {
 			page.Ask = []screen.Field{{Name: "why", Label: "要做什么，为什么要看这么多人", Type: "textarea", MaxLength: 300, Value: in.Why},
@@ -85,7 +74,36 @@ func lastDay(until time.Time) string {
 	return until.Add(-time.Second).In(care.Zone).Format(time.DateOnly)
 }
 
-func bulkCells(l *care.Look, b *care.Bulk, name string, now time.Time) screen.Row {
+func (page *BulkPage) addRequests(l *care.Look, in list.Query) error {
+	all, err := care.All[care.Bulk](l, protocol.Query{Kind: care.KindBulk, Index: "all", Latest: true})
+	if err != nil {
+		return err
+	}
+	readsAll := slices.Contains(readers, l.Actor.Role)
+	all = slices.DeleteFunc(all, func(f care.Found[care.Bulk]) bool { return !readsAll && f.Value.By != l.Actor.ID })
+	for i := range all {
+		b := &all[i].Value
+		if b.State == care.BulkAsked && b.By != l.Actor.ID && l.Site() == protocol.County && decides(l.Actor.Role, b.Role) {
+			page.Open = append(page.Open, bulkForm(all[i].Ref.ID, b, care.StaffLabel(l, b.By)))
+		}
+	}
+	row := func(f care.Found[care.Bulk]) (list.Values, error) {
+		return bulkCells(l, &f.Value, care.StaffLabel(l, f.Value.By), l.Now()), nil
+	}
+	page.Table, err = list.List[list.Values]{
+		Title: "批量调阅申请",
+		Empty: "暂无申请",
+		Path:  "/audit/bulk",
+		Columns: list.Headed([]screen.Column{
+			{Label: "时间"}, {Label: "操作人"}, {Label: "用途"}, {Label: "人数上限", Numeric: true},
+			{Label: "截止日期"}, {Label: "结果"},
+		}),
+		Rows: list.Mapped(list.Of(all), row),
+	}.Show(l, in)
+	return err
+}
+
+func bulkCells(l *care.Look, b *care.Bulk, name string, now time.Time) list.Values {
 	mark, note := bulkMarks[b.State], b.Note
 	if b.State == care.BulkApproved && !b.Until.After(now) {
 		mark = screen.Mark{Kind: screen.Info, Text: "已到期"}
@@ -93,7 +111,10 @@ func bulkCells(l *care.Look, b *care.Bulk, name string, now time.Time) screen.Ro
 	if b.Approver != "" {
 		note = string(b.Approver) + " " + note
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: b.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: name, Note: care.SiteLabel(l, b.Site)}, {Text: b.Why, Recorded: true}, {Text: strconv.Itoa(b.Most)}, {Text: lastDay(b.Until)}, {Mark: &mark, Note: note}}}
+	return list.Row("", []screen.Cell{
+		{Text: b.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: name, Note: care.SiteLabel(l, b.Site)},
+		{Text: b.Why, Recorded: true}, {Text: strconv.Itoa(b.Most)}, {Text: lastDay(b.Until)}, {Mark: &mark, Note: note},
+	})
 }
 
 func bulkForm(id care.ID, b *care.Bulk, name string) BulkRow {

@@ -20,7 +20,7 @@ func Service() care.Service {
 			{Record: care.DossierPolicy{}, KindSpec: protocol.KindSpec{Kind: care.KindDossierPolicy, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}, Decider: care.Supervisor},
 		},
 		Actions: []care.Action{add(), end(), require(), remind()},
-		Views:   []care.View{list(), one()},
+		Views:   []care.View{listView(), one()},
 		Pages: []care.Page{
 			{Path: "/dossier", Channels: "portal", View: "dossier.list", Template: "dossier/list", Title: "资质档案", Live: []protocol.Kind{care.KindDossier},
 				Entry: &care.Entry{Group: care.MenuQuality, Icon: "clipboard-check", Label: "资质档案", Order: 72}},

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -62,12 +63,10 @@ type ListPage struct {
 	May            bool // the looker sets the policy
 }
 
-func list() care.View {
-	return care.Show(care.View{Name: "dossier.list", Roles: readers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, _ struct{}) (ListPage, error) {
-		columns := []screen.Column{{Label: "姓名"}, {Label: "状态"}, {Label: "最早到期"}}
-		page := ListPage{May: l.Actor.Role == care.Supervisor, People: screen.Table{Caption: "医生和药师", Columns: columns}, Places: screen.Table{Caption: "机构", Columns: slices.Clone(columns)},
+func listView() care.View {
+	return care.Show(care.View{Name: "dossier.list", Roles: readers, Purpose: care.ForOperations, Place: care.InCounty}, func(l *care.Look, in list.Query) (ListPage, error) {
+		page := ListPage{May: l.Actor.Role == care.Supervisor,
 			From: screen.Field{Name: "from", Label: "从哪天起，没有登记资质的医生和机构不能排班", Hint: "不填表示只管已到期的", Type: "date", Optional: true}}
-		page.Places.Columns[0].Label = "机构"
 		all, err := holders(l)
 		if err != nil {
 			return page, err
@@ -82,20 +81,35 @@ func list() care.View {
 			page.Strict = screen.Notice{Kind: screen.Good, Title: "资质不全不能排班", Text: policy.From}
 		}
 		slices.SortStableFunc(all, func(a, b holder) int { return cmp.Compare(first(a.papers), first(b.papers)) })
-		for _, h := range all {
-			mark, until := stateOf(&h, l.Now()), first(h.papers)
-			if until == never {
-				until = ""
-			}
-			row := screen.Row{Cells: []screen.Cell{{Text: h.name, Note: string(h.ID), Href: "/dossier/" + h.Of + "/" + string(h.ID)}, {Mark: &mark}, {Text: until}}}
-			if h.Of == "staff" {
-				page.People.Rows = append(page.People.Rows, row)
-			} else {
-				page.Places.Rows = append(page.Places.Rows, row)
-			}
-		}
-		return page, nil
+		t, err := list.ShowAll(l, in, holderList(l, all, true).Show, holderList(l, all, false).Show)
+		page.People, page.Places = t[0], t[1]
+		return page, err
 	})
+}
+
+// holderList lists either the staff or the organisations among all.
+func holderList(l *care.Look, all []holder, staff bool) list.List[list.Values] {
+	row := func(h holder) (list.Values, error) {
+		if (h.Of == "staff") != staff {
+			return list.Values{}, nil
+		}
+		mark, until := stateOf(&h, l.Now()), first(h.papers)
+		if until == never {
+			until = ""
+		}
+		name := screen.Cell{Text: h.name, Note: string(h.ID), Href: "/dossier/" + h.Of + "/" + string(h.ID)}
+		return list.Row("", []screen.Cell{name, {Mark: &mark}, {Text: until}}), nil
+	}
+	out := list.List[list.Values]{
+		Title:   "医生和药师",
+		Path:    "/dossier",
+		Columns: list.Positional([]string{"姓名", "状态", "最早到期"}),
+		Rows:    list.Mapped(list.Of(all), row),
+	}
+	if !staff {
+		out.Name, out.Title, out.Columns[0].Label = "places", "机构", "机构"
+	}
+	return out
 }
 
 const never = "9999"

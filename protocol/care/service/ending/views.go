@@ -1,18 +1,17 @@
 package ending
 
 import (
-	"net/url"
 	"strings"
 	"unicode/utf8"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
 const (
-	pageSize = 50
-	maxNote  = 200
+	maxNote = 200
 )
 
 var stateMarks = map[State]screen.Mark{
@@ -40,48 +39,43 @@ func (s *Step) causeLabel() string {
 
 // StepList is one page of steps, newest first.
 type StepList struct {
-	Table   screen.Table
-	Earlier string // link to the next page
+	Table screen.Table
 }
 
-func (g *registry) list(l *care.Look, index, match, after, path string) (out StepList, err error) {
-	q := protocol.Query{Kind: KindStep, Index: index, Match: []string{match}, Latest: true}
-	steps, next, err := care.List[Step](l, q, pageSize, after)
-	if next != "" {
-		out.Earlier = path + "?after=" + url.QueryEscape(next)
-	}
-	out.Table = screen.Table{
-		Caption: "取消和移交的事项",
-		Columns: []screen.Column{{Label: "事项"}, {Label: "原因"}, {Label: "结果"}, {Label: "时间"}},
-		Empty:   &screen.Empty{Icon: "check-check", Title: "没有取消或移交的事项"},
-	}
-	for i := range steps {
-		s := &steps[i].Value
+func (g *registry) steps(l *care.Look, index, match, path string) list.List[list.Values] {
+	row := func(f care.Found[Step]) (list.Values, error) {
+		s := &f.Value
 		mark := stateMarks[s.State]
 		what, why := screen.Cell{Text: g.label(s)}, screen.Cell{Text: s.causeLabel()}
 		if s.State == Handed && s.For == l.Actor.Role {
-			what.Href = stepPath + string(steps[i].Ref.ID)
+			what.Href = stepPath + string(f.Ref.ID)
 		} else if s.Path != "" && l.MayOpen(s.Path) {
 			what.Href = s.Path
 		}
 		if s.Staff != "" {
 			why.Note = care.StaffLabel(l, s.Staff)
 		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{what, why, {Mark: &mark}, {Text: screen.Stamp(s.At)}}})
+		return list.Row("", []screen.Cell{what, why, {Mark: &mark}, {Text: screen.Stamp(s.At)}}), nil
 	}
-	return out, err
-}
-
-type listInput struct {
-	After string `json:"after,omitempty"`
+	q := protocol.Query{Kind: KindStep, Index: index, Match: []string{match}, Latest: true}
+	return list.List[list.Values]{
+		Title:   "取消和移交的事项",
+		Empty:   "没有取消或移交的事项",
+		Path:    path,
+		History: true,
+		Columns: list.Headed([]screen.Column{
+			{Label: "事项"}, {Label: "原因"}, {Label: "结果"}, {Label: "时间"},
+		}),
+		Rows: list.Mapped(care.Each[Step](l, q), row),
+	}
 }
 
 func (g *registry) staffView() care.View {
 	return care.Show(care.View{
 		Name: "ending.departures", Roles: care.Roles(care.Scheduler, care.Supervisor), Purpose: care.ForOperations,
 		Place: care.InCounty, Personal: true,
-	}, func(l *care.Look, in listInput) (StepList, error) {
-		out, err := g.list(l, "cause", string(care.EndedByDeparture), in.After, "/ending")
+	}, func(l *care.Look, in list.Query) (out StepList, err error) {
+		out.Table, err = g.steps(l, "cause", string(care.EndedByDeparture), "/ending").Show(l, in)
 		l.Saw("", len(out.Table.Rows))
 		return out, err
 	})
@@ -89,7 +83,7 @@ func (g *registry) staffView() care.View {
 
 type personInput struct {
 	care.AboutPerson
-	After string `json:"after,omitempty"`
+	list.Query
 }
 
 // PersonPage records a move out of the county or back, and lists what endings did to a patient's commitments.
@@ -129,7 +123,7 @@ func (g *registry) personView() care.View {
 				Label: "登记迁出本县", Action: "/do/ending.move-out", Fields: fields, Icon: "map-pin", Look: screen.Danger,
 			}
 		}
-		p.StepList, err = g.list(l, "person", string(in.Person), in.After, here)
+		p.Table, err = g.steps(l, "person", string(in.Person), here).Show(l, in.Query)
 		l.Saw(in.Person, 1+len(p.Table.Rows))
 		return p, err
 	})

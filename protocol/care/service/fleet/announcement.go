@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -202,8 +203,6 @@ func announcementTaken() care.Reaction {
 	}
 }
 
-const maxAnnouncements = 100
-
 func announcements() care.View {
 	view := care.View{
 		Name:    "fleet.announcements",
@@ -212,30 +211,24 @@ func announcements() care.View {
 		Place:   care.InCounty,
 		Reads:   4, // the viewer's own tasks, which are labelled above an administrator's clearance
 	}
-	return care.Show(view, func(l *care.Look, _ struct{}) (screen.Table, error) {
-		table := screen.Table{
-			Caption: "管理员通告",
-			Empty:   &screen.Empty{Icon: "list-checks", Title: "暂无通告", Text: "新的管理员和升级包会列在这里"},
-			Columns: []screen.Column{{Label: "时间"}, {Label: "事项"}, {Label: "操作人"}, {Label: "处理", Hidden: true}},
-		}
+	return care.Show(view, func(l *care.Look, in list.Query) (screen.Table, error) {
 		q := protocol.Query{Kind: KindAnnouncement, Index: "all", Latest: true}
-		found, next, err := care.List[Announcement](l, q, maxAnnouncements, "")
-		if err != nil {
-			return table, err
-		}
-		table.Capped = next != ""
-		for _, f := range found {
-			row, err := announcementRow(l, f.Ref.ID, &f.Value)
-			if err != nil {
-				return table, err
-			}
-			table.Rows = append(table.Rows, row)
-		}
-		return table, nil
+		row := func(f care.Found[Announcement]) (list.Values, error) { return announcementRow(l, f.Ref.ID, &f.Value) }
+		return list.List[list.Values]{
+			Title:   "管理员通告",
+			Empty:   "暂无通告",
+			Hint:    "新的管理员和升级包会列在这里",
+			Path:    announcementsPath,
+			History: true,
+			Columns: list.Headed([]screen.Column{
+				{Label: "时间"}, {Label: "事项"}, {Label: "操作人"}, {Label: "处理", Hidden: true},
+			}),
+			Rows: list.Mapped(care.Each[Announcement](l, q), row),
+		}.Show(l, in)
 	})
 }
 
-func announcementRow(l *care.Look, id care.ID, a *Announcement) (screen.Row, error) {
+func announcementRow(l *care.Look, id care.ID, a *Announcement) (list.Values, error) {
 	cells := []screen.Cell{{Text: screen.Stamp(a.At)}, {Mark: &screen.Mark{Kind: screen.Info, Text: eventWords[a.Event]}, Note: a.Subject}, {Text: "—"}, {}}
 	if a.By != "" {
 		cells[2].Text = care.StaffLabel(l, a.By)
@@ -245,5 +238,5 @@ func announcementRow(l *care.Look, id care.ID, a *Announcement) (screen.Row, err
 		fields := []screen.Hidden{{Name: "announcement", Value: string(id)}, {Name: "next", Value: announcementsPath}}
 		cells[3].Buttons = []screen.Button{{Label: "已知悉", Action: "/do/" + string(acknowledgeAction(l.Actor.Role)), Fields: fields}}
 	}
-	return screen.Row{Cells: cells}, err
+	return list.Row("", cells), err
 }

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -29,6 +30,7 @@ func (p GlassPage) Frame(c *screen.Chrome) {
 // glassTyped takes the fields of the action, so that what was typed is still
 // there after a refusal; it checks nothing.
 type glassTyped struct {
+	list.Query
 	Person care.ID `json:"person,omitzero"`
 	Type   string  `json:"type,omitzero"`
 	Number string  `json:"number,omitzero"`
@@ -51,13 +53,11 @@ func glassForm() care.View {
 			out.Head = &head
 		}
 		q := protocol.Query{Kind: care.KindEmergency, Index: "by", Match: []string{string(l.Actor.ID)}, Latest: true}
-		found, next, err := care.List[care.Emergency](l, q, rowsShown, "")
-		if err != nil {
-			return out, err
-		}
-		out.Table, err = glassTable(l, found, func(id care.ID, e *care.Emergency) string { return "/identity/person/" + string(e.Person) })
-		out.Table.Caption, out.Table.Capped = "我的紧急查阅", next != ""
-		out.Table.Empty = &screen.Empty{Icon: "shield-check", Title: "尚未用过"}
+		own := emergencyList(l, q, func(_ care.ID, e *care.Emergency) string { return "/identity/person/" + string(e.Person) })
+		own.Path, own.Title, own.Empty = "/identity/emergency", "我的紧急查阅", "尚未用过"
+		own.Filters = []screen.Field{{Name: "person", Value: string(in.Person)}}
+		var err error
+		out.Table, err = own.Show(l, in.Query)
 		return out, err
 	})
 }
@@ -80,26 +80,33 @@ func (in glassTyped) form() Form {
 	return f
 }
 
-// glassTable lists openings. Names are masked: who reviews need not know more.
-func glassTable(l *care.Look, found []care.Found[care.Emergency], href func(care.ID, *care.Emergency) string) (screen.Table, error) {
-	t := screen.Table{Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "医生"}, {Label: "站点"}, {Label: "紧急情况"}, {Label: "核查"}}}
-	for i := range found {
-		e := &found[i].Value
+// emergencyList lists openings. Names are masked: who reviews need not know more.
+func emergencyList(l *care.Look, q protocol.Query, href func(care.ID, *care.Emergency) string) list.List[list.Values] {
+	row := func(f care.Found[care.Emergency]) (list.Values, error) {
+		e := &f.Value
 		whom, err := personMasked(l, e.Person)
 		if err != nil {
-			return t, err
+			return list.Values{}, err
 		}
 		who, err := staffName(l, e.By)
-		if err != nil {
-			return t, err
-		}
-		l.Saw(e.Person, 1)
 		mark := verdictMark(e, l.Now())
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: screen.Stamp(e.At), Href: href(found[i].Ref.ID, e)}, {Text: whom}, {Text: who, Note: RoleWord(e.Role)}, {Text: care.SiteLabel(l, e.Site)},
-			{Text: care.CodedLabel(emergencies, e.Why)}, {Mark: &mark}}})
+		return list.Row(e.Person, []screen.Cell{
+			{Text: screen.Stamp(e.At), Href: href(f.Ref.ID, e)}, {Text: whom}, {Text: who, Note: RoleWord(e.Role)},
+			{Text: care.SiteLabel(l, e.Site)}, {Text: care.CodedLabel(emergencies, e.Why)}, {Mark: &mark},
+		}), err
 	}
-	return t, nil
+	return list.List[list.Values]{
+		History: q.Latest,
+		Fill: func(v *list.Values) error { // the audit names the patient of a list that has only one
+			l.Saw(v.Person, 1)
+			return nil
+		},
+		Columns: list.Headed([]screen.Column{
+			{Label: "时间"}, {Label: "居民"}, {Label: "医生"}, {Label: "站点"}, {Label: "紧急情况"},
+			{Label: "核查"},
+		}),
+		Rows: list.Mapped(care.Each[care.Emergency](l, q), row),
+	}
 }
 
 func verdictMark(e *care.Emergency, now time.Time) screen.Mark {
@@ -139,27 +146,17 @@ type GlassList struct {
 func glassList() care.View {
 	return care.Show(care.View{
 		Name: "identity.emergencies", Reads: 4, Roles: watchers, Purpose: care.ForOperations, Place: care.InCounty, Personal: true,
-	}, func(l *care.Look, _ struct{}) (GlassList, error) {
-		list := func(state string, latest bool) (screen.Table, error) {
-			q := protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{state}}
-			found, capped, err := care.Worklist[care.Emergency](l, q, !latest, nil)
-			if err != nil {
-				return screen.Table{}, err
-			}
-			found, cut := screen.QueueHead(found)
-			t, err := glassTable(l, found, func(id care.ID, _ *care.Emergency) string { return "/identity/emergencies/" + string(id) })
-			t.Capped = capped || cut
-			return t, err
+	}, func(l *care.Look, in list.Query) (GlassList, error) {
+		const path = "/identity/emergencies"
+		inState := func(state string, latest bool) list.List[list.Values] {
+			q := protocol.Query{Kind: care.KindEmergency, Index: "state", Match: []string{state}, Latest: latest}
+			return emergencyList(l, q, func(id care.ID, _ *care.Emergency) string { return path + "/" + string(id) })
 		}
-		var out GlassList
-		var err error
-		if out.Open, err = list("open", false); err != nil {
-			return out, err
-		}
-		out.Open.Caption, out.Open.Empty = "等待核查", &screen.Empty{Icon: "shield-check", Title: "暂无待核查记录"}
-		out.Done, err = list("reviewed", true)
-		out.Done.Caption, out.Done.Empty = "已核查记录", &screen.Empty{Icon: "inbox", Title: "还没有"}
-		return out, err
+		open, done := inState("open", false), inState("reviewed", true)
+		open.Path, open.Title, open.Empty = path, "等待核查", "暂无待核查记录"
+		done.Path, done.Title, done.Empty, done.Name = path, "已核查记录", "还没有", "done"
+		t, err := list.ShowAll(l, in, open.Show, done.Show)
+		return GlassList{Open: t[0], Done: t[1]}, err
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -132,42 +133,40 @@ type ChangeList struct{ Table screen.Table }
 func changeList() care.View {
 	return care.Show(care.View{
 		Name: "identity.changes", Roles: changeReviewers, Purpose: care.ForIdentity, Personal: true,
-	}, func(l *care.Look, _ struct{}) (ChangeList, error) {
-		t := screen.Table{
-			Caption: "待核实的站外修改",
-			Columns: []screen.Column{{Label: "姓名"}, {Label: "项目"}, {Label: "提交站点"}, {Label: "时间"}, {Label: "状态"}},
-			Empty:   &screen.Empty{Icon: "check", Title: "没有待核实的修改", Text: "外站修改居民的姓名、手机号、监护人或所属站点后，在这里核实"},
-		}
+	}, func(l *care.Look, in list.Query) (ChangeList, error) {
 		station, err := stationOf(l, l.Site(), l.Actor.ID)
 		if err != nil {
 			return ChangeList{}, err
 		}
-		open, err := care.All[care.IdentityChange](l, openChangesQuery())
-		if err != nil {
-			return ChangeList{}, err
-		}
-		for _, f := range open {
+		row := func(f care.Found[care.IdentityChange]) (list.Values, error) {
 			c := &f.Value
 			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(c.Person))
 			if err != nil {
-				return ChangeList{}, err
+				return list.Values{}, err
 			}
 			if l.Actor.Role == care.Doctor && !decidesAt(station, c, &p) {
-				continue
+				return list.Values{}, nil
 			}
-			if t.Capped = len(t.Rows) == rowsShown; t.Capped {
-				break
-			}
-			l.Listed(c.Person)
-			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
+			return list.Row(c.Person, []screen.Cell{
 				{Text: p.Name, Href: outsideChangePath + string(c.Task)},
 				{Text: changeLabel(c)},
 				{Text: care.SiteLabel(l, c.Station)},
 				{Text: screen.Stamp(c.Written)},
 				{Mark: changeMark(l, c)},
-			}})
+			}), nil
 		}
-		return ChangeList{t}, nil
+		t, err := list.List[list.Values]{
+			Title:  "待核实的站外修改",
+			Empty:  "没有待核实的修改",
+			Hint:   "外站修改居民的姓名、手机号、监护人或所属站点后，在这里核实",
+			Path:   changeListPath,
+			Person: (*list.Values).Patient,
+			Columns: list.Headed([]screen.Column{
+				{Label: "姓名"}, {Label: "项目"}, {Label: "提交站点"}, {Label: "时间"}, {Label: "状态"},
+			}),
+			Rows: list.Mapped(care.Each[care.IdentityChange](l, openChangesQuery()), row),
+		}.Show(l, in)
+		return ChangeList{t}, err
 	})
 }
 

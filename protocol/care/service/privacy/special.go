@@ -1,12 +1,13 @@
 package privacy
 
 import (
-	"slices"
+	"iter"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -102,25 +103,59 @@ func specialForm() care.View {
 // openings is for who checks them. It names people by their numbers.
 func openings() care.View {
 	return care.Show(care.View{Name: "privacy.openings", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
-		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "敏感档案访问", Columns: []screen.Column{{Label: "时间"}, {Label: "调阅人"}, {Label: "居民编号"}, {Label: "原因"}},
-				Empty: &screen.Empty{Icon: "eye", Title: "暂无打开记录", Text: "艾滋病、性病、精神疾病、结核病等资料，打开前要写明原因"}}}
-			for kind, note := range map[protocol.Kind]string{care.KindOpening: "", care.KindTie: "没有约过"} {
-				all, next, err := care.List[care.RecordReason](l, protocol.Query{Kind: kind, Index: "all", Latest: true}, 200, "")
-				out.Table.Capped = out.Table.Capped || next != ""
-				if err != nil {
-					return out, err
-				}
-				for _, f := range all {
-					o, note := &f.Value, note
-					if o.About != "" {
-						note = "只打开一份记录"
-					}
-					out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(o.At)}, {Text: care.StaffLabel(l, o.By), Note: care.RoleLabel(o.Role)}, {Text: string(o.Person)}, {Text: o.Why, Recorded: true, Note: note}}})
+		func(l *care.Look, in list.Query) (TablePage, error) {
+			newest := func(kind protocol.Kind) iter.Seq2[care.Found[care.RecordReason], error] {
+				return care.Each[care.RecordReason](l, protocol.Query{Kind: kind, Index: "all", Latest: true})
+			}
+			t, err := list.List[list.Values]{
+				Title:   "敏感档案访问",
+				Empty:   "暂无打开记录",
+				Hint:    "艾滋病、性病、精神疾病、结核病等资料，打开前要写明原因",
+				Path:    "/privacy/openings",
+				History: true,
+				Person:  (*list.Values).Patient,
+				Columns: list.Headed([]screen.Column{
+					{Label: "时间"}, {Label: "调阅人"}, {Label: "居民编号"}, {Label: "原因"},
+				}),
+				Rows: list.Mapped(inTimeOrder(newest(care.KindOpening), newest(care.KindTie)), openingRow(l)),
+			}.Show(l, in)
+			return TablePage{Table: t}, err
+		})
+}
+
+func openingRow(l *care.Look) func(care.Found[care.RecordReason]) (list.Values, error) {
+	return func(f care.Found[care.RecordReason]) (list.Values, error) {
+		o := &f.Value
+		why := screen.Cell{Text: o.Why, Recorded: true}
+		switch {
+		case o.About != "":
+			why.Note = "只打开一份记录"
+		case f.Ref.Kind == care.KindTie:
+			why.Note = "没有约过"
+		}
+		who := screen.Cell{Text: care.StaffLabel(l, o.By), Note: care.RoleLabel(o.Role)}
+		return list.Row(o.Person, []screen.Cell{{Text: screen.Stamp(o.At)}, who, {Text: string(o.Person)}, why}), nil
+	}
+}
+
+// inTimeOrder merges two scans that each run newest first.
+func inTimeOrder[T any](a, b iter.Seq2[care.Found[T], error]) iter.Seq2[care.Found[T], error] {
+	return func(yield func(care.Found[T], error) bool) {
+		next, stop := iter.Pull2(b)
+		defer stop()
+		other, otherErr, more := next()
+		for f, err := range a {
+			for ; more && (otherErr != nil || other.Indexed.After(f.Indexed)); other, otherErr, more = next() {
+				if !yield(other, otherErr) {
+					return
 				}
 			}
-			slices.SortStableFunc(out.Table.Rows, func(a, b screen.Row) int { return strings.Compare(b.Cells[0].Text, a.Cells[0].Text) })
-			l.Saw("", len(out.Table.Rows))
-			return out, nil
-		})
+			if !yield(f, err) {
+				return
+			}
+		}
+		for more && yield(other, otherErr) {
+			other, otherErr, more = next()
+		}
+	}
 }

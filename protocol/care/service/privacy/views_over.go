@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -19,6 +20,7 @@ type OverPage struct {
 }
 
 type overInput struct {
+	list.Query
 	After time.Time `json:"after,omitzero"` // registered behind this time
 	// What was typed into the form stays after a refusal.
 	Person string `json:"person,omitempty"`
@@ -34,8 +36,6 @@ func (k inventory) over() care.View {
 			out := OverPage{
 				Due: screen.Table{Caption: "待销毁记录", Columns: []screen.Column{{Label: "居民编号"}, {Label: "末次就诊"}, {Label: "几条", Numeric: true}, {Label: "处理", Hidden: true}},
 					Empty: &screen.Empty{Icon: "circle-check", Title: "没有期满的记录", Text: "诊疗记录从最后一次就诊起保存 15 年"}},
-				Done: screen.Table{Caption: "销毁清单", Columns: []screen.Column{{Label: "提出日期"}, {Label: "居民编号"}, {Label: "几条", Numeric: true}, {Label: "状态"}, {Label: "校验码"}, {Label: "处理", Hidden: true}},
-					Empty: &screen.Empty{Icon: "inbox", Title: "尚未销毁过", Text: "每次销毁都留下清单，一直保存"}},
 			}
 			s, err := care.ReadOrNone[Sweep](l, sweepRef)
 			if err != nil {
@@ -51,31 +51,50 @@ func (k inventory) over() care.View {
 					return out, err
 				}
 			}
-			all, next, err := care.List[Destruction](l, protocol.Query{Kind: KindDestruction, Index: "all", Latest: true}, 200, "")
-			out.Done.Capped = next != ""
-			for _, f := range all {
-				c := &f.Value
-				mark := screen.Mark{Kind: screen.Good, Text: "已销毁"}
-				row := screen.Row{Cells: []screen.Cell{{Text: day(c.At), Note: care.StaffLabel(l, c.Proposed)}, {Text: string(c.Person)}, {Text: count(c.Records)}, {Mark: &mark, Note: care.StaffLabel(l, c.Approved)}, {Text: c.Digest[:16]}, {}}}
-				switch c.State {
-				case Begun:
-					mark = screen.Mark{Kind: screen.Warn, Text: "正在销毁"}
-					row.Cells[2].Note = count(c.Gone) + "/" + count(c.Revisions) // with what was written in them before
-				case Stopped:
-					mark = screen.Mark{Kind: screen.Calm, Text: "本人再次就诊，已停止"}
-					row.Cells[2].Note = count(c.Gone) + "/" + count(c.Revisions)
-				case Proposed:
-					mark = screen.Mark{Kind: screen.Warn, Text: "等安全管理员批准"}
-					if l.Actor.Role == care.Security {
-						row.Cells[5].Buttons = []screen.Button{{Label: "批准销毁", Look: screen.Danger, Action: "/do/privacy.destroy",
-							Fields: []screen.Hidden{{Name: "destruction", Value: string(f.Ref.ID)}, {Name: "next", Value: "/privacy/ended"}}}}
-					}
-				}
-				out.Done.Rows = append(out.Done.Rows, row)
-			}
-			l.Saw("", len(all)+len(out.Due.Rows))
+			l.Saw("", len(out.Due.Rows))
+			out.Done, err = destructions(l).Show(l, in.Query)
 			return out, err
 		})
+}
+
+func destructions(l *care.Look) list.List[list.Values] {
+	row := func(f care.Found[Destruction]) (list.Values, error) {
+		c := &f.Value
+		mark := screen.Mark{Kind: screen.Good, Text: "已销毁"}
+		cells := []screen.Cell{
+			{Text: day(c.At), Note: care.StaffLabel(l, c.Proposed)}, {Text: string(c.Person)}, {Text: count(c.Records)},
+			{Mark: &mark, Note: care.StaffLabel(l, c.Approved)}, {Text: c.Digest[:16]}, {},
+		}
+		switch c.State {
+		case Begun:
+			mark = screen.Mark{Kind: screen.Warn, Text: "正在销毁"}
+			cells[2].Note = count(c.Gone) + "/" + count(c.Revisions) // with what was written in them before
+		case Stopped:
+			mark = screen.Mark{Kind: screen.Calm, Text: "本人再次就诊，已停止"}
+			cells[2].Note = count(c.Gone) + "/" + count(c.Revisions)
+		case Proposed:
+			mark = screen.Mark{Kind: screen.Warn, Text: "等安全管理员批准"}
+			if l.Actor.Role == care.Security {
+				cells[5].Buttons = []screen.Button{{Label: "批准销毁", Look: screen.Danger, Action: "/do/privacy.destroy",
+					Fields: []screen.Hidden{{Name: "destruction", Value: string(f.Ref.ID)}, {Name: "next", Value: "/privacy/ended"}}}}
+			}
+		}
+		return list.Row(c.Person, cells), nil
+	}
+	q := protocol.Query{Kind: KindDestruction, Index: "all", Latest: true}
+	return list.List[list.Values]{
+		Title:   "销毁清单",
+		Empty:   "尚未销毁过",
+		Hint:    "每次销毁都留下清单，一直保存",
+		Path:    "/privacy/ended",
+		History: true,
+		Person:  (*list.Values).Patient,
+		Columns: list.Headed([]screen.Column{
+			{Label: "提出日期"}, {Label: "居民编号"}, {Label: "几条", Numeric: true}, {Label: "状态"},
+			{Label: "校验码"}, {Label: "处理", Hidden: true},
+		}),
+		Rows: list.Mapped(care.Each[Destruction](l, q), row),
+	}
 }
 
 // due looks through those who registered long enough ago.

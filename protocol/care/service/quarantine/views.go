@@ -1,10 +1,12 @@
 package quarantine
 
 import (
+	"iter"
 	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -33,40 +35,50 @@ var laneWords = [protocol.Lanes]string{"紧急记录", "诊疗记录", "管理�
 
 func open() care.View {
 	return care.Show(care.View{Name: "quarantine.open", Purpose: care.ForOperations, Roles: keepers},
-		func(l *care.Look, _ struct{}) (OpenPage, error) {
-			page := OpenPage{
-				Parked: screen.Table{
-					Caption: "未能入库的记录",
-					Empty:   &screen.Empty{Icon: "check-check", Title: "没有放不进去的记录", Text: "有问题的记录单独放在这里，不耽误别的记录"},
-					Columns: []screen.Column{{Label: "时间"}, {Label: "站点"}, {Label: "记录||entry"}, {Label: "原因"},
-						{Label: "受阻记录", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
-				},
-				Differences: screen.Table{
-					Caption: "站点核对差异",
-					Empty:   &screen.Empty{Icon: "check-check", Title: "各站与县里一致", Text: "核对出差别时会自动补齐，并记在这里"},
-					Columns: []screen.Column{{Label: "时间"}, {Label: "站点"}, {Label: "站里补上", Numeric: true}, {Label: "县里补上", Numeric: true}, {Label: "状态"}},
-				},
-			}
-			for n := range states {
-				found, err := care.All[Parked](l, protocol.Query{Kind: KindParked, Index: "state",
-					Match: []string{string(states[n].state)}})
-				if err != nil {
-					return OpenPage{}, err
-				}
-				for i := range found {
-					page.Parked.Rows = append(page.Parked.Rows, row(l, &found[i], &states[n].mark))
-				}
-			}
-			found, next, err := care.List[Difference](l, protocol.Query{Kind: KindDifference, Index: "all", Latest: true}, 50, "")
-			page.Differences.Capped = next != ""
-			for i := range found {
-				page.Differences.Rows = append(page.Differences.Rows, differenceRow(l, &found[i].Value))
-			}
-			return page, err
+		func(l *care.Look, in list.Query) (OpenPage, error) {
+			t, err := list.ShowAll(l, in, parkedList(l).Show, differenceList(l).Show)
+			return OpenPage{Parked: t[0], Differences: t[1]}, err
 		})
 }
 
-func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) screen.Row {
+func parkedList(l *care.Look) list.List[list.Values] {
+	var parts []iter.Seq2[list.Values, error]
+	for _, s := range states {
+		q := protocol.Query{Kind: KindParked, Index: "state", Match: []string{string(s.state)}}
+		parts = append(parts, list.From(l, q, func(f care.Found[Parked]) (list.Values, bool) { return row(l, &f, &s.mark), true }))
+	}
+	return list.List[list.Values]{
+		Title:   "未能入库的记录",
+		Empty:   "没有放不进去的记录",
+		Hint:    "有问题的记录单独放在这里，不耽误别的记录",
+		Path:    "/quarantine",
+		History: true,
+		Columns: list.Headed([]screen.Column{
+			{Label: "时间"}, {Label: "站点"}, {Label: "记录||entry"}, {Label: "原因"},
+			{Label: "受阻记录", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true},
+		}),
+		Rows: list.Join(parts...),
+	}
+}
+
+func differenceList(l *care.Look) list.List[list.Values] {
+	q := protocol.Query{Kind: KindDifference, Index: "all", Latest: true}
+	return list.List[list.Values]{
+		Name:    "differences",
+		Title:   "站点核对差异",
+		Empty:   "各站与县里一致",
+		Hint:    "核对出差别时会自动补齐，并记在这里",
+		Path:    "/quarantine",
+		History: true,
+		Columns: list.Headed([]screen.Column{
+			{Label: "时间"}, {Label: "站点"}, {Label: "站里补上", Numeric: true},
+			{Label: "县里补上", Numeric: true}, {Label: "状态"},
+		}),
+		Rows: list.From(l, q, func(f care.Found[Difference]) (list.Values, bool) { return differenceRow(l, &f.Value), true }),
+	}
+}
+
+func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) list.Values {
 	v := &f.Value
 	cells := []screen.Cell{
 		{Text: v.Since.In(care.Zone).Format("2006-01-02 15:04")}, {Text: care.SiteLabel(l, v.Site)},
@@ -81,10 +93,10 @@ func row(l *care.Look, f *care.Found[Parked], mark *screen.Mark) screen.Row {
 	case Aside:
 		cells[6].Buttons = []screen.Button{again}
 	}
-	return screen.Row{Cells: cells}
+	return list.Row("", cells)
 }
 
-func differenceRow(l *care.Look, v *Difference) screen.Row {
+func differenceRow(l *care.Look, v *Difference) list.Values {
 	mark := screen.Mark{Kind: screen.Good, Text: "已自动补齐"}
 	switch {
 	case v.Walk:
@@ -92,8 +104,8 @@ func differenceRow(l *care.Look, v *Difference) screen.Row {
 	case v.Foreign > 0:
 		mark = screen.Mark{Kind: screen.Warn, Text: "县里缺别的站点的记录，等那个站点补"}
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: v.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: care.SiteLabel(l, v.Site)},
-		{Text: strconv.Itoa(v.Fetched)}, {Text: strconv.Itoa(v.Offered)}, {Mark: &mark}}}
+	return list.Row("", []screen.Cell{{Text: v.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: care.SiteLabel(l, v.Site)},
+		{Text: strconv.Itoa(v.Fetched)}, {Text: strconv.Itoa(v.Offered)}, {Mark: &mark}})
 }
 
 // OnePage asks why an entry is set aside for good.

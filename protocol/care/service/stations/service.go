@@ -16,7 +16,7 @@ func Service() care.Service {
 		Name: "stations", Title: "站点管理", Screens: screens, Kinds: []care.Kind{admissionKind, authorityKind, revocationKind, unlockKind},
 		Actions: []care.Action{invite(), replace(), admit(), renew(), revoke(), revokeAgain(), retire(), clearFollows(), found(),
 			checkIn(), grantUnlock(), refuseUnlock(), allowUnlock(), restoreRevocation()},
-		Views:       []care.View{list(), one()},
+		Views:       []care.View{listView(), one()},
 		Chores:      chores,
 		Reactions:   []care.Reaction{watchRevocations()},
 		Contributes: []care.Contribution{replacementTask, copiedDiskTask},

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/enrol"
 )
@@ -31,13 +32,9 @@ type ListPage struct {
 	May      bool // an operator looks
 }
 
-func list() care.View {
-	return care.Show(care.View{Name: "stations.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, _ struct{}) (ListPage, error) {
-		page := ListPage{May: l.Actor.Role == care.Operator, Stations: screen.Table{
-			Caption: "站点主机",
-			Empty:   &screen.Empty{Icon: "house", Title: "暂无站点", Text: "请系统管理员登记卫生站"},
-			Columns: []screen.Column{{Label: "站点"}, {Label: "状态"}, {Label: "机器指纹"}, {Label: "登记时间"}, {Label: "证书到期"}, {Label: "最近解锁"}},
-		}}
+func listView() care.View {
+	return care.Show(care.View{Name: "stations.list", Purpose: care.ForOperations, Roles: watchers}, func(l *care.Look, in list.Query) (ListPage, error) {
+		page := ListPage{May: l.Actor.Role == care.Operator}
 		places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 		if err != nil {
 			return page, err
@@ -56,18 +53,27 @@ func list() care.View {
 			}
 		}
 		slices.SortFunc(all, func(a, b care.Admission) int { return compare(a.Site, b.Site) })
-		for i := range all {
-			a := &all[i]
-			mark := markOf(a, l.Now())
+		row := func(a care.Admission) (list.Values, error) {
+			mark := markOf(&a, l.Now())
 			unlocked, err := lastUnlockCell(l, a.Site)
-			if err != nil {
-				return page, err
-			}
-			page.Stations.Rows = append(page.Stations.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: string(a.Site), Note: names[a.Site], Href: "/stations/" + string(a.Site)}, {Mark: &mark, Note: a.Reason, NoteRecorded: true},
-				{Text: Machine(a.Box)}, {Text: screen.Stamp(a.Since)}, {Text: screen.Stamp(a.Until)}, unlocked}})
+			return list.Row("", []screen.Cell{
+				{Text: string(a.Site), Note: names[a.Site], Href: "/stations/" + string(a.Site)},
+				{Mark: &mark, Note: a.Reason, NoteRecorded: true},
+				{Text: Machine(a.Box)}, {Text: screen.Stamp(a.Since)}, {Text: screen.Stamp(a.Until)}, unlocked,
+			}), err
 		}
-		return page, nil
+		page.Stations, err = list.List[list.Values]{
+			Title: "站点主机",
+			Empty: "暂无站点",
+			Hint:  "请系统管理员登记卫生站",
+			Path:  "/stations",
+			Columns: list.Headed([]screen.Column{
+				{Label: "站点"}, {Label: "状态"}, {Label: "机器指纹"}, {Label: "登记时间"}, {Label: "证书到期"},
+				{Label: "最近解锁"},
+			}),
+			Rows: list.Mapped(list.Of(all), row),
+		}.Show(l, in)
+		return page, err
 	})
 }
 
