@@ -34,7 +34,7 @@ func lastMet(r protocol.Reader, person care.ID) (time.Time, error) {
 	err := p.loadVisits(r)
 	for _, v := range p.visits {
 		if v.Value.faceToFace() {
-			return midnight(v.Value.Date), err
+			return parseDay(v.Value.Date), err
 		}
 	}
 	return time.Time{}, err
@@ -46,8 +46,8 @@ func dueItems(r protocol.Reader, person care.ID) ([]chart.Item, error) {
 		return nil, err
 	}
 	return []chart.Item{
-		{At: midnight(p.nextDue()), Title: "慢病随访", Path: formPath + string(person)},
-		{At: midnight(p.examinationDue()), Title: "慢病年度体检", Path: personPath + string(person)},
+		{At: parseDay(p.nextDue()), Title: "慢病随访", Path: formPath + string(person)},
+		{At: parseDay(p.examinationDue()), Title: "慢病年度体检", Path: personPath + string(person)},
 	}, nil
 }
 
@@ -64,7 +64,7 @@ func registeredConditions(r protocol.Reader, person care.ID, _ []summary.Fact) (
 		e := &f.Value
 		s := prose.Condition(diagnosis.Entry{Name: Label("condition", e.Condition)})
 		s.ID = summary.DerivedID(f.Ref.ID, e.At.UTC().Format(time.RFC3339)) // enrolling anew is news
-		s.Person, s.Source, s.By, s.At, s.Void = e.Person, f.Ref, e.By, midnight(e.Since), e.EndReason == "error"
+		s.Person, s.Source, s.By, s.At, s.Void = e.Person, f.Ref, e.By, parseDay(e.Since), e.EndReason == "error"
 		out = append(out, s)
 	}
 	return out, err
@@ -81,7 +81,7 @@ func timelineItem(_ protocol.Reader, rec *protocol.Record) (chart.Item, error) {
 	if err := protocol.Decode(rec.Head().Value, into); err != nil {
 		return chart.Item{}, err
 	}
-	item := chart.Item{At: midnight(v.Date), Title: "慢病随访", Detail: v.Readings(), Path: visitPath + string(rec.Ref.ID)}
+	item := chart.Item{At: parseDay(v.Date), Title: "慢病随访", Detail: v.Readings(), Path: visitPath + string(rec.Ref.ID)}
 	item.DateOnly = true
 	other := slices.IndexFunc(v.Outcomes, func(o Outcome) bool { return o.Class != Controlled })
 	switch {

@@ -12,7 +12,7 @@ import (
 func (ports Ports) withdrawReadings(d *care.Deed, id care.ID, voided *Visit) error {
 	const reason = "随访记录已作废"
 	q := byPerson(KindVisit, voided.Person)
-	q.From, q.To = midnight(voided.Date), midnight(addDays(voided.Date, 1))
+	q.From, q.To = parseDay(voided.Date), parseDay(addDays(voided.Date, 1))
 	visits, err := care.All[Visit](d, q)
 	err = cmp.Or(err, ports.VoidReadings(d, id, reason))
 	for _, f := range visits {

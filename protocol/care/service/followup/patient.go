@@ -57,7 +57,7 @@ func loadPatient(r protocol.Reader, id care.ID, day string) (*patient, error) {
 // unmasked: check care.NeedOpening before showing their free text.
 func (p *patient) loadVisits(r protocol.Reader) error {
 	q, yearAgo := byPerson(KindVisit, p.id), p.yearAgo()
-	q.To = midnight(addDays(p.today, 1))
+	q.To = parseDay(addDays(p.today, 1))
 	for f, err := range care.Each[Visit](care.Unmasked(r), q) {
 		if err != nil {
 			return err
@@ -221,7 +221,7 @@ func (p *patient) nextDue() string {
 }
 
 func (p *patient) daysLate() int {
-	return int(midnight(p.today).Sub(midnight(p.nextDue())) / (24 * time.Hour))
+	return int(parseDay(p.today).Sub(parseDay(p.nextDue())) / (24 * time.Hour))
 }
 
 // examinationDue is a year after the last examination, or after joining the first register.

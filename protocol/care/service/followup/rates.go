@@ -66,7 +66,7 @@ func (p *patient) managedByRules(condition string) bool {
 	for i := range p.visits {
 		v := &p.visits[i].Value
 		if v.Date >= p.yearAgo() && v.faceToFace() && v.Outcome(condition) != nil && v.measured(condition) {
-			months[midnight(v.Date).Format("2006-01")] = true
+			months[parseDay(v.Date).Format("2006-01")] = true
 		}
 	}
 	covered := len(months) * rules.RoutineMonths

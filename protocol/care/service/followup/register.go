@@ -30,7 +30,7 @@ func enrolmentRef(person care.ID, condition string) protocol.Ref {
 func enrolledPerson(id care.ID) care.ID { return id[:max(strings.LastIndexByte(string(id), '.'), 0)] }
 
 func checkDay(field, day, earliest, latest string) error {
-	if midnight(day).IsZero() || day < earliest || day > latest {
+	if parseDay(day).IsZero() || day < earliest || day > latest {
 		return protocol.Refuse("bad-date", "日期应在 %s 至 %s 之间", earliest, latest).OnField(field)
 	}
 	return nil

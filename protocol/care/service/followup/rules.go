@@ -46,17 +46,17 @@ func num(d protocol.Decimal) float64 {
 
 func dayOf(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
 
-// midnight is a date as indexes hold it, or the zero time if it is malformed.
-func midnight(day string) time.Time {
+// parseDay is a date as indexes hold it, or the zero time if it is malformed.
+func parseDay(day string) time.Time {
 	t, _ := time.Parse(time.DateOnly, day)
 	return t
 }
 
-func addDays(day string, n int) string { return dayOf(midnight(day).AddDate(0, 0, n)) }
+func addDays(day string, n int) string { return dayOf(parseDay(day).AddDate(0, 0, n)) }
 
 // addMonths stays within the target month: three months after 31 March is 30 June.
 func addMonths(day string, n int) string {
-	t := midnight(day)
+	t := parseDay(day)
 	return min(dayOf(t.AddDate(0, n, 0)), dayOf(t.AddDate(0, n+1, -t.Day())))
 }
 

@@ -20,7 +20,7 @@ var (
 )
 
 func (p *patient) systolicTarget(day string) float64 {
-	if p.Age(midnight(day)) >= rules.ElderlyAge && !p.has(Diabetes) && !slices.Contains(p.risks(), "kidney") {
+	if p.Age(parseDay(day)) >= rules.ElderlyAge && !p.has(Diabetes) && !slices.Contains(p.risks(), "kidney") {
 		return rules.ElderlySystolic
 	}
 	return rules.Systolic

@@ -70,7 +70,7 @@ func (v village) lists() map[string][]*patient {
 func rowsByRisk(patients []*patient) (rows []ListRow) {
 	for _, p := range patients {
 		row := ListRow{
-			ID: p.id, Name: p.Name, Group: p.Group, Phone: p.Phone, Age: p.Age(midnight(p.today)),
+			ID: p.id, Name: p.Name, Group: p.Group, Phone: p.Phone, Age: p.Age(parseDay(p.today)),
 			Late: p.daysLate(), Due: p.nextDue(), rank: p.risk(),
 		}
 		row.Risk = riskMarks[row.rank]
