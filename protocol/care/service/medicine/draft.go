@@ -55,7 +55,7 @@ func step[In any](name protocol.ActionName, title string, run func(d *care.Deed,
 func enter() care.Action {
 	return step("medicine.enter", "登记或更正药品", func(d *care.Deed, in Entry) (err error) {
 		if in.id() == "" {
-			m := in.medicine(chart.Medicine{})
+			m := in.content(chart.Medicine{})
 			if in.ID, err = freeID(d, &m); err != nil {
 				return err
 			}
@@ -70,7 +70,7 @@ func enter() care.Action {
 // askAboutDose notices a usual dose that the strength cannot give, as when one is in mg and the other in g. It does not
 // ask again about the figures that the entry has already.
 func (in *Entry) askAboutDose(r protocol.Reader) error {
-	m := in.medicine(chart.Medicine{})
+	m := in.content(chart.Medicine{})
 	if m.Usual == "" || starter.Measurable(&m, m.Usual) || in.UsualConfirmed == in.Usual {
 		return nil
 	}

@@ -232,8 +232,15 @@ func (in *Entry) names() (out []string) {
 	return out
 }
 
-// medicine is what the entry says, on top of what the record may hold beside.
+// medicine is the record to store: the entry's content with its search keys, which take about a millisecond to derive.
 func (in *Entry) medicine(m chart.Medicine) chart.Medicine {
+	m = in.content(m)
+	m.Keys = keys(&m)
+	return m
+}
+
+// content is what the entry says, on top of what the record may hold beside.
+func (in *Entry) content(m chart.Medicine) chart.Medicine {
 	in.fillHerb()
 	m.Generic, m.Trade, m.Form, m.Strength = strings.TrimSpace(in.Generic), strings.TrimSpace(in.Trade), in.Form, strings.TrimSpace(in.Strength)
 	m.Unit, m.Piece, m.Each, m.Pack = strings.TrimSpace(in.Unit), strings.TrimSpace(in.Piece), in.Each, in.Pack
@@ -259,7 +266,6 @@ func (in *Entry) medicine(m chart.Medicine) chart.Medicine {
 			}
 		}
 	}
-	m.Keys = keys(&m)
 	return m
 }
 

@@ -91,7 +91,7 @@ func previewProduct() care.View {
 		if err != nil {
 			return chart.RowPreview{}, err
 		}
-		m := p.entry.medicine(chart.Medicine{})
+		m := p.entry.content(chart.Medicine{})
 		out := chart.RowPreview{Unchanged: p.unchanged(), Reading: outline(&m)}
 		if p.generic != nil && p.generic.Names[0] != m.Generic {
 			out.Reading = append([]string{"≈ " + p.generic.Names[0]}, out.Reading...)
@@ -245,7 +245,7 @@ func (p *productReading) unchanged() bool {
 	if p.before == nil {
 		return false
 	}
-	after := p.entry.medicine(*p.before)
+	after := p.entry.content(*p.before)
 	return !slices.ContainsFunc(facts, func(f fact) bool { return f.of(p.before) != f.of(&after) })
 }
 

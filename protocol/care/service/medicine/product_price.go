@@ -96,7 +96,7 @@ func bagGrams(specification string) float64 {
 
 // compareWithUsualPrice doubts a price that a wrong unit would explain.
 func (p *productReading) compareWithUsualPrice() {
-	after := p.entry.medicine(chart.Medicine{})
+	after := p.entry.content(chart.Medicine{})
 	// A thousand packs, or a kilogram of a herb.
 	now, was := after.Cost(gramsPerKg), care.Fen(0)
 	if p.before != nil {
