@@ -43,6 +43,18 @@ type Entry struct {
 }
 
 func (k inventory) copyOf(l *care.Look, person care.ID) (Copy, error) {
+	return k.collect(l, person, func(kind protocol.Kind, v protocol.Value) (protocol.Value, error) {
+		return care.Masked(kind, v, care.Clearance(care.Resident))
+	})
+}
+
+// contentFunc gives what a copy holds of a record's value.
+type contentFunc func(protocol.Kind, protocol.Value) (protocol.Value, error)
+
+// noContent serves a page that only counts records, for which masking would be half the work.
+func noContent(protocol.Kind, protocol.Value) (protocol.Value, error) { return nil, nil }
+
+func (k inventory) collect(l *care.Look, person care.ID, contentOf contentFunc) (Copy, error) {
 	if _, _, err := care.Read[care.Person](l, care.ResidentRef(person)); err != nil {
 		return Copy{}, notHere(err)
 	}
@@ -71,7 +83,7 @@ func (k inventory) copyOf(l *care.Look, person care.ID) (Copy, error) {
 		p := Part{Kind: kind.Kind, Name: names().Kinds[kind.Kind], Purpose: care.PurposeOf(kind.Kind), Kept: care.Keeps[kind.Retention]}
 		for _, rec := range records {
 			h := rec.Head()
-			content, err := care.Masked(kind.Kind, h.Value, care.Clearance(care.Resident))
+			content, err := contentOf(kind.Kind, h.Value)
 			if err != nil {
 				return out, err
 			}
@@ -207,7 +219,7 @@ func (k inventory) copyPage() care.View {
 
 // contents lists what a copy holds. Staff who have not made one see only how to.
 func (k inventory) contents(l *care.Look, person care.ID) (CopyPage, error) {
-	c, err := k.copyOf(l, person)
+	c, err := k.collect(l, person, noContent)
 	if refusal, ok := protocol.AsRefusal(err); ok && strings.HasPrefix(string(refusal.Code), "copy-") {
 		return beforeCopy(l, person)
 	}
