@@ -15,6 +15,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/host/roll"
@@ -84,6 +85,10 @@ func TestOneApprovalGivesTheRolesOfTheRosterAndTheStations(t *testing.T) {
 			if got := fmt.Sprintf("%s%v%s", s.Organisation, s.Roles, s.Title); err != nil || got != want {
 				t.Errorf("%s is %s, want %s (%v)", id, got, want, err)
 			}
+		}
+		account, _, err := care.Read[identity.Credential](r, protocol.Ref{Kind: identity.KindCredential, ID: "staff-zk1"})
+		if zeroSalt := "$" + strings.Repeat("A", 22) + "$"; err != nil || strings.Contains(account.Hash, zeroSalt) {
+			t.Errorf("an account has the rehearsal's placeholder for a password (%v)", err)
 		}
 		places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "type", Match: []string{"township"}})
 		if len(places) != 1 || places[0].Value.Name != "示例镇卫生院" {

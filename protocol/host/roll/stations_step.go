@@ -28,8 +28,10 @@ type drawn struct {
 	code     enrol.Code
 }
 
-// request makes a call's request, with a new password or code if it needs one.
-func (s *stations) request(who protocol.Actor, call onboarding.Call) (q care.Request, secret drawn, err error) {
+// request makes a call's request, with a new password or code if it needs one. A rehearsal's password is not hashed.
+func (s *stations) request(
+	who protocol.Actor, call onboarding.Call, rehearsal bool,
+) (q care.Request, secret drawn, err error) {
 	action, ok := s.Engine.Action(call.Action)
 	if !ok {
 		return q, secret, fmt.Errorf("roll-out: there is no action %s", call.Action)
@@ -45,6 +47,9 @@ func (s *stations) request(who protocol.Actor, call onboarding.Call) (q care.Req
 		set("secret.text", secret.password)
 		set("secret.again", secret.password)
 		set("secret.salt", nonce)
+		if rehearsal {
+			set("secret.salt", identity.RehearsalSalt)
+		}
 	case onboarding.Invite:
 		secret.code, err = enrol.NewCode(s.Rand)
 		set("code.name", secret.code.Kept().Name)
@@ -137,7 +142,7 @@ func (s *stations) runItem(ctx context.Context, who protocol.Actor, item onboard
 		return item.Blocked
 	}
 	for _, call := range item.Calls {
-		q, secret, err := s.request(who, call)
+		q, secret, err := s.request(who, call, false)
 		if err != nil {
 			return err
 		}

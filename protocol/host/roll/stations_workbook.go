@@ -130,7 +130,7 @@ func (s *stations) check(ctx context.Context, who protocol.Actor, b *workbook) e
 				actor = protocol.Actor{ID: "rehearsal.", Role: step.Role(), Method: care.ByItself, Assurance: who.Assurance}
 			}
 			for _, call := range row.Calls(step) {
-				q, _, err := s.request(actor, call)
+				q, _, err := s.request(actor, call, true)
 				if _, refused := protocol.AsRefusal(err); refused {
 					blame(origin{row.Line, call}, err)
 					continue

@@ -32,11 +32,19 @@ type Secret struct {
 	past []string
 }
 
+// RehearsalSalt in place of a salt skips the hash, for a request that is only rehearsed. Should such a request be run,
+// no password matches the credential.
+const RehearsalSalt = "rehearsal"
+
 // UnmarshalJSONFrom reads the fields and makes the hash.
 func (s *Secret) UnmarshalJSONFrom(dec *jsontext.Decoder) error {
 	type fields Secret
 	if err := json.UnmarshalDecode(dec, (*fields)(s)); err != nil {
 		return err
+	}
+	if s.Salt == RehearsalSalt {
+		s.hash = nobody()
+		return nil
 	}
 	salt, err := hex.DecodeString(s.Salt)
 	if err == nil && len(salt) == saltBytes && s.Text != "" && len(s.Text) <= maxSecretBytes {

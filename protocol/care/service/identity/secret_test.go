@@ -107,3 +107,17 @@ func TestWhoAdministersChangesThePasswordEveryNinetyDays(t *testing.T) {
 		t.Error("a village doctor must change a good password")
 	}
 }
+
+func TestARehearsedPasswordPassesTheCheckAndOpensNothing(t *testing.T) {
+	const text = "Correct-horse-9"
+	var s Secret
+	if err := protocol.Decode(fmt.Appendf(nil, `{"text":%q,"again":%[1]q,"salt":%q}`, text, RehearsalSalt), &s); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.asPassword(); err != nil {
+		t.Error(err)
+	}
+	if matches(s.hash, text) {
+		t.Error("the password was hashed")
+	}
+}
