@@ -31,12 +31,65 @@ func FindProduct(r protocol.Reader, name, specification, maker string) (none car
 		return one, nil
 	}
 	// The search keys lack other spellings, and an entry with many keys may lack that of its trade name.
-	found, err = care.All[Medicine](r, protocol.Query{Kind: KindMedicine, Index: "all"})
+	found, err = row.resembling(r)
 	if err != nil {
 		return none, err
 	}
-	return row.match(slices.DeleteFunc(found, func(f care.Found[Medicine]) bool { return !f.Value.Usable(r.Now()) }))
+	return row.match(found)
 }
+
+// resembling reads the usable entries of the whole catalogue whose name is like the row's.
+func (p productRow) resembling(r protocol.Reader) (found []care.Found[Medicine], _ error) {
+	names, err := catalogueNames(r)
+	if err != nil {
+		return nil, err
+	}
+	stem := nameStem(p.name)
+	for _, name := range names {
+		if !name.resembles(p.name, stem) {
+			continue
+		}
+		m, rec, err := care.Read[Medicine](r, MedicineRef(name.id))
+		if err != nil {
+			return nil, err
+		}
+		if m.Usable(r.Now()) {
+			found = append(found, care.Found[Medicine]{Record: rec, Value: m})
+		}
+	}
+	return found, nil
+}
+
+// foldedName is an entry's names as they are compared with a row's.
+type foldedName struct {
+	id          care.ID
+	stem, trade string
+}
+
+func foldName(id care.ID, m *Medicine) foldedName {
+	return foldedName{id: id, stem: nameStem(nameKey(m.Generic)), trade: nameKey(m.Trade)}
+}
+
+func (n foldedName) resembles(name, stem string) bool { return n.trade == name || n.stem == stem }
+
+type catalogueNamesKey struct{}
+
+// catalogueNames is derived, so that a list with many unknown rows decodes the catalogue once.
+func catalogueNames(r protocol.Reader) ([]foldedName, error) {
+	const nameBytes = 128 // an estimate
+	size := func(names []foldedName) int { return nameBytes * len(names) }
+	return care.Derived(r, catalogueNamesKey{}, size, func(r protocol.Reader) (names []foldedName, _ error) {
+		for f, err := range care.Each[Medicine](r, protocol.Query{Kind: KindMedicine, Index: "all"}) {
+			if err != nil {
+				return nil, err
+			}
+			names = append(names, foldName(f.Ref.ID, &f.Value))
+		}
+		return names, nil
+	})
+}
+
+func nameStem(key string) string { return nameExtras.ReplaceAllString(key, "") }
 
 func nameKey(name string) string { return ProductKey(drugspec.CleanName(name)) }
 
@@ -83,8 +136,7 @@ func (p productRow) match(found []care.Found[Medicine]) (none care.Found[Medicin
 
 // resembles ignores percentages and brackets.
 func (p productRow) resembles(m *Medicine) bool {
-	stem := func(name string) string { return nameExtras.ReplaceAllString(name, "") }
-	return nameKey(m.Trade) == p.name || stem(nameKey(m.Generic)) == stem(p.name)
+	return foldName("", m).resembles(p.name, nameStem(p.name))
 }
 
 // sameName accepts only a known brand in brackets, because (Ⅱ) or (无糖型) names another product.
