@@ -102,7 +102,7 @@ func (n *newcomer) seeInsuredPatient() {
 	n.need(`((set) => (set.click(), document.querySelectorAll('#' + set.getAttribute('aria-controls') + ' [data-line]')
 		.forEach((line) => line.click()), true))([...document.querySelectorAll('[data-set]')].find((e) => e.innerText.includes('高血压联合')))`)
 	n.inspect("visit")
-	n.signAndReview("")
+	n.signAndReview()
 	n.press(`[name=insure][value=ask]`, "")
 	n.await(element("[data-estimate]"))
 	n.inspect("estimate")

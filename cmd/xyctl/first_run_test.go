@@ -127,16 +127,46 @@ func (n *newcomer) seeFirstPatient() {
 	n.send("/do/identity.consent", "")
 
 	n.open("/visit/new/" + person)
-	n.signAndReview("rx.1.medicine=苯磺酸氨氯地平片 rx.1.dose=5 rx.1.often=qd rx.1.route=1 rx.1.days=7")
+	n.prescribe(0, "阿莫西林胶囊", "0.5", "tid")
+	n.prescribe(1, "布洛芬缓释胶囊", "0.3", "bid")
+	for _, words := range []string{"对这种药或同类药过敏", "容易大出血"} {
+		n.eventually("the serious warning "+words, func() error {
+			if shown := n.seriousAlerts(); !strings.Contains(shown, words) {
+				return fmt.Errorf("the serious alerts are %q in %s", shown, n.text())
+			}
+			return nil
+		})
+	}
+	n.inspect("warnings")
+	n.prescribe(1, "", "", "")
+	n.prescribe(0, "苯磺酸氨氯地平片", "5", "qd")
+	n.signAndReview()
 	n.press(`[name=paid][value=cash]`, "")
 	n.await(saying("已收费 14.20 元 · 已发药")) // the county's visit fee and one pack
 	n.menu("退药退费")
 	n.need(saying("批号 B0")) // of the imported stock
 }
 
-// signAndReview saves the open visit with some medicines, and comes back to it once the pharmacist has signed.
-func (n *newcomer) signAndReview(lines string) {
-	n.press(`[action="/do/record.write"] .primary[name="rx.asked"]`, visitNote+" "+lines)
+func (n *newcomer) prescribe(line int, medicine, dose, often string) {
+	n.Helper()
+	days, route := "7", "1"
+	if medicine == "" {
+		days, route = "", ""
+	}
+	for _, f := range [][2]string{{"medicine", medicine}, {"dose", dose}, {"often", often}, {"route", route}, {"days", days}} {
+		field := element(fmt.Sprintf(`[name="rx.%d.%s"]`, line+1, f[0]))
+		n.need(fmt.Sprintf(`((e) => (e.value = %q, e.dispatchEvent(new Event('change', {bubbles: true}))))(%s)`, f[1], field))
+	}
+}
+
+func (n *newcomer) seriousAlerts() string {
+	return webtest.Eval[string](n, n.tab, `[...document.querySelectorAll('[data-alerts] .mark')]
+		.map((e) => e.textContent).filter((text) => text.includes('严重')).join(' ')`)
+}
+
+// signAndReview saves the open visit, and comes back to it once the pharmacist has signed.
+func (n *newcomer) signAndReview() {
+	n.press(`[action="/do/record.write"] .primary[name="rx.asked"]`, visitNote)
 	n.send("/do/signature.sign", "password.text="+signingPassword)
 	visit := strings.TrimPrefix(webtest.Eval[string](n, n.tab, "location.href"), n.origin)
 
