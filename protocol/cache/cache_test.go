@@ -31,7 +31,7 @@ func TestUnusedCacheReleasesExpiredEntries(t *testing.T) {
 			t.Fatal("the entry expired early")
 		}
 		time.Sleep(time.Hour)
-		if n := c.entries.EstimatedSize(); n != 0 {
+		if n := c.store.(*otterStore).entries.EstimatedSize(); n != 0 {
 			t.Errorf("%d entries are still held", n)
 		}
 	})

@@ -25,16 +25,13 @@ func (t *Table[K, V]) Get(key K) (V, bool) { return t.cache.Get(key) }
 
 // Put adds or replaces an entry. If there is no room, it changes nothing and returns false.
 func (t *Table[K, V]) Put(key K, value V) bool {
-	entry, entries := t.cache.weigh(key, value), t.cache.entries
+	bytes := t.cache.size(key, value)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	entries.CleanUp()
-	replaced, _ := entries.GetIfPresent(key)
-	if entries.WeightedSize()+uint64(entry.bytes) > t.maxBytes+uint64(replaced.bytes) {
+	if t.cache.store.bytesAfterSet(key, bytes) > t.maxBytes {
 		return false
 	}
-	entries.Set(key, entry)
-	t.cache.scheduleSweep()
+	t.cache.store.set(key, value, bytes)
 	return true
 }
 
