@@ -55,8 +55,12 @@ func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []
 	}), nil
 }
 
-// registersOf relies on the prescribing rules naming these diseases as the registers do.
+// registersOf relies on the prescribing rules naming these diseases as the registers do. It takes only a listed
+// diagnosis: words that merely mention one, such as 排除糖尿病, enrol nobody.
 func registersOf(e *summary.Entry) (conditions []string) {
+	if e.ICD() == "" || e.Status != summary.Active {
+		return nil
+	}
 	named := prose.Diseases(e.ICD(), e.Name)
 	names := func(code string) bool {
 		return slices.ContainsFunc(named, func(d clinical.DiseaseMention) bool { return d.Code == code })

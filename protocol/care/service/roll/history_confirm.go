@@ -20,7 +20,7 @@ const maxConfirmed = 20
 // historyQuestions is a chart.SummaryQuestions: one question for the whole imported history, and one for disputed rows.
 func historyQuestions(l *care.Look, person care.ID, s *summary.Summary, next string) (out []screen.Prompt, _ error) {
 	open := slices.DeleteFunc(slices.Concat(s.Allergies, s.Conditions, s.Medicines), func(e summary.Entry) bool {
-		return !e.Imported()
+		return !confirmable(&e)
 	})
 	if len(open) > 0 {
 		out = append(out, confirmPrompt(person, open[:min(len(open), maxConfirmed)], next))
@@ -42,6 +42,11 @@ func historyQuestions(l *care.Look, person care.ID, s *summary.Summary, next str
 	}), nil
 }
 
+// confirmable leaves out a medicine whose item was not read in full. It is decided alone, beside its original words.
+func confirmable(e *summary.Entry) bool {
+	return e.Imported() && (e.Fact != summary.Medicine || !e.Unread)
+}
+
 func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Prompt {
 	fields := []screen.Hidden{{Name: "person", Value: string(person)}, {Name: "next", Value: next}}
 	words := map[summary.Fact][]string{}
@@ -60,7 +65,7 @@ func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Pro
 		Answers:  []screen.Button{{Label: "全部属实，确认", Action: "/do/" + string(actConfirm), Fields: fields}},
 	}
 	for _, fact := range historyFacts {
-		p.Args = append(p.Args, cmp.Or(strings.Join(words[fact], "、"), "？"))
+		p.Args = append(p.Args, cmp.Or(strings.Join(words[fact], "、"), "—"))
 	}
 	if summaryPath := "/record/summary/" + string(person); next != summaryPath {
 		p.Answers = append(p.Answers, screen.Button{Label: "有不对的，逐项核实", Href: summaryPath})
@@ -90,7 +95,7 @@ func confirmHistory(d *care.Deed, in confirmInput) error {
 		if err != nil {
 			return err
 		}
-		if !e.Imported() || !e.Holds() {
+		if !confirmable(&e) || !e.Holds() {
 			return protocol.Refuse("summary-changed", "这一项刚有变动，请核对后重新选择")
 		}
 		s := e.Decide(e.Status, e.Detail)

@@ -89,12 +89,13 @@ func (i Item) statements(r protocol.Reader, wanted []summary.Fact) (out []summar
 	if !slices.Contains(wanted, summary.Medicine) {
 		return out, nil
 	}
-	for _, name := range i.medicineNames() {
+	names, qualified := i.medicineNames()
+	for _, name := range names {
 		s, err := chart.MedicineUse(r, &chart.MedicationStatement{Name: name})
 		if err != nil {
 			return nil, err
 		}
-		s.Mention, s.Unread = true, s.Code == ""
+		s.Mention, s.Unread = true, s.Code == "" || qualified
 		out = append(out, s)
 	}
 	return out, nil
@@ -145,7 +146,7 @@ func (i Item) conditions() []summary.Statement {
 		if len(past) == 0 {
 			return nil
 		}
-		if len(past) == 1 {
+		if len(past) == 1 && onlyGraded.MatchString(strings.Replace(normal.Text(i.Words), past[0].Name, "", 1)) {
 			name = past[0].Name
 		}
 	}
@@ -154,15 +155,22 @@ func (i Item) conditions() []summary.Statement {
 	return []summary.Statement{s}
 }
 
-// medicineNames lists the known medicines that an item names, whatever it says of them. If a medicine's item has other
-// words beyond directions, they are listed too, and the checks say that they do not know them.
-func (i Item) medicineNames() (names []string) {
+var (
+	// onlyGraded matches what may stand beside a disease's name. Any other word can deny it or make it somebody else's.
+	onlyGraded = pattern("only-graded")
+	endedUse   = pattern("ended-use")
+)
+
+// medicineNames lists the known medicines that an item names. qualified says that it has other words beyond directions,
+// which a doctor must read. Those of a medicine's item are listed too, and the checks say that they do not know them.
+// Unless they plainly end its one medicine, that still counts.
+func (i Item) medicineNames() (names []string, qualified bool) {
 	answer := answerIn(i.Words)
 	if answer == saysYes && i.Fact == summary.Medicine {
-		return []string{someMedicine}
+		return []string{someMedicine}, false
 	}
 	if answer != "" || i.Fact == summary.Allergy {
-		return nil
+		return nil, false
 	}
 	rest, named := strings.ToLower(normal.Text(i.Words)), false
 	for _, m := range discharge.Read(i.Words).Medicines {
@@ -174,11 +182,15 @@ func (i Item) medicineNames() (names []string) {
 	rest = withoutDirections(rest)
 	switch {
 	case i.Fact != summary.Medicine:
-		return names
+		return names, true
+	case !named && strings.ContainsAny(i.Words, "(（"):
+		return []string{i.Words}, false
 	case !named:
-		return []string{cmp.Or(withoutDirections(i.Words), i.Words)}
+		return []string{cmp.Or(withoutDirections(i.Words), i.Words)}, false
+	case len(names) == 1 && endedUse.MatchString(rest):
+		return []string{i.Words}, true
 	case len(names) > 0 && rest != "" && clinical.Drugs().Lookup(rest) == nil:
-		return append(names, i.Words)
+		return append(names, i.Words), true
 	}
-	return names
+	return names, false
 }
