@@ -18,6 +18,7 @@ import (
 
 	"xiangyi/cloud/portal"
 	"xiangyi/cmd/internal/demo"
+	"xiangyi/edge/attach"
 	"xiangyi/edge/desk"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -82,6 +83,8 @@ func staffHosts(t *testing.T) []*web.Host {
 	d, err := desk.New(desk.Config{Web: config(station), Place: "青石村卫生站",
 		Fresh: func(context.Context) screen.Freshness { return screen.Freshness{} }})
 	check(err)
+	devices := &attach.Page{Host: d.Host, File: filepath.Join(t.TempDir(), "attached.json"), Changed: func() {}}
+	devices.Mount()
 	p, err := portal.New(portal.Config{Web: config(w.County()), Place: "示范县人民医院",
 		Fresh: func(*http.Request) screen.Freshness { return screen.Freshness{} }})
 	check(err)
