@@ -87,6 +87,7 @@ var elsewhere = map[protocol.ActionName]string{
 	"payment.code":            "the same",
 	"payment.bind":            "the same",
 	"payment.end-mandate":     "the same",
+	"roll.use":                "nobody is imported in this week: protocol/care/service/roll",
 	"taking.recall":           "nothing is recalled in this week: protocol/care/service/taking",
 	"safety.told":             "only after a leak, which the county announces: protocol/care/service/safety",
 }
