@@ -14,8 +14,13 @@ const CountyList care.ID = "every-village-station"
 // CountyListName is its name in zh-CN.
 const CountyListName = "全县村卫生站"
 
-// KindCountyVisits is the kind of the one CountyVisits. The catalogue service owns it.
+// KindCountyVisits is the kind of the one CountyVisits. The catalogue service writes it.
 const KindCountyVisits protocol.Kind = "county-visit-prices"
+
+var countyVisitsKind = care.Kind{Record: CountyVisits{}, Edits: care.MergeRules{Whole: true}, Decider: care.Operator,
+	KindSpec: protocol.KindSpec{Kind: KindCountyVisits, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}}
+
+func init() { care.Extend(care.Extension{Kinds: []care.Kind{countyVisitsKind}}) }
 
 // CountyVisitsRef names it.
 var CountyVisitsRef = protocol.Ref{Kind: KindCountyVisits, ID: "county"}

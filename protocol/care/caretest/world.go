@@ -13,7 +13,8 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	_ "xiangyi/protocol/care/chart"     // extends the engine
+	_ "xiangyi/protocol/care/billing"   // extends the engine
+	_ "xiangyi/protocol/care/chart"     // likewise
 	_ "xiangyi/protocol/care/screening" // likewise
 )
 

@@ -14,11 +14,12 @@ func Build(statements []Statement, today string) Summary {
 
 // BuildOwned is Build of a list that the summary may change and keep.
 func BuildOwned(statements []Statement, today string) Summary {
-	s := Summary{Today: today, statements: len(statements)}
+	s := Summary{Today: today}
 	var results []*Statement
 	var rechecks []Entry
 	all := entries(statements)
 	for _, e := range all {
+		s.statements += len(e.Current) + len(e.earlier)
 		switch e.Fact {
 		case Allergy:
 			s.addAllergy(e)

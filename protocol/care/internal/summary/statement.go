@@ -2,7 +2,7 @@
 // in use, pregnancy, key results and rechecks.
 //
 // Statements are append-only and name those that they replace. Build is a pure function of the set that a site holds,
-// so sites need no merge and the order of arrival cannot matter. chart.SummaryOf reads that set, and care.State adds to it.
+// so sites need no merge and the order of arrival cannot matter. chart.SummaryOf reads that set, and RecordStatement adds to it.
 package summary
 
 import (

@@ -39,8 +39,6 @@ func kinds() []care.Kind {
 		{Record: billing.Price{}, Edits: priceEdits,
 			KindSpec: protocol.KindSpec{Kind: billing.KindPrice, Class: protocol.ClassPublic, Retention: protocol.RetainClinical,
 				Indexes: []protocol.Index{all, {Name: "place", Fields: []string{"organisation"}}, {Name: "keys", Fields: []string{"keys[]"}, Prefix: true}}}, Decider: care.Operator},
-		{Record: billing.CountyVisits{}, Edits: care.MergeRules{Whole: true}, Decider: care.Operator,
-			KindSpec: protocol.KindSpec{Kind: billing.KindCountyVisits, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}},
 	}
 }
 

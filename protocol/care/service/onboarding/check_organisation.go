@@ -48,7 +48,7 @@ func (c *checker) township(r *Row) {
 		r.Cells["township-id"], r.Cells["township-new"] = "t"+seal.Sum([]byte(squeezed(name))).String()[:8], "true"
 		if key := [2]string{"township", r.Cells["township-id"]}; c.seen[key] == 0 {
 			c.seen[key] = r.Line
-			c.warn(r, "township", protocol.Refuse("township-new", "还没有这家卫生院，将按这个名称新建"))
+			c.warn(r, "township", protocol.Refuse("township-new", "尚无这家卫生院，将按这个名称新建"))
 		}
 	}
 }

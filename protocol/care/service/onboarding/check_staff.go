@@ -86,7 +86,7 @@ func (c *checker) findDepartment(r *Row) {
 	at := slices.IndexFunc(c.departments, func(d Department) bool { return d.Name == name && strings.HasPrefix(string(d.ID), prefix) })
 	if at < 0 {
 		delete(r.Cells, "department")
-		c.warn(r, "department", protocol.Refuse("not-kept", "该机构还没有建这个科室，科室留空。出诊的医生以后在“工作人员”里补选"))
+		c.warn(r, "department", protocol.Refuse("not-kept", "该机构尚未设置这个科室，科室留空。出诊的医生以后在“工作人员”里补选"))
 		return
 	}
 	r.Cells["department"] = string(c.departments[at].ID)

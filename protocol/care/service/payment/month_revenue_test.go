@@ -32,7 +32,7 @@ func TestTheDirectorsRevenueOpensOnThisMonth(t *testing.T) {
 
 func TestRevenueByCategoryAndDebtsCarriedForward(t *testing.T) {
 	f := setUpMonth(t)
-	f.county.Seed(billing.PriceRef("v01", "x1"), "", &billing.Price{Type: feetype.Test})
+	f.county.Seed(billing.PriceRef("v01", "x1"), "", &billing.Price{Code: "X1", Type: feetype.Test})
 	s := billing.Sale{Order: "bill.a", Site: "v01", Place: "v01", At: f.Now(), Lines: []billing.BillLine{
 		{Type: billing.LineVisitFee, Fen: 100},
 		{Type: billing.LineMedicine, Fen: 200},

@@ -68,7 +68,7 @@ func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Pro
 		p.Args = append(p.Args, cmp.Or(strings.Join(words[fact], "、"), "—"))
 	}
 	if summaryPath := "/record/summary/" + string(person); next != summaryPath {
-		p.Answers = append(p.Answers, screen.Button{Label: "有不对的，逐项核实", Href: summaryPath})
+		p.Answers = append(p.Answers, screen.Button{Label: "有出入，逐项核实", Href: summaryPath})
 	}
 	return p
 }

@@ -63,7 +63,7 @@ func importList(l *care.Look, in pageQuery) (ImportsPage, error) {
 	page := ImportsPage{Older: next, Table: screen.Table{
 		Caption: "居民导入记录",
 		Columns: []screen.Column{{Label: "时间"}, {Label: "名册"}, {Label: "导入人"}, {Label: "行数", Numeric: true}, {Label: "状态"}},
-		Empty:   &screen.Empty{Icon: "clipboard-list", Title: "还没有导入过居民", General: true},
+		Empty:   &screen.Empty{Icon: "clipboard-list", Title: "尚未导入居民", General: true},
 	}}
 	for _, f := range found {
 		by, err := staffName(l, f.Value.By)
