@@ -11,13 +11,13 @@ import (
 
 // mayReadUntyped lists the files that decode into a map, any or an anonymous struct.
 var mayReadUntyped = map[string]string{
-	"protocol/care/access_special_fields.go":  "reads the members that the field table names, of any kind",
-	"protocol/care/engine_reconcile.go":       "passes on a record of any kind",
-	"protocol/care/engine_scan_created.go":    "passes on a record of any kind",
-	"protocol/care/record_date.go":            "dates a record of any kind, by whichever time it has",
-	"protocol/care/caretest/handout.go":       "decodes an action's input",
-	"protocol/host/sheet/archive.go":          "decodes an exported file",
-	"cmd/sandbox/sample/residents.go":         "decodes an action's input",
+	"protocol/care/access_special_fields.go": "reads the members that the field table names, of any kind",
+	"protocol/care/engine_reconcile.go":      "passes on a record of any kind",
+	"protocol/care/engine_scan_created.go":   "passes on a record of any kind",
+	"protocol/care/record_date.go":           "dates a record of any kind, by whichever time it has",
+	"protocol/care/caretest/handout.go":      "decodes an action's input",
+	"protocol/host/sheet/archive.go":         "decodes an exported file",
+	"cmd/sandbox/sample/residents.go":        "decodes an action's input",
 }
 
 // recordReads are the functions of package care that decode a record into their type argument.
