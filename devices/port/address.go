@@ -34,7 +34,7 @@ func Check(address string) error {
 	}
 	if line, ok := strings.CutPrefix(address, "run:"); ok {
 		if strings.TrimSpace(line) == "" {
-			return errors.New("names no program after run:")
+			return errors.New("names no program after \"run:\"")
 		}
 		return nil
 	}
