@@ -51,6 +51,9 @@ func TestEveryRequestFindsLinkedRecords(t *testing.T) {
 			if strings.HasPrefix(string(r.name), "conflict.") && slices.ContainsFunc(whole.records, isRenamedConflict) {
 				continue
 			}
+			if slices.Contains(decidesEntries, r.name) && slices.ContainsFunc(whole.records, isImportedRow) {
+				continue
+			}
 			if strings.HasPrefix(want, "refused") || verifiesSignature || !split.moveToLinkedRecords() {
 				continue
 			}
@@ -65,6 +68,12 @@ func TestEveryRequestFindsLinkedRecords(t *testing.T) {
 		t.Error("too few samples have a patient's history")
 	}
 }
+
+// decidesEntries name a summary's entry by a digest of its statements. An imported one's ID derives from the patient
+// in its row, which this test rewrites and a real link does not.
+var decidesEntries = []protocol.ActionName{"record.decide", "taking.decide", "roll.confirm-history"}
+
+func isImportedRow(h protocol.Head) bool { return h.Ref.Kind == "imported-row" }
 
 // signsPrescription picks the signatures that review and hand-out verify. Renaming the patient would break them.
 func signsPrescription(h protocol.Head) bool {

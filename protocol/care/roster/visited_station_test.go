@@ -56,6 +56,16 @@ func (w *scene) chartShown(r *row, basis care.FollowType) [][]protocol.Kind {
 				}
 			})
 		}
+		if isImportedRow(w.records[i]) { // its diseases and medicines keep their markers
+			w.edit(&w.records[i], func(members map[string]any) {
+				items, _ := members["items"].([]any)
+				for _, item := range items {
+					if item := item.(map[string]any); item["fact"] == "allergy" {
+						item["words"] = "青霉素"
+					}
+				}
+			})
+		}
 		if w.records[i].Ref.Kind == "allergy-review" { // its past illnesses keep their markers
 			w.edit(&w.records[i], func(members map[string]any) { delete(members, "items") })
 		}
