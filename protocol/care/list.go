@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"iter"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -153,22 +152,4 @@ func IndexedOr(r protocol.Reader, q, wider protocol.Query) (protocol.Query, erro
 		return wider, nil
 	}
 	return q, err
-}
-
-// finishedShown is how much finished work a page lists beside the open.
-const finishedShown = 100
-
-// Worklist reads one state of a queue: all that is open, oldest first, or else the newest 100 of what is finished.
-// capped is for screen.Table.Capped. keep, which may be nil, is as in ListWhere.
-func Worklist[T any](
-	r protocol.Reader, q protocol.Query, open bool, keep func(*T) bool,
-) (rows []Found[T], capped bool, err error) {
-	if q.Latest = !open; !open {
-		return collectPage(r, q, finishedShown, keep)
-	}
-	rows, err = All[T](r, q)
-	if keep != nil {
-		rows = slices.DeleteFunc(rows, func(f Found[T]) bool { return !keep(&f.Value) })
-	}
-	return rows, false, err
 }

@@ -88,10 +88,6 @@ func TestOnlyASilentCutFailsATest(t *testing.T) {
 			t.Errorf("Tally counted %d of 1,200: %v", n, err)
 		}
 		last := func(n *note) bool { return n.Text == "over-1199" }
-		done, capped, err := care.Worklist[note](r, notesOf("over"), false, nil)
-		if len(done) != 100 || !capped || !last(&done[0].Value) {
-			t.Errorf("finished work: %d rows, capped %v: %v", len(done), capped, err)
-		}
 		if rows, next, err := care.ListWhere(r, notesOf("over"), 1, "", last); len(rows) != 1 || next != "" {
 			t.Errorf("the last record, filtered: %d rows, next %q: %v", len(rows), next, err)
 		}

@@ -39,7 +39,7 @@ var otherLimits = map[string]string{
 }
 
 // boundedReads return, as the second of three results, whether they left records unread.
-var boundedReads = []string{"First", "FirstPeople", "List", "ListWhere", "TallyUpTo", "Worklist"}
+var boundedReads = []string{"First", "FirstPeople", "List", "ListWhere", "TallyUpTo"}
 
 func TestNoReadStopsSilently(t *testing.T) {
 	unused := map[string]bool{}

@@ -32,6 +32,7 @@ var unseen = map[care.Channel]map[string]string{
 		"/away/answer/{ask}":             alone,
 		"/media/picture/{media}":         "the bytes of a photo, seen on its own page",
 		"/prescription/queue":            "this station has no pharmacist; the portal has the same page",
+		"/prescription/refills":          "likewise",
 		"/report/held/{held}":            "what waits there came in at this station, where nothing makes reports yet",
 	},
 	care.Portal: {
@@ -199,7 +200,7 @@ func (k *walk) through(t *testing.T, limits webtest.Limits, who string, also ...
 		}
 		for _, l := range found {
 			queue = append(queue, l.To)
-			hostsOwn := l.To == "/help" || k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
+			hostsOwn := l.To == "/help" || l.To == "/equipment/setup" || k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
 			if k.pattern(l.To) == "" && !download(l.To) && !hostsOwn {
 				t.Errorf("%s: %q leads to %s, where no page is", address, l.Words, l.To)
 			}
@@ -225,6 +226,7 @@ func (k *walk) visit(t *testing.T, address, pattern string, limits webtest.Limit
 	t.Helper()
 	k.tab.openPaced(t, address)
 	if now := k.tab.path(t); k.pattern(now) != pattern {
+		t.Logf("%s leads to %s", address, now)
 		return []link{{now, "a redirect"}}
 	}
 	if s := k.tab.status(t); s != http.StatusOK {

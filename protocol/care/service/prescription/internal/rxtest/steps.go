@@ -131,7 +131,12 @@ func NewWard(t *testing.T) *ward {
 	records := people(&signed)
 	records.Contributes = []care.Contribution{
 		chart.Allergies(func(protocol.Reader, care.ID) ([]chart.Allergy, error) { return v.Allergies, nil }),
-		chart.BodyWeight(func(protocol.Reader, care.ID, time.Time) (float64, error) { return v.Kg, nil }),
+		chart.FactReader(func(r protocol.Reader, _ care.ID, facts *chart.PatientFacts) error {
+			if v.Kg != 0 {
+				facts.Weight = chart.Measurement{Value: v.Kg, Source: care.FactSource{At: r.Now()}}
+			}
+			return nil
+		}),
 	}
 	own := prescription.Service(medicine.Judge, []care.Service{records})
 	signed = own.Kinds[0]

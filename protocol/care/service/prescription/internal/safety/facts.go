@@ -40,8 +40,8 @@ func (k *Checker) Course(r protocol.Reader, c *rx.Case) (chart.Course, error) {
 		course.Lines = append(course.Lines, l.Dosage)
 		course.Preparations = append(course.Preparations, chart.Preparation{Group: l.Group, Rate: l.Rate, Handling: l.Prepare})
 	}
-	course.WeightKg, err = k.weight(r, c, &who, facts.Weight)
-	return course, err
+	course.WeightKg = weight(r, c, &who, facts.Weight)
+	return course, nil
 }
 
 // addOwnFacts adds the prescription's diagnosis, which holds even if its note is corrected or has not arrived here.
@@ -63,7 +63,7 @@ func addOwnFacts(r protocol.Reader, c *rx.Case, who *care.Person, f *chart.Patie
 }
 
 // weight is the one on the prescription, or else a recent measurement; zero without either.
-func (k *Checker) weight(r protocol.Reader, c *rx.Case, who *care.Person, measured chart.Measurement) (kg float64, err error) {
+func weight(r protocol.Reader, c *rx.Case, who *care.Person, measured chart.Measurement) (kg float64) {
 	days := weightDays
 	if who.Age(r.Now()) < 1 {
 		days = InfantWeightDays
@@ -71,12 +71,7 @@ func (k *Checker) weight(r protocol.Reader, c *rx.Case, who *care.Person, measur
 	if kg, _ = c.Weight.Float(); kg == 0 && measured.Within(days, r.Now()) {
 		kg = measured.Value
 	}
-	for _, other := range care.Contributions[chart.BodyWeight](k.Roster) {
-		if kg == 0 && err == nil {
-			kg, err = other(r, c.Person, r.Now().AddDate(0, 0, -days))
-		}
-	}
-	return kg, err
+	return kg
 }
 
 // codeProtected stands for any finding that rests on a protected record. The real code would name the disease, and
