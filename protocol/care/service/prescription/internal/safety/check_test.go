@@ -108,7 +108,7 @@ func TestPregnancyIsKeptOnThePerson(t *testing.T) {
 
 func TestChildDoseUsesTheWeight(t *testing.T) {
 	v := NewWard(t)
-	v.Kg = 12
+	v.Kg = 14
 	id := v.Draft(Boy, "ibuprofen")
 	v.V01.Refused("reason-missing", Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
 	terms := InPerson(id)
