@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
@@ -108,14 +109,18 @@ func TestPregnancyIsKeptOnThePerson(t *testing.T) {
 
 func TestChildDoseUsesTheWeight(t *testing.T) {
 	v := NewWard(t)
-	v.Kg = 14
+	v.Kg = 12
 	id := v.Draft(Boy, "ibuprofen")
 	v.V01.Refused("reason-missing", Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
 	terms := InPerson(id)
 	terms.Weight = "2000"
 	v.V01.Refused("weight-wrong", Doctor, "prescription.settle", terms)
 	terms.Weight = "20"
-	v.V01.Do(Doctor, "prescription.settle", terms)
+	v.V01.Refused(care.NeedsConfirmation, Doctor, "prescription.settle", terms) // he was measured at 12 kg
+	v.V01.Do(Doctor, "prescription.settle", struct {
+		prescription.Settled
+		WeightConfirmed protocol.Decimal `json:"weightConfirmed"`
+	}{terms, "20"})
 	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: prescription.AsPrescriber})
 }
 
