@@ -165,10 +165,16 @@ func (k *walk) add(path string) {
 // again starts another mode: every pattern is looked at once more.
 func (k *walk) again() { k.judged, k.call = map[string]bool{}, "" }
 
+// deviceSetup is the station's own page, although its address looks like a device's.
+const deviceSetup = "/equipment/setup"
+
 // pattern is the roster's name for an address, or "" when no page has it.
 func (k *walk) pattern(address string) string {
 	u, err := url.Parse(address)
 	if err != nil {
+		return ""
+	}
+	if u.Path == deviceSetup {
 		return ""
 	}
 	_, p := k.mux.Handler(&http.Request{Method: http.MethodGet, URL: u, Host: "x"})
@@ -200,7 +206,7 @@ func (k *walk) through(t *testing.T, limits webtest.Limits, who string, also ...
 		}
 		for _, l := range found {
 			queue = append(queue, l.To)
-			hostsOwn := l.To == "/help" || l.To == "/equipment/setup" || k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
+			hostsOwn := l.To == "/help" || l.To == deviceSetup || k.channel == care.Phone && l.To == "/identity/signin" // tested in their packages
 			if k.pattern(l.To) == "" && !download(l.To) && !hostsOwn {
 				t.Errorf("%s: %q leads to %s, where no page is", address, l.Words, l.To)
 			}
