@@ -62,7 +62,7 @@ func TestOneApprovalGivesTheRolesOfTheRosterAndTheStations(t *testing.T) {
 	o.says(o.uploadTo("/roll/staff", care.Security, staffRoster), "权限")
 	o.says(o.uploadTo("/roll/staff", care.Operator, "工号,姓名,单位\nd1,甲,别的医院\n"), "C2 机构", "没有这个机构")
 	preview := o.uploadTo("/roll/staff", care.Operator, staffRoster)
-	o.says(preview, "可以建立 6 个账号", "H6 职称", "G8 角色", "没有接收警报的手机号", "该机构没有站点", "还没有建这个科室", "固定电话")
+	o.says(preview, "可以建立 6 个账号", "H6 职称", "G8 角色", "没有接收警报的手机号", "该机构没有站点", "尚未设置这个科室", "固定电话")
 	if strings.Contains(preview, "A7-") {
 		t.Error("a password is shown before there is an account")
 	}
