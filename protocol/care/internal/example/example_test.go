@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -44,10 +45,10 @@ func TestADoseRecordedOfflineReachesTheCountyWithItsNotice(t *testing.T) {
 	w.Settle()
 
 	pages := caretest.PagesOf(t, Service())
-	mine := caretest.Show[history](w.County(), resident, "example.mine", nil)
-	pages.Says("example/mine", "", mine, []string{"流感疫苗", "李样例"}, []string{"Vaccine"})
-	desk := caretest.Show[history](station, doctor, "example.person", care.AboutPerson{Person: resident.ID})
-	pages.Says("example/person", "", desk, []string{"流感疫苗", "/do/example.record"}, []string{"Record vaccination"})
+	mine := caretest.Show[minePage](w.County(), resident, "example.mine", nil)
+	pages.Says("example/mine", "", mine, []string{"流感疫苗"}, nil)
+	desk := caretest.Show[personPage](station, doctor, "example.person", care.AboutPerson{Person: resident.ID})
+	pages.Says("example/person", "", desk, []string{"流感疫苗", "李样例", "/do/example.record"}, []string{"Record vaccination"})
 	w.County().Look(func(r protocol.Reader) error {
 		notice, _, err := care.Read[care.Notice](r, care.NoticeRef(answer.About, "recorded"))
 		if err != nil {
@@ -78,15 +79,15 @@ func TestRecordingNeedsAVaccineAndConsent(t *testing.T) {
 
 func TestDosesOfOneInstantArePagedOnceEach(t *testing.T) {
 	_, station, resident := clinic(t)
-	const doses = 2*pageSize + 1
+	const doses = 2*minePageSize + 1
 	for n := range doses {
 		station.Do(doctor, "example.record", dose(resident.ID, fmt.Sprint("vaccine ", n)))
 	}
-	var rows []screen.Row
+	var rows []screen.SummaryRow
 	seen := map[string]bool{}
-	for in, more := (pageInput{}), true; more; {
-		page := caretest.Show[history](station, resident, "example.mine", in)
-		rows = append(rows, page.Table.Rows...)
+	for in, more := (mineInput{}), true; more; {
+		page := caretest.Show[minePage](station, resident, "example.mine", in)
+		rows = append(rows, page.Doses.Rows...)
 		next, err := url.Parse(page.Earlier)
 		if err != nil {
 			t.Fatal(err)
@@ -94,9 +95,37 @@ func TestDosesOfOneInstantArePagedOnceEach(t *testing.T) {
 		in.After, more = next.Query().Get("after"), page.Earlier != ""
 	}
 	for _, row := range rows {
-		seen[row.Cells[1].Text] = true
+		seen[row.Value] = true
 	}
 	if len(rows) != doses || len(seen) != doses {
 		t.Errorf("%d rows show %d doses, want %d", len(rows), len(seen), doses)
 	}
+}
+
+func TestTheListFindsADose(t *testing.T) {
+	_, station, resident := clinic(t)
+	for _, vaccine := range []string{"流感疫苗", "乙脑疫苗"} {
+		station.Do(doctor, "example.record", dose(resident.ID, vaccine))
+	}
+	for search, want := range map[string]int{"": 2, "乙脑": 1} {
+		in := personInput{care.AboutPerson{Person: resident.ID}, list.Query{Search: search}}
+		if rows := caretest.Show[personPage](station, doctor, "example.person", in).Table.Rows; len(rows) != want {
+			t.Errorf("%q finds %d doses, want %d", search, len(rows), want)
+		}
+	}
+}
+
+func TestAnObservationClosesItsOwnTaskOffline(t *testing.T) {
+	_, station, resident := clinic(t)
+	station.Cut()
+	first := station.Do(doctor, "example.record", dose(resident.ID, "流感疫苗")).About
+	second := station.Do(doctor, "example.record", dose(resident.ID, "乙脑疫苗")).About
+	station.Do(doctor, "example.observe", observeInput{first.ID})
+	station.Look(func(r protocol.Reader) error {
+		open, err := observationTask.List(r, "v01")
+		if len(open) != 1 || open[0].Value.About != second {
+			t.Errorf("the open tasks are %+v, want the second dose's", open)
+		}
+		return err
+	})
 }

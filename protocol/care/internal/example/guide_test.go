@@ -20,7 +20,7 @@ func TestTheGuideQuotesThisPackage(t *testing.T) {
 		return string(text)
 	}
 	var source string
-	for _, name := range []string{"immunization.go", "views.go", "example_test.go", "fields.txt"} {
+	for _, name := range []string{"immunization.go", "observation.go", "views.go", "example_test.go", "fields.txt"} {
 		source += read(path.Join(dir, name))
 	}
 	quotes := regexp.MustCompile("(?s)```(?:go|text)\n(.*?)```").FindAllStringSubmatch(read("docs/development/adding-a-service.md"), -1)

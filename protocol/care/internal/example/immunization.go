@@ -17,11 +17,12 @@ const (
 
 // Immunization is one dose that was given.
 type Immunization struct {
-	Person  care.ID       `json:"person"`
-	Vaccine string        `json:"vaccine"`
-	Doctor  care.ID       `json:"doctor"`
-	At      time.Time     `json:"at"`
-	Rest    protocol.Rest `json:",unknown"` // keeps unknown fields through a rewrite
+	Person   care.ID       `json:"person"`
+	Vaccine  string        `json:"vaccine"`
+	Doctor   care.ID       `json:"doctor"`
+	At       time.Time     `json:"at"`
+	Observed time.Time     `json:"observed,omitzero"` // when the resident was seen to be well afterwards
+	Rest     protocol.Rest `json:",unknown"`          // keeps unknown fields through a rewrite
 }
 
 var immunizationKind = care.Kind{
@@ -63,6 +64,10 @@ func record(d *care.Deed, in recordInput) error {
 	ref := protocol.Ref{Kind: kindImmunization, ID: d.NewID()}
 	dose := Immunization{Person: in.Person, Vaccine: strings.TrimSpace(in.Vaccine), Doctor: d.Actor.ID, At: d.Now()}
 	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &dose); err != nil {
+		return err
+	}
+	task := care.Task{About: ref, Person: in.Person, Site: d.Site(), Words: "请在留观结束后记录", Path: chartPath + string(in.Person)}
+	if err := observationTask.Open(d, ref.ID+".observation", task); err != nil {
 		return err
 	}
 	// A neighbour may read an SMS, so the text names no vaccine. It is the generic one of sms/templates.txt.

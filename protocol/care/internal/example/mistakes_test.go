@@ -27,7 +27,7 @@ func (o overlay) Open(name string) (fs.File, error) {
 func TestConformFindsEachMistake(t *testing.T) {
 	root, dir := caretest.Repository(t)
 	for _, tt := range []struct{ name, file, right, wrong, want string }{
-		{"field without a row", "fields.txt", "  doctor  ", "# doctor  ", "fields are [person vaccine doctor at]"},
+		{"field without a row", "fields.txt", "  doctor  ", "# doctor  ", "fields are [person vaccine doctor at observed]"},
 		{"unknown category", "fields.txt", "4 health", "4 vaccine", "[health payment person public resource treatment]"},
 		{"unknown masking", "fields.txt", " text", " secret", "[address bank card"},
 		{"kind without a name", "names.json", `"immunization"`, `"shot"`, "would see the code immunization"},

@@ -1,5 +1,5 @@
 // Package example is a small, complete service that docs/development/adding-a-service.md explains: a village doctor records a
-// vaccination, and the resident is told and can look it up. It is tested, but it is not on the roster.
+// vaccination and gets a task to observe the resident, who is told and can look it up. It is tested, but not on the roster.
 package example
 
 import (
@@ -25,7 +25,7 @@ func Service() care.Service {
 		Title:   "预防接种",
 		Screens: screens,
 		Kinds:   []care.Kind{immunizationKind},
-		Actions: []care.Action{recordAction()},
+		Actions: []care.Action{recordAction(), observeAction()},
 		Views:   []care.View{personView(), mineView()},
 		Pages: []care.Page{{
 			Path:     chartPath + "{person}",
@@ -43,6 +43,7 @@ func Service() care.Service {
 			Live:     []protocol.Kind{kindImmunization},
 		}},
 		Contributes: []care.Contribution{
+			observationTask,
 			care.ChartLink{Label: "预防接种", Icon: "syringe", Path: chartPath},
 			chart.Timeline(chart.TimelineSource{Label: "预防接种", Icon: "syringe", Kind: kindImmunization}, chartItem),
 		},

@@ -5,26 +5,20 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
-const pageSize = 10
-
-// history is one page of a person's doses, newest first.
-type history struct {
+// personPage is a patient's doses, and the form for another.
+type personPage struct {
 	Person  care.ID
 	Table   screen.Table
-	Earlier string       // address of the next page; empty on the last
-	Vaccine screen.Field // of the desk's form
-}
-
-type pageInput struct {
-	After string `json:"after"`
+	Vaccine screen.Field
 }
 
 type personInput struct {
 	care.AboutPerson
-	After string `json:"after"`
+	list.Query // search, page, print and export
 }
 
 func personView() care.View {
@@ -34,11 +28,54 @@ func personView() care.View {
 		Purpose:  care.ForCare,
 		Consent:  care.ConsentHealth,
 		Personal: true,
-	}, func(l *care.Look, in personInput) (history, error) {
-		page, err := list(l, in.Person, chartPath+string(in.Person), in.After)
-		page.Vaccine = screen.Field{Name: "vaccine", Label: "疫苗名称", MaxLength: maxVaccine}
+	}, func(l *care.Look, in personInput) (page personPage, err error) {
+		page.Person, page.Vaccine = in.Person, screen.Field{Name: "vaccine", Label: "疫苗名称", MaxLength: maxVaccine}
+		page.Table, err = doseList(l, in.Person).Show(l, in.Query)
+		l.Saw(in.Person, max(len(page.Table.Rows), 1))
 		return page, err
 	})
+}
+
+func dosesOf(person care.ID) protocol.Query {
+	return protocol.Query{Kind: kindImmunization, Index: "person", Match: []string{string(person)}, Latest: true}
+}
+
+type row = care.Found[Immunization]
+
+func doseList(l *care.Look, person care.ID) list.List[row] {
+	return list.List[row]{
+		Title: "预防接种",
+		Empty: "暂无接种记录",
+		Path:  chartPath + string(person),
+		Rows:  care.Each[Immunization](l, dosesOf(person)),
+		Columns: []list.Column[row]{
+			{Label: "时间", Value: func(d *row) any { return d.Value.At }},
+			{Label: "疫苗名称", Value: func(d *row) any { return d.Value.Vaccine }},
+			{Label: "医生", Value: func(d *row) any { return care.StaffLabel(l, d.Value.Doctor) }},
+			{Label: "留观结束", Value: func(d *row) any { return d.Value.Observed }},
+			{Label: "操作", Value: observeButton, PageOnly: true},
+		},
+	}
+}
+
+func observeButton(d *row) any {
+	if !d.Value.Observed.IsZero() {
+		return nil
+	}
+	fields := []screen.Hidden{{Name: "immunization", Value: string(d.Ref.ID)}, {Name: "next", Value: chartPath + string(d.Value.Person)}}
+	return screen.Cell{Buttons: []screen.Button{{Label: "留观无异常", Action: "/do/example.observe", Fields: fields}}}
+}
+
+const minePageSize = 10
+
+// minePage is some of a resident's own doses, newest first. A kiosk has no search or export, so it is no declared list.
+type minePage struct {
+	Doses   screen.Summary
+	Earlier string // address of the next page; empty on the last
+}
+
+type mineInput struct {
+	After string `json:"after"`
 }
 
 func mineView() care.View {
@@ -48,31 +85,18 @@ func mineView() care.View {
 		Purpose:  care.ForCare,
 		Errand:   care.ErrandResults,
 		Personal: true,
-	}, func(l *care.Look, in pageInput) (history, error) {
-		return list(l, care.Self(l.Actor), minePath, in.After)
+	}, func(l *care.Look, in mineInput) (page minePage, _ error) {
+		doses, next, err := care.List[Immunization](l, dosesOf(care.Self(l.Actor)), minePageSize, in.After)
+		if err != nil {
+			return page, err
+		}
+		l.Saw(care.Self(l.Actor), len(doses))
+		for _, d := range doses {
+			page.Doses.Rows = append(page.Doses.Rows, screen.SummaryRow{Key: screen.Stamp(d.Value.At), Value: d.Value.Vaccine, Recorded: true})
+		}
+		if next != "" {
+			page.Earlier = minePath + "?after=" + url.QueryEscape(next)
+		}
+		return page, nil
 	})
-}
-
-func list(l *care.Look, person care.ID, path, after string) (history, error) {
-	query := protocol.Query{Kind: kindImmunization, Index: "person", Match: []string{string(person)}, Latest: true}
-	doses, next, err := care.List[Immunization](l, query, pageSize, after)
-	if err != nil {
-		return history{}, err
-	}
-	l.Saw(person, len(doses))
-	page := history{Person: person, Table: screen.Table{
-		Columns: []screen.Column{{Label: "时间"}, {Label: "疫苗名称"}, {Label: "医生"}},
-		Empty:   &screen.Empty{Icon: "syringe", Title: "暂无接种记录"},
-	}}
-	for _, dose := range doses {
-		page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: screen.Stamp(dose.Value.At)},
-			{Text: dose.Value.Vaccine},
-			{Text: care.StaffLabel(l, dose.Value.Doctor)},
-		}})
-	}
-	if next != "" {
-		page.Earlier = path + "?after=" + url.QueryEscape(next)
-	}
-	return page, nil
 }

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	. "xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
+	"xiangyi/protocol/care/service/prescription/internal/appraisal"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -19,21 +20,30 @@ import (
 
 func TestAPharmacistsDispensingsAreCountedBehindTheCountysOthers(t *testing.T) {
 	v := NewVillage(t)
-	for n := range counter.MaxCounterRows + 2 {
+	for n := range 103 {
 		h := Handout{Person: Granny, Site: "v01", By: Doctor.ID, At: v.Now()}
-		if n == 0 {
+		if n < 2 {
 			h.Site, h.By = protocol.County, Pharmacist.ID
 		}
 		v.County.Seed(rx.HandoutRef(care.ID(fmt.Sprint("h", n))), Granny, &h)
 		v.Advance(time.Second)
 	}
-	v.County.Look(func(r protocol.Reader) error {
-		found, capped, err := counter.DispensedHere(&care.Look{Reader: r, Actor: Pharmacist}, counter.MaxCounterRows)
-		if len(found) != 1 || capped {
-			t.Errorf("%d dispensings, capped %t; want 1", len(found), capped)
-		}
-		return err
-	})
+	done := caretest.Show[counter.CounterPage](v.County, Pharmacist, "prescription.counter", nil).Done
+	if len(done.Rows) != 2 || done.Pager.Next != "" {
+		t.Errorf("%d dispensings, and the next page is %q; want 2 on one page", len(done.Rows), done.Pager.Next)
+	}
+}
+
+func TestClosedFindingsArePaged(t *testing.T) {
+	v := NewVillage(t)
+	for n := range 52 {
+		a := appraisal.Appraisal{Person: Granny, By: Doctor.ID, Site: "v01", At: v.Now(), Judged: v.Now(), State: "rational"}
+		v.V01.Seed(protocol.Ref{Kind: appraisal.KindAppraisal, ID: care.ID(fmt.Sprint("a", n))}, Granny, &a)
+	}
+	page := caretest.Show[appraisal.FindingsPage](v.V01, Doctor, "prescription.findings", map[string]int{"page": 2})
+	if len(page.Done.Rows) != 2 {
+		t.Errorf("the second page has %d findings, want 2", len(page.Done.Rows))
+	}
 }
 
 func TestAnOldCourseStaysOnTheInjectionList(t *testing.T) {

@@ -2,7 +2,6 @@ package printing
 
 import (
 	"embed"
-	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -30,5 +29,3 @@ func pages() []care.Page {
 			Entry: &care.Entry{Group: care.MenuOperations, Icon: "printer", Label: "打印", Order: 80, Roles: care.Roles(care.Reception, care.Operator)}},
 	}
 }
-
-func count(n int) string { return strconv.Itoa(n) }

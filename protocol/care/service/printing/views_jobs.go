@@ -1,11 +1,13 @@
 package printing
 
 import (
+	"cmp"
 	"errors"
-	"slices"
+	"iter"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -17,69 +19,67 @@ type Jobs struct {
 	Done screen.Table
 }
 
-const (
-	mostDue  = 100
-	mostDone = 30
-)
-
 func jobs() care.View {
 	return care.Show(care.View{
 		Name: "printing.jobs", Reads: 4, Purpose: care.ForOperations, Roles: care.Roles(care.Reception, care.Operator), Personal: true,
-	}, func(l *care.Look, _ struct{}) (Jobs, error) {
-		due, err := rows(l, mostDue, WaitingPaper, WaitingPrinter, InDoubt, Failed, Printing, Queued)
-		if err != nil {
-			return Jobs{}, err
-		}
-		done, err := rows(l, mostDone, Printed, Cancelled)
-		page := Jobs{Due: table("打印队列", due), Done: table("最近打印", done)}
-		page.Due.Capped, page.Done.Capped = len(due) == mostDue, len(done) == mostDone
-		page.Due.Empty = &screen.Empty{Icon: "printer", Title: "暂无打印任务", Text: "缺纸、打印失败和状态不明的任务在此显示"}
-		page.Done.Empty = &screen.Empty{Icon: "inbox", Title: "尚未打印过"}
-		return page, err
+	}, func(l *care.Look, in list.Query) (Jobs, error) {
+		due := jobList(l, WaitingPaper, WaitingPrinter, InDoubt, Failed, Printing, Queued)
+		due.Title, due.Empty, due.Hint = "打印队列", "暂无打印任务", "缺纸、打印失败和状态不明的任务在此显示"
+		done := jobList(l, Printed, Cancelled)
+		done.Name, done.Title, done.Empty = "done", "最近打印", "尚未打印过"
+		tables, err := list.ShowAll(l, in, due.Show, done.Show)
+		return Jobs{Due: tables[0], Done: tables[1]}, err
 	})
 }
 
-func table(caption string, rows []screen.Row) screen.Table {
-	return screen.Table{Caption: caption, Rows: rows, Columns: []screen.Column{
-		{Label: "时间"}, {Label: "文件"}, {Label: "居民"}, {Label: "打印状态"}, {Label: "说明"}, {Label: "次数", Numeric: true}, {Label: "操作", Hidden: true},
-	}}
+func jobList(l *care.Look, of ...State) list.List[list.Values] {
+	return list.List[list.Values]{
+		Path:    "/printing",
+		History: true,
+		Columns: list.Headed([]screen.Column{
+			{Label: "时间"}, {Label: "文件"}, {Label: "居民"}, {Label: "打印状态"}, {Label: "说明"},
+			{Label: "次数", Numeric: true}, {Label: "操作", Hidden: true},
+		}),
+		Rows:   list.Mapped(newestJobs(l, of), func(f care.Found[Job]) (list.Values, error) { return row(l, f.Ref.ID, &f.Value) }),
+		Person: (*list.Values).Patient,
+	}
 }
 
-// rows lists the newest jobs of some states, newest first.
-func rows(l *care.Look, most int, of ...State) ([]screen.Row, error) {
-	var found []care.Found[Job]
-	for _, s := range of {
-		// A full table is marked as capped.
-		some, _, err := care.First[Job](l, protocol.Query{Kind: KindJob, Index: "state", Match: []string{string(l.Site()), string(s)}, Latest: true}, most)
-		if err != nil {
-			return nil, err
+// newestJobs merges the indexes of some states, newest first. It reads each only as far as the caller does.
+func newestJobs(r protocol.Reader, states []State) iter.Seq2[care.Found[Job], error] {
+	return func(yield func(care.Found[Job], error) bool) {
+		q := protocol.Query{Kind: KindJob, Index: "state", Match: []string{string(r.Site()), string(states[0])}, Latest: true}
+		if len(states) == 1 {
+			care.Each[Job](r, q)(yield)
+			return
 		}
-		found = append(found, some...)
-	}
-	slices.SortStableFunc(found, func(a, b care.Found[Job]) int { return b.Value.Asked.Compare(a.Value.Asked) })
-	var out []screen.Row
-	for _, f := range found[:min(most, len(found))] {
-		row, err := row(l, f.Ref.ID, &f.Value)
-		if err != nil {
-			return nil, err
+		next, stop := iter.Pull2(newestJobs(r, states[1:]))
+		defer stop()
+		other, otherErr, more := next()
+		for f, err := range care.Each[Job](r, q) {
+			for ; more && other.Value.Asked.After(f.Value.Asked); other, otherErr, more = next() {
+				if !yield(other, otherErr) {
+					return
+				}
+			}
+			if !yield(f, cmp.Or(err, otherErr)) {
+				return
+			}
 		}
-		l.Offers(f.Value.Person)
-		out = append(out, row)
+		for more && yield(other, otherErr) {
+			other, otherErr, more = next()
+		}
 	}
-	return out, nil
 }
 
-func row(l *care.Look, id care.ID, j *Job) (screen.Row, error) {
+func row(l *care.Look, id care.ID, j *Job) (list.Values, error) {
 	name, err := whose(l, j.Person)
-	m := j.mark()
-	note := ""
+	document := screen.Cell{Text: j.called()}
 	if j.Copy > 0 {
-		note = "补打"
+		document.Note = "补打"
 	}
-	return screen.Row{Cells: []screen.Cell{
-		{Text: j.Asked.In(care.Zone).Format("01-02 15:04")}, {Text: j.called(), Note: note}, {Text: name}, {Mark: &m},
-		{Text: j.note()}, {Text: count(j.Tries)}, {Buttons: jobButtons(l, j, string(id))},
-	}}, err
+	buttons := screen.Cell{Buttons: jobButtons(l, j, string(id))}
+	return list.Values{Person: j.Person, Cells: []any{j.Asked, document, name, j.mark(), list.Word(j.note()), j.Tries, buttons}}, err
 }
 
 func whose(l *care.Look, person care.ID) (string, error) {

@@ -111,3 +111,13 @@ func TestGroupsThatAreTooSmallAreRefusedWithTheReason(t *testing.T) {
 		t.Error("who approves is not told")
 	}
 }
+
+func TestExtractsAreListed(t *testing.T) {
+	w, _, _ := village(t)
+	for _, least := range []int{5, 6} {
+		project(w, privacy.Wish{Sort: "readings", From: "2030-05-01", To: "2030-05-31", Years: 5, Places: "station", Least: least})
+	}
+	if rows := caretest.Show[privacy.ResearchPage](w.County(), guard, "privacy.research", nil).Table.Rows; len(rows) != 2 {
+		t.Errorf("the extracts are %+v", rows)
+	}
+}

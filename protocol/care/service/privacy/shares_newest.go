@@ -15,6 +15,28 @@ type monthShares struct {
 	more   bool // older ones can be read
 }
 
+// firstShares is one page of a list, and a row that tells whether more follow.
+const firstShares = 51
+
+// eachShare yields a month's disclosures, newest first. It reads deeper only when the caller asks for more.
+func eachShare(l *care.Look, services []care.Service, month time.Time) iter.Seq2[care.Share, error] {
+	return func(yield func(care.Share, error) bool) {
+		for given, more := 0, true; more; {
+			found, err := newestShares(l, services, month, max(firstShares, 4*given))
+			if err != nil {
+				yield(care.Share{}, err)
+				return
+			}
+			for _, s := range found.shares[given:] {
+				if !yield(s, nil) {
+					return
+				}
+			}
+			given, more = len(found.shares), found.more
+		}
+	}
+}
+
 // newestShares reads at least wanted disclosures, if the month has so many. A source leaves out some of the records that
 // it reads, so the depth is raised until enough remain.
 func newestShares(l *care.Look, services []care.Service, month time.Time, wanted int) (monthShares, error) {

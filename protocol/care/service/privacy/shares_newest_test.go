@@ -62,4 +62,20 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 		}
 		return err
 	})
+	w.County().Look(func(r protocol.Reader) error {
+		want := last
+		for s, err := range eachShare(&care.Look{Reader: r}, services, month) {
+			if err != nil {
+				return err
+			}
+			if s.People != want {
+				t.Fatalf("got disclosure %d, want %d", s.People, want)
+			}
+			want -= 2
+		}
+		if want >= 0 {
+			t.Errorf("the month ends before disclosure %d", want)
+		}
+		return nil
+	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -24,6 +25,7 @@ type RegisterPage struct {
 
 // typed takes the fields of the forms, so that they are still there after a refusal.
 type typed struct {
+	list.Query
 	To       string `json:"to,omitempty"`
 	Title    string `json:"title,omitempty"`
 	Data     string `json:"data,omitempty"`
@@ -42,8 +44,7 @@ type typed struct {
 func registerPage(roster []care.Service) care.View {
 	return care.Show(care.View{Name: "privacy.uses", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
 		func(l *care.Look, in typed) (RegisterPage, error) {
-			out := RegisterPage{Table: screen.Table{Caption: "新用途和合作方", Columns: []screen.Column{{Label: "登记事项"}, {Label: "用到的信息"}, {Label: "法律依据"}, {Label: "有效期至"}, {Label: "状态"}, {Label: "风险与措施"}, {Label: "处理", Hidden: true}},
-				Empty: &screen.Empty{Icon: "clipboard-list", Title: "尚未登记", Text: "随系统提供的用途不用登记；新增用途、交给别人处理之前要登记和评估"}}}
+			var out RegisterPage
 			partners, err := care.PartnersOf(l, roster)
 			if err != nil {
 				return out, err
@@ -56,12 +57,16 @@ func registerPage(roster []care.Service) care.View {
 				return out, err
 			}
 			which := screen.Field{Name: "use", Label: "登记事项", Type: "select"}
+			var terms []list.Values
 			for i := range found {
 				id, u := found[i].Ref.ID, &found[i].Value
 				if u.Newest().Ended.IsZero() {
 					which.Options = append(which.Options, screen.Option{Value: string(id), Label: u.Title})
 				}
-				out.Table.Rows = append(out.Table.Rows, useRows(id, u, l.Now(), l.Actor.Role == care.Security)...)
+				terms = append(terms, useRows(id, u, l.Now(), l.Actor.Role == care.Security)...)
+			}
+			if out.Table, err = termList(terms).Show(l, in.Query); err != nil {
+				return out, err
 			}
 			out.Running = len(which.Options) > 0
 			if l.Actor.Role == care.Supervisor {
@@ -78,6 +83,20 @@ func registerPage(roster []care.Service) care.View {
 			}
 			return out, nil
 		})
+}
+
+func termList(terms []list.Values) list.List[list.Values] {
+	return list.List[list.Values]{
+		Title: "新用途和合作方",
+		Empty: "尚未登记",
+		Hint:  "随系统提供的用途不用登记；新增用途、交给别人处理之前要登记和评估",
+		Path:  "/privacy/register",
+		Rows:  list.Of(terms),
+		Columns: list.Headed([]screen.Column{
+			{Label: "登记事项"}, {Label: "用到的信息"}, {Label: "法律依据"}, {Label: "有效期至"}, {Label: "状态"},
+			{Label: "风险与措施"}, {Label: "处理", Hidden: true},
+		}),
+	}
 }
 
 func apart(f screen.Field, from string) screen.Field {
@@ -107,14 +126,17 @@ func partnersTable(r protocol.Reader, all []care.Partner) (screen.Table, error) 
 }
 
 // useRows is a row for each term, the newest first: what was assessed years ago is still to be read.
-func useRows(id care.ID, u *care.Use, now time.Time, decides bool) (out []screen.Row) {
+func useRows(id care.ID, u *care.Use, now time.Time, decides bool) (out []list.Values) {
 	by, _ := groundName(u.Ground)
 	for i, t := range slices.Backward(u.Terms) {
 		mark, button := termMark(&t, now), []screen.Button(nil)
 		if newest := i == len(u.Terms)-1; newest && decides && awaitsApproval(&t) {
 			button = []screen.Button{{Label: "批准", Action: "/do/privacy.admit", Fields: []screen.Hidden{{Name: "use", Value: string(id)}, {Name: "next", Value: "/privacy/register"}}}}
 		}
-		out = append(out, screen.Row{Cells: []screen.Cell{{Text: u.Title, Note: t.Contract}, {Text: u.Data, Note: u.Why, NoteRecorded: true}, {Text: by}, {Text: t.Until}, {Mark: &mark, Note: t.Words}, {Text: t.Risk, Note: t.Measures}, {Buttons: button}}})
+		out = append(out, list.Row("", []screen.Cell{
+			{Text: u.Title, Note: t.Contract}, {Text: u.Data, Note: u.Why, NoteRecorded: true}, {Text: by}, {Text: t.Until},
+			{Mark: &mark, Note: t.Words}, {Text: t.Risk, Note: t.Measures}, {Buttons: button},
+		}))
 	}
 	return out
 }

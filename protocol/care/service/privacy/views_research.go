@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -21,6 +22,7 @@ type ResearchPage struct {
 
 // wished takes the fields of the form, so that they are still there after a refusal.
 type wished struct {
+	list.Query
 	From  string `json:"from,omitempty"`
 	To    string `json:"to,omitempty"`
 	Least int    `json:"least,omitzero"`
@@ -28,25 +30,47 @@ type wished struct {
 
 func researchPage() care.View {
 	return care.Show(care.View{Name: "privacy.research", Roles: care.Roles(care.Supervisor, care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty},
-		func(l *care.Look, in wished) (ResearchPage, error) {
-			out := ResearchPage{Table: screen.Table{Caption: "研究用的去标识化数据", Columns: []screen.Column{{Label: "申请日期"}, {Label: "用途"}, {Label: "数据类型"}, {Label: "时间段"}, {Label: "每组至少", Numeric: true}, {Label: "状态"}, {Label: "处理", Hidden: true}},
-				Empty: &screen.Empty{Icon: "chart-line", Title: "尚未申请过", Text: "先在“新用途和合作方”里登记研究项目，批准后在这里申请"}}}
-			all, err := care.All[Extract](l, protocol.Query{Kind: KindExtract, Index: "all", Latest: true})
-			for _, f := range all {
-				e := &f.Value
-				mark := screen.Mark{Kind: screen.Warn, Text: "等安全管理员批准"}
-				if !e.Approved.IsZero() {
-					mark = screen.Mark{Kind: screen.Good, Text: "已批准"}
-				}
-				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: day(e.At), Note: care.StaffLabel(l, e.Asked)}, {Text: e.Title}, {Text: sources[e.Sort].label}, {Text: e.From, Note: e.To}, {Text: count(e.Least)},
-					{Mark: &mark, Note: care.StaffLabel(l, e.Approver)}, {Buttons: []screen.Button{{Label: "打开", Href: "/privacy/research/" + string(f.Ref.ID)}}}}})
-			}
-			if err != nil || l.Actor.Role != care.Supervisor {
+		func(l *care.Look, in wished) (out ResearchPage, err error) {
+			if out.Table, err = extractList(l).Show(l, in.Query); err != nil {
 				return out, err
+			}
+			if l.Actor.Role != care.Supervisor {
+				return out, nil
 			}
 			out.New, err = wishForm(l, &in)
 			return out, err
 		})
+}
+
+func extractList(r protocol.Reader) list.List[care.Found[Extract]] {
+	type row = care.Found[Extract]
+	state := func(e *row) any {
+		mark := screen.Mark{Kind: screen.Warn, Text: "等安全管理员批准"}
+		if !e.Value.Approved.IsZero() {
+			mark = screen.Mark{Kind: screen.Good, Text: "已批准"}
+		}
+		return screen.Cell{Mark: &mark, Note: care.StaffLabel(r, e.Value.Approver)}
+	}
+	asked := func(e *row) any { return screen.Cell{Text: day(e.Value.At), Note: care.StaffLabel(r, e.Value.Asked)} }
+	open := func(e *row) any {
+		return screen.Cell{Buttons: []screen.Button{{Label: "打开", Href: "/privacy/research/" + string(e.Ref.ID)}}}
+	}
+	return list.List[row]{
+		Title: "研究用的去标识化数据",
+		Empty: "尚未申请过",
+		Hint:  "先在“新用途和合作方”里登记研究项目，批准后在这里申请",
+		Path:  "/privacy/research",
+		Rows:  care.Each[Extract](r, protocol.Query{Kind: KindExtract, Index: "all", Latest: true}),
+		Columns: []list.Column[row]{
+			{Label: "申请日期", Value: asked},
+			{Label: "用途", Value: func(e *row) any { return e.Value.Title }},
+			{Label: "数据类型", Value: func(e *row) any { return list.Word(sources[e.Value.Sort].label) }},
+			{Label: "时间段", Value: func(e *row) any { return screen.Cell{Text: e.Value.From, Note: e.Value.To} }},
+			{Label: "每组至少", Numeric: true, Value: func(e *row) any { return e.Value.Least }},
+			{Label: "状态", Value: state},
+			{Label: "处理", PageOnly: true, Value: open},
+		},
+	}
 }
 
 func wishForm(l *care.Look, in *wished) ([]screen.Field, error) {

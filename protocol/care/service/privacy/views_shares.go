@@ -1,9 +1,11 @@
 package privacy
 
 import (
-	"time"
+	"cmp"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -15,8 +17,7 @@ type SharesPage struct {
 }
 
 type monthInput struct {
-	Month string `json:"month,omitempty"` // yyyy-mm; empty: this one
-	Page  int    `json:"page,omitzero"`
+	list.Sampled // without a Month, this one
 	// What was typed into the form stays after a refusal.
 	On     string `json:"on,omitempty"`
 	To     string `json:"to,omitempty"`
@@ -26,38 +27,49 @@ type monthInput struct {
 	Ground string `json:"ground,omitempty"`
 }
 
-const sharesShown = 50
-
 // sharing is the ledger of what left for whom, when and why, out of what every service
 // keeps of it.
 func sharing(services []care.Service) care.View {
 	return care.Show(care.View{Name: "privacy.shares", Roles: care.Roles(care.Supervisor, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Personal: true, Reads: 4},
 		func(l *care.Look, in monthInput) (SharesPage, error) {
-			from, err := time.ParseInLocation("2006-01", in.Month, care.Zone)
-			if err != nil {
-				now := l.Now().In(care.Zone)
-				from = time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, care.Zone)
-			}
-			found, err := newestShares(l, services, from, screen.ItemsThrough(sharesShown, in.Page))
+			in.Month = cmp.Or(in.Month, care.Today(l).Format("2006-01"))
+			month, filters, err := in.Period(l.Now())
 			if err != nil {
 				return SharesPage{}, err
 			}
-			month := func(t time.Time) string { return "/privacy/shares?month=" + t.Format("2006-01") }
-			shown, pager := screen.Window(found.shares, sharesShown, in.Page, func(n int) string { return month(from) + "&page=" + count(n) })
-			pager.Uncounted = found.more
-			out := SharesPage{Before: month(from.AddDate(0, -1, 0)), Table: screen.Table{Caption: "共享明细", Pager: pager,
-				Columns: []screen.Column{{Label: "时间"}, {Label: "接收方"}, {Label: "内容"}, {Label: "居民编号"}, {Label: "几人", Numeric: true}, {Label: "用来做什么"}, {Label: "经手人"}},
-				Empty:   &screen.Empty{Icon: "circle-check", Title: "这个月没有", Text: "送到医院、短信公司的，打印和存成文件的，都会列在这里"}}}
-			l.Saw("", len(shown))
-			for _, s := range shown {
-				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: s.At.In(care.Zone).Format("2006-01-02 15:04")}, {Text: s.To}, {Text: s.What},
-					{Text: string(s.Person)}, {Text: count(max(s.People, 1))}, {Text: PurposeName(s.Purpose), Note: s.Why, NoteRecorded: true}, {Text: care.StaffLabel(l, s.By)}}})
-			}
+			filters[0].Label, filters[0].Hint = "月份", "如 2030-01"
+			out := SharesPage{Before: "/privacy/shares?month=" + month.From.AddDate(0, -1, 0).Format("2006-01")}
+			out.Table, err = list.List[care.Share]{
+				Title:   "共享明细",
+				Empty:   "这个月没有",
+				Hint:    "送到医院、短信公司的，打印和存成文件的，都会列在这里",
+				Path:    "/privacy/shares",
+				History: true,
+				Filters: filters,
+				Columns: shareColumns(l),
+				Rows:    eachShare(l, services, month.From),
+				Person:  func(s *care.Share) care.ID { return s.Person },
+			}.Show(l, in.Query)
 			if l.Actor.Role == care.Supervisor {
 				out.Hand = handFields(&in)
 			}
-			return out, nil
+			return out, err
 		})
+}
+
+func shareColumns(r protocol.Reader) []list.Column[care.Share] {
+	purpose := func(s *care.Share) any {
+		return screen.Cell{Text: PurposeName(s.Purpose), Note: s.Why, NoteRecorded: true}
+	}
+	return []list.Column[care.Share]{
+		{Label: "时间", Value: func(s *care.Share) any { return s.At }},
+		{Label: "接收方", Value: func(s *care.Share) any { return list.Word(s.To) }},
+		{Label: "内容", Value: func(s *care.Share) any { return list.Word(s.What) }},
+		{Label: "居民编号", Value: func(s *care.Share) any { return string(s.Person) }},
+		{Label: "几人", Numeric: true, Value: func(s *care.Share) any { return max(s.People, 1) }},
+		{Label: "用来做什么", Value: purpose},
+		{Label: "经手人", Value: func(s *care.Share) any { return list.Word(care.StaffLabel(r, s.By)) }},
+	}
 }
 
 func handFields(in *monthInput) []screen.Field {

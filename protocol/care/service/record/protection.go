@@ -38,7 +38,7 @@ func withProtection(s care.Service) care.Service {
 		Path: protectionPath + "{note}", Channels: "desk,portal", Title: "特别保护复核",
 		View: "record.protection", Template: "record/protection",
 	}, care.Page{
-		Path: "/record/withheld", Channels: "desk,portal", Title: "暂不上传的病历",
+		Path: withheldPath, Channels: "desk,portal", Title: "暂不上传的病历",
 		View: "record.withheld", Template: "record/withheld",
 		Entry: &care.Entry{Group: care.MenuPatients, Icon: "shield-check", Label: "暂不上传的病历", Order: 72},
 	})

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/list"
 )
 
 func openProtected(w *caretest.World, s *caretest.Site) {
@@ -47,6 +48,10 @@ func TestReleaseHoldsUntilTheNoteNamesAnotherDisease(t *testing.T) {
 			t.Errorf("%s: protected is %v", in.Diagnosis, got)
 		}
 	}
+	v01.Do(doctor, "record.protect", ProtectionInput{id, protectionOf(v01, id).Revision, ""})
+	if rows := protectionOf(v01, id).Decisions.Rows; len(rows) != 2 {
+		t.Errorf("the decisions are %+v", rows)
+	}
 }
 
 func TestReleaseKeepsProtectedCodesAndEarlierContentClosed(t *testing.T) {
@@ -69,15 +74,18 @@ func TestMarkedNotesAreListedAcrossPages(t *testing.T) {
 	in.Past = "否认肝炎、结核等传染病史"
 	v01.Do(doctor, "record.write", in)
 	in.Protected = true
-	for range withheldRows + 1 {
+	for range 51 {
 		w.Advance(time.Second)
 		v01.Do(doctor, "record.write", in)
 	}
 	first := caretest.Show[WithheldPage](v01, doctor, "record.withheld", nil)
-	before := protocol.Decimal(first.Older[len("/record/withheld?before="):])
-	second := caretest.Show[WithheldPage](v01, doctor, "record.withheld", map[string]any{"before": before})
-	if a, b := len(first.Table.Rows), len(second.Table.Rows); a != withheldRows || b != 1 {
+	second := caretest.Show[WithheldPage](v01, doctor, "record.withheld", list.Query{Page: 2})
+	if a, b := len(first.Table.Rows), len(second.Table.Rows); a != 50 || b != 1 {
 		t.Errorf("pages of %d and %d", a, b)
+	}
+	earlier := caretest.Show[WithheldPage](v01, doctor, "record.withheld", withheldInput{Before: w.Now().Unix() - 48})
+	if n := len(earlier.Table.Rows); n != 2 {
+		t.Errorf("%d notes are earlier, want 2", n)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -216,5 +217,15 @@ func TestThePagesOfTheDrawingAreThereInBothLanguages(t *testing.T) {
 		"record/quality":  caretest.Show[QualityPage](county, supervisor, "record.quality", nil),
 	} {
 		caretest.OnlyEnglish(t, template, pages.Show(template, body, screen.English, screen.Mode{}), "石大妹")
+	}
+}
+
+func TestClosedReviewsArePaged(t *testing.T) {
+	w, v01 := village(t)
+	for n := range 52 {
+		v01.Seed(reviewRef(care.ID(fmt.Sprint("n", n))), granny, &Review{By: doctor.ID, Site: "v01", Person: granny, At: w.Now(), State: Good})
+	}
+	if rows := caretest.Show[FindingsPage](v01, doctor, "record.findings", list.Query{Page: 2}).Done.Rows; len(rows) != 2 {
+		t.Errorf("the second page has %d reviews, want 2", len(rows))
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -259,8 +260,8 @@ func TestAnAllergyIsNeverOutOfSight(t *testing.T) {
 	if got := words(); !slices.Equal(got, []string{"无", "青霉素"}) {
 		t.Errorf("after %d notes it says %q", visits, got)
 	}
-	oldest := caretest.Show[PersonPage](v01, doctor, "record.person", personInput{Person: granny, Page: 3}).Table
-	if len(oldest.Rows) != visits+1-2*rowsShown || oldest.Rows[len(oldest.Rows)-1].Cells[0].Href != "/record/note/"+string(first.About.ID) {
+	oldest := caretest.Show[PersonPage](v01, doctor, "record.person", personInput{Person: granny, Query: list.Query{Page: 2}}).Table
+	if len(oldest.Rows) != visits+1-50 || oldest.Rows[len(oldest.Rows)-1].Cells[0].Href != "/record/note/"+string(first.About.ID) {
 		t.Errorf("the first note is not on the last page: %+v", oldest.Rows)
 	}
 	// It was another medicine: what was corrected goes, and what another note says stays.

@@ -3,12 +3,12 @@ package record
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -24,50 +24,62 @@ func (p PersonPage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + str
 
 type personInput struct {
 	Person care.ID `json:"person"`
-	Page   int     `json:"page,omitzero"`
+	list.Query
 }
 
 // Subject implements care.Subjected.
 func (in personInput) Subject() care.ID { return in.Person }
 
-// rowsShown is how many notes stand on one page.
-const (
-	rowsShown = 25
-	lastNotes = 50 // searched for what a new note copies
-)
+const lastNotes = 50 // searched for what a new note copies
 
 func ofPerson() care.View {
 	return care.Show(care.View{
 		Name: "record.person", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true, Consent: care.ConsentHealth,
 	}, func(l *care.Look, in personInput) (PersonPage, error) {
-		out := PersonPage{Person: in.Person, Table: screen.Table{Caption: "门诊病历",
-			Columns: []screen.Column{{Label: "就诊时间"}, {Label: "诊断"}, {Label: "治疗意见和医嘱"}, {Label: "医生"}},
-			Empty:   &screen.Empty{Icon: "clipboard-list", Title: "暂无病历", Text: "看完病写一份，本人在自助机上能看到您的意见"}}}
+		out := PersonPage{Person: in.Person}
 		found, err := care.All[Note](l, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(in.Person)}, Latest: true})
 		if err != nil {
 			return out, err
 		}
 		futureDatedLast(found, l.Now())
-		found, out.Table.Pager = screen.Window(found, rowsShown, in.Page, func(n int) string { return fmt.Sprintf("/record/person/%s?page=%d", in.Person, n) })
 		marks, err := problemMarksOf(l, in.Person)
 		if err != nil {
 			return out, err
 		}
-		for i := range found {
-			n := &found[i].Value
-			who, err := doctorName(l, n.By)
-			if err != nil {
-				return out, err
-			}
-			diagnosis := screen.Cell{Text: n.Diagnosis, Recorded: true, Mark: withheldMark(found[i].Head())}
-			if _, inError := marks.divide(l, found[i].Ref.ID, n); inError != "" {
-				diagnosis.More = []screen.Cell{{Label: diagnosesInError, Text: inError, Recorded: true}}
-			}
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(n.At), Href: "/record/note/" + string(found[i].Ref.ID),
-				Mark: n.timeMark(l.Now())},
-				diagnosis, {Text: n.Plan, Recorded: true}, {Text: who}}})
+		type row = care.Found[Note]
+		visited := func(n *row) any {
+			return screen.Cell{Text: screen.Stamp(n.Value.At), Href: "/record/note/" + string(n.Ref.ID), Mark: n.Value.timeMark(l.Now())}
 		}
-		l.Saw(in.Person, len(found))
+		diagnosis := func(n *row) any {
+			return screen.Cell{Text: n.Value.Diagnosis, Recorded: true, Mark: withheldMark(n.Head())}
+		}
+		inError := func(n *row) any {
+			_, diagnoses := marks.divide(l, n.Ref.ID, &n.Value)
+			return diagnoses
+		}
+		// It has no Person, since the audit names the patient.
+		out.Table, err = list.List[row]{
+			Title: "门诊病历",
+			Empty: "暂无病历",
+			Hint:  "看完病写一份，本人在自助机上能看到您的意见",
+			Path:  "/record/person/" + string(in.Person),
+			Rows:  list.Of(found),
+			Columns: []list.Column[row]{
+				{Label: "就诊时间", Value: visited},
+				{Label: "诊断", Value: diagnosis},
+				{Label: diagnosesInError, Under: "诊断", Value: inError},
+				{Label: "治疗意见和医嘱", Value: func(n *row) any { return n.Value.Plan }},
+				{Label: "医生", Value: func(n *row) any { return care.StaffLabel(l, n.Value.By) }},
+			},
+		}.Show(l, in.Query)
+		if err != nil {
+			return out, err
+		}
+		shown := len(out.Table.Rows)
+		if in.Export {
+			shown = len(found)
+		}
+		l.Saw(in.Person, shown)
 		out.Name, err = nameOf(l, in.Person)
 		return out, err
 	})

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -21,15 +22,21 @@ type ProtectionPage struct {
 	Facts        screen.Summary
 	Why          screen.Field
 	Decisions    screen.Table
+	Searched     bool // Decisions is shown even without rows
 }
 
 // Frame leads back to the person's notes.
 func (p ProtectionPage) Frame(c *screen.Chrome) { c.Back = "/record/person/" + string(p.Person) }
 
+type protectionPageInput struct {
+	noteInput
+	list.Query
+}
+
 func protectionView() care.View {
 	return care.Show(care.View{
 		Name: "record.protection", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true,
-	}, func(l *care.Look, in noteInput) (out ProtectionPage, err error) {
+	}, func(l *care.Look, in protectionPageInput) (out ProtectionPage, err error) {
 		n, rec, err := find(l, in.Note)
 		if out.Closed = needsOpening(err); out.Closed {
 			if rec, err = l.Glance(Ref(in.Note)); err == nil {
@@ -53,7 +60,8 @@ func protectionView() care.View {
 		if out.Facts, err = noteTable(l, &n, n.At); err != nil {
 			return out, err
 		}
-		out.Decisions, err = decisionTable(l, "note", string(in.Note))
+		out.Searched = in.Search != ""
+		out.Decisions, err = decisionList(l, protectionPath+string(in.Note), "note", string(in.Note)).Show(l, in.Query)
 		return out, err
 	})
 }
@@ -78,104 +86,116 @@ func withheldMark(head *protocol.Head) *screen.Mark {
 	return &screen.Mark{Kind: screen.Warn, Text: "特别保护，暂不上传"}
 }
 
-// maxDecisions is how many of the latest decisions a table shows.
-const maxDecisions = 200
-
-func decisionTable(r protocol.Reader, index string, match ...string) (screen.Table, error) {
-	t := screen.Table{Caption: "特别保护复核记录", Columns: []screen.Column{
-		{Label: "时间"}, {Label: "医生"}, {Label: "复核结论"}, {Label: "解除原因"},
-	}}
-	q := protocol.Query{Kind: KindProtection, Index: index, Match: match, Latest: true}
-	found, more, err := care.First[Protection](r, q, maxDecisions)
-	t.Capped = more
-	for _, f := range found {
-		who, err := doctorName(r, f.Value.By)
-		if err != nil {
-			return t, err
-		}
-		outcome := screen.Cell{Text: "解除特别保护", Note: string(f.Value.Note)}
+func decisionList(r protocol.Reader, path, index string, match ...string) list.List[care.Found[Protection]] {
+	type row = care.Found[Protection]
+	outcome := func(f *row) any {
+		c := screen.Cell{Text: "解除特别保护", Note: string(f.Value.Note)}
 		if f.Value.Protected {
-			outcome.Text = "设为特别保护"
+			c.Text = "设为特别保护"
 		}
-		cells := []screen.Cell{{Text: screen.Stamp(f.Value.At)}, {Text: who}, outcome, {Text: f.Value.Why, Recorded: true}}
-		t.Rows = append(t.Rows, screen.Row{Cells: cells})
+		return c
 	}
-	return t, err
+	return list.List[row]{
+		Name:    "decisions",
+		Title:   "特别保护复核记录",
+		Path:    path,
+		History: true,
+		Rows:    care.Each[Protection](r, protocol.Query{Kind: KindProtection, Index: index, Match: match, Latest: true}),
+		Columns: []list.Column[row]{
+			{Label: "时间", Value: func(f *row) any { return f.Value.At }},
+			{Label: "医生", Value: func(f *row) any { return care.StaffLabel(r, f.Value.By) }},
+			{Label: "复核结论", Value: outcome},
+			{Label: "解除原因", Value: func(f *row) any { return f.Value.Why }},
+		},
+	}
 }
 
 // WithheldPage lists protected notes, without patient or content.
 type WithheldPage struct {
 	Table     screen.Table
-	Older     string       // path of the next page
+	Older     string       // the address that searches earlier notes
 	Decisions screen.Table // for a supervisor
 }
 
-// The label is not indexed, so a page ends after reading so many notes or finding so many rows.
-const (
-	withheldScan = 5000
-	withheldRows = 100
-)
+// withheldScan is how many notes one search reads, since the label is not indexed.
+const withheldScan = 5000
+
+const withheldPath = "/record/withheld"
+
+type withheldInput struct {
+	list.Query
+	Before int64 `json:"before,omitzero"` // Unix seconds
+}
 
 func withheldView() care.View {
-	type input struct {
-		Before int64 `json:"before,omitzero"` // Unix seconds
-	}
 	return care.Show(care.View{
 		Name: "record.withheld", Roles: care.Roles(care.Clinicians, care.Supervisor),
 		Purpose: care.ForCare, Personal: true,
-	}, func(l *care.Look, in input) (out WithheldPage, err error) {
-		out.Table = screen.Table{
-			Caption: "暂不上传的病历",
-			Columns: []screen.Column{{Label: "就诊时间"}, {Label: "医生"}, {Label: "复核结论"}},
-			Empty:   &screen.Empty{Icon: "shield-check", Title: "这段时间没有暂不上传的病历"},
+	}, func(l *care.Look, in withheldInput) (out WithheldPage, err error) {
+		found, older, err := withheldNotes(l, in.Before)
+		if err != nil {
+			return out, err
 		}
-		q := protocol.Query{Kind: Kind, Index: "all", Latest: true}
+		notes := list.List[list.Values]{
+			Title:   "暂不上传的病历",
+			Empty:   "这段时间没有暂不上传的病历",
+			Path:    withheldPath,
+			Columns: list.Positional([]string{"就诊时间", "医生", "复核结论"}),
+			Rows:    list.Mapped(list.Of(found), func(f care.Found[chart.Visit]) (list.Values, error) { return withheldRow(l, &f) }),
+			History: true,
+		}
 		if in.Before > 0 {
-			q.To = time.Unix(in.Before, 0)
+			notes.Filters = []screen.Field{{Name: "before", Value: strconv.FormatInt(in.Before, 10)}}
 		}
-		read, second := 0, int64(0)
-		for f, err := range care.Each[chart.Visit](l, q) {
-			rec, n := f.Record, f.Value
-			if err != nil {
-				return out, err
-			}
-			if full := read >= withheldScan || len(out.Table.Rows) >= withheldRows; full && n.At.Unix() < second {
-				out.Older = "/record/withheld?before=" + strconv.FormatInt(second, 10)
-				break
-			}
-			read, second = read+1, n.At.Unix()
-			if err := out.add(l, rec.Head(), &n); err != nil {
-				return out, err
-			}
+		if older > 0 {
+			out.Older = withheldPath + "?before=" + strconv.FormatInt(older, 10)
+			notes.Warnings = []screen.Notice{{Kind: screen.Info, Text: "已达查找上限，更早的病历尚未查找"}}
 		}
-		l.Saw("", len(out.Table.Rows))
+		if out.Table, err = notes.Show(l, in.Query); err != nil {
+			return out, err
+		}
+		l.Saw("", len(found))
 		if l.Actor.Role == care.Supervisor {
-			out.Decisions, err = decisionTable(l, "all")
+			out.Decisions, err = decisionList(l, withheldPath, "all").Show(l, in.Query)
 		}
 		return out, err
 	})
 }
 
-// add lists a protected note. In the county a clinician sees only their own.
-func (p *WithheldPage) add(l *care.Look, head *protocol.Head, n *chart.Visit) error {
-	supervisor := l.Actor.Role == care.Supervisor
-	if !care.Protected(head) || l.Site() == protocol.County && !supervisor && n.By != l.Actor.ID {
-		return nil
+// withheldNotes finds the protected ones among the latest notes before a time, which may be 0. If it leaves notes unread,
+// older is the time to continue with. In the county a clinician finds only their own.
+func withheldNotes(l *care.Look, before int64) (found []care.Found[chart.Visit], older int64, _ error) {
+	q := protocol.Query{Kind: Kind, Index: "all", Latest: true}
+	if before > 0 {
+		q.To = time.Unix(before, 0)
 	}
-	who, err := doctorName(l, n.By)
-	if err != nil {
-		return err
+	seesAll := l.Site() != protocol.County || l.Actor.Role == care.Supervisor
+	read, second := 0, int64(0)
+	for f, err := range care.Each[chart.Visit](l, q) {
+		if err != nil {
+			return nil, 0, err
+		}
+		if read >= withheldScan && f.Value.At.Unix() < second {
+			return found, second, nil
+		}
+		read, second = read+1, f.Value.At.Unix()
+		if care.Protected(f.Head()) && (seesAll || f.Value.By == l.Actor.ID) {
+			found = append(found, f)
+		}
 	}
-	q := protocol.Query{Kind: KindProtection, Index: "note", Match: []string{string(head.Ref.ID)}, Latest: true}
+	return found, 0, nil
+}
+
+func withheldRow(l *care.Look, n *care.Found[chart.Visit]) (list.Values, error) {
+	q := protocol.Query{Kind: KindProtection, Index: "note", Match: []string{string(n.Ref.ID)}, Latest: true}
 	last, _, err := care.One[Protection](l, q)
 	mark := screen.Mark{Kind: screen.Warn, Text: "自动标记，待复核"}
 	if last.Value.Protected {
 		mark = screen.Mark{Kind: screen.Calm, Text: "医生已确认保护"}
 	}
-	when := screen.Cell{Text: screen.Stamp(n.At)}
-	if !supervisor {
-		when.Href = protectionPath + string(head.Ref.ID)
+	when := screen.Cell{Text: screen.Stamp(n.Value.At)}
+	if l.Actor.Role != care.Supervisor {
+		when.Href = protectionPath + string(n.Ref.ID)
 	}
-	p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{when, {Text: who}, {Mark: &mark}}})
-	return err
+	return list.Values{Cells: []any{when, care.StaffLabel(l, n.Value.By), mark}}, err
 }

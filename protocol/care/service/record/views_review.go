@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -12,7 +13,6 @@ import (
 type FindingsPage struct {
 	Open []Finding
 	Done screen.Table
-	None *screen.Empty
 }
 
 // Finding is one that waits for an answer.
@@ -32,19 +32,21 @@ type (
 	judging  Judgement
 )
 
-// mostFindings is how many of a doctor's latest reviews are listed. Older ones are listed only while they are open.
-const mostFindings = 50
+type findingsInput struct {
+	replying
+	list.Query
+}
 
 func findings() care.View {
-	return care.Show(care.View{Name: "record.findings", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in replying) (FindingsPage, error) {
-		out := FindingsPage{Done: screen.Table{Caption: "历史抽查", Columns: []screen.Column{{Label: "病历"}, {Label: "结果"}, {Label: "您的答复"}}}}
+	v := care.View{Name: "record.findings", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
+	return care.Show(v, func(l *care.Look, in findingsInput) (out FindingsPage, err error) {
 		found, err := care.All[Review](l, protocol.Query{Kind: KindReview, Index: "by", Match: []string{string(l.Actor.ID)}, Latest: true})
-		for i := 0; i < len(found) && err == nil; i++ {
+		if err != nil {
+			return out, err
+		}
+		var closed []list.Values
+		for i := range found {
 			v, id := &found[i].Value, found[i].Ref.ID
-			if i >= mostFindings && v.State != Wanting {
-				out.Done.Capped = true
-				continue
-			}
 			switch v.State {
 			case Wanting:
 				f := Finding{Note: id, Written: screen.Stamp(v.At), Due: screen.Stamp(v.Due), Late: l.Now().After(v.Due), Words: v.Words,
@@ -56,18 +58,28 @@ func findings() care.View {
 					f.Missing = append(f.Missing, labelOf(name))
 				}
 				out.Open = append(out.Open, f)
+				l.Offers(v.Person)
 			case Good, Answered:
 				mark := screen.Mark{Kind: screen.Good, Text: "写得好"}
 				if v.State == Answered {
 					mark.Text = "已答复"
 				}
-				out.Done.Rows = append(out.Done.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(v.At), Href: "/record/note/" + string(id)}, {Mark: &mark}, {Text: v.Answer, Recorded: true}}})
+				note := screen.Cell{Text: screen.Stamp(v.At), Href: "/record/note/" + string(id)}
+				closed = append(closed, list.Values{Person: v.Person, Cells: []any{note, mark, v.Answer}})
 			}
-			l.Offers(v.Person)
 		}
-		if len(out.Open)+len(out.Done.Rows) == 0 {
-			out.None = &screen.Empty{Icon: "clipboard-list", Title: "尚未抽到您的病历", Text: "每周抽查各医生的部分病历，由其他科室医生评审"}
+		if len(closed) == 0 && len(out.Open) > 0 {
+			return out, nil
 		}
+		out.Done, err = list.List[list.Values]{
+			Title:   "历史抽查",
+			Empty:   "尚未抽到您的病历",
+			Hint:    "每周抽查各医生的部分病历，由其他科室医生评审",
+			Path:    "/record/findings",
+			Columns: list.Positional([]string{"病历", "结果", "您的答复"}),
+			Rows:    list.Of(closed),
+			Person:  (*list.Values).Patient,
+		}.Show(l, in.Query)
 		return out, err
 	})
 }

@@ -1,19 +1,17 @@
 package roll
 
 import (
-	"fmt"
 	"strconv"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
 // stalledAfter is how long an import may go without progress before its page calls it interrupted.
 const stalledAfter = 2 * time.Minute
-
-const importsListed = 50
 
 var phaseMarks = map[Phase]screen.Mark{
 	Running:     {Kind: screen.Info, Text: "正在导入"},
@@ -42,43 +40,32 @@ func staffName(r protocol.Reader, id care.ID) (string, error) {
 }
 
 // ImportsPage lists imports, newest first.
-type ImportsPage struct {
-	Table screen.Table
-	Older string // the address of the next page
-}
+type ImportsPage struct{ Table screen.Table }
 
-type pageQuery struct {
-	After string `json:"after,omitempty"`
-}
-
-func importList(l *care.Look, in pageQuery) (ImportsPage, error) {
+func importList(l *care.Look, in list.Query) (ImportsPage, error) {
 	q := protocol.Query{Kind: KindImport, Index: "all", Latest: true}
 	if l.Actor.Role == care.Doctor {
 		q.Index, q.Match = "by", []string{string(l.Actor.ID)}
 	}
-	found, next, err := care.List[Import](l, q, importsListed, in.After)
-	if err != nil {
-		return ImportsPage{}, fmt.Errorf("list imports: %w", err)
+	type row = care.Found[Import]
+	t, err := list.List[row]{
+		Title:   "居民导入记录",
+		Empty:   "尚未导入居民",
+		Path:    importsPath,
+		History: true,
+		Rows:    care.Each[Import](l, q),
+		Columns: []list.Column[row]{
+			{Label: "时间", Value: func(f *row) any { return f.Value.At }, Link: func(f *row) string { return ImportPath(f.Ref.ID) }},
+			{Label: "名册", Value: func(f *row) any { return list.Word(tableTitles[f.Value.Table]) }},
+			{Label: "导入人", Value: func(f *row) any { return care.StaffLabel(l, f.Value.By) }},
+			{Label: "行数", Numeric: true, Value: func(f *row) any { return f.Value.Rows }},
+			{Label: "状态", Value: func(f *row) any { return f.Value.mark(l.Now()) }},
+		},
+	}.Show(l, in)
+	if t.Empty != nil {
+		t.Empty.General = true
 	}
-	page := ImportsPage{Older: next, Table: screen.Table{
-		Caption: "居民导入记录",
-		Columns: []screen.Column{{Label: "时间"}, {Label: "名册"}, {Label: "导入人"}, {Label: "行数", Numeric: true}, {Label: "状态"}},
-		Empty:   &screen.Empty{Icon: "clipboard-list", Title: "尚未导入居民", General: true},
-	}}
-	for _, f := range found {
-		by, err := staffName(l, f.Value.By)
-		if err != nil {
-			return page, err
-		}
-		page.Table.Rows = append(page.Table.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: screen.Stamp(f.Value.At), Href: ImportPath(f.Ref.ID)},
-			{Text: tableTitles[f.Value.Table]},
-			{Text: by, Recorded: true},
-			{Text: strconv.Itoa(f.Value.Rows)},
-			{Mark: f.Value.mark(l.Now())},
-		}})
-	}
-	return page, nil
+	return ImportsPage{t}, err
 }
 
 // ImportPage is one import's progress and outcome.

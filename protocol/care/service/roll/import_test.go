@@ -36,6 +36,10 @@ func TestCountyImportsForAllVillages(t *testing.T) {
 	equal(t, "counts", page.Counts, roll.Counts{Added: 3, Refused: 1})
 	equal(t, "imports", len(caretest.Show[roll.ImportsPage](c.County(), operator, "roll.imports", form{}).Table.Rows), 1)
 	c.County().Refused("no-such-import", doctor, roll.ActWithdraw, roll.ImportQuery{Import: i.id})
+	c.bring(lines[:2]...)
+	listed := caretest.Show[roll.ImportsPage](c.County(), operator, "roll.imports", form{}).Table.Rows
+	equal(t, "imports of two lists", len(listed), 2)
+	equal(t, "rows of the latest", listed[0].Cells[3].Text, "1")
 }
 
 func TestDoctorImportsOnlyTheirOwnVillage(t *testing.T) {

@@ -13,7 +13,7 @@ var screens embed.FS
 func Service() care.Service {
 	const office care.Channels = "desk,portal"
 	return care.Service{
-		Name: "roll", Title: "批量导入", Screens: screens, Views: []care.View{list(), one(), model(), fees()},
+		Name: "roll", Title: "批量导入", Screens: screens, Views: []care.View{listView(), one(), model(), fees()},
 		Pages: []care.Page{
 			{Path: "/roll", Channels: office, View: "roll.list", Template: "roll/list", Title: "批量导入",
 				Entry: &care.Entry{Group: care.MenuSystem, Icon: "clipboard-list", Label: "批量导入", Order: 94}},

@@ -14,7 +14,7 @@ type ListPage struct{ Tiles screen.Tiles }
 
 var bringers = []care.Role{care.Operator, care.Doctor, care.Pharmacist}
 
-func list() care.View {
+func listView() care.View {
 	return care.Show(care.View{Name: "roll.list", Roles: bringers, Purpose: care.ForOperations}, func(l *care.Look, _ struct{}) (ListPage, error) {
 		page := ListPage{screen.Tiles{Label: "批量导入"}}
 		for _, t := range Tables {

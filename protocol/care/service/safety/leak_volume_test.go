@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/list"
 )
 
 // wholeCounty is a store in which every leak has listed countyPeople people.
@@ -32,11 +33,11 @@ func (w wholeCounty) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 func TestLeakPageCountsAWholeCounty(t *testing.T) {
 	caretest.New(t, staff(), people(0), Service(nobody)).County().Look(func(r protocol.Reader) error {
 		var page LeakPage
-		err := page.reached(&care.Look{Reader: wholeCounty{r}, Actor: sure}, &leakInput{Matter: "m1", Page: 2}, &Leak{})
+		err := page.reached(&care.Look{Reader: wholeCounty{r}, Actor: sure}, &leakInput{Matter: "m1", Query: list.Query{Page: 2}}, &Leak{})
 		if err != nil {
 			return err
 		}
-		if listed := page.Counts.Rows[1].Value; listed != "100001" || len(page.People.Rows) != shownPeople || !page.Begin {
+		if listed := page.Counts.Rows[1].Value; listed != "100001" || len(page.People.Rows) != 50 || !page.Begin {
 			t.Errorf("%s listed, %d rows, telling offered: %v", listed, len(page.People.Rows), page.Begin)
 		}
 		left, err := untold(wholeCounty{r}, "m1")

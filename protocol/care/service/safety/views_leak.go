@@ -3,10 +3,12 @@ package safety
 import (
 	"cmp"
 	"errors"
+	"iter"
 	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/mask"
 )
@@ -26,7 +28,7 @@ type LeakPage struct {
 
 type leakInput struct {
 	Matter care.ID `json:"matter"`
-	Page   int     `json:"page,omitzero"`
+	list.Query
 	Facts
 	Staff  string `json:"staff,omitempty"`
 	From   string `json:"from,omitempty"`
@@ -57,8 +59,6 @@ func (f *Facts) summary(title string) screen.Summary {
 var toldMarks = map[Told]screen.Mark{Listed: {Kind: screen.Calm, Text: "尚未通知"}, Sent: {Kind: screen.Good, Text: "发了短信"},
 	Waiting: {Kind: screen.Warn, Text: "等村医当面告知"}, Knows: {Kind: screen.Good, Text: "本人知道了"}}
 
-const shownPeople = 50
-
 func leakPage() care.View {
 	return care.Show(care.View{Name: "safety.leak", Reads: 4, Roles: care.Roles(care.Security, care.Supervisor), Purpose: care.ForOperations, Personal: true, Place: care.InCounty},
 		func(l *care.Look, in leakInput) (LeakPage, error) {
@@ -88,23 +88,18 @@ func leakPage() care.View {
 		})
 }
 
-func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) error {
+func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) (err error) {
 	p.Counts.Title = "通知了几个人"
-	p.People = screen.Table{Caption: "受影响的人", Columns: []screen.Column{{Label: "姓名"}, {Label: "站点"}, {Label: "告知"}, {Label: "时间"}},
-		Empty: &screen.Empty{Icon: "users", Title: "尚未列出受影响的人"}}
-	var all []care.Found[Reached]
+	var byState []iter.Seq2[care.Found[Reached], error]
+	people := 0
 	for _, state := range []Told{Waiting, Listed, Sent, Knows} {
 		q := reachedBy(in.Matter, state)
 		n, err := care.Tally(l, q)
 		if err != nil {
 			return err
 		}
-		some, _, err := care.First[Reached](l, q, screen.ItemsThrough(shownPeople, in.Page)-len(all)) // the pager leads on
-		if err != nil {
-			return err
-		}
 		p.Counts.Rows = append(p.Counts.Rows, screen.SummaryRow{Key: toldMarks[state].Text, Value: strconv.Itoa(n)})
-		all = append(all, some...)
+		byState, people = append(byState, care.Each[Reached](l, q)), people+n
 	}
 	for i := range k.Reach {
 		if !k.Reach[i].Over {
@@ -115,22 +110,23 @@ func (p *LeakPage) reached(l *care.Look, in *leakInput, k *Leak) error {
 	if k.Spared != "" {
 		p.Counts.Rows = append(p.Counts.Rows, screen.SummaryRow{Key: "为什么不用通知居民", Value: k.Spared})
 	}
-	shown, pager := screen.WindowOfPrefix(all, shownPeople, in.Page, func(n int) string { return "/safety/leak/" + string(in.Matter) + "?page=" + strconv.Itoa(n) })
-	p.People.Pager = pager
-	for _, f := range shown {
-		person, err := care.ReadOrNone[care.Person](l, care.ResidentRef(f.Value.Person))
-		if err != nil {
-			return err
-		}
-		mark, when := toldMarks[f.Value.State], ""
-		if !f.Value.Told.IsZero() {
-			when = screen.Stamp(f.Value.Told)
-		}
-		p.People.Rows = append(p.People.Rows, screen.Row{Cells: []screen.Cell{{Text: mask.Name(person.Name)}, {Text: care.SiteLabel(l, f.Value.Home)}, {Mark: &mark}, {Text: when}}})
-		l.Listed(f.Value.Person)
-	}
-	p.Begin = k.Telling.IsZero() && k.Spared == "" && len(all) > 0 && l.Actor.Role == care.Security
-	return nil
+	p.Begin = k.Telling.IsZero() && k.Spared == "" && people > 0 && l.Actor.Role == care.Security
+	p.People, err = list.List[list.Values]{
+		Title:   "受影响的人",
+		Empty:   "尚未列出受影响的人",
+		Path:    "/safety/leak/" + string(in.Matter),
+		History: true,
+		Columns: list.Positional([]string{"姓名", "站点", "告知", "时间"}),
+		Rows:    list.Mapped(list.Join(byState...), func(f care.Found[Reached]) (list.Values, error) { return reachedRow(l, &f.Value) }),
+		Person:  (*list.Values).Patient,
+	}.Show(l, in.Query)
+	return err
+}
+
+func reachedRow(r protocol.Reader, w *Reached) (list.Values, error) {
+	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(w.Person))
+	cells := []any{mask.Name(p.Name), list.Word(care.SiteLabel(r, w.Home)), toldMarks[w.State], w.Told}
+	return list.Values{Person: w.Person, Cells: cells}, err
 }
 
 func (p *LeakPage) forms(in *leakInput, k *Leak, fresh bool) {
@@ -240,37 +236,46 @@ type Visits struct {
 }
 
 func visits() care.View {
-	return care.Show(care.View{Name: "safety.visits", Roles: []care.Role{care.Doctor}, Purpose: care.ForOperations, Personal: true, Place: care.AtStation}, func(l *care.Look, _ struct{}) (VisitsPage, error) {
+	return care.Show(care.View{Name: "safety.visits", Roles: []care.Role{care.Doctor}, Purpose: care.ForOperations, Personal: true, Place: care.AtStation}, func(l *care.Look, in list.Query) (VisitsPage, error) {
 		page := VisitsPage{None: screen.Empty{Icon: "circle-check", Title: "没有要当面告知的人"}}
 		all, err := care.All[Reached](l, protocol.Query{Kind: KindReached, Index: "home", Match: []string{string(l.Site()), string(Waiting)}})
 		if err != nil {
 			return page, err
 		}
-		at := map[care.ID]int{}
+		var leaks []care.ID
+		people := map[care.ID][]Reached{}
 		for _, f := range all {
-			n, known := at[f.Value.Leak]
-			if !known {
-				k, err := readLeak(l, f.Value.Leak)
-				if err != nil {
-					return page, err
-				}
-				n, at[f.Value.Leak] = len(page.Leaks), len(page.Leaks)
-				page.Leaks = append(page.Leaks, Visits{k.summary("请把这些告诉本人"), screen.Table{Caption: "要当面告知的人", Columns: []screen.Column{{Label: "姓名"}, {Label: "电话"}, {Label: "操作", Hidden: true}}}})
+			if people[f.Value.Leak] == nil {
+				leaks = append(leaks, f.Value.Leak)
 			}
-			row, err := visitRow(l, &f.Value)
+			people[f.Value.Leak] = append(people[f.Value.Leak], f.Value)
+		}
+		for _, id := range leaks {
+			k, err := readLeak(l, id)
 			if err != nil {
 				return page, err
 			}
-			page.Leaks[n].Table.Rows = append(page.Leaks[n].Table.Rows, row)
+			t, err := list.List[list.Values]{
+				Name:    string(id),
+				Title:   "要当面告知的人",
+				Path:    "/safety/visits",
+				Columns: list.Headed([]screen.Column{{Label: "姓名"}, {Label: "电话"}, {Label: "操作", Hidden: true}}),
+				Rows:    list.Mapped(list.Of(people[id]), func(w Reached) (list.Values, error) { return visitRow(l, &w) }),
+				Person:  (*list.Values).Patient,
+			}.Show(l, in)
+			if err != nil {
+				return page, err
+			}
+			page.Leaks = append(page.Leaks, Visits{k.summary("请把这些告诉本人"), t})
 		}
 		return page, nil
 	})
 }
 
-func visitRow(l *care.Look, w *Reached) (screen.Row, error) {
+func visitRow(l *care.Look, w *Reached) (list.Values, error) {
 	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(w.Person))
-	l.Listed(w.Person)
 	done := screen.Button{Label: "已当面告知", Icon: "check", Action: "/do/safety.told", Fields: []screen.Hidden{
 		{Name: "leak", Value: string(w.Leak)}, {Name: "person", Value: string(w.Person)}, {Name: "next", Value: "/safety/visits"}}}
-	return screen.Row{Cells: []screen.Cell{{Text: p.Name, Href: "/identity/person/" + string(w.Person)}, {Text: mask.Phone(p.Phone)}, {Buttons: []screen.Button{done}}}}, err
+	name := screen.Cell{Text: p.Name, Href: "/identity/person/" + string(w.Person)}
+	return list.Row(w.Person, []screen.Cell{name, {Text: mask.Phone(p.Phone)}, {Buttons: []screen.Button{done}}}), err
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -20,9 +21,12 @@ type MinePage struct {
 }
 
 func mine() care.View {
-	return care.Show(care.View{Name: "signature.mine", Reads: 5, Roles: care.Signers, Purpose: care.ForOperations}, func(l *care.Look, _ struct{}) (MinePage, error) {
+	return care.Show(care.View{Name: "signature.mine", Reads: 5, Roles: care.Signers, Purpose: care.ForOperations}, func(l *care.Look, in list.Query) (MinePage, error) {
 		all, err := keysOf(l, l.Actor.ID)
-		page := MinePage{New: true, Keys: keyTable("我的签名证书", all, nil, l.Now()), Reason: reason(),
+		if err != nil {
+			return MinePage{}, err
+		}
+		page := MinePage{New: true, Reason: reason(),
 			Fields: []screen.Field{
 				{Name: "secret.text", Label: "签名密码", Hint: "至少 8 位，要有字母和数字；不要和登录密码相同", Type: "password", Autocomplete: "new-password", MaxLength: mostPassword},
 				{Name: "secret.again", Label: "再输入一遍", Type: "password", Autocomplete: "new-password", MaxLength: mostPassword},
@@ -41,6 +45,7 @@ func mine() care.View {
 				}
 			}
 		}
+		page.Keys, err = keyList("我的签名证书", "/signature/mine", all, l.Now()).Show(l, in)
 		return page, err
 	})
 }
@@ -58,21 +63,22 @@ func standing(k *Key, now time.Time) screen.Notice {
 
 func reason() screen.Field { return screen.Field{Name: "reason", Label: "原因", MaxLength: 200} }
 
-func keyTable(caption string, all []care.Found[Key], names map[care.ID]string, now time.Time) screen.Table {
-	t := screen.Table{Caption: caption, Columns: []screen.Column{{Label: "申请时间"}, {Label: "状态"}, {Label: "有效期到"}, {Label: "停用时间"}},
-		Empty: &screen.Empty{Icon: "pencil", Title: "暂无签名证书", Text: "申请后显示在这里"}}
-	if names != nil {
-		t.Columns = slices.Insert(t.Columns, 0, screen.Column{Label: "姓名"})
+type keyRow = care.Found[Key]
+
+func keyList(title, path string, all []keyRow, now time.Time) list.List[keyRow] {
+	return list.List[keyRow]{
+		Title: title,
+		Empty: "暂无签名证书",
+		Hint:  "申请后显示在这里",
+		Path:  path,
+		Rows:  list.Of(all),
+		Columns: []list.Column[keyRow]{
+			{Label: "申请时间", Value: func(k *keyRow) any { return k.Value.Asked }},
+			{Label: "状态", Value: func(k *keyRow) any { return screen.Cell{Mark: new(markOf(&k.Value, now)), Note: k.Value.Reason} }},
+			{Label: "有效期到", Value: func(k *keyRow) any { return k.Value.Until }},
+			{Label: "停用时间", Value: func(k *keyRow) any { return k.Value.Ended }},
+		},
 	}
-	for _, k := range all {
-		mark := markOf(&k.Value, now)
-		cells := []screen.Cell{{Text: screen.Stamp(k.Value.Asked)}, {Mark: &mark, Note: k.Value.Reason}, {Text: screen.Stamp(k.Value.Until)}, {Text: screen.Stamp(k.Value.Ended)}}
-		if names != nil {
-			cells = slices.Insert(cells, 0, screen.Cell{Text: names[k.Value.Holder], Note: string(k.Value.Holder), Href: "/signature/key/" + string(k.Ref.ID)})
-		}
-		t.Rows = append(t.Rows, screen.Row{Cells: cells})
-	}
-	return t
 }
 
 func markOf(k *Key, now time.Time) screen.Mark {
@@ -92,21 +98,22 @@ type KeysPage struct{ Waiting, All screen.Table }
 
 func keys() care.View {
 	return care.Show(care.View{Name: "signature.keys", Reads: 5, Roles: []care.Role{care.Security, care.Auditor}, Purpose: care.ForOperations, Place: care.InCounty},
-		func(l *care.Look, _ struct{}) (page KeysPage, err error) {
+		func(l *care.Look, in list.Query) (page KeysPage, err error) {
 			all, err := care.All[Key](l, protocol.Query{Kind: KindKey, Index: "all", Latest: true})
 			if err != nil {
 				return page, err
 			}
-			names := map[care.ID]string{}
-			for _, k := range all {
-				if names[k.Value.Holder], err = nameOf(l, k.Value.Holder); err != nil {
-					return page, err
-				}
-			}
-			split := slices.DeleteFunc(slices.Clone(all), func(k care.Found[Key]) bool { return k.Value.State != Asked })
-			page.Waiting, page.All = keyTable("等待核准", split, names, l.Now()), keyTable("全部签名证书", all, names, l.Now())
-			page.Waiting.Empty = &screen.Empty{Icon: "circle-check", Title: "没有等待核准的申请"}
-			return page, nil
+			holder := list.Column[keyRow]{Label: "姓名", Value: func(k *keyRow) any {
+				id := k.Value.Holder
+				return screen.Cell{Text: care.StaffLabel(l, id), Note: string(id), Href: "/signature/key/" + string(k.Ref.ID)}
+			}}
+			every := keyList("全部签名证书", "/signature/keys", all, l.Now())
+			every.Columns = slices.Insert(every.Columns, 0, holder)
+			waiting := every
+			waiting.Name, waiting.Title, waiting.Empty, waiting.Hint = "waiting", "等待核准", "没有等待核准的申请", ""
+			waiting.Keep = func(k *keyRow) bool { return k.Value.State == Asked }
+			tables, err := list.ShowAll(l, in, waiting.Show, every.Show)
+			return KeysPage{Waiting: tables[0], All: tables[1]}, err
 		})
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -33,7 +34,7 @@ type Taught struct {
 
 func taught() care.View {
 	return care.Show(care.View{Name: "speech.taught", Roles: care.Roles(care.Doctor), Purpose: care.ForOperations, Place: care.AtStation},
-		func(l *care.Look, _ struct{}) (Taught, error) {
+		func(l *care.Look, in list.Query) (Taught, error) {
 			known, err := phrases(l)
 			if err != nil {
 				return Taught{}, err
@@ -41,19 +42,34 @@ func taught() care.View {
 			out := Taught{
 				Command: screen.Field{Name: "command", Label: "对应功能", Type: "select"},
 				Words:   screen.Field{Name: "words", Label: "指令文本", Hint: "例如：我想睇医生", MaxLength: 20, Width: 20},
-				Table: screen.Table{Caption: "已录入指令", Columns: []screen.Column{{Label: "指令文本"}, {Label: "对应功能"}, {Label: "时间"}, {Label: "处理", Hidden: true}},
-					Empty: &screen.Empty{Icon: "mic", Title: "暂无已教的说法", Text: "屏幕本来就听得懂普通话和粤语的常用说法。口音重或讲客家话、潮汕话，请在这里各录两三遍。"}},
 			}
 			for _, c := range Commands {
 				out.Command.Options = append(out.Command.Options, screen.Option{Value: c.Name, Label: c.Label})
 			}
-			for i := range known {
-				p := &known[i].Value
-				out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: p.Words}, {Text: labelOf(p.Command)}, {Text: screen.Chrome{}.Stamp(p.At)},
-					{Buttons: []screen.Button{{Label: "删除", Icon: "trash-2", Action: "/do/speech.forget", Fields: []screen.Hidden{{Name: "id", Value: string(known[i].Ref.ID)}}}}}}})
-			}
-			return out, nil
+			out.Table, err = phraseList(known).Show(l, in)
+			return out, err
 		})
+}
+
+func phraseList(known []care.Found[Phrase]) list.List[care.Found[Phrase]] {
+	type row = care.Found[Phrase]
+	remove := func(p *row) any {
+		id := []screen.Hidden{{Name: "id", Value: string(p.Ref.ID)}}
+		return screen.Cell{Buttons: []screen.Button{{Label: "删除", Icon: "trash-2", Action: "/do/speech.forget", Fields: id}}}
+	}
+	return list.List[row]{
+		Title: "已录入指令",
+		Empty: "暂无已教的说法",
+		Hint:  "屏幕本来就听得懂普通话和粤语的常用说法。口音重或讲客家话、潮汕话，请在这里各录两三遍。",
+		Path:  Path,
+		Rows:  list.Of(known),
+		Columns: []list.Column[row]{
+			{Label: "指令文本", Value: func(p *row) any { return p.Value.Words }},
+			{Label: "对应功能", Value: func(p *row) any { return list.Word(labelOf(p.Value.Command)) }},
+			{Label: "时间", Value: func(p *row) any { return p.Value.At }},
+			{Label: "处理", PageOnly: true, Value: remove},
+		},
+	}
 }
 
 func heard() care.View {

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -13,6 +14,7 @@ const clientsPath = "/subscribers/fhir"
 
 // ClientsQuery is the input of subscribers.fhir.
 type ClientsQuery struct {
+	list.Query
 	Edit string `json:"edit,omitempty"`
 }
 
@@ -31,34 +33,34 @@ func clientsView() care.View {
 		Purpose: care.ForOperations, Place: care.InCounty,
 	}
 	return care.Show(v, func(l *care.Look, in ClientsQuery) (p ClientsPage, err error) {
-		p.Clients = screen.Table{
-			Caption: "FHIR 客户端",
-			Columns: []screen.Column{{Label: "系统"}, {Label: "授权范围"}, {Label: "状态"}, {Label: "操作", Hidden: true}},
-			Empty:   &screen.Empty{Icon: "send", Title: "尚未登记 FHIR 客户端", Text: "由安全管理员登记监管平台或省平台的公钥"},
-		}
 		found, err := collect[Client](l, protocol.Query{Kind: KindClient, Index: "all"})
 		if err != nil {
 			return p, err
 		}
-		var edited Client
-		for _, f := range found {
-			row, err := clientRow(l, &f.Value)
-			if err != nil {
-				return p, err
-			}
-			if p.Clients.Rows = append(p.Clients.Rows, row); f.Value.Name == in.Edit {
-				edited = f.Value
-			}
-		}
 		if l.Actor.Role == care.Security {
+			var edited Client
+			if i := slices.IndexFunc(found, func(f care.Found[Client]) bool { return f.Value.Name == in.Edit }); i >= 0 {
+				edited = found[i].Value
+			}
 			p.form(&edited)
 		}
-		p.Subscriptions, err = subscriptionTable(l)
+		p.Clients, err = list.List[list.Values]{
+			Title:   "FHIR 客户端",
+			Empty:   "尚未登记 FHIR 客户端",
+			Hint:    "由安全管理员登记监管平台或省平台的公钥",
+			Path:    clientsPath,
+			Columns: list.Headed([]screen.Column{{Label: "系统"}, {Label: "授权范围"}, {Label: "状态"}, {Label: "操作", Hidden: true}}),
+			Rows:    list.Mapped(list.Of(found), func(f care.Found[Client]) (list.Values, error) { return clientRow(l, &f.Value) }),
+		}.Show(l, in.Query)
+		if err != nil {
+			return p, err
+		}
+		p.Subscriptions, err = subscriptionTable(l, in.Query)
 		return p, err
 	})
 }
 
-func clientRow(l *care.Look, c *Client) (screen.Row, error) {
+func clientRow(l *care.Look, c *Client) (list.Values, error) {
 	state := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "可以访问"}}
 	err := care.MayGive(l, ClientPartner(c.Name))
 	if refusal, refused := protocol.AsRefusal(err); refused {
@@ -75,7 +77,7 @@ func clientRow(l *care.Look, c *Client) (screen.Row, error) {
 		buttons = nil
 	}
 	cells := []screen.Cell{{Text: c.Title, Note: c.Name}, {Text: strings.Join(c.Reads, ", ")}, state, {Buttons: buttons}}
-	return screen.Row{Cells: cells}, err
+	return list.Row("", cells), err
 }
 
 func (p *ClientsPage) form(c *Client) {
@@ -101,22 +103,31 @@ func (p *ClientsPage) form(c *Client) {
 	}
 }
 
-func subscriptionTable(r protocol.Reader) (screen.Table, error) {
+// subscriptionTable is empty if there are no subscriptions.
+func subscriptionTable(l *care.Look, in list.Query) (screen.Table, error) {
+	all, err := Subscriptions(l, "")
+	if len(all) == 0 {
+		return screen.Table{}, err
+	}
 	marks := map[string]*screen.Mark{
 		"active": {Kind: screen.Good, Text: "订阅中"},
 		"error":  {Kind: screen.Bad, Text: "通知失败，正在重试"},
 		"off":    {Kind: screen.Info, Text: "已停止"},
 	}
-	t := screen.Table{
-		Caption: "FHIR 订阅",
-		Columns: []screen.Column{{Label: "系统"}, {Label: "资源类型"}, {Label: "通知地址"}, {Label: "状态"}},
+	resource := func(s *Subscription) any {
+		name, _, _ := strings.Cut(s.Criteria, "?")
+		return name
 	}
-	all, err := Subscriptions(r, "")
-	for _, s := range all {
-		resource, _, _ := strings.Cut(s.Criteria, "?")
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: s.Client}, {Text: resource}, {Text: s.Endpoint}, {Mark: marks[s.Status(r.Now())], Note: s.Error},
-		}})
-	}
-	return t, err
+	return list.List[Subscription]{
+		Name:  "subscriptions",
+		Title: "FHIR 订阅",
+		Path:  clientsPath,
+		Rows:  list.Of(all),
+		Columns: []list.Column[Subscription]{
+			{Label: "系统", Value: func(s *Subscription) any { return s.Client }},
+			{Label: "资源类型", Value: resource},
+			{Label: "通知地址", Value: func(s *Subscription) any { return s.Endpoint }},
+			{Label: "状态", Value: func(s *Subscription) any { return screen.Cell{Mark: marks[s.Status(l.Now())], Note: s.Error} }},
+		},
+	}.Show(l, in)
 }

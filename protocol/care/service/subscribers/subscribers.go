@@ -15,6 +15,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/enrol"
 )
@@ -77,7 +78,7 @@ func Service(roster ...care.Service) care.Service {
 		Kinds: []care.Kind{{Record: Subscriber{}, KindSpec: protocol.KindSpec{Kind: KindSubscriber, Class: protocol.ClassInternal, Retention: protocol.RetainAudit,
 			Indexes: []protocol.Index{{Name: "all"}}}, Decider: care.Security}},
 		Actions: []care.Action{admit(), end()},
-		Views:   []care.View{list(), data(roster)}, Partners: partners,
+		Views:   []care.View{listView(), data(roster)}, Partners: partners,
 		Pages: []care.Page{{Path: "/subscribers", Channels: "portal", View: "subscribers.list", Template: "subscribers/list", Title: "外部订阅",
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "外部订阅", Order: 92}}},
 	}))
@@ -178,30 +179,24 @@ type List struct {
 	Reads  screen.Choices
 }
 
-func list() care.View {
+func listView() care.View {
 	return care.Show(care.View{
 		Name: "subscribers.list", Roles: care.Roles(care.Security, care.Operator, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty,
-	}, func(l *care.Look, _ struct{}) (List, error) {
-		out := List{Table: screen.Table{Caption: "外部订阅", Columns: []screen.Column{{Label: "系统"}, {Label: "简称"}, {Label: "为什么需要"}, {Label: "状态"}, {Label: "操作", Hidden: true}},
-			Empty: &screen.Empty{Icon: "send", Title: "没有外部系统在订阅", Text: "订阅的系统只知道哪类记录有变化，看不到姓名、号码和内容"}}}
+	}, func(l *care.Look, in list.Query) (out List, err error) {
 		all, err := All(l)
-		for i := range all {
-			s := &all[i]
-			mark, why, stop := screen.Mark{Kind: screen.Info, Text: "已停止"}, "", screen.Cell{}
-			if s.Key != "" {
-				mark = screen.Mark{Kind: screen.Good, Text: "可以订阅"}
-				held := care.MayGive(l, care.SubscriberPartner(s.Name))
-				if refusal, refused := protocol.AsRefusal(held); refused {
-					mark, why = screen.Mark{Kind: screen.Bad, Text: "已暂停"}, refusal.Words
-				} else if held != nil {
-					return out, held
-				}
-				if l.Actor.Role == care.Security {
-					stop.Buttons = []screen.Button{{Label: "停止", Action: "/do/subscribers.end", Fields: []screen.Hidden{{Name: "name", Value: s.Name}, {Name: "next", Value: "/subscribers"}}}}
-				}
-			}
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: s.Title}, {Text: s.Name}, {Text: s.Why, Recorded: true}, {Mark: &mark, Note: why}, stop}})
+		if err != nil {
+			return out, err
 		}
+		out.Table, err = list.List[list.Values]{
+			Title: "外部订阅",
+			Empty: "没有外部系统在订阅",
+			Hint:  "订阅的系统只知道哪类记录有变化，看不到姓名、号码和内容",
+			Path:  "/subscribers",
+			Rows:  list.Mapped(list.Of(all), func(s Subscriber) (list.Values, error) { return s.row(l) }),
+			Columns: list.Headed([]screen.Column{
+				{Label: "系统"}, {Label: "简称"}, {Label: "为什么需要"}, {Label: "状态"}, {Label: "操作", Hidden: true},
+			}),
+		}.Show(l, in)
 		if l.Actor.Role == care.Security {
 			out.Reads = screen.Choices{
 				Name: "reads", Legend: "监管数据范围", Many: true,
@@ -215,4 +210,22 @@ func list() care.View {
 		}
 		return out, err
 	})
+}
+
+func (s *Subscriber) row(l *care.Look) (list.Values, error) {
+	mark, why, stop := screen.Mark{Kind: screen.Info, Text: "已停止"}, "", screen.Cell{}
+	if s.Key != "" {
+		mark = screen.Mark{Kind: screen.Good, Text: "可以订阅"}
+		err := care.MayGive(l, care.SubscriberPartner(s.Name))
+		if refusal, refused := protocol.AsRefusal(err); refused {
+			mark, why = screen.Mark{Kind: screen.Bad, Text: "已暂停"}, refusal.Words
+		} else if err != nil {
+			return list.Values{}, err
+		}
+		if l.Actor.Role == care.Security {
+			fields := []screen.Hidden{{Name: "name", Value: s.Name}, {Name: "next", Value: "/subscribers"}}
+			stop.Buttons = []screen.Button{{Label: "停止", Action: "/do/subscribers.end", Fields: fields}}
+		}
+	}
+	return list.Row("", []screen.Cell{{Text: s.Title}, {Text: s.Name}, {Text: s.Why, Recorded: true}, {Mark: &mark, Note: why}, stop}), nil
 }

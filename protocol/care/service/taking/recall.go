@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -113,30 +114,40 @@ func (p RecallPage) PageTitle() string { return p.Name }
 
 type medicineInput struct {
 	Medicine care.ID `json:"medicine"`
+	list.Query
 }
 
 func recallPage() care.View {
 	return care.Show(care.View{Name: "taking.recalled", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation,
-		Personal: true, Shared: true}, func(l *care.Look, in medicineInput) (RecallPage, error) {
-		out := RecallPage{Table: screen.Table{Caption: "在用患者", Columns: []screen.Column{{Label: "居民"}, {Label: "用法用量"}}, Empty: &screen.Empty{Icon: "circle-check", Title: "没有人在用这种药了"}}}
+		Personal: true, Shared: true}, func(l *care.Look, in medicineInput) (out RecallPage, _ error) {
 		m, found, err := chart.FindMedicine(l, in.Medicine)
-		if err != nil || !found {
+		if err != nil {
 			return out, err
 		}
-		out.Name = m.Generic + " " + m.Strength
-		takes, err := having(l, in.Medicine)
-		var people []care.ID
-		for i := 0; i < len(takes) && err == nil; i++ {
-			t := &takes[i].Value
-			var p care.Person
-			p, err = care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
+		var takes []care.Found[chart.MedicationStatement]
+		if found {
+			out.Name = m.Generic + " " + m.Strength
+			if takes, err = having(l, in.Medicine); err != nil {
+				return out, err
+			}
+		}
+		row := func(f care.Found[chart.MedicationStatement]) (list.Values, error) {
+			t := &f.Value
+			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(t.Person))
 			if care.Nameable(m.Generic) == "" { // the heading would tell everybody's condition
 				p.Name = "居民"
 			}
-			people = append(people, t.Person)
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: p.Name, Href: "/taking/person/" + string(t.Person)}, {Text: t.Amount, Note: oftenOf(t)}}})
+			name := screen.Cell{Text: p.Name, Href: "/taking/person/" + string(t.Person)}
+			return list.Row(t.Person, []screen.Cell{name, {Text: t.Amount, Note: oftenOf(t)}}), err
 		}
-		l.Listed(people...)
+		out.Table, err = list.List[list.Values]{
+			Title:   "在用患者",
+			Empty:   "没有人在用这种药了",
+			Path:    "/taking/recall/" + string(in.Medicine),
+			Columns: list.Positional([]string{"居民", "用法用量"}),
+			Rows:    list.Mapped(list.Of(takes), row),
+			Person:  (*list.Values).Patient,
+		}.Show(l, in.Query)
 		return out, err
 	})
 }

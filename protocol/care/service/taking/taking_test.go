@@ -196,7 +196,7 @@ func TestWhoTakesARecalledMedicineHearsOfIt(t *testing.T) {
 	if told := notices(t, v01); len(told) != 1 || strings.Contains(told[0].Text, "沙坦") || told[0].About.ID != pills {
 		t.Errorf("she hears %+v", told)
 	}
-	if page := caretest.Show[RecallPage](v01, doctor, "taking.recalled", medicineInput{"valsartan"}); len(page.Table.Rows) != 1 || page.Table.Rows[0].Cells[0].Text != "石大妹" {
+	if page := caretest.Show[RecallPage](v01, doctor, "taking.recalled", medicineInput{Medicine: "valsartan"}); len(page.Table.Rows) != 1 || page.Table.Rows[0].Cells[0].Text != "石大妹" {
 		t.Errorf("her doctor sees %+v", page)
 	}
 	if all := caretest.Show[ListPage](v01, herself, "taking.mine", nil).All; len(all) != 2 || all[0].Icon != "triangle-alert" {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
@@ -275,32 +276,41 @@ type LatePage struct{ Table screen.Table }
 const asksAfter = 3
 
 func late() care.View {
-	return care.Show(care.View{Name: "taking.late", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation, Personal: true}, func(l *care.Look, _ struct{}) (LatePage, error) {
-		out := LatePage{screen.Table{Caption: "漏服药患者", Columns: []screen.Column{{Label: "居民"}, {Label: "哪天"}}, Empty: &screen.Empty{Icon: "circle-check", Title: "这几天没有人说漏吃了药"}}}
+	v := care.View{Name: "taking.late", Roles: []care.Role{care.Doctor}, Purpose: care.ForCare, Place: care.AtStation, Personal: true}
+	return care.Show(v, func(l *care.Look, in list.Query) (out LatePage, _ error) {
 		found, err := care.All[Day](l, lately(l))
-		var people []care.ID
-		for i := range found {
-			d := &found[i].Value
-			if slices.Contains(people, d.Person) {
-				continue
-			}
-			may, err := l.MayShow(d.Person, care.ConsentHealth)
-			if err != nil {
-				return out, err
-			}
-			if !may {
-				continue
-			}
-			p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(d.Person))
-			if err != nil {
-				return out, err
-			}
-			people = append(people, d.Person)
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: p.Name, Href: "/taking/person/" + string(d.Person)}, {Text: d.Day}}})
+		if err != nil {
+			return out, err
 		}
-		l.Listed(people...)
+		var latest []Day // of each person
+		for _, f := range found {
+			if !slices.ContainsFunc(latest, func(d Day) bool { return d.Person == f.Value.Person }) {
+				latest = append(latest, f.Value)
+			}
+		}
+		out.Table, err = list.List[list.Values]{
+			Title:   "漏服药患者",
+			Empty:   "这几天没有人说漏吃了药",
+			Path:    "/taking/late",
+			Columns: list.Positional([]string{"居民", "哪天"}),
+			Rows:    list.Mapped(list.Of(latest), func(d Day) (list.Values, error) { return lateRow(l, &d) }),
+			Person:  (*list.Values).Patient,
+		}.Show(l, in)
 		return out, err
 	})
+}
+
+// lateRow is empty for a patient whom the viewer may not see.
+func lateRow(l *care.Look, d *Day) (list.Values, error) {
+	may, err := l.MayShow(d.Person, care.ConsentHealth)
+	if err != nil {
+		return list.Values{}, err
+	}
+	if !may {
+		return list.Values{}, nil
+	}
+	p, err := care.ReadOrNone[care.Person](l, care.ResidentRef(d.Person))
+	return list.Row(d.Person, []screen.Cell{{Text: p.Name, Href: "/taking/person/" + string(d.Person)}, {Text: d.Day}}), err
 }
 
 func lately(r protocol.Reader) protocol.Query {

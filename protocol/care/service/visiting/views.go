@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -45,8 +46,13 @@ func stationsView() care.View {
 	})
 }
 
+type stationInput struct {
+	siteInput
+	list.Query
+}
+
 func stationView() care.View {
-	return care.Show(view("visiting.station", true), func(l *care.Look, in siteInput) (reviewPage, error) {
+	return care.Show(view("visiting.station", true), func(l *care.Look, in stationInput) (reviewPage, error) {
 		all, err := stations(l)
 		if err != nil {
 			return reviewPage{}, err
@@ -59,25 +65,21 @@ func stationView() care.View {
 		if err != nil {
 			return reviewPage{}, err
 		}
-		page := reviewPage{reviewNote, screen.Table{
-			Columns: []screen.Column{{Label: "姓名"}, {Label: "所属站点"}, {Label: "存档期限"}, {Label: "操作", Hidden: true}},
-			Empty:   &screen.Empty{Icon: "circle-check", Title: "没有待核查的存档"},
-		}}
+		page := reviewPage{Note: reviewNote}
 		page.Note.Title = all[at].Value.Name
-		open, page.Table.Capped = screen.QueueHead(open)
-		for _, u := range open {
-			home, err := care.PlaceName(l, u.Home)
-			if err != nil {
-				return reviewPage{}, err
-			}
-			l.Listed(u.id)
-			page.Table.Rows = append(page.Table.Rows, u.row(in.Site, home))
-		}
-		return page, nil
+		page.Table, err = list.List[list.Values]{
+			Title:   "待核查的存档",
+			Empty:   "没有待核查的存档",
+			Path:    reviewPath + "/" + string(in.Site),
+			Columns: list.Headed([]screen.Column{{Label: "姓名"}, {Label: "所属站点"}, {Label: "存档期限"}, {Label: "操作", Hidden: true}}),
+			Rows:    list.Mapped(list.Of(open), func(u unreviewed) (list.Values, error) { return u.row(l, in.Site) }),
+			Person:  (*list.Values).Patient,
+		}.Show(l, in.Query)
+		return page, err
 	})
 }
 
-func (u unreviewed) row(site protocol.Site, home string) screen.Row {
+func (u unreviewed) row(r protocol.Reader, site protocol.Site) (list.Values, error) {
 	button := func(label, keep string) screen.Button {
 		return screen.Button{Label: label, Action: "/do/" + string(actReview), Fields: []screen.Hidden{
 			{Name: "site", Value: string(site)},
@@ -90,10 +92,11 @@ func (u unreviewed) row(site protocol.Site, home string) screen.Row {
 	if !u.permanent() {
 		until = u.until.In(care.Zone).Format(time.DateOnly)
 	}
-	return screen.Row{Cells: []screen.Cell{
+	home, err := care.PlaceName(r, u.Home)
+	return list.Row(u.id, []screen.Cell{
 		{Text: u.Name, Note: u.Document.Masked()},
 		{Text: home},
 		{Text: until},
 		{Buttons: []screen.Button{button("常在该站就诊，保留一年", "true"), button("停止存档", "false")}},
-	}}
+	}), err
 }

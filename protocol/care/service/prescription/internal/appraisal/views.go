@@ -213,14 +213,17 @@ type AppraisalFinding struct {
 	Answer screen.Field
 }
 
-const mostFindings = 50 // closed ones; open ones are all listed
-
 // typedReason is a refused form, which is shown again without its check.
 type typedReason forms.Reason
 
+type findingsInput struct {
+	typedReason
+	list.Query
+}
+
 func findingsView() care.View {
 	v := care.View{Name: "prescription.findings", Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
-	return care.Show(v, func(l *care.Look, in typedReason) (out FindingsPage, _ error) {
+	return care.Show(v, func(l *care.Look, in findingsInput) (out FindingsPage, err error) {
 		var all []care.Found[Appraisal]
 		for _, state := range []string{faulted, answered, rational} {
 			found, err := care.All[Appraisal](l, protocol.Query{Kind: KindAppraisal, Index: "by", Match: []string{string(l.Actor.ID), state}})
@@ -232,28 +235,36 @@ func findingsView() care.View {
 		slices.SortStableFunc(all, func(a, b care.Found[Appraisal]) int {
 			return cmp.Or(b.Value.Judged.Compare(a.Value.Judged), cmp.Compare(a.Ref.ID, b.Ref.ID))
 		})
-		out.Done = screen.Table{
-			Caption: "历史抽查", Columns: forms.Columns("处方", "得分", "答复", "状态"),
-			Empty: &screen.Empty{Icon: "clipboard-check", Title: "没有已办结的点评", Text: "每周一抽查两周前的处方"},
-		}
-		for i := range all {
-			a, id := &all[i].Value, all[i].Ref.ID
-			mark := a.mark(l.Now())
-			switch {
-			case a.State == faulted:
-				out.Open = append(out.Open, a.finding(id, mark, in))
-			case len(out.Done.Rows) == mostFindings:
-				out.Done.Capped = true
+		var closed []care.Found[Appraisal]
+		for _, f := range all {
+			if f.Value.State != faulted {
+				closed = append(closed, f)
 				continue
-			default:
-				out.Done.Rows = append(out.Done.Rows, screen.Row{Cells: []screen.Cell{
-					{Text: screen.Stamp(a.Judged), Href: paths.Sheet(id)}, {Text: strconv.Itoa(a.Score())}, {Text: a.Answer, Recorded: true}, {Mark: &mark},
-				}})
 			}
-			l.Offers(a.Person)
+			out.Open = append(out.Open, f.Value.finding(f.Ref.ID, f.Value.mark(l.Now()), in.typedReason))
+			l.Offers(f.Value.Person)
 		}
-		return out, nil
+		out.Done, err = closedFindings(closed, l.Now()).Show(l, in.Query)
+		return out, err
 	})
+}
+
+func closedFindings(closed []care.Found[Appraisal], now time.Time) list.List[care.Found[Appraisal]] {
+	type row = care.Found[Appraisal]
+	return list.List[row]{
+		Title:  "历史抽查",
+		Empty:  "没有已办结的点评",
+		Hint:   "每周一抽查两周前的处方",
+		Path:   FindingsPath,
+		Rows:   list.Of(closed),
+		Person: func(a *row) care.ID { return a.Value.Person },
+		Columns: []list.Column[row]{
+			{Label: "处方", Value: func(a *row) any { return a.Value.Judged }, Link: func(a *row) string { return paths.Sheet(a.Ref.ID) }},
+			{Label: "得分", Value: func(a *row) any { return a.Value.Score() }},
+			{Label: "答复", Value: func(a *row) any { return a.Value.Answer }},
+			{Label: "状态", Value: func(a *row) any { return a.Value.mark(now) }},
+		},
+	}
 }
 
 func (a *Appraisal) finding(id care.ID, mark screen.Mark, typed typedReason) AppraisalFinding {

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -79,6 +80,7 @@ func (p *CounterPage) showTransit(l *care.Look, code string, no *protocol.Refusa
 
 type counterInput struct {
 	Question
+	list.Query
 	Name string `json:"name,omitempty"`
 }
 

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"strconv"
 	"strings"
-	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -37,6 +36,8 @@ type CounterPage struct {
 	Wait screen.Table
 	Done screen.Table // today, here: what can be taken back
 
+	Searched bool // Done is shown even without rows
+
 	Instruction  string
 	Revised      *screen.Notice // its note has changed
 	Prescription care.ID        // that is dispensed offline
@@ -54,7 +55,7 @@ type CounterPage struct {
 	skinTests map[care.ID]*administration.SkinStatus // by medicine
 }
 
-// MaxCounterRows limits each of the counter's lists.
+// MaxCounterRows limits the patients who are offered at the counter.
 const MaxCounterRows = 100
 
 func counterView(k *safety.Checker) care.View {
@@ -77,7 +78,12 @@ func counterView(k *safety.Checker) care.View {
 				for i := range waiting { // only a list offers people: an opened prescription needs its patient banner
 					l.Offers(waiting[i].choice.Person)
 				}
-				return out, errors.Join(out.addWithoutCode(l, number), out.done(l))
+				if err := out.addWithoutCode(l, number); err != nil {
+					return out, err
+				}
+				out.Searched = in.Search != ""
+				out.Done, err = dispensedToday(l, in.Query)
+				return out, err
 			}
 			in.Code, out.Wait = waiting[0].code, screen.Table{}
 		}
@@ -226,86 +232,6 @@ func heldMark(r protocol.Reader, id care.ID) (*screen.Mark, error) {
 		return nil, err
 	}
 	return new(state.Mark()), err
-}
-
-// DispensedHere lists today's dispensings, newest first: a station's, or in the county the user's own.
-func DispensedHere(l *care.Look, most int) (found []care.Found[rx.Handout], capped bool, err error) {
-	q, inCounty := care.QueryToday(l, rx.KindHandout, "all"), l.Site() == protocol.County
-	if inCounty {
-		q, err = care.IndexedOr(l, care.QueryToday(l, rx.KindHandout, "by", string(l.Actor.ID)), q)
-		if err != nil {
-			return nil, false, err
-		}
-	}
-	q.To, q.Latest = time.Time{}, true
-	found, next, err := care.ListWhere(l, q, most, "", func(h *rx.Handout) bool {
-		return h.Site == l.Site() && (!inCounty || h.By == l.Actor.ID)
-	})
-	return found, next != "", err
-}
-
-// done lists what was handed out here today.
-func (p *CounterPage) done(l *care.Look) error {
-	p.Done = screen.Table{Caption: "今日发药", Columns: []screen.Column{{Label: "时间"}, {Label: "居民"}, {Label: "药费（元）", Numeric: true}, {Label: "状态"}, {Label: "操作", Hidden: true}}}
-	found, capped, err := DispensedHere(l, MaxCounterRows)
-	p.Done.Capped = capped
-	for i := 0; i < len(found) && err == nil; i++ {
-		h := &found[i].Value
-		var name string
-		if name, err = forms.PatientName(l, h.Person); name == "" {
-			if c, none := care.ReadOrNone[rx.Choice](l, rx.ChoiceRef(h.Prescription)); none == nil && c.Sheet != nil {
-				name = c.Sheet.Name
-			}
-		}
-		l.Offers(h.Person)
-		row := screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(h.At)}, {Text: name}, {Text: h.Fen.Yuan()}, {Text: care.WordOf(payments, h.Paid)}, {}}}
-		if l.Site() == protocol.County { // a station may hold only the dispensing sheet
-			row.Cells[0].Href = paths.Sheet(h.Prescription)
-		}
-		if h.Back.IsZero() {
-			row.Cells[4].Buttons = []screen.Button{{Label: "发药差错", Icon: "undo-2", Look: screen.Quiet, Href: "/prescription/back/" + string(found[i].Ref.ID)}}
-			sale, err := billing.ReadSale(care.Unmasked(l), found[i].Ref.ID)
-			if err != nil && !errors.Is(err, protocol.ErrNotFound) { // a stored hand-out may have no sale
-				return err
-			}
-			_, _, err = toTakeBack(care.Unmasked(l), h, found[i].Ref.ID)
-			if _, refused := protocol.AsRefusal(err); refused {
-				row.Cells[4].Buttons = nil
-			} else if err != nil {
-				return err
-			}
-			if sale.Order != "" {
-				back := screen.Button{Label: "退药退费", Icon: "receipt", Look: screen.Quiet, Href: paths.Sale(found[i].Ref.ID)}
-				row.Cells[4].Buttons = append(row.Cells[4].Buttons, back)
-			}
-			if sale.Paid == billing.SoldInsurance {
-				next, err := nextMoneyStep(l, sale.Order)
-				if err != nil {
-					return err
-				}
-				row.Cells[4].Buttons = append(row.Cells[4].Buttons, next...)
-			}
-		} else {
-			row.Cells[3] = screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "已收回"}, Note: h.Wrong, NoteRecorded: true}
-		}
-		p.Done.Rows = append(p.Done.Rows, row)
-	}
-	return err
-}
-
-// nextMoneyStep is the button for what is still open on an insured order. A settled order has none.
-func nextMoneyStep(l *care.Look, order care.ID) ([]screen.Button, error) {
-	label := "看缴费记录"
-	invoice, err := billing.InvoiceOf(care.Unmasked(l), l.Roster(), order)
-	if err == nil {
-		label = invoice.Step().Button
-	} else if !errors.Is(err, protocol.ErrNotFound) { // a station may hold only the dispensing sheet
-		return nil, err
-	}
-	if label == "" {
-		return nil, nil
-	}
-	return []screen.Button{{Label: label, Icon: "shield-check", Href: care.OrderPath(order)}}, nil
 }
 
 // BackPage asks what was wrong with a hand-out.

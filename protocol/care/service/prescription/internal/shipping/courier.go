@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -92,7 +93,7 @@ func courierList() care.View {
 	v := care.View{
 		Name: "prescription.couriers", Place: care.InCounty, Roles: care.Roles(care.Supervisor), Purpose: care.ForOperations,
 	}
-	return care.Show(v, func(l *care.Look, _ struct{}) (out couriersPage, err error) {
+	return care.Show(v, func(l *care.Look, in list.Query) (out couriersPage, err error) {
 		places, err := forms.PlaceOptions(l, (*care.Organisation).IsCampus)
 		if err != nil {
 			return out, err
@@ -101,29 +102,37 @@ func courierList() care.View {
 		out.Fields = []screen.Field{
 			{Name: "name", Label: "配送单位", MaxLength: 30}, {Name: "place", Label: "药房", Type: "select", Options: places},
 		}
-		out.Table = screen.Table{Caption: "配送单位", Columns: forms.Columns("配送单位", "药房", "状态", "操作")}
 		all, err := couriers(l)
-		for i := 0; i < len(all) && err == nil; i++ {
-			c := &all[i].Value
-			if !care.ReachHere(l).Has(c.Place) {
-				continue
-			}
-			state, label, open := screen.Cell{Text: "暂不配送"}, "开放配送", "true"
-			if c.Open {
-				state.Text, label, open = "可以配送", "暂停配送", "false"
-			}
-			if care.MayGive(l, c.ID()) != nil {
-				state = screen.Cell{Text: "没有有效的合同和评估", Href: "/privacy/register"}
-			}
-			toggle := screen.Button{Label: label, Action: "/do/prescription.courier", Fields: []screen.Hidden{
-				{Name: "name", Value: c.Name}, {Name: "place", Value: string(c.Place)},
-				{Name: "open", Value: open}, {Name: "next", Value: "/prescription/couriers"},
-			}}
-			var p stock.Pharmacy
-			p, err = stock.FindPharmacy(l, c.Place)
-			cells := []screen.Cell{{Text: c.Name}, {Text: p.Name}, state, {Buttons: []screen.Button{toggle}}}
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: cells})
+		if err != nil {
+			return out, err
 		}
+		out.Table, err = list.List[list.Values]{
+			Title:   "配送单位",
+			Empty:   "尚未添加配送单位",
+			Path:    "/prescription/couriers",
+			Columns: list.Headed(append(forms.Columns("配送单位", "药房", "状态"), screen.Column{Label: "操作", Hidden: true})),
+			Rows:    list.Mapped(list.Of(all), func(f care.Found[Courier]) (list.Values, error) { return courierRow(l, &f.Value) }),
+		}.Show(l, in)
 		return out, err
 	})
+}
+
+// courierRow is empty for a pharmacy beyond the viewer's reach.
+func courierRow(l *care.Look, c *Courier) (list.Values, error) {
+	if !care.ReachHere(l).Has(c.Place) {
+		return list.Values{}, nil
+	}
+	state, label, open := screen.Cell{Text: "暂不配送"}, "开放配送", "true"
+	if c.Open {
+		state.Text, label, open = "可以配送", "暂停配送", "false"
+	}
+	if care.MayGive(l, c.ID()) != nil {
+		state = screen.Cell{Text: "没有有效的合同和评估", Href: "/privacy/register"}
+	}
+	toggle := screen.Button{Label: label, Action: "/do/prescription.courier", Fields: []screen.Hidden{
+		{Name: "name", Value: c.Name}, {Name: "place", Value: string(c.Place)},
+		{Name: "open", Value: open}, {Name: "next", Value: "/prescription/couriers"},
+	}}
+	p, err := stock.FindPharmacy(l, c.Place)
+	return list.Row("", []screen.Cell{{Text: c.Name}, {Text: p.Name}, state, {Buttons: []screen.Button{toggle}}}), err
 }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -157,24 +158,31 @@ const parcelDays = 3
 func shipmentList() care.View {
 	v := care.View{Name: "prescription.shipments", Place: care.InCounty, Roles: care.Roles(care.Pharmacist),
 		Purpose: care.ForCare, Personal: true}
-	return care.Show(v, func(l *care.Look, _ struct{}) (out forms.ListPage, err error) {
-		out.Table = screen.Table{Caption: "药品配送", Columns: forms.Columns("居民", "时间", "配送单位", "状态"),
-			Empty: &screen.Empty{Icon: "send", Title: "没有待寄出或在途的药", Text: "居民申请送药上门后，会出现在这里"}}
+	return care.Show(v, func(l *care.Look, in list.Query) (out forms.ListPage, err error) {
 		open, err := openShipments(l)
-		for i := 0; i < len(open) && err == nil; i++ {
-			s := &open[i]
-			state := screen.Cell{Text: care.WordOf(rx.ShipmentStates, s.State)}
-			if l.Now().After(s.At.AddDate(0, 0, parcelDays)) {
-				state.Mark = &screen.Mark{Kind: screen.Warn, Text: "超过 3 天，请查问"}
-			}
-			var name string
-			name, err = forms.PatientName(l, s.Person)
-			l.Saw(s.Person, 1)
-			cells := []screen.Cell{{Text: name, Href: s.path}, {Text: screen.Stamp(s.At)}, {Text: s.Courier}, state}
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: cells})
+		if err != nil {
+			return out, err
 		}
+		out.Table, err = list.List[list.Values]{
+			Title:   "药品配送",
+			Empty:   "没有待寄出或在途的药",
+			Hint:    "居民申请送药上门后，会出现在这里",
+			Path:    "/prescription/shipments",
+			Columns: list.Positional([]string{"居民", "时间", "配送单位", "状态"}),
+			Rows:    list.Mapped(list.Of(open), func(s openShipment) (list.Values, error) { return s.row(l) }),
+			Person:  (*list.Values).Patient,
+		}.Show(l, in)
 		return out, err
 	})
+}
+
+func (s *openShipment) row(l *care.Look) (list.Values, error) {
+	state := screen.Cell{Text: care.WordOf(rx.ShipmentStates, s.State)}
+	if l.Now().After(s.At.AddDate(0, 0, parcelDays)) {
+		state.Mark = &screen.Mark{Kind: screen.Warn, Text: "超过 3 天，请查问"}
+	}
+	name, err := forms.PatientName(l, s.Person)
+	return list.Row(s.Person, []screen.Cell{{Text: name, Href: s.path}, {Text: screen.Stamp(s.At)}, {Text: s.Courier}, state}), err
 }
 
 type openShipment struct {

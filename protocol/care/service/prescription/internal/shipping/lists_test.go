@@ -1,0 +1,37 @@
+package shipping_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/list"
+	"xiangyi/protocol/care/service/prescription/internal/forms"
+	"xiangyi/protocol/care/service/prescription/internal/rx"
+	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
+	"xiangyi/protocol/care/service/prescription/internal/shipping"
+	"xiangyi/protocol/codec/table"
+)
+
+func TestCouriersAndParcelsAreListed(t *testing.T) {
+	v, _, _ := Deliverable(t)
+	v.County.Do(Supervisor, "prescription.courier", shipping.CourierEntry{Place: "c1", Name: "示例快递"})
+	for _, id := range []care.ID{"s1", "s2"} {
+		s := rx.Shipment{Person: Granny, Place: "c1", Courier: "示例邮政", State: rx.ShipDispatched, At: v.Now()}
+		v.County.Seed(rx.ShipmentRef(id), Granny, &s)
+	}
+	if rows := caretest.Show[forms.ListPage](v.County, Pharmacist, "prescription.shipments", nil).Table.Rows; len(rows) != 2 {
+		t.Errorf("the parcels are %+v", rows)
+	}
+	sheets, err := table.Read(caretest.Show[care.File](v.County, Supervisor, "prescription.couriers", list.Query{Export: true}).Data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"示例快递", "示例邮政", "可以配送"} {
+		if got := fmt.Sprint(sheets); !strings.Contains(got, want) {
+			t.Errorf("the couriers lack %s: %s", want, got)
+		}
+	}
+}
