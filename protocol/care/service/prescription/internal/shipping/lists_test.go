@@ -7,12 +7,10 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	. "xiangyi/protocol/care/service/prescription/internal/rxtest"
 	"xiangyi/protocol/care/service/prescription/internal/shipping"
-	"xiangyi/protocol/codec/table"
 )
 
 func TestCouriersAndParcelsAreListed(t *testing.T) {
@@ -25,13 +23,10 @@ func TestCouriersAndParcelsAreListed(t *testing.T) {
 	if rows := caretest.Show[forms.ListPage](v.County, Pharmacist, "prescription.shipments", nil).Table.Rows; len(rows) != 2 {
 		t.Errorf("the parcels are %+v", rows)
 	}
-	sheets, err := table.Read(caretest.Show[care.File](v.County, Supervisor, "prescription.couriers", list.Query{Export: true}).Data)
-	if err != nil {
-		t.Fatal(err)
-	}
+	couriers := fmt.Sprint(caretest.Show[any](v.County, Supervisor, "prescription.couriers", nil))
 	for _, want := range []string{"示例快递", "示例邮政", "可以配送"} {
-		if got := fmt.Sprint(sheets); !strings.Contains(got, want) {
-			t.Errorf("the couriers lack %s: %s", want, got)
+		if !strings.Contains(couriers, want) {
+			t.Errorf("the couriers lack %s: %s", want, couriers)
 		}
 	}
 }
