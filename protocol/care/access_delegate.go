@@ -54,8 +54,8 @@ func noticeHiddenFromDelegate(r protocol.Reader, who protocol.Actor, h *protocol
 	return n.hiddenFromDelegate(r, who)
 }
 
-// hiddenFromDelegate hides the ward's notices outside the delegate's errands, and those about a hidden record, a
-// consultation that somebody else started, or any fee. Delegates see the fees that they may pay in the to-do list.
+// hiddenFromDelegate hides the ward's notices outside the delegate's errands, those about a hidden record or
+// one that somebody else began (Protection.Opener), and those in Policy.Undelegated.
 func (n *Notice) hiddenFromDelegate(r protocol.Reader, who protocol.Actor) (bool, error) {
 	if n.Errand != "" {
 		err := MayActFor(r, who.ID, who.For, n.Errand)
@@ -69,15 +69,19 @@ func (n *Notice) hiddenFromDelegate(r protocol.Reader, who protocol.Actor) (bool
 	if !n.About.ID.Valid() {
 		return false, nil
 	}
-	if opened, err := n.aboutCaseOpenedBy(r, who.ID); opened || err != nil {
+	if opened, err := n.aboutRecordOpenedBy(r, who.ID); opened || err != nil {
 		return false, err
 	}
-	if n.About.Kind == kindConsultCase || n.Relayed() || strings.HasPrefix(n.Path, OrderPath("")) {
+	undelegated := slices.ContainsFunc(registry.undelegated, func(p string) bool { return strings.HasPrefix(n.Path, p) })
+	if undelegated || n.Relayed() || registry.protections[n.About.Kind].Opener != "" {
 		return IsDelegate(r, who)
 	}
-	// A prescription's review, cancellation and place of collection share its ID, and its shipments lead to its page.
-	page := ID(path.Base(n.Path))
-	for _, ref := range []protocol.Ref{n.About, {Kind: KindPrescription, ID: n.About.ID}, {Kind: KindPrescription, ID: page}} {
+	// What derives from a source may share its ID, as a review does, or lead to its page, as a shipment does.
+	refs := []protocol.Ref{n.About}
+	for _, kind := range registry.sources {
+		refs = append(refs, protocol.Ref{Kind: kind, ID: n.About.ID}, protocol.Ref{Kind: kind, ID: ID(path.Base(n.Path))})
+	}
+	for _, ref := range refs {
 		if screenings()[ref.Kind] == nil || !ref.ID.Valid() {
 			continue
 		}

@@ -53,7 +53,7 @@ func newPolicy(roster []Service, indexes map[protocol.Kind][]protocol.Index) *po
 // HealthRecord reports whether staff need a person's health consent for records of a kind. Tasks and alarms are not:
 // they must reach whoever they are for.
 func HealthRecord(k protocol.KindSpec) bool {
-	if k.Kind == "previsit" { // held for a booking, but it is the patient's history
+	if registry.protections[k.Kind].Health {
 		return true
 	}
 	return k.Kind != KindTask && k.Kind != KindAlarm && k.Class >= protocol.ClassHealth && registeredPurpose(k.Kind) == ForCare

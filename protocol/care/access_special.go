@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care/internal/projection"
 	"xiangyi/protocol/clinical"
 )
 
@@ -93,7 +92,7 @@ func needsProtection(r protocol.Reader, draft *protocol.Draft) (bool, error) {
 	rec, err := r.Get(draft.Ref)
 	switch {
 	case errors.Is(err, protocol.ErrNotFound):
-		marked, err := fromMarkedNote(r, draft.Value)
+		marked, err := inheritsProtection(r, draft.Value)
 		return draft.Subject != "" && (marked || len(terms) > 0), err
 	case err != nil || cmp.Or(draft.Subject, rec.Head().Subject) == "":
 		return false, err
@@ -106,37 +105,24 @@ func needsProtection(r protocol.Reader, draft *protocol.Draft) (bool, error) {
 	return !slices.ContainsFunc(history, labelled), err
 }
 
-// fromMarkedNote reports whether a record derives from a note that is protected although no term in it says why.
-// A prescription copies the diagnosis, and would otherwise disclose what the doctor marked.
-func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
-	var source projection.OfNote
-	if protocol.Decode(v, &source) != nil || !source.Note.Valid() {
-		return false, nil
-	}
-	note, err := r.Get(VisitRef(source.Note))
+// Marked reports whether a document is protected although no term in it, outside the ignored fields, says why.
+func Marked(r protocol.Reader, ref protocol.Ref, ignored ...string) (bool, error) {
+	rec, err := r.Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
-		return protectedWhenWithdrawn(r, VisitRef(source.Note))
+		return protectedWhenWithdrawn(r, ref)
 	}
-	if err != nil || !Locked(&note) {
+	if err != nil || !Locked(&rec) {
 		return false, err
 	}
-	// A term in the allergies or in the reason for a correction does not explain a doctor's mark.
-	return len(screenings()[KindVisitNote].terms(StrictestHead(&note).Value, "allergies", "why")) == 0, nil
+	return len(screenings()[ref.Kind].terms(StrictestHead(&rec).Value, ignored...)) == 0, nil
 }
 
-// revealingPrescription reports whether a prescription is protected without a stored label: it follows a note that was
-// marked later, or it has a medicine that points to a protected disease.
-func revealingPrescription(r protocol.Reader, v protocol.Value) (bool, error) {
-	var p projection.Prescription
-	if err := protocol.Decode(v, &p); err != nil {
-		return false, err
+// protectedUnlabelled reports whether a document is protected whatever its stored label says.
+func protectedUnlabelled(r protocol.Reader, h *protocol.Head) (bool, error) {
+	if reveals := registry.reveals[h.Ref.Kind]; reveals != nil {
+		return reveals(r, h.Value)
 	}
-	for _, line := range p.Lines {
-		if clinical.ProtectedMedicine(line.Name) {
-			return true, nil
-		}
-	}
-	return fromMarkedNote(r, v)
+	return inheritsProtection(r, h.Value)
 }
 
 // released reports whether a later revision of a history released the content of a protected one.

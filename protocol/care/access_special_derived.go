@@ -37,9 +37,8 @@ func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
 		return wholeRecord, nil
 	case s == nil || h.Subject == "":
 		return unprotected, nil
-	case h.Ref.Kind == KindPrescription:
-		// It follows its note when it is read: relabelling it would make a revision that nobody signed.
-		if marked, err := revealingPrescription(r, h.Value); err != nil || !marked {
+	case registry.reveals[h.Ref.Kind] != nil:
+		if marked, err := protectedUnlabelled(r, h); err != nil || !marked {
 			return unprotected, err
 		}
 		return wholeRecord, nil
@@ -64,7 +63,7 @@ func extentOf(r protocol.Reader, h *protocol.Head) (extent, error) {
 	return matchingTexts, nil
 }
 
-func (s PrescriptionSource) protected(r protocol.Reader, h *protocol.Head) (bool, error) {
+func (s Source) protected(r protocol.Reader, h *protocol.Head) (bool, error) {
 	if !s.declared() {
 		return false, nil
 	}
@@ -72,7 +71,7 @@ func (s PrescriptionSource) protected(r protocol.Reader, h *protocol.Head) (bool
 	if err != nil || !id.Valid() {
 		return false, err
 	}
-	rec, err := r.Get(protocol.Ref{Kind: KindPrescription, ID: id})
+	rec, err := r.Get(protocol.Ref{Kind: s.Kind, ID: id})
 	if errors.Is(err, protocol.ErrNotFound) {
 		return s.Assumed, nil
 	}
@@ -82,7 +81,7 @@ func (s PrescriptionSource) protected(r protocol.Reader, h *protocol.Head) (bool
 	if Locked(&rec) {
 		return true, nil
 	}
-	return revealingPrescription(r, rec.Head().Value)
+	return protectedUnlabelled(r, rec.Head())
 }
 
 // IsProtected is Protected for any kind and any reader: it also looks at the revision's text and source.

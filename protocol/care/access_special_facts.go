@@ -16,7 +16,7 @@ func Locked(rec *protocol.Record) bool {
 }
 
 // LockedRef is Locked for the record from which an item derives. One that has not arrived here counts as locked,
-// as does a prescription whose note a doctor protected afterwards.
+// as does one whose own source a doctor protected afterwards.
 func LockedRef(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	rec, err := Unmasked(r).Get(ref)
 	if errors.Is(err, protocol.ErrNotFound) {
@@ -25,10 +25,7 @@ func LockedRef(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	if err != nil || Locked(&rec) {
 		return true, err
 	}
-	if ref.Kind == KindPrescription {
-		return revealingPrescription(Unmasked(r), rec.Head().Value)
-	}
-	return fromMarkedNote(Unmasked(r), rec.Head().Value)
+	return protectedUnlabelled(Unmasked(r), rec.Head())
 }
 
 // Unmasked returns a view's reader without the masking of specially protected records, for safety checks only.

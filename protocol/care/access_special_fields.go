@@ -16,7 +16,7 @@ import (
 // names one is withheld from a reader who has not opened the person's protected records, and the rest of its record
 // stays readable. Policy.Protections lists the kinds that differ from that default.
 
-// Protection is how special protection applies to one kind. Paths are those of fields.txt.
+// Protection is how special protection and the access rule apply to one kind. Paths are those of fields.txt.
 type Protection struct {
 	// Document gives the whole record a stored label when it is written.
 	Document bool
@@ -26,33 +26,36 @@ type Protection struct {
 	Also   []string // screened, although fields.txt does not show them as text
 	Except []string // not screened, but withheld with all texts
 
-	Source   PrescriptionSource // the record whose protection this one inherits
-	Flag     string             // a top-level boolean field that protects all texts of the record
-	Together bool               // one matching text protects all texts of the record
-	Removed  []string           // left out when all texts are withheld
-	Filtered string             // a list that then loses the elements which name a protected condition
+	Source   Source   // the record whose protection this one inherits
+	Flag     string   // a top-level boolean field that protects all texts of the record
+	Together bool     // one matching text protects all texts of the record
+	Removed  []string // left out when all texts are withheld
+	Filtered string   // a list that then loses the elements which name a protected condition
 
 	// Addressed is for what is written to staff who have no care relationship, and so could never open it. They read
 	// it as written; clinicians only on pages of the kind's own purpose, if that is not care.
 	Addressed bool
+
+	Health    bool   // it needs health consent although its purpose is not care
+	ForSafety bool   // a station reads it of a visitor whose chart it may not read
+	Cashiers  bool   // a station's cashier shares its doctors' tasks about it
+	Opener    string // a top-level field that names who began it; no other delegate is told of its notices
 }
 
-// PrescriptionSource finds the prescription that a record derives from. The zero value means that there is none.
-type PrescriptionSource struct {
-	SameID bool   // the record has the prescription's ID
+// Source finds the record that a record derives from. The zero value means that there is none.
+type Source struct {
+	Kind   protocol.Kind
+	SameID bool   // the record has its source's ID
 	Field  string // or this top-level field holds that ID, or a reference
 	// Assumed counts a source that is not on this site as protected. Without it, a station that dispenses for another
 	// village reads its own records.
 	Assumed bool
 }
 
-// KindPrescription is the kind of prescriptions, whose protection follows their note's.
-const KindPrescription protocol.Kind = "prescription"
+func (s Source) declared() bool { return s.SameID || s.Field != "" }
 
-func (s PrescriptionSource) declared() bool { return s.SameID || s.Field != "" }
-
-// id is empty if the record derives from no prescription.
-func (s PrescriptionSource) id(h *protocol.Head) (ID, error) {
+// id is empty if the record derives from nothing of the source's kind.
+func (s Source) id(h *protocol.Head) (ID, error) {
 	if s.SameID {
 		return h.Ref.ID, nil
 	}
@@ -60,7 +63,7 @@ func (s PrescriptionSource) id(h *protocol.Head) (ID, error) {
 	if err := protocol.Decode(h.Value, &members); err != nil {
 		return "", err
 	}
-	ref := protocol.Ref{Kind: KindPrescription}
+	ref := protocol.Ref{Kind: s.Kind}
 	var err error
 	switch member := members[s.Field]; member.Kind() {
 	case '"':
@@ -68,7 +71,7 @@ func (s PrescriptionSource) id(h *protocol.Head) (ID, error) {
 	case '{':
 		err = protocol.Decode(protocol.Value(member), &ref)
 	}
-	if ref.Kind != KindPrescription {
+	if ref.Kind != s.Kind {
 		return "", err
 	}
 	return ref.ID, err

@@ -252,7 +252,7 @@ func (g *guard) readableAtStation(op operation, h *protocol.Head) (bool, error) 
 	if err != nil {
 		return false, err
 	}
-	forSafety := h.Ref.Kind == KindPregnancy || h.Ref.Kind == KindSkinTest
+	forSafety := registry.protections[h.Ref.Kind].ForSafety
 	duringLink := func(b FollowBasis) bool { return b.LinkedFrom < h.HLC && h.HLC < b.LinkedUntil }
 	if a.chart || a.visit && forSafety || slices.ContainsFunc(a.links, duringLink) {
 		return true, nil
@@ -334,7 +334,7 @@ func NeedChart(r protocol.Reader, person ID) error {
 	if _, isView := r.(*Look); !isView {
 		return visitOnly(g.who)
 	}
-	emergency, err := g.overridden(viewing, protocol.Ref{Kind: KindVisitNote}, person)
+	emergency, err := g.overridden(viewing, protocol.Ref{Kind: KindStatement}, person)
 	if err != nil {
 		return err
 	}

@@ -128,7 +128,7 @@ func (p *people) listLinked() error {
 	return nil
 }
 
-func appendNew(ids []ID, id ID) []ID {
+func appendNew[T comparable](ids []T, id T) []T {
 	if slices.Contains(ids, id) {
 		return ids
 	}

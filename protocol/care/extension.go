@@ -1,6 +1,11 @@
 package care
 
-import "xiangyi/protocol"
+import (
+	"cmp"
+	"maps"
+
+	"xiangyi/protocol"
+)
 
 // Extension is what a package between the engine and the services, such as chart, adds to every engine. Unlike a
 // Contribution it does not depend on the roster.
@@ -15,10 +20,33 @@ type Extension struct {
 	Answered func(c *protocol.Change, answer *Answer)
 	// Banner adds clinical facts to a page's Head. Its reader is nil if the viewer may not see them.
 	Banner func(l *Look, r protocol.Reader, head Head) (Banner, error)
+
+	// Inherits gives a new document of any kind the label of special protection, because of what it derives from.
+	Inherits ProtectionTest
+	// Reveals protects the documents of a kind as they are read, where a new label would make an unsigned revision.
+	Reveals map[protocol.Kind]ProtectionTest
+	// Numbered is the kind whose records have a VisitNumber. It has an index "all" by time.
+	Numbered protocol.Kind
 }
 
+// ProtectionTest reports whether a record's value needs special protection. r does not mask.
+type ProtectionTest func(r protocol.Reader, v protocol.Value) (bool, error)
+
 // Extend adds an extension to the engines that are made afterwards. Call it from an init function.
-func Extend(x Extension) { registry.extensions = append(registry.extensions, x) }
+func Extend(x Extension) {
+	registry.extensions = append(registry.extensions, x)
+	registry.numbered = cmp.Or(x.Numbered, registry.numbered)
+	maps.Copy(registry.reveals, x.Reveals)
+}
+
+func inheritsProtection(r protocol.Reader, v protocol.Value) (bool, error) {
+	for _, x := range registry.extensions {
+		if x.Inherits != nil {
+			return x.Inherits(r, v)
+		}
+	}
+	return false, nil
+}
 
 func (e *Engine) admitExtensions(r protocol.Reader, who Actor, a *Action, named []ID) error {
 	for _, x := range registry.extensions {

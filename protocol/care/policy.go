@@ -21,6 +21,8 @@ type Policy struct {
 	Protections map[protocol.Kind]Protection // of its own kinds
 	Exceptions  []Exception                  // for its own actions and views
 	Statements  []StatementAdapter           // of its own kinds
+	RedFlags    []string                     // the reasons of its tasks about a resident's own report of an emergency
+	Undelegated []string                     // prefixes of the paths of notices that no delegate is told of
 
 	holdings []Holding
 }
@@ -30,6 +32,8 @@ type KindLabel struct {
 	Name string // in lists of deliveries, disclosures and print jobs
 	Slip string // of its printed slip, if that differs
 	News string // the subject of a message to the resident; it names nothing clinical
+
+	Relayed string // what a relative is told of a notice about one, if not the general text
 }
 
 // KindLabelOf returns a kind's label, which is empty if its service declares none.
@@ -43,6 +47,11 @@ var registry = struct {
 	labels      map[protocol.Kind]KindLabel
 	protections map[protocol.Kind]Protection
 	screenings  map[protocol.Kind]*screening
+	sources     []protocol.Kind // each Protection.Source's
+	reveals     map[protocol.Kind]ProtectionTest
+	numbered    protocol.Kind
+	redFlags    []string
+	undelegated []string
 	reaches     map[protocol.ActionName]string
 }{
 	reaches:     map[protocol.ActionName]string{},
@@ -50,6 +59,7 @@ var registry = struct {
 	labels:      map[protocol.Kind]KindLabel{},
 	protections: map[protocol.Kind]Protection{},
 	screenings:  map[protocol.Kind]*screening{},
+	reveals:     map[protocol.Kind]ProtectionTest{},
 }
 
 // Register adds a service's policy. Call it from an init function. It panics if the policy names a kind, field or
@@ -63,7 +73,12 @@ func Register(p Policy) {
 		registry.labels[h.Kind] = p.Labels[h.Kind]
 		registry.protections[h.Kind] = p.Protections[h.Kind]
 		registry.screenings[h.Kind] = newScreening(h, p.Protections[h.Kind])
+		if source := p.Protections[h.Kind].Source; source.declared() {
+			registry.sources = appendNew(registry.sources, source.Kind)
+		}
 	}
+	registry.redFlags = append(registry.redFlags, p.RedFlags...)
+	registry.undelegated = append(registry.undelegated, p.Undelegated...)
 	maps.Copy(registry.reaches, declaredReaches(p.Access))
 	registry.policies = append(registry.policies, p)
 	slices.SortStableFunc(registry.policies, func(a, b Policy) int { return cmp.Compare(a.Service, b.Service) })
@@ -91,6 +106,9 @@ func (p *Policy) load() (err error) {
 		if own[kind] == nil {
 			return fmt.Errorf("protection: kind %s is not in fields.txt", kind)
 		}
+		if protection.Source.declared() && protection.Source.Kind == "" {
+			return fmt.Errorf("protection: the source of kind %s has no kind", kind)
+		}
 		if err := protection.checkPaths(own[kind]); err != nil {
 			return err
 		}
@@ -106,7 +124,7 @@ func (p *Policy) load() (err error) {
 }
 
 func (p *Protection) checkPaths(h *Holding) error {
-	for _, path := range slices.Concat(p.Coded, p.Also, p.Except, p.Removed, []string{p.Filtered, p.Source.Field}) {
+	for _, path := range slices.Concat(p.Coded, p.Also, p.Except, p.Removed, []string{p.Filtered, p.Source.Field, p.Opener}) {
 		matches := func(f Field) bool { return f.Path == path || strings.HasPrefix(f.Path, path+"[]") }
 		if path != "" && !slices.ContainsFunc(h.Fields, matches) {
 			return fmt.Errorf("protection: kind %s has no field %s", h.Kind, path)

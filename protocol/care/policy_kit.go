@@ -10,7 +10,7 @@ import (
 var fieldTable string
 
 func init() {
-	Register(Policy{Fields: fieldTable, Labels: kindLabels, Protections: protections})
+	Register(Policy{Fields: fieldTable, Labels: kindLabels, Protections: protections, RedFlags: []string{AlarmReason}})
 }
 
 var kindLabels = map[protocol.Kind]KindLabel{
@@ -26,6 +26,7 @@ var protections = map[protocol.Kind]Protection{
 		Together: true,
 		Removed:  []string{"key", "order.medicine", "order.strength", "order.dose", "order.amount"},
 	},
+	KindPregnancy: {ForSafety: true},
 	KindOpening:   {Addressed: true},
 	KindTie:       {Addressed: true},
 	KindEmergency: {Addressed: true},

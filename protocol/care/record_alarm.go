@@ -67,7 +67,7 @@ func (t Task) IsAlarm() bool {
 }
 
 // IsRedFlag reports whether the task is about a resident's own report. Its page needs no chart.
-func (t Task) IsRedFlag() bool { return t.Reason == AlarmReason || t.Reason == "triage" }
+func (t Task) IsRedFlag() bool { return slices.Contains(registry.redFlags, t.Reason) }
 
 // IsJoint reports whether the task stands for alarms of several sources.
 func (t Task) IsJoint() bool { return t.Words == jointAlarmWords }

@@ -1,6 +1,7 @@
 package care
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -21,11 +22,6 @@ const relayValidity = 14 * 24 * time.Hour
 
 // reasonRelative is the Reason of a notice that tells a relative of the patient's notice in About.
 const reasonRelative = "relative"
-
-const (
-	kindConsultCase protocol.Kind = "consult-case"
-	kindDosesTaken  protocol.Kind = "taken"
-)
 
 // errandOfPage is the errand with which a delegate opens a resident's page, or ErrandWhole if none does.
 func errandOfPage(roster []Service, path string) Errand {
@@ -254,19 +250,18 @@ func relayedRef(original protocol.Ref, relative ID) protocol.Ref {
 
 // textForRelative never repeats the patient's text: that says 您, and a relative could take its advice for their own.
 func (n *Notice) textForRelative(r protocol.Reader, relative ID) (string, error) {
-	if n.About.Kind == kindDosesTaken {
-		return "您的家人到吃药的时间了，请先看“我的通知”，按医生说的用。", nil
+	const general = "您的家人有一条新的通知，请在自助机或手机上看“我的通知”。"
+	opened, err := n.aboutRecordOpenedBy(r, relative)
+	if !opened && registry.protections[n.About.Kind].Opener != "" {
+		return general, err
 	}
-	opened, err := n.aboutCaseOpenedBy(r, relative)
-	if opened {
-		return "您替家人发起的问诊有新消息，请在手机上查看。", err
-	}
-	return "您的家人有一条新的通知，请在自助机或手机上看“我的通知”。", err
+	return cmp.Or(KindLabelOf(n.About.Kind).Relayed, general), err
 }
 
-// aboutCaseOpenedBy reports whether the notice is about a consultation that somebody started.
-func (n *Notice) aboutCaseOpenedBy(r protocol.Reader, who ID) (bool, error) {
-	if n.About.Kind != kindConsultCase {
+// aboutRecordOpenedBy reports whether the notice is about a record whose Protection.Opener is who.
+func (n *Notice) aboutRecordOpenedBy(r protocol.Reader, who ID) (bool, error) {
+	opener := registry.protections[n.About.Kind].Opener
+	if opener == "" {
 		return false, nil
 	}
 	rec, err := r.Get(n.About)
@@ -276,7 +271,7 @@ func (n *Notice) aboutCaseOpenedBy(r protocol.Reader, who ID) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	by, err := rec.Head().Value.Text("by")
+	by, err := rec.Head().Value.Text(opener)
 	if err != nil {
 		return false, err
 	}

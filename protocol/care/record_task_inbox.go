@@ -61,7 +61,7 @@ func (in *TaskInbox) assists(t Task) bool {
 	if in.who.Role == Nurse {
 		return in.types.Grade(t) == GradeAlarm
 	}
-	return in.who.Role == Cashier && t.About.Kind == KindOrder
+	return in.who.Role == Cashier && registry.protections[t.About.Kind].Cashiers
 }
 
 func (in *TaskInbox) backsUp(t Task) bool {
@@ -116,7 +116,7 @@ func (in *TaskInbox) Addressed(t Task) (bool, error) {
 
 // leftToCashier reports a doctor's task to collect or refund money at a station that has a cashier, until it is overdue.
 func (in *TaskInbox) leftToCashier(t Task) (bool, error) {
-	movesMoney := t.About.Kind == KindOrder && t.Fen > 0
+	movesMoney := registry.protections[t.About.Kind].Cashiers && t.Fen > 0
 	if in.who.Role != Doctor || !t.forStation() || !movesMoney || in.types.Overdue(t, in.r.Now()) {
 		return false, nil
 	}

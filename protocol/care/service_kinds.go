@@ -33,9 +33,6 @@ const KindVisitNote protocol.Kind = "visit-note"
 // VisitRef names a note.
 func VisitRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindVisitNote, ID: id} }
 
-// KindPregnancy is the kind of pregnancy statements. They are append-only, so sites never conflict over them.
-const KindPregnancy protocol.Kind = "pregnancy"
-
 // KindSkinTest is the kind of SkinTest. The prescription service owns it, and the record service counts a positive
 // one among the patient's allergies.
 const KindSkinTest protocol.Kind = "skin-test"

@@ -189,6 +189,9 @@ func unindexedRecordsOf[T any](r protocol.Reader, kind protocol.Kind, person ID)
 // KindStatement is the kind of the patient summary's stored statements. They are append-only, so sites never conflict.
 const KindStatement protocol.Kind = "statement"
 
+// KindPregnancy is the kind of pregnancy statements. They are append-only too.
+const KindPregnancy protocol.Kind = "pregnancy"
+
 // StatementRef names a stored statement.
 func StatementRef(id ID) protocol.Ref { return protocol.Ref{Kind: KindStatement, ID: id} }
 

@@ -7,7 +7,14 @@ import (
 )
 
 func init() {
-	care.Extend(care.Extension{Kinds: []care.Kind{PregnancyKind, statementKind}, Statements: adapters, Banner: readBanner})
+	care.Extend(care.Extension{
+		Kinds:      []care.Kind{PregnancyKind, statementKind},
+		Statements: adapters,
+		Banner:     readBanner,
+		Inherits:   fromMarkedNote,
+		Reveals:    map[protocol.Kind]care.ProtectionTest{KindPrescription: revealingPrescription},
+		Numbered:   care.KindVisitNote,
+	})
 }
 
 var adapters = []care.StatementAdapter{

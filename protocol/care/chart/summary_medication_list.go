@@ -143,7 +143,7 @@ func (t *MedicationStatement) protectLike(order *summary.Statement) bool {
 	if !unsourcedCopy || order == nil || !order.Protected {
 		return false
 	}
-	t.Because = protocol.Ref{Kind: care.KindPrescription, ID: cmp.Or(order.Order.Prescription, order.ID)}
+	t.Because = protocol.Ref{Kind: KindPrescription, ID: cmp.Or(order.Order.Prescription, order.ID)}
 	return true
 }
 
@@ -201,7 +201,7 @@ func (m *medicationList) copyOrder(d *care.Deed, order *summary.Statement) error
 		t.Days, t.Until = 0, forGood
 	}
 	if t.Medicine == "" && order.Order.Prescription != "" {
-		t.Because = protocol.Ref{Kind: care.KindPrescription, ID: order.Order.Prescription}
+		t.Because = protocol.Ref{Kind: KindPrescription, ID: order.Order.Prescription}
 	}
 	t.protectLike(order)
 	for i := range m.records {

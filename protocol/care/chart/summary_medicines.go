@@ -271,7 +271,7 @@ func (l *takingList) protect(decided []care.ID) (err error) {
 		if s.Protected, err = care.IsProtected(l.r, l.entries[i].Head()); err != nil {
 			return err
 		}
-		if t := &l.entries[i].Value; !s.Protected && t.Because.Kind != care.KindPrescription {
+		if t := &l.entries[i].Value; !s.Protected && t.Because.Kind != KindPrescription {
 			if s.Protected, err = MedicationLocked(l.r, t); err != nil {
 				return err
 			}

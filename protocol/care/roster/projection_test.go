@@ -24,8 +24,8 @@ var projections = map[reflect.Type][]protocol.Kind{
 	reflect.TypeFor[projection.Recorded]():           {care.KindVisitNote, care.KindSkinTest},
 	reflect.TypeFor[projection.Revised]():            {care.KindVisitNote},
 	reflect.TypeFor[projection.NoteHeader]():         {care.KindVisitNote},
-	reflect.TypeFor[projection.OfNote]():             {care.KindPrescription},
-	reflect.TypeFor[projection.Prescription]():       {care.KindPrescription},
+	reflect.TypeFor[projection.OfNote]():             {chart.KindPrescription},
+	reflect.TypeFor[projection.Prescription]():       {chart.KindPrescription},
 	reflect.TypeFor[projection.PrescriptionLine]():   nil, // compared as part of Prescription
 	reflect.TypeFor[projection.OfPrescription]():     {"hand-out", billing.KindSale, "drug-dose"},
 	reflect.TypeFor[projection.PrescriptionReview](): {"drug-review"},

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -43,6 +44,7 @@ func TestAPolicyDeclaresOnlyWhatIsItsOwn(t *testing.T) {
 		"visit-note":   {Protections: map[protocol.Kind]care.Protection{"visit-note": {Addressed: true}}},
 		"dairy":        {Fields: fields, Labels: map[protocol.Kind]care.KindLabel{"dairy": {}}},
 		"resident":     {Fields: "resident doctor 15-years care\n"},
+		"no kind":      {Fields: fields, Protections: map[protocol.Kind]care.Protection{"diary": {Source: care.Source{SameID: true}}}},
 		"record.write": {Exceptions: []care.Exception{{For: []protocol.ActionName{"record.write"}}}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -81,14 +83,22 @@ func TestTheKitNamesNoActionOfAService(t *testing.T) {
 			paths = append(paths, "/do/"+string(a.Name))
 		}
 	}
-	tolerated := toleratedLiterals(t)
+	permitted := permittedLiterals(t)
+	unused := maps.Clone(permitted)
 	for file, literals := range kitLiterals(t) {
+		pkg := strings.TrimPrefix(filepath.Join("care", filepath.Dir(file)), "care/")
 		for _, literal := range literals {
-			named := forbidden[literal] || leadsTo(literal, paths)
-			if named && !slices.Contains(tolerated, literal) {
+			if !forbidden[literal] && !leadsTo(literal, paths) {
+				continue
+			}
+			delete(unused, packageLiteral{pkg, literal})
+			if !permitted[packageLiteral{pkg, literal}] {
 				t.Errorf("%s names %q: let the service declare it", file, literal)
 			}
 		}
+	}
+	for entry := range unused {
+		t.Errorf("%s does not name %q: remove it from kit_literals.txt", entry.pkg, entry.literal)
 	}
 }
 
@@ -105,20 +115,28 @@ func leadsTo(literal string, paths []string) bool {
 	return slices.ContainsFunc(paths, func(path string) bool { return firstSegment(path) == firstSegment(literal) })
 }
 
-func toleratedLiterals(t *testing.T) (out []string) {
+type packageLiteral struct{ pkg, literal string }
+
+// permittedLiterals reads what each package may name although a service declares it. The file gives the reasons.
+func permittedLiterals(t *testing.T) map[packageLiteral]bool {
 	text, err := os.ReadFile("testdata/kit_literals.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
+	out := map[packageLiteral]bool{}
 	for line := range strings.Lines(string(text)) {
-		if !strings.HasPrefix(line, "#") {
-			out = append(out, strings.Fields(line)...)
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		pkg, literals, _ := strings.Cut(line, ":")
+		for _, literal := range strings.Fields(literals) {
+			out[packageLiteral{pkg, literal}] = true
 		}
 	}
 	return out
 }
 
-// kitLiterals lists the string literals of the engine and the layers above it, by file.
+// kitLiterals lists the string literals of the engine and the layers above it, by file within care.
 func kitLiterals(t *testing.T) map[string][]string {
 	var files []string
 	for _, dir := range []string{".", "chart", "screening", "billing", "parts"} {
@@ -146,7 +164,8 @@ func kitLiterals(t *testing.T) map[string][]string {
 			if err != nil {
 				t.Fatal(err)
 			}
-			out[name] = append(out[name], text)
+			inKit := strings.TrimPrefix(filepath.ToSlash(name), "../")
+			out[inKit] = append(out[inKit], text)
 		}
 	}
 	return out

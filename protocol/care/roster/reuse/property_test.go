@@ -155,7 +155,7 @@ func (r *trial) events() []event {
 		{"a stop in the county", r.stopMedicine},
 		{"a withdrawn note", func(person care.ID) { r.withdraw(care.KindVisitNote, person) }},
 		{"a withdrawn supply", func(person care.ID) { r.withdraw(chart.KindMedicationStatement, person) }},
-		{"a withdrawn prescription", func(person care.ID) { r.withdraw(care.KindPrescription, person) }},
+		{"a withdrawn prescription", func(person care.ID) { r.withdraw(chart.KindPrescription, person) }},
 		{"a protected note", func(person care.ID) { r.reviseNote(r.county, person, "allergies", "磺胺", protocol.ClassSensitive) }},
 		{"concurrent corrections", func(person care.ID) {
 			r.reviseNote(r.county, person, "allergies", "头孢", 0)

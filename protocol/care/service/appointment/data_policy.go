@@ -18,18 +18,23 @@ var accessTable string
 
 func init() {
 	care.Register(care.Policy{
-		Service:    "appointment",
-		Access:     accessTable,
-		Fields:     fieldTable,
-		Names:      nameTable,
-		Labels:     kindLabels,
-		Exceptions: accessExceptions,
+		Service:     "appointment",
+		Access:      accessTable,
+		Fields:      fieldTable,
+		Names:       nameTable,
+		Labels:      kindLabels,
+		Protections: protections,
+		Exceptions:  accessExceptions,
 	})
 }
 
 var kindLabels = map[protocol.Kind]care.KindLabel{
 	"appointment": {Name: "预约||matter", Slip: "预约凭条", News: "您的预约有新消息"},
 	"slot":        {Name: "号源||matter"},
+}
+
+var protections = map[protocol.Kind]care.Protection{
+	KindPrevisit: {Health: true}, // held for a booking, but it is the patient's history
 }
 
 var accessExceptions = []care.Exception{

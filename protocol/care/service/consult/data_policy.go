@@ -31,10 +31,15 @@ func init() {
 }
 
 var kindLabels = map[protocol.Kind]care.KindLabel{
-	"consult-case": {Name: "会诊记录||upload", News: "您的问诊有新消息"},
+	"consult-case": {
+		Name:    "会诊记录||upload",
+		News:    "您的问诊有新消息",
+		Relayed: "您替家人发起的问诊有新消息，请在手机上查看。",
+	},
 }
 
 var protections = map[protocol.Kind]care.Protection{
+	"consult-case":           {Opener: "by"},
 	"consult-document":       {Document: true, Coded: []string{"diagnosis", "code", "facts[].code"}},
 	"consult-invitation":     {Document: true, Coded: []string{"diagnosis"}},
 	"consult-opinion":        {Document: true, Coded: []string{"diagnosis"}},

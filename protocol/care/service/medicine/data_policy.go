@@ -20,7 +20,7 @@ func init() {
 
 var protections = map[protocol.Kind]care.Protection{
 	chart.KindMedicationStatement: {
-		Source:   care.PrescriptionSource{Field: "because", Assumed: true},
+		Source:   care.Source{Kind: chart.KindPrescription, Field: "because", Assumed: true},
 		Also:     []string{"name"},
 		Together: true,
 		Removed:  []string{"medicine", "dose", "route", "often", "amount", "times"},

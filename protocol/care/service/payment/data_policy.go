@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 )
 
 //go:embed fields.txt
@@ -26,6 +27,7 @@ func init() {
 		Labels:      kindLabels,
 		Protections: protections,
 		Exceptions:  accessExceptions,
+		Undelegated: []string{care.OrderPath("")}, // delegates see the fees that they may pay in the to-do list
 	})
 }
 
@@ -36,9 +38,9 @@ var kindLabels = map[protocol.Kind]care.KindLabel{
 }
 
 var protections = map[protocol.Kind]care.Protection{
-	"pay-order": {Addressed: true},
+	"pay-order": {Addressed: true, Cashiers: true},
 	billing.KindEstimate: {
-		Source:  care.PrescriptionSource{Field: "prescription"},
+		Source:  care.Source{Kind: chart.KindPrescription, Field: "prescription"},
 		Except:  []string{"lines[].code"},
 		Removed: []string{"lines[].lots", "lines[].codes"},
 	},

@@ -41,28 +41,34 @@ var kindLabels = map[protocol.Kind]care.KindLabel{
 	"prescription": {Name: "处方", Slip: "取药凭条", News: "您的处方有新消息"},
 }
 
+// How a record names the prescription whose protection it inherits.
+var (
+	byField  = care.Source{Kind: rx.Kind, Field: "prescription"}
+	bySameID = care.Source{Kind: rx.Kind, SameID: true}
+)
+
 var protections = map[protocol.Kind]care.Protection{
 	"prescription": {Document: true, Coded: []string{"diagnosis", "code"}, Except: []string{"lines[].medicine"}},
 	"hand-out": {
-		Source:  care.PrescriptionSource{Field: "prescription"},
+		Source:  byField,
 		Except:  []string{"lines[].medicine", "drawn[].medicine"},
 		Removed: []string{"lines[].batch", "drawn"},
 	},
 	billing.KindSale: {
-		Source:  care.PrescriptionSource{Field: "prescription"},
+		Source:  byField,
 		Except:  []string{"lines[].code"},
 		Removed: []string{"lines[].lots", "lines[].codes"},
 	},
 	// Another village dispenses from the sheet alone, and cannot open the patient's records.
-	"drug-choice": {Source: care.PrescriptionSource{SameID: true}, Coded: []string{"sheet.diagnosis"}, Except: []string{
+	"drug-choice": {Source: bySameID, Coded: []string{"sheet.diagnosis"}, Except: []string{
 		"sheet.lines[].medicine", "sheet.lines[].name",
 	}},
-	care.KindSkinTest:              {Source: care.PrescriptionSource{Field: "prescription"}, Except: []string{"medicine"}},
-	"drug-dose":                    {Source: care.PrescriptionSource{Field: "prescription"}, Except: []string{"medicine"}},
-	stock.KindRecallOutcome:        {Source: care.PrescriptionSource{Field: "prescription"}, Except: []string{"medicine"}},
+	care.KindSkinTest:              {Source: byField, Except: []string{"medicine"}, ForSafety: true},
+	"drug-dose":                    {Source: byField, Except: []string{"medicine"}},
+	stock.KindRecallOutcome:        {Source: byField, Except: []string{"medicine"}},
 	administration.KindPerformance: {Flag: "protected", Together: true},
-	"drug-review":                  {Source: care.PrescriptionSource{SameID: true}},
-	"drug-stop":                    {Source: care.PrescriptionSource{SameID: true}},
+	"drug-review":                  {Source: bySameID},
+	"drug-stop":                    {Source: bySameID},
 }
 
 var accessExceptions = []care.Exception{

@@ -20,7 +20,10 @@ func init() {
 	care.Register(care.Policy{Service: "taking", Access: accessTable, Fields: fieldTable, Exceptions: accessExceptions, Labels: labels, Names: nameTable})
 }
 
-var labels = map[protocol.Kind]care.KindLabel{KindPrint: {Name: "用药清单"}}
+var labels = map[protocol.Kind]care.KindLabel{
+	KindPrint: {Name: "用药清单"},
+	KindDay:   {Relayed: "您的家人到吃药的时间了，请先看“我的通知”，按医生说的用。"},
+}
 
 var accessExceptions = []care.Exception{
 	// An alarm reaches a doctor and is dealt with, whatever the patient agreed to.

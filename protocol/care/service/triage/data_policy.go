@@ -24,6 +24,7 @@ func init() {
 		Names:       nameTable,
 		Protections: protections,
 		Exceptions:  accessExceptions,
+		RedFlags:    []string{taskReason},
 	})
 }
 
