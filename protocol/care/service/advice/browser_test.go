@@ -211,7 +211,7 @@ func TestStaffPagesInABrowser(t *testing.T) {
 	w, tab := newWorld(t), webtest.Browser(t, 1366, 1100)
 	w.enableModel()
 	b := w.browse(tab, care.Portal, author, "zh-CN").open("/advice/library").judge()
-	b.fill("#f-q", "伤风").press("form button", "感冒了怎么照顾自己").press("[href$='/cold']", "未经审核")
+	b.fill("#f-q-list", "伤风").press("form button", "感冒了怎么照顾自己").press("[href$='/cold']", "未经审核")
 	b.press("[href*=editor]", "关键词").judge().fill("#f-summary", "").press("button[value=true]", "必须填写")
 	b.fill("#f-summary", "本县的说法。").press("button[value=true]", "等待另一位")
 	sample, err := os.ReadFile("knowledge/testdata/articles.csv")

@@ -3,7 +3,6 @@ package advice
 import (
 	"cmp"
 	"fmt"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/advice/knowledge"
 	"xiangyi/protocol/codec/table"
@@ -47,45 +47,37 @@ func (w workspace) status(now time.Time) screen.Mark {
 	return screen.Mark{Kind: screen.Good, Text: "已审核发布"}
 }
 
-type libraryInput struct {
-	Q    string `json:"q"`
-	Page int    `json:"page"`
-}
-
-type libraryPage struct {
-	Filter screen.Field
-	Table  screen.Table
-}
+// maxRelated is how many articles a search finds by meaning, beside all that contain its text.
+const maxRelated = 25
 
 // libraryView lists drafts first, then articles.
-func (s *service) libraryView(l *care.Look, in libraryInput) (p libraryPage, err error) {
-	const pageSize = 25
+func (s *service) libraryView(l *care.Look, in list.Query) (screen.Table, error) {
 	lib, err := s.cache.load(l)
 	if err != nil {
-		return p, err
+		return screen.Table{}, err
 	}
-	found, filter := map[string]bool{}, clip(strings.TrimSpace(in.Q), maxQuestion)
+	found, filter := map[string]bool{}, clip(strings.TrimSpace(in.Search), maxQuestion)
 	if filter != "" {
-		for _, q := range lib.index().Offers(knowledge.Query{Text: filter}, pageSize) {
+		for _, q := range lib.index().Offers(knowledge.Query{Text: filter}, maxRelated) {
 			found[q.Article.ID] = true
 		}
 	}
-	var rows []screen.Row
+	var rows []list.Values
 	add := func(w workspace) {
 		a, status, reviewed := w.Latest(), w.status(l.Now()), screen.Cell{}
 		if w.Current.Version > 0 {
 			reviewed = screen.Cell{Text: w.Current.Day(), Note: w.Current.Name}
 		}
 		if found[a.ID] || strings.Contains(a.ID+a.Title+a.Category+a.Keywords+status.Text, filter) {
-			rows = append(rows, screen.Row{Cells: []screen.Cell{
+			rows = append(rows, list.Row("", []screen.Cell{
 				{Text: a.Title, Href: "/advice/manage/" + a.ID}, {Text: a.Category}, {Mark: &status}, reviewed, {Text: a.Sources},
-			}})
+			}))
 		}
 	}
 	for _, state := range []string{draftReview, draftEditing} {
 		drafts, err := care.All[Draft](l, draftsIn(state))
 		if err != nil {
-			return p, err
+			return screen.Table{}, err
 		}
 		for _, f := range drafts {
 			add(workspace{Draft: f.Value})
@@ -94,14 +86,11 @@ func (s *service) libraryView(l *care.Look, in libraryInput) (p libraryPage, err
 	for _, a := range lib.all {
 		add(workspace{Current: *a})
 	}
-	p.Filter = screen.Field{Name: "q", Label: "按内容、分类或状态查找", Type: "search", Value: in.Q, Optional: true}
-	p.Table = screen.Table{Caption: "草稿和文章", Empty: &screen.Empty{Title: "没有找到文章"}, Columns: []screen.Column{
-		{Label: "标题"}, {Label: "分类"}, {Label: "状态"}, {Label: "审核日期"}, {Label: "资料来源"},
-	}}
-	p.Table.Rows, p.Table.Pager = screen.Window(rows, pageSize, in.Page, func(n int) string {
-		return fmt.Sprintf("/advice/library?page=%d&q=%s", n, url.QueryEscape(filter))
-	})
-	return p, nil
+	return list.List[list.Values]{
+		Title: "草稿和文章", Empty: "没有找到文章", Path: "/advice/library", Searched: true,
+		Columns: list.Positional([]string{"标题", "分类", "状态", "审核日期", "资料来源"}),
+		Rows:    list.Of(rows),
+	}.Show(l, in)
 }
 
 type comparison struct {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -12,31 +13,27 @@ const leavePath = "/appointment/leave"
 
 var leaveList = care.Show(care.View{
 	Name: "appointment.leaves", Roles: schedulers, Purpose: care.ForOperations,
-}, func(l *care.Look, _ nobody) (out TablePage, _ error) {
-	out.Table = screen.Table{
-		Caption: "医生请假",
-		Columns: []screen.Column{{Label: "医生"}, {Label: "第一天"}, {Label: "最后一天"}, {Label: "请假事由"}, {Label: "状态"}},
-		Empty:   &screen.Empty{Icon: "calendar-days", Title: "目前没有医生请假"},
-	}
+}, func(l *care.Look, in list.Query) (out TablePage, _ error) {
 	all, err := currentLeaves(l)
 	if err != nil {
 		return out, err
 	}
-	for _, v := range all {
+	row := func(v care.Found[doctorLeave]) (list.Values, error) {
 		own, err := employedWithinReach(l, v.Value.Doctor)
-		if err != nil {
-			return out, err
-		}
 		if !own {
-			continue
+			return list.Values{}, err
 		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: care.StaffLabel(l, v.Value.Doctor), Href: leavePath + "/" + string(v.Ref.ID)},
-			{Text: v.Value.From},
-			{Text: v.Value.To},
-			{Text: v.Value.Reason, Recorded: true},
-			{Text: either(v.Value.Cancelled, "已销假", "已登记||leave")},
-		}})
+		doctor := screen.Cell{Text: care.StaffLabel(l, v.Value.Doctor), Href: leavePath + "/" + string(v.Ref.ID)}
+		state := either[list.Word](v.Value.Cancelled, "已销假", "已登记||leave")
+		return list.Values{Cells: []any{doctor, v.Value.From, v.Value.To, v.Value.Reason, state}}, err
+	}
+	out.Table, err = list.List[list.Values]{
+		Title: "医生请假", Empty: "目前没有医生请假", Path: leavePath,
+		Columns: list.Positional([]string{"医生", "第一天", "最后一天", "请假事由", "状态"}),
+		Rows:    list.Mapped(list.Of(all), row),
+	}.Show(l, in)
+	if err != nil {
+		return out, err
 	}
 	if l.Actor.Role != care.Scheduler {
 		return out, nil

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -34,6 +35,7 @@ func (p patternPage) Refused(page screen.Page) screen.Page {
 
 type patternQuery struct {
 	patternInput
+	list.Query
 	Date    string `json:"date"` // a day of the month to offer, if that is after the present one
 	Span    string `json:"span"` // "week": the week of Date is offered instead, unless it is over
 	Preview bool   `json:"preview"`
@@ -57,7 +59,7 @@ var templatePage = care.Show(care.View{
 			return out, err
 		}
 	}
-	out.Table, err = weeklyTable(l, in.Doctor)
+	out.Table, err = weeklyTable(l, in.Doctor, in.Query)
 	return out, err
 })
 

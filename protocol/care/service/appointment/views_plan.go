@@ -7,60 +7,77 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
 // schedulers set up what is planned.
 var schedulers = []care.Role{care.Scheduler, care.Supervisor}
 
-// weeklyTable lists the undated weekly schedules of one doctor, or of all.
-func weeklyTable(r protocol.Reader, doctor care.ID) (screen.Table, error) {
-	out := screen.Table{Caption: "不限日期的每周排班", Columns: []screen.Column{{Label: "星期"}, {Label: "时间"}, {Label: "院区"}, {Label: "科室"}, {Label: "医生"},
-		{Label: "每号分钟", Numeric: true}, {Label: "每段人数", Numeric: true}, {Label: "操作", Hidden: true}}}
-	all, err := templates(r)
-	for _, t := range all {
-		if doctor != "" && t.Value.Doctor != doctor {
-			continue
-		}
-		n, err := lookUp(r, t.Value.Org, t.Value.Department, t.Value.Doctor)
-		if err != nil {
-			return out, err
-		}
-		stop := screen.Button{Label: "结束", Look: screen.Quiet, Action: "/do/appointment.end-template",
-			Fields: []screen.Hidden{{Name: "id", Value: string(t.Ref.ID)}, {Name: "next", Value: "/appointment/templates"}}}
-		controls := either(reaches(r, t.Value.Org), []screen.Button{stop}, nil)
-		out.Rows = append(out.Rows, screen.Row{Cells: []screen.Cell{{Text: weekWords[t.Value.Weekday-1]}, {Text: t.Value.From + "–" + t.Value.To}, {Text: n.Org}, {Text: n.Department},
-			{Text: n.Doctor}, figure(t.Value.Minutes), figure(t.Value.Places), {Buttons: controls}}})
+// weeklyTable lists the undated weekly schedules of one doctor, or of all. Without any there is no table.
+func weeklyTable(l *care.Look, doctor care.ID, q list.Query) (screen.Table, error) {
+	const here = "/appointment/templates"
+	all, err := templates(l)
+	if err != nil {
+		return screen.Table{}, err
 	}
-	return out, err
+	all = slices.DeleteFunc(all, func(t care.Found[Template]) bool { return doctor != "" && t.Value.Doctor != doctor })
+	if len(all) == 0 {
+		return screen.Table{}, nil
+	}
+	row := func(f care.Found[Template]) (list.Values, error) {
+		t := &f.Value
+		n, err := lookUp(l, t.Org, t.Department, t.Doctor)
+		stop := screen.Button{Label: "结束", Look: screen.Quiet, Action: "/do/appointment.end-template",
+			Fields: []screen.Hidden{{Name: "id", Value: string(f.Ref.ID)}, {Name: "next", Value: here}}}
+		return list.Values{Cells: []any{
+			list.Word(weekWords[t.Weekday-1]), t.From + "–" + t.To, list.Word(n.Org), list.Word(n.Department), n.Doctor,
+			t.Minutes, t.Places, screen.Cell{Buttons: either(reaches(l, t.Org), []screen.Button{stop}, nil)},
+		}}, err
+	}
+	return list.List[list.Values]{
+		Title: "不限日期的每周排班", Path: here,
+		Filters: []screen.Field{{Name: "doctor", Value: string(doctor)}},
+		Columns: list.Headed([]screen.Column{
+			{Label: "星期"}, {Label: "时间"}, {Label: "院区"}, {Label: "科室"}, {Label: "医生"},
+			{Label: "每号分钟", Numeric: true}, {Label: "每段人数", Numeric: true}, {Label: "操作", Hidden: true},
+		}),
+		Rows: list.Mapped(list.Of(all), row),
+	}.Show(l, q)
 }
 
 var holidayPage = care.Show(care.View{
 	Name: "appointment.holidays", Roles: schedulers, Purpose: care.ForOperations,
-}, func(l *care.Look, _ nobody) (TablePage, error) {
+}, func(l *care.Look, in list.Query) (out TablePage, _ error) {
 	here := "/appointment/holidays"
-	out := TablePage{Table: screen.Table{Caption: "节假日设置", Columns: []screen.Column{{Label: "放假名称"}, {Label: "第一天"}, {Label: "最后一天"}, {Label: "院区"}, {Label: "操作", Hidden: true}},
-		Empty: &screen.Empty{Title: "没有放假安排"}}}
 	all, err := holidays(l)
 	if err != nil {
 		return out, err
 	}
-	for _, h := range all {
-		row := screen.Row{Cells: []screen.Cell{{Text: h.Value.Name}, {Text: h.Value.From}, {Text: h.Value.To}, {Text: "全部院区"}, {}}}
+	row := func(h care.Found[Holiday]) (_ list.Values, err error) {
+		cells := []screen.Cell{{Text: h.Value.Name}, {Text: h.Value.From}, {Text: h.Value.To}, {Text: "全部院区"}, {}}
 		if h.Value.Org != "" {
-			n, err := lookUp(l, h.Value.Org, "", "")
-			if err != nil {
-				return out, err
-			}
-			row.Cells[3].Text = n.Org
+			var n names
+			n, err = lookUp(l, h.Value.Org, "", "")
+			cells[3].Text = n.Org
 		}
-		if h.Value.Ended {
-			row.Cells[4].Text = "已取消"
+		if h.Value.Ended { // beside the name, since print and export lack the last column
+			cells[0].Mark = &screen.Mark{Kind: screen.Info, Text: "已取消"}
 		} else if reaches(l, h.Value.Org) {
-			row.Cells[4] = screen.Cell{Buttons: []screen.Button{{Label: "取消放假", Look: screen.Quiet, Action: "/do/appointment.end-holiday",
-				Fields: []screen.Hidden{{Name: "id", Value: string(h.Ref.ID)}, {Name: "next", Value: here}}}}}
+			cells[4].Buttons = []screen.Button{{Label: "取消放假", Look: screen.Quiet, Action: "/do/appointment.end-holiday",
+				Fields: []screen.Hidden{{Name: "id", Value: string(h.Ref.ID)}, {Name: "next", Value: here}}}}
 		}
-		out.Table.Rows = append(out.Table.Rows, row)
+		return list.Row("", cells), err
+	}
+	out.Table, err = list.List[list.Values]{
+		Title: "节假日设置", Empty: "没有放假安排", Path: here,
+		Columns: list.Headed([]screen.Column{
+			{Label: "放假名称"}, {Label: "第一天"}, {Label: "最后一天"}, {Label: "院区"}, {Label: "操作", Hidden: true},
+		}),
+		Rows: list.Mapped(list.Of(all), row),
+	}.Show(l, in)
+	if err != nil {
+		return out, err
 	}
 	campuses, err := campusOptions(l)
 	if reaches(l, "") {
@@ -88,25 +105,29 @@ func campusOptions(r protocol.Reader) ([]screen.Option, error) {
 
 var allotmentPage = care.Show(care.View{
 	Name: "appointment.allotments", Roles: schedulers, Purpose: care.ForOperations,
-}, func(l *care.Look, _ nobody) (TablePage, error) {
+}, func(l *care.Look, in list.Query) (out TablePage, err error) {
 	here := "/appointment/allotments"
-	out := TablePage{Table: screen.Table{Caption: "村站固定份额", Columns: []screen.Column{{Label: "科室"}, {Label: "院区"}, {Label: "村站"}, {Label: "份额 %", Numeric: true},
-		{Label: "县里保留", Numeric: true}, {Label: "截止（开始前分钟）", Numeric: true}}, Empty: &screen.Empty{Title: "暂无固定份额", Text: "每次出诊开放时，按份额把号分给村站"}}}
-	all, err := care.All[Allotment](l, protocol.Query{Kind: KindAllotment, Index: "all"})
+	row := func(f care.Found[Allotment]) (list.Values, error) {
+		a := &f.Value
+		dep, _, err := optional[Department](l, DepartmentRef(a.Department))
+		if err != nil {
+			return list.Values{}, err
+		}
+		n, err := lookUp(l, dep.Org, a.Department, "")
+		return list.Values{Cells: []any{
+			list.Word(n.Department), list.Word(n.Org), list.Word(care.SiteLabel(l, a.Site)), a.Share, a.Reserve, a.Before,
+		}}, err
+	}
+	out.Table, err = list.List[list.Values]{
+		Title: "村站固定份额", Empty: "暂无固定份额", Hint: "每次出诊开放时，按份额把号分给村站", Path: here,
+		Columns: list.Headed([]screen.Column{
+			{Label: "科室"}, {Label: "院区"}, {Label: "村站"}, {Label: "份额 %", Numeric: true},
+			{Label: "县里保留", Numeric: true}, {Label: "截止（开始前分钟）", Numeric: true},
+		}),
+		Rows: list.Mapped(care.Each[Allotment](l, protocol.Query{Kind: KindAllotment, Index: "all"}), row),
+	}.Show(l, in)
 	if err != nil {
 		return out, err
-	}
-	for _, a := range all {
-		dep, _, err := optional[Department](l, DepartmentRef(a.Value.Department))
-		if err != nil {
-			return out, err
-		}
-		n, err := lookUp(l, dep.Org, a.Value.Department, "")
-		if err != nil {
-			return out, err
-		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: n.Department}, {Text: n.Org}, {Text: care.SiteLabel(l, a.Value.Site)},
-			figure(a.Value.Share), figure(a.Value.Reserve), figure(a.Value.Before)}})
 	}
 	departments, err := departmentOptions(l, "")
 	if err != nil {
@@ -124,13 +145,8 @@ var allotmentPage = care.Show(care.View{
 
 var setupPage = care.Show(care.View{
 	Name: "appointment.setup", Roles: schedulers, Purpose: care.ForOperations,
-}, func(l *care.Look, _ nobody) (TablePage, error) {
+}, func(l *care.Look, in list.Query) (out TablePage, _ error) {
 	here := "/appointment/setup"
-	out := TablePage{Table: screen.Table{Caption: "科室设置", Columns: []screen.Column{{Label: "代码"}, {Label: "科室"}, {Label: "院区"}, {Label: "位置"}, {Label: "就诊前问答"}, {Label: "挂号收费"}, {Label: "号源"}, {Label: "申请"}, {Label: "状态"}}}}
-	all, err := care.All[Department](l, protocol.Query{Kind: KindDepartment, Index: "all"})
-	if err != nil {
-		return out, err
-	}
 	forms, err := care.All[Form](l, protocol.Query{Kind: KindForm, Index: "all"})
 	if err != nil {
 		return out, err
@@ -141,13 +157,22 @@ var setupPage = care.Show(care.View{
 		titles[f.Ref.ID] = f.Value.Title
 		choice = append(choice, screen.Option{Value: string(f.Ref.ID), Label: f.Value.Title})
 	}
-	for _, d := range all {
-		n, err := lookUp(l, d.Value.Org, d.Ref.ID, "")
-		if err != nil {
-			return out, err
-		}
-		out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: d.Value.Code}, {Text: n.Department}, {Text: n.Org}, {Text: d.Value.Route}, {Text: titles[d.Value.Form]}, {Text: cmp.Or(d.Value.Charge, "按职称")},
-			{Text: either(d.Value.Hospital, "医院确认后放号", "直接放号")}, {Text: either(d.Value.Prompt, "有空号自动同意", "人工答复")}, {Text: either(d.Value.Closed, "停用", "开放")}}})
+	row := func(f care.Found[Department]) (list.Values, error) {
+		d := &f.Value
+		n, err := lookUp(l, d.Org, f.Ref.ID, "")
+		return list.Row("", []screen.Cell{
+			{Text: d.Code}, {Text: n.Department}, {Text: n.Org}, {Text: d.Route}, {Text: titles[d.Form]},
+			{Text: cmp.Or(d.Charge, "按职称")}, {Text: either(d.Hospital, "医院确认后放号", "直接放号")},
+			{Text: either(d.Prompt, "有空号自动同意", "人工答复")}, {Text: either(d.Closed, "停用", "开放")},
+		}), err
+	}
+	out.Table, err = list.List[list.Values]{
+		Title: "科室设置", Path: here,
+		Columns: list.Positional([]string{"代码", "科室", "院区", "位置", "就诊前问答", "挂号收费", "号源", "申请", "状态"}),
+		Rows:    list.Mapped(care.Each[Department](l, protocol.Query{Kind: KindDepartment, Index: "all"}), row),
+	}.Show(l, in)
+	if err != nil {
+		return out, err
 	}
 	if !slices.Contains(planners, l.Actor.Role) {
 		return out, nil

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -139,25 +140,25 @@ func visitsOf(l *care.Look, person care.ID) (VisitsPage, error) {
 	return out, err
 }
 
-// visitTable lists visits by whose they are: those that came from elsewhere.
-func visitTable(l *care.Look, all []care.Found[Visit]) (screen.Table, error) {
-	t := screen.Table{Caption: "本县居民在外县的就诊", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "地点"}},
-		Empty: &screen.Empty{Icon: "map-pin", Title: "还没有外县送回来的就诊", Text: "外县医生回传的本县居民就诊结果在此显示"}}
-	for i := 0; i < len(all) && len(t.Rows) < rowsShown; i++ {
-		v := &all[i].Value
+// visitTable lists the visits that other counties sent home, newest first.
+func visitTable(l *care.Look, in list.Query) (screen.Table, error) {
+	row := func(f care.Found[Visit]) (list.Values, error) {
+		v := &f.Value
 		if !v.Came {
-			continue
+			return list.Values{}, nil
 		}
 		p, _, err := care.Read[care.Person](l, care.ResidentRef(v.Person))
 		if errors.Is(err, protocol.ErrNotFound) {
-			continue // their record is still on its way
+			return list.Values{}, nil // their record is still on its way
 		}
-		if err != nil {
-			return t, err
-		}
-		l.Saw(v.Person, 1)
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(v.At)}, {Text: p.Name, Href: "/away/person/" + string(v.Person)},
-			{Text: strings.TrimSpace(v.Title + " " + v.Place)}}})
+		who := screen.Cell{Text: p.Name, Href: "/away/person/" + string(v.Person)}
+		return list.Values{Person: v.Person, Cells: []any{v.At, who, strings.TrimSpace(v.Title + " " + v.Place)}}, err
 	}
-	return t, nil
+	return list.List[list.Values]{
+		Name: "visits", Title: "本县居民在外县的就诊", Path: "/away", History: true,
+		Empty: "还没有外县送回来的就诊", Hint: "外县医生回传的本县居民就诊结果在此显示",
+		Columns: list.Positional([]string{"时间", "姓名", "地点"}),
+		Rows:    list.Mapped(care.Each[Visit](l, protocol.Query{Kind: KindVisit, Index: "all", Latest: true}), row),
+		Person:  (*list.Values).Patient,
+	}.Show(l, in)
 }

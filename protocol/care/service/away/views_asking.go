@@ -6,13 +6,9 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/neighbour"
-)
-
-const (
-	rowsShown = 50
-	rowsRead  = 2000 // the county has those of all its stations
 )
 
 // AskPage is the form by which a doctor asks another county, what was asked, and what came home from others.
@@ -30,6 +26,7 @@ type AskPage struct {
 
 // typed takes the fields of the action, so that what was typed is still there after a refusal; it checks nothing.
 type typed struct {
+	list.Sampled
 	Person care.ID        `json:"person,omitzero"`
 	Type   string         `json:"type,omitzero"`
 	Number string         `json:"number,omitzero"`
@@ -47,15 +44,10 @@ func askPage() care.View {
 		if err != nil {
 			return out, err
 		}
-		if out.Asks, err = askTable(l); err != nil {
+		if out.Asks, err = askTable(l, in.Sampled); err != nil {
 			return out, err
 		}
-		came, more, err := care.First[Visit](l, protocol.Query{Kind: KindVisit, Index: "all", Latest: true}, rowsRead)
-		if err != nil {
-			return out, err
-		}
-		out.Visits, err = visitTable(l, came)
-		out.Visits.Capped = more || len(out.Visits.Rows) == rowsShown
+		out.Visits, err = visitTable(l, in.Query)
 		return out, err
 	})
 }
@@ -103,34 +95,40 @@ func (in *typed) form(l *care.Look) (AskPage, error) {
 	return out, err
 }
 
-// askTable lists what was asked from here, the newest on top. It names nobody whose record did not come.
-func askTable(l *care.Look) (screen.Table, error) {
-	t := screen.Table{Caption: "跨县调阅记录", Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "档案所在县"}, {Label: "调阅原因"}, {Label: "状态"}},
-		Empty: &screen.Empty{Icon: "search", Title: "尚未查过", Text: "调阅资料保留一天，到期自动清除"}}
-	asks, more, err := care.First[Ask](l, protocol.Query{Kind: KindAsk, Index: "all", Latest: true}, rowsRead)
-	for i := 0; i < len(asks) && len(t.Rows) < rowsShown && err == nil; i++ {
-		a := &asks[i].Value
-		if !a.open(l, l.Actor) {
-			continue
-		}
-		var n Neighbour
-		if n, err = readNeighbour(l, a.County); err != nil {
-			break
-		}
-		var r Answer
-		if r, err = answerTo(l, a); err != nil {
-			break
-		}
-		who := screen.Cell{Text: r.Name}
-		if r.Name != "" {
-			l.Saw(a.Person, 1)
-			who.Href = "/away/answer/" + string(a.Ask)
-		}
-		mark := a.mark(l.Now(), r.Name != "")
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(a.At)}, who, {Text: n.Title, Note: n.Phone}, {Text: a.Why, Recorded: true}, {Mark: &mark}}})
+// askTable lists what was asked from here, the newest on top. It names nobody whose record did not come. It covers a
+// period, since the county holds the questions of all its stations.
+func askTable(l *care.Look, in list.Sampled) (screen.Table, error) {
+	q, filters, err := in.Period(l.Now())
+	if err != nil {
+		return screen.Table{}, err
 	}
-	t.Capped = more || len(t.Rows) == rowsShown
-	return t, err
+	q.Kind, q.Latest, filters[0].Label = KindAsk, true, "月份"
+	row := func(f care.Found[Ask]) (list.Values, error) {
+		a := &f.Value
+		if !a.open(l, l.Actor) {
+			return list.Values{}, nil
+		}
+		n, err := readNeighbour(l, a.County)
+		if err != nil {
+			return list.Values{}, err
+		}
+		r, err := answerTo(l, a)
+		who, person := screen.Cell{Text: r.Name}, care.ID("")
+		if r.Name != "" {
+			who.Href, person = "/away/answer/"+string(a.Ask), a.Person
+		}
+		county := screen.Cell{Text: n.Title, Note: n.Phone}
+		return list.Values{Person: person, Cells: []any{a.At, who, county, a.Why, a.mark(l.Now(), r.Name != "")}}, err
+	}
+	columns := list.Positional([]string{"时间", "姓名", "档案所在县", "调阅原因", "状态"})
+	columns[1].PageOnly = true // the name is the other county's answer, which is kept for one day only
+	return list.List[list.Values]{
+		Title: "跨县调阅记录", Empty: "尚未查过", Hint: "调阅资料保留一天，到期自动清除", Path: "/away", History: true,
+		Filters: filters,
+		Columns: columns,
+		Rows:    list.Mapped(care.Each[Ask](l, q), row),
+		Person:  (*list.Values).Patient,
+	}.Show(l, in.Query)
 }
 
 // answerTo gives what a question brought; it has no name when it is not here, or not any more.

@@ -3,6 +3,7 @@ package away
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/neighbour"
 )
@@ -27,10 +28,12 @@ var standings = map[Standing]screen.Mark{
 func neighboursPage() care.View {
 	return care.Show(care.View{
 		Name: "away.neighbours", Roles: officials, Purpose: care.ForOperations, Place: care.InCounty,
-	}, func(l *care.Look, _ struct{}) (NeighboursPage, error) {
-		out := NeighboursPage{Table: screen.Table{Caption: "县际互联", Columns: []screen.Column{{Label: "县"}, {Label: "简称"}, {Label: "电话"}, {Label: "状态"}},
-			Empty: &screen.Empty{Icon: "map-pin", Title: "尚未登记邻县", Text: "把本县的介绍信交给对方，再粘贴他们的"}}}
+	}, func(l *care.Look, in list.Query) (out NeighboursPage, _ error) {
 		all, err := Neighbours(l)
+		if err != nil {
+			return out, err
+		}
+		var rows []list.Values
 		for i := range all {
 			n := &all[i]
 			if n.Standing == Own {
@@ -44,9 +47,14 @@ func neighboursPage() care.View {
 			} else if why != nil && !refused {
 				return out, why
 			}
-			out.Table.Rows = append(out.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: n.Title, Href: "/away/neighbours/" + string(n.Name)},
-				{Text: string(n.Name)}, {Text: n.Phone}, {Mark: &mark, Note: agreement}}})
+			rows = append(rows, list.Row("", []screen.Cell{{Text: n.Title, Href: "/away/neighbours/" + string(n.Name)},
+				{Text: string(n.Name)}, {Text: n.Phone}, {Mark: &mark, Note: agreement}}))
 		}
+		out.Table, err = list.List[list.Values]{
+			Title: "县际互联", Empty: "尚未登记邻县", Hint: "把本县的介绍信交给对方，再粘贴他们的", Path: "/away/neighbours",
+			Columns: list.Positional([]string{"县", "简称", "电话", "状态"}),
+			Rows:    list.Of(rows),
+		}.Show(l, in)
 		if l.Actor.Role == care.Operator {
 			out.Text = &screen.Field{Name: "text", Label: "对方县的介绍信", Hint: "从 XYC1 开始，全部粘贴进来", Type: "textarea", MaxLength: 16000}
 		}

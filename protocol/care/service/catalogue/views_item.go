@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -25,21 +26,27 @@ func addTo(l *care.Look, label, href string) *screen.Button {
 func items() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.items", Roles: managers, Purpose: care.ForOperations,
-	}, func(l *care.Look, _ struct{}) (List, error) {
+	}, func(l *care.Look, in list.Query) (List, error) {
 		found, err := care.All[care.Item](l, protocol.Query{Kind: care.KindItem, Index: "all"})
 		if err != nil {
 			return List{}, err
 		}
-		t := screen.Table{Caption: "服务事项", Columns: []screen.Column{{Label: "顺序", Numeric: true}, {Label: "名字"}, {Label: "状态"},
-			{Label: "版本号", Numeric: true}, {Label: "最近操作"}, {Label: "经手人"}},
-			Empty: &screen.Empty{Icon: "list-checks", Title: "暂无服务事项", Text: "请先起草。"}}
-		for _, f := range sorted(found) {
-			i := &f.Value
-			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: strconv.Itoa(i.Order)}, {Text: i.Title, Href: path(f.Ref.ID), Note: i.Detail}, {Mark: stateMark(i.State)},
-				{Text: strconv.Itoa(i.Version)}, {Text: stamp(i)}, {Text: care.StaffLabel(l, i.By)}}})
-		}
-		return List{t, addTo(l, "起草服务事项", "/catalogue/items/new")}, nil
+		type row = care.Found[care.Item]
+		t, err := list.List[row]{
+			Title: "服务事项", Empty: "暂无服务事项", Hint: "请先起草。", Path: "/catalogue/items",
+			Rows: list.Of(sorted(found)),
+			Columns: []list.Column[row]{
+				{Label: "顺序", Numeric: true, Value: func(i *row) any { return i.Value.Order }},
+				{Label: "名字", Value: func(i *row) any {
+					return screen.Cell{Text: i.Value.Title, Href: path(i.Ref.ID), Note: i.Value.Detail}
+				}},
+				{Label: "状态", Value: func(i *row) any { return stateMark(i.Value.State) }},
+				{Label: "版本号", Numeric: true, Value: func(i *row) any { return i.Value.Version }},
+				{Label: "最近操作", Value: func(i *row) any { return i.Value.At }},
+				{Label: "经手人", Value: func(i *row) any { return list.Word(care.StaffLabel(l, i.Value.By)) }},
+			},
+		}.Show(l, in)
+		return List{t, addTo(l, "起草服务事项", "/catalogue/items/new")}, err
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -166,18 +167,19 @@ func themeWord(name string) string {
 func organisations() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.places", Roles: managers, Purpose: care.ForOperations,
-	}, func(l *care.Look, _ struct{}) (List, error) {
-		found, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
-		t := screen.Table{Caption: "机构", Columns: []screen.Column{{Label: "编号"}, {Label: "名字"}, {Label: "类型"}, {Label: "站点"}, {Label: "统一社会信用代码"}, {Label: "地址"}, {Label: "电话"}},
-			Empty: &screen.Empty{Icon: "hospital", Title: "暂无机构", Text: "请先登记。"}}
-		for _, f := range found {
-			o := &f.Value
-			row := screen.Row{Cells: []screen.Cell{{Text: string(f.Ref.ID)}, {Text: o.Name}, {Text: typeWord(o.Type)}, {Text: string(o.Site)}, {Text: o.Code}, {Text: o.Address}, {Text: o.Phone}}}
+	}, func(l *care.Look, in list.Query) (List, error) {
+		row := func(f care.Found[care.Organisation]) (list.Values, bool) {
+			o, id := &f.Value, screen.Cell{Text: string(f.Ref.ID)}
 			if l.Actor.Role == care.Operator {
-				row.Cells[0].Href = "/catalogue/places/" + string(f.Ref.ID)
+				id.Href = "/catalogue/places/" + string(f.Ref.ID)
 			}
-			t.Rows = append(t.Rows, row)
+			return list.Values{Cells: []any{id, list.Word(o.Name), list.Word(typeWord(o.Type)), o.Site, o.Code, o.Address, o.Phone}}, true
 		}
+		t, err := list.List[list.Values]{
+			Title: "机构", Empty: "暂无机构", Hint: "请先登记。", Path: "/catalogue/places",
+			Columns: list.Positional([]string{"编号", "名字", "类型", "站点", "统一社会信用代码", "地址", "电话"}),
+			Rows:    list.From(l, protocol.Query{Kind: care.KindOrganisation, Index: "all"}, row),
+		}.Show(l, in)
 		return List{t, addTo(l, "登记机构", "/catalogue/places/new")}, err
 	})
 }

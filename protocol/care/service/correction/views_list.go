@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -107,41 +108,33 @@ type RecentPage struct {
 	Searched bool
 	People   []care.Namesake
 	Table    screen.Table
-	Older    string
 }
 
-type recentInput struct {
-	Q     string `json:"q,omitempty"`
-	After string `json:"after,omitempty"`
-}
-
-func (s *service) recentPage(l *care.Look, in recentInput) (p RecentPage, err error) {
-	p.Searched = in.Q != ""
+// recentPage has two searches: that of the named list, and otherwise one for a patient.
+func (s *service) recentPage(l *care.Look, in list.Query) (p RecentPage, err error) {
 	p.Search = screen.Field{
-		Name: "q", Label: "查找记录有误的居民", Hint: "姓名、拼音首字母、手机号或证件末四位", Type: "search", Value: in.Q, MaxLength: 40,
+		Name: "q", Label: "查找记录有误的居民", Hint: "姓名、拼音首字母、手机号或证件末四位", Type: "search", MaxLength: 40,
 	}
-	if p.People, err = care.People(l, in.Q, maxPeople); err != nil {
+	if in.List == "" {
+		p.Search.Value, p.Searched = in.Search, in.Search != ""
+	}
+	if p.People, err = care.People(l, p.Search.Value, maxPeople); err != nil {
 		return p, err
 	}
-	p.Table = screen.Table{
-		Caption: "作废的记录",
-		Columns: []screen.Column{{Label: "作废时间"}, {Label: "记录类型"}, {Label: "作废人"}, {Label: "作废原因"}},
-		Empty:   &screen.Empty{Title: "尚未作废过记录"},
-	}
-	q := protocol.Query{Kind: care.KindRetraction, Index: "all", Latest: true}
-	found, next, err := care.ListWhere(l, q, pageSize, in.After, func(t *care.Retraction) bool { return !t.Part })
-	for _, f := range found {
+	row := func(f care.Found[care.Retraction]) (list.Values, bool) {
 		t, mark := &f.Value, markOf(&f.Value)
-		l.Listed(t.Person)
-		p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{
+		return list.Row(t.Person, []screen.Cell{
 			{Text: screen.Stamp(t.At), Href: care.RetractionPath(t.About)},
 			{Text: s.label(t.About.Kind), Mark: &mark},
 			{Text: care.StaffLabel(l, t.By)},
 			{Text: t.Reason},
-		}})
+		}), !t.Part
 	}
-	if next != "" {
-		p.Older = "/correction?after=" + next
-	}
+	p.Table, err = list.List[list.Values]{
+		Name: "withdrawn", Title: "作废的记录", Empty: "尚未作废过记录", Path: "/correction", History: true,
+		Columns: list.Positional([]string{"作废时间", "记录类型", "作废人", "作废原因"}),
+		Rows:    list.From(l, protocol.Query{Kind: care.KindRetraction, Index: "all", Latest: true}, row),
+		Person:  (*list.Values).Patient,
+	}.Show(l, in)
 	return p, err
 }

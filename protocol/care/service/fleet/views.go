@@ -38,7 +38,7 @@ func who() care.View {
 		if err := page.rollouts(l); err != nil {
 			return page, err
 		}
-		return page, page.releases(l)
+		return page, page.releases(l, q)
 	})
 }
 
@@ -252,30 +252,33 @@ func wavesText(waves []Wave) string {
 	return strings.Join(out, " → ")
 }
 
-// maxListedReleases bounds the table of past packages.
-const maxListedReleases = 20
+var releaseColumns = []screen.Column{
+	{Label: "发布时间"}, {Label: "程序版本"}, {Label: "适用机器"}, {Label: "下载大小", Numeric: true},
+	{Label: "程序摘要"}, {Label: "状态"},
+}
 
-func (p *WhoPage) releases(l *care.Look) error {
-	columns := []screen.Column{
-		{Label: "发布时间"}, {Label: "程序版本"}, {Label: "适用机器"}, {Label: "下载大小", Numeric: true},
-		{Label: "程序摘要"}, {Label: "状态"},
-	}
-	p.Pending = screen.Table{Caption: "待核准的升级包", Columns: columns}
-	p.Releases = screen.Table{Caption: "历次升级包", Columns: columns}
+func (p *WhoPage) releases(l *care.Look, q list.Query) error {
 	all, err := allReleases(l)
 	if err != nil {
 		return err
 	}
+	p.Pending = screen.Table{Caption: "待核准的升级包", Columns: releaseColumns}
 	waiting := pending(all)
+	var past []list.Values
 	for i := range all {
 		v := &all[i]
-		switch {
-		case slices.ContainsFunc(waiting, func(r Release) bool { return r.Version == v.Version }):
-			p.Pending.Rows = append(p.Pending.Rows, releaseRow(l, v, pendingCell(l, v, i == 0)))
-		case len(p.Releases.Rows) == maxListedReleases:
-			p.Releases.Capped = true
-		default:
-			p.Releases.Rows = append(p.Releases.Rows, releaseRow(l, v, pastCell(v)))
+		if slices.ContainsFunc(waiting, func(r Release) bool { return r.Version == v.Version }) {
+			p.Pending.Rows = append(p.Pending.Rows, screen.Row{Cells: releaseCells(l, v, pendingCell(l, v, i == 0))})
+		} else {
+			past = append(past, list.Row("", releaseCells(l, v, pastCell(v))))
+		}
+	}
+	if len(past) > 0 {
+		p.Releases, err = list.List[list.Values]{
+			Name: "releases", Title: "历次升级包", Path: "/fleet", Columns: list.Headed(releaseColumns), Rows: list.Of(past),
+		}.Show(l, q)
+		if err != nil {
+			return err
 		}
 	}
 	catalog, err := ReadCatalog(l)
@@ -303,7 +306,7 @@ func pastCell(v *Release) screen.Cell {
 	return screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "升级包已核准"}}
 }
 
-func releaseRow(l *care.Look, v *Release, state screen.Cell) screen.Row {
+func releaseCells(l *care.Look, v *Release, state screen.Cell) []screen.Cell {
 	published, digest := screen.Cell{Text: screen.Stamp(v.At)}, screen.Cell{Text: "—", Note: v.Signer}
 	if v.By != "" {
 		published.Note = care.StaffLabel(l, v.By)
@@ -312,5 +315,5 @@ func releaseRow(l *care.Look, v *Release, state screen.Cell) screen.Row {
 		digest.Text = release.ShortDigest(h.About.Digest)
 	}
 	size := fmt.Sprintf("%.1f MB", float64(v.Blob.Size)/1e6)
-	return screen.Row{Cells: []screen.Cell{published, {Text: string(v.Version)}, {Text: v.Target}, {Text: size}, digest, state}}
+	return []screen.Cell{published, {Text: string(v.Version)}, {Text: v.Target}, {Text: size}, digest, state}
 }

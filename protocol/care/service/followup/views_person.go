@@ -2,18 +2,16 @@ package followup
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
-const visitsPerPage = 12
-
 type personInput struct {
 	care.AboutPerson
-	Page int `json:"page,omitzero"`
+	list.Query
 }
 
 // PersonPage is a resident's registers and visits.
@@ -83,19 +81,12 @@ func choices(field, legend string, checked []string) screen.Choices {
 	return c
 }
 
+// visitTable declares no Person: the page is one patient's, and the audit names them.
 func visitTable(l *care.Look, in personInput) (screen.Table, error) {
-	t := screen.Table{
-		Columns: []screen.Column{{Label: "随访日期"}, {Label: "随访方式"}, {Label: "血压和血糖"}, {Label: "高血压"}, {Label: "2型糖尿病"}},
-		Empty:   &screen.Empty{Icon: "calendar-check", Title: "暂无随访记录"},
-	}
 	if err := care.NeedChart(l, in.Person); err != nil {
-		return t, err
+		return screen.Table{}, err
 	}
-	visits, err := care.All[Visit](care.Unmasked(l), byPerson(KindVisit, in.Person)) // protection is checked below
-	visits, t.Pager = screen.Window(visits, visitsPerPage, in.Page, func(n int) string {
-		return fmt.Sprintf("%s%s?page=%d", personPath, in.Person, n)
-	})
-	for _, f := range visits {
+	row := func(f care.Found[Visit]) (list.Values, bool) {
 		v := &f.Value
 		cells := []screen.Cell{{Text: v.Date, Href: visitPath + string(f.Ref.ID)}, {Text: Label("mode", v.Mode)}, {}, {}, {}}
 		switch {
@@ -109,9 +100,13 @@ func visitTable(l *care.Look, in personInput) (screen.Table, error) {
 				cells[2].Mark = &screen.Mark{Kind: screen.Bad, Text: "需转诊"}
 			}
 		}
-		t.Rows = append(t.Rows, screen.Row{Cells: cells})
+		return list.Row("", cells), true
 	}
-	return t, err
+	return list.List[list.Values]{
+		Title: "随访记录", Empty: "暂无随访记录", Path: personPath + string(in.Person),
+		Columns: list.Positional([]string{"随访日期", "随访方式", "血压和血糖", "高血压", "2型糖尿病"}),
+		Rows:    list.From(care.Unmasked(l), byPerson(KindVisit, in.Person), row), // row checks protection
+	}.Show(l, in.Query)
 }
 
 func (o *Outcome) mark() *screen.Mark {

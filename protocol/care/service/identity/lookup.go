@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -90,7 +91,7 @@ func needsLookup(d *care.Deed, person care.ID, until time.Time) error {
 	return nil
 }
 
-// LookupPage is the form, and what was asked for in the last days.
+// LookupPage is the form, and what was asked for.
 type LookupPage struct {
 	Form  Form
 	Table screen.Table
@@ -109,46 +110,45 @@ func lookupPage() care.View {
 					{Name: "why", Label: "调阅原因", Hint: "本次调阅将记入访问日志", Value: in.Why, MaxLength: 100}},
 				Choices: []screen.Choices{{Name: "agreed", Legend: "本人或监护人是否同意", Many: true,
 					Options: []screen.Option{{Value: "true", Label: "当面问过，同意", Checked: in.Agreed}}}}},
-			Table: screen.Table{Caption: "跨站调档记录",
-				Columns: []screen.Column{{Label: "时间"}, {Label: "姓名"}, {Label: "调阅原因"}, {Label: "状态"}},
-				Empty:   &screen.Empty{Icon: "search", Title: "尚未查过", Text: "资料在本站保留一天，到时自动清除"}},
 		}
-		found, next, err := care.List[Lookup](l, protocol.Query{Kind: KindLookup, Index: "all", Latest: true}, rowsShown, "")
-		out.Table.Capped = next != ""
-		for i := range found {
-			row, err := lookupRow(l, &found[i].Value)
-			if err != nil {
-				return out, err
-			}
-			out.Table.Rows = append(out.Table.Rows, row)
-		}
+		var err error
+		found := care.Each[Lookup](l, protocol.Query{Kind: KindLookup, Index: "all", Latest: true})
+		out.Table, err = list.List[list.Values]{
+			Title: "跨站调档记录", Empty: "尚未查过", Hint: "资料在本站保留一天，到时自动清除", Path: "/identity/lookup", History: true,
+			Columns: list.Positional([]string{"时间", "姓名", "调阅原因", "状态"}),
+			Rows:    list.Mapped(found, func(f care.Found[Lookup]) (list.Values, error) { return lookupRow(l, &f.Value) }),
+			Person:  (*list.Values).Patient,
+		}.Show(l, in.Query)
 		return out, err
 	})
 }
 
 // lookupTyped takes the fields of the action, so that what was typed is still
 // there after a refusal; it checks nothing.
-type lookupTyped LookupInput
+type lookupTyped struct {
+	LookupInput
+	list.Query
+}
 
-func lookupRow(l *care.Look, v *Lookup) (screen.Row, error) {
+func lookupRow(l *care.Look, v *Lookup) (row list.Values, _ error) {
 	who := screen.Cell{}
 	mark := screen.Mark{Kind: screen.Calm, Text: "网络恢复后自动调档；急需接诊可先新建档案"}
 	unknown, err := care.HistoryUnknown(l, v.Person)
 	if err != nil {
-		return screen.Row{}, err
+		return row, err
 	}
 	p, _, err := care.Read[care.Person](l, care.ResidentRef(v.Person))
 	switch {
 	case err == nil:
-		l.Saw(v.Person, 1)
-		who = screen.Cell{Text: p.Name, Href: "/identity/person/" + string(v.Person)}
+		row.Person, who = v.Person, screen.Cell{Text: p.Name, Href: "/identity/person/" + string(v.Person)}
 		if !unknown {
 			mark = screen.Mark{Kind: screen.Good, Text: "已经取到"}
 		}
 	case !errors.Is(err, protocol.ErrNotFound):
-		return screen.Row{}, err
+		return row, err
 	case !l.Now().Before(v.Until):
 		mark = screen.Mark{Kind: screen.Info, Text: "时间到了，已经清除"}
 	}
-	return screen.Row{Cells: []screen.Cell{{Text: screen.Stamp(v.At)}, who, {Text: v.Why, Recorded: true}, {Mark: &mark}}}, nil
+	row.Cells = []any{v.At, who, v.Why, mark}
+	return row, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -16,12 +17,17 @@ type coversPage struct {
 	Vacancies, Covers screen.Table
 }
 
+type coversInput struct {
+	CoverGrant
+	list.Query
+}
+
 // placeNames has the organisations' names by ID.
 type placeNames map[care.ID]string
 
 func coversView() care.View {
 	v := care.View{Name: "identity.covers", Roles: care.Roles(care.Security), Purpose: care.ForOperations, Place: care.InCounty}
-	return care.Show(v, func(l *care.Look, in CoverGrant) (out coversPage, _ error) {
+	return care.Show(v, func(l *care.Look, in coversInput) (out coversPage, _ error) {
 		places, err := organisations(l)
 		if err != nil {
 			return out, err
@@ -34,11 +40,11 @@ func coversView() care.View {
 		if err != nil {
 			return out, err
 		}
-		out.Covers, err = coverTable(l, names)
+		out.Covers, err = coverTable(l, names, in.Query)
 		if err != nil {
 			return out, err
 		}
-		out.Form, err = coverForm(l, in, places, names)
+		out.Form, err = coverForm(l, in.CoverGrant, places, names)
 		return out, err
 	})
 }
@@ -59,15 +65,12 @@ func vacancyTable(l *care.Look, names placeNames) (screen.Table, error) {
 	return t, err
 }
 
-func coverTable(l *care.Look, names placeNames) (screen.Table, error) {
-	t := screen.Table{
-		Caption: "当前的代管",
-		Columns: []screen.Column{
-			{Label: "代管人"}, {Label: "角色"}, {Label: "代管范围"}, {Label: "状态"}, {Label: "操作", Hidden: true},
-		},
-		Empty: &screen.Empty{Icon: "users", Title: "没有代管安排"},
-	}
+func coverTable(l *care.Look, names placeNames, q list.Query) (screen.Table, error) {
 	all, err := care.CoversInForce(l)
+	if err != nil {
+		return screen.Table{}, err
+	}
+	var rows []list.Values
 	for i := range all {
 		c := &all[i].Value
 		decide := func(label string, keep bool) screen.Button {
@@ -86,11 +89,16 @@ func coverTable(l *care.Look, names placeNames) (screen.Table, error) {
 		if c.Whole {
 			places = names.cell(care.WholeCounty.ID)
 		}
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
+		rows = append(rows, list.Row("", []screen.Cell{
 			{Text: care.StaffLabel(l, c.Staff)}, roleCell(c.Role), places, {Mark: &mark}, {Buttons: buttons},
-		}})
+		}))
 	}
-	return t, err
+	return list.List[list.Values]{
+		Title: "当前的代管", Empty: "没有代管安排", Path: coversPath, Rows: list.Of(rows),
+		Columns: list.Headed([]screen.Column{
+			{Label: "代管人"}, {Label: "角色"}, {Label: "代管范围"}, {Label: "状态"}, {Label: "操作", Hidden: true},
+		}),
+	}.Show(l, q)
 }
 
 func roleCell(role care.Role) screen.Cell { return screen.Cell{Text: care.RoleLabel(role)} }

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -14,13 +15,18 @@ type locumsPage struct {
 	Table screen.Table
 }
 
+type locumsInput struct {
+	locumInput
+	list.Query
+}
+
 func locumsView() care.View {
 	v := care.View{Name: "identity.locums", Roles: care.Roles(care.Supervisor), Purpose: care.ForOperations, Place: care.InCounty}
-	return care.Show(v, func(l *care.Look, in locumInput) (out locumsPage, err error) {
-		if out.Form, err = locumForm(l, in); err != nil {
+	return care.Show(v, func(l *care.Look, in locumsInput) (out locumsPage, err error) {
+		if out.Form, err = locumForm(l, in.locumInput); err != nil {
 			return out, err
 		}
-		out.Table, err = locumTable(l)
+		out.Table, err = locumTable(l, in.Query)
 		return out, err
 	})
 }
@@ -62,29 +68,22 @@ func locumForm(r protocol.Reader, in locumInput) (Form, error) {
 	}, nil
 }
 
-func locumTable(r protocol.Reader) (screen.Table, error) {
-	t := screen.Table{
-		Caption: "当前和今后的代班",
-		Columns: []screen.Column{
-			{Label: "代班站点"}, {Label: "代班医生"}, {Label: "代班首日"}, {Label: "代班末日"}, {Label: "状态"},
-			{Label: "操作", Hidden: true},
-		},
-		Empty: &screen.Empty{Icon: "users", Title: "没有代班安排"},
-	}
-	all, err := allLocums(r)
+func locumTable(l *care.Look, q list.Query) (screen.Table, error) {
+	all, err := allLocums(l)
 	if err != nil {
-		return t, err
+		return screen.Table{}, err
 	}
+	var rows []list.Values
 	for _, s := range all {
-		place, err := care.PlaceName(r, s.Site)
+		place, err := care.PlaceName(l, s.Site)
 		if err != nil {
-			return t, err
+			return screen.Table{}, err
 		}
 		add := func(p care.LocumPeriod, mark screen.Mark, buttons ...screen.Button) {
-			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: place}, {Text: care.StaffLabel(r, s.Doctor)}, {Text: p.From}, {Text: p.Until}, {Mark: &mark},
+			rows = append(rows, list.Row("", []screen.Cell{
+				{Text: place}, {Text: care.StaffLabel(l, s.Doctor)}, {Text: p.From}, {Text: p.Until}, {Mark: &mark},
 				{Buttons: buttons},
-			}})
+			}))
 		}
 		if len(s.current) == 0 && s.answered && !s.received {
 			add(care.LocumPeriod{}, screen.Mark{Kind: screen.Warn, Text: "已结束，站点尚未确认"})
@@ -102,5 +101,11 @@ func locumTable(r protocol.Reader) (screen.Table, error) {
 			}})
 		}
 	}
-	return t, nil
+	return list.List[list.Values]{
+		Title: "当前和今后的代班", Empty: "没有代班安排", Path: locumPath, Rows: list.Of(rows),
+		Columns: list.Headed([]screen.Column{
+			{Label: "代班站点"}, {Label: "代班医生"}, {Label: "代班首日"}, {Label: "代班末日"}, {Label: "状态"},
+			{Label: "操作", Hidden: true},
+		}),
+	}.Show(l, q)
 }

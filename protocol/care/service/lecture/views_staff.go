@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/captions"
 )
@@ -33,14 +34,6 @@ var stateMarks = map[string]*screen.Mark{
 	withdrawn: {Kind: screen.Warn, Text: "已下架"},
 }
 
-func table(caption string, pager screen.Pager, columns ...string) screen.Table {
-	t := screen.Table{Caption: caption, Pager: pager, Empty: &screen.Empty{Icon: "tv", Title: "暂无讲座"}}
-	for _, label := range columns {
-		t.Columns = append(t.Columns, screen.Column{Label: label})
-	}
-	return t
-}
-
 func (l *Lecture) versionCell() screen.Cell {
 	if l.Version == 0 {
 		return screen.Cell{Text: "—"}
@@ -48,31 +41,36 @@ func (l *Lecture) versionCell() screen.Cell {
 	return screen.Cell{Text: "v" + strconv.Itoa(l.Version), Mark: stateMarks[l.State]}
 }
 
+type libraryRow struct {
+	id    care.ID
+	draft draft
+	live  Lecture
+}
+
 func libraryView() care.View {
-	return care.Show(staffView("lecture.library"), func(l *care.Look, in pageInput) (screen.Table, error) {
+	return care.Show(staffView("lecture.library"), func(l *care.Look, in list.Query) (screen.Table, error) {
 		q := latest(kindDraft, "all")
 		q.Shut = true
-		var ids []care.ID
-		for rec, err := range care.Every(l, q) {
-			if err != nil {
-				return screen.Table{}, err
-			}
-			ids = append(ids, rec.Ref.ID)
-		}
-		shown := window(ids, 20, in.Page, "/lecture/library")
-		out := table("全部讲座", shown.Pager, "讲座标题", "讲座分类", "线上版本", "最新稿", "更新时间")
-		for _, id := range shown.Items {
-			dr, err1 := find[draft](l, kindDraft, id)
-			lec, err2 := care.ReadOrNone[Lecture](l, ref(kindLecture, id))
-			if err := cmp.Or(err1, err2); err != nil {
-				return out, err
-			}
-			out.Rows = append(out.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: dr.Content.Title, Href: pathOf("draft", id)}, {Text: categoryOf(dr.Content.Category).label},
-				lec.versionCell(), {Mark: stateMarks[dr.State]}, {Text: screen.Stamp(dr.At)},
-			}})
-		}
-		return out, nil
+		return list.List[libraryRow]{
+			Title: "全部讲座", Empty: "暂无讲座", Path: "/lecture/library",
+			Rows: list.From(l, q, func(f care.Found[struct{}]) (libraryRow, bool) { return libraryRow{id: f.Ref.ID}, true }),
+			Fill: func(r *libraryRow) (err error) {
+				if r.draft, err = find[draft](l, kindDraft, r.id); err != nil {
+					return err
+				}
+				r.live, err = care.ReadOrNone[Lecture](l, ref(kindLecture, r.id))
+				return err
+			},
+			Columns: []list.Column[libraryRow]{
+				{Label: "讲座标题", Value: func(r *libraryRow) any {
+					return screen.Cell{Text: r.draft.Content.Title, Href: pathOf("draft", r.id)}
+				}},
+				{Label: "讲座分类", Value: func(r *libraryRow) any { return list.Word(categoryOf(r.draft.Content.Category).label) }},
+				{Label: "线上版本", Value: func(r *libraryRow) any { return r.live.versionCell() }},
+				{Label: "最新稿", Value: func(r *libraryRow) any { return stateMarks[r.draft.State] }},
+				{Label: "更新时间", Value: func(r *libraryRow) any { return r.draft.At }},
+			},
+		}.Show(l, in)
 	})
 }
 
@@ -153,14 +151,14 @@ func draftView() care.View {
 			return draftPage{}, err
 		}
 		lec, err1 := care.ReadOrNone[Lecture](l, ref(kindLecture, id))
-		list, err2 := comments(l, id, 10, in.Page, pathOf("draft", id))
+		posts, err2 := comments(l, id, 10, in.Page, pathOf("draft", id))
 		scores, err3 := scoreRow(l, id, &lec)
 		out := draftPage{
-			ID: id, draft: dr, Media: pathOf("preview", id), Comments: list, Scores: scoreTable(screen.Pager{}),
-			Live: lec.State == published, Own: slices.Contains(dr.Editors, l.Actor.ID),
+			ID: id, draft: dr, Media: pathOf("preview", id), Comments: posts,
+			Scores: screen.Table{Caption: scoresTitle, Columns: scoreColumns, Rows: []screen.Row{scores}},
+			Live:   lec.State == published, Own: slices.Contains(dr.Editors, l.Actor.ID),
 			Hidden: hidden("lecture", string(id), "edit", strconv.Itoa(dr.Edit)),
 		}
-		out.Scores.Rows = []screen.Row{scores}
 		text, err := dr.track().text(l)
 		if err != nil {
 			return out, err
@@ -180,9 +178,9 @@ func draftView() care.View {
 	})
 }
 
-func scoreTable(pager screen.Pager) screen.Table {
-	return table("线上版本的学习效果（每项取最近 200 次）", pager, "讲座标题", "完播率", "答题正确率", "平均评分", "修订任务")
-}
+const scoresTitle = "线上版本的学习效果（每项取最近 200 次）"
+
+var scoreColumns = []screen.Column{{Label: "讲座标题"}, {Label: "完播率"}, {Label: "答题正确率"}, {Label: "平均评分"}, {Label: "修订任务"}}
 
 func scoreRow(r protocol.Reader, id care.ID, lec *Lecture) (screen.Row, error) {
 	cells := []screen.Cell{{Text: lec.Content.Title, Note: lec.versionCell().Text, Href: pathOf("draft", id)}}
@@ -210,17 +208,22 @@ func scoreRow(r protocol.Reader, id care.ID, lec *Lecture) (screen.Row, error) {
 }
 
 func dashboardView() care.View {
-	return care.Show(staffView("lecture.dashboard"), func(l *care.Look, in pageInput) (screen.Table, error) {
-		all, err := care.All[Lecture](l, publishedQuery())
-		shown := window(all, 20, in.Page, "/lecture/dashboard")
-		out := scoreTable(shown.Pager)
-		for _, f := range shown.Items {
-			row, err := scoreRow(l, f.Ref.ID, &f.Value)
-			if err != nil {
-				return out, err
-			}
-			out.Rows = append(out.Rows, row)
-		}
-		return out, err
+	type row struct {
+		care.Found[Lecture]
+		scores screen.Row
+	}
+	var columns []list.Column[row]
+	for i, c := range scoreColumns {
+		columns = append(columns, list.Column[row]{Label: c.Label, Value: func(r *row) any { return r.scores.Cells[i] }})
+	}
+	return care.Show(staffView("lecture.dashboard"), func(l *care.Look, in list.Query) (screen.Table, error) {
+		return list.List[row]{
+			Title: scoresTitle, Empty: "暂无讲座", Path: "/lecture/dashboard", Columns: columns,
+			Rows: list.From(l, publishedQuery(), func(f care.Found[Lecture]) (row, bool) { return row{Found: f}, true }),
+			Fill: func(r *row) (err error) {
+				r.scores, err = scoreRow(l, r.Ref.ID, &r.Value)
+				return err
+			},
+		}.Show(l, in)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -33,43 +34,45 @@ func looseWithoutReason(m *chart.Medicine) bool {
 
 func safetyPage() care.View {
 	v := care.View{Name: "medicine.safety", Roles: readers, Purpose: care.ForOperations}
-	return care.Show(v, func(l *care.Look, _ struct{}) (SafetyPage, error) {
+	return care.Show(v, func(l *care.Look, in list.Query) (out SafetyPage, _ error) {
 		all, err := usableMedicines(l)
 		if err != nil {
-			return SafetyPage{}, err
+			return out, err
 		}
 		slices.SortFunc(all, func(a, b care.Found[chart.Medicine]) int {
 			return strings.Compare(a.Value.Generic, b.Value.Generic)
 		})
-		columns := []screen.Column{{Label: "药名"}, {Label: "项目"}, {Label: "成分的要求"}, {Label: "放宽的理由"}}
-		out := SafetyPage{
-			Open: screen.Table{
-				Caption: "安全属性待更正",
-				Columns: columns[:3],
-				Empty:   &screen.Empty{Icon: "check", Title: "没有需要更正的药品"},
-			},
-			Reasoned: screen.Table{Caption: "药师已写明理由的放宽", Columns: columns},
-		}
+		var open, reasoned []list.Values
 		for i := range all {
-			href := path(all[i].Ref.ID)
+			m, href := &all[i].Value, path(all[i].Ref.ID)
 			if keeps(l) {
 				href = "/medicine/edit/" + string(all[i].Ref.ID)
 			}
-			out.add(&all[i].Value, href)
+			for _, demand := range looserThanSubstance(m) {
+				row := list.Row("", []screen.Cell{
+					{Text: m.Generic, Note: m.Strength, Href: href}, {Text: demand.Key}, {Text: demand.Value}, {Text: m.Loosened},
+				})
+				if m.Loosened == "" {
+					open = append(open, row)
+				} else {
+					reasoned = append(reasoned, row)
+				}
+			}
 		}
-		return out, nil
+		columns := list.Positional([]string{"药名", "项目", "成分的要求", "放宽的理由"})
+		if len(reasoned) > 0 {
+			out.Reasoned, err = list.List[list.Values]{
+				Name: "reasoned", Title: "药师已写明理由的放宽", Path: safetyPath, Columns: columns, Rows: list.Of(reasoned),
+			}.Show(l, in)
+			if err != nil {
+				return out, err
+			}
+		}
+		out.Open, err = list.List[list.Values]{
+			Title: "安全属性待更正", Empty: "没有需要更正的药品", Path: safetyPath, Columns: columns[:3], Rows: list.Of(open),
+		}.Show(l, in)
+		return out, err
 	})
-}
-
-func (p *SafetyPage) add(m *chart.Medicine, href string) {
-	for _, demand := range looserThanSubstance(m) {
-		table := &p.Open
-		cells := []screen.Cell{{Text: m.Generic, Note: m.Strength, Href: href}, {Text: demand.Key}, {Text: demand.Value}}
-		if m.Loosened != "" {
-			table, cells = &p.Reasoned, append(cells, screen.Cell{Text: m.Loosened})
-		}
-		table.Rows = append(table.Rows, screen.Row{Cells: cells})
-	}
 }
 
 // looseEntryCount puts the list on the pharmacist's home page while an entry needs correcting.

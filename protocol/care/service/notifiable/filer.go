@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -124,18 +125,14 @@ type FilersPage struct {
 	Doctor screen.Field
 }
 
-func filersView(l *care.Look, _ struct{}) (p FilersPage, err error) {
+func filersView(l *care.Look, in list.Query) (p FilersPage, err error) {
 	p.Doctor = screen.Field{Name: "staff", Label: "医生", Type: "select", Options: []screen.Option{{}}}
-	p.Table = screen.Table{
-		Caption: "传染病直报员",
-		Columns: []screen.Column{{Label: "机构"}, {Label: "医生"}, {Label: "操作", Hidden: true}},
-		Empty:   &screen.Empty{Icon: "users", Title: "尚未指定直报员"},
-	}
 	staff, err := care.All[care.StaffMember](l, protocol.Query{Kind: care.KindStaff, Index: "all"})
 	if err != nil {
 		return p, err
 	}
-	rows := map[care.ID]int{}
+	var rows []list.Values
+	rowOf := map[care.ID]int{}
 	for i := range staff {
 		id, member := staff[i].Ref.ID, &staff[i].Value
 		if !mayFile(member) || !member.Organisation.Valid() {
@@ -150,17 +147,21 @@ func filersView(l *care.Look, _ struct{}) (p FilersPage, err error) {
 			return p, err
 		}
 		p.Doctor.Options = append(p.Doctor.Options, screen.Option{Value: string(id), Label: place.Name + " · " + member.Name})
-		if _, listed := rows[member.Organisation]; !listed {
-			rows[member.Organisation] = len(p.Table.Rows)
+		if _, listed := rowOf[member.Organisation]; !listed {
+			rowOf[member.Organisation] = len(rows)
 			none := screen.Mark{Kind: screen.Warn, Text: "尚未指定直报员"}
-			p.Table.Rows = append(p.Table.Rows, screen.Row{Cells: []screen.Cell{{Text: place.Name}, {Mark: &none}, {}}})
+			rows = append(rows, list.Values{Cells: []any{list.Word(place.Name), none, nil}})
 		}
-		if cells := p.Table.Rows[rows[member.Organisation]].Cells; filer == id {
+		if cells := rows[rowOf[member.Organisation]].Cells; filer == id {
 			fields := []screen.Hidden{{Name: "staff", Value: string(id)}, {Name: "remove", Value: "true"}, {Name: "next", Value: filersPath}}
-			cells[1] = screen.Cell{Text: member.Name}
-			cells[2].Buttons = []screen.Button{{Label: "取消指定", Look: screen.Quiet, Action: "/do/notifiable.name-filer", Fields: fields}}
+			remove := screen.Button{Label: "取消指定", Look: screen.Quiet, Action: "/do/notifiable.name-filer", Fields: fields}
+			cells[1], cells[2] = member.Name, screen.Cell{Buttons: []screen.Button{remove}}
 		}
 	}
 	slices.SortFunc(p.Doctor.Options, func(a, b screen.Option) int { return strings.Compare(a.Label, b.Label) })
-	return p, nil
+	p.Table, err = list.List[list.Values]{
+		Title: "传染病直报员", Empty: "尚未指定直报员", Path: filersPath, Rows: list.Of(rows),
+		Columns: list.Headed([]screen.Column{{Label: "机构"}, {Label: "医生"}, {Label: "操作", Hidden: true}}),
+	}.Show(l, in)
+	return p, err
 }

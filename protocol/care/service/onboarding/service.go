@@ -52,7 +52,7 @@ func Service(ports Ports) care.Service {
 		Screens:     screens,
 		Kinds:       kinds(),
 		Actions:     []care.Action{stage(), open(), decide()},
-		Views:       []care.View{list(ports), staffUpload(), emptyWorkbook(), check(ports), batch(ports)},
+		Views:       []care.View{batchList(ports), staffUpload(), emptyWorkbook(), check(ports), batch(ports)},
 		Pages: []care.Page{
 			{
 				Path: Path, Channels: "portal", View: "onboarding.list", Template: "onboarding/list", Title: "批量开站",

@@ -3,10 +3,10 @@ package onboarding
 import (
 	"html/template"
 	"slices"
-	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/table"
 )
@@ -20,6 +20,7 @@ type ListPage struct {
 }
 
 type listQuery struct {
+	list.Query
 	All bool `json:"all,omitzero"` // tick every item
 }
 
@@ -51,13 +52,9 @@ func stepAction(batch string, step Step) string {
 	return "/roll/stations/" + batch + "/" + string(step)
 }
 
-func list(ports Ports) care.View {
+func batchList(ports Ports) care.View {
 	return care.Show(view("onboarding.list", participants...), func(l *care.Look, in listQuery) (ListPage, error) {
-		page := ListPage{May: l.Actor.Role == care.Operator, Columns: Columns, Batches: screen.Table{
-			Caption: "已提交的名册",
-			Columns: []screen.Column{{Label: "提交时间"}, {Label: "卫生站数", Numeric: true}, {Label: "经手人"}},
-			Empty:   &screen.Empty{Icon: "building-2", Title: "暂无开站名册", Text: "系统管理员提交后，各角色在这里审批"},
-		}}
+		page := ListPage{May: l.Actor.Role == care.Operator, Columns: Columns}
 		found, err := care.All[Batch](l, protocol.Query{Kind: KindBatch, Index: "all", Latest: true})
 		if err != nil {
 			return page, err
@@ -73,13 +70,20 @@ func list(ports Ports) care.View {
 				return page, err
 			}
 			page.addWaiting(&state)
-			page.Batches.Rows = append(page.Batches.Rows, screen.Row{Cells: []screen.Cell{
-				{Text: screen.Stamp(f.Value.At), Href: Path + "/" + string(f.Ref.ID)},
-				{Text: strconv.Itoa(f.Value.Stations)},
-				{Text: care.StaffLabel(l, f.Value.By)},
-			}})
 		}
-		return page, nil
+		type row = care.Found[Batch]
+		page.Batches, err = list.List[row]{
+			Title: "已提交的名册", Empty: "暂无开站名册", Hint: "系统管理员提交后，各角色在这里审批", Path: Path,
+			Rows: list.Of(found),
+			Columns: []list.Column[row]{
+				{Label: "提交时间", Value: func(b *row) any {
+					return screen.Cell{Text: screen.Stamp(b.Value.At), Href: Path + "/" + string(b.Ref.ID)}
+				}},
+				{Label: "卫生站数", Numeric: true, Value: func(b *row) any { return b.Value.Stations }},
+				{Label: "经手人", Value: func(b *row) any { return list.Word(care.StaffLabel(l, b.Value.By)) }},
+			},
+		}.Show(l, in.Query)
+		return page, err
 	})
 }
 

@@ -8,12 +8,14 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
-func cataloguePage(l *care.Look, _ struct{}) (p Office, err error) {
+func cataloguePage(l *care.Look, in list.Query) (p Office, err error) {
 	places, readErr := hospitals(l)
 	all, err := offerings(l)
+	var rows []list.Values
 	for _, place := range places {
 		org, edit := care.ID(place.Code), "/order/edit/"+place.Code
 		if needStaffOf(l, l.Actor, org) != nil {
@@ -31,18 +33,25 @@ func cataloguePage(l *care.Look, _ struct{}) (p Office, err error) {
 				}},
 			}})
 		}
-		list := table("可申请的项目", "暂无项目", "检查项目", "项目编码", "项目类别", "金额（元）", "状态")
+		p.Tables = append(p.Tables, hours)
 		for _, f := range all {
 			if o := &f.Value; o.Org == org {
-				list.Rows = append(list.Rows, screen.Row{Cells: []screen.Cell{
-					{Text: o.Name, Href: edit + "?code=" + o.Code}, {Text: o.Code}, {Text: o.Category.label()},
-					{Text: o.Fen.Yuan()}, {Mark: o.mark()},
+				name := screen.Cell{Text: o.Name, Href: edit + "?code=" + o.Code}
+				rows = append(rows, list.Values{Cells: []any{
+					name, o.Code, list.Word(place.Label), list.Word(o.Category.label()), o.Fen, o.mark(),
 				}})
 			}
 		}
-		p.Tables = append(p.Tables, hours, list)
 	}
-	return p, cmp.Or(readErr, err)
+	if err := cmp.Or(readErr, err); err != nil {
+		return p, err
+	}
+	offered, err := list.List[list.Values]{
+		Title: "可申请的项目", Empty: "暂无项目", Path: cataloguePath, Rows: list.Of(rows),
+		Columns: list.Positional([]string{"检查项目", "项目编码", "医院", "项目类别", "金额（元）", "状态"}),
+	}.Show(l, in)
+	p.Tables = append(p.Tables, offered)
+	return p, err
 }
 
 func (o *Offering) mark() *screen.Mark {

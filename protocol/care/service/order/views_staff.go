@@ -2,12 +2,13 @@ package order
 
 import (
 	"cmp"
-	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -36,29 +37,45 @@ func table(caption, empty string, columns ...string) screen.Table {
 	return t
 }
 
-func orderTable(l *care.Look, caption string, all []care.Found[ServiceRequest]) (screen.Table, error) {
-	t := table(caption, "没有检查申请", "检查项目", "居民", "预约时间", "申请单号", "状态")
+var orderLabels = []string{"检查项目", "居民", "预约时间", "申请单号", "状态"}
+
+func orderCells(l *care.Look, s *ServiceRequest) ([]screen.Cell, error) {
+	patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(s.Person))
+	if err != nil {
+		return nil, err
+	}
+	if err := s.showWithdrawal(l); err != nil {
+		return nil, err
+	}
+	mark := s.Mark()
+	return []screen.Cell{
+		{Text: cmp.Or(l.Listable(s.Name), "检查申请"), Href: s.path()}, {Text: patient.Name}, {Text: screen.Stamp(s.Start)},
+		{Text: s.Number}, {Mark: &mark},
+	}, nil
+}
+
+// orderTable shows one patient's orders beside a form.
+func orderTable(l *care.Look, all []care.Found[ServiceRequest]) (screen.Table, error) {
+	t := table("检查申请", "没有检查申请", orderLabels...)
 	for _, f := range all {
-		s := &f.Value
-		patient, err := care.ReadOrNone[care.Person](l, care.ResidentRef(s.Person))
-		if err := cmp.Or(err, s.showWithdrawal(l)); err != nil {
+		cells, err := orderCells(l, &f.Value)
+		if err != nil {
 			return t, err
 		}
-		mark := s.Mark()
-		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: cmp.Or(l.Listable(s.Name), "检查申请"), Href: s.path()}, {Text: patient.Name}, {Text: screen.Stamp(s.Start)},
-			{Text: s.Number}, {Mark: &mark},
-		}})
+		t.Rows = append(t.Rows, screen.Row{Cells: cells})
 	}
 	return t, nil
 }
 
 type workInput struct {
+	list.Query
 	Status Status `json:"status,omitempty"` // empty: unsigned
-	Page   int    `json:"page,omitzero"`
 }
 
-const workRows = 25
+type workRow struct {
+	request ServiceRequest
+	cells   []screen.Cell
+}
 
 var workTabs = coded("", "待审签", string(Active), "待执行", string(Cancelling), "正在取消",
 	string(Collected), "已检查，等报告", string(Completed), "医院已出报告")
@@ -72,10 +89,6 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 	if in.Status == "" {
 		index, match = "unsigned", []string{"true", string(me.Organisation)}
 	}
-	all, pager, readErr := workPage(l, protocol.Query{Kind: KindRequest, Index: index, Match: match, Latest: true}, in.Status, in.Page)
-	for _, f := range all {
-		l.Listed(f.Value.Person)
-	}
 	for _, tab := range workTabs {
 		b := screen.Button{Label: tab.Label, Href: workPath + "?status=" + tab.Code}
 		if tab.Code == string(in.Status) {
@@ -83,27 +96,42 @@ func workList(l *care.Look, in workInput) (p Office, err error) {
 		}
 		p.Buttons = append(p.Buttons, b)
 	}
-	t, err := orderTable(l, care.CodedLabel(workTabs, string(in.Status)), all)
-	t.Pager = pager
-	p.Tables = []screen.Table{t}
-	return p, cmp.Or(readErr, err)
+	work := list.List[workRow]{
+		Title: care.CodedLabel(workTabs, string(in.Status)), Empty: "没有检查申请", Path: workPath,
+		Filters: []screen.Field{{Name: "status", Value: string(in.Status)}},
+		History: in.Status == Completed,
+		Person:  func(r *workRow) care.ID { return r.request.Person },
+		Fill: func(r *workRow) (err error) {
+			r.cells, err = orderCells(l, &r.request)
+			return err
+		},
+	}
+	for i, label := range orderLabels {
+		work.Columns = append(work.Columns, list.Column[workRow]{Label: label, Value: func(r *workRow) any { return r.cells[i] }})
+	}
+	work.Rows, err = workRows(l, protocol.Query{Kind: KindRequest, Index: index, Match: match, Latest: true}, in.Status)
+	if err != nil {
+		return p, err
+	}
+	p.Tables, err = list.ShowAll(l, in.Query, work.Show)
+	return p, err
 }
 
-// workPage reads open orders whole, to sort them, and finished ones only as far as the page reaches.
-func workPage(l *care.Look, q protocol.Query, status Status, page int) ([]care.Found[ServiceRequest], screen.Pager, error) {
-	href := func(n int) string { return fmt.Sprintf("%s?status=%s&page=%d", workPath, status, n) }
+// workRows reads open orders whole, to sort them, and finished ones only as far as the page reaches.
+func workRows(l *care.Look, q protocol.Query, status Status) (iter.Seq2[workRow, error], error) {
 	if status == Completed {
-		all, _, err := care.First[ServiceRequest](l, q, screen.ItemsThrough(workRows, page)) // the pager leads on
-		all, pager := screen.WindowOfPrefix(all, workRows, page, href)
-		return all, pager, err
+		return list.From(l, q, func(f care.Found[ServiceRequest]) (workRow, bool) { return workRow{request: f.Value}, true }), nil
 	}
 	all, err := care.All[ServiceRequest](l, q)
+	rows := make([]workRow, len(all))
+	for i := range all {
+		rows[i].request = all[i].Value
+	}
 	first := map[Status]int{InReview: -1}
-	slices.SortStableFunc(all, func(a, b care.Found[ServiceRequest]) int {
-		return cmp.Or(first[a.Value.Status]-first[b.Value.Status], a.Value.Start.Compare(b.Value.Start))
+	slices.SortStableFunc(rows, func(a, b workRow) int {
+		return cmp.Or(first[a.request.Status]-first[b.request.Status], a.request.Start.Compare(b.request.Start))
 	})
-	all, pager := screen.Window(all, workRows, page, href)
-	return all, pager, err
+	return list.Of(rows), err
 }
 
 type personInput struct {
@@ -115,7 +143,7 @@ type personInput struct {
 func personPage(l *care.Look, in personInput) (p Office, err error) {
 	own, readErr := ordersOf(l, in.Person)
 	l.Saw(in.Person, max(len(own), 1))
-	t, err := orderTable(l, "检查申请", own)
+	t, err := orderTable(l, own)
 	if len(own) > 0 {
 		p.Tables = []screen.Table{t}
 	}
@@ -211,7 +239,7 @@ func (ports Ports) matchPage(l *care.Look, in ByID) (p Office, err error) {
 	}
 	all, readErr := ordersOf(l, result.Person)
 	all = slices.DeleteFunc(all, func(f care.Found[ServiceRequest]) bool { return !f.Value.awaitsResult() && !f.Value.delivered() })
-	t, err := orderTable(l, "检查申请", all)
+	t, err := orderTable(l, all)
 	t.Columns = append(t.Columns, screen.Column{Label: "操作"})
 	for i := range t.Rows {
 		b := post("是这张申请单的报告", "link", all[i].Value.path(), "report", report, "id", string(all[i].Ref.ID))

@@ -16,17 +16,30 @@ import (
 // Tables is a staff page that holds only lists.
 type Tables []screen.Table
 
-func (b Books) personPage(l *care.Look, in care.AboutPerson) (Tables, error) {
+type personInput struct {
+	care.AboutPerson
+	list.Query
+}
+
+// personPage declares no Person: the page is one patient's, and the audit names them.
+func (b Books) personPage(l *care.Look, in personInput) (Tables, error) {
 	all, err := b.invoicesOf(l, in.Person)
-	t := table("缴费订单", "还没有要缴的费用", "缴费项目", "就诊时间", "金额（元）", "状态")
+	if err != nil {
+		return nil, err
+	}
+	l.Saw(in.Person, max(len(all), 1))
+	var rows []list.Values
 	for _, v := range all {
 		if nothingToPay(v) && len(v.Items) == 0 { // a free sale stays, since it can be returned
 			continue
 		}
-		cells := addRow(&t, v.Title, screen.Stamp(v.At), v.Total().Yuan())
-		cells[0].Href, cells[3].Mark = care.OrderPath(v.ID), orderMark(v)
+		title := screen.Cell{Text: v.Title, Href: care.OrderPath(v.ID)}
+		rows = append(rows, list.Values{Cells: []any{title, v.At, v.Total(), orderMark(v)}})
 	}
-	l.Saw(in.Person, max(len(all), 1))
+	t, err := list.List[list.Values]{
+		Title: "缴费订单", Empty: "还没有要缴的费用", Path: "/payment/person/" + string(in.Person), Rows: list.Of(rows),
+		Columns: list.Positional([]string{"缴费项目", "就诊时间", "金额（元）", "状态"}),
+	}.Show(l, in.Query)
 	return Tables{t}, err
 }
 
