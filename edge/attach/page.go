@@ -150,8 +150,12 @@ func (p *Page) table(added []Device) screen.Table {
 	}}
 	for _, d := range added {
 		remove := screen.Button{Label: "移除", Action: equipment.SetupPath, Fields: []screen.Hidden{{Name: "remove", Value: d.Name}}}
+		device := screen.Cell{Text: kindLabels[d.Kind]}
+		if d.Kind == Instrument { // the others are named after their kind
+			device.Note, device.NoteRecorded = d.Name, true
+		}
 		t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
-			{Text: kindLabels[d.Kind], Note: d.Name, NoteRecorded: true},
+			device,
 			{Text: d.Address, Recorded: true},
 			{Text: screen.Stamp(d.At)},
 			{Buttons: []screen.Button{remove}},

@@ -93,7 +93,7 @@ func (s *stations) preview(t *roll.Table, back string) http.HandlerFunc {
 		if page.Back = back; file.matching != nil {
 			page.Matching = file.matching
 		}
-		s.answer(w, r, "onboarding/preview", page, nil)
+		s.Answer(w, r, http.StatusOK, "onboarding/preview", page, func(c *screen.Chrome) { c.Title, c.Back = t.Title, back })
 	}
 }
 

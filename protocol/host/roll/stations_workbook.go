@@ -16,12 +16,12 @@ import (
 )
 
 var (
-	stationTable = tableOf("stations", onboarding.Columns)
-	staffTable   = tableOf("staff", onboarding.StaffColumns)
+	stationTable = tableOf("stations", "批量开站", onboarding.Columns)
+	staffTable   = tableOf("staff", "工作人员名册", onboarding.StaffColumns)
 )
 
-func tableOf(name string, columns []onboarding.Column) *roll.Table {
-	t := &roll.Table{Name: name}
+func tableOf(name, title string, columns []onboarding.Column) *roll.Table {
+	t := &roll.Table{Name: name, Title: title}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, roll.Column{
 			Head: c.Head, Field: c.Field, Must: c.Must, Words: c.Words, Also: c.Also, Day: c.Day, Many: c.Many,

@@ -61,7 +61,7 @@ func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Pro
 	}
 	p := screen.Prompt{
 		Question: "请向患者核实原系统导入的病史",
-		Source:   "过敏：%s；疾病：%s；长期用药：%s",
+		Source:   "过敏：%s；疾病：%s；长期用药：%s。“—”表示没有可确认的记录，仍需询问",
 		Answers:  []screen.Button{{Label: "全部属实，确认", Action: "/do/" + string(actConfirm), Fields: fields}},
 	}
 	for _, fact := range historyFacts {
@@ -125,9 +125,10 @@ func originalWords(l *care.Look, person care.ID, _ *summary.Summary) (screen.Tab
 	}
 	t := screen.Table{Columns: []screen.Column{{Label: "类别"}, {Label: "记录原文"}, {Label: "识别结果"}, {Label: "导入日期"}}}
 	var seen []Item
+	protected := protectionAmong(itemsOf(all.counting()))
 	for _, f := range all.counting() {
 		for _, item := range f.Value.Items {
-			source := summary.Statement{Source: f.Ref, Reporter: summary.ByImport, Protected: item.protected()}
+			source := summary.Statement{Source: f.Ref, Reporter: summary.ByImport, Protected: protected(item)}
 			may, err := care.MayShowStatement(l, person, &source)
 			if err != nil {
 				return screen.Table{}, nil, err
@@ -153,10 +154,14 @@ func originalWords(l *care.Look, person care.ID, _ *summary.Summary) (screen.Tab
 }
 
 func recognition(read []summary.Statement) *screen.Mark {
+	unread := slices.ContainsFunc(read, func(s summary.Statement) bool { return s.Unread })
+	checked := slices.ContainsFunc(read, func(s summary.Statement) bool { return s.Code != "" })
 	switch {
 	case len(read) == 0:
 		return &screen.Mark{Kind: screen.Calm, Text: "不作为依据，请询问本人"}
-	case slices.ContainsFunc(read, func(s summary.Statement) bool { return s.Unread }):
+	case unread && checked:
+		return &screen.Mark{Kind: screen.Warn, Text: "部分识别，其余需人工核对"}
+	case unread:
 		return &screen.Mark{Kind: screen.Warn, Text: "未能识别，需人工核对"}
 	}
 	return &screen.Mark{Kind: screen.Info, Text: "已识别"}

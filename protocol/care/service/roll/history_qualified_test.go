@@ -37,7 +37,7 @@ func TestEndedMedicineStaysInItsOwnWords(t *testing.T) {
 }
 
 func TestQualifiedMedicineWarnsAndIsNotConfirmedWithTheRest(t *testing.T) {
-	for _, cell := range []string{"现服华法林", "华法林（不能停）", "医生说可以不吃华法林"} {
+	for _, cell := range []string{"偶尔吃华法林", "华法林（不能停）", "医生说可以不吃华法林"} {
 		c := newCounty(t)
 		c.bring(historyHeads, "何示福|"+number(1)+"|||高血压|"+cell)
 		man := c.id(1)

@@ -38,6 +38,7 @@ func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 		return nil, err
 	}
 	var seen []Item
+	protected := protectionAmong(itemsOf(all.counting()))
 	for _, f := range all.counting() {
 		for _, item := range f.Value.Items {
 			if slices.Contains(seen, item) {
@@ -51,7 +52,7 @@ func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 			for _, s := range read {
 				s.ID = importedID(f.Value.Person, &s)
 				s.Person, s.Source, s.At, s.Position = f.Value.Person, f.Ref, f.Value.At, len(out)
-				s.Reporter, s.Passage, s.Protected = summary.ByImport, item.Words, item.protected()
+				s.Reporter, s.Passage, s.Protected = summary.ByImport, item.Words, protected(item)
 				out = append(out, s)
 			}
 		}
@@ -75,6 +76,25 @@ func importedID(person care.ID, s *summary.Statement) care.ID {
 func (i Item) protected() bool {
 	terms := clinical.ProtectedTerms(i.Words+" "+i.Code, i.Fact == summary.Condition)
 	return len(terms) > 0 || clinical.ProtectedMedicine(i.Words)
+}
+
+var protectedCompanion = pattern("protected-companion")
+
+// protectionAmong decides which of one resident's items are specially protected. Beside such an item, a medicine like
+// tenofovir would tell what is withheld.
+func protectionAmong(items []Item) func(Item) bool {
+	anyProtected := slices.ContainsFunc(items, Item.protected)
+	return func(i Item) bool {
+		companion := i.Fact != summary.Allergy && protectedCompanion.MatchString(normal.Text(i.Words))
+		return anyProtected && (companion || i.protected())
+	}
+}
+
+func itemsOf(rows []care.Found[ImportedRow]) (out []Item) {
+	for _, f := range rows {
+		out = append(out, f.Value.Items...)
+	}
+	return out
 }
 
 // statements reads an item as its own fact, and for whatever else it names: 房颤（服华法林）. An answer such as 无 or 不详
@@ -159,6 +179,7 @@ var (
 	// onlyGraded matches what may stand beside a disease's name. Any other word can deny it or make it somebody else's.
 	onlyGraded = pattern("only-graded")
 	endedUse   = pattern("ended-use")
+	onlyTaken  = pattern("only-taken")
 )
 
 // medicineNames lists the known medicines that an item names. qualified says that it has other words beyond directions,
@@ -189,7 +210,7 @@ func (i Item) medicineNames() (names []string, qualified bool) {
 		return []string{cmp.Or(withoutDirections(i.Words), i.Words)}, false
 	case len(names) == 1 && endedUse.MatchString(rest):
 		return []string{i.Words}, true
-	case len(names) > 0 && rest != "" && clinical.Drugs().Lookup(rest) == nil:
+	case len(names) > 0 && !onlyTaken.MatchString(rest) && clinical.Drugs().Lookup(rest) == nil:
 		return append(names, i.Words), true
 	}
 	return names, false

@@ -154,6 +154,9 @@ func TestCellsMeanWhatTheySay(t *testing.T) {
 		{"长期用药", "华法林，2.5mg，每日一次、二甲双胍0.5g bid", "M:二甲双胍 M:华法林"},
 		{"长期用药", "华法林 阿司匹林", "M:华法林 M:阿司匹林"},
 		{"长期用药", "祖传降压丸 每天2次", "M:祖传降压丸?"},
+		{"长期用药", "华法林和阿司匹林", "M:华法林 M:阿司匹林"},
+		{"长期用药", "现服利伐沙班", "M:利伐沙班"},
+		{"长期用药", "降压药（名不详）", "M:降压药（名不详）?"},
 		{"长期用药", "华法林和祖传丸", "M:华法林? M:华法林和祖传丸?"},
 	}
 	c := newCounty(t)
@@ -177,7 +180,7 @@ func TestHistoriesSheetFindsItsResidents(t *testing.T) {
 	i := c.bringAt(c.County(), operator, "histories",
 		"姓名|身份证号|健康档案编号|出生日期|类别|内容|说明|ICD编码",
 		"何示福|"+number(1)+"|||过敏|青霉素|休克|",
-		"何示福||99010110120100001||疾病|原发性高血压||I10",
+		"何示福||99,010,110,120,100,001||疾病|原发性高血压||I10",
 		"何示福|||1950-03-07|用药|华法林|2.5mg qd|",
 		"何示福||||用药|地高辛||",
 		"无此人|"+number(2)+"|||用药|地高辛||")
@@ -207,11 +210,37 @@ func TestProtectedHistoryNeedsAnOpening(t *testing.T) {
 	man := c.id(1)
 	c.consent(man)
 	_, page := c.summaryPage(man)
-	for _, secret := range []string{"精神", "HIV", "F20", "氯氮平", "依非韦伦"} {
+	for _, secret := range []string{"精神", "HIV", "F20", "氯氮平", "替诺福韦", "依非韦伦"} {
 		equal(t, "the page shows "+secret, strings.Contains(page, secret), false)
 	}
 	equal(t, "the page shows 高血压", strings.Contains(page, "高血压"), true)
 	equal(t, "the checks know 氯氮平", strings.Contains(history(summaryAt(c.station, man)), "氯氮平"), true)
+}
+
+func TestTypicalMedicinesAreProtectedOnlyBesideAProtectedDisease(t *testing.T) {
+	c := newCounty(t)
+	for n, x := range []struct {
+		disease string
+		shown   bool
+	}{{"艾滋病", false}, {"慢性乙型肝炎", true}} {
+		who := fmt.Sprintf("示例%d|%s|", n, number(n))
+		c.bring("姓名|身份证号|长期用药", who+"替诺福韦+拉米夫定+华法林")
+		c.bring("姓名|身份证号|慢性病", who+x.disease)
+		c.consent(c.id(n))
+		_, page := c.summaryPage(c.id(n))
+		equal(t, "替诺福韦 is shown beside "+x.disease, strings.Contains(page, "替诺福韦"), x.shown)
+		equal(t, "拉米夫定 is shown beside "+x.disease, strings.Contains(page, "拉米夫定"), x.shown)
+		equal(t, "华法林 is shown beside "+x.disease, strings.Contains(page, "华法林"), true)
+		equal(t, "the checks know 替诺福韦", strings.Contains(history(summaryAt(c.station, c.id(n))), "替诺福韦"), true)
+	}
+}
+
+func TestDoubtfulAllergenIsMarkedAsPartlyRecognised(t *testing.T) {
+	c := newCounty(t)
+	c.bring("姓名|身份证号|过敏史", "何示福|"+number(1)+"|头孢？")
+	c.consent(c.id(1))
+	_, page := c.summaryPage(c.id(1))
+	equal(t, "partly recognised", strings.Contains(page, "部分识别"), true)
 }
 
 func TestNothingImportedLeavesBeforeConsent(t *testing.T) {

@@ -90,7 +90,10 @@ func (c *Counts) Count(r Result) {
 }
 
 // Stored is the number of rows that were not refused.
-func (c Counts) Stored() int { return c.Added + c.Updated + c.Unchanged + c.Disputed }
+func (c Counts) Stored() int { return c.Entered() + c.Unchanged }
+
+// Entered counts the rows that bring something new, as the preview does.
+func (c Counts) Entered() int { return c.Added + c.Updated + c.Disputed }
 
 // Withdrawal counts the rows that a withdrawal has dealt with.
 type Withdrawal struct {

@@ -271,7 +271,8 @@ func (s *ResidentSheet) checkDetails(e *Entry) {
 	}
 }
 
-func isNumberGap(r rune) bool { return r == '-' || unicode.IsSpace(r) }
+// isNumberGap includes the comma of a spreadsheet's number format.
+func isNumberGap(r rune) bool { return r == '-' || r == ',' || unicode.IsSpace(r) }
 
 // Reading is what a row would change, for a preview. Each word is translated alone.
 func (s *ResidentSheet) Reading(e *Entry, p *Plan) []string {
@@ -296,11 +297,12 @@ func (s *ResidentSheet) Reading(e *Entry, p *Plan) []string {
 			out = append(out, f.Label, value)
 		}
 	}
+	protected := protectionAmong(p.Items)
 	for i, item := range p.Items {
 		if i == 0 || p.Items[i-1].Fact != item.Fact {
 			out = append(out, factLabels[item.Fact])
 		}
-		if item.protected() {
+		if protected(item) {
 			item.Words = care.Withheld
 		}
 		out = append(out, item.Words)
