@@ -191,6 +191,33 @@ func TestSearchNeverPreselectsWhatOnlyContainsTheName(t *testing.T) {
 	}
 }
 
+func TestSearchPreselectsTheStockedProductUnlessAnotherIsNamed(t *testing.T) {
+	v := Clinic(t)
+	for id, name := range map[care.ID]string{"a": "头孢克洛片", "b": "头孢克洛胶囊"} {
+		m := chart.Medicine{Generic: name, Strength: "0.25g", Pack: 12, Ingredients: []string{"cefaclor"}, Routes: []string{"1"}}
+		v.County.Seed(chart.MedicineRef(id), "", &m)
+	}
+	v.Settle()
+	first := func(typed string) string {
+		var out []care.Suggestion
+		answer := caretest.Show[care.File](v.V01, Doctor, "prescription.options", care.SearchText{Q: typed})
+		if err := json.Unmarshal(answer.Data, &out); err != nil {
+			t.Fatal(err)
+		}
+		return out[0].Label + out[0].Values["doubtful"]
+	}
+	if got := first("头孢克洛"); got != "头孢克洛片 0.25g" {
+		t.Fatalf("without stock, the first is %s", got)
+	}
+	lot := Lot{Batch: "B1", Expires: v.Now().AddDate(1, 0, 0).Format("2006-01-02"), Packs: 5}
+	v.V01.Do(Doctor, "prescription.stock-in", StockDelivery{StockIn: StockIn{Place: "v01", Medicine: "b", Lot: lot}})
+	for typed, want := range map[string]string{"头孢克洛": "头孢克洛胶囊 0.25g", "头孢克洛片": "头孢克洛片 0.25g"} {
+		if got := first(typed); got != want {
+			t.Errorf("%s preselects %s, want %s", typed, got, want)
+		}
+	}
+}
+
 func TestTheWordForPlasterListsPlastersAndPreselectsNone(t *testing.T) {
 	c := newStarterCatalogue(t)
 	for _, typed := range []string{"膏药", "gaoyao"} {

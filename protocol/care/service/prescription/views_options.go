@@ -62,11 +62,33 @@ func medicineSuggestions() care.View {
 			out = append(out, care.Suggestion{Label: label, Values: values})
 			products = append(products, drugsearch.Product{Generic: m.Generic, Trade: m.Trade, Strength: m.Strength})
 		}
-		if len(out) > 0 && !drugsearch.Parse(in.Q).Certain(products, in.Herbs) {
+		query := drugsearch.Parse(in.Q)
+		if len(out) > 0 && !query.Certain(products, in.Herbs) {
 			out[0].Values["doubtful"] = "true" // the form preselects nothing
+			return care.Suggestions(out)
+		}
+		if in.Stock || in.Herbs {
+			return care.Suggestions(out)
+		}
+		// Enter takes the first result, which should be a product in stock if one fits the text as surely.
+		for i := range out {
+			inStock := !slices.Contains([]string{"", "0"}, out[i].Values["stock"])
+			alike := i == 0 || sameMedicineAndRoute(&shown[0].Value, &shown[i].Value)
+			if inStock && alike && query.Certain(movedToFront(products, i), false) {
+				return care.Suggestions(movedToFront(out, i))
+			}
 		}
 		return care.Suggestions(out)
 	})
+}
+
+func sameMedicineAndRoute(a, b *chart.Medicine) bool {
+	known := len(a.Ingredients) > 0 && len(a.Routes) > 0 && len(b.Routes) > 0
+	return known && slices.Equal(a.Ingredients, b.Ingredients) && a.Routes[0] == b.Routes[0]
+}
+
+func movedToFront[T any](list []T, i int) []T {
+	return slices.Concat(list[i:i+1], list[:i], list[i+1:])
 }
 
 // addUsualUse marks a fluid, whose frequency yields to an additive's. It gives a medicine for a chronic disease the
