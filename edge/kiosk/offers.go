@@ -6,9 +6,13 @@ import (
 
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
+	"xiangyi/protocol/care/service/report"
 )
 
-const pressurePath = "/exam/measure/" + string(exam.Pressure)
+const (
+	pressurePath    = "/exam/measure/" + string(exam.Pressure)
+	printReportPath = "/do/" + string(report.Asked)
+)
 
 // lacks reports whether a page needs a device that this kiosk does not have.
 func (k *Kiosk) lacks(path string) bool {
@@ -20,6 +24,9 @@ func (k *Kiosk) workingTiles(ctx context.Context, tiles []screen.Tile) []screen.
 	for i := range tiles {
 		if tiles[i].Href == "/exam" && k.lacks(pressurePath) {
 			tiles[i] = screen.Tile{Label: "我的测量记录", Icon: "chart-line", Href: "/exam/mine"}
+		}
+		if tiles[i].Href == "/report" && k.lacks(printReportPath) {
+			tiles[i].Label, tiles[i].Note = "看报告||home", "" // the standard's term promises printing
 		}
 	}
 	return slices.DeleteFunc(tiles, func(t screen.Tile) bool {

@@ -21,3 +21,14 @@ func TestHomeLeavesOutMeasuringAndBookingThatCannotWork(t *testing.T) {
 		}
 	}
 }
+
+func TestReportTilePromisesPrintingOnlyWithAPrinter(t *testing.T) {
+	for printer, want := range map[bool]string{true: "报告查询及打印", false: ""} {
+		k := &Kiosk{}
+		k.Web.Lacks = func(path string, _ func(string) string) bool { return path == "/do/report.print" && !printer }
+		tile := screen.Tile{Href: "/report", Label: "看报告||home", Note: "报告查询及打印"}
+		if got := k.workingTiles(t.Context(), []screen.Tile{tile})[0].Note; got != want {
+			t.Errorf("printer %v: the note is %q, want %q", printer, got, want)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 type homeGroup struct {
 	label, note, icon string
 	members           []string
+	noted             []string // the members that the note names
 }
 
 // standardHome is the first level, on one page: the everyday functions.
@@ -44,6 +45,7 @@ var homeGroups = map[string]homeGroup{
 	moreGroup: {
 		label: "更多服务", note: "缴费、体检等", icon: "list-checks",
 		members: slices.Concat(moreFunctions, moreGroups),
+		noted:   []string{"/payment", "/checkup"},
 	},
 	"news": {
 		label: "待办和消息", icon: "inbox",
@@ -90,9 +92,13 @@ func (m homeMenu) group(name string) []screen.Tile {
 	return out
 }
 
-// groupTile lists the members of a group that has no note.
+// groupTile lists the members of a group that has no note. A note that names what is not offered gives way to as many
+// members that are.
 func (m homeMenu) groupTile(name string, inside []screen.Tile) screen.Tile {
 	g := homeGroups[name]
+	if len(m.tiles(g.noted)) < len(g.noted) {
+		g.note, inside = "", inside[:min(len(inside), len(g.noted))]
+	}
 	if g.note == "" {
 		var labels []string
 		for _, t := range inside {
