@@ -155,7 +155,11 @@ func (n *newcomer) prescribe(line int, medicine, dose, often string) {
 	}
 	for _, f := range [][2]string{{"medicine", medicine}, {"dose", dose}, {"often", often}, {"route", route}, {"days", days}} {
 		field := element(fmt.Sprintf(`[name="rx.%d.%s"]`, line+1, f[0]))
-		n.need(fmt.Sprintf(`((e) => (e.value = %q, e.dispatchEvent(new Event('change', {bubbles: true}))))(%s)`, f[1], field))
+		// A browser sends both events for what is typed or chosen. The alerts follow the first.
+		n.need(fmt.Sprintf(`((e) => {
+			e.value = %q;
+			return ['input', 'change'].every((type) => e.dispatchEvent(new Event(type, {bubbles: true})));
+		})(%s)`, f[1], field))
 	}
 }
 
