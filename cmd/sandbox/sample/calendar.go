@@ -40,7 +40,11 @@ func (h *history) planYear() {
 	}
 	chronic := h.others(func(p *resident) bool { return p.hypertension || p.diabetes })
 	for i, p := range chronic {
-		for ago := h.between(1, chronicDays); ago <= chronicDays*(1+i%3); ago += chronicDays + 1 {
+		latest := h.between(1, chronicDays)
+		if slices.Contains(h.refillPatients(), p) {
+			latest = refillDaysAgo
+		}
+		for ago := latest; ago <= chronicDays*(1+i%3); ago += chronicDays + 1 {
 			h.on(ago, func() { h.treat(p, chronicCase(p)) })
 		}
 		h.on(h.between(1, historyDays), func() { h.laboratoryReport(p) })

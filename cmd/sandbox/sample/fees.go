@@ -2,8 +2,10 @@ package sample
 
 import (
 	"fmt"
+	"slices"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/payment"
 )
@@ -23,12 +25,23 @@ var treatmentFees = []catalogue.PriceInput{
 	{Code: "bg", Name: "拔罐", Unit: "次", Price: "9"},
 }
 
+// countyFee is on the county's price list, which applies at every village station.
+var countyFee = catalogue.PriceInput{Organisation: billing.CountyList, Code: "exyd", Name: "耳穴压豆", Unit: "次", Price: "8"}
+
 // publishTreatmentFees gives every station those fees, with invented insurance codes.
 func (h *history) publishTreatmentFees() {
 	var codes []payment.Mapping
-	for i, fee := range treatmentFees {
-		for _, s := range h.stations {
-			fee.Organisation, fee.Basis = care.ID(s.name), "示例收费文件"
+	var stations []care.ID
+	for _, s := range h.stations {
+		stations = append(stations, care.ID(s.name))
+	}
+	for i, fee := range append(slices.Clone(treatmentFees), countyFee) {
+		lists := stations
+		if fee.Organisation != "" {
+			lists = []care.ID{fee.Organisation}
+		}
+		for _, list := range lists {
+			fee.Organisation, fee.Basis = list, "示例收费文件"
 			h.do(h.county.site, staff("operator"), "catalogue.price", fee)
 		}
 		codes = append(codes, payment.Mapping{

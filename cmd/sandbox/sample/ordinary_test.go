@@ -36,6 +36,8 @@ func TestSampleCountyIsOrdinary(t *testing.T) {
 		test func(*testing.T, *history)
 	}{
 		{"no alarm is left", checkNoAlarms},
+		{"refills wait for review in a list", checkRefills},
+		{"an imported history is unconfirmed", checkImported},
 		{"starter formulary", checkFormulary},
 		{"seeded logins, people and products", checkSeeded},
 		{"prescribing from two batches", checkPrescribing},
@@ -232,6 +234,10 @@ func checkFees(t *testing.T, h *history) {
 			if fee := read[billing.Price](h, s.site, ref.Kind, ref.ID); fee.Name != name || fee.Fen == 0 {
 				t.Errorf("%s charges %s as %+v", s.name, name, fee)
 			}
+		}
+		ref := billing.PriceRef(billing.CountyList, strings.ToUpper(countyFee.Code))
+		if fee := read[billing.Price](h, s.site, ref.Kind, ref.ID); fee.Fen == 0 {
+			t.Errorf("%s lacks the county's price", s.name)
 		}
 	}
 }

@@ -98,6 +98,8 @@ func (h *history) planAll() {
 	h.planLocum()
 	h.grantCover()
 	h.planEndings()
+	h.planRefills()
+	h.planImport()
 }
 
 func play(ctx context.Context, c *county.County, now time.Time) (*history, error) {

@@ -120,15 +120,20 @@ func (c *clinicalCase) onset(now time.Time) string {
 	return now.In(care.Zone).AddDate(0, 0, -days).Format(time.DateOnly)
 }
 
-// visit writes and signs a note, and returns its prescription if there is one.
-func (h *history) visit(p *resident, c clinicalCase) (rx care.ID) {
+// writeNote measures the patient and writes an unsigned note.
+func (h *history) writeNote(p *resident, c clinicalCase) signed {
 	at, doctor, vitals := p.home.site, p.home.doctor, h.measure(p)
 	p.lastNote = h.do(at, doctor, "record.write", form{
 		"person": p.ID, "complaint": c.complaint, "illness": c.illness, "allergies": p.allergies,
 		"findings":  fmt.Sprintf("血压 %s/%s mmHg。%s", vitals["systolic"], vitals["diastolic"], c.findings),
 		"diagnosis": c.diagnosis, "code": c.code, "plan": c.plan, "onset": c.onset(h.now),
 	})
-	note := signed{care.KindVisitNote, p.lastNote, "author"}
+	return signed{care.KindVisitNote, p.lastNote, "author"}
+}
+
+// visit writes and signs a note, and returns its prescription if there is one.
+func (h *history) visit(p *resident, c clinicalCase) (rx care.ID) {
+	at, doctor, note := p.home.site, p.home.doctor, h.writeNote(p, c)
 	if len(c.drugs) == 0 {
 		h.sign(at, doctor, note)
 		return ""
