@@ -104,6 +104,7 @@ var families = []family{
 	{"fhir", fhirInterface},
 	{"fhir", regulatorMonth},
 	{"fleet", stationFleet},
+	{"import", residentImport},
 	{"blobs", blobScale},
 	{"platform", platformUpload},
 	{"county", countyWorkday},
@@ -115,7 +116,7 @@ var families = []family{
 // namedOnly are families that take minutes or need Node.js, and run only when asked for or at the small size.
 var namedOnly = map[string]bool{
 	"aged": true, "blobs": true, "county": true, "fleet": true, "peers": true, "network": true, "scale": true,
-	"township": true, "desk": true,
+	"township": true, "desk": true, "import": true,
 }
 
 // train writes a dictionary into the folder of those that are shipped. One that

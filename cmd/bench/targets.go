@@ -136,6 +136,10 @@ var targets = map[string][]target{
 		{"regulator.push", "peak_heap_10x", ratioAtMost(1.5)},
 		{"regulator.fetch", "peak_heap_10x", ratioAtMost(1.5)},
 	},
+	"import": {
+		{"import.residents", "cpu_ms_per_row", ratioAtMost(1.5)},
+		{"import.residents", "peak_mb", atMost(1024)},
+	},
 	"platform": {
 		{"platform.upload", "items_s", ratioAtLeast(10)},
 	},
