@@ -185,14 +185,14 @@ func (h *history) restock(s *station, c clinicalCase) {
 		if h.usablePacks(stocks, d.id) >= reorderPacks {
 			continue
 		}
-		h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockIn{
-			Place:    care.ID(s.name),
-			Medicine: d.id,
-			Lot: prescription.Lot{
-				Batch:   h.now.Format("D060102"),
-				Expires: h.now.AddDate(3, 0, 0).Format(time.DateOnly),
-				Packs:   deliveredPacks,
-			},
+		lot := prescription.Lot{
+			Batch:   h.now.Format("D060102"),
+			Expires: h.now.AddDate(3, 0, 0).Format(time.DateOnly),
+			Packs:   deliveredPacks,
+		}
+		h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockDelivery{
+			StockIn:        prescription.StockIn{Place: care.ID(s.name), Medicine: d.id, Lot: lot},
+			BatchConfirmed: lot.Batch, // a medicine can be delivered twice on one day
 		})
 	}
 }
