@@ -73,7 +73,7 @@ type ceiling struct{ found, child, byWeight, byRoute bool }
 
 func (h *hearing) ceilings(d *drug) (c ceiling) {
 	isLimit := func(clause []term) bool { return condition{clause}.has("dose", "day") }
-	for i := range h.aid.rules {
+	for _, i := range h.rulesAbout(d) {
 		r := &h.aid.rules[i]
 		limits := slices.IndexFunc(r.when, isLimit)
 		if r.grade == 0 || len(r.sets) > 1 || limits < 0 || r.when.has(bagTerms...) || !h.reaches(r, r.sets[0], d) {

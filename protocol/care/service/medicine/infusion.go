@@ -197,7 +197,7 @@ func (h *hearing) hasInfusionRule(d *drug) bool {
 	if d.bag.drops == 0 {
 		kinds = pushTerms
 	}
-	for i := range h.aid.rules {
+	for _, i := range h.rulesAbout(d) {
 		r := &h.aid.rules[i]
 		if r.grade == 0 || len(r.sets) > 1 || r.sets[0].all || r.sets[0].herbal || !r.when.has(kinds...) {
 			continue

@@ -10,7 +10,7 @@ import (
 
 // applyRules runs every rule over the prescription's lines and the current medicines.
 func (h *hearing) applyRules() {
-	for i := range h.aid.rules {
+	for _, i := range h.rulesAboutAny() {
 		switch r := &h.aid.rules[i]; {
 		case r.grade == 0:
 		case r.when.has("twice"):
