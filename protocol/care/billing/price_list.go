@@ -96,12 +96,20 @@ func PricesAt(r protocol.Reader, place care.ID) ([]Price, error) {
 	return append(own, county...), nil
 }
 
-func pricesOf(r protocol.Reader, owner care.ID) (out []Price, _ error) {
-	found, err := care.All[Price](r, protocol.Query{Kind: KindPrice, Index: "place", Match: []string{string(owner)}})
-	for i := range found {
-		out = append(out, found[i].Value)
-	}
-	return out, err
+type pricesKey struct{ owner care.ID }
+
+// pricesOf is derived, since a list of the day's visits prices each of them.
+func pricesOf(r protocol.Reader, owner care.ID) ([]Price, error) {
+	const priceBytes = 512 // an estimate
+	size := func(prices []Price) int { return priceBytes * len(prices) }
+	prices, err := care.Derived(r, pricesKey{owner}, size, func(r protocol.Reader) (out []Price, _ error) {
+		found, err := care.All[Price](r, protocol.Query{Kind: KindPrice, Index: "place", Match: []string{string(owner)}})
+		for i := range found {
+			out = append(out, found[i].Value)
+		}
+		return out, err
+	})
+	return slices.Clone(prices), err
 }
 
 // IsVisitFee reports whether some visits cost a price.

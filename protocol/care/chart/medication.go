@@ -96,8 +96,8 @@ func FindMedicine(r protocol.Reader, id care.ID) (m Medicine, found bool, err er
 		return m, false, err
 	}
 	for i := range rec.Heads {
-		var head Medicine
-		if err := protocol.Decode(rec.Heads[i].Value, &head); err != nil {
+		head, err := decodeMedicine(rec.Heads[i].Value)
+		if err != nil {
 			return m, false, err
 		}
 		if i == 0 || m.Withdrawn == nil && head.Withdrawn != nil {
