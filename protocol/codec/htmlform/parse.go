@@ -76,13 +76,26 @@ func Parse(source []byte) *Page {
 			name, _ := z.TagName()
 			p.endTag(atom.Lookup(name), start)
 		case html.StartTagToken, html.SelfClosingTagToken:
-			// Most of a page lies outside forms; its attributes are not decoded.
-			raw := source[start:end]
-			if p.form != nil || bytes.HasPrefix(raw, []byte("<form")) || bytes.HasPrefix(raw, []byte("<details")) {
+			if p.reads(source[start:end]) {
 				p.startTag(&element{Token: z.Token(), start: start, end: end})
 			}
 		}
 	}
+}
+
+// reads reports whether startTag needs a tag. Decoding the attributes of the others would take most of the time.
+func (p *parser) reads(tag []byte) bool {
+	name := tag[1:]
+	if end := bytes.IndexAny(name, " \t\r\n/>"); end >= 0 {
+		name = name[:end]
+	}
+	switch atom.Lookup(name) {
+	case atom.Form, atom.Details:
+		return true
+	case atom.Label, atom.Fieldset, atom.Legend, atom.Option, atom.Input, atom.Textarea, atom.Select, atom.Button:
+		return p.form != nil
+	}
+	return false
 }
 
 func (p *parser) text(z *html.Tokenizer, end int) {
