@@ -164,6 +164,20 @@ const maxPage = 3000
 // ItemsThrough is how many items WindowOfPrefix needs: those up to a page's end, and one to tell whether more follow.
 func ItemsThrough(size, page int) int { return min(max(page, 1), maxPage)*max(size, 1) + 1 }
 
+// maxTiles bounds a page of WindowOfTiles, since a view does not know how many tiles the reader's panel holds.
+const maxTiles = 10
+
+// TilesThrough is how many items WindowOfTiles needs for a page, on any panel.
+func TilesThrough(page int) int { return ItemsThrough(maxTiles, page) }
+
+// WindowOfTiles is Window for a resident's history of which at most the first TilesThrough were read.
+func WindowOfTiles[T any](items []T, size, page int, href func(page int) string) ([]T, Pager) {
+	if whole := len(items) < TilesThrough(page); whole {
+		return Window(items, min(size, maxTiles), page, href)
+	}
+	return WindowOfPrefix(items, min(size, maxTiles), page, href)
+}
+
 // WindowOfPrefix is Window for a history of which only the first ItemsThrough were read.
 func WindowOfPrefix[T any](items []T, size, page int, href func(page int) string) ([]T, Pager) {
 	shown, p := Window(items, size, min(page, maxPage), href)

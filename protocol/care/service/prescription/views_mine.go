@@ -42,7 +42,7 @@ type MineRow struct {
 
 // Shown cuts the list to one page.
 func (p MinePage) Shown(size int) MinePage {
-	p.Rows, p.Pager = screen.Window(p.Rows, size, p.page, func(n int) string { return "/prescription?page=" + strconv.Itoa(n) })
+	p.Rows, p.Pager = screen.WindowOfTiles(p.Rows, size, p.page, func(n int) string { return "/prescription?page=" + strconv.Itoa(n) })
 	return p
 }
 
@@ -52,23 +52,37 @@ func mine() care.View {
 		func(l *care.Look, in pageInput) (MinePage, error) {
 			me := care.Self(l.Actor)
 			out := MinePage{page: in.Page}
-			found, err := care.All[Prescription](l, protocol.Query{Kind: Kind, Index: "person", Match: []string{string(me)}, Latest: true})
-			for i := 0; i < len(found) && err == nil; i++ {
-				c := rx.Case{ID: found[i].Ref.ID, Prescription: found[i].Value, Rec: found[i].Record}
-				if err = rx.LoadState(l, &c); err != nil || c.State == Draft || c.State == Returned || c.State == Second {
-					continue // the doctor is still at it
-				}
-				row := MineRow{At: c.At}
-				if row.Mark, err = listedState(l, &c); err != nil {
+			q := protocol.Query{Kind: Kind, Index: "person", Match: []string{string(me)}, Latest: true}
+			for f, err := range care.Each[Prescription](l, q) {
+				if err != nil {
 					return out, err
 				}
-				row.Name, row.Count, err = rx.Headline(l, &c)
-				row.Href = paths.Resident(c.ID)
-				out.Rows = append(out.Rows, row)
+				if err := out.addRow(l, &rx.Case{ID: f.Ref.ID, Prescription: f.Value, Rec: f.Record}); err != nil {
+					return out, err
+				}
+				if len(out.Rows) == screen.TilesThrough(in.Page) {
+					break
+				}
 			}
-			l.Saw(me, len(found))
-			return out, err
+			l.Saw(me, len(out.Rows))
+			return out, nil
 		})
+}
+
+func (p *MinePage) addRow(l *care.Look, c *rx.Case) (err error) {
+	if err := rx.LoadState(l, c); err != nil {
+		return err
+	}
+	if c.State == Draft || c.State == Returned || c.State == Second {
+		return nil // the doctor is still at it
+	}
+	row := MineRow{At: c.At, Href: paths.Resident(c.ID)}
+	if row.Mark, err = listedState(l, c); err != nil {
+		return err
+	}
+	row.Name, row.Count, err = rx.Headline(l, c)
+	p.Rows = append(p.Rows, row)
+	return err
 }
 
 // listedState is the prescription's state, or what else is open on a recent visit.

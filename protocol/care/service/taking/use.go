@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -76,6 +77,34 @@ func orderOf(f *care.Found[chart.MedicationStatement]) care.ID {
 func plansOf(r protocol.Reader, person care.ID) ([]care.Found[chart.MedicationStatement], error) {
 	q := protocol.Query{Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(person)}, Latest: true}
 	return care.All[chart.MedicationStatement](r, q)
+}
+
+// currentPlans is the part of plansOf in which use.plan looks. The summary's own list says when those were written, and
+// r then reads only them, with its masking.
+func currentPlans(r protocol.Reader, person care.ID, s *summary.Summary) (out []care.Found[chart.MedicationStatement], _ error) {
+	current := map[care.ID]bool{}
+	for i := range s.Medicines {
+		for _, order := range s.Medicines[i].Current {
+			current[order.ID] = true
+		}
+	}
+	all, err := care.RecordsOf[chart.MedicationStatement](care.NewSummaryReader(r), chart.KindMedicationStatement, person)
+	if err != nil {
+		return nil, err
+	}
+	q := protocol.Query{Kind: chart.KindMedicationStatement, Index: "person", Match: []string{string(person)}, Latest: true}
+	for i := len(all) - 1; i >= 0; i-- {
+		if !current[orderOf(&all[i])] || all[i].Indexed.Equal(q.From) {
+			continue
+		}
+		q.From, q.To = all[i].Indexed, all[i].Indexed.Add(time.Microsecond)
+		written, err := care.All[chart.MedicationStatement](r, q)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, written...)
+	}
+	return out, nil
 }
 
 // questioned reports whether this is a clinician's order that a hospital may have changed.

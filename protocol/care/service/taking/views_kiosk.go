@@ -79,7 +79,7 @@ func readOwn(l *care.Look) (own ownMedicines, err error) {
 	if own.Summary, err = chart.ShownSummary(l, me, summary.Medicine); err != nil {
 		return own, err
 	}
-	if own.plans, err = plansOf(l, me); err != nil {
+	if own.plans, err = currentPlans(l, me, &own.Summary); err != nil {
 		return own, err
 	}
 	if own.delegate, err = care.IsDelegate(l, l.Actor); err != nil {
