@@ -1,6 +1,9 @@
 package screen
 
-import "slices"
+import (
+	"path"
+	"slices"
+)
 
 // The parts of a page. Each has a template of the same name under "ui/": a
 // Tile is shown by {{template "ui/tile" .}}. Texts may be Chinese keys; they are
@@ -259,6 +262,9 @@ type Person struct {
 
 	EGFR, ProposedEGFR *Result // nil: none
 }
+
+// Region is the ID of the banner's live element. It names the patient, so that no update shows another one there.
+func (p Person) Region() string { return "banner-" + path.Base(p.Href) }
 
 // Result is a laboratory value in the patient banner, with its day of sampling.
 type Result struct{ Value, On string }

@@ -159,6 +159,8 @@ func New(c Config) (*Host, error) {
 			h.mux.Handle("GET "+exact(p.Path), h.page(sp))
 			if len(p.Live) > 0 {
 				h.mux.Handle("GET /live/{since}"+exact(p.Path), h.live(&sp))
+			} else if h.mayHaveBanner(&sp) {
+				h.mux.Handle("GET /live/{since}"+exact(p.Path), h.liveBanner(&sp))
 			}
 		}
 	}

@@ -50,13 +50,14 @@ func streamed(stream *http.Request) (*http.Request, protocol.Cursor) {
 	page := stream.Clone(stream.Context())
 	since, path, _ := strings.Cut(strings.TrimPrefix(stream.URL.Path, "/live/"), "/")
 	page.URL.Path = "/" + path
+	since = strings.TrimSuffix(since, bannerMark)
 	at, _ := strconv.ParseUint(since, 10, 64) // else from the beginning: too much news is better than too little
 	return page, protocol.Cursor(at)
 }
 
 // live is the event stream of one page: it runs the page's view again when a
 // Change touches what it read, and sends the region when it looks different.
-// p is nil for pages without a live region.
+// p is nil for pages without a live region or patient banner.
 func (h *Host) live(p *servedPage) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream")
@@ -144,8 +145,15 @@ func (s *stream) await(ctx context.Context, watch pageWatch, pause time.Duration
 	changed := make(chan struct{})
 	s.changed = changed
 	go func() {
-		if protocol.Pause(ctx, pause) == nil {
-			watch.wait(ctx, changed)
+		if protocol.Pause(ctx, pause) != nil {
+			return
+		}
+		watch.wait(ctx)
+		if len(s.page.Live) == 0 {
+			_ = protocol.Pause(ctx, bannerDelay) // fails only with ctx
+		}
+		if ctx.Err() == nil {
+			close(changed)
 		}
 	}()
 }

@@ -65,7 +65,7 @@ func (h *Host) sharedRegion(r *http.Request, who Session, p *servedPage, c scree
 	}
 }
 
-// renderRegion runs a page's view and renders its live region.
+// renderRegion runs a page's view and renders its live region and patient banner.
 func (h *Host) renderRegion(r *http.Request, who Session, served *servedPage, c screen.Chrome) region {
 	p, watch := h.watchPage(*served)
 	s, err := h.show(r, who, p, h.values(p.Path, r))
@@ -77,13 +77,25 @@ func (h *Host) renderRegion(r *http.Request, who Session, served *servedPage, c 
 	c.Withheld = s.limit
 	var b bytes.Buffer
 	page := screen.Page{Chrome: c, Body: s.body}
-	err = h.Screens.RenderLive(&b, "live", p.Template+"-live", page)
-	if err == nil && paneOf(s.body) != nil {
-		err = h.Screens.RenderLive(&b, "queue-list", "queue/list", page)
+	if len(p.Live) > 0 {
+		err = h.renderContent(&b, p.Template, page)
+	}
+	if err == nil {
+		err = h.renderBanner(&b, s.head, c)
 	}
 	if err != nil {
 		h.Log.Error("live region cannot be rendered", "template", p.Template, "err", err)
 		return region{watch: watch}
 	}
 	return region{html: h.dropForbidden(r.Context(), b.Bytes(), who), watch: watch}
+}
+
+func (h *Host) renderContent(b *bytes.Buffer, template string, page screen.Page) error {
+	if err := h.Screens.RenderLive(b, "live", template+"-live", page); err != nil {
+		return err
+	}
+	if paneOf(page.Body) == nil {
+		return nil
+	}
+	return h.Screens.RenderLive(b, "queue-list", "queue/list", page)
 }

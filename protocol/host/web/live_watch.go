@@ -23,7 +23,7 @@ type pageWatch struct {
 
 // watchPage starts a watch, and returns a copy of the page whose view records its reads there.
 func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
-	if len(p.Live) > 0 {
+	if len(p.Live) > 0 || h.mayHaveBanner(&p) {
 		p.reads = &care.Reads{}
 	}
 	p.queue = &queueWatch{}
@@ -37,8 +37,8 @@ func (h *Host) watchPage(p servedPage) (servedPage, pageWatch) {
 	}
 }
 
-// wait closes changed when the page may look different, which includes a feed that cannot be read.
-func (w pageWatch) wait(ctx context.Context, changed chan<- struct{}) {
+// wait returns when the page may look different, which includes a feed that cannot be read.
+func (w pageWatch) wait(ctx context.Context) {
 	timed := ctx
 	if end, ok := w.end(); ok {
 		var cancel context.CancelFunc
@@ -46,9 +46,6 @@ func (w pageWatch) wait(ctx context.Context, changed chan<- struct{}) {
 		defer cancel()
 	}
 	_ = w.watcher.WaitOpening(timed, w.needsValues, w.concernedBy) // the repaint reports what is wrong with the store
-	if ctx.Err() == nil {
-		close(changed)
-	}
 }
 
 // holds reports whether the view would have read the same, its access checks included, up to a cursor.
@@ -78,8 +75,12 @@ func (w pageWatch) touchedBy(c *protocol.Change) bool {
 	return w.reads.Touched(c, w.live) || w.queue.touched(c)
 }
 
-// concernedBy is touchedBy, but for a LiveOnly page only with the writes to its listed kinds.
+// concernedBy is touchedBy, but for a LiveOnly page only with the writes to its listed kinds, and for a page
+// without a live region only with those that may change its banner.
 func (w pageWatch) concernedBy(c *protocol.Change) bool {
+	if bannerOnly := w.reads != nil && len(w.live) == 0; bannerOnly && len(c.Writes) > 0 {
+		return touchesPatient(w.reads, c)
+	}
 	if !w.liveOnly || len(c.Writes) == 0 {
 		return w.touchedBy(c)
 	}

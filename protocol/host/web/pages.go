@@ -51,7 +51,7 @@ func (h *Host) page(p servedPage) http.Handler {
 			http.Redirect(w, r, next, http.StatusSeeOther)
 			return
 		}
-		if len(p.Live) > 0 {
+		if len(p.Live) > 0 || drawn.frame.Person != nil {
 			h.watches.Set(watchKeyOf(who, r.URL.RequestURI(), at), watch)
 		}
 		h.Sessions.allowRest(w, who, drawn.frame.Rest)
@@ -134,6 +134,9 @@ func (h *Host) draw(r *http.Request, p servedPage, who Session, at protocol.Curs
 	}
 	if t, ok := s.body.(Titled); ok && t.PageTitle() != "" {
 		c.Title = t.PageTitle()
+	}
+	if s.head != nil && h.mayHaveBanner(&p) {
+		c.Live = bannerPath(r.URL.RequestURI(), at)
 	}
 	if f, ok := s.body.(Framed); ok {
 		f.Frame(&c)

@@ -119,19 +119,7 @@
   }
   updateNote();
 
-  const prompts = () => [...live.querySelectorAll('[data-prompt] h2')].map((h) => h.textContent).join();
-  let prompted = prompts();
-  /** Fetches the patient banner again when an allergy is reported, since it stands outside the live region. */
-  function updateBanner() {
-    if (prompted === prompts()) return;
-    prompted = prompts();
-    fetch(location.href).then((r) => r.text()).then((html) => {
-      const banner = new DOMParser().parseFromString(html, 'text/html').querySelector('.patient-bar .person');
-      if (banner) document.querySelector('.patient-bar .person')?.replaceWith(banner);
-    }, () => { prompted = ''; });
-  }
-
-  const update = () => { follow(); reportRead(); updateNote(); updateBanner(); };
+  const update = () => { follow(); reportRead(); updateNote(); };
   new MutationObserver(update).observe(live, { childList: true, subtree: true, attributeFilter: ['value', 'data-state'] });
   document.addEventListener('visibilitychange', reportRead);
   live.addEventListener('ended', reportRead, true);

@@ -75,17 +75,15 @@
     }
   }
 
-  // Banner and note stand outside the live region, so they are fetched again when the county's record has arrived.
+  // The note stands outside the live region, so it is fetched again when the county's record has arrived.
   const awaitsHistory = () => all('[data-awaits-history]').length > 0;
-  let bannerStale = awaitsHistory();
+  let noteStale = awaitsHistory();
   onPaint(async () => {
-    if (!bannerStale || awaitsHistory()) return;
+    if (!noteStale || awaitsHistory()) return;
     const person = all('.visit-form [name=person]')[0]?.value; // after a refused save, the page's address is the action's
     const html = await fetch(`/visit/new/${person}`).then((answer) => answer.text()).catch(() => '');
     const fresh = new DOMParser().parseFromString(html, 'text/html');
-    const banner = fresh.querySelector('.patient-bar .person');
-    bannerStale = !banner;
-    if (banner) all('.patient-bar .person')[0]?.replaceWith(banner);
+    noteStale = !fresh.querySelector('.visit-form');
     prefillHistories(fresh);
   });
 

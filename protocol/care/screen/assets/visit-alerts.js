@@ -54,11 +54,27 @@
     return points ? brief.toString() : '';
   }
 
+  const [banner] = all('.person-facts');
+  /** The patient banner as it was when the checks last ran. */
+  let checkedFacts = banner?.innerHTML;
+
+  /** Takes the banner of the page that the checks came in, unless a live update was faster.
+   * @param {Document} page @param {string | undefined} before */
+  function followBanner(page, before) {
+    const fresh = page.getElementById(banner?.id ?? '');
+    if (!fresh || banner.innerHTML !== before || fresh.innerHTML === before) return;
+    banner.replaceChildren(...fresh.childNodes);
+    checkedFacts = banner.innerHTML;
+  }
+
   /** Gives null on any failure. @param {string} body */
   async function fetchPreview(body) {
     try {
+      const before = banner?.innerHTML;
       const answer = await fetch('/seek', { method: 'POST', body: new URLSearchParams(body) });
-      return new DOMParser().parseFromString(await answer.text(), 'text/html').getElementById('preview');
+      const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
+      followBanner(page, before);
+      return page.getElementById('preview');
     } catch {
       return null;
     }
@@ -113,6 +129,13 @@
   const fold = form.closest('details');
   fold?.addEventListener('toggle', changed);
   form.addEventListener('input', changed);
+  document.addEventListener('live:after-swap', () => { // a new allergy or result can concern what is typed already
+    if (banner?.innerHTML === checkedFacts) return;
+    checkedFacts = banner.innerHTML;
+    if (!asked) return;
+    asked = '';
+    changed();
+  });
   reason.addEventListener('input', () => { explained = medicines(); });
   region.addEventListener('click', (event) => {
     const choice = /** @type {Element} */ (event.target).closest('[data-reason]')?.getAttribute('data-reason');

@@ -25,7 +25,7 @@ type roomPanel struct {
 	Turns     map[int]care.ID // by room with a monitor: the patient's open measuring session, or ""
 	Readings  string          // today's
 
-	AwaitsHistory bool // the page fetches its patient banner again when this ends
+	AwaitsHistory bool // the page fills in the histories when this ends
 }
 
 func (ports Ports) room(l *care.Look, in care.AboutPerson) (p roomPanel, err error) {
