@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/delivery"
@@ -128,7 +129,7 @@ func (l *Loop) takeReleases(it *protocol.Item) {
 	}
 	for n := range it.Change.Writes {
 		w := &it.Change.Writes[n]
-		ofNote := disclosure.SignedNote(w) != "" || w.Ref.Kind == care.KindVisitNote && len(w.Parents) > 0
+		ofNote := disclosure.SignedNote(w) != "" || w.Ref.Kind == chart.KindVisitNote && len(w.Parents) > 0
 		if ofNote || slices.Contains(disclosure.ResidentKinds, w.Ref.Kind) || w.Ref == care.UseRef(l.recipient()) {
 			item := Item{Cursor: it.Cursor, Rev: it.Change.Rev(n), Ref: w.Ref, Subject: w.Subject}
 			l.waiting = append(l.waiting, &work{Item: item, cause: w})
@@ -174,7 +175,7 @@ func (l *Loop) release(ctx context.Context, cause *protocol.Write) error {
 
 // staysWithheld is false once the reason has changed, or a later revision of a note has its own delivery.
 func (l *Loop) staysWithheld(r protocol.Reader, d *care.Delivery, subject care.ID) (bool, error) {
-	if d.About.Kind == care.KindVisitNote && d.Resends == "" {
+	if d.About.Kind == chart.KindVisitNote && d.Resends == "" {
 		history, err := r.History(d.About)
 		if errors.Is(err, protocol.ErrNotFound) { // destroyed
 			return true, nil

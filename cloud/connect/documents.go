@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/delivery"
@@ -189,7 +190,7 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 		if unasked || upgrade.leavesToOperator(class, &c) {
 			continue
 		}
-		released := cause.Ref == care.VisitRef(care.ID(now.VisitID))
+		released := cause.Ref == chart.VisitRef(care.ID(now.VisitID))
 		backfill := cause.Ref.Kind == delivery.KindCorrection && c.Unsent(r.Now())
 		if c.NeedsCorrection() || c.Due() && (c.Withdrawn || released) || backfill {
 			due = append(due, delivery.Mark{

@@ -12,12 +12,13 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 func TestViewAppliesLinksAndWithdrawalsUnlessAskedByName(t *testing.T) {
-	service := caretest.People(care.KindVisitNote, care.KindRetraction)
-	service.Contributes = []care.Contribution{care.Retractable{Kind: care.KindVisitNote}}
-	site, note := caretest.New(t, service).County(), care.VisitRef("n1")
+	service := caretest.People(chart.KindVisitNote, care.KindRetraction)
+	service.Contributes = []care.Contribution{care.Retractable{Kind: chart.KindVisitNote}}
+	site, note := caretest.New(t, service).County(), chart.VisitRef("n1")
 	site.Register("walk-in", care.Person{Name: "石阿婆"})
 	site.Register("card", care.Person{Name: "石大妹"})
 	site.Seed(care.SameRef("walk-in"), "card", &care.Same{Person: "card", Other: "walk-in", On: true})

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -37,17 +38,17 @@ func (s *Server) payInWeChat(w http.ResponseWriter, r *http.Request) error {
 	case p.Order == "" && err != nil:
 		return err
 	case errors.Is(err, protocol.ErrNotFound): // paid, closed or expired: the order says which
-		http.Redirect(w, r, care.OrderPath(p.Order), http.StatusSeeOther)
+		http.Redirect(w, r, billing.OrderPath(p.Order), http.StatusSeeOther)
 		return nil
 	case err != nil:
 		s.Log.Warn("JSAPI payment not opened", "err", err)
-		return protocol.Refuse("wechat-pay", "微信支付没有打开。请先看缴费结果，再重试或换一种支付方式").Offer(care.OrderPath(p.Order))
+		return protocol.Refuse("wechat-pay", "微信支付没有打开。请先看缴费结果，再重试或换一种支付方式").Offer(billing.OrderPath(p.Order))
 	}
 	raw, err := json.Marshal(request)
 	if err != nil {
 		return err
 	}
-	page := payPage{Fen: p.Fen, Order: care.OrderPath(p.Order), Request: string(raw)}
+	page := payPage{Fen: p.Fen, Order: billing.OrderPath(p.Order), Request: string(raw)}
 	s.Answer(w, r, http.StatusOK, "mobile/pay", page, func(c *screen.Chrome) { c.Title, c.Back = "微信支付", page.Order })
 	return nil
 }

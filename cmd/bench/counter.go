@@ -211,7 +211,7 @@ func writeSentVisit(tx protocol.Tx, id, person care.ID) error {
 	note := record.Note{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), Words: record.Words{
 		Complaint: "复诊配药", Allergies: "无", Diagnosis: "原发性高血压", Code: "I10",
 	}}
-	if _, err := care.Write(tx, protocol.Draft{Ref: care.VisitRef(id), Subject: person}, &note); err != nil {
+	if _, err := care.Write(tx, protocol.Draft{Ref: chart.VisitRef(id), Subject: person}, &note); err != nil {
 		return err
 	}
 	p := prescription.Prescription{Person: person, Site: "v01", By: cashier.ID, At: tx.Now(), Note: id}

@@ -21,6 +21,7 @@ import (
 	"xiangyi/cmd/sandbox/county/loopback"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/record"
@@ -130,7 +131,7 @@ func fhirVisit(tx protocol.Tx, n, visit int) (err error) {
 	if visit == 0 {
 		write(care.ResidentRef(person), &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Home: "v01"})
 	}
-	write(care.VisitRef(tx.NewID()), &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
+	write(chart.VisitRef(tx.NewID()), &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
 		Complaint: "头晕三天", Illness: "三天前劳累后头晕，休息后缓解，无恶心呕吐。", Allergies: "无", Findings: "神志清，心律齐。",
 		Diagnosis: "高血压", Code: []string{"I10", "E11.9", "J06.9", "K29.7"}[n%4], Plan: "低盐饮食，按时服药，两周后复查。",
 	}})

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 type ruleNote struct {
@@ -29,14 +30,14 @@ func forgetful() care.Service {
 		return care.Action{Name: name, Roles: everybody, Purpose: care.ForCare}
 	}
 	ids := func(r protocol.Reader, limit int) (out []care.ID, err error) {
-		found, err := caretest.Collect[ruleNote](r, protocol.Query{Kind: care.KindVisitNote, Index: "all", Latest: true, Limit: limit})
+		found, err := caretest.Collect[ruleNote](r, protocol.Query{Kind: chart.KindVisitNote, Index: "all", Latest: true, Limit: limit})
 		for _, f := range found {
 			out = append(out, f.Ref.ID)
 		}
 		return out, err
 	}
 	spec := protocol.KindSpec{
-		Kind:      care.KindVisitNote,
+		Kind:      chart.KindVisitNote,
 		Class:     protocol.ClassHealth,
 		Retention: protocol.RetainClinical,
 		Indexes:   []protocol.Index{{Name: "all", Time: "at"}},
@@ -49,14 +50,14 @@ func forgetful() care.Service {
 		},
 		Views: []care.View{
 			care.Show(view("forgetful.one"), func(l *care.Look, in ruleInput) (ruleNote, error) {
-				return care.ReadOrNone[ruleNote](l, care.VisitRef(in.Note))
+				return care.ReadOrNone[ruleNote](l, chart.VisitRef(in.Note))
 			}),
 			care.Show(view("forgetful.newest"), func(l *care.Look, _ struct{}) ([]care.ID, error) { return ids(l, 1) }),
 			care.Show(view("forgetful.check"), func(l *care.Look, _ struct{}) ([]care.ID, error) { return ids(care.Unmasked(l), 0) }),
 		},
 		Actions: []care.Action{
 			care.Do(action("forgetful.revise"), func(d *care.Deed, in ruleInput) error {
-				_, _ = care.Write(d, protocol.Draft{Ref: care.VisitRef(in.Note)}, &ruleNote{At: d.Now()}) // it even drops the error
+				_, _ = care.Write(d, protocol.Draft{Ref: chart.VisitRef(in.Note)}, &ruleNote{At: d.Now()}) // it even drops the error
 				return nil
 			}),
 			care.Do(action("forgetful.rename"), func(d *care.Deed, in care.AboutPerson) error {
@@ -79,7 +80,7 @@ func TestAccessRuleCoversAServiceThatChecksNothing(t *testing.T) {
 	for _, person := range []care.ID{"anna", "ben"} {
 		w.Advance(time.Minute)
 		county.Register(person, care.Person{Name: "示例"}, care.ConsentHealth)
-		county.Seed(care.VisitRef("of-"+person), person, &ruleNote{Person: person, At: w.Now()})
+		county.Seed(chart.VisitRef("of-"+person), person, &ruleNote{Person: person, At: w.Now()})
 	}
 	doctor, annas, bens := caretest.Staff("d1", care.CountyDoctor), ruleInput{"of-anna"}, ruleInput{"of-ben"}
 	refused := func(code protocol.Code, who protocol.Actor, in ruleInput) {
@@ -108,7 +109,7 @@ func TestAccessRuleCoversAServiceThatChecksNothing(t *testing.T) {
 	county.Seed(protocol.Ref{Kind: care.KindEmergency, ID: "e1"}, "anna", &opening)
 	caretest.Show[ruleNote](county, doctor, "forgetful.one", annas)
 	county.Refused("no-consent", doctor, "forgetful.revise", annas)
-	alarm := care.Task{For: care.Doctor, Person: "anna", About: care.VisitRef("of-anna"), Now: true, State: "open"}
+	alarm := care.Task{For: care.Doctor, Person: "anna", About: chart.VisitRef("of-anna"), Now: true, State: "open"}
 	county.Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, "anna", &alarm)
 	county.Do(doctor, "forgetful.revise", annas)
 

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 )
 
 const protectedText = "我有艾滋病"
@@ -94,7 +95,7 @@ func TestEveryTextFieldIsScreened(t *testing.T) {
 		return (kind == "prescription" || kind == "drug-choice" || kind == "hand-out") && catalogueID ||
 			kind == "drug-choice" && path == "sheet.lines[].name" || // another village dispenses from it
 			(kind == billing.KindSale || kind == billing.KindEstimate) && path == "lines[].code" || // catalogue IDs too
-			(kind == care.KindSkinTest || kind == "drug-dose" || kind == "drug-recall-outcome") && path == "medicine" ||
+			(kind == chart.KindSkinTest || kind == "drug-dose" || kind == "drug-recall-outcome") && path == "medicine" ||
 			kind == "report-held" && strings.HasPrefix(path, "report.")
 	}
 	w, v01, resident := probeWorld(t)

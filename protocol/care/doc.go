@@ -7,7 +7,6 @@
 // Files, by job:
 //
 //	service*, action*, view*, signing  what a service declares
-//	service_kinds                      names of visits and payments that services share
 //	contribution*                      what it adds to other services' pages and to the engine's rules
 //	extension                          what the layers above add to every engine
 //	engine*                            running actions, views, reactions and scheduled jobs

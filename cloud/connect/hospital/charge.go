@@ -54,7 +54,7 @@ func (h *Hospital) refund(r protocol.Reader, it connect.Item) (connect.Letter, e
 	if err != nil || v == nil {
 		return nil, err
 	}
-	sent, err := deliveriesTo(r, care.Hospital, protocol.Ref{Kind: care.KindPayment, ID: v.Payment})
+	sent, err := deliveriesTo(r, care.Hospital, protocol.Ref{Kind: billing.KindPayment, ID: v.Payment})
 	if err != nil || !slices.ContainsFunc(sent, func(d care.Delivery) bool { return d.State != delivery.Overtaken }) {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/appointment"
 	orders "xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/referral"
@@ -72,7 +73,7 @@ func (h *Hospital) Wants(c *protocol.Change) (out []int) {
 		case appointment.KindSlot:
 			var s appointment.Slot
 			wanted = protocol.Decode(w.Value, &s) == nil && s.State == appointment.SlotBlocking && !s.RequestOnly
-		case care.KindPayment, care.KindRefund:
+		case billing.KindPayment, billing.KindRefund:
 			wanted = h.Invoices != nil && h.line.receiver(profile.Charges) != nil
 		case referral.KindProgress:
 			wanted = h.line.receiver(profile.Referrals) != nil
@@ -91,9 +92,9 @@ func (h *Hospital) Letter(r protocol.Reader, it connect.Item) (connect.Letter, e
 		return h.keeping(r, it)
 	case orders.KindRequest:
 		return h.orderLetter(r, it)
-	case care.KindPayment:
+	case billing.KindPayment:
 		return h.charge(r, it)
-	case care.KindRefund:
+	case billing.KindRefund:
 		return h.refund(r, it)
 	case referral.KindProgress:
 		return h.referral(r, it)

@@ -22,12 +22,12 @@ import (
 )
 
 func (l *link) pay(visit care.ID) {
-	l.seed(care.KindPayment, "P1", &billing.Payment{Number: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
+	l.seed(billing.KindPayment, "P1", &billing.Payment{Number: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
 		Person: l.county.person, Method: billing.PayWeChat, Fen: 2050, State: billing.PaymentPaid, At: l.Now()})
 }
 
 func (l *link) refund(visit care.ID, state billing.RefundState) {
-	l.seed(care.KindRefund, "R1", &billing.Refund{Number: "R1", Payment: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
+	l.seed(billing.KindRefund, "R1", &billing.Refund{Number: "R1", Payment: "P1", Order: care.OrderID(appointment.AppointmentRef(visit)),
 		Person: l.county.person, Method: billing.PayWeChat, Fen: 2050, State: state, At: l.Now()})
 }
 
@@ -183,7 +183,7 @@ func TestMoneyIsNeverPostedTwiceOrOutOfOrder(t *testing.T) {
 	l.refund(visit, billing.RefundDone)
 	l.answers["DFT^P03"] = ""
 	l.is("sent", l.deliver(), "SRM^S01 DFT^P03")
-	paid, refunded := l.receipt(care.KindPayment, "P1"), l.receipt(care.KindRefund, "R1")
+	paid, refunded := l.receipt(billing.KindPayment, "P1"), l.receipt(billing.KindRefund, "R1")
 	l.is("payment", paid.State, care.DeliveryInDoubt)
 	l.is("refund", refunded.State, care.DeliveryParked)
 	for _, d := range []care.Delivery{paid, refunded} {

@@ -27,7 +27,7 @@ func (l *link) visitWithSkinTest() (note care.ID, words record.Words) {
 }
 
 func (l *link) positiveSkinTest() {
-	l.seed(care.KindSkinTest, "t1", &chart.SkinTest{Person: l.county.person, Prescription: "rx9", Medicine: "pen", Result: chart.SkinPositive, At: l.Now()})
+	l.seed(chart.KindSkinTest, "t1", &chart.SkinTest{Person: l.county.person, Prescription: "rx9", Medicine: "pen", Result: chart.SkinPositive, At: l.Now()})
 }
 
 func TestHospitalHoldsTheVisitAsItIsNow(t *testing.T) {

@@ -24,7 +24,7 @@ func TestWorkerSendsOnlyToAnApprovedRecipient(t *testing.T) {
 		_, _ = io.WriteString(w, `{"choices":[{"finish_reason":"stop","message":{"content":"<think>嗯</think>多休息。"}}]}`)
 	}))
 	defer server.Close()
-	people := caretest.People(care.KindItem, care.KindVisitNote, chart.KindMedicationStatement)
+	people := caretest.People(care.KindItem, chart.KindVisitNote, chart.KindMedicationStatement)
 	for i := range people.Kinds {
 		people.Kinds[i].Indexes = []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
@@ -24,7 +25,7 @@ func TestTenderAndCloseInABrowser(t *testing.T) {
 		c.run()
 		c.station.Cut()
 		desk := sites.Serve(t, tab, pagetest.On(care.Desk, lang), villageDoctor)
-		desk.Open(care.OrderPath(c.sale.Sale.Order))
+		desk.Open(billing.OrderPath(c.sale.Sale.Order))
 		desk.Fill("amount", "99")
 		desk.Press(`[name=paid][value=qr]`)
 		desk.Check("too-much", "最多 14.60", "up to 14.60")

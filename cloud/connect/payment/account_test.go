@@ -50,7 +50,7 @@ func newVisit(t *testing.T) *clinic {
 
 func (c *clinic) diagnose(code string) {
 	note := chart.Visit{Person: c.patient.ID, Site: "v01", By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "2型糖尿病", Code: code}
-	c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
+	c.station.Seed(chart.VisitRef(c.sale.Sale.Visit), note.Person, &note)
 }
 
 func (c *clinic) with(t billing.Tender) tendered { return tendered{c.sale.ID, c.sale.Sale, t} }
@@ -224,7 +224,7 @@ func TestARefundOfAnEarlierReleaseIsListedAndNotRepeated(t *testing.T) {
 	c.Settle()
 	old := c.bill().Order
 	old.Waived = 2100
-	c.county.Seed(ref(care.KindOrder, c.bill().ID), old.Person, &old)
+	c.county.Seed(ref(billing.KindOrder, c.bill().ID), old.Person, &old)
 	c.Settle()
 	c.tender(service.TenderInput{Shown: 2100, Refund: true, Paid: billing.SoldCash})
 	c.Settle()

@@ -57,7 +57,7 @@ func (c *channel) unavailable(w http.ResponseWriter, err error) {
 func (c *channel) checkout(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), callTimeout)
 	defer cancel()
-	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, care.ID(r.PathValue("number"))))
 	if err != nil || !c.awaitsPayer(&p) {
 		render(w, http.StatusGone, page{})
 		return
@@ -118,10 +118,10 @@ func (c *channel) bindCard(w http.ResponseWriter, r *http.Request) {
 
 // returned leads the browser back to its order. Whatever the request says about the result is ignored.
 func (c *Connector) returned(w http.ResponseWriter, r *http.Request) {
-	p, err := read[billing.Payment](r.Context(), c.config, ref(care.KindPayment, care.ID(r.PathValue("number"))))
+	p, err := read[billing.Payment](r.Context(), c.config, ref(billing.KindPayment, care.ID(r.PathValue("number"))))
 	if err != nil || !p.OnPhone || c.config.ReturnURL == "" {
 		render(w, http.StatusGone, page{})
 		return
 	}
-	http.Redirect(w, r, c.config.ReturnURL+care.OrderPath(p.Order), http.StatusSeeOther)
+	http.Redirect(w, r, c.config.ReturnURL+billing.OrderPath(p.Order), http.StatusSeeOther)
 }

@@ -74,10 +74,10 @@ func New(config Config) *Connector {
 		}
 	}
 	for _, p := range config.Providers {
-		c.channels = append(c.channels, open(p, p.Method(), care.KindPayment, care.KindRefund, service.KindMandate))
+		c.channels = append(c.channels, open(p, p.Method(), billing.KindPayment, billing.KindRefund, service.KindMandate))
 	}
 	if config.National != nil {
-		c.claims = open(nil, provider.Insurance, care.KindPayment, care.KindRefund)
+		c.claims = open(nil, provider.Insurance, billing.KindPayment, billing.KindRefund)
 		c.uploads = open(nil, provider.Insurance, service.KindUpload, service.KindFiling)
 	}
 	return c

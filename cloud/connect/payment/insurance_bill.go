@@ -112,7 +112,7 @@ func visitOf(r protocol.Reader, id care.ID) (chart.Visit, error) {
 	if id == "" {
 		return chart.Visit{}, nil
 	}
-	return care.ReadOrNone[chart.Visit](r, care.VisitRef(id))
+	return care.ReadOrNone[chart.Visit](r, chart.VisitRef(id))
 }
 
 func institutionOf(r protocol.Reader, id care.ID) (code, name string, err error) {

@@ -22,7 +22,7 @@ func TestInsuranceInABrowser(t *testing.T) {
 			Services: testRoster(), Station: c.station, County: c.county, Now: c.World.Now,
 			Names: []string{"石大妹", "青石村卫生站", "区村医", "拔罐", "门诊费用"},
 		}
-		order := care.OrderPath(c.sale.Sale.Order)
+		order := billing.OrderPath(c.sale.Sale.Order)
 		c.sell(c.sale)
 		kiosk := sites.Serve(t, tab, pagetest.On(care.Kiosk, lang), c.patient)
 		kiosk.Open(order)
@@ -42,7 +42,7 @@ func TestInsuranceInABrowser(t *testing.T) {
 		second.Sale.Person = c.patient.ID
 		c.sell(second)
 		desk := sites.Serve(t, tab, pagetest.On(care.Desk, lang), villageDoctor)
-		desk.Open(care.OrderPath(second.Sale.Order))
+		desk.Open(billing.OrderPath(second.Sale.Order))
 		webtest.Eval[bool](t, desk.Tab, "document.querySelector('[name=deposit]').closest('details').open = true")
 		desk.Fill("deposit", "20")
 		desk.Press(`form[action="/do/payment.await-insurance"] button`)
@@ -84,7 +84,7 @@ func TestInsurersAnswersAndUploadsInABrowser(t *testing.T) {
 		c.sell(c.sale)
 		estimate := c.estimate()
 		kiosk := sites.Serve(t, tab, pagetest.On(care.Kiosk, lang), c.patient)
-		kiosk.Open(care.OrderPath(c.sale.Sale.Order))
+		kiosk.Open(billing.OrderPath(c.sale.Sale.Order))
 		kiosk.Check("remarks", "医生没有确认符合", "has not confirmed that")
 		c.confirm(estimate)
 

@@ -38,7 +38,7 @@ type claimant struct {
 func (c *channel) claimantOf(ctx context.Context, payment care.ID) (*claimant, error) {
 	j := &claimant{channel: c}
 	return j, connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
-		if j.payment, err = care.ReadOrNone[billing.Payment](r, ref(care.KindPayment, payment)); err != nil {
+		if j.payment, err = care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, payment)); err != nil {
 			return err
 		}
 		if j.claim, err = care.ReadOrNone[service.Claim](r, service.ClaimRef(payment)); err != nil {
@@ -204,7 +204,7 @@ func (j *claimant) noteSource(r protocol.Reader) error {
 	if v.Visit == "" {
 		return nil
 	}
-	note, err := r.Get(care.VisitRef(v.Visit))
+	note, err := r.Get(chart.VisitRef(v.Visit))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil // the claim is refused as incomplete
 	}

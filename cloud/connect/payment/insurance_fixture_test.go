@@ -71,7 +71,7 @@ func counter() care.Service {
 		},
 		Recent: func(protocol.Reader, care.ID) ([]care.ID, error) { return nil, nil },
 	})
-	for _, k := range []protocol.Kind{billing.KindBill, billing.KindSale, care.KindVisitNote, refillKind} {
+	for _, k := range []protocol.Kind{billing.KindBill, billing.KindSale, chart.KindVisitNote, refillKind} {
 		s.Kinds = append(s.Kinds, care.Kind{KindSpec: protocol.KindSpec{Kind: k, Class: protocol.ClassPersonal, Retention: protocol.RetainClinical}})
 	}
 	action := care.Action{Name: "counter.sell", Roles: care.Roles(care.System), Purpose: care.ForPayment, Lane: protocol.Administrative}
@@ -84,7 +84,7 @@ func counter() care.Service {
 			return err
 		}
 		note := chart.Visit{Person: sale.Person, Site: "v01", By: villageDoctor.ID, At: d.Now(), Diagnosis: "2型糖尿病；高血压", Code: "E11.9 I10"}
-		if _, err := care.Write(d, protocol.Draft{Ref: care.VisitRef(id), Subject: sale.Person}, &note); err != nil {
+		if _, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(id), Subject: sale.Person}, &note); err != nil {
 			return err
 		}
 		c, err := charge(d, id)

@@ -21,7 +21,7 @@ func newRefill(t *testing.T, code string, pickup protocol.Site) *clinic {
 	c.county.Seed(billing.SaleRef("visit1"), c.patient.ID, &c.sale.Sale)
 	c.county.Seed(ref(refillKind, "visit1"), c.patient.ID, &struct{}{})
 	note := chart.Visit{Person: c.patient.ID, Site: protocol.County, By: villageDoctor.ID, At: c.World.Now(), Diagnosis: "高血压", Code: code}
-	c.county.Seed(care.VisitRef("visit1"), note.Person, &note)
+	c.county.Seed(chart.VisitRef("visit1"), note.Person, &note)
 	c.Settle()
 	return c
 }
@@ -180,7 +180,7 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 			Diagnosis: "2型糖尿病；急性上呼吸道感染", Code: "E11.9,J06.9",
 		}
 		c.station.Cut()
-		c.station.Seed(care.VisitRef(c.sale.Sale.Visit), note.Person, &note)
+		c.station.Seed(chart.VisitRef(c.sale.Sale.Visit), note.Person, &note)
 		if row.stated.Code != "" {
 			terms := billing.ClaimTerms{Person: note.Person, Cover: row.stated, By: note.By, At: note.At}
 			c.station.Seed(billing.ClaimTermsRef(c.sale.Sale.Order), note.Person, &terms)

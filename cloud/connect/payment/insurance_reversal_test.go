@@ -55,7 +55,7 @@ func TestSettlementUnderAWrongNumberIsReversedAndClaimedAgain(t *testing.T) {
 func TestDiagnosisCorrectedAfterSettlementGoesToFinance(t *testing.T) {
 	c := newClinic(t)
 	c.sellAuthorised()
-	visit := care.VisitRef(c.bill().Visit)
+	visit := chart.VisitRef(c.bill().Visit)
 	note, err := read[chart.Visit](t.Context(), c.claims.Config, visit)
 	must(t, err)
 	note.Code = "E11.9"

@@ -267,7 +267,7 @@ func (s *insuranceSoak) drain(visits []*seededVisit, done func(*seededVisit, *bi
 }
 
 func (s *insuranceSoak) isOnlyUploading(n *node, v *seededVisit) bool {
-	return s.bill(n, v).Insured && len(collect[billing.Payment](s.t, n.Ledger, care.KindPayment, "active", string(billing.PayInsurance), "true")) == 0
+	return s.bill(n, v).Insured && len(collect[billing.Payment](s.t, n.Ledger, billing.KindPayment, "active", string(billing.PayInsurance), "true")) == 0
 }
 
 // resolve does what finance staff would: it looks parked items up at the platform.

@@ -243,7 +243,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 	if out.DispenserNumber, out.Dispenser, err = practitionerOf(r, cmp.Or(handout.By, s.By)); err != nil {
 		return out, err
 	}
-	written := care.VisitRef(s.Visit)
+	written := chart.VisitRef(s.Visit)
 	if s.Visit == "" {
 		written = protocol.Ref{Kind: "prescription", ID: s.Prescription} // it names its author as a note does
 	}
@@ -254,7 +254,7 @@ func (u *uploader) commonFields(r protocol.Reader, s *billing.Sale) (out nhsa.Sa
 	if _, out.Prescriber, err = practitionerOf(r, note.By); err != nil || u.upload.Payment == "" {
 		return out, err
 	}
-	p, err := care.ReadOrNone[billing.Payment](r, ref(care.KindPayment, u.upload.Payment))
+	p, err := care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, u.upload.Payment))
 	if err != nil {
 		return out, err
 	}

@@ -48,9 +48,9 @@ func (m *matcher) bill(ctx context.Context, day time.Time) (*bill, error) {
 	}
 	b := &bill{raw.From, raw.To, map[protocol.Ref][]care.Fen{}}
 	for _, line := range raw.Lines {
-		at := ref(care.KindPayment, care.ID(clip(cmp.Or(line.Refund, line.Trade, line.Reference), 64)))
+		at := ref(billing.KindPayment, care.ID(clip(cmp.Or(line.Refund, line.Trade, line.Reference), 64)))
 		if line.Refund != "" {
-			at.Kind = care.KindRefund
+			at.Kind = billing.KindRefund
 		}
 		b.lines[at] = append(b.lines[at], care.Fen(line.Fen))
 	}
@@ -59,7 +59,7 @@ func (m *matcher) bill(ctx context.Context, day time.Time) (*bill, error) {
 }
 
 func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
-	if at.Kind == care.KindPayment {
+	if at.Kind == billing.KindPayment {
 		p, err := read[billing.Payment](ctx, m.Config, at)
 		if p.Method != m.method || p.Direct {
 			return entry{}, err
@@ -71,13 +71,13 @@ func (m *matcher) entry(ctx context.Context, at protocol.Ref) (entry, error) {
 		return entry{}, err
 	}
 	if r.Number == "" { // a reversal is billed under its trade's number, and a query of the trade confirms it
-		trade, err := m.entry(ctx, ref(care.KindPayment, at.ID))
+		trade, err := m.entry(ctx, ref(billing.KindPayment, at.ID))
 		return entry{order: trade.order, query: trade.query}, err
 	}
 	if r.Method != m.method {
 		return entry{}, nil
 	}
-	if p, err := read[billing.Payment](ctx, m.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read[billing.Payment](ctx, m.Config, ref(billing.KindPayment, r.Payment)); err != nil || p.Direct {
 		return entry{}, err
 	}
 	e := entry{r.Order, 0, r.At, r.Settled, func(ctx context.Context) error { return m.syncRefund(ctx, &r) }}
@@ -155,7 +155,7 @@ func (m *matcher) matchBooks(ctx context.Context, b *bill) error {
 	var missing []protocol.Ref
 	err := connect.View(ctx, m.Store, m.Engine, func(r protocol.Reader) error {
 		q := protocol.Query{Index: "settled", Match: []string{string(m.method)}, From: b.from, To: b.to, Shut: true}
-		for _, q.Kind = range []protocol.Kind{care.KindPayment, care.KindRefund} {
+		for _, q.Kind = range []protocol.Kind{billing.KindPayment, billing.KindRefund} {
 			for rec, err := range care.Every(r, q) {
 				if err != nil {
 					return err
@@ -194,7 +194,7 @@ func (m *matcher) differs(ctx context.Context, t service.DifferenceType, d servi
 }
 
 func count(t *service.Totals, kind protocol.Kind, fen care.Fen) {
-	if t.Count++; kind == care.KindRefund {
+	if t.Count++; kind == billing.KindRefund {
 		t.Out += fen
 	} else {
 		t.In += fen

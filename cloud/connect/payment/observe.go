@@ -7,6 +7,7 @@ import (
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/delivery"
 	service "xiangyi/protocol/care/service/payment"
 )
@@ -65,9 +66,9 @@ func (c *channel) logNotification(ctx context.Context, event provider.Event, ver
 	case !verified:
 		m.Outcome, m.Reason = delivery.Failed, "通知没有通过验签"
 	case event.Payment != nil:
-		m.Matter, m.ControlID = care.KindPayment, event.Payment.Number
+		m.Matter, m.ControlID = billing.KindPayment, event.Payment.Number
 	case event.Refund != nil:
-		m.Matter, m.ControlID = care.KindRefund, event.Refund.Number
+		m.Matter, m.ControlID = billing.KindRefund, event.Refund.Number
 	}
 	if verified && err != nil {
 		m.Outcome, m.Reason, m.Detail = delivery.Failed, "通知没有入账", err.Error()

@@ -10,6 +10,7 @@ import (
 	"xiangyi/cloud/connect"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	service "xiangyi/protocol/care/service/payment"
 )
 
@@ -94,9 +95,9 @@ func (c *channel) advance(ctx context.Context, at protocol.Ref) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	switch at.Kind {
-	case care.KindPayment:
+	case billing.KindPayment:
 		return c.advanceTrade(ctx, at)
-	case care.KindRefund:
+	case billing.KindRefund:
 		return c.advanceRefund(ctx, at)
 	}
 	return c.advanceMandate(ctx, at)
@@ -105,9 +106,9 @@ func (c *channel) advance(ctx context.Context, at protocol.Ref) error {
 // advanceNational makes several calls in a row. Their client limits each, and the first failure ends the attempt.
 func (c *channel) advanceNational(ctx context.Context, at protocol.Ref) error {
 	switch at.Kind {
-	case care.KindPayment:
+	case billing.KindPayment:
 		return c.advanceClaim(ctx, at)
-	case care.KindRefund:
+	case billing.KindRefund:
 		return c.advanceCancellation(ctx, at)
 	case service.KindFiling:
 		return c.advanceFiling(ctx, at)

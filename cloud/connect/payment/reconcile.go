@@ -49,7 +49,7 @@ func (c *channel) reconcile(ctx context.Context) error {
 func (c *channel) openDays(ctx context.Context) (days []string, err error) {
 	method, today := string(c.method), care.StartOfDay(c.Now())
 	err = connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) error {
-		first, used, err := care.One[billing.Payment](r, protocol.Query{Kind: care.KindPayment, Index: "method", Match: []string{method}})
+		first, used, err := care.One[billing.Payment](r, protocol.Query{Kind: billing.KindPayment, Index: "method", Match: []string{method}})
 		if err != nil {
 			return err
 		}

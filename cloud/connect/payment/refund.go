@@ -26,7 +26,7 @@ func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
 	if err != nil || !r.Active {
 		return err
 	}
-	if p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment)); err != nil || p.Direct {
+	if p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, r.Payment)); err != nil || p.Direct {
 		return err
 	}
 	return errors.Join(c.flagStalled(ctx, r.At, r.Number, r.Order, r.Fen), c.syncRefund(ctx, &r))
@@ -34,7 +34,7 @@ func (c *channel) advanceRefund(ctx context.Context, at protocol.Ref) error {
 
 // syncRefund queries a refund, and sends a pending one only if the provider does not know it.
 func (c *channel) syncRefund(ctx context.Context, r *billing.Refund) error {
-	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, r.Payment))
+	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, r.Payment))
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func (c *channel) bookRefund(ctx context.Context, r provider.RefundResult) error
 	if in.State == "" {
 		return nil
 	}
-	return c.flagRefusal(ctx, report(ctx, c, service.ActRefunded, in), care.KindRefund, in.Number, in.Fen)
+	return c.flagRefusal(ctx, report(ctx, c, service.ActRefunded, in), billing.KindRefund, in.Number, in.Fen)
 }
 
 // clip bounds a provider's text and makes it valid UTF-8.

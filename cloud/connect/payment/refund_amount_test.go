@@ -22,7 +22,7 @@ func (c *clinic) storeWaiver(fen care.Fen) {
 	bill := c.bill()
 	order := bill.Order
 	order.Waived, order.Reason = fen, "多收"
-	c.county.Seed(ref(care.KindOrder, bill.ID), order.Person, &order)
+	c.county.Seed(ref(billing.KindOrder, bill.ID), order.Person, &order)
 }
 
 func TestAStoredRefundOfAPartOfAVisitFeeIsHandedBack(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"xiangyi/cloud/connect/payment/provider"
 	"xiangyi/cmd/sandbox/peer/pay"
 	"xiangyi/cmd/sandbox/peer/pay/paytest"
-	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/service/appointment"
 )
@@ -82,7 +81,7 @@ func TestPaymentThatAlipayReversesLeavesTheOrderDue(t *testing.T) {
 				if p.State == billing.PaymentPaid {
 					p.Settled = f.Now()
 				}
-				f.county.Seed(ref(care.KindPayment, p.Number), anna.ID, &p)
+				f.county.Seed(ref(billing.KindPayment, p.Number), anna.ID, &p)
 			}
 			close(release)
 			if tc.storedAs != "" && !tc.notifiedFirst {

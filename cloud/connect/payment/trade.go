@@ -162,7 +162,7 @@ func (c *channel) closeTrade(ctx context.Context, p *billing.Payment) error {
 // bookNotified stores a notification's result. For a trade that the books have closed, it first asks whether the
 // close returned the money.
 func (c *channel) bookNotified(ctx context.Context, notified provider.Payment) error {
-	p, err := read[billing.Payment](ctx, c.Config, ref(care.KindPayment, care.ID(notified.Number)))
+	p, err := read[billing.Payment](ctx, c.Config, ref(billing.KindPayment, care.ID(notified.Number)))
 	if err != nil {
 		return err
 	}
@@ -182,7 +182,7 @@ func (c *channel) bookTrade(ctx context.Context, p provider.Payment) error {
 	case billing.PaymentClosed:
 		return report(ctx, c, service.ActResult, in)
 	case billing.PaymentPaid:
-		return c.flagRefusal(ctx, report(ctx, c, service.ActResult, in), care.KindPayment, in.Number, in.Fen)
+		return c.flagRefusal(ctx, report(ctx, c, service.ActResult, in), billing.KindPayment, in.Number, in.Fen)
 	}
 	return nil
 }

@@ -44,7 +44,7 @@ func (f fixture) order(lines ...prescription.Line) {
 }
 
 func (f fixture) skinTest(id care.ID, result string) {
-	f.put(care.KindSkinTest, id, &chart.SkinTest{Person: "p1", Prescription: "rx1", Medicine: "pen", Result: result, At: visitTime})
+	f.put(chart.KindSkinTest, id, &chart.SkinTest{Person: "p1", Prescription: "rx1", Medicine: "pen", Result: result, At: visitTime})
 }
 
 // dispenseAndReturn hands out the second of two lines, and takes two tablets back.
@@ -314,7 +314,7 @@ func TestPrescriptionFollowsTheSkinTestOfALinkedRecord(t *testing.T) {
 			var p region.Platform
 			f.Seed(care.ResidentRef("p2"), "p2", &care.Person{Name: "李样例", Sex: "2", Birth: "1950-03-07"})
 			f.join("a", &p, visitDocuments)
-			f.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "t1"}, "p2", &chart.SkinTest{
+			f.Seed(protocol.Ref{Kind: chart.KindSkinTest, ID: "t1"}, "p2", &chart.SkinTest{
 				Person: "p2", Prescription: "rx0", Medicine: "pen", Result: chart.SkinPositive, At: visitTime,
 			})
 			f.order(penicillin, paracetamol)

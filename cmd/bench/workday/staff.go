@@ -10,6 +10,7 @@ import (
 	"xiangyi/cmd/internal/demo"
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // pharmacists review the county's prescriptions between them.
@@ -145,7 +146,7 @@ func (s *staff) answer(ctx context.Context, doctor, id care.ID) error {
 	if err := conclude(ctx, b, id, advice); err != nil {
 		return fmt.Errorf("close a consultation: %w", err)
 	}
-	note := "/signature/of/" + string(care.KindVisitNote) + "/" + string(id)
+	note := "/signature/of/" + string(chart.KindVisitNote) + "/" + string(id)
 	if _, err := b.Press(ctx, note, signPath, map[string]string{"password.text": signingPassword}); err != nil {
 		return fmt.Errorf("sign a consultation's note: %w", err)
 	}

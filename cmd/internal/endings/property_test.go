@@ -201,13 +201,13 @@ func (h *history) checkMoney() {
 	for _, m := range h.made {
 		var received, returned care.Fen
 		id := string(care.OrderID(m.Ref))
-		for _, p := range all[billing.Payment](h.hq, care.KindPayment, "order", id) {
+		for _, p := range all[billing.Payment](h.hq, billing.KindPayment, "order", id) {
 			received += p.Value.Received()
 			if read[care.Task](h.hq, care.KindTask, "cash-refund-"+p.Ref.ID).State == "open" {
 				returned += p.Value.Fen
 			}
 		}
-		for _, r := range all[billing.Refund](h.hq, care.KindRefund, "order", id) {
+		for _, r := range all[billing.Refund](h.hq, billing.KindRefund, "order", id) {
 			returned += r.Value.Fen
 		}
 		want := received

@@ -34,7 +34,7 @@ func TestAnIncrementalExportFollowsEachSourceOfAllergies(t *testing.T) {
 	changed(`"sulfonamides"`, `"DELETE","url":"AllergyIntolerance/`, `!"penicillins"`)
 
 	test := chart.SkinTest{Person: person, Name: "头孢曲松", Result: chart.SkinPositive, By: villageDoctor.ID, At: f.Now()}
-	f.station.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "t1"}, person, &test)
+	f.station.Seed(protocol.Ref{Kind: chart.KindSkinTest, ID: "t1"}, person, &test)
 	changed("头孢曲松")
 
 	id := f.do(f.station, patient, "consult.ask", form{

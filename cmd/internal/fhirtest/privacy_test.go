@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/identity"
@@ -124,7 +125,7 @@ func (f *fixture) testLockedRecords() {
 func (f *fixture) protect(note care.ID) {
 	in := record.ProtectionInput{Note: note}
 	f.station.Look(func(r protocol.Reader) error {
-		heads, err := r.Heads(care.VisitRef(note))
+		heads, err := r.Heads(chart.VisitRef(note))
 		in.Revision = heads[0].String()
 		return err
 	})

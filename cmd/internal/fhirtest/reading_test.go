@@ -213,7 +213,7 @@ func (c *receiver) followSkinTest() {
 		test = tests[0].Ref.ID
 		return err
 	})
-	c.do(c.station, villageDoctor, correction.Withdraw, form{"kind": care.KindSkinTest, "id": test, "reason": "wrong-patient"})
+	c.do(c.station, villageDoctor, correction.Withdraw, form{"kind": chart.KindSkinTest, "id": test, "reason": "wrong-patient"})
 	c.expectChanges(3, "skin-test-pending", `!"stopped"`)
 	positive()
 }
@@ -238,7 +238,7 @@ func (c *receiver) followRemovals() {
 	c.sync()
 	c.protect(protected)
 	c.contains(c.sync(), `"DELETE","url":"MedicationDispense/`, `"DELETE","url":"MedicationRequest/`)
-	c.do(c.station, villageDoctor, correction.Withdraw, form{"kind": care.KindVisitNote, "id": withdrawn, "reason": "wrong-patient"})
+	c.do(c.station, villageDoctor, correction.Withdraw, form{"kind": chart.KindVisitNote, "id": withdrawn, "reason": "wrong-patient"})
 	c.contains(c.sync(), "MedicationRequest", "entered-in-error")
 }
 

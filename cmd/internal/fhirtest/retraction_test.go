@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
 )
 
@@ -15,7 +15,7 @@ func TestNoteEnteredInErrorGetsANewVersion(t *testing.T) {
 		f.search(f.demo, 0, typ+"?status=entered-in-error")
 	}
 	_, since := f.export(f.demo, "$export")
-	f.do(f.station, villageDoctor, correction.Withdraw, form{"kind": care.KindVisitNote, "id": note, "reason": "wrong-patient"})
+	f.do(f.station, villageDoctor, correction.Withdraw, form{"kind": chart.KindVisitNote, "id": note, "reason": "wrong-patient"})
 	for _, typ := range []string{"Encounter", "Composition"} {
 		f.search(f.demo, 1, typ+"?status=entered-in-error&_lastUpdated=gt"+since)
 	}

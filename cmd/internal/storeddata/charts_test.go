@@ -4,6 +4,7 @@ import (
 	"xiangyi/cmd/sandbox/outsider"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // chartPages are the parts of a chart, and the links on them that lead to single records.
@@ -22,7 +23,7 @@ func (f *fixture) checkChartsOpen(changes []protocol.Change) {
 	patients := map[care.ID]bool{}
 	for _, c := range changes {
 		for _, w := range c.Writes {
-			if c.Site == "v01" && w.Ref.Kind == care.KindVisitNote {
+			if c.Site == "v01" && w.Ref.Kind == chart.KindVisitNote {
 				patients[w.Subject] = true
 			}
 		}

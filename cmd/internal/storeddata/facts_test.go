@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // checkFacts looks for every fact on a program's pages, as the staff who need it. stage names the moment in failures.
@@ -106,10 +106,10 @@ func (f *fixture) checkDebt(b *outsider.Browser, d Debt) error {
 	if err != nil {
 		return err
 	}
-	if len(debts.LinksTo(care.OrderPath(d.Order))) == 0 {
+	if len(debts.LinksTo(billing.OrderPath(d.Order))) == 0 {
 		return fmt.Errorf("%s is not among the debts: %s", d.Order, debts.Text)
 	}
-	return f.checkText(b, care.OrderPath(d.Order), "应收 "+d.Fen.Yuan()+" 元")
+	return f.checkText(b, billing.OrderPath(d.Order), "应收 "+d.Fen.Yuan()+" 元")
 }
 
 func (f *fixture) checkPhoto(b *outsider.Browser, photo Photo) error {

@@ -20,7 +20,7 @@ const (
 
 // checkTouched checks what one form may have changed. Lists of all visits and the shelves wait for the evening.
 func (r *run) checkTouched(e *event) {
-	if e.writes(care.KindTill) {
+	if e.writes(billing.KindTill) {
 		r.checkDrawer(e.user)
 	}
 	if e.action == "payment.close-till" {
@@ -143,7 +143,7 @@ func (v *visit) inUse(today string) (kept, usedUp []string) {
 // the same prescription. A doctor may override it on another, but only under an alert.
 func (r *run) checkAllergy(e *event, rx string) {
 	for id, test := range r.allergic {
-		if test.visit.patient != e.visit.patient || !r.holds(e.user.site, care.KindSkinTest, id) {
+		if test.visit.patient != e.visit.patient || !r.holds(e.user.site, chart.KindSkinTest, id) {
 			continue
 		}
 		if test.get("prescription") == rx {
@@ -163,7 +163,7 @@ func (r *run) noteUnheardTests(e *event) {
 			continue
 		}
 		for id, test := range r.allergic {
-			unheard := !r.holds(e.user.site, care.KindSkinTest, id)
+			unheard := !r.holds(e.user.site, chart.KindSkinTest, id)
 			s.stopped = s.stopped || unheard && r.testStops(test, e.visit, s.rx)
 		}
 	}

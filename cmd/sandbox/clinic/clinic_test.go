@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -88,7 +88,7 @@ func breaks(t *testing.T, story Story, invariant string, fault func(protocol.Tx)
 
 func TestLostWritesBreakAnInvariant(t *testing.T) {
 	for kind, invariant := range map[protocol.Kind]string{
-		care.KindTill:                 "money/revenue",
+		billing.KindTill:              "money/revenue",
 		chart.KindMedicationStatement: "safety/unseen",
 		prescription.KindStock:        "goods/shelf",
 		"pay-month-total":             "money/month",

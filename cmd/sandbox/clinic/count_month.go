@@ -59,7 +59,7 @@ func (r *run) month() string { return r.now.Format("2006-01") }
 func (r *run) orderPaidBy(e *event) string {
 	order := e.get("order")
 	for _, w := range e.change.Writes {
-		if w.Ref.Kind == care.KindPayment || w.Ref.Kind == care.KindRefund {
+		if w.Ref.Kind == billing.KindPayment || w.Ref.Kind == billing.KindRefund {
 			order = r.months.orderOf[string(w.Ref.ID)]
 		}
 	}
@@ -87,7 +87,7 @@ func (r *run) bookTender(e *event, order, method string, amount fen) {
 func (r *run) bookDiscount(e *event) {
 	for _, w := range e.change.Writes {
 		var slip billing.Payment
-		if w.Ref.Kind == care.KindPayment {
+		if w.Ref.Kind == billing.KindPayment {
 			r.stop(json.Unmarshal(w.Value, &slip))
 		}
 		if slip.Method == billing.PayWriteOff {

@@ -263,7 +263,7 @@ func (e *event) writes(kinds ...protocol.Kind) bool {
 type references struct{ Note, Visit, Prescription, Order, Sale string }
 
 // moneyKinds change an account.
-var moneyKinds = []protocol.Kind{billing.KindSale, care.KindPayment, care.KindRefund, care.KindOrder}
+var moneyKinds = []protocol.Kind{billing.KindSale, billing.KindPayment, billing.KindRefund, billing.KindOrder}
 
 // file learns which visit each written record belongs to. It reads no balance.
 func (r *run) file(c *protocol.Change) {
@@ -274,7 +274,7 @@ func (r *run) file(c *protocol.Change) {
 		var refs references
 		_ = json.Unmarshal(w.Value, &refs) // a field of another type is no reference
 		id := string(w.Ref.ID)
-		if w.Ref.Kind == care.KindPayment || w.Ref.Kind == care.KindRefund {
+		if w.Ref.Kind == billing.KindPayment || w.Ref.Kind == billing.KindRefund {
 			r.months.orderOf[id] = refs.Order
 		}
 		_, source, _ := strings.Cut(refs.Order, ".")

@@ -91,9 +91,9 @@ func (x *expectation) openProtected(v *visit) {
 // signNotes has the doctors sign what they wrote or corrected, since only then does a note leave.
 func (x *expectation) signNotes() {
 	for _, n := range x.shared() {
-		in := input{"kind": care.KindVisitNote, "id": n.note, "as": "author"}
+		in := input{"kind": chart.KindVisitNote, "id": n.note, "as": "author"}
 		x.stop(x.view(x.doctorOf(n.visit).site, func(r protocol.Reader) error {
-			heads, err := r.Heads(care.VisitRef(care.ID(n.note)))
+			heads, err := r.Heads(chart.VisitRef(care.ID(n.note)))
 			if err == nil {
 				in["revision"] = heads[0].String()
 			}
@@ -120,7 +120,7 @@ func (x *expectation) giveBack(v *visit, d dice) {
 }
 
 func (x *expectation) withdraw(v *visit, _ dice) {
-	in := input{"kind": care.KindVisitNote, "id": v.note, "reason": "wrong-patient"}
+	in := input{"kind": chart.KindVisitNote, "id": v.note, "reason": "wrong-patient"}
 	if _, ok := x.act(v, "correction.withdraw", in); ok {
 		x.countWithdrawn(v, v.note)
 	}
@@ -222,7 +222,7 @@ func (x *expectation) protect(v *visit, d dice) {
 	}
 	in, n := input{"note": v.note}, x.noteOf(v)
 	x.stop(x.view(x.doctorOf(v).site, func(r protocol.Reader) error {
-		record, err := r.Get(care.VisitRef(care.ID(v.note)))
+		record, err := r.Get(chart.VisitRef(care.ID(v.note)))
 		if err == nil {
 			in["revision"] = record.Head().Rev.String()
 		}

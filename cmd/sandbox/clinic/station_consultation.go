@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 )
 
@@ -35,7 +36,7 @@ func (s *Station) Ask(ctx context.Context, p Patient, doctor care.ID) (care.ID, 
 
 // AwaitAnswer returns when the note that closes a case has reached the station.
 func (s *Station) AwaitAnswer(ctx context.Context, id care.ID) error {
-	err := s.await(ctx, func(r protocol.Reader) (bool, error) { return care.Exists(r, care.VisitRef(id)) })
+	err := s.await(ctx, func(r protocol.Reader) (bool, error) { return care.Exists(r, chart.VisitRef(id)) })
 	if err != nil {
 		return fmt.Errorf("await the answer to a consultation at %s: %w", s.Site, err)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // WithMistakes has the doctor notice, after some visits' usual steps, that the chart was the wrong one. It draws from
@@ -74,7 +75,7 @@ func (r *run) moveVisit(v *visit, d dice) {
 	if at < 0 || !r.movable(v) || r.dead[&r.patients[at]] {
 		return
 	}
-	page := r.open(r.doctorOf(v), care.RetractionPath(care.VisitRef(care.ID(v.note)))+"?to="+string(r.patients[at].id))
+	page := r.open(r.doctorOf(v), care.RetractionPath(chart.VisitRef(care.ID(v.note)))+"?to="+string(r.patients[at].id))
 	offers := page.offering("correction.withdraw")
 	if len(offers) == 0 {
 		r.fail("dead-end/move", v, "the page offers no move %s", page.refusal)

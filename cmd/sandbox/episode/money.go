@@ -18,7 +18,7 @@ import (
 )
 
 // feePath is the order page of a case.
-func feePath(id string) string { return care.OrderPath(care.OrderID(consult.Ref(care.ID(id)))) }
+func feePath(id string) string { return billing.OrderPath(care.OrderID(consult.Ref(care.ID(id)))) }
 
 // transaction is a line of the simulated providers' own books.
 type transaction struct {

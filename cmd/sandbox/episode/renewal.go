@@ -42,7 +42,7 @@ func sheetPath(rx string) string  { return "/prescription/sheet/" + rx }
 func placesPath(rx string) string { return "/prescription/places/" + rx }
 
 func medicineFeePath(rx string) string {
-	return care.OrderPath(care.OrderID(prescription.Ref(care.ID(rx))))
+	return billing.OrderPath(care.OrderID(prescription.Ref(care.ID(rx))))
 }
 
 // tellHospital steers the simulated hospital.
@@ -313,7 +313,7 @@ func dispenseOffline(ctx context.Context, e *episode) (string, error) {
 		func() error { return e.Cut(ctx) },
 		func() error { return create("/record/new/"+e.Person(), "record.write", note) },
 		func() (err error) {
-			bill = care.OrderPath(care.OrderID(billing.BillRef(care.ID(id))))
+			bill = billing.OrderPath(care.OrderID(billing.BillRef(care.ID(id))))
 			id, err = e.compose(ctx, villageDoctor, id, "", onceDaily("氯雷他定片", "10", "3"))
 			return err
 		},

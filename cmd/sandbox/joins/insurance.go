@@ -51,7 +51,7 @@ func (r *run) visit(v *insuredVisit, tender fields) action {
 			return err
 		}
 		id := care.ID(path.Base(p.URL.Path))
-		v.page, v.order = "/visit/note/"+string(id), care.OrderPath(care.OrderID(billing.BillRef(id)))
+		v.page, v.order = "/visit/note/"+string(id), billing.OrderPath(care.OrderID(billing.BillRef(id)))
 		return r.press(doctor, v.page, "prescription.checkout", tender)(ctx)
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 	"xiangyi/cmd/sandbox/county"
 	"xiangyi/cmd/sandbox/outsider"
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // note is a visit note, which goes to the hospital, the platforms and the subscriber.
@@ -37,7 +37,7 @@ func (r *run) writeNote(ctx context.Context, patient int, icd10 string) (*outsid
 	if err != nil {
 		return nil, err
 	}
-	signing := "/signature/of/" + string(care.KindVisitNote) + "/" + path.Base(p.URL.Path)
+	signing := "/signature/of/" + string(chart.KindVisitNote) + "/" + path.Base(p.URL.Path)
 	_, err = r.submit(ctx, doctor, signing, "signature.sign", fields{"password.text": county.SigningPassword})
 	return p, err
 }

@@ -91,7 +91,7 @@ func (r *run) payment(meanwhile ...action) action {
 			return err
 		}
 		id := path.Base(p.URL.Path)
-		order := care.OrderPath(care.OrderID(consult.Ref(care.ID(id))))
+		order := billing.OrderPath(care.OrderID(consult.Ref(care.ID(id))))
 		return inOrder(ctx,
 			r.press(kiosk, order, "payment.start", fields{"method": string(billing.PayWeChat)}),
 			func(ctx context.Context) error { return inOrder(ctx, meanwhile...) },

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/referral"
 )
@@ -24,7 +25,7 @@ func (h *history) ask(p *resident, q question) care.ID {
 
 func (h *history) requestRenewal(p *resident) {
 	h.openCase(p, "consult.renew", form{
-		"doctor": internist.ID, "text": "降压药快吃完了，想照原来的再开一次。", "documents": []string{care.VisitRef(p.lastNote).String()},
+		"doctor": internist.ID, "text": "降压药快吃完了，想照原来的再开一次。", "documents": []string{chart.VisitRef(p.lastNote).String()},
 		"allergies": p.allergies,
 	})
 }
@@ -73,7 +74,7 @@ func (h *history) interpretation(p *resident) {
 func (h *history) closeCase(p *resident, doctor care.Actor, id care.ID, note form) {
 	note["case"], note["allergies"], note["medicines"] = id, p.allergies, "keep"
 	h.do(h.county.site, doctor, "consult.close", note)
-	h.sign(h.county.site, doctor, signed{care.KindVisitNote, id, "author"})
+	h.sign(h.county.site, doctor, signed{chart.KindVisitNote, id, "author"})
 	h.sync(p.home)
 	h.readMessages(p.home.site, p.Actor, id)
 	h.rate(p, id)

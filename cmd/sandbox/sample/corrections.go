@@ -3,7 +3,7 @@ package sample
 import (
 	"slices"
 
-	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
 )
 
@@ -14,7 +14,7 @@ func (h *history) wrongPatient(among []*resident) {
 	at := slices.IndexFunc(among[1:], func(p *resident) bool { return p.home == wrong.home })
 	earlier := wrong.lastNote
 	h.visit(wrong, acuteCases[1])
-	in := form{"kind": care.KindVisitNote, "id": wrong.lastNote, "to": among[1+at].ID, "holder": "patient"}
+	in := form{"kind": chart.KindVisitNote, "id": wrong.lastNote, "to": among[1+at].ID, "holder": "patient"}
 	if wrong.lastNote = earlier; wrong.allergies != "" {
 		in["answers"] = form{"0": "keep:" + wrong.allergies}
 	}

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"xiangyi/protocol"
-	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 )
 
@@ -35,7 +34,7 @@ func (h *history) planDoseChange() {
 			"plan":      "降压药减半，家里有药，不用另开。",
 			"rx":        form{"adjust": []string{handle}, "use": form{handle: halved}},
 		})
-		h.sign(p.home.site, p.home.doctor, signed{care.KindVisitNote, note, "author"})
+		h.sign(p.home.site, p.home.doctor, signed{chart.KindVisitNote, note, "author"})
 		h.checkout(p, note)
 	})
 }

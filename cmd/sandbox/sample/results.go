@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // planResults gives a patient of the first station a result from paper, one that a note proposes, and two rechecks.
@@ -29,7 +30,7 @@ func (h *history) planResults() {
 			"plan":      "继续服药，不要饮酒。",
 			"recheck":   form{"after": "1m", "what": "肝功能"},
 		})
-		h.sign(s.site, s.doctor, signed{care.KindVisitNote, note, "author"})
+		h.sign(s.site, s.doctor, signed{chart.KindVisitNote, note, "author"})
 		h.do(s.site, s.doctor, "recheck.add", form{"person": p.ID, "recheck": form{"after": "1w", "what": "血压、血钾"}})
 		h.sync(s)
 	})

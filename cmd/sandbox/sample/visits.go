@@ -128,7 +128,7 @@ func (h *history) writeNote(p *resident, c clinicalCase) signed {
 		"findings":  fmt.Sprintf("血压 %s/%s mmHg。%s", vitals["systolic"], vitals["diastolic"], c.findings),
 		"diagnosis": c.diagnosis, "code": c.code, "plan": c.plan, "onset": c.onset(h.now),
 	})
-	return signed{care.KindVisitNote, p.lastNote, "author"}
+	return signed{chart.KindVisitNote, p.lastNote, "author"}
 }
 
 // visit writes and signs a note, and returns its prescription if there is one.

@@ -67,7 +67,7 @@ type Estimate struct {
 // AskEstimateOf has the county ask the insurer about a sale on a visit's bill, before it is made. For a form that
 // proposed the sale's lines, see EstimateRequest.Proposal.
 func AskEstimateOf(d *care.Deed, s *Sale, proposal uint32) error {
-	note, err := care.ReadOrNone[chart.Visit](d, care.VisitRef(s.Visit))
+	note, err := care.ReadOrNone[chart.Visit](d, chart.VisitRef(s.Visit))
 	if err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func AskEstimateOf(d *care.Deed, s *Sale, proposal uint32) error {
 	if _, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindEstimate, ID: p.EstimateOf}, Subject: s.Person}, &q); err != nil {
 		return err
 	}
-	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: care.KindPayment, ID: p.Number}, Subject: s.Person, Scopes: v.Scopes()}, &p)
+	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindPayment, ID: p.Number}, Subject: s.Person, Scopes: v.Scopes()}, &p)
 	return err
 }
 
@@ -145,7 +145,7 @@ func ReadEstimate(r protocol.Reader, visit care.ID) (*Estimate, error) {
 	if q.Payment == "" {
 		return nil, nil
 	}
-	p, err := care.ReadOrNone[Payment](r, protocol.Ref{Kind: care.KindPayment, ID: q.Payment})
+	p, err := care.ReadOrNone[Payment](r, protocol.Ref{Kind: KindPayment, ID: q.Payment})
 	if err != nil {
 		return nil, err
 	}

@@ -52,10 +52,10 @@ type Invoice struct {
 func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error) {
 	v := &Invoice{Charge: c, ID: care.OrderID(c.About)}
 	var err error
-	if v.Order, err = care.ReadOrNone[Order](r, protocol.Ref{Kind: care.KindOrder, ID: v.ID}); err != nil {
+	if v.Order, err = care.ReadOrNone[Order](r, protocol.Ref{Kind: KindOrder, ID: v.ID}); err != nil {
 		return nil, err
 	}
-	if v.Payments, err = orderEntries[Payment](r, care.KindPayment, v.ID, slices.Concat(v.Order.Payments, also)); err != nil {
+	if v.Payments, err = orderEntries[Payment](r, KindPayment, v.ID, slices.Concat(v.Order.Payments, also)); err != nil {
 		return nil, err
 	}
 	for _, p := range v.Payments {
@@ -68,7 +68,7 @@ func ReadInvoice(r protocol.Reader, c Charge, also ...care.ID) (*Invoice, error)
 		return nil, err
 	}
 	if len(v.Payments) > 0 {
-		if v.Refunds, err = orderEntries[Refund](r, care.KindRefund, v.ID, slices.Clone(v.Order.Refunds)); err != nil {
+		if v.Refunds, err = orderEntries[Refund](r, KindRefund, v.ID, slices.Clone(v.Order.Refunds)); err != nil {
 			return nil, err
 		}
 	}
@@ -256,7 +256,7 @@ func PayPromptFor(l *care.Look, c Charge) (*PayPrompt, error) {
 		return nil, err
 	}
 	if l.Actor.Role == care.Resident || IsCashier(l.Actor, l.Site()) {
-		out.Href = care.OrderPath(v.ID)
+		out.Href = OrderPath(v.ID)
 	}
 	return out, nil
 }

@@ -29,13 +29,13 @@ func topicOf(l *care.Look, about protocol.Ref) (t Topic, err error) {
 		return t, err
 	}
 	switch about.Kind {
-	case care.KindPayment:
+	case KindPayment:
 		p, _, err := care.Read[Payment](l, about)
 		if err != nil {
 			return t, err
 		}
 		t.Fen, about = p.Fen, care.OrderSource(p.Order)
-	case care.KindRefund:
+	case KindRefund:
 		r, _, err := care.Read[Refund](l, about)
 		if err != nil {
 			return t, err

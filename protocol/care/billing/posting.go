@@ -32,7 +32,7 @@ type unpaidShare struct {
 
 // OpenDebts selects a site's unpaid orders, oldest first.
 func OpenDebts(site protocol.Site) protocol.Query {
-	return protocol.Query{Kind: care.KindDebt, Index: "open", Match: []string{string(site), "true"}}
+	return protocol.Query{Kind: KindDebt, Index: "open", Match: []string{string(site), "true"}}
 }
 
 // beyondCounter is the balance without the site's own takings, which its tills count as they move.
@@ -52,7 +52,7 @@ func (v *Invoice) beyondCounter(site protocol.Site) Balance {
 
 // debt reads this site's Debt, and gives it as it should stand.
 func (v *Invoice) debt(r protocol.Reader) (old, now Debt, err error) {
-	if old, err = care.ReadOrNone[Debt](r, protocol.Ref{Kind: care.KindDebt, ID: v.ID}); err != nil {
+	if old, err = care.ReadOrNone[Debt](r, protocol.Ref{Kind: KindDebt, ID: v.ID}); err != nil {
 		return old, now, err
 	}
 	if old.Site != r.Site() {
@@ -66,7 +66,7 @@ func (v *Invoice) debt(r protocol.Reader) (old, now Debt, err error) {
 
 func (v *Invoice) putDebt(d *care.Deed, debt *Debt) error {
 	scopes := []protocol.Scope{protocol.SiteScope(d.Site())}
-	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: care.KindDebt, ID: v.ID}, Subject: v.Person, Scopes: scopes}, debt)
+	_, err := care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindDebt, ID: v.ID}, Subject: v.Person, Scopes: scopes}, debt)
 	return err
 }
 

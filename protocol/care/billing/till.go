@@ -36,7 +36,7 @@ type Till struct {
 
 // TillRef names a cashier's till.
 func TillRef(site protocol.Site, cashier care.ID) protocol.Ref {
-	return protocol.Ref{Kind: care.KindTill, ID: care.ID(site) + "." + cashier}
+	return protocol.Ref{Kind: KindTill, ID: care.ID(site) + "." + cashier}
 }
 
 // TakeCash records cash that the actor received for an order. It needs no uplink.
@@ -52,7 +52,7 @@ func (v *Invoice) TakeAtCounter(d *care.Deed, m PayMethod, fen care.Fen, referen
 func (v *Invoice) take(d *care.Deed, p Payment) error {
 	p.Number, p.Order, p.Person, p.State = PaymentNumber(d, "P", d.NewID()), v.ID, v.Person, PaymentPaid
 	p.Site, p.By, p.At, p.Settled = d.Site(), d.Actor.ID, d.Now(), d.Now()
-	return v.enter(d, protocol.Ref{Kind: care.KindPayment, ID: p.Number}, p.Method, func(t *Till) any {
+	return v.enter(d, protocol.Ref{Kind: KindPayment, ID: p.Number}, p.Method, func(t *Till) any {
 		if p.Shift = t.Shift; p.Method == PayCash {
 			t.In += p.Fen
 		}
@@ -76,7 +76,7 @@ func (v *Invoice) giveBack(d *care.Deed, payment care.ID, m PayMethod, fen care.
 		Method: m, Fen: fen, State: RefundDone,
 		By: d.Actor.ID, At: d.Now(), Settled: d.Now(),
 	}
-	return v.enter(d, protocol.Ref{Kind: care.KindRefund, ID: r.Number}, m, func(t *Till) any {
+	return v.enter(d, protocol.Ref{Kind: KindRefund, ID: r.Number}, m, func(t *Till) any {
 		if r.Shift = t.Shift; m == PayCash {
 			t.Out += fen
 		}

@@ -13,7 +13,7 @@ func init() {
 		Banner:     readBanner,
 		Inherits:   fromMarkedNote,
 		Reveals:    map[protocol.Kind]care.ProtectionTest{KindPrescription: revealingPrescription},
-		Numbered:   care.KindVisitNote,
+		Numbered:   KindVisitNote,
 	})
 }
 

@@ -7,9 +7,6 @@ import (
 	"xiangyi/protocol/clinical"
 )
 
-// KindPrescription is the kind of prescriptions, whose protection follows their note's.
-const KindPrescription protocol.Kind = "prescription"
-
 // fromMarkedNote reports whether a record derives from a note that is protected although no term in it says why.
 // A prescription copies the diagnosis, and would otherwise disclose what the doctor marked.
 func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
@@ -18,7 +15,7 @@ func fromMarkedNote(r protocol.Reader, v protocol.Value) (bool, error) {
 		return false, nil
 	}
 	// A term in the allergies or in the reason for a correction does not explain a doctor's mark.
-	return care.Marked(r, care.VisitRef(source.Note), "allergies", "why")
+	return care.Marked(r, VisitRef(source.Note), "allergies", "why")
 }
 
 // revealingPrescription reports whether a prescription is protected without a stored label: it follows a note that was

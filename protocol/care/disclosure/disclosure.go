@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 )
 
@@ -36,7 +37,7 @@ var (
 	// providers act on a request for care or payment, which the resident or an emergency authorised when it was made.
 	providers = []care.ID{care.Hospital, care.HospitalRecords, Insurer, "neighbour"}
 	// filedKinds are the notes and prescriptions that the hospital must keep.
-	filedKinds = []protocol.Kind{care.KindVisitNote, "drug-review", "drug-stop"}
+	filedKinds = []protocol.Kind{chart.KindVisitNote, "drug-review", "drug-stop"}
 )
 
 // Filed reports whether a kind belongs to the hospital's statutory filing.

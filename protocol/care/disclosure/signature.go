@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/codec/cda"
 )
 
@@ -47,7 +48,7 @@ func SignedNote(w *protocol.Write) care.ID {
 		return ""
 	}
 	record, _ := w.Value.Text("record") // an erased signature has none
-	id, isNote := strings.CutPrefix(record, string(care.KindVisitNote)+"/")
+	id, isNote := strings.CutPrefix(record, string(chart.KindVisitNote)+"/")
 	if !isNote {
 		return ""
 	}
@@ -56,7 +57,7 @@ func SignedNote(w *protocol.Write) care.ID {
 
 // awaitsSignature concerns notes alone. Prescriptions, referrals and consultations get their document by being signed.
 func awaitsSignature(r protocol.Reader, ref protocol.Ref) (bool, error) {
-	if ref.Kind != care.KindVisitNote {
+	if ref.Kind != chart.KindVisitNote {
 		return false, nil
 	}
 	history, err := r.History(ref)

@@ -71,7 +71,7 @@ func runInDoubt(t *testing.T, s *caretest.Site, services []care.Service) {
 			t.Errorf("%s ran while the time was in doubt", c.Action)
 		}
 		for _, w := range c.Writes {
-			if slices.Contains([]protocol.Kind{protocol.KindDestroyed, care.KindOrder, billing.KindSale}, w.Ref.Kind) {
+			if slices.Contains([]protocol.Kind{protocol.KindDestroyed, billing.KindOrder, billing.KindSale}, w.Ref.Kind) {
 				t.Errorf("%s wrote a %s while the time was in doubt", c.Action, w.Ref.Kind)
 			}
 		}

@@ -30,7 +30,7 @@ func DashboardSources() dashboard.Sources {
 	return dashboard.Sources{
 		triage.KindAssessment:       dashboard.FromLatest(triageFact),
 		appointment.KindAppointment: dashboard.FromHistory(appointmentFact),
-		care.KindPayment:            dashboard.FromLatest(paymentFact),
+		billing.KindPayment:         dashboard.FromLatest(paymentFact),
 		consult.KindCase:            dashboard.FromLatest(caseFact),
 		report.KindRead:             dashboard.FromHistory(reportReadFact),
 		report.KindPrint:            dashboard.FromLatest(reportPrintFact),
@@ -40,7 +40,7 @@ func DashboardSources() dashboard.Sources {
 		feedback.KindSurvey:         dashboard.FromLatest(ratingFact),
 		safety.KindMatter:           dashboard.FromLatest(complaintFact),
 		prescription.KindReview:     dashboard.FromHistory(reviewFact),
-		care.KindVisitNote:          dashboard.FromHistory(visitFact),
+		chart.KindVisitNote:         dashboard.FromHistory(visitFact),
 		reception.KindArrival:       dashboard.FromHistory(arrivalFact),
 		billing.KindSale:            dashboard.FromLatest(saleFact),
 		referral.KindProgress:       dashboard.FromHistory(referralFact),

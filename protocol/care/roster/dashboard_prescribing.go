@@ -30,7 +30,7 @@ const injectionRoutes = "4" // 401 to 404
 // DashboardAggregator counts the county's records and what its visits prescribed.
 func DashboardAggregator(county protocol.Store) *dashboard.Aggregator {
 	prescribing := &dashboard.Prescribing{
-		Kinds: append([]protocol.Kind{care.KindVisitNote, disclosure.KindSignature}, prescription.ReadingKinds...),
+		Kinds: append([]protocol.Kind{chart.KindVisitNote, disclosure.KindSignature}, prescription.ReadingKinds...),
 		Of:    prescribed,
 	}
 	return &dashboard.Aggregator{Store: county, Sources: DashboardSources(), Prescribing: prescribing}
@@ -53,11 +53,11 @@ func prescribed(r protocol.Reader, changed protocol.Ref) (out dashboard.Prescrib
 	for _, id := range out.Notes {
 		issued := ofChanged
 		if id != changedNote {
-			if _, issued, err = prescription.Issued(r, care.VisitRef(id)); err != nil {
+			if _, issued, err = prescription.Issued(r, chart.VisitRef(id)); err != nil {
 				return out, err
 			}
 		}
-		counts, err := noteCounts(r, care.VisitRef(id), len(issued) > 0)
+		counts, err := noteCounts(r, chart.VisitRef(id), len(issued) > 0)
 		if err != nil {
 			return out, err
 		}
@@ -81,7 +81,7 @@ func signedNote(r protocol.Reader, signature protocol.Ref) (protocol.Ref, error)
 	if err != nil {
 		return protocol.Ref{}, err
 	}
-	return care.VisitRef(disclosure.SignedNote(&protocol.Write{Ref: signature, Value: rec.Head().Value})), nil
+	return chart.VisitRef(disclosure.SignedNote(&protocol.Write{Ref: signature, Value: rec.Head().Value})), nil
 }
 
 // noteCounts accepts the signature of any revision, since a correction that awaits its own does not undo the visit.

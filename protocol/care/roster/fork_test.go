@@ -269,7 +269,7 @@ func TestSignedContentAndMoneyAreNeverCombined(t *testing.T) {
 	bare := bareKinds()
 	forks := forksOf(t, 2, func(k care.Kind) bool {
 		money := care.PurposeOf(k.Kind) == care.ForPayment || k.Kind == billing.KindSale || k.Kind == "hand-out"
-		return len(k.Signs) > 0 || money && !k.Custody && k.Kind != care.KindTill // a till adds up its branches
+		return len(k.Signs) > 0 || money && !k.Custody && k.Kind != billing.KindTill // a till adds up its branches
 	})
 	county := playForks(t, forks, []int{0, 1}, bare, conflict.Service([]care.Service{bare}))[2]
 	for _, f := range forks {

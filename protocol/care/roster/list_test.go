@@ -19,6 +19,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
@@ -290,7 +291,7 @@ func shownCells(columns []screen.Column, row screen.Row) map[string]string {
 
 func TestARejectedUploadLinksToItsRecord(t *testing.T) {
 	county := caretest.New(t, roster.Services()...).County()
-	kinds := []protocol.Kind{care.KindVisitNote, prescription.Kind, referral.KindLetter, appointment.KindAppointment, "service-request"}
+	kinds := []protocol.Kind{chart.KindVisitNote, prescription.Kind, referral.KindLetter, appointment.KindAppointment, "service-request"}
 	for _, kind := range kinds {
 		parked := care.Delivery{To: "hospital", State: care.DeliveryParked, About: protocol.Ref{Kind: kind, ID: "x1"}, At: time.Unix(1e9, 0)}
 		county.Seed(protocol.Ref{Kind: care.KindDelivery, ID: care.ID(kind)}, "", &parked)

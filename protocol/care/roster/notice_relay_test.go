@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
 )
@@ -103,7 +104,7 @@ func TestNoticeReachesTheRelativesWhoMayOpenItsPage(t *testing.T) {
 		if got := f.relayed(care.ID(care.ErrandWhole), notice); !got.SMS || strings.Contains(got.Text, "报告") {
 			t.Errorf("%s: the guardian gets %+v", path, got)
 		}
-		isFee := strings.HasPrefix(path, care.OrderPath(""))
+		isFee := strings.HasPrefix(path, billing.OrderPath(""))
 		for _, errand := range all {
 			want := !isFee && (needed == errand || needed == care.ErrandAny)
 			got := f.relayed(care.ID(errand), notice)

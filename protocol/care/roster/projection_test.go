@@ -19,11 +19,11 @@ import (
 
 // projections gives the kinds from which each partial type is read.
 var projections = map[reflect.Type][]protocol.Kind{
-	reflect.TypeFor[chart.Note]():                    {care.KindVisitNote},
-	reflect.TypeFor[chart.Visit]():                   {care.KindVisitNote},
-	reflect.TypeFor[projection.Recorded]():           {care.KindVisitNote, care.KindSkinTest},
-	reflect.TypeFor[projection.Revised]():            {care.KindVisitNote},
-	reflect.TypeFor[projection.NoteHeader]():         {care.KindVisitNote},
+	reflect.TypeFor[chart.Note]():                    {chart.KindVisitNote},
+	reflect.TypeFor[chart.Visit]():                   {chart.KindVisitNote},
+	reflect.TypeFor[projection.Recorded]():           {chart.KindVisitNote, chart.KindSkinTest},
+	reflect.TypeFor[projection.Revised]():            {chart.KindVisitNote},
+	reflect.TypeFor[projection.NoteHeader]():         {chart.KindVisitNote},
 	reflect.TypeFor[projection.OfNote]():             {chart.KindPrescription},
 	reflect.TypeFor[projection.Prescription]():       {chart.KindPrescription},
 	reflect.TypeFor[projection.PrescriptionLine]():   nil, // compared as part of Prescription

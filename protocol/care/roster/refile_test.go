@@ -37,7 +37,7 @@ func refersToVisit(t reflect.Type, name string, health bool, within ...reflect.T
 }
 
 func withdrawnWithVisit(services []care.Service) (kinds []protocol.Kind) {
-	visit := []protocol.Kind{care.KindVisitNote, prescription.Kind}
+	visit := []protocol.Kind{chart.KindVisitNote, prescription.Kind}
 	for _, k := range care.Retractables(services) {
 		if slices.Contains(visit, k.Kind) || slices.Contains(visit, k.DependsOn) {
 			kinds = append(append(kinds, k.Kind), k.Parts...)

@@ -52,7 +52,7 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 		{ref(signature.KindKey), "d1", &signature.Key{State: signature.Good, Asked: w.Now()}},
 		{ref(prescription.KindStock), "", object{"place": "x1", "at": w.Now()}},
 		{ref(care.KindResident), "x1", &care.Person{Name: "王样例", Registered: w.Now()}},
-		{ref(care.KindVisitNote), "x1", map[string]any{"person": "x1", "at": w.Now()}},
+		{ref(chart.KindVisitNote), "x1", map[string]any{"person": "x1", "at": w.Now()}},
 
 		{care.StaffRef("auditor2"), "", &care.StaffMember{Roles: []care.Role{care.Auditor}}},
 		{care.StaffRef("f1"), "", &care.StaffMember{Roles: countyRoles}},

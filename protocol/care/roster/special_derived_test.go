@@ -44,7 +44,7 @@ func newSpecialWorld(t *testing.T) *specialWorld {
 func (w *specialWorld) dispensed(id care.ID, name string, ofPrescription, ofNote protocol.Class) {
 	person := w.resident.ID
 	plant(w.t, w.v01, func(tx protocol.Tx) error {
-		note := protocol.Draft{Ref: care.VisitRef(id), Subject: person, Class: ofNote}
+		note := protocol.Draft{Ref: chart.VisitRef(id), Subject: person, Class: ofNote}
 		if _, err := care.Write(tx, note, &chart.Visit{Person: person, At: tx.Now(), Diagnosis: "复诊"}); err != nil {
 			return err
 		}

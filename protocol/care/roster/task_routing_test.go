@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
@@ -215,7 +216,7 @@ func TestTaskRowTellsOnlyWhatTheViewerMayOpen(t *testing.T) {
 
 func TestMoneyTasksAreTheCashiersUntilOverdue(t *testing.T) {
 	c := newTaskCounty(t)
-	order := protocol.Ref{Kind: care.KindOrder, ID: "o1"}
+	order := protocol.Ref{Kind: billing.KindOrder, ID: "o1"}
 	c.plant("refund", care.Task{Reason: "cash-refund", For: care.Doctor, Site: "v01", Person: "p1", About: order, Fen: 184})
 	c.employ("elsewhere", care.Cashier, care.StaffMember{Organisation: "v02"})
 	c.waitsFor("village1 village2")
@@ -239,7 +240,7 @@ func TestTasksInBrowser(t *testing.T) {
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		c := newTaskCounty(t)
 		refund := care.Task{Reason: "cash-refund", For: care.Doctor, Site: "v01", Person: "p1", Fen: 184}
-		refund.Words, refund.Path = "有一笔现金要退还给居民", care.OrderPath("o1")
+		refund.Words, refund.Path = "有一笔现金要退还给居民", billing.OrderPath("o1")
 		c.plant("refund", refund)
 		c.Advance(4 * 24 * time.Hour)
 		c.plant("other", care.Task{Reason: "of-a-later-release", For: care.Doctor, Site: "v01", Words: "其他事项"})

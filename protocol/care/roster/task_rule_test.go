@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 )
@@ -17,7 +18,7 @@ import (
 // eachTaskType gives each type a visit note as its record, since that can be withdrawn.
 func eachTaskType(t *testing.T, check func(t *testing.T, tt care.TaskType, about protocol.Ref)) {
 	for reason, tt := range care.TaskTypesOf(roster.Services()) {
-		t.Run(reason, func(t *testing.T) { check(t, tt, protocol.Ref{Kind: care.KindVisitNote, ID: "cause"}) })
+		t.Run(reason, func(t *testing.T) { check(t, tt, protocol.Ref{Kind: chart.KindVisitNote, ID: "cause"}) })
 	}
 }
 

@@ -3,6 +3,7 @@ package roster
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
@@ -104,7 +105,7 @@ func measuredToday(r protocol.Reader) (out []visit.Arrival, _ error) {
 }
 
 func visitProgress(l *care.Look, person, note care.ID) (p visit.Progress, _ error) {
-	rec, err := l.Get(care.VisitRef(note))
+	rec, err := l.Get(chart.VisitRef(note))
 	if err != nil {
 		return p, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // TestAVisitedStationReadsNoChart shows every view of a village doctor at a station that holds all records of the
@@ -46,7 +47,7 @@ func (w *scene) chartShown(r *row, basis care.FollowType) [][]protocol.Kind {
 	w.site = visitedStation
 	w.records = slices.DeleteFunc(w.records, func(h protocol.Head) bool { return h.Ref.Kind == care.KindEmergency })
 	for i := range w.records {
-		if w.records[i].Ref.Kind == care.KindVisitNote { // allergies are meant to show
+		if w.records[i].Ref.Kind == chart.KindVisitNote { // allergies are meant to show
 			w.edit(&w.records[i], func(members map[string]any) { members["allergies"] = "青霉素" })
 		}
 		if w.records[i].Ref.Kind == care.KindStatement { // the other facts keep their markers
@@ -77,7 +78,7 @@ func (w *scene) chartShown(r *row, basis care.FollowType) [][]protocol.Kind {
 	}
 	open := func(k protocol.Kind) bool {
 		ofCare := slices.Contains([]protocol.Purpose{care.ForCare, care.ForBooking, care.ForPayment}, care.PurposeOf(k))
-		return !ofCare || k == "allergies" || k == care.KindSkinTest || k == care.KindPregnancy
+		return !ofCare || k == "allergies" || k == chart.KindSkinTest || k == care.KindPregnancy
 	}
 	shown := w.run(r, w, w.inRole(care.Doctor)).touched
 	return slices.DeleteFunc(shown, func(kinds []protocol.Kind) bool { return slices.ContainsFunc(kinds, open) })

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/signature"
 )
@@ -19,7 +20,7 @@ const lastNotes = 2
 
 // addFacts reads the frozen station's notes, allergies, signatures and debts from some Changes.
 func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
-	notes, err := created[record.Note](changes, care.KindVisitNote)
+	notes, err := created[record.Note](changes, chart.KindVisitNote)
 	if err != nil {
 		return err
 	}
@@ -37,7 +38,7 @@ func addFacts(facts *storeddata.Facts, changes []protocol.Change) error {
 			warning := storeddata.Warning{Person: n.value.Person, Order: "阿莫西林胶囊 0.5 tid", Says: []string{"过敏"}}
 			facts.Warnings = append(facts.Warnings, warning)
 		}
-		note := care.VisitRef(n.id).String()
+		note := chart.VisitRef(n.id).String()
 		if slices.ContainsFunc(signatures, func(s stored[signature.Signature]) bool { return s.value.Record == note }) {
 			facts.Signatures = append(facts.Signatures, storeddata.Signatures{Record: note, Valid: 1})
 		}

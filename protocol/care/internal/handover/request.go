@@ -39,7 +39,7 @@ func join(texts ...string) (out string) {
 const treatmentDays = 14
 
 func notesSince(person care.ID, from time.Time) protocol.Query {
-	return protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, From: from}
+	return protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, From: from}
 }
 
 // findVisit reads the named note, or else the latest of the last 12 hours. Without one it gives an empty note of now.
@@ -87,7 +87,7 @@ func pastHistory(s summary.Summary, visit *care.Found[chart.NoteText]) string {
 	for _, e := range s.Conditions {
 		lasting := slices.ContainsFunc(chronic, func(c summary.Entry) bool { return c.Key == e.Key })
 		present := func(c *summary.Statement) bool {
-			diagnosed := c.Source.Kind == care.KindVisitNote && !c.History
+			diagnosed := c.Source.Kind == chart.KindVisitNote && !c.History
 			return diagnosed && (c.Source == visit.Ref || !lasting && dayOf(c.At) == dayOf(visit.Indexed))
 		}
 		if e.Current = slices.DeleteFunc(e.Holding(), present); len(e.Current) == 0 {

@@ -25,9 +25,9 @@ func TestSpecialNeedsNoService(t *testing.T) {
 		value string
 		want  bool
 	}{
-		{care.KindVisitNote, syphilis, true},
-		{care.KindVisitNote, `{"code":"I10 B20"}`, true},
-		{care.KindVisitNote, `{"by":"b20","code":"J06.9","diagnosis":"感冒"}`, false},
+		{chart.KindVisitNote, syphilis, true},
+		{chart.KindVisitNote, `{"code":"I10 B20"}`, true},
+		{chart.KindVisitNote, `{"by":"b20","code":"J06.9","diagnosis":"感冒"}`, false},
 		{chart.KindMedicationStatement, `{"name":"奥氮平片"}`, true},
 		{"report", `{"items":[{"name":"梅毒螺旋体抗体"}]}`, true},
 		{"report", `{"items":[{"name":"血红蛋白"}]}`, false},
@@ -37,14 +37,14 @@ func TestSpecialNeedsNoService(t *testing.T) {
 			t.Errorf("Special(%s, %s) = %v", c.kind, c.value, got)
 		}
 	}
-	if got := care.SpecialTerms(care.KindVisitNote, protocol.Value(syphilis)); !slices.Equal(got, []string{"A53.9", "梅毒"}) {
+	if got := care.SpecialTerms(chart.KindVisitNote, protocol.Value(syphilis)); !slices.Equal(got, []string{"A53.9", "梅毒"}) {
 		t.Errorf("the terms are %q", got)
 	}
 }
 
 func TestFieldTablesNeedNoService(t *testing.T) {
 	for level, want := range map[care.Level]string{4: syphilis, 3: `{"code":"***","diagnosis":"***","person":"p1"}`} {
-		got, err := care.Masked(care.KindVisitNote, protocol.Value(syphilis), level)
+		got, err := care.Masked(chart.KindVisitNote, protocol.Value(syphilis), level)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -52,7 +52,7 @@ func TestFieldTablesNeedNoService(t *testing.T) {
 			t.Errorf("level %d sees %s", level, got)
 		}
 	}
-	if got := care.PurposeOf(care.KindVisitNote); got != care.ForCare {
+	if got := care.PurposeOf(chart.KindVisitNote); got != care.ForCare {
 		t.Errorf("a note is held for %q", got)
 	}
 	const releasedKinds = 263 // in 0.3
@@ -67,7 +67,7 @@ func TestCardNumbersAreMaskedWithoutAService(t *testing.T) {
 		Ref  protocol.Ref `json:"ref"`
 		Plan string       `json:"plan"`
 	}
-	kinds := []protocol.Kind{care.KindVisitNote, "no-table"}
+	kinds := []protocol.Kind{chart.KindVisitNote, "no-table"}
 	service := caretest.People(kinds...)
 	write := care.Action{Name: "people.write", Roles: care.Roles(care.System), Purpose: care.ForCare, Lane: protocol.Clinical}
 	service.Actions = []care.Action{care.Do(write, func(d *care.Deed, in note) error {

@@ -71,7 +71,7 @@ func (a *Arrival) Seen(r protocol.Reader) (bool, error) {
 	if a.Claimed.IsZero() {
 		return false, nil
 	}
-	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(a.Person)}, From: a.Claimed}
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(a.Person)}, From: a.Claimed}
 	notes, err := care.All[chart.Visit](r, q)
 	if err != nil {
 		return false, err

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // Kind is the kind of Move. ID: see Move.ID.
@@ -174,5 +175,5 @@ func (m *Move) Withdraw(d *care.Deed, k care.Retractable, id care.ID) error {
 	if err != nil {
 		return fmt.Errorf("withdraw %s: %w", k.Kind, err)
 	}
-	return k.Retract(d, &care.Retracting{Retraction: care.Retraction{Reason: Reason, Cause: care.VisitRef(m.Note)}, Record: &rec})
+	return k.Retract(d, &care.Retracting{Retraction: care.Retraction{Reason: Reason, Cause: chart.VisitRef(m.Note)}, Record: &rec})
 }

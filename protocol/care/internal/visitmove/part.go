@@ -101,12 +101,12 @@ const visitSpan = time.Hour
 
 // Read reads a visit that has not been withdrawn.
 func Read(r protocol.Reader, note, to care.ID) (*Visit, error) {
-	visit, _, err := care.Read[chart.Visit](care.Unmasked(r), care.VisitRef(note))
+	visit, _, err := care.Read[chart.Visit](care.Unmasked(r), chart.VisitRef(note))
 	if err != nil {
 		return nil, err
 	}
 	v := &Visit{Visit: visit, Note: note, To: to}
-	sameDay, err := care.All[chart.Visit](care.Unmasked(r), v.Day(care.KindVisitNote))
+	sameDay, err := care.All[chart.Visit](care.Unmasked(r), v.Day(chart.KindVisitNote))
 	for _, f := range sameDay {
 		if f.Ref.ID != note {
 			v.others = append(v.others, f.Value.At)

@@ -153,7 +153,7 @@ func (r *trial) events() []event {
 		{"a link", link(true)},
 		{"a separation", link(false)},
 		{"a stop in the county", r.stopMedicine},
-		{"a withdrawn note", func(person care.ID) { r.withdraw(care.KindVisitNote, person) }},
+		{"a withdrawn note", func(person care.ID) { r.withdraw(chart.KindVisitNote, person) }},
 		{"a withdrawn supply", func(person care.ID) { r.withdraw(chart.KindMedicationStatement, person) }},
 		{"a withdrawn prescription", func(person care.ID) { r.withdraw(chart.KindPrescription, person) }},
 		{"a protected note", func(person care.ID) { r.reviseNote(r.county, person, "allergies", "磺胺", protocol.ClassSensitive) }},
@@ -215,7 +215,7 @@ func (r *trial) withdraw(kind protocol.Kind, person care.ID) {
 }
 
 func (r *trial) reviseNote(s protocol.Store, person care.ID, field, text string, class protocol.Class) {
-	note := r.pick(s, care.KindVisitNote, person)
+	note := r.pick(s, chart.KindVisitNote, person)
 	note.Value[field] = text
 	r.put(s, protocol.Draft{Ref: note.Ref, Class: cmp.Or(class, note.Head().Class)}, note.Value)
 }

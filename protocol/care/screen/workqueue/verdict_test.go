@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/signature"
 )
@@ -70,7 +71,7 @@ func TestCrossedReviewsOfAWithdrawnVisitLeaveNoConflict(t *testing.T) {
 		written, _, err = care.Read[prescription.Prescription](r, protocol.Ref{Kind: prescription.Kind, ID: id})
 		return err
 	})
-	_, err = f.submit(f.station, doctor, "correction.withdraw", "reason=wrong-patient&kind="+string(care.KindVisitNote)+"&id="+string(written.Note))
+	_, err = f.submit(f.station, doctor, "correction.withdraw", "reason=wrong-patient&kind="+string(chart.KindVisitNote)+"&id="+string(written.Note))
 	f.must(err)
 	f.station.Restore()
 	f.Settle()

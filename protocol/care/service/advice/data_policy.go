@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screening"
 )
 
@@ -41,7 +42,7 @@ var accessExceptions = []care.Exception{
 		Roles:  []care.Role{care.CountyDoctor},
 		Kinds: []protocol.Kind{
 			"alarm", "task", "resident", "previsit-alarm", "triage", "advice-inquiry", "consult-case", "consult-entry",
-			"consult-stop", "allergies", "visit-note", care.KindSkinTest, screening.KindScreening,
+			"consult-stop", "allergies", "visit-note", chart.KindSkinTest, screening.KindScreening,
 		},
 		For: []protocol.ActionName{"advice.inquiry"},
 	},

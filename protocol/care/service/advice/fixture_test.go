@@ -31,7 +31,7 @@ type world struct {
 }
 
 func newWorld(t *testing.T) *world {
-	people := caretest.People(care.KindItem, care.KindVisitNote, chart.KindMedicationStatement)
+	people := caretest.People(care.KindItem, chart.KindVisitNote, chart.KindMedicationStatement)
 	for i := range people.Kinds {
 		people.Kinds[i].Indexes = []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}
 		if people.Kinds[i].Kind == care.KindItem {

@@ -35,7 +35,7 @@ func (s service) visitedAlarms(r protocol.Reader, clinician, person care.ID) ([]
 			continue
 		}
 		visits, err := care.All[chart.Visit](r, protocol.Query{
-			Kind: care.KindVisitNote, Index: "person", Match: []string{string(person)}, From: t.LastRaised(),
+			Kind: chart.KindVisitNote, Index: "person", Match: []string{string(person)}, From: t.LastRaised(),
 		})
 		if err != nil {
 			return nil, err

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 )
 
 // defaultTimeout applies to payment, acceptance and the first reply. It runs from when the county learns of the
@@ -18,7 +19,7 @@ const concludeWithin = 14 * 24 * time.Hour
 
 // expire closes an overdue case. One with a visit note was served, and waits for its doctor.
 func (c *Case) expire(d *care.Deed) error {
-	noted, err := care.Exists(d, care.VisitRef(c.ID))
+	noted, err := care.Exists(d, chart.VisitRef(c.ID))
 	if err != nil {
 		return err
 	}
@@ -99,9 +100,9 @@ func trigger(r protocol.Reader, w *protocol.Write) (about protocol.Ref, err erro
 	switch {
 	case w.Ref.Kind == KindStop, w.Ref.Kind == KindCase && len(w.Parents) == 0:
 		about = Ref(w.Ref.ID)
-	case w.Ref.Kind == care.KindOrder:
+	case w.Ref.Kind == billing.KindOrder:
 		about = care.OrderSource(w.Ref.ID)
-	case w.Ref.Kind == care.KindPayment:
+	case w.Ref.Kind == billing.KindPayment:
 		var p billing.Payment
 		if p, err = care.ReadOrNone[billing.Payment](r, w.Ref); p.State == billing.PaymentPaid {
 			about = care.OrderSource(p.Order)

@@ -159,7 +159,7 @@ func unansweredMedicines(field string) error {
 func stopLine(s *summary.Statement) string { return fmt.Sprintf("停用%s", s.Title()) + "。" }
 
 // writeAdvice files the note with its orders in its plan, so that the signature covers them.
-func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
+func (c *Case) writeAdvice(d *care.Deed, records Chart, in closeInput) error {
 	stops, err := in.stops(d, c, "")
 	if err != nil {
 		return err
@@ -173,10 +173,10 @@ func (c *Case) writeAdvice(d *care.Deed, chart Chart, in closeInput) error {
 	if err := in.Recheck.AddTo(&in.Plan, d); err != nil {
 		return err
 	}
-	if err := c.writeNote(d, chart, in.NoteText); err != nil {
+	if err := c.writeNote(d, records, in.NoteText); err != nil {
 		return err
 	}
-	return c.fileOrders(d, care.VisitRef(c.ID), stops, in.Station)
+	return c.fileOrders(d, chart.VisitRef(c.ID), stops, in.Station)
 }
 
 // terminate ends a case for care in person. It has no note, so its orders go into the reason that the patient reads.
@@ -257,7 +257,7 @@ var adviceTask = care.TaskType{
 	FollowsMove:   true,
 	ClosesAtDeath: true,
 	ClosedByHand:  true, // a telephone call may be enough
-	OpenWhile:     care.TaskRule{Reads: []protocol.Kind{care.KindVisitNote}, Result: adviceResult},
+	OpenWhile:     care.TaskRule{Reads: []protocol.Kind{chart.KindVisitNote}, Result: adviceResult},
 }
 
 // tellHomeStation opens at most one task for a case.
@@ -270,7 +270,7 @@ func (c *Case) tellHomeStation(d *care.Deed, source protocol.Ref, words string) 
 		return nil
 	}
 	path := c.Path()
-	if source.Kind == care.KindVisitNote {
+	if source.Kind == chart.KindVisitNote {
 		path = "/record/note/" + string(c.ID)
 	}
 	return adviceTask.Open(d, "consult-advice-"+c.ID, care.Task{
@@ -285,7 +285,7 @@ func (c *Case) tellHomeStation(d *care.Deed, source protocol.Ref, words string) 
 
 // adviceResult waits for a later visit at the task's station.
 func adviceResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
-	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(t.Person)}, From: t.Opened}
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(t.Person)}, From: t.Opened}
 	visits, err := care.All[chart.Visit](r, q)
 	if err != nil {
 		return "", err

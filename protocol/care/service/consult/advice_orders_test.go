@@ -80,7 +80,7 @@ func TestAStopInAConsultationReachesTheListAndTheVillageDoctor(t *testing.T) {
 	in["medicines"] = "stop"
 	f.do(f.county, doctor, "consult.close", in)
 
-	f.expectSigned(care.VisitRef(id))
+	f.expectSigned(chart.VisitRef(id))
 	f.expectTaken("盐酸氨溴索片")
 	f.expectStationTasks(id, 1)
 	if got, want := f.adviceAtNextVisit(), stopAdvice+"\n【用药】停用阿奇霉素片。"; got != want {

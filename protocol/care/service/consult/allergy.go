@@ -113,7 +113,7 @@ func patientsAllergies(r protocol.Reader, messages []care.Found[Entry]) ([]summa
 	if other {
 		return nil, nil
 	}
-	note, err := care.ReadOrNone[chart.Note](r, care.VisitRef(first.Case))
+	note, err := care.ReadOrNone[chart.Note](r, chart.VisitRef(first.Case))
 	if err != nil {
 		return nil, err
 	}

@@ -66,7 +66,7 @@ func TestAllergyThatTheChartLacksIsAWarning(t *testing.T) {
 		{"无", "", false},
 	} {
 		f := setUp(t)
-		f.station.Seed(care.VisitRef("n1"), patient.ID, &record.Note{
+		f.station.Seed(chart.VisitRef("n1"), patient.ID, &record.Note{
 			Person: patient.ID, At: f.Now(), Words: record.Words{Allergies: c.charted, Diagnosis: "高血压"},
 		})
 		f.Settle()

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -73,7 +74,7 @@ func (c *Case) served(r protocol.Reader) (bool, error) {
 	if !c.Signed.IsZero() {
 		return true, nil
 	}
-	notes, err := r.Heads(care.VisitRef(c.ID))
+	notes, err := r.Heads(chart.VisitRef(c.ID))
 	if errors.Is(err, protocol.ErrNotFound) {
 		err = nil
 	}

@@ -56,7 +56,7 @@ func (c *Case) writeNote(d *care.Deed, notes Chart, text NoteText) error {
 	if err := write(d, c.ID, c.Person, text); err != nil {
 		return err
 	}
-	filed, err := care.ReadOrNone[chart.Visit](care.Unmasked(d), care.VisitRef(c.ID)) // filing codes an uncoded diagnosis
+	filed, err := care.ReadOrNone[chart.Visit](care.Unmasked(d), chart.VisitRef(c.ID)) // filing codes an uncoded diagnosis
 	if err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func closeAction(chart Chart) care.Action {
 	return care.Do(closeSpec(), func(d *care.Deed, in closeInput) error { return chart.close(d, in, nil) })
 }
 
-func (chart Chart) close(d *care.Deed, in closeInput, sign signer) error {
+func (records Chart) close(d *care.Deed, in closeInput, sign signer) error {
 	c, err := doctorsCase(d, d.Actor, in.Case, Active)
 	if err != nil {
 		return err
@@ -189,11 +189,11 @@ func (chart Chart) close(d *care.Deed, in closeInput, sign signer) error {
 		return err
 	}
 	if sign != nil && c.Type == Interpretation && c.Signed.IsZero() {
-		if c, err = chart.signExplanation(d, &in, sign); err != nil {
+		if c, err = records.signExplanation(d, &in, sign); err != nil {
 			return err
 		}
 	}
-	noted, err := care.Exists(d, care.VisitRef(c.ID))
+	noted, err := care.Exists(d, chart.VisitRef(c.ID))
 	if err := cmp.Or(err, c.check(d, c.rules().MayComplete)); err != nil {
 		return err
 	}
@@ -201,17 +201,17 @@ func (chart Chart) close(d *care.Deed, in closeInput, sign signer) error {
 		return err
 	}
 	if !c.rules().StaffOnly && (!noted || in.NoteText != NoteText{}) {
-		if err := c.writeAdvice(d, chart, in); err != nil {
+		if err := c.writeAdvice(d, records, in); err != nil {
 			return err
 		}
 	}
 	if !c.rules().StaffOnly {
-		if err := c.tellOfEarlierDecisions(d, care.VisitRef(c.ID)); err != nil {
+		if err := c.tellOfEarlierDecisions(d, chart.VisitRef(c.ID)); err != nil {
 			return err
 		}
 	}
 	if sign != nil {
-		if err := sign(care.VisitRef(c.ID)); err != nil {
+		if err := sign(chart.VisitRef(c.ID)); err != nil {
 			return err
 		}
 	}

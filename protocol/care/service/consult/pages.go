@@ -3,6 +3,7 @@ package consult
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/screening"
 )
 
@@ -11,7 +12,7 @@ var listKinds = []protocol.Kind{KindCase, KindEntry, KindStop, KindReceipt, scre
 
 func casePages(chart Chart) care.Service {
 	public := []care.Role{care.Visitor, care.Resident}
-	live := append([]protocol.Kind{"media", "drug-review", "visit-survey", care.KindPayment, care.KindRefund}, listKinds...)
+	live := append([]protocol.Kind{"media", "drug-review", "visit-survey", billing.KindPayment, billing.KindRefund}, listKinds...)
 	live = append(live, care.KindStatement)
 	return care.Service{
 		Views:       []care.View{startView(), mineView(), doctorsView(), caseView(chart), fileView(chart), concludeView(chart)},

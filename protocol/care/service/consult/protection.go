@@ -5,12 +5,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // needOpeningOfMedia refuses the photos and recordings of a case with a protected document to whoever has not opened
 // that. They cannot be screened, so they are protected and released with it.
 func (c *Case) needOpeningOfMedia(r protocol.Reader, who care.Actor) error {
-	for _, kind := range []protocol.Kind{care.KindVisitNote, KindInvitation, KindOpinion, KindInterpretation} {
+	for _, kind := range []protocol.Kind{chart.KindVisitNote, KindInvitation, KindOpinion, KindInterpretation} {
 		rec, err := care.Unmasked(r).Get(c.part(kind))
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue

@@ -63,7 +63,7 @@ func (b *payingTapper) confirmAtProvider(about protocol.Ref, method billing.PayM
 	}
 	b.Await("document.body.innerText === 'provider'")
 	b.result(about, method, billing.PaymentPaid)
-	b.Open(care.OrderPath(care.OrderID(about)))
+	b.Open(billing.OrderPath(care.OrderID(about)))
 }
 
 func (b *tapper) press(control string) {

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/projection"
 )
 
@@ -135,7 +136,7 @@ func renewalPanel(l *care.Look, c *Case) (*Panel, error) {
 	}
 	p := &Panel{Title: "复诊和处方", Links: []Link{{"首诊资料", "file-text", "/consult/evidence/" + string(c.ID)}}}
 	responsible := l.Actor.ID == c.Doctor && c.State == Active
-	_, noNote := l.Heads(care.VisitRef(c.ID))
+	_, noNote := l.Heads(chart.VisitRef(c.ID))
 	switch eligible := decision.allows(c); {
 	case !eligible && responsible:
 		p.Links[0].Label = "判断是否符合复诊条件"

@@ -31,7 +31,7 @@ func firstVisit(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, error) 
 
 // standing is nil if no diagnosis of a note is left.
 func (d *HospitalDocument) standing(conditions *summary.Summary, ref protocol.Ref) *HospitalDocument {
-	if d == nil || ref.Kind != care.KindVisitNote {
+	if d == nil || ref.Kind != chart.KindVisitNote {
 		return d
 	}
 	if d.Diagnosis, d.Code = prose.StandingDiagnoses(conditions, ref.ID, d.Diagnosis, d.Code); d.Diagnosis == "" {
@@ -50,7 +50,7 @@ func visitDocument(r protocol.Reader, ref protocol.Ref) (*HospitalDocument, erro
 		}
 		return &doc, nil
 	}
-	if online, err := care.Exists(r, Ref(ref.ID)); online || err != nil || ref.Kind != care.KindVisitNote {
+	if online, err := care.Exists(r, Ref(ref.ID)); online || err != nil || ref.Kind != chart.KindVisitNote {
 		return nil, err
 	}
 	n, err := care.ReadOrNone[chart.Note](r, ref)
@@ -168,7 +168,7 @@ type Exhibit struct {
 }
 
 // exhibits lists the attached documents, and every photo: patients send further pages as messages.
-func (c *Case) exhibits(r protocol.Reader, who care.Actor, chart Chart) (out []Exhibit, err error) {
+func (c *Case) exhibits(r protocol.Reader, who care.Actor, records Chart) (out []Exhibit, err error) {
 	entries, err := c.entries(r)
 	for i := 0; i < len(entries) && err == nil; i++ {
 		e := &entries[i].Value
@@ -176,10 +176,10 @@ func (c *Case) exhibits(r protocol.Reader, who care.Actor, chart Chart) (out []E
 		switch {
 		case e.Media != "" && !e.Voice:
 			var held bool
-			if _, held, err = c.file(r, who, chart, e); !held && r.Site() == protocol.County {
+			if _, held, err = c.file(r, who, records, e); !held && r.Site() == protocol.County {
 				x.Absent = "照片或录音还在从卫生站上传"
 			}
-		case !e.Event && (e.About.Kind == KindHospitalDocument || e.About.Kind == care.KindVisitNote):
+		case !e.Event && (e.About.Kind == KindHospitalDocument || e.About.Kind == chart.KindVisitNote):
 			own := false
 			if x.Document, err = firstVisit(r, e.About); x.Document != nil && err == nil {
 				own, err = c.concerns(r, x.Document.Person)

@@ -135,7 +135,7 @@ func offerEvidence(l *care.Look, person care.ID, attached []Exhibit) (*evidenceF
 	if err != nil {
 		return nil, err
 	}
-	for _, kind := range []protocol.Kind{KindHospitalDocument, care.KindVisitNote} {
+	for _, kind := range []protocol.Kind{KindHospitalDocument, chart.KindVisitNote} {
 		found, _, err := care.First[struct{}](l, protocol.Query{ // only recent ones are offered
 			Kind: kind, Index: "person", Match: []string{string(person)}, Latest: true,
 		}, documentsSearched)

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 )
@@ -62,16 +63,16 @@ func (signOff) Password() screen.Field {
 }
 
 // addSignOff offers the form in an advice-only case. A doctor without a certificate is led to the note's own page.
-func (p *CasePage) addSignOff(l *care.Look, chart Chart) error {
+func (p *CasePage) addSignOff(l *care.Look, records Chart) error {
 	conducts := l.Site() == protocol.County && l.Actor.ID == p.Doctor && p.State == Active
-	if !conducts || p.rules().StaffOnly || p.rules().Diagnoses || chart.SigningLock == nil {
+	if !conducts || p.rules().StaffOnly || p.rules().Diagnoses || records.SigningLock == nil {
 		return nil
 	}
-	noted, err := care.Exists(l, care.VisitRef(p.ID))
+	noted, err := care.Exists(l, chart.VisitRef(p.ID))
 	if err != nil {
 		return err
 	}
-	lock, err := chart.SigningLock(l)
+	lock, err := records.SigningLock(l)
 	if err != nil {
 		return err
 	}
@@ -79,10 +80,10 @@ func (p *CasePage) addSignOff(l *care.Look, chart Chart) error {
 		return nil
 	}
 	form := &signOff{Lock: lock, Interprets: p.Type == Interpretation && p.Signed.IsZero()}
-	text, err := p.draftNote(l, chart, p.Items)
+	text, err := p.draftNote(l, records, p.Items)
 	if err == nil && form.Interprets {
 		var reports []*parts.Excerpt
-		_, reports, err = chart.toExplain(l, l.Actor, p.ID)
+		_, reports, err = records.toExplain(l, l.Actor, p.ID)
 		form.Versions = versionKey(reports)
 	}
 	if isRefusal(err) { // a protected or withdrawn report; the timeline says which

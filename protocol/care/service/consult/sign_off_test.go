@@ -82,7 +82,7 @@ func TestNoteStartsFromTheQuestionAndTheAdviceSent(t *testing.T) {
 	}
 	f.do(f.county, doctor, "consult.close", in)
 	f.expect(id, consult.Closed, consult.Completed)
-	f.expectSigned(care.VisitRef(id))
+	f.expectSigned(chart.VisitRef(id))
 }
 
 func TestAMessageThatThePageHasNotShownKeepsTheCaseOpen(t *testing.T) {
@@ -121,9 +121,9 @@ func TestNoteThatNamesAProtectedDiseaseIsSignedAndProtected(t *testing.T) {
 	f.certify(doctor)
 	id := f.active()
 	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"past": "肺结核", "plan": "请到门诊复查"}))
-	f.expectSigned(care.VisitRef(id))
+	f.expectSigned(chart.VisitRef(id))
 	f.county.Look(func(r protocol.Reader) error {
-		locked, err := care.LockedRef(r, care.VisitRef(id))
+		locked, err := care.LockedRef(r, chart.VisitRef(id))
 		if !locked {
 			t.Error("the note is not protected")
 		}
@@ -153,9 +153,9 @@ func TestNoteOnAProtectedReportIsProtected(t *testing.T) {
 			f.do(f.county, doctor, "privacy.open-special", form{"person": patient.ID, "why": "网上接诊需要"})
 		}
 		f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "请按时服药"}))
-		f.expectSigned(care.VisitRef(id))
+		f.expectSigned(chart.VisitRef(id))
 		f.county.Look(func(r protocol.Reader) error {
-			revisions, err := r.History(care.VisitRef(id))
+			revisions, err := r.History(chart.VisitRef(id))
 			if len(revisions) != 1 || revisions[0].Class != class {
 				t.Errorf("a report of class %v gives the note %+v", class, revisions)
 			}
@@ -173,7 +173,7 @@ func TestOneSignatureInterpretsAndEndsTheCase(t *testing.T) {
 	f.county.Refused("report-changed", doctor, "consult.close", f.offeredNote(id, form{"plan": "复查", "versions": "9."}))
 	f.do(f.county, doctor, "consult.close", f.offeredNote(id, form{"plan": "一个月后复查"}))
 	f.expect(id, consult.Closed, consult.Completed)
-	f.expectSigned(care.VisitRef(id), protocol.Ref{Kind: consult.KindInterpretation, ID: id})
+	f.expectSigned(chart.VisitRef(id), protocol.Ref{Kind: consult.KindInterpretation, ID: id})
 	if p := f.page(f.station, patient, id); p.Signed.IsZero() || !offers(p, "/feedback/visit/") {
 		t.Errorf("the patient's page: %+v", p)
 	}
@@ -307,9 +307,9 @@ func TestAdviceOnlyConsultationTakesFourClicksInBrowser(t *testing.T) {
 	portal.inspect("advice-next")
 	f.expect(next, consult.Queued, "")
 	f.expect(id, consult.Closed, consult.Completed)
-	f.expectSigned(care.VisitRef(id))
+	f.expectSigned(chart.VisitRef(id))
 	f.county.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.NoteText](r, care.VisitRef(id))
+		note, _, err := care.Read[chart.NoteText](r, chart.VisitRef(id))
 		if note.Complaint != "家里做菜口味重，常吃咸菜 半年" || !strings.Contains(note.Illness, question) || note.Plan != advice || note.Findings != "网上问诊，未做体格检查" {
 			t.Errorf("the note is %+v", note)
 		}

@@ -53,7 +53,7 @@ func (c *Case) standsDecided(r protocol.Reader) (stands bool, _ error) {
 	for _, e := range entries {
 		withdrawn := false
 		if note, noted := strings.CutPrefix(e.Value.Path, decisionPath); noted {
-			if withdrawn, err = care.Retracted(r, care.VisitRef(care.ID(note))); err != nil {
+			if withdrawn, err = care.Retracted(r, chart.VisitRef(care.ID(note))); err != nil {
 				return false, err
 			}
 		}

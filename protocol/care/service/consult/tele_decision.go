@@ -134,7 +134,7 @@ func maySignDecision(r protocol.Reader, who care.Actor, head *protocol.Head) err
 	return err
 }
 
-func (chart Chart) fileDecision(d *care.Deed, head *protocol.Head) error {
+func (records Chart) fileDecision(d *care.Deed, head *protocol.Head) error {
 	var v Decision
 	if err := protocol.Decode(head.Value, &v); err != nil {
 		return err
@@ -143,12 +143,12 @@ func (chart Chart) fileDecision(d *care.Deed, head *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	noted, err := care.Exists(d, care.VisitRef(head.Ref.ID))
+	noted, err := care.Exists(d, chart.VisitRef(head.Ref.ID))
 	if err != nil {
 		return err
 	}
 	if !noted {
-		if err := chart.writeDecisionNote(d, c, head.Ref.ID, &v.FollowOn, NoteText{}); err != nil {
+		if err := records.writeDecisionNote(d, c, head.Ref.ID, &v.FollowOn, NoteText{}); err != nil {
 			return err
 		}
 	}
@@ -301,7 +301,7 @@ func decisionView() care.View {
 			return p, err
 		}
 		if !signed {
-			ordered, err := care.Exists(l, care.VisitRef(ref.ID))
+			ordered, err := care.Exists(l, chart.VisitRef(ref.ID))
 			if ordered && v.By == l.Actor.ID && len(panel.Links) > 0 { // its order is signed with it
 				panel.Links[0].Path = "/visit/note/" + string(ref.ID)
 			}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -88,7 +89,7 @@ func (c *Case) decisionPanels(l *care.Look) (out []*Panel, _ error) {
 		if !isDecision {
 			continue
 		}
-		note, err := care.ReadOrNone[NoteText](l, care.VisitRef(care.ID(id)))
+		note, err := care.ReadOrNone[NoteText](l, chart.VisitRef(care.ID(id)))
 		if err != nil && !isRefusal(err) {
 			return nil, err
 		}

@@ -73,7 +73,7 @@ func TestDecisionsNoteHasTheComplaintAndACodeAndThePatientReadsItsAdvice(t *test
 	id := f.do(f.station, villageDoctor, "consult.follow-on", f.decision("plan"))
 	f.must(f.signAt(f.station, villageDoctor, consult.KindDecision, id))
 	f.station.Look(func(r protocol.Reader) error {
-		note, _, err := care.Read[chart.NoteText](r, care.VisitRef(id))
+		note, _, err := care.Read[chart.NoteText](r, chart.VisitRef(id))
 		if note.Complaint != "晨起头晕一个月" || !strings.HasPrefix(note.Code, "I10") {
 			t.Errorf("the note is %+v", note)
 		}
@@ -191,7 +191,7 @@ func TestPrescribingAfterATeleconsultTakesOneFormAndOnePasswordInBrowser(t *test
 	if len(written) != 1 || !strings.HasPrefix(written[0].Value.Code, "I10") {
 		t.Fatalf("prescribed %+v", written)
 	}
-	f.expectSigned(care.VisitRef(note), protocol.Ref{Kind: consult.KindDecision, ID: note}, prescription.Ref(written[0].Ref.ID))
+	f.expectSigned(chart.VisitRef(note), protocol.Ref{Kind: consult.KindDecision, ID: note}, prescription.Ref(written[0].Ref.ID))
 }
 
 func TestChangingThePlanAfterATeleconsultStopsAMedicineInBrowser(t *testing.T) {

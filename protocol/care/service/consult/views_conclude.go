@@ -69,7 +69,7 @@ func ClosingOf(l *care.Look, note care.ID) (*Closing, error) {
 	return &Closing{Case: c.ID, Next: workqueue.DonePath(workbenchPath)}, nil
 }
 
-func concludeView(chart Chart) care.View {
+func concludeView(records Chart) care.View {
 	v := careView("consult.conclude", care.InCounty, countyDoctor)
 	return care.Show(v, func(l *care.Look, in ByCase) (p concludePage, err error) {
 		if _, err = viewCase(l, in.Case); err != nil {
@@ -84,17 +84,17 @@ func concludeView(chart Chart) care.View {
 			return p, err
 		}
 		p.Alarmed, p.Pane = len(alarms) > 0, workbenchPane(l, c)
-		if _, err = l.Heads(care.VisitRef(c.ID)); c.rules().StaffOnly || err == nil {
+		if _, err = l.Heads(chart.VisitRef(c.ID)); c.rules().StaffOnly || err == nil {
 			return p, c.check(l, c.rules().MayComplete)
 		} else if !errors.Is(err, protocol.ErrNotFound) {
 			return p, err
 		}
 		p.KeepOpen = c.rules().Diagnoses
-		items, err := c.timeline(l, chart)
+		items, err := c.timeline(l, records)
 		if err != nil {
 			return p, err
 		}
-		text, err := c.draftNote(l, chart, items)
+		text, err := c.draftNote(l, records, items)
 		if err != nil {
 			return p, err
 		}
@@ -106,13 +106,13 @@ func concludeView(chart Chart) care.View {
 			p.Advice, err = c.ordersForm(l, "")
 			return p, err
 		}
-		if chart.OrderForm == nil {
+		if records.OrderForm == nil {
 			return p, nil
 		}
 		if p.Doubts, err = c.allergyDoubts(l); err != nil {
 			return p, err
 		}
-		p.Orders, err = c.orderForm(l, chart)
+		p.Orders, err = c.orderForm(l, records)
 		return p, err
 	})
 }

@@ -29,7 +29,7 @@ var factCases = map[string]factCase{
 			"hospital":     discharged("过敏史：青霉素"),
 			"skin test": func(s *story) protocol.Ref {
 				test := chart.SkinTest{Person: "p1", Name: "青霉素", Result: chart.SkinPositive, At: s.Now()}
-				s.station.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "test"}, "p1", &test)
+				s.station.Seed(protocol.Ref{Kind: chart.KindSkinTest, ID: "test"}, "p1", &test)
 				return protocol.Ref{}
 			},
 		},

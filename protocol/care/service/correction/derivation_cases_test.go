@@ -251,7 +251,7 @@ func dispenseDuringSkinTest(c *visitAtTwoSites) {
 		Person: "p1", Prescription: c.rx.ID, Medicine: "amlodipine", Name: "氨氯地平", Result: chart.SkinPositive,
 		Site: "v01", At: c.Now(),
 	}
-	c.station.Seed(protocol.Ref{Kind: care.KindSkinTest, ID: "test"}, "p1", &test)
+	c.station.Seed(protocol.Ref{Kind: chart.KindSkinTest, ID: "test"}, "p1", &test)
 	plan := chart.MedicationStatement{Person: "p1", From: "2030-01-07", Until: "2030-01-13", Times: []string{"08:00"}, Because: c.rx, At: c.Now()}
 	plan.Medicine, plan.Dose, plan.Often = "amlodipine", "5", "qd"
 	c.other.Seed(chart.MedicationStatementRef("plan"), "p1", &plan)
@@ -265,6 +265,6 @@ func settleClaim(c *visitAtTwoSites) {
 		claim.SentAs = care.SentIdentity{Record: "p2", Revision: revisionOf(c.county, care.ResidentRef("p2"))}
 	}
 	paid := billing.Payment{Number: "claim", Order: care.OrderID(billing.BillRef(c.visit.ID)), Person: "p1", At: c.Now()}
-	c.other.Seed(protocol.Ref{Kind: care.KindPayment, ID: "claim"}, "p1", &paid)
+	c.other.Seed(protocol.Ref{Kind: billing.KindPayment, ID: "claim"}, "p1", &paid)
 	c.other.Seed(payment.ClaimRef("claim"), "p1", &claim)
 }

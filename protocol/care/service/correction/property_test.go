@@ -34,7 +34,7 @@ func (c *clinic) nthNote(n int) protocol.Ref {
 
 // writers make the n-th record of a history through the services' actions. Other kinds are made up from their type.
 var writers = map[protocol.Kind]func(c *clinic, n int) protocol.Ref{
-	care.KindVisitNote: (*clinic).nthNote,
+	chart.KindVisitNote: (*clinic).nthNote,
 	prescription.Kind: func(c *clinic, n int) protocol.Ref { // goes with its note
 		note := c.nthNote(n)
 		c.prescribe(note, []string{"amlodipine", "loratadine"}[n%2])
@@ -203,7 +203,7 @@ func difference(got, want string) string {
 // history has one wrong record of each given kind, among right ones.
 func history(seed uint64, kinds []protocol.Kind) (steps []step) {
 	random := rand.New(rand.NewPCG(seed, 36))
-	common := []protocol.Kind{care.KindVisitNote, report.KindReport, chart.KindMedicationStatement, care.KindPregnancy, exam.KindObservation}
+	common := []protocol.Kind{chart.KindVisitNote, report.KindReport, chart.KindMedicationStatement, care.KindPregnancy, exam.KindObservation}
 	for _, kind := range kinds {
 		steps = append(steps, step{kind: kind, wrong: true})
 		if writers[kind] == nil || kind == prescription.Kind {

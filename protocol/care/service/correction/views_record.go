@@ -111,7 +111,7 @@ func (s *service) recordPage(l *care.Look, in recordInput) (p RecordPage, err er
 	if err != nil {
 		return p, err
 	}
-	if in.Kind == care.KindVisitNote {
+	if in.Kind == chart.KindVisitNote {
 		p.Visit, err = s.visitForm(l, f, &rec, in.To)
 		return p, err
 	}

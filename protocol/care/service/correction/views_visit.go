@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/screen"
 )
@@ -196,7 +197,7 @@ func holderChoices(supply *visitmove.Supply, void bool) *screen.Choices {
 
 // preview rehearses the move with the page's ticks, and runs the right patient's checks on the result.
 func (s *service) preview(l *care.Look, p *VisitForm, note care.ID, showsAlerts bool) error {
-	in := Input{Target: Target{care.KindVisitNote, note}, To: p.To, Selection: Selection{Holder: visitmove.HeldByPatient}}
+	in := Input{Target: Target{chart.KindVisitNote, note}, To: p.To, Selection: Selection{Holder: visitmove.HeldByPatient}}
 	for _, row := range p.Groups[1].Rows {
 		if row.Ticked {
 			in.Items = append(in.Items, row.Key)
@@ -243,7 +244,7 @@ func (s *service) addProgress(l *care.Look, p *RecordPage, t *care.Retraction) e
 	if err != nil {
 		return err
 	}
-	moves = slices.DeleteFunc(moves, func(m *visitmove.Move) bool { return t.About.Kind != care.KindVisitNote || m.Complete() })
+	moves = slices.DeleteFunc(moves, func(m *visitmove.Move) bool { return t.About.Kind != chart.KindVisitNote || m.Complete() })
 	for _, m := range moves {
 		for _, step := range m.Steps {
 			mark := screen.Mark{Kind: screen.Warn, Text: "等待处理"}
@@ -266,7 +267,7 @@ func (s *service) addProgress(l *care.Look, p *RecordPage, t *care.Retraction) e
 
 // addRefund leads to the money that a withdrawn visit has left to hand back. Its task comes only from the county.
 func (p *RecordPage) addRefund(l *care.Look, t *care.Retraction) error {
-	if t.About.Kind != care.KindVisitNote || l.Actor.Role != care.Doctor {
+	if t.About.Kind != chart.KindVisitNote || l.Actor.Role != care.Doctor {
 		return nil
 	}
 	account, err := billing.ReadAccount(l, l.Roster(), t.About.ID)
@@ -280,7 +281,7 @@ func (p *RecordPage) addRefund(l *care.Look, t *care.Retraction) error {
 	p.row("应退（元）", owed.Yuan())
 	for _, order := range account.Orders {
 		if order.ByPayer().ToRefund > 0 {
-			p.Related = append(p.Related, Related{"收费", care.OrderPath(order.ID), screen.Mark{Kind: screen.Bad, Text: "待退款"}})
+			p.Related = append(p.Related, Related{"收费", billing.OrderPath(order.ID), screen.Mark{Kind: screen.Bad, Text: "待退款"}})
 		}
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/internal/merge"
 )
@@ -106,7 +107,7 @@ func needConsentAndOpenings(d *care.Deed, m *visitmove.Move) error {
 				return err
 			}
 		}
-		if !step.Moves || step.About.Kind == care.KindVisitNote || step.About.Kind == billing.KindSale {
+		if !step.Moves || step.About.Kind == chart.KindVisitNote || step.About.Kind == billing.KindSale {
 			continue
 		}
 		consented, err := care.Consented(d, m.Person, care.ConsentHealth)
@@ -160,7 +161,7 @@ func (s *service) apply(d *care.Deed, m *visitmove.Move, n int, part *visitmove.
 	if err != nil {
 		return err
 	}
-	w := care.Retracting{Retraction: care.Retraction{Reason: visitmove.Reason, Cause: care.VisitRef(m.Note)}, Record: &rec}
+	w := care.Retracting{Retraction: care.Retraction{Reason: visitmove.Reason, Cause: chart.VisitRef(m.Note)}, Record: &rec}
 	if err := s.reviewAndRetract(d, &w); err != nil {
 		return err
 	}

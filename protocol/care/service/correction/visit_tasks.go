@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 )
 
@@ -39,7 +40,7 @@ var followUpTask = care.TaskType{
 // moveTask is for the doctors of the site that made the move.
 func moveTask(r protocol.Reader, m *visitmove.Move, words string) care.Task {
 	t := care.Task{For: care.Doctor, Site: m.Site, Person: m.Person, About: m.Ref(r), Words: words}
-	if t.Path = care.RetractionPath(care.VisitRef(m.Note)); m.Site == protocol.County {
+	if t.Path = care.RetractionPath(chart.VisitRef(m.Note)); m.Site == protocol.County {
 		t.For, t.Path = care.CountyDoctor, chartPath+string(m.Person) // the task opens only that patient's chart
 	}
 	return t

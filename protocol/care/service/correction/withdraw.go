@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // Target names a record.
@@ -119,7 +120,7 @@ func (s *service) withdraw(d *care.Deed, in Input) error {
 			}
 		}
 	}
-	if in.Kind == care.KindVisitNote {
+	if in.Kind == chart.KindVisitNote {
 		return s.withdrawVisit(d, &w, in.Selection)
 	}
 	return s.reviewAndRetract(d, &w)

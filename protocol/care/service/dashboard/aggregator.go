@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/aggregate"
 )
 
@@ -140,12 +141,12 @@ func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []s
 
 func (a *Aggregator) stepsFor(ref protocol.Ref) (steps []step) {
 	ofVisit := a.Prescribing != nil && slices.Contains(a.Prescribing.Kinds, ref.Kind)
-	countedWithVisit := ofVisit && ref.Kind == care.KindVisitNote
+	countedWithVisit := ofVisit && ref.Kind == chart.KindVisitNote
 	if source := a.Sources[ref.Kind]; source != nil && !countedWithVisit {
 		steps = append(steps, func(u *update) error { return u.recount(ref, source) })
 	}
 	if ofVisit {
-		notes := a.Sources[care.KindVisitNote]
+		notes := a.Sources[chart.KindVisitNote]
 		steps = append(steps, func(u *update) error { return u.recountPrescribing(ref, a.Prescribing, notes) })
 	}
 	return steps

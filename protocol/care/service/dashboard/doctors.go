@@ -27,7 +27,7 @@ var visitTopics = []Topic{Visit, withAntibiotic, withInjection, withSteroid}
 func (u *update) recountDoctor(id care.ID, p *Prescribed, visit *entry) error {
 	var next entry
 	if visit.Tally.Topic == Visit {
-		note, err := care.ReadOrNone[chart.Visit](u.tx, care.VisitRef(id))
+		note, err := care.ReadOrNone[chart.Visit](u.tx, chart.VisitRef(id))
 		if err != nil {
 			return err
 		}
@@ -123,7 +123,7 @@ func showVisits(l *care.Look, in visitsInput) (screen.Table, error) {
 		options := []screen.Option{{Label: "不限"}, {Value: id, Label: care.StaffLabel(l, in.Doctor)}}
 		s.Filters = append(s.Filters, screen.Field{Name: "doctor", Label: "医生", Type: "select", Value: id, Options: options, Optional: true})
 	}
-	q := protocol.Query{Kind: care.KindVisitNote, Index: "all", From: p.start, To: p.start.AddDate(0, 1, 0), Shut: true}
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: p.start, To: p.start.AddDate(0, 1, 0), Shut: true}
 	s.Rows = list.From(l, q, func(f care.Found[total]) (workload, bool) { return workload{Found: f}, true })
 	s.Fill = func(w *workload) error {
 		e, err := care.ReadOrNone[entry](l, entryRef(l, byDoctor+string(w.Ref.ID)))

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -25,7 +26,7 @@ func TestDoctorsAndVisitsAddUpToTheRates(t *testing.T) {
 	f.ordinaryVisits()
 	f.overview("", "")
 	for _, visit := range []care.ID{"drip", "gout"} {
-		f.put(care.KindVisitNote, visit, object{"person": "p1", "at": f.Now(), "by": doctor.ID, "diagnosis": "艾滋病"})
+		f.put(chart.KindVisitNote, visit, object{"person": "p1", "at": f.Now(), "by": doctor.ID, "diagnosis": "艾滋病"})
 	}
 	rates := f.overview("", "").Prescribing
 	doctors := f.follow("dashboard.doctors", "")
@@ -48,7 +49,7 @@ func TestDoctorsAndVisitsAddUpToTheRates(t *testing.T) {
 	if by := filters[len(filters)-2]; by.Chosen() != "The doctor" || by.Options[0].Value != "" {
 		t.Errorf("the doctor filter is %+v", by)
 	}
-	f.station.Seed(care.RetractionRef(care.VisitRef("gout")), "p1", &care.Retraction{About: care.VisitRef("gout")})
+	f.station.Seed(care.RetractionRef(chart.VisitRef("gout")), "p1", &care.Retraction{About: chart.VisitRef("gout")})
 	f.overview("", "")
 	f.expect(f.follow("dashboard.doctors", ""), "East The doctor 1 100.0%")
 	if rows := f.follow("dashboard.visits", "?with=visit-steroid").Rows; len(rows) != 1 {

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // Prescribed is what one visit counts for in the prescribing indicators.
@@ -60,14 +61,14 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 	if err := u.replace(entryRef(u.tx, "unreadable "+changed.String()), &unreadable); err != nil {
 		return err
 	}
-	if len(p.Notes) == 0 && changed.Kind == care.KindVisitNote { // it is unreadable, or destroyed
+	if len(p.Notes) == 0 && changed.Kind == chart.KindVisitNote { // it is unreadable, or destroyed
 		return u.recount(changed, notes)
 	}
 	for _, id := range p.Notes {
 		if id == p.Visit {
-			err = u.recount(care.VisitRef(id), notes)
+			err = u.recount(chart.VisitRef(id), notes)
 		} else {
-			err = u.replace(entryRef(u.tx, care.VisitRef(id).String()), &entry{})
+			err = u.replace(entryRef(u.tx, chart.VisitRef(id).String()), &entry{})
 		}
 		if err != nil {
 			return err
@@ -81,7 +82,7 @@ func (u *update) recountPrescribing(changed protocol.Ref, source *Prescribing, n
 
 // recountNote files a visit's prescribing under a note if that note is counted, and otherwise removes it.
 func (u *update) recountNote(id care.ID, p *Prescribed) error {
-	note := care.VisitRef(id).String()
+	note := chart.VisitRef(id).String()
 	visit, err := care.ReadOrNone[entry](u.tx, entryRef(u.tx, note))
 	if err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/prescription"
@@ -22,13 +23,13 @@ func (f *fixture) prescribe(visit, id care.ID, lines ...string) {
 		name, route, _ := strings.Cut(l, " ")
 		written = append(written, object{"medicine": fmt.Sprint("m", len(written)), "name": name, "route": route})
 	}
-	f.put(care.KindVisitNote, visit, object{"person": "p1", "at": f.Now()})
+	f.put(chart.KindVisitNote, visit, object{"person": "p1", "at": f.Now()})
 	f.sign(visit)
 	f.issue(visit, id, written)
 }
 
 func (f *fixture) sign(note care.ID) {
-	f.put("signature", "of-"+note, object{"record": care.VisitRef(note).String(), "at": f.Now()})
+	f.put("signature", "of-"+note, object{"record": chart.VisitRef(note).String(), "at": f.Now()})
 }
 
 func (f *fixture) issue(visit, id care.ID, written []object) {
@@ -47,7 +48,7 @@ func (f *fixture) ordinaryVisits() {
 	f.prescribe("drip", "b", "阿莫西林胶囊 1")
 	f.prescribe("skin", "c", "复方醋酸地塞米松乳膏 612", "左氧氟沙星滴眼液 607")
 	f.prescribe("gout", "d", "醋酸泼尼松片 1")
-	f.put(care.KindVisitNote, "advice", object{"person": "p1", "at": f.Now()})
+	f.put(chart.KindVisitNote, "advice", object{"person": "p1", "at": f.Now()})
 	f.sign("advice")
 	f.put(billing.KindSale, "s", object{"at": f.Now(), "takings": object{"cash": 10010}})
 }
@@ -60,7 +61,7 @@ func TestPrescribingIndicators(t *testing.T) {
 	f.put(prescription.KindStop, "a", object{"at": f.Now()})
 	f.expect(f.overview("", "v01").Prescribing, "East 4 25% 0% 25% 1.33")
 
-	gout := protocol.Ref{Kind: care.KindVisitNote, ID: "gout"}
+	gout := protocol.Ref{Kind: chart.KindVisitNote, ID: "gout"}
 	f.station.Seed(care.RetractionRef(gout), "p1", &care.Retraction{About: gout})
 	f.expect(f.overview("", "v01").Prescribing, "East 3 33.3% 0% 0% 1.5")
 
@@ -80,18 +81,18 @@ func TestAVisitCountsOnceAndOnlyWhenSignedOrPrescribed(t *testing.T) {
 	}
 	amoxicillin := []object{{"medicine": "m0", "name": "阿莫西林胶囊", "route": "1"}}
 	for _, note := range []care.ID{"first", "other", "unsigned"} {
-		f.put(care.KindVisitNote, note, object{"person": "p1", "at": f.Now()})
+		f.put(chart.KindVisitNote, note, object{"person": "p1", "at": f.Now()})
 	}
 	f.sign("first")
 	expect("East 1 0%")
 	f.sign("other")
 	expect("East 2 0%")
 
-	f.put(care.KindVisitNote, "adopted", object{"person": "p1", "at": f.Now(), "continues": "first"})
+	f.put(chart.KindVisitNote, "adopted", object{"person": "p1", "at": f.Now(), "continues": "first"})
 	f.sign("adopted")
 	f.issue("adopted", "a", amoxicillin)
 	expect("East 2 50%")
-	first := care.VisitRef("first")
+	first := chart.VisitRef("first")
 	f.station.Seed(care.RetractionRef(first), "p1", &care.Retraction{About: first})
 	expect("East 2 50%") // the continuation now stands for the visit
 

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
@@ -171,11 +172,11 @@ func openList(l *care.Look, systems []system) list.List[openRow] {
 
 // recordPages are the staff pages of the records that are uploaded, less the ID.
 var recordPages = map[protocol.Kind]string{
-	care.KindVisitNote: "/record/note/",
-	"prescription":     "/prescription/sheet/",
-	"referral":         "/referral/sheet/",
-	"appointment":      "/appointment/mine/",
-	"service-request":  "/order/sheet/",
+	chart.KindVisitNote: "/record/note/",
+	"prescription":      "/prescription/sheet/",
+	"referral":          "/referral/sheet/",
+	"appointment":       "/appointment/mine/",
+	"service-request":   "/order/sheet/",
 }
 
 // recordLink is empty if the viewer's role has no such page. The page itself applies the access rule.

@@ -124,11 +124,11 @@ func asks() care.Reaction {
 		if c.Site != r.Site() || len(c.Writes) == 0 {
 			return nil, nil
 		}
-		note, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(c.About().ID)) // an online case shares its note's ID
+		note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(c.About().ID)) // an online case shares its note's ID
 		if err != nil {
 			return nil, err
 		}
-		if withdrawn := care.Retracts(&c, care.VisitRef(c.About().ID)); withdrawn || note.Person == "" {
+		if withdrawn := care.Retracts(&c, chart.VisitRef(c.About().ID)); withdrawn || note.Person == "" {
 			return nil, nil
 		}
 		raw, err := protocol.Encode(&Visit{Note: c.About().ID, Person: note.Person, Site: note.Site, Doctor: note.By, At: note.At})

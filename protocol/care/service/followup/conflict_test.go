@@ -78,11 +78,11 @@ func TestALaterEditKeepsANotesOtherSideAndItsLabel(t *testing.T) {
 			f.conflicts()
 			var note record.Note
 			f.station.Look(func(r protocol.Reader) (err error) {
-				note, _, err = care.Read[record.Note](r, care.VisitRef(id))
+				note, _, err = care.Read[record.Note](r, chart.VisitRef(id))
 				return err
 			})
 			note.Illness = "五天"
-			f.station.Seed(care.VisitRef(id), "Chen", &note)
+			f.station.Seed(chart.VisitRef(id), "Chen", &note)
 		} else {
 			correct(f.station, desk)
 			correct(f.County(), portal)

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -215,7 +216,7 @@ func askToCorrectRecipients(d *care.Deed, person care.ID) error {
 	if err != nil {
 		return err
 	}
-	visited := slices.ContainsFunc(all, func(h protocol.Head) bool { return h.Ref.Kind == care.KindVisitNote })
+	visited := slices.ContainsFunc(all, func(h protocol.Head) bool { return h.Ref.Kind == chart.KindVisitNote })
 	if !visited || p.Home == "" {
 		return nil
 	}

@@ -31,11 +31,11 @@ func TestReviewListsWhatASiteWroteBeforeItHeardOfTheSeparation(t *testing.T) {
 		"separating HLC is ahead":   {atStation: true, ahead: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			kind := plain(care.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical)
+			kind := plain(chart.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical)
 			w := caretest.New(t, placesOf(), Service(), care.Service{
 				Name:        "notes",
 				Kinds:       []care.Kind{{Record: chart.Visit{}, KindSpec: kind}},
-				Contributes: []care.Contribution{chart.TimelineSource{Kind: care.KindVisitNote}},
+				Contributes: []care.Contribution{chart.TimelineSource{Kind: chart.KindVisitNote}},
 			})
 			v01 := w.Station("v01")
 			separator, writer := w.County(), v01
@@ -47,7 +47,7 @@ func TestReviewListsWhatASiteWroteBeforeItHeardOfTheSeparation(t *testing.T) {
 			w.Settle()
 			write := func(id care.ID) {
 				w.Advance(time.Hour)
-				writer.Seed(care.VisitRef(id), pair.Person, &chart.Visit{Person: pair.Person})
+				writer.Seed(chart.VisitRef(id), pair.Person, &chart.Visit{Person: pair.Person})
 				w.Advance(time.Hour)
 			}
 			write("before-the-link")

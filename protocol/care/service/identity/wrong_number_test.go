@@ -14,13 +14,13 @@ func TestRemovingANumberAfterAVisitOpensATask(t *testing.T) {
 	for visits := range 2 {
 		notes := care.Service{Name: "notes", Title: "病历", Kinds: []care.Kind{{
 			Record:   chart.Visit{},
-			KindSpec: plain(care.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical),
+			KindSpec: plain(chart.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical),
 		}}}
 		w := caretest.New(t, placesOf(), Service(), notes)
 		v01 := w.Station("v01")
 		id := registered(v01, byNumber(ownNumber, ""))
 		if visits > 0 {
-			v01.Seed(care.VisitRef("note"), id, &chart.Visit{Person: id})
+			v01.Seed(chart.VisitRef("note"), id, &chart.Visit{Person: id})
 		}
 		w.Advance(time.Hour)
 		correctAt(v01, id, func(in *Correction) { in.NoDocument = true })

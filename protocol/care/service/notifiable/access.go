@@ -6,11 +6,12 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // protectedPart finds the note, card or filing that makes a report specially protected, or nil.
 func protectedPart(r protocol.Reader, id care.ID) (*protocol.Head, error) {
-	for _, kind := range []protocol.Kind{care.KindVisitNote, KindCard, KindFiling} {
+	for _, kind := range []protocol.Kind{chart.KindVisitNote, KindCard, KindFiling} {
 		rec, err := r.Get(protocol.Ref{Kind: kind, ID: id})
 		if errors.Is(err, protocol.ErrNotFound) {
 			continue

@@ -131,10 +131,10 @@ type report struct {
 
 // diagnosisOf reads the diseases that a note suggests. A withdrawn note has no diagnosis, but keeps its code.
 func diagnosisOf(r protocol.Reader, id care.ID) (v chart.Visit, changed time.Time, found []disease, err error) {
-	if gone, err := care.Retracted(r, care.VisitRef(id)); gone || err != nil {
+	if gone, err := care.Retracted(r, chart.VisitRef(id)); gone || err != nil {
 		return v, changed, nil, err
 	}
-	v, rec, err := care.Read[chart.Visit](r, care.VisitRef(id))
+	v, rec, err := care.Read[chart.Visit](r, chart.VisitRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return v, changed, nil, nil
 	}

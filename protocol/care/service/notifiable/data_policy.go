@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 //go:embed fields.txt
@@ -52,7 +53,7 @@ var accessExceptions = []care.Exception{
 		Name:   "filer",
 		Waives: care.WaiveIfRecordOpened,
 		Roles:  []care.Role{care.CountyDoctor},
-		Kinds:  []protocol.Kind{KindCard, KindFiling, care.KindVisitNote},
+		Kinds:  []protocol.Kind{KindCard, KindFiling, chart.KindVisitNote},
 		For:    []protocol.ActionName{"notifiable.card", "notifiable.complete", "notifiable.file"},
 	},
 	{

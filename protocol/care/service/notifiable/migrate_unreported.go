@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // withinDeadline has a reaction answer a Change from before the upgrade only while a report on it can still be on time.
@@ -22,7 +23,7 @@ var unreportedNotes = care.UpgradePass{
 	Name:   "notifiable.unreported",
 	Effect: "The township gets a task for each notifiable diagnosis of the last 30 days that is not reported",
 	Pending: func(r protocol.Reader) (items []care.UpgradeItem, _ error) {
-		q := protocol.Query{Kind: care.KindVisitNote, Index: "all", From: r.Now().Add(-lookBack)}
+		q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: r.Now().Add(-lookBack)}
 		for after, more := "", true; more; more = after != "" {
 			page, next, err := care.List[struct{}](r, q, 1000, after)
 			if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 const actFollow protocol.ActionName = "notifiable.follow"
@@ -114,13 +115,13 @@ func affected(r protocol.Reader, note care.ID) ([]care.ID, error) {
 		return []care.ID{note}, err
 	}
 	later, err := care.IDs(r, protocol.Query{
-		Kind: care.KindVisitNote, Index: "person", Match: []string{string(card.Person)}, From: card.Diagnosed,
+		Kind: chart.KindVisitNote, Index: "person", Match: []string{string(card.Person)}, From: card.Diagnosed,
 	})
 	return append(later, note), err
 }
 
 func follower() care.Reaction {
-	watched := []protocol.Kind{care.KindVisitNote, KindCard, KindFiling}
+	watched := []protocol.Kind{chart.KindVisitNote, KindCard, KindFiling}
 	do := func(r protocol.Reader, c protocol.Change) (out []care.Request, _ error) {
 		var notes []care.ID
 		for _, w := range c.Writes {

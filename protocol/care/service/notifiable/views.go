@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
@@ -146,7 +147,7 @@ func (p *report) advice(l *care.Look) (*screen.Notice, error) {
 	case p.urgent():
 		n.Kind, n.Text = screen.Bad, "这种病须在 2 小时内报出。请马上电话报告乡镇卫生院和县疾控中心。"
 	}
-	ref := care.VisitRef(p.id)
+	ref := chart.VisitRef(p.id)
 	if !p.card.At.IsZero() {
 		ref.Kind = KindCard
 	}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // reportAgainTask follows a card that went with its withdrawn note. The right patient's note suggests again what its
@@ -28,7 +29,7 @@ func reportAgainID(note care.ID) care.ID { return care.ID(reportAgainTask.Reason
 // missingReportAgain is the task that the site of a withdrawn visit has yet to open, or nil. It names neither patient
 // nor disease.
 func missingReportAgain(r protocol.Reader, note care.ID) (*care.Task, error) {
-	withdrawn, err := care.Retracted(r, care.VisitRef(note))
+	withdrawn, err := care.Retracted(r, chart.VisitRef(note))
 	if err != nil {
 		return nil, err
 	}

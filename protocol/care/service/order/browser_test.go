@@ -244,13 +244,13 @@ func TestClaimingAgainInABrowser(t *testing.T) {
 			f.completeRefunds(first, 5040, 460)
 			b.Open("/order/sheet/" + string(first))
 			b.Check("rest", "重新办医保结算", "claim the rest again")
-			b.Open(care.OrderPath(bill(first)))
+			b.Open(billing.OrderPath(bill(first)))
 			b.Check("offer", "不办就全部自费", "Claim again")
 			b.Press("[action='/do/payment.start'] button")
 			if p := f.invoice(first).Payments[2]; p.Method != billing.PayInsurance || p.Fen != 800 || !p.Open() {
 				t.Errorf("the button started %+v", p)
 			}
-			b.Open(care.OrderPath(bill(first)))
+			b.Open(billing.OrderPath(bill(first)))
 			b.Check("attempt", "8.00", "8.00")
 		})
 	}

@@ -39,7 +39,7 @@ func (s *ServiceRequest) holdIfPregnant(r protocol.Reader, a *Application) error
 }
 
 // pregnancySources are the kinds whose records can bring a pregnancy into the patient summary.
-var pregnancySources = []protocol.Kind{care.KindPregnancy, care.KindVisitNote, care.KindStatement, care.KindRetraction}
+var pregnancySources = []protocol.Kind{care.KindPregnancy, chart.KindVisitNote, care.KindStatement, care.KindRetraction}
 
 // ordersToRescreen lists the upcoming orders of a person who is pregnant.
 func ordersToRescreen(r protocol.Reader, person care.ID) (ids []care.ID, _ error) {

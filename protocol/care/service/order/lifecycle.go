@@ -197,9 +197,9 @@ func (p Ports) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 					add(actAdvance, id)
 				}
 			}
-		case at.Kind == care.KindOrder:
+		case at.Kind == billing.KindOrder:
 			advancePaid(at.ID)
-		case at.Kind == care.KindPayment:
+		case at.Kind == billing.KindPayment:
 			paid, failed := care.ReadOrNone[billing.Payment](r, at)
 			err = errors.Join(err, failed)
 			if paid.State == billing.PaymentPaid {

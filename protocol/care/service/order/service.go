@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/bedside"
 )
 
@@ -194,7 +195,7 @@ func pages() []care.Page {
 		Path: "/order/mine", Channels: "kiosk", View: "order.mine", Template: "order/mine", Title: "我的检查和体检",
 	}, {
 		Path: sheetPath + "{id}", Channels: "kiosk,desk,portal", View: "order.sheet", Template: "order/sheet",
-		Title: "检查申请单", Live: []protocol.Kind{KindRequest, care.KindPayment, care.KindRefund}, NamesPatient: true,
+		Title: "检查申请单", Live: []protocol.Kind{KindRequest, billing.KindPayment, billing.KindRefund}, NamesPatient: true,
 	}, {
 		Path: personPath + "{person}", Channels: "desk,portal", View: "order.person", Template: "order/office", Title: "检查申请",
 	}, {

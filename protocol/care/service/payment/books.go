@@ -108,7 +108,7 @@ func (b Books) invoicesOf(r protocol.Reader, person care.ID) ([]*billing.Invoice
 		return nil, err
 	}
 	payments, err := care.All[billing.Payment](r, protocol.Query{
-		Kind: care.KindPayment, Index: "person", Match: []string{string(person)}, Latest: true,
+		Kind: billing.KindPayment, Index: "person", Match: []string{string(person)}, Latest: true,
 	})
 	var orders []care.ID
 	for i := range payments {

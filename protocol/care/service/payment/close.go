@@ -93,7 +93,7 @@ func (b Books) closeTill(d *care.Deed, in Count) error {
 func readShift(r protocol.Reader, t *joinedTill) (payers billing.Balance, entries []billing.Payment, err error) {
 	payers = t.Posted
 	err = t.eachEntry(r, func(at protocol.Ref, entry *billing.Payment) error {
-		if at.Kind == care.KindRefund {
+		if at.Kind == billing.KindRefund {
 			entry.Fen = -entry.Fen
 		}
 		payers.Move(entry.Method, entry.Fen)

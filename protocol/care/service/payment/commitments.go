@@ -29,13 +29,13 @@ var mandates = care.Commitments{
 
 // tills hands over the cash of a cashier who left before their daily close. Only their site may write the till.
 var tills = care.Commitments{
-	Kind: care.KindTill, Label: "未日结笔数", Roles: billing.Cashiers,
+	Kind: billing.KindTill, Label: "未日结笔数", Roles: billing.Cashiers,
 	OfStaff: func(r protocol.Reader, e care.Ending) ([]care.ID, error) {
-		ids, err := care.IDs(r, protocol.Query{Kind: care.KindTill, Index: "open"})
+		ids, err := care.IDs(r, protocol.Query{Kind: billing.KindTill, Index: "open"})
 		return slices.DeleteFunc(ids, func(id care.ID) bool { return !strings.HasSuffix(string(id), "."+string(e.Subject)) }), err
 	},
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		t, err := care.ReadOrNone[billing.Till](r, ref(care.KindTill, id))
+		t, err := care.ReadOrNone[billing.Till](r, ref(billing.KindTill, id))
 		if t.Entries == 0 || err != nil {
 			return nil, err
 		}

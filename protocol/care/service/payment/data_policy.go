@@ -27,14 +27,14 @@ func init() {
 		Labels:      kindLabels,
 		Protections: protections,
 		Exceptions:  accessExceptions,
-		Undelegated: []string{care.OrderPath("")}, // delegates see the fees that they may pay in the to-do list
+		Undelegated: []string{billing.OrderPath("")}, // delegates see the fees that they may pay in the to-do list
 	})
 }
 
 var kindLabels = map[protocol.Kind]care.KindLabel{
-	care.KindPayment: {Name: "缴费", News: "您有新的缴费消息"},
-	care.KindRefund:  {Name: "退款||upload", News: "您有新的退款消息"},
-	"pay-print":      {Name: "缴费凭证"},
+	billing.KindPayment: {Name: "缴费", News: "您有新的缴费消息"},
+	billing.KindRefund:  {Name: "退款||upload", News: "您有新的退款消息"},
+	"pay-print":         {Name: "缴费凭证"},
 }
 
 var protections = map[protocol.Kind]care.Protection{

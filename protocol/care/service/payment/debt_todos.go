@@ -35,7 +35,7 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 			out = append(out, care.ToDo{
 				Label:    "有费用还没有缴",
 				Icon:     "wallet",
-				Path:     care.OrderPath(order),
+				Path:     billing.OrderPath(order),
 				Subject:  dayOf(v.At),
 				Recorded: true,
 				Fen:      v.ByPayer().Owed,
@@ -47,7 +47,7 @@ func (b Books) debtToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ 
 
 // owedOrder is nil unless the patient owes on the order. It prices only one that its station lists as unpaid.
 func (b Books) owedOrder(r protocol.Reader, order care.ID) (*billing.Invoice, error) {
-	debt, err := care.ReadOrNone[billing.Debt](r, ref(care.KindDebt, order))
+	debt, err := care.ReadOrNone[billing.Debt](r, ref(billing.KindDebt, order))
 	if err != nil {
 		return nil, err
 	}

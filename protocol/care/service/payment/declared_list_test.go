@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/service/appointment"
 )
@@ -17,7 +18,7 @@ func TestAPatientsOrdersAreSearchedByAmount(t *testing.T) {
 	all := caretest.Show[Tables](f.v01, doctor, "payment.person", in)[0].Rows
 	in.Search = "25.50"
 	found := caretest.Show[Tables](f.v01, doctor, "payment.person", in)[0].Rows
-	if len(all) != 2 || len(found) != 1 || found[0].Cells[0].Href != care.OrderPath("appointment.a2") {
+	if len(all) != 2 || len(found) != 1 || found[0].Cells[0].Href != billing.OrderPath("appointment.a2") {
 		t.Errorf("of %v the search finds %v", all, found)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 )
 
 // mayPayFor refuses a resident who acts for somebody an order outside their errands. The fee for something specially
@@ -45,7 +46,7 @@ func protectedCharge(r protocol.Reader, c *billing.Charge) (bool, error) {
 	case onlineCase: // its errand already depends on who opened it
 		return false, nil
 	case billing.KindBill: // a bill needs no note
-		note, err := care.Unmasked(r).Get(care.VisitRef(c.Visit))
+		note, err := care.Unmasked(r).Get(chart.VisitRef(c.Visit))
 		if errors.Is(err, protocol.ErrNotFound) {
 			return false, nil
 		}

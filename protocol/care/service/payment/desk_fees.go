@@ -95,11 +95,11 @@ func (b Books) testFeeRows(l *care.Look) (rows []care.Task, _ error) {
 		}
 		if byStaff {
 			rows = append(rows, care.Task{
-				About:  ref(care.KindOrder, v.ID),
+				About:  ref(billing.KindOrder, v.ID),
 				Person: v.Person,
 				Words:  testFeeWords,
 				Fen:    v.Due,
-				Path:   care.OrderPath(v.ID),
+				Path:   billing.OrderPath(v.ID),
 				Opened: placed.At,
 			})
 		}

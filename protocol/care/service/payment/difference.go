@@ -174,10 +174,10 @@ func (b Books) resolve(d *care.Deed, in Resolution) error {
 }
 
 func (b Books) resolveRefund(d *care.Deed, f *Difference, in Resolution) error {
-	r, err := find[billing.Refund](d, care.KindRefund, f.Number)
+	r, err := find[billing.Refund](d, billing.KindRefund, f.Number)
 	if err == nil && in.Retry {
 		var p billing.Payment
-		if p, err = find[billing.Payment](d, care.KindPayment, r.Payment); err == nil {
+		if p, err = find[billing.Payment](d, billing.KindPayment, r.Payment); err == nil {
 			err = needConnector(d, &p)
 		}
 	}

@@ -18,10 +18,10 @@ var homeSummary = parts.HomeSummary{
 }
 
 var ordersToday = parts.HomeFigure("今日缴费订单", "receipt", "/payment/orders", func(l *care.Look) protocol.Query {
-	return care.QueryToday(l, care.KindOrder, "all")
+	return care.QueryToday(l, billing.KindOrder, "all")
 })
 
-var openTills = protocol.Query{Kind: care.KindTill, Index: "open"}
+var openTills = protocol.Query{Kind: billing.KindTill, Index: "open"}
 
 // takenMethods bring money in at once. The insurer's shares are a receivable, and a write-off brings nothing.
 var takenMethods = []billing.PayMethod{

@@ -74,7 +74,7 @@ func (b Books) confirmInsurance(d *care.Deed, in Confirmation) error {
 	}
 	p := current(v, d.Now())
 	if p == nil || p.Number != in.Payment || !p.Direct || p.State != billing.PaymentPending {
-		return protocol.Refuse("estimate-gone", "这次医保试算已经不能确认了，请看最新的结果").Offer(care.OrderPath(v.ID))
+		return protocol.Refuse("estimate-gone", "这次医保试算已经不能确认了，请看最新的结果").Offer(billing.OrderPath(v.ID))
 	}
 	return instruct(d, p.Number, v.Person, instructConfirm)
 }
@@ -165,7 +165,7 @@ func (b Books) selfPay(d *care.Deed, in Confirmation) error {
 	}
 	last := v.LastClaim()
 	if last == nil || last.Number != in.Payment || last.State == billing.PaymentPaid {
-		return protocol.Refuse("claim-changed", "医保结算有了新的结果，请重新核对").Offer(care.OrderPath(v.ID))
+		return protocol.Refuse("claim-changed", "医保结算有了新的结果，请重新核对").Offer(billing.OrderPath(v.ID))
 	}
 	return instruct(d, last.Number, v.Person, instructSelfPay)
 }
@@ -293,7 +293,7 @@ func followUpClaims(d *care.Deed, v *billing.Invoice) error {
 func claimTask(v *billing.Invoice, p *billing.Payment) care.Task {
 	task := care.Task{
 		Reason: "insurance", For: care.Doctor, Site: p.Site, Person: v.Person,
-		About: ref(care.KindOrder, v.ID), Path: care.OrderPath(v.ID),
+		About: ref(billing.KindOrder, v.ID), Path: billing.OrderPath(v.ID),
 	}
 	if p.Site == protocol.County {
 		task.For = care.Finance

@@ -108,7 +108,7 @@ func staleStep() error {
 // recordClaim takes each step once. So of two leaders only one stores a message ID, and only that one sends it.
 func (b Books) recordClaim(d *care.Deed, in ClaimStep) error {
 	c := &in.Claim
-	p, err := find[billing.Payment](d, care.KindPayment, c.Number)
+	p, err := find[billing.Payment](d, billing.KindPayment, c.Number)
 	if err != nil {
 		return err
 	}

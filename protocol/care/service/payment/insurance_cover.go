@@ -145,7 +145,7 @@ func (b Books) correctCover(d *care.Deed, in coverCorrection) error {
 		return err
 	}
 	if claim == nil || claim.Number != in.Payment {
-		return protocol.Refuse("claim-changed", "医保结算有了新的结果，请重新核对").Offer(care.OrderPath(v.ID))
+		return protocol.Refuse("claim-changed", "医保结算有了新的结果，请重新核对").Offer(billing.OrderPath(v.ID))
 	}
 	covers, err := knownCovers(d, v.Person)
 	if err != nil {

@@ -69,7 +69,7 @@ func proposedCover(
 	if v.Visit == "" || claim.Standing && sharesShown(v) {
 		return general, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return general, err
 	}
@@ -105,7 +105,7 @@ func coverHolds(r protocol.Reader, roster []care.Service, v *billing.Invoice, te
 	if terms.Cover.Code == "" || v.Visit == "" {
 		return terms.Person != "" && !terms.Dropped, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return false, err
 	}
@@ -164,7 +164,7 @@ func (b Books) BridgeNeedsCovers(r protocol.Reader, roster []care.Service, p *bi
 	if v.Visit == "" {
 		return false, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return false, err
 	}
@@ -179,7 +179,7 @@ type ListedCovers struct {
 }
 
 func recordCovers(d *care.Deed, in ListedCovers) error {
-	p, err := find[billing.Payment](d, care.KindPayment, in.Number)
+	p, err := find[billing.Payment](d, billing.KindPayment, in.Number)
 	if err != nil {
 		return err
 	}

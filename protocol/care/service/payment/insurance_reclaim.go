@@ -30,7 +30,7 @@ func settledByBridge(p *billing.Payment) bool {
 // reclaimToDos is a care.ToDoList. It names no subject, because a proxy may not be entrusted with the order.
 func (b Books) reclaimToDos(r protocol.Reader, person care.ID) (out []care.ToDo, _ error) {
 	since := r.Now().AddDate(0, 0, -parts.ToDoDays)
-	q := protocol.Query{Kind: care.KindPayment, Index: "person", Match: []string{string(person)}, From: since}
+	q := protocol.Query{Kind: billing.KindPayment, Index: "person", Match: []string{string(person)}, From: since}
 	payments, err := care.All[billing.Payment](r, q)
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func (b Books) reclaimToDos(r protocol.Reader, person care.ID) (out []care.ToDo,
 			return nil, err
 		}
 		if reclaimable(v) {
-			out = append(out, care.ToDo{Label: reclaimLabel, Icon: "shield-check", Path: care.OrderPath(v.ID)})
+			out = append(out, care.ToDo{Label: reclaimLabel, Icon: "shield-check", Path: billing.OrderPath(v.ID)})
 		}
 	}
 	return out, nil

@@ -20,7 +20,7 @@ var settledClaims = care.Derivation{
 	Kind:     KindDifference,
 	Source:   KindClaim,
 	By:       "number",
-	Inputs:   []protocol.Kind{care.KindVisitNote, kindProblemStatus},
+	Inputs:   []protocol.Kind{chart.KindVisitNote, kindProblemStatus},
 	Appended: []protocol.Kind{kindProblemStatus},
 	Action: care.Action{
 		Name: "payment.reconcile-claim", Title: "核对医保结算的参保人和诊断", Purpose: care.ForPayment, Lane: protocol.Administrative,
@@ -55,14 +55,14 @@ func (c *Claim) diagnosisCorrected(d *care.Deed) (bool, error) {
 	if c.Note == "" {
 		return false, nil
 	}
-	note, _, err := care.Read[chart.Visit](d, care.VisitRef(c.Note))
+	note, _, err := care.Read[chart.Visit](d, chart.VisitRef(c.Note))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	history, err := d.History(care.VisitRef(c.Note))
+	history, err := d.History(chart.VisitRef(c.Note))
 	if err != nil {
 		return false, fmt.Errorf("read a claim's note: %w", err)
 	}
@@ -83,7 +83,7 @@ func (c *Claim) list(d *care.Deed, t DifferenceType, wrong bool) error {
 	if !wrong || c.Stage == ClaimCancelled {
 		return clearDifference(d, t, c.Number)
 	}
-	p, err := find[billing.Payment](d, care.KindPayment, c.Number)
+	p, err := find[billing.Payment](d, billing.KindPayment, c.Number)
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ var termsTask = care.TaskType{
 	Reason:       "insurance-terms",
 	Label:        "核对医保待遇",
 	For:          []care.Role{care.Doctor},
-	Paths:        []string{care.OrderPath("{id}")},
+	Paths:        []string{billing.OrderPath("{id}")},
 	Within:       7 * 24 * time.Hour,
 	OpensChart:   true,
 	ClosedByHand: true,
@@ -57,7 +57,7 @@ func openReviews(r protocol.Reader, v *billing.Invoice) (out []care.ID, _ error)
 // another village's counter have none, so their sales go to the patient's own station.
 func reviewSite(r protocol.Reader, v *billing.Invoice) (protocol.Site, error) {
 	r = care.Unmasked(r) // it gives only a site
-	note, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return "", err
 	}
@@ -95,7 +95,7 @@ func followUpTerms(d *care.Deed, v *billing.Invoice) error {
 		return nil
 	}
 	return termsTask.Open(d, wanted, care.Task{
-		Site: site, Person: v.Person, About: ref(care.KindOrder, v.ID), Path: care.OrderPath(v.ID),
+		Site: site, Person: v.Person, About: ref(billing.KindOrder, v.ID), Path: billing.OrderPath(v.ID),
 		Words: "有一笔医保结算可能少报了。请核对待遇类别和限定支付条件，不用改的标记办结",
 	}, v.Scopes()...)
 }
@@ -128,7 +128,7 @@ func wantedReview(r protocol.Reader, roster []care.Service, v *billing.Invoice, 
 	if site == "" || !v.Insured || !v.Settlement.Direct {
 		return "", nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(v.Visit))
+	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))
 	if err != nil {
 		return "", err
 	}

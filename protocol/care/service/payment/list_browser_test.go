@@ -46,7 +46,7 @@ func busyDay(t *testing.T) pagetest.Sites {
 		lines := []billing.BillLine{{Type: billing.LineVisitFee, Quantity: 1, Fen: 1050}}
 		county.Seed(billing.SaleRef(id), person, &billing.Sale{Person: person, Order: order, Place: place, Site: site, At: now, Lines: lines})
 		county.Seed(billing.BillRef(id), person, &billing.Bill{Person: person, Place: place, Site: site, At: now, Sales: []care.ID{id}})
-		county.Seed(protocol.Ref{Kind: care.KindPayment, ID: id}, person, &billing.Payment{
+		county.Seed(protocol.Ref{Kind: billing.KindPayment, ID: id}, person, &billing.Payment{
 			Number: id, Order: order, Person: person, Method: method, Fen: 1050, State: billing.PaymentPaid, Site: site, At: now, Settled: now,
 		})
 	}
@@ -86,7 +86,7 @@ func TestOrdersAreFoundByDayPlaceMethodNameAndNumber(t *testing.T) {
 func TestOrdersListARefundOnItsOwnDay(t *testing.T) {
 	sites := busyDay(t)
 	county, then := sites.County, sites.Now().AddDate(0, 0, -1)
-	county.Seed(protocol.Ref{Kind: care.KindRefund, ID: "R1"}, "p1", &billing.Refund{
+	county.Seed(protocol.Ref{Kind: billing.KindRefund, ID: "R1"}, "p1", &billing.Refund{
 		Number: "R1", Order: "bill.P7", Payment: "P7", Person: "p1", Method: billing.PayCash, Fen: 300,
 		State: billing.RefundDone, At: then, Settled: then,
 	})

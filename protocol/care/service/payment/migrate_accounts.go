@@ -39,10 +39,10 @@ func (b Books) oldDifferences(r protocol.Reader) (out []care.UpgradeItem, err er
 			return nil
 		}
 		q, err := Request(ActFlag, Finding{Difference: f})
-		out = append(out, care.UpgradeItem{About: ref(care.KindOrder, order), Note: string(t), Request: q})
+		out = append(out, care.UpgradeItem{About: ref(billing.KindOrder, order), Note: string(t), Request: q})
 		return err
 	}
-	err = each(r, protocol.Query{Kind: care.KindOrder, Index: "all"}, func(id care.ID, o *billing.Order) error {
+	err = each(r, protocol.Query{Kind: billing.KindOrder, Index: "all"}, func(id care.ID, o *billing.Order) error {
 		if o.Waived == 0 {
 			return nil
 		}

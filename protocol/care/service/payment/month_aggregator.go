@@ -185,9 +185,9 @@ func sourceOf(r protocol.Reader, written protocol.Ref) (source care.ID, sale []c
 	switch written.Kind {
 	case KindClose, KindClaim:
 		return care.OrderID(written), nil, nil
-	case care.KindOrder:
+	case billing.KindOrder:
 		return written.ID, nil, nil
-	case billing.KindSale, care.KindPayment, care.KindRefund:
+	case billing.KindSale, billing.KindPayment, billing.KindRefund:
 		record, err := care.ReadOrNone[billing.Sale](r, written) // all three name their order alike
 		if written.Kind == billing.KindSale && record.Of == "" {
 			sale = []care.ID{written.ID}

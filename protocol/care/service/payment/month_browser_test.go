@@ -46,7 +46,7 @@ func closedMonth(t *testing.T) pagetest.Sites {
 			id := care.ID(fmt.Sprint(site, n))
 			p := billing.Payment{Number: id, Order: "bill." + id, Method: method, Fen: 1234550, State: billing.PaymentPaid}
 			p.Site, p.At, p.Settled = site, w.Now(), w.Now()
-			station.Seed(protocol.Ref{Kind: care.KindPayment, ID: id}, "p1", &p)
+			station.Seed(protocol.Ref{Kind: billing.KindPayment, ID: id}, "p1", &p)
 		}
 	}
 	count()

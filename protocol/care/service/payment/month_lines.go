@@ -158,7 +158,7 @@ func (o *orderHistory) readWaivers(r protocol.Reader) error {
 	if o.Order.Waived == 0 {
 		return nil
 	}
-	revisions, err := r.History(ref(care.KindOrder, o.ID))
+	revisions, err := r.History(ref(billing.KindOrder, o.ID))
 	var before care.Fen
 	for i := range revisions {
 		var then billing.Order

@@ -14,7 +14,7 @@ type recipient struct {
 	path   string
 }
 
-func addressee(v *billing.Invoice) recipient { return recipient{v.Person, care.OrderPath(v.ID)} }
+func addressee(v *billing.Invoice) recipient { return recipient{v.Person, billing.OrderPath(v.ID)} }
 
 // tell notifies a person once per record and reason. Money is booked even if their record has not arrived.
 func tell(d *care.Deed, to recipient, about protocol.Ref, reason, text string) error {
@@ -32,7 +32,7 @@ func notifyResults(d *care.Deed, v *billing.Invoice) error {
 		errs = append(errs, tell(d, addressee(v), about, reason, fmt.Sprintf(text, fen.Yuan())))
 	}
 	for _, p := range v.Payments {
-		about := ref(care.KindPayment, p.Number)
+		about := ref(billing.KindPayment, p.Number)
 		switch {
 		case p.Received() > 0 && paidByInsurer(p.Method):
 			announce(about, "paid", "医保已经为您支付 %s 元，可以在“缴费和退款”里查看。", p.Received())
@@ -43,7 +43,7 @@ func notifyResults(d *care.Deed, v *billing.Invoice) error {
 		}
 	}
 	for _, r := range v.Refunds {
-		about := ref(care.KindRefund, r.Number)
+		about := ref(billing.KindRefund, r.Number)
 		movesMoney := r.Fen > 0 && r.Method != billing.PayWriteOff
 		switch {
 		case r.State != billing.RefundDone || r.Method.AtCounter() || !movesMoney:

@@ -15,7 +15,7 @@ func (c *Close) BelongsTo(care.ID) care.Owner { return care.Owner{Site: c.Site, 
 
 func (f *Filing) BelongsTo(care.ID) care.Owner { return care.Owner{Place: f.Place} }
 
-func (*Claim) BelongsTo(id care.ID) care.Owner { return care.With(ref(care.KindPayment, id)) }
+func (*Claim) BelongsTo(id care.ID) care.Owner { return care.With(ref(billing.KindPayment, id)) }
 
 func (u *Upload) BelongsTo(care.ID) care.Owner { return care.With(ref(billing.KindSale, u.Sale)) }
 

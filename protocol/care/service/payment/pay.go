@@ -141,7 +141,7 @@ func (b Books) giveCode(d *care.Deed, in Code) error {
 	}
 	p := current(v, d.Now())
 	if p == nil || p.State != billing.PaymentNeedsCode {
-		return protocol.Refuse("no-code-wanted", "现在不用输入验证码，请返回重新选择支付方式").Offer(care.OrderPath(v.ID))
+		return protocol.Refuse("no-code-wanted", "现在不用输入验证码，请返回重新选择支付方式").Offer(billing.OrderPath(v.ID))
 	}
 	if !bankCode.MatchString(in.Code) {
 		return protocol.Refuse("bad-code", "请输入银行短信里的 6 位数字").OnField("code")
@@ -164,7 +164,7 @@ type Numbered struct {
 
 // applyInstruction hands the payment or mandate that an Instruction concerns to the connector.
 func (b Books) applyInstruction(d *care.Deed, in Numbered) error {
-	p, err := care.ReadOrNone[billing.Payment](d, ref(care.KindPayment, in.Number))
+	p, err := care.ReadOrNone[billing.Payment](d, ref(billing.KindPayment, in.Number))
 	if err != nil {
 		return err
 	}

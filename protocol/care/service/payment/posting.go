@@ -23,9 +23,9 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 	for i := range c.Writes {
 		at := c.Writes[i].Ref
 		if at.Kind == KindInstruction {
-			at.Kind = care.KindPayment
+			at.Kind = billing.KindPayment
 		}
-		if at.Kind != care.KindPayment && at.Kind != care.KindRefund {
+		if at.Kind != billing.KindPayment && at.Kind != billing.KindRefund {
 			continue
 		}
 		entry, err := care.ReadOrNone[ByOrder](r, at)
@@ -54,7 +54,7 @@ func (b Books) postings(r protocol.Reader, c protocol.Change) (out []care.Reques
 
 // unposted gives an order that this site sold and whose balance has changed, or nil.
 func (b Books) unposted(r protocol.Reader, order care.ID) (*billing.Invoice, error) {
-	debt, err := care.ReadOrNone[billing.Debt](r, ref(care.KindDebt, order))
+	debt, err := care.ReadOrNone[billing.Debt](r, ref(billing.KindDebt, order))
 	if err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@ func (b Books) react(r protocol.Reader, c protocol.Change) (out []care.Request, 
 
 // affected names the order that a write concerns, or "". Records that nobody tried to pay have none.
 func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err error) {
-	if at.Kind == care.KindPayment || at.Kind == care.KindRefund {
+	if at.Kind == billing.KindPayment || at.Kind == billing.KindRefund {
 		entry, _, err := care.Read[billing.Payment](r, at) // a refund names its order alike
 		if entry.EstimateOf != "" {
 			return "", err
@@ -89,7 +89,7 @@ func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err 
 		if err != nil {
 			return "", err
 		}
-		if _, err := r.Heads(ref(care.KindOrder, care.OrderID(c.About))); err != nil {
+		if _, err := r.Heads(ref(billing.KindOrder, care.OrderID(c.About))); err != nil {
 			return "", err
 		}
 		return care.OrderID(c.About), nil
@@ -102,7 +102,7 @@ func expired(r protocol.Reader) (out []care.Request, err error) {
 	if r.Site() != protocol.County {
 		return nil, nil
 	}
-	for rec, err := range care.Every(r, protocol.Query{Kind: care.KindOrder, Index: "review", To: r.Now(), Shut: true}) {
+	for rec, err := range care.Every(r, protocol.Query{Kind: billing.KindOrder, Index: "review", To: r.Now(), Shut: true}) {
 		if err != nil {
 			return nil, err
 		}

@@ -60,12 +60,12 @@ func kinds() []care.Kind {
 	shift, method := by("shift", "at", "shift"), by("method", "at", "method")
 	undated := protocol.Index{Name: "undated", Fields: []string{"active", "undated"}, Prefix: true}
 	return []care.Kind{
-		kind(care.KindOrder, billing.Order{}, personal, all, by("number", "", "number"), by("review", "review")),
-		kind(care.KindPayment, billing.Payment{}, personal, person, order, active, settled, shift, method),
-		kind(care.KindRefund, billing.Refund{}, personal, order, active, settled, shift),
-		kind(care.KindTill, joinedTill{}, internal, by("open", "since")),
+		kind(billing.KindOrder, billing.Order{}, personal, all, by("number", "", "number"), by("review", "review")),
+		kind(billing.KindPayment, billing.Payment{}, personal, person, order, active, settled, shift, method),
+		kind(billing.KindRefund, billing.Refund{}, personal, order, active, settled, shift),
+		kind(billing.KindTill, joinedTill{}, internal, by("open", "since")),
 		kind(KindClose, Close{}, personal, all, by("cashier", "at", "site", "by")),
-		kind(care.KindDebt, billing.Debt{}, personal, by("open", "at", "site", "open")),
+		kind(billing.KindDebt, billing.Debt{}, personal, by("open", "at", "site", "open")),
 		kind(KindSettings, Settings{}, protocol.ClassPublic),
 		kind(KindMandate, Mandate{}, personal, person, active, method),
 		kind(KindToken, Token{}, protocol.ClassSensitive),
@@ -114,12 +114,12 @@ func putPayment(d *care.Deed, p *billing.Payment, scopes ...protocol.Scope) erro
 	if !p.Open() {
 		p.URL = ""
 	}
-	return put(d, ref(care.KindPayment, p.Number), p.Person, p, scopes...)
+	return put(d, ref(billing.KindPayment, p.Number), p.Person, p, scopes...)
 }
 
 func putRefund(d *care.Deed, r *billing.Refund, scopes ...protocol.Scope) error {
 	r.Active = r.State == billing.RefundPending
-	return put(d, ref(care.KindRefund, r.Number), r.Person, r, scopes...)
+	return put(d, ref(billing.KindRefund, r.Number), r.Person, r, scopes...)
 }
 
 // each visits every match of a query, a page at a time.

@@ -53,7 +53,7 @@ func wrongAmount() error { return protocol.Refuse(CodeWrongAmount, "金额不一
 
 // News returns the payment if the result changes it, nil if it does not, or a refusal if the two do not match.
 func (in Result) News(r protocol.Reader) (*billing.Payment, error) {
-	p, err := find[billing.Payment](r, care.KindPayment, in.Number)
+	p, err := find[billing.Payment](r, billing.KindPayment, in.Number)
 	_, missing := protocol.AsRefusal(err)
 	switch {
 	case err != nil && !missing:
@@ -75,7 +75,7 @@ func (in Result) News(r protocol.Reader) (*billing.Payment, error) {
 
 // ifUnrefunded returns a payment that has no refund. The county's own refunds also make a trade look reversed.
 func ifUnrefunded(r protocol.Reader, p *billing.Payment) (*billing.Payment, error) {
-	q := protocol.Query{Kind: care.KindRefund, Index: "order", Match: []string{string(p.Order)}, Shut: true}
+	q := protocol.Query{Kind: billing.KindRefund, Index: "order", Match: []string{string(p.Order)}, Shut: true}
 	refunds, err := care.All[billing.Refund](r, q)
 	if err != nil {
 		return nil, err
@@ -170,7 +170,7 @@ type RefundResult struct {
 
 // News is as Result.News.
 func (in RefundResult) News(r protocol.Reader) (*billing.Refund, error) {
-	refund, err := find[billing.Refund](r, care.KindRefund, in.Number)
+	refund, err := find[billing.Refund](r, billing.KindRefund, in.Number)
 	_, missing := protocol.AsRefusal(err)
 	switch done := in.State == billing.RefundDone; {
 	case err != nil && !missing:
@@ -212,7 +212,7 @@ func (b Books) recordRefund(d *care.Deed, in RefundResult) error {
 			return err
 		}
 	}
-	p, err := find[billing.Payment](d, care.KindPayment, r.Payment)
+	p, err := find[billing.Payment](d, billing.KindPayment, r.Payment)
 	if err != nil {
 		return err
 	}

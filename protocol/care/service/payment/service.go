@@ -64,7 +64,7 @@ func Service(roster []care.Service) care.Service {
 			homeSummary, ordersToday, mandates, tills,
 			b.reviewOldOrders(),
 			care.ChartLink{Label: "收费和退费", Icon: "wallet", Path: "/payment/person/"},
-			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, care.KindTill}},
+			care.WorkCounts{Count: workCounts, Live: []protocol.Kind{KindDifference, billing.KindTill}},
 			care.WorkCounts{Count: b.kioskFeeCount, HomeOnly: true},
 			care.HomeQueue{Role: care.Cashier, Rows: b.testFeeRows},
 			care.HomeQueue{Role: care.Doctor, Rows: b.testFeeRows},
@@ -191,7 +191,7 @@ func pages() []care.Page {
 		return p
 	}
 	const item = billing.PaymentItem
-	errand := []protocol.Kind{care.KindPayment, care.KindRefund, onlineCase, bookingKind, testKind}
+	errand := []protocol.Kind{billing.KindPayment, billing.KindRefund, onlineCase, bookingKind, testKind}
 	return []care.Page{
 		entry(page("kiosk", "", "mine", "mine", "缴费和退款", ""), "wallet", "交挂号费、药费，查记录", 83, item),
 		page("kiosk", "/order/{order}", "order", "order", "缴费", "/payment", errand...),
@@ -201,7 +201,7 @@ func pages() []care.Page {
 		page("kiosk", "/credit", "credit", "mandates", "信用就医", "/payment", KindMandate),
 
 		page("desk", "/person/{person}", "person", "tables", "收费和退费", ""),
-		page("desk,portal", "/order/{order}", "order", "order", "缴费", "", care.KindPayment, care.KindRefund, screen.LivePrintJobs),
+		page("desk,portal", "/order/{order}", "order", "order", "缴费", "", billing.KindPayment, billing.KindRefund, screen.LivePrintJobs),
 		entry(page("desk", "/till", "till", "till", "现金日结", ""), "wallet", "清点现金并交账", 47, ""),
 		page("desk,portal", "/till/history", "till-history", "tables", "日结记录", tillPath),
 		entry(page("portal", "/claims", "claims", "claims", "医保月度应收", ""), "shield-check", "", 56, ""),

@@ -68,7 +68,7 @@ func disclosures(r protocol.Reader, from, to time.Time) (out []care.Share, err e
 		return err
 	}
 	err = errors.Join(
-		list(care.KindPayment, billing.PayInsurance, "姓名、证件号、诊断和费用明细"),
+		list(billing.KindPayment, billing.PayInsurance, "姓名、证件号、诊断和费用明细"),
 		list(KindMandate, billing.PayCredit, "姓名和证件号"),
 	)
 	return out, err

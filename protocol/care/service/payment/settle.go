@@ -137,8 +137,8 @@ func requestCashBack(d *care.Deed, v *billing.Invoice) error {
 			err = put(d, at, v.Person, &task, v.Scopes()...)
 		case task.State != "open":
 			task = care.Task{
-				Reason: "cash-refund", For: care.Doctor, Site: p.Site, About: ref(care.KindOrder, v.ID), Person: v.Person,
-				Words: "有一笔现金要退还给居民", Path: care.OrderPath(v.ID), Opened: d.Now(), State: "open",
+				Reason: "cash-refund", For: care.Doctor, Site: p.Site, About: ref(billing.KindOrder, v.ID), Person: v.Person,
+				Words: "有一笔现金要退还给居民", Path: billing.OrderPath(v.ID), Opened: d.Now(), State: "open",
 				Fen: v.Surplus[p.Number],
 			}
 			if p.Method != billing.PayCash {
@@ -157,7 +157,7 @@ func requestCashBack(d *care.Deed, v *billing.Invoice) error {
 }
 
 func announceCashBack(d *care.Deed, v *billing.Invoice, p *billing.Payment) error {
-	about, reason := ref(care.KindPayment, p.Number), fmt.Sprintf("cash-refund.%d", refundsOf(v, p.Number))
+	about, reason := ref(billing.KindPayment, p.Number), fmt.Sprintf("cash-refund.%d", refundsOf(v, p.Number))
 	text := "您有一笔费用可以退还，共 %s 元，请到交钱的地方办理。"
 	if p.Method == billing.PayCash {
 		text = "您有一笔现金可以退还，共 %s 元，请到交钱的地方领取。"
@@ -189,11 +189,11 @@ func shareEntries(d *care.Deed, v *billing.Invoice) error {
 	var refs []protocol.Ref
 	for _, p := range v.Payments {
 		if p.State == billing.PaymentPaid {
-			refs = append(refs, ref(care.KindPayment, p.Number))
+			refs = append(refs, ref(billing.KindPayment, p.Number))
 		}
 	}
 	for _, r := range v.Refunds {
-		refs = append(refs, ref(care.KindRefund, r.Number))
+		refs = append(refs, ref(billing.KindRefund, r.Number))
 	}
 	for _, at := range refs {
 		rec, err := d.Get(at)
@@ -231,7 +231,7 @@ func putOrder(d *care.Deed, v *billing.Invoice) error {
 	if err != nil {
 		return err
 	}
-	at := ref(care.KindOrder, v.ID)
+	at := ref(billing.KindOrder, v.ID)
 	if rec, err := d.Get(at); err == nil && slices.Equal(rec.Head().Value, value) && slices.Equal(rec.Head().Scopes, v.Scopes()) {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 )
 
 // A task's ID is one of these and its payment's number.
@@ -20,13 +21,13 @@ const (
 // None follows a move: the money is in the drawer of the station that took it.
 func (b Books) taskTypes(roster []care.Service) care.TaskTypeList {
 	// Any other change of a price reaches the tasks through the order, which the county then revises.
-	reads := []protocol.Kind{care.KindOrder, care.KindPayment, care.KindRefund, billing.KindSale, KindInstruction}
+	reads := []protocol.Kind{billing.KindOrder, billing.KindPayment, billing.KindRefund, billing.KindSale, KindInstruction}
 	for _, source := range b {
 		reads = append(reads, source.Kind)
 	}
 	terms := termsTask
 	terms.OpenWhile = care.TaskRule{
-		Reads: append([]protocol.Kind{billing.KindClaimTerms, billing.KindClaimAnswer, care.KindVisitNote}, reads...),
+		Reads: append([]protocol.Kind{billing.KindClaimTerms, billing.KindClaimAnswer, chart.KindVisitNote}, reads...),
 		Result: func(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 			return b.termsSettled(r, roster, id, t)
 		},
@@ -35,7 +36,7 @@ func (b Books) taskTypes(roster []care.Service) care.TaskTypeList {
 		Reason:     "cash-refund",
 		Label:      "待退款",
 		For:        []care.Role{care.Doctor, care.Finance},
-		Paths:      []string{care.OrderPath("{id}")},
+		Paths:      []string{billing.OrderPath("{id}")},
 		Within:     3 * 24 * time.Hour,
 		OpensChart: true,
 		Sides:      paidTwice,
@@ -45,7 +46,7 @@ func (b Books) taskTypes(roster []care.Service) care.TaskTypeList {
 		Reason:     "insurance",
 		Label:      "医保结算跟进",
 		For:        []care.Role{care.Doctor, care.Finance},
-		Paths:      []string{care.OrderPath("{id}")},
+		Paths:      []string{billing.OrderPath("{id}")},
 		Within:     7 * 24 * time.Hour,
 		OpensChart: true,
 		OpenWhile:  care.TaskRule{Reads: reads, Result: b.claimSettled},

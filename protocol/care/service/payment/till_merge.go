@@ -93,7 +93,7 @@ func (t *joinedTill) eachEntry(r protocol.Reader, visit func(protocol.Ref, *bill
 	if t.Shift == "" {
 		return nil
 	}
-	for _, kind := range []protocol.Kind{care.KindRefund, care.KindPayment} {
+	for _, kind := range []protocol.Kind{billing.KindRefund, billing.KindPayment} {
 		for _, shift := range append([]care.ID{t.Shift}, t.Joined...) {
 			q := protocol.Query{Kind: kind, Index: "shift", Match: []string{string(shift)}}
 			err := each(r, q, func(id care.ID, entry *billing.Payment) error {

@@ -33,7 +33,7 @@ func (b Books) personPage(l *care.Look, in personInput) (Tables, error) {
 		if nothingToPay(v) && len(v.Items) == 0 { // a free sale stays, since it can be returned
 			continue
 		}
-		title := screen.Cell{Text: v.Title, Href: care.OrderPath(v.ID)}
+		title := screen.Cell{Text: v.Title, Href: billing.OrderPath(v.ID)}
 		rows = append(rows, list.Values{Cells: []any{title, v.At, v.Total(), orderMark(v)}})
 	}
 	t, err := list.List[list.Values]{

@@ -42,7 +42,7 @@ func (b Books) withholdInsurerText(r protocol.Reader, f *Difference) error {
 		e := &f.Entries[i]
 		var paid billing.Payment
 		if e.Payment != "" {
-			if paid, err = care.ReadOrNone[billing.Payment](r, ref(care.KindPayment, e.Payment)); err != nil {
+			if paid, err = care.ReadOrNone[billing.Payment](r, ref(billing.KindPayment, e.Payment)); err != nil {
 				return fmt.Errorf("read the payment of a differing entry: %w", err)
 			}
 		}

@@ -85,7 +85,7 @@ func (b Books) dueWith(l *care.Look, paid *billing.Invoice) ([]screen.Button, er
 		related := v.Visit != "" && v.Visit == paid.Visit || forTests(v) && forTests(paid)
 		due := related && v.Payable() && !v.AwaitsInsurance()
 		if due && mayPayFor(l, l.Actor, v) == nil {
-			href := cmp.Or(v.Path, care.OrderPath(v.ID)) // a prescription may need its pickup place first
+			href := cmp.Or(v.Path, billing.OrderPath(v.ID)) // a prescription may need its pickup place first
 			return []screen.Button{{Label: "还有一笔，接着缴", Icon: "wallet", Href: href}}, nil
 		}
 	}
@@ -116,7 +116,7 @@ func remainderMethod(l *care.Look, v *billing.Invoice) (billing.PayMethod, error
 		return "", nil
 	}
 	recent, _, err := care.First[billing.Payment](l, protocol.Query{ // an older one is no habit
-		Kind: care.KindPayment, Index: "person", Match: []string{string(v.Person)}, Latest: true,
+		Kind: billing.KindPayment, Index: "person", Match: []string{string(v.Person)}, Latest: true,
 	}, maxAttempts)
 	at := slices.IndexFunc(recent, func(p care.Found[billing.Payment]) bool {
 		return p.Value.Received() > 0 && p.Value.Method != billing.PayInsurance

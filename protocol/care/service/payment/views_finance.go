@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/screen"
 )
@@ -120,7 +121,7 @@ func (b Books) differencePage(l *care.Look, in differenceInput) (DifferencePage,
 	add("对方说明", f.Detail)
 	p.Entries = differingEntries(f.Entries)
 	if p.Advice.Kind = screen.Warn; f.Order != "" {
-		p.Advice.Action = &screen.Button{Label: "看缴费记录", Href: care.OrderPath(f.Order)}
+		p.Advice.Action = &screen.Button{Label: "看缴费记录", Href: billing.OrderPath(f.Order)}
 	}
 	switch {
 	case f.State == differenceDone:

@@ -225,7 +225,7 @@ func (p *OrderPage) insuranceTiles(l *care.Look, v *billing.Invoice, settings *S
 		out = append(out, screen.Tile{
 			Label: label, Icon: "shield-check", Note: note, Action: "/do/payment.start",
 			Fields: hidden("order", string(v.ID), "shown", fmt.Sprint(int64(v.Due)), "method", string(billing.PayInsurance),
-				"bridge", fmt.Sprint(bridge), "next", care.OrderPath(v.ID)),
+				"bridge", fmt.Sprint(bridge), "next", billing.OrderPath(v.ID)),
 		})
 	}
 	label, note := methodNames[billing.PayInsurance], "姓名、证件号、诊断和费用明细会交给医保"

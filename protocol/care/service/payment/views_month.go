@@ -205,7 +205,7 @@ func (f monthFigure) entries(r protocol.Reader) iter.Seq2[entryRow, error] {
 }
 
 func (e *entryRow) fill(r protocol.Reader) error {
-	order, err := care.ReadOrNone[billing.Order](r, ref(care.KindOrder, e.source))
+	order, err := care.ReadOrNone[billing.Order](r, ref(billing.KindOrder, e.source))
 	if err != nil {
 		return err
 	}

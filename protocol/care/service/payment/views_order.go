@@ -136,7 +136,7 @@ func (b Books) orderPage(l *care.Look, in orderInput) (OrderPage, error) {
 		return OrderPage{}, err
 	}
 	l.Saw(v.Person, 1)
-	p := OrderPage{ID: v.ID, Href: care.OrderPath(v.ID), Status: status(v, l.Actor.Role), Entries: entries(v, l.Actor.Role), page: in.Page}
+	p := OrderPage{ID: v.ID, Href: billing.OrderPath(v.ID), Status: status(v, l.Actor.Role), Entries: entries(v, l.Actor.Role), page: in.Page}
 	if p.Summary, err = receipt(l, v); err != nil {
 		return p, err
 	}
@@ -319,7 +319,7 @@ func (p *OrderPage) methodTiles(l *care.Look, v *billing.Invoice) (out []screen.
 		if slices.Contains(settings.Methods, m) && amountFor(v, m) > 0 {
 			out = append(out, screen.Tile{Label: label, Icon: icon, Note: note, Action: "/do/payment.start", Fields: hidden(
 				"order", string(v.ID), "shown", fmt.Sprint(int64(v.Due)), "method", string(m), "mandate", string(mandate),
-				"next", care.OrderPath(v.ID),
+				"next", billing.OrderPath(v.ID),
 			)})
 		}
 	}

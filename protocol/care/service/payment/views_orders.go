@@ -41,8 +41,8 @@ type orderRow struct {
 // query selects the order of a typed order, payment or refund number, whatever its date, or else the period's orders.
 func (in *searchInput) query(r protocol.Reader) (protocol.Query, error) {
 	typed := strings.ToUpper(normal.Text(in.Search))
-	q := protocol.Query{Kind: care.KindOrder, Index: "number", Match: []string{cmp.Or(care.ReadPaperCode(typed), typed)}}
-	for _, kind := range []protocol.Kind{care.KindPayment, care.KindRefund} {
+	q := protocol.Query{Kind: billing.KindOrder, Index: "number", Match: []string{cmp.Or(care.ReadPaperCode(typed), typed)}}
+	for _, kind := range []protocol.Kind{billing.KindPayment, billing.KindRefund} {
 		if entry, err := find[ByOrder](r, kind, care.ID(typed)); err == nil {
 			q.Match[0] = orderNumber(r, entry.Order)
 		}
@@ -58,7 +58,7 @@ func (in *searchInput) query(r protocol.Reader) (protocol.Query, error) {
 	if fromErr != nil || toErr != nil || from.After(to) {
 		return q, protocol.Refuse("bad-period", "日期请按 2026-01-31 填写，开始日期不能晚于结束日期").Offer("/payment/orders")
 	}
-	return protocol.Query{Kind: care.KindOrder, Index: "all", From: from, To: to.AddDate(0, 0, 1), Latest: true}, nil
+	return protocol.Query{Kind: billing.KindOrder, Index: "all", From: from, To: to.AddDate(0, 0, 1), Latest: true}, nil
 }
 
 func (in *searchInput) passes(o *orderRow) bool {
@@ -123,7 +123,7 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 		Rows:     rows,
 		Fill: func(o *orderRow) (err error) {
 			if o.debt {
-				if _, err := l.Heads(ref(care.KindOrder, o.Ref.ID)); !errors.Is(err, protocol.ErrNotFound) {
+				if _, err := l.Heads(ref(billing.KindOrder, o.Ref.ID)); !errors.Is(err, protocol.ErrNotFound) {
 					return err // it is listed among the orders, so it is not priced here
 				}
 				o.Value.Number = orderNumber(l, o.Ref.ID)
@@ -159,5 +159,5 @@ func (b Books) ordersPage(l *care.Look, in searchInput) (ListPage, error) {
 }
 
 func orderLink(text string, order care.ID) screen.Cell {
-	return screen.Cell{Text: text, Recorded: true, Href: care.OrderPath(order)}
+	return screen.Cell{Text: text, Recorded: true, Href: billing.OrderPath(order)}
 }

@@ -74,7 +74,7 @@ func (in *searchInput) atPlace(o *orderRow, l *monthLine) bool {
 func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 	return func(yield func(orderRow, error) bool) {
 		// A station's money reaches the county, which then makes the order, well within a year.
-		first, found, err := care.One[billing.Order](r, protocol.Query{Kind: care.KindOrder, Index: "all"})
+		first, found, err := care.One[billing.Order](r, protocol.Query{Kind: billing.KindOrder, Index: "all"})
 		if err != nil {
 			yield(orderRow{}, err)
 		}
@@ -105,7 +105,7 @@ func ordersMovedIn(r protocol.Reader, days period) iter.Seq2[orderRow, error] {
 
 // orderOutside reads an order of another day. It leaves out a daily close, and an order beyond the viewer's reach.
 func orderOutside(r protocol.Reader, id care.ID, days period) (row orderRow, listed bool, err error) {
-	row.Value, row.Record, err = care.Read[billing.Order](r, ref(care.KindOrder, id))
+	row.Value, row.Record, err = care.Read[billing.Order](r, ref(billing.KindOrder, id))
 	if _, refused := protocol.AsRefusal(err); refused || errors.Is(err, protocol.ErrNotFound) {
 		return row, false, nil
 	}

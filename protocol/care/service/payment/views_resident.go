@@ -42,7 +42,7 @@ func (b Books) mine(l *care.Look, in pageInput) (MinePage, error) {
 	}
 	for _, v := range all {
 		if !nothingToPay(v) && mayPayFor(l, l.Actor, v) == nil {
-			row := OrderRow{v.Title, screen.Stamp(v.At), care.OrderPath(v.ID), v.Total(), orderMark(v)}
+			row := OrderRow{v.Title, screen.Stamp(v.At), billing.OrderPath(v.ID), v.Total(), orderMark(v)}
 			if row.Mark == orderMarks[billing.OrderPartPaid] {
 				row.Fen = v.Due
 			}

@@ -288,7 +288,7 @@ func SignedOrders(r protocol.Reader, person care.ID, since time.Time) (out []sum
 			if err != nil {
 				return nil, err
 			}
-			s.Source, s.Detail = care.VisitRef(c.Note), rx.UsageWords(s.Order)
+			s.Source, s.Detail = chart.VisitRef(c.Note), rx.UsageWords(s.Order)
 			out = append(out, s)
 		}
 	}

@@ -23,7 +23,7 @@ var Documents = parts.DocumentClass{
 	Name: "prescription", Kind: KindReview, Stop: KindStop, Current: currentDocument,
 	Affected: func(w *protocol.Write) (care.ID, bool) {
 		switch w.Ref.Kind {
-		case care.KindVisitNote: // a correction or a doctor's mark can protect it, or release it
+		case chart.KindVisitNote: // a correction or a doctor's mark can protect it, or release it
 			return "", len(w.Parents) > 0
 		case care.KindSame: // a positive skin test counts for all linked records
 			return "", true

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -63,7 +64,7 @@ var protections = map[protocol.Kind]care.Protection{
 	"drug-choice": {Source: bySameID, Coded: []string{"sheet.diagnosis"}, Except: []string{
 		"sheet.lines[].medicine", "sheet.lines[].name",
 	}},
-	care.KindSkinTest:              {Source: byField, Except: []string{"medicine"}, ForSafety: true},
+	chart.KindSkinTest:             {Source: byField, Except: []string{"medicine"}, ForSafety: true},
 	"drug-dose":                    {Source: byField, Except: []string{"medicine"}},
 	stock.KindRecallOutcome:        {Source: byField, Except: []string{"medicine"}},
 	administration.KindPerformance: {Flag: "protected", Together: true},
@@ -151,7 +152,7 @@ var accessExceptions = []care.Exception{
 		Name:   "payment",
 		Waives: care.WaiveConsent,
 		Kinds: []protocol.Kind{
-			care.KindVisitNote, billing.KindSale, billing.KindEstimate, administration.KindTreatmentPlan, administration.KindPerformance,
+			chart.KindVisitNote, billing.KindSale, billing.KindEstimate, administration.KindTreatmentPlan, administration.KindPerformance,
 			visitmove.Kind,
 		},
 		For: []protocol.ActionName{"prescription.checkout", counter.ViewCharge},

@@ -33,7 +33,7 @@ func assume(r protocol.Reader, course *chart.Course, visit *Prescription, decide
 	}
 	for i, c := range decided {
 		c.ID, c.Stored = care.ID("pending-"+strconv.Itoa(i)), true
-		c.Source, c.By, c.At = care.VisitRef(visit.Note), visit.By, r.Now()
+		c.Source, c.By, c.At = chart.VisitRef(visit.Note), visit.By, r.Now()
 		all = append(all, c.Statement)
 	}
 	then := summary.Build(all, s.Today)

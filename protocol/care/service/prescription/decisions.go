@@ -259,7 +259,7 @@ func (o *Order) stateDecisions(d *care.Deed, note care.ID) error {
 		}
 	}
 	for _, c := range decided {
-		c.Source = care.VisitRef(note)
+		c.Source = chart.VisitRef(note)
 		if _, err := chart.RecordStatement(d, c.Statement); err != nil {
 			return err
 		}
@@ -315,7 +315,7 @@ func (in *composeInput) undo(d *care.Deed, person care.ID) (string, error) {
 func decisionsOf(s *summary.Summary, note care.ID) (out []*summary.Statement) {
 	for _, e := range s.Entries() {
 		for _, c := range e.Current {
-			if c.Stored && c.Source == care.VisitRef(note) {
+			if c.Stored && c.Source == chart.VisitRef(note) {
 				out = append(out, c)
 			}
 		}

@@ -20,7 +20,7 @@ func TestPrescriptionFromAMarkedNoteIsProtected(t *testing.T) {
 	v := NewVillage(t)
 	order := protocol.Order{Actor: Doctor, Action: "record.write", Purpose: care.ForCare}
 	_, err := v.V01.Model.Do(t.Context(), order, func(tx protocol.Tx) error {
-		draft := protocol.Draft{Ref: care.VisitRef("marked"), Subject: Granny, Class: protocol.ClassSensitive}
+		draft := protocol.Draft{Ref: chart.VisitRef("marked"), Subject: Granny, Class: protocol.ClassSensitive}
 		_, err := care.Write(tx, draft, &chart.Visit{Person: Granny, Site: "v01", By: Doctor.ID, At: tx.Now(), Diagnosis: "血友病"})
 		return err
 	})

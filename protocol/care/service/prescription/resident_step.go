@@ -139,7 +139,7 @@ func (s *residentStep) button(id care.ID) *screen.Button {
 	case status.ChoosePlace:
 		return primary("选择到哪里取药", "map-pin", "/prescription/places/"+string(id))
 	case status.PayBeforePickup, status.PayBeforeShipping:
-		return primary("去缴费", "wallet", care.OrderPath(s.order))
+		return primary("去缴费", "wallet", billing.OrderPath(s.order))
 	case status.AwaitParcel:
 		return primary("配送进度", "send", "/prescription/shipment/"+string(s.shipment.Ref.ID))
 	}
@@ -240,7 +240,7 @@ func (p *ReadPage) offerJointPayment(l *care.Look, c *rx.Case, step *residentSte
 		return err
 	}
 	place, station, err := care.OrganisationAt(l, c.Site)
-	next := care.OrderPath(care.OrderID(billing.BillRef(c.Note)))
+	next := billing.OrderPath(care.OrderID(billing.BillRef(c.Note)))
 	if l.Site() != c.Site { // this page shows the bill once the station has made it
 		next = paths.Resident(c.ID)
 	}

@@ -3,6 +3,7 @@ package prescription
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/appraisal"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -11,7 +12,7 @@ import (
 // A prescription is withdrawn with its note. The right patient gets a new one: see visit_move.go.
 var retractable = care.Retractable{
 	Kind: Kind, Label: "处方", Mode: care.RetractWorkflow, Parts: []protocol.Kind{KindReview, appraisal.KindAppraisal},
-	DependsOn: care.KindVisitNote, DependsBy: "note", Cancel: retract, ActedOn: actedOn,
+	DependsOn: chart.KindVisitNote, DependsBy: "note", Cancel: retract, ActedOn: actedOn,
 }
 
 // actedOn also holds for a hand-out that was taken back after a dose, since the doses stay.

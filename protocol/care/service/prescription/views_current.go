@@ -225,7 +225,7 @@ func directionFields(unit string) []screen.Field {
 func differs(a, b *summary.Statement) bool { return !a.Order.Equal(b.Order) && !a.Beside(b) }
 
 func (f *OrderForm) addDecided(l *care.Look, listed *summary.Summary, person, note care.ID) error {
-	visit, err := care.ReadOrNone[chart.Visit](l, care.VisitRef(note))
+	visit, err := care.ReadOrNone[chart.Visit](l, chart.VisitRef(note))
 	if err != nil {
 		return err
 	}
@@ -247,7 +247,7 @@ func (f *OrderForm) addDecided(l *care.Look, listed *summary.Summary, person, no
 	for _, s := range decisionsOf(&shown, note) {
 		f.Current.Decided = append(f.Current.Decided, decidedRow{s.ID, decisionWords(s)})
 	}
-	text, err := care.ReadOrNone[chart.NoteText](l, care.VisitRef(note))
+	text, err := care.ReadOrNone[chart.NoteText](l, chart.VisitRef(note))
 	if err != nil {
 		return err
 	}
@@ -261,7 +261,7 @@ func (f *OrderForm) addDecided(l *care.Look, listed *summary.Summary, person, no
 		prescribes := func(sheet SheetPage) bool {
 			return slices.ContainsFunc(sheet.Rows, func(r rx.Row) bool { return r.Medicine == e.Order.Medicine })
 		}
-		if e.Source != care.VisitRef(note) && !slices.ContainsFunc(f.Saved, prescribes) {
+		if e.Source != chart.VisitRef(note) && !slices.ContainsFunc(f.Saved, prescribes) {
 			f.Current.Named = append(f.Current.Named, rx.StopOffer{Handle: e.Handle(), Name: e.Title()})
 		}
 	}

@@ -183,14 +183,14 @@ func (in *previewInput) saved(l *care.Look) (rx.Case, error) {
 	if in.Note == "" {
 		return c, nil
 	}
-	note, err := care.ReadOrNone[chart.Visit](l, care.VisitRef(in.Note))
+	note, err := care.ReadOrNone[chart.Visit](l, chart.VisitRef(in.Note))
 	if err != nil {
 		return c, err
 	}
 	if note.Person != in.Person {
 		return c, nil
 	}
-	text, err := care.ReadOrNone[chart.NoteText](l, care.VisitRef(in.Note))
+	text, err := care.ReadOrNone[chart.NoteText](l, chart.VisitRef(in.Note))
 	if err != nil {
 		return c, err
 	}

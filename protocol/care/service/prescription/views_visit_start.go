@@ -60,7 +60,7 @@ func (f *OrderForm) omitChargedFee(l *care.Look, person, note care.ID) (err erro
 	}
 	visit := chart.Visit{Person: person, Site: l.Site(), At: l.Now()}
 	if note != "" {
-		if visit, err = care.ReadOrNone[chart.Visit](l, care.VisitRef(note)); err != nil {
+		if visit, err = care.ReadOrNone[chart.Visit](l, chart.VisitRef(note)); err != nil {
 			return err
 		}
 	}

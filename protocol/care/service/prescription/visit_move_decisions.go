@@ -21,7 +21,7 @@ func decisionItems(r protocol.Reader, v *visitmove.Visit) (out []visitmove.Item,
 	for i := range all {
 		old := &all[i]
 		item := visitmove.Item{Ref: visitmove.StatementRef(old.ID), Label: "用药调整", Text: decisionWords(old), Link: visitmove.Optional}
-		if old.Source != care.VisitRef(v.Note) {
+		if old.Source != chart.VisitRef(v.Note) {
 			if !old.Source.IsZero() || old.Reported() || !v.Near(old.By, old.Site, old.At) {
 				continue
 			}

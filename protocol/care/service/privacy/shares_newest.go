@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // monthShares is a month's disclosures, or the newest of them, newest first.
@@ -88,7 +89,7 @@ type newestFirst struct {
 }
 
 func (r *newestFirst) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
-	frequent := q.Kind == care.KindDelivery || q.Kind == care.KindPayment || q.Kind == "fhir-disclosure"
+	frequent := q.Kind == care.KindDelivery || q.Kind == billing.KindPayment || q.Kind == "fhir-disclosure"
 	if !frequent || q.From.IsZero() {
 		return r.Reader.Scan(q)
 	}

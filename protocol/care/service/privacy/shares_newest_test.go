@@ -15,7 +15,7 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 	read := 0
 	source := func(r protocol.Reader, from, to time.Time) (out []care.Share, _ error) {
 		for _, method := range []string{"dense", "sparse"} {
-			q := protocol.Query{Kind: care.KindPayment, Index: "method", Match: []string{method}, From: from, To: to}
+			q := protocol.Query{Kind: billing.KindPayment, Index: "method", Match: []string{method}, From: from, To: to}
 			found, err := care.All[billing.Payment](r, q)
 			if err != nil {
 				return nil, err
@@ -37,7 +37,7 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 	all, method := protocol.Index{Name: "all", Time: "at"}, protocol.Index{Name: "method", Fields: []string{"method"}, Time: "at"}
 	services := []care.Service{{
 		Name:   "payer",
-		Kinds:  []care.Kind{kind(care.KindPayment, method), kind(KindExtract, all), kind(KindHanded, all)},
+		Kinds:  []care.Kind{kind(billing.KindPayment, method), kind(KindExtract, all), kind(KindHanded, all)},
 		Shares: source,
 	}}
 	w := caretest.New(t, services...)
@@ -48,7 +48,7 @@ func TestTheNewestDisclosuresAreCompleteWithoutReadingTheMonth(t *testing.T) {
 		if n%50 == 0 {
 			p.Method = "sparse"
 		}
-		w.County().Seed(protocol.Ref{Kind: care.KindPayment, ID: care.ID(fmt.Sprint("P", n))}, "", &p)
+		w.County().Seed(protocol.Ref{Kind: billing.KindPayment, ID: care.ID(fmt.Sprint("P", n))}, "", &p)
 	}
 	w.County().Look(func(r protocol.Reader) error {
 		found, err := newestShares(&care.Look{Reader: r}, services, month, 10)

@@ -89,7 +89,7 @@ func fallenDue(r protocol.Reader) ([]care.Request, error) {
 
 // inputs are the kinds whose writes can end a recheck, bring it back or move its task.
 var inputs = []protocol.Kind{
-	care.KindStatement, care.KindVisitNote, "report", care.KindRetraction, care.KindResident, care.KindMoveOut,
+	care.KindStatement, chart.KindVisitNote, "report", care.KindRetraction, care.KindResident, care.KindMoveOut,
 	care.KindSame,
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 //go:embed fields.txt
@@ -35,9 +36,9 @@ var kindLabels = map[protocol.Kind]care.KindLabel{
 }
 
 var protections = map[protocol.Kind]care.Protection{
-	care.KindVisitNote: {Document: true, Coded: []string{"diagnosis", "code"}},
-	KindDraft:          {Flag: "protected"},
-	"note-protection":  {Addressed: true},
+	chart.KindVisitNote: {Document: true, Coded: []string{"diagnosis", "code"}},
+	KindDraft:           {Flag: "protected"},
+	"note-protection":   {Addressed: true},
 }
 
 var accessExceptions = []care.Exception{

@@ -134,7 +134,7 @@ func undecided(all []string) (out []ReviewedAllergy) {
 
 // answersItself reports whether a clinician withdraws a skin test alone, and so says that its result is wrong.
 func (w *withdrawal) answersItself(who care.Actor) bool {
-	return w.Record.Ref.Kind == care.KindSkinTest && slices.Contains(care.Clinicians, who.Role)
+	return w.Record.Ref.Kind == chart.KindSkinTest && slices.Contains(care.Clinicians, who.Role)
 }
 
 // needOpening refuses questions that would quote a protected note or statement.

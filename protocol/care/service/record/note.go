@@ -15,7 +15,7 @@ import (
 )
 
 // Kind is the kind of notes.
-const Kind = care.KindVisitNote
+const Kind = chart.KindVisitNote
 
 // Words is what a doctor writes. chart.NoteSections describes its texts.
 type Words chart.NoteText

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 )
 
@@ -63,7 +64,7 @@ func retractNote(d *care.Deed, w *care.Retracting) error {
 	return err
 }
 
-var allergySources = []protocol.Kind{Kind, KindAllergyReview, care.KindSkinTest}
+var allergySources = []protocol.Kind{Kind, KindAllergyReview, chart.KindSkinTest}
 
 // allergyUpkeep follows each change to the sources of a person's allergies.
 var allergyUpkeep = care.Derivation{

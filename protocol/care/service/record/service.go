@@ -40,7 +40,7 @@ func Service() care.Service {
 }
 
 var editForms = care.EditForms{
-	{Action: "record.correct", Kind: care.KindVisitNote},
+	{Action: "record.correct", Kind: chart.KindVisitNote},
 }
 
 func reconcileAction(name protocol.ActionName, title string) care.Action {

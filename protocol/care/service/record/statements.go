@@ -15,7 +15,7 @@ import (
 // noteAdapter reads notes, skin tests and the reviews of withdrawn notes as statements of the patient summary.
 var noteAdapter = care.StatementAdapter{
 	Facts:     []summary.Fact{summary.Allergy, summary.Condition, summary.Pregnancy},
-	Kinds:     []protocol.Kind{Kind, KindAllergyReview, KindProblemStatus, care.KindSkinTest, KindAllergies},
+	Kinds:     []protocol.Kind{Kind, KindAllergyReview, KindProblemStatus, chart.KindSkinTest, KindAllergies},
 	Read:      noteStatements,
 	Allergies: allergiesNamed,
 }

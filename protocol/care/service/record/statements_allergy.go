@@ -66,7 +66,7 @@ func allergiesNamed(w *protocol.Write) (out []summary.Statement) {
 		return prose.WithTicks(prose.StatedAllergies(n.Allergies), n.Allergies, n.Ticked)
 	case KindAllergyReview:
 		histories = wordsExcept(care.DecodeOrZero[AllergyReview](w.Value).Items, AllergyRemove)
-	case care.KindSkinTest:
+	case chart.KindSkinTest:
 		if t := care.DecodeOrZero[chart.SkinTest](w.Value); t.Result == chart.SkinPositive {
 			histories = []string{skinAllergy(&t)}
 		}

@@ -57,7 +57,7 @@ func pendingAdvice(l *care.Look, person care.ID) (out []handover.Advice, _ error
 		for _, f := range remarks {
 			withdrawn := false
 			if f.Value.Note != "" {
-				if withdrawn, err = care.Retracted(l, care.VisitRef(f.Value.Note)); err != nil {
+				if withdrawn, err = care.Retracted(l, chart.VisitRef(f.Value.Note)); err != nil {
 					return nil, err
 				}
 			}

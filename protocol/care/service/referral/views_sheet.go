@@ -185,7 +185,7 @@ func (s *Sheet) addForms(l *care.Look, ports Ports, who party) error {
 // letter's diagnosis, and the day of the appointment once that has come, or today if there is none.
 func (s *Sheet) proposeFindings(l *care.Look) (Findings, error) {
 	day := func(t time.Time) string { return t.In(care.Zone).Format(time.DateOnly) }
-	q := protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(s.Person)}, From: s.At, Latest: true}
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(s.Person)}, From: s.At, Latest: true}
 	for f, err := range care.Each[chart.Note](care.WithoutProtected(l), q) {
 		if err != nil {
 			return Findings{}, err

@@ -70,10 +70,10 @@ func (p *entryPage) addRequest(l *care.Look, r *Report) error {
 	if r.Note == "" {
 		return nil
 	}
-	if locked, err := care.LockedRef(l, care.VisitRef(r.Note)); locked || err != nil {
+	if locked, err := care.LockedRef(l, chart.VisitRef(r.Note)); locked || err != nil {
 		return err
 	}
-	note, _, err := care.Read[chart.Note](l, care.VisitRef(r.Note))
+	note, _, err := care.Read[chart.Note](l, chart.VisitRef(r.Note))
 	add("主诉", note.Complaint)
 	return err
 }

@@ -5,12 +5,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 // noteProtection gives the reports of a visit the protection of its note, also when that changes afterwards.
 var noteProtection = care.Derivation{
 	Kind:            KindReport,
-	Source:          care.KindVisitNote,
+	Source:          chart.KindVisitNote,
 	By:              "note",
 	Immediate:       true,
 	IgnoresIdentity: true,
@@ -24,7 +25,7 @@ var noteProtection = care.Derivation{
 }
 
 func followNoteProtection(d *care.Deed, id care.ID) error {
-	history, err := d.History(care.VisitRef(id))
+	history, err := d.History(chart.VisitRef(id))
 	if isNotFound(err) {
 		return nil
 	}
@@ -34,7 +35,7 @@ func followNoteProtection(d *care.Deed, id care.ID) error {
 	if !slices.ContainsFunc(history, func(h protocol.Head) bool { return care.Protected(&h) }) {
 		return nil
 	}
-	note, err := d.Get(care.VisitRef(id))
+	note, err := d.Get(chart.VisitRef(id))
 	if isNotFound(err) {
 		return nil // it was withdrawn, and its reports with it
 	}

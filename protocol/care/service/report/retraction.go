@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/seal"
 )
 
@@ -12,7 +13,7 @@ func retractable() care.Retractable {
 	return care.Retractable{
 		Kind:       KindReport,
 		Label:      "检查报告",
-		DependsOn:  care.KindVisitNote,
+		DependsOn:  chart.KindVisitNote,
 		DependsBy:  "note",
 		RefilePath: "/report/staff/",
 		Cancel:     retract,

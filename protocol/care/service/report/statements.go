@@ -88,11 +88,11 @@ func (r *Report) noteState(rd protocol.Reader) (withdrawn, protected bool, err e
 	if r.Note == "" {
 		return false, false, nil
 	}
-	if withdrawn, err = care.Retracted(rd, care.VisitRef(r.Note)); err != nil {
+	if withdrawn, err = care.Retracted(rd, chart.VisitRef(r.Note)); err != nil {
 		return false, false, err
 	}
 	if !withdrawn {
-		protected, err = care.LockedRef(rd, care.VisitRef(r.Note))
+		protected, err = care.LockedRef(rd, chart.VisitRef(r.Note))
 	}
 	return withdrawn, protected, err
 }

@@ -28,7 +28,7 @@ func (s *step) link(l *care.Look) screen.Cell {
 
 type condition func(protocol.Reader) (bool, error)
 
-var firstVisit = indexed(care.KindVisitNote, "all")
+var firstVisit = indexed(chart.KindVisitNote, "all")
 
 // shortPath leads to the first patient with five people.
 var shortPath = sequence{

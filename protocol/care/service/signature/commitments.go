@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/projection"
 )
 
@@ -17,13 +18,13 @@ const (
 
 // unsignedNotes asks a colleague to review the visit notes that a doctor left unsigned.
 var unsignedNotes = care.Commitments{
-	Kind: care.KindVisitNote, Label: "未签名的病历", Roles: care.Clinicians, OfStaff: recentNotes,
+	Kind: chart.KindVisitNote, Label: "未签名的病历", Roles: care.Clinicians, OfStaff: recentNotes,
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
-		n, err := care.ReadOrNone[projection.NoteHeader](r, care.VisitRef(id))
+		n, err := care.ReadOrNone[projection.NoteHeader](r, chart.VisitRef(id))
 		if n.By == "" || err != nil {
 			return nil, err
 		}
-		signed, err := care.Tally(r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{care.VisitRef(id).String()}})
+		signed, err := care.Tally(r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{chart.VisitRef(id).String()}})
 		if signed > 0 || err != nil {
 			return nil, err
 		}
@@ -47,7 +48,7 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 	if r.Now().Sub(e.At) > departurePeriod {
 		return nil, nil
 	}
-	q := protocol.Query{Kind: care.KindVisitNote, Index: "all", From: e.At.Add(-unsignedPeriod)}
+	q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: e.At.Add(-unsignedPeriod)}
 	for after := ""; ; {
 		found, next, err := care.List[projection.NoteHeader](r, q, notesAtOnce, after)
 		for i := range found {

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 //go:embed fields.txt
@@ -24,7 +25,7 @@ var accessExceptions = []care.Exception{
 		Name:   "author",
 		Waives: care.WaiveConsent,
 		Roles:  care.Clinicians,
-		Kinds:  []protocol.Kind{care.KindVisitNote, KindSignature, care.KindResident},
+		Kinds:  []protocol.Kind{chart.KindVisitNote, KindSignature, care.KindResident},
 		For:    []protocol.ActionName{Sign, "signature.record"},
 	},
 }

@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/seal"
 )
 
@@ -136,7 +137,7 @@ func readable(r protocol.Reader, who care.ID, ref protocol.Ref, need func(care.I
 	}
 	head := *rec.Head()
 	author, _ := head.Value.Text("by") // empty if the reader may not see it
-	ownNote := ref.Kind == care.KindVisitNote && care.ID(author) == who
+	ownNote := ref.Kind == chart.KindVisitNote && care.ID(author) == who
 	if head.Class >= protocol.ClassHealth && head.Subject != "" && !ownNote {
 		err = need(head.Subject, care.ConsentHealth)
 	}

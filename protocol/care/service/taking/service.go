@@ -88,7 +88,7 @@ func staffView(name protocol.ActionName) care.View {
 var medicationList = care.Derivation{
 	Kind:      chart.KindMedicationStatement,
 	Source:    care.KindResident,
-	Inputs:    []protocol.Kind{care.KindStatement, chart.KindMedicationStatement, care.KindVisitNote},
+	Inputs:    []protocol.Kind{care.KindStatement, chart.KindMedicationStatement, chart.KindVisitNote},
 	Immediate: true,
 	Action:    care.Action{Name: "taking.reconcile", Title: "按医嘱更新用药清单", Purpose: care.ForCare, Lane: protocol.Clinical},
 	Reconcile: reconcile,

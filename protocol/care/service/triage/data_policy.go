@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 //go:embed fields.txt
@@ -57,7 +58,7 @@ var accessExceptions = []care.Exception{
 		Roles:  []care.Role{care.CountyDoctor},
 		Kinds: []protocol.Kind{
 			"alarm", "task", "resident", "previsit-alarm", "triage", "advice-inquiry", "consult-case", "consult-entry",
-			"consult-stop", "allergies", "visit-note", care.KindSkinTest,
+			"consult-stop", "allergies", "visit-note", chart.KindSkinTest,
 		},
 		For: []protocol.ActionName{"triage.person"},
 	},

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screening"
 )
@@ -126,7 +127,7 @@ func (s service) views() []care.View {
 
 // progressKinds are other services' records that tick off steps.
 var progressKinds = []protocol.Kind{
-	"appointment", "report", "report-read", "drug-review", "drug-choice", "drug-stop", "drug-right", care.KindPayment,
+	"appointment", "report", "report-read", "drug-review", "drug-choice", "drug-stop", "drug-right", billing.KindPayment,
 }
 
 func pages() []care.Page {

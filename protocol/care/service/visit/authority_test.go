@@ -125,6 +125,6 @@ func TestTheConsentPageAsksAboutAWaitingSettlement(t *testing.T) {
 	c.station.Do(doctor, "identity.consent", in)
 	shows(t, c.get(care.Desk, doctor, page), "撤回同意", "!"+question)
 	waiting := billing.Payment{Person: "p1", Direct: true, Standing: true, State: billing.PaymentRequested, At: c.Now()}
-	c.station.Seed(protocol.Ref{Kind: care.KindPayment, ID: "P1"}, "p1", &waiting)
+	c.station.Seed(protocol.Ref{Kind: billing.KindPayment, ID: "P1"}, "p1", &waiting)
 	shows(t, c.get(care.Desk, doctor, page), question)
 }

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/host/web/webtest"
 )
@@ -123,7 +124,7 @@ func TestVisitWithoutConsentIsChargedAndAWithdrawnOneIsFlagged(t *testing.T) {
 	note, err := c.write("person=p2")
 	c.must(err)
 	c.station.Do(doctor, "prescription.checkout", map[string]any{"note": note, "paid": "cash"})
-	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
+	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "duplicate"})
 	state := func() (task care.Task, bill billing.Bill) {
 		c.Settle()
 		c.station.Look(func(r protocol.Reader) (err error) {

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 )
 
@@ -35,7 +36,7 @@ func TestRefundTaskFollowsABillThatArrivesAfterTheWithdrawal(t *testing.T) {
 	c.station.Cut()
 	c.station.Do(doctor, "prescription.checkout", map[string]any{"note": note, "paid": "cash"})
 	supervisor := caretest.Staff("q01", care.Supervisor)
-	c.County().Do(supervisor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
+	c.County().Do(supervisor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "duplicate"})
 	c.Settle()
 	sale := check("open").Sales[0]
 	c.station.Do(doctor, "prescription.return-sale", prescription.SaleReturn{Sale: sale, Packs: []string{"1"}, Why: "重复录入"})

@@ -216,11 +216,11 @@ func TestTheCoverThatMatchesTheDiagnosisIsPreselectedInBrowser(t *testing.T) {
 	d.pharmacistApproves(note)
 	var visit chart.Visit
 	d.station.Look(func(r protocol.Reader) (err error) {
-		visit, _, err = care.Read[chart.Visit](r, care.VisitRef(note))
+		visit, _, err = care.Read[chart.Visit](r, chart.VisitRef(note))
 		return err
 	})
 	visit.Code = "I10"
-	d.station.Seed(care.VisitRef(note), visit.Person, &visit)
+	d.station.Seed(chart.VisitRef(note), visit.Person, &visit)
 	d.open("/visit/note/" + string(note))
 	d.follow(`[name=insure][value=ask]`)
 	d.insurerRemarks(note)
@@ -250,7 +250,7 @@ func TestTheCoverThatMatchesTheDiagnosisIsPreselectedInBrowser(t *testing.T) {
 		Number: claim.Number, Method: billing.PayInsurance, State: billing.PaymentPaid, Fen: claim.Fen, Fund: 1200, Reference: "S1",
 	})
 	d.Settle()
-	d.open(care.OrderPath(claim.Order))
+	d.open(billing.OrderPath(claim.Order))
 	d.click(`details:has([name=disease]) summary`)
 	d.inspect("correct-cover")
 	d.set("[name=disease]", "general")

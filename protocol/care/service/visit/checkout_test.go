@@ -216,6 +216,6 @@ func TestPendingInsuranceWithoutADirectLinkOpensTheTerminalForm(t *testing.T) {
 			account, err = billing.ReadAccount(r, c.services, note)
 			return err
 		})
-		shows(t, c.get(care.Desk, doctor, care.OrderPath(account.Orders[0].ID)), want...)
+		shows(t, c.get(care.Desk, doctor, billing.OrderPath(account.Orders[0].ID)), want...)
 	}
 }

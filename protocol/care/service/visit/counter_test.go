@@ -68,7 +68,7 @@ func TestASuspectedReactionStopsTheCourseAndRecordsTheAllergy(t *testing.T) {
 		if !stops {
 			continue
 		}
-		c.County().Seed(protocol.Ref{Kind: care.KindVisitNote, ID: "county-note"}, "p1", &record.Note{
+		c.County().Seed(protocol.Ref{Kind: chart.KindVisitNote, ID: "county-note"}, "p1", &record.Note{
 			Person: "p1", At: c.Now(), Site: protocol.County, Words: record.Words{Allergies: "海鲜"},
 		})
 		c.sees(doctor, "/taking/person/p1", "暂无在用药品记录", "!氯化钠")

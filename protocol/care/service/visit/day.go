@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
@@ -86,7 +87,7 @@ type encounter struct {
 
 // entries lists this station's visits of a period, oldest first. Withdrawn notes are left out by the engine.
 func (ports Ports) entries(l *care.Look, from, to time.Time) (out []Entry, _ error) {
-	notes, err := care.All[encounter](l, protocol.Query{Kind: care.KindVisitNote, Index: "all", From: from, To: to})
+	notes, err := care.All[encounter](l, protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: from, To: to})
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +206,7 @@ const maxSharedVisits = 60
 
 // addVisits puts today's visits around those who wait. In a team, only the author's own work stands before the queue.
 func (ports Ports) addVisits(l *care.Look, t *screen.Table, team bool) error {
-	notes, err := care.All[encounter](l, care.QueryToday(l, care.KindVisitNote, "all"))
+	notes, err := care.All[encounter](l, care.QueryToday(l, chart.KindVisitNote, "all"))
 	if err != nil {
 		return err
 	}
@@ -281,7 +282,7 @@ func (ports Ports) unpaid(l *care.Look, e *Entry) (_ string, err error) {
 
 // countUncharged counts protected visits too, since it names none. It cannot read those without health consent.
 func (ports Ports) countUncharged(l *care.Look) (n int, _ error) {
-	notes, err := care.All[encounter](l, care.QueryToday(l, care.KindVisitNote, "all"))
+	notes, err := care.All[encounter](l, care.QueryToday(l, chart.KindVisitNote, "all"))
 	if err != nil {
 		return 0, err
 	}

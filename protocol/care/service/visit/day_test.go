@@ -151,7 +151,7 @@ func TestVitalSignsGoWithTheNote(t *testing.T) {
 }
 
 func (c *clinic) withdraw(note care.ID) {
-	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
+	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "duplicate"})
 }
 
 func TestHomeStaysOpenOnADayOfMassRegistration(t *testing.T) {

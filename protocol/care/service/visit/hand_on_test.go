@@ -87,7 +87,7 @@ func TestHandOnReturnsAStoppedDose(t *testing.T) {
 func TestHandOnEndsWithAWithdrawnVisit(t *testing.T) {
 	c := newStaffedClinic(t)
 	withdraw := func(note care.ID) {
-		c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "duplicate"})
+		c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "duplicate"})
 		c.Settle()
 	}
 	note := c.reviewed(noAllergy + twoPacks)

@@ -59,7 +59,7 @@ func historyOf(l *care.Look, person care.ID) (*History, error) {
 	if h.Due, err = dueItems(l, person); err != nil {
 		return nil, err
 	}
-	if h.Visits, err = latestItems(l, person, care.KindVisitNote, historyVisits); err != nil {
+	if h.Visits, err = latestItems(l, person, chart.KindVisitNote, historyVisits); err != nil {
 		return nil, err
 	}
 	if h.Reports, err = latestItems(l, person, kindReport, historyReports); err != nil {
@@ -114,7 +114,7 @@ func historyItem(l *care.Look, source *chart.TimelineSource, rec *protocol.Recor
 	if item.Locked || care.Locked(rec) {
 		return HistoryItem{Item: chart.Item{At: item.At, Path: item.Path, Title: "受特别保护的记录", Locked: true}}, nil
 	}
-	if rec.Ref.Kind != care.KindVisitNote {
+	if rec.Ref.Kind != chart.KindVisitNote {
 		return HistoryItem{Item: item}, nil
 	}
 	var note chart.NoteText

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
@@ -16,7 +17,7 @@ import (
 func TestClinicalAnswersStandBeforeMoneyAndRegistration(t *testing.T) {
 	c := newClinic(t)
 	for _, task := range []care.Task{
-		{Reason: "cash-refund", About: protocol.Ref{Kind: care.KindOrder, ID: "o1"}},
+		{Reason: "cash-refund", About: protocol.Ref{Kind: billing.KindOrder, ID: "o1"}},
 		{Reason: "same-person", About: care.ResidentRef("p1")},
 		{Reason: "teleconsult", About: consult.Ref("c1")},
 		{Reason: "referral", About: protocol.Ref{Kind: referral.KindProgress, ID: "r1"}},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -29,20 +30,20 @@ var moves = map[string]func(c *cashDesk){
 		c.moveOn("p2")
 	},
 	"pressed twice": func(c *cashDesk) {
-		again := values{"kind": care.KindVisitNote, "id": c.note, "to": "p2", "holder": "patient"}
+		again := values{"kind": chart.KindVisitNote, "id": c.note, "to": "p2", "holder": "patient"}
 		c.moveOn("p2")
 		c.station.Refused("entered-in-error", doctor, correction.Withdraw, again)
 	},
 	"pressed at two sites": func(c *cashDesk) {
 		c.station.Cut()
-		c.County().Do(inspector, correction.Withdraw, values{"kind": care.KindVisitNote, "id": c.note, "to": "p2", "holder": "patient"})
+		c.County().Do(inspector, correction.Withdraw, values{"kind": chart.KindVisitNote, "id": c.note, "to": "p2", "holder": "patient"})
 		c.moveOn("p2")
 		c.station.Restore()
 		c.Settle()
 	},
 	"pressed at two sites, and signed offline": func(c *cashDesk) {
 		c.station.Cut()
-		c.County().Do(inspector, correction.Withdraw, values{"kind": care.KindVisitNote, "id": c.note, "to": "p2", "holder": "patient"})
+		c.County().Do(inspector, correction.Withdraw, values{"kind": chart.KindVisitNote, "id": c.note, "to": "p2", "holder": "patient"})
 		c.Advance(time.Minute)
 		c.moveOn("p2")
 		c.signVisit(c.note)

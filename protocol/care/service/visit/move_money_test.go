@@ -266,7 +266,7 @@ func (c *cashDesk) addEntry(r protocol.Reader, sums map[string]care.Fen, person 
 			return
 		}
 		sums[string(person)+" bought"] += s.Total()
-	case care.KindPayment:
+	case billing.KindPayment:
 		p, _, err := care.Read[billing.Payment](r, ref)
 		c.must(err)
 		if p.Method == billing.PayInsurance {
@@ -275,7 +275,7 @@ func (c *cashDesk) addEntry(r protocol.Reader, sums map[string]care.Fen, person 
 		if p.State == billing.PaymentPaid {
 			sums[fmt.Sprint(person, " paid by ", p.Method)] += p.Fen
 		}
-	case care.KindRefund:
+	case billing.KindRefund:
 		back, _, err := care.Read[billing.Refund](r, ref)
 		c.must(err)
 		sums[fmt.Sprint(person, " paid by ", back.Method)] -= back.Fen

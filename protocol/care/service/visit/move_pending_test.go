@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/correction"
 )
 
@@ -31,8 +32,8 @@ func TestAnOfflineVoidLeadsToOneRefund(t *testing.T) {
 	if b := c.balanceOf(note); b.Charged != 0 || b.ToRefund != 1520 {
 		t.Errorf("balance %+v", b)
 	}
-	page := c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(note)))
-	shows(t, page, "应退（元）", "15.20", care.OrderPath(care.OrderID(billing.BillRef(note))))
+	page := c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note)))
+	shows(t, page, "应退（元）", "15.20", billing.OrderPath(care.OrderID(billing.BillRef(note))))
 	c.station.Restore()
 	c.Settle()
 	shows(t, c.doctorsTasks(), "cash-refund", "!bill-withdrawn")

@@ -36,7 +36,7 @@ func moveClinic(t *testing.T) *clinic {
 }
 
 func (c *clinic) movePage(note, to care.ID) *correction.VisitForm {
-	in := map[string]any{"kind": care.KindVisitNote, "id": note, "to": to}
+	in := map[string]any{"kind": chart.KindVisitNote, "id": note, "to": to}
 	return caretest.Show[correction.RecordPage](c.station, doctor, "correction.record", in).Visit
 }
 
@@ -123,7 +123,7 @@ func TestTheMedicineGoesToWhoeverGotIt(t *testing.T) {
 		t.Run(holder, func(t *testing.T) {
 			c := moveClinic(t)
 			note := c.paidVisit(line(1, atorvastatin, 20, 14))
-			c.station.Refused("holder-missing", doctor, correction.Withdraw, map[string]any{"kind": care.KindVisitNote, "id": note, "to": "p2"})
+			c.station.Refused("holder-missing", doctor, correction.Withdraw, map[string]any{"kind": chart.KindVisitNote, "id": note, "to": "p2"})
 			moved := c.move(note, "holder="+holder)
 			got := fmt.Sprint(c.inUseBy("p1"), "|", c.inUseBy("p2"), "|", c.onShelf("atorvastatin"), c.balanceOf(note), c.balanceOf(moved))
 			if want := fmt.Sprint(want.wrong, "|", want.right, "|", want.shelf, want.wrongBill, want.rightBill); got != want {
@@ -170,7 +170,7 @@ func TestAResultFromPaperMovesUnlessItIsLeftBehind(t *testing.T) {
 		if moves {
 			c.move(note, "")
 		} else {
-			c.station.Do(doctor, correction.Withdraw, map[string]any{"kind": care.KindVisitNote, "id": note, "to": "p2"})
+			c.station.Do(doctor, correction.Withdraw, map[string]any{"kind": chart.KindVisitNote, "id": note, "to": "p2"})
 			want = [2]float64{12, 0}
 		}
 		if got := [2]float64{c.facts("p1").EGFR.Value, c.facts("p2").EGFR.Value}; got != want {
@@ -190,7 +190,7 @@ func TestAStopMovesOnlyToSomebodyWhoTakesTheMedicine(t *testing.T) {
 		}
 		c.Advance(day)
 		note := c.saved(onWrongChart + c.about(amlodipine, "&rx.stop=@"))
-		shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(note))+"?to=p2"), want[0])
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))+"?to=p2"), want[0])
 		moved := c.move(note, "")
 		c.finish(moved) // no 既往史 is demanded
 		shows(t, c.visitText(moved)+c.inUseBy("p2"), want[1], "!amlodipine 5")
@@ -226,7 +226,7 @@ func TestAClaimIsCancelledAndLeftForTheRightPatientsCover(t *testing.T) {
 		Site: protocol.County, At: c.Now(), Settled: c.Now(),
 	}
 	c.Settle()
-	c.County().Seed(protocol.Ref{Kind: care.KindPayment, ID: claim.Number}, "p1", &claim)
+	c.County().Seed(protocol.Ref{Kind: billing.KindPayment, ID: claim.Number}, "p1", &claim)
 	c.Settle()
 	moved := c.move(note, "holder=patient")
 	if b := c.balanceOf(moved); b.Cash != 300 || b.Charged != 1520 || b.Fund != 0 || c.balanceOf(note) != (billing.Balance{}) {
@@ -250,10 +250,10 @@ func TestTheCountysMoveWaitsForTheStationsTill(t *testing.T) {
 	c := moveClinic(t)
 	note := c.paidVisit(line(1, atorvastatin, 20, 14))
 	c.station.Cut()
-	in := map[string]any{"kind": care.KindVisitNote, "id": note, "to": "p2", "holder": "patient"}
+	in := map[string]any{"kind": chart.KindVisitNote, "id": note, "to": "p2", "holder": "patient"}
 	moved := c.County().Do(inspector, correction.Withdraw, in).About.ID
 	c.Settle()
-	page := care.RetractionPath(care.VisitRef(note))
+	page := care.RetractionPath(chart.VisitRef(note))
 	shows(t, c.get(care.Portal, inspector, page), "转移尚未完成", "等待处理", "!"+atorvastatin)
 	c.station.Restore()
 	c.Settle()
@@ -270,7 +270,7 @@ func TestTwoMovesToDifferentPeopleEndInATask(t *testing.T) {
 	c.station.Cut()
 	c.move(note, "")
 	c.Advance(time.Minute)
-	c.County().Do(inspector, correction.Withdraw, map[string]any{"kind": care.KindVisitNote, "id": note, "to": "p3"})
+	c.County().Do(inspector, correction.Withdraw, map[string]any{"kind": chart.KindVisitNote, "id": note, "to": "p3"})
 	c.station.Restore()
 	shows(t, c.doctorsTasks(), "在两处做了不同的转移")
 }
@@ -289,7 +289,7 @@ func TestAVisitTooLargeForOneChangeMovesInSteps(t *testing.T) {
 	c.finish(moved)
 	shows(t, c.inUseBy("p2"), "atorvastatin", "paracetamol", "!enalapril")
 	c.wantInUse("amlodipine 5", "enalapril 10")
-	shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(note))), "已转移到")
+	shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))), "已转移到")
 	if tasks := c.doctorsTasks(); tasks != "" || c.balanceOf(note) != (billing.Balance{}) {
 		t.Errorf("the wrong patient's account is %+v, with the tasks %s", c.balanceOf(note), tasks)
 	}
@@ -301,7 +301,7 @@ func TestThePageTellsNothingOfARightPatientWithoutConsent(t *testing.T) {
 	c.dispense(onWrongChart + line(1, amlodipine, 5, 28))
 	c.Advance(day)
 	note := c.saved(onWrongChart + "&vitals.pulse=70" + c.about(amlodipine, "&rx.stop=@"))
-	shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(note))+"?to=p2"), "请先登记同意", "!没有在用这种药")
+	shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))+"?to=p2"), "请先登记同意", "!没有在用这种药")
 }
 
 func TestAReactionMovesWithItsDoseAndIsNeverDroppedByAVoid(t *testing.T) {
@@ -318,7 +318,7 @@ func TestAReactionMovesWithItsDoseAndIsNeverDroppedByAVoid(t *testing.T) {
 			c.void(note, "patient")
 			want = [2]string{"青霉素", "!青霉素"}
 			shows(t, c.doctorsTasks(), "有记录没有处理成功")
-			shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(note))), "请手工处理")
+			shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(note))), "请手工处理")
 		} else {
 			c.move(note, "holder=patient")
 			shows(t, c.doctorsTasks()+c.inUseBy("p2"), "给药中疑似过敏", "!有记录没有处理成功", "!penicillin")

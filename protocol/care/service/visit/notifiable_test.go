@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/notifiable"
 )
 
@@ -93,7 +94,7 @@ func TestAReportCardGoesFromTheStationToTheTownship(t *testing.T) {
 
 	c.diagnose("p2", "流感复诊", "")
 	c.wantReportTasks(c.station, care.Doctor)
-	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "wrong-patient"})
+	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "wrong-patient"})
 	c.wantReportTasks(c.County(), care.CountyDoctor, "订正", "24 小时") // the second visit is now the first
 	shows(t, c.get(care.Portal, township, "/notifiable/card/"+string(note)), "待订正", "K-001")
 	c.County().Do(township, "notifiable.file", notifiable.FilingInput{Note: note, Outcome: "not-required", Why: "已删除"})

@@ -229,7 +229,7 @@ func (ports Ports) saveSet() care.Action {
 func (ports Ports) setFrom(d *care.Deed, note care.ID) (set OrderSet, err error) {
 	var v chart.Visit
 	if note.Valid() {
-		if v, err = care.ReadOrNone[chart.Visit](d, care.VisitRef(note)); err != nil {
+		if v, err = care.ReadOrNone[chart.Visit](d, chart.VisitRef(note)); err != nil {
 			return set, err
 		}
 	}

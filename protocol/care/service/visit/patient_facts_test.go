@@ -104,7 +104,7 @@ func TestFactsFollowLinksAndWithdrawals(t *testing.T) {
 	c.station.Do(doctor, "identity.same", map[string]any{"person": "p1", "other": "p4"})
 	propranolol := line(1, "盐酸普萘洛尔片", 10, 7)
 	shows(t, serious(c.sheet(propranolol)), "/record/note/"+string(asthma))
-	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": asthma, "reason": "not-done"})
+	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": asthma, "reason": "not-done"})
 	shows(t, serious(c.sheet(propranolol)), "!哮喘")
 }
 

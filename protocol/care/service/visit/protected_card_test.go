@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/notifiable"
 	"xiangyi/protocol/host/web/webtest"
@@ -89,7 +90,7 @@ func TestANamedFilerOpensOneCardAndNothingElse(t *testing.T) {
 	county.Do(township, "notifiable.open", opening)
 	county.Do(township, "notifiable.file", notifiable.FilingInput{Note: note, Outcome: "reported", Number: "K-1"})
 
-	county.Do(inspector, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "wrong-patient"})
+	county.Do(inspector, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "wrong-patient"})
 	c.Advance(care.OpeningValidity + time.Second)
 	county.Refused("special", township, "notifiable.file", filing)
 	county.Do(township, "notifiable.open", opening)
@@ -116,7 +117,7 @@ func TestAnUnfiledCardGoesWithItsNote(t *testing.T) {
 	c := newClinic(t)
 	note := c.tuberculosisCard()
 	c.station.Cut()
-	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": care.KindVisitNote, "id": note, "reason": "wrong-patient"})
+	c.station.Do(doctor, "correction.withdraw", map[string]any{"kind": chart.KindVisitNote, "id": note, "reason": "wrong-patient"})
 	shows(t, c.get(care.Desk, doctor, "/notifiable"), "!"+string(note))
 	c.station.ShowRefused("not-notifiable", doctor, "notifiable.card", map[string]any{"note": note})
 }
@@ -206,7 +207,7 @@ func TestProtectedCardAndAuthoritiesInBrowser(t *testing.T) {
 		c.wantAuthority(c.station, "p2", "p1", true)
 
 		c.station.Do(doctor, "prescription.skin-test", positive)
-		desk.Open(care.RetractionPath(care.VisitRef(refile.ID)))
+		desk.Open(care.RetractionPath(chart.VisitRef(refile.ID)))
 		desk.Check("withdraw-questions", "这条既往史", "Is this past illness")
 		c.station.Do(doctor, "correction.withdraw", refile)
 		desk.Open("/record/allergies/" + string(refile.ID))

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
@@ -89,7 +90,7 @@ func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.
 	if err != nil {
 		return nil, false, err
 	}
-	seen, err := care.Tally(r, care.QueryToday(r, care.KindVisitNote, "all"))
+	seen, err := care.Tally(r, care.QueryToday(r, chart.KindVisitNote, "all"))
 	if err != nil {
 		return nil, false, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
 )
 
@@ -19,7 +20,7 @@ var unsavedTask = care.TaskType{
 	Within:        24 * time.Hour,
 	OpensChart:    true,
 	ClosesAtDeath: true,
-	OpenWhile:     care.TaskRule{Reads: []protocol.Kind{care.KindVisitNote}, Result: unsavedResult},
+	OpenWhile:     care.TaskRule{Reads: []protocol.Kind{chart.KindVisitNote}, Result: unsavedResult},
 	ClosedByHand:  true, // the patient never came in
 }
 

@@ -44,7 +44,7 @@ func TestRecheckIsDueUntilItIsAnswered(t *testing.T) {
 func TestRecheckEnds(t *testing.T) {
 	for name, end := range map[string]func(*clinic, care.ID){
 		"cancelled": func(c *clinic, _ care.ID) { c.tapAnswer(c.review("").Prompts[0].Answers[1]) },
-		"withdrawn": func(c *clinic, note care.ID) { c.enteredInError(care.KindVisitNote, note) },
+		"withdrawn": func(c *clinic, note care.ID) { c.enteredInError(chart.KindVisitNote, note) },
 		"deleted":   func(c *clinic, note care.ID) { c.correctFields(note, "") },
 		"moved": func(c *clinic, _ care.ID) {
 			c.station.Seed(care.MoveOutRef("p1"), "p1", &care.MoveOut{Person: "p1", Out: true, At: c.Now()})

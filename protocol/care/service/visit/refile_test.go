@@ -54,7 +54,7 @@ func TestRefileAsksAboutAPositiveSkinTest(t *testing.T) {
 			c.station.Do(doctor, "prescription.skin-test", positive)
 			c.Settle()
 			c.station.Cut()
-			shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(in.ID))), "remove:"+skinAllergy)
+			shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(in.ID))), "remove:"+skinAllergy)
 			in.Answers.A0 = answer + ":" + skinAllergy
 			c.station.Do(doctor, correction.Withdraw, in)
 			for range 2 { // offline, then after sync
@@ -76,7 +76,7 @@ func TestRefileCarriesASkinTestThatWasWithdrawnFirst(t *testing.T) {
 		otherVisit   bool
 	}{
 		"the prescription":         {prescription.Kind, "remove", skinAllergy, false},
-		"the test":                 {care.KindSkinTest, "remove", skinAllergy, false},
+		"the test":                 {chart.KindSkinTest, "remove", skinAllergy, false},
 		"kept for this patient":    {prescription.Kind, "keep", "!" + skinAllergy, false},
 		"another visit is refiled": {prescription.Kind, "remove", "!" + skinAllergy, true},
 	} {
@@ -120,7 +120,7 @@ func TestRefileReachesASkinTestThatArrivesLater(t *testing.T) {
 }
 
 func TestWithdrawingOnlyThePrescriptionOrTestBlindKeepsTheAllergy(t *testing.T) {
-	for _, kind := range []protocol.Kind{prescription.Kind, care.KindSkinTest} {
+	for _, kind := range []protocol.Kind{prescription.Kind, chart.KindSkinTest} {
 		c, _, positive := wrongInfusion(t)
 		target := correction.Target{Kind: kind, ID: c.station.Do(doctor, "prescription.skin-test", positive).About.ID}
 		if kind == prescription.Kind {
@@ -144,7 +144,7 @@ func TestWithdrawalAsksAboutPastHistoryAndItsCopies(t *testing.T) {
 		later := noteOf("咽炎", "")
 		later["person"], later["past"] = "p1", tc.later
 		c.station.Do(doctor, "record.write", later)
-		shows(t, c.get(care.Desk, doctor, care.RetractionPath(care.VisitRef(in.ID))), "remove:"+asthma, "!remove:否认")
+		shows(t, c.get(care.Desk, doctor, care.RetractionPath(chart.VisitRef(in.ID))), "remove:"+asthma, "!remove:否认")
 		in.Answers.A0 = tc.answer + ":" + asthma
 		c.station.Do(doctor, correction.Withdraw, in)
 		shows(t, c.checkedFacts("p1"), tc.want, "胆囊切除")
@@ -213,7 +213,7 @@ func TestAnAllergyThatCrossesAWithdrawalIsReviewed(t *testing.T) {
 		c.station.Do(doctor, "record.correct", corrected)
 		want := []string{"头孢过敏", reviewTask}
 		if crosses {
-			target := correction.Target{Kind: care.KindVisitNote, ID: note}
+			target := correction.Target{Kind: chart.KindVisitNote, ID: note}
 			c.County().Do(inspector, correction.Withdraw, correction.Input{Target: target, Reason: "duplicate"})
 		} else { // the author took it back
 			corrected.Allergies, want = "无", []string{"!头孢过敏", "!" + reviewTask}

@@ -69,7 +69,7 @@ func TestRenewalOmitsANoteThatWasProtectedLater(t *testing.T) {
 	note := c.renewable()[0].Source.Note
 	var rec protocol.Record
 	c.station.Look(func(r protocol.Reader) (err error) {
-		rec, err = r.Get(care.VisitRef(note))
+		rec, err = r.Get(chart.VisitRef(note))
 		return err
 	})
 	c.station.Do(doctor, "record.protect", map[string]any{"note": note, "revision": rec.Head().String()})

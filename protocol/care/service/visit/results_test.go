@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/report"
@@ -141,7 +142,7 @@ func TestProposedResultWarnsUntilItIsAnswered(t *testing.T) {
 		if again := c.review("").Prompts; len(again) > 0 {
 			t.Errorf("asked again: %v", again)
 		}
-		c.enteredInError(care.KindVisitNote, p.Note)
+		c.enteredInError(chart.KindVisitNote, p.Note)
 		shows(t, serious(c.sheet(ibuprofen)), "!损害肾脏")
 		c.station.Restore()
 		c.Settle()

@@ -309,7 +309,7 @@ func TestSelfServiceInBrowser(t *testing.T) {
 		}
 		b.Check("bill", "20.40", "20.40")
 		c.pay(c.station, c.bill, billing.PayWeChat, 2040)
-		b.Open(care.OrderPath(c.bill))
+		b.Open(billing.OrderPath(c.bill))
 		b.Check("paid", "取药码", "code")
 		if display.Channel == care.Kiosk {
 			b.Open("/record/read/" + string(c.note))
@@ -379,7 +379,7 @@ func confirmRestrictionAfterHandOut(t *testing.T, place care.ID) {
 	handOut()
 	c.Settle()
 	c.sees(doctor, "/", "可能少报了")
-	c.sees(doctor, care.OrderPath(order), "苯磺酸氨氯地平片：符合医保限定支付条件")
+	c.sees(doctor, billing.OrderPath(order), "苯磺酸氨氯地平片：符合医保限定支付条件")
 
 	c.station.Do(doctor, "payment.correct-cover", map[string]any{
 		"order": order, "payment": number, "restricted": []string{medicine}, "indicated": []string{medicine},

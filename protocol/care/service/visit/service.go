@@ -84,7 +84,7 @@ func Service(p Ports) care.Service {
 			{Path: "/visit/renew/{person}", Channels: office, View: "visit.renew", Template: "visit/form", Title: "门诊续方"},
 			{
 				Path: "/visit/note/{note}", Channels: office, View: "visit.review", Template: "visit/review", Title: "门诊接诊",
-				Live: []protocol.Kind{billing.KindBill, care.KindSkinTest, "treatment-record", "report", "media", screen.LiveReceipts},
+				Live: []protocol.Kind{billing.KindBill, chart.KindSkinTest, "treatment-record", "report", "media", screen.LiveReceipts},
 			},
 			{
 				Path: "/visit/register", Channels: "desk", View: "visit.register", Template: "visit/register", Title: "门诊日志",

@@ -19,6 +19,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
@@ -202,7 +203,7 @@ func TestAnEnteredResultFollowsALaterProtectionAndRelease(t *testing.T) {
 	decide := func(action protocol.ActionName) string {
 		var rec protocol.Record
 		c.station.Look(func(r protocol.Reader) (err error) {
-			rec, err = r.Get(care.VisitRef(note))
+			rec, err = r.Get(chart.VisitRef(note))
 			return err
 		})
 		c.station.Do(doctor, action, map[string]any{"note": note, "revision": rec.Head().String(), "why": "误设"})

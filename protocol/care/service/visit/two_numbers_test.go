@@ -92,7 +92,7 @@ func TestASaleStoredUnderTheSiteBelongsToTheOrganisation(t *testing.T) {
 	if len(sales) != 1 || sales[0].Place != "v03" {
 		t.Fatalf("sales: %+v", sales)
 	}
-	shows(t, c.get(care.Desk, doctor, care.OrderPath(sales[0].Order)), "山北村卫生站", "5.20")
+	shows(t, c.get(care.Desk, doctor, billing.OrderPath(sales[0].Order)), "山北村卫生站", "5.20")
 	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(sales[0].Prescription)), "取药地点", "山北村卫生站")
 	c.station.Do(doctor, "prescription.return-sale", map[string]any{"sale": sales[0].ID, "packs": []string{"1"}, "why": "误发"})
 }

@@ -258,7 +258,7 @@ func (p *Page) markFirstVisit(l *care.Look) error {
 	if err != nil || len(first) == 0 || who.Registered.Before(care.QueryToday(l, care.KindResident, "").From) {
 		return err
 	}
-	noted, err := care.Any(l, protocol.Query{Kind: care.KindVisitNote, Index: "person", Match: []string{string(p.Person)}})
+	noted, err := care.Any(l, protocol.Query{Kind: chart.KindVisitNote, Index: "person", Match: []string{string(p.Person)}})
 	first[0].Checked = !noted
 	return err
 }
@@ -358,7 +358,7 @@ func (ports Ports) review() care.View {
 		if p.Author != "" {
 			return p, nil
 		}
-		note, rec, err := care.Read[chart.NoteText](l, care.VisitRef(in.Note))
+		note, rec, err := care.Read[chart.NoteText](l, chart.VisitRef(in.Note))
 		if err != nil {
 			return p, err
 		}
@@ -366,14 +366,14 @@ func (ports Ports) review() care.View {
 		if err := p.addCall(l); err != nil {
 			return p, err
 		}
-		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), care.VisitRef(in.Note))...)
+		p.Signing, err = ports.Signing(l, append(p.Orders.Records(), chart.VisitRef(in.Note))...)
 		return p, err
 	})
 }
 
 // otherAuthor names who wrote a note. It is empty for the viewer's own.
 func otherAuthor(l *care.Look, note care.ID) (string, error) {
-	v, err := care.ReadOrNone[chart.Visit](l, care.VisitRef(note))
+	v, err := care.ReadOrNone[chart.Visit](l, chart.VisitRef(note))
 	if err != nil {
 		return "", err
 	}

@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -71,7 +72,7 @@ func TestAClosedUrgentTaskLeavesItsRecordOpen(t *testing.T) {
 	w.sync()
 	for _, also := range [][]protocol.Site{nil, {"v02"}} {
 		w.County().Seed(protocol.Ref{Kind: care.KindTask, ID: "t1"}, w.person, &care.Task{
-			For: care.Doctor, Site: "v01", Also: also, Person: w.person, About: care.VisitRef(w.note), State: "done", Now: true,
+			For: care.Doctor, Site: "v01", Also: also, Person: w.person, About: chart.VisitRef(w.note), State: "done", Now: true,
 		})
 		w.sync()
 		w.hostReads(w.note, also != nil)

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/identity"
@@ -132,7 +133,7 @@ func TestAVillagesAlarmNeitherRingsNorOpensAtTheNode(t *testing.T) {
 	node := w.addNode()
 	w.Chores()
 	w.County().Seed(protocol.Ref{Kind: care.KindTask, ID: "urgent"}, w.person, &care.Task{
-		For: care.Doctor, Site: protocol.County, Person: w.person, About: care.VisitRef(w.note), Now: true, State: "open",
+		For: care.Doctor, Site: protocol.County, Person: w.person, About: chart.VisitRef(w.note), Now: true, State: "open",
 		Words: "请马上联系", Opened: w.Now(),
 	})
 	w.sync()

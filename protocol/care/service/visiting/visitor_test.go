@@ -37,7 +37,7 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 	w.sync()
 	w.hostReads(page.Note, true)
 	w.shows(w.host, hostDoctor, "correction.person", form{"person": w.person}, string(page.Note), "!"+string(w.note))
-	w.shows(w.host, hostDoctor, "correction.record", form{"kind": care.KindVisitNote, "id": page.Note}, "!"+history)
+	w.shows(w.host, hostDoctor, "correction.record", form{"kind": chart.KindVisitNote, "id": page.Note}, "!"+history)
 	w.shows(w.home, ownDoctor, "record.note", form{"note": page.Note})
 
 	resident := caretest.Resident(w.person)

@@ -8,6 +8,7 @@ import (
 	"xiangyi/cloud/connect/fhir/internal/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 )
 
@@ -17,7 +18,7 @@ func (w *writer) parents(write *protocol.Write) []protocol.Ref {
 		return resource.Parents(write)
 	}
 	consent, _ := write.Value.Text("consent")
-	return []protocol.Ref{care.VisitRef(care.ID(w.tx.Bucket(cases).Get([]byte(consent))))}
+	return []protocol.Ref{chart.VisitRef(care.ID(w.tx.Bucket(cases).Get([]byte(consent))))}
 }
 
 // republishChildren reaches what is withheld with a locked record. Sending the patient's other resources again would

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/media"
@@ -60,7 +61,7 @@ func (v *view) participant(id care.ID, role care.Role) Object {
 }
 
 func communication(v *view, e *consult.Entry) Object {
-	if v.isLocked(care.VisitRef(e.Case)) { // the conversation says what the locked note says
+	if v.isLocked(chart.VisitRef(e.Case)) { // the conversation says what the locked note says
 		return nil
 	}
 	category := "message"
@@ -108,7 +109,7 @@ func attachment(v *view, e *consult.Entry) Object {
 
 // caseLocked reports whether a case has locked text. Media cannot be screened, so they are withheld with it.
 func (v *view) caseLocked(id care.ID) bool {
-	kinds := []protocol.Kind{care.KindVisitNote, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation}
+	kinds := []protocol.Kind{chart.KindVisitNote, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation}
 	for _, kind := range kinds {
 		if v.isLocked(protocol.Ref{Kind: kind, ID: id}) {
 			return true

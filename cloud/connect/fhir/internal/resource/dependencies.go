@@ -32,16 +32,16 @@ var inputKinds = append([]protocol.Kind{
 func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 	switch w.Ref.Kind {
 	case record.KindProblemStatus:
-		return "Condition", namedBy(w, "note", care.KindVisitNote)
+		return "Condition", namedBy(w, "note", chart.KindVisitNote)
 	case disclosure.KindSignature:
 		if note := disclosure.SignedNote(w); note != "" {
-			return "Composition", care.VisitRef(note)
+			return "Composition", chart.VisitRef(note)
 		}
 	case billing.KindSale:
 		if sold := namedBy(w, "of", prescription.KindHandout); sold.ID != "" {
 			return "MedicationDispense", sold
 		}
-	case care.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction:
+	case chart.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction:
 		if id, others := prescription.Affected(w); others {
 			return "MedicationRequest", of
 		} else if id != "" {
@@ -55,9 +55,9 @@ func Affected(w *protocol.Write) (typ string, of protocol.Ref) {
 func LockedCase(w *protocol.Write) (note protocol.Ref, locked bool) {
 	switch w.Ref.Kind {
 	case consult.KindEntry:
-		return namedBy(w, "case", care.KindVisitNote), w.Class == protocol.ClassSensitive
+		return namedBy(w, "case", chart.KindVisitNote), w.Class == protocol.ClassSensitive
 	case consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation:
-		return care.VisitRef(w.Ref.ID), w.Class == protocol.ClassSensitive
+		return chart.VisitRef(w.Ref.ID), w.Class == protocol.ClassSensitive
 	}
 	return note, false
 }
@@ -66,11 +66,11 @@ func LockedCase(w *protocol.Write) (note protocol.Ref, locked bool) {
 func Parents(w *protocol.Write) (parents []protocol.Ref) {
 	switch w.Ref.Kind {
 	case prescription.Kind:
-		parents = append(parents, namedBy(w, "note", care.KindVisitNote))
+		parents = append(parents, namedBy(w, "note", chart.KindVisitNote))
 	case prescription.KindHandout:
 		parents = append(parents, namedBy(w, "prescription", prescription.Kind))
 	case consult.KindEntry:
-		parents = append(parents, namedBy(w, "case", care.KindVisitNote))
+		parents = append(parents, namedBy(w, "case", chart.KindVisitNote))
 		var e consult.Entry
 		if protocol.Decode(w.Value, &e) == nil && sharedTypes[e.About.Kind] != "" {
 			parents = append(parents, e.About)

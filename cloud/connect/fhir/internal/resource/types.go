@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/feedback"
@@ -135,9 +136,9 @@ var Sources = withRetractions([]Source{
 	{"HealthcareService", care.KindOrganisation, "", nil, licences, from(healthcareService)},
 	{"Practitioner", care.KindStaff, "", count(signers), credentials, from(practitioner)},
 	{"Patient", care.KindResident, "", nil, []Companion{{Kind: care.KindSame}}, from(patient)},
-	{"Encounter", care.KindVisitNote, "at", nil, nil, from(visitEncounter)},
-	{"Composition", care.KindVisitNote, "at", nil, nil, from(composition)},
-	{"Condition", care.KindVisitNote, "at", count(diagnoses), nil, from(visitCondition)},
+	{"Encounter", chart.KindVisitNote, "at", nil, nil, from(visitEncounter)},
+	{"Composition", chart.KindVisitNote, "at", nil, nil, from(composition)},
+	{"Condition", chart.KindVisitNote, "at", count(diagnoses), nil, from(visitCondition)},
 	{"Encounter", followup.KindVisit, "date", nil, nil, from(followUpEncounter)},
 	{"Condition", followup.KindEnrolment, "at", nil, nil, from(chronicCondition)},
 	{"MedicationRequest", prescription.Kind, "at", count(prescribedLines), reviewSteps, from(medicationRequest)},

@@ -35,7 +35,7 @@ func (v *view) encounterOf(note care.ID) Object {
 	if v.online(note) {
 		return v.reference("Encounter", consult.KindCase, note)
 	}
-	return v.reference("Encounter", care.KindVisitNote, note)
+	return v.reference("Encounter", chart.KindVisitNote, note)
 }
 
 func visitEncounter(v *view, n *record.Note) Object {
@@ -76,7 +76,7 @@ func composition(v *view, n *record.Note) Object {
 }
 
 func noteStatus(v *view, n *record.Note) string {
-	signer, err := disclosure.Signer(v.Reader, care.VisitRef(v.Record), v.value)
+	signer, err := disclosure.Signer(v.Reader, chart.VisitRef(v.Record), v.value)
 	v.fail(err)
 	switch {
 	case signer.ID == "":

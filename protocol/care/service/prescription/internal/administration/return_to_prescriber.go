@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -18,7 +19,7 @@ var stoppedTask = care.TaskType{
 	Paths:     bedside.ResultTask.Paths,
 	Grade:     care.GradeCallBack,
 	Outcomes:  append([]string{"已查看患者，继续原方案"}, endingOutcomes...),
-	OpenWhile: care.TaskRule{Reads: []protocol.Kind{care.KindVisitNote, rx.KindReview}, Result: stopAnswered},
+	OpenWhile: care.TaskRule{Reads: []protocol.Kind{chart.KindVisitNote, rx.KindReview}, Result: stopAnswered},
 }
 
 // endingOutcomes say that the course does not go on.
@@ -64,7 +65,7 @@ func visitOfTask(t *care.Task) care.ID { return care.ID(path.Base(t.Path)) }
 
 // stopAnswered also ends a task that leads to a withdrawn visit's page.
 func stopAnswered(r protocol.Reader, id care.ID, t care.Task) (string, error) {
-	gone, err := care.Retracted(r, care.VisitRef(visitOfTask(&t)))
+	gone, err := care.Retracted(r, chart.VisitRef(visitOfTask(&t)))
 	if err != nil {
 		return "", err
 	}

@@ -28,7 +28,7 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 			Indexes: append([]protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}}, more...),
 		}}
 	}
-	s.Kinds = append(s.Kinds, kind(care.KindSkinTest, chart.SkinTest{}), kind(rx.KindDose, rx.Administration{}))
+	s.Kinds = append(s.Kinds, kind(chart.KindSkinTest, chart.SkinTest{}), kind(rx.KindDose, rx.Administration{}))
 	s.Kinds = append(s.Kinds, kind(KindTreatmentPlan, treatmentPlan{}, protocol.Index{Name: "all", Time: "at"}),
 		kind(KindPerformance, performance{}, protocol.Index{Name: "note", Fields: []string{"note"}, Time: "at"}))
 	s.Actions = append(s.Actions, recordSkinTest(), administer(k), perform(), checkDoses())
@@ -44,24 +44,24 @@ func AddTo(k *safety.Checker, s care.Service, papers paperOffer) care.Service {
 	}, care.Page{
 		Path: "/prescription/injections", Channels: "desk", Title: "皮试和注射输液",
 		View: "prescription.injections", Template: "prescription/list",
-		Live:  []protocol.Kind{care.KindSkinTest, rx.KindDose, KindTreatmentPlan, KindPerformance},
+		Live:  []protocol.Kind{chart.KindSkinTest, rx.KindDose, KindTreatmentPlan, KindPerformance},
 		Entry: &care.Entry{Group: care.MenuPharmacy, Icon: "syringe", Label: "注射输液", Order: 45},
 	})
 	s.Contributes = append(s.Contributes, DoseExcessTask, care.HomeQueue{Role: care.Nurse, Rows: nurseRows},
 		care.WorkCounts{Count: dueCount, Live: []protocol.Kind{rx.KindDose}, HomeOnly: true},
-		care.WorkCounts{Count: returnCount, Live: []protocol.Kind{care.KindSkinTest, billing.KindSale}, HomeOnly: true},
+		care.WorkCounts{Count: returnCount, Live: []protocol.Kind{chart.KindSkinTest, billing.KindSale}, HomeOnly: true},
 		care.HomeQueue{Role: care.Pharmacist, Rows: returnRows},
-		care.Retractable{Kind: care.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: rx.Kind, DependsBy: "prescription"},
+		care.Retractable{Kind: chart.KindSkinTest, Label: "皮试", AnyClinician: true, DependsOn: rx.Kind, DependsBy: "prescription"},
 		care.Retractable{Kind: rx.KindDose, Label: "给药记录", AnyClinician: true},
-		care.Retractable{Kind: KindTreatmentPlan, Label: "治疗项目", DependsOn: care.KindVisitNote},
+		care.Retractable{Kind: KindTreatmentPlan, Label: "治疗项目", DependsOn: chart.KindVisitNote},
 		care.Retractable{
 			Kind: KindPerformance, Label: "治疗和检查记录", AnyClinician: true,
-			DependsOn: care.KindVisitNote, DependsBy: "note", Cancel: voidOwnReading,
+			DependsOn: chart.KindVisitNote, DependsBy: "note", Cancel: voidOwnReading,
 		},
 		bedside.Orders{Text: ordersText, Given: givenAt}, bedside.Requester{Find: findTest}, resultTask(), stoppedTask,
 		taskoutcome.Check{Reason: stoppedTask.Reason, Verify: needCourseEnded},
 		chart.Timeline(chart.TimelineSource{Label: "治疗和检查", Icon: "clipboard-check", Kind: KindPerformance}, performanceItem),
-		chart.Timeline(chart.TimelineSource{Label: "皮试", Icon: "syringe", Kind: care.KindSkinTest}, skinTestItem),
+		chart.Timeline(chart.TimelineSource{Label: "皮试", Icon: "syringe", Kind: chart.KindSkinTest}, skinTestItem),
 		chart.Timeline(chart.TimelineSource{Label: "给药记录", Icon: "syringe", Kind: rx.KindDose}, doseItem))
 	s.Contributes = append(s.Contributes, visitParts...)
 	return care.WithDerivation(withReturnTasks(s), allergicPlans)

@@ -85,7 +85,7 @@ func recordSkinTest() care.Action {
 		if err != nil {
 			return err
 		}
-		ref := protocol.Ref{Kind: care.KindSkinTest, ID: d.NewID()}
+		ref := protocol.Ref{Kind: chart.KindSkinTest, ID: d.NewID()}
 		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: c.Person}, &t); err != nil {
 			return err
 		}
@@ -107,7 +107,7 @@ func recordSkinTest() care.Action {
 
 // needNotRefiled refuses a form that stayed open while its visit was moved to another patient.
 func needNotRefiled(r protocol.Reader, c *rx.Case) error {
-	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(care.VisitRef(c.Note)))
+	t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(chart.VisitRef(c.Note)))
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 var allergicPlans = care.Derivation{
 	Kind:      chart.KindMedicationStatement,
 	Source:    care.KindResident,
-	Inputs:    []protocol.Kind{care.KindSkinTest},
+	Inputs:    []protocol.Kind{chart.KindSkinTest},
 	Immediate: true,
 	Action:    forms.ClinicalAction("prescription.end-allergic", "皮试阳性后停用"),
 	Reconcile: endAllergicPlans,

@@ -41,7 +41,7 @@ type performance struct {
 
 func (p *performance) write(d *care.Deed, id care.ID) (err error) {
 	p.By, p.Site, p.At = d.Actor.ID, d.Site(), d.Now()
-	if p.Protected, err = care.LockedRef(d, care.VisitRef(p.Note)); err != nil {
+	if p.Protected, err = care.LockedRef(d, chart.VisitRef(p.Note)); err != nil {
 		return err
 	}
 	_, err = care.Write(d, protocol.Draft{Ref: protocol.Ref{Kind: KindPerformance, ID: id}, Subject: p.Person}, p)
@@ -178,7 +178,7 @@ func lastUnits(s *billing.NetSale, code string, units int) (out []billing.BillLi
 // localVisit refuses a visit that was withdrawn, or took place elsewhere.
 func localVisit(r protocol.Reader, note care.ID) (visit chart.Visit, err error) {
 	if note.Valid() {
-		if visit, err = care.ReadOrNone[chart.Visit](r, care.VisitRef(note)); err != nil {
+		if visit, err = care.ReadOrNone[chart.Visit](r, chart.VisitRef(note)); err != nil {
 			return visit, err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
@@ -28,7 +29,7 @@ func returnTask() care.TaskType {
 		Paths:      []string{paths.Sale("{id}")},
 		OpensChart: true,
 		OpenWhile: care.TaskRule{
-			Reads:  append(rx.UseKinds(), billing.KindSale, care.KindSkinTest, rx.KindHandout, rx.KindDose),
+			Reads:  append(rx.UseKinds(), billing.KindSale, chart.KindSkinTest, rx.KindHandout, rx.KindDose),
 			Result: dosesReturned,
 		},
 		OutlivesWithdrawal: true,

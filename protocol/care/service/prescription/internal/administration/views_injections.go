@@ -140,7 +140,7 @@ const orderListDays = 30
 func listOrders(l *care.Look, to *worklist) error {
 	plans := protocol.Query{Kind: KindTreatmentPlan, Index: "all", From: l.Now().AddDate(0, 0, -orderListDays), Latest: true}
 	notes := plans
-	notes.Kind = care.KindVisitNote // a plan has its note's ID
+	notes.Kind = chart.KindVisitNote // a plan has its note's ID
 	q, err := care.IndexedOr(l, plans, notes)
 	if err != nil {
 		return err
@@ -170,7 +170,7 @@ func listOrdersOf(l *care.Look, visit *chart.Visit, note care.ID, to *worklist) 
 	if orders = slices.DeleteFunc(orders, func(o orderProgress) bool { return o.wanted() == 0 }); len(orders) == 0 {
 		return nil
 	}
-	locked, err := care.LockedRef(l, care.VisitRef(note))
+	locked, err := care.LockedRef(l, chart.VisitRef(note))
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func listOrdersOf(l *care.Look, visit *chart.Visit, note care.ID, to *worklist) 
 			}
 		}
 		who := screen.Cell{Text: name, Href: paths.Orders(note), Recorded: true}
-		task := care.Task{About: care.VisitRef(note), Person: visit.Person, Path: who.Href, Words: "待治疗", Opened: visit.At}
+		task := care.Task{About: chart.VisitRef(note), Person: visit.Person, Path: who.Href, Words: "待治疗", Opened: visit.At}
 		switch {
 		case len(sales) == 0:
 			task.Words, task.Reason = "待治疗（未缴费）", care.AwaitsPatient

@@ -143,7 +143,7 @@ func TreatmentSection(l *care.Look, judge chart.CheckMedicines, person, note car
 		if task.Value.Staff == l.Actor.ID {
 			notice.Action = new(outcome.Button(task.Ref.ID))
 		}
-		if t.Change != nil && task.Value.About.Kind == care.KindSkinTest {
+		if t.Change != nil && task.Value.About.Kind == chart.KindSkinTest {
 			t.KeepPlan = notice.Action
 			continue
 		}

@@ -19,7 +19,7 @@ import (
 var visitParts = []care.Contribution{
 	visitmove.Part{Kind: KindTreatmentPlan, Stage: visitmove.StageOrder, Items: planItems, Move: movePlan},
 	visitmove.Part{Kind: KindPerformance, Stage: visitmove.StageOrder, Items: performanceItems, Move: movePerformance},
-	visitmove.Part{Kind: care.KindSkinTest, Stage: visitmove.StageTest, Items: skinTestItems, Move: moveSkinTest},
+	visitmove.Part{Kind: chart.KindSkinTest, Stage: visitmove.StageTest, Items: skinTestItems, Move: moveSkinTest},
 	visitmove.Part{Kind: rx.KindDose, Stage: visitmove.StageCare, Items: doseItems, Move: moveDose},
 }
 

@@ -96,7 +96,7 @@ func TestARelativeDoesNotSeeTheFeeOfAProtectedPrescription(t *testing.T) {
 		t.Errorf("she sees %v", rows)
 	}
 	rows := caretest.Show[payment.MinePage](v.County, son, "payment.mine", nil).Rows
-	if len(rows) != 1 || rows[0].Href != care.OrderPath(care.OrderID(rx.Ref(ordinary))) {
+	if len(rows) != 1 || rows[0].Href != billing.OrderPath(care.OrderID(rx.Ref(ordinary))) {
 		t.Errorf("he sees %v", rows)
 	}
 	v.County.ShowRefused("not-asked", son, "payment.order", map[string]care.ID{"order": care.OrderID(rx.Ref(protected))})

@@ -92,7 +92,7 @@ func TestASmallerHandOutTakesNoCashForTheInsurersShare(t *testing.T) {
 		Number: "P1", Order: care.OrderID(rx.Ref(id)), Person: Granny, Site: "v01", At: v.Now(), Settled: v.Now(),
 		Method: billing.PayInsurance, State: billing.PaymentPaid, Fen: 1360, Fund: 500,
 	}
-	v.V01.Seed(protocol.Ref{Kind: care.KindPayment, ID: claim.Number}, Granny, &claim)
+	v.V01.Seed(protocol.Ref{Kind: billing.KindPayment, ID: claim.Number}, Granny, &claim)
 	in := v.Proposed(note)
 	in.Packs, in.Why = []string{"1", "1"}, "家里还有"
 	v.V01.Do(Doctor, ActCheckout, in) // the page says 9.80 less 5.00, and the fee

@@ -174,7 +174,7 @@ func TestCounterSettlesWithoutAnEstimateOnlyIfAskedTo(t *testing.T) {
 			return err
 		})
 		buttons := caretest.Show[CounterPage](v.V01, Doctor, "prescription.counter", Question{}).Done.Rows[0].Cells[4].Buttons
-		if got := buttons[len(buttons)-1].Href; got != care.OrderPath(BillOrder(note)) {
+		if got := buttons[len(buttons)-1].Href; got != billing.OrderPath(BillOrder(note)) {
 			t.Errorf("the counter leads to %s, not to the order", got)
 		}
 		if later {

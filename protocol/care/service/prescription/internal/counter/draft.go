@@ -56,7 +56,7 @@ func openDraft(r Session, note care.ID) (b *draft, err error) {
 	if !note.Valid() || r.Site() == protocol.County {
 		return b, nil
 	}
-	if b.visit, err = care.ReadOrNone[chart.Visit](care.Unmasked(r), care.VisitRef(note)); err != nil {
+	if b.visit, err = care.ReadOrNone[chart.Visit](care.Unmasked(r), chart.VisitRef(note)); err != nil {
 		return nil, err
 	}
 	if b.visit.Site != r.Site() {
@@ -287,11 +287,11 @@ func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
 		if s.Of != "" || s.Site != visit.Site || s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isFee) {
 			continue
 		}
-		other, err := care.ReadOrNone[chart.Visit](r, care.VisitRef(s.Visit))
+		other, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(s.Visit))
 		if err := forms.UnlessRefusal(err); err != nil {
 			return false, err
 		}
-		withdrawn, err := care.Retracted(r, care.VisitRef(s.Visit)) // its bill is to be refunded
+		withdrawn, err := care.Retracted(r, chart.VisitRef(s.Visit)) // its bill is to be refunded
 		if err := forms.UnlessRefusal(err); err != nil {
 			return false, err
 		}

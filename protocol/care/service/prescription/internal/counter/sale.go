@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -114,7 +115,7 @@ var debts = care.Commitments{
 		if err != nil || v.Due == 0 {
 			return nil, err
 		}
-		return &care.Commitment{Person: c.Person, Path: care.OrderPath(v.ID), Settle: func(care.Ending) care.Settlement {
+		return &care.Commitment{Person: c.Person, Path: billing.OrderPath(v.ID), Settle: func(care.Ending) care.Settlement {
 			return care.Settlement{To: care.Finance, Words: "居民已不在本站管理，还有门诊费用没有结清"}
 		}}, nil
 	},
@@ -128,7 +129,7 @@ var withdrawnBills = care.Derivation{
 	Kind:            care.KindTask,
 	Source:          billing.KindBill,
 	By:              "about.id",
-	Inputs:          []protocol.Kind{care.KindVisitNote},
+	Inputs:          []protocol.Kind{chart.KindVisitNote},
 	Immediate:       true, // the patient may still be at the counter of an offline station
 	IgnoresIdentity: true,
 	Action:          forms.ClinicalAction("prescription.reconcile-bill", "跟进已作废病历的收费"),
@@ -136,7 +137,7 @@ var withdrawnBills = care.Derivation{
 }
 
 func flagWithdrawnBill(d *care.Deed, visit care.ID) error {
-	withdrawn, err := care.Retracted(d, care.VisitRef(visit))
+	withdrawn, err := care.Retracted(d, chart.VisitRef(visit))
 	if err != nil {
 		return err
 	}

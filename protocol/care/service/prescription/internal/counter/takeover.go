@@ -179,7 +179,7 @@ func chargeAfterTakeover(r protocol.Reader, base billing.Charge, c *rx.Case, rig
 		sum.Shares = shares
 	}
 	if onlySheet := len(c.Rec.Heads) == 0; onlySheet && right.Twice { // this station does not see the other sale
-		order, unread := care.ReadOrNone[billing.Order](r, protocol.Ref{Kind: care.KindOrder, ID: care.OrderID(sum.About)})
+		order, unread := care.ReadOrNone[billing.Order](r, protocol.Ref{Kind: billing.KindOrder, ID: care.OrderID(sum.About)})
 		sum.Shares, shares[""] = shares, max(order.Fen-sum.Total(), 0)
 		sum.Items = append(sum.Items, billing.ChargeItem{Name: "药费", Quantity: 1, Fen: shares[""]})
 		return sum, errors.Join(err, unread)

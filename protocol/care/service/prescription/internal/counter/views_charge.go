@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
@@ -51,7 +52,7 @@ func chargeView(k *safety.Checker) care.View {
 		if err != nil {
 			return out, err
 		}
-		withdrawn, err := care.Retracted(care.Unmasked(l), care.VisitRef(in.Note))
+		withdrawn, err := care.Retracted(care.Unmasked(l), chart.VisitRef(in.Note))
 		if err != nil {
 			return out, err
 		}

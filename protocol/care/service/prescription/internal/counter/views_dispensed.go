@@ -114,5 +114,5 @@ func nextMoneyStep(l *care.Look, order care.ID) ([]screen.Button, error) {
 	if label == "" {
 		return nil, nil
 	}
-	return []screen.Button{{Label: label, Icon: "shield-check", Href: care.OrderPath(order)}}, nil
+	return []screen.Button{{Label: label, Icon: "shield-check", Href: billing.OrderPath(order)}}, nil
 }

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -42,7 +43,7 @@ func unsettledVisits(l *care.Look) ([]care.ID, error) {
 	recent := func(kind protocol.Kind) protocol.Query {
 		return protocol.Query{Kind: kind, Index: "all", From: l.Now().AddDate(0, 0, -homeDays)}
 	}
-	notes, notesErr := care.IDs(r, recent(care.KindVisitNote))
+	notes, notesErr := care.IDs(r, recent(chart.KindVisitNote))
 	plans, plansErr := care.IDs(r, recent(administration.KindTreatmentPlan))
 	sales, salesErr := care.All[billing.Sale](r, recent(billing.KindSale))
 	advances, advancesErr := care.All[billing.Sale](r, openAdvances)
@@ -129,12 +130,12 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 			}
 		}
 		if step.State == billing.MoneyRefund {
-			out[0].About, out[0].Fen = protocol.Ref{Kind: care.KindOrder, ID: step.Order}, step.Fen
+			out[0].About, out[0].Fen = protocol.Ref{Kind: billing.KindOrder, ID: step.Order}, step.Fen
 		}
 	case u.Next > 0 && (b.next == nil || b.next.waiting() == nil):
 		add("待收费", paths.Charge(note), true)
 	case step.State == billing.MoneyUnconfirmed:
-		add(step.Words, care.OrderPath(step.Order), true)
+		add(step.Words, billing.OrderPath(step.Order), true)
 	}
 	return out, err
 }
@@ -151,7 +152,7 @@ func lastReceipt(l *care.Look) ([]care.Count, error) {
 			return nil, err
 		}
 		if s := &f.Value; s.By == l.Actor.ID && s.Of == "" {
-			return []care.Count{{Label: "上一笔缴费凭证", Icon: "printer", Path: care.OrderPath(s.Order), Count: 1}}, nil
+			return []care.Count{{Label: "上一笔缴费凭证", Icon: "printer", Path: billing.OrderPath(s.Order), Count: 1}}, nil
 		}
 	}
 	return nil, nil

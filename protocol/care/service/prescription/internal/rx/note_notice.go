@@ -39,7 +39,7 @@ const (
 // revisedBasis says that the note was withdrawn, or its diagnosis, allergies or past history were corrected after the
 // prescription. A certificate, a result or another plan changes none of them, and gives "".
 func revisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
-	note := care.VisitRef(c.Note)
+	note := chart.VisitRef(c.Note)
 	if gone, err := care.Retracted(r, note); gone || err != nil {
 		return noteWithdrawn, err
 	}

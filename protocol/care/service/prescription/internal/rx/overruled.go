@@ -173,7 +173,7 @@ func (c *Case) against(r protocol.Reader, line int, s *summary.Statement) (f cha
 	switch {
 	case !PrescriberSaw(&c.Prescription, l, s):
 		f.Code = CodeOverruled
-	case s.Source != care.VisitRef(c.Note):
+	case s.Source != chart.VisitRef(c.Note):
 		f.Grade = chart.GradeInfo
 	case !s.Holds() && !stoppedAsWritten: // the visit stops one product or dose for another
 		return f, false

@@ -29,7 +29,7 @@ type LineReading struct {
 
 // ReadingKinds are the kinds of record that can change a reading. Affected says whose.
 var ReadingKinds = []protocol.Kind{
-	Kind, KindReview, KindStop, care.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction,
+	Kind, KindReview, KindStop, chart.KindSkinTest, chart.KindMedicationStatement, care.KindRetraction,
 	KindOffline, KindHandout, billing.KindSale,
 }
 
@@ -40,7 +40,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 	switch w.Ref.Kind {
 	case Kind, KindReview, KindStop, KindOffline:
 		return w.Ref.ID, false
-	case KindHandout, care.KindSkinTest:
+	case KindHandout, chart.KindSkinTest:
 		return care.ID(field("prescription")), field("result") == chart.SkinPositive
 	case billing.KindSale:
 		if field("of") != "" {
@@ -53,7 +53,7 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 		}
 	case care.KindRetraction:
 		about, _ := care.RetractedRef(w.Ref)
-		return "", about.Kind == care.KindSkinTest
+		return "", about.Kind == chart.KindSkinTest
 	}
 	return "", false
 }
@@ -77,7 +77,7 @@ func Withheld(r protocol.Reader, id care.ID) (bool, error) {
 	if locked || noteID == "" {
 		return locked, nil
 	}
-	note, err := r.Get(care.VisitRef(care.ID(noteID)))
+	note, err := r.Get(chart.VisitRef(care.ID(noteID)))
 	if errors.Is(err, protocol.ErrNotFound) {
 		return false, nil
 	}

@@ -59,7 +59,7 @@ func people(k *care.Kind) care.Service {
 		return []chart.Allergy{{Words: "青霉素"}}, nil
 	}
 	return care.Service{Name: "people", Contributes: []care.Contribution{chart.Allergies(allergies)},
-		Kinds: []care.Kind{kind(care.KindResident), kind(care.KindStaff, protocol.Index{Name: "all"}), kind(care.KindConsent), kind(care.KindRelation), kind(care.KindVisitNote), {KindSpec: protocol.KindSpec{Kind: care.KindOrganisation, Class: protocol.ClassPublic, Retention: protocol.RetainClinical, Indexes: []protocol.Index{{Name: "all"}}}},
+		Kinds: []care.Kind{kind(care.KindResident), kind(care.KindStaff, protocol.Index{Name: "all"}), kind(care.KindConsent), kind(care.KindRelation), kind(chart.KindVisitNote), {KindSpec: protocol.KindSpec{Kind: care.KindOrganisation, Class: protocol.ClassPublic, Retention: protocol.RetainClinical, Indexes: []protocol.Index{{Name: "all"}}}},
 			kind(care.KindDossier), kind(care.KindDossierPolicy), care.NoticeKind, care.TaskKind, care.UseKind},
 		Views: []care.View{orderFormView()},
 		Actions: []care.Action{
@@ -78,7 +78,7 @@ func people(k *care.Kind) care.Service {
 			}),
 			care.Do(act("people.note", care.Clinicians...), func(d *care.Deed, v chart.Visit) error {
 				v.By, v.At, v.Site = d.Actor.ID, d.Now(), d.Site()
-				_, err := care.Write(d, protocol.Draft{Ref: care.VisitRef(d.NewID()), Subject: v.Person}, &v)
+				_, err := care.Write(d, protocol.Draft{Ref: chart.VisitRef(d.NewID()), Subject: v.Person}, &v)
 				return err
 			}),
 			care.Do(act("people.sign", care.Signers...), func(d *care.Deed, in SignInput) error {

@@ -20,7 +20,7 @@ var factPages = map[protocol.Kind]struct {
 	label, path string
 	ofPerson    bool
 }{
-	care.KindVisitNote:            {"门诊病历", "/record/note/", false},
+	chart.KindVisitNote:           {"门诊病历", "/record/note/", false},
 	"allergy-review":              {"既往史", "/record/allergies/", false},
 	"report":                      {"检查报告", "/report/staff/", false},
 	"observation":                 {"测量", "/exam/person/", true},

@@ -52,7 +52,7 @@ func addOwnFacts(r protocol.Reader, c *rx.Case, who *care.Person, f *chart.Patie
 			return err
 		}
 	}
-	source.Ref, source.At = care.VisitRef(c.Note), c.At
+	source.Ref, source.At = chart.VisitRef(c.Note), c.At
 	own := []chart.Problem{{Code: c.Code, Text: c.Diagnosis, Current: true, Source: source}}
 	f.Problems = slices.Concat(own, f.Problems)
 	pregnant := prose.Pregnancy(c.Code, c.Diagnosis, "", c.At).Status == summary.Active

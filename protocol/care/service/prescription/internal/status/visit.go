@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -96,7 +97,7 @@ func (v *Visit) steps() (out []Step) {
 	}
 	for i := range v.Stops {
 		code := DoseStopped
-		if v.Stops[i].Value.About.Kind == care.KindSkinTest {
+		if v.Stops[i].Value.About.Kind == chart.KindSkinTest {
 			code = PositiveUnread
 		}
 		out = append(out, code.step())

@@ -1,0 +1,19 @@
+package chart
+
+import (
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// KindVisitNote is the kind of a doctor's notes of visits. The record service owns them; who prescribes reads what such a note decided.
+const KindVisitNote protocol.Kind = "visit-note"
+
+// VisitRef names a note.
+func VisitRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindVisitNote, ID: id} }
+
+// KindSkinTest is the kind of SkinTest. The prescription service owns it, and the record service counts a positive
+// one among the patient's allergies.
+const KindSkinTest protocol.Kind = "skin-test"
+
+// KindPrescription is the kind of prescriptions, whose protection follows their note's.
+const KindPrescription protocol.Kind = "prescription"
