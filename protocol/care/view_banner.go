@@ -50,10 +50,18 @@ func (l *Look) Offers(person ID) {
 	l.choosing = true
 }
 
+// Subject is the one person whom the page is about so far. It is empty for a list of people.
+func (l *Look) Subject() ID {
+	if l.choosing {
+		return ""
+	}
+	return l.subject
+}
+
 // head of the page that this look is for; nil when it is about nobody, or its reader is no clinician. all reads what the view may not:
 // a page about consents shows no notes, and still warns.
 func (l *Look) head(all protocol.Reader) (Banner, error) {
-	if l.subject == "" || l.choosing || !allowed(CareTeam, l.Actor.Role) {
+	if l.Subject() == "" || !allowed(CareTeam, l.Actor.Role) {
 		return nil, nil
 	}
 	p, err := ReadOrNone[Person](all, ResidentRef(l.subject))

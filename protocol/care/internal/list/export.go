@@ -25,8 +25,15 @@ func Export(l *care.Look, name string, sheets ...Sheet) error {
 		all = append(all, notes...)
 	}
 	if len(all) > 0 { // a form has neither filters nor totals
-		all = append([][]any{{"导出时间", l.Now()}, {"导出站点", care.SiteLabel(l, l.Site())}}, all...)
-		if _, err := Plain("条件与合计", all)(l, w); err != nil {
+		patient, err := patientOf(l)
+		if err != nil {
+			return err
+		}
+		heading := [][]any{{"导出时间", l.Now()}, {"导出站点", care.SiteLabel(l, l.Site())}}
+		for _, row := range patient {
+			heading = append(heading, []any{row.Key, row.Value})
+		}
+		if _, err := Plain("条件与合计", append(heading, all...))(l, w); err != nil {
 			return err
 		}
 	}

@@ -156,8 +156,10 @@ func (s List[T]) Show(l *care.Look, q Query) (screen.Table, error) {
 	}
 	t.Controls = s.controls(q, sum)
 	if q.Print {
+		patient, err := patientOf(l)
+		t.Controls.Totals = append(patient, t.Controls.Totals...)
 		t.Controls.PrintedAt = screen.Stamp(l.Now())
-		return t, nil
+		return t, err
 	}
 	t.Controls.Fields[len(t.Controls.Fields)-1].Autofocus = inUse // scrolls to a list far down the page
 	t.Pager = s.pager(q, pages, sum.partial)

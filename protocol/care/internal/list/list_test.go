@@ -20,6 +20,7 @@ type fixture struct {
 	*caretest.Site
 	list   List[int]
 	filled int
+	about  care.ID
 }
 
 func setUp(t *testing.T, rows int) *fixture {
@@ -41,6 +42,9 @@ func setUp(t *testing.T, rows int) *fixture {
 	}
 	view := care.View{Name: "probe.list", Roles: care.Roles(care.Finance), Purpose: care.ForPayment, Personal: true}
 	view = care.Show(view, func(l *care.Look, q Query) (page [2]screen.Table, err error) {
+		if f.about != "" {
+			l.Saw(f.about, 1)
+		}
 		if page[0], err = f.list.Show(l, q); err != nil {
 			return page, err
 		}
@@ -71,6 +75,18 @@ func describe(t screen.Table) string {
 		text += ", " + total.Value
 	}
 	return text
+}
+
+func TestOnePatientsListNamesThemOnPaperAndInTheWorkbook(t *testing.T) {
+	f := setUp(t, 2)
+	f.about = f.Register("r01", care.Person{Name: "李样例", Birth: "1950-03-04"}).ID
+	const want = "李样例 1950-03-04"
+	if got := describe(f.show(Query{Print: true})[0]); !strings.Contains(got, want) {
+		t.Errorf("the print view has %q", got)
+	}
+	if got := fmt.Sprint(f.export(t, Query{})); !strings.Contains(got, want) {
+		t.Errorf("the workbook has %s", got)
+	}
 }
 
 func TestPagingSearchAndTotals(t *testing.T) {
