@@ -39,7 +39,7 @@ func Service() care.Service {
 			findView(), lookupPage(), registerForm(), personView(), registrationView(), personConsentsView(), endingsView(),
 			portrait(), editForm(), guardianForm(), entrustPage(), calls(),
 			staffList(), newStaff(), staffPage(), orphans(), glassForm(), glassList(), glassOne(),
-			deathForm(), moveForm(), pregnancyForm(),
+			deathForm(), moveForm(), pregnancyForm(), residentsView(),
 		},
 	}))))))
 }
@@ -89,6 +89,8 @@ func officePages() []care.Page {
 		{Path: FactorPath, Channels: office, View: "identity.factor-form", Template: "identity/factor", Title: "动态口令", Entry: factor},
 		{Path: "/identity/computer", Channels: office, View: "identity.computer-form", Template: "identity/computer", Title: "本机口令", Entry: computer},
 		{Path: "/identity/find", Channels: office, View: "identity.find", Template: "identity/find", Title: "居民档案", Entry: search},
+		{Path: residentsPath, Channels: office, View: "identity.residents", Template: "identity/residents", Title: "居民名册",
+			Entry: &care.Entry{Group: care.MenuPatients, Icon: "users", Label: "村居民名册", Order: 11}},
 		{Path: "/identity/lookup", Channels: "desk", View: "identity.lookup-form", Template: "identity/lookup", Title: "跨站调档", Back: "/identity/find"},
 		{Path: "/identity/emergency", Channels: office, View: "identity.emergency-form", Template: "identity/emergency", Title: "紧急查阅", Back: "/identity/find"},
 		{Path: "/identity/register", Channels: office, View: "identity.register-form", Template: "identity/register", Title: "登记新居民", Back: "/identity/find"},
