@@ -97,7 +97,9 @@ func independent() []care.Service {
 type aggregator = func(others []care.Service) care.Service
 
 var aggregators = []aggregator{
-	func(others []care.Service) care.Service { return prescription.Service(medicine.Judge, others) },
+	func(others []care.Service) care.Service {
+		return prescription.WithStockReport(prescription.Service(medicine.Judge, others), payment.SyncWarnings)
+	},
 	payment.Service,
 	func(others []care.Service) care.Service { return subscribers.Service(others...) },
 	func(others []care.Service) care.Service {

@@ -158,51 +158,61 @@ func (m *monthReport) readWarnings(r protocol.Reader) error {
 	running := r.Now().Before(m.period.to)
 	m.partial = at.Behind || at.Tallied < at.Cursor || at.Through.IsZero() || !running && at.Through.Before(m.period.to)
 	if m.partial {
-		m.warn(screen.Warn, stillCounting, nil)
-	}
-	title := "以下卫生站月末以后尚未同步，数字可能不全"
-	monthRunning := r.Now().Before(monthAround(m.period.from).to)
-	if monthRunning {
-		title = "以下卫生站目前没有同步，数字可能不全"
+		m.warn(screen.Warn, stillCounting)
 	}
 	if running && !isDay(m.month) {
-		m.warn(screen.Info, "这个月尚未结束，数字还会变化", nil)
+		m.warn(screen.Info, "这个月尚未结束，数字还会变化")
 	}
-	stations, err := care.All[stationSync](r, protocol.Query{Kind: kindStationSync, Index: "all"})
+	unsynced, err := SyncWarnings(r, m.period.from, func(protocol.Site) bool { return true })
 	if err != nil {
 		return err
 	}
-	var unsynced []string
-	for i := range stations {
-		s := &stations[i].Value
-		if synced := s.Before > monthOf(m.period.from) || monthRunning && !s.Stale; synced {
-			continue
-		}
-		site := protocol.Site(stations[i].Ref.ID)
-		admission, err := care.ReadOrNone[care.Admission](r, care.AdmissionRef(site))
-		if err != nil {
-			return err
-		}
-		if admission.Standing == care.Retired && admission.At.Before(m.period.from) {
-			continue
-		}
-		name, err := siteName(r, site)
-		if err != nil {
-			return err
-		}
-		unsynced = append(unsynced, name)
-	}
-	if len(unsynced) > 0 {
-		m.warn(screen.Warn, title, unsynced)
-	}
+	m.warnings = append(m.warnings, unsynced...)
 	if m.hasLate("") {
-		m.warn(screen.Info, "表中含有月末以后才到达的记录", nil)
+		m.warn(screen.Info, "表中含有月末以后才到达的记录")
 	}
 	return nil
 }
 
-func (m *monthReport) warn(kind screen.Kind, title string, names []string) {
-	m.warnings = append(m.warnings, screen.Notice{Kind: kind, Title: title, Text: strings.Join(names, "、")})
+// SyncWarnings names those of the wanted stations whose records may not all have reached the county, for the month or
+// day that begins at from.
+func SyncWarnings(r protocol.Reader, from time.Time, wanted func(protocol.Site) bool) ([]screen.Notice, error) {
+	title := "以下卫生站月末以后尚未同步，数字可能不全"
+	monthRunning := r.Now().Before(monthAround(from).to)
+	if monthRunning {
+		title = "以下卫生站目前没有同步，数字可能不全"
+	}
+	stations, err := care.All[stationSync](r, protocol.Query{Kind: kindStationSync, Index: "all"})
+	if err != nil {
+		return nil, err
+	}
+	var unsynced []string
+	for i := range stations {
+		s, site := &stations[i].Value, protocol.Site(stations[i].Ref.ID)
+		if synced := s.Before > monthOf(from) || monthRunning && !s.Stale; synced || !wanted(site) {
+			continue
+		}
+		admission, err := care.ReadOrNone[care.Admission](r, care.AdmissionRef(site))
+		if err != nil {
+			return nil, err
+		}
+		if admission.Standing == care.Retired && admission.At.Before(from) {
+			continue
+		}
+		name, err := siteName(r, site)
+		if err != nil {
+			return nil, err
+		}
+		unsynced = append(unsynced, name)
+	}
+	if len(unsynced) == 0 {
+		return nil, nil
+	}
+	return []screen.Notice{{Kind: screen.Warn, Title: title, Text: strings.Join(unsynced, "、")}}, nil
+}
+
+func (m *monthReport) warn(kind screen.Kind, title string) {
+	m.warnings = append(m.warnings, screen.Notice{Kind: kind, Title: title})
 }
 
 func (m *monthReport) hasLate(site protocol.Site) bool {

@@ -71,6 +71,11 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 	return s
 }
 
+// WithStockReport adds the month's stock report, which must know whether the stations have uploaded the month.
+func WithStockReport(s care.Service, unsynced stock.SyncWarnings) care.Service {
+	return stock.WithReport(s, unsynced)
+}
+
 func pages() []care.Page {
 	const office care.Channels = "desk,portal"
 	moves := []protocol.Kind{KindReview, KindStop, KindRight, KindOffline, rx.KindShipment, counter.KindSupply, KindChoice, KindHandout}

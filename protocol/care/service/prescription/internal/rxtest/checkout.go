@@ -109,7 +109,7 @@ func Clinic(t *testing.T) *Village {
 	roster[0].Views = append(roster[0].Views, care.Show(bill, func(l *care.Look, in NoteOnly) (prescription.VisitState, error) {
 		return prescription.StateOf(l, medicine.Judge, Granny, in.Note, true)
 	}))
-	roster = append(roster, prescription.Service(medicine.Judge, roster))
+	roster = append(roster, prescription.WithStockReport(prescription.Service(medicine.Judge, roster), payment.SyncWarnings))
 	signed = roster[2].Kinds[0]
 	roster = append(roster, payment.Service(roster))
 	w := caretest.New(t, append(roster, conflict.Service(roster), caretest.DisclosureKinds())...)

@@ -23,3 +23,10 @@ type (
 	IssuePage    = issuePage
 	TransferPage = transferPage
 )
+
+type ReportMonth = reportMonth
+
+var (
+	ColumnsOfType  = columnsOfType
+	NeedReportFits = needReportFits
+)

@@ -53,6 +53,9 @@ type Movement struct {
 	Transfer care.ID `json:"transfer,omitempty"`
 	Origin   care.ID `json:"origin,omitempty"` // of a stop or resumption: the place whose stop it follows
 
+	// Lapsed is what this posting took out of its site's balances, a year after expiry. A report needs it to work back.
+	Lapsed []MovementLine `json:"lapsed,omitempty"`
+
 	receipt *Receipt
 	trace   Trace
 }
@@ -87,6 +90,22 @@ func (s *shelf) line(change billing.SoldLot, perPack int) MovementLine {
 		Strength: s.medicine.Strength,
 		Price:    s.medicine.Fen,
 	}
+}
+
+// heldLines is one site's balance by batch.
+func (s *shelf) heldLines(book *Stock) (out []MovementLine) {
+	for _, l := range book.held() {
+		perPack := s.PackSize(cmp.Or(book.noteOn(l.Batch, l.Expires).PerPack, book.PerPack))
+		out = append(out, MovementLine{
+			Medicine: s.id,
+			Batch:    l.Batch,
+			Expires:  l.Expires,
+			Quantity: l.Packs*perPack + l.Pieces,
+			Sealed:   l.Packs,
+			PerPack:  perPack,
+		})
+	}
+	return out
 }
 
 // post is the only writer of stock: it stores a movement and the balances that follow from it.
@@ -132,6 +151,11 @@ func (p Pharmacy) rebalance(d *care.Deed, medicine care.ID, m *Movement) error {
 		return err
 	}
 	s := before.books[d.Site()]
+	for _, l := range before.heldLines(&s) {
+		if l.Expires < oldestExpiry(m.At) {
+			m.Lapsed = append(m.Lapsed, l)
+		}
+	}
 	s.Earlier = s.lastUnposted()
 	s.Medicine, s.Why, s.At, s.Posted = medicine, m.Why, m.At, m.At
 	if m.Origin == "" || before.Tracked { // a stop from elsewhere does not begin stock control

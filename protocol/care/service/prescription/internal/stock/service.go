@@ -26,7 +26,10 @@ func AddTo(s care.Service) care.Service {
 			Kind:      KindMovement,
 			Class:     protocol.ClassInternal,
 			Retention: protocol.RetainClinical,
-			Indexes:   []protocol.Index{{Name: "medicine", Fields: []string{"place", "medicines[]"}, Time: "at"}},
+			Indexes: []protocol.Index{
+				{Name: "medicine", Fields: []string{"place", "medicines[]"}, Time: "at"},
+				{Name: "place", Fields: []string{"place"}, Time: "at"},
+			},
 		}})
 	s.Kinds = append(s.Kinds,
 		forms.WholeKind(KindStock, Stock{}, protocol.ClassInternal, forms.IndexBy("place", "place")),
