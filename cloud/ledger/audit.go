@@ -134,6 +134,10 @@ func (l *Ledger) Audit(ctx context.Context, head *proof.Head, key seal.PublicKey
 }
 
 func audit(s *store.Snapshot, head *proof.Head, key seal.PublicKey) error {
+	return auditContext(context.Background(), s, head, key)
+}
+
+func auditContext(ctx context.Context, s *store.Snapshot, head *proof.Head, key seal.PublicKey) error {
 	if head != nil {
 		if err := checkHead(s, head, key); err != nil {
 			return err
@@ -143,7 +147,10 @@ func audit(s *store.Snapshot, head *proof.Head, key seal.PublicKey) error {
 	if err != nil {
 		return err
 	}
-	if _, err := a.walk(0, func(protocol.Cursor) bool { return true }); err != nil {
+	if _, err := a.walk(0, func(protocol.Cursor) bool { return ctx.Err() == nil }); err != nil {
+		return err
+	}
+	if err := ctx.Err(); err != nil {
 		return err
 	}
 	if err := a.tree(head); err != nil {

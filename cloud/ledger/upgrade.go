@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/cloud/archive"
 	"xiangyi/protocol"
+	"xiangyi/protocol/proof"
 	"xiangyi/replication/store"
 )
 
@@ -42,7 +43,7 @@ type Preview struct {
 }
 
 // View restores the backup into Dir and shows it to look. It writes nowhere else.
-func (p Preview) View(ctx context.Context, look func(protocol.Reader) error) (err error) {
+func (p Preview) View(ctx context.Context, look func(protocol.Reader) error) error {
 	restored, _, err := rebuild(ctx, p.From, p.Chain, p.Dir, p.Trust)
 	if err != nil {
 		return err
@@ -50,6 +51,28 @@ func (p Preview) View(ctx context.Context, look func(protocol.Reader) error) (er
 	if err := restored.close(); err != nil {
 		return fmt.Errorf("close the restored records: %w", err)
 	}
+	return p.viewIndexed(ctx, func(s *store.Snapshot) error { return look(s) })
+}
+
+// ViewRestored is View of what a restore would serve: every entry is audited, and whoever was erased since the backup
+// is erased again. The snapshot's time is that of the backup's newest signed head.
+func (p Preview) ViewRestored(ctx context.Context, look func(*store.Snapshot, proof.Head) error) error {
+	restored, head, err := rebuild(ctx, p.From, p.Chain, p.Dir, p.Trust)
+	if err != nil {
+		return err
+	}
+	err = restored.shelf.view(func(s *store.Snapshot) error { return auditContext(ctx, s, &head, p.Trust.County) })
+	if err == nil {
+		err = (&Restoring{Trust: p.Trust, From: p.From}).close(ctx, restored)
+	}
+	if err := errors.Join(err, restored.close()); err != nil {
+		return err
+	}
+	p.Now = head.At
+	return p.viewIndexed(ctx, func(s *store.Snapshot) error { return look(s, head) })
+}
+
+func (p Preview) viewIndexed(ctx context.Context, look func(*store.Snapshot) error) (err error) {
 	options := (&Ledger{opts: Options{Keys: p.Trust.Keys, Rand: p.Trust.Rand, Small: true}}).coreOptions(p.Dir)
 	options.Kinds = p.Kinds
 	core, err := store.OpenCore(options)
@@ -69,5 +92,5 @@ func (p Preview) View(ctx context.Context, look func(protocol.Reader) error) (er
 			return fmt.Errorf("build the new indexes: %w", err)
 		}
 	}
-	return core.View(p.Now, protocol.ClockState{}, func(s *store.Snapshot) error { return look(s) })
+	return core.View(p.Now, protocol.ClockState{}, look)
 }

@@ -79,18 +79,26 @@ func fhirInterface(r *run) error {
 }
 
 func (r *run) fhirLedger() (l *ledger.Ledger, engine *care.Engine, stop func(), err error) {
-	at, err := loopback.Free(1)
+	key, err := seal.NewPrivateKey(rand.Reader)
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	key, err := seal.NewPrivateKey(rand.Reader)
+	return r.fhirLedgerWith(countyKeys(key))
+}
+
+func countyKeys(key *seal.PrivateKey) seal.Keyring {
+	return seal.Derived(seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}, Key: key})
+}
+
+func (r *run) fhirLedgerWith(keys seal.Keyring) (l *ledger.Ledger, engine *care.Engine, stop func(), err error) {
+	at, err := loopback.Free(1)
 	if err != nil {
 		return nil, nil, nil, err
 	}
 	services := roster.Services()
 	if l, err = ledger.Open(ledger.Options{
 		Node: "n1", Dir: filepath.Join(r.dir, "n1"), Bind: at[0], Peers: []ledger.Peer{{ID: "n1", Addr: at[0]}},
-		Keys:  seal.Derived(seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}, Key: key}),
+		Keys:  keys,
 		Kinds: care.Kinds(services), Rand: rand.Reader, Now: time.Now, Log: slog.New(slog.DiscardHandler),
 	}); err != nil {
 		return nil, nil, nil, err

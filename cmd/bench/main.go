@@ -105,6 +105,7 @@ var families = []family{
 	{"fhir", regulatorMonth},
 	{"fleet", stationFleet},
 	{"import", residentImport},
+	{"export", countyExport},
 	{"blobs", blobScale},
 	{"platform", platformUpload},
 	{"county", countyWorkday},
@@ -116,7 +117,7 @@ var families = []family{
 // namedOnly are families that take minutes or need Node.js, and run only when asked for or at the small size.
 var namedOnly = map[string]bool{
 	"aged": true, "blobs": true, "county": true, "fleet": true, "peers": true, "network": true, "scale": true,
-	"township": true, "desk": true, "import": true,
+	"township": true, "desk": true, "import": true, "export": true,
 }
 
 // train writes a dictionary into the folder of those that are shipped. One that

@@ -140,6 +140,10 @@ var targets = map[string][]target{
 		{"import.residents", "cpu_ms_per_row", ratioAtMost(1.5)},
 		{"import.residents", "peak_mb", atMost(1024)},
 	},
+	"export": {
+		{"export", "cpu_s_10x", ratioAtMost(12)},
+		{"export", "peak_heap_mb_10x", ratioAtMost(1.5)},
+	},
 	"platform": {
 		{"platform.upload", "items_s", ratioAtLeast(10)},
 	},

@@ -35,6 +35,10 @@ var commands = []command{
 	{"recover", "--kit FILE [--rehearse] [--in BACKUP] [--head HEAD] [--paper FILE] [--audit-first] [--clock-is-right] " + setupFlags,
 		"Rebuild a destroyed county from its recovery kit and backups. The other nodes then join it.",
 		"--kit recovery.kit --backups /backup/xiangyi", recoverCounty},
+	{"export", "--kit FILE --out DIR [--backups DIR] [--in BACKUP]",
+		"Write all of a county's data in open formats, from a backup. It contacts no county. The result has identities and " +
+			"is not encrypted. Exits with 1 if the backup lacks a photo, recording or document.",
+		"--kit recovery.kit --backups /backup/xiangyi --out /secure/export", exportCounty},
 	{"start", "[--dir DIR]", "Start this machine's node or station.", "--dir ./n1", startPrograms},
 	{"stop", "[--dir DIR]", "Stop this machine's node or station.", "--dir ./n1", stopPrograms},
 	{"config check", "[FILE... | --dir DIR]",

@@ -15,6 +15,8 @@ import (
 	"xiangyi/cmd/internal/install"
 )
 
+var errKitMissing = errors.New("--kit is missing: the file from xyctl init or xyctl backup kit")
+
 // recoverCounty rebuilds a node on an empty machine from the recovery kit and the backups. It becomes a county of one
 // that the others join, unless --paper has every former member restored from the backup.
 func recoverCounty(out io.Writer, args []string) error {
@@ -30,7 +32,7 @@ func recoverCounty(out io.Writer, args []string) error {
 		return err
 	}
 	if kitFile == "" {
-		return errors.New("--kit is missing: the file from xyctl init or xyctl backup kit")
+		return errKitMissing
 	}
 	if job.rehearse && job.paper != "" {
 		return errors.New("a rehearsal is one node: leave --paper out")
@@ -131,12 +133,7 @@ func (s *setup) placeRecoveredKey(kit *install.Kit, rehearse bool) error {
 		s.machine.KeyPlace = install.MemoryKeyPlace()
 		return nil
 	}
-	backups, _ := kit.Settings["backups"].(map[string]any)
-	former, _ := backups["dir"].(string)
-	if !filepath.IsAbs(former) {
-		former = ""
-	}
-	return s.placeKey(cmp.Or(s.backups, former))
+	return s.placeKey(cmp.Or(s.backups, kit.BackupDir()))
 }
 
 // unpack writes the kit's keys and returns the node's configuration.

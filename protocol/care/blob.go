@@ -16,6 +16,14 @@ type Blob struct {
 	Size int64  `json:"size"` // bytes
 }
 
+var blobExtensions = map[string]string{
+	"image/jpeg": ".jpg", "image/png": ".png", "audio/webm": ".webm", "audio/ogg": ".ogg", "audio/mp4": ".m4a",
+	"audio/wav": ".wav", "audio/mpeg": ".mp3", "video/webm": ".webm", "application/pdf": ".pdf",
+}
+
+// Extension ends the name of a file of the blob's type. It is empty for an unknown type.
+func (b *Blob) Extension() string { return blobExtensions[b.Type] }
+
 // Check refuses a form without its file.
 func (b *Blob) Check(field string) error {
 	raw, err := hex.DecodeString(b.Ref)

@@ -57,6 +57,10 @@ type Field struct {
 	Shown string // to those who are not cleared for the whole: a key of shownAs
 }
 
+// Secret reports whether the field holds a credential, such as a password hash, key, token or one-time code. Whatever
+// its level, no person is shown it, and no copy or export has it.
+func (f *Field) Secret() bool { return f.Shown == "secret" }
+
 // FieldSorts are the categories of GB/T 39725, with their zh-CN names.
 var FieldSorts = map[string]string{
 	"person": "个人属性", "health": "健康状况", "treatment": "医疗应用", "payment": "医疗支付", "resource": "卫生资源", "public": "公共卫生",
@@ -74,6 +78,7 @@ var shownAs = map[string]func(string) string{
 	"permit":   mask.Permit,
 	"year":     func(s string) string { return s[:min(4, len(s)/2)] },
 	"hidden":   func(string) string { return "***" },
+	"secret":   func(string) string { return "***" }, // see Field.Secret
 	"text":     func(string) string { return "***" }, // what people write; see fields_card_masking.go
 }
 
@@ -181,6 +186,9 @@ func show(kind protocol.Kind, path, text string, cleared Level) (shown string, l
 	f, known := FieldOf(kind, path)
 	if !known {
 		f = Field{Level: 5, Shown: "hidden"}
+	}
+	if f.Secret() {
+		f.Level = Clearance(System)
 	}
 	switch {
 	case f.Level > cleared && text != "":

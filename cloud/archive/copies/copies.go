@@ -225,12 +225,18 @@ func (c *Copies) Bring(ctx context.Context, ref blobs.Ref) error {
 
 // Prove opens a blob's copy and verifies every byte. Errors: fs.ErrNotExist, blobs.ErrDamaged.
 func Prove(ctx context.Context, from archive.Place, keys seal.Keyring, ref blobs.Ref) error {
+	_, _, err := Read(ctx, from, keys, ref)
+	return err
+}
+
+// Read is Prove, and returns the blob.
+func Read(ctx context.Context, from archive.Place, keys seal.Keyring, ref blobs.Ref) (blobs.Manifest, []byte, error) {
 	in, err := open(ctx, from, keys, ref)
 	if err != nil {
-		return err
+		return blobs.Manifest{}, nil, err
 	}
-	_, _, err = blobs.ReadCopy(keys, ref, in)
-	return errors.Join(err, in.Close())
+	m, data, err := blobs.ReadCopy(keys, ref, in)
+	return m, data, errors.Join(err, in.Close())
 }
 
 // Path is where a blob's copy is put in its place.

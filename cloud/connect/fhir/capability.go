@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"slices"
 
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 )
 
 func (s *Server) smartConfiguration(r *request) error {

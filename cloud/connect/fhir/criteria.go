@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect/fhir/internal/index"
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/subscribers"
 )

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect/fhir/internal/index"
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/service/subscribers"
 )

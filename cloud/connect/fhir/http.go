@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 )
 

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/host/call"
 )

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"xiangyi/cloud/connect/fhir/internal/index"
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/cloud/connect/internal/httpcall"
 	"xiangyi/cloud/connect/traffic"
 	"xiangyi/protocol"

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"xiangyi/cloud/connect/fhir/internal/index"
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 )

@@ -16,6 +16,7 @@ import (
 )
 
 // TestInteropFHIR has HAPI FHIR sign in with RS384, page, export and subscribe, and validate all that it receives.
+// It also validates the resources of xyctl export.
 func TestInteropFHIR(t *testing.T) {
 	if os.Getenv("INTEROP") != "1" {
 		t.Skip("set INTEROP=1; needs Java 17 and Maven")
@@ -39,10 +40,12 @@ func TestInteropFHIR(t *testing.T) {
 	f.testLockedRecords() // for deletions
 	summaries := f.testSummary()
 	f.testReading() // for stopped lines, returns, infusions and herbs
+	own := f.testOwnExport()
 	masked, _ := f.export(f.drugsClient(), "$export")
 	unnamed, _ := f.export(f.approve(f.register("minimal", "", "diseases records prescriptions results"), "duty"), "$export")
 	named, _ := f.export(f.demo, "$export") // with the clinicians, whom the grant below masks
-	f.must(os.WriteFile(filepath.Join(dir, "other.ndjson"), []byte(summaries+named+masked+unnamed+f.expect(f.demo, 400, "Patient?x")), 0o600))
+	others := summaries + named + masked + unnamed + own + f.expect(f.demo, 400, "Patient?x")
+	f.must(os.WriteFile(filepath.Join(dir, "other.ndjson"), []byte(others), 0o600))
 	grants := "medicines-in-use " + strings.Join(read[subscribers.Client](f, subscribers.ClientRef("demo")).Reads, " ")
 	all, _ := f.export(f.signIn(f.register("demo", unusedEndpoint, grants)), "$export")
 

@@ -114,6 +114,16 @@ func ReadKit(path string) (k Kit, err error) {
 	return k, nil
 }
 
+// BackupDir is where the kit's node wrote its backups. It is empty for a bucket, and for a path that was relative.
+func (k Kit) BackupDir() string {
+	backups, _ := k.Settings["backups"].(map[string]any)
+	dir, _ := backups["dir"].(string)
+	if !filepath.IsAbs(dir) {
+		return ""
+	}
+	return dir
+}
+
 // Unpack writes the kit's files beside the keys, and adds its settings to config. The node that the kit came from
 // gets back the names in its certificate.
 func (k Kit) Unpack(m Machine, config map[string]any) (err error) {

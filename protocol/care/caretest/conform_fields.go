@@ -96,12 +96,13 @@ func checkField(f care.Field, maxLevel care.Level) error {
 		return fmt.Errorf("category %q is not one of %v", f.Sort, slices.Sorted(maps.Keys(care.FieldSorts)))
 	case f.Level > maxLevel:
 		return fmt.Errorf("level %d needs a higher class than the kind's, which holds up to %d", f.Level, maxLevel)
+	case f.Secret(): // at any level
 	case f.Level <= 3 && f.Shown != "whole":
 		return fmt.Errorf("level %d identifies nobody, so its masking is whole, not %s", f.Level, f.Shown)
 	case f.Level == 4 && f.Shown == "whole":
 		return errors.New("level 4 needs a masking other than whole, such as text or hidden")
 	case f.Level == 5 && f.Shown != "hidden":
-		return fmt.Errorf("the masking of level 5 is hidden, not %s", f.Shown)
+		return fmt.Errorf("the masking of level 5 is hidden or secret, not %s", f.Shown)
 	}
 	return nil
 }

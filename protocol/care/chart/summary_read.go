@@ -59,6 +59,12 @@ func SummaryOf(r protocol.Reader, person care.ID, facts ...summary.Fact) (summar
 	return s.Clone(), err
 }
 
+// The summary's types, for connectors, which cannot import its package.
+type (
+	SummaryFact  = summary.Fact
+	SummaryEntry = summary.Entry
+)
+
 type summaryKey struct {
 	person care.ID
 	facts  string

@@ -53,10 +53,15 @@ func openRecording(h *web.Host, r *http.Request) (io.ReadSeeker, error) {
 	return nil, protocol.Refuse("not-opened", "")
 }
 
+// BlobReader is the reading half of web.Blobs.
+type BlobReader interface {
+	Read(ref string) (mediaType string, data []byte, err error)
+}
+
 // recordingFile is a header followed by segments, of which it holds one in memory. The blob store verifies each against
 // the digest in the journal; a failure cuts the response short.
 type recordingFile struct {
-	blobs    web.Blobs
+	blobs    BlobReader
 	header   []byte
 	segments []consult.CallSegment
 	starts   []int64
@@ -67,7 +72,7 @@ type recordingFile struct {
 }
 
 // RecordingFile joins the segments of one stream into a WebM file. The caller checks access.
-func RecordingFile(blobs web.Blobs, segments []consult.CallSegment) (io.ReadSeeker, error) {
+func RecordingFile(blobs BlobReader, segments []consult.CallSegment) (io.ReadSeeker, error) {
 	parts := make([]webm.Part, len(segments))
 	for i, s := range segments {
 		parts[i] = webm.Part{Size: s.Blob.Size, From: s.From, To: s.To, KeyFrame: s.KeyFrame, Width: s.Width, Height: s.Height}

@@ -31,11 +31,6 @@ type mediaRecord struct {
 // attached reports whether another service filed it, as for a complaint or a consultation.
 func (m *mediaRecord) attached() bool { return m.Sort == "attachment" }
 
-var extensions = map[string]string{
-	"image/jpeg": ".jpg", "image/png": ".png", "audio/webm": ".webm", "audio/ogg": ".ogg", "audio/mp4": ".m4a",
-	"audio/wav": ".wav", "audio/mpeg": ".mp3",
-}
-
 // sortMedia lists the files of a copy's media records, and gives the records that stay in it. Staff get no attachment,
 // since the record does not say whether it came with a complaint.
 func sortMedia(records []protocol.Record, staff bool) (keep []protocol.Record, files []Attachment, err error) {
@@ -49,7 +44,7 @@ func sortMedia(records []protocol.Record, staff bool) (keep []protocol.Record, f
 		}
 		keep = append(keep, rec)
 		if m.Fault == nil && !slices.ContainsFunc(files, func(a Attachment) bool { return a.Blob.Ref == m.Blob.Ref }) {
-			name := fmt.Sprintf("files/%s-%d%s", day(care.DateOf(rec.Head())), len(files)+1, extensions[m.Blob.Type])
+			name := fmt.Sprintf("files/%s-%d%s", day(care.DateOf(rec.Head())), len(files)+1, m.Blob.Extension())
 			files = append(files, Attachment{name, rec.Ref.ID, m.Blob})
 		}
 	}

@@ -41,6 +41,24 @@ func attachments(panels []Panel) (out []Attachment) {
 	return out
 }
 
+// Attachments lists the PDFs of this version.
+func (r *Report) Attachments() []Attachment { return attachments(r.Panels) }
+
+// Read joins the PDF of a person's report. It gives nil until all of it has arrived.
+func (a Attachment) Read(r protocol.Reader, report, person care.ID) (pdf []byte, _ error) {
+	for n := range a.chunks() {
+		c, err := care.ReadOrNone[Chunk](r, chunkRef(report, person, a.Digest, n))
+		if err != nil {
+			return nil, err
+		}
+		pdf = append(pdf, c.Data...)
+	}
+	if seal.Sum(pdf).String() != a.Digest {
+		return nil, nil
+	}
+	return pdf, nil
+}
+
 // Chunk is a piece of an attachment.
 type Chunk struct {
 	Data []byte        `json:"data"`
@@ -209,16 +227,11 @@ func attachmentFile() care.View {
 		if in.N < 0 || in.N >= len(all) {
 			return file, noReport()
 		}
-		a := all[in.N]
 		file = care.File{Name: fmt.Sprintf("report-%s-%d.pdf", r.Code, in.N+1), Type: "application/pdf"}
-		for n := range a.chunks() {
-			c, err := care.ReadOrNone[Chunk](l, chunkRef(in.Report, r.Person, a.Digest, n))
-			if err != nil {
-				return care.File{}, err
-			}
-			file.Data = append(file.Data, c.Data...)
+		if file.Data, err = all[in.N].Read(l, in.Report, r.Person); err != nil {
+			return care.File{}, err
 		}
-		if seal.Sum(file.Data).String() != a.Digest {
+		if file.Data == nil {
 			return care.File{}, protocol.Refuse("not-arrived", "报告原件还没有传到这里，请稍后再看。").Offer(pathOf(l.Actor, in.Report))
 		}
 		l.Saw(r.Person, 1)

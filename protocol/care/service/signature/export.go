@@ -5,6 +5,7 @@ import (
 	"bytes"
 	_ "embed"
 	"errors"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -53,6 +54,32 @@ func (t desk) file() care.View {
 var howTo string
 
 func (s *Signature) export(r protocol.Reader, content protocol.Value, by *Issuer) ([]byte, error) {
+	files, err := s.Files(r, content, by)
+	if err != nil {
+		return nil, err
+	}
+	files = slices.Insert(files, 0, care.File{Name: "README.txt", Data: []byte(howTo)})
+	if by.Revocations != "" {
+		files = append(files, care.File{Name: "revocations.pem", Data: []byte(by.Revocations)})
+	}
+	var out bytes.Buffer
+	z := zip.NewWriter(&out)
+	for _, file := range files {
+		w, err := z.CreateHeader(&zip.FileHeader{Name: file.Name, Method: zip.Deflate, Modified: s.At})
+		if err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(file.Data); err != nil {
+			return nil, err
+		}
+	}
+	err = z.Close()
+	return out.Bytes(), err
+}
+
+// Files gives the signed bytes, the signature, its certificates and the county's time stamp, under the names that
+// howto.txt uses. content is the value of the signed revision. It refuses if the signer's certificate is not here.
+func (s *Signature) Files(r protocol.Reader, content protocol.Value, by *Issuer) ([]care.File, error) {
 	certificate, err := s.certificate(r)
 	if errors.Is(err, errNoCertificate) {
 		return nil, protocol.Refuse("certificate-missing", "本站尚未收到签名人的证书，请同步后再试")
@@ -72,36 +99,23 @@ func (s *Signature) export(r protocol.Reader, content protocol.Value, by *Issuer
 	if err != nil {
 		return nil, err
 	}
-	var out bytes.Buffer
-	z := zip.NewWriter(&out)
-	add := func(name string, data []byte) {
-		w, failed := z.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: s.At})
-		if failed == nil {
-			_, failed = w.Write(data)
-		}
-		err = errors.Join(err, failed)
+	files := []care.File{
+		{Name: "document.json", Data: document},
+		{Name: "document.sig", Data: s.Signature},
+		{Name: "certificate.pem", Data: []byte(certificate)},
 	}
-	add("README.txt", []byte(howTo))
-	add("document.json", document)
-	add("document.sig", s.Signature)
-	add("certificate.pem", []byte(certificate))
 	for _, root := range roots {
 		if cert.TrustedAt(s.At, root) == nil {
-			add("authority.pem", root.MarshalPEM())
+			files = append(files, care.File{Name: "authority.pem", Data: root.MarshalPEM()})
 			break
 		}
 	}
-	if by.Revocations != "" {
-		add("revocations.pem", []byte(by.Revocations))
+	if s.Time == nil {
+		return files, nil
 	}
-	if s.Time != nil {
-		text, err := s.Time.text(s.Signature)
-		if err != nil {
-			return nil, err
-		}
-		add("time.json", text)
-		add("time.sig", s.Time.Signature)
+	text, err := s.Time.text(s.Signature)
+	if err != nil {
+		return nil, err
 	}
-	err = errors.Join(err, z.Close())
-	return out.Bytes(), err
+	return append(files, care.File{Name: "time.json", Data: text}, care.File{Name: "time.sig", Data: s.Time.Signature}), nil
 }

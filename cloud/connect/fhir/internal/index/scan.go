@@ -9,7 +9,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
-	"xiangyi/cloud/connect/fhir/internal/resource"
+	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
 )
 

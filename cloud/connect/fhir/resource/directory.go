@@ -79,14 +79,18 @@ func patient(v *view, p *care.Person) Object {
 	if v.Pseudonym != nil {
 		common = identifier(v.Pseudonym(p))
 	}
-	return Object{
+	identity := Object{
 		"identifier", List{common},
-		"active", !same.On,
 		"name", List{Object{"use", "anonymous", "text", mask.Name(p.Name)}},
-		"gender", cmp.Or(genders[p.Sex], "unknown"),
 		"birthDate", p.Birth[:min(len(p.Birth), 4)],
 		"deceasedBoolean", When(p.Died != "", true),
-		"managingOrganization", v.station(p.Home),
-		"link", List{When(same.On, link)},
 	}
+	if v.identified() {
+		identity = fullIdentity(v, p)
+	}
+	return append(identity,
+		"active", !same.On,
+		"gender", cmp.Or(genders[p.Sex], "unknown"),
+		"managingOrganization", v.station(p.Home),
+		"link", List{When(same.On, link)})
 }

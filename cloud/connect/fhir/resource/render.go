@@ -45,7 +45,10 @@ type Renderer struct {
 	Link   func(ID) string // mints a one-time link to a resource's media
 	// Pseudonym gives a person's identifier across counties, if they have one. Nil: the client is shown none.
 	Pseudonym func(*care.Person) (system, value string)
+	// File, if set, makes this the county's own export (see Current), and gives the path of a resource's media in it.
+	File func(*Content) string
 
+	summary summaryCache
 	allowed map[care.ID]bool
 	sites   map[protocol.Site]Object
 }
@@ -57,6 +60,7 @@ type view struct {
 	value      protocol.Value
 	companions []Companion
 	conflicted bool
+	restricted bool // it draws on a specially protected record
 	content    *Content
 	records    []care.Found[care.Person] // of the subject
 	err        error
@@ -69,8 +73,9 @@ func (r *Renderer) Render(version *Version) (Object, error) {
 	return out, v.err
 }
 
-func (v *view) render() Object {
-	source := &Sources[v.Source]
+func (v *view) render() Object { return v.renderSource(&Sources[v.Source]) }
+
+func (v *view) renderSource(source *Source) Object {
 	v.companions = source.Companions
 	if !v.consented() {
 		return nil
@@ -87,6 +92,9 @@ func (v *view) render() Object {
 	if v.conflicted {
 		meta = append(meta, "tag", List{coding(local+"CodeSystem/tag", "conflict")})
 	}
+	if v.identified() {
+		meta = append(meta, v.ownMeta(source)...)
+	}
 	return append(Object{"resourceType", source.Type, "id", v.ID.String(), "meta", meta}, body...)
 }
 
@@ -102,7 +110,7 @@ func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 		return nil
 	}
 	record, err := v.Reader.Get(ref)
-	if v.fail(err); err != nil || care.Locked(&record) {
+	if v.fail(err); err != nil || v.withhold(care.Locked(&record)) {
 		return nil
 	}
 	v.conflicted = v.conflicted || record.Conflicted()
@@ -116,7 +124,7 @@ func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 		v.fail(err)
 		at = slices.IndexFunc(heads, wanted)
 	}
-	if at < 0 || care.Protected(&heads[at]) {
+	if at < 0 || v.withhold(care.Protected(&heads[at])) {
 		return nil
 	}
 	return heads[at].Value
@@ -150,13 +158,17 @@ func current[T any](v *view, ref protocol.Ref) T {
 	return record
 }
 
-func (v *view) granted(name string) bool { return slices.Contains(v.Grants, name) }
+func (v *view) granted(name string) bool { return v.identified() || slices.Contains(v.Grants, name) }
 
 func (v *view) reference(typ string, kind protocol.Kind, id care.ID) Object {
+	return v.partReference(typ, kind, id, 0)
+}
+
+func (v *view) partReference(typ string, kind protocol.Kind, id care.ID, part int) Object {
 	if id == "" {
 		return nil
 	}
-	return Object{"reference", typ + "/" + v.IDs.Of(typ, kind, id, 0).String()}
+	return Object{"reference", typ + "/" + v.IDs.Of(typ, kind, id, part).String()}
 }
 
 func (v *view) subject() Object {
@@ -169,6 +181,9 @@ func (v *view) subject() Object {
 // hidesProviders keeps a client that sees prescribed drugs from ranking prescribers (统方). A village has one doctor,
 // so the institution is hidden too.
 func (v *view) hidesProviders() bool {
+	if v.identified() {
+		return false
+	}
 	return v.Subject != "" && (v.granted(subscribers.GrantDrugs) || v.granted(subscribers.GrantMedicinesInUse))
 }
 

@@ -15,6 +15,9 @@ import (
 // consented asks the disclosure rule about the subject. Without a consent as the legal basis, it can only object to
 // somebody who is flagged.
 func (v *view) consented() bool {
+	if v.identified() {
+		return true
+	}
 	if v.Subject == "" || !v.Flagged && v.Ground.Consent() == "" {
 		return true
 	}
@@ -36,7 +39,14 @@ func (v *view) consented() bool {
 func (v *view) isLocked(ref protocol.Ref) bool {
 	record, err := v.Reader.Get(ref)
 	v.fail(err)
-	return care.Locked(&record)
+	return v.withhold(care.Locked(&record))
+}
+
+// withhold reports whether something must be left out for its special protection. The county's own export has it, and
+// labels the resource instead.
+func (v *view) withhold(protected bool) bool {
+	v.restricted = v.restricted || protected
+	return protected && !v.identified()
 }
 
 // longNumber matches identity, card and telephone numbers, in one run or grouped as people write them.
@@ -45,8 +55,8 @@ var longNumber = regexp.MustCompile(
 
 // redact masks long numbers and the patient's own identifiers, of all linked records, in free text.
 func (v *view) redact(text string) string {
-	if text == "" {
-		return ""
+	if text == "" || v.identified() {
+		return text
 	}
 	if v.records == nil {
 		var err error

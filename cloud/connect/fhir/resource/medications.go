@@ -54,7 +54,7 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 func (v *view) withholds(id care.ID) bool {
 	withheld, err := prescription.Withheld(v.Reader, id)
 	v.fail(err)
-	return withheld
+	return v.withhold(withheld)
 }
 
 func statusReason(reason care.Coded) Object {
@@ -94,7 +94,7 @@ func dosage(v *view, line *prescription.LineReading) Object {
 	}
 }
 
-// medicationDispense names no patient, place or prescription: each would lead from the drug to its prescriber.
+// medicationDispense tells a client no patient, place or prescription: each would lead from the drug to its prescriber.
 func medicationDispense(v *view, h *prescription.Handout) Object {
 	if v.Part >= len(h.Lines) || h.Lines[v.Part].Packs == 0 {
 		return nil
@@ -113,11 +113,18 @@ func medicationDispense(v *view, h *prescription.Handout) Object {
 	case line.Net.Value == 0:
 		status = "stopped"
 	}
-	return Object{
+	out := Object{
 		"extension", List{When(line.Returned.Value > 0, extension("returned", "valueQuantity", amount(line, line.Returned)))},
 		"status", status,
 		"medicationCodeableConcept", concept(local+"CodeSystem/medicine", string(line.Medicine), line.Name+" "+line.Strength),
 		"quantity", amount(line, line.Net),
-		"whenHandedOver", h.At.In(care.Zone).Format(time.DateOnly),
 	}
+	if !v.identified() {
+		return append(out, "whenHandedOver", h.At.In(care.Zone).Format(time.DateOnly))
+	}
+	return append(out,
+		"subject", v.subject(),
+		"performer", List{Object{"actor", v.clinician(h.By)}, Object{"actor", v.institution(h.Place)}},
+		"authorizingPrescription", List{v.partReference("MedicationRequest", prescription.Kind, h.Prescription, v.Part)},
+		"whenHandedOver", h.At)
 }

@@ -9,7 +9,8 @@ import (
 	"xiangyi/protocol/care/service/safety"
 )
 
-// Surveys, complaints and adverse events carry no person and no free text, whatever the client's grants.
+// Surveys, complaints and adverse events carry no person and no free text, whatever the client's grants. Only the
+// county's own export names who was harmed.
 
 func satisfaction(v *view, s *feedback.Survey) Object {
 	var items List
@@ -62,10 +63,14 @@ func complaint(v *view, m *safety.Matter) Object {
 }
 
 func adverseEvent(v *view, m *safety.Matter) Object {
+	subject := masked
+	if v.identified() && m.Person != "" {
+		subject = v.reference("Patient", care.KindResident, m.Person)
+	}
 	return Object{
 		"extension", handling(v, m),
 		"actuality", "actual",
-		"subject", masked,
+		"subject", subject,
 		"date", m.Happened,
 		"recordedDate", m.At,
 		"seriousness", concept(local+"CodeSystem/severity", string(m.Severity), ""),

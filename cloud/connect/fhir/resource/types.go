@@ -152,8 +152,8 @@ var Sources = withRetractions([]Source{
 	{"Encounter", consult.KindCase, "at", nil, []Companion{{Kind: consult.KindStop}}, from(onlineEncounter)},
 	{"Communication", consult.KindEntry, "at", nil, nil, from(communication)},
 	{"Media", consult.KindCallSegment, "start", nil, nil, from(recording)},
-	{Type: allergyType, render: allergyIntolerance},
-	{Type: medicineType, render: medicationStatement},
+	{Type: allergyType, render: fromSummary("allergy", allergyIntolerance)},
+	{Type: medicineType, render: fromSummary("medicine", medicationStatement)},
 })
 
 func from[T any](render func(*view, *T) Object) func(*view) Object {

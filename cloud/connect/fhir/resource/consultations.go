@@ -2,6 +2,7 @@ package resource
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"xiangyi/protocol"
@@ -104,24 +105,47 @@ func attachment(v *view, e *consult.Entry) Object {
 		return absent("unknown")
 	}
 	v.content = &Content{Case: e.Case, Blob: m.Blob}
-	return Object{"contentType", m.Blob.Type, "url", v.Link(v.ID), "size", int(m.Blob.Size)}
+	return Object{"contentType", m.Blob.Type, "url", v.link(), "size", int(m.Blob.Size)}
 }
 
-// caseLocked reports whether a case has locked text. Media cannot be screened, so they are withheld with it.
+func (v *view) link() string {
+	if v.identified() {
+		return v.File(v.content)
+	}
+	return v.Link(v.ID)
+}
+
 func (v *view) caseLocked(id care.ID) bool {
+	locked, err := CaseLocked(v.Reader, id)
+	v.fail(err)
+	return v.withhold(locked)
+}
+
+// CaseLocked reports whether a consultation has protected text. Media cannot be screened, so they are protected with it.
+func CaseLocked(r protocol.Reader, id care.ID) (bool, error) {
 	kinds := []protocol.Kind{chart.KindVisitNote, consult.KindInvitation, consult.KindOpinion, consult.KindInterpretation}
 	for _, kind := range kinds {
-		if v.isLocked(protocol.Ref{Kind: kind, ID: id}) {
-			return true
+		record, err := r.Get(protocol.Ref{Kind: kind, ID: id})
+		if errors.Is(err, protocol.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return false, err
+		}
+		if care.Locked(&record) {
+			return true, nil
 		}
 	}
 	q := protocol.Query{Kind: consult.KindEntry, Index: "case", Match: []string{string(id)}}
-	for record, err := range care.Every(v.Reader, q) {
-		if v.fail(err); care.Locked(&record) {
-			return true
+	for record, err := range care.Every(r, q) {
+		if err != nil {
+			return false, err
+		}
+		if care.Locked(&record) {
+			return true, nil
 		}
 	}
-	return false
+	return false, nil
 }
 
 // recording is one stream, indexed under its first segment.
@@ -139,6 +163,6 @@ func recording(v *view, s *consult.CallSegment) Object {
 		"encounter", v.reference("Encounter", consult.KindCase, consent.Case),
 		"createdDateTime", s.Start,
 		"operator", When(signers(&staff) > 0, v.clinician(consent.By)),
-		"content", Object{"contentType", "video/webm", "url", v.Link(v.ID)},
+		"content", Object{"contentType", "video/webm", "url", v.link()},
 	}
 }

@@ -1,0 +1,111 @@
+package export
+
+import (
+	"errors"
+	"slices"
+
+	"xiangyi/cloud/connect/fhir/resource"
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/consult"
+	"xiangyi/protocol/care/service/media"
+	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/report"
+)
+
+// marks tell the next system what it must not show as ordinary data.
+type marks struct {
+	Protected      bool `json:"protected"`
+	EnteredInError bool `json:"enteredInError"`
+}
+
+// marksOf judges a revision of a record. Once a record is protected, so are its earlier revisions.
+func (e *exporter) marksOf(h *protocol.Head, record *protocol.Record) (m marks, err error) {
+	if m.EnteredInError, err = e.enteredInError(record); err != nil {
+		return m, err
+	}
+	if m.Protected, err = care.IsProtected(e.Snapshot, h); err != nil {
+		return m, err
+	}
+	for i := range record.Heads {
+		if m.Protected {
+			return m, nil
+		}
+		if record.Heads[i].Rev == h.Rev {
+			continue
+		}
+		if m.Protected, err = care.IsProtected(e.Snapshot, &record.Heads[i]); err != nil {
+			return m, err
+		}
+	}
+	if !m.Protected {
+		m.Protected, err = e.protectedBySource(h)
+	}
+	return m, err
+}
+
+func (e *exporter) enteredInError(record *protocol.Record) (bool, error) {
+	if voided := e.kinds[record.Ref.Kind].voided; voided != nil {
+		return voided(record)
+	}
+	return care.Retracted(e.Snapshot, record.Ref)
+}
+
+// protectedBySource covers the records that have no text to screen, and are withheld with another one.
+func (e *exporter) protectedBySource(h *protocol.Head) (bool, error) {
+	field := func(name string) care.ID {
+		text, _ := h.Value.Text(name) // a stored value is valid JSON
+		return care.ID(text)
+	}
+	switch h.Ref.Kind {
+	case prescription.Kind:
+		return prescription.Withheld(e.Snapshot, h.Ref.ID)
+	case prescription.KindHandout:
+		return prescription.Withheld(e.Snapshot, field("prescription"))
+	case report.KindImages:
+		return e.locked(report.Ref(field("report")))
+	case consult.KindCall:
+		return resource.CaseLocked(e.Snapshot, field("case"))
+	case media.Kind:
+		return e.sentInLockedCase(h)
+	}
+	if care.IsDocument(h.Ref.Kind) {
+		return care.LockedRef(e.Snapshot, h.Ref)
+	}
+	return false, nil
+}
+
+func (e *exporter) locked(ref protocol.Ref) (bool, error) {
+	record, err := e.Snapshot.Get(ref)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return false, nil
+	}
+	return care.Locked(&record), err
+}
+
+// sentInLockedCase searches the person's messages, since a photo's record does not name its consultation.
+func (e *exporter) sentInLockedCase(photo *protocol.Head) (bool, error) {
+	if photo.Subject == "" {
+		return false, nil
+	}
+	all, err := e.Snapshot.AllAbout(photo.Subject)
+	if err != nil {
+		return false, err
+	}
+	if !slices.ContainsFunc(all, func(h protocol.Head) bool { return care.Protected(&h) }) {
+		return false, nil
+	}
+	for i := range all {
+		if all[i].Ref.Kind != consult.KindEntry {
+			continue
+		}
+		entry, err := care.ReadOrNone[consult.Entry](e.Snapshot, all[i].Ref)
+		if err != nil {
+			return false, err
+		}
+		if entry.Media == photo.Ref.ID {
+			return resource.CaseLocked(e.Snapshot, entry.Case)
+		}
+	}
+	return false, nil
+}
