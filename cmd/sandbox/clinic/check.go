@@ -49,10 +49,12 @@ func (r *run) checkEverything() {
 	}
 	chemist := user{pharmacist, r.county()}
 	r.checkShelf(chemist, hospital)
+	r.checkStockReport(chemist, hospital)
 	for i := range r.stations() {
 		doctor := r.doctorAt(i)
 		r.checkShelf(doctor, placeOf(doctor))
 		r.checkShelf(chemist, placeOf(doctor))
+		r.checkStockReport(doctor, placeOf(doctor))
 		r.checkRegister(doctor)
 		r.checkStatuses(doctor)
 	}

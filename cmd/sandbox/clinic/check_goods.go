@@ -102,3 +102,42 @@ func (r *run) checkShelf(u user, place string) {
 		}
 	}
 }
+
+// checkStockReport holds that the months' movements lead from an empty shelf to the pieces that are on it.
+func (r *run) checkStockReport(u user, place string) {
+	signs := map[string]int{"入库": 1, "调入": 1, "退药": 1, "盘盈": 1, "发药": -1, "调出": -1, "损耗": -1}
+	held := map[string]int{}
+	for month := r.origin.now; !month.After(r.now); month = nextMonth(month) {
+		page := r.open(u, "/prescription/stock-report?place="+place+"&month="+month.Format("2006-01"))
+		for _, row := range page.rows("药品", "期初数量", "期末数量") {
+			pieces := func(column string) (n int) {
+				if cell, shown := row[column+"数量"]; shown {
+					_, _ = fmt.Sscan(cell.text(), &n) // the amount follows
+				}
+				return n
+			}
+			i := slices.IndexFunc(products, func(p product) bool { return strings.HasPrefix(row["药品"].text(), p.name) })
+			if i < 0 {
+				continue // checkShelf reports it
+			}
+			id, opening := products[i].id, held[products[i].id]
+			for column, sign := range signs {
+				held[id] += sign * pieces(column)
+			}
+			if pieces("期初") != opening || pieces("期末") != held[id] {
+				r.fail("goods/report", nil, "%s reports %s from %d to %d, and its movements lead from %d to %d",
+					place, id, pieces("期初"), pieces("期末"), opening, held[id])
+			}
+		}
+	}
+	for _, l := range r.lots {
+		if l.place == place {
+			held[l.medicine] -= l.pieces
+		}
+	}
+	for id, extra := range held {
+		if extra != 0 {
+			r.fail("goods/report", nil, "%s reports %d pieces of %s more than it has", place, extra, id)
+		}
+	}
+}

@@ -192,6 +192,7 @@ func (h *history) restock(s *station, c clinicalCase) {
 		}
 		h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockDelivery{
 			StockIn:        prescription.StockIn{Place: care.ID(s.name), Medicine: d.id, Lot: lot},
+			Cost:           h.costOf(s, d.id),
 			BatchConfirmed: lot.Batch, // a medicine can be delivered twice on one day
 		})
 	}

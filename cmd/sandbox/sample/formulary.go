@@ -141,6 +141,7 @@ func (h *history) stockTwoBatches(s *station, products []care.ID) {
 				StockIn:  prescription.StockIn{Place: care.ID(s.name), Medicine: id, Lot: lot},
 				Made:     date(-6),
 				Supplier: "示例医药公司",
+				Cost:     h.costOf(s, id),
 			})
 		}
 	}

@@ -68,6 +68,12 @@ func chronicCase(p *resident) clinicalCase {
 	return c
 }
 
+// costOf is the catalogue's price, since stations sell medicines without a mark-up (零差率).
+func (h *history) costOf(s *station, medicine care.ID) string {
+	m := read[chart.Medicine](h, s.site, chart.KindMedicine, medicine)
+	return m.UnitPrice()
+}
+
 func (h *history) stockShelves(stations ...*station) {
 	drugs := []drug{amlodipine, metformin}
 	for _, c := range acuteCases {
@@ -78,6 +84,7 @@ func (h *history) stockShelves(stations ...*station) {
 			lot := prescription.Lot{Batch: batch, Expires: h.end.AddDate(1, 0, 0).Format(time.DateOnly), Packs: 30 + 6*d.days}
 			h.do(s.site, s.doctor, "prescription.stock-in", prescription.StockDelivery{
 				StockIn:        prescription.StockIn{Place: care.ID(s.name), Medicine: d.id, Lot: lot},
+				Cost:           h.costOf(s, d.id),
 				BatchConfirmed: batch, // several cases have the same medicine
 			})
 		}
