@@ -18,7 +18,7 @@ import (
 // Table describes a written file for the manifest and the data dictionary.
 type Table struct {
 	File    string // with slashes: tables/visits.txt
-	Name    string // that queries use
+	Name    string // that queries use; empty for a workbook
 	Meaning string
 	Filter  string // an SQL condition. If set, Name is a view of the rows that count, and Name_all has every row
 	Rows    int    // without the heading
@@ -43,7 +43,12 @@ type declared interface {
 
 var recordTables = []declared{
 	residents, residentRecords, staff, organisations, medicines,
-	visits, diagnoses,
+	visits, diagnoses, allergies, conditions, longTermMedicines,
+	prescriptions, prescriptionLines, handOuts,
+	reports, results, vitalSigns,
+	enrolments, followUps, followUpOutcomes,
+	bills, billLines, payments, refunds, debts,
+	stockMovements, stockBatches,
 }
 
 // Write writes every table but the audit log, the scripts that load them, and the workbooks, one file at a time. r is
@@ -66,7 +71,11 @@ func Write(
 	if err := writeScripts(append(slices.Clone(written), auditLog.describe()), create); err != nil {
 		return nil, err
 	}
-	return written, nil
+	books, err := writeWorkbooks(s, create)
+	if err != nil {
+		return nil, err
+	}
+	return append(written, books...), nil
 }
 
 // writeFile closes the file whatever fill returns.

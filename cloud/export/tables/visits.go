@@ -2,9 +2,11 @@ package tables
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/record"
@@ -68,3 +70,15 @@ var diagnoses = table[diagnosis]{
 }
 
 func visitCell(id care.ID) cell { return text("visit_id", id, "The visit, in visits.") }
+
+// visitOf gives the visit that a note belongs to, and whether the note is protected.
+func (s *snapshot) visitOf(note care.ID) (visit care.ID, protected bool, err error) {
+	if note == "" {
+		return "", false, nil
+	}
+	n, rec, err := care.Read[record.Note](s.all, record.Ref(note))
+	if errors.Is(err, protocol.ErrNotFound) {
+		return note, false, nil
+	}
+	return cmp.Or(n.Continues, note), care.Locked(&rec), err
+}

@@ -78,6 +78,11 @@ func (s *Simulator) Play(ctx context.Context, story Story) (Result, error) {
 		return Result{}, err
 	}
 	defer r.payers.server.Close()
+	r.playAll(story)
+	return r.result, r.err
+}
+
+func (r *run) playAll(story Story) {
 	for r.step < len(story) && r.err == nil {
 		r.step++
 		r.play(story[r.step-1])
@@ -89,7 +94,6 @@ func (s *Simulator) Play(ctx context.Context, story Story) (Result, error) {
 	r.checkMonthlyReport()
 	r.checkMonths()
 	r.result.Visits = len(r.visits)
-	return r.result, r.err
 }
 
 func (r *run) play(step Step) {

@@ -20,14 +20,13 @@ import (
 )
 
 const (
-	maxCountyFile   = 64 << 20
 	countyUploading = 10 * time.Minute
 	checkWait       = 15 * time.Second // after which a page shows the progress of a check
 	maxListedFaults = 500
 )
 
 // countyLimits hold the residents of a large county in one sheet.
-var countyLimits = table.Limits{Rows: 1_000_000, Columns: table.ReadLimits.Columns, Unpacked: 2 << 30}
+var countyLimits = table.Limits{Rows: roll.MaxCountyRows, Columns: table.ReadLimits.Columns, Unpacked: 2 << 30}
 
 // residentCheck compares a list of residents or histories with the records, a batch at a time, and keeps only its rows
 // in packed form.
@@ -57,7 +56,7 @@ type residentCheck struct {
 func (d *desk) checkResidents(w http.ResponseWriter, r *http.Request, t *roll.Table, who protocol.Actor) {
 	maxBytes, limits, turn := int64(mostFile), table.ReadLimits, &d.reading
 	if t.TakesCounty(d.Channel == care.Portal) {
-		maxBytes, limits, turn = maxCountyFile, countyLimits, &d.readingCounty
+		maxBytes, limits, turn = roll.MaxCountyBytes, countyLimits, &d.readingCounty
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(countyUploading)) // if unsupported, the server's stays
 	}
 	c := &residentCheck{desk: d, table: t, who: who, ended: make(chan struct{})}

@@ -11,12 +11,18 @@ import (
 	"testing"
 )
 
-// PostgreSQL starts a server that listens only on a socket in its own directory. It skips the test unless INTEROP is set.
-func PostgreSQL(t *testing.T, dir string) Query {
+// NeedPostgreSQL skips the test unless INTEROP is set.
+func NeedPostgreSQL(t *testing.T) {
 	t.Helper()
 	if os.Getenv("INTEROP") == "" {
 		t.Skip("starts PostgreSQL: run make interop")
 	}
+}
+
+// PostgreSQL starts a server that listens only on a socket in its own directory.
+func PostgreSQL(t *testing.T, dir string) Query {
+	t.Helper()
+	NeedPostgreSQL(t)
 	home, err := os.MkdirTemp("", "tables-pg") // a socket's path is short, and another user cannot enter t.TempDir
 	check(t, err)
 	t.Cleanup(func() { check(t, os.RemoveAll(home)) })

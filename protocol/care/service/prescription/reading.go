@@ -6,6 +6,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
+	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
 // LineReading is what has become of a line. Every export is a format of it.
@@ -27,6 +28,31 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 // a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
 func Withheld(r protocol.Reader, id care.ID) (bool, error) {
 	return rx.Withheld(r, id)
+}
+
+// Case is a prescription with its review, its cancellation and its State.
+type Case = rx.Case
+
+// ReadLines reads a prescription and its lines as they are now.
+func ReadLines(r protocol.Reader, id care.ID) (Case, []LineReading, error) {
+	return rx.ReadLines(r, id)
+}
+
+// StatusLabel is a prescription's status as staff pages show it, in zh-CN.
+func StatusLabel(r protocol.Reader, c *Case) (string, error) {
+	code, err := rx.StatusOf(r, c)
+	return code.Mark().Text, err
+}
+
+// The stock of an organisation, and an entry of its ledger.
+type (
+	Pharmacy   = stock.Pharmacy
+	LedgerLine = stock.LedgerLine
+)
+
+// FindPharmacy reads the pharmacy of an organisation.
+func FindPharmacy(r protocol.Reader, organisation care.ID) (Pharmacy, error) {
+	return stock.FindPharmacy(r, organisation)
 }
 
 // ReadRevision reads the lines of given revisions of a prescription and its steps. All else is as it is now.

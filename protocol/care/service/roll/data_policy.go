@@ -22,7 +22,7 @@ func init() {
 		Access:      accessTable,
 		Fields:      fieldTable,
 		Names:       nameTable,
-		Protections: map[protocol.Kind]care.Protection{KindImportedRow: {Coded: []string{"items[].code"}}},
+		Protections: map[protocol.Kind]care.Protection{KindImportedRow: {Coded: []string{"items[].code"}, Flag: "protected"}},
 		Statements:  []care.StatementAdapter{historyAdapter},
 		Exceptions:  importExceptions,
 	})

@@ -125,7 +125,7 @@ func originalWords(l *care.Look, person care.ID, _ *summary.Summary) (screen.Tab
 	}
 	t := screen.Table{Columns: []screen.Column{{Label: "类别"}, {Label: "记录原文"}, {Label: "识别结果"}, {Label: "导入日期"}}}
 	var seen []Item
-	protected := protectionAmong(itemsOf(all.counting()))
+	protected := all.protection()
 	for _, f := range all.counting() {
 		for _, item := range f.Value.Items {
 			source := summary.Statement{Source: f.Ref, Reporter: summary.ByImport, Protected: protected(item)}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -38,7 +39,7 @@ func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 		return nil, err
 	}
 	var seen []Item
-	protected := protectionAmong(itemsOf(all.counting()))
+	protected := all.protection()
 	for _, f := range all.counting() {
 		for _, item := range f.Value.Items {
 			if slices.Contains(seen, item) {
@@ -51,7 +52,7 @@ func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 			}
 			for _, s := range read {
 				s.ID = importedID(f.Value.Person, &s)
-				s.Person, s.Source, s.At, s.Position = f.Value.Person, f.Ref, f.Value.At, len(out)
+				s.Person, s.Source, s.At, s.Position = f.Value.Person, f.Ref, item.statedAt(f.Value.At), len(out)
 				s.Reporter, s.Passage, s.Protected = summary.ByImport, item.Words, protected(item)
 				out = append(out, s)
 			}
@@ -70,6 +71,9 @@ func importedID(person care.ID, s *summary.Statement) care.ID {
 	if s.Fact == summary.Allergy && s.Unread {
 		parts = append(parts, s.Name)
 	}
+	if s.Fact == summary.Condition && !s.Holds() { // it must not stand in for a row that has the condition as present
+		parts = append(parts, string(s.Status))
+	}
 	return summary.DerivedID(person, parts...)
 }
 
@@ -81,13 +85,30 @@ func (i Item) protected() bool {
 var protectedCompanion = pattern("protected-companion")
 
 // protectionAmong decides which of one resident's items are specially protected. Beside such an item, a medicine like
-// tenofovir would tell what is withheld.
-func protectionAmong(items []Item) func(Item) bool {
-	anyProtected := slices.ContainsFunc(items, Item.protected)
+// tenofovir would tell what is withheld. marked are the items that their list protects.
+func protectionAmong(items, marked []Item) func(Item) bool {
+	anyProtected := len(marked) > 0 || slices.ContainsFunc(items, Item.protected)
 	return func(i Item) bool {
 		companion := i.Fact != summary.Allergy && protectedCompanion.MatchString(normal.Text(i.Words))
-		return anyProtected && (companion || i.protected())
+		return anyProtected && (companion || i.protected() || slices.Contains(marked, i))
 	}
+}
+
+func (all importsOf) protection() func(Item) bool {
+	marked := slices.DeleteFunc(all.counting(), func(f care.Found[ImportedRow]) bool { return !f.Value.Protected })
+	return protectionAmong(itemsOf(all.counting()), itemsOf(marked))
+}
+
+// statedAt is the start of the item's day, or the time of its import if it has none or a later one.
+func (i Item) statedAt(imported time.Time) time.Time {
+	day, err := time.ParseInLocation(time.DateOnly, i.Day, care.Zone)
+	if err != nil {
+		return imported
+	}
+	if day.After(imported) {
+		return imported
+	}
+	return day
 }
 
 func itemsOf(rows []care.Found[ImportedRow]) (out []Item) {
@@ -172,6 +193,10 @@ func (i Item) conditions() []summary.Statement {
 	}
 	s := prose.Condition(diagnosis.Entry{Name: name, Code: i.Code})
 	s.Unread = s.ICD() == "" && len(prose.Diseases(i.Code, i.Words)) == 0
+	s.History = i.Status == conditionHistory
+	if i.Status == conditionResolved {
+		s.Status = summary.Resolved
+	}
 	return []summary.Statement{s}
 }
 

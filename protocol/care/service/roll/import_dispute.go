@@ -147,7 +147,7 @@ func decideRow(d *care.Deed, in verdictInput) error {
 	}
 	claim := open[at].Value.Claim
 	open = slices.DeleteFunc(open, func(f care.Found[ImportedRow]) bool { return f.Value.Claim != claim })
-	for _, f := range open[:min(len(open), maxRowsOfResident)] {
+	for _, f := range open[:min(len(open), MaxRowsOfResident)] {
 		f.Value.Verdict, f.Value.DecidedBy = in.Verdict, d.Actor.ID
 		if _, err := care.Write(d, protocol.Draft{Ref: f.Ref}, &f.Value); err != nil {
 			return fmt.Errorf("decide on a row: %w", err)

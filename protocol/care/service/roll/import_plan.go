@@ -14,8 +14,8 @@ import (
 // BatchRows is how many rows one view compares. It is below the number of people for which bulk access needs approval.
 const BatchRows = 200
 
-// maxRowsOfResident bounds one resident's rows in an import, since one Change withdraws them all.
-const maxRowsOfResident = 50
+// MaxRowsOfResident bounds one resident's rows in an import, since one Change withdraws them all.
+const MaxRowsOfResident = 50
 
 // Batch is a part of a list.
 type Batch struct {
@@ -109,6 +109,7 @@ func (k registry) plan(r protocol.Reader, who care.Actor, table string, in RowIn
 	}
 	c := change{listed: m.Listed}
 	c.row = ImportedRow{Person: m.Person, Import: in.Import, Line: in.Row.Line, At: r.Now(), Items: in.Row.Items}
+	c.row.Protected = in.Row.Protected
 	switch {
 	case m.Person == "" && table == historiesTable:
 		return change{}, protocol.Refuse("no-such-person", "没有这位居民，请先导入居民名册").OnField("name")
@@ -151,8 +152,8 @@ func (c *change) revise(r protocol.Reader, who care.Actor, table string, m *resi
 		return err
 	}
 	ofThisImport := earlier.where(func(row *ImportedRow) bool { return row.Import == c.row.Import })
-	if len(ofThisImport) >= maxRowsOfResident {
-		return protocol.Refuse("too-many", "一位居民最多 %d 行，请把几项写在一格里", maxRowsOfResident)
+	if len(ofThisImport) >= MaxRowsOfResident {
+		return protocol.Refuse("too-many", "一位居民最多 %d 行，请把几项写在一格里", MaxRowsOfResident)
 	}
 	number, registered := m.Listed.Document.Number, m.Registered.Document.Number
 	twoNumbers := number != "" && registered != "" && number != registered

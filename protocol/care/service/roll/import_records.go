@@ -124,6 +124,8 @@ type ImportedRow struct {
 	Details []residentlist.Detail `json:"details,omitempty"` // those that rest on imports, and on nobody's entry
 	Items   []Item                `json:"items,omitempty"`
 
+	Protected bool `json:"protected,omitzero"` // the list marks its items as specially protected, whatever they name
+
 	Claim     residentlist.Identity `json:"claim,omitzero"` // if it differs from the resident's
 	Verdict   Verdict               `json:"verdict,omitempty"`
 	DecidedBy care.ID               `json:"decidedBy,omitempty"`
@@ -137,7 +139,20 @@ type Item struct {
 	Fact  summary.Fact `json:"fact"`
 	Words string       `json:"words"`
 	Code  string       `json:"code,omitempty"` // ICD-10
+
+	// Of a condition. Some warnings apply only to a present or recent one.
+	Status string `json:"status,omitempty"` // one of conditionStates; empty: present
+	Day    string `json:"day,omitempty"`    // yyyy-mm-dd, of its latest diagnosis
 }
+
+// The values of Item.Status. They are stored.
+const (
+	conditionPresent  = "present"
+	conditionHistory  = "history"
+	conditionResolved = "resolved"
+)
+
+var conditionStates = []care.Coded{{conditionPresent, "现患"}, {conditionHistory, "既往史"}, {conditionResolved, "已愈"}}
 
 // ImportUse says that a resident was seen while a site held their rows of an import. Those rows then outlast its
 // withdrawal, also if the site was offline and did not know of it.

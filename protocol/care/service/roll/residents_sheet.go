@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -13,6 +14,7 @@ import (
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/residentlist"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/mask"
 	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/codec/table"
@@ -32,6 +34,8 @@ type ListedRow struct {
 	Village string                `json:"village,omitempty"` // as written
 	Details []residentlist.Detail `json:"details,omitempty"`
 	Items   []Item                `json:"items,omitempty"`
+
+	Protected bool `json:"protected,omitzero"` // see ImportedRow
 }
 
 func (row *ListedRow) check() error {
@@ -155,6 +159,8 @@ func (s *ResidentSheet) Row(e *Entry) ListedRow {
 	}
 	if s.table.Name == historiesTable {
 		row.add(s.listedItem(e)...)
+		row.qualifyConditions(e)
+		row.Protected = e.value("protected") == saysYes
 	}
 	row.addReaction(e.value("reaction"))
 	for _, at := range s.others { // such as 备注
@@ -163,6 +169,23 @@ func (s *ResidentSheet) Row(e *Entry) ListedRow {
 		}
 	}
 	return row
+}
+
+// qualifyConditions gives each of the row's conditions its status and its day.
+func (row *ListedRow) qualifyConditions(e *Entry) {
+	day := e.value("diagnosed")
+	if _, err := time.Parse(time.DateOnly, day); err != nil {
+		if day != "" {
+			const words = "末次诊断日期“%s”看不懂，没有保存。请写成 2027-12-31"
+			e.Warnings = append(e.Warnings, protocol.Refuse("not-kept", words, day).OnField("diagnosed"))
+		}
+		day = ""
+	}
+	for i := range row.Items {
+		if item := &row.Items[i]; item.Fact == summary.Condition {
+			item.Status, item.Day = e.value("conditionState"), day
+		}
+	}
 }
 
 // addReaction qualifies each of the row's allergies. A reaction without one is an allergy to something unknown.
@@ -224,7 +247,11 @@ func (s *ResidentSheet) listedItem(e *Entry) []Item {
 	if e.value("icd") == "" {
 		return itemsIn(fact, words)
 	}
-	return []Item{newItem(fact, words, strings.ToUpper(e.value("icd")))}
+	item := newItem(fact, words, strings.ToUpper(e.value("icd")))
+	if codes, valid := clinical.ParseICD10(e.value("icd")); valid && fact == summary.Condition {
+		item.Code = strings.Join(codes, ",")
+	}
+	return []Item{item}
 }
 
 // takeLandline keeps the first landline, which pickMobile has reported as left out.
@@ -297,12 +324,12 @@ func (s *ResidentSheet) Reading(e *Entry, p *Plan) []string {
 			out = append(out, f.Label, value)
 		}
 	}
-	protected := protectionAmong(p.Items)
+	protected := protectionAmong(p.Items, nil)
 	for i, item := range p.Items {
 		if i == 0 || p.Items[i-1].Fact != item.Fact {
 			out = append(out, factLabels[item.Fact])
 		}
-		if protected(item) {
+		if protected(item) || e.value("protected") == saysYes {
 			item.Words = care.Withheld
 		}
 		out = append(out, item.Words)

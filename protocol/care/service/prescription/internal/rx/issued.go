@@ -34,8 +34,7 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Pr
 		if err := LoadState(r, &c); err != nil {
 			return "", nil, err
 		}
-		signed := c.Review.State == Sent || c.Review.State == Good
-		if c.State != Handed && (!signed || c.State == Stopped || c.State == Draft) {
+		if !c.Issued() {
 			continue
 		}
 		lines, err := c.readLines(r)
@@ -72,4 +71,10 @@ func visitBehind(r protocol.Reader, changed protocol.Ref) (care.ID, error) {
 	}
 	p, err := care.ReadOrNone[Prescription](r, Ref(id))
 	return p.Note, err
+}
+
+// Issued reports whether a prescription was handed out, or is signed and neither cancelled nor sent back.
+func (c *Case) Issued() bool {
+	signed := c.Review.State == Sent || c.Review.State == Good
+	return c.State == Handed || signed && c.State != Stopped && c.State != Draft
 }
