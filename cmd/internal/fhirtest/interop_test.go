@@ -40,7 +40,9 @@ func TestInteropFHIR(t *testing.T) {
 	f.testLockedRecords() // for deletions
 	summaries := f.testSummary()
 	f.testReading() // for stopped lines, returns, infusions and herbs
-	own := f.testOwnExport()
+	second := setUp(t) // so that the history which HAPI pages stays as it is
+	second.testReading()
+	own := second.testOwnExport()
 	masked, _ := f.export(f.drugsClient(), "$export")
 	unnamed, _ := f.export(f.approve(f.register("minimal", "", "diseases records prescriptions results"), "duty"), "$export")
 	named, _ := f.export(f.demo, "$export") // with the clinicians, whom the grant below masks
