@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/host/help"
 	"xiangyi/protocol/host/refills"
 	"xiangyi/protocol/host/roll"
+	"xiangyi/protocol/host/round"
 	"xiangyi/protocol/host/sheet"
 	"xiangyi/protocol/host/web"
 	"xiangyi/protocol/seal"
@@ -32,6 +33,8 @@ type Config struct {
 	Reach   func(context.Context) []string                               // where stations reach the county, for the codes of new ones
 	Secret  seal.Key                                                     // from which those codes are drawn
 	Sign    func(context.Context, *compliance.Report) (care.File, error) // makes the county's file of what an auditor takes along
+
+	RoundSecret seal.Key // outlasts a rotation of Secret: entries of home visits may wait on a phone for any time
 
 	Warning func(web.Session) *screen.Notice // heads every page that has no notice of its own; may be nil
 
@@ -64,6 +67,9 @@ func New(c Config) (*Portal, error) {
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
 	refills.Mount(host)
+	if err := round.Mount(host, round.Config{Lasting: c.RoundSecret, Current: c.Secret, Theme: c.Theme}); err != nil {
+		return nil, err
+	}
 	help.Mount(host, docs.Chinese)
 	roll.MountStations(host, c.Reach)
 	host.Handle("POST "+codePath, http.HandlerFunc(p.showCode))

@@ -1,6 +1,7 @@
 package care
 
 import (
+	"fmt"
 	"time"
 
 	"xiangyi/protocol"
@@ -12,6 +13,22 @@ func (d *Deed) As(author ID, at time.Time) *Deed {
 	restating := *d
 	restating.Actor.ID, restating.at = author, at
 	return &restating
+}
+
+// RunForm runs another action on a form's values, within this transaction: as the same actor, with all of that action's
+// checks, and at a time of care as in Request.At. Reactions that follow the other action by name do not see it.
+func (d *Deed) RunForm(name protocol.ActionName, values map[string][]string, at time.Time) error {
+	a, ok := d.engine.actions[name]
+	if !ok || a.Place != 0 && a.Place&d.engine.place == 0 {
+		return fmt.Errorf("run %s: there is no such action here", name)
+	}
+	raw, err := a.FromForm(values)
+	if err != nil {
+		return err
+	}
+	in := a.read(raw)
+	in.at = at.UTC()
+	return d.engine.checkAndRun(&a, d.establishedTx(), d.Actor, in)
 }
 
 // Now implements protocol.Reader.

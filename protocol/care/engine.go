@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 )
@@ -17,6 +18,10 @@ type Request struct {
 	Input []byte              `json:"input,omitempty"` // JSON object
 	Key   string              `json:"key,omitempty"`   // idempotency key of an action
 	Basis *EditBasis          `json:"basis,omitempty"` // of a stamped EditForm
+
+	// At is the time of care of an action that was recorded earlier, away from any site. It is the action's Now, while
+	// access is checked at the real time, which the Change names. Zero is now. No form sets it.
+	At time.Time `json:"at,omitzero"`
 }
 
 // Answer is how an action went.
@@ -124,7 +129,7 @@ func (e *Engine) Do(ctx context.Context, r Request) (Answer, error) {
 	order := protocol.Order{Actor: r.Actor, Action: a.Name, Purpose: a.Purpose, Key: r.Key, Lane: a.Lane, Always: a.Always}
 	order.Actor.Under = ""
 	in := a.read(r.Input)
-	in.basis, order.Subject = r.Basis, in.subject
+	in.basis, in.at, order.Subject = r.Basis, r.At.UTC(), in.subject
 	if a.Consent != "" && order.Subject != "" {
 		order.Consent = ConsentRef(order.Subject, a.Consent).ID
 	}
@@ -163,6 +168,7 @@ type input struct {
 	subject          ID
 	named            []ID
 	basis            *EditBasis
+	at               time.Time // see Request.At
 	malformed, wrong error
 }
 
@@ -217,12 +223,12 @@ func (e *Engine) checkAndRun(a *Action, raw protocol.Tx, who protocol.Actor, in 
 	}
 	g := e.policy.guard(&people{Reader: unnoted{raw}, indexes: e.indexes}, who, a.Name, a.Purpose)
 	if g == nil {
-		return filter.explain(who, a.run(&Deed{Tx: tx, Actor: who, engine: e, action: a.Name}, in.sent))
+		return filter.explain(who, a.run(&Deed{Tx: tx, Actor: who, engine: e, action: a.Name, at: in.at}, in.sent))
 	}
 	if err := g.limitReach(a.Name, in.named); err != nil {
 		return err
 	}
-	if err := a.run(&Deed{Tx: guardedTx{tx, g}, Actor: who, engine: e, action: a.Name}, in.sent); err != nil {
+	if err := a.run(&Deed{Tx: guardedTx{tx, g}, Actor: who, engine: e, action: a.Name, at: in.at}, in.sent); err != nil {
 		return filter.explain(who, err)
 	}
 	return g.checkWritten()

@@ -55,6 +55,29 @@ func AssessVital(v Vital, q Quantity, p Patient) VitalResult {
 	return VitalResult{}
 }
 
+// CriticalLimit is a limit at which AssessVital gives a critical result, in the unit of the table.
+type CriticalLimit struct {
+	Comparator Comparator
+	Value      float64
+	Rule       string
+}
+
+// CriticalLimits lists a patient's limits, for a client that must compare values without this package.
+func CriticalLimits(v Vital, p Patient) (limits []CriticalLimit) {
+	for _, row := range vitalTable()[v] {
+		if !row.fits(p) {
+			continue
+		}
+		for _, l := range []vitalLimit{row.criticalLow, row.criticalHigh} {
+			if l.Comparator != Exactly {
+				limits = append(limits, CriticalLimit{l.Comparator, l.Value, l.rule})
+			}
+		}
+		break
+	}
+	return limits
+}
+
 // vitalRow is one row of the table.
 type vitalRow struct {
 	underDays, underYears                int

@@ -63,6 +63,7 @@ var hostTests = map[string]paths{
 	"edge/desk":                      {"edge/desk/"},
 	"edge/kiosk":                     {"edge/kiosk/", assets + "dictation", assets + "microphone", assets + "speech"},
 	"protocol/host/web":              {"protocol/host/web/"},
+	"protocol/host/round":            {"protocol/host/round/", "protocol/care/service/homevisit/", "protocol/care/internal/offlineform/"},
 	"protocol/care/service/visit": {
 		assets + "visit", assets + "combobox", assets + "day", assets + "checkout", "protocol/care/service/prescription/screens/",
 	},

@@ -2,6 +2,7 @@ package sample
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -17,6 +18,8 @@ const (
 	population = 200
 	// featured residents come first: the five who have a card in the sandbox, and the phone user.
 	featured = 6
+	// householdSpan consecutive residents, spread over the stations and groups, make households of about two.
+	householdSpan = 16
 )
 
 type resident struct {
@@ -100,6 +103,7 @@ func (h *history) register(home *station, name, number, group string) {
 		Address: "示例县" + strings.TrimSuffix(home.title, "卫生站") + group,
 		Listed:  true,
 
+		Household:  fmt.Sprintf("%d-%02d", slices.Index(villageGroups, group)+1, len(h.residents)/householdSpan+1),
 		Occupation: occupations[len(h.residents)%len(occupations)],
 	})
 	h.addResident(id, home, name, number)

@@ -25,6 +25,8 @@ import (
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/feedback"
 	"xiangyi/protocol/care/service/fleet"
+	"xiangyi/protocol/care/service/followup"
+	"xiangyi/protocol/care/service/homevisit"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/lecture"
 	"xiangyi/protocol/care/service/media"
@@ -73,6 +75,7 @@ func independent() []care.Service {
 		consultation(),
 		referrals(),
 		followUps(),
+		homevisit.Service(exam.TaskAlarm, followup.TaskReferral),
 		orders(),
 		media.Service(),
 		printing.Service(),

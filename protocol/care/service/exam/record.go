@@ -165,6 +165,9 @@ func file(d *care.Deed, id care.ID, o *Observation) error {
 	if o.Method == ByInstrument || d.Site() == protocol.County {
 		t.Site = o.Site // where the person is, even if somebody in the county revises the reading
 	}
+	if byVillageDoctor := t.Site == protocol.County && d.Actor.Role == care.Doctor; byVillageDoctor && p != nil && p.Home != "" {
+		t.Site, t.Remote = p.Home, o.Flag.Alarming() // typed in the portal, as after a home visit
+	}
 	if o.Flag.Alarming() {
 		t.Reason, t.Words, t.Now = TaskAlarm, "测量值达到危急范围，请立即查看患者", true
 		return ringFiled(d, t, o)

@@ -18,7 +18,7 @@ func Service() care.Service {
 		Name: "exam", Title: "测量", Screens: screens, Kinds: kinds(), Pages: pages(), Tell: outward,
 		Contributes: []care.Contribution{
 			taskTypes, retractable, visitPart, glucometer, chartVitals, chartTimeline, measuredToday,
-			chart.LatestVitals(latestVitals), chart.FactReader(weightFact), homeTimeline,
+			chart.LatestVitals(latestVitals), chart.FactReader(weightFact), homeTimeline, offlineForm(), offlineAdvice(),
 		},
 		Actions: []care.Action{
 			record(), enter(), start(), stop(), assign(), discard(), attend(), withdraw(), move(), instrument(),

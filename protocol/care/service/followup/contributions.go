@@ -17,6 +17,7 @@ import (
 func contributions() []care.Contribution {
 	return []care.Contribution{
 		commitments,
+		offlineForm(),
 		chart.SummaryQuestions(proposalQuestions),
 		parts.ControlTargets(controlTargets),
 		care.ChartLink{Label: "慢病随访", Icon: "calendar-check", Path: personPath},

@@ -72,10 +72,13 @@ func (ports Ports) formPage(l *care.Look, in formInput) (FormPage, error) {
 		}
 	}
 	page.Symptoms, page.Dangers = choices("symptoms", "症状", nil), choices("dangerSigns", "危险征象（有任何一项须立即转诊）", nil)
-	page.Symptoms.Options = slices.DeleteFunc(page.Symptoms.Options, func(o screen.Option) bool {
-		return !slices.ContainsFunc(p.enrolments, func(e Enrolment) bool { return slices.Contains(FormSymptoms(e.Condition), o.Value) })
-	})
+	page.Symptoms.Options = slices.DeleteFunc(page.Symptoms.Options, func(o screen.Option) bool { return !p.asksSymptom(o.Value) })
 	return page, err
+}
+
+// asksSymptom reports whether the official form of one of the patient's registers has a symptom.
+func (p *patient) asksSymptom(code string) bool {
+	return slices.ContainsFunc(p.enrolments, func(e Enrolment) bool { return slices.Contains(FormSymptoms(e.Condition), code) })
 }
 
 // offeredDrugs are those of the last visit, updated by what the summary has started, changed or stopped since. Protected

@@ -47,7 +47,7 @@ func withSummary(s care.Service) care.Service {
 		Template: "record/summary",
 		Title:    "患者摘要",
 	})
-	s.Contributes = append(s.Contributes, chart.SummaryPath(summaryPath), chart.SummaryQuestions(openQuestions))
+	s.Contributes = append(s.Contributes, chart.SummaryPath(summaryPath), chart.SummaryQuestions(openQuestions), offlineAllergyForm())
 	return s
 }
 

@@ -1,0 +1,127 @@
+// Package offlineform is how a service offers one of its forms for home visits without a signal. A form is data, since a
+// phone checks it alone. The package knows nothing of how forms reach the phone or come back.
+package offlineform
+
+import (
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/seal"
+)
+
+// Form is the Contribution of one form. Its action takes the controls' values, the Fixed ones and "person".
+type Form struct {
+	Name   string
+	Title  string // zh-CN
+	Order  int    // the first that fits a resident is open when their page is
+	Action protocol.ActionName
+	Groups []Group
+
+	// The functions may be nil.
+
+	// Fixed gives the values that the doctor does not type.
+	Fixed func(visited time.Time) url.Values
+	// Fit adapts the form to a resident.
+	Fit func(r protocol.Reader, person care.ID) (*Fit, error)
+	// Previous gives values that the doctor can take over with one tap. None may come from a protected record.
+	Previous func(l *care.Look, person care.ID) (url.Values, error)
+	// Due is the day by which the resident needs this form, as yyyy-mm-dd, or empty if that is not soon.
+	Due func(r protocol.Reader, person care.ID) (string, error)
+}
+
+// IsContribution implements care.Contribution.
+func (Form) IsContribution() {}
+
+// Fit is what differs between residents.
+type Fit struct {
+	Closed bool     `json:"-"`              // the form is not offered for them
+	Omit   []string `json:"omit,omitempty"` // controls by name, and options as name=value
+	Limits []Limit  `json:"limits,omitempty"`
+}
+
+// Group is a part of a form.
+type Group struct {
+	Title    string // zh-CN; may be empty unless Folded
+	Folded   bool
+	Rows     int // above zero, the controls repeat as parallel lists
+	Controls []Control
+}
+
+// Control is one field. Its Type may also be "checkbox", for any number of Options.
+type Control struct {
+	screen.Field
+	Low, High float64 // the plausible range of a number
+	Above     string  // the number that is given together with this one, and is lower
+	Exclusive string  // the option that rules out the others
+	Quick     bool    // a select that a phone shows as buttons
+	Screened  bool    // the action screens its text for red flags
+}
+
+// Checkboxes makes a control of a multiple choice.
+func Checkboxes(c screen.Choices) Control {
+	return Control{Field: screen.Field{Name: c.Name, Label: c.Legend, Type: "checkbox", Options: c.Options, Optional: true}}
+}
+
+// Choices draws the options as buttons.
+func (c Control) Choices() screen.Choices {
+	options := slices.DeleteFunc(slices.Clone(c.Options), func(o screen.Option) bool { return o.Value == "" })
+	return screen.Choices{Name: c.Name, Legend: c.Label, Options: options, Many: c.Type == "checkbox"}
+}
+
+// Controls lists those of all groups.
+func (f *Form) Controls() (all []Control) {
+	for _, g := range f.Groups {
+		all = append(all, g.Controls...)
+	}
+	return all
+}
+
+// Version changes with whatever gives a value its meaning: the action, and each control's name, type, unit and codes.
+func (f *Form) Version() string {
+	text := []byte(f.Action)
+	for _, c := range f.Controls() {
+		text = fmt.Appendf(text, "\n%s %s %s", c.Name, c.Type, c.Unit)
+		for _, o := range c.Options {
+			text = fmt.Appendf(text, " %q", o.Value)
+		}
+	}
+	return seal.Sum(text).String()[:12]
+}
+
+// Input is what the action gets. Values that no control names are left out.
+func (f *Form) Input(person care.ID, visited time.Time, typed url.Values) url.Values {
+	input := url.Values{}
+	for _, c := range f.Controls() {
+		for _, name := range []string{c.Name, c.ConfirmName()} {
+			if typed.Has(name) {
+				input[name] = typed[name]
+			}
+		}
+	}
+	if f.Fixed != nil {
+		maps.Copy(input, f.Fixed(visited))
+	}
+	input.Set("person", string(person))
+	return input
+}
+
+// FitFor is Fit, also for a form that is alike for everybody.
+func (f *Form) FitFor(r protocol.Reader, person care.ID) (*Fit, error) {
+	if f.Fit == nil {
+		return &Fit{}, nil
+	}
+	return f.Fit(r, person)
+}
+
+// Of lists the forms of a roster in their order.
+func Of(roster []care.Service) []Form {
+	forms := care.Contributions[Form](roster)
+	slices.SortStableFunc(forms, func(a, b Form) int { return a.Order - b.Order })
+	return forms
+}

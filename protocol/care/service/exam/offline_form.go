@@ -1,0 +1,75 @@
+package exam
+
+import (
+	"net/url"
+	"time"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/screen"
+)
+
+// offlineSigns are the fields of exam.enter that a home visit has.
+var offlineSigns = []struct{ field, code string }{
+	{"systolic", codeSystolic}, {"diastolic", codeDiastolic}, {"pulse", codePulse}, {"weight", loincBodyWeight}, {"sugar", codeSugar},
+}
+
+func offlineForm() offlineform.Form {
+	var controls []offlineform.Control
+	for _, s := range offlineSigns {
+		c := offlineform.Control{Field: numberField(s.field, s.code)}
+		bounds, widened := extremes[vitalOf(s.code)]
+		if !widened {
+			bounds = [2]string{measures[s.code].Least, measures[s.code].Most}
+		}
+		c.Low, _ = protocol.Decimal(bounds[0]).Float()
+		c.High, _ = protocol.Decimal(bounds[1]).Float()
+		c.Optional = true
+		if s.code == codeSystolic {
+			c.Above = "diastolic"
+		}
+		controls = append(controls, c)
+	}
+	for _, f := range []screen.Field{
+		optionalSelect("meal", "测血糖时是否空腹", mealOptions),
+		optionalSelect("sugarOffScale", "血糖仪超出量程", offScaleOptions),
+	} {
+		controls = append(controls, offlineform.Control{Field: f, Quick: true})
+	}
+	return offlineform.Form{
+		Name:   "readings",
+		Title:  "体征",
+		Order:  20,
+		Action: "exam.enter",
+		Groups: []offlineform.Group{{Controls: controls}},
+		Fixed:  func(time.Time) url.Values { return url.Values{"technique": {"own-device"}} },
+		Fit:    offlineLimits,
+	}
+}
+
+func offlineLimits(r protocol.Reader, person care.ID) (*offlineform.Fit, error) {
+	p, err := personOf(r, person)
+	if err != nil {
+		return nil, err
+	}
+	pregnancy, err := chart.PregnancyOf(r, person)
+	if err != nil {
+		return nil, err
+	}
+	o := Observation{ObservedAt: r.Now(), Pregnancy: pregnancy.Status}
+	limits := []offlineform.Limit{{Field: "sugarOffScale", Codes: []string{"HI", "LO"}, Rule: offlineform.RuleGlucose}}
+	for _, s := range offlineSigns {
+		limits = append(limits, offlineform.VitalLimits(s.field, vitalOf(s.code), o.patient(p, s.code))...)
+	}
+	return &offlineform.Fit{Limits: limits}, nil
+}
+
+func offlineAdvice() offlineform.Advice {
+	advice := offlineform.Advice{}
+	for rule, a := range urgent {
+		advice[rule] = a.Lines
+	}
+	return advice
+}

@@ -1,0 +1,102 @@
+// Package homevisit is the county's side of home visits without a signal: choosing a round, what a phone is given of each
+// resident, the visit's own notes, and entries that could not be filed. Other services contribute the forms, as
+// offlineform.Form. Package round of the hosts carries them to the phone and back.
+package homevisit
+
+import (
+	"embed"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
+)
+
+//go:embed screens words
+var screens embed.FS
+
+// What package round runs.
+const (
+	RoundView    protocol.ActionName = "homevisit.round"
+	ResidentView protocol.ActionName = "homevisit.pack"
+	PrepareView  protocol.ActionName = "homevisit.prepare"
+	HoldAction   protocol.ActionName = "homevisit.hold"
+)
+
+const (
+	fileAction protocol.ActionName = "homevisit.file"
+
+	heldPath = "/homevisit/held/"
+	notePath = "/homevisit/note/"
+)
+
+// Service is home visits. alarmReasons are the task types with which the forms' actions raise an alarm.
+func Service(alarmReasons ...string) care.Service {
+	doctor, system := care.Roles(care.Doctor), care.Roles(care.System)
+	action := func(name protocol.ActionName, title string, consent care.ConsentPurpose) care.Action {
+		return care.Action{Name: name, Title: title, Roles: doctor, Purpose: care.ForCare, Lane: protocol.Clinical, Consent: consent}
+	}
+	hold := action(HoldAction, "保留入户记录", "")
+	hold.Roles, hold.Place = system, care.InCounty
+	view := func(name protocol.ActionName, roles []care.Role) care.View {
+		return care.View{Name: name, Roles: roles, Purpose: care.ForCare, Place: care.InCounty}
+	}
+	pick, resident := view("homevisit.pick", doctor), view(ResidentView, doctor)
+	pick.Personal, resident.Personal, resident.Consent = true, true, care.ConsentHealth
+	return care.Service{
+		Name:    "homevisit",
+		Title:   "入户随访",
+		Screens: screens,
+		Kinds:   []care.Kind{noteKind, heldKind},
+		Actions: []care.Action{
+			care.Do(action("homevisit.note", "入户备注", care.ConsentHealth), writeNote),
+			care.Do(action("homevisit.absent", "记录入户未遇", care.ConsentHealth), writeAbsence),
+			care.Do(hold, holdEntry),
+			care.Do(action(fileAction, "入户记录入档", ""), fileHeld),
+			care.Do(action("homevisit.discard", "入户记录不入档", ""), discardHeld),
+		},
+		Views: []care.View{
+			care.Show(pick, pickPage),
+			care.Show(view(RoundView, doctor), roundOf),
+			care.Show(resident, residentOf),
+			care.Show(view(PrepareView, system), prepare),
+			care.Show(recordView("homevisit.held"), heldPage),
+			care.Show(recordView("homevisit.read"), notePage),
+		},
+		Pages: pages(),
+		Contributes: []care.Contribution{
+			heldTask,
+			dangerTask,
+			care.TaskCloser{Action: fileAction, Reasons: alarmReasons},
+			noteForm,
+			absenceForm,
+			chart.Timeline(chart.TimelineSource{Label: "入户随访", Icon: "house", Kind: KindNote}, timelineItem),
+		},
+	}
+}
+
+func recordView(name protocol.ActionName) care.View {
+	return care.View{Name: name, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
+}
+
+func pages() []care.Page {
+	return []care.Page{{
+		Path:     "/homevisit",
+		Channels: "portal",
+		View:     "homevisit.pick",
+		Template: "homevisit/pick",
+		Title:    "入户随访",
+		Entry:    &care.Entry{Icon: "house", Label: "入户随访", Order: 33, Group: care.MenuPatients},
+	}, {
+		Path:     heldPath + "{entry}",
+		Channels: "desk,portal",
+		View:     "homevisit.held",
+		Template: "homevisit/held",
+		Title:    "待处理的入户记录",
+	}, {
+		Path:     notePath + "{note}",
+		Channels: "desk,portal",
+		View:     "homevisit.read",
+		Template: "homevisit/note",
+		Title:    "入户备注",
+	}}
+}

@@ -1,0 +1,37 @@
+package taking
+
+import (
+	"net/url"
+	"slices"
+	"time"
+
+	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/screen"
+)
+
+// offlineRanges only catch a slip of the hand; the unit of a dose varies.
+var offlineRanges = map[string][2]float64{"dose": {0.001, 10_000_000}, "days": {1, mostDays}}
+
+// offlineForm records the name as written, since a phone without a signal has no catalogue to choose from.
+func offlineForm() offlineform.Form {
+	var controls []offlineform.Control
+	for _, f := range fields() {
+		f.Value = ""
+		if f.Name == "name" {
+			f.Hint = "照药盒写通用名"
+		}
+		if f.Type == "select" {
+			coded := slices.DeleteFunc(slices.Clone(f.Options), func(o screen.Option) bool { return o.Value == "" })
+			f.Options = append([]screen.Option{{Label: "—"}}, coded...)
+		}
+		controls = append(controls, offlineform.Control{Field: f, Low: offlineRanges[f.Name][0], High: offlineRanges[f.Name][1]})
+	}
+	return offlineform.Form{
+		Name:   "medicine",
+		Title:  "添加用药记录",
+		Order:  50,
+		Action: "taking.note",
+		Groups: []offlineform.Group{{Controls: controls}},
+		Fixed:  func(time.Time) url.Values { return url.Values{"outside": {"true"}} },
+	}
+}

@@ -1,0 +1,154 @@
+// @ts-check
+// Reads, fills and checks a form of the round. Ranges and limits are the server's data; no clinical figure is here.
+
+/**
+ * @typedef {Record<string, string[]>} Values
+ * @typedef {{field: string, comparator?: string, value?: number, codes?: string[], rule: string}} Limit
+ * @typedef {{omit?: string[], limits?: Limit[], previous?: Values}} Fit
+ * @typedef {ReturnType<typeof makeForms>} Forms
+ */
+
+function makeForms() {
+  'use strict';
+
+  /** @type {import('./words.js').Words} */
+  const { say, make } = Reflect.get(self, 'roundWords');
+
+  /** @param {ParentNode} within @param {string} selector */
+  const all = (within, selector) => /** @type {HTMLInputElement[]} */ ([...within.querySelectorAll(selector)]);
+  /** @param {HTMLInputElement} input */
+  const isChoice = (input) => input.type === 'checkbox' || input.type === 'radio';
+  /** @param {ParentNode} form @param {string} name */
+  const control = (form, name) => all(form, `[data-control="${name}"]`)[0];
+  /** Takes the digits and points that Chinese keyboards give. @param {string} text */
+  const plain = (text) => text.normalize('NFKC').replace(/\s/g, '').replace('。', '.').replace(/,(?=\d\d?$)/, '.');
+  /** @param {string | undefined} text */
+  const number = (text) => (/^(\d+\.?\d*|\.\d+)$/.test(text ?? '') ? Number(text) : NaN);
+
+  /** Names without any value are left out. Rows keep their blanks, since their lists run in parallel. @param {HTMLFormElement} form */
+  function read(form) {
+    /** @type {Values} */
+    const values = {};
+    for (const box of all(form, '[data-control]')) {
+      const inputs = all(box, '[name]').filter((input) => !isChoice(input) || input.checked);
+      const texts = inputs.map((input) => (box.dataset.high ? plain(input.value) : input.value.trim()));
+      const row = box.closest('[data-row]') ?? box;
+      if (all(row, '[name]').some((input) => (isChoice(input) ? input.checked : input.value.trim()))) {
+        const name = String(box.dataset.control);
+        values[name] = [...values[name] ?? [], ...texts];
+      }
+    }
+    for (const box of all(form, '[data-above]')) { // 120/80 in one field
+      const name = String(box.dataset.control), other = String(box.dataset.above);
+      const pair = values[name]?.[0].split(/[/、]/);
+      if (pair?.length === 2 && !values[other]) Object.assign(values, { [name]: [pair[0]], [other]: [pair[1]] });
+    }
+    return values;
+  }
+
+  /** Shows the used rows, and one more. @param {HTMLFormElement} form */
+  function showRows(form) {
+    const rows = all(form, '[data-row]');
+    const last = rows.map((row) => all(row, '[name]').some((input) => input.value)).lastIndexOf(true);
+    rows.forEach((row, i) => { row.hidden = i > last + 1; });
+  }
+
+  /** @param {HTMLFormElement} form @param {Values} values */
+  function fill(form, values) {
+    for (const [name, texts] of Object.entries(values)) {
+      all(form, `[name="${name}"]`).forEach((input, i) => {
+        if (isChoice(input)) input.checked = texts.includes(input.value);
+        else input.value = texts[i] ?? '';
+        input.closest('details')?.setAttribute('open', '');
+      });
+    }
+    showRows(form);
+  }
+
+  /** @param {HTMLFormElement} form @param {Fit} fit */
+  function adapt(form, fit) {
+    for (const omitted of fit.omit ?? []) {
+      const [name, option] = omitted.split('=');
+      (option ? form.querySelector(`[name="${name}"][value="${option}"]`)?.closest('li') : control(form, name))?.remove();
+    }
+    if (!fit.previous) form.querySelector('[data-previous]')?.remove();
+  }
+
+  /** Unticks what an exclusive option rules out, and what rules it out. @param {HTMLInputElement} ticked */
+  function exclude(ticked) {
+    const box = /** @type {HTMLElement | null} */ (ticked.closest('[data-exclusive]'));
+    if (!box || !ticked.checked) return;
+    for (const other of all(box, '[name]')) {
+      if (other !== ticked && [other.value, ticked.value].includes(String(box.dataset.exclusive))) other.checked = false;
+    }
+  }
+
+  /** @param {HTMLElement} box @param {string | undefined} text */
+  const plausible = (box, text) => number(text) >= Number(box.dataset.low) && number(text) <= Number(box.dataset.high);
+
+  /** @param {HTMLElement} box @param {Values} values */
+  function problemOf(box, values) {
+    const { control: name, low, high, above, required } = box.dataset;
+    const text = values[String(name)]?.[0], lower = above && values[above]?.[0];
+    if (text && high && !plausible(box, text)) return say('range', { low, high: Number(high) });
+    if (!text && required !== undefined) return say('required');
+    if (above && !text !== !lower) return say('pair');
+    if (above && number(lower) >= number(text)) return say('order');
+    return '';
+  }
+
+  /** Marks what is wrong, and reports whether the form can be saved. @param {HTMLFormElement} form */
+  function check(form) {
+    const values = read(form), boxes = all(form, '[data-control]');
+    for (const old of all(form, '.error')) old.remove();
+    for (const input of all(form, '[aria-invalid]')) input.removeAttribute('aria-invalid');
+    const problems = boxes.map((box) => problemOf(box, values));
+    if (boxes.length > 0 && Object.keys(values).length === 0) problems[0] = problems[0] || say('empty');
+    problems.forEach((problem, i) => {
+      if (!problem) return;
+      boxes[i].appendChild(make('p', 'error', problem)).setAttribute('role', 'alert');
+      boxes[i].closest('details')?.setAttribute('open', '');
+      all(boxes[i], '[name]')[0].setAttribute('aria-invalid', 'true');
+    });
+    all(form, '[aria-invalid]')[0]?.focus();
+    return !problems.some(Boolean);
+  }
+
+  /** Mirrors offlineform.Limit.MetBy. @param {Limit} limit @param {string} text */
+  function meets({ comparator, value = 0, codes }, text) {
+    const n = number(text);
+    /** @type {Record<string, boolean>} */
+    const verdicts = { '<': n < value, '<=': n <= value, '>=': n >= value, '>': n > value };
+    return comparator ? verdicts[comparator] : Boolean(codes?.includes(text));
+  }
+
+  /** A value as the form labels it. @param {HTMLElement} box @param {string} text */
+  function describe(box, text) {
+    const option = all(box, 'option, [type=checkbox], [type=radio]').find((input) => input.value === text);
+    if (option?.type === 'checkbox') return option.closest('label')?.textContent ?? text;
+    const label = box.querySelector('legend, label')?.firstChild?.textContent?.trim();
+    const shown = option ? (option.closest('label') ?? option).textContent : text;
+    return `${label} ${shown} ${box.querySelector('.unit')?.textContent ?? ''}`.trim();
+  }
+
+  /** An implausible number is a slip to correct, and no danger. @param {HTMLFormElement} form @param {Fit} fit */
+  function dangers(form, fit) {
+    const values = read(form);
+    return (fit.limits ?? []).flatMap((limit) => {
+      const box = control(form, limit.field);
+      const met = (values[limit.field] ?? []).filter((text) => meets(limit, text) && (!box.dataset.high || plausible(box, text)));
+      return met.map((text) => ({ sign: describe(box, text), rule: limit.rule }));
+    });
+  }
+
+  /** The numbers and texts of the form's first part, for an entry's label. @param {HTMLFormElement} form */
+  function brief(form) {
+    const values = read(form), first = form.querySelector('.controls');
+    return (first ? all(first, '[data-control]') : [])
+      .flatMap((box) => (values[String(box.dataset.control)] ?? []).map((text) => describe(box, text))).join(' · ');
+  }
+
+  return { read, fill, showRows, adapt, exclude, check, dangers, brief };
+}
+
+Reflect.set(self, 'roundForms', makeForms());

@@ -1,0 +1,120 @@
+// @ts-check
+// The phone's IndexedDB, for pages and the worker. It sees only ciphertext. A write resolves once it is on disk.
+
+/**
+ * @typedef {{iv: Uint8Array<ArrayBuffer>, data: ArrayBuffer}} Box what vault.js has encrypted
+ * @typedef {{id: string, salt: Uint8Array<ArrayBuffer>, iterations: number, box: Box}} Round
+ * @typedef {'phone' | 'filed' | 'held' | 'unreadable'} Receipt
+ * @typedef {{order?: number, id: string, urgent: boolean, receipt: Receipt, key?: string, sealed?: string}} Entry
+ * @typedef {{round: IDBObjectStore, notes: IDBObjectStore, entries: IDBObjectStore}} Stores
+ * @typedef {ReturnType<typeof makeStore>} Store
+ */
+
+function makeStore() {
+  'use strict';
+
+  const roundLifeMs = 7 * 24 * 60 * 60 * 1000;
+  const ageStepMs = 60 * 1000;
+
+  /** @returns {Promise<IDBDatabase>} */
+  const open = () => new Promise((resolve, reject) => {
+    const request = indexedDB.open('xiangyi-round', 1);
+    request.onupgradeneeded = () => {
+      request.result.createObjectStore('round');
+      request.result.createObjectStore('notes'); // half-typed forms, and the labels of entries
+      request.result.createObjectStore('entries', { keyPath: 'order', autoIncrement: true });
+    };
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+
+  /** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
+  const result = (request) => new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+
+  /**
+   * Connects anew each time, since iOS closes the connections of a page in the background.
+   * @template T @param {IDBTransactionMode} mode @param {(stores: Stores) => Promise<T>} work
+   */
+  async function transact(mode, work) {
+    const db = await open();
+    try {
+      const tx = db.transaction(['round', 'notes', 'entries'], mode, { durability: 'strict' });
+      const complete = new Promise((resolve, reject) => {
+        tx.oncomplete = resolve;
+        tx.onabort = () => reject(tx.error);
+      });
+      const stores = { round: tx.objectStore('round'), notes: tx.objectStore('notes'), entries: tx.objectStore('entries') };
+      return (await Promise.all([work(stores), complete]))[0];
+    } finally {
+      db.close();
+    }
+  }
+
+  /** @param {Stores} stores @param {string} round @param {Record<string, Box>} notes */
+  async function putNotes(stores, round, notes) {
+    const age = await result(stores.round.get('age'));
+    if (age?.id !== round) return; // it has expired, or another tab has replaced it
+    for (const [name, box] of Object.entries(notes)) stores.notes.put(box, name);
+  }
+
+  return {
+    /**
+     * Ages the round, erases it after seven days, and gives the ID of the one that is left. A step of the clock counts
+     * in either direction, so setting it back gains no time.
+     * @returns {Promise<string | undefined>}
+     */
+    age: () => transact('readwrite', async ({ round, notes }) => {
+      const age = await result(round.get('age'));
+      if (!age) return undefined;
+      const now = Date.now(), step = Math.abs(now - age.seen);
+      if (age.ms + step >= roundLifeMs) {
+        round.clear();
+        notes.clear();
+        return undefined;
+      }
+      if (step >= ageStepMs) round.put({ id: age.id, ms: age.ms + step, seen: now }, 'age');
+      return age.id;
+    }),
+
+    /** @returns {Promise<Round | undefined>} */
+    round: () => transact('readonly', ({ round }) => result(round.get('pack'))),
+
+    /** Replaces the round. Of the entries, only the receipts of those that the county has are dropped. @param {Round} pack */
+    replaceRound: (pack) => transact('readwrite', async ({ round, notes, entries }) => {
+      round.put(pack, 'pack');
+      round.put({ id: pack.id, ms: 0, seen: Date.now() }, 'age');
+      notes.clear();
+      for (const entry of await result(entries.getAll())) if (!entry.sealed) entries.delete(entry.order);
+    }),
+
+    /** @returns {Promise<Map<string, Box>>} */
+    notes: () => transact('readonly', async ({ notes }) => {
+      const [names, boxes] = await Promise.all([result(notes.getAllKeys()), result(notes.getAll())]);
+      return new Map(names.map((name, i) => [String(name), boxes[i]]));
+    }),
+
+    /** @param {string} round @param {Record<string, Box>} notes */
+    putNotes: (round, notes) => transact('readwrite', (stores) => putNotes(stores, round, notes)),
+
+    /** @param {Entry} entry @param {string} round @param {Record<string, Box>} notes */
+    addEntry: (entry, round, notes) => transact('readwrite', (stores) => {
+      stores.entries.add(entry);
+      return putNotes(stores, round, notes);
+    }),
+
+    /** Oldest first. Those that the county lacks have `sealed`. @returns {Promise<Entry[]>} */
+    entries: () => transact('readonly', ({ entries }) => result(entries.getAll())),
+
+    /** The only place where an entry's contents are deleted. @param {Entry} entry @param {Receipt} receipt */
+    noteReceipt: ({ order, id, urgent }, receipt) => transact('readwrite', async ({ entries }) => {
+      const stored = await result(entries.get(Number(order)));
+      if (!stored?.sealed) return; // another tab was first
+      entries.put(receipt === 'unreadable' ? { ...stored, receipt } : { order, id, urgent, receipt });
+    }),
+  };
+}
+
+Reflect.set(self, 'roundStore', makeStore());
