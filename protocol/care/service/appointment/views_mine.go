@@ -167,11 +167,17 @@ var one = care.Show(care.View{
 			return out, err
 		}
 	}
-	if l.Actor.Role != care.Resident {
-		out.Who = a.Person
-		out.Person, err = headOf(l, a.Person)
+	if l.Actor.Role == care.Resident {
+		return out, nil
 	}
-	return out, err
+	out.Who = a.Person
+	if out.Person, err = headOf(l, a.Person); err != nil {
+		return out, err
+	}
+	if l.Actor.Role == care.Supervisor && care.ReachHere(l) != nil {
+		out.Person.Href = "" // a township's booking may be that of a resident beyond its supervisor's reach
+	}
+	return out, nil
 })
 
 // onTheDay adds what matters on the day of the visit.
