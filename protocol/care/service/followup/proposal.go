@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/list"
-	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/clinical"
 )
 
 const proposedPath = "/followup/proposed"
@@ -55,19 +54,20 @@ func proposalsFor(r protocol.Reader, person care.ID, s *summary.Summary) (out []
 	}), nil
 }
 
-// registersOf relies on the prescribing rules naming these diseases as the registers do. It takes only a listed
-// diagnosis: words that merely mention one, such as 排除糖尿病, enrol nobody.
+// registerByCategory has the ICD-10 categories of primary hypertension, and of type 2 or unspecified diabetes.
+var registerByCategory = map[string]string{
+	"I10": Hypertension, "I11": Hypertension, "I12": Hypertension, "I13": Hypertension,
+	"E11": Diabetes, "E14": Diabetes,
+}
+
+// registersOf takes only a diagnosis that was read in full: 排除糖尿病 enrols nobody, whatever its code.
 func registersOf(e *summary.Entry) (conditions []string) {
-	if e.ICD() == "" || e.Status != summary.Active {
+	if e.Unread || e.Status != summary.Active {
 		return nil
 	}
-	named := prose.Diseases(e.ICD(), e.Name)
-	names := func(code string) bool {
-		return slices.ContainsFunc(named, func(d clinical.DiseaseMention) bool { return d.Code == code })
-	}
-	for _, register := range valueSets["condition"] {
-		if otherType := register.Value == "diabetes" && names("type-1-diabetes"); names(register.Value) && !otherType {
-			conditions = append(conditions, register.Value)
+	for code := range strings.SplitSeq(e.ICD(), ",") {
+		if register := registerByCategory[code[:min(len(code), 3)]]; register != "" {
+			conditions = append(conditions, register)
 		}
 	}
 	return conditions

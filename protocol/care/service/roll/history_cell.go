@@ -2,11 +2,13 @@ package roll
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol/care/internal/discharge"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -25,8 +27,8 @@ func answerIn(words string) string {
 // isEmpty reports a cell that was left empty or struck out with a dash. It says even less than 不详.
 func isEmpty(cell string) bool { return normal.Blank(cell) && answerIn(cell) == "" }
 
-// itemsIn splits a cell, so that each item can be decided and protected alone. An allergy history stays whole, because
-// its clauses can depend on each other.
+// itemsIn splits a plain list of known names, so that each can be decided and protected alone. Any other cell stays
+// whole, since one part can qualify another, as in 华法林，已停. For that reason an allergy history always does.
 func itemsIn(fact summary.Fact, cell string) (out []Item) {
 	cell = strings.TrimSpace(strings.ReplaceAll(cell, "\r", ""))
 	if isEmpty(cell) {
@@ -45,7 +47,26 @@ func itemsIn(fact summary.Fact, cell string) (out []Item) {
 			out = append(out, newItem(fact, words, ""))
 		}
 	}
-	return out
+	if len(out) < 2 || !slices.ContainsFunc(out, Item.saysMoreThanAName) {
+		return out
+	}
+	var codes []string
+	for _, item := range out {
+		if item.Code != "" {
+			codes = append(codes, item.Code)
+		}
+	}
+	return []Item{{Fact: fact, Words: cell, Code: strings.Join(codes, ",")}}
+}
+
+// saysMoreThanAName is false for a listed disease with its grade, and for known medicines with their directions.
+func (i Item) saysMoreThanAName() bool {
+	if i.Fact == summary.Condition {
+		_, listed := i.listedCondition()
+		return !listed && !i.isProtectedName()
+	}
+	names, qualified := i.namesInPart()
+	return qualified || slices.ContainsFunc(names, func(name string) bool { return clinical.Drugs().Lookup(name) == nil })
 }
 
 var icdCode = regexp.MustCompile(`(?:^|[ (\[])([A-Z]\d\d(?:\.[\dx]+)?)(?:[ )\]]|$)`)
@@ -100,4 +121,14 @@ func splitMedicines(cell string) (out []string) {
 		start, out = at[0], append(out, cell[at[0]:at[1]])
 	}
 	return out
+}
+
+var diseaseSuffix = pattern("disease-suffix")
+
+// isProtectedName knows diseases that the list of diagnoses lacks, such as HIV感染, so that they do not hide their whole cell.
+func (i Item) isProtectedName() bool {
+	return slices.ContainsFunc(clinical.ProtectedTerms(i.Words, true), func(term string) bool {
+		rest, found := strings.CutPrefix(strings.ToUpper(i.Words), term)
+		return found && diseaseSuffix.MatchString(rest)
+	})
 }

@@ -42,10 +42,8 @@ func historyQuestions(l *care.Look, person care.ID, s *summary.Summary, next str
 	}), nil
 }
 
-// confirmable leaves out a medicine whose item was not read in full. It is decided alone, beside its original words.
-func confirmable(e *summary.Entry) bool {
-	return e.Imported() && (e.Fact != summary.Medicine || !e.Unread)
-}
+// confirmable leaves out an item that was not read in full. It is decided alone, beside its original words.
+func confirmable(e *summary.Entry) bool { return e.Imported() && !e.Unread }
 
 func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Prompt {
 	fields := []screen.Hidden{{Name: "person", Value: string(person)}, {Name: "next", Value: next}}

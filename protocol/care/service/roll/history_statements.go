@@ -136,6 +136,10 @@ func (i Item) statements(r protocol.Reader, wanted []summary.Fact) (out []summar
 		if err != nil {
 			return nil, err
 		}
+		fragment := qualified && s.Code == "" && name != i.Words // the whole words are listed in its place
+		if fragment && i.Fact == summary.Medicine {
+			continue
+		}
 		s.Mention, s.Unread = true, s.Code == "" || qualified
 		out = append(out, s)
 	}
@@ -176,28 +180,43 @@ func uncheckedAllergy(name string) summary.Statement {
 }
 
 func (i Item) conditions() []summary.Statement {
-	answer, name := answerIn(i.Words), i.Words
-	switch {
-	case i.Fact != summary.Condition, answer == saysNone, answer == saysUnknown:
+	answer := answerIn(i.Words)
+	if i.Fact != summary.Condition || answer == saysNone || answer == saysUnknown {
 		return nil
+	}
+	name, listed := i.listedCondition()
+	switch {
 	case answer == saysYes:
 		name = someCondition
-	case i.Code == "":
-		past := prose.PastConditions(i.Words)
-		if len(past) == 0 {
-			return nil
-		}
-		if len(past) == 1 && onlyGraded.MatchString(strings.Replace(normal.Text(i.Words), past[0].Name, "", 1)) {
-			name = past[0].Name
-		}
+	case i.Code != "":
+		name = i.Words
+	case len(prose.PastConditions(i.Words)) == 0:
+		return nil
 	}
 	s := prose.Condition(diagnosis.Entry{Name: name, Code: i.Code})
-	s.Unread = s.ICD() == "" && len(prose.Diseases(i.Code, i.Words)) == 0
+	s.Unread = !listed
 	s.History = i.Status == conditionHistory
 	if i.Status == conditionResolved {
 		s.Status = summary.Resolved
 	}
 	return []summary.Statement{s}
+}
+
+// listedCondition gives the name of an item that is a code, or a listed disease with no more than its code and grade.
+// A code does not vouch for other words: an old system stores 排除糖尿病 under E11.
+func (i Item) listedCondition() (name string, listed bool) {
+	if _, isCode := clinical.ParseICD10(i.Words); isCode {
+		return i.Words, true
+	}
+	words := strings.TrimSpace(icdCode.ReplaceAllString(normal.Text(i.Words), ""))
+	past := prose.PastConditions(words)
+	if len(past) != 1 || past[0].ICD() == "" {
+		return i.Words, false
+	}
+	if !onlyGraded.MatchString(strings.Replace(words, past[0].Name, "", 1)) {
+		return i.Words, false
+	}
+	return past[0].Name, true
 }
 
 var (
@@ -211,6 +230,18 @@ var (
 // which a doctor must read. Those of a medicine's item are listed too, and the checks say that they do not know them.
 // Unless they plainly end its one medicine, that still counts.
 func (i Item) medicineNames() (names []string, qualified bool) {
+	parts := splitMedicines(i.Words)
+	if i.Fact != summary.Medicine || len(parts) < 2 {
+		return i.namesInPart()
+	}
+	for _, part := range parts { // of a cell that stayed whole
+		more, _ := Item{Fact: i.Fact, Words: strings.TrimSpace(part)}.namesInPart()
+		names = append(names, more...)
+	}
+	return append(names, i.Words), true
+}
+
+func (i Item) namesInPart() (names []string, qualified bool) {
 	answer := answerIn(i.Words)
 	if answer == saysYes && i.Fact == summary.Medicine {
 		return []string{someMedicine}, false
