@@ -70,6 +70,7 @@ type benchmark struct {
 	counties []*county.County // one for each station program
 	results  []Result         // likewise
 	cases    sample.DeskCases
+	awaited  bool // see awaitOlderProgram
 }
 
 func (b *benchmark) report(done string) {

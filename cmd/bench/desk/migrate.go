@@ -60,3 +60,18 @@ func signIn(ctx context.Context, b *outsider.Browser, account county.Account) er
 	}
 	return nil
 }
+
+// awaitOlderProgram gives a county two rounds of its chores, in which it learns that a station is behind. Only then do
+// its signatures hold the certificate that release 0.6 needs.
+func (b *benchmark) awaitOlderProgram(ctx context.Context) error {
+	if len(b.counties) == 1 || b.awaited {
+		return nil
+	}
+	b.awaited = true
+	select {
+	case <-time.After(2*time.Minute + 10*time.Second):
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

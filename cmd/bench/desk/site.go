@@ -22,7 +22,7 @@ const (
 	// townshipMemory is the GOMEMLIMIT of docs/runbook/township.md. A village has the program's own.
 	townshipMemory = "600MiB"
 	// patience bounds any wait for a program.
-	patience = 3 * time.Minute
+	patience = 10 * time.Minute
 )
 
 // site is a running station with its staff.
