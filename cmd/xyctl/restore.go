@@ -205,7 +205,7 @@ func toDo(err error, f *nodeFile) error {
 	case errors.Is(err, ledger.ErrLink), errors.Is(err, ledger.ErrBackup):
 		advice = "name the file before the damaged one, or an older full backup, or another node's (--in NAME); xyctl backup prove --in NAME tests one first"
 	case errors.Is(err, proof.ErrHead), errors.Is(err, ledger.ErrSecrets):
-		advice = "check \"secrets\" in the configuration, and that the backup is this county's"
+		advice = "check that the backup is of the same county as the recovery kit, or as \"secrets\" in the configuration"
 	default:
 		return err
 	}

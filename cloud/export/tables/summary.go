@@ -13,7 +13,7 @@ import (
 type fact struct {
 	subject
 	name, status, reporter string
-	holds                  bool
+	holds, unread          bool
 	by                     care.ID
 	at                     time.Time
 }
@@ -27,6 +27,7 @@ func (f *fact) cells(statuses string, more ...cell) []cell {
 	return about.clinical(slices.Concat([]cell{text("name", f.name, "As it was written.")}, more, []cell{
 		text("status", f.status, statuses),
 		boolean("holds", f.holds, "It is true of the patient now, as far as anybody has said."),
+		boolean("unrecognised", f.unread, "The name has words that were not understood. They may deny it, or mean somebody else."),
 		text("reported_by", f.reporter, "The source of a report that no clinician has confirmed, such as imported or hospital."),
 		text("recorded_by", f.by, "Who recorded it, usually in staff."),
 		instant("recorded_at", f.at, "When it was last stated."),
@@ -53,7 +54,7 @@ var allergies = table[allergy]{
 			for _, stated := range e.Holding() { // Reactions has those of all statements
 				about.protected = about.protected || stated.Protected && stated.Detail != ""
 			}
-			f := fact{about, e.Name, string(e.Status), string(e.Reporter), e.Holds(), e.By, e.At}
+			f := fact{about, e.Name, string(e.Status), string(e.Reporter), e.Holds(), e.Unread, e.By, e.At}
 			out = append(out, allergy{fact: f, codes: e.Code, reactions: e.Reactions(), severe: e.Severe})
 		}
 		for _, a := range summary.AllergyAnswers {
@@ -93,7 +94,7 @@ var conditions = table[condition]{
 		}
 		for _, e := range summary.Entries() {
 			about := subject{resident: p.resident, filedAs: e.Person, protected: e.Protected}
-			c := condition{fact: fact{about, e.Name, string(e.Status), string(e.Reporter), e.Holds(), e.By, e.At}, code: e.ICD()}
+			c := condition{fact: fact{about, e.Name, string(e.Status), string(e.Reporter), e.Holds(), e.Unread, e.By, e.At}, code: e.ICD()}
 			c.chronic, c.listed = isChronic[e.Key]
 			out = append(out, c)
 		}
@@ -135,7 +136,7 @@ var longTermMedicines = table[medicineInUse]{
 				}
 				about := subject{resident: p.resident, filedAs: o.Person, protected: o.Protected}
 				out = append(out, medicineInUse{
-					fact:        fact{about, o.Name, string(o.Status), string(o.Reporter), o.Holds(), o.By, o.At},
+					fact:        fact{about, o.Name, string(o.Status), string(o.Reporter), o.Holds(), o.Unread, o.By, o.At},
 					Dosage:      chart.DosageOf(o.Order),
 					ingredients: o.Code,
 					strength:    o.Order.Strength,

@@ -40,7 +40,9 @@ func TestEndedMedicineStaysInItsOwnWords(t *testing.T) {
 }
 
 func TestQualifiedMedicineWarnsAndIsNotConfirmedWithTheRest(t *testing.T) {
-	for _, cell := range []string{"偶尔吃华法林", "华法林（不能停）", "医生说可以不吃华法林", "华法林，已停", "已停用阿莫西林、华法林"} {
+	for _, cell := range []string{
+		"偶尔吃华法林", "华法林（不能停）", "医生说可以不吃华法林", "华法林，已停", "停用华法林会血栓", "已停用阿莫西林、华法林",
+	} {
 		c := newCounty(t)
 		c.bring(historyHeads, "何示福|"+number(1)+"|||高血压|"+cell)
 		man := c.id(1)
