@@ -1,6 +1,7 @@
 package round
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"encoding/json"
@@ -21,10 +22,12 @@ import (
 // maxEntry is in bytes of hexadecimal. A follow-up with every text at its longest needs about 56 KB.
 const maxEntry = 96 << 10
 
-// The receipts. A phone deletes an entry on filed and held only.
+// The receipts. A phone deletes an entry on each but unreadable.
 const (
 	filed      = "filed"
 	held       = "held"
+	withdrawn  = "withdrawn" // of a withdrawal: the entry is in no chart, and never will be
+	toVoid     = "toVoid"    // of a withdrawal: the entry was filed, and a task asks to void its record
 	unreadable = "unreadable"
 )
 
@@ -44,6 +47,8 @@ type contents struct {
 	Urgent  bool                `json:"urgent"`
 	Packed  int64               `json:"packed"`
 	Visited int64               `json:"visited"`
+
+	Withdrawn bool `json:"withdrawn"` // it takes back the entry with the same ID
 }
 
 type receipt struct {
@@ -77,7 +82,11 @@ func (h *host) receive(w http.ResponseWriter, r *http.Request) {
 		answer(w, http.StatusUnprocessableEntity, receipt{e.ID, unreadable})
 		return
 	}
-	outcome, err := h.deliver(r.Context(), entry)
+	handle := h.deliver
+	if entry.Withdrawn {
+		handle = h.withdraw
+	}
+	outcome, err := handle(r.Context(), entry)
 	if err != nil {
 		h.fail(w, r, err)
 		return
@@ -123,6 +132,7 @@ func (h *host) open(e *envelope, arrived time.Time) (*opened, error) {
 	}
 	o := &opened{doctor: t.actor(h.Terminal)}
 	o.ID = care.ID(seal.Sum(fmt.Appendf(nil, "%s %s %s", t.Doctor, t.Person, e.ID)).String()[:32])
+	o.Withdrawn = c.Withdrawn
 	o.Entry = homevisit.Entry{
 		Person:  t.Person,
 		Doctor:  t.Doctor,
@@ -146,31 +156,60 @@ func (h *host) open(e *envelope, arrived time.Time) (*opened, error) {
 // deliver files an entry or holds it. Both actions run under one idempotency key, so whichever a node tries first
 // decides for good: a repeat gets the same answer, whatever has changed since.
 func (h *host) deliver(ctx context.Context, o *opened) (string, error) {
-	first, err := h.request(ctx, o)
+	prepared, err := show[homevisit.Prepared](ctx, h.Engine, courier, homevisit.PrepareView, &o.Entry)
 	if err != nil {
 		return "", err
 	}
-	first.Key = "round:" + string(o.ID)
+	first, err := h.request(o, &prepared)
+	if err != nil {
+		return "", err
+	}
+	first.Key = o.key()
 	done, err := h.Do(ctx, first)
 	if refusal, refused := protocol.AsRefusal(err); refused {
-		return held, h.holdRefused(ctx, o, refusal)
+		// The refusal has used the entry's key. The held record's ID makes a repeat harmless.
+		o.Reason = h.reasonOf(refusal)
+		_, err = h.hold(ctx, o, "")
+		return held, err
+	}
+	if err != nil {
+		return "", err
 	}
 	if done.About.Kind == homevisit.KindHeld {
-		return held, err
+		return held, nil
+	}
+	if prepared.NeedsAlarm {
+		// If this fails there is no receipt, so the phone repeats the entry.
+		o.Filed = true
+		_, err = h.hold(ctx, o, "")
 	}
 	return filed, err
 }
 
-// request is the form's ordinary action, or else the holding of a doubtful entry.
-func (h *host) request(ctx context.Context, o *opened) (care.Request, error) {
-	if o.Reason != "" {
-		return o.holding()
+// withdraw claims the entry's idempotency key, which either shuts the entry out or tells what became of it. The second
+// step deals with an entry that came first, and has a key of its own so that a repeat gets the same receipt.
+func (h *host) withdraw(ctx context.Context, o *opened) (string, error) {
+	first, err := h.hold(ctx, o, o.key())
+	_, refused := protocol.AsRefusal(err)
+	if refused {
+		err = nil // the entry's own action was refused
 	}
-	prepared, err := show[homevisit.Prepared](ctx, h.Engine, courier, homevisit.PrepareView, &o.Entry)
 	if err != nil {
-		return care.Request{}, err
+		return "", err
 	}
-	if o.Reason = prepared.Doubt; o.Reason != "" {
+	o.Filed = !refused && first.About.Kind != homevisit.KindHeld
+	second, err := h.hold(ctx, o, o.key()+":withdrawn")
+	if second.About.Kind == care.KindTask {
+		return toVoid, err
+	}
+	return withdrawn, err
+}
+
+func (o *opened) key() string { return "round:" + string(o.ID) }
+
+// request is the form's ordinary action, or else the holding of a doubtful entry.
+func (h *host) request(o *opened, prepared *homevisit.Prepared) (care.Request, error) {
+	if o.Reason = cmp.Or(o.Reason, prepared.Doubt); o.Reason != "" {
 		return o.holding()
 	}
 	action, _ := h.Engine.Action(prepared.Action)
@@ -187,21 +226,21 @@ func (o *opened) holding() (care.Request, error) {
 	return care.Request{Actor: courier, Name: homevisit.HoldAction, Input: input}, err
 }
 
-// holdRefused takes no key, since the refusal has used the entry's. The held record's ID makes a repeat harmless.
-func (h *host) holdRefused(ctx context.Context, o *opened, refusal *protocol.Refusal) error {
-	o.Reason = h.reasonOf(refusal)
-	hold, err := o.holding()
+func (h *host) hold(ctx context.Context, o *opened, key string) (care.Answer, error) {
+	request, err := o.holding()
 	if err != nil {
-		return err
+		return care.Answer{}, err
 	}
-	_, err = h.Do(ctx, hold)
-	return err
+	request.Key = key
+	return h.Do(ctx, request)
 }
 
 func (h *host) reasonOf(refusal *protocol.Refusal) string {
 	switch {
 	case slices.Contains(care.SignedOut, refusal.Code):
 		return "下载名单后，医生的账号已停用，或密码、身份有变动"
+	case refusal.Code == "no-consent": // packing needed it
+		return "下载名单后，居民已撤回使用健康信息的同意，或同意已失效"
 	case refusal.Words == "": // a repeat has only the code
 		return "入户记录未能入档，请核对后处理"
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
@@ -45,6 +46,7 @@ type entry struct {
 	key      string
 	contents form
 	slow     time.Duration
+	id       string
 }
 
 func (e *entry) clock() int64 { return e.c.Now().Add(-e.slow).UnixMilli() }
@@ -58,7 +60,7 @@ func (c *county) visit(systolic string) *entry {
 	attribute := func(before string) string {
 		return regexp.MustCompile(before + `="([^"]+)"`).FindStringSubmatch(pack)[1]
 	}
-	e := &entry{c: c, key: attribute("data-key"), slow: 365 * 24 * time.Hour}
+	e := &entry{c: c, key: attribute("data-key"), slow: 365 * 24 * time.Hour, id: "e1"}
 	e.contents = form{
 		"token":   attribute("data-token"),
 		"form":    "readings",
@@ -74,12 +76,12 @@ func (c *county) visit(systolic string) *entry {
 func (e *entry) send() string {
 	key := seal.Key{9}
 	wrapped := must(sm2.Encrypt(rand.Reader, must(sm2.NewPublicKey(must(hex.DecodeString(e.key)))), key[:], nil))
-	sealed := must(seal.Seal(key, rand.Reader, must(json.Marshal(e.contents)), []byte("e1")))
-	body := must(json.Marshal(form{"id": "e1", "key": hex.EncodeToString(wrapped), "sealed": hex.EncodeToString(sealed), "sent": e.clock()}))
+	sealed := must(seal.Seal(key, rand.Reader, must(json.Marshal(e.contents)), []byte(e.id)))
+	body := must(json.Marshal(form{"id": e.id, "key": hex.EncodeToString(wrapped), "sealed": hex.EncodeToString(sealed), "sent": e.clock()}))
 	answer := must(http.Post(e.c.server.URL+"/round/entry", "text/plain", bytes.NewReader(body)))
 	defer answer.Body.Close()
 	text := string(must(io.ReadAll(answer.Body)))
-	return strings.TrimSuffix(strings.TrimPrefix(text, `{"id":"e1","receipt":"`), "\"}\n")
+	return strings.TrimSuffix(strings.TrimPrefix(text, `{"id":"`+e.id+`","receipt":"`), "\"}\n")
 }
 
 func (c *county) revisePerson(revise func(*care.Person)) {
@@ -153,6 +155,87 @@ func TestAnEntryIsFiledOrHeldOnceWithOneAlarm(t *testing.T) {
 			}
 			if !alarms[0].LastRaised().Equal(visited) && !strings.Contains(alarms[0].Sign(), "时间不详") {
 				t.Errorf("the alarm passes for one of %v", alarms[0].LastRaised())
+			}
+		})
+	}
+}
+
+func (c *county) openTasks(reason string) (open []care.Task) {
+	for _, task := range recordsOf[care.Task](c.County(), care.KindTask, "p01", "open") {
+		if task.Value.Reason == reason {
+			open = append(open, task.Value)
+		}
+	}
+	return open
+}
+
+func TestAWithdrawalShutsAnEntryOutOrAsksToVoidIt(t *testing.T) {
+	heldID := func(c *county) care.ID {
+		return recordsOf[homevisit.Held](c.County(), homevisit.KindHeld, "p01")[0].Ref.ID
+	}
+	hold := func(_ *county, e *entry) {
+		e.contents["version"] = "older"
+		e.contents["values"].(url.Values).Set("text", "HIV 阳性")
+		e.send()
+	}
+	for _, c := range []struct {
+		name             string
+		before           func(*county, *entry)
+		receipt, outcome string
+		readings, alarms int
+	}{
+		{"never sent", func(*county, *entry) {}, "withdrawn", homevisit.Discarded, 0, 0},
+		{"filed", func(_ *county, e *entry) { e.send() }, "toVoid", homevisit.InError, 1, 1},
+		{"held with a protected text", hold, "withdrawn", homevisit.Discarded, 0, 1},
+		{"refused", func(c *county, e *entry) {
+			c.setConsent(false)
+			e.send()
+			if h := recordsOf[homevisit.Held](c.County(), homevisit.KindHeld, "p01"); !strings.Contains(h[0].Value.Reason, "已撤回") {
+				c.t.Errorf("the reason is %q", h[0].Value.Reason)
+			}
+		}, "withdrawn", homevisit.Discarded, 0, 1},
+		{"held and then filed", func(c *county, e *entry) {
+			e.contents["version"] = "older"
+			e.send()
+			values := form{"systolic": form{"texts": []string{"210"}}, "diastolic": form{"texts": []string{"85"}}}
+			c.County().Do(doctor, "homevisit.file", form{"entry": heldID(c), "visited": c.Now(), "values": values})
+		}, "toVoid", homevisit.InError, 1, 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newCounty(t)
+			w.register(1)
+			w.Settle()
+			e := w.visit("210")
+			c.before(w, e)
+			for range 2 {
+				e.contents["withdrawn"] = true
+				if got := e.send(); got != c.receipt {
+					t.Fatalf("the receipt is %q, want %q", got, c.receipt)
+				}
+				e.contents["withdrawn"] = false
+				e.send() // a late copy
+			}
+			w.Settle()
+			held := recordsOf[homevisit.Held](w.station, homevisit.KindHeld, "p01")
+			if len(held) != 1 || held[0].Value.Outcome != c.outcome || strings.Contains(fmt.Sprint(held[0].Value), care.Withheld) {
+				t.Fatalf("held entries: %+v", held)
+			}
+			readings, alarms := recordsOf[exam.Observation](w.County(), exam.KindObservation, "p01"), alarmsOf(w.County(), "p01")
+			tasks := w.openTasks("home-visit-held")
+			if len(readings) != c.readings || len(tasks) != c.readings || len(alarms) != c.alarms {
+				t.Fatalf("%d readings, %d tasks and %d alarms", len(readings), len(tasks), len(alarms))
+			}
+			if len(tasks) == 0 {
+				return
+			}
+			if !strings.Contains(tasks[0].Subject, "体征 · 2030-01-07") {
+				t.Errorf("the task is about %q", tasks[0].Subject)
+			}
+			w.station.Refused("in-error", doctor, "homevisit.file", form{"entry": heldID(w), "visited": w.Now()})
+			w.station.Do(doctor, "homevisit.discard", form{"entry": heldID(w), "why": "已作废"})
+			w.Settle()
+			if left := w.openTasks("home-visit-held"); len(left) > 0 {
+				t.Errorf("still open: %+v", left)
 			}
 		})
 	}

@@ -16,6 +16,8 @@ import (
 // maxRoundAge is how long after packing an entry is filed without a doctor's decision.
 const maxRoundAge = 30 * 24 * time.Hour
 
+const redFlagSign = "文字记录中有危险征象"
+
 // Entry is one form that a doctor saved on a phone, after the host has verified its token.
 type Entry struct {
 	Person  care.ID       `json:"person"`
@@ -59,11 +61,22 @@ type Prepared struct {
 	Action protocol.ActionName
 	Input  url.Values
 	Doubt  string // zh-CN
+
+	NeedsAlarm bool // a text has a danger sign, and the action raises no alarm for this entry
 }
 
-// prepare finds the doubts that the action itself would not refuse.
 func prepare(l *care.Look, e Entry) (Prepared, error) {
 	form := e.formIn(l.Roster())
+	prepared, err := actionOrDoubt(l, form, &e)
+	if err != nil {
+		return Prepared{}, err
+	}
+	prepared.NeedsAlarm, err = needsAlarm(l, form, &e)
+	return prepared, err
+}
+
+// actionOrDoubt finds the doubts that the action itself would not refuse.
+func actionOrDoubt(l *care.Look, form *offlineform.Form, e *Entry) (Prepared, error) {
 	switch {
 	case form == nil || form.Version() != e.Version:
 		return Prepared{Doubt: "系统升级后表单有变动，请核对各项"}, nil
@@ -92,7 +105,31 @@ func prepare(l *care.Look, e Entry) (Prepared, error) {
 	return Prepared{Action: form.Action, Input: form.Input(e.Person, e.Visited, e.typed())}, nil
 }
 
-// dangers words the values for which a form's action raises an alarm. It quotes no free text.
+// hasRedFlag screens every control without options, whether or not the form's action does.
+func hasRedFlag(c *offlineform.Control, text string) bool {
+	return len(c.Options) == 0 && screening.RedFlag(text) != ""
+}
+
+// needsAlarm reports whether all of an entry's dangers are in texts that its action does not screen.
+func needsAlarm(r protocol.Reader, form *offlineform.Form, e *Entry) (bool, error) {
+	if form == nil {
+		return false, nil
+	}
+	others, found := e.typed(), false
+	for _, c := range form.Controls() {
+		if !c.Screened && slices.ContainsFunc(others[c.Name], func(text string) bool { return hasRedFlag(&c, text) }) {
+			found = true
+			others.Del(c.Name)
+		}
+	}
+	if !found {
+		return false, nil
+	}
+	signs, err := dangers(r, form, e.Person, others)
+	return len(signs) == 0, err
+}
+
+// dangers words the values that call for an alarm. It quotes no free text.
 func dangers(r protocol.Reader, form *offlineform.Form, person care.ID, typed url.Values) (signs []string, _ error) {
 	if form == nil {
 		return nil, nil
@@ -103,8 +140,8 @@ func dangers(r protocol.Reader, form *offlineform.Form, person care.ID, typed ur
 	}
 	for _, c := range form.Controls() {
 		for _, text := range typed[c.Name] {
-			if c.Screened && screening.RedFlag(text) != "" {
-				signs = append(signs, "文字记录中有危险征象")
+			if hasRedFlag(&c, text) {
+				signs = append(signs, redFlagSign)
 			}
 			if slices.ContainsFunc(fit.Limits, func(l offlineform.Limit) bool { return l.Field == c.Name && l.MetBy(text) }) {
 				c.Value = text

@@ -20,9 +20,12 @@ const KindHeld protocol.Kind = "home-visit-held"
 const (
 	Filed     = "filed"
 	Discarded = "discarded"
+	InError   = "in-error" // filed, and then withdrawn on the phone: a doctor must void the record
+	Voided    = "voided"   // a doctor has confirmed that
 )
 
-// Held is an entry that the county keeps for a doctor to decide. It is in no chart, and stays as it arrived.
+// Held is an entry that the county keeps for a doctor to decide, or as the cause of an alarm or a withdrawal. It is in no
+// chart, and stays as it arrived.
 type Held struct {
 	Entry
 	Reason   string    `json:"reason"` // zh-CN
@@ -68,9 +71,17 @@ func heldRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindHeld, ID: 
 func heldTaskID(id care.ID) care.ID   { return "held-" + id }
 func dangerTaskID(id care.ID) care.ID { return "danger-" + id }
 
+// taskID names the task that asks for the next decision.
+func (h *Held) taskID(id care.ID) care.ID {
+	if h.Outcome == InError {
+		return "void-" + id
+	}
+	return heldTaskID(id)
+}
+
 func heldResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
 	h, _, err := care.Read[Held](care.Unmasked(r), t.About)
-	return map[string]string{Filed: "已入档", Discarded: "不入档"}[h.Outcome], err
+	return map[string]string{Filed: "已入档", Discarded: "不入档", Voided: "已作废"}[h.Outcome], err
 }
 
 // Hold is the input of HoldAction. A repeated ID changes nothing.
@@ -78,12 +89,18 @@ type Hold struct {
 	ID     care.ID `json:"id"`
 	Entry  Entry   `json:"entry"`
 	Reason string  `json:"reason"`
+
+	Filed     bool `json:"filed,omitzero"`     // the form's action has run; without Withdrawn, only its alarm is missing
+	Withdrawn bool `json:"withdrawn,omitzero"` // the doctor marked it 录入有误 on the phone
 }
 
 func holdEntry(d *care.Deed, in Hold) error {
 	ref, e := heldRef(in.ID), &in.Entry
 	if !in.ID.Valid() || !e.Person.Valid() {
 		return protocol.Refuse("bad-input", "填写的内容看不懂，请检查后重试")
+	}
+	if in.Withdrawn {
+		return withdraw(d, &in)
 	}
 	exists, err := care.Exists(d, ref)
 	if err != nil {
@@ -92,25 +109,41 @@ func holdEntry(d *care.Deed, in Hold) error {
 	if exists {
 		return nil
 	}
-	task := care.Task{
-		Site:   cmp.Or(e.Station, e.Home),
-		Staff:  e.Doctor,
-		About:  ref,
-		Person: e.Person,
-		Path:   heldPath + string(in.ID),
-		Words:  "入户记录未能入档，请核对后处理",
+	h := Held{Entry: *e, Reason: in.Reason, Received: d.Now()}
+	if in.Filed {
+		h.Reason, h.Outcome, h.By, h.Decided = redFlagSign, Filed, e.Doctor, d.Now()
 	}
-	draft := protocol.Draft{Ref: ref, Subject: e.Person}
-	if task.Site != "" {
-		draft.Scopes = []protocol.Scope{protocol.SiteScope(task.Site)} // the resident may have left that station
-	}
-	if _, err := care.Write(d, draft, &Held{Entry: *e, Reason: in.Reason, Received: d.Now()}); err != nil {
+	if err := h.write(d, in.ID); err != nil {
 		return err
 	}
-	if err := heldTask.Open(d, heldTaskID(in.ID), task); err != nil {
-		return err
+	if !in.Filed {
+		if err := heldTask.Open(d, heldTaskID(in.ID), e.task(in.ID, "入户记录未能入档，请核对后处理")); err != nil {
+			return err
+		}
 	}
 	return alarmIfDangerous(d, in.ID, e)
+}
+
+func (e *Entry) site() protocol.Site { return cmp.Or(e.Station, e.Home) }
+
+func (e *Entry) task(id care.ID, words string) care.Task {
+	return care.Task{
+		Site:   e.site(),
+		Staff:  e.Doctor,
+		About:  heldRef(id),
+		Person: e.Person,
+		Path:   heldPath + string(id),
+		Words:  words,
+	}
+}
+
+func (h *Held) write(d *care.Deed, id care.ID) error {
+	draft := protocol.Draft{Ref: heldRef(id), Subject: h.Person}
+	if h.site() != "" {
+		draft.Scopes = []protocol.Scope{protocol.SiteScope(h.site())} // the resident may have left that station
+	}
+	_, err := care.Write(d, draft, h)
+	return err
 }
 
 // alarmIfDangerous dates the alarm at the visit, as the form's own action would.
@@ -143,8 +176,14 @@ func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
 	if err != nil {
 		return h, err
 	}
-	if _, err := care.TaskToHandle(d, heldTaskID(id)); err != nil {
+	if _, err := care.TaskToHandle(d, h.taskID(id)); err != nil {
 		return h, err
+	}
+	if h.Outcome == InError {
+		if outcome == Filed {
+			return h, protocol.Refuse("in-error", inErrorWords)
+		}
+		outcome = Voided
 	}
 	h.Outcome, h.Why, h.By, h.Decided = outcome, why, d.Actor.ID, d.Now()
 	_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &h)

@@ -53,9 +53,13 @@ func heldPage(l *care.Look, in heldInput) (HeldPage, error) {
 		return HeldPage{}, err
 	}
 	l.Saw(h.Person, 1)
+	if h.Outcome == InError {
+		page.WhyField.Label = "处理说明"
+	}
 	var controls []offlineform.Control
 	if form := h.formIn(l.Roster()); form != nil {
-		page.Title, page.MayFile, page.Groups, controls = form.Title, page.MayDecide, filled(form, h.typed()), form.Controls()
+		page.Title, page.Groups, controls = form.Title, filled(form, h.typed()), form.Controls()
+		page.MayFile = page.MayDecide && h.Outcome == ""
 	}
 	page.Shown = shownValues(controls, h.Values)
 	return page, nil
@@ -63,7 +67,7 @@ func heldPage(l *care.Look, in heldInput) (HeldPage, error) {
 
 // admit limits the exception from consent to those who have the entry's task or alarm to deal with.
 func (p *HeldPage) admit(l *care.Look) error {
-	task, err := care.ReadOrNone[care.Task](l, care.TaskRef(heldTaskID(p.ID)))
+	task, err := care.ReadOrNone[care.Task](l, care.TaskRef(p.taskID(p.ID)))
 	if err != nil {
 		return err
 	}

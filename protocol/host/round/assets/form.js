@@ -65,6 +65,29 @@ function makeForms() {
     showRows(form);
   }
 
+  /** @param {Values} values @param {string[]} names the parallel lists */
+  const rowsOf = (values, names) => (values[names[0]] ?? []).map((_, i) => names.map((name) => values[name]?.[i] ?? ''));
+
+  /**
+   * Fills the blanks with the previous values, and adds the previous rows to the typed ones. Rows are the same only if
+   * their first texts are, since a similar name may be another medicine.
+   * @param {HTMLFormElement} form @param {Values} previous @returns {string[]} the first texts of rows that did not fit
+   */
+  function takeOver(form, previous) {
+    const typed = read(form), slots = all(form, '[data-row]');
+    const names = all(slots[0], '[data-control]').map((box) => String(box.dataset.control));
+    const rows = rowsOf(typed, names), added = [];
+    const unmatched = [...rows];
+    for (const old of rowsOf(previous, names)) {
+      const at = unmatched.findIndex((row) => plain(row[0]).toLowerCase() === plain(old[0]).toLowerCase());
+      if (at < 0) added.push(old);
+      else unmatched.splice(at, 1)[0].forEach((text, i, row) => { row[i] = text || old[i]; });
+    }
+    rows.push(...added);
+    fill(form, { ...previous, ...typed, ...Object.fromEntries(names.map((name, i) => [name, rows.map((row) => row[i])])) });
+    return rows.slice(slots.length).map((row) => row[0]);
+  }
+
   /** @param {HTMLFormElement} form @param {Fit} fit */
   function adapt(form, fit) {
     for (const omitted of fit.omit ?? []) {
@@ -148,7 +171,7 @@ function makeForms() {
       .flatMap((box) => (values[String(box.dataset.control)] ?? []).map((text) => describe(box, text))).join(' · ');
   }
 
-  return { read, fill, showRows, adapt, exclude, check, dangers, brief };
+  return { read, fill, takeOver, showRows, adapt, exclude, check, dangers, brief };
 }
 
 Reflect.set(self, 'roundForms', makeForms());

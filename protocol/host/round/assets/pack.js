@@ -14,6 +14,7 @@
 
   const password = /** @type {HTMLInputElement} */ (element('f-password'));
   const button = /** @type {HTMLButtonElement} */ (element('pack'));
+  const discard = /** @type {HTMLInputElement} */ (element('discard'));
   const chosen = () => new FormData(/** @type {HTMLFormElement} */ (element('candidates'))).getAll('chosen').map(String);
   const showCount = () => { element('chosen').textContent = say('chosen', { n: chosen().length }); };
 
@@ -22,6 +23,11 @@
 
   /** @param {string} word @returns {never} */
   const refuse = (word) => { throw new Refusal(say(word)); };
+
+  function refuseOverUnsaved() {
+    element('discarding').hidden = false;
+    refuse('unsaved');
+  }
 
   /** @param {ServiceWorker} worker */
   const activated = (worker) => new Promise((resolve, reject) => {
@@ -60,11 +66,14 @@
     if (chosen().length === 0 || chosen().length > Number(element('packing').dataset.max)) refuse('count');
     if (!password.value) refuse('password');
     await store.age().catch(() => refuse('noStorage'));
+    if (!discard.checked && await store.unsaved() > 0) refuseOverUnsaved();
     await installWorker();
     const salt = vault.random(16);
     const [key, round] = await Promise.all([vault.derive(password.value, salt, vault.iterations), download()]);
     const box = await vault.encrypt(key, round);
-    await store.replaceRound({ id: vault.randomID(), salt, iterations: vault.iterations, box }).catch(() => refuse('noStorage'));
+    const stored = { id: vault.randomID(), salt, iterations: vault.iterations, box };
+    const replaced = await store.replaceRound(stored, discard.checked).catch(() => refuse('noStorage'));
+    if (!replaced) refuseOverUnsaved(); // typed in another tab meanwhile
     navigator.storage?.persist?.(); // the shell says if it was not granted
     password.value = '';
     location.replace('/round/');
@@ -85,7 +94,9 @@
     const waiting = (await store.entries()).filter((entry) => entry.sealed).length;
     if (!await store.age() && waiting === 0) return;
     const notice = element('on-phone');
-    notice.querySelector('p')?.append(waiting ? say('waiting', { n: waiting }) : say('packed'));
+    const unsaved = await store.unsaved();
+    const pending = [waiting && say('waiting', { n: waiting }), unsaved && say('drafts', { n: unsaved })];
+    notice.querySelector('p')?.append(pending.filter(Boolean).join(' · ') || say('packed'));
     notice.querySelector('a')?.setAttribute('href', '/round/');
     notice.hidden = false;
   }

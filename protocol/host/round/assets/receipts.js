@@ -2,7 +2,9 @@
 // Keeps sending while the shell is open, locked or not, and shows each entry's receipt.
 
 /**
- * @typedef {{person: string, form: string, title: string, detail: string}} Label what an unlocked round knows of an entry
+ * @typedef {{
+ *   resident: number, form: string, title: string, time: string, brief: string, contents: import('./entries.js').Contents,
+ * }} Label what an unlocked round knows of an entry
  * @typedef {ReturnType<typeof makeReceipts>} Receipts
  */
 
@@ -17,32 +19,51 @@ function makeReceipts() {
   const { element, say, make, showProblem } = Reflect.get(self, 'roundWords');
 
   const retryMs = 15 * 1000;
-  const looks = { phone: 'mark long', filed: 'mark long good', held: 'mark long warn', unreadable: 'mark long bad' };
+  const looks = { phone: '', filed: 'good', held: 'warn', withdrawn: '', toVoid: 'warn', unreadable: 'bad' };
   /** @type {Map<string, Label>} by entry; empty while the round is locked */
   const labels = new Map();
   /** @type {import('./store.js').Entry[]} */
   let entries = [];
+  let unsaved = 0;
+
+  function drawStatus() {
+    const waiting = entries.filter((entry) => entry.sealed).length;
+    const pending = [waiting && say('waiting', { n: waiting }), unsaved && say('drafts', { n: unsaved })];
+    const status = pending.filter(Boolean).join(' · ') || say('allSent');
+    if (element('status').textContent !== status) element('status').textContent = status;
+    const tasks = entries.filter((entry) => ['held', 'toVoid'].includes(entry.receipt)).length;
+    Object.assign(element('tasks'), { textContent: say('tasks', { n: tasks }), hidden: tasks === 0 });
+  }
 
   function draw() {
-    const waiting = entries.filter((entry) => entry.sealed).length;
-    const status = waiting ? say('waiting', { n: waiting }) : say('allSent');
-    if (element('status').textContent !== status) element('status').textContent = status;
+    drawStatus();
     element('receipts').hidden = entries.length === 0;
     element('receipts').querySelector('ol')?.replaceChildren(...entries.map((entry, i) => {
       const label = labels.get(entry.id), row = make('li', '', '');
       row.dataset.receipt = entry.receipt;
       row.append(make('b', '', label?.title ?? say('entry', { n: i + 1 })));
       if (entry.urgent) row.append(make('span', 'mark bad', say('urgent')));
-      row.append(make('span', looks[entry.receipt], say(entry.receipt)));
-      if (label?.detail) row.append(make('p', 'hint', label.detail));
+      if (entry.withdrawn) row.append(make('span', 'mark warn', say('inError')));
+      row.append(make('span', `mark long ${looks[entry.receipt]}`, say(entry.receipt)));
+      if (label) row.append(make('p', 'hint', `${label.time} ${label.brief}`));
+      if (label && !entry.withdrawn) row.appendChild(make('button', 'button', say('inError'))).dataset.withdraw = entry.id;
       return row;
     }).reverse());
   }
 
   async function refresh() {
-    entries = await store.entries().catch(() => { showProblem(say('noStorage')); return entries; });
+    try {
+      [entries, unsaved] = await Promise.all([store.entries(), store.unsaved()]);
+    } catch {
+      showProblem(say('noStorage'));
+    }
     draw();
   }
+
+  /** The labels of a resident's entries that are not withdrawn. @param {number} resident */
+  const savedFor = (resident) => [...labels]
+    .filter(([id, label]) => label.resident === resident && !entries.some((entry) => entry.id === id && entry.withdrawn))
+    .map(([, label]) => label);
 
   /** Background Sync, where there is one, lets the worker send after the page has closed. */
   async function send() {
@@ -57,7 +78,7 @@ function makeReceipts() {
   addEventListener('online', send);
   document.addEventListener('visibilitychange', send);
   send();
-  return { labels, draw, send };
+  return { labels, savedFor, draw, refresh, send };
 }
 
 Reflect.set(self, 'roundReceipts', makeReceipts());

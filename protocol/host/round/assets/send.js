@@ -9,6 +9,7 @@ function makeSender() {
 
   /** @type {import('./store.js').Store} */
   const store = Reflect.get(self, 'roundStore');
+  const receipts = ['filed', 'held', 'withdrawn', 'toVoid', 'unreadable'];
   const timeoutMs = 30 * 1000;
   /** @type {Promise<boolean> | null} */
   let running = null;
@@ -25,7 +26,7 @@ function makeSender() {
         body: JSON.stringify({ id: entry.id, key: entry.key, sealed: entry.sealed, sent: Date.now() }),
       });
       const { id, receipt } = await answer.json().catch(() => ({}));
-      if (id === entry.id && ['filed', 'held', 'unreadable'].includes(receipt)) await store.noteReceipt(entry, receipt);
+      if (id === entry.id && receipts.includes(receipt)) await store.noteReceipt(entry, receipt);
     } finally {
       clearTimeout(timer);
     }
@@ -36,10 +37,10 @@ function makeSender() {
     const tried = new Set();
     for (;;) {
       const waiting = (await store.entries()).filter((entry) => entry.sealed);
-      const untried = waiting.filter((entry) => !tried.has(entry.id));
+      const untried = waiting.filter((entry) => !tried.has(entry.sealed));
       const next = untried.find((entry) => entry.urgent) ?? untried[0];
       if (!next) return waiting.length === 0;
-      tried.add(next.id);
+      tried.add(next.sealed); // a withdrawal has its entry's ID
       await post(next);
       progress();
     }

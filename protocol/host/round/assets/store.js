@@ -4,8 +4,9 @@
 /**
  * @typedef {{iv: Uint8Array<ArrayBuffer>, data: ArrayBuffer}} Box what vault.js has encrypted
  * @typedef {{id: string, salt: Uint8Array<ArrayBuffer>, iterations: number, box: Box}} Round
- * @typedef {'phone' | 'filed' | 'held' | 'unreadable'} Receipt
- * @typedef {{order?: number, id: string, urgent: boolean, receipt: Receipt, key?: string, sealed?: string}} Entry
+ * @typedef {'phone' | 'filed' | 'held' | 'withdrawn' | 'toVoid' | 'unreadable'} Receipt
+ * @typedef {{order?: number, id: string, urgent: boolean, withdrawn?: boolean, receipt: Receipt, key?: string, sealed?: string}} Entry
+ * @typedef {Record<string, Box | null>} Notes by name; null deletes one
  * @typedef {{round: IDBObjectStore, notes: IDBObjectStore, entries: IDBObjectStore}} Stores
  * @typedef {ReturnType<typeof makeStore>} Store
  */
@@ -53,14 +54,29 @@ function makeStore() {
     }
   }
 
-  /** @param {Stores} stores @param {string} round @param {Record<string, Box>} notes */
+  /** Counts without the password, by the names that draftName gives. @param {IDBObjectStore} notes */
+  async function residentsWithDrafts(notes) {
+    const names = (await result(notes.getAllKeys())).map(String).filter((name) => name.startsWith('draft-'));
+    return new Set(names.map((name) => name.split('-')[1])).size;
+  }
+
+  /** @param {Stores} stores @param {string} round @param {Notes} notes */
   async function putNotes(stores, round, notes) {
     const age = await result(stores.round.get('age'));
     if (age?.id !== round) return; // it has expired, or another tab has replaced it
-    for (const [name, box] of Object.entries(notes)) stores.notes.put(box, name);
+    for (const [name, box] of Object.entries(notes)) {
+      if (box) stores.notes.put(box, name);
+      else stores.notes.delete(name);
+    }
   }
 
   return {
+    /** The note of a half-typed form. @param {number} resident the position in the round @param {string} form */
+    draftName: (resident, form) => `draft-${resident}-${form}`,
+
+    /** How many residents have unsaved input. */
+    unsaved: () => transact('readonly', ({ notes }) => residentsWithDrafts(notes)),
+
     /**
      * Ages the round, erases it after seven days, and gives the ID of the one that is left. A step of the clock counts
      * in either direction, so setting it back gains no time.
@@ -82,12 +98,17 @@ function makeStore() {
     /** @returns {Promise<Round | undefined>} */
     round: () => transact('readonly', ({ round }) => result(round.get('pack'))),
 
-    /** Replaces the round. Of the entries, only the receipts of those that the county has are dropped. @param {Round} pack */
-    replaceRound: (pack) => transact('readwrite', async ({ round, notes, entries }) => {
+    /**
+     * Replaces the round, and reports whether it did. Of the entries, only the receipts of those that the county has are dropped.
+     * @param {Round} pack @param {boolean} discard whether unsaved input may be erased
+     */
+    replaceRound: (pack, discard) => transact('readwrite', async ({ round, notes, entries }) => {
+      if (!discard && await residentsWithDrafts(notes) > 0) return false;
       round.put(pack, 'pack');
       round.put({ id: pack.id, ms: 0, seen: Date.now() }, 'age');
       notes.clear();
       for (const entry of await result(entries.getAll())) if (!entry.sealed) entries.delete(entry.order);
+      return true;
     }),
 
     /** @returns {Promise<Map<string, Box>>} */
@@ -96,12 +117,12 @@ function makeStore() {
       return new Map(names.map((name, i) => [String(name), boxes[i]]));
     }),
 
-    /** @param {string} round @param {Record<string, Box>} notes */
+    /** @param {string} round @param {Notes} notes */
     putNotes: (round, notes) => transact('readwrite', (stores) => putNotes(stores, round, notes)),
 
-    /** @param {Entry} entry @param {string} round @param {Record<string, Box>} notes */
-    addEntry: (entry, round, notes) => transact('readwrite', (stores) => {
-      stores.entries.add(entry);
+    /** An entry with an `order` replaces the stored one. @param {Entry[]} entries @param {string} round @param {Notes} notes */
+    putEntries: (entries, round, notes) => transact('readwrite', (stores) => {
+      for (const entry of entries) stores.entries.put(entry);
       return putNotes(stores, round, notes);
     }),
 
@@ -109,10 +130,10 @@ function makeStore() {
     entries: () => transact('readonly', ({ entries }) => result(entries.getAll())),
 
     /** The only place where an entry's contents are deleted. @param {Entry} entry @param {Receipt} receipt */
-    noteReceipt: ({ order, id, urgent }, receipt) => transact('readwrite', async ({ entries }) => {
+    noteReceipt: ({ order, id, urgent, withdrawn, sealed }, receipt) => transact('readwrite', async ({ entries }) => {
       const stored = await result(entries.get(Number(order)));
-      if (!stored?.sealed) return; // another tab was first
-      entries.put(receipt === 'unreadable' ? { ...stored, receipt } : { order, id, urgent, receipt });
+      if (stored?.sealed !== sealed) return; // another tab was first, or a withdrawal has replaced what was sent
+      entries.put(receipt === 'unreadable' ? { ...stored, receipt } : { order, id, urgent, withdrawn, receipt });
     }),
   };
 }

@@ -1,10 +1,14 @@
 // @ts-check
-// An unlocked round: its list, a resident's page, half-typed forms, and saving an entry. Addresses, titles and history
-// entries say nothing of whom the page shows.
+// An unlocked round: its list, a resident's page, and half-typed forms. Addresses, titles and history entries
+// say nothing of whom the page shows.
 
 /**
  * @typedef {import('./form.js').Values} Values
- * @typedef {{id: string, key: CryptoKey, packed: number, pack: HTMLElement, drafts: Map<string, Record<string, Values>>}} Opened
+ * @typedef {{values: Values, visited?: number}} Draft `visited` is the time of the withdrawn entry that it corrects
+ * @typedef {{id: string, key: CryptoKey, packed: number, pack: HTMLElement, drafts: Map<string, Draft>}} Opened
+ * @typedef {{
+ *   name: string, template: HTMLTemplateElement, fit: import('./form.js').Fit, form: HTMLFormElement, tab: HTMLElement,
+ * }} Sheet one of a resident's forms
  * @typedef {ReturnType<typeof makeVisit>} Visit
  */
 
@@ -19,6 +23,8 @@ function makeVisit() {
   const forms = Reflect.get(self, 'roundForms');
   /** @type {import('./receipts.js').Receipts} */
   const receipts = Reflect.get(self, 'roundReceipts');
+  /** @type {import('./entries.js').Entries} */
+  const entries = Reflect.get(self, 'roundEntries');
   /** @type {import('./words.js').Words} */
   const { element, say, make, showProblem } = Reflect.get(self, 'roundWords');
 
@@ -38,8 +44,8 @@ function makeVisit() {
   const templates = (selector) => /** @type {HTMLTemplateElement[]} */ ([...round?.pack.querySelectorAll(selector) ?? []]);
   /** @param {HTMLTemplateElement} template */
   const copy = (template) => document.importNode(template.content, true);
-  /** @param {number} resident */
-  const draftName = (resident) => `draft-${resident}`;
+  /** @param {number} resident @param {string | undefined} form */
+  const hasDraft = (resident, form) => Boolean(round?.drafts.has(store.draftName(resident, String(form))));
 
   /** Writes in turn, so that an older draft never replaces a newer one. @param {() => Promise<void>} write */
   function inTurn(write) {
@@ -64,9 +70,9 @@ function makeVisit() {
     const list = copy(templates('[data-list]')[0]), residents = templates('[data-resident]');
     for (const tile of list.querySelectorAll('[data-person]')) {
       const person = tile.getAttribute('data-person'), resident = residents.findIndex((r) => r.dataset.resident === person);
-      const saved = [...receipts.labels.values()].filter((label) => label.person === person).map((label) => label.form);
+      const saved = receipts.savedFor(resident).map((label) => label.form);
       one(tile, '[data-marks]').append(...[...new Set(saved)].map((title) => make('span', 'mark good', `✓ ${title}`)));
-      if (Object.keys(round.drafts.get(draftName(resident)) ?? {}).length > 0) {
+      if (templates('[data-form]').some((form) => hasDraft(resident, form.dataset.form))) {
         one(tile, '[data-marks]').append(make('span', 'mark warn', say('unsaved')));
       }
       tile.addEventListener('click', () => {
@@ -80,38 +86,80 @@ function makeVisit() {
 
   const leaveResident = () => (history.state ? history.back() : showList());
 
+  /** Adds what was saved on this round to the summary. @param {DocumentFragment} page @param {number} resident */
+  function showSaved(page, resident) {
+    for (const label of receipts.savedFor(resident)) {
+      const facts = page.querySelector(`[data-shows="${label.contents.form}"]`);
+      facts?.querySelector('[data-none]')?.remove();
+      facts?.appendChild(make('dd', '', `${label.brief} `)).append(make('span', 'hint', say('justSaved')));
+    }
+  }
+
   /** @param {number} resident @param {string} [formName] the first that is offered, if none */
   function showResident(resident, formName) {
-    const template = templates('[data-resident]')[resident], page = copy(template);
-    const fits = JSON.parse(String(template.dataset.forms));
-    const offered = templates('[data-form]').filter((form) => fits[String(form.dataset.form)]);
-    const slot = one(page, '[data-open-form]');
-    const tabs = offered.map((form) => make('button', 'button', String(form.dataset.title)));
-    /** @param {number} chosen */
+    const opened = /** @type {Opened} */ (round), template = templates('[data-resident]')[resident], page = copy(template);
+    const fits = JSON.parse(String(template.dataset.forms)), slot = one(page, '[data-open-form]');
+    const sheets = templates('[data-form]').filter((form) => fits[String(form.dataset.form)])
+      .map((form) => makeSheet(opened, resident, form, fits[String(form.dataset.form)]));
+    /** @param {Sheet} chosen */
     const open = (chosen) => {
-      place = { resident, form: String(offered[chosen].dataset.form) };
-      tabs.forEach((tab, i) => tab.setAttribute('aria-pressed', String(i === chosen)));
-      slot.replaceChildren(openForm(resident, offered[chosen], fits[place.form]));
+      place = { resident, form: chosen.name };
+      for (const sheet of sheets) sheet.tab.setAttribute('aria-pressed', String(sheet === chosen));
+      slot.replaceChildren(chosen.form);
     };
-    tabs.forEach((tab, i) => {
-      tab.dataset.tab = offered[i].dataset.form;
-      tab.addEventListener('click', () => open(i));
-    });
-    one(page, '[data-tabs]').append(...tabs);
+    let saving = false;
+    /** Saves every sheet that has input, or none. "Not at home" has no controls, and counts when it is open. @param {Sheet} shown */
+    const submit = async (shown) => {
+      if (saving) return;
+      const filled = sheets.filter((sheet) => hasDraft(resident, sheet.name) || (sheet === shown && !one(sheet.form, '[data-control]')));
+      const due = filled.length > 0 ? filled : [shown], invalid = due.find((sheet) => !forms.check(sheet.form));
+      if (invalid) {
+        open(invalid);
+        one(invalid.form, '[aria-invalid]').focus();
+        return;
+      }
+      saving = true;
+      saving = await inTurn(() => save(opened, resident, due, slot));
+    };
+    for (const sheet of sheets) {
+      sheet.tab.addEventListener('click', () => open(sheet));
+      sheet.form.addEventListener('submit', (event) => {
+        event.preventDefault();
+        submit(sheet);
+      });
+    }
+    one(page, '[data-tabs]').append(...sheets.map((sheet) => sheet.tab));
     one(page, '[data-back]').addEventListener('click', leaveResident);
-    open(Math.max(0, offered.findIndex((form) => form.dataset.form === formName)));
+    showSaved(page, resident);
+    open(sheets.find((sheet) => sheet.name === formName) ?? sheets[0]);
     lastAdvice = null;
     view.replaceChildren(page);
     one(view, 'h2').focus();
     scrollTo(0, 0);
   }
 
-  /** @param {number} resident @param {HTMLTemplateElement} template @param {import('./form.js').Fit} fit */
-  function openForm(resident, template, fit) {
-    const opened = /** @type {Opened} */ (round), name = String(template.dataset.form);
+  /** An emptied form has no draft. @param {Opened} opened @param {string} name @param {Values} values */
+  function keepDraft(opened, name, values) {
+    const before = opened.drafts.get(name), draft = Object.keys(values).length > 0 ? { ...before, values } : null;
+    if (draft) opened.drafts.set(name, draft);
+    else opened.drafts.delete(name);
+    inTurn(async () => {
+      await store.putNotes(opened.id, { [name]: draft && await vault.encrypt(opened.key, draft) });
+      if (!before || !draft) await receipts.refresh();
+    });
+  }
+
+  /**
+   * @param {Opened} opened @param {number} resident @param {HTMLTemplateElement} template @param {import('./form.js').Fit} fit
+   * @returns {Sheet}
+   */
+  function makeSheet(opened, resident, template, fit) {
+    const name = String(template.dataset.form), draftName = store.draftName(resident, name);
     const form = /** @type {HTMLFormElement} */ (one(copy(template), 'form'));
-    const drafts = opened.drafts.get(draftName(resident)) ?? {};
-    opened.drafts.set(draftName(resident), drafts);
+    const tab = make('button', 'button', String(template.dataset.title));
+    tab.dataset.tab = name;
+    const drafted = () => opened.drafts.get(draftName)?.values ?? {};
+    const markTab = () => tab.toggleAttribute('data-filled', opened.drafts.has(draftName));
     let pause = 0, shownSigns = '';
     const showDangers = () => {
       const dangers = forms.dangers(form, fit), signs = JSON.stringify(dangers);
@@ -120,74 +168,64 @@ function makeVisit() {
       const field = form.querySelector('[type=text]:focus'), adviceTop = one(form, '.saving').getBoundingClientRect().top;
       if (dangers.length && field && field.getBoundingClientRect().bottom > adviceTop) field.scrollIntoView({ block: 'start' });
     };
-    const keepDraft = () => {
-      drafts[name] = forms.read(form);
-      if (Object.keys(drafts[name]).length === 0) delete drafts[name];
-      inTurn(async () => store.putNotes(opened.id, { [draftName(resident)]: await vault.encrypt(opened.key, drafts) }));
-    };
     forms.adapt(form, fit);
-    forms.fill(form, drafts[name] ?? {});
+    forms.fill(form, drafted());
+    markTab();
     showDangers();
     form.addEventListener('input', (event) => {
       forms.exclude(/** @type {HTMLInputElement} */ (event.target));
       forms.showRows(form);
-      keepDraft();
+      keepDraft(opened, draftName, forms.read(form));
+      markTab();
       clearTimeout(pause);
       pause = setTimeout(showDangers, typingPauseMs);
     });
     form.addEventListener('change', showDangers);
     form.addEventListener('click', (event) => {
       const target = /** @type {HTMLInputElement} */ (event.target);
-      const tappedAgain = target.type === 'radio' && drafts[name]?.[target.name]?.[0] === target.value;
+      const tappedAgain = target.type === 'radio' && drafted()[target.name]?.[0] === target.value;
       if (tappedAgain) target.checked = false; // back to "not asked"
-      const takesOver = target.hasAttribute('data-previous');
-      if (takesOver) forms.fill(form, { ...fit.previous, ...forms.read(form) });
-      if (tappedAgain || takesOver) form.dispatchEvent(new Event('input'));
+      const takesOver = target.hasAttribute('data-previous'), clears = target.hasAttribute('data-clear');
+      const leftOut = takesOver ? forms.takeOver(form, fit.previous ?? {}) : [];
+      if (leftOut.length > 0) showProblem(say('rowsFull', { names: leftOut.join('、') }));
+      if (clears) form.reset();
+      if (tappedAgain || takesOver || clears) form.dispatchEvent(new Event('input'));
     });
-    form.addEventListener('submit', async (event) => {
-      event.preventDefault();
-      const button = /** @type {HTMLButtonElement} */ (one(form, '.saving > button'));
-      if (button.disabled || !forms.check(form)) return;
-      button.disabled = true;
-      button.disabled = await inTurn(() => save(opened, resident, template, form, forms.dangers(form, fit)));
-    });
-    return form;
+    return { name, template, fit, form, tab };
   }
 
   /**
-   * Stores the entry and drops its draft in one transaction. The form stays on the screen until that is complete.
-   * @param {Opened} opened @param {number} resident @param {HTMLTemplateElement} template @param {HTMLFormElement} form
-   * @param {{sign: string, rule: string}[]} dangers
+   * The page stays on the screen until the entries are on disk.
+   * @param {Opened} opened @param {number} resident @param {Sheet[]} sheets @param {HTMLElement} slot
    */
-  async function save(opened, resident, template, form, dangers) {
-    const who = /** @type {HTMLElement} */ (opened.pack.querySelectorAll('[data-resident]')[resident]).dataset;
-    const { form: name = '', version, title = '' } = template.dataset;
-    const id = vault.randomID(), urgent = dangers.length > 0, visited = new Date(Date.now());
-    const contents = {
-      token: who.token,
-      form: name,
-      version,
-      values: forms.read(form),
-      urgent,
-      packed: opened.packed,
-      visited: visited.getTime(),
-    };
-    const time = visited.toLocaleString(document.documentElement.lang, { dateStyle: 'short', timeStyle: 'short' });
-    const label = { person: String(who.resident), form: title, title: `${who.name} · ${title}`, detail: `${time} ${forms.brief(form)}` };
-    const drafts = opened.drafts.get(draftName(resident)) ?? {}, left = { ...drafts };
-    delete left[name];
-    const notes = { [id]: await vault.encrypt(opened.key, label), [draftName(resident)]: await vault.encrypt(opened.key, left) };
-    await store.addEntry({ id, urgent, receipt: 'phone', ...vault.seal(String(opened.pack.dataset.key), id, contents) }, opened.id, notes);
-    delete drafts[name];
+  async function save(opened, resident, sheets, slot) {
+    const labels = await entries.save(opened, resident, sheets);
     showProblem('');
-    if (round === opened) receipts.labels.set(id, label);
-    if (form.isConnected) {
-      lastAdvice = urgent ? advice(dangers) : null;
+    if (round === opened) labels.forEach((label, id) => receipts.labels.set(id, label));
+    await receipts.refresh();
+    if (slot.isConnected) {
+      const dangers = sheets.flatMap((sheet) => forms.dangers(sheet.form, sheet.fit));
+      lastAdvice = dangers.length > 0 ? advice(dangers) : null;
       leaveResident();
     }
     receipts.send();
   }
 
+  /** @param {Opened} opened @param {string} id @param {import('./receipts.js').Label} label */
+  async function withdraw(opened, id, label) {
+    await entries.withdraw(opened, id, label);
+    await receipts.refresh();
+    receipts.send();
+    if (round !== opened) return;
+    if (!history.state) history.pushState('resident', '');
+    showResident(label.resident, hasDraft(label.resident, label.contents.form) ? label.contents.form : undefined);
+  }
+
+  element('receipts').addEventListener('click', (event) => {
+    const id = /** @type {HTMLElement} */ (event.target).dataset.withdraw ?? '', label = receipts.labels.get(id), opened = round;
+    if (!opened || !label) return;
+    if (confirm(`${say('confirm')}\n${label.title} ${label.brief}`)) inTurn(() => withdraw(opened, id, label));
+  });
   history.replaceState(null, '');
   addEventListener('popstate', showList);
 
