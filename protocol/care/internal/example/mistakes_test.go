@@ -29,7 +29,7 @@ func TestConformFindsEachMistake(t *testing.T) {
 	for _, tt := range []struct{ name, file, right, wrong, want string }{
 		{"field without a row", "fields.txt", "  doctor  ", "# doctor  ", "fields are [person vaccine doctor at observed]"},
 		{"unknown category", "fields.txt", "4 health", "4 vaccine", "[health payment person public resource treatment]"},
-		{"unknown masking", "fields.txt", " text", " secret", "[address bank card"},
+		{"unknown masking", "fields.txt", " text", " blurred", "[address bank card"},
 		{"kind without a name", "names.json", `"immunization"`, `"shot"`, "would see the code immunization"},
 		{"name without English", "words/en.data.json", "疫苗||data", "疫苗", `add the key "疫苗||data"`},
 		{"translation clash", "words/en.json", `"医生": "`, `"医生": "Village `, `such as "医生||example"`},
