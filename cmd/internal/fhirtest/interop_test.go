@@ -39,7 +39,7 @@ func TestInteropFHIR(t *testing.T) {
 	f.testEveryType()
 	f.testLockedRecords() // for deletions
 	summaries := f.testSummary()
-	f.testReading() // for stopped lines, returns, infusions and herbs
+	f.testReading()    // for stopped lines, returns, infusions and herbs
 	second := setUp(t) // so that the history which HAPI pages stays as it is
 	second.testReading()
 	own := second.testOwnExport()

@@ -198,6 +198,9 @@ func (h *host) withdraw(ctx context.Context, o *opened) (string, error) {
 		return "", err
 	}
 	o.Filed = !refused && first.About.Kind != homevisit.KindHeld
+	if o.Filed {
+		o.Record = first.About
+	}
 	second, err := h.hold(ctx, o, o.key()+":withdrawn")
 	if second.About.Kind == care.KindTask {
 		return toVoid, err

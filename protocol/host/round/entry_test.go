@@ -232,6 +232,10 @@ func TestAWithdrawalShutsAnEntryOutOrAsksToVoidIt(t *testing.T) {
 				t.Errorf("the task is about %q", tasks[0].Subject)
 			}
 			w.station.Refused("in-error", doctor, "homevisit.file", form{"entry": heldID(w), "visited": w.Now()})
+			if filed := held[0].Value.Record; c.name == "filed" {
+				w.station.Refused("not-voided", doctor, "homevisit.discard", form{"entry": heldID(w), "why": "已作废"})
+				w.station.Do(doctor, "correction.withdraw", form{"kind": filed.Kind, "id": filed.ID, "reason": "duplicate"})
+			}
 			w.station.Do(doctor, "homevisit.discard", form{"entry": heldID(w), "why": "已作废"})
 			w.Settle()
 			if left := w.openTasks("home-visit-held"); len(left) > 0 {

@@ -125,6 +125,8 @@ func TestAnEntryInErrorIsWithdrawnAndCorrected(t *testing.T) {
 	p.check("withdrawn")
 	for _, h := range recordsOf[homevisit.Held](p.County(), homevisit.KindHeld, personID(0)) {
 		if h.Value.Outcome == homevisit.InError {
+			filed := h.Value.Record
+			p.County().Do(doctor, "correction.withdraw", form{"kind": filed.Kind, "id": filed.ID, "reason": "duplicate"})
 			p.open("/homevisit/held/" + string(h.Ref.ID))
 		}
 	}

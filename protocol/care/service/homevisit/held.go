@@ -31,6 +31,8 @@ type Held struct {
 	Reason   string    `json:"reason"` // zh-CN
 	Received time.Time `json:"received"`
 
+	Record protocol.Ref `json:"record,omitzero"` // what an entry in error was filed as, if the county filed it
+
 	Outcome string        `json:"outcome,omitempty"`
 	Why     string        `json:"why,omitempty"` // of a discarded one
 	By      care.ID       `json:"by,omitempty"`
@@ -92,6 +94,8 @@ type Hold struct {
 
 	Filed     bool `json:"filed,omitzero"`     // the form's action has run; without Withdrawn, only its alarm is missing
 	Withdrawn bool `json:"withdrawn,omitzero"` // the doctor marked it 录入有误 on the phone
+
+	Record protocol.Ref `json:"record,omitzero"` // with both: the first record that the action wrote
 }
 
 func holdEntry(d *care.Deed, in Hold) error {
@@ -182,6 +186,9 @@ func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
 	if h.Outcome == InError {
 		if outcome == Filed {
 			return h, protocol.Refuse("in-error", inErrorWords)
+		}
+		if err := h.needVoided(d); err != nil {
+			return h, err
 		}
 		outcome = Voided
 	}
