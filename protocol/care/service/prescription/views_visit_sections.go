@@ -2,6 +2,7 @@ package prescription
 
 import (
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
@@ -15,6 +16,9 @@ type (
 	DoseEntry         = administration.DoseEntry
 	SkinReading       = administration.SkinReading
 )
+
+// Templates call methods of these parts. deadcode misses that if it first meets their page through an alias.
+var _ = []any{administration.TreatmentOrder{}, billing.Estimate{}}
 
 // TreatmentSection is the treatment section of a visit's page.
 func TreatmentSection(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (*Treatment, error) {
