@@ -124,6 +124,7 @@ func (w *listReplay) open() []screen.Table {
 	}
 	w.world.At(w.sample.Now)
 	w.sites[w.site].Load(w.records)
+	w.sites[w.site].Seed(care.BulkLimitRef, "", &care.BulkLimit{Most: 10_000}) // one sample is a whole village
 	body, err := w.sites[w.site].Engine.Show(w.t.Context(), care.Request{Actor: w.who, Name: w.name, Input: w.sample.Request.Input})
 	if err != nil {
 		return nil

@@ -12,7 +12,7 @@ import (
 // sharedInCare are the kinds about no patient that staff of any place change in the course of care: see care.Owner.
 var sharedInCare = strings.Fields(`
 	slot walkin-numbers number-counter session queue order-slot drug-right pay-difference follow
-	call kiosk-session unassigned measuring-at report-held report-filing alarm-outcome attempts signing-tries`)
+	call kiosk-session unassigned measuring-at report-held report-filing alarm-outcome attempts signing-tries phrase`)
 
 // TestNothingOutsideTheEmployerChanges repeats the recorded actions of every employed role. Staff of the township that
 // has all of a sample's places, and of the village whose desk it is, must succeed as far as the access table says. Staff

@@ -151,6 +151,9 @@ func visitTable(l *care.Look, in list.Query) (screen.Table, error) {
 		if errors.Is(err, protocol.ErrNotFound) {
 			return list.Values{}, nil // their record is still on its way
 		}
+		if care.IsRefusal(err) {
+			return list.Values{}, nil // not this doctor's patient
+		}
 		who := screen.Cell{Text: p.Name, Href: "/away/person/" + string(v.Person)}
 		return list.Values{Person: v.Person, Cells: []any{v.At, who, strings.TrimSpace(v.Title + " " + v.Place)}}, err
 	}
