@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/record"
 )
 
@@ -52,8 +54,12 @@ func (c *county) filed(note care.ID) (out []care.Delivery) {
 	return out
 }
 
+// has leaves out overtaken versions, which are never sent: a comparison that runs just after a correction queues one.
 func (c *county) has(note care.ID, n int, state care.DeliveryState) func() bool {
-	return func() bool { all := c.filed(note); return len(all) == n && all[n-1].State == state }
+	return func() bool {
+		all := slices.DeleteFunc(c.filed(note), func(d care.Delivery) bool { return d.State == delivery.Overtaken })
+		return len(all) == n && all[n-1].State == state
+	}
 }
 
 // what doctors write here stands in the hospital's own records, once, and corrections follow.
