@@ -41,6 +41,7 @@ var runbookSections = map[string][]string{
 	"keys.md#停电后解锁":               {"shut"},
 	"keys.md#县中心拒绝解锁":             {"disk-copied"},
 	"keys.md#密钥仍是明文":              {"keystore-failed", "keystore-sign-in", "keystore-county", "keystore-trial"},
+	"keys.md#加密旧的数据文件":            {"store-in-clear"},
 	"keys.md#更换县密钥":               {"secret-waits", "secret-renews", "key-waits"},
 	"keys.md#核验记录":                {"past", "proof-broken", "rows"},
 	"lost-records.md#县中心退回旧镜像":    {"county-lost-records"},

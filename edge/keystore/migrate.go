@@ -128,6 +128,14 @@ func (k *Keystore) awaited() fleet.Problem {
 	return fleet.KeysAwaitTrial
 }
 
+// Committed reports whether this station can no longer go back to release 0.6: the county has finished its upgrade,
+// without which it opens no slot, and the program is past its trial.
+func (k *Keystore) Committed() bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.escrowOpened && k.TrialPassed()
+}
+
 // Advance seals the keys that are in clear, once nothing is awaited. After a failure, the next start tries again.
 func (k *Keystore) Advance() {
 	k.mu.Lock()

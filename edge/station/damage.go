@@ -14,7 +14,8 @@ import (
 )
 
 // ErrReopen ends Run when the station is to be closed and opened again: its storage was found damaged, the
-// replacement of a damaged store is ready, an import is done, or its devices were changed.
+// replacement of a damaged store is ready, an import is done, its devices were changed, or its files are to be
+// encrypted.
 var ErrReopen = errors.New("the station must open its store again")
 
 // openDespiteDamage falls back to an empty store when the damaged one lacks what a station needs to start.

@@ -100,7 +100,7 @@ func open(c Config) (_ *Station, err error) {
 	s.checkCertificatesBySiteTime()
 	if s.store, s.repair, err = store.OpenRepairing(store.Options{
 		CoreOptions: store.CoreOptions{Dir: filepath.Join(c.Dir, "store"), Site: c.Site, Keys: s.keys, Rand: c.Rand,
-			Kinds: care.Kinds(s.roster), Own: true, Small: true, Log: c.Log},
+			Kinds: care.Kinds(s.roster), Own: true, Encrypt: true, Small: true, Log: c.Log},
 		Witness: c.Witness, Mark: c.Mark, Owner: store.OwnerOf(c.Site, &c.Secrets),
 		Now: s.Now, Clock: s.clock.State, Refill: c.Refill, Free: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) },
 	}); err != nil {
@@ -270,6 +270,7 @@ func (s *Station) Run(ctx context.Context) error {
 		run(s.checkIn)
 	}
 	run(s.tendKeystore)
+	run(s.encryptStore)
 	run(s.renewDocumentCertificate)
 	run(s.hear)
 	run(s.runMeasured)

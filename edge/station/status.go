@@ -55,7 +55,7 @@ type Status struct {
 	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
 	Import       Import       `json:"import,omitzero"`
 
-	ClearKeys fleet.Problem `json:"clearKeys,omitempty"` // what is awaited before the keys are only in the keystore
+	ClearKeys fleet.Problem `json:"clearKeys,omitempty"` // what is awaited before a locked disk shows nothing
 
 	Checks []scrub.Status `json:"checks,omitempty"` // the background checks
 
@@ -105,6 +105,9 @@ func (s *Station) Status() (Status, error) {
 	st.Import = importState(s.Dir)
 	if s.Keystore != nil {
 		st.ClearKeys = s.Keystore.Awaited()
+	}
+	if st.ClearKeys == "" && s.store.InClear() {
+		st.ClearKeys = fleet.StoreInClear
 	}
 	if errors.Is(err, store.ErrDamaged) && st.Storage.State == store.Damaged {
 		return st, nil

@@ -33,6 +33,10 @@ type CoreOptions struct {
 	Salvage bool
 	// ReadOnly changes no file. Opening fails with ErrNeedsWrite if the records cannot be read as they lie.
 	ReadOnly bool
+	// Encrypt has a new directory's files encrypted whole. An existing one stays as it is: see DB.RequestEncryption.
+	Encrypt bool
+
+	fileKey []byte // see withFileKey
 }
 
 // Core holds the records of one site. Reads may run at once; Update is serial.

@@ -42,7 +42,7 @@ func TestCompactionReportsDamageBeforeItDropsRows(t *testing.T) {
 			time.Sleep(10 * time.Millisecond)
 		}
 		synctest.Wait()
-		_, err := lsm.Check(copyOf(t, o.Dir), false)
+		_, err := lsm.Check(copyOf(t, o.Dir), nil, false)
 		mustBeDamaged(t, "a start after a kill", err)
 		mustBeDamaged(t, "point reads", m.checkGets(gets))
 		mustBeDamaged(t, "a scan", m.checkWalk(walks, "", "", false))
@@ -54,7 +54,7 @@ func TestCompactionReportsDamageWhileTheStoreCloses(t *testing.T) {
 		e, o, _ := damagedBeforeCompaction(t)
 		time.Sleep(30 * time.Second)
 		must(t, e.close())
-		_, err := lsm.Check(o.Dir, false)
+		_, err := lsm.Check(o.Dir, nil, false)
 		mustBeDamaged(t, "the next start", err)
 	})
 }

@@ -158,21 +158,25 @@ func TestBitFlipsUnderAnOpenStoreGiveTheRightAnswerOrDamage(t *testing.T) {
 	for _, c := range []struct {
 		name                      string
 		loaded, wroteSmall, small bool
+		encrypted                 bool
 	}{
 		{name: "node, ZSTD"},
 		{name: "node, Snappy", wroteSmall: true},
 		{name: "node, restored", loaded: true},
 		{name: "small, Snappy", wroteSmall: true, small: true},
+		{name: "small, encrypted", wroteSmall: true, small: true, encrypted: true},
 		{name: "small, ZSTD", small: true},
 		{name: "small, restored", loaded: true, wroteSmall: true, small: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			saved, m, random := t.TempDir(), rowModel{}, rand.New(rand.NewPCG(1, 0))
+			keys := coreOptions("v01").Keys
 			if c.loaded {
 				m.load(t, BulkLoadOptions(saved), random)
 			}
 			for range 2 { // each leaves a table that hides older versions
-				e, err := openBadger(quiet(CoreOptions{Dir: saved, Small: c.wroteSmall}), func(err error) { t.Error(err) })
+				o := CoreOptions{Dir: saved, Small: c.wroteSmall, Keys: keys, Encrypt: c.encrypted}
+				e, err := openBadger(quiet(o), func(err error) { t.Error(err) })
 				must(t, err)
 				txn := e.begin(true)
 				m.edit(t, txn, random, modelKeys)
@@ -181,7 +185,7 @@ func TestBitFlipsUnderAnOpenStoreGiveTheRightAnswerOrDamage(t *testing.T) {
 			}
 			noticed := 0
 			for seed := range uint64(flips) {
-				err := m.readAfterFlip(t, CoreOptions{Dir: copyOf(t, saved), Small: c.small}, seed)
+				err := m.readAfterFlip(t, CoreOptions{Dir: copyOf(t, saved), Small: c.small, Keys: keys}, seed)
 				if errors.Is(err, ErrDamaged) {
 					noticed++
 				} else if err != nil {

@@ -2,6 +2,7 @@ package store
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/dgraph-io/badger/v4"
 
@@ -17,7 +18,18 @@ type badgerEngine struct {
 }
 
 func openBadger(o CoreOptions, failed func(error)) (*badgerEngine, error) {
-	check, err := lsm.Check(o.Dir, o.Salvage)
+	if err := encryptIfRequested(o); err != nil {
+		return nil, fmt.Errorf("encrypt the store's files: %w", err)
+	}
+	return openChecked(o, failed)
+}
+
+func openChecked(o CoreOptions, failed func(error)) (*badgerEngine, error) {
+	o, err := withFileKey(o)
+	if err != nil {
+		return nil, err
+	}
+	check, err := lsm.Check(o.Dir, o.fileKey, o.Salvage)
 	if err != nil {
 		return nil, err
 	}

@@ -139,7 +139,7 @@ func TestFlushOfAnOversizedLogRunsNoUnguardedCompaction(t *testing.T) {
 		addTable(t, o, func(transaction) { killed.Dir = copyOf(t, o.Dir) })
 		flipByte(t, filepath.Join(killed.Dir, "000005.sst"), 20_000)
 		must(t, settle(badgerOptions(killed).WithMemTableSize(1<<20).WithLogger(slowClose{logged{o.Log}})))
-		_, err := lsm.Check(killed.Dir, false)
+		_, err := lsm.Check(killed.Dir, nil, false)
 		mustBeDamaged(t, "the next check", err)
 	})
 }
@@ -164,7 +164,7 @@ func TestCompactionThatLeavesATableOutIsDamage(t *testing.T) {
 		}
 		txn.discard()
 		must(t, e.close())
-		report, err := lsm.Check(o.Dir, true)
+		report, err := lsm.Check(o.Dir, nil, true)
 		must(t, err)
 		if report.Lost.Hiding(key, 0) == nil {
 			t.Errorf("the next start finds %+v", report)
@@ -190,7 +190,7 @@ func TestTableLeftOutDuringTheLastFlushIsDamage(t *testing.T) {
 		must(t, txn.set([]byte("b"), key))
 		must(t, txn.commit())
 		must(t, e.close())
-		_, err = lsm.Check(o.Dir, false)
+		_, err = lsm.Check(o.Dir, nil, false)
 		mustBeDamaged(t, "the next check", err)
 	})
 }
@@ -233,7 +233,7 @@ func TestCrashAfterACompactionsCommit(t *testing.T) {
 					must(t, err)
 					must(t, os.WriteFile(filepath.Join(o.Dir, "000006.sst"), complete, 0o600))
 				}
-				_, checkErr := lsm.Check(<-image, false)
+				_, checkErr := lsm.Check(<-image, nil, false)
 				must(t, e.close())
 				if syncFails {
 					mustBeDamaged(t, "a read just after the commit", readErr)

@@ -28,6 +28,8 @@ func badgerOptions(o CoreOptions) badger.Options {
 		WithVerifyValueChecksum(true).
 		WithCompactL0OnClose(false). // the guard is closed by then
 		WithNumCompactors(2).
+		WithEncryptionKey(o.fileKey).
+		WithEncryptionKeyRotationDuration(math.MaxInt64). // lsm knows one data key
 		// A block is checked whenever it is read. Badger's own check at the start would map all tables into
 		// memory; lsm.Check streams them.
 		WithChecksumVerificationMode(options.OnBlockRead)

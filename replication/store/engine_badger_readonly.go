@@ -10,7 +10,11 @@ import (
 var ErrNeedsWrite = errors.New("the records cannot be read without writing to them")
 
 func openBadgerReadOnly(o CoreOptions, failed func(error)) (*badgerEngine, error) {
-	if lsm.NeedsWrite(o.Dir) {
+	o, err := withFileKey(o)
+	if err != nil {
+		return nil, err
+	}
+	if lsm.NeedsWrite(o.Dir, o.fileKey) {
 		return nil, ErrNeedsWrite
 	}
 	return startBadger(badgerOptions(o).WithReadOnly(true), o, lsm.Report{}, failed)

@@ -37,7 +37,10 @@ type salvager struct {
 // readUnsent reads the journal of the damaged store in dir.
 func readUnsent(o CoreOptions, dir string, now time.Time) (_ salvaged, err error) {
 	o.Dir = dir
-	check, err := lsm.Rescue(dir)
+	if o, err = withFileKey(o); err != nil {
+		return salvaged{}, err
+	}
+	check, err := lsm.Rescue(dir, o.fileKey)
 	if err != nil {
 		return salvaged{}, err
 	}

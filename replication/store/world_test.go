@@ -41,7 +41,7 @@ func openCore(t testing.TB, site protocol.Site) *Core {
 
 func stationOptions(dir string) Options {
 	o := Options{CoreOptions: coreOptions("v01"), Now: func() time.Time { return noon }, Ballast: -1}
-	o.Dir = dir
+	o.Dir, o.Encrypt = dir, true
 	return o
 }
 

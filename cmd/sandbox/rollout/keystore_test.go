@@ -193,6 +193,8 @@ func (v *village) checkDisk(password string) {
 		"the password":        []byte(password),
 		"a password's hash":   []byte("$argon2id$"),
 		"the doctor's name":   []byte(v.county.Plan.Account("doctor1").Name),
+		"a login":             []byte("doctor1"),
+		"an action":           []byte("identity."),
 	}
 	trust := filepath.Join(v.county.Dir, "trust", string(v.Site))
 	files := 0

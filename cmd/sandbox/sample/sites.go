@@ -244,7 +244,7 @@ func (h *history) save() error {
 	err = errors.Join(err, h.county.skipFeed(h.ctx, "connect.platform."+province.PlatformName))
 	for _, s := range h.stations {
 		err = errors.Join(err, s.skipFeed(h.ctx, string(s.name)+".reactions"),
-			s.disk.Save(filepath.Join(h.sandbox.Dir, string(s.name), "store")))
+			s.disk.Save(filepath.Join(h.sandbox.Dir, string(s.name), "store"), s.keys))
 	}
 	var peers []ledger.Peer
 	for _, n := range h.sandbox.Plan.Nodes {

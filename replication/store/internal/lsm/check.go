@@ -45,6 +45,7 @@ type suspect struct {
 type checker struct {
 	Report
 	dir      string
+	cipher   fileCipher
 	salvage  bool
 	manifest badger.Manifest
 }
@@ -52,14 +53,15 @@ type checker struct {
 // Check verifies the files of a closed database, and repairs those that can be repaired without loss. If rows are
 // lost it fails with ErrDamaged and leaves the file as it is, unless salvage is set: then it removes the damage, so
 // that Badger can neither skip nor drop the rows behind it, and reports the ranges that readers must refuse.
-func Check(dir string, salvage bool) (Report, error) {
-	unlock, locked := lock(dir)
+// key is Badger's EncryptionKey, or nil.
+func Check(dir string, key []byte, salvage bool) (Report, error) {
+	unlock, locked := Lock(dir)
 	if !locked { // there is no directory yet, or Badger will report who has it
 		return Report{}, nil
 	}
 	defer unlock()
-	c := &checker{dir: dir, salvage: salvage}
-	if err := readJSON(filepath.Join(dir, lostFile), &c.Lost); err != nil {
+	c := &checker{dir: dir, cipher: newFileCipher(key), salvage: salvage}
+	if err := c.cipher.readJSON(filepath.Join(dir, lostFile), &c.Lost); err != nil {
 		return Report{}, err
 	}
 	if len(c.Lost) > 0 && !salvage {
@@ -91,7 +93,7 @@ func (c *checker) named(pattern string) (paths []string, err error) {
 func (c *checker) tables() error {
 	var s suspect
 	marker := filepath.Join(c.dir, suspectFile)
-	if err := readJSON(marker, &s); err != nil {
+	if err := c.cipher.readJSON(marker, &s); err != nil {
 		return err
 	}
 	if _, live := c.manifest.Tables[s.Table]; s.Table != 0 && !live {
@@ -113,7 +115,7 @@ func (c *checker) tables() error {
 		}
 		budget -= info.Size()
 		c.Partial = budget < 0
-		if err = checkTable(path, !c.Partial || id == s.Table); errors.Is(err, ErrDamaged) {
+		if err = c.cipher.checkTable(path, !c.Partial || id == s.Table); errors.Is(err, ErrDamaged) {
 			err = c.repairTable(id, path)
 		}
 		if err != nil {
@@ -131,7 +133,7 @@ func (c *checker) repairTable(id uint64, path string) error {
 	if err != nil {
 		return err
 	}
-	rebuilt, lost, err := rebuildTable(data, c.manifest.Tables[id].Compression, c.nextKey(id))
+	rebuilt, lost, err := c.cipher.rebuildTable(data, c.manifest.Tables[id].Compression, c.nextKey(id))
 	if err != nil {
 		return fmt.Errorf("%s: %w", filepath.Base(path), err)
 	}
@@ -154,11 +156,11 @@ func (c *checker) nextKey(id uint64) (next []byte) {
 
 // firstKey is nil if the index cannot be read, which only widens a Loss.
 func (c *checker) firstKey(id uint64) []byte {
-	return y.ParseKey(firstRow(table.NewFilename(id, c.dir)))
+	return y.ParseKey(c.cipher.firstRow(table.NewFilename(id, c.dir)))
 }
 
 // firstRow is the versioned key of a table's first row, or nil if its index cannot be read.
-func firstRow(path string) []byte {
+func (c fileCipher) firstRow(path string) []byte {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil
@@ -168,27 +170,11 @@ func firstRow(path string) []byte {
 	if err != nil {
 		return nil
 	}
-	index, err := readIndex(f, info.Size())
+	index, err := c.readIndex(f, info.Size())
 	if err != nil || index == nil {
 		return nil
 	}
 	return blockAt(index, 0).KeyBytes()
-}
-
-// keyRegistry removes a damaged registry. It holds no keys, because values are encrypted above Badger.
-func (c *checker) keyRegistry() error {
-	path := filepath.Join(c.dir, badger.KeyRegistryFileName)
-	data, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) || bytes.HasSuffix(data, []byte("Hello Badger")) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	if err := safe.Write(path+keptSuffix, data); err != nil {
-		return err
-	}
-	return os.Remove(path)
 }
 
 // logs checks the memtables' logs and the value logs. The latter are only a header: all values are in the tree.
@@ -224,20 +210,16 @@ func (c *checker) log(path string, entries, newest bool) error {
 		return err
 	}
 	var found []byte
-	if y.BytesToU64(m.Data) != 0 || entries && firstDamage(m.Data, logHeader, newest) >= 0 {
+	if !(logFile{data: m.Data, cipher: c.cipher, newest: newest}).sound(entries) {
 		found = bytes.Clone(bytes.TrimRight(m.Data, "\x00"))
 		found = append(found, make([]byte, min(len(m.Data)-len(found), 64))...) // a checksum may end in zeros
 	}
 	if err := errors.Join(z.Munmap(m.Data), m.Fd.Close()); err != nil || found == nil {
 		return err
 	}
-	repaired := bytes.Clone(found)
-	clear(repaired[:8])
-	var lost []Loss
-	if entries {
-		lost = repairLog(repaired, newest)
-	}
-	return c.replace(path, found, repaired, lost)
+	repaired := logFile{data: bytes.Clone(found), cipher: c.cipher, newest: newest}
+	lost := repaired.repair(entries)
+	return c.replace(path, found, repaired.data, lost)
 }
 
 // replace records the loss before it removes the evidence, so that a crash between the two hides nothing.
@@ -262,7 +244,7 @@ func (c *checker) lose(file string, lost []Loss) error {
 		return lost[0].Err()
 	}
 	c.Lost = append(c.Lost, lost...)
-	return writeJSON(filepath.Join(c.dir, lostFile), c.Lost)
+	return c.cipher.writeJSON(filepath.Join(c.dir, lostFile), c.Lost)
 }
 
 // originals reports the newest original of a repaired file, and removes those that are old and lost nothing.

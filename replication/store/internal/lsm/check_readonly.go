@@ -7,8 +7,8 @@ import (
 
 // NeedsWrite reports whether a closed database has to be recovered or repaired before it can be read. It reads every
 // table and changes nothing. Of a database that is open it says false, and Badger reports who has it.
-func NeedsWrite(dir string) bool {
-	unlock, locked := lock(dir)
+func NeedsWrite(dir string, key []byte) bool {
+	unlock, locked := Lock(dir)
 	if !locked {
 		return false
 	}
@@ -23,7 +23,7 @@ func NeedsWrite(dir string) bool {
 		if unclean || name == lostFile || name == suspectFile || name == outputsFile {
 			return true
 		}
-		if filepath.Ext(name) == ".sst" && checkTable(filepath.Join(dir, name), true) != nil {
+		if filepath.Ext(name) == ".sst" && newFileCipher(key).checkTable(filepath.Join(dir, name), true) != nil {
 			return true
 		}
 	}

@@ -58,7 +58,7 @@ func (g *Guard) verifyCompacting() {
 		if t == nil || g.verifiedInputs[id] {
 			continue
 		}
-		err := checkTable(t.Filename(), true)
+		err := g.cache.cipher.checkTable(t.Filename(), true)
 		g.verifiedInputs[id] = err == nil
 		g.note(context.Background(), err)
 		if damage, ok := errors.AsType[*tableError](err); ok {

@@ -39,7 +39,7 @@ func lists(m *badger.Manifest, id uint64) bool {
 func (g *Guard) expectCommit(id uint64) {
 	live := g.pinAll()
 	defer g.unpinAll(live)
-	first := firstRow(table.NewFilename(id, g.dir))
+	first := g.cache.cipher.firstRow(table.NewFilename(id, g.dir))
 	if live[id] != nil || first == nil {
 		return
 	}
@@ -118,7 +118,7 @@ func (g *Guard) recordOutputs() error {
 	if maps.Equal(ids, g.recorded) {
 		return nil
 	}
-	if err := writeOutputs(g.dir, g.uncommitted); err != nil {
+	if err := g.cache.cipher.writeOutputs(g.dir, g.uncommitted); err != nil {
 		return err
 	}
 	g.recorded = ids
@@ -128,7 +128,7 @@ func (g *Guard) recordOutputs() error {
 // outputs finds the tables that a compaction left out just before the process ended.
 func (c *checker) outputs() error {
 	var noted []output
-	if err := readJSON(filepath.Join(c.dir, outputsFile), &noted); err != nil {
+	if err := c.cipher.readJSON(filepath.Join(c.dir, outputsFile), &noted); err != nil {
 		return err
 	}
 	for _, o := range noted {
@@ -142,14 +142,14 @@ func (c *checker) outputs() error {
 	if len(noted) == 0 {
 		return nil
 	}
-	return writeOutputs(c.dir, nil) // Badger reuses the numbers of tables that it never committed
+	return c.cipher.writeOutputs(c.dir, nil) // Badger reuses the numbers of tables that it never committed
 }
 
 // writeOutputs removes an empty note without a sync, since Badger syncs the directory before each commit.
-func writeOutputs(dir string, outputs []output) error {
+func (c fileCipher) writeOutputs(dir string, outputs []output) error {
 	path := filepath.Join(dir, outputsFile)
 	if len(outputs) == 0 {
 		return os.Remove(path)
 	}
-	return writeJSON(path, outputs)
+	return c.writeJSON(path, outputs)
 }

@@ -69,7 +69,7 @@ func persist(step func() error) {
 
 // checkOutput reads only the index, which is written last. Damage to a table that is in use is for the reads to report.
 func (g *Guard) checkOutput(id uint64) error {
-	err := checkTable(table.NewFilename(id, g.db.Opts().Dir), false)
+	err := g.cache.cipher.checkTable(table.NewFilename(id, g.db.Opts().Dir), false)
 	if err == nil {
 		return nil
 	}

@@ -3,6 +3,7 @@
 //
 //	check            the check of a closed directory, before Badger opens it
 //	table*, memlog   the file formats, and what can be saved of a damaged file
+//	encryption       the one data key of an encrypted directory, and its registry
 //	loss             the key ranges whose content is unknown
 //	guard            the checks while Badger runs
 //	compaction*      the checks before and after a compaction commits

@@ -58,7 +58,7 @@ type tableSet map[uint64]*table.Table
 // NewGuard starts guarding. failed is called once, with the first damage found; the database should then be closed and
 // opened again after Check. partial says that Check has not read every table.
 func NewGuard(db *badger.DB, cacheBytes int64, partial bool, log *slog.Logger, failed func(error)) (*Guard, error) {
-	cache, err := newReadCache(cacheBytes, db.Opts().BlockSize)
+	cache, err := newReadCache(cacheBytes, db.Opts().BlockSize, newFileCipher(db.Opts().EncryptionKey))
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (g *Guard) readFailed(t *table.Table, err error) error {
 	if g.damage.Load() != nil {
 		return err
 	}
-	if first := checkTable(t.Filename(), true); errors.Is(first, ErrDamaged) {
+	if first := g.cache.cipher.checkTable(t.Filename(), true); errors.Is(first, ErrDamaged) {
 		err = first
 	}
 	return g.report(t.ID(), err)
@@ -160,7 +160,7 @@ func (g *Guard) verifyLive(id uint64) error {
 	if damage := g.damage.Load(); damage != nil {
 		return damage
 	}
-	err := checkTable(table.NewFilename(id, g.dir), true)
+	err := g.cache.cipher.checkTable(table.NewFilename(id, g.dir), true)
 	if err == nil {
 		return nil
 	}
@@ -186,7 +186,7 @@ func (g *Guard) settle() error {
 			continue
 		}
 		path := table.NewFilename(id, g.dir)
-		err := g.report(id, checkTable(path, true))
+		err := g.report(id, g.cache.cipher.checkTable(path, true))
 		if errors.Is(err, ErrDamaged) {
 			g.keep(path)
 		}
@@ -224,7 +224,7 @@ func (g *Guard) report(id uint64, err error) error {
 func (g *Guard) mark(id uint64, damage *tableError, version uint64) {
 	g.once.Do(func() {
 		s := suspect{Table: id, From: damage.from, Version: version}
-		if err := writeJSON(filepath.Join(g.dir, suspectFile), s); err != nil {
+		if err := g.cache.cipher.writeJSON(filepath.Join(g.dir, suspectFile), s); err != nil {
 			g.log.Error("a damaged table cannot be marked", "error", err)
 		}
 		g.damage.Store(damage)

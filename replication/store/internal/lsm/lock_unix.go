@@ -7,8 +7,8 @@ import (
 	"syscall"
 )
 
-// lock takes Badger's own lock on a directory, so that no running database is checked or repaired.
-func lock(dir string) (unlock func(), ok bool) {
+// Lock takes Badger's own lock on a directory, so that no running database is checked or repaired.
+func Lock(dir string) (unlock func(), ok bool) {
 	f, err := os.Open(dir)
 	if err != nil {
 		return nil, false

@@ -66,8 +66,8 @@ func (all Losses) Within(prefix []byte) (out Losses) {
 	return out
 }
 
-// readJSON leaves v alone if the file is missing.
-func readJSON(path string, v any) error {
+// readJSON leaves v alone if the file is missing. These files name rows, so they are encrypted like a block.
+func (c fileCipher) readJSON(path string, v any) error {
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -75,16 +75,23 @@ func readJSON(path string, v any) error {
 	if err != nil {
 		return err
 	}
-	if err := json.Unmarshal(raw, v); err != nil {
+	if err := json.Unmarshal(c.open(raw, raw), v); err != nil {
 		return fmt.Errorf("%w: %s: %w", ErrDamaged, filepath.Base(path), err)
 	}
 	return nil
 }
 
-func writeJSON(path string, v any) error {
+func (c fileCipher) writeJSON(path string, v any) error {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		return err
+	}
+	if c.encrypts() {
+		iv, err := y.GenerateIV()
+		if err != nil {
+			return err
+		}
+		raw = append(xor(raw, raw, c.data, iv), iv...)
 	}
 	return safe.Write(path, raw)
 }

@@ -64,8 +64,8 @@ func hasManifestRecord(rest []byte) bool {
 
 // Rescue is Check for a database that is only read once more. It replaces a damaged manifest with one that lists
 // every table at level 0. Reads then find the newest version of each row, but compaction must stay off.
-func Rescue(dir string) (Report, error) {
-	report, err := Check(dir, true)
+func Rescue(dir string, key []byte) (Report, error) {
+	report, err := Check(dir, key, true)
 	if !errors.Is(err, errManifest) {
 		return report, err
 	}
@@ -73,11 +73,12 @@ func Rescue(dir string) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	const changeTag, idTag, compressionTag = 1<<3 | 2, 1 << 3, 6 << 3 // of Badger's protobuf messages
+	const changeTag, idTag, keyTag, compressionTag = 1<<3 | 2, 1 << 3, 4 << 3, 6 << 3 // of Badger's protobuf messages
 	var changes []byte
 	for _, path := range tables {
 		if id, ok := table.ParseFileID(path); ok {
-			change := append(binary.AppendUvarint([]byte{idTag}, id), compressionTag, byte(options.Snappy))
+			change := binary.AppendUvarint([]byte{idTag}, id)
+			change = append(change, keyTag, byte(newFileCipher(key).keyID()), compressionTag, byte(options.Snappy))
 			changes = append(append(changes, changeTag, byte(len(change))), change...)
 		}
 	}
@@ -90,5 +91,5 @@ func Rescue(dir string) (Report, error) {
 	if err := safe.Write(path, append(manifest, changes...)); err != nil {
 		return Report{}, err
 	}
-	return Check(dir, true)
+	return Check(dir, key, true)
 }

@@ -18,6 +18,69 @@ const logHeader = 20
 
 var commitMarker = []byte("!badger!txn")
 
+// commitStart is a commit marker's meta and key length. The length of its value, a decimal version, and a zero follow.
+var commitStart = []byte{0x80, 0, byte(len(commitMarker) + 8)}
+
+const commitHeader = 5
+
+// logFile is a memtable's log, or a value log, which is only a header.
+type logFile struct {
+	data   []byte
+	cipher fileCipher
+	newest bool // of the memtables' logs
+}
+
+func (l logFile) sound(entries bool) bool {
+	if len(bytes.TrimLeft(l.data[:min(len(l.data), logHeader+16)], "\x00")) == 0 { // the power failed as it was made
+		return true
+	}
+	if y.BytesToU64(l.data) != l.cipher.keyID() {
+		return false
+	}
+	return !entries || l.soundIV() && l.firstDamage(logHeader) < 0
+}
+
+// soundIV reports whether the first commit marker decrypts. No checksum covers the header.
+func (l logFile) soundIV() bool {
+	for at, size := logHeader, 0; l.cipher.encrypts(); at += size {
+		if size = intactEntry(l.data[at:]); size == 0 {
+			break
+		}
+		if bytes.HasPrefix(l.data[at:], commitStart) {
+			return l.hasCommitKey(at)
+		}
+	}
+	return true
+}
+
+func (l logFile) hasCommitKey(at int) bool {
+	key := l.data[min(at+commitHeader, len(l.data)):]
+	return bytes.Equal(l.decrypt(at, key[:min(len(key), len(commitMarker))]), commitMarker)
+}
+
+// decrypt returns a copy of the key of the entry at an offset.
+func (l logFile) decrypt(at int, key []byte) []byte {
+	if !l.cipher.encrypts() {
+		return bytes.Clone(key)
+	}
+	return xor(nil, key, l.cipher.data, binary.BigEndian.AppendUint32(bytes.Clone(l.data[8:logHeader]), uint32(at)))
+}
+
+// commits counts the commit markers from a bad entry on. That entry counts by its header or by its key.
+func (l logFile) commits(at int) (n int) {
+	rest := l.data[at:min(len(l.data), at+maxTransaction)]
+	if l.hasCommitKey(at) {
+		n, rest = 1, rest[commitHeader:]
+	}
+	for found := true; found; {
+		_, rest, found = bytes.Cut(rest, commitStart)
+		if len(rest) >= 2 && rest[0] <= 20 && rest[1] == 0 {
+			n++
+		}
+	}
+	return n
+}
+
 // maxTransaction is more than Badger admits with the largest memtable in use.
 const maxTransaction = 12 << 20
 
@@ -60,24 +123,30 @@ func entrySum(entry []byte) uint32 {
 // firstDamage returns the offset of the first bad entry that cannot be a cut-off write, or -1. In the newest log
 // that takes two later commit markers, since the pages of the last transaction reach the disk in any order. Badger
 // truncates a cut-off write before it begins another log.
-func firstDamage(log []byte, at int, newest bool) int {
-	for size := intactEntry(log[at:]); size > 0; size = intactEntry(log[at:]) {
+func (l logFile) firstDamage(at int) int {
+	for size := intactEntry(l.data[at:]); size > 0; size = intactEntry(l.data[at:]) {
 		at += size
 	}
-	rest := log[at:min(len(log), at+maxTransaction)]
-	if len(bytes.TrimLeft(rest[:min(len(rest), 16)], "\x00")) == 0 {
+	if len(bytes.TrimLeft(l.data[at:min(len(l.data), at+16)], "\x00")) == 0 {
 		return -1
 	}
-	if markers := bytes.Count(rest, commitMarker); newest && markers < 2 {
+	if l.newest && l.commits(at) < 2 {
 		return -1
 	}
 	return at
 }
 
-// repairLog makes Badger read past the damaged entries of a log, in place, and returns what they lost.
-func repairLog(log []byte, newest bool) (lost []Loss) {
-	for at := firstDamage(log, logHeader, newest); at >= 0; at = firstDamage(log, at, newest) {
-		entry := log[at:]
+// repair makes Badger read past the damage of a log, in place, and returns what it lost.
+func (l logFile) repair(entries bool) (lost []Loss) {
+	binary.BigEndian.PutUint64(l.data, l.cipher.keyID())
+	if !entries {
+		return nil
+	}
+	if !l.soundIV() && !correctByte(l.data[8:logHeader], l.soundIV) {
+		return []Loss{{Version: math.MaxUint64}}
+	}
+	for at := l.firstDamage(logHeader); at >= 0; at = l.firstDamage(at) {
+		entry := l.data[at:]
 		if correct(entry) {
 			continue
 		}
@@ -87,8 +156,8 @@ func repairLog(log []byte, newest bool) (lost []Loss) {
 		}
 		// The damage is in the value. With a matching checksum the transaction survives, and the Loss hides the row.
 		binary.BigEndian.PutUint32(entry[size-crc32.Size:], entrySum(entry[:size]))
-		row := bytes.Clone(y.ParseKey(key))
-		lost = append(lost, Loss{From: row, To: row, Version: y.ParseTs(key)})
+		key = l.decrypt(at, key)
+		lost = append(lost, Loss{From: y.ParseKey(key), To: y.ParseKey(key), Version: y.ParseTs(key)})
 	}
 	return lost
 }
@@ -97,24 +166,22 @@ func repairLog(log []byte, newest bool) (lost []Loss) {
 // damaged key would name the wrong row as lost. A wrong guess passes the checksum once in 65,000 entries.
 func correct(entry []byte) bool {
 	const searched = 256
-	try := func(i int) bool {
-		for delta := 1; delta < 256; delta++ {
-			if entry[i] ^= byte(delta); intactEntry(entry) > 0 {
-				return true
-			}
-			entry[i] ^= byte(delta)
-		}
-		return false
-	}
-	for i := range min(len(entry), searched) {
-		if try(i) {
-			return true
-		}
+	intact := func() bool { return intactEntry(entry) > 0 }
+	if correctByte(entry[:min(len(entry), searched)], intact) {
+		return true
 	}
 	_, size := parseEntry(entry)
-	for i := max(size-crc32.Size, searched); i < size; i++ {
-		if try(i) {
-			return true
+	return size > searched && correctByte(entry[max(size-crc32.Size, searched):size], intact)
+}
+
+// correctByte changes one byte of b so that sound holds, or reports that none does.
+func correctByte(b []byte, sound func() bool) bool {
+	for i := range b {
+		for delta := 1; delta < 256; delta++ {
+			if b[i] ^= byte(delta); sound() {
+				return true
+			}
+			b[i] ^= byte(delta)
 		}
 	}
 	return false

@@ -14,11 +14,12 @@ import (
 
 // readCache holds what has been verified of a database's tables. A table's ID is not used again while it is open.
 type readCache struct {
+	cipher  fileCipher
 	indexes sync.Map // table ID to *mappedIndex
 	blocks  *ristretto.Cache[uint64, block]
 }
 
-func newReadCache(size int64, blockSize int) (*readCache, error) {
+func newReadCache(size int64, blockSize int, cipher fileCipher) (*readCache, error) {
 	blocks, err := ristretto.NewCache(&ristretto.Config[uint64, block]{
 		MaxCost:     size,
 		NumCounters: 10 * size / int64(blockSize), // this and the next as ristretto advises
@@ -27,7 +28,7 @@ func newReadCache(size int64, blockSize int) (*readCache, error) {
 	if err != nil {
 		return nil, fmt.Errorf("make block cache: %w", err)
 	}
-	return &readCache{blocks: blocks}, nil
+	return &readCache{cipher: cipher, blocks: blocks}, nil
 }
 
 // blockKey mixes its bits reversibly, because ristretto takes an integer for its own hash.
@@ -40,7 +41,7 @@ func (c *readCache) index(t *table.Table) (*mappedIndex, error) {
 	if x, ok := c.indexes.Load(t.ID()); ok {
 		return x.(*mappedIndex), nil
 	}
-	x, err := newMappedIndex(t)
+	x, err := newMappedIndex(t, c.cipher)
 	if err != nil {
 		return nil, readError(t, err)
 	}
@@ -68,7 +69,7 @@ func (c *readCache) block(t *table.Table, x *mappedIndex, n int) (block, error) 
 	if _, err := t.Fd.ReadAt(*raw, int64(at.offset)); err != nil {
 		return nil, readError(t, err)
 	}
-	b := new(decoder).block(*raw)
+	b := (&decoder{cipher: c.cipher, decrypted: *raw}).block(*raw) // decrypts in place
 	if b == nil {
 		return nil, damageIn(t, fmt.Sprintf("block %d", n))
 	}

@@ -59,7 +59,7 @@ func cutSized(b []byte) (rest, field []byte, ok bool) {
 }
 
 // readIndex returns nil if the index or the footer is damaged.
-func readIndex(r io.ReaderAt, size int64) (*fb.TableIndex, error) {
+func (c fileCipher) readIndex(r io.ReaderAt, size int64) (*fb.TableIndex, error) {
 	footer := make([]byte, min(size, 32))
 	if _, err := r.ReadAt(footer, size-int64(len(footer))); err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func readIndex(r io.ReaderAt, size int64) (*fb.TableIndex, error) {
 	if !bytes.Equal(checksum(raw), sum) {
 		return nil, nil
 	}
-	return fb.GetRootAsTableIndex(raw, 0), nil
+	return fb.GetRootAsTableIndex(c.open(raw, raw), 0), nil
 }
 
 func blockAt(index *fb.TableIndex, i int) *fb.BlockOffset {
@@ -89,13 +89,21 @@ func blockAt(index *fb.TableIndex, i int) *fb.BlockOffset {
 	return &at
 }
 
-// decoder decompresses blocks into one buffer.
-type decoder struct{ buffer []byte }
+// decoder decrypts and decompresses blocks, with one buffer for each.
+type decoder struct {
+	cipher    fileCipher
+	decrypted []byte
+	buffer    []byte
+}
 
 var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}
 
 // block returns a block without its checksum, valid until the next call, or nil if it is damaged.
 func (d *decoder) block(raw []byte) block {
+	if d.cipher.encrypts() {
+		d.decrypted = d.cipher.open(d.decrypted, raw)
+		raw = d.decrypted
+	}
 	var plain []byte
 	var err error
 	if bytes.HasPrefix(raw, zstdMagic) { // written with Badger's other compression
@@ -120,15 +128,15 @@ func (d *decoder) block(raw []byte) block {
 
 // checkTable verifies a table's index and all blocks. Without whole, it verifies only the last block, which Badger
 // needs to open the table.
-func checkTable(path string, whole bool) error {
-	err := readTable(path, whole)
+func (c fileCipher) checkTable(path string, whole bool) error {
+	err := c.readTable(path, whole)
 	if errors.Is(err, syscall.EIO) {
 		return &tableError{name: filepath.Base(path), part: "unreadable sector"}
 	}
 	return err
 }
 
-func readTable(path string, whole bool) error {
+func (c fileCipher) readTable(path string, whole bool) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -138,7 +146,7 @@ func readTable(path string, whole bool) error {
 	if err != nil {
 		return err
 	}
-	index, err := readIndex(f, info.Size())
+	index, err := c.readIndex(f, info.Size())
 	if err != nil {
 		return err
 	}
@@ -150,7 +158,7 @@ func readTable(path string, whole bool) error {
 		first = index.OffsetsLength() - 1
 	}
 	in := bufio.NewReaderSize(io.NewSectionReader(f, int64(blockAt(index, first).Offset()), info.Size()), 64<<10)
-	var d decoder
+	d := decoder{cipher: c}
 	var raw []byte
 	for i := first; i < index.OffsetsLength(); i++ {
 		at := blockAt(index, i)

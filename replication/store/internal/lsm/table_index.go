@@ -26,8 +26,8 @@ type mappedIndex struct {
 }
 
 // newMappedIndex returns nil if the index is damaged.
-func newMappedIndex(t *table.Table) (*mappedIndex, error) {
-	verified, err := readIndex(t.Fd, t.Size())
+func newMappedIndex(t *table.Table, cipher fileCipher) (*mappedIndex, error) {
+	verified, err := cipher.readIndex(t.Fd, t.Size())
 	if err != nil {
 		return nil, err
 	}
@@ -40,6 +40,9 @@ func newMappedIndex(t *table.Table) (*mappedIndex, error) {
 	}
 	root, last := verified.Table(), entryAt(verified, x.blocks()-1)
 	mapped := t.Data[last.offset+last.length:]
+	if cipher.encrypts() { // only stations encrypt, and their indexes fit in memory
+		mapped = root.Bytes
+	}
 	x.mapped.Init(mapped, root.Pos)
 	if filter := verified.BloomFilterBytes(); len(filter) > 1 { // its last byte is the number of probes
 		start, length := cap(root.Bytes)-cap(filter), len(filter)-1

@@ -2,6 +2,8 @@ package lsm
 
 import (
 	"bytes"
+	"crypto/aes"
+	"crypto/subtle"
 	"encoding/binary"
 	"fmt"
 	"math"
@@ -22,17 +24,18 @@ type rebuilder struct {
 
 // rebuildTable returns a sound table with what could be read, and what could not. next is the first key of the
 // following table in the same level, or nil.
-func rebuildTable(data []byte, compression options.CompressionType, next []byte) ([]byte, []Loss, error) {
-	r := &rebuilder{to: table.NewTableBuilder(table.Options{
+func (c fileCipher) rebuildTable(data []byte, compression options.CompressionType, next []byte) ([]byte, []Loss, error) {
+	r := &rebuilder{decoder: decoder{cipher: c}, to: table.NewTableBuilder(table.Options{
 		TableSize:            uint64(len(data)) + 1<<16,
 		BlockSize:            4 << 10,
 		BloomFalsePositive:   0.01,
 		Compression:          compression,
 		ZSTDCompressionLevel: 1,
+		DataKey:              c.dataKey(),
 	})}
 	defer r.to.Close()
 	var lost []Loss
-	if index, err := readIndex(bytes.NewReader(data), int64(len(data))); err == nil && index != nil {
+	if index, err := c.readIndex(bytes.NewReader(data), int64(len(data))); err == nil && index != nil {
 		lost = r.copyIndexed(data, index, next)
 	} else if !r.copySequential(data) {
 		lost = []Loss{{From: bytes.Clone(y.ParseKey(r.last)), To: next, Version: math.MaxUint64}}
@@ -75,8 +78,8 @@ func (r *rebuilder) copyIndexed(data []byte, index *fb.TableIndex, next []byte) 
 // copySequential finds the blocks without the index, and reports whether only index and footer follow the last.
 func (r *rebuilder) copySequential(data []byte) bool {
 	for {
-		n := blockLength(data)
-		if n == 0 || !r.copyBlock(data[:n]) {
+		n := r.copyNext(data)
+		if n == 0 {
 			break
 		}
 		data = data[n:]
@@ -92,6 +95,42 @@ func (r *rebuilder) copySequential(data []byte) bool {
 		}
 	}
 	return false
+}
+
+// copyNext copies the block at the start of data, and returns its length, or 0 if there is none.
+func (r *rebuilder) copyNext(data []byte) int {
+	if !r.cipher.encrypts() {
+		if n := blockLength(data); n > 0 && r.copyBlock(data[:n]) {
+			return n
+		}
+		return 0
+	}
+	// An encrypted block ends with its IV, so each end is tried. Only one that decrypts the start is tried in full.
+	block, err := aes.NewCipher(r.cipher.data)
+	y.Check(err)
+	var start [aes.BlockSize]byte
+	for end := 2 * aes.BlockSize; end <= min(len(data), maxBlock); end++ {
+		block.Encrypt(start[:], data[end-aes.BlockSize:end])
+		subtle.XORBytes(start[:], start[:], data)
+		if beginsBlock(start[:]) && r.copyBlock(data[:end]) {
+			return end
+		}
+	}
+	return 0
+}
+
+// beginsBlock reports whether 16 bytes can begin a compressed block. Snappy's begin with their length and a literal,
+// which has the first byte of the first entry's overlap: zero.
+func beginsBlock(b []byte) bool {
+	if bytes.HasPrefix(b, zstdMagic) {
+		return true
+	}
+	length, at := binary.Uvarint(b)
+	if at <= 0 || length > maxBlock || b[at]&3 != 0 {
+		return false
+	}
+	lengthBytes := max(int(b[at]>>2)-59, 0)
+	return b[at+1+lengthBytes] == 0
 }
 
 // copyBlock adds a block's entries, if it is intact.

@@ -12,14 +12,17 @@ import (
 )
 
 // Stations compress with Snappy and nodes with ZSTD. Some values are longer than one block of a ZSTD frame.
+// The last two tables are encrypted.
 func TestADamagedIndexIsRebuiltFromTheBlocks(t *testing.T) {
-	for _, compression := range []options.CompressionType{options.Snappy, options.ZSTD} {
+	for i, compression := range []options.CompressionType{options.Snappy, options.ZSTD, options.Snappy, options.ZSTD} {
+		cipher := newFileCipher(make([]byte, i/2*32))
 		b := table.NewTableBuilder(table.Options{
 			TableSize:            1 << 20,
 			BlockSize:            16 << 10,
 			BloomFalsePositive:   0.01,
 			Compression:          compression,
 			ZSTDCompressionLevel: 1,
+			DataKey:              cipher.dataKey(),
 		})
 		const rows = 300
 		for n := range rows {
@@ -36,11 +39,11 @@ func TestADamagedIndexIsRebuiltFromTheBlocks(t *testing.T) {
 		b.Close()
 		data[len(data)-100] ^= 1
 
-		rebuilt, lost, err := rebuildTable(data, compression, nil)
+		rebuilt, lost, err := cipher.rebuildTable(data, compression, nil)
 		if err != nil || len(lost) > 0 {
 			t.Fatalf("compression %d: lost %v, error %v", compression, lost, err)
 		}
-		index, err := readIndex(bytes.NewReader(rebuilt), int64(len(rebuilt)))
+		index, err := cipher.readIndex(bytes.NewReader(rebuilt), int64(len(rebuilt)))
 		if err != nil || index == nil {
 			t.Fatalf("compression %d: the new index cannot be read: %v", compression, err)
 		}
