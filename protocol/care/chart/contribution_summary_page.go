@@ -53,6 +53,7 @@ var reporterLabels = map[summary.Reporter]string{
 	summary.ByPrescription: "开方时勾选",
 	summary.ByProse:        "病历提及，待核实",
 	summary.ByImport:       "原系统导入，待核实",
+	summary.ByDose:         "同组给药时出现反应，待核实",
 }
 
 // ReporterLabel tells staff where an unconfirmed statement comes from, in zh-CN. It is empty for a clinician's.

@@ -135,6 +135,13 @@ type Finding struct {
 	Basis    []care.FactSource // the patient facts that it rests on. The caller withholds the finding's text if one is protected
 
 	Statements []*summary.Statement // of the medicines in use that it is about, or the unconfirmed reports of its allergy
+
+	Question *AllergyQuestion // that the prescriber must answer before signing; may be nil
+}
+
+// AllergyQuestion asks whether the patient is allergic.
+type AllergyQuestion struct {
+	Allergen string // as an allergy history would name it; empty: to any drug
 }
 
 // SeriousAllergy reports whether a recorded allergy stops the finding's one line.

@@ -16,7 +16,7 @@ import (
 const asNeededPrefix = "prn-"
 
 // asNeededLimits are the frequencies that can be such a limit.
-var asNeededLimits = []string{"qd", "bid", "tid", "qid", "q8h", "q6h"}
+var asNeededLimits = []string{"qd", "bid", "tid", "qid", "q8h", "q6h", "q4h"}
 
 // FrequencyChoices lists what a form offers as frequency. Dosage.Choose reads the answer.
 func FrequencyChoices() (out []care.Coded) {

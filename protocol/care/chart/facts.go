@@ -18,7 +18,8 @@ type PatientFacts struct {
 	Allergies []Allergy // unmasked
 	Outside   []OutsideMedicine
 
-	Narratives []Narrative // newest first
+	Narratives    []Narrative // newest first
+	AllergyDoubts []AllergyDoubt
 
 	Established []Dosage // what was handed out or adjusted in the last half year, newest first
 	Continuing  []Dosage // of those, each medicine's newest, unless it ran out over two weeks ago
@@ -47,6 +48,12 @@ type Narrative struct {
 	Text      string
 	Allergies string // the same note's allergy history
 	Source    care.FactSource
+}
+
+// AllergyDoubt is a drug that a resident named in a consultation, perhaps as an allergy, and that its note does not settle.
+type AllergyDoubt struct {
+	Codes  []string // substances and classes of package clinical
+	Source care.FactSource
 }
 
 // PregnancyFact is the pregnancy status that statements and notes lead to.

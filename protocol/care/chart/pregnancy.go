@@ -45,6 +45,7 @@ type Pregnancy struct {
 
 	OnPrescription bool `json:"onPrescription,omitzero"` // ticked while prescribing
 	FromNote       bool `json:"-"`                       // only a note shows it, and nobody has registered it
+	Unconfirmed    bool `json:"-"`                       // not even as a diagnosis, so it may be a relative's
 
 	Rest protocol.Rest `json:",unknown"`
 }
@@ -74,7 +75,9 @@ func pregnancyIn(r protocol.Reader, person care.ID, e *summary.Entry) (Pregnancy
 	case e.Source.Kind == care.KindPregnancy:
 		return care.ReadOrNone[Pregnancy](care.Unmasked(r), e.Source)
 	case e.Status == summary.Active:
-		return Pregnancy{Person: e.Person, Status: PregnancyYes, Until: e.Until, By: e.By, At: e.At, FromNote: true}, nil
+		p := Pregnancy{Person: e.Person, Status: PregnancyYes, Until: e.Until, By: e.By, At: e.At, FromNote: true}
+		p.Unconfirmed = e.Passage != ""
+		return p, nil
 	}
 	out := Pregnancy{Person: person}
 	p, err := care.ReadOrNone[care.Person](r, care.ResidentRef(person))

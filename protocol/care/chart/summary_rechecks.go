@@ -52,18 +52,27 @@ func (in RecheckInput) AddTo(plan *string, r protocol.Reader) error {
 	if len([]rune(in.What)) > maxRecheckWhat {
 		return protocol.Refuse("too-long", "这一项最多 %d 个字", maxRecheckWhat).OnField("recheck.what")
 	}
+	day, err := in.Due(r)
+	if err != nil {
+		return err
+	}
+	*plan = strings.TrimSpace(WithoutRecheck(*plan) + "\n复查安排：" + day + " " + cmp.Or(in.What, "复诊") + "。")
+	return nil
+}
+
+// Due is the chosen day, as yyyy-mm-dd.
+func (in RecheckInput) Due(r protocol.Reader) (string, error) {
 	days, interval := recheckIntervals[in.After]
 	if interval == (in.Day != "") {
-		return protocol.Refuse("recheck-when", "请选择复查时间或填写复查日期，两者只填一个").OnField("recheck.after")
+		return "", protocol.Refuse("recheck-when", "请选择复查时间或填写复查日期，两者只填一个").OnField("recheck.after")
 	}
 	today := care.Today(r)
 	day := cmp.Or(in.Day, today.AddDate(0, 0, days).Format(time.DateOnly))
 	due, _ := time.ParseInLocation(time.DateOnly, day, care.Zone) // a malformed day is the zero time
 	if !due.After(today) || due.After(today.AddDate(maxRecheckYears, 0, 0)) {
-		return protocol.Refuse("recheck-day", "复查日期应在明天至 %d 年内", maxRecheckYears).OnField("recheck.day")
+		return "", protocol.Refuse("recheck-day", "复查日期应在明天至 %d 年内", maxRecheckYears).OnField("recheck.day")
 	}
-	*plan = strings.TrimSpace(WithoutRecheck(*plan) + "\n复查安排：" + day + " " + cmp.Or(in.What, "复诊") + "。")
-	return nil
+	return day, nil
 }
 
 // WithoutRecheck is a plan without the sentence of AddTo, for copying it into a later note.

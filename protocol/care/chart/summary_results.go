@@ -82,16 +82,22 @@ func bannerEGFR(r protocol.Reader, person care.ID) (out []summary.Statement, _ e
 	return out, nil
 }
 
-// PregnancyForGrading gives the status that a reading or report may store. withheld says that only a specially
-// protected note shows a pregnancy: its critical limits then apply, and nothing may say why.
+// PregnancyForGrading gives the status that a reading or report may store. withheld says that a pregnancy is
+// unconfirmed, or only in a specially protected note: its critical limits then apply, and nothing may say why.
 func PregnancyForGrading(r protocol.Reader, person care.ID) (status PregnancyStatus, withheld bool, _ error) {
 	actual, err := PregnancyOf(r, person)
 	if err != nil {
 		return "", false, err
 	}
+	if actual.Unconfirmed {
+		return PregnancyUnknown, true, nil
+	}
 	if !actual.FromNote {
 		return actual.Status, false, nil
 	}
 	shown, err := PregnancyOf(care.WithoutProtected(r), person)
+	if shown.Unconfirmed {
+		shown.Status = PregnancyUnknown
+	}
 	return shown.Status, shown.Status != PregnancyYes, err
 }

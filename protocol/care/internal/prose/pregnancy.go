@@ -25,12 +25,26 @@ func Pregnancy(codes, diagnoses, narrative string, day time.Time) summary.Statem
 	return s
 }
 
+// PregnancyPassage is the sentence of a narrative that shows a pregnancy, or else all of it.
+func PregnancyPassage(narrative string) string {
+	for sentence := range strings.SplitSeq(narrative, "。") {
+		if clinical.ReadPregnancy("", "", sentence).Pregnant == clinical.Yes {
+			return strings.TrimSpace(sentence)
+		}
+	}
+	return narrative
+}
+
 // NewlyPregnant is a phrase such as 现孕12周 that a past history has, and the previous note's had not. Forms carry that
 // field over, so the phrase counts only in the note that introduced it.
 func NewlyPregnant(history, previous string) string {
-	phrase := clinical.PregnantNow(history)
-	if strings.Contains(previous, phrase) {
-		return ""
+	for _, c := range cut(history, "。；;，,\n") {
+		phrase := clinical.PregnantNow(c.text)
+		before, _, _ := strings.Cut(c.text, phrase)
+		subject := before[strings.LastIndexByte(before, ' ')+1:]
+		if !strings.Contains(previous, phrase) && !AboutRelative(subject) {
+			return phrase
+		}
 	}
-	return phrase
+	return ""
 }

@@ -57,6 +57,7 @@ const (
 	ByPrescription Reporter = "prescription" // a tick on the order form
 	ByProse        Reporter = "prose"        // proposed from the text of a note
 	ByImport       Reporter = "imported"     // a list from the county's earlier system
+	ByDose         Reporter = "dose"         // one of several medicines that were running when a reaction began
 )
 
 // Statement is what somebody said of one fact. It is stored as it is, or read from another record by an adapter.

@@ -57,16 +57,18 @@
   function followDiagnosis() {
     const [name, code] = [field('diagnosis'), field('code')];
     const names = () => name.value.split(/[;；]/).map((n) => n.trim()).filter(Boolean);
+    // A heading such as 待查： covers the later statements, so typing one changes them too.
+    const statements = () => names().map((n, i, all) => `${all.slice(0, i).some((h) => /[:：]/.test(h))} ${n}`);
     const codes = () => code.value.split(/[,，\s]/).filter(Boolean);
     const typed = new Set();
     /** @type {Map<string, string[]>} each code's statements */
     let owners = new Map();
     const adopt = () => {
       const paired = names().length === codes().length;
-      owners = new Map(codes().map((c, i) => [c, typed.has(c) ? [] : names().filter((_, j) => !paired || i === j)]));
+      owners = new Map(codes().map((c, i) => [c, typed.has(c) ? [] : statements().filter((_, j) => !paired || i === j)]));
     };
     const follow = () => {
-      const kept = [...owners].filter(([, statements]) => statements.every((s) => names().includes(s)));
+      const kept = [...owners].filter(([, own]) => own.every((s) => statements().includes(s)));
       set(code, kept.map(([c]) => c).join(','));
     };
     adopt();
@@ -75,7 +77,7 @@
     name.addEventListener('input', (event) => event.isTrusted && follow()); // F2 saves without a change event
     return (/** @type {Record<string, string>} */ values) => {
       put(name, [...names().slice(0, -1), values.diagnosis].join('；'));
-      owners.set(values.code, [values.diagnosis]);
+      owners.set(values.code, statements().slice(-1));
       follow();
     };
   }

@@ -110,6 +110,7 @@ func (s *service) recorded(r protocol.Reader, person care.ID) (origins, error) {
 	set(known && age >= elderlyAge, knowledge.Elderly, "来自出生日期")
 	set(shown.Pregnancy.Holds(), knowledge.Pregnant, "来自孕产登记")
 	set(shown.Pregnancy.Reporter == summary.ByProse, knowledge.Pregnant, "来自病历")
+	set(shown.Pregnancy.Passage != "", knowledge.Pregnant, "来自病历，医生还要核实")
 	set(shown.Pregnancy.Status == summary.Breastfeeding, knowledge.Breastfeeding, "来自孕产登记")
 	for _, a := range allergies {
 		set(!a.None && !a.Unknown, knowledge.Allergy, "来自病历")

@@ -36,7 +36,8 @@ func allergiesInEntry(w *protocol.Write) []summary.Statement {
 	}
 }
 
-func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
+// conversationsOf gives the messages of each of a person's cases, in order.
+func conversationsOf(r protocol.Reader, person care.ID) (map[care.ID][]care.Found[Entry], error) {
 	found, err := care.RecordsOf[Entry](r, KindEntry, person)
 	if err != nil {
 		return nil, err
@@ -49,6 +50,16 @@ func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out
 	}
 	for _, messages := range byCase {
 		slices.SortStableFunc(messages, inTimelineOrder)
+	}
+	return byCase, nil
+}
+
+func allergyStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []summary.Statement, _ error) {
+	cases, err := conversationsOf(r, person)
+	if err != nil {
+		return nil, err
+	}
+	for _, messages := range cases {
 		reports, err := patientsAllergies(r, messages)
 		if err != nil {
 			return nil, err

@@ -5,8 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // nameADrugLate has the resident write a bare name that is too unsure to be charted.
@@ -35,6 +37,19 @@ func TestAPrescriberAnswersADoubtfulAllergy(t *testing.T) {
 		r.do(r.county, doctor, "consult.note", in)
 		r.expectAllergies(r.county, patient.ID, c.want)
 	}
+}
+
+func TestADrugNameAfterTheSavedFormIsAnsweredBeforeSigning(t *testing.T) {
+	r := newRenewal(t, renewalDrafted)
+	for _, text := range []string{"有过敏吗", "平时吃什么药"} {
+		r.do(r.county, doctor, "consult.send", form{"case": r.id, "text": text})
+	}
+	r.do(r.station, patient, "consult.send", form{"case": r.id, "text": "氨氯地平"})
+	if no, _ := protocol.AsRefusal(r.sign(r.county, doctor, prescription.AsPrescriber)); no == nil || no.Code != "allergy-unanswered" {
+		t.Fatalf("signing is refused with %v", no)
+	}
+	r.do(r.county, doctor, "record.state-allergy", form{"person": patient.ID, "allergen": "氨氯地平", "refuted": true})
+	r.advance(renewalSigned)
 }
 
 func TestALateDrugNameStopsTheOpenOrderFormInBrowser(t *testing.T) {

@@ -65,6 +65,7 @@ func core(chart Chart) care.Service {
 		Contributes: []care.Contribution{editForms, taskTypes, chartTimeline, care.Cares(cares), billing.Billable{Kind: KindCase, Charge: caseCharge, Recent: unpaidCases}},
 	}
 	s.Contributes = append(s.Contributes, care.TaskCloser{Action: "consult.alarm-handled", Reasons: []string{care.AlarmReason}})
+	s.Contributes = append(s.Contributes, doubtReader)
 	return care.WithTimedRules(s, dischargeTask)
 }
 

@@ -63,25 +63,16 @@ func (a *caseAllergies) history(known string) string {
 	return strings.TrimPrefix(text, "；")
 }
 
-// doubtful lists what is too unsure for the summary, and is not in it: an allergy that may be a relative's, and any
-// drug that the resident names after a doctor has spoken of allergies. An answer to the card ends that question.
+// doubtful lists the possibleAllergies that the summary has not settled.
 func (a *caseAllergies) doubtful() []summary.Statement {
-	named, asked := allergiesIn(a.messages), false
-	for i := range a.messages {
-		switch e := &a.messages[i].Value; {
-		case e.Role != care.Resident:
-			asked = asked || strings.Contains(e.Text, "过敏")
-		case e.Label == labelAllergies:
-			asked = false
-		case asked:
-			named = append(named, prose.NamedDrugs(e.Text)...)
-		}
-	}
 	listed := map[string]bool{}
-	return slices.DeleteFunc(named, func(s summary.Statement) (drop bool) {
-		_, charted := a.summary.Find(summary.Allergy, s.Key)
-		drop, listed[s.Key] = charted || listed[s.Key], true
-		return drop
+	return slices.DeleteFunc(possibleAllergies(a.messages), func(s summary.Statement) bool {
+		e, charted := a.summary.Find(summary.Allergy, s.Key)
+		if settled := charted && (e.Holds() || !e.At.Before(s.At)); settled || listed[s.Key] {
+			return true
+		}
+		listed[s.Key] = true
+		return false
 	})
 }
 
@@ -120,7 +111,7 @@ func (c *Case) doubtPrompt(s *summary.Statement, otherPatient bool) screen.Promp
 	prompt := screen.Prompt{
 		Question: "请核实是否过敏：%s",
 		Subject:  allergyWords(s),
-		Source:   "问诊中提到，未记入本档案，用药审核不核对",
+		Source:   "问诊中提到，未记入本档案",
 		Quote:    care.Abridge(s.Passage),
 	}
 	if !otherPatient {

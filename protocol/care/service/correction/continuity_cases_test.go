@@ -127,7 +127,7 @@ var factCases = map[string]factCase{
 		revoke: func(s *story) { s.do("identity.pregnancy", form{"status": "no"}) },
 		shows: map[string]string{
 			"banner": "pregnant", "summary": "妊娠中", "advice": "孕妇\n来自", "checks": "孕期", "pharmacist": "孕期",
-			"triage of a stomach ache": "孕", "test order": "妊娠", "vital signs": "urgent", "report grading": "pregnant",
+			"triage of a stomach ache": "孕", "test order": "妊娠", "vital signs": "urgent", "report grading": "urgent",
 		},
 	},
 	"result": {

@@ -106,7 +106,10 @@ func (s *story) preview() string {
 
 func (s *story) review() string {
 	rx := s.station.Do(doctor, "prescription.compose", form{"note": s.visit(nil).ID, "rx": probeOrder()}).About
-	s.must(s.station.ApplySignature(services(), doctor, rx))
+	err := s.station.ApplySignature(services(), doctor, rx)
+	if no, _ := protocol.AsRefusal(err); no == nil || no.Code != "pregnancy-unanswered" { // an answer would change the fact
+		s.must(err)
+	}
 	s.Settle()
 	return s.body(s.county, pharmacist, "prescription.sheet", form{"prescription": rx.ID}, "Rows", "Said")
 }
@@ -155,7 +158,9 @@ func (s *story) measure() string {
 	return s.urgentTasksAbout(s.do("exam.enter", form{"systolic": 150, "diastolic": 100, "technique": "counted"}))
 }
 
+// grade receives a haemoglobin that is critical only in pregnancy.
 func (s *story) grade() string {
-	ref := s.receive(s.glucose("p1", "graded", 1, "5.6", ""))
-	return dump(reflect.ValueOf(read[report.Report](s.county, ref)), nil, 0)
+	in := s.glucose("p1", "graded", 1, "", "")
+	in.Title, in.Items = "血常规", []report.Item{{Code: "718-7", Name: "血红蛋白", Value: "65", Unit: "g/L"}}
+	return s.urgentTasksAbout(s.receive(in))
 }

@@ -146,6 +146,9 @@ func (r *Resident) summarise(unprotected protocol.Reader) error {
 		}
 	}
 	r.Pregnancy = pregnancyWords[s.Pregnancy.Status]
+	if s.Pregnancy.Passage != "" {
+		r.Pregnancy = "妊娠期（待核实）"
+	}
 	return nil
 }
 

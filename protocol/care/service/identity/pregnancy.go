@@ -160,6 +160,7 @@ func pregnancyQuestion(_ *care.Look, person care.ID, s *summary.Summary, next st
 	return []screen.Prompt{{
 		Question: "患者目前是否妊娠",
 		Source:   chart.ReporterLabel(by),
+		Quote:    care.Abridge(s.Pregnancy.Passage),
 		Answers:  []screen.Button{answer("是，确认妊娠", "pregnant"), answer("未孕或妊娠已结束", "no")},
 	}}, nil
 }

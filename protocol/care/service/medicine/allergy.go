@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
-	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
 
@@ -41,6 +40,7 @@ func (h *hearing) allergies(r protocol.Reader) error {
 		}
 	}
 	suspicions := h.suspicions()
+	h.askAboutUnnamed(suspicions)
 	for i := range h.drugs {
 		d := &h.drugs[i]
 		if d.line < 0 {
@@ -55,23 +55,25 @@ func (h *hearing) allergies(r protocol.Reader) error {
 			h.sayAllergy(chart.GradeInfo, "allergy-near", "病历上写着对相近的药（%s）过敏，少数人两种都过敏，请先问清楚", d, names)
 		}
 		if h.MatchAllergy(all, d.substances) != clinical.AllergyDirect {
-			h.quoteSuspicion(suspicions, d)
+			h.askAboutLine(suspicions, d)
 			h.askAboutHerbs(all, d)
 		}
 	}
 	return nil
 }
 
-// askAboutHerbs says that an allergy to a herb cannot be checked against a patent medicine, whose formula the tables
-// hold only in part.
+// askAboutHerbs has a person compare an allergy to a herb with the insert of a patent medicine, whose formula the tables
+// hold in part or not at all. The reason that a serious alert needs is their confirmation.
 func (h *hearing) askAboutHerbs(allergens []string, d *drug) {
 	herbal := func(code string) bool {
 		s := h.Substance(code)
 		return isHerb(s) && !s.IsGroup() || h.IsPatent(code)
 	}
-	patent := func(s clinical.Substance) bool { return h.IsPatent(s.Code) }
-	if slices.ContainsFunc(allergens, herbal) && slices.ContainsFunc(d.substances, patent) {
-		h.unchecked("formula-unchecked", "患者有中药过敏史，系统只知道这种中成药的部分成分，请对照说明书核对", d)
+	knownPatent := func(s clinical.Substance) bool { return h.IsPatent(s.Code) }
+	patent := !d.Herb() && strings.Contains(d.Approval, "Z") || slices.ContainsFunc(d.substances, knownPatent)
+	allergic := slices.ContainsFunc(allergens, herbal) || slices.ContainsFunc(h.Allergies, prose.NamesHerbalAllergy)
+	if patent && allergic && !h.unprescribed {
+		h.say(chart.GradeNeedsReason, "formula-unchecked", "患者有中药过敏史，这种中成药的成分系统不全知道，须对照说明书核对", d.line)
 	}
 }
 
@@ -95,74 +97,6 @@ func (h *hearing) sayAllergy(grade chart.Grade, code protocol.Code, words string
 		}
 	}
 	h.report(f, d)
-}
-
-// refuted reports whether a clinician has ruled out all of a passage's allergens since it was written.
-func (h *hearing) refuted(s *suspicion) bool {
-	var codes []string
-	for _, e := range h.Facts.Summary.Ended {
-		later := !s.source.At.IsZero() && !e.At.Before(s.source.At)
-		if e.Fact == summary.Allergy && e.Status == summary.Refuted && later {
-			codes = append(codes, strings.Fields(e.Code)...)
-		}
-	}
-	return !slices.ContainsFunc(s.Allergens, func(code string) bool {
-		covered := h.MatchAllergy(codes, []clinical.Substance{h.Substance(code)}) == clinical.AllergyDirect
-		return !covered && !slices.Contains(codes, code)
-	})
-}
-
-type suspicion struct {
-	clinical.SuspectedReaction
-	source care.FactSource
-}
-
-// suspicions are the unanswered possible reactions in the notes, oldest first. Forms carry the allergy history over,
-// so a clause of it answers only the passages that were there when it was written.
-func (h *hearing) suspicions() (open []suspicion) {
-	var answered []suspicion
-	var previous string
-	for _, n := range slices.Backward(h.Facts.Narratives) {
-		for _, s := range prose.SuspectedReactions(n.Text) {
-			same := func(a suspicion) bool { return a.Passage == s.Passage && slices.Equal(a.Allergens, s.Allergens) }
-			if !slices.ContainsFunc(answered, same) {
-				open = append(slices.DeleteFunc(open, same), suspicion{s, n.Source})
-			}
-		}
-		added := addedClauses(previous, n.Allergies)
-		var left []suspicion
-		for _, s := range open {
-			if prose.Answers(added, s.Allergens) || h.refuted(&s) {
-				answered = append(answered, s)
-			} else {
-				left = append(left, s)
-			}
-		}
-		open, previous = left, n.Allergies
-	}
-	return open
-}
-
-func addedClauses(before, after string) string {
-	clauses := strings.FieldsFunc(after, func(r rune) bool { return strings.ContainsRune("；;，,。", r) })
-	return strings.Join(slices.DeleteFunc(clauses, func(c string) bool { return strings.Contains(before, c) }), "；")
-}
-
-// quoteSuspicion leaves the judgement to the reader, since the symptom may be the illness's own.
-func (h *hearing) quoteSuspicion(all []suspicion, d *drug) {
-	for _, s := range slices.Backward(all) {
-		if h.MatchAllergy(s.Allergens, d.substances) == clinical.AllergyDirect {
-			h.report(chart.Finding{
-				Code:  "allergy-suspected",
-				Grade: chart.GradeInfo,
-				Lines: []int{d.line},
-				Words: "病历里写着“%s”，请先问清是否对这种药过敏。属实的请写进过敏史",
-				Args:  []any{s.Passage},
-				Basis: []care.FactSource{s.source},
-			})
-			return
-		}
-	}
 }
 
 // allergenNames lists the allergens that match a drug in the given way.

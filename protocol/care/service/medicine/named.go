@@ -18,6 +18,7 @@ func JudgeNamed(r protocol.Reader, c chart.Course, named []chart.Medicine) ([]ch
 		return nil, err
 	}
 	h := hearing{aid: a.compiled, Course: c, now: r.Now().In(care.Zone), unprescribed: true}
+	h.Facts.AllergyDoubts = nil // they are questions for a prescriber
 	h.months, h.days = ageAt(c.Birth, h.now)
 	if err := h.addCurrent(r); err != nil {
 		return nil, err

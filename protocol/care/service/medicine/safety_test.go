@@ -83,10 +83,13 @@ var allergyCases = map[string]string{
 		"示例牌>布洛芬 青霉素类抗生素>阿奇霉素",
 }
 
-func TestAHerbalAllergyLeavesAPatentMedicineUnchecked(t *testing.T) {
+func TestAHerbalAllergyMakesAPatentMedicineNeedAReason(t *testing.T) {
 	p := pharmacy{Site: stocked(t)}
 	p.stock(chart.Medicine{Generic: "黄芪", Ingredients: []string{"黄芪"}})
-	for c, want := range map[string]string{"黄芪>玉屏风颗粒": "formula-unchecked?", "黄芪>阿莫西林": "", "青霉素>玉屏风颗粒": ""} {
+	for c, want := range map[string]string{
+		"黄芪>玉屏风颗粒": "formula-unchecked!", "黄芪>阿莫西林": "", "青霉素>玉屏风颗粒": "",
+		"一种中药>玉屏风颗粒": "formula-unchecked! allergy-unchecked?", "否认中药过敏>玉屏风颗粒": "allergy-unchecked?",
+	} {
 		history, drug, _ := strings.Cut(c, ">")
 		if got := p.codes(chart.Course{Allergies: []string{history}, Lines: p.prescribe(drug)}); got != want {
 			t.Errorf("%s: %q, want %q", c, got, want)

@@ -63,7 +63,7 @@ func TestARangeAndAWeeklyFrequencyAreWordedOnce(t *testing.T) {
 	if got := paper.LineInWords(&l); !strings.HasSuffix(got, "每次 10～20 mg，每周 3 次，7 天；饭后") {
 		t.Errorf("the line reads %s", got)
 	}
-	if TypedChoice("often", "q4h prn", "") != "" {
-		t.Error("q4h is taken as the limit of a dose when needed, which the form does not offer")
+	if TypedChoice("often", "q4h prn", "") != "prn-q4h" {
+		t.Error("q4h is not taken as the limit of a dose when needed")
 	}
 }

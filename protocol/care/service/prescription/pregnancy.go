@@ -13,6 +13,9 @@ import (
 func pregnancyChoices(r protocol.Reader, c *rx.Case) (*screen.Choices, error) {
 	fact, err := chart.PregnancyOf(r, c.Person)
 	preset := fact.Status
+	if fact.Unconfirmed {
+		preset = chart.PregnancyUnknown
+	}
 	if own := safety.PregnancyAnswers[c.Expects]; own == chart.PregnancyYes || own == chart.PregnancyBreastfeeding {
 		preset = own
 	}
@@ -30,8 +33,11 @@ func pregnancyChoices(r protocol.Reader, c *rx.Case) (*screen.Choices, error) {
 func recordPregnancy(d *care.Deed, before *Prescription, expects string) error {
 	answer := safety.PregnancyAnswers[expects]
 	fact, err := chart.PregnancyOf(d, before.Person)
-	if err != nil || answer == chart.PregnancyUnknown || answer == fact.Status {
+	if err != nil {
 		return err
+	}
+	if answer == chart.PregnancyUnknown || answer == fact.Status && !fact.Unconfirmed {
+		return nil
 	}
 	if fact.Status == chart.PregnancyYes && !fact.FromNote { // a tick does not end the pregnancy of a note
 		if answer == chart.PregnancyBreastfeeding {

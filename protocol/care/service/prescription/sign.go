@@ -35,7 +35,7 @@ func (k signer) signings() []care.Signing {
 			Page:     "/prescription/sheet/",
 			May:      k.mayPrescribe,
 			Then:     k.afterPrescriberSigns,
-			Complete: k.missingTerms,
+			Complete: k.completion,
 		},
 		{
 			As:     AsOver,
@@ -77,8 +77,14 @@ func (k signer) mayPrescribe(r protocol.Reader, who care.Actor, signed *protocol
 	if err := administration.NeedNoStoppedLine(r, &c); err != nil {
 		return err
 	}
-	_, err = k.NeedSignable(r, &c)
-	return err
+	if err := needPregnancyAnswered(r, c.Person); err != nil { // first, since an alert may rest on it
+		return err
+	}
+	found, err := k.NeedSignable(r, &c)
+	if err != nil {
+		return err
+	}
+	return needAllergiesAnswered(r, who, c.Person, found)
 }
 
 func needQualified(r protocol.Reader, who care.Actor) error {

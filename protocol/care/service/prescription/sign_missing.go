@@ -6,15 +6,16 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
 
-// missingTerms asks at once for all the terms that keep the prescriber from signing. Saving also dates it today.
-func (k signer) missingTerms(r protocol.Reader, signed *protocol.Head, no *protocol.Refusal) (*care.Completion, error) {
+// completion is the form that supplies what keeps the prescriber from signing.
+func (k signer) completion(r protocol.Reader, signed *protocol.Head, no *protocol.Refusal) (*care.Completion, error) {
 	aboutTerms := slices.Contains([]string{"where", "asked", "why", "guardian", "with"}, no.Field)
-	if !aboutTerms && no.Code != "day-over" {
+	if !aboutTerms && !slices.Contains([]protocol.Code{"day-over", codeAllergyQuestion, codePregnancyQuestion}, no.Code) {
 		return nil, nil
 	}
 	c, err := rx.Read(r, signed.Ref.ID)
@@ -25,6 +26,17 @@ func (k signer) missingTerms(r protocol.Reader, signed *protocol.Head, no *proto
 	if err != nil {
 		return nil, err
 	}
+	switch no.Code {
+	case codePregnancyQuestion:
+		return pregnancyAnswerForm(&c), nil
+	case codeAllergyQuestion:
+		return allergyAnswerForm(&c, found), nil
+	}
+	return missingTerms(r, &c, found, no)
+}
+
+// missingTerms asks at once for all the terms that are missing. Saving also dates the prescription today.
+func missingTerms(r protocol.Reader, c *rx.Case, found []chart.Finding, no *protocol.Refusal) (*care.Completion, error) {
 	escort := no.Field == "guardian" || no.Field == "with"
 	missing := map[string]bool{
 		"where":    c.Where == "" || no.Field == "where",
@@ -33,7 +45,7 @@ func (k signer) missingTerms(r protocol.Reader, signed *protocol.Head, no *proto
 		"guardian": escort,
 		"with":     escort,
 	}
-	form, e := &care.Completion{Action: "prescription.settle"}, edit(&c)
+	form, e := &care.Completion{Action: "prescription.settle"}, edit(c)
 	for _, choices := range []screen.Choices{e.Where, e.Asked} {
 		if missing[choices.Name] {
 			form.Choices = append(form.Choices, choices)
@@ -45,7 +57,7 @@ func (k signer) missingTerms(r protocol.Reader, signed *protocol.Head, no *proto
 			form.Fields = append(form.Fields, field)
 		}
 	}
-	terms, err := termValues(r, &c)
+	terms, err := termValues(r, c)
 	form.Hidden = slices.DeleteFunc(terms, func(h screen.Hidden) bool { return missing[h.Name] })
 	return form, err
 }

@@ -49,8 +49,6 @@ type SheetPage struct {
 	RuleSet   []rx.Said      // whose rules were applied
 	Known     []safety.FactRow
 
-	Prompts []screen.Prompt // for the prescriber, on the visit's page
-
 	Formula   *rx.Formula
 	Treatment string // the page of its skin tests and doses; empty: it has none
 
@@ -138,7 +136,6 @@ func sheetOf(l *care.Look, k *safety.Checker, in forms.PrescriptionInput) (Sheet
 		}
 	}
 	if page.Edit != nil {
-		page.Prompts = reactionQuestions(&c, found)
 		page.Edit.Expects, err = pregnancyChoices(l, &c)
 	}
 	err = errors.Join(err, offerOffline(l, k, &c, &page), page.showFollowUp(l, &c), page.showSupply(l, &c), page.addPrinting(l, &c))

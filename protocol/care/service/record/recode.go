@@ -31,16 +31,20 @@ func (w *Words) recode(d *care.Deed, before *Words) error {
 	for i, statement := range now {
 		entries := index.Code(strings.Join(now[:i+1], "；"))[read:] // an earlier heading such as 待查： covers it
 		read += len(entries)
+		at := slices.Index(was, statement)
+		newlyHeaded := at >= 0 && slices.ContainsFunc(now[:i], isHeading) && !slices.ContainsFunc(was[:at], isHeading)
 		var coded []string
 		for _, e := range entries {
-			coded = append(coded, e.Name)
+			if coded = append(coded, e.Name); newlyHeaded {
+				continue
+			}
 			for _, code := range carriedCodes(index, old, e) {
 				if !slices.Contains(codes, code) {
 					codes = append(codes, code)
 				}
 			}
 		}
-		if slices.Contains(was, statement) { // problem marks refer to its exact words
+		if at >= 0 { // problem marks refer to its exact words
 			coded = []string{statement}
 		}
 		names = append(names, coded...)
@@ -79,3 +83,5 @@ func (w *Words) droppedCodes(before *Words) string {
 }
 
 func isNameSeparator(r rune) bool { return strings.ContainsRune("；;、，,\n", r) }
+
+func isHeading(statement string) bool { return strings.ContainsAny(statement, ":：") }

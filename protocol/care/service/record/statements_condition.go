@@ -115,7 +115,11 @@ func pregnancyStatements(r protocol.Reader, person care.ID) ([]summary.Statement
 		}
 		switch s := n.pregnancy(&conditions, prose.NewlyPregnant(reviews.past(n.Note), previous)); s.Status {
 		case summary.Active:
-			return []summary.Statement{n.sign(s, 0)}, nil
+			passage := s.Passage
+			s.Passage = "" // it is no part of the ID
+			s = n.sign(s, 0)
+			s.Passage = passage
+			return []summary.Statement{s}, nil
 		case summary.None:
 			return nil, nil
 		}
@@ -124,6 +128,7 @@ func pregnancyStatements(r protocol.Reader, person care.ID) ([]summary.Statement
 }
 
 // pregnancy reads a note without its closed diagnoses. If one of those is the pregnancy, the narrative only repeats it.
+// The statement has a Passage if no diagnosis supports it.
 func (n noteVersion) pregnancy(conditions *summary.Summary, past string) summary.Statement {
 	var codes, names []string
 	narrative := strings.Join(append(n.narrative(), past), "。")
@@ -134,7 +139,12 @@ func (n noteVersion) pregnancy(conditions *summary.Summary, past string) summary
 			narrative = ""
 		}
 	}
-	return prose.Pregnancy(strings.Join(codes, ","), strings.Join(names, "；"), narrative, n.At.In(care.Zone))
+	coded, diagnoses := strings.Join(codes, ","), strings.Join(names, "；")
+	s := prose.Pregnancy(coded, diagnoses, narrative, n.At.In(care.Zone))
+	if s.Status == summary.Active && prose.Pregnancy(coded, diagnoses, "", n.At).Status != summary.Active {
+		s.Passage = prose.PregnancyPassage(narrative)
+	}
+	return s
 }
 
 // statusIn says what has become of one of the note's diagnoses.

@@ -64,4 +64,12 @@ func (d *desk) checkCodeFollowsDiagnosis() {
 	if code := d.text("#f-code"); code != "Q21.0" {
 		d.Errorf("the code is %q, want only the typed one", code)
 	}
+	d.keys("；")
+	d.search("原发性高血压")
+	d.click("[role=option]")
+	d.until(`document.getElementById('f-diagnosis').focus(), document.activeElement.setSelectionRange(0, 0), true`)
+	d.keys("待查：")
+	if code := d.text("#f-code"); code != "Q21.0" {
+		d.Errorf("under a heading the code is %q, want only the typed one", code)
+	}
 }

@@ -188,9 +188,7 @@ func TestPregnancyInANoteGradesReadingsAndReports(t *testing.T) {
 				}
 				return nil
 			})
-			if protected {
-				shows(t, stored, "!pregnant", "!RF08", "!孕")
-			}
+			shows(t, stored, "!pregnant", "!RF08", "!孕") // nobody has confirmed it
 		}
 	}
 	c := pharmacyClinic(t)

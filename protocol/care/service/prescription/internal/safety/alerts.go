@@ -206,7 +206,11 @@ func FactRows(l *care.Look, person care.ID, f *chart.PatientFacts) (out []FactRo
 	if f.Summary.Result(summary.EGFR).Sample.Estimated { // as the banner shows it
 		egfr.Value = math.Floor(egfr.Value)
 	}
-	add("怀孕或哺乳", pregnancyLabels[f.Pregnancy.Status], f.Pregnancy.Source)
+	pregnancy := pregnancyLabels[f.Pregnancy.Status]
+	if f.Summary.Pregnancy.Passage != "" {
+		pregnancy = "妊娠期（待核实）"
+	}
+	add("怀孕或哺乳", pregnancy, f.Pregnancy.Source)
 	for _, m := range []struct {
 		name, unit string
 		chart.Measurement

@@ -93,7 +93,7 @@ func withholdProtected(r protocol.Reader, person care.ID, found []chart.Finding)
 		}
 		if f.Code = codeProtected; !shown {
 			*f = chart.Finding{
-				Code: f.Code, Grade: f.Grade, Lines: f.Lines, Unchecked: f.Unchecked,
+				Code: f.Code, Grade: f.Grade, Lines: f.Lines, Unchecked: f.Unchecked, Question: f.Question,
 				Words: "有一条用药提示依据受特别保护的资料，请打开后核对",
 				Basis: []care.FactSource{{Protected: true}},
 			}
