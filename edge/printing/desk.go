@@ -36,8 +36,11 @@ type job struct {
 // late reports whether nobody can be expected to wait for a job any more. Asking once more begins a new wait.
 func (p *Printing) late(j *job) bool { return j.now.Sub(j.Asked) > p.Patience || p.askerLeft(j) }
 
+// endsWithTurn reports whether a job must not come out after a resident's turn at the kiosk.
+func (p *Printing) endsWithTurn(j *job) bool { return j.Asker != "" && p.Present != nil }
+
 func (p *Printing) askerLeft(j *job) bool {
-	return j.Asker != "" && p.Present != nil && !p.Present(j.Asker, j.State.Waiting())
+	return p.endsWithTurn(j) && !p.Present(j.Asker, j.State.Waiting())
 }
 
 // serve moves the desk's jobs on, one step of the oldest at a time. Each step

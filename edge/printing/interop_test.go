@@ -72,3 +72,22 @@ func TestInteropAStoppedCUPSQueueIsAFault(t *testing.T) {
 		})
 	}
 }
+
+func TestInteropCUPSDropsAnExpiredJobUnasked(t *testing.T) {
+	queue := ipptest.StartCUPS(t)
+	pages, err := ipp.New(ipp.Options{URL: queue.URL})
+	must(t, err)
+	queue.SwitchOff(t)
+	id, err := pages.Print(t.Context(), "expires", []byte("%PDF-1.7"), 1, time.Second)
+	must(t, err)
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) { // cupsd has its own clock
+		at, err := pages.JobStatus(t.Context(), id)
+		must(t, err)
+		if at.State == printer.Canceled {
+			return
+		}
+		if time.Now().After(deadline) {
+			t.Fatalf("the job is still %s", at.State)
+		}
+	}
+}

@@ -46,7 +46,11 @@ func (p *Printing) printPage(ctx context.Context, j *job) (bool, error) {
 	if err := p.send(ctx, j, "page", document); err != nil {
 		return true, err
 	}
-	number, err := p.Pages.Print(ctx, string(j.id), document, 1)
+	var expiry time.Duration
+	if p.endsWithTurn(j) {
+		expiry = stallTime // in case the printer cannot be reached to cancel it
+	}
+	number, err := p.Pages.Print(ctx, string(j.id), document, 1, expiry)
 	var f *printer.Fault
 	switch {
 	case err == nil:
@@ -93,6 +97,8 @@ func (p *Printing) attend(ctx context.Context, j *job) (bool, error) {
 		return false, p.doubt(ctx, j, printing.Forgotten)
 	case err == nil && at.State == printer.Completed:
 		return false, p.mark(ctx, j, printing.Step{State: printing.Printed})
+	case err == nil && at.State.Final() && j.State.Waiting() && p.endsWithTurn(j):
+		return false, p.fail(ctx, j, printing.Withdrawn)
 	case err == nil && at.State.Final():
 		return false, p.fail(ctx, j, printing.Aborted)
 	case p.late(j):
@@ -124,15 +130,28 @@ func (p *Printing) watch(ctx context.Context, j *job, state printer.JobState) (b
 	switchedOff := st.Condition == printer.Offline && j.now.Sub(j.Sent) > connectTime
 	stopped := st.Condition == printer.Paused || st.Condition == printer.NeedsService
 	if switchedOff || stopped || needsPerson(st.Condition) {
-		return p.wait(ctx, j, st.Condition, false)
+		return true, p.stalled(ctx, j, st.Condition)
 	}
 	if j.now.Sub(j.Sent) > stallTime {
-		return p.wait(ctx, j, printer.Unknown, false)
+		return true, p.stalled(ctx, j, printer.Unknown)
 	}
 	if j.State != printing.Printing {
 		return true, p.mark(ctx, j, printing.Step{State: printing.Printing})
 	}
 	return true, nil
+}
+
+// stalled shows what a job in the printer waits for, and takes a resident's back while the printer still answers. For
+// connectTime it does not, since a CUPS queue reports its last job's fault until it has reached the printer.
+func (p *Printing) stalled(ctx context.Context, j *job, c printer.Condition) error {
+	if _, err := p.wait(ctx, j, c, false); err != nil {
+		return err
+	}
+	pages, able := p.Pages.(canceller)
+	if !able || !p.endsWithTurn(j) || j.now.Sub(j.Sent) <= connectTime {
+		return nil
+	}
+	return pages.Cancel(ctx, printer.JobID(j.Number))
 }
 
 // abandon ends a job whose filter failed. CUPS goes on to the next job, and keeps this one until somebody restarts it.

@@ -211,7 +211,7 @@ func (v *village) spool(name string, do bool) {
 	if !do {
 		return
 	}
-	if _, err := v.config.Pages.Print(v.Context(), name, []byte("%PDF-1.7 "+name), 1); err != nil {
+	if _, err := v.config.Pages.Print(v.Context(), name, []byte("%PDF-1.7 "+name), 1, 0); err != nil {
 		v.Fatal(err)
 	}
 }

@@ -16,6 +16,8 @@
 //     is not printed any more: somebody else would find it in the tray.
 //  6. A page that expires or is called off inside the printer is cancelled there.
 //     Until the printer confirms that, the job says that it may still come out.
+//  7. A printer that stops keeps no resident's page, and no slip: it could be
+//     switched off, and would not hear that the resident has left.
 //
 // It does not know what a slip or a report says, nor who may have one: services
 // decided that when they were asked.
@@ -51,7 +53,7 @@ type SlipPrinter interface {
 // ipp.ErrNoJob.
 type PagePrinter interface {
 	Status(ctx context.Context) (printer.Status, error)
-	Print(ctx context.Context, name string, pdf []byte, copies int) (printer.JobID, error)
+	Print(ctx context.Context, name string, pdf []byte, copies int, expiry time.Duration) (printer.JobID, error)
 	JobStatus(ctx context.Context, id printer.JobID) (printer.Job, error)
 	Find(ctx context.Context, name string) (printer.Job, error)
 }

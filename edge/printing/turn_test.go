@@ -101,3 +101,21 @@ func TestWaitingSlipsEndWithTheTurnUnlessTheDoctorAsks(t *testing.T) {
 		t.Errorf("%d slips came out, want the doctor's only", n)
 	}
 }
+
+// A stopped printer may be switched off at any moment, and would then keep the page beyond the turn.
+func TestAStoppedPrinterKeepsNoResidentsPage(t *testing.T) {
+	v := open(t)
+	v.lab()
+	v.watchTurn()
+	v.config.Pages = &spooler{late: late{PagePrinter: v.config.Pages}}
+	must(t, v.paper.SetPage(paper.Condition{Jam: true}))
+	v.run()
+	id, copied := v.print("")
+	v.because(id, printing.WaitingPrinter, "jam")
+	v.advance(connectTime + time.Second)
+	v.because(id, printing.Failed, printing.Withdrawn)
+	v.copyUntil(copied, report.PrintFailed)
+	v.clearJam(0)
+	again, _ := v.print("")
+	v.until(again, printing.Printed)
+}

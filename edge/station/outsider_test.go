@@ -61,7 +61,7 @@ func TestAnEmptyTrayReachesThePortal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := pages.Print(t.Context(), "trial", doc, 1); err != nil {
+	if _, err := pages.Print(t.Context(), "trial", doc, 1, 0); err != nil {
 		t.Fatal(err)
 	}
 	for late := time.Now().Add(20 * time.Second); ; time.Sleep(10 * time.Millisecond) { // another program has to act

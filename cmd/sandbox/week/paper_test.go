@@ -52,7 +52,7 @@ func (p *paper) Print(context.Context, []byte) (printer.Outcome, error) {
 type pages struct{ *paper }
 
 // Print implements printing.PagePrinter.
-func (p pages) Print(_ context.Context, name string, _ []byte, _ int) (printer.JobID, error) {
+func (p pages) Print(_ context.Context, name string, _ []byte, _ int, _ time.Duration) (printer.JobID, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.jobs == nil {

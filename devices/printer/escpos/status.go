@@ -37,6 +37,13 @@ func IsFence(b byte) bool { return b&0x90 == 0x00 }
 // QuietStatus switches off automatic status messages, which would be taken for answers.
 var QuietStatus = []byte{0x1D, 0x61, 0x00}
 
+// ClearBuffers (DLE DC4 8) drops all that the printer has not printed yet. Like a Question it is obeyed at once, even
+// offline. The printer answers 37 25 00. None of its bytes prints on a model that lacks it.
+var ClearBuffers = []byte{0x10, 0x14, 0x08, 0x01, 0x03, 0x14, 0x01, 0x06, 0x02, 0x08}
+
+// EndsClear reports whether a byte is the last of the answer to ClearBuffers.
+func EndsClear(b byte) bool { return b == 0x00 }
+
 // State gathers the answers of one round of questions.
 type State struct {
 	answered uint8 // the questions with an answer, as bits 1<<question

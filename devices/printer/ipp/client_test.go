@@ -87,7 +87,7 @@ func TestADocumentArrivesWholeWithItsNameAndCopies(t *testing.T) {
 		r.Job.Add(goipp.MakeAttr("job-state", goipp.TagEnum, goipp.Integer(3)))
 		return r
 	})
-	id, err := c.Print(t.Context(), "k7-2", pdf, 2)
+	id, err := c.Print(t.Context(), "k7-2", pdf, 2, 0)
 	if id != 41 || err != nil || !bytes.Equal(got, pdf) {
 		t.Errorf("job %d, %v, %d bytes of %d", id, err, len(got), len(pdf))
 	}
@@ -168,7 +168,7 @@ func TestARefusalSaysWhetherToTryAgain(t *testing.T) {
 		goipp.StatusErrorMultipleJobsNotSupported + 9: printer.NeedsService,
 	} {
 		c := serve(t, func(m *goipp.Message, _ []byte) *goipp.Message { return reply(m, status) })
-		_, err := c.Print(t.Context(), "a", []byte("%PDF-"), 1)
+		_, err := c.Print(t.Context(), "a", []byte("%PDF-"), 1, 0)
 		var fault *printer.Fault
 		if !errors.As(err, &fault) || fault.Condition != want || fault.Outcome != printer.NotSent {
 			t.Errorf("%v: %v", status, err)
@@ -199,7 +199,7 @@ func TestALostAnswerIsInDoubtAndTheJobIsFoundByItsName(t *testing.T) {
 		}
 		_ = goipp.NewMessageWithGroups(m.Version, answer.Code, m.RequestID, groups).Encode(w)
 	})
-	_, err := c.Print(t.Context(), "r-17", []byte("%PDF-1.7"), 1)
+	_, err := c.Print(t.Context(), "r-17", []byte("%PDF-1.7"), 1, 0)
 	var fault *printer.Fault
 	if !errors.As(err, &fault) || fault.Outcome != printer.Sent {
 		t.Fatalf("%v", err)
@@ -227,7 +227,7 @@ func TestAPrinterThatIsOffTookNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = c.Print(t.Context(), "a", []byte("%PDF-"), 1)
+	_, err = c.Print(t.Context(), "a", []byte("%PDF-"), 1, 0)
 	var fault *printer.Fault
 	if !errors.As(err, &fault) || fault.Condition != printer.Offline || fault.Outcome != printer.NotSent {
 		t.Errorf("%v", err)

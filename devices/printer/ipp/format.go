@@ -19,49 +19,59 @@ const (
 
 // wish is the form in which a printer takes documents.
 type wish struct {
-	format string
-	dpi    int // of raster
+	format  string
+	dpi     int  // of raster
+	expires bool // it knows job-cancel-after
+}
+
+// wishes asks the printer once.
+func (c *Client) wishes(ctx context.Context) (*wish, error) {
+	if w := c.wish.Load(); w != nil {
+		return w, nil
+	}
+	w, err := c.ask(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c.wish.Store(w)
+	return w, nil
 }
 
 // as gives a PDF in the form that the printer takes. Every error is a *printer.Fault, and nothing was sent.
-func (c *Client) as(ctx context.Context, pdf []byte) (document []byte, format string, err error) {
-	w := c.wish.Load()
-	if w == nil {
-		if w, err = c.ask(ctx); err != nil {
-			return nil, "", err
-		}
-		c.wish.Store(w)
-	}
+func (c *Client) as(ctx context.Context, w *wish, pdf []byte) ([]byte, error) {
 	if w.format == typePDF {
-		return pdf, typePDF, nil
+		return pdf, nil
 	}
 	if c.o.Raster == nil {
-		return nil, "", fault(printer.NeedsService, printer.NotSent, errors.New("printer takes only raster, and nobody draws it"))
+		return nil, fault(printer.NeedsService, printer.NotSent, errors.New("printer takes only raster, and nobody draws it"))
 	}
-	if document, err = c.o.Raster(ctx, pdf, w.dpi); err != nil {
-		return nil, "", fault(printer.NeedsService, printer.NotSent, fmt.Errorf("draw for a printer without PDF: %w", err))
+	document, err := c.o.Raster(ctx, pdf, w.dpi)
+	if err != nil {
+		return nil, fault(printer.NeedsService, printer.NotSent, fmt.Errorf("draw for a printer without PDF: %w", err))
 	}
-	return document, typeRaster, nil
+	return document, nil
 }
 
 // ask finds out what the printer takes. One that does not say is sent PDF: it refuses what it cannot print.
 func (c *Client) ask(ctx context.Context) (*wish, error) {
+	const expiries = "job-cancel-after-supported"
 	m := c.request(goipp.OpGetPrinterAttributes)
-	m.Operation.Add(goipp.MakeAttr("requested-attributes", goipp.TagKeyword,
-		goipp.String("document-format-supported"), goipp.String("pwg-raster-document-resolution-supported")))
+	m.Operation.Add(goipp.MakeAttr("requested-attributes", goipp.TagKeyword, goipp.String("document-format-supported"),
+		goipp.String("pwg-raster-document-resolution-supported"), goipp.String(expiries)))
 	answer, err := c.do(ctx, m, nil)
 	if err != nil {
 		return nil, err
 	}
+	expires := slices.ContainsFunc(answer.Printer, func(a goipp.Attribute) bool { return a.Name == expiries })
 	formats := texts(answer.Printer, "document-format-supported")
 	if slices.Contains(formats, typePDF) || len(formats) == 0 {
-		return &wish{format: typePDF}, nil
+		return &wish{format: typePDF, expires: expires}, nil
 	}
 	if !slices.Contains(formats, typeRaster) {
 		err := fmt.Errorf("printer takes neither PDF nor PWG raster, only %q: print through a CUPS queue", formats)
 		return nil, fault(printer.NeedsService, printer.NotSent, err)
 	}
-	return &wish{typeRaster, resolution(answer.Printer)}, nil
+	return &wish{format: typeRaster, dpi: resolution(answer.Printer), expires: expires}, nil
 }
 
 // resolution is the usual one where the printer has it, else the finest below, else the coarsest.

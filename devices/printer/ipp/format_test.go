@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/OpenPrinting/goipp"
 
@@ -52,7 +53,7 @@ func TestAPrinterGetsWhatItTakes(t *testing.T) {
 			return append([]byte("drawn "), pdf...), nil
 		}
 		for range 2 {
-			if _, err := c.Print(t.Context(), "a", []byte("page"), 1); err != nil {
+			if _, err := c.Print(t.Context(), "a", []byte("page"), 1, 0); err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
 		}
@@ -67,7 +68,7 @@ func TestAPrinterGetsWhatItTakes(t *testing.T) {
 			continue
 		}
 		c.o.Raster = func(context.Context, []byte, int) ([]byte, error) { return nil, errors.New("no program") }
-		_, err := c.Print(t.Context(), "b", []byte("page"), 1)
+		_, err := c.Print(t.Context(), "b", []byte("page"), 1, 0)
 		var fault *printer.Fault
 		if !errors.As(err, &fault) || fault.Outcome != printer.NotSent || fault.Condition != printer.NeedsService {
 			t.Errorf("%s, and nobody draws: %v", name, err)
@@ -85,7 +86,26 @@ func TestUnsupportedFormatIsReportedAndNothingSent(t *testing.T) {
 		return r
 	})
 	c.wish.Store(nil)
-	if _, err := c.Print(t.Context(), "a", []byte("page"), 1); err == nil || !strings.Contains(err.Error(), "CUPS") {
+	if _, err := c.Print(t.Context(), "a", []byte("page"), 1, 0); err == nil || !strings.Contains(err.Error(), "CUPS") {
 		t.Error(err)
+	}
+}
+
+func TestAnExpiryGoesOnlyToAPrinterThatOffersIt(t *testing.T) {
+	for offers, want := range map[bool]int{true: 120, false: 0} {
+		got := -1
+		c := serve(t, func(m *goipp.Message, _ []byte) *goipp.Message {
+			r := reply(m, goipp.StatusOk)
+			if offers {
+				r.Printer.Add(goipp.MakeAttr("job-cancel-after-supported", goipp.TagRange, goipp.Range{Upper: 3600}))
+			}
+			got, _ = integer(m.Job, "job-cancel-after")
+			r.Job.Add(goipp.MakeAttr("job-id", goipp.TagInteger, goipp.Integer(1)))
+			return r
+		})
+		c.wish.Store(nil)
+		if _, err := c.Print(t.Context(), "a", []byte("page"), 1, 2*time.Minute); err != nil || got != want {
+			t.Errorf("offered: %v; the job expires after %d s, want %d: %v", offers, got, want, err)
+		}
 	}
 }

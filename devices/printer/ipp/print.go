@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/OpenPrinting/goipp"
 
@@ -26,16 +27,26 @@ func (c *Client) Status(ctx context.Context) (printer.Status, error) {
 // Print sends a PDF under a name by which Find can find it again: it must be unique and hold nothing personal, since
 // printers show it on their panels. copies below 1 is 1. Every error is a *printer.Fault: after NotSent the document may
 // be sent again; after Sent ask Find first. A job that was taken is not printed yet: ask JobStatus.
-func (c *Client) Print(ctx context.Context, name string, pdf []byte, copies int) (printer.JobID, error) {
-	document, format, err := c.as(ctx, pdf)
+//
+// With an expiry, a printer that offers job-cancel-after (PWG 5100.7) drops the job by itself if it has not finished
+// that long after it began.
+func (c *Client) Print(ctx context.Context, name string, pdf []byte, copies int, expiry time.Duration) (printer.JobID, error) {
+	w, err := c.wishes(ctx)
+	if err != nil {
+		return 0, err
+	}
+	document, err := c.as(ctx, w, pdf)
 	if err != nil {
 		return 0, err
 	}
 	m := c.request(goipp.OpPrintJob)
 	m.Operation.Add(goipp.MakeAttr("job-name", goipp.TagName, goipp.String(name)))
-	m.Operation.Add(goipp.MakeAttr("document-format", goipp.TagMimeType, goipp.String(format)))
+	m.Operation.Add(goipp.MakeAttr("document-format", goipp.TagMimeType, goipp.String(w.format)))
 	if copies > 1 {
 		m.Job.Add(goipp.MakeAttr("copies", goipp.TagInteger, goipp.Integer(copies)))
+	}
+	if expiry > 0 && w.expires {
+		m.Job.Add(goipp.MakeAttr("job-cancel-after", goipp.TagInteger, goipp.Integer(expiry/time.Second)))
 	}
 	answer, err := c.do(ctx, m, document)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -13,6 +14,8 @@ type fake struct {
 	answers func(n byte, after bool) []byte // after: the slip has been received
 	fence   []byte                          // answer to GS r 1; nil = none
 	drop    int                             // close the connection once so many bytes of the slip came; 0 = never
+
+	clears atomic.Int32 // DLE DC4 8
 
 	mu   sync.Mutex
 	slip bytes.Buffer
@@ -64,6 +67,10 @@ func (f *fake) serve(conn net.Conn) {
 			case bytes.HasPrefix(buf, []byte{0x1D, 0x72, 0x01}):
 				conn.Write(f.fence)
 				buf = buf[3:]
+			case bytes.HasPrefix(buf, []byte{0x10, 0x14, 8, 1, 3, 20, 1, 6, 2, 8}):
+				f.clears.Add(1)
+				conn.Write([]byte{0x37, 0x25, 0x00})
+				buf = buf[10:]
 			case bytes.HasPrefix(buf, []byte{0x1D, 0x61, 0x00}):
 				buf = buf[3:]
 			default:

@@ -78,6 +78,34 @@ func (l *line) ready() error {
 	return nil
 }
 
+// print sends a slip, and finds out what became of it.
+func (l *line) print(slip []byte) (printer.Outcome, error) {
+	if n, err := l.send(slip); err != nil {
+		outcome := printer.Sent
+		if n == 0 {
+			outcome = printer.NotSent
+		}
+		return outcome, l.explain(outcome, fmt.Errorf("send slip: %w", err))
+	}
+	return l.confirm()
+}
+
+// clear has the printer drop what it has not printed, and waits until it confirms that.
+func (l *line) clear() error {
+	if err := l.write(escpos.ClearBuffers); err != nil {
+		return err
+	}
+	_, err := l.await(l.o.Answer, escpos.EndsClear)
+	return err
+}
+
+// dropUnsent makes close discard what the system has yet to deliver. It would otherwise keep trying for minutes.
+func (l *line) dropUnsent() {
+	if tcp, ok := l.conn.(*net.TCPConn); ok {
+		_ = tcp.SetLinger(0) // it fails on a connection that is closed already
+	}
+}
+
 // send writes a slip in pieces that small printers hold, and returns how many of its bytes left.
 func (l *line) send(slip []byte) (int, error) {
 	const piece = 4 << 10

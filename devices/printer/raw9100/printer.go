@@ -12,6 +12,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"xiangyi/devices/port"
@@ -36,7 +37,10 @@ type Options struct {
 }
 
 // Printer is one receipt printer. Calls may overlap, and then queue at the printer or are refused by it.
-type Printer struct{ o Options }
+type Printer struct {
+	o           Options
+	unconfirmed atomic.Bool // it may still hold a part of the last slip
+}
 
 // New describes a printer; it does not connect.
 func New(o Options) *Printer {
@@ -70,6 +74,7 @@ func (p *Printer) Status(ctx context.Context) (printer.Status, error) {
 	if err != nil && !errors.Is(err, errMute) {
 		return printer.Status{Condition: printer.Offline}, gone(ctx, printer.NotSent, err)
 	}
+	p.dropStalledSlip(l, state.Status().Condition)
 	return state.Status(), nil
 }
 
@@ -87,14 +92,25 @@ func (p *Printer) Print(ctx context.Context, slip []byte) (printer.Outcome, erro
 			return printer.NotSent, err
 		}
 	}
-	if n, err := l.send(slip); err != nil {
-		outcome := printer.Sent
-		if n == 0 {
-			outcome = printer.NotSent
-		}
-		return outcome, l.explain(outcome, fmt.Errorf("send slip: %w", err))
+	outcome, err := l.print(slip)
+	p.unconfirmed.Store(outcome == printer.Sent)
+	if err != nil {
+		p.dropStalledSlip(l, printer.ConditionOf(err))
+		l.dropUnsent()
 	}
-	return l.confirm()
+	return outcome, err
+}
+
+// dropStalledSlip empties a printer that stopped in a slip. The rest would come out for whoever stands there when it
+// is mended.
+func (p *Printer) dropStalledSlip(l *line, c printer.Condition) {
+	needsNobody := c == printer.Ready || c == printer.NearEnd || c == printer.Busy || c == printer.Unknown
+	if needsNobody || !p.unconfirmed.Load() {
+		return
+	}
+	if l.clear() == nil { // else the next status question tries again
+		p.unconfirmed.Store(false)
+	}
 }
 
 func (p *Printer) dial(ctx context.Context) (*line, error) {

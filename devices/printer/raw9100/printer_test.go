@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -142,5 +143,46 @@ func TestACallerWhoGivesUpIsAnsweredAtOnce(t *testing.T) {
 	_, err := New(Options{Addr: start(t, f), Finish: time.Minute}).Print(ctx, slip)
 	if !errors.Is(err, context.Canceled) || printer.ConditionOf(err) != printer.Unknown {
 		t.Errorf("%v", err)
+	}
+}
+
+func TestAPrinterThatStopsInASlipIsEmptied(t *testing.T) {
+	for name, c := range map[string]struct{ stopsAtOnce, noFence bool }{
+		"before the fence":                       {stopsAtOnce: true},
+		"after the last question, with no fence": {noFence: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var stopped atomic.Bool
+			f := &fake{answers: func(question byte, after bool) []byte {
+				if question == 4 && (stopped.Load() || after && c.stopsAtOnce) {
+					return []byte{0x72} // no paper
+				}
+				return []byte{0x12}
+			}}
+			o := quick(start(t, f))
+			o.NoFence = c.noFence
+			p := New(o)
+			wantClears := func(want int32, when string) {
+				t.Helper()
+				if _, err := p.Status(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+				if got := f.clears.Load(); got != want {
+					t.Errorf("%s the printer was emptied %d times, want %d", when, got, want)
+				}
+			}
+			stopped.Store(true)
+			wantClears(0, "without a slip of ours")
+			stopped.Store(false)
+			if outcome, _ := p.Print(t.Context(), []byte("a slip")); outcome != printer.Sent {
+				t.Fatalf("the slip is %v", outcome)
+			}
+			if emptied := f.clears.Load() == 1; emptied != c.stopsAtOnce {
+				t.Errorf("emptied while printing: %v", emptied)
+			}
+			stopped.Store(true)
+			wantClears(1, "once it had stopped")
+			wantClears(1, "after it confirmed that")
+		})
 	}
 }

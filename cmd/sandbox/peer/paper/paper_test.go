@@ -206,7 +206,7 @@ func TestAReportWaitsForPaperAndIsPrintedOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	pdf := append([]byte("%PDF-1.7\n"), bytes.Repeat([]byte{0, 1, 0xFF}, 40000)...)
-	id, err := c.Print(t.Context(), "r-7", pdf, 2)
+	id, err := c.Print(t.Context(), "r-7", pdf, 2, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -234,7 +234,7 @@ func TestAReportWhoseAnswerWasLostIsFoundAndNotPrintedTwice(t *testing.T) {
 	p, _ := open(t)
 	c := pages(t, p)
 	p.LoseNextReply()
-	_, err := c.Print(t.Context(), "r-8", []byte("%PDF-1.7"), 1)
+	_, err := c.Print(t.Context(), "r-8", []byte("%PDF-1.7"), 1, 0)
 	var fault *printer.Fault
 	if !errors.As(err, &fault) || fault.Outcome != printer.Sent {
 		t.Fatalf("%v", err)
@@ -250,7 +250,7 @@ func TestAReportWhoseAnswerWasLostIsFoundAndNotPrintedTwice(t *testing.T) {
 
 func TestWhatIsNotAPDFIsRefusedAndNothingComesOut(t *testing.T) {
 	p, _ := open(t)
-	_, err := pages(t, p).Print(t.Context(), "x", []byte("hello"), 1)
+	_, err := pages(t, p).Print(t.Context(), "x", []byte("hello"), 1, 0)
 	var fault *printer.Fault
 	if !errors.As(err, &fault) || fault.Outcome != printer.NotSent || len(p.Jobs()) != 0 {
 		t.Errorf("%v, %d jobs", err, len(p.Jobs()))

@@ -60,6 +60,7 @@ const (
 	TooLate     Why = "too-late"    // nobody stands there any more
 	NotTaken    Why = "not-taken"   // the printer refuses it again and again
 	Aborted     Why = "aborted"     // cancelled at the printer
+	Withdrawn   Why = "withdrawn"   // a resident's page was taken back from a printer that stopped
 	Interrupted Why = "interrupted" // the station stopped while it was printing
 	Silent      Why = "silent"      // the printer took it and did not answer
 	Unconfirmed Why = "unconfirmed" // with Printed: taken whole by a model that never confirms
