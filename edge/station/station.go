@@ -277,6 +277,7 @@ func (s *Station) Run(ctx context.Context) error {
 	run(s.begin)
 	run(s.uplink.Run)
 	run(s.kiosk.Run)
+	run(s.watchBell)
 	run(s.cacheLectures)
 	run(s.retainBlobs)
 	run(s.printing.Run)

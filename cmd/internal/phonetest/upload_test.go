@@ -344,3 +344,58 @@ func TestUploadOnTheDeskAndInThePortal(t *testing.T) {
 		u.holdsText("")
 	}
 }
+
+func TestUnsentFilesOutlastAReloadAndTheSession(t *testing.T) {
+	u := newUploader(t)
+	const attached = `[...document.querySelectorAll('main input[type=file]')].filter((f) => f.files.length).length`
+	awaitKept := func(n int) {
+		t.Helper()
+		webtest.Eval[bool](t, u.tab, fmt.Sprintf(`new Promise((done) => {
+			const look = () => indexedDB.open('xiangyi-draft-files').onsuccess = ({target: {result: db}}) => {
+				const count = db.transaction('files').objectStore('files').count();
+				count.onsuccess = () => count.result === %d ? done(true) : setTimeout(look, 20);
+				db.close();
+			};
+			look();
+		})`, n))
+	}
+	u.write("text", "请看看这张化验单")
+	u.choose("report.jpg", sidewaysPhoto(t))
+	u.tap("按一下，说话")
+	u.says("正在录音")
+	webtest.Eval[bool](t, u.tab, `new Promise((done) => setTimeout(done, 1000, true))`) // the length of the recording
+	u.tap("说完了")
+	awaitKept(2)
+
+	u.endSession()
+	u.open(askPath)
+	u.signIn(u.mother)
+	u.until(attached + ` === 2 && document.querySelector('.photo-preview')`)
+	u.says("上次没发的照片还在")
+	u.says("录好了")
+	u.judge("upload-restored")
+	u.agree()
+	u.says("有没有下面的情况")
+	awaitKept(0)
+	u.open("/consult/mine")
+	u.tap("图文问诊")
+	if files := u.files(); len(files) != 2 {
+		t.Errorf("the case has %d files, want a photo and a recording", len(files))
+	}
+
+	conversation := u.value(`location.pathname`)
+	u.choose("second.jpg", sidewaysPhoto(t))
+	awaitKept(1)
+	u.open(conversation)
+	u.until(attached + ` === 1 && document.querySelector('.photo-preview')`)
+	u.judge("upload-restored-conversation")
+	u.tap("不要这张照片")
+	awaitKept(0)
+
+	u.choose("third.jpg", sidewaysPhoto(t))
+	awaitKept(1)
+	webtest.Follow(t, u.tab, `document.querySelector('[action="/leave"] button').click()`)
+	if webtest.Eval[bool](t, u.tab, `indexedDB.databases().then((all) => all.some((db) => db.name === 'xiangyi-draft-files'))`) {
+		t.Error("the photo outlasts signing out")
+	}
+}

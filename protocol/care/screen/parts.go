@@ -49,7 +49,7 @@ type Button struct {
 	Icon   string
 	Look   Look
 	Key    string
-	NewTab bool // the answer to Action opens in the tab for PDFs, which closes with the session
+	NewTab bool // the answer to Action opens in the tab for PDFs
 
 	Reason *Field // typed in before Action is sent; it stands in front of the button
 }

@@ -8,6 +8,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -125,6 +126,10 @@ func (d *Door) Admit(w http.ResponseWriter, r *http.Request, s identity.Session,
 			return
 		}
 	}
+	if err := d.checkBrowser(r, s.Actor); err != nil {
+		d.Host.Refuse(w, r, err)
+		return
+	}
 	back = screen.SafeBack(back)
 	who := Session(s)
 	signIn := []string{"/identity/signin", identity.EnterPath, identity.VerifyPath}
@@ -146,6 +151,16 @@ func (d *Door) Admit(w http.ResponseWriter, r *http.Request, s identity.Session,
 		return
 	}
 	http.Redirect(w, r, back, http.StatusSeeOther)
+}
+
+// checkBrowser keeps staff from working in a browser that stays silent. A doctor who follows an alarm's SMS may use
+// any phone: without the second factor, the portal lets them do nothing but take it.
+func (d *Door) checkBrowser(r *http.Request, who protocol.Actor) error {
+	onlyTakesAlarms := care.LacksFactor(who) && slices.Contains(care.Clinicians, who.Role)
+	if !d.Staff || onlyTakesAlarms {
+		return nil
+	}
+	return web.CheckBrowser(r)
 }
 
 // Session turns identity's session into the host's.

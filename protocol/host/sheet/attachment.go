@@ -19,17 +19,8 @@ func mountAttachments(h *web.Host) {
 			h.Fail(w, r, err)
 			return
 		}
-		inline(w, file)
+		h.ShowPDF(w, r, file)
 	}))
-}
-
-// inline answers with a file that the browser shows. Its name must be plain ASCII.
-func inline(w http.ResponseWriter, file care.File) {
-	w.Header().Set("Content-Security-Policy", "script-src 'none'; frame-ancestors 'self'")
-	w.Header().Set("Content-Type", file.Type)
-	w.Header().Set("Content-Disposition", "inline; filename="+file.Name)
-	w.Header().Set("Content-Length", strconv.Itoa(len(file.Data)))
-	_, _ = w.Write(file.Data) // the reader may have gone
 }
 
 func attachment(h *web.Host, r *http.Request) (care.File, error) {

@@ -20,13 +20,13 @@ func mountBrowserPrints(h *web.Host, address string) {
 	}
 	slip := func(s parts.Slip) (string, *pdf.Doc) { return "receipt.pdf", receipt(&s, h.Now()) }
 	bags := func(all []parts.Slip) (string, *pdf.Doc) { return "labels.pdf", labels(all, h.Now()) }
-	serve(h, inline, "GET /prescription/pdf/{print}/infusion", "print", prescription.InfusionFile, page(pdf.A4))
-	serve(h, inline, "GET /prescription/pdf/{print}/labels", "print", prescription.LabelFile, bags)
-	serve(h, inline, "GET /prescription/pdf/{prescription}/a4", "prescription", prescription.BrowserFile, page(pdf.A4))
-	serve(h, inline, "GET /prescription/pdf/{prescription}/a5", "prescription", prescription.BrowserFile, page(pdf.A5))
-	serve(h, inline, "GET /referral/pdf/{referral}", "referral", referral.BrowserFile, page(pdf.A4))
-	serve(h, inline, "GET /payment/pdf/{order}", "order", payment.BrowserFile, slip)
-	serve(h, web.Save, "GET /payment/file/{order}", "order", payment.SavedFile, slip)
+	serve(h, h.ShowPDF, "GET /prescription/pdf/{print}/infusion", "print", prescription.InfusionFile, page(pdf.A4))
+	serve(h, h.ShowPDF, "GET /prescription/pdf/{print}/labels", "print", prescription.LabelFile, bags)
+	serve(h, h.ShowPDF, "GET /prescription/pdf/{prescription}/a4", "prescription", prescription.BrowserFile, page(pdf.A4))
+	serve(h, h.ShowPDF, "GET /prescription/pdf/{prescription}/a5", "prescription", prescription.BrowserFile, page(pdf.A5))
+	serve(h, h.ShowPDF, "GET /referral/pdf/{referral}", "referral", referral.BrowserFile, page(pdf.A4))
+	serve(h, h.ShowPDF, "GET /payment/pdf/{order}", "order", payment.BrowserFile, slip)
+	serve(h, save, "GET /payment/file/{order}", "order", payment.SavedFile, slip)
 }
 
 // receipt is 80 mm wide, so that it prints on a receipt printer as well as on a sheet.

@@ -58,12 +58,14 @@ func Mount(h *web.Host, address string) {
 	mountBrowserPrints(h, address)
 	h.Handle("GET /document-ca.cer", serveRoot(h))
 	h.Handle("GET /privacy/file/{person}/zip", serveArchive(h))
-	serve(h, web.Save, "GET /report/file/{print}", "print", report.File, func(p report.Paper) (string, *pdf.Doc) { return p.FileName, Report(&p, address) })
-	serve(h, web.Save, "GET /privacy/pdf/{person}", "person", privacy.PaperView, func(p privacy.Paper) (string, *pdf.Doc) { return "我的信息.pdf", Copy(&p) })
+	serve(h, save, "GET /report/file/{print}", "print", report.File, func(p report.Paper) (string, *pdf.Doc) { return p.FileName, Report(&p, address) })
+	serve(h, save, "GET /privacy/pdf/{person}", "person", privacy.PaperView, func(p privacy.Paper) (string, *pdf.Doc) { return "我的信息.pdf", Copy(&p) })
 }
 
+func save(w http.ResponseWriter, _ *http.Request, file care.File) { web.Save(w, file) }
+
 // serve makes a PDF of what a view gives for one segment of an address, and answers with send.
-func serve[Paper any](h *web.Host, send func(http.ResponseWriter, care.File), path, input string,
+func serve[Paper any](h *web.Host, send func(http.ResponseWriter, *http.Request, care.File), path, input string,
 	view protocol.ActionName, lay func(Paper) (string, *pdf.Doc),
 ) {
 	h.Handle(path, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -88,7 +90,7 @@ func serve[Paper any](h *web.Host, send func(http.ResponseWriter, care.File), pa
 			h.Fail(w, r, err)
 			return
 		}
-		send(w, care.File{Name: name, Type: "application/pdf", Data: signed(h, b)})
+		send(w, r, care.File{Name: name, Type: "application/pdf", Data: signed(h, b)})
 	}))
 }
 

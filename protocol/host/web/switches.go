@@ -24,7 +24,13 @@ func (h *Host) look(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, screen.SafeBack(cmp.Or(r.PostFormValue(screen.FieldBack), r.PostFormValue(fromField))), http.StatusSeeOther)
 }
 
-const lookCookie = "xiangyi-look"
+// A look that was chosen at a kiosk ends in timedMark, and holds only while lookTimerCookie lasts. Requests prolong
+// that cookie and never send the look back, since a late answer would undo a switch that was pressed meanwhile.
+const (
+	lookCookie      = "xiangyi-look"
+	lookTimerCookie = "xiangyi-look-timer"
+	timedMark       = "+timed"
+)
 
 // A kiosk forgets the look of a visitor who went without a word; nobody stays
 // signed in for longer without a touch.
@@ -38,22 +44,24 @@ func (h *Host) setLook(w http.ResponseWriter, value string) {
 	keep := lookAtDesk
 	switch h.Channel {
 	case care.Kiosk:
-		keep = lookAtKiosk
+		value += timedMark
+		setLookCookie(w, lookTimerCookie, "1", lookAtKiosk)
 	case care.Phone:
 		keep = lookOnPhone
 	}
-	http.SetCookie(w, &http.Cookie{Name: lookCookie, Value: value, Path: "/", MaxAge: int(keep / time.Second), HttpOnly: true, SameSite: http.SameSiteLaxMode})
+	setLookCookie(w, lookCookie, value, keep)
 }
 
-// keepLook starts the time of a look over, by sending its cookie back. A request in the background must not, since its
-// late answer would undo a switch that was pressed meanwhile.
+func setLookCookie(w http.ResponseWriter, name, value string, keep time.Duration) {
+	http.SetCookie(w, &http.Cookie{
+		Name: name, Value: value, Path: "/", MaxAge: int(keep / time.Second), HttpOnly: true, SameSite: http.SameSiteLaxMode,
+	})
+}
+
+// keepLook starts the time of a kiosk's look over when somebody touches it.
 func (h *Host) keepLook(w http.ResponseWriter, r *http.Request) {
-	changesLook := r.URL.Path == screen.LookPath || r.URL.Path == screen.LeavePath
-	if h.Channel != care.Kiosk || changesLook || inBackground(r) {
-		return
-	}
-	if c, err := r.Cookie(lookCookie); err == nil {
-		h.setLook(w, c.Value)
+	if h.Channel == care.Kiosk && hasLook(r) && !inBackground(r) {
+		setLookCookie(w, lookTimerCookie, "1", lookAtKiosk)
 	}
 }
 
@@ -77,7 +85,17 @@ func (h *Host) forgetLook(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func hasLook(r *http.Request) bool { _, err := r.Cookie(lookCookie); return err == nil }
+// chosenLook is the cookie's value, unless its time has run out.
+func chosenLook(r *http.Request) (value string, ok bool) {
+	c, err := r.Cookie(lookCookie)
+	if err != nil {
+		return "", false
+	}
+	value, timed := strings.CutSuffix(c.Value, timedMark)
+	return value, !timed || len(r.CookiesNamed(lookTimerCookie)) > 0
+}
+
+func hasLook(r *http.Request) bool { _, ok := chosenLook(r); return ok }
 
 // Language is the one that a browser has chosen.
 func Language(r *http.Request) screen.Lang {
@@ -86,11 +104,11 @@ func Language(r *http.Request) screen.Lang {
 }
 
 func lookOf(r *http.Request) (screen.Mode, screen.Lang) {
-	c, err := r.Cookie(lookCookie)
-	if err != nil {
+	value, ok := chosenLook(r)
+	if !ok {
 		return screen.Mode{}, screen.Chinese
 	}
-	text, err := url.QueryUnescape(c.Value)
+	text, err := url.QueryUnescape(value)
 	if err != nil {
 		return screen.Mode{}, screen.Chinese
 	}

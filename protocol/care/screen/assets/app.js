@@ -113,8 +113,7 @@
   const stream = document.getElementById('stream');
   let leavingUntil = 0; // a page that is being left, perhaps by signing out, must not abort its own navigation
   const leaving = () => { leavingUntil = Date.now() + 8000; };
-  const ended = () => document.dispatchEvent(new Event('session:end'));
-  const signOut = () => { leaving(); ended(); tellTabs('viewer', visitor); };
+  const signOut = () => { leaving(); tellTabs('viewer', visitor); };
   window.addEventListener('beforeunload', leaving);
   document.addEventListener('submit', (e) => (e.target.getAttribute('action') === '/leave' ? signOut() : leaving()));
 
@@ -132,7 +131,6 @@
     if (!stream.isConnected || !stream.dataset.viewer || viewer === stream.dataset.viewer) return;
     if (stream.dataset.viewer === visitor) { stream.dataset.viewer = viewer; return; } // it now gets that user's updates
     stream.remove();
-    ended();
     if (leavingUntil > Date.now()) setTimeout(() => clear(exit), leavingUntil - Date.now());
     else clear(exit);
   };

@@ -1,42 +1,21 @@
 // @ts-check
-// Closes the tab in which this one has opened a PDF, once the session ends. A PDF runs no script that could do so
-// itself, and no other tab can reach it, so it also closes when this tab is closed or goes to another site.
+// Forms and links open a PDF in the tab named "pdf", where a page of the host shows it in a frame.
 (() => {
   'use strict';
 
-  const tabName = 'pdf'; // the target of forms and links that lead to a PDF
-  const openedBy = 'pdf-tab-viewer';
-  const viewer = document.getElementById('stream')?.dataset.viewer ?? '';
-  let handsOver = false; // to another page of this host, which runs this script again
-
-  // A refusal opens in that tab too, with a copy of the opener's storage. It must close neither itself nor a later PDF.
-  if (window.name === tabName) {
-    window.name = '';
-    sessionStorage.removeItem(openedBy);
+  const frame = document.getElementById('pdf-frame');
+  if (!(frame instanceof HTMLIFrameElement)) {
+    if (window.name === 'pdf') window.name = ''; // somebody works in this tab now, and the next PDF must not replace that
+    return;
   }
 
-  /** @param {Event} event */
-  function remember({ target }) {
-    if (target instanceof Element && target.closest(`[target="${tabName}"]`)) sessionStorage.setItem(openedBy, viewer);
-  }
-
-  function close() {
-    // Only the name still leads to the tab after a navigation.
-    if (sessionStorage.getItem(openedBy) !== null) window.open('', tabName)?.close();
-  }
-
-  function endSession() {
-    close();
-    sessionStorage.removeItem(openedBy);
-  }
-
-  document.addEventListener('click', remember);
-  document.addEventListener('session:end', endSession);
-  // Only a navigation within the origin has an activation. Without pageswap, the next page looks like leaving.
-  window.addEventListener('pageswap', (event) => { handsOver = Boolean(event.activation); });
-  window.addEventListener('pagehide', () => {
-    if (!handsOver && 'onpageswap' in window) close();
-    handsOver = false;
+  /** The browser's own command would print the page around the PDF. @param {Event} event */
+  const print = (event) => {
+    event.preventDefault();
+    frame.contentWindow?.print();
+  };
+  document.getElementById('pdf-print')?.addEventListener('click', print);
+  document.addEventListener('keydown', (event) => {
+    if (event.key === 'p' && (event.ctrlKey || event.metaKey)) print(event);
   });
-  if (sessionStorage.getItem(openedBy) !== viewer) endSession();
 })();

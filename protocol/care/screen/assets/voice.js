@@ -48,6 +48,7 @@
     let sending = false;
     /** @type {HTMLElement | null} */
     let submitter = null;
+    const changed = () => input.dispatchEvent(new Event('change', { bubbles: true }));
     const stop = () => { if (recorder?.state === 'recording') recorder.stop(); };
 
     const show = (text = initial, hint = '') => {
@@ -72,9 +73,8 @@
         const files = new DataTransfer();
         if (sound.size) files.items.add(new File([sound], 'voice', { type: sound.type }));
         input.files = files.files;
-        input.dispatchEvent(new Event('change', { bubbles: true }));
         recorder = null;
-        show(field.dataset.again, input.files?.length ? field.dataset.done : '');
+        changed();
         if (sending) input.form?.requestSubmit(submitter);
         sending = false;
       });
@@ -88,7 +88,8 @@
       await start().catch(() => show(initial, field.dataset.failed));
       starting = false;
     });
-    discard.addEventListener('click', () => { input.value = ''; show(); button.focus(); });
+    input.addEventListener('change', () => (input.files?.length ? show(field.dataset.again, field.dataset.done) : show()));
+    discard.addEventListener('click', () => { input.value = ''; changed(); button.focus(); });
     // Sending while still speaking sends what was said.
     input.form?.addEventListener('submit', (event) => {
       if (!recorder) return;

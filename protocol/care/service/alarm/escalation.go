@@ -155,6 +155,9 @@ func (s service) readEscalation(r protocol.Reader, t care.Task) (*escalation, er
 		e.settings.DoctorMinutes = crossingDoctorMinutes
 		e.settings.DutyMinutes, e.settings.RepeatMinutes = crossingDutyMinutes, crossingDutyMinutes
 	}
+	if err := e.skipSilentDesk(r); err != nil {
+		return nil, err
+	}
 	if !e.begun {
 		e.Since, e.Arrived, e.changed = waitingSince(t, r.Now()), r.Now(), true
 	}

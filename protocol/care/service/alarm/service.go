@@ -38,6 +38,7 @@ func Service(others []care.Service) care.Service {
 		Actions: []care.Action{
 			care.DespiteClockDoubt(care.Do(careAction("alarm.escalate", "警报升级通知", system, care.InCounty), s.escalate)),
 			care.Do(careAction(ActAtKiosk, "自助机前疑似急症", system, care.AtStation), atKiosk),
+			care.Do(careAction(ActUnheard, "工作台未响铃", system, care.AtStation), s.reportUnheard),
 			care.Do(careAction("alarm.await-outcome", "警报待核实", system, care.Everywhere), awaitOutcome),
 			care.Do(careAction("alarm.rate", "记录警报是否属实", care.Clinicians, care.Everywhere), rate),
 			s.visitedAction(),
@@ -97,6 +98,7 @@ func kinds() []care.Kind {
 		{Record: care.AlarmSettings{}, KindSpec: spec(care.KindAlarmSettings), Decider: care.Supervisor, Stands: true},
 		{Record: contact{}, KindSpec: spec(kindContact), Decider: care.Supervisor, Stands: true},
 		{Record: care.Escalation{}, KindSpec: spec(care.KindEscalation), Decider: care.Supervisor},
+		{Record: unheard{}, KindSpec: spec(kindUnheard), Decider: care.Supervisor},
 		{Record: Outcome{}, KindSpec: spec(KindOutcome, byVerdict), Decider: care.Supervisor, Merge: mergeOutcomes},
 	}
 }
