@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"slices"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/service/advice"
 	"xiangyi/protocol/care/service/alarm"
@@ -75,7 +76,10 @@ func independent() []care.Service {
 		consultation(),
 		referrals(),
 		followUps(),
-		homevisit.Service(exam.TaskAlarm, followup.TaskReferral),
+		homevisit.Service(homevisit.Ports{
+			AlarmReasons: []string{exam.TaskAlarm, followup.TaskReferral},
+			FiledKinds:   []protocol.Kind{exam.KindObservation, followup.KindVisit},
+		}),
 		orders(),
 		media.Service(),
 		printing.Service(),

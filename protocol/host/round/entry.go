@@ -49,11 +49,14 @@ type contents struct {
 	Visited int64               `json:"visited"`
 
 	Withdrawn bool `json:"withdrawn"` // it takes back the entry with the same ID
+	Unsaved   bool `json:"unsaved"`   // it is what the form held when the round expired
 }
 
 type receipt struct {
 	ID      string `json:"id"`
 	Receipt string `json:"receipt"`
+
+	Held care.ID `json:"held,omitempty"` // of an entry that became a task; see decision
 }
 
 // opened is an entry whose token is authentic.
@@ -66,9 +69,7 @@ var courier = care.Machine("round")
 
 // receive needs no session. Its answer tells only whether the county has the entry.
 func (h *host) receive(w http.ResponseWriter, r *http.Request) {
-	if !h.entries.Allow(ratelimit.Address(r), h.Now()) {
-		w.Header().Set("Retry-After", "15")
-		http.Error(w, http.StatusText(http.StatusTooManyRequests), http.StatusTooManyRequests)
+	if !h.admit(w, r) {
 		return
 	}
 	var e envelope
@@ -79,7 +80,7 @@ func (h *host) receive(w http.ResponseWriter, r *http.Request) {
 	entry, err := h.open(&e, h.Now())
 	if err != nil {
 		h.Tire(r)
-		answer(w, http.StatusUnprocessableEntity, receipt{e.ID, unreadable})
+		answer(w, http.StatusUnprocessableEntity, receipt{ID: e.ID, Receipt: unreadable})
 		return
 	}
 	handle := h.deliver
@@ -91,13 +92,44 @@ func (h *host) receive(w http.ResponseWriter, r *http.Request) {
 		h.fail(w, r, err)
 		return
 	}
-	answer(w, http.StatusOK, receipt{e.ID, outcome})
+	out := receipt{ID: e.ID, Receipt: outcome}
+	if outcome == held || outcome == toVoid {
+		out.Held = entry.ID
+	}
+	answer(w, http.StatusOK, out)
 }
 
-func answer(w http.ResponseWriter, status int, r receipt) {
+// decision tells whether an entry's task is closed. It needs no session, since a held ID is a 128-bit digest of a random one.
+func (h *host) decision(w http.ResponseWriter, r *http.Request) {
+	if !h.admit(w, r) {
+		return
+	}
+	in := map[string]string{"entry": r.PathValue("held")}
+	if !care.ID(in["entry"]).Valid() {
+		http.NotFound(w, r)
+		return
+	}
+	out, err := show[homevisit.Decision](r.Context(), h.Engine, courier, homevisit.DecisionView, in)
+	if err != nil {
+		h.fail(w, r, err)
+		return
+	}
+	answer(w, http.StatusOK, out)
+}
+
+func (h *host) admit(w http.ResponseWriter, r *http.Request) bool {
+	if h.entries.Allow(ratelimit.Address(r), h.Now()) {
+		return true
+	}
+	w.Header().Set("Retry-After", "15")
+	http.Error(w, http.StatusText(http.StatusTooManyRequests), http.StatusTooManyRequests)
+	return false
+}
+
+func answer(w http.ResponseWriter, status int, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(r) // a phone that misses it sends the entry again
+	_ = json.NewEncoder(w).Encode(body) // a phone that misses it sends the entry again
 }
 
 func (h *host) unseal(e *envelope) (c contents, _ error) {
@@ -146,6 +178,9 @@ func (h *host) open(e *envelope, arrived time.Time) (*opened, error) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.Values)) {
 		o.Entry.Values = append(o.Entry.Values, homevisit.Value{Name: name, Texts: c.Values[name]})
+	}
+	if c.Unsaved {
+		o.Reason = "名单过期时这张表尚未保存，请核对后入档"
 	}
 	if !current {
 		o.Reason = "下载名单后县中心更换了密钥，请确认是本人录入"
@@ -197,9 +232,8 @@ func (h *host) withdraw(ctx context.Context, o *opened) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	o.Filed = !refused && first.About.Kind != homevisit.KindHeld
-	if o.Filed {
-		o.Record = first.About
+	if !refused && first.About.Kind != homevisit.KindHeld {
+		o.Change = first.Change.String()
 	}
 	second, err := h.hold(ctx, o, o.key()+":withdrawn")
 	if second.About.Kind == care.KindTask {

@@ -81,7 +81,11 @@ func (e *entry) send() string {
 	answer := must(http.Post(e.c.server.URL+"/round/entry", "text/plain", bytes.NewReader(body)))
 	defer answer.Body.Close()
 	text := string(must(io.ReadAll(answer.Body)))
-	return strings.TrimSuffix(strings.TrimPrefix(text, `{"id":"`+e.id+`","receipt":"`), "\"}\n")
+	var got struct{ ID, Receipt string }
+	if json.Unmarshal([]byte(text), &got) != nil || got.ID != e.id {
+		return text
+	}
+	return got.Receipt
 }
 
 func (c *county) revisePerson(revise func(*care.Person)) {
@@ -232,11 +236,8 @@ func TestAWithdrawalShutsAnEntryOutOrAsksToVoidIt(t *testing.T) {
 				t.Errorf("the task is about %q", tasks[0].Subject)
 			}
 			w.station.Refused("in-error", doctor, "homevisit.file", form{"entry": heldID(w), "visited": w.Now()})
-			if filed := held[0].Value.Record; c.name == "filed" {
-				w.station.Refused("not-voided", doctor, "homevisit.discard", form{"entry": heldID(w), "why": "已作废"})
-				w.station.Do(doctor, "correction.withdraw", form{"kind": filed.Kind, "id": filed.ID, "reason": "duplicate"})
-			}
-			w.station.Do(doctor, "homevisit.discard", form{"entry": heldID(w), "why": "已作废"})
+			w.station.Refused("in-error", doctor, "homevisit.discard", form{"entry": heldID(w), "why": "已作废"})
+			w.void(w.station, readings[0].Ref)
 			w.Settle()
 			if left := w.openTasks("home-visit-held"); len(left) > 0 {
 				t.Errorf("still open: %+v", left)

@@ -51,6 +51,7 @@ func Mount(portal *web.Host, c Config) error {
 	portal.Handle("GET "+Path+"assets/{name}", http.HandlerFunc(asset))
 	portal.Handle("POST "+Path+"pack", http.HandlerFunc(h.pack))
 	portal.Handle("POST "+Path+"entry", http.HandlerFunc(h.receive))
+	portal.Handle("POST "+Path+"decision/{held}", http.HandlerFunc(h.decision))
 	return nil
 }
 

@@ -59,7 +59,8 @@ func TestOneSaveStoresEveryTabOrNone(t *testing.T) {
 		t.Fatal("a part was saved")
 	}
 	p.enter("[name=allergen]", "头孢")
-	p.tap(tab("readings"))
+	p.tap(option("when", "past"), tab("readings"))
+	p.enter("[name=systolic]", "200/118") // the follow-up's pressure, which must ring once
 	p.save()
 	p.await("#view > .notice [href='tel:120']")
 	p.sendUntil("filed", 3)
@@ -125,13 +126,32 @@ func TestAnEntryInErrorIsWithdrawnAndCorrected(t *testing.T) {
 	p.check("withdrawn")
 	for _, h := range recordsOf[homevisit.Held](p.County(), homevisit.KindHeld, personID(0)) {
 		if h.Value.Outcome == homevisit.InError {
-			filed := h.Value.Record
-			p.County().Do(doctor, "correction.withdraw", form{"kind": filed.Kind, "id": filed.ID, "reason": "duplicate"})
 			p.open("/homevisit/held/" + string(h.Ref.ID))
+			p.says("138 mmHg")
+			p.check("to-void")
+			p.void(p.County(), h.Value.Records[0])
 		}
 	}
-	p.says("138 mmHg")
-	p.check("to-void")
-	p.enter("[name=why]", "已作废这条读数")
-	webtest.Follow(t, p.tab, "document.querySelector('[action=\"/do/homevisit.discard\"] button').click()")
+	p.open("/round/")
+	p.until(p.receipts("decided") + " === 1 && document.querySelector('#tasks').hidden")
+}
+
+func TestUnsavedInputIsHeldWhenTheRoundExpires(t *testing.T) {
+	p := unlockedRound(t)
+	p.tap(tile(0), tab("medicine"))
+	p.enter("[name=name]", "华法林")
+	p.save()
+	p.tap(tile(0), tab("medicine"))
+	p.enter("[name=name]", "地高辛", "[name=dose]", "0.125")
+	p.tap(".saving > button")
+	p.await("[name=unit][aria-invalid]")
+	p.says("1 人有未保存的输入")
+	p.pass(7*24*time.Hour, false)
+	p.await("#no-round")
+	p.sendUntil("filed", 1)
+	p.sendUntil("held", 1)
+	held := recordsOf[homevisit.Held](p.County(), homevisit.KindHeld, personID(0))[0].Value
+	if !strings.Contains(held.Reason, "尚未保存") || fmt.Sprint(held.Values) != "[{dose [0.125]} {name [地高辛]}]" {
+		t.Errorf("the held entry is %+v", held)
+	}
 }

@@ -66,3 +66,12 @@ func TestADangerSignInAnyFreeTextRaisesOneAlarm(t *testing.T) {
 		t.Errorf("the station has %d alarms of %d", len(atStation), len(receipts))
 	}
 }
+
+func TestAPastAllergicReactionRaisesNoAlarm(t *testing.T) {
+	for when, want := range map[string]int{"past": 0, "now": 1} {
+		c, e := filledForm(t, "allergy", url.Values{"allergen": {"青霉素"}, "reaction": {dangerSign}, "when": {when}})
+		if got := e.send(); got != "filed" || len(alarmsOf(c.County(), "p01")) != want {
+			t.Errorf("%s: the receipt is %q, with alarms %+v", when, got, alarmsOf(c.County(), "p01"))
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
@@ -61,6 +62,9 @@ type Control struct {
 	Exclusive string  // the option that rules out the others
 	Quick     bool    // a select that a phone shows as buttons
 	Screened  bool    // the action screens its text for red flags
+
+	Needs []string // the controls that must be given if this one is
+	Past  string   // name=value of the answer that says that its text is about the past, and so no emergency
 }
 
 // Checkboxes makes a control of a multiple choice.
@@ -72,6 +76,12 @@ func Checkboxes(c screen.Choices) Control {
 func (c Control) Choices() screen.Choices {
 	options := slices.DeleteFunc(slices.Clone(c.Options), func(o screen.Option) bool { return o.Value == "" })
 	return screen.Choices{Name: c.Name, Legend: c.Label, Options: options, Many: c.Type == "checkbox"}
+}
+
+// IsPast reports whether the doctor has said that the control's text is about the past.
+func (c *Control) IsPast(typed url.Values) bool {
+	name, value, asked := strings.Cut(c.Past, "=")
+	return asked && typed.Get(name) == value
 }
 
 // Controls lists those of all groups.
@@ -109,6 +119,17 @@ func (f *Form) Input(person care.ID, visited time.Time, typed url.Values) url.Va
 	}
 	input.Set("person", string(person))
 	return input
+}
+
+// Missing names a control that another one Needs, and that is empty. form.js of package round mirrors it.
+func (f *Form) Missing(typed url.Values) string {
+	empty := func(name string) bool { return typed.Get(name) == "" }
+	for _, c := range f.Controls() {
+		if at := slices.IndexFunc(c.Needs, empty); at >= 0 && !empty(c.Name) {
+			return c.Needs[at]
+		}
+	}
+	return ""
 }
 
 // FitFor is Fit, also for a form that is alike for everybody.

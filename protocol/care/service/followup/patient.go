@@ -28,6 +28,11 @@ func byPerson(kind protocol.Kind, person care.ID) protocol.Query {
 
 // loadPatient reads a patient with their visits up to a day.
 func loadPatient(r protocol.Reader, id care.ID, day string) (*patient, error) {
+	return loadRegistered(r, id, day, false)
+}
+
+// loadRegistered is loadPatient. With beforeEnding, it gives them as they were before their death or move was recorded.
+func loadRegistered(r protocol.Reader, id care.ID, day string, beforeEnding bool) (*patient, error) {
 	p := &patient{today: day}
 	var err error
 	if p.id, err = care.Main(r, id); err != nil {
@@ -37,11 +42,16 @@ func loadPatient(r protocol.Reader, id care.ID, day string) (*patient, error) {
 	if err != nil || len(found) == 0 {
 		return p, err
 	}
-	if dead, err := care.Deceased(r, p.id); dead || err != nil {
+	dead, err := care.Deceased(r, p.id)
+	if err != nil {
 		return p, err
 	}
+	if dead && !beforeEnding {
+		return p, nil
+	}
 	for _, f := range slices.Backward(found) {
-		if f.Value.Ended == "" && !p.has(f.Value.Condition) {
+		movedSince := beforeEnding && f.Value.EndReason == "moved" && f.Value.Ended >= day
+		if (f.Value.Ended == "" || movedSince) && !p.has(f.Value.Condition) {
 			p.enrolments = append(p.enrolments, f.Value)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/offlineform"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -92,7 +93,11 @@ func end(d *care.Deed, in EndInput) error {
 
 // needPatient is loadPatient of somebody who must be alive and on a register.
 func needPatient(r protocol.Reader, person care.ID, day string) (*patient, error) {
-	p, err := loadPatient(r, person, day)
+	beforeEnding, err := offlineform.PrecedesEnding(r, person)
+	if err != nil {
+		return nil, err
+	}
+	p, err := loadRegistered(r, person, day, beforeEnding)
 	if err == nil && len(p.enrolments) == 0 {
 		err = cmp.Or(care.NeedLiving(r, person), notEnrolled(person))
 	}

@@ -106,8 +106,8 @@ func actionOrDoubt(l *care.Look, form *offlineform.Form, e *Entry) (Prepared, er
 }
 
 // hasRedFlag screens every control without options, whether or not the form's action does.
-func hasRedFlag(c *offlineform.Control, text string) bool {
-	return len(c.Options) == 0 && screening.RedFlag(text) != ""
+func hasRedFlag(c *offlineform.Control, text string, typed url.Values) bool {
+	return len(c.Options) == 0 && !c.IsPast(typed) && screening.RedFlag(text) != ""
 }
 
 // needsAlarm reports whether all of an entry's dangers are in texts that its action does not screen.
@@ -117,7 +117,7 @@ func needsAlarm(r protocol.Reader, form *offlineform.Form, e *Entry) (bool, erro
 	}
 	others, found := e.typed(), false
 	for _, c := range form.Controls() {
-		if !c.Screened && slices.ContainsFunc(others[c.Name], func(text string) bool { return hasRedFlag(&c, text) }) {
+		if !c.Screened && slices.ContainsFunc(others[c.Name], func(text string) bool { return hasRedFlag(&c, text, others) }) {
 			found = true
 			others.Del(c.Name)
 		}
@@ -140,7 +140,7 @@ func dangers(r protocol.Reader, form *offlineform.Form, person care.ID, typed ur
 	}
 	for _, c := range form.Controls() {
 		for _, text := range typed[c.Name] {
-			if hasRedFlag(&c, text) {
+			if hasRedFlag(&c, text, typed) {
 				signs = append(signs, redFlagSign)
 			}
 			if slices.ContainsFunc(fit.Limits, func(l offlineform.Limit) bool { return l.Field == c.Name && l.MetBy(text) }) {

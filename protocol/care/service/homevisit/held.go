@@ -2,15 +2,13 @@ package homevisit
 
 import (
 	"cmp"
-	"errors"
-	"net/url"
-	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/chart"
 )
 
 // KindHeld is the kind of Held records.
@@ -20,8 +18,7 @@ const KindHeld protocol.Kind = "home-visit-held"
 const (
 	Filed     = "filed"
 	Discarded = "discarded"
-	InError   = "in-error" // filed, and then withdrawn on the phone: a doctor must void the record
-	Voided    = "voided"   // a doctor has confirmed that
+	InError   = "in-error" // filed, and then withdrawn on the phone: a doctor must void its Records
 )
 
 // Held is an entry that the county keeps for a doctor to decide, or as the cause of an alarm or a withdrawal. It is in no
@@ -31,7 +28,7 @@ type Held struct {
 	Reason   string    `json:"reason"` // zh-CN
 	Received time.Time `json:"received"`
 
-	Record protocol.Ref `json:"record,omitzero"` // what an entry in error was filed as, if the county filed it
+	Records []protocol.Ref `json:"records,omitempty"` // all that was filed from an entry in error
 
 	Outcome string        `json:"outcome,omitempty"`
 	Why     string        `json:"why,omitempty"` // of a discarded one
@@ -54,7 +51,14 @@ var heldTask = care.TaskType{
 	Paths:      []string{heldPath + "{entry}"},
 	Within:     3 * 24 * time.Hour,
 	OpensChart: true,
-	OpenWhile:  care.TaskRule{Reads: []protocol.Kind{KindHeld}, Result: heldResult},
+}
+
+// heldTaskType closes the task of an entry in error once its records are void. filedKinds are those of other services.
+func heldTaskType(filedKinds []protocol.Kind) care.TaskType {
+	reads := []protocol.Kind{KindHeld, KindNote, care.KindStatement, chart.KindMedicationStatement}
+	t := heldTask
+	t.OpenWhile = care.TaskRule{Reads: append(reads, filedKinds...), Result: heldResult}
+	return t
 }
 
 // dangerTask is apart from heldTask, since whoever answers the alarm may be unable to file the entry.
@@ -76,14 +80,27 @@ func dangerTaskID(id care.ID) care.ID { return "danger-" + id }
 // taskID names the task that asks for the next decision.
 func (h *Held) taskID(id care.ID) care.ID {
 	if h.Outcome == InError {
-		return "void-" + id
+		return "void-" + id + "-" + care.ID(strconv.Itoa(len(h.Records))) // a filing that arrives late adds records
 	}
 	return heldTaskID(id)
 }
 
-func heldResult(r protocol.Reader, _ care.ID, t care.Task) (string, error) {
+func heldResult(r protocol.Reader, id care.ID, t care.Task) (string, error) {
 	h, _, err := care.Read[Held](care.Unmasked(r), t.About)
-	return map[string]string{Filed: "已入档", Discarded: "不入档", Voided: "已作废"}[h.Outcome], err
+	if err != nil {
+		return "", err
+	}
+	if id == heldTaskID(t.About.ID) {
+		return map[string]string{Filed: "已入档", InError: "已入档", Discarded: "不入档"}[h.Outcome], nil
+	}
+	left, err := h.counting(care.Unmasked(r), care.RosterOf(r))
+	if err != nil {
+		return "", err
+	}
+	if h.Outcome != InError || len(left) > 0 {
+		return "", nil
+	}
+	return "已作废", nil
 }
 
 // Hold is the input of HoldAction. A repeated ID changes nothing.
@@ -92,10 +109,10 @@ type Hold struct {
 	Entry  Entry   `json:"entry"`
 	Reason string  `json:"reason"`
 
-	Filed     bool `json:"filed,omitzero"`     // the form's action has run; without Withdrawn, only its alarm is missing
+	Filed     bool `json:"filed,omitzero"`     // the form's action has run, and only its alarm is missing
 	Withdrawn bool `json:"withdrawn,omitzero"` // the doctor marked it 录入有误 on the phone
 
-	Record protocol.Ref `json:"record,omitzero"` // with both: the first record that the action wrote
+	Change string `json:"change,omitempty"` // with Withdrawn: the position of the Change in which the county filed it
 }
 
 func holdEntry(d *care.Deed, in Hold) error {
@@ -184,13 +201,7 @@ func decide(d *care.Deed, id care.ID, outcome, why string) (Held, error) {
 		return h, err
 	}
 	if h.Outcome == InError {
-		if outcome == Filed {
-			return h, protocol.Refuse("in-error", inErrorWords)
-		}
-		if err := h.needVoided(d); err != nil {
-			return h, err
-		}
-		outcome = Voided
+		return h, protocol.Refuse("in-error", inErrorWords)
 	}
 	h.Outcome, h.Why, h.By, h.Decided = outcome, why, d.Actor.ID, d.Now()
 	_, err = care.Write(d, protocol.Draft{Ref: rec.Ref}, &h)
@@ -210,122 +221,17 @@ func discardHeld(d *care.Deed, in discardInput) error {
 	return err
 }
 
-// fileInput has the controls of any form, each under its fieldName.
-type fileInput struct {
-	Entry   care.ID               `json:"entry"`
-	Visited time.Time             `json:"visited,omitzero"`
-	Values  map[string]fieldInput `json:"values,omitempty"`
+// Decision is all that a phone learns of a held entry.
+type Decision struct {
+	Decided bool `json:"decided"`
 }
 
-type fieldInput struct {
-	Texts     []string `json:"texts,omitempty"`
-	Confirmed string   `json:"textsConfirmed,omitempty"` // see care.NeedsConfirmation
-}
-
-func fieldName(control string) string { return "values." + control + ".texts" }
-
-func (in *fileInput) typed() url.Values {
-	values := url.Values{}
-	for name, field := range in.Values {
-		values[name] = field.Texts
-		if field.Confirmed != "" {
-			values.Set(name+screen.ConfirmedSuffix, field.Confirmed)
-		}
-	}
-	return values
-}
-
-// Check refuses the mask of a protected text, which a page has if it was drawn before the record was opened.
-func (in fileInput) Check() error {
-	for name, field := range in.Values {
-		if slices.Contains(field.Texts, care.Withheld) {
-			return protocol.Refuse("masked", "这一项受特别保护，请先查看原文").OnField(fieldName(name))
-		}
-	}
-	return nil
-}
-
-// fileHeld runs the form's action on the values as the doctor has corrected them.
-func fileHeld(d *care.Deed, in fileInput) error {
-	h, err := decide(d, in.Entry, Filed, "")
+// decided reports whether nobody has a task for a held entry any more. An unknown entry is not decided.
+func decided(l *care.Look, in heldInput) (Decision, error) {
+	h, err := care.ReadOrNone[Held](care.Unmasked(l), heldRef(in.Entry))
 	if err != nil {
-		return err
+		return Decision{}, err
 	}
-	form := h.formIn(d.Roster())
-	if form == nil {
-		return protocol.Refuse("no-form", "这种表单已停用，请另行录入")
-	}
-	if in.Visited.Before(h.Packed.Truncate(time.Minute)) || in.Visited.After(h.Received) {
-		const words = "入户时间应在 %s 至 %s 之间"
-		return protocol.Refuse("bad-time", words, screen.Stamp(h.Packed), screen.Stamp(h.Received)).OnField("visited")
-	}
-	alarmed, err := h.alarmCovers(d, in.Entry, in.typed())
-	if err != nil {
-		return err
-	}
-	earlier, err := openAlarms(d, h.Person)
-	if err != nil {
-		return err
-	}
-	err = d.RunForm(form.Action, form.Input(h.Person, in.Visited, in.typed()), in.Visited)
-	if err != nil {
-		return atFieldName(err)
-	}
-	if !alarmed {
-		return nil
-	}
-	return closeRepeatedAlarms(d, h.Person, earlier)
-}
-
-// atFieldName points the refusal of the form's own action at the held entry's control.
-func atFieldName(err error) error {
-	refusal, refused := errors.AsType[*protocol.Refusal](err)
-	if !refused || refusal.Field == "" {
-		return err
-	}
-	renamed := *refusal
-	return renamed.OnField(fieldName(refusal.Field))
-}
-
-// alarmCovers reports whether the entry raised an alarm when it was held, and the corrected values add no other danger.
-func (h *Held) alarmCovers(d *care.Deed, id care.ID, corrected url.Values) (bool, error) {
-	alarmed, err := care.Exists(d, care.TaskRef(dangerTaskID(id)))
-	if !alarmed {
-		return false, err
-	}
-	form := h.formIn(d.Roster())
-	before, err := dangers(d, form, h.Person, h.typed())
-	if err != nil {
-		return false, err
-	}
-	after, err := dangers(d, form, h.Person, corrected)
-	return len(after) > 0 && slices.Equal(before, after), err
-}
-
-func openAlarms(d *care.Deed, person care.ID) (ids []care.ID, _ error) {
-	open, err := care.All[care.Task](d, protocol.Query{Kind: care.KindTask, Index: "person", Match: []string{string(person), "open"}})
-	for _, t := range open {
-		if t.Value.Now {
-			ids = append(ids, t.Ref.ID)
-		}
-	}
-	return ids, err
-}
-
-// closeRepeatedAlarms ends the form's own alarm in the Change that opens it, so that it never rings.
-func closeRepeatedAlarms(d *care.Deed, person care.ID, earlier []care.ID) error {
-	d.ScanOwnWrites()
-	open, err := openAlarms(d, person)
-	if err != nil {
-		return err
-	}
-	for _, id := range open {
-		if slices.Contains(earlier, id) {
-			continue
-		}
-		if err := care.DecideTask(d, id, "收到入户记录时已报警"); err != nil {
-			return err
-		}
-	}
-	return nil
+	task, err := care.ReadOrNone[care.Task](l, care.TaskRef(h.taskID(in.Entry)))
+	return Decision{Decided: task.State == "done"}, err
 }

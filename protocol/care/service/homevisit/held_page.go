@@ -23,6 +23,7 @@ type HeldPage struct {
 	Alarming   bool // its alarm is open
 	MayDecide  bool
 	MayFile    bool
+	ToVoid     []screen.Button // leads to each record of an entry in error that still counts
 	Shown      []ShownValue
 	Groups     []offlineform.Group
 
@@ -53,16 +54,30 @@ func heldPage(l *care.Look, in heldInput) (HeldPage, error) {
 		return HeldPage{}, err
 	}
 	l.Saw(h.Person, 1)
-	if h.Outcome == InError {
-		page.WhyField.Label = "处理说明"
+	if page.ToVoid, err = h.voidLinks(l); err != nil {
+		return HeldPage{}, err
 	}
 	var controls []offlineform.Control
 	if form := h.formIn(l.Roster()); form != nil {
 		page.Title, page.Groups, controls = form.Title, filled(form, h.typed()), form.Controls()
-		page.MayFile = page.MayDecide && h.Outcome == ""
+		page.MayFile = page.MayDecide
 	}
 	page.Shown = shownValues(controls, h.Values)
 	return page, nil
+}
+
+func (h *Held) voidLinks(l *care.Look) (links []screen.Button, _ error) {
+	left, err := h.counting(care.Unmasked(l), l.Roster())
+	for _, ref := range left {
+		link := screen.Button{Label: "患者摘要", Href: "/record/summary/" + string(h.Person)}
+		if k := retractableOf(l.Roster(), ref.Kind); k != nil {
+			link = screen.Button{Label: k.Label, Href: care.RetractionPath(ref)}
+		}
+		if !slices.ContainsFunc(links, func(b screen.Button) bool { return b.Href == link.Href }) {
+			links = append(links, link)
+		}
+	}
+	return links, err
 }
 
 // admit limits the exception from consent to those who have the entry's task or alarm to deal with.
@@ -79,7 +94,7 @@ func (p *HeldPage) admit(l *care.Look) error {
 	if err != nil {
 		return err
 	}
-	p.Alarming, p.MayDecide = alarm.State == "open", task.State == "open" && inbox.MayTake(task)
+	p.Alarming, p.MayDecide = alarm.State == "open", p.Outcome == "" && task.State == "open" && inbox.MayTake(task)
 	if p.Alarming || inbox.MayTake(task) {
 		return nil
 	}

@@ -19,8 +19,8 @@ type form = map[string]any
 var doctor = caretest.Staff("vd01", care.Doctor)
 
 func TestConforms(t *testing.T) {
-	caretest.Conform(t, homevisit.Service())
-	caretest.SoundScreens(t, homevisit.Service().Screens, os.DirFS("."))
+	caretest.Conform(t, homevisit.Service(homevisit.Ports{}))
+	caretest.SoundScreens(t, homevisit.Service(homevisit.Ports{}).Screens, os.DirFS("."))
 }
 
 type village struct {
@@ -197,8 +197,15 @@ func TestWithoutConsentAHeldEntryIsSeenAndDiscardedButNotFiled(t *testing.T) {
 	}
 	county.Refused("no-consent", successor, "homevisit.file", form{"entry": "e1", "visited": v.Now()})
 	county.Refused("bad-text", successor, "homevisit.discard", entry)
+	decided := func() bool {
+		return caretest.Show[homevisit.Decision](county, care.Machine("round"), homevisit.DecisionView, entry).Decided
+	}
+	before := decided()
 	county.Do(successor, "homevisit.discard", form{"entry": "e1", "why": "居民已撤回同意"})
 	v.Settle()
+	if before || !decided() {
+		t.Errorf("a phone learns %t and then %t", before, decided())
+	}
 	if got := v.tasks(); got != "" {
 		t.Errorf("open tasks: %s", got)
 	}

@@ -19,6 +19,7 @@ const (
 	RoundView    protocol.ActionName = "homevisit.round"
 	ResidentView protocol.ActionName = "homevisit.pack"
 	PrepareView  protocol.ActionName = "homevisit.prepare"
+	DecisionView protocol.ActionName = "homevisit.decided"
 	HoldAction   protocol.ActionName = "homevisit.hold"
 )
 
@@ -29,8 +30,14 @@ const (
 	notePath = "/homevisit/note/"
 )
 
-// Service is home visits. alarmReasons are the task types with which the forms' actions raise an alarm.
-func Service(alarmReasons ...string) care.Service {
+// Ports says what the actions of other services' forms write.
+type Ports struct {
+	AlarmReasons []string        // the task types with which they raise an alarm
+	FiledKinds   []protocol.Kind // their records, unless package care or chart names the kind
+}
+
+// Service is home visits.
+func Service(ports Ports) care.Service {
 	doctor, system := care.Roles(care.Doctor), care.Roles(care.System)
 	action := func(name protocol.ActionName, title string, consent care.ConsentPurpose) care.Action {
 		return care.Action{Name: name, Title: title, Roles: doctor, Purpose: care.ForCare, Lane: protocol.Clinical, Consent: consent}
@@ -59,14 +66,16 @@ func Service(alarmReasons ...string) care.Service {
 			care.Show(view(RoundView, doctor), roundOf),
 			care.Show(resident, residentOf),
 			care.Show(view(PrepareView, system), prepare),
+			care.Show(view(DecisionView, system), decided),
 			care.Show(recordView("homevisit.held"), heldPage),
 			care.Show(recordView("homevisit.read"), notePage),
 		},
-		Pages: pages(),
+		Pages:     pages(),
+		Reactions: []care.Reaction{withdrawAgain},
 		Contributes: []care.Contribution{
-			heldTask,
+			heldTaskType(ports.FiledKinds),
 			dangerTask,
-			care.TaskCloser{Action: fileAction, Reasons: alarmReasons},
+			care.TaskCloser{Action: fileAction, Reasons: ports.AlarmReasons},
 			noteForm,
 			absenceForm,
 			chart.Timeline(chart.TimelineSource{Label: "入户随访", Icon: "house", Kind: KindNote}, timelineItem),

@@ -1,12 +1,11 @@
 package homevisit
 
 import (
+	"fmt"
 	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -16,31 +15,81 @@ const (
 )
 
 // withdraw discards an entry that is in no chart, so that a late copy of it changes nothing. For a filed one it asks the
-// doctor to void the record. An alarm that has already rung stays open, since only a clinician ends one.
+// doctor to void the records. An alarm that has already rung stays open, since only a clinician ends one.
 func withdraw(d *care.Deed, in *Hold) error {
 	h, err := care.ReadOrNone[Held](d, heldRef(in.ID))
 	if err != nil {
 		return err
 	}
+	var filings []string
 	if h.Received.IsZero() {
 		h = Held{Entry: in.Entry, Reason: withdrawalReason, Received: d.Now()}
-		if in.Filed {
-			h.Outcome = Filed
-		}
+	} else if filings, _, err = decisionsOn(d, in.ID); err != nil {
+		return err
 	}
-	switch h.Outcome {
-	case "":
-		h.Outcome, h.Why, h.By, h.Decided = Discarded, withdrawalReason, h.Doctor, d.Now()
-	case Filed:
-		h.Outcome, h.Record = InError, in.Record
+	if in.Change != "" {
+		filings = append(filings, in.Change)
+	}
+	records, err := createdBy(d, h.Person, filings)
+	if err != nil {
+		return err
+	}
+	records = slices.DeleteFunc(records, func(ref protocol.Ref) bool { return slices.Contains(h.Records, ref) })
+	switch {
+	case len(records) > 0:
+		h.Outcome, h.Records = InError, append(h.Records, records...)
 		// The task is written first, so that the answer is about it. Package round takes the receipt from that.
 		if err := h.openVoidTask(d, in.ID); err != nil {
 			return err
 		}
+	case h.Outcome == "":
+		h.Outcome, h.Why, h.By, h.Decided = Discarded, withdrawalReason, h.Doctor, d.Now()
 	default:
 		return nil
 	}
 	return h.write(d, in.ID)
+}
+
+// decisionsOn gives the Changes that filed a held entry, and whether it was withdrawn. Sites may have decided it apart.
+func decisionsOn(r protocol.Reader, id care.ID) (filings []string, withdrawn bool, _ error) {
+	history, err := care.Unmasked(r).History(heldRef(id))
+	if err != nil {
+		return nil, false, fmt.Errorf("read the decisions on a held entry: %w", err)
+	}
+	for i := range history {
+		var h Held
+		if err := protocol.Decode(history[i].Value, &h); err != nil {
+			return nil, false, err
+		}
+		if h.Outcome == Filed {
+			filings = append(filings, history[i].Position.String())
+		}
+		withdrawn = withdrawn || h.Outcome == InError || h.Why == withdrawalReason
+	}
+	return filings, withdrawn, nil
+}
+
+// withdrawAgain follows a station that filed a held entry before it had heard of the withdrawal.
+var withdrawAgain = care.Reaction{
+	Name:   "homevisit.withdraw-again",
+	Place:  care.InCounty,
+	On:     []protocol.ActionName{fileAction},
+	Unread: true,
+	Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+		if c.About().Kind != KindHeld {
+			return nil, nil
+		}
+		id := c.About().ID
+		_, withdrawn, err := decisionsOn(r, id)
+		if err != nil {
+			return nil, err
+		}
+		if !withdrawn {
+			return nil, nil
+		}
+		input, err := protocol.Encode(&Hold{ID: id, Entry: Entry{Person: c.Writes[0].Subject}, Withdrawn: true})
+		return []care.Request{{Actor: care.Machine("round"), Name: HoldAction, Input: input}}, err
+	},
 }
 
 func (h *Held) openVoidTask(d *care.Deed, id care.ID) error {
@@ -53,62 +102,4 @@ func (h *Held) openVoidTask(d *care.Deed, id care.ID) error {
 		task.Subject += " · " + screen.Stamp(h.Visited)
 	}
 	return heldTask.Open(d, h.taskID(id), task)
-}
-
-// VoidPath is the page on which the filed record is voided.
-func (h Held) VoidPath() string {
-	switch h.Record.Kind {
-	case "":
-		return "/identity/person/" + string(h.Person)
-	case care.KindStatement:
-		return "/record/summary/" + string(h.Person)
-	}
-	return care.RetractionPath(h.Record)
-}
-
-// needVoided keeps the task open while the chart still has the record. A doctor who may no longer read the chart cannot
-// void it either, so there their word must do.
-func (h *Held) needVoided(d *care.Deed) error {
-	counts, err := h.recordCounts(d)
-	if care.IsRefusal(err) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	if counts {
-		return protocol.Refuse("not-voided", "这条记录仍然有效，请先作废").Offer(h.VoidPath())
-	}
-	return nil
-}
-
-func (h *Held) recordCounts(d *care.Deed) (bool, error) {
-	if h.Record.Kind == "" {
-		return false, nil
-	}
-	if h.Record.Kind == care.KindStatement {
-		return h.allergyHolds(d)
-	}
-	for _, k := range care.Retractables(d.Roster()) {
-		if k.Kind != h.Record.Kind || k.Voided == nil {
-			continue
-		}
-		record, err := d.Get(h.Record)
-		if err != nil {
-			return false, err
-		}
-		voided, err := k.Voided(&record)
-		return !voided, err
-	}
-	retracted, err := care.Retracted(d, h.Record)
-	return !retracted, err
-}
-
-func (h *Held) allergyHolds(d *care.Deed) (bool, error) {
-	s, err := chart.SummaryOf(d, h.Person, summary.Allergy)
-	if err != nil {
-		return false, err
-	}
-	filed := func(stated *summary.Statement) bool { return stated.ID == h.Record.ID }
-	return slices.ContainsFunc(s.Allergies, func(e summary.Entry) bool { return slices.ContainsFunc(e.Holding(), filed) }), nil
 }

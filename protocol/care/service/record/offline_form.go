@@ -1,13 +1,24 @@
 package record
 
-import "xiangyi/protocol/care/internal/offlineform"
+import (
+	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/screen"
+)
 
 func offlineAllergyForm() offlineform.Form {
 	var page summaryPage
 	var controls []offlineform.Control
 	for _, f := range page.AllergyFields() {
-		controls = append(controls, offlineform.Control{Field: f})
+		c := offlineform.Control{Field: f, Past: "when=past"}
+		if f.Name == "reaction" {
+			c.Needs = []string{"when"}
+		}
+		controls = append(controls, c)
 	}
+	when := screen.Field{Name: "when", Label: "反应发生的时间", Type: "select", Optional: true, Options: []screen.Option{
+		{Label: "—"}, {Value: "past", Label: "既往，现已消退"}, {Value: "now", Label: "现在仍有"},
+	}}
+	controls = append(controls, offlineform.Control{Field: when, Quick: true})
 	return offlineform.Form{
 		Name:   "allergy",
 		Title:  "登记过敏",

@@ -123,7 +123,10 @@ func needReason(why, field string) error {
 }
 
 // undoable leaves out a supply, which is returned, and a stop that only the entry records, such as a skin test's.
-func (u use) undoable() bool { return u.Stored && !u.Reported() }
+func (u use) undoable() bool { return u.Stored && (!u.Reported() || u.notedByName()) }
+
+// notedByName reports a statement of Noted.report. Other reports end with their source.
+func (u use) notedByName() bool { return u.Reporter == summary.ByResident && u.Source.ID == "" }
 
 // stop stops the medicine, or ends this order alone if the patient has another that nobody disputes.
 func (u use) stop(why string) summary.Statement {

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/handover"
+	"xiangyi/protocol/care/internal/offlineform"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/internal/drugsearch"
@@ -20,7 +21,7 @@ import (
 type Noted struct {
 	Person care.ID          `json:"person"`
 	Name   string           `json:"name"` // how the medicine's name begins
-	Dose   protocol.Decimal `json:"dose"`
+	Dose   protocol.Decimal `json:"dose,omitempty"`
 	Often  string           `json:"often"`
 	Days   int              `json:"days,omitzero"` // none: for good
 
@@ -44,8 +45,43 @@ func (in Noted) Check() error {
 		return protocol.Refuse("name-long", "药名请写在 60 字以内").OnField("name")
 	case in.Unit != "" && !slices.Contains(handover.DoseUnits, in.Unit):
 		return protocol.Refuse("unit-unknown", "请选择剂量单位").OnField("unit")
+	case in.bareName():
+		return nil
 	}
 	return checkDosage(in.Dose, in.Often, in.Days)
+}
+
+func (in Noted) bareName() bool { return in.Outside && in.Dose == "" && in.Often == "" && in.Days == 0 }
+
+// report states a medicine without directions as the patient's own account. That counts in the checks, and replaces no
+// order. A long-term medicine that is in use needs none.
+func (in Noted) report(d *care.Deed) error {
+	use, err := chart.MedicineUse(d, &chart.MedicationStatement{Person: in.Person, Name: strings.TrimSpace(in.Name)})
+	if err != nil {
+		return err
+	}
+	s, err := chart.SummaryOf(d, in.Person, summary.Medicine)
+	if err != nil {
+		return err
+	}
+	if e, _ := s.Find(summary.Medicine, use.Key); e.Holds() && e.Order.LongTerm {
+		return nil
+	}
+	use.Reporter, use.OpenEnded = summary.ByResident, true
+	_, err = chart.RecordStatement(d, use)
+	return err
+}
+
+// needLiving lets a home visit be filed that took place before the death or move was recorded.
+func needLiving(d *care.Deed, person care.ID) error {
+	earlier, err := offlineform.PrecedesEnding(d, person)
+	if err != nil {
+		return err
+	}
+	if earlier {
+		return nil
+	}
+	return care.NeedLiving(d, person)
 }
 
 func checkDosage(typed protocol.Decimal, frequency string, days int) error {
@@ -71,8 +107,11 @@ func note() care.Action {
 		if !there {
 			return protocol.Refuse("no-such-person", "没有找到这位居民，请先登记").Offer("/identity/register")
 		}
-		if err := care.NeedLiving(d, in.Person); err != nil {
+		if err := needLiving(d, in.Person); err != nil {
 			return err
+		}
+		if in.bareName() {
+			return in.report(d)
 		}
 		t := chart.MedicationStatement{Person: in.Person}
 		t.Dosage, _ = chart.Dosage{Dose: in.Dose, Often: in.Often, Days: in.Days}.Choose()

@@ -18,13 +18,18 @@ func offlineForm() offlineform.Form {
 	for _, f := range fields() {
 		f.Value = ""
 		if f.Name == "name" {
-			f.Hint = "照药盒写通用名"
+			f.Hint = "照药盒写通用名。用法不详的只填药名"
 		}
+		f.Optional = f.Name != "name"
 		if f.Type == "select" {
 			coded := slices.DeleteFunc(slices.Clone(f.Options), func(o screen.Option) bool { return o.Value == "" })
 			f.Options = append([]screen.Option{{Label: "—"}}, coded...)
 		}
-		controls = append(controls, offlineform.Control{Field: f, Low: offlineRanges[f.Name][0], High: offlineRanges[f.Name][1]})
+		c := offlineform.Control{Field: f, Low: offlineRanges[f.Name][0], High: offlineRanges[f.Name][1]}
+		if f.Optional {
+			c.Needs = []string{"dose", "unit", "often"}
+		}
+		controls = append(controls, c)
 	}
 	return offlineform.Form{
 		Name:   "medicine",

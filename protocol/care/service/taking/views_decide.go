@@ -44,6 +44,8 @@ func (u use) buttons(person care.ID) (out []screen.Button) {
 		add("采纳", decideKeep)
 	case u.questioned():
 		add("仍按原用法", decideKeep)
+	case u.undoable() && u.notedByName():
+		add("撤销登记", decideUndo)
 	case u.undoable() && u.Holds():
 		add("撤销调整", decideUndo)
 	case u.undoable():

@@ -20,6 +20,9 @@ function makeEntries() {
   /** @type {import('./form.js').Forms} */
   const forms = Reflect.get(self, 'roundForms');
 
+  /** @param {Opened} opened */
+  const newKey = (opened) => vault.wrap(String(opened.pack.dataset.key));
+
   /** @param {Opened} opened @param {number} resident @param {import('./visit.js').Sheet} sheet */
   function labelOf(opened, resident, { name, template, form, fit }) {
     const who = /** @type {HTMLElement} */ (opened.pack.querySelectorAll('[data-resident]')[resident]).dataset;
@@ -40,6 +43,18 @@ function makeEntries() {
 
   return {
     /**
+     * Seals a half-typed form, since the round may expire while it is locked. Drafts share a key, as SM2 is too slow for
+     * every keystroke.
+     * @param {Opened} opened @param {number} resident @param {import('./visit.js').Sheet} sheet
+     * @returns {import('./store.js').Entry}
+     */
+    unsaved(opened, resident, sheet) {
+      const id = vault.randomID(), { contents } = labelOf(opened, resident, sheet);
+      opened.draftKey = opened.draftKey ?? newKey(opened);
+      return { id, urgent: contents.urgent, receipt: 'phone', ...vault.seal(opened.draftKey, id, { ...contents, unsaved: true }) };
+    },
+
+    /**
      * Stores an entry for each sheet and drops their drafts. Resolves to their labels, by ID.
      * @param {Opened} opened @param {number} resident @param {import('./visit.js').Sheet[]} sheets
      */
@@ -52,7 +67,7 @@ function makeEntries() {
       const entries = [];
       for (const [id, label] of labels) {
         notes[id] = await vault.encrypt(opened.key, label);
-        const envelope = vault.seal(String(opened.pack.dataset.key), id, label.contents);
+        const envelope = vault.seal(newKey(opened), id, label.contents);
         entries.push({ id, urgent: label.contents.urgent, receipt: 'phone', ...envelope });
       }
       await store.putEntries(entries, opened.id, notes);
@@ -71,7 +86,7 @@ function makeEntries() {
       const name = store.draftName(resident, contents.form), draft = { values: contents.values, visited: contents.visited };
       const reopens = Object.keys(draft.values).length > 0 && !opened.drafts.has(name);
       const notes = reopens ? { [name]: await vault.encrypt(opened.key, draft) } : {};
-      const envelope = vault.seal(String(opened.pack.dataset.key), id, { ...contents, withdrawn: true });
+      const envelope = vault.seal(newKey(opened), id, { ...contents, withdrawn: true });
       await store.putEntries([{ ...stored, id, urgent: false, withdrawn: true, receipt: 'phone', ...envelope }], opened.id, notes);
       if (reopens) opened.drafts.set(name, draft);
     },

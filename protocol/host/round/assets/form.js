@@ -114,7 +114,8 @@ function makeForms() {
     const { control: name, low, high, above, required } = box.dataset;
     const text = values[String(name)]?.[0], lower = above && values[above]?.[0];
     if (text && high && !plausible(box, text)) return say('range', { low, high: Number(high) });
-    if (!text && required !== undefined) return say('required');
+    const needed = all(box.closest('form') ?? box, `[data-needs~="${name}"]`).some((other) => values[String(other.dataset.control)]);
+    if (!text && (needed || required !== undefined)) return say('required');
     if (above && !text !== !lower) return say('pair');
     if (above && number(lower) >= number(text)) return say('order');
     return '';
@@ -160,8 +161,24 @@ function makeForms() {
     return (fit.limits ?? []).flatMap((limit) => {
       const box = control(form, limit.field);
       const met = (values[limit.field] ?? []).filter((text) => meets(limit, text) && (!box.dataset.high || plausible(box, text)));
-      return met.map((text) => ({ sign: describe(box, text), rule: limit.rule }));
+      return met.map((text) => ({ sign: describe(box, text), rule: limit.rule, field: limit.field }));
     });
+  }
+
+  /**
+   * Blanks a dangerous pair of numbers that an earlier form has too, and reports whether it did. One measurement must
+   * not ring twice.
+   * @param {{form: HTMLFormElement, fit: Fit}} sheet @param {{form: HTMLFormElement, fit: Fit}[]} earlier
+   */
+  function dropRepeatedDanger({ form }, earlier) {
+    const values = read(form);
+    const repeated = all(form, '[data-above]').map((box) => [String(box.dataset.control), String(box.dataset.above)])
+      .filter((pair) => earlier.some((other) => {
+        const same = pair.every((name) => number(read(other.form)[name]?.[0]) === number(values[name]?.[0]));
+        return same && dangers(other.form, other.fit).some((danger) => pair.includes(danger.field));
+      })).flat();
+    for (const name of repeated) all(control(form, name), '[name]')[0].value = '';
+    return repeated.length > 0;
   }
 
   /** The numbers and texts of the form's first part, for an entry's label. @param {HTMLFormElement} form */
@@ -171,7 +188,7 @@ function makeForms() {
       .flatMap((box) => (values[String(box.dataset.control)] ?? []).map((text) => describe(box, text))).join(' · ');
   }
 
-  return { read, fill, takeOver, showRows, adapt, exclude, check, dangers, brief };
+  return { read, fill, takeOver, showRows, adapt, exclude, check, dangers, dropRepeatedDanger, brief };
 }
 
 Reflect.set(self, 'roundForms', makeForms());

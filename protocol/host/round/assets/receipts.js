@@ -19,7 +19,7 @@ function makeReceipts() {
   const { element, say, make, showProblem } = Reflect.get(self, 'roundWords');
 
   const retryMs = 15 * 1000;
-  const looks = { phone: '', filed: 'good', held: 'warn', withdrawn: '', toVoid: 'warn', unreadable: 'bad' };
+  const looks = { phone: '', filed: 'good', held: 'warn', withdrawn: '', toVoid: 'warn', decided: '', unreadable: 'bad' };
   /** @type {Map<string, Label>} by entry; empty while the round is locked */
   const labels = new Map();
   /** @type {import('./store.js').Entry[]} */
@@ -70,6 +70,7 @@ function makeReceipts() {
     await refresh();
     const done = await sender.send(refresh);
     await refresh();
+    if (done && entries.some((entry) => entry.held)) await sender.askDecisions().then(refresh, () => {}); // no signal
     const registration = done ? undefined : await navigator.serviceWorker?.getRegistration();
     if (registration) await Reflect.get(registration, 'sync')?.register('entries').catch(() => {}); // the user may forbid it
   }

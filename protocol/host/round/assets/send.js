@@ -14,21 +14,30 @@ function makeSender() {
   /** @type {Promise<boolean> | null} */
   let running = null;
 
-  /** Throws without a signal. An answer that is not this entry's receipt changes nothing. @param {import('./store.js').Entry} entry */
-  async function post(entry) {
+  /** Throws without a signal. An answer that is no JSON is empty. @param {string} path @param {object} body */
+  async function ask(path, body) {
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort(), timeoutMs);
     try {
-      const answer = await fetch('/round/entry', {
-        method: 'POST',
-        credentials: 'omit',
-        signal: stop.signal,
-        body: JSON.stringify({ id: entry.id, key: entry.key, sealed: entry.sealed, sent: Date.now() }),
-      });
-      const { id, receipt } = await answer.json().catch(() => ({}));
-      if (id === entry.id && receipts.includes(receipt)) await store.noteReceipt(entry, receipt);
+      const answer = await fetch(path, { method: 'POST', credentials: 'omit', signal: stop.signal, body: JSON.stringify(body) });
+      return await answer.json().catch(() => ({}));
     } finally {
       clearTimeout(timer);
+    }
+  }
+
+  /** An answer that is not this entry's receipt changes nothing. @param {import('./store.js').Entry} entry */
+  async function post(entry) {
+    const { id, receipt, held } = await ask('/round/entry', { id: entry.id, key: entry.key, sealed: entry.sealed, sent: Date.now() });
+    if (id === entry.id && receipts.includes(receipt)) await store.noteReceipt(entry, receipt, held);
+  }
+
+  /** Notes the entries whose task has been closed. */
+  async function askDecisions() {
+    for (const entry of await store.entries()) {
+      if (!entry.held || entry.sealed) continue;
+      const { decided } = await ask(`/round/decision/${entry.held}`, {});
+      if (decided === true) await store.noteReceipt(entry, 'decided');
     }
   }
 
@@ -47,6 +56,8 @@ function makeSender() {
   }
 
   return {
+    askDecisions,
+
     /** Resolves to whether the county has every entry. @param {() => void} [progress] */
     send(progress = () => {}) {
       running = running ?? drain(progress).catch(() => false).finally(() => { running = null; });

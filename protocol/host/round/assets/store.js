@@ -2,10 +2,13 @@
 // The phone's IndexedDB, for pages and the worker. It sees only ciphertext. A write resolves once it is on disk.
 
 /**
- * @typedef {{iv: Uint8Array<ArrayBuffer>, data: ArrayBuffer}} Box what vault.js has encrypted
+ * @typedef {{iv: Uint8Array<ArrayBuffer>, data: ArrayBuffer, entry?: Entry}} Box what vault.js has encrypted;
+ *   a draft also has the entry that is sent if the round expires first
  * @typedef {{id: string, salt: Uint8Array<ArrayBuffer>, iterations: number, box: Box}} Round
- * @typedef {'phone' | 'filed' | 'held' | 'withdrawn' | 'toVoid' | 'unreadable'} Receipt
- * @typedef {{order?: number, id: string, urgent: boolean, withdrawn?: boolean, receipt: Receipt, key?: string, sealed?: string}} Entry
+ * @typedef {'phone' | 'filed' | 'held' | 'withdrawn' | 'toVoid' | 'decided' | 'unreadable'} Receipt
+ * @typedef {{
+ *   order?: number, id: string, urgent: boolean, withdrawn?: boolean, receipt: Receipt, key?: string, sealed?: string, held?: string,
+ * }} Entry
  * @typedef {Record<string, Box | null>} Notes by name; null deletes one
  * @typedef {{round: IDBObjectStore, notes: IDBObjectStore, entries: IDBObjectStore}} Stores
  * @typedef {ReturnType<typeof makeStore>} Store
@@ -79,14 +82,15 @@ function makeStore() {
 
     /**
      * Ages the round, erases it after seven days, and gives the ID of the one that is left. A step of the clock counts
-     * in either direction, so setting it back gains no time.
+     * in either direction, so setting it back gains no time. Unsaved input joins the entries that wait to be sent.
      * @returns {Promise<string | undefined>}
      */
-    age: () => transact('readwrite', async ({ round, notes }) => {
+    age: () => transact('readwrite', async ({ round, notes, entries }) => {
       const age = await result(round.get('age'));
       if (!age) return undefined;
       const now = Date.now(), step = Math.abs(now - age.seen);
       if (age.ms + step >= roundLifeMs) {
+        for (const note of await result(notes.getAll())) if (note.entry) entries.put(note.entry);
         round.clear();
         notes.clear();
         return undefined;
@@ -129,11 +133,14 @@ function makeStore() {
     /** Oldest first. Those that the county lacks have `sealed`. @returns {Promise<Entry[]>} */
     entries: () => transact('readonly', ({ entries }) => result(entries.getAll())),
 
-    /** The only place where an entry's contents are deleted. @param {Entry} entry @param {Receipt} receipt */
-    noteReceipt: ({ order, id, urgent, withdrawn, sealed }, receipt) => transact('readwrite', async ({ entries }) => {
+    /**
+     * The only place where an entry's contents are deleted.
+     * @param {Entry} entry @param {Receipt} receipt @param {string} [held] the county's ID of an entry that became a task
+     */
+    noteReceipt: ({ order, id, urgent, withdrawn, sealed }, receipt, held) => transact('readwrite', async ({ entries }) => {
       const stored = await result(entries.get(Number(order)));
-      if (stored?.sealed !== sealed) return; // another tab was first, or a withdrawal has replaced what was sent
-      entries.put(receipt === 'unreadable' ? { ...stored, receipt } : { order, id, urgent, withdrawn, receipt });
+      if (!stored || stored.sealed !== sealed || stored.withdrawn !== withdrawn) return; // another tab or a withdrawal was first
+      entries.put(receipt === 'unreadable' ? { ...stored, receipt } : { order, id, urgent, withdrawn, receipt, held });
     }),
   };
 }

@@ -1,7 +1,10 @@
 // @ts-check
 // The two encryptions: the round under the doctor's password, and each entry to the county's key.
 
-/** @typedef {ReturnType<typeof makeVault>} Vault */
+/**
+ * @typedef {{key: Uint8Array, wrapped: string}} EntryKey
+ * @typedef {ReturnType<typeof makeVault>} Vault
+ */
 
 function makeVault() {
   'use strict';
@@ -12,6 +15,18 @@ function makeVault() {
   const random = (length) => crypto.getRandomValues(new Uint8Array(length));
   /** @param {Uint8Array} bytes */
   const hex = (bytes) => [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+
+  /** @returns {{
+   *   sm2: {doEncrypt: (message: Uint8Array, key: string) => string},
+   *   sm4: {encrypt: (message: Uint8Array, key: Uint8Array, options: object) => {output: string, tag: string}},
+   * }} */
+  const sm = () => Reflect.get(self, 'SmCryptoV2');
+
+  /** Makes an SM4 key, and seals it to the county. @param {string} countyKey @returns {EntryKey} */
+  function wrap(countyKey) {
+    const key = random(16);
+    return { key, wrapped: '04' + sm().sm2.doEncrypt(key, countyKey) };
+  }
 
   return {
     iterations: 600000, // OWASP's figure for PBKDF2-SHA-256. Browsers offer no memory-hard or SM derivation.
@@ -36,16 +51,16 @@ function makeVault() {
       return JSON.parse(new TextDecoder().decode(await crypto.subtle.decrypt({ name: 'AES-GCM', iv }, key, data)));
     },
 
-    /** Gives the parts of an envelope, as entry.go opens it. @param {string} countyKey @param {string} id @param {unknown} contents */
-    seal(countyKey, id, contents) {
-      /** @type {{
-       *   sm2: {doEncrypt: (message: Uint8Array, key: string) => string},
-       *   sm4: {encrypt: (message: Uint8Array, key: Uint8Array, options: object) => {output: string, tag: string}},
-       * }} */
-      const { sm2, sm4 } = Reflect.get(self, 'SmCryptoV2');
-      const key = random(16), iv = random(12);
-      const { output, tag } = sm4.encrypt(utf8(JSON.stringify(contents)), key, { mode: 'gcm', iv, associatedData: utf8(id) });
-      return { key: '04' + sm2.doEncrypt(key, countyKey), sealed: hex(iv) + output + tag };
+    wrap,
+
+    /**
+     * Gives the parts of an envelope, as entry.go opens it.
+     * @param {EntryKey} entryKey @param {string} id @param {unknown} contents
+     */
+    seal({ key, wrapped }, id, contents) {
+      const iv = random(12);
+      const { output, tag } = sm().sm4.encrypt(utf8(JSON.stringify(contents)), key, { mode: 'gcm', iv, associatedData: utf8(id) });
+      return { key: wrapped, sealed: hex(iv) + output + tag };
     },
   };
 }

@@ -5,7 +5,9 @@
 /**
  * @typedef {import('./form.js').Values} Values
  * @typedef {{values: Values, visited?: number}} Draft `visited` is the time of the withdrawn entry that it corrects
- * @typedef {{id: string, key: CryptoKey, packed: number, pack: HTMLElement, drafts: Map<string, Draft>}} Opened
+ * @typedef {{
+ *   id: string, key: CryptoKey, packed: number, pack: HTMLElement, drafts: Map<string, Draft>, draftKey?: import('./vault.js').EntryKey,
+ * }} Opened
  * @typedef {{
  *   name: string, template: HTMLTemplateElement, fit: import('./form.js').Fit, form: HTMLFormElement, tab: HTMLElement,
  * }} Sheet one of a resident's forms
@@ -118,8 +120,13 @@ function makeVisit() {
         one(invalid.form, '[aria-invalid]').focus();
         return;
       }
+      const emptied = due.filter((sheet, i) => {
+        if (!forms.dropRepeatedDanger(sheet, due.slice(0, i))) return false;
+        sheet.form.dispatchEvent(new Event('input'));
+        return !hasDraft(resident, sheet.name);
+      });
       saving = true;
-      saving = await inTurn(() => save(opened, resident, due, slot));
+      saving = await inTurn(() => save(opened, resident, due.filter((sheet) => !emptied.includes(sheet)), slot));
     };
     for (const sheet of sheets) {
       sheet.tab.addEventListener('click', () => open(sheet));
@@ -138,13 +145,15 @@ function makeVisit() {
     scrollTo(0, 0);
   }
 
-  /** An emptied form has no draft. @param {Opened} opened @param {string} name @param {Values} values */
-  function keepDraft(opened, name, values) {
+  /** An emptied form has no draft. @param {Opened} opened @param {number} resident @param {Sheet} sheet */
+  function keepDraft(opened, resident, sheet) {
+    const name = store.draftName(resident, sheet.name), values = forms.read(sheet.form);
     const before = opened.drafts.get(name), draft = Object.keys(values).length > 0 ? { ...before, values } : null;
     if (draft) opened.drafts.set(name, draft);
     else opened.drafts.delete(name);
     inTurn(async () => {
-      await store.putNotes(opened.id, { [name]: draft && await vault.encrypt(opened.key, draft) });
+      const note = draft && { ...await vault.encrypt(opened.key, draft), entry: entries.unsaved(opened, resident, sheet) };
+      await store.putNotes(opened.id, { [name]: note });
       if (!before || !draft) await receipts.refresh();
     });
   }
@@ -158,6 +167,7 @@ function makeVisit() {
     const form = /** @type {HTMLFormElement} */ (one(copy(template), 'form'));
     const tab = make('button', 'button', String(template.dataset.title));
     tab.dataset.tab = name;
+    const sheet = { name, template, fit, form, tab };
     const drafted = () => opened.drafts.get(draftName)?.values ?? {};
     const markTab = () => tab.toggleAttribute('data-filled', opened.drafts.has(draftName));
     let pause = 0, shownSigns = '';
@@ -175,7 +185,7 @@ function makeVisit() {
     form.addEventListener('input', (event) => {
       forms.exclude(/** @type {HTMLInputElement} */ (event.target));
       forms.showRows(form);
-      keepDraft(opened, draftName, forms.read(form));
+      keepDraft(opened, resident, sheet);
       markTab();
       clearTimeout(pause);
       pause = setTimeout(showDangers, typingPauseMs);
@@ -191,7 +201,7 @@ function makeVisit() {
       if (clears) form.reset();
       if (tappedAgain || takesOver || clears) form.dispatchEvent(new Event('input'));
     });
-    return { name, template, fit, form, tab };
+    return sheet;
   }
 
   /**
