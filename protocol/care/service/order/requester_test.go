@@ -136,6 +136,9 @@ func TestAVillageDoctorOrdersSeveralTestsAndHearsOfThem(t *testing.T) {
 		t.Errorf("the receipt leads to %+v, want the unpaid order", paid.Onward)
 	}
 
+	f.event(id, order.EventCollected)
+	f.wait(8 * 24 * time.Hour)
+	f.expectAsked(village, id, "仍无正式报告")
 	f.report(bo, "r", f.get(id).Number, "6.4", report.Final, f.Now())
 	f.expectAsked(village, id, "报告已出")
 	if n := caretest.Show[int](f.station, village, "today.count", nil); n != 1 {

@@ -31,6 +31,7 @@ var (
 	taskUnexpected  = topic{"unexpected", care.CountyDoctor, "医院发来的执行状态或报告与申请单状态不符，请核实"}
 
 	// Of an order that a doctor placed.
+	taskOverdue   = topic{"overdue", care.Doctor, "所开检查采样七天仍无正式报告，请联系医院"}
 	taskColleague = topic{"colleague", care.CountyDoctor, "责任医师自己开的检查单，请本院其他医生审签"}
 	taskResult    = topic{"result", care.CountyDoctor, "所开检查的报告已出或有更新，请查看"}
 	taskCritical  = topic{"result", care.CountyDoctor, "所开检查的报告带危急值，请马上查看"}
@@ -61,7 +62,12 @@ func (s *ServiceRequest) task(t topic) care.Task {
 	return task
 }
 
-func (s *ServiceRequest) openTask(d *care.Deed, t topic) error { return s.task(t).Open(d, s.taskID(t)) }
+func (s *ServiceRequest) openTask(d *care.Deed, t topic) error {
+	if t == taskOverdue {
+		return s.askStationDoctor(d, t)
+	}
+	return s.task(t).Open(d, s.taskID(t))
+}
 
 // raiseUnexpected opens a further task once the earlier ones are closed, since those were about other events.
 func (s *ServiceRequest) raiseUnexpected(d *care.Deed) error {
@@ -97,6 +103,7 @@ func (s *ServiceRequest) timers(now time.Time) []timer {
 		{taskCancelling, s.Status == Cancelling, answerBy},
 		{taskMissed, s.Status == Active, s.Start.Add(day)},
 		{taskNoResult, s.Status == Collected, s.Collected.Add(7 * day)},
+		{taskOverdue, s.Status == Collected && s.Requester == "" && s.By != s.Person, s.Collected.Add(7 * day)},
 	}
 }
 
