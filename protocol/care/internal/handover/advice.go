@@ -178,7 +178,7 @@ func conditionsIn(r protocol.Reader, roster []care.Service, diagnoses string) (o
 // follow its diagnoses, which may name only the reason for a switch.
 func (a *Advice) Proposed(l *care.Look, person care.ID) (chart.NoteText, error) {
 	note := a.Note
-	note.Plan = cmp.Or(strings.TrimSpace(noteplan.Typed(chart.WithoutRecheck(note.Plan))), "按上级医院意见用药")
+	note.Plan = a.proposedPlan(l.Now())
 	if !slices.ContainsFunc(a.Lines, func(l Line) bool { return l.Action != Stop && l.Order.LongTerm }) {
 		return note, nil
 	}
@@ -197,4 +197,13 @@ func (a *Advice) Proposed(l *care.Look, person care.ID) (chart.NoteText, error) 
 		}
 	}
 	return note, err
+}
+
+// proposedPlan dates the plan of an earlier day, since 一周后复查 in today's note would count from today.
+func (a *Advice) proposedPlan(now time.Time) string {
+	plan := noteplan.Typed(chart.WithoutRecheck(a.Note.Plan))
+	if plan == "" || dayOf(a.At) == dayOf(now) {
+		return cmp.Or(plan, "按上级医院意见用药")
+	}
+	return "上级医院 " + dayOf(a.At) + " 的意见（其中的时间从当时算起）：" + plan
 }

@@ -138,14 +138,16 @@ func Draft(l *care.Look, person, note care.ID, reportedAllergy string) (Request,
 		return in, fmt.Errorf("read the treatment: %w", err)
 	}
 	err = care.NeedChart(l, person)
-	if _, visitOnly := protocol.AsRefusal(err); visitOnly {
-		return in, nil // this station's notes alone could deny a charted allergy
-	}
-	if err != nil {
+	visitOnly := care.IsRefusal(err)
+	if err != nil && !visitOnly {
 		return in, err
 	}
 	if in.Allergies, err = AllergyText(l, person, reportedAllergy); err != nil {
 		return in, fmt.Errorf("read the allergies: %w", err)
+	}
+	if visitOnly { // it reads all allergies, but only its own records of the rest
+		in.Allergies = join(strings.TrimSuffix(in.Allergies, IncompleteChart), IncompleteChart)
+		n.Past = "" // a denial could contradict the chart
 	}
 	s, err := chart.ShownSummary(care.WithoutProtected(l), person, summary.Condition, summary.Medicine, summary.Pregnancy)
 	if err != nil {

@@ -29,6 +29,9 @@ func TestANumberGivesChecksButNoChart(t *testing.T) {
 	for _, view := range []protocol.ActionName{"identity.person", "record.person", "visit.new", "taking.person"} {
 		w.shows(w.host, hostDoctor, view, form{"person": w.person}, "青霉素", `"VisitOnly":true`, "!"+history, "!利福平")
 	}
+	w.host.Do(hostDoctor, "record.state-condition", form{"person": w.person, "condition": "痛风"})
+	w.host.Do(hostDoctor, "taking.note", form{"person": w.person, "name": "别嘌醇", "outside": true})
+	w.shows(w.host, hostDoctor, "referral.form", form{"person": w.person}, "青霉素", "痛风", "别嘌醇", "既往记录不全", "!"+history, "!利福平")
 	page, sheet := w.prescribe(w.host, hostDoctor, "阿莫西林胶囊")
 	w.shows(w.host, hostDoctor, "prescription.sheet", sheet, "对这种药或同类药过敏", "!既往史不详")
 	w.host.Do(hostDoctor, "privacy.open-special", form{"person": w.person, "why": "核对用药"})
