@@ -62,6 +62,7 @@ func (w *world) reckonAction(a *care.Action, done int) {
 // elsewhere are actions that may run at a station and that this week has no
 // reason for.
 var elsewhere = map[protocol.ActionName]string{
+	"dashboard.resolve":       "only after a supervisor has assigned a finding: protocol/care/service/dashboard",
 	"quarantine.differ":       "only when station and county differ",
 	"recheck.update-tasks":    "no recheck falls due in this week: protocol/care/service/visit",
 	"prescription.ask-return": "only two weeks after a course: protocol/care/service/prescription/internal/counter",

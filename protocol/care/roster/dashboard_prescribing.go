@@ -25,7 +25,10 @@ var (
 // Routes, in CV06.00.102.
 var enteralRoutes = []string{"1", "2", "3"}
 
-const injectionRoutes = "4" // 401 to 404
+const (
+	injectionRoutes  = "4" // 401 to 404
+	intravenousRoute = "404"
+)
 
 // DashboardAggregator counts the county's records and what its visits prescribed.
 func DashboardAggregator(county protocol.Store) *dashboard.Aggregator {
@@ -128,6 +131,7 @@ func addLine(r protocol.Reader, out *dashboard.Prescribed, line *prescription.Li
 	}
 	substances := clinical.Drugs().Resolve(line.Name, m.Ingredients, m.Group)
 	out.Injection = out.Injection || injected
+	out.Infusion = out.Infusion || line.Route == intravenousRoute
 	out.Antibiotic = out.Antibiotic || m.Antibiotic != "" || antibiotics.Contains(substances...)
 	out.Steroid = out.Steroid || glucocorticoids.Contains(substances...)
 	return nil

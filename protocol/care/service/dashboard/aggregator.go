@@ -29,7 +29,8 @@ type checkpoint struct {
 	Behind bool            `json:"behind,omitzero"` // the feed had more
 	At     time.Time       `json:"at"`
 
-	Doctors protocol.Cursor `json:"doctors,omitzero"` // how far prescribing and doctors are counted
+	// Indicators is how far prescribing and doctors are counted. A new stored name has the feed counted again.
+	Indicators protocol.Cursor `json:"indicators,omitzero"`
 
 	Rest protocol.Rest `json:",unknown"`
 }
@@ -72,8 +73,8 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 			a.at, err = care.ReadOrNone[checkpoint](r, checkpointRef)
 			return err
 		})
-		if a.Prescribing != nil && a.at.Doctors < a.at.Cursor {
-			a.at.Cursor, a.at.Clock, a.at.Behind = a.at.Doctors, time.Time{}, true
+		if a.Prescribing != nil && a.at.Indicators < a.at.Cursor {
+			a.at.Cursor, a.at.Clock, a.at.Behind = a.at.Indicators, time.Time{}, true
 		}
 	}
 	for end := a.Store.Last(); err == nil && a.at.Cursor < end; {
@@ -82,7 +83,7 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 		if err == nil && (len(steps) > 0 || a.unsaved >= maxUnsaved || a.at.Behind || a.at.At.IsZero()) {
 			a.at.Behind, a.unsaved = a.at.Cursor < end, 0
 			if a.Prescribing != nil {
-				a.at.Doctors = a.at.Cursor
+				a.at.Indicators = a.at.Cursor
 			}
 			err = a.commit(ctx, steps)
 		}

@@ -134,11 +134,17 @@ func TestFindingBecomesATask(t *testing.T) {
 		}
 	}
 	nextDay(1, 0)
+	f.station.Cut()
 	nextDay(1, 1)
 	done := dashboard.Resolution{ID: id, Result: "We open earlier"}
 	f.county.Refused("not-owner", scheduler, "dashboard.resolve", done)
 	f.county.Refused("result-missing", doctor, "dashboard.resolve", dashboard.Resolution{ID: id})
-	f.county.Do(doctor, "dashboard.resolve", done)
+	if page := caretest.Show[dashboard.FindingPage](f.station, doctor, "dashboard.finding", object{"id": id}); len(page.Fields) != 1 {
+		t.Errorf("the desk shows %+v", page)
+	}
+	f.station.Do(doctor, "dashboard.resolve", done)
+	f.station.Restore()
+	f.Settle()
 	f.county.Refused("done-already", supervisor, "dashboard.resolve", done)
 	nextDay(0, 0)
 	list := caretest.Show[dashboard.FindingList](f.county, supervisor, "dashboard.findings", nil)

@@ -21,7 +21,7 @@ const (
 )
 
 // visitTopics are what the first prescribingIndicators count.
-var visitTopics = []Topic{Visit, withAntibiotic, withInjection, withSteroid}
+var visitTopics = []Topic{Visit, withAntibiotic, withInjection, withInfusion, withSteroid}
 
 // recountDoctor files a visit a second time, under its note's author.
 func (u *update) recountDoctor(id care.ID, p *Prescribed, visit *entry) error {
@@ -59,7 +59,7 @@ func (p *report) workloads(r protocol.Reader, title, path string) list.List[work
 			{Label: "医生", Value: func(w *workload) any { return care.StaffLabel(r, w.doctor) }},
 		},
 	}
-	if p.incomplete() || p.checkpoint.Doctors < p.checkpoint.Cursor {
+	if p.incomplete() || p.checkpoint.Indicators < p.checkpoint.Cursor {
 		s.Warnings = []screen.Notice{{Kind: screen.Warn, Title: "正在统计已有记录，数字还不完整"}}
 	}
 	return s
@@ -137,6 +137,7 @@ func showVisits(l *care.Look, in visitsInput) (screen.Table, error) {
 	s.Columns = append(s.Columns,
 		list.Column[workload]{Label: "就诊时间", Value: func(w *workload) any { return w.Indexed }},
 		list.Column[workload]{Label: "病历号", Value: func(w *workload) any { return care.VisitNumber(w.Ref.ID, w.Indexed) }},
-		countColumn("用抗菌药物", withAntibiotic), countColumn("注射或输液", withInjection), countColumn("用全身激素", withSteroid))
+		countColumn("用抗菌药物", withAntibiotic), countColumn("注射或输液", withInjection),
+		countColumn("静脉给药", withInfusion), countColumn("用全身激素", withSteroid))
 	return s.Show(l, in.Query)
 }

@@ -60,6 +60,9 @@ func (f *finding) mayResolve(who care.Actor) bool {
 func readFinding(r protocol.Reader, id care.ID) (finding, error) {
 	f, _, err := care.Read[finding](r, findingRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
+		if r.Site() != protocol.County {
+			return f, protocol.Refuse("not-found", "本站没有这项整改任务，请登录县平台办理")
+		}
 		err = protocol.Refuse("not-found", "没有这项整改任务")
 	}
 	return f, err
@@ -98,9 +101,6 @@ func assignFinding(d *care.Deed, in Assignment) error {
 		return err
 	}
 	id, f := d.NewID(), finding{Assignment: in, By: d.Actor.ID, At: d.Now(), State: stateOpen}
-	if _, err := care.Write(d, protocol.Draft{Ref: findingRef(id)}, &f); err != nil {
-		return err
-	}
 	task := care.Task{
 		Reason: "finding", For: ownerRole(&owner), Site: cmp.Or(place.Site, protocol.County),
 		About: findingRef(id), Path: findingPath(id), Words: in.Title + " · " + owner.Name + " · " + in.Due,
@@ -109,10 +109,14 @@ func assignFinding(d *care.Deed, in Assignment) error {
 	if place.IsCampus() && task.For != care.Doctor {
 		task.Site = protocol.County
 	}
-	if task.Site == protocol.County {
-		return task.Open(d, ownerTask(id))
+	var scopes []protocol.Scope
+	if task.Site != protocol.County {
+		scopes = append(scopes, protocol.SiteScope(task.Site))
 	}
-	return task.Open(d, ownerTask(id), protocol.SiteScope(task.Site))
+	if _, err := care.Write(d, protocol.Draft{Ref: findingRef(id), Scopes: scopes}, &f); err != nil {
+		return err
+	}
+	return task.Open(d, ownerTask(id), scopes...)
 }
 
 // Resolution is the input of dashboard.resolve.

@@ -17,7 +17,8 @@ type Prescribed struct {
 	Visit                          care.ID   // the note under which it counts; empty: none yet
 	Notes                          []care.ID // all of the visit's notes; empty: the change concerns no visit
 	Antibiotic, Injection, Steroid bool
-	Prescriptions, Medicines       int // without herbal formulas
+	Infusion                       bool // an intravenous Injection
+	Prescriptions, Medicines       int  // without herbal formulas
 }
 
 // Prescribing tells the Aggregator which notes count as visits, and what those prescribed.
@@ -30,6 +31,7 @@ type Prescribing struct {
 const (
 	withAntibiotic Topic = "visit-antibiotic"
 	withInjection  Topic = "visit-injection"
+	withInfusion   Topic = "visit-infusion"
 	withSteroid    Topic = "visit-steroid"
 	issued         Topic = "issued"
 	issuedLines    Topic = "issued-lines"
@@ -40,6 +42,7 @@ func (p *Prescribed) tallies() []tally {
 	return slices.DeleteFunc([]tally{
 		{Topic: withAntibiotic, Count: once[p.Antibiotic]},
 		{Topic: withInjection, Count: once[p.Injection]},
+		{Topic: withInfusion, Count: once[p.Infusion]},
 		{Topic: withSteroid, Count: once[p.Steroid]},
 		{Topic: issued, Count: int64(p.Prescriptions)},
 		{Topic: issuedLines, Count: int64(p.Medicines)},
@@ -110,6 +113,7 @@ var prescribingIndicators = []indicator{
 	visits,
 	shareOfVisits("抗菌药物使用率", withAntibiotic),
 	shareOfVisits("注射和输液率", withInjection),
+	shareOfVisits("静脉给药率", withInfusion),
 	shareOfVisits("全身用激素率", withSteroid),
 	{"每张处方品种数", func(t *total) figure { return perItem(float64(t.sum(issuedLines).Count), t.sum(issued).Count) }},
 	{"次均费用（元）", func(t *total) figure { return perItem(float64(t.sum(Sale).Fen)/100, t.sum(Visit).Count) }},
@@ -118,9 +122,9 @@ var prescribingIndicators = []indicator{
 // prescribingDefinitions stand under the table, on the page and in the workbook.
 var prescribingDefinitions = []string{
 	"诊疗人次只算已签名或已开出处方的病历。就诊当天采纳会诊意见或出院小结，不另算一次。",
-	"三个比率的分母是当月的诊疗人次，不含作废的就诊。分子是开了该类药的就诊，一次就诊只算一次。",
+	"各比率的分母是当月的诊疗人次，不含作废的就诊。分子是开了该类药的就诊，一次就诊只算一次。",
 	"已发药的处方，以及已签名且未作废、未退回的处方计入。退药不改变比率。",
-	"抗菌药物和糖皮质激素只算全身用药（口服、舌下、直肠、注射），不算外用和吸入。注射含皮下、皮内、肌内和静脉给药。",
+	"抗菌药物和糖皮质激素只算全身用药（口服、舌下、直肠、注射），不算外用和吸入。注射含皮下、皮内、肌内和静脉给药；静脉给药率只算静脉注射和滴注。",
 	"每张处方品种数含溶媒，不含中药饮片处方。次均费用是当月收费减退费，除以诊疗人次。",
 	"“县中心与手机端”一行含网上问诊，“全县合计”也包括这一行。",
 	"口径参照世界卫生组织的合理用药核心指标（WHO/DAP/93.1），激素比率比照计算。未与本省的考核口径核对。",
@@ -131,7 +135,7 @@ func (p *report) prescribing(r protocol.Reader, sites []protocol.Site) (grid, er
 	if p.Site == "" {
 		sites = slices.Concat([]protocol.Site{""}, sites)
 	}
-	if p.checkpoint.Doctors < p.checkpoint.Cursor { // the prescriptions have yet to be counted
+	if p.checkpoint.Indicators < p.checkpoint.Cursor { // the prescriptions have yet to be counted
 		sites = nil
 	}
 	g, err := p.bySite(r, "合理用药指标", sites, prescribingIndicators)

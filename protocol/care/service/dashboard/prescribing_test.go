@@ -56,14 +56,17 @@ func (f *fixture) ordinaryVisits() {
 func TestPrescribingIndicators(t *testing.T) {
 	f := setUp(t)
 	f.ordinaryVisits()
-	f.expect(f.overview("", "").Prescribing, "全县合计 4 25% 25% 50% 1.75 25.03", "East 4 25%", "West 无数据 无数据")
+	f.expect(f.overview("", "").Prescribing, "全县合计 4 25% 25% 25% 50% 1.75 25.03", "East 4 25%", "West 无数据 无数据")
 
 	f.put(prescription.KindStop, "a", object{"at": f.Now()})
-	f.expect(f.overview("", "v01").Prescribing, "East 4 25% 0% 25% 1.33")
+	f.expect(f.overview("", "v01").Prescribing, "East 4 25% 0% 0% 25% 1.33")
 
 	gout := protocol.Ref{Kind: chart.KindVisitNote, ID: "gout"}
 	f.station.Seed(care.RetractionRef(gout), "p1", &care.Retraction{About: gout})
-	f.expect(f.overview("", "v01").Prescribing, "East 3 33.3% 0% 0% 1.5")
+	f.expect(f.overview("", "v01").Prescribing, "East 3 33.3% 0% 0% 0% 1.5")
+
+	f.prescribe("shot", "e", "维生素B12注射液 403")
+	f.expect(f.overview("", "v01").Prescribing, "East 4 25% 25% 0% 0%")
 
 	sheets, err := table.Read(caretest.Show[care.File](f.county, supervisor, "dashboard.export", nil).Data)
 	for _, want := range []string{"抗菌药物使用率", "WHO/DAP/93.1", "含网上问诊", "当月最后记录"} {
@@ -111,7 +114,7 @@ func TestPrescribingCoversWhatAnEarlierReleaseCounted(t *testing.T) {
 	if rows := caretest.Show[dashboard.Overview](f.county, supervisor, "dashboard.overview", nil).Prescribing.Rows; rows != nil {
 		t.Errorf("rates before any prescription was read: %v", rows)
 	}
-	f.expect(f.overview("", "").Prescribing, "East 4 25% 25% 50% 1.75 25.03")
+	f.expect(f.overview("", "").Prescribing, "East 4 25% 25% 25% 50% 1.75 25.03")
 }
 
 func TestAMalformedPrescriptionDoesNotStopTheCount(t *testing.T) {

@@ -30,6 +30,13 @@ var (
 func Service() care.Service {
 	visitList := view("dashboard.visits", readers)
 	visitList.Personal = true
+	resolve, oneFinding := action("dashboard.resolve", "完成整改", ownerRoles), view("dashboard.finding", ownerRoles)
+	resolve.Place, oneFinding.Place = care.Everywhere, care.Everywhere
+	findings := kind(kindFinding, finding{},
+		protocol.Index{Name: "month", Fields: []string{"month"}, Time: "at"},
+		protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
+	// The county may escalate a finding while an offline station resolves it.
+	findings.Edits = care.MergeRules{Together: [][]string{{"state", "result", "closedBy", "closed"}}}
 	return care.Service{
 		Name: "dashboard", Title: "运营看板", Screens: screens, Chores: overdueFindings,
 		Contributes: []care.Contribution{
@@ -39,13 +46,11 @@ func Service() care.Service {
 			kind(kindTotal, total{}, protocol.Index{Name: "month", Fields: []string{"month"}}),
 			kind(kindEntry, entry{}),
 			kind(kindCheckpoint, checkpoint{}),
-			kind(kindFinding, finding{},
-				protocol.Index{Name: "month", Fields: []string{"month"}, Time: "at"},
-				protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"}),
+			findings,
 		},
 		Actions: []care.Action{
 			care.Do(action("dashboard.assign", "下达整改任务", supervisors), assignFinding),
-			care.Do(action("dashboard.resolve", "完成整改", ownerRoles), resolveFinding),
+			care.Do(resolve, resolveFinding),
 			care.Do(action("dashboard.escalate", "整改任务逾期", []care.Role{care.System}), escalateFinding),
 		},
 		Views: []care.View{
@@ -54,7 +59,7 @@ func Service() care.Service {
 			care.Show(view("dashboard.doctors", readers), showDoctors),
 			care.Show(visitList, showVisits),
 			care.Show(view("dashboard.findings", supervisors), showFindings),
-			care.Show(view("dashboard.finding", ownerRoles), showFinding),
+			care.Show(oneFinding, showFinding),
 		},
 		Pages: []care.Page{
 			{Path: "/dashboard", Channels: "portal", View: "dashboard.overview", Template: "dashboard/overview",
@@ -64,7 +69,7 @@ func Service() care.Service {
 			{Path: "/dashboard/export", Channels: "portal", View: "dashboard.export", Title: "导出月报"},
 			{Path: "/dashboard/findings", Channels: "portal", View: "dashboard.findings", Template: "dashboard/findings",
 				Title: "整改任务", Entry: &care.Entry{Group: care.MenuQuality, Icon: "list-checks", Label: "整改任务", Order: 2}},
-			{Path: "/dashboard/finding/{id}", Channels: "portal", View: "dashboard.finding", Template: "dashboard/finding",
+			{Path: "/dashboard/finding/{id}", Channels: "desk,portal", View: "dashboard.finding", Template: "dashboard/finding",
 				Title: "整改任务"},
 		},
 	}
