@@ -176,6 +176,9 @@ func TestAColleagueOfAnotherPlaceJudgesWithoutNamesAndTheDoctorAnswers(t *testin
 	if got := reviews(county)[note]; got.State != Answered || got.Answer != "已补充" {
 		t.Errorf("the county has %+v", got)
 	}
+	if rows := caretest.Show[QualityPage](county, supervisor, "record.quality", nil).Findings.Rows; len(rows) != 1 || rows[0].Cells[2].Text != "已补充" {
+		t.Errorf("the supervisor reads %+v", rows)
+	}
 }
 
 func tasked(s *caretest.Site, id care.ID) (open bool) {

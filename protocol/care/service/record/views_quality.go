@@ -12,14 +12,14 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
-// QualityPage is what the drawing showed in a period: by doctor, and by what is missing most.
-type QualityPage struct{ Doctors, Points screen.Table }
+// QualityPage is what the drawing showed in a period: by doctor, by what is missing most, and the findings with their answers.
+type QualityPage struct{ Doctors, Points, Findings screen.Table }
 
 // tally is one doctor's.
 type tally struct{ notes, drawn, waits, good, wanting, late int }
 
 func figures() care.View {
-	v := care.View{Name: "record.quality", Roles: []care.Role{care.Supervisor}, Purpose: care.ForCare, Place: care.InCounty}
+	v := care.View{Name: "record.quality", Roles: []care.Role{care.Supervisor}, Purpose: care.ForCare, Place: care.InCounty, Personal: true}
 	return care.Show(v, func(l *care.Look, in list.Sampled) (out QualityPage, _ error) {
 		period, month, err := in.Period(l.Now())
 		if err != nil {
@@ -42,14 +42,36 @@ func figures() care.View {
 				return list.Values{Cells: []any{name, t.notes, t.drawn, t.waits, t.good, t.wanting, t.late}}, err
 			}),
 		}.Show(l, in.Query)
+		if err != nil {
+			return out, err
+		}
 		out.Points = screen.Table{Caption: "常见缺陷", Columns: []screen.Column{{Label: "要求"}, {Label: "缺陷病历数", Numeric: true}}}
 		for _, p := range points {
 			if n := missing[p.name]; n > 0 {
 				out.Points.Rows = append(out.Points.Rows, screen.Row{Cells: []screen.Cell{{Text: p.asks}, {Text: fmt.Sprint(n)}}})
 			}
 		}
+		out.Findings, err = reviewFindings(l, period, in.Month).Show(l, in.Query)
 		return out, err
 	})
+}
+
+func reviewFindings(l *care.Look, period protocol.Query, month string) list.List[list.Values] {
+	q := protocol.Query{Kind: KindReview, Index: "all", From: period.From, To: period.To, Latest: true}
+	return list.List[list.Values]{
+		Name:    "findings",
+		Title:   "整改情况",
+		Empty:   "没有需要整改的病历",
+		Path:    "/record/quality",
+		Filters: []screen.Field{{Name: "month", Value: month}},
+		Person:  (*list.Values).Patient,
+		Columns: list.Positional([]string{"医生", "整改意见", "答复"}),
+		Rows: list.From(l, q, func(f care.Found[Review]) (list.Values, bool) {
+			v := &f.Value
+			row := list.Values{Person: v.Person, Cells: []any{care.StaffLabel(l, v.By), v.Words, v.Answer}}
+			return row, v.State == Wanting || v.State == Answered
+		}),
+	}
 }
 
 func tallies(r protocol.Reader, period protocol.Query) (by map[care.ID]*tally, missing map[string]int, err error) {
