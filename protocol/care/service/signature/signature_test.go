@@ -436,8 +436,12 @@ func TestNothingOfASignatureCanBeChanged(t *testing.T) {
 // states counts the keys by what the officer's page says of them.
 func states(s *scene) map[string]int {
 	out := map[string]int{}
-	for _, row := range caretest.Show[KeysPage](s.county, officer, "signature.keys", nil).All.Rows {
-		out[row.Cells[2].Mark.Text]++
+	for i, row := range caretest.Show[KeysPage](s.county, officer, "signature.keys", nil).All.Rows {
+		state := row.Cells[2].Mark.Text
+		if state == "待安全管理员核准" && out[state] != i {
+			state = "a request below a decided key"
+		}
+		out[state]++
 	}
 	return out
 }

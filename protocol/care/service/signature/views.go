@@ -94,7 +94,7 @@ func markOf(k *Key, now time.Time) screen.Mark {
 }
 
 // KeysPage is all keys, those that wait first.
-type KeysPage struct{ Waiting, All screen.Table }
+type KeysPage struct{ All screen.Table }
 
 func keys() care.View {
 	return care.Show(care.View{Name: "signature.keys", Reads: 5, Roles: []care.Role{care.Security, care.Auditor}, Purpose: care.ForOperations, Place: care.InCounty},
@@ -107,13 +107,12 @@ func keys() care.View {
 				id := k.Value.Holder
 				return screen.Cell{Text: care.StaffLabel(l, id), Note: string(id), Href: "/signature/key/" + string(k.Ref.ID)}
 			}}
-			every := keyList("全部签名证书", "/signature/keys", all, l.Now())
+			waits := func(k keyRow) bool { return k.Value.State == Asked }
+			waiting := slices.DeleteFunc(slices.Clone(all), func(k keyRow) bool { return !waits(k) })
+			every := keyList("全部签名证书", "/signature/keys", append(waiting, slices.DeleteFunc(all, waits)...), l.Now())
 			every.Columns = slices.Insert(every.Columns, 0, holder)
-			waiting := every
-			waiting.Name, waiting.Title, waiting.Empty, waiting.Hint = "waiting", "等待核准", "没有等待核准的申请", ""
-			waiting.Keep = func(k *keyRow) bool { return k.Value.State == Asked }
-			tables, err := list.ShowAll(l, in, waiting.Show, every.Show)
-			return KeysPage{Waiting: tables[0], All: tables[1]}, err
+			page.All, err = every.Show(l, in)
+			return page, err
 		})
 }
 
