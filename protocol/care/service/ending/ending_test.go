@@ -35,6 +35,30 @@ func TestAMoveIsRecordedOfflineAndTakenBack(t *testing.T) {
 	}
 }
 
+func TestATransferAsksASupervisorToHandWorkOver(t *testing.T) {
+	draft := care.Commitments{
+		Kind:    care.KindResident,
+		Label:   "处方",
+		OfStaff: func(protocol.Reader, care.Ending) ([]care.ID, error) { return []care.ID{"a", "b"}, nil },
+		Open: func(protocol.Reader, care.ID) (*care.Commitment, error) {
+			return &care.Commitment{Staff: "vd01", Settle: func(care.Ending) care.Settlement { return care.Settlement{To: care.Doctor} }}, nil
+		},
+	}
+	w := caretest.New(t, caretest.People(), Service([]care.Service{{Contributes: []care.Contribution{draft}}}))
+	w.County().Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "青石村卫生站"})
+	for _, at := range []care.ID{"v01", "v01", "v02", "v02"} {
+		w.County().Seed(care.StaffRef("vd01"), "", &care.StaffMember{Name: "李示例", Roles: care.Roles(care.Doctor), Organisation: at})
+		w.Settle()
+	}
+	w.County().Look(func(r protocol.Reader) error {
+		open, err := transferTask.List(r, "")
+		if len(open) != 1 || open[0].Value.Subject != "李示例 · 青石村卫生站 · 处方 2" {
+			t.Errorf("the supervisors' tasks are %+v", open)
+		}
+		return err
+	})
+}
+
 func TestTheLaterMoveWinsAMerge(t *testing.T) {
 	at := time.Date(2030, 1, 7, 8, 0, 0, 0, time.UTC)
 	out, err := protocol.Encode(&care.MoveOut{Out: true, At: at})

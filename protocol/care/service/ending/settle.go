@@ -54,10 +54,14 @@ func StepRef(about protocol.Ref) protocol.Ref {
 func taskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: id} }
 
 type settleInput struct {
-	About protocol.Ref `json:"about"`
+	About    protocol.Ref `json:"about"`
+	Transfer string       `json:"transfer,omitempty"` // describes the transfer of the member of staff whom About names
 }
 
 func (g *registry) settle(d *care.Deed, in settleInput) error {
+	if in.Transfer != "" {
+		return openTransferTask(d, in)
+	}
 	work, err := g.due(d, in.About)
 	if work == nil || err != nil {
 		return err

@@ -44,7 +44,7 @@ func (s *sweep) check(about protocol.Ref) {
 	if s.key != "" { // a reaction that is tried again lists fewer, so the place in the list is no key
 		q.Key = "ending:" + digest(s.key+about.String())
 	}
-	q.Input, s.err = protocol.Encode(settleInput{about})
+	q.Input, s.err = protocol.Encode(settleInput{About: about})
 	s.out = append(s.out, q)
 }
 
@@ -146,6 +146,7 @@ func (g *registry) react(r protocol.Reader, c protocol.Change) ([]care.Request, 
 			s.patient(w.Subject)
 		case w.Ref.Kind == care.KindStaff:
 			s.staff(w.Ref.ID)
+			s.transfer(w.Ref.ID, c.Position)
 		case w.Ref.Kind == care.KindTask:
 			s.task(w.Ref)
 		default:
