@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/codec/htmlform"
+	"xiangyi/protocol/codec/normal"
 	"xiangyi/protocol/internal/merge"
 )
 
@@ -151,6 +153,9 @@ func (e *edit) merge(form *htmlform.Form, opened url.Values, rules care.MergeRul
 		if present.Has(name) || opened.Has(name) {
 			sent[name] = values
 		}
+		if sameAmount(values, present[name]) {
+			sent[name] = present[name]
+		}
 	}
 	rules.Together = append([][]string{tableFields(form, sent, present)}, rules.Together...)
 	ours, theirs := mergeable(form, digestsOf(form, sent)), mergeable(form, digestsOf(form, present))
@@ -173,6 +178,18 @@ func (e *edit) merge(form *htmlform.Form, opened url.Values, rules care.MergeRul
 		e.contested = append(e.contested, no.OnField(name))
 	}
 }
+
+// sameAmount reports whether two fields hold one number, with different zeros after the point. Leading zeros and other
+// forms count as different, since a code may look like a number.
+func sameAmount(a, b []string) bool {
+	if len(a) != 1 || len(b) != 1 {
+		return false
+	}
+	x, y := amountForm.FindStringSubmatch(normal.Text(a[0])), amountForm.FindStringSubmatch(normal.Text(b[0]))
+	return x != nil && y != nil && x[1] == y[1] && x[2] == y[2]
+}
+
+var amountForm = regexp.MustCompile(`^(\d+)(?:\.(\d*?)0*)?$`)
 
 // tableFields lists the columns of a form that has rows. They merge as one, since only their order ties a row together.
 func tableFields(form *htmlform.Form, sent, present url.Values) (columns []string) {

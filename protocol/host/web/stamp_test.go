@@ -165,6 +165,16 @@ func TestContestedFieldShowsBothValuesAndTheAuthor(t *testing.T) {
 	p.want("3.00", "含皮试液")
 }
 
+func TestAnotherSpellingOfOneAmountIsNoContest(t *testing.T) {
+	for typed, status := range map[string]int{"8": http.StatusSeeOther, "8.0": http.StatusSeeOther, "80": http.StatusConflict} {
+		p := openPriceList(t)
+		stale := p.tab("price", typed)
+		p.colleagueSets("8", "次")
+		p.save(stale, status)
+		p.want("8.00", "")
+	}
+}
+
 func TestFieldsThatBelongTogetherAreNotMixed(t *testing.T) {
 	p := openPriceList(t)
 	stale := p.tab("price", "3")
