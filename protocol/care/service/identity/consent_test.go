@@ -416,10 +416,13 @@ func TestASupervisorRewritesAConsentForm(t *testing.T) {
 	was := read(care.ConsentHealth)
 	w.County().Do(supervisor, "identity.rewrite-form", sent(care.ConsentHealth, "lead.zh", "说得更清楚"))
 	w.County().Do(supervisor, "identity.rewrite-form", sent(care.ConsentNotice, "anew", "yes"))
-	refused("version-old", "lead.zh", "同一天再改")
+	w.County().Do(supervisor, "identity.rewrite-form", sent(care.ConsentHealth, "lead.zh", "同一天再改"))
 	w.Settle()
 	now := read(care.ConsentHealth)
-	if now.Lead.Zh != "说得更清楚" || !slices.Equal(now.Points, was.Points) || !slices.Equal(now.Stays, was.Stays) || now.Version <= was.Version || now.Review <= was.Review {
+	if now.Version != now.Reviewed+".02" {
+		t.Errorf("the day's second version is %s", now.Version)
+	}
+	if now.Lead.Zh != "同一天再改" || !slices.Equal(now.Points, was.Points) || !slices.Equal(now.Stays, was.Stays) || now.Version <= was.Version || now.Review <= was.Review {
 		t.Errorf("the text became %+v, it was %+v", now, was)
 	}
 	if !consented(t, v01, who.Actor.ID, care.ConsentHealth) || consented(t, v01, who.Actor.ID, care.ConsentNotice) {

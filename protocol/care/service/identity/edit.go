@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/residentlist"
 	"xiangyi/protocol/codec/normal"
 )
 
@@ -23,6 +24,7 @@ type Correction struct {
 	Address   string  `json:"address,omitzero"`
 
 	Occupation string `json:"occupation,omitzero"` // empty: it stays
+	ListedDetails
 
 	// The document stays unless one of these is given.
 	Type       string `json:"type,omitzero"`
@@ -92,7 +94,15 @@ func edit() care.Action {
 		}
 		p.Household, p.Group, p.Address = normal.Text(in.Household), normal.Text(in.Group), strings.TrimSpace(in.Address)
 		p.Occupation = cmp.Or(in.Occupation, p.Occupation)
-		return putWithPhone(d, in.Person, &p, in.Phone, doc)
+		changed, err := in.changes(&p)
+		if err != nil {
+			return err
+		}
+		residentlist.Apply(&p, changed)
+		if err := putWithPhone(d, in.Person, &p, in.Phone, doc); err != nil {
+			return err
+		}
+		return correctLinked(d, in.Person, changed)
 	})
 }
 

@@ -35,7 +35,7 @@ type Point struct {
 // the purpose; its history keeps every text that was ever shown.
 type ConsentForm struct {
 	Purpose  care.ConsentPurpose `json:"purpose"`
-	Version  string              `json:"version"`        // yyyy-mm-dd
+	Version  string              `json:"version"`        // yyyy-mm-dd, or yyyy-mm-dd.02
 	Since    string              `json:"since,omitzero"` // version from which on a yes counts; empty: any. A text that asks for more, or for another purpose, names itself
 	Title    Text                `json:"title"`
 	Lead     Text                `json:"lead"`   // one sentence

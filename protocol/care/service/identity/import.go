@@ -303,7 +303,7 @@ func importBeforeConsent(r protocol.Reader, c *protocol.Change, person care.ID) 
 	return care.ImportAwaitsConsent(r, person)
 }
 
-// listedFacts are the rows of the registration page that only an import fills.
+// listedFacts are the rows of the registration page that registering leaves empty.
 func listedFacts(p *care.Person) []screen.SummaryRow {
 	rows := []screen.SummaryRow{
 		{Key: "健康档案编号", Value: p.RecordNumber, Recorded: true},

@@ -3,6 +3,7 @@ package identity
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -25,7 +26,17 @@ type Rewritten struct {
 	Anew    bool                `json:"anew"` // it asks for more than before
 }
 
-// rewrite publishes the next version of a text. Its name is the day, so that everybody can tell which is newer.
+// nextVersion is the day, and from the day's second version on also a number. Versions compare as texts.
+func nextVersion(day, last string) string {
+	number, sameDay := strings.CutPrefix(last, day)
+	if !sameDay {
+		return day
+	}
+	n, _ := strconv.Atoi(strings.TrimPrefix(number, ".")) // the first has none
+	return fmt.Sprintf("%s.%02d", day, max(n, 1)+1)
+}
+
+// rewrite publishes the next version of a text.
 func rewrite() care.Action {
 	return care.Do(care.Action{
 		Name: "identity.rewrite-form", Title: "修改告知书", Roles: []care.Role{care.Supervisor},
@@ -40,9 +51,10 @@ func rewrite() care.Action {
 		}
 		next := was
 		today := d.Now().In(care.Zone)
-		next.Version, next.Reviewed, next.Review = today.Format(time.DateOnly), today.Format(time.DateOnly), today.AddDate(1, 0, 0).Format(time.DateOnly)
+		next.Reviewed, next.Review = today.Format(time.DateOnly), today.AddDate(1, 0, 0).Format(time.DateOnly)
+		next.Version = nextVersion(next.Reviewed, was.Version)
 		if next.Version <= was.Version {
-			return protocol.Refuse("version-old", "今天已经发布过一版，请明天再改")
+			return protocol.Refuse("version-old", "版本号要比现在的新")
 		}
 		if in.Anew {
 			next.Since = next.Version

@@ -34,7 +34,7 @@ func editForm() care.View {
 		typed.Occupation = p.Occupation
 		out := EditPage{Head: HeadOf(in.Person, &p, l), tab: registrationTab, Form: Form{
 			Action: "/do/identity.edit",
-			Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: back}},
+			Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "listed", Value: "true"}, {Name: "next", Value: back}},
 			Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
 		}}
 		for _, f := range typed.fields() {
@@ -42,6 +42,7 @@ func editForm() care.View {
 				out.Form.Fields = append(out.Form.Fields, f)
 			}
 		}
+		out.Form.Fields = append(out.Form.Fields, listedFields(&p)...)
 		if p.SeenOnCard() {
 			out.Form.Note = &screen.Notice{Kind: screen.Info, Text: "姓名、性别和出生日期取自身份证，如需更正请重新读卡"}
 			return out, nil
