@@ -30,12 +30,12 @@ func TestDoctorsAndVisitsAddUpToTheRates(t *testing.T) {
 	}
 	rates := f.overview("", "").Prescribing
 	doctors := f.follow("dashboard.doctors", "")
-	f.expect(doctors, "East The doctor 2 50.0% 50.0% 100.0% 3", "East  2 0.0% 0.0% 0.0% 1")
+	f.expect(doctors, "East The doctor 2 50.0% 50.0% 50.0% 100.0% 3", "East  2 0.0% 0.0% 0.0% 0.0% 1")
 	if got := doctors.Controls.Totals[1].Value; got != rates.Rows[0].Cells[1].Text {
 		t.Errorf("the doctors have %s visits", got)
 	}
 	for want, cells := range map[string][]screen.Cell{
-		"4112": rates.Rows[0].Cells[1:5], "0000": rates.Rows[len(rates.Rows)-1].Cells[1:5], "2112": doctors.Rows[1].Cells[2:6],
+		"41112": rates.Rows[0].Cells[1:6], "00000": rates.Rows[len(rates.Rows)-1].Cells[1:6], "21112": doctors.Rows[1].Cells[2:7],
 	} {
 		got := ""
 		for _, c := range cells {

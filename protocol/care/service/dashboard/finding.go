@@ -10,6 +10,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/internal/merge"
 )
 
 const (
@@ -44,6 +45,15 @@ type finding struct {
 	Closed    time.Time     `json:"closed,omitzero"`
 	Rest      protocol.Rest `json:",unknown"`
 }
+
+// mergeFindings joins the county's escalation with an offline station's result. A supervisor chooses between two results.
+var mergeFindings = merge.Decoded(func(x, y *finding) (*finding, bool) {
+	if x.State == stateOpen {
+		x, y = y, x
+	}
+	x.Escalated = x.Escalated || y.Escalated
+	return x, y.State == stateOpen
+})
 
 func findingRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: kindFinding, ID: id} }
 func findingPath(id care.ID) string      { return "/dashboard/finding/" + string(id) }

@@ -35,8 +35,7 @@ func Service() care.Service {
 	findings := kind(kindFinding, finding{},
 		protocol.Index{Name: "month", Fields: []string{"month"}, Time: "at"},
 		protocol.Index{Name: "state", Fields: []string{"state"}, Time: "due"})
-	// The county may escalate a finding while an offline station resolves it.
-	findings.Edits = care.MergeRules{Together: [][]string{{"state", "result", "closedBy", "closed"}}}
+	findings.Merge = mergeFindings
 	return care.Service{
 		Name: "dashboard", Title: "运营看板", Screens: screens, Chores: overdueFindings,
 		Contributes: []care.Contribution{
