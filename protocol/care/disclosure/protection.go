@@ -19,6 +19,13 @@ func isProtected(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	if ref.IsZero() {
 		return false, nil
 	}
+	announced, err := ProtectionAnnounced(r, ref)
+	if err != nil {
+		return false, err
+	}
+	if announced {
+		return true, nil
+	}
 	for _, kind := range append([]protocol.Kind{ref.Kind}, partKinds[ref.Kind]...) {
 		rec, err := r.Get(protocol.Ref{Kind: kind, ID: ref.ID})
 		if errors.Is(err, protocol.ErrNotFound) {

@@ -4,6 +4,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -27,6 +28,13 @@ func Affected(w *protocol.Write) (id care.ID, others bool) {
 // Withheld reports whether special protection keeps a prescription and its dispensing out of every export. That includes
 // a visit that was corrected to a protected diagnosis after signing. It is false if the prescription is not there.
 func Withheld(r protocol.Reader, id care.ID) (bool, error) {
+	announced, err := disclosure.ProtectionAnnounced(care.Unmasked(r), rx.Ref(id))
+	if err != nil {
+		return false, err
+	}
+	if announced {
+		return true, nil
+	}
 	return rx.Withheld(r, id)
 }
 

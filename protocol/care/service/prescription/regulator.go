@@ -27,7 +27,7 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 		if inSpan := !v.At.Before(from) && v.At.Before(to); f.Conflicted() && !inSpan {
 			continue // each head is indexed, and the row belongs to the day of the one that counts
 		}
-		withheld, err := rx.Withheld(r, id)
+		withheld, err := Withheld(r, id)
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +87,7 @@ func used(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 		if err != nil {
 			return nil, err
 		}
-		withheld, err := rx.Withheld(r, f.Value.Prescription)
+		withheld, err := Withheld(r, f.Value.Prescription)
 		if err != nil {
 			return nil, err
 		}

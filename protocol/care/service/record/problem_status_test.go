@@ -116,3 +116,35 @@ func TestANotesMarkOutlastsTheCureOfARealEpisode(t *testing.T) {
 		t.Errorf("the summary lists %+v", list)
 	}
 }
+
+func TestNoteIsNotDeliveredWhileItsErrorMarkWaits(t *testing.T) {
+	w := caretest.New(t, people(), Service(), care.Service{Name: "receipts", Kinds: []care.Kind{care.DeliveryKind}})
+	v01 := w.Station("v01")
+	v01.Do(care.Machine("setup"), "people.settle", nil)
+	id := noteWith(w, v01, twoDiagnoses)
+	acknowledge := func(receipt care.ID) {
+		w.Advance(time.Second)
+		d := care.Delivery{Source: protectionOf(v01, id).Revision, About: Ref(id), State: care.DeliveryAcknowledged, At: w.Now()}
+		v01.Seed(protocol.Ref{Kind: care.KindDelivery, ID: receipt}, granny, &d)
+	}
+	check := func(want protocol.Level) {
+		t.Helper()
+		w.Settle()
+		got := caretest.Show[NotePage](v01, doctor, "record.note", noteInput{id}).Receipt.Level
+		if got != screen.Level(want)+screen.SavedHere {
+			t.Errorf("the receipt is %v, want the level %v", got, want)
+		}
+	}
+	acknowledge("first")
+	check(protocol.Delivered)
+	v01.Cut()
+	v01.Do(doctor, "record.mark-problem", problemInput{id, "2型糖尿病", problemResolved}) // not in the document
+	check(protocol.Delivered)
+	w.Advance(time.Second)
+	v01.Do(doctor, "record.mark-problem", problemInput{id, "2型糖尿病", problemInError})
+	check(protocol.SavedHere)
+	v01.Restore()
+	check(protocol.HeldBy)
+	acknowledge("replacement")
+	check(protocol.Delivered)
+}

@@ -10,12 +10,13 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/clinical"
+	"xiangyi/protocol/internal/merge"
 )
 
 // KindProtection is the kind of clinicians' decisions on whether a note is specially protected. They are append-only.
 const KindProtection protocol.Kind = "note-protection"
 
-// Protection is one such decision.
+// Protection is one such decision. One without a Note only announces a protection: see withAnnouncement.
 type Protection struct {
 	Note      care.ID       `json:"note"`
 	Protected bool          `json:"protected"`
@@ -30,7 +31,7 @@ func withProtection(s care.Service) care.Service {
 	s.Kinds = append(s.Kinds, care.Kind{Record: Protection{}, Decider: care.Supervisor, KindSpec: protocol.KindSpec{
 		Kind: KindProtection, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
 		Indexes: []protocol.Index{{Name: "note", Fields: []string{"note"}, Time: "at"}, {Name: "all", Time: "at"}},
-	}})
+	}, Merge: merge.Latest("at")}) // only an announcement is written twice
 	s.Actions = append(s.Actions,
 		decideProtection("record.protect", "设为特别保护", true), decideProtection("record.release", "解除特别保护", false))
 	s.Views = append(s.Views, protectionView(), withheldView())
@@ -42,7 +43,7 @@ func withProtection(s care.Service) care.Service {
 		View: "record.withheld", Template: "record/withheld",
 		Entry: &care.Entry{Group: care.MenuPatients, Icon: "shield-check", Label: "暂不上传的病历", Order: 72},
 	})
-	return s
+	return withAnnouncement(s)
 }
 
 const protectionPath = "/record/protection/"

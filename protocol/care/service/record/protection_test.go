@@ -99,3 +99,26 @@ func TestWithheldNotesAreListedWithoutConsent(t *testing.T) {
 		t.Errorf("%d notes are listed", len(rows))
 	}
 }
+
+func TestLaterProtectionIsAnnouncedInTheUrgentLane(t *testing.T) {
+	w, v01 := village(t)
+	v01.Cut()
+	id := v01.Do(doctor, "record.write", cough()).About.ID
+	v01.Do(doctor, "record.protect", ProtectionInput{id, protectionOf(v01, id).Revision, ""})
+	w.Settle()
+	var lanes []protocol.Lane
+	for _, c := range v01.Changes() {
+		if c.Action == announceProtection {
+			lanes = append(lanes, c.Lane)
+		}
+	}
+	if len(lanes) != 1 || lanes[0] != protocol.Urgent {
+		t.Errorf("announced in the lanes %v", lanes)
+	}
+	v01.Restore()
+	w.Settle()
+	audit := caretest.Show[WithheldPage](w.County(), caretest.Staff("m1", care.Supervisor), "record.withheld", nil)
+	if len(audit.Decisions.Rows) != 1 {
+		t.Errorf("the supervisor sees %+v", audit.Decisions.Rows)
+	}
+}

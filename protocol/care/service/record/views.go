@@ -230,7 +230,7 @@ func notePage(l *care.Look, in noteInput) (NotePage, error) {
 		}
 	}
 	l.Saw(n.Person, 1)
-	level, err := care.LevelOf(l, &rec)
+	level, err := noteLevel(l, &rec)
 	if err != nil {
 		return NotePage{}, err
 	}

@@ -100,6 +100,7 @@ func decisionList(r protocol.Reader, path, index string, match ...string) list.L
 		Title:   "特别保护复核记录",
 		Path:    path,
 		History: true,
+		Keep:    func(f *row) bool { return f.Value.Note != "" },
 		Rows:    care.Each[Protection](r, protocol.Query{Kind: KindProtection, Index: index, Match: match, Latest: true}),
 		Columns: []list.Column[row]{
 			{Label: "时间", Value: func(f *row) any { return f.Value.At }},

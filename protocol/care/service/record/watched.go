@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/disclosure"
 )
 
 // watched tells those who watch over the county what was treated, and that notes were written: by whom and when, not about
@@ -18,7 +19,11 @@ func watched(r protocol.Reader, from, to time.Time) ([]care.Account, error) {
 			return nil, err
 		}
 		n := &f.Value
-		if care.Locked(&f.Record) {
+		announced, err := disclosure.ProtectionAnnounced(r, f.Ref)
+		if err != nil {
+			return nil, err
+		}
+		if announced || care.Locked(&f.Record) {
 			continue
 		}
 		first := "否"
