@@ -15,7 +15,7 @@ import (
 
 func (n *Node) pushers() (out []*regulator.Pusher) {
 	for _, p := range n.Pushes {
-		out = append(out, &regulator.Pusher{Push: p, Engine: n.local, Now: n.Now, Dir: n.Dir, Unsynced: n.unsynced})
+		out = append(out, &regulator.Pusher{Push: p, Engine: n.local, Store: n.ledger, Now: n.Now, Dir: n.Dir, Unsynced: n.unsynced})
 	}
 	return out
 }
@@ -24,7 +24,7 @@ func (n *Node) pushers() (out []*regulator.Pusher) {
 func (n *Node) schedulePushes(ctx context.Context) {
 	var work sync.WaitGroup
 	for _, p := range n.pushers() {
-		work.Go(func() { p.Schedule(ctx, n.ledger, n.Log) })
+		work.Go(func() { p.Schedule(ctx, n.Log) })
 	}
 	work.Wait()
 }

@@ -52,6 +52,7 @@ func (p Push) Name() string { return "push." + p.Subscriber }
 type Pusher struct {
 	Push
 	Engine   Door
+	Store    protocol.Store
 	Now      func() time.Time
 	Dir      string // as in Config
 	Unsynced subscribers.Unsynced
@@ -73,7 +74,7 @@ func (p *Pusher) Letter(r protocol.Reader, it connect.Item) (connect.Letter, err
 	if err != nil || record.Head().Rev != it.Rev {
 		return nil, err
 	}
-	l := &letter{pusher: p, rev: it.Rev}
+	l := &letter{pusher: p, ref: it.Ref, rev: it.Rev}
 	if err := protocol.Decode(record.Head().Value, &l.batch); err != nil {
 		return nil, err
 	}
@@ -115,6 +116,7 @@ type Upload struct {
 type letter struct {
 	pusher *Pusher
 	batch  subscribers.Batch
+	ref    protocol.Ref
 	rev    protocol.Rev
 }
 
@@ -137,6 +139,11 @@ func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 		return connect.Answer{}, errors.Join(connect.ErrLater, err)
 	}
 	defer s.file.Close()
+	if b.Digest != "" && b.Digest != s.sum() {
+		// The nightly comparison takes the digest for what the receiver holds. The batch's next revision carries these rows.
+		b.Digest = s.sum()
+		return connect.Answer{}, errors.Join(connect.ErrLater, p.requeue(ctx, l.ref, l.rev, &b))
+	}
 	unsynced := append([]protocol.Site{}, b.Unsynced...)
 	return p.post(ctx, s, &Upload{p.County, b.Class, s.Title, b.From, b.Until, b.Final, s.Columns, nil, l.rev.String(), s.count, unsynced})
 }

@@ -75,7 +75,7 @@ func (r *receiver) at(now string, status int, body string) string {
 func pushing(t *testing.T, table regulator.Timetable, options ...func(*regulator.Pusher)) (*caretest.Site, *receiver) {
 	_, _, certificate := identity(t)
 	c, r := province(t, certificate), &receiver{}
-	p := &regulator.Pusher{Engine: c.Engine, Now: r.clock,
+	p := &regulator.Pusher{Engine: c.Engine, Store: c.Model, Now: r.clock,
 		Push: regulator.Push{Subscriber: "province", County: "990101", URL: "https://regulator.invalid/in", Road: r, Timetable: table}}
 	for _, set := range options {
 		set(p)
@@ -86,7 +86,7 @@ func pushing(t *testing.T, table regulator.Timetable, options ...func(*regulator
 	quiet := slog.New(slog.DiscardHandler)
 	loop := &connect.Loop{Connector: p, Partner: care.SubscriberPartner("province"), Engine: c.Engine, Store: c.Model, Now: time.Now, Log: quiet}
 	go func() { _ = loop.Run(t.Context()) }()
-	go p.Schedule(t.Context(), c.Model, quiet)
+	go p.Schedule(t.Context(), quiet)
 	return c, r
 }
 

@@ -2,7 +2,6 @@ package regulator
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -11,15 +10,34 @@ import (
 	"xiangyi/protocol/care/service/subscribers"
 )
 
-// recheckDays is how long a period is compared every night, and how often after that.
-const recheckDays = 31
+// A period is compared every night for a month, then monthly until it is a year old, and quarterly after that.
+const (
+	monthDays   = 31
+	quarterDays = 3 * monthDays
+	yearDays    = 366
+)
 
-// recheck queues the last year's periods that have changed since they were queued. Comparing rows finds every
+func dueForComparison(ageDays int) bool {
+	if ageDays > yearDays {
+		return ageDays%quarterDays == 0
+	}
+	return ageDays <= monthDays || ageDays%monthDays == 0
+}
+
+// retentionOf is how long the records of a class are kept. Their lawful destruction must not correct a period.
+func retentionOf(class string) protocol.Retention {
+	if class == "satisfaction" {
+		return protocol.RetainOperational
+	}
+	return protocol.RetainClinical
+}
+
+// recheck queues the periods that have changed since they were queued. Comparing rows finds every
 // cause of a change, such as a late station, a return or a correction, without a rule for each.
-func (p *Pusher) recheck(ctx context.Context, store protocol.Store) error {
+func (p *Pusher) recheck(ctx context.Context) error {
 	var batches []care.Found[subscribers.Batch]
 	q := protocol.Query{Kind: subscribers.KindBatch, Index: "subscriber", Match: []string{p.Subscriber}}
-	if err := store.View(ctx, func(r protocol.Reader) (err error) {
+	if err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
 		batches, err = care.All[subscribers.Batch](r, q)
 		return err
 	}); err != nil {
@@ -29,23 +47,39 @@ func (p *Pusher) recheck(ctx context.Context, store protocol.Store) error {
 		b := queued.Value
 		until, _ := time.ParseInLocation(time.DateOnly, b.Until, care.Zone) // due has written it
 		age := int(p.Now().Sub(until).Hours() / 24)
-		if b.Digest == "" || age > 366 {
+		from, _ := time.ParseInLocation(time.DateOnly, b.From, care.Zone)
+		expired := !p.Now().Before(retentionOf(b.Class).KeptUntil(from))
+		if b.Digest == "" || expired || age > yearDays && !dueForComparison(age) {
 			continue
 		}
-		if err := p.describe(ctx, &b, age <= recheckDays || age%recheckDays == 0); err != nil {
+		if err := p.describe(ctx, &b, dueForComparison(age)); err != nil {
 			return err
 		}
 		if b.Digest == queued.Value.Digest && slices.Equal(b.Unsynced, queued.Value.Unsynced) {
 			continue
 		}
-		if _, err := store.Do(ctx, progress, func(tx protocol.Tx) error {
-			_, err := care.Write(tx, protocol.Draft{Ref: queued.Ref}, &b)
-			return err
-		}); err != nil {
+		if err := p.requeue(ctx, queued.Ref, queued.Head().Rev, &b); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// requeue writes a batch again, so that it is pushed anew. It leaves one alone that has changed since it was read,
+// which is queued already.
+func (p *Pusher) requeue(ctx context.Context, ref protocol.Ref, read protocol.Rev, b *subscribers.Batch) error {
+	_, err := p.Store.Do(ctx, progress, func(tx protocol.Tx) error {
+		heads, err := tx.Heads(ref)
+		if err != nil {
+			return err
+		}
+		if heads[0] != read {
+			return nil
+		}
+		_, err = care.Write(tx, protocol.Draft{Ref: ref}, b)
+		return err
+	})
+	return err
 }
 
 // describe renews a batch's stations and, if they have changed or read is set, its digest.
@@ -69,7 +103,7 @@ func (p *Pusher) describe(ctx context.Context, b *subscribers.Batch, read bool) 
 		return err
 	}
 	if !s.Current {
-		b.Digest = fmt.Sprintf("%x", s.digest.Sum(nil))
+		b.Digest = s.sum()
 	}
 	return s.file.Close()
 }

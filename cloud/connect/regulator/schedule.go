@@ -57,11 +57,11 @@ func (t Timetable) period(from string, final bool) (end, due time.Time, err erro
 
 // Schedule writes the batches that fall due, until the context ends. It runs on the leader, and makes up for what was
 // missed.
-func (p *Pusher) Schedule(ctx context.Context, store protocol.Store, log *slog.Logger) {
+func (p *Pusher) Schedule(ctx context.Context, log *slog.Logger) {
 	for said, checked := "", ""; ; {
-		err := p.catchUp(ctx, store)
+		err := p.catchUp(ctx)
 		if today := p.Now().In(care.Zone).Format(time.DateOnly); err == nil && checked != today {
-			if err = p.recheck(ctx, store); err == nil {
+			if err = p.recheck(ctx); err == nil {
 				checked = today
 			}
 		}
@@ -79,11 +79,11 @@ var errNothingDue = errors.New("nothing is due")
 
 var progress = protocol.Order{Actor: care.Machine("connect"), Action: "engine.progress", Purpose: care.ForOperations, Lane: protocol.Administrative}
 
-func (p *Pusher) catchUp(ctx context.Context, store protocol.Store) error {
+func (p *Pusher) catchUp(ctx context.Context) error {
 	for {
 		var due []subscribers.Batch
 		var next subscribers.Schedule
-		err := store.View(ctx, func(r protocol.Reader) (err error) {
+		err := p.Store.View(ctx, func(r protocol.Reader) (err error) {
 			due, next, err = p.due(r)
 			return err
 		})
@@ -98,7 +98,7 @@ func (p *Pusher) catchUp(ctx context.Context, store protocol.Store) error {
 				return err
 			}
 		}
-		if _, err := store.Do(ctx, progress, func(tx protocol.Tx) error {
+		if _, err := p.Store.Do(ctx, progress, func(tx protocol.Tx) error {
 			for _, b := range due {
 				ref := protocol.Ref{Kind: subscribers.KindBatch, ID: care.ID(b.Subscriber + "." + b.Class + "." + b.From)}
 				if _, err := care.Write(tx, protocol.Draft{Ref: ref}, &b); err != nil {
@@ -124,7 +124,7 @@ func (p *Pusher) due(r protocol.Reader) (out []subscribers.Batch, s subscribers.
 	if err != nil {
 		return nil, s, err
 	}
-	if who.Key == "" || len(who.Reads) == 0 {
+	if who.Key == "" || len(who.Classes()) == 0 {
 		return nil, s, errors.New("the subscriber is not registered, is stopped, or is granted no class")
 	}
 	if s, err = care.ReadOrNone[subscribers.Schedule](r, p.scheduleRef()); err != nil {
@@ -142,7 +142,7 @@ func (p *Pusher) due(r protocol.Reader) (out []subscribers.Batch, s subscribers.
 			continue
 		}
 		until := end.AddDate(0, 0, -1).Format(time.DateOnly)
-		for _, class := range slices.Compact(slices.Sorted(slices.Values(who.Reads))) {
+		for _, class := range who.Classes() {
 			out = append(out, subscribers.Batch{Subscriber: p.Subscriber, Class: class, From: *next, Until: until, Final: final})
 		}
 		*next = end.Format(time.DateOnly)

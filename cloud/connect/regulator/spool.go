@@ -72,3 +72,6 @@ func (s *spool) body(object any) (io.Reader, int64) {
 	rows, tail := &spoolReader{from: s.file}, bytes.NewReader([]byte("]}"))
 	return io.MultiReader(bytes.NewReader(head), rows, tail), int64(len(head)) + s.size + tail.Size()
 }
+
+// sum is the digest of the rows.
+func (s *spool) sum() string { return fmt.Sprintf("%x", s.digest.Sum(nil)) }

@@ -197,7 +197,8 @@ func TestChangedPeriodIsPushedAgain(t *testing.T) {
 			{"2030-02-20", func() { plant(t, c, "late", "I10", 2, december, 0); offline.Store(false) }, "[[I10 5]] []"},
 			{"2030-02-21", correct("J11.1"), ""}, // an old period is compared every 31 days
 			{"2030-03-03", func() {}, "[[I10 4] [J11.1 1]] []"},
-			{"2030-03-04", func() { offline.Store(true) }, ""}, // as when the station's clock is reset
+			{"2030-03-04", func() { offline.Store(true) }, ""},         // as when the station's clock is reset
+			{"2031-01-07", correct("J06.9"), "[[I10 4] [J06.9 1]] []"}, // and every 93 days after a year
 		} {
 			step.before()
 			r.at(step.now+" 02:00", 0, "")
@@ -214,6 +215,21 @@ func TestChangedPeriodIsPushedAgain(t *testing.T) {
 			}
 			if step.now != "2030-01-11" && r.newest("staff").Class != "" {
 				t.Errorf("on %s: today's staff are pushed for December", step.now)
+			}
+		}
+	})
+}
+
+func TestRecordThatChangesBackIsPushedAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, r := pushing(t, regulator.Timetable{Every: "month", Since: "2029-12-01"})
+		plant(t, c, "a", "I10", 1, december, 0)
+		r.at("2030-01-11 02:00", http.StatusServiceUnavailable, "")
+		for _, step := range []struct{ now, code string }{{"2030-01-11 03:00", "J11.1"}, {"2030-01-12 02:00", "I10"}} {
+			plant(t, c, "a", step.code, 1, december, 0)
+			r.at(step.now, 0, "")
+			if got, want := fmt.Sprint(r.newest("diseases").Rows), "[["+step.code+" 1]]"; got != want {
+				t.Errorf("at %s the regulator got %s, want %s", step.now, got, want)
 			}
 		}
 	})

@@ -38,7 +38,7 @@ func registerRegulator(w *world) error {
 		Name:        regulatorName,
 		Title:       regulatorName,
 		Why:         "oversight",
-		Reads:       []string{"records", "diseases", "prescriptions", "medication"},
+		Reads:       []string{"records", "diseases", "prescriptions", "medication", subscribers.GrantPrescribing},
 		Certificate: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})),
 	})
 	if err != nil {
@@ -75,6 +75,7 @@ func newRegulatorReceiver(t *testing.T, w *world, happened map[string]int) *regu
 			Timetable:  regulator.Timetable{Since: w.today()},
 		},
 		Engine:   w.county().engine,
+		Store:    w.county().store,
 		Now:      w.clock,
 		Dir:      t.TempDir(),
 		Unsynced: w.unsynced,
@@ -104,7 +105,7 @@ func (g *regulatorReceiver) push() {
 	synctest.Test(g.t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		g.pusher.Schedule(ctx, g.world.county().store, failingLog(t))
+		g.pusher.Schedule(ctx, failingLog(t))
 	})
 	g.deliver()
 }

@@ -38,6 +38,7 @@ var Grants = slices.Concat(care.Classes, []care.Class{
 	{Name: GrantRecordings, Title: "问诊录音录像和附件"},
 	{Name: GrantAllergies, Title: "患者的过敏记录"},
 	{Name: GrantMedicinesInUse, Title: "正在用的药（不再提供医生和机构）"},
+	prescribing,
 })
 
 const maxEndpoints = 10
@@ -68,7 +69,7 @@ func ActiveClient(r protocol.Reader, name string) (Client, error) {
 	if err != nil || c.Keys == "" {
 		return c, orRefuse(err, errNoClient())
 	}
-	return c, care.MayGive(r, ClientPartner(name))
+	return c, mayReceive(r, ClientPartner(name), c.Reads)
 }
 
 func errNoClient() error {
@@ -119,6 +120,8 @@ func (in Registration) Check() error {
 		return protocol.Refuse("reason-missing", "请写明数据用途").OnField("why")
 	case len(in.Reads) == 0 || slices.ContainsFunc(in.Reads, unknown):
 		return protocol.Refuse("no-class", "请从列表中选择授权范围").OnField("reads")
+	case linksUnentitled(in.Reads, visitFHIRGrants):
+		return errLinkage()
 	case len(endpoints) > maxEndpoints || slices.ContainsFunc(endpoints, badEndpoint):
 		return protocol.Refuse("endpoint-form", "通知地址最多 10 个，须以 https:// 开头，不带账号和查询参数").OnField("endpoints")
 	}

@@ -12,8 +12,8 @@ import (
 
 const clientsPath = "/subscribers/fhir"
 
-// ClientsQuery is the input of subscribers.fhir.
-type ClientsQuery struct {
+// ListQuery is the input of subscribers.list and subscribers.fhir.
+type ListQuery struct {
 	list.Query
 	Edit string `json:"edit,omitempty"`
 }
@@ -32,7 +32,7 @@ func clientsView() care.View {
 		Name: "subscribers.fhir", Roles: care.Roles(care.Security, care.Operator, care.Auditor),
 		Purpose: care.ForOperations, Place: care.InCounty,
 	}
-	return care.Show(v, func(l *care.Look, in ClientsQuery) (p ClientsPage, err error) {
+	return care.Show(v, func(l *care.Look, in ListQuery) (p ClientsPage, err error) {
 		found, err := collect[Client](l, protocol.Query{Kind: KindClient, Index: "all"})
 		if err != nil {
 			return p, err
@@ -62,7 +62,10 @@ func clientsView() care.View {
 
 func clientRow(l *care.Look, c *Client) (list.Values, error) {
 	state := screen.Cell{Mark: &screen.Mark{Kind: screen.Good, Text: "可以访问"}}
-	err := care.MayGive(l, ClientPartner(c.Name))
+	if c.needsReview() {
+		state = screen.Cell{Mark: &screen.Mark{Kind: screen.Warn, Text: "授权待复核"}, Note: linkageWords}
+	}
+	err := mayReceive(l, ClientPartner(c.Name), c.Reads)
 	if refusal, refused := protocol.AsRefusal(err); refused {
 		state, err = screen.Cell{Mark: &screen.Mark{Kind: screen.Bad, Text: "已暂停"}, Note: refusal.Words}, nil
 	}
@@ -95,7 +98,7 @@ func (p *ClientsPage) form(c *Client) {
 	}...)
 	p.Reads = screen.Choices{
 		Name: "reads", Legend: "授权范围", Many: true,
-		Hint: "按最少必要原则勾选；前十类不含患者标识。同时授予“电子处方”和“用药”，对方能从退药记录推知该药的处方医生",
+		Hint: "按最少必要原则勾选；前十类不含患者标识。“用药”不能和就诊数据同时授予，除非加选“处方药品”或“医生用药明细”",
 	}
 	for _, g := range Grants {
 		option := screen.Option{Value: g.Name, Label: g.Title, Note: g.Name, Checked: slices.Contains(c.Reads, g.Name)}

@@ -26,17 +26,28 @@ var screens embed.FS
 // KindSubscriber is the kind of their records.
 const KindSubscriber protocol.Kind = "subscriber"
 
+const subscribersPath = "/subscribers"
+
+// subscriberGrants lists everything that a subscriber can be granted.
+var subscriberGrants = append(slices.Clip(care.Classes), prescribing)
+
 // Subscriber is one outside system. ID: its short name.
 type Subscriber struct {
 	Name  string    `json:"name"`
 	Title string    `json:"title"`
 	Why   string    `json:"why"`             // for what it needs to hear
-	Reads []string  `json:"reads,omitempty"` // classes that it may fetch (care.Classes)
+	Reads []string  `json:"reads,omitempty"` // of subscriberGrants
 	Key   string    `json:"key,omitempty"`   // fingerprint of its certificate's key; empty: it hears nothing any more
 	By    care.ID   `json:"by"`
 	At    time.Time `json:"at"`
 
 	Rest protocol.Rest `json:",unknown"`
+}
+
+// Classes lists the data classes that it may fetch, sorted.
+func (s *Subscriber) Classes() []string {
+	all := slices.Compact(slices.Sorted(slices.Values(s.Reads)))
+	return slices.DeleteFunc(all, func(name string) bool { return name == GrantPrescribing })
 }
 
 // All lists them.
@@ -79,7 +90,10 @@ func Service(roster ...care.Service) care.Service {
 			Indexes: []protocol.Index{{Name: "all"}}}, Decider: care.Security}},
 		Actions: []care.Action{admit(), end()},
 		Views:   []care.View{listView(), data(roster)}, Partners: partners,
-		Pages: []care.Page{{Path: "/subscribers", Channels: "portal", View: "subscribers.list", Template: "subscribers/list", Title: "外部订阅",
+		Contributes: []care.Contribution{
+			care.WorkCounts{Count: grantsToReview, Live: []protocol.Kind{KindSubscriber, KindClient}},
+		},
+		Pages: []care.Page{{Path: subscribersPath, Channels: "portal", View: "subscribers.list", Template: "subscribers/list", Title: "外部订阅",
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "send", Label: "外部订阅", Order: 92}}},
 	}))
 }
@@ -94,8 +108,32 @@ type Newcomer struct {
 	Name        string   `json:"name"`
 	Title       string   `json:"title"`
 	Why         string   `json:"why"`
-	Reads       []string `json:"reads,omitempty"` // classes that it may fetch
-	Certificate string   `json:"certificate"`     // PEM; the subscriber made it and keeps its key
+	Reads       []string `json:"reads,omitempty"`       // classes that it may fetch
+	Certificate string   `json:"certificate,omitempty"` // PEM; the subscriber made it and keeps its key
+	Replace     bool     `json:"replace,omitzero"`      // it is being edited, and keeps its key if there is no Certificate
+}
+
+// key is the fingerprint that the subscriber is known by from now on.
+func (in *Newcomer) key(r protocol.Reader) (string, error) {
+	old, err := Named(r, in.Name)
+	if err != nil {
+		return "", err
+	}
+	if in.Replace && old.Key != "" && strings.TrimSpace(in.Certificate) == "" {
+		return old.Key, nil
+	}
+	block, _ := pem.Decode([]byte(in.Certificate))
+	if block == nil {
+		return "", errCertificate()
+	}
+	c, err := x509.ParseCertificate(block.Bytes)
+	if err != nil {
+		return "", errCertificate()
+	}
+	if r.Now().After(c.NotAfter) {
+		return "", protocol.Refuse("certificate-over", "这张证书已经过期，请对方换一张").OnField("certificate")
+	}
+	return enrol.BoxOf(c).String(), nil
 }
 
 // admit lets a system listen, or gives one another key.
@@ -110,22 +148,16 @@ func admit() care.Action {
 		case len([]rune(s.Why)) < 4:
 			return protocol.Refuse("reason-missing", "请写明它为什么需要知道变化").OnField("why")
 		case slices.ContainsFunc(in.Reads, func(name string) bool {
-			return !slices.ContainsFunc(care.Classes, func(c care.Class) bool { return c.Name == name })
+			return !slices.ContainsFunc(subscriberGrants, func(c care.Class) bool { return c.Name == name })
 		}):
 			return protocol.Refuse("no-class", "没有这一类").OnField("reads")
+		case linksUnentitled(in.Reads, visitClasses):
+			return errLinkage()
 		}
-		block, _ := pem.Decode([]byte(in.Certificate))
-		if block == nil {
-			return errCertificate()
+		var err error
+		if s.Key, err = in.key(d); err != nil {
+			return err
 		}
-		c, err := x509.ParseCertificate(block.Bytes)
-		if err != nil {
-			return errCertificate()
-		}
-		if d.Now().After(c.NotAfter) {
-			return protocol.Refuse("certificate-over", "这张证书已经过期，请对方换一张").OnField("certificate")
-		}
-		s.Key = enrol.BoxOf(c).String()
 		all, err := All(d)
 		if err != nil {
 			return err
@@ -162,7 +194,7 @@ func end() care.Action {
 	return care.Do(step("subscribers.end", "停止外部订阅"), func(d *care.Deed, in Which) error {
 		s, _, err := care.Read[Subscriber](d, subscriberRef(in.Name))
 		if errors.Is(err, protocol.ErrNotFound) || err == nil && s.Key == "" {
-			return protocol.Refuse("no-subscriber", "没有这个订阅，或者已经停止").Offer("/subscribers")
+			return protocol.Refuse("no-subscriber", "没有这个订阅，或者已经停止").Offer(subscribersPath)
 		}
 		if err != nil {
 			return err
@@ -175,6 +207,7 @@ func end() care.Action {
 // List is the page.
 type List struct {
 	Table  screen.Table
+	Edit   string
 	Fields []screen.Field // of the form; none for who may only look
 	Reads  screen.Choices
 }
@@ -182,7 +215,7 @@ type List struct {
 func listView() care.View {
 	return care.Show(care.View{
 		Name: "subscribers.list", Roles: care.Roles(care.Security, care.Operator, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty,
-	}, func(l *care.Look, in list.Query) (out List, err error) {
+	}, func(l *care.Look, in ListQuery) (out List, err error) {
 		all, err := All(l)
 		if err != nil {
 			return out, err
@@ -191,40 +224,63 @@ func listView() care.View {
 			Title: "外部订阅",
 			Empty: "没有外部系统在订阅",
 			Hint:  "订阅的系统只知道哪类记录有变化，看不到姓名、号码和内容",
-			Path:  "/subscribers",
+			Path:  subscribersPath,
 			Rows:  list.Mapped(list.Of(all), func(s Subscriber) (list.Values, error) { return s.row(l) }),
 			Columns: list.Headed([]screen.Column{
 				{Label: "系统"}, {Label: "简称"}, {Label: "为什么需要"}, {Label: "状态"}, {Label: "操作", Hidden: true},
 			}),
-		}.Show(l, in)
+		}.Show(l, in.Query)
 		if l.Actor.Role == care.Security {
-			out.Reads = screen.Choices{
-				Name: "reads", Legend: "监管数据范围", Many: true,
-				Hint: "只有监管平台需要；里面没有居民的信息。同时授予“电子处方”和“用药”，对方能从退药记录推知该药的处方医生",
+			var edited Subscriber
+			if i := slices.IndexFunc(all, func(s Subscriber) bool { return s.Name == in.Edit }); i >= 0 {
+				edited = all[i]
 			}
-			for _, c := range care.Classes {
-				out.Reads.Options = append(out.Reads.Options, screen.Option{Value: c.Name, Label: c.Title})
-			}
-			out.Fields = []screen.Field{{Name: "title", Label: "单位及系统名称", MaxLength: 60}, {Name: "name", Label: "简称", Hint: "小写字母、数字和短横线", MaxLength: 24, Width: 24},
-				{Name: "why", Label: "订阅用途", MaxLength: 200}, {Name: "certificate", Label: "对方的证书", Hint: "不要对方的密钥", Type: "textarea", MaxLength: 8000}}
+			out.form(&edited)
 		}
 		return out, err
 	})
+}
+
+func (p *List) form(s *Subscriber) {
+	p.Edit = s.Name
+	p.Fields = []screen.Field{{Name: "title", Label: "单位及系统名称", Value: s.Title, MaxLength: 60}}
+	certificate := screen.Field{Name: "certificate", Label: "对方的证书", Hint: "不要对方的密钥", Type: "textarea", MaxLength: 8000}
+	if p.Edit == "" {
+		p.Fields = append(p.Fields, screen.Field{Name: "name", Label: "简称", Hint: "小写字母、数字和短横线", MaxLength: 24, Width: 24})
+	}
+	if s.Key != "" {
+		certificate.Hint, certificate.Optional = "不更换证书时留空", true
+	}
+	p.Fields = append(p.Fields, screen.Field{Name: "why", Label: "订阅用途", Value: s.Why, MaxLength: 200}, certificate)
+	p.Reads = screen.Choices{
+		Name: "reads", Legend: "监管数据范围", Many: true,
+		Hint: "只有监管平台需要；里面没有居民的信息。“用药”不能和“电子病历”或“电子处方”同时授予，除非加选“医生用药明细”",
+	}
+	for _, g := range subscriberGrants {
+		option := screen.Option{Value: g.Name, Label: g.Title, Checked: slices.Contains(s.Reads, g.Name)}
+		p.Reads.Options = append(p.Reads.Options, option)
+	}
 }
 
 func (s *Subscriber) row(l *care.Look) (list.Values, error) {
 	mark, why, stop := screen.Mark{Kind: screen.Info, Text: "已停止"}, "", screen.Cell{}
 	if s.Key != "" {
 		mark = screen.Mark{Kind: screen.Good, Text: "可以订阅"}
-		err := care.MayGive(l, care.SubscriberPartner(s.Name))
+		if s.needsReview() {
+			mark, why = screen.Mark{Kind: screen.Warn, Text: "授权待复核"}, linkageWords
+		}
+		err := mayReceive(l, care.SubscriberPartner(s.Name), s.Reads)
 		if refusal, refused := protocol.AsRefusal(err); refused {
 			mark, why = screen.Mark{Kind: screen.Bad, Text: "已暂停"}, refusal.Words
 		} else if err != nil {
 			return list.Values{}, err
 		}
 		if l.Actor.Role == care.Security {
-			fields := []screen.Hidden{{Name: "name", Value: s.Name}, {Name: "next", Value: "/subscribers"}}
-			stop.Buttons = []screen.Button{{Label: "停止", Action: "/do/subscribers.end", Fields: fields}}
+			fields := []screen.Hidden{{Name: "name", Value: s.Name}, {Name: "next", Value: subscribersPath}}
+			stop.Buttons = []screen.Button{
+				{Label: "修改", Href: subscribersPath + "?edit=" + s.Name},
+				{Label: "停止", Action: "/do/subscribers.end", Fields: fields},
+			}
 		}
 	}
 	return list.Row("", []screen.Cell{{Text: s.Title}, {Text: s.Name}, {Text: s.Why, Recorded: true}, {Mark: &mark, Note: why}, stop}), nil

@@ -47,7 +47,7 @@ func TestASecurityOfficerSaysWhoHearsOfChanges(t *testing.T) {
 	twin := good
 	twin.Name = "other"
 	c.Refused("same-key", security, "subscribers.admit", twin)
-	if page := caretest.Show[List](c, security, "subscribers.list", nil); len(page.Table.Rows) != 1 || len(page.Table.Rows[0].Cells[4].Buttons) != 1 {
+	if page := caretest.Show[List](c, security, "subscribers.list", nil); len(page.Table.Rows) != 1 || len(page.Table.Rows[0].Cells[4].Buttons) != 2 {
 		t.Errorf("the officer sees %+v", page.Table.Rows)
 	}
 	if page := caretest.Show[List](c, operator, "subscribers.list", nil); len(page.Fields) != 0 || len(page.Table.Rows[0].Cells[4].Buttons) != 0 {

@@ -72,6 +72,9 @@ func data(roster []care.Service) care.View {
 		if hears, err := s.Hears(l); err != nil || !hears {
 			return Answer{}, orRefuse(err, protocol.Refuse("no-subscriber", "没有这个订阅，或者已经停止"))
 		}
+		if err := checkBasis(l, care.SubscriberPartner(s.Name), s.Reads); err != nil {
+			return Answer{}, err
+		}
 		from, to, err := in.Span(l.Now())
 		if err != nil {
 			return Answer{}, err
