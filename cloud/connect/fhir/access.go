@@ -163,9 +163,12 @@ func (s *Server) render(ctx context.Context, c *client, use func(*resource.Rende
 		return s.config.Address + "/media/" + text
 	}
 	err := s.config.Store.View(ctx, func(r protocol.Reader) error {
+		before := func(c protocol.Cursor) protocol.Reader {
+			return s.config.Engine.Linked(resource.Earlier{Reader: r, Cursor: c})
+		}
 		return use(&resource.Renderer{
 			Reader: care.Established(r), Merged: s.config.Engine.Linked(r), IDs: s.ids, Grants: c.Reads, Ground: c.ground,
-			Link: link, Pseudonym: s.config.Pseudonyms.identifier(c.Name),
+			Before: before, Link: link, Pseudonym: s.config.Pseudonyms.identifier(c.Name),
 		})
 	})
 	return cmp.Or(err, linkErr)

@@ -45,7 +45,7 @@ func (s *Server) capabilities(r *request) error {
 			"documentation", "Needs the grant `" + t.Grant + "`.",
 			"interaction", interactions("read", "vread", "search-type", "history-instance", "history-type"),
 			"versioning", "versioned",
-			"readHistory", true,
+			"readHistory", resource.HasHistory(t.Name),
 			"searchParam", params,
 			"operation", resource.When(t.Name == "Patient", exportOperation("patient-export")),
 		})

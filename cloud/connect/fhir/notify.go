@@ -4,14 +4,17 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"strings"
 	"sync"
 	"time"
 
+	"xiangyi/cloud/connect"
 	"xiangyi/cloud/connect/fhir/internal/index"
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/cloud/connect/internal/httpcall"
@@ -199,5 +202,22 @@ func (s *Server) send(ctx context.Context, sub *subscribers.Subscription, e *ent
 	if resp.StatusCode/100 == 2 || method == http.MethodDelete && unknown {
 		return nil
 	}
-	return fmt.Errorf("the endpoint answered HTTP %d", resp.StatusCode)
+	return refusalOf(resp)
+}
+
+// refusalOf gives staff the first issue of the subscriber's OperationOutcome, if it sent one.
+func refusalOf(resp *http.Response) error {
+	var said struct {
+		Issue []struct {
+			Code, Diagnostics string
+			Details           struct{ Text string }
+		}
+	}
+	_ = json.NewDecoder(io.LimitReader(resp.Body, maxBody)).Decode(&said) // any other body gives no reason
+	reason := fmt.Sprint("HTTP ", resp.StatusCode)
+	if len(said.Issue) > 0 {
+		issue := said.Issue[0]
+		reason += " " + cmp.Or(issue.Diagnostics, issue.Details.Text, issue.Code)
+	}
+	return &connect.Failure{Err: fmt.Errorf("the endpoint answered HTTP %d", resp.StatusCode), Reason: reason}
 }

@@ -104,10 +104,13 @@ func (s *Server) read(r *request) error {
 		e.body, err = renderer.Render(v)
 		return err
 	})
-	if err == nil {
-		_, err = s.audit(r.Context(), r.client, "read "+r.typ.Name, "", tallyOf([]entry{e}))
-	}
 	if err != nil {
+		return err
+	}
+	if earlier := at != 0 && v.Superseded != 0; earlier && e.body != nil && !resource.HasHistory(r.typ.Name) {
+		return fail(http.StatusNotFound, "not-supported", "earlier versions of %s are not kept", r.typ.Name)
+	}
+	if _, err := s.audit(r.Context(), r.client, "read "+r.typ.Name, "", tallyOf([]entry{e})); err != nil {
 		return err
 	}
 	if e.body == nil {

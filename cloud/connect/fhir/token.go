@@ -86,7 +86,8 @@ func (s *Server) grant(r *request) error {
 	})
 }
 
-// authenticate verifies the client assertion. It does not tell an unknown client from a wrong key.
+// authenticate verifies the client assertion. It does not tell an unknown or stopped client from a wrong key, since
+// anybody can ask.
 func (s *Server) authenticate(r *request) (*client, *jwt.Claims, error) {
 	var claims jwt.Claims
 	assertion, err := jwt.ParseSigned(r.params.Get("client_assertion"), algorithms)
@@ -105,7 +106,7 @@ func (s *Server) authenticate(r *request) (*client, *jwt.Claims, error) {
 	now := s.config.Now()
 	switch {
 	case !signed:
-		err = invalidClient("no registered key of this client signed the assertion")
+		err = invalidClient("the client is unknown or was stopped, or none of its registered keys signed the assertion")
 	case claims.Subject != c.Name || claims.ID == "" || cmp.Or(r.params.Get("client_id"), c.Name) != c.Name:
 		err = invalidClient("sub must be the client_id, and jti is required")
 	case !claims.Audience.Contains(s.tokenURL()):

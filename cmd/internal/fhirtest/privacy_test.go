@@ -74,6 +74,7 @@ func (f *fixture) testRevocation() {
 	}
 	f.do(f.county, officer, "subscribers.fhir-revoke", form{"name": c.ID})
 	f.expect(c, 401, "Practitioner")
+	f.contains(fmt.Sprint(c.Assert(f.t.Context(), c.Claims(f.Now()))), "invalid_client", "was stopped")
 }
 
 func (f *fixture) testAudit() {

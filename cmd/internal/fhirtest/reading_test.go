@@ -28,11 +28,14 @@ type receiver struct {
 	client *fhirclient.Client
 	since  string
 	held   map[string]string // by path
+
+	versions map[string]string // all that it ever got, by the path of a version read
 }
 
 func (f *fixture) newReceiver() *receiver {
 	const grants = "patients drugs text prescriptions medication records diseases"
-	return &receiver{fixture: f, client: f.approve(f.register("copy", "", grants), care.ByDuty), held: map[string]string{}}
+	client := f.approve(f.register("copy", "", grants), care.ByDuty)
+	return &receiver{fixture: f, client: client, held: map[string]string{}, versions: map[string]string{}}
 }
 
 // Communication and Media have one-time links, which differ in every export.
@@ -62,6 +65,11 @@ func (c *receiver) sync() (changes string) {
 	}
 	changes, c.since = c.export(c.client, target)
 	c.applyExport(c.held, changes)
+	for path, line := range c.held {
+		var r resource
+		c.must(json.Unmarshal([]byte(line), &r))
+		c.versions[path+"/_history/"+r.Meta.VersionID] = line
+	}
 	whole := map[string]string{}
 	lines, _ := c.export(c.client, copiedTypes)
 	c.applyExport(whole, lines)

@@ -20,7 +20,7 @@ func medicationRequest(v *view, p *prescription.Prescription) Object {
 	if v.Part >= len(p.Lines) || review.State == "" || v.withholds(v.Record) {
 		return nil
 	}
-	lines, err := prescription.ReadRevision(v.Merged, v.Record, p, &review, &stop)
+	lines, err := prescription.ReadRevision(v.statusReader(v.Merged), v.Record, p, &review, &stop)
 	if v.fail(err); err != nil {
 		return nil
 	}
@@ -102,7 +102,7 @@ func medicationDispense(v *view, h *prescription.Handout) Object {
 	if v.withholds(h.Prescription) {
 		return nil
 	}
-	lines, err := prescription.ReadHandout(v.Reader, v.Record, h)
+	lines, err := prescription.ReadHandout(v.statusReader(v.Reader), v.Record, h)
 	if v.fail(err); err != nil {
 		return nil
 	}

@@ -9,21 +9,23 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/service/subscribers"
 )
 
 // Version says which revisions make up one version of a resource.
 type Version struct {
-	ID      ID
-	Cursor  protocol.Cursor // of the Change that made it; its versionId
-	Updated time.Time       // county commit time
-	First   bool
-	Source  int // in Sources
-	Record  care.ID
-	Part    int
-	Revs    []string // of the record, then of each companion; empty where there is none
-	Subject care.ID  // empty outside the patient compartment
-	Flagged bool     // a record for which disclosure.Restricts or Imports holds exists about the subject
+	ID         ID
+	Cursor     protocol.Cursor // of the Change that made it; its versionId
+	Superseded protocol.Cursor // of the next version; zero for the current one
+	Updated    time.Time       // county commit time
+	First      bool
+	Source     int // in Sources
+	Record     care.ID
+	Part       int
+	Revs       []string // of the record, then of each companion; empty where there is none
+	Subject    care.ID  // empty outside the patient compartment
+	Flagged    bool     // a record for which disclosure.Restricts or Imports holds exists about the subject
 }
 
 // Type is the resource type.
@@ -39,6 +41,8 @@ func (v *Version) VersionID() string { return strconv.FormatUint(uint64(v.Cursor
 type Renderer struct {
 	Reader protocol.Reader
 	Merged protocol.Reader // the same snapshot, with linked records as one person
+	// Before is Merged as an Earlier, without what was committed at a cursor or after it.
+	Before func(protocol.Cursor) protocol.Reader
 	IDs    IDs
 	Grants []string
 	Ground care.Ground     // legal basis of the client's partner agreement
@@ -111,6 +115,10 @@ func (v *view) revision(ref protocol.Ref, rev string) protocol.Value {
 	}
 	record, err := v.Reader.Get(ref)
 	if v.fail(err); err != nil || v.withhold(care.Locked(&record)) {
+		return nil
+	}
+	announced, err := disclosure.ProtectionAnnounced(v.Reader, ref)
+	if v.fail(err); v.withhold(announced) {
 		return nil
 	}
 	v.conflicted = v.conflicted || record.Conflicted()

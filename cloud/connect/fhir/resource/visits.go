@@ -76,7 +76,7 @@ func composition(v *view, n *record.Note) Object {
 }
 
 func noteStatus(v *view, n *record.Note) string {
-	signer, err := disclosure.Signer(v.Reader, chart.VisitRef(v.Record), v.value)
+	signer, err := disclosure.Signer(v.statusReader(v.Reader), chart.VisitRef(v.Record), v.value)
 	v.fail(err)
 	switch {
 	case signer.ID == "":
@@ -92,7 +92,7 @@ func diagnoses(n *record.Note) int { return len(diagnosis.Split(n.Diagnosis, n.C
 var enteredInError = concept(terminology+"condition-ver-status", "entered-in-error", "")
 
 func visitCondition(v *view, n *record.Note) Object {
-	all, err := record.Diagnoses(v.Reader, v.Record, n)
+	all, err := record.Diagnoses(v.statusReader(v.Reader), v.Record, n)
 	if v.fail(err); v.Part >= len(all) {
 		return nil
 	}

@@ -60,19 +60,22 @@ func flag(set bool) byte {
 func (r row) superseded() protocol.Cursor { return protocol.Cursor(binary.BigEndian.Uint64(r)) }
 func (r row) date() time.Time             { return time.UnixMilli(int64(binary.BigEndian.Uint64(r[8:]))) }
 
+func (r row) hasHistory() bool { return resource.HasHistory(resource.Sources[r[18]].Type) }
+
 func (r row) version(p Position) resource.Version {
 	end := 20 + slices.Index(r[20:], 0)
 	record := string(r[20:end])
 	names := parseNames(r[end+1:], record)
 	return resource.Version{
-		ID:      resource.ID(p[8:]),
-		Cursor:  p.cursor(),
-		Part:    int(binary.BigEndian.Uint16(r[16:])),
-		Source:  int(r[18]),
-		First:   r[19] == 1,
-		Record:  protocol.ID(record),
-		Subject: protocol.ID(names[0]),
-		Revs:    names[1:],
+		ID:         resource.ID(p[8:]),
+		Cursor:     p.cursor(),
+		Superseded: r.superseded(),
+		Part:       int(binary.BigEndian.Uint16(r[16:])),
+		Source:     int(r[18]),
+		First:      r[19] == 1,
+		Record:     protocol.ID(record),
+		Subject:    protocol.ID(names[0]),
+		Revs:       names[1:],
 	}
 }
 

@@ -64,7 +64,7 @@ func (x *Index) Scan(q *Query, limit int) (out []resource.Version, more bool, er
 			}
 			q.After = Position(next.position())
 			current := r.superseded() == 0 || r.superseded() > q.AsOf
-			if (current || q.History) && (q.Date == nil || q.Date(r.date())) {
+			if (current || q.History && r.hasHistory()) && (q.Date == nil || q.Date(r.date())) {
 				v := r.version(q.After)
 				v.Updated, _ = commitTime(clock, v.Cursor)
 				v.Flagged = flags.Get([]byte(v.Subject)) != nil
