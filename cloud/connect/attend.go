@@ -202,6 +202,9 @@ func clip(s string, most int) string {
 
 func (l *Loop) mark(ctx context.Context, w *work, m delivery.Mark) error {
 	m.To, m.Source, m.About, m.Person = l.Connector.Name(), w.Rev.String(), w.Ref, w.Subject
+	if m.State == care.DeliveryParked || m.State == care.DeliveryInDoubt {
+		m.Control = w.control
+	}
 	return l.do(ctx, delivery.Record, m)
 }
 

@@ -233,5 +233,12 @@ func (l *Loop) requested(r protocol.Reader, class *parts.DocumentClass, request 
 	if err != nil {
 		return nil, err
 	}
-	return care.All[struct{}](r, protocol.Query{Kind: class.Kind, Index: "all", From: from, To: to})
+	var found []care.Found[struct{}]
+	for ref, err := range care.StoredRefs(r, protocol.Query{Kind: class.Kind, Index: "all", From: from, To: to}) {
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, care.Found[struct{}]{Record: protocol.Record{Ref: ref}})
+	}
+	return found, nil
 }

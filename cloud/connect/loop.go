@@ -66,6 +66,7 @@ type work struct {
 	since   time.Time         // of that Change
 	sentAs  care.SentIdentity // as it was last marked
 	digest  string            // the same
+	control string            // the log's ID of the message that was last sent
 	problem error             // of the last attempt
 }
 

@@ -47,6 +47,7 @@ func (l *Loop) begin(ctx context.Context, w *work, verb string) (context.Context
 func (l *Loop) send(ctx context.Context, w *work, letter Letter) (Answer, error) {
 	ctx, end := l.begin(ctx, w, "send")
 	a, err := letter.Send(ctx)
+	w.control = traffic.ControlID(ctx)
 	if err != nil || !a.Accepted() || !letter.Repeatable() || w.problem != nil {
 		end(a.Refusal, err)
 	}

@@ -30,6 +30,7 @@ type Delivery struct {
 	State   DeliveryState `json:"state"`
 	Foreign string        `json:"foreign,omitempty"` // the far side's number for it
 	Reason  string        `json:"reason,omitempty"`  // why parked, in words for staff
+	Control string        `json:"control,omitempty"` // the ID of the refused or unanswered message in the log
 	Tries   int           `json:"tries,omitzero"`
 	Queried bool          `json:"queried,omitzero"` // asked before repeating
 	At      time.Time     `json:"at"`

@@ -1,20 +1,25 @@
 package platform_test
 
 import (
+	"fmt"
 	"net/url"
 	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
+	"xiangyi/cloud/connect/platform"
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
+	"xiangyi/protocol/care/service/report"
 )
 
 const visitDay = "2030-01-07"
@@ -36,9 +41,13 @@ func (f fixture) totals(want string) delivery.TotalsPage {
 	page := f.totalsPage(visitDay, visitDay)
 	var got []string
 	var counts []int
-	for _, c := range page.Totals.Rows[0].Cells[2:] {
-		n, _ := strconv.Atoi(c.Text)
-		got, counts = append(got, c.Text), append(counts, n)
+	for i, label := range strings.Fields("已记录 已送达 未送达 未签名 未同意 特别保护 已作废 未审核 未配置") {
+		cell := countCell(page, label)
+		n, _ := strconv.Atoi(cell.Text)
+		got, counts = append(got, strconv.Itoa(n)), append(counts, n)
+		if i > 2 && cell.Text == "0" {
+			f.t.Errorf("the column %s is shown without documents", label)
+		}
 	}
 	toCorrect := "0"
 	if len(page.Send.Rows) > 0 {
@@ -52,6 +61,39 @@ func (f fixture) totals(want string) delivery.TotalsPage {
 		f.t.Errorf("totals %v, want %s", got, want)
 	}
 	return page
+}
+
+// countCell is zero if the page lacks the column.
+func countCell(page delivery.TotalsPage, label string) screen.Cell {
+	for i, column := range page.Totals.Columns {
+		if strings.HasPrefix(column.Label, label) {
+			return page.Totals.Rows[0].Cells[i]
+		}
+	}
+	return screen.Cell{}
+}
+
+func TestTotalsCountWithdrawalsOfRecordsEnteredInError(t *testing.T) {
+	inBubble(t, "refused, then resent", func(f fixture) {
+		var p region.Platform
+		f.register("note", "report")
+		f.join("a", &p, platform.Mapping{Standard: platform.WST790})
+		f.note("n1", "p1", "休息")
+		f.report(report.Lab, report.Final)
+		f.totals("2 2 0 0 0 0 0 0 0 0")
+		p.Set(region.Refusing, "")
+		f.withdraw(record.Kind, "n1")
+		f.withdraw(report.KindReport, "lab")
+		f.totals("2 0 2 0 0 0 0 0 0 0")
+		open := fmt.Sprint(caretest.Show[delivery.OpenPage](f.Site, operator, "delivery.open", nil).Table.Rows)
+		if n := strings.Count(open, "/delivery/system/platform.a?control="); n != 2 {
+			f.t.Errorf("%d rows link to their message, want the two refused ones", n)
+		}
+		p.Set(region.None, "")
+		f.retryAll("platform.a")
+		time.Sleep(time.Minute)
+		f.totals("2 0 0 0 0 0 2 0 0 0")
+	})
 }
 
 func TestTotalsAddUp(t *testing.T) {
@@ -82,7 +124,7 @@ func TestTotalsAddUp(t *testing.T) {
 		f.totals("5 1 2 0 0 1 0 1 0 0") // the note's withdrawal was refused
 		p.Set(region.None, "")
 		f.resendParked()
-		if protected := f.totals("5 1 1 0 0 2 0 1 0 0").Totals.Rows[0].Cells[7]; protected.Href != "" {
+		if protected := countCell(f.totals("5 1 1 0 0 2 0 1 0 0"), "特别保护"); protected.Href != "" {
 			f.t.Error("protected documents can be listed")
 		}
 		f.put(prescription.KindStop, "rx2", &prescription.Stop{Person: "p1", At: visitTime})
@@ -141,6 +183,15 @@ func TestOperatorSendsDocumentsFromBeforeTheirClassWasUploaded(t *testing.T) {
 		rows := f.totals("2 0 2 0 0 0 0 0 0 0").Send.Rows
 		if len(rows) != 1 || rows[0].Cells[4].Text != "2" {
 			f.t.Fatalf("the page offers %+v, want two documents that were never sent", rows)
+		}
+		next := rows[0].Cells[5].Buttons[0].Fields[3].Value
+		back := caretest.Show[delivery.TotalsPage](f.Site, operator, "delivery.totals", map[string]bool{"requested": true})
+		if !strings.HasPrefix(next, "/delivery/totals?") || !strings.HasSuffix(next, "&requested=true") || back.Requested == nil {
+			f.t.Errorf("the button leads to %s, which confirms %+v", next, back.Requested)
+		}
+		f.Do(care.Machine("connect"), delivery.ReportQueue, delivery.Queue{ID: "platform.a", System: "platform.a", Waiting: 2})
+		if rows := f.totals("2 0 2 0 0 0 0 0 0 0").Send.Rows; len(rows) != 0 {
+			f.t.Errorf("the page offers %+v, which may only be queued", rows)
 		}
 		for range 2 {
 			f.Do(operator, "delivery.correct", delivery.Correction{System: "platform.a", From: visitDay, Until: visitDay})

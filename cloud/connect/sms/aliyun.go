@@ -113,7 +113,7 @@ func (a *aliyun) call(ctx context.Context, action string, query url.Values) (out
 	case strings.HasPrefix(out.Code, "Throttling"), out.Code == "isv.BUSINESS_LIMIT_CONTROL" && shortLimit(out.Message):
 		return out, connect.ErrLater
 	case out.Code != "OK": // most refusals come with status 200
-		return out, refusal(out.Code)
+		return out, refusal(out.Code, out.Message)
 	}
 	return out, nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http/httptrace"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -106,9 +107,25 @@ func tag(source string, attempt int) string {
 	return fmt.Sprintf("%x-%d", sum[:12], attempt)
 }
 
-// refusal keeps the provider's code only: its message may quote the number or a parameter.
-func refusal(code string) *Refused {
-	return &Refused{Code: code, Words: fmt.Sprintf("短信平台拒绝发送，错误码 %s", code)}
+func refusal(code, text string) *Refused {
+	return &Refused{Code: code, Words: fmt.Sprintf("短信平台拒绝发送，错误码 %s", code), text: text}
+}
+
+// quotedValue matches what could be a phone number, a sign-in code, or a parameter as it stands in a signed URL.
+var quotedValue = regexp.MustCompile(`\d{4,}|(%[0-9A-Fa-f]{2})+`)
+
+// explain adds the provider's text to a refusal's words, without what it quotes of the submission.
+func (s *submission) explain(no *Refused) string {
+	if no.text == "" || no.text == no.Code {
+		return no.Words
+	}
+	text := quotedValue.ReplaceAllString(no.text, "*")
+	for _, p := range s.params {
+		if p.value != "" {
+			text = strings.ReplaceAll(text, quotedValue.ReplaceAllString(p.value, "*"), "*")
+		}
+	}
+	return fmt.Sprintf("%s (%.100s)", no.Words, text)
 }
 
 // alarmThrottled ends an alarm's message after alarmDelay. By then its escalation has moved on, and will repeat it.
@@ -191,7 +208,7 @@ func (l *templateLetter) submit(ctx context.Context) (connect.Answer, error) {
 		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
 	}), l.submission)
 	if no, refused := errors.AsType[*Refused](err); refused {
-		return connect.Answer{Refusal: no.Words, Code: no.Code}, nil
+		return connect.Answer{Refusal: l.submission.explain(no), Code: no.Code}, nil
 	}
 	if err != nil && connecting.Load() && !connected.Load() {
 		err = fmt.Errorf("%w: %w", connect.ErrAway, err)

@@ -256,6 +256,8 @@ func TestRefusalUnderStatus200IsParked(t *testing.T) {
 		c.notify("a1", bookedText)
 		if d := c.await("a1", care.DeliveryParked); !strings.Contains(strings.ToUpper(d.Reason), "LIMIT") {
 			t.Errorf("reason %q", d.Reason)
+		} else if c.settings.Provider == "aliyun" && !strings.HasSuffix(d.Reason, "(* 发送失败)") {
+			t.Errorf("the reason %q lacks the provider's masked text", d.Reason)
 		}
 		c.wantReceived()
 	})

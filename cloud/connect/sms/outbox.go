@@ -82,7 +82,7 @@ func (o *Outbox) Send(ctx context.Context, m Message) (string, error) {
 	}
 	line, err := json.Marshal(Entry{m.ID, time.Now().UTC(), mask.Phone(m.Phone), m.Text})
 	if err != nil {
-		return "", &Refused{"text", "短信内容无法发送"}
+		return "", &Refused{Code: "text", Words: "短信内容无法发送"}
 	}
 	line = append(line, '\n')
 	if torn, err := o.torn(); err != nil {

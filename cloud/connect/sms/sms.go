@@ -46,6 +46,7 @@ type Messenger interface {
 type Refused struct {
 	Code  string
 	Words string // zh-CN, for staff
+	text  string // the provider's own, which may quote the number or a parameter
 }
 
 func (r *Refused) Error() string { return fmt.Sprintf("carrier refused: %s", r.Code) }

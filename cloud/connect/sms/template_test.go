@@ -151,9 +151,18 @@ func TestTencentCodesAreClassified(t *testing.T) {
 		"InternalError.SigVerificationFail":          nil,
 		"InternalError.Timeout":                      connect.ErrLost,
 	} {
-		err := tencentError(code)
+		err := tencentError(code, "")
 		if _, refused := errors.AsType[*Refused](err); refused != (want == nil) || !refused && !errors.Is(err, want) {
 			t.Errorf("%s: %v", code, err)
 		}
+	}
+}
+
+func TestProviderTextIsShownWithoutWhatItQuotes(t *testing.T) {
+	s := submission{phone: "13800138000"}
+	s.params = []param{{name: "name", value: "石大妹"}, {name: "day", value: "8"}}
+	got := s.explain(refusal("isv.X", "13800138000 石大妹 code%22%3A%22482913 变量不合法"))
+	if want := "短信平台拒绝发送，错误码 isv.X (* * code** 变量不合法)"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -28,7 +28,7 @@ type tencent struct {
 }
 
 type tencentResponse struct {
-	SendStatusSet        []struct{ SerialNo, Code string }
+	SendStatusSet        []struct{ SerialNo, Code, Message string }
 	PullSmsSendStatusSet []struct{ SerialNo, SessionContext, ReportStatus, Description string }
 }
 
@@ -59,7 +59,7 @@ func (t *tencent) send(ctx context.Context, s submission) (string, error) {
 	case len(out.SendStatusSet) != 1:
 		return "", fmt.Errorf("response has no status: %w", connect.ErrLost)
 	case out.SendStatusSet[0].Code != "Ok": // a refusal for one number is no error to the SDK
-		return "", tencentError(out.SendStatusSet[0].Code)
+		return "", tencentError(out.SendStatusSet[0].Code, out.SendStatusSet[0].Message)
 	}
 	return out.SendStatusSet[0].SerialNo, nil
 }
@@ -90,7 +90,7 @@ func (t *tencent) call(ctx context.Context, action string, params map[string]any
 		err = t.api.Send(request, response)
 	}
 	if e, ok := errors.AsType[*tcerrors.TencentCloudSDKError](err); ok && e.Code != "ClientError.NetworkError" {
-		err = tencentError(e.Code) // the SDK's text quotes the response
+		err = tencentError(e.Code, e.Message)
 	}
 	var out struct{ Response tencentResponse }
 	if err == nil {
@@ -102,12 +102,12 @@ func (t *tencent) call(ctx context.Context, action string, params map[string]any
 	return out.Response, nil
 }
 
-func tencentError(code string) error {
+func tencentError(code, text string) error {
 	switch code {
 	case "LimitExceeded.PhoneNumberThirtySecondLimit", "LimitExceeded.PhoneNumberOneHourLimit":
 		return connect.ErrLater
 	case "InternalError.RequestTimeException", "InternalError.SigVerificationFail", "InternalError.SigFieldMissing":
-		return refusal(code) // despite their family, nothing was sent
+		return refusal(code, text) // despite their family, nothing was sent
 	}
 	switch family, _, _ := strings.Cut(code, "."); family {
 	case "", "ClientError", "InternalError", "ServiceUnavailable":
@@ -115,5 +115,5 @@ func tencentError(code string) error {
 	case "RequestLimitExceeded":
 		return connect.ErrLater
 	}
-	return refusal(code)
+	return refusal(code, text)
 }

@@ -50,6 +50,17 @@ func Captured(ctx context.Context) bool {
 	return ok && x.captured
 }
 
+// ControlID is the log's ID of the last request of the exchange in progress; empty if it has none.
+func ControlID(ctx context.Context) string {
+	x, ok := ctx.Value(exchangeKey{}).(*exchange)
+	if !ok {
+		return ""
+	}
+	x.Lock()
+	defer x.Unlock()
+	return clip(x.wire.ControlID, 64)
+}
+
 // Begin starts an outgoing exchange. Calling end logs it, with the recipient's refusal or the error, if any.
 func Begin(ctx context.Context, e Entry) (_ context.Context, end func(refusal string, err error)) {
 	x, began := &exchange{}, time.Now()

@@ -23,6 +23,7 @@ func Report(ctx context.Context, q delivery.Queue, problem error) {
 	}
 	if refusal, refused := protocol.AsRefusal(problem); refused && refusal.Words != "" {
 		q.Detail = "" // Reason has its words, and its code adds nothing
+		q.Paused = refusal.Next == delivery.RegisterPath
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -76,7 +77,7 @@ func (r *Recorder) publish(ctx context.Context, engine *care.Engine) error {
 			changed[q.ID] = q
 		}
 		// An error's text can name a local port, and so differ at each retry.
-		same := q.Reason == old.Reason && (q.Detail == old.Detail || q.Waiting > 0)
+		same := q.Reason == old.Reason && q.Paused == old.Paused && (q.Detail == old.Detail || q.Waiting > 0)
 		staleCount := old.Reason == "" && old.Waiting > 0 // release 0.4 stored every count
 		if same && !staleCount {
 			delete(changed, q.ID)

@@ -88,3 +88,22 @@ func TestAnOutageLogsFewRetriesWhateverTheBacklog(t *testing.T) {
 	round("fault, trace 1", maxRetries)
 	round("", backlog)
 }
+
+func TestRecipientWithoutApprovalIsPausedAndNotFailing(t *testing.T) {
+	ctx, r, w := recording(t)
+	var unapproved error
+	w.County().Look(func(rd protocol.Reader) error {
+		unapproved = care.MayGive(rd, care.Platform)
+		return nil
+	})
+	for want, problem := range map[string]error{"已暂停传送": unapproved, "接口异常": syscall.ECONNREFUSED} {
+		Report(ctx, delivery.Queue{System: care.Platform, Waiting: 1}, problem)
+		if err := r.publish(ctx, r.engine); err != nil {
+			t.Fatal(err)
+		}
+		page := caretest.Show[delivery.ConsolePage](w.County(), caretest.Staff("o01", care.Operator), "delivery.console", nil)
+		if got := page.Table.Rows[0].Cells[1].Mark.Text; got != want {
+			t.Errorf("the console says %s, want %s", got, want)
+		}
+	}
+}

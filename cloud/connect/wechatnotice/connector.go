@@ -143,7 +143,11 @@ func (l *letter) Send(ctx context.Context) (connect.Answer, error) {
 		return connect.Answer{}, errors.Join(connect.ErrLater, err)
 	}
 	code := strconv.Itoa(refusal.Code)
-	return connect.Answer{Refusal: "微信没有接受这条模板消息，错误码 " + code, Code: code}, nil
+	words := "微信没有接受这条模板消息，错误码 " + code
+	if refusal.Text != "" { // the message holds no name or number that it could quote
+		words += " (" + refusal.Text + ")"
+	}
+	return connect.Answer{Refusal: words, Code: code}, nil
 }
 
 // Ask implements connect.Letter. WeChat has no query; it drops a repetition by the message's ID.

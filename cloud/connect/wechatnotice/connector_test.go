@@ -132,7 +132,7 @@ func TestRefusals(t *testing.T) {
 		t.Errorf("an expired token: %v", err)
 	}
 	f.template.ID = "unknown"
-	if a, err := f.send(it); err != nil || a.Code != "40037" {
+	if a, err := f.send(it); err != nil || a.Code != "40037" || !strings.HasSuffix(a.Refusal, "40037 (refused)") {
 		t.Errorf("a wrong template: %+v, %v", a, err)
 	}
 }

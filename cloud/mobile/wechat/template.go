@@ -30,7 +30,10 @@ type Message struct {
 }
 
 // Error is a definite refusal by WeChat: nothing was sent.
-type Error struct{ Code int }
+type Error struct {
+	Code int
+	Text string // for staff, not for logs
+}
 
 func (e *Error) Error() string { return fmt.Sprintf("wechat: errcode %d", e.Code) }
 

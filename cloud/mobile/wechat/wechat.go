@@ -79,6 +79,7 @@ func (c *Client) exchange(ctx context.Context, code string) (string, error) {
 // apiAnswer has the fields of every answer that this package reads.
 type apiAnswer struct {
 	Code     int         `json:"errcode"`
+	Text     string      `json:"errmsg"`
 	OpenID   string      `json:"openid"`
 	Snapshot int         `json:"is_snapshotuser"`
 	Token    string      `json:"access_token"`
@@ -105,7 +106,7 @@ func (c *Client) call(ctx context.Context, method, path string, body io.Reader) 
 	case err != nil || resp.StatusCode != http.StatusOK:
 		return answer, fmt.Errorf("wechat: unreadable answer with HTTP status %d", resp.StatusCode)
 	case answer.Code != 0:
-		return answer, &Error{answer.Code}
+		return answer, &Error{Code: answer.Code, Text: answer.Text}
 	}
 	return answer, nil
 }

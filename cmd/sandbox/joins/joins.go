@@ -101,7 +101,7 @@ func (r *run) settled(ctx context.Context) (string, error) {
 	err := inOrder(ctx, r.delivered(), r.requestedOnce, r.paidOnce, r.textedOnce,
 		r.sees(operator, "/delivery", "都送到了"),
 		r.checks(operator, "/delivery/console", func(p *outsider.Page) error {
-			if slices.ContainsFunc([]string{"接口异常", "等待传送", "需人工处理"}, p.Says) {
+			if slices.ContainsFunc([]string{"接口异常", "已暂停传送", "等待传送", "需人工处理"}, p.Says) {
 				return errors.New("the console still shows: " + p.Text)
 			}
 			return nil

@@ -35,6 +35,7 @@ type Mark struct {
 	State   care.DeliveryState `json:"state"`
 	Foreign string             `json:"foreign,omitempty"`
 	Reason  string             `json:"reason,omitempty"`
+	Control string             `json:"control,omitempty"`
 	Queried bool               `json:"queried,omitzero"`
 	SentAs  care.SentIdentity  `json:"sentAs,omitzero"`  // with the state sent
 	Digest  string             `json:"digest,omitempty"` // the same
@@ -77,6 +78,7 @@ func mark() care.Action {
 			rec.SentAs, rec.Digest = in.SentAs, in.Digest
 		}
 		rec.State, rec.Foreign, rec.Reason, rec.At = in.State, in.Foreign, in.Reason, d.Now()
+		rec.Control = in.Control
 		rec.Queried = rec.Queried || in.Queried
 		if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: in.Person}, &rec); err != nil {
 			return err
@@ -159,7 +161,7 @@ func retry() care.Action {
 }
 
 func requeue(d *care.Deed, ref protocol.Ref, rec care.Delivery) error {
-	rec.State, rec.Reason, rec.At = care.DeliveryPending, "", d.Now()
+	rec.State, rec.Reason, rec.Control, rec.At = care.DeliveryPending, "", "", d.Now()
 	_, err := care.Write(d, protocol.Draft{Ref: ref}, &rec)
 	return err
 }

@@ -13,6 +13,9 @@ const KindQueue protocol.Kind = "interface-queue"
 // ReportQueue is the action by which the leader stores a Queue that is new, or whose Reason has changed.
 const ReportQueue protocol.ActionName = "delivery.report-queue"
 
+// RegisterPath is the register of recipients. A refusal that offers it is for want of an approval, and no failure.
+const RegisterPath = "/privacy/register"
+
 // Queue is the state of one of the leader's jobs for an external system. It shows what has no receipt yet.
 type Queue struct {
 	ID      care.ID       `json:"id"`
@@ -23,6 +26,7 @@ type Queue struct {
 	Oldest  time.Time     `json:"oldest,omitzero"`
 	Reason  string        `json:"reason,omitempty"` // empty while nothing fails
 	Detail  string        `json:"detail,omitempty"`
+	Paused  bool          `json:"paused,omitzero"` // Reason is the county's own: the recipient is not approved
 	Rest    protocol.Rest `json:",unknown"`
 }
 

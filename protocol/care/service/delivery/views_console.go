@@ -96,10 +96,17 @@ func statusOf(r protocol.Reader, sys system, queues []Queue) (s Status, err erro
 	return s, nil
 }
 
+// Failing reports whether a problem is the link's, as opposed to an approval that the recipient lacks.
+func (s Status) Failing() bool {
+	return slices.ContainsFunc(s.Problems, func(q Queue) bool { return !q.Paused })
+}
+
 func (s *Status) mark() *screen.Mark {
 	switch {
-	case len(s.Problems) > 0:
+	case s.Failing():
 		return &screen.Mark{Kind: screen.Bad, Text: "接口异常"}
+	case len(s.Problems) > 0:
+		return &screen.Mark{Kind: screen.Warn, Text: "已暂停传送"}
 	case s.Parked+s.InDoubt+s.Refused > 0:
 		return &screen.Mark{Kind: screen.Warn, Text: "需人工处理"}
 	case s.Waiting > 0:
@@ -182,9 +189,15 @@ func failingCount(l *care.Look) ([]care.Count, error) {
 		return nil, nil
 	}
 	queues, err := Queues(l)
-	failing := slices.DeleteFunc(queues, func(q Queue) bool { return q.Reason == "" })
-	if len(failing) == 0 {
-		return nil, err
+	failing := care.Count{Label: "接口异常", Icon: "triangle-alert", Path: consolePath}
+	paused := care.Count{Label: "已暂停传送", Icon: "send", Path: consolePath}
+	for _, q := range queues {
+		switch {
+		case q.Paused:
+			paused.Count++
+		case q.Reason != "":
+			failing.Count++
+		}
 	}
-	return []care.Count{{Label: "接口异常", Icon: "triangle-alert", Path: consolePath, Count: len(failing)}}, err
+	return slices.DeleteFunc([]care.Count{failing, paused}, func(c care.Count) bool { return c.Count == 0 }), err
 }

@@ -1,9 +1,12 @@
 package delivery
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/base64"
 	"errors"
 	"fmt"
+	"html"
 	"regexp"
 	"slices"
 	"strings"
@@ -111,24 +114,48 @@ func protectedContent() error {
 	return protocol.Refuse("special", "这条消息涉及特别保护的疾病，不能在控制台查看")
 }
 
-// embedded matches a file in base64, which cannot be searched for protected diseases.
-var embedded = regexp.MustCompile(`[A-Za-z0-9+/=]{60,}`)
+// embedded matches a file in base64, on one line or wrapped.
+var embedded = regexp.MustCompile(`[A-Za-z0-9+/=]{60,}(\n[A-Za-z0-9+/=]{60,})*(\n[A-Za-z0-9+/]*={1,2})?`)
+
+const notShown = "[base64]"
 
 // identifying matches identity, card and mobile numbers, but no HL7 time.
 var identifying = regexp.MustCompile(`\d{15,}[Xx]?|\b(86)?1[3-9]\d{9}\b`)
 
+// readable gives a message with its documents decoded and its numbers masked.
 func readable(raw []byte) string {
+	text := embedded.ReplaceAllStringFunc(decodeText(raw), embeddedDocument)
+	return identifying.ReplaceAllStringFunc(text, func(n string) string { return strings.Repeat("*", len(n)-4) + n[len(n)-4:] })
+}
+
+// embeddedDocument decodes XML only, since no other file can be searched for protected diseases.
+func embeddedDocument(encoded string) string {
+	raw, _ := base64.StdEncoding.DecodeString(encoded) // of a message that was cut short, the part before the cut
+	raw = bytes.TrimLeft(raw, "\ufeff \t\r\n")
+	if !bytes.HasPrefix(raw, []byte("<")) {
+		return notShown
+	}
+	return notShown + "\n" + embedded.ReplaceAllString(decodeText(raw), notShown) + "\n"
+}
+
+func decodeText(raw []byte) string {
 	text := strings.ToValidUTF8(string(raw), "")
 	if len(raw)-len(text) >= utf8.UTFMax || !strings.HasPrefix(string(raw), text) { // more than a character cut short
 		text, _ = gb18030.Decode(raw)
 	}
-	text = identifying.ReplaceAllStringFunc(text, func(n string) string { return strings.Repeat("*", len(n)-4) + n[len(n)-4:] })
-	return embedded.ReplaceAllString(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), "[base64]")
+	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 }
+
+var codeAttribute = regexp.MustCompile(`\bcode\s*=\s*["']([^"']*)`)
 
 // namesProtectedDisease reads each field alone, so that a negation in one cannot hide a diagnosis in the next.
 func namesProtectedDisease(text string) bool {
-	for line := range strings.Lines(text) {
+	for _, code := range codeAttribute.FindAllStringSubmatch(text, -1) {
+		if len(clinical.ProtectedTerms(code[1], true)) > 0 {
+			return true
+		}
+	}
+	for line := range strings.Lines(html.UnescapeString(text)) {
 		coded := strings.HasPrefix(line, "DG1") || strings.HasPrefix(line, "OBX") && strings.Contains(line, "|C")
 		for field := range strings.FieldsFuncSeq(line, func(r rune) bool { return strings.ContainsRune(`|^~&<>"`, r) }) {
 			if len(clinical.ProtectedTerms(field, coded)) > 0 {

@@ -1,6 +1,8 @@
 package delivery
 
 import (
+	"encoding/base64"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -53,5 +55,24 @@ func TestARejectedUploadNamesItsSiteAndAuthor(t *testing.T) {
 	got := caretest.Show[OpenPage](c, operator, "delivery.open", nil).Table.Rows[0].Cells[2].More
 	if len(got) != 2 || got[0].Text != "县中心" || got[1].Text != string(physician.ID) {
 		t.Errorf("the row says %+v", got)
+	}
+}
+
+func TestEmbeddedDocumentIsShownUnlessItIsProtected(t *testing.T) {
+	message := func(document string) string {
+		document += strings.Repeat(" ", 60)
+		return readable([]byte("OBX|1|ED|||^text^xml^Base64^" + base64.StdEncoding.EncodeToString([]byte(document)) + "||F"))
+	}
+	got := message(`<ClinicalDocument><id extension="990101195003071028"/><value code="I10" displayName="高血压"/>`)
+	if !strings.Contains(got, `"**************1028"/><value code="I10" displayName="高血压"`) || namesProtectedDisease(got) {
+		t.Errorf("shown: %s", got)
+	}
+	for _, protected := range []string{`<value code="B20"/>`, `<text>艾滋病</text>`, `<text>&#x827E;&#x6ECB;&#x75C5;</text>`} {
+		if !namesProtectedDisease(message(protected)) {
+			t.Errorf("%s would be shown", protected)
+		}
+	}
+	if got := message("%PDF-1.7"); !strings.HasSuffix(got, "^[base64]||F") {
+		t.Errorf("a PDF is shown as %s", got)
 	}
 }

@@ -3,6 +3,7 @@ package delivery
 import (
 	"errors"
 	"iter"
+	"net/url"
 	"slices"
 
 	"xiangyi/protocol"
@@ -160,6 +161,7 @@ func openList(l *care.Look, systems []system) list.List[openRow] {
 			{Label: "次数", Numeric: true, Value: func(d *openRow) any { return d.Value.Tries }},
 			{Label: "站点", Under: "事项", Value: func(d *openRow) any { return list.Word(d.site) }},
 			{Label: "记录人", Under: "事项", Value: func(d *openRow) any { return d.author }},
+			{Label: "消息编号", Under: "事项", Value: func(d *openRow) any { return messageCell(l, &d.Value) }},
 			{Label: "重发", PageOnly: true, Value: func(d *openRow) any {
 				if !d.again || !mayRetry(l.Actor.Role) {
 					return nil
@@ -168,6 +170,15 @@ func openList(l *care.Look, systems []system) list.List[openRow] {
 			}},
 		},
 	}
+}
+
+// messageCell links to a delivery's message in the log, for those who may read that.
+func messageCell(l *care.Look, d *care.Delivery) screen.Cell {
+	cell := screen.Cell{Text: d.Control}
+	if page := systemPath + d.To; d.Control != "" && l.MayOpen(page) {
+		cell.Href = page + "?" + url.Values{"control": {d.Control}}.Encode()
+	}
+	return cell
 }
 
 // recordPages are the staff pages of the records that are uploaded, less the ID.

@@ -53,6 +53,8 @@ type totalsQuery struct {
 	From  string `json:"from,omitempty"`
 	Until string `json:"until,omitempty"`
 
+	Requested bool `json:"requested,omitzero"` // 发送更正 leads back here
+
 	// With these the page lists the documents behind one count.
 	System care.ID `json:"system,omitempty"`
 	State  string  `json:"state,omitempty"` // a key of listedStates
@@ -61,6 +63,7 @@ type totalsQuery struct {
 // TotalsPage has the control totals of a period, and previews its corrections.
 type TotalsPage struct {
 	From, Until         screen.Field
+	Requested           *screen.Notice
 	Back                string // from the documents to the totals
 	Totals, Corrections screen.Table
 	Send                screen.Table // one row for each system that holds wrong versions or lacks documents
@@ -76,6 +79,7 @@ type receiver struct {
 	system
 	classes []string
 	today   map[string]int // by column
+	backlog bool           // its queue has items, which have no receipts yet
 	wrong   int
 	unsent  int
 }
@@ -85,20 +89,17 @@ func showTotals(l *care.Look, in totalsQuery) (page TotalsPage, err error) {
 	asked := Correction{From: cmp.Or(in.From, today), Until: cmp.Or(in.Until, today)}
 	page = newTotalsPage(&asked)
 	page.query = in
+	if in.Requested {
+		page.Requested = &screen.Notice{Kind: screen.Good, Title: "已提交更正，正在核对并发送。稍后刷新本页查看结果。"}
+	}
 	day, end, err := asked.Period()
 	if refusal, refused := protocol.AsRefusal(err); refused {
 		page.Until.Error = refusal.Words
 		return page.withList(l)
 	}
-	joined, err := care.ReadOrNone[Joined](l, joinedRef)
+	receivers, err := documentReceivers(l)
 	if err != nil {
 		return page, err
-	}
-	var receivers []*receiver
-	for _, s := range joined.systems() {
-		if classes := joined.Documents[s.name]; len(classes) > 0 {
-			receivers = append(receivers, &receiver{system: s, classes: classes, today: map[string]int{}})
-		}
 	}
 	if len(receivers) == 0 {
 		return page.withList(l)
@@ -115,6 +116,24 @@ func showTotals(l *care.Look, in totalsQuery) (page TotalsPage, err error) {
 	}
 	page.offerCorrections(receivers, asked.From, day.AddDate(0, 0, -1).Format(time.DateOnly))
 	return page.withList(l)
+}
+
+func documentReceivers(l *care.Look) (out []*receiver, _ error) {
+	joined, err := care.ReadOrNone[Joined](l, joinedRef)
+	if err != nil {
+		return nil, err
+	}
+	queues, err := currentQueues(l)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range joined.systems() {
+		if classes := joined.Documents[s.name]; len(classes) > 0 {
+			backlog := slices.ContainsFunc(queues, func(q Queue) bool { return q.System == s.name && q.Waiting > 0 })
+			out = append(out, &receiver{system: s, classes: classes, backlog: backlog, today: map[string]int{}})
+		}
+	}
+	return out, nil
 }
 
 func totalsURL(from, until string) string {
@@ -139,12 +158,12 @@ func newTotalsPage(asked *Correction) TotalsPage {
 func (p *TotalsPage) addDay(l *care.Look, receivers []*receiver, day time.Time) (n int, err error) {
 	date := day.Format(time.DateOnly)
 	for _, class := range care.Contributions[parts.DocumentClass](l.Roster()) {
-		q := protocol.Query{Kind: class.Kind, Index: "all", From: day, To: day.AddDate(0, 0, 1), Shut: true}
-		for rec, err := range care.Every(l, q) {
+		q := protocol.Query{Kind: class.Kind, Index: "all", From: day, To: day.AddDate(0, 0, 1)}
+		for ref, err := range care.StoredRefs(l, q) {
 			if err != nil {
 				return n, err
 			}
-			if err := p.addDocument(care.Unmasked(l), receivers, &class, rec.Ref.ID, date); err != nil {
+			if err := p.addDocument(care.Unmasked(l), receivers, &class, ref.ID, date); err != nil {
 				return n, err
 			}
 			n++
@@ -188,7 +207,7 @@ func (p *TotalsPage) addDocument(r protocol.Reader, receivers []*receiver, class
 		}
 		to.today[c.column()]++
 		p.listDocument(documentRow{date: date, kind: class.Kind, set: c.setShown()}, to, c.column())
-		if c.Unsent(r.Now()) {
+		if c.Unsent(r.Now()) && !to.backlog {
 			to.unsent++
 		}
 		if c.NeedsCorrection() {
@@ -234,7 +253,7 @@ func (p *TotalsPage) offerCorrections(receivers []*receiver, from, until string)
 		}
 		send := actionButton("发送更正", "send", correct, "system", to.name)
 		send.Fields = append(send.Fields, screen.Hidden{Name: "from", Value: from}, screen.Hidden{Name: "until", Value: until},
-			screen.Hidden{Name: "next", Value: "/delivery"})
+			screen.Hidden{Name: "next", Value: totalsURL(from, until) + "&requested=true"})
 		p.Send.Rows = append(p.Send.Rows, screen.Row{Cells: []screen.Cell{
 			{Text: to.title}, {Text: from}, {Text: until}, {Text: strconv.Itoa(to.wrong)},
 			{Text: strconv.Itoa(to.unsent)}, {Buttons: []screen.Button{send}},

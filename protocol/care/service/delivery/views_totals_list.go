@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -80,17 +81,22 @@ func (p TotalsPage) withList(l *care.Look) (_ TotalsPage, err error) {
 		Filters:  filters,
 		Warnings: warnings,
 		Rows:     list.Of(p.days),
-		Columns:  dayColumns(),
+		Columns:  p.dayColumns(),
 	}.Show(l, p.query.Query)
 	return p, err
 }
 
-func dayColumns() []list.Column[dayTotal] {
+// dayColumns leaves out the reasons to withhold that no day has. A workbook keeps them, so that its layout is fixed.
+func (p *TotalsPage) dayColumns() []list.Column[dayTotal] {
 	columns := []list.Column[dayTotal]{
 		{Label: "日期", Value: func(d *dayTotal) any { return d.date }},
 		{Label: "接收系统||totals", Value: func(d *dayTotal) any { return list.Word(d.to.title) }},
 	}
 	for _, label := range totalColumns {
+		always := label == recorded || label == delivered || label == outstanding || p.query.Export
+		if !always && !slices.ContainsFunc(p.days, func(d dayTotal) bool { return d.counts[label] > 0 }) {
+			continue
+		}
 		columns = append(columns, list.Column[dayTotal]{
 			Label: label,
 			Total: true,
