@@ -27,6 +27,8 @@ var hlcTimes = map[string]int{
 	// Order, or an upper bound.
 	"cloud/connect/fhir/internal/index/follow.go":         1,
 	"cloud/connect/loop.go":                               1,
+	"protocol/care/disclosure/announcement.go":            1,
+	"protocol/care/service/record/protection_announce.go": 1,
 	"edge/printing/follow.go":                             1,
 	"protocol/care/service/consult/migrate.go":            1,
 	"protocol/care/service/correction/visit_items.go":     1,

@@ -29,6 +29,7 @@ var mayScan = map[string]string{
 	"protocol/care/list_search.go":                   "forwards a scan, and reports where it ended it",
 	"protocol/care/service/privacy/shares_newest.go": "forwards a scan, and reports where it ended it",
 	"protocol/care/service/exam/held_alarm.go":       "a reading that was not compared with an older one rings again",
+	"cloud/connect/fhir/resource/history.go":         "forwards a scan without later revisions",
 	"protocol/care/service/taking/as_of.go":          "forwards a scan without later revisions",
 }
 
