@@ -92,7 +92,7 @@ func TestPharmacyWordings(t *testing.T) {
 	for _, often := range []string{"一日三次", "TID", "t.i.d.", "３次／日"} {
 		o.says(o.bring("medicines", strings.NewReplacer("每天3次", often, "肌内注射", "肌注、静脉滴注").Replace(file)), "4 条可以登记")
 	}
-	o.says(o.bring("medicines", strings.Replace(file, "每天3次", "每天2-3次", 1)), "O2 多久一次 “每天2-3次”", "每天 3 次")
+	o.says(o.bring("medicines", strings.Replace(file, "每天3次", "每天2-3次", 1)), "O2 用药频次 “每天2-3次”", "每天 3 次")
 	o.run("medicines", o.bring("medicines", strings.Replace(file, ",片剂,", ",片,", 1)))
 	o.county.Do(care.Actor{ID: "y02", Role: care.Pharmacist}, "medicine.accept",
 		map[string]any{"drafts": []string{"ex-w1/1", "ex-w2/1", "ex-w3/1", "ex-w4/1"}})

@@ -1,12 +1,15 @@
 package consult_test
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
+	"xiangyi/protocol/care/service/prescription"
 )
 
 // renewalFor is a signed renewal whose request named a place.
@@ -25,6 +28,18 @@ func TestARenewalGoesToThePlaceOfItsRequest(t *testing.T) {
 	r.station.Cut()
 	r.advance(renewalReviewed)
 	r.must(r.handOut())
+}
+
+func TestAnotherVillageSeesTheCountyDoctorsInstruction(t *testing.T) {
+	r := newRenewal(t, renewalReviewed)
+	r.county.Seed(care.OrganisationRef("v02"), "", &care.Organisation{Name: "Bamboo Village", Type: "village", Site: "v02"})
+	there, colleague := r.Station("v02"), caretest.Staff("vd2", care.Doctor)
+	r.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{Name: "vd2", Roles: care.Roles(care.Doctor), Organisation: "v02"})
+	r.must(r.try(patient, prescription.Choose, form{"prescription": r.rx, "place": "v02"}))
+	page := caretest.Show[any](there, colleague, "prescription.counter", form{"code": r.slip()["code"]})
+	if got := reflect.ValueOf(page).FieldByName("Instruction").String(); got != "多喝水" {
+		t.Errorf("the instruction is %q", got)
+	}
 }
 
 func TestCollectingAtTheHospitalDuringAnOutageInBrowser(t *testing.T) {

@@ -24,7 +24,7 @@ func (h *hearing) dose(d *drug) {
 	dose, ok := d.dosage.Dose.Float()
 	often, known := chart.FrequencyOf(d.dosage.Often)
 	if !ok || dose <= 0 || !known || d.dosage.Days <= 0 {
-		h.say(chart.GradeBlocked, "dosage-missing", "请写清每次多少、多久一次、用几天", d.line)
+		h.say(chart.GradeBlocked, "dosage-missing", "请写清单次剂量、频次和天数", d.line)
 		return
 	}
 	if len(d.Routes) == 0 {

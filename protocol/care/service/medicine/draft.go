@@ -102,13 +102,18 @@ func propose(d *care.Deed, in *Entry, note string) error {
 		if before.By != d.Actor.ID {
 			return protocol.Refuse("in-review", "这种药有一份别人写的更正在等审核，请先审核或退回").Offer(draftPath(in.id()))
 		}
-		note = cmp.Or(note, before.Why)
+		if before.Why != keptStrictWords {
+			note = cmp.Or(note, before.Why)
+		}
 	}
 	if before.State != accepted {
 		now.InsuranceCode = cmp.Or(before.Medicine.InsuranceCode, now.InsuranceCode)
 	}
 	now.Withdrawn = nil // who enters it again means it to be used again; the reviewer sees that it was not
 	draft := Draft{Medicine: in.medicine(now), Edit: before.Edit + 1, State: waiting, Why: note, By: d.Actor.ID, At: d.Now()}
+	if now.Version > 0 && looseWithoutReason(&draft.Medicine) {
+		draft.Why = cmp.Or(note, keptStrictWords)
+	}
 	if err := applySubstance(&draft.Medicine); err != nil {
 		return err
 	}

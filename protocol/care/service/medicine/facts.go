@@ -66,7 +66,7 @@ func outline(m *chart.Medicine) []string {
 		out = append(out, often(m.Often))
 	}
 	for _, route := range m.Routes {
-		out = append(out, care.WordOf(chart.Routes, route))
+		out = append(out, care.WordOf(staffRoutes, route))
 	}
 	return append(out, "¥"+price(m))
 }
@@ -101,7 +101,7 @@ var facts = []fact{
 	{"给药途径", func(m *chart.Medicine) string {
 		var ways []string
 		for _, r := range m.Routes {
-			ways = append(ways, care.WordOf(chart.Routes, r))
+			ways = append(ways, care.WordOf(staffRoutes, r))
 		}
 		return strings.Join(ways, "、")
 	}},

@@ -195,7 +195,8 @@ func (p *productReading) measure(g *starter.Generic, form starter.Form) error {
 	strongerAmpoule := borrowed && injected(e.Routes) && g.Concentrated(p.Name, e.Strength)
 	switch {
 	case otherStrength && injected(e.Routes):
-		return protocol.Refuse("strength-differs", "浓度与基础目录（%s）不同或没有写，请写明浓度，或填写“一次用量”", g.Strength).OnField("specification")
+		e.Usual, e.Most = "", "" // they are those of another concentration
+		p.unsure("specification", "浓度与基础目录不同或没有写，导入后没有常用量，开方时不核对剂量")
 	case otherStrength, strongerAmpoule:
 		p.unsure("specification", "规格与基础目录不同，常用量可能不适用，请核对")
 	case borrowed && !g.Suits(&m):

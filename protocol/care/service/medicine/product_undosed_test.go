@@ -3,6 +3,7 @@ package medicine
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"xiangyi/protocol"
@@ -60,5 +61,26 @@ func TestAGenericThatTheCountyLeftOutIsUnsure(t *testing.T) {
 	row := Product{Name: "氯雷他定片", Specification: "10mg*6片", Price: "6"}
 	if caretest.Show[chart.RowPreview](w.County(), writes, "medicine.preview-product", row).Doubt == nil {
 		t.Error("its dose is taken without a question")
+	}
+}
+
+func TestAnInjectionOfAnotherConcentrationBorrowsNoDose(t *testing.T) {
+	w, _ := county(t)
+	id := listed(w.County(), Product{Name: "葡萄糖注射液", Specification: "20ml:10g*5支", Price: "3"})
+	w.County().Look(func(r protocol.Reader) error {
+		m, found, err := chart.FindMedicine(r, id)
+		if !found || m.Usual != "" || m.Most != "" {
+			t.Errorf("the entry is %+v", m)
+		}
+		return err
+	})
+}
+
+func TestTheEntryFormSuitsItsDosageForm(t *testing.T) {
+	for _, form := range []string{"", "01", chart.FormHerb} {
+		text := fmt.Sprint(*Entry{Form: form}.ownForm())
+		if strings.Contains(text, "特殊煎法") != (form == chart.FormHerb) || strings.Contains(text, "擦皮肤") {
+			t.Errorf("the form of %q is %s", form, text)
+		}
 	}
 }

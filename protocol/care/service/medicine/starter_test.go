@@ -171,7 +171,7 @@ func TestAProductIsMatchedDoubtedOrRefused(t *testing.T) {
 		"复方丹参片|0.8g*30片|9||":              "?specification",
 		"布洛芬混悬液|100mg/5ml|9||":            "?specification",
 		"板蓝根颗粒|10g*20袋|9|包|":              "?priceUnit",
-		"葡萄糖注射液|20ml:10g*5支|3||":          "!strength-differs",
+		"葡萄糖注射液|20ml:10g*5支|3||":          "?specification",
 		"硝苯地平片|10mg*100片|3||":             "?name",
 		"富马酸亚铁片|0.2g*60片|3||":             "?name",
 		"阿莫东林胶囊|0.25g*24粒|3||":            "!ingredient-unknown",
@@ -185,7 +185,7 @@ func TestAProductIsMatchedDoubtedOrRefused(t *testing.T) {
 		"清开灵注射液|2ml*10支|9||2ml":           "!approval-missing",
 		"0.9%氯化钠注射液(软袋)|100ml:0.9g|3|袋|":  "?name",
 		"10%氯化钾注射液|10ml:1g*5支|3||":        "?name",
-		"10%氯化钠注射液|10ml*5支|3||":           "!strength-differs",
+		"10%氯化钠注射液|10ml*5支|3||":           "?specification",
 		"10%葡萄糖注射液|250ml:12.5g|3||":       "!strength-differs",
 		"5%葡萄糖注射液|500ml:25g*30瓶/箱|2.9|瓶|": "500ml:25g × 1 瓶 (500ml/瓶)",
 		"盐酸氨溴索口服溶液|5ml:30mg|15|瓶|":        "?specification",
@@ -295,6 +295,9 @@ func TestAnEntryIsAsStrictAsItsSubstanceUnlessItGivesAReason(t *testing.T) {
 		page := caretest.Show[DraftPage](c, reviews, "medicine.draft", Named{id})
 		if len(page.Loosened.Rows) != want || len(page.Changes.Rows) != 2*want {
 			t.Errorf("with the reason %q the reviewer sees %+v", reason, page)
+		}
+		if own := caretest.Show[DraftPage](c, writes, "medicine.draft", Named{id}); (own.Notice.Text == keptStrictWords) != (reason == "") {
+			t.Errorf("with the reason %q the writer is told %q", reason, own.Notice.Text)
 		}
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"xiangyi/protocol/care/screen"
 )
 
+const keptStrictWords = "没有填写放宽理由，皮试、特殊管理、饮片上限和煎法仍按成分的要求。确需放宽的，请继续编辑并写明理由"
+
 // applySubstance stores the substance's properties in the entry, so that it shows what its approver accepted.
 // It drops a reason that loosens nothing, which would otherwise excuse a later mistake.
 func applySubstance(m *chart.Medicine) error {

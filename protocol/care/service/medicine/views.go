@@ -35,7 +35,9 @@ func listView() care.View {
 		out := ListPage{Search: screen.Field{Name: "text", Label: "药品检索", Hint: "药名的前几个字，或拼音首字母", Type: "search", Value: in.Text, Width: 20, Optional: true},
 			Buttons: []screen.Button{{Label: "用药规则", Href: "/medicine/rules", Icon: "triangle-alert"}}}
 		if keeps(l) {
-			out.Buttons = append([]screen.Button{{Label: "登记药品", Href: "/medicine/new", Icon: "plus", Look: screen.Primary, Key: "n"}, {Label: "待审核药品", Href: "/medicine/drafts", Icon: "check-check"},
+			out.Buttons = append([]screen.Button{{Label: "登记药品", Href: "/medicine/new", Icon: "plus", Look: screen.Primary, Key: "n"},
+				{Label: "登记饮片", Href: "/medicine/new?form=" + chart.FormHerb, Icon: "plus"},
+				{Label: "待审核药品", Href: "/medicine/drafts", Icon: "check-check"},
 				{Label: "全县组套", Href: starterPath, Icon: "list-checks"},
 				{Label: "导入医院药品清单", Href: "/roll/products", Icon: "clipboard-list"}}, out.Buttons...)
 		}

@@ -22,7 +22,7 @@ var keepers = []care.Role{care.Pharmacist}
 
 func form() care.View {
 	return care.Show(care.View{Name: "medicine.form", Roles: keepers, Purpose: care.ForOperations, Place: care.InCounty},
-		func(_ *care.Look, in typed) (FormPage, error) { return FormPage{Entry(in).form()}, nil })
+		func(_ *care.Look, in typed) (FormPage, error) { return FormPage{Entry(in).ownForm()}, nil })
 }
 
 // edit is the form with what stands there: a draft that was returned or waits comes before what is in use.
@@ -43,15 +43,32 @@ func edit() care.View {
 			return FormPage{}, noMedicine()
 		}
 		m = m.Controlled()
-		return FormPage{entryOf(in.Medicine, &m).form()}, nil
+		return FormPage{entryOf(in.Medicine, &m).ownForm()}, nil
 	})
 }
+
+// staffRoutes is chart.Routes as prescribers and pharmacists name them.
+var staffRoutes = func() []care.Coded {
+	routes := slices.Clone(chart.Routes)
+	routes[slices.IndexFunc(routes, func(c care.Coded) bool { return c.Code == "612" })].Label = "外用"
+	return routes
+}()
 
 func options(list []care.Coded, chosen ...string) (out []screen.Option) {
 	for _, c := range list {
 		out = append(out, screen.Option{Value: c.Code, Label: c.Label, Checked: slices.Contains(chosen, c.Code)})
 	}
 	return out
+}
+
+// ownForm is form without the fields of herbs, unless the entry is one.
+func (in Entry) ownForm() *Form {
+	f := in.form()
+	if in.Form != chart.FormHerb {
+		ofHerbs := func(field screen.Field) bool { return field.Name == "handling" || field.Name == "counted" }
+		f.Fields = slices.DeleteFunc(f.Fields, ofHerbs)
+	}
+	return f
 }
 
 func (in Entry) form() *Form {
@@ -102,7 +119,7 @@ func (in Entry) form() *Form {
 			maybe(text("loosened", "放宽理由", "皮试、特殊管理、饮片上限和煎法按成分自动从严；确需放宽才填写", in.Loosened, 0)),
 			words("for", "适应证", "一两句大白话，本人会读到", in.For), words("how", "用法说明", "饭前还是饭后，忘了一次怎么办", in.How), words("heed", "注意事项", "哪些不舒服要马上找医生", in.Heed),
 		},
-		Choices: []screen.Choices{{Name: "routes", Legend: "给药途径", Many: true, Options: options(chart.Routes, in.Routes...)},
+		Choices: []screen.Choices{{Name: "routes", Legend: "给药途径", Many: true, Options: options(staffRoutes, in.Routes...)},
 			{Name: "skinTest", Legend: "皮试", Options: []screen.Option{{Value: "false", Label: "不用做", Checked: !in.SkinTest}, {Value: "true", Label: "用之前要做皮试", Checked: in.SkinTest}}}}}
 }
 
@@ -225,6 +242,9 @@ func draft() care.View {
 		case d.By == l.Actor.ID:
 			out.Edit = &screen.Button{Label: "继续编辑", Href: "/medicine/edit/" + string(in.Medicine), Icon: "pencil"}
 			out.Notice = &screen.Notice{Kind: screen.Calm, Title: "待另一位药师审核", Text: "审核通过前沿用原版本"}
+			if d.Why == keptStrictWords {
+				out.Notice.Kind, out.Notice.Text = screen.Warn, d.Why
+			}
 			if d.State == returned {
 				out.Notice = &screen.Notice{Kind: screen.Warn, Title: "退回了", Text: d.Why}
 			}

@@ -27,7 +27,7 @@ func usableMedicines(r protocol.Reader) ([]care.Found[chart.Medicine], error) {
 	return slices.DeleteFunc(all, func(f care.Found[chart.Medicine]) bool { return !f.Value.Usable(r.Now()) }), nil
 }
 
-// looseWithoutReason is true only of entries that were stored without applySubstance, or whose substance has become stricter.
+// looseWithoutReason is true of a stored entry only if it never passed applySubstance, or its substance has become stricter.
 func looseWithoutReason(m *chart.Medicine) bool {
 	return m.Loosened == "" && len(looserThanSubstance(m)) > 0
 }

@@ -32,7 +32,7 @@ func starterLine(l *starter.SetLine) StarterLine {
 	out := StarterLine{Name: l.Names[0], Strength: l.Strength, Dose: string(l.Dose) + " " + l.Unit, Days: l.Days}
 	out.Often = chart.Dosage{Often: l.Often, AsNeeded: l.AsNeeded}.FrequencyLabel()
 	for _, route := range l.Routes {
-		out.Routes = append(out.Routes, care.WordOf(chart.Routes, route))
+		out.Routes = append(out.Routes, care.WordOf(staffRoutes, route))
 	}
 	return out
 }

@@ -53,6 +53,8 @@ func Service(judge chart.CheckMedicines, roster []care.Service) care.Service {
 			care.HomeQueue{Role: care.Pharmacist, Rows: counter.HomeRows},
 			care.WaitingWork{Role: care.Pharmacist, Query: awaitingReview, May: mayBeReviewer},
 			care.HomeQueue{Role: care.CountyDoctor, Replaces: []string{returnedPath}, Rows: returnedRows},
+			care.HomeQueue{Role: care.CountyDoctor, Rows: overruledRows},
+			care.HomeQueue{Role: care.Doctor, Rows: overruledRows},
 			decisionPart, prescriptionPart(k), counter.SalePart,
 			Documents, signedInQueue(k), signedInList(k), rosterChecker{Checker: k}, parts.UrgentVisit(paper.UrgentVisit),
 			dosechange.AsPrescribed{Check: rosterChecker{Checker: k}.checkListedDose, Dose: listedDose},

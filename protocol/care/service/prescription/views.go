@@ -105,7 +105,7 @@ func prescriptions(l *care.Look, title, path string, q protocol.Query) list.List
 			standing.Note = c.Review.Why
 			standing.Buttons = []screen.Button{{Label: "修改处方", Href: formPath(&c.Prescription, c.ID)}}
 		}
-		at := screen.Cell{Text: screen.Stamp(c.At), Href: "/prescription/sheet/" + string(c.ID)}
+		at := screen.Cell{Text: screen.Stamp(c.At), Mark: timeMark(l, &c), Href: "/prescription/sheet/" + string(c.ID)}
 		return list.Values{Person: c.Person, Cells: []any{at, name, c.Diagnosis, strings.Join(drugs, "、"), standing}}, err
 	}
 	return list.List[list.Values]{

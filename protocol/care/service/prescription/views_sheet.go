@@ -237,9 +237,17 @@ func (p *SheetPage) closeIfEnded(r protocol.Reader, c *rx.Case) error {
 	return nil
 }
 
+// timeMark marks a prescription that a wrong clock dated in the future.
+func timeMark(r protocol.Reader, c *rx.Case) *screen.Mark {
+	if !chart.FutureDated(c.At, r.Now()) {
+		return nil
+	}
+	return &screen.Mark{Kind: screen.Warn, Text: "开方时间晚于现在，请作废重开"}
+}
+
 func headerRows(r protocol.Reader, c *rx.Case) (screen.Summary, error) {
 	who, err := forms.StaffName(r, c.By)
-	rows := []screen.SummaryRow{{Key: "日期", Value: screen.Stamp(c.At)}, {Key: "医生", Value: who}, {Key: "诊断", Value: c.Diagnosis, Recorded: true}, {Key: "诊断代码（ICD-10）", Value: c.Code, Recorded: true}}
+	rows := []screen.SummaryRow{{Key: "日期", Value: screen.Stamp(c.At), Mark: timeMark(r, c)}, {Key: "医生", Value: who}, {Key: "诊断", Value: c.Diagnosis, Recorded: true}, {Key: "诊断代码（ICD-10）", Value: c.Code, Recorded: true}}
 	if c.Review.Reviewer != "" && err == nil {
 		who, err = forms.StaffName(r, c.Review.Reviewer)
 		rows = append(rows, screen.SummaryRow{Key: "审核药师", Value: who})

@@ -95,6 +95,7 @@ func endings(r protocol.Reader, person care.ID, wanted []summary.Fact) ([]summar
 type addInput struct {
 	care.AboutPerson
 	Recheck chart.RecheckInput `json:"recheck,omitzero"`
+	Entry   string             `json:"entry,omitempty"` // an open recheck to move instead; see summary.Entry.Handle
 }
 
 func add(d *care.Deed, in addInput) error {
@@ -103,10 +104,28 @@ func add(d *care.Deed, in addInput) error {
 	}
 	var plan string
 	in.Recheck.After = cmp.Or(in.Recheck.After, "day") // so that an empty form is refused
+	if in.Entry != "" {
+		return move(d, in)
+	}
 	if err := in.Recheck.AddTo(&plan, d); err != nil {
 		return err
 	}
 	return chart.RecordRecheck(d, in.Person, protocol.Ref{}, plan)
+}
+
+// move changes only the day.
+func move(d *care.Deed, in addInput) error {
+	e, err := chart.ChosenEntry(d, in.Person, in.Entry, summary.Recheck)
+	if err != nil {
+		return err
+	}
+	s := e.Decide(summary.Active, "")
+	s.Protected = e.Protected
+	if s.Until, err = in.Recheck.Due(d); err != nil {
+		return err
+	}
+	_, err = chart.RecordStatement(d, s)
+	return err
 }
 
 type endInput struct {

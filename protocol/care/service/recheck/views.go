@@ -1,6 +1,8 @@
 package recheck
 
 import (
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
@@ -14,18 +16,29 @@ type personPage struct {
 	Person care.ID
 	Open   screen.Table
 	Fields []screen.Field
+	Moving *summary.Entry // the recheck whose day the form changes; nil: it adds one
+}
+
+type personInput struct {
+	care.AboutPerson
+	Move string `json:"move,omitempty"` // see summary.Entry.Handle
 }
 
 // Frame leads back to the chart.
 func (p personPage) Frame(c *screen.Chrome) { c.Back = "/identity/person/" + string(p.Person) }
 
-func personView(l *care.Look, in care.AboutPerson) (personPage, error) {
+func personView(l *care.Look, in personInput) (personPage, error) {
 	s, err := chart.ShownSummary(l, in.Person, summary.Recheck)
 	if err != nil {
 		return personPage{}, err
 	}
 	l.Saw(in.Person, 1)
-	return personPage{in.Person, table(l, in.Person, &s), chart.RecheckFields()}, nil
+	page := personPage{Person: in.Person, Open: table(l, in.Person, &s), Fields: chart.RecheckFields()}
+	if at := slices.IndexFunc(s.Rechecks, func(e summary.Entry) bool { return e.Handle() == in.Move }); at >= 0 {
+		page.Moving = &s.Rechecks[at]
+		page.Fields = slices.DeleteFunc(page.Fields, func(f screen.Field) bool { return f.Name == "recheck.what" })
+	}
+	return page, nil
 }
 
 func section(l *care.Look, person care.ID, s *summary.Summary) (screen.Table, []screen.Button, error) {
@@ -46,7 +59,9 @@ func table(l *care.Look, person care.ID, s *summary.Summary) screen.Table {
 		if e.Until <= s.Today {
 			day.Mark = &screen.Mark{Kind: screen.Warn, Text: "已到期||due"}
 		}
-		cells := []screen.Cell{{Text: e.Name, Recorded: true}, day, {Text: care.StaffLabel(l, e.By)}, {Buttons: answers(person, &e)}}
+		move := screen.Button{Label: "改期||recheck", Href: personPath + string(person) + "?move=" + e.Handle()}
+		buttons := append(answers(person, &e), move)
+		cells := []screen.Cell{{Text: e.Name, Recorded: true}, day, {Text: care.StaffLabel(l, e.By)}, {Buttons: buttons}}
 		t.Rows = append(t.Rows, screen.Row{Cells: cells})
 	}
 	return t

@@ -32,10 +32,12 @@ var medicines = Table{Name: "medicines", Title: "药品目录", Role: care.Pharm
 		{Head: "特殊管理", Field: "special", Words: codes(chart.SpecialMedicines)}, {Head: "抗菌药级别", Field: "antibiotic", Note: "非限制使用级、限制使用级或特殊使用级", Words: codes(chart.AntibioticLevels)},
 		{Head: "处方分类", Field: "supply", Note: "处方药或非处方药", Words: codes(chart.SupplyClasses)},
 		{Head: "皮试", Field: "skinTest", Note: "要做皮试就写“是”", Words: map[string]string{"是": "true", "否": "false", "不用": "false"}},
-		{Head: "给药途径", Field: "routes", Many: true, Must: true, Note: "例如 口服", Words: codes(chart.Routes)}, {Head: "一次用量", Field: "usual", Must: true, Note: "大人平常一次用多少，只写数字"}, {Head: "多久一次", Field: "often", Must: true, Note: "例如 每天 2 次", Words: frequencies(), Also: []string{"频次"}},
-		{Head: "一天最多", Field: "most", Note: "大人一天最多用多少，只写数字"}, {Head: "价格", Field: "price", Must: true, Note: "几元几角几分，例如 12.50", Also: []string{"单价", "零售价"}},
+		{Head: "给药途径", Field: "routes", Many: true, Must: true, Note: "例如 口服", Words: codes(chart.Routes)}, {Head: "一次用量", Field: "usual", Must: true, Note: "大人平常一次用多少，只写数字"}, {Head: "用药频次", Field: "often", Must: true, Note: "例如 每天 2 次", Words: frequencies(), Also: []string{"频次", "多久一次"}},
+		{Head: "每日最大剂量", Field: "most", Note: "成人剂量，只写数字", Also: []string{"一天最多"}}, {Head: "价格", Field: "price", Must: true, Note: "几元几角几分，例如 12.50", Also: []string{"单价", "零售价"}},
 		{Head: "拆零", Field: "split", Note: "不填则按剂型", Words: map[string]string{"是": chart.SplitYes, "否": chart.SplitNo}},
 		{Head: "包装单位", Field: "packUnit", Note: "例如 盒、瓶、袋、支"},
 		{Head: "确认用量", Field: "usualConfirmed", Note: "提示用量与规格不相称、核对后无误的，再写一遍一次用量"},
 		{Head: "放宽理由", Field: "loosened"},
-		{Head: "治什么", Field: "for", Must: true, Note: "一两句大白话，本人会读到"}, {Head: "怎么用", Field: "how", Must: true}, {Head: "要注意", Field: "heed", Must: true}}}
+		{Head: "患者用药目的", Field: "for", Must: true, Note: "一两句大白话，本人会读到", Also: []string{"治什么"}},
+		{Head: "患者用法说明", Field: "how", Must: true, Also: []string{"怎么用"}},
+		{Head: "患者须知", Field: "heed", Must: true, Also: []string{"要注意"}}}}

@@ -48,7 +48,7 @@ var products = Table{
 		{Head: "商品名", Field: "trade"},
 		{Head: "剂型", Field: "form", Note: "只用来与名称核对", Prose: true},
 		{Head: "一次用量", Field: "usual", Note: "可以不填。填写时带单位，例如 0.5g"},
-		{Head: "多久一次", Field: "often", Note: "例如 每天 2 次", Words: frequencies(), Also: []string{"频次"}},
+		{Head: "用药频次", Field: "often", Note: "例如 每天 2 次", Words: frequencies(), Also: []string{"频次", "多久一次"}},
 		{Head: "给药途径", Field: "routes", Note: "例如 口服", Words: codes(chart.Routes), Many: true},
 		{Head: "抗菌药级别", Field: "antibiotic", Note: "非限制使用级、限制使用级或特殊使用级", Words: codes(chart.AntibioticLevels)},
 		{Head: "处方分类", Field: "supply", Note: "处方药或非处方药", Words: codes(chart.SupplyClasses)},
@@ -73,7 +73,7 @@ var herbs = Table{
 		productMaker,
 		productInsuranceCode,
 		{Head: "常用量", Field: "usual", Note: "每剂的克数，可以不填", Also: []string{"一次用量"}},
-		{Head: "治什么", Field: "for", Prose: true},
+		{Head: "患者用药目的", Field: "for", Prose: true, Also: []string{"治什么"}},
 	},
 }
 
@@ -93,9 +93,9 @@ var inserts = Table{
 		productMaker,
 		{Head: "禁忌", Field: "contraindications", Must: true, Note: "照说明书抄录"},
 		{Head: "注意事项", Field: "precautions", Note: "只读取写有禁用、慎用、不得使用或不宜使用的句子"},
-		{Head: "治什么", Field: "for", Note: "一两句大白话，本人会读到", Prose: true},
-		{Head: "怎么用", Field: "how", Prose: true},
-		{Head: "要注意", Field: "heed", Prose: true},
+		{Head: "患者用药目的", Field: "for", Note: "一两句大白话，本人会读到", Prose: true, Also: []string{"治什么"}},
+		{Head: "患者用法说明", Field: "how", Prose: true, Also: []string{"怎么用"}},
+		{Head: "患者须知", Field: "heed", Prose: true, Also: []string{"要注意"}},
 		{Head: "说明书全文", Field: "text", Note: "照说明书抄录，导入后居民就能看到", Prose: true},
 	},
 }

@@ -91,7 +91,7 @@ func checkDosage(typed protocol.Decimal, frequency string, days int) error {
 	case !ok || dose <= 0:
 		return protocol.Refuse("dose-missing", "请写每次用多少").OnField("dose")
 	case !often:
-		return protocol.Refuse("often-missing", "请选择多久一次").OnField("often")
+		return protocol.Refuse("often-missing", "请选择频次").OnField("often")
 	case days < 0 || days > mostDays:
 		return protocol.Refuse("days-wrong", "天数不对，长期用就不填").OnField("days")
 	}

@@ -245,7 +245,7 @@ func kept(id care.ID, days []care.Found[Day]) screen.Cell {
 func dosageFields() (dose, often, days screen.Field) {
 	dose = screen.Field{Name: "dose", Label: "每次用多少", Type: "number", Width: 8, MaxLength: 8}
 	days = screen.Field{Name: "days", Label: "剩余疗程（天）", Hint: "长期用药请留空", Type: "number", Width: 4, MaxLength: 3, Optional: true}
-	often = screen.Field{Name: "often", Label: "多久一次", Type: "select", Value: "qd", Width: 12}
+	often = screen.Field{Name: "often", Label: "频次", Type: "select", Value: "qd", Width: 12}
 	for _, f := range chart.FrequencyChoices() {
 		often.Options = append(often.Options, screen.Option{Value: f.Code, Label: f.Label})
 	}

@@ -60,13 +60,16 @@ func TestASuspectedReactionStopsTheCourseAndRecordsTheAllergy(t *testing.T) {
 		c.handOut(note, dayOfBags)
 		c.sees(doctor, "/taking/person/p1", "注射用青霉素钠", "!氯化钠")
 		c.station.Cut()
-		dose := prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: outcome, Remark: "全身皮疹"}
+		dose := prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: outcome, Remark: "全身皮疹，予地塞米松"}
 		recorded := c.station.Do(c.nurse, "prescription.administer", dose).About
 		if got := len(c.facts("p1").Summary.Allergies) > 0; got != stops {
 			t.Fatalf("%s: allergic is %v", outcome, got)
 		}
 		if !stops {
 			continue
+		}
+		if a := c.facts("p1").Summary.Allergies; len(a) != 1 || a[0].Detail != "给药时出现反应，全身皮疹" || a[0].Reported() {
+			t.Errorf("the allergies are %+v", a)
 		}
 		c.County().Seed(protocol.Ref{Kind: chart.KindVisitNote, ID: "county-note"}, "p1", &record.Note{
 			Person: "p1", At: c.Now(), Site: protocol.County, Words: record.Words{Allergies: "海鲜"},
@@ -165,4 +168,19 @@ func TestAPharmacistsReturnWithoutMoneyStaysInTheCashiersTill(t *testing.T) {
 	if till := c.till(c.dispenser); till.Entries > 0 {
 		t.Errorf("the pharmacist has a till to close: %+v", till)
 	}
+}
+
+func TestAReactionToABagOfTwoMedicinesConfirmsNeitherAllergy(t *testing.T) {
+	c := newStaffedClinic(t)
+	c.addAmbroxolInjection()
+	note, id := c.approvedBag("&rx.why=病情需要&rx.bag1.3.medicine=盐酸氨溴索注射液&rx.bag1.3.dose=15", chart.SkinNegative)
+	c.charge(note, "paid=cash")
+	c.handOut(note, "")
+	dose := prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: "reaction", Remark: "休克"}
+	c.station.Do(c.nurse, "prescription.administer", dose)
+	all := c.facts("p1").Summary.Allergies
+	if len(all) != 2 || !all[0].Reported() || !all[1].Reported() || !all[0].Severe {
+		t.Errorf("the allergies are %+v", all)
+	}
+	c.sees(doctor, "/record/summary/p1", "同组给药时出现反应，待核实", "是，确认过敏")
 }

@@ -5,8 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/prescription"
 )
@@ -56,7 +58,11 @@ func TestAStoppedInfusionStaysBehindWhenTheTabletsGoOut(t *testing.T) {
 			c.station.Do(doctor, "prescription.skin-test", reading)
 			want += 200
 		}
+		again := noAllergy + penicillinBag
+		shows(t, c.previewed(again), "另一张尚未取药的处方")
 		c.stopOnlyMedicine()
+		shows(t, c.previewed(again), "!另一张尚未取药的处方")
+		c.sees(doctor, "/", "!请作废或重开")
 		shows(t, c.shown(newVisit), "!疗程未完")
 		c.sees(c.nurse, "/", "!待皮试")
 		c.sees(c.nurse, "/prescription/treatment/"+string(id), "石医生已于", "停用这组药")
@@ -93,4 +99,25 @@ func TestEachCancelButtonLeadsToItsOwnPageInBrowser(t *testing.T) {
 		shows(t, d.text("main"), next)
 		shows(t, d.shown("/prescription/sheet/"+string(id)), "剂量写错")
 	}
+}
+
+func TestThePrescriberIsToldOfAnUncollectedMedicineThatWasStopped(t *testing.T) {
+	c := newStaffedClinic(t)
+	c.takes(chart.MedicationStatement{Dosage: caretest.Daily("amlodipine", "5", 28), Name: "苯磺酸氨氯地平片"})
+	id := orderForm(c.visitPage(c.reviewed(noAllergy + line(1, "苯磺酸氨氯地平片", 5, 7)))).Saved[0].ID
+	c.sees(doctor, "/", "!请作废或重开")
+	c.stopOnlyMedicine()
+	c.sees(doctor, "/", "请作废或重开")
+	c.station.Do(doctor, "prescription.cancel", values{"prescription": id, "why": "已停药"})
+	c.sees(doctor, "/", "!请作废或重开")
+}
+
+func TestAPrescriptionFromTheFutureIsMarked(t *testing.T) {
+	c := pharmacyClinic(t)
+	const mark = "开方时间晚于现在"
+	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/"+string(c.sheet(cefalexinLine).ID)), "!"+mark)
+	c.station.Seed(protocol.Ref{Kind: prescription.Kind, ID: "future"}, "p1", &prescription.Prescription{
+		Person: "p1", By: doctor.ID, Site: "v01", Note: "n1", At: c.Now().AddDate(1, 0, 0),
+	})
+	shows(t, c.get(care.Desk, doctor, "/prescription/sheet/future"), mark)
 }

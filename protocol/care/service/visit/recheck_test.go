@@ -105,3 +105,15 @@ func TestRecheckWithoutANote(t *testing.T) {
 	c.note("")
 	shows(t, c.doctorsTasks(), "!recheck-due")
 }
+
+func TestARecheckIsMoved(t *testing.T) {
+	c := newClinic(t)
+	c.note("recheck.after=3d&recheck.what=血钾")
+	entry := c.facts("p1").Summary.Rechecks[0].Handle()
+	shows(t, c.get(care.Desk, doctor, "/recheck/person/p1?move="+entry), `name="entry" value="`+entry, "改期：")
+	_, err := c.submit("recheck.add", "person=p1&recheck.after=2w&entry="+entry)
+	c.must(err)
+	if got := c.facts("p1").Summary.Rechecks; len(got) != 1 || got[0].Name != "血钾" || got[0].Until != c.inDays(14) {
+		t.Errorf("the rechecks are %+v", got)
+	}
+}

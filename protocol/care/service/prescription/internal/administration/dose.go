@@ -324,7 +324,7 @@ func administer(k *safety.Checker) care.Action {
 			return nil
 		}
 		if a.Reaction {
-			return g.stopForReaction(d, &c, ref)
+			return g.stopForReaction(d, &c, ref, in.Remark)
 		}
 		return returnToPrescriber(d, &c, ref, "给药中途停止或未给药，请查看原因")
 	})

@@ -2,6 +2,7 @@ package administration
 
 import (
 	"slices"
+	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -23,30 +24,34 @@ var doseChoices = []care.Coded{
 	{Code: rx.DoseOmitted, Label: "未给药"},
 }
 
-// stopForReaction does what a positive skin test does. Nobody can tell which medicine of a bag was the cause, so all
-// but the solvent count.
-func (g *Regimen) stopForReaction(d *care.Deed, c *rx.Case, dose protocol.Ref) error {
+// stopForReaction does what a positive skin test does. Nobody can tell which of several medicines in a bag was the
+// cause, so their allergies are reports, which a doctor confirms or refutes one by one.
+func (g *Regimen) stopForReaction(d *care.Deed, c *rx.Case, dose protocol.Ref, remark string) error {
 	b, err := rx.CaseBalance(d, c)
 	if err != nil {
 		return err
 	}
-	for i := range c.Lines {
+	suspects, err := g.suspects(d, c)
+	if err != nil {
+		return err
+	}
+	var reporter summary.Reporter
+	if len(suspects) > 1 {
+		reporter = summary.ByDose
+	}
+	reaction := reactionWords(remark)
+	for _, i := range suspects {
 		l := &c.Lines[i]
-		if !g.Has(l.Medicine) {
-			continue
-		}
-		use, err := chart.MedicineUse(d, &chart.MedicationStatement{Dosage: l.Dosage, Name: l.Name})
-		if err != nil {
-			return err
-		}
-		if use.Solvent() { // a stop would warn against every later bag
-			continue
-		}
 		if err := chart.NotTaken(d, rx.TakingID(b.FirstID, i), rx.PlanReaction); err != nil {
 			return err
 		}
-		if err := stateAllergy(d, c.Person, l.Name, dose); err != nil {
-			return err
+		for _, s := range prose.Allergies(l.Name + "过敏") {
+			s.Person, s.Status, s.Reporter, s.Detail = c.Person, summary.Active, reporter, reaction
+			s.Source = dose // withdrawing it asks about the allergy
+			s.Severe = len(prose.Allergens(l.Name+"，"+reaction).Severe) > 0
+			if _, err := chart.RecordStatement(d, s); err != nil {
+				return err
+			}
 		}
 		if err := stopOtherOrders(d, c, l.Medicine); err != nil {
 			return err
@@ -55,15 +60,34 @@ func (g *Regimen) stopForReaction(d *care.Deed, c *rx.Case, dose protocol.Ref) e
 	return returnToPrescriber(d, c, dose, "给药中疑似过敏或不良反应，已停药，请查看患者")
 }
 
-// stateAllergy names the dose as its source, so that withdrawing the dose asks about the allergy.
-func stateAllergy(d *care.Deed, person care.ID, medicine string, dose protocol.Ref) error {
-	for _, s := range prose.Allergies(medicine + "过敏") {
-		s.Person, s.Source, s.Status, s.Detail = person, dose, summary.Active, "给药时出现反应"
-		if _, err := chart.RecordStatement(d, s); err != nil {
-			return err
+// suspects are the regimen's lines without its solvent, whose stop would warn against every later bag.
+func (g *Regimen) suspects(r protocol.Reader, c *rx.Case) (lines []int, _ error) {
+	for i := range c.Lines {
+		l := &c.Lines[i]
+		if !g.Has(l.Medicine) {
+			continue
+		}
+		use, err := chart.MedicineUse(r, &chart.MedicationStatement{Dosage: l.Dosage, Name: l.Name})
+		if err != nil {
+			return nil, err
+		}
+		if !use.Solvent() {
+			lines = append(lines, i)
 		}
 	}
-	return nil
+	return lines, nil
+}
+
+// reactionWords leaves out the clauses of a remark that name a drug, such as the one given against the reaction: in an
+// allergy history that would be read as a further allergen.
+func reactionWords(remark string) string {
+	words := []string{"给药时出现反应"}
+	for clause := range strings.FieldsFuncSeq(remark, func(r rune) bool { return strings.ContainsRune("，,。；;（()） \n", r) }) {
+		if len(prose.Allergens(clause).Allergens) == 0 {
+			words = append(words, clause)
+		}
+	}
+	return strings.Join(words, "，")
 }
 
 // stopOtherOrders ends the medicine's other supplies, and cancels the prescriptions of it that have yet to go out.

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
@@ -114,5 +116,22 @@ func TestFinanceFindsAStationsDebtOnce(t *testing.T) {
 				t.Errorf("%s: %v finds %v", slip.Paid, in, got)
 			}
 		}
+	}
+}
+
+func TestAnotherStationLearnsThatTheNoteWasCorrected(t *testing.T) {
+	v := Clinic(t)
+	note, id := v.Visit()
+	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v02"})
+	v.Settle()
+	revised := func() bool {
+		return caretest.Show[CounterPage](v.V02, Colleague, "prescription.counter", Question{Code: v.Code(id)}).Revised != nil
+	}
+	before := revised()
+	v.Advance(time.Minute)
+	v.V01.Seed(chart.VisitRef(note), Granny, &chart.Visit{Person: Granny, By: Doctor.ID, Diagnosis: "1型糖尿病", Code: "E10.9"})
+	v.Settle()
+	if before || !revised() {
+		t.Errorf("the page warns before the correction: %t, and after it: %t", before, revised())
 	}
 }

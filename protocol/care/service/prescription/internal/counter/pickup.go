@@ -49,13 +49,13 @@ type portion struct {
 // continues reports whether an earlier hand-out has used the right.
 func (p *pickup) continues() bool { return p.balance.FirstID != "" }
 
-// noteNotice is nil at a station that has only the sheet.
+// noteNotice goes by the sheet at a station that has nothing else.
 func (p *pickup) noteNotice(r protocol.Reader) (*screen.Notice, error) {
 	if p.known != nil {
 		return rx.NoteNotice(r, p.known)
 	}
 	if p.note == "" {
-		return nil, nil
+		return rx.RevisionNotice(p.sheet.Revised), nil
 	}
 	c, err := rx.Read(care.Unmasked(r), p.right.Prescription) // the notice quotes nothing
 	if err != nil {

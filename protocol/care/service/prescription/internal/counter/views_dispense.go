@@ -1,6 +1,8 @@
 package counter
 
 import (
+	"cmp"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
@@ -52,6 +54,7 @@ func (p *CounterPage) show(l *care.Look, b *draft, action protocol.ActionName, n
 	if p.Instruction, err = parts.CountyInstruction(l, t.site, t.note); err != nil {
 		return err
 	}
+	p.Instruction = cmp.Or(p.Instruction, t.sheet.Instruction)
 	if p.Revised, err = t.noteNotice(l); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -19,7 +20,6 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
-	"xiangyi/protocol/care/service/prescription/internal/stock"
 )
 
 // What stands on paper and under a signature is in Chinese: the same bytes whoever reads them.
@@ -213,12 +213,29 @@ func institutionOf(r protocol.Reader, c *rx.Case) (string, error) {
 	if c.Site != protocol.County {
 		return care.PlaceName(r, c.Site)
 	}
-	id, err := stock.Employer(r, c.By)
+	id, err := employerAt(r, c.By, c.At)
 	if err != nil {
 		return "", err
 	}
 	place, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(id))
 	return place.Name, err
+}
+
+// employerAt goes by the oldest revision that this site holds, if none is early enough.
+func employerAt(r protocol.Reader, staff care.ID, at time.Time) (employer care.ID, _ error) {
+	history, err := care.Unmasked(r).History(care.StaffRef(staff))
+	if errors.Is(err, protocol.ErrNotFound) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	for i := range history {
+		if i == 0 || !care.DateOf(&history[i]).After(at) {
+			employer = care.DecodeOrZero[care.StaffMember](history[i].Value).Organisation
+		}
+	}
+	return employer, nil
 }
 
 // PackSize is empty for a herb and for a pack of one piece.

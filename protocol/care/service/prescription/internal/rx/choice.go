@@ -79,6 +79,10 @@ type Sheet struct {
 	Cleared   bool      `json:"cleared,omitzero"` // no line waits for a skin test
 	Recheck   bool      `json:"recheck,omitzero"` // a serious alert has arisen since the review; see SheetAlerts
 	Note      care.ID   `json:"note,omitempty"`   // without its visit an order cannot be claimed from the insurer
+
+	// The county keeps these in step with the note; see SheetAlerts.
+	Instruction string `json:"instruction,omitempty"`
+	Revised     string `json:"revised,omitempty"` // what RevisedBasis says
 }
 
 // DispensingSheet is what a counter needs of a prescription.

@@ -16,17 +16,22 @@ func NoteNotice(r protocol.Reader, c *Case) (*screen.Notice, error) {
 	if gone, err := care.Retracted(r, c.Rec.Ref); gone || err != nil {
 		return &screen.Notice{Kind: screen.Bad, Title: "这张处方录入有误，已经作废"}, err
 	}
-	revision, err := revisedBasis(r, c)
+	revision, err := RevisedBasis(r, c)
 	if _, refused := protocol.AsRefusal(err); refused {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
+	return RevisionNotice(revision), nil
+}
+
+// RevisionNotice shows what RevisedBasis says. It is nil if that is nothing.
+func RevisionNotice(revision string) *screen.Notice {
 	if revision == "" {
-		return nil, nil
+		return nil
 	}
-	return &screen.Notice{Kind: screen.Warn, Title: "开方以后病历有更正", Text: revision}, nil
+	return &screen.Notice{Kind: screen.Warn, Title: "开方以后病历有更正", Text: revision}
 }
 
 // These name the section and not its content, which the reader may not be allowed to see.
@@ -36,9 +41,9 @@ const (
 	historyRevised   = "过敏史或既往史改过，请先向开方医生核实。"
 )
 
-// revisedBasis says that the note was withdrawn, or its diagnosis, allergies or past history were corrected after the
+// RevisedBasis says that the note was withdrawn, or its diagnosis, allergies or past history were corrected after the
 // prescription. A certificate, a result or another plan changes none of them, and gives "".
-func revisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
+func RevisedBasis(r protocol.Reader, c *Case) (words string, _ error) {
 	note := chart.VisitRef(c.Note)
 	if gone, err := care.Retracted(r, note); gone || err != nil {
 		return noteWithdrawn, err

@@ -107,14 +107,10 @@ func (k *Checker) check(r protocol.Reader, c *rx.Case, course chart.Course, othe
 		if err != nil {
 			return nil, err
 		}
-		holds, err := rx.ReadHolds(r, &others[i])
-		if err != nil {
+		if others[i].Lines, err = linesToCome(r, &others[i]); err != nil {
 			return nil, err
 		}
-		for n, l := range others[i].Lines {
-			if holds[n] == rx.HoldPositive { // nobody will get it
-				continue
-			}
+		for _, l := range others[i].Lines {
 			course.Taking = append(course.Taking, l.Medicine)
 			if locked {
 				protected = append(protected, l.Medicine)
@@ -157,6 +153,24 @@ func (k *Checker) check(r protocol.Reader, c *rx.Case, course chart.Course, othe
 		})
 	}
 	return found, nil
+}
+
+// linesToCome leaves out what a skin test or a doctor has stopped, since nobody will get it.
+func linesToCome(r protocol.Reader, c *rx.Case) (out []rx.Line, _ error) {
+	holds, err := rx.ReadHolds(r, c)
+	if err != nil {
+		return nil, err
+	}
+	stops, err := rx.StoppedInjections(r, c)
+	if err != nil {
+		return nil, err
+	}
+	for i := range c.Lines {
+		if holds[i] != rx.HoldPositive && stops[i] == "" {
+			out = append(out, c.Lines[i])
+		}
+	}
+	return out, nil
 }
 
 // protectedMedicines are the products in use whose orders are specially protected.

@@ -12,12 +12,14 @@ import (
 )
 
 // SheetAlerts has the county repeat the counter's check for another village's station, which has only the sheet. That
-// station learns that it must ask the doctor, and not why.
+// station learns that it must ask the doctor, and not why. It also gets the note's instruction and corrections.
 func (k *Checker) SheetAlerts() care.Derivation {
+	inputs := slices.Concat(chart.SummaryKinds(summary.Facts...), []protocol.Kind{chart.KindVisitNote})
+	slices.Sort(inputs)
 	return care.Derivation{
 		Kind:      rx.KindChoice,
 		Source:    care.KindResident,
-		Inputs:    chart.SummaryKinds(summary.Facts...),
+		Inputs:    slices.Compact(inputs),
 		Action:    forms.ClinicalAction("prescription.recheck-sheet", "异地取药前用药复核"),
 		Reconcile: k.recheckSheets,
 	}
@@ -49,10 +51,19 @@ func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
 		return err
 	}
 	alerted := slices.ContainsFunc(found, func(f chart.Finding) bool { return NeedsVerifying(c, f) })
-	if alerted == choice.Sheet.Recheck {
+	revised, err := rx.RevisedBasis(d, c)
+	if err != nil {
+		return err
+	}
+	instruction, err := rx.Instruction(d, c)
+	if err != nil {
+		return err
+	}
+	sheet := choice.Sheet
+	if alerted == sheet.Recheck && revised == sheet.Revised && instruction == sheet.Instruction {
 		return nil
 	}
-	choice.Sheet.Recheck = alerted
+	sheet.Recheck, sheet.Revised, sheet.Instruction = alerted, revised, instruction
 	_, err = care.Write(d, protocol.Draft{Ref: rx.ChoiceRef(c.ID)}, &choice)
 	return err
 }
