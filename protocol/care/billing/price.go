@@ -24,6 +24,9 @@ type Price struct {
 	Stopped      bool          `json:"stopped,omitzero"`
 	Type         string        `json:"type,omitempty"` // see internal/feetype; empty: by name and unit
 	Rest         protocol.Rest `json:",unknown"`
+
+	// FollowsCounty marks a village station's own price that was given up for the county's. It counts as absent.
+	FollowsCounty bool `json:"followsCounty,omitzero"`
 }
 
 // PriceRef names a place's price by its code, in whatever case somebody wrote that.

@@ -48,7 +48,7 @@ func FindPrice(r protocol.Reader, place care.ID, code string) (Price, error) {
 	if err != nil {
 		return Price{}, err
 	}
-	if own.Code != "" {
+	if own.Code != "" && !own.FollowsCounty {
 		return own, nil
 	}
 	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(place))
@@ -105,7 +105,9 @@ func pricesOf(r protocol.Reader, owner care.ID) ([]Price, error) {
 	prices, err := care.Derived(r, pricesKey{owner}, size, func(r protocol.Reader) (out []Price, _ error) {
 		found, err := care.All[Price](r, protocol.Query{Kind: KindPrice, Index: "place", Match: []string{string(owner)}})
 		for i := range found {
-			out = append(out, found[i].Value)
+			if !found[i].Value.FollowsCounty {
+				out = append(out, found[i].Value)
+			}
 		}
 		return out, err
 	})

@@ -25,6 +25,8 @@ type PriceInput struct {
 	Stopped      bool    `json:"stopped,omitzero"`
 	Visit        string  `json:"visit,omitzero"` // whose visits cost it: everybodys, the code of a title, or nobodys; none leaves it as it is
 	Type         string  `json:"type,omitzero"`  // none: as it is, or by name and unit if one of them is new
+
+	FollowsCounty bool `json:"followsCounty,omitzero"` // the station gives its own price up for the county's
 }
 
 // What Visit says beside the codes of titles.
@@ -73,6 +75,12 @@ func setPrice() care.Action {
 		p.Fen, _ = care.ParseYuan(in.Price)
 		p.Type = cmp.Or(in.Type, feetype.Of(&p).Code)
 		p.Keys = pinyin.Index(p.Name)
+		if p.FollowsCounty = in.FollowsCounty; p.FollowsCounty {
+			if err := needCountyPrice(d, &p); err != nil {
+				return err
+			}
+			in.Visit = nobodys
+		}
 		if _, err := care.Write(d, protocol.Draft{Ref: ref, Scopes: published}, &p); err != nil {
 			return err
 		}
@@ -81,6 +89,30 @@ func setPrice() care.Action {
 		}
 		return setOwnVisits(d, &p, in.Visit)
 	})
+}
+
+// needCountyPrice refuses to give a price up unless one of the county's takes its place.
+func needCountyPrice(r protocol.Reader, own *billing.Price) error {
+	o, err := care.ReadOrNone[care.Organisation](r, care.OrganisationRef(own.Organisation))
+	if err != nil {
+		return err
+	}
+	if own.Organisation == billing.CountyList || o.IsCampus() {
+		return protocol.Refuse("not-a-station", "只有村卫生站能改用全县的价格").OnField("followsCounty")
+	}
+	county, err := care.All[billing.Price](r, protocol.Query{
+		Kind: billing.KindPrice, Index: "place", Match: []string{string(billing.CountyList)},
+	})
+	if err != nil {
+		return err
+	}
+	replaces := func(p care.Found[billing.Price]) bool {
+		return !p.Value.Stopped && (p.Value.Code == own.Code || p.Value.Name == own.Name)
+	}
+	if !slices.ContainsFunc(county, replaces) {
+		return protocol.Refuse("no-county-price", "全县的收费标准里没有同编码或同名的项目").OnField("followsCounty")
+	}
+	return nil
 }
 
 var countyPricesFeature = care.MigrationNamed("catalogue.county-prices")

@@ -100,3 +100,43 @@ func TestAPlaceHasOnePriceForEachDoctorsVisit(t *testing.T) {
 		t.Errorf("the form says %+v", f[5])
 	}
 }
+
+func TestAStationGivesItsOwnPriceUpForTheCountys(t *testing.T) {
+	w, v01 := newCounty(t)
+	c := w.County()
+	own := PriceInput{Organisation: "v01", Code: "ZLF", Name: "一般诊疗费", Price: "8", Visit: everybodys}
+	county := PriceInput{Organisation: billing.CountyList, Code: "ZLF", Name: "一般诊疗费", Price: "10"}
+	costs := func(want care.Fen) {
+		t.Helper()
+		w.Settle()
+		v01.Look(func(r protocol.Reader) error {
+			fee, err := billing.VisitPrice(r, "v01", "", "")
+			if err != nil {
+				return err
+			}
+			listed, err := billing.PricesAt(r, "v01")
+			if fee.Fen != want || len(listed) != 1 || listed[0].Fen != want {
+				t.Errorf("a visit costs %d, and the list has %+v; want %d", fee.Fen, listed, want)
+			}
+			return err
+		})
+	}
+	c.Do(writes, "catalogue.price", own)
+	own.FollowsCounty = true
+	c.Refused("no-county-price", writes, "catalogue.price", own)
+	c.Do(writes, "catalogue.price", county)
+	costs(800)
+	c.Do(writes, "catalogue.price", own)
+	costs(1000)
+	county.Price = "12"
+	c.Do(writes, "catalogue.price", county)
+	costs(1200)
+	if form := caretest.Show[FormPage](c, writes, "catalogue.price-page", Named{"v01.zlf"}).Form; !form.Choices[1].Options[1].Checked {
+		t.Errorf("the form says %+v", form.Choices)
+	}
+	own.FollowsCounty = false
+	c.Do(writes, "catalogue.price", own)
+	costs(800)
+	own.Organisation, own.FollowsCounty = "c1", true
+	c.Refused("not-a-station", writes, "catalogue.price", own)
+}

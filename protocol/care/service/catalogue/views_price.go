@@ -31,6 +31,8 @@ type Prices struct {
 
 const kioskPrices = 12 // on one page
 
+const followsCountyWords = "改用全县的价格"
+
 type pricesInput struct {
 	list.Query
 	Text string `json:"text,omitzero"` // as in PriceSearch
@@ -81,6 +83,9 @@ func priceRow(l *care.Look, p *billing.Price, change bool) (list.Values, error) 
 	if p.Stopped {
 		price = screen.Mark{Kind: screen.Warn, Text: "不再收取"}
 	}
+	if p.FollowsCounty {
+		price = screen.Mark{Kind: screen.Info, Text: followsCountyWords}
+	}
 	if p.Organisation == billing.CountyList {
 		return list.Values{Cells: []any{name, list.Word(p.Unit), price, list.Word(billing.CountyListName)}}, nil
 	}
@@ -120,9 +125,9 @@ func findPrices(l *care.Look, in pricesInput) (iter.Seq2[care.Found[billing.Pric
 	return list.Of(listed), nil
 }
 
-// priceListed hides a stopped price from all but the operator.
+// priceListed hides a price that is stopped or given up from all but the operator.
 func priceListed(l *care.Look, p *billing.Price) bool {
-	return !p.Stopped || l.Actor.Role == care.Operator
+	return !p.Stopped && !p.FollowsCounty || l.Actor.Role == care.Operator
 }
 
 func priceNew() care.View {
@@ -154,6 +159,7 @@ func pricePage() care.View {
 		}
 		f, err := PriceInput{
 			p.Organisation, p.Code, p.Name, p.Unit, p.Fen.Yuan(), p.Note, p.Basis, p.Stopped, visits, feetype.Of(&p).Code,
+			p.FollowsCounty,
 		}.form(l)
 		return FormPage{Title: p.Name, Form: f}, err
 	})
@@ -173,6 +179,17 @@ func (in PriceInput) form(r protocol.Reader) (Form, error) {
 	for _, t := range feetype.All {
 		types = append(types, screen.Option{Value: t.Code, Label: t.Label})
 	}
+	choices := []screen.Choices{{Name: "stopped", Legend: "收费状态", Options: []screen.Option{
+		{Value: "false", Label: "照常收取", Checked: !in.Stopped},
+		{Value: "true", Label: "不再收取", Checked: in.Stopped},
+	}}}
+	ofStation := func(o care.Found[care.Organisation]) bool { return o.Ref.ID == in.Organisation && !o.Value.IsCampus() }
+	if slices.ContainsFunc(orgs, ofStation) {
+		choices = append(choices, screen.Choices{Name: "followsCounty", Legend: "适用的价格", Options: []screen.Option{
+			{Value: "false", Label: "用本站的价格", Checked: !in.FollowsCounty},
+			{Value: "true", Label: followsCountyWords, Checked: in.FollowsCounty},
+		}})
+	}
 	return Form{Action: "/do/catalogue.price", Hidden: []screen.Hidden{{Name: "next", Value: "/catalogue/prices"}},
 		Fields: []screen.Field{
 			{Name: "organisation", Label: "机构", Type: "select", Value: string(in.Organisation), Options: places, Width: 20},
@@ -185,7 +202,7 @@ func (in PriceInput) form(r protocol.Reader) (Form, error) {
 			{Name: "note", Label: "说明", Value: in.Note, Optional: true, MaxLength: 100},
 			{Name: "basis", Label: "收费依据", Value: in.Basis, Optional: true, MaxLength: 60},
 		},
-		Choices: []screen.Choices{{Name: "stopped", Legend: "收费状态", Options: []screen.Option{{Value: "false", Label: "照常收取", Checked: !in.Stopped}, {Value: "true", Label: "不再收取", Checked: in.Stopped}}}},
+		Choices: choices,
 		Submit:  screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
 	}, err
 }
