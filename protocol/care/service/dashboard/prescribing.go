@@ -116,7 +116,27 @@ var prescribingIndicators = []indicator{
 	shareOfVisits("静脉给药率", withInfusion),
 	shareOfVisits("全身用激素率", withSteroid),
 	{"每张处方品种数", func(t *total) figure { return perItem(float64(t.sum(issuedLines).Count), t.sum(issued).Count) }},
-	{"次均费用（元）", func(t *total) figure { return perItem(float64(t.sum(Sale).Fen)/100, t.sum(Visit).Count) }},
+	{"次均费用（元）", func(t *total) figure { return costPerVisit(t, &total{}) }},
+}
+
+// costPerVisit leaves out a part of a total.
+func costPerVisit(t, without *total) figure {
+	fen, visits := t.sum(Sale).Fen-without.sum(Sale).Fen, t.sum(Visit).Count-without.sum(Visit).Count
+	return perItem(float64(fen)/100, visits)
+}
+
+// costAtStations gives the cost per visit of the stations alone. The county's own row has visits whose fee is no sale,
+// and sales for the stations' visits.
+func (p *report) costAtStations(r protocol.Reader, site protocol.Site) (figure, error) {
+	t, err := p.total(r, p.Month, site)
+	if err != nil {
+		return figure{}, err
+	}
+	var county total
+	if p.names[protocol.County] != "" {
+		county, err = p.total(r, p.Month, protocol.County)
+	}
+	return costPerVisit(&t, &county), err
 }
 
 // prescribingDefinitions stand under the table, on the page and in the workbook.
@@ -126,7 +146,7 @@ var prescribingDefinitions = []string{
 	"已发药的处方，以及已签名且未作废、未退回的处方计入。退药不改变比率。",
 	"抗菌药物和糖皮质激素只算全身用药（口服、舌下、直肠、注射），不算外用和吸入。注射含皮下、皮内、肌内和静脉给药；静脉给药率只算静脉注射和滴注。",
 	"每张处方品种数含溶媒，不含中药饮片处方。次均费用是当月收费减退费，除以诊疗人次。",
-	"“县中心与手机端”一行含网上问诊，“全县合计”也包括这一行。",
+	"“县中心与手机端”一行含网上问诊，“全县合计”也包括这一行，但次均费用只算各站点。",
 	"口径参照世界卫生组织的合理用药核心指标（WHO/DAP/93.1），激素比率比照计算。未与本省的考核口径核对。",
 }
 
@@ -139,10 +159,18 @@ func (p *report) prescribing(r protocol.Reader, sites []protocol.Site) (grid, er
 		sites = nil
 	}
 	g, err := p.bySite(r, "合理用药指标", sites, prescribingIndicators)
+	if err != nil {
+		return g, err
+	}
 	for i := range g.rows {
+		if sites[i] == "" || sites[i] == protocol.County {
+			if g.rows[i].values[len(prescribingIndicators)-1], err = p.costAtStations(r, sites[i]); err != nil {
+				return g, err
+			}
+		}
 		for _, topic := range visitTopics {
 			g.rows[i].links = append(g.rows[i].links, visitsLink(p.Month, sites[i], "", topic))
 		}
 	}
-	return g, err
+	return g, nil
 }
