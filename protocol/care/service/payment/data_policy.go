@@ -27,7 +27,7 @@ func init() {
 		Labels:      kindLabels,
 		Protections: protections,
 		Exceptions:  accessExceptions,
-		Undelegated: []string{billing.OrderPath("")}, // delegates see the fees that they may pay in the to-do list
+		Undelegated: []string{billing.OrderPath("")}, // see addressee
 	})
 }
 

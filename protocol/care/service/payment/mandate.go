@@ -238,7 +238,7 @@ func recordMandate(d *care.Deed, in MandateResult) error {
 	case MandateEnded:
 		return put(d, ref(KindToken, m.Number), "", &Token{})
 	case MandateOverdue:
-		to := recipient{m.Person, "/payment/credit"}
+		to := recipient{person: m.Person, path: "/payment/credit"}
 		return tell(d, to, ref(KindMandate, m.Number), "credit-overdue", "您的信用就医账单已经逾期，请尽快还款。")
 	}
 	return nil

@@ -12,14 +12,32 @@ import (
 type recipient struct {
 	person care.ID
 	path   string
+	errand care.Errand // of the relatives who are told too; empty: that of the page
 }
 
-func addressee(v *billing.Invoice) recipient { return recipient{v.Person, billing.OrderPath(v.ID)} }
+// addressee lets a relative hear of an order that they may pay. Notices that lead to the order's own path reach no
+// delegate. The other path names the charged record, so the engine hides the notice if that becomes protected.
+func addressee(r protocol.Reader, v *billing.Invoice) (recipient, error) {
+	private := recipient{person: v.Person, path: billing.OrderPath(v.ID)}
+	if v.Errand == "" {
+		return private, nil
+	}
+	protected, err := protectedCharge(r, &v.Charge)
+	if err != nil && !care.IsRefusal(err) && !errors.Is(err, protocol.ErrNotFound) {
+		return private, err
+	}
+	if protected || err != nil {
+		return private, nil
+	}
+	return recipient{v.Person, "/payment/for/" + string(v.About.Kind) + "/" + string(v.About.ID), v.Errand}, nil
+}
 
 // tell notifies a person once per record and reason. Money is booked even if their record has not arrived.
 func tell(d *care.Deed, to recipient, about protocol.Ref, reason, text string) error {
 	routine := reason == "paid" || reason == "payment-failed" || reason == "refunded" // the others ask for something
-	err := care.Notify(d, care.Notice{Person: to.person, About: about, Reason: reason, Text: text, Path: to.path, Routine: routine})
+	err := care.Notify(d, care.Notice{
+		Person: to.person, About: about, Reason: reason, Text: text, Path: to.path, Routine: routine, Errand: to.errand,
+	})
 	if errors.Is(err, protocol.ErrNotFound) {
 		return nil
 	}
@@ -27,9 +45,13 @@ func tell(d *care.Deed, to recipient, about protocol.Ref, reason, text string) e
 }
 
 func notifyResults(d *care.Deed, v *billing.Invoice) error {
+	to, err := addressee(d, v)
+	if err != nil {
+		return err
+	}
 	var errs []error
 	announce := func(about protocol.Ref, reason, text string, fen care.Fen) {
-		errs = append(errs, tell(d, addressee(v), about, reason, fmt.Sprintf(text, fen.Yuan())))
+		errs = append(errs, tell(d, to, about, reason, fmt.Sprintf(text, fen.Yuan())))
 	}
 	for _, p := range v.Payments {
 		about := ref(billing.KindPayment, p.Number)

@@ -162,7 +162,11 @@ func announceCashBack(d *care.Deed, v *billing.Invoice, p *billing.Payment) erro
 	if p.Method == billing.PayCash {
 		text = "您有一笔现金可以退还，共 %s 元，请到交钱的地方领取。"
 	}
-	return tell(d, addressee(v), about, reason, fmt.Sprintf(text, v.Surplus[p.Number].Yuan()))
+	to, err := addressee(d, v)
+	if err != nil {
+		return err
+	}
+	return tell(d, to, about, reason, fmt.Sprintf(text, v.Surplus[p.Number].Yuan()))
 }
 
 // flagOrder puts an order before finance staff while no rule can settle it.
