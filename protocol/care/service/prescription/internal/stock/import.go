@@ -79,7 +79,7 @@ func (in *StockRow) delivery(r protocol.Reader, who care.Actor) (out StockDelive
 	if err != nil {
 		return out, nil, err
 	}
-	found, err := in.product(r)
+	found, _, err := in.product(r)
 	if err != nil {
 		return out, nil, err
 	}
@@ -113,8 +113,20 @@ func (in *StockRow) delivery(r protocol.Reader, who care.Actor) (out StockDelive
 	return out, m, err
 }
 
-// product also finds a vial that the catalogue lists singly, and the row by the wholesaler's box: 1g*10支.
-func (in *StockRow) product(r protocol.Reader) (care.Found[chart.Medicine], error) {
+// product also takes unknown words in brackets for a brand, and reports that it did, so that the preview asks.
+func (in *StockRow) product(r protocol.Reader) (found care.Found[chart.Medicine], unknownBrand bool, err error) {
+	found, err = in.listedProduct(r)
+	plain := *in
+	plain.Name = bracketedBrand.ReplaceAllString(in.Name, "")
+	if no, refused := protocol.AsRefusal(err); !refused || no.Field != "name" || plain.Name == in.Name {
+		return found, false, err
+	}
+	found, err = plain.listedProduct(r)
+	return found, true, err
+}
+
+// listedProduct also finds a vial that the catalogue lists singly, and the row by the wholesaler's box: 1g*10支.
+func (in *StockRow) listedProduct(r protocol.Reader) (care.Found[chart.Medicine], error) {
 	found, err := chart.FindProduct(r, in.Name, in.Specification, in.Maker)
 	no, refused := protocol.AsRefusal(err)
 	spec := drugspec.Parse(in.Specification)
@@ -321,6 +333,19 @@ func stockPreview() care.View {
 		if before.likeness == lackedNumber {
 			out.Doubt = protocol.Refuse("unsure", "这个批号入过库，当时没有写单号。确实是另一次到货的，请勾选").OnField("batch")
 		}
-		return out, nil
+		out.Doubt, err = in.withBrandDoubt(l, out.Doubt)
+		return out, err
 	})
+}
+
+// withBrandDoubt names both questions if the row has another, since one tick answers for a row.
+func (in *StockRow) withBrandDoubt(r protocol.Reader, repeated *protocol.Refusal) (*protocol.Refusal, error) {
+	_, unknownBrand, err := in.product(r)
+	switch {
+	case !unknownBrand:
+		return repeated, err
+	case repeated != nil:
+		return protocol.Refuse("unsure", "目录里没有括号中的名称，这一行也可能重复入库。两项都核对无误的，请勾选").OnField("name"), err
+	}
+	return protocol.Refuse("unsure", "目录里没有括号中的名称。确实是同一产品的商品名的，请勾选").OnField("name"), err
 }

@@ -278,6 +278,21 @@ func TestABoxOfVialsIsBookedToTheSingleVial(t *testing.T) {
 	v.V01.Refused("product-unknown", Doctor, ActStockImport, row)
 }
 
+func TestAnUnknownBrandInBracketsIsAQuestion(t *testing.T) {
+	v := NewVillage(t)
+	v.ReviseMetformin(func(m *chart.Medicine) { m.Generic = "盐酸二甲双胍片" })
+	row := StockRow{Name: "盐酸二甲双胍片（示例宁）", Batch: "A", Expires: "2032-01", Quantity: "3"}
+	if read := caretest.Show[chart.RowPreview](v.V01, Doctor, "prescription.preview-stock", row); read.Doubt == nil || read.Doubt.Field != "name" {
+		t.Errorf("the preview asks %v", read.Doubt)
+	}
+	v.V01.Do(Doctor, ActStockImport, row)
+	v.ExpectShelf("A:3+0")
+	for _, another := range []string{"（Ⅱ）", "（缓释）", "（无糖型）"} {
+		row.Name = "盐酸二甲双胍片" + another
+		v.V01.Refused("product-unknown", Doctor, ActStockImport, row)
+	}
+}
+
 func TestAStrengthInUnitsAloneFindsItsVial(t *testing.T) {
 	v := NewVillage(t)
 	v.ReviseMetformin(func(m *chart.Medicine) {
