@@ -9,7 +9,9 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 // newRefill is an online refill of 61.00 that is not sold yet, and is to be collected at a site.
@@ -188,6 +190,10 @@ func TestADiagnosisInErrorSupportsNoCover(t *testing.T) {
 		c.checkout(awaiting)
 		mark := map[string]any{"note": c.sale.Sale.Visit, "diagnosis": row.inError, "status": "entered-in-error"}
 		c.station.Do(villageDoctor, "record.mark-problem", mark)
+		page := caretest.Show[service.OrderPage](c.station, villageDoctor, "payment.order", service.ByOrder{Order: c.sale.Sale.Order})
+		if named := len(page.Insurance.Remarks) > 0; named != (row.fund == 3480) {
+			t.Errorf("%+v: the waiting order says %+v", row, page.Insurance.Remarks)
+		}
 		c.station.Restore()
 		c.run()
 		c.agrees(5800)
@@ -221,5 +227,32 @@ func TestAStoredCoverFollowsTheNoteUntilTheClaim(t *testing.T) {
 		if fund := c.bill().ByPayer().Fund; fund != row.fund {
 			t.Errorf("%s: the fund pays %d, want %d", name, fund, row.fund)
 		}
+	}
+}
+
+func TestADroppedCoverReturnsAlthoughTheSharesWereShown(t *testing.T) {
+	c := newVisit(t)
+	c.diagnose("E11.9")
+	order := c.sale.Sale.Order
+	terms := billing.ClaimTerms{Person: c.patient.ID, Dropped: true, By: villageDoctor.ID, At: c.World.Now()}
+	c.station.Seed(billing.ClaimTermsRef(order), c.patient.ID, &terms)
+	c.county.Seed(ref(billing.KindPayment, "estimate"), c.patient.ID, &billing.Payment{
+		Number:     "estimate",
+		Order:      order,
+		Person:     c.patient.ID,
+		Method:     billing.PayInsurance,
+		Direct:     true,
+		EstimateOf: c.sale.Sale.Visit,
+		State:      billing.PaymentClosed,
+		Cause:      billing.CauseEstimated,
+		Site:       "v01",
+		At:         c.World.Now(),
+	})
+	c.checkout(awaiting)
+	c.run()
+	c.agrees(5800)
+	c.wantReview(false)
+	if fund := c.bill().ByPayer().Fund; fund != 3480 {
+		t.Errorf("the fund pays %d, want 3480", fund)
 	}
 }

@@ -202,14 +202,16 @@
   }
 
   // A person's first estimate fetches their covers. If one matches the diagnosis, the form names that estimate but shows
-  // no shares, and the tab that asked asks once more. It does not if that would interrupt typing or scanning.
+  // no shares, and the tab that asked asks once more. It does not if that would interrupt typing or scanning, or
+  // replace shares that it has shown: the cashier may have told them to the patient.
   let typing = false;
   document.addEventListener('input', (event) => (typing ||= event.isTrusted));
   const repeatEstimate = () => {
     const form = all(document, 'form[data-checkout]').find((f) => f.dataset.checkout === askedOn);
     const estimate = form?.elements.estimate?.value;
-    const underOtherCover = estimate && !form.querySelector('[data-estimate]');
-    if (!underOtherCover || typing || sessionStorage.repeatedEstimate === estimate) return;
+    if (!estimate) return;
+    if (form.querySelector('[data-estimate]')) sessionStorage.shownEstimate = estimate;
+    if (typing || [sessionStorage.shownEstimate, sessionStorage.repeatedEstimate].includes(estimate)) return;
     sessionStorage.repeatedEstimate = estimate;
     form.querySelector('[name=insure][value=ask]')?.click();
   };

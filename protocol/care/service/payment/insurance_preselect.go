@@ -24,7 +24,20 @@ func CoverOf(r protocol.Reader, roster []care.Service, v *billing.Invoice, claim
 	if holds {
 		return terms.Cover, nil
 	}
-	return proposedCover(r, roster, v, claim, &billing.ClaimAnswer{})
+	return proposedCover(r, roster, v, claim, &terms, &billing.ClaimAnswer{})
+}
+
+// claimedCover is the chronic cover that an order's page names. The county checks that of a claim which is still to be
+// made against the diagnoses, so the page does too.
+func claimedCover(l *care.Look, v *billing.Invoice, claim *billing.Payment) (billing.ChronicCover, error) {
+	terms, err := care.ReadOrNone[billing.ClaimTerms](l, billing.ClaimTermsRef(v.ID))
+	if err != nil {
+		return billing.ChronicCover{}, err
+	}
+	if waits := claim.Standing && claim.Open(); waits && terms.Person != "" {
+		return CoverOf(l, l.Roster(), v, claim)
+	}
+	return terms.Cover, nil
 }
 
 // preselectCover stores the matching cover for an order that has none that holds, and reports whether that is a change.
@@ -48,7 +61,7 @@ func (b Books) preselectCover(d *care.Deed, claim *billing.Payment, answer *bill
 	if holds {
 		return false, nil
 	}
-	cover, err := proposedCover(d, d.Roster(), v, claim, answer)
+	cover, err := proposedCover(d, d.Roster(), v, claim, &terms, answer)
 	if err != nil {
 		return false, err
 	}
@@ -63,10 +76,12 @@ func (b Books) preselectCover(d *care.Deed, claim *billing.Payment, answer *bill
 // proposedCover is matchingCover for a claim of the station that saw the patient, or of the patient's own. Nobody can
 // tell whether a chronic cover holds at another institution.
 func proposedCover(
-	r protocol.Reader, roster []care.Service, v *billing.Invoice, claim *billing.Payment, answer *billing.ClaimAnswer,
+	r protocol.Reader, roster []care.Service, v *billing.Invoice,
+	claim *billing.Payment, terms *billing.ClaimTerms, answer *billing.ClaimAnswer,
 ) (billing.ChronicCover, error) {
 	var general billing.ChronicCover
-	if v.Visit == "" || claim.Standing && sharesShown(v) {
+	keepsShares := claim.Standing && sharesShown(v) && !terms.Dropped // a dropped cover returns with its diagnosis
+	if v.Visit == "" || keepsShares {
 		return general, nil
 	}
 	note, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(v.Visit))

@@ -141,10 +141,6 @@ func claimRemarks(l *care.Look, v *billing.Invoice) ([]billing.ClaimRemark, erro
 	if err != nil {
 		return nil, err
 	}
-	terms, err := care.ReadOrNone[billing.ClaimTerms](l, billing.ClaimTermsRef(v.ID))
-	if err != nil {
-		return nil, err
-	}
 	named, err := mayNameItems(l, l.Actor, v)
 	if err != nil {
 		return nil, err
@@ -166,9 +162,15 @@ func claimRemarks(l *care.Look, v *billing.Invoice) ([]billing.ClaimRemark, erro
 			remarks[i].Words = plain
 		}
 	}
-	// Others are not told that there is a chronic cover at all.
-	if cover := terms.Cover.Name; cover != "" && filter.allows(cover) {
-		remarks = slices.Insert(remarks, 0, billing.ClaimRemark{Words: "按这个病种申报", Text: cover})
+	if !filter.entitled { // others are not told that there is a chronic cover at all
+		return remarks, nil
+	}
+	cover, err := claimedCover(l, v, last)
+	if err != nil && !care.IsRefusal(err) {
+		return nil, err
+	}
+	if cover.Name != "" && filter.allows(cover.Name) {
+		remarks = slices.Insert(remarks, 0, billing.ClaimRemark{Words: "按这个病种申报", Text: cover.Name})
 	}
 	return remarks, nil
 }

@@ -164,6 +164,23 @@ func TestAnEstimateUnderAnotherCoverOffersOnlyANewEstimate(t *testing.T) {
 		mark["status"] = "entered-in-error"
 		c.station.Do(doctor, "record.mark-problem", mark)
 	}
+
+	// After the mark is undone, general cover counts only if the doctor has chosen it.
+	for _, row := range []struct{ preselected, want string }{{"general", "M03900"}, {"M03900", "!M03900"}} {
+		ask["disease"], ask["preselected"] = "general", "general"
+		c.station.Do(doctor, "prescription.checkout", ask)
+		c.Advance(time.Second)
+		mark["status"] = "active"
+		c.station.Do(doctor, "record.mark-problem", mark)
+		shows(t, page(), `name="preselected" value="M03900"`)
+		ask["preselected"] = row.preselected
+		c.station.Do(doctor, "prescription.checkout", ask)
+		shows(t, c.claimTerms(note), row.want)
+
+		c.Advance(time.Second)
+		mark["status"] = "entered-in-error"
+		c.station.Do(doctor, "record.mark-problem", mark)
+	}
 }
 
 func TestACashiersCoverFollowsAMarkItsUndoAndACorrection(t *testing.T) {
@@ -182,6 +199,7 @@ func TestACashiersCoverFollowsAMarkItsUndoAndACorrection(t *testing.T) {
 
 	c.station.Do(doctor, "record.mark-problem", map[string]any{"note": note, "diagnosis": "原发性高血压", "status": "entered-in-error"})
 	c.post(c.cashier, stale+"&paid=cash", "estimate-stale")
+	shows(t, c.get(care.Desk, c.cashier, "/prescription/charge/"+string(note)), "自付金额有变化")
 	c.scanCashiersViews([]care.ID{"p1", note}, "高血压", "I10")
 	c.charge(note, "insure=ask")
 	c.insurerEstimates(note)

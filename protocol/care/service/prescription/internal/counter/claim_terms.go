@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"cmp"
 	"slices"
 
 	"xiangyi/protocol"
@@ -14,6 +15,13 @@ type ClaimOptions struct {
 	Disease    string   `json:"disease,omitempty"`    // the answer to billing.ClaimTerms.CoverField
 	Restricted []string `json:"restricted,omitempty"` // the own codes that the form asked about
 	Indicated  []string `json:"indicated,omitempty"`  // those of them that meet their restriction
+
+	Preselected string `json:"preselected,omitempty"` // the Disease that the form started with
+}
+
+// choseCover tells the doctor's own choice from a proposal that the form sends back.
+func (in ClaimOptions) choseCover() bool {
+	return in.Disease != "" && in.Preselected != "" && in.Disease != in.Preselected
 }
 
 // claimDraft is the visit as the insurer would get it. It names the order only if the terms may be read.
@@ -73,6 +81,9 @@ func (b *draft) confirmTerms(d *care.Deed, in *Slip, tender billing.Tender) erro
 	terms, err := in.ClaimOptions.apply(proposed, found.Covers)
 	if err != nil {
 		return err
+	}
+	if in.choseCover() {
+		terms.Dropped = false
 	}
 	followDiagnoses(&terms, &found)
 	changed := !terms.Same(&old)
@@ -152,6 +163,9 @@ type TermsForm struct {
 
 	outdated bool // the estimate was made under another cover than the one that is preselected
 }
+
+// Preselected is the option of Cover that the page starts with.
+func (f TermsForm) Preselected() string { return cmp.Or(f.Cover.Value, f.Cover.Options[0].Value) }
 
 func termsForm(terms *billing.ClaimTerms, found *billing.ClaimFindings) (f TermsForm) {
 	for _, line := range found.Restricted {

@@ -133,6 +133,9 @@ func (c *Checkout) EstimateMark() *screen.Mark {
 	if c.superseded {
 		return &screen.Mark{Kind: screen.Warn, Text: "费用有变化或试算已过期，请重新试算"}
 	}
+	if c.Terms.outdated {
+		return &screen.Mark{Kind: screen.Warn, Text: "自付金额有变化，请重新试算"}
+	}
 	if c.Estimate == nil {
 		return nil
 	}
