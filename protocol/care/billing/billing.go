@@ -53,6 +53,7 @@ type Charge struct {
 	SoldAt     protocol.Site
 	ForInsurer bool     // the resident chose insurance at the counter
 	Offset     care.Fen // the sum of Sale.Offset
+	Prepaid    care.Fen // what the counters found paid when they sold
 }
 
 // ChargeItem is one line of a Charge.
@@ -160,6 +161,10 @@ type Payment struct {
 	At        time.Time     `json:"at"`
 	Until     time.Time     `json:"until,omitzero"`
 	Settled   time.Time     `json:"settled,omitzero"` // when the money moved, by the provider's clock
+
+	// WithSale marks a counter's payment that was taken with a sale on a prescription's own order. See
+	// Invoice.soldApart.
+	WithSale bool `json:"withSale,omitzero"`
 
 	// Insurance only.
 	Borne     care.Fen `json:"borne,omitzero"`     // by the institution: nobody pays it

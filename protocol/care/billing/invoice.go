@@ -139,6 +139,18 @@ func (v *Invoice) ownShares(paid []Payment) (own map[care.ID]care.Fen, sum care.
 	return own, sum
 }
 
+// soldApart reports that several sites sold on the order, and that none counted on a counter's money for its sale. What
+// a site took with its own sale then pays for no other.
+func (v *Invoice) soldApart() bool {
+	var online care.Fen
+	for i := range v.Payments {
+		if p := &v.Payments[i]; !p.Method.AtCounter() {
+			online += p.Received()
+		}
+	}
+	return v.Shares != nil && v.Prepaid <= online
+}
+
 func (v *Invoice) allocate(owed care.Fen) {
 	v.Owed, v.Due, v.Received, v.Refunded, v.Insured, v.Surplus = owed, owed, 0, 0, false, map[care.ID]care.Fen{}
 	v.Settlement, v.WrittenOff = nil, 0
@@ -161,6 +173,8 @@ func (v *Invoice) allocate(owed care.Fen) {
 			keep = min(keep, max(own[p.Number], v.Due-reserved))
 		}
 		switch {
+		case p.WithSale && v.soldApart():
+			keep = min(keep, own[p.Number])
 		case p.Method == PayWriteOff:
 			v.WrittenOff, held = v.WrittenOff+keep, keep
 		case !p.Method.AtCounter() && v.Expired && p.Settled.After(v.Until) && p.Settled.After(p.Until):

@@ -36,7 +36,7 @@ func Sell(d *care.Deed, id care.ID, s *Sale, v *Invoice, t Tender) (err error) {
 		return protocol.Refuse("terminal-surplus", "这次就诊还有医保终端的钱没有退。请先办完退款，再记为待医保结算").OnField("paid")
 	}
 	if keepsBooks(d.Roster()) {
-		if err := v.takeAll(d, s.Takings, t.Settlement); err != nil {
+		if err := v.takeAll(d, s.Takings, t.Settlement, !s.OnBill()); err != nil {
 			return err
 		}
 	}
@@ -96,7 +96,7 @@ func (t Tender) takings(r protocol.Reader, s *Sale, v *Invoice) (out Takings, er
 	return out, nil
 }
 
-func (v *Invoice) takeAll(d *care.Deed, t Takings, settlement string) error {
+func (v *Invoice) takeAll(d *care.Deed, t Takings, settlement string, withSale bool) error {
 	for _, p := range []Payment{
 		{Method: PayTerminal, Fen: t.Terminal, Reference: settlement},
 		{Method: PayQR, Fen: t.QR},
@@ -105,7 +105,8 @@ func (v *Invoice) takeAll(d *care.Deed, t Takings, settlement string) error {
 		if p.Fen == 0 {
 			continue
 		}
-		if err := v.TakeAtCounter(d, p.Method, p.Fen, p.Reference); err != nil {
+		p.WithSale = withSale
+		if err := v.take(d, p); err != nil {
 			return err
 		}
 	}

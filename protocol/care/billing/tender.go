@@ -161,7 +161,7 @@ func (v *Invoice) CollectWithCopay(d *care.Deed, t Tender, copay string, byQR bo
 	if byQR {
 		takings.Cash, takings.QR = 0, own
 	}
-	return v.takeAll(d, takings, t.Settlement)
+	return v.takeAll(d, takings, t.Settlement, false)
 }
 
 func wrongCopay(most care.Fen) error {

@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -126,6 +127,9 @@ func carry() care.Action {
 			return err
 		}
 		if err := followHandouts(d, &c); err != nil {
+			return err
+		}
+		if err := counter.AskReturnOfWithdrawn(d, &c); err != nil {
 			return err
 		}
 		return shareStop(d, &c)

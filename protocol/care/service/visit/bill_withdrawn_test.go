@@ -42,3 +42,29 @@ func TestRefundTaskFollowsABillThatArrivesAfterTheWithdrawal(t *testing.T) {
 	c.station.Do(doctor, "prescription.return-sale", prescription.SaleReturn{Sale: sale, Packs: []string{"1"}, Why: "重复录入"})
 	check("done")
 }
+
+func TestAVoidAsksTheCountysPharmacyToReturnItsSale(t *testing.T) {
+	for _, holder := range []string{"chart", "patient"} {
+		c := newCashDesk(t)
+		c.treat("p1")
+		c.choose("c1")
+		c.collectAtCounty("cash")
+		sale := c.sales()[0].ID
+		expect := func(state string) {
+			t.Helper()
+			c.Settle()
+			c.County().Look(func(r protocol.Reader) error {
+				task, err := care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: "sale-withdrawn-" + sale})
+				if task.State != state || task.For != care.Pharmacist {
+					t.Errorf("held by %s: the task is %+v, want %s", holder, task, state)
+				}
+				return err
+			})
+		}
+		c.void(c.note, holder)
+		expect("open")
+		shows(t, c.get(care.Portal, countyDispenser, "/"), "/prescription/sale/"+string(sale))
+		c.County().Do(countyDispenser, "prescription.return-sale", prescription.SaleReturn{Sale: sale, All: true, Why: "就诊作废"})
+		expect("done")
+	}
+}

@@ -262,3 +262,17 @@ func TestADeclinedTreatmentLeavesADebtAtOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestATreatmentIsListedAgainWhenItsNotDoneIsWithdrawn(t *testing.T) {
+	c := orderClinic(t)
+	note := c.review(dressings).Note
+	c.signVisit(note)
+	c.payCash(note, "&extra=HY&count=2&amount=10") // of 26, so the fee leaves the debt at once
+	mistake := c.perform(note, "outcome=not-done&remark=患者拒绝&count=2", "")
+	shows(t, c.shown(worklist), "!换药")
+	c.Advance(time.Minute)
+	c.enteredInError("treatment-record", mistake)
+	shows(t, c.shown(worklist), "换药")
+	c.perform(note, "count=2", "")
+	c.expectProposed(note, "HY×2 16.00")
+}

@@ -35,7 +35,8 @@ func (o *orderProgress) awaits(number int) bool {
 // wanted leaves out those that were refunded. They can still be performed, and are then charged again.
 func (o *orderProgress) wanted() int { return o.waiting() - o.Refunded }
 
-func (o *orderProgress) countRefunded(sales []billing.NetSale) {
+// countRefunded leaves out so many units that were returned by mistake.
+func (o *orderProgress) countRefunded(sales []billing.NetSale, mistaken int) {
 	sold, kept := 0, 0
 	for i := range sales {
 		for j := range sales[i].Lines {
@@ -46,7 +47,47 @@ func (o *orderProgress) countRefunded(sales []billing.NetSale) {
 		}
 	}
 	unpaid := o.Count - o.Declined - kept
-	o.Refunded = max(min(sold-kept, unpaid, o.waiting()), 0)
+	o.Refunded = max(min(sold-kept-mistaken, unpaid, o.waiting()), 0)
+}
+
+// returnedByMistake counts the units whose fee was returned while a 未做 stood that has since been withdrawn.
+func (o *orderProgress) returnedByMistake(r protocol.Reader, person, note care.ID, sales []billing.NetSale) (units int, _ error) {
+	withdrawals, err := care.All[care.Retraction](r, protocol.Query{
+		Kind: care.KindRetraction, Index: "person", Match: []string{string(person)},
+	})
+	if err != nil {
+		return 0, err
+	}
+	for _, w := range withdrawals {
+		if w.Value.About.Kind != KindPerformance {
+			continue
+		}
+		history, err := r.History(w.Value.About)
+		if err != nil {
+			return 0, err
+		}
+		var p performance
+		if err := protocol.Decode(history[0].Value, &p); err != nil {
+			return 0, err
+		}
+		if p.Note == note && p.Code == o.Code && p.Outcome == outcomeNotDone {
+			units += min(p.Count, o.returnedBetween(sales, p.At, w.Value.At))
+		}
+	}
+	return units, nil
+}
+
+func (o *orderProgress) returnedBetween(sales []billing.NetSale, from, to time.Time) (units int) {
+	for i := range sales {
+		for _, back := range sales[i].Returns {
+			for _, line := range back.Lines {
+				if line.Code == o.Code && !back.At.Before(from) && !back.At.After(to) {
+					units += line.Quantity
+				}
+			}
+		}
+	}
+	return units
 }
 
 // visitOrders lists the treatments and bedside tests of a visit. It leaves out materials, and items without a type,
@@ -57,12 +98,23 @@ func visitOrders(r protocol.Reader, note care.ID, account *billing.VisitAccount)
 		return nil, err
 	}
 	orders, err := plan.progress(r, note)
+	if err != nil {
+		return nil, err
+	}
 	orders = slices.DeleteFunc(orders, func(o orderProgress) bool { return !feetype.Named(o.Type).Performed })
 	for i := 0; i < len(orders) && account != nil; i++ {
-		orders[i].addRefund(account.Sales)
-		orders[i].countRefunded(account.Sales)
+		o := &orders[i]
+		o.addRefund(account.Sales)
+		if o.countRefunded(account.Sales, 0); o.Refunded == 0 {
+			continue
+		}
+		mistaken, err := o.returnedByMistake(care.Unmasked(r), plan.Person, note, account.Sales) // for counts only
+		if err != nil {
+			return nil, err
+		}
+		o.countRefunded(account.Sales, mistaken)
 	}
-	return orders, err
+	return orders, nil
 }
 
 // progress has one entry for each code that is ordered or recorded.

@@ -172,7 +172,7 @@ func TestALongRenewalGivesThePolicysDaysAndTheRestAfterReview(t *testing.T) {
 		case "collected":
 			v.ExpectPage("prescription/read", prescription.ReadPage{Visit: hers}, "剩下的药可以到卫生站取了")
 			v.V01.Do(Doctor, ActCheckout, in)
-			expectOrder(v, BillOrder(note), 1000+9*380, 0, 0)
+			expectOrder(v, BillOrder(note), 1000+168*19, 0, 0) // the course, not the nine packs
 		case "forgone":
 			in.Forgo = true
 			v.V01.Do(Doctor, ActCheckout, in)

@@ -37,7 +37,8 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 		if rx.Unreviewed(c) {
 			part.most = min(part.most, max(l.BeforeReview(b.First.Days)-l.Handed, 0))
 		}
-		if part.proposed = part.most; rx.GivenByStaff(&l.Line) {
+		part.proposed = min(part.most, max(l.WithRemainder(b.First.Days)-l.Handed, 0))
+		if rx.GivenByStaff(&l.Line) {
 			part.proposed = min(l.NextDay(), part.most)
 		}
 		p.portions, open = append(p.portions, part), open || part.most > 0

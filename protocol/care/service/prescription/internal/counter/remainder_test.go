@@ -96,3 +96,34 @@ func TestThePaperSaysThatACourseIsPartlyDispensed(t *testing.T) {
 		v.Advance(Day)
 	}
 }
+
+func TestARemainderEndsWithItsCourse(t *testing.T) {
+	v := Clinic(t)
+	outage(v, 7)
+	note := v.Note()
+	id := signedAt(v, note, OralLine("metformin", "0.5", "qd", 28)) // two packs of 20
+	if whole := v.Bill(note).Whole.Medicines; whole != 532 {
+		t.Errorf("the course is going to cost %d, want 28 tablets at 0.19", whole)
+	}
+	form := v.FormOf(note)
+	form.Set("paid", billing.SoldOnAccount)
+	form.Set("verified", "外院肌酐正常")
+	v.MustSubmit(ActCheckout, form)
+	v.V01.Restore()
+	v.Settle()
+	v.County.Do(Pharmacist, "people.sign", SignInput{ID: id, As: prescription.AsReviewer})
+	v.Settle()
+
+	page := v.Bill(note)
+	if rest := page.Medicines[0]; rest.Quantity != 1 || rest.Pieces != 1 || page.Due() != 399 || page.Whole.Due != 399 {
+		t.Errorf("the remainder is %+v, for %d of %d", rest, page.Due(), page.Whole.Due)
+	}
+	earlier, now := page.Account.Open[0].Form.Buttons[0].Label, page.Tender(screen.Page{}).Buttons[0].Label
+	if earlier != "补收现金" || now != "现金" {
+		t.Errorf("%q takes the debt, and %q the remainder", earlier, now)
+	}
+	v.MustSubmit(ActCheckout, v.FormOf(note))
+	if v.Bill(note).Remainder {
+		t.Error("a remainder is left")
+	}
+}

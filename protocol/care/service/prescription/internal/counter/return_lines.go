@@ -47,13 +47,25 @@ func Unreturned(s *billing.NetSale, i int) billing.BillLine {
 	return out
 }
 
-// splittable reports whether a pack of a sold medicine can come back in pieces.
-func splittable(r protocol.Reader, l *billing.BillLine) (bool, error) {
-	if l.Type != billing.LineMedicine || l.PerPack <= 1 || l.Code == "" {
-		return false, nil
+// splittable reports, by line, whether a pack can come back in pieces. It reads the stored sale, because an anonymised
+// one does not name its medicines.
+func splittable(r protocol.Reader, sale care.ID) ([]bool, error) {
+	s, _, err := care.Read[billing.Sale](r, billing.SaleRef(sale))
+	if err != nil {
+		return nil, err
 	}
-	m, _, err := chart.FindMedicine(r, care.ID(l.Code))
-	return m.Splittable(), err
+	out := make([]bool, len(s.Lines))
+	for i, l := range s.Lines {
+		if l.Type != billing.LineMedicine || l.PerPack <= 1 || l.Code == "" {
+			continue
+		}
+		m, _, err := chart.FindMedicine(r, care.ID(l.Code))
+		if err != nil {
+			return nil, err
+		}
+		out[i] = m.Splittable()
+	}
+	return out, nil
 }
 
 // countCodes adds up the whole packs and the pieces that codes stand for.
@@ -80,12 +92,12 @@ func (in *SaleReturn) lines(r protocol.Reader, place stock.Pharmacy, s *billing.
 		}
 		batches[code.Text] = cmp.Or(receipt.Batch, stock.BatchNumber(code.Batch))
 	}
+	split, err := splittable(r, s.ID)
+	if err != nil {
+		return nil, err
+	}
 	for i := range s.Lines {
-		split, err := splittable(r, &s.Lines[i])
-		if err != nil {
-			return nil, err
-		}
-		back, err := in.line(i, Unreturned(s, i), split, batches)
+		back, err := in.line(i, Unreturned(s, i), split[i], batches)
 		if err != nil {
 			return nil, err
 		}

@@ -121,6 +121,8 @@ var debts = care.Commitments{
 	},
 }
 
+const withdrawnBillWords = "病历已作废，这次就诊的收费还在。请退药退费"
+
 func withdrawnBillTask(visit care.ID) care.ID { return "bill-withdrawn-" + visit }
 
 // withdrawnBills has the doctor settle a visit that was charged and then withdrawn. Money and medicine really
@@ -158,6 +160,6 @@ func flagWithdrawnBill(d *care.Deed, visit care.ID) error {
 	}
 	return care.Task{
 		Reason: "bill-withdrawn", For: care.Doctor, Site: bill.Site, About: billing.BillRef(visit), Person: bill.Person,
-		Path: paths.Sale(bill.Sales[0]), Words: "病历已作废，这次就诊的收费还在。请退药退费", Fen: bill.Fen,
+		Path: paths.Sale(bill.Sales[0]), Words: withdrawnBillWords, Fen: bill.Fen,
 	}.Open(d, withdrawnBillTask(visit))
 }

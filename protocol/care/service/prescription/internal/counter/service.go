@@ -28,7 +28,8 @@ func AddTo(k *safety.Checker, s care.Service) care.Service {
 		chargeView(k), offlinePolicyForm(), administration.FeePolicyForm())
 	s.Reactions = append(s.Reactions, refundApplier(), returnedCourses(), choiceFollower)
 	s.Chores = func(r protocol.Reader) ([]care.Request, error) { return followRequests(r) }
-	s.Contributes = append(s.Contributes, Billing, VisitBilling, debts, dispensedTwice, administration.InjectionFeesPass,
+	s.Contributes = append(s.Contributes, Billing, VisitBilling, debts, dispensedTwice, withdrawnSale,
+		administration.InjectionFeesPass,
 		care.HomeQueue{Role: care.Cashier, Rows: deskRows}, care.WorkCounts{Count: lastReceipt, HomeOnly: true},
 		care.ChartLink{Label: "退药退费", Icon: "undo-2", Path: "/prescription/sales/"})
 	return care.WithDerivation(s, withdrawnBills)

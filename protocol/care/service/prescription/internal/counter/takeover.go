@@ -84,9 +84,9 @@ type counterInput struct {
 	Name string `json:"name,omitempty"`
 }
 
-// addCollectable lists for a county pharmacist the prescriptions with a pick-up number or a patient's whole name,
+// addCollectable lists for a county pharmacist the prescriptions with a number or a patient's whole name,
 // wherever they are to be collected. With neither it lists those of the pharmacist's hospital that have no place yet.
-func (p *CounterPage) addCollectable(l *care.Look, number, name string) error {
+func (p *CounterPage) addCollectable(l *care.Look, number typedNumber, name string) error {
 	own, err := stock.Employer(l, l.Actor.ID)
 	if err != nil {
 		return err
@@ -95,14 +95,18 @@ func (p *CounterPage) addCollectable(l *care.Look, number, name string) error {
 	search := number != "" || name != ""
 	for _, right := range held {
 		code := string(right.Ref.ID)
-		if number != "" && rx.PickupNumber(code) != number || !search && right.Value.Holder != protocol.County {
+		if !number.fitsCode(code) || !search && right.Value.Holder != protocol.County {
 			continue
 		}
 		c, err := rx.Read(care.Unmasked(l), right.Value.Prescription) // the row names no medicine
 		if err := forms.UnlessRefusal(err); err != nil {
 			return err
 		}
-		if c.State != rx.Good || c.Review.Code != code {
+		wanted, err := number.fitsVisit(l, c.Note)
+		if err != nil {
+			return err
+		}
+		if !wanted || c.State != rx.Good || c.Review.Code != code {
 			continue
 		}
 		patient, nameErr := forms.PatientName(l, c.Person)
@@ -171,6 +175,7 @@ func chargeAfterTakeover(r protocol.Reader, base billing.Charge, c *rx.Case, rig
 		case !one.Cancelled:
 			sum.Items, sum.Sales = append(sum.Items, one.Items...), append(sum.Sales, one.Sales...)
 			sum.Sites, sum.Offset = append(sum.Sites, one.Sites...), sum.Offset+one.Offset
+			sum.Prepaid += one.Prepaid
 			sum.Closed, sum.Disputed = sum.Closed && one.Closed, sum.Disputed || one.Disputed
 		}
 	}

@@ -239,3 +239,66 @@ func TestRefundNoticeSaysCashOnlyForCash(t *testing.T) {
 		}
 	}
 }
+
+func TestCashForAHandoutThatWasTakenBackDoesNotPayTheOtherPlacesDebt(t *testing.T) {
+	for _, place := range []care.ID{"c1", "v02"} {
+		v, id := takenOver(t, place)
+		at, who := v.County, Pharmacist
+		if place == "v02" {
+			at, who = v.V02, Colleague
+		}
+		slip := v.Slip(id)
+		home := v.V01.Do(Doctor, ActHandOut, v.V01.AtCounter(Doctor, slip)).About.ID
+		v.V01.Do(Doctor, "prescription.take-back", Mistake{home, "拿错了"})
+		slip.Paid = billing.SoldOnAccount
+		at.Do(who, ActHandOut, at.AtCounter(who, slip))
+		v.V01.Restore()
+		v.Settle()
+		for i, site := range []*caretest.Site{v.V01, v.County, at} {
+			site.Look(func(r protocol.Reader) error {
+				order, err := OwnOrder(r, id)
+				if back := order.SurplusAt("v01"); back != 380 || order.Due != 380 {
+					t.Errorf("%s, site %d: the home station refunds %d, and %d are due", place, i, back, order.Due)
+				}
+				return err
+			})
+		}
+		order := care.OrderID(rx.Ref(id))
+		v.V01.Do(Doctor, "payment.tender", payment.TenderInput{Order: order, Shown: 380, Refund: true, Paid: billing.SoldCash})
+		at.Do(who, "payment.cash", payment.Cash{Order: order, Shown: 380})
+		v.ExpectMoney(id, 380, 380, 0)
+	}
+}
+
+func TestCashForAHandoutThatWasTakenBackLeavesAnOnlinePaymentInPlace(t *testing.T) {
+	v, id := Payable(t)
+	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
+	v.Settle()
+	v.V01.Cut()
+	v.Prepay(id)
+	takeOver(v, id, "c1")
+	slip := Slip{Code: v.Code(id), Batch: []string{"A"}, Packs: []string{"2"}, Paid: Prepaid}
+	v.County.Do(Pharmacist, ActHandOut, v.County.AtCounter(Pharmacist, slip))
+	slip.Paid = billing.SoldCash
+	home := v.V01.Do(Doctor, ActHandOut, v.V01.AtCounter(Doctor, slip)).About.ID
+	v.V01.Do(Doctor, "prescription.take-back", Mistake{home, "拿错了"})
+	v.V01.Restore()
+	v.ExpectMoney(id, 760, 0, 0)
+	v.ExpectTasks(care.Doctor, "cash-refund", 1)
+}
+
+func TestCashThatTheNextPlaceFoundPaidStaysPaid(t *testing.T) {
+	v := Clinic(t)
+	id := countyPrescription(v)
+	v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
+	v.Settle()
+	slip := v.Slip(id)
+	home := v.V01.Do(Doctor, ActHandOut, v.V01.AtCounter(Doctor, slip)).About.ID
+	v.V01.Do(Doctor, "prescription.take-back", Mistake{home, "拿错了"})
+	v.Settle()
+	takeOver(v, id, "c1")
+	slip.Paid = Prepaid
+	v.County.Do(Pharmacist, ActHandOut, v.County.AtCounter(Pharmacist, slip))
+	v.ExpectMoney(id, 380, 0, 0)
+	v.ExpectTasks(care.Doctor, "cash-refund", 0)
+}

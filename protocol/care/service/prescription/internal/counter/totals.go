@@ -94,10 +94,15 @@ func (p *pickup) awaitedTests(r protocol.Reader, pieces []int) (out []quote.Even
 // outstanding is the pieces of each line that can still go out, now or later.
 func (p *pickup) outstanding(r protocol.Reader) (pieces []int, _ error) {
 	if p.continues() {
-		return rx.Remainder(r, p.known, p.balance)
+		rest, err := rx.Remainder(r, p.known, p.balance)
+		for i := range rest {
+			l := &p.balance.Lines[i]
+			rest[i] = min(rest[i], max(l.WithRemainder(p.balance.First.Days)-l.Handed, 0))
+		}
+		return rest, err
 	}
 	for i := range p.portions {
-		pieces = append(pieces, min(p.portions[i].Prescribed(), p.portions[i].StatutoryLimit()))
+		pieces = append(pieces, min(p.portions[i].WithRemainder(p.days), p.portions[i].StatutoryLimit()))
 	}
 	return pieces, nil
 }

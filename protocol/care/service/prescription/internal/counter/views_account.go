@@ -71,6 +71,21 @@ func accountOf(l *care.Look, a *billing.VisitAccount, next string) Account {
 	return out
 }
 
+// nameAsArrears tells the buttons that collect an earlier amount from those of a new sale on the same page.
+func (a *Account) nameAsArrears() {
+	for _, o := range a.Open {
+		if o.Form == nil || o.Step.State == billing.MoneyRefund {
+			continue
+		}
+		for i := range o.Form.Buttons {
+			button := &o.Form.Buttons[i]
+			button.Label, button.Look = cmp.Or(arrearsLabels[button.Value], button.Label), ""
+		}
+	}
+}
+
+var arrearsLabels = map[string]string{billing.SoldCash: "补收现金", billing.SoldQR: "用收款码补收"}
+
 // leftUnpaid is what the counter did not take with a sale.
 func leftUnpaid(s *billing.NetSale) care.Fen { return s.Takings.Debt + s.Takings.Insurance }
 

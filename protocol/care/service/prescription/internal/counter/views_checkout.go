@@ -266,6 +266,9 @@ func (b *draft) form(l *care.Look, action protocol.ActionName, next string) (*Ch
 	if err := p.addOwnEstimate(l, b, in); err != nil {
 		return nil, err
 	}
+	if p.Open() && !p.AllPrepaid() && !p.Free {
+		p.Account.nameAsArrears()
+	}
 	return p, p.addTotals(l, b, in)
 }
 
@@ -363,7 +366,7 @@ func (p *Checkout) addMedicines(r protocol.Reader, b *draft) error {
 			BillLine: proposal.Medicines[i],
 			Hold:     cmp.Or(part.withheld, part.hold.Words()),
 			Split:    part.Entry.Splittable(),
-			Daily:    part.proposed > 0 && part.proposed < part.most,
+			Daily:    part.proposed > 0 && part.proposed < part.most && rx.GivenByStaff(&line),
 			Most:     part.proposed,
 		}
 		if n := quote.CoursePieces(&part.Entry, &part.Dosage) - part.Handed; n > 0 && n <= part.most && (row.Daily || row.Split && n < part.proposed) {

@@ -1,6 +1,7 @@
 package counter
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 	"strings"
@@ -17,7 +18,6 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 	"xiangyi/protocol/care/service/prescription/internal/status"
-	"xiangyi/protocol/codec/normal"
 )
 
 // CounterPage is where medicine is handed out: what waits here, or one slip.
@@ -60,7 +60,7 @@ const MaxCounterRows = 100
 
 func counterView(k *safety.Checker) care.View {
 	return care.Show(care.View{Name: "prescription.counter", Roles: rx.CounterRoles, Purpose: care.ForCare, Personal: true}, func(l *care.Look, in counterInput) (CounterPage, error) {
-		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫描或输入凭条上的取药码", Value: in.Code, MaxLength: 120, Width: 24}}
+		out := CounterPage{Field: screen.Field{Name: "code", Label: "取药码", Hint: "扫描或输入凭条上的取药码，也可输入病历号", Value: in.Code, MaxLength: 120, Width: 24}}
 		if mayTakeOver(l) {
 			out.Name = &screen.Field{Name: "name", Label: "没有取药码时，输入患者全名", Value: strings.TrimSpace(in.Name), MaxLength: 60, Width: 24}
 		}
@@ -69,7 +69,7 @@ func counterView(k *safety.Checker) care.View {
 			err := out.addCollectable(l, "", out.Name.Value)
 			return out, err
 		}
-		if number := strings.TrimSpace(normal.Text(in.Code)); len(number) == 0 || len(number) == len(rx.PickupNumber("-")) {
+		if number, isNumber := readNumber(in.Code); isNumber {
 			waiting, err := out.waiting(l, number)
 			if err != nil {
 				return out, err
@@ -104,13 +104,15 @@ func counterView(k *safety.Checker) care.View {
 }
 
 // addWithoutCode adds the station's own patients who have chosen no place yet, or have a remainder to collect.
-func (p *CounterPage) addWithoutCode(l *care.Look, number string) error {
+func (p *CounterPage) addWithoutCode(l *care.Look, number typedNumber) error {
 	if mayTakeOver(l) && (number == "" || len(p.Wait.Rows) == 0) {
 		if err := p.addCollectable(l, number, ""); err != nil {
 			return err
 		}
 	}
-	if number != "" {
+	if number.isVisit() {
+		p.Wait.Empty = &screen.Empty{Icon: "pill", Title: "这个病历号没有待取的处方"}
+	} else if number != "" {
 		p.Wait.Empty = &screen.Empty{Icon: "pill", Title: "没有这个取药码", Text: "请核对凭条；清空取药码可看全部待取药的人"}
 		return nil
 	}
@@ -119,6 +121,13 @@ func (p *CounterPage) addWithoutCode(l *care.Look, number string) error {
 		return err
 	}
 	for _, c := range waiting {
+		wanted, err := number.fitsVisit(l, c.Note)
+		if err != nil {
+			return err
+		}
+		if !wanted {
+			continue
+		}
 		state, err := rx.StatusOf(l, &c)
 		if err != nil {
 			return err
@@ -136,6 +145,13 @@ func (p *CounterPage) addWithoutCode(l *care.Look, number string) error {
 	}
 	due, err := RemaindersDue(l, protocol.Query{Index: "all"})
 	for _, h := range due {
+		wanted, err := number.fitsVisit(l, h.Bill)
+		if err != nil {
+			return err
+		}
+		if !wanted {
+			continue
+		}
 		if err := p.addCheckout(l, h.Person, h.Prescription, status.RemainderDue, ""); err != nil {
 			return err
 		}
@@ -183,15 +199,15 @@ func waitTable(empty screen.Empty) screen.Table {
 	return screen.Table{Caption: "待取药", Columns: []screen.Column{{Label: "居民"}, {Label: "最晚"}, {Label: "操作", Hidden: true}}, Empty: &empty}
 }
 
-// waiting lists who chose this place and has not come yet: all, or those with a pick-up number.
-func (p *CounterPage) waiting(l *care.Look, number string) (listed []pickupSlip, _ error) {
+// waiting lists who chose this place and has not come yet: all, or those with a number.
+func (p *CounterPage) waiting(l *care.Look, number typedNumber) (listed []pickupSlip, _ error) {
 	p.Wait = waitTable(screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"})
 	held, err := unusedRights(l)
 	if err != nil {
 		return nil, err
 	}
 	for i := range held {
-		if number != "" && rx.PickupNumber(string(held[i].Ref.ID)) != number {
+		if !number.fitsCode(string(held[i].Ref.ID)) {
 			continue
 		}
 		t, err := readPickupSlip(care.Unmasked(l), l.Actor, string(held[i].Ref.ID)) // the row names no medicine
@@ -200,6 +216,13 @@ func (p *CounterPage) waiting(l *care.Look, number string) (listed []pickupSlip,
 		}
 		if err != nil {
 			return nil, err
+		}
+		wanted, err := number.fitsVisit(l, cmp.Or(t.note, t.sheet.Note))
+		if err != nil {
+			return nil, err
+		}
+		if !wanted {
+			continue
 		}
 		if p.Wait.Capped = len(p.Wait.Rows) == MaxCounterRows; p.Wait.Capped {
 			break

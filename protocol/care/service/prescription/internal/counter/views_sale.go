@@ -239,11 +239,12 @@ func (p *SalePage) addLines(r protocol.Reader, s, fees *billing.NetSale) error {
 			p.Fees, p.Open = append(p.Fees, row), p.Open || row.Left.Quantity > 0
 		}
 	}
+	split, err := splittable(r, s.ID)
+	if err != nil {
+		return err
+	}
 	for i := range s.Lines {
-		row := SaleLine{Sold: s.Lines[i], Left: Unreturned(s, i)}
-		if row.Split, err = splittable(r, &row.Sold); err != nil {
-			return err
-		}
+		row := SaleLine{Sold: s.Lines[i], Left: Unreturned(s, i), Split: split[i]}
 		if l := b.LineOf(s.Handout, &row.Sold); l != nil {
 			if row.Herb = l.Herb; l.Given > 0 && !p.Finance {
 				row.Used = max(l.PiecesOf(&row.Left)-l.InHand(), 0)

@@ -63,6 +63,16 @@ func (b *Balance) remainderOf(l *LineBalance, now time.Time) int {
 	return max(min(wanted, l.Prescribed())-l.Handed, 0)
 }
 
+// WithRemainder is what a line is proposed in all under a policy of so many days. A supply that goes out in two parts
+// ends with its course, since the first part has usually opened a pack.
+func (b *LineBalance) WithRemainder(days int) int {
+	if GivenByStaff(&b.Line) || b.Herb || b.Pieces > 0 || b.BeforeReview(days) == b.Prescribed() {
+		return b.Prescribed()
+	}
+	course := b.Dispensable(quote.CoursePieces(&b.Entry, &b.Dosage))
+	return min(cmp.Or(course, b.Prescribed()), b.Prescribed())
+}
+
 // CourseOver reports whether the days of a line have passed since its first hand-out.
 func CourseOver(l *Line, dispensed, now time.Time) bool {
 	return !now.Before(care.StartOfDay(dispensed).AddDate(0, 0, l.Days+1))
