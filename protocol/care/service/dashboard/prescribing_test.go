@@ -81,7 +81,7 @@ func TestTheCountysCostPerVisitLeavesOutOnlineVisits(t *testing.T) {
 	f.ordinaryVisits()
 	f.put(chart.KindVisitNote, "online", object{"person": "p1", "at": f.Now(), "site": protocol.County})
 	f.sign("online")
-	f.expect(f.overview("", "").Prescribing, "全县合计 5 20% 20% 40% 1.75 25.03", "县中心与手机端 1 0% 0% 0% 无数据 无数据")
+	f.expect(f.overview("", "").Prescribing, "全县合计 5 20% 20% 20% 40% 1.75 25.03", "县中心与手机端 1 0% 0% 0% 0% 无数据 无数据")
 }
 
 func TestAVisitCountsOnceAndOnlyWhenSignedOrPrescribed(t *testing.T) {
