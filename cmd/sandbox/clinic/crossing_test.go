@@ -91,7 +91,7 @@ func (s *script) cross(before *outcome, a, b *solo) (faults []string) {
 		faults = append(faults, fmt.Sprint("lost: ", lost))
 	}
 	// A refund is work of its own, beside the call to the patient.
-	if clinical := without(told, []string{"cash-refund", "bill-withdrawn", "finance-worklist"}); len(clinical) > 0 {
+	if clinical := without(told, []string{"cash-refund", "bill-withdrawn", "sale-withdrawn", "finance-worklist"}); len(clinical) > 0 {
 		told = clinical
 	}
 	if len(told) == 0 && mustTell { // one of the moves may have opened the task that tells of both
