@@ -123,6 +123,8 @@ func told(r protocol.Reader, it connect.Item) (a bookingRevision, said bool, err
 		return a, false, fmt.Errorf("revision %s: %w", it.Rev, protocol.ErrNotFound)
 	case a.State == appointment.Requested:
 		return a, !answered || it.Sent, nil
+	case a.WithdrawsMove() && everBooked: // the grant stands
+		return a, false, nil
 	case trigger(a.State) == cancel:
 		sent, err := deliveriesTo(r, care.Hospital, it.Ref)
 		return a, (everBooked || slices.ContainsFunc(sent, mayHaveArrived)) && a.Cause != appointment.CauseHospitalCancelled, err

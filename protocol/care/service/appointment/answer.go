@@ -13,8 +13,9 @@ type AcceptInput struct {
 
 // A request that gets another time or doctor says so in its Reason, and in the reason of its notice.
 const (
-	changedWords    = "医院另排了时间或医生，请核对"
-	acceptedChanged = "accepted.changed"
+	changedWords       = "医院另排了时间或医生，请核对"
+	acceptedChanged    = "accepted.changed"
+	rescheduledChanged = "rescheduled.changed"
 )
 
 func (a *Appointment) reassigned() bool { return a.State == Booked && a.Reason == changedWords }

@@ -166,5 +166,6 @@ func TestConcurrentReschedulesWithinOneClinicKeepOneSlot(t *testing.T) {
 		if open := tasks(c.office, "open"); len(open) > 0 {
 			t.Errorf("station first %v: the scheduler has %v", stationFirst, open)
 		}
+		c.office.Refused("already-booked", resident(1), "appointment.book", Booking{Slot: inCounty[0]})
 	}
 }

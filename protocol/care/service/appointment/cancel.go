@@ -40,6 +40,9 @@ func (a *Appointment) callOff(d *care.Deed, id care.ID, reason string) error {
 	if err := leave(d, a, id); err != nil {
 		return err
 	}
+	if a.WithdrawsMove() && d.Site() != protocol.County { // the county may have granted it, and has then said so
+		return nil
+	}
 	return tell(d, id, a, "cancelled")
 }
 

@@ -18,6 +18,8 @@ var strength = map[State]int{
 //   - A cancellation wins over a reschedule, and over everything that was still
 //     ahead: nobody is sent to a visit that the patient called off. What the
 //     reschedule made is kept in Next, and follow.go calls that off too.
+//   - A granted move wins over the withdrawal of its request, or the patient
+//     would be left with neither booking.
 //   - Somebody who stands in the building wins over a no-show and over a
 //     displacement that came too late.
 //   - A person decides when somebody cancelled or moved a visit at which the
@@ -25,6 +27,12 @@ var strength = map[State]int{
 //   - Of two reschedules the later is what the patient wants. follow.go cancels
 //     what the other made.
 var mergeAppointment = merge.Decoded(func(x, y *Appointment) (*Appointment, bool) {
+	if x.WithdrawsMove() && y.Previous != "" {
+		return y, true
+	}
+	if y.WithdrawsMove() && x.Previous != "" {
+		return x, true
+	}
 	if strength[y.State] > strength[x.State] || x.State == y.State && laterThan(y, x) {
 		x, y = y, x
 	}

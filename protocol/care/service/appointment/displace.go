@@ -58,7 +58,7 @@ func displaceAppointment(d *care.Deed, in DisplaceInput) error {
 	if a.State != Requested && a.State != Booked && a.State != CheckedIn {
 		return protocol.Refuse("not-open", "这个预约不用再安排")
 	}
-	if a.State == Requested && a.Replaces != "" { // the old booking stands, so there is nothing to rebook
+	if a.awaitsMove() { // the old booking stands, so there is nothing to rebook
 		return turnDown(d, in.Appointment, &a, apologies[in.Cause])
 	}
 	a.become(d, Displaced, apologies[in.Cause])

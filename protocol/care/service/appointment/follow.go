@@ -199,7 +199,7 @@ func doubled(r protocol.Reader, id care.ID, a *Appointment) (bool, error) {
 		return false, nil
 	}
 	other, _, err := settled(r, c.Appointment)
-	if a.State == Requested && a.Replaces != "" {
+	if a.awaitsMove() {
 		return false, err
 	}
 	movedTwice := a.Previous != "" && a.Previous == other.Previous // cancelSurplus ends one of them

@@ -24,11 +24,14 @@ func guardRef(person, session care.ID) protocol.Ref {
 // claim takes the person's place in a session for an appointment, or refuses
 // because they have one there.
 func claim(d *care.Deed, person, session, appointment care.ID) error {
-	if err := needUnclaimed(d, person, session); err != nil {
-		return err
-	}
 	own, err := claimed(d, person, session)
 	if err != nil {
+		return err
+	}
+	if own.Appointment == appointment { // unclaim has passed it on
+		return nil
+	}
+	if err := needUnclaimed(d, person, session); err != nil {
 		return err
 	}
 	own.Appointment = appointment
@@ -62,13 +65,25 @@ func needUnclaimed(r protocol.Reader, person, session care.ID) error {
 	return nil
 }
 
-// unclaim gives the place up, if it is this appointment's.
+// unclaim gives the place up, if it is this appointment's. It passes to another that the person has in the session, as
+// after bookings at two disconnected sites.
 func unclaim(d *care.Deed, a *Appointment, id care.ID) error {
 	held, err := claimed(d, a.Person, a.Session)
 	if err != nil || held.Appointment != id {
 		return err
 	}
 	held.Appointment = ""
+	others, err := care.All[Appointment](d, protocol.Query{
+		Kind: KindAppointment, Index: "person", Match: []string{string(a.Person)}, From: care.StartOfDay(a.Start),
+	})
+	if err != nil {
+		return err
+	}
+	for _, other := range others {
+		if o := &other.Value; other.Ref.ID != id && o.Session == a.Session && o.Live() && !o.awaitsMove() {
+			held.Appointment = other.Ref.ID
+		}
+	}
 	_, err = care.Write(d, protocol.Draft{Ref: guardRef(a.Person, a.Session)}, &held)
 	return err
 }

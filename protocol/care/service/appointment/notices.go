@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -23,6 +24,9 @@ var messages = map[string]string{
 	"displaced":   "非常抱歉，您的预约不能按时就诊：%[1]s，%[2]s，预约号 %[3]s。请改约其他时间，我们也会联系您。",
 	"new-doctor":  "您的就诊时间不变，但当天由另一位医生为您看诊：%[1]s，%[2]s，预约号 %[3]s。不方便可以改约或取消。",
 	"dearer":      "您预约的就诊挂号费有调整，现在%[4]s：%[1]s，%[2]s，预约号 %[3]s。",
+
+	acceptedChanged:    "医院另排了时间或医生，和您申请的不一样：%[1]s，%[2]s，预约号 %[3]s。挂号费%[4]s。请提前 15 分钟报到，不方便可以改约或取消。",
+	rescheduledChanged: "您已改约，但时间或医生和您申请的不一样：%[1]s，%[2]s，新的预约号 %[3]s。挂号费%[4]s。原来的预约不用再来。",
 }
 
 var longNumber = regexp.MustCompile(`(预约号|申请号) [\w.-]+-`)
@@ -54,7 +58,7 @@ func tell(d *care.Deed, id care.ID, a *Appointment, reason string) error {
 	}
 	return care.Notify(d, care.Notice{
 		Person: a.Person, About: AppointmentRef(id), Reason: reason, Path: "/appointment/mine/" + string(id),
-		Text:    fmt.Sprintf(messages[kind], spoken(a.Start), care.Discreet(org.Name), a.Number, fee),
+		Text:    fmt.Sprintf(cmp.Or(messages[reason], messages[kind]), spoken(a.Start), care.Discreet(org.Name), a.Number, fee),
 		Routine: d.Actor.Role == care.Resident, // they have just read it on the screen
 	})
 }

@@ -87,6 +87,9 @@ func (in OpenInput) session(d *care.Deed, dep *Department) (Session, care.ID, er
 	}
 	s := Session{Doctor: in.Doctor, Department: in.Department, Org: dep.Org, Date: in.Date, Half: half(in.From),
 		From: from, To: to, Minutes: in.Minutes, Fee: typed, State: SessionOpen}
+	if err := s.takePlannedSubstitute(d, id); err != nil {
+		return s, id, err
+	}
 	if s.Fee, err = s.fee(d); err != nil {
 		return s, id, err
 	}

@@ -13,8 +13,9 @@ import (
 const kindPatterns protocol.Kind = "schedule-patterns"
 
 type doctorPatterns struct {
-	Patterns []pattern     `json:"patterns"` // oldest first
-	Rest     protocol.Rest `json:",unknown"`
+	Patterns    []pattern           `json:"patterns"` // oldest first
+	Substitutes []plannedSubstitute `json:"substitutes,omitempty"`
+	Rest        protocol.Rest       `json:",unknown"`
 }
 
 // pattern is a doctor's week in one department between two dates. See roster.shift for how patterns combine.
@@ -27,6 +28,7 @@ type pattern struct {
 	PM         shifts        `json:"pm"`
 	Minutes    int           `json:"minutes"`
 	Places     int           `json:"places"`
+	Adds       bool          `json:"adds,omitzero"` // the half days that it does not name stay as they were
 	Rest       protocol.Rest `json:",unknown"`
 }
 
@@ -67,6 +69,7 @@ type patternInput struct {
 	PM         shifts  `json:"pm"`
 	Minutes    string  `json:"minutes"`
 	Places     string  `json:"places"`
+	Adds       bool    `json:"adds,omitzero"`
 	Affected   int     `json:"affected"` // cancelled sessions plus their bookings, as previewed
 }
 
@@ -87,6 +90,7 @@ func (in patternInput) parse(r protocol.Reader) (pattern, error) {
 		}
 	}
 	p := pattern{Department: in.Department, First: cmp.Or(in.First, day(r.Now())), Last: in.Last, AM: in.AM, PM: in.PM}
+	p.Adds = in.Adds
 	p.Minutes, _ = strconv.Atoi(in.Minutes) // Hours.Check refuses zero
 	p.Places, _ = strconv.Atoi(in.Places)
 	first, _ := onDay(p.First, "00:00")

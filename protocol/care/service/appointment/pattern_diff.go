@@ -99,7 +99,7 @@ func (d *patternDiff) remove(r protocol.Reader, e rosterEntry) error {
 	if err != nil {
 		return err
 	}
-	if stored && (s.State != SessionOpen || s.Doctor != e.Doctor) {
+	if stored && (s.State != SessionOpen || s.Instead != "") {
 		return nil
 	}
 	booked, err := bookedIn(r, e.id)

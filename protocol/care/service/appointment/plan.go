@@ -1,6 +1,7 @@
 package appointment
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -64,7 +65,7 @@ func openPlanned(r protocol.Reader, _ protocol.Change) ([]care.Request, error) {
 }
 
 func (e *rosterEntry) openInput() OpenInput {
-	in := OpenInput{e.Doctor, e.Department, e.Date, clock(e.From), clock(e.To), e.Minutes, e.places, "", e.slots}
+	in := OpenInput{cmp.Or(e.Instead, e.Doctor), e.Department, e.Date, clock(e.From), clock(e.To), e.Minutes, e.places, "", e.slots}
 	if e.Fee != nil {
 		in.Fee = protocol.Decimal(e.Fee.Yuan())
 	}

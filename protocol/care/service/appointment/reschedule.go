@@ -103,6 +103,15 @@ func toMove(d *care.Deed, id care.ID) (Appointment, error) {
 	return old, err
 }
 
+// awaitsMove reports an unanswered request to move a booking. It holds no place yet.
+func (a *Appointment) awaitsMove() bool { return a.State == Requested && a.Replaces != "" }
+
+// WithdrawsMove reports a revision that withdraws a request to move a booking, and knows of no grant. It counts only if
+// there was none, since a grant has already ended the old booking.
+func (a *Appointment) WithdrawsMove() bool {
+	return a.State == Cancelled && a.Replaces != "" && a.Previous == ""
+}
+
 // mayReplace checks a request to move a booking, when it is made and again when it is granted.
 func (a *Appointment) mayReplace(d *care.Deed) error {
 	old, err := toMove(d, a.Replaces)
@@ -139,5 +148,5 @@ func (a *Appointment) takeOver(d *care.Deed, id care.ID, s *Slot) error {
 	if err := fill(d, a.Slot, s, id); err != nil {
 		return err
 	}
-	return tell(d, id, a, "rescheduled")
+	return tell(d, id, a, either(a.reassigned(), rescheduledChanged, "rescheduled"))
 }

@@ -10,7 +10,7 @@ import (
 func TestAMoveToTheCountysSlotKeepsTheOldBookingUntilGranted(t *testing.T) {
 	for meanwhile, want := range map[string][2]State{
 		"nothing": {Rescheduled, Booked}, "sold": {Booked, Declined}, "cancelled": {Cancelled, Declined},
-		"stopped": {Displaced, Declined},
+		"stopped": {Displaced, Declined}, "withdrawn": {Booked, Cancelled},
 	} {
 		t.Run(meanwhile, func(t *testing.T) {
 			c, session, lent := withoutPromptAnswers(t)
@@ -33,6 +33,8 @@ func TestAMoveToTheCountysSlotKeepsTheOldBookingUntilGranted(t *testing.T) {
 				c.office.Do(resident(2), book.Name, Booking{Slot: wished})
 			case "cancelled":
 				c.office.Do(me, cancel.Name, CancelInput{Appointment: old})
+			case "withdrawn":
+				c.v01.Do(me, cancel.Name, CancelInput{Appointment: moved})
 			case "stopped":
 				c.office.Do(planner, "appointment.stop", map[string]any{"session": session, "reason": "医生外出"})
 			}
@@ -53,5 +55,26 @@ func TestAMoveToTheCountysSlotKeepsTheOldBookingUntilGranted(t *testing.T) {
 				return err
 			})
 		})
+	}
+}
+
+func TestAGrantedMoveOutlastsAnOfflineWithdrawal(t *testing.T) {
+	c, session, lent := withoutPromptAnswers(t)
+	me, given := resident(1), slotAt(session, "0830")
+	old := c.v01.Do(me, book.Name, Booking{Slot: lent}).About.ID
+	moved := c.v01.Do(me, request.Name, requestInput{RequestInput{Slot: given}, old}).About.ID
+	c.Settle()
+	c.v01.Cut()
+	c.office.Do(planner, accept.Name, AcceptInput{moved, given})
+	c.v01.Do(me, cancel.Name, CancelInput{Appointment: moved})
+	c.v01.Restore()
+	c.Settle()
+	for _, site := range []*caretest.Site{c.office, c.v01} {
+		if got := visit(site, moved).State; got != Booked || slot(site, given).Appointment != moved {
+			t.Errorf("the new booking is %s, and its slot %+v", got, slot(site, given))
+		}
+		if got := notices(site, "p01"); got["rescheduled"] != 1 || got["cancelled"] != 0 {
+			t.Errorf("notices: %v", got)
+		}
 	}
 }

@@ -13,12 +13,13 @@ import (
 // roster says which sessions are due on any day. Sessions are stored only once they open for booking or are stopped,
 // so planning far ahead creates no slots.
 type roster struct {
-	weekly   map[care.ID][]Template // by doctor
-	priced   map[care.ID][]Template // those with a typed fee, also if ended
-	patterns map[care.ID][]pattern
-	doctors  []care.ID
-	holidays []care.Found[Holiday]
-	leaves   leaves
+	weekly      map[care.ID][]Template // by doctor
+	priced      map[care.ID][]Template // those with a typed fee, also if ended
+	patterns    map[care.ID][]pattern
+	substitutes map[care.ID]care.ID // by session
+	doctors     []care.ID
+	holidays    []care.Found[Holiday]
+	leaves      leaves
 }
 
 // plannedShift is a doctor's half day by the roster.
@@ -38,6 +39,7 @@ type rosterEntry struct {
 
 func readRoster(r protocol.Reader) (roster, error) {
 	out := roster{weekly: map[care.ID][]Template{}, priced: map[care.ID][]Template{}, patterns: map[care.ID][]pattern{}}
+	out.substitutes = map[care.ID]care.ID{}
 	weekly, err := care.All[Template](r, everyTemplate)
 	if err != nil {
 		return out, err
@@ -61,6 +63,9 @@ func readRoster(r protocol.Reader) (roster, error) {
 		if err != nil {
 			return out, err
 		}
+		for _, s := range d.Value.Substitutes {
+			out.substitutes[s.Session] = s.Doctor
+		}
 		if !doctor.Departed() { // templateCommitments ends the undated schedules
 			out.patterns[d.Ref.ID] = d.Value.Patterns
 		}
@@ -74,7 +79,7 @@ func readRoster(r protocol.Reader) (roster, error) {
 }
 
 // shift resolves a doctor's half day. Within its dates, a later pattern takes the half days that it names and frees the
-// others of its department. An empty date applies every pattern.
+// others of its department, unless it only adds. An empty date applies every pattern.
 func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string) (t plannedShift, works bool) {
 	for _, w := range r.weekly[doctor] {
 		if w.Weekday == weekday && half(w.From) == halfDay {
@@ -88,7 +93,7 @@ func (r *roster) shift(doctor care.ID, date string, weekday int, halfDay string)
 		if named, ok := p.shift(weekday, halfDay); ok {
 			t, works = named, true
 			t.Fee = r.inheritedFee(doctor, p.Department, weekday, halfDay)
-		} else if t.Department == p.Department {
+		} else if t.Department == p.Department && !p.Adds {
 			works = false
 		}
 	}
@@ -127,9 +132,12 @@ func (r *roster) due(doctor care.ID, at, now time.Time) (out []rosterEntry) {
 		e := rosterEntry{id: SessionID(doctor, from, t.Org), places: t.Places, slots: t.slots}
 		e.Session = Session{Doctor: doctor, Department: t.Department, Org: t.Org, Date: date, Half: halfDay,
 			From: from, To: to, Minutes: t.Minutes, Fee: t.Fee, State: sessionPlanned}
+		if substitute := r.substitutes[e.id]; substitute != "" {
+			e.handTo(substitute)
+		}
 		if h, closed := closedOn(r.holidays, t.Org, date); closed {
 			e.absence = h.Name
-		} else if r.leaves.cover(doctor, date) {
+		} else if r.leaves.cover(e.Doctor, date) {
 			e.absence = doctorOnLeave
 		}
 		if from.After(now) {

@@ -2,6 +2,7 @@ package appointment
 
 import (
 	"cmp"
+	"slices"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -19,7 +20,7 @@ var substitute = care.Do(care.Action{
 	Name: "appointment.substitute", Title: "替诊", Roles: planners,
 	Purpose: care.ForOperations, Lane: protocol.Administrative, Place: care.InCounty,
 }, func(d *care.Deed, in SubstituteInput) error {
-	s, err := readSession(d, in.Session)
+	s, err := readOrPlanned(d, in.Session)
 	if err != nil {
 		return err
 	}
@@ -29,37 +30,85 @@ var substitute = care.Do(care.Action{
 		return err
 	case !there || doctor.Suspended:
 		return protocol.Refuse("no-doctor", "没有找到这位医生").OnField("doctor")
-	case s.State != SessionOpen:
+	case s.State != SessionOpen && s.State != sessionPlanned:
 		return protocol.Refuse("not-open", "这次出诊已经停诊或结束")
 	case s.Doctor == in.Doctor:
 		return protocol.Refuse("same-doctor", "这次出诊本来就是这位医生").OnField("doctor")
 	}
-	busy, err := sessionsBy(d, "doctor", string(in.Doctor), care.StartOfDay(s.From), care.StartOfDay(s.From).AddDate(0, 0, 1))
+	sameDay, err := entriesByDoctor(d, care.StartOfDay(s.From), care.StartOfDay(s.From).AddDate(0, 0, 1))
 	if err != nil {
 		return err
 	}
-	for _, o := range busy {
-		if o.Value.Half == s.Half && o.Value.State == SessionOpen {
+	for _, o := range sameDay[in.Doctor] {
+		held := o.State == SessionOpen || o.State == sessionPlanned && o.absence == ""
+		if o.Half == s.Half && held {
 			return protocol.Refuse("doctor-busy", "这位医生这半天另有出诊").OnField("doctor")
 		}
 	}
-	s.Instead = cmp.Or(s.Instead, s.Doctor)
-	s.Doctor = in.Doctor
-	if s.Doctor == s.Instead {
-		s.Instead = ""
-	}
+	s.handTo(in.Doctor)
 	if err := s.needDoctorNotOnLeave(d); err != nil {
 		return err
 	}
 	if err := s.qualified(d); err != nil {
 		return err
 	}
+	if s.State == sessionPlanned {
+		return s.planSubstitute(d, in.Session)
+	}
 	return writeSession(d, in.Session, &s)
 })
+
+// handTo names the doctor who sees people. The session's own doctor ends the substitution.
+func (s *Session) handTo(doctor care.ID) {
+	s.Doctor, s.Instead = doctor, cmp.Or(s.Instead, s.Doctor)
+	if s.Doctor == s.Instead {
+		s.Instead = ""
+	}
+}
+
+// plannedSubstitute takes a session that has not opened yet. It is kept with the patterns of the session's own doctor.
+type plannedSubstitute struct {
+	Session care.ID `json:"session"`
+	Date    string  `json:"date"`
+	Doctor  care.ID `json:"doctor"`
+}
+
+func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
+	ref := protocol.Ref{Kind: kindPatterns, ID: cmp.Or(s.Instead, s.Doctor)}
+	all, err := care.ReadOrNone[doctorPatterns](d, ref)
+	if err != nil {
+		return err
+	}
+	all.Substitutes = slices.DeleteFunc(all.Substitutes, func(p plannedSubstitute) bool {
+		return p.Session == id || p.Date < day(d.Now())
+	})
+	if s.Instead != "" {
+		all.Substitutes = append(all.Substitutes, plannedSubstitute{id, s.Date, s.Doctor})
+	}
+	_, err = care.Write(d, protocol.Draft{Ref: ref}, &all)
+	return err
+}
+
+// takePlannedSubstitute applies the substitution to a session that is about to open.
+func (s *Session) takePlannedSubstitute(r protocol.Reader, id care.ID) error {
+	all, err := care.ReadOrNone[doctorPatterns](r, protocol.Ref{Kind: kindPatterns, ID: s.Doctor})
+	if err != nil {
+		return err
+	}
+	for _, p := range all.Substitutes {
+		if p.Session == id {
+			s.handTo(p.Doctor)
+		}
+	}
+	return nil
+}
 
 // tellSubstitute tells everybody who is booked that another doctor will see
 // them.
 func tellSubstitute(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+	if c.About().Kind != KindSession { // it has not opened, so nobody is booked
+		return nil, nil
+	}
 	session, _, err := care.Read[Session](r, c.About())
 	if err != nil {
 		return nil, err

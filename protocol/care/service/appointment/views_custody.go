@@ -172,9 +172,16 @@ func (p *SessionPage) sessionForms(l *care.Look, id care.ID, s *Session) ([]Form
 		return []FormPart{form("appointment.reopen", here, "恢复出诊").with("session", id)}, nil
 	}
 	stopForm := form("appointment.stop", here, "停诊", screen.Field{Name: "reason", Label: "停诊原因", Hint: "群众会看到", Width: 20, MaxLength: 60}).with("session", id)
+	doctors, err := staffOptions(l)
+	if err != nil {
+		return nil, err
+	}
+	doctors = slices.DeleteFunc(doctors, func(o screen.Option) bool { return o.Value == string(s.Doctor) })
+	substituteForm := form("appointment.substitute", here, "替诊",
+		screen.Field{Name: "doctor", Label: "替诊医生", Type: "select", Options: doctors}).with("session", id)
 	if stopForm.Submit.Look = screen.Danger; s.State == sessionPlanned {
 		stopForm.Next = p.back // nobody can have booked it, so there is no list to ring
-		return []FormPart{stopForm}, nil
+		return []FormPart{substituteForm, stopForm}, nil
 	}
 	stopForm.Note = "停诊后会列出已预约的患者。未通知到的，请打电话告知"
 	if s.State != SessionOpen {
@@ -184,11 +191,6 @@ func (p *SessionPage) sessionForms(l *care.Look, id care.ID, s *Session) ([]Form
 	if err != nil {
 		return nil, err
 	}
-	doctors, err := staffOptions(l)
-	if err != nil {
-		return nil, err
-	}
-	doctors = slices.DeleteFunc(doctors, func(o screen.Option) bool { return o.Value == string(s.Doctor) })
 	departments, err := departmentOptions(l, s.Org)
 	if err != nil {
 		return nil, err
@@ -207,8 +209,7 @@ func (p *SessionPage) sessionForms(l *care.Look, id care.ID, s *Session) ([]Form
 	return append([]FormPart{grantForm,
 		form("appointment.extra", here, "加号", screen.Field{Name: "at", Label: "加号时间", Value: clock(s.To.Add(-time.Duration(s.Minutes) * time.Minute)), Width: 6},
 			screen.Field{Name: "count", Label: "号源数量", Type: "number", Value: "1", Width: 4}).with("session", id),
-		form("appointment.substitute", here, "替诊", screen.Field{Name: "doctor", Label: "替诊医生", Type: "select", Options: doctors}).with("session", id),
-		moveForm, stopForm}, numbers...), err
+		substituteForm, moveForm, stopForm}, numbers...), err
 }
 
 // recentUse is how many slots of a department a session's stations sold lately:

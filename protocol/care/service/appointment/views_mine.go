@@ -51,7 +51,7 @@ func visitOf(r protocol.Reader, id care.ID, a *Appointment, rec *protocol.Record
 	if a.reassigned() {
 		v.Level = changedWords
 	}
-	v.Note, v.Moving = strings.Join(a.notes(), "\n"), a.State == Requested && a.Replaces != ""
+	v.Note, v.Moving = strings.Join(a.notes(), "\n"), a.awaitsMove()
 	v.PastYear = a.Start.In(care.Zone).Year() < r.Now().In(care.Zone).Year()
 	return v, err
 }

@@ -40,7 +40,7 @@ type Notices struct {
 var noticeTitles = map[string]string{
 	"booked": "预约成功", "requested": "申请已收到", "accepted": "申请已同意", "declined": "申请未能安排", "cancelled": "预约已取消",
 	"rescheduled": "改约成功", "displaced": "请改约其他时间", "new-doctor": "就诊医生有变动", "dearer": "挂号费有调整",
-	acceptedChanged: changedWords,
+	acceptedChanged: changedWords, rescheduledChanged: changedWords,
 }
 
 // onScreen drops from an SMS text where to look, since the reader is there.

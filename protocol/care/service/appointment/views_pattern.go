@@ -125,6 +125,10 @@ func (in *patternInput) form(r protocol.Reader) (FormPart, error) {
 		}
 		out.Choices = append(out.Choices, days)
 	}
+	out.Choices = append(out.Choices, screen.Choices{Name: "adds", Legend: "未勾选的半天", Options: []screen.Option{
+		{Value: "false", Label: "不出诊", Checked: !in.Adds},
+		{Value: "true", Label: "保持原排班", Checked: in.Adds},
+	}})
 	return out, err
 }
 
@@ -138,6 +142,7 @@ func (page *patternPage) preview(r protocol.Reader, in patternInput) error {
 		return err
 	}
 	values := url.Values{"am.weekdays": in.AM.Weekdays, "pm.weekdays": in.PM.Weekdays}
+	values.Set("adds", strconv.FormatBool(in.Adds))
 	for _, f := range page.Form.Fields {
 		values.Set(f.Name, f.Value)
 	}

@@ -116,8 +116,11 @@ func entriesByDoctor(r protocol.Reader, from, to time.Time) (map[care.ID][]roste
 	plan, err := readRoster(r)
 	for _, doctor := range plan.doctors {
 		for at := later(from, care.StartOfDay(r.Now())); at.Before(to); at = at.AddDate(0, 0, 1) {
-			due := slices.DeleteFunc(plan.due(doctor, at, r.Now()), func(e rosterEntry) bool { return known[e.id] })
-			out[doctor] = append(out[doctor], due...)
+			for _, e := range plan.due(doctor, at, r.Now()) {
+				if !known[e.id] {
+					out[e.Doctor] = append(out[e.Doctor], e)
+				}
+			}
 		}
 	}
 	return out, err
@@ -186,7 +189,7 @@ func (p *gridPage) addRow(l *care.Look, doctor, department care.ID, entries []ro
 			s.Style, s.State, s.Href = "holiday", e.absence, ""
 		case obstacles[e.id] != "":
 			s.Style, s.State, row.Problem = "blocked", obstacles[e.id], obstacles[e.id]
-		case e.State == SessionOpen && e.Instead != "":
+		case (e.State == SessionOpen || e.State == sessionPlanned) && e.Instead != "":
 			s.State = "替诊"
 		}
 		row.Cells[p.column(&e)] = append(row.Cells[p.column(&e)], s)
