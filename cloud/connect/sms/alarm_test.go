@@ -145,3 +145,33 @@ func TestAnAlarmEscalatesOnceAtEachStep(t *testing.T) {
 		})
 	}
 }
+
+func TestADelayedMessageIsDroppedOnceTheAlarmIsTaken(t *testing.T) {
+	c := newAlarmCounty(t, "aliyun")
+	c.station.Do(care.Machine("alarm"), care.RaiseAlarmAction, care.AlarmReport{Person: "p1", Flag: "RF01"})
+	c.world.Settle()
+	c.world.Advance(3 * time.Minute)
+	c.world.Chores() // writes the doctor's message, while no connector runs
+	c.world.Advance(2 * time.Minute)
+	due := func() (letters int) {
+		site := c.world.County()
+		site.Look(func(r protocol.Reader) error {
+			about := c.alarm().Task.EscalationRef()
+			item := connect.Item{Ref: care.NoticeRef(about, "doctor-1-0")}
+			letter, err := sms.New(sms.Config{Gateway: c.gateway}).Letter(site.Engine.ConnectorReader(r), item)
+			if letter != nil {
+				letters++
+			}
+			return err
+		})
+		return letters
+	}
+	if due() != 1 {
+		t.Fatal("the message of an untaken alarm is dropped")
+	}
+	c.station.Do(caretest.Staff("n01", care.Doctor), "today.take", map[string]any{"task": c.alarm().ID})
+	c.world.Settle()
+	if due() != 0 {
+		t.Error("the message is still sent")
+	}
+}

@@ -115,6 +115,13 @@ func (c *Connector) Letter(r protocol.Reader, it connect.Item) (connect.Letter, 
 			return nil, err
 		}
 	}
+	answered, err := alarmAnswered(r, &n)
+	if err != nil {
+		return nil, err
+	}
+	if answered {
+		return nil, nil
+	}
 	stale := !n.Stale.IsZero() && !r.Now().Before(n.Stale)
 	p, err := recipient(r, n.Person)
 	switch {
