@@ -205,6 +205,9 @@ func TestOnTheDoctorsWordTheCardIsAskedForFirst(t *testing.T) {
 	vouched := byCard(t, v01, SampleCards()[0]).Actor
 	vouched.Method, vouched.Assurance = care.ByDoctor, 1
 	v01.ShowRefused("assurance", vouched, "identity.helper-form", nil)
+	byKioskCode := vouched
+	byKioskCode.Terminal = care.PhoneTerminal
+	v01.ShowRefused("assurance", byKioskCode, "identity.helper-form", nil)
 	for _, tile := range caretest.Show[Ways](v01, vouched, "identity.ways", nil).Tiles.Items {
 		if tile.Label == "请村医帮忙" {
 			t.Error("the way that was just refused is offered again")

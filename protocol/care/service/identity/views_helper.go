@@ -64,6 +64,10 @@ func helperForm() care.View {
 			const words = "请家人代办，要先刷本人的身份证，或用密码登录。都没有的，请村医在电脑上登记"
 			return HelperPage{}, protocol.Refuse("assurance", words).Offer(Return{Back: helperPath}.to("/identity/signin"))
 		}
+		if care.WeakSession(l.Actor) {
+			const words = "请家人代办，要先确认是您本人。请用密码登录，或到村卫生站办"
+			return HelperPage{}, protocol.Refuse("assurance", words).Offer(Return{Back: helperPath}.to("/identity/signin"))
+		}
 		out := HelperPage{here: url.Values{}, page: in.Page, back: helpersPath}
 		scopes := slices.Concat(errands, []care.Coded{consulting, allErrands})
 		if in.Errands == bookingAndResults.Code {
