@@ -32,6 +32,9 @@ func TestAConditionOfSeveralSymptomsLeadsTheDepartments(t *testing.T) {
 	for text, want := range map[string]string{
 		"最近老口渴，尿多，脚发麻": "03.07",
 		"口渴，小便多":       "03.07",
+		"口干，小便多":       "03.07",
+		"嘴干，尿多":        "03.07",
+		"嘴巴干，夜里老起来小便":  "03.07",
 		"口渴，夜尿多":       "03.07",
 		"夜尿多，尿线细":      "04.04",
 		"尿多":           "04.04",

@@ -122,7 +122,7 @@ func TestAPossibleDoubleDoseIsAskedAbout(t *testing.T) {
 		if r := Default().Assess(c); r.Urgency != Emergency && (!r.Confirm || r.Task == "") {
 			t.Errorf("%s: %s, and leaving opens %q", text, r.Urgency, r.Task)
 		}
-		if r := interview(t, c, map[string]Answer{extraDoseQuestion: Yes}); r.Flag != overdoseFlag {
+		if r := interview(t, c, map[string]Answer{DoseQuestion: Yes}); r.Flag != overdoseFlag {
 			t.Errorf("%s, confirmed: %s %s", text, r.Urgency, r.Flag)
 		}
 	}
@@ -132,6 +132,18 @@ func TestAPossibleDoubleDoseIsAskedAbout(t *testing.T) {
 	for _, text := range []string{"感冒药吃了两次还流鼻涕", "降压药一天吃两次还是一次", "多吃了一片维C"} {
 		if raised(Default().Assess(aged(64, text))) {
 			t.Errorf("%s is asked about", text)
+		}
+	}
+}
+
+func TestOnlyATextThatWasReadWholeIsSparedTheDoseQuestion(t *testing.T) {
+	for text, want := range map[string]bool{
+		"早上那份忘了，晌午又来了一份": true, "白的那个我整了双份": true, "把老伴的当成自己的咽了": true, "格列美脲": true,
+		"头晕，吃了两回": true, "降压药快吃完了，今早还来了俩": true, "took my pills again": true,
+		"": false, "无": false, "好的，谢谢医生": false, "咳嗽三天": false, "降压药快吃完了": false,
+	} {
+		if got := Default().NeedsDoseQuestion(text); got != want {
+			t.Errorf("%s: got %v", text, got)
 		}
 	}
 }

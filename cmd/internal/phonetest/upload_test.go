@@ -211,7 +211,7 @@ func TestUploadSurvivesABadLineWithoutADuplicate(t *testing.T) {
 		t.Errorf("the case has %d files, want a photo and a recording", len(files))
 	}
 
-	u.write("text", "还有这一张")
+	u.write("text", "已经三天了")
 	u.choose("second.jpg", sidewaysPhoto(t))
 	u.line.set(loseAnswer)
 	u.value(`document.body.dataset.left = 1`)

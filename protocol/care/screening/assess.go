@@ -22,6 +22,7 @@ type Complaint struct {
 	Screen    bool     `json:"screen,omitzero"`    // the danger screen comes before the result
 	WhoOnly   bool     `json:"whoOnly,omitzero"`   // with Screen: a question without a complaint, so no signs are shown
 	Worse     bool     `json:"worse,omitzero"`     // marked so in a form, so earlier answers do not hold
+	AskDose   bool     `json:"askDose,omitzero"`   // another field of the form needs triage.DoseQuestion
 	Answers   []Reply  `json:"answers,omitempty"`
 }
 

@@ -19,6 +19,7 @@ type Guidance struct {
 	Alerted   bool   // a doctor's task is open
 	Ordinary  bool   // only the danger screen is open, and nothing says "today"
 	Places    []care.Organisation
+	Source    string // on a page about something else: the page that names the complaint
 }
 
 // PlacesToday lists where a person can be seen without a booking: the village station where they are or live, then the
@@ -54,15 +55,15 @@ func GuidanceToday(l *care.Look) (*Guidance, error) {
 	if l.Actor.Role != care.Resident {
 		return nil, nil
 	}
-	told, err := care.Any(l, protocol.Query{
+	latest, told, err := care.One[struct{}](l, protocol.Query{
 		Kind: KindScreening, Index: "outcome", Match: []string{string(care.Self(l.Actor)), StateToday},
-		From: l.Now().Add(-screeningLasts),
+		From: l.Now().Add(-screeningLasts), Latest: true, Shut: true,
 	})
 	if !told || err != nil {
 		return nil, err
 	}
 	places, err := PlacesToday(l, care.Self(l.Actor))
-	return &Guidance{Places: places}, err
+	return &Guidance{Places: places, Source: ConfirmPath(latest.Ref.ID)}, err
 }
 
 // GuidanceFor gives the guidance of the viewer's latest screening about a record, or nil if there is none to give.
@@ -76,7 +77,7 @@ func GuidanceFor(l *care.Look, about protocol.Ref) (*Guidance, error) {
 	}
 	all = slices.DeleteFunc(all, func(f care.Found[Screening]) bool {
 		own := f.Value.By == l.Actor.ID || l.Actor.ID == care.Self(l.Actor)
-		return !own || f.Value.About != about
+		return !own || f.Value.About != about || f.Value.OnlyAsksDose() && f.Value.Question == ""
 	})
 	at := slices.IndexFunc(all, func(f care.Found[Screening]) bool { return f.Value.Urgency == triage.Urgent })
 	if at < 0 {
@@ -108,4 +109,23 @@ func AnonymousGuidance(r protocol.Reader, c Complaint, result triage.Result) (*G
 	var err error
 	g.Places, err = PlacesToday(r, "")
 	return &g, err
+}
+
+// EndToday stops repeating "see a doctor today" for a record that was entered in error. It is a care.AfterRetraction.
+func EndToday(d *care.Deed, t *care.Retraction) error {
+	all, err := Recent(d, t.Person)
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		s := &all[i].Value
+		if s.About != t.About || s.State != StateToday {
+			continue
+		}
+		s.State, s.Question = StateSettled, ""
+		if err := s.write(d, all[i].Ref.ID); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -65,6 +65,25 @@ func OtherPatient(r protocol.Reader, person care.ID, about protocol.Ref) (care.I
 	return all[at].Ref.ID, nil
 }
 
+// AboutOthers is OtherPatient for a list: it gives all of a person's records that are about somebody else.
+func AboutOthers(r protocol.Reader, person care.ID) (map[protocol.Ref]bool, error) {
+	all, err := care.All[Screening](r, protocol.Query{Kind: KindScreening, Index: "person", Match: []string{string(person)}})
+	if err != nil {
+		return nil, err
+	}
+	out := map[protocol.Ref]bool{}
+	for i := range all {
+		s := &all[i].Value
+		if _, decided := out[s.About]; decided {
+			continue
+		}
+		if out[s.About], err = s.Complaint.AboutAnother(r, person, s.At); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
 // OtherPatientRefusal refuses to go on from an enquiry about somebody else as if it were the asker's.
 func OtherPatientRefusal() error {
 	return protocol.Refuse("patient-unregistered", "这次问的是别人，不能用您的名字办。请带上病人的身份证或户口簿，找村医登记并关联到您").

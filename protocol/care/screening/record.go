@@ -125,7 +125,8 @@ func Screen(d *care.Deed, person care.ID, c Complaint, r triage.Result, about pr
 		}
 		c.Screen, c.WhoOnly = doubtful, doubtful
 	}
-	if !c.Screen && r.Urgency != triage.Urgent {
+	asksDose := canAsk(d) && c.awaitsDoseAnswer(r)
+	if !c.Screen && !asksDose && r.Urgency != triage.Urgent {
 		return nil
 	}
 	recalled := c
@@ -167,8 +168,10 @@ func (s *Screening) Save(d *care.Deed, id care.ID, r triage.Result) error {
 	if err := s.cancelUnregistered(d); err != nil {
 		return err
 	}
-	switch asking := s.Question != ""; {
-	case asking && s.Task != "":
+	asking := s.Question != ""
+	decided := !asking || s.Question == triage.DoseQuestion && !r.Confirm // that question delays no task
+	switch {
+	case !decided && s.Task != "":
 		s.State, s.Due = StateAsking, d.Now().Add(ConfirmWithin)
 	case r.Urgency == triage.Urgent && !r.Confirm && !s.Complaint.Unregistered(): // the asker's other pages repeat it
 		s.State = StateToday
@@ -177,7 +180,7 @@ func (s *Screening) Save(d *care.Deed, id care.ID, r triage.Result) error {
 	default:
 		s.State = StateSettled
 	}
-	if s.Question == "" && s.Task != "" && r.Urgency != triage.Emergency {
+	if decided && s.Task != "" && r.Urgency != triage.Emergency {
 		return s.Alert(d, id)
 	}
 	if err := s.write(d, id); err != nil {

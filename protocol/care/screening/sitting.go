@@ -48,7 +48,7 @@ func Recall(d *care.Deed, person care.ID, c *Complaint, about protocol.Ref) erro
 		goesOn := (named || repeats) && s.About.Kind != about.Kind // a second request of one kind may be for a second patient
 		patientKnown := goesOn && !anotherAppeared
 		samePatient := s.About == about || patientKnown || s.samePatient(*c)
-		if s.Question != "" || !samePatient {
+		if unfinished := s.Question != "" && s.Question != triage.DoseQuestion; unfinished || !samePatient {
 			continue
 		}
 		if s.Complaint.covers(*c) || plain.Text != c.Text && s.Complaint.covers(plain) {

@@ -123,7 +123,8 @@ func (s *service) searchView(l *care.Look, in screenedSearch) (answerPage, error
 	if err != nil {
 		return p, err
 	}
-	if slices.Contains(public, l.Actor.Role) && (urgency.Present || in.Answers != "") {
+	if slices.Contains(public, l.Actor.Role) {
+		said.Screen = urgency.Present || strings.HasPrefix(in.Answers, screening.WhoQuestion)
 		p.Prompt = said.AnonymousPrompt(said.Open(urgency), urgency)
 	}
 	if p.Today, err = screening.AnonymousGuidance(l, said, urgency); err != nil {
@@ -242,15 +243,27 @@ func mineView(l *care.Look, in paging) (screen.Pick, error) {
 		return out, err
 	}
 	all, err := care.All[Inquiry](l, latestOf(KindInquiry, me))
+	if err != nil {
+		return out, err
+	}
+	others, err := screening.AboutOthers(l, me)
+	if err != nil {
+		return out, err
+	}
 	for _, f := range all {
 		tile := screen.Tile{Label: clip(f.Value.Text, 16), Note: day(f.Value.At), Href: "/advice/answer/" + string(f.Ref.ID)}
-		if f.Value.Reply != "" {
+		switch replied := f.Value.Reply != ""; {
+		case others[f.Ref] && replied:
+			tile.Note = "替别人问的，医生已回复"
+		case others[f.Ref]:
+			tile.Note = "替别人问的"
+		case replied:
 			tile.Note = "医生已回复"
 		}
 		out.All = append(out.All, tile)
 	}
 	l.Saw(me, len(all))
-	return out, err
+	return out, nil
 }
 
 type profilePage struct {

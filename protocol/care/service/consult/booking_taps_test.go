@@ -96,7 +96,7 @@ func (b *tapper) symptomToBooking() {
 	booked := webtest.Eval[string](b.T, b.Tab, "location.pathname")
 	b.step("去缴费", "payment", "微信")
 	b.step("微信", "paying", "20.00")
-	b.took("a symptom to the paid booking", 9)
+	b.took("a symptom to the paid booking", 10) // with the dose question
 	b.Open(booked)
 }
 

@@ -23,6 +23,13 @@ func (s *userScreen) caseID() care.ID {
 	return care.ID(s.run("return location.pathname.split('/').pop()"))
 }
 
+// denyDose answers the question about too much or the wrong medicine, which a text in English always gets.
+func (s *userScreen) denyDose() {
+	s.f.t.Helper()
+	s.says("有没有吃错药")
+	s.follow("没有，不是")
+}
+
 // askAtKiosk goes on to the next step while its voice message is still being recorded.
 func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.open("/consult")
@@ -50,6 +57,7 @@ func askAtKiosk(kiosk *userScreen) care.ID {
 	kiosk.says("Cough for <b>three</b> days")
 	kiosk.follow("提交问诊")
 	kiosk.follow("都没有")
+	kiosk.denyDose()
 	kiosk.follow("看这笔费用的详情")
 	kiosk.says("Cough for <b>three</b> days")
 	return kiosk.caseID()
@@ -92,6 +100,7 @@ func TestQuestionInBrowser(t *testing.T) {
 	portal.says("草稿已保存")
 	kiosk.fill("text", "Worse at night")
 	kiosk.follow("发送")
+	kiosk.denyDose()
 	portal.says("Worse at night")
 	portal.open("/consult/case/" + string(id))
 	portal.until("document.getElementById('f-text').value.includes('量一下血压')")

@@ -33,6 +33,14 @@ func caseFiles(r protocol.Reader, id care.ID) (files []protocol.Ref, _ error) {
 	return files, err
 }
 
+// withoutPrefilled is what the resident added to the medicines that the form took from the chart.
+func withoutPrefilled(text string, prefilled []UsualMedicine) string {
+	for _, m := range slices.Backward(prefilled) { // sorted, so a name goes before its own prefix
+		text = strings.Trim(strings.NewReplacer("、"+m.Name, "", m.Name, "").Replace(text), "、，, ")
+	}
+	return text
+}
+
 // resubmit leaves out the medicines and the readings that the form took from the first patient's chart.
 func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (screening.Resubmission, error) {
 	c, err := Load(r, id)
@@ -50,12 +58,6 @@ func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (screening.R
 	if err != nil {
 		return screening.Resubmission{}, err
 	}
-	typed := func(text string) string {
-		for _, m := range slices.Backward(prefilled) { // sorted, so a name goes before its own prefix
-			text = strings.Trim(strings.NewReplacer("、"+m.Name, "", m.Name, "").Replace(text), "、，, ")
-		}
-		return text
-	}
 	in := Ask{Opening: Opening{Person: patient, Doctor: c.Doctor, Mode: c.Mode, Agreed: c.Terms != ""}, Worsening: c.Urgent}
 	for _, found := range entries {
 		switch e := found.Value; {
@@ -64,9 +66,9 @@ func (chart Chart) resubmit(r protocol.Reader, id, patient care.ID) (screening.R
 		case e.Label == labelDuration:
 			in.Duration = e.Text
 		case e.Label == labelHistory:
-			in.History = typed(e.Text)
+			in.History = withoutPrefilled(e.Text, prefilled)
 		case e.Label == labelTaking:
-			in.Taking = typed(e.Text)
+			in.Taking = withoutPrefilled(e.Text, prefilled)
 		case e.Label == labelAllergies:
 			in.Allergies = e.Text
 		case e.Voice:

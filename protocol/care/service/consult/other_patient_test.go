@@ -2,6 +2,7 @@ package consult_test
 
 import (
 	"path"
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,6 +34,16 @@ func TestAQuestionAboutSomebodyUnregisteredIsCancelled(t *testing.T) {
 	p := caretest.Show[consult.CasePage](f.station, patient, "consult.case", form{"case": asked.About.ID})
 	if p.Outcome != consult.Cancelled || p.OtherPatient != asked.Asks {
 		t.Errorf("the case is %s, and offers relatives for %q", p.Outcome, p.OtherPatient)
+	}
+	chrome := screen.Chrome{Patient: &screen.PatientLine{Name: "asker"}}
+	if p.Frame(&chrome); chrome.Patient != nil {
+		t.Error("the asker is named as the patient")
+	}
+	mine := caretest.Show[any](f.station, patient, "consult.mine", nil)
+	services := roster.Services()
+	own := services[slices.IndexFunc(services, func(s care.Service) bool { return s.Name == "consult" })]
+	if html := caretest.PagesOf(t, own).Show("consult/mine", mine, screen.Chinese, screen.Mode{}); !strings.Contains(html, "替别人问的") {
+		t.Error("the list does not mark it")
 	}
 }
 

@@ -2,8 +2,10 @@ package consult
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/triage"
@@ -20,6 +22,9 @@ func (e *Entry) complaint() screening.Complaint {
 	}
 	return screening.Complaint{Text: e.Text, Reply: e.Label != labelComplaint && e.Label != labelRenewal}
 }
+
+// typedLabels are the fields of a request in which a resident may tell of a dose.
+var typedLabels = []string{labelComplaint, labelRenewal, labelDuration, labelHistory, labelTaking}
 
 // urgency is the gravest result among some entries.
 type urgency struct {
@@ -50,7 +55,22 @@ func (c *Case) assess(d *care.Deed, entries ...Entry) (u urgency, _ error) {
 			u.Result, u.complaint = r, complaint
 		}
 	}
+	u.complaint.AskDose = d.Actor.Role == care.Resident && slices.ContainsFunc(entries, func(e Entry) bool {
+		return e.Text != u.complaint.Text && c.needsDoseQuestion(d, &e)
+	})
 	return u, nil
+}
+
+// needsDoseQuestion reports whether the resident may have told of a dose in a field of a request. If the chart cannot be
+// read, its medicines count as typed, so the question is asked.
+func (c *Case) needsDoseQuestion(r protocol.Reader, e *Entry) bool {
+	text := e.Text
+	if e.Label == labelTaking && text != "" {
+		if prefilled, err := usualMedicines(r, c.Person); err == nil {
+			text = withoutPrefilled(text, prefilled)
+		}
+	}
+	return slices.Contains(typedLabels, e.Label) && triage.Default().NeedsDoseQuestion(text)
 }
 
 // store keeps the screening beside the case.

@@ -250,7 +250,7 @@ func TestOnlyAFinishedDangerScreenIsNegative(t *testing.T) {
 	f := setUp(t)
 	id := f.pay(f.ask(form{"text": "平时吃饭要注意什么"}))
 	negative := func() bool { return f.page(f.county, doctor, id).Screenings[0].Negative() }
-	for _, step := range []string{screening.WhoQuestion, screening.SignsQuestion} {
+	for _, step := range []string{screening.WhoQuestion, screening.SignsQuestion, "now:RF10:dose"} {
 		if negative() {
 			t.Errorf("negative while %s is unanswered", step)
 		}

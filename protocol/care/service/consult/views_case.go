@@ -66,6 +66,9 @@ func (p CasePage) Frame(c *screen.Chrome) {
 		if c.Back = "/consult/mine"; p.State == Active {
 			c.Rest = replyWait
 		}
+		if p.OtherPatient != "" { // the asker is not the patient
+			c.Patient = nil
+		}
 	case care.CountyDoctor:
 		c.Back = workbenchPath
 	default:

@@ -149,7 +149,15 @@ func patientRows(l *care.Look) ([]CaseRow, error) {
 		return nil, err
 	}
 	l.Saw(care.Self(l.Actor), len(cases))
-	return caseRows(l, cases)
+	rows, err := caseRows(l, cases)
+	if err != nil {
+		return nil, err
+	}
+	others, err := screening.AboutOthers(l, care.Self(l.Actor))
+	for i := range rows {
+		rows[i].AboutAnother = others[Ref(rows[i].ID)]
+	}
+	return rows, err
 }
 
 // shownToPatient leaves out the teleconsultations on which the village doctor has not decided.

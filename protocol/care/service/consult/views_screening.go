@@ -72,6 +72,7 @@ func (c *Case) screenings(l *care.Look) ([]screeningPane, error) {
 
 // urgentAndLatest picks the screenings that a page shows.
 func urgentAndLatest(all []screeningPane) (out []screeningPane) {
+	all = slices.DeleteFunc(slices.Clone(all), func(s screeningPane) bool { return s.OnlyAsksDose() })
 	for i := range all {
 		if i == 0 || all[i].Urgency == triage.Urgent {
 			out = append(out, all[i])

@@ -20,9 +20,11 @@ type CaseRow struct {
 	Rating string // zh-CN; the urgency engine's, if the case is open and urgent and the viewer is its clinician
 	Local  bool   // the county has not taken up the request yet
 	Waited time.Duration
-	Unread int
-	Href   string  // empty if the viewer takes no part
-	Ward   care.ID // the patient, if the viewer must switch to them to open it
+
+	AboutAnother bool // in the asker's list: the patient is somebody else
+	Unread       int
+	Href         string  // empty if the viewer takes no part
+	Ward         care.ID // the patient, if the viewer must switch to them to open it
 }
 
 func caseRow(l *care.Look, c *Case) (row CaseRow, err error) {

@@ -81,7 +81,9 @@ func (s service) confirm(d *care.Deed, in Answer) error {
 		return s.record(d, &a, in)
 	}
 	c := &sc.Complaint
-	c.Screen = true // also for one that was stored without it
+	if deniesDose := in.Question == rules.DoseQuestion && in.Value == rules.No; !deniesDose {
+		c.Screen = true // also for one that was stored without it
+	}
 	if err := in.apply(d, sc.Person, sc.About, c, screening.Reply{Question: sc.Question, Wording: sc.Wording}); err != nil {
 		return err
 	}

@@ -68,7 +68,7 @@ func screeningsPage(l *care.Look, in care.AboutPerson) (out []screeningEntry, _ 
 		if err != nil {
 			return nil, err
 		}
-		if other {
+		if other || s.OnlyAsksDose() {
 			continue
 		}
 		e := screeningEntry{ID: found[i].Ref.ID, At: screen.Stamp(s.At), Rating: "还没有答完"}

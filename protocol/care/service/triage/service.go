@@ -41,6 +41,7 @@ func WithVoice(others []care.Service, media Media) care.Service {
 			chartTimeline,
 			reviewTask,
 			screening.Enquiry{Kind: KindAssessment, Resubmit: s.resubmit, Files: voiceFiles, Unconfirmed: true},
+			care.AfterRetraction(screening.EndToday),
 			screening.DangerScreen{AddressView: addressView.Name},
 			care.ChartLink{Label: "导诊记录", Icon: "clipboard-list", Path: staffPath},
 		},

@@ -7,7 +7,12 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/screening"
 	"xiangyi/protocol/care/service/triage"
+	rules "xiangyi/protocol/triage"
 )
+
+func (v *village) asksWho(id care.ID) bool {
+	return id != "" && v.screening(id).Question == screening.WhoQuestion
+}
 
 func TestTheSignsReturnOnlyForANewSymptom(t *testing.T) {
 	for _, who := range []string{"no", "child"} {
@@ -20,7 +25,7 @@ func TestTheSignsReturnOnlyForANewSymptom(t *testing.T) {
 			"头痛能喝米酒不": true, "人不对劲了，能喝米酒不": true, "他没声了怎么办": true,
 		} {
 			id := ask(text)
-			if got := id != "" && v.tap(id, who).Question == screening.SignsQuestion; got != want {
+			if got := v.asksWho(id) && v.tap(id, who).Question == screening.SignsQuestion; got != want {
 				t.Errorf("%s, %s: signs %t", who, text, got)
 			}
 		}
@@ -35,8 +40,8 @@ func TestEveryNewQuestionOfACarerAsksWhoIsIll(t *testing.T) {
 		for i, text := range []string{cough, "来月经肚子疼能吃布洛芬吗", "那还能喝点米酒不", "我妈能吃布洛芬吗", "布洛芬是什么药"} {
 			id := v.Do(asker, "advice.ask", in{"person": care.Self(asker), "text": text}).Asks
 			if general := i == 4; general && asker.For == "" {
-				if id != "" {
-					t.Errorf("%s: a general question of one's own is asked back", text)
+				if v.asksWho(id) {
+					t.Errorf("%s: a general question of one's own is asked who is ill", text)
 				}
 				continue
 			}
@@ -47,7 +52,7 @@ func TestEveryNewQuestionOfACarerAsksWhoIsIll(t *testing.T) {
 			open := caretest.Show[triage.ConfirmPage](v.Site, asker, "triage.question", in{"id": id}).Question
 			if open == screening.SignsQuestion && i < 2 {
 				v.Do(asker, "triage.confirm", in{"id": id, "question": open, "value": "no"})
-			} else if open != "" {
+			} else if open != rules.DoseQuestion {
 				t.Errorf("%s: %s follows", text, open)
 			}
 		}
