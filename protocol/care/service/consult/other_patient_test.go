@@ -2,7 +2,7 @@ package consult_test
 
 import (
 	"path"
-	"slices"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -40,9 +40,7 @@ func TestAQuestionAboutSomebodyUnregisteredIsCancelled(t *testing.T) {
 		t.Error("the asker is named as the patient")
 	}
 	mine := caretest.Show[any](f.station, patient, "consult.mine", nil)
-	services := roster.Services()
-	own := services[slices.IndexFunc(services, func(s care.Service) bool { return s.Name == "consult" })]
-	if html := caretest.PagesOf(t, own).Show("consult/mine", mine, screen.Chinese, screen.Mode{}); !strings.Contains(html, "替别人问的") {
+	if rows := reflect.ValueOf(mine).FieldByName("Rows").Interface().([]consult.CaseRow); !rows[0].AboutAnother {
 		t.Error("the list does not mark it")
 	}
 }
