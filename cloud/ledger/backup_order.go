@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -112,7 +113,8 @@ func (c *Chain) Describe() string {
 		return c.Whole
 	}
 	const format = "%s (%d increments; %d entries of log %s; dated %s)"
-	return fmt.Sprintf(format, c.Whole, len(c.Links), c.End.Size, c.End.Log, c.End.At.UTC().Format("2006-01-02 15:04:05Z"))
+	dated := c.End.At.In(time.FixedZone("CST", 8*3600)).Format("2006-01-02 15:04:05 -07:00")
+	return fmt.Sprintf(format, c.Whole, len(c.Links), c.End.Size, c.End.Log, dated)
 }
 
 // PassedOver is a chain that Choose did not take.

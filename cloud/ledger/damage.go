@@ -167,26 +167,6 @@ func (l *Ledger) resetLog(damage error) error {
 	return l.unmark(logDamagedName)
 }
 
-// reportReindexed shows repaired log files in the node's health, unless that tells of other damage.
-func (l *Ledger) reportReindexed(files []string) {
-	if len(files) == 0 {
-		return
-	}
-	l.log.Warn("raft log files without an index were repaired", "files", files)
-	if l.health.Load().State != "" {
-		return
-	}
-	health := store.Health{
-		State:  store.Repaired,
-		Since:  l.opts.Now(),
-		Detail: "not a disk fault: an older release left no index in raft log " + strings.Join(files, ", "),
-	}
-	l.health.Store(&health)
-	if err := health.Write(l.opts.Dir); err != nil {
-		l.log.Warn("the repair is reported only until the next start", "error", err)
-	}
-}
-
 // startSegments is how many of the log's newest files are verified before it opens. The scrub reads the others.
 const startSegments = 2
 

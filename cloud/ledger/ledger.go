@@ -113,7 +113,6 @@ func (l *Ledger) open() (err error) {
 		return errors.Join(err, l.shelf.close())
 	}
 	l.group = l.node.Raft
-	l.reportReindexed(l.node.reindexed)
 	if err := l.shelf.remove(l.shelf.leftovers); err != nil {
 		l.log.Warn("old records stay until the next start", "error", err)
 	}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -94,13 +93,12 @@ func TestLoneNodeRepairsAHalfSealedLogAndContinuesItsBackups(t *testing.T) {
 			file := state.leaveIn(t, filepath.Join(c.dir, "n1"))
 			c.start("n1")
 			c.goOn(v, 1)
-			c.stop("n1") // the repair and its report outlast a restart
+			c.stop("n1") // the repair outlasts a restart
 			c.start("n1")
 			m := c.leader()
 			readWholeLog(t, m)
-			health := m.Health()
-			if reported := health.State == store.Repaired && strings.Contains(health.Detail, file); reported != state.metadata {
-				t.Errorf("health: %+v", health)
+			if health := m.Health(); health.State != "" {
+				t.Errorf("the repair of %s counts as a disk fault: %+v", file, health)
 			}
 			increment, err := m.BackupSince(t.Context(), place, full, time.Now())
 			if err != nil {

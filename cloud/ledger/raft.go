@@ -31,7 +31,6 @@ type node struct {
 	log       raftadapter.LogStore
 	meta      *metadb.BoltMetaDB // term, vote and list of segments; a log that fails to open does not close it
 	transport raft.Transport
-	reindexed []string // files of the log that were unreadable until this start
 
 	apprentice *apprentice // nil: this node votes
 	candidacy  *candidacy  // nil: this node always stands for election
@@ -62,7 +61,9 @@ func start(o *Options, m *machine, snaps *snapshots) (*node, error) {
 		if err != nil {
 			return nil, err
 		}
-		n.reindexed = reindexed
+		if len(reindexed) > 0 { // an earlier release left them so; it is no fault of the disk
+			o.Log.Warn("raft log files without an index were repaired", "files", reindexed)
+		}
 		return wal.Open(dir, wal.WithLogger(logger.Named("log")), wal.WithSegmentSize(segment), wal.WithMetaStore(n.meta))
 	})
 	if err != nil {
