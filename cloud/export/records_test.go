@@ -1,7 +1,6 @@
 package export_test
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -171,8 +170,10 @@ func TestWhatCannotBeExportedIsListed(t *testing.T) {
 	blob := `"blob":{"ref":"` + strings.Repeat("ab", 32) + `","type":"image/jpeg","size":1}`
 	c.put("media/lost", "p1", `{"state":"held",`+blob+`}`)
 	c.put("media/waiting", "p1", `{"state":"waiting",`+blob+`}`)
-	c.put("resident/p1", "p1", `{"name":"王样例"}`)
+	c.put("resident/p1", "p1", `{"name":"王样例","registered":"2027-01-05T08:00:00+08:00"}`)
 	c.put("visit-note/odd", "p1", `{"person":"p1","at":"2027-01-05T09:00:00+08:00","diagnosis":7}`)
+	c.put("resident/p2", "p2", `{"name":"何示留","registered":"2027-01-05T08:00:00+08:00"}`)
+	c.put("visit-note/sound", "p2", `{"person":"p2","at":"2027-01-05T09:00:00+08:00","diagnosis":"咽炎"}`)
 	files := c.export(c.backUp())
 	var manifest struct {
 		Counts  export.Counts
@@ -181,18 +182,24 @@ func TestWhatCannotBeExportedIsListed(t *testing.T) {
 	must(t, json.Unmarshal([]byte(files["manifest.json"]), &manifest))
 	var got []string
 	for _, m := range manifest.Missing {
-		got = append(got, cmp.Or(m.Record, m.File)+" "+m.Reason)
+		if m.Reason == "unreadable" && m.File != "" {
+			m.Reason = "not in " + m.File
+		}
+		got = append(got, m.Record+" "+m.Reason)
 	}
 	want := []string{
 		"media/lost not-copied", "media/waiting not-uploaded",
-		"resident/p1 unreadable", "visit-note/odd unreadable", "tables unreadable", // her summary reads the note
+		"resident/p1 unreadable", "visit-note/odd unreadable", // her summary reads the note
+		"visit-note/odd not in tables/visits.txt", "visit-note/odd not in tables/diagnoses.txt",
+		"resident/p1 not in tables/allergies.txt", "resident/p1 not in tables/conditions.txt",
+		"resident/p1 not in import/histories",
 	}
-	if !slices.Equal(got, want) || manifest.Counts.Missing != 5 {
-		t.Errorf("%d are missing: %v", manifest.Counts.Missing, got)
+	if !slices.Equal(got, want) || manifest.Counts.Missing != int64(len(want)) {
+		t.Errorf("%d are missing: %q", manifest.Counts.Missing, got)
 	}
 	files.revisions(t, "visit-note/odd")
-	if strings.Contains(files["SHA256SUMS"], "tables/") {
-		t.Error("unfinished tables are kept")
+	if !strings.Contains(files["tables/visits.txt"], `"sound"`) || !strings.Contains(files["tables/residents.txt"], "王样例") {
+		t.Error("the tables lack the readable records")
 	}
 }
 

@@ -10,7 +10,8 @@ import (
 	"xiangyi/protocol"
 )
 
-// writeTables leaves no table if one cannot be finished, since a query would take it for complete.
+// writeTables lists each record whose rows it leaves out. It leaves no table if a whole scan fails, since nobody could
+// tell what that table lacks.
 func (e *exporter) writeTables(ctx context.Context, progress *Progress) error {
 	var created []string
 	create := func(name string) (io.WriteCloser, error) {
@@ -18,7 +19,10 @@ func (e *exporter) writeTables(ctx context.Context, progress *Progress) error {
 		created = append(created, name)
 		return e.create(name)
 	}
-	written, err := tables.Write(ctx, e.Snapshot, e.Services, create)
+	skip := func(file string, record protocol.Ref, fault error) error {
+		return e.skipUnreadable(Missing{Record: record.String(), File: file}, fault)
+	}
+	written, err := tables.Write(ctx, e.Snapshot, e.Services, create, skip)
 	if err != nil {
 		if err := e.skipUnreadable(Missing{File: "tables"}, err); err != nil {
 			return err

@@ -118,7 +118,7 @@ func TestAFailedWriteFailsTheExport(t *testing.T) {
 			_, err := tables.Write(t.Context(), r, services(), func(name string) (io.WriteCloser, error) {
 				open++
 				return fileOnDisk{full: name == failing, open: &open}, nil
-			})
+			}, tablestest.SkipNothing)
 			if !errors.Is(err, errDiskFull) {
 				t.Errorf("%s: got %v", failing, err)
 			}

@@ -15,17 +15,19 @@ type snapshot struct {
 	services []care.Service
 	engine   *care.Engine
 	stored   protocol.Reader
+	skip     Skip
+	file     string // that is being written
 
 	all     protocol.Reader // with what was entered in error
 	current protocol.Reader // without it, as clinical rules read
 }
 
-func newSnapshot(ctx context.Context, r protocol.Reader, services []care.Service) (*snapshot, error) {
+func newSnapshot(ctx context.Context, r protocol.Reader, services []care.Service, skip Skip) (*snapshot, error) {
 	engine, err := care.NewEngine(nil, care.InCounty, nil, services) // it runs no action, and so needs no store
 	if err != nil {
 		return nil, fmt.Errorf("open the services: %w", err)
 	}
-	return &snapshot{ctx: ctx, services: services, engine: engine, stored: r}, nil
+	return &snapshot{ctx: ctx, services: services, engine: engine, stored: r, skip: skip}, nil
 }
 
 // readerLife is after how many records the readers are replaced. They remember each person whom they have met.
@@ -34,9 +36,9 @@ const readerLife = 256
 // each visits every record of an index that has no fields.
 func each[T any](s *snapshot, kind protocol.Kind, index string, visit func(*care.Found[T]) error) error {
 	n := 0
-	for f, err := range care.Each[T](s.engine.Linked(s.stored), protocol.Query{Kind: kind, Index: index}) {
+	for record, err := range care.Every(s.engine.Linked(s.stored), protocol.Query{Kind: kind, Index: index}) {
 		if err != nil {
-			return err
+			return fmt.Errorf("scan %s: %w", kind, err)
 		}
 		if err := s.ctx.Err(); err != nil {
 			return err
@@ -45,11 +47,23 @@ func each[T any](s *snapshot, kind protocol.Kind, index string, visit func(*care
 			s.all, s.current = s.engine.Linked(s.stored), s.engine.ConnectorReader(s.stored)
 		}
 		n++
-		if err := visit(&f); err != nil {
+		fault := visitRecord(record, visit)
+		if fault == nil {
+			continue
+		}
+		if err := s.skip(s.file, record.Ref, fault); err != nil {
 			return fmt.Errorf("read a %s: %w", kind, err)
 		}
 	}
 	return nil
+}
+
+func visitRecord[T any](record protocol.Record, visit func(*care.Found[T]) error) error {
+	f := care.Found[T]{Record: record}
+	if err := protocol.Decode(record.Head().Value, &f.Value); err != nil {
+		return err
+	}
+	return visit(&f)
 }
 
 // records has a row for each record of a kind, as it is.

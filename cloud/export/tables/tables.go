@@ -36,8 +36,12 @@ type Column struct {
 
 type createFunc = func(name string) (io.WriteCloser, error)
 
+// Skip is told of a record whose rows could not be made or written. If it returns nil, the file goes on without them.
+type Skip func(file string, record protocol.Ref, fault error) error
+
 // declared is a table of any row type.
 type declared interface {
+	describe() Table
 	write(*snapshot, createFunc) (Table, error)
 }
 
@@ -54,14 +58,15 @@ var recordTables = []declared{
 // Write writes every table but the audit log, the scripts that load them, and the workbooks, one file at a time. r is
 // the stored reader of one snapshot. The scripts also load the file that Audit writes.
 func Write(
-	ctx context.Context, r protocol.Reader, services []care.Service, create func(name string) (io.WriteCloser, error),
+	ctx context.Context, r protocol.Reader, services []care.Service, create func(name string) (io.WriteCloser, error), skip Skip,
 ) ([]Table, error) {
-	s, err := newSnapshot(ctx, r, services)
+	s, err := newSnapshot(ctx, r, services, skip)
 	if err != nil {
 		return nil, err
 	}
 	var written []Table
 	for _, t := range recordTables {
+		s.file = t.describe().File
 		described, err := t.write(s, create)
 		if err != nil {
 			return nil, err

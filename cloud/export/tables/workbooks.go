@@ -40,6 +40,7 @@ func writeWorkbooks(s *snapshot, create createFunc) (written []Table, _ error) {
 		return nil, err
 	}
 	for _, sheet := range sheets {
+		s.file = "import/" + sheet.Name
 		w := workbooks{sheet: &sheet, create: create, maxRows: roll.MaxCountyRows, maxBytes: roll.MaxCountyBytes - sizeMargin}
 		err := people(s, func(p *resident) error {
 			if p.inError {

@@ -15,6 +15,9 @@ import (
 	"xiangyi/protocol/care"
 )
 
+// SkipNothing fails an export at the first fault.
+func SkipNothing(_ string, _ protocol.Ref, fault error) error { return fault }
+
 // Export writes the tables, the audit log and the workbooks into a new directory.
 func Export(t *testing.T, store protocol.Store, services []care.Service) (dir string, written []tables.Table) {
 	t.Helper()
@@ -26,7 +29,7 @@ func Export(t *testing.T, store protocol.Store, services []care.Service) (dir st
 		return os.Create(filepath.Join(dir, name))
 	}
 	check(t, store.View(t.Context(), func(r protocol.Reader) (err error) {
-		written, err = tables.Write(t.Context(), r, services, create)
+		written, err = tables.Write(t.Context(), r, services, create, SkipNothing)
 		return err
 	}))
 	items, err := store.Next(t.Context(), 0, int(store.Last()), func(*protocol.Change) bool { return false })
