@@ -25,6 +25,8 @@ type chain struct {
 
 	Grown   int64         `json:"grown,omitzero"`               // size of its increments, but for those that release 0.4 wrote
 	Spacing time.Duration `json:"spacing,omitzero,format:nano"` // since the previous full backup, if that was spaced by size
+
+	Earlier []writtenChain `json:"earlier,omitempty"` // the chains before it that are still kept
 }
 
 func (c *chain) isProven() bool { return c.Proven != "" && c.Proven == c.Made.Whole }
@@ -69,7 +71,7 @@ func (m *Manager) switchTo(ctx context.Context, next chain) error {
 	defer m.writing.Unlock()
 	_ = m.extend(ctx, &next) // up to the old chain's end; the next increment reports a failure
 	old := m.current()
-	next.At = old.At
+	next.At, next.Earlier = old.At, m.stillKept(ctx, old)
 	if next.Proven == "" {
 		next.Proven = old.Proven
 	}

@@ -51,7 +51,8 @@ type Manager struct {
 	proving atomic.Bool
 	looking sync.Mutex // held while a status request lists the place
 
-	releaseLog func() // ends the current chain's hold on the raft log; guarded by writing
+	releaseLog       func()    // ends the current chain's hold on the raft log; guarded by writing
+	earlierCheckedAt time.Time // guarded by full
 
 	mu        sync.Mutex
 	confirmed time.Time // the node holds everything acknowledged before it

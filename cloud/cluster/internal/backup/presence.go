@@ -3,13 +3,8 @@ package backup
 import (
 	"context"
 	"errors"
-	"maps"
-	"path"
-	"slices"
-	"strings"
 	"time"
 
-	"xiangyi/cloud/archive"
 	"xiangyi/cloud/ledger"
 )
 
@@ -41,7 +36,7 @@ func (m *Manager) checkPresence(ctx context.Context) error {
 	}
 	err := ledger.CheckBackup(ctx, m.To, c.Made)
 	if err == nil {
-		err = m.checkSizes(ctx, c)
+		err = m.checkSizes(ctx, c.written())
 	}
 	truncated := errors.Is(err, errTruncated)
 	if err != nil && !truncated {
@@ -49,7 +44,7 @@ func (m *Manager) checkPresence(ctx context.Context) error {
 	}
 	found := presence{chainFault: Fault(err), provenGone: err != nil}
 	if c.Proven != "" && !c.isProven() {
-		found.provenGone = ledger.CheckBackup(ctx, m.To, ledger.Backup{Name: c.Proven, Whole: c.Proven}) != nil
+		found.provenGone = ledger.CheckBackup(ctx, m.To, ledger.Backup{Name: c.Proven, Whole: c.Proven}) != nil || m.isProvenTruncated(ctx, c)
 	}
 	now := m.Now()
 	m.mu.Lock()
@@ -60,36 +55,10 @@ func (m *Manager) checkPresence(ctx context.Context) error {
 	m.presence, m.checkedAt = found, now
 	m.broken = m.broken || truncated || errors.Is(err, ledger.ErrWhole)
 	if truncated {
+		m.Log.Error(FaultTruncated, "backup", c.Made.Whole)
 		m.truncatedAt = now
 	}
 	return err
-}
-
-// checkSizes compares the chain's files with what was written: the full backup, and the increments in total.
-func (m *Manager) checkSizes(ctx context.Context, c chain) error {
-	stem := strings.TrimSuffix(c.Made.Whole, path.Ext(c.Made.Whole))
-	sizes, err := archive.Sizes(ctx, m.To, stem)
-	if err != nil || sizes == nil {
-		return err
-	}
-	byNumber := map[string]int64{} // a crash can leave two increments with one number, of which the later counts
-	for _, name := range slices.Sorted(maps.Keys(sizes)) {
-		if rest, isIncrement := strings.CutPrefix(name, stem+"-"); isIncrement {
-			number, _, _ := strings.Cut(rest, "-")
-			byNumber[number] = sizes[name]
-		}
-	}
-	var grown int64
-	for _, size := range byNumber {
-		grown += size
-	}
-	if sizes[c.Made.Whole] != c.Size { // with its .proven marker it would outlast a sound backup
-		return errors.Join(errTruncated, m.Ledger.MarkFailed(ctx, m.To, c.Made.Whole))
-	}
-	if grown < c.Grown {
-		return errTruncated
-	}
-	return nil
 }
 
 // checkPresenceIfDue lists a long chain less often, so that the work of a day does not grow with it.

@@ -47,7 +47,8 @@ func TestSizesAreComparedInABucketToo(t *testing.T) {
 	c.must(m.fullIfDue(t.Context()))
 	c.write()
 	c.increment(m)
-	written := m.current()
+	current := m.current()
+	written := current.written()
 	c.must(m.checkSizes(t.Context(), written))
 	written.Grown++
 	if err := m.checkSizes(t.Context(), written); err != errTruncated {
@@ -74,5 +75,37 @@ func TestRotationKeepsASoundBackupInPlaceOfATruncatedOne(t *testing.T) {
 	}
 	if _, err := os.Stat(truncated); err == nil {
 		t.Error("the truncated backup is kept")
+	}
+}
+
+func TestATruncatedFileOfAnEarlierChainIsReported(t *testing.T) {
+	c := newCounty(t)
+	m := c.manager(c.place)
+	m.Keep, m.Monthly = 2, 3
+	var paths []string
+	for range 3 { // the first chain loses its increments to rotation
+		c.write()
+		made, _, err := m.Request(t.Context(), true, false)
+		c.must(err)
+		c.write()
+		c.increment(m)
+		paths = append(paths, made.Path, m.State().Path)
+	}
+	reported := func() bool {
+		restarted := c.manager(c.place)
+		c.must(restarted.fullIfDue(t.Context()))
+		return !restarted.State().TruncatedAt.IsZero()
+	}
+	if reported() {
+		t.Error("rotation counts as truncation")
+	}
+	for _, path := range []string{paths[3], paths[0]} { // an increment, and a monthly full backup
+		content, err := os.ReadFile(path)
+		c.must(err)
+		c.must(os.Truncate(path, int64(len(content)-1)))
+		if !reported() {
+			t.Errorf("%s is not reported", path)
+		}
+		c.must(os.WriteFile(path, content, 0o600))
 	}
 }

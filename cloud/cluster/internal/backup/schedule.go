@@ -67,6 +67,7 @@ func (m *Manager) fullIfDue(ctx context.Context) error {
 	m.full.Lock()
 	defer m.full.Unlock()
 	m.checkPresenceIfDue(ctx)
+	m.checkEarlierIfDue(ctx)
 	chain, missing := m.current(), m.lacksChain()
 	m.mu.Lock()
 	retry := chain.Failed || chain.isProven() && m.fullFault != ""
