@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -74,7 +75,9 @@ func (c *couriers) newest(ctx context.Context) error {
 // older goes through all photos that the county ever held: this node may have
 // lost its disk, or a part of it, and then another node is the next to lose one.
 func (c *couriers) older(ctx context.Context) error {
-	before, next, missed := time.Time{}, time.Time{}, false
+	var before, next time.Time
+	var page []media.Errand
+	var missed []blobs.Ref
 	return c.fetch(ctx, func(r protocol.Reader) (errands []media.Errand, err error) {
 		if before.IsZero() {
 			before = c.now().AddDate(1, 0, 0) // clocks may have been wrong
@@ -89,24 +92,43 @@ func (c *couriers) older(ctx context.Context) error {
 		if more.After(next) { // go on where neither list has a gap
 			next = more
 		}
+		page = errands
 		return errands, err
 	}, func(ctx context.Context, fails int) error {
-		missed = missed || fails > 0 // and on: what nobody has must not hold up the others
+		if fails > 0 { // and on: what nobody has must not hold up the others
+			missed = append(missed, c.lacking(page)...)
+		}
 		if before = next; !before.IsZero() {
 			return ctx.Err()
 		}
 		c.through.Store(true)
-		if !missed {
-			<-ctx.Done() // damage ends this wait; otherwise the background checks take over
-		}
-		protocol.Pause(ctx, lookAgain)
-		missed = false
+		c.retry(ctx, missed)
+		missed = nil
+		<-ctx.Done() // damage ends this wait; otherwise the background checks take over
 		return ctx.Err()
 	})
 }
 
-// lookAgain is the pause between two walks over all blobs, while some could not be fetched.
+// lacking picks the blobs that are not whole here.
+func (c *couriers) lacking(errands []media.Errand) (refs []blobs.Ref) {
+	for _, e := range errands {
+		if ref, err := blobs.ParseRef(e.Ref); err == nil && !c.blobs.Whole(ref) {
+			refs = append(refs, ref)
+		}
+	}
+	return refs
+}
+
+// lookAgain is the pause between two attempts at the blobs that could not be fetched.
 const lookAgain = 10 * time.Minute
+
+// retry returns when all blobs are whole here, or the context ends.
+func (c *couriers) retry(ctx context.Context, missed []blobs.Ref) {
+	for len(missed) > 0 && protocol.Pause(ctx, lookAgain) == nil {
+		_ = c.complete(ctx, missed, false) // it fails only with the context
+		missed = slices.DeleteFunc(missed, c.blobs.Whole)
+	}
+}
 
 var errOneRound = errors.New("the courier has made its round")
 

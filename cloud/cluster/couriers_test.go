@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -25,6 +26,17 @@ type near struct{ *blobs.Keeper }
 
 func (n near) Ask(ctx context.Context, request []byte) ([]byte, error) {
 	return n.Answer(ctx, request), nil
+}
+
+// countedViews counts the reads of a store.
+type countedViews struct {
+	protocol.Store
+	views atomic.Int64
+}
+
+func (s *countedViews) View(ctx context.Context, look func(protocol.Reader) error) error {
+	s.views.Add(1)
+	return s.Store.View(ctx, look)
 }
 
 // A node that lost its disk gets all photos again, those of years ago too, and one
@@ -74,8 +86,9 @@ func TestANodeWithoutItsDiskFetchesEveryPhoto(t *testing.T) {
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		var run sync.WaitGroup
+		counted := &countedViews{Store: store}
 		run.Go(func() {
-			c := couriers{store: store, blobs: empty, peers: func() []blobs.Line { return []blobs.Line{near{&blobs.Keeper{Store: whole}}} }, now: time.Now, log: slog.New(slog.DiscardHandler)}
+			c := couriers{store: counted, blobs: empty, peers: func() []blobs.Line { return []blobs.Line{near{&blobs.Keeper{Store: whole}}} }, now: time.Now, log: slog.New(slog.DiscardHandler)}
 			if err := c.older(ctx); !errors.Is(err, context.Canceled) {
 				t.Error(err)
 			}
@@ -90,9 +103,14 @@ func TestANodeWithoutItsDiskFetchesEveryPhoto(t *testing.T) {
 			}
 		}
 		all("at once")
-		photo(7, true) // the county heard of it late
+		walked := counted.views.Load()
+		time.Sleep(time.Hour)
+		photo(1, true) // the node that has it is back
 		time.Sleep(time.Hour)
 		all("an hour later")
+		if more := counted.views.Load() - walked; more > 0 {
+			t.Errorf("the records were read %d more times for one missing photo", more)
+		}
 		cancel()
 		run.Wait()
 	})
