@@ -17,6 +17,7 @@ const KindTables protocol.Kind = "access-tables"
 // Tables are the approved ones. A county that is being upgraded runs two.
 type Tables struct {
 	Approved []Approved    `json:"approved"`
+	Reported []string      `json:"reported,omitempty"` // digests for which the county has opened a task, so that stations need not
 	Rest     protocol.Rest `json:",unknown"`
 }
 
@@ -70,11 +71,16 @@ func compareTables() care.Action {
 			if err != nil {
 				return err
 			}
-			if t.has(in.Digest) {
+			if t.has(in.Digest) || slices.Contains(t.Reported, in.Digest) {
 				return nil
 			}
 			var scopes []protocol.Scope
-			if d.Site() != protocol.County { // so that the station learns when the task is closed
+			if d.Site() == protocol.County {
+				t.Reported = append(t.Reported, in.Digest)
+				if err := t.save(d); err != nil {
+					return err
+				}
+			} else { // so that the station learns when the task is closed
 				scopes = append(scopes, protocol.SiteScope(d.Site()))
 			}
 			return care.Task{Reason: "tables", For: care.Security, Site: d.Site(), About: protocol.Ref{Kind: KindTables, ID: care.ID(in.Digest)}, Path: "/privacy/tables",
@@ -97,6 +103,11 @@ func (t *Tables) approve(d *care.Deed, digest string) error {
 	if !t.has(digest) {
 		t.Approved = append(t.Approved, Approved{digest, d.Actor.ID, d.Now()})
 	}
+	t.Reported = slices.DeleteFunc(t.Reported, t.has)
+	return t.save(d)
+}
+
+func (t *Tables) save(d *care.Deed) error {
 	_, err := care.Write(d, protocol.Draft{Ref: tablesRef, Scopes: []protocol.Scope{protocol.CatalogueScope}}, t)
 	return err
 }
@@ -104,7 +115,7 @@ func (t *Tables) approve(d *care.Deed, digest string) error {
 func tablesPage() care.View {
 	return care.Show(care.View{Name: "privacy.tables-page", Roles: care.Roles(care.Security, care.Auditor), Purpose: care.ForOperations, Place: care.InCounty, Reads: 4},
 		func(l *care.Look, _ struct{}) (TablePage, error) {
-			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "运行站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
+			out := TablePage{Table: screen.Table{Caption: "权限表核对", Columns: []screen.Column{{Label: "时间"}, {Label: "校验码"}, {Label: "报告站点"}, {Label: "状态"}, {Label: "处理", Hidden: true}},
 				Empty: &screen.Empty{Icon: "shield-check", Title: "尚未核对过", Text: "程序启动时会自动核对"}}}
 			waiting, err := care.All[care.Task](l, protocol.Query{Kind: care.KindTask, Index: "for", Match: []string{string(care.Security), "open"}})
 			if err != nil {

@@ -90,8 +90,11 @@ func TestOneRowNamesAChecksumsProgramAndSites(t *testing.T) {
 		s.Do(care.Machine("privacy"), "privacy.tables", privacy.Digest{Digest: care.AccessDigest(as)})
 		w.Settle()
 	}
-	start(w.County(), services)
 	start(w.Station("v01"), services)
+	start(w.County(), services)
+	v03 := w.Station("v03")
+	w.Settle()
+	start(v03, services) // the county's task stands for it
 	start(w.Station("v02"), services[1:])
 	var got []string
 	for _, row := range caretest.Show[privacy.TablePage](w.County(), guard, "privacy.tables-page", nil).Table.Rows {
