@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/setup"
 	"xiangyi/protocol/care/service/signature"
+	"xiangyi/protocol/care/service/today"
 )
 
 func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
@@ -89,5 +90,28 @@ func TestEachSetupStepIsTickedByItsOwnRecord(t *testing.T) {
 	}
 	if page.Next+page.Later.Next != "" {
 		t.Errorf("%q is still open", page.Next+page.Later.Next)
+	}
+	if open := setupStepsOnHome(county); open != 0 {
+		t.Errorf("the home page counts %d open steps", open)
+	}
+}
+
+func setupStepsOnHome(county *caretest.Site) int {
+	for _, tile := range caretest.Show[*today.Page](county, caretest.Staff("op", care.Operator), "today.waiting", nil).Counts.Items {
+		if tile.Href == "/setup" {
+			return tile.Count
+		}
+	}
+	return 0
+}
+
+// A doctor can write a note before prices, medicines and signatures are set up.
+func TestOperatorsHomeCountsOpenSetupStepsAfterTheFirstVisit(t *testing.T) {
+	w := caretest.New(t, Services()...)
+	county := w.County()
+	before := setupStepsOnHome(county)
+	county.Seed(chart.VisitRef("x1"), "x1", map[string]any{"at": w.Now()})
+	if after := setupStepsOnHome(county); after != before-1 || after == 0 {
+		t.Errorf("%d steps are open before the visit, and %d after it", before, after)
 	}
 }

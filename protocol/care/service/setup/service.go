@@ -120,14 +120,24 @@ func (steps sequence) evaluate(l *care.Look, caption string, open screen.Kind) (
 	return page, nil
 }
 
-// remaining puts the open steps on the home page until the first patient has been seen.
+// remaining puts the open steps on the home page. Once a patient has been seen, only the operator still gets them.
 func remaining(l *care.Look) ([]care.Count, error) {
 	if l.Site() != protocol.County || !l.MayOpen(path) {
 		return nil, nil
 	}
-	if seen, err := firstVisit(l); seen || err != nil {
+	seen, err := firstVisit(l)
+	if err != nil {
 		return nil, err
 	}
+	if seen && l.Actor.Role != care.Operator {
+		return nil, nil
+	}
 	page, err := shortPath.evaluate(l, "", screen.Warn)
-	return []care.Count{{Label: "开通向导", Icon: "list-checks", Path: path, Count: page.Total - page.Done}}, err
+	if err != nil {
+		return nil, err
+	}
+	if page.Done == page.Total {
+		return nil, nil
+	}
+	return []care.Count{{Label: "开通向导", Icon: "list-checks", Path: path, Count: page.Total - page.Done}}, nil
 }
