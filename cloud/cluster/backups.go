@@ -41,28 +41,6 @@ type BackupState struct {
 	Photos CopyState `json:"photos"`
 }
 
-// KitState is how the recovery kit stands that was last exported on a node.
-type KitState struct {
-	At      time.Time `json:"at"`
-	Changed []string  `json:"changed,omitempty"` // since then, of "keys", "erasures", "ca", "addresses" and "settings"
-}
-
-// kitState is nil if no export is known.
-func (n *Node) kitState() *KitState {
-	if n.Kit == nil {
-		return nil
-	}
-	s, err := n.Kit()
-	if err != nil {
-		n.Log.Warn("the recovery kit cannot be compared with this node's files", "err", err)
-		return nil
-	}
-	if s.At.IsZero() {
-		return nil
-	}
-	return &s
-}
-
 func (n *Node) backupState() BackupState {
 	if n.backups == nil {
 		return BackupState{}

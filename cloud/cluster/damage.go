@@ -106,8 +106,7 @@ func ServeDamaged(ctx context.Context, c Config, damage *ledger.DamageError) err
 		c.Log.Error("the backups cannot be listed", "err", err)
 	}
 	c.Log.Error("this node serves nothing until it is recovered with xyctl recover", "in", status.Recovery.Backup, "err", damage)
-	room := func() (uint64, uint64, error) { return c.Disk.Room(nearestExisting(c.Dir)) }
-	host := ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Expiries: c.Expiries, Disk: room}
+	host := c.hostAt(nearestExisting(c.Dir))
 	door := ops.Door{
 		Log:   c.Log,
 		Ready: func() error { return damage },

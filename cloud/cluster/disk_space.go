@@ -14,7 +14,9 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/nodes"
+	"xiangyi/protocol/host/ops"
 	"xiangyi/protocol/host/web"
+	"xiangyi/replication/store"
 )
 
 // Every node stores every write, so the leader admits routine writes by the fullest disk among the running nodes. The
@@ -64,6 +66,18 @@ func (d *disks) fullest(own diskReport, now time.Time) diskReport {
 		}
 	}
 	return out
+}
+
+// hostAt describes this machine, with the disk of a directory.
+func (c *Config) hostAt(dir string) ops.Host {
+	return ops.Host{
+		Started:  c.Now(),
+		Now:      c.Now,
+		TLS:      c.TLS,
+		Expiries: c.Expiries,
+		Disk:     func() (uint64, uint64, error) { return c.Disk.Room(dir) },
+		Volume:   func() (uint64, uint64, error) { return store.FreeSpace(dir) },
+	}
 }
 
 // ownDisk counts a disk that cannot be measured as empty. The node's status reports that error.

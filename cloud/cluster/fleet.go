@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -47,6 +48,7 @@ func (n *Node) watchMachines(run func(func(context.Context) error)) {
 	run(n.raiseAlerts)
 	run(n.watchSettings)
 	run(n.watchDecisions)
+	run(n.watchKit)
 }
 
 func (n *Node) boardPath() string { return filepath.Join(n.Dir, "fleet.json") }
@@ -106,6 +108,13 @@ func (n *Node) syncedThrough(r protocol.Reader) (map[protocol.Site]time.Time, er
 	return through, nil
 }
 
+// uploadedBefore is syncedThrough for one station.
+func (n *Node) uploadedBefore(site protocol.Site) time.Time {
+	station := []fleet.Machine{{Name: string(site)}}
+	n.board.fill(station)
+	return deliveredBefore(&station[0].Contact)
+}
+
 // deliveredBefore trusts neither clock alone: a station whose clock is behind still dates its records in the past.
 func deliveredBefore(c *fleet.Contact) time.Time {
 	if c.Health == nil {
@@ -147,6 +156,9 @@ type FleetStatus struct {
 	Error    string          `json:"error,omitempty"`    // why it cannot say
 
 	Devices map[string][]fleet.DeviceState `json:"devices,omitempty"` // those not known to work, by station
+
+	Kits    map[string]KitState `json:"kits,omitempty"`   // by the node on which each was exported
+	AllKits bool                `json:"allKits,omitzero"` // every node has reported
 }
 
 func (n *Node) fleetStatus(ctx context.Context) *FleetStatus {
@@ -154,15 +166,17 @@ func (n *Node) fleetStatus(ctx context.Context) *FleetStatus {
 	if err != nil {
 		return &FleetStatus{Error: err.Error()}
 	}
-	total, devices := len(all), deviceStates(all)
-	troubled := slices.DeleteFunc(all, func(m fleet.Machine) bool { return m.Severity() == fleet.Normal })
-	return &FleetStatus{Machines: total, Troubled: troubled, Devices: devices}
+	s := &FleetStatus{Machines: len(all), Devices: deviceStates(all)}
+	s.Kits, s.AllKits = reportedKits(all)
+	s.Troubled = slices.DeleteFunc(all, func(m fleet.Machine) bool { return m.Severity() == fleet.Normal })
+	return s
 }
 
 // health is this node's report. A disk that cannot be measured leaves it unknown.
 func (n *Node) health() json.RawMessage {
 	m, _ := n.host.Machine()
 	h := fleet.Health{Clock: m.Now, Version: ops.Program(), DiskFree: m.DiskFree, DiskTotal: m.DiskTotal, Certificate: m.FirstExpiry()}
+	h.FreePercent, h.Kit = m.Volume.FreePercent(), n.board.kit.Load()
 	h.Version = strings.TrimSpace(n.Release + " " + h.Version)
 	h.Backup = &fleet.BackupReport{Kept: n.backups != nil, Proven: n.onMachineClock(n.backupState().At)}
 	if r := m.FirstToRunOut(); r.Known {
@@ -336,7 +350,8 @@ func (n *Node) measureFleet(ctx context.Context, m *ops.Metrics) {
 		if h == nil {
 			continue
 		}
-		gauge("xiangyi_fleet_disk_free_ratio", "Free share of the disk.", h.Free())
+		free := cmp.Or(float64(h.FreePercent)/100, h.Free()) // an earlier release reports only the capped figures
+		gauge("xiangyi_fleet_disk_free_ratio", "Free share of the disk.", free)
 		gauge("xiangyi_fleet_clock_offset_seconds", "How far its clock is ahead.", machine.Contact.ClockOffset().Seconds())
 		if !machine.Node {
 			gauge("xiangyi_fleet_waiting", "Changes that it has not sent.", float64(h.Waiting))

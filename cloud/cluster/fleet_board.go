@@ -48,6 +48,7 @@ type board struct {
 
 	stations  atomic.Pointer[stationList]     // nil in a county of ordinary size
 	decisions atomic.Pointer[[]fleet.Problem] // this node's own
+	kit       atomic.Pointer[KitState]        // likewise
 }
 
 func newBoard(now time.Time) *board { return &board{since: now, entries: map[machineID]boardEntry{}} }

@@ -98,7 +98,8 @@ func (n *Node) join(ctx context.Context, request []byte) (a enrol.Answer, err er
 	if err != nil {
 		return a, err
 	}
-	if err := n.system(ctx, stations.Admit, stations.Arrival{Code: ask.Code, Box: box.String(), Until: cert.NotAfter}); err != nil {
+	arrival := stations.Arrival{Code: ask.Code, Box: box.String(), Until: cert.NotAfter, Uploaded: n.uploadedBefore(admission.Site)}
+	if err := n.system(ctx, stations.Admit, arrival); err != nil {
 		return a, err
 	}
 	welcome.Check, welcome.Nodes, welcome.Certificate, welcome.Roots = n.Check, n.doors(ctx), cert.Raw, n.Roots

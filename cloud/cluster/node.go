@@ -115,9 +115,7 @@ func Open(c Config) (*Node, error) {
 
 func openNode(c Config, rehearsal *rehearsal) (_ *Node, err error) {
 	n := &Node{Config: c, rehearsal: rehearsal, keys: seal.Derived(c.Secrets), roster: roster.Services(),
-		census: newCensus(), odd: make(chan error, 1),
-		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Expiries: c.Expiries,
-			Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}
+		census: newCensus(), odd: make(chan error, 1), host: c.hostAt(c.Dir)}
 	n.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
 	n.openClock()
 	if err := care.CheckReferences(n.roster); err != nil {

@@ -239,6 +239,7 @@ func (n *Node) Status(ctx context.Context) (Status, error) {
 	s, err := n.figures(ctx)
 	s.Rehearsal, s.ConnectorsPaused = n.rehearsal != nil, n.showsPaused(ctx)
 	s.Seeding, s.Fleet, s.Settings = s.Leader && seeding, n.fleetStatus(ctx), n.settings
+	s.Settings.RestartDue = n.dueSettings(ctx) != ""
 	s.Alarms, s.Kit = n.alarmStatus(ctx), n.kitState()
 	s.Clock, s.Trial = n.clock.Status(), n.Trial
 	if err != nil || len(s.Stations) == 0 {

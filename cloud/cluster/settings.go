@@ -90,6 +90,7 @@ type SettingsStatus struct {
 	Sections   []string `json:"sections,omitempty"`
 	Overridden []string `json:"overridden,omitempty"` // sections that its own file has too
 	Fault      string   `json:"fault,omitempty"`      // why it does not run the wanted ones
+	RestartDue bool     `json:"restartDue,omitzero"`  // it is about to restart with newer ones
 }
 
 // FollowSettings makes Run end when the shared settings are no longer status.Wanted. running are those that the node
@@ -110,26 +111,36 @@ func (n *Node) watchSettings(ctx context.Context) error {
 		if err := protocol.Pause(ctx, censusTime); err != nil {
 			return err
 		}
-		if n.checkSettings == nil || n.ledger.Learning() || n.ledger.Incomplete() {
+		due := n.dueSettings(ctx)
+		if due == "" {
 			continue
 		}
-		var s nodes.Settings
-		err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
-			s, err = care.ReadOrNone[nodes.Settings](r, nodes.SettingsRef)
-			return err
-		})
-		if err != nil || s.Sealed == "" || SealedSettings(s.Sealed).Version() == n.settings.Wanted {
-			continue // a ledger that cannot be read shows in the node's status
-		}
-		if n.Now().Before(s.At.Add(time.Duration(n.restartTurn()) * restartSpacing)) {
-			continue
-		}
-		if err := safe.Write(filepath.Join(n.Dir, wantedSettings), []byte(s.Sealed)); err != nil {
+		if err := safe.Write(filepath.Join(n.Dir, wantedSettings), []byte(due)); err != nil {
 			n.Log.Error("the shared settings cannot be stored", "err", err)
 			continue
 		}
 		return ErrReconfigure
 	}
+}
+
+// dueSettings are those with which the node should restart now, or none.
+func (n *Node) dueSettings(ctx context.Context) SealedSettings {
+	if n.checkSettings == nil || n.ledger.Learning() || n.ledger.Incomplete() {
+		return ""
+	}
+	var s nodes.Settings
+	err := n.ledger.View(ctx, func(r protocol.Reader) (err error) {
+		s, err = care.ReadOrNone[nodes.Settings](r, nodes.SettingsRef)
+		return err
+	})
+	if err != nil {
+		return "" // a ledger that cannot be read shows in the node's status
+	}
+	sealed, turn := SealedSettings(s.Sealed), s.At.Add(time.Duration(n.restartTurn())*restartSpacing)
+	if sealed.Version() == n.settings.Wanted || n.Now().Before(turn) {
+		return ""
+	}
+	return sealed
 }
 
 func (n *Node) restartTurn() int {

@@ -29,15 +29,15 @@ var commands = []command{
 		"--dir ./n1", issueToken},
 	{"token list", "[--dir DIR]", "List all tokens, and the machines that used them.", "--dir ./n1", listTokens},
 	{"token revoke", "--id ID [--dir DIR]", "Revoke a token.", "--id 5f0c2a9e41d7b386", revokeToken},
-	{"join", "[TOKEN | CODE | --at-screen] " + setupFlags,
+	{"join", "[TOKEN | CODE | --at-screen] [--gm DIR [--gm-port N]] " + setupFlags,
 		"Set this machine up as a node (token) or station (enrolment code). Without either, it is read from input.",
 		`"K7Q2-M9TD-4HRX-0WEB n1.county.example:4222"`, joinCounty},
 	{"recover", "--kit FILE [--rehearse] [--in BACKUP] [--head HEAD] [--paper FILE] [--audit-first] [--clock-is-right] " + setupFlags,
 		"Rebuild a destroyed county from its recovery kit and backups. The other nodes then join it.",
 		"--kit recovery.kit --backups /backup/xiangyi", recoverCounty},
-	{"export", "--kit FILE --out DIR [--backups DIR] [--in BACKUP]",
+	{"export", "(--kit FILE | --secrets FILE) --out DIR [--backups DIR] [--in BACKUP]",
 		"Write all of a county's data in open formats, from a backup. It contacts no county. The result has identities and " +
-			"is not encrypted. Exits with 1 if the backup lacks a photo, recording or document.",
+			"is not encrypted. Exits with 1 if the manifest lists something as missing.",
 		"--kit recovery.kit --backups /backup/xiangyi --out /secure/export", exportCounty},
 	{"start", "[--dir DIR]", "Start this machine's node or station.", "--dir ./n1", startPrograms},
 	{"stop", "[--dir DIR]", "Stop this machine's node or station.", "--dir ./n1", stopPrograms},
@@ -90,6 +90,10 @@ var commands = []command{
 	{"doctor", "[--json] [--lang zh] [--providers] ADDR...",
 		"Diagnose nodes and stations and say what to do. Exits with 1 on a serious finding. --providers instead has each node send a harmless query to its providers.",
 		"--lang zh 127.0.0.1:8091", doctor},
+	{"diagnostics", "--out FILE.zip [--dir DIR]",
+		"Collect what a vendor needs to find a fault on this machine. That is doctor's findings, status, metrics and the " +
+			"recent log. It holds no records, keys or values of settings.",
+		"--out n1-diagnostics.zip", diagnostics},
 	{"clock confirm", "--node ADDR",
 		"Vouch for a node's clock when doctor says that it is in doubt. Check the clock first: overdue cases then close. " +
 			"Run it on that node, as root.",
@@ -112,7 +116,7 @@ var commands = []command{
 	{"nodes upgrade", "[--lang zh] ADDR",
 		"Name the next node to upgrade. Exits with 1 if it is not safe to stop it now.",
 		"127.0.0.1:8091", nodesUpgrade},
-	{"upgrade check", "[--dir DIR | --config CLOUD.json] [--in FILE|DIR] [--aside DIR] [--verified SITES]",
+	{"upgrade check", "[--dir DIR | --config CLOUD.json] [--in FILE|DIR] [--aside DIR] [--verified SITES] [--lang zh]",
 		"List what an upgrade would migrate, cancel or send. Run the new xyctl on a node, as root. It reads the newest backup " +
 			"and changes nothing. Exits with 1 if space or a recent backup is missing, or a station is too old.",
 		"--aside /var/tmp", upgradeCheck},

@@ -149,7 +149,7 @@ func certsList(out io.Writer, args []string) error {
 		}
 	}
 	for _, e := range all {
-		fmt.Fprintln(out, e.Name, "expires", e.Ends.Format(time.DateOnly))
+		fmt.Fprintln(out, e.Name, "expires", chinaDate(e.Ends))
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func printCertificates(out io.Writer, paths ...string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintln(out, path, "expires", c.NotAfter.Format(time.DateOnly), strings.Join(install.Hosts(c), " "))
+		fmt.Fprintln(out, path, "expires", chinaDate(c.NotAfter), strings.Join(install.Hosts(c), " "))
 	}
 	return nil
 }

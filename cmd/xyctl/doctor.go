@@ -44,7 +44,7 @@ func doctor(out io.Writer, args []string) error {
 	if providers {
 		return checkProviders(out, addrs, asJSON, language == "zh")
 	}
-	all := survey(context.Background(), addrs)
+	all := surveyAfterElection(context.Background(), addrs)
 	found := graveFirst(diagnose(all))
 	if err := tell(out, found, len(addrs), asJSON, language == "zh"); err != nil {
 		return err
@@ -160,7 +160,6 @@ func diagnose(all []answer) []finding {
 	return append(out, ofFleet(live)...)
 }
 
-// inGiB formats free space. Its percentage would disagree with df, since it is of at most 64 GiB.
 func inGiB(bytes uint64) string { return fmt.Sprintf("%.1f GiB", float64(bytes)/(1<<30)) }
 
 // ofMachine is what any machine may suffer from.
@@ -290,7 +289,7 @@ func (a *answer) ofStation() []finding {
 			fmt.Sprintf("有 %d 条下发的记录不能接收", s.Parked), "升级村站程序；在此之前这些记录会保留")
 	}
 	for _, u := range s.Unread {
-		at := u.At.Format(time.RFC3339)
+		at := chinaStamp(u.At)
 		add("unread", true, fmt.Sprintf("its disk does not give back what instruments had said before %s: measurements may be missing", at),
 			fmt.Sprintf("have the village doctor see whose measurements of that day are missing, and measure again; check the disk, and change it when it is worn; then move %s off the machine, and this ends", u.Path),
 			fmt.Sprintf("仪器在 %s 以前说的话，硬盘上有一部分读不出来，测量记录可能缺少", at),
@@ -312,7 +311,7 @@ func ofRows(r store.RowState, add func(code string, grave bool, what, do, whatZH
 	if r.Altered.IsZero() {
 		return
 	}
-	at := r.Altered.Format(time.RFC3339)
+	at := chinaStamp(r.Altered)
 	add("rows", true, fmt.Sprintf("on %s %d rows on its disk differed from the records that they lead to, and were put right: %s", at, r.Rows, r.First),
 		"find out who can write to that disk, and check the disk; its log names the others. This ends with the next start",
 		fmt.Sprintf("%s 发现硬盘上有 %d 条索引和病历对不上，已经改正：%s", at, r.Rows, r.First),

@@ -56,9 +56,9 @@ func (a *answer) ofBackups(add func(code string, grave bool, what, do, whatZH, d
 			"see its log; if all nodes burnt now, the county would begin from there",
 			fmt.Sprintf("最近 %.0f 分钟的记录还没有备份，正常不超过 %.0f 分钟", age.Minutes(), since.Minutes()), "查看节点日志；如果现在所有节点都损坏，只能从那时恢复")
 	case now.Sub(b.TruncatedAt) < rewrittenNews:
-		add("backup-truncated", false, "a file of its backups was truncated, and a new full backup has replaced that chain",
+		add("backup-truncated", false, "a file of an earlier backup was truncated; its log names it, and its current backup is whole",
 			"check the backup disk and whatever else writes there, and run xyctl backup prove on the off-site copy",
-			"有备份文件曾被截断，节点已重做全量备份", "检查备份磁盘，以及是否有别的程序改动它；再用 xyctl backup prove 验证异地副本")
+			"较早的备份里有文件被截断，日志里有它的名称；当前的备份是完整的", "检查备份磁盘，以及是否有别的程序改动它；再用 xyctl backup prove 验证异地副本")
 	}
 }
 

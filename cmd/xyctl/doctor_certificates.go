@@ -10,7 +10,7 @@ import (
 // ofExpiries reports each certificate that ends soon, or has ended.
 func ofExpiries(all []ops.Expiry, now time.Time, add func(code string, grave bool, what, do, whatZH, doZH string)) {
 	for _, e := range all {
-		left, day := e.Ends.Sub(now), e.Ends.Format(time.DateOnly)
+		left, day := e.Ends.Sub(now), chinaDate(e.Ends)
 		if left >= ops.ExpiryWarning {
 			continue
 		}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"xiangyi/cloud/cluster"
-	"xiangyi/protocol/care"
 	"xiangyi/protocol/sitetime"
 )
 
@@ -30,8 +29,6 @@ func clockConfirm(out io.Writer, args []string) error {
 	_, err := fmt.Fprintf(out, "The node now trusts its clock: %s China time. Scheduled work resumes.\n", chinaTime(status.Used))
 	return err
 }
-
-func chinaTime(t time.Time) string { return t.In(care.Zone).Format("2006-01-02 15:04") }
 
 // doubtWords are the reasons in English and Chinese.
 var doubtWords = map[sitetime.Reason][2]string{

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol/care/service/fleet"
@@ -68,7 +67,7 @@ func fleetFinding(m *fleet.Machine, p fleet.Problem) finding {
 	case p == fleet.Silent || p == fleet.Offline || p == fleet.NodeDown:
 		en, zh = " (no contact is known)", "（没有联系过）"
 		if at := m.Contact.At; !at.IsZero() {
-			en, zh = " (last contact "+at.Format(time.RFC3339)+")", "（最近联系 "+at.Format(time.RFC3339)+"）"
+			en, zh = " (last contact "+chinaStamp(at)+")", "（最近联系 "+chinaStamp(at)+"）"
 		}
 	case h == nil:
 	case p == fleet.DiskFull || p == fleet.DiskLow:

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/edge/station"
@@ -36,7 +35,7 @@ func ofMissingAtStation(s *station.Status) (out []finding) {
 	if s.Storage.Missing.IsZero() {
 		return out
 	}
-	since := s.Storage.Missing.Format(time.RFC3339)
+	since := chinaStamp(s.Storage.Missing)
 	f := finding{
 		Where: string(s.Site),
 		Code:  "storage-missing",
@@ -62,7 +61,7 @@ func ofMissingAtStation(s *station.Status) (out []finding) {
 
 func ofMissingAtNode(n *cluster.Status) (out []finding) {
 	if since := n.Storage.Missing; !since.IsZero() {
-		at := since.Format(time.RFC3339)
+		at := chinaStamp(since)
 		out = append(out, finding{
 			Where: n.Node,
 			Code:  "storage-missing",

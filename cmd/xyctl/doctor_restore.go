@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cloud/ledger"
@@ -54,7 +53,7 @@ func ofLoss(n *cluster.Status) (out []finding) {
 		out = append(out, suspectedLoss(n.Loss))
 	}
 	if c := n.Rollback; c != nil && n.Leader {
-		at, kept := c.At.Format(time.RFC3339), c.Backup.Format(time.RFC3339)
+		at, kept := chinaStamp(c.At), chinaStamp(c.Backup)
 		out = append(out, finding{
 			Where: "county",
 			Code:  "rolled-back",

@@ -25,7 +25,7 @@ var runbookSections = map[string][]string{
 	"installation.md#试用":          {"trial"},
 	"keys.md#节点的密钥库":              {"keys-unsealed"},
 	"keys.md#钥匙文件或-tpm-丢失":        {"key-file-missing"},
-	"backups.md#更新恢复包":            {"kit-stale"},
+	"backups.md#更新恢复包":            {"kit-stale", "kit-unknown"},
 	"certificates.md#续期":          {"certificate"},
 	"clock.md#时钟不准":               {"clock"},
 	"clock.md#节点的时钟存疑":            {"clock-doubt"},

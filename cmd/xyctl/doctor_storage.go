@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/protocol"
@@ -13,7 +12,7 @@ import (
 
 // ofStorage reports damaged files on a node or a station.
 func ofStorage(where string, h store.Health, damagedBlobs int) (out []finding) {
-	since := h.Since.Format(time.RFC3339)
+	since := chinaStamp(h.Since)
 	switch h.State {
 	case store.Damaged:
 		out = append(out, finding{
@@ -116,7 +115,7 @@ func ofRecovery(n *cluster.Status) finding {
 	}
 	if r := n.Recovery; r.Backup != "" {
 		command := "xyctl recover --kit NEW.kit --in " + r.Backup
-		until := r.Until.Format(time.RFC3339)
+		until := chinaStamp(r.Until)
 		f.Do = fmt.Sprintf("run xyctl backup kit --out NEW.kit, stop it, rename its data directory and cloud.json, and run %s. "+
 			"That backup reaches %s. Stations resend their later work; later work at the "+
 			"county is lost", command, until)

@@ -93,6 +93,10 @@ func TestTheDoctorFindsWhatIsWrong(t *testing.T) {
 		}},
 		{"kit-stale", true, func(all []answer) { all[1].node.Kit = &cluster.KitState{At: noon, Changed: []string{"keys"}} }},
 		{"kit-stale", false, func(all []answer) { all[1].node.Kit = &cluster.KitState{At: noon, Changed: []string{"settings"}} }},
+		{"kit-stale", true, func(all []answer) {
+			all[1].node.Fleet = &cluster.FleetStatus{Kits: map[string]cluster.KitState{"n9": {At: noon, Changed: []string{"ca"}}}}
+		}},
+		{"kit-unknown", false, func(all []answer) { all[1].node.Fleet = &cluster.FleetStatus{AllKits: true} }},
 		{"backup-photos", false, func(all []answer) { all[1].node.Backup.Photos = cluster.CopyState{Missing: 7} }},
 		{"backup-gap", false, func(all []answer) {
 			all[1].node.Backup = cluster.BackupState{Every: "24h0m0s", Since: "15m0s", At: noon.Add(-time.Hour), Whole: noon.Add(-9 * time.Hour)}

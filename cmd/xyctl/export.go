@@ -24,16 +24,17 @@ import (
 
 // exportCounty writes all data in open formats. It reads only the kit and the backups, and keeps the keys in memory.
 func exportCounty(out io.Writer, args []string) error {
-	var kitFile, backups, in, to string
+	var kitFile, secretsFile, backups, in, to string
 	if err := options("export", args, func(f *flag.FlagSet) {
 		f.StringVar(&kitFile, "kit", "", "")
+		f.StringVar(&secretsFile, "secrets", "", "")
 		f.StringVar(&backups, "backups", "", "")
 		f.StringVar(&in, "in", "", "")
 		f.StringVar(&to, "out", "", "")
 	}); err != nil {
 		return err
 	}
-	if kitFile == "" {
+	if kitFile == "" && secretsFile == "" {
 		return errKitMissing
 	}
 	if to == "" {
@@ -45,7 +46,11 @@ func exportCounty(out io.Writer, args []string) error {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	defer stop()
-	job, err := exportJob(ctx, kitFile, backups, in)
+	secrets, kitBackups, err := exportSecrets(kitFile, secretsFile)
+	if err != nil {
+		return err
+	}
+	job, err := exportJob(ctx, secrets, cmp.Or(backups, kitBackups), in)
 	if err != nil {
 		return err
 	}
@@ -65,16 +70,21 @@ func exportCounty(out io.Writer, args []string) error {
 	return reportExport(out, job.Out, manifest)
 }
 
-func exportJob(ctx context.Context, kitFile, backups, in string) (job export.Job, _ error) {
+// exportSecrets reads the kit, or else an unsealed secrets file such as the demo's. Only a kit names the backups.
+func exportSecrets(kitFile, secretsFile string) (secrets seal.Secrets, backups string, err error) {
+	if kitFile == "" {
+		secrets, err = boot.Secrets(secretsFile, nil)
+		return secrets, "", err
+	}
 	kit, err := install.ReadKit(kitFile)
 	if err != nil {
-		return job, err
+		return secrets, "", err
 	}
-	secrets, err := boot.UnmarshalSecrets(kit.Credentials.Secrets)
-	if err != nil {
-		return job, err
-	}
-	backups = cmp.Or(backups, kit.BackupDir())
+	secrets, err = boot.UnmarshalSecrets(kit.Credentials.Secrets)
+	return secrets, kit.BackupDir(), err
+}
+
+func exportJob(ctx context.Context, secrets seal.Secrets, backups, in string) (job export.Job, _ error) {
 	if _, err := os.Stat(in); err != nil { // no file is named, or only its name among the backups
 		if backups == "" {
 			return job, errors.New("--backups is missing: the directory of the backups. Copy a bucket to a directory first")
@@ -132,7 +142,7 @@ func reportExport(out io.Writer, dir string, m *export.Manifest) error {
 		return err
 	}
 	if n.Missing > 0 {
-		return fmt.Errorf("%w: %d photos, recordings or documents could not be exported. All else is; see \"missing\" in %s",
+		return fmt.Errorf("%w: %d files or table entries could not be exported. All else is; see \"missing\" in %s",
 			errIll, n.Missing, filepath.Join(dir, export.ManifestFile))
 	}
 	return nil

@@ -21,7 +21,7 @@ const overviewExamples = `  xyctl init --dir ./trial --hospital 示例县人民�
 
 var groups = []struct{ title, commands string }{
 	{"Install", "init token join enrol config settings found sms"},
-	{"Operate", "start stop status doctor clock admin nodes stations update upgrade"},
+	{"Operate", "start stop status doctor diagnostics clock admin nodes stations update upgrade"},
 	{"Back up and recover", "backup recover restore disk export"},
 	{"Keys and audit", "certs keys safe sign verify audit"},
 	{"Devices and testing", "devices hl7 triage simulate"},
@@ -132,6 +132,9 @@ var flagHelp = map[string]string{
 	"export backups":      "directory of the backups, if not where the kit says",
 	"export in":           "one backup file, instead of the newest",
 	"export out":          "new directory for the result, on an encrypted disk",
+	"export secrets":      "unsealed secrets of a county without a kit, such as the demo",
+	"gm":                  "directory of this machine's GM-TLS certificates and keys",
+	"gm-port":             "the nodes' port for GM-TLS, 4223 by default",
 	"for":                 "how long to run, such as 10m",
 	"from":                "first day, YYYY-MM-DD",
 	"head":                "signed head saved by audit head",

@@ -19,6 +19,8 @@ func joinCounty(out io.Writer, args []string) error {
 	var atScreen bool
 	words, err := operands(args, func(f *flag.FlagSet) {
 		s.flags(f)
+		f.StringVar(&s.gmDir, "gm", "", "")
+		f.IntVar(&s.gmPort, "gm-port", install.GMPort, "")
 		f.BoolVar(&atScreen, "at-screen", false, "")
 	})
 	text := strings.TrimSpace(strings.Join(words, " "))
@@ -37,7 +39,7 @@ func joinCounty(out io.Writer, args []string) error {
 // joinStation enrols and starts a station. Without a code, the station asks for it on its screen.
 func (s *setup) joinStation(out io.Writer, code string) error {
 	if s.Name+s.Address+s.Announce+s.backups+s.keyFile != "" || s.small {
-		return errors.New("this is not a node's token, and a station takes only --dir and --port-base")
+		return errors.New("this is not a node's token, and a station takes only --gm, --gm-port, --dir and --port-base")
 	}
 	if _, err := enrol.ParseInvitation(code); code != "" && err != nil {
 		return err
@@ -48,6 +50,9 @@ func (s *setup) joinStation(out io.Writer, code string) error {
 	m := s.machine
 	config, err := m.StationConfig(s.PortBase)
 	if err != nil {
+		return err
+	}
+	if err := m.AddStationGM(config); err != nil {
 		return err
 	}
 	endpoint, state := "/readyz", "is running. Compare the fingerprint above with its page in the portal"

@@ -114,7 +114,7 @@ func awaitVote(m install.Machine, node install.Node) error {
 				state.Store(strings.TrimSpace(fmt.Sprintf("at entry %d of %d %s", n.Command, n.Newest, n.Why)))
 				if n.State == nodes.Votes && !n.Silent && !n.At.IsZero() {
 					own := look(context.Background(), node.Ops).node
-					return own != nil && !own.Learning
+					return own != nil && !own.Learning && !own.Settings.RestartDue
 				}
 			}
 		}

@@ -59,7 +59,7 @@ func recoverCounty(out io.Writer, args []string) error {
 	}); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "%s is restored from %s, as of %v.\n", node.Name, result["backup"], result["until"])
+	fmt.Fprintf(out, "%s is restored from %s, as of %s.\n", node.Name, result["backup"], chinaStamp(result["until"].(time.Time)))
 	s.tellProtection(out)
 	if job.paper != "" {
 		_, err := fmt.Fprintf(out, "Recover all of %v with a copy of %s. Then run xyctl start on each, in any order.\n\n%s",
@@ -67,6 +67,9 @@ func recoverCounty(out io.Writer, args []string) error {
 		return err
 	}
 	if err := launch(m, install.Cloud, "/readyz"); err != nil {
+		return err
+	}
+	if err := awaitSettings(m, node); err != nil {
 		return err
 	}
 	if job.rehearse {
@@ -82,6 +85,14 @@ func recoverCounty(out io.Writer, args []string) error {
 		"  xyctl restore report --node %s\n\n%s\n", node.PortalURL(), node.Ops, revocationAdvice+pausedAdvice(node.Ops))
 	_, err = fmt.Fprintln(out, "For each other node, run xyctl token here and xyctl join there.")
 	return err
+}
+
+// awaitSettings waits for the restart of a node that has found shared settings in its records.
+func awaitSettings(m install.Machine, node install.Node) error {
+	return waitFor(m, install.Cloud, startTimeout, func() bool {
+		s := look(context.Background(), node.Ops).node
+		return s != nil && s.LeaderID != "" && !s.Settings.RestartDue
+	})
 }
 
 const revocationAdvice = "Revoked station hosts stay revoked: their list lies beside the backups.\n" +

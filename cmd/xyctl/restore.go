@@ -17,6 +17,7 @@ import (
 	"xiangyi/cloud/ledger"
 	"xiangyi/cmd/internal/boot"
 	"xiangyi/cmd/internal/install"
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/host/timefile"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
@@ -123,7 +124,7 @@ func (j *restoreJob) run() (map[string]any, error) {
 	if o.Paper == nil && len(made.Members) > 1 {
 		next = "copy " + j.paper + " to the other nodes and do the same there; then start all"
 	}
-	return map[string]any{"node": f.Node, "backup": o.Chain.Whole, "links": len(o.Chain.Links), "until": until,
+	return map[string]any{"node": f.Node, "backup": o.Chain.Whole, "links": len(o.Chain.Links), "until": until.In(care.Zone),
 		"entries": from.Size, "lost": made.Statement.Last.Size - from.Size, "members": made.Members, "next": next,
 		"connectors": "paused until xyctl restore resume"}, nil
 }
@@ -149,7 +150,7 @@ func (j *restoreJob) checkDate(o *ledger.Restoring) error {
 	}
 	return fmt.Errorf("the clock here says %s, and the backup is dated %s\n"+
 		"  if this clock is wrong, set the clock; if it is right, add --clock-is-right",
-		o.Now.Format(time.DateTime), dated.Local().Format(time.DateTime))
+		chinaStamp(o.Now), chinaStamp(dated))
 }
 
 // begun reads what the first node wrote, if this is not it, and the head that outsiders hold.

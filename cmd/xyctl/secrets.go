@@ -8,7 +8,6 @@ import (
 	"io"
 	"slices"
 	"text/tabwriter"
-	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
@@ -69,7 +68,7 @@ func keysState(out io.Writer, args []string) error {
 	t := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(t, "the county seals by secret %d\n", all.Secret)
 	if s := &all.Signs; s.Next != "" {
-		fmt.Fprintf(t, "it signs with key %s, and from %s on with %s\n", s.Now, s.From.Format(time.DateTime), s.Next)
+		fmt.Fprintf(t, "it signs with key %s, and from %s on with %s\n", s.Now, chinaStamp(s.From), s.Next)
 	}
 	for i := range all.Nodes {
 		if n := &all.Nodes[i]; n.Belongs {

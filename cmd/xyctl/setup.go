@@ -23,6 +23,8 @@ type setup struct {
 	machine      install.Machine
 	dir, backups string
 	keyFile      string
+	gmDir        string // only join takes it
+	gmPort       int
 	small        bool
 	trial        bool // the county is one: init decides that, and a token or kit passes it on
 }
@@ -41,6 +43,11 @@ func (s *setup) flags(f *flag.FlagSet) {
 func (s *setup) prepare(p install.Program) (err error) {
 	if s.machine, err = install.At(s.dir); err != nil {
 		return err
+	}
+	if s.gmDir != "" {
+		if s.machine.GM, err = install.ReadGM(s.gmDir, s.gmPort, p); err != nil {
+			return fmt.Errorf("--gm: %w", err)
+		}
 	}
 	s.machine.Owners = install.NoteOwners(s.machine.State)
 	return s.machine.Prepare(p)

@@ -17,6 +17,7 @@ import (
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/edge/station"
+	"xiangyi/protocol/host/ops"
 )
 
 // answer is what one machine said at its operators' door: a node of the county, a
@@ -55,6 +56,23 @@ func survey(ctx context.Context, addrs []string) []answer {
 	}
 	work.Wait()
 	return out
+}
+
+// firstElection is how long after its start a node may still be finding the leader.
+const firstElection = 10 * time.Second
+
+// surveyAfterElection asks again while a node that has just started knows no leader.
+func surveyAfterElection(ctx context.Context, addrs []string) []answer {
+	electing := func(a answer) bool {
+		n := a.node
+		return n != nil && n.Recovery == nil && n.LeaderID == "" && n.Machine.Now.Sub(n.Machine.Started) < firstElection
+	}
+	for deadline := time.Now().Add(firstElection); ; time.Sleep(250 * time.Millisecond) {
+		all := survey(ctx, addrs)
+		if !slices.ContainsFunc(all, electing) || time.Now().After(deadline) {
+			return all
+		}
+	}
 }
 
 func look(ctx context.Context, addr string) answer {
@@ -166,8 +184,8 @@ func status(out io.Writer, args []string) error {
 			} else if n.LeaderID == "" {
 				role = "knows no leader"
 			}
-			fmt.Fprintf(t, "node %s\t%s in term %d\tcommand %d\tstate %.12s\t%d connections\t%d parked\tdisk %.0f%% free%s\n",
-				n.Node, role, n.Term, n.Applied, n.State, n.Connected, n.Quarantine, 100*n.Machine.Free(),
+			fmt.Fprintf(t, "node %s\t%s in term %d\tcommand %d\tstate %.12s\t%d connections\t%d parked\tdisk %s%s\n",
+				n.Node, role, n.Term, n.Applied, n.State, n.Connected, n.Quarantine, diskColumn(&n.Machine),
 				restoreAuditColumn(n.RestoreAudit)+stoppedPartners(n.Stopped))
 		default:
 			s := a.station
@@ -175,11 +193,18 @@ func status(out io.Writer, args []string) error {
 			if s.Line {
 				line = "line up"
 			}
-			fmt.Fprintf(t, "station %s\t%s\t%d waiting\t%d records\tdigest %s\t%d instruments\tdisk %.0f%% free\n",
-				s.Site, line, s.Waiting, s.Records, s.Digest, len(s.Devices), 100*s.Machine.Free())
+			fmt.Fprintf(t, "station %s\t%s\t%d waiting\t%d records\tdigest %s\t%d instruments\tdisk %s\n",
+				s.Site, line, s.Waiting, s.Records, s.Digest, len(s.Devices), diskColumn(&s.Machine))
 		}
 	}
 	return t.Flush()
+}
+
+func diskColumn(m *ops.Machine) string {
+	if m.Volume.Total == 0 { // an earlier release
+		return "at least " + inGiB(m.DiskFree) + " free"
+	}
+	return fmt.Sprintf("%d%% free (%s)", m.Volume.FreePercent(), inGiB(m.Volume.Free))
 }
 
 // stoppedPartners names who is given nothing now, and why.

@@ -143,7 +143,7 @@ func publishPrograms(out io.Writer, node string, programs []programFile, signer 
 	case len(catalog.Pending) == 0 && holdsAll(catalog.Current, programs):
 		fmt.Fprintln(out, "This is approved already, so nothing was published. The portal's 程序升级 shows each station.")
 		if catalog.Paused {
-			fmt.Fprintln(out, "The rollout is paused. Resume it there; or stop it and run this again, to retry the stations that failed.")
+			fmt.Fprintln(out, "The rollout is paused. Resume it there, or retry the stations that rolled back.")
 		}
 		return nil
 	}

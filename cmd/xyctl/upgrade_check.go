@@ -28,13 +28,14 @@ import (
 
 // upgradeCheck reads a copy of the newest backup, because the running node may be of a release that knows no preview.
 func upgradeCheck(out io.Writer, args []string) (err error) {
-	var config, dir, in, aside, verified string
+	var config, dir, in, aside, verified, language string
 	if err := options("upgrade check", args, func(f *flag.FlagSet) {
 		f.StringVar(&config, "config", "", "")
 		f.StringVar(&dir, "dir", "", "")
 		f.StringVar(&in, "in", "", "")
 		f.StringVar(&aside, "aside", "", "")
 		f.StringVar(&verified, "verified", "", "")
+		f.StringVar(&language, "lang", "en", "")
 	}); err != nil {
 		return err
 	}
@@ -56,6 +57,11 @@ func upgradeCheck(out io.Writer, args []string) (err error) {
 	report, err := previewUpgrade(ctx, config, in, scratch, cluster.ParseSites(verified))
 	if err != nil {
 		return err
+	}
+	if language == "zh" {
+		if report.chineseSteps, err = runbookSteps(report.from); err != nil {
+			return err
+		}
 	}
 	if _, err := io.WriteString(out, report.String()); err != nil {
 		return err

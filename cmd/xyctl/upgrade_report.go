@@ -50,6 +50,8 @@ type upgradeReport struct {
 	decisions []string                   // each shows as a fault after the upgrade, until it is made
 	missing   []string
 	stations  stationCheck
+
+	chineseSteps string // printed in place of the English ones
 }
 
 // fails reports whether something must be put right before the upgrade.
@@ -209,9 +211,12 @@ func (u *upgradeReport) String() string {
 	section("Migrations when the programs are replaced", u.migrations())
 	section("Changes to old records at finish", u.actions)
 	section("For review", u.reviews)
-	if u.status.Unfinished {
+	switch {
+	case u.chineseSteps != "":
+		b.WriteString("\n附加步骤。涉及本县没有对接的系统的，跳过：\n" + u.chineseSteps)
+	case u.status.Unfinished:
 		section("Steps that apply", u.steps(u.from))
-	} else {
+	default:
 		section("Steps, if the county comes from release "+u.from, u.steps(u.from))
 	}
 	if u.status.Unfinished {

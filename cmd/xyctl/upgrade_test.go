@@ -161,3 +161,19 @@ func TestDoctorRemindsOnceOfAnIncompleteUpgrade(t *testing.T) {
 		}
 	}
 }
+
+func TestUpgradeCheckPrintsTheRunbooksStepsInChinese(t *testing.T) {
+	for i, release := range releases {
+		steps, err := runbookSteps(release)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := (&upgradeReport{from: release, chineseSteps: steps}).String()
+		if strings.Count(text, "\n## 从 ") != len(releases)-i || !strings.Contains(text, "## 从 "+release) {
+			t.Errorf("%s has the wrong sections:\n%s", release, text)
+		}
+		if strings.Contains(text, "Before: ") || strings.Contains(text, ".md)") {
+			t.Errorf("%s has English steps or links:\n%s", release, text)
+		}
+	}
+}

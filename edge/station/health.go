@@ -88,6 +88,7 @@ func healthOf(st *Status) fleet.Health {
 		Level:       protocol.SupportedLevel(),
 		DiskFree:    st.Machine.DiskFree,
 		DiskTotal:   st.Machine.DiskTotal,
+		FreePercent: st.Machine.Volume.FreePercent(),
 		Certificate: st.Machine.FirstExpiry(),
 		Waiting:     st.Waiting,
 		Oldest:      st.Oldest.UTC().Truncate(time.Second),

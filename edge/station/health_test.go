@@ -19,6 +19,7 @@ func TestHealthIsRareWhileNothingChangesAndPromptWhenItDoes(t *testing.T) {
 	var r reporter
 	now := time.Now()
 	st := Status{Machine: ops.Machine{DiskFree: 40 << 30, DiskTotal: 64 << 30, Certificate: now.AddDate(0, 2, 0)}}
+	st.Machine.Volume = ops.Volume{Free: 40 << 30, Total: 200 << 30}
 	pull := func(d time.Duration) (reports, bytes int) {
 		for end := now.Add(d); now.Before(end); now = now.Add(25 * time.Second) {
 			st.Machine.Now = now

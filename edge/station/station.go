@@ -78,10 +78,19 @@ type Station struct {
 // Open makes everything ready. Nothing is served before Run.
 func Open(c Config) (*Station, error) { return openDespiteDamage(c) }
 
+func hostOf(c Config) ops.Host {
+	return ops.Host{
+		Started:  c.Now(),
+		Now:      c.Now,
+		TLS:      c.TLS,
+		Expiries: c.Expiries,
+		Disk:     func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) },
+		Volume:   func() (uint64, uint64, error) { return store.FreeSpace(c.Dir) },
+	}
+}
+
 func open(c Config) (_ *Station, err error) {
-	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(),
-		host: ops.Host{Started: c.Now(), Now: c.Now, TLS: c.TLS, Expiries: c.Expiries,
-			Disk: func() (uint64, uint64, error) { return c.Disk.Room(c.Dir) }}}
+	s := &Station{Config: c, keys: seal.Derived(c.Secrets), roster: roster.Services(), host: hostOf(c)}
 	if err := care.CheckReferences(s.roster); err != nil {
 		return nil, err
 	}

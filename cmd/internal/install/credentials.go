@@ -125,6 +125,7 @@ func (m Machine) WriteKeys(c Credentials, n Node, others []nodejoin.Peer, now ti
 	if key != nil {
 		config["safe"] = keystore
 	}
+	m.GM.addToNode(config, n, public, private)
 	public("county.pub", fmt.Appendf(nil, "%x\n", secrets.Key.Public().Marshal()))
 	return config, err
 }

@@ -50,6 +50,7 @@ type Machine struct {
 	User  string // the service account; empty: the current user
 
 	KeyPlace KeyPlace // of a node that is being installed
+	GM       GM       // of a node or station that is being installed
 	Owners   *Owners  // of an installation under way, restored before its program starts; may be nil
 }
 

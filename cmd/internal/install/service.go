@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,6 +24,18 @@ func (m Machine) Log(p Program) string {
 		return "journalctl -u " + p.unit()
 	}
 	return m.file(p, ".log")
+}
+
+const recentLogLines = "50000"
+
+// RecentLog copies the end of the program's log.
+func (m Machine) RecentLog(p Program, to io.Writer) error {
+	cmd := exec.Command("tail", "-n", recentLogLines, m.Log(p))
+	if m.Units != "" {
+		cmd = exec.Command("journalctl", "--no-pager", "-o", "short-iso", "-n", recentLogLines, "-u", p.unit())
+	}
+	cmd.Stdout, cmd.Stderr = to, to
+	return cmd.Run()
 }
 
 // Start starts the program unless it runs. Under systemd it also starts at boot.

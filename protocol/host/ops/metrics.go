@@ -82,8 +82,8 @@ func (m *Metrics) Machine(h Machine) {
 	}
 	m.Gauge("xiangyi_build_info", "What program this is; always 1.", 1, "revision", h.Revision, "go", runtime.Version())
 	m.Gauge("xiangyi_clock_seconds", "This machine's own clock.", seconds(h.Now))
-	m.Gauge("xiangyi_disk_free_bytes", "Room on the disk of the records.", float64(h.DiskFree))
-	m.Gauge("xiangyi_disk_total_bytes", "Size of the disk of the records.", float64(h.DiskTotal))
+	m.Gauge("xiangyi_disk_free_bytes", "Room on the disk of the records.", float64(h.Volume.Free))
+	m.Gauge("xiangyi_disk_total_bytes", "Size of the disk of the records.", float64(h.Volume.Total))
 	for _, r := range h.Resources() {
 		if r.Known {
 			m.Gauge("xiangyi_capacity_days", "Until a resource runs out at the present rate.", float64(r.Days), "resource", r.Name)

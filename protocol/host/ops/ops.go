@@ -78,6 +78,7 @@ type Machine struct {
 	Revision    string    `json:"revision"`             // of the program; empty: not built from a repository
 	DiskFree    uint64    `json:"diskFree"`             // bytes, as far as the rules about room look
 	DiskTotal   uint64    `json:"diskTotal"`            // likewise
+	Volume      Volume    `json:"volume,omitzero"`      // the same disk, whole; zero from an earlier release
 	Certificate time.Time `json:"certificate,omitzero"` // until when this machine's own is good
 
 	// Expiries is read with AllExpiries. It is a pointer so that Machine stays comparable.
@@ -86,7 +87,16 @@ type Machine struct {
 	Capacity *[]Resource `json:"capacity,omitempty"`
 }
 
-// Free is the free part of the disk, 0 to 1.
+// Volume is a file system's free space and size in bytes, as df gives them.
+type Volume struct {
+	Free  uint64 `json:"free"`
+	Total uint64 `json:"total"`
+}
+
+// FreePercent is 0 if the size is unknown.
+func (v Volume) FreePercent() int { return int(100 * v.Free / max(v.Total, 1)) }
+
+// Free is the free part, 0 to 1, of the space that the free-space rules count.
 func (m Machine) Free() float64 {
 	if m.DiskTotal == 0 {
 		return 1
@@ -98,10 +108,11 @@ func (m Machine) Free() float64 {
 type Host struct {
 	Started  time.Time
 	Now      func() time.Time
-	Disk     func() (free, total uint64, err error)
-	TLS      *tls.Config     // with the machine's own certificate first; nil: none
-	Expiries func() []Expiry // of the certificates in its configuration; nil: none
-	Forecast *Forecast       // nil: none
+	Disk     func() (free, total uint64, err error) // as far as the free-space rules count it
+	Volume   func() (free, total uint64, err error) // the same disk, whole
+	TLS      *tls.Config                            // with the machine's own certificate first; nil: none
+	Expiries func() []Expiry                        // of the certificates in its configuration; nil: none
+	Forecast *Forecast                              // nil: none
 }
 
 // Machine says how it stands now.
@@ -114,7 +125,10 @@ func (h Host) Machine() (Machine, error) {
 		m.Capacity = h.Forecast.newest.Load()
 	}
 	var err error
-	m.DiskFree, m.DiskTotal, err = h.Disk()
+	if m.DiskFree, m.DiskTotal, err = h.Disk(); err != nil {
+		return m, err
+	}
+	m.Volume.Free, m.Volume.Total, err = h.Volume()
 	return m, err
 }
 

@@ -57,7 +57,12 @@ func TestAnOperatorHearsHowItStands(t *testing.T) {
 
 func TestAMachineIsMeasured(t *testing.T) {
 	now := time.Date(2030, 5, 6, 7, 8, 9, 0, time.UTC)
-	m, err := Host{Started: now.Add(-time.Hour), Now: func() time.Time { return now }, Disk: func() (uint64, uint64, error) { return 30, 200, nil }}.Machine()
+	m, err := Host{
+		Started: now.Add(-time.Hour),
+		Now:     func() time.Time { return now },
+		Disk:    func() (uint64, uint64, error) { return 30, 200, nil },
+		Volume:  func() (uint64, uint64, error) { return 30, 1000, nil },
+	}.Machine()
 	if err != nil || m.Free() != 0.15 || !m.Now.Equal(now) || !m.Certificate.IsZero() {
 		t.Errorf("%+v, %v", m, err)
 	}
@@ -65,6 +70,9 @@ func TestAMachineIsMeasured(t *testing.T) {
 	out.Machine(m)
 	if s := string(out.text()); !strings.Contains(s, "xiangyi_disk_free_bytes 30\n") || strings.Contains(s, "certificate") {
 		t.Errorf("figures:\n%s", s)
+	}
+	if s := string(out.text()); !strings.Contains(s, "xiangyi_disk_total_bytes 1000\n") || m.Volume.FreePercent() != 3 {
+		t.Errorf("the whole disk is %+v:\n%s", m.Volume, s)
 	}
 	if (Machine{}).Free() != 1 {
 		t.Error("a disk of which nothing is known counts as full")

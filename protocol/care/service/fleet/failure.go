@@ -33,7 +33,7 @@ func halt() care.Action {
 // untried is the rollout of the next architecture that a station has not been offered, or nil.
 func (u update) untried(site protocol.Site) *Rollout {
 	next := u.index(u.versionFor(site)) + 1
-	if next == len(u) {
+	if next == len(u.architectures()) {
 		return nil
 	}
 	return &u[next].Value

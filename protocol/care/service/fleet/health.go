@@ -17,6 +17,7 @@ type Health struct {
 	Level       int       `json:"level,omitzero"` // a station's protocol.SupportedLevel
 	DiskFree    uint64    `json:"free"`
 	DiskTotal   uint64    `json:"total"`
+	FreePercent int       `json:"df,omitzero"`   // of the whole disk; the two above are capped
 	Certificate time.Time `json:"cert,omitzero"` // the first expiry of any
 	Waiting     uint64    `json:"waiting,omitzero"`
 	Oldest      time.Time `json:"oldest,omitzero"` // of the Changes that wait
@@ -30,9 +31,16 @@ type Health struct {
 
 	Backup *BackupReport `json:"backup,omitempty"` // nil for a station
 	Runway *Runway       `json:"runway,omitempty"` // nil: not known yet
+	Kit    *Kit          `json:"kit,omitempty"`    // nil for a station, and for a node that knows of no export
 }
 
-// Free is the free share of the disk, from 0 to 1.
+// Kit is how the recovery kit stands that was last exported on a node.
+type Kit struct {
+	At      time.Time `json:"at"`
+	Changed []string  `json:"changed,omitempty"` // since then, of "keys", "erasures", "ca", "addresses" and "settings"
+}
+
+// Free is the free share, from 0 to 1, of the space that the free-space rules count.
 func (h *Health) Free() float64 { return float64(h.DiskFree) / float64(max(h.DiskTotal, 1)) }
 
 // The free shares below which a machine refuses photos, and routine work.
@@ -89,6 +97,7 @@ type Machine struct {
 	Name    string    `json:"name"`
 	Node    bool      `json:"node,omitzero"`
 	Title   string    `json:"title,omitempty"`
+	Phone   string    `json:"-"`              // a station's; /status needs no password, and so leaves it out
 	Since   time.Time `json:"since,omitzero"` // from when contact is expected
 	Contact Contact   `json:"contact,omitzero"`
 	// Problems are sorted, worst first. A Source fills in those that it knows from records.
@@ -216,12 +225,13 @@ func Stations(r protocol.Reader, configured []protocol.Site, since time.Time) ([
 		return nil, err
 	}
 	titles, expected := map[protocol.Site]string{}, map[protocol.Site]bool{}
+	phones := map[protocol.Site]string{}
 	for _, site := range configured {
 		titles[site], expected[site] = "", true
 	}
 	for i := range places {
 		if o := &places[i].Value; o.Site != "" {
-			titles[o.Site] = o.Name
+			titles[o.Site], phones[o.Site] = o.Name, o.Phone
 		}
 	}
 	enrolled := map[protocol.Site]time.Time{}
@@ -237,7 +247,7 @@ func Stations(r protocol.Reader, configured []protocol.Site, since time.Time) ([
 	}
 	out := make([]Machine, 0, len(titles))
 	for site, title := range titles {
-		m := Machine{Name: string(site), Title: title, Since: since}
+		m := Machine{Name: string(site), Title: title, Phone: phones[site], Since: since}
 		if enrolled[site].After(since) {
 			m.Since = enrolled[site]
 		}

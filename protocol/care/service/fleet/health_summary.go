@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
@@ -15,8 +16,8 @@ const summaryRows = 5
 
 var severityLabels = [...]string{Normal: "运行正常", Unknown: "情况不明", Warning: "需要留意", Failing: "故障"}
 
-// healthSummary counts the machines by severity, and names the worst.
-func healthSummary(source Source) parts.HomeSummary {
+// healthSummary counts the machines by severity, and names the worst. It also shows an SMS provider that is not approved.
+func healthSummary(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) parts.HomeSummary {
 	read := func(l *care.Look) (out parts.KeyFigures, _ error) {
 		all, err := Survey(l, source)
 		if err != nil {
@@ -48,6 +49,13 @@ func healthSummary(source Source) parts.HomeSummary {
 				Value: strconv.Itoa(totals[s]),
 				Alert: s != Normal && totals[s] > 0,
 			})
+		}
+		gaps, err := alarms(l)
+		if err != nil {
+			return out, fmt.Errorf("check the alarm settings: %w", err)
+		}
+		if gaps.NotApproved {
+			out.Items = append(out.Items, parts.KeyFigure{Label: "未批准的短信平台", Value: "1", Alert: true, Note: "批准之前发不出短信"})
 		}
 		return out, nil
 	}

@@ -33,3 +33,17 @@ func TestOperatorsHomeCountsEveryMachineAndNamesTheWorst(t *testing.T) {
 		t.Errorf("the table is %+v", s.Table)
 	}
 }
+
+func TestOperatorsHomeShowsAnUnapprovedSMSProvider(t *testing.T) {
+	var gaps AlarmGaps
+	noMachines := func(protocol.Reader) ([]Machine, error) { return nil, nil }
+	service := OnNode(noMachines, func(protocol.Reader) (AlarmGaps, error) { return gaps, nil })
+	w := caretest.New(t, identity.Service(), service, today.Service([]care.Service{Service()}))
+	for _, gaps.NotApproved = range []bool{true, false} {
+		items := caretest.Show[*today.Page](w.County(), operator, "today.waiting", nil).Summaries[0].Items
+		last := items[len(items)-1]
+		if shown := last.Label == "未批准的短信平台" && last.Alert; shown != gaps.NotApproved {
+			t.Errorf("with %+v, the figures are %+v", gaps, items)
+		}
+	}
+}

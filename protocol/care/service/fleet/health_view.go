@@ -51,6 +51,7 @@ func (g AlarmGaps) Any() bool { return g != AlarmGaps{} }
 type HealthRow struct {
 	Name, Title, Href string
 	Node              bool
+	Phone             string // of a station with a problem
 	Marks             []screen.Mark
 	Advice            string
 	Contact, Reported string
@@ -151,7 +152,7 @@ func healthRow(m *Machine, now time.Time) HealthRow {
 	if len(m.Problems) == 0 {
 		row.Marks = []screen.Mark{{Kind: screen.Good, Text: "运行正常"}}
 	} else {
-		row.Advice = m.Problems[0].Advice()
+		row.Advice, row.Phone = m.Problems[0].Advice(), m.Phone
 	}
 	if m.FirstReportDue && m.Problems[0] == Unreported {
 		row.Advice = "正在等待第一次上报；联网的卫生站每 5 分钟上报一次"

@@ -8,8 +8,11 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/service/catalogue"
 	"xiangyi/protocol/care/service/delivery"
 	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/stations"
+	"xiangyi/protocol/release"
 )
 
 func TestRowShowsFreeSpaceAndOnlyExistingDevices(t *testing.T) {
@@ -50,6 +53,38 @@ func TestHealthPageLinksToAFailingInterface(t *testing.T) {
 		got := caretest.Show[HealthPage](c, operator, "fleet.health", nil).Interfaces
 		if !slices.Equal(got, step.want) {
 			t.Errorf("reason %q: %+v", step.reason, got)
+		}
+	}
+}
+
+func TestAnOfflineStationsRowHasItsPhoneNumber(t *testing.T) {
+	const phone = "0774-1234567"
+	offline := func(r protocol.Reader) ([]Machine, error) {
+		return Stations(r, []protocol.Site{"v01"}, r.Now().Add(-time.Hour))
+	}
+	c := caretest.New(t, identity.Service(), catalogue.Service(), stations.Service(), WithSource(offline)).County()
+	c.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "示例村卫生站", Site: "v01", Phone: phone})
+	if rows := caretest.Show[HealthPage](c, operator, "fleet.health", nil).Rows; len(rows) != 1 || rows[0].Phone != phone {
+		t.Errorf("the rows are %+v", rows)
+	}
+}
+
+func TestUpdatePageNamesAStationsBuild(t *testing.T) {
+	var reported Health
+	source := func(protocol.Reader) ([]Machine, error) {
+		return []Machine{{Name: "v01", Contact: Contact{Health: &reported}}}, nil
+	}
+	w := caretest.New(t, identity.Service(), catalogue.Service(), WithSource(source))
+	reported.Version = "0.0.0 (0.20261231.130839)"
+	for _, c := range []struct {
+		running release.Version
+		want    string
+	}{{release.Zero, reported.Version}, {"0.0.1", "0.0.1"}} {
+		w.Advance(time.Second)
+		w.Station("v01").Do(machine, Report, Said{Version: c.running, Step: Level})
+		w.Settle()
+		if got := caretest.Show[WhoPage](w.County(), officer, "fleet.who", nil).Stations.Rows[0].Cells[1].Text; got != c.want {
+			t.Errorf("%s shows as %q, want %q", c.running, got, c.want)
 		}
 	}
 }

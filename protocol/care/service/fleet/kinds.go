@@ -67,8 +67,8 @@ type Rollout struct {
 	Automatic bool `json:"automatic,omitzero"`
 	// Failed are the stations whose failure was announced. No wave waits for them.
 	Failed []protocol.Site `json:"failed,omitempty"`
-	// Parent is set if this carries the parent's update to another architecture. It then has the parent's state, and
-	// one wave of the stations that were redirected to it.
+	// Parent is set if this carries the parent's update to another architecture, or retries it. It then has the
+	// parent's state, and one wave of the stations that were redirected to it or try again.
 	Parent care.ID       `json:"parent,omitempty"`
 	Rest   protocol.Rest `json:",unknown"`
 }

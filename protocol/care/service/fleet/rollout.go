@@ -11,7 +11,7 @@ import (
 )
 
 // update is the rollouts of one approval: first the main one, which has the waves, then one for each further
-// architecture. A version names one package, so each architecture needs a rollout of its own.
+// architecture, then the retries. A version names one package, so each architecture needs a rollout of its own.
 type update []care.Found[Rollout]
 
 // updateOf picks an update from the rollouts that newest gives. It is nil if id names no main rollout.
@@ -150,9 +150,26 @@ func transition(name protocol.ActionName, title string, to State, from ...State)
 	})
 }
 
-func pause() care.Action  { return transition("fleet.pause", "暂停升级", Paused, Running) }
-func resume() care.Action { return transition("fleet.resume", "继续升级", Running, Paused) }
-func stop() care.Action   { return transition("fleet.stop", "停止升级", Stopped, Running, Paused) }
+func pause() care.Action { return transition("fleet.pause", "暂停升级", Paused, Running) }
+func stop() care.Action  { return transition("fleet.stop", "停止升级", Stopped, Running, Paused) }
+
+// Resumption is the input of fleet.resume.
+type Resumption struct {
+	Rollout care.ID `json:"rollout"`
+	Retry   bool    `json:"retry,omitzero"` // the stations that rolled back try again
+}
+
+func resume() care.Action {
+	return care.Do(step("fleet.resume", "继续升级"), func(d *care.Deed, in Resumption) error {
+		if in.Retry {
+			return retry(d, in.Rollout)
+		}
+		return changeUpdate(d, in.Rollout, []State{Paused}, func(u update) error {
+			u.main().State, u.main().Reason = Running, ""
+			return nil
+		})
+	})
+}
 
 func systemRequest(name protocol.ActionName, input any) ([]care.Request, error) {
 	in, err := protocol.Encode(input)

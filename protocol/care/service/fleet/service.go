@@ -12,19 +12,25 @@ var screens embed.FS
 
 // Service is the stations' programs, and the machines' health as far as records show it.
 func Service() care.Service {
-	return WithSource(func(r protocol.Reader) ([]Machine, error) { return Stations(r, nil, r.Now()) })
+	recorded := func(r protocol.Reader) ([]Machine, error) { return Stations(r, nil, r.Now()) }
+	noReports := func(protocol.Reader) ([]Machine, error) { return nil, nil }
+	return service(recorded, noReports, noAlarmGaps)
 }
 
 // WithSource is Service on a node, which also knows what the machines reported.
-func WithSource(source Source) care.Service {
-	return OnNode(source, func(protocol.Reader) (AlarmGaps, error) { return AlarmGaps{}, nil })
-}
+func WithSource(source Source) care.Service { return OnNode(source, noAlarmGaps) }
+
+func noAlarmGaps(protocol.Reader) (AlarmGaps, error) { return AlarmGaps{}, nil }
 
 // OnNode is WithSource with the node's check of the alarm settings.
 func OnNode(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) care.Service {
+	return service(source, source, alarms)
+}
+
+func service(source, reports Source, alarms func(protocol.Reader) (AlarmGaps, error)) care.Service {
 	return care.Service{
 		Name: "fleet", Title: "程序升级", Screens: screens, Kinds: kinds(),
-		Contributes: []care.Contribution{editForms, taskTypes, healthSummary(source)},
+		Contributes: []care.Contribution{editForms, taskTypes, healthSummary(source, alarms)},
 		Actions: []care.Action{
 			publish(), approve(), advance(), redirect(), pause(), resume(), stop(), halt(), report(),
 			setAlerting(), raise(), resolve(), notifyDuty(), noteLevel(),
@@ -32,7 +38,7 @@ func OnNode(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) care
 			returnAnnouncement(),
 		},
 		Reactions: []care.Reaction{stationFailed(), administratorAppointed(), announcementTaken()},
-		Views:     []care.View{who(), health(source, alarms), announcements()},
+		Views:     []care.View{who(reports), health(source, alarms), announcements()},
 		Pages: []care.Page{{Path: "/fleet", Channels: "portal", View: "fleet.who", Template: "fleet/who", Title: "程序升级",
 			Live:  []protocol.Kind{KindRelease, KindRollout, KindSoftware},
 			Entry: &care.Entry{Group: care.MenuSystem, Icon: "refresh-cw", Label: "程序升级", Order: 88}},

@@ -24,7 +24,7 @@ type WhoPage struct {
 
 var watchers = []care.Role{care.Operator, care.Supervisor}
 
-func who() care.View {
+func who(source Source) care.View {
 	view := care.View{
 		Name:    "fleet.who",
 		Purpose: care.ForOperations,
@@ -32,7 +32,7 @@ func who() care.View {
 	}
 	return care.Show(view, func(l *care.Look, q list.Query) (WhoPage, error) {
 		page := WhoPage{May: l.Actor.Role == care.Operator}
-		if err := page.stations(l, q); err != nil {
+		if err := page.stations(l, source, q); err != nil {
 			return page, err
 		}
 		if err := page.rollouts(l); err != nil {
@@ -43,7 +43,7 @@ func who() care.View {
 }
 
 // stations lists all that the county knows of; those that never said anything too.
-func (p *WhoPage) stations(l *care.Look, q list.Query) error {
+func (p *WhoPage) stations(l *care.Look, source Source, q list.Query) error {
 	places, err := care.All[care.Organisation](l, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
 	if err != nil {
 		return err
@@ -68,6 +68,10 @@ func (p *WhoPage) stations(l *care.Look, q list.Query) error {
 	if err != nil {
 		return err
 	}
+	labels, err := versionLabels(l, source)
+	if err != nil {
+		return err
+	}
 	active := activeUpdate(all)
 	row := func(site protocol.Site) (list.Values, error) {
 		if closed, err := care.Closed(l, site); closed || err != nil { // its machine is awaited no more
@@ -79,7 +83,8 @@ func (p *WhoPage) stations(l *care.Look, q list.Query) error {
 		} else if active != nil { // its wave is not open yet
 			wanted = string(active.versionFor(site))
 		}
-		return list.Values{Cells: stationCells(screen.Cell{Text: string(site), Note: names[site]}, reports[site], wanted)}, nil
+		station := screen.Cell{Text: string(site), Note: names[site]}
+		return list.Values{Cells: stationCells(station, reports[site], labels[site], wanted)}, nil
 	}
 	p.Stations, err = list.List[list.Values]{
 		Title: "站点版本", Empty: "暂无站点", Hint: "登记了站点的机构会列在这里", Path: "/fleet",
@@ -89,7 +94,22 @@ func (p *WhoPage) stations(l *care.Look, q list.Query) error {
 	return err
 }
 
-func stationCells(station screen.Cell, s Software, wanted string) []any {
+// versionLabels gives each station's Health.Version, which also names its build.
+func versionLabels(r protocol.Reader, source Source) (map[protocol.Site]string, error) {
+	all, err := source(r)
+	if err != nil {
+		return nil, fmt.Errorf("read the stations' reports: %w", err)
+	}
+	labels := map[protocol.Site]string{}
+	for i := range all {
+		if h := all[i].Contact.Health; h != nil && !all[i].Node {
+			labels[protocol.Site(all[i].Name)] = h.Version
+		}
+	}
+	return labels, nil
+}
+
+func stationCells(station screen.Cell, s Software, label, wanted string) []any {
 	if s.Site == "" {
 		return []any{station, "—", nil, wanted, screen.Mark{Kind: screen.Calm, Text: "尚未报告版本"}, nil}
 	}
@@ -107,7 +127,10 @@ func stationCells(station screen.Cell, s Software, wanted string) []any {
 	if s.Step == Trying {
 		note = cmp.Or(note, "默认连续正常运行 10 分钟后结束")
 	}
-	return []any{station, s.Version, s.Since, wanted, screen.Cell{Mark: &mark, Note: note}, s.At}
+	if !strings.HasPrefix(label, string(s.Version)+" ") { // the health report may predate a switch
+		label = string(s.Version)
+	}
+	return []any{station, label, s.Since, wanted, screen.Cell{Mark: &mark, Note: note}, s.At}
 }
 
 var marks = map[Step]screen.Mark{
@@ -193,7 +216,7 @@ func (p *WhoPage) rollouts(l *care.Look) error {
 func (u update) row(reports []Software, withButtons bool) screen.Row {
 	v := u.main()
 	var versions []string
-	for i := range u {
+	for i := range u.architectures() {
 		versions = append(versions, string(u[i].Value.Version))
 	}
 	done := 0
@@ -209,7 +232,7 @@ func (u update) row(reports []Software, withButtons bool) screen.Row {
 	mark, note := rolloutMark(v, done, len(reports))
 	var buttons []screen.Button
 	if withButtons {
-		buttons = v.buttons(u.id())
+		buttons = v.buttons(u.id(), v.Automatic && len(u.rolledBack(reports)) > 0)
 	}
 	return screen.Row{Cells: []screen.Cell{
 		{Text: screen.Stamp(v.Begun)},
@@ -222,18 +245,26 @@ func (u update) row(reports []Software, withButtons bool) screen.Row {
 	}}
 }
 
-func (r *Rollout) buttons(id care.ID) []screen.Button {
+func (r *Rollout) buttons(id care.ID, retriable bool) []screen.Button {
 	fields := []screen.Hidden{{Name: "rollout", Value: string(id)}, {Name: "next", Value: "/fleet"}}
 	button := func(label, action string) screen.Button {
 		return screen.Button{Label: label, Action: "/do/" + action, Fields: fields}
 	}
+	var out []screen.Button
 	switch r.State {
 	case Running:
-		return []screen.Button{button("暂停升级", "fleet.pause"), button("停止升级", "fleet.stop")}
+		out = append(out, button("暂停升级", "fleet.pause"))
 	case Paused:
-		return []screen.Button{button("继续升级", "fleet.resume"), button("停止升级", "fleet.stop")}
+		out = append(out, button("继续升级", "fleet.resume"))
+	default:
+		return nil
 	}
-	return nil
+	if retriable {
+		again := button("重试退回的站点", "fleet.resume")
+		again.Fields = append(slices.Clone(fields), screen.Hidden{Name: "retry", Value: "true"})
+		out = append(out, again)
+	}
+	return append(out, button("停止升级", "fleet.stop"))
 }
 
 func wavesText(waves []Wave) string {

@@ -13,6 +13,9 @@ type Arrival struct {
 	Code  string    `json:"code"` // enrol.Kept.Name
 	Box   string    `json:"box"`
 	Until time.Time `json:"until"` // end of the certificate that it gets
+
+	// Uploaded is the time before which the county has all records of the site's former host; zero: unknown.
+	Uploaded time.Time `json:"uploaded,omitzero"`
 }
 
 // Check implements care.Checked.
@@ -60,7 +63,7 @@ func admit() care.Action {
 		case a.Standing == care.Retired:
 			return errClosed()
 		}
-		if err := noteReplacement(d, &a, in.Box); err != nil {
+		if err := noteReplacement(d, &a, &in); err != nil {
 			return err
 		}
 		a.Take(in.Box, d.Now())

@@ -1,7 +1,9 @@
 package stations
 
 import (
+	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -11,9 +13,9 @@ import (
 
 func enrolHost(t *testing.T, w *caretest.World, action protocol.ActionName, box string) {
 	t.Helper()
-	k := code(t)
+	k, uploaded := code(t), time.Date(2026, 3, 1, 18, 30, 0, 0, time.UTC)
 	w.County().Do(operator, action, Invitation{Site: "v01", Code: k})
-	w.County().Do(machine, Admit, Arrival{k.Name, box, w.Now().Add(enrol.Life)})
+	w.County().Do(machine, Admit, Arrival{Code: k.Name, Box: box, Until: w.Now().Add(enrol.Life), Uploaded: uploaded})
 	w.Settle()
 }
 
@@ -46,6 +48,9 @@ func TestRecordsCountAsMissingUntilTheDoctorChecksAReplacement(t *testing.T) {
 	if len(tasks) != 1 {
 		t.Fatalf("%d tasks, want 1", len(tasks))
 	}
+	if words := tasks[0].Value.Words; !strings.Contains(words, "2026-03-02 02:30") {
+		t.Errorf("the task does not say how far the former host had uploaded: %s", words)
+	}
 	doctor := care.Actor{ID: "d01", Role: care.Doctor, Terminal: "desk"}
 	station.Do(doctor, "today.close", map[string]care.ID{"task": tasks[0].Ref.ID})
 	w.Settle()
@@ -68,7 +73,7 @@ func TestARevocationOutlastsTheLossOfItsAdmission(t *testing.T) {
 	if got := judged(c, Claim{Site: "v01", Box: boxA}); got != "site-revoked" {
 		t.Errorf("the revoked host hears %q", got)
 	}
-	c.Refused("code-unknown", machine, Admit, Arrival{backedUp.Code.Name, boxA, backedUp.Until})
+	c.Refused("code-unknown", machine, Admit, Arrival{Code: backedUp.Code.Name, Box: boxA, Until: backedUp.Until})
 
 	enrolHost(t, w, Invite, boxA)
 	c.Do(machine, actRevokeAgain, AtSite{"v01"})

@@ -1,6 +1,7 @@
 package stations
 
 import (
+	"fmt"
 	"time"
 
 	"xiangyi/protocol/care"
@@ -16,11 +17,17 @@ var replacementTask = care.TaskType{
 	ClosedByHand: true,
 }
 
-const replacementWords = "本站更换了主机，原主机没有上传的记录不在这里。请核对它最后一次联网以后的就诊，补录过敏史和处方，清点药品和现金，再标记办结。"
+func replacementWords(uploaded time.Time) string {
+	if uploaded.IsZero() {
+		return "本站更换了主机，原主机没有上传的记录不在这里。请核对它最后一次联网以后的就诊，补录过敏史和处方，清点药品和现金，再标记办结。"
+	}
+	return fmt.Sprintf("本站更换了主机。原主机最后一次联网时，传完了 %s 以前的记录。请核对此后的就诊，补录过敏史和处方，清点药品和现金，再标记办结。",
+		uploaded.In(care.Zone).Format("2006-01-02 15:04"))
+}
 
 // noteReplacement asks the doctor, since the county cannot know what the former host wrote after its last upload.
-func noteReplacement(d *care.Deed, a *care.Admission, box string) error {
-	if a.Box == "" || a.Box == box {
+func noteReplacement(d *care.Deed, a *care.Admission, in *Arrival) error {
+	if a.Box == "" || a.Box == in.Box {
 		return nil
 	}
 	asked, err := care.ReplacementUnchecked(d, a.Site)
@@ -30,6 +37,6 @@ func noteReplacement(d *care.Deed, a *care.Admission, box string) error {
 	if asked {
 		return nil
 	}
-	task := care.Task{Site: a.Site, About: care.AdmissionRef(a.Site), Words: replacementWords}
+	task := care.Task{Site: a.Site, About: care.AdmissionRef(a.Site), Words: replacementWords(in.Uploaded)}
 	return replacementTask.Open(d, care.ReasonHostReplaced+"-"+d.NewID(), task)
 }

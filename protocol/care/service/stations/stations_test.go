@@ -76,11 +76,11 @@ func TestOneCodeLetsOneMachineIn(t *testing.T) {
 	if got := judged(c, Claim{Site: "v01", Box: boxA}); got != "site-invited" {
 		t.Errorf("before it came: %q", got)
 	}
-	c.Refused("code-unknown", machine, Admit, Arrival{code(t).Name, boxA, until})
-	c.Refused("role", operator, Admit, Arrival{k.Name, boxA, until})
-	c.Do(machine, Admit, Arrival{k.Name, boxA, until})
-	c.Do(machine, Admit, Arrival{k.Name, boxA, until}) // its answer was lost
-	c.Refused("code-used", machine, Admit, Arrival{k.Name, boxB, until})
+	c.Refused("code-unknown", machine, Admit, Arrival{Code: code(t).Name, Box: boxA, Until: until})
+	c.Refused("role", operator, Admit, Arrival{Code: k.Name, Box: boxA, Until: until})
+	c.Do(machine, Admit, Arrival{Code: k.Name, Box: boxA, Until: until})
+	c.Do(machine, Admit, Arrival{Code: k.Name, Box: boxA, Until: until}) // its answer was lost
+	c.Refused("code-used", machine, Admit, Arrival{Code: k.Name, Box: boxB, Until: until})
 	if a, b := judged(c, Claim{Site: "v01", Box: boxA}), judged(c, Claim{Site: "v01", Box: boxB}); a != "" || b != "box-unknown" {
 		t.Errorf("the machine that came hears %q, another %q", a, b)
 	}
@@ -89,7 +89,7 @@ func TestOneCodeLetsOneMachineIn(t *testing.T) {
 	late := code(t)
 	c.Do(operator, Replace, Invitation{Site: "v01", Hours: 1, Code: late})
 	w.Advance(time.Hour)
-	c.Refused("code-expired", machine, Admit, Arrival{late.Name, boxB, until})
+	c.Refused("code-expired", machine, Admit, Arrival{Code: late.Name, Box: boxB, Until: until})
 	if got := judged(c, Claim{Site: "v01", Box: boxA}); got != "" {
 		t.Errorf("nothing came of the code, and the machine hears %q", got)
 	}
@@ -102,7 +102,7 @@ func TestAMachineIsReplacedShutOutAndLetInAgain(t *testing.T) {
 		t.Helper()
 		k := code(t)
 		c.Do(operator, action, Invitation{Site: "v01", Code: k})
-		c.Do(machine, Admit, Arrival{k.Name, box, until})
+		c.Do(machine, Admit, Arrival{Code: k.Name, Box: box, Until: until})
 	}
 	listed := Claim{Site: "v01", Box: boxB, Listed: true}
 	if got := judged(c, listed); got != "" {
@@ -189,7 +189,7 @@ func TestThePagesSayHowAStationStands(t *testing.T) {
 	if state() != "等机器输入登记码" {
 		t.Errorf("invited: %s", state())
 	}
-	c.Do(machine, Admit, Arrival{k.Name, boxA, w.Now().Add(enrol.Life)})
+	c.Do(machine, Admit, Arrival{Code: k.Name, Box: boxA, Until: w.Now().Add(enrol.Life)})
 	if p := page(operator); state() != "已登记" || p.Invite || !p.Replace || !p.Shut || p.Compare != Machine(boxA) || len(p.Compare) != 19 {
 		t.Errorf("enrolled: %s, %+v", state(), p)
 	}
