@@ -16,7 +16,10 @@ import (
 func (h *Host) ShowPDF(w http.ResponseWriter, r *http.Request, file care.File) {
 	navigates := strings.Contains(r.Header.Get("Accept"), "text/html") && !r.URL.Query().Has("framed")
 	if navigates && screen.Channel(h.Channel).Staff() {
-		h.Answer(w, r, http.StatusOK, "web/pdf", r.URL.EscapedPath(), func(c *screen.Chrome) { c.Title = "打印预览" })
+		h.Answer(w, r, http.StatusOK, "web/pdf", r.URL.EscapedPath(), func(c *screen.Chrome) {
+			c.Title = "打印预览"
+			c.Live = livePath(c.Path, h.Store.Last()) // the stream says when the session ends at the host
+		})
 		return
 	}
 	w.Header().Set("Content-Security-Policy", "script-src 'none'; frame-ancestors 'self'")

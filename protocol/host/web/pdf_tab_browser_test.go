@@ -40,7 +40,11 @@ func TestEndOfSessionEmptiesThePDFTab(t *testing.T) {
 				framed.Store(w.Header().Get("Content-Type") == "application/pdf")
 			}))
 			load(t, l.url+"/notebook", other)
+			webtest.Eval[bool](t, other, stopIdleTimer)
 			load(t, l.url+"/paper", tab)
+			if name != "idle timer" { // it would empty the tab within the test's patience
+				webtest.Eval[bool](t, tab, `document.querySelector('idle-timer').uncover(), `+stopIdleTimer)
+			}
 			eventually(t, "the frame gets the PDF", framed.Load)
 			awaitParsed(t, tab, `document.getElementById('pdf-frame').contentDocument.contentType === 'application/pdf'`)
 			const pressPrint = `new Promise((printed) => {
@@ -48,6 +52,9 @@ func TestEndOfSessionEmptiesThePDFTab(t *testing.T) {
 				document.getElementById('pdf-print').click();
 			})`
 			webtest.Eval[bool](t, tab, pressPrint)
+			if name == "sign-out" {
+				webtest.Clean(t, tab)
+			}
 			end(t, d, other, tab)
 			awaitParsed(t, tab, `location.pathname !== '/paper' && !document.querySelector('iframe')`)
 		})
