@@ -134,8 +134,9 @@ func find(r protocol.Reader, limit int, index string, match ...string) (out []*P
 // party is a member of staff and where they work.
 type party struct {
 	care.Actor
-	organisation, department care.ID
-	site                     protocol.Site
+	organisation care.ID
+	departments  []care.ID // of a county doctor: see departmentsOf
+	site         protocol.Site
 }
 
 func partyOf(r protocol.Reader, who care.Actor) (party, error) {
@@ -144,12 +145,18 @@ func partyOf(r protocol.Reader, who care.Actor) (party, error) {
 		return party{Actor: who}, readErr
 	}
 	site, err := care.StationOf(r, who.ID)
-	return party{who, me.Organisation, me.Department, site}, err
+	if err != nil {
+		return party{}, err
+	}
+	p := party{Actor: who, organisation: me.Organisation, site: site}
+	if who.Role == care.CountyDoctor {
+		p.departments, err = departmentsOf(r, &me)
+	}
+	return p, err
 }
 
 func (who party) receives(p *Progress) bool {
-	return who.Role == care.Scheduler && who.organisation == p.Organisation ||
-		who.Role == care.CountyDoctor && who.department != "" && who.department == p.Department
+	return who.Role == care.Scheduler && who.organisation == p.Organisation || slices.Contains(who.departments, p.Department)
 }
 
 func (who party) refers(p *Progress) bool {

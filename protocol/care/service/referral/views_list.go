@@ -61,7 +61,7 @@ func (who party) work(r protocol.Reader, state string, limit int) ([]*Progress, 
 	case care.Doctor:
 		return find(r, limit, "site", string(who.site), state)
 	}
-	incoming, readErr := find(r, limit, "department", string(who.department), state)
+	incoming, readErr := who.incoming(r, limit, state)
 	own, err := find(r, limit, "by", string(who.ID), state)
 	return append(incoming, slices.DeleteFunc(own, who.receives)...), cmp.Or(readErr, err)
 }
@@ -163,7 +163,7 @@ func (ports Ports) incomingCount(l *care.Look) ([]care.Count, error) {
 func (ports Ports) incomingRows(l *care.Look) (out []care.Task, _ error) {
 	who, err := partyOf(l, l.Actor)
 	for _, state := range []State{Sent, Accepted} {
-		found, err := find(l, 0, "department", string(who.department), string(state))
+		found, err := who.incoming(l, 0, string(state))
 		if err != nil {
 			return nil, err
 		}
