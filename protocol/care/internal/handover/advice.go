@@ -187,17 +187,32 @@ func (a *Advice) Proposed(l *care.Look, person care.ID) (chart.NoteText, error) 
 		return note, err
 	}
 	s, err := chart.ShownSummary(care.WithoutProtected(l), person, summary.Condition)
-	chronic, _ := s.Problems()
-	for _, e := range chronic {
-		sameCategory := func(c summary.Statement) bool {
-			return c.Key == e.Key || c.ICD() != "" && strings.HasPrefix(e.ICD(), c.ICD()[:3])
-		}
-		if e.Status == summary.Active && !e.Reported() && !slices.ContainsFunc(named, sameCategory) {
-			note.Diagnosis = join(note.Diagnosis, e.Name)
-		}
+	for _, name := range furtherDiagnoses(&s, named) {
+		note.Diagnosis = join(note.Diagnosis, name)
 	}
 	return note, err
 }
+
+// furtherDiagnoses names the chronic conditions that a clinician has diagnosed, and that named does not cover. A past
+// history is no diagnosis.
+func furtherDiagnoses(s *summary.Summary, named []summary.Statement) (names []string) {
+	chronic, _ := s.Problems()
+	chronic = slices.DeleteFunc(chronic, func(e summary.Entry) bool { return e.Status != summary.Active || e.Reported() || e.History })
+	for _, e := range chronic {
+		covers := func(c summary.Statement) bool {
+			sameCategory := c.Key == e.Key || c.ICD() != "" && strings.HasPrefix(e.ICD(), c.ICD()[:3])
+			return sameCategory || specifies(c.Name, e.Name)
+		}
+		moreSpecific := func(o summary.Entry) bool { return specifies(o.Name, e.Name) }
+		if !slices.ContainsFunc(named, covers) && !slices.ContainsFunc(chronic, moreSpecific) {
+			names = append(names, e.Name)
+		}
+	}
+	return names
+}
+
+// specifies reports whether a diagnosis is a type of a general one, as 2型糖尿病 (E11) is of 糖尿病 (E14).
+func specifies(name, general string) bool { return name != general && strings.HasSuffix(name, general) }
 
 // proposedPlan dates the plan of an earlier day, since 一周后复查 in today's note would count from today.
 func (a *Advice) proposedPlan(now time.Time) string {
