@@ -3,6 +3,8 @@ package sample
 import (
 	"slices"
 
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/service/followup"
 )
 
@@ -71,7 +73,11 @@ func (h *history) followUp(p *resident) bool {
 		in["examined"] = h.today()
 	}
 	var names, doses, frequencies []string
+	supplied := find[chart.MedicationStatement](h, p.home.site, chart.KindMedicationStatement, "person", string(p.ID))
 	for _, d := range chronicCase(p).drugs {
+		if !slices.ContainsFunc(supplied, func(f care.Found[chart.MedicationStatement]) bool { return f.Value.Medicine == d.id }) {
+			continue // it would be an unconfirmed report
+		}
 		names, doses = append(names, d.name), append(doses, d.dose+d.unit)
 		frequencies = append(frequencies, map[string]string{"qd": "每日1次", "bid": "每日2次"}[d.frequency])
 	}

@@ -46,6 +46,9 @@ func (ports Ports) recordVisit(d *care.Deed, in VisitInput) error {
 	if _, err := care.Write(d, protocol.Draft{Ref: visitRef(id), Subject: in.Person}, &v); err != nil {
 		return err
 	}
+	if err := reportMedicines(d, id, &v); err != nil {
+		return err
+	}
 	// An older visit is already overdue for its recheck, and ranks high on the overdue list instead.
 	if recent && len(v.Refer) > 0 {
 		err = openReferralTask(d, id, &v, p.Home)
@@ -112,6 +115,9 @@ func (ports Ports) void(d *care.Deed, in NoteInput) error {
 func (ports Ports) voidVisit(d *care.Deed, id care.ID, v *Visit, reason string) error {
 	v.Voided = reason
 	if _, err := care.Write(d, protocol.Draft{Ref: visitRef(id)}, v); err != nil {
+		return err
+	}
+	if err := withdrawMedicines(d, id, v); err != nil {
 		return err
 	}
 	return ports.withdrawReadings(d, id, v)
