@@ -24,6 +24,9 @@ func TestTheProposalTakesOnlyCheckableOralMedicinesOfItsClasses(t *testing.T) {
 			t.Errorf("%s is proposed without a usual dose", name)
 		}
 	}
+	if !Proposed(&chart.Medicine{Generic: "布洛芬混悬液", Form: "23", Usual: "10", Routes: []string{"1"}}) {
+		t.Error("a child's antipyretic is not proposed")
+	}
 }
 
 func TestDispensingBeforeReviewHasNoPreselectedAnswer(t *testing.T) {

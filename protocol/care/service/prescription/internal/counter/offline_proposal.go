@@ -17,6 +17,11 @@ var proposedClasses = clinical.DrugSet{
 	"A02A", "A02B", "A07BC", "A07CA", "N02BE01", "R05CB", "R06AE", "R06AX",
 }
 
+// proposedLiquids are taken as oral liquids only, so that a feverish child can be treated: ibuprofen.
+var proposedLiquids = clinical.DrugSet{"M01AE01"}
+
+const formSolution = "23" // see chart.Forms
+
 // proposedMedicines is the list that the county is offered for dispensing before review.
 func proposedMedicines(r protocol.Reader) (out []care.ID, _ error) {
 	all, err := care.All[chart.Medicine](r, protocol.Query{Kind: chart.KindMedicine, Index: "all"})
@@ -28,12 +33,15 @@ func proposedMedicines(r protocol.Reader) (out []care.ID, _ error) {
 	return out, err
 }
 
-// proposed takes an oral medicine with a usual dose to check against, if all its substances are in proposedClasses.
+// proposed takes an oral medicine with a usual dose to check against, if all its substances are proposed.
 func proposed(m *chart.Medicine) bool {
 	if !listable(m) || m.Usual == "" || !slices.Equal(m.Routes, []string{"1"}) {
 		return false
 	}
 	substances := clinical.Drugs().Resolve(m.Generic, m.Ingredients, m.Group)
-	other := func(s clinical.Substance) bool { return !proposedClasses.Contains(s) }
+	other := func(s clinical.Substance) bool {
+		forChildren := m.Form == formSolution && proposedLiquids.Contains(s)
+		return !forChildren && !proposedClasses.Contains(s)
+	}
 	return len(substances) > 0 && !slices.ContainsFunc(substances, other)
 }
