@@ -79,6 +79,7 @@ func independent() []care.Service {
 		homevisit.Service(homevisit.Ports{
 			AlarmReasons: []string{exam.TaskAlarm, followup.TaskReferral},
 			FiledKinds:   []protocol.Kind{exam.KindObservation, followup.KindVisit},
+			ConsentText:  identity.FormAsked,
 		}),
 		orders(),
 		media.Service(),

@@ -276,8 +276,8 @@ func (h *host) reasonOf(refusal *protocol.Refusal) string {
 	switch {
 	case slices.Contains(care.SignedOut, refusal.Code):
 		return "下载名单后，医生的账号已停用，或密码、身份有变动"
-	case refusal.Code == "no-consent": // packing needed it
-		return "下载名单后，居民已撤回使用健康信息的同意，或同意已失效"
+	case refusal.Code == "no-consent":
+		return "居民尚未同意使用健康信息，或同意已撤回、已失效"
 	case refusal.Words == "": // a repeat has only the code
 		return "入户记录未能入档，请核对后处理"
 	}

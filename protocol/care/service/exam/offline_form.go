@@ -55,7 +55,7 @@ func offlineLimits(r protocol.Reader, person care.ID) (*offlineform.Fit, error) 
 		return nil, err
 	}
 	pregnancy, err := chart.PregnancyOf(r, person)
-	if err != nil {
+	if err != nil && !care.IsRefusal(err) { // before health consent, the limits go by age alone
 		return nil, err
 	}
 	o := Observation{ObservedAt: r.Now(), Pregnancy: pregnancy.Status}

@@ -102,6 +102,13 @@ func actionOrDoubt(l *care.Look, form *offlineform.Form, e *Entry) (Prepared, er
 	if p.Home != e.Home {
 		return Prepared{Doubt: "居民已转到其他卫生站"}, nil
 	}
+	doubt, err := consentDoubt(l, e)
+	if err != nil {
+		return Prepared{}, err
+	}
+	if doubt != "" {
+		return Prepared{Doubt: doubt}, nil
+	}
 	return Prepared{Action: form.Action, Input: form.Input(e.Person, e.Visited, e.typed())}, nil
 }
 

@@ -11,7 +11,7 @@ import (
 	"xiangyi/protocol/care/internal/summary"
 )
 
-// createdBy lists the records that some Changes added to a person's chart.
+// createdBy lists the records that some Changes added to a person's chart, and the consents that they recorded.
 func createdBy(d *care.Deed, person care.ID, changes []string) (created []protocol.Ref, _ error) {
 	if len(changes) == 0 {
 		return nil, nil
@@ -22,10 +22,11 @@ func createdBy(d *care.Deed, person care.ID, changes []string) (created []protoc
 	}
 	for i := range revisions {
 		h := &revisions[i]
-		if len(h.Parents) > 0 || !slices.Contains(changes, h.Position.String()) {
+		if !slices.Contains(changes, h.Position.String()) {
 			continue
 		}
-		if h.Ref.Kind == care.KindStatement || retractableOf(d.Roster(), h.Ref.Kind) != nil {
+		voidable := h.Ref.Kind == care.KindStatement || retractableOf(d.Roster(), h.Ref.Kind) != nil
+		if voidable && len(h.Parents) == 0 || h.Ref.Kind == care.KindConsent {
 			created = append(created, h.Ref)
 		}
 	}
@@ -60,6 +61,10 @@ func unreadable(err error) bool { return errors.Is(err, protocol.ErrNotFound) ||
 func isVoid(r protocol.Reader, roster []care.Service, person care.ID, ref protocol.Ref) (bool, error) {
 	if ref.Kind == care.KindStatement {
 		return statementEnded(r, person, ref)
+	}
+	if ref.Kind == care.KindConsent {
+		c, _, err := care.Read[care.Consent](r, ref)
+		return !c.Given, err
 	}
 	k := retractableOf(roster, ref.Kind)
 	if k == nil || k.Voided == nil {

@@ -55,7 +55,7 @@ var heldTask = care.TaskType{
 
 // heldTaskType closes the task of an entry in error once its records are void. filedKinds are those of other services.
 func heldTaskType(filedKinds []protocol.Kind) care.TaskType {
-	reads := []protocol.Kind{KindHeld, KindNote, care.KindStatement, chart.KindMedicationStatement}
+	reads := []protocol.Kind{KindHeld, KindNote, care.KindStatement, care.KindConsent, chart.KindMedicationStatement}
 	t := heldTask
 	t.OpenWhile = care.TaskRule{Reads: append(reads, filedKinds...), Result: heldResult}
 	return t

@@ -73,6 +73,9 @@ func (h *Held) voidLinks(l *care.Look) (links []screen.Button, _ error) {
 		if k := retractableOf(l.Roster(), ref.Kind); k != nil {
 			link = screen.Button{Label: k.Label, Href: care.RetractionPath(ref)}
 		}
+		if ref.Kind == care.KindConsent {
+			link = screen.Button{Label: "撤回同意", Href: "/identity/person/" + string(h.Person) + "/consent/" + string(purposeOf(h.Form))}
+		}
 		if !slices.ContainsFunc(links, func(b screen.Button) bool { return b.Href == link.Href }) {
 			links = append(links, link)
 		}

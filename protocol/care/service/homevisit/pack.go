@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -19,11 +20,12 @@ import (
 
 // Round is the part of a pack that names no resident.
 type Round struct {
-	Login   string // of the doctor, whose password the host checks
-	Station protocol.Site
-	Numbers []Number
-	Forms   []offlineform.Form
-	Advice  offlineform.Advice
+	Login    string // of the doctor, whose password the host checks
+	Station  protocol.Site
+	Numbers  []Number
+	Forms    []offlineform.Form // the clinical ones
+	Consents []ConsentForm
+	Advice   offlineform.Advice
 }
 
 // Number is a telephone to ring in an emergency, besides 120.
@@ -39,7 +41,13 @@ type Pack struct {
 // Households groups the residents.
 func (p Pack) Households() []Household[Resident] { return byHousehold(p.Residents) }
 
-// Resident is what a phone keeps of one person. It has nothing from a specially protected record.
+// AsksConsent reports whether the phone needs the consent texts.
+func (p Pack) AsksConsent() bool {
+	return slices.ContainsFunc(p.Residents, func(r Resident) bool { return r.NoConsent })
+}
+
+// Resident is what a phone keeps of one person. It has nothing from a specially protected record, and nothing from the
+// chart of somebody without health consent.
 type Resident struct {
 	Dweller
 	Home                             protocol.Site
@@ -63,8 +71,20 @@ type residentForm struct {
 	Previous url.Values `json:"previous,omitempty"`
 }
 
-func roundOf(l *care.Look, _ struct{}) (Round, error) {
-	round := Round{Forms: offlineform.Of(l.Roster()), Advice: offlineform.Advice{}}
+func clinicalForms(roster []care.Service) []offlineform.Form {
+	return slices.DeleteFunc(offlineform.Of(roster), func(f offlineform.Form) bool { return purposeOf(f.Name) != "" })
+}
+
+func (ports Ports) roundOf(l *care.Look, _ struct{}) (Round, error) {
+	round := Round{Forms: clinicalForms(l.Roster()), Advice: offlineform.Advice{}}
+	for _, f := range consentForms {
+		text, err := ports.ConsentText(l, f.Purpose)
+		if err != nil {
+			return round, err
+		}
+		f.Text = text
+		round.Consents = append(round.Consents, f)
+	}
 	for _, advice := range care.Contributions[offlineform.Advice](l.Roster()) {
 		maps.Copy(round.Advice, advice)
 	}
@@ -92,6 +112,15 @@ func roundOf(l *care.Look, _ struct{}) (Round, error) {
 
 // residentOf is a view of its own for each resident, so that packing shows in everybody's access log.
 func residentOf(l *care.Look, in care.AboutPerson) (Resident, error) {
+	noConsent, err := askedAtDoor(l, in.Person)
+	if err != nil {
+		return Resident{}, err
+	}
+	if !noConsent {
+		if err := l.NeedConsent(in.Person, care.ConsentHealth); err != nil {
+			return Resident{}, err
+		}
+	}
 	p, _, err := care.Read[care.Person](l, care.ResidentRef(in.Person))
 	if err != nil {
 		return Resident{}, err
@@ -101,22 +130,39 @@ func residentOf(l *care.Look, in care.AboutPerson) (Resident, error) {
 	}
 	l.Saw(in.Person, 1)
 	out := Resident{Dweller: dwellerOf(l, in.Person, &p), Home: p.Home, Address: p.Address, Phone: cmp.Or(p.Phone, p.Landline)}
-	unprotected := care.WithoutProtected(l)
-	if err := out.summarise(unprotected); err != nil {
+	out.NoConsent = noConsent
+	forms := formsBeforeConsent
+	if !noConsent {
+		forms = formsOf
+		if err := out.addChart(l); err != nil {
+			return out, err
+		}
+	}
+	offered, err := forms(l, in.Person)
+	if err != nil {
 		return out, err
+	}
+	text, err := json.Marshal(offered, json.Deterministic(true))
+	out.Forms = string(text)
+	return out, err
+}
+
+func (r *Resident) addChart(l *care.Look) error {
+	unprotected := care.WithoutProtected(l)
+	if err := r.summarise(unprotected); err != nil {
+		return err
 	}
 	for _, panel := range care.Contributions[chart.PanelItems](l.Roster()) {
 		if panel.Panel != chart.PanelVitals {
 			continue
 		}
-		items, err := panel.Items(unprotected, in.Person)
+		items, err := panel.Items(unprotected, r.ID)
 		if err != nil {
-			return out, err
+			return err
 		}
-		out.Readings = append(out.Readings, items...)
+		r.Readings = append(r.Readings, items...)
 	}
-	out.Forms, err = formsOf(l, in.Person)
-	return out, err
+	return nil
 }
 
 var pregnancyWords = map[summary.Status]string{summary.Active: "妊娠期", summary.Breastfeeding: "哺乳期"}
@@ -152,12 +198,12 @@ func (r *Resident) summarise(unprotected protocol.Reader) error {
 	return nil
 }
 
-func formsOf(l *care.Look, person care.ID) (string, error) {
+func formsOf(l *care.Look, person care.ID) (map[string]residentForm, error) {
 	offered := map[string]residentForm{}
-	for _, f := range offlineform.Of(l.Roster()) {
+	for _, f := range clinicalForms(l.Roster()) {
 		fit, err := f.FitFor(care.WithoutProtected(l), person)
 		if err != nil {
-			return "", fmt.Errorf("fit the form %s: %w", f.Name, err)
+			return nil, fmt.Errorf("fit the form %s: %w", f.Name, err)
 		}
 		if fit.Closed {
 			continue
@@ -165,13 +211,12 @@ func formsOf(l *care.Look, person care.ID) (string, error) {
 		form := residentForm{Fit: fit}
 		if f.Previous != nil {
 			if form.Previous, err = f.Previous(l, person); err != nil {
-				return "", fmt.Errorf("fill the form %s: %w", f.Name, err)
+				return nil, fmt.Errorf("fill the form %s: %w", f.Name, err)
 			}
 		}
 		offered[f.Name] = form
 	}
-	text, err := json.Marshal(offered, json.Deterministic(true))
-	return string(text), err
+	return offered, nil
 }
 
 // Rows draws a group: once, or once for each of its rows.

@@ -47,6 +47,7 @@ type Dweller struct {
 	Name             string
 	Age              int // negative: unknown
 	Group, Household string
+	NoConsent        bool // the doctor asks for it at the door
 }
 
 func dwellerOf(r protocol.Reader, id care.ID, p *care.Person) Dweller {
@@ -140,8 +141,13 @@ func candidates(l *care.Look, query string) (village []Candidate, _ error) {
 			continue
 		}
 		c := Candidate{Dweller: dwellerOf(l, f.Ref.ID, &f.Value), matches: matches(&f.Value, query)}
-		if c.Due, err = firstDue(l, forms, c.ID); err != nil {
+		if c.NoConsent, err = askedAtDoor(l, c.ID); err != nil {
 			return nil, err
+		}
+		if !c.NoConsent {
+			if c.Due, err = firstDue(l, forms, c.ID); err != nil {
+				return nil, err
+			}
 		}
 		village = append(village, c)
 	}
@@ -166,7 +172,14 @@ func mayPack(r protocol.Reader, person care.ID) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return care.Consented(r, person, care.ConsentHealth)
+	given, err := care.Consented(r, person, care.ConsentHealth)
+	if err != nil {
+		return false, err
+	}
+	if given {
+		return true, nil
+	}
+	return askedAtDoor(r, person)
 }
 
 func firstDue(r protocol.Reader, forms []offlineform.Form, person care.ID) (first string, _ error) {

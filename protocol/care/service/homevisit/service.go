@@ -30,10 +30,13 @@ const (
 	notePath = "/homevisit/note/"
 )
 
-// Ports says what the actions of other services' forms write.
+// Ports says what the actions of other services' forms write, and what residents agree to.
 type Ports struct {
 	AlarmReasons []string        // the task types with which they raise an alarm
 	FiledKinds   []protocol.Kind // their records, unless package care or chart names the kind
+
+	// ConsentText gives the text that is asked today. The template homevisit/consent names its fields.
+	ConsentText func(r protocol.Reader, purpose care.ConsentPurpose) (any, error)
 }
 
 // Service is home visits.
@@ -48,7 +51,7 @@ func Service(ports Ports) care.Service {
 		return care.View{Name: name, Roles: roles, Purpose: care.ForCare, Place: care.InCounty}
 	}
 	pick, resident := view("homevisit.pick", doctor), view(ResidentView, doctor)
-	pick.Personal, resident.Personal, resident.Consent = true, true, care.ConsentHealth
+	pick.Personal, resident.Personal = true, true
 	return care.Service{
 		Name:    "homevisit",
 		Title:   "入户随访",
@@ -63,7 +66,7 @@ func Service(ports Ports) care.Service {
 		},
 		Views: []care.View{
 			care.Show(pick, pickPage),
-			care.Show(view(RoundView, doctor), roundOf),
+			care.Show(view(RoundView, doctor), ports.roundOf),
 			care.Show(resident, residentOf),
 			care.Show(view(PrepareView, system), prepare),
 			care.Show(view(DecisionView, system), decided),
@@ -76,6 +79,8 @@ func Service(ports Ports) care.Service {
 			heldTaskType(ports.FiledKinds),
 			dangerTask,
 			care.TaskCloser{Action: fileAction, Reasons: ports.AlarmReasons},
+			consentForms[0].Form,
+			consentForms[1].Form,
 			noteForm,
 			absenceForm,
 			chart.Timeline(chart.TimelineSource{Label: "入户随访", Icon: "house", Kind: KindNote}, timelineItem),

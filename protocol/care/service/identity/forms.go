@@ -94,6 +94,9 @@ func currentForm(r protocol.Reader, p care.ConsentPurpose) (ConsentForm, error) 
 	return published, err
 }
 
+// FormAsked is the text that people agree to today, for a service that asks elsewhere.
+func FormAsked(r protocol.Reader, p care.ConsentPurpose) (any, error) { return currentForm(r, p) }
+
 // FormShown finds the text of a version that somebody once agreed to.
 func FormShown(r protocol.Reader, p care.ConsentPurpose, version string) (ConsentForm, bool, error) {
 	heads, err := r.History(formRef(p))

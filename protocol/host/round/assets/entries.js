@@ -38,7 +38,8 @@ function makeEntries() {
       visited,
     };
     const time = new Date(visited).toLocaleString(document.documentElement.lang, { dateStyle: 'short', timeStyle: 'short' });
-    return { resident, form: title, title: `${who.name} · ${title}`, time, brief: forms.brief(form), contents };
+    const first = 'first' in template.dataset;
+    return { resident, form: title, title: `${who.name} · ${title}`, time, brief: forms.brief(form), contents, first };
   }
 
   return {
@@ -68,7 +69,7 @@ function makeEntries() {
       for (const [id, label] of labels) {
         notes[id] = await vault.encrypt(opened.key, label);
         const envelope = vault.seal(newKey(opened), id, label.contents);
-        entries.push({ id, urgent: label.contents.urgent, receipt: 'phone', ...envelope });
+        entries.push({ id, urgent: label.contents.urgent, first: label.first, receipt: 'phone', ...envelope });
       }
       await store.putEntries(entries, opened.id, notes);
       for (const name of drafts) opened.drafts.delete(name);

@@ -47,7 +47,8 @@ function makeSender() {
     for (;;) {
       const waiting = (await store.entries()).filter((entry) => entry.sealed);
       const untried = waiting.filter((entry) => !tried.has(entry.sealed));
-      const next = untried.find((entry) => entry.urgent) ?? untried[0];
+      // A consent goes first, since the county would hold its resident's other entries.
+      const next = untried.find((entry) => entry.first) ?? untried.find((entry) => entry.urgent) ?? untried[0];
       if (!next) return waiting.length === 0;
       tried.add(next.sealed); // a withdrawal has its entry's ID
       await post(next);

@@ -7,7 +7,8 @@
  * @typedef {{id: string, salt: Uint8Array<ArrayBuffer>, iterations: number, box: Box}} Round
  * @typedef {'phone' | 'filed' | 'held' | 'withdrawn' | 'toVoid' | 'decided' | 'unreadable'} Receipt
  * @typedef {{
- *   order?: number, id: string, urgent: boolean, withdrawn?: boolean, receipt: Receipt, key?: string, sealed?: string, held?: string,
+ *   order?: number, id: string, urgent: boolean, first?: boolean, withdrawn?: boolean, receipt: Receipt,
+ *   key?: string, sealed?: string, held?: string,
  * }} Entry
  * @typedef {Record<string, Box | null>} Notes by name; null deletes one
  * @typedef {{round: IDBObjectStore, notes: IDBObjectStore, entries: IDBObjectStore}} Stores
