@@ -141,6 +141,12 @@ func (r *Report) alerts() []Alert {
 	return r.Alerts
 }
 
+// onlyAttached reports a version with a PDF, and with no conclusion or value that could have raised an alarm.
+func (r *Report) onlyAttached() bool {
+	counted := tally(results(&r.Content, r.Panels, r.Patient))
+	return len(r.Attachments()) > 0 && r.Conclusion == "" && counted.Normal+counted.Abnormal == 0
+}
+
 // pending is the level at which a version still waits for a doctor, or 0.
 func pending(rd protocol.Reader, id care.ID, r *Report) (AlertLevel, error) {
 	level := highest(r.Alerts)
@@ -228,6 +234,10 @@ func alert(d *care.Deed, id care.ID, r *Report, since time.Time) error {
 		Path: "/report/staff/" + string(id), Opened: since, State: "open",
 	}
 	switch {
+	case level == AlertUnassessed && r.onlyAttached():
+		t.Words = "有一份报告的结果只在附件里，系统未读取，不能排除危急值，请今天查看"
+		y, m, day := since.In(care.Zone).Date()
+		t.Due = time.Date(y, m, day+1, 0, 0, 0, 0, care.Zone)
 	case level == AlertUnassessed:
 		t.Words = "有一份报告含系统未评估的内容，请查看"
 	case level == AlertSerious:

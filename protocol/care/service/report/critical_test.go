@@ -2,7 +2,9 @@ package report
 
 import (
 	"bytes"
+	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -205,5 +207,23 @@ func TestAUnitIsWrittenForPeople(t *testing.T) {
 	}
 	if got := paperUnit("10*9/L"); got != "×10^9/L" {
 		t.Errorf("on paper: %q", got)
+	}
+}
+
+func TestAReportThatIsOnlyAPDFIsDueTheSameDay(t *testing.T) {
+	s := newScene(t)
+	pdf := Item{Code: "pdf", Name: "报告单", Value: AttachedPDF}
+	for number, items := range map[string][]Item{"alone": {pdf}, "beside-values": {pdf, potassium("4.0", Normal)}} {
+		in := s.blood(number, 1, Final, "d77", items...)
+		in.Panels = []Panel{{
+			Key: "chemistry", Title: in.Title, Status: Final, Reviewer: "d77", Issued: in.Issued, Items: len(items),
+			Attachments: []Attachment{NewAttachment(pdf, []byte("%PDF-1.4 %%EOF"))},
+		}}
+		got := task(s.station, reviewTask(s.receive(in), 1))
+		y, m, d := s.Now().In(care.Zone).Date()
+		dueToday := got.Due.Equal(time.Date(y, m, d+1, 0, 0, 0, 0, care.Zone))
+		if alone := len(items) == 1; got.State != "open" || dueToday != alone || strings.Contains(got.Words, "附件") != alone {
+			t.Errorf("%s: %+v", number, got)
+		}
 	}
 }
