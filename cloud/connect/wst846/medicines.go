@@ -72,6 +72,9 @@ func medicineSegments(section *markup.Element) (out []hl7.Segment) {
 		orders := administrations(entry, false)
 		for _, o := range orders {
 			o.section, o.entry, o.all, o.seen = section, entry, orders, map[string]bool{}
+			if len(remarks) == 0 && o.singleDose() {
+				continue
+			}
 			out = append(out, o.segments(remarks)...)
 		}
 	}
@@ -103,9 +106,31 @@ func administrations(e *markup.Element, stopped bool) (out []administration) {
 	return out
 }
 
-func (a *administration) segments(remarks []string) []hl7.Segment {
+func (a *administration) name() string {
 	drug := cmp.Or(a.Find("manufacturedMaterial"), a.Find("manufacturedLabeledDrug"))
-	name := cmp.Or(nameIn(a.section, drug, "code"), nameIn(a.section, a.Element, "text"))
+	return cmp.Or(nameIn(a.section, drug, "code"), nameIn(a.section, a.Element, "text"))
+}
+
+// singleDose reports a dose that was given at one point in time, with nothing that could say that more follow.
+// The mood EVN is not enough, since WS/T 500 also uses it for orders.
+func (a administration) singleDose() bool {
+	given := a.Attr("moodCode") == "EVN" && strings.EqualFold(a.At("statusCode").Attr("code"), "completed")
+	point := a.At("effectiveTime")
+	if !given || a.stopped || point.Attr("value") == "" || len(point.Children()) > 0 {
+		return false
+	}
+	for _, part := range []string{"rateQuantity", "text", "precondition", "period", "low"} {
+		if a.Find(part) != nil {
+			return false
+		}
+	}
+	a.seen = map[string]bool{}
+	onlyTimeUnread := len(a.unread("section", a.entry)) == 1
+	return onlyTimeUnread && len(a.narrative(a.name())) == 0
+}
+
+func (a *administration) segments(remarks []string) []hl7.Segment {
+	name := a.name()
 	dose, rate, route := a.At("doseQuantity"), a.At("rateQuantity"), a.At("routeCode")
 	words := []string{cmp.Or(displayOf(route), route.Attr("code")), rate.Attr("value") + rate.Attr("unit")}
 	var start, period *markup.Element

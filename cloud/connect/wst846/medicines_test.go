@@ -83,3 +83,32 @@ func TestAddingToAnEntryNeverLosesAWarningOrKeepsADose(t *testing.T) {
 		}
 	}
 }
+
+func TestASingleAdministrationIsNotInUse(t *testing.T) {
+	const given = `<section><code code="10183-2"/><text></text><entry><substanceAdministration moodCode="EVN">
+		<statusCode code="completed"/><effectiveTime value="20200101"/><doseQuantity value="10" unit="mg"/>
+		<consumable><manufacturedProduct><manufacturedMaterial><name>甲氨蝶呤</name></manufacturedMaterial>
+		</manufacturedProduct></consumable></substanceAdministration></entry></section>
+		<section><text>好转出院</text></section>`
+	f := setUp(t)
+	f.receive("成功", f.discharge(given))
+	if got := f.reported(); got != "" {
+		t.Errorf("a single dose gives %q", got)
+	}
+	const dose = "<doseQuantity"
+	for _, replace := range [][2]string{
+		{"EVN", "INT"},
+		{"completed", "active"},
+		{`<effectiveTime value="20200101"/>`, ""},
+		{dose, `<effectiveTime operator="A"><period value="1" unit="wk"/></effectiveTime>` + dose},
+		{dose, `<rateQuantity value="1" unit="次/周"/>` + dose},
+		{dose, `<text>每周一次</text>` + dose},
+		{dose, `<entryRelationship><act><text>每周一次</text></act></entryRelationship>` + dose},
+		{"<text></text>", "<text>每周一次</text>"},
+	} {
+		f.receive("成功", f.discharge(strings.Replace(given, replace[0], replace[1], 1)))
+		if got := f.reported(); got != withoutDose {
+			t.Errorf("%q gives %q", replace, got)
+		}
+	}
+}
