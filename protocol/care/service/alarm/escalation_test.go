@@ -163,3 +163,21 @@ func TestBadSettingsAreRefused(t *testing.T) {
 		f.county.Refused(code, supervisor, "alarm.set-contact", contact)
 	}
 }
+
+func TestAParkedMessageDoesNotEndTheRounds(t *testing.T) {
+	f := newFixture(t)
+	f.withoutPhone(doctor.ID)
+	f.say(f.station, anna, fit)
+	f.wait(2)
+	phones := []string{dutyCell}
+	for round := range 4 {
+		for _, n := range f.messaged(phones...) {
+			f.county.Seed(protocol.Ref{Kind: care.KindDelivery, ID: care.ID(n.Reason)}, "", care.Delivery{
+				To: "sms", About: care.NoticeRef(n.About, n.Reason), State: care.DeliveryParked, At: f.Now(),
+			})
+		}
+		f.wait(min(round, 1) * 10)
+		phones = append(phones, dutyCell)
+	}
+	f.messaged(phones...)
+}
