@@ -409,3 +409,26 @@ func TestScanFillsItsLimitBehindWithdrawnRecords(t *testing.T) {
 }
 
 func init() { caretest.DeclareSiteReach("probe.latest") }
+
+func TestACopiedDenialEndsWithItsNote(t *testing.T) {
+	c := newClinic(t)
+	write := func(past string) protocol.Ref {
+		c.Advance(time.Minute)
+		text := words("感冒", "无")
+		text.Past = past
+		return c.station.Do(doctor, "record.write", record.Written{Person: "p1", Words: text}).About
+	}
+	write("否认肝炎")
+	in := wrong(write("否认肝炎；否认高血压"))
+	later := write("否认肝炎；否认高血压；痛风")
+	c.station.Do(doctor, correction.Withdraw, in)
+	shows(t, c.page(c.station, doctor, "record.note", form{"note": later.ID}, nil), "既往史可能抄自")
+	for _, f := range caretest.Show[record.FormPage](c.station, doctor, "record.form", form{"person": "p1"}).Fields {
+		if f.Name == "past" {
+			shows(t, f.Value, "否认肝炎", "痛风", "!高血压")
+		}
+	}
+	shows(t, c.chart(c.station, "p1"), "!请核实是不是")
+	anew := write("否认高血压")
+	shows(t, c.page(c.station, doctor, "record.note", form{"note": anew.ID}, nil), "否认高血压", "!可能抄自")
+}

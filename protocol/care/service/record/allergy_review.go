@@ -181,7 +181,7 @@ func (v *AllergyReview) write(d *care.Deed) error {
 	}
 	t.Reason, t.About, t.Path = "allergy-review", allergyReviewRef(v.Note), allergyReviewPath+string(v.Note)
 	t.Words = "一份已作废的病历记有过敏史，请核实是不是这位居民的"
-	if len(v.Past) > 0 {
+	if len(wordsExcept(v.Past, AllergyRemove)) > 0 {
 		t.Words = "一份已作废的病历记有既往史或过敏史，请核实是不是这位居民的"
 	}
 	if v.ofCorrection() {

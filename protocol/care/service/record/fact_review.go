@@ -101,8 +101,7 @@ func (w *withdrawal) allergens(r protocol.Reader, keep func(*protocol.Record) bo
 // compare lists, undecided, the allergies and past illnesses that the person has with the records and lacks without.
 func (w *withdrawal) compare(r protocol.Reader) (AllergyReview, error) {
 	v := AllergyReview{Person: w.person, Note: w.Record.Ref.ID, At: w.at}
-	with := func(rec *protocol.Record) bool { return w.includes(rec) || w.independent(rec) }
-	before, err := w.allergens(r, with)
+	before, err := w.allergens(r, w.includedOrIndependent)
 	if err != nil {
 		return v, err
 	}
@@ -114,15 +113,47 @@ func (w *withdrawal) compare(r protocol.Reader) (AllergyReview, error) {
 	if w.note == nil {
 		return v, nil // only notes have a past history
 	}
-	if before, err = pastStatements(care.Filtered(r, with), w.person); err != nil {
+	past, err := w.introducedPast(r)
+	if err != nil {
 		return v, err
 	}
-	if after, err = pastStatements(care.Filtered(r, w.independent), w.person); err != nil {
-		return v, err
-	}
-	v.Past = undecided(slices.DeleteFunc(before, func(s string) bool { return slices.Contains(after, s) || !prose.StatesIllness(s) }))
+	v.Past = undecided(slices.DeleteFunc(past, func(s string) bool { return !prose.StatesIllness(s) }))
 	v.Protected = len(v.Past) > 0 && care.Locked(w.note)
 	return v, nil
+}
+
+func (w *withdrawal) includedOrIndependent(rec *protocol.Record) bool {
+	return w.includes(rec) || w.independent(rec)
+}
+
+// introducedPast lists the clauses of the past history that the person has with the records and lacks without.
+func (w *withdrawal) introducedPast(r protocol.Reader) ([]string, error) {
+	before, err := pastStatements(care.Filtered(r, w.includedOrIndependent), w.person)
+	if err != nil {
+		return nil, err
+	}
+	after, err := pastStatements(care.Filtered(r, w.independent), w.person)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(before, func(s string) bool { return slices.Contains(after, s) }), nil
+}
+
+// removeDenials takes the note's denials of illness out of the later notes that copied them. That needs no question,
+// since it leaves the history unknown and silences no alert.
+func (w *withdrawal) removeDenials(d *care.Deed, v *AllergyReview) error {
+	if w.note == nil {
+		return nil
+	}
+	past, err := w.introducedPast(d)
+	if err != nil {
+		return err
+	}
+	for _, words := range slices.DeleteFunc(past, prose.StatesIllness) {
+		v.Past = append(v.Past, ReviewedAllergy{Words: words, Decision: AllergyRemove, By: d.Actor.ID, At: d.Now()})
+		v.Protected = care.Locked(w.note)
+	}
+	return nil
 }
 
 func undecided(all []string) (out []ReviewedAllergy) {
@@ -203,6 +234,9 @@ func saveFactReview(d *care.Deed, roster []care.Service, of *care.Retracting) er
 		return err
 	}
 	if err := w.refile(d, &v); err != nil {
+		return err
+	}
+	if err := w.removeDenials(d, &v); err != nil {
 		return err
 	}
 	if w.note == nil && len(v.Items) == 0 {
