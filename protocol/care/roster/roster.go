@@ -69,7 +69,7 @@ func independent() []care.Service {
 		record.WithVisit[exam.VisitVitals](prescription.Prescribe),
 		visits(),
 		medicine.Service(),
-		taking.WithChecks(medicine.JudgeInUse, prescription.AcceptedAlerts),
+		taking.WithChecks(prescription.WithHerbs(medicine.JudgeInUse), prescription.AcceptedAlerts),
 		notifiable.Service(),
 		report.Service(),
 		recheck.Service(),

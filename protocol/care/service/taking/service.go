@@ -16,7 +16,7 @@ import (
 //go:embed screens words
 var screens embed.FS
 
-// WithChecks takes medicine.JudgeInUse and prescription.AcceptedAlerts.
+// WithChecks takes medicine.JudgeInUse, within prescription.WithHerbs, and prescription.AcceptedAlerts.
 func WithChecks(
 	judge func(protocol.Reader, chart.Course, []*summary.Statement) ([]chart.Finding, error),
 	approval func(protocol.Reader, care.ID, *chart.Finding) (protocol.HLC, bool, error),
