@@ -100,6 +100,7 @@ type Course struct {
 	Facts PatientFacts // the chart; Pregnant, Nursing and WeightKg already include it
 
 	Preparations []Preparation // one for each of Lines; without them, each line is given alone and as it comes
+	Infusions    []Dosage      // the intravenous lines of the patient's other prescriptions, waiting or running
 }
 
 // Preparation is how a line is made up and given.

@@ -111,6 +111,9 @@ func propose(d *care.Deed, in *Entry, note string) error {
 	}
 	now.Withdrawn = nil // who enters it again means it to be used again; the reviewer sees that it was not
 	draft := Draft{Medicine: in.medicine(now), Edit: before.Edit + 1, State: waiting, Why: note, By: d.Actor.ID, At: d.Now()}
+	if routes := draft.Medicine.Routes; !slices.Equal(routes, now.Routes) {
+		draft.Medicine.Routes = starter.ExternalRoutes(draft.Medicine.Generic, routes)
+	}
 	if now.Version > 0 && looseWithoutReason(&draft.Medicine) {
 		draft.Why = cmp.Or(note, keptStrictWords)
 	}
@@ -118,6 +121,9 @@ func propose(d *care.Deed, in *Entry, note string) error {
 		return err
 	}
 	if err := sameProduct(&now, &draft.Medicine); err != nil {
+		return err
+	}
+	if err := needNewReason(&now, &draft.Medicine); err != nil {
 		return err
 	}
 	_, err = care.Write(d, protocol.Draft{Ref: draftRef(in.id())}, &draft)

@@ -142,6 +142,26 @@ func (h *hearing) readProblems() {
 	}
 }
 
+// sign is a disease that is also read in the text of recent notes.
+type sign struct {
+	disease string
+	days    int
+}
+
+// readSigns adds to what readProblems found. A note that is being typed has no time.
+func (h *hearing) readSigns() {
+	for _, s := range h.signs {
+		asserts := func(m clinical.DiseaseMention) bool { return m.Code == s.disease && !m.Past }
+		for _, n := range h.Facts.Narratives {
+			_, found := h.diseases[s.disease]
+			old := !n.Source.At.IsZero() && n.Source.At.Before(h.now.AddDate(0, 0, -s.days))
+			if !found && !old && slices.ContainsFunc(prose.Diseases("", n.Text), asserts) {
+				h.diseases[s.disease] = n.Source
+			}
+		}
+	}
+}
+
 func (h *hearing) diagnosed(t *term) (source care.FactSource, found bool) {
 	if t.kind == "disease" {
 		source, found = h.diseases[t.value]

@@ -17,7 +17,7 @@ func JudgeInUse(r protocol.Reader, c chart.Course, orders []*patient.Statement) 
 	if err != nil {
 		return nil, err
 	}
-	c.Facts.Narratives = nil // they are slow to read, and raise no serious finding
+	c.Facts.Narratives = nil // they are slow to read, and count only when a doctor prescribes
 	h := hearing{aid: a.compiled, Course: c, now: r.Now().In(care.Zone), established: c.Facts.Established}
 	h.months, h.days = ageAt(c.Birth, h.now)
 	for i, o := range orders {

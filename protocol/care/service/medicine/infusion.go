@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care/chart"
 )
 
@@ -151,8 +152,28 @@ func (h *hearing) amountInBag(d *drug, unit string) float64 {
 	return amount
 }
 
-// dayVolume is the millilitres of this prescription's fluids in a day, without the ampoules that are added to them.
-func (h *hearing) dayVolume() (ml float64) {
+// addOtherFluids adds up what the patient's other prescriptions infuse in a day.
+func (h *hearing) addOtherFluids(r protocol.Reader) error {
+	for _, line := range h.Infusions {
+		m, found, err := chart.FindMedicine(r, line.Medicine)
+		if err != nil {
+			return err
+		}
+		if !found {
+			continue
+		}
+		d := h.drug(&m, line.Medicine, -1)
+		d.dosage = line
+		if h.isCarrier(&d) {
+			h.otherFluids += d.doseIn("ml") * dosesADay(line.Often)
+		}
+	}
+	return nil
+}
+
+// dayVolume is the millilitres of the patient's fluids in a day, without the ampoules that are added to them.
+func (h *hearing) dayVolume() float64 {
+	ml := h.otherFluids
 	for i := range h.drugs {
 		if d := &h.drugs[i]; d.bag != nil && h.isCarrier(d) {
 			ml += d.doseIn("ml") * dosesADay(d.dosage.Often)

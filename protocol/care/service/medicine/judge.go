@@ -89,6 +89,8 @@ type hearing struct {
 	unprescribed bool           // a resident asks about the lines
 	drugs        []drug         // the lines first
 	found        []chart.Finding
+
+	otherFluids float64 // ml a day, of Course.Infusions
 }
 
 // ageAt returns completed months and days, or -1 for both.
@@ -137,7 +139,11 @@ func check(r protocol.Reader, a *aid, c chart.Course) ([]chart.Finding, error) {
 	if err := h.allergies(r); err != nil {
 		return nil, err
 	}
+	if err := h.addOtherFluids(r); err != nil {
+		return nil, err
+	}
 	h.readProblems()
+	h.readSigns()
 	h.fillBags()
 	h.applyRules()
 	for i := range h.drugs {

@@ -23,11 +23,34 @@ func applySubstance(m *chart.Medicine) error {
 	return nil
 }
 
-// looserThanSubstance lists what the substance demands and the entry lacks, with or without a reason.
-func looserThanSubstance(m *chart.Medicine) (out []screen.SummaryRow) {
+// needNewReason refuses a correction that loosens more than the entry in use, under that entry's reason.
+func needNewReason(now, next *chart.Medicine) error {
+	if next.Loosened == "" || next.Loosened != now.Loosened {
+		return nil
+	}
+	was, strict := now.Controlled(), strictest(next)
+	wasMost, _ := was.Most.Float()
+	most, _ := next.Most.Float()
+	dropsSkinTest := strict.SkinTest && !next.SkinTest && was.SkinTest
+	lowersClass := next.Special != strict.Special && next.Special != was.Special
+	raisesMost := next.Most != strict.Most && most > wasMost
+	changesHandling := next.Handling != strict.Handling && next.Handling != was.Handling
+	if dropsSkinTest || lowersClass || raisesMost || changesHandling {
+		return protocol.Refuse("reason-outdated", "这次更正又放宽了要求，请在放宽理由里补写原因").OnField("loosened")
+	}
+	return nil
+}
+
+// strictest is the entry as it would apply without a reason.
+func strictest(m *chart.Medicine) chart.Medicine {
 	strict := *m
 	strict.Loosened = ""
-	strict = strict.Controlled()
+	return strict.Controlled()
+}
+
+// looserThanSubstance lists what the substance demands and the entry lacks, with or without a reason.
+func looserThanSubstance(m *chart.Medicine) (out []screen.SummaryRow) {
+	strict := strictest(m)
 	add := func(differs bool, key, value string) {
 		if differs {
 			out = append(out, screen.SummaryRow{Key: key, Value: value})

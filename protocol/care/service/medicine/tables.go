@@ -26,6 +26,7 @@ type reference struct {
 	phrases  []phrase
 	sources  map[string]string
 	kidney   []kidneyStage
+	signs    []sign
 	bans     []ban
 	builtin  []Rule
 
@@ -120,6 +121,13 @@ func (ref *reference) definition(f []string) (err error) {
 		for _, words := range strings.Fields(f[2]) {
 			ref.phrases = append(ref.phrases, phrase{term: f[1], words: words})
 		}
+	case len(f) == 3 && f[0] == "sign":
+		s := sign{disease: f[1]}
+		if _, known := clinical.FindDisease(f[1]); !known {
+			return fmt.Errorf("no disease is %q", f[1])
+		}
+		s.days, err = strconv.Atoi(f[2])
+		ref.signs = append(ref.signs, s)
 	case len(f) == 4 && f[0] == "kidney":
 		stage := kidneyStage{disease: f[1], staged: f[3] == "staged"}
 		if _, known := clinical.FindDisease(f[1]); !known {

@@ -2,6 +2,7 @@ package prescription_test
 
 import (
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care/chart"
@@ -70,4 +71,53 @@ func TestPotassiumIsNotHandedOutWithoutItsFluid(t *testing.T) {
 	alone.Packs[1], alone.Why, alone.Shown = "0", "患者自带液体", 0
 	v.V01.Refused("group-split", Doctor, counter.ActCheckout, alone)
 	v.V01.Do(Doctor, counter.ActCheckout, v.Proposed(note))
+}
+
+func TestADoseThatTheChecksNowRefuseNeedsAReason(t *testing.T) {
+	v := TreatmentRoom(t)
+	stockAmpoule(v, "维生素C注射液")
+	id := v.Prescribe(v.Note(), ampouleLine())
+	v.V01.Do(Doctor, "people.sign", SignInput{ID: id, As: AsPrescriber})
+	v.V01.Do(Doctor, counter.ActCheckout, v.Proposed(v.CaseOf(v.ApproveAndChoose(id)).Note))
+	stockAmpoule(v, "盐酸吗啡注射液")
+	dose := DoseEntry{Prescription: id, Medicine: "ampoule", Number: 1, Outcome: rx.DoseGiven, Remark: "左手"}
+	v.V01.Refused("alert-new", Doctor, "prescription.administer", dose)
+	dose.Verified = "补记此前的给药"
+	v.V01.Do(Doctor, "prescription.administer", dose)
+}
+
+// Each prescription has 2,000 ml a day, and an adult's limit is 3,000.
+func TestADaysVolumeCountsThePatientsOtherPrescriptions(t *testing.T) {
+	for state, want := range map[string]bool{"draft": false, "signed": true, "running": true, "returned": false, "over": false} {
+		t.Run(state, func(t *testing.T) {
+			v := TreatmentRoom(t)
+			v.County.Seed(chart.MedicineRef("bag"), "", &chart.Medicine{
+				Generic: "氯化钠注射液", Strength: "1000ml", Form: rx.InfusionBag, Unit: "ml", Piece: "袋", Each: "1000", Pack: 1,
+				Fen: 350, Often: "bid", Ingredients: []string{"氯化钠"}, Routes: []string{rx.Intravenous},
+			})
+			v.Settle()
+			bag := Drip("bag", 1, 40)
+			bag.Dose = "1000"
+			note := v.Note()
+			first := v.Prescribe(note, bag)
+			if state != "draft" {
+				v.V01.Do(Doctor, "people.sign", SignInput{ID: first, As: AsPrescriber})
+			}
+			if state != "draft" && state != "signed" {
+				v.ApproveAndChoose(first)
+				checkout := v.Proposed(note)
+				sale := v.V01.Do(Doctor, counter.ActCheckout, checkout).About.ID
+				if state == "returned" {
+					v.GiveBack(sale, []string{checkout.Packs[0]}, nil)
+				}
+			}
+			v.Advance(map[string]time.Duration{"running": Day, "over": 2 * Day}[state])
+			second := SignInput{ID: v.Prescribe(v.Note(), bag), As: AsPrescriber}
+			if want {
+				v.V01.Refused("reason-missing", Doctor, "people.sign", second)
+			} else {
+				v.V01.Do(Doctor, "people.sign", second)
+			}
+		})
+	}
 }

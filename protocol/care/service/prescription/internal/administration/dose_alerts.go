@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
@@ -30,7 +31,9 @@ func DoseAlerts(r protocol.Reader, k *safety.Checker, c *rx.Case, g *Regimen) ([
 	}
 	for _, f := range found {
 		ofGroup := slices.ContainsFunc(f.Lines, func(i int) bool { return g.Has(c.Lines[i].Medicine) })
-		if !ofGroup || !safety.NeedsVerifying(c, f) {
+		// A refusal only asks for a reason here, since a dose that was already given must be recorded.
+		needsReason := f.Grade == chart.GradeBlocked || safety.NeedsVerifying(c, f)
+		if !ofGroup || !needsReason {
 			continue
 		}
 		s, err := safety.AlertOf(r, c, &f, true)

@@ -117,6 +117,10 @@ func (k *Checker) check(r protocol.Reader, c *rx.Case, course chart.Course, othe
 			}
 		}
 	}
+	course.Infusions, err = otherInfusions(r, c, others[:waiting])
+	if err != nil {
+		return nil, err
+	}
 	found, err := k.Judge(r, course)
 	if err != nil {
 		return nil, err
