@@ -40,6 +40,8 @@ var mayGrow = map[string]int{
 	"desk doctor /prescription/injections":    2, // a prescription can await its skin test for three days
 	"desk nurse /prescription/injections":     2,
 	"desk nurse /":                            2,
+	"desk doctor /":                           3, // a prescription whose medicine was stopped can be collected for three days
+	"portal doctor /":                         3,
 	"desk cashier /":                          7, // it lists the further days of a course for a week
 	"desk pharmacist /":                       7,
 	"portal scheduler /appointment/schedules": 3, // it shows the present week, and the last day is a Thursday

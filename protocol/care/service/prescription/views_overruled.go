@@ -25,6 +25,14 @@ func overruledRows(l *care.Look) (out []care.Task, _ error) {
 			if expired := !l.Now().Before(reviews[i].Value.Until); expired {
 				continue
 			}
+			// Most have been handed out, which the right tells without reading the prescription.
+			right, _, err := rx.RightOf(l, reviews[i].Value.Code)
+			if err := forms.UnlessRefusal(err); err != nil {
+				return nil, err
+			}
+			if right.Used == "yes" && !right.Twice {
+				continue
+			}
 			c, overruled, err := readOverruled(l, reviews[i].Ref.ID)
 			if err := forms.UnlessRefusal(err); err != nil {
 				return nil, err
