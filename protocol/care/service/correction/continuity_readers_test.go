@@ -111,6 +111,9 @@ func (s *story) review() string {
 		s.must(err)
 	}
 	s.Settle()
+	if err != nil { // an unsigned prescription gives the pharmacist no care relationship
+		s.county.StateReason(pharmacist, "p1")
+	}
 	return s.body(s.county, pharmacist, "prescription.sheet", form{"prescription": rx.ID}, "Rows", "Said")
 }
 
