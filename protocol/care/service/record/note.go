@@ -110,7 +110,11 @@ func kinds() []care.Kind {
 	}, {
 		Record: Note{},
 		KindSpec: protocol.KindSpec{Kind: Kind, Class: protocol.ClassHealth, Retention: protocol.RetainClinical,
-			Indexes: []protocol.Index{{Name: "person", Fields: []string{"person"}, Time: "at"}, {Name: "all", Time: "at"}}},
+			Indexes: []protocol.Index{
+				{Name: "person", Fields: []string{"person"}, Time: "at"},
+				{Name: "by", Fields: []string{"by"}, Time: "at"},
+				{Name: "all", Time: "at"},
+			}},
 		Merge:   mergeNotes,
 		Decider: care.Doctor,
 		Signs:   []care.Signing{{As: "author", Title: "病历签名", Roles: care.Clinicians, Lines: lines}},

@@ -9,9 +9,9 @@ import (
 	"xiangyi/protocol/care/internal/projection"
 )
 
-// Notes have no index by author, so only a departure of the last month is followed, and a week of notes before it.
+// Each note costs a look for its signature, so only a departure of the last month is followed, and a quarter of notes before it.
 const (
-	unsignedPeriod  = 7 * 24 * time.Hour
+	unsignedPeriod  = 90 * 24 * time.Hour
 	departurePeriod = 30 * 24 * time.Hour
 	notesAtOnce     = 1000
 )
@@ -48,7 +48,13 @@ func recentNotes(r protocol.Reader, e care.Ending) (ids []care.ID, err error) {
 	if r.Now().Sub(e.At) > departurePeriod {
 		return nil, nil
 	}
-	q := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: e.At.Add(-unsignedPeriod)}
+	all := protocol.Query{Kind: chart.KindVisitNote, Index: "all", From: e.At.Add(-unsignedPeriod)}
+	own := all
+	own.Index, own.Match = "by", []string{string(e.Subject)}
+	q, err := care.IndexedOr(r, own, all)
+	if err != nil {
+		return nil, err
+	}
 	for after := ""; ; {
 		found, next, err := care.List[projection.NoteHeader](r, q, notesAtOnce, after)
 		for i := range found {
