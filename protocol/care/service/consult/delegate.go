@@ -40,6 +40,24 @@ func (c *Case) privateFrom(r protocol.Reader, who care.Actor) (bool, error) {
 	return !opened, err
 }
 
+// privateFile reports whether an entry has a photo or voice message that who must not get as a delegate. Files cannot be
+// screened, so a delegate gets only their own, and the doctor's voice messages, which are the answer to their request.
+func (e *Entry) privateFile(r protocol.Reader, who care.Actor) (bool, error) {
+	doctorsAnswer := e.Voice && e.Role == care.CountyDoctor
+	if e.Media == "" || doctorsAnswer {
+		return false, nil
+	}
+	delegate, err := care.IsDelegate(r, who)
+	if err != nil {
+		return false, err
+	}
+	if !delegate {
+		return false, nil
+	}
+	own, err := care.SamePerson(r, e.By, who.ID)
+	return !own, err
+}
+
 func withoutPrivate(r protocol.Reader, cases []*Case) (out []*Case, err error) {
 	var who care.Actor
 	switch r := r.(type) {

@@ -205,3 +205,33 @@ func TestAnEmergencyEndingIsTextedToWhoeverAsked(t *testing.T) {
 		}
 	}
 }
+
+func TestDelegateGetsOnlyTheirOwnFilesAndTheDoctorsVoice(t *testing.T) {
+	f := setUp(t)
+	son := f.son(care.ErrandConsult, care.ErrandResults)
+	id := f.accept(f.pay(f.do(f.county, son, "consult.ask", request(form{"photo": photo}))))
+	for _, who := range []care.Actor{patient, doctor} {
+		f.do(f.county, who, "consult.send", form{"case": id, "photo": photo, "voice": voice})
+	}
+	var shown []care.ID
+	for _, e := range f.page(f.county, son, id).Items {
+		if e.Media == "" {
+			continue
+		}
+		in := form{"entry": e.ID}
+		caretest.Show[care.Blob](f.county, patient, "consult.file", in)
+		if e.By == son.ID || e.By == doctor.ID && e.Voice {
+			caretest.Show[care.Blob](f.county, son, "consult.file", in)
+			shown = append(shown, e.ID)
+			continue
+		}
+		f.county.ShowRefused("patient-only", son, "consult.file", in)
+		if e.Absent == "" {
+			t.Errorf("his page embeds %+v", e.Entry)
+		}
+	}
+	f.do(f.county, son, "consult.read", form{"case": id, "entries": shown})
+	if mine := f.shown(son, "consult.mine", nil); len(shown) != 2 || !strings.Contains(mine, `"Unread":0`) {
+		t.Errorf("he gets %d files, and lists %s", len(shown), mine)
+	}
+}

@@ -3,6 +3,7 @@ package consult_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -35,4 +36,61 @@ func TestUndoneMergeHidesTheOtherPersonsAttachments(t *testing.T) {
 		}
 	}
 	f.county.Refused("report-changed", doctor, "consult.explain", form{"case": report, "text": "一个月后复查"})
+}
+
+func TestSeparationAsksDoctorsToReviewCasesOfTheLink(t *testing.T) {
+	f := setUp(t)
+	ben := f.register("ben", "1960-01-01")
+	link := func(on bool) {
+		f.Advance(time.Minute)
+		f.county.Seed(care.SameRef(patient.ID), ben.ID, &care.Same{Person: ben.ID, Other: patient.ID, On: on, At: f.Now()})
+		f.Settle()
+	}
+	before := f.active()
+	f.do(f.county, doctor, "consult.close", conclusion(before))
+	f.labReport(1, "lab1")
+	link(true)
+	during := f.active()
+	report := f.accept(f.do(f.county, ben, "consult.interpret", request(form{"person": ben.ID, "reports": []string{"r1"}})))
+	f.do(f.county, doctor, "consult.send", form{"case": report, "text": "血红蛋白偏低"})
+	f.do(f.county, doctor, "consult.explain", form{"case": report, "text": "血红蛋白 108，轻度贫血"})
+	f.applySignature(doctor, protocol.Ref{Kind: consult.KindInterpretation, ID: report})
+	if !strings.Contains(f.shown(ben, "consult.case", form{"case": report}), "轻度贫血") {
+		t.Fatal("he does not get the interpretation during the link")
+	}
+	link(false)
+	for id, want := range map[care.ID]bool{before: false, during: true, report: true} {
+		if got := f.page(f.county, doctor, id).ToReview; got != want {
+			t.Errorf("case %s is to be reviewed: %t", id, got)
+		}
+	}
+	if shown := f.shown(ben, "consult.case", form{"case": report, "all": true}); strings.Contains(shown, "血红蛋白") {
+		t.Errorf("he reads about her report: %s", shown)
+	}
+	if !f.page(f.county, ben, report).Outdated {
+		t.Error("he is not warned")
+	}
+	f.do(f.county, doctor, "consult.reviewed", form{"case": report})
+	if n := f.openTasks(f.county, report); n != 0 {
+		t.Errorf("%d tasks stay open", n)
+	}
+}
+
+func TestEachWithdrawnDocumentAsksForAReviewOfItsRenewal(t *testing.T) {
+	r := newRenewal(t, renewalAccepted)
+	second := r.hospitalSends("2", consult.HospitalDocument{Person: patient.ID, Diagnosis: "Diabetes"})
+	r.do(r.county, patient, "consult.add-evidence", form{"case": r.id, "documents": []care.ID{"consult-document/" + second}})
+	r.advance(renewalSigned)
+	withdraw := func(number string, want bool) {
+		t.Helper()
+		r.hospitalSends(number, consult.HospitalDocument{Person: patient.ID, Withdrawn: true})
+		if got := r.page(r.county, doctor, r.id).ToReview; got != want {
+			t.Fatalf("after the withdrawal of %s, the case is to be reviewed: %t", number, got)
+		}
+	}
+	withdraw("unrelated", false)
+	for _, number := range []string{"1", "2"} {
+		withdraw(number, true)
+		r.do(r.county, doctor, "consult.reviewed", form{"case": r.id})
+	}
 }

@@ -23,6 +23,7 @@ var (
 	villageDoctor = caretest.Staff("vd1", care.Doctor)
 	supervisor    = caretest.Staff("q1", care.Supervisor)
 	photo         = care.Blob{Ref: strings.Repeat("ab", 32), Type: "image/jpeg", Size: 1000}
+	voice         = care.Blob{Ref: strings.Repeat("cd", 32), Type: "audio/webm", Size: 1000}
 )
 
 const questionFee care.Fen = 800

@@ -28,6 +28,13 @@ func (c *Case) needOpeningOfMedia(r protocol.Reader, who care.Actor) error {
 
 // file gives an entry's photo or voice message, and whether the county has its bytes.
 func (c *Case) file(r protocol.Reader, who care.Actor, chart Chart, e *Entry) (_ care.Blob, held bool, _ error) {
+	private, err := e.privateFile(r, who)
+	if err != nil {
+		return care.Blob{}, false, err
+	}
+	if private {
+		return care.Blob{}, false, protocol.Refuse("patient-only", "这份照片或录音只有本人能看")
+	}
 	if e.Label != labelConsentPaper { // the minutes show it to every participant
 		if err := c.needOpeningOfMedia(r, who); err != nil {
 			return care.Blob{}, false, err

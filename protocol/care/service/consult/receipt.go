@@ -32,11 +32,19 @@ func readAction() care.Action {
 			return err
 		}
 		unread, err := c.unread(d, d.Actor)
-		unread = slices.DeleteFunc(unread, func(id care.ID) bool { return !slices.Contains(in.Entries, id) })
-		if err != nil || len(unread) == 0 {
+		if err != nil {
 			return err
 		}
-		return c.acknowledge(d, unread)
+		var read []care.ID
+		for i := range unread {
+			if id := unread[i].Ref.ID; slices.Contains(in.Entries, id) {
+				read = append(read, id)
+			}
+		}
+		if len(read) == 0 {
+			return nil
+		}
+		return c.acknowledge(d, read)
 	})
 }
 
@@ -59,8 +67,8 @@ func (c *Case) isUnread(e *Entry, who care.Actor, receipts []*Receipt) bool {
 	return (!e.Event || advice) && e.By != who.ID && !slices.ContainsFunc(receipts, func(r *Receipt) bool { return r.By == who.ID })
 }
 
-// unread lists the messages of others that somebody has not read.
-func (c *Case) unread(r protocol.Reader, who care.Actor) (ids []care.ID, err error) {
+// unread lists the messages of others that somebody has not read, less the files that they cannot open as a delegate.
+func (c *Case) unread(r protocol.Reader, who care.Actor) (out []care.Found[Entry], _ error) {
 	entries, err := c.entries(r)
 	if err != nil {
 		return nil, err
@@ -69,12 +77,19 @@ func (c *Case) unread(r protocol.Reader, who care.Actor) (ids []care.ID, err err
 		return nil, nil
 	}
 	receipts, err := c.receipts(r)
+	if err != nil {
+		return nil, err
+	}
 	for _, e := range entries {
-		if c.isUnread(&e.Value, who, receipts[e.Ref.ID]) {
-			ids = append(ids, e.Ref.ID)
+		private, err := e.Value.privateFile(r, who)
+		if err != nil {
+			return nil, err
+		}
+		if !private && c.isUnread(&e.Value, who, receipts[e.Ref.ID]) {
+			out = append(out, e)
 		}
 	}
-	return ids, err
+	return out, nil
 }
 
 func (c *Case) acknowledge(d *care.Deed, entries []care.ID) error {

@@ -169,5 +169,8 @@ func fileDocument(d *care.Deed, source, number string, doc HospitalDocument) err
 	if _, err := care.Write(d, protocol.Draft{Ref: ref, Subject: doc.Person}, &doc); err != nil {
 		return err
 	}
+	if doc.cancelled() {
+		return flagCitingCases(d, doc.Person, ref)
+	}
 	return doc.tellStation(d, ref, &old)
 }

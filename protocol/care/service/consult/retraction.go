@@ -1,6 +1,7 @@
 package consult
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -34,34 +35,41 @@ func retractCase(d *care.Deed, w *care.Retracting) error {
 	return c.stop(d, Cancelled, "")
 }
 
-// flagCases tells the doctors who relied on a withdrawn record. A withdrawn case gets a revision, for the connectors to
-// retract its document.
+// flagCases follows a retraction. A withdrawn case gets a revision, for the connectors to retract its document.
 func flagCases(d *care.Deed, t *care.Retraction) error {
+	if t.About.Kind != KindCase {
+		return flagCitingCases(d, t.Person, t.About)
+	}
 	found, err := care.All[Case](d, protocol.Query{Kind: KindCase, Index: "person", Match: []string{string(t.Person)}})
 	if err != nil {
 		return err
 	}
 	for i := range found {
-		c := &found[i].Value
 		if found[i].Ref == t.About {
-			return c.save(d)
+			return found[i].Value.save(d)
 		}
-		if c.Accepted.IsZero() || t.About.Kind == KindCase {
+	}
+	return nil
+}
+
+// flagCitingCases tells the doctors who relied on a withdrawn record.
+func flagCitingCases(d *care.Deed, person care.ID, withdrawn protocol.Ref) error {
+	cases, err := casesOf(d, person)
+	if err != nil {
+		return err
+	}
+	for _, c := range cases {
+		if c.Accepted.IsZero() {
 			continue // nobody has read it, and the page marks the attachment
 		}
 		entries, err := c.entries(d)
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.About == t.About }) {
+		if !slices.ContainsFunc(entries, func(e care.Found[Entry]) bool { return e.Value.About == withdrawn }) {
 			continue
 		}
-		task := care.Task{
-			Reason: taskRetracted, For: care.CountyDoctor, About: Ref(c.ID), Person: c.Person, Path: "/consult/case/" + string(c.ID),
-			Words: "一次问诊所附的资料录入有误，已经作废。请核对当时的意见，需要时联系居民",
-			Staff: c.Doctor, Organisation: c.Organisation,
-		}
-		if err := task.Open(d, retractedTask(c.ID)); err != nil {
+		if err := c.askForReview(d, "一次问诊所附的资料录入有误，已经作废。请核对当时的意见，需要时联系居民"); err != nil {
 			return err
 		}
 	}
@@ -70,7 +78,38 @@ func flagCases(d *care.Deed, t *care.Retraction) error {
 
 const taskRetracted = "retracted-evidence"
 
-func retractedTask(id care.ID) care.ID { return "retracted-" + id }
+// askForReview gives the case's doctor a task, unless one is open.
+func (c *Case) askForReview(d *care.Deed, words string) error {
+	id, _, err := reviewTask(d, c.ID)
+	if err != nil {
+		return err
+	}
+	return care.Task{
+		Reason:       taskRetracted,
+		For:          care.CountyDoctor,
+		About:        Ref(c.ID),
+		Person:       c.Person,
+		Path:         c.Path(),
+		Words:        words,
+		Staff:        c.Doctor,
+		Organisation: c.Organisation,
+	}.Open(d, id)
+}
+
+// reviewTask names a case's open review, or else its next one. A task that has ended cannot be opened again.
+func reviewTask(r protocol.Reader, caseID care.ID) (id care.ID, open bool, _ error) {
+	id = "retracted-" + caseID
+	for n := 2; ; n++ {
+		task, err := care.ReadOrNone[care.Task](r, care.TaskRef(id))
+		if err != nil {
+			return "", false, err
+		}
+		if task.State == "" || task.State == "open" {
+			return id, task.State == "open", nil
+		}
+		id = care.ID(fmt.Sprintf("retracted-%s.%d", caseID, n))
+	}
+}
 
 func reviewedAction() care.Action {
 	a := careAction("consult.reviewed", "已核对当时的意见", care.InCounty, countyDoctor)
@@ -78,7 +117,14 @@ func reviewedAction() care.Action {
 		if _, err := Load(d, in.Case); err != nil {
 			return err
 		}
-		return care.DecideTask(d, retractedTask(in.Case), "reviewed")
+		id, open, err := reviewTask(d, in.Case)
+		if err != nil {
+			return err
+		}
+		if !open {
+			return nil // a second press
+		}
+		return care.DecideTask(d, id, "reviewed")
 	})
 }
 
@@ -92,11 +138,11 @@ func (p *CasePage) addOutdated(l *care.Look) error {
 		}
 	}
 	if l.Actor.Role == care.CountyDoctor {
-		task, err := care.ReadOrNone[care.Task](l, protocol.Ref{Kind: care.KindTask, ID: retractedTask(p.ID)})
+		_, open, err := reviewTask(l, p.ID)
 		if err != nil {
 			return err
 		}
-		p.ToReview = task.State == "open"
+		p.ToReview = open
 	}
 	if written.IsZero() || p.Accepted.IsZero() {
 		return nil

@@ -154,3 +154,29 @@ func TestAlarmSaysWhoIsIll(t *testing.T) {
 		})
 	}
 }
+
+func TestUnreadVoiceMessageIsQueuedBetweenUrgentAndOrdinaryCases(t *testing.T) {
+	f := setUp(t)
+	ask := func(name care.ID, in form) care.ID {
+		who := f.register(name, "1960-01-01")
+		in["person"] = who.ID
+		f.Advance(time.Minute)
+		return f.pay(f.do(f.station, who, "consult.ask", request(in)))
+	}
+	typed := ask("berta", form{})
+	spoken := ask("clara", form{"text": "", "voice": voice})
+	urgent := ask("dora", form{"worsening": true})
+	expect := func(want ...care.ID) {
+		t.Helper()
+		for i, row := range f.queue() {
+			if row.ID != want[i] {
+				t.Errorf("place %d has %s, want %s", i, row.ID, want[i])
+			}
+		}
+	}
+	expect(urgent, spoken, typed)
+	for _, e := range f.page(f.county, doctor, spoken).Items {
+		f.do(f.county, doctor, "consult.read", form{"case": spoken, "entries": []care.ID{e.ID}})
+	}
+	expect(urgent, typed, spoken)
+}

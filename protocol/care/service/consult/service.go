@@ -25,7 +25,7 @@ const (
 func Service(chart Chart) care.Service {
 	s := care.Service{Name: "consult", Title: "网上问诊", Screens: screens}
 	all := append(serviceParts(chart), casePages(chart), staffPages(), questions(chart), interpretations(chart), retractions(),
-		delegation())
+		delegation(), separations())
 	for _, p := range all {
 		s.Kinds = append(s.Kinds, p.Kinds...)
 		s.Actions = append(s.Actions, p.Actions...)

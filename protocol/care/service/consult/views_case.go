@@ -113,6 +113,7 @@ func caseView(chart Chart) care.View {
 				return p, err
 			}
 		}
+		p.withholdMisattached()
 		if p.Viewer == care.Resident && !in.All {
 			p.Earlier = max(len(p.Items)-residentWindow, 0)
 			p.fold()

@@ -64,6 +64,9 @@ func (row *CaseRow) queueItem() workqueue.Item {
 	if row.Rating != "" {
 		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Warn, Text: row.Rating})
 	}
+	if row.UnreadVoice {
+		item.Marks = append(item.Marks, screen.Mark{Kind: screen.Warn, Text: "有录音待听"})
+	}
 	item.Marks = append(item.Marks, row.Status)
 	return item
 }

@@ -74,7 +74,7 @@ func caseToDos(r protocol.Reader, person care.ID) (out []care.ToDo, err error) {
 				return nil, err
 			}
 		}
-		unread, err := c.unread(r, care.Actor{ID: c.By, Role: care.Resident})
+		unread, err := c.unread(r, care.Actor{ID: c.By, Role: care.Resident, For: c.Person})
 		sentElsewhere, sinceEnd := c.Outcome == Referred || c.Outcome == Declined, r.Now().Sub(c.Closed)
 		switch {
 		case err != nil:

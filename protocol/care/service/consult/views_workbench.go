@@ -23,6 +23,7 @@ type CaseRow struct {
 
 	AboutAnother bool // in the asker's list: the patient is somebody else
 	Unread       int
+	UnreadVoice  bool    // the open case has a resident's voice message, which nothing has screened for an emergency
 	Href         string  // empty if the viewer takes no part
 	Ward         care.ID // the patient, if the viewer must switch to them to open it
 }
@@ -81,9 +82,10 @@ func caseRows(l *care.Look, cases []*Case) (out []CaseRow, err error) {
 	for _, c := range cases {
 		row, err := caseRow(l, c)
 		if err == nil && (l.Actor.Role == care.Resident && !c.rules().StaffOnly || c.includes(l.Actor.ID)) {
-			var unread []care.ID
+			var unread []care.Found[Entry]
 			unread, err = c.unread(l, l.Actor)
 			row.Unread = len(unread)
+			row.UnreadVoice = c.State != Closed && slices.ContainsFunc(unread, isResidentsVoice)
 		}
 		if err != nil {
 			return nil, err
@@ -91,6 +93,10 @@ func caseRows(l *care.Look, cases []*Case) (out []CaseRow, err error) {
 		out = append(out, row)
 	}
 	return out, nil
+}
+
+func isResidentsVoice(e care.Found[Entry]) bool {
+	return e.Value.Voice && e.Value.Role == care.Resident
 }
 
 func listedRows(l *care.Look, cases []*Case) ([]CaseRow, error) {
@@ -177,7 +183,11 @@ func (w *Workbench) addCases(l *care.Look, rowsOf func(*care.Look, []*Case) ([]C
 		}
 	}
 	priority := func(a, b CaseRow) int {
-		return cmp.Or(trueFirst(a.Urgent || a.Rating != "", b.Urgent || b.Rating != ""), a.Queued.Compare(b.Queued))
+		return cmp.Or(
+			trueFirst(a.Urgent || a.Rating != "", b.Urgent || b.Rating != ""),
+			trueFirst(a.UnreadVoice, b.UnreadVoice),
+			a.Queued.Compare(b.Queued),
+		)
 	}
 	slices.SortStableFunc(w.Queue, priority)
 	slices.SortStableFunc(w.Active, func(a, b CaseRow) int { return cmp.Or(trueFirst(a.Unread > 0, b.Unread > 0), priority(a, b)) })
