@@ -16,6 +16,7 @@ import (
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/privacy"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/subscribers"
@@ -193,4 +194,19 @@ func TestProtectingAConsultationLeavesOtherRecordingsAlone(t *testing.T) {
 			t.Errorf("want one deletion, got %s", changes)
 		}
 	}
+}
+
+func TestUnlabelledPrescriptionOfAProtectedMedicineIsNotServed(t *testing.T) {
+	f := setUp(t)
+	person := f.resident("unlabelled")
+	handout := f.prescribe(caretest.Resident(person), f.note(person, "皮炎", "L30.9"))
+	f.search(f.demo, 2, "MedicationRequest")
+	ref := prescription.Ref(read[prescription.Handout](f, protocol.Ref{Kind: prescription.KindHandout, ID: handout}).Prescription)
+	p := read[prescription.Prescription](f, ref)
+	p.Lines[0].Name = "依非韦伦片"
+	f.county.Seed(ref, person, &p) // stores no label
+	f.search(f.demo, 1, "MedicationRequest")
+	f.search(f.demo, 1, "MedicationDispense")
+	all, _ := f.export(f.drugsClient(), "$export")
+	f.contains(all, "!依非韦伦")
 }
