@@ -64,7 +64,19 @@ type announcement struct {
 	Home     protocol.Site `json:"home,omitzero"`     // before the change; set only if it came from outside
 	Replaced string        `json:"replaced,omitzero"` // the number that another took the place of
 	SignOut  bool          `json:"signOut,omitzero"`  // sessions must end, and the Change did not end them
+
+	// ForCounty means that a station's staff changed a resident who has no home station to check it.
+	ForCounty bool `json:"forCounty,omitzero"`
 }
+
+// countyTaskTexts are for supervisors.
+var countyTaskTexts = map[changeKind]string{
+	changedPhone:    "卫生站修改了一位没有所属卫生站的居民的手机号，已经生效，请向本人核实",
+	changedGuardian: "卫生站为一位没有所属卫生站的居民登记了监护人或代办人，已经生效，请向本人核实",
+	changedHome:     "卫生站为一位没有所属卫生站的居民登记了迁入，已经生效，请向本人核实",
+}
+
+func (a *announcement) isChecked() bool { return a.Home != "" || a.ForCounty }
 
 func announceChanges() care.Reaction {
 	return care.Reaction{
@@ -119,11 +131,14 @@ func announcementsOf(r protocol.Reader, c protocol.Change) (out []care.Request, 
 			if len(out) > 0 {
 				a.Event = eventID(c.Position, c.HLC, string(a.Person), string(a.What))
 			}
+			withoutHome := a.Home == "" || a.Home == protocol.County
+			byStation := c.Site != protocol.County && slices.Contains(care.Staff, c.Actor.Role)
+			a.ForCounty = withoutHome && byStation && countyTaskTexts[a.What] != ""
 			if !outside || a.Home == protocol.County || a.Home == c.Site {
 				a.Home = ""
 			}
 			a.SignOut = a.SignOut && !writesKind(&c, care.KindWayIn)
-			if a.Home != "" || a.Replaced != "" || a.SignOut {
+			if a.isChecked() || a.Replaced != "" || a.SignOut {
 				out = append(out, request(care.Machine("identity"), "identity.announce", &a, ""))
 			}
 		}
@@ -254,7 +269,7 @@ func (a *announcement) publish(d *care.Deed) error {
 			return err
 		}
 	}
-	if a.Home != "" {
+	if a.isChecked() {
 		if err := a.openTask(d); err != nil {
 			return err
 		}
@@ -271,7 +286,7 @@ func (a *announcement) tellResident(d *care.Deed) error {
 	if err != nil {
 		return err
 	}
-	if a.Home != "" && len(numbers) == 0 {
+	if a.isChecked() && len(numbers) == 0 {
 		numbers = []string{""} // for the list of notices alone
 	}
 	for i, number := range numbers {
@@ -283,7 +298,7 @@ func (a *announcement) tellResident(d *care.Deed) error {
 			Path:   "/identity/me",
 			Text:   text,
 		}
-		if i > 0 || a.Home == "" {
+		if i > 0 || !a.isChecked() {
 			n.Until = d.Now().Add(announcementFor) // by SMS alone
 		}
 		if err := care.NotifyNumber(d, n); err != nil {
@@ -299,7 +314,7 @@ func (a *announcement) numbers(r protocol.Reader) ([]string, error) {
 	if err != nil || !consent.Given && consent.Witness == "" {
 		return nil, err
 	}
-	if a.Home == "" {
+	if !a.isChecked() {
 		return slices.DeleteFunc([]string{a.Replaced}, func(number string) bool { return number == "" }), nil
 	}
 	history, err := care.IdentityHistory(r, care.ResidentRef(a.Person))

@@ -180,3 +180,38 @@ func TestResidenceFieldsAreBounded(t *testing.T) {
 	}
 	v01.Do(doctor, "identity.contact", Contact{Person: who.ID, Address: strings.Repeat("村", maxAddress)})
 }
+
+func TestStationsChangeOfAResidentWithoutAHomeGoesToSupervisors(t *testing.T) {
+	w, _, v02, who := reachable(t)
+	var p care.Person
+	w.County().Look(func(r protocol.Reader) (err error) {
+		p, _, err = care.StoredPerson(r, who.ID)
+		return err
+	})
+	p.Home = ""
+	w.County().Seed(care.ResidentRef(who.ID), who.ID, &p)
+	w.Settle()
+	v02.Do(outsideDoctor, "identity.contact", Contact{Person: who.ID, Phone: otherNumber, Keep: true})
+	v02.Do(outsideDoctor, "identity.entrust", Entrusting{Person: who.ID, Number: SampleCards()[1].Number, Relation: "97",
+		Errands: []string{string(care.ErrandWhole)}, Lasts: "year", Basis: "court"})
+	w.Settle()
+	tasks := toCheck(w.County(), who.ID)
+	if len(tasks) != 2 {
+		t.Fatalf("%d tasks, want one for the number and one for the guardian", len(tasks))
+	}
+	reviewer := caretest.Staff("q1", care.Supervisor)
+	for _, task := range tasks {
+		in := changeInput{task.Ref.ID}
+		w.County().Refused("no-such-task", outsideDoctor, "identity.review-change", in)
+		if page := caretest.Show[ChangePage](w.County(), reviewer, "identity.change", in); page.Form.Note.Title != task.Value.Words {
+			t.Errorf("the page says %+v", page.Form.Note)
+		}
+		w.County().Do(reviewer, "identity.review-change", in)
+	}
+	if left := toCheck(w.County(), who.ID); len(left) != 0 {
+		t.Errorf("%d tasks stay open", len(left))
+	}
+	if told := announced(w.County(), who.ID); len(told[ownNumber]) == 0 {
+		t.Errorf("told %v, want her own number", told)
+	}
+}

@@ -25,15 +25,20 @@ func changeTaskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.Kin
 
 func (a *announcement) task() care.ID { return outsideChange + "-" + a.Event }
 
-// openTask asks the home station's doctor to check a change with the resident. The task is about whoever made it.
+// openTask asks the home station's doctor, or else supervisors, to check a change with the resident. The task is about
+// whoever made it.
 func (a *announcement) openTask(d *care.Deed) error {
-	return outsideChangeTask.Open(d, a.task(), care.Task{
+	t := care.Task{
 		Site:   a.Home,
 		About:  care.StaffRef(a.By),
 		Person: a.Person,
 		Words:  taskTexts[a.What],
 		Path:   outsideChangePath + string(a.task()),
-	})
+	}
+	if a.ForCounty {
+		t.For, t.Words = care.Supervisor, countyTaskTexts[a.What]
+	}
+	return outsideChangeTask.Open(d, a.task(), t)
 }
 
 func openCountyTask(d *care.Deed, id, person care.ID, words string) error {
