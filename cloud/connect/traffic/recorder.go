@@ -243,6 +243,14 @@ func (r *Recorder) save(ctx context.Context, id care.ID, e *Entry, old *delivery
 	chunk := func(n int) []byte {
 		return e.Content.Data[n*delivery.ChunkBytes : min((n+1)*delivery.ChunkBytes, e.Kept)]
 	}
+	// Retention finds content through its entry, so that comes first, in case the rest is interrupted.
+	if old.System == "" && e.Kept > delivery.ChunkBytes {
+		empty := delivery.LogInput{ID: id, Message: e.Message, Replay: true} // the last write counts the copy
+		empty.Message.Kept = 0
+		if err := do(ctx, r.engine, delivery.LogMessage, empty); err != nil {
+			return fmt.Errorf("log message before its content: %w", err)
+		}
+	}
 	for n := 1; err == nil && old.Kept < e.Kept && n*delivery.ChunkBytes < e.Kept; n++ {
 		err = do(ctx, r.engine, delivery.StoreContent, delivery.ChunkInput{ID: in.ID, N: n, Data: chunk(n)})
 	}

@@ -48,3 +48,54 @@ func TestEntriesOfParallelConnectorsShareCommits(t *testing.T) {
 		}
 	})
 }
+
+// failingCommits refuses every write after some.
+type failingCommits struct {
+	protocol.Store
+	left int
+}
+
+func (s *failingCommits) Do(ctx context.Context, o protocol.Order, act func(protocol.Tx) error) (protocol.Change, error) {
+	if s.left == 0 {
+		return protocol.Change{}, protocol.ErrSpace
+	}
+	s.left--
+	return s.Store.Do(ctx, o, act)
+}
+
+// Retention finds content only through its entry.
+func TestInterruptedMessageHasAnEntryInTheLog(t *testing.T) {
+	services := []care.Service{delivery.Service()}
+	store := &failingCommits{Store: caretest.NewModel(protocol.County, 1, care.Kinds(services), time.Now), left: 2}
+	engine, err := care.NewEngine(store, care.InCounty, nil, services)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := New(engine, store, time.Now, slog.New(slog.DiscardHandler))
+	const size = 4 * delivery.ChunkBytes
+	e := Entry{Key: "m1", Content: delivery.Content{Data: make([]byte, size)}}
+	e.Message = delivery.Message{System: care.Hospital, Outcome: delivery.Refused, Size: size, Kept: size}
+	logged := func() (m delivery.Message) {
+		err := store.View(t.Context(), func(rd protocol.Reader) (err error) {
+			m, err = delivery.Logged(rd, e.ID(rd))
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return m
+	}
+	if err := r.write(t.Context(), &e); err == nil {
+		t.Fatal("the write was not interrupted")
+	}
+	if m := logged(); m.System == "" || m.Kept != 0 {
+		t.Errorf("after the interruption the log has %+v", m)
+	}
+	store.left = -1
+	if err := r.write(t.Context(), &e); err != nil {
+		t.Fatal(err)
+	}
+	if m := logged(); m.Kept != size || m.Copies != 1 {
+		t.Errorf("after the repeat the log has %+v", m)
+	}
+}
