@@ -69,7 +69,11 @@ func DueVersion(r protocol.Reader, to string, class *parts.DocumentClass, it Ite
 		c.Replaces = number(rev)
 	}
 	if it.lost { // the receiver may hold the earlier attempt under this number, and would then ignore this one
-		if cmp.Or(own.Digest, c.Digest) != c.Digest {
+		former, err := own.SentAs.Mistaken(r, it.Subject)
+		if err != nil {
+			return nil, err
+		}
+		if cmp.Or(own.Digest, c.Digest) != c.Digest || former != nil {
 			c.Digest = delivery.DigestUncertain
 		}
 		return &c, nil
@@ -111,11 +115,15 @@ func (l *Loop) takeCauses(it *protocol.Item) {
 	}
 }
 
-// affected is DocumentClass.Affected, to which a resident's decision adds all their documents.
+// affected is DocumentClass.Affected, to which a resident's decision or an edit of their details adds all their documents.
 func affected(class *parts.DocumentClass, w *protocol.Write) (id care.ID, others bool) {
 	id, others = class.Affected(w)
 	restricts, _ := disclosure.Restricts(w)
-	return id, others || restricts
+	return id, others || restricts || editsResident(w)
+}
+
+func editsResident(w *protocol.Write) bool {
+	return w.Ref.Kind == care.KindResident && len(w.Parents) > 0
 }
 
 // reconcile queues a new version of each document that a cause has made wrong. A second run queues nothing.
@@ -186,7 +194,8 @@ func (l *Loop) outdated(r protocol.Reader, class *parts.DocumentClass, cause *pr
 		}
 		reinstated := c.Last() != nil && c.Last().Digest == care.DigestWithdrawn
 		sameContent := others && f.Ref.ID != named || cause.Ref.Kind == disclosure.KindSignature
-		unasked := c.Restated && sameContent || ruleOnly && !c.Withdrawn && !reinstated
+		ruleChanged := (c.Withdrawn || reinstated) && !editsResident(cause)
+		unasked := c.Restated && sameContent || ruleOnly && !ruleChanged && !c.WrongNumber
 		if unasked || upgrade.leavesToOperator(class, &c) {
 			continue
 		}

@@ -56,15 +56,28 @@ func (p *Platform) documents(r protocol.Reader, it connect.Item) (out []*message
 	if err != nil {
 		return nil, err
 	}
+	sentAs, err := p.sentAs(r, v)
+	if err != nil {
+		return nil, err
+	}
 	for i := range docs {
 		m, err := p.encode(&docs[i])
 		if err != nil {
 			return nil, err
 		}
-		m.digest, m.withdraws = v.Digest, v.Withdrawn
+		m.digest, m.withdraws, m.sentAs = v.Digest, v.Withdrawn, sentAs
 		out = append(out, m)
 	}
 	return out, nil
+}
+
+// sentAs notes the ID number that a document states. A hospital's receipt has none: it would lead to delivery.Refile, whose
+// retraction only the HL7 link can send.
+func (p *Platform) sentAs(r protocol.Reader, v *delivery.Comparison) (care.SentIdentity, error) {
+	if p.As != "" || v.Withdrawn {
+		return care.SentIdentity{}, nil
+	}
+	return care.IdentityToSend(r, v.Head.Subject, care.Document{Type: care.DocumentCard, Number: v.Patient.Number})
 }
 
 // takes tells check-ups from other reports, and gives a hospital only the referrals that are addressed to it.

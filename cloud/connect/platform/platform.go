@@ -140,6 +140,7 @@ type message struct {
 
 	digest    string // of a document
 	withdraws bool
+	sentAs    care.SentIdentity
 }
 
 // letter is what one revision sends: one message, or two for a follow-up of two conditions.
@@ -150,6 +151,9 @@ type letter struct {
 
 // Digest implements connect.Digested.
 func (l *letter) Digest() string { return l.messages[0].digest }
+
+// SentAs implements connect.Identified.
+func (l *letter) SentAs() care.SentIdentity { return l.messages[0].sentAs }
 
 // Cancels implements connect.Cancelling.
 func (l *letter) Cancels() bool { return l.messages[0].withdraws }

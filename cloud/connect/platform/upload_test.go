@@ -243,3 +243,26 @@ func TestCheckNamesTheMistake(t *testing.T) {
 		}
 	}
 }
+
+func TestCorrectedIDNumberReplacesDocuments(t *testing.T) {
+	inBubble(t, "a phone number, then an ID number", func(f fixture) {
+		var p region.Platform
+		f.join("a", &p, platform.Mapping{Standard: platform.WST790})
+		f.put(care.KindResident, "p1", resident("13800138000"))
+		f.note("n1", "p1", "休息")
+		who := resident("13900139000")
+		edit := func(want string) {
+			f.put(care.KindResident, "p1", who)
+			time.Sleep(time.Minute)
+			f.expect(&p, "p1", want)
+		}
+		edit("C0002")
+		who.Document.Number = "990101198001010010"
+		edit("C0002 +C0002")
+		if last := p.Filed()[len(p.Filed())-1]; !bytes.Contains(last.Document, []byte(who.Document.Number)) {
+			f.t.Errorf("the last message is %s", last.Service)
+		}
+		who.Phone = "13700137000"
+		edit("C0002 +C0002")
+	})
+}

@@ -27,6 +27,9 @@ type Comparison struct {
 	Differs bool // a first version, a replacement or a withdrawal is due
 	Queued  bool // a delivery is under way, or is parked with this content
 
+	// WrongNumber means that the receiver's version states an ID number that was since corrected.
+	WrongNumber bool
+
 	// Blocked is why the document must not be sent now, although the receiver may keep what it holds.
 	Blocked parts.Withholding
 }
@@ -114,7 +117,10 @@ func Compare(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDoc
 	if err := c.applyRule(r, care.ID(to)); err != nil {
 		return c, err
 	}
-	same := c.Last() != nil && c.Last().Digest == c.Digest
+	if err := c.checkNumber(r, to); err != nil {
+		return c, err
+	}
+	same := c.Last() != nil && c.Last().Digest == c.Digest && !c.WrongNumber
 	c.Queued = c.Queued || slices.Contains(parked, c.Digest)
 	c.Restated = now.Restated && inferred && same && !c.Withdrawn
 	c.Differs = !same || c.Restated
@@ -122,6 +128,17 @@ func Compare(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDoc
 		c.Differs = len(c.Copies) > 0
 	}
 	return c, nil
+}
+
+// checkNumber sets WrongNumber. The digest leaves the header out, so it cannot tell.
+func (c *Comparison) checkNumber(r protocol.Reader, to string) error {
+	last := c.Last()
+	if last == nil || isRefiled(to) {
+		return nil
+	}
+	former, err := last.SentAs.Mistaken(r, c.Head.Subject)
+	c.WrongNumber = former != nil
+	return err
 }
 
 // DigestUncertain differs from every document, so that a replacement follows.

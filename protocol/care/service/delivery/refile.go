@@ -42,9 +42,13 @@ func findMisfiled() care.Reaction {
 	}
 }
 
+// isRefiled reports whether a recipient, or a delivery's ID, is the hospital's, which files by ID number. A platform
+// files by our patient ID, and gets a replacement instead; see Comparison.WrongNumber.
+func isRefiled(name string) bool { return strings.HasPrefix(name, string(care.HospitalRecords)) }
+
 // needsRefiling leaves a delivery that is under way until its outcome is written.
 func needsRefiling(r protocol.Reader, id care.ID) (bool, error) {
-	if !strings.HasPrefix(string(id), string(care.HospitalRecords)) { // no other states SentAs
+	if !isRefiled(string(id)) {
 		return false, nil
 	}
 	sent, rec, err := care.Read[care.Delivery](r, protocol.Ref{Kind: care.KindDelivery, ID: id})
