@@ -60,9 +60,9 @@ func ofStorage(where string, h store.Health, damagedBlobs int) (out []finding) {
 		out = append(out, finding{
 			Where:  where,
 			Code:   "blobs-damaged",
-			What:   fmt.Sprintf("%d files of photos or recordings were damaged since its start", damagedBlobs),
+			What:   fmt.Sprintf("%d files of photos or recordings were damaged lately", damagedBlobs),
 			Do:     "check its disk. They are fetched again; a photo that was never uploaded must be taken again",
-			WhatZH: fmt.Sprintf("启动以来发现 %d 个照片或录音文件损坏", damagedBlobs),
+			WhatZH: fmt.Sprintf("近期发现 %d 个照片或录音文件损坏", damagedBlobs),
 			DoZH:   "检查硬盘。这些文件会自动重新获取；还没有上传的照片需要重拍",
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"testing"
+	"time"
 )
 
 func TestScrubFindsADamagedChunkAndTheCourierFetchesIt(t *testing.T) {
@@ -30,5 +31,24 @@ func TestScrubFindsADamagedChunkAndTheCourierFetchesIt(t *testing.T) {
 	same(t, here, ref, data)
 	if here.Damaged() != 1 {
 		t.Errorf("%d damaged files are counted", here.Damaged())
+	}
+}
+
+func TestDamageIsRememberedForAWeekAcrossRestarts(t *testing.T) {
+	o := options(t.TempDir(), "v01")
+	now := o.Now()
+	o.Now = func() time.Time { return now }
+	s := open(t, o)
+	ref := put(t, s, photo(1, ChunkSize))
+	flipByte(t, files(t, s, packs)[0], 100)
+	s.verify(ref)
+	for _, step := range []struct {
+		after time.Duration
+		want  int
+	}{{6 * 24 * time.Hour, 1}, {2 * 24 * time.Hour, 0}} {
+		now = now.Add(step.after)
+		if got := open(t, o).Damaged(); got != step.want {
+			t.Errorf("on %s, %d damaged files are counted, want %d", now, got, step.want)
+		}
 	}
 }

@@ -83,7 +83,7 @@ func (s *Store) entry(name string) (*entry, error) {
 
 func (s *Store) dropDamaged(name string) error {
 	s.opts.Log.Error("a manifest is damaged, the blob will be fetched again", "manifest", name)
-	s.damage.note()
+	s.noteDamage()
 	return s.drop(name)
 }
 

@@ -42,7 +42,7 @@ func (s *Store) migrate(name string) error {
 		return nil
 	case errors.Is(err, ErrManifest):
 		s.opts.Log.Error("a manifest is damaged", "manifest", name)
-		s.damage.note()
+		s.noteDamage()
 		return s.forgetFlat(name)
 	case err != nil:
 		return fmt.Errorf("blobs: %w", err)

@@ -170,7 +170,7 @@ func (s *Store) readChunk(b opened, i int) ([]byte, error) {
 
 func (s *Store) noteDamagedChunk(name string) {
 	s.opts.Log.Error("a chunk of a blob is damaged, it will be fetched again", "blob", name)
-	s.damage.note()
+	s.noteDamage()
 }
 
 // unpack turns a damaged pack into its sound parts, so that only the others are fetched again.

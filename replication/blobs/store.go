@@ -65,6 +65,7 @@ func Open(o Options) (*Store, error) {
 	}
 	if o.Disk != nil {
 		s.shelf = o.Disk.begin()
+		s.loadDamage()
 		return s, nil
 	}
 	if err := makeFolder(o.Dir); err != nil {
@@ -75,6 +76,7 @@ func Open(o Options) (*Store, error) {
 			s.legacy = &legacy{}
 		}
 	}
+	s.loadDamage()
 	return s, nil
 }
 
