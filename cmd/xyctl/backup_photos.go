@@ -11,12 +11,14 @@ import (
 	"xiangyi/cloud/archive"
 	"xiangyi/cloud/archive/copies"
 	"xiangyi/protocol"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/media"
+	reports "xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/seal"
 	"xiangyi/replication/blobs"
 )
 
-// album is what the drill finds of the photos that the records of a backup speak of.
+// album is what the drill finds of the photos, recordings and images that the records of a backup name.
 type album struct {
 	from    archive.Place
 	keys    seal.Keyring
@@ -25,28 +27,36 @@ type album struct {
 	coming  int // the county held them right before the backup ended, and the next round copies them
 	missing int
 	damaged []string // where they lie
+	seen    map[string]bool
 }
 
 // comingFor is how long a photo may be on its way into the backup: stations keep theirs for two days.
 const comingFor = time.Hour
 
-// look opens the copy of each photo, and verifies all of it.
+// look opens the copy of each photo, call recording and PACS image, and verifies all of it.
 func (a *album) look(r protocol.Reader) error {
-	ctx, seen := context.Background(), map[string]bool{}
-	for before := time.Now().AddDate(1, 0, 0); !before.IsZero(); {
-		held, next, err := media.HeldBefore(r, before)
+	a.seen = map[string]bool{}
+	for _, list := range []func(protocol.Reader) error{a.photos, a.recordings, a.images} {
+		err := list(r)
 		if errors.Is(err, protocol.ErrNoIndex) {
-			return nil // the county had only begun
+			continue // the county had only begun
 		}
 		if err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+func (a *album) photos(r protocol.Reader) error {
+	for before := time.Now().AddDate(1, 0, 0); !before.IsZero(); {
+		held, next, err := media.HeldBefore(r, before)
+		if err != nil {
+			return err
+		}
 		for i := range held {
-			if m := &held[i]; !seen[m.Blob.Ref] {
-				seen[m.Blob.Ref] = true
-				if err := a.open(ctx, m); err != nil {
-					return err
-				}
+			if err := a.open(held[i].Blob.Ref, held[i].HeldAt); err != nil {
+				return err
 			}
 		}
 		before = next
@@ -54,8 +64,61 @@ func (a *album) look(r protocol.Reader) error {
 	return nil
 }
 
-func (a *album) open(ctx context.Context, m *media.Media) error {
-	ref, err := blobs.ParseRef(m.Blob.Ref)
+func (a *album) recordings(r protocol.Reader) error {
+	var since time.Time
+	for {
+		segments, next, more, err := consult.RecordedBlobs(r, since)
+		if err != nil {
+			return err
+		}
+		for _, s := range segments {
+			if err := a.open(s.Ref, s.At); err != nil {
+				return err
+			}
+		}
+		if !more {
+			return nil
+		}
+		since = next
+	}
+}
+
+// images lists the older studies first, since the list has no times. Only those that are left can still be coming.
+func (a *album) images(r protocol.Reader) error {
+	if !a.until.IsZero() {
+		due := a.until.Add(-comingFor)
+		if err := a.imagesBefore(r, due, due); err != nil {
+			return err
+		}
+	}
+	return a.imagesBefore(r, time.Time{}, a.until)
+}
+
+func (a *album) imagesBefore(r protocol.Reader, before, heldAt time.Time) error {
+	for {
+		refs, next, err := reports.ImageBlobs(r, before)
+		if err != nil {
+			return err
+		}
+		for _, ref := range refs {
+			if err := a.open(ref, heldAt); err != nil {
+				return err
+			}
+		}
+		if next.IsZero() {
+			return nil
+		}
+		before = next
+	}
+}
+
+func (a *album) open(name string, heldAt time.Time) error {
+	if a.seen[name] {
+		return nil
+	}
+	a.seen[name] = true
+	ctx := context.Background()
+	ref, err := blobs.ParseRef(name)
 	if err == nil {
 		err = copies.Prove(ctx, a.from, a.keys, ref)
 	}
@@ -64,7 +127,7 @@ func (a *album) open(ctx context.Context, m *media.Media) error {
 		a.whole++
 	case errors.Is(err, blobs.ErrDamaged), errors.Is(err, blobs.ErrWrong):
 		a.damaged = append(a.damaged, copies.Find(ctx, a.from, a.keys, ref))
-	case errors.Is(err, fs.ErrNotExist) && !a.until.IsZero() && a.until.Sub(m.HeldAt) < comingFor:
+	case errors.Is(err, fs.ErrNotExist) && !a.until.IsZero() && a.until.Sub(heldAt) < comingFor:
 		a.coming++
 	case errors.Is(err, fs.ErrNotExist):
 		a.missing++
@@ -78,7 +141,7 @@ func (a *album) open(ctx context.Context, m *media.Media) error {
 const mostNamed = 20
 
 // errPhotos: the records are whole, and some of their photos are not beside them.
-var errPhotos = errors.New("photos are missing from the backup")
+var errPhotos = errors.New("photos or recordings are missing from the backup")
 
 // verdict says what a person does about photos that a restored county would lack.
 func (a *album) verdict() error {

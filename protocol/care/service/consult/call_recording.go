@@ -94,6 +94,7 @@ func callSegmentAction() care.Action {
 type RecordedBlob struct {
 	Ref string
 	Rev protocol.Rev
+	At  time.Time // when it was filed
 }
 
 // RecordedBlobs lists a batch of the blobs filed since a time, oldest first, for nodes that replicate them.
@@ -102,7 +103,7 @@ func RecordedBlobs(r protocol.Reader, since time.Time) (refs []RecordedBlob, nex
 	found, more, err := care.First[CallSegment](r, q, callSegmentBatch)
 	next = since
 	for _, f := range found {
-		refs, next = append(refs, RecordedBlob{f.Value.Blob.Ref, f.Head().Rev}), f.Value.At
+		refs, next = append(refs, RecordedBlob{f.Value.Blob.Ref, f.Head().Rev, f.Value.At}), f.Value.At
 	}
 	return refs, next, more && next.After(since), err
 }
