@@ -172,7 +172,7 @@ type Status struct {
 	Rollback *ledger.Comeback      `json:"rollback,omitempty"` // for a week after the county went back to an older disk image
 
 	Storage      store.Health `json:"storage,omitzero"`
-	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
+	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files; zero after a week without damage
 	Recovery     *Recovery    `json:"recovery,omitempty"`     // on a lone node that is damaged
 
 	Checks []scrub.Status `json:"checks,omitempty"` // the background checks

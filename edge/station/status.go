@@ -52,7 +52,7 @@ type Status struct {
 	Machine     ops.Machine     `json:"machine"`
 
 	Storage      store.Health `json:"storage,omitzero"`
-	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files, since the start
+	DamagedBlobs int          `json:"damagedBlobs,omitempty"` // files; zero after a week without damage
 	Import       Import       `json:"import,omitzero"`
 
 	ClearKeys fleet.Problem `json:"clearKeys,omitempty"` // what is awaited before a locked disk shows nothing
