@@ -80,6 +80,31 @@ func TestAPatientsEndingCancelsAndRefundsEverything(t *testing.T) {
 	}
 }
 
+func TestTheFeeOfANoShowAfterADeathGoesToFinance(t *testing.T) {
+	c := newCounty(t, services)
+	before, after := c.register(c.v01, "林示甲"), c.register(c.v01, "林示乙")
+	visit := c.payOnline(before, c.book(c.v01, before, "d01"))
+	c.payOnline(after, c.book(c.v01, after, "d01"))
+	c.Advance(3*24*time.Hour + 2*time.Hour)
+	c.do(c.hq, care.Machine("appointment"), "appointment.end", form{"session": c.sessions["d01"]})
+	c.Advance(24 * time.Hour)
+	c.Settle()
+	c.want("booking", booking(c.hq, visit).State, appointment.NoShow)
+	c.do(c.v01, c.v01.doctor, "identity.death", form{"person": before.ID, "date": c.day(-2)})
+	c.end(c.v01, after, care.EndedByDeath)
+	c.Settle()
+	c.want("tasks", len(tasks(c.hq, care.Finance, ending.TaskReason)), 1)
+
+	finance, v := caretest.Staff("f01", care.Finance), c.invoice(visit)
+	c.do(c.hq, finance, "payment.refund", payment.Waiver{Order: v.ID, Shown: v.Paid, Amount: v.Paid.Yuan(), Reason: "居民已去世"})
+	c.Settle()
+	c.want("refunds", len(c.invoice(visit).Refunds), 1)
+	for _, task := range tasks(c.hq, care.Finance, ending.TaskReason) {
+		c.do(c.hq, finance, "ending.acknowledge", form{"step": strings.TrimPrefix(task.Value.Path, "/ending/step/"), "note": "已退款"})
+	}
+	c.want("tasks after the note", len(tasks(c.hq, care.Finance, ending.TaskReason)), 0)
+}
+
 func TestADepartureStopsSalesAndHandsWorkOver(t *testing.T) {
 	c := newCounty(t, services)
 	p, late := c.register(c.v01, "林示甲"), c.register(c.v02, "林示乙")

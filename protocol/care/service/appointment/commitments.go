@@ -1,8 +1,12 @@
 package appointment
 
 import (
+	"slices"
+	"time"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 )
 
 // doctorLeft is what residents read about a session whose doctor has left. Only such a session reopens by itself.
@@ -19,8 +23,14 @@ var bookingCommitments = care.Commitments{
 	OfPatient: care.Indexed(KindAppointment, "person"), OfStaff: fromToday(KindAppointment),
 	Open: func(r protocol.Reader, id care.ID) (*care.Commitment, error) {
 		a, ok, err := settled(r, id)
-		if !ok || !a.Live() && a.State != Displaced || err != nil {
+		if err != nil {
 			return nil, err
+		}
+		if ok && a.State == NoShow {
+			return a.feeAfterDeath(r, id)
+		}
+		if !ok || !a.Live() && a.State != Displaced {
+			return nil, nil
 		}
 		session, _, err := optional[Session](r, SessionRef(a.Session)) // it names a substitute before the booking does
 		return &care.Commitment{
@@ -28,6 +38,35 @@ var bookingCommitments = care.Commitments{
 			Settle: func(e care.Ending) care.Settlement { return a.settlement(r, id, e) },
 		}, err
 	},
+}
+
+// feeAfterDeath hands finance staff the paid fee of a no-show on or after the day of the patient's death. It is not
+// refunded automatically, because the weekly sweep also finds old ones that may have been paid back by hand.
+func (a *Appointment) feeAfterDeath(r protocol.Reader, id care.ID) (*care.Commitment, error) {
+	records, err := care.StoredRecords(r, a.Person)
+	if err != nil {
+		return nil, err
+	}
+	day := a.Start.In(care.Zone).Format(time.DateOnly)
+	diedBy := func(f care.Found[care.Person]) bool { return f.Value.Died != "" && f.Value.Died <= day }
+	if !slices.ContainsFunc(records, diedBy) {
+		return nil, nil
+	}
+	c, err := charge(r, id)
+	if err != nil {
+		return nil, err
+	}
+	v, err := billing.ReadInvoice(r, c)
+	if err != nil {
+		return nil, err
+	}
+	if v.Paid == 0 {
+		return nil, nil
+	}
+	settle := func(care.Ending) care.Settlement {
+		return care.Settlement{To: care.Finance, Words: "居民去世后的预约记成了未到诊，挂号费还没有退。请核实后退款"}
+	}
+	return &care.Commitment{Person: a.Person, Path: billing.OrderPath(v.ID), Settle: settle}, nil
 }
 
 // settlement frees a slot only where this site holds it. Its custodian frees any other on hearing of the cancellation.
