@@ -276,3 +276,21 @@ func TestATreatmentIsListedAgainWhenItsNotDoneIsWithdrawn(t *testing.T) {
 	c.perform(note, "count=2", "")
 	c.expectProposed(note, "HY×2 16.00")
 }
+
+func TestAChargedTreatmentStaysInThePlan(t *testing.T) {
+	c := orderClinic(t)
+	note := c.saved(dressings)
+	c.payCash(note, "&extra=HY&count=2")
+	plan := func(line prescription.OrderedService) map[string]any {
+		treatments := prescription.OrderedTreatments{Shown: true, Line1: line}
+		return map[string]any{"note": note, "rx": prescription.Order{Treatments: treatments}}
+	}
+	for _, line := range []prescription.OrderedService{{}, {Code: "HY", Count: 1}} {
+		c.station.Refused("treatment-charged", doctor, "prescription.compose", plan(line))
+	}
+	c.station.Do(doctor, "prescription.compose", plan(prescription.OrderedService{Code: "HY", Count: 3}))
+	c.station.Do(doctor, "prescription.compose", plan(prescription.OrderedService{Code: "HY", Count: 2}))
+	c.perform(note, "outcome=not-done&remark=患者拒绝&count=2", "")
+	c.station.Do(doctor, "prescription.compose", plan(prescription.OrderedService{}))
+	shows(t, c.visitText(note), "应退 16.00 元")
+}

@@ -1,6 +1,7 @@
 package administration
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -202,10 +203,39 @@ func Save(d *care.Deed, o *OrderedTreatments, note care.ID) error {
 		return err
 	}
 	if !sameRows(plan.Items, o.items()) {
+		if err := plan.keepsCharged(d, note, o.items(), sales); err != nil {
+			return err
+		}
 		plan.Items, plan.Sales = plan.describe(d, o.items(), schedule.Prices), len(sales)
 	}
 	plan.Waived = o.Waived
 	return plan.write(d, note, visit.Person)
+}
+
+// keepsCharged refuses rows that drop a charged unit without a result, since no list would then propose its refund.
+func (p *treatmentPlan) keepsCharged(r protocol.Reader, note care.ID, rows []ServiceOrder, sales []billing.NetSale) error {
+	orders, err := p.progress(r, note)
+	if err != nil {
+		return err
+	}
+	for _, o := range orders {
+		remaining := max(OrderedCount(rows, o.Code), o.Done+o.Declined)
+		if remaining < min(o.Count, chargedUnits(sales, o.Code)) {
+			return protocol.Refuse("treatment-charged", "%s：已经收费，不能删去或减量。请记为未做，或先退费", cmp.Or(o.Name, o.Code))
+		}
+	}
+	return nil
+}
+
+func chargedUnits(sales []billing.NetSale, code string) (units int) {
+	for i := range sales {
+		for _, line := range sales[i].Kept {
+			if line.Code == code && sales[i].Paid != billing.SoldFree {
+				units += quote.UnitsBesideDoses(&line)
+			}
+		}
+	}
+	return units
 }
 
 // TreatmentsForm submits OrderedTreatments. It has no Prices in the county, or at a station without a price list.
