@@ -11,11 +11,12 @@ import (
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 )
 
-// Each site refuses a code that it has received, so only the county and an offline station can both book one.
+// Each site refuses a code that it has received and asks about a repeated delivery, so only the county and an offline
+// station can both book one unawares.
 // The task has a button because a stocktake also repairs the balance.
 var receivedTwice = care.TaskType{
 	Reason:       "code-received-twice",
-	Label:        "追溯码重复入库",
+	Label:        "重复入库",
 	For:          []care.Role{care.Pharmacist},
 	Paths:        []string{receiptPath("{id}")},
 	Within:       3 * 24 * time.Hour,
@@ -46,7 +47,7 @@ type receiptInput struct {
 	Receipt care.ID `json:"receipt"`
 }
 
-// twins lists the receipts by which another site counted some of the same packs, reversed or not.
+// twins lists the receipts by which another site may have counted some of the same packs, reversed or not.
 func twins(r protocol.Reader, id care.ID) (out []care.ID, err error) {
 	receipt, site, err := readReceipt(r, id)
 	if err != nil {
@@ -66,7 +67,43 @@ func twins(r protocol.Reader, id care.ID) (out []care.ID, err error) {
 			}
 		}
 	}
+	ofBatch, err := receipt.ofOtherSites(r, site)
+	if err != nil {
+		return nil, err
+	}
+	for i := range ofBatch {
+		other, otherID := &ofBatch[i].Value, ofBatch[i].Ref.ID
+		known := slices.Contains(receipt.Besides, otherID) || slices.Contains(other.Besides, id)
+		if !known && receipt.mayRepeat(other) && !slices.Contains(out, otherID) {
+			out = append(out, otherID)
+		}
+	}
 	return out, nil
+}
+
+// repeatWindow is how far apart two sites may have booked one delivery.
+const repeatWindow = 30 * 24 * time.Hour
+
+// ofOtherSites lists the receipts of the same place and batch that other sites booked within repeatWindow.
+func (r *Receipt) ofOtherSites(from protocol.Reader, site protocol.Site) ([]care.Found[Receipt], error) {
+	found, err := care.All[Receipt](from, Pharmacy{ID: r.Place}.receiptQuery("batch", string(r.Medicine), r.Batch))
+	return slices.DeleteFunc(found, func(f care.Found[Receipt]) bool {
+		return f.Head().Site == site || f.Value.At.Sub(r.At).Abs() > repeatWindow
+	}), err
+}
+
+// mayRepeat reports that neither codes nor note numbers tell two receipts of a batch apart. A transfer's arrival makes
+// its own comparison.
+func (r *Receipt) mayRepeat(other *Receipt) bool {
+	bothCount := r.Packs+r.Pieces > 0 && other.Packs+other.Pieces > 0
+	if !bothCount || r.Transfer != "" || other.Transfer != "" {
+		return false
+	}
+	numbered := func(document string) bool { return document != "" && document != unnumbered }
+	if numbered(r.Document) && numbered(other.Document) && r.Document != other.Document {
+		return false
+	}
+	return hasUnscanned(*r) || hasUnscanned(*other)
 }
 
 // standingTwins are the twins that still count, of a receipt that still counts.
@@ -115,7 +152,7 @@ func checkReceipt() care.Action {
 			Path:    receiptPath(in.Receipt),
 			Staff:   receipt.By,
 			Subject: m.Generic,
-			Words:   "县里和卫生站登记了相同的追溯码，库存多算了。请核实后冲销其中一次入库",
+			Words:   "县里和卫生站登记了相同的追溯码或批号，库存可能多算了。是同一份货的，请冲销其中一次入库",
 		})
 	})
 }

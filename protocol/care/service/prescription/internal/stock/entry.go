@@ -148,6 +148,13 @@ func (p Pharmacy) prepareReceipt(d *care.Deed, in *StockDelivery) (*Movement, er
 	if err != nil {
 		return nil, err
 	}
+	known, err := receipt.ofOtherSites(d, d.Site())
+	if err != nil {
+		return nil, err
+	}
+	for i := range known {
+		receipt.Besides = append(receipt.Besides, known[i].Ref.ID)
+	}
 	m := Movement{Type: MovedIn, receipt: &receipt}
 	at := slices.IndexFunc(s.Lots, func(l shelfLot) bool { return l.Batch == receipt.Batch })
 	switch {

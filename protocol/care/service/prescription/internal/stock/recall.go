@@ -28,6 +28,8 @@ const (
 	recallDays       = 365 // how far back hand-outs are read
 	supplyMarginDays = 7   // for missed doses and early refills
 	maxRecallRemark  = 200 // characters
+
+	unrecordedBatch = "" // a hand-out without a batch may be of the stopped one
 )
 
 func recallPath(task care.ID) string { return "/prescription/recall/" + string(task) }
@@ -138,8 +140,8 @@ func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
 	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
 }
 
-// handoutsOf lists the place's standing hand-outs of a batch, newest first.
-func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batch string) (out []care.Found[rx.Handout], _ error) {
+// handoutsOf lists the place's standing hand-outs of some batches, newest first.
+func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...string) (out []care.Found[rx.Handout], _ error) {
 	all := protocol.Query{Kind: rx.KindHandout, Index: "all", From: r.Now().AddDate(0, 0, -recallDays), Latest: true}
 	own := all
 	own.Index, own.Match = "medicine", []string{string(p.ID), string(medicine)}
@@ -151,17 +153,18 @@ func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batch string) 
 		if err != nil {
 			return nil, err
 		}
-		if h := &f.Value; h.Place == p.ID && h.Back.IsZero() && len(linesOf(h, medicine, batch)) > 0 {
+		if h := &f.Value; h.Place == p.ID && h.Back.IsZero() && len(linesOf(h, medicine, batches...)) > 0 {
 			out = append(out, f)
 		}
 	}
 	return out, nil
 }
 
-// linesOf gives the indexes of the lines that gave some of a batch.
-func linesOf(h *rx.Handout, medicine care.ID, batch string) (out []int) {
+// linesOf gives the indexes of the lines that gave some of the batches.
+func linesOf(h *rx.Handout, medicine care.ID, batches ...string) (out []int) {
+	wanted := func(batch string) bool { return slices.Contains(batches, batch) }
 	for i := range h.Lines {
-		if l := &h.Lines[i]; l.Medicine == medicine && l.Packs > 0 && slices.Contains(batchesOf(l), batch) {
+		if l := &h.Lines[i]; l.Medicine == medicine && l.Packs > 0 && slices.ContainsFunc(batchesOf(l), wanted) {
 			out = append(out, i)
 		}
 	}
@@ -173,7 +176,7 @@ func (c *recall) patients(r protocol.Reader) (out []care.Found[rx.Handout], _ er
 	if c.Since == 0 {
 		return nil, nil
 	}
-	handouts, err := c.handoutsOf(r, c.shelf.id, c.Batch)
+	handouts, err := c.handoutsOf(r, c.shelf.id, c.Batch, unrecordedBatch)
 	if err != nil {
 		return nil, err
 	}
@@ -227,7 +230,7 @@ func (c *recall) held(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error
 	if err != nil {
 		return false, err
 	}
-	for _, i := range linesOf(h, c.shelf.id, c.Batch) {
+	for _, i := range linesOf(h, c.shelf.id, c.Batch, unrecordedBatch) {
 		days := rx.MaxDays
 		if i < len(balance.Lines) { // otherwise this site lacks the prescription
 			if balance.Lines[i].HeldOf(f.Ref.ID) == 0 {

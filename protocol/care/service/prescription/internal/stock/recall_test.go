@@ -177,3 +177,15 @@ func TestAHospitalsListGoesToItsPharmacists(t *testing.T) {
 	book(v, v.County, Pharmacist, ActRecordRecall, outcomeFor(expectList(v, v.County, Pharmacist, "石大妹"), "exchanged"))
 	v.ExpectTasks(care.Pharmacist, "batch-recall", 0)
 }
+
+func TestASupplyWithoutABatchIsListed(t *testing.T) {
+	v := Clinic(t)
+	book(v, v.V01, Doctor, counter.ActCheckout, tablets(v, 5, "")) // the village keeps no stock
+	v.Stock(v.County, Pharmacist, "c1", "A", 400, 10)
+	book(v, v.County, Pharmacist, actStop, batchA("c1"))
+	v.Settle()
+	page := expectList(v, v.V01, Doctor, "石大妹")
+	v.ExpectPage("prescription/recall", page, "未记录")
+	book(v, v.V01, Doctor, ActRecordRecall, outcomeFor(page, "none-left"))
+	v.ExpectTasks(care.Doctor, "batch-recall", 0)
+}

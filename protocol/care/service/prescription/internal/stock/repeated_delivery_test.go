@@ -74,3 +74,34 @@ func confirmed(in StockDelivery) StockDelivery {
 	in.BatchConfirmed = care.Confirmation(in.Batch)
 	return in
 }
+
+func TestAnUnscannedDeliveryBookedAtTwoSitesOpensATask(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		station, county string // note numbers
+		offline         bool
+		tasks           int
+	}{
+		{"one note", "XS1", "XS1", true, 1},
+		{"one number is missing", "", "XS1", true, 1},
+		{"two notes", "XS1", "XS2", true, 0},
+		{"the county confirmed a second delivery", "", "", false, 0},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			v, in := NewVillage(t), confirmed(MetforminDelivery("A", "2031-01", 10, ""))
+			if c.offline {
+				v.V01.Cut()
+			}
+			in.Document = c.station
+			v.V01.Do(Doctor, ActStockIn, in)
+			own := lastReceipt(v, v.V01, Doctor)
+			v.Settle()
+			in.Document = c.county
+			v.County.Do(Pharmacist, ActStockIn, in)
+			v.V01.Restore()
+			v.ExpectTasks(care.Pharmacist, ReceivedTwice.Reason, c.tasks)
+			v.V01.Do(Doctor, ActReverseReceipt, ReceiptReversal{own, "重复"})
+			v.ExpectTasks(care.Pharmacist, ReceivedTwice.Reason, 0)
+		})
+	}
+}

@@ -41,6 +41,7 @@ type Receipt struct {
 	Document  string    `json:"document,omitempty"` // the delivery note's number
 	Replaces  []care.ID `json:"replaces,omitempty"` // receipts of the same codes, whose batch was written off
 	Transfer  care.ID   `json:"transfer,omitempty"` // if set, Replaces booked more of its packs by hand
+	Besides   []care.ID `json:"besides,omitempty"`  // other sites' receipts of the batch, which were known at booking
 }
 
 // Trace is what one sale or return moved of scanned packs. A Change holds too few writes for a record a pack.

@@ -272,7 +272,7 @@ func receiptView() care.View {
 		if out.Table, err = receiptTable(l, "入库记录", false, in.Receipt); err != nil {
 			return out, err
 		}
-		if out.Twins, err = receiptTable(l, "追溯码重复入库", true, doubled...); err != nil {
+		if out.Twins, err = receiptTable(l, "重复入库", true, doubled...); err != nil {
 			return out, err
 		}
 		p, _, err := reversalOf(l, l.Actor, in.Receipt)

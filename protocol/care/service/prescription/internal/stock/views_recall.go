@@ -26,7 +26,7 @@ type RecallPage struct {
 	Fields            []screen.Field // to record an outcome
 }
 
-var recallColumns = list.Positional([]string{"名单序号", "患者", "电话", "发药时间"})
+var recallColumns = list.Positional([]string{"名单序号", "患者", "电话", "发药时间", "批号"})
 
 func recallView() care.View {
 	v := care.View{Name: ViewRecall, Roles: rx.CounterRoles, Purpose: care.ForCare, Personal: true}
@@ -64,6 +64,11 @@ func recallView() care.View {
 			if err != nil {
 				return out, err
 			}
+			var batch any = c.Batch
+			if len(linesOf(&patients[i].Value, c.shelf.id, c.Batch)) == 0 {
+				batch = list.Word("未记录，请核对药盒")
+			}
+			row.Cells = append(row.Cells, batch)
 			rows = append(rows, row)
 			choices = append(choices, screen.Option{Value: string(patients[i].Ref.ID), Label: name})
 		}
