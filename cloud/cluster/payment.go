@@ -28,7 +28,7 @@ func (n *Node) payments(engine *care.Engine) *payment.Connector {
 	}
 	return payment.New(payment.Config{
 		Providers: n.Payment.Providers, National: n.Payment.National, URL: n.Payment.URL, ReturnURL: n.Payment.ReturnURL, OfficialAccount: account,
-		Engine: engine, Store: n.ledger, Roster: n.roster, Now: n.Now, Log: n.Log,
+		Engine: engine, Store: n.ledger, Roster: n.roster, Now: n.Now, Log: n.Log, Resumed: resumedRef,
 	})
 }
 

@@ -18,12 +18,16 @@ func (c *channel) fetchCovers(ctx context.Context, p *billing.Payment) error {
 		return nil
 	}
 	o, wanted := provider.Order{}, false
+	in := service.ListedCovers{Number: p.Number}
 	err := connect.View(ctx, c.Store, c.Engine, func(r protocol.Reader) (err error) {
 		if wanted, err = c.books.BridgeNeedsCovers(r, c.Roster, p); err != nil {
 			return err
 		}
 		if !wanted {
 			return nil
+		}
+		if in.Answer.SentAs, err = identityToSend(r, p.Person); err != nil {
+			return err
 		}
 		return c.describeBill(r, p, &o)
 	})
@@ -36,7 +40,6 @@ func (c *channel) fetchCovers(ctx context.Context, p *billing.Payment) error {
 	queries, cancel := context.WithTimeout(ctx, callTimeout/3) // the bridge's two calls share ctx
 	defer cancel()
 	diseases, err := c.chronicCovers(queries, &o)
-	in := service.ListedCovers{Number: p.Number}
 	noteCovers(&in.Answer, diseases, err, c.Now())
 	return c.do(ctx, service.ActCovers, in)
 }

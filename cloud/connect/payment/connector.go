@@ -37,6 +37,9 @@ type Config struct {
 	Now       func() time.Time
 	Log       *slog.Logger
 
+	// Resumed names the care.Progress that says when the connectors were resumed after the latest restore. Optional.
+	Resumed protocol.Ref
+
 	OfficialAccount string // optional: AppID of the phone channel's WeChat sign-in
 }
 

@@ -306,3 +306,23 @@ func TestCatalogueUploadFollowsChangedCodes(t *testing.T) {
 	c.county.Do(officer, "payment.map-code", service.OneMapping{Type: service.CodeInstitution, Own: "v01", Code: "H99010100009"})
 	says(t, mark(), "尚未上传")
 }
+
+func TestCoversListedUnderAWrongNumberAreNotOffered(t *testing.T) {
+	c := newVisit(t)
+	c.station.Do(villageDoctor, "counter.estimate", c.with(billing.Tender{}))
+	c.run()
+	if len(c.findings().Covers) != 2 {
+		t.Fatalf("before the correction: %+v", c.findings())
+	}
+	if id := c.patient.ID; splittest.Active() { // the linked record has the number too
+		c.county.Seed(care.SameRef("twin-"+id), id, &care.Same{Person: id, Other: "twin-" + id, At: c.World.Now()})
+	}
+	person, err := read[care.Person](t.Context(), c.claims.Config, care.ResidentRef(c.patient.ID))
+	must(t, err)
+	person.Document = residentOf(11).Document
+	c.county.Seed(care.ResidentRef(c.patient.ID), c.patient.ID, &person)
+	c.run()
+	if covers := c.findings().Covers; len(covers) > 0 {
+		t.Errorf("another person's covers are offered: %v", covers)
+	}
+}

@@ -141,8 +141,18 @@ func (j *claimant) proceed(ctx context.Context) error {
 	if p.EstimateOf != "" {
 		return j.estimateDraft(ctx)
 	}
+	held, err := j.heldByRestore(ctx)
+	if err != nil {
+		return err
+	}
+	if held && p.Standing {
+		return nil
+	}
+	if held {
+		return &provider.Refusal{Code: "restored", Message: "县中心从备份恢复过，这笔费用可能已经结算。请等财务核对后再办"}
+	}
 	o, ready := provider.Order{}, false
-	err := connect.View(ctx, j.Store, j.Engine, func(r protocol.Reader) (err error) {
+	err = connect.View(ctx, j.Store, j.Engine, func(r protocol.Reader) (err error) {
 		if ready, err = j.books.MaySettle(r, p); err != nil {
 			return err
 		}
@@ -180,16 +190,20 @@ func (j *claimant) proceed(ctx context.Context) error {
 }
 
 // noteIdentity records whose number the next registration uses.
-func (j *claimant) noteIdentity(r protocol.Reader) error {
+func (j *claimant) noteIdentity(r protocol.Reader) (err error) {
 	if j.claim.Stage != service.ClaimClear {
 		return nil
 	}
-	person, err := care.PersonOf(r, j.payment.Person)
-	if err != nil {
-		return err
-	}
-	j.claim.SentAs, err = care.IdentityToSend(r, j.payment.Person, person.Document)
+	j.claim.SentAs, err = identityToSend(r, j.payment.Person)
 	return err
+}
+
+func identityToSend(r protocol.Reader, id care.ID) (care.SentIdentity, error) {
+	person, err := care.PersonOf(r, id)
+	if err != nil {
+		return care.SentIdentity{}, err
+	}
+	return care.IdentityToSend(r, id, person.Document)
 }
 
 // noteSource records which revision of the note the next registration takes its diagnoses from.

@@ -23,6 +23,9 @@ func (j *claimant) estimateDraft(ctx context.Context) error {
 		if wanted = e != nil && e.ID == p.Number; !wanted {
 			return nil
 		}
+		if err := j.noteIdentity(r); err != nil {
+			return err
+		}
 		return j.describeOrder(r, p, e.Order, &o)
 	})
 	if _, unavailable := protocol.AsRefusal(err); unavailable {

@@ -3,6 +3,9 @@ package payment
 import (
 	"testing"
 	"time"
+
+	"xiangyi/protocol/care/chart"
+	service "xiangyi/protocol/care/service/payment"
 )
 
 func TestLateUploadNamesNoCancelledSettlement(t *testing.T) {
@@ -26,5 +29,23 @@ func TestLateUploadNamesNoCancelledSettlement(t *testing.T) {
 		if s.Settlement != "" {
 			t.Errorf("%s names the cancelled settlement %s", number, s.Settlement)
 		}
+	}
+}
+
+func TestUploadUnderAReversedSettlementGoesToFinance(t *testing.T) {
+	c := newVisit(t)
+	c.checkout(awaiting)
+	c.run()
+	visit := chart.VisitRef(c.bill().Visit)
+	note, err := read[chart.Visit](t.Context(), c.claims.Config, visit)
+	must(t, err)
+	note.Code = "E11.9"
+	c.county.Seed(visit, note.Person, &note)
+	c.run()
+	listed := c.difference("wrong-diagnosis").Ref.ID
+	c.county.Do(officer, "payment.resolve", service.Resolution{Difference: listed, Note: "诊断有误", Retry: true})
+	c.run()
+	if got := c.difference(service.UploadOutdated).Value.Order; got != c.bill().ID {
+		t.Errorf("the difference is about %q", got)
 	}
 }

@@ -53,6 +53,7 @@ type Charge struct {
 	SoldAt     protocol.Site
 	ForInsurer bool     // the resident chose insurance at the counter
 	Offset     care.Fen // the sum of Sale.Offset
+	Discount   care.Fen // the sum of Sale.Discount
 	Prepaid    care.Fen // what the counters found paid when they sold
 }
 

@@ -21,6 +21,8 @@ type ClaimAnswer struct {
 	Covers  []ChronicCover `json:"covers,omitempty"`
 	Queried time.Time      `json:"queried,omitzero"` // when the insurer listed Covers; zero if it did not
 	Rest    protocol.Rest  `json:",unknown"`
+
+	SentAs care.SentIdentity `json:"sentAs,omitzero"` // whose Covers these are
 }
 
 // ClaimAnswerRef names the answer about a payment.

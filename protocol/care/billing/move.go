@@ -57,7 +57,7 @@ func (m *SaleMove) reverse(d *care.Deed) (*Invoice, error) {
 	}
 	back := m.From.Sale
 	back.Of, back.At, back.Lines, back.Why = m.From.ID, d.Now(), m.Reversed, m.Why
-	back.Waived, back.Advance, back.NoGoods, back.Offset = nil, false, m.From.Advance, 0
+	back.Waived, back.Advance, back.NoGoods, back.Offset, back.Discount = nil, false, m.From.Advance, 0, 0
 	back.Takings = m.From.netTakings().negated()
 	if back.Paid != SoldFree {
 		back.Offset = min(before.Waived(), back.Total())
@@ -102,7 +102,7 @@ func (v *Invoice) releaseSurplus(d *care.Deed) (released []Payment, _ error) {
 
 func (m *SaleMove) sellAgain(d *care.Deed, carried []Payment) error {
 	s, seller := &m.To.Sale, m.From.By
-	s.At, s.Authorised, s.Offset = rebooked(d, s.At), false, 0
+	s.At, s.Authorised, s.Offset, s.Discount = rebooked(d, s.At), false, 0, 0
 	if s.Order == "" {
 		v, err := OpenOrder(d, s)
 		if err != nil {

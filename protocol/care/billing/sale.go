@@ -132,6 +132,7 @@ type Sale struct {
 	Authorised   bool          `json:"authorised,omitzero"`  // the resident let the station settle with the insurer later
 	Why          string        `json:"why,omitempty"`        // of a return
 	Offset       care.Fen      `json:"offset,omitzero"`      // the part of Order.Waived that it replaces
+	Discount     care.Fen      `json:"discount,omitzero"`    // the part of Offset that finance staff granted as a discount
 	NoGoods      bool          `json:"noGoods,omitzero"`     // of a return: the patient keeps the goods
 	Waived       []string      `json:"waived,omitempty"`     // fees that the cashier removed: a code, a space and a source
 	Advance      bool          `json:"advance,omitzero"`     // indexed: its medicines are charged, and not handed out yet

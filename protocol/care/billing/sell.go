@@ -123,7 +123,7 @@ func Return(d *care.Deed, s *NetSale, lines []BillLine, why string, t *Tender) e
 	}
 	id, back := ReturnID(s.ID, len(s.Returns)+1), s.Sale
 	back.Of, back.At, back.Lines, back.Why, back.Takings = s.ID, d.Now(), lines, why, Takings{}
-	back.Waived, back.Advance = nil, false
+	back.Waived, back.Advance, back.Discount = nil, false, 0
 	if s.Paid != SoldFree {
 		back.Offset = min(before.Waived(), back.Total())
 	}

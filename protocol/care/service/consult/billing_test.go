@@ -99,3 +99,27 @@ func (f *fixture) invoice(id care.ID) (v *billing.Invoice) {
 	})
 	return v
 }
+
+func TestFeeOfAWithdrawnCompletedCaseGoesToFinance(t *testing.T) {
+	f := setUp(t)
+	id := f.active()
+	order := care.OrderID(consult.Ref(id))
+	listed := func(want string) {
+		t.Helper()
+		f.county.Look(func(r protocol.Reader) error {
+			at := payment.DifferenceRef(payment.WithdrawnPaid, billing.PaymentNumber(r, "", order))
+			d, err := care.ReadOrNone[payment.Difference](r, at)
+			if d.State != want {
+				t.Errorf("the difference is %q, want %q", d.State, want)
+			}
+			return err
+		})
+	}
+	f.do(f.county, doctor, "consult.close", conclusion(id))
+	listed("")
+	f.do(f.county, supervisor, "correction.withdraw", form{"kind": consult.KindCase, "id": id, "reason": "wrong-patient"})
+	listed("open")
+	refund := payment.Waiver{Order: order, Shown: questionFee, Amount: "8", Reason: "记错了患者"}
+	f.do(f.county, caretest.Staff("f1", care.Finance), "payment.refund", refund)
+	listed("done")
+}

@@ -30,6 +30,9 @@ const (
 	Underpaid     DifferenceType = "underpaid"
 	Disputed      DifferenceType = "disputed"
 
+	DiscountReduced DifferenceType = "discount-reduced" // a smaller hand-out or a return has used up some of it
+	WithdrawnPaid   DifferenceType = "withdrawn-paid"   // a delivered, paid service was entered in error
+
 	// Only the pass payment.accounts finds these.
 	RefundedWithoutReturn DifferenceType = "refunded-without-return"
 	StillOwed             DifferenceType = "still-owed"
@@ -39,7 +42,9 @@ const (
 	LeftRegistered DifferenceType = "left-registered" // a registration may stand; no money is involved
 	TotalsDiffer   DifferenceType = "totals"
 	UploadFailed   DifferenceType = "upload-failed"
-	WrongInsured   DifferenceType = "wrong-insured" // settled under an ID number that is no longer the patient's
+	Restored       DifferenceType = "restored"        // settlements may stand that the backup lacks
+	UploadOutdated DifferenceType = "upload-outdated" // an uploaded sale names a settlement that a correction cancelled
+	WrongInsured   DifferenceType = "wrong-insured"   // settled under an ID number that is no longer the patient's
 
 	wrongDiagnosis DifferenceType = "wrong-diagnosis" // settled with codes that the note no longer has
 )

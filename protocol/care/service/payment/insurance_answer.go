@@ -29,13 +29,13 @@ func recordAnswer(d *care.Deed, p *billing.Payment, in ClaimStep) error {
 	if p.Site != protocol.County {
 		scopes = append(scopes, protocol.SiteScope(p.Site))
 	}
-	in.Answer.Person = p.Person
+	in.Answer.Person, in.Answer.SentAs = p.Person, in.Claim.SentAs
 	if in.Answer.Queried.IsZero() { // a later registration replaces the answer, which may be the only list of covers
 		earlier, err := care.ReadOrNone[billing.ClaimAnswer](d, billing.ClaimAnswerRef(p.Number))
 		if err != nil {
 			return err
 		}
-		in.Answer.Covers, in.Answer.Queried = earlier.Covers, earlier.Queried
+		in.Answer.Covers, in.Answer.Queried, in.Answer.SentAs = earlier.Covers, earlier.Queried, earlier.SentAs
 	}
 	if err := put(d, billing.ClaimAnswerRef(p.Number), p.Person, in.Answer, scopes...); err != nil {
 		return err
@@ -85,11 +85,30 @@ func coverAnswers(person care.ID) protocol.Query {
 	return protocol.Query{Kind: billing.KindClaimAnswer, Index: "queried", Match: []string{string(person)}}
 }
 
+// latestCovers is empty if the newest list was asked for under an ID number that is no longer the person's.
 func latestCovers(r protocol.Reader, person care.ID) ([]care.Found[billing.ClaimAnswer], error) {
 	q := coverAnswers(person)
 	q.Latest = true
 	found, _, err := care.First[billing.ClaimAnswer](r, q, 1) // the newest answer replaces the others
-	return found, err
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 {
+		return nil, nil
+	}
+	wrong, err := aboutAnother(r, &found[0].Value)
+	if err != nil {
+		return nil, err
+	}
+	if wrong {
+		return nil, nil
+	}
+	return found, nil
+}
+
+func aboutAnother(r protocol.Reader, a *billing.ClaimAnswer) (bool, error) {
+	former, err := a.SentAs.Mistaken(care.Unmasked(r), a.Person) // the former identity is not shown
+	return former != nil, err
 }
 
 // NeedsCovers reports whether the answer to a payment should list the person's chronic covers. After an estimate the

@@ -198,5 +198,5 @@ func recordCovers(d *care.Deed, in ListedCovers) error {
 	if err != nil {
 		return err
 	}
-	return recordAnswer(d, &p, ClaimStep{Answer: &in.Answer})
+	return recordAnswer(d, &p, ClaimStep{Claim: Claim{SentAs: in.Answer.SentAs}, Answer: &in.Answer})
 }

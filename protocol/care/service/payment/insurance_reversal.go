@@ -107,11 +107,29 @@ func (b Books) reverseSettlement(d *care.Deed, f *Difference) error {
 
 // cancelSettlement refunds the settlement that stands to the insurer.
 func cancelSettlement(d *care.Deed, v *billing.Invoice) error {
+	if err := flagUploads(d, v); err != nil {
+		return err
+	}
 	v.Surplus[v.Settlement.Number] = v.Held(v.Settlement)
 	if err := refundSurplus(d, v); err != nil {
 		return err
 	}
 	v.Balance(d.Now())
+	return nil
+}
+
+// flagUploads lists the settlement that stands if the platform may hold a sale under it. The county never sends a sale
+// twice, so finance staff have it corrected there.
+func flagUploads(d *care.Deed, v *billing.Invoice) error {
+	for _, sale := range v.Sales {
+		u, err := care.ReadOrNone[Upload](d, UploadRef(d, sale))
+		if err != nil {
+			return err
+		}
+		if u.Payment == v.Settlement.Number {
+			return Difference{Type: UploadOutdated, Method: NationalInsurance, Number: u.Payment, Order: v.ID}.open(d)
+		}
+	}
 	return nil
 }
 

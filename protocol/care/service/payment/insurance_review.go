@@ -189,7 +189,11 @@ func firstCoverQuery(r protocol.Reader, person care.ID) (time.Time, error) {
 		if err != nil {
 			return time.Time{}, err
 		}
-		if !f.Value.Queried.IsZero() {
+		wrong, err := aboutAnother(r, &f.Value)
+		if err != nil {
+			return time.Time{}, err
+		}
+		if !f.Value.Queried.IsZero() && !wrong {
 			return f.Value.Queried, nil
 		}
 	}

@@ -106,3 +106,23 @@ func TestFinanceListsTotalTheirRows(t *testing.T) {
 		}
 	}
 }
+
+func TestAPlaceKeepsItsSettlementsAfterANewNameAndCode(t *testing.T) {
+	f := setUpMonth(t)
+	local := caretest.Staff("f02", care.Finance)
+	f.county.Seed(care.StaffRef(local.ID), "", &care.StaffMember{Roles: []care.Role{care.Finance}, Organisation: "t1"})
+	for i, name := range []string{"Old", "New"} {
+		code := fmt.Sprint("H", i)
+		f.county.Seed(care.OrganisationRef("t1"), "", &care.Organisation{Name: name, Type: "township"})
+		f.county.Seed(mappingRef(CodeInstitution, "t1"), "", &Mapping{Type: CodeInstitution, Own: "t1", Code: code})
+		for _, place := range []string{name, "Neighbour"} { // which shares the code
+			claim := Claim{Institution: code, InstitutionName: place, Settlement: Settlement{Fund: 500}, Settled: f.Now()}
+			f.county.Seed(ClaimRef(care.ID(code+place)), anna.ID, &claim)
+		}
+	}
+	f.count()
+	got := tableText(caretest.Show[ClaimsPage](f.county, local, "payment.claims", periodInput{Month: january}).Table)
+	if !strings.Contains(got, "Old") || !strings.Contains(got, "New") || strings.Contains(got, "Neighbour") {
+		t.Errorf("the township sees %s", got)
+	}
+}

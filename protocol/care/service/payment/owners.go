@@ -2,6 +2,7 @@ package payment
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 
 	"xiangyi/protocol"
@@ -59,7 +60,7 @@ func reachesCounter(r protocol.Reader, site protocol.Site) (bool, error) {
 	return reach.Has(place), err
 }
 
-// reachesTally finds a settlement's place by its name and code, since that is all its row has.
+// reachesTally finds a settlement's place by its name and code, since that is all its row has. Either may be a former one.
 func reachesTally(r protocol.Reader, t *tally) (bool, error) {
 	reach := care.ReachHere(r)
 	isSettlement := strings.HasPrefix(t.Report, claimsReport) && t.sum(terminalSum) == 0
@@ -67,13 +68,41 @@ func reachesTally(r protocol.Reader, t *tally) (bool, error) {
 		return reachesCounter(r, protocol.Site(t.Row))
 	}
 	for place := range reach {
-		code, name, err := institutionAt(r, protocol.Site(pharmacyPrefix+place))
+		named, err := everHad(r, care.OrganisationRef(place), "name", t.Name)
 		if err != nil {
 			return false, err
 		}
-		if code == t.Row && name == t.Name {
+		if !named {
+			continue
+		}
+		coded, err := everHad(r, mappingRef(CodeInstitution, string(place)), "code", t.Row)
+		if err != nil {
+			return false, err
+		}
+		if coded {
 			return true, nil
 		}
 	}
 	return reach.Has(care.WholeCounty.ID), nil
+}
+
+// everHad reports whether a revision of a record has a value in a field. A missing record has "".
+func everHad(r protocol.Reader, at protocol.Ref, field, value string) (bool, error) {
+	history, err := r.History(at)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return value == "", nil
+	}
+	if err != nil {
+		return false, err
+	}
+	for _, h := range history {
+		had, err := h.Value.Text(field)
+		if err != nil {
+			return false, err
+		}
+		if had == value {
+			return true, nil
+		}
+	}
+	return false, nil
 }

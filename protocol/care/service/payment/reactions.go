@@ -73,6 +73,12 @@ func (b Books) affected(r protocol.Reader, at protocol.Ref) (order care.ID, err 
 		}
 		return at.ID, nil
 	}
+	if withdrawn, ok := care.RetractedRef(at); ok {
+		if !slices.ContainsFunc(b, func(source billing.Billable) bool { return source.Kind == withdrawn.Kind }) {
+			return "", nil
+		}
+		at = withdrawn
+	}
 	for _, source := range b {
 		var id care.ID
 		if at.Kind == source.Kind {

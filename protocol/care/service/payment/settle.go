@@ -43,7 +43,7 @@ func settle(d *care.Deed, v *billing.Invoice) error {
 	}
 	for _, step := range []func(*care.Deed, *billing.Invoice) error{
 		reviewClaims, reviewAttempts, refundSurplus, requestCashBack, followUpTerms, followUpClaims,
-		followUpReversals, notifyResults, flagOrder, shareEntries, putOrder,
+		followUpReversals, notifyResults, flagOrder, flagDiscount, flagWithdrawn, shareEntries, putOrder,
 	} {
 		if err := step(d, v); err != nil {
 			return err
@@ -182,6 +182,32 @@ func flagOrder(d *care.Deed, v *billing.Invoice) error {
 		set(Disputed, v.Disputed && v.Paid > 0),
 		set(Underpaid, v.Delivered && v.Payable() && v.Received > 0 && !v.AwaitsInsurance()),
 	)
+}
+
+// flagDiscount lists an order whose refund is short by some of its discount. Only finance staff know whether that was
+// granted for the medicine that the patient kept.
+func flagDiscount(d *care.Deed, v *billing.Invoice) error {
+	number := care.ID(orderNumber(d, v.ID))
+	if v.Paid == 0 || v.WrittenOff >= v.Discount {
+		return clearDifference(d, DiscountReduced, number)
+	}
+	return Difference{Type: DiscountReduced, Number: number, Order: v.ID, Ours: v.WrittenOff, Theirs: v.Discount}.open(d)
+}
+
+// flagWithdrawn lists the fee of a service that was withdrawn after its delivery. A sale has a task at its counter.
+func flagWithdrawn(d *care.Deed, v *billing.Invoice) error {
+	number := care.ID(orderNumber(d, v.ID))
+	if v.Paid == 0 || !v.Delivered || v.Sold {
+		return clearDifference(d, WithdrawnPaid, number)
+	}
+	withdrawn, err := care.Retracted(care.Unmasked(d), v.About)
+	if err != nil {
+		return err
+	}
+	if !withdrawn {
+		return nil
+	}
+	return Difference{Type: WithdrawnPaid, Number: number, Order: v.ID, Ours: v.Paid}.open(d)
 }
 
 // shareEntries extends earlier payments and refunds to a station that has come to need them.

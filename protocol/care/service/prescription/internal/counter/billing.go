@@ -243,7 +243,7 @@ func openOwnOrder(d *care.Deed, h *stock.Picking, sale *billing.Sale) (*billing.
 		if v.Paid > 0 {
 			discount = v.Waived()
 		}
-		sale.Offset, v.Offset = v.Waived(), v.Order.Waived
+		sale.Offset, sale.Discount, v.Offset = v.Waived(), discount, v.Order.Waived
 	}
 	v.Items = (&billing.NetSale{Sale: billing.Sale{Paid: h.Paid}, Kept: h.Sold}).Items()
 	v.Payee, v.Until, v.Delivered, v.Sold, v.Closed = h.Place, time.Time{}, true, true, !h.Billed

@@ -85,6 +85,39 @@ func TestTheCounterTakesWhatFinanceLeftDue(t *testing.T) {
 	}
 }
 
+func TestADiscountThatARefundReducesGoesToFinance(t *testing.T) {
+	for _, c := range []struct{ packs, returned, want string }{{"2", "", ""}, {"1", "", "open"}, {"2", "1", "open"}, {"2", "2", ""}} {
+		v, id := Payable(t)
+		order := care.OrderID(rx.Ref(id))
+		v.Prepay(id)
+		discount := payment.Waiver{Order: order, Shown: 760, Amount: "2.00", Reason: "困难减免"}
+		v.County.Do(care.Actor{ID: "officer", Role: care.Finance}, "payment.refund", discount)
+		v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: "v01"})
+		v.Settle()
+		slip := v.Slip(id)
+		slip.Packs, slip.Paid, slip.Why = []string{c.packs}, Prepaid, "家里还有"
+		v.V01.Do(Doctor, "prescription.hand-out", v.V01.AtCounter(Doctor, slip))
+		v.Settle()
+		if c.returned != "" {
+			var invoice *billing.Invoice
+			v.V01.Look(func(r protocol.Reader) (err error) {
+				invoice, err = OwnOrder(r, id)
+				return err
+			})
+			v.V01.Do(Doctor, rx.ActReturnSale, SaleReturn{Sale: invoice.Sales[0], Packs: []string{c.returned}, Why: "不用了"})
+			v.Settle()
+		}
+		v.County.Look(func(r protocol.Reader) error {
+			at := payment.DifferenceRef(payment.DiscountReduced, billing.PaymentNumber(r, "", order))
+			listed, err := care.ReadOrNone[payment.Difference](r, at)
+			if listed.State != c.want {
+				t.Errorf("%+v: the difference is %+v", c, listed)
+			}
+			return err
+		})
+	}
+}
+
 func TestASmallerHandOutTakesNoCashForTheInsurersShare(t *testing.T) {
 	v := Clinic(t)
 	note, id := v.Visit()

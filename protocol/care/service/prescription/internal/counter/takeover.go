@@ -176,6 +176,7 @@ func chargeAfterTakeover(r protocol.Reader, base billing.Charge, c *rx.Case, rig
 			sum.Items, sum.Sales = append(sum.Items, one.Items...), append(sum.Sales, one.Sales...)
 			sum.Sites, sum.Offset = append(sum.Sites, one.Sites...), sum.Offset+one.Offset
 			sum.Prepaid += one.Prepaid
+			sum.Discount += one.Discount
 			sum.Closed, sum.Disputed = sum.Closed && one.Closed, sum.Disputed || one.Disputed
 		}
 	}
