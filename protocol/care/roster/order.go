@@ -12,9 +12,12 @@ import (
 // orders connects the order service to reports, departments and teleconsultations.
 func orders() care.Service {
 	return order.Service(order.Ports{
-		ReportKind: report.KindReport,
-		MayFollow:  consult.MayOrder,
-		Link:       consult.LinkOrder,
+		ReportKind:   report.KindReport,
+		HandledKind:  report.KindHandled,
+		ReviewReason: report.TaskReview,
+		Review:       report.ReviewForOrder,
+		MayFollow:    consult.MayOrder,
+		Link:         consult.LinkOrder,
 		Result: func(r protocol.Reader, id care.ID, number string) (order.Result, error) {
 			result, err := report.ForOrder(r, id, number)
 			return order.Result(result), err

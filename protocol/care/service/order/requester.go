@@ -87,8 +87,13 @@ func (s *ServiceRequest) announceResult(d *care.Deed, report care.ID, result Res
 	} else if !result.Final && s.Status != Completed {
 		return nil
 	}
-	t.name += care.ID(fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, report, "/", result.Version))))
-	return s.askRequester(d, t)
+	return s.askRequester(d, t.ofVersion(report, result.Version))
+}
+
+// ofVersion gives each version of a report a task of its own.
+func (t topic) ofVersion(report care.ID, version int64) topic {
+	t.name += care.ID(fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, report, "/", version))))
+	return t
 }
 
 // announceCancellation is silent if the requester cancelled the order themselves, or the patient's care has ended.

@@ -20,6 +20,8 @@ type Result struct {
 	Released bool // the resident may read it
 	Critical bool
 	Version  int64
+
+	HandledBy care.ID // the doctor who recorded a decision about this version
 }
 
 // matching is the orders that a report answers.

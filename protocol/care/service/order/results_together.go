@@ -18,7 +18,7 @@ func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, member
 		return nil, err
 	}
 	reports := care.Contributions[bedside.Reports](l.Roster())
-	if len(members) < 2 || len(reports) == 0 || !slices.Contains(care.Clinicians, l.Actor.Role) {
+	if len(reports) == 0 || !slices.Contains(care.Clinicians, l.Actor.Role) {
 		return tasks, nil
 	}
 	p.Results = screen.Table{Caption: "本单的报告", Columns: []screen.Column{{Label: "报告"}, {Label: "结果"}}}
@@ -35,6 +35,7 @@ func (ports Ports) fillResults(l *care.Look, p *Sheet, s *ServiceRequest, member
 			}
 			if len(row.Cells) > 0 {
 				shown[id], p.Results.Rows = true, append(p.Results.Rows, row)
+				p.shownReports = append(p.shownReports, id)
 			}
 		}
 		unseen := slices.ContainsFunc(m.Reports, func(id care.ID) bool { return !shown[id] })
@@ -80,14 +81,19 @@ func (p *Sheet) offerFollowUp(s *ServiceRequest, tasks []care.Found[care.Task], 
 	for _, t := range tasks {
 		submit.Fields = append(submit.Fields, screen.Hidden{Name: "tasks", Value: string(t.Ref.ID)})
 	}
+	for _, id := range p.shownReports {
+		submit.Fields = append(submit.Fields, screen.Hidden{Name: "reports", Value: string(id)})
+	}
 }
 
 type followUpInput struct {
 	NoteInput
 	Tasks []care.ID `json:"tasks,omitempty"` // that the page showed, so that a later one stays open; empty: all of this test
+
+	Reports []care.ID `json:"reports,omitempty"` // whose results the page showed
 }
 
-func followUp(d *care.Deed, in followUpInput) error {
+func (ports Ports) followUp(d *care.Deed, in followUpInput) error {
 	s, err := load(d, in.ID)
 	if err != nil {
 		return err
@@ -118,5 +124,26 @@ func followUp(d *care.Deed, in followUpInput) error {
 			return err
 		}
 	}
+	for _, report := range in.Reports {
+		if err := ports.reviewReport(d, report, tasks, in.Text); err != nil {
+			return err
+		}
+	}
 	return nil
+}
+
+// reviewReport takes a follow-up as the review of a report, if one of the decided tasks announced its newest version.
+func (ports Ports) reviewReport(d *care.Deed, report care.ID, decided []care.Found[care.Task], note string) error {
+	result, err := ports.Result(d, report, "")
+	if err != nil {
+		return err
+	}
+	announced := func(t care.Found[care.Task]) bool {
+		s := ServiceRequest{ID: t.Value.About.ID}
+		return t.Ref.ID == s.taskID(taskResult.ofVersion(report, result.Version))
+	}
+	if !slices.ContainsFunc(decided, announced) {
+		return nil
+	}
+	return ports.Review(d, report, result.Version, note)
 }

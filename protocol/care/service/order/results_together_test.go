@@ -6,8 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
@@ -33,16 +35,18 @@ func (f *fixture) staffSheet(id care.ID) order.Sheet {
 
 // followUp submits the form of a page that may have been open for a while.
 func (f *fixture) followUp(page order.Sheet) {
-	in, tasks := form{"text": "read"}, []string{}
+	in, tasks, reports := form{"text": "read"}, []string{}, []string{}
 	for _, field := range page.Forms[0].Submit.Fields {
 		switch field.Name {
 		case "id":
 			in["id"] = field.Value
 		case "tasks":
 			tasks = append(tasks, field.Value)
+		case "reports":
+			reports = append(reports, field.Value)
 		}
 	}
-	in["tasks"] = tasks
+	in["tasks"], in["reports"] = tasks, reports
 	f.station.Do(village, "order.follow-up", in)
 }
 
@@ -102,6 +106,60 @@ func TestAReportOfSeveralTestsIsShownOnce(t *testing.T) {
 	}
 	f.followUp(page)
 	f.expectAsked(village, second, "")
+}
+
+func (f *fixture) expectReview(id care.ID, want bool) {
+	f.t.Helper()
+	f.Settle()
+	f.county.Look(func(r protocol.Reader) error {
+		tasks, err := bedside.OpenTasks(r, care.Doctor, id)
+		if got := len(tasks) > 0; got != want {
+			f.t.Errorf("report %s has an open task: %v, want %v", id, got, want)
+		}
+		return err
+	})
+}
+
+func (f *fixture) handle(who care.Actor, id care.ID) {
+	version := caretest.Show[report.StaffSheet](f.station, village, "report.staff", form{"report": id}).Version
+	f.station.Do(who, "report.handle", report.Handle{Report: id, Version: version, Note: "read"})
+}
+
+func TestAFollowUpAlsoReviewsTheReportsThatItShowed(t *testing.T) {
+	f := setUp(t)
+	first, second := f.orderTwoForBo()
+	a := f.report(bo, "a", f.get(first).Number, "见说明", report.Final, f.Now())
+	b := f.report(bo, "b", f.get(second).Number, "见说明", report.Final, f.Now())
+	f.expectReview(a, true)
+	page := f.staffSheet(first)
+	f.Advance(time.Hour)
+	f.report(bo, "b", f.get(second).Number, "另见说明", report.Corrected, f.Now())
+	f.followUp(page)
+	f.expectReview(a, false)
+	f.expectReview(b, true)
+
+	f.Advance(time.Hour)
+	f.report(bo, "b", f.get(second).Number, "1.5", report.Corrected, f.Now())
+	f.followUp(f.staffSheet(second))
+	f.expectReview(b, true) // a critical value
+}
+
+func TestHandlingAReportEndsTheRequestersTask(t *testing.T) {
+	for value, words := range map[string]string{"见说明": "报告已出", "1.5": "危急值"} {
+		f := setUp(t)
+		first, second := f.orderTwoForBo()
+		a := f.report(bo, "a", f.get(first).Number, value, report.Final, f.Now())
+		b := f.report(bo, "b", f.get(second).Number, value, report.Final, f.Now())
+		f.handle(village, a)
+		f.expectAsked(village, first, "")
+		f.expectAsked(village, second, words)
+
+		colleague := caretest.Staff("d09", care.Doctor)
+		f.county.Seed(care.StaffRef(colleague.ID), "", &care.StaffMember{Name: "Sample", Organisation: "v01", Roles: care.Roles(care.Doctor)})
+		f.Settle()
+		f.handle(colleague, b)
+		f.expectAsked(village, second, words)
+	}
 }
 
 func TestResultsOfARequisitionInABrowser(t *testing.T) {

@@ -48,6 +48,11 @@ const (
 // Ports is what other services do for an order. The roster supplies it.
 type Ports struct {
 	ReportKind protocol.Kind
+	// HandledKind records a doctor's decision about a report, and ReviewReason is the task that asks for a routine one.
+	HandledKind  protocol.Kind
+	ReviewReason string
+	// Review records that decision for a version, unless it has to be made on the report's own page.
+	Review func(d *care.Deed, report care.ID, version int64, note string) error
 	// Result describes a report, by its panels with the placer order number if it has any. Empty if it is not here.
 	Result func(r protocol.Reader, report care.ID, number string) (Result, error)
 	// Department gives the name of a department.
@@ -74,7 +79,8 @@ func ref(kind protocol.Kind, id care.ID) protocol.Ref { return protocol.Ref{Kind
 func Service(p Ports) care.Service {
 	return care.Service{
 		Name: "order", Title: "检查申请", Screens: screens, Kinds: kinds(), Actions: p.actions(), Views: p.views(),
-		Pages: pages(), Chores: due, Contributes: append(contributions(), editForms, p.taskType(), retractable, care.AfterRetraction(p.reopen),
+		Pages: pages(), Chores: due, Contributes: append(contributions(), editForms, p.taskType(), p.reviewCloser(),
+			retractable, care.AfterRetraction(p.reopen),
 			bedside.Requester{Find: p.findTest}),
 		Reactions: []care.Reaction{{Name: "order", Place: care.InCounty, Unread: true, Do: p.react}},
 	}
@@ -132,7 +138,7 @@ func (p Ports) actions() []care.Action {
 	start.Consent, reply.Asks = care.ConsentHealth, care.AsksHealth
 	paper.Roles, paper.Place, note.Place = stationUsers, care.AtStation, care.Everywhere
 	return []care.Action{
-		care.Do(start, p.start), care.Do(reply, answer), care.Do(paper, printNotice), care.Do(note, followUp),
+		care.Do(start, p.start), care.Do(reply, answer), care.Do(paper, printNotice), care.Do(note, p.followUp),
 		care.Do(request("order.submit", "提交检查申请"), p.submit),
 		care.Do(request("order.cancel", "取消检查申请"), withdraw),
 		care.Do(county("order.assess", "核实适用性", countyDoctor), assess),

@@ -23,6 +23,8 @@ type sheetInput struct {
 
 // Sheet is the page of an order: the next step of its form, and after submission its progress.
 type Sheet struct {
+	shownReports []care.ID // the rows of Results
+
 	Question    string
 	Asked       int  // questions before it
 	Questions   int  // in all

@@ -96,20 +96,24 @@ func handle() care.Action {
 		if in.Queue && serious {
 			return protocol.Refuse("serious-alert", "这份报告有危急值或重要异常，不能用快捷键处理。请核对后点击按钮")
 		}
-		h := Handled{Report: in.Report, Version: in.Version, By: d.Actor.ID, At: d.Now(), Note: strings.TrimSpace(in.Note)}
-		if _, err := care.Write(d, protocol.Draft{Ref: handledRef(in.Report, in.Version), Subject: r.Person}, &h); err != nil {
+		return markHandled(d, in.Report, &r, in.Note)
+	})
+}
+
+func markHandled(d *care.Deed, id care.ID, r *Report, note string) error {
+	h := Handled{Report: id, Version: r.Version, By: d.Actor.ID, At: d.Now(), Note: strings.TrimSpace(note)}
+	if _, err := care.Write(d, protocol.Draft{Ref: handledRef(id, r.Version), Subject: r.Person}, &h); err != nil {
+		return err
+	}
+	for _, task := range []care.ID{criticalTask(id, r.Version), reviewTask(id, r.Version)} {
+		if err := care.DecideTask(d, task, h.Note); err != nil {
 			return err
 		}
-		for _, task := range []care.ID{criticalTask(in.Report, in.Version), reviewTask(in.Report, in.Version)} {
-			if err := care.DecideTask(d, task, h.Note); err != nil {
-				return err
-			}
-		}
-		if !r.reviewed() {
-			return nil
-		}
-		return announce(d, in.Report, &r)
-	})
+	}
+	if !r.reviewed() {
+		return nil
+	}
+	return announce(d, id, r)
 }
 
 func needWords(field, text string) error {

@@ -17,6 +17,8 @@ type OrderResult struct {
 	Released bool // the person may read the report
 	Critical bool // in any panel
 	Version  int64
+
+	HandledBy care.ID // the doctor who recorded a decision about this version
 }
 
 // ForOrder judges a report by its panels with a placer order number, or by all if none has it. The result is empty if
@@ -35,9 +37,14 @@ func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error
 	if r.transcribed() || r.Note != "" {
 		return OrderResult{}, nil
 	}
+	handled, err := care.ReadOrNone[Handled](rd, handledRef(id, r.Version))
+	if err != nil {
+		return OrderResult{}, err
+	}
 	_, sight, err := look(rd, &rec)
 	out, pending := OrderResult{Person: r.Person, Released: sight != Hidden}, false
 	out.Critical, out.Version = highest(r.alerts()) == AlertCritical, r.Version
+	out.HandledBy = handled.By
 	all := split(&r.Content, r.Panels)
 	own := func(s section) bool { return number != "" && strings.EqualFold(s.Order, number) }
 	named := slices.ContainsFunc(all, own)
@@ -51,4 +58,21 @@ func ForOrder(rd protocol.Reader, id care.ID, number string) (OrderResult, error
 	}
 	out.Final = out.Sampled && !pending
 	return out, err
+}
+
+// ReviewForOrder records a decision that a doctor made on an order's page as the review of a version. A critical value, a
+// serious finding, and an attachment or photo, which that page does not show, are left to the report's own page.
+func ReviewForOrder(d *care.Deed, id care.ID, number int64, note string) error {
+	r, err := version(d, id, number)
+	if err != nil {
+		return err
+	}
+	level, err := pending(d, id, &r)
+	if err != nil {
+		return err
+	}
+	if level != AlertUnassessed || len(r.Attachments()) > 0 || r.Entry.Photo != "" {
+		return nil
+	}
+	return markHandled(d, id, &r, note)
 }
