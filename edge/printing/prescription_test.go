@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/prescription/prescriptiontest"
 	"xiangyi/protocol/care/service/printing"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/custody"
 )
 
@@ -103,6 +104,24 @@ func TestBagLabelsComeOutAsSlipsAndTheInfusionSheetAsAPage(t *testing.T) {
 			if !strings.Contains(paper, want) {
 				t.Errorf("the paper lacks %q", want)
 			}
+		}
+	}
+}
+
+func TestAReportForTheBrowserNeedsNoJob(t *testing.T) {
+	for _, browser := range []bool{true, false} {
+		var copied report.Print
+		copied.Browser = browser
+		value, err := protocol.Encode(&copied)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := needsNoJob(&protocol.Change{Action: report.Asked, Writes: []protocol.Write{{Value: value}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got != browser {
+			t.Errorf("with browser=%v, needsNoJob is %v", browser, got)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/host/pdf"
 	"xiangyi/protocol/host/web"
 )
@@ -19,12 +20,14 @@ func mountBrowserPrints(h *web.Host, address string) {
 		return func(s parts.Sheet) (string, *pdf.Doc) { return s.FileName, layOut(&s, address, size) }
 	}
 	slip := func(s parts.Slip) (string, *pdf.Doc) { return "receipt.pdf", receipt(&s, h.Now()) }
+	results := func(p report.Paper) (string, *pdf.Doc) { return p.FileName, Report(&p, address) }
 	bags := func(all []parts.Slip) (string, *pdf.Doc) { return "labels.pdf", labels(all, h.Now()) }
 	serve(h, h.ShowPDF, "GET /prescription/pdf/{print}/infusion", "print", prescription.InfusionFile, page(pdf.A4))
 	serve(h, h.ShowPDF, "GET /prescription/pdf/{print}/labels", "print", prescription.LabelFile, bags)
 	serve(h, h.ShowPDF, "GET /prescription/pdf/{prescription}/a4", "prescription", prescription.BrowserFile, page(pdf.A4))
 	serve(h, h.ShowPDF, "GET /prescription/pdf/{prescription}/a5", "prescription", prescription.BrowserFile, page(pdf.A5))
 	serve(h, h.ShowPDF, "GET /referral/pdf/{referral}", "referral", referral.BrowserFile, page(pdf.A4))
+	serve(h, h.ShowPDF, "GET /report/pdf/{print}", "print", report.File, results)
 	serve(h, h.ShowPDF, "GET /payment/pdf/{order}", "order", payment.BrowserFile, slip)
 	serve(h, save, "GET /payment/file/{order}", "order", payment.SavedFile, slip)
 }

@@ -10,13 +10,13 @@ import (
 
 // The values of billing.Price.Type that code depends on. That of every material begins with Material.
 const (
-	Treatment = "treatment"
-	Test      = "test"    // its result is a text
-	Glucose   = "glucose" // its result is a vital sign
+	Treatment = "treatment" // also any service whose name is not recognised, so it can be a test
+	Test      = "test"      // its result is a report with a conclusion or a photo
+	Glucose   = "glucose"   // its result is a vital sign
 	SkinTest  = "skin-test"
 	Material  = string(billing.LineMaterial)
 
-	// The result of these is a report.
+	// The result of these is a report with a form of its own.
 	BloodCount = "blood-count"
 	Urinalysis = "urinalysis"
 	CRP        = "crp"
@@ -45,14 +45,14 @@ var All = []Type{
 	{Glucose, "快速血糖", true, nil, regexp.MustCompile(`^(快速|末梢|指尖|测)*血糖(测定|检测|监测)?$`)},
 	{BloodCount, "血常规", true, nil, regexp.MustCompile(`^(血常规|血细胞分析)(检查)?([(（].分类[)）])?$`)},
 	{Urinalysis, "尿常规", true, nil, regexp.MustCompile(`^(尿常规|尿液分析)(检查)?$`)},
-	{CRP, "C反应蛋白", true, nil, nil},
+	{CRP, "C反应蛋白", true, nil, regexp.MustCompile(`^C反应蛋白$`)},
 	{ECG, "心电图", true, nil, regexp.MustCompile(`^(常规|十二导联)*心电图(检查)?$`)},
 	{Test, "其他床旁检查", true, nil, regexp.MustCompile(`心电图|[血尿便]常规|测定|检[查测]|试验`)},
 	{Treatment, "治疗", true, nil, nil},
 	{Material, "其他材料", false, nil, nil},
 }
 
-// HasReport reports whether a type's result is entered as a report.
+// HasReport reports whether every stored result of a type is a report. That of a Test can be a text.
 func HasReport(code string) bool {
 	return slices.Contains([]string{BloodCount, Urinalysis, CRP, ECG}, code)
 }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -113,7 +114,33 @@ func (s section) results(p Patient, oneOfSeveral bool) (out []result) {
 	return out
 }
 
-func (r *Report) results() []result { return results(&r.Content, r.Panels, r.Patient) }
+// results leaves out the items that were not measured.
+func (r *Report) results() []result {
+	return slices.DeleteFunc(results(&r.Content, r.Panels, r.Patient), func(x result) bool { return r.leftBlank(x.Item) })
+}
+
+// leftBlank reports an item of the result form that staff did not fill in.
+func (r *Report) leftBlank(i Item) bool { return r.entered() && i.Value == "" }
+
+// unmeasured names the blank items. Whatever shows the other results must mention these, or a part of a panel would read
+// as a normal whole.
+func (r *Report) unmeasured() (names []string) {
+	for _, item := range r.Items {
+		if r.leftBlank(item) {
+			names = append(names, item.Name)
+		}
+	}
+	return names
+}
+
+// unmeasuredText is in zh-CN, and empty for a complete report.
+func (r *Report) unmeasuredText() string {
+	names := r.unmeasured()
+	if len(names) == 0 {
+		return ""
+	}
+	return "本报告不含：" + strings.Join(names, "、") + "。"
+}
 
 // Tally counts a report's items by what is known of them.
 type Tally struct {

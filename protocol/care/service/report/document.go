@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -44,6 +45,7 @@ func document(person *care.Person, r *Report, copy *Print, past []pastItem) Pape
 	}
 	patient := cmp.Or(r.Patient, Patient{Birth: person.Birth, Sex: person.Sex})
 	all := results(&r.Content, r.Panels, patient)
+	all = slices.DeleteFunc(all, func(x result) bool { return r.leftBlank(x.Item) })
 	if len(all) > 0 {
 		p.Columns = []Column{{Label: "项目", Width: 3}, {Label: "结果", Width: 2, Right: true}, {Label: "提示", Width: 1.2, Flag: true}, {Label: "单位", Width: 1.5}, {Label: "参考范围", Width: 2}}
 	}
@@ -51,6 +53,9 @@ func document(person *care.Person, r *Report, copy *Print, past []pastItem) Pape
 	for _, s := range split(&r.Content, r.Panels) {
 		earlier := s.lastYear(past)
 		for i, result := range s.results(patient, len(r.Panels) > 1) {
+			if r.leftBlank(result.Item) {
+				continue
+			}
 			if i == 0 && r.Category == Exam && len(r.Panels) > 1 {
 				p.Rows = append(p.Rows, []string{"【" + s.Title + "】", "", "", "", ""})
 			}
@@ -66,7 +71,10 @@ func document(person *care.Person, r *Report, copy *Print, past []pastItem) Pape
 			p.Rows[i] = append(p.Rows[i], lastYear[i])
 		}
 	}
-	for _, s := range [][2]string{{"结论", r.Conclusion}, {"备注", r.Comment}, {"未评估的内容", caveats(r, all)}} {
+	sections := [][2]string{
+		{"结论", r.Conclusion}, {"备注", r.Comment}, {"未填结果", r.unmeasuredText()}, {"未评估的内容", caveats(r, all)},
+	}
+	for _, s := range sections {
 		if s[1] != "" {
 			p.Sections = append(p.Sections, s)
 		}

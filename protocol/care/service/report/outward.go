@@ -27,7 +27,7 @@ func outward(rd protocol.Reader, person care.ID) ([]care.Told, error) {
 }
 
 func (r *Report) summary() care.Told {
-	t := care.Told{At: r.Issued, Title: r.Title, Where: r.Issuer, Words: r.Conclusion}
+	t := care.Told{At: r.Issued, Title: r.Title, Where: r.Issuer, Words: r.unmeasuredText() + r.Conclusion}
 	for _, l := range lines(r.results(), nil, false) {
 		if l.Waiting || l.Cancelled {
 			continue

@@ -7,11 +7,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 )
 
 // Print is one copy of a report, on paper or as a file. ID: report, site and
 // the number of the copy there, so that two sites never give one number twice.
 type Print struct {
+	parts.BrowserPrint
 	Report   care.ID       `json:"report"`
 	Version  int64         `json:"version"`
 	Person   care.ID       `json:"person"`
@@ -64,6 +66,13 @@ type count struct {
 	Rest   protocol.Rest  `json:",unknown"`
 }
 
+func (c *count) addPaper(version int64) {
+	if c.Paper == nil {
+		c.Paper = map[string]int{}
+	}
+	c.Paper[strconv.FormatInt(version, 10)]++
+}
+
 // PrintRef names a copy.
 func PrintRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: KindPrint, ID: id} }
 
@@ -101,6 +110,11 @@ func (w Want) Check() error {
 	return nil
 }
 
+type copyInput struct {
+	Want
+	parts.BrowserPrint
+}
+
 // Asked is the action that the station's printing follows.
 const Asked protocol.ActionName = "report.print"
 
@@ -108,7 +122,10 @@ func ask() care.Action {
 	return care.Do(care.Action{
 		Name: Asked, Title: "打印报告", Roles: []care.Role{care.Resident, care.Doctor},
 		Purpose: care.ForPrint, Errand: care.ErrandResults, Lane: protocol.Administrative, Place: care.AtStation,
-	}, func(d *care.Deed, in Want) error {
+	}, func(d *care.Deed, in copyInput) error {
+		if in.Browser && d.Actor.Role == care.Resident {
+			return protocol.Refuse("role", "请让村医打印")
+		}
 		return makeCopy(d, in, OnPaper)
 	})
 }
@@ -118,13 +135,13 @@ func save() care.Action {
 		Name: "report.save", Title: "保存电子报告", Roles: care.Roles(care.Resident, care.Clinicians),
 		Purpose: care.ForPrint, Errand: care.ErrandResults, Lane: protocol.Administrative,
 	}, func(d *care.Deed, in Want) error {
-		return makeCopy(d, in, AsFile)
+		return makeCopy(d, copyInput{Want: in}, AsFile)
 	})
 }
 
 // makeCopy writes down that a copy is wanted, in the version that may be shown
 // now: what is printed later is what was asked for.
-func makeCopy(d *care.Deed, in Want, on Medium) error {
+func makeCopy(d *care.Deed, in copyInput, on Medium) error {
 	r, sight, _, err := visible(d, d.Actor, in.Report)
 	if err != nil {
 		return err
@@ -151,24 +168,26 @@ func makeCopy(d *care.Deed, in Want, on Medium) error {
 		Report: in.Report, Version: r.Version, Person: r.Person, Site: d.Site(), Terminal: d.Actor.Terminal, Copy: c.Copies + 1,
 		Again: on == OnPaper && c.Paper[version] > 0, Reason: in.Reason, Medium: on, Asked: d.Now(), By: d.Actor.ID, State: PrintWaiting,
 	}
-	if on == AsFile {
-		p.State, p.Changed = PrintDone, d.Now()
+	if on == AsFile || in.Browser { // no printer reports on these
+		p.BrowserPrint, p.State, p.Changed = in.BrowserPrint, PrintDone, d.Now()
 	}
 	id := in.Report + "." + care.ID(d.Site()) + "." + care.ID(strconv.Itoa(p.Copy))
 	if _, err := care.Write(d, protocol.Draft{Ref: PrintRef(id), Subject: r.Person}, &p); err != nil {
 		return err
 	}
 	c.Copies++
-	if on == OnPaper {
+	if in.Browser {
+		c.addPaper(r.Version)
+	} else if on == OnPaper {
 		c.Last = id
 	}
 	_, err = care.Write(d, protocol.Draft{Ref: countRef(in.Report, d.Site()), Subject: r.Person}, &c)
 	return err
 }
 
-// mayPrint: one copy at a time, and a reason for another one.
-func mayPrint(d *care.Deed, in Want, c *count, version string) error {
-	if c.Last != "" {
+// mayPrint: one copy at a time at the station's printer, and a reason for another one.
+func mayPrint(d *care.Deed, in copyInput, c *count, version string) error {
+	if c.Last != "" && !in.Browser {
 		last, _, err := care.Read[Print](d, PrintRef(c.Last))
 		if err != nil {
 			return err
@@ -178,7 +197,8 @@ func mayPrint(d *care.Deed, in Want, c *count, version string) error {
 		}
 	}
 	if c.Paper[version] > 0 && in.Reason == "" {
-		return protocol.Refuse("reprint-reason", "这份报告已经打印过，请选择再打一份的原因").OnField("reason").Offer("/report/reprint/" + string(in.Report))
+		return protocol.Refuse("reprint-reason", "这份报告已经打印过，请选择再打一份的原因").OnField("reason").
+			Offer(reprintPath(in.Report, in.Browser))
 	}
 	return nil
 }

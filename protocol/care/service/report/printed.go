@@ -3,7 +3,6 @@ package report
 import (
 	"errors"
 	"slices"
-	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -59,10 +58,7 @@ func counted(d *care.Deed, p *Print) error {
 	if err != nil {
 		return err
 	}
-	if c.Paper == nil {
-		c.Paper = map[string]int{}
-	}
-	c.Paper[strconv.FormatInt(p.Version, 10)]++
+	c.addPaper(p.Version)
 	_, err = care.Write(d, protocol.Draft{Ref: ref}, &c)
 	return err
 }

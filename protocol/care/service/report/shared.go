@@ -46,7 +46,8 @@ func SharedAt(rd protocol.Reader, at *protocol.Head, hospital care.ID) ([]cda.Do
 		d.Type, section, conclusion = cda.Checkup, "健康评估", cda.Remark("体检结论", r.Conclusion)
 	}
 	d.AddSection("30954-2", "STUDIES SUMMARY", entries...)
-	d.AddSection("", section, conclusion, cda.Text("DE08.10.013.00", "报告机构名称", r.Issuer), cda.Remark("报告备注", r.Comment))
+	remark := cda.Remark("报告备注", r.unmeasuredText()+r.Comment)
+	d.AddSection("", section, conclusion, cda.Text("DE08.10.013.00", "报告机构名称", r.Issuer), remark)
 	if r.Status == Cancelled {
 		d.Withdraw(r.Title)
 	}

@@ -9,7 +9,6 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/clinical"
 )
 
 const (
@@ -63,6 +62,9 @@ func entryForm(l *care.Look, in entryTarget) (p entryPage, _ error) {
 	}
 	for _, t := range templateOf(b.Service) {
 		p.Items = append(p.Items, t.field(b.Items))
+	}
+	if len(p.Items) == 0 && !p.Reading {
+		p.Conclusion.Hint = "写明结果和单位。系统不判读数值，异常请当面告知接诊医生"
 	}
 	if err := p.addRequest(l, &b.Report); err != nil {
 		return p, err
@@ -126,7 +128,7 @@ func visitCell(l *care.Look, id care.ID) (screen.Cell, error) {
 
 // resultCells names the items without a result in one line, so that they are neither rows nor taken for normal.
 func (r *Report) resultCells() (out []screen.Cell) {
-	var blank []string
+	blank := r.unmeasured()
 	for _, line := range lines(r.results(), nil, true) {
 		cell := screen.Cell{Label: line.Name, Text: strings.TrimSpace(line.Value + " " + line.Unit), Mark: line.Mark}
 		switch {
@@ -141,9 +143,8 @@ func (r *Report) resultCells() (out []screen.Cell) {
 		out = append(out, cell)
 	}
 	if blank != nil {
-		mark := assessmentMarks[clinical.NotAssessed]
 		// NoteIsSign translates word by word.
-		out = append(out, screen.Cell{Text: "未填结果", Note: strings.Join(blank, " "), NoteIsSign: true, Mark: &mark})
+		out = append(out, screen.Cell{Text: "未填结果", Note: strings.Join(blank, " "), NoteIsSign: true})
 	}
 	if r.Conclusion != "" {
 		out = append(out, screen.Cell{Label: "结论", Text: r.Conclusion, Recorded: true})

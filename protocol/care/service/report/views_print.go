@@ -3,11 +3,13 @@ package report
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
 )
 
 // Again is the page that asks why another copy is needed.
 type Again struct {
+	parts.BrowserPrint
 	Report care.ID
 	Title  string
 	Why    screen.Choices
@@ -22,9 +24,14 @@ func pathOf(a protocol.Actor, id care.ID) string {
 	return "/report/staff/" + string(id)
 }
 
+type reprintInput struct {
+	parts.BrowserPrint
+	Report care.ID `json:"report"`
+}
+
 func again() care.View {
 	return care.Show(care.View{Name: "report.reprint", Roles: care.Roles(care.Resident, care.Doctor), Purpose: care.ForPrint, Errand: care.ErrandResults, Personal: true},
-		func(l *care.Look, in reportInput) (Again, error) {
+		func(l *care.Look, in reprintInput) (Again, error) {
 			r, _, _, err := visible(l, l.Actor, in.Report)
 			if err != nil {
 				return Again{}, err
@@ -37,7 +44,8 @@ func again() care.View {
 			for i, reason := range Reasons {
 				why.Options = append(why.Options, screen.Option{Value: reason.Code, Label: reason.Label, Checked: i == 0})
 			}
-			return Again{Report: in.Report, Title: r.Title, Why: why, Back: pathOf(l.Actor, in.Report)}, nil
+			back := pathOf(l.Actor, in.Report)
+			return Again{BrowserPrint: in.BrowserPrint, Report: in.Report, Title: r.Title, Why: why, Back: back}, nil
 		})
 }
 
@@ -53,6 +61,8 @@ type Progress struct {
 	Text   string // zh-CN
 	Path   string
 	Retry  *screen.Button // what can be done now
+
+	Browser *screen.Button // for a doctor, once the station's printer has failed
 }
 
 var progressWords = map[PrintState][3]string{
@@ -101,6 +111,10 @@ func progress() care.View {
 			case PrintFailed:
 				b, _ := buttons(p.Report, p.Again)
 				out.Retry = &b
+				if l.Actor.Role == care.Doctor {
+					out.Text = "卫生站的打印机没有打出来。可以按“本机打印”，用这台电脑的打印机打印。"
+					out.Browser = new(browserButton(p.Report, p.Again))
+				}
 			case PrintInDoubt:
 				out.Retry = &screen.Button{Label: "去确认", Icon: "eye", Look: screen.Primary, Href: "/printing/print/" + string(in.Print)}
 			}

@@ -31,15 +31,18 @@ type Sheet struct {
 	Withdrawn  bool
 	Copies     int // on paper, everywhere
 	Print      screen.Button
+	Browser    screen.Button // for a doctor at the desk
 	Save       screen.Button
 	Receipt    screen.Receipt
 
 	Tally       Tally
-	AllNormal   bool // every item is known to be in range, and the report says nothing beyond them
-	OnlyWritten bool // as AllNormal, but with a conclusion in which no serious finding is recognised
-	Outdated    bool // a newer version exists that the person may not see yet
-	Disputed    bool // more came under its number, which could not be filed
-	Urgent      bool // it holds a danger that no doctor has handled
+	Unmeasured  []string // names of the form's items that were left blank
+	PartNormal  bool     // those that were filled in are in range, and nothing else is known
+	AllNormal   bool     // every item is known to be in range, and the report says nothing beyond them
+	OnlyWritten bool     // as AllNormal, but with a conclusion in which no serious finding is recognised
+	Outdated    bool     // a newer version exists that the person may not see yet
+	Disputed    bool     // more came under its number, which could not be filed
+	Urgent      bool     // it holds a danger that no doctor has handled
 	Attachments []AttachmentRow
 	Gallery     *Gallery
 	Sections    []ResultTable // of a check-up, in place of Lines
@@ -90,6 +93,7 @@ func sheet(rd *care.Look, rec *protocol.Record, r *Report, sight Sight) (Sheet, 
 		}
 	}
 	out.Print, out.Save = buttons(id, again)
+	out.Browser = browserButton(id, again)
 	return out, nil
 }
 
@@ -120,7 +124,10 @@ func (s *Sheet) describe(l *care.Look, r *Report, sight Sight) error {
 	}
 	s.Outdated, s.Urgent = sight == Renewing, level == AlertCritical && sight == Open
 	inRange := s.Items > 0 && s.Tally.Normal == s.Items && r.Status.issued() && !s.Outdated && !s.Disputed
-	s.AllNormal = inRange && level == 0 && len(r.ownAlerts()) == 0
+	s.Unmeasured = r.unmeasured()
+	complete := len(s.Unmeasured) == 0
+	s.AllNormal = inRange && complete && level == 0 && len(r.ownAlerts()) == 0
+	s.PartNormal = inRange && !complete && level == 0 && r.Conclusion == ""
 	s.OnlyWritten = inRange && r.Conclusion != "" && max(level, highest(r.ownAlerts())) <= AlertUnassessed
 	if s.Gallery, err = gallery(l, s.ID, r); err != nil {
 		return err
@@ -160,13 +167,29 @@ func buttons(id care.ID, again bool) (onPaper, asFile screen.Button) {
 		Fields: []screen.Hidden{field, {Name: "next", Value: "/report/print/{about}"}},
 	}
 	if again {
-		onPaper = screen.Button{Label: "再打一份", Icon: "printer", Href: "/report/reprint/" + string(id)}
+		onPaper = screen.Button{Label: "再打一份", Icon: "printer", Href: reprintPath(id, false)}
 	}
 	asFile = screen.Button{
 		Label: "保存电子报告", Icon: "download", Action: "/do/report.save",
 		Fields: []screen.Hidden{field, {Name: "next", Value: "/report/file/{about}"}},
 	}
 	return onPaper, asFile
+}
+
+func browserButton(id care.ID, again bool) screen.Button {
+	field := screen.Hidden{Name: "report", Value: string(id)}
+	b := screen.BrowserPrintButton("本机打印", string(Asked), "/report/pdf/{about}", field)
+	if again {
+		return screen.Button{Label: b.Label, Icon: b.Icon, Href: reprintPath(id, true)}
+	}
+	return b
+}
+
+func reprintPath(id care.ID, browser bool) string {
+	if browser {
+		return "/report/reprint/" + string(id) + "?browser=true"
+	}
+	return "/report/reprint/" + string(id)
 }
 
 func copiesOf(rd protocol.Reader, id care.ID) ([]care.Found[Print], error) {

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/referral"
+	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/signature"
 )
 
@@ -146,7 +147,27 @@ func TestBlankAnalytesAreNamedInOneLine(t *testing.T) {
 		t.Errorf("the note says %d times that a result is missing", n)
 	}
 	shows(t, page, "13.2", "血小板")
-	shows(t, c.shown("/prescription/orders/"+string(note)), "未填结果", "血小板", "未评估")
+	shows(t, c.shown("/prescription/orders/"+string(note)), "未填结果", "血小板", "!未评估")
+}
+
+func TestAPartlyFilledReportListsOnlyWhatWasMeasured(t *testing.T) {
+	c := orderClinic(t).addLaboratory()
+	for fields, summary := range map[string]string{
+		"item.wbc.value=13.2": "1 项里有 1 项要留意",
+		"item.wbc.value=6":    "只有 1 项有结果",
+	} {
+		id, _ := c.enterResult(doctor, fields+"&note="+string(c.saved(bloodCount)), "")
+		c.Settle()
+		page := c.get(care.Phone, caretest.Resident("p1"), "/report/"+string(id))
+		shows(t, page, summary, "本报告不含", "血小板", "!医院没有给出结果", "!未评估", "!都在参考范围内")
+
+		saved := c.station.Do(doctor, "report.save", map[string]any{"report": id}).About.ID
+		paper := caretest.Show[report.Paper](c.station, doctor, report.File, map[string]any{"print": saved})
+		if len(paper.Rows) != 1 {
+			t.Errorf("the paper has the rows %v", paper.Rows)
+		}
+		shows(t, fmt.Sprint(paper.Sections), "本报告不含", "血小板", "!未评估")
+	}
 }
 
 func TestAConsentOnThePhoneIsNoArrival(t *testing.T) {

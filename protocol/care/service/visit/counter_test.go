@@ -52,6 +52,31 @@ func TestALateVisitFeeLeavesTodaysDue(t *testing.T) {
 	c.wantAccount(again, billing.Balance{Cash: 1000})
 }
 
+func TestAReactionIsAddedToAGivenDose(t *testing.T) {
+	c := newStaffedClinic(t)
+	note, id := c.approvedBag("", chart.SkinNegative)
+	c.charge(note, "paid=cash")
+	c.handOut(note, dayOfBags)
+	c.station.Cut()
+	page := "/prescription/treatment/" + string(id)
+	late := prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: "late-reaction", Remark: "全身皮疹"}
+	c.station.Refused("changed", c.nurse, "prescription.administer", late)
+	c.sees(c.nurse, page, "!补记不良反应")
+
+	dose := prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: "given"}
+	c.station.Do(c.nurse, "prescription.administer", dose)
+	c.sees(c.nurse, page, "补记不良反应")
+	c.station.Do(c.nurse, "prescription.administer", late)
+	c.station.Refused("changed", c.nurse, "prescription.administer", late)
+	if a := c.facts("p1").Summary.Allergies; len(a) != 1 || a[0].Detail != "给药时出现反应，全身皮疹" {
+		t.Errorf("the allergies are %+v", a)
+	}
+	c.sees(c.nurse, page, "给药后疑似过敏或不良反应", "!补记不良反应")
+	c.sees(doctor, "/", "疑似过敏")
+	dose.Number = 2
+	c.station.Refused("course-ended", c.nurse, "prescription.administer", dose)
+}
+
 func TestASuspectedReactionStopsTheCourseAndRecordsTheAllergy(t *testing.T) {
 	for outcome, stops := range map[string]bool{"reaction": true, "interrupted": false} {
 		c := newStaffedClinic(t)

@@ -136,7 +136,7 @@ func TestEnteredResultsAreGradedBySexAndAge(t *testing.T) {
 				t.Errorf("%v: %s is %q", tt, i.Name, got)
 			}
 		}
-		shows(t, c.shown("/report/staff/"+string(id)), "项系统未评估", "!都在参考范围内")
+		shows(t, c.shown("/report/staff/"+string(id)), "!都在参考范围内", "!医院没有给出结果")
 	}
 }
 
@@ -342,4 +342,63 @@ func TestTheSummaryNamesWhereAResultWasTyped(t *testing.T) {
 	note := c.saved("person=p1" + bloodCount)
 	c.enterResult(labNurse, "item.plt.value=90&note="+string(note), "")
 	shows(t, c.shown("/record/summary/p1"), "血小板", "偏低", "医护录入", "!医院报告")
+}
+
+func TestAnImportedTestTakesAResultWhateverItsName(t *testing.T) {
+	c := orderClinic(t).addLaboratory()
+	names := []string{"C反应蛋白", "超敏CRP", "糖化血红蛋白", "尿HCG", "甲型流感病毒抗原", "幽门螺杆菌呼气试验", "腹部B超"}
+	for i, name := range names {
+		code := fmt.Sprint("T", i)
+		price := map[string]any{"organisation": "v01", "code": code, "name": name, "unit": "次", "price": "18"}
+		c.County().Do(caretest.Staff("o01", care.Operator), "catalogue.price", price)
+		c.Settle()
+		note := c.saved("&rx.treatment.1.code=" + code)
+		orders := "/prescription/orders/" + string(note)
+		shows(t, c.get(care.Desk, doctor, orders), bedside.EntryPath+"?code="+code)
+
+		result := "conclusion=所见样例"
+		if name == "C反应蛋白" {
+			result += "&item.crp.value=8.0"
+		}
+		id, _ := c.enterResult(labNurse, result+"&code="+code+"&note="+string(note), "")
+		c.openResultTasks(id, "test-result@v01")
+		c.Settle()
+		shows(t, c.get(care.Phone, caretest.Resident("p1"), "/report/"+string(id)), name, "所见样例")
+		shows(t, c.shown(orders), "所见样例", "!记为已做")
+
+		c.enteredInError(report.KindReport, id)
+		shows(t, c.get(care.Desk, doctor, orders), bedside.EntryPath+"?code="+code)
+	}
+}
+
+func TestAStoredTextResultIsStillShown(t *testing.T) {
+	c := orderClinic(t).addBedsideTests()
+	note := c.saved(ecg)
+	c.station.Seed(protocol.Ref{Kind: bedside.KindPerformance, ID: "text"}, "p1", &map[string]any{
+		"person": "p1", "note": note, "code": "XDT", "count": 1, "name": "常规心电图检查", "type": "test",
+		"outcome": "done", "remark": "窦性心律", "by": doctor.ID, "site": "v01", "at": c.Now(),
+	})
+	shows(t, c.visitText(note), "窦性心律")
+}
+
+func TestAReportPrintsInTheBrowserWhenTheStationsPrinterFails(t *testing.T) {
+	c := orderClinic(t).addLaboratory()
+	id, _ := c.enterResult(doctor, "item.plt.value=200&note="+string(c.saved(bloodCount)), "")
+	sheet := "/report/staff/" + string(id)
+	shows(t, c.get(care.Desk, doctor, sheet), "本机打印", "/report/pdf/")
+
+	failed := c.station.Do(doctor, report.Asked, report.Want{Report: id}).About.ID
+	c.station.Do(care.Actor{ID: "printing", Role: care.System}, "report.printed", report.Printed{Print: failed, State: report.PrintFailed})
+	shows(t, c.get(care.Desk, doctor, "/report/print/"+string(failed)), "/report/pdf/", "!还不行请按")
+
+	want := map[string]any{"report": id, "browser": true}
+	c.station.Refused("role", caretest.Resident("p1"), report.Asked, want)
+	c.station.Do(doctor, report.Asked, want)
+	again := c.station.Refused("reprint-reason", doctor, report.Asked, want).Next
+	shows(t, c.get(care.Desk, doctor, again), "/report/pdf/")
+	want["reason"] = "lost"
+	second := c.station.Do(doctor, report.Asked, want).About.ID
+	if paper := caretest.Show[report.Paper](c.station, doctor, report.File, map[string]any{"print": second}); paper.Watermark != "补打" {
+		t.Errorf("the second copy has the watermark %q", paper.Watermark)
+	}
 }

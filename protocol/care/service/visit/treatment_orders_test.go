@@ -56,7 +56,7 @@ func TestAColleaguePerformsEachUnitOffline(t *testing.T) {
 	for fields, code := range map[string]protocol.Code{
 		"number=1":                  "changed",
 		"code=SET":                  "changed",
-		"code=XDT":                  "result-missing",
+		"code=XDT":                  "changed",
 		"number=2&count=2":          "count-wrong",
 		"number=2&count=0":          "count-wrong",
 		"number=2&sugar=2":          "result-unexpected",
@@ -65,14 +65,14 @@ func TestAColleaguePerformsEachUnitOffline(t *testing.T) {
 	} {
 		c.perform(note, fields, code)
 	}
-	result := c.perform(note, "code=XDT&remark=窦性心律", "")
+	result, _ := c.enterResult(doctor, "code=XDT&conclusion=窦性心律&note="+string(note), "")
 	shows(t, c.shown(worklist), "1/2", "!心电图")
 	shows(t, c.visitText(note), "竹医生", "窦性心律", "第 2 次，共 2 次")
 	shows(t, c.shown("/record/print/"+string(note)), "换药×2", "待做×1", "窦性心律")
 	shows(t, c.get(care.Desk, doctor, chartPath), "窦性心律")
 	shows(t, c.shown("/visit/register"), "换药 1/2、常规心电图检查 1/1")
 
-	c.enteredInError("treatment-record", result)
+	c.enteredInError("report", result)
 	shows(t, c.shown(worklist), "心电图")
 	c.withdraw(note)
 	shows(t, c.shown(worklist), "!换药")
@@ -179,7 +179,7 @@ func TestOrdersFollowProtectionConsentAndDeath(t *testing.T) {
 	note := c.saved("protected=true&vitals.sugar=6.2" + dressings + ecg)
 	c.station.Refused("special", nurse, "prescription.perform", map[string]any{"note": note, "code": "HY", "number": 1, "outcome": "done"})
 	c.openProtected()
-	c.perform(note, "code=XDT&remark=窦性心律", "")
+	c.enterResult(doctor, "code=XDT&conclusion=窦性心律&note="+string(note), "")
 	shows(t, c.shown(worklist), care.NotListed, "!换药")
 	shows(t, c.shown("/visit/register")+c.get(care.Desk, nurse, chartPath), "!常规心电图", "!窦性心律")
 

@@ -28,12 +28,14 @@ type DoseEntry struct {
 // Check implements care.Checked.
 func (in DoseEntry) Check() error {
 	switch {
-	case care.CodedLabel(doseChoices, in.Outcome) == "":
+	case care.CodedLabel(doseChoices, in.Outcome) == "" && in.Outcome != choiceLateReaction:
 		return protocol.Refuse("outcome-missing", "请选择给药情况").OnField("outcome")
 	case len([]rune(in.Remark)) > MaxRemark:
 		return forms.TooLong("remark", MaxRemark)
 	case len([]rune(in.Verified)) > safety.MaxVerified:
 		return forms.TooLong("verified", safety.MaxVerified)
+	case in.Outcome == choiceLateReaction && strings.TrimSpace(in.Remark) == "":
+		return protocol.Refuse("reason-missing", "请写明反应的表现").OnField("remark")
 	case in.Outcome != rx.DoseGiven && strings.TrimSpace(in.Remark) == "":
 		return protocol.Refuse("reason-missing", "请写明停止或未给药的原因").OnField("remark")
 	}
@@ -284,6 +286,9 @@ func administer(k *safety.Checker) care.Action {
 			return noSuchLine()
 		}
 		g := &all[i]
+		if in.Outcome == choiceLateReaction {
+			return g.addLateReaction(d, &c, in)
+		}
 		a := rx.Administration{
 			Person: c.Person, Prescription: c.ID, Medicine: g.Lines[0].Medicine, Name: namesOf(g.Lines), Number: in.Number,
 			Outcome: in.Outcome, Started: cmp.Or(in.Started, d.Now()), Remark: strings.TrimSpace(in.Remark),

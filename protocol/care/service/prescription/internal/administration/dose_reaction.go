@@ -9,12 +9,19 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
+	"xiangyi/protocol/care/internal/visitmove"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 )
 
 // choiceReaction is stored as an interrupted dose with Administration.Reaction.
 const choiceReaction = "reaction"
+
+// choiceLateReaction is the outcome that names a recorded dose. The dose stays as it is, and is the allergy's source.
+const choiceLateReaction = "late-reaction"
+
+const lateReactionLabel = "给药后疑似过敏或不良反应"
 
 // doseChoices are the values of DoseEntry.Outcome. Whoever stops a dose has to say whether they suspect a reaction.
 var doseChoices = []care.Coded{
@@ -58,6 +65,62 @@ func (g *Regimen) stopForReaction(d *care.Deed, c *rx.Case, dose protocol.Ref, r
 		}
 	}
 	return returnToPrescriber(d, c, dose, "给药中疑似过敏或不良反应，已停药，请查看患者")
+}
+
+// addLateReaction records a reaction that showed after its dose was recorded.
+func (g *Regimen) addLateReaction(d *care.Deed, c *rx.Case, in DoseEntry) error {
+	reacted, err := allergySources(d, c.Person)
+	if err != nil {
+		return err
+	}
+	dose := g.doseOpenToReaction(reacted)
+	if dose == nil || dose.Value.Number != in.Number {
+		return protocol.Refuse("changed", "这一次给药已有记录，请核对后再保存")
+	}
+	return g.stopForReaction(d, c, dose.Ref, in.Remark)
+}
+
+// allergySources lists the records from which a person's allergies were taken.
+func allergySources(r protocol.Reader, person care.ID) (out []protocol.Ref, _ error) {
+	allergies, err := visitmove.Statements(r, person, summary.Allergy)
+	for i := range allergies {
+		out = append(out, allergies[i].Source)
+	}
+	return out, err
+}
+
+// doseOpenToReaction is the latest dose that entered the patient. It is nil if there is none, or if it has a reaction.
+func (g *Regimen) doseOpenToReaction(reacted []protocol.Ref) *care.Found[rx.Administration] {
+	last := g.last()
+	i := slices.IndexFunc(g.Doses, func(a care.Found[rx.Administration]) bool { return a.Value.Number == last.Number })
+	if i < 0 || last.Reaction || slices.Contains(reacted, g.Doses[i].Ref) {
+		return nil
+	}
+	return &g.Doses[i]
+}
+
+// offerLateReaction adds the folded form, for those who record doses.
+func (o *TreatmentOrder) offerLateReaction(l *care.Look, g *Regimen, reacted []protocol.Ref) {
+	dose := g.doseOpenToReaction(reacted)
+	if dose == nil || l.Actor.Role == care.Pharmacist {
+		return
+	}
+	apart := "-reaction-" + string(dose.Ref.ID)
+	o.Forms = append(o.Forms, TreatmentForm{
+		Action:   "prescription.administer",
+		Title:    "补记不良反应",
+		Medicine: g.Lines[0].Medicine,
+		Number:   dose.Value.Number,
+		Of:       rx.DoseCount(&g.Lines[0]),
+		Choices: screen.Choices{
+			Name:    "outcome",
+			Legend:  "给药情况",
+			Hint:    "疑似过敏或不良反应会停用这组药，并记入过敏史",
+			Options: []screen.Option{{Value: choiceLateReaction, Label: lateReactionLabel, Checked: true}},
+			Apart:   apart,
+		},
+		Fields: []screen.Field{{Name: "remark", Label: "反应的表现", MaxLength: MaxRemark, Apart: apart}},
+	})
 }
 
 // suspects are the regimen's lines without its solvent, whose stop would warn against every later bag.

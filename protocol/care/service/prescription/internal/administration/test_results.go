@@ -24,12 +24,12 @@ func findTest(r protocol.Reader, _ care.Actor, t bedside.Target) (*bedside.Test,
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(orders, func(o orderProgress) bool { return o.Code == t.Code && o.TakesReport() })
+	i := slices.IndexFunc(orders, func(o orderProgress) bool { return o.Code == t.Code && o.acceptsReport() })
 	if i < 0 || !orders[i].awaits(t.Number) {
 		return nil, orderChanged()
 	}
 	p := performance{Person: visit.Person, Note: t.Note, ServiceOrder: orders[i].ServiceOrder, Outcome: outcomeDone}
-	p.Count = 1
+	p.Count, p.Reported = 1, true
 	place, _, err := care.OrganisationAt(r, r.Site())
 	return &bedside.Test{
 		Person: p.Person, Organisation: place, Doctor: visit.By, Name: p.Name, Type: p.Type,
@@ -38,9 +38,17 @@ func findTest(r protocol.Reader, _ care.Actor, t bedside.Target) (*bedside.Test,
 }
 
 // TakesReport reports whether the result is entered on the reports' form.
-func (o orderProgress) TakesReport() bool { return feetype.HasReport(o.Type) }
+func (o orderProgress) TakesReport() bool { return o.Type == feetype.Test || feetype.HasReport(o.Type) }
 
-func (p *performance) hasReport() bool { return p.Outcome == outcomeDone && feetype.HasReport(p.Type) }
+// MayBeTest reports whether staff decide between a result and a plain "done". An imported price list names no types, so
+// a test with an unrecognised name is stored as a treatment.
+func (o orderProgress) MayBeTest() bool { return o.Type == feetype.Treatment }
+
+func (o orderProgress) acceptsReport() bool { return o.TakesReport() || o.MayBeTest() }
+
+func (p *performance) hasReport() bool {
+	return p.Outcome == outcomeDone && (p.Reported || feetype.HasReport(p.Type))
+}
 
 func reportRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: "report", ID: id} }
 

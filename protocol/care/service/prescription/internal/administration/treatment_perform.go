@@ -32,6 +32,7 @@ type performance struct {
 	Outcome   string        `json:"outcome"`
 	Remark    string        `json:"remark,omitempty"`   // a test's result, or why it was not done
 	Reading   care.ID       `json:"reading,omitempty"`  // the observation with a glucose result
+	Reported  bool          `json:"reported,omitzero"`  // the result is the report with this record's ID
 	Protected bool          `json:"protected,omitzero"` // the note was, when this was written
 	By        care.ID       `json:"by"`
 	Site      protocol.Site `json:"site"`
@@ -65,7 +66,7 @@ func (in *performInput) record(o *orderProgress) (performance, error) {
 	p.Count = count
 	done := in.Outcome == outcomeDone
 	switch {
-	case !o.awaits(in.Number), p.hasReport():
+	case !o.awaits(in.Number), done && o.TakesReport():
 		return p, orderChanged()
 	case !done && in.Outcome != outcomeNotDone:
 		return p, protocol.Refuse("outcome-missing", "请选择已做或未做")
@@ -79,8 +80,6 @@ func (in *performInput) record(o *orderProgress) (performance, error) {
 		return p, protocol.Refuse("result-unexpected", "只有已做的血糖测定才填血糖")
 	case done && o.isTest() && p.Count > 1:
 		return p, protocol.Refuse("count-wrong", "检查结果请逐次记录").OnField("count")
-	case done && o.Type == feetype.Test && p.Remark == "":
-		return p, protocol.Refuse("result-missing", "请填写检查结果").OnField("remark")
 	}
 	return p, nil
 }

@@ -3,7 +3,6 @@ package administration
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -112,6 +111,9 @@ type TreatmentForm struct {
 func (f TreatmentForm) On(page screen.Page, prescription care.ID) TreatmentForm {
 	_, dose := page.Given["number"]
 	if page.Given["prescription"] != string(prescription) || page.Given["medicine"] != string(f.Medicine) || dose != (f.Of > 0) {
+		return f
+	}
+	if late := f.Choices.Options[0].Value == choiceLateReaction; late != (page.Given["outcome"] == choiceLateReaction) {
 		return f
 	}
 	f.Open, f.Choices, f.Fields = true, Refill(page, f.Choices), slices.Clone(f.Fields)
@@ -227,7 +229,13 @@ func AddPrescription(l *care.Look, t *Treatment, k *safety.Checker, c *rx.Case) 
 		for j := range g.Lines {
 			o.Rows = append(o.Rows, rx.RowOf(&g.Lines[j]))
 		}
-		if o.Records, err = g.records(l); err != nil {
+		var reacted []protocol.Ref
+		if len(g.Doses) > 0 {
+			if reacted, err = allergySources(care.Unmasked(l), c.Person); err != nil { // for marks only
+				return err
+			}
+		}
+		if o.Records, err = g.records(l, reacted); err != nil {
 			return err
 		}
 		if o.Forms, err = g.forms(l, c); err != nil {
@@ -242,6 +250,7 @@ func AddPrescription(l *care.Look, t *Treatment, k *safety.Checker, c *rx.Case) 
 		if err := o.sayWhoStopped(l, g); err != nil {
 			return err
 		}
+		o.offerLateReaction(l, g, reacted)
 		t.Orders = append(t.Orders, o)
 	}
 	return nil
@@ -285,53 +294,6 @@ func (o *TreatmentOrder) withholdTest(r protocol.Reader, k *safety.Checker, c *r
 	alert, err := safety.AlertOf(r, c, &found[i], true)
 	o.Alerts = append(o.Alerts, alert)
 	return err
-}
-
-func (g *Regimen) records(l *care.Look) (screen.Table, error) {
-	t := screen.Table{Caption: "皮试和给药记录", Columns: forms.Columns("时间", "结果", "判读或执行人", "说明")}
-	t.Columns = append(t.Columns, screen.Column{Label: "操作", Hidden: true})
-	add := func(ref protocol.Ref, cells ...screen.Cell) {
-		t.Rows = append(t.Rows, screen.Row{Cells: append(cells, undoCell(l, ref))})
-	}
-	for _, f := range g.Tests {
-		s, mark := &f.Value, skinMark(f.Value.Result)
-		add(f.Ref, screen.Cell{Text: screen.Stamp(s.Read)}, screen.Cell{Mark: &mark}, screen.Cell{Text: s.Reader},
-			screen.Cell{Text: s.Findings, Recorded: true, Note: s.Batch})
-	}
-	for _, f := range g.Doses {
-		a, mark := &f.Value, doseMark(f.Value.Outcome)
-		if a.Reaction {
-			mark = screen.Mark{Kind: screen.Bad, Text: care.WordOf(doseChoices, choiceReaction)}
-		}
-		name, err := forms.StaffName(l, a.By)
-		if err != nil {
-			return t, err
-		}
-		add(f.Ref, screen.Cell{Text: screen.Stamp(a.Started)},
-			screen.Cell{Mark: &mark, Text: strconv.Itoa(a.Number) + "/" + strconv.Itoa(rx.DoseCount(&g.Lines[0]))},
-			screen.Cell{Text: name}, screen.Cell{Text: a.Remark, Recorded: true})
-	}
-	return t, nil
-}
-
-func undoCell(l *care.Look, ref protocol.Ref) (c screen.Cell) {
-	if slices.Contains(care.Clinicians, l.Actor.Role) {
-		c.Buttons = []screen.Button{{Label: "录入有误", Look: screen.Quiet, Href: care.RetractionPath(ref)}}
-	}
-	return c
-}
-
-func skinMark(result string) screen.Mark {
-	kinds := map[string]screen.Kind{chart.SkinNegative: screen.Good, chart.SkinPositive: screen.Bad, chart.SkinDoubtful: screen.Warn}
-	return screen.Mark{Kind: kinds[result], Text: care.WordOf(SkinResults, result)}
-}
-
-func doseMark(outcome string) screen.Mark {
-	m := screen.Mark{Kind: screen.Warn, Text: care.WordOf(rx.DoseOutcomes, outcome)}
-	if outcome == rx.DoseGiven {
-		m.Kind = screen.Good
-	}
-	return m
 }
 
 func (g *Regimen) forms(l *care.Look, c *rx.Case) (out []TreatmentForm, err error) {

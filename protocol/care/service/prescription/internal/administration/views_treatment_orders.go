@@ -2,6 +2,7 @@ package administration
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +26,12 @@ type orderCard struct {
 	Number  int // of the next unit
 	Records screen.Table
 	Forms   []performForm
+}
+
+// EntryPath is the result form for the next unit.
+func (c orderCard) EntryPath() string {
+	target := url.Values{"note": {string(c.Note)}, "code": {c.Code}, "number": {strconv.Itoa(c.Number)}}
+	return bedside.EntryPath + "?" + target.Encode()
 }
 
 type performForm struct {
@@ -116,8 +123,7 @@ func (o *orderProgress) form(l *care.Look, outcome string) performForm {
 		f.Fields = []screen.Field{{Name: "remark", Label: "未做的原因", MaxLength: MaxRemark}}
 	case o.Type == feetype.Glucose:
 		f.Fields = glucometer(l.Roster()).Fields()
-	case o.Type == feetype.Test:
-		f.Fields = []screen.Field{{Name: "remark", Label: "检查结果", Hint: "系统不判读，异常请当面告知接诊医生", MaxLength: MaxRemark}}
+	case o.TakesReport(): // the page links to the reports' form
 	default:
 		f.Title = "记为已做"
 		f.Fields = []screen.Field{{Name: "remark", Label: "说明", MaxLength: MaxRemark, Optional: true}}

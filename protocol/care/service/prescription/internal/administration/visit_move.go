@@ -153,12 +153,13 @@ func moveDose(d *care.Deed, m *visitmove.Move, s visitmove.Step) error {
 	if err != nil {
 		return err
 	}
-	if s.Moves && !m.Moves(rx.Ref(dose.Prescription)) || !s.Moves && dose.Reaction {
-		return protocol.Refuse("not-moved", "这条记录没有转移成功")
-	}
 	allergies, err := visitmove.Statements(d, dose.Person, summary.Allergy)
 	if err != nil {
 		return err
+	}
+	reacted := dose.Reaction || slices.ContainsFunc(allergies, func(a summary.Statement) bool { return a.Source == s.About })
+	if s.Moves && !m.Moves(rx.Ref(dose.Prescription)) || !s.Moves && reacted {
+		return protocol.Refuse("not-moved", "这条记录没有转移成功")
 	}
 	if err := m.Withdraw(d, care.Retractable{Kind: rx.KindDose}, s.About.ID); err != nil {
 		return err

@@ -37,7 +37,8 @@ func givenAt(l *care.Look, person, note care.ID) (out bedside.Given, _ error) {
 	orders, err := visitOrders(l, note, nil)
 	var done, results []string
 	for _, o := range orders {
-		if o.Done > 0 && !o.isTest() {
+		reported := slices.ContainsFunc(o.records, func(f care.Found[performance]) bool { return f.Value.hasReport() })
+		if o.Done > 0 && !o.isTest() && !reported {
 			done = append(done, fmt.Sprintf("%s×%d", o.Name, o.Done))
 		}
 		for _, f := range o.records {
