@@ -1,6 +1,7 @@
 package screening
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -140,6 +141,9 @@ func chartCases(d *care.Deed, person care.ID, c Complaint) (open, whole triage.C
 	}
 	slices.Sort(open.History)
 	open.History = slices.Compact(open.History)
+	if open.Vitals, err = vitalsThatCount(d, person, open); err != nil {
+		return open, whole, err
+	}
 	whole = open
 	whole.History = slices.Concat(open.History, protected)
 	return open, whole, nil
@@ -176,6 +180,42 @@ func vitalsSince(d *care.Deed, person care.ID, since time.Time) (map[string]floa
 		}
 	}
 	return out, nil
+}
+
+// HandledVitals is the Contribution that tells which values of chart.LatestVitals come from a critical reading whose
+// outcome a clinician has recorded.
+type HandledVitals func(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]bool, error)
+
+func (HandledVitals) IsContribution() {}
+
+// vitalsThatCount leaves handled critical readings out of a case without a complaint, such as a renewal, so that they
+// raise no second alarm. Beside a complaint they count, since the clinician may not have heard of it.
+func vitalsThatCount(d *care.Deed, person care.ID, c triage.Case) (map[string]float64, error) {
+	all := c.Vitals
+	if len(all) == 0 {
+		return all, nil
+	}
+	c.Vitals = maps.Clone(all)
+	for _, handledVitals := range care.Contributions[HandledVitals](d.Roster()) {
+		handled, err := handledVitals(d, person, care.Midnight(d))
+		if err != nil {
+			return nil, err
+		}
+		for name, sign := range triage.VitalNames() {
+			if handled[sign] {
+				delete(c.Vitals, name)
+			}
+		}
+	}
+	if len(c.Vitals) == len(all) {
+		return all, nil
+	}
+	without := triage.Default().Assess(c)
+	complains := without.Present || len(without.Ticked) > 0 || len(c.Chosen) > 0
+	if complains {
+		return all, nil
+	}
+	return c.Vitals, nil
 }
 
 // withProtected returns the result of the whole history if that is graver, or needs one more question about danger.

@@ -69,7 +69,7 @@ func (c *Case) hasProtectedAttachment(r protocol.Reader) (bool, error) {
 		return false, err
 	}
 	for _, e := range entries {
-		if e.Value.About.Kind != reportKind && e.Value.About.Kind != readingKind {
+		if !attachable(e.Value.About.Kind) {
 			continue
 		}
 		rec, err := r.Get(e.Value.About)

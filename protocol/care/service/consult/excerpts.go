@@ -14,13 +14,22 @@ import (
 const (
 	reportKind  protocol.Kind = "report"
 	readingKind protocol.Kind = "observation"
+	homeKind    protocol.Kind = "home-reading" // typed in by the resident; chosen in the same field as readingKind
 )
+
+func attachable(kind protocol.Kind) bool {
+	return kind == reportKind || kind == readingKind || kind == homeKind
+}
 
 const maxAttached = 10
 
 // excerpt returns nil if the record is absent, withdrawn, unreleased or of another kind.
 func (chart Chart) excerpt(r protocol.Reader, ref protocol.Ref) (*parts.Excerpt, error) {
-	source := map[protocol.Kind]parts.ExcerptSource{reportKind: chart.Report, readingKind: chart.Reading}[ref.Kind]
+	source := map[protocol.Kind]parts.ExcerptSource{
+		reportKind:  chart.Report,
+		readingKind: chart.Reading,
+		homeKind:    chart.Reading,
+	}[ref.Kind]
 	if source == nil || !ref.ID.Valid() {
 		return nil, nil
 	}
@@ -70,7 +79,7 @@ func (chart Chart) recent(r protocol.Reader, kind protocol.Kind, person care.ID,
 }
 
 // attach checks the records chosen in a form field and gives their entries for open. A dangerous result makes the
-// case urgent; a recent reading that met an emergency rule is a red flag.
+// case urgent; a recent reading that met an emergency rule is a red flag until a clinician has handled it.
 func (c *Case) attach(d *care.Deed, chart Chart, kind protocol.Kind, field string, ids []care.ID) (out []Entry, err error) {
 	if len(ids) > maxAttached {
 		return nil, protocol.Refuse("too-many-attached", "一次最多选 10 项").OnField(field)
@@ -79,6 +88,11 @@ func (c *Case) attach(d *care.Deed, chart Chart, kind protocol.Kind, field strin
 		x, err := c.ownExcerpt(d, chart, protocol.Ref{Kind: kind, ID: id})
 		if err != nil {
 			return nil, err
+		}
+		if x == nil && kind == readingKind {
+			if x, err = c.ownExcerpt(d, chart, protocol.Ref{Kind: homeKind, ID: id}); err != nil {
+				return nil, err
+			}
 		}
 		if x == nil {
 			return nil, protocol.Refuse("not-attachable", "有一项已作废或正在更正，请重新选择").OnField(field)
@@ -96,7 +110,7 @@ func (c *Case) attach(d *care.Deed, chart Chart, kind protocol.Kind, field strin
 func excerptLine(x *parts.Excerpt) string {
 	pieces := []string{x.At.In(care.Zone).Format("2006-01-02 15:04"), x.Title}
 	for _, l := range x.Lines {
-		if x.Ref.Kind == readingKind {
+		if x.Ref.Kind != reportKind {
 			pieces = append(pieces, l.Name, l.Value)
 		} else if l.Note != "" {
 			pieces = append(pieces, l.Name, l.Value, l.Note)

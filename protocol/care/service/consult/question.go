@@ -139,11 +139,29 @@ func askView(chart Chart) care.View {
 	})
 }
 
-// recentReadings lists the readings that a request offers, newest first.
-func recentReadings(r protocol.Reader, chart Chart, person care.ID) ([]*parts.Excerpt, error) {
-	all, err := chart.recent(r, readingKind, person, readingsOffered)
+// recentReadings lists the measured and self-reported readings that a request offers, newest first. A value that the
+// resident typed never pushes an unhandled critical one off the list.
+func recentReadings(r protocol.Reader, chart Chart, person care.ID) (out []*parts.Excerpt, _ error) {
+	measured, err := chart.recent(r, readingKind, person, readingsOffered)
+	if err != nil {
+		return nil, err
+	}
+	typed, err := chart.recent(r, homeKind, person, readingsOffered)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Concat(measured, typed)
+	slices.SortStableFunc(all, func(a, b *parts.Excerpt) int { return b.At.Compare(a.At) })
 	since := r.Now().AddDate(0, 0, -readingDays)
-	return slices.DeleteFunc(all, func(x *parts.Excerpt) bool { return x.At.Before(since) }), err
+	for _, x := range all {
+		if r.Now().Sub(x.At) >= alarmPeriod {
+			x.RedFlag = ""
+		}
+		if x.RedFlag != "" || len(out) < readingsOffered && !x.At.Before(since) {
+			out = append(out, x)
+		}
+	}
+	return out, nil
 }
 
 // needType refuses a case of another type.

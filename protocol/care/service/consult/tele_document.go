@@ -56,7 +56,7 @@ func (c *Case) attachedResults(r protocol.Reader, chart Chart) (lines []string, 
 	entries, err := c.entries(r)
 	for _, e := range entries {
 		about := e.Value.About
-		if about.Kind != reportKind && about.Kind != readingKind || care.Locked(&e.Record) {
+		if !attachable(about.Kind) || care.Locked(&e.Record) {
 			continue
 		}
 		rec, err := r.Get(about)

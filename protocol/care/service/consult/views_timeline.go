@@ -89,7 +89,7 @@ func (item *TimelineItem) resolve(l *care.Look, c *Case, chart Chart) (err error
 		}
 		return err
 	}
-	if item.About.Kind != reportKind && item.About.Kind != readingKind {
+	if !attachable(item.About.Kind) {
 		return nil
 	}
 	switch item.Excerpt, err = c.ownExcerpt(l, chart, item.About); {

@@ -8,19 +8,54 @@ import (
 	"xiangyi/protocol/clinical"
 )
 
-// latestVitals implements chart.LatestVitals.
-func latestVitals(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]clinical.Quantity, error) {
+// latestValue is a vital sign's newest usable value, and the observation that has it.
+type latestValue struct {
+	clinical.Quantity
+	observation care.ID
+	critical    bool // of the whole observation
+}
+
+func latestValues(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]latestValue, error) {
 	found, err := care.All[Observation](r, protocol.Query{
 		Kind: KindObservation, Index: "person", Match: []string{string(person)}, From: since, Latest: true,
 	})
-	out := map[clinical.Vital]clinical.Quantity{}
+	out := map[clinical.Vital]latestValue{}
 	for i := range found {
-		for _, v := range found[i].Value.Values {
+		o := &found[i].Value
+		for _, v := range o.Values {
 			sign := vitalOf(v.Code)
-			if _, newer := out[sign]; !newer && sign != "" && found[i].Value.Counts() && v.kept() {
-				out[sign] = v.quantity()
+			if _, newer := out[sign]; !newer && sign != "" && o.Counts() && v.kept() {
+				out[sign] = latestValue{v.quantity(), found[i].Ref.ID, o.Flag.Alarming()}
 			}
 		}
 	}
 	return out, err
+}
+
+// latestVitals implements chart.LatestVitals.
+func latestVitals(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]clinical.Quantity, error) {
+	values, err := latestValues(r, person, since)
+	out := map[clinical.Vital]clinical.Quantity{}
+	for sign, v := range values {
+		out[sign] = v.Quantity
+	}
+	return out, err
+}
+
+// handledVitals implements screening.HandledVitals.
+func handledVitals(r protocol.Reader, person care.ID, since time.Time) (map[clinical.Vital]bool, error) {
+	values, err := latestValues(r, person, since)
+	if err != nil {
+		return nil, err
+	}
+	out := map[clinical.Vital]bool{}
+	for sign, v := range values {
+		if !v.critical {
+			continue
+		}
+		if out[sign], err = handled(r, v.observation); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
 }

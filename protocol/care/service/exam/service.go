@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/screening"
 )
 
 //go:embed screens words
@@ -19,6 +20,7 @@ func Service() care.Service {
 		Contributes: []care.Contribution{
 			taskTypes, retractable, visitPart, glucometer, chartVitals, chartTimeline, measuredToday,
 			chart.LatestVitals(latestVitals), chart.FactReader(weightFact), homeTimeline, offlineForm(), offlineAdvice(),
+			screening.HandledVitals(handledVitals),
 		},
 		Actions: []care.Action{
 			record(), enter(), start(), stop(), assign(), discard(), attend(), withdraw(), move(), instrument(),

@@ -35,6 +35,33 @@ func (o *Observation) reviewReason(p *care.Person) string {
 
 func taskRef(id care.ID) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: id} }
 
+// handled reports whether a clinician has recorded the outcome of a reading's alarm, or of the alarm that it was joined
+// to. Taking the alarm is not enough, and an alarm that this site or reader lacks counts as unhandled.
+func handled(r protocol.Reader, observation care.ID) (bool, error) {
+	t, err := care.ReadOrNone[care.Task](r, taskRef(alarmTask(observation)))
+	if _, refused := protocol.AsRefusal(err); refused {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	if !t.Joined() {
+		return hasOutcome(&t), nil
+	}
+	done, err := care.All[care.Task](r, protocol.Query{
+		Kind: care.KindTask, Index: "person", Match: []string{string(t.Person), "done"},
+	})
+	return slices.ContainsFunc(done, func(f care.Found[care.Task]) bool {
+		joint := &f.Value
+		covers := joint.Site == t.Site && !joint.Opened.After(t.Opened) && !joint.LastRaised().Before(t.LastRaised())
+		return covers && joint.IsAlarm() && !joint.IsDoubt() && hasOutcome(joint)
+	}), err
+}
+
+func hasOutcome(t *care.Task) bool {
+	return t.State == "done" && t.By != "" && !t.ByRule && !t.Joined()
+}
+
 // Attend is the input of exam.attend: what was done about a reading that alarmed or needed review.
 type Attend struct {
 	Observation care.ID `json:"observation"`
