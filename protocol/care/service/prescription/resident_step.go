@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paths"
@@ -201,6 +202,10 @@ func careSteps(r protocol.Reader, person care.ID, since time.Time) (out []parts.
 		named := c
 		if next.code.AwaitsDoses() {
 			named.Lines = slices.DeleteFunc(slices.Clone(c.Lines), func(l Line) bool { return !rx.Injected(l.Route) })
+			if step.Due, err = administration.NextDose(care.Unmasked(r), &c); err != nil { // it gives only a time
+				return nil, err
+			}
+			step.Booked = !step.Due.IsZero()
 		}
 		if step.Subject, step.Count, err = rx.Headline(r, &named); err != nil {
 			return nil, err

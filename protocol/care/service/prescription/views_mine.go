@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/prescription/internal/administration"
 	"xiangyi/protocol/care/service/prescription/internal/counter"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/paper"
@@ -140,6 +141,8 @@ type ReadPage struct {
 	SMS   *care.SMSOffer
 	Doses *screen.Button
 
+	NextDose time.Time // of the injections; zero: none is left, or none was given yet
+
 	Instruction string // see rx.Instruction
 }
 
@@ -166,6 +169,9 @@ func readMine() care.View {
 			}
 			out = ReadPage{ID: c.ID, State: step.Notice, Fee: c.Fee().Yuan(), Last: c.Until().AddDate(0, 0, -1), Choose: c.State == Good}
 			out.Formula, out.Doses = c.Formula, dosesButton(l, &c)
+			if out.NextDose, err = administration.NextDose(care.Unmasked(l), &c); err != nil {
+				return out, err
+			}
 			if c.State == Sent || c.State == Good || c.State == Handed {
 				if out.Instruction, err = rx.Instruction(l, &c); err != nil {
 					return out, err

@@ -49,7 +49,11 @@ func withGuidance(r protocol.Reader, step parts.CareStep) (Step, error) {
 		}
 		out.Route = append(nonEmpty(org.Name), directions...)
 	}
-	out.Notes = nonEmpty(append(strings.Split(step.Note, "\n"), step.Answered(cmp.Or(route.Note, stageOf(step.Stage).note)))...)
+	general := stageOf(step.Stage).note
+	if step.Stage == parts.StagePharmacy && step.Code == "" {
+		general = "核对姓名和用法。"
+	}
+	out.Notes = nonEmpty(append(strings.Split(step.Note, "\n"), step.Answered(cmp.Or(route.Note, general)))...)
 	return out, nil
 }
 

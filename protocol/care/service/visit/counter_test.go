@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 )
@@ -193,6 +194,22 @@ func TestAPharmacistsReturnWithoutMoneyStaysInTheCashiersTill(t *testing.T) {
 	if till := c.till(c.dispenser); till.Entries > 0 {
 		t.Errorf("the pharmacist has a till to close: %+v", till)
 	}
+}
+
+func TestTheResidentSeesWhenTheNextInjectionIsDue(t *testing.T) {
+	c := newStaffedClinic(t)
+	note, id := c.approvedBag("", chart.SkinNegative)
+	c.charge(note, "paid=cash")
+	c.handOut(note, dayOfBags)
+	c.station.Do(c.nurse, "prescription.administer", prescription.DoseEntry{Prescription: id, Medicine: "saline", Number: 1, Outcome: "given"})
+	resident := caretest.Resident("p1")
+	due := caretest.Show[prescription.ReadPage](c.station, resident, "prescription.read", map[string]any{"prescription": id}).NextDose
+	steps := caretest.Show[parts.Waiting](c.station, resident, parts.WaitingView, nil).Steps
+	dated := func(s parts.Pending) bool { return s.Stage == parts.StagePharmacy && s.Booked && s.Due.Equal(due) }
+	if !due.After(c.Now()) || !slices.ContainsFunc(steps, dated) {
+		t.Errorf("the next dose is due at %s, and the to-dos are %+v", due, steps)
+	}
+	shows(t, c.get(care.Kiosk, resident, steps[slices.IndexFunc(steps, dated)].Path), "下一针：")
 }
 
 func TestAReactionToABagOfTwoMedicinesConfirmsNeitherAllergy(t *testing.T) {

@@ -2,6 +2,7 @@ package administration
 
 import (
 	"slices"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -45,6 +46,24 @@ func ReadCourses(r protocol.Reader, cases []rx.Case) (out []status.Course, _ err
 		}
 	}
 	return out, nil
+}
+
+// NextDose is when the earliest dose of a prescription's running courses is due. It is zero before the first dose.
+func NextDose(r protocol.Reader, c *rx.Case) (due time.Time, _ error) {
+	regimens, err := ReadRegimens(r, c)
+	if err != nil {
+		return due, err
+	}
+	for i := range regimens {
+		g := &regimens[i]
+		if !g.Running(c, r.Now()) || g.last().Started.IsZero() {
+			continue
+		}
+		if due.IsZero() || g.NextDue().Before(due) {
+			due = g.NextDue()
+		}
+	}
+	return due, nil
 }
 
 // OpenTreatments counts the ordered units that can still be performed, and prices those that were paid for and declined.
