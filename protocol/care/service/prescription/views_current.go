@@ -17,11 +17,12 @@ import (
 
 // currentMedicines is the order form's list of what the patient takes.
 type currentMedicines struct {
-	Rows     []currentRow
-	Withheld bool           // some are protected, or at another station
-	Declined []rx.Said      // what an online renewal asks for although it is stopped or disputed
-	Decided  []decidedRow   // by the saved visit
-	Named    []rx.StopOffer // by the saved visit's plan, which neither decides nor prescribes them
+	Rows      []currentRow
+	Unchecked []string       // imported sentences that are no medicine's name
+	Withheld  bool           // some are protected, or at another station
+	Declined  []rx.Said      // what an online renewal asks for although it is stopped or disputed
+	Decided   []decidedRow   // by the saved visit
+	Named     []rx.StopOffer // by the saved visit's plan, which neither decides nor prescribes them
 
 	OffersStop bool // in an alert of the saved visit
 }
@@ -68,6 +69,10 @@ func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
 	// Hand-outs list a prescription's lines backwards, and renewals as they were written.
 	slices.SortStableFunc(s.Medicines, func(a, b summary.Entry) int { return f.position(&a) - f.position(&b) })
 	for i := range s.Medicines {
+		if words, unchecked := handover.UncheckedWords(s.Medicines[i].Name); unchecked && s.Medicines[i].Imported() {
+			f.Current.Unchecked = append(f.Current.Unchecked, words)
+			continue
+		}
 		row := f.currentRow(l, &s.Medicines[i], left)
 		if n := ungiven[s.Medicines[i].Key]; n > 0 {
 			row.sayUngiven(n)

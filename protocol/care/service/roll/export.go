@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/residentlist"
 	"xiangyi/protocol/care/internal/summary"
@@ -204,7 +205,8 @@ func medicineWords(r protocol.Reader, s *summary.Statement) (string, error) {
 	frequency, _ := chart.FrequencyOf(s.Order.Often)
 	directions := strings.TrimRight(" "+s.Order.Amount+" "+frequency.Label, " ")
 	if s.Code == "" || s.Unread {
-		return s.Name + directions, nil
+		words, _ := handover.UncheckedWords(s.Name)
+		return words + directions, nil
 	}
 	codes := codesOf([]summary.Statement{*s})
 	var names []string

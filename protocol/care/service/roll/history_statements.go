@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/discharge"
+	"xiangyi/protocol/care/internal/handover"
 	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
@@ -139,6 +140,9 @@ func (i Item) statements(r protocol.Reader, wanted []summary.Fact) (out []summar
 		fragment := qualified && s.Code == "" && name != i.Words // the whole words are listed in its place
 		if fragment && i.Fact == summary.Medicine {
 			continue
+		}
+		if sentence := qualified && s.Code == "" && name == i.Words; sentence {
+			s.Name = handover.UncheckedName(name)
 		}
 		s.Mention, s.Unread = true, s.Code == "" || qualified
 		out = append(out, s)

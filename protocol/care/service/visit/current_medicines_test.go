@@ -14,6 +14,8 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/service/prescription"
+	"xiangyi/protocol/care/service/roll"
+	"xiangyi/protocol/care/service/visit"
 	"xiangyi/protocol/codec/pinyin"
 )
 
@@ -348,6 +350,18 @@ func TestARemainderDoesNotGoOutSilentlyAfterAStop(t *testing.T) {
 		_, err := c.submit("prescription.checkout", "paid=cash&note="+string(note))
 		shows(t, fmt.Sprint(err), want)
 	}
+}
+
+func TestAnImportedSentenceIsNoMedicineInUse(t *testing.T) {
+	c := newClinic(t)
+	c.station.Seed(protocol.Ref{Kind: roll.KindImportedRow, ID: "row1"}, "p1", &roll.ImportedRow{
+		Person: "p1", At: c.Now(), Items: []roll.Item{{Fact: summary.Medicine, Words: "停用华法林会血栓"}},
+	})
+	current := orderForm(caretest.Show[visit.Page](c.station, doctor, "visit.new", care.AboutPerson{Person: "p1"})).Current
+	if len(current.Rows) != 1 || current.Rows[0].Title != "华法林" {
+		t.Errorf("the medicines in use are %+v", current.Rows)
+	}
+	shows(t, c.get(care.Desk, doctor, newVisit), "导入的用药原文，未核对", "停用华法林会血栓")
 }
 
 func (c *clinic) offered() (out string) {
