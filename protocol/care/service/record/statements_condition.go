@@ -1,6 +1,8 @@
 package record
 
 import (
+	_ "embed"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,11 +14,21 @@ import (
 	"xiangyi/protocol/clinical/diagnosis"
 )
 
+//go:embed past_history.txt
+var pastHistoryPattern string
+
+// pastHistory matches a past history that is written among the diagnoses.
+var pastHistory = regexp.MustCompile(strings.TrimSpace(pastHistoryPattern))
+
 // conditionsIn reads a note's diagnoses. Codes that cannot be paired with names become a statement without a name.
 func conditionsIn(written diagnosis.Entry) (out []summary.Statement) {
 	paired := written.Code == ""
 	for _, d := range prose.Diagnoses(written.Name, written.Code) {
-		out, paired = append(out, prose.Condition(d)), paired || d.Code != ""
+		s := prose.Condition(d)
+		if d.Code == "" && pastHistory.MatchString(d.Name) {
+			s.History, s.Passage = true, d.Name
+		}
+		out, paired = append(out, s), paired || d.Code != ""
 	}
 	if !paired {
 		out = append(out, prose.Condition(diagnosis.Entry{Code: written.Code}))

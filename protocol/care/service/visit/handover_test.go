@@ -282,6 +282,26 @@ func TestAHospitalsOwnSummaryIsAdopted(t *testing.T) {
 	shows(t, c.shown(newVisit), "!医院可能有调整")
 }
 
+func TestAnAdoptedHistoryIsNoPresentDiagnosis(t *testing.T) {
+	c := handoverClinic(t)
+	c.dispense("past=无" + line(1, warfarin, 3, 28))
+	c.County().Do(care.Machine("hospital"), consult.ReceiveDocument, consult.IncomingDocument{Number: "1", Name: "王样例", Content: consult.HospitalDocument{
+		Person: "p1", Type: consult.DischargeSummary, At: c.Now(), Text: "出院诊断：冠心病；胆囊炎病史。出院带药：阿司匹林肠溶片 100mg qd",
+	}})
+	c.Advance(time.Minute)
+	c.Settle()
+	c.adopt(newVisit + "?adopt=hospital")
+	conditions := c.facts("p1").Summary.Conditions
+	for _, e := range conditions {
+		if confirmed := !e.History && !e.Reported(); confirmed == strings.Contains(e.Name, "胆囊炎") {
+			t.Errorf("%s is a confirmed diagnosis: %t", e.Name, confirmed)
+		}
+	}
+	if len(conditions) < 2 {
+		t.Errorf("the conditions are %+v", conditions)
+	}
+}
+
 func TestTypedDaysStayACourse(t *testing.T) {
 	c := handoverClinic(t)
 	c.note("past=无")
