@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -36,14 +37,41 @@ type Measured struct {
 func (in *Measured) Introduce(ctx context.Context, all []registry.State) error {
 	for _, s := range all {
 		device := care.ID(s.Device)
-		input, err := protocol.Encode(exam.Birth{Device: device, Terminal: in.Terminals[device], Model: s.Model, Codes: s.Codes})
-		if err != nil {
+		birth := exam.Birth{Device: device, Terminal: in.Terminals[device], Model: s.Model, Codes: s.Codes}
+		if err := recordInstrument(ctx, in.Engine, birth); err != nil {
 			return err
 		}
-		_, err = in.Engine.Do(ctx, care.Request{Actor: care.Machine("intake"), Name: "exam.instrument", Input: input})
-		if _, refused := protocol.AsRefusal(err); err != nil && !refused && !errors.Is(err, protocol.ErrSpace) {
-			return fmt.Errorf("intake: %s: %w", s.Device, err)
+	}
+	return nil
+}
+
+// IntroduceConfigured records the MQTT devices that stand at a terminal and have no profile. They may never send a
+// birth message, and the kiosk offers only what its recorded instruments measure.
+func (in *Intake) IntroduceConfigured(ctx context.Context) error {
+	for _, device := range slices.Sorted(maps.Keys(in.Terminals)) {
+		if in.Terminals[device] == "" || in.Profiles[device] != nil {
+			continue
 		}
+		birth := exam.Birth{Device: device, Terminal: in.Terminals[device], Configured: true}
+		if err := recordInstrument(ctx, in.Engine, birth); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// recordInstrument ignores a refusal and a full disk, since it runs again at the next start.
+func recordInstrument(ctx context.Context, engine *care.Engine, b exam.Birth) error {
+	input, err := protocol.Encode(b)
+	if err != nil {
+		return err
+	}
+	_, err = engine.Do(ctx, care.Request{Actor: care.Machine("intake"), Name: "exam.instrument", Input: input})
+	if _, refused := protocol.AsRefusal(err); refused || errors.Is(err, protocol.ErrSpace) {
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("intake: %s: %w", b.Device, err)
 	}
 	return nil
 }

@@ -46,6 +46,9 @@ func (s *Station) runMeasured(ctx context.Context) error {
 	if err := s.measured.Introduce(ctx, s.registry.States()); err != nil {
 		return err
 	}
+	if err := s.intake.IntroduceConfigured(ctx); err != nil {
+		return err
+	}
 	return s.registry.Run(ctx)
 }
 

@@ -29,6 +29,8 @@ type Birth struct {
 	Serial   string   `json:"serial,omitempty"`
 	Firmware string   `json:"fw,omitempty"`
 	Codes    []string `json:"codes,omitempty"`
+
+	Configured bool `json:"configured,omitzero"` // only the configuration names it, so its own description is kept
 }
 
 // Check refuses what no instrument says.
@@ -55,6 +57,9 @@ func instrument() care.Action {
 		ref := instrumentRef(d.Site(), b.Device)
 		now := Instrument{Site: d.Site(), Device: b.Device, Terminal: b.Terminal, Model: b.Model, Serial: b.Serial, Firmware: b.Firmware, Codes: b.Codes}
 		was, _, err := care.Read[Instrument](d, ref)
+		if b.Configured {
+			now.Model, now.Serial, now.Firmware, now.Codes = was.Model, was.Serial, was.Firmware, was.Codes
+		}
 		switch {
 		case errors.Is(err, protocol.ErrNotFound):
 		case err != nil:
@@ -73,15 +78,18 @@ func (i *Instrument) same(o *Instrument) bool {
 	return i.Terminal == o.Terminal && i.Model == o.Model && i.Serial == o.Serial && i.Firmware == o.Firmware && slices.Equal(i.Codes, o.Codes)
 }
 
-// offered lists what can be measured at a terminal. Where no instrument ever
-// announced itself nobody knows, and the four vital signs are offered.
+// vitalSigns are offered where nobody knows what can be measured: at a station without instruments, and for an
+// instrument that has not said what it measures.
+var vitalSigns = []What{Pressure, Temperature, Pulse, Breath}
+
+// offered lists what can be measured at a terminal.
 func offered(r protocol.Reader, terminal care.ID) ([]What, error) {
 	found, err := care.All[Instrument](r, protocol.Query{Kind: KindInstrument, Index: "site", Match: []string{string(r.Site())}})
 	if err != nil {
 		return nil, err
 	}
 	if len(found) == 0 {
-		return []What{Pressure, Temperature, Pulse, Breath}, nil
+		return slices.Clone(vitalSigns), nil
 	}
 	var out []What
 	for _, w := range Whats() {
@@ -95,6 +103,9 @@ func offered(r protocol.Reader, terminal care.ID) ([]What, error) {
 func (i *Instrument) serves(terminal care.ID, w What) bool {
 	if i.Terminal != "" && terminal != "" && i.Terminal != terminal {
 		return false
+	}
+	if len(i.Codes) == 0 {
+		return slices.Contains(vitalSigns, w)
 	}
 	return slices.ContainsFunc(w.Codes(), func(code string) bool {
 		return slices.ContainsFunc(i.Codes, func(c string) bool { return c == code || aliases[c] == code })

@@ -101,6 +101,25 @@ func TestTheMenuOffersWhatStandsAtTheTerminal(t *testing.T) {
 	s.station.Refused("bad-instrument", intake, "exam.instrument", Birth{Device: "bp 01"})
 }
 
+func TestAMeterDoesNotDisplaceAMonitorThatNeverDescribedItself(t *testing.T) {
+	s := newScene(t)
+	offers := func(label string) bool {
+		tiles := caretest.Show[Menu](s.station, resident(grandma), "exam.menu", nil).Tiles
+		return slices.ContainsFunc(tiles, func(tile screen.Tile) bool { return tile.Label == label })
+	}
+	configured := Birth{Device: "bp-01", Terminal: "kiosk-1", Configured: true}
+	s.station.Do(intake, "exam.instrument", configured)
+	s.station.Do(intake, "exam.instrument", Birth{Device: "ox-01", Terminal: "kiosk-1", Codes: []string{codeOximetry}})
+	if !offers("血压和脉搏") || !offers("血氧") {
+		t.Error("one of the two instruments is not offered")
+	}
+	s.station.Do(intake, "exam.instrument", Birth{Device: "bp-01", Terminal: "kiosk-1", Codes: []string{codeSystolic}})
+	s.station.Do(intake, "exam.instrument", configured) // the next start
+	if !offers("血压和脉搏") || offers("体温") {
+		t.Error("the monitor's own description was lost")
+	}
+}
+
 func TestNoScreenOffersMoreThanFits(t *testing.T) {
 	m := Menu{Page: 1}
 	for _, w := range Whats() {
