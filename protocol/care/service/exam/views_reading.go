@@ -28,6 +28,14 @@ type ReadingPage struct {
 	Search  screen.Field
 	Asked   bool
 	People  screen.Choices
+
+	Unconsented []Unconsented // found, but not among People
+}
+
+// Unconsented is a resident to whom a reading can be moved once they consent.
+type Unconsented struct {
+	Name, Note string
+	Ask        screen.Button
 }
 
 // RawRow is a value that was converted or could not be understood.
@@ -106,8 +114,30 @@ func (p *ReadingPage) fill(l *care.Look, o *Observation, rec *protocol.Record, q
 	if p.Trace, err = traces(l, rec.Ref); err != nil {
 		return err
 	}
-	p.People, err = peopleChoices(l, q)
-	return err
+	if p.People, err = peopleChoices(l, q); err != nil {
+		return err
+	}
+	return p.setAsideUnconsented(l)
+}
+
+// setAsideUnconsented asks for consent before the form is filled in, since exam.move refuses without it.
+func (p *ReadingPage) setAsideUnconsented(l *care.Look) error {
+	var choices []screen.Option
+	for _, o := range p.People.Options {
+		consented, err := care.Consented(l, care.ID(o.Value), care.ConsentHealth)
+		if err != nil {
+			return err
+		}
+		page := "/identity/person/" + o.Value + "/consent/health"
+		if consented || !l.MayOpen(page) {
+			choices = append(choices, o)
+			continue
+		}
+		ask := screen.Button{Label: "登记同意", Href: page + "?ask=1&back=/exam/reading/" + string(p.ID)}
+		p.Unconsented = append(p.Unconsented, Unconsented{o.Label, o.Note, ask})
+	}
+	p.People.Options = choices
+	return nil
 }
 
 func traces(l *care.Look, ref protocol.Ref) ([]Trace, error) {
