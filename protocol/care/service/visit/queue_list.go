@@ -78,7 +78,7 @@ func stillWaits(r protocol.Reader, a reception.Arrival) (bool, error) {
 	if a.Number > 0 {
 		return true, nil
 	}
-	return care.Consented(r, a.Person, care.ConsentHealth) // an imported list of residents has no consents
+	return care.Consented(r, a.Person, care.ConsentHealth)
 }
 
 // maxUnnumbered bounds the list on a day of screening or mass registration.
@@ -96,17 +96,17 @@ func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.
 	}
 	q := care.QueryToday(r, care.KindResident, "home", string(r.Site()))
 	q.Latest = true
-	registered, capped, err := care.First[care.Person](r, q, numbered+seen+maxUnnumbered)
+	registered, capped, err := registeredInPerson(r, q, numbered+seen+maxUnnumbered)
 	if err != nil {
 		return nil, false, err
 	}
-	for _, p := range slices.Backward(registered) {
-		consent, _, err := care.ConsentOf(r, p.Ref.ID, care.ConsentHealth)
+	for _, a := range slices.Backward(registered) {
+		consent, _, err := care.ConsentOf(r, a.Person, care.ConsentHealth)
 		if err != nil {
 			return nil, false, err
 		}
 		if consent.Channel != string(care.PhoneTerminal) { // a consent on the phone is no sign that they have come
-			came = append(came, Arrival{p.Ref.ID, p.Value.Registered})
+			came = append(came, a)
 		}
 	}
 	slices.SortStableFunc(came, func(a, b Arrival) int { return a.At.Compare(b.At) })
@@ -114,6 +114,28 @@ func (ports Ports) unnumbered(r protocol.Reader, numbered int) (out []reception.
 		out = append(out, reception.Arrival{Person: a.Person, Site: r.Site(), At: a.At, Claimed: q.From}) // any note ends the wait
 	}
 	return out, capped, nil
+}
+
+// registeredInPerson lists the first n residents of a query that no import registered. An import's time says nothing of
+// an arrival, whoever consents later.
+func registeredInPerson(r protocol.Reader, q protocol.Query, n int) (out []Arrival, capped bool, _ error) {
+	for rec, err := range care.Every(r, q) {
+		if err != nil {
+			return nil, false, fmt.Errorf("list today's registrations: %w", err)
+		}
+		var p care.Person
+		if err := protocol.Decode(rec.Head().Value, &p); err != nil {
+			return nil, false, err
+		}
+		if p.Imported {
+			continue
+		}
+		if len(out) == n {
+			return out, true, nil
+		}
+		out = append(out, Arrival{rec.Ref.ID, p.Registered})
+	}
+	return out, false, nil
 }
 
 var waitingMarks = map[string]screen.Mark{

@@ -167,6 +167,23 @@ func TestALoneDoctorsListGoesByTheEarliestArrival(t *testing.T) {
 	shows(t, c.get(care.Desk, doctor, "/")+c.get(care.Desk, doctor, "/visit/new/new0"), "!reception.", "!/do/visit.c")
 }
 
+func TestMovingAReadingAsksForConsentFirst(t *testing.T) {
+	c := newClinic(t)
+	c.station.Register("other", care.Person{Name: "甘一例", Sex: "1", Birth: c.born(50), Last4: "4321"}, care.ConsentBasic)
+	reading := c.station.Do(doctor, "exam.enter", exam.Entry{Person: "p1", Technique: "counted", Pulse: "72"}).About.ID
+	page := c.get(care.Desk, doctor, "/exam/reading/"+string(reading)+"?q=4321")
+	shows(t, page, "甘一例", "/identity/person/other/consent/health", "!/do/exam.move")
+}
+
+func TestImportedResidentHasNotArrivedUntilMeasured(t *testing.T) {
+	c := newClinic(t)
+	p := care.Person{Name: "甘一例", Sex: "1", Birth: c.born(50), Registered: c.Now(), Imported: true}
+	c.station.Register("listed", p, care.ConsentBasic, care.ConsentHealth)
+	shows(t, c.home(), "!甘一例")
+	c.station.Do(doctor, "exam.enter", exam.Entry{Person: "listed", Technique: "counted", Pulse: "72"})
+	shows(t, c.home(), "甘一例|已到站，未接诊")
+}
+
 func TestCheckInOpensATownshipsChartAndAWrongOneClosesIt(t *testing.T) {
 	c := newQueueTeam(t)
 	c.station.Restore()
