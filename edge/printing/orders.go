@@ -126,7 +126,7 @@ func needsNoJob(c *protocol.Change) (bool, error) {
 		var choice prescription.Choice
 		err := protocol.Decode(c.Writes[0].Value, &choice)
 		return choice.Total > 0, err
-	case prescription.Ask, payment.ActPrint, referral.ActPrint, report.Asked:
+	case prescription.Ask, payment.ActPrint, referral.ActPrint, report.Asked, order.ActPrint:
 		err := protocol.Decode(c.Writes[0].Value, &target)
 		return target.Browser, err
 	}

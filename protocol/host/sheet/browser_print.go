@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/referral"
@@ -28,6 +29,7 @@ func mountBrowserPrints(h *web.Host, address string) {
 	serve(h, h.ShowPDF, "GET /prescription/pdf/{prescription}/a5", "prescription", prescription.BrowserFile, page(pdf.A5))
 	serve(h, h.ShowPDF, "GET /referral/pdf/{referral}", "referral", referral.BrowserFile, page(pdf.A4))
 	serve(h, h.ShowPDF, "GET /report/pdf/{print}", "print", report.File, results)
+	serve(h, h.ShowPDF, "GET /order/pdf/{id}", "id", order.BrowserFile, slip)
 	serve(h, h.ShowPDF, "GET /payment/pdf/{order}", "order", payment.BrowserFile, slip)
 	serve(h, save, "GET /payment/file/{order}", "order", payment.SavedFile, slip)
 }

@@ -13,6 +13,7 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/care/service/triage"
@@ -267,5 +268,21 @@ func TestTheChartAnswersAboutDiabetesMedicine(t *testing.T) {
 	answers := caretest.Show[order.Sheet](f.station, village, "order.sheet", form{"id": id}).Answers
 	if len(answers) != 2 || answers[1].Value != "未询问；档案里在用这类药" {
 		t.Errorf("the doctor reads %+v", answers)
+	}
+}
+
+func TestADoctorPrintsTheNoticeInTheBrowser(t *testing.T) {
+	f := setUp(t)
+	id, _ := f.orderTwoForBo()
+	if !slices.ContainsFunc(f.staffSheet(id).Buttons, func(b screen.Button) bool { return b.Label == "本机打印" }) {
+		t.Error("the order's page does not offer it")
+	}
+	f.station.ShowRefused("not-requested", village, order.BrowserFile, form{"id": id})
+	for earlier := range 2 {
+		f.station.Do(village, order.ActPrint, form{"id": id, "browser": true})
+		slip := caretest.Show[parts.Slip](f.station, village, order.BrowserFile, form{"id": id})
+		if slip.QR != f.get(id).Number || slip.Copy != earlier {
+			t.Errorf("after %d copies the slip is %+v", earlier, slip)
+		}
 	}
 }

@@ -174,6 +174,7 @@ func (p Ports) views() []care.View {
 	work.Place, match.Place = care.InCounty, care.InCounty
 	restored := care.View{Name: "order.reconciliation", Roles: reconcilers, Purpose: care.ForCare, Place: care.InCounty}
 	return []care.View{
+		browserFile(),
 		care.Show(browse("order.tests"), testList), care.Show(browse("order.packages"), packageList),
 		care.Show(browse("order.offering"), p.offeringPage), care.Show(mine, myOrders), care.Show(sheet, p.sheet),
 		care.Show(person, personPage), care.Show(work, workList), care.Show(match, p.matchPage),

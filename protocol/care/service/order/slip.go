@@ -8,21 +8,35 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/wayfinding"
 	"xiangyi/protocol/care/parts"
+	"xiangyi/protocol/care/screen"
 )
 
 // Print counts the preparation notices of an order that a station printed. ID: order.site.
 type Print struct {
+	parts.BrowserPrint
 	Order care.ID       `json:"order"`
 	Copy  int           `json:"copy"` // 0 for the first
 	Rest  protocol.Rest `json:",unknown"`
 }
 
-func printNotice(d *care.Deed, in ByID) error {
+// BrowserFile is the view of the notice that a doctor prints in the browser.
+const BrowserFile protocol.ActionName = "order.browser-file"
+
+type printInput struct {
+	ByID
+	parts.BrowserPrint
+}
+
+func printRef(r protocol.Reader, order care.ID) protocol.Ref {
+	return ref(KindPrint, order+"."+care.ID(r.Site()))
+}
+
+func printNotice(d *care.Deed, in printInput) error {
 	s, err := load(d, in.ID)
 	if err != nil {
 		return err
 	}
-	at := ref(KindPrint, s.ID+"."+care.ID(d.Site()))
+	at := printRef(d, s.ID)
 	p, err := care.ReadOrNone[Print](d, at)
 	if err := cmp.Or(err, care.NeedConsent(d, d.Actor, s.Person, care.ConsentHealth)); err != nil {
 		return err
@@ -30,8 +44,49 @@ func printNotice(d *care.Deed, in ByID) error {
 	if p.Order != "" {
 		p.Copy++
 	}
-	p.Order = s.ID
+	p.Order, p.Browser = s.ID, in.Browser && d.Actor.Role == care.Doctor
 	return put(d, at, s.Person, d.Site(), &p)
+}
+
+func printButtons(who care.Actor, id care.ID) []screen.Button {
+	if who.Role == care.Resident {
+		next := "/printing/" + string(KindRequest) + "/" + string(id)
+		return []screen.Button{post("打印注意事项", "print", next, "id", string(id))}
+	}
+	field := screen.Hidden{Name: "id", Value: string(id)}
+	return []screen.Button{
+		post("打印注意事项", "print", "/printing", "id", string(id)),
+		screen.BrowserPrintButton("本机打印", string(ActPrint), "/order/pdf/"+string(id), field),
+	}
+}
+
+func browserFile() care.View {
+	v := care.View{
+		Name: BrowserFile, Roles: care.Roles(care.Doctor), Purpose: care.ForPrint, Place: care.AtStation, Personal: true,
+	}
+	return care.Show(v, func(l *care.Look, in ByID) (none parts.Slip, _ error) {
+		s, err := load(l, in.ID)
+		if err != nil {
+			return none, err
+		}
+		if err := l.NeedConsent(s.Person, care.ConsentHealth); err != nil {
+			return none, err
+		}
+		last, err := care.ReadOrNone[Print](l, printRef(l, s.ID))
+		if err != nil {
+			return none, err
+		}
+		if err := last.NeedBrowser(); err != nil {
+			return none, err
+		}
+		l.Saw(s.Person, 1)
+		slip, err := SlipOf(l, s.ID)
+		if err != nil {
+			return none, err
+		}
+		slip.Copy, err = parts.CopyNumber(l, Ref(s.ID), true, last.Copy)
+		return slip, err
+	})
 }
 
 // SlipOf is an order's preparation notice on paper.

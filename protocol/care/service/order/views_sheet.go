@@ -296,11 +296,7 @@ func (p *Sheet) offerActions(l *care.Look, s *ServiceRequest, members []*Service
 		p.Buttons, p.Pay, p.Preparation = []screen.Button{cancel, {Label: "先不取消", Href: s.path()}}, nil, ""
 	case s.cancellable():
 		if l.Site() != protocol.County && slices.Contains(stationUsers, l.Actor.Role) {
-			next := "/printing"
-			if l.Actor.Role == care.Resident {
-				next += "/" + string(KindRequest) + "/" + string(s.ID)
-			}
-			p.Buttons = append(p.Buttons, post("打印注意事项", "print", next, "id", string(s.ID)))
+			p.Buttons = append(p.Buttons, printButtons(l.Actor, s.ID)...)
 		}
 		p.Buttons = append(p.Buttons, screen.Button{Label: "取消检查申请", Href: s.path() + "?cancel=true"})
 	case s.Status == Cancelled && slices.Contains([]string{causeWithdrawn, causeNoSlot, causeExpired}, s.Cause):
