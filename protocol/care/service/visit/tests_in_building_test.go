@@ -393,7 +393,10 @@ func TestAReportPrintsInTheBrowserWhenTheStationsPrinterFails(t *testing.T) {
 
 	want := map[string]any{"report": id, "browser": true}
 	c.station.Refused("role", caretest.Resident("p1"), report.Asked, want)
-	c.station.Do(doctor, report.Asked, want)
+	first := c.station.Do(doctor, report.Asked, want).About.ID
+	if file := c.get(care.Desk, doctor, "/report/pdf/"+string(first)+"?framed"); !strings.HasPrefix(file, "%PDF") {
+		t.Errorf("the browser gets %.40q", file)
+	}
 	again := c.station.Refused("reprint-reason", doctor, report.Asked, want).Next
 	shows(t, c.get(care.Desk, doctor, again), "/report/pdf/")
 	want["reason"] = "lost"
