@@ -26,7 +26,7 @@ var programWords = []string{
 	"note-protection:note", "treatment-plan:items[].name", "drug-dose:name", "drug-choice:sheet.lines[].test",
 	// The program's own phrases.
 	"appointment:reason", "away-answer:told[].lines[].note", "away-visit:told[].lines[].note", "pay-difference:detail",
-	"retraction:reason", "task:subject", "home-visit-held:reason",
+	"retraction:reason", "task:subject", "home-visit-held:reason", "medicine-draft:why",
 }
 
 var (

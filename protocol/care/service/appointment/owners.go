@@ -43,11 +43,18 @@ func (a *Appointment) BelongsTo(care.ID) care.Owner {
 
 // BelongsTo leaves a doctor who sits at several campuses to the county, since a new pattern replaces the older ones.
 func (d *doctorPatterns) BelongsTo(care.ID) (owners care.Owner) {
+	var places []care.ID
 	for _, p := range d.Patterns {
-		if owners.Place != "" && owners.Place != p.Org {
+		places = append(places, p.Org)
+	}
+	for _, s := range d.Substitutes { // a doctor with weekly templates has no pattern
+		places = append(places, s.Org)
+	}
+	for _, place := range places {
+		if owners.Place != "" && owners.Place != place {
 			return care.With(care.WholeCounty)
 		}
-		owners.Place = p.Org
+		owners.Place = place
 	}
 	return owners
 }

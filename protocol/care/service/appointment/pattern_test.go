@@ -32,7 +32,7 @@ func TestAPatternThatAddsGivesOneWeekdayOtherHours(t *testing.T) {
 }
 
 func TestAClinicBeyondTheHorizonOpensWithItsSubstitute(t *testing.T) {
-	c := rostered(t)
+	c := rosteredAtHospital(t)
 	id := sessionOn("2030-01-29")
 	page := caretest.Show[SessionPage](c.office, planner, "appointment.session", map[string]any{"session": id, "do": "substitute"})
 	if len(page.Forms) != 1 || !strings.HasSuffix(page.Forms[0].Action, "appointment.substitute") {

@@ -71,6 +71,7 @@ type plannedSubstitute struct {
 	Session care.ID `json:"session"`
 	Date    string  `json:"date"`
 	Doctor  care.ID `json:"doctor"`
+	Org     care.ID `json:"org"`
 }
 
 func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
@@ -83,7 +84,7 @@ func (s *Session) planSubstitute(d *care.Deed, id care.ID) error {
 		return p.Session == id || p.Date < day(d.Now())
 	})
 	if s.Instead != "" {
-		all.Substitutes = append(all.Substitutes, plannedSubstitute{id, s.Date, s.Doctor})
+		all.Substitutes = append(all.Substitutes, plannedSubstitute{id, s.Date, s.Doctor, s.Org})
 	}
 	_, err = care.Write(d, protocol.Draft{Ref: ref}, &all)
 	return err

@@ -246,7 +246,7 @@ func draft() care.View {
 				out.Notice.Kind, out.Notice.Text = screen.Warn, d.Why
 			}
 			if d.State == returned {
-				out.Notice = &screen.Notice{Kind: screen.Warn, Title: "退回了", Text: d.Why}
+				out.Notice = &screen.Notice{Kind: screen.Warn, Title: "退回了", Text: d.Why, Recorded: true}
 			}
 		case d.State == waiting:
 			out.Accept = &screen.Button{Label: "审核通过并启用", Action: "/do/medicine.accept", Icon: "check", Look: screen.Primary, Key: "F2", Fields: append(here, screen.Hidden{Name: "drafts", Value: d.name(in.Medicine)})}
