@@ -22,7 +22,7 @@ type ListedDetails struct {
 	RecordNumber  string `json:"record_number,omitzero"`
 	InsuranceType string `json:"insurance_type,omitzero"`
 	Contract      string `json:"contract,omitzero"`
-	ContractUntil string `json:"contract_until,omitzero"`
+	ContractUntil string `json:"contract_until,omitzero" form:"day"`
 }
 
 func listedFields(p *care.Person) []screen.Field {
