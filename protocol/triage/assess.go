@@ -99,11 +99,11 @@ func (e *Engine) limitSelfCare(a *assessment, c Case) {
 
 // addPurpose marks a present complaint or an errand. An errand has been understood, although it names no symptom.
 func (e *Engine) addPurpose(a *assessment, m message, c Case) {
-	if a.Urgency == Emergency || a.Confirm {
-		a.Present = true
+	if a.Urgency == Emergency || a.Confirm || e.namesComplaint(m, c) {
+		a.Present, a.Named = true, true
 		return
 	}
-	a.Present, a.Errand = e.purpose(m, c)
+	a.Present, a.Errand = e.purpose(m)
 	if a.Urgency == Urgent || len(a.Ticked) > 0 {
 		a.Errand = ""
 	}

@@ -27,16 +27,23 @@ var requests = strings.Fields("check-up vaccination herbal contraception antenat
 // noStatement matches a form of address, and an English question, for which clauses.txt has no cues.
 var noStatement = regexp.MustCompile(`^(医生|大夫)好?$|^(what|how|which|when|where|can i|should i) `)
 
-// purpose tells a present complaint from an errand. A general question is neither.
-func (e *Engine) purpose(m message, c Case) (present bool, errand Errand) {
+// namesComplaint reports a symptom or sensation that was recognised, and is neither denied nor past.
+func (e *Engine) namesComplaint(m message, c Case) bool {
 	said := e.gather(m, Case{Patient: c.Patient, Group: c.Group, Chosen: c.Chosen}, background)
 	if slices.ContainsFunc(said.Symptoms, func(s *Symptom) bool { return !slices.Contains(requests, s.ID) }) {
-		return true, ""
+		return true
 	}
+	return slices.ContainsFunc(m.texts, func(p passage) bool {
+		return slices.ContainsFunc(e.splitClauses(p), func(part clause) bool { return e.hasSensation(p, part) })
+	})
+}
+
+// purpose tells a statement that may be a complaint from an errand. A general question is neither.
+func (e *Engine) purpose(m message) (present bool, errand Errand) {
 	for _, p := range m.texts {
 		for _, part := range e.splitClauses(p) {
 			found := e.errandIn(p, part)
-			if e.hasSensation(p, part) || found == "" && e.mayComplain(p, part) {
+			if found == "" && e.mayComplain(p, part) {
 				return true, ""
 			}
 			errand = cmp.Or(errand, found)

@@ -92,6 +92,7 @@ type Result struct {
 	Ticked  []*Tile
 	Task    Task
 	Present bool   // the case tells of a present complaint, or may do so
+	Named   bool   // with Present: the complaint was recognised, and not only possible
 	Errand  Errand // set if the text asks for nothing else
 }
 

@@ -189,7 +189,8 @@ type HandledVitals func(r protocol.Reader, person care.ID, since time.Time) (map
 func (HandledVitals) IsContribution() {}
 
 // vitalsThatCount leaves handled critical readings out of a case without a complaint, such as a renewal, so that they
-// raise no second alarm. Beside a complaint they count, since the clinician may not have heard of it.
+// raise no second alarm. Beside a complaint they count, since the clinician may not have heard of it. Words that were
+// not understood are no complaint yet: they get the danger screen, and a tick there is one.
 func vitalsThatCount(d *care.Deed, person care.ID, c triage.Case) (map[string]float64, error) {
 	all := c.Vitals
 	if len(all) == 0 {
@@ -211,7 +212,7 @@ func vitalsThatCount(d *care.Deed, person care.ID, c triage.Case) (map[string]fl
 		return all, nil
 	}
 	without := triage.Default().Assess(c)
-	complains := without.Present || len(without.Ticked) > 0 || len(c.Chosen) > 0
+	complains := without.Named || len(without.Ticked) > 0 || len(c.Chosen) > 0
 	if complains {
 		return all, nil
 	}

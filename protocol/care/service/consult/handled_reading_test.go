@@ -44,6 +44,9 @@ func TestHandledCriticalReadingRaisesNoSecondAlarm(t *testing.T) {
 		"unhandled and attached":      {"185", routine, false, true, true},
 		"handled, in the chart":       {"225", routine, true, false, false},
 		"unhandled, in the chart":     {"225", routine, false, false, true},
+		"handled, with a denial":      {"225", routine + "，没有不舒服", true, false, false},
+		"handled, and feeling well":   {"225", routine + "，一切正常，没有头痛", true, false, false},
+		"handled, and feeling unwell": {"225", routine + "，不舒服", true, false, true},
 		"handled, with a new symptom": {"185", "头痛，看东西模糊", true, false, true},
 	} {
 		t.Run(name, func(t *testing.T) {
