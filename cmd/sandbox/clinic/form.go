@@ -23,6 +23,9 @@ func offersOf(p *page) (out []offer) {
 		if node.has("data-all-debts") { // the model books a tender on one visit
 			continue
 		}
+		if isLateReaction(node) { // the model has allergies only from skin tests
+			continue
+		}
 		for button := range node.all("button") {
 			action, acts := strings.CutPrefix(cmp.Or(button.attr("formaction"), node.attr("action")), "/do/")
 			if acts && button.attr("type") != "button" && !button.has("disabled") {
@@ -31,6 +34,15 @@ func offersOf(p *page) (out []offer) {
 		}
 	}
 	return out
+}
+
+func isLateReaction(form element) bool {
+	for input := range form.all("input") {
+		if input.attr("value") == "late-reaction" {
+			return true
+		}
+	}
+	return false
 }
 
 // form is an offer that is being filled in.

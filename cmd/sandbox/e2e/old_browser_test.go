@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"strings"
 	"testing"
 
 	"xiangyi/protocol/host/web/webtest"
@@ -17,7 +18,9 @@ func oldBrowser(t *testing.T, w *world) {
 	t.Run("below the floor", func(t *testing.T) {
 		b := deskWith(t, "delete Document.prototype.replaceChildren")
 		w.staffOut(t, b)
-		b.says(t, "警报不会响铃")
+		if text := see[string](t, b, "document.body.innerText"); !strings.Contains(text, "警报不会响铃") {
+			t.Errorf("the page must warn: %s", text)
+		}
 		b.fill(t, "login", "doctor1")
 		b.fill(t, "password", w.county.Password("doctor1"))
 		b.say(t, "登录")
