@@ -71,7 +71,7 @@ func TestRolloutInABrowser(t *testing.T) {
 
 func TestFleetHealthInABrowser(t *testing.T) {
 	first, services := webtest.Browser(t, 800, 600), roster.Services()
-	services[slices.IndexFunc(services, func(s care.Service) bool { return s.Name == "fleet" })] = fleet.WithSource(
+	services[slices.IndexFunc(services, func(s care.Service) bool { return s.Name == "fleet" })] = fleet.OnNode(
 		func(r protocol.Reader) ([]fleet.Machine, error) {
 			heard := func(ago time.Duration, free uint64) fleet.Contact {
 				at := r.Now().Add(-ago)
@@ -87,7 +87,7 @@ func TestFleetHealthInABrowser(t *testing.T) {
 				{Name: "v04", Contact: fleet.Contact{At: r.Now()}},
 				{Name: "n2", Node: true, Contact: heard(time.Hour, 60), Problems: []fleet.Problem{fleet.NodeDown}},
 			}, nil
-		})
+		}, fleet.NoAlarmGaps)
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		w := caretest.New(t, services...)
 		sites := pagetest.Sites{Services: services, County: w.County(), Now: w.Now, Names: []string{"青石村卫生站"}}

@@ -27,7 +27,7 @@ func TestDeviceStatesAndACancelledJobInABrowser(t *testing.T) {
 		}
 		return []fleet.Machine{m}, nil
 	}
-	services := []care.Service{caretest.People(), equipment.Service(), printing.Service(), fleet.WithSource(source)}
+	services := []care.Service{caretest.People(), equipment.Service(), printing.Service(), fleet.OnNode(source, fleet.NoAlarmGaps)}
 	w := caretest.New(t, services...)
 	station, host := w.Station("v01"), care.Machine("devices")
 	station.Cut()

@@ -20,7 +20,7 @@ func TestOperatorsHomeCountsEveryMachineAndNamesTheWorst(t *testing.T) {
 		return all, nil
 	}
 	// As on a node, the home page's service was made before the fleet service got its source.
-	w := caretest.New(t, identity.Service(), WithSource(source), today.Service([]care.Service{Service()}))
+	w := caretest.New(t, identity.Service(), OnNode(source, NoAlarmGaps), today.Service([]care.Service{Service()}))
 	home := caretest.Show[*today.Page](w.County(), caretest.Staff("o01", care.Operator), "today.waiting", nil)
 	s, got := home.Summaries[0], ""
 	for _, item := range s.Items {

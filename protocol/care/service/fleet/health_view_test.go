@@ -43,7 +43,7 @@ func TestRowShowsOnlyANoticeableClockOffset(t *testing.T) {
 
 func TestHealthPageLinksToAFailingInterface(t *testing.T) {
 	noMachines := func(protocol.Reader) ([]Machine, error) { return nil, nil }
-	c := caretest.New(t, identity.Service(), delivery.Service(), WithSource(noMachines)).County()
+	c := caretest.New(t, identity.Service(), delivery.Service(), OnNode(noMachines, NoAlarmGaps)).County()
 	failing := []care.Count{{Label: "接口异常", Icon: "triangle-alert", Path: "/delivery/console", Count: 1}}
 	for _, step := range []struct {
 		reason string
@@ -62,7 +62,7 @@ func TestAnOfflineStationsRowHasItsPhoneNumber(t *testing.T) {
 	offline := func(r protocol.Reader) ([]Machine, error) {
 		return Stations(r, []protocol.Site{"v01"}, r.Now().Add(-time.Hour))
 	}
-	c := caretest.New(t, identity.Service(), catalogue.Service(), stations.Service(), WithSource(offline)).County()
+	c := caretest.New(t, identity.Service(), catalogue.Service(), stations.Service(), OnNode(offline, NoAlarmGaps)).County()
 	c.Seed(care.OrganisationRef("v01"), "", &care.Organisation{Name: "示例村卫生站", Site: "v01", Phone: phone})
 	if rows := caretest.Show[HealthPage](c, operator, "fleet.health", nil).Rows; len(rows) != 1 || rows[0].Phone != phone {
 		t.Errorf("the rows are %+v", rows)
@@ -74,7 +74,7 @@ func TestUpdatePageNamesAStationsBuild(t *testing.T) {
 	source := func(protocol.Reader) ([]Machine, error) {
 		return []Machine{{Name: "v01", Contact: Contact{Health: &reported}}}, nil
 	}
-	w := caretest.New(t, identity.Service(), catalogue.Service(), WithSource(source))
+	w := caretest.New(t, identity.Service(), catalogue.Service(), OnNode(source, NoAlarmGaps))
 	reported.Version = "0.0.0 (0.20261231.130839)"
 	for _, c := range []struct {
 		running release.Version

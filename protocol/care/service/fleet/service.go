@@ -14,15 +14,13 @@ var screens embed.FS
 func Service() care.Service {
 	recorded := func(r protocol.Reader) ([]Machine, error) { return Stations(r, nil, r.Now()) }
 	noReports := func(protocol.Reader) ([]Machine, error) { return nil, nil }
-	return service(recorded, noReports, noAlarmGaps)
+	return service(recorded, noReports, NoAlarmGaps)
 }
 
-// WithSource is Service on a node, which also knows what the machines reported.
-func WithSource(source Source) care.Service { return OnNode(source, noAlarmGaps) }
+// NoAlarmGaps stands for the check of the alarm settings where there is no node to make it.
+func NoAlarmGaps(protocol.Reader) (AlarmGaps, error) { return AlarmGaps{}, nil }
 
-func noAlarmGaps(protocol.Reader) (AlarmGaps, error) { return AlarmGaps{}, nil }
-
-// OnNode is WithSource with the node's check of the alarm settings.
+// OnNode is Service on a node, which also knows what the machines reported, and checks the alarm settings.
 func OnNode(source Source, alarms func(protocol.Reader) (AlarmGaps, error)) care.Service {
 	return service(source, source, alarms)
 }

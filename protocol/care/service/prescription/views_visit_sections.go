@@ -18,7 +18,7 @@ type (
 )
 
 // Templates call methods of these parts. deadcode misses that if it first meets their page through an alias.
-var _ = []any{administration.TreatmentOrder{}, billing.Estimate{}}
+var _ = []any{administration.Treatment{}, administration.TreatmentOrder{}, billing.Estimate{}, counter.TermsForm{}}
 
 // TreatmentSection is the treatment section of a visit's page.
 func TreatmentSection(l *care.Look, judge chart.CheckMedicines, person, note care.ID) (*Treatment, error) {
