@@ -24,7 +24,8 @@ func (f *fixture) serve(first webtest.Tab, d pagetest.Display, who care.Actor) *
 		Station:  f.station,
 		County:   f.county,
 		Now:      f.Now,
-		Names:    []string{"示范县人民医院", "青石村卫生站", "竹溪村卫生站", fit},
+		// The findings quote the resident's own words in either language.
+		Names: []string{"示范县人民医院", "青石村卫生站", "竹溪村卫生站", fit, "“眼睛往上翻”", "“抽筋”"},
 	}
 	sites.Mount = func(h *web.Host) {
 		h.Bell = &f.bell
@@ -174,7 +175,10 @@ func TestSettingsInABrowser(t *testing.T) {
 	b.Press(`[href$="staff=d02"]`)
 	b.Fill("onDuty", "true")
 	b.Press("main button.primary")
-	b.Check("no-number", "", "Enter one mobile number")
+	b.Check("no-number", "", "must have a mobile number for alarms")
+	b.Fill("phone", "1380000")
+	b.Press("main button.primary")
+	b.Check("short-number", "", "Enter one mobile number")
 	b.Fill("phone", "13800000902")
 	b.Press("main button.primary")
 	b.Fill("doctor", "1", "duty", "1", "address", "https://county.example/")
