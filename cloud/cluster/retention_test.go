@@ -187,7 +187,8 @@ func (c *agingCounty) expectMedia(disk *copies.Copies, missing ...care.ID) {
 	}
 }
 
-// expectMessages reads the feed, which also has the revisions that no record leads to.
+// expectMessages reads the feed, which also has the revisions that no record leads to. Each entry has three: one
+// written before its chunks, the refusal and the success.
 func (c *agingCounty) expectMessages(want int) {
 	c.Helper()
 	values := map[protocol.Kind]int{}
@@ -203,8 +204,8 @@ func (c *agingCounty) expectMessages(want int) {
 			}
 		}
 	}
-	if m, chunks := values[delivery.KindMessage], values[delivery.KindContent]; m != 2*want || chunks != 2*want {
-		c.Errorf("%d revisions of entries and %d chunks are readable, want %d each", m, chunks, 2*want)
+	if m, chunks := values[delivery.KindMessage], values[delivery.KindContent]; m != 3*want || chunks != 2*want {
+		c.Errorf("%d revisions of entries and %d chunks are readable, want %d and %d", m, chunks, 3*want, 2*want)
 	}
 }
 
