@@ -1,6 +1,8 @@
 package traffic
 
 import (
+	"bytes"
+	"encoding/base64"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -24,6 +26,7 @@ const (
 
 // Bodies keeps the content of successful exchanges on one node's disk, outside the ledger and its backups. Each is a
 // file DAY/ID@PERSON, with the number of the node's secret and then the content, sealed under that person's key.
+// PERSON is encrypted too. It is in the name so that a sweep opens no file.
 // Files are not synced: they are diagnostics, and a torn one fails to open.
 type Bodies struct {
 	Dir  string
@@ -42,6 +45,38 @@ func (b *Bodies) key(secret uint32, person string) seal.Key {
 }
 
 func bodyContext(id care.ID) []byte { return []byte("xiangyi/message-body/1\x00" + id) }
+
+// nameKey derives from the first secret, which is never retired.
+func (b *Bodies) nameKey() seal.Key {
+	return seal.Derive(b.Keys.Index(seal.First), "xiangyi message name")
+}
+
+// fileName derives its nonce from all that it encrypts and authenticates, so a repeated exchange replaces its file.
+func (b *Bodies) fileName(id, person care.ID) (string, error) {
+	if person == "" {
+		return string(id) + "@", nil
+	}
+	nonce := seal.DeriveSecret(b.Keys.Index(seal.First), "xiangyi message name nonce", []byte(id), []byte(person))
+	sealed, err := seal.Seal(b.nameKey(), bytes.NewReader(nonce[:]), []byte(person), []byte(id))
+	if err != nil {
+		return "", err
+	}
+	return string(id) + "@" + base64.RawURLEncoding.EncodeToString(sealed), nil
+}
+
+// personOf reports false for a name that fileName did not make.
+func personOf(nameKey *seal.Cipher, name string) (person care.ID, ok bool) {
+	id, text, found := strings.Cut(name, "@")
+	if text == "" {
+		return "", found
+	}
+	sealed, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil {
+		return "", false
+	}
+	plain, err := nameKey.Open(sealed, []byte(id))
+	return care.ID(plain), err == nil
+}
 
 func onDisk(size int64) int64 { return (size + diskBlock - 1) / diskBlock * diskBlock }
 
@@ -65,10 +100,14 @@ func (b *Bodies) put(id care.ID, c *delivery.Content, now time.Time) (kept bool,
 	if err != nil {
 		return false, err
 	}
+	name, err := b.fileName(id, c.Person)
+	if err != nil {
+		return false, err
+	}
 	file := append(binary.BigEndian.AppendUint32(nil, secret), sealed...)
 	b.used += onDisk(int64(len(file)))
-	if err := os.WriteFile(filepath.Join(b.Dir, b.day, string(id+"@"+c.Person)), file, 0o600); err != nil {
-		return false, fmt.Errorf("keep message content: %w", errors.Unwrap(err)) // the path names the patient
+	if err := os.WriteFile(filepath.Join(b.Dir, b.day, name), file, 0o600); err != nil {
+		return false, fmt.Errorf("keep message content: %w", err)
 	}
 	return true, nil
 }
@@ -106,8 +145,11 @@ func (b *Bodies) Read(id care.ID) (c delivery.Content, err error) {
 		if err != nil || len(file) < 4 {
 			continue
 		}
-		_, person, _ := strings.Cut(path, "@")
-		plain, err := seal.OpenValue(b.key(binary.BigEndian.Uint32(file), person), file[4:], bodyContext(id))
+		person, ok := personOf(b.nameKey().Prepare(), filepath.Base(path))
+		if !ok {
+			continue
+		}
+		plain, err := seal.OpenValue(b.key(binary.BigEndian.Uint32(file), string(person)), file[4:], bodyContext(id))
 		if err == nil {
 			err = protocol.Decode(plain, &c)
 			return c, err
@@ -116,8 +158,8 @@ func (b *Bodies) Read(id care.ID) (c delivery.Content, err error) {
 	return c, protocol.ErrNotFound
 }
 
-// Sweep deletes the days that have expired, and each person's files up to the day of their erasure. erasedAt is zero
-// for somebody who was never erased.
+// Sweep deletes the days that have expired, each person's files up to the day of their erasure, and files whose name
+// does not decrypt, which no erasure would find. erasedAt is zero for somebody who was never erased.
 func (b *Bodies) Sweep(now time.Time, erasedAt func(person care.ID) (time.Time, error)) error {
 	days, err := os.ReadDir(b.Dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -129,35 +171,39 @@ func (b *Bodies) Sweep(now time.Time, erasedAt func(person care.ID) (time.Time, 
 		if dir := filepath.Join(b.Dir, day.Name()); day.Name() < first || day.Name() > last {
 			failures = append(failures, os.RemoveAll(dir))
 		} else {
-			failures = append(failures, removeErased(dir, erasedAt))
+			failures = append(failures, b.removeErased(dir, erasedAt))
 		}
 	}
 	return errors.Join(failures...)
 }
 
-func removeErased(dir string, erasedAt func(care.ID) (time.Time, error)) error {
+func (b *Bodies) removeErased(dir string, erasedAt func(care.ID) (time.Time, error)) error {
 	files, err := os.ReadDir(dir)
 	if err != nil {
 		return err
 	}
-	names := map[string][]string{}
+	var obsolete []string
+	nameKey, names := b.nameKey().Prepare(), map[care.ID][]string{}
 	for _, f := range files {
-		if _, person, _ := strings.Cut(f.Name(), "@"); person != "" {
+		switch person, ok := personOf(nameKey, f.Name()); {
+		case !ok:
+			obsolete = append(obsolete, f.Name())
+		case person != "":
 			names[person] = append(names[person], f.Name())
 		}
 	}
 	for person, own := range names {
-		at, err := erasedAt(care.ID(person))
+		at, err := erasedAt(person)
 		if err != nil {
 			return err
 		}
-		if dayOf(at) < filepath.Base(dir) {
-			continue
+		if dayOf(at) >= filepath.Base(dir) {
+			obsolete = append(obsolete, own...)
 		}
-		for _, name := range own {
-			if err := os.Remove(filepath.Join(dir, name)); err != nil {
-				return fmt.Errorf("delete message content: %w", errors.Unwrap(err)) // the path names the patient
-			}
+	}
+	for _, name := range obsolete {
+		if err := os.Remove(filepath.Join(dir, name)); err != nil {
+			return fmt.Errorf("delete message content: %w", errors.Unwrap(err)) // a foreign name may be a person ID
 		}
 	}
 	return nil

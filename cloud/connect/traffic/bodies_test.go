@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -66,7 +67,9 @@ func TestBodiesAreEncryptedAndExpireOrGoWithTheirPerson(t *testing.T) {
 		_, err := b.put("m-"+person, &delivery.Content{Data: []byte("diagnosis"), Person: person}, now)
 		must(t, err)
 	}
-	file, err := os.ReadFile(filepath.Join(b.Dir, "2027-01-01", "m-stays@stays"))
+	name, err := b.fileName("m-stays", "stays")
+	must(t, err)
+	file, err := os.ReadFile(filepath.Join(b.Dir, "2027-01-01", name))
 	if must(t, err); bytes.Contains(file, []byte("ZGlhZ25vc2lz")) || bytes.Contains(file, []byte("diagnosis")) {
 		t.Error("the content is in clear")
 	}
@@ -83,6 +86,27 @@ func TestBodiesAreEncryptedAndExpireOrGoWithTheirPerson(t *testing.T) {
 	readable("")
 	if left, _ := fs.Glob(os.DirFS(b.Dir), "*"); len(left) > 0 {
 		t.Errorf("left on the disk: %v", left)
+	}
+}
+
+func TestFileNamesOfBodiesShowNoPerson(t *testing.T) {
+	const person = "bjvdgclj6en44jz4hc4gn7px"
+	b, now := newBodies(t), time.Date(2027, 1, 1, 9, 0, 0, 0, care.Zone)
+	for _, id := range []care.ID{"m-1", "m-1", "m-2"} {
+		_, err := b.put(id, &delivery.Content{Data: []byte("PID"), Person: person}, now)
+		must(t, err)
+	}
+	must(t, os.WriteFile(filepath.Join(b.Dir, "2027-01-01", "m-3@"+person), []byte("content"), 0o600))
+	must(t, b.Sweep(now, func(care.ID) (time.Time, error) { return time.Time{}, nil }))
+
+	names, err := fs.Glob(os.DirFS(b.Dir), "*/*")
+	must(t, err)
+	if len(names) != 2 || strings.Contains(fmt.Sprint(names), person) {
+		t.Fatalf("files %v, want m-1 and m-2 without the person ID", names)
+	}
+	_, first, _ := strings.Cut(names[0], "@")
+	if strings.HasSuffix(names[1], first) {
+		t.Errorf("files %v show that they are about one person", names)
 	}
 }
 
