@@ -31,7 +31,7 @@ type Config struct {
 	Address string // the origin that clients use; the FHIR base is Address + "/fhir"
 	Rate    int    // requests a second for each client; 0 is 50
 	Dir     string // for the index
-	Secret  []byte // the same on every node, and never rotated: ids and stored subscription headers depend on it
+	Secret  []byte // that of the nodes alone, and never rotated: ids, the index and subscription headers depend on it
 	Store   protocol.Store
 	Engine  *care.Engine
 	Blobs   web.Blobs
@@ -85,7 +85,15 @@ func Open(c Config) (s *Server, err error) {
 		keySets:   newKeySets(),
 		downloads: make(chan struct{}, maxDownloads),
 	}
-	if s.index, err = index.Open(c.Dir, c.Store, s.ids, c.Restores); err != nil {
+	s.index, err = index.Open(index.Config{
+		Dir:      c.Dir,
+		Feed:     c.Store,
+		IDs:      s.ids,
+		Restores: c.Restores,
+		Secret:   c.Secret,
+		Rand:     c.Rand,
+	})
+	if err != nil {
 		return nil, err
 	}
 	s.route()

@@ -1,15 +1,11 @@
 package index
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
-
-	bolt "go.etcd.io/bbolt"
 
 	"xiangyi/cloud/connect/fhir/resource"
 	"xiangyi/protocol"
@@ -54,7 +50,7 @@ func (x *Index) CatchUp(ctx context.Context) (head Head, undated bool, err error
 	case <-ctx.Done():
 		return head, false, ctx.Err()
 	}
-	last := x.feed.Last()
+	last := x.config.Feed.Last()
 	if last == 0 {
 		return head, false, protocol.ErrClosed // or not yet filled; neither is a reason to rebuild
 	}
@@ -69,7 +65,7 @@ func (x *Index) CatchUp(ctx context.Context) (head Head, undated bool, err error
 
 // step reads the last indexed Change again, to check that this is still the same ledger, and a batch after it.
 func (x *Index) step(ctx context.Context) error {
-	items, err := x.feed.Next(ctx, max(x.progress.Cursor, 1)-1, batchSize, relevant)
+	items, err := x.config.Feed.Next(ctx, max(x.progress.Cursor, 1)-1, batchSize, relevant)
 	if err != nil {
 		return err
 	}
@@ -79,7 +75,7 @@ func (x *Index) step(ctx context.Context) error {
 		}
 		items = items[1:]
 	}
-	restores, err := x.restores(ctx)
+	restores, err := x.config.Restores(ctx)
 	if err != nil {
 		return err
 	}
@@ -89,12 +85,12 @@ func (x *Index) step(ctx context.Context) error {
 	}
 	defer tx.Rollback()                                                  // has no effect after Commit
 	tx.Bucket(versions).FillPercent, tx.Bucket(times).FillPercent = 1, 1 // their keys only grow
-	w := writer{tx: tx, ids: x.ids, restores: restores, progress: x.progress}
+	w := writer{sealedTx: sealedTx{keys: x.keys, tx: tx}, ids: x.config.IDs, restores: restores, progress: x.progress}
 	for i := range items {
 		w.apply(&items[i])
 	}
 	if x.unsaved += len(items); w.dirty || x.unsaved >= batchSize {
-		if w.putJSON(meta, progressKey, w.progress); w.err == nil {
+		if w.putProgress(w.progress); w.err == nil {
 			w.err, x.unsaved = tx.Commit(), 0
 		}
 	}
@@ -105,14 +101,12 @@ func (x *Index) step(ctx context.Context) error {
 	return nil
 }
 
-// writer applies Changes in one transaction, and keeps the first error.
+// writer applies Changes in one transaction.
 type writer struct {
 	progress
-	tx       *bolt.Tx
+	sealedTx
 	ids      resource.IDs
 	restores []Restore
-	dirty    bool
-	err      error
 }
 
 // tracked is the current state of a record for one source.
@@ -125,16 +119,6 @@ type tracked struct {
 	Clocks  []protocol.HLC
 	Parts   int             // the most that it ever had: a dropped part becomes a deletion
 	Cursor  protocol.Cursor // of its newest versions
-}
-
-func (w *writer) put(bucket, key, value []byte) {
-	w.dirty, w.err = true, cmp.Or(w.err, w.tx.Bucket(bucket).Put(key, value))
-}
-
-func (w *writer) putJSON(bucket, key []byte, v any) {
-	value, err := json.Marshal(v)
-	w.err = cmp.Or(w.err, err)
-	w.put(bucket, key, value)
 }
 
 func (w *writer) apply(item *protocol.Item) {
@@ -176,7 +160,7 @@ func (w *writer) apply(item *protocol.Item) {
 		}
 	}
 	if w.Head = (Head{w.Cursor, time.UnixMicro(at)}); w.Undated != 0 {
-		w.put(times, number(w.Undated), number(at))
+		w.putRaw(times, number(w.Undated), number(at))
 		w.Undated = 0
 	}
 }
@@ -193,8 +177,8 @@ func (w *writer) load(source int, id care.ID) *tracked {
 	slots := 1 + len(resource.Sources[source].Companions)
 	t := &tracked{Record: id, Revs: make([]string, slots), Clocks: make([]protocol.HLC, slots)}
 	key := recordKey(source, id)
-	if stored := w.tx.Bucket(records).Get(key); stored != nil {
-		w.err = cmp.Or(w.err, t.decode(key, stored))
+	if stored := w.get(records, key); stored != nil {
+		w.fail(t.decode(key, stored))
 	}
 	return t
 }
@@ -214,7 +198,7 @@ func (w *writer) revise(u use, h *protocol.Head) {
 	}
 	w.put(revisions, []byte(h.Rev.String()), appendNames(nil, h.Rev.String(), string(h.Ref.Kind), string(h.Ref.ID)))
 	for _, parent := range w.parents(&h.Write) {
-		w.put(children, append([]byte(parent.String()+" "), recordKey(u.source, t.Record)...), nil)
+		w.add(children, []byte(parent.String()), recordKey(u.source, t.Record))
 	}
 	relabelled := u.slot == 0 && t.Locked != care.Protected(h)
 	if relabelled {
@@ -258,15 +242,14 @@ func (w *writer) publish(source int, t *tracked) {
 		key := slices.Concat(typePrefix(s.Type), number(w.Cursor), id[:])
 		oldKey := slices.Concat(typePrefix(s.Type), number(t.Cursor), id[:])
 		old := row(w.tx.Bucket(versions).Get(oldKey))
-		first := old == nil || t.Cursor == w.Cursor && old.version(Position{}).First
+		first := old == nil || t.Cursor == w.Cursor && old.first()
 		if old != nil {
-			w.put(versions, oldKey, slices.Concat(number(w.Cursor), old[8:]))
+			w.putRaw(versions, oldKey, slices.Concat(number(w.Cursor), old[8:]))
 		}
-		w.put(versions, key, newRow(source, part, first, t))
-		w.put(byID, slices.Concat(id[:], key), nil)
+		w.putRaw(versions, key, w.newRow(key, source, part, first, t))
+		w.putRaw(byID, slices.Concat(id[:], key), nil)
 		if t.Subject != "" {
-			patient := w.ids.Patient(t.Subject)
-			w.put(byPatient, slices.Concat(patient[:], key), nil)
+			w.putRaw(byPatient, slices.Concat(w.patientPrefix(w.ids.Patient(t.Subject), s.Type), key), nil)
 		}
 		w.Undated = w.Cursor
 	}
@@ -281,7 +264,7 @@ func (w *writer) erase(value protocol.Value) {
 		return // the store destroys nothing either
 	}
 	for _, rev := range d.Revisions {
-		names := parseNames(w.tx.Bucket(revisions).Get([]byte(rev)), rev)
+		names := parseNames(w.get(revisions, []byte(rev)), rev)
 		if len(names) != 2 {
 			continue // of a kind that is not served
 		}

@@ -18,15 +18,14 @@ func (w *writer) parents(write *protocol.Write) []protocol.Ref {
 		return resource.Parents(write)
 	}
 	consent, _ := write.Value.Text("consent")
-	return []protocol.Ref{chart.VisitRef(care.ID(w.tx.Bucket(cases).Get([]byte(consent))))}
+	return []protocol.Ref{chart.VisitRef(care.ID(w.get(cases, []byte(consent))))}
 }
 
 // republishChildren reaches what is withheld with a locked record. Sending the patient's other resources again would
 // tell a protection from an ordinary correction. It covers all types if none is given.
 func (w *writer) republishChildren(parent protocol.Ref, types ...string) {
-	prefix, c := []byte(parent.String()+" "), w.tx.Bucket(children).Cursor()
-	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
-		source, id := int(k[len(prefix)]), care.ID(k[len(prefix)+1:])
+	for _, key := range w.members(children, []byte(parent.String())) {
+		source, id := int(key[0]), care.ID(key[1:])
 		if types != nil && !slices.Contains(types, resource.Sources[source].Type) {
 			continue
 		}
@@ -52,11 +51,10 @@ func (w *writer) refresh(typ string, of protocol.Ref, subject care.ID) {
 
 // linked lists a person and every record that was ever linked to them, directly or through another.
 func (w *writer) linked(person care.ID) []care.ID {
-	all, c := []care.ID{person}, w.tx.Bucket(links).Cursor()
+	all := []care.ID{person}
 	for i := 0; i < len(all); i++ {
-		prefix := []byte(all[i] + " ")
-		for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
-			if other := care.ID(k[len(prefix):]); !slices.Contains(all, other) {
+		for _, member := range w.members(links, []byte(all[i])) {
+			if other := care.ID(member); !slices.Contains(all, other) {
 				all = append(all, other)
 			}
 		}
@@ -72,8 +70,8 @@ func (w *writer) restrict(write *protocol.Write, withholds bool) {
 		w.flag(same.Person, write.Ref.ID)
 		person = write.Ref.ID
 		if same.On {
-			w.put(links, []byte(person+" "+same.Person), nil)
-			w.put(links, []byte(same.Person+" "+person), nil)
+			w.add(links, []byte(person), []byte(same.Person))
+			w.add(links, []byte(same.Person), []byte(person))
 		}
 		w.refresh("MedicationRequest", protocol.Ref{}, person) // a skin test counts for all linked records
 	}
@@ -81,29 +79,47 @@ func (w *writer) restrict(write *protocol.Write, withholds bool) {
 		w.flag(person, "")
 	}
 	w.republish(person)
-	for duplicate := range strings.FieldsSeq(string(w.tx.Bucket(flagged).Get([]byte(person)))) {
+	for duplicate := range strings.FieldsSeq(string(w.get(flagged, []byte(person)))) {
 		w.republish(care.ID(duplicate))
 	}
 }
 
 func (w *writer) flag(person, duplicate care.ID) {
 	if key := []byte(person); person != "" {
-		w.put(flagged, key, slices.Concat(w.tx.Bucket(flagged).Get(key), []byte(" "+duplicate)))
+		w.put(flagged, key, slices.Concat(w.get(flagged, key), []byte(" "+duplicate)))
 	}
 }
 
 // republish covers all types if none is given.
 func (w *writer) republish(person care.ID, types ...string) {
-	var found []resource.Version
-	patient, c := w.ids.Patient(person), w.tx.Bucket(byPatient).Cursor()
-	for k, _ := c.Seek(patient[:]); bytes.HasPrefix(k, patient[:]); k, _ = c.Next() {
-		if r := row(w.tx.Bucket(versions).Get(k[len(patient):])); r.superseded() == 0 {
-			found = append(found, r.version(Position{}))
+	patient := w.ids.Patient(person)
+	for i := range resource.Types {
+		typ := resource.Types[i].Name
+		if types != nil && !slices.Contains(types, typ) {
+			continue
+		}
+		for _, v := range w.current(patient, typ) {
+			if v.Part == 0 {
+				w.publish(v.Source, w.load(v.Source, v.Record))
+			}
 		}
 	}
-	for _, v := range found {
-		if v.Part == 0 && (types == nil || slices.Contains(types, v.Type())) {
-			w.publish(v.Source, w.load(v.Source, v.Record))
+}
+
+// current lists a patient's versions of one type that are not superseded.
+func (w *writer) current(patient resource.ID, typ string) (found []resource.Version) {
+	prefix, c := w.patientPrefix(patient, typ), w.tx.Bucket(byPatient).Cursor()
+	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
+		key := k[len(prefix):]
+		r := row(w.tx.Bucket(versions).Get(key))
+		if r.superseded() != 0 {
+			continue
 		}
+		v := w.version(key, r)
+		if w.err != nil {
+			return nil
+		}
+		found = append(found, v)
 	}
+	return found
 }

@@ -39,15 +39,19 @@ func parseNames(b []byte, base string) (names []string) {
 	return names
 }
 
-// row is a stored version: the cursor that superseded it (8 bytes), its clinical date in Unix milliseconds (8), part
-// (2), source (1), whether it is the first (1), the record up to a zero byte, and then subject and revisions as names.
+// row is a stored version. What a scan needs to skip it is in clear: the cursor that superseded it (8 bytes), its
+// clinical date in Unix milliseconds (8), and whether it is the first (1). The rest is encrypted: part (2), source (1),
+// the record up to a zero byte, and then subject and revisions as names.
 type row []byte
 
-func newRow(source, part int, first bool, t *tracked) row {
-	r := binary.BigEndian.AppendUint16(append(make([]byte, 8), number(t.Date)...), uint16(part))
-	r = append(r, byte(source), flag(first))
-	r = append(append(r, t.Record...), 0)
-	return appendNames(appendNames(r, "", string(t.Subject)), string(t.Record), t.Revs...)
+const rowClearSize = 17
+
+// newRow takes the row's key in versions.
+func (s *sealedTx) newRow(key []byte, source, part int, first bool, t *tracked) row {
+	b := append(binary.BigEndian.AppendUint16(nil, uint16(part)), byte(source))
+	b = append(append(b, t.Record...), 0)
+	b = appendNames(appendNames(b, "", string(t.Subject)), string(t.Record), t.Revs...)
+	return slices.Concat(make([]byte, 8), number(t.Date), []byte{flag(first)}, s.encrypt(key, b))
 }
 
 func flag(set bool) byte {
@@ -59,20 +63,24 @@ func flag(set bool) byte {
 
 func (r row) superseded() protocol.Cursor { return protocol.Cursor(binary.BigEndian.Uint64(r)) }
 func (r row) date() time.Time             { return time.UnixMilli(int64(binary.BigEndian.Uint64(r[8:]))) }
+func (r row) first() bool                 { return r[16] == 1 }
 
-func (r row) hasHistory() bool { return resource.HasHistory(resource.Sources[r[18]].Type) }
-
-func (r row) version(p Position) resource.Version {
-	end := 20 + slices.Index(r[20:], 0)
-	record := string(r[20:end])
-	names := parseNames(r[end+1:], record)
+// version decrypts the row of a key in versions. The caller checks s.err.
+func (s *sealedTx) version(key []byte, r row) resource.Version {
+	b := s.decrypt(key, r[rowClearSize:])
+	if b == nil {
+		return resource.Version{}
+	}
+	record, rest, _ := strings.Cut(string(b[3:]), "\x00")
+	names := parseNames([]byte(rest), record)
+	p := Position(key[1:])
 	return resource.Version{
 		ID:         resource.ID(p[8:]),
 		Cursor:     p.cursor(),
 		Superseded: r.superseded(),
-		Part:       int(binary.BigEndian.Uint16(r[16:])),
-		Source:     int(r[18]),
-		First:      r[19] == 1,
+		Part:       int(binary.BigEndian.Uint16(b)),
+		Source:     int(b[2]),
+		First:      r.first(),
 		Record:     protocol.ID(record),
 		Subject:    protocol.ID(names[0]),
 		Revs:       names[1:],

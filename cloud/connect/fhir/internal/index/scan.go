@@ -51,8 +51,9 @@ const maxSteps = 200_000
 // Scan returns up to limit versions and advances q.After. It can return none although there are more.
 func (x *Index) Scan(q *Query, limit int) (out []resource.Version, more bool, err error) {
 	err = x.db.View(func(tx *bolt.Tx) error {
-		clock, rows, flags := tx.Bucket(times).Cursor(), tx.Bucket(versions), tx.Bucket(flagged)
-		ranges := q.ranges(tx)
+		s := sealedTx{keys: x.keys, tx: tx}
+		clock, rows := tx.Bucket(times).Cursor(), tx.Bucket(versions)
+		ranges := q.ranges(&s)
 		for steps := 0; ; steps++ {
 			next := first(ranges, q.Reverse)
 			if more = next != nil; !more || len(out) == limit || steps == maxSteps {
@@ -60,14 +61,17 @@ func (x *Index) Scan(q *Query, limit int) (out []resource.Version, more bool, er
 			}
 			r := row(next.value)
 			if len(r) == 0 {
-				r = rows.Get(next.key[len(resource.ID{}):])
+				r = rows.Get(next.versionKey())
 			}
 			q.After = Position(next.position())
 			current := r.superseded() == 0 || r.superseded() > q.AsOf
-			if (current || q.History && r.hasHistory()) && (q.Date == nil || q.Date(r.date())) {
-				v := r.version(q.After)
+			if (current || q.History && resource.HasHistory(next.typ)) && (q.Date == nil || q.Date(r.date())) {
+				v := s.version(next.versionKey(), r)
+				if s.err != nil {
+					return s.err
+				}
 				v.Updated, _ = commitTime(clock, v.Cursor)
-				v.Flagged = flags.Get([]byte(v.Subject)) != nil
+				v.Flagged = s.has(flagged, []byte(v.Subject))
 				out = append(out, v)
 			}
 			next.key, next.value = next.advance()
@@ -108,11 +112,15 @@ func (x *Index) CursorAt(t time.Time, head Head) (c protocol.Cursor, err error) 
 
 // keyRange walks the keys strictly between low and high.
 type keyRange struct {
+	typ                   string
 	low, high, key, value []byte
 	advance               func() (key, value []byte)
 }
 
 func (r *keyRange) position() []byte { return r.key[len(r.key)-len(Position{}):] }
+
+// versionKey is the type and position that end a key in each of the scanned buckets.
+func (r *keyRange) versionKey() []byte { return r.key[len(r.key)-len(Position{})-1:] }
 
 func first(ranges []*keyRange, reverse bool) (best *keyRange) {
 	for _, r := range ranges {
@@ -143,34 +151,39 @@ func (q *Query) bounds(tx *bolt.Tx) (low, high Position) {
 	return low, high
 }
 
-func (q *Query) ranges(tx *bolt.Tx) (out []*keyRange) {
-	low, high := q.bounds(tx)
-	open := func(bucket, prefix []byte) {
-		for _, typ := range q.Types {
-			c, prefix := tx.Bucket(bucket).Cursor(), slices.Concat(prefix, typePrefix(typ))
-			r := &keyRange{low: slices.Concat(prefix, low[:]), high: slices.Concat(prefix, high[:]), advance: c.Next}
-			if !q.Reverse {
-				r.key, r.value = c.Seek(append(slices.Clip(r.low), 0))
-			} else if beyond, _ := c.Seek(r.high); beyond == nil {
-				r.key, r.value = c.Last()
-			} else {
-				r.key, r.value = c.Prev()
-			}
-			if out = append(out, r); q.Reverse {
-				r.advance = c.Prev
-			}
+func (q *Query) ranges(s *sealedTx) (out []*keyRange) {
+	low, high := q.bounds(s.tx)
+	open := func(bucket, prefix []byte, typ string) {
+		c := s.tx.Bucket(bucket).Cursor()
+		prefix = slices.Concat(prefix, typePrefix(typ))
+		r := &keyRange{typ: typ, low: slices.Concat(prefix, low[:]), high: slices.Concat(prefix, high[:]), advance: c.Next}
+		if !q.Reverse {
+			r.key, r.value = c.Seek(append(slices.Clip(r.low), 0))
+		} else if beyond, _ := c.Seek(r.high); beyond == nil {
+			r.key, r.value = c.Last()
+		} else {
+			r.key, r.value = c.Prev()
+		}
+		if out = append(out, r); q.Reverse {
+			r.advance = c.Prev
 		}
 	}
-	bucket, ids := byID, q.IDs
+	ids := q.IDs
 	if ids == nil {
-		bucket, ids = byPatient, q.Patients
+		ids = q.Patients
 	}
-	if ids == nil {
-		open(versions, nil)
-	}
-	for i, id := range ids {
-		if !slices.Contains(ids[:i], id) {
-			open(bucket, id[:])
+	for _, typ := range q.Types {
+		if ids == nil {
+			open(versions, nil, typ)
+		}
+		for i, id := range ids {
+			switch {
+			case slices.Contains(ids[:i], id):
+			case q.IDs != nil:
+				open(byID, id[:], typ)
+			default:
+				open(byPatient, s.patientPrefix(id, typ), typ)
+			}
 		}
 	}
 	return out
