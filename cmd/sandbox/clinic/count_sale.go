@@ -13,7 +13,7 @@ import (
 func (r *run) countSale(e *event) {
 	v, slips := e.visit, r.slipsOf(e)
 	if e.get("forgo") != "" {
-		v.offeredBy(e.form).forgone = true
+		v.prescription(e.get("prescription")).forgone = true
 		return
 	}
 	if len(slips) > 0 && v.sale(slips[0].id).advance {
