@@ -158,8 +158,8 @@ func (b *Bodies) Read(id care.ID) (c delivery.Content, err error) {
 	return c, protocol.ErrNotFound
 }
 
-// Sweep deletes the days that have expired, each person's files up to the day of their erasure, and files whose name
-// does not decrypt, which no erasure would find. erasedAt is zero for somebody who was never erased.
+// Sweep deletes the days that have expired, and each person's files up to the day of their erasure. erasedAt is zero
+// for somebody who was never erased.
 func (b *Bodies) Sweep(now time.Time, erasedAt func(person care.ID) (time.Time, error)) error {
 	days, err := os.ReadDir(b.Dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -182,16 +182,20 @@ func (b *Bodies) removeErased(dir string, erasedAt func(care.ID) (time.Time, err
 	if err != nil {
 		return err
 	}
-	var obsolete []string
 	nameKey, names := b.nameKey().Prepare(), map[care.ID][]string{}
 	for _, f := range files {
-		switch person, ok := personOf(nameKey, f.Name()); {
-		case !ok:
-			obsolete = append(obsolete, f.Name())
-		case person != "":
-			names[person] = append(names[person], f.Name())
+		name := f.Name()
+		person, ok := personOf(nameKey, name)
+		if !ok {
+			if name, person, err = b.encryptName(dir, name); err != nil {
+				return err
+			}
+		}
+		if person != "" {
+			names[person] = append(names[person], name)
 		}
 	}
+	var obsolete []string
 	for person, own := range names {
 		at, err := erasedAt(person)
 		if err != nil {
@@ -203,8 +207,20 @@ func (b *Bodies) removeErased(dir string, erasedAt func(care.ID) (time.Time, err
 	}
 	for _, name := range obsolete {
 		if err := os.Remove(filepath.Join(dir, name)); err != nil {
-			return fmt.Errorf("delete message content: %w", errors.Unwrap(err)) // a foreign name may be a person ID
+			return fmt.Errorf("delete message content: %w", err)
 		}
 	}
 	return nil
+}
+
+// encryptName renames a file of release 0.6, whose name has the person ID in clear.
+func (b *Bodies) encryptName(dir, old string) (name string, person care.ID, err error) {
+	id, inClear, _ := strings.Cut(old, "@")
+	if name, err = b.fileName(care.ID(id), care.ID(inClear)); err != nil {
+		return "", "", err
+	}
+	if err := os.Rename(filepath.Join(dir, old), filepath.Join(dir, name)); err != nil {
+		return "", "", fmt.Errorf("rename message content: %w", errors.Unwrap(err)) // the path names the patient
+	}
+	return name, care.ID(inClear), nil
 }

@@ -92,17 +92,23 @@ func TestBodiesAreEncryptedAndExpireOrGoWithTheirPerson(t *testing.T) {
 func TestFileNamesOfBodiesShowNoPerson(t *testing.T) {
 	const person = "bjvdgclj6en44jz4hc4gn7px"
 	b, now := newBodies(t), time.Date(2027, 1, 1, 9, 0, 0, 0, care.Zone)
-	for _, id := range []care.ID{"m-1", "m-1", "m-2"} {
+	for _, id := range []care.ID{"m-1", "m-1", "m-2", "m-3"} {
 		_, err := b.put(id, &delivery.Content{Data: []byte("PID"), Person: person}, now)
 		must(t, err)
 	}
-	must(t, os.WriteFile(filepath.Join(b.Dir, "2027-01-01", "m-3@"+person), []byte("content"), 0o600))
+	name, err := b.fileName("m-3", person)
+	must(t, err)
+	day := filepath.Join(b.Dir, "2027-01-01")
+	must(t, os.Rename(filepath.Join(day, name), filepath.Join(day, "m-3@"+person))) // as release 0.6 named it
 	must(t, b.Sweep(now, func(care.ID) (time.Time, error) { return time.Time{}, nil }))
+	if c, err := b.Read("m-3"); err != nil || string(c.Data) != "PID" {
+		t.Errorf("the renamed file reads %q, %v", c.Data, err)
+	}
 
 	names, err := fs.Glob(os.DirFS(b.Dir), "*/*")
 	must(t, err)
-	if len(names) != 2 || strings.Contains(fmt.Sprint(names), person) {
-		t.Fatalf("files %v, want m-1 and m-2 without the person ID", names)
+	if len(names) != 3 || strings.Contains(fmt.Sprint(names), person) {
+		t.Fatalf("files %v, want three without the person ID", names)
 	}
 	_, first, _ := strings.Cut(names[0], "@")
 	if strings.HasSuffix(names[1], first) {
