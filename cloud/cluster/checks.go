@@ -36,7 +36,7 @@ func (n *Node) openBlobChecks() {
 			Newest: now,
 		})
 	}
-	n.blobChecks = scrub.Open(filepath.Join(n.Dir, "CHECKS-BLOBS"), n.Now, n.Log, jobs...)
+	n.blobChecks = scrub.Open(filepath.Join(n.Dir, "CHECKS-BLOBS"), n.keys, n.Now, n.Log, jobs...)
 }
 
 // checkBlobs migrates this node's blob store, and then runs its checks.

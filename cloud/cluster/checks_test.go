@@ -39,7 +39,7 @@ func TestADaysChecksReplaceADamagedBlob(t *testing.T) {
 	n.carry.peers = func() []blobs.Line { return []blobs.Line{near{&blobs.Keeper{Store: peer.Blobs}}} }
 	read := func(ctx context.Context, refs []blobs.Ref) error { return n.carry.complete(ctx, refs, true) }
 	job := scrub.Job{Name: "blob-content", Budget: 10, Pass: n.nextBlobs(read)}
-	all, err := scrub.Open(filepath.Join(n.Dir, "CHECKS"), c.now, c.log, job).RunDay(t.Context())
+	all, err := scrub.Open(filepath.Join(n.Dir, "CHECKS"), c.trust.Keys, c.now, c.log, job).RunDay(t.Context())
 	c.must(err)
 	if all[0].Cost != 2 || all[0].Oldest.IsZero() || disk.Blobs.Damaged() != 2 {
 		t.Errorf("%+v found %d damaged files", all, disk.Blobs.Damaged())

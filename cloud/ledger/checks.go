@@ -56,7 +56,7 @@ func (l *Ledger) openChecks() {
 		Every:  logEvery,
 		Pass:   l.checkNextSegment,
 	})
-	l.checks = scrub.Open(filepath.Join(l.opts.Dir, checksName), l.opts.Now, l.log, jobs...)
+	l.checks = scrub.Open(filepath.Join(l.opts.Dir, checksName), l.opts.Keys, l.opts.Now, l.log, jobs...)
 }
 
 func (l *Ledger) proofLogEnd(ctx context.Context) (position []byte, err error) {

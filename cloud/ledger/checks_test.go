@@ -17,7 +17,7 @@ func auditDays(t *testing.T, l *Ledger, dir string, budget int64, days int) (s s
 	t.Helper()
 	job := scrub.Job{Name: "proof-log", Budget: budget, Pass: l.auditNext, New: l.auditNext, Newest: l.proofLogEnd}
 	for range days {
-		all, err := scrub.Open(filepath.Join(dir, checksName), time.Now, l.log, job).RunDay(t.Context())
+		all, err := scrub.Open(filepath.Join(dir, checksName), l.opts.Keys, time.Now, l.log, job).RunDay(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -355,5 +355,5 @@ func (s *Station) Close() error {
 func (s *Station) openChecks(c *Config) {
 	s.host.Forecast = ops.NewForecast(c.Dir, c.Disk.Usage, c.Now, c.Log)
 	s.rows.Now, s.rows.Log = s.Now, c.Log
-	s.checks = scrub.Open(filepath.Join(c.Dir, "CHECKS"), s.Now, c.Log, s.store.Jobs(&s.rows, scrub.StationBudget)...)
+	s.checks = scrub.Open(filepath.Join(c.Dir, "CHECKS"), s.keys, s.Now, c.Log, s.store.Jobs(&s.rows, scrub.StationBudget)...)
 }

@@ -5,6 +5,7 @@ package scrub
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/host/safe"
+	"xiangyi/protocol/seal"
 )
 
 // Day is the period of a budget.
@@ -55,6 +57,7 @@ type Job struct {
 // Runner runs jobs one piece at a time. Its methods may be called at once.
 type Runner struct {
 	path string
+	key  seal.Key
 	now  func() time.Time
 	log  *slog.Logger
 	jobs []Job
@@ -68,9 +71,14 @@ type Runner struct {
 }
 
 // Open reads the progress in a file. If that is missing or unreadable, every pass begins again.
-func Open(path string, now func() time.Time, log *slog.Logger, jobs ...Job) *Runner {
-	r := &Runner{path: path, now: now, log: log, jobs: jobs, opened: now()}
+// The file is encrypted, since a position can name a record.
+func Open(path string, keys seal.Keyring, now func() time.Time, log *slog.Logger, jobs ...Job) *Runner {
+	key := seal.Derive(keys.Index(seal.First), "xiangyi checks")
+	r := &Runner{path: path, key: key, now: now, log: log, jobs: jobs, opened: now()}
 	raw, err := os.ReadFile(path)
+	if plain, err := seal.Open(key, raw, nil); err == nil { // else it may be from release 0.6, in clear
+		raw = plain
+	}
 	if err == nil {
 		err = json.Unmarshal(raw, &r.state)
 	}
@@ -183,6 +191,9 @@ func (r *Runner) save() {
 	r.mu.Lock()
 	raw, err := json.Marshal(r.state)
 	r.mu.Unlock()
+	if err == nil {
+		raw, err = seal.Seal(r.key, rand.Reader, raw, nil)
+	}
 	if err == nil {
 		err = safe.Write(r.path, raw)
 	}

@@ -2,6 +2,7 @@ package scrub
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -11,6 +12,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"xiangyi/protocol/seal"
 )
 
 // items is data to check, one item a piece.
@@ -49,7 +52,7 @@ func (d *items) run(t *testing.T, dir string, length time.Duration) (Status, int
 	t.Helper()
 	newest := func(context.Context) ([]byte, error) { return Position(uint64(len(d.checked))), nil }
 	job := Job{Name: "items", Budget: 10, Every: Day, Pass: d.step, New: d.step, Newest: newest}
-	r := Open(filepath.Join(dir, "CHECKS"), time.Now, slog.New(slog.DiscardHandler), job)
+	r := Open(filepath.Join(dir, "CHECKS"), seal.Derived(seal.Secrets{}), time.Now, slog.New(slog.DiscardHandler), job)
 	ctx, cancel := context.WithTimeout(t.Context(), length)
 	defer cancel()
 	d.reads = 0
@@ -162,6 +165,33 @@ func TestUnreadableProgressBeginsAgain(t *testing.T) {
 			if _, reads := d.run(t, dir, 2*time.Hour); reads != 4 {
 				t.Errorf("%q: %d items were read", text, reads)
 			}
+		}
+	})
+}
+
+func TestProgressInClearIsContinuedAndThenEncrypted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d, dir := &items{}, t.TempDir()
+		path := filepath.Join(dir, "CHECKS")
+		d.grow(35)
+		d.run(t, dir, Day)
+		sealed, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		plain, err := seal.Open(Open(path, seal.Derived(seal.Secrets{}), time.Now, nil).key, sealed, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, plain, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		d.run(t, dir, Day)
+		if d.checked[19].IsZero() {
+			t.Error("the pass began again")
+		}
+		if file, _ := os.ReadFile(path); len(file) == 0 || json.Valid(file) {
+			t.Errorf("the file is not encrypted: %s", file)
 		}
 	})
 }

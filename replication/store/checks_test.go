@@ -16,7 +16,7 @@ import (
 func checkDay(t *testing.T, d *DB, dir string, b scrub.Budget) (map[string]int64, RowState) {
 	t.Helper()
 	rows := &RowWatch{Now: time.Now, Log: slog.New(slog.DiscardHandler)}
-	all, err := scrub.Open(filepath.Join(dir, "CHECKS"), time.Now, rows.Log, d.Jobs(rows, b.Or(scrub.StationBudget))...).RunDay(t.Context())
+	all, err := scrub.Open(filepath.Join(dir, "CHECKS"), d.core.opts.Keys, time.Now, rows.Log, d.Jobs(rows, b.Or(scrub.StationBudget))...).RunDay(t.Context())
 	must(t, err)
 	costs := map[string]int64{}
 	for _, s := range all {
