@@ -14,6 +14,9 @@ func (n *Node) watchDecisions(ctx context.Context) error {
 	for {
 		if n.Decisions != nil {
 			open := n.Decisions()
+			if n.ledger.InClear() {
+				open = append(open, fleet.StoreInClear)
+			}
 			n.board.decisions.Store(&open)
 		}
 		if err := protocol.Pause(ctx, censusTime); err != nil {

@@ -17,6 +17,7 @@ import (
 	"xiangyi/cloud/ledger/internal/dump"
 	"xiangyi/protocol/proof"
 	"xiangyi/protocol/seal"
+	"xiangyi/replication/store"
 )
 
 // A whole backup is a node's records, and the signed head of the proof log from right before:
@@ -218,7 +219,7 @@ func readWhole(r io.Reader, records string, t Trust) (head backupHead, sum seal.
 		r = hashed
 	}
 	image := dump.NewReader(r)
-	if err := image.Load(records); err != nil {
+	if err := image.Load(store.CoreOptions{Dir: records, Keys: t.Keys, Encrypt: true}); err != nil {
 		return head, sum, fmt.Errorf("%w: %w", ErrBackup, err)
 	}
 	if !head.signed() {

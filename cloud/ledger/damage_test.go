@@ -182,6 +182,16 @@ func TestLoneNodeReplacesALogWhoseEntryFailsItsChecksum(t *testing.T) {
 func TestDumpOfATableWithADamagedIndexFailsWithoutAPanic(t *testing.T) {
 	t.Parallel()
 	c, _ := stoppedLoneNode(t)
+	dumpWithDamagedIndex(t, c)
+
+	c = newCluster(t, 1, nil)
+	c.startInClear("n1")
+	c.goOn(c.village("v01", 7), 20)
+	c.stop("n1")
+	dumpWithDamagedIndex(t, c)
+}
+
+func dumpWithDamagedIndex(t *testing.T, c *cluster) {
 	m := c.start("n1")
 	c.leader()
 	paths, _ := filepath.Glob(filepath.Join(c.dir, "n1", tablePattern)) // the pattern is sound
@@ -193,7 +203,10 @@ func TestDumpOfATableWithADamagedIndexFailsWithoutAPanic(t *testing.T) {
 	for range 2 { // the checksum and the index are each followed by their length
 		index -= 4 + int(binary.BigEndian.Uint32(data[index-4:]))
 	}
-	root := index + int(binary.LittleEndian.Uint32(data[index:]))
+	root := index
+	if m.InClear() { // Badger has read the root's position, and keeps reading the rest from the file
+		root += int(binary.LittleEndian.Uint32(data[index:]))
+	}
 	h, err := m.shelf.take()
 	if err != nil {
 		t.Fatal(err)

@@ -299,6 +299,14 @@ func (s *shelf) close() error {
 	return h.err
 }
 
+// sync puts a new records directory on the disk.
+func (s *shelf) sync(name string) error {
+	if err := syncTree(filepath.Join(s.dir, name)); err != nil {
+		return err
+	}
+	return safe.Sync(s.dir)
+}
+
 // syncTree puts a directory and all files in it on the disk.
 func syncTree(dir string) error {
 	return filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {

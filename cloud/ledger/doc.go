@@ -13,7 +13,7 @@
 //	raft, transport*, leader, hlc   consensus, its connections, and the leader's duties
 //	log_retention                   how much of the raft log is kept
 //	membership, rejoin, failover    adding, replacing and losing nodes
-//	datadir, snapshot_*             the data directory and state transfer
+//	datadir*, snapshot_*            the data directory and state transfer
 //	backup*, restore*               backups, and recovery of a whole county
 //	county_incarnation              positions that do not repeat after a return to an older disk image
 //	proof_*, audit*, *check*        the Merkle log and integrity checks

@@ -11,6 +11,7 @@ import (
 
 	"xiangyi/cloud/ledger/internal/dump"
 	"xiangyi/protocol"
+	"xiangyi/replication/store"
 )
 
 // image is what a small ledger would send.
@@ -119,7 +120,7 @@ func TestLoadRefusesADamagedKeyInALargeImage(t *testing.T) {
 	}
 	for _, key := range []string{"key-0", "key-1"} {
 		damaged := bytes.Replace(image.Bytes(), []byte("key-2"), []byte(key), 1)
-		if err := dump.Load(filepath.Join(t.TempDir(), "records"), bytes.NewReader(damaged)); !errors.Is(err, dump.ErrDamaged) {
+		if err := dump.Load(store.CoreOptions{Dir: filepath.Join(t.TempDir(), "records")}, bytes.NewReader(damaged)); !errors.Is(err, dump.ErrDamaged) {
 			t.Errorf("%s after key-1: %v", key, err)
 		}
 	}

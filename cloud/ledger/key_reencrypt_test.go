@@ -14,7 +14,9 @@ import (
 // Somebody has a station's secrets, and carries away a node's disk: from level 2 on he reads nothing there.
 func TestAStolenStationReadsNothingOfTheCounty(t *testing.T) {
 	t.Parallel()
-	c, leader, all := full(t)
+	c := newCluster(t, 1, nil)
+	c.startInClear("n1") // encrypted files would stop the thief before the values do
+	leader, all := c.fill()
 	of := seal.Secrets{County: [32]byte{1}, Site: [32]byte{2}} // newCluster's
 	thief := seal.Derived(seal.Secrets{County: of.County, Site: [32]byte{9}, Line: seal.LineOf(of, "v01", 1)})
 

@@ -94,6 +94,9 @@ func (l *Ledger) open() (err error) {
 	if l.shelf, err = openShelf(l.opts.Dir, l.openRecords, l.step); err != nil {
 		return err
 	}
+	if err := l.encryptRecords(); err != nil {
+		return errors.Join(err, l.shelf.close())
+	}
 	l.machine = newMachine(l.shelf, l.opts.Keys, l.log)
 	l.machine.observe = l.clock.observe
 	l.machine.applied = l.committed
@@ -123,7 +126,7 @@ func (l *Ledger) open() (err error) {
 // same on every node whatever its version.
 func (l *Ledger) coreOptions(dir string) store.CoreOptions {
 	return store.CoreOptions{Dir: dir, Site: protocol.County, Keys: l.opts.Keys, Rand: l.opts.Rand, Authority: true,
-		Small: l.opts.Small, Log: l.log}
+		Encrypt: true, Small: l.opts.Small, Log: l.log}
 }
 
 func (l *Ledger) openRecords(dir string) (*store.Core, error) {

@@ -19,6 +19,11 @@ import (
 // tile of its log not full.
 func full(t *testing.T) (*cluster, *member, []protocol.Position) {
 	c := county(t, 1)
+	leader, all := c.fill()
+	return c, leader, all
+}
+
+func (c *cluster) fill() (*member, []protocol.Position) {
 	leader := c.leader()
 	var all []protocol.Position
 	for n, v := range []*village{c.village("v01", 7), c.village("v02", 9)} {
@@ -31,7 +36,7 @@ func full(t *testing.T) (*cluster, *member, []protocol.Position) {
 			}
 		}
 	}
-	return c, leader, all
+	return leader, all
 }
 
 func TestEveryChangeOfTheLedgerIsProven(t *testing.T) {

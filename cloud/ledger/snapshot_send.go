@@ -39,10 +39,14 @@ func (s *snapshots) send() (*raft.SnapshotMeta, io.ReadCloser, error) {
 		_ = image.Close()
 		return nil, nil, err
 	}
-	out, in := io.Pipe()
-	image.out = out
-	image.work.Go(func() { _ = in.CloseWithError(dump.Write(in, image.rows)) })
+	image.begin()
 	return meta, image, nil
+}
+
+func (s *sending) begin() {
+	out, in := io.Pipe()
+	s.out = out
+	s.work.Go(func() { _ = in.CloseWithError(dump.Write(in, s.rows)) })
 }
 
 // pin opens a transaction of which it knows the state.

@@ -11,7 +11,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"xiangyi/cloud/ledger/internal/dump"
-	"xiangyi/protocol/host/safe"
 	"xiangyi/replication/store"
 )
 
@@ -106,7 +105,9 @@ func (r *receiving) begin() {
 	out, in := io.Pipe()
 	r.in, r.done = in, make(chan error, 1)
 	go func() {
-		err := dump.Load(r.dir(), out)
+		// A node whose files are in clear may still go back to release 0.6.
+		encrypt := !r.store.shelf.inClear()
+		err := dump.Load(store.CoreOptions{Dir: r.dir(), Keys: r.store.machine.keys, Encrypt: encrypt}, out)
 		out.CloseWithError(errors.Join(err, dump.ErrDamaged))
 		r.done <- err
 	}()
@@ -123,10 +124,7 @@ func (r *receiving) Close() error {
 	r.in.Close()
 	err := <-r.done
 	if err == nil {
-		err = syncTree(r.dir())
-	}
-	if err == nil {
-		err = safe.Sync(r.store.shelf.dir)
+		err = r.store.shelf.sync(r.name)
 	}
 	if err != nil {
 		return errors.Join(fmt.Errorf("ledger: receive snapshot: %w", err), os.RemoveAll(r.dir()))

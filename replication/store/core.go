@@ -33,7 +33,7 @@ type CoreOptions struct {
 	Salvage bool
 	// ReadOnly changes no file. Opening fails with ErrNeedsWrite if the records cannot be read as they lie.
 	ReadOnly bool
-	// Encrypt has a new directory's files encrypted whole. An existing one stays as it is: see DB.RequestEncryption.
+	// Encrypt has a new directory's files encrypted whole. An existing one stays as it is: see InClear.
 	Encrypt bool
 
 	fileKey []byte // see withFileKey

@@ -51,9 +51,7 @@ func (m rowModel) edit(t testing.TB, txn transaction, random *rand.Rand, n int) 
 }
 
 // load fills a directory as a restore or a dump does.
-func (m rowModel) load(t testing.TB, o badger.Options, random *rand.Rand) {
-	db, err := badger.Open(o)
-	must(t, err)
+func (m rowModel) load(t testing.TB, db *badger.DB, random *rand.Rand) {
 	rows := z.NewBuffer(1<<20, "test")
 	for i := range modelKeys {
 		m[modelKey(i)] = modelValue(random)
@@ -163,16 +161,19 @@ func TestBitFlipsUnderAnOpenStoreGiveTheRightAnswerOrDamage(t *testing.T) {
 		{name: "node, ZSTD"},
 		{name: "node, Snappy", wroteSmall: true},
 		{name: "node, restored", loaded: true},
+		{name: "node, restored, encrypted", loaded: true, encrypted: true},
 		{name: "small, Snappy", wroteSmall: true, small: true},
 		{name: "small, encrypted", wroteSmall: true, small: true, encrypted: true},
 		{name: "small, ZSTD", small: true},
 		{name: "small, restored", loaded: true, wroteSmall: true, small: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			saved, m, random := t.TempDir(), rowModel{}, rand.New(rand.NewPCG(1, 0))
+			saved, m, random := filepath.Join(t.TempDir(), "records"), rowModel{}, rand.New(rand.NewPCG(1, 0))
 			keys := coreOptions("v01").Keys
 			if c.loaded {
-				m.load(t, BulkLoadOptions(saved), random)
+				db, err := OpenBulk(CoreOptions{Dir: saved, Keys: keys, Encrypt: c.encrypted})
+				must(t, err)
+				m.load(t, db, random)
 			}
 			for range 2 { // each leaves a table that hides older versions
 				o := CoreOptions{Dir: saved, Small: c.wroteSmall, Keys: keys, Encrypt: c.encrypted}
@@ -232,7 +233,9 @@ func TestReadsMatchAModelThroughFlushesAndCompactions(t *testing.T) {
 	tiny := badgerOptions(o).WithSyncWrites(false).WithMemTableSize(128 << 10).WithValueThreshold(1 << 10).
 		WithBaseTableSize(16 << 10).WithBaseLevelSize(32 << 10).WithLevelSizeMultiplier(2).WithBlockSize(1 << 10).
 		WithNumLevelZeroTables(2).WithNumLevelZeroTablesStall(4)
-	m.load(t, tiny, random)
+	db, err := badger.Open(tiny)
+	must(t, err)
+	m.load(t, db, random)
 	e, err := startBadger(tiny, o, lsm.Report{}, func(err error) { t.Error(err) })
 	must(t, err)
 	defer func() { must(t, e.close()) }()

@@ -3,6 +3,7 @@ package store
 import (
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/dgraph-io/badger/v4"
 
@@ -41,6 +42,21 @@ func openChecked(o CoreOptions, failed func(error)) (*badgerEngine, error) {
 		return nil, err
 	}
 	return startBadger(b, o, check, failed)
+}
+
+// OpenBulk opens the new directory o.Dir for Badger's stream writer. It uses only Dir, Keys and Encrypt.
+func OpenBulk(o CoreOptions) (*badger.DB, error) {
+	if err := os.Mkdir(o.Dir, 0o700); err != nil {
+		return nil, err
+	}
+	o, err := withFileKey(o)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := lsm.Check(o.Dir, o.fileKey, false); err != nil { // it writes the key registry
+		return nil, err
+	}
+	return badger.Open(bulkLoadOptions(o))
 }
 
 // startBadger opens a directory that has been checked. The block cache of b goes to the guard, which does the reading.

@@ -14,7 +14,7 @@ import (
 	"xiangyi/replication/store/internal/lsm"
 )
 
-// Row keys and envelopes name kinds, people and times. A station's disk can be stolen, so Badger encrypts its files
+// Row keys and envelopes name kinds, people and times. A disk can be stolen, so Badger encrypts its files
 // whole, below the sealed values. Two empty files in Badger's directory say how it stands.
 const (
 	encryptedPrefix = "ENCRYPTED-" // and a mark of the key
@@ -71,10 +71,13 @@ func createEmpty(dir, name string) error {
 }
 
 // InClear reports whether the store's files show kinds, IDs and envelopes, as those of release 0.6 do.
-func (d *DB) InClear() bool {
-	e, onDisk := d.core.db.(*badgerEngine)
+func (c *Core) InClear() bool {
+	e, onDisk := c.db.(*badgerEngine)
 	return onDisk && len(e.db.Opts().EncryptionKey) == 0
 }
+
+// InClear is that of the Core.
+func (d *DB) InClear() bool { return d.core.InClear() }
 
 // RequestEncryption has the next Open encrypt a store that is InClear. No older program can read it then.
 func (d *DB) RequestEncryption() error { return createEmpty(d.core.opts.Dir, encryptFile) }
@@ -122,15 +125,23 @@ func copyEncrypted(o CoreOptions, dir string) (err error) {
 	if err := os.RemoveAll(dir); err != nil {
 		return err
 	}
-	free, _, err := FreeSpace(o.Dir)
-	if err != nil {
+	if err := CheckRoomForCopy(o.Dir); err != nil {
 		return err
-	}
-	if need := 2*uint64(tableBytes(o.Dir)) + floorLarge; free < need {
-		return fmt.Errorf("an encrypted copy needs %d MB, and %d MB are free", need>>20, free>>20)
 	}
 	o.Dir, o.Encrypt = dir, true
 	return writeRows(o, func(set func(key, value []byte) error) error { return readRows(from, set) })
+}
+
+// CheckRoomForCopy fails unless the disk of a Badger directory can take an encrypted copy of it.
+func CheckRoomForCopy(dir string) error {
+	free, _, err := FreeSpace(dir)
+	if err != nil {
+		return err
+	}
+	if need := 2*uint64(tableBytes(dir)) + floorLarge; free < need {
+		return fmt.Errorf("an encrypted copy needs %d MB, and %d MB are free", need>>20, free>>20)
+	}
+	return nil
 }
 
 // readRows passes copies of all rows to set.

@@ -16,20 +16,24 @@ import (
 // badgerCache is the block cache that Badger insists on. Only dumps fill it, and they read each block once.
 const badgerCache = 256 << 10
 
+func baseOptions(o CoreOptions) badger.Options {
+	return badger.DefaultOptions(o.Dir).
+		WithDetectConflicts(false). // one writer
+		WithMetricsEnabled(false).
+		WithEncryptionKey(o.fileKey).
+		WithEncryptionKeyRotationDuration(math.MaxInt64) // lsm knows one data key
+}
+
 // badgerOptions is how Badger is run. Every value stays below ValueThreshold and
 // so in the tree and its log, whose sync errors reach who waits; an error of
 // the value log's sync would only be logged.
 func badgerOptions(o CoreOptions) badger.Options {
-	b := badger.DefaultOptions(o.Dir).
+	b := baseOptions(o).
 		WithLogger(logged{o.Log}).
 		WithSyncWrites(true).
-		WithDetectConflicts(false). // one writer
-		WithMetricsEnabled(false).
 		WithVerifyValueChecksum(true).
 		WithCompactL0OnClose(false). // the guard is closed by then
 		WithNumCompactors(2).
-		WithEncryptionKey(o.fileKey).
-		WithEncryptionKeyRotationDuration(math.MaxInt64). // lsm knows one data key
 		// A block is checked whenever it is read. Badger's own check at the start would map all tables into
 		// memory; lsm.Check streams them.
 		WithChecksumVerificationMode(options.OnBlockRead)
@@ -51,11 +55,11 @@ func badgerOptions(o CoreOptions) badger.Options {
 		WithBlockCacheSize(48 << 20).WithIndexCacheSize(64 << 20).WithValueLogFileSize(64 << 20)
 }
 
-// BulkLoadOptions is how Badger is run while a new directory is filled with sorted rows. Their number is not known
+// bulkLoadOptions is how Badger is run while a new directory is filled with sorted rows. Their number is not known
 // beforehand, so it writes the largest tables that a node has, and keeps little else in memory.
-func BulkLoadOptions(dir string) badger.Options {
-	b := badger.DefaultOptions(dir).WithLogger(nil).WithMetricsEnabled(false).WithDetectConflicts(false).
-		WithMemTableSize(16 << 20).WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20)
+func bulkLoadOptions(o CoreOptions) badger.Options {
+	b := baseOptions(o).WithLogger(nil).
+		WithMemTableSize(16 << 20).WithValueLogFileSize(16 << 20).WithBlockCacheSize(8 << 20).WithIndexCacheSize(8 << 20)
 	b.TableSizeMultiplier = 1 // else it builds tables 32 times that size, in memory
 	return withNodeTables(b, math.MaxInt64)
 }

@@ -48,7 +48,7 @@ func TestTablesGrowWithANodesRecords(t *testing.T) {
 			t.Errorf("a store of %d bytes has tables of %d, want %d", total, got, want)
 		}
 	}
-	if got := BulkLoadOptions(t.TempDir()).BaseTableSize; got != 64<<20 {
+	if got := bulkLoadOptions(CoreOptions{}).BaseTableSize; got != 64<<20 {
 		t.Errorf("a dump is loaded into tables of %d bytes", got)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"sync"
 
 	"github.com/dgraph-io/badger/v4"
@@ -16,16 +15,13 @@ import (
 	"xiangyi/replication/store"
 )
 
-// Load fills a new directory from an image and closes it. When it fails
+// Load fills the new directory o.Dir from an image and closes it. When it fails
 // the directory is garbage.
-func Load(dir string, image io.Reader) error { return NewReader(image).Load(dir) }
+func Load(o store.CoreOptions, image io.Reader) error { return NewReader(image).Load(o) }
 
 // Load is the function Load for a caller that needs Sum afterwards.
-func (r *Reader) Load(dir string) (err error) {
-	if err := os.Mkdir(dir, 0o700); err != nil {
-		return fmt.Errorf("load image: %w", err)
-	}
-	db, err := badger.Open(store.BulkLoadOptions(dir))
+func (r *Reader) Load(o store.CoreOptions) (err error) {
+	db, err := store.OpenBulk(o)
 	if err != nil {
 		return fmt.Errorf("load image: %w", err)
 	}

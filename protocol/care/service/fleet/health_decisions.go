@@ -31,7 +31,7 @@ var decisions = []problem{
 	{KeysAwaitSignIn, Failing, "密钥仍是明文：等待工作人员登录", "请村医在该站的工作台登录一次"},
 	{KeysAwaitCounty, Failing, "密钥仍是明文：等待县中心验证远程解锁", "让该站保持联网；县中心须已完成升级"},
 	{KeysAwaitTrial, Failing, "密钥仍是明文：等待新程序试运行结束", "让该站保持开机，约 10 分钟后自动完成"},
-	{StoreInClear, Failing, "记录的类别和编号仍是明文", "完成县中心的升级后，让该站联网并整夜开机；仍未消失的，查看该站的日志"},
+	{StoreInClear, Failing, "记录的类别和编号仍是明文", "完成县中心的升级后，逐个重启节点，让卫生站联网并整夜开机；仍未消失的，查看它的日志"},
 	{RootUnconstrained, Failing, "浏览器信任的根证书不限于本县的地址", "用 xyctl certs root 导出新的根证书，导入浏览器，再运行 xyctl certs switch"},
 	{CAKeyMissing, Failing, "节点没有 CA 私钥，不能续期证书", "在 cloud.json 里写上 caKey；使用国密线路的，还要写上 gm.caKey"},
 	{DeviceUnprotected, Failing, "有仪器没有密码、加密或来源地址", "在该站运行 xyctl doctor 列出仪器，再按提示修改 station.json"},

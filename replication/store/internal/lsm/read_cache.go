@@ -59,14 +59,11 @@ func (c *readCache) block(t *table.Table, x *mappedIndex, n int) (block, error) 
 	if b, ok := c.blocks.Get(blockKey(t.ID(), n)); ok {
 		return b, nil
 	}
-	at, sound := x.entry(n)
-	if !sound {
-		return nil, damageIn(t, "index")
-	}
+	offset, length := x.extent(n)
 	raw := compressedBuffers.Get().(*[]byte)
 	defer compressedBuffers.Put(raw)
-	*raw = slices.Grow((*raw)[:0], int(at.length))[:at.length]
-	if _, err := t.Fd.ReadAt(*raw, int64(at.offset)); err != nil {
+	*raw = slices.Grow((*raw)[:0], int(length))[:length]
+	if _, err := t.Fd.ReadAt(*raw, int64(offset)); err != nil {
 		return nil, readError(t, err)
 	}
 	b := (&decoder{cipher: c.cipher, decrypted: *raw}).block(*raw) // decrypts in place

@@ -1,12 +1,12 @@
 package lsm
 
 import (
+	"encoding/binary"
 	"hash/crc32"
 	"math/bits"
 	"slices"
 	"sort"
 
-	"github.com/dgraph-io/badger/v4/fb"
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
 )
@@ -16,14 +16,28 @@ const filterPiece = 256
 
 // mappedIndex reads a table's index in its mapped file, which the kernel may read from the disk again at any time. A
 // large county's indexes do not fit in memory, and the file has one checksum for a whole index. So that is verified
-// once, and checksums of the parts are kept: each answer verifies the parts that it rests on.
+// once, and checksums of the parts are kept: each answer decrypts and verifies the parts that it rests on.
 type mappedIndex struct {
-	mapped     *fb.TableIndex
-	entrySums  []uint32 // one a block
-	filter     []byte   // mapped; empty: the table has none
+	mapped     sealedBytes
+	entries    []entryRef // one a block
+	end        uint32     // of the last block
+	filterAt   int
+	filter     []byte // as in the file; empty: the table has none
 	filterSums []uint32
 	probes     int
 }
+
+// entryRef is what stays in memory of a block's entry in the index.
+type entryRef struct {
+	keyAt  uint32 // in the index. FlatBuffers puts the key's length into the four bytes before it
+	offset uint32 // of the block
+	sum    uint32 // of the key
+}
+
+const (
+	lengthBytes = 4
+	usualKey    = 96 // bytes that are decrypted before a key's length is known
+)
 
 // newMappedIndex returns nil if the index is damaged.
 func newMappedIndex(t *table.Table, cipher fileCipher) (*mappedIndex, error) {
@@ -34,19 +48,23 @@ func newMappedIndex(t *table.Table, cipher fileCipher) (*mappedIndex, error) {
 	if verified == nil {
 		return nil, nil
 	}
-	x := &mappedIndex{mapped: new(fb.TableIndex), entrySums: make([]uint32, verified.OffsetsLength())}
-	for i := range x.entrySums {
-		x.entrySums[i] = entryAt(verified, i).sum()
+	plain := verified.Table().Bytes
+	position := func(part []byte) int { return cap(plain) - cap(part) }
+	x := &mappedIndex{entries: make([]entryRef, verified.OffsetsLength())}
+	for i := range x.entries {
+		at := blockAt(verified, i)
+		key := at.KeyBytes()
+		x.entries[i] = entryRef{uint32(position(key)), at.Offset(), crc32.Checksum(key, y.CastagnoliCrcTable)}
+		x.end = at.Offset() + at.Len()
 	}
-	root, last := verified.Table(), entryAt(verified, x.blocks()-1)
-	mapped := t.Data[last.offset+last.length:]
-	if cipher.encrypts() { // only stations encrypt, and their indexes fit in memory
-		mapped = root.Bytes
+	if x.mapped, err = cipher.sealedAt(t.Fd, t.Data, int(x.end), len(plain)); err != nil {
+		return nil, err
 	}
-	x.mapped.Init(mapped, root.Pos)
 	if filter := verified.BloomFilterBytes(); len(filter) > 1 { // its last byte is the number of probes
-		start, length := cap(root.Bytes)-cap(filter), len(filter)-1
-		x.filter, x.probes = mapped[start:start+length], int(filter[length])
+		length := len(filter) - 1
+		x.filterAt, x.probes = position(filter), int(filter[length])
+		x.filter = x.mapped.stored[x.filterAt:][:length]
+		x.mapped.xorAt(filter, filter, x.filterAt) // verified, and now as in the file
 		for piece := range slices.Chunk(filter[:length], filterPiece) {
 			x.filterSums = append(x.filterSums, crc32.Checksum(piece, y.CastagnoliCrcTable))
 		}
@@ -54,14 +72,14 @@ func newMappedIndex(t *table.Table, cipher fileCipher) (*mappedIndex, error) {
 	return x, nil
 }
 
-func (x *mappedIndex) blocks() int { return len(x.entrySums) }
+func (x *mappedIndex) blocks() int { return len(x.entries) }
 
 // excludes asks the Bloom filter, which probes by double hashing. A bit that is wrongly set only costs a read.
 func (x *mappedIndex) excludes(hash uint32) (excluded, sound bool) {
 	step := bits.RotateLeft32(hash, 15)
 	for probe := range uint32(x.probes) {
 		bit := (hash + probe*step) % uint32(8*len(x.filter))
-		if x.filter[bit/8]>>(bit%8)&1 == 1 {
+		if x.mapped.read(x.filterAt+int(bit/8), 1)[0]>>(bit%8)&1 == 1 {
 			continue
 		}
 		n := int(bit / 8 / filterPiece)
@@ -75,30 +93,31 @@ func (x *mappedIndex) excludes(hash uint32) (excluded, sound bool) {
 func (x *mappedIndex) find(key []byte) (n int, sound bool) {
 	sound = true
 	after := sort.Search(x.blocks(), func(i int) bool {
-		e, ok := x.entry(i)
+		first, ok := x.firstKey(i)
 		sound = sound && ok
-		return ok && y.CompareKeys(e.firstKey, key) > 0
+		return ok && y.CompareKeys(first, key) > 0
 	})
 	return max(after-1, 0), sound
 }
 
-func (x *mappedIndex) entry(n int) (e indexEntry, sound bool) {
-	defer func() { _ = recover() }() // FlatBuffers trusts its offsets; sound stays false
-	e = entryAt(x.mapped, n)
-	return e, e.sum() == x.entrySums[n]
+// extent locates a compressed block.
+func (x *mappedIndex) extent(n int) (offset, length uint32) {
+	end := x.end
+	if n+1 < x.blocks() {
+		end = x.entries[n+1].offset
+	}
+	return x.entries[n].offset, end - x.entries[n].offset
 }
 
-// indexEntry locates a compressed block.
-type indexEntry struct {
-	firstKey       []byte
-	offset, length uint32
-}
-
-func entryAt(index *fb.TableIndex, n int) indexEntry {
-	at := blockAt(index, n)
-	return indexEntry{at.KeyBytes(), at.Offset(), at.Len()}
-}
-
-func (e indexEntry) sum() uint32 {
-	return crc32.Update(e.offset, y.CastagnoliCrcTable, e.firstKey) ^ e.length
+// firstKey is the first versioned key of a block.
+func (x *mappedIndex) firstKey(n int) (key []byte, sound bool) {
+	at := int(x.entries[n].keyAt)
+	sized := x.mapped.read(at-lengthBytes, lengthBytes+usualKey)
+	length := int(binary.LittleEndian.Uint32(sized))
+	if key = sized[lengthBytes:]; length <= len(key) {
+		key = key[:length]
+	} else {
+		key = x.mapped.read(at, length)
+	}
+	return key, crc32.Checksum(key, y.CastagnoliCrcTable) == x.entries[n].sum
 }
