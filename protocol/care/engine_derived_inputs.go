@@ -212,8 +212,11 @@ func (t *trackedStore) Get(ref protocol.Ref) (protocol.Record, error) {
 	return rec, t.outcome(ref.Kind, len(rec.Heads), err)
 }
 
+// Heads also notes a retraction by name. Retracted may ask about a record of a separated person, and on a live page the
+// scan of retractions covers only the page's own people.
 func (t *trackedStore) Heads(ref protocol.Ref) ([]protocol.Rev, error) {
 	t.noteRef(ref)
+	t.inputs.refs[ref] = true
 	heads, err := t.Reader.Heads(ref)
 	return heads, t.outcome(ref.Kind, len(heads), err)
 }
