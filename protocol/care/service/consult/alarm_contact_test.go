@@ -65,7 +65,7 @@ func TestDoubtReachesDoctorsInBrowser(t *testing.T) {
 		who, asked := f.unansweredDoubt()
 		sites := pagetest.Sites{
 			Services: roster.Services(), Station: f.station, County: f.county, Now: f.Now, Blobs: &countedBlobs{},
-			Names: []string{callerName, doubtful, "点选的危险征象：血止不住、吐血、黑便、大量便血"},
+			Names: []string{callerName, doubtful, "“黑便”", "点选的危险征象：血止不住、吐血、黑便、大量便血"},
 		}
 		desk := sites.Serve(t, tab, pagetest.On(care.Desk, lang), villageDoctor)
 		desk.Open("/")

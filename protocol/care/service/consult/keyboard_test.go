@@ -124,7 +124,7 @@ func TestBookPayAndReadByKeyboardAndSpeech(t *testing.T) {
 			b.choose("微信", "paying", "正在联系支付平台")
 			b.press("首页")
 			b.hears("home-again")
-			b.choose("报告查询", "reports", "未看")
+			b.choose("看报告", "reports", "未看")
 			b.choose("空腹血糖", "report", "要留意", "葡萄糖", "偏高")
 		})
 	}

@@ -168,7 +168,7 @@ func TestStockAndOfflineDispensingInBrowser(t *testing.T) {
 	r.station.Cut()
 	desk.open(sheet)
 	desk.judge("rejected")
-	desk.submitWith("保存", "why-contact", "Told her to stop")
+	desk.submitWith("继续使用", "why-contact", "Dose checked with her")
 	desk.open(sheet) // saving leads to the medication list
-	desk.says("Told her to stop")
+	desk.says("Dose checked with her")
 }

@@ -231,6 +231,9 @@ func storedPhoto(t *testing.T) care.Blob {
 	return care.Blob{Ref: ref, Type: "image/png", Size: int64(data.Len())}
 }
 
+// dangerScreen is what a typed question with words that triage does not know is asked, in order.
+var dangerScreen = []string{screening.WhoQuestion, screening.SignsQuestion, "now:RF10:dose"}
+
 // answerScreen denies some questions of the patient's danger screen.
 func (f *fixture) answerScreen(steps ...string) {
 	f.t.Helper()
@@ -250,7 +253,7 @@ func TestOnlyAFinishedDangerScreenIsNegative(t *testing.T) {
 	f := setUp(t)
 	id := f.pay(f.ask(form{"text": "平时吃饭要注意什么"}))
 	negative := func() bool { return f.page(f.county, doctor, id).Screenings[0].Negative() }
-	for _, step := range []string{screening.WhoQuestion, screening.SignsQuestion, "now:RF10:dose"} {
+	for _, step := range dangerScreen {
 		if negative() {
 			t.Errorf("negative while %s is unanswered", step)
 		}
@@ -266,7 +269,7 @@ func TestAdviceOnlyConsultationTakesFourClicksInBrowser(t *testing.T) {
 	f.certify(doctor)
 	const question, advice = "家里做菜口味重，常吃咸菜，平时吃饭要注意什么？", "每天盐不超过5克，少吃咸菜。"
 	id := f.pay(f.ask(form{"text": question, "duration": "半年", "history": "高血压", "allergies": "无", "photo": storedPhoto(t)}))
-	f.answerScreen(screening.WhoQuestion, screening.SignsQuestion)
+	f.answerScreen(dangerScreen...)
 	for _, e := range f.page(f.county, doctor, id).Items {
 		if e.Media != "" {
 			f.do(f.county, care.Machine("blobs"), "media.hold", form{"media": e.Media})

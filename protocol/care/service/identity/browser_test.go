@@ -70,6 +70,7 @@ func TestLinkingInABrowser(t *testing.T) {
 		b.Check("seen-later", "2030-01-07", "2030-01-07")
 		webtest.Eval[bool](t, b.Tab, "document.querySelector('main [name=checked]').click(), true")
 		b.Press("form[action='/do/identity.death'] .buttons button")
+		b.Open("/identity/person/" + string(a))
 		b.Press("a[href*='/separate/']")
 		b.Check("separate", "去世的是哪一位", "Which of them died")
 		b.Press("form[action='/do/identity.apart'] button")
