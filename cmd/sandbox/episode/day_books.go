@@ -92,11 +92,12 @@ func (d *day) checkRegister(ctx context.Context) (string, error) {
 
 // payerLabels gives the close's line for each way to pay.
 var payerLabels = map[string]string{
-	"现金":      "现金（元）",
-	"收款码":     "收款码（元）",
-	"记账":      "未缴（元）",
-	"医保（待结算）": "医保未确认或未通过（元）",
-	"医保终端":    "医保终端（元）",
+	"现金":     "现金（元）",
+	"收款码":    "收款码（元）",
+	"记账":     "未缴（元）",
+	"医保统筹":   "医保统筹（元）",
+	"医保个人账户": "医保个人账户（元）",
+	"医保终端":   "医保终端（元）",
 }
 
 // checkClose closes with the day's own count and no reason for a difference, which the station accepts only if it agrees.

@@ -169,7 +169,10 @@ func (d *day) tender(method string, fen care.Fen, values fields) {
 	case billing.SoldInsurance:
 		delete(values, "paid")
 		values["insure"] = "later"
-		d.takings["医保（待结算）"] += fen
+		fund, account := fen/2, fen*3/10 // the simulated insurer's shares, once the county has claimed
+		d.takings["医保统筹"] += fund
+		d.takings["医保个人账户"] += account
+		d.takings["记账"] += fen - fund - account
 	case billing.SoldTerminal:
 		values["copay"], values["settlement"] = care.Fen(ownShare).Yuan(), fmt.Sprintf("JS%04d", len(d.visits))
 		d.takings["医保终端"] += fen - ownShare
