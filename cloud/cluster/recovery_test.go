@@ -16,7 +16,7 @@ import (
 
 // bareNode has a real ledger, an empty disk and nothing else.
 func bareNode(c *agingCounty) *Node {
-	n := &Node{Config: Config{Node: "n1", Dir: c.TempDir(), Now: c.now, Log: c.log}, ledger: c.ledger}
+	n := &Node{Config: Config{Node: "n1", Dir: c.TempDir(), Now: c.now, Log: c.log}, ledger: c.ledger, keys: c.trust.Keys}
 	empty := func() (uint64, uint64, error) { return 100, 100, nil }
 	n.host = ops.Host{Disk: empty, Volume: empty}
 	n.keeper, n.board = newGatekeeper(&n.Config, c.ledger), newBoard(c.now())
