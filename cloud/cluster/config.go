@@ -88,6 +88,7 @@ type Config struct {
 	SMS        *sms.Gateway  // the SMS provider; nil: SMSDir applies
 	SMSDir     string        // where a trial writes its messages; empty: no messages
 	Trial      bool          // nobody depends on this county, and its pages say so
+	Reopened   bool          // the process has closed the node by itself, and opens it again
 	Theme      string
 	Small      bool           // the machine has little memory to give: a desk, a test
 	Disk       store.DiskSize // of which photos leave the records their part

@@ -14,7 +14,7 @@ func (n *Node) watchDecisions(ctx context.Context) error {
 	for {
 		if n.Decisions != nil {
 			open := n.Decisions()
-			if n.ledger.InClear() {
+			if due, _ := n.ledger.EncryptionDue(); due { // a ledger that cannot be read shows in the node's status
 				open = append(open, fleet.StoreInClear)
 			}
 			n.board.decisions.Store(&open)

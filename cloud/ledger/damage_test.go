@@ -204,7 +204,7 @@ func dumpWithDamagedIndex(t *testing.T, c *cluster) {
 		index -= 4 + int(binary.BigEndian.Uint32(data[index-4:]))
 	}
 	root := index
-	if m.InClear() { // Badger has read the root's position, and keeps reading the rest from the file
+	if m.shelf.inClear() { // Badger has read the root's position, and keeps reading the rest from the file
 		root += int(binary.LittleEndian.Uint32(data[index:]))
 	}
 	h, err := m.shelf.take()

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -12,9 +13,7 @@ import (
 // encryptionLevel is the first level at which no program runs that needs its files in clear.
 const encryptionLevel = 10
 
-// InClear reports whether this node's files show kinds, IDs and envelopes, as those of release 0.6 do.
-func (l *Ledger) InClear() bool { return l.shelf.inClear() }
-
+// inClear reports whether this node's files show kinds, IDs and envelopes, as those of release 0.6 do.
 func (s *shelf) inClear() bool {
 	h, err := s.take()
 	if err != nil {
@@ -24,15 +23,25 @@ func (s *shelf) inClear() bool {
 	return h.InClear()
 }
 
-// encryptRecords replaces records in clear with an encrypted copy, before the node serves. If no copy can be made, the
-// original serves, and the next start tries again.
-func (l *Ledger) encryptRecords() error {
-	if !l.InClear() {
-		return nil
+// EncryptionDue reports whether this node's files are in clear although a start would encrypt them. That is not so
+// before the upgrade is finished.
+func (l *Ledger) EncryptionDue() (bool, error) {
+	if !l.shelf.inClear() {
+		return false, nil
 	}
 	level, err := l.Level()
-	if err != nil || level < encryptionLevel {
+	return level >= encryptionLevel, err
+}
+
+// encryptRecords replaces records in clear with an encrypted copy, before the node serves. If no sound copy can be
+// made, the original serves, and the next start tries again.
+func (l *Ledger) encryptRecords() error {
+	due, err := l.EncryptionDue()
+	if err != nil {
 		return err
+	}
+	if !due || l.opts.PostponeEncryption {
+		return nil
 	}
 	l.log.Info("encrypting the store's files")
 	name := l.shelf.nextName()
@@ -62,5 +71,19 @@ func (l *Ledger) copyEncrypted(name string) (err error) {
 	if err := dump.Load(l.coreOptions(dir), image); err != nil {
 		return err
 	}
-	return l.shelf.sync(name)
+	if err := l.shelf.sync(name); err != nil {
+		return err
+	}
+	l.step("loaded")
+	return l.verifyCopy(dir)
+}
+
+// verifyCopy reads a copy back. The original is deleted next, and a lone node has no replica.
+func (l *Ledger) verifyCopy(dir string) error {
+	core, err := l.openRecords(dir)
+	if err != nil {
+		return err
+	}
+	err = core.Verify(context.Background())
+	return errors.Join(err, core.Close())
 }

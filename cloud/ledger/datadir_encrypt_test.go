@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -87,6 +88,9 @@ func TestFilesInClearAreEncryptedAtTheFirstStartAfterTheUpgrade(t *testing.T) {
 		if err := c.leader().Raise(t.Context(), level); err != nil {
 			t.Fatal(err)
 		}
+		if due, err := c.leader().EncryptionDue(); err != nil || due != (level == encryptionLevel) {
+			t.Errorf("at level %d, due: %v, %v", level, due, err)
+		}
 		c.stop("n1")
 		crashes := map[string]string{}
 		c.tune = func(o *Options) {
@@ -98,8 +102,8 @@ func TestFilesInClearAreEncryptedAtTheFirstStartAfterTheUpgrade(t *testing.T) {
 			}
 		}
 		m := c.start("n1")
-		if want := level < encryptionLevel; m.InClear() != want {
-			t.Fatalf("at level %d, in clear: %v", level, m.InClear())
+		if want := level < encryptionLevel; m.shelf.inClear() != want {
+			t.Fatalf("at level %d, in clear: %v", level, m.shelf.inClear())
 		}
 		expectRecord(t, m, telling)
 		if level == encryptionLevel {
@@ -112,7 +116,7 @@ func TestFilesInClearAreEncryptedAtTheFirstStartAfterTheUpgrade(t *testing.T) {
 
 // expectEncryptedAfter starts the node on each directory that a power cut could leave.
 func expectEncryptedAfter(t *testing.T, c *cluster, crashes map[string]string) {
-	for _, step := range []string{"copied", "opened", "pointed", "none"} {
+	for _, step := range []string{"loaded", "copied", "opened", "pointed", "none"} {
 		dir := crashes[step]
 		if dir == "" {
 			t.Fatalf("the conversion has no step %q", step)
@@ -121,11 +125,50 @@ func expectEncryptedAfter(t *testing.T, c *cluster, crashes map[string]string) {
 		m := c.start("n1")
 		expectRecord(t, m, telling)
 		c.write(c.leader(), protocol.Ref{Kind: "note", ID: "later"}, "text")
-		inClear := m.InClear()
+		inClear := m.shelf.inClear()
 		c.stop("n1")
 		if left, _ := filepath.Glob(filepath.Join(dir, recordsName+"*")); inClear || len(left) != 1 {
 			t.Errorf("cut at %s: in clear %v, directories %v", step, inClear, left)
 		}
+	}
+}
+
+func TestOriginalServesIfItsEncryptedCopyIsDamaged(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 1, nil)
+	dir := c.options("n1").Dir
+	c.startInClear("n1")
+	c.write(c.leader(), telling, "text")
+	if err := c.leader().Raise(t.Context(), encryptionLevel); err != nil {
+		t.Fatal(err)
+	}
+	c.stop("n1")
+	c.tune = func(o *Options) {
+		o.step = func(step string) {
+			if step == "loaded" {
+				damageFirstBlock(t, filepath.Join(dir, fmt.Sprintf(recordsWidth, recordsName, 2)))
+			}
+		}
+	}
+	m := c.start("n1")
+	expectRecord(t, m, telling)
+	if left, _ := filepath.Glob(filepath.Join(dir, recordsName+"*")); !m.shelf.inClear() || len(left) != 1 {
+		t.Errorf("in clear %v, directories %v", m.shelf.inClear(), left)
+	}
+}
+
+func damageFirstBlock(t *testing.T, records string) {
+	tables, _ := filepath.Glob(filepath.Join(records, "*.sst")) // the pattern is sound
+	if len(tables) == 0 {
+		t.Fatalf("%s has no table", records)
+	}
+	data, err := os.ReadFile(tables[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	data[100] ^= 1
+	if err := os.WriteFile(tables[0], data, 0o600); err != nil {
+		t.Fatal(err)
 	}
 }
 
@@ -143,8 +186,8 @@ func TestReceivedRecordsAreInClearOnlyIfTheNodesOwnWere(t *testing.T) {
 		m := start("n3")
 		c.settled()
 		c.taken("n3", 1)
-		if m.InClear() != inClear {
-			t.Errorf("in clear before: %v; after: %v", inClear, m.InClear())
+		if m.shelf.inClear() != inClear {
+			t.Errorf("in clear before: %v; after: %v", inClear, m.shelf.inClear())
 		}
 		c.stopAll()
 	}

@@ -44,6 +44,9 @@ type Options struct {
 	// TestRestore runs the function TestRestore elsewhere, such as in a child process. Nil: in this process.
 	TestRestore func(ctx context.Context, backup io.Reader, dir string) error
 
+	// PostponeEncryption leaves files in clear as they are. Converting them takes about a minute for each GB.
+	PostponeEncryption bool
+
 	Timeouts  Timeouts
 	Checks    scrub.Budget   // of the background checks, a day
 	Log       *slog.Logger   // nil: slog.Default

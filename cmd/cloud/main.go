@@ -98,7 +98,8 @@ type file struct {
 
 	retiredKeys
 
-	path string // of this file
+	path     string // of this file
+	reopened bool   // see cluster.Config
 }
 
 func main() {
@@ -122,16 +123,15 @@ func (f *file) joinCredentials(key *safe.Key) func() ([]byte, error) {
 }
 
 func run(ctx context.Context, path string, log *slog.Logger) error {
-	for {
-		if again, err := runOnce(ctx, path, log); !again {
+	for reopened := false; ; reopened = true {
+		if again, err := runOnce(ctx, file{path: path, reopened: reopened}, log); !again {
 			return err
 		}
 	}
 }
 
 // runOnce reports again when the node closed for new settings, or for damage: opening it repairs, refills or reports.
-func runOnce(ctx context.Context, path string, log *slog.Logger) (again bool, err error) {
-	f := file{path: path}
+func runOnce(ctx context.Context, f file, log *slog.Logger) (again bool, err error) {
 	n, err := f.open(log)
 	if damage, ok := errors.AsType[*ledger.DamageError](err); ok {
 		c, err := f.config(log)
@@ -144,7 +144,7 @@ func runOnce(ctx context.Context, path string, log *slog.Logger) (again bool, er
 		return false, err
 	}
 	if err != nil {
-		return false, final(boot.Explain(install.ExplainLocked(err), path, check))
+		return false, final(boot.Explain(install.ExplainLocked(err), f.path, check))
 	}
 	if !f.Small {
 		configureGC()

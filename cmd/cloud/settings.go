@@ -63,6 +63,7 @@ func (f *file) openWith(sealed cluster.SealedSettings, status *cluster.SettingsS
 	if err := merged.sealSecrets(log); err != nil {
 		return nil, err
 	}
+	c.Reopened = f.reopened
 	return cluster.Open(c)
 }
 
