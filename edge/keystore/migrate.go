@@ -100,7 +100,7 @@ func (k *Keystore) openWithKeyFile(stored *safe.Safe) (*safe.Key, error) {
 	return stored.Open(holder)
 }
 
-// EscrowOpened notes that the county has opened the slot that is stored now.
+// EscrowOpened notes that a county whose upgrade is finished has opened the slot that is stored now.
 func (k *Keystore) EscrowOpened() {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -128,8 +128,8 @@ func (k *Keystore) awaited() fleet.Problem {
 	return fleet.KeysAwaitTrial
 }
 
-// Committed reports whether this station can no longer go back to release 0.6: the county has finished its upgrade,
-// without which it opens no slot, and the program is past its trial.
+// Committed reports whether this station can no longer go back to release 0.6: the county has finished its upgrade
+// and opened the slot, and the program is past its trial.
 func (k *Keystore) Committed() bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -103,12 +103,7 @@ func (s *Station) Status() (Status, error) {
 	st.Storage, st.DamagedBlobs = s.repair.Health().CheckedBy(s.checks), s.blobs.Damaged()
 	st.Checks = s.checks.Status()
 	st.Import = importState(s.Dir)
-	if s.Keystore != nil {
-		st.ClearKeys = s.Keystore.Awaited()
-	}
-	if st.ClearKeys == "" && s.store.InClear() {
-		st.ClearKeys = fleet.StoreInClear
-	}
+	st.ClearKeys = s.clearKeys()
 	if errors.Is(err, store.ErrDamaged) && st.Storage.State == store.Damaged {
 		return st, nil
 	}
