@@ -36,6 +36,9 @@ type fixture struct {
 	Manifest
 	Installation
 	t *testing.T
+
+	enrolled     map[string]*outsider.Browser // by login, the first at the portal: it has the second factor's codes
+	codeAtSignIn bool                         // release 0.6 runs, which asks for a code with the password
 }
 
 func noError(t *testing.T, err error) {
@@ -49,7 +52,7 @@ func openFixture(t *testing.T, name string) *fixture {
 	t.Parallel()
 	bin, err := programs.Tested(t.Context())
 	noError(t, err)
-	f := &fixture{t: t}
+	f := &fixture{t: t, enrolled: map[string]*outsider.Browser{}}
 	manifest, err := os.ReadFile(filepath.Join("testdata", name+".json"))
 	noError(t, err)
 	noError(t, json.Unmarshal(manifest, &f.Manifest))
@@ -167,11 +170,41 @@ func (f *fixture) await(check func() error) {
 // signIn retries, since a node is ready before it has published its kinds and begun to lead.
 func (f *fixture) signIn(p Program, login string) (b *outsider.Browser) {
 	f.t.Helper()
+	if f.codeAtSignIn && f.enrolled[login] != nil {
+		return f.signInWithCode(p, login)
+	}
 	f.await(func() (err error) {
 		b, err = f.SignIn(f.t.Context(), p, login, f.Passwords[login])
 		return err
 	})
 	f.t.Cleanup(b.Close)
+	if p == Node && f.enrolled[login] == nil {
+		f.enrolled[login] = b
+	}
+	return b
+}
+
+// signInWithCode gives release 0.6 one of the paper codes that today's portal printed. It waits until that is asked
+// for, since there are only eight.
+func (f *fixture) signInWithCode(p Program, login string) *outsider.Browser {
+	f.t.Helper()
+	at, err := f.Addresses(p)
+	noError(f.t, err)
+	b, err := outsider.NewBrowser(at.Portal + at.Desk)
+	noError(f.t, err)
+	f.t.Cleanup(b.Close)
+	typed := map[string]string{"login": login, "password": f.Passwords[login]}
+	f.await(func() error {
+		page, err := b.Press(f.t.Context(), "/identity/signin", "/identity/enter", typed)
+		if page != nil && page.Says("请再输入手机上的动态口令") {
+			return nil
+		}
+		return errors.Join(fmt.Errorf("%s is not asked for a code", login), err)
+	})
+	typed["code"], err = f.enrolled[login].Code(f.t.Context())
+	noError(f.t, err)
+	_, err = b.Press(f.t.Context(), "/identity/signin", "/identity/enter", typed)
+	noError(f.t, err)
 	return b
 }
 

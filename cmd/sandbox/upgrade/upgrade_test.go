@@ -43,7 +43,8 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	t.Log("both stations are behind")
 	s.awaitDoctor("en", "!! v01, v02: Its program is older", "[behind]", "exit 1")
 	s.awaitDoctor("zh", "!! v01, v02: 程序比县中心旧")
-	s.sees(s.signIn(portal, "operator"), "/fleet/health", "程序比县中心旧", "故障 2 台")
+	// The three nodes are faulty too: they lack protections that an upgrade leaves to the operator.
+	s.sees(s.signIn(portal, "operator"), "/fleet/health", "程序比县中心旧", "故障 5 台", "只凭数据盘就能打开记录", "^记录的类别和编号仍是明文")
 	if p := s.sees(s.signIn(online.Desk, "doctor2"), tasksPath, behindTask); strings.Count(p.Text, behindTask) != 1 {
 		t.Errorf("want one task: %s", p.Text)
 	}
@@ -70,6 +71,7 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	}
 	s.sees(atPortal, "/conflict", aspirin, "黑便")
 	s.converge()
+	desk = s.signInWithCode(offline.Desk, "doctor1", atPortal) // enrolling at the portal has ended the desk's session
 	s.shows(desk, "/conflict", aspirin, "黑便")
 	s.shows(desk, tasksPath, behindTask)
 	s.sees(atPortal, "/alarm-feed", "抽搐", "我来接手")
@@ -82,10 +84,18 @@ func TestUpgradeFromLastReleaseWaitsForAnOfflineStation(t *testing.T) {
 	s.must(finish.Wait())
 	s.converge()
 	s.awaitDoctor("en", "^[behind]", "^[upgrade-")
+
+	t.Log("the station and then the nodes are restarted, and encrypt their files")
+	s.signIn(offline.Desk, "doctor1") // its keys stay in clear until then
+	s.encryptStation(offline)
+	s.encryptNodes()
+	s.converge()
+	atPortal = s.signIn(portal, "doctor1")
 	desk = s.signIn(offline.Desk, "doctor1")
 	s.shows(desk, tasksPath, "^"+behindTask)
 	s.shows(desk, "/conflict", aspirin, "黑便")
 	for _, v := range visits {
+		s.shows(atPortal, v.note, v.diagnosis, v.medicine)
 		s.shows(desk, v.note, v.diagnosis, v.medicine)
 		s.shows(desk, v.order, paidInCash...)
 		s.shows(desk, v.sale, v.medicine)
