@@ -10,7 +10,10 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
+	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -19,15 +22,22 @@ import (
 	"xiangyi/protocol/seal"
 )
 
-// free finds an address that nobody listens on.
+var portsTaken atomic.Int32
+
+// free finds an address that nobody listens on. It is below the ephemeral range, where any connection could take it
+// before the station listens.
 func free(t *testing.T) string {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
+	const first, count = 16000, 3000
+	for range count {
+		port := first + (os.Getpid()*100+int(portsTaken.Add(1)))%count
+		l, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))
+		if err == nil && l.Close() == nil {
+			return l.Addr().String()
+		}
 	}
-	defer l.Close()
-	return l.Addr().String()
+	t.Fatal("no free port")
+	return ""
 }
 
 func config(t *testing.T, dir string) station.Config {
