@@ -215,6 +215,14 @@ v15,五站,a15,戊,,,,,,多出来
 	o.says(o.upload(care.Operator, string(empty.Data)), "表格里没有内容")
 }
 
+func TestADoctorWithoutAMobileNumberIsOneFault(t *testing.T) {
+	o := newRollout(t)
+	for _, contact := range []string{"", "010-12345678"} {
+		page := o.upload(care.Operator, "站点编号,卫生站名称,工号,姓名,联系电话\nv10,一站,a10,甲,"+contact+"\n")
+		o.says(page, ">1 处有问题", "联系电话", "村医必须填写一个接收警报的手机号")
+	}
+}
+
 func TestCredentialsThatAreNotInForceAreNamedInThePreviewAndToTheSupervisor(t *testing.T) {
 	o := newRollout(t)
 	day := func(n int) string { return o.world.Now().In(care.Zone).AddDate(0, 0, n).Format(time.DateOnly) }

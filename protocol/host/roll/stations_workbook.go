@@ -81,9 +81,14 @@ func readWorkbook(t *roll.Table, sheets []table.Sheet) (*workbook, error) {
 	return b, nil
 }
 
-// refuse keeps the first fault of each cell.
+// refuse keeps the first fault of each cell. A fault that names no column is dropped if its line has the same refusal.
 func (b *workbook) refuse(f onboarding.Fault) {
-	if !slices.ContainsFunc(b.faults, func(g onboarding.Fault) bool { return g.Line == f.Line && g.Field == f.Field }) {
+	hasColumn := slices.ContainsFunc(b.table.Columns, func(c roll.Column) bool { return c.Field == f.Field })
+	repeats := func(g onboarding.Fault) bool {
+		sameRefusal := !hasColumn && g.Why.Code == f.Why.Code
+		return g.Line == f.Line && (g.Field == f.Field || sameRefusal)
+	}
+	if !slices.ContainsFunc(b.faults, repeats) {
 		b.faults = append(b.faults, f)
 	}
 }
