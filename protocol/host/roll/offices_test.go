@@ -17,6 +17,7 @@ import (
 	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/medicine"
+	"xiangyi/protocol/care/service/onboarding"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/web"
@@ -203,7 +204,10 @@ func TestMatchingAndTheJointApprovalInABrowser(t *testing.T) {
 		sites := pagetest.Sites{
 			Services: roster.Services(), County: o.county, Now: o.world.Now,
 			Mount: func(h *web.Host) { roll.Mount(h); mountStations(h) },
-			Names: []string{"示例县人民医院", "赵示例", "人事号", "工号", "性别"},
+			Names: []string{"示例县人民医院", "赵示例", "人事号", "性别"},
+		}
+		for _, c := range onboarding.StaffColumns { // a file's headings are Chinese in both languages
+			sites.Names = append(sites.Names, c.Head)
 		}
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Operator))
 		b.Open("/roll/staff")

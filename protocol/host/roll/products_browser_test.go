@@ -2,6 +2,7 @@ package roll_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,17 +10,35 @@ import (
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/care/service/medicine/starter"
 	"xiangyi/protocol/host/roll"
 	"xiangyi/protocol/host/web/webtest"
 	"xiangyi/protocol/host/web/webtest/pagetest"
 )
+
+// starterContent lists the starter formulary's order sets and leaflets, which are not translated. The longest texts come
+// first, since some begin with another.
+func starterContent() (texts []string) {
+	for _, set := range starter.Sets() {
+		texts = append(texts, set.Name)
+		for _, line := range set.Lines {
+			texts = append(texts, line.Names[0], line.Unit)
+		}
+	}
+	for _, g := range starter.Generics() {
+		texts = append(texts, g.Leaflet.For, g.Leaflet.How, g.Leaflet.Heed)
+	}
+	slices.SortFunc(texts, func(a, b string) int { return len(b) - len(a) })
+	return texts
+}
 
 func TestDrugListInABrowser(t *testing.T) {
 	first, file := webtest.Browser(t, 800, 600), example(t, "drug-list.csv")
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		o := pharmacy(t)
 		sites := pagetest.Sites{Services: roster.Services(), County: o.county, Now: o.world.Now, Mount: roll.Mount}
-		sites.Names = strings.Split(file+"每天次口服非限制使用级特殊", "") // a file's own words stay Chinese
+		// A file's own words stay Chinese.
+		sites.Names = append(starterContent(), strings.Split(file+"每天次口服非限制使用级特殊", "")...)
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Pharmacist))
 		b.Open("/medicine/starter")
 		b.Check("starter", "勾选本县要用的", "tick those that the county will use")

@@ -23,7 +23,7 @@ func TestRolloutInABrowser(t *testing.T) {
 		o := newRollout(t)
 		sites := pagetest.Sites{
 			Services: roster.Services(), County: o.county, Now: o.world.Now, Mount: mountStations,
-			Names: []string{"松岭村卫生站", "河湾村卫生站", "枫林村卫生站", "宋示例", "姚示例", "何示例", "冯示例", "站点编号"},
+			Names: []string{"松岭村卫生站", "河湾村卫生站", "枫林村卫生站", "宋示例", "姚示例", "何示例", "冯示例", "站点编号", "联系电话"},
 		}
 		as := func(role care.Role) *pagetest.Browser {
 			return sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(role))

@@ -175,8 +175,9 @@ func TestProtectedCardAndAuthoritiesInBrowser(t *testing.T) {
 	tab := webtest.Browser(t, 1366, 768)
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		c, refile, positive := wrongInfusion(t)
-		sites := pagetest.Sites{Services: c.services, Station: c.station, County: c.County(), Now: c.Now, Names: strings.Fields(
-			skinAllergy + " 注射用青霉素钠 支气管哮喘 王样例 李样例 王小样 石医生 青石村卫生站 示范卫生院 一组 岁 女 无")}
+		sites := pagetest.Sites{Services: c.services, Station: c.station, County: c.County(), Now: c.Now}
+		sites.Names = strings.Fields(skinAllergy + ` 注射用青霉素钠 急性扁桃体炎 支气管哮喘 否认糖尿病
+			王样例 李样例 王小样 石医生 青石村卫生站 示范卫生院 一组 岁 女 无`)
 		submit := func(b *pagetest.Browser, action string) { b.Press(`form.form[action="/do/` + action + `"] button`) }
 		c.tuberculosisCard()
 		portal := sites.Serve(t, tab, pagetest.On(care.Portal, lang), inspector)

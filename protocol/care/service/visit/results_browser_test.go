@@ -89,6 +89,6 @@ func (d *desk) browseResults(channel care.Channel, lang string) {
 	d.inspect("results-recheck" + lang)
 	d.follow(`[action="/do/recheck.add"] .primary`)
 	shows(d.T, d.text("main table"), "左膝切口")
-	d.follow(`tr:last-child [action="/do/recheck.end"]:last-child button`)
+	d.follow(`tr:last-child [action="/do/recheck.end"]:not(:has([name=done])) button`) // cancels it
 	shows(d.T, d.text("main table"), "!左膝切口", "血钾")
 }

@@ -256,7 +256,7 @@ func TestEnteredResultsInBrowser(t *testing.T) {
 	d.sitAt(d.clinic, care.Desk, doctor)
 	shows(t, d.firstRowAtHome(doctor).Cells[2].Mark.Text, "结果已出")
 	d.open(visitPage)
-	shows(t, d.text("[data-order=blood-count]"), "13.2", "偏高", "未评估")
+	shows(t, d.text("[data-order=blood-count]"), "13.2", "偏高", "未填结果", "血小板", "!未评估")
 	shows(t, d.text("#edit"), "新开处方或治疗")
 	d.inspectBoth("entry-visit")
 	d.follow(`[action="/do/today.close"] button`)
