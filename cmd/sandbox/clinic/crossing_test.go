@@ -169,13 +169,43 @@ func (st *stage) canFinish(t care.Found[care.Task]) error {
 		return nil
 	}
 	err := st.render(&page{user: u, address: task.Path})
+	no, refused := protocol.AsRefusal(err)
+	if !refused {
+		return err
+	}
+	if no.Code == "no-consent" && len(care.TaskTypesOf(st.services).Outcomes(task)) > 0 {
+		return st.fork().callBack(t)
+	}
 	// A doctor can open a protected record or ask for consent. The supervisor gets the tasks of a station without one.
-	if no, refused := protocol.AsRefusal(err); refused && task.For == care.Doctor {
-		if slices.Contains([]protocol.Code{"special", "no-consent", "out-of-office"}, no.Code) {
-			return nil
-		}
+	if task.For == care.Doctor && slices.Contains([]protocol.Code{"special", "no-consent", "out-of-office"}, no.Code) {
+		return nil
 	}
 	return err
+}
+
+// callBack ends a task without its own page: the addressee reads whom to call, gets the number and records the outcome.
+func (st *stage) callBack(t care.Found[care.Task]) error {
+	u := st.addressee(t.Value)
+	var patient care.Person
+	st.read(u.site, care.ResidentRef(t.Value.Person), &patient)
+	item := &page{user: u, address: "/today/own/" + string(t.Ref.ID)}
+	if err := st.render(item); err != nil {
+		return err
+	}
+	if !strings.Contains(item.text(), patient.Name) || !strings.Contains(item.text(), "联系电话") {
+		return fmt.Errorf("it does not say whom to call: %.200s", item.text())
+	}
+	registration := "/identity/person/" + string(t.Value.Person) + "/registration"
+	for _, step := range []formStep{
+		{action: "identity.reveal", page: registration, fields: "why=call"},
+		{action: "today.decide", page: item.address + "/outcome", fields: "note=已电话告知"},
+	} {
+		step.role = string(t.Value.For)
+		if err := st.submitStep(step, u.site, map[string]string{}); err != nil {
+			return fmt.Errorf("%s: %w", step.action, err)
+		}
+	}
+	return nil
 }
 
 // pairs lists a scene's pairs, each with the earlier move first. Their names decide which that is.

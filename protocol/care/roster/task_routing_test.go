@@ -214,6 +214,51 @@ func TestTaskRowTellsOnlyWhatTheViewerMayOpen(t *testing.T) {
 	shows(c.county, "operator", false, false)
 }
 
+func TestACallBackSaysWhomToCallWithoutConsent(t *testing.T) {
+	for reason, tt := range care.TaskTypesOf(roster.Services()) {
+		if tt.Grade != care.GradeCallBack || tt.Outcomes == nil {
+			continue
+		}
+		for _, role := range tt.For {
+			who := map[care.Role]care.ID{care.Doctor: "village1", care.CountyDoctor: "heart"}[role]
+			if who == "" {
+				continue
+			}
+			t.Run(reason+"/"+string(role), func(t *testing.T) {
+				c := newTaskCounty(t)
+				withdrawal := care.Consent{Person: "p1", Purpose: care.ConsentHealth}
+				c.station.Seed(care.ConsentRef("p1", care.ConsentHealth), "p1", &withdrawal)
+				task := care.Task{
+					Reason:  reason,
+					For:     role,
+					Site:    "v01",
+					Staff:   who,
+					Person:  "p1",
+					About:   protocol.Ref{Kind: care.KindStatement, ID: "s1"},
+					Subject: "阿司匹林",
+					Path:    "/taking/person/p1",
+				}
+				id := c.plant("call", task)
+				row := fmt.Sprint(c.home(c.county, who).Tasks.Rows)
+				if !strings.Contains(row, "王样例") || !strings.Contains(row, "/identity/person/p1/registration") {
+					t.Errorf("no name or no link to the number: %s", row)
+				}
+				if strings.Contains(row, task.Subject) {
+					t.Errorf("the subject is shown: %s", row)
+				}
+				item := map[string]string{"queue": "own", "task": string(id.Task)}
+				if role == care.CountyDoctor {
+					colleague := caretest.Show[*today.Page](c.county, c.staff["town1"], "today.waiting", item)
+					if facts := fmt.Sprint(colleague.Queue.Task.Facts); strings.Contains(facts, "王样例") {
+						t.Errorf("a colleague reads %s", facts)
+					}
+				}
+				c.county.Do(c.staff[who], "today.decide", today.OutcomeInput{Task: id.Task, Note: "已电话告知"})
+			})
+		}
+	}
+}
+
 func TestMoneyTasksAreTheCashiersUntilOverdue(t *testing.T) {
 	c := newTaskCounty(t)
 	order := protocol.Ref{Kind: billing.KindOrder, ID: "o1"}

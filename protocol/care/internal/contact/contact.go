@@ -13,6 +13,9 @@ type Number struct {
 	Person            care.ID
 }
 
+// Path is the page with a resident's numbers, which needs no health consent. The service identity serves it.
+func Path(person care.ID) string { return "/identity/person/" + string(person) + "/registration" }
+
 // Of prefers the person's own number, then that of somebody who may run an errand for them, then their station's.
 func Of(l *care.Look, id care.ID, person *care.Person, errand care.Errand) (Number, error) {
 	if person.Phone != "" {

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/contact"
 	"xiangyi/protocol/care/internal/outcome"
 	"xiangyi/protocol/care/internal/reception"
 	"xiangyi/protocol/care/screen"
@@ -111,7 +112,11 @@ func (r taskRows) row(id care.ID, t care.Task, shown details) (_ screen.Row, err
 			return screen.Row{}, err
 		}
 	}
-	cells := []screen.Cell{what, patient, place, {Text: shown.amount}, raised, due, taker, r.buttons(id, t)}
+	buttons := r.buttons(id, t)
+	if shown.contact != "" {
+		buttons.Buttons = append(buttons.Buttons, screen.Button{Label: "联系电话", Href: shown.contact, Look: screen.Quiet})
+	}
+	cells := []screen.Cell{what, patient, place, {Text: shown.amount}, raised, due, taker, buttons}
 	return screen.Row{Cells: cells}, nil
 }
 
@@ -194,7 +199,10 @@ func (r taskRows) buttons(id care.ID, t care.Task) (c screen.Cell) {
 }
 
 // details is what a row tells only to somebody who may open the task.
-type details struct{ name, subject, amount string }
+type details struct {
+	name, subject, amount string
+	contact               string // the page with the patient's number, if the task's own page may not open
+}
 
 // detailsOrNone leaves out what is lost or refused, which must not hide the task.
 func (r taskRows) detailsOrNone(t care.Task) (shown details, _ error) {
@@ -221,14 +229,21 @@ func (r taskRows) details(t care.Task) (shown details, _ error) {
 		return shown, nil
 	}
 	clinical, inTeam := care.PurposeOf(t.About.Kind) == care.ForCare, slices.Contains(care.CareTeam, r.Actor.Role)
-	if clinical && inTeam && !t.Now { // beside a name, the task's words tell of a result or a treatment
-		consented, err := r.MayShow(t.Person, care.ConsentHealth)
+	needsConsent := clinical && inTeam && !t.Now // beside a name, the task's words tell of a result or a treatment
+	callsBack, consented := r.callsBack(t), true
+	if needsConsent || callsBack {
+		var err error
+		consented, err = r.MayShow(t.Person, care.ConsentHealth)
 		if err != nil {
 			return details{}, err
 		}
-		if !consented {
-			return details{}, nil
-		}
+	}
+	withheld := needsConsent && !consented
+	if withheld && !callsBack {
+		return details{}, nil
+	}
+	if callsBack && !consented {
+		shown.contact = contact.Path(t.Person)
 	}
 	p, err := care.ReadOrNone[care.Person](r.Look, care.ResidentRef(t.Person))
 	if err != nil {
@@ -236,12 +251,23 @@ func (r taskRows) details(t care.Task) (shown details, _ error) {
 	}
 	shown.name = p.Name
 	switch {
+	case withheld:
 	case !clinical || t.IsAlarm() || t.Subject == "":
 		shown.subject = t.Subject
 	case inTeam:
 		shown.subject, err = r.clinicalSubject(t)
 	}
 	return shown, err
+}
+
+// callsBack reports a task for which the viewer contacts the patient and records an outcome. It stays open after a
+// withdrawal of consent, so its row must say whom to call. A county doctor must be named in it or have taken it.
+func (r taskRows) callsBack(t care.Task) bool {
+	if r.types.Grade(t) == care.GradeAlarm || len(r.types.Outcomes(t)) == 0 {
+		return false
+	}
+	assigned := t.Staff == r.Actor.ID || t.TakenBy == r.Actor.ID
+	return r.Actor.Role == care.Doctor || r.Actor.Role == care.CountyDoctor && assigned
 }
 
 // clinicalSubject withholds the subject of a protected record even after an opening, since the list is left on screen.
