@@ -100,8 +100,10 @@ func TestAnUnscannedDeliveryBookedAtTwoSitesOpensATask(t *testing.T) {
 			v.County.Do(Pharmacist, ActStockIn, in)
 			v.V01.Restore()
 			v.ExpectTasks(care.Pharmacist, ReceivedTwice.Reason, c.tasks)
+			v.ExpectStock("v01", "A:20")
 			v.V01.Do(Doctor, ActReverseReceipt, ReceiptReversal{own, "重复"})
 			v.ExpectTasks(care.Pharmacist, ReceivedTwice.Reason, 0)
+			v.ExpectStock("v01", "A:10")
 		})
 	}
 }
