@@ -120,7 +120,7 @@ func (r *run) fhirFill(l *ledger.Ledger, from, to int) (err error) {
 		for n := from; n < to && err == nil; n += perChange {
 			_, err = l.Do(r.ctx, order, func(tx protocol.Tx) (err error) {
 				for i := 0; i < perChange && err == nil; i++ {
-					err = fhirVisit(tx, n+i, visit)
+					_, err = fhirVisit(tx, n+i, visit)
 				}
 				return err
 			})
@@ -129,7 +129,7 @@ func (r *run) fhirFill(l *ledger.Ledger, from, to int) (err error) {
 	return err
 }
 
-func fhirVisit(tx protocol.Tx, n, visit int) (err error) {
+func fhirVisit(tx protocol.Tx, n, visit int) (note protocol.Ref, err error) {
 	person, at := care.ID(fmt.Sprint("p", n)), time.Date(2025, time.Month(1+visit), 1+n%28, 9, 0, 0, 0, care.Zone)
 	write := func(ref protocol.Ref, v any) {
 		if err == nil {
@@ -139,7 +139,8 @@ func fhirVisit(tx protocol.Tx, n, visit int) (err error) {
 	if visit == 0 {
 		write(care.ResidentRef(person), &care.Person{Name: "王样例", Sex: "2", Birth: "1950-03-07", Home: "v01"})
 	}
-	write(chart.VisitRef(tx.NewID()), &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
+	note = chart.VisitRef(tx.NewID())
+	write(note, &record.Note{Person: person, Site: "v01", By: "v11", At: at, Words: record.Words{
 		Complaint: "头晕三天", Illness: "三天前劳累后头晕，休息后缓解，无恶心呕吐。", Allergies: "无", Findings: "神志清，心律齐。",
 		Diagnosis: "高血压", Code: []string{"I10", "E11.9", "J06.9", "K29.7"}[n%4], Plan: "低盐饮食，按时服药，两周后复查。",
 	}})
@@ -150,7 +151,7 @@ func fhirVisit(tx protocol.Tx, n, visit int) (err error) {
 			{Code: "8867-4", Value: "72", Unit: "/min", Quality: exam.OK, Flag: exam.Normal},
 		},
 	})
-	return err
+	return note, err
 }
 
 // ndjsonSink counts lines, and samples the live heap every so many.

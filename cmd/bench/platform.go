@@ -13,6 +13,7 @@ import (
 	"xiangyi/cmd/sandbox/peer/region"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/disclosure"
 )
 
 // platformUpload measures a first upload from a ledger on disk to a platform that answers in 200 ms, beside one with
@@ -37,7 +38,7 @@ func platformUpload(r *run) error {
 		return err
 	}
 	for i := range patients * visits {
-		if _, err := l.Do(r.ctx, order, func(tx protocol.Tx) error { return fhirVisit(tx, i/visits, i%visits) }); err != nil {
+		if _, err := l.Do(r.ctx, order, func(tx protocol.Tx) error { return signedVisit(tx, i/visits, i%visits) }); err != nil {
 			return err
 		}
 	}
@@ -53,6 +54,28 @@ func platformUpload(r *run) error {
 	r.emit(Figure{Bench: "platform.upload", Metric: "serial_items_s", Value: serial, Unit: "1/s"})
 	r.emit(Figure{Bench: "platform.upload", Metric: "items_s", Value: parallel, Unit: "1/s", Ratio: parallel / serial, RatioTo: "one request in flight"})
 	return nil
+}
+
+// signedVisit is a visit whose note may leave the county.
+func signedVisit(tx protocol.Tx, patient, visit int) error {
+	ref, err := fhirVisit(tx, patient, visit)
+	if err != nil {
+		return err
+	}
+	note, err := tx.Get(ref)
+	if err != nil {
+		return err
+	}
+	draft := protocol.Draft{Ref: protocol.Ref{Kind: disclosure.KindSignature, ID: tx.NewID()}, Subject: note.Head().Subject}
+	_, err = care.Write(tx, draft, map[string]any{
+		"record":   ref.String(),
+		"revision": note.Head().String(),
+		"as":       "author",
+		"signer":   "v11",
+		"name":     "林医生",
+		"at":       tx.Now(),
+	})
+	return err
 }
 
 // upload runs until a new platform has so many items, checks each patient's order, and gives the items a second.
