@@ -144,8 +144,10 @@ func needDispensable(r protocol.Reader, k *safety.Checker, who care.Actor, p *pi
 		}
 		return err
 	}
-	return protocol.Refuse("not-signed", "处方还没有签好名")
+	return notSigned()
 }
+
+func notSigned() *protocol.Refusal { return protocol.Refuse("not-signed", "处方还没有签好名") }
 
 // propose sets the quantities. byDay: a course's later days can be drawn here.
 func (p *pickup) propose(r protocol.Reader, byDay bool) error {

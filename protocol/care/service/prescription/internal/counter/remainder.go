@@ -46,6 +46,10 @@ func RemainderPickup(r protocol.Reader, c *rx.Case) (*pickup, error) {
 	if !rx.AnyPositive(rest) {
 		return nil, nil
 	}
+	if rx.DispensedUnsigned(c) {
+		p.Blocked = notSigned()
+		return p, nil
+	}
 	if !open {
 		p.Blocked = protocol.Refuse("remainder-unreviewed", "已先发 %d 天的药，余药待审核后再发", b.First.Days)
 		return p, nil
