@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-)
 
-// maxDaysBeforeReview is the sample county's policy.
-const maxDaysBeforeReview = 7
+	"xiangyi/protocol"
+	"xiangyi/protocol/care/service/prescription"
+)
 
 // checkProposal compares what a checkout's form offered, before the cashier changed it, with the model's own
 // quantities and fees. A form that repeats an estimate holds the cashier's earlier changes, and a stale one is old news.
@@ -66,7 +66,7 @@ func (v *visit) feeDue(code string, rx *request, proposed map[string]int) (least
 // checkProposedQuantity holds that a first hand-out is the whole line, or one day of a course at the visit's station.
 func (r *run) checkProposedQuantity(e *event, rx *request, l line, proposed int) {
 	handedBefore := slices.ContainsFunc(e.visit.sales, func(s *sale) bool { return s.rx == rx })
-	limited := l.days > maxDaysBeforeReview && !rx.reviewed
+	limited := !rx.reviewed && l.days > r.daysBeforeReview(e.user.site)
 	withheld := proposed == 0 && len(r.allergic) > 0
 	if handedBefore || limited || withheld {
 		return
@@ -78,6 +78,13 @@ func (r *run) checkProposedQuantity(e *event, rx *request, l line, proposed int)
 	if proposed != want {
 		r.fail("price/quantity", e.visit, "the checkout proposes %d pieces of %s, and %d are due", proposed, l.id, want)
 	}
+}
+
+// daysBeforeReview is the county's policy as a site has it, since a supervisor may change it during a story.
+func (r *run) daysBeforeReview(s *site) int {
+	var policy prescription.OfflinePolicy
+	r.read(s, protocol.Ref{Kind: prescription.KindOfflinePolicy, ID: "county"}, &policy)
+	return policy.Days
 }
 
 // initial and current choose between what a page offered and what the form sent.

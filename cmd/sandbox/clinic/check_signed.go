@@ -16,9 +16,10 @@ type statement struct{ name, quantity, amount string }
 
 var quantityPattern = regexp.MustCompile(`(\d+) ?(盒|瓶)?`)
 
-// pieces reads 1 盒 2 支, or a herb's grams. What follows 实发 is what was handed out, not what was signed.
+// pieces reads 1 盒 2 支, or a herb's grams. What follows 实发 or 已退药 was handed out or returned, not signed.
 func (s statement) pieces(perPack int) (n int) {
 	signed, _, _ := strings.Cut(s.quantity, "实发")
+	signed, _, _ = strings.Cut(signed, "已退药")
 	for _, m := range quantityPattern.FindAllStringSubmatch(signed, -1) {
 		if m[2] != "" {
 			n += number(m[1]) * perPack

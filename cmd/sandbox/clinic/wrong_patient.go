@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/chart"
 )
 
@@ -120,6 +121,7 @@ func (r *run) followMove(e *event) {
 		}
 	}
 	oldOrder, order := v.orders[0], "bill."+ids[v.note]
+	r.leaveRefunds(e.user.site, v, oldOrder)
 	r.misfiled = append(r.misfiled, v.patient.id)
 	v.patient = &r.patients[slices.IndexFunc(r.patients, func(p patient) bool { return string(p.id) == e.get("to") })]
 	v.note, v.orders, v.tabs = ids[v.note], []string{order}, nil
@@ -139,6 +141,26 @@ func (r *run) followMove(e *event) {
 		byOrder[order] = byOrder[oldOrder]
 		delete(byOrder, oldOrder)
 	}
+}
+
+// leaveRefunds takes each refund off the method of the payment that it drew on. Only the rest of that payment moves, so
+// a refund by another method does not reach the right patient's receipt.
+func (r *run) leaveRefunds(at *site, v *visit, order string) {
+	r.stop(r.view(at, func(reader protocol.Reader) error {
+		invoice, err := billing.InvoiceOf(reader, r.services, care.ID(order))
+		if err != nil {
+			return err
+		}
+		for _, p := range invoice.Payments {
+			for _, back := range invoice.Refunds {
+				if back.Payment == p.Number && back.Method != p.Method {
+					v.tendered[string(back.Method)] += fen(back.Fen)
+					v.tendered[string(p.Method)] -= fen(back.Fen)
+				}
+			}
+		}
+		return nil
+	}))
 }
 
 // countMove waits for the steps that follow the doctor's press, and names the doses as they are stored now.
