@@ -328,19 +328,49 @@ func TestAReactionMovesWithItsDoseAndIsNeverDroppedByAVoid(t *testing.T) {
 	}
 }
 
-func TestARecallFindsTheRightPatient(t *testing.T) {
-	c := moveClinic(t)
-	c.move(c.paidVisit(line(1, atorvastatin, 20, 14)), "holder=patient")
+// openRecall is the page of the station's one open list of patients with a stopped batch.
+func (c *clinic) openRecall() (task care.ID, path string) {
+	c.t.Helper()
+	var open []care.Found[care.Task]
+	c.station.Look(func(r protocol.Reader) (err error) {
+		open, err = care.TaskType{Reason: "batch-recall", For: []care.Role{care.Doctor}}.List(r, "")
+		return err
+	})
+	if len(open) != 1 {
+		c.t.Fatalf("%d lists are open", len(open))
+	}
+	return open[0].Ref.ID, open[0].Value.Path
+}
+
+func (c *clinic) stopAtorvastatin() {
+	c.t.Helper()
 	_, err := c.submit("prescription.stop-batch", "place=v01&medicine=atorvastatin&batch=B1&why=厂家召回")
 	c.must(err)
 	c.Settle()
-	var path string
-	c.station.Look(func(r protocol.Reader) error {
-		tasks, err := care.All[care.Task](r, care.OpenTasksOf(care.Doctor, ""))
-		for _, task := range tasks {
-			path = task.Value.Path
-		}
+}
+
+func TestARecallFindsTheRightPatient(t *testing.T) {
+	c := moveClinic(t)
+	c.move(c.paidVisit(line(1, atorvastatin, 20, 14)), "holder=patient")
+	c.stopAtorvastatin()
+	_, path := c.openRecall()
+	shows(t, c.get(care.Desk, doctor, path), "李样例", "!王样例")
+}
+
+func TestAMoveReopensARecallThatAskedTheWrongPatient(t *testing.T) {
+	c := moveClinic(t)
+	note := c.paidVisit(line(1, atorvastatin, 20, 14))
+	c.stopAtorvastatin()
+	task, _ := c.openRecall()
+	var handouts []care.ID
+	c.station.Look(func(r protocol.Reader) (err error) {
+		handouts, err = care.IDs(r, protocol.Query{Kind: prescription.KindHandout, Index: "person", Match: []string{"p1"}})
 		return err
 	})
+	_, err := c.submit("prescription.record-recall", fmt.Sprintf("task=%s&handout=%s&outcome=none-left", task, handouts[0]))
+	c.must(err)
+	c.Settle()
+	c.move(note, "holder=patient")
+	_, path := c.openRecall()
 	shows(t, c.get(care.Desk, doctor, path), "李样例", "!王样例")
 }

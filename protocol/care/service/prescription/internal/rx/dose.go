@@ -1,7 +1,6 @@
 package rx
 
 import (
-	"slices"
 	"time"
 
 	"xiangyi/protocol"
@@ -42,9 +41,26 @@ var DoseOutcomes = []care.Coded{
 	{Code: DoseGiven, Label: "已给药"}, {Code: DoseInterrupted, Label: "中途停止"}, {Code: DoseOmitted, Label: "未给药"},
 }
 
-// DosesOf lists a prescription's doses that were recorded since a time.
+// DosesOf lists a prescription's doses that were recorded since a time. It leaves out the withdrawn ones itself, since
+// the engine does not hide them from chores and the system's housekeeping.
 func DosesOf(r protocol.Reader, person, prescription care.ID, from time.Time) ([]care.Found[Administration], error) {
 	q := protocol.Query{Kind: KindDose, Index: "person", Match: []string{string(person)}, From: from}
 	all, err := care.All[Administration](r, q)
-	return slices.DeleteFunc(all, func(a care.Found[Administration]) bool { return a.Value.Prescription != prescription }), err
+	if err != nil {
+		return nil, err
+	}
+	var out []care.Found[Administration]
+	for i := range all {
+		if all[i].Value.Prescription != prescription {
+			continue
+		}
+		withdrawn, err := care.Retracted(r, all[i].Ref)
+		if err != nil {
+			return nil, err
+		}
+		if !withdrawn {
+			out = append(out, all[i])
+		}
+	}
+	return out, nil
 }

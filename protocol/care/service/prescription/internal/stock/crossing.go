@@ -54,10 +54,7 @@ const (
 // crossingChecker has the county pass stops on, and check the counts and hand-outs of stations.
 func crossingChecker() care.Reaction {
 	do := func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
-		out, err := stopsToFollow(r, &c)
-		if err != nil {
-			return nil, err
-		}
+		var out []care.Request
 		for _, w := range c.Writes {
 			if c.Site == protocol.County || len(w.Parents) > 0 {
 				continue
@@ -78,7 +75,8 @@ func crossingChecker() care.Reaction {
 				out = append(out, care.Request{Actor: care.Machine("prescription"), Name: actCheckCrossing, Input: input})
 			}
 		}
-		return out, nil
+		follow, err := stopsToFollow(r, &c) // last, so that no list opens for a patient who gets a task of their own
+		return append(out, follow...), err
 	}
 	return care.Reaction{
 		Name: "prescription-stock", Place: care.InCounty, Unread: true, Do: do,

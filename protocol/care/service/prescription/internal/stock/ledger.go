@@ -190,7 +190,7 @@ func (s *Stock) note(m *Movement, l *MovementLine, before *shelf) {
 	}
 	switch {
 	case m.Type == MovedStop:
-		n.Since = cmp.Or(n.Since, m.At.UnixMilli())
+		n.Since = cmp.Or(n.Since, before.earliestStop(l.Batch).Since, m.At.UnixMilli())
 		if m.Origin == "" || !n.stoppedHere() {
 			n.Stopped, n.Origin = m.Why, m.Origin
 		}

@@ -1,6 +1,7 @@
 package stock
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,15 +63,19 @@ type recall struct {
 	BatchNote
 }
 
-// recallOf goes by the earliest of the sites' stops. Its Since is zero if there is no list.
+// recallOf has no Since if there is no list.
 func (p Pharmacy) recallOf(s *shelf, batch string) *recall {
-	c := &recall{Pharmacy: p, shelf: s}
-	for _, writer := range p.writers() {
-		if n := s.stopBy(writer, batch); n.Since != 0 && (c.Since == 0 || n.Since < c.Since) {
-			c.BatchNote = n
+	return &recall{Pharmacy: p, shelf: s, BatchNote: s.earliestStop(batch)}
+}
+
+// earliestStop is the first of the sites' standing stops that have a list of patients, or empty.
+func (s *shelf) earliestStop(batch string) (first BatchNote) {
+	for _, site := range slices.Sorted(maps.Keys(s.books)) {
+		if n := s.stopBy(site, batch); n.Since != 0 && (first.Since == 0 || n.Since < first.Since) {
+			first = n
 		}
 	}
-	return c
+	return first
 }
 
 // taskPrefix is followed by a number, which rises with each list of this batch. A station and the county that both
@@ -140,7 +145,8 @@ func readTask(r protocol.Reader, id care.ID) (care.Task, error) {
 	return care.ReadOrNone[care.Task](r, protocol.Ref{Kind: care.KindTask, ID: id})
 }
 
-// handoutsOf lists the place's standing hand-outs of some batches, newest first.
+// handoutsOf lists the place's hand-outs of some batches, newest first. It includes those that were taken back, since
+// an outcome of one stands for the patient's others too.
 func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...string) (out []care.Found[rx.Handout], _ error) {
 	all := protocol.Query{Kind: rx.KindHandout, Index: "all", From: r.Now().AddDate(0, 0, -recallDays), Latest: true}
 	own := all
@@ -153,7 +159,7 @@ func (p Pharmacy) handoutsOf(r protocol.Reader, medicine care.ID, batches ...str
 		if err != nil {
 			return nil, err
 		}
-		if h := &f.Value; h.Place == p.ID && h.Back.IsZero() && len(linesOf(h, medicine, batches...)) > 0 {
+		if h := &f.Value; h.Place == p.ID && len(linesOf(h, medicine, batches...)) > 0 {
 			out = append(out, f)
 		}
 	}
@@ -204,28 +210,48 @@ func (c *recall) patients(r protocol.Reader) (out []care.Found[rx.Handout], _ er
 	return slices.DeleteFunc(out, func(f care.Found[rx.Handout]) bool { return handled[f.Value.Person] }), nil
 }
 
-// handled reports whether a hand-out has an outcome, or a task of its own because it crossed the stop.
+// handled reports whether a hand-out has an outcome, or a task of its own because it crossed the stop. An outcome that
+// was recorded while the stop stood answers it, also if its site knew only of another stop.
 func (c *recall) handled(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error) {
-	crossing, err := readTask(r, crossingPrefix+f.Ref.ID)
+	ownTask, err := c.hasCrossingTask(r, f)
 	if err != nil {
 		return false, err
 	}
-	decided := !crossing.ByRule && crossing.Opened.UnixMilli() >= c.Since
-	if crossing.State == "open" || decided {
+	if ownTask {
 		return true, nil
 	}
 	q := protocol.Query{Kind: KindRecallOutcome, Index: "person", Match: []string{string(f.Value.Person)}}
 	outcomes, err := care.All[recallOutcome](r, q)
 	return slices.ContainsFunc(outcomes, func(found care.Found[recallOutcome]) bool {
 		o := &found.Value
-		return o.Handout == f.Ref.ID && o.Medicine == c.shelf.id && o.Batch == c.Batch && o.Since >= c.Since
+		answersStop := o.Since >= c.Since || o.At.UnixMilli() > c.Since
+		return o.Handout == f.Ref.ID && o.Medicine == c.shelf.id && o.Batch == c.Batch && answersStop
 	}), err
+}
+
+// hasCrossingTask reports whether a hand-out's own task names this batch, and is open or was closed by a person. The
+// task names only the batches that the county had stopped when it was opened.
+func (c *recall) hasCrossingTask(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error) {
+	task, err := readTask(r, crossingPrefix+f.Ref.ID)
+	if err != nil {
+		return false, err
+	}
+	counts := task.State == "open" || !task.ByRule && task.Opened.UnixMilli() >= c.Since
+	if !counts || len(linesOf(&f.Value, c.shelf.id, c.Batch)) == 0 {
+		return false, nil
+	}
+	b := batchAt{Pharmacy: c.Pharmacy, MovementLine: MovementLine{Medicine: c.shelf.id, Batch: c.Batch}}
+	last, err := b.last(r, task.Opened, MovedStop, MovedResume)
+	return last != nil && last.Value.Type == MovedStop, err
 }
 
 // held reports whether some of a hand-out was left when the batch was stopped, and is not back. Nobody leaves the list
 // by using the batch up at home afterwards.
 func (c *recall) held(r protocol.Reader, f *care.Found[rx.Handout]) (bool, error) {
 	h := &f.Value
+	if !h.Back.IsZero() {
+		return false, nil
+	}
 	balance, err := rx.HandoutBalance(r, h, f.Ref.ID)
 	if err != nil {
 		return false, err

@@ -47,7 +47,8 @@ type BatchNote struct {
 	Counted    int64  `json:"counted,omitzero"`     // the Forked that a count has answered
 	PackUnit   string `json:"packUnit,omitempty"`   // if not Stock.PackUnit
 
-	// Since is when the batch was stopped here, in Unix milliseconds. Zero: the stop has no list of patients.
+	// Since is when the batch was stopped here, in Unix milliseconds. A stop that is added to the other site's takes its
+	// time, so that lifting one of them leaves the list of patients as it is. Zero: the stop has no list.
 	Since int64 `json:"since,omitzero"`
 	// Origin is the place whose stop this one follows. Empty: it was decided for this place.
 	Origin care.ID `json:"origin,omitempty"`

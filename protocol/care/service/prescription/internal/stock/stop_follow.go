@@ -3,12 +3,10 @@ package stock
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
-	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
 // The county passes a stop on by posting it to its own balance of each place that the stop covers. A place then obeys
@@ -26,15 +24,22 @@ type followInput struct {
 func stopsToFollow(r protocol.Reader, c *protocol.Change) (out []care.Request, _ error) {
 	var asked []followInput
 	for i := range c.Writes {
+		due, err := recallsLengthened(r, &c.Writes[i])
+		if err != nil {
+			return nil, err
+		}
 		stops, places, err := stopsConcerned(r, c.Writes[i].Ref)
 		if err != nil {
 			return nil, err
 		}
 		for _, stop := range stops {
 			for _, place := range places {
-				if in := (followInput{place, stop.Value.Medicine, stop.Value.Batch}); !slices.Contains(asked, in) {
-					asked = append(asked, in)
-				}
+				due = append(due, followInput{place, stop.Value.Medicine, stop.Value.Batch})
+			}
+		}
+		for _, in := range due {
+			if !slices.Contains(asked, in) {
+				asked = append(asked, in)
 			}
 		}
 	}
@@ -70,8 +75,6 @@ func stopsConcerned(r protocol.Reader, ref protocol.Ref) (stops []care.Found[bat
 		}
 		stops, err := standingStops(r, string(receipt.Medicine), receipt.Batch)
 		return stops, []care.ID{receipt.Place}, err
-	case care.KindTask:
-		return stopsOfReturnedCrossing(r, ref.ID)
 	case kindTransfer:
 		step, err := care.ReadOrNone[transferStep](r, ref)
 		if err != nil {
@@ -82,27 +85,6 @@ func stopsConcerned(r protocol.Reader, ref protocol.Ref) (stops []care.Found[bat
 		return stops, []care.ID{step.Station}, err
 	}
 	return nil, nil, nil
-}
-
-// stopsOfReturnedCrossing looks at a place again when a return ends a crossing's task: the patient may have more.
-func stopsOfReturnedCrossing(r protocol.Reader, id care.ID) (stops []care.Found[batchStop], places []care.ID, _ error) {
-	if !strings.HasPrefix(string(id), crossingPrefix) {
-		return nil, nil, nil
-	}
-	task, err := readTask(r, id)
-	if err != nil {
-		return nil, nil, err
-	}
-	if !task.ByRule {
-		return nil, nil, nil
-	}
-	h, err := care.ReadOrNone[rx.Handout](r, task.About)
-	if err != nil {
-		return nil, nil, err
-	}
-	stops, err = standingStops(r)
-	notGiven := func(f care.Found[batchStop]) bool { return len(linesOf(&h, f.Value.Medicine, f.Value.Batch)) == 0 }
-	return slices.DeleteFunc(stops, notGiven), []care.ID{h.Place}, err
 }
 
 func (step *transferStep) moves(stop *batchStop) bool {
