@@ -22,7 +22,7 @@ const returnWords = "待退药退费"
 // saleToReturn is the latest sale that holds unused doses of a stopped regimen, or empty. A refund without
 // goods, as of a bag that was already mixed, settles a line too.
 func (g *Regimen) saleToReturn(r protocol.Reader, c *rx.Case, b *rx.Balance, group []int) (care.ID, error) {
-	stopped := g.Hold == rx.HoldPositive || g.stopped || !c.Stop.At.IsZero() || c.Review.State == rx.Returned
+	stopped := g.Hold == rx.HoldPositive || g.stopped || revoked(c)
 	if !stopped || g.Next() == 0 {
 		return "", nil
 	}
@@ -47,6 +47,9 @@ func (g *Regimen) saleToReturn(r protocol.Reader, c *rx.Case, b *rx.Balance, gro
 	return "", nil
 }
 
+// revoked reports whether a prescription was cancelled, or sent back by its reviewer.
+func revoked(c *rx.Case) bool { return !c.Stop.At.IsZero() || c.Review.State == rx.Returned }
+
 // mayBeListed reports whether a prescription has an injection that can still be running, or be listed for its return.
 func mayBeListed(c *rx.Case, now time.Time) bool {
 	return slices.ContainsFunc(c.Lines, func(line rx.Line) bool {
@@ -55,10 +58,17 @@ func mayBeListed(c *rx.Case, now time.Time) bool {
 }
 
 // returnRows has a row for each prescription whose unused doses the station's counter is to take back.
-func returnRows(l *care.Look) ([]care.Task, error) { return unreturned(l, time.Time{}) }
+func returnRows(l *care.Look) ([]care.Task, error) {
+	return unreturned(l, time.Time{}, func(f *care.Found[rx.Prescription]) (bool, error) {
+		return mayBeListed(&rx.Case{Prescription: f.Value}, l.Now()), nil
+	})
+}
+
+// prescriptionFilter says which prescriptions are worth the reading of their regimens.
+type prescriptionFilter func(*care.Found[rx.Prescription]) (bool, error)
 
 // unreturned leaves out what was prescribed from a time on, unless that is zero.
-func unreturned(l protocol.Reader, before time.Time) (out []care.Task, _ error) {
+func unreturned(l protocol.Reader, before time.Time, wanted prescriptionFilter) (out []care.Task, _ error) {
 	if l.Site() == protocol.County {
 		return nil, nil
 	}
@@ -73,7 +83,11 @@ func unreturned(l protocol.Reader, before time.Time) (out []care.Task, _ error) 
 		return nil, forms.UnlessRefusal(err)
 	}
 	for _, f := range found {
-		if !mayBeListed(&rx.Case{Prescription: f.Value}, l.Now()) {
+		ok, err := wanted(&f)
+		if err != nil {
+			return nil, err
+		}
+		if !ok {
 			continue
 		}
 		sale, err := firstSaleToReturn(r, f.Ref.ID)

@@ -87,7 +87,14 @@ func withReturnTasks(s care.Service) care.Service {
 }
 
 func returnChores(r protocol.Reader) (out []care.Request, _ error) {
-	rows, err := unreturned(r, r.Now().AddDate(0, 0, -returnTaskDays))
+	wanted := func(f *care.Found[rx.Prescription]) (bool, error) {
+		if mayBeListed(&rx.Case{Prescription: f.Value}, r.Now()) {
+			return true, nil
+		}
+		c, err := rx.Read(r, f.Ref.ID) // after a long outage, a rejection can come when the lists no longer look
+		return revoked(&c), forms.UnlessRefusal(err)
+	}
+	rows, err := unreturned(r, r.Now().AddDate(0, 0, -returnTaskDays), wanted)
 	if err != nil {
 		return nil, fmt.Errorf("list unused doses: %w", err)
 	}

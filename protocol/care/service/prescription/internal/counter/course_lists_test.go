@@ -112,6 +112,16 @@ func TestAStoppedBagKeepsATaskUntilItIsRefunded(t *testing.T) {
 	}
 }
 
+func TestACourseThatIsCancelledLateGetsATaskForItsBags(t *testing.T) {
+	v, id, _, _ := collectedCourse(t)
+	v.Advance(40 * Day)
+	v.Chores()
+	v.ExpectTasks(care.Doctor, "unused-doses", 0)
+	v.V01.Seed(rx.StopRef(id), Granny, &rx.Stop{Person: Granny, By: Doctor.ID, At: v.Now(), Why: "录入有误"})
+	v.Chores()
+	v.ExpectTasks(care.Doctor, "unused-doses", 1)
+}
+
 func TestADoseThatIsGivenADayLateLeavesTheNextDayDue(t *testing.T) {
 	v, id, note, _ := collectedCourse(t)
 	v.V01.Do(Doctor, "prescription.administer", DoseOf(id, 1))
