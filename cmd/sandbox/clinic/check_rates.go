@@ -21,7 +21,8 @@ func countIssue(e *event) {
 			var review struct{ State prescription.State }
 			stands := json.Unmarshal(w.Value, &review) == nil
 			stands = stands && (review.State == prescription.Sent || review.State == prescription.Good)
-			e.visit.prescription(string(w.Ref.ID)).issued = stands
+			rx := e.visit.prescription(string(w.Ref.ID))
+			rx.issued, rx.justMoved = stands, false
 		}
 	}
 }

@@ -225,7 +225,7 @@ func (r *run) checkTasksHaveReasons() {
 		r.stop(r.view(s, func(reader protocol.Reader) error {
 			outlived, err := care.OutlivedTasks(reader, r.services)
 			for _, t := range outlived {
-				r.fail("tasks/"+t.Value.Reason, nil, "%s still has the task %s", s.name, t.Value.Words)
+				r.fail("tasks/"+t.Value.Reason, nil, "%s still has the task %s", s.name, strings.TrimSpace(t.Value.Subject+" "+t.Value.Words))
 			}
 			return err
 		}))

@@ -9,7 +9,10 @@ import (
 	"xiangyi/protocol/care"
 )
 
-const injectionsPath = "/prescription/injections"
+const (
+	injectionsPath = "/prescription/injections"
+	returnListDays = 30 // after a course, by docs/reference/injections.md; a chore's task takes over from the list
+)
 
 // checkUnfinished holds that each patient who still needs something is on a list of somebody who can give it.
 func (r *run) checkUnfinished() {
@@ -68,16 +71,26 @@ func (r *run) checkVisitIsListed(v *visit) {
 
 // courseStopped reports whether a prescription was cancelled or sent back, or its penicillin failed a skin test.
 func (r *run) courseStopped(v *visit, rx *request) bool {
-	return rx.cancelled || !rx.issued || r.failedSkinTest(v, rx)
+	sentBack := !rx.issued && !rx.justMoved
+	return rx.cancelled || sentBack || r.failedSkinTest(v, rx)
 }
 
+// failedSkinTest outlasts the withdrawal of a positive result for the days of a dispensed course, which stays stopped.
+// A course whose days had passed was only held by the result.
 func (r *run) failedSkinTest(v *visit, rx *request) bool {
+	if !slices.ContainsFunc(rx.lines, rx.withPenicillin) {
+		return false
+	}
 	for _, test := range r.allergic {
-		if slices.ContainsFunc(rx.lines, rx.withPenicillin) && r.testStops(test, v, rx) {
+		if r.testStops(test, v, rx) {
 			return true
 		}
 	}
-	return false
+	first := slices.IndexFunc(v.sales, func(s *sale) bool { return s.rx == rx && !s.advance && !s.undone })
+	if first < 0 || !v.sales[first].stopped {
+		return false
+	}
+	return r.today() < v.sales[first].at.AddDate(0, 0, rx.lines[0].days).Format(time.DateOnly)
 }
 
 // checkPickUpIsListed wants a prescription of which nothing has gone out on its pharmacy's list: once it is paid at
@@ -133,6 +146,9 @@ func (r *run) checkCourseIsListed(v *visit, first *handOut) {
 // checkStoppedBagIsListed wants a stopped course listed while it has an unused dose that is neither back nor refunded.
 func (r *run) checkStoppedBagIsListed(v *visit, first *handOut) {
 	rx, doctor := first.rx, r.doctorOf(v)
+	if r.today() >= first.at.AddDate(0, 0, rx.lines[0].days+returnListDays).Format(time.DateOnly) {
+		return
+	}
 	var sales []string
 	charged := map[string]int{}
 	for _, h := range v.handOuts {

@@ -107,6 +107,7 @@ type request struct {
 	writtenAt *site // of its latest revision
 	reviewed  bool
 	issued    bool // signed, and since then neither changed nor sent back
+	justMoved bool // written anew for the right patient, and not signed since
 	cancelled bool // also without a form of its own, as after a death
 	signed    bool // and not yet taken up by the pharmacist
 	alerted   bool // of an allergy to penicillin

@@ -72,6 +72,7 @@ type allergy struct {
 type batchStop struct {
 	*fact
 	by                     user
+	at                     time.Time
 	place, medicine, batch string
 	lifted                 *fact
 	holders                []*handOut // whose course was running at the stop, or began after it
@@ -150,6 +151,7 @@ func (r *run) countStop(e *event) {
 	stop := &batchStop{
 		fact:     r.newFact(e.user.site),
 		by:       e.user,
+		at:       r.now,
 		place:    e.get("place"),
 		medicine: e.get("medicine"),
 		batch:    e.get("batch"),
@@ -204,7 +206,9 @@ func (r *run) countDecision(e *event) {
 	case "taking.decide", "taking.continue":
 		r.countAllergyDecision(e)
 	case "prescription.record-recall":
-		r.countContact(e.get("handout"))
+		var list care.Task
+		r.read(e.user.site, taskRef(e.get("task")), &list)
+		r.countContact(e.get("handout"), func(s *batchStop) bool { return listsBatch(&list, string(list.Organisation), s) })
 	case "exam.attend":
 		var observation exam.Observation
 		r.read(e.user.site, observationRef(e.get("observation")), &observation)
@@ -239,7 +243,7 @@ func (r *run) countTaskResult(e *event) {
 	r.read(e.user.site, taskRef(e.get("task")), &t)
 	switch {
 	case t.Reason == stoppedBatchTask && e.action == "today.decide":
-		r.countContact(string(t.About.ID))
+		r.countContact(string(t.About.ID), func(s *batchStop) bool { return r.crossingNames(&t, s) })
 	case t.Reason == unsavedTask:
 		for p := range r.called {
 			if p.id == t.Person {
@@ -249,10 +253,18 @@ func (r *run) countTaskResult(e *event) {
 	}
 }
 
-func (r *run) countContact(sale string) {
+// crossingNames reports whether the task of a hand-out that crossed a stop tells of a batch: the county had stopped it.
+func (r *run) crossingNames(t *care.Task, stop *batchStop) bool {
+	return slices.ContainsFunc(r.stops, func(s *batchStop) bool {
+		return s.by.site == r.county() && s.covers(stop.place, stop.medicine, stop.batch) && !s.at.After(t.Opened)
+	})
+}
+
+// countContact books that a sale's patient was asked about some of its stopped batches.
+func (r *run) countContact(sale string, askedAbout func(*batchStop) bool) {
 	for _, h := range r.handOuts {
 		for _, s := range r.stops {
-			if h.sale == sale && s.concerns(h) {
+			if h.sale == sale && s.concerns(h) && askedAbout(s) {
 				s.contacted = append(s.contacted, contact{h.visit.patient, placeOf(h.by)})
 			}
 		}

@@ -236,6 +236,7 @@ func (r *run) fail(invariant string, v *visit, format string, args ...any) {
 		}
 	}
 	r.result.Failures = append(r.result.Failures, f)
+	r.tell("    %s breaks here", invariant)
 }
 
 // accepted reports whether an action was done. An error that is no refusal is a failure.

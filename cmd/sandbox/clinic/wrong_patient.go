@@ -127,7 +127,7 @@ func (r *run) followMove(e *event) {
 	v.note, v.orders, v.tabs = ids[v.note], []string{order}, nil
 	r.owners[v.note], r.owners[order] = v, v
 	for _, rx := range v.prescriptions {
-		rx.id, rx.reviewed, rx.signed = ids[rx.id], false, false
+		rx.id, rx.reviewed, rx.signed, rx.justMoved = ids[rx.id], false, false, true
 		r.owners[rx.id] = v
 	}
 	for _, s := range v.sales {
@@ -136,6 +136,9 @@ func (r *run) followMove(e *event) {
 		}
 		s.id, s.order = ids[s.id], order
 		r.owners[s.id] = v
+	}
+	for _, h := range v.handOuts {
+		h.sale = ids[h.sale]
 	}
 	for _, byOrder := range []map[string]fen{r.months.settled, r.months.reported} {
 		byOrder[order] = byOrder[oldOrder]
