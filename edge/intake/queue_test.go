@@ -55,6 +55,7 @@ type measurement struct {
 
 	stored         bool // the station acknowledged it
 	mustBeFiled    bool
+	mustBeHeld     bool // it may answer an earlier turn that got no reading
 	unrecognisable bool // late without any sign of it, as the manual lists
 }
 
@@ -81,6 +82,9 @@ type queue struct {
 	backlog  []func() // what arrives when the link is back
 	turnUsed bool     // by an unrecognisable reading
 	events   []string
+
+	emptyTurns int // turns, including this one, that began after the device's last new reading
+	owed       int // earlier empty turns that have yet to hold a reading in this turn
 }
 
 func newQueue(s *queueStation, name care.ID, seed int) *queue {
@@ -178,7 +182,8 @@ func (q *queue) turn(n int) {
 	who := protocol.Actor{ID: m.patient, Role: care.Resident, Method: care.ByCard, Terminal: q.terminals[q.name]}
 	q.do(who, "exam.start", exam.Start{Person: m.patient, What: exam.Pressure})
 	q.note("%s starts", m.patient)
-	q.turnUsed = false
+	q.turnUsed, q.owed = false, q.emptyTurns
+	q.emptyTurns++
 	q.wait(1, 10)
 	wasDown := q.backlog != nil
 	if !q.chance(4) {
@@ -237,13 +242,22 @@ func (q *queue) flush() {
 func (q *queue) arrived(m *measurement, markedDuplicate bool) {
 	delay := q.now().Sub(m.taken)
 	q.note("%d arrives after %v", m.systolic, delay)
+	isNew := !m.stored // the station drops a repeat, so it answers no turn
+	if isNew {
+		q.emptyTurns = 0
+	}
+	_, isMQTT := q.device.(*mqttCuff) // only the cuff both lacks a clock and loses readings for good
+	mayAnswerEarlierTurn := isMQTT && q.clockless && q.owed > 0
 	switch {
+	case isNew && mayAnswerEarlierTurn:
+		q.owed--
+		m.mustBeHeld = true
 	case delay == 0:
 		q.unsettled = max(q.unsettled-1, 0)
 		m.mustBeFiled = q.unsettled == 0 && !q.turnUsed
 	case q.unsettled > 0:
 		q.unsettled = 3
-	case q.clockless && !m.stored && !markedDuplicate:
+	case q.clockless && isNew && !markedDuplicate:
 		m.unrecognisable, q.turnUsed = true, true
 	}
 	m.stored = true
@@ -293,6 +307,8 @@ func (q *queue) verify(after protocol.Cursor) {
 			if m.mustBeFiled || !q.faulty {
 				q.t.Errorf("%s of %s came in time, and was held", value, m.patient)
 			}
+		case m.mustBeHeld:
+			q.t.Errorf("%s of %s followed an empty turn without a time, and was filed for %s", value, m.patient, o.Person)
 		case o.Person != m.patient:
 			q.t.Errorf("%s of %s was filed for %s", value, m.patient, o.Person)
 		case o.ObservedAt.Sub(m.taken).Abs() > 2*time.Minute && !q.clockless:
