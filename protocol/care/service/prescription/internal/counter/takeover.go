@@ -3,7 +3,6 @@ package counter
 import (
 	"cmp"
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 
@@ -20,18 +19,29 @@ import (
 )
 
 // unusedRights lists this site's rights and those that may be on their way: the county's, or there every station's.
-func unusedRights(r protocol.Reader) (out []care.Found[rx.Right], _ error) {
-	holders := map[protocol.Site]bool{r.Site(): true, protocol.County: true}
+func unusedRights(r protocol.Reader) ([]care.Found[rx.Right], error) {
 	if r.Site() == protocol.County {
-		places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
-		if err != nil {
-			return nil, err
-		}
-		for i := range places {
-			holders[rx.SiteOf(&places[i].Value)] = true
-		}
+		return unusedRightsAnywhere(r)
 	}
-	for _, site := range slices.Sorted(maps.Keys(holders)) {
+	return unusedRightsAt(r, r.Site(), protocol.County)
+}
+
+// unusedRightsAnywhere lists every unused right that this site knows of. It costs a query for each station.
+func unusedRightsAnywhere(r protocol.Reader) ([]care.Found[rx.Right], error) {
+	places, err := care.All[care.Organisation](r, protocol.Query{Kind: care.KindOrganisation, Index: "all"})
+	if err != nil {
+		return nil, err
+	}
+	holders := []protocol.Site{r.Site(), protocol.County}
+	for i := range places {
+		holders = append(holders, rx.SiteOf(&places[i].Value))
+	}
+	return unusedRightsAt(r, holders...)
+}
+
+func unusedRightsAt(r protocol.Reader, holders ...protocol.Site) (out []care.Found[rx.Right], _ error) {
+	slices.Sort(holders)
+	for _, site := range slices.Compact(holders) {
 		q := protocol.Query{Kind: rx.KindRight, Index: "holder", Match: []string{string(site), "no"}, From: r.Now()}
 		held, err := care.All[rx.Right](r, q)
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/screen"
 	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	. "xiangyi/protocol/care/service/prescription/internal/counter"
@@ -44,6 +45,30 @@ func takeOver(v *Village, id, place care.ID) {
 	in["why"] = "卫生站断网"
 	v.County.Do(Pharmacist, "prescription.take-over", in)
 	v.Settle()
+}
+
+func TestAPatientIsListedWhileAnOfflineStationHasTheRight(t *testing.T) {
+	v := Clinic(t)
+	_, id := v.Visit()
+	v.V02.Cut()
+	waiting := func(place care.ID) []screen.Row {
+		v.V01.Do(Herself, prescription.Choose, prescription.Wanted{Prescription: id, Place: place})
+		v.Settle()
+		return caretest.Show[CounterPage](v.V01, Doctor, "prescription.counter", Question{}).Wait.Rows
+	}
+	if rows := waiting("v02"); len(rows) != 0 {
+		t.Errorf("listed at home after choosing another station: %+v", rows)
+	}
+	rows := waiting("v01")
+	if len(rows) != 1 {
+		t.Fatalf("%d rows after choosing the home station again", len(rows))
+	}
+	if mark := rows[0].Cells[0].Mark; mark == nil || mark.Text != "等待发药权" {
+		t.Errorf("the row is marked %+v", mark)
+	}
+	if page := caretest.Show[CounterPage](v.V01, Doctor, "prescription.counter", Question{v.Code(id)}); page.Transit == "" {
+		t.Error("the row's page does not say that the right is elsewhere")
+	}
 }
 
 func TestTheOldHolderObeysATakeover(t *testing.T) {

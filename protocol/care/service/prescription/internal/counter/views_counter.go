@@ -202,7 +202,7 @@ func waitTable(empty screen.Empty) screen.Table {
 // waiting lists who chose this place and has not come yet: all, or those with a number.
 func (p *CounterPage) waiting(l *care.Look, number typedNumber) (listed []pickupSlip, _ error) {
 	p.Wait = waitTable(screen.Empty{Icon: "pill", Title: "现在没有人等取药", Text: "患者选择本药房取药后在此显示"})
-	held, err := unusedRights(l)
+	held, err := unusedRightsAnywhere(l) // an offline station that the patient chose before may still have the right
 	if err != nil {
 		return nil, err
 	}
