@@ -59,7 +59,7 @@ func (e *event) returned(it *item, count *field, typed, left quantity) (back qua
 func (r *run) countReturn(e *event) {
 	sold, packs, loose := e.visit.sale(e.get("sale")), e.named("packs"), e.named("pieces")
 	if e.get("undispensed") != "" {
-		r.endAdvance(e, sold, nil)
+		r.endAdvance(e.visit, sold, nil)
 		return
 	}
 	if len(packs) != len(sold.items) {

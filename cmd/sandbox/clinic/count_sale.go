@@ -18,7 +18,7 @@ func (r *run) countSale(e *event) {
 	}
 	if len(slips) > 0 && v.sale(slips[0].id).advance {
 		sold := v.sale(slips[0].id)
-		r.endAdvance(e, sold, r.medicines(e, slips[0], sold.rx))
+		r.endAdvance(v, sold, r.medicines(e, slips[0], sold.rx))
 		return
 	}
 	r.checkProposal(e, v.offeredBy(e.form))

@@ -161,8 +161,11 @@ func (r *run) countStop(e *event) {
 			stop.holders = append(stop.holders, h)
 		}
 	}
-	for _, earlier := range r.stops { // a patient is not asked again because a second site stops the batch too
-		if earlier.medicine == stop.medicine && earlier.batch == stop.batch && earlier.lifted == nil {
+	// A patient is not asked again because a second site stops the batch too. An earlier stop stands at that site until
+	// it hears of the resumption.
+	for _, earlier := range r.stops {
+		stands := earlier.lifted == nil || earlier.knownAt(e.user.site) && !earlier.lifted.knownAt(e.user.site)
+		if earlier.medicine == stop.medicine && earlier.batch == stop.batch && stands {
 			stop.contacted = append(stop.contacted, earlier.contacted...)
 		}
 	}

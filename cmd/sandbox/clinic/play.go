@@ -147,6 +147,7 @@ func (r *run) sync() {
 	}
 	r.spreadFacts()
 	r.applyGrants()
+	r.endAllergicAdvances()
 	r.hearOfArrivals()
 	r.prices.publish(r.county(), r.stations())
 	r.stop(r.ctx.Err())

@@ -104,7 +104,7 @@ func advanceItems(rx *request) (out []*item) {
 }
 
 // endAdvance keeps charged what was handed out, and the fees of a dose only if that can be given. No money moves.
-func (r *run) endAdvance(e *event, sold *sale, given []*item) {
+func (r *run) endAdvance(v *visit, sold *sale, given []*item) {
 	sold.advance, sold.at = false, r.now
 	for n, it := range sold.items {
 		if i := slices.IndexFunc(given, func(g *item) bool { return g.id == it.id }); i >= 0 {
@@ -113,10 +113,25 @@ func (r *run) endAdvance(e *event, sold *sale, given []*item) {
 			it.reduceTo(quantity{})
 		}
 	}
-	doses, route := e.visit.dosesOut(sold.rx, nil)
+	doses, route := v.dosesOut(sold.rx, nil)
 	fee := slices.IndexFunc(sold.items, func(it *item) bool { return it.id == doseFees[route] })
 	if doses == 0 && fee >= 0 {
 		sold.items[fee].reduceTo(quantity{})
+	}
+}
+
+// endAllergicAdvances follows docs/reference/billing.md: a station that hears of a cancellation after a positive skin
+// test returns the medicines by itself. The test may be of another visit.
+func (r *run) endAllergicAdvances() {
+	for _, test := range r.allergic {
+		for _, v := range r.visits {
+			for _, s := range v.sales {
+				heard := test.user.site == s.seller.site || !test.user.site.cut && !s.seller.site.cut
+				if s.advance && s.rx.cancelled && heard && r.testStops(test, v, s.rx) {
+					r.endAdvance(v, s, nil)
+				}
+			}
+		}
 	}
 }
 
