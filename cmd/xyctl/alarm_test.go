@@ -49,7 +49,8 @@ func newAlarmCounty(t *testing.T) *alarmCounty {
 	c.hire("qian", "c1", care.Supervisor, "")
 	supervisor := c.signIn(portal, "qian", "qian "+firstPassword)
 	c.submit(supervisor, "/privacy/register", "/do/privacy.register", fmt.Sprintf(
-		"partner=true to=%s title=示例短信公司 data=手机号和通知内容 why=通知医生和居民 contract=示例合同 until=%s", care.Messenger, daysAhead(300)))
+		"partner=true to=%s title=示例短信公司 data=手机号和通知内容 why=通知医生和居民 ground=contract contract=示例合同 until=%s",
+		care.Messenger, daysAhead(300)))
 	c.submit(supervisor, "/privacy/register", "/do/privacy.assess",
 		fmt.Sprintf("use=%s risk=泄露后可能被骚扰或诈骗 measures=只给必需的内容，专线加密", care.Messenger))
 	c.submit(c.security, "/privacy/register", "/do/privacy.admit", "")
@@ -63,12 +64,11 @@ func (c *alarmCounty) hire(login, place string, role care.Role, phone string) {
 }
 
 // openWithNurse opens a station, and signs its nurse in at the desk.
-func (c *alarmCounty) openWithNurse(site, doctorsPhone string) *outsider.Browser {
+func (c *alarmCounty) openWithNurse(site string) *outsider.Browser {
 	c.submit(c.operator, "/catalogue/places/new", "/do/catalogue.organisation",
 		fmt.Sprintf("id=%s name=示例%[1]s卫生站 type=village site=%[1]s", site))
 	c.submit(c.operator, "/catalogue/terminals/new", "/do/catalogue.terminal",
 		fmt.Sprintf("id=%s-kiosk name=一号机 site=%[1]s organisation=%[1]s owner=primary-care theme=xiangyi", site))
-	c.hire("doctor-"+site, site, care.Doctor, doctorsPhone)
 	nurse := "nurse-" + site
 	c.hire(nurse, site, care.Nurse, "")
 	page := c.submit(c.operator, "/stations/"+site, "/stations/code", "")
@@ -123,12 +123,14 @@ func TestAnAlarmThatANurseTookReachesADoctorAsInstalled(t *testing.T) {
 	}
 	c := newAlarmCounty(t)
 	c.hire("physician", "c1", care.CountyDoctor, "13800000901")
-	withNumber, withoutNumber := c.openWithNurse("v01", "13800000911"), c.openWithNurse("v02", "")
-	c.measureTakeAndLeave(withoutNumber)
+	withDoctor := c.openWithNurse("v01")
+	c.hire("doctor-v01", "v01", care.Doctor, "13800000911")
+	withoutDoctor := c.openWithNurse("v02")
+	c.measureTakeAndLeave(withoutDoctor)
 
 	// The county has not heard of this one when the power goes, and nobody signs in afterwards.
 	c.cutPower("n1", "cloud")
-	c.measureTakeAndLeave(withNumber)
+	c.measureTakeAndLeave(withDoctor)
 	c.cutPower("v01", "station")
 	c.xyctl("v01", 0, "running", "start")
 	c.xyctl("n1", 0, "running", "start")

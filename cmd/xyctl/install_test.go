@@ -169,18 +169,18 @@ func TestInstallJoinAndRecoverWithoutWritingAFile(t *testing.T) {
 	operator := in.signIn(in.address("n1", 0), "operator", printed)
 	in.ticked(operator, 0)
 	doctor := in.openStation(in.registerStation(operator, in.signIn(in.address("n1", 0), "security", printed)))
-	in.ticked(operator, 4)
+	in.ticked(operator, 2) // the station and its host
 
 	in.xyctl("n2", 0, "n2 has joined", "join", in.token("n1"), "--small", in.base("n2"))
 	in.xyctl("", 0, "backup: done", "backup", "now", "--node", in.address("n1", 1))
 	in.submit(doctor, "/identity/register", "/do/identity.register", "name=王样例 type= number= sex=1 birth=1950-02-03")
-	in.ticked(operator, 5)
+	in.ticked(operator, 3)
 
 	in.destroy("n1", "n2")
 	in.xyctl("n1", 2, "holds a county's backups", create...)
 	in.xyctl("n1", 0, "restore: done", "recover", "--kit", "kit", "--backups", "offsite")
 	in.xyctl("n3", 0, "n3 has joined", "join", in.token("n1"), "--small", in.base("n3")) // the lost n2 does not block it
-	in.ticked(operator, 5)                                                               // the station has resent the resident registered after the backup
+	in.ticked(operator, 3)                                                               // the station has resent the resident registered after the backup
 }
 
 func TestAKitIsNotRenewedFromAReplacedUpdateKey(t *testing.T) {
