@@ -93,7 +93,7 @@ func prescribe(f *form, d dice, stocked []product) {
 	lines := ranked(d, takenAtHome, func(p product) (string, float64) { return p.id, 1 })[:1+d.below("lines", 3)]
 	days := oneOf(d, "days", 1, 3, 5, 7)
 	if d.chance("long", 8) { // more than may go out before review
-		lines, days = takenAtHome[:1], 28
+		lines, days = takenAtHome[:1], longTermDays
 		f.set("rx.why", "慢性病，病情稳定")
 	}
 	if d.chance("injection", 15) && slices.Contains(stocked, ampoules) {

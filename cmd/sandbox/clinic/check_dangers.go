@@ -20,6 +20,9 @@ const (
 	unsavedTask      = "visit-unsaved"
 )
 
+// longTermDays of a prescription start a long-term use of any medicine that the stories take at home.
+const longTermDays = 28
+
 var dangerTasks = []string{allergyTask, callBackTask, recallTask, stoppedBatchTask, readingTask, unsavedTask}
 
 func taskRef(id string) protocol.Ref { return protocol.Ref{Kind: care.KindTask, ID: care.ID(id)} }
@@ -121,7 +124,18 @@ func (r *run) mayHaveAlert(p *patient) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(r.allergies, func(a *allergy) bool { return a.patient == p && len(r.againstAllergy(a)) > 0 })
+	return slices.ContainsFunc(r.allergies, func(a *allergy) bool {
+		return a.patient == p && (len(r.againstAllergy(a)) > 0 || r.mayBeLongTerm(a))
+	})
+}
+
+// mayBeLongTerm reports whether an allergy's medicine may count after its supply has ended, until a doctor decides.
+func (r *run) mayBeLongTerm(a *allergy) bool {
+	long := func(l line) bool { return l.id == a.medicine.id && l.days >= longTermDays }
+	return slices.ContainsFunc(r.handOuts, func(h *handOut) bool {
+		undecided := h.out > h.back && !h.discontinued && !h.continued
+		return h.visit.patient == a.patient && h.id == a.medicine.id && undecided && slices.ContainsFunc(h.rx.lines, long)
+	})
 }
 
 // checkReadingTasks wants one alarm at each site that knows of a critical reading, until it hears of the answer.
