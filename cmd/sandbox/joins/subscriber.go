@@ -2,6 +2,7 @@ package joins
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"net/http"
 	"slices"
@@ -18,8 +19,17 @@ type subscriber struct {
 	broken  atomic.Bool
 	repeats atomic.Int32
 
-	mu            sync.Mutex
-	events, filed []string
+	mu     sync.Mutex
+	events []string
+	filed  []composition // one for each event
+}
+
+// composition is a version of a note. Saving it makes one, and signing it another.
+type composition struct {
+	ID, Status string
+	Meta       struct{ VersionID string }
+
+	marker string
 }
 
 func (s *subscriber) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -28,19 +38,31 @@ func (s *subscriber) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusInternalServerError)
 		return
 	}
+	c := composition{marker: string(markerPattern.Find(body))}
+	if err := json.Unmarshal(body, &c); err != nil {
+		w.WriteHeader(http.StatusBadRequest)
+		return
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if id := r.Header.Get("X-Event-Id"); slices.Contains(s.events, id) {
 		s.repeats.Add(1)
 	} else {
-		s.events, s.filed = append(s.events, id), append(s.filed, string(markerPattern.Find(body)))
+		s.events, s.filed = append(s.events, id), append(s.filed, c)
 	}
 }
 
-func (s *subscriber) markers() []string {
+// markers lists each note when it is first final, and again if one of its versions came in two events.
+func (s *subscriber) markers() (out []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.filed)
+	for i, c := range s.filed {
+		firstFinal := c.Status == "final" && !slices.Contains(out, c.marker)
+		if firstFinal || slices.Contains(s.filed[:i], c) {
+			out = append(out, c.marker)
+		}
+	}
+	return out
 }
 
 func (r *run) subscribe(ctx context.Context) error {
