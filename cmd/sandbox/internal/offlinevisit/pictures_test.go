@@ -35,7 +35,7 @@ var pictures = []picture{
 	{"review-queue", shortOffice, reviewQueue},
 	{"home-supervisor", office, staffPage("supervisor", "/", "本月运营", "待点评处方")},
 	{"dashboard", office, dashboard},
-	{"setup", shortOffice, staffPage("operator", "/setup", "开通步骤", "已办妥", "尚未办理")},
+	{"setup", shortOffice, staffPage("operator", "/setup", "开通向导", "已办妥")},
 	{"fleet-health", tallOffice, staffPage("operator", "/fleet/health", "青石村卫生站", "运行正常")},
 	{"tv", television, lectures},
 	{"kiosk", kiosk, kioskHome},
