@@ -16,8 +16,9 @@ const (
 	recentTurn = 10 * time.Minute
 )
 
-// undatable reports whether nothing in a message says when, or for whom, it was measured.
-func (m Message) undatable() bool { return m.DeviceTime.IsZero() && !m.Live && !m.namesSession() }
+// undatable reports whether nothing in a message says when, or for whom, it was measured. Live does not: a serial
+// converter or a cuff that is still deflating can deliver a result after its turn.
+func (m Message) undatable() bool { return m.DeviceTime.IsZero() && !m.namesSession() }
 
 // owedTurns lists other people's turns before s that asked for a reading such as o, and since whose start its device
 // has sent nothing. The latest comes first.

@@ -38,7 +38,7 @@ func TestUntimedReadingAfterAnEmptyTurn(t *testing.T) {
 		}, nil, 0},
 		{"with a time", skipped, func(m *Message, _ care.ID) { m.DeviceTime = m.Received }, 0},
 		{"with the session", skipped, func(m *Message, session care.ID) { m.Session = session }, 0},
-		{"known to be live", skipped, func(m *Message, _ care.ID) { m.Live = true }, 0},
+		{"not from a memory", skipped, func(m *Message, _ care.ID) { m.Live = true }, 1},
 	} {
 		s := newScene(t)
 		c.before(s)

@@ -24,7 +24,7 @@ type Message struct {
 	OffsetMS   *int64    `json:"clockOffsetMs,omitzero"` // station's clock minus the instrument's, as confirmed
 	Readings   []Reading `json:"readings"`
 
-	Live    bool         `json:"live,omitzero"`    // known to be measured just now, whatever DeviceTime says
+	Live    bool         `json:"live,omitzero"`    // not from the device's memory, whatever DeviceTime says
 	Stray   bool         `json:"stray,omitzero"`   // salvaged from a wrong topic or malformed payload: never filed automatically
 	Earlier protocol.Ref `json:"earlier,omitzero"` // the record that was made under the same Key
 
