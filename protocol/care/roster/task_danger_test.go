@@ -199,6 +199,7 @@ var dangersTestedElsewhere = map[string]string{
 	"notifiable-filer":  "visit TestACardWithoutAFilerAsksTheSupervisor",
 	"order":             "order TestEmergencyAlertsTheDoctorOffline",
 	"discharge":         "visit TestAMentionQuestionsAMedicineInUseUntilADoctorDecides",
+	"print-left-behind": "printing TestDoctorIsToldOfAResidentsPaperThatMayComeOutLater",
 }
 
 func TestEveryUrgentTaskTypeHasATestOfItsEnd(t *testing.T) {

@@ -127,8 +127,10 @@ func (j *Job) Cancellable() bool {
 func write(d *care.Deed, id care.ID, j *Job) error {
 	j.At = d.Now()
 	draft := protocol.Draft{Ref: JobRef(id), Subject: j.Person, Scopes: []protocol.Scope{protocol.SiteScope(j.Site)}}
-	_, err := care.Write(d, draft, j)
-	return err
+	if _, err := care.Write(d, draft, j); err != nil {
+		return err
+	}
+	return openLeftBehindTask(d, id, j)
 }
 
 func (j *Job) neverSent() bool { return (j.State == Failed || j.State == Cancelled) && j.Sent.IsZero() }

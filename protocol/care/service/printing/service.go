@@ -15,9 +15,11 @@ var screens embed.FS
 func Service() care.Service {
 	return care.Service{
 		Name: "printing", Title: "打印", Screens: screens, Kinds: kinds(), Pages: pages(),
-		Actions:     []care.Action{queue, step, retry, confirm, cancel},
-		Views:       []care.View{mine(), jobs()},
-		Contributes: []care.Contribution{parts.PrintStatus(status), parts.UnprintedCopies(unprintedCopies), care.ToDoList(unprinted)},
+		Actions: []care.Action{queue, step, retry, confirm, cancel},
+		Views:   []care.View{mine(), jobs()},
+		Contributes: []care.Contribution{
+			parts.PrintStatus(status), parts.UnprintedCopies(unprintedCopies), care.ToDoList(unprinted), leftBehindTask,
+		},
 	}
 }
 
