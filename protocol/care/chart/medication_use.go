@@ -35,6 +35,9 @@ type MedicationStatement struct {
 	// Cycle is the day from which weekly and alternate-day doses are counted; empty: From.
 	Cycle string `json:"cycle,omitempty"`
 
+	// Detached marks a supply from a station without the chart, until the county has continued it from earlier entries.
+	Detached bool `json:"detached,omitzero"`
+
 	// The entry's place in the patient summary. Without Use it is inferred; see inferReplaced.
 	Use       string    `json:"use,omitempty"`       // "long-term" or "course"
 	Replaces  []care.ID `json:"replaces,omitempty"`  // statements
@@ -106,7 +109,7 @@ func startTaking(d *care.Deed, id care.ID, t *MedicationStatement) error {
 	var last *MedicationStatement
 	for i := range earlier {
 		switch e := &earlier[i].Value; {
-		case e.Ended == "" && e.Until >= care.Today(d).Format(time.DateOnly):
+		case e.runsOn(care.Today(d).Format(time.DateOnly)):
 			now = append(now, earlier[i])
 			t.continueFrom(e, care.Today(d))
 		case e.Ended != takingRenewed:
@@ -115,6 +118,13 @@ func startTaking(d *care.Deed, id care.ID, t *MedicationStatement) error {
 	}
 	if ranOut := now == nil && last != nil && last.Ended == ""; ranOut {
 		t.continueFrom(last, care.Today(d))
+	}
+	if t.Because.Kind == KindPrescription && d.Site() != protocol.County {
+		held, err := care.Exists(d, t.Because)
+		if err != nil {
+			return err
+		}
+		t.Detached = !held
 	}
 	today := d.Now().In(care.Zone)
 	t.By, t.At, t.Since = d.Actor.ID, d.Now(), d.Now()

@@ -35,13 +35,17 @@ func ReconcileMedicationList(d *care.Deed, person care.ID) (reverted bool, _ err
 		return false, err
 	}
 	m := newMedicationList(&s, list, care.Today(d))
-	for _, f := range list {
+	var continued map[care.ID]bool
+	if d.Site() == protocol.County {
+		continued = m.takeOverEarlier()
+	}
+	for _, f := range m.records {
 		t, id := f.Value, cmp.Or(f.Value.Statement, f.Ref.ID)
 		followed, protected := m.follow(&t, id), t.protectLike(m.statements[id])
 		if m.remindedByAnother(&f) {
 			t.Times, followed = nil, true
 		}
-		if !followed && !protected {
+		if !followed && !protected && !continued[f.Ref.ID] {
 			continue
 		}
 		reverted = reverted || f.Value.EndedBy != "" && t.Ended == ""
@@ -59,7 +63,7 @@ func ReconcileMedicationList(d *care.Deed, person care.ID) (reverted bool, _ err
 	return reverted, nil
 }
 
-// medicationList is a person's Taking records, before any is changed, beside the statements that are not void.
+// medicationList is a person's Taking records, before any follows its statement, beside the statements that are not void.
 type medicationList struct {
 	records    []care.Found[MedicationStatement]
 	statements map[care.ID]*summary.Statement

@@ -95,6 +95,14 @@ func newClinic(t *testing.T) *clinic {
 
 func (c *clinic) sites() []site { return []site{c.home, c.other, c.county} }
 
+// farStation adds the station v03, which does not hold the patient's chart.
+func (c *clinic) farStation() site {
+	far := site{c.Station("v03"), c.home.t, c.World, caretest.Staff("vd03", care.Doctor)}
+	c.county.Seed(care.OrganisationRef("v03"), "", &care.Organisation{Name: "卫生站", Type: "village", Site: "v03"})
+	c.county.Seed(care.StaffRef("vd03"), "", &care.StaffMember{Organisation: "v03", Roles: care.Roles(care.Doctor)})
+	return far
+}
+
 func (s site) must(err error) {
 	s.t.Helper()
 	if err != nil {
@@ -120,8 +128,13 @@ func (s site) outside(name string, dose float64) protocol.Ref {
 
 // prescribe has a week's supply signed and approved, and returns the code of its slip.
 func (c *clinic) prescribe(note protocol.Ref, medicine string, dose float64, why string) string {
+	return c.prescribeFor("v01", note, chart.Dosage{Medicine: care.ID(medicine), Route: "1", Often: "qd", Days: 7}, dose, why)
+}
+
+// prescribeFor is prescribe with the place of pickup and the whole dosage.
+func (c *clinic) prescribeFor(place care.ID, note protocol.Ref, dosage chart.Dosage, dose float64, why string) string {
 	s := c.home
-	row := s.Row(chart.Dosage{Medicine: care.ID(medicine), Route: "1", Often: "qd", Days: 7})
+	row := s.Row(dosage)
 	row["dose"] = dose
 	rx := s.do("prescription.compose", caretest.NewOrder(note.ID, form{"expects": "no", "why": why}, row))
 	s.must(s.ApplySignature(services(), s.doctor, rx))
@@ -140,7 +153,7 @@ func (c *clinic) prescribe(note protocol.Ref, medicine string, dose float64, why
 	})
 	s.must(err)
 	c.Settle()
-	s.Do(patient, prescription.Choose, form{"prescription": rx.ID, "place": "v01"})
+	s.Do(patient, prescription.Choose, form{"prescription": rx.ID, "place": place})
 	c.Settle()
 	var review prescription.Review
 	s.Look(func(r protocol.Reader) (err error) {
@@ -150,9 +163,11 @@ func (c *clinic) prescribe(note protocol.Ref, medicine string, dose float64, why
 	return review.Code
 }
 
-func (c *clinic) handOut(code string) care.ID {
+func (c *clinic) handOut(code string) care.ID { return c.home.handOut(code) }
+
+func (s site) handOut(code string) care.ID {
 	in := form{"code": code, "paid": "cash", "batch": []string{"B1"}, "packs": []string{"1"}, "verified": "已向医生核实"}
-	return c.home.do("prescription.hand-out", c.home.AtCounter(c.home.doctor, in)).ID
+	return s.do("prescription.hand-out", s.AtCounter(s.doctor, in)).ID
 }
 
 func (c *clinic) dispense(medicine string, dose float64) care.ID {
