@@ -5,6 +5,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/disclosure"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 	"xiangyi/protocol/care/service/prescription/internal/safety"
 	"xiangyi/protocol/care/service/prescription/internal/stock"
@@ -80,8 +81,8 @@ func Issued(r protocol.Reader, changed protocol.Ref) (visit care.ID, issued []Pr
 	return rx.Issued(r, changed)
 }
 
-// AcceptedAlerts tells when a prescription was approved, and whether its reason then covered serious findings of a code.
-// The time is zero if this site holds no approval.
-func AcceptedAlerts(r protocol.Reader, id care.ID, f *chart.Finding) (approved protocol.HLC, accepted bool, _ error) {
-	return safety.AcceptedAlerts(r, id, f)
+// AcceptedAlerts tells when an order's prescription was approved, and how many serious findings like f its reason then
+// covered for that medicine. The time is zero if this site holds no approval.
+func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (approved protocol.HLC, covered int, _ error) {
+	return safety.AcceptedAlerts(r, order, f)
 }

@@ -24,7 +24,7 @@ const (
 // checker checks the medicines in use against the rest of the summary. Without a judge it finds nothing.
 type checker struct {
 	judge    func(protocol.Reader, chart.Course, []*summary.Statement) ([]chart.Finding, error)
-	approval func(r protocol.Reader, prescription care.ID, f *chart.Finding) (protocol.HLC, bool, error)
+	approval func(protocol.Reader, summary.Order, *chart.Finding) (approved protocol.HLC, covered int, _ error)
 }
 
 // alert is a serious finding against medicines in use.
@@ -158,7 +158,7 @@ func (p *patient) accepted(a alert) (bool, error) {
 		}
 	}
 	for _, o := range a.orders {
-		accepted, err := p.prescribedDespite(a, o.Order.Prescription)
+		accepted, err := p.prescribedDespite(a, o)
 		if err != nil {
 			return false, err
 		}
@@ -169,14 +169,15 @@ func (p *patient) accepted(a alert) (bool, error) {
 	return false, nil
 }
 
-// prescribedDespite reports whether a prescription's reason covers an alert. Its review keeps only codes, so the alert
-// must also have stood at the time: a second allergy or interaction has the code of the first.
-func (p *patient) prescribedDespite(a alert, prescription care.ID) (bool, error) {
-	approved, accepted, err := p.approval(p.r, prescription, &a.Finding)
+// prescribedDespite reports whether the reason on an order's prescription covers an alert. Its review keeps only codes,
+// so the alert must also have stood at the time: a second allergy or interaction has the code of the first. If more stood
+// than were approved, one was still at an offline station, and none is covered.
+func (p *patient) prescribedDespite(a alert, order *summary.Statement) (bool, error) {
+	approved, covered, err := p.approval(p.r, order.Order, &a.Finding)
 	if err != nil {
 		return false, err
 	}
-	if !accepted {
+	if covered == 0 {
 		return false, nil
 	}
 	then, err := p.before(approved)
@@ -185,7 +186,7 @@ func (p *patient) prescribedDespite(a alert, prescription care.ID) (bool, error)
 	}
 	orders := then.orders()
 	for _, o := range a.orders {
-		at, _, err := p.approval(p.r, o.Order.Prescription, &a.Finding)
+		at, _, err := p.approval(p.r, o.Order, &a.Finding)
 		if err != nil {
 			return false, err
 		}
@@ -194,7 +195,10 @@ func (p *patient) prescribedDespite(a alert, prescription care.ID) (bool, error)
 		}
 	}
 	stood, err := then.alerts(orders)
-	return a.among(stood), err
+	alike := slices.DeleteFunc(stood, func(b alert) bool {
+		return b.Code != a.Code || b.protected() != a.protected() || !b.concerns(order)
+	})
+	return a.among(alike) && len(alike) <= covered, err
 }
 
 type acceptInput struct {

@@ -1,6 +1,7 @@
 package taking_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -96,6 +97,44 @@ func TestReasonCoversOnlyTheInteractionThatWasShown(t *testing.T) {
 	shows(t, c.home.page().Prompts, "(1) 氯沙坦 + (2) 依那普利片 5mg")
 }
 
+func TestReasonDoesNotCoverWhatArrivesAfterTheApproval(t *testing.T) {
+	for _, syncsFirst := range []bool{false, true} {
+		t.Run(fmt.Sprint("syncs before the hand-out: ", syncsFirst), func(t *testing.T) {
+			c := newClinic(t)
+			c.dispense("valsartan", 80)
+			c.other.Cut()
+			c.other.outside("氯沙坦", 50)
+			code := c.prescribe(c.home.note("高血压", "无"), "enalapril", 5, "专科医嘱")
+			if syncsFirst {
+				c.other.Restore()
+				c.Settle()
+				unverified := form{"code": code, "paid": "cash", "batch": []string{"B1"}, "packs": []string{"1"}}
+				c.home.Refused("alert-new", c.home.doctor, "prescription.hand-out", c.home.AtCounter(c.home.doctor, unverified))
+			}
+			c.handOut(code)
+			c.other.Restore()
+			c.Settle()
+			var subjects []string
+			for _, prompt := range c.home.page().Prompts {
+				subjects = append(subjects, prompt.Subject)
+			}
+			shows(t, subjects, "(1) 依那普利片 5mg + (2) 氯沙坦")
+			shows(t, c.home.tasks(), "medicine-alert!")
+		})
+	}
+}
+
+func TestCounterAsksWhenAnotherMedicineTakesThePlaceOfTheApprovedOne(t *testing.T) {
+	c := newClinic(t)
+	c.home.outside("缬沙坦", 80)
+	code := c.prescribe(c.home.note("高血压", "无"), "enalapril", 5, "专科医嘱")
+	shows(t, caretest.Show[any](c.home.Site, c.home.doctor, "prescription.counter", form{"code": code}), "!核实情况")
+	c.home.stop()
+	c.home.outside("氯沙坦", 50)
+	slip := form{"code": code, "paid": "cash", "batch": []string{"B1"}, "packs": []string{"1"}}
+	c.home.Refused("alert-new", c.home.doctor, "prescription.hand-out", c.home.AtCounter(c.home.doctor, slip))
+}
+
 func TestAlertFromBeforeTheUpgradeOpensNoTask(t *testing.T) {
 	c := newClinic(t)
 	c.BeforeUpgrade(func() {
@@ -131,10 +170,8 @@ func TestAStationWithOnlyTheSheetAsksAfterANewAlert(t *testing.T) {
 		"choose allergy":   true,
 	} {
 		t.Run(story, func(t *testing.T) {
-			c, dispenser := newClinic(t), caretest.Staff("vd03", care.Doctor)
-			far := c.Station("v03")
-			c.county.Seed(care.OrganisationRef("v03"), "", &care.Organisation{Name: "卫生站", Type: "village", Site: "v03"})
-			c.county.Seed(care.StaffRef("vd03"), "", &care.StaffMember{Organisation: "v03", Roles: care.Roles(care.Doctor)})
+			c := newClinic(t)
+			far := c.farStation()
 			c.home.outside("依那普利片 5mg", 5)
 			code := c.prescribe(c.home.note("高血压", "无"), "enalapril", 5, "")
 			rx := all[prescription.Prescription](c.home, prescription.Kind, "p1")[0].Ref.ID
@@ -151,11 +188,11 @@ func TestAStationWithOnlyTheSheetAsksAfterANewAlert(t *testing.T) {
 			}
 			slip := form{"code": code, "paid": "cash", "batch": []string{"B1"}, "packs": []string{"1"}}
 			if asks {
-				shows(t, caretest.Show[any](far, dispenser, "prescription.counter", form{"code": code}), "新的用药警示", "!干咳")
-				far.Refused("alert-new", dispenser, "prescription.hand-out", far.AtCounter(dispenser, slip))
+				shows(t, caretest.Show[any](far.Site, far.doctor, "prescription.counter", form{"code": code}), "新的用药警示", "!干咳")
+				far.Refused("alert-new", far.doctor, "prescription.hand-out", far.AtCounter(far.doctor, slip))
 				slip["verified"] = "已电话核实"
 			}
-			far.Do(dispenser, "prescription.hand-out", far.AtCounter(dispenser, slip))
+			far.Do(far.doctor, "prescription.hand-out", far.AtCounter(far.doctor, slip))
 		})
 	}
 }

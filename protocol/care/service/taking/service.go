@@ -19,7 +19,7 @@ var screens embed.FS
 // WithChecks takes medicine.JudgeInUse, within prescription.WithHerbs, and prescription.AcceptedAlerts.
 func WithChecks(
 	judge func(protocol.Reader, chart.Course, []*summary.Statement) ([]chart.Finding, error),
-	approval func(protocol.Reader, care.ID, *chart.Finding) (protocol.HLC, bool, error),
+	approval func(protocol.Reader, summary.Order, *chart.Finding) (protocol.HLC, int, error),
 ) care.Service {
 	k := checker{judge, approval}
 	review := decision(actReview, "在用药品复核")

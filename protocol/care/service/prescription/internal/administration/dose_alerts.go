@@ -32,7 +32,7 @@ func DoseAlerts(r protocol.Reader, k *safety.Checker, c *rx.Case, g *Regimen) ([
 	for _, f := range found {
 		ofGroup := slices.ContainsFunc(f.Lines, func(i int) bool { return g.Has(c.Lines[i].Medicine) })
 		// A refusal only asks for a reason here, since a dose that was already given must be recorded.
-		needsReason := f.Grade == chart.GradeBlocked || safety.NeedsVerifying(c, f)
+		needsReason := f.Grade == chart.GradeBlocked || safety.NeedsVerifying(c, f, found)
 		if !ofGroup || !needsReason {
 			continue
 		}

@@ -60,7 +60,7 @@ func recheck(r protocol.Reader, k *safety.Checker, t *pickup) (out safety.Rechec
 			out.Alerts = append(out.Alerts, s)
 		}
 	}
-	if slices.ContainsFunc(found, func(f chart.Finding) bool { return safety.NeedsVerifying(&c, f) }) {
+	if slices.ContainsFunc(found, func(f chart.Finding) bool { return safety.NeedsVerifying(&c, f, found) }) {
 		out.Verified = verifiedField()
 	}
 	return out, nil

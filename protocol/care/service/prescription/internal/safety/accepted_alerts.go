@@ -4,46 +4,67 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
 
-// AcceptedAlerts tells when a prescription was approved, and whether its reason then covered serious findings of a code.
-// The time is zero if this site holds no approval. An approval after the hand-out covers none: the prescriber may never
-// have seen the finding, and only a doctor decides whether the patient goes on with the medicine.
-func AcceptedAlerts(r protocol.Reader, id care.ID, f *chart.Finding) (approved protocol.HLC, accepted bool, _ error) {
+// AcceptedAlerts tells when an order's prescription was approved, and how many serious findings like f its reason then
+// covered for that medicine. The time is zero if this site holds no approval. An approval after the hand-out covers
+// none: the prescriber may never have seen the finding, and only a doctor decides whether the patient goes on.
+func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (approved protocol.HLC, covered int, _ error) {
+	id := order.Prescription
 	if id == "" {
-		return 0, false, nil
+		return 0, 0, nil
 	}
 	review, rec, err := care.Read[rx.Review](r, rx.ReviewRef(id))
 	if errors.Is(err, protocol.ErrNotFound) {
-		return 0, false, nil
+		return 0, 0, nil
 	}
 	if err != nil {
-		return 0, false, fmt.Errorf("read a review: %w", err)
+		return 0, 0, fmt.Errorf("read a review: %w", err)
 	}
 	if review.Reviewer == "" {
-		return 0, false, nil
+		return 0, 0, nil
 	}
-	protected := slices.ContainsFunc(f.Basis, func(s care.FactSource) bool { return s.Protected })
-	for _, key := range review.Alerts {
-		code, _, _ := strings.Cut(key, "[") // see findingKey
-		accepted = accepted || code == string(f.Code) || protected && code == string(codeProtected)
+	if len(review.Alerts) > 0 {
+		p, err := care.ReadOrNone[rx.Prescription](r, rx.Ref(id))
+		if err != nil {
+			return 0, 0, fmt.Errorf("read an approved prescription: %w", err)
+		}
+		covered = countLike(review.Alerts, f, rx.LineIndex(&p, order.Medicine))
 	}
 	issue, err := care.ReadOrNone[rx.OfflineIssue](r, rx.OfflineRef(id))
 	if err != nil {
-		return 0, false, fmt.Errorf("read a hand-out before review: %w", err)
+		return 0, 0, fmt.Errorf("read a hand-out before review: %w", err)
 	}
-	accepted = accepted && !rx.IssuedOffline(&issue)
+	if rx.IssuedOffline(&issue) {
+		covered = 0
+	}
 	head := rec.Head()
 	if review.Crossed {
 		if head, err = rx.FirstWritten(r, id, &review); err != nil {
-			return 0, false, fmt.Errorf("read a review's history: %w", err)
+			return 0, 0, fmt.Errorf("read a review's history: %w", err)
 		}
 	}
-	return head.HLC, accepted, nil
+	return head.HLC, covered, nil
+}
+
+// countLike counts the keys of findingKey that have f's code and concern a line. A formula is one order, and has line -1.
+func countLike(keys []string, f *chart.Finding, line int) (n int) {
+	protected := slices.ContainsFunc(f.Basis, func(s care.FactSource) bool { return s.Protected })
+	for _, key := range keys {
+		code, lines, _ := strings.Cut(strings.TrimSuffix(key, "]"), "[")
+		like := code == string(f.Code) || protected && code == string(codeProtected)
+		ofLine := line < 0 || lines == "" || slices.Contains(strings.Fields(lines), strconv.Itoa(line))
+		if like && ofLine {
+			n++
+		}
+	}
+	return n
 }

@@ -236,11 +236,31 @@ func (k *Checker) AllergicTo(r protocol.Reader, c *rx.Case) (medicines []care.ID
 // MaxVerified limits the reason for passing an alert.
 const MaxVerified = 200 // characters
 
-// NeedsVerifying reports whether a finding is serious, and the review did not settle it. A pharmacist's approval does
-// not overrule a doctor's stop or change.
-func NeedsVerifying(c *rx.Case, f chart.Finding) bool {
-	settled := f.Code != rx.CodeOverruled && slices.Contains(c.Review.Alerts, findingKey(&f))
-	return f.Grade == chart.GradeNeedsReason && !settled
+// NeedsVerifying reports whether one of a prescription's findings is serious, and the review did not settle it. A
+// pharmacist's approval does not overrule a doctor's stop or change. A second interaction of a line has the key of the
+// first, so if there are more than were approved, none of them is settled.
+func NeedsVerifying(c *rx.Case, f chart.Finding, found []chart.Finding) bool {
+	if f.Grade != chart.GradeNeedsReason {
+		return false
+	}
+	// A prescribed medicine is left out, since its own prescription was checked against this one.
+	addedSince := func(s *summary.Statement) bool {
+		return s.Fact == summary.Medicine && s.Order.Prescription == "" && s.At.After(c.Review.At)
+	}
+	if f.Code == rx.CodeOverruled || slices.ContainsFunc(f.Statements, addedSince) {
+		return true
+	}
+	key := findingKey(&f)
+	return occurrences(AlertKeys(found), key) > occurrences(c.Review.Alerts, key)
+}
+
+func occurrences(keys []string, key string) (n int) {
+	for _, k := range keys {
+		if k == key {
+			n++
+		}
+	}
+	return n
 }
 
 // NewAlertWords asks for that reason.

@@ -50,7 +50,7 @@ func (k *Checker) recheckSheet(d *care.Deed, c *rx.Case) error {
 	if err != nil {
 		return err
 	}
-	alerted := slices.ContainsFunc(found, func(f chart.Finding) bool { return NeedsVerifying(c, f) })
+	alerted := slices.ContainsFunc(found, func(f chart.Finding) bool { return NeedsVerifying(c, f, found) })
 	revised, err := rx.RevisedBasis(d, c)
 	if err != nil {
 		return err
