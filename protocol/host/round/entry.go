@@ -49,7 +49,7 @@ type contents struct {
 	Visited int64               `json:"visited"`
 
 	Withdrawn bool `json:"withdrawn"` // it takes back the entry with the same ID
-	Unsaved   bool `json:"unsaved"`   // it is what the form held when the round expired
+	Unsaved   bool `json:"unsaved"`   // it is what the form held when the round expired or was replaced
 }
 
 type receipt struct {
@@ -180,7 +180,7 @@ func (h *host) open(e *envelope, arrived time.Time) (*opened, error) {
 		o.Entry.Values = append(o.Entry.Values, homevisit.Value{Name: name, Texts: c.Values[name]})
 	}
 	if c.Unsaved {
-		o.Reason = "名单过期时这张表尚未保存，请核对后入档"
+		o.Reason = "名单过期或重新下载时这张表尚未保存，请核对后入档"
 	}
 	if !current {
 		o.Reason = "下载名单后县中心更换了密钥，请确认是本人录入"

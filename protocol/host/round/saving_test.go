@@ -89,9 +89,13 @@ func TestOneSaveStoresEveryTabOrNone(t *testing.T) {
 	p.tap("#pack")
 	p.says("不能下载：本机有未保存的输入")
 	p.check("unsaved")
-	p.tap("#discard")
+	p.tap("#send-unsaved")
 	p.pack()
-	p.says("没有等待发送的记录")
+	p.sendUntil("held", 1)
+	held := recordsOf[homevisit.Held](p.County(), homevisit.KindHeld, personID(0))
+	if !strings.Contains(fmt.Sprint(held), "{pulse [70]}") {
+		t.Errorf("the unsaved input is not among %+v", held)
+	}
 }
 
 func TestAnEntryInErrorIsWithdrawnAndCorrected(t *testing.T) {

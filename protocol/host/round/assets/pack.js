@@ -14,7 +14,7 @@
 
   const password = /** @type {HTMLInputElement} */ (element('f-password'));
   const button = /** @type {HTMLButtonElement} */ (element('pack'));
-  const discard = /** @type {HTMLInputElement} */ (element('discard'));
+  const sendUnsaved = /** @type {HTMLInputElement} */ (element('send-unsaved'));
   const chosen = () => new FormData(/** @type {HTMLFormElement} */ (element('candidates'))).getAll('chosen').map(String);
   const showCount = () => { element('chosen').textContent = say('chosen', { n: chosen().length }); };
 
@@ -25,7 +25,7 @@
   const refuse = (word) => { throw new Refusal(say(word)); };
 
   function refuseOverUnsaved() {
-    element('discarding').hidden = false;
+    element('unsaved-choice').hidden = false;
     refuse('unsaved');
   }
 
@@ -66,13 +66,13 @@
     if (chosen().length === 0 || chosen().length > Number(element('packing').dataset.max)) refuse('count');
     if (!password.value) refuse('password');
     await store.age().catch(() => refuse('noStorage'));
-    if (!discard.checked && await store.unsaved() > 0) refuseOverUnsaved();
+    if (!sendUnsaved.checked && await store.unsaved() > 0) refuseOverUnsaved();
     await installWorker();
     const salt = vault.random(16);
     const [key, round] = await Promise.all([vault.derive(password.value, salt, vault.iterations), download()]);
     const box = await vault.encrypt(key, round);
     const stored = { id: vault.randomID(), salt, iterations: vault.iterations, box };
-    const replaced = await store.replaceRound(stored, discard.checked).catch(() => refuse('noStorage'));
+    const replaced = await store.replaceRound(stored, sendUnsaved.checked).catch(() => refuse('noStorage'));
     if (!replaced) refuseOverUnsaved(); // typed in another tab meanwhile
     navigator.storage?.persist?.(); // the shell says if it was not granted
     password.value = '';

@@ -3,7 +3,7 @@
 
 /**
  * @typedef {{iv: Uint8Array<ArrayBuffer>, data: ArrayBuffer, entry?: Entry}} Box what vault.js has encrypted;
- *   a draft also has the entry that is sent if the round expires first
+ *   a draft also has the entry that is sent if the round ends first
  * @typedef {{id: string, salt: Uint8Array<ArrayBuffer>, iterations: number, box: Box}} Round
  * @typedef {'phone' | 'filed' | 'held' | 'withdrawn' | 'toVoid' | 'decided' | 'unreadable'} Receipt
  * @typedef {{
@@ -64,6 +64,12 @@ function makeStore() {
     return new Set(names.map((name) => name.split('-')[1])).size;
   }
 
+  /** Erases the notes. Unsaved input joins the entries that wait to be sent. @param {Stores} stores */
+  async function clearNotes({ notes, entries }) {
+    for (const note of await result(notes.getAll())) if (note.entry) entries.put(note.entry);
+    notes.clear();
+  }
+
   /** @param {Stores} stores @param {string} round @param {Notes} notes */
   async function putNotes(stores, round, notes) {
     const age = await result(stores.round.get('age'));
@@ -83,7 +89,7 @@ function makeStore() {
 
     /**
      * Ages the round, erases it after seven days, and gives the ID of the one that is left. A step of the clock counts
-     * in either direction, so setting it back gains no time. Unsaved input joins the entries that wait to be sent.
+     * in either direction, so setting it back gains no time.
      * @returns {Promise<string | undefined>}
      */
     age: () => transact('readwrite', async ({ round, notes, entries }) => {
@@ -91,9 +97,8 @@ function makeStore() {
       if (!age) return undefined;
       const now = Date.now(), step = Math.abs(now - age.seen);
       if (age.ms + step >= roundLifeMs) {
-        for (const note of await result(notes.getAll())) if (note.entry) entries.put(note.entry);
+        await clearNotes({ round, notes, entries });
         round.clear();
-        notes.clear();
         return undefined;
       }
       if (step >= ageStepMs) round.put({ id: age.id, ms: age.ms + step, seen: now }, 'age');
@@ -105,13 +110,13 @@ function makeStore() {
 
     /**
      * Replaces the round, and reports whether it did. Of the entries, only the receipts of those that the county has are dropped.
-     * @param {Round} pack @param {boolean} discard whether unsaved input may be erased
+     * @param {Round} pack @param {boolean} sendUnsaved whether unsaved input may be sent as it is
      */
-    replaceRound: (pack, discard) => transact('readwrite', async ({ round, notes, entries }) => {
-      if (!discard && await residentsWithDrafts(notes) > 0) return false;
+    replaceRound: (pack, sendUnsaved) => transact('readwrite', async ({ round, notes, entries }) => {
+      if (!sendUnsaved && await residentsWithDrafts(notes) > 0) return false;
       round.put(pack, 'pack');
       round.put({ id: pack.id, ms: 0, seen: Date.now() }, 'age');
-      notes.clear();
+      await clearNotes({ round, notes, entries });
       for (const entry of await result(entries.getAll())) if (!entry.sealed) entries.delete(entry.order);
       return true;
     }),
