@@ -217,14 +217,18 @@ func askToCorrectRecipients(d *care.Deed, person care.ID) error {
 		return err
 	}
 	visited := slices.ContainsFunc(all, func(h protocol.Head) bool { return h.Ref.Kind == chart.KindVisitNote })
-	if !visited || p.Home == "" {
+	if !visited {
 		return nil
 	}
-	return wrongNumberTask.Open(d, "number-"+care.VacatedRef(d, person).ID, care.Task{
+	t := care.Task{
 		Site:   p.Home,
 		About:  care.ResidentRef(person),
 		Person: person,
 		Words:  "证件号已更正。经 HL7 上传的病历会自动重发，直连医保的结算已交财务。其他途径或升级前上传的，请通知医院病案室和财务更正",
 		Path:   "/identity/person/" + string(person),
-	})
+	}
+	if p.Home == "" || p.Home == protocol.County {
+		t.For, t.Site = care.Supervisor, ""
+	}
+	return wrongNumberTask.Open(d, "number-"+care.VacatedRef(d, person).ID, t)
 }

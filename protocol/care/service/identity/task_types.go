@@ -10,7 +10,7 @@ import (
 var wrongNumberTask = care.TaskType{
 	Reason:       "wrong-number",
 	Label:        "通知更正证件号",
-	For:          []care.Role{care.Doctor},
+	For:          []care.Role{care.Doctor, care.Supervisor},
 	Paths:        []string{"/identity/person/{id}"},
 	Within:       3 * 24 * time.Hour,
 	ClosedByHand: true,

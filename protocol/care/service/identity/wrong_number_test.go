@@ -10,13 +10,16 @@ import (
 	"xiangyi/protocol/care/chart"
 )
 
+func notesAlone() care.Service {
+	return care.Service{Name: "notes", Title: "病历", Kinds: []care.Kind{{
+		Record:   chart.Visit{},
+		KindSpec: plain(chart.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical),
+	}}}
+}
+
 func TestRemovingANumberAfterAVisitOpensATask(t *testing.T) {
 	for visits := range 2 {
-		notes := care.Service{Name: "notes", Title: "病历", Kinds: []care.Kind{{
-			Record:   chart.Visit{},
-			KindSpec: plain(chart.KindVisitNote, protocol.ClassHealth, protocol.RetainClinical),
-		}}}
-		w := caretest.New(t, placesOf(), Service(), notes)
+		w := caretest.New(t, placesOf(), Service(), notesAlone())
 		v01 := w.Station("v01")
 		id := registered(v01, byNumber(ownNumber, ""))
 		if visits > 0 {
@@ -36,4 +39,22 @@ func TestRemovingANumberAfterAVisitOpensATask(t *testing.T) {
 			return care.DecideTask(d, open[0].Ref.ID, "done")
 		})
 	}
+}
+
+func TestAWrongNumberWithoutAHomeStationGoesToSupervisors(t *testing.T) {
+	w := caretest.New(t, placesOf(), Service(), notesAlone())
+	county := w.County()
+	for _, home := range []protocol.Site{"", protocol.County} {
+		id := "p-" + care.ID(home)
+		county.Seed(care.ResidentRef(id), id, &care.Person{Name: "王样例", Home: home, WrongNumber: true})
+		county.Seed(chart.VisitRef("note-"+id), id, &chart.Visit{Person: id})
+		county.Do(care.Machine("identity"), "identity.vacate", &care.AboutPerson{Person: id})
+	}
+	runAs(t, county, caretest.Staff("q01", care.Supervisor), func(d *care.Deed) error {
+		open, err := care.All[care.Task](d, care.OpenTasksOf(care.Supervisor, ""))
+		if len(open) != 2 {
+			t.Fatalf("%d tasks, %v", len(open), err)
+		}
+		return care.DecideTask(d, open[0].Ref.ID, "done")
+	})
 }
