@@ -14,8 +14,20 @@ import (
 
 const actUpdateTasks protocol.ActionName = "recheck.update-tasks"
 
-// How many days back the chore looks. A station may have been switched off; the county scans every village's rechecks.
-const stationLookBack, countyLookBack = 90, 3
+// lookBackDays is how far back the chore looks. The county scans every village's rechecks, so it looks less far. Once
+// an hour a site also finds those that fell due during a long outage.
+func lookBackDays(r protocol.Reader) int {
+	hourly := r.Now().Minute() < 2 // chores run about once a minute
+	switch inCounty := r.Site() == protocol.County; {
+	case inCounty && hourly:
+		return 30
+	case inCounty:
+		return 3
+	case hourly:
+		return everyDay
+	}
+	return 90
+}
 
 var dueTask = care.TaskType{
 	Reason:      "recheck-due",
@@ -55,15 +67,11 @@ func taskRef(statement care.ID) protocol.Ref {
 
 // fallenDue finds the rechecks whose day has come, and that have no task yet.
 func fallenDue(r protocol.Reader) ([]care.Request, error) {
-	days := stationLookBack
-	if r.Site() == protocol.County {
-		days = countyLookBack
-	}
 	ids, err := care.IDs(r, protocol.Query{
 		Kind:  care.KindStatement,
 		Index: "until",
 		Match: []string{string(summary.Recheck), string(summary.Active)},
-		From:  care.Today(r).AddDate(0, 0, -days),
+		From:  care.Today(r).AddDate(0, 0, -lookBackDays(r)),
 		To:    care.Today(r).AddDate(0, 0, 1),
 	})
 	if err != nil {

@@ -3,6 +3,7 @@ package visit_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
@@ -39,6 +40,15 @@ func TestRecheckIsDueUntilItIsAnswered(t *testing.T) {
 	c.station.Restore()
 	c.laboratory("1", report.Final, report.Item{Code: "K", Name: "钾", Value: "4.1", Unit: "mmol/L"})
 	shows(t, c.doctorsTasks(), "!recheck-due", "!conflict")
+}
+
+func TestARecheckThatFellDueWhileTheStationWasOffGetsItsTask(t *testing.T) {
+	c := newClinic(t)
+	c.review(twoWeekRecheck)
+	c.Settle()
+	c.At(c.Now().Add(200 * day).Truncate(time.Hour))
+	c.Chores()
+	shows(t, c.doctorsTasks(), "recheck-due")
 }
 
 func TestRecheckEnds(t *testing.T) {
