@@ -33,10 +33,31 @@ const (
 // DashboardAggregator counts the county's records and what its visits prescribed.
 func DashboardAggregator(county protocol.Store) *dashboard.Aggregator {
 	prescribing := &dashboard.Prescribing{
-		Kinds: append([]protocol.Kind{chart.KindVisitNote, disclosure.KindSignature}, prescription.ReadingKinds...),
-		Of:    prescribed,
+		Kinds:     append([]protocol.Kind{chart.KindVisitNote, disclosure.KindSignature}, prescription.ReadingKinds...),
+		Of:        prescribed,
+		StoppedBy: stoppedBy,
 	}
 	return &dashboard.Aggregator{Store: county, Sources: DashboardSources(), Prescribing: prescribing}
+}
+
+// stoppedBy gives all of the patient's prescriptions for a positive skin test, also a withdrawn one.
+func stoppedBy(r protocol.Reader, test protocol.Ref) (out []protocol.Ref, _ error) {
+	rec, err := r.Get(test)
+	if errors.Is(err, protocol.ErrNotFound) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	head := rec.Head()
+	if _, others := prescription.Affected(&head.Write); !others {
+		return nil, nil
+	}
+	ids, err := care.IDs(r, protocol.Query{Kind: prescription.Kind, Index: "person", Match: []string{string(head.Subject)}})
+	for _, id := range ids {
+		out = append(out, prescription.Ref(id))
+	}
+	return out, err
 }
 
 // prescribed counts a visit under the first of its notes that is signed or has a prescription, and is not withdrawn.

@@ -124,13 +124,15 @@ func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []s
 				steps = append(steps, func(u *update) error { return u.markDay(day) })
 			}
 			for n := range c.Writes {
-				ref := c.Writes[n].Ref
-				if about, ok := care.RetractedRef(ref); ok {
-					ref = about
+				refs, err := a.affected(ctx, c.Writes[n].Ref)
+				if err != nil {
+					return nil, err
 				}
-				if !seen[ref] {
-					more := a.stepsFor(ref)
-					if len(more) > 0 {
+				for _, ref := range refs {
+					if seen[ref] {
+						continue
+					}
+					if more := a.stepsFor(ref); len(more) > 0 {
 						seen[ref], steps = true, append(steps, more...)
 					}
 				}

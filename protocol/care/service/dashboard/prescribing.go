@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"context"
 	"errors"
 	"math"
 	"slices"
@@ -25,6 +26,25 @@ type Prescribed struct {
 type Prescribing struct {
 	Kinds []protocol.Kind // whose records can change that, or whether the visit counts
 	Of    func(r protocol.Reader, changed protocol.Ref) (Prescribed, error)
+
+	// StoppedBy lists the prescriptions, of any visit, whose lines a skin test may have stopped.
+	StoppedBy func(r protocol.Reader, test protocol.Ref) ([]protocol.Ref, error)
+}
+
+// affected lists the records that must be counted again after a write.
+func (a *Aggregator) affected(ctx context.Context, ref protocol.Ref) ([]protocol.Ref, error) {
+	if about, ok := care.RetractedRef(ref); ok {
+		ref = about
+	}
+	if a.Prescribing == nil || ref.Kind != chart.KindSkinTest {
+		return []protocol.Ref{ref}, nil
+	}
+	var others []protocol.Ref
+	err := a.Store.View(ctx, func(r protocol.Reader) (err error) {
+		others, err = a.Prescribing.StoppedBy(r, ref)
+		return err
+	})
+	return append(others, ref), err
 }
 
 // The topics of the prescribing indicators.

@@ -76,6 +76,26 @@ func TestPrescribingIndicators(t *testing.T) {
 	}
 }
 
+func TestASkinTestRecountsThePatientsOtherVisits(t *testing.T) {
+	f := setUp(t)
+	tested := []object{{"medicine": "m0", "name": "注射用青霉素钠", "route": "404", "test": "before"}}
+	for _, visit := range []care.ID{"first", "second"} {
+		f.put(chart.KindVisitNote, visit, object{"person": "p1", "at": f.Now()})
+		f.sign(visit)
+		f.issue(visit, "of-"+visit, tested)
+	}
+	f.expect(f.overview("", "v01").Prescribing, "East 2 100% 100%")
+
+	test := protocol.Ref{Kind: chart.KindSkinTest, ID: "t"}
+	f.station.Seed(test, "p1", &chart.SkinTest{
+		Person: "p1", Prescription: "of-second", Medicine: "m0", Result: chart.SkinPositive, At: f.Now(),
+	})
+	f.expect(f.overview("", "v01").Prescribing, "East 2 0% 0%")
+
+	f.station.Seed(care.RetractionRef(test), "p1", &care.Retraction{About: test})
+	f.expect(f.overview("", "v01").Prescribing, "East 2 100% 100%")
+}
+
 func TestTheCountysCostPerVisitLeavesOutOnlineVisits(t *testing.T) {
 	f := setUp(t)
 	f.ordinaryVisits()
