@@ -118,6 +118,20 @@ func TestAWithdrawnReadingNoLongerCountsButStays(t *testing.T) {
 	s.station.Refused("already-error", doctor, "exam.move", Move{wrong, uncle, "再来一次"})
 }
 
+func TestTheHomeFigureLeavesOutVoidedAndMovedReadings(t *testing.T) {
+	s := newScene(t)
+	wrong, misfiled := s.took(grandma, pressure("130", "80", "70")...), s.took(grandma, pressure("132", "80", "70")...)
+	s.station.Do(doctor, "exam.entered-in-error", Withdraw{wrong, "袖带没有绑好"})
+	s.station.Do(doctor, "exam.move", Move{misfiled, uncle, "量的是别人"})
+	s.station.Look(func(r protocol.Reader) error {
+		n, err := countReadingsToday(&care.Look{Reader: r, Actor: doctor}, 10)
+		if n != 1 {
+			t.Errorf("%d readings today, want 1", n)
+		}
+		return err
+	})
+}
+
 func TestAMistakeCanBeWithdrawnWithoutConsent(t *testing.T) {
 	s := newScene(t)
 	id := s.took(grandma, pressure("130", "80", "70")...)

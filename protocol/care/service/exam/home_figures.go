@@ -1,17 +1,42 @@
 package exam
 
 import (
+	"errors"
+	"slices"
+
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/parts"
 )
 
-// Figures on the staff home page.
-var (
-	measuredToday = parts.HomeFigure("今日测量", "heart-pulse", "/exam", func(l *care.Look) protocol.Query {
-		if l.Actor.Role == care.Doctor {
-			return care.QueryToday(l, KindObservation, "site", string(l.Site()))
+// measuredToday is a figure on the staff home page.
+var measuredToday = parts.HomeFigureOf("今日测量", "heart-pulse", "/exam", countReadingsToday)
+
+// countReadingsToday leaves out voided readings, and opens none.
+func countReadingsToday(l *care.Look, limit int) (int, error) {
+	voided, err := care.IDs(l, care.QueryToday(l, KindObservation, "voided"))
+	if errors.Is(err, protocol.ErrNoIndex) { // an upgrade is still building it
+		err = nil
+	}
+	if err != nil {
+		return 0, err
+	}
+	q := care.QueryToday(l, KindObservation, "all")
+	if l.Actor.Role == care.Doctor {
+		q = care.QueryToday(l, KindObservation, "site", string(l.Site()))
+	}
+	q.Shut = true
+	n := 0
+	for rec, err := range care.Every(l, q) {
+		if err != nil {
+			return 0, err
 		}
-		return care.QueryToday(l, KindObservation, "all")
-	})
-)
+		if !slices.Contains(voided, rec.Ref.ID) {
+			n++
+		}
+		if n == limit {
+			break
+		}
+	}
+	return n, nil
+}

@@ -27,6 +27,7 @@ func kinds() []care.Kind {
 					{Name: "code", Fields: []string{"person", "values[].code"}, Time: "observedAt"},
 					{Name: "site", Fields: []string{"site"}, Time: "observedAt"},
 					{Name: "all", Time: "observedAt"},
+					{Name: "voided", Time: "fault.at"}, // other readings have no row
 				},
 			},
 			Merge: mergeObservations, Decider: care.Doctor,
