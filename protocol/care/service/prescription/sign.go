@@ -210,7 +210,7 @@ func (k signer) afterReviewerSigns(d *care.Deed, signed *protocol.Head) error {
 	if err != nil {
 		return err
 	}
-	c.Review.Reviewer, c.Review.Why, c.Review.Alerts = d.Actor.ID, "", safety.AlertKeys(found)
+	c.Review.Reviewer, c.Review.Why, c.Review.Alerts = d.Actor.ID, "", safety.AlertKeys(c.ID, found)
 	c.Review.Code = care.PaperCode(seal.Sum([]byte("xiangyi/prescription/1\x00"), []byte(signed.String()), signed.Value))
 	if err := rx.WriteReview(d, &c, Good); err != nil {
 		return err

@@ -124,15 +124,46 @@ func TestReasonDoesNotCoverWhatArrivesAfterTheApproval(t *testing.T) {
 	}
 }
 
-func TestCounterAsksWhenAnotherMedicineTakesThePlaceOfTheApprovedOne(t *testing.T) {
-	c := newClinic(t)
-	c.home.outside("缬沙坦", 80)
-	code := c.prescribe(c.home.note("高血压", "无"), "enalapril", 5, "专科医嘱")
-	shows(t, caretest.Show[any](c.home.Site, c.home.doctor, "prescription.counter", form{"code": code}), "!核实情况")
-	c.home.stop()
-	c.home.outside("氯沙坦", 50)
-	slip := form{"code": code, "paid": "cash", "batch": []string{"B1"}, "packs": []string{"1"}}
-	c.home.Refused("alert-new", c.home.doctor, "prescription.hand-out", c.home.AtCounter(c.home.doctor, slip))
+func TestCounterAsksAboutWhatThePharmacistDidNotSee(t *testing.T) {
+	valsartan := func(c *clinic) { c.home.outside("缬沙坦", 80) }
+	swap := func(s site) {
+		s.stop()
+		s.outside("氯沙坦", 50)
+	}
+	for name, tc := range map[string]struct {
+		medicine      string
+		dose          float64
+		before, after func(*clinic)
+	}{
+		"another medicine": {"enalapril", 5, valsartan, func(c *clinic) { swap(c.home) }},
+		"another medicine, noted offline before the approval": {"enalapril", 5, func(c *clinic) {
+			valsartan(c)
+			c.Settle()
+			c.other.Cut()
+			swap(c.other)
+		}, func(c *clinic) { c.other.Restore() }},
+		"a second allergen": {
+			"enalapril", 5,
+			func(c *clinic) { c.home.allergy("卡托普利") },
+			func(c *clinic) { c.home.allergy("依那普利") },
+		},
+		"a second disease": {
+			"metformin", 500,
+			func(c *clinic) { c.home.note("肝硬化", "无") },
+			func(c *clinic) { c.home.note("糖尿病酮症酸中毒", "无") },
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newClinic(t)
+			tc.before(c)
+			code := c.prescribe(c.home.note("高血压", "无"), tc.medicine, tc.dose, "专科医嘱")
+			shows(t, caretest.Show[any](c.home.Site, c.home.doctor, "prescription.counter", form{"code": code}), "!核实情况")
+			tc.after(c)
+			c.Settle()
+			slip := form{"code": code, "paid": "cash", "batch": []string{"B1"}, "packs": []string{"1"}}
+			c.home.Refused("alert-new", c.home.doctor, "prescription.hand-out", c.home.AtCounter(c.home.doctor, slip))
+		})
+	}
 }
 
 func TestAlertFromBeforeTheUpgradeOpensNoTask(t *testing.T) {

@@ -56,7 +56,7 @@ func needPolicy(r protocol.Reader, k *safety.Checker, who care.Actor, c *rx.Case
 	if err != nil {
 		return err
 	}
-	if len(safety.AlertKeys(found)) > 0 {
+	if len(safety.AlertKeys(c.ID, found)) > 0 {
 		return protocol.Refuse("alert-serious", "有严重用药警示的处方要先由药师审核")
 	}
 	return needNoPharmacist(r, c, &policy) // last, so that the time it names is a promise

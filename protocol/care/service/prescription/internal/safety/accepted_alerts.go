@@ -37,7 +37,7 @@ func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (a
 		if err != nil {
 			return 0, 0, fmt.Errorf("read an approved prescription: %w", err)
 		}
-		covered = countLike(review.Alerts, f, rx.LineIndex(&p, order.Medicine))
+		covered = countLike(id, review.Alerts, f, rx.LineIndex(&p, order.Medicine))
 	}
 	issue, err := care.ReadOrNone[rx.OfflineIssue](r, rx.OfflineRef(id))
 	if err != nil {
@@ -55,11 +55,16 @@ func AcceptedAlerts(r protocol.Reader, order summary.Order, f *chart.Finding) (a
 	return head.HLC, covered, nil
 }
 
-// countLike counts the keys of findingKey that have f's code and concern a line. A formula is one order, and has line -1.
-func countLike(keys []string, f *chart.Finding, line int) (n int) {
+// countLike counts the keys of alertKey that have f's code and rule, and concern a line. A formula is one order, and has
+// line -1.
+func countLike(prescription care.ID, keys []string, f *chart.Finding, line int) (n int) {
 	protected := slices.ContainsFunc(f.Basis, func(s care.FactSource) bool { return s.Protected })
 	for _, key := range keys {
-		code, lines, _ := strings.Cut(strings.TrimSuffix(key, "]"), "[")
+		finding, digests, detailed := strings.Cut(key, "#")
+		if detailed && !strings.HasPrefix(digests, keyDigest(prescription, f.Rule)) {
+			continue
+		}
+		code, lines, _ := strings.Cut(strings.TrimSuffix(finding, "]"), "[")
 		like := code == string(f.Code) || protected && code == string(codeProtected)
 		ofLine := line < 0 || lines == "" || slices.Contains(strings.Fields(lines), strconv.Itoa(line))
 		if like && ofLine {

@@ -189,16 +189,6 @@ func protectedMedicines(s *summary.Summary) (out []care.ID) {
 	return out
 }
 
-// AlertKeys identify the findings that need a reason.
-func AlertKeys(found []chart.Finding) (keys []string) {
-	for _, f := range found {
-		if f.Grade == chart.GradeNeedsReason {
-			keys = append(keys, findingKey(&f))
-		}
-	}
-	return keys
-}
-
 // formulasTaken lists the prescriptions of the formulas on a person's medication list, and takes those entries out of
 // the unknown medicines: their herbs are checked one by one.
 func formulasTaken(r protocol.Reader, course *chart.Course) (out []rx.Case, err error) {
@@ -235,33 +225,6 @@ func (k *Checker) AllergicTo(r protocol.Reader, c *rx.Case) (medicines []care.ID
 
 // MaxVerified limits the reason for passing an alert.
 const MaxVerified = 200 // characters
-
-// NeedsVerifying reports whether one of a prescription's findings is serious, and the review did not settle it. A
-// pharmacist's approval does not overrule a doctor's stop or change. A second interaction of a line has the key of the
-// first, so if there are more than were approved, none of them is settled.
-func NeedsVerifying(c *rx.Case, f chart.Finding, found []chart.Finding) bool {
-	if f.Grade != chart.GradeNeedsReason {
-		return false
-	}
-	// A prescribed medicine is left out, since its own prescription was checked against this one.
-	addedSince := func(s *summary.Statement) bool {
-		return s.Fact == summary.Medicine && s.Order.Prescription == "" && s.At.After(c.Review.At)
-	}
-	if f.Code == rx.CodeOverruled || slices.ContainsFunc(f.Statements, addedSince) {
-		return true
-	}
-	key := findingKey(&f)
-	return occurrences(AlertKeys(found), key) > occurrences(c.Review.Alerts, key)
-}
-
-func occurrences(keys []string, key string) (n int) {
-	for _, k := range keys {
-		if k == key {
-			n++
-		}
-	}
-	return n
-}
 
 // NewAlertWords asks for that reason.
 const NewAlertWords = "审核后出现了新的用药警示。请先向开方医生核实；仍要发药，请用 2 到 200 个字写明理由"
