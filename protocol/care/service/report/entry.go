@@ -55,11 +55,15 @@ type entryTarget struct {
 	Version int64   `json:"version,omitzero"`
 }
 
+type entryValue struct {
+	Value string `json:"value,omitempty"`
+	Range string `json:"range,omitempty"` // of an analyte; the other items have a built-in one
+}
+
 type entryInput struct {
 	entryTarget
-	Items map[string]struct {
-		Value string `json:"value,omitempty"`
-	} `json:"item,omitempty"`
+	Items map[string]entryValue `json:"item,omitempty"`
+
 	Checked    bool      `json:"checked,omitzero"` // unlikely values were compared with the printout
 	Conclusion string    `json:"conclusion,omitempty"`
 	Photo      care.Blob `json:"photo,omitzero"`

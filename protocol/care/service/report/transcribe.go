@@ -74,7 +74,7 @@ func (in *paperInput) items() (items []Item, wrong error) {
 		delete(values, fieldOf(&a))
 		v.Value, v.Range = strings.TrimSpace(clinical.FoldText(v.Value)), strings.TrimSpace(v.Range)
 		if v.Value+v.Range != "" {
-			wrong = care.JoinRefusals(wrong, v.check(&a))
+			wrong = care.JoinRefusals(wrong, v.check(&a, fieldOf(&a)))
 			items = append(items, Item{Code: a.LOINC, Name: a.Label, Value: v.Value, Unit: v.Unit, Range: v.Range})
 		}
 	}
@@ -87,19 +87,19 @@ func (in *paperInput) items() (items []Item, wrong error) {
 	return items, wrong
 }
 
-func (v paperValue) check(a *summary.Analyte) error {
+func (v paperValue) check(a *summary.Analyte, field string) error {
 	value := a.Convert(v.Value, v.Unit)
 	ranged := clinical.LabResult{Value: "1", Range: v.Range}.Assess(clinical.Patient{}) != clinical.NotAssessed
 	switch {
 	case !slices.Contains(a.Units, v.Unit):
-		return protocol.Refuse("result-unit", "请选择化验单上的单位").OnField(fieldOf(a) + ".unit")
+		return protocol.Refuse("result-unit", "请选择化验单上的单位").OnField(field + ".unit")
 	case value == 0 || len([]rune(v.Value)) > maxPaperText:
-		return protocol.Refuse("implausible", "按所选单位，这不是可能的数值。请核对数值和单位").OnField(fieldOf(a) + ".value")
+		return protocol.Refuse("implausible", "按所选单位，这不是可能的数值。请核对数值和单位").OnField(field + ".value")
 	case !a.Likely(value) && !v.Checked:
 		const words = "按所选单位，这个数值很少见。请核对小数点和单位；确实无误，请勾选后再保存"
-		return protocol.Refuse("result-unlikely", words).OnField(fieldOf(a) + ".value")
+		return protocol.Refuse("result-unlikely", words).OnField(field + ".value")
 	case v.Range != "" && !ranged || len([]rune(v.Range)) > maxPaperText:
-		return protocol.Refuse("result-range", "参考范围请照 3.5-5.3 或 >90 的样子写，也可以不填").OnField(fieldOf(a) + ".range")
+		return protocol.Refuse("result-range", "参考范围请照 3.5-5.3 或 >90 的样子写，也可以不填").OnField(field + ".range")
 	}
 	return nil
 }

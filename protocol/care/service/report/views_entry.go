@@ -42,8 +42,11 @@ type entryPage struct {
 	Reading     bool // a county doctor reports on a station's test
 	Request     screen.Summary
 	Items       []screen.Field
+	Analytes    []analyteRow
 	Conclusion  screen.Field
 }
+
+type analyteRow struct{ Value, Range screen.Field }
 
 // Frame leads back to the order.
 func (p entryPage) Frame(f *screen.Chrome) { f.Back = p.Next }
@@ -60,10 +63,17 @@ func entryForm(l *care.Look, in entryTarget) (p entryPage, _ error) {
 	p.Conclusion = screen.Field{
 		Name: "conclusion", Label: "结论", Type: "textarea", Value: b.Conclusion, MaxLength: maxConclusion, Optional: !p.Reading,
 	}
-	for _, t := range templateOf(b.Service) {
-		p.Items = append(p.Items, t.field(b.Items))
+	for _, t := range b.template() {
+		if t.analyte == nil {
+			p.Items = append(p.Items, t.field(b.Items))
+		} else {
+			p.Analytes = append(p.Analytes, analyteRow{t.field(b.Items), t.rangeField(b.Items)})
+		}
 	}
-	if len(p.Items) == 0 && !p.Reading {
+	switch {
+	case len(p.Analytes) > 0:
+		p.Conclusion.Hint = "上面没有的项目写在这里，系统不判读这里的数值"
+	case len(p.Items) == 0 && !p.Reading:
 		p.Conclusion.Hint = "写明结果和单位。系统不判读数值，异常请当面告知接诊医生"
 	}
 	if err := p.addRequest(l, &b.Report); err != nil {

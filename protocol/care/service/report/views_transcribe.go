@@ -137,7 +137,7 @@ func (g proposalGroup) prompt(person care.ID, next string) screen.Prompt {
 	for _, a := range summary.Analytes() {
 		if e := g.of(a.Key); e != nil {
 			query.Add("entry", e.Handle())
-			doubtful = doubtful || paperValue{Value: e.Sample.Text, Unit: e.Sample.Unit}.check(&a) != nil
+			doubtful = doubtful || paperValue{Value: e.Sample.Text, Unit: e.Sample.Unit}.check(&a, a.Key) != nil
 			confirm = append(confirm,
 				screen.Hidden{Name: a.Key + ".value", Value: e.Sample.Text},
 				screen.Hidden{Name: a.Key + ".unit", Value: e.Sample.Unit})
