@@ -21,6 +21,8 @@ type ChartLink struct {
 	Label string // zh-CN
 	Icon  string
 	Path  string // of a page whose last segment is the patient, without that segment: "/exam/person/"
+
+	Offered func(l *Look) (bool, error) // whether the viewer's site has the service; nil: always
 }
 
 // ToDoList gives a resident's outstanding steps in one service.

@@ -1,7 +1,7 @@
 package roster
 
 import (
-	"slices"
+	"reflect"
 	"testing"
 
 	"xiangyi/protocol/care"
@@ -22,7 +22,7 @@ func TestAggregatorsSeeAllOtherServicesInAnyOrder(t *testing.T) {
 		}
 		assemble([]care.Service{service("base")}, builders)
 		for name, other := range map[string]string{"a": "b", "b": "a"} {
-			if want := []care.ChartLink{{Label: "base"}, {Label: other}}; !slices.Equal(saw[name], want) {
+			if want := []care.ChartLink{{Label: "base"}, {Label: other}}; !reflect.DeepEqual(saw[name], want) {
 				t.Errorf("order %v: %s saw %v, want %v", order, name, saw[name], want)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"xiangyi/protocol/care/service/identity"
 	"xiangyi/protocol/care/service/medicine"
 	"xiangyi/protocol/care/service/notifiable"
+	"xiangyi/protocol/care/service/order"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/record"
 	"xiangyi/protocol/care/service/signature"
@@ -91,6 +92,12 @@ func visitSections(l *care.Look, person, note care.ID) (s visit.Sections, err er
 	}
 	if closing != nil {
 		s.Closing = closing
+	}
+	if s.Tests, err = order.OfVisit(l, note); err != nil {
+		return s, err
+	}
+	if s.Teleconsult, err = consult.OffersTeleconsult(l); err != nil {
+		return s, err
 	}
 	s.Notice, err = notifiable.Notice(l, note)
 	return s, err

@@ -66,7 +66,7 @@ func teleconsults(chart Chart) care.Service {
 		},
 		Pages: telePages(),
 		Contributes: []care.Contribution{
-			care.ChartLink{Label: "申请会诊", Icon: "users", Path: "/consult/invite/"},
+			care.ChartLink{Label: "申请会诊", Icon: "users", Path: "/consult/invite/", Offered: OffersTeleconsult},
 			care.WorkCounts{Count: teleCount, Live: []protocol.Kind{KindCase}, HomeOnly: true},
 			care.Cares(mayStillRefer),
 			chart.Documents(),

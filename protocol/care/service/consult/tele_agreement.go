@@ -110,6 +110,18 @@ func invitingStation(r protocol.Reader, doctor care.ID) (id care.ID, o care.Orga
 	return id, o, err
 }
 
+// OffersTeleconsult reports whether the viewer is a station's doctor, and their station has teleconsultation.
+func OffersTeleconsult(l *care.Look) (bool, error) {
+	if !slices.Contains(invitingDoctor, l.Actor.Role) {
+		return false, nil
+	}
+	_, _, err := invitingStation(l, l.Actor.ID)
+	if _, refused := protocol.AsRefusal(err); refused {
+		return false, nil
+	}
+	return err == nil, err
+}
+
 // selectField is a drop-down list with nothing chosen.
 func selectField(name, label string, options ...care.Coded) screen.Field {
 	f := screen.Field{Name: name, Label: label, Type: "select", Options: []screen.Option{{Label: "请选择"}}}

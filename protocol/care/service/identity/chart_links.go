@@ -36,6 +36,15 @@ func (p *PersonPage) addLinks(l *care.Look, who *care.Person) error {
 	}
 	links := slices.DeleteFunc(slices.Clone(PersonLinks), func(t screen.Tile) bool { return t.Href == rightsPath && !attends })
 	for _, link := range care.Contributions[care.ChartLink](l.Roster()) {
+		if link.Offered != nil {
+			offered, err := link.Offered(l)
+			if err != nil {
+				return err
+			}
+			if !offered {
+				continue
+			}
+		}
 		links = append(links, screen.Tile{Label: link.Label, Icon: link.Icon, Href: link.Path})
 	}
 	links = append(links, screen.Tile{Label: "查阅记录", Icon: "eye", Href: "/audit/person/"})

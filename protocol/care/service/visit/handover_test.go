@@ -330,3 +330,17 @@ func TestProtectedAdviceStaysOffTheVisitPage(t *testing.T) {
 		shows(t, c.get(care.Desk, doctor, path), "!梅毒", "!"+valsartan)
 	}
 }
+
+func TestTeleconsultationIsOfferedOnlyWhereATerminalHasIt(t *testing.T) {
+	c := handoverClinic(t)
+	pages := []string{chartPath, "/visit/note/" + string(c.saved(""))}
+	for _, page := range pages {
+		shows(t, c.get(care.Desk, doctor, page), "/consult/invite/p1")
+	}
+	c.County().Seed(care.ItemRef("teleconsult"), "", &care.Item{State: care.ItemOnline, Needs: []string{care.CanConsult}})
+	c.County().Seed(care.TerminalRef("t1"), "", &care.Terminal{Site: "v01"})
+	c.Settle()
+	for _, page := range pages {
+		shows(t, c.get(care.Desk, doctor, page), "!/consult/invite/", "/referral/")
+	}
+}

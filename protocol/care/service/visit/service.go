@@ -52,6 +52,9 @@ type Sections struct {
 	Treatment any // a prescription.Treatment
 	Notice    *screen.Notice
 	Closing   any // a consult.Closing, if the visit is an online case that is still open
+
+	Tests       *screen.Table // ordered from a hospital on the visit's day
+	Teleconsult bool          // the viewer can ask for one
 }
 
 // FormStart is the part of a link that says what the order form opens with. See prescription.FormStart.
@@ -84,7 +87,9 @@ func Service(p Ports) care.Service {
 			{Path: "/visit/renew/{person}", Channels: office, View: "visit.renew", Template: "visit/form", Title: "门诊续方"},
 			{
 				Path: "/visit/note/{note}", Channels: office, View: "visit.review", Template: "visit/review", Title: "门诊接诊",
-				Live: []protocol.Kind{billing.KindBill, chart.KindSkinTest, "treatment-record", "report", "media", screen.LiveReceipts},
+				Live: []protocol.Kind{
+					billing.KindBill, chart.KindSkinTest, "treatment-record", "service-request", "report", "media", screen.LiveReceipts,
+				},
 			},
 			{
 				Path: "/visit/register", Channels: "desk", View: "visit.register", Template: "visit/register", Title: "门诊日志",
