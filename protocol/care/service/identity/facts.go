@@ -28,7 +28,7 @@ func factForm(tab string, v care.View, fill func(*care.Look, care.ID, *care.Pers
 			return EditPage{}, err
 		}
 		l.Saw(in.Person, 1)
-		out := EditPage{Head: HeadOf(in.Person, &p, l), tab: tab}
+		out := EditPage{Head: HeadOf(in.Person, &p, l), back: chartPath(in.Person) + tab}
 		out.Form.Hidden = []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "next", Value: out.Head.Href + tab}}
 		out.Form.Submit = screen.Button{Label: "保存", Look: screen.Primary, Icon: "check"}
 		err = fill(l, in.Person, &p, &out.Form)

@@ -44,7 +44,7 @@ func (in *admission) guardian(d *care.Deed, p *care.Person) (*guardianMatch, err
 		return nil, protocol.Refuse("not-a-child", "只能给未满 14 岁的孩子登记监护人").OnField(guardianField + "name")
 	}
 	m, err := in.Guardian.check(d, in.Home)
-	return &m, err
+	return &m, care.InField(guardianField, err)
 }
 
 // consents are those that were ticked, without their person.

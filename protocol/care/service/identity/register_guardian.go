@@ -86,12 +86,12 @@ func (in *guardianEntry) check(d *care.Deed, home protocol.Site) (guardianMatch,
 	if care.CodedLabel(bases, in.Basis) == "" {
 		errs = append(errs, protocol.Refuse("basis-missing", "请选择看到了哪种证明").OnField("basis"))
 	}
-	return m, care.InField(guardianField, care.JoinRefusals(errs...))
+	return m, care.JoinRefusals(errs...)
 }
 
 func (in *guardianEntry) blank() bool { return strings.TrimSpace(in.Name+in.Number+in.Birth) == "" }
 
-// save records the guardian of a child who has just been written.
+// save records the guardian of a child whose record is written.
 func (in *guardianEntry) save(d *care.Deed, m *guardianMatch, ward care.ID, child *care.Person) error {
 	if m.id == "" {
 		m.id = d.NewID()

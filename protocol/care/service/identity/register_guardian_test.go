@@ -74,7 +74,8 @@ func TestChildIsRegisteredWithGuardianAndConsents(t *testing.T) {
 
 	alone := station.Do(doctor, "identity.register", Registration{Name: "吴三测", Sex: "2", Birth: w.Now().Format("2006-01-02")}).About.ID
 	page := caretest.Show[ConsentPage](station, doctor, "identity.consent-page", consentInput{Purpose: care.ConsentHealth, Person: alone})
-	if page.Agree.Action != "" || !strings.HasSuffix(page.Agree.Href, "/guardian") {
+	backToConsent := "/guardian?back=" + url.QueryEscape(chartPath(alone)+"/consent/health")
+	if page.Agree.Action != "" || !strings.HasSuffix(page.Agree.Href, backToConsent) {
 		t.Errorf("without a guardian the page offers %+v", page.Agree)
 	}
 }
@@ -161,7 +162,9 @@ func TestAnUndocumentedGuardianConsentsButHasNoAccess(t *testing.T) {
 		}
 	}
 	consent := Agreement{Person: ward, Purpose: care.ConsentHealth, Version: shipped[care.ConsentHealth].Version}
-	relate := func(basis string) Guardianship { return Guardianship{ward, string(mother), "97", basis} }
+	relate := func(basis string) Guardianship {
+		return Guardianship{Ward: ward, Guardian: string(mother), Relation: "97", Basis: basis}
+	}
 
 	expect(true, false)
 	station.Do(doctor, "identity.consent", consent)

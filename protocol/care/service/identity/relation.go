@@ -28,6 +28,10 @@ type Guardianship struct {
 	Guardian string  `json:"guardian"` // identifier, or the guardian's identity number
 	Relation string  `json:"relation"`
 	Basis    string  `json:"basis"`
+
+	// Of a guardian who has no record yet. See guardianEntry.
+	Name string `json:"name,omitzero"`
+	Is   string `json:"is,omitzero"`
 }
 
 // Subject implements care.Subjected.
@@ -65,7 +69,7 @@ func relate() care.Action {
 		}
 		g, _, err := care.Read[care.Person](d, care.ResidentRef(id))
 		if errors.Is(err, protocol.ErrNotFound) {
-			return protocol.Refuse("guardian-unknown", "监护人尚未登记，请先给监护人登记或刷身份证").OnField("guardian").Offer("/identity/register")
+			return in.registerGuardian(d, &ward)
 		}
 		if err != nil {
 			return err
@@ -84,6 +88,22 @@ func relate() care.Action {
 		}
 		return follow(d, in.Ward, ward.Home)
 	})
+}
+
+// registerGuardian gives a record to a guardian who has none here, and relates them to the ward.
+func (in Guardianship) registerGuardian(d *care.Deed, ward *care.Person) error {
+	if strings.TrimSpace(in.Name) == "" {
+		return protocol.Refuse("guardian-unknown", "监护人还没有档案。请核对身份证号，再填写姓名").OnField("name")
+	}
+	entry := guardianEntry{Name: in.Name, Number: in.Guardian, Relation: in.Relation, Basis: in.Basis, Is: in.Is}
+	m, err := entry.check(d, ward.Home)
+	if err != nil {
+		return err
+	}
+	if err := entry.save(d, &m, in.Ward, ward); err != nil {
+		return err
+	}
+	return follow(d, in.Ward, ward.Home)
 }
 
 func (in Guardianship) guardian(d *care.Deed) (care.ID, error) {

@@ -146,7 +146,7 @@ func (p ConsentPage) PageTitle() string { return purposeTitle(p.Form.Purpose) }
 // Frame puts the person on top of the page at the desk.
 func (p ConsentPage) Frame(c *screen.Chrome) {
 	if p.Head != nil {
-		c.Person, c.Back = p.Head, p.Head.Href
+		c.Person, c.Back = p.Head, p.Skip.Href
 	}
 }
 
@@ -201,7 +201,7 @@ func consentPage() care.View {
 		}
 		out.buttons(next)
 		if out.Spoken && out.Guarded {
-			err = out.askGuardian(l)
+			err = out.askGuardian(l, Return{Back: in.Back})
 		}
 		if out.Spoken {
 			head := HeadOf(out.Person, &p, l)
@@ -214,13 +214,14 @@ func consentPage() care.View {
 	})
 }
 
-// askGuardian words the button for a guardian. Without one on record it leads to that form, since the consent would fail.
-func (p *ConsentPage) askGuardian(r protocol.Reader) error {
+// askGuardian words the button for a guardian. Without one on record the consent would fail, so it leads to that form
+// and back to this page.
+func (p *ConsentPage) askGuardian(r protocol.Reader, after Return) error {
 	found, err := guardians(r, p.Person)
 	if p.Agree.Label = "监护人当面同意，我来登记"; len(found) == 0 {
-		p.Agree = screen.Button{
-			Label: "先登记监护人", Icon: "users", Look: screen.Primary, Href: "/identity/person/" + string(p.Person) + "/guardian",
-		}
+		person := "/identity/person/" + string(p.Person)
+		here := Return{Back: after.to(person + "/consent/" + string(p.Form.Purpose))}
+		p.Agree = screen.Button{Label: "先登记监护人", Icon: "users", Look: screen.Primary, Href: here.to(person + "/guardian")}
 	}
 	return err
 }

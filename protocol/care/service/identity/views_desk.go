@@ -1,6 +1,8 @@
 package identity
 
 import (
+	"cmp"
+
 	"errors"
 	"strings"
 
@@ -14,11 +16,11 @@ import (
 type EditPage struct {
 	Head screen.Person
 	Form Form
-	tab  string // that the form returns to; empty: the chart
+	back string // the page that the form returns to; empty: the chart
 }
 
 // Frame puts the person on top of the page.
-func (p EditPage) Frame(c *screen.Chrome) { c.Person, c.Back = &p.Head, p.Head.Href+p.tab }
+func (p EditPage) Frame(c *screen.Chrome) { c.Person, c.Back = &p.Head, cmp.Or(p.back, p.Head.Href) }
 
 func editForm() care.View {
 	return care.Show(care.View{
@@ -32,7 +34,7 @@ func editForm() care.View {
 		back := chartPath(in.Person) + registrationTab
 		typed := Registration{Name: p.Name, Sex: p.Sex, Birth: p.KnownBirth(), Phone: p.Phone, Household: p.Household, Group: p.Group, Address: p.Address}
 		typed.Occupation = p.Occupation
-		out := EditPage{Head: HeadOf(in.Person, &p, l), tab: registrationTab, Form: Form{
+		out := EditPage{Head: HeadOf(in.Person, &p, l), back: back, Form: Form{
 			Action: "/do/identity.edit",
 			Hidden: []screen.Hidden{{Name: "person", Value: string(in.Person)}, {Name: "listed", Value: "true"}, {Name: "next", Value: back}},
 			Submit: screen.Button{Label: "保存", Look: screen.Primary, Icon: "check", Key: "F2"},
@@ -58,23 +60,39 @@ func editForm() care.View {
 	})
 }
 
+// guardianInput has the fields of a refused form that find the guardian.
+type guardianInput struct {
+	care.AboutPerson
+	Return
+	Guardian string `json:"guardian,omitzero"`
+	Name     string `json:"name,omitzero"`
+}
+
 func guardianForm() care.View {
 	return care.Show(care.View{
 		Name: "identity.guardian-form", Roles: registrars, Purpose: care.ForIdentity, Personal: true,
-	}, func(l *care.Look, in care.AboutPerson) (EditPage, error) {
+	}, func(l *care.Look, in guardianInput) (EditPage, error) {
 		p, _, err := resident(l, in.Person)
 		if err != nil {
 			return EditPage{}, err
 		}
 		l.Saw(in.Person, 1)
-		return EditPage{Head: HeadOf(in.Person, &p, l), tab: consentsTab, Form: Form{
+		typed := guardianEntry{Name: in.Name, Number: in.Guardian}
+		which, err := typed.similar(l, p.Home, "is")
+		if err != nil {
+			return EditPage{}, err
+		}
+		next := screen.SafeBack(cmp.Or(in.Back, chartPath(in.Person)+consentsTab))
+		return EditPage{Head: HeadOf(in.Person, &p, l), back: next, Form: Form{
 			Action: "/do/identity.relate",
-			Hidden: []screen.Hidden{{Name: "ward", Value: string(in.Person)}, {Name: "next", Value: chartPath(in.Person) + consentsTab}},
-			Fields: []screen.Field{{Name: "guardian", Label: "监护人的身份证号", Hint: "监护人要先登记，或刷过身份证", Width: 20, MaxLength: 60}},
-			Choices: []screen.Choices{
-				{Name: "relation", Legend: "监护关系", Options: optionsOf(relations)},
-				{Name: "basis", Legend: "证明材料", Options: optionsOf(bases)},
+			Hidden: []screen.Hidden{{Name: "ward", Value: string(in.Person)}, {Name: "next", Value: next}},
+			Fields: []screen.Field{
+				{Name: "guardian", Label: "监护人的身份证号", Width: 20, MaxLength: 60},
+				{Name: "name", Label: "监护人姓名", Hint: "监护人还没有档案时填写，同时建档", MaxLength: 50, Optional: true},
 			},
+			Choices: append(which,
+				screen.Choices{Name: "relation", Legend: "监护关系", Options: optionsOf(relations)},
+				screen.Choices{Name: "basis", Legend: "证明材料", Options: optionsOf(bases)}),
 			Submit: screen.Button{Label: "登记监护人", Look: screen.Primary, Icon: "check", Key: "F2"},
 		}}, nil
 	})

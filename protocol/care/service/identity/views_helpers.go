@@ -121,7 +121,8 @@ func entrustPage() care.View {
 			return EditPage{}, err
 		}
 		l.Saw(in.Person, 1)
-		return EditPage{Head: HeadOf(in.Person, &p, l), tab: consentsTab, Form: entrustForm(in.Person, chartPath(in.Person)+consentsTab)}, nil
+		back := chartPath(in.Person) + consentsTab
+		return EditPage{Head: HeadOf(in.Person, &p, l), back: back, Form: entrustForm(in.Person, back)}, nil
 	})
 }
 

@@ -104,23 +104,30 @@ func (in *admission) guardianForm(l *care.Look) (Form, error) {
 			{Name: guardianField + "basis", Legend: "证明材料", Options: optionsOf(bases)},
 		},
 	}
-	if in.Guardian.blank() {
-		return f, nil
+	which, err := in.Guardian.similar(l, in.Home, guardianField+"is")
+	f.Choices = append(which, f.Choices...)
+	return f, err
+}
+
+// similar asks, in the named field, which of the residents with like details the guardian is. It is empty without any.
+func (in *guardianEntry) similar(l *care.Look, home protocol.Site, field string) ([]screen.Choices, error) {
+	if in.blank() {
+		return nil, nil
 	}
-	m, err := in.Guardian.match(l, l.Actor.ID, in.Home)
+	m, err := in.match(l, l.Actor.ID, home)
 	if _, refused := protocol.AsRefusal(err); refused {
 		err = nil // the action reports it
 	}
-	if len(m.alike) > 0 {
-		which := screen.Choices{Name: guardianField + "is", Legend: "监护人是哪一位"}
-		for i := range m.alike {
-			l.Offers(m.alike[i].Ref.ID)
-			which.Options = append(which.Options, screen.Option{Value: string(m.alike[i].Ref.ID), Label: inOneLine(l, &m.alike[i].Value)})
-		}
-		which.Options = append(which.Options, screen.Option{Value: newGuardian, Label: "都不是，另建档案"})
-		f.Choices = slices.Insert(f.Choices, 0, which)
+	if len(m.alike) == 0 {
+		return nil, err
 	}
-	return f, err
+	which := screen.Choices{Name: field, Legend: "监护人是哪一位"}
+	for i := range m.alike {
+		l.Offers(m.alike[i].Ref.ID)
+		which.Options = append(which.Options, screen.Option{Value: string(m.alike[i].Ref.ID), Label: inOneLine(l, &m.alike[i].Value)})
+	}
+	which.Options = append(which.Options, screen.Option{Value: newGuardian, Label: "都不是，另建档案"})
+	return []screen.Choices{which}, err
 }
 
 // inOneLine tells namesakes apart.

@@ -2,6 +2,7 @@ package visit
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 
@@ -207,7 +208,8 @@ func doctorLine(name string) screen.Cell {
 }
 
 func consentButton(person care.ID, back string) *screen.Button {
-	return &screen.Button{Label: "登记同意", Href: fmt.Sprintf("/identity/person/%s/consent/health?back=%s", person, back)}
+	href := fmt.Sprintf("/identity/person/%s/consent/health?back=%s", person, url.QueryEscape(back))
+	return &screen.Button{Label: "登记同意", Href: href}
 }
 
 // post is a button for an action about the patient. fields are further names and values.

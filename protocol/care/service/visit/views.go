@@ -36,14 +36,13 @@ type Page struct {
 	Conclusion *conclusion     // of the viewer's own saved note
 	Triage     *screen.Summary // the own words of a patient who is called from a county clinic's queue
 
-	Vitals    []screen.Field
-	Attest    bool // a renewal in the county, where one button also says that the patient is present
-	NoConsent *screen.Notice
-	Sets      []SetOffer
-	Sections  Sections
-	Progress  Progress
-	History   *History
-	room      roomPanel
+	Vitals   []screen.Field
+	Attest   bool // a renewal in the county, where one button also says that the patient is present
+	Sets     []SetOffer
+	Sections Sections
+	Progress Progress
+	History  *History
+	room     roomPanel
 
 	Fee   string // 一般诊疗费 in yuan; empty: none is charged here
 	Child bool   // or of unknown age: no usual dose is filled in
@@ -139,7 +138,6 @@ func (Page) Embed(page screen.Page, body any) screen.Page {
 // Say words a refusal in the page's language.
 func (Page) Say(page screen.Page, no *protocol.Refusal) string { return page.T(no.Words, no.Args...) }
 
-// form needs no consent, like record.write, but without it nothing is filled in from earlier records.
 // Returning makes a link to a consent form lead back to this visit.
 func (p Page) Returning(link string) string {
 	if !strings.Contains(link, "/consent/") {
@@ -148,6 +146,16 @@ func (p Page) Returning(link string) string {
 	return link + "?back=/visit/note/" + string(p.Note)
 }
 
+// Unchecked warns that the order form shows no alerts. Its button leads back to the page, whose draft is then restored.
+func (p Page) Unchecked(page screen.Page) screen.Notice {
+	return screen.Notice{
+		Kind:   screen.Warn,
+		Text:   "尚未同意使用健康信息：不核对档案里的过敏史，也没有用药提示。签名发药前要先登记同意，已填的内容会保留。",
+		Action: consentButton(p.Person, page.Path),
+	}
+}
+
+// form needs no consent, like record.write, but without it nothing is filled in from earlier records.
 func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 	v := care.View{Name: name, Roles: care.Clinicians, Purpose: care.ForCare, Personal: true}
 	return care.Show(v, func(l *care.Look, in formInput) (Page, error) {
@@ -186,11 +194,6 @@ func (ports Ports) form(name protocol.ActionName, renewal bool) care.View {
 			}
 			if err := p.History.addMedicines(l); err != nil {
 				return p, err
-			}
-		} else if l.Actor.Role == care.Doctor {
-			p.NoConsent = &screen.Notice{
-				Kind: screen.Warn, Text: "尚未同意使用健康信息。可以写病历；签名发药前要先登记同意。",
-				Action: consentButton(in.Person, "/visit/new/"+string(in.Person)),
 			}
 		}
 		if err := p.addCall(l); err != nil {
