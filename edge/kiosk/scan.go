@@ -36,7 +36,7 @@ func (k *Kiosk) watchScanner(ctx context.Context) error {
 		k.mu.Lock()
 		k.scanned, k.unseen = page, nil
 		if page == "" {
-			k.unseen = protocol.Refuse("unknown-code", "这个码在这里用不了。可以扫预约单或报告上的码；要登录请刷身份证").Offer("/identity/signin")
+			k.unseen = protocol.Refuse("unknown-code", "这个码在这里用不了。可以扫预约单或报告上的码；扫码不能登录").Offer("/identity/signin")
 		}
 		k.tell()
 		k.mu.Unlock()

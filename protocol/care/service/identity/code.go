@@ -74,7 +74,7 @@ func askCode() care.Action {
 		if county, err := offered(d); err != nil {
 			return err
 		} else if !county.SMS {
-			return protocol.Refuse("no-messenger", "本县还没有开通短信验证码。请刷身份证、用密码登录，或请村医帮忙").Offer("/identity/signin")
+			return protocol.Refuse("no-messenger", "本县还没有开通短信验证码。请换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 		}
 		ref := codeRef(d, phone)
 		if same, was, err := codeAt(d, d.Actor.Terminal); err == nil && same == ref && d.Now().Sub(was.sent()) < codePause {
@@ -122,10 +122,10 @@ func mayAsk(d *care.Deed, c *PhoneCode, s *CodeScreen) error {
 		}
 	}
 	if len(c.Asked) >= codesADay {
-		return protocol.Refuse("code-many", "这个号码今天要验证码的次数太多了。请刷身份证、用密码登录，或请村医帮忙").Offer("/identity/signin")
+		return protocol.Refuse("code-many", "这个号码今天要验证码的次数太多了。请换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 	}
 	if len(s.Asked) >= codesAnHour {
-		return protocol.Refuse("code-busy", "这台机器发出的验证码太多，请过一会儿再试。可以先刷身份证、用密码登录，或请村医帮忙").Offer("/identity/signin")
+		return protocol.Refuse("code-busy", "这台机器发出的验证码太多，请过一会儿再试。可以先换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 	}
 	return nil
 }

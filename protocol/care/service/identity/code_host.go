@@ -31,7 +31,7 @@ func drawCode(rand io.Reader) (string, error) {
 
 // NoLine is what to say to who wants a code while there is no line.
 func NoLine() *protocol.Refusal {
-	return protocol.Refuse("no-line", "现在没有线路，验证码发不出去。请刷身份证、用密码登录，或请村医帮忙").Offer("/identity/signin")
+	return protocol.Refuse("no-line", "现在没有线路，验证码发不出去。请换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 }
 
 // ByCode signs in who typed the code that came to their telephone. Where several have that telephone it gives no session

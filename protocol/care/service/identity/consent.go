@@ -80,7 +80,7 @@ func guardianDecides(d *care.Deed, person care.ID, p *care.Person) error {
 		if d.Actor.For == person && d.Actor.ID != person {
 			return nil // the door asked whether they are the guardian
 		}
-		return protocol.Refuse("guardian-needed", "未满 14 岁要由家长同意，请家长刷自己的身份证，或请村医帮忙").Offer("/identity/signin")
+		return protocol.Refuse("guardian-needed", "未满 14 岁要由家长同意，请家长自己登录，或请村医帮忙").Offer("/identity/signin")
 	}
 	found, err := guardians(d, person)
 	if err == nil && len(found) == 0 {

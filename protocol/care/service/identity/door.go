@@ -157,7 +157,7 @@ func try(ctx context.Context, door Door, terminal care.ID, claim Claim) (Verdict
 		if claim.Staff {
 			return v, locked(v.Locked)
 		}
-		return v, protocol.Refuse("locked", "输错次数太多，请 %d 分钟后再试，或刷身份证，或请村医帮忙", minutes(v.Locked)).Offer("/identity/signin")
+		return v, protocol.Refuse("locked", "输错次数太多，请 %d 分钟后再试，或换一种方式登录，或请村医帮忙", minutes(v.Locked)).Offer("/identity/signin")
 	}
 	if v.WrongFactor != nil {
 		return v, v.WrongFactor
@@ -169,7 +169,7 @@ func try(ctx context.Context, door Door, terminal care.ID, claim Claim) (Verdict
 	if claim.Staff {
 		return v, protocol.Refuse("wrong-password", "登录名或密码有误，请再试一次").OnField("password")
 	}
-	return v, protocol.Refuse("wrong-password", "手机号或密码不对，请再试一次；忘了密码可以刷身份证，或请村医帮忙").OnField("pin")
+	return v, protocol.Refuse("wrong-password", "手机号或密码不对，请再试一次；忘了密码可以换一种方式登录，或请村医帮忙").OnField("pin")
 }
 
 func minutes(d time.Duration) int { return int(math.Ceil(d.Minutes())) }

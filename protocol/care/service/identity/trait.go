@@ -164,7 +164,7 @@ func mayEnrol(d *care.Deed, in OwnTrait) error {
 	case in.Person != d.Actor.ID:
 		return protocol.Refuse("own-trait", "只能录入本人的")
 	case p.Child(d.Now()):
-		return protocol.Refuse("too-young", "未满 14 岁不录入指纹和人脸，请家长刷身份证帮忙办理").Offer("/identity/me")
+		return protocol.Refuse("too-young", "未满 14 岁不录入指纹和人脸，请家长登录后帮忙办理").Offer("/identity/me")
 	}
 	if err := justSignedIn(d, "/identity/me/traits"); err != nil {
 		return err

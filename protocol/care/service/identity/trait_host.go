@@ -159,12 +159,12 @@ func known() care.Action {
 }
 
 func notKnown() error {
-	return protocol.Refuse("not-recognised", "没有认出您。请再试一次，或刷身份证，或请村医帮忙").Offer("/identity/signin")
+	return protocol.Refuse("not-recognised", "没有认出您。请再试一次，或换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 }
 
 // Mute is what to say when an instrument does not answer.
 func Mute() *protocol.Refusal {
-	return protocol.Refuse("no-answer", "仪器没有反应。请刷身份证、用密码，或请村医帮忙").Offer("/identity/signin")
+	return protocol.Refuse("no-answer", "仪器没有反应。请换一种方式登录，或请村医帮忙").Offer("/identity/signin")
 }
 
 // Unseen is what to say when an instrument sees nobody whom it knows.

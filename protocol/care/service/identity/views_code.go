@@ -23,7 +23,7 @@ func codeEntry() care.View {
 	}, func(l *care.Look, in Return) (Entry, error) {
 		return Entry{Action: EnterPath, Hidden: hiddenBack(in.Back),
 			Note: &screen.Notice{Kind: screen.Calm, Title: "请看手机短信",
-				Text: "这个号码在本站登记过的话，一两分钟内会收到 6 位验证码，5 分钟内有效。没有收到，可以刷身份证、用密码登录，或请村医帮忙。"},
+				Text: "这个号码在本站登记过的话，一两分钟内会收到 6 位验证码，5 分钟内有效。没有收到，可以换一种方式登录，或请村医帮忙。"},
 			Fields: []screen.Field{{Name: CodeField, Label: "6 位验证码", Type: "tel", Numpad: true, Width: 8, MaxLength: 8, Autocomplete: "one-time-code"}},
 			Other:  &screen.Button{Label: "换一种方式登录", Href: in.to("/identity/signin"), Icon: "undo-2"},
 		}, nil
