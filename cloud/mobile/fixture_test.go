@@ -1,6 +1,7 @@
 package mobile_test
 
 import (
+	"context"
 	"crypto/rand"
 	"io"
 	"log/slog"
@@ -42,6 +43,7 @@ type county struct {
 	server      *mobile.Server
 	mother, son resident
 	blobs       memoryBlobs
+	closed      func(context.Context) map[string]bool
 }
 
 func newCounty(t *testing.T, o mobile.Options) *county {
@@ -67,7 +69,7 @@ func (c *county) serve(o mobile.Options) {
 	c.server, err = mobile.New(mobile.Config{Options: o, Secret: []byte("test"), Theme: screen.Xiangyi(),
 		Fresh: func(*http.Request) screen.Freshness { return screen.Freshness{} },
 		Web: web.Config{Engine: c.County().Engine, Store: c.County().Model, Roster: roster.Services(), Wait: time.Minute,
-			Blobs: c.blobs, Now: c.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}})
+			Closed: c.closed, Blobs: c.blobs, Now: c.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}})
 	if err != nil {
 		t.Fatal(err)
 	}

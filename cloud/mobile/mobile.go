@@ -76,6 +76,9 @@ func New(c Config) (*Server, error) {
 	look.Screens.Omit(s.pages.StationOnly)
 	w := c.Web
 	w.Dictation = c.Dictation
+	if w.Closed != nil {
+		w.Closed = s.closedItems
+	}
 	w.Channel, w.Terminal, w.SignIn, w.Frame = care.Phone, care.PhoneTerminal, signInPath, s.frame
 	w.Roster, w.Screens, w.Words = s.pages.Roster, look.Screens, look.Words
 	w.Sessions = &web.Sessions{Cookie: "xiangyi-phone", Key: seal.Derive(c.Secret, "sessions", []byte("phone")),

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"xiangyi/edge/printing"
 	"xiangyi/protocol"
@@ -40,23 +39,8 @@ func (s *Station) kioskMeasures() bool {
 		slices.ContainsFunc(s.Devices, func(d Device) bool { return here(d.Terminal) })
 }
 
-// hasClinics reports whether any clinic is scheduled from today on. A stopped one counts, since its patients must rebook.
-func (s *Station) hasClinics(ctx context.Context) (found bool) {
-	err := s.store.View(ctx, func(r protocol.Reader) error {
-		y, m, d := r.Now().In(care.Zone).Date()
-		q := protocol.Query{Kind: appointment.KindSession, Index: "all", From: time.Date(y, m, d, 0, 0, 0, 0, care.Zone)}
-		for rec, err := range care.Every(r, q) {
-			if err != nil {
-				return err
-			}
-			state := care.DecodeOrZero[appointment.Session](rec.Head().Value).State
-			if state == appointment.SessionOpen || state == appointment.SessionStopped {
-				found = true
-				return nil
-			}
-		}
-		return nil
-	})
+func (s *Station) hasClinics(ctx context.Context) bool {
+	found, err := appointment.HasClinics(ctx, s.store)
 	if err != nil {
 		s.Log.Warn("the clinic schedule cannot be read", "err", err)
 		return true
