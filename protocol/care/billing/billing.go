@@ -43,6 +43,7 @@ type Charge struct {
 	Sold      bool            // it went over a counter, so it is collected also while PaymentItem is offline
 	Visit     care.ID         // the note with the doctor and the diagnoses; may be unknown
 
+	WhyClosed   string // zh-CN, optional: what the payer does instead; it names no diagnosis or medicine
 	PatientName string // only at a station that may lack the person's record
 
 	// Shares is what each site still charges, if several sold on this order. The empty site stands for those not listed.

@@ -200,6 +200,8 @@ func status(v *billing.Invoice, viewer care.Role) screen.Notice {
 		out.Text = "这笔钱要到交钱的地方退"
 	case v.Payable() && n > 0:
 		out.Text = causeTexts[v.Payments[n-1].Cause]
+	case v.Due > 0 && v.WhyClosed != "":
+		out.Text = v.WhyClosed
 	case viewer != care.Resident: // the remaining texts address the payer
 	case v.Refunding > 0:
 		out.Text = "该退的钱会原路退回，退好了这里会显示。"

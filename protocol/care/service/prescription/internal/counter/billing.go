@@ -95,7 +95,9 @@ func closeIfForCounter(r protocol.Reader, out *billing.Charge, c *rx.Case, choic
 	if err := forms.UnlessRefusal(err); err != nil {
 		return err
 	}
-	out.Closed = slices.Contains(changed, true)
+	if slices.Contains(changed, true) {
+		out.Closed, out.WhyClosed = true, "医生停用或调整了这张处方上的药，不能先缴费。请到取药的地方核对后再缴。"
+	}
 	order, err := advanceOrder(r, c.Note, c.ID, choice)
 	if order != "" {
 		out.Closed, out.Cancelled = true, true
