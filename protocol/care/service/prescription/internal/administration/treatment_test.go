@@ -290,8 +290,12 @@ func TestSupervisorsScoreASampleAndThePrescriberAnswers(t *testing.T) {
 	v.County.Refused("words-missing", Supervisor, "prescription.appraise", appraisal.Verdict{Prescription: id, Missing: []string{"dosage"}, Words: ""})
 	v.County.Do(Supervisor, "prescription.appraise", appraisal.Verdict{Prescription: id, Missing: []string{"dosage", "form", "form"}, Words: "请写明饭后服用"})
 	v.County.Refused("not-sampled", Supervisor, "prescription.appraise", appraisal.Verdict{Prescription: id})
-	page = caretest.Show[appraisal.AppraisalsPage](v.County, Supervisor, "prescription.appraisals", nil)
-	v.County.Do(Supervisor, "prescription.appraise", appraisal.Verdict{Prescription: page.ID})
+	page = caretest.Show[appraisal.AppraisalsPage](v.County, Pharmacist, "prescription.appraisals", nil)
+	assistant := caretest.Staff("assistant", care.Pharmacist)
+	v.County.Seed(care.StaffRef(assistant.ID), "", &care.StaffMember{Roles: care.Roles(care.Pharmacist), Organisation: "c1", Title: "245"})
+	v.County.ShowRefused("assistant-pharmacist", assistant, "prescription.appraisals", nil)
+	v.County.Refused("assistant-pharmacist", assistant, "prescription.appraise", appraisal.Verdict{Prescription: page.ID})
+	v.County.Do(Pharmacist, "prescription.appraise", appraisal.Verdict{Prescription: page.ID})
 	v.Settle()
 	if other := caretest.Show[appraisal.AppraisalsPage](v.County, Supervisor, "prescription.appraisals",
 		map[string]string{"month": "202001"}).Findings; len(other.Rows) != 1 || len(other.Controls.Warnings) != 1 {

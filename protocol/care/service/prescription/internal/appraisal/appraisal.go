@@ -33,6 +33,8 @@ const (
 	FindingsPath     = "/prescription/findings"
 )
 
+var appraisers = care.Roles(care.Pharmacist, care.Supervisor)
+
 // Sample counts a doctor's signed prescriptions of one week. One without a doctor marks the week as done.
 type Sample struct {
 	By     care.ID       `json:"by,omitempty"`
@@ -214,10 +216,25 @@ func (in Verdict) Check() error {
 
 func answerTask(id care.ID) care.ID { return "drug-appraisal-" + id }
 
+// needAppraiser refuses an assistant pharmacist (药士), who does not review prescriptions either.
+func needAppraiser(r protocol.Reader, who care.Actor) error {
+	staff, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(who.ID))
+	if err != nil {
+		return err
+	}
+	if who.Role == care.Pharmacist && staff.IsAssistantPharmacist() {
+		return protocol.Refuse("assistant-pharmacist", "处方点评须由药师及以上职称的人员进行")
+	}
+	return nil
+}
+
 func appraise() care.Action {
-	a := forms.ClinicalAction("prescription.appraise", "处方点评", care.Supervisor)
+	a := forms.ClinicalAction("prescription.appraise", "处方点评", appraisers...)
 	a.Place = care.InCounty
 	return care.Do(a, func(d *care.Deed, in Verdict) error {
+		if err := needAppraiser(d, d.Actor); err != nil {
+			return err
+		}
 		v, err := care.ReadOrNone[Appraisal](d, appraisalRef(in.Prescription))
 		switch {
 		case err != nil:

@@ -45,9 +45,12 @@ func appraisalsIn(r protocol.Reader, state string) ([]care.Found[Appraisal], err
 
 func appraisalsView() care.View {
 	v := care.View{
-		Name: "prescription.appraisals", Place: care.InCounty, Roles: care.Roles(care.Supervisor), Purpose: care.ForCare, Personal: true,
+		Name: "prescription.appraisals", Place: care.InCounty, Roles: appraisers, Purpose: care.ForCare, Personal: true,
 	}
 	return care.Show(v, func(l *care.Look, in appraisalsInput) (out AppraisalsPage, _ error) {
+		if err := needAppraiser(l, l.Actor); err != nil {
+			return out, err
+		}
 		waiting, err := appraisalsIn(l, sampled)
 		if err != nil {
 			return out, err
@@ -196,7 +199,7 @@ func (a *Appraisal) mark(now time.Time) screen.Mark {
 	return screen.Mark{Kind: screen.Warn, Text: "等开方医生答复"}
 }
 
-// FindingsPage is what supervisors found in the viewer's prescriptions.
+// FindingsPage is what appraisers found in the viewer's prescriptions.
 type FindingsPage struct {
 	Open []AppraisalFinding
 	Done screen.Table
