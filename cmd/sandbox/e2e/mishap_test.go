@@ -170,7 +170,7 @@ func (w *world) lockedOut(t *testing.T) {
 			k.says(t, "手机号或密码不对")
 		}
 	}
-	k.says(t, "输错次数太多", "刷身份证")
+	k.says(t, "输错次数太多", "换一种方式登录")
 	k.picture(t, "locked-out")
 	k.holds(t, webtest.Standard)
 	k.open(t, "/identity/signin/phone?back=%2F")
