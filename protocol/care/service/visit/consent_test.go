@@ -57,3 +57,11 @@ func TestAGuardianIsRegisteredFromTheVisitInBrowser(t *testing.T) {
 	shows(t, d.text("#f-complaint"), "发热一天")
 	shows(t, d.text(".visit-bar"), "!尚未同意")
 }
+
+func TestAnOrderSavedWithoutConsentWarnsAndCannotBeSigned(t *testing.T) {
+	c := orderClinic(t)
+	c.saved("") // records an allergy to penicillin
+	c.station.Do(doctor, "identity.withdraw", values{"person": "p1", "purpose": care.ConsentHealth})
+	visit := "/visit/note/" + string(c.saved(noAllergy+line(1, "阿莫西林胶囊", 250, 3)))
+	shows(t, c.shown(visit), "还不能签名", "!签名密码", "严重")
+}
