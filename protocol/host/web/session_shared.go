@@ -7,7 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/retry"
 )
 
 // SignOuts tells the other nodes that accept a cookie which sessions were signed out.
@@ -28,15 +30,33 @@ type sharedSignOuts struct {
 // Share makes a sign-out count on every node. It must be called before the first request.
 func (s *Sessions) Share(with SignOuts, log *slog.Logger) { s.shared = &sharedSignOuts{with, log} }
 
-// publish is best effort: this node has ended the session, and the browser has lost its cookie.
+// publish tells the other nodes. If the county has no leader, it goes on in the background, so that the browser does
+// not wait: this node has ended the session, and the browser has lost its cookie.
 func (s *sharedSignOuts) publish(r *http.Request, who Session) {
 	if s == nil || who.IsVisitor() {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), signOutWait)
+	ctx := context.WithoutCancel(r.Context())
+	if err := s.tell(ctx, who.ID); err != nil {
+		s.log.Warn("other nodes are not yet told of a sign-out", "err", err)
+		go s.keepTelling(ctx, who)
+	}
+}
+
+func (s *sharedSignOuts) tell(ctx context.Context, session string) error {
+	ctx, cancel := context.WithTimeout(ctx, signOutWait)
 	defer cancel()
-	if err := s.End(ctx, who.ID); err != nil {
-		s.log.Warn("other nodes were not told of a sign-out", "err", err)
+	return s.End(ctx, session)
+}
+
+// keepTelling gives up when no copy of the cookie can be valid any more.
+func (s *sharedSignOuts) keepTelling(ctx context.Context, who Session) {
+	ctx, cancel := context.WithTimeout(ctx, who.Most)
+	defer cancel()
+	for try := 0; protocol.Pause(ctx, retry.Delay(time.Second, 10*time.Second, try)) == nil; try++ {
+		if err := s.tell(ctx, who.ID); err == nil {
+			return
+		}
 	}
 }
 
