@@ -72,6 +72,10 @@ type Query struct {
 	Shut   bool      // heads have their names alone: for who only counts, since most of a scan's cost is opening values
 	Local  bool      // a store may leave out, unread, the records whose ID another station minted
 	After  IndexKey  // only records beyond it, in the order of the scan; zero: from the first
+
+	// IndexOnly, with Shut, lets a store answer from the index without looking any record up. A head then names no
+	// revision, and a record that was destroyed with its person's key may be listed.
+	IndexOnly bool
 }
 
 // DefaultLimit ends a scan whose Query sets no Limit.

@@ -207,6 +207,9 @@ func (r guarded) Scan(q protocol.Query) iter.Seq2[protocol.Record, error] {
 			yield(protocol.Record{}, err)
 			return
 		}
+		if looksRowsUp := r.guard.reach != nil || !slices.Contains(identityKinds, q.Kind); looksRowsUp {
+			q.IndexOnly = false // checkListed and checkHeldRow need records that exist
+		}
 		// Withheld records do not count. One person's scan tries its Limit first, since linked records are merged in
 		// memory and few readers have any withheld.
 		next, shown := q, 0

@@ -161,6 +161,11 @@ func (p *people) scanResidents(q protocol.Query) iter.Seq2[protocol.Record, erro
 			if err == nil {
 				all, err = p.names(rec.Ref.ID)
 			}
+			if err == nil && len(all) > 1 && q.IndexOnly {
+				if _, err = p.Reader.Heads(rec.Ref); errors.Is(err, protocol.ErrNotFound) {
+					continue
+				}
+			}
 			if err == nil && len(all) > 1 {
 				matches := false
 				if rec, matches, err = p.asMain(&q, rec, all[0]); err == nil && (!matches || listed[all[0]]) {

@@ -101,6 +101,9 @@ func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record
 			ref, read := protocol.Ref{Kind: p.kind, ID: c.id}, s.Get
 			if q.Shut && p.long == "" {
 				read = s.shut
+				if q.IndexOnly {
+					read = unreadRecord
+				}
 			}
 			record, err := over.get(ref, read)
 			if errors.Is(err, protocol.ErrNotFound) || err == nil && !p.narrow(&record) {
@@ -115,6 +118,11 @@ func (s *Snapshot) scan(q protocol.Query, over layers) iter.Seq2[protocol.Record
 			yield(protocol.Record{}, err)
 		}
 	}
+}
+
+// unreadRecord is what an index row says of its record.
+func unreadRecord(ref protocol.Ref) (protocol.Record, error) {
+	return protocol.Record{Ref: ref, Heads: []protocol.Head{{Write: protocol.Write{Ref: ref}}}}, nil
 }
 
 // walkIndex gives the stored rows in the plan's order.
