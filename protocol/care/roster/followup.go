@@ -9,9 +9,10 @@ import (
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/identity"
+	"xiangyi/protocol/care/service/roll"
 )
 
-// followUps connects chronic-disease follow-up to vital signs and to residents' telephone numbers.
+// followUps connects chronic-disease follow-up to vital signs, residents' telephone numbers and imported histories.
 func followUps() care.Service {
 	return followup.Service(followup.Ports{
 		Readings:     followUpReadings,
@@ -21,6 +22,7 @@ func followUps() care.Service {
 		VoidReadings: func(d *care.Deed, visit care.ID, reason string) error {
 			return cmp.Or(exam.VoidTranscribed(d, visit+".v", reason), exam.VoidTranscribed(d, visit+".g", reason))
 		},
+		HasImportedCondition: roll.HasImportedCondition,
 	})
 }
 

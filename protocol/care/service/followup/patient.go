@@ -2,7 +2,6 @@ package followup
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -85,92 +84,6 @@ func (p *patient) loadVisits(r protocol.Reader) error {
 
 func newestFirst(a, b care.Found[Visit]) int {
 	return cmp.Or(cmp.Compare(b.Value.Date, a.Value.Date), b.Value.At.Compare(a.Value.At))
-}
-
-// village is the living, registered patients whose home is one station.
-type village struct {
-	patients []*patient
-	withheld int // left out for lack of consent
-}
-
-// loadVillage starts from the shorter list: a station's enrolments, or where many villages are held, its residents.
-func loadVillage(r protocol.Reader, site protocol.Site) (v village, err error) {
-	q := protocol.Query{Kind: KindEnrolment, Index: "all", Shut: true}
-	township, err := care.AtTownship(r)
-	if err != nil {
-		return v, err
-	}
-	if r.Site() == protocol.County || township {
-		q.Kind, q.Index, q.Match = care.KindResident, "home", []string{string(site)}
-	}
-	seen := map[care.ID]bool{}
-	for rec, scanErr := range care.Every(r, q) {
-		id := rec.Ref.ID
-		if q.Kind == KindEnrolment {
-			id = enrolledPerson(id)
-		}
-		id, err := care.Main(r, id)
-		if err = cmp.Or(scanErr, err); err == nil && !seen[id] {
-			seen[id], err = true, v.add(r, site, id)
-		}
-		if err != nil {
-			return v, err
-		}
-	}
-	return v, nil
-}
-
-// everEnrolled opens no record and scans no index, since most residents of a village are on no register.
-func everEnrolled(r protocol.Reader, person care.ID) (bool, error) {
-	names, err := care.Names(r, person)
-	if err != nil {
-		return false, err
-	}
-	for _, name := range names {
-		for _, condition := range valueSets["condition"] {
-			_, err := r.Heads(enrolmentRef(name, condition.Value))
-			if !errors.Is(err, protocol.ErrNotFound) {
-				return err == nil, err
-			}
-		}
-	}
-	return false, nil
-}
-
-func (v *village) add(r protocol.Reader, site protocol.Site, id care.ID) error {
-	enrolled, err := everEnrolled(r, id)
-	if !enrolled {
-		return err
-	}
-	p, err := loadPatient(r, id, dayOf(r.Now()))
-	if err != nil || len(p.enrolments) == 0 || p.Home != site {
-		return err
-	}
-	consented, err := care.Consented(r, id, care.ConsentHealth)
-	if consented {
-		v.patients = append(v.patients, p)
-	} else {
-		v.withheld++
-	}
-	return err
-}
-
-// ownSite is the station of a village doctor, also in the portal.
-func ownSite(l *care.Look) (protocol.Site, error) {
-	if l.Site() != protocol.County {
-		return l.Site(), nil
-	}
-	me, readErr := care.ReadOrNone[care.StaffMember](l, care.StaffRef(l.Actor.ID))
-	place, err := care.ReadOrNone[care.Organisation](l, care.OrganisationRef(me.Organisation))
-	return place.Site, cmp.Or(readErr, err)
-}
-
-func ownVillage(l *care.Look) (village, error) {
-	site, err := ownSite(l)
-	if err != nil || site == "" {
-		return village{}, err
-	}
-	return loadVillage(l, site)
 }
 
 func (p *patient) yearAgo() string { return addMonths(p.today, -12) }

@@ -116,22 +116,38 @@ type proposedRow struct {
 	name, group string
 }
 
-func proposedPage(l *care.Look, in list.Query) (page ProposedPage, _ error) {
+// proposalsAt builds a summary only for a resident with an imported condition.
+func (ports Ports) proposalsAt(r protocol.Reader, site protocol.Site, person care.ID) (who care.Person, _ []proposal, _ error) {
+	imported, err := ports.HasImportedCondition(r, person)
+	if err != nil || !imported {
+		return who, nil, err
+	}
+	if who, err = care.ReadOrNone[care.Person](r, care.ResidentRef(person)); err != nil {
+		return who, nil, err
+	}
+	if who.Home != site { // the index also has homes that another station stated without authority
+		return who, nil, nil
+	}
+	s, err := chart.SummaryOf(r, person, summary.Condition)
+	if err != nil {
+		return who, nil, err
+	}
+	proposals, err := proposalsFor(r, person, &s)
+	return who, proposals, err
+}
+
+func (ports Ports) proposedPage(l *care.Look, in list.Query) (page ProposedPage, _ error) {
 	site, err := ownSite(l)
 	if err != nil {
 		return page, err
 	}
 	var rows []proposedRow
-	r, q := care.Unmasked(l), protocol.Query{Kind: care.KindResident, Index: "home", Match: []string{string(site)}}
-	for f, err := range care.Each[care.Person](r, q) {
+	r := care.Unmasked(l)
+	for f, err := range care.Every(r, residentsOf(site)) {
 		if err != nil {
 			return page, fmt.Errorf("list the village: %w", err)
 		}
-		s, err := chart.SummaryOf(r, f.Ref.ID, summary.Condition)
-		if err != nil {
-			return page, err
-		}
-		proposals, err := proposalsFor(r, f.Ref.ID, &s)
+		who, proposals, err := ports.proposalsAt(r, site, f.Ref.ID)
 		if err != nil {
 			return page, err
 		}
@@ -147,7 +163,7 @@ func proposedPage(l *care.Look, in list.Query) (page ProposedPage, _ error) {
 			continue
 		}
 		for _, p := range proposals {
-			rows = append(rows, proposedRow{p, f.Ref.ID, f.Value.Name, f.Value.Group})
+			rows = append(rows, proposedRow{p, f.Ref.ID, who.Name, who.Group})
 		}
 	}
 	slices.SortStableFunc(rows, func(a, b proposedRow) int { return cmp.Compare(a.group, b.group) })

@@ -125,10 +125,10 @@ func visibleVillages(l *care.Look) ([]rateRow, error) {
 }
 
 // rateLists declares a list for each register. A village is read once for all of them, and only if it is shown.
-func rateLists(l *care.Look, villages []rateRow, total string) map[string]list.List[rateRow] {
+func rateLists(loader *villageLoader, villages []rateRow, total string) map[string]list.List[rateRow] {
 	lists, counted := map[string]list.List[rateRow]{}, map[protocol.Site]map[string]Indicators{}
 	count := func(site protocol.Site) error {
-		v, err := loadVillage(l, site)
+		v, err := loader.load(site)
 		counted[site] = map[string]Indicators{}
 		patients := v.lists()
 		for condition, register := range lists {
@@ -170,7 +170,11 @@ func ratesPage(l *care.Look, in list.Query) (page RatesPage, _ error) {
 	if in.Print || in.Export {
 		total = "合计"
 	}
-	lists := rateLists(l, villages, total)
+	loader, err := newVillageLoader(l)
+	if err != nil {
+		return page, err
+	}
+	lists := rateLists(loader, villages, total)
 	if in.Export {
 		return page, list.Export(l, datedName(l, "慢病控制率"), lists[Hypertension].Sheet(in), lists[Diabetes].Sheet(in))
 	}

@@ -24,6 +24,8 @@ type Ports struct {
 	VoidReadings func(d *care.Deed, visit care.ID, reason string) error
 	// Revealed reports whether the viewer has just asked for a resident's whole telephone number.
 	Revealed func(l *care.Look, person care.ID) (bool, error)
+	// HasImportedCondition reports whether any imported list gave a resident a condition. It may no longer count.
+	HasImportedCondition func(r protocol.Reader, person care.ID) (bool, error)
 }
 
 const (
@@ -58,7 +60,7 @@ func Service(ports Ports) care.Service {
 		Views: []care.View{
 			care.Show(view("followup.list", doctor, ""), ports.listPage),
 			care.Show(view("followup.list-file", doctor, ""), ports.listFile),
-			care.Show(view("followup.proposed", doctor, ""), proposedPage),
+			care.Show(view("followup.proposed", doctor, ""), ports.proposedPage),
 			care.Show(view("followup.person", care.Clinicians, care.ConsentHealth), personPage),
 			care.Show(view("followup.form", doctor, care.ConsentHealth), ports.formPage),
 			care.Show(view("followup.result", care.Clinicians, ""), visitPage),

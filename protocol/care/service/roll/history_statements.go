@@ -62,6 +62,21 @@ func importedStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 	return out, nil
 }
 
+// HasImportedCondition reports whether any row names a condition of a resident, also a withdrawn or disputed row. It costs
+// one scan, so a list can ask it before it builds a summary.
+func HasImportedCondition(r protocol.Reader, person care.ID) (bool, error) {
+	q := protocol.Query{Kind: KindImportedRow, Index: "person", Match: []string{string(person)}}
+	for f, err := range care.Each[ImportedRow](r, q) {
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(f.Value.Items, func(i Item) bool { return i.Fact == summary.Condition }) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
 // importedID does not depend on the import, so that a decision also covers what a later list repeats. An allergy with a
 // new reaction is news.
 func importedID(person care.ID, s *summary.Statement) care.ID {
