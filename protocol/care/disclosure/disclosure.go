@@ -5,6 +5,7 @@ package disclosure
 import (
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"xiangyi/protocol"
@@ -83,22 +84,45 @@ type Decision struct {
 
 // Decide applies the rule to the records as they are now.
 func Decide(r protocol.Reader, to Recipient, rec Record) (Decision, error) {
+	return NewDecider(r, rec).Decide(to, rec.Held)
+}
+
+// Decider decides on one record for several recipients. It reads the record's protection and signature only once.
+type Decider struct {
+	reader              protocol.Reader
+	record              Record
+	protected, unsigned func() (bool, error)
+}
+
+// NewDecider reads nothing yet. It ignores rec.Held.
+func NewDecider(r protocol.Reader, rec Record) *Decider {
+	return &Decider{
+		reader:    r,
+		record:    rec,
+		protected: sync.OnceValues(func() (bool, error) { return isProtected(r, rec.Ref) }),
+		unsigned:  sync.OnceValues(func() (bool, error) { return awaitsSignature(r, rec.Ref) }),
+	}
+}
+
+// Decide applies the rule for one recipient. held says that it may hold a copy.
+func (d *Decider) Decide(to Recipient, held bool) (Decision, error) {
+	r, rec := d.reader, d.record
 	if rec.Subject == "" || slices.Contains(carriers, to.ID) {
 		return Decision{}, nil
 	}
-	protected, err := isProtected(r, rec.Ref)
+	protected, err := d.protected()
 	if err != nil {
 		return Decision{}, fmt.Errorf("check protection: %w", err)
 	}
 	if protected {
-		return stop(parts.WithheldProtected, rec.Held), nil
+		return stop(parts.WithheldProtected, held), nil
 	}
 	objection, err := objectionTo(r, to, rec)
 	if err != nil {
 		return Decision{}, fmt.Errorf("check consent: %w", err)
 	}
 	if objection != "" { // a provider keeps what it has acted on
-		return stop(objection, rec.Held && !slices.Contains(providers, to.ID)), nil
+		return stop(objection, held && !slices.Contains(providers, to.ID)), nil
 	}
 	if !slices.Contains(providers, to.ID) {
 		imported, err := care.ImportAwaitsConsent(r, rec.Subject)
@@ -109,7 +133,7 @@ func Decide(r protocol.Reader, to Recipient, rec Record) (Decision, error) {
 			return Decision{Withhold, ConsentMissing}, nil
 		}
 	}
-	unsigned, err := awaitsSignature(r, rec.Ref)
+	unsigned, err := d.unsigned()
 	if err != nil {
 		return Decision{}, fmt.Errorf("check signature: %w", err)
 	}

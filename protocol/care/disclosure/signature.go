@@ -24,11 +24,15 @@ type signature struct {
 // Signer is who first signed this content of a record; zero if nobody has. Protecting and releasing a note write new
 // revisions of the same content, which keep its signature.
 func Signer(r protocol.Reader, ref protocol.Ref, content protocol.Value) (cda.Person, error) {
-	found, err := care.All[signature](r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{ref.String()}})
+	history, err := r.History(ref)
 	if err != nil {
 		return cda.Person{}, err
 	}
-	history, err := r.History(ref)
+	return signerIn(r, ref, history, content)
+}
+
+func signerIn(r protocol.Reader, ref protocol.Ref, history []protocol.Head, content protocol.Value) (cda.Person, error) {
+	found, err := care.All[signature](r, protocol.Query{Kind: KindSignature, Index: "record", Match: []string{ref.String()}})
 	if err != nil {
 		return cda.Person{}, err
 	}
@@ -67,6 +71,6 @@ func awaitsSignature(r protocol.Reader, ref protocol.Ref) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	signer, err := Signer(r, ref, history[len(history)-1].Value)
+	signer, err := signerIn(r, ref, history, history[len(history)-1].Value)
 	return signer.ID == "", err
 }
