@@ -50,9 +50,18 @@ func (c *Comparison) Due() bool { return c.Differs && !c.Queued && c.Blocked == 
 
 // Unsent reports whether a first version is due and has no delivery: it is still in the connector's backlog, or was
 // written before the receiver was sent its class. It is false once a receipt could have expired.
-func (c *Comparison) Unsent(now time.Time) bool {
-	receiptsKept := care.DateOf(c.Head).After(now.AddDate(-protocol.RetainOperational.Years(), 0, 0))
-	return c.Due() && len(c.Held) == 0 && !c.Withdrawn && receiptsKept
+func (c *Comparison) Unsent(now time.Time) bool { return receiptsKept(c.unsentSince(), now) }
+
+// unsentSince is the date of a first version that is due and has no delivery, and otherwise zero.
+func (c *Comparison) unsentSince() time.Time {
+	if !c.Due() || len(c.Held) > 0 || c.Withdrawn {
+		return time.Time{}
+	}
+	return care.DateOf(c.Head)
+}
+
+func receiptsKept(written, now time.Time) bool {
+	return written.After(now.AddDate(-protocol.RetainOperational.Years(), 0, 0))
 }
 
 // Attempt is the delivery for which a comparison is made. Its own receipt is not among Held.
@@ -63,23 +72,54 @@ type Attempt struct {
 
 // Compare sets a document against its receipts, less those of misfiled copies, and applies the disclosure rule.
 func Compare(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDocument, to string, own Attempt) (Comparison, error) {
-	c := Comparison{CurrentDocument: now}
 	if now.Type == (cda.Type{}) { // the record has no document yet
-		return c, nil
+		return Comparison{CurrentDocument: now}, nil
 	}
-	all, err := care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{now.Set}})
+	doc, err := newComparer(r, class, now)
 	if err != nil {
-		return c, err
+		return Comparison{CurrentDocument: now}, err
 	}
-	if c.Digest, err = digest(r, &now.Document); err != nil {
-		return c, err
+	return doc.compare(to, own)
+}
+
+// comparer has what the comparisons of one document with all its receivers share.
+type comparer struct {
+	reader   protocol.Reader
+	class    *parts.DocumentClass
+	now      parts.CurrentDocument
+	digest   string
+	receipts []care.Found[care.Delivery] // oldest first
+	decider  *disclosure.Decider
+}
+
+func newComparer(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDocument) (*comparer, error) {
+	receipts, err := care.All[care.Delivery](r, protocol.Query{Kind: care.KindDelivery, Index: "about", Match: []string{now.Set}})
+	if err != nil {
+		return nil, err
 	}
 	// The time of a receipt can go back with the clock.
-	slices.SortFunc(all, func(a, b care.Found[care.Delivery]) int { return cmp.Compare(a.Head().HLC, b.Head().HLC) })
+	slices.SortFunc(receipts, func(a, b care.Found[care.Delivery]) int { return cmp.Compare(a.Head().HLC, b.Head().HLC) })
+	sum, err := digest(r, &now.Document)
+	if err != nil {
+		return nil, err
+	}
+	return &comparer{
+		reader:   r,
+		class:    class,
+		now:      now,
+		digest:   sum,
+		receipts: receipts,
+		decider:  disclosure.NewDecider(r, disclosure.Record{Ref: now.Head.Ref, Subject: now.Head.Subject}),
+	}, nil
+}
+
+func (doc *comparer) compare(to string, own Attempt) (_ Comparison, err error) {
+	r, class := doc.reader, doc.class
+	c := Comparison{CurrentDocument: doc.now, Digest: doc.digest}
 	inferred := false // the receipt of the version that it holds has no digest
 	var parked []string
 	var lost []care.Delivery
-	for _, f := range all {
+	for _, f := range doc.receipts {
 		d := f.Value
 		if d.To != to || !class.Names(d.About.Kind) || d.Misfiled || d.Retracts != "" {
 			continue
@@ -114,7 +154,7 @@ func Compare(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDoc
 		}
 	}
 	c.Copies = append(c.Copies, lost...)
-	if err := c.applyRule(r, care.ID(to)); err != nil {
+	if err := c.applyRule(r, doc.decider, care.ID(to)); err != nil {
 		return c, err
 	}
 	if err := c.checkNumber(r, to); err != nil {
@@ -122,7 +162,7 @@ func Compare(r protocol.Reader, class *parts.DocumentClass, now parts.CurrentDoc
 	}
 	same := c.Last() != nil && c.Last().Digest == c.Digest && !c.WrongNumber
 	c.Queued = c.Queued || slices.Contains(parked, c.Digest)
-	c.Restated = now.Restated && inferred && same && !c.Withdrawn
+	c.Restated = doc.now.Restated && inferred && same && !c.Withdrawn
 	c.Differs = !same || c.Restated
 	if c.Withdrawn {
 		c.Differs = len(c.Copies) > 0
@@ -151,12 +191,12 @@ func partlyAccepted(d *care.Delivery) bool {
 }
 
 // applyRule turns the document into a withdrawal, or blocks it, as the disclosure rule decides.
-func (c *Comparison) applyRule(r protocol.Reader, to care.ID) error {
+func (c *Comparison) applyRule(r protocol.Reader, decider *disclosure.Decider, to care.ID) error {
 	recipient, err := disclosure.RecipientOf(r, to)
 	if err != nil {
 		return err
 	}
-	decision, err := disclosure.Decide(r, recipient, disclosure.Record{Ref: c.Head.Ref, Subject: c.Head.Subject, Held: len(c.Copies) > 0})
+	decision, err := decider.Decide(recipient, len(c.Copies) > 0)
 	if err != nil {
 		return err
 	}

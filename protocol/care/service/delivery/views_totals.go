@@ -14,7 +14,6 @@ import (
 	"xiangyi/protocol/care/internal/list"
 	"xiangyi/protocol/care/parts"
 	"xiangyi/protocol/care/screen"
-	"xiangyi/protocol/codec/cda"
 )
 
 // A page of totals ends after maxTotalDays, or with the day on which it reaches maxCompared documents.
@@ -156,15 +155,19 @@ func newTotalsPage(asked *Correction) TotalsPage {
 
 // addDay adds a row for each receiver that has documents, and returns the number of the day's documents.
 func (p *TotalsPage) addDay(l *care.Look, receivers []*receiver, day time.Time) (n int, err error) {
-	date := day.Format(time.DateOnly)
+	date, settings := day.Format(time.DateOnly), settingsOf(receivers)
 	for _, class := range care.Contributions[parts.DocumentClass](l.Roster()) {
 		q := protocol.Query{Kind: class.Kind, Index: "all", From: day, To: day.AddDate(0, 0, 1)}
 		for ref, err := range care.StoredRefs(l, q) {
 			if err != nil {
 				return n, err
 			}
-			if err := p.addDocument(care.Unmasked(l), receivers, &class, ref.ID, date); err != nil {
+			outcomes, err := outcomesOf(l, &class, ref.ID, receivers, settings)
+			if err != nil {
 				return n, err
+			}
+			for i := range outcomes {
+				p.addOutcome(&outcomes[i], receivers[outcomes[i].receiver], class.Kind, date, l.Now())
 			}
 			n++
 		}
@@ -178,71 +181,33 @@ func (p *TotalsPage) addDay(l *care.Look, receivers []*receiver, day time.Time) 
 	return n, nil
 }
 
-func (p *TotalsPage) addDocument(r protocol.Reader, receivers []*receiver, class *parts.DocumentClass, id care.ID, date string) error {
-	now, err := class.Current(r, id, "")
-	unreadable := Incomplete(err)
-	if err != nil && !unreadable {
-		return err
+func (p *TotalsPage) addOutcome(o *outcome, to *receiver, kind protocol.Kind, date string, now time.Time) {
+	to.today[recorded]++
+	to.today[o.column]++
+	if o.column == notConfigured {
+		return
 	}
-	if !unreadable && now.Type == (cda.Type{}) { // a draft, or a case that gets no document
-		return nil
+	p.listDocument(documentRow{date: date, kind: kind, set: o.setShown}, to, o.column)
+	if receiptsKept(o.unsentSince, now) && !to.backlog {
+		to.unsent++
 	}
-	for _, to := range receivers {
-		if to.name == care.HospitalRecords && !disclosure.Filed(class.Kind) {
-			continue
-		}
-		to.today[recorded]++
-		switch {
-		case !slices.Contains(to.classes, disclosure.ClassName(class, now.Type)):
-			to.today[notConfigured]++
-			continue
-		case unreadable:
-			to.today[outstanding]++
-			p.listDocument(documentRow{date: date, kind: class.Kind}, to, outstanding)
-			continue
-		}
-		c, err := Compare(r, class, now, string(to.name), Attempt{})
-		if err != nil {
-			return err
-		}
-		to.today[c.column()]++
-		p.listDocument(documentRow{date: date, kind: class.Kind, set: c.setShown()}, to, c.column())
-		if c.Unsent(r.Now()) && !to.backlog {
-			to.unsent++
-		}
-		if c.NeedsCorrection() {
-			to.wrong++
-			p.listCorrection(date, to.title, &c)
-		}
+	if o.correction != nil {
+		to.wrong++
+		p.listCorrection(date, to.title, o.correction)
 	}
-	return nil
 }
 
-// column counts a withdrawal as outstanding until it is acknowledged.
-func (c *Comparison) column() string {
-	inDoubt := c.Last() != nil && c.Last().State == care.DeliveryInDoubt
-	switch {
-	case c.Differs && c.Blocked != "":
-		return withheldColumns[c.Blocked]
-	case c.Differs || inDoubt:
-		return outstanding
-	case c.Withheld != "":
-		return withheldColumns[c.Withheld]
-	}
-	return delivered
-}
-
-func (p *TotalsPage) listCorrection(date, to string, c *Comparison) {
+func (p *TotalsPage) listCorrection(date, to string, c *dueCorrection) {
 	if len(p.Corrections.Rows) == mostOpen {
 		p.Corrections.Capped = true
 		return
 	}
 	how := "替换||correction"
-	if c.Withdrawn {
+	if c.withdrawal {
 		how = "撤回||correction"
 	}
 	p.Corrections.Rows = append(p.Corrections.Rows, screen.Row{Cells: []screen.Cell{
-		{Text: date}, {Text: to}, {Text: care.KindLabelOf(c.Last().About.Kind).Name, Note: c.Set}, {Text: how},
+		{Text: date}, {Text: to}, {Text: care.KindLabelOf(c.kind).Name, Note: c.set}, {Text: how},
 	}})
 }
 
