@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"html"
@@ -29,7 +30,8 @@ type dailyPage struct {
 	name    string
 	browser *outsider.Browser
 	path    string
-	rows    int // of tables and lists, when it was first opened
+	rows    int           // of tables and lists, when it was first opened
+	first   time.Duration // of that opening, before anything was cached for it
 	times   []time.Duration
 }
 
@@ -162,9 +164,11 @@ func takesListQuery(input reflect.Type) bool {
 	return input.String() == "list.Query" || embeds && f.Type.String() == "list.Query"
 }
 
-// inspect opens the page untimed, counts its rows and returns its main part.
+// inspect opens the page for the first time, counts its rows and returns its main part.
 func (p *dailyPage) inspect(ctx context.Context) ([]byte, error) {
+	began := time.Now()
 	page, err := p.browser.Open(ctx, p.path)
+	p.first = time.Since(began)
 	if err != nil {
 		return nil, err
 	}
@@ -212,6 +216,7 @@ func sampleInTurn(ctx context.Context, pages []*dailyPage, length time.Duration)
 
 func (r *run) emitPages(pages []*dailyPage) {
 	worst, worstMonthly, empty := 0.0, 0.0, 0
+	slowestFirst := slices.MaxFunc(pages, func(a, b *dailyPage) int { return cmp.Compare(a.first, b.first) })
 	for _, p := range pages {
 		p95 := percentile(p.times, 0.95)
 		worst = max(worst, p95)
@@ -233,6 +238,7 @@ func (r *run) emitPages(pages []*dailyPage) {
 	r.emit(Figure{Bench: "county.page", Metric: "pages", Value: float64(len(pages))})
 	r.emit(Figure{Bench: "county.page", Metric: "pages_without_rows", Value: float64(empty)})
 	r.emit(Figure{Bench: "county.page", Metric: "samples_a_page", Value: float64(len(pages[0].times))})
+	r.emit(Figure{Bench: "county.page", Metric: slowestFirst.name + " first_ms", Value: slowestFirst.first.Seconds() * 1000, Unit: "ms"})
 	r.emit(Figure{Bench: "county.page", Metric: "worst_p95_ms", Value: worst, Unit: "ms"})
 	r.emit(Figure{Bench: "county.page", Metric: "monthly_worst_p95_ms", Value: worstMonthly, Unit: "ms"})
 }
