@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/summary"
@@ -20,4 +21,33 @@ func TestTheOrderOfAStoppedMedicineSaysWhyItCannotBePaid(t *testing.T) {
 	c.stateInCounty(c.entry("苯磺酸氨氯地平片").Decide(summary.Stopped, "水肿"))
 	shows(t, c.get(care.Kiosk, c.who, order), why, "!水肿")
 	shows(t, c.get(care.Desk, doctor, order), why)
+}
+
+func TestAnUnpaidJointBillDropsTheMedicinesAfterAStop(t *testing.T) {
+	for _, paid := range []bool{false, true} {
+		c := newSelfPayer(t, "")
+		c.checkOut("cash", "") // the medicine is now in use
+		c.Advance(24 * time.Hour)
+		c.note = c.reviewed(twoPacks)
+		c.rx, c.bill = c.latest(), care.OrderID(billing.BillRef(c.note))
+		c.ask(c.station)
+		want := billing.Balance{Owed: 1000}
+		if paid { // the counter then asks, and returns what stays behind
+			c.pay(c.station, c.bill, billing.PayWeChat, 2040)
+			want = billing.Balance{Online: 2040}
+		}
+		c.Advance(time.Minute)
+		var inUse []care.ID
+		c.station.Look(func(r protocol.Reader) (err error) {
+			inUse, err = care.IDs(r, protocol.Query{Kind: "taking", Index: "person", Match: []string{"p1"}})
+			return err
+		})
+		c.station.Do(doctor, "taking.stop", values{"taking": inUse[0], "why": "水肿"})
+		c.Settle()
+		c.wantAccount(c.note, want)
+		if !paid {
+			shows(t, c.get(care.Kiosk, c.who, billing.OrderPath("prescription."+c.rx)), "医生停用或调整了这张处方上的药")
+			shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.note)), "核实情况")
+		}
+	}
 }

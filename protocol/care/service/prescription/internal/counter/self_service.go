@@ -159,8 +159,9 @@ func followChoice() care.Action {
 	})
 }
 
-// abandonedAdvances are this station's self-service ones whose prescription has ended or gone elsewhere, and a cashier's
-// whose prescription was cancelled for a positive skin test. What a counter took then pays for the replacement.
+// abandonedAdvances are this station's self-service ones whose prescription has ended or gone elsewhere, or has
+// a stopped or adjusted medicine before it is paid. So is a cashier's whose prescription was cancelled for a positive skin
+// test. What a counter took then pays for the replacement.
 func abandonedAdvances(r protocol.Reader) (out []billing.NetSale, _ error) {
 	found, err := care.All[billing.Sale](r, openAdvances)
 	if err != nil {
@@ -192,13 +193,40 @@ func abandonedAdvances(r protocol.Reader) (out []billing.NetSale, _ error) {
 func abandons(r protocol.Reader, c *rx.Case, s *billing.Sale) (bool, error) {
 	if s.SelfService {
 		away, err := CollectedElsewhere(r, c, s.Site)
-		return away || c.State != rx.Good, err
+		if err != nil {
+			return false, err
+		}
+		if away || c.State != rx.Good {
+			return true, nil
+		}
+		return changedBeforePayment(r, c, s)
 	}
 	if c.State != rx.Stopped {
 		return false, nil
 	}
 	holds, err := rx.ReadHolds(r, c)
 	return slices.Contains(holds, rx.HoldPositive), err
+}
+
+// changedBeforePayment reports an unpaid advance with a medicine that a doctor has stopped or adjusted. That is paid only
+// at a counter, which asks about it.
+func changedBeforePayment(r protocol.Reader, c *rx.Case, s *billing.Sale) (bool, error) {
+	changed, err := rx.ChangedLines(r, c)
+	if err := forms.UnlessRefusal(err); err != nil {
+		return false, err
+	}
+	if !slices.Contains(changed, true) {
+		return false, nil
+	}
+	bill, err := billing.BillCharge(r, care.OrderSource(s.Order).ID)
+	if err != nil {
+		return false, err
+	}
+	order, err := billing.ReadInvoice(r, bill)
+	if err != nil {
+		return false, err
+	}
+	return order.Payable(), nil
 }
 
 // followRequests lists the work for abandoned advances, and for the prescriptions that are named.
@@ -220,11 +248,14 @@ func followRequests(r protocol.Reader, ids ...care.ID) (out []care.Request, _ er
 	return out, err
 }
 
-// choiceFollower acts at once on a choice, a cancellation or a skin test. A chore finds the prescriptions that end otherwise.
+// choiceFollower acts at once on a choice, a cancellation, a skin test, a stop or an adjustment. A chore finds the
+// prescriptions that end or change otherwise.
 var choiceFollower = care.Reaction{
 	Name:  "prescription-self-service",
 	Place: care.AtStation,
-	On:    []protocol.ActionName{"prescription.choose", "prescription.cancel", rx.ActDeliver, administration.ActSkinTest},
+	On: []protocol.ActionName{
+		"prescription.choose", "prescription.cancel", rx.ActDeliver, administration.ActSkinTest, "taking.stop", "taking.adjust",
+	},
 	Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
 		if c.About().Kind != rx.KindChoice || c.Site == r.Site() {
 			return followRequests(r)
