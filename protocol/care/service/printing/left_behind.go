@@ -20,7 +20,7 @@ var leftBehindTask = care.TaskType{
 	Outcomes:  []string{"单据已经打出，已收走", "打印机已恢复，没有留下任务或单据"},
 }
 
-const leftBehindWords = "打印机没有确认取消，恢复供电或联网后可能出纸。请守在打印机旁再恢复，并收走出来的纸。"
+const leftBehindWords = "打印机里可能留有居民的单据。请收走已经出来的纸；打印机断电或断网的，守在旁边再恢复。"
 
 // leftBehind reports whether a resident's paper may be in the printer or its tray, although nobody waits for it. A slip
 // printer keeps no jobs, so it never confirms that it dropped one.
