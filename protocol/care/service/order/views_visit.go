@@ -36,7 +36,7 @@ func OfVisit(l *care.Look, note care.ID) (*screen.Table, error) {
 	if len(orders) == 0 {
 		return nil, nil
 	}
-	t := table("当天申请的医院检查（另行收费）", "", "检查项目", "预约时间", "状态", "费用")
+	t := table("当天申请的医院检查（另行收费）", "", "检查项目", "预约时间", "状态", "整单费用")
 	for _, members := range orders {
 		rows, err := visitRows(l, members)
 		if err != nil {
