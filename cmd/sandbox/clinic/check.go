@@ -116,7 +116,7 @@ func (r *run) checkMedicationList(of *visit) {
 		switch kept, seen := slices.Contains(want, p.id), slices.Contains(got, p.id); {
 		case kept && !seen:
 			r.fail("safety/unseen", of, "the patient keeps %s, and the safety checks see only %v", p.id, got)
-		case seen && !kept && !slices.Contains(usedUp, p.id):
+		case seen && !kept && !slices.Contains(usedUp, p.id) && r.today() >= r.suppliedUntil(of.patient, p.id):
 			r.fail("safety/not-kept", of, "the safety checks see %s, and the patient keeps only %v", p.id, want)
 		}
 	}
