@@ -48,6 +48,13 @@ type Aggregator struct {
 	at       checkpoint
 	unsaved  int
 	seenDays map[stationDay]bool // nil until the checkpoint is loaded
+	polled   feedEnd             // at the last call that counted everything
+}
+
+// feedEnd is where the feed ended at a time. It dates arrivals while the county makes no Change of its own.
+type feedEnd struct {
+	cursor protocol.Cursor
+	at     time.Time
 }
 
 // step counts one record or marks one day.
@@ -77,7 +84,12 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 			a.at.Cursor, a.at.Clock, a.at.Behind = a.at.Indicators, time.Time{}, true
 		}
 	}
-	for end := a.Store.Last(); err == nil && a.at.Cursor < end; {
+	var now time.Time
+	if err == nil {
+		now, err = a.now(ctx)
+	}
+	end := a.Store.Last()
+	for err == nil && a.at.Cursor < end {
 		var steps []step
 		steps, err = a.gather(ctx, end)
 		if err == nil && (len(steps) > 0 || a.unsaved >= maxUnsaved || a.at.Behind || a.at.At.IsZero()) {
@@ -92,15 +104,20 @@ func (a *Aggregator) CatchUp(ctx context.Context) (err error) {
 		a.seenDays = nil
 		return fmt.Errorf("aggregate: %w", err)
 	}
+	a.polled = feedEnd{end, now}
 	return nil
 }
 
-func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []step, err error) {
-	var now time.Time
+func (a *Aggregator) now(ctx context.Context) (now time.Time, err error) {
 	err = a.Store.View(ctx, func(r protocol.Reader) error {
 		now = r.Now()
 		return nil
 	})
+	return now, err
+}
+
+func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []step, err error) {
+	now, err := a.now(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -155,9 +172,14 @@ func (a *Aggregator) stepsFor(ref protocol.Ref) (steps []step) {
 	return steps
 }
 
+// dayOf describes the Change at the cursor, which is late if even its earliest possible arrival is.
 func (a *Aggregator) dayOf(c *protocol.Change, now time.Time) stationDay {
 	made := care.DateOfChange(c, now).In(care.Zone)
-	return stationDay{c.Site, monthOf(made), made.Day(), a.at.Clock.Sub(made) > lateAfter}
+	arrived := a.at.Clock
+	if a.at.Cursor > a.polled.cursor && a.polled.at.After(arrived) {
+		arrived = a.polled.at
+	}
+	return stationDay{c.Site, monthOf(made), made.Day(), arrived.Sub(made) > lateAfter}
 }
 
 // commit runs the steps in as many Changes as they need. The last one holds the checkpoint.

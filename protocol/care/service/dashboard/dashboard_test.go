@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
+	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/dashboard"
 	"xiangyi/protocol/care/service/referral"
 	"xiangyi/protocol/codec/table"
@@ -65,6 +66,27 @@ func TestLateRecordsCountOnceInTheirOwnMonth(t *testing.T) {
 	last := f.county.Last()
 	if f.overview("", ""); f.county.Last() != last {
 		t.Error("an idle aggregator writes")
+	}
+}
+
+func TestUploadDelayCountsWhileTheCountyIsQuiet(t *testing.T) {
+	for outage, timely := range map[time.Duration]string{50 * time.Minute: "100%", 3 * time.Hour: "0%"} {
+		f := setUp(t)
+		running := roster.DashboardAggregator(f.county.Model)
+		poll := func() {
+			f.Settle()
+			if err := running.CatchUp(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		poll()
+		f.station.Cut()
+		f.put("appointment", "a", object{"at": f.Now(), "state": "booked"})
+		f.Advance(outage)
+		poll()
+		f.station.Restore()
+		poll()
+		f.expect(f.overview("", "").Months, "2030-01 1 无数据 无数据 无数据 无数据 0 无数据 "+timely)
 	}
 }
 
