@@ -41,10 +41,9 @@ func (c *Case) privateFrom(r protocol.Reader, who care.Actor) (bool, error) {
 }
 
 // privateFile reports whether an entry has a photo or voice message that who must not get as a delegate. Files cannot be
-// screened, so a delegate gets only their own, and the doctor's voice messages, which are the answer to their request.
+// screened, so a delegate gets only their own.
 func (e *Entry) privateFile(r protocol.Reader, who care.Actor) (bool, error) {
-	doctorsAnswer := e.Voice && e.Role == care.CountyDoctor
-	if e.Media == "" || doctorsAnswer {
+	if e.Media == "" {
 		return false, nil
 	}
 	delegate, err := care.IsDelegate(r, who)
@@ -56,6 +55,28 @@ func (e *Entry) privateFile(r protocol.Reader, who care.Actor) (bool, error) {
 	}
 	own, err := care.SamePerson(r, e.By, who.ID)
 	return !own, err
+}
+
+// needsWrittenReply reports whether who is a county doctor whose voice message would not reach the delegate who asked.
+func (c *Case) needsWrittenReply(r protocol.Reader, who care.Actor) (bool, error) {
+	if who.Role != care.CountyDoctor {
+		return false, nil
+	}
+	return c.delegated(r)
+}
+
+func (c *Case) mayPostVoice(d *care.Deed, voice care.Blob) error {
+	if voice.Ref == "" {
+		return nil
+	}
+	written, err := c.needsWrittenReply(d, d.Actor)
+	if err != nil {
+		return err
+	}
+	if written {
+		return protocol.Refuse("reply-in-writing", "代办的家属听不到录音，请用文字回复").OnField("text")
+	}
+	return nil
 }
 
 func withoutPrivate(r protocol.Reader, cases []*Case) (out []*Case, err error) {

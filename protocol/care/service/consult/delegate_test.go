@@ -206,12 +206,18 @@ func TestAnEmergencyEndingIsTextedToWhoeverAsked(t *testing.T) {
 	}
 }
 
-func TestDelegateGetsOnlyTheirOwnFilesAndTheDoctorsVoice(t *testing.T) {
+func TestDelegateGetsOnlyTheirOwnFiles(t *testing.T) {
 	f := setUp(t)
 	son := f.son(care.ErrandConsult, care.ErrandResults)
 	id := f.accept(f.pay(f.do(f.county, son, "consult.ask", request(form{"photo": photo}))))
-	for _, who := range []care.Actor{patient, doctor} {
-		f.do(f.county, who, "consult.send", form{"case": id, "photo": photo, "voice": voice})
+	f.do(f.county, patient, "consult.send", form{"case": id, "photo": photo, "voice": voice})
+	f.county.Refused("reply-in-writing", doctor, "consult.send", form{"case": id, "voice": voice})
+	// The product knows a recording by its type, whichever field it came in.
+	for _, file := range []any{photo, voice} {
+		f.do(f.county, doctor, "consult.send", form{"case": id, "photo": file})
+	}
+	if !f.page(f.county, doctor, id).Relative.WrittenReply || f.page(f.county, patient, id).Relative.WrittenReply {
+		t.Error("only the doctor's page should lack the recorder")
 	}
 	var shown []care.ID
 	for _, e := range f.page(f.county, son, id).Items {
@@ -220,7 +226,7 @@ func TestDelegateGetsOnlyTheirOwnFilesAndTheDoctorsVoice(t *testing.T) {
 		}
 		in := form{"entry": e.ID}
 		caretest.Show[care.Blob](f.county, patient, "consult.file", in)
-		if e.By == son.ID || e.By == doctor.ID && e.Voice {
+		if e.By == son.ID {
 			caretest.Show[care.Blob](f.county, son, "consult.file", in)
 			shown = append(shown, e.ID)
 			continue
@@ -231,7 +237,7 @@ func TestDelegateGetsOnlyTheirOwnFilesAndTheDoctorsVoice(t *testing.T) {
 		}
 	}
 	f.do(f.county, son, "consult.read", form{"case": id, "entries": shown})
-	if mine := f.shown(son, "consult.mine", nil); len(shown) != 2 || !strings.Contains(mine, `"Unread":0`) {
+	if mine := f.shown(son, "consult.mine", nil); len(shown) != 1 || !strings.Contains(mine, `"Unread":0`) {
 		t.Errorf("he gets %d files, and lists %s", len(shown), mine)
 	}
 }

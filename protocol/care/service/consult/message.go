@@ -47,6 +47,9 @@ func sendAction(chart Chart) care.Action {
 		if in.As != "" && (messageLabels[in.As] == "" || d.Actor.ID != c.Doctor) {
 			return protocol.Refuse("message-kind", "只有接诊医生能把消息标为提问或医嘱")
 		}
+		if err := c.mayPostVoice(d, in.Voice); err != nil {
+			return err
+		}
 		if err := c.announceReply(d, in.As != ""); err != nil {
 			return err
 		}

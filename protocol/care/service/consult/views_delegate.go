@@ -30,6 +30,7 @@ type relativePane struct {
 	Awaited       bool
 	MayAsk        bool // the viewer is the responsible doctor
 	IsPatient     bool // the viewer is
+	WrittenReply  bool // the viewer cannot send a voice message
 }
 
 func (p *CasePage) addRelative(l *care.Look) (err error) {
@@ -41,6 +42,9 @@ func (p *CasePage) addRelative(l *care.Look) (err error) {
 		return err
 	}
 	if pane.IsPatient, err = care.SamePerson(l, l.Actor.ID, p.Person); err != nil {
+		return err
+	}
+	if pane.WrittenReply, err = p.needsWrittenReply(l, l.Actor); err != nil {
 		return err
 	}
 	if p.State == Active {
