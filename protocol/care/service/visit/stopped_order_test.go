@@ -1,6 +1,7 @@
 package visit_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -24,30 +25,45 @@ func TestTheOrderOfAStoppedMedicineSaysWhyItCannotBePaid(t *testing.T) {
 }
 
 func TestAnUnpaidJointBillDropsTheMedicinesAfterAStop(t *testing.T) {
-	for _, paid := range []bool{false, true} {
-		c := newSelfPayer(t, "")
-		c.checkOut("cash", "") // the medicine is now in use
-		c.Advance(24 * time.Hour)
-		c.note = c.reviewed(twoPacks)
-		c.rx, c.bill = c.latest(), care.OrderID(billing.BillRef(c.note))
-		c.ask(c.station)
-		want := billing.Balance{Owed: 1000}
-		if paid { // the counter then asks, and returns what stays behind
-			c.pay(c.station, c.bill, billing.PayWeChat, 2040)
-			want = billing.Balance{Online: 2040}
-		}
-		c.Advance(time.Minute)
-		var inUse []care.ID
-		c.station.Look(func(r protocol.Reader) (err error) {
-			inUse, err = care.IDs(r, protocol.Query{Kind: "taking", Index: "person", Match: []string{"p1"}})
-			return err
-		})
-		c.station.Do(doctor, "taking.stop", values{"taking": inUse[0], "why": "水肿"})
-		c.Settle()
-		c.wantAccount(c.note, want)
-		if !paid {
-			shows(t, c.get(care.Kiosk, c.who, billing.OrderPath("prescription."+c.rx)), "医生停用或调整了这张处方上的药")
-			shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.note)), "核实情况")
+	const medicine = "苯磺酸氨氯地平片"
+	stops := map[string]func(c selfPayer){
+		"from the medication list": func(c selfPayer) {
+			var inUse []care.ID
+			c.station.Look(func(r protocol.Reader) (err error) {
+				inUse, err = care.IDs(r, protocol.Query{Kind: "taking", Index: "person", Match: []string{"p1"}})
+				return err
+			})
+			c.station.Do(doctor, "taking.stop", values{"taking": inUse[0], "why": "水肿"})
+		},
+		"from the summary": func(c selfPayer) {
+			entry := c.entry(medicine)
+			c.station.Do(doctor, "taking.decide", values{"person": "p1", "entry": entry.Handle(), "decision": "stop", "why": "水肿"})
+		},
+		"in the county": func(c selfPayer) { c.stateInCounty(c.entry(medicine).Decide(summary.Stopped, "水肿")) },
+	}
+	for name, stop := range stops {
+		for _, paid := range []bool{false, true} {
+			t.Run(fmt.Sprint(name, ", paid ", paid), func(t *testing.T) {
+				c := newSelfPayer(t, "")
+				c.checkOut("cash", "") // the medicine is now in use
+				c.Advance(24 * time.Hour)
+				c.note = c.reviewed(twoPacks)
+				c.rx, c.bill = c.latest(), care.OrderID(billing.BillRef(c.note))
+				c.ask(c.station)
+				want := billing.Balance{Owed: 1000}
+				if paid { // the counter then asks, and returns what stays behind
+					c.pay(c.station, c.bill, billing.PayWeChat, 2040)
+					want = billing.Balance{Online: 2040}
+				}
+				c.Advance(time.Minute)
+				stop(c)
+				c.Settle()
+				c.wantAccount(c.note, want)
+				if !paid {
+					shows(t, c.get(care.Kiosk, c.who, billing.OrderPath("prescription."+c.rx)), "医生停用或调整了这张处方上的药")
+					shows(t, c.get(care.Desk, doctor, "/visit/note/"+string(c.note)), "核实情况")
+				}
+			})
 		}
 	}
 }

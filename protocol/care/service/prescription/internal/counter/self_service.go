@@ -248,15 +248,38 @@ func followRequests(r protocol.Reader, ids ...care.ID) (out []care.Request, _ er
 	return out, err
 }
 
-// choiceFollower acts at once on a choice, a cancellation, a skin test, a stop or an adjustment. A chore finds the
-// prescriptions that end or change otherwise.
+// advanceActions can ask for an advance, or end one.
+var advanceActions = []protocol.ActionName{"prescription.choose", "prescription.cancel", rx.ActDeliver, administration.ActSkinTest}
+
+// affectsAdvances reports one of advanceActions, or any write to somebody's medicines while a self-service advance is open.
+func affectsAdvances(r protocol.Reader, c *protocol.Change) (bool, error) {
+	if slices.Contains(advanceActions, c.Action) {
+		return true, nil
+	}
+	kinds := rx.UseKinds()
+	if !slices.ContainsFunc(c.Writes, func(w protocol.Write) bool { return slices.Contains(kinds, w.Ref.Kind) }) {
+		return false, nil
+	}
+	open, err := care.All[billing.Sale](r, openAdvances)
+	if errors.Is(err, protocol.ErrNoIndex) { // it is being built after an upgrade
+		return false, nil
+	}
+	return slices.ContainsFunc(open, func(f care.Found[billing.Sale]) bool { return f.Value.SelfService }), err
+}
+
+// choiceFollower acts at once on a Change that affects advances. A chore finds the prescriptions that end otherwise.
 var choiceFollower = care.Reaction{
-	Name:  "prescription-self-service",
-	Place: care.AtStation,
-	On: []protocol.ActionName{
-		"prescription.choose", "prescription.cancel", rx.ActDeliver, administration.ActSkinTest, "taking.stop", "taking.adjust",
-	},
+	Name:   "prescription-self-service",
+	Place:  care.AtStation,
+	Unread: true,
 	Do: func(r protocol.Reader, c protocol.Change) ([]care.Request, error) {
+		affects, err := affectsAdvances(r, &c)
+		if err != nil {
+			return nil, err
+		}
+		if !affects {
+			return nil, nil
+		}
 		if c.About().Kind != rx.KindChoice || c.Site == r.Site() {
 			return followRequests(r)
 		}
