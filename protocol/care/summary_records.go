@@ -205,6 +205,10 @@ type StatementAdapter struct {
 	// Allergies lists those that Read may give because of a write, whatever the other records say. An adapter of
 	// allergies needs it; see AllergyKeys.
 	Allergies func(w *protocol.Write) []summary.Statement
+	// Held marks an adapter of items that name one resident and wait for a person to file them. It says who reported
+	// them. Their statements pass summary.Hold, and only chart.CheckedSummary and chart.StaffSummary have them. Such an
+	// adapter needs no Allergies, since nothing held leaves the county.
+	Held summary.Reporter
 }
 
 // AdaptersOf lists the registered adapters that can give one of the facts.

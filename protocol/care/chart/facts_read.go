@@ -62,7 +62,7 @@ func (f *PatientFacts) Course(person care.ID, who *care.Person) Course {
 
 // addSummary fills the facts that come from the patient summary.
 func (f *PatientFacts) addSummary(r protocol.Reader, person care.ID) (err error) {
-	if f.Summary, err = SummaryOf(r, person); err != nil {
+	if f.Summary, err = CheckedSummary(r, person); err != nil {
 		return err
 	}
 	pregnancy, err := pregnancyIn(r, person, &f.Summary.Pregnancy)
@@ -98,7 +98,7 @@ func problemsIn(s *summary.Summary) (open []Problem) {
 func MedicationFacts(r protocol.Reader, person care.ID, f *PatientFacts) (err error) {
 	s := f.Summary
 	if s.Today == "" {
-		if s, err = SummaryOf(r, person, summary.Medicine); err != nil {
+		if s, err = CheckedSummary(r, person, summary.Medicine); err != nil {
 			return err
 		}
 	}

@@ -21,7 +21,7 @@ func AllergyKeys(w *protocol.Write) (keys []string) {
 		}
 	}
 	for _, adapter := range care.AdaptersOf([]summary.Fact{summary.Allergy}) {
-		if !slices.Contains(adapter.Kinds, w.Ref.Kind) {
+		if adapter.Held != "" || !slices.Contains(adapter.Kinds, w.Ref.Kind) {
 			continue
 		}
 		for _, s := range adapter.Allergies(w) {
@@ -42,19 +42,34 @@ func SummaryKinds(facts ...summary.Fact) []protocol.Kind {
 	return kinds
 }
 
-// SummaryOf is a person's summary for safety checks: of some facts, or of all. It includes specially protected
+// SummaryOf is the summary of what is filed about a person: of some facts, or of all. It includes specially protected
 // statements. Whatever is shown, stored or sent comes from ShownSummary instead. The statements that its entries point
 // to are shared with other requests, and must not be changed.
 func SummaryOf(r protocol.Reader, person care.ID, facts ...summary.Fact) (summary.Summary, error) {
+	return derivedSummary(r, summaryKey{person: person}, facts)
+}
+
+// CheckedSummary is SummaryOf for safety checks. It also has the held items that name the person.
+func CheckedSummary(r protocol.Reader, person care.ID, facts ...summary.Fact) (summary.Summary, error) {
 	if len(facts) == 0 {
 		facts = summary.Facts
 	}
-	key := summaryKey{person: person}
+	held, err := heldStatements(care.NewSummaryReader(r), person, facts)
+	if err != nil {
+		return summary.Summary{}, err
+	}
+	return derivedSummary(r, summaryKey{person: person, held: len(held) > 0}, facts)
+}
+
+func derivedSummary(r protocol.Reader, key summaryKey, facts []summary.Fact) (summary.Summary, error) {
+	if len(facts) == 0 {
+		facts = summary.Facts
+	}
 	for _, fact := range facts {
 		key.facts += string(fact)
 	}
 	s, err := care.Derived(r, key, summary.Summary.Bytes, func(r protocol.Reader) (summary.Summary, error) {
-		return buildSummary(care.NewSummaryReader(r), person, facts)
+		return buildSummary(care.NewSummaryReader(r), key, facts)
 	})
 	return s.Clone(), err
 }
@@ -68,23 +83,53 @@ type (
 type summaryKey struct {
 	person care.ID
 	facts  string
+	held   bool
 }
 
-func buildSummary(r care.SummaryReader, person care.ID, facts []summary.Fact) (summary.Summary, error) {
-	stored, err := storedStatements(r, person, facts)
+func buildSummary(r care.SummaryReader, key summaryKey, facts []summary.Fact) (summary.Summary, error) {
+	stored, err := storedStatements(r, key.person, facts)
 	if err != nil {
 		return summary.Summary{}, fmt.Errorf("read statements: %w", err)
 	}
 	lists := [][]summary.Statement{stored}
 	for _, adapter := range care.AdaptersOf(facts) {
-		more, err := r.Adapt(adapter, person, facts)
+		if adapter.Held != "" {
+			continue
+		}
+		more, err := r.Adapt(adapter, key.person, facts)
 		if err != nil {
 			return summary.Summary{}, fmt.Errorf("read the patient summary: %w", err)
 		}
 		lists = append(lists, more)
 	}
+	if key.held {
+		held, err := heldStatements(r, key.person, facts)
+		if err != nil {
+			return summary.Summary{}, err
+		}
+		lists = append(lists, held)
+	}
 	all := slices.DeleteFunc(slices.Concat(lists...), func(s summary.Statement) bool { return !slices.Contains(facts, s.Fact) })
 	return summary.BuildOwned(all, care.Today(r).Format(time.DateOnly)), nil
+}
+
+func heldStatements(r care.SummaryReader, person care.ID, facts []summary.Fact) (out []summary.Statement, _ error) {
+	for _, adapter := range care.AdaptersOf(facts) {
+		if adapter.Held == "" {
+			continue
+		}
+		found, err := r.Adapt(adapter, person, facts)
+		if err != nil {
+			return nil, fmt.Errorf("read held items: %w", err)
+		}
+		for _, s := range found {
+			held, ok := summary.Hold(s, adapter.Held)
+			if ok && slices.Contains(facts, s.Fact) {
+				out = append(out, held)
+			}
+		}
+	}
+	return out, nil
 }
 
 // ShownSummary is SummaryOf with only what the reader may see. Protected statements need a view whose viewer has opened
@@ -94,6 +139,20 @@ func ShownSummary(r protocol.Reader, person care.ID, facts ...summary.Fact) (sum
 	if err != nil {
 		return summary.Summary{}, err
 	}
+	return visibleSummary(r, person, s)
+}
+
+// StaffSummary is ShownSummary with the held items, for what a clinician reads on the screen. Nothing that is prefilled,
+// printed, stored or sent may come from it.
+func StaffSummary(r protocol.Reader, person care.ID, facts ...summary.Fact) (summary.Summary, error) {
+	s, err := CheckedSummary(r, person, facts...)
+	if err != nil {
+		return summary.Summary{}, err
+	}
+	return visibleSummary(r, person, s)
+}
+
+func visibleSummary(r protocol.Reader, person care.ID, s summary.Summary) (summary.Summary, error) {
 	var failed error
 	s = s.Visible(func(v *summary.Statement) bool {
 		may, err := care.MayShowStatement(r, person, v)
