@@ -127,7 +127,7 @@ const KindLevel Kind = "ledger-level"
 
 // SupportedLevel is the highest ledger level that this program writes. It rises with each release;
 // cloud/ledger/format_level.go says what each level changes.
-func SupportedLevel() int { return 10 }
+func SupportedLevel() int { return 11 }
 
 // LevelRef names the record of KindLevel.
 var LevelRef = Ref{Kind: KindLevel, ID: "county"}
