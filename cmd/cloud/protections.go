@@ -2,6 +2,7 @@ package main
 
 import (
 	"log/slog"
+	"time"
 
 	"xiangyi/cloud/cluster"
 	"xiangyi/cmd/internal/boot"
@@ -23,7 +24,7 @@ func (f *file) protections(c *cluster.Config) error {
 	if err != nil {
 		return err
 	}
-	c.Browsers, err = root.Serve(c.TLS.Certificates[0])
+	c.Browsers, err = root.Serve(c.TLS.Certificates[0], time.Now)
 	return err
 }
 

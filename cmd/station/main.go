@@ -111,6 +111,7 @@ func (f *file) serve(ctx context.Context, path string, opened station.Opened, lo
 	if err != nil {
 		return boot.Explain(err, path, check)
 	}
+	c.SwapExposed = func() bool { return boot.ServiceSwapExposed(path) }
 	s, err := station.Open(c)
 	if err != nil {
 		return boot.Explain(err, path, check)

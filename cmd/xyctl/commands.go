@@ -204,8 +204,8 @@ var commands = []command{
 		"Take over the secrets that were changed on another node.",
 		"--in /media/usb/secrets.export", keysImport},
 	{"keys seal", "[--key-file FILE] [--kit FILE] [--dir DIR]",
-		"Seal this node's keys to its TPM, or else to a key file on another disk. It restarts the node. " +
-			"--kit opens a keystore whose TPM or key file is lost.",
+		"Seal this node's keys to a key file on another disk. It restarts the node. " +
+			"--kit opens a keystore whose key file is lost, or whose TPM refuses.",
 		"--key-file /media/key/xiangyi.key", keysSeal},
 	{"keys state", "ADDR",
 		"Show which secrets each node has and needs.",

@@ -143,7 +143,7 @@ var flagHelp = map[string]string{
 	"in":                  "input to read",
 	"json":                "print JSON lines",
 	"key":                 "key file",
-	"key-file":            "file on another disk that unlocks the node's keys, in place of the TPM",
+	"key-file":            "file on another disk that unlocks the node's keys",
 	"id":                  "the token's ID, from xyctl token list",
 	"init kit":            "recovery kit to write, on a USB drive",
 	"init dir":            "make a trial in this directory, as the current user and without systemd",

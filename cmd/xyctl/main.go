@@ -17,7 +17,10 @@ import (
 	"xiangyi/cmd/internal/version"
 )
 
-func main() { os.Exit(run(os.Stdout, os.Stderr, os.Args[1:])) }
+func main() {
+	leaveSwap()
+	os.Exit(run(os.Stdout, os.Stderr, os.Args[1:]))
+}
 
 func run(out, complaints io.Writer, args []string) int {
 	if version.Asked(args) {

@@ -63,7 +63,7 @@ func keysSeal(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
-	place, err := m.ChooseKeyPlace(cmp.Or(keyFile, node.SoundKeyFile()), node.Dir, node.Backups.Dir)
+	keyFile, err = m.ChooseKeyFile(cmp.Or(keyFile, node.SoundKeyFile()), node.Dir, node.Backups.Dir)
 	if err != nil {
 		return err
 	}
@@ -71,18 +71,18 @@ func keysSeal(out io.Writer, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := whileStopped(m, func() error { return m.Seal(keystore, place) }); err != nil {
+	if err := whileStopped(m, func() error { return m.Seal(keystore, keyFile) }); err != nil {
 		return err
 	}
-	tellKeyPlace(out, place)
+	tellKeyFile(out, keyFile)
 	if node.Safe.File == "" {
 		fmt.Fprintln(out, "Free blocks of this disk may still hold the clear keys. Once all nodes are sealed, run xyctl keys rotate.")
 	}
 	return nil
 }
 
-func tellKeyPlace(out io.Writer, place install.KeyPlace) {
-	fmt.Fprintf(out, "The node's keys are sealed to %s. It needs that at each start.\n", place)
+func tellKeyFile(out io.Writer, file string) {
+	fmt.Fprintf(out, "The node's keys are sealed to %s. It needs that at each start.\n", file)
 }
 
 func backupMove(out io.Writer, args []string) error {

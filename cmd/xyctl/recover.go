@@ -141,7 +141,7 @@ func (s *setup) findBackups(rehearse bool) (err error) {
 func (s *setup) placeRecoveredKey(kit *install.Kit, rehearse bool) error {
 	s.trial = kit.Settings["trial"] == true
 	if rehearse && !s.trial && s.keyFile == "" {
-		s.machine.KeyPlace = install.MemoryKeyPlace()
+		s.machine.KeyFile = install.MemoryKeyFile()
 		return nil
 	}
 	return s.placeKey(cmp.Or(s.backups, kit.BackupDir()))

@@ -91,7 +91,7 @@ func (s *setup) placeKey(backups string) (err error) {
 	if s.trial && s.keyFile == "" {
 		return nil
 	}
-	s.machine.KeyPlace, err = s.machine.ChooseKeyPlace(s.keyFile, s.machine.DataDir(), backups)
+	s.machine.KeyFile, err = s.machine.ChooseKeyFile(s.keyFile, s.machine.DataDir(), backups)
 	return err
 }
 
@@ -99,8 +99,8 @@ const trialNotice = "This is a TRIAL: nothing protects it from a lost or stolen 
 
 // tellProtection says how the new node's keys are kept.
 func (s *setup) tellProtection(out io.Writer) {
-	if s.machine.KeyPlace != (install.KeyPlace{}) {
-		tellKeyPlace(out, s.machine.KeyPlace)
+	if s.machine.KeyFile != "" {
+		tellKeyFile(out, s.machine.KeyFile)
 	}
 	if s.trial {
 		fmt.Fprintln(out, trialNotice)

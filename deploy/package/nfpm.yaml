@@ -20,6 +20,8 @@ contents:
   - {src: bin/xyctl, dst: /usr/bin/xyctl}
   - {src: deploy/dictation/setup.sh, dst: /usr/bin/xiangyi-dictation-setup}
   - {src: deploy/systemd/*.service, dst: /usr/lib/systemd/system/}
+  - {src: deploy/systemd/xiangyi.slice, dst: /usr/lib/systemd/system/xiangyi.slice}
+  - {src: deploy/package/sleep.conf, dst: /usr/lib/systemd/sleep.conf.d/50-xiangyi.conf}
   - {src: deploy/package/sysctl.conf, dst: /usr/lib/sysctl.d/50-xiangyi.conf}
   - {src: deploy/package/chromium-policy.json, dst: /etc/chromium/policies/managed/xiangyi.json, type: config|noreplace}
   - {src: deploy/monitoring, dst: /usr/share/xiangyi/monitoring, type: tree}

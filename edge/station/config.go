@@ -47,6 +47,8 @@ type Config struct {
 
 	Witness string // file that records the journal's end, best on another disk; empty: in Dir
 
+	SwapExposed func() bool // whether the keys can reach a disk in clear; nil: never
+
 	Mark store.MarkStore // outside Dir; nil: a missing Dir is taken for a new one
 
 	Devices     []Device

@@ -111,6 +111,7 @@ func healthOf(st *Status) fleet.Health {
 	note(fleet.DeviceFault, st.MQTT != "" || len(st.Denied) > 0)
 	note(fleet.DeviceUnprotected, len(st.Unprotected) > 0)
 	note(st.ClearKeys, st.ClearKeys != "")
+	note(fleet.SwapExposed, st.SwapExposed)
 	note(fleet.Parked, st.Parked > 0)
 	note(fleet.CheckLate, slices.ContainsFunc(st.Checks, scrub.Status.Late))
 	if r := st.Machine.FirstToRunOut(); r.Known {

@@ -43,6 +43,7 @@ type Status struct {
 	Devices     []intake.Device `json:"devices"`
 	MQTT        string          `json:"mqtt,omitempty"`        // why MQTT devices cannot be served
 	Denied      []string        `json:"denied,omitempty"`      // device files that it may not open
+	SwapExposed bool            `json:"swapExposed,omitempty"` // see Config
 	Unprotected []string        `json:"unprotected,omitempty"` // see Config
 	Unread      []Unread        `json:"unread,omitempty"`      // what instruments had said and this disk does not give back
 	Head        HeadState       `json:"head"`                  // of the county's proof log
@@ -126,6 +127,7 @@ func (s *Station) status() (Status, error) {
 		}
 	}
 	st.MQTT, st.Denied, st.Unprotected = s.mqttFault(), s.deniedDevices(), s.Unprotected
+	st.SwapExposed = s.SwapExposed != nil && s.SwapExposed()
 	c := s.clock.State()
 	_, unchecked := s.clock.Reading()
 	st.Clock = Clock{Suspect: c.Suspect, Off: c.Error.Seconds(), Checked: !unchecked}

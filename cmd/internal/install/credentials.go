@@ -75,7 +75,7 @@ func (m Machine) CheckNoRecords() error {
 }
 
 // WriteKeys stores the credentials with a new certificate for the node, and returns the node's configuration.
-// Unless m.KeyPlace is zero, no private key reaches the disk in clear.
+// Unless m.KeyFile is empty, no private key reaches the disk in clear.
 func (m Machine) WriteKeys(c Credentials, n Node, others []nodejoin.Peer, now time.Time) (map[string]any, error) {
 	own, err := newPair(func(_, public any) ([]byte, error) {
 		return c.CA.issue(public, n.Name, []string{hostOf(n.Raft), hostOf(n.Announce)}, now)
@@ -132,14 +132,14 @@ func (m Machine) WriteKeys(c Credentials, n Node, others []nodejoin.Peer, now ti
 
 // newKeystore gives a nil key in a trial.
 func (m Machine) newKeystore(county seal.Secrets) (boot.Safe, *safe.Key, error) {
-	if m.KeyPlace == (KeyPlace{}) {
+	if m.KeyFile == "" {
 		return boot.Safe{}, nil, nil
 	}
 	s, key, err := safe.New(rand.Reader, time.Now())
 	if err != nil {
 		return boot.Safe{}, nil, err
 	}
-	section, err := m.lock(s, key, filepath.Join(m.State, "keys", keystoreFile), m.KeyPlace, county)
+	section, err := m.lock(s, key, filepath.Join(m.State, "keys", keystoreFile), m.KeyFile, county)
 	section.File = m.ref("keys/" + keystoreFile)
 	return section, key, err
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/care/service/fleet"
 	"xiangyi/protocol/host/safe"
 )
@@ -23,6 +24,8 @@ func (f *NodeConfig) Decisions() (open []fleet.Problem) {
 		{fleet.BackupsOnDataDisk, !f.backupsApart()},
 		{fleet.KitOnNode, f.holdsKit()},
 		{fleet.KeysUnsealed, !f.keysSealed()},
+		{fleet.KeysInTPM, f.sealedToTPM()},
+		{fleet.SwapExposed, boot.ServiceSwapExposed(f.path)},
 		{fleet.KeyFileMissing, len(f.Safe.Keys) > 0 && len(f.unlockFiles()) == 0},
 		{fleet.RootUnconstrained, !f.PortalRoot && f.Pages.Cert == ""},
 		{fleet.CAKeyMissing, f.CAKey == "" || f.GM.Listen != "" && f.GM.CAKey == ""},

@@ -60,14 +60,14 @@ func openWithKit(s *safe.Safe, path string) (*safe.Key, error) {
 	return nil, fmt.Errorf("%s does not open this node's keystore: use this county's newest kit", path)
 }
 
-// Seal locks a stopped node's keystore with a key in place, and encrypts its keys. They are encrypted last, once the
+// Seal locks a stopped node's keystore with a key file, and encrypts its keys. They are encrypted last, once the
 // configuration names the keystore, so an interruption leaves a node that starts.
-func (m Machine) Seal(k Keystore, place KeyPlace) error {
+func (m Machine) Seal(k Keystore, keyFile string) error {
 	county, err := boot.Secrets(k.node.Secrets, k.key)
 	if err != nil {
 		return err
 	}
-	section, err := m.lock(k.safe, k.key, k.node.Safe.File, place, county)
+	section, err := m.lock(k.safe, k.key, k.node.Safe.File, keyFile, county)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -32,23 +33,6 @@ func otherDisks(t *testing.T) (backup, usb string) {
 		return []string{"data"}, nil
 	}
 	return backup, usb
-}
-
-// fakeTPM puts a systemd-creds on PATH that keeps the secret in the directory that it returns.
-func fakeTPM(t *testing.T, present bool) (chip string) {
-	chip = t.TempDir()
-	const script = `#!/bin/sh
-case "$*" in
-*--with-key=tpm2*encrypt*) test -e "$0.present" && cat >"$0.secret" && echo handle ;;
-*decrypt*) cat "$0.secret" ;;
-*) exit 1 ;;
-esac`
-	must(t, os.WriteFile(filepath.Join(chip, "systemd-creds"), []byte(script), 0o700))
-	if present {
-		must(t, os.WriteFile(filepath.Join(chip, "systemd-creds.present"), nil, 0o600))
-	}
-	t.Setenv("PATH", chip+":"+os.Getenv("PATH"))
-	return chip
 }
 
 func nodeOn(t *testing.T, m Machine) NodeConfig {
@@ -80,50 +64,122 @@ func checkSealed(t *testing.T, m Machine) {
 	}
 }
 
+// sealedNode installs a node with every default.
+func sealedNode(t *testing.T) (m Machine, backups, kit string) {
+	backup, usb := otherDisks(t)
+	backups, kit = filepath.Join(backup, "xiangyi"), filepath.Join(usb, "recovery.kit")
+	m = Machine{Etc: t.TempDir(), State: t.TempDir(), Units: t.TempDir()}
+	c, err := NewCredentials(time.Now())
+	must(t, err)
+	m.KeyFile, err = m.ChooseKeyFile("", m.DataDir(), backups)
+	must(t, err)
+	config, err := m.WriteKeys(c, Node{Name: "n1", Raft: "n1:1", Announce: "n1:2"}, nil, time.Now())
+	must(t, err)
+	must(t, m.Commit(Cloud, config))
+	key, err := OpenKeystore(nodeOn(t, m).Safe)
+	must(t, err)
+	must(t, ExportKit(m.Config(Cloud), key, kit))
+	return m, backups, kit
+}
+
+// reseal does what xyctl keys seal does.
+func reseal(t *testing.T, m Machine, backups, kit string) {
+	t.Helper()
+	keystore, err := KeystoreOf(nodeOn(t, m), kit)
+	must(t, err)
+	keyFile, err := m.ChooseKeyFile("", m.DataDir(), backups)
+	must(t, err)
+	must(t, m.Seal(keystore, keyFile))
+	checkSealed(t, m)
+}
+
 func TestDataDiskAloneOpensNothing(t *testing.T) {
-	for name, tpm := range map[string]bool{"TPM": true, "key file": false} {
+	m, backups, kit := sealedNode(t)
+	checkSealed(t, m)
+	f := nodeOn(t, m)
+	must(t, ChangeSecrets(f.Secrets, f.Safe, func(s *seal.Secrets) error { return s.Draw(rand.Reader) }))
+	checkSealed(t, m)
+
+	must(t, os.Remove(m.KeyFile))
+	if _, err := OpenKeystore(f.Safe); !errors.Is(err, boot.ErrNobodyOpens) {
+		t.Fatalf("without its key: %v", err)
+	}
+	reseal(t, m, backups, kit)
+}
+
+// moveKeyToTPM leaves the node as release 0.7 installed it. A stand-in for systemd-creds prints the returned file.
+func moveKeyToTPM(t *testing.T, m Machine) (secret string) {
+	chip := t.TempDir()
+	secret = filepath.Join(chip, "systemd-creds.secret")
+	must(t, os.WriteFile(filepath.Join(chip, "systemd-creds"), []byte("#!/bin/sh\ncat \"$0.secret\""), 0o700))
+	t.Setenv("PATH", chip+":"+os.Getenv("PATH"))
+	must(t, os.Rename(m.KeyFile, secret))
+	keystore := nodeOn(t, m).Safe.File
+	credential := filepath.Join(filepath.Dir(keystore), tpmFile)
+	must(t, os.WriteFile(credential, []byte("handle"), 0o600))
+	must(t, m.writeDropIn(tpmDropIn, "LoadCredentialEncrypted=xiangyi-key:"+credential))
+	must(t, m.EditConfig(func(config map[string]any) { config["safe"] = boot.Safe{File: keystore} }))
+	return secret
+}
+
+func TestAKeyInTheTPMMovesToAFile(t *testing.T) {
+	for name, lockedOut := range map[string]bool{"the TPM answers": false, "the TPM refuses": true} {
 		t.Run(name, func(t *testing.T) {
-			chip := fakeTPM(t, tpm)
-			backup, usb := otherDisks(t)
-			backups, kit := filepath.Join(backup, "xiangyi"), filepath.Join(usb, "recovery.kit")
-			m := Machine{Etc: t.TempDir(), State: t.TempDir(), Units: t.TempDir()}
-			c, err := NewCredentials(time.Now())
-			must(t, err)
-			m.KeyPlace, err = m.ChooseKeyPlace("", m.DataDir(), backups)
-			must(t, err)
-			config, err := m.WriteKeys(c, Node{Name: "n1", Raft: "n1:1", Announce: "n1:2"}, nil, time.Now())
-			must(t, err)
-			must(t, m.Commit(Cloud, config))
-			checkSealed(t, m)
-			unit := content(t, m.Units, "xiangyi-cloud.service.d", "keystore.conf")
-			if m.KeyPlace.TPM != tpm || strings.Contains(unit, "LoadCredentialEncrypted=xiangyi-key:") != tpm {
-				t.Fatalf("the key is in %s, and the unit has %q", m.KeyPlace, unit)
-			}
-
+			m, backups, kit := sealedNode(t)
+			secret := moveKeyToTPM(t, m)
 			f := nodeOn(t, m)
-			key, err := OpenKeystore(f.Safe)
-			must(t, err)
-			must(t, ExportKit(m.Config(Cloud), key, kit))
-			must(t, ChangeSecrets(f.Secrets, f.Safe, func(s *seal.Secrets) error { return s.Draw(rand.Reader) }))
-			checkSealed(t, m)
-
-			must(t, os.RemoveAll(filepath.Join(chip, "systemd-creds.secret")))
-			must(t, os.RemoveAll(m.KeyPlace.File))
-			if _, err := OpenKeystore(f.Safe); !errors.Is(err, boot.ErrNobodyOpens) {
-				t.Fatalf("without its key: %v", err)
+			if !slices.Contains(f.Decisions(), fleet.KeysInTPM) {
+				t.Errorf("the decisions are %v", f.Decisions())
 			}
-			keystore, err := KeystoreOf(f, kit)
-			must(t, err)
-			place, err := m.ChooseKeyPlace("", m.DataDir(), backups)
-			must(t, err)
-			must(t, m.Seal(keystore, place))
-			checkSealed(t, m)
+			if lockedOut {
+				must(t, os.Remove(secret))
+				_, err := OpenKeystore(f.Safe)
+				if !errors.Is(err, boot.ErrNobodyOpens) || !strings.Contains(err.Error(), "power cuts") {
+					t.Fatalf("locked out: %v", err)
+				}
+			} else {
+				kit = ""
+			}
+			reseal(t, m, backups, kit)
+
+			if f = nodeOn(t, m); slices.Contains(f.Decisions(), fleet.KeysInTPM) {
+				t.Error("the decision is still open")
+			}
+			if _, err := os.Stat(filepath.Join(m.dropIns(), tpmDropIn)); !errors.Is(err, fs.ErrNotExist) {
+				t.Errorf("the unit still asks the TPM: %v", err)
+			}
 		})
 	}
 }
 
+func TestAKeyDriveThatCannotWorkIsRefusedAndLeftEmpty(t *testing.T) {
+	_, usb := otherDisks(t)
+	m := Machine{State: t.TempDir()}
+	for file, want := range map[string]string{
+		"/run/media/operator/USB/key":        "after somebody logs in",
+		filepath.Join(usb, "missing", "key"): "cannot write",
+	} {
+		if _, err := m.ChooseKeyFile(file, m.DataDir(), ""); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %q", file, err, want)
+		}
+	}
+
+	// Root can give a file away but the account cannot enter the folder. Anybody else fails as on FAT.
+	want := "keeps no owners"
+	if os.Geteuid() == 0 {
+		want = "cannot read"
+	}
+	must(t, os.Chmod(usb, 0o700))
+	err := tryKeyDrive(usb, &syscall.Credential{Uid: 65533, Gid: 65533})
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("for another account: %v, want %q", err, want)
+	}
+	if left, _ := os.ReadDir(usb); len(left) > 0 {
+		t.Errorf("the drive holds %v", left)
+	}
+}
+
 func TestEachDecisionLastsUntilItIsMade(t *testing.T) {
-	fakeTPM(t, false)
 	backup, usb := otherDisks(t)
 	m, c, _ := installed(t, map[string]any{"dir": t.TempDir()})
 	kit := filepath.Join(m.State, "recovery.kit")
@@ -142,7 +198,7 @@ func TestEachDecisionLastsUntilItIsMade(t *testing.T) {
 		{fleet.KeysUnsealed, func() {
 			keystore, err := KeystoreOf(nodeOn(t, m), "")
 			must(t, err)
-			must(t, m.Seal(keystore, KeyPlace{File: filepath.Join(usb, "key")}))
+			must(t, m.Seal(keystore, filepath.Join(usb, "key")))
 		}},
 		{fleet.RootUnconstrained, set("portalRoot", true)},
 		{fleet.CAKeyMissing, set("gm", map[string]any{})},
@@ -185,7 +241,6 @@ func TestEachDecisionLastsUntilItIsMade(t *testing.T) {
 }
 
 func TestKitAndKeyFileNeedAnotherDisk(t *testing.T) {
-	fakeTPM(t, false)
 	backup, usb := otherDisks(t)
 	m, backups := Machine{State: t.TempDir()}, filepath.Join(backup, "xiangyi")
 	for dir, want := range map[string]struct{ kit, key bool }{
@@ -198,11 +253,11 @@ func TestKitAndKeyFileNeedAnotherDisk(t *testing.T) {
 		if err := CheckKitPlace(path, m.DataDir(), backups); (err == nil) != want.kit {
 			t.Errorf("a kit in %s: %v", dir, err)
 		}
-		if _, err := m.ChooseKeyPlace(path, m.DataDir(), backups); (err == nil) != want.key {
+		if _, err := m.ChooseKeyFile(path, m.DataDir(), backups); (err == nil) != want.key {
 			t.Errorf("a key file in %s: %v", dir, err)
 		}
 	}
-	if _, err := m.ChooseKeyPlace("", m.DataDir(), ""); err == nil {
+	if _, err := m.ChooseKeyFile("", m.DataDir(), ""); err == nil {
 		t.Error("a key file has a default without a backup directory")
 	}
 }

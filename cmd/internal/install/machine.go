@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"strconv"
 
+	"xiangyi/cmd/internal/boot"
 	"xiangyi/protocol/host/safe"
 )
 
@@ -49,12 +50,12 @@ type Machine struct {
 	Units string // systemd's directory for drop-ins; empty: a background process
 	User  string // the service account; empty: the current user
 
-	KeyPlace KeyPlace // of a node that is being installed
-	GM       GM       // of a node or station that is being installed
-	Owners   *Owners  // of an installation under way, restored before its program starts; may be nil
+	KeyFile string  // of a node that is being installed; empty in a trial, whose keys stay in clear
+	GM      GM      // of a node or station that is being installed
+	Owners  *Owners // of an installation under way, restored before its program starts; may be nil
 }
 
-var system = Machine{Etc: "/etc/xiangyi", State: "/var/lib/xiangyi", Units: "/etc/systemd/system", User: "xiangyi"}
+var system = Machine{Etc: boot.SystemEtc, State: "/var/lib/xiangyi", Units: "/etc/systemd/system", User: "xiangyi"}
 
 // At is the installation in dir, or the system's if dir is empty.
 func At(dir string) (Machine, error) {

@@ -4,7 +4,6 @@ import (
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
-	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"errors"
@@ -90,51 +89,4 @@ func (r *PortalRoot) Certificate(hosts []string, now time.Time) ([]byte, error) 
 		return nil, fmt.Errorf("sign the portal root: %w", err)
 	}
 	return encodeCertificate(der), nil
-}
-
-// Serve gives browsers certificates with the hosts, key and validity of a node's own. Each name gets its own, because a
-// browser refuses a certificate with any name that its copy of the root lacks. Addresses share one: a browser does not
-// say which it called.
-func (r *PortalRoot) Serve(own tls.Certificate) (*tls.Config, error) {
-	names, addresses := splitHosts(Hosts(own.Leaf))
-	byName := map[string]*tls.Certificate{}
-	for _, name := range names {
-		cert, err := r.issue(own, []string{name}, nil)
-		if err != nil {
-			return nil, err
-		}
-		byName[name] = cert
-	}
-	if len(addresses) > 0 {
-		names = nil
-	}
-	fallback, err := r.issue(own, names, addresses)
-	if err != nil {
-		return nil, err
-	}
-	choose := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		if cert := byName[strings.ToLower(hello.ServerName)]; cert != nil {
-			return cert, nil
-		}
-		return fallback, nil
-	}
-	return &tls.Config{GetCertificate: choose}, nil
-}
-
-func (r *PortalRoot) issue(own tls.Certificate, names []string, addresses []net.IP) (*tls.Certificate, error) {
-	leaf := &x509.Certificate{
-		Subject:               pkix.Name{Organization: []string{"Xiangyi portal"}}, // OpenSSL constrains a common name too
-		NotBefore:             own.Leaf.NotBefore,
-		NotAfter:              own.Leaf.NotAfter,
-		KeyUsage:              x509.KeyUsageDigitalSignature,
-		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-		BasicConstraintsValid: true,
-		DNSNames:              names,
-		IPAddresses:           addresses,
-	}
-	der, err := x509.CreateCertificate(rand.Reader, leaf, &r.issuer, own.Leaf.PublicKey, r.key)
-	if err != nil {
-		return nil, fmt.Errorf("issue the portal's certificate: %w", err)
-	}
-	return &tls.Certificate{Certificate: [][]byte{der}, PrivateKey: own.PrivateKey}, nil
 }

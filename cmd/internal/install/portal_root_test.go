@@ -58,7 +58,7 @@ func TestPortalRootVouchesOnlyForTheCountysHosts(t *testing.T) {
 		must(t, err)
 		for host, want := range c.valid {
 			names, addresses := splitHosts([]string{host})
-			leaf, err := root.issue(own.Certificates[0], names, addresses)
+			leaf, err := root.issue(own.Certificates[0], names, addresses, time.Now())
 			must(t, err)
 			if got := trusts(t, pem, leaf, host); got != want {
 				t.Errorf("the root for %v trusts %s: %v", c.hosts, host, got)
@@ -78,7 +78,7 @@ func TestAnAddedNameNeedsANewRootAndOthersDoNot(t *testing.T) {
 		must(t, err)
 		pem, err := root.Certificate(Hosts(own.Certificates[0].Leaf), time.Now())
 		must(t, err)
-		served, err := root.Serve(own.Certificates[0])
+		served, err := root.Serve(own.Certificates[0], time.Now)
 		must(t, err)
 		return pem, served
 	}
@@ -93,6 +93,36 @@ func TestAnAddedNameNeedsANewRootAndOthersDoNot(t *testing.T) {
 		}
 		if got := trusts(t, earlier, cert, host); got != (host != "portal.example") {
 			t.Errorf("the earlier root trusts %s: %v", host, got)
+		}
+	}
+}
+
+func TestBrowsersCertificatesLastAtMost398DaysAndFollowTheClock(t *testing.T) {
+	_, c, f := installed(t, nil)
+	secrets, err := boot.UnmarshalSecrets(c.Secrets)
+	must(t, err)
+	root, err := NewPortalRoot(&secrets)
+	must(t, err)
+	own, err := f.TLS.Config(nil)
+	must(t, err)
+	now := time.Now()
+	served, err := root.Serve(own.Certificates[0], func() time.Time { return now })
+	must(t, err)
+
+	const day = 24 * time.Hour
+	for _, step := range []time.Duration{0, time.Hour, 400 * day, 1000 * day, -1400 * day} {
+		now = now.Add(step)
+		for _, name := range []string{"n1.example", ""} {
+			cert, err := served.GetCertificate(&tls.ClientHelloInfo{ServerName: name})
+			must(t, err)
+			leaf, err := x509.ParseCertificate(cert.Certificate[0])
+			must(t, err)
+			if span := leaf.NotAfter.Sub(leaf.NotBefore); span > 398*day {
+				t.Errorf("after %v, the certificate for %q lasts %v", step, name, span)
+			}
+			if leaf.NotBefore.After(now.Add(-day)) || leaf.NotAfter.Before(now.Add(300*day)) {
+				t.Errorf("at %v, the certificate for %q is valid from %v to %v", now, name, leaf.NotBefore, leaf.NotAfter)
+			}
 		}
 	}
 }

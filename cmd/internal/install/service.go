@@ -159,12 +159,14 @@ func (m Machine) AllowBackups(dir string) error {
 	return m.writeDropIn("backups.conf", fmt.Sprintf("ReadWritePaths=%q", "-"+dir))
 }
 
+func (m Machine) dropIns() string { return filepath.Join(m.Units, Cloud.unit()+".service.d") }
+
 // writeDropIn adds one setting to the node's unit.
 func (m Machine) writeDropIn(name, setting string) error {
 	if m.Units == "" {
 		return nil
 	}
-	dir := filepath.Join(m.Units, Cloud.unit()+".service.d")
+	dir := m.dropIns()
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}

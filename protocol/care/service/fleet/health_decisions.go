@@ -7,6 +7,8 @@ const (
 	BackupsOnDataDisk Problem = "backups-on-data-disk"
 	KitOnNode         Problem = "kit-on-node"
 	KeysUnsealed      Problem = "keys-unsealed"
+	KeysInTPM         Problem = "keys-in-tpm"
+	SwapExposed       Problem = "swap-exposed"
 	KeyFileMissing    Problem = "key-file-missing"
 	KeysUnsealable    Problem = "keystore-failed"
 	KeysAwaitSignIn   Problem = "keystore-sign-in"
@@ -26,6 +28,8 @@ var decisions = []problem{
 	{BackupsOnDataDisk, Failing, "数据盘以外没有备份", "挂载另一块磁盘，在该节点上运行 xyctl backup move --to 目录"},
 	{KitOnNode, Failing, "恢复包还留在节点上", "把节点状态目录、配置目录和备份目录里的 .kit 文件移到 U 盘，送到异地"},
 	{KeysUnsealed, Failing, "只凭数据盘就能打开记录", "在该节点上运行 xyctl keys seal，一次一个节点"},
+	{KeysInTPM, Failing, "钥匙封存在 TPM 里，连续停电后节点可能无法启动", "在该节点上运行 xyctl keys seal，一次一个节点"},
+	{SwapExposed, Failing, "密钥可能被写进交换空间", "在该机器上运行 swapoff -a，并从 /etc/fstab 删去交换空间"},
 	{KeyFileMissing, Failing, "钥匙文件不见了，节点停止后不能再启动", "接回存放它的磁盘；文件已丢失的，运行 xyctl keys seal --kit 恢复包"},
 	{KeysUnsealable, Failing, "密钥仍是明文：密钥文件无法改写", "查看该站的日志，把其中指出的文件移到 /var/lib/xiangyi 并修改配置"},
 	{KeysAwaitSignIn, Failing, "密钥仍是明文：等待工作人员登录", "请村医在该站的工作台登录一次"},
