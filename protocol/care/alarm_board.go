@@ -36,6 +36,9 @@ type AlarmItem struct {
 	Label       string // zh-CN, of its type
 	Sign        string // zh-CN
 	Place       string
+	Number      int       // the patient's in this station's queue today; zero: none
+	Room        int       // to which they are called now; zero: none
+	Waiting     bool      // they are in the waiting room
 	Phone       string    // of the station
 	OutcomePath string    // the form that ends it, if it has no page of its own
 	Since       time.Time // since when it waits

@@ -1,6 +1,9 @@
 package screen
 
 import (
+	"fmt"
+	"hash/fnv"
+	"path"
 	"strings"
 	"time"
 )
@@ -26,6 +29,12 @@ type Alarms struct {
 type Alarm struct {
 	Task, Label, Sign, Place string
 
+	// For whom it rings, without a name.
+	Number, Room int      // in the station's queue; zero: none
+	Waiting      bool     // in the waiting room
+	Patients     []string // the PatientTag of each of their linked records
+	Unidentified bool     // it claims a danger, and nobody knows whose
+
 	At       time.Time     // of its newest evidence
 	Waited   time.Duration // in whole minutes
 	Path     string        // where it is dealt with
@@ -44,6 +53,17 @@ type Alarm struct {
 	Phone  string // the station's, in the portal
 	Closes string // the page on which its outcome is recorded, if it has no page of its own
 }
+
+// PatientTag lets a page tell whether an alarm is about its own patient. The banner is the same for all of a viewer's
+// pages, and has no record's ID.
+func PatientTag(person string) string {
+	h := fnv.New64a()
+	h.Write([]byte(person))
+	return fmt.Sprintf("%016x", h.Sum64())
+}
+
+// PatientTag is that of the person whose chart Href leads to.
+func (p *Person) PatientTag() string { return PatientTag(path.Base(p.Href)) }
 
 // SignParts splits a sign such as 血氧 82 %, which has a translation only part by part.
 func (a Alarm) SignParts() []string { return strings.Fields(a.Sign) }

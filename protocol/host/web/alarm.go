@@ -84,6 +84,7 @@ func (h *Host) staffAlarms(items []care.AlarmItem, viewer care.ID, anonymous boo
 		if !anonymous {
 			a.Task, a.Label, a.Sign, a.Place, a.Answerer = string(item.ID), item.Label, item.Sign, item.Place, item.Answerer
 			a.Attendant, a.Takes, a.Mine = item.Attendant, true, t.TakenBy == viewer
+			identify(&a, item)
 		}
 		if responsible && state.Pages {
 			a.Path = cmp.Or(h.servedPath(t.Path), h.alarms.Path)
@@ -104,6 +105,15 @@ func (h *Host) staffAlarms(items []care.AlarmItem, viewer care.ID, anonymous boo
 		}
 	}
 	return out
+}
+
+// identify says for whom an alarm rings, without a name.
+func identify(a *screen.Alarm, item *care.AlarmItem) {
+	a.Number, a.Room, a.Waiting = item.Number, item.Room, item.Waiting
+	a.Unidentified = item.Task.Person == "" && item.Task.Reason != care.CallReason
+	for _, id := range item.People {
+		a.Patients = append(a.Patients, screen.PatientTag(string(id)))
+	}
 }
 
 func (h *Host) offerToTaker(a *screen.Alarm, item *care.AlarmItem) {

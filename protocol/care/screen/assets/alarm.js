@@ -45,10 +45,19 @@
         const page = document.querySelector('[action="/leave"] [name=_from]')?.getAttribute('value') ?? '/';
         for (const from of this.querySelectorAll('[name=_from]')) from.setAttribute('value', page);
       }
+      this.markOtherPatients();
       this.note('lost', lost);
       if (!this.dataset.bell) return;
       this.ring(this.dataset.bell).catch(() => { this.loading = null; });
       this.varyTitle();
+    }
+
+    /** A bar directly above a patient's name must not be read as theirs. */
+    markOtherPatients() {
+      const open = this.dataset.abovePatient;
+      for (const mark of this.querySelectorAll('[data-patients]')) {
+        mark.toggleAttribute('hidden', !open || String(mark.getAttribute('data-patients')).includes(open));
+      }
     }
 
     /**

@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/outcome"
+	"xiangyi/protocol/care/internal/reception"
 )
 
 const (
@@ -113,8 +114,34 @@ func (s service) describe(r protocol.Reader, item *care.AlarmItem) (err error) {
 	}
 	if t.Subject == "" && t.IsAlarm() {
 		item.Sign, err = reportedSign(r, t)
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	return placeInQueue(r, item)
+}
+
+// placeInQueue tells staff whom an alarm is for, without a name. After the visit the room is somebody else's.
+func placeInQueue(r protocol.Reader, item *care.AlarmItem) error {
+	if r.Site() == protocol.County {
+		return nil
+	}
+	arrival, err := reception.Of(r, item.Task.Person)
+	if err != nil {
+		return err
+	}
+	if arrival.State == reception.Cancelled {
+		return nil
+	}
+	seen, err := arrival.Seen(r)
+	if err != nil {
+		return err
+	}
+	item.Number, item.Waiting = arrival.Number, arrival.State == reception.Waiting
+	if arrival.State == reception.Called && !seen {
+		item.Room = arrival.Room
+	}
+	return nil
 }
 
 // staffName is empty for nobody, and unknown for somebody whose record this site lacks.

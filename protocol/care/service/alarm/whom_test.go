@@ -1,0 +1,51 @@
+package alarm_test
+
+import (
+	"testing"
+	"time"
+
+	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/host/web/webtest"
+	"xiangyi/protocol/host/web/webtest/pagetest"
+)
+
+// queueBehindAnother gives anna the number 2, and an alarm.
+func (f *fixture) queueBehindAnother() {
+	f.station.Do(nurse, "visit.check-in", in{"person": f.register("bert").ID})
+	f.station.Do(nurse, "visit.check-in", in{"person": anna.ID})
+	f.criticalReading()
+}
+
+func TestAnAlarmHasItsPatientsPlaceInTheQueue(t *testing.T) {
+	f := newFixture(t)
+	f.queueBehindAnother()
+	expect := func(when string, room int, waiting bool) {
+		t.Helper()
+		if got := f.ringing(f.station, 1); got.Number != 2 || got.Room != room || got.Waiting != waiting {
+			t.Errorf("%s: number %d, room %d, waiting %t", when, got.Number, got.Room, got.Waiting)
+		}
+	}
+	expect("before the call", 0, true)
+	f.station.Do(doctor, "visit.call", in{"person": anna.ID, "room": 1})
+	expect("after the call", 1, false)
+	f.visit(doctor)
+	expect("after the visit", 0, false)
+}
+
+func TestABarAboveAnotherPatientSaysSo(t *testing.T) {
+	inBothLanguages(t, func(f *fixture, first webtest.Tab, lang screen.Lang, pick func(zh, en string) string) {
+		f.queueBehindAnother()
+		other := says(".alarm", pick("其他患者", "Another patient"))
+		desk := f.serve(first, pagetest.On(care.Desk, lang), doctor)
+		desk.Await(says(".alarm", pick("2 号 · 候诊中", "No. 2 · waiting")) + " && !" + other)
+		desk.Open("/record/summary/anna")
+		desk.Await(says(".alarm", "225/130") + " && !" + other)
+		desk.Open("/record/summary/bert")
+		desk.Await(other)
+		f.station.Do(doctor, "visit.call", in{"person": anna.ID, "room": 1})
+		f.Advance(time.Minute)
+		desk.Await(says(".alarm", pick("2 号 · 1 号诊室", "No. 2 · room 1")) + " && " + other)
+		desk.Check("other", "", "")
+	})
+}
