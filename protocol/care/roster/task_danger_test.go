@@ -193,6 +193,7 @@ var dangersTestedElsewhere = map[string]string{
 	"batch-recall":      "prescription/internal/stock TestAListEndsWithTheDanger",
 	"stopped-batch":     "prescription/internal/stock TestASaleThatCrossedAStopTakesThePatientOffTheList",
 	"treatment-stopped": "visit TestHandOnReturnsAPositiveSkinTest",
+	"home-visit-held":   "homevisit TestFilingTurnsAHeldAllergyIntoAConfirmedOne",
 	"call-button":       "identity TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn",
 	"notifiable":        "visit TestReportTasksFollowTheDiagnosis",
 	"vacancy":           "../roster TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",

@@ -191,7 +191,7 @@ func recordsOf[T any](site *caretest.Site, kind protocol.Kind, person care.ID, m
 
 func alarmsOf(site *caretest.Site, person care.ID) (alarms []care.Task) {
 	for _, t := range recordsOf[care.Task](site, care.KindTask, person, "open") {
-		if t.Value.Now {
+		if care.TaskTypesOf(services).Rings(t.Value) {
 			alarms = append(alarms, t.Value)
 		}
 	}

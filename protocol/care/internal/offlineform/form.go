@@ -24,6 +24,8 @@ type Form struct {
 	Action protocol.ActionName
 	Groups []Group
 
+	InPerson bool // it needs the resident, so it is not saved together with "not at home"
+
 	// The functions may be nil.
 
 	// Fixed gives the values that the doctor does not type.
@@ -65,7 +67,20 @@ type Control struct {
 
 	Needs []string // the controls that must be given if this one is
 	Past  string   // name=value of the answer that says that its text is about the past, and so no emergency
+
+	Reading Reading // that the action files this value as
 }
+
+// Reading is a kind of measurement. If two forms of one save have the same, the phone sends it with the first alone.
+type Reading string
+
+// The readings that several forms take.
+const (
+	Pressure Reading = "pressure"
+	Pulse    Reading = "pulse"
+	Weight   Reading = "weight"
+	Glucose  Reading = "glucose"
+)
 
 // Checkboxes makes a control of a multiple choice.
 func Checkboxes(c screen.Choices) Control {

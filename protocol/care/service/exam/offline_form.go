@@ -8,18 +8,24 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/offlineform"
-	"xiangyi/protocol/care/screen"
 )
 
 // offlineSigns are the fields of exam.enter that a home visit has.
-var offlineSigns = []struct{ field, code string }{
-	{"systolic", codeSystolic}, {"diastolic", codeDiastolic}, {"pulse", codePulse}, {"weight", loincBodyWeight}, {"sugar", codeSugar},
+var offlineSigns = []struct {
+	field, code string
+	reading     offlineform.Reading
+}{
+	{"systolic", codeSystolic, offlineform.Pressure},
+	{"diastolic", codeDiastolic, offlineform.Pressure},
+	{"pulse", codePulse, offlineform.Pulse},
+	{"weight", loincBodyWeight, offlineform.Weight},
+	{"sugar", codeSugar, offlineform.Glucose},
 }
 
 func offlineForm() offlineform.Form {
 	var controls []offlineform.Control
 	for _, s := range offlineSigns {
-		c := offlineform.Control{Field: numberField(s.field, s.code)}
+		c := offlineform.Control{Field: numberField(s.field, s.code), Reading: s.reading}
 		bounds, widened := extremes[vitalOf(s.code)]
 		if !widened {
 			bounds = [2]string{measures[s.code].Least, measures[s.code].Most}
@@ -32,20 +38,20 @@ func offlineForm() offlineform.Form {
 		}
 		controls = append(controls, c)
 	}
-	for _, f := range []screen.Field{
-		optionalSelect("meal", "测血糖时是否空腹", mealOptions),
-		optionalSelect("sugarOffScale", "血糖仪超出量程", offScaleOptions),
-	} {
-		controls = append(controls, offlineform.Control{Field: f, Quick: true})
-	}
+	meal := optionalSelect("meal", "测血糖时是否空腹", mealOptions)
+	offScale := optionalSelect("sugarOffScale", "血糖仪超出量程", offScaleOptions)
+	controls = append(controls,
+		offlineform.Control{Field: meal, Quick: true},
+		offlineform.Control{Field: offScale, Quick: true, Reading: offlineform.Glucose})
 	return offlineform.Form{
-		Name:   "readings",
-		Title:  "体征",
-		Order:  20,
-		Action: "exam.enter",
-		Groups: []offlineform.Group{{Controls: controls}},
-		Fixed:  func(time.Time) url.Values { return url.Values{"technique": {"own-device"}} },
-		Fit:    offlineLimits,
+		Name:     "readings",
+		Title:    "体征",
+		Order:    20,
+		InPerson: true,
+		Action:   "exam.enter",
+		Groups:   []offlineform.Group{{Controls: controls}},
+		Fixed:    func(time.Time) url.Values { return url.Values{"technique": {"own-device"}} },
+		Fit:      offlineLimits,
 	}
 }
 

@@ -3,14 +3,47 @@ package followup
 import (
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
+
+const offlineName = "followup"
+
+func init() { offlineform.RegisterStatements(offlineName, offlineMedicines) }
+
+// offlineMedicines reads the rows as reportMedicines does.
+func offlineMedicines(r protocol.Reader, typed url.Values) (out []summary.Statement, _ error) {
+	for _, name := range typed["drug"] {
+		drug := Drug{Name: strings.TrimSpace(name)}
+		if drug.Name == "" || slices.Contains(strings.Fields(noMedicine), drug.Name) {
+			continue
+		}
+		use, err := chart.MedicineUse(r, &chart.MedicationStatement{Name: drug.withoutStrength()})
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, use)
+	}
+	return out, nil
+}
+
+// readingItems are the values that a visit also files as readings.
+var readingItems = map[string]offlineform.Reading{
+	"systolic":      offlineform.Pressure,
+	"diastolic":     offlineform.Pressure,
+	"pulse":         offlineform.Pulse,
+	"weight":        offlineform.Weight,
+	"glucose":       offlineform.Glucose,
+	"randomGlucose": offlineform.Glucose,
+	"offScale":      offlineform.Glucose,
+}
 
 // quickItems are asked at every visit, so a phone shows them as buttons.
 var quickItems = []string{"adherence", "sideEffect", "complication", "hypoglycaemia"}
@@ -19,7 +52,7 @@ var quickItems = []string{"adherence", "sideEffect", "complication", "hypoglycae
 var screenedItems = []string{"otherSymptoms", "otherSigns", "details", "referralReason"}
 
 func (i item) control() offlineform.Control {
-	c := offlineform.Control{Field: i.Field, Low: i.low, High: i.high}
+	c := offlineform.Control{Field: i.Field, Low: i.low, High: i.high, Reading: readingItems[i.Name]}
 	c.Optional, c.Quick, c.Screened = true, slices.Contains(quickItems, i.Name), slices.Contains(screenedItems, i.Name)
 	if i.Type == "" {
 		c.MaxLength = maxText
@@ -48,10 +81,11 @@ func offlineForm() offlineform.Form {
 		text("drug", "药物名称", "").control(), text("dose", "每次剂量", "").control(), text("frequency", "用药频次", "").control(),
 	}
 	return offlineform.Form{
-		Name:   "followup",
-		Title:  "慢病随访",
-		Order:  10,
-		Action: "followup.visit",
+		Name:     offlineName,
+		Title:    "慢病随访",
+		Order:    10,
+		InPerson: true,
+		Action:   "followup.visit",
 		Groups: []offlineform.Group{
 			{Controls: controls["signs"]},
 			{Controls: append([]offlineform.Control{dangers, symptoms}, controls["response"]...)},

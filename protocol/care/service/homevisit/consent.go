@@ -21,11 +21,12 @@ var consentForms = []ConsentForm{consentForm(care.ConsentBasic, "基本资料同
 
 func consentForm(purpose care.ConsentPurpose, title string) ConsentForm {
 	return ConsentForm{Purpose: purpose, Form: offlineform.Form{
-		Name:   "consent-" + string(purpose),
-		Title:  title,
-		Action: "identity.consent",
-		Groups: []offlineform.Group{{Controls: []offlineform.Control{{Field: screen.Field{Name: "version", Label: "所宣读告知书的版本"}}}}},
-		Fixed:  func(time.Time) url.Values { return url.Values{"purpose": {string(purpose)}} },
+		Name:     "consent-" + string(purpose),
+		Title:    title,
+		Action:   "identity.consent",
+		InPerson: true,
+		Groups:   []offlineform.Group{{Controls: []offlineform.Control{{Field: screen.Field{Name: "version", Label: "所宣读告知书的版本"}}}}},
+		Fixed:    func(time.Time) url.Values { return url.Values{"purpose": {string(purpose)}} },
 	}}
 }
 

@@ -22,6 +22,7 @@ func init() {
 		Access:     accessTable,
 		Fields:     fieldTable,
 		Names:      nameTable,
+		Statements: []care.StatementAdapter{heldAdapter},
 		Exceptions: accessExceptions,
 	})
 }

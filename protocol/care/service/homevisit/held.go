@@ -49,6 +49,8 @@ var heldTask = care.TaskType{
 	Label:      "入户记录待处理",
 	For:        care.Roles(care.Doctor),
 	Paths:      []string{heldPath + "{entry}"},
+	Grade:      care.GradeCallBack,
+	Lower:      care.AlarmIfUrgent,
 	Within:     3 * 24 * time.Hour,
 	OpensChart: true,
 }
@@ -137,12 +139,30 @@ func holdEntry(d *care.Deed, in Hold) error {
 	if err := h.write(d, in.ID); err != nil {
 		return err
 	}
+	signs, err := dangers(d, e.formIn(d.Roster()), e.Person, e.typed())
+	if err != nil {
+		return err
+	}
+	dangerous := len(signs) > 0 || e.Urgent
 	if !in.Filed {
-		if err := heldTask.Open(d, heldTaskID(in.ID), e.task(in.ID, "入户记录未能入档，请核对后处理")); err != nil {
+		if err := e.openHeldTask(d, in.ID, dangerous); err != nil {
 			return err
 		}
 	}
-	return alarmIfDangerous(d, in.ID, e)
+	if !dangerous {
+		return nil
+	}
+	return e.raiseAlarm(d, in.ID, signs)
+}
+
+func (e *Entry) openHeldTask(d *care.Deed, id care.ID, dangerous bool) error {
+	severe, err := e.statesSevereAllergy(d)
+	if err != nil {
+		return err
+	}
+	task := e.task(id, "入户记录未能入档，请核对后处理")
+	task.Now = dangerous || severe
+	return heldTask.Open(d, heldTaskID(id), task)
 }
 
 func (e *Entry) site() protocol.Site { return cmp.Or(e.Station, e.Home) }
@@ -167,15 +187,8 @@ func (h *Held) write(d *care.Deed, id care.ID) error {
 	return err
 }
 
-// alarmIfDangerous dates the alarm at the visit, as the form's own action would.
-func alarmIfDangerous(d *care.Deed, id care.ID, e *Entry) error {
-	signs, err := dangers(d, e.formIn(d.Roster()), e.Person, e.typed())
-	if err != nil {
-		return err
-	}
-	if len(signs) == 0 && !e.Urgent {
-		return nil
-	}
+// raiseAlarm dates the alarm at the visit, as the form's own action would.
+func (e *Entry) raiseAlarm(d *care.Deed, id care.ID, signs []string) error {
 	alarm := care.Task{
 		Reason:  dangerTask.Reason,
 		About:   heldRef(id),

@@ -1,9 +1,22 @@
 package record
 
 import (
+	"net/url"
+
+	"xiangyi/protocol"
 	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
+
+const offlineAllergyName = "allergy"
+
+func init() { offlineform.RegisterStatements(offlineAllergyName, offlineAllergies) }
+
+func offlineAllergies(_ protocol.Reader, typed url.Values) ([]summary.Statement, error) {
+	in := allergyInput{Allergen: typed.Get("allergen"), Reaction: typed.Get("reaction"), Severe: typed.Get("severe") == "true"}
+	return in.statements(), nil
+}
 
 func offlineAllergyForm() offlineform.Form {
 	var page summaryPage
@@ -20,7 +33,7 @@ func offlineAllergyForm() offlineform.Form {
 	}}
 	controls = append(controls, offlineform.Control{Field: when, Quick: true})
 	return offlineform.Form{
-		Name:   "allergy",
+		Name:   offlineAllergyName,
 		Title:  "登记过敏",
 		Order:  40,
 		Action: "record.state-allergy",

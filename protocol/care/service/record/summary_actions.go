@@ -74,17 +74,21 @@ func (in allergyInput) Check() error {
 	return errors.Join(checkFactWords("allergen", in.Allergen), checkFactWords("reaction", in.Reaction))
 }
 
-func stateAllergy(d *care.Deed, in allergyInput) error {
+func (in allergyInput) statements() []summary.Statement {
 	stated := prose.Allergies(in.Allergen)
 	for i := range stated {
-		s := &stated[i]
-		if s.Status == summary.Unknown {
-			return protocol.Refuse("allergen-missing", "请写明过敏原").OnField("allergen")
-		}
-		if s.Holds() {
+		if s := &stated[i]; s.Holds() {
 			s.Status, s.Severe = summary.Active, s.Severe || in.Severe
 			s.Detail = strings.Trim(s.Detail+"，"+strings.TrimSpace(in.Reaction), "，")
 		}
+	}
+	return stated
+}
+
+func stateAllergy(d *care.Deed, in allergyInput) error {
+	stated := in.statements()
+	if slices.ContainsFunc(stated, func(s summary.Statement) bool { return s.Status == summary.Unknown }) {
+		return protocol.Refuse("allergen-missing", "请写明过敏原").OnField("allergen")
 	}
 	if in.Refuted {
 		return refuteUnrecorded(d, in.Person, stated)

@@ -3,11 +3,30 @@ package taking
 import (
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
+	"xiangyi/protocol"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/offlineform"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/care/screen"
 )
+
+const offlineName = "medicine"
+
+func init() { offlineform.RegisterStatements(offlineName, offlineMedicine) }
+
+// offlineMedicine takes the name alone, as Noted.report does: the directions may be why the entry is held.
+func offlineMedicine(r protocol.Reader, typed url.Values) ([]summary.Statement, error) {
+	name := strings.TrimSpace(typed.Get("name"))
+	if name == "" {
+		return nil, nil
+	}
+	use, err := chart.MedicineUse(r, &chart.MedicationStatement{Name: name})
+	use.OpenEnded = true
+	return []summary.Statement{use}, err
+}
 
 // offlineRanges only catch a slip of the hand; the unit of a dose varies.
 var offlineRanges = map[string][2]float64{"dose": {0.001, 10_000_000}, "days": {1, mostDays}}
@@ -32,7 +51,7 @@ func offlineForm() offlineform.Form {
 		controls = append(controls, c)
 	}
 	return offlineform.Form{
-		Name:   "medicine",
+		Name:   offlineName,
 		Title:  "添加用药记录",
 		Order:  50,
 		Action: "taking.note",
