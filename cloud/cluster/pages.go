@@ -61,7 +61,7 @@ func (n *Node) openPortal() (*portal.Portal, error) {
 			Files: withArticleImport(map[protocol.ActionName]web.Files{fleet.Publish: n.packages()}), DraftDir: filepath.Join(n.Dir, "drafts"),
 		},
 		Accounts: accounts, Fresh: fresh, Reach: n.doors, Secret: seal.Derive(n.Secrets.Passing(), "xiangyi codes"), Sign: n.signReport,
-		Warning: n.warning, RoundSecret: seal.Derive(n.Secrets.Site[:], "xiangyi rounds"),
+		Warning: n.warning, RoundSecret: seal.Derive(n.Secrets.Site[:], "xiangyi rounds"), Trial: n.Trial,
 	})
 }
 

@@ -35,6 +35,7 @@ type Config struct {
 	Sign    func(context.Context, *compliance.Report) (care.File, error) // makes the county's file of what an auditor takes along
 
 	RoundSecret seal.Key // outlasts a rotation of Secret: entries of home visits may wait on a phone for any time
+	Trial       bool     // see round.Config
 
 	Warning func(web.Session) *screen.Notice // heads every page that has no notice of its own; may be nil
 
@@ -67,7 +68,8 @@ func New(c Config) (*Portal, error) {
 	sheet.Mount(host, c.Address)
 	roll.Mount(host)
 	refills.Mount(host)
-	if err := round.Mount(host, round.Config{Lasting: c.RoundSecret, Current: c.Secret, Theme: c.Theme}); err != nil {
+	rounds := round.Config{Lasting: c.RoundSecret, Current: c.Secret, Theme: c.Theme, Trial: c.Trial}
+	if err := round.Mount(host, rounds); err != nil {
 		return nil, err
 	}
 	help.Mount(host, docs.Chinese)

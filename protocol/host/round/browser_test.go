@@ -341,6 +341,7 @@ func TestHeldEntryInABrowser(t *testing.T) {
 	}
 	p.until(p.receipts("held") + " === 2")
 	held := recordsOf[homevisit.Held](c.County(), homevisit.KindHeld, personID(0))
+	p.open("/test-sign-in")
 	p.open("/homevisit/held/" + string(held[0].Ref.ID))
 	p.says("130 kg")
 	p.check("held")

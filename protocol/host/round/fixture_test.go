@@ -3,6 +3,7 @@ package round_test
 import (
 	"crypto/rand"
 	"fmt"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -38,6 +39,7 @@ const (
 	up link = iota
 	down
 	answerLost
+	hanging // until the browser gives up
 )
 
 // county is a portal behind a link that the test controls.
@@ -49,6 +51,7 @@ type county struct {
 	portal  atomic.Pointer[web.Host]
 	sent    atomic.Int64 // bytes of bodies
 	asked   atomic.Int64 // requests
+	inUse   bool         // it is no trial, so packing needs persistent storage
 
 	mu   sync.Mutex
 	fate func(*http.Request) link
@@ -104,6 +107,7 @@ func (c *county) start(config round.Config) {
 		c.t.Fatal(err)
 	}
 	c.t.Cleanup(host.Close)
+	config.Trial = !c.inUse
 	if err := round.Mount(host, config); err != nil {
 		c.t.Fatal(err)
 	}
@@ -149,6 +153,12 @@ func (c *county) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	case answerLost:
 		c.portal.Load().ServeHTTP(httptest.NewRecorder(), r)
+	case hanging:
+		_, _ = io.Copy(io.Discard, r.Body) // only then does the server notice a closed connection
+		select {
+		case <-r.Context().Done():
+		case <-c.t.Context().Done():
+		}
 	}
 	panic(http.ErrAbortHandler)
 }

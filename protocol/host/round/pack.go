@@ -15,7 +15,12 @@ import (
 
 const maxPackForm = 16 << 10 // bytes
 
-// pack answers with the round's markup, or with the words of a refusal.
+func (h *host) trial(w http.ResponseWriter, _ *http.Request) {
+	answer(w, http.StatusOK, h.config.Trial)
+}
+
+// pack answers with the round's markup, or with the words of a refusal. It ends the session, which would open every
+// chart on a phone whose round is locked.
 func (h *host) pack(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxPackForm)
 	page, err := h.packedPage(r)
@@ -28,6 +33,7 @@ func (h *host) pack(w http.ResponseWriter, r *http.Request) {
 		h.fail(w, r, err)
 		return
 	}
+	h.Sessions.End(w, r)
 	sendCompressed(w, r, "text/html; charset=utf-8", page)
 }
 

@@ -30,6 +30,7 @@ type Config struct {
 	Lasting seal.Key // never changes, so that no entry becomes unreadable
 	Current seal.Key // changes when the county rotates its secret; entries of earlier rounds are then held
 	Theme   screen.Theme
+	Trial   bool // nobody depends on this county, so a browser packs without persistent storage too
 }
 
 type host struct {
@@ -49,6 +50,7 @@ func Mount(portal *web.Host, c Config) error {
 	portal.Handle("GET "+Path+"{$}", http.HandlerFunc(h.shell))
 	portal.Handle("GET "+Path+"worker.js", http.HandlerFunc(h.worker))
 	portal.Handle("GET "+Path+"assets/{name}", http.HandlerFunc(asset))
+	portal.Handle("GET "+Path+"trial", http.HandlerFunc(h.trial))
 	portal.Handle("POST "+Path+"pack", http.HandlerFunc(h.pack))
 	portal.Handle("POST "+Path+"entry", http.HandlerFunc(h.receive))
 	portal.Handle("POST "+Path+"decision/{held}", http.HandlerFunc(h.decision))

@@ -82,7 +82,7 @@ func TestOneSaveStoresEveryTabOrNone(t *testing.T) {
 	p.says("1 人有未保存的输入")
 	p.open("/round/")
 	p.says("1 人有未保存的输入") // also while locked
-	p.open("/homevisit")
+	p.open("/test-sign-in")
 	p.says("1 人有未保存的输入")
 	p.run("document.querySelector('[name=chosen]').checked = true")
 	p.enter("#f-password", password)
@@ -130,6 +130,7 @@ func TestAnEntryInErrorIsWithdrawnAndCorrected(t *testing.T) {
 	p.check("withdrawn")
 	for _, h := range recordsOf[homevisit.Held](p.County(), homevisit.KindHeld, personID(0)) {
 		if h.Value.Outcome == homevisit.InError {
+			p.open("/test-sign-in")
 			p.open("/homevisit/held/" + string(h.Ref.ID))
 			p.says("138 mmHg")
 			p.check("to-void")
@@ -157,5 +158,83 @@ func TestUnsavedInputIsHeldWhenTheRoundExpires(t *testing.T) {
 	held := recordsOf[homevisit.Held](p.County(), homevisit.KindHeld, personID(0))[0].Value
 	if !strings.Contains(held.Reason, "尚未保存") || fmt.Sprint(held.Values) != "[{dose [0.125]} {name [地高辛]}]" {
 		t.Errorf("the held entry is %+v", held)
+	}
+}
+
+func TestAdviceStaysInViewAfterSaving(t *testing.T) {
+	browser := webtest.Browser(t, width, height)
+	c := newCounty(t)
+	c.thirtyDue()
+	p := c.phone(browser, fakeClock)
+	p.open("/test-sign-in")
+	p.pack()
+	p.unlock()
+	const (
+		inView  = "((box) => box.top >= 0 && box.bottom <= innerHeight)(document.querySelector(%q).getBoundingClientRect())"
+		settled = "new Promise((resolve) => setTimeout(() => requestAnimationFrame(() => resolve(%s)), 200))"
+	)
+	for _, step := range []struct{ sugar, shown string }{{"6.1", tile(20)}, {"2.6", "#view > .notice"}} {
+		p.run("document.querySelector(%q).scrollIntoView({block: 'center'})", tile(20))
+		p.tap(tile(20), tab("readings"))
+		p.enter("[name=sugar]", step.sugar)
+		p.save()
+		if !webtest.Eval[bool](t, p.tab, fmt.Sprintf(settled, fmt.Sprintf(inView, step.shown))) {
+			t.Errorf("after saving %s, %s is out of view", step.sugar, step.shown)
+		}
+	}
+	p.check("advice")
+}
+
+func TestNotAtHomeIsNotSavedBesideAMeasurement(t *testing.T) {
+	p := unlockedRound(t)
+	p.run("self.confirm = (question) => { self.asked = question; return self.agrees; }")
+	p.tap(tile(0))
+	p.enter("[name=systolic]", "132/80")
+	p.tap(tab("absent"), ".saving > button")
+	p.await(tab("followup") + "[aria-pressed=true]")
+	p.until("asked.includes('慢病随访') && " + p.receipts("phone") + " === 0")
+	p.run("self.agrees = true")
+	p.tap(tab("absent"))
+	p.save()
+	p.sendUntil("filed", 1)
+	if notes := recordsOf[homevisit.Note](p.County(), homevisit.KindNote, personID(0)); len(notes) > 0 {
+		t.Errorf("beside the follow-up: %+v", notes[0].Value)
+	}
+
+	p.run("self.agrees = false") // a note needs nobody at home, so nothing is asked
+	p.tap(tile(0), tab("note"))
+	p.enter("[name=text]", "邻居说去县城了")
+	p.tap(tab("absent"))
+	p.save()
+	p.sendUntil("filed", 3)
+}
+
+func TestAReadingInTwoTabsIsSentOnce(t *testing.T) {
+	browser := webtest.Browser(t, width, height)
+	c := newCounty(t)
+	for n := range 2 {
+		c.register(n, followup.Hypertension, followup.Diabetes)
+	}
+	c.Settle()
+	p := c.phone(browser, fakeClock)
+	p.open("/test-sign-in")
+	p.pack()
+	p.unlock()
+	for n, second := range []string{"132/80", "132/84"} {
+		p.tap(tile(n))
+		p.enter("[name=systolic]", "132", "[name=diastolic]", "80", "[name=pulse]", "71", "[name=glucose]", "6.0")
+		p.tap(tab("readings"), option("meal", "fasting"))
+		p.enter("[name=systolic]", second, "[name=pulse]", "71", "[name=sugar]", "6")
+		p.save()
+	}
+	p.sendUntil("filed", 3)
+	for n, want := range []int{4, 6} {
+		values := 0
+		for _, o := range recordsOf[exam.Observation](c.County(), exam.KindObservation, personID(n)) {
+			values += len(o.Value.Values)
+		}
+		if values != want {
+			t.Errorf("resident %d has %d values, want %d", n, values, want)
+		}
 	}
 }

@@ -44,6 +44,9 @@ func (h *host) shell(w http.ResponseWriter, r *http.Request) {
 		h.fail(w, r, err)
 		return
 	}
+	// The web app manifest makes an iPhone's home screen open the shell as an app, which alone gets persistent storage.
+	const policy = "Content-Security-Policy"
+	w.Header().Set(policy, w.Header().Get(policy)+"; manifest-src 'self'")
 	sendCompressed(w, r, "text/html; charset=utf-8", page)
 }
 

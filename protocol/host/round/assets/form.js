@@ -161,24 +161,36 @@ function makeForms() {
     return (fit.limits ?? []).flatMap((limit) => {
       const box = control(form, limit.field);
       const met = (values[limit.field] ?? []).filter((text) => meets(limit, text) && (!box.dataset.high || plausible(box, text)));
-      return met.map((text) => ({ sign: describe(box, text), rule: limit.rule, field: limit.field }));
+      return met.map((text) => ({ sign: describe(box, text), rule: limit.rule }));
     });
   }
 
-  /**
-   * Blanks a dangerous pair of numbers that an earlier form has too, and reports whether it did. One measurement must
-   * not ring twice.
-   * @param {{form: HTMLFormElement, fit: Fit}} sheet @param {{form: HTMLFormElement, fit: Fit}[]} earlier
-   */
-  function dropRepeatedDanger({ form }, earlier) {
+  /** The typed values of one kind of reading, with 6.0 as 6. @param {HTMLFormElement} form @param {string} reading */
+  function readingOf(form, reading) {
     const values = read(form);
-    const repeated = all(form, '[data-above]').map((box) => [String(box.dataset.control), String(box.dataset.above)])
-      .filter((pair) => earlier.some((other) => {
-        const same = pair.every((name) => number(read(other.form)[name]?.[0]) === number(values[name]?.[0]));
-        return same && dangers(other.form, other.fit).some((danger) => pair.includes(danger.field));
-      })).flat();
-    for (const name of repeated) all(control(form, name), '[name]')[0].value = '';
-    return repeated.length > 0;
+    return all(form, `[data-reading="${reading}"]`).flatMap((box) => values[String(box.dataset.control)] ?? [])
+      .filter(Boolean).map((text) => String(number(text) || text));
+  }
+
+  /**
+   * Blanks the readings that an earlier form has too, and reports whether it did. One measurement must not be filed,
+   * or ring, twice.
+   * @param {HTMLFormElement} form @param {HTMLFormElement[]} earlier
+   */
+  function dropRepeatedReadings(form, earlier) {
+    const boxes = all(form, '[data-reading]');
+    const repeated = boxes.filter(({ dataset: { reading = '' } }) => {
+      const texts = readingOf(form, reading);
+      return texts.length > 0 && earlier.some((other) => texts.every((text) => readingOf(other, reading).includes(text)));
+    });
+    if (repeated.length === 0) return false;
+    for (const input of repeated.flatMap((box) => all(box, '[name]'))) {
+      if (isChoice(input)) input.checked = false;
+      else input.value = '';
+    }
+    const onlyQualifiersLeft = boxes.every((box) => !read(form)[String(box.dataset.control)]); // such as "fasting"
+    if (onlyQualifiersLeft) form.reset();
+    return true;
   }
 
   /** The numbers and texts of the form's first part, for an entry's label. @param {HTMLFormElement} form */
@@ -188,7 +200,7 @@ function makeForms() {
       .flatMap((box) => (values[String(box.dataset.control)] ?? []).map((text) => describe(box, text))).join(' · ');
   }
 
-  return { read, fill, takeOver, showRows, adapt, exclude, check, dangers, dropRepeatedDanger, brief };
+  return { read, fill, takeOver, showRows, adapt, exclude, check, dangers, dropRepeatedReadings, brief };
 }
 
 Reflect.set(self, 'roundForms', makeForms());

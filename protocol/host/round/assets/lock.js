@@ -9,6 +9,8 @@
   const vault = Reflect.get(self, 'roundVault');
   /** @type {import('./visit.js').Visit} */
   const visit = Reflect.get(self, 'roundVisit');
+  /** @type {import('./persistence.js').Persistence} */
+  const persistence = Reflect.get(self, 'roundPersistence');
   /** @type {import('./words.js').Words} */
   const { element, say, showProblem } = Reflect.get(self, 'roundWords');
 
@@ -51,6 +53,12 @@
     draw();
   }
 
+  /** @param {boolean} persistent */
+  function showPersistence(persistent) {
+    element('evictable').hidden = persistent;
+    element('keep-step').textContent = say(persistence.step);
+  }
+
   /** @param {Event} event */
   async function unlock(event) {
     event.preventDefault();
@@ -59,6 +67,7 @@
     if (!typed) return;
     touched = moment();
     showProblem('');
+    persistence.request().then(showPersistence); // the round opens whatever the answer, and before it
     await check();
     const round = await store.round();
     if (!round) return;
@@ -82,5 +91,5 @@
   element('unlock').addEventListener('submit', unlock);
   setInterval(check, checkMs);
   check();
-  Promise.resolve(navigator.storage?.persisted?.()).then((persisted) => { element('evictable').hidden = Boolean(persisted); });
+  persistence.check().then(showPersistence);
 })();

@@ -1,5 +1,5 @@
 // @ts-check
-// The picking page: checks that this browser can work offline, fetches the round, and stores it encrypted.
+// The picking page: checks that this browser can work offline and will keep its data, fetches the round, and stores it encrypted.
 (() => {
   'use strict';
 
@@ -9,6 +9,8 @@
   const sender = Reflect.get(self, 'roundSender');
   /** @type {import('./vault.js').Vault} */
   const vault = Reflect.get(self, 'roundVault');
+  /** @type {import('./persistence.js').Persistence} */
+  const persistence = Reflect.get(self, 'roundPersistence');
   /** @type {import('./words.js').Words} */
   const { element, say, showProblem } = Reflect.get(self, 'roundWords');
 
@@ -59,6 +61,41 @@
     return { html, packed };
   }
 
+  /** @param {Promise<boolean>} persistent */
+  const mayPack = async (persistent) => await persistent || await (await fetch('/round/trial')).json() === true;
+
+  /** Comes before the doctor chooses residents, since a bookmark or the home screen takes her off this page. */
+  async function showStep() {
+    if (!self.isSecureContext || await mayPack(persistence.check())) return;
+    const notice = element('keep-first'), onShell = ['bookmark', 'homeScreen'].includes(persistence.step);
+    notice.querySelector('p')?.append(say(persistence.step));
+    notice.querySelector('a')?.toggleAttribute('hidden', !onShell);
+    notice.hidden = false;
+  }
+
+  /**
+   * Packing ends the session, upon which app.js would empty this page before the round is stored. It leaves alone a page
+   * that names no viewer.
+   * @param {() => Promise<void>} work
+   */
+  async function outlastingSession(work) {
+    const page = element('stream').dataset, viewer = page.viewer;
+    page.viewer = '';
+    await work().catch((error) => {
+      page.viewer = viewer;
+      throw error;
+    });
+  }
+
+  async function fetchAndStore() {
+    const salt = vault.random(16);
+    const [key, round] = await Promise.all([vault.derive(password.value, salt, vault.iterations), download()]);
+    const box = await vault.encrypt(key, round);
+    const stored = { id: vault.randomID(), salt, iterations: vault.iterations, box };
+    const replaced = await store.replaceRound(stored, sendUnsaved.checked).catch(() => refuse('noStorage'));
+    if (!replaced) refuseOverUnsaved(); // typed in another tab meanwhile
+  }
+
   /** Nothing personal is fetched before the browser has shown that it can keep it. */
   async function pack() {
     if (!self.isSecureContext) refuse('insecure');
@@ -68,13 +105,8 @@
     await store.age().catch(() => refuse('noStorage'));
     if (!sendUnsaved.checked && await store.unsaved() > 0) refuseOverUnsaved();
     await installWorker();
-    const salt = vault.random(16);
-    const [key, round] = await Promise.all([vault.derive(password.value, salt, vault.iterations), download()]);
-    const box = await vault.encrypt(key, round);
-    const stored = { id: vault.randomID(), salt, iterations: vault.iterations, box };
-    const replaced = await store.replaceRound(stored, sendUnsaved.checked).catch(() => refuse('noStorage'));
-    if (!replaced) refuseOverUnsaved(); // typed in another tab meanwhile
-    navigator.storage?.persist?.(); // the shell says if it was not granted
+    if (!await mayPack(persistence.request())) throw new Refusal(`${say('notPersistent')} ${say(persistence.step)}`);
+    await outlastingSession(fetchAndStore);
     password.value = '';
     location.replace('/round/');
   }
@@ -105,5 +137,6 @@
   password.addEventListener('keydown', (event) => { if (event.key === 'Enter') start(); });
   element('candidates').addEventListener('change', showCount);
   showCount();
+  showStep().catch(() => {}); // without a signal; packing checks again
   showWhatIsHere().catch(() => showProblem(say('noStorage')));
 })();

@@ -18,13 +18,14 @@ function makeReceipts() {
   /** @type {import('./words.js').Words} */
   const { element, say, make, showProblem } = Reflect.get(self, 'roundWords');
 
-  const retryMs = 15 * 1000;
+  const retryMs = 15 * 1000, registerMs = 1000;
   const looks = { phone: '', filed: 'good', held: 'warn', withdrawn: '', toVoid: 'warn', decided: '', unreadable: 'bad' };
   /** @type {Map<string, Label>} by entry; empty while the round is locked */
   const labels = new Map();
   /** @type {import('./store.js').Entry[]} */
   let entries = [];
   let unsaved = 0;
+  const registration = Promise.resolve(navigator.serviceWorker?.getRegistration()); // a closing page cannot wait for it
 
   function drawStatus() {
     const waiting = entries.filter((entry) => entry.sealed).length;
@@ -65,21 +66,29 @@ function makeReceipts() {
     .filter(([id, label]) => label.resident === resident && !entries.some((entry) => entry.id === id && entry.withdrawn))
     .map(([, label]) => label);
 
-  /** Background Sync, where there is one, lets the worker send after the page has closed. */
+  /**
+   * Background Sync, where there is one, lets the worker send after the page has closed. The user may forbid it, and
+   * Chromium drops a registration that is still under way when the page goes. Nothing waits for it longer than registerMs.
+   */
+  const sendInBackground = () => new Promise((resolve) => {
+    setTimeout(resolve, registerMs);
+    registration.then((worker) => worker && Reflect.get(worker, 'sync')?.register('entries')).then(resolve, resolve);
+  });
+
   async function send() {
     await refresh();
+    if (entries.some((entry) => entry.sealed)) await sendInBackground(); // first, since a weak signal hangs
     const done = await sender.send(refresh);
     await refresh();
     if (done && entries.some((entry) => entry.held)) await sender.askDecisions().then(refresh, () => {}); // no signal
-    const registration = done ? undefined : await navigator.serviceWorker?.getRegistration();
-    if (registration) await Reflect.get(registration, 'sync')?.register('entries').catch(() => {}); // the user may forbid it
   }
 
+  addEventListener('pagehide', sendInBackground);
   setInterval(send, retryMs);
   addEventListener('online', send);
   document.addEventListener('visibilitychange', send);
   send();
-  return { labels, savedFor, draw, refresh, send };
+  return { labels, savedFor, draw, refresh, send, sendInBackground };
 }
 
 Reflect.set(self, 'roundReceipts', makeReceipts());

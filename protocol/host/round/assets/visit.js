@@ -36,8 +36,9 @@ function makeVisit() {
   let round = null;
   /** @type {{resident: number, form: string} | null} the open page, to which unlocking returns */
   let place = null;
-  /** @type {Node | null} the advice of the entry that was just saved */
+  /** @type {HTMLElement | null} the advice of the entry that was just saved */
   let lastAdvice = null;
+  let listScroll = 0;
   let writes = Promise.resolve();
 
   /** @param {ParentNode} within @param {string} selector */
@@ -78,12 +79,14 @@ function makeVisit() {
         one(tile, '[data-marks]').append(make('span', 'mark warn', say('unsaved')));
       }
       tile.addEventListener('click', () => {
+        listScroll = scrollY;
         history.pushState('resident', '');
         showResident(resident);
       });
     }
     view.replaceChildren(...lastAdvice ? [lastAdvice] : [], list);
-    scrollTo(0, 0);
+    scrollTo(0, lastAdvice ? 0 : listScroll);
+    lastAdvice?.scrollIntoView({ block: 'nearest' });
   }
 
   const leaveResident = () => (history.state ? history.back() : showList());
@@ -110,18 +113,28 @@ function makeVisit() {
       slot.replaceChildren(chosen.form);
     };
     let saving = false;
-    /** Saves every sheet that has input, or none. "Not at home" has no controls, and counts when it is open. @param {Sheet} shown */
+    /**
+     * Saves every sheet that has input, or none. "Not at home" has no controls. It counts when it is open, unless a sheet
+     * shows that the resident was there.
+     * @param {Sheet} shown
+     */
     const submit = async (shown) => {
       if (saving) return;
-      const filled = sheets.filter((sheet) => hasDraft(resident, sheet.name) || (sheet === shown && !one(sheet.form, '[data-control]')));
-      const due = filled.length > 0 ? filled : [shown], invalid = due.find((sheet) => !forms.check(sheet.form));
+      const filled = sheets.filter((sheet) => hasDraft(resident, sheet.name));
+      const absent = !one(shown.form, '[data-control]'), met = filled.find((sheet) => 'inPerson' in sheet.template.dataset);
+      if (absent && met && !confirm(say('wasAtHome', { form: met.template.dataset.title }))) {
+        open(met);
+        return;
+      }
+      const due = filled.length === 0 || (absent && !met) ? [...filled, shown] : filled;
+      const invalid = due.find((sheet) => !forms.check(sheet.form));
       if (invalid) {
         open(invalid);
         one(invalid.form, '[aria-invalid]').focus();
         return;
       }
       const emptied = due.filter((sheet, i) => {
-        if (!forms.dropRepeatedDanger(sheet, due.slice(0, i))) return false;
+        if (!forms.dropRepeatedReadings(sheet.form, due.slice(0, i).map((earlier) => earlier.form))) return false;
         sheet.form.dispatchEvent(new Event('input'));
         return !hasDraft(resident, sheet.name);
       });
@@ -205,14 +218,14 @@ function makeVisit() {
   }
 
   /**
-   * The page stays on the screen until the entries are on disk.
+   * The page stays on the screen until the entries are on disk, and will be sent also if the doctor closes it.
    * @param {Opened} opened @param {number} resident @param {Sheet[]} sheets @param {HTMLElement} slot
    */
   async function save(opened, resident, sheets, slot) {
     const labels = await entries.save(opened, resident, sheets);
     showProblem('');
     if (round === opened) labels.forEach((label, id) => receipts.labels.set(id, label));
-    await receipts.refresh();
+    await Promise.all([receipts.refresh(), receipts.sendInBackground()]);
     if (slot.isConnected) {
       const dangers = sheets.flatMap((sheet) => forms.dangers(sheet.form, sheet.fit));
       lastAdvice = dangers.length > 0 ? advice(dangers) : null;
@@ -237,6 +250,7 @@ function makeVisit() {
     if (confirm(`${say('confirm')}\n${label.title} ${label.brief}`)) inTurn(() => withdraw(opened, id, label));
   });
   history.replaceState(null, '');
+  history.scrollRestoration = 'manual'; // the browser would scroll the advice out of view
   addEventListener('popstate', showList);
 
   return {
@@ -260,6 +274,7 @@ function makeVisit() {
     close(gone) {
       round = lastAdvice = null;
       if (gone) place = null;
+      listScroll = 0;
       view.replaceChildren();
       receipts.labels.clear();
       receipts.draw();
