@@ -125,16 +125,33 @@ func launch(t testing.TB, port string, env []string, argv ...string) net.Conn {
 
 // Firefox starts Firefox with a microphone that hears a tone. Debian has no geckodriver, so it speaks Marionette, the
 // protocol that geckodriver translates to.
-func Firefox(t testing.TB, width, height int) Engine {
+func Firefox(t testing.TB, width, height int) Engine { return FirefoxTrusting(t, width, height, "") }
+
+// FirefoxTrusting is Firefox with a root certificate from a PEM file installed, and a user who allows persistent storage.
+func FirefoxTrusting(t testing.TB, width, height int, root string) Engine {
 	t.Helper()
 	path, port, profile := need(t, "firefox-esr", "firefox-esr"), freePort(t), t.TempDir()
 	prefs := `user_pref("marionette.port", ` + port + `);
 user_pref("media.navigator.streams.fake", true);
 user_pref("media.navigator.permission.disabled", true);
+user_pref("dom.storageManager.prompt.testing", true);
+user_pref("dom.storageManager.prompt.testing.allow", true);
+user_pref("app.update.enabled", false);
+user_pref("datareporting.policy.dataSubmissionEnabled", false);
+user_pref("toolkit.telemetry.enabled", false);
+user_pref("network.captive-portal-service.enabled", false);
+user_pref("network.connectivity-service.enabled", false);
 user_pref("network.proxy.type", 0);
 user_pref("network.dns.disabled", true);` // so that it calls none of its maker's services
 	if err := os.WriteFile(filepath.Join(profile, "user.js"), []byte(prefs), 0o600); err != nil {
 		t.Fatal(err)
+	}
+	if root != "" {
+		certutil := need(t, "certutil", "libnss3-tools")
+		said, err := exec.Command(certutil, "-A", "-d", "sql:"+profile, "-n", "root", "-t", "C,,", "-i", root).CombinedOutput()
+		if err != nil {
+			t.Fatalf("install the root: %v: %s", err, said)
+		}
 	}
 	conn := launch(t, port, nil, path, "--headless", "--marionette", "--no-remote", "--profile", profile)
 	in := bufio.NewReader(conn)
@@ -183,7 +200,11 @@ user_pref("network.dns.disabled", true);` // so that it calls none of its maker'
 }
 
 // WebKit starts WebKitGTK, the engine of Safari and of every browser on an iPhone, on a virtual display.
-func WebKit(t testing.TB, width, height int) Engine {
+func WebKit(t testing.TB, width, height int) Engine { return WebKitTrusting(t, width, height, "") }
+
+// WebKitTrusting is WebKit that accepts one server certificate, from a PEM file, for 127.0.0.1. It takes roots only from
+// the machine's own store, which a test must not change.
+func WebKitTrusting(t testing.TB, width, height int, certificate string) Engine {
 	t.Helper()
 	driver, xvfb, port := need(t, "WebKitWebDriver", "webkit2gtk-driver"), need(t, "xvfb-run", "xvfb and xauth"), freePort(t)
 	launch(t, port, []string{"WEBKIT_DISABLE_COMPOSITING_MODE=1", "NO_AT_BRIDGE=1", "no_proxy=127.0.0.1"},
@@ -205,7 +226,12 @@ func WebKit(t testing.TB, width, height int) Engine {
 		}
 		return body, err
 	}
-	raw, err := call("session", map[string]any{"capabilities": map[string]any{}})
+	wanted := map[string]any{}
+	if certificate != "" {
+		accepted := []any{map[string]any{"host": "127.0.0.1", "certificateFile": certificate}}
+		wanted["webkitgtk:browserOptions"] = map[string]any{"certificates": accepted}
+	}
+	raw, err := call("session", map[string]any{"capabilities": map[string]any{"alwaysMatch": wanted}})
 	var session struct{ Value struct{ SessionID string } }
 	if err == nil {
 		err = json.Unmarshal(raw, &session)

@@ -58,6 +58,7 @@ func Browser(t testing.TB, width, height int, more ...Option) Tab {
 	}
 	options := append([]Option{chromedp.ExecPath(path), chromedp.Headless, chromedp.NoSandbox, chromedp.WindowSize(width, height),
 		chromedp.Flag("disable-gpu", true), chromedp.Flag("hide-scrollbars", true),
+		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		// axe runs once a page, too briefly to repay V8's optimising compilers.
 		chromedp.Flag("js-flags", "--no-maglev --no-turbofan")}, more...)
 	alloc, endAlloc := chromedp.NewExecAllocator(context.Background(), options...)
