@@ -23,7 +23,7 @@ type Banner struct {
 
 	PregnancyUnconfirmed bool // only a note or the resident states it
 
-	EGFR []summary.Statement // the latest result, and a lower one that a note proposes; never a protected one
+	EGFR []summary.Statement // the latest result, and a lower one that is proposed or held; never a protected one
 }
 
 // ShowWhile is care.Engine.ShowWhile with the banner's type.
@@ -52,9 +52,11 @@ func readBanner(l *care.Look, r protocol.Reader, head care.Head) (care.Banner, e
 	if paths := care.Contributions[SummaryPath](l.Roster()); len(paths) > 0 && slices.Contains(care.Clinicians, l.Actor.Role) {
 		out.Summary = paths[0](head.ID)
 	}
-	if out.Allergies, err = KnownAllergies(r, l.Roster(), head.ID); err != nil {
+	allergies, err := UnmaskedAllergies(r, l.Roster(), head.ID)
+	if err != nil {
 		return nil, err
 	}
+	out.Allergies = maskAllergies(allergies)
 	return out, nil
 }
 
@@ -71,6 +73,25 @@ type Allergy struct {
 	Source string // zh-CN: who reported it, until a clinician confirms it
 
 	Protected bool // Words quote an unconfirmed, protected text, so only the drugs that they name are shown
+	Held      bool // its item waits for a person to file it
+}
+
+// AllergyOf describes an allergy of the summary.
+func AllergyOf(e *summary.Entry) Allergy {
+	severe := ""
+	if e.Severe && !strings.Contains(e.Code, " ") { // of several allergens, only the words tell which
+		severe = e.Code
+	}
+	return Allergy{
+		Words:     prose.AllergyWords(e),
+		Unknown:   e.Status == summary.Suspected,
+		Codes:     e.Code,
+		Severe:    severe,
+		At:        e.At,
+		Source:    SourceLabel(&e.Statement),
+		Protected: e.Protected && e.Reported(),
+		Held:      e.OnlyHeld(),
+	}
 }
 
 // Allergies tells what a service knows of somebody's.
@@ -79,14 +100,17 @@ type Allergies func(protocol.Reader, care.ID) ([]Allergy, error)
 func (Allergies) IsContribution() {}
 
 // KnownAllergies is what the services of a roster know of somebody's: each thing once, the newest first.
-// It is masked for display; checks use UnmaskedAllergies.
+// It is masked for display, and has nothing held; checks use UnmaskedAllergies.
 func KnownAllergies(r protocol.Reader, roster []care.Service, person care.ID) ([]Allergy, error) {
-	all, err := UnmaskedAllergies(r, roster, person)
-	var shown []Allergy
+	all, err := FiledAllergies(r, roster, person)
+	return maskAllergies(all), err
+}
+
+func maskAllergies(all []Allergy) (shown []Allergy) {
 	for _, a := range all {
 		shown = append(shown, a.masked()...)
 	}
-	return eachOnce(shown), err
+	return eachOnce(shown)
 }
 
 // masked replaces words that mention a specially protected disease by their allergens and a pointer to the note.

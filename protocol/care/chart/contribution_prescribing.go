@@ -5,8 +5,17 @@ import (
 	"xiangyi/protocol/care"
 )
 
-// UnmaskedAllergies is KnownAllergies with the original words, for safety checks only.
+// UnmaskedAllergies is KnownAllergies with the original words and then the held allergies, for safety checks only.
 func UnmaskedAllergies(r protocol.Reader, roster []care.Service, person care.ID) ([]Allergy, error) {
+	filed, err := FiledAllergies(r, roster, person)
+	if err != nil {
+		return nil, err
+	}
+	return withHeldAllergies(r, person, filed)
+}
+
+// FiledAllergies is UnmaskedAllergies without the held ones.
+func FiledAllergies(r protocol.Reader, roster []care.Service, person care.ID) ([]Allergy, error) {
 	return recordedAllergies(care.Unmasked(r), care.Contributions[Allergies](roster), person)
 }
 

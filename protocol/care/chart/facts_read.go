@@ -26,9 +26,25 @@ const establishedDays = 180
 const maxGapDays = 14
 
 // FactsOf gathers a person's facts from the services of a roster. It reads specially protected records too: check
-// MayShowFact before showing anything of a fact, or of a conclusion from it.
-func FactsOf(r protocol.Reader, roster []care.Service, person care.ID) (f PatientFacts, err error) {
+// MayShowFact before showing anything of a fact, or of a conclusion from it. Held items count, so conclusions are for staff.
+func FactsOf(r protocol.Reader, roster []care.Service, person care.ID) (PatientFacts, error) {
+	return gatherFacts(r, roster, person, true)
+}
+
+// FiledFactsOf is FactsOf without held items, for conclusions that a resident reads.
+func FiledFactsOf(r protocol.Reader, roster []care.Service, person care.ID) (PatientFacts, error) {
+	return gatherFacts(r, roster, person, false)
+}
+
+func gatherFacts(r protocol.Reader, roster []care.Service, person care.ID, held bool) (f PatientFacts, err error) {
+	summaryOf, allergiesOf := SummaryOf, FiledAllergies
+	if held {
+		summaryOf, allergiesOf = CheckedSummary, UnmaskedAllergies
+	}
 	r = care.NewSummaryReader(r)
+	if f.Summary, err = summaryOf(r, person); err != nil {
+		return PatientFacts{}, err
+	}
 	if err := f.addSummary(r, person); err != nil {
 		return PatientFacts{}, err
 	}
@@ -37,7 +53,7 @@ func FactsOf(r protocol.Reader, roster []care.Service, person care.ID) (f Patien
 			return PatientFacts{}, fmt.Errorf("gather patient facts: %w", err)
 		}
 	}
-	if f.Allergies, err = UnmaskedAllergies(r, roster, person); err != nil {
+	if f.Allergies, err = allergiesOf(r, roster, person); err != nil {
 		return PatientFacts{}, err
 	}
 	for i, a := range f.Allergies {
@@ -61,10 +77,7 @@ func (f *PatientFacts) Course(person care.ID, who *care.Person) Course {
 }
 
 // addSummary fills the facts that come from the patient summary.
-func (f *PatientFacts) addSummary(r protocol.Reader, person care.ID) (err error) {
-	if f.Summary, err = CheckedSummary(r, person); err != nil {
-		return err
-	}
+func (f *PatientFacts) addSummary(r protocol.Reader, person care.ID) error {
 	pregnancy, err := pregnancyIn(r, person, &f.Summary.Pregnancy)
 	if err != nil {
 		return err

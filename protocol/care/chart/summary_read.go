@@ -54,7 +54,7 @@ func CheckedSummary(r protocol.Reader, person care.ID, facts ...summary.Fact) (s
 	if len(facts) == 0 {
 		facts = summary.Facts
 	}
-	held, err := heldStatements(care.NewSummaryReader(r), person, facts)
+	held, err := HeldStatements(r, person, facts...)
 	if err != nil {
 		return summary.Summary{}, err
 	}
@@ -103,7 +103,7 @@ func buildSummary(r care.SummaryReader, key summaryKey, facts []summary.Fact) (s
 		lists = append(lists, more)
 	}
 	if key.held {
-		held, err := heldStatements(r, key.person, facts)
+		held, err := HeldStatements(r, key.person, facts...)
 		if err != nil {
 			return summary.Summary{}, err
 		}
@@ -111,25 +111,6 @@ func buildSummary(r care.SummaryReader, key summaryKey, facts []summary.Fact) (s
 	}
 	all := slices.DeleteFunc(slices.Concat(lists...), func(s summary.Statement) bool { return !slices.Contains(facts, s.Fact) })
 	return summary.BuildOwned(all, care.Today(r).Format(time.DateOnly)), nil
-}
-
-func heldStatements(r care.SummaryReader, person care.ID, facts []summary.Fact) (out []summary.Statement, _ error) {
-	for _, adapter := range care.AdaptersOf(facts) {
-		if adapter.Held == "" {
-			continue
-		}
-		found, err := r.Adapt(adapter, person, facts)
-		if err != nil {
-			return nil, fmt.Errorf("read held items: %w", err)
-		}
-		for _, s := range found {
-			held, ok := summary.Hold(s, adapter.Held)
-			if ok && slices.Contains(facts, s.Fact) {
-				out = append(out, held)
-			}
-		}
-	}
-	return out, nil
 }
 
 // ShownSummary is SummaryOf with only what the reader may see. Protected statements need a view whose viewer has opened

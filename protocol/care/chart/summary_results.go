@@ -51,10 +51,10 @@ func ResultSourceLabel(s *summary.Summary, source care.FactSource) string {
 	for _, e := range slices.Concat(s.Results, s.ProposedResults) {
 		switch {
 		case e.Source != source.Ref:
-		case e.Sample.Origin != "":
+		case e.Sample.Origin != "" && !e.Held:
 			return e.Sample.Origin
 		default:
-			return ReporterLabel(e.Reporter)
+			return SourceLabel(&e.Statement)
 		}
 	}
 	return ""
@@ -62,7 +62,7 @@ func ResultSourceLabel(s *summary.Summary, source care.FactSource) string {
 
 // bannerEGFR gives the latest result, and the lowest unanswered proposal if that is lower.
 func bannerEGFR(r protocol.Reader, person care.ID) (out []summary.Statement, _ error) {
-	s, err := ShownSummary(care.WithoutProtected(r), person, summary.Result)
+	s, err := StaffSummary(care.WithoutProtected(r), person, summary.Result)
 	if err != nil {
 		return nil, err
 	}

@@ -267,7 +267,7 @@ type Person struct {
 func (p Person) Region() string { return "banner-" + path.Base(p.Href) }
 
 // Result is a laboratory value in the patient banner, with its day of sampling.
-type Result struct{ Value, On string }
+type Result struct{ Value, On, Source string }
 
 // Allergies is what a clinician must not overlook. "Nobody wrote anything down" is another thing than "there are none".
 type Allergies struct {

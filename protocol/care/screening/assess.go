@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/triage"
 )
@@ -76,7 +77,7 @@ func Assess(d *care.Deed, person care.ID, c *Complaint) (triage.Result, error) {
 		return triage.Result{}, err
 	}
 	result := triage.Default().Assess(open)
-	if len(whole.History) != len(open.History) {
+	if len(whole.History) != len(open.History) || whole.Patient.Pregnant != open.Patient.Pregnant {
 		result = withProtected(result, triage.Default().Assess(whole))
 	}
 	ownChart := d.Actor.ID == own || d.Actor.ID == person
@@ -105,7 +106,7 @@ func chartCases(d *care.Deed, person care.ID, c Complaint) (open, whole triage.C
 	if err != nil {
 		return open, whole, err
 	}
-	facts, err := chart.FactsOf(d, d.Roster(), person)
+	facts, err := chart.FiledFactsOf(d, d.Roster(), person)
 	if err != nil {
 		return open, whole, err
 	}
@@ -146,7 +147,21 @@ func chartCases(d *care.Deed, person care.ID, c Complaint) (open, whole triage.C
 	}
 	whole = open
 	whole.History = slices.Concat(open.History, protected)
-	return open, whole, nil
+	err = addHeld(d, person, &whole)
+	return open, whole, err
+}
+
+// addHeld counts held items as protected records count: they can raise the urgency, and are never named.
+func addHeld(r protocol.Reader, person care.ID, c *triage.Case) error {
+	held, err := chart.HeldStatements(r, person, summary.Condition, summary.Medicine, summary.Pregnancy)
+	for _, s := range held {
+		if s.Fact == summary.Pregnancy {
+			c.Patient.Pregnant = clinical.Yes
+		} else if s.Holds() {
+			c.History = append(c.History, s.Name)
+		}
+	}
+	return err
 }
 
 // mayBeOneOf reports whether somebody who chose a group may have meant the chart's own person. An adult would have

@@ -57,7 +57,7 @@ func personOf(h *chart.Banner, now time.Time) *screen.Person {
 
 func bannerResults(h *chart.Banner) (latest, proposed *screen.Result) {
 	for _, s := range h.EGFR {
-		r := &screen.Result{Value: "无法识别", On: s.Sample.Day}
+		r := &screen.Result{Value: "无法识别", On: s.Sample.Day, Source: chart.SourceLabel(&s)}
 		if s.Holds() {
 			bound := s.Sample.Text[:len(s.Sample.Text)-len(strings.TrimLeft(s.Sample.Text, "<>=≤≥＜＞"))]
 			r.Value = bound + chart.ShortNumber(s.Sample.Value)

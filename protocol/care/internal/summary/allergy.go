@@ -16,7 +16,7 @@ func (s *Summary) addAllergy(e Entry) {
 		s.Ended = append(s.Ended, e)
 		return
 	}
-	e.Statement = *prefer(prefer(holding, confirmed), unprotected)[0]
+	e.Statement = *prefer(prefer(prefer(holding, filed), confirmed), unprotected)[0]
 	e.Severe = slices.ContainsFunc(holding, func(h *Statement) bool { return h.Severe })
 	s.Allergies = append(s.Allergies, e)
 }

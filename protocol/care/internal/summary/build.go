@@ -67,14 +67,24 @@ func entries(statements []Statement) (out []Entry) {
 	}
 	out = slices.DeleteFunc(out, func(e Entry) bool { return len(e.Current) == 0 })
 	for i := range out {
-		out[i].settleCopies()
-		out[i].settleImports()
-		out[i].Statement = *out[i].Current[0]
-		for _, s := range out[i].Current {
-			out[i].seen = append(out[i].seen, s.ID)
-		}
+		out[i].settle()
 	}
 	return out
+}
+
+// settle sets the held statements aside meanwhile: they displace no filed one, and no decision replaces them.
+func (e *Entry) settle() {
+	held := filter(e.Current, func(s *Statement) bool { return s.Held })
+	if len(held) > 0 {
+		e.Current = filter(e.Current, filed)
+	}
+	e.settleCopies()
+	e.settleImports()
+	for _, s := range e.Current {
+		e.seen = append(e.seen, s.ID)
+	}
+	e.Current = append(e.Current, held...)
+	e.Statement = *e.Current[0]
 }
 
 // settleCopies drops the copies of a fact that has an original. Without one, as after a correction, they become reports:

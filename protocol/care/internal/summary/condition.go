@@ -25,7 +25,7 @@ func (s *Summary) addCondition(e Entry) {
 		s.Ended = append(s.Ended, e)
 		return
 	}
-	diagnosed := prefer(prefer(holding, unprotected), func(c *Statement) bool { return !c.History })
+	diagnosed := prefer(prefer(prefer(holding, filed), unprotected), func(c *Statement) bool { return !c.History })
 	e.Statement = *prefer(prefer(diagnosed, confirmed), func(c *Statement) bool { return c.Status == Active })[0]
 	s.Conditions = append(s.Conditions, e)
 }

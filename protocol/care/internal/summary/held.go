@@ -1,6 +1,9 @@
 package summary
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // Hold makes the statement of an item that waits for a person to file it. Such a statement can only add caution, so it
 // is a report that replaces nothing. ok is false if it would reassure: a denial, a refutation, a resolved condition or
@@ -11,6 +14,11 @@ func Hold(s Statement, by Reporter) (held Statement, ok bool) {
 	switch s.Fact {
 	case Recheck:
 		return s, false
+	case Result:
+		if at := slices.IndexFunc(Analytes(), func(a Analyte) bool { return a.Key == s.Key }); at >= 0 {
+			s.Name = Analytes()[at].Label
+		}
+		return s, s.Holds() || s.Status == Unknown
 	case Medicine:
 		return s, s.Holds() || s.Status == Stopped
 	case Allergy:
@@ -22,7 +30,8 @@ func Hold(s Statement, by Reporter) (held Statement, ok bool) {
 // OnlyHeld reports whether nothing but held items supports the entry. No decision can be made about it in the summary:
 // a person files or returns the item.
 func (e *Entry) OnlyHeld() bool {
-	return len(e.Current) > 0 && len(filter(e.Current, filed)) == 0
+	holding := e.Holding()
+	return len(holding) > 0 && len(filter(holding, filed)) == 0
 }
 
 func filed(s *Statement) bool { return !s.Held }

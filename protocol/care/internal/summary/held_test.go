@@ -52,3 +52,35 @@ func TestAHeldStopLeavesTheMedicineInUse(t *testing.T) {
 		t.Error("a clinician's order counts as held")
 	}
 }
+
+func TestHeldStatementsLeaveFiledEntriesAsTheyAre(t *testing.T) {
+	at := time.Date(2027, 1, 4, 9, 0, 0, 0, time.UTC)
+	longTerm := Order{LongTerm: true, Dose: "3"}
+	stated := []Statement{
+		{ID: "copy", Fact: Allergy, Key: "penicillins", Status: Active, At: at, Copy: true},
+		{ID: "refuted", Fact: Allergy, Key: "sulfonamides", Status: Refuted, At: at},
+		{ID: "history", Fact: Condition, Key: "K25", Status: Active, At: at, History: true},
+		{ID: "order", Fact: Medicine, Key: "warfarin", Status: Active, At: at, Order: longTerm},
+		{ID: "stop", Fact: Medicine, Key: "warfarin", Status: Stopped, At: at.Add(time.Hour), Reporter: ByHospital},
+	}
+	all := stated
+	for _, s := range stated[:4] {
+		s = Statement{ID: "held-" + s.ID, Fact: s.Fact, Key: s.Key, Status: Active, At: at.Add(2 * time.Hour), Order: s.Order}
+		s, _ = Hold(s, ByHospital)
+		all = append(all, s)
+	}
+
+	before, after := Build(stated, "2027-01-05"), Build(all, "2027-01-05")
+	for _, want := range before.Entries() {
+		got, _ := after.Find(want.Fact, want.Key)
+		if got.OnlyHeld() != (want.Status == Refuted) {
+			t.Errorf("%s: OnlyHeld is %v", want.ID, got.OnlyHeld())
+		}
+		if got.Handle() != want.Handle() || want.Holds() && got.ID != want.ID {
+			t.Errorf("%s: the entry shows %s, and a decision would replace %v", want.ID, got.ID, got.Seen())
+		}
+	}
+	if after.Medicines[0].ReportedStop == nil {
+		t.Error("a held order has answered the hospital's stop")
+	}
+}

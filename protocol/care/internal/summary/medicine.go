@@ -118,7 +118,7 @@ func (s *Summary) addMedicine(e Entry) {
 	if slices.ContainsFunc(open, func(m *Statement) bool { return m.Holds() && confirmed(m) }) {
 		open = filter(open, func(m *Statement) bool { return !m.OnlyNamed() || m.Protected }) // see Questioned
 	}
-	orders := filter(open, (*Statement).Holds)
+	orders := prefer(filter(open, (*Statement).Holds), filed)
 	switch {
 	case len(open) == 0:
 		e.Status = Completed
@@ -130,7 +130,8 @@ func (s *Summary) addMedicine(e Entry) {
 		e.Statement = *prefer(prefer(orders, confirmed), func(m *Statement) bool { return m.Order.LongTerm })[0]
 		e.Current, e.Disputed = open, disputed(filter(open, confirmed))
 		stops = filter(stops, func(m *Statement) bool { return !m.Protected && m.Status != Unknown })
-		if len(stops) > 0 && stops[0].At.After(e.Began(orders[0]).At) {
+		began := e.Began(orders[0]).At
+		if stops = filter(stops, func(m *Statement) bool { return m.At.After(began) }); len(stops) > 0 {
 			e.ReportedStop = stops[0]
 		}
 		s.Medicines = append(s.Medicines, e)

@@ -23,6 +23,6 @@ func (s *Summary) addPregnancy(e Entry) {
 		return pregnancyCaution[a.Status] - pregnancyCaution[b.Status]
 	})
 	agreeing := filter(e.Current, func(p *Statement) bool { return p.Status == cautious.Status })
-	e.Statement = *prefer(agreeing, func(p *Statement) bool { return p.Reporter != ByProse })[0]
+	e.Statement = *prefer(prefer(agreeing, filed), func(p *Statement) bool { return p.Reporter != ByProse })[0]
 	s.Pregnancy = e
 }

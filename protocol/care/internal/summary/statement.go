@@ -92,6 +92,7 @@ type Statement struct {
 	Position  int         `json:"-"` // among those of its source
 	Stored    bool        `json:"-"` // it is a record of its own
 	Held      bool        `json:"-"` // its item waits for a person to file it; see Hold
+	HeldPath  string      `json:"-"` // of a held one: the staff page on which its item is filed
 	Void      bool        `json:"-"` // its source was withdrawn, or its supply came back
 	Withdrawn bool        `json:"-"` // of a void medicine: it was recorded in error, and not handed out
 	Separated bool        `json:"-"` // Linked proved to be different people, so it replaces nothing

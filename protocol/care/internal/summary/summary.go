@@ -29,7 +29,7 @@ type Summary struct {
 // Entry is one allergy, condition, medicine or other fact.
 type Entry struct {
 	Statement                 // the one to show
-	Current      []*Statement // all that nobody has replaced, newest first
+	Current      []*Statement // all that nobody has replaced, newest first; held ones last
 	Disputed     bool         // of a medicine: two clinicians decided differently, and neither had seen the other
 	ReportedStop *Statement   // of a medicine in use: a hospital says to stop it, and no clinician has decided since
 	Questioned   *Statement   // of a medicine in use: a Mention that no clinician has answered, so its order may be outdated

@@ -92,7 +92,7 @@ func (s *service) readChart(l *care.Look, q *Inquiry, said screening.Complaint, 
 	if err != nil {
 		return err
 	}
-	facts, err := chart.FactsOf(care.Unmasked(l), s.others, q.Person)
+	facts, err := chart.FiledFactsOf(care.Unmasked(l), s.others, q.Person)
 	if _, refused := protocol.AsRefusal(err); refused {
 		p.course.Birth = who.Birth
 		return nil

@@ -144,6 +144,6 @@ func (h *hearing) ask(s *suspicion, allergen string, d *drug, words, about strin
 // takesLongTerm reports whether the medication list explains why a note names a medicine.
 func (h *hearing) takesLongTerm(d *drug) bool {
 	return slices.ContainsFunc(h.Facts.Summary.Medicines, func(e summary.Entry) bool {
-		return e.Order.LongTerm && clinical.DrugSet(strings.Fields(e.Code)).Contains(d.substances...)
+		return e.Order.LongTerm && !e.Held && clinical.DrugSet(strings.Fields(e.Code)).Contains(d.substances...)
 	})
 }

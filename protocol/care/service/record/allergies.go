@@ -1,13 +1,11 @@
 package record
 
 import (
-	"strings"
 	"time"
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
-	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/internal/summary"
 )
 
@@ -27,20 +25,7 @@ func notesOf(r protocol.Reader, person care.ID) ([]care.Found[Note], error) {
 func allergies(r protocol.Reader, person care.ID) (out []chart.Allergy, _ error) {
 	s, err := chart.SummaryOf(r, person, summary.Allergy)
 	for i := range s.Allergies {
-		e := &s.Allergies[i]
-		severe := ""
-		if e.Severe && !strings.Contains(e.Code, " ") { // of several allergens, only the words tell which
-			severe = e.Code
-		}
-		out = append(out, chart.Allergy{
-			Words:     prose.AllergyWords(e),
-			Unknown:   e.Status == summary.Suspected,
-			Codes:     e.Code,
-			Severe:    severe,
-			At:        e.At,
-			Source:    chart.ReporterLabel(e.Reporter),
-			Protected: e.Protected && e.Reported(),
-		})
+		out = append(out, chart.AllergyOf(&s.Allergies[i]))
 	}
 	for _, a := range s.AllergyAnswers {
 		none := a.Status == summary.None

@@ -79,7 +79,7 @@ func (w *withdrawal) allergens(r protocol.Reader, keep func(*protocol.Record) bo
 		return nil, err
 	}
 	others := slices.DeleteFunc(slices.Clone(w.roster), func(s care.Service) bool { return s.Name == "record" })
-	all, err := chart.UnmaskedAllergies(r, others, w.person)
+	all, err := chart.FiledAllergies(r, others, w.person)
 	if err != nil {
 		return nil, fmt.Errorf("derive allergies: %w", err)
 	}

@@ -18,6 +18,7 @@ type summaryPage struct {
 	Hidden     []screen.Hidden
 	Prompts    []screen.Prompt
 	Withheld   bool
+	Held       screen.Table
 	Allergies  screen.Table
 	NoAllergy  []screen.Button
 	Conditions screen.Table
@@ -82,6 +83,9 @@ func summaryView(l *care.Look, in care.AboutPerson) (summaryPage, error) {
 		p.Conditions.Empty.Title = notShown
 	}
 	p.askForAllergies(&s)
+	if err := p.addHeld(l); err != nil {
+		return p, err
+	}
 	lists := map[*screen.Table][]summary.Entry{
 		&p.Allergies:  s.Allergies,
 		&p.Conditions: listedConditions(&s),

@@ -83,7 +83,9 @@ func (p *patient) before(at protocol.HLC) (*patient, error) {
 
 func (p *patient) orders() (out []*summary.Statement) {
 	for _, u := range usesIn(&p.course.Facts.Summary) {
-		out = append(out, u.Statement)
+		if !u.Held { // it is not on the list, so nobody could decide about it there
+			out = append(out, u.Statement)
+		}
 	}
 	return out
 }

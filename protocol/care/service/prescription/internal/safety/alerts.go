@@ -23,6 +23,7 @@ var factPages = map[protocol.Kind]struct {
 	chart.KindVisitNote:           {"门诊病历", "/record/note/", false},
 	"allergy-review":              {"既往史", "/record/allergies/", false},
 	"report":                      {"检查报告", "/report/staff/", false},
+	"report-held":                 {"医院发来，未归档，待核实", "/report/held/", false},
 	"observation":                 {"测量", "/exam/person/", true},
 	care.KindPregnancy:            {"孕产状态", "/identity/person/", true},
 	care.KindStatement:            {"患者摘要", "/record/summary/", true},

@@ -151,7 +151,7 @@ func (k *Checker) check(r protocol.Reader, c *rx.Case, course chart.Course, othe
 			Code: "age-unchecked", Grade: chart.GradeInfo, Unchecked: true, Words: "年龄不详，年龄禁忌和儿童剂量未核对",
 		})
 	}
-	if allergies := course.Facts.Allergies; len(allergies) == 0 || allergies[0].Unknown {
+	if allergies := course.Facts.Allergies; len(allergies) == 0 || allergies[0].Unknown || allergies[0].Held {
 		found = append(found, chart.Finding{
 			Code: "allergy-unknown", Grade: chart.GradeInfo, Unchecked: true, Words: "过敏史不详，不能排除药物过敏",
 		})
