@@ -96,7 +96,7 @@ func TestEveryTextFieldIsScreened(t *testing.T) {
 			kind == "drug-choice" && path == "sheet.lines[].name" || // another village dispenses from it
 			(kind == billing.KindSale || kind == billing.KindEstimate) && path == "lines[].code" || // catalogue IDs too
 			(kind == chart.KindSkinTest || kind == "drug-dose" || kind == "drug-recall-outcome") && path == "medicine" ||
-			kind == "report-held" && strings.HasPrefix(path, "report.")
+			kind == "report-held" && (strings.HasPrefix(path, "report.") || strings.HasPrefix(path, "document."))
 	}
 	w, v01, resident := probeWorld(t)
 	doctor, colleague := caretest.Staff("vd01", care.Doctor), caretest.Staff("vd02", care.Doctor)

@@ -62,7 +62,8 @@ func readADT(m *hl7.Message, event string) (out []deed, err error) {
 		}
 		out = append(out, deed{name: people.ReceiveHospitalUpdate, input: in})
 	}
-	return append(out, notices(m, event)...), nil
+	facts, err := notices(m, event)
+	return append(out, facts...), err
 }
 
 func patientKey(pid *hl7.Segment) (people.PatientKey, error) {
@@ -114,18 +115,18 @@ func readDemographics(pid *hl7.Segment, f *people.HospitalFacts) {
 
 // notices reads the allergies and final diagnoses of an ADT message. Each allergy record and each visit has its own
 // notice, so that a message changes only what it names.
-func notices(m *hl7.Message, event string) (out []deed) {
-	patient, err := patientKey(m.First("PID"))
-	if err != nil || slices.Contains(mergeEvents, event) {
-		return nil
+func notices(m *hl7.Message, event string) ([]deed, error) {
+	if slices.Contains(mergeEvents, event) {
+		return nil, nil
 	}
-	at := firstTime(code(m.First("EVN"), 2), code(m.First("MSH"), 7))
+	pid, msh := m.First("PID"), m.First("MSH")
+	patient, unidentified := patientKey(pid)
+	at := firstTime(code(m.First("EVN"), 2), code(msh, 7))
+	var all []consult.NumberedDocument
 	add := func(number string, facts []consult.HospitalFact, record *consult.AllergyRecord) {
 		doc := consult.HospitalDocument{Person: patient.Person, Type: consult.HospitalNotice, At: at, Changed: at}
 		doc.Facts, doc.Allergy, doc.Withdrawn = facts, record, true
-		out = append(out, deed{name: consult.ReceiveDocument, fine: "patient-unknown", input: &consult.IncomingDocument{
-			Number: number, IDNumber: patient.Document.Number, Name: nameOf(m.First("PID")), Content: doc,
-		}})
+		all = append(all, consult.NumberedDocument{Number: number, Content: doc})
 	}
 	for _, n := range allergyNotices(m) {
 		add(n.number, n.facts, n.record)
@@ -137,5 +138,17 @@ func notices(m *hl7.Message, event string) (out []deed) {
 	} else if slices.ContainsFunc(m.All("DG1"), final) {
 		add(visit, diagnosesOf(m, false), nil)
 	}
-	return out
+	if len(all) == 0 {
+		return nil, nil
+	}
+	if unidentified != nil {
+		return nil, notRegistered
+	}
+	return []deed{{name: consult.ReceiveDocument, input: &consult.IncomingDocument{
+		Number:   all[0].Number,
+		IDNumber: patient.Document.Number,
+		Name:     nameOf(pid),
+		Content:  all[0].Content,
+		Further:  all[1:],
+	}}}, nil
 }

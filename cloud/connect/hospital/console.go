@@ -79,6 +79,8 @@ func entryOf(r *Received) traffic.Entry {
 		}
 	case r.read == nil:
 		e.Outcome = delivery.Ignored
+	default:
+		e.Reason = string(r.NotFiled)
 	}
 	return e
 }

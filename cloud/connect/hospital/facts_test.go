@@ -94,8 +94,7 @@ func TestADTReportsAllergiesAndFinalDiagnoses(t *testing.T) {
 		return msh("ADT^"+event, "M1", "UNICODE UTF-8") + "EVN||20291102" + hour + "\rPID|1||" + wang + "^^^MPS^NI||王样例\r" +
 			"PV1|1|I" + strings.Repeat("|", 17) + "V1\r" + segments
 	}
-	v.send("AA", strings.Replace(adt("A01", "01", "AL1|1||^青霉素"), "王样例", "李别人", 1),
-		adt("A01", "01", "AL1|1||NKDA\rAL1|2||^No Known Allergies\rAL1|3||^无||无\rAL1|4||^未发现|SV\rDG1|1||^胸痛|||A"))
+	v.send("AA", adt("A01", "01", "AL1|1||NKDA\rAL1|2||^No Known Allergies\rAL1|3||^无||无\rAL1|4||^未发现|SV\rDG1|1||^胸痛|||A"))
 	reported("")
 	v.send("AA", adt("A01", "02", "AL1|1||P^青霉素||皮疹"), adt("A03", "03", "DG1|1||^胸痛|||A\rDG1|2||I25.1^冠心病|||F"))
 	reported("冠心病; 青霉素 皮疹")

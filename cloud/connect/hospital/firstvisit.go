@@ -84,7 +84,13 @@ func (in *Inbox) firstVisitDocument(ctx context.Context, m *hl7.Message, event s
 			return nil, wrong(hl7.RequiredFieldMissing, "TXA", 13, "缺少被替换病历的编号 TXA-13")
 		}
 	}
-	return []deed{{name: consult.ReceiveDocument, input: out}}, nil
+	deeds := []deed{{name: consult.ReceiveDocument, input: out}}
+	attached := func(obx *hl7.Segment) bool { return strings.HasPrefix(valueOf(obx), noAttachment) }
+	if doc.Withdrawn || doc.Text == "" || !slices.ContainsFunc(m.All("OBX"), attached) {
+		return deeds, nil
+	}
+	f := wrong(hl7.DataType, "OBX", 5, "病历的文字已收下，附件没有保存；请把附件的内容作为文字发送")
+	return append(deeds, refusal(m, &report.Incoming{Content: report.Content{Issuer: from.name, Title: "MDM"}}, f)), f
 }
 
 // readDocumentBody takes the text from OBX and NTE, and the diagnosis from DG1 or its WS 363 data elements.

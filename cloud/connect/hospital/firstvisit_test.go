@@ -80,7 +80,7 @@ func TestDocumentVersionsArriveInAnyOrder(t *testing.T) {
 
 func TestUnusableDocumentIsRefused(t *testing.T) {
 	v, filed := documentVillage(t)
-	v.send("AE", mdm("王样例", "李别人"), mdm(wang, zhang), mdm("|DS|", "|OP|"), mdm("|AU", "|IP"), mdm("D1", ""),
+	v.send("AE", mdm(wang, zhang), mdm("|DS|", "|OP|"), mdm("|AU", "|IP"), mdm("D1", ""),
 		mdm("TXA", "ZXA"), mdm("20291101", "x"), mdm("T02", "T10"), mdm("低盐", strings.Repeat("长", 12000)),
 		mdm("DG1", "ZG1", "1|TX|", "1|ED|"))
 	if got := filed(); got != nil {

@@ -11,6 +11,7 @@ import (
 	"xiangyi/cloud/connect/hospital/profile"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/service/consult"
 	"xiangyi/protocol/care/service/report"
 	"xiangyi/protocol/codec/hl7"
 	"xiangyi/protocol/seal"
@@ -37,7 +38,7 @@ func wrong(code hl7.ErrorCode, segment string, field int, text string) *fault {
 type deed struct {
 	name  protocol.ActionName
 	input any
-	fine  protocol.Code // a refusal with this code says that the matter is not ours: no fault
+	fine  protocol.Code // of a booking or slot: a refusal with this code says that nothing is left to do
 }
 
 // maxAckText is the length of MSA-3.
@@ -47,7 +48,7 @@ const maxAckText = 80
 const maxBatch = 500
 
 // hear acts on a frame and gives the answers: one, or two where the sender wants receipt and result apart. A batch is
-// answered like its first message that was not accepted, or else like its first.
+// answered like its first message that was not accepted, or not filed whole, or else like its first.
 func (in *Inbox) hear(ctx context.Context, frame []byte) (answers []*hl7.Message) {
 	batch := hl7.SplitBatch(frame)
 	if len(batch) > maxBatch {
@@ -62,7 +63,7 @@ func (in *Inbox) hear(ctx context.Context, frame []byte) (answers []*hl7.Message
 		switch code := ackCode(own[0]); {
 		case code == hl7.Rejected || code == hl7.CommitRejected:
 			return own // all of it comes again
-		case answers == nil, !failed && !code.OK():
+		case answers == nil, !failed && !code.OK(), !failed && remarks(own[0]) && !remarks(answers[0]):
 			answers, failed = own, !code.OK()
 		}
 	}
@@ -106,22 +107,27 @@ func (in *Inbox) act(ctx context.Context, m *hl7.Message, p *profile.Profile, ke
 	defer done()
 	deeds, err := in.readFrom(reading, m, p)
 	var f *fault
-	if err != nil && !errors.As(err, &f) {
+	if err != nil && !errors.As(err, &f) && !errors.Is(err, notRegistered) {
 		return err
 	}
 	if f != nil && len(deeds) == 0 {
 		deeds = wholeRefusal(m, f)
 	}
-	return cmp.Or(in.run(ctx, m, deeds, key), err)
+	return cmp.Or(in.run(ctx, m, deeds, key), err, unreadSegments(m, deeds))
 }
 
 // run commits the actions of a message. It goes on after one that is refused, and returns the first such fault.
 func (in *Inbox) run(ctx context.Context, m *hl7.Message, deeds []deed, message string) (first error) {
+	var remark error
 	for n := 0; n < len(deeds); n++ {
 		d := deeds[n]
 		err := in.do(ctx, d, keyOf("in:", []byte(message), []byte(d.name), binaryOf(uint64(n))))
 		var f *fault
 		if err == nil {
+			continue
+		}
+		if errors.Is(err, notRegistered) {
+			remark = err
 			continue
 		}
 		if !errors.As(err, &f) {
@@ -134,7 +140,7 @@ func (in *Inbox) run(ctx context.Context, m *hl7.Message, deeds []deed, message 
 		}
 		first = cmp.Or(first, err)
 	}
-	return first
+	return cmp.Or(first, remark)
 }
 
 func faultOf(r *protocol.Refusal) *fault {
@@ -210,6 +216,8 @@ func (in *Inbox) do(ctx context.Context, d deed, key string) error {
 	switch {
 	case refused && refusal.Code == d.fine:
 		return nil
+	case refused && refusal.Code == consult.CodePatientUnknown && isNotice(d):
+		return notRegistered
 	case refused && refusal.Words == "": // of an earlier try, which kept the code alone
 		return wrong(hl7.DataType, "", 0, "县里不接受这条消息（"+string(refusal.Code)+"）")
 	case refused:

@@ -18,6 +18,7 @@ type Received struct {
 	Profile   string
 	Code      hl7.AckCode // AA, AE or AR, whatever the acknowledgement mode
 	Problem   hl7.Problem // of AE and AR
+	NotFiled  notFiled    // of AA
 
 	read *hl7.Message // in the default dialect; nil if unreadable or ignored
 	held []care.ID    // the worklist entries that its refusal opened
@@ -68,7 +69,7 @@ func (in *Inbox) receive(ctx context.Context, raw []byte, attempt string) (*hl7.
 	r := outcome(m, err)
 	r.Raw, r.Profile, r.read, r.held = raw, p.Title(), read, held
 	log := in.Log.Info
-	if err != nil {
+	if r.Code != hl7.Accepted {
 		log = in.Log.Warn
 	}
 	log("hospital's message", "type", r.Type, "control", r.ControlID, "profile", r.Profile, "answer", string(r.Code), "err", err)
@@ -80,6 +81,7 @@ func outcome(m *hl7.Message, err error) Received {
 	r := Received{Sender: m.First("MSH").Text(3), Type: kind + "^" + event, ControlID: m.ControlID(), Code: hl7.Accepted}
 	var f *fault
 	switch {
+	case errors.As(err, &r.NotFiled):
 	case errors.As(err, &f):
 		r.Code, r.Problem = hl7.Failed, f.Problem
 	case err != nil:
@@ -97,7 +99,7 @@ func (in *Inbox) hearOne(ctx context.Context, raw []byte) []*hl7.Message {
 		}
 	}
 	if r.Code == hl7.Accepted {
-		return in.answers(m, r.Code, nil)
+		return r.NotFiled.addTo(in.answers(m, r.Code, nil))
 	}
 	return in.answers(m, r.Code, []hl7.Problem{r.Problem})
 }

@@ -62,7 +62,7 @@ func (t *translation) document(e *markup.Element) {
 	for _, section := range doc.All("section") {
 		segments = append(segments, sectionSegments(section)...)
 	}
-	t.emit("MDM", event, append(segments, narrative(doc.Find("observationMedia"))...)...)
+	t.emit("MDM", event, append(segments, attachments(doc)...)...)
 }
 
 func signer(e *markup.Element) (id, name string) {
@@ -164,7 +164,7 @@ func results(doc *markup.Element) (out []hl7.Segment) {
 		item.value = cmp.Or(item.value, "见结论")
 		out = append(out, item.obx())
 	}
-	return append(append(notes, out...), narrative(doc)...)
+	return slices.Concat(notes, out, narrative(doc), attachments(doc))
 }
 
 // absorb takes an observation that describes the item.
@@ -192,15 +192,23 @@ func (r *result) absorb(o *result, value *markup.Element) bool {
 	return true
 }
 
-// narrative keeps the sections' own text, and notes attachments that are not read.
+// narrative keeps the sections' own text.
 func narrative(doc *markup.Element) (out []hl7.Segment) {
 	for _, section := range doc.All("section") {
 		if text := section.At("text").AllText(); text != "" {
 			out = append(out, segment("OBX", texts{2: "TX", 5: text}))
 		}
 	}
-	if doc.Find("observationMedia") != nil {
-		out = append(out, segment("OBX", texts{2: "TX", 5: "文档含有附件，县里没有读取，请向医院查阅"}))
+	return out
+}
+
+// attachments passes embedded files on as the inbox gets them in HL7 v2.
+func attachments(doc *markup.Element) (out []hl7.Segment) {
+	for i, media := range doc.All("observationMedia") {
+		obx := segment("OBX", texts{2: "ED"})
+		obx.Set(3, hl7.Parts("attachment-"+strconv.Itoa(i+1), "附件"))
+		obx.Set(5, hl7.Parts("", "", "", "Base64", strings.Join(strings.Fields(media.At("value").Text()), "")))
+		out = append(out, obx)
 	}
 	return out
 }

@@ -108,6 +108,7 @@ func (s *server) admits(r *http.Request) bool {
 // commit passes on every part of a message, and answers with the first refusal.
 func (s *server) commit(ctx context.Context, message *markup.Element) (status int, a hip.Answer) {
 	parts, refusal := translate(message)
+	notFiled := ""
 	for _, m := range parts {
 		raw, err := m.Encode()
 		if err != nil {
@@ -123,7 +124,9 @@ func (s *server) commit(ctx context.Context, message *markup.Element) (status in
 			return http.StatusServiceUnavailable, busy
 		} else if !code.OK() {
 			refusal = cmp.Or(refusal, msa.Text(3), string(code))
+		} else {
+			notFiled = cmp.Or(notFiled, msa.Text(3))
 		}
 	}
-	return http.StatusOK, hip.Answer{Accepted: refusal == "", To: idOf(message), Text: cmp.Or(refusal, "成功")}
+	return http.StatusOK, hip.Answer{Accepted: refusal == "", To: idOf(message), Text: cmp.Or(refusal, notFiled, "成功")}
 }

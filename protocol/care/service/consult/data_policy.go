@@ -26,7 +26,7 @@ func init() {
 		Names:       nameTable,
 		Labels:      kindLabels,
 		Protections: protections,
-		Statements:  []care.StatementAdapter{allergyAdapter, hospitalAdapter},
+		Statements:  []care.StatementAdapter{allergyAdapter, hospitalAdapter, heldAdapter},
 		Exceptions:  accessExceptions,
 	})
 }

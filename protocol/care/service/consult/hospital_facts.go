@@ -170,27 +170,39 @@ func hospitalStatements(r protocol.Reader, person care.ID, wanted []summary.Fact
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range doc.Facts {
-			if retracted || doc.cancelled() || !slices.Contains(wanted, f.Fact) {
-				continue
+		if retracted {
+			continue
+		}
+		if out, err = doc.appendStatements(out, r, ref, care.Locked(&found[i].Record), wanted); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+func (d *HospitalDocument) appendStatements(
+	out []summary.Statement, r protocol.Reader, source protocol.Ref, protected bool, wanted []summary.Fact,
+) ([]summary.Statement, error) {
+	for _, f := range d.Facts {
+		if d.cancelled() || !slices.Contains(wanted, f.Fact) {
+			continue
+		}
+		read, err := f.statements(r, d.At)
+		if err != nil {
+			return nil, err
+		}
+		for _, s := range read {
+			parts := []string{string(f.Fact), s.Name, s.Detail, f.Detail, string(f.Dosage.Dose), f.Dosage.Often}
+			if f.Fact == summary.Medicine && f.Sentence != "" { // a corrected sentence needs a new decision
+				parts = append(parts, f.Sentence)
 			}
-			read, err := f.statements(r, doc.At)
-			if err != nil {
-				return nil, err
+			s.ID = summary.DerivedID(source.ID, parts...)
+			s.Person, s.Source, s.At, s.Position = d.Person, source, d.At, len(out)
+			if f.Fact == summary.Medicine {
+				s.At = d.medicinesAt()
 			}
-			for _, s := range read {
-				parts := []string{string(f.Fact), s.Name, s.Detail, f.Detail, string(f.Dosage.Dose), f.Dosage.Often}
-				if f.Fact == summary.Medicine && f.Sentence != "" { // a corrected sentence needs a new decision
-					parts = append(parts, f.Sentence)
-				}
-				s.ID = summary.DerivedID(ref.ID, parts...)
-				s.Person, s.Source, s.At, s.Position = doc.Person, ref, doc.At, len(out)
-				if f.Fact == summary.Medicine {
-					s.At = doc.medicinesAt()
-				}
-				s.Reporter, s.Protected = summary.ByHospital, care.Locked(&found[i].Record)
-				out = append(out, s)
-			}
+			s.Reporter, s.Protected = summary.ByHospital, protected
+			out = append(out, s)
 		}
 	}
 	return out, nil

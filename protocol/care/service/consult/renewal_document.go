@@ -63,7 +63,18 @@ type IncomingDocument struct {
 	IDNumber string           `json:"idNumber,omitempty"`
 	Name     string           `json:"name"`
 	Content  HospitalDocument `json:"content"`
+
+	Further []NumberedDocument `json:"further,omitempty"` // the message's other notices
 }
+
+// NumberedDocument is a document with the hospital's number.
+type NumberedDocument struct {
+	Number  string           `json:"number"`
+	Content HospitalDocument `json:"content"`
+}
+
+// CodePatientUnknown refuses a document whose identifiers name no one resident.
+const CodePatientUnknown protocol.Code = "patient-unknown"
 
 // Check implements care.Checked.
 func (in IncomingDocument) Check() error {
@@ -76,51 +87,85 @@ func (in IncomingDocument) Check() error {
 	return nil
 }
 
-// patient requires every identifier and the name to agree with one registered resident.
-func (in *IncomingDocument) patient(d *care.Deed) (care.ID, error) {
-	id := in.Content.Person
+// patient requires every identifier to name the same registered resident. The name may still differ.
+func (in *IncomingDocument) patient(d *care.Deed) (id care.ID, sameName bool, _ error) {
+	id = in.Content.Person
 	if in.IDNumber != "" {
 		holder, err := care.HolderOf(d, care.Document{Number: in.IDNumber})
 		if err != nil {
-			return "", err
+			return "", false, err
 		}
 		if same, err := care.SamePerson(d, id, holder); err != nil {
-			return "", err
+			return "", false, err
 		} else if !same {
 			id = holder
 		}
 	}
 	p, err := care.ReadOrNone[care.Person](d, care.ResidentRef(id))
+	if err != nil {
+		return "", false, err
+	}
+	if p.Name == "" || cmp.Or(in.Content.Person, id) != id {
+		return "", false, protocol.Refuse(CodePatientUnknown, "县里没有登记这位居民，或病人编号与证件号不符")
+	}
 	letters := func(name string) string {
 		return strings.Join(strings.FieldsFunc(normal.Text(name), func(r rune) bool { return !unicode.IsLetter(r) }), "")
 	}
-	if p.Name == "" || cmp.Or(in.Content.Person, id) != id || !strings.EqualFold(letters(p.Name), letters(in.Name)) {
-		err = cmp.Or(err, error(protocol.Refuse("patient-unknown", "县里没有登记这位居民，或姓名与证件号不符")))
-	}
-	return id, err
+	return id, strings.EqualFold(letters(p.Name), letters(in.Name)), nil
+}
+
+// hospitalMessage is the documents of one message, with their facts read.
+type hospitalMessage struct {
+	Source    string             `json:"source"`
+	Replaces  string             `json:"replaces,omitempty"`
+	Documents []NumberedDocument `json:"documents"`
 }
 
 func receiveDocumentAction() care.Action {
-	return care.Do(careAction(ReceiveDocument, "接收医院病历", care.InCounty, system), func(d *care.Deed, in IncomingDocument) (err error) {
-		if in.Content.Person, err = in.patient(d); err != nil {
+	return care.Do(careAction(ReceiveDocument, "接收医院病历", care.InCounty, system), func(d *care.Deed, in IncomingDocument) error {
+		person, sameName, err := in.patient(d)
+		if err != nil {
 			return err
 		}
-		in.Content.limitTimes(d.Now())
-		if err := in.Content.readFacts(d); err != nil {
-			return err
+		m := hospitalMessage{in.Source, in.Replaces, append([]NumberedDocument{{in.Number, in.Content}}, in.Further...)}
+		for i := range m.Documents {
+			doc := &m.Documents[i].Content
+			doc.Person = person
+			doc.limitTimes(d.Now())
+			if err := doc.readFacts(d); err != nil {
+				return err
+			}
 		}
-		if in.Content.Type == HospitalNotice {
-			in.Number = noticeNumber(d, in.Content.Person, in.Number)
+		if sameName {
+			return m.file(d, person)
 		}
-		if in.Content.Allergy != nil {
-			return fileAllergyRecord(d, in.Source, in.Number, in.Content)
-		}
-		err = fileDocument(d, in.Source, in.Number, in.Content)
-		if err != nil || in.Replaces == "" || in.Replaces == in.Number {
-			return err
-		}
-		return fileDocument(d, in.Source, in.Replaces, HospitalDocument{Person: in.Content.Person, Withdrawn: true})
+		return m.hold(d, person, &in)
 	})
+}
+
+// number is the one under which a document is filed for a person.
+func (n *NumberedDocument) number(r protocol.Reader, person care.ID) string {
+	if n.Content.Type == HospitalNotice {
+		return noticeNumber(r, person, n.Number)
+	}
+	return n.Number
+}
+
+func (m *hospitalMessage) file(d *care.Deed, person care.ID) error {
+	for _, n := range m.Documents {
+		file := fileDocument
+		if n.Content.Allergy != nil {
+			file = fileAllergyRecord
+		}
+		n.Content.Person = person
+		if err := file(d, m.Source, n.number(d, person), n.Content); err != nil {
+			return err
+		}
+	}
+	if m.Replaces == "" || m.Replaces == m.Documents[0].Number {
+		return nil
+	}
+	return fileDocument(d, m.Source, m.Replaces, HospitalDocument{Person: person, Withdrawn: true})
 }
 
 // limitTimes keeps a wrong clock at the hospital from outranking its later messages. Those state whole seconds.

@@ -65,7 +65,7 @@ func core(chart Chart) care.Service {
 		Contributes: []care.Contribution{editForms, taskTypes, chartTimeline, care.Cares(cares), billing.Billable{Kind: KindCase, Charge: caseCharge, Recent: unpaidCases}},
 	}
 	s.Contributes = append(s.Contributes, care.TaskCloser{Action: "consult.alarm-handled", Reasons: []string{care.AlarmReason}})
-	s.Contributes = append(s.Contributes, doubtReader)
+	s.Contributes = append(s.Contributes, doubtReader, heldFiler)
 	return care.WithTimedRules(s, dischargeTask)
 }
 

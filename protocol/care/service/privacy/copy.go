@@ -9,6 +9,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -62,7 +63,9 @@ func (k inventory) collect(l *care.Look, person care.ID, contentOf contentFunc) 
 		return Copy{}, err
 	}
 	staff := l.Actor.Role != care.Resident
-	found, err := k.of(l, person, func(kind protocol.Kind) bool { return !staff || forStaff(kind) })
+	found, err := k.of(l, person, func(kind protocol.Kind) bool {
+		return kind != helddoc.Kind && (!staff || forStaff(kind)) // a held report may be somebody else's
+	})
 	if err != nil {
 		return Copy{}, err
 	}

@@ -24,7 +24,7 @@ func init() {
 		Names:       nameTable,
 		Labels:      kindLabels,
 		Protections: protections,
-		Statements:  []care.StatementAdapter{adapter},
+		Statements:  []care.StatementAdapter{adapter, heldAdapter},
 		Exceptions:  accessExceptions,
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/codec/mask"
 )
 
@@ -23,12 +24,14 @@ type Held struct {
 	By      care.ID       `json:"by,omitempty"`
 	Reason  string        `json:"reason,omitempty"` // why it was sent back
 	Alerts  []Alert       `json:"alerts,omitempty"`
-	Person  care.ID       `json:"person,omitempty"`  // set when both document and name fit a resident
+	Person  care.ID       `json:"person,omitempty"`  // the one resident whom its identifiers name
 	Problem string        `json:"problem,omitempty"` // why the message was refused
 	Message string        `json:"message,omitempty"` // its type and control id
 	Rest    protocol.Rest `json:",unknown"`
 
 	Disputed care.ID `json:"disputed,omitempty"` // the filed report that it gives to another patient
+
+	Document *helddoc.Document `json:"document,omitempty"` // in place of a report; Paper then only describes it
 }
 
 // HeldState is how far a held report has come.
@@ -85,12 +88,16 @@ func (h *Held) identify(d *care.Deed) error {
 	}
 	if h.Wanted != "" {
 		person, why, err := whose(d, in)
-		if err == nil && why == "" && !in.OtherOrder {
-			h.Person = person
-			in.Patient, err = patientOf(d, person, in.Patient)
-		}
 		if err != nil {
 			return err
+		}
+		if why == "" || why == heldName {
+			h.Person = person
+		}
+		if why == "" && !in.OtherOrder { // otherwise the chart's age and sex may be somebody else's
+			if in.Patient, err = patientOf(d, person, in.Patient); err != nil {
+				return err
+			}
 		}
 	}
 	h.Alerts = tidyAlerts(append(h.Alerts, in.Alerts()...))
@@ -98,7 +105,7 @@ func (h *Held) identify(d *care.Deed) error {
 }
 
 // open stores the entry and its task, unless it exists. A critical value makes the task urgent, and also reaches the
-// village doctor where the person is certain. also names further stations that may match it.
+// village doctor where it names one resident. also names further stations that may match it.
 func (h *Held) open(d *care.Deed, id care.ID, also ...protocol.Site) error {
 	there, err := care.Exists(d, HeldRef(id))
 	if there || err != nil {
@@ -107,6 +114,10 @@ func (h *Held) open(d *care.Deed, id care.ID, also ...protocol.Site) error {
 	if err := h.identify(d); err != nil {
 		return err
 	}
+	return h.store(d, id, also...)
+}
+
+func (h *Held) store(d *care.Deed, id care.ID, also ...protocol.Site) (err error) {
 	if err := h.dispute(d, id); err != nil {
 		return err
 	}
@@ -116,7 +127,7 @@ func (h *Held) open(d *care.Deed, id care.ID, also ...protocol.Site) error {
 	}
 	t := care.Task{
 		Reason: TaskMatch, For: care.CountyDoctor, Site: h.Paper.Station, About: HeldRef(id), Person: h.Person,
-		Words: h.taskWords(), Path: "/report/held/" + string(id), Now: highest(h.Alerts) == AlertCritical,
+		Words: h.taskWords(), Path: helddoc.Path(id), Now: highest(h.Alerts) == AlertCritical,
 	}
 	var home protocol.Site
 	if t.Site != "" {
@@ -139,6 +150,10 @@ func (h *Held) open(d *care.Deed, id care.ID, also ...protocol.Site) error {
 
 func (h *Held) taskWords() string {
 	switch critical := highest(h.Alerts) == AlertCritical; {
+	case critical && h.Document != nil:
+		return "医院发来的资料姓名不符，内有严重过敏、危急值或高警示药品，请马上核对"
+	case h.Document != nil:
+		return "医院发来的资料姓名和登记的不一样，请核对是谁的"
 	case critical && h.Why == heldRefused:
 		return "有一份被拒收的医院报告带危急值，请马上联系医院和病人"
 	case h.Why == heldRefused:
@@ -202,6 +217,11 @@ func attach() care.Action {
 			if err != nil {
 				return err
 			}
+			if same && h.Why == heldUnknown && !sameName(p.Name, h.Paper.Name) { // from now on it counts in their checks
+				h.Why, h.Person = heldName, in.Person
+				_, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held), Subject: in.Person}, &h)
+				return err
+			}
 			if h.Why == heldOrder || !same || !sameName(p.Name, h.Paper.Name) {
 				return protocol.Refuse("not-sure", "姓名或证件对不上，需要人工核对")
 			}
@@ -213,6 +233,9 @@ func attach() care.Action {
 func settle(d *care.Deed, in attachInput, h *Held, by care.ID) error {
 	if h.Why == heldRefused {
 		return protocol.Refuse("refused-message", "被拒收的消息不能归档，请医院改正后重发")
+	}
+	if h.Document != nil {
+		return h.fileDocument(d, in)
 	}
 	if h.Disputed != "" && d.Site() != protocol.County {
 		if _, err := d.History(Ref(h.Disputed)); isNotFound(err) {
@@ -237,16 +260,20 @@ func settle(d *care.Deed, in attachInput, h *Held, by care.ID) error {
 	case heldDiffers:
 		if h.Why != heldDiffers && len(paper.Panels) > 0 { // whose it is is settled; which version holds is asked next
 			h.Why, h.Person = heldDiffers, in.Person
-			_, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held)}, h)
+			_, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held), Subject: in.Person}, h)
 			return err
 		}
 		return protocol.Refuse("version-differs", "同一版本的报告内容不同，请先向医院核实")
 	}
-	h.State, h.Done, h.By = Attached, d.Now(), d.Actor.ID
-	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held)}, h); err != nil {
+	return h.end(d, in.Held, Attached)
+}
+
+func (h *Held) end(d *care.Deed, id care.ID, state HeldState) error {
+	h.State, h.Done, h.By = state, d.Now(), d.Actor.ID
+	if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(id)}, h); err != nil {
 		return err
 	}
-	return h.endDispute(d, in.Held)
+	return h.endDispute(d, id)
 }
 
 // Return is the input of report.return.
@@ -267,11 +294,8 @@ func giveBack() care.Action {
 		if err != nil {
 			return err
 		}
-		h.State, h.Done, h.By, h.Reason = Returned, d.Now(), d.Actor.ID, strings.TrimSpace(in.Reason)
-		if _, err := care.Write(d, protocol.Draft{Ref: HeldRef(in.Held)}, &h); err != nil {
-			return err
-		}
-		return h.endDispute(d, in.Held)
+		h.Reason = strings.TrimSpace(in.Reason)
+		return h.end(d, in.Held, Returned)
 	})
 }
 

@@ -5,12 +5,13 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/helddoc"
 )
 
 // The kinds that the service keeps.
 const (
 	KindReport  protocol.Kind = "report"
-	KindHeld    protocol.Kind = "report-held"    // nobody's yet
+	KindHeld    protocol.Kind = helddoc.Kind     // not filed yet
 	KindHandled protocol.Kind = "report-handled" // a doctor dealt with a critical value
 	KindRead    protocol.Kind = "report-read"    // the person opened it
 	KindCode    protocol.Kind = "report-code"    // what a code on paper stands for
@@ -30,7 +31,8 @@ func kinds() []care.Kind {
 			Merge: mergeReports, Decider: care.CountyDoctor},
 		{Record: Held{}, KindSpec: spec(KindHeld, protocol.ClassHealth,
 			protocol.Index{Name: "state", Fields: []string{"state"}, Time: "held"},
-			protocol.Index{Name: "wanted", Fields: []string{"wanted", "state"}, Time: "held"}),
+			protocol.Index{Name: "wanted", Fields: []string{"wanted", "state"}, Time: "held"},
+			protocol.Index{Name: "person", Fields: []string{"person"}, Time: "held"}),
 			Decider: care.CountyDoctor},
 		{Record: Handled{}, KindSpec: spec(KindHandled, protocol.ClassHealth), Merge: mergeFirst, Decider: care.Doctor,
 			Signs: []care.Signing{{As: "advised", Title: "处理意见", Roles: care.Clinicians, Lines: handledLines}}},

@@ -5,6 +5,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/parts"
 )
 
@@ -18,7 +19,7 @@ func Service() care.Service {
 		Waits: waits, Moves: []protocol.Kind{KindReport},
 		Contributes: []care.Contribution{
 			taskTypes, chartTimeline, parts.CareSteps(careSteps), retractable(), care.AfterRetraction(holdLateVersions), Documents,
-			visitPart,
+			visitPart, helddoc.Holder(holdDocument),
 		},
 		Actions: []care.Action{
 			receive(), attach(), giveBack(), handle(), open(), ask(), save(), printed(), storeChunk(), noteRefusal(), recheck(),

@@ -7,6 +7,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/internal/helddoc"
 	"xiangyi/protocol/care/screen"
 )
 
@@ -23,6 +24,7 @@ type HeldRow struct {
 
 	Critical  bool
 	Refused   bool
+	Document  bool   // a medical record or an ADT message
 	Problem   string // why it was refused
 	Reference string // report number and message id, for the call to the hospital
 }
@@ -48,7 +50,7 @@ func heldHere(l *care.Look) ([]care.Found[Held], error) {
 func heldRow(id care.ID, h *Held) HeldRow {
 	row := HeldRow{
 		ID: id, Name: h.Paper.Name, Number: h.Paper.Document.Masked(), Title: h.Paper.Title, Issuer: h.Paper.Issuer,
-		Issued: h.Paper.Issued, Why: heldWhy[h.Why], Href: "/report/held/" + string(id),
+		Issued: h.Paper.Issued, Why: heldWhy[h.Why], Href: helddoc.Path(id), Document: h.Document != nil,
 		Critical: highest(h.alerts()) == AlertCritical, Refused: h.Why == heldRefused, Problem: h.Problem,
 		Reference: strings.TrimSpace(h.Paper.Number + " " + h.Message),
 	}
@@ -60,22 +62,38 @@ func heldRow(id care.ID, h *Held) HeldRow {
 
 // alerts also covers an entry that was stored without an assessment.
 func (h *Held) alerts() []Alert {
-	if len(h.Alerts) > 0 {
+	if len(h.Alerts) > 0 || h.Document != nil {
 		return h.Alerts
 	}
 	return h.Paper.Alerts()
 }
 
+func (h *Held) report() Report {
+	return Report{Person: h.Person, Content: h.Paper.Content, Panels: h.Paper.Panels, Patient: h.Paper.Patient}
+}
+
+// protected reports whether the report would be specially protected if it were filed.
+func (h *Held) protected() (bool, error) {
+	probe := h.report() // the alerts of a refused report may name items beyond its excerpt
+	probe.Title += "\n" + strings.Join(alertTexts(h.alerts()), "\n")
+	v, err := protocol.Encode(&probe)
+	if err != nil {
+		return false, err
+	}
+	return care.Special(KindReport, v), nil
+}
+
 // disclose adds results to the page: critical values for any clinician, the rest only with the person's consent, and
 // nothing of a specially protected disease.
 func (p *MatchPage) disclose(l *care.Look, h *Held) error {
-	r := Report{Content: h.Paper.Content, Panels: h.Paper.Panels, Patient: h.Paper.Patient}
-	probe := r.Content // the alerts of a refused report may name items beyond its excerpt
-	probe.Title += "\n" + strings.Join(alertTexts(h.alerts()), "\n")
-	v, err := protocol.Encode(&probe)
-	if err != nil || care.Special(KindReport, v) {
+	if h.Document != nil {
+		return p.discloseDocument(l, h)
+	}
+	protected, err := h.protected()
+	if err != nil || protected {
 		return err
 	}
+	r := h.report()
 	if p.Held.Critical {
 		p.Alerts = alertTexts(h.alerts())
 	}
@@ -125,8 +143,9 @@ type MatchPage struct {
 
 	Alerts  []string
 	Results Sheet
-	Person  care.ID // set where the question is which of two versions holds
-	Filed   string  // the page of the other version
+	Facts   []helddoc.Line // of a document
+	Person  care.ID        // set where the question is which of two versions holds
+	Filed   string         // the page of the other version
 
 	Checked *screen.Choices // takes the report from the patient who has it
 }
@@ -162,12 +181,17 @@ func matchPage() care.View {
 					return out, err
 				}
 				out.Person, out.Filed = h.Person, "/report/staff/"+string(filing.Report)
-			} else {
+			} else if h.Document == nil {
 				out.Checked = &screen.Choices{Name: "checked", Legend: "如果这份报告已经在别人名下", Many: true, Options: []screen.Option{
 					{Value: "true", Label: "已向医院核实，从原来的居民名下作废"},
 				}}
 			}
 			if err := out.disclose(l, &h); err != nil {
+				return out, err
+			}
+			if h.Why == heldName && h.Person != "" && in.Q == "" {
+				holder, err := nameOf(l, h.Person)
+				out.People.Options = []screen.Option{{Value: string(h.Person), Label: holder, Note: "证件号相同"}}
 				return out, err
 			}
 			found, err := care.People(l, in.Q, mostPeople)
