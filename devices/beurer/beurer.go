@@ -23,7 +23,8 @@ func read(b []byte) (frame.Event, string) {
 	readings := []devices.Reading{devices.Of(devices.Systolic, devices.Int(int(b[0])+25)), devices.Of(devices.Diastolic, devices.Int(int(b[1])+25)),
 		devices.Of(devices.PulseRateCuff, devices.Int(b[2]))}
 	at := fmt.Sprintf("%04d-%02d-%02dT%02d:%02d", 2000+int(b[7]), b[3], b[4], b[5], b[6])
-	if _, err := time.Parse("2006-01-02T15:04", at); err != nil || b[7] > 99 || !devices.Plausible(readings) {
+	shifted := b[2] >= 1 && b[2] <= 12 // read one byte late, a record has its month in place of the pulse
+	if _, err := time.Parse("2006-01-02T15:04", at); err != nil || b[7] > 99 || shifted || !devices.Reportable(readings) {
 		return frame.Event{}, "range"
 	}
 	return frame.Measured("record", readings, frame.Fact{Name: "deviceTime", Value: at}), ""

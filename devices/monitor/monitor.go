@@ -39,7 +39,11 @@ func acknowledge(_ []byte, all []frame.Event) (out []byte) {
 		} else if !m.WantsAnswer(true) {
 			continue
 		}
-		answer, err := hl7.Ack(m, code, m.ControlID(), time.Time{}).Encode()
+		ack := hl7.Ack(m, code, m.ControlID(), time.Time{})
+		if unmapped, _ := e.Fact("unmapped").([]string); len(unmapped) > 0 {
+			ack.First("MSA").Set(3, hl7.Text(strconv.Itoa(len(unmapped))+" OBX with unknown codes not stored"))
+		}
+		answer, err := ack.Encode()
 		if err != nil {
 			continue
 		}
@@ -221,6 +225,9 @@ func (r *report) take(obx *hl7.Segment) {
 	unit := unitOf(obx)
 	if !known {
 		q, known = numbered[id+"^"+name]
+	}
+	if unit == "" && q.code != devices.PerfusionIndex { // the station keeps a vital sign as it came, and asks a doctor
+		unit = cmp.Or(obx.At(6, 1, 2, 1), obx.At(6, 1, 1, 1), "?")
 	}
 	if !known || !strings.Contains(name, q.name) || unit == "" {
 		r.unmapped = append(r.unmapped, id+"^"+name)
