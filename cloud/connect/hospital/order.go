@@ -19,11 +19,13 @@ import (
 
 // Order control codes (ORC-1, table 0119) that the county sends.
 const (
-	controlNew    = "NW"
-	controlCancel = "CA"
+	controlNew     = "NW"
+	controlCancel  = "CA"
+	controlHold    = "HD"
+	controlRelease = "RL"
 )
 
-// orderMessage places or cancels a ServiceRequest: OML^O21 for the laboratory, else OMG^O19.
+// orderMessage places, holds, releases or cancels a ServiceRequest: OML^O21 for the laboratory, else OMG^O19.
 type orderMessage struct {
 	h       *Hospital
 	rev     protocol.Rev
@@ -55,6 +57,9 @@ func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Lett
 	if then.Status == orders.Cancelling {
 		o.control, wanted = controlCancel, s.Status == orders.Cancelling || s.Status == orders.Cancelled
 	}
+	if control := holdControl(history[:at], &then); control != "" {
+		o.control, wanted = control, s.Status == orders.Active
+	}
 	if !wanted && !it.Sent {
 		return nil, nil
 	}
@@ -68,6 +73,20 @@ func (h *Hospital) orderLetter(r protocol.Reader, it connect.Item) (connect.Lett
 	doctor, err := care.ReadOrNone[care.StaffMember](r, care.StaffRef(cmp.Or(s.Signer, s.Doctor)))
 	o.compose(&person, doctor.Name)
 	return o, cmp.Or(readErr, err)
+}
+
+// holdControl is empty unless a revision holds or releases an order that was active before.
+func holdControl(earlier []protocol.Head, then *orders.ServiceRequest) string {
+	active := func(h protocol.Head) bool {
+		return care.DecodeOrZero[orders.ServiceRequest](h.Value).Status == orders.Active
+	}
+	switch {
+	case then.Status != orders.Active || !slices.ContainsFunc(earlier, active):
+		return ""
+	case then.OnHold():
+		return controlHold
+	}
+	return controlRelease
 }
 
 // serviceSections gives OBR-24 (table 0074).
@@ -105,7 +124,7 @@ func (o *orderMessage) compose(person *care.Person, doctor string) {
 		notes = append(notes, disclosure.Screen(remark))
 	}
 	for i, note := range notes {
-		if note != "" && o.control == controlNew {
+		if note != "" && o.control != controlCancel {
 			o.message.Add(hl7.NewSegment("NTE", hl7.Text(strconv.Itoa(i+1)), hl7.Text("P"), hl7.Text(note)))
 		}
 	}
@@ -115,7 +134,11 @@ func (o *orderMessage) compose(person *care.Person, doctor string) {
 func (o *orderMessage) Cancels() bool { return o.control == controlCancel }
 
 // Repeatable implements connect.Letter.
-func (o *orderMessage) Repeatable() bool { return false }
+func (o *orderMessage) Repeatable() bool { return o.changesHold() }
+
+func (o *orderMessage) changesHold() bool {
+	return o.control == controlHold || o.control == controlRelease
+}
 
 // Send implements connect.Letter. Money follows a cancellation, so a bare AA does not confirm one.
 func (o *orderMessage) Send(ctx context.Context) (connect.Answer, error) {
@@ -126,6 +149,12 @@ func (o *orderMessage) Send(ctx context.Context) (connect.Answer, error) {
 	a, err := reply(m)
 	orc := o.ownControl(m)
 	control, event := code(orc, 1), orderEvent(orc)
+	if o.changesHold() { // the answer changes nothing here, and a refusal is parked for a person
+		if control == "UH" || control == "UR" {
+			return refused(m), nil
+		}
+		return a, err
+	}
 	switch a.Foreign = orc.Text(3); {
 	case err != nil && !notSpoken(m) && control != "UA" && control != "UC":
 		return a, err

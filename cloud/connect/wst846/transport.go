@@ -111,8 +111,9 @@ func orderOf(m *hl7.Message, kind string) *hip.Order {
 	}
 	return &hip.Order{
 		Number: orc.Text(2), Code: obr.Text(4), Name: obr.At(4, 1, 2, 1), Department: orc.Text(17),
-		Note: strings.Join(notes, "；"), Laboratory: kind == "OML", Cancelled: orc.Text(1) == "CA",
-		Ordered: timeOf(orc.Text(9)), Start: timeOf(m.First("TQ1").Text(7)), Patient: patientOf(m),
+		Note: strings.Join(notes, "；"), Laboratory: kind == "OML", Reinstated: orc.Text(1) == "RL",
+		Cancelled: orc.Text(1) == "CA" || orc.Text(1) == "HD", // WS/T 846 has no hold
+		Ordered:   timeOf(orc.Text(9)), Start: timeOf(m.First("TQ1").Text(7)), Patient: patientOf(m),
 		Doctor: cda.Person{ID: orc.Text(12), Name: orc.At(12, 1, 2, 1)},
 	}
 }

@@ -147,6 +147,25 @@ func TestOrdersGoToTheHospitalAndBack(t *testing.T) {
 	}
 }
 
+func TestTheHospitalHearsOfAHoldAndItsRelease(t *testing.T) {
+	c := newOrderCounty(t)
+	h, err := hospital.Open(hospital.Options{Addr: "127.0.0.1:0", County: c.inbox.Addr, Now: c.world.Now})
+	c.must(err)
+	defer h.Close()
+	c.config.Addr = h.Addr()
+	id := c.place("c1.24558-9").ID
+	c.transmit(id, false)
+	for _, step := range []struct{ assessment, status string }{{"", "HD"}, {"确有必要", "SC"}} {
+		s := c.get(id)
+		s.Concerns, s.Assessment, s.Transmit = []string{"申请后登记了妊娠，须重新核实"}, step.assessment, true
+		c.Seed(order.Ref(id), s.Person, &s)
+		c.transmit(id, false)
+		if got := h.Orders()[0].Status; got != step.status || c.get(id).Status != order.Active {
+			t.Errorf("the hospital has %s, want %s; the county has %s", got, step.status, c.get(id).Status)
+		}
+	}
+}
+
 // cannedAnswer answers every message with its segments, in which # is the placer order number.
 type cannedAnswer string
 

@@ -55,6 +55,7 @@ type Order struct {
 	Number, Code, Name    string
 	Department, Note      string
 	Laboratory, Cancelled bool
+	Reinstated            bool // it was sent as Cancelled before
 	Ordered, Start        time.Time
 	Patient               cda.Patient
 	Doctor                cda.Person
@@ -63,8 +64,11 @@ type Order struct {
 // Order writes ExamAppInfoAdd for the laboratory or else CheckAppInfoAdd, and their Update for a cancellation.
 func (e Envelope) Order(o *Order) Request {
 	service, verb, interaction, state := "CheckAppInfo", "Add", "POOR_IN200901UV", "active"
+	if o.Cancelled || o.Reinstated {
+		verb, interaction = "Update", "POOR_IN200902UV"
+	}
 	if o.Cancelled {
-		verb, interaction, state = "Update", "POOR_IN200902UV", "inactive"
+		state = "inactive"
 	}
 	doctor := func() *markup.Element {
 		return el("assignedEntity:ASSIGNED", id(rootStaff, o.Doctor.ID), el("assignedPerson:PSN", name(o.Doctor.Name)))

@@ -54,19 +54,25 @@ func (o *Order) segments(control string) []segment {
 	}
 }
 
-// heardOrder takes an order once, and cancels one until it is sampled.
+// heardOrder takes an order once, and holds or cancels one until it is sampled.
 func (h *Hospital) heardOrder(m *message) ([]segment, error) {
 	orc, obr := m.find("ORC"), m.find("OBR")
 	switch o, control := h.agenda.order(orc.get(2, 1)), orc.get(1, 1); {
 	case orc.get(2, 1) == "":
 		return nil, missing("ORC^1^2")
-	case control == "CA" && o == nil:
+	case (control == "CA" || control == "HD" || control == "RL") && o == nil:
 		return nil, errNoOrder
 	case control == "CA" && (o.Status == "IP" || o.Status == "CM"):
 		return o.segments("UC"), nil
 	case control == "CA":
 		o.Status = "CA"
 		return o.segments("CR"), nil
+	case control == "HD" && (o.Status == "SC" || o.Status == "HD"):
+		o.Status = "HD"
+		return o.segments("HR"), nil
+	case control == "RL" && (o.Status == "SC" || o.Status == "HD"):
+		o.Status = "SC"
+		return o.segments("OR"), nil
 	case control != "NW":
 		return nil, &refusal{207, "ORC^1^1", "order control is not supported"}
 	case o != nil:

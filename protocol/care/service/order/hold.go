@@ -25,6 +25,9 @@ func (s *ServiceRequest) held() bool {
 	return s.upcoming() && s.Assessment == "" && slices.Contains(s.Concerns, concernPregnantSince)
 }
 
+// OnHold reports whether the hospital must not perform the order for now.
+func (s *ServiceRequest) OnHold() bool { return s.held() }
+
 // holdIfPregnant discards an earlier assessment, which was made without knowledge of the pregnancy.
 func (s *ServiceRequest) holdIfPregnant(r protocol.Reader, a *Application) error {
 	known := slices.Contains(s.Concerns, concernPregnant) || slices.Contains(s.Concerns, concernPregnantSince)

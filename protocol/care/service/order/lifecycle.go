@@ -45,7 +45,7 @@ func (s *ServiceRequest) write(d *care.Deed) error { return put(d, Ref(s.ID), s.
 // update applies a change in the county, then all that follows from it, and writes the order if it differs.
 func (s *ServiceRequest) update(d *care.Deed, change func() error) error {
 	s.Transmit = false
-	was := s.Status
+	was, wasHeld := s.Status, s.held()
 	before, err := protocol.Encode(s)
 	if err := cmp.Or(err, change()); err != nil {
 		return err
@@ -55,6 +55,8 @@ func (s *ServiceRequest) update(d *care.Deed, change func() error) error {
 	}
 	if s.Status != was {
 		s.Changed, s.Transmit = d.Now(), s.Interfaced && s.is(Active, Cancelling)
+	} else if s.held() != wasHeld {
+		s.Transmit = s.Interfaced && s.Status == Active
 	}
 	if err := cmp.Or(s.notify(d), s.runTimers(d)); err != nil {
 		return err

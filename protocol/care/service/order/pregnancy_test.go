@@ -46,6 +46,9 @@ func TestLaterPregnancyHoldsASignedBooking(t *testing.T) {
 	f.recordPregnancy(chart.PregnancyYes)
 	f.expectTasks(f.county, id, "hold")
 	f.expectTasks(f.county, blood)
+	if s := f.get(id); !s.Transmit || !s.OnHold() {
+		t.Error("the hospital is not told of the hold")
+	}
 	f.wait(f.slot.Sub(f.Now()) * 9 / 10)
 	if text := f.sheet(id).Notice.Text; !strings.Contains(text, "先不要去做") || !told("held") || told("guide") {
 		t.Errorf("page %q, warning %t, guide %t", text, told("held"), told("guide"))
@@ -55,6 +58,9 @@ func TestLaterPregnancyHoldsASignedBooking(t *testing.T) {
 		t.Errorf("the doctor's forms: %+v", forms)
 	}
 	f.county.Do(doctor, "order.assess", form{"id": id, "text": "确有必要，做好防护"})
+	if s := f.get(id); !s.Transmit || s.OnHold() {
+		t.Error("the hospital is not told of the release")
+	}
 	f.recordPregnancy(chart.PregnancyYes)
 	if f.expectTasks(f.county, id); !told("resumed") {
 		t.Error("the resident was not told to go ahead")
