@@ -55,6 +55,8 @@ func SourceLabel(s *summary.Statement) string {
 		return ReporterLabel(s.Reporter)
 	case s.Reporter == summary.ByHospital:
 		return "医院发来，未归档，待核实"
+	case s.Reporter == summary.ByImport:
+		return "原系统导入，未归档，待核实"
 	}
 	return "本站记录，未归档，待核实"
 }

@@ -23,7 +23,7 @@ func init() {
 		Fields:      fieldTable,
 		Names:       nameTable,
 		Protections: map[protocol.Kind]care.Protection{KindImportedRow: {Coded: []string{"items[].code"}, Flag: "protected"}},
-		Statements:  []care.StatementAdapter{historyAdapter},
+		Statements:  []care.StatementAdapter{historyAdapter, heldAdapter},
 		Exceptions:  importExceptions,
 	})
 }
