@@ -40,7 +40,7 @@ func heldStatements(r protocol.Reader, person care.ID, _ []summary.Fact) (out []
 		for position, s := range stated {
 			s.ID, s.Position = summary.DerivedID(f.Ref.ID, string(s.Fact), s.Key), position
 			s.Person, s.By, s.Site, s.At = h.Person, h.Doctor, h.site(), cmp.Or(h.Visited, h.Received)
-			s.Source, s.Protected = source.Ref, source.Protected
+			s.Source, s.Protected, s.HeldPath = source.Ref, source.Protected, heldPath+string(f.Ref.ID)
 			out = append(out, s)
 		}
 	}
