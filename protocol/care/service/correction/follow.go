@@ -6,6 +6,7 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/chart"
 )
 
 func request(name protocol.ActionName, ref protocol.Ref) (care.Request, error) {
@@ -41,6 +42,15 @@ func (s *service) affected(r protocol.Reader, written protocol.Ref) (protocol.Re
 			return protocol.Ref{}, err
 		}
 		return t.About, nil
+	}
+	if written.Kind == chart.KindVisitNote {
+		t, err := care.ReadOrNone[care.Retraction](r, care.RetractionRef(written))
+		if err != nil {
+			return protocol.Ref{}, err
+		}
+		if t.Refiled { // a correction may have crossed the move
+			return written, nil
+		}
 	}
 	k := s.kind(written.Kind)
 	if k == nil || k.DependsOn == "" {
@@ -80,5 +90,5 @@ func (s *service) follow(d *care.Deed, in Target) error {
 			return err
 		}
 	}
-	return nil
+	return askAboutCrossed(d, &t)
 }

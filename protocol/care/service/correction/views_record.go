@@ -18,6 +18,7 @@ type RecordPage struct {
 	Person  care.ID
 	Facts   screen.Summary
 	Content *screen.Summary // a supervisor sees none
+	Crossed *screen.Summary // of a moved note
 	Notice  *screen.Notice
 	Related []Related
 	Form    *Form
@@ -267,10 +268,10 @@ func (s *service) markedEntry(l *care.Look, p *RecordPage, t *care.Retraction) e
 	if at := slices.IndexFunc(history, func(h protocol.Head) bool { return h.Rev.String() == t.Revision }); at >= 0 {
 		p.Content, err = s.content(l, &protocol.Record{Ref: t.About, Heads: history[at : at+1]})
 	}
-	if errors.Is(err, protocol.ErrNotFound) {
-		return nil
+	if err != nil && !errors.Is(err, protocol.ErrNotFound) {
+		return err
 	}
-	return err
+	return p.addCrossed(t, history)
 }
 
 const staysText = "已经发出的药、已经开始的检查和未处理完的事项仍然保留，请联系居民。"

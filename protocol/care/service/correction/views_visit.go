@@ -137,6 +137,9 @@ func (s *service) addItems(l *care.Look, p *VisitForm, person care.ID, items []i
 	linked, sameDay := &p.Groups[0], &p.Groups[1]
 	linked.Legend, linked.Hint = "也转给这位居民", "不勾选的随病历作废。"
 	sameDay.Legend, sameDay.Hint = "当天的其他记录", "勾选的不是这份档案本人的，一并处理；不勾选的留在原处。"
+	if p.To == "" {
+		sameDay.Hint = "写错了人的，勾选的一并作废；不勾选的留在原处。原因是重复录入或实际没有发生的，预先勾选的也留在原处。"
+	}
 	for _, it := range items {
 		if it.Link == visitmove.Unlinked && !mayRead && !it.Likely { // it may be somebody else's entry
 			continue
@@ -154,7 +157,7 @@ func (s *service) addItems(l *care.Look, p *VisitForm, person care.ID, items []i
 		}
 		switch {
 		case it.Link == visitmove.Unlinked:
-			row.Ticked = it.Likely && p.To != "" && shown
+			row.Ticked = it.Likely && shown
 			sameDay.Rows = append(sameDay.Rows, row)
 		case it.Link == visitmove.Optional && p.To != "" && it.Blocked == "":
 			row.Ticked = true

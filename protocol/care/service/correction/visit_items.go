@@ -147,14 +147,20 @@ func (in Selection) holder(items []item, void bool) (visitmove.Holder, error) {
 
 const notReturnable = "已经给过药，或药是别处发的。请先在发药的地方办理退药"
 
+// chartWasRight reports a void of the patient's own visit. The page ticks entries before it knows the reason, and an
+// allergy or pregnancy must not go with a duplicate note.
+func (in Input) chartWasRight() bool {
+	return in.To == "" && in.Reason != "" && in.Reason != wrongPatient
+}
+
 // step is what becomes of an item. There is none for one that stays as it is, or that the note's withdrawal deals with.
-func (in Selection) step(m *visitmove.Move, it *item) (s visitmove.Step, needed bool) {
+func (in Input) step(m *visitmove.Move, it *item) (s visitmove.Step, needed bool) {
 	key := it.Ref.String()
 	ticked := slices.Contains(in.Items, key)
 	s = visitmove.Step{About: it.Ref, Moves: !m.Void && it.Blocked == "", Site: cmp.Or(it.Site, m.Site)}
 	switch it.Link {
 	case visitmove.Unlinked:
-		return s, ticked
+		return s, ticked && !(it.Likely && in.chartWasRight())
 	case visitmove.Optional:
 		return s, s.Moves && (ticked || !slices.Contains(in.Listed, key))
 	case visitmove.Supplied:

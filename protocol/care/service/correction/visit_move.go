@@ -39,7 +39,7 @@ const (
 )
 
 // withdrawVisit moves or voids a visit. Its first write is the right patient's note, if there is one.
-func (s *service) withdrawVisit(d *care.Deed, w *care.Retracting, in Selection) (err error) {
+func (s *service) withdrawVisit(d *care.Deed, w *care.Retracting, in Input) (err error) {
 	if w.To, err = care.Main(d, w.To); err != nil {
 		return err
 	}

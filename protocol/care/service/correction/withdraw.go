@@ -53,8 +53,10 @@ func (a Answers) list() []string {
 
 const maxDetail = 200 // characters
 
+const wrongPatient = "wrong-patient"
+
 var reasons = []care.Coded{
-	{Code: "wrong-patient", Label: "写错了人"},
+	{Code: wrongPatient, Label: "写错了人"},
 	{Code: "duplicate", Label: "重复录入"},
 	{Code: "not-done", Label: "实际没有发生"},
 }
@@ -121,7 +123,7 @@ func (s *service) withdraw(d *care.Deed, in Input) error {
 		}
 	}
 	if in.Kind == chart.KindVisitNote {
-		return s.withdrawVisit(d, &w, in.Selection)
+		return s.withdrawVisit(d, &w, in)
 	}
 	return s.reviewAndRetract(d, &w)
 }
