@@ -195,6 +195,7 @@ var dangersTestedElsewhere = map[string]string{
 	"treatment-stopped": "visit TestHandOnReturnsAPositiveSkinTest",
 	"home-visit-held":   "homevisit TestFilingTurnsAHeldAllergyIntoAConfirmedOne",
 	"call-button":       "identity TestOpeningTheKioskEndsOnlyACallForHelpWithSigningIn",
+	"note-critical":     "visit TestACriticalValueInANoteIsUrgentUntilItIsAnswered",
 	"notifiable":        "visit TestReportTasksFollowTheDiagnosis",
 	"vacancy":           "../roster TestUnreviewedPrescriptionOpensOneTaskAndWidensNobody",
 	"notifiable-filer":  "visit TestACardWithoutAFilerAsksTheSupervisor",

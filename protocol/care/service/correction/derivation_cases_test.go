@@ -113,6 +113,26 @@ var derivedCases = map[protocol.ActionName]derivedCase{
 		otherwise: "false",
 		because:   "the note is not protected",
 	},
+	"report.reconcile-results": {
+		before: func(c *visitAtTwoSites) {
+			n := read[record.Note](c.station, c.visit)
+			n.Results = "eGFR 81"
+			c.station.Do(doctor, "record.correct", record.Correction{Note: c.visit.ID, Words: n.Words, Why: "补记"})
+			c.Settle()
+		},
+		write: func(c *visitAtTwoSites) {
+			r := report.Report{Person: "p1", Note: c.visit.ID}
+			r.Source, r.Version, r.Status, r.Issued = "(paper)", 1, report.Preliminary, c.Now()
+			r.Items = []report.Item{{Code: "98979-8", Name: "eGFR", Value: "81"}}
+			c.other.Seed(report.Ref("confirmed"), "p1", &r)
+		},
+		state: func(_ *visitAtTwoSites, at *caretest.Site) string {
+			return fmt.Sprint(read[care.Retraction](at, care.RetractionRef(report.Ref("confirmed"))).Reason == "病历已更正")
+		},
+		want:      map[string]string{"corrected": "true"},
+		otherwise: "false",
+		because:   "the note still states the result, or has taken it along",
+	},
 	"referral.recheck-allergies": {
 		write: func(c *visitAtTwoSites) {
 			letter := referral.Letter{Site: "v02", At: c.Now(), Stated: true}

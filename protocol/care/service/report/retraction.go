@@ -134,7 +134,7 @@ func cancel(d *care.Deed, w *care.Retracting) error {
 	if err != nil {
 		return err
 	}
-	r.Alerts, r.Critical = nil, nil
+	r.Alerts, r.Critical, r.Note = nil, nil, was.Note // the note proposes a withdrawn result again
 	if _, err := care.Write(d, protocol.Draft{Ref: Ref(id), Subject: r.Person}, r); err != nil {
 		return err
 	}

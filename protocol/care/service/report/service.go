@@ -33,7 +33,7 @@ func Service() care.Service {
 		Reactions: []care.Reaction{arrivals(), attachedFiles()},
 		Chores:    recheckDue,
 	}
-	return withEntry(withKeyResults(care.WithDerivation(s, noteProtection)))
+	return withEntry(withKeyResults(withNoteResults(care.WithDerivation(s, noteProtection))))
 }
 
 const office care.Channels = "desk,portal"
