@@ -281,10 +281,9 @@ func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
 	if err != nil {
 		return false, forms.UnlessRefusal(err)
 	}
-	isFee := func(l billing.BillLine) bool { return l.Type == billing.LineVisitFee && l.Fen > 0 }
 	for i := range sales {
 		s := &sales[i].Value
-		if s.Of != "" || s.Site != visit.Site || s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isFee) {
+		if s.Of != "" || s.Site != visit.Site || s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
 			continue
 		}
 		other, err := care.ReadOrNone[chart.Visit](r, chart.VisitRef(s.Visit))
@@ -302,12 +301,14 @@ func FeeCharged(r protocol.Reader, visit *chart.Visit) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		if slices.ContainsFunc(net.Kept, isFee) {
+		if slices.ContainsFunc(net.Kept, isVisitFee) {
 			return true, nil
 		}
 	}
 	return false, nil
 }
+
+func isVisitFee(l billing.BillLine) bool { return l.Type == billing.LineVisitFee && l.Fen > 0 }
 
 // listedFee is the price for the doctor's title, else for all doctors; it is empty if the list has neither.
 func (b *draft) listedFee(r protocol.Reader) (billing.Price, error) {

@@ -7,6 +7,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/billing"
+	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/visitmove"
 	"xiangyi/protocol/care/service/prescription/internal/rx"
 )
@@ -60,7 +61,45 @@ func moveSale(d *care.Deed, m *visitmove.Move, step visitmove.Step) error {
 			return err
 		}
 	}
-	return move.Book(d)
+	repeats, err := repeatsVisitFee(d, &move.To)
+	if err != nil {
+		return err
+	}
+	if err := move.Book(d); err != nil {
+		return err
+	}
+	if !repeats {
+		return nil
+	}
+	return returnVisitFee(d, move.To.ID)
+}
+
+const repeatedFeeWhy = "当天已收过一般诊疗费"
+
+// repeatsVisitFee reports whether a sale that is about to be made has a visit fee which the patient owes only once.
+func repeatsVisitFee(r protocol.Reader, s *billing.NetSale) (bool, error) {
+	if s.Paid == billing.SoldFree || !slices.ContainsFunc(s.Lines, isVisitFee) {
+		return false, nil
+	}
+	visit, _, err := care.Read[chart.Visit](care.Unmasked(r), chart.VisitRef(s.Visit))
+	if err != nil {
+		return false, err
+	}
+	return FeeCharged(r, &visit)
+}
+
+// returnVisitFee leaves what was paid for the fee on the bill, for a counter to hand back.
+func returnVisitFee(d *care.Deed, sale care.ID) error {
+	s, err := billing.ReadSale(d, sale)
+	if err != nil {
+		return err
+	}
+	at := slices.IndexFunc(s.Kept, isVisitFee)
+	if at < 0 { // it was refunded before the move
+		return nil
+	}
+	s.NoGoods = true
+	return billing.Return(d, &s, s.Kept[at:at+1], repeatedFeeWhy, nil)
 }
 
 // saleAgain is a sale with the right patient's references. It has no lines if nothing of it is hers.
@@ -100,6 +139,9 @@ func saleAgain(r protocol.Reader, m *visitmove.Move, old *billing.NetSale) (s bi
 		return s, nil
 	}
 	for _, back := range old.Returns {
+		if back.Why == repeatedFeeWhy { // that was true of the other patient
+			continue
+		}
 		back.Person, back.Visit, back.Prescription, back.Handout = s.Person, s.Visit, s.Prescription, s.Handout
 		back.Lines = renamedLines(back.Lines, rename)
 		s.Returns = append(s.Returns, back)
