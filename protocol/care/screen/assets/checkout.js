@@ -35,7 +35,7 @@
 
   /** A form's latest quote, the entries that it is for, and the request that is under way.
    * @typedef {{asked: string, quote: any, counted: string, recount: boolean, recounted: boolean,
-   *   pending: Promise<void> | null}} Bill */
+   *   pending: Promise<void> | null, unanswered?: boolean}} Bill */
   /** @type {WeakMap<Form, Bill>} */
   const bills = new WeakMap();
   /** @type {(form: Form) => Bill} */
@@ -72,7 +72,7 @@
     show(form.querySelector('[data-others]'), quote?.fees || '—');
     all(form, '[data-grams]').forEach((herb, i) => show(herb, String(quote?.packs[i] ?? '—')));
     for (const reason of all(form, '[data-unquoted]')) reason.hidden = !!quote;
-    form.elements.quote.value = quote?.digest ?? '';
+    form.elements.quote.value = quote?.digest || 'none'; // the server books nothing without a total
     form.toggleAttribute('data-outdated', !!form.querySelector('[data-estimate]') && (!quote?.digest || quote.outdated));
     const altered = all(form, '[name=packs], [name=pieces], [name=doses]').some((field) => field.value !== field.defaultValue);
     for (const proposal of all(form, '[data-proposal]')) proposal.style.display = altered ? 'none' : '';
@@ -106,7 +106,7 @@
         });
         Object.assign(bill, { counted: quote.counted, recount: false });
       }
-      Object.assign(bill, { asked: questionOf(form), quote });
+      Object.assign(bill, { asked: questionOf(form), quote, unanswered });
     }
   };
 
@@ -132,13 +132,14 @@
     total(form);
   };
 
-  // A button waits for the quote, which may recount a fee.
+  // A button waits for the quote, which may recount a fee. While the server has given none, it takes no payment.
   window.addEventListener('submit', (event) => {
-    const form = /** @type {Form} */ (event.target), { pending } = bills.get(form) ?? {};
-    if (!pending) return;
+    const form = /** @type {Form} */ (event.target), { pending, unanswered } = bills.get(form) ?? {};
+    if (!pending && !unanswered) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    pending.then(() => form.requestSubmit(event.submitter));
+    if (unanswered) form.querySelector('[data-unquoted]')?.scrollIntoView({ block: 'center' });
+    else pending?.then(() => form.requestSubmit(event.submitter));
   }, true);
 
   // Enter would press the first button, and so choose cash.

@@ -75,7 +75,7 @@ func tillPage(l *care.Look, in list.Query) (TillPage, error) {
 		Summary: screen.Summary{Rows: []screen.SummaryRow{
 			{Key: "首笔时间", Value: screen.Stamp(t.Since)},
 			{Key: "收费笔数", Value: strconv.Itoa(t.Sales)},
-			{Key: "退费笔数", Value: strconv.Itoa(t.Returns)},
+			{Key: "退款笔数", Value: strconv.Itoa(countRefunds(entries))},
 		}},
 		Fields: []screen.Field{
 			{Name: "counted", Label: "实点（元）", Hint: "不含备用金；退的比收的多时写负数", Width: 10},
@@ -105,6 +105,16 @@ func tillPage(l *care.Look, in list.Query) (TillPage, error) {
 		},
 	}.Show(l, in)
 	return p, err
+}
+
+// countRefunds counts money that was handed back. A return that paid for another medicine is no refund.
+func countRefunds(entries []billing.Payment) (n int) {
+	for i := range entries {
+		if entries[i].Fen < 0 && entries[i].Method.AtCounter() {
+			n++
+		}
+	}
+	return n
 }
 
 const adjustmentLabel = "代收、预缴等调整（元）"

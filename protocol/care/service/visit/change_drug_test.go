@@ -1,6 +1,7 @@
 package visit_test
 
 import (
+	"fmt"
 	"html"
 	"net/url"
 	"regexp"
@@ -10,6 +11,7 @@ import (
 	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/service/payment"
 	"xiangyi/protocol/care/service/prescription"
 	"xiangyi/protocol/care/service/visit"
 )
@@ -48,9 +50,10 @@ func TestChangingTheDrugSettlesOnlyTheDifference(t *testing.T) {
 		days       int // of amlodipine, at 5.20 for 14
 		says       []string
 		difference care.Fen
+		row        []string // on the cashier's home
 	}{
-		"cheaper": {14, []string{"合计 0.00 元", "抵扣后应退 21.60 元"}, -2160},
-		"dearer":  {84, []string{"合计 4.40 元", "!抵扣后应退"}, 440},
+		"cheaper": {14, []string{"合计 0.00 元", "抵扣后应退 21.60 元"}, -2160, []string{"待退费", "21.60", "!待收费"}},
+		"dearer":  {84, []string{"合计 4.40 元", "!抵扣后应退"}, 440, []string{"待收费", "4.40", "!待退费"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newStaffedClinic(t)
@@ -67,12 +70,15 @@ func TestChangingTheDrugSettlesOnlyTheDifference(t *testing.T) {
 			c.sees(doctor, "/visit/note/"+string(note), "!更换药品")
 			c.dispenserApproves(note)
 
+			c.sees(c.cashier, "/", append(tt.row, "!现金要退还", "!26.80")...)
 			page := "/prescription/charge/" + string(note)
 			c.sees(c.cashier, page, append(tt.says, "!待退", "!请退费")...)
 			c.charge(note, "paid=cash")
 			c.handOut(note, "")
 			c.wantAccount(note, billing.Balance{Cash: paid + max(tt.difference, 0), ToRefund: max(-tt.difference, 0)})
 			c.sees(c.dispenser, "/", "!待发药")
+			till := caretest.Show[payment.TillPage](c.station, c.cashier, "payment.till", nil)
+			shows(t, fmt.Sprint(till.Summary.Rows), "退款笔数 0")
 		})
 	}
 }

@@ -137,6 +137,15 @@ func TestTheTotalReturnsAfterAFailedQuoteInBrowser(t *testing.T) {
 		document.querySelector('[name=amount]').dispatchEvent(new Event('input', {bubbles: true}))`)
 	d.until(total + ` === '—'`)
 	d.untilText(".checkout", "暂时取不到合计")
+	const pressCash = `(() => {
+		let sent = false;
+		document.addEventListener('submit', (event) => { sent = true; event.preventDefault(); }, {capture: true, once: true});
+		document.querySelector('.checkout [name=paid][value=cash]').click();
+		return sent;
+	})()`
+	if webtest.Eval[bool](t, d.tab, pressCash) {
+		t.Error("a payment was sent without a total")
+	}
 
 	webtest.Eval[bool](t, d.tab, `window.fetch = window.online, true`)
 

@@ -112,6 +112,7 @@ type totals struct {
 	due       care.Fen // while the medicines cannot go out, that of the whole order
 	medicines care.Fen // their part of it
 	fees      care.Fen // due without the medicines
+	overpaid  care.Fen // what is left of the bill's credit
 	whole     wholeOrder
 }
 
@@ -127,6 +128,7 @@ func (b *draft) totals(r protocol.Reader, in *quote.Input, c quote.Choices) (tot
 	q := in.Quote(c)
 	c.Pieces = nil
 	t := totals{due: q.Due, medicines: q.MedicineFen, fees: in.Quote(c).Due, whole: whole}
+	t.overpaid = max(b.credit-q.MedicineFen-q.OtherFen, 0)
 	if waits && len(b.open) > 0 {
 		t.due, t.medicines = whole.Due, whole.Medicines
 	}
@@ -136,6 +138,7 @@ func (b *draft) totals(r protocol.Reader, in *quote.Input, c quote.Choices) (tot
 // unbilled is what a visit's station has yet to charge and hand out, as its checkout would propose it.
 type unbilled struct {
 	Next     care.Fen  // the checkout's total
+	Overpaid care.Fen  // what it leaves of the bill's credit
 	VisitFee care.Fen  // its part of that
 	FeesNow  care.Fen  // of a checkout without medicines
 	AllFees  care.Fen  // beside the medicines, over all checkouts
@@ -190,6 +193,7 @@ func (b *draft) unbilled(r protocol.Reader) (unbilled, error) {
 		return unbilled{}, err
 	}
 	u := unbilled{Next: t.due, AllFees: t.whole.fees, FeesNow: in.Quote(quote.Choices{Rows: in.Propose(nil)}).Due}
+	u.Overpaid = t.overpaid
 	if b.fee != nil {
 		u.VisitFee = b.fee.Fen
 	}

@@ -119,9 +119,17 @@ func visitRows(r Session, who care.Actor, note care.ID) (out []care.Task, _ erro
 	}
 	_, declined, err := administration.OpenTreatments(r, note, b.account)
 	stranded := slices.ContainsFunc(b.advances(""), func(a openAdvance) bool { return a.Stranded })
+	ofNext := func(s billing.NetSale) bool { return s.Prescription == b.next.right.Prescription }
+	// A credit for the same medicines, with nothing to add, is what the patient asked to have back.
+	setsOff := b.creditIsKept() && (u.Next > 0 || !slices.ContainsFunc(b.account.Sales, ofNext))
 	switch step := account.Step(); {
-	case b.creditIsKept() && b.next.waiting() == nil && u.Next > 0:
-		add("待收费", paths.Charge(note), true)
+	case setsOff: // one row has the difference, and replaces the county's task to refund the whole credit
+		words, fen := "待收费", u.Next
+		if u.Next == 0 && u.Overpaid > 0 {
+			words, fen = "待退费", u.Overpaid
+		}
+		add(words, paths.Charge(note), b.next.waiting() == nil)
+		out[0].About, out[0].Fen = protocol.Ref{Kind: billing.KindOrder, ID: step.Order}, fen
 	case stranded || declined > 0 || step.State == billing.MoneyRefund:
 		add("待退费", paths.Charge(note), true)
 		for i := range b.account.Sales {
