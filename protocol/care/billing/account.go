@@ -85,7 +85,7 @@ func (c *Charge) AddSale(s *NetSale) {
 	c.Sold, c.SoldAt = true, s.Site
 	c.ForInsurer = c.ForInsurer || s.Paid == SoldInsurance
 	c.Offset += s.Offset
-	c.Discount += s.Discount
+	c.Discount += share(s.Discount, (&Charge{Items: s.Items()}).Total(), s.Total())
 	c.Prepaid += s.Takings.Online
 	for i := range s.Returns {
 		c.Offset += s.Returns[i].Offset

@@ -54,7 +54,7 @@ type Charge struct {
 	SoldAt     protocol.Site
 	ForInsurer bool     // the resident chose insurance at the counter
 	Offset     care.Fen // the sum of Sale.Offset
-	Discount   care.Fen // the sum of Sale.Discount
+	Discount   care.Fen // the share of Sale.Discount that falls on what is still charged
 	Prepaid    care.Fen // what the counters found paid when they sold
 }
 
@@ -167,6 +167,8 @@ type Payment struct {
 	// WithSale marks a counter's payment that was taken with a sale on a prescription's own order. See
 	// Invoice.soldApart.
 	WithSale bool `json:"withSale,omitzero"`
+
+	Discount bool `json:"discount,omitzero"` // of a write-off: it lowers every line's price, and is not for a debt
 
 	// Insurance only.
 	Borne     care.Fen `json:"borne,omitzero"`     // by the institution: nobody pays it

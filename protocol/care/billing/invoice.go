@@ -166,8 +166,15 @@ func (v *Invoice) allocate(owed care.Fen) {
 	paid := slices.DeleteFunc(slices.Clone(v.Payments), func(p Payment) bool { return p.State != PaymentPaid })
 	slices.SortFunc(paid, keptFirst)
 	own, reserved := v.ownShares(paid)
+	discount := min(v.Discount, owed)
+	v.WrittenOff = v.discountHeld(discount)
+	v.Due -= v.WrittenOff
 	for _, p := range paid {
 		held := v.Held(&p)
+		if p.Discount {
+			counted := min(held, discount)
+			held, discount = held-counted, discount-counted
+		}
 		keep := min(held, v.Due)
 		if reserved -= own[p.Number]; p.Method.AtCounter() {
 			keep = min(keep, max(own[p.Number], v.Due-reserved))

@@ -184,8 +184,8 @@ func flagOrder(d *care.Deed, v *billing.Invoice) error {
 	)
 }
 
-// flagDiscount lists an order whose refund is short by some of its discount. Only finance staff know whether that was
-// granted for the medicine that the patient kept.
+// flagDiscount lists an order whose refund is short by some of its discount. That happens only to a stored write-off
+// without Payment.Discount, whose difference finance staff may have paid back already.
 func flagDiscount(d *care.Deed, v *billing.Invoice) error {
 	number := care.ID(orderNumber(d, v.ID))
 	if v.Paid == 0 || v.WrittenOff >= v.Discount {

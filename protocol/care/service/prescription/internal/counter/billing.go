@@ -242,17 +242,14 @@ func openOwnOrder(d *care.Deed, h *stock.Picking, sale *billing.Sale) (*billing.
 	h.Billed = keepsBooks(d) && h.Paid != billing.SoldFree
 	var discount care.Fen
 	if h.Billed { // the sale replaces finance's waiver
-		if v.Paid > 0 {
-			discount = v.Waived()
-		}
+		discount = v.DiscountOn(h.Fen)
 		sale.Offset, sale.Discount, v.Offset = v.Waived(), discount, v.Order.Waived
 	}
 	v.Items = (&billing.NetSale{Sale: billing.Sale{Paid: h.Paid}, Kept: h.Sold}).Items()
 	v.Payee, v.Until, v.Delivered, v.Sold, v.Closed = h.Place, time.Time{}, true, true, !h.Billed
 	v.Balance(d.Now())
-	if discount = min(discount, v.Due); discount > 0 {
-		writeOff := billing.Tender{Paid: string(billing.PayWriteOff), Amount: discount.Yuan(), Reason: v.Order.Reason}
-		if err := v.Collect(d, writeOff); err != nil {
+	if discount > 0 {
+		if err := v.WriteOffDiscount(d, discount); err != nil {
 			return nil, err
 		}
 	}

@@ -85,8 +85,11 @@ func TestTheCounterTakesWhatFinanceLeftDue(t *testing.T) {
 	}
 }
 
-func TestADiscountThatARefundReducesGoesToFinance(t *testing.T) {
-	for _, c := range []struct{ packs, returned, want string }{{"2", "", ""}, {"1", "", "open"}, {"2", "1", "open"}, {"2", "2", ""}} {
+func TestWhatIsKeptOfDiscountedMedicinesKeepsItsDiscount(t *testing.T) {
+	for _, c := range []struct {
+		packs, returned string
+		paid            care.Fen // of 7.60 less 2.00
+	}{{"2", "", 560}, {"1", "", 280}, {"2", "1", 280}, {"2", "2", 0}, {"1", "1", 0}} {
 		v, id := Payable(t)
 		order := care.OrderID(rx.Ref(id))
 		v.Prepay(id)
@@ -108,9 +111,16 @@ func TestADiscountThatARefundReducesGoesToFinance(t *testing.T) {
 			v.Settle()
 		}
 		v.County.Look(func(r protocol.Reader) error {
+			invoice, err := OwnOrder(r, id)
+			if err != nil {
+				return err
+			}
+			if invoice.Paid != c.paid || invoice.Due != 0 || invoice.Refunding+invoice.Refunded != 760-c.paid {
+				t.Errorf("%+v: %+v", c, invoice.ByPayer())
+			}
 			at := payment.DifferenceRef(payment.DiscountReduced, billing.PaymentNumber(r, "", order))
 			listed, err := care.ReadOrNone[payment.Difference](r, at)
-			if listed.State != c.want {
+			if listed.State != "" {
 				t.Errorf("%+v: the difference is %+v", c, listed)
 			}
 			return err

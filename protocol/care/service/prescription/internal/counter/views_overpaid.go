@@ -30,7 +30,7 @@ func (b *draft) overpaid(r protocol.Reader, q *quote.Quote) (care.Fen, error) {
 	if own.Insured { // the insurer settles again, and decides the patient's part
 		return 0, nil
 	}
-	return max(own.Paid-q.MedicineFen, 0), nil
+	return max(own.Paid-q.MedicineFen+own.DiscountOn(q.MedicineFen), 0), nil
 }
 
 // creditIsKept reports whether the bill's surplus is going to pay for another prescription, so that only the difference
