@@ -127,7 +127,40 @@ func standingTwins(r protocol.Reader, id care.ID) (out []care.ID, err error) {
 	return out, nil
 }
 
-// checkReceipt opens a task if a receipt of the county counts packs that the station counts too.
+// copies reports that a receipt certainly books the same goods as another, and says nothing more about them.
+func (r *Receipt) copies(other *Receipt) bool {
+	sameGoods := r.Medicine == other.Medicine && r.Lot == other.Lot && r.Pieces == other.Pieces
+	sameNote := r.Document == other.Document && r.Document != "" && r.Document != unnumbered
+	codesKnown := !slices.ContainsFunc(r.Codes, func(code string) bool { return !slices.Contains(other.Codes, code) })
+	costKnown := r.Cost == nil || r.sameCost(other)
+	return sameGoods && (sameNote || !hasUnscanned(*r)) && codesKnown && costKnown
+}
+
+// reverseCopy lets the place's own receipt stand alone, if the county's is its one copy.
+func reverseCopy(d *care.Deed, id care.ID, receipt *Receipt, twins []care.ID) (reversed bool, _ error) {
+	if len(twins) != 1 {
+		return false, nil
+	}
+	own, _, err := readReceipt(d, twins[0])
+	if err != nil {
+		return false, err
+	}
+	ofOwn, err := standingTwins(d, twins[0])
+	if err != nil {
+		return false, err
+	}
+	if len(ofOwn) != 1 || !receipt.copies(&own) {
+		return false, nil
+	}
+	p, line, err := reversalOf(d, d.Actor, id)
+	if err != nil { // a pharmacist sees to what cannot be reversed
+		return false, forms.UnlessRefusal(err)
+	}
+	m := Movement{Type: MovedReversal, Why: "卫生站已登记同一份货", Lines: []MovementLine{line}}
+	return true, p.post(d, reversalID(id), &m)
+}
+
+// checkReceipt reverses a receipt of the county that counts packs which the station counts too, or else opens a task.
 func checkReceipt() care.Action {
 	a := forms.AdminAction(actCheckReceipt, "核对重复入库", care.InCounty, care.System)
 	return care.Do(a, func(d *care.Deed, in receiptInput) error {
@@ -141,6 +174,13 @@ func checkReceipt() care.Action {
 		}
 		id := "received-twice-" + in.Receipt
 		if len(doubled) == 0 {
+			return nil
+		}
+		reversed, err := reverseCopy(d, in.Receipt, &receipt, doubled)
+		if err != nil {
+			return err
+		}
+		if reversed {
 			return nil
 		}
 		m, _, err := chart.FindMedicine(d, receipt.Medicine)

@@ -119,7 +119,9 @@ func TestCodesReceivedTwiceOpenATaskUntilOneReceiptIsReversed(t *testing.T) {
 		v, in := NewVillage(t), MetforminDelivery("A", "2031-01", 0, twoCodes)
 		v.V01.Cut()
 		v.V01.Do(Doctor, ActStockIn, in)
-		v.County.Do(Pharmacist, ActStockIn, in)
+		priced := in
+		priced.Cost = "2.50" // which the station's receipt lacks, so a person chooses
+		v.County.Do(Pharmacist, ActStockIn, priced)
 		at, who, own, other := v.V01, Doctor, lastReceipt(v, v.V01, Doctor), lastReceipt(v, v.County, Pharmacist)
 		v.V01.Restore()
 		if open := stockTasks(v, care.Pharmacist, ReceivedTwice.Reason); len(open) != 1 || open[0].Value.Path != ReceiptPath(other) {

@@ -82,7 +82,6 @@ func TestAnUnscannedDeliveryBookedAtTwoSitesOpensATask(t *testing.T) {
 		offline         bool
 		tasks           int
 	}{
-		{"one note", "XS1", "XS1", true, 1},
 		{"one number is missing", "", "XS1", true, 1},
 		{"two notes", "XS1", "XS2", true, 0},
 		{"the county confirmed a second delivery", "", "", false, 0},
@@ -104,6 +103,22 @@ func TestAnUnscannedDeliveryBookedAtTwoSitesOpensATask(t *testing.T) {
 			v.V01.Do(Doctor, ActReverseReceipt, ReceiptReversal{own, "重复"})
 			v.ExpectTasks(care.Pharmacist, ReceivedTwice.Reason, 0)
 			v.ExpectStock("v01", "A:10")
+		})
+	}
+}
+
+func TestADeliveryThatIsCertainlyBookedTwiceCountsOnce(t *testing.T) {
+	numbered := MetforminDelivery("A", "2031-01", 2, "")
+	numbered.Document = "XS1"
+	for name, in := range map[string]StockDelivery{"one note": numbered, "the same codes": MetforminDelivery("A", "2031-01", 0, twoCodes)} {
+		t.Run(name, func(t *testing.T) {
+			v := NewVillage(t)
+			v.V01.Cut()
+			v.V01.Do(Doctor, ActStockIn, in)
+			v.County.Do(Pharmacist, ActStockIn, in)
+			v.V01.Restore()
+			v.ExpectTasks(care.Pharmacist, ReceivedTwice.Reason, 0)
+			v.ExpectStock("v01", "A:2")
 		})
 	}
 }

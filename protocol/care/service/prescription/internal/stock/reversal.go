@@ -90,7 +90,7 @@ func reversalOf(r protocol.Reader, who care.Actor, id care.ID) (p Pharmacy, none
 		return p, none, protocol.Refuse("reversed-already", "这次入库已经冲销")
 	case ofTransfer(since, id):
 		return p, none, protocol.Refuse("is-transfer", "调拨收到的药不能冲销。数量不对，请用盘点改正")
-	case !may:
+	case !may && who.Role != care.System:
 		return p, none, notOwnStock()
 	case site != r.Site():
 		return p, none, protocol.Refuse("booked-elsewhere", "请由登记这次入库的一方冲销：卫生站或县里的药师")
