@@ -65,6 +65,10 @@ func (r *run) checkEverything() {
 		r.checkIdentity(v)
 		r.checkReplicas(v)
 	}
+	for i := range r.patients {
+		r.checkChart(r.county(), &r.patients[i])
+		r.checkChart(r.stations()[r.patients[i].station], &r.patients[i])
+	}
 	for _, u := range append(r.cashiers(), user{supervisor, r.county()}) {
 		r.checkTasks(u)
 	}

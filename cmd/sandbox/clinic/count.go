@@ -17,6 +17,7 @@ import (
 func (r *run) count(e *event) {
 	v := e.visit
 	r.countSignedNotes(e)
+	r.forgetCharts(e)
 	if v != nil && len(r.allergic) > 0 {
 		e.noteAlerts()
 	}

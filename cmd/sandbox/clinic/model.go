@@ -42,7 +42,8 @@ type model struct {
 	allergic  map[string]*event // to penicillin, by the ID of the positive skin test
 	months    monthCount
 
-	misfiled     []care.ID // patients from whose chart a visit was moved
+	misfiled     []care.ID              // patients from whose chart a visit was moved
+	charts       map[care.ID]chartFacts // of the patients whose visit was moved, voided or corrected
 	endangered   map[*visit]bool
 	consignments []*consignment
 	teamTills    []user // nil until the team is hired
@@ -54,6 +55,7 @@ func newModel(now time.Time, county *site) model {
 	return model{
 		dangerModel: dangerModel{called: map[*patient]bool{}},
 
+		charts:     map[care.ID]chartFacts{},
 		endangered: map[*visit]bool{},
 		owners:     map[string]*visit{},
 		drawers:    map[user]*drawer{},

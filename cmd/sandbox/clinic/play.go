@@ -103,7 +103,7 @@ func (r *run) play(step Step) {
 		r.endangered[r.visits[i]] = r.endangered[r.visits[i]] || step.Kind == endanger || step.Kind == Life
 		map[Kind]func(*visit, dice){
 			Proceed: r.proceed, Explore: r.explore, Stale: r.pressStale, Life: r.lifeEvent, Arrive: r.proceed,
-			endanger: r.endanger, misfile: r.moveVisit,
+			endanger: r.endanger, misfile: r.moveVisit, void: r.voidVisit, amend: r.correctVisit,
 		}[step.Kind](r.visits[i], d)
 	}
 	switch step.Kind {

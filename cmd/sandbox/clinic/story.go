@@ -10,7 +10,7 @@ import (
 // Kind says what happens in a Step.
 type Kind string
 
-// The kinds. The first seven concern one visit.
+// The kinds. The first nine concern one visit.
 const (
 	Arrive  Kind = "arrive"  // the doctor writes a note and a prescription
 	Proceed Kind = "proceed" // staff do what usually comes next
@@ -19,6 +19,8 @@ const (
 	Life    Kind = "life"    // the patient dies, or gets a second record that is linked to the first
 
 	misfile  Kind = "misfile"  // the doctor notices that the visit was another patient's, and moves it
+	void     Kind = "void"     // the doctor notices that without knowing whose it was, and voids it
+	amend    Kind = "amend"    // the doctor corrects a result in the note
 	endanger Kind = "endanger" // an allergy is recorded, a batch is stopped, a reading is critical, or a call gets no note
 
 	Office    Kind = "office"    // somebody starts from the menu or a task

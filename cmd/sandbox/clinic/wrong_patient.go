@@ -11,13 +11,17 @@ import (
 	"xiangyi/protocol/care/chart"
 )
 
-// WithMistakes has the doctor notice, after some visits' usual steps, that the chart was the wrong one. It draws from
-// the story's own dice, so the other steps stay as they are.
+// WithMistakes has the doctor notice, after some visits' usual steps, that the chart or the note was wrong. It draws
+// from the story's own dice, so the other steps stay as they are.
 func WithMistakes(story Story) Story {
 	out := slices.Clone(story)
 	for _, arrival := range story {
 		d := dice(arrival.Dice).roll("mistake")
-		if arrival.Kind != Arrive || !d.chance("wrong chart", 25) {
+		kind := misfile
+		if !d.chance("wrong chart", 25) {
+			kind = oneOf(d, "other mistake", void, amend, "", "", "", "", "", "")
+		}
+		if arrival.Kind != Arrive || kind == "" {
 			continue
 		}
 		at := slices.Index(out, arrival)
@@ -27,7 +31,7 @@ func WithMistakes(story Story) Story {
 			}
 		}
 		sign, review := Step{Proceed, arrival.Visit, uint64(d.roll("sign"))}, Step{Proceed, arrival.Visit, uint64(d.roll("review"))}
-		out = slices.Insert(out, at+1, Step{misfile, arrival.Visit, uint64(d)}, sign, review)
+		out = slices.Insert(out, at+1, Step{kind, arrival.Visit, uint64(d)}, sign, review)
 	}
 	return out
 }
@@ -67,16 +71,18 @@ func (r *run) visitsOf(p *patient) (n int) {
 	return n
 }
 
-// moveVisit moves a visit to a neighbour who has not come yet, and who got the medicine.
+// moveVisit moves a visit to a neighbour of the same sex who has not come yet, and who got the medicine.
 func (r *run) moveVisit(v *visit, d dice) {
 	at := slices.IndexFunc(r.patients, func(p patient) bool {
 		return p.station == v.patient.station && !slices.ContainsFunc(r.visits, func(o *visit) bool { return o.patient.id == p.id }) &&
-			!slices.Contains(r.misfiled, p.id)
+			!slices.Contains(r.misfiled, p.id) && r.isWoman(&p) == r.isWoman(v.patient)
 	})
 	if at < 0 || !r.movable(v) || r.dead[&r.patients[at]] {
 		return
 	}
-	page := r.open(r.doctorOf(v), care.RetractionPath(chart.VisitRef(care.ID(v.note)))+"?to="+string(r.patients[at].id))
+	wrong, right := v.patient, &r.patients[at]
+	facts := r.enterFacts(v, d)
+	page := r.open(r.doctorOf(v), care.RetractionPath(chart.VisitRef(care.ID(v.note)))+"?to="+string(right.id))
 	offers := page.offering("correction.withdraw")
 	if len(offers) == 0 {
 		r.fail("dead-end/move", v, "the page offers no move %s", page.refusal)
@@ -86,6 +92,12 @@ func (r *run) moveVisit(v *visit, d dice) {
 	f.set("holder", "patient")
 	if refusal := r.press(f, d); refusal != nil {
 		r.fail("dead-end/move", v, "the move is refused: %s", refusal.Words)
+		return
+	}
+	if facts != (chartFacts{}) {
+		r.tell("    %+v goes with it", facts)
+		r.expectChart(wrong, chartFacts{})
+		r.expectChart(right, facts)
 	}
 }
 

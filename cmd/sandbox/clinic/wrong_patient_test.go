@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// usualDay has every visit go its usual way, and then be moved.
-func usualDay(seed uint64, visits int, offline bool) Story {
+// usualDay has every visit go its usual way, and then be moved, voided or corrected.
+func usualDay(seed uint64, visits int, offline bool, mistake Kind) Story {
 	story := slices.DeleteFunc(Generate(seed, visits), func(s Step) bool { return s.Kind != Arrive && s.Kind != Proceed })
 	if offline {
 		for station := range 2 {
@@ -20,7 +20,7 @@ func usualDay(seed uint64, visits int, offline bool) Story {
 		}
 	}
 	for n := 1; n <= visits; n++ {
-		story = append(story, Step{misfile, n, seed + uint64(n)}, Step{Proceed, n, seed}, Step{Proceed, n, seed + 1})
+		story = append(story, Step{mistake, n, seed + uint64(n)}, Step{Proceed, n, seed}, Step{Proceed, n, seed + 1})
 	}
 	return story
 }
@@ -28,8 +28,8 @@ func usualDay(seed uint64, visits int, offline bool) Story {
 func TestAVisitOnTheWrongChartIsMoved(t *testing.T) {
 	moved := regexp.MustCompile(`the visit is moved, at a price of [1-9]`)
 	for name, story := range map[string]Story{
-		"online":     usualDay(2, 8, false),
-		"offline":    usualDay(2, 8, true),
+		"online":     usualDay(2, 8, false, misfile),
+		"offline":    usualDay(2, 8, true, misfile),
 		"a busy day": WithMistakes(Generate(mistakeSeed, 10)),
 	} {
 		result := play(t, simulator(t), story)
@@ -43,3 +43,23 @@ func TestAVisitOnTheWrongChartIsMoved(t *testing.T) {
 }
 
 const mistakeSeed = 2
+
+func TestResultsPregnancyAndFeesFollowTheirVisit(t *testing.T) {
+	for mistake, happened := range map[Kind]string{
+		misfile: `moved, at a price of [1-9].*\n.*pregnant:true} goes with it`,
+		void:    `(?s)pregnant:true}[^\n]*\n[^\n]*\n +the visit is withdrawn, at a price of [1-9].*left at a price of 0`,
+		amend:   `pregnant:true}\n +the note is corrected, at a price of [1-9]`,
+	} {
+		for _, offline := range []bool{false, true} {
+			result := play(t, simulator(t), usualDay(factsSeed, 4, offline, mistake))
+			for _, f := range result.Failures {
+				t.Errorf("%s, offline %t: %s: %s", mistake, offline, f.Invariant, f.Detail)
+			}
+			if story := strings.Join(result.Events, "\n"); !regexp.MustCompile(happened).MatchString(story) {
+				t.Errorf("%s, offline %t: the story has no %s; choose another factsSeed", mistake, offline, happened)
+			}
+		}
+	}
+}
+
+const factsSeed = 2
