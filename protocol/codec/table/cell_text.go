@@ -13,6 +13,7 @@ type cellText struct {
 	bytes            []byte
 	inText, phonetic bool
 	struck           bool // one of the runs is
+	present          bool // the element is there, even if it is empty
 }
 
 func (c *cellText) take(token xml.Token) error {
@@ -20,6 +21,7 @@ func (c *cellText) take(token xml.Token) error {
 	case xml.StartElement:
 		c.phonetic = c.phonetic || t.Name.Local == "rPh"
 		c.inText = !c.phonetic && t.Name.Local == c.element
+		c.present = c.present || c.inText
 		c.struck = c.struck || t.Name.Local == "strike" && isOn(attribute(t, "val"))
 	case xml.EndElement:
 		c.inText, c.phonetic = false, c.phonetic && t.Name.Local != "rPh"

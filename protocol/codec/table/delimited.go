@@ -14,7 +14,7 @@ import (
 // maxRowBytes bounds what encoding/csv holds for one row, which is about 40 bytes for each cell.
 const maxRowBytes = 1 << 20
 
-// QuoteError reports a quotation mark that RFC 4180 does not allow. It matches ErrFormat.
+// QuoteError reports a cell that begins with a quotation mark and does not end with its pair. It matches ErrFormat.
 type QuoteError struct{ Line int }
 
 func (e *QuoteError) Error() string {
@@ -26,7 +26,18 @@ func (e *QuoteError) Unwrap() error { return ErrFormat }
 // every quoted cell whole, so that nothing inside one is taken for the start of another.
 var quotedCell = regexp.MustCompile(`(?m)(^|[,;\t])(?:=| *)("(?:[^"]|"")*")`)
 
-// scanText is strict about quotation marks: with LazyQuotes, one stray mark takes the following rows into its cell.
+// soundRecord matches a record in which each cell that opens a quotation closes it at its end. LazyQuotes would take the
+// following rows into any other.
+func soundRecord(r *csv.Reader) *regexp.Regexp {
+	lead, first := "", `[^"%[1]c\n]`
+	if r.TrimLeadingSpace {
+		lead, first = `[\pZ\t]*`, `[^"%[1]c\n\pZ\t]`
+	}
+	cell := lead + `(?:"(?:[^"]|"")*"|` + first + `[^%[1]c\n]*)?`
+	return regexp.MustCompile(fmt.Sprintf(`^[\r\n]*`+cell+`(?:%[1]c`+cell+`)*\r?\n?$`, r.Comma))
+}
+
+// scanText keeps a quotation mark inside an unquoted cell as it was typed.
 func scanText(raw []byte, sink *rowSink) error {
 	text, err := charset.Decode(raw)
 	if err != nil {
@@ -40,14 +51,18 @@ func scanText(raw []byte, sink *rowSink) error {
 	r := csv.NewReader(source)
 	r.Comma, r.FieldsPerRecord, r.ReuseRecord = separator(text), -1, true
 	r.TrimLeadingSpace = r.Comma != '\t' // or empty cells would be trimmed away
+	r.LazyQuotes = true
+	sound := soundRecord(r)
 	for {
 		source.N = maxRowBytes
+		start := r.InputOffset()
 		cells, err := r.Read()
 		if errors.Is(err, io.EOF) && source.N > 0 {
 			return nil
 		}
-		if bad, ok := errors.AsType[*csv.ParseError](err); ok {
-			return &QuoteError{Line: bad.StartLine}
+		if record := text[start:r.InputOffset()]; strings.Contains(record, `"`) && !sound.MatchString(record) {
+			line, _ := r.FieldPos(0)
+			return &QuoteError{Line: line}
 		}
 		if source.N == 0 {
 			return fmt.Errorf("%w: a row exceeds %d bytes", ErrFormat, maxRowBytes)

@@ -14,7 +14,7 @@ func Explain(err error, limits Limits) *protocol.Refusal {
 	var encoding *charset.Error
 	switch {
 	case errors.As(err, &quote):
-		return protocol.Refuse("file-format", "第 %d 行的引号没有成对，或者夹在文字中间。请补上、删除，或改用中文引号", quote.Line)
+		return protocol.Refuse("file-format", "第 %d 行的引号没有成对，或者后一个不在这一格的末尾。请补上、删除，或改用中文引号", quote.Line)
 	case errors.As(err, &encoding):
 		return protocol.Refuse("file-format", "读不懂这个文件：第 %d 行有乱码，或者编码不是 UTF-8 或 GBK。请另存为 xlsx 或 csv 再试",
 			encoding.Line)

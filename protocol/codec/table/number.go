@@ -3,6 +3,7 @@ package table
 import (
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -17,8 +18,18 @@ const (
 	notNumber numberKind = iota
 	plainNumber
 	dayNumber
-	monthNumber // a date shown without its day
+	monthNumber    // a date shown without its day
+	yearlessNumber // a date shown without its year, which the spreadsheet has supplied: 26-6 becomes 26 June
+	percentNumber
 )
+
+// guessedDate stands for a date that a spreadsheet made of something else. Like a failed formula, it is no valid value.
+const guessedDate = "#DATE!"
+
+// yearlessFormats are built in. From 28 on they are those of zh-CN.
+var yearlessFormats = []int{16, 28, 29, 51, 53, 54, 58}
+
+func (k numberKind) isDate() bool { return k == dayNumber || k == monthNumber || k == yearlessNumber }
 
 // literals are the quoted words, colours and conditions of a number format.
 var literals = regexp.MustCompile(`\[.*?\]|\\.|".*?"`)
@@ -46,6 +57,10 @@ func (s *stylesXML) numberKinds() (kinds []numberKind) {
 	for _, style := range s.Cells {
 		id, kind := style.Format, plainNumber
 		switch code, own := custom[id]; {
+		case showsDateWithoutYear(code), !own && slices.Contains(yearlessFormats, id):
+			kind = yearlessNumber
+		case strings.Contains(code, "%"), !own && (id == 9 || id == 10):
+			kind = percentNumber
 		case strings.ContainsAny(code, "dhs"):
 			kind = dayNumber
 		case strings.ContainsAny(code, "ym"):
@@ -61,6 +76,12 @@ func (s *stylesXML) numberKinds() (kinds []numberKind) {
 	return kinds
 }
 
+// showsDateWithoutYear reads a format without its literals. Beside h or s, m is a minute; e is the year of an era.
+func showsDateWithoutYear(code string) bool {
+	hasMonth := strings.Contains(code, "m") && !strings.ContainsAny(code, "hs")
+	return (hasMonth || strings.Contains(code, "d")) && !strings.ContainsAny(code, "ye")
+}
+
 const (
 	lastSerial = 2_958_465         // 9999-12-31
 	lastSecond = 86_399 / 86_400.0 // of a day
@@ -74,6 +95,9 @@ func (k numberKind) format(raw string, from1904 bool) string {
 	if err != nil {
 		return raw
 	}
+	if k == percentNumber {
+		return number(n*100) + "%"
+	}
 	if k == plainNumber || n < 1 || n > lastSerial {
 		return number(n)
 	}
@@ -81,6 +105,8 @@ func (k numberKind) format(raw string, from1904 bool) string {
 	switch at, err := excelize.ExcelDateToTime(min(n, math.Trunc(n)+lastSecond), from1904); {
 	case err != nil:
 		return number(n)
+	case k == yearlessNumber:
+		return guessedDate
 	case n != math.Trunc(n):
 		return at.Format(time.DateTime)
 	case k == monthNumber && at.Day() == 1: // a typed 1941年3月 is stored as the first of the month

@@ -61,9 +61,9 @@ func parseNumberFormat(code string) numberFormat {
 	}
 }
 
-// formatWords unquotes a literal. One without a letter, such as a currency sign, only decorates the number.
+// formatWords unquotes a literal. One without a letter or %, such as a currency sign, only decorates the number.
 func formatWords(literal string) string {
-	if !strings.ContainsFunc(literal, unicode.IsLetter) {
+	if !strings.ContainsFunc(literal, unicode.IsLetter) && !strings.Contains(literal, "%") {
 		return ""
 	}
 	return strings.TrimSpace(strings.NewReplacer(`"`, "", `\`, "").Replace(literal))

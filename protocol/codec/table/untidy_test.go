@@ -11,7 +11,7 @@ import (
 func TestQuotationMarks(t *testing.T) {
 	for written, want := range map[string]string{
 		`村口“老榕树”旁`: `村口“老榕树”旁`, ` "a,""b"""`: `a,"b"`, `"a,=""b"""`: `a,="b"`, `=""`: "",
-		"\"a\r\nb\"": "a\nb", `""`: "",
+		"\"a\r\nb\"": "a\nb", `""`: "", `村口"老榕树"旁`: `村口"老榕树"旁`, `3"管`: `3"管`,
 	} {
 		sheets, err := Read([]byte("a,b\n" + written + ",x\nlast,row"))
 		if err != nil || len(sheets[0].Rows) != 3 || !slices.Equal(sheets[0].Rows[1].Cells, []string{want, "x"}) {
@@ -22,7 +22,7 @@ func TestQuotationMarks(t *testing.T) {
 
 func TestRefusalNamesTheCause(t *testing.T) {
 	for text, want := range map[string]string{
-		"a,b\n村口\"老榕树\"旁,x\nlast,row":                         "第 2 行的引号",
+		"a,b\n村口\"旁, \"x\nlast,row":                           "第 2 行的引号",
 		"a,b\n\n\"老榕树\"旁,x\n\"last\",row":                     "第 3 行的引号",
 		"a,b\n\"x\n" + strings.Repeat("a,b\n", 1<<19):         "第 2 行的引号",
 		"\ufeffa,b\n1,2\n\xd5\xc5,3":                          "第 3 行有乱码",

@@ -115,6 +115,8 @@ const notCalculated = "#N/A"
 // storedText is the content that the cell's type selects, and whether a run of it is struck through.
 func (s *worksheet) storedText() (text string, struck bool) {
 	switch value, inline := s.value.flush(), s.inline.flush(); {
+	case s.isFormula && !s.value.present && !s.inline.present:
+		return notCalculated, false
 	case s.cellType == "s":
 		return s.shared.text(value)
 	case s.cellType == "inlineStr":
@@ -151,6 +153,9 @@ func (s *worksheet) endCell() error {
 	s.cells = append(s.cells, make([]string, s.column-1-len(s.cells))...)
 	// The stored value is read: the displayed one would round a dose of 0.125 to 0.13.
 	text = s.kind.format(text, s.from1904)
+	if s.kind.isDate() && s.batches[s.column-1] { // 2603-1 is stored as January 2603, and its spelling is lost
+		text = guessedDate
+	}
 	if s.kind == plainNumber && text != notCalculated {
 		if s.batches[s.column-1] {
 			text = s.format.code(text)

@@ -38,6 +38,11 @@ func TestAFormatKeepsItsWordsAndABatchItsZeros(t *testing.T) {
 		{"价格", `_ "¥"* #,##0.00_ ;_ "¥"* \-#,##0.00_ ;_ "¥"* "-"??_ ;_ @_ `, "<v>3.5</v>", "3.5"},
 		{"批号", `0.00_ `, "<v>260301.1</v>", "260301.10"},
 		{"批号", `"B"0000`, "<v>52</v>", "B0052"},
+		{"有效期", `m"月"d"日"`, "<v>47057</v>", "#DATE!"},
+		{"有效期", `[$-409]d\-mmm;@`, "<v>47057</v>", "#DATE!"},
+		{"批号", `yyyy\-m`, "<v>256766</v>", "#DATE!"},
+		{"规格", `0.0%`, "<v>0.009</v>", "0.9%"},
+		{"规格", `0"%"`, "<v>2</v>", "2%"},
 		{"有效期", `yyyy-mm-dd`, "<v>47057.99999997</v>", "2028-10-31 23:59:59"},
 	} {
 		styles := `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="` + html.EscapeString(c.format) + `"/></numFmts>
@@ -49,6 +54,27 @@ func TestAFormatKeepsItsWordsAndABatchItsZeros(t *testing.T) {
 		}
 		if got := sheets[0].Rows[1].Cell(0); got != c.want {
 			t.Errorf("%s as %s: got %s, want %s", c.content, c.format, got, c.want)
+		}
+	}
+}
+
+func TestWhatTheSpreadsheetGuessedIsNoValue(t *testing.T) {
+	const styles = `<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="16"/><xf numFmtId="58"/><xf numFmtId="9"/></cellXfs></styleSheet>`
+	for xml, want := range map[string]string{
+		`s="1"><v>47057</v>`:        "#DATE!",
+		`s="2"><v>47057</v>`:        "#DATE!",
+		`s="3"><v>0.07</v>`:         "7%",
+		`t="str"><f>B9</f>`:         "#N/A",
+		`t="str"><f>B9</f><v/>`:     "",
+		`t="str"><f>B9</f><v>无</v>`: "无",
+	} {
+		rows := "<row>" + cell("A1", "x") + "</row><row><c " + xml + "</c>" + cell("B2", "y") + "</row>"
+		sheets, err := Read(workbookOf(t, rows, map[string]string{"xl/styles.xml": styles}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := sheets[0].Rows[1].Cell(0); got != want {
+			t.Errorf("%s: got %q, want %q", xml, got, want)
 		}
 	}
 }

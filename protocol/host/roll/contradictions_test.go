@@ -35,7 +35,7 @@ func TestAWorkbookIsBookedAsItReadsOrRefused(t *testing.T) {
 		"two-heading-rows":      {"第 2 行又是一行列名"},
 		"second-table":          {"行又是一行列名"},
 		"return-row":            {"1 条可以登记", "G3 单据类型 是“销售退回”"},
-		"batch-formats":         {"2 条可以登记", "260301.10", "2603-01", "被表格软件改动过"},
+		"batch-formats":         {"1 条可以登记", "260301.10", "批号 “#DATE!”", "被表格软件改动过"},
 		"headings":              {"1 条可以登记", "2032-10-31"},
 		"row-height-0":          {"2 条可以登记", "被隐藏或筛选掉了"},
 	} {
@@ -93,7 +93,7 @@ func TestUnreadContentKeepsADefaultOutOfOtherLists(t *testing.T) {
 		{care.Pharmacist, "products", products + ",是否停用" + product + ",是", "这一行不登记"},
 	} {
 		o := open(t, caretest.Staff("s1", c.role))
-		o.says(o.bring(c.list, c.sheet), c.want)
+		o.says(o.answer(c.list, o.bring(c.list, c.sheet), map[string]string{"死亡日期": "none", "档案状态": "none"}), c.want)
 	}
 }
 

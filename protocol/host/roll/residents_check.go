@@ -50,7 +50,8 @@ type residentCheck struct {
 
 	sheet table.Sheet // the rows down to the headings, then those that wait
 	above int         // how many of the former
-	heads []string    // as the file has them, before any was matched
+
+	columns *roll.FileColumns // of that sheet, or else of the first
 }
 
 func (d *desk) checkResidents(w http.ResponseWriter, r *http.Request, t *roll.Table, who protocol.Actor) {
@@ -120,16 +121,13 @@ func (d *desk) showCheck(w http.ResponseWriter, r *http.Request) {
 	d.answer(w, r, c.out)
 }
 
-// offerMatching keeps the file if it has headings that were not read. Without room for it, the preview still names them.
+// offerMatching keeps the file if it has columns to decide. Without room for it, the refusal still names them.
 func (c *residentCheck) offerMatching() {
-	m, raw := c.file.matching, c.file.raw
-	c.file.matching, c.file.raw = nil, nil
-	if m == nil {
+	raw := c.file.raw
+	if c.file.raw = nil; c.columns == nil {
 		return
 	}
-	m.Headings = slices.DeleteFunc(m.Headings, func(h roll.UnknownHeading) bool {
-		return c.err == nil && h.Chosen == "" && !slices.Contains(c.out.Unread, h.Text)
-	})
+	m := c.columns.Matching()
 	if len(m.Headings) == 0 {
 		return
 	}
@@ -152,11 +150,12 @@ func (c *residentCheck) run(ctx context.Context, limits table.Limits) error {
 	defer func() { c.seen = nil }()
 	var failed error
 	err := table.ScanSheets(raw, limits, func(top table.Sheet) func(table.Row) {
-		if !c.choose(top) {
-			return func(table.Row) {}
+		var chosen bool
+		if failed == nil {
+			chosen, failed = c.choose(ctx, top)
 		}
 		return func(row table.Row) {
-			if failed == nil {
+			if chosen && failed == nil {
 				failed = c.add(ctx, row)
 			}
 		}
@@ -174,42 +173,51 @@ func (c *residentCheck) run(ctx context.Context, limits table.Limits) error {
 	if err := c.flush(ctx, len(c.sheet.Rows)); err != nil {
 		return err
 	}
+	if err := c.columns.CheckDecided(); err != nil {
+		return err
+	}
+	c.list.layout, c.list.choices = c.columns.Layout(), c.columns.Choices()
 	c.summarise()
 	return nil
 }
 
 // choose takes the first sheet with the list's headings, and notes which others have them too.
-func (c *residentCheck) choose(top table.Sheet) bool {
+func (c *residentCheck) choose(ctx context.Context, top table.Sheet) (bool, error) {
 	if len(top.Rows) < 2 {
-		return false
+		return false, nil
 	}
-	original := slices.Clone(top.Rows)
-	matching := c.table.Match([]table.Sheet{top}, c.form.Get)
+	columns := c.table.FileColumns(top)
+	earlier, err := show[[]roll.Choice](ctx, c.desk, c.who, roll.ViewChoices, roll.LayoutQuery{Layout: columns.Layout()})
+	if err != nil {
+		return false, err
+	}
+	columns.Choose(c.form.Get, earlier)
+	top.Rows = slices.Clone(top.Rows)
+	for i := range top.Rows {
+		top.Rows[i] = columns.Read(top.Rows[i])
+	}
 	h, err := c.table.FindIn(top)
 	if why, refused := protocol.AsRefusal(err); refused && why.Code == "columns-missing" {
 		if c.noHeads == nil && c.above == 0 {
-			c.noHeads, c.file.matching = err, matching
+			c.noHeads, c.columns = err, columns
 		}
-		return false
+		return false, nil
 	}
 	if c.above > 0 {
 		c.out.Left = append(c.out.Left, top.Name)
-		return false
+		return false, nil
 	}
 	c.sheet.Name, c.out.Sheet, c.above = top.Name, top.Name, h.Line+1 // flush reports any other error
-	c.file.matching, c.heads = matching, original[h.Line].Cells
+	c.columns = columns
 	if why := top.Warning(); why != nil {
 		c.out.Warnings = []roll.Fault{{Line: top.Rows[h.Line].Line, Who: top.Name, Why: why}}
 	}
-	return true
+	return true, nil
 }
 
 // add keeps two rows back from a full batch, since a lone last row would not show how wide the file's rows are.
 func (c *residentCheck) add(ctx context.Context, row table.Row) error {
-	if len(c.sheet.Rows) >= c.above && slices.Equal(row.Cells, c.heads) { // a page break repeats them
-		row.Cells = c.sheet.Rows[c.above-1].Cells
-	}
-	c.sheet.Rows = append(c.sheet.Rows, row)
+	c.sheet.Rows = append(c.sheet.Rows, c.columns.Read(row))
 	if len(c.sheet.Rows)-c.above < roll.BatchRows {
 		return nil
 	}
@@ -224,7 +232,11 @@ func (c *residentCheck) flush(ctx context.Context, end int) error {
 	if err != nil {
 		return err
 	}
-	sheet, err := c.table.ResidentSheet(h, part.Rows[h.Line].Cells)
+	if c.columns.CheckDecided() != nil { // the rest of the file is only read for its values, so that one page asks about all
+		c.read.Add(int64(end - c.above))
+		return nil
+	}
+	sheet, err := c.columns.Sheet(h)
 	if err != nil {
 		return err
 	}

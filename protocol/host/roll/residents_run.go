@@ -28,6 +28,9 @@ type residentList struct {
 	content    seal.Digest // of the batches
 	rows       int
 	unreadable int // rows that are in no batch
+
+	layout  string
+	choices []roll.Choice
 }
 
 func (l *residentList) add(rows []roll.ListedRow) error {
@@ -157,6 +160,7 @@ func (d *desk) runResidents(w http.ResponseWriter, r *http.Request, l list) {
 	}
 	list := l.residents
 	start := roll.StartInput{Table: list.Table, Digest: list.digest, Content: list.content.String(), Rows: list.total()}
+	start.Layout, start.Choices = list.layout, list.choices
 	answer, err := j.do(r.Context(), roll.ActStart, start)
 	if err != nil {
 		d.Refuse(w, r, err)

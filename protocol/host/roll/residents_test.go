@@ -110,12 +110,12 @@ func TestUnknownHistoryHeadingIsMatchedAndTheTitleNamesTheVillage(t *testing.T) 
 	o := open(t, care.Actor{ID: "o11", Role: care.Operator, Assurance: 2})
 	o.county.Seed(care.OrganisationRef("s1"), "", &care.Organisation{Name: "白沙村卫生站", Type: "village", Site: "s1"})
 	rows := "姓名,身份证号,不能用的药,高血压\n示例甲," + number(1) + ",青霉素,是\n"
-	o.says(o.bring("residents", rows), "没有写明所属村站")
+	o.says(o.answer("residents", o.bring("residents", rows), map[string]string{"不能用的药": "none"}), "没有写明所属村站")
 	page := o.bring("residents", "白沙村居民健康档案\n"+rows)
-	o.says(page, "1 条可以登记", "白沙村卫生站", "不能用的药")
+	o.says(page, asks, "不能用的药", "青霉素")
 	file := regexp.MustCompile(`name="file" value="(\w+)"`).FindStringSubmatch(page)[1]
 	page = o.page(o.PostForm(o.url+"/roll/residents", url.Values{"file": {file}, "column2": {"过敏史"}}))
-	o.says(page, "过敏史 · 青霉素 · 慢性病 · 高血压")
+	o.says(page, "1 条可以登记", "白沙村卫生站", "过敏史 · 青霉素 · 慢性病 · 高血压")
 }
 
 func TestImportOfResidentsInABrowser(t *testing.T) {
@@ -124,7 +124,7 @@ func TestImportOfResidentsInABrowser(t *testing.T) {
 	for _, lang := range []screen.Lang{screen.Chinese, screen.English} {
 		w := caretest.New(t, roster.Services()...)
 		sites := pagetest.Sites{Services: roster.Services(), County: w.County(), Station: w.Station("s000"), Now: w.Now, Mount: roll.Mount}
-		sites.Names = strings.Split(file+"富", "")
+		sites.Names = strings.Split(file+"富档案状态性别出生日期村民小组地址证件到过敏反应", "") // the form offers the template's headings
 		seedVillages(w.County(), 1)
 		w.County().Employ(doctor, "s000")
 		upload := func(b *pagetest.Browser, text string) {
@@ -132,12 +132,18 @@ func TestImportOfResidentsInABrowser(t *testing.T) {
 			webtest.Eval[bool](t, b.Tab, fmt.Sprintf(`{ const d = new DataTransfer(); d.items.add(new File([%q], "a.csv"));
 				document.querySelector("#f-list").files = d.files; true }`, text))
 			b.Press("[action='/roll/residents'] .primary")
+			for range strings.Count(text, "档案状态") * 2 { // the column, and then its value
+				b.Check("columns", asks, "Say what these columns hold")
+				webtest.Eval[bool](t, b.Tab, `for (const s of document.querySelectorAll("main select"))
+					s.value = s.name.includes("-") ? "valid" : "status"; true`)
+				b.Press("[action='/roll/residents'] button")
+			}
 			b.Check("preview", "1 条可以登记", "Rows by village")
 			b.Press("[action$='/run'] .primary")
 			b.Check("imported", "已登记 1 条", "Withdraw this import")
 		}
 		b := sites.Serve(t, first, pagetest.On(care.Portal, lang), asRole(care.Operator))
-		upload(b, file)
+		upload(b, strings.NewReplacer("姓名,", "档案状态,姓名,", "陈示福,", "A,陈示福,").Replace(file))
 		b.Open("/roll/imports")
 		b.Check("imports", "已完成", "Imports of residents")
 		w.Settle()

@@ -200,6 +200,7 @@ func TestAVillageIsRegisteredFromASpreadsheet(t *testing.T) {
 func TestAListIsReadAsPeopleKeepThem(t *testing.T) {
 	o := open(t, care.Actor{ID: "v11", Role: care.Doctor, Assurance: 2})
 	page := o.bring("residents", "青石村居民花名册,,,\n2030年1月,,,\n姓名,身份证号码,联系电话,血型\n示例甲,"+number(1)+",13800138000,A\n示例乙,9.90101E+17,,\n")
+	page = o.answer("residents", page, map[string]string{"血型": "none"})
 	o.says(page, "1 条可以登记", "“身份证号”被表格软件改动过", "<td data-label=\"第几行\">5</td>", "这些列没有读", "血型")
 	o.run("residents", page)
 	o.county.Look(func(r protocol.Reader) error {

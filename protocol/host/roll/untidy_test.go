@@ -52,7 +52,7 @@ func TestUntidyResidentLists(t *testing.T) {
 		{"headings.csv", "1 条可以登记", "卢示己 1 1961-03-04 990101196103043619"},
 		{"phones.csv", "固定电话|8002 没有保存", "卢示丙 1 1950-01-03 13800138001|卢示乙 1 1950-01-02|卢示甲 1 1950-01-01"},
 		{"姓名（必填）,性别,生日,电话,地址\n区示一,女,19500105,13800138005（儿子）,/\n", "“儿子”", "区示一 2 1950-01-05 13800138005"},
-		{"quote.csv", "第 2 行的引号|夹在文字中间", ""},
+		{"quote.csv", "1 条可以登记", `卢示庚 1 1950-01-01 村口"老榕树"旁`},
 		{"姓名,地址\n甲,村口\n乙,\"村尾\n丙,村中\n", "第 3 行的引号", ""},
 		{"words.csv", "2 条可以登记", "卢示丁 2 2024-02-03|卢示戊 1 1960-02-03"},
 		{"姓名,性别,生日\n甲,难,1950-1-1\n乙,男,3/4/1958\n", "B2 性别 “难”|女、男|C3 出生日期 “3/4/1958”|例如", ""},
@@ -64,7 +64,7 @@ func TestUntidyResidentLists(t *testing.T) {
 			"麦示春 1 1951-02-03 990101195102033414"},
 	} {
 		before := o.residents()
-		page := o.bring("residents", sample(t, c.file))
+		page := o.answer("residents", o.bring("residents", sample(t, c.file)), map[string]string{"身份证号（户主）": "none"})
 		o.says(page, strings.Split(c.says, "|")...)
 		if token.MatchString(page) {
 			o.run("residents", page)

@@ -83,7 +83,8 @@ func (file *upload) identity() []byte {
 // refuse offers the matching form where another choice of columns could help. file may be nil.
 func (u uploads) refuse(w http.ResponseWriter, r *http.Request, file *upload, err error) {
 	why, refused := protocol.AsRefusal(err)
-	matchable := refused && file != nil && file.matching != nil && (why.Code == "columns-missing" || file.matching.Chosen())
+	unmatched := refused && (why.Code == "columns-missing" || why.Code == roll.ColumnsUndecided)
+	matchable := refused && file != nil && file.matching != nil && (unmatched || file.matching.Chosen())
 	if !matchable {
 		u.host.Refuse(w, r, err)
 		return

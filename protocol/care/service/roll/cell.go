@@ -2,6 +2,7 @@ package roll
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"xiangyi/protocol"
@@ -12,8 +13,11 @@ import (
 var (
 	whole   = regexp.MustCompile(`^(\d+)\.0+$`)
 	rounded = regexp.MustCompile(`^[+-]?\d+([.,]\d+)?[Ee][+-]?\d+$`)
-	failed  = regexp.MustCompile(`^#(N/A|REF!|VALUE!|DIV/0!|NAME\?|NUM!|NULL!|#+)$`)
+	failed  = regexp.MustCompile(`^#(N/A|REF!|VALUE!|DIV/0!|NAME\?|NUM!|NULL!|DATE!|#+)$`)
 )
+
+// zeroDays are how spreadsheets and databases show a date that is empty.
+var zeroDays = []string{"1899-12-30", "1899-12-31", "1900-01-01"}
 
 // plain undoes what spreadsheets add: a leading apostrophe, and .0 after a whole number.
 func plain(text string) string {
@@ -35,6 +39,9 @@ func (c *Column) read(text string) ([]string, error) {
 	case c.Day:
 		if d, err := normal.Date(text); err == nil { // otherwise the action refuses it with an example
 			text = d.String()
+		}
+		if slices.Contains(zeroDays, text) {
+			return nil, nil
 		}
 	}
 	return []string{text}, nil

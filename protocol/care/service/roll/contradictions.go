@@ -50,8 +50,10 @@ func (t *Table) checkUnread(h *Heading, heads []string, e *Entry) error {
 		}
 		name := table.ColumnName(at) + strconv.Itoa(e.Line) + " " + head
 		switch role := wordings()["unread"][head]; {
-		case t.excludes(cell), t.excludes(head) && !isNo(cell):
+		case t.excludesRow(cell), t.excludes(head) && !aboutOther(head) && !isNo(cell):
 			return protocol.Refuse("row-excluded", "%s 是“%s”，这一行不登记。确实要登记的，请清空这一格", name, cell)
+		case t.excludes(cell):
+			e.Warnings = append(e.Warnings, protocol.Refuse("not-kept", "%s 是“%s”。如果说的是本人，请删除这一行", name, cell))
 		case assumesPacks && role != "form" && t.changesUnit(cell):
 			return protocol.Refuse("unit-unclear", "%s 是“%s”，看不出是否按整盒计。请在“单位”一列写明", name, cell)
 		case role == "total" && e.totalDiffers(cell):
@@ -67,6 +69,21 @@ var negation = regexp.MustCompile(`[不未无非可]`)
 func (t *Table) excludes(text string) bool {
 	for word := range wordings()["exclude-"+t.Name] {
 		if before, _, found := strings.Cut(text, word); found && !negation.MatchString(before) {
+			return true
+		}
+	}
+	return false
+}
+
+var ownStatus = pattern("own-status")
+
+// excludesRow is excludes for a cell. A remark on a resident may speak of somebody or something else: 老伴去世.
+func (t *Table) excludesRow(cell string) bool {
+	if !t.OfResidents() {
+		return t.excludes(cell)
+	}
+	for word := range wordings()["exclude-"+t.Name] {
+		if before, _, found := strings.Cut(normal.Text(cell), word); found && ownStatus.MatchString(before) {
 			return true
 		}
 	}

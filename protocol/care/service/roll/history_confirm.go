@@ -23,7 +23,11 @@ func historyQuestions(l *care.Look, person care.ID, s *summary.Summary, next str
 		return !confirmable(&e)
 	})
 	if len(open) > 0 {
-		out = append(out, confirmPrompt(person, open[:min(len(open), maxConfirmed)], next))
+		all, err := readImportsOf(care.NewSummaryReader(l), person)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, confirmPrompt(person, open[:min(len(open), maxConfirmed)], all, next))
 	}
 	if !l.MayOpen(disputePrefix+string(person)) || care.NeedChart(l, person) != nil {
 		return out, nil
@@ -45,9 +49,10 @@ func historyQuestions(l *care.Look, person care.ID, s *summary.Summary, next str
 // confirmable leaves out an item that was not read in full. It is decided alone, beside its original words.
 func confirmable(e *summary.Entry) bool { return e.Imported() && !e.Unread }
 
-func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Prompt {
+func confirmPrompt(person care.ID, open []summary.Entry, all importsOf, next string) screen.Prompt {
 	fields := []screen.Hidden{{Name: "person", Value: string(person)}, {Name: "next", Value: next}}
 	words := map[summary.Fact][]string{}
+	var older []string
 	for i := range open {
 		e := &open[i]
 		fields = append(fields, screen.Hidden{Name: "entries", Value: e.Handle()})
@@ -56,6 +61,9 @@ func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Pro
 			text = prose.AllergyWords(e)
 		}
 		words[e.Fact] = append(words[e.Fact], text)
+		if !slices.ContainsFunc(e.Current, func(s *summary.Statement) bool { return !all.outdated(s.Source, s.Fact) }) {
+			older = append(older, text)
+		}
 	}
 	p := screen.Prompt{
 		Question: "请向患者核实原系统导入的病史",
@@ -64,6 +72,10 @@ func confirmPrompt(person care.ID, open []summary.Entry, next string) screen.Pro
 	}
 	for _, fact := range historyFacts {
 		p.Args = append(p.Args, cmp.Or(strings.Join(words[fact], "、"), "—"))
+	}
+	if older != nil {
+		p.Source = "过敏：%s；疾病：%s；长期用药：%s。其中 %s 来自较早的导入，较新的导入里没有，请问清现在的情况"
+		p.Args = append(p.Args, strings.Join(older, "、"))
 	}
 	if summaryPath := "/record/summary/" + string(person); next != summaryPath {
 		p.Answers = append(p.Answers, screen.Button{Label: "有出入，逐项核实", Href: summaryPath})
@@ -139,12 +151,16 @@ func originalWords(l *care.Look, person care.ID, _ *summary.Summary) (screen.Tab
 			if err != nil {
 				return screen.Table{}, nil, err
 			}
+			imported := screen.Cell{Text: f.Value.At.In(care.Zone).Format(time.DateOnly)}
+			if all.outdated(f.Ref, item.Fact) {
+				imported.Mark = &screen.Mark{Kind: screen.Warn, Text: "较新的导入里没有"}
+			}
 			t.Caption = "原系统导入的原始记录"
 			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{
 				{Text: factLabels[item.Fact]},
 				{Text: item.Words, Recorded: true},
 				{Mark: recognition(read)},
-				{Text: f.Value.At.In(care.Zone).Format(time.DateOnly)},
+				imported,
 			}})
 		}
 	}

@@ -285,3 +285,19 @@ func TestNothingImportedLeavesBeforeConsent(t *testing.T) {
 	equal(t, "leaving after consent", fmt.Sprint(leaving()), "[registration registration 青霉素 华法林 高血压]")
 	equal(t, "tasks for warfarin with ibuprofen", len(c.openTasks()), 1)
 }
+
+func TestTheDoctorIsToldWhichImportIsNewer(t *testing.T) {
+	c := newCounty(t)
+	const heads = "姓名|身份证号|过敏史|长期用药"
+	c.bring(heads, "何示福|"+number(1)+"|青霉素|华法林、二甲双胍")
+	c.bring(heads, "何示福|"+number(1)+"|磺胺|氯吡格雷、二甲双胍")
+	c.consent(c.id(1))
+	equal(t, "history", history(summaryAt(c.station, c.id(1))), "A:磺胺 A:青霉素 M:二甲双胍 M:华法林 M:氯吡格雷")
+	prompts, page := c.summaryPage(c.id(1))
+	equal(t, "marked rows", strings.Count(page, `"较新的导入里没有"`), 2)
+	at := slices.IndexFunc(prompts, func(p screen.Prompt) bool { return strings.Contains(p.Source, "较早的导入") })
+	if at < 0 {
+		t.Fatalf("no prompt tells of it: %v", prompts)
+	}
+	equal(t, "older", fmt.Sprint(prompts[at].Args[3]), "青霉素、华法林")
+}

@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/internal/residentlist"
+	"xiangyi/protocol/care/internal/summary"
 )
 
 // BatchRows is how many rows one view compares. It is below the number of people for which bulk access needs approval.
@@ -44,6 +45,8 @@ type Plan struct {
 	Changed []string // zh-CN: the details that it fills or updates
 	Kept    []string // zh-CN: those that differ, and stay as a person entered them
 	Items   []Item   // that no import has given yet
+
+	Adds []summary.Fact // of which it gives a new item, and lacks an earlier import's
 }
 
 // change is a Plan with its writes.
@@ -178,6 +181,17 @@ func (c *change) revise(r protocol.Reader, who care.Actor, table string, m *resi
 	c.Items = slices.DeleteFunc(slices.Clone(c.row.Items), func(item Item) bool {
 		return slices.ContainsFunc(counting, func(f care.Found[ImportedRow]) bool { return slices.Contains(f.Value.Items, item) })
 	})
+	others := slices.DeleteFunc(counting, func(f care.Found[ImportedRow]) bool { return f.Value.Import == c.row.Import })
+	protected := earlier.protection()
+	for _, fact := range replaceableFacts {
+		adds := slices.ContainsFunc(c.Items, func(i Item) bool { return i.Fact == fact })
+		lacks := func(i Item) bool {
+			return i.Fact == fact && i.asserts() && !protected(i) && !slices.Contains(c.row.Items, i)
+		}
+		if adds && slices.ContainsFunc(itemsOf(others), lacks) {
+			c.Adds = append(c.Adds, fact)
+		}
+	}
 	c.Result = Unchanged
 	if len(c.Items)+len(c.updates) > 0 {
 		c.Result = Updated

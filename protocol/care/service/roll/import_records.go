@@ -43,6 +43,9 @@ type Import struct {
 	Rows    int           `json:"rows"`
 	Counts  Counts        `json:"counts"`
 
+	Layout  string   `json:"layout,omitempty"`  // see FileColumns.Layout
+	Choices []Choice `json:"choices,omitempty"` // that its importer made for unknown columns
+
 	WithdrawnBy care.ID    `json:"withdrawnBy,omitempty"`
 	Withdrawal  Withdrawal `json:"withdrawal,omitzero"`
 
@@ -234,6 +237,25 @@ func (all importsOf) counting() []care.Found[ImportedRow] {
 
 func (all importsOf) disputed() []care.Found[ImportedRow] {
 	return all.where(func(row *ImportedRow) bool { return all.stands(row) && row.Verdict == undecided })
+}
+
+// replaceableFacts are those of which a later list may mean to replace an item. It never does, so people are told.
+var replaceableFacts = []summary.Fact{summary.Allergy, summary.Medicine}
+
+// asserts is false for an answer such as 无 or 不详.
+func (i Item) asserts() bool { return answerIn(i.Words) == "" || answerIn(i.Words) == saysYes }
+
+// outdated reports whether a later import than that of a row speaks of a fact.
+func (all importsOf) outdated(row protocol.Ref, fact summary.Fact) bool {
+	counting := all.counting()
+	own := slices.IndexFunc(counting, func(f care.Found[ImportedRow]) bool { return f.Ref == row })
+	if own < 0 || !slices.Contains(replaceableFacts, fact) {
+		return false
+	}
+	return slices.ContainsFunc(counting[:own], func(f care.Found[ImportedRow]) bool {
+		speaks := func(i Item) bool { return i.Fact == fact && answerIn(i.Words) != saysUnknown }
+		return f.Value.Import != counting[own].Value.Import && slices.ContainsFunc(f.Value.Items, speaks)
+	})
 }
 
 // detail is the newest value that some rows give a field.

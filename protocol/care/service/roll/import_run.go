@@ -14,6 +14,9 @@ type StartInput struct {
 	Digest  string `json:"digest"`  // of the file
 	Content string `json:"content"` // digest of the rows as they were read, which saving the file again does not change
 	Rows    int    `json:"rows"`
+
+	Layout  string   `json:"layout,omitempty"`
+	Choices []Choice `json:"choices,omitempty"`
 }
 
 // Check implements care.Checked.
@@ -39,9 +42,30 @@ func startImport(d *care.Deed, in StartInput) error {
 		case "":
 			v = Import{Table: in.Table, Digest: in.Digest, By: d.Actor.ID, Site: d.Site(), At: d.Now()}
 		}
-		v.Phase, v.Rows = Running, in.Rows
+		v.Phase, v.Rows, v.Layout, v.Choices = Running, in.Rows, in.Layout, in.Choices
 		return v.save(d, id)
 	}
+}
+
+// LayoutQuery names a FileColumns.Layout.
+type LayoutQuery struct {
+	Layout string `json:"layout"`
+}
+
+// earlierChoices are those of the viewer's latest import with the same headings. A wrong choice may be why an import
+// was withdrawn, so such a one does not count.
+func earlierChoices(l *care.Look, in LayoutQuery) ([]Choice, error) {
+	var latest Import
+	for f, err := range care.Each[Import](l, protocol.Query{Kind: KindImport, Index: "by", Match: []string{string(l.Actor.ID)}}) {
+		if err != nil {
+			return nil, err
+		}
+		stands := f.Value.Phase == Running || f.Value.Phase == Finished
+		if stands && f.Value.Layout == in.Layout && !f.Value.Changed.Before(latest.Changed) {
+			latest = f.Value
+		}
+	}
+	return latest.Choices, nil
 }
 
 func (v *Import) save(d *care.Deed, id care.ID) error {

@@ -10,6 +10,7 @@ import (
 // The actions and views by which a host runs and withdraws an import.
 const (
 	ViewPlan       protocol.ActionName = "roll.plan"
+	ViewChoices    protocol.ActionName = "roll.choices"
 	ActStart       protocol.ActionName = "roll.start-import"
 	ActImportRow                       = residentlist.ActImportRow
 	ActProgress    protocol.ActionName = "roll.report-progress"
@@ -59,6 +60,7 @@ func WithResidents(s care.Service, identity residentlist.Registry) care.Service 
 	s.Views = append(s.Views,
 		care.Show(comparing(ViewPlan), k.planRows),
 		care.Show(comparing(ViewImportRows), importRows),
+		care.Show(care.View{Name: ViewChoices, Roles: importers, Purpose: care.ForOperations}, earlierChoices),
 		care.Show(care.View{Name: "roll.imports", Roles: importers, Purpose: care.ForOperations}, importList),
 		care.Show(care.View{Name: ViewImport, Roles: importers, Purpose: care.ForOperations}, importPage),
 		care.Show(care.View{Name: viewDispute, Roles: doctors, Purpose: care.ForCare, Personal: true}, disputePage))

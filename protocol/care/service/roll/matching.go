@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"xiangyi/protocol/care"
 	"xiangyi/protocol/codec/table"
 )
 
@@ -19,13 +20,20 @@ type Matching struct {
 	Headings []UnknownHeading
 	Free     []string // the columns that no heading names for certain
 	Problem  string   // why the file cannot be previewed yet, in the reader's language
+
+	// Of a list of residents, whose every unknown heading needs a choice.
+	Uses    []care.Coded // the choices besides Free
+	Effects []care.Coded // the choices for a value of a status column
 }
 
 // UnknownHeading is a heading of the file that names no column.
 type UnknownHeading struct {
 	Field  string // of the form
 	Text   string
-	Chosen string // one of Free, or empty
+	Chosen string // one of Free or Uses, or empty
+
+	Samples []string         // of its cells
+	Values  []UnknownHeading // of a status column, each with one of Effects
 }
 
 // Chosen reports whether the user has matched any heading.

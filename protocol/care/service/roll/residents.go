@@ -103,7 +103,7 @@ func histories(role care.Role) Table {
 			{Head: "内容", Field: "content", Note: "过敏原、病名或药名"},
 			{Head: "说明", Field: "itemNote", Prose: true, Note: "过敏反应或用法用量"},
 			{Head: "ICD编码", Field: "icd"},
-			{Head: "疾病状态", Field: "conditionState", Note: "现患、既往史或已愈，不填按现患", Words: codes(conditionStates), Lenient: true},
+			{Head: "疾病状态", Field: "conditionState", Note: "现患、既往史或已愈，不填按现患", Words: codes(conditionStates)},
 			{Head: "末次诊断日期", Field: "diagnosed", Day: true},
 			{Head: "特别保护", Field: "protected", Note: "填“是”时，这一行的病史受特别保护", Words: map[string]string{
 				"是": saysYes,

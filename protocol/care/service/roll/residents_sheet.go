@@ -74,13 +74,14 @@ type ResidentSheet struct {
 	Heading
 	table   *Table
 	history []historyColumn
-	others  []int // the columns that are not read
+	others  []int        // the columns that are not read
+	columns []fileColumn // see FileColumns.Sheet
 }
 
 type historyColumn struct {
 	at      int
 	fact    summary.Fact
-	disease string // of a column that answers yes or no for one disease
+	subject string // of a column that answers yes or no for one disease, allergen or medicine
 }
 
 var (
@@ -89,9 +90,9 @@ var (
 )
 
 // ResidentSheet completes a Heading. Every column of a history is read: an allergy must not be lost because another
-// column holds one too.
-func (t *Table) ResidentSheet(h Heading, heads []string) (*ResidentSheet, error) {
-	s := &ResidentSheet{Heading: h, table: t}
+// column holds one too. decided are further ones, whose headings do not say so.
+func (t *Table) ResidentSheet(h Heading, heads []string, decided ...historyColumn) (*ResidentSheet, error) {
+	s := &ResidentSheet{Heading: h, table: t, history: decided}
 	for at, head := range heads {
 		column, isHistory := t.historyColumn(&h, at, head)
 		if !isHistory {
@@ -129,7 +130,7 @@ func (t *Table) historyColumn(h *Heading, at int, head string) (historyColumn, b
 	if m == nil || wordings()["disease"][m[1]] == "" || slices.ContainsFunc(heading.Remarks, aboutOther) {
 		return historyColumn{}, false
 	}
-	return historyColumn{at: at, fact: summary.Condition, disease: m[1]}, true
+	return historyColumn{at: at, fact: summary.Condition, subject: m[1]}, true
 }
 
 // NamesVillage reports whether the sheet has a column for it.
@@ -155,6 +156,9 @@ func (s *ResidentSheet) Row(e *Entry) ListedRow {
 		if rounded.MatchString(e.Cell(c.at)) || failed.MatchString(e.Cell(c.at)) {
 			e.Err = protocol.Refuse("cell-altered", "“%s”被表格软件改动过，请把这一列设成文本格式，再填一次", factLabels[c.fact])
 		}
+		if cell := plain(e.Cell(c.at)); c.subject != "" && cell != "0" && isDigit(cell) { // 1 and 2 are yes in one system each
+			e.Err = unexplainedCode(e, c.at)
+		}
 		row.add(c.items(e.Cell(c.at))...)
 	}
 	if s.table.Name == historiesTable {
@@ -166,6 +170,14 @@ func (s *ResidentSheet) Row(e *Entry) ListedRow {
 	for _, at := range s.others { // such as 备注
 		for _, allergy := range prose.MentionedAllergies(e.Cell(at), "") {
 			row.add(Item{Fact: summary.Allergy, Words: allergy.Passage})
+		}
+	}
+	if at := s.table.place(&s.Heading, "sex"); row.Number == "" && isDigit(plain(e.Cell(at))) { // nothing can check it
+		e.Err = unexplainedCode(e, at)
+	}
+	for i := range s.columns {
+		if err := s.columns[i].apply(e, &row); err != nil {
+			e.Err = err
 		}
 	}
 	return row
@@ -213,16 +225,21 @@ func (row *ListedRow) add(items ...Item) {
 }
 
 func (c historyColumn) items(cell string) []Item {
-	if c.disease == "" {
+	if c.subject == "" {
 		return itemsIn(c.fact, cell)
 	}
+	item := Item{Fact: c.fact, Words: c.subject}
 	switch answer := answerIn(cell); {
 	case answer == saysYes:
-		return []Item{{Fact: c.fact, Words: c.disease}}
 	case answer != "" || isEmpty(cell) || plain(cell) == "0":
 		return nil
+	default:
+		item.Words += "（" + cell + "）" // a date, a grade or a reaction
 	}
-	return []Item{{Fact: c.fact, Words: c.disease + "（" + cell + "）"}} // a date, a grade or a code number
+	if c.fact == summary.Allergy && len(item.allergies()) == 0 { // the heading names no allergen
+		item.Words = cell
+	}
+	return []Item{item}
 }
 
 // listedItem reads a row that has one item.
@@ -337,10 +354,18 @@ func (s *ResidentSheet) Reading(e *Entry, p *Plan) []string {
 	return out
 }
 
-// Warnings names the cells that differ from the records and change nothing.
+var addedWords = map[summary.Fact]string{
+	summary.Allergy:  "以前导入的过敏史仍然保留，不会被这一行替换。医生会看到哪一次较新",
+	summary.Medicine: "以前导入的长期用药仍然保留，不会被这一行替换。医生会看到哪一次较新",
+}
+
+// Warnings names the cells that differ from the records and replace nothing.
 func (p *Plan) Warnings() (out []*protocol.Refusal) {
 	for _, label := range p.Kept {
 		out = append(out, protocol.Refuse("not-kept", "%s与已登记的不同，保留已登记的。要改请村医更正", label))
+	}
+	for _, fact := range p.Adds {
+		out = append(out, protocol.Refuse("not-kept", addedWords[fact]))
 	}
 	return out
 }
