@@ -23,6 +23,7 @@ type dataDictionary struct {
 type tableEntry struct {
 	Name    string        `json:"name"`
 	File    string        `json:"file"`
+	Key     string        `json:"key,omitempty"`
 	Meaning string        `json:"meaning"`
 	Filter  string        `json:"filter,omitempty"`
 	Columns []columnEntry `json:"columns"`
@@ -37,7 +38,7 @@ type columnEntry struct {
 func (e *exporter) writeDictionary(kinds []dictionary.Kind) error {
 	d := dataDictionary{Format: format, Kinds: kinds}
 	for _, t := range e.tables {
-		entry := tableEntry{Name: t.Name, File: t.File, Meaning: t.Meaning, Filter: t.Filter}
+		entry := tableEntry{Name: t.Name, File: t.File, Key: t.Key, Meaning: t.Meaning, Filter: t.Filter}
 		for _, column := range t.Columns {
 			entry.Columns = append(entry.Columns, columnEntry(column))
 		}

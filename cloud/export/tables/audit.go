@@ -36,6 +36,7 @@ var outcomes = map[protocol.Outcome]string{protocol.Done: "done", protocol.Refus
 
 var auditLog = table[protocol.Change]{
 	name:    "audit_log",
+	key:     "change_id",
 	meaning: "One row for each action, each refusal and each view of personal data.",
 	cells: func(c *protocol.Change) []cell {
 		protected := slices.ContainsFunc(c.Writes, func(w protocol.Write) bool {

@@ -30,7 +30,8 @@ var billRows = expand(people, func(s *snapshot, p *resident) (out []bill, _ erro
 			return nil, err
 		}
 		charged := b.invoice.Sold || b.invoice.Delivered || len(b.invoice.Payments) > 0
-		if charged && b.resident == p.resident {
+		repeated := slices.ContainsFunc(out, func(o bill) bool { return o.invoice.ID == b.invoice.ID }) // under another name
+		if charged && !repeated && b.resident == p.resident {
 			out = append(out, b)
 		}
 	}
@@ -100,6 +101,7 @@ func (b *bill) datedCells(more ...cell) []cell {
 
 var bills = table[bill]{
 	name:    "bills",
+	key:     "bill_id",
 	meaning: "One row for each payment order that was sold, delivered or had a payment attempt, net of returns and refunds.",
 	rows:    billRows,
 	cells: func(b *bill) []cell {
@@ -130,6 +132,7 @@ var bills = table[bill]{
 
 var debts = table[bill]{
 	name:    "debts",
+	key:     "bill_id",
 	meaning: "One row for each delivered bill of which something is unpaid at the time of the backup.",
 	rows: expand(billRows, func(_ *snapshot, b *bill) ([]bill, error) {
 		if delivered := b.invoice.Sold || b.invoice.Delivered; !delivered || b.unpaid() == 0 {
@@ -151,6 +154,7 @@ func (b *bill) unpaid() care.Fen { return b.balance.Owed + b.balance.Awaiting + 
 
 var payments = table[part[bill, billing.Payment]]{
 	name:    "payments",
+	key:     "payment_id",
 	meaning: "One row for each payment, insurance settlement and write-off, before any refund.",
 	filter:  "state = '" + string(billing.PaymentPaid) + "'",
 	rows:    parts(billRows, func(b *bill) []billing.Payment { return b.invoice.Payments }),
@@ -176,6 +180,7 @@ var payments = table[part[bill, billing.Payment]]{
 
 var refunds = table[part[bill, billing.Refund]]{
 	name:    "refunds",
+	key:     "refund_id",
 	meaning: "One row for each refund, reversed settlement and voided write-off.",
 	filter:  "state IN ('done', 'manual') AND method <> 'write-off'",
 	rows:    parts(billRows, func(b *bill) []billing.Refund { return b.invoice.Refunds }),

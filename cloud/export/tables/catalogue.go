@@ -7,6 +7,7 @@ import (
 
 var staff = table[care.Found[care.StaffMember]]{
 	name:    "staff",
+	key:     "staff_id",
 	meaning: "One row for each member of staff, present or former.",
 	rows:    records[care.StaffMember](care.KindStaff),
 	cells: func(f *care.Found[care.StaffMember]) []cell {
@@ -28,6 +29,7 @@ var staff = table[care.Found[care.StaffMember]]{
 
 var organisations = table[care.Found[care.Organisation]]{
 	name:    "organisations",
+	key:     "organisation_id",
 	meaning: "One row for each hospital, township health centre and village station.",
 	rows:    records[care.Organisation](care.KindOrganisation),
 	cells: func(f *care.Found[care.Organisation]) []cell {
@@ -47,6 +49,7 @@ var organisations = table[care.Found[care.Organisation]]{
 
 var medicines = table[care.Found[chart.Medicine]]{
 	name:    "medicines",
+	key:     "medicine_id",
 	meaning: "One row for each product of the county's catalogue, as it stands now.",
 	rows:    records[chart.Medicine](chart.KindMedicine),
 	cells: func(f *care.Found[chart.Medicine]) []cell {

@@ -9,6 +9,7 @@ import (
 // table declares a table whose rows are values of R.
 type table[R any] struct {
 	name    string
+	key     string // see Table.Key
 	meaning string
 	filter  string // see Table.Filter
 	rows    source[R]
@@ -23,7 +24,7 @@ const notInError = "NOT entered_in_error"
 
 func (t table[R]) describe() Table {
 	// A spreadsheet opens .csv on a double click, and would run a text that begins with = as a formula.
-	out := Table{File: "tables/" + t.name + ".txt", Name: t.name, Meaning: t.meaning, Filter: t.filter}
+	out := Table{File: "tables/" + t.name + ".txt", Name: t.name, Key: t.key, Meaning: t.meaning, Filter: t.filter}
 	for _, c := range t.cells(new(R)) {
 		out.Columns = append(out.Columns, c.Column)
 	}

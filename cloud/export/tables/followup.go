@@ -4,6 +4,7 @@ import "xiangyi/protocol/care/service/followup"
 
 var enrolments = table[charted[followup.Enrolment]]{
 	name:    "follow_up_enrolments",
+	key:     "enrolment_id",
 	meaning: "One row for each enrolment in chronic disease management. A current one has no ended_on.",
 	filter:  notInError,
 	rows:    chartRecords[followup.Enrolment](followup.KindEnrolment),
@@ -32,6 +33,7 @@ var followUpRows = expand(chartRecords[followup.Visit](followup.KindVisit), func
 
 var followUps = table[followUp]{
 	name:    "follow_ups",
+	key:     "follow_up_id",
 	meaning: "One row for each chronic disease follow-up.",
 	filter:  notInError,
 	rows:    followUpRows,
@@ -72,6 +74,7 @@ var followUps = table[followUp]{
 
 var followUpOutcomes = table[part[followUp, followup.Outcome]]{
 	name:    "follow_up_outcomes",
+	key:     "follow_up_id, disease",
 	meaning: "One row for each disease of a follow-up.",
 	filter:  notInError,
 	rows:    parts(followUpRows, func(r *followUp) []followup.Outcome { return r.value.Outcomes }),

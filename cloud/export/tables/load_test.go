@@ -47,10 +47,10 @@ func loadsExactText(t *testing.T, load tablestest.Database, inHex string) {
 	}
 	c.Settle()
 	wantRows(t, load(t, c.export()), map[string]string{
-		"SELECT " + fmt.Sprintf(inHex, "illness") + " FROM visits ORDER BY visited_at": strings.Join(want, "\n"),
+		"SELECT " + fmt.Sprintf(inHex, "illness") + " FROM visits_all ORDER BY visited_at": strings.Join(want, "\n"),
 
-		"SELECT DISTINCT day, past, corrected_at FROM visits":                              "2026-03-01|NULL|NULL",
-		"SELECT count(*) FROM visits WHERE past = '' OR protected":                         "0",
+		"SELECT DISTINCT day, past, corrected_at FROM visits_all":                          "2026-03-01|NULL|NULL",
+		"SELECT count(*) FROM visits_all WHERE past = '' OR protected":                     "0",
 		"SELECT name, birth_date, died_on FROM residents":                                  "何示福|1950-03-07|NULL",
 		"SELECT DISTINCT pack_price_fen, kilogram_price_fen FROM medicines":                "520|NULL",
 		"SELECT count(*) FROM audit_log WHERE record_kind = '" + string(record.Kind) + "'": fmt.Sprint(len(want)),

@@ -12,6 +12,7 @@ import (
 	"xiangyi/cloud/export/tables/tablestest"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/disclosure"
 	"xiangyi/protocol/care/service/exam"
 	"xiangyi/protocol/care/service/followup"
 	"xiangyi/protocol/care/service/report"
@@ -27,8 +28,9 @@ func viewsGiveWhatCounts(t *testing.T, load tablestest.Database) {
 	c := newCounty(t, "v01")
 	c.At(time.Date(2027, 1, 10, 9, 0, 0, 0, care.Zone))
 	person, second := c.register(c.man("何示福")), c.register(care.Person{Name: "何阿福", Sex: "1", Birth: "1950-03-07"})
-	c.do("record.write", visit(person, "高血压", "I10", "青霉素（休克）"))
-	c.do("record.write", visit(second, "精神分裂症", "F20.9", "不详"))
+	c.sign(person, c.do("record.write", visit(person, "高血压", "I10", "青霉素（休克）")))
+	c.do("record.write", visit(person, "高血压", "I10", "青霉素（休克）")) // unsigned
+	c.sign(second, c.do("record.write", visit(second, "精神分裂症", "F20.9", "不详")))
 	c.do("record.state-allergy", form{"person": second, "allergen": "磺胺"})
 	c.decide(second, "磺胺", "refuted")
 	wrong := c.do("record.write", visit(person, "支气管哮喘", "J45.9", "青霉素（休克）"))
@@ -41,21 +43,21 @@ func viewsGiveWhatCounts(t *testing.T, load tablestest.Database) {
 	query := load(t, c.export())
 	const protected = "CASE WHEN protected THEN 'protected' ELSE 'open' END"
 	wantRows(t, query, map[string]string{
-		"SELECT resident_id, name FROM residents":                            string(person) + "|何示福",
-		"SELECT count(*), count(DISTINCT resident_id) FROM resident_records": "2|1",
-		"SELECT count(*), count(DISTINCT resident_record_id) FROM visits":    "2|2",
-		"SELECT note_id FROM visits_all WHERE entered_in_error":              string(wrong.ID),
-		"SELECT icd10, " + protected + " FROM diagnoses ORDER BY 1":          "F20.9|protected\nI10|open",
-		"SELECT icd10, " + protected + " FROM conditions ORDER BY 1":         "F20.9|protected\nI10|open",
-		"SELECT name, reactions FROM allergies WHERE severe":                 "青霉素|休克",
-		"SELECT name, status FROM allergies_all WHERE name = '磺胺'":           "磺胺|refuted",
-		"SELECT name, dose, frequency FROM long_term_medicines":              "华法林钠片|5|qd",
-		"SELECT name, status FROM long_term_medicines_all WHERE NOT holds":   "辛伐他汀片|stopped",
-		"SELECT value_text, value_number FROM results ORDER BY position":     "10.5|10.5\n<0.01|NULL",
-		"SELECT count(*) FROM results WHERE value_number > 9":                "1",
-		"SELECT loinc, value_number FROM vital_signs":                        "8480-6|150",
-		"SELECT systolic, weight, cigarettes FROM follow_ups":                "150|NULL|0",
-		"SELECT disease, control FROM follow_up_outcomes":                    "hypertension|uncontrolled",
+		"SELECT resident_id, name FROM residents":                                 string(person) + "|何示福",
+		"SELECT count(*), count(DISTINCT resident_id) FROM resident_records":      "2|1",
+		"SELECT count(*), count(DISTINCT resident_record_id) FROM visits":         "2|2",
+		"SELECT note_id FROM visits_all WHERE entered_in_error":                   string(wrong.ID),
+		"SELECT icd10, " + protected + " FROM diagnoses GROUP BY 1, 2 ORDER BY 1": "F20.9|protected\nI10|open",
+		"SELECT icd10, " + protected + " FROM conditions ORDER BY 1":              "F20.9|protected\nI10|open",
+		"SELECT name, reactions FROM allergies WHERE severe":                      "青霉素|休克",
+		"SELECT name, status FROM allergies_all WHERE name = '磺胺'":                "磺胺|refuted",
+		"SELECT name, dose, frequency FROM long_term_medicines":                   "华法林钠片|5|qd",
+		"SELECT name, status FROM long_term_medicines_all WHERE NOT holds":        "辛伐他汀片|stopped",
+		"SELECT value_text, value_number FROM results ORDER BY position":          "10.5|10.5\n<0.01|NULL",
+		"SELECT count(*) FROM results WHERE value_number > 9":                     "1",
+		"SELECT loinc, value_number FROM vital_signs":                             "8480-6|150",
+		"SELECT systolic, weight, cigarettes FROM follow_ups":                     "150|NULL|0",
+		"SELECT disease, control FROM follow_up_outcomes":                         "hypertension|uncontrolled",
 	})
 
 	page, err := os.ReadFile("../../../docs/reference/export-tables.md")
@@ -68,6 +70,10 @@ func viewsGiveWhatCounts(t *testing.T, load tablestest.Database) {
 	if got, want := strings.Join(answers, " "), "青石村卫生站|2|1 青石村卫生站|NULL|NULL 何示福|NULL"; got != want {
 		t.Errorf("the reference's examples give %q, want %q", got, want)
 	}
+}
+
+func (c *county) sign(person care.ID, note protocol.Ref) {
+	c.County().Seed(protocol.Ref{Kind: disclosure.KindSignature, ID: note.ID}, person, form{"record": note.String(), "at": c.Now()})
 }
 
 // seedMeasurements stores a report, a vital sign and a follow-up, each beside one that does not count.

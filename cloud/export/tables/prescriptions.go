@@ -53,6 +53,7 @@ func (p *prescribed) commonCells() []cell {
 
 var prescriptions = table[prescribed]{
 	name:    "prescriptions",
+	key:     "prescription_id",
 	meaning: "One row for each prescription.",
 	filter:  issuedFilter,
 	rows:    prescribedRows,
@@ -80,6 +81,7 @@ type prescribedLine = part[prescribed, prescription.LineReading]
 
 var prescriptionLines = table[prescribedLine]{
 	name:    "prescription_lines",
+	key:     "prescription_id, position",
 	meaning: "One row for each medicine of a prescription.",
 	filter:  issuedFilter + " AND (line_state <> 'stopped' OR dispensed_pieces > 0)",
 	rows:    parts(prescribedRows, func(p *prescribed) []prescription.LineReading { return p.lines }),
@@ -119,6 +121,7 @@ type handedLine struct {
 
 var handOuts = table[handedLine]{
 	name:    "hand_outs",
+	key:     "hand_out_id, position",
 	meaning: "One row for each medicine of each dispensing. One that was taken back as a dispensing error is in error.",
 	filter:  notInError,
 	rows:    expand(chartRecords[prescription.Handout](prescription.KindHandout), readHandout),

@@ -53,6 +53,7 @@ var people = expand(linkedRecords, func(s *snapshot, r *linkedRecord) ([]residen
 
 var residents = table[resident]{
 	name:    "residents",
+	key:     "resident_id",
 	meaning: "One row for each person, living or dead. Somebody whom only a withdrawn import registered is in error.",
 	filter:  notInError,
 	rows:    people,
@@ -86,6 +87,7 @@ var residents = table[resident]{
 
 var residentRecords = table[linkedRecord]{
 	name:    "resident_records",
+	key:     "resident_record_id",
 	meaning: "One row for each registration. A person has several if a doctor has linked duplicates.",
 	rows:    linkedRecords,
 	cells: func(r *linkedRecord) []cell {

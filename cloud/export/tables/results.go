@@ -18,6 +18,7 @@ var filedReports = expand(chartRecords[report.Report](report.KindReport), func(_
 
 var reports = table[filedReport]{
 	name:    "reports",
+	key:     "report_id",
 	meaning: "One row for each laboratory, imaging or examination report. One that its issuer cancelled is in error.",
 	filter:  notInError,
 	rows:    filedReports,
@@ -45,6 +46,7 @@ var plainNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
 
 var results = table[part[filedReport, report.Item]]{
 	name:    "results",
+	key:     "report_id, position",
 	meaning: "One row for each item of a report.",
 	filter:  notInError,
 	rows:    parts(filedReports, func(r *filedReport) []report.Item { return r.value.Items }),
@@ -73,6 +75,7 @@ type observation = charted[exam.Observation]
 
 var vitalSigns = table[part[observation, exam.Value]]{
 	name:    "vital_signs",
+	key:     "observation_id, position",
 	meaning: "One row for each value of a measurement. A blood pressure has a row for systolic and one for diastolic.",
 	filter:  notInError + " AND quality = '" + string(exam.OK) + "'",
 	rows:    parts(chartRecords[exam.Observation](exam.KindObservation), func(o *observation) []exam.Value { return o.value.Values }),
@@ -81,6 +84,7 @@ var vitalSigns = table[part[observation, exam.Value]]{
 		about.inError = about.inError || !o.Counts()
 		return about.clinical(
 			text("observation_id", r.of.id, "The measurement."),
+			integer("position", r.position, "Its place among the measurement's values, from 1."),
 			instant("observed_at", o.ObservedAt, "When it was taken."),
 			day(o.ObservedAt),
 			siteCell(o.Site),

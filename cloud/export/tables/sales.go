@@ -15,10 +15,12 @@ type soldLine struct {
 	id, visit, place care.ID
 	sale             billing.Sale // or the return
 	original         billing.Sale
+	position         int
 }
 
 var billLines = table[soldLine]{
 	name:    "bill_lines",
+	key:     "sale_id, position",
 	meaning: "One row for each line of a counter's sale or return. The sum of revenue_fen is revenue, as in the cash close.",
 	rows:    expand(chartRecords[billing.Sale](billing.KindSale), readSale),
 	cells: func(l *soldLine) []cell {
@@ -32,6 +34,7 @@ var billLines = table[soldLine]{
 		}
 		return l.personal(
 			text("sale_id", l.id, "The sale or return."),
+			integer("position", l.position, "Its place among the lines, from 1."),
 			text("returns_sale_id", l.sale.Of, "Of a return: the sale that it reverses."),
 			text("bill_id", l.original.Order, "In bills."),
 			visitCell(l.visit),
@@ -89,8 +92,8 @@ func readSale(s *snapshot, r *charted[billing.Sale]) (out []soldLine, _ error) {
 		if n > 0 {
 			line.id = billing.ReturnID(r.id, n)
 		}
-		for _, l := range sale.Lines {
-			line.sale, line.BillLine = sale, l
+		for i, l := range sale.Lines {
+			line.sale, line.BillLine, line.position = sale, l, i+1
 			out = append(out, line)
 		}
 	}

@@ -79,7 +79,8 @@ func (d *dialect) script(tables []Table) string {
 		for _, c := range t.Columns {
 			columns = append(columns, fmt.Sprintf("  -- %s\n  %s %s", c.Meaning, c.Name, cmp.Or(d.types[c.Type], c.Type)))
 		}
-		fmt.Fprintf(&b, "\n-- %s\nCREATE TABLE %s (\n%s\n);\n", t.Meaning, t.stored(), strings.Join(columns, ",\n"))
+		fmt.Fprintf(&b, "\n-- %s\n-- Key: %s\n", t.Meaning, t.Key)
+		fmt.Fprintf(&b, "CREATE TABLE %s (\n%s\n);\n", t.stored(), strings.Join(columns, ",\n"))
 		b.WriteString(d.load(&t))
 		if t.Filter != "" {
 			fmt.Fprintf(&b, "CREATE VIEW %s AS SELECT * FROM %s WHERE %s;\n", t.Name, t.stored(), t.Filter)

@@ -23,10 +23,11 @@ var stockedMedicines = expand(organisations.rows, func(s *snapshot, o *care.Foun
 	return out, err
 })
 
-func (k *stocked) cells(batch, expires string, more ...cell) []cell {
+func (k *stocked) cells(position int, batch, expires string, more ...cell) []cell {
 	return append([]cell{
 		text("organisation_id", k.pharmacy.ID, "The pharmacy, in organisations."),
 		text("medicine_id", k.medicine, "In medicines."),
+		integer("position", position, "Its place among this pharmacy's rows of the medicine, from 1."),
 		text("batch", batch, "The batch number."),
 		date("expires_on", expires, "Its last day of use."),
 	}, more...)
@@ -34,19 +35,23 @@ func (k *stocked) cells(batch, expires string, more ...cell) []cell {
 
 type movement struct {
 	stocked
-	line prescription.LedgerLine
+	line     prescription.LedgerLine
+	position int
 }
 
 var stockMovements = table[movement]{
 	name:    "stock_movements",
+	key:     "organisation_id, medicine_id, position",
 	meaning: "One row for each batch of each entry in a stock ledger. A mistake is corrected by a further entry.",
 	rows: func(s *snapshot, emit func(*movement) error) error {
 		return stockedMedicines(s, func(k *stocked) error {
+			position := 0
 			return k.pharmacy.WalkLedger(s.all, k.medicine, func(l *prescription.LedgerLine) error {
 				if err := s.ctx.Err(); err != nil {
 					return err
 				}
-				return emit(&movement{*k, *l})
+				position++
+				return emit(&movement{*k, *l, position})
 			})
 		})
 	},
@@ -56,7 +61,7 @@ var stockMovements = table[movement]{
 		if l.Receipt.Cost != nil {
 			cost = *l.Receipt.Cost
 		}
-		return r.cells(l.Batch, l.Expires,
+		return r.cells(r.position, l.Batch, l.Expires,
 			text("movement_id", l.ID, "The entry. NULL, like its type, if release 0.3 or earlier made it."),
 			text("type", m.Type, "receipt, hand-out, return, count, write-off, reversal, transfer-out, transfer-in or "+
 				"transfer-back; codes, stop and resume move nothing."),
@@ -78,22 +83,24 @@ var stockMovements = table[movement]{
 
 type batch struct {
 	stocked
-	number, expires, piece string
-	pieces, perPack        int
-	stopped, uncertain     bool
+	number, expires, piece    string
+	position, pieces, perPack int
+	stopped, uncertain        bool
 }
 
 var stockBatches = table[batch]{
 	name:    "stock_batches",
+	key:     "organisation_id, medicine_id, position",
 	meaning: "One row for each batch on a shelf at the time of the backup. A batch leaves the books a year after it expired.",
 	rows: expand(stockedMedicines, func(s *snapshot, k *stocked) (out []batch, _ error) {
 		shelf, err := k.pharmacy.Shelf(s.all, k.medicine)
 		if err != nil {
 			return nil, err
 		}
-		for _, l := range shelf.Lots {
+		for i, l := range shelf.Lots {
 			out = append(out, batch{
 				stocked:   *k,
+				position:  i + 1,
 				number:    l.Batch,
 				expires:   l.Expires,
 				piece:     l.Piece,
@@ -106,7 +113,7 @@ var stockBatches = table[batch]{
 		return out, nil
 	}),
 	cells: func(b *batch) []cell {
-		return b.cells(b.number, b.expires,
+		return b.cells(b.position, b.number, b.expires,
 			integer("pieces", b.pieces, "The balance in the smallest unit."),
 			text("piece", b.piece, "That unit."),
 			optional("pieces_per_pack", b.perPack, "Of this batch."),

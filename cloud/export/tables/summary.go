@@ -21,10 +21,13 @@ type fact struct {
 // stillHolds is the filter of the summary's tables.
 const stillHolds = "holds"
 
-func (f *fact) cells(statuses string, more ...cell) []cell {
+func (f *fact) cells(position int, statuses string, more ...cell) []cell {
 	about := f.subject
 	about.inError = f.status == "entered-in-error"
-	return about.clinical(slices.Concat([]cell{text("name", f.name, "As it was written.")}, more, []cell{
+	return about.clinical(slices.Concat([]cell{
+		integer("position", position, "Its place among the resident's rows, from 1."),
+		text("name", f.name, "As it was written."),
+	}, more, []cell{
 		text("status", f.status, statuses),
 		boolean("holds", f.holds, "It is true of the patient now, as far as anybody has said."),
 		boolean("unrecognised", f.unread, "The name has words that were not understood. They may deny it, or mean somebody else."),
@@ -40,11 +43,13 @@ type allergy struct {
 	severe           bool
 }
 
-var allergies = table[allergy]{
+var allergies = table[part[resident, allergy]]{
 	name:    "allergies",
+	key:     "resident_id, position",
 	meaning: "One row for each allergy in a patient summary. A resident without any row in allergies_all was never asked.",
 	filter:  stillHolds,
-	rows: expand(people, func(s *snapshot, p *resident) (out []allergy, _ error) {
+	rows: expand(people, func(s *snapshot, p *resident) ([]part[resident, allergy], error) {
+		var out []allergy
 		summary, err := chart.SummaryOf(s.current, p.filedAs, "allergy")
 		if err != nil {
 			return nil, err
@@ -61,10 +66,11 @@ var allergies = table[allergy]{
 			about := subject{resident: p.resident, filedAs: a.Person, protected: a.Protected}
 			out = append(out, allergy{fact: fact{subject: about, name: a.Name, status: string(a.Status), by: a.By, at: a.At}})
 		}
-		return out, nil
+		return partsOf(p, out), nil
 	}),
-	cells: func(a *allergy) []cell {
-		return a.cells("active, suspected, refuted, resolved or entered-in-error; or the answers none and unknown.",
+	cells: func(r *part[resident, allergy]) []cell {
+		a := &r.value
+		return a.cells(r.position, "active, suspected, refuted, resolved or entered-in-error; or the answers none and unknown.",
 			list("substances", strings.Fields(a.codes), "Substance or class codes. NULL if no drug was recognised."),
 			text("reactions", a.reactions, "As they were written."),
 			boolean("severe", a.severe, "Anaphylaxis or a severe skin reaction is recorded."),
@@ -78,11 +84,13 @@ type condition struct {
 	listed, chronic bool
 }
 
-var conditions = table[condition]{
+var conditions = table[part[resident, condition]]{
 	name:    "conditions",
+	key:     "resident_id, position",
 	meaning: "One row for each condition in a patient summary, whether a note, a hospital or an import states it.",
 	filter:  "on_problem_list",
-	rows: expand(people, func(s *snapshot, p *resident) (out []condition, _ error) {
+	rows: expand(people, func(s *snapshot, p *resident) ([]part[resident, condition], error) {
+		var out []condition
 		summary, err := chart.SummaryOf(s.current, p.filedAs, "condition")
 		if err != nil {
 			return nil, err
@@ -98,10 +106,11 @@ var conditions = table[condition]{
 			c.chronic, c.listed = isChronic[e.Key]
 			out = append(out, c)
 		}
-		return out, nil
+		return partsOf(p, out), nil
 	}),
-	cells: func(c *condition) []cell {
-		return c.cells("active, suspected, resolved, refuted or entered-in-error.",
+	cells: func(r *part[resident, condition]) []cell {
+		c := &r.value
+		return c.cells(r.position, "active, suspected, resolved, refuted or entered-in-error.",
 			text("icd10", c.code, "ICD-10 codes, separated by commas."),
 			boolean("on_problem_list", c.listed, "It holds, and is chronic or may still last."),
 			boolean("chronic", c.chronic, "The problem list has it as chronic.").known(c.listed),
@@ -116,11 +125,13 @@ type medicineInUse struct {
 	disputed                           bool
 }
 
-var longTermMedicines = table[medicineInUse]{
+var longTermMedicines = table[part[resident, medicineInUse]]{
 	name:    "long_term_medicines",
+	key:     "resident_id, position",
 	meaning: "One row for each order of a long-term medicine in a patient summary. A medicine nearly always has one.",
 	filter:  stillHolds,
-	rows: expand(people, func(s *snapshot, p *resident) (out []medicineInUse, _ error) {
+	rows: expand(people, func(s *snapshot, p *resident) ([]part[resident, medicineInUse], error) {
+		var out []medicineInUse
 		summary, err := chart.SummaryOf(s.current, p.filedAs, "medicine")
 		if err != nil {
 			return nil, err
@@ -146,10 +157,11 @@ var longTermMedicines = table[medicineInUse]{
 				})
 			}
 		}
-		return out, nil
+		return partsOf(p, out), nil
 	}),
-	cells: func(m *medicineInUse) []cell {
-		return m.cells("active, stopped, completed or entered-in-error.", slices.Concat([]cell{
+	cells: func(r *part[resident, medicineInUse]) []cell {
+		m := &r.value
+		return m.cells(r.position, "active, stopped, completed or entered-in-error.", slices.Concat([]cell{
 			text("medicine_id", m.Medicine, "The product, in medicines. NULL if the catalogue lacks it."),
 			text("strength", m.strength, "Of that product."),
 			list("ingredients", strings.Fields(m.ingredients), "Substance codes. NULL if the name was not recognised."),

@@ -19,6 +19,7 @@ import (
 type Table struct {
 	File    string // with slashes: tables/visits.txt
 	Name    string // that queries use; empty for a workbook
+	Key     string // the columns, separated by commas, in which any two rows differ
 	Meaning string
 	Filter  string // an SQL condition. If set, Name is a view of the rows that count, and Name_all has every row
 	Rows    int    // without the heading

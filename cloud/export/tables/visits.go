@@ -9,6 +9,7 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/record"
 )
 
@@ -16,12 +17,21 @@ type note = charted[record.Note]
 
 var notes = chartRecords[record.Note](record.Kind)
 
-var visits = table[note]{
+type visitNote struct {
+	note
+	counted bool
+}
+
+var visits = table[visitNote]{
 	name:    "visits",
-	meaning: "One row for each visit note. A note that only continues a visit of the same day is no further visit.",
-	filter:  notInError + " AND note_id = visit_id",
-	rows:    notes,
-	cells: func(r *note) []cell {
+	key:     "note_id",
+	meaning: "One row for each visit note. Each visit that the dashboard counts has one note that is counted.",
+	filter:  notInError + " AND counted",
+	rows: expand(notes, func(s *snapshot, n *note) ([]visitNote, error) {
+		counted, err := roster.CountsAsVisit(s.stored, n.id)
+		return []visitNote{{*n, counted}}, err
+	}),
+	cells: func(r *visitNote) []cell {
 		n := &r.value
 		var sections []cell
 		for _, s := range chart.NoteSections {
@@ -31,6 +41,7 @@ var visits = table[note]{
 		return r.clinical(slices.Concat([]cell{
 			visitCell(cmp.Or(n.Continues, r.id)),
 			text("note_id", r.id, "The note. It equals visit_id unless it continues a visit."),
+			boolean("counted", r.counted, "It is the visit's first note that is signed or has an issued prescription, and stands."),
 			instant("visited_at", n.At, "The time of the visit."),
 			day(n.At),
 			boolean("time_doubtful", n.ClockSuspect, "The station's clock was wrong, and nobody has checked the time."),
@@ -47,6 +58,7 @@ type diagnosis = part[note, record.Diagnosis]
 
 var diagnoses = table[diagnosis]{
 	name:    "diagnoses",
+	key:     "note_id, position",
 	meaning: "One row for each diagnosis of a visit note.",
 	filter:  notInError,
 	rows: expand(notes, func(s *snapshot, n *note) ([]diagnosis, error) {

@@ -92,6 +92,12 @@ func (f *fixture) testOwnExport() (resources string) {
 		"details": []form{{"field": "phone", "value": "13800000001"}},
 		"items":   []form{{"fact": "allergy", "words": "磺胺"}, {"fact": "condition", "words": "哮喘"}},
 	}})
+	mistaken := f.do(f.county, operator, roll.ActStart, roll.StartInput{Table: "residents", Content: "mistaken", Rows: 1})
+	unlisted := f.do(f.county, operator, roll.ActImportRow, form{"import": mistaken, "home": "v01", "row": form{
+		"line": 2, "name": "何示撤", "sex": "1", "birth": "1961-04-08",
+	}})
+	f.do(f.county, operator, roll.ActWithdraw, form{"import": mistaken})
+	f.do(f.county, operator, roll.ActWithdrawRow, form{"import": mistaken, "person": unlisted})
 	outsider := f.Station("v02")
 	f.Settle()
 	outsider.Register("own-wrong", care.Person{Name: "外示人", Sex: "1", Birth: "1933-01-01", Registered: f.Now()})
@@ -109,6 +115,7 @@ func (f *fixture) testOwnExport() (resources string) {
 		}
 		f.t.Errorf("no %s has %s", typ, text)
 	}
+	has("Patient", "何示撤", `"active":false`)
 	has("Patient", card.Number, card.Name, `"birthDate":"1950-03-07"`, "!"+restricted)
 	has("Patient", "何示福", "13800000001")
 	has("Composition", "高血压", "王样例自述", "138 0000 0000", "!"+restricted)

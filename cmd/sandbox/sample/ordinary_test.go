@@ -38,6 +38,7 @@ func TestSampleCountyIsOrdinary(t *testing.T) {
 		{"no alarm is left", checkNoAlarms},
 		{"refills wait for review in a list", checkRefills},
 		{"an imported history is unconfirmed", checkImported},
+		{"the export equals the portal", checkExport},
 		{"starter formulary", checkFormulary},
 		{"seeded logins, people and products", checkSeeded},
 		{"prescribing from two batches", checkPrescribing},

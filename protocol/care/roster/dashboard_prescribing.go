@@ -96,6 +96,12 @@ func prescribed(r protocol.Reader, changed protocol.Ref) (out dashboard.Prescrib
 	return out, nil
 }
 
+// CountsAsVisit reports whether the dashboard counts a visit under a note.
+func CountsAsVisit(r protocol.Reader, note care.ID) (bool, error) {
+	p, err := prescribed(r, chart.VisitRef(note))
+	return p.Visit == note, err
+}
+
 // signedNote has no ID for the signature of anything else.
 func signedNote(r protocol.Reader, signature protocol.Ref) (protocol.Ref, error) {
 	rec, err := r.Get(signature)

@@ -89,7 +89,7 @@ func patient(v *view, p *care.Person) Object {
 		identity = fullIdentity(v, p)
 	}
 	return append(identity,
-		"active", !same.On,
+		"active", !same.On && !p.Unlisted(),
 		"gender", cmp.Or(genders[p.Sex], "unknown"),
 		"managingOrganization", v.station(p.Home),
 		"link", List{When(same.On, link)})

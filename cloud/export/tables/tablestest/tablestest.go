@@ -3,10 +3,12 @@ package tablestest
 
 import (
 	"bytes"
+	"encoding/csv"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,7 +44,41 @@ func Export(t *testing.T, store protocol.Store, services []care.Service) (dir st
 		}
 	}, create)
 	check(t, err)
-	return dir, append(written, audit)
+	written = append(written, audit)
+	for _, table := range written {
+		if table.Name != "" {
+			checkKey(t, filepath.Join(dir, table.File), table)
+		}
+	}
+	return dir, written
+}
+
+// checkKey makes every test that exports a test of every table's key.
+func checkKey(t *testing.T, file string, table tables.Table) {
+	t.Helper()
+	raw, err := os.ReadFile(file)
+	check(t, err)
+	rows, err := csv.NewReader(bytes.NewReader(raw)).ReadAll()
+	check(t, err)
+	keys := make([]string, len(rows))
+	for name := range strings.SplitSeq(table.Key, ", ") {
+		at := slices.Index(rows[0], name)
+		if at < 0 {
+			t.Fatalf("%s has no column %q for its key", table.Name, name)
+		}
+		for i, row := range rows {
+			if keys[i] += row[at] + "|"; row[at] == "" {
+				t.Errorf("%s: row %d has no %s", table.Name, i, name)
+			}
+		}
+	}
+	seen := map[string]bool{}
+	for _, key := range keys {
+		if seen[key] {
+			t.Errorf("%s has the key %s twice", table.Name, key)
+		}
+		seen[key] = true
+	}
 }
 
 // Query runs SQL. It gives a line for each row, with | between values and NULL for a missing one.
