@@ -125,6 +125,20 @@ func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []s
 	if len(a.seenDays) > maxSeenDays {
 		clear(a.seenDays)
 	}
+	mark := func(day stationDay) {
+		if !a.seenDays[day] {
+			a.seenDays[day] = true
+			steps = append(steps, func(u *update) error { return u.markDay(day) })
+		}
+	}
+	var undated []upload // not known to be late; they arrived before the county's next Change, or before now
+	arrivedBy := func(latest time.Time) {
+		for _, u := range undated {
+			u.day.unsure = latest.Sub(u.made) > lateAfter
+			mark(u.day)
+		}
+		undated = undated[:0]
+	}
 	for a.at.Cursor < end && len(steps) < maxPending && a.unsaved < maxUnsaved {
 		items, err := a.Store.Next(ctx, a.at.Cursor, 256, nil)
 		if err != nil {
@@ -136,9 +150,11 @@ func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []s
 			a.at.Cursor = items[i].Cursor
 			if c.Site == protocol.County {
 				a.at.Clock = care.DateOfChange(c, now)
-			} else if day := a.dayOf(c, now); !a.seenDays[day] {
-				a.seenDays[day] = true
-				steps = append(steps, func(u *update) error { return u.markDay(day) })
+				arrivedBy(a.at.Clock)
+			} else if day := a.dayOf(c, now); day.late {
+				mark(day)
+			} else {
+				undated = append(undated, upload{day, care.DateOfChange(c, now)})
 			}
 			for n := range c.Writes {
 				refs, err := a.affected(ctx, c.Writes[n].Ref)
@@ -156,7 +172,14 @@ func (a *Aggregator) gather(ctx context.Context, end protocol.Cursor) (steps []s
 			}
 		}
 	}
+	arrivedBy(now)
 	return steps, nil
+}
+
+// upload is a station's Change.
+type upload struct {
+	day  stationDay
+	made time.Time
 }
 
 func (a *Aggregator) stepsFor(ref protocol.Ref) (steps []step) {
@@ -179,7 +202,7 @@ func (a *Aggregator) dayOf(c *protocol.Change, now time.Time) stationDay {
 	if a.at.Cursor > a.polled.cursor && a.polled.at.After(arrived) {
 		arrived = a.polled.at
 	}
-	return stationDay{c.Site, monthOf(made), made.Day(), arrived.Sub(made) > lateAfter}
+	return stationDay{site: c.Site, month: monthOf(made), day: made.Day(), late: arrived.Sub(made) > lateAfter}
 }
 
 // commit runs the steps in as many Changes as they need. The last one holds the checkpoint.

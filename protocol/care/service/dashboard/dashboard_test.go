@@ -90,6 +90,16 @@ func TestUploadDelayCountsWhileTheCountyIsQuiet(t *testing.T) {
 	}
 }
 
+func TestAnUploadThatNoLeaderDatedIsNeitherTimelyNorLate(t *testing.T) {
+	f := setUp(t)
+	f.overview("", "")
+	f.station.Cut()
+	f.put("appointment", "a", object{"at": f.Now(), "state": "booked"})
+	f.Advance(3 * time.Hour)
+	f.station.Restore()
+	f.expect(f.overview("", "").Months, "2030-01 1 无数据 无数据 无数据 无数据 0 无数据 无数据")
+}
+
 // failing stores a Change and loses the answer.
 type failing struct{ protocol.Store }
 

@@ -89,7 +89,10 @@ var (
 		rate("满意率", Rating),
 		volume("投诉量", Complaint),
 		rate("处方合格率", Prescription),
-		{"上传及时率", func(t *total) figure { return ratio(int64(t.Active-t.Delayed), int64(t.Active)) }},
+		{"上传及时率", func(t *total) figure {
+			dated := int64(t.Active - t.Undated)
+			return ratio(dated-int64(t.Delayed), dated)
+		}},
 	}
 	faults  = volume("设备故障数", Repair)
 	visits  = volume("诊疗人次", Visit)

@@ -105,6 +105,7 @@ func (p *report) total(r protocol.Reader, month string, site protocol.Site) (sum
 		sum.Tallies = append(sum.Tallies, t.Tallies...)
 		sum.Active += t.Active
 		sum.Delayed += t.Delayed
+		sum.Undated += t.Undated
 	}
 	return sum, nil
 }

@@ -43,10 +43,12 @@ func (t *tally) add(u tally, sign int64) {
 type total struct {
 	Month   string        `json:"month"`
 	Tallies []tally       `json:"tallies,omitempty"`
-	Days    uint32        `json:"days,omitzero"` // of a station: bit n-1 is set if it made a Change on day n
-	Late    uint32        `json:"late,omitzero"` // likewise, if one of them arrived late
+	Days    uint32        `json:"days,omitzero"`   // of a station: bit n-1 is set if it made a Change on day n
+	Late    uint32        `json:"late,omitzero"`   // likewise, if one of them arrived late
+	Unsure  uint32        `json:"unsure,omitzero"` // likewise, if nobody can tell whether one did
 	Active  int           `json:"activeDays,omitzero"`
 	Delayed int           `json:"delayedDays,omitzero"`
+	Undated int           `json:"undatedDays,omitzero"` // unsure, and not late
 	Rest    protocol.Rest `json:",unknown"`
 }
 
@@ -177,10 +179,11 @@ func (u *update) replace(ref protocol.Ref, next *entry) error {
 
 // stationDay says that a station made a Change on a day.
 type stationDay struct {
-	site  protocol.Site
-	month string
-	day   int
-	late  bool
+	site   protocol.Site
+	month  string
+	day    int
+	late   bool
+	unsure bool
 }
 
 // markDay is idempotent.
@@ -194,10 +197,15 @@ func (u *update) markDay(d stationDay) error {
 	if d.late {
 		station.Late |= 1 << (d.day - 1)
 	}
+	if d.unsure {
+		station.Unsure |= 1 << (d.day - 1)
+	}
+	undated := bits.OnesCount32(station.Unsure &^ station.Late)
+	all.Undated += undated - station.Undated
 	active, delayed := bits.OnesCount32(station.Days), bits.OnesCount32(station.Late)
 	all.Active += active - station.Active
 	all.Delayed += delayed - station.Delayed
-	station.Active, station.Delayed = active, delayed
+	station.Active, station.Delayed, station.Undated = active, delayed, undated
 	return nil
 }
 
