@@ -17,12 +17,14 @@ var wordingText string
 var wording = sync.OnceValue(func() (w struct {
 	qualifiers []*regexp.Regexp
 	illness    map[string]string   // by category: the first of its group
+	unstaged   map[string]string   // by the code of a stage
 	readings   map[string][]string // by character
 	standard   map[string]string   // by literal spoken name
 	paired     []string            // parts of the body
 	symptoms   []string            // that ICD-10 lists outside chapter R
 }) {
 	w.illness, w.readings, w.standard = map[string]string{}, map[string][]string{}, map[string]string{}
+	w.unstaged = map[string]string{}
 	for line := range strings.Lines(wordingText) {
 		switch kind, text, _ := strings.Cut(strings.TrimSpace(line), " "); kind {
 		case "prefix":
@@ -40,6 +42,11 @@ var wording = sync.OnceValue(func() (w struct {
 			for _, name := range strings.Fields(text) {
 				w.standard[literal(name)] = Canonical(name)
 			}
+		case "stages":
+			codes := strings.Fields(text)
+			for _, stage := range codes[1:] {
+				w.unstaged[stage] = codes[0]
+			}
 		case "same":
 			for _, category := range strings.Fields(text) {
 				w.illness[category] = text[:3]
@@ -53,7 +60,8 @@ var (
 	listSeparator = regexp.MustCompile(`\s*[,，、+]\s*|\s+`)
 	pinyinOnly    = regexp.MustCompile(`^[a-z2][a-z]{2,62}$`)                            // two letters spell too many names
 	unexplained   = regexp.MustCompile(`^(.+?),?(?:(?:原因)?待[查诊]|查因|原因不明)(?::.*|.*\?)?$`) // doubted causes may follow
-	spellings     = strings.NewReplacer(" ", "", "(", "", ")", "", "疼痛", "痛", "疼", "痛", "ⅰ", "i", "ⅱ", "ii", "ⅲ", "iii")
+	spellings     = strings.NewReplacer(" ", "", "(", "", ")", "", "疼痛", "痛", "疼", "痛", "ⅰ", "i", "ⅱ", "ii", "ⅲ", "iii",
+		"ⅳ", "iv", "ⅴ", "v")
 )
 
 // literal is a name as coding compares it. Unlike fold it keeps marks such as ? and -, which change the meaning.
@@ -155,6 +163,9 @@ func codesByName(entries []Entry) map[string]string {
 	}
 	return codes
 }
+
+// Unstaged gives the code of the disease for that of one of its stages, and any other code unchanged.
+func Unstaged(code string) string { return cmp.Or(wording().unstaged[code], code) }
 
 // Illness is equal for diagnoses that name the same illness: an ICD-10 category, or the name of one without a code.
 func Illness(e Entry) string {

@@ -59,7 +59,7 @@ func listedCode(name string) string {
 		return ""
 	}
 	if known := diagnosis.Starter().Code(name); len(known) == 1 {
-		return known[0].Code
+		return diagnosis.Unstaged(known[0].Code)
 	}
 	return ""
 }

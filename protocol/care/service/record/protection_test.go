@@ -42,6 +42,7 @@ func TestReleaseHoldsUntilTheNoteNamesAnotherDisease(t *testing.T) {
 	if rows := audit.Decisions.Rows; len(rows) != 1 || rows[0].Cells[3].Text != release.Why {
 		t.Errorf("the supervisor sees %+v", rows)
 	}
+	in.Code = ""
 	for _, in.Diagnosis = range []string{"急性病毒性咽炎", "肺结核"} {
 		v01.Do(doctor, "record.correct", Correction{Note: id, Words: in.Words, Why: "复核"})
 		if got := protectionOf(v01, id).Protected; got != (in.Diagnosis == "肺结核") {

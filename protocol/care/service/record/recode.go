@@ -4,15 +4,20 @@ import (
 	"slices"
 	"strings"
 
+	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/clinical"
 	"xiangyi/protocol/clinical/diagnosis"
 )
 
 // recode makes the codes follow a corrected diagnosis, unless the doctor edited them too. A statement that the index
 // does not know is left uncoded.
 func (w *Words) recode(d *care.Deed, before *Words) error {
-	if w.Code == "" || w.Code != before.Code || w.Diagnosis == before.Diagnosis {
+	if w.Code != before.Code {
+		return w.checkCodes(d)
+	}
+	if w.Code == "" || w.Diagnosis == before.Diagnosis {
 		return nil
 	}
 	old := diagnosis.Split(before.Diagnosis, before.Code)
@@ -51,6 +56,20 @@ func (w *Words) recode(d *care.Deed, before *Words) error {
 	}
 	if w.Code = strings.Join(codes, ","); !slices.Equal(names, now) {
 		w.Diagnosis = strings.Join(names, "；")
+	}
+	return nil
+}
+
+// checkCodes refuses a typed code that contradicts the diagnosis. Such a code would be uploaded and claimed.
+func (w *Words) checkCodes(d *care.Deed) error {
+	index, err := chart.DiagnosisIndex(d, d.Roster())
+	if err != nil {
+		return err
+	}
+	codes, _ := clinical.ParseICD10(w.Code)
+	if code, named, found := index.Contradiction(w.Diagnosis, codes); found {
+		const words = "编码 %s 与诊断“%s”（%s）不符。请改正其中一项，或清空编码"
+		return protocol.Refuse("code-contradicts", words, code, named.Name, named.Code).OnField("code")
 	}
 	return nil
 }

@@ -56,6 +56,9 @@ func (in writeInput) complete(d *care.Deed, n *Note) (err error) {
 	if err != nil {
 		return err
 	}
+	if err := n.checkCodes(d); err != nil {
+		return err
+	}
 	n.Text().AddCodes(index)
 	if in.VisitType != visitAuto || n.First {
 		return nil

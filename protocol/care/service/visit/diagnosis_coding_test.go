@@ -111,6 +111,21 @@ func TestSavingAddsCodesAndKeepsTheDoctorsOwn(t *testing.T) {
 	}
 }
 
+func TestATypedCodeThatContradictsTheDiagnosisIsRefused(t *testing.T) {
+	c := newClinic(t)
+	_, err := c.write("diagnosis=感冒&code=C34.9&visitType=auto")
+	if why, _ := protocol.AsRefusal(err); why == nil || why.Code != "code-contradicts" {
+		t.Errorf("a new note: %v", err)
+	}
+	id, err := c.write("diagnosis=2型糖尿病&visitType=auto")
+	c.must(err)
+	_, err = c.submit("record.correct", "note="+string(id)+"&why=写错了&complaint=复诊&illness=同前&allergies=青霉素"+
+		"&findings=神清&diagnosis=2型糖尿病&code=J06.9&plan=复诊")
+	if why, _ := protocol.AsRefusal(err); why == nil || why.Code != "code-contradicts" {
+		t.Errorf("a correction: %v", err)
+	}
+}
+
 func TestEverydayNamesGetTheCountysCodes(t *testing.T) {
 	c := newClinic(t)
 	shows(t, c.upload(supervisor, "code,name\nK08.802,牙槽嵴裂\nK08.801,牙齿的疼\nI10.x09,原发性高血压\nA09.901,胃肠炎\n"+
