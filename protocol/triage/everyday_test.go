@@ -15,6 +15,7 @@ func TestAnEverydayCueAsksAndTheScreenSettlesIt(t *testing.T) {
 	for _, c := range []Case{
 		aged(1, "宝宝长牙，晚上有点烦躁不安"),
 		aged(40, "脚趾头有一块没有知觉"),
+		aged(60, "脚后跟的老茧没知觉"),
 		aged(40, "大拇指麻木，没知觉了"),
 		aged(40, "脖子上有个凹陷的小坑"),
 		aged(40, "胸口皮肤上有个小凹坑"),
@@ -164,6 +165,19 @@ func TestARecoveringColdGetsSelfCare(t *testing.T) {
 	} {
 		if r, _ := denyAll(row.c); r.Urgency != row.want {
 			t.Errorf("%s: got %s, want %s", row.c.Text, r.Urgency, row.want)
+		}
+	}
+}
+
+func TestADeniedSignDoesNotCount(t *testing.T) {
+	for _, text := range []string{"大便不知道怎么回事有点稀", "大便不知道为什么有点稀"} {
+		c := aged(50, text)
+		r, asked := denyAll(c)
+		if r.Urgency.Rank() > Routine.Rank() || r.Departments[0] != "03.02" || slices.Contains(r.Departments, "04.03") {
+			t.Errorf("%s: %s in %v after %v", text, r.Urgency, r.Departments, asked)
+		}
+		if r := interview(t, c, map[string]Answer{"saddle": Yes}); r.Urgency.Rank() < Urgent.Rank() {
+			t.Errorf("%s: %s after yes", text, r.Urgency)
 		}
 	}
 }

@@ -29,11 +29,21 @@ func (e *Engine) skipped(m mention) (out []int) {
 	return out
 }
 
-// joinedMentions lists the mentions of urgent symptoms that skip text.
+// joinedMentions lists the mentions of urgent symptoms that skip text, or whose last word may belong to what follows.
 func (e *Engine) joinedMentions(p passage) []mention {
 	return slices.DeleteFunc(slices.Clone(p.mentions), func(m mention) bool {
 		s := e.symptoms[m.Concept]
-		return s == nil || s.urgency != Urgent || len(e.skipped(m)) == 0
+		return s == nil || s.urgency != Urgent || len(e.skipped(m)) == 0 && !e.leadsIntoQuestion(p, m)
+	})
+}
+
+// leadsIntoQuestion tells the 不知道 of 大便不知道怎么回事 from that of somebody who does not feel the stool pass.
+func (e *Engine) leadsIntoQuestion(p passage, m mention) bool {
+	if !strings.HasSuffix(m.Text, "不知道") {
+		return false
+	}
+	return slices.ContainsFunc(e.clauses.Locate(string(p.text[m.End:])), func(cue mention) bool {
+		return cue.Concept == "question" && cue.Start <= 1 // 为 of 为什么 is no part of the cue
 	})
 }
 

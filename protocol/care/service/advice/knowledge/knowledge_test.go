@@ -37,6 +37,8 @@ func TestCues(t *testing.T) {
 	for text, want := range map[string]Cues{
 		"胃胀得受不了，很痛苦":   {},
 		"牙疼得想哭，不知道怎么办": {},
+		"吃完饭胃里很难过":     {},
+		"胃不好，心里很难过":    {Distress: true},
 		"我好害怕":         {Distress: true},
 		"真的撑不下去":       {Distress: true},
 		"我不害怕，就是很怕冷":   {},
