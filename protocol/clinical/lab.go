@@ -2,13 +2,10 @@ package clinical
 
 import (
 	"cmp"
-	_ "embed"
-	"fmt"
 	"math"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 )
 
 // LabResult is one observation as a laboratory reported it.
@@ -117,7 +114,7 @@ func (r LabResult) assessNumber(q Quantity, p Patient) Assessment {
 func (r LabResult) strangeUnit(q Quantity) bool {
 	a, _ := r.analyte()
 	_, known := ParseUnit(r.Unit)
-	return a != nil && !known && q.Unit != a.unit
+	return a != nil && !known && q.Unit != a.unit && !r.isEGFR()
 }
 
 // assessBuiltIn compares q with the table's limits. It never returns Normal.
@@ -130,7 +127,7 @@ func (r LabResult) assessBuiltIn(q Quantity, stated []refClause, p Patient) Asse
 		return NotAssessed
 	}
 	safe, hasCritical := labLimit(a.critical, p)
-	converted, convertible := a.convert(q)
+	converted, convertible := a.inStandardUnit(q)
 	// A range that reaches into the critical zone shows that a name or a unit means something else.
 	fits := len(stated) > 0 && hasCritical
 	for _, c := range stated {
@@ -140,7 +137,7 @@ func (r LabResult) assessBuiltIn(q Quantity, stated []refClause, p Patient) Asse
 		for _, end := range []float64{max(c.low, 0), c.high} {
 			bound := Quantity{Value: end, Unit: q.Unit}
 			if convertible {
-				bound, _ = a.convert(bound)
+				bound, _ = a.inStandardUnit(bound)
 			}
 			fits = fits && (math.IsInf(end, 1) || safe.assess(bound) == Normal)
 		}
@@ -172,43 +169,6 @@ func labLimit(cell string, p Patient) (refInterval, bool) {
 	}
 	return clauses[i].refInterval, true
 }
-
-// labAnalyte is a row of data/lab_limits.txt.
-type labAnalyte struct {
-	unit               Unit
-	molarMass, valence float64
-	critical, usual    string
-}
-
-func (a *labAnalyte) convert(q Quantity) (Quantity, bool) {
-	if q.Unit == "" && a.valence == 1 && a.molarMass == 0 { // mmol/L and mEq/L, the only units in use, are equal
-		q.Unit = a.unit
-	}
-	if q.Unit == "meq/L" && a.valence > 0 {
-		q.Value, q.Unit = q.Value/a.valence, "mmol/L"
-	}
-	return q.InMolar(a.unit, a.molarMass)
-}
-
-//go:embed data/lab_limits.txt
-var labLimitTable string
-
-// labAnalytes indexes the table by LOINC code and by lower-case name.
-var labAnalytes = sync.OnceValue(func() map[string]*labAnalyte {
-	index := map[string]*labAnalyte{}
-	for _, row := range dataRows(labLimitTable, 7) {
-		for _, cell := range []string{row[4], row[6]} {
-			if _, ok := refClauses(cell, "", Patient{}); !ok && cell != "" {
-				panic(fmt.Sprintf("clinical: unreadable limits %q", cell))
-			}
-		}
-		a := &labAnalyte{Unit(row[1]), dataNumber(row[2]), dataNumber(row[3]), row[4], row[6]}
-		for _, name := range strings.Fields(strings.ToLower(row[0])) {
-			index[name] = a
-		}
-	}
-	return index
-})
 
 var (
 	labSterile  = regexp.MustCompile(`(?:血液?|脑脊液)(?:需氧|厌氧|细菌)*培养|(?:blood|csf) culture|疟原虫|隐球菌`)

@@ -20,7 +20,7 @@ const (
 	MeasurePlatelets  LabMeasure = "platelets"  // 10⁹/L
 )
 
-// labMeasures gives each measure's row of lab_limits.txt, and the span in which the upper end of a reference range
+// labMeasures gives each measure's row of analytes.txt, and the span in which the upper end of a reference range
 // lies in the row's unit. That identifies the unit where a laboratory leaves it out.
 var labMeasures = []struct {
 	measure   LabMeasure
@@ -61,7 +61,7 @@ func (r LabResult) Measure() (which LabMeasure, value float64, readable bool) {
 		if a == nil || a != labAnalytes()[m.row] {
 			continue
 		}
-		if converted, convertible := a.convert(q); convertible {
+		if converted, convertible := a.inStandardUnit(q); convertible {
 			return m.measure, converted.nearest(), ok
 		}
 		_, high, ranged := LabInterval(r.Range, Patient{})

@@ -28,7 +28,7 @@ var (
 )
 
 // analyte finds the table's row by LOINC code or, unless the specimen is not blood, by name.
-func (r LabResult) analyte() (a *labAnalyte, coded bool) {
+func (r LabResult) analyte() (a *Analyte, coded bool) {
 	if a = labAnalytes()[r.Code]; a != nil && labLOINC.MatchString(r.Code) {
 		return a, true
 	}
@@ -41,7 +41,7 @@ func (r LabResult) analyte() (a *labAnalyte, coded bool) {
 		return nil, false
 	}
 	arterial := ranged || labBloodGas.MatchString(context) && !labVenous.MatchString(name+context)
-	find := func(name string) *labAnalyte {
+	find := func(name string) *Analyte {
 		name = strings.ReplaceAll(labAffixes.ReplaceAllString(strings.TrimSpace(name), ""), " ", "")
 		if name == "钙离子" && ranged { // written for both ionised and total calcium
 			if name = "总钙"; low < 1.5 {

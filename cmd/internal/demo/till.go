@@ -12,18 +12,19 @@ import (
 
 // stationPrices are made up.
 var stationPrices = []catalogue.PriceInput{
-	{Code: "ybzlf", Name: "一般诊疗费", Unit: "次", Price: "10", Visit: "all"},
-	{Code: "zs-im", Name: "肌肉注射", Unit: "次", Price: "2"},
-	{Code: "zs-iv", Name: "静脉输液", Unit: "次", Price: "6"},
-	{Code: "ps", Name: "皮试", Unit: "次", Price: "2"},
-	{Code: "hy", Name: "换药", Unit: "次", Price: "8"},
+	{Code: "ybzlf", Name: "一般诊疗费", Unit: "次", Price: "10", Visit: "all", Type: "fee"},
+	{Code: "zs-im", Name: "肌肉注射", Unit: "次", Price: "2", Type: "intramuscular"},
+	{Code: "zs-iv", Name: "静脉输液", Unit: "次", Price: "6", Type: "drip"},
+	{Code: "ps", Name: "皮试", Unit: "次", Price: "2", Type: "skin-test"},
+	{Code: "hy", Name: "换药", Unit: "次", Price: "8", Type: "treatment"},
 	{Code: "xcg", Name: "血常规", Unit: "次", Price: "15", Type: "blood-count"},
 	{Code: "ncg", Name: "尿常规", Unit: "次", Price: "8", Type: "urinalysis"},
 	{Code: "crp", Name: "C反应蛋白", Unit: "次", Price: "18", Type: "crp"},
+	{Code: "djz", Name: "电解质", Unit: "次", Price: "20", Type: "electrolytes"},
 	{Code: "xt", Name: "快速血糖测定", Unit: "次", Price: "4.30", Type: "glucose"},
 	{Code: "xdt", Name: "心电图", Unit: "次", Price: "15", Type: "ecg"},
-	{Code: "cl-syq", Name: "一次性输液器", Unit: "套", Price: "1.50"},
-	{Code: "cl-zsq", Name: "一次性注射器", Unit: "支", Price: "0.50"},
+	{Code: "cl-syq", Name: "一次性输液器", Unit: "套", Price: "1.50", Type: "material-set"},
+	{Code: "cl-zsq", Name: "一次性注射器", Unit: "支", Price: "0.50", Type: "material-syringe"},
 }
 
 // stationPriceLists gives both stations those prices. The visit fee includes injections, as in a new county.

@@ -13,19 +13,19 @@ import (
 // treatmentFees complete the seeded price lists, which have intramuscular injection, infusion, skin test and dressing.
 // The amounts are invented.
 var treatmentFees = []catalogue.PriceInput{
-	{Code: "zs-ih", Name: "皮下注射", Unit: "次", Price: "1.80"},
-	{Code: "zs-jt", Name: "静脉注射", Unit: "次", Price: "3.60"},
-	{Code: "wh", Name: "雾化吸入", Unit: "次", Price: "7.50"},
-	{Code: "xy", Name: "吸氧", Unit: "小时", Price: "3.20"},
-	{Code: "qcfh", Name: "清创缝合（小）", Unit: "次", Price: "42"},
-	{Code: "cx", Name: "拆线", Unit: "次", Price: "9.50"},
-	{Code: "xt", Name: "快速血糖测定", Unit: "次", Price: "4.30"},
-	{Code: "zc", Name: "普通针刺", Unit: "次", Price: "16.50"},
-	{Code: "aj", Name: "艾灸", Unit: "次", Price: "13"},
-	{Code: "bg", Name: "拔罐", Unit: "次", Price: "9"},
+	{Code: "zs-ih", Name: "皮下注射", Unit: "次", Price: "1.80", Type: "subcutaneous"},
+	{Code: "zs-jt", Name: "静脉注射", Unit: "次", Price: "3.60", Type: "push"},
+	{Code: "wh", Name: "雾化吸入", Unit: "次", Price: "7.50", Type: "treatment"},
+	{Code: "xy", Name: "吸氧", Unit: "小时", Price: "3.20", Type: "treatment"},
+	{Code: "qcfh", Name: "清创缝合（小）", Unit: "次", Price: "42", Type: "treatment"},
+	{Code: "cx", Name: "拆线", Unit: "次", Price: "9.50", Type: "treatment"},
+	{Code: "xt", Name: "快速血糖测定", Unit: "次", Price: "4.30", Type: "glucose"},
+	{Code: "zc", Name: "普通针刺", Unit: "次", Price: "16.50", Type: "treatment"},
+	{Code: "aj", Name: "艾灸", Unit: "次", Price: "13", Type: "treatment"},
+	{Code: "bg", Name: "拔罐", Unit: "次", Price: "9", Type: "treatment"},
 }
 
-// countyFee is on the county's price list, which applies at every village station.
+// countyFee is on the county's price list, which applies at every village station. Like an imported item, it states no type.
 var countyFee = catalogue.PriceInput{Organisation: billing.CountyList, Code: "exyd", Name: "耳穴压豆", Unit: "次", Price: "8"}
 
 // publishTreatmentFees gives every station those fees, with invented insurance codes.

@@ -22,8 +22,11 @@ type Price struct {
 	Basis        string        `json:"basis,omitempty"` // the document that sets it
 	Keys         []string      `json:"keys,omitempty"`  // search keys of the name (pinyin)
 	Stopped      bool          `json:"stopped,omitzero"`
-	Type         string        `json:"type,omitempty"` // see internal/feetype; empty: by name and unit
+	Type         string        `json:"type,omitempty"` // see internal/feetype
 	Rest         protocol.Rest `json:",unknown"`
+
+	// TypeStated says that a person chose the type. Any other is a proposal, until ConfirmedTypes has the item.
+	TypeStated bool `json:"typeStated,omitzero"`
 
 	// FollowsCounty marks a village station's own price that was given up for the county's. It counts as absent.
 	FollowsCounty bool `json:"followsCounty,omitzero"`

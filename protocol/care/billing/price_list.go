@@ -44,7 +44,7 @@ func WithCountyVisits(r protocol.Reader, o care.Organisation) (care.Organisation
 // FindPrice gives a place's own price, even a stopped one, or else at a village station the county's. It is empty if
 // there is neither.
 func FindPrice(r protocol.Reader, place care.ID, code string) (Price, error) {
-	own, err := care.ReadOrNone[Price](r, PriceRef(place, code))
+	own, err := ReadPrice(r, PriceRef(place, code))
 	if err != nil {
 		return Price{}, err
 	}
@@ -58,7 +58,7 @@ func FindPrice(r protocol.Reader, place care.ID, code string) (Price, error) {
 	if o.IsCampus() {
 		return Price{}, nil
 	}
-	return care.ReadOrNone[Price](r, PriceRef(CountyList, code))
+	return ReadPrice(r, PriceRef(CountyList, code))
 }
 
 // PricesAt lists a place's own prices, with the stopped ones, and then at a village station those of the county that it
@@ -103,8 +103,13 @@ func pricesOf(r protocol.Reader, owner care.ID) ([]Price, error) {
 	const priceBytes = 512 // an estimate
 	size := func(prices []Price) int { return priceBytes * len(prices) }
 	prices, err := care.Derived(r, pricesKey{owner}, size, func(r protocol.Reader) (out []Price, _ error) {
+		confirmed, err := care.ReadOrNone[ConfirmedTypes](r, ConfirmedTypesRef)
+		if err != nil {
+			return nil, err
+		}
 		found, err := care.All[Price](r, protocol.Query{Kind: KindPrice, Index: "place", Match: []string{string(owner)}})
 		for i := range found {
+			confirmed.Apply(&found[i].Value)
 			if !found[i].Value.FollowsCounty {
 				out = append(out, found[i].Value)
 			}

@@ -2,7 +2,6 @@
 package feetype
 
 import (
-	"regexp"
 	"slices"
 
 	"xiangyi/protocol/care/billing"
@@ -10,17 +9,12 @@ import (
 
 // The values of billing.Price.Type that code depends on. That of every material begins with Material.
 const (
-	Treatment = "treatment" // also any service whose name is not recognised, so it can be a test
+	Treatment = "treatment" // it can still take a result
 	Test      = "test"      // its result is a report with a conclusion or a photo
 	Glucose   = "glucose"   // its result is a vital sign
 	SkinTest  = "skin-test"
 	Material  = string(billing.LineMaterial)
-
-	// The result of these is a report with a form of its own.
-	BloodCount = "blood-count"
-	Urinalysis = "urinalysis"
-	CRP        = "crp"
-	ECG        = "ecg"
+	ECG       = "ecg"
 )
 
 // Type is one value of billing.Price.Type.
@@ -28,34 +22,42 @@ type Type struct {
 	Code, Label string
 	Performed   bool     // an order for it is listed, and takes a result
 	Occasions   []string // that make it due: drip, push, a route code, or SkinTest
-
-	names *regexp.Regexp // of the items that have no stored type; model-written
+	Reported    bool     // every result is a report, whose form has the analytes that name this type
 }
 
-// All lists the types. Of takes the first whose names match.
+// All lists the types.
 var All = []Type{
-	{"drip", "静脉输液费", true, []string{"drip"}, regexp.MustCompile(`^(门诊)?静脉输液$`)},
-	{Material + "-set", "输液器", false, []string{"drip"}, regexp.MustCompile(`^(一次性)?输液器$`)},
-	{"push", "静脉注射费", true, []string{"push"}, regexp.MustCompile(`^静脉注射$`)},
-	{"intramuscular", "肌肉注射费", true, []string{"403"}, regexp.MustCompile(`^肌[肉内]注射$`)},
-	{Material + "-syringe", "注射器", false, []string{"push", "403"}, regexp.MustCompile(`^(一次性)?注射器$`)},
-	{"subcutaneous", "皮下注射费", true, []string{"401"}, regexp.MustCompile(`^皮下注射$`)},
-	{SkinTest, "皮试费", false, []string{SkinTest}, regexp.MustCompile(`^(皮试|皮肤过敏试验)$`)},
-	{"fee", "只收费，不用执行", false, nil, regexp.MustCompile(`诊[疗查察]费|[出复问]诊|挂号|咨询|床位|煎药`)},
-	{Glucose, "快速血糖", true, nil, regexp.MustCompile(`^(快速|末梢|指尖|测)*血糖(测定|检测|监测)?$`)},
-	{BloodCount, "血常规", true, nil, regexp.MustCompile(`^(血常规|血细胞分析)(检查)?([(（].分类[)）])?$`)},
-	{Urinalysis, "尿常规", true, nil, regexp.MustCompile(`^(尿常规|尿液分析)(检查)?$`)},
-	{CRP, "C反应蛋白", true, nil, regexp.MustCompile(`^C反应蛋白$`)},
-	{ECG, "心电图", true, nil, regexp.MustCompile(`^(常规|十二导联)*心电图(检查)?$`)},
-	{Test, "其他床旁检查", true, nil, regexp.MustCompile(`心电图|[血尿便]常规|测定|检[查测]|试验`)},
-	{Treatment, "治疗", true, nil, nil},
-	{Material, "其他材料", false, nil, nil},
+	{Code: "drip", Label: "静脉输液费", Performed: true, Occasions: []string{"drip"}},
+	{Code: Material + "-set", Label: "输液器", Occasions: []string{"drip"}},
+	{Code: "push", Label: "静脉注射费", Performed: true, Occasions: []string{"push"}},
+	{Code: "intramuscular", Label: "肌肉注射费", Performed: true, Occasions: []string{"403"}},
+	{Code: Material + "-syringe", Label: "注射器", Occasions: []string{"push", "403"}},
+	{Code: "subcutaneous", Label: "皮下注射费", Performed: true, Occasions: []string{"401"}},
+	{Code: SkinTest, Label: "皮试费", Occasions: []string{SkinTest}},
+	{Code: "fee", Label: "只收费，不用执行"},
+	{Code: Glucose, Label: "快速血糖", Performed: true},
+	reported("blood-count", "血常规"),
+	reported("urinalysis", "尿常规"),
+	reported("crp", "C反应蛋白"),
+	reported("electrolytes", "电解质"),
+	reported("liver-function", "肝功能"),
+	reported("kidney-function", "肾功能"),
+	reported("lipids", "血脂"),
+	reported("blood-glucose", "空腹血糖"),
+	reported("hba1c", "糖化血红蛋白"),
+	reported("coagulation", "凝血功能"),
+	reported(ECG, "心电图"),
+	{Code: Test, Label: "其他床旁检查", Performed: true},
+	{Code: Treatment, Label: "治疗", Performed: true},
+	{Code: Material, Label: "其他材料"},
+}
+
+func reported(code, label string) Type {
+	return Type{Code: code, Label: label, Performed: true, Reported: true}
 }
 
 // HasReport reports whether every stored result of a type is a report. That of a Test can be a text.
-func HasReport(code string) bool {
-	return slices.Contains([]string{BloodCount, Urinalysis, CRP, ECG}, code)
-}
+func HasReport(code string) bool { return Named(code).Reported }
 
 // IsTest reports whether a type has a result.
 func IsTest(code string) bool { return code == Test || code == Glucose || HasReport(code) }
@@ -68,20 +70,10 @@ func Named(code string) Type {
 	return Type{}
 }
 
-// Of is an item's stored type. One that has none goes by its name and unit.
+// Of is an item's type. One that was stored without any is charged as proposed, until a person confirms it.
 func Of(p *billing.Price) Type {
-	if p.Type != "" {
-		return Named(p.Type)
+	if p.Type == "" {
+		return Propose(p.Name, p.Unit)
 	}
-	service := p.LineType() == billing.LineTreatment
-	for _, t := range All {
-		unitFits := service || t.Occasions != nil
-		if unitFits && t.names != nil && t.names.MatchString(p.Name) {
-			return t
-		}
-	}
-	if service {
-		return Named(Treatment)
-	}
-	return Named(Material)
+	return Named(p.Type)
 }

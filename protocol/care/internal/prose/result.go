@@ -42,15 +42,24 @@ func Results(text string, day time.Time) []summary.Statement {
 	return remembered(key, func() []summary.Statement { return readResults(text, day) })
 }
 
-func readResults(text string, day time.Time) (out []summary.Statement) {
+func readResults(text string, day time.Time) []summary.Statement {
 	text = clinical.FoldText(text)
-	for _, a := range summary.Analytes() {
+	out := resultsIn(text, summary.Analytes())
+	for i := range out {
+		out[i].Sample.Day = sampledOn(text[:out[i].Position], day)
+	}
+	return out
+}
+
+// resultsIn takes a folded text.
+func resultsIn(text string, analytes []clinical.Analyte) (out []summary.Statement) {
+	for _, a := range analytes {
 		for _, name := range a.Names {
 			for end := 0; strings.Contains(text[end:], name); {
 				start := end + strings.Index(text[end:], name)
 				end = start + len(name)
 				if s, found := resultAt(&a, text[:start], name, text[end:]); found {
-					s.Position, s.Sample.Day = start, sampledOn(text[:start], day)
+					s.Position = start
 					out = append(out, s)
 				}
 			}
@@ -60,24 +69,26 @@ func readResults(text string, day time.Time) (out []summary.Statement) {
 	return out
 }
 
-func resultAt(a *summary.Analyte, before, name, after string) (s summary.Statement, found bool) {
+func resultAt(a *clinical.Analyte, before, name, after string) (s summary.Statement, found bool) {
 	m := afterAnalyte.FindStringSubmatch(after)
 	if m == nil || digestiveCode.MatchString(name+after) {
 		return s, false
 	}
 	previous, _ := utf8.DecodeLastRuneInString(before)
-	if salt := name == "钾" && unicode.Is(unicode.Han, previous) && !strings.ContainsRune("查示质", previous); salt {
+	if salt := strings.Contains("钾钠氯钙镁磷", name) && unicode.Is(unicode.Han, previous) && !strings.ContainsRune("查示质", previous); salt {
 		return s, false
 	}
 	if chinese := name[0] >= utf8.RuneSelf; chinese && unicode.IsLower(previous) { // after another result's unit
 		before = ""
 	}
 	text, unit := strings.ReplaceAll(cmp.Or(m[3], m[1]), " ", ""), cmp.Or(m[4], m[2])
-	if otherAnalyte.MatchString(before) || unit == "" && otherNumber.MatchString(after[len(m[0]):]) {
+	rest := after[len(m[0]):]
+	ownPercent := a.Units[0] == "%" && strings.HasPrefix(rest, "%")
+	if otherAnalyte.MatchString(before) || unit == "" && !ownPercent && otherNumber.MatchString(rest) {
 		return s, false
 	}
 	sample := summary.Sample{Text: text, Unit: unitOf(a, unit)}
-	sample.Value = a.Convert(text, sample.Unit)
+	sample.Value, _ = a.Convert(text, sample.Unit)
 	if sample.Value == 0 {
 		sample.Unit = unit
 	}
@@ -87,7 +98,7 @@ func resultAt(a *summary.Analyte, before, name, after string) (s summary.Stateme
 }
 
 // unitOf spells a unit as the analyte's row does, if it has it.
-func unitOf(a *summary.Analyte, written string) string {
+func unitOf(a *clinical.Analyte, written string) string {
 	if powerOfTen := strings.Contains(written, "10"); powerOfTen {
 		written = "10*9/L"
 	}

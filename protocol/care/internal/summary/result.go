@@ -39,16 +39,12 @@ func (s Sample) String() string { return strings.TrimSpace(s.Text + " " + s.Unit
 // Assessment grades a result as its report does. An estimate or a proposal has no report of its own, and is graded as
 // one without a reference range would be.
 func (s *Statement) Assessment() clinical.Assessment {
-	if !s.Sample.Estimated && !s.Reported() {
+	if hasReport := !s.Sample.Estimated && !s.Reported(); hasReport || ofOtherAnalyte(s) {
 		return s.Sample.Graded
 	}
-	a := analyteOf(s.Key)
+	a := clinical.FindAnalyte(s.Key)
 	value := strconv.FormatFloat(s.Sample.Value, 'f', -1, 64)
 	return clinical.LabResult{Code: a.LOINC, Value: value, Unit: a.Units[0]}.Assess(s.Sample.Patient)
-}
-
-func analyteOf(key string) *Analyte {
-	return &Analytes()[slices.IndexFunc(Analytes(), func(a Analyte) bool { return a.Key == key })]
 }
 
 // quotedWithin is how long after a sample a note with the same value is taken to quote it.
@@ -56,14 +52,15 @@ const quotedWithin = 30 * 24 * time.Hour
 
 // addResults takes the current statements of all analytes, since a creatinine also gives an eGFR.
 func (s *Summary) addResults(all []*Statement) {
-	all = filter(all, func(r *Statement) bool { return r.Status == Active || r.Status == Unknown })
+	s.addCritical(filter(all, ofOtherAnalyte))
+	all = filter(all, func(r *Statement) bool { return !ofOtherAnalyte(r) && (r.Status == Active || r.Status == Unknown) })
 	measured := withEstimates(filter(all, confirmed))
 	for _, a := range Analytes() {
 		s.addLatest(&a, filter(measured, func(r *Statement) bool { return r.Key == a.Key }))
 	}
 	proposed := filter(withEstimates(filter(all, s.isNews)), s.isNews)
 	for _, p := range proposed {
-		s.ProposedResults = append(s.ProposedResults, resultEntry(analyteOf(p.Key), p))
+		s.ProposedResults = append(s.ProposedResults, resultEntry(clinical.FindAnalyte(p.Key), p))
 	}
 }
 
@@ -85,7 +82,7 @@ func resultEntry(a *Analyte, samples ...*Statement) Entry {
 		r.Name, e.seen = a.Label, append(e.seen, r.ID)
 	}
 	e.Statement = *slices.MaxFunc(samples, func(x, y *Statement) int {
-		return cmp.Compare(math.Abs(x.Sample.Value-a.best), math.Abs(y.Sample.Value-a.best))
+		return cmp.Compare(math.Abs(x.Sample.Value-a.Best), math.Abs(y.Sample.Value-a.Best))
 	})
 	return e
 }

@@ -17,6 +17,7 @@ type Summary struct {
 
 	Results         []Entry // each analyte's latest, in the order of Analytes; Unknown if it cannot be read. For staff only
 	ProposedResults []Entry // what notes say beyond those, until a clinician answers
+	CriticalResults []Entry // of the other analytes, each while no later sample follows it. For staff only
 	Rechecks        []Entry // the open ones, soonest first
 
 	AllergyAnswers []Statement // a clinician's latest None and latest Unknown. Neither refutes an allergy
@@ -120,7 +121,9 @@ func (s *Summary) Find(fact Fact, key string) (Entry, bool) {
 }
 
 func (s *Summary) lists() []*[]Entry {
-	return []*[]Entry{&s.Allergies, &s.Conditions, &s.Medicines, &s.Results, &s.ProposedResults, &s.Rechecks, &s.Ended}
+	return []*[]Entry{
+		&s.Allergies, &s.Conditions, &s.Medicines, &s.Results, &s.ProposedResults, &s.CriticalResults, &s.Rechecks, &s.Ended,
+	}
 }
 
 // Clone copies the lists of entries. The statements that they point to are shared.

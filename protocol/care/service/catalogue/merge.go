@@ -6,7 +6,7 @@ import (
 )
 
 var (
-	priceEdits        = care.MergeRules{Together: [][]string{{"name", "keys"}, {"fen", "price", "unit"}}} // a form's "price" is in yuan
+	priceEdits        = care.MergeRules{Together: [][]string{{"name", "keys"}, {"fen", "price", "unit"}, {"type", "typeStated"}}} // a form's "price" is in yuan
 	organisationEdits = care.MergeRules{Together: [][]string{{"type", "site"}}}
 	terminalEdits     = care.MergeRules{
 		Together: [][]string{{"site", "organisation"}},

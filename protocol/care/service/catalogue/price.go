@@ -24,7 +24,7 @@ type PriceInput struct {
 	Basis        string  `json:"basis,omitzero"`
 	Stopped      bool    `json:"stopped,omitzero"`
 	Visit        string  `json:"visit,omitzero"` // whose visits cost it: everybodys, the code of a title, or nobodys; none leaves it as it is
-	Type         string  `json:"type,omitzero"`  // none: as it is, or by name and unit if one of them is new
+	Type         string  `json:"type,omitzero"`  // none: as it is, or only proposed if the name or unit is new
 
 	FollowsCounty bool `json:"followsCounty,omitzero"` // the station gives its own price up for the county's
 }
@@ -67,13 +67,15 @@ func setPrice() care.Action {
 			return err
 		}
 		isNew := p.Code == ""
-		if p.Name != strings.TrimSpace(in.Name) || p.Unit != strings.TrimSpace(in.Unit) {
-			p.Type = ""
-		}
+		renamed := p.Name != strings.TrimSpace(in.Name) || p.Unit != strings.TrimSpace(in.Unit)
 		p.Organisation, p.Code, p.Name = in.Organisation, strings.ToUpper(string(in.id())), strings.TrimSpace(in.Name)
 		p.Unit, p.Note, p.Basis, p.Stopped = strings.TrimSpace(in.Unit), strings.TrimSpace(in.Note), strings.TrimSpace(in.Basis), in.Stopped
 		p.Fen, _ = care.ParseYuan(in.Price)
-		p.Type = cmp.Or(in.Type, feetype.Of(&p).Code)
+		if in.Type != "" {
+			p.Type, p.TypeStated = in.Type, true
+		} else if isNew || renamed {
+			p.Type, p.TypeStated = feetype.Propose(p.Name, p.Unit).Code, false
+		}
 		p.Keys = pinyin.Index(p.Name)
 		if p.FollowsCounty = in.FollowsCounty; p.FollowsCounty {
 			if err := needCountyPrice(d, &p); err != nil {

@@ -38,8 +38,9 @@ func TestEveryPageRenders(t *testing.T) {
 			caretest.Show[Terminals](v01, doctor, "catalogue.terminals", nil),
 			Terminals{None: screen.Empty{Title: "暂无终端"}},
 		},
-		"catalogue/places": {caretest.Show[List](c, writes, "catalogue.places", nil)},
-		"catalogue/prices": {caretest.Show[Prices](c, writes, "catalogue.prices", nil), caretest.Show[Prices](v01, doctor, "catalogue.prices", PriceSearch{Text: "挂号"})},
+		"catalogue/places":      {caretest.Show[List](c, writes, "catalogue.places", nil)},
+		"catalogue/prices":      {caretest.Show[Prices](c, writes, "catalogue.prices", nil), caretest.Show[Prices](v01, doctor, "catalogue.prices", PriceSearch{Text: "挂号"})},
+		"catalogue/price-types": {caretest.Show[PriceTypes](c, writes, "catalogue.price-types", nil), PriceTypes{}},
 		"catalogue/form": {
 			caretest.Show[FormPage](c, writes, "catalogue.price-new", nil),
 			caretest.Show[FormPage](c, writes, "catalogue.price-page", Named{"v01.110200001"}),

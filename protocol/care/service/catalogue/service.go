@@ -16,11 +16,11 @@ func Service() care.Service {
 	return care.Service{
 		Name: "catalogue", Title: "服务目录", Screens: screens, Kinds: kinds(), Pages: pages(),
 		Actions: []care.Action{draft(), submit(), giveBack(), online(), offline(), setTerminal(), retire(), setOrganisation(), follow(), setPrice(),
-			submitSeveral(), onlineSeveral()},
+			confirmTypes(), submitSeveral(), onlineSeveral()},
 		Contributes: []care.Contribution{editForms},
 		Reactions:   []care.Reaction{introduce()},
 		Views: []care.View{home(), items(), itemPage(), itemNew(), terminals(), terminalPage(), terminalNew(),
-			organisations(), organisationPage(), organisationNew(), prices(), pricePage(), priceNew()},
+			organisations(), organisationPage(), organisationNew(), prices(), pricePage(), priceNew(), priceTypes()},
 	}
 }
 
@@ -58,6 +58,7 @@ func pages() []care.Page {
 		{Path: "/catalogue/prices", Channels: "kiosk,desk,portal", View: "catalogue.prices", Template: "catalogue/prices", Title: "收费标准", Entry: costs},
 		{Path: "/catalogue/prices/new", Channels: "portal", View: "catalogue.price-new", Template: "catalogue/form", Title: "登记收费标准", Back: "/catalogue/prices"},
 		{Path: "/catalogue/prices/{id}", Channels: "portal", View: "catalogue.price-page", Template: "catalogue/form", Title: "收费标准", Back: "/catalogue/prices"},
+		{Path: priceTypesPath, Channels: "portal", View: "catalogue.price-types", Template: "catalogue/price-types", Title: "核对项目类别", Back: "/catalogue/prices"},
 		{Path: "/catalogue/items", Channels: "portal", View: "catalogue.items", Template: "catalogue/items", Title: "服务事项", Entry: items},
 		{Path: "/catalogue/items/new", Channels: "portal", View: "catalogue.item-new", Template: "catalogue/item", Title: "起草服务事项", Back: "/catalogue/items"},
 		{Path: "/catalogue/items/{id}", Channels: "portal", View: "catalogue.item", Template: "catalogue/item", Title: "服务事项", Back: "/catalogue/items"},

@@ -2,7 +2,6 @@ package catalogue
 
 import (
 	"cmp"
-	"errors"
 	"iter"
 	"slices"
 
@@ -27,6 +26,8 @@ type Prices struct {
 	Table  screen.Table
 	More   bool // always false: the pages hold every price
 	Add    *screen.Button
+
+	Unconfirmed int // groups of items whose type is only proposed
 }
 
 const kioskPrices = 12 // on one page
@@ -50,6 +51,13 @@ func prices() care.View {
 		in.Search = cmp.Or(in.Search, in.Text)
 		out := Prices{Search: screen.Field{Name: "text", Label: "收费项目查询", Hint: "名称的前几个字，或拼音首字母", Type: "search", Value: in.Search, Width: 20, Optional: true},
 			Add: addTo(l, "登记收费标准", "/catalogue/prices/new")}
+		if out.Add != nil {
+			types, err := readPriceTypes(l, struct{}{})
+			if err != nil {
+				return out, err
+			}
+			out.Unconfirmed = len(types.Pending) + types.Further
+		}
 		found, err := findPrices(l, in)
 		if err != nil {
 			return out, err
@@ -146,8 +154,8 @@ func pricePage() care.View {
 	return care.Show(care.View{
 		Name: "catalogue.price-page", Roles: operators, Purpose: care.ForOperations,
 	}, func(l *care.Look, in Named) (FormPage, error) {
-		p, _, err := care.Read[billing.Price](l, protocol.Ref{Kind: billing.KindPrice, ID: in.ID})
-		if errors.Is(err, protocol.ErrNotFound) {
+		p, err := billing.ReadPrice(l, protocol.Ref{Kind: billing.KindPrice, ID: in.ID})
+		if err == nil && p.Code == "" {
 			err = protocol.Refuse("no-such-price", "没有这项收费").Offer("/catalogue/prices")
 		}
 		if err != nil {
@@ -158,7 +166,7 @@ func pricePage() care.View {
 			return FormPage{}, err
 		}
 		f, err := PriceInput{
-			p.Organisation, p.Code, p.Name, p.Unit, p.Fen.Yuan(), p.Note, p.Basis, p.Stopped, visits, feetype.Of(&p).Code,
+			p.Organisation, p.Code, p.Name, p.Unit, p.Fen.Yuan(), p.Note, p.Basis, p.Stopped, visits, feetype.ToConfirm(&p),
 			p.FollowsCounty,
 		}.form(l)
 		return FormPage{Title: p.Name, Form: f}, err
@@ -175,10 +183,7 @@ func (in PriceInput) form(r protocol.Reader) (Form, error) {
 	for _, t := range care.Titles[:5] { // those of doctors
 		visits = append(visits, screen.Option{Value: t.Code, Label: t.Label})
 	}
-	types := []screen.Option{{Label: "按名字和单位判断"}}
-	for _, t := range feetype.All {
-		types = append(types, screen.Option{Value: t.Code, Label: t.Label})
-	}
+	types := append([]screen.Option{{Label: "请选择"}}, typeOptions()...)
 	choices := []screen.Choices{{Name: "stopped", Legend: "收费状态", Options: []screen.Option{
 		{Value: "false", Label: "照常收取", Checked: !in.Stopped},
 		{Value: "true", Label: "不再收取", Checked: in.Stopped},
@@ -198,7 +203,7 @@ func (in PriceInput) form(r protocol.Reader) (Form, error) {
 			{Name: "unit", Label: "单位", Hint: "例如 次、日", Value: in.Unit, Optional: true, Width: 12, MaxLength: 12},
 			{Name: "price", Label: "价格（元）", Value: in.Price, Width: 12, MaxLength: 12},
 			{Name: "visit", Label: "挂号收费范围", Hint: "约号的人会先看到这个价格", Type: "select", Value: in.Visit, Options: visits, Width: 20},
-			{Name: "type", Label: "项目类别", Type: "select", Value: in.Type, Options: types, Optional: true, Width: 20},
+			{Name: "type", Label: "项目类别", Type: "select", Value: in.Type, Options: types, Width: 20},
 			{Name: "note", Label: "说明", Value: in.Note, Optional: true, MaxLength: 100},
 			{Name: "basis", Label: "收费依据", Value: in.Basis, Optional: true, MaxLength: 60},
 		},

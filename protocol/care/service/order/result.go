@@ -6,7 +6,6 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
 )
@@ -160,8 +159,9 @@ func (p Ports) findTest(r protocol.Reader, who care.Actor, t bedside.Target) (*b
 		return nil, protocol.Refuse("changed", "这张申请单现在不能录入结果").Offer(s.path())
 	}
 	category := cmp.Or(map[Category]string{Laboratory: "lab", Checkup: "exam"}[s.Category], "imaging")
+	// An offering states no type. The proposed one only chooses which items the form shows unfolded.
 	return &bedside.Test{
-		Person: s.Person, Organisation: s.Org, Name: s.Name, Type: feetype.Of(&billing.Price{Name: s.Name}).Code,
+		Person: s.Person, Organisation: s.Org, Name: s.Name, Type: feetype.Propose(s.Name, "").Code,
 		Category: category, Collected: s.Collected, Back: s.path(),
 		Fulfil: func(d *care.Deed, report care.ID) error { return p.attach(d, s.ID, report) },
 	}, nil

@@ -28,9 +28,16 @@ func timelineItem(rd protocol.Reader, rec *protocol.Record) (chart.Item, error) 
 		return item, err
 	}
 	err = r.loadPatient(rd)
-	var findings []string // the critical ones alone while they are open
-	for _, l := range lines(r.results(), nil, true) {
-		notable := l.Mark != nil && item.Marked(*l.Mark).Level >= max(item.Level, chart.LevelWarning)
+	all := lines(r.results(), nil, true)
+	least := chart.LevelWarning
+	for _, l := range all {
+		if l.Mark != nil { // the critical ones alone while they are open
+			least = max(least, min(item.Level, item.Marked(*l.Mark).Level))
+		}
+	}
+	var findings []string
+	for _, l := range all {
+		notable := l.Mark != nil && item.Marked(*l.Mark).Level >= least
 		if notable || r.transcribed() && item.Level == chart.LevelPlain {
 			findings = append(findings, strings.TrimSpace(l.Name+" "+l.Value+" "+l.Unit))
 		}

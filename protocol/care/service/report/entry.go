@@ -57,7 +57,7 @@ type entryTarget struct {
 
 type entryValue struct {
 	Value string `json:"value,omitempty"`
-	Range string `json:"range,omitempty"` // of an analyte; the other items have a built-in one
+	Range string `json:"range,omitempty"` // of an item that has no built-in one
 }
 
 type entryInput struct {

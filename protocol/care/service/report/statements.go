@@ -108,8 +108,10 @@ func (m measurer) identify(s *specimen, i *Item) (analyte string, r clinical.Lab
 	r = clinical.LabResult{Code: i.Code, Name: i.Name, Unit: i.Unit, Range: i.Range, Context: s.Title + " " + s.Specimen}
 	analyte, known := m.analytes[r]
 	if !known {
-		which, _, _ := r.Measure()
-		analyte, m.analytes[r] = string(which), string(which)
+		if a := r.CheckedAnalyte(); a != nil {
+			analyte = a.Key
+		}
+		m.analytes[r] = analyte
 	}
 	r.Value = i.Value
 	return analyte, r
@@ -122,14 +124,23 @@ func (m measurer) results(s *specimen) (out []summary.Statement) {
 		if analyte == "" || day < m.latest[analyte] {
 			continue
 		}
-		m.latest[analyte] = day
 		sample := summary.Sample{Text: item.Value, Unit: unitWords(item.Unit), Day: day, DayOnly: s.report.transcribed()}
-		if _, value, readable := result.Measure(); readable {
+		measure, value, readable := result.Measure()
+		if readable {
 			sample.Value, sample.Patient = value, m.patient.at(s.taken())
+		}
+		if readable || measure == "" {
 			sample.Graded = s.assess(item, cmp.Or(s.report.Patient, m.patient)).assessment
 		}
 		sample.Origin, sample.Issuer = s.report.origin()
 		v := summary.NewResult(analyte, sample)
+		if measure == "" { // only its grade counts
+			if _, isNumber := clinical.ParseQuantity(item.Value, ""); !isNumber && sample.Graded == clinical.NotAssessed {
+				continue // 标本不合格 outdates no critical value
+			}
+			v.Status = summary.Active
+		}
+		m.latest[analyte] = day
 		v.ID = summary.DerivedID(s.ref.ID, s.Key, analyte, item.Value)
 		v.Person, v.Source, v.At, v.Protected = s.report.Person, s.ref, s.taken(), s.protected
 		out = append(out, v)

@@ -50,12 +50,16 @@ type paperInput struct {
 	Bilirubin  paperValue `json:"bilirubin,omitzero"`
 	Platelets  paperValue `json:"platelets,omitzero"`
 
-	Other map[string]paperValue `json:"other,omitempty"` // the tests that no rule uses, by key
+	Other map[string]paperValue `json:"other,omitempty"` // the other tests, by key
+}
+
+func paperTests() []clinical.Analyte {
+	return slices.DeleteFunc(slices.Clone(clinical.Analytes()), func(a clinical.Analyte) bool { return !a.InBlood() })
 }
 
 // fieldOf is the prefix of a test's fields in paperInput.
-func fieldOf(a *summary.Analyte) string {
-	if a.InSummary() {
+func fieldOf(a *clinical.Analyte) string {
+	if a.IsMeasure {
 		return a.Key
 	}
 	return "other." + a.Key
@@ -69,7 +73,7 @@ func (in *paperInput) items() (items []Item, wrong error) {
 	for key, v := range in.Other {
 		values["other."+key] = v
 	}
-	for _, a := range summary.PaperTests() {
+	for _, a := range paperTests() {
 		v := values[fieldOf(&a)]
 		delete(values, fieldOf(&a))
 		v.Value, v.Range = strings.TrimSpace(clinical.FoldText(v.Value)), strings.TrimSpace(v.Range)
@@ -87,13 +91,13 @@ func (in *paperInput) items() (items []Item, wrong error) {
 	return items, wrong
 }
 
-func (v paperValue) check(a *summary.Analyte, field string) error {
-	value := a.Convert(v.Value, v.Unit)
+func (v paperValue) check(a *clinical.Analyte, field string) error {
+	value, possible := a.Convert(v.Value, v.Unit)
 	ranged := clinical.LabResult{Value: "1", Range: v.Range}.Assess(clinical.Patient{}) != clinical.NotAssessed
 	switch {
 	case !slices.Contains(a.Units, v.Unit):
 		return protocol.Refuse("result-unit", "请选择化验单上的单位").OnField(field + ".unit")
-	case value == 0 || len([]rune(v.Value)) > maxPaperText:
+	case !possible || len([]rune(v.Value)) > maxPaperText:
 		return protocol.Refuse("implausible", "按所选单位，这不是可能的数值。请核对数值和单位").OnField(field + ".value")
 	case !a.Likely(value) && !v.Checked:
 		const words = "按所选单位，这个数值很少见。请核对小数点和单位；确实无误，请勾选后再保存"

@@ -43,10 +43,15 @@ type entryPage struct {
 	Request     screen.Summary
 	Items       []screen.Field
 	Analytes    []analyteRow
+	Others      []analyteRow // of other panels
+	HasOthers   bool         // one of them has a saved value
 	Conclusion  screen.Field
 }
 
-type analyteRow struct{ Value, Range screen.Field }
+type analyteRow struct {
+	Value screen.Field
+	Range *screen.Field // nil: the range is built in
+}
 
 // Frame leads back to the order.
 func (p entryPage) Frame(f *screen.Chrome) { f.Back = p.Next }
@@ -63,18 +68,18 @@ func entryForm(l *care.Look, in entryTarget) (p entryPage, _ error) {
 	p.Conclusion = screen.Field{
 		Name: "conclusion", Label: "结论", Type: "textarea", Value: b.Conclusion, MaxLength: maxConclusion, Optional: !p.Reading,
 	}
-	for _, t := range b.template() {
-		if t.analyte == nil {
-			p.Items = append(p.Items, t.field(b.Items))
-		} else {
-			p.Analytes = append(p.Analytes, analyteRow{t.field(b.Items), t.rangeField(b.Items)})
+	for _, t := range b.entryItems() {
+		switch row := t.row(b.Items); {
+		case !t.inPanel:
+			p.Others, p.HasOthers = append(p.Others, row), p.HasOthers || row.Value.Value != ""
+		case row.Range == nil:
+			p.Items = append(p.Items, row.Value)
+		default:
+			p.Analytes = append(p.Analytes, row)
 		}
 	}
-	switch {
-	case len(p.Analytes) > 0:
-		p.Conclusion.Hint = "上面没有的项目写在这里，系统不判读这里的数值"
-	case len(p.Items) == 0 && !p.Reading:
-		p.Conclusion.Hint = "写明结果和单位。系统不判读数值，异常请当面告知接诊医生"
+	if len(p.Items) == 0 && !p.Reading {
+		p.Conclusion.Hint = "“其他检验项目”里也没有的，写明结果和单位。系统不判读这里的数值"
 	}
 	if err := p.addRequest(l, &b.Report); err != nil {
 		return p, err

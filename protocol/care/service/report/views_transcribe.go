@@ -56,6 +56,7 @@ type paperForm struct {
 	Hidden   []screen.Hidden
 	Day      screen.Field
 	Rows     []paperRow
+	Folded   []paperRow
 	Proposed string
 	back     string
 }
@@ -63,6 +64,14 @@ type paperForm struct {
 type paperRow struct {
 	Key                string
 	Value, Unit, Range screen.Field
+	Checked            bool
+}
+
+// In fills in what was posted.
+func (r paperRow) In(page screen.Page) paperRow {
+	r.Value, r.Unit, r.Range = page.Fill(r.Value), page.Fill(r.Unit), page.Fill(r.Range)
+	r.Checked = page.Given[r.Key+".checked"] != ""
+	return r
 }
 
 // Frame leads back to where the form was opened.
@@ -79,7 +88,7 @@ func transcribeForm(l *care.Look, in paperFormInput) (p paperForm, _ error) {
 	p.back = screen.SafeBack(cmp.Or(in.Back, "/report/person/"+string(in.Person)))
 	p.Hidden = group.fields(in.Person, screen.SafeBack(cmp.Or(in.Back, "/report/staff/{about}")))
 	p.Day, p.Proposed = screen.Field{Name: "day", Label: "采样日期", Type: "date"}, group.quote()
-	for _, a := range summary.PaperTests() {
+	for _, a := range paperTests() {
 		key := fieldOf(&a)
 		row := paperRow{
 			Key:   key,
@@ -96,7 +105,11 @@ func transcribeForm(l *care.Look, in paperFormInput) (p paperForm, _ error) {
 				row.Value.Value, row.Unit.Value = e.Sample.Text, e.Sample.Unit
 			}
 		}
-		p.Rows = append(p.Rows, row)
+		if slices.Contains(a.Forms, "paper") {
+			p.Rows = append(p.Rows, row)
+		} else {
+			p.Folded = append(p.Folded, row)
+		}
 	}
 	return p, nil
 }
@@ -185,31 +198,38 @@ func resultSection(l *care.Look, person care.ID, s *summary.Summary) (screen.Tab
 	}
 	for _, a := range summary.Analytes() {
 		for _, r := range s.Samples(a.Key) {
-			value := screen.Cell{Text: r.Sample.String()}
-			if r.Sample.Estimated {
-				value.Note = "由血肌酐估算"
-			}
-			if !r.Holds() {
-				value.Mark = &screen.Mark{Kind: screen.Warn, Text: "无法识别"}
-			} else if mark, marked := assessmentMarks[r.Assessment()]; marked {
-				value.Mark = &mark
-			}
-			source := screen.Cell{
-				Text: cmp.Or(r.Sample.Origin, "医院报告"),
-				Note: r.Sample.Issuer,
-				Href: "/report/staff/" + string(r.Source.ID),
-			}
-			if r.Reported() {
-				source = screen.Cell{Text: chart.ReporterLabel(r.Reporter), Href: "/record/note/" + string(r.Source.ID)}
-			}
-			t.Rows = append(t.Rows, screen.Row{Cells: []screen.Cell{{Text: r.Name}, value, {Text: r.Sample.Day}, source}})
+			t.Rows = append(t.Rows, resultRow(r))
 		}
+	}
+	for i := range s.CriticalResults {
+		t.Rows = append(t.Rows, resultRow(&s.CriticalResults[i].Statement))
 	}
 	glucose, err := bedside.LatestGlucose(l, person)
 	if glucose != nil {
 		t.Rows = append(t.Rows, glucoseRow(glucose))
 	}
 	return t, []screen.Button{{Label: "录入纸质结果", Icon: "plus", Href: transcribePath + string(person)}}, err
+}
+
+func resultRow(r *summary.Statement) screen.Row {
+	value := screen.Cell{Text: r.Sample.String()}
+	if r.Sample.Estimated {
+		value.Note = "由血肌酐估算"
+	}
+	if !r.Holds() {
+		value.Mark = &screen.Mark{Kind: screen.Warn, Text: "无法识别"}
+	} else if mark, marked := assessmentMarks[r.Assessment()]; marked {
+		value.Mark = &mark
+	}
+	source := screen.Cell{
+		Text: cmp.Or(r.Sample.Origin, "医院报告"),
+		Note: r.Sample.Issuer,
+		Href: "/report/staff/" + string(r.Source.ID),
+	}
+	if r.Reported() {
+		source = screen.Cell{Text: chart.ReporterLabel(r.Reporter), Href: "/record/note/" + string(r.Source.ID)}
+	}
+	return screen.Row{Cells: []screen.Cell{{Text: r.Name}, value, {Text: r.Sample.Day}, source}}
 }
 
 func glucoseRow(item *chart.Item) screen.Row {

@@ -40,8 +40,8 @@ func findTest(r protocol.Reader, _ care.Actor, t bedside.Target) (*bedside.Test,
 // TakesReport reports whether the result is entered on the reports' form.
 func (o orderProgress) TakesReport() bool { return o.Type == feetype.Test || feetype.HasReport(o.Type) }
 
-// MayBeTest reports whether staff decide between a result and a plain "done". An imported price list names no types, so
-// a test with an unrecognised name is stored as a treatment.
+// MayBeTest reports whether staff decide between a result and a plain "done", since a price list can take a test for a
+// treatment.
 func (o orderProgress) MayBeTest() bool { return o.Type == feetype.Treatment }
 
 func (o orderProgress) acceptsReport() bool { return o.TakesReport() || o.MayBeTest() }

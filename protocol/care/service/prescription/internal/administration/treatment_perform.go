@@ -12,6 +12,7 @@ import (
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/bedside"
 	"xiangyi/protocol/care/internal/feetype"
+	"xiangyi/protocol/care/internal/prose"
 	"xiangyi/protocol/care/service/prescription/internal/forms"
 	"xiangyi/protocol/care/service/prescription/internal/quote"
 )
@@ -81,7 +82,20 @@ func (in *performInput) record(o *orderProgress) (performance, error) {
 	case done && o.isTest() && p.Count > 1:
 		return p, protocol.Refuse("count-wrong", "检查结果请逐次记录").OnField("count")
 	}
-	return p, nil
+	return p, p.checkRemark(o)
+}
+
+// checkRemark refuses a test's value, since nothing assesses a remark.
+func (p *performance) checkRemark(o *orderProgress) error {
+	if len(prose.NamedValues(p.Remark)) == 0 {
+		return nil
+	}
+	if p.Outcome == outcomeDone && o.MayBeTest() {
+		const words = "写在这里的检验数值不会被判读。请按“是化验或检查，录入结果”，把数值填在它的一栏"
+		return protocol.Refuse("value-in-text", words).OnField("remark")
+	}
+	const words = "写在这里的检验数值不会被判读。请删去数值；还没有记录的，请医生用“录入纸质结果”记下"
+	return protocol.Refuse("value-in-text", words).OnField("remark")
 }
 
 func orderChanged() error {

@@ -1,0 +1,62 @@
+package billing
+
+import (
+	"slices"
+
+	"xiangyi/protocol"
+	"xiangyi/protocol/care"
+)
+
+// KindConfirmedTypes is the kind of the one ConfirmedTypes. The catalogue service writes it.
+const KindConfirmedTypes protocol.Kind = "confirmed-price-types"
+
+var confirmedTypesKind = care.Kind{Record: ConfirmedTypes{}, Edits: care.MergeRules{Whole: true}, Decider: care.Operator,
+	KindSpec: protocol.KindSpec{Kind: KindConfirmedTypes, Class: protocol.ClassPublic, Retention: protocol.RetainClinical}}
+
+func init() { care.Extend(care.Extension{Kinds: []care.Kind{confirmedTypesKind}}) }
+
+// ConfirmedTypesRef names it.
+var ConfirmedTypesRef = protocol.Ref{Kind: KindConfirmedTypes, ID: "county"}
+
+// ConfirmedTypes has the operator's answers for the items that state no type. One answer holds for like items on every
+// list, also later ones, which are more than one Change could rewrite.
+type ConfirmedTypes struct {
+	Items []ConfirmedType `json:"items,omitempty"`
+	Rest  protocol.Rest   `json:",unknown"`
+}
+
+// ConfirmedType is the type of the items with a name, a unit and a stored type.
+type ConfirmedType struct {
+	Name   string `json:"name"`
+	Unit   string `json:"unit,omitempty"`
+	Stored string `json:"stored,omitempty"`
+	Type   string `json:"type"`
+}
+
+// Index finds the answer for an item as it is stored, or gives -1.
+func (c *ConfirmedTypes) Index(p *Price) int {
+	return slices.IndexFunc(c.Items, func(t ConfirmedType) bool {
+		return t.Name == p.Name && t.Unit == p.Unit && t.Stored == p.Type
+	})
+}
+
+// Apply gives an item that states no type the confirmed one, if there is one.
+func (c *ConfirmedTypes) Apply(p *Price) {
+	if at := c.Index(p); at >= 0 && !p.TypeStated {
+		p.Type, p.TypeStated = c.Items[at].Type, true
+	}
+}
+
+// ReadPrice gives an item with its confirmed type. It is empty if there is none.
+func ReadPrice(r protocol.Reader, ref protocol.Ref) (Price, error) {
+	p, err := care.ReadOrNone[Price](r, ref)
+	if err != nil {
+		return p, err
+	}
+	if p.Code == "" || p.TypeStated {
+		return p, nil
+	}
+	confirmed, err := care.ReadOrNone[ConfirmedTypes](r, ConfirmedTypesRef)
+	confirmed.Apply(&p)
+	return p, err
+}
