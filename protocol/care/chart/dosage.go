@@ -98,6 +98,7 @@ type Course struct {
 	WeightKg         float64  // zero: no recent weight
 
 	Facts PatientFacts // the chart; Pregnant, Nursing and WeightKg already include it
+	Note  Narrative    // the sections about this visit, without the histories
 
 	Preparations []Preparation // one for each of Lines; without them, each line is given alone and as it comes
 	Infusions    []Dosage      // the intravenous lines of the patient's other prescriptions, waiting or running
@@ -135,7 +136,8 @@ type Finding struct {
 	Citation string            // that rule's source
 	Basis    []care.FactSource // the patient facts that it rests on. The caller withholds the finding's text if one is protected
 
-	Statements []*summary.Statement // of the medicines in use that it is about, or the unconfirmed reports of its allergy
+	Statements []*summary.Statement // of the medicines in use or the result that it is about, or the unconfirmed reports of its allergy
+	Quote      string               // the sentence of the note, if nothing else names the contraindication
 
 	Question *AllergyQuestion // that the prescriber must answer before signing; may be nil
 }

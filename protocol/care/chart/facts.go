@@ -32,6 +32,14 @@ type PatientFacts struct {
 	ALT, AST   Measurement // U/L
 	Bilirubin  Measurement // total, µmol/L
 	Platelets  Measurement // 10⁹/L
+
+	Vitals map[clinical.Vital]VitalSign // the latest of the last 24 hours
+}
+
+// VitalSign is a reading in a unit of clinical.AssessVital.
+type VitalSign struct {
+	clinical.Quantity
+	Source care.FactSource
 }
 
 // Problem is a diagnosis or a history that a clinician wrote.

@@ -261,6 +261,7 @@ type Person struct {
 	RecordsMissing bool // the station's own recent entries may be missing
 
 	EGFR, ProposedEGFR *Result // nil: none
+	EGFRLow            bool
 }
 
 // Region is the ID of the banner's live element. It names the patient, so that no update shows another one there.

@@ -11,6 +11,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/screen"
+	"xiangyi/protocol/clinical"
 )
 
 // personOf is the line on top of a clinician's page: enough to know that it is the right person, and what they must not be given.
@@ -34,6 +35,10 @@ func personOf(h *chart.Banner, now time.Time) *screen.Person {
 		out.Note = "哺乳期"
 	}
 	out.EGFR, out.ProposedEGFR = bannerResults(h)
+	if out.EGFR != nil {
+		grade := h.EGFR[0].Assessment()
+		out.EGFRLow = grade == clinical.Low || grade == clinical.CriticalLow
+	}
 	out.Allergies.Unknown = slices.ContainsFunc(h.Allergies, func(a chart.Allergy) bool { return a.Unknown }) &&
 		!slices.ContainsFunc(h.Allergies, func(a chart.Allergy) bool { return !a.None && !a.Unknown })
 	// An allergy stands first, and no denial stands beside it or beside a doubt.

@@ -2,7 +2,8 @@ package summary
 
 import (
 	"cmp"
-	"slices"
+
+	"xiangyi/protocol/clinical"
 )
 
 // Hold makes the statement of an item that waits for a person to file it. Such a statement can only add caution, so it
@@ -15,8 +16,11 @@ func Hold(s Statement, by Reporter) (held Statement, ok bool) {
 	case Recheck:
 		return s, false
 	case Result:
-		if at := slices.IndexFunc(Analytes(), func(a Analyte) bool { return a.Key == s.Key }); at >= 0 {
-			s.Name = Analytes()[at].Label
+		if a := clinical.FindAnalyte(s.Key); a != nil {
+			s.Name = a.Label
+		}
+		if ofOtherAnalyte(&s) {
+			return s, s.Sample.Graded.IsCritical()
 		}
 		return s, s.Holds() || s.Status == Unknown
 	case Medicine:

@@ -1,11 +1,12 @@
-// Package usealert tells the prescription service which alerts the medication list has taken on, so that one danger has
-// one task.
+// Package usealert tells the prescription service of the alerts against medicines in use, so that a visit opens with them
+// and one danger has one task.
 package usealert
 
 import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
+	"xiangyi/protocol/care/internal/summary"
 )
 
 // Alert is a serious finding against one prescribed medicine in use.
@@ -13,6 +14,20 @@ type Alert struct {
 	chart.Finding
 	Prescription care.ID
 	Medicine     care.ID
+}
+
+// Shown is an alert for one viewer. It has neither finding nor orders if the viewer may not see all that it rests on.
+type Shown struct {
+	chart.Finding
+	Orders   []*summary.Statement
+	Accepted bool // a doctor continues the medicines despite it
+}
+
+// Standing lists the alerts against a person's medicines in use. s has the medicines that the viewer may see.
+type Standing struct {
+	care.Contribution // nil; it only marks the type
+
+	List func(l *care.Look, person care.ID, s *summary.Summary) ([]Shown, error)
 }
 
 // Handled lists a person's alerts that have an open task on the medication list, or that a doctor has accepted.

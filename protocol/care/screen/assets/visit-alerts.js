@@ -13,6 +13,7 @@
   const pointers = all('[data-use]').length ? ['note', 'plan', 'allergies', 'allergens'] : [];
   const noteFields = [
     'note', 'prescription', 'diagnosis', 'code', 'complaint', 'illness', 'past', 'allergies', 'allergens', 'findings', 'results',
+    'vitals.systolic', 'vitals.diastolic', 'vitals.pulse', 'vitals.breath', 'vitals.oxygen', 'vitals.sugar',
     ...pointers,
   ];
   const unchecked = /\.(why|heed|advice|pattern|principle|guardian)$|^rx\.treatment\./; // each request is an audit entry

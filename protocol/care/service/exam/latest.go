@@ -12,6 +12,7 @@ import (
 type latestValue struct {
 	clinical.Quantity
 	observation care.ID
+	at          time.Time
 	critical    bool // of the whole observation
 }
 
@@ -25,7 +26,7 @@ func latestValues(r protocol.Reader, person care.ID, since time.Time) (map[clini
 		for _, v := range o.Values {
 			sign := vitalOf(v.Code)
 			if _, newer := out[sign]; !newer && sign != "" && o.Counts() && v.kept() {
-				out[sign] = latestValue{v.quantity(), found[i].Ref.ID, o.Flag.Alarming()}
+				out[sign] = latestValue{v.quantity(), found[i].Ref.ID, o.ObservedAt, o.Flag.Alarming()}
 			}
 		}
 	}

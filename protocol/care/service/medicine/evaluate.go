@@ -8,6 +8,7 @@ import (
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/chart"
 	"xiangyi/protocol/care/internal/prose"
+	"xiangyi/protocol/care/internal/summary"
 	"xiangyi/protocol/clinical"
 )
 
@@ -18,6 +19,8 @@ type verdict struct {
 	gaps     []gap             // the facts that it needed, and that are missing or old
 	exceeded *term             // the dose limit that made it hold
 	measured float64           // what a limit on the bag was compared with
+
+	results []*summary.Statement // among the facts, those that the alert names
 }
 
 // gap is a check that could not be made.
@@ -58,6 +61,7 @@ func (h *hearing) evaluate(c condition, d *drug) verdict {
 			all.holds = clinical.Unknown
 		}
 		all.basis, all.gaps = append(all.basis, one.basis...), append(all.gaps, one.gaps...)
+		all.results = append(all.results, one.results...)
 		if one.exceeded != nil {
 			all.exceeded, all.measured = one.exceeded, one.measured
 		}
@@ -95,7 +99,11 @@ func (h *hearing) test(t *term, d *drug) verdict {
 		return verdictOf(t.compare(h.WeightKg))
 	case "disease", "icd":
 		source, found := h.diagnosed(t)
-		return verdictOf(found, source)
+		v := verdictOf(found, source)
+		if result := h.criticalResults[t.value]; result != nil {
+			v.results = append(v.results, result)
+		}
+		return v
 	case "egfr":
 		return h.withOtherSamples(t, h.kidneyFunction(t))
 	case "potassium", "alt", "ast", "bilirubin", "platelets":

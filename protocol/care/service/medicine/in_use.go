@@ -18,6 +18,7 @@ func JudgeInUse(r protocol.Reader, c chart.Course, orders []*patient.Statement) 
 		return nil, err
 	}
 	c.Facts.Narratives = nil // they are slow to read, and count only when a doctor prescribes
+	c.Facts.Vitals = nil     // a critical reading has its own alarm
 	h := hearing{aid: a.compiled, Course: c, now: r.Now().In(care.Zone), established: c.Facts.Established}
 	h.months, h.days = ageAt(c.Birth, h.now)
 	for i, o := range orders {
@@ -40,6 +41,7 @@ func JudgeInUse(r protocol.Reader, c chart.Course, orders []*patient.Statement) 
 		return nil, err
 	}
 	h.readProblems()
+	h.readCriticalValues()
 	h.applyRules()
 	ruled := len(h.found)
 	for i := range h.drugs {

@@ -91,6 +91,8 @@ type hearing struct {
 	found        []chart.Finding
 
 	otherFluids float64 // ml a day, of Course.Infusions
+
+	criticalResults map[string]*summary.Statement // by the disease that each stands for
 }
 
 // ageAt returns completed months and days, or -1 for both.
@@ -144,8 +146,10 @@ func check(r protocol.Reader, a *aid, c chart.Course) ([]chart.Finding, error) {
 	}
 	h.readProblems()
 	h.readSigns()
+	h.readCriticalValues()
 	h.fillBags()
 	h.applyRules()
+	h.applyRulesToNote()
 	for i := range h.drugs {
 		d := &h.drugs[i]
 		if d.line >= 0 {

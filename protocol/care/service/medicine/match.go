@@ -87,6 +87,7 @@ func (h *hearing) apply(r *rule, picked []pick) {
 		return
 	}
 	f := r.finding()
+	f.Statements = v.results
 	if f.Basis = v.basis; r.Message == "" && v.exceeded != nil {
 		f.Words, f.Args = r.limitWords(&v)
 	}

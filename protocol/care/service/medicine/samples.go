@@ -20,8 +20,14 @@ func (h *hearing) withOtherSamples(t *term, v verdict) verdict {
 		case v.holds == clinical.Yes:
 		case beyondLimit && (recent || lasting):
 			v.holds, v.basis = clinical.Yes, []care.FactSource{chart.StatementSource(s)}
+			if s.Held {
+				v.results = append(v.results, s)
+			}
 		case !s.Holds() && recent && v.holds == clinical.No:
 			missing.words = "病历提到与这种药有关的检验，但数值或单位有疑问，禁忌未核对，请核实"
+			if s.Held {
+				missing.words = "有一份待核实的检验与这种药有关，但数值或单位无法识别，禁忌未核对"
+			}
 			missing.basis = []care.FactSource{chart.StatementSource(s)}
 			v = verdict{gaps: []gap{missing}}
 		}

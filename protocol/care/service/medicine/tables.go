@@ -30,6 +30,8 @@ type reference struct {
 	bans     []ban
 	builtin  []Rule
 
+	criticalValues []criticalValue
+
 	exceptionRows []Rule             // of exceptions.txt
 	potency       map[string]float64 // units in a milligram, by substance
 	labels        map[string]bool    // the citations of the labels that rules were compared with
@@ -128,6 +130,10 @@ func (ref *reference) definition(f []string) (err error) {
 		}
 		s.days, err = strconv.Atoi(f[2])
 		ref.signs = append(ref.signs, s)
+	case len(f) == 5 && f[0] == "critical":
+		c, err := parseCriticalValue(f[1:])
+		ref.criticalValues = append(ref.criticalValues, c)
+		return err
 	case len(f) == 4 && f[0] == "kidney":
 		stage := kidneyStage{disease: f[1], staged: f[3] == "staged"}
 		if _, known := clinical.FindDisease(f[1]); !known {

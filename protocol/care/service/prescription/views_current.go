@@ -24,7 +24,9 @@ type currentMedicines struct {
 	Decided   []decidedRow   // by the saved visit
 	Named     []rx.StopOffer // by the saved visit's plan, which neither decides nor prescribes them
 
-	OffersStop bool // in an alert of the saved visit
+	Alerts        []rx.Said // against medicines without a row
+	AlertWithheld bool
+	OffersStop    bool // in an alert of the saved visit
 }
 
 // currentRow is a medicine in use. One without a Handle was prescribed lately, and can only be renewed.
@@ -32,6 +34,7 @@ type currentRow struct {
 	Handle, Title string
 	Disputed      bool
 	Orders        []currentOrder
+	Alerts        []rx.Said
 	Stops         []rx.Said // the other side of a dispute
 	Why           screen.Field
 	Stopped       bool // ticked from advice
@@ -91,7 +94,7 @@ func (f *OrderForm) addCurrent(l *care.Look, person, note care.ID) error {
 		}
 	}
 	if note == "" {
-		return nil
+		return f.Current.addAlerts(l, person, &s)
 	}
 	return f.addDecided(l, &s, person, note)
 }

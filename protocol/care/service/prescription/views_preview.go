@@ -36,6 +36,7 @@ type previewInput struct {
 	Allergies string           `json:"allergies,omitempty"`
 	Allergens []string         `json:"allergens,omitempty"`
 	Weight    protocol.Decimal `json:"weight,omitempty" form:"kg"` // from the vital signs
+	Vitals    typedVitals      `json:"vitals,omitzero"`
 
 	decided []decision // those of Order that are complete
 }
@@ -225,6 +226,7 @@ func (p *orderPreview) addAlerts(l *care.Look, k *safety.Checker, c *rx.Case, in
 	}
 	p.addWeightDoubt(l.Now(), c.Weight, &course)
 	in.addTypedHistory(&course)
+	in.Vitals.addTo(&course.Facts)
 	if err := assume(l, &course, &c.Prescription, in.decided); err != nil {
 		return err
 	}
@@ -332,6 +334,9 @@ func (in *previewInput) addTypedHistory(course *chart.Course) {
 	course.Facts.Summary.Allergies = append(course.Facts.Summary.Allergies, reports...)
 	typed := chart.Narrative{Text: in.narrative() + "。" + in.Past, Allergies: in.Allergies}
 	course.Facts.Narratives = append([]chart.Narrative{typed}, course.Facts.Narratives...)
+	if strings.Trim(in.narrative(), "。") != "" {
+		course.Note = chart.Narrative{Text: in.narrative()}
+	}
 	course.Allergens = append(course.Allergens, in.Allergens...)
 	if in.Allergies != "" {
 		course.Allergies = append(course.Allergies, in.Allergies)

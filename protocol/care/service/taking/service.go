@@ -37,6 +37,7 @@ func WithChecks(
 			care.ToDoList(changeToDos),
 			dosechange.InUse{Check: k.checkAdjusted},
 			usealert.Handled{List: k.handledAlerts},
+			usealert.Standing{List: k.standingAlerts},
 		},
 		Reactions: []care.Reaction{{
 			Name:   string(actReview),

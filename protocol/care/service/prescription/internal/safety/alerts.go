@@ -81,6 +81,10 @@ func AlertOf(r protocol.Reader, c *rx.Case, f *chart.Finding, nameLines bool) (r
 	l, viewing := r.(*care.Look)
 	reviewing := viewing && l.Actor.Role == care.Pharmacist
 	out.Note = f.Grade == chart.GradeInfo && f.Rule != "" && !f.Unchecked && !reviewing
+	if f.Quote != "" {
+		out.Kind, out.Note = screen.Warn, false
+		out.Remarks = []rx.Said{{Words: "病历里写着“%s”", Args: []any{f.Quote}}}
+	}
 	var names []string
 	for _, n := range f.Lines {
 		if nameLines {
@@ -130,6 +134,9 @@ func AlertOf(r protocol.Reader, c *rx.Case, f *chart.Finding, nameLines bool) (r
 func describeStatement(r protocol.Reader, s *rx.Said, c *rx.Case, f *chart.Finding, about *summary.Statement) error {
 	if about.Reported() {
 		s.Remarks = append(s.Remarks, rx.Said{Words: chart.ReporterLabel(about.Reporter)})
+	}
+	if about.Fact == summary.Result {
+		s.Remarks = append(s.Remarks, rx.Said{Words: about.Name}, rx.Said{Words: about.Sample.String()})
 	}
 	if about.Fact != summary.Medicine {
 		return nil

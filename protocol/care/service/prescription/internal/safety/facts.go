@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"errors"
 	"slices"
 
 	"xiangyi/protocol"
@@ -41,7 +42,30 @@ func (k *Checker) Course(r protocol.Reader, c *rx.Case) (chart.Course, error) {
 		course.Preparations = append(course.Preparations, chart.Preparation{Group: l.Group, Rate: l.Rate, Handling: l.Prepare})
 	}
 	course.WeightKg = weight(r, c, &who, facts.Weight)
-	return course, nil
+	course.Note, err = ownNote(r, c)
+	return course, err
+}
+
+// ownNote is empty if the prescription's note is unsaved, withdrawn or not at this site.
+func ownNote(r protocol.Reader, c *rx.Case) (n chart.Narrative, _ error) {
+	if !c.Note.Valid() {
+		return n, nil
+	}
+	text, rec, err := care.Read[chart.NoteText](r, chart.VisitRef(c.Note))
+	if errors.Is(err, protocol.ErrNotFound) {
+		return n, nil
+	}
+	if err != nil {
+		return n, err
+	}
+	for _, section := range chart.NoteSections {
+		if section.Safety == chart.ReadAsNarrative {
+			n.Text += *section.Text(&text) + "。"
+		}
+	}
+	n.Source, err = care.SourceOf(r, &rec)
+	n.Source.At = c.At
+	return n, err
 }
 
 // addOwnFacts adds the prescription's diagnosis, which holds even if its note is corrected or has not arrived here.
