@@ -10,6 +10,7 @@ import (
 	"xiangyi/cloud/connect/hospital"
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
+	"xiangyi/protocol/care/billing"
 	"xiangyi/protocol/care/caretest"
 	"xiangyi/protocol/care/roster"
 	"xiangyi/protocol/care/service/exam"
@@ -62,6 +63,11 @@ var ways = []way{
 		allergy:  "no: the form has only results",
 		critical: "filed filed refused", // the doctor has chosen the resident, whatever name the paper has
 		stop:     "no: the form has only results",
+	}},
+	{"remark", nil, (*clinic).remark, map[item]string{
+		allergy:  "no: a remark stays text on its treatment; a reaction has a form of its own",
+		critical: "refused refused refused",
+		stop:     "no: a remark stays text on its treatment; a stop is decided on the medication list",
 	}},
 }
 
@@ -237,4 +243,26 @@ func (c *clinic) homeVisit(what item, who identity) string {
 
 func (c *clinic) paper(_ item, who identity) string {
 	return c.submit(c.station, "report.transcribe", c.idOf(who), "potassium.value=6.9&potassium.unit=mmol/L&day=2030-01-07")
+}
+
+// remark notes a value on a treatment of the chosen resident's visit.
+func (c *clinic) remark(_ item, who identity) string {
+	c.Seed(billing.PriceRef("v01", "T1"), "", &billing.Price{Organisation: "v01", Code: "T1", Name: "换药", Unit: "次", Fen: 500, Type: "treatment"})
+	c.world.Settle()
+	const visit = "complaint=乏力&illness=两天&allergies=无&findings=神清&plan=休息&diagnosis=原发性高血压&rx.treatment.1.code=T1"
+	if cause := c.submit(c.station, "record.write", c.idOf(who), visit); who.number != identityNumber {
+		return cause
+	} else if cause != "" {
+		c.t.Fatal(cause)
+	}
+	var note care.ID
+	c.station.Look(func(r protocol.Reader) error {
+		notes, err := caretest.Collect[struct{}](r, protocol.Query{Kind: "visit-note", Index: "person", Match: []string{string(c.person)}})
+		for _, f := range notes {
+			note = f.Ref.ID
+		}
+		return err
+	})
+	done := form{"note": note, "code": "T1", "number": 1, "outcome": "done", "remark": "血钾 6.9"}
+	return c.station.Refused("value-in-text", villageDoctor, "prescription.perform", done).Words
 }
