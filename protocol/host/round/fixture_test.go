@@ -75,7 +75,11 @@ func newCounty(t *testing.T) *county {
 	w.Settle()
 	c.start(round.Config{Lasting: seal.Key{1}, Current: seal.Key{2}})
 	c.server = httptest.NewServer(c)
-	t.Cleanup(c.server.Close)
+	t.Cleanup(func() {
+		c.setLink(down) // Close waits for the stream of a page that is still open, and that would reconnect
+		c.server.CloseClientConnections()
+		c.server.Close()
+	})
 	return c
 }
 
