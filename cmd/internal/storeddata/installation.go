@@ -61,6 +61,15 @@ func (in Installation) Xyctl(ctx context.Context, args ...string) (string, error
 	return string(out), nil
 }
 
+// Enrol has a stopped station show a code to its county.
+func (in Installation) Enrol(ctx context.Context, p Program, code string) error {
+	out, err := in.command(ctx, p.Name, "-config", p.Config, "-enrol", code).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("enrol: %w\n%s", err, out)
+	}
+	return nil
+}
+
 // LogFile is where a Program logs.
 func (in Installation) LogFile(p Program) string { return filepath.Join(in.Dir, p.Config+".log") }
 

@@ -40,6 +40,7 @@ func (h *history) planSmall() {
 	h.planLocum()
 	h.grantCover()
 	h.planEndings()
+	h.planImport()
 }
 
 func (h *history) endOffline() {

@@ -48,6 +48,7 @@ func (f *freezer) writeSample(ctx context.Context) error {
 	for _, login := range []string{"doctor1", "doctor2", "finance", "supervisor"} {
 		f.manifest.Passwords[login] = c.Plan.Account(login).Password
 	}
+	f.operatorPassword = c.Plan.Account("operator").Password
 
 	err = f.editConfig("n1.json", storeddata.Node.Config, func(node map[string]any) {
 		node["caKey"] = "trust/ca.key"

@@ -72,6 +72,8 @@ type freezer struct {
 	manifest storeddata.Manifest
 	county   []protocol.Change  // what it held when it was frozen
 	patients map[string]care.ID // whom each doctor photographs, by login
+
+	operatorPassword string // not in the manifest, since only the freezer has this account's second factor
 }
 
 // otherStation gives the county a photo, which the frozen station cannot do without sending everything else too.
@@ -134,6 +136,9 @@ func (f *freezer) while(ctx context.Context, step func(context.Context) error, r
 }
 
 func (f *freezer) fillCounty(ctx context.Context) (err error) {
+	if err := f.enrolStation(ctx); err != nil {
+		return err
+	}
 	sendPhoto := func(ctx context.Context) error {
 		photo, err := f.addPhoto(ctx, otherStation, "doctor2")
 		if err != nil {
