@@ -23,7 +23,7 @@ func countyCatchUp(r *run, o workday.Options) (err error) {
 	o.Stations++ // one stays online
 	var theirs []Figure
 	if os.Getenv("CLOUD") != "" {
-		o.Level = protocol.SupportedLevel()
+		o.Level = protocol.SupportedLevel() - 1 // that of the last release
 		if theirs, err = r.catchUp(o); err != nil {
 			return fmt.Errorf("CLOUD: %w", err)
 		}

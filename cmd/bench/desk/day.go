@@ -54,9 +54,6 @@ func (b *benchmark) playDay(ctx context.Context, sites []*site) error {
 			return s.failed("sign in", err)
 		}
 	}
-	if err := b.awaitOlderProgram(ctx); err != nil {
-		return err
-	}
 	b.report("the desks are open")
 	began := make([]time.Duration, len(sites))
 	for n := range b.Size.Cases {

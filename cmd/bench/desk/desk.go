@@ -70,7 +70,6 @@ type benchmark struct {
 	counties []*county.County // one for each station program
 	results  []Result         // likewise
 	cases    sample.DeskCases
-	awaited  bool // see awaitOlderProgram
 }
 
 func (b *benchmark) report(done string) {
@@ -103,15 +102,7 @@ func (b *benchmark) openCounty(station string) error {
 	if len(b.counties) == 1 {
 		return nil
 	}
-	if err := c.AdoptKeys(b.counties[0]); err != nil {
-		return err
-	}
-	for _, s := range c.Plan.Stations {
-		if err := useOldFiles(c, s.Site); err != nil {
-			return fmt.Errorf("prepare %s for %s: %w", s.Site, station, err)
-		}
-	}
-	return nil
+	return c.AdoptKeys(b.counties[0])
 }
 
 func (b *benchmark) villages(ctx context.Context) error {

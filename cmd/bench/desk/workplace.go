@@ -25,7 +25,7 @@ func openWorkplace(ctx context.Context, at county.Address, account county.Accoun
 	if err != nil {
 		return nil, err
 	}
-	if err := signIn(ctx, b, account); err != nil {
+	if _, err := b.SignIn(ctx, account.Login, account.Password); err != nil {
 		return nil, fmt.Errorf("sign in as %s: %w", account.Login, err)
 	}
 	return &workplace{browser: b, leave: func() {}}, nil

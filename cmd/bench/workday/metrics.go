@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Metrics are a node's newest command, its quarantined Changes, and its point reads if its release counts them.
+// Metrics are a node's newest command, its quarantined Changes, and its point reads.
 type Metrics struct{ Applied, Quarantined, Reads float64 }
 
 // LeaderMetrics asks /metrics, because /status sums the digests of all residents for up to a second.
@@ -26,9 +26,10 @@ func (c *County) LeaderMetrics(ctx context.Context) (m Metrics, _ error) {
 	if err != nil {
 		return m, fmt.Errorf("read the leader's metrics: %w", err)
 	}
-	wanted := map[string]*float64{"xiangyi_node_applied": &m.Applied, "xiangyi_node_quarantine": &m.Quarantined}
-	if name := "xiangyi_node_point_reads_total"; strings.Contains(string(text), name) {
-		wanted[name] = &m.Reads
+	wanted := map[string]*float64{
+		"xiangyi_node_applied":           &m.Applied,
+		"xiangyi_node_quarantine":        &m.Quarantined,
+		"xiangyi_node_point_reads_total": &m.Reads,
 	}
 	for name, value := range wanted {
 		_, rest, _ := strings.Cut(string(text), "\n"+name+" ")
