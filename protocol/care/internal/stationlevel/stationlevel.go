@@ -50,24 +50,3 @@ func InUse(county protocol.Reader, site protocol.Site) (bool, error) {
 	admission, err := care.ReadOrNone[care.Admission](county, care.AdmissionRef(site))
 	return admission.Standing != care.Retired && admission.Standing != care.Revoked, err
 }
-
-// AnyBehind reports whether the Record of some station in use says that it is behind.
-func AnyBehind(county protocol.Reader) (bool, error) {
-	records, err := care.All[Record](county, protocol.Query{Kind: Kind, Index: "all"})
-	if err != nil {
-		return false, fmt.Errorf("list the stations' levels: %w", err)
-	}
-	for _, f := range records {
-		if !f.Value.Behind() {
-			continue
-		}
-		inUse, err := InUse(county, protocol.Site(f.Ref.ID))
-		if err != nil {
-			return false, err
-		}
-		if inUse {
-			return true, nil
-		}
-	}
-	return false, nil
-}

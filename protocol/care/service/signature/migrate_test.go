@@ -1,8 +1,8 @@
 package signature
 
 import (
-	"fmt"
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/go-json-experiment/json"
@@ -10,13 +10,20 @@ import (
 
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
-	"xiangyi/protocol/care/internal/stationlevel"
 )
 
-func TestSignaturesHoldTheirCertificateUntilTheUpgradeIsFinished(t *testing.T) {
+func TestSignaturesHoldACertificateThatIsNotPublishedYet(t *testing.T) {
 	s := newScene(t)
-	s.county.Seed(protocol.LevelRef, "", &protocol.LedgerLevel{Level: publishingFeature.Level - 1})
-	s.certified(doctor, "kuaile2026")
+	id := s.ask(doctor, "kuaile2026")
+	s.settle()
+	s.county.Do(officer, Approve, Named{id})
+	var due []care.Request
+	s.county.Look(func(r protocol.Reader) (err error) {
+		due, err = s.registrar.Due(r)
+		return err
+	})
+	s.county.Run(slices.DeleteFunc(due, func(q care.Request) bool { return q.Name == actPublishCertificate })...) // as 0.6 did
+	s.settle()
 	if _, during := s.signNote("血压正常", "kuaile2026"); during.Certificate == "" || during.CertificateID != "" {
 		t.Errorf("during the upgrade: %+v", during)
 	}
@@ -37,25 +44,6 @@ func TestSignaturesHoldTheirCertificateUntilTheUpgradeIsFinished(t *testing.T) {
 	for _, row := range rows {
 		if row.Verdict.Text != "签名有效" {
 			t.Errorf("a signature is %+v", row.Verdict)
-		}
-	}
-}
-
-func TestSignaturesHoldTheirCertificateWhileAStationIsBehind(t *testing.T) {
-	s := newScene(t)
-	s.certified(doctor, "kuaile2026")
-	for _, level := range []int{protocol.SupportedLevel() - 1, protocol.SupportedLevel()} {
-		s.county.Seed(stationlevel.Ref("v02"), "", &stationlevel.Record{Level: level})
-		var due []care.Request
-		s.county.Look(func(r protocol.Reader) (err error) {
-			due, err = copiesDue(r)
-			return err
-		})
-		s.county.Run(due...)
-		s.settle()
-		_, signed := s.signNote(fmt.Sprint("血压正常", level), "kuaile2026")
-		if holds, behind := signed.Certificate != "", level < protocol.SupportedLevel(); holds != behind {
-			t.Errorf("with a station at level %d, the signature holds its certificate: %t", level, holds)
 		}
 	}
 }

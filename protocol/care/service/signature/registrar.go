@@ -94,10 +94,6 @@ func revocations(ended []care.Found[Key]) (out []seal.Revocation, err error) {
 }
 
 func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []care.Request, err error) {
-	publishing, err := mayPublish(r)
-	if err != nil {
-		return nil, err
-	}
 	found, err := care.All[Key](r, protocol.Query{Kind: KindKey, Index: "state", Match: []string{string(Approved)}})
 	for _, k := range found {
 		name, err := nameOf(r, k.Value.Holder)
@@ -114,9 +110,6 @@ func (g Registrar) issues(r protocol.Reader, authority seal.Authority) (due []ca
 		}
 		if due, err = requests(due, Issue, &Issued{k.Ref.ID, string(cert.MarshalPEM())}); err != nil {
 			return nil, err
-		}
-		if !publishing {
-			continue
 		}
 		if due, err = requests(due, actPublishCertificate, &Named{k.Ref.ID}); err != nil {
 			return nil, err

@@ -17,10 +17,10 @@ func Service(services []care.Service) care.Service {
 		Name: "signature", Title: "电子签名", Screens: screens, Kinds: kinds(), Pages: pages(),
 		Actions: []care.Action{
 			ask(), approve(), issue(), end(), publish(), t.sign(), attest(), failed(), stamp(), move(), remind(),
-			publishCertificate(), noteCopies(),
+			publishCertificate(),
 		},
 		Views:     []care.View{mine(), lockView(), keys(), oneKey(), t.record(), t.file()},
-		Reactions: []care.Reaction{count(), leave(), followHolder()}, Chores: chores,
+		Reactions: []care.Reaction{count(), leave(), followHolder()}, Chores: renewals,
 
 		Contributes: []care.Contribution{taskTypes, unsignedNotes, queueSigner, unpublishedCertificates},
 	}
@@ -37,13 +37,4 @@ func pages() []care.Page {
 		{Path: "/signature/of/{kind}/{id}", Channels: office, View: "signature.record", Template: "signature/record", Title: "电子签名", Live: []protocol.Kind{KindSignature}},
 		{Path: "/signature/file/{signature}", Channels: office, View: "signature.file", Title: "签名文件"},
 	}
-}
-
-func chores(r protocol.Reader) ([]care.Request, error) {
-	due, err := renewals(r)
-	if err != nil {
-		return nil, err
-	}
-	more, err := copiesDue(r)
-	return append(due, more...), err
 }

@@ -226,7 +226,7 @@ func (p *pen) put(d *care.Deed, head protocol.Head, as string) error {
 	}
 	s := Signature{Record: head.Ref.String(), Revision: head.String(), As: as, Signer: d.Actor.ID, Name: signer.Name,
 		At: d.Now().UTC().Truncate(time.Millisecond), CertificateID: certificateID(p.cert), Untimed: "yes"}
-	if err := s.copyIfNeeded(d, p.text); err != nil {
+	if err := s.copyIfUnpublished(d, p.text); err != nil {
 		return err
 	}
 	text, err := s.text(head.Value, p.cert)

@@ -18,7 +18,6 @@ import (
 	"xiangyi/protocol"
 	"xiangyi/protocol/care"
 	"xiangyi/protocol/care/caretest"
-	"xiangyi/protocol/care/internal/stationlevel"
 	"xiangyi/protocol/seal"
 )
 
@@ -121,9 +120,7 @@ type scene struct {
 
 func newScene(t *testing.T) *scene {
 	t.Helper()
-	levels := protocol.KindSpec{Kind: stationlevel.Kind, Class: protocol.ClassInternal, Retention: protocol.RetainAudit}
-	levels.Indexes = []protocol.Index{{Name: "all"}}
-	others := []care.Service{village(), {Name: "fleet", Kinds: []care.Kind{{KindSpec: levels}}}}
+	others := []care.Service{village()}
 	w := caretest.New(t, append(others, Service(others))...)
 	key, err := seal.NewPrivateKey(rand.Reader)
 	if err != nil {
